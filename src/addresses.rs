@@ -32,7 +32,7 @@ pub fn write(directory: &Path, addresses: &Addresses) -> io::Result<()> {
     let text = serde_json::to_vec_pretty(addresses)?;
     let temporary = directory.join(format!("{FILE}.new"));
     std::fs::write(&temporary, text)?;
-    crate::file_modes::share(&temporary)?;
+    crate::file_modes::apply_inherited_umask(&temporary)?;
     std::fs::rename(temporary, directory.join(FILE))
 }
 

@@ -1,4 +1,4 @@
-//! Runs a node or an edge: binds the listeners, builds the backend with [`Build`], serves, and shuts down in
+//! Runs a node or an edge: binds the listeners, builds the backend with [`BackendBuilder`], serves, and shuts down in
 //! order within a deadline.
 
 use std::path::Path;
@@ -14,21 +14,19 @@ use tokio_util::sync::CancellationToken;
 
 use crate::addresses;
 use crate::exit::Exit;
-use crate::lifecycle::{Lifecycle, Phase, Signals, reload};
-use crate::listeners::{App, Closing, ListenError, Listener, MutualTls, ReloadableTls};
-use crate::ops::{AdminBackend, Check, Ops, drill};
+use crate::lifecycle::{Lifecycle, Phase, Signals, reload_certificates};
+use crate::listeners::{ConnectionHandler, ListenError, Listener, MutualTls, ReloadableTls, ShutdownTokens};
+use crate::ops::{AdminBackend, Ops, ReadinessCheck, drill};
 use crate::settings::{ListenerConfig, Role, Settings};
 
 /// The backend's routes, readiness check and shutdown steps.
 pub struct BuiltBackend {
-    /// Routes of the public listener.
-    pub public: Router,
+    pub public_routes: Router,
     /// `None` on an edge, which serves only customers.
-    pub within: Option<Within>,
-    /// The readiness check.
-    pub check: Check,
+    pub internal: Option<InternalInterfaces>,
+    pub readiness_check: ReadinessCheck,
     /// Tells HTTP clients to use another node, while the router still serves their requests.
-    pub part: Step,
+    pub redirect_clients: Step,
     /// Stops accepting input, tells streaming clients to resume elsewhere, and waits for the workers.
     pub drain: Step,
     /// Closes the store. Always called last, even if the drain did not finish.
@@ -36,40 +34,35 @@ pub struct BuiltBackend {
 }
 
 /// The staff and admin interfaces of a node.
-pub struct Within {
-    /// Routes of the staff listener.
-    pub staff: Router,
-    /// The admin API of the ops listener.
+pub struct InternalInterfaces {
+    pub staff_routes: Router,
     pub ops: AdminBackend,
 }
 
 /// The bound peer socket and its TLS configuration. Only a clustered backend serves it.
-pub struct Peering {
+pub struct PeerSocket {
     /// `None` on an edge, which accepts no peer connections.
     pub socket: Option<TcpListener>,
-    /// Mutual TLS, if enabled.
     pub tls: Option<Arc<MutualTls>>,
 }
 
 /// Builds the backend of a process: its store, shards and routes.
-pub trait Build: Send {
+pub trait BackendBuilder: Send {
     /// Completes when the process can serve. Until then it reports what it is waiting for to the
     /// [`Lifecycle`], for the probes.
     fn build(
         self: Box<Self>,
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
-        inside: (Lifecycle, Peering),
+        inside: (Lifecycle, PeerSocket),
     ) -> BoxFuture<anyhow::Result<BuiltBackend>>;
 }
 
 /// Why a node did not start.
 #[derive(Debug, thiserror::Error)]
 pub enum RunError {
-    /// A listener could not be bound.
     #[error(transparent)]
     Listen(#[from] ListenError),
-    /// The backend could not be built.
     #[error("{0:#}")]
     Build(anyhow::Error),
     /// Installing signal handlers or writing the addresses file failed.
@@ -105,7 +98,7 @@ impl Listeners {
     }
 
     /// The settings with port 0 replaced by the bound ports, which are advertised to other nodes.
-    fn known(&self, settings: &Settings) -> Settings {
+    fn with_bound_ports(&self, settings: &Settings) -> Settings {
         let mut known = settings.clone();
         let listen = &mut known.listen;
         let own = [Some(&self.public), self.staff.as_ref(), Some(&self.ops)];
@@ -136,14 +129,14 @@ impl Listeners {
 /// Runs until a stop signal. Calls `ready` with the addresses once the process accepts traffic.
 pub async fn run(
     settings: &Settings,
-    build: Box<dyn Build>,
+    build: Box<dyn BackendBuilder>,
     ready: impl FnOnce(&addresses::Addresses),
 ) -> Result<Exit, RunError> {
     let runtime = drill::clock::runtime(settings.node.drills);
     let mut signals = Signals::catch()?;
     let listeners = Listeners::bind(settings)?;
     let addresses = listeners.addresses();
-    let settings = &listeners.known(settings);
+    let settings = &listeners.with_bound_ports(settings);
     let certificates = listeners.certificates();
     let version = env!("CARGO_PKG_VERSION");
     let node = &settings.node.name;
@@ -152,61 +145,73 @@ pub async fn run(
         Role::Edge => tracing::info!(version, node, "starting the edge"),
     }
     runtime.spawn_blocking(Box::new(holdfast_integrations::http_client::check_root_certificates));
-    let serving = Serving::new(Arc::clone(&runtime));
+    let serving = RunningListeners::new(Arc::clone(&runtime));
     let ops = Ops::new(serving.lifecycle.clone(), Arc::clone(&runtime));
     let Listeners { public, staff, ops: ops_listener, peer, mutual } = listeners;
-    serving.serve(ops_listener, App::Http(ops.router(settings.node.role)), &serving.last.clone());
+    serving.serve(
+        ops_listener,
+        ConnectionHandler::Http(ops.router(settings.node.role)),
+        &serving.ops_shutdown.clone(),
+    );
 
     let inside =
-        (serving.lifecycle.clone(), Peering { socket: peer.map(Listener::into_socket), tls: mutual });
+        (serving.lifecycle.clone(), PeerSocket { socket: peer.map(Listener::into_socket), tls: mutual });
     let building = build.build(settings, Arc::clone(&runtime), inside);
     let built = tokio::select! {
         built = building => built.map_err(RunError::Build)?,
-        () = signals.stop(&certificates) => return Ok(Exit::Stopped),
+        () = signals.wait_for_stop(&certificates) => return Ok(Exit::Success),
     };
     // The directory is now known to be ours, so an existing addresses file was left by a killed process.
     addresses::remove(&settings.store.directory);
-    let closing = serving.closing.clone();
-    ops.checks(built.check);
-    serving.serve(public, App::Http(built.public), &closing);
-    if let (Some(listener), Some(Within { staff, ops: inside })) = (staff, built.within) {
-        ops.open(inside);
-        serving.serve(listener, App::Http(staff), &closing);
+    let closing = serving.client_shutdown.clone();
+    ops.set_readiness_check(built.readiness_check);
+    serving.serve(public, ConnectionHandler::Http(built.public_routes), &closing);
+    if let (Some(listener), Some(InternalInterfaces { staff_routes: staff, ops: inside })) =
+        (staff, built.internal)
+    {
+        ops.enable_admin_routes(inside);
+        serving.serve(listener, ConnectionHandler::Http(staff), &closing);
     }
     serving.lifecycle.enter(Phase::Ready);
     addresses::write(&settings.store.directory, &addresses)?;
     ready(&addresses);
     serving.watch_certificates(certificates.clone());
 
-    signals.stop(&certificates).await;
+    signals.wait_for_stop(&certificates).await;
     let hurried = CancellationToken::new();
-    runtime.spawn(Box::pin(signals.second(closing, hurried.clone())));
-    let exit = serving.stop(settings, (built.part, built.drain, built.close), hurried).await;
+    runtime.spawn(Box::pin(signals.force_on_next_stop(closing, hurried.clone())));
+    let exit = serving.stop(settings, (built.redirect_clients, built.drain, built.close), hurried).await;
     addresses::remove(&settings.store.directory);
     Ok(exit)
 }
 
-/// The running listeners and their shutdown signals.
-struct Serving {
+struct RunningListeners {
     lifecycle: Lifecycle,
     runtime: Arc<dyn Runtime>,
     /// Stops the public and staff listeners.
-    closing: Closing,
+    client_shutdown: ShutdownTokens,
     /// Stops the ops listener last, so that probes and metrics work during the drain.
-    last: Closing,
+    ops_shutdown: ShutdownTokens,
     ended: tokio::sync::mpsc::Sender<()>,
     all_ended: tokio::sync::mpsc::Receiver<()>,
 }
 
-impl Serving {
+impl RunningListeners {
     fn new(runtime: Arc<dyn Runtime>) -> Self {
         let (ended, all_ended) = tokio::sync::mpsc::channel(4);
-        let closing = Closing::default();
-        let last = Closing::default();
-        Self { lifecycle: Lifecycle::default(), runtime, closing, last, ended, all_ended }
+        let closing = ShutdownTokens::default();
+        let last = ShutdownTokens::default();
+        Self {
+            lifecycle: Lifecycle::default(),
+            runtime,
+            client_shutdown: closing,
+            ops_shutdown: last,
+            ended,
+            all_ended,
+        }
     }
 
-    fn serve(&self, listener: Listener, app: App, closing: &Closing) {
+    fn serve(&self, listener: Listener, app: ConnectionHandler, closing: &ShutdownTokens) {
         let runtime = Arc::clone(&self.runtime);
         let ended = self.ended.clone();
         let closing = closing.clone();
@@ -222,11 +227,11 @@ impl Serving {
             return;
         }
         let runtime = Arc::clone(&self.runtime);
-        let closing = self.closing.clone();
+        let closing = self.client_shutdown.clone();
         self.runtime.spawn(Box::pin(async move {
-            while !closing.gently.is_cancelled() {
+            while !closing.graceful.is_cancelled() {
                 runtime.sleep(Duration::from_millis(limits::TLS_RELOAD_MS)).await;
-                reload(&certificates);
+                reload_certificates(&certificates);
             }
         }));
     }
@@ -245,22 +250,22 @@ impl Serving {
                 () = hurried.cancelled() => {}
             }
             part().await;
-            self.closing.gently.cancel();
+            self.client_shutdown.graceful.cancel();
             drain().await;
-            let cut = self.runtime.sleep(Duration::from_millis(limits::STOP_CUT_MS));
+            let cut = self.runtime.sleep(Duration::from_millis(limits::SHUTDOWN_CLOSE_DELAY_MS));
             tokio::select! {
-                () = ended(&mut self.all_ended, count) => {}
+                () = wait_until_closed(&mut self.all_ended, count) => {}
                 () = cut => {}
             }
         };
         let exit = tokio::select! {
-            () = gentle => Exit::Stopped,
-            () = deadline => Exit::Deadline,
-            () = hurried.cancelled() => Exit::Hurried,
+            () = gentle => Exit::Success,
+            () = deadline => Exit::DeadlineExceeded,
+            () = hurried.cancelled() => Exit::Forced,
         };
-        self.closing.now.cancel();
-        self.last.gently.cancel();
-        self.last.now.cancel();
+        self.client_shutdown.forced.cancel();
+        self.ops_shutdown.graceful.cancel();
+        self.ops_shutdown.forced.cancel();
         close().await;
         self.lifecycle.enter(Phase::Stopped);
         exit
@@ -268,7 +273,7 @@ impl Serving {
 }
 
 /// Waits until `count` listeners have closed all their connections.
-async fn ended(all: &mut tokio::sync::mpsc::Receiver<()>, count: usize) {
+async fn wait_until_closed(all: &mut tokio::sync::mpsc::Receiver<()>, count: usize) {
     for _ in 0..count {
         all.recv().await;
     }
@@ -280,7 +285,7 @@ type ShutdownSteps = (Step, Step, Step);
 type Step = Box<dyn FnOnce() -> BoxFuture<()> + Send>;
 
 /// Creates the data directory, accessible only to its owner.
-pub fn prepare(directory: &Path) -> std::io::Result<()> {
+pub fn create_data_directory(directory: &Path) -> std::io::Result<()> {
     use std::os::unix::fs::DirBuilderExt as _;
     std::fs::DirBuilder::new().recursive(true).mode(0o700).create(directory)
 }

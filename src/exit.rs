@@ -6,26 +6,26 @@ use std::process::ExitCode;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exit {
     /// Success, or a clean shutdown.
-    Stopped,
+    Success,
     /// The command failed, the verdict of `check` or `load` is BROKEN, or `diff` found differences.
     Failed,
     /// The command line or configuration is invalid. Nothing was started.
     Usage,
     /// A second signal forced an immediate shutdown. Acknowledged data is safe.
-    Hurried,
+    Forced,
     /// The shutdown deadline passed before the shards stopped. Acknowledged data is safe.
-    Deadline,
+    DeadlineExceeded,
 }
 
 impl Exit {
     /// Each exit code and its description, as in `docs/runbook/node.md`. In addition, the store exits with 70
     /// if a sync fails.
     pub const ALL: [(Self, u8, &'static str); 5] = [
-        (Self::Stopped, 0, "success, or a clean shutdown"),
+        (Self::Success, 0, "success, or a clean shutdown"),
         (Self::Failed, 1, "the command failed, the verdict is BROKEN, or differences were found"),
         (Self::Usage, 2, "invalid command line or configuration"),
-        (Self::Deadline, 75, "the shutdown deadline passed with work in flight"),
-        (Self::Hurried, 130, "immediate shutdown after a second signal"),
+        (Self::DeadlineExceeded, 75, "the shutdown deadline passed with work in flight"),
+        (Self::Forced, 130, "immediate shutdown after a second signal"),
     ];
 
     /// The process exit code.

@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 
 use rustix::fs::Mode;
 
-use crate::settings::{FilesAt, Settings};
+use crate::settings::{FilesLocation, Settings};
 
 const GROUP_AND_OTHERS: u32 = 0o077;
 
@@ -21,7 +21,7 @@ pub(super) fn restrict_new_files() {
 }
 
 /// Gives a new file or directory that is meant for other users the mode of the inherited umask.
-pub(super) fn share(path: &Path) -> io::Result<()> {
+pub(super) fn apply_inherited_umask(path: &Path) -> io::Result<()> {
     let Some(umask) = INHERITED_UMASK.get() else { return Ok(()) };
     let found = rustix::fs::stat(path)?;
     let mode = Mode::from_raw_mode(found.st_mode);
@@ -37,12 +37,12 @@ pub(super) fn share(path: &Path) -> io::Result<()> {
     }
 }
 
-/// Creates a directory and its missing parents, and [shares](share) those that it created.
+/// Creates a directory and its missing parents, and [shares](apply_inherited_umask) those that it created.
 pub(super) fn create_shared_directory(path: &Path) -> io::Result<()> {
     let is_missing = |path: &&Path| !path.as_os_str().is_empty() && !path.exists();
     let missing: Vec<&Path> = path.ancestors().take_while(is_missing).collect();
     fs::create_dir_all(path)?;
-    missing.into_iter().try_for_each(share)
+    missing.into_iter().try_for_each(apply_inherited_umask)
 }
 
 /// Restricts what an earlier release or a restore left readable. A configured directory may hold other data, so
@@ -50,7 +50,7 @@ pub(super) fn create_shared_directory(path: &Path) -> io::Result<()> {
 pub(super) fn restrict_existing_files(settings: &Settings) {
     restrict_entries(&settings.store.directory, |name| matches!(name, "store.redb" | "store.log"));
     restrict_entries(&settings.search_directory(), holdfast_search::is_index_file);
-    if let FilesAt::Directory(uploads) = settings.files_at() {
+    if let FilesLocation::Directory(uploads) = settings.files_location() {
         restrict_entries(&uploads, |name| {
             name.len() == 2 && name.bytes().all(|byte| byte.is_ascii_hexdigit())
         });

@@ -8,31 +8,32 @@ use holdfast_base::limits;
 use parking_lot::Mutex;
 use reqwest::{Method, RequestBuilder};
 
-/// The mount point of the service account's credentials.
-const ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
+const SERVICE_ACCOUNT_DIR: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 
 /// The core API of the pod's namespace.
-pub(crate) struct Namespace {
+pub(crate) struct NamespaceClient {
     /// The CA bundle and the client built from it. Kubernetes rotates the bundle.
     client: Mutex<(Vec<u8>, reqwest::Client)>,
     url: String,
     account: PathBuf,
 }
 
-impl Namespace {
-    /// Uses the in-cluster configuration.
-    pub(crate) fn here() -> anyhow::Result<Self> {
+impl NamespaceClient {
+    pub(crate) fn in_cluster() -> anyhow::Result<Self> {
         let of = |name: &str| {
             let value = std::env::var(name).ok().filter(|value| !value.is_empty());
             value.with_context(|| format!("this is not a Kubernetes pod: {name} is missing"))
         };
         let host = of("KUBERNETES_SERVICE_HOST")?;
         let host = if host.contains(':') { format!("[{host}]") } else { host };
-        Self::at(&format!("https://{host}:{}", of("KUBERNETES_SERVICE_PORT")?), ACCOUNT.into())
+        Self::with_server(
+            &format!("https://{host}:{}", of("KUBERNETES_SERVICE_PORT")?),
+            SERVICE_ACCOUNT_DIR.into(),
+        )
     }
 
     /// Uses the API server at this URL, and the credentials in the directory `account`.
-    pub(crate) fn at(server: &str, account: PathBuf) -> anyhow::Result<Self> {
+    pub(crate) fn with_server(server: &str, account: PathBuf) -> anyhow::Result<Self> {
         let read = |name: &str| {
             let file = account.join(name);
             std::fs::read(&file).with_context(|| format!("{} is missing", file.display()))
@@ -63,6 +64,6 @@ fn client(authorities: &[u8]) -> anyhow::Result<reqwest::Client> {
         // The API server is inside the cluster, so ignore HTTPS_PROXY.
         .no_proxy()
         .tls_certs_only(reqwest::Certificate::from_pem_bundle(authorities)?)
-        .timeout(Duration::from_millis(limits::KUBERNETES_WITHIN));
+        .timeout(Duration::from_millis(limits::KUBERNETES_TIMEOUT_MS));
     Ok(client.build()?)
 }

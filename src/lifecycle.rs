@@ -8,18 +8,16 @@ use parking_lot::Mutex;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
-use crate::listeners::{Closing, ReloadableTls};
+use crate::listeners::{ReloadableTls, ShutdownTokens};
 
 /// A lifecycle phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phase {
     /// Opening the store and recovering sessions.
     Starting,
-    /// Accepting traffic.
     Ready,
     /// Finishing pending requests and accepting no new ones.
     Draining,
-    /// Everything is closed.
     Stopped,
 }
 
@@ -58,19 +56,19 @@ impl Lifecycle {
 
     /// What startup is waiting for, if anything.
     #[must_use]
-    pub fn waits_for(&self) -> Option<String> {
+    pub fn waiting_for(&self) -> Option<String> {
         self.0.waits_for.lock().clone().filter(|_| self.phase() == Phase::Starting)
     }
 
     /// Sets or clears what startup is waiting for.
-    pub fn wait_for(&self, what: Option<String>) {
+    pub fn set_waiting_for(&self, what: Option<String>) {
         *self.0.waits_for.lock() = what;
     }
 
     /// Advances to `phase`. An earlier phase is ignored.
     pub fn enter(&self, phase: Phase) {
         self.0.phase.fetch_max(phase as u8, Ordering::AcqRel);
-        holdfast_metrics::process().ready.set(i64::from(self.phase() == Phase::Ready));
+        holdfast_metrics::process().is_ready.set(i64::from(self.phase() == Phase::Ready));
         tracing::info!(phase = %self.phase(), "lifecycle phase changed");
     }
 }
@@ -94,27 +92,27 @@ impl Signals {
     }
 
     /// Waits for a stop signal, and reloads the certificates on each `SIGHUP`.
-    pub async fn stop(&mut self, certificates: &[Arc<dyn ReloadableTls>]) {
+    pub async fn wait_for_stop(&mut self, certificates: &[Arc<dyn ReloadableTls>]) {
         loop {
             tokio::select! {
                 _ = self.terminate.recv() => return,
                 _ = self.interrupt.recv() => return,
-                _ = self.hangup.recv() => reload(certificates),
+                _ = self.hangup.recv() => reload_certificates(certificates),
             }
         }
     }
 
     /// Forces an immediate shutdown on the next stop signal.
-    pub async fn second(mut self, closing: Closing, hurried: CancellationToken) {
-        self.stop(&[]).await;
+    pub async fn force_on_next_stop(mut self, closing: ShutdownTokens, hurried: CancellationToken) {
+        self.wait_for_stop(&[]).await;
         hurried.cancel();
-        closing.gently.cancel();
-        closing.now.cancel();
+        closing.graceful.cancel();
+        closing.forced.cancel();
     }
 }
 
 /// Reloads changed certificates. An invalid one leaves the previous one in use.
-pub fn reload(certificates: &[Arc<dyn ReloadableTls>]) {
+pub fn reload_certificates(certificates: &[Arc<dyn ReloadableTls>]) {
     for tls in certificates {
         match tls.reload() {
             Ok(true) => tracing::info!("loaded a new TLS certificate"),

@@ -15,7 +15,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> ExitCode {
     #[cfg(all(target_os = "linux", target_env = "gnu"))]
     if cfg!(target_feature = "crt-static") {
-        resolver::use_built_in_services();
+        resolver::use_built_in_lookups();
     }
     let installed = rustls::crypto::aws_lc_rs::default_provider().install_default();
     debug_assert!(installed.is_ok(), "expected no crypto provider before main");
@@ -25,5 +25,5 @@ fn main() -> ExitCode {
         eprintln!("holdfast: panic at {location}");
         tracing::error!(error = %location, "a task panicked");
     }));
-    cli::run(Cli::parse().command, holdfast::startup::build)
+    cli::run(Cli::parse().command, holdfast::startup::builder_for)
 }

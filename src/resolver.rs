@@ -5,7 +5,7 @@ use std::ffi::{c_char, c_int};
 /// Restricts lookups to `/etc/hosts` and DNS, which glibc has built in from version 2.34 on. Any other service in
 /// `nsswitch.conf` would load a module that was built for the host's glibc, and can crash the process.
 #[expect(unsafe_code, reason = "glibc offers this only as a C function")]
-pub fn use_built_in_services() {
+pub fn use_built_in_lookups() {
     unsafe extern "C" {
         fn __nss_configure_lookup(database: *const c_char, services: *const c_char) -> c_int;
     }

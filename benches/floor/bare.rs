@@ -8,20 +8,19 @@ use anyhow::Result;
 use bytes::Bytes;
 use tokio::task::JoinSet;
 
-use crate::insert::Insert;
-use crate::spread::Spread;
+use crate::insert::Statements;
+use crate::spread::Latencies;
 
-/// The request that is repeated.
 #[derive(Clone)]
 struct Request {
-    insert: Arc<Insert>,
+    insert: Arc<Statements>,
     /// The body to insert, or `None` for a fence check.
     body: Option<Bytes>,
 }
 
 /// Runs inserts for `seconds`, then runs fence checks for the same duration, and prints the results as JSON.
 pub async fn run(points: &str, concurrency: u64, seconds: u64, bytes: usize) -> Result<()> {
-    let insert = Insert::open(points).await?;
+    let insert = Statements::open(points).await?;
     let time = Duration::from_secs(seconds);
     let body = Some(Bytes::from(vec![b'x'; bytes + 60]));
     let write = Request { insert: Arc::clone(&insert), body };
@@ -29,43 +28,43 @@ pub async fn run(points: &str, concurrency: u64, seconds: u64, bytes: usize) -> 
     write.measure(concurrency, Duration::from_secs(2)).await?;
     let writes = write.measure(concurrency, time).await?;
     let fence_checks = Request { insert, body: None }.measure(concurrency, time).await?;
-    println!("{}", serde_json::json!({ "write": writes.json(time), "look": fence_checks.json(time) }));
+    println!("{}", serde_json::json!({ "write": writes.to_json(time), "look": fence_checks.to_json(time) }));
     Ok(())
 }
 
 impl Request {
     async fn once(&self, task: u64, number: u64) -> Result<()> {
         match &self.body {
-            Some(body) => self.insert.store(&task.to_be_bytes(), number, body).await,
+            Some(body) => self.insert.insert_row(&task.to_be_bytes(), number, body).await,
             None => self.insert.check_fence().await,
         }
     }
 
     #[expect(clippy::disallowed_methods, reason = "a benchmark uses real time and tasks")]
-    async fn measure(&self, concurrency: u64, time: Duration) -> Result<Spread> {
+    async fn measure(&self, concurrency: u64, time: Duration) -> Result<Latencies> {
         let began = Instant::now();
         let mut tasks = JoinSet::new();
         for task in 0..concurrency {
             let request = self.clone();
             tasks.spawn(async move { request.repeat(task, began, time).await });
         }
-        let mut total = Spread::new();
+        let mut total = Latencies::new();
         while let Some(spread) = tasks.join_next().await {
-            total.add(&spread??);
+            total.merge(&spread??);
         }
         Ok(total)
     }
 
     #[expect(clippy::disallowed_methods, reason = "a benchmark uses real time and tasks")]
-    async fn repeat(&self, task: u64, began: Instant, time: Duration) -> Result<Spread> {
-        let mut spread = Spread::new();
+    async fn repeat(&self, task: u64, began: Instant, time: Duration) -> Result<Latencies> {
+        let mut spread = Latencies::new();
         for number in 0.. {
             let sent = Instant::now();
             if sent > began + time {
                 break;
             }
             self.once(task, number).await?;
-            spread.note(sent.elapsed());
+            spread.record(sent.elapsed());
         }
         Ok(spread)
     }

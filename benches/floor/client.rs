@@ -12,9 +12,8 @@ use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::tungstenite::client::IntoClientRequest as _;
 use tokio_tungstenite::{WebSocketStream, client_async};
 
-use crate::spread::Spread;
+use crate::spread::Latencies;
 
-/// How long the customers send messages before the measurement starts.
 const WARM_UP: Duration = Duration::from_secs(2);
 
 #[derive(Deserialize)]
@@ -42,16 +41,16 @@ pub async fn run(url: &str, sessions: u64, seconds: u64, bytes: usize) -> Result
     let mut tasks = JoinSet::new();
     for customer in customers {
         let text = "x".repeat(bytes);
-        tasks.spawn(async move { converse(customer, &text, began, time).await });
+        tasks.spawn(async move { send_messages(customer, &text, began, time).await });
     }
-    let mut total = Spread::new();
+    let mut total = Latencies::new();
     let mut sends = 0;
     while let Some(done) = tasks.join_next().await {
         let (spread, count) = done??;
-        total.add(&spread);
+        total.merge(&spread);
         sends += count;
     }
-    let mut result = total.json(time);
+    let mut result = total.to_json(time);
     result["sends"] = sends.into();
     println!("{result}");
     Ok(())
@@ -77,13 +76,13 @@ async fn open_session(url: &str, number: u64) -> Result<WebSocketStream<TcpStrea
 #[expect(clippy::disallowed_methods, reason = "a benchmark uses real time and tasks")]
 /// Sends messages until the time is up. Returns the latencies that were measured after the warm-up, and the
 /// total number of messages sent.
-async fn converse(
+async fn send_messages(
     mut socket: WebSocketStream<TcpStream>,
     text: &str,
     began: Instant,
     time: Duration,
-) -> Result<(Spread, u64)> {
-    let mut spread = Spread::new();
+) -> Result<(Latencies, u64)> {
+    let mut spread = Latencies::new();
     let mut number = 0_u64;
     loop {
         let sent = Instant::now();
@@ -95,7 +94,7 @@ async fn converse(
         socket.send(Message::text(frame)).await?;
         acknowledged(&mut socket).await?;
         if sent > began {
-            spread.note(sent.elapsed());
+            spread.record(sent.elapsed());
         }
         number += 1;
     }

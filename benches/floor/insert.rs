@@ -13,14 +13,13 @@ use scylla::statement::prepared::PreparedStatement;
 /// The baseline's keyspace, which is removed together with the benchmark's Cassandra cluster.
 const KEYSPACE: &str = "holdfast_floor";
 
-/// A driver session with the prepared insert and fence check.
-pub struct Insert {
+pub struct Statements {
     session: Session,
     insert: PreparedStatement,
     fence_check: PreparedStatement,
 }
 
-impl Insert {
+impl Statements {
     /// Connects and creates the two tables. The replication factor is 3 if there are at least three servers.
     pub async fn open(points: &str) -> Result<Arc<Self>> {
         let points: Vec<&str> = points.split(',').collect();
@@ -53,8 +52,7 @@ impl Insert {
         Ok(Arc::new(Self { session, insert, fence_check }))
     }
 
-    /// Stores one row.
-    pub async fn store(&self, partition: &[u8], number: u64, body: &Bytes) -> Result<()> {
+    pub async fn insert_row(&self, partition: &[u8], number: u64, body: &Bytes) -> Result<()> {
         self.session.execute_unpaged(&self.insert, (partition, &number.to_be_bytes()[..], &body[..])).await?;
         Ok(())
     }

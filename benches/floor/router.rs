@@ -17,15 +17,14 @@ use holdfast_shard_api::{
 };
 use parking_lot::Mutex;
 
-use crate::insert::Insert;
+use crate::insert::Statements;
 
-/// A configuration with a single service.
-const CENTER: &str = "[unit.floor]\ntitle = \"Floor\"\n\n[queue.floor]\nunit = \"floor\"\n\n[service.default]\nunit = \
+const CENTER_TOML: &str = "[unit.floor]\ntitle = \"Floor\"\n\n[queue.floor]\nunit = \"floor\"\n\n[service.default]\nunit = \
                       \"floor\"\nqueue = \"floor\"\n";
 
 /// Keeps each session's followers and latest event number in memory.
-pub struct Floor {
-    insert: Arc<Insert>,
+pub struct BaselineRouter {
+    insert: Arc<Statements>,
     center: Arc<Center>,
     runtime: Arc<dyn Runtime>,
     sessions: Mutex<HashMap<SessionId, Session>>,
@@ -37,16 +36,14 @@ struct Session {
     followers: Vec<Mailbox>,
 }
 
-impl Floor {
-    /// Creates a router that uses `insert` to store messages.
-    pub fn new(insert: Arc<Insert>, runtime: Arc<dyn Runtime>) -> anyhow::Result<Arc<Self>> {
-        let center = parse(&[Source { name: "floor", text: CENTER }]);
+impl BaselineRouter {
+    pub fn new(insert: Arc<Statements>, runtime: Arc<dyn Runtime>) -> anyhow::Result<Arc<Self>> {
+        let center = parse(&[Source { name: "floor", text: CENTER_TOML }]);
         let center = center.map_err(|problems| anyhow::anyhow!("{problems:?}"))?;
         Ok(Arc::new(Self { insert, center: Arc::new(center), runtime, sessions: Mutex::default() }))
     }
 
-    /// Builds the session's next event, and returns it with the session's followers.
-    fn next(&self, session: SessionId, request: ActRequest) -> (Event, Vec<Mailbox>) {
+    fn next_event(&self, session: SessionId, request: ActRequest) -> (Event, Vec<Mailbox>) {
         let mut sessions = self.sessions.lock();
         let known = sessions.entry(session).or_default();
         known.last += 1;
@@ -57,24 +54,36 @@ impl Floor {
         let seq = Seq(known.last);
         let at = self.runtime.now();
         let what = EventKind::message(text);
-        let event =
-            Event { seq, at, by: request.by, audience: Audience::All, id: Some(request.id), masked: 0, what };
+        let event = Event {
+            seq,
+            at,
+            by: request.by,
+            audience: Audience::All,
+            request_id: Some(request.id),
+            masked_count: 0,
+            what,
+        };
         (event, known.followers.clone())
     }
 }
 
 /// Inserts the event, and then delivers it to the followers.
 async fn store(
-    insert: &Insert,
+    insert: &Statements,
     session: SessionId,
     (event, followers): (Event, Vec<Mailbox>),
 ) -> Result<Receipt, RequestError> {
     let mut body = Vec::with_capacity(160);
     stored::encode_event(&event, &mut body);
-    let stored = insert.store(&session.0, event.seq.0, &Bytes::from(body)).await;
+    let stored = insert.insert_row(&session.0, event.seq.0, &Bytes::from(body)).await;
     stored.map_err(|_| RequestError::Unknown)?;
-    let receipt =
-        Receipt { seq: event.seq, at: event.at, repeated: false, party: Some(PartyId(1)), masked: 0 };
+    let receipt = Receipt {
+        seq: event.seq,
+        at: event.at,
+        is_duplicate: false,
+        added_party: Some(PartyId(1)),
+        masked_count: 0,
+    };
     let event = Arc::new(event);
     for follower in followers {
         follower.put(Delivery::Event { session, event: Arc::clone(&event) });
@@ -82,7 +91,7 @@ async fn store(
     Ok(receipt)
 }
 
-impl SessionRouter for Floor {
+impl SessionRouter for BaselineRouter {
     fn center(&self) -> Arc<Center> {
         Arc::clone(&self.center)
     }
@@ -91,13 +100,14 @@ impl SessionRouter for Floor {
         match request {
             Request::Change { session, request: act_request, .. } => {
                 let insert = Arc::clone(&self.insert);
-                let next = self.next(session, act_request);
+                let next = self.next_event(session, act_request);
                 Box::pin(async move { store(&insert, session, next).await.map(Response::Receipt) })
             }
             Request::Page { session, .. } => {
                 let next = Seq(self.sessions.lock().get(&session).map_or(0, |known| known.last));
                 let phase = holdfast_domain::session::Phase::Online;
-                let page = EventPage { events: Vec::new(), next, more: false, phase, voices: Vec::new() };
+                let page =
+                    EventPage { events: Vec::new(), next, has_more: false, phase, parties: Vec::new() };
                 Box::pin(std::future::ready(Ok(Response::Page(page))))
             }
             _ => Box::pin(std::future::ready(Err(RequestError::Closing))),
@@ -112,10 +122,10 @@ impl SessionRouter for Floor {
         (mailbox, tag): (Mailbox, u64),
     ) {
         let insert = Arc::clone(&self.insert);
-        let next = self.next(session, request);
+        let next = self.next_event(session, request);
         self.runtime.spawn(Box::pin(async move {
             let result = store(&insert, session, next).await;
-            mailbox.put(Delivery::Answer { tag, result });
+            mailbox.put(Delivery::ActResult { tag, result });
         }));
     }
 
@@ -134,7 +144,7 @@ impl SessionRouter for Floor {
 
     fn detach(&self, session: SessionId, to: &Mailbox) {
         if let Some(known) = self.sessions.lock().get_mut(&session) {
-            known.followers.retain(|follower| !follower.is(to));
+            known.followers.retain(|follower| !follower.is_same(to));
         }
     }
 }

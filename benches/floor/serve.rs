@@ -1,46 +1,47 @@
 //! The benchmark's baseline server. It uses the real startup code and listeners, but replaces the router with
-//! [`Floor`].
+//! [`BaselineRouter`].
 
 use std::net::SocketAddr;
 use std::sync::Arc;
 
 use anyhow::Result;
-use holdfast::assembly::{self, Build, BuiltBackend, Peering, prepare};
+use holdfast::assembly::{self, BackendBuilder, BuiltBackend, PeerSocket, create_data_directory};
 use holdfast::lifecycle::Lifecycle;
 use holdfast::settings::{Role, Settings};
-use holdfast_api::auth::creations::Bounds;
+use holdfast_api::auth::creations::CreationsPerMinute;
 use holdfast_api::auth::token::Signer;
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::{BoxFuture, SessionRouter};
 
-use crate::insert::Insert;
-use crate::router::Floor;
+use crate::insert::Statements;
+use crate::router::BaselineRouter;
 
-struct Baseline(Arc<Insert>);
+struct Baseline(Arc<Statements>);
 
-impl Build for Baseline {
+impl BackendBuilder for Baseline {
     fn build(
         self: Box<Self>,
         _settings: &Settings,
         runtime: Arc<dyn Runtime>,
-        _inside: (Lifecycle, Peering),
+        _inside: (Lifecycle, PeerSocket),
     ) -> BoxFuture<Result<BuiltBackend>> {
         Box::pin(async move {
-            let router: Arc<dyn SessionRouter> = Floor::new(self.0, Arc::clone(&runtime))?;
-            let bounds = Bounds { per_address: 0, per_node: 0 };
+            let router: Arc<dyn SessionRouter> = BaselineRouter::new(self.0, Arc::clone(&runtime))?;
+            let bounds = CreationsPerMinute { per_address: 0, per_node: 0 };
             let signer = Signer::new(&[7; 32]);
             let shared = holdfast_api::ApiState::new(
-                (router, signer),
+                router,
+                signer,
                 runtime,
                 Arc::new(|_| ()),
                 (bounds, Default::default()),
                 None,
             );
             Ok(BuiltBackend {
-                public: holdfast_api::public(shared),
-                within: None,
-                check: Arc::new(|| Ok(())),
-                part: Box::new(|| Box::pin(std::future::ready(()))),
+                public_routes: holdfast_api::public_router(shared),
+                internal: None,
+                readiness_check: Arc::new(|| Ok(())),
+                redirect_clients: Box::new(|| Box::pin(std::future::ready(()))),
                 drain: Box::new(|| Box::pin(std::future::ready(()))),
                 close: Box::new(|| Box::pin(std::future::ready(()))),
             })
@@ -56,8 +57,8 @@ pub async fn serve(directory: &str, points: &str, public: SocketAddr, ops: Socke
     settings.listen.ops.address = ops;
     // A process in the edge role opens no staff listener.
     settings.node.role = Role::Edge;
-    prepare(&settings.store.directory)?;
-    let insert = Insert::open(points).await?;
+    create_data_directory(&settings.store.directory)?;
+    let insert = Statements::open(points).await?;
     assembly::run(&settings, Box::new(Baseline(insert)), |addresses| println!("{}", addresses.public))
         .await?;
     Ok(())

@@ -6,29 +6,29 @@ use hdrhistogram::Histogram;
 
 /// The longest latency that the histogram can hold, in microseconds. Longer latencies are recorded as this
 /// value.
-const LONGEST: u64 = 60_000_000;
+const LATENCY_MICROS_MAX: u64 = 60_000_000;
 
 /// Latencies in microseconds.
-pub struct Spread(Histogram<u64>);
+pub struct Latencies(Histogram<u64>);
 
-impl Spread {
-    /// An empty histogram.
+impl Latencies {
     pub fn new() -> Self {
-        Self(Histogram::new_with_bounds(1, LONGEST, 3).expect("the histogram's bounds must be valid"))
+        Self(
+            Histogram::new_with_bounds(1, LATENCY_MICROS_MAX, 3)
+                .expect("the histogram's bounds must be valid"),
+        )
     }
 
-    /// Records one latency.
-    pub fn note(&mut self, took: Duration) {
+    pub fn record(&mut self, took: Duration) {
         self.0.saturating_record(u64::try_from(took.as_micros()).unwrap_or(u64::MAX));
     }
 
-    /// Merges another histogram into this one.
-    pub fn add(&mut self, other: &Self) {
+    pub fn merge(&mut self, other: &Self) {
         self.0.add(&other.0).expect("both histograms must have the same bounds");
     }
 
     /// The count, the rate per second, and the percentiles in milliseconds.
-    pub fn json(&self, elapsed: Duration) -> serde_json::Value {
+    pub fn to_json(&self, elapsed: Duration) -> serde_json::Value {
         let at = |quantile| self.0.value_at_quantile(quantile) as f64 / 1e3;
         serde_json::json!({
             "count": self.0.len(),

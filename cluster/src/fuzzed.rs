@@ -14,10 +14,10 @@ use crate::raft::pipes::wire;
 use crate::raft::types::SnapshotMeta;
 
 /// A fuzz target.
-pub type Reader = fn(&[u8]);
+pub type FuzzTarget = fn(&[u8]);
 
 /// The fuzz targets by name.
-pub const READERS: [(&str, Reader); 5] = [
+pub const FUZZ_TARGETS: [(&str, FuzzTarget); 5] = [
     ("raft-log", raft_log),
     ("raft-frames", |bytes| {
         // Requests and responses, then the frames that start a connection and a snapshot transfer.
@@ -28,14 +28,14 @@ pub const READERS: [(&str, Reader); 5] = [
     }),
     ("raft-snapshots", |bytes| {
         let _ = machine::decode(bytes).is_some();
-        value_of::<(SnapshotMeta, Map)>(bytes);
+        check_round_trip::<(SnapshotMeta, Map)>(bytes);
     }),
     ("ownership", ownership),
     ("links", |bytes| {
         let _ = frames::decode(BytesMut::from(bytes)).is_some();
-        value_of::<hello::Challenge>(bytes);
-        value_of::<hello::Introduction>(bytes);
-        value_of::<hello::Answer>(bytes);
+        check_round_trip::<hello::Challenge>(bytes);
+        check_round_trip::<hello::Introduction>(bytes);
+        check_round_trip::<hello::HelloResponse>(bytes);
     }),
 ];
 
@@ -46,7 +46,7 @@ fn raft_log(bytes: &[u8]) {
     if let Ok(ops) = postcard::from_bytes::<Vec<Op>>(bytes) {
         let frame = frame::encode(1, &ops).unwrap_or_default();
         let is_read =
-            matches!(frame::decode(&frame, Some(0)), frame::Found::Frame { ops: read, .. } if read == ops);
+            matches!(frame::decode(&frame, Some(0)), frame::Decoded::Frame { ops: read, .. } if read == ops);
         assert!(is_read, "the frame does not round-trip");
     }
 }
@@ -69,13 +69,13 @@ fn ownership(bytes: &[u8]) {
 
 fn frame_of<T: Serialize + DeserializeOwned>(bytes: &[u8]) {
     if let Some((_, body)) = bytes.split_first() {
-        value_of::<T>(body);
+        check_round_trip::<T>(body);
     }
     let _ = wire::decode::<T>(bytes).is_ok();
 }
 
 /// Compares encodings, because not all of these types implement `PartialEq`.
-fn value_of<T: Serialize + DeserializeOwned>(bytes: &[u8]) {
+fn check_round_trip<T: Serialize + DeserializeOwned>(bytes: &[u8]) {
     if let Ok(value) = postcard::from_bytes::<T>(bytes) {
         let once = postcard::to_vec(&value).unwrap_or_default();
         let again = postcard::from_bytes::<T>(&once).ok().and_then(|value| postcard::to_vec(&value).ok());

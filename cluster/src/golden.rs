@@ -8,12 +8,12 @@ use serde::de::DeserializeOwned;
 
 /// Checks that a value encodes to its golden line, and decodes from it.
 pub fn check<T: Serialize + DeserializeOwned + PartialEq + Debug>(file: &str, name: &str, value: &T) {
-    let stored = line(file, name, &postcard::to_vec(value).unwrap());
+    let stored = check_bytes(file, name, &postcard::to_vec(value).unwrap());
     assert_eq!(&postcard::from_bytes::<T>(&stored).unwrap(), value, "{name}");
 }
 
 /// Checks that the bytes match the named golden line.
-pub fn line(file: &str, name: &str, form: &[u8]) -> Vec<u8> {
+pub fn check_bytes(file: &str, name: &str, form: &[u8]) -> Vec<u8> {
     let written = form.iter().fold(String::new(), |mut text, byte| {
         write!(text, "{byte:02x}").unwrap();
         text

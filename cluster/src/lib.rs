@@ -50,7 +50,7 @@ mod log;
 mod raft;
 pub mod transport;
 
-pub use contract::Agreement;
-pub use facade::{BootstrapError, Cluster, Config, JoinError, MemberError, ProposeError, Status, Timing};
+pub use contract::Replica;
+pub use facade::{BootstrapError, Cluster, Config, JoinError, MembershipError, ProposeError, Status, Timing};
 pub use holdfast_ownership::{self as ownership, View};
 pub use log::{OpenError, slow_down_disk};

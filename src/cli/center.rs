@@ -7,13 +7,13 @@ use std::sync::Arc;
 
 use anyhow::{Context as _, anyhow, bail};
 use holdfast_base::limits;
-use holdfast_config::center::version::Force;
-use holdfast_config::center::{self, Center, Origin, Parsed, Problem, Source};
+use holdfast_config::center::version::ForceLevel;
+use holdfast_config::center::{self, Center, Origin, ParsedConfig, Problem, Source};
 use holdfast_config_editor::{Caller, Finding, Proposal, Review, Snapshot};
 use holdfast_text::encoding;
 
 use super::admin::consequences::{confirm_discard, warn_of_overwritten, warn_of_retention};
-use super::remote::{CONFIG, Node, block_on};
+use super::remote::{CONFIG_PATH, NodeClient, block_on};
 use super::{Apply, Diff, Export, Remote, UsageError};
 use crate::exit::Exit;
 
@@ -31,10 +31,10 @@ pub fn read_for_store(
 ) -> Result<(Center, String), Vec<String>> {
     let (center, text, warnings) = read_files(files, Origin::New)?;
     print_warnings(warnings, is_encrypted);
-    if text.len() > limits::CENTER_BYTES {
+    if text.len() > limits::CENTER_CONFIG_BYTES {
         eprintln!(
             "warning: `holdfast apply` accepts at most {} bytes, not {}",
-            limits::CENTER_BYTES,
+            limits::CENTER_CONFIG_BYTES,
             text.len()
         );
     }
@@ -51,21 +51,22 @@ pub fn read_quietly(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> 
 }
 
 /// Whether the node's store is encrypted. Returns false if the node does not respond.
-async fn has_encrypted_store(node: &Node) -> bool {
+async fn has_encrypted_store(node: &NodeClient) -> bool {
     node.get::<serde_json::Value>("/v1/admin/store", &[])
         .await
         .is_ok_and(|status| status["encrypted"] == true)
 }
 
 fn read_for_node(files: &[PathBuf], node: &Remote) -> Result<(Center, String), UsageError> {
-    let is_encrypted =
-        || block_on(async { Ok(has_encrypted_store(&Node::of(node)?).await) }).unwrap_or(false);
+    let is_encrypted = || {
+        block_on(async { Ok(has_encrypted_store(&NodeClient::from_options(node)?).await) }).unwrap_or(false)
+    };
     read_for_store(files, is_encrypted).map_err(|findings| UsageError(findings.join("\n")))
 }
 
 fn print_warnings(mut warnings: Vec<Problem>, is_encrypted: impl FnOnce() -> bool) {
-    if warnings.iter().any(|warning| warning.message == Problem::LITERAL_SECRET) && is_encrypted() {
-        warnings.retain(|warning| warning.message != Problem::LITERAL_SECRET);
+    if warnings.iter().any(|warning| warning.message == Problem::LITERAL_SECRET_WARNING) && is_encrypted() {
+        warnings.retain(|warning| warning.message != Problem::LITERAL_SECRET_WARNING);
     }
     warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
 }
@@ -77,7 +78,7 @@ fn read_files(files: &[PathBuf], origin: Origin) -> Read {
     let mut unread = Vec::new();
     for file in files {
         let name = file.display().to_string();
-        match std::fs::read(file).map(|bytes| encoding::text(&bytes)) {
+        match std::fs::read(file).map(|bytes| encoding::decode(&bytes)) {
             Ok(Ok(text)) => texts.push((name, text)),
             Ok(Err(why)) => unread.push(format!("{name}:{}: {}", why.line, why.problem)),
             Err(error) => unread.push(format!("{name}: cannot be read: {error}")),
@@ -96,7 +97,7 @@ fn read_files(files: &[PathBuf], origin: Origin) -> Read {
 
 fn parse(texts: &[(String, String)], origin: Origin) -> Read {
     let sources: Vec<Source<'_>> = texts.iter().map(|(name, text)| Source { name, text }).collect();
-    let Parsed { center, texts: mut plain, warnings, .. } = center::read(&sources, origin)
+    let ParsedConfig { center, texts: mut plain, warnings, .. } = center::read(&sources, origin)
         .map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<String>>())?;
     // A single file keeps its comments. Several files are combined in the canonical form.
     let text = plain.pop().filter(|_| plain.is_empty()).unwrap_or_else(|| center::export(&center));
@@ -118,12 +119,14 @@ fn check_rollback(version: u64, text: String, is_encrypted: bool) -> Result<(Cen
 }
 
 /// The text that rolls `active` back to `old`, as the console does it.
-fn roll_back(old: &str, active: &str) -> anyhow::Result<String> {
+fn rollback_text(old: &str, active: &str) -> anyhow::Result<String> {
     let parse = |text| Snapshot::parse(text).map_err(|line| anyhow!("this release cannot read line {line}"));
     let rollback = Proposal::Rollback(Arc::new(parse(old)?));
-    let Review { report, result } = rollback.review(&parse(active)?, &Caller::Key(String::new()));
+    let Review { report, new_version: result } =
+        rollback.review(&parse(active)?, &Caller::ApiKey(String::new()));
     let describe = |Finding { path, message, .. }: &Finding| format!("{path}: {message}");
-    let warnings = report.warnings.iter().filter(|warning| warning.message != Problem::LITERAL_SECRET);
+    let warnings =
+        report.warnings.iter().filter(|warning| warning.message != Problem::LITERAL_SECRET_WARNING);
     warnings.for_each(|warning| eprintln!("warning: {}", describe(warning)));
     let errors: Vec<_> = report.errors.iter().map(describe).collect();
     Ok(result.ok_or_else(|| UsageError(errors.join("\n")))?.text().to_owned())
@@ -131,52 +134,52 @@ fn roll_back(old: &str, active: &str) -> anyhow::Result<String> {
 
 /// Runs `apply`, which activates either the given files or an earlier version.
 pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
-    let node = Node::of(&options.node)?;
+    let node = NodeClient::from_options(&options.node)?;
     let files = match options.version {
         None => Some(read_for_node(&options.files, &options.node)?),
         Some(_) => None,
     };
     block_on(async {
-        let (current, active) = node.fetch(CONFIG, None).await?;
+        let (current, active) = node.fetch(CONFIG_PATH, None).await?;
         let base = options.base.unwrap_or(current);
         let (center, text) = match files {
             Some(read) => read,
             None => {
-                let (version, text) = node.fetch(CONFIG, options.version).await?;
+                let (version, text) = node.fetch(CONFIG_PATH, options.version).await?;
                 let (center, text) = check_rollback(version, text, has_encrypted_store(&node).await)?;
-                (center, roll_back(&text, &active)?)
+                (center, rollback_text(&text, &active)?)
             }
         };
         warn_of_retention(&node, &center, &text).await;
-        let send = async |force: Force| {
-            node.apply(&format!("{CONFIG}?force={}", force.name()), base, text.clone()).await
+        let send = async |force: ForceLevel| {
+            node.apply(&format!("{CONFIG_PATH}?force={}", force.name()), base, text.clone()).await
         };
         let force = match (options.force, options.yes) {
-            (true, _) => Force::All,
-            (false, true) => Force::Changes,
-            (false, false) => Force::Nothing,
+            (true, _) => ForceLevel::All,
+            (false, true) => ForceLevel::DiscardChanges,
+            (false, false) => ForceLevel::Nothing,
         };
         let version = match send(force).await {
             Ok(version) => version,
             Err(error) => {
                 confirm_discard(error)?;
-                send(Force::Changes).await?
+                send(ForceLevel::DiscardChanges).await?
             }
         };
         println!("version {version} is active");
         if options.base.is_none() {
             warn_of_overwritten(&node, version).await;
         }
-        Ok(Exit::Stopped)
+        Ok(Exit::Success)
     })
 }
 
 /// Runs `diff`, which prints the changes that `apply` would make.
 pub fn diff(options: &Diff) -> anyhow::Result<Exit> {
-    let node = Node::of(&options.node)?;
+    let node = NodeClient::from_options(&options.node)?;
     let (new, new_text) = read_for_node(&options.files, &options.node)?;
     let (version, text) = block_on(async {
-        let active = node.fetch(CONFIG, None).await?;
+        let active = node.fetch(CONFIG_PATH, None).await?;
         warn_of_retention(&node, &new, &new_text).await;
         Ok(active)
     })?;
@@ -192,19 +195,19 @@ pub fn diff(options: &Diff) -> anyhow::Result<Exit> {
     }
     if changes.is_empty() {
         println!("no differences to version {version}");
-        return Ok(Exit::Stopped);
+        return Ok(Exit::Success);
     }
     Ok(Exit::Failed)
 }
 
 /// Runs `export`, which prints one version of the configuration.
 pub fn export(options: &Export) -> anyhow::Result<Exit> {
-    let node = Node::of(&options.node)?;
-    let (version, text) = block_on(node.fetch(CONFIG, options.version))?;
+    let node = NodeClient::from_options(&options.node)?;
+    let (version, text) = block_on(node.fetch(CONFIG_PATH, options.version))?;
     if text.is_empty() {
         bail!("the node has no configuration yet");
     }
     eprintln!("version {version}");
     print!("{text}");
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }

@@ -10,9 +10,9 @@ use holdfast_runtime::{Runtime, SystemRuntime};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::Remote;
-use super::remote::{Node, block_on};
+use super::remote::{NodeClient, block_on};
 use crate::exit::Exit;
-use crate::ops::channels::{CheckRequest, Checked, TestProgress, TestRequest, WebhookSetup};
+use crate::ops::channels::{AccountCheck, CheckRequest, TestProgress, TestRequest, WebhookSetup};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// Time for the provider to accept the reply, and again for its receipt.
@@ -51,12 +51,10 @@ pub struct Try {
     node: Remote,
 }
 
-/// One run of the command.
-struct Trial {
-    node: Node,
+struct ChannelTrial {
+    node: NodeClient,
     runtime: Arc<dyn Runtime>,
-    /// The channel's path on the ops listener.
-    path: String,
+    ops_path: String,
     has_failed: bool,
 }
 
@@ -64,21 +62,21 @@ struct Trial {
 pub fn run(Command::Try(options): &Command) -> anyhow::Result<Exit> {
     block_on(async {
         let path = format!("/channels/{}", utf8_percent_encode(&options.name, NON_ALPHANUMERIC));
-        let mut trial = Trial {
-            node: Node::of(&options.node)?,
+        let mut trial = ChannelTrial {
+            node: NodeClient::from_options(&options.node)?,
             runtime: SystemRuntime::start(),
-            path,
+            ops_path: path,
             has_failed: false,
         };
         let checked = trial.check(options).await?;
         if checked.is_usable && options.wait > 0 {
             trial.exchange(&checked, Duration::from_secs(options.wait)).await?;
         }
-        Ok(if trial.has_failed { Exit::Failed } else { Exit::Stopped })
+        Ok(if trial.has_failed { Exit::Failed } else { Exit::Success })
     })
 }
 
-impl Trial {
+impl ChannelTrial {
     fn report(&mut self, text: &str, fix: Option<&str>) {
         self.has_failed |= fix.is_some();
         match fix {
@@ -87,9 +85,9 @@ impl Trial {
         }
     }
 
-    async fn check(&mut self, options: &Try) -> anyhow::Result<Checked> {
+    async fn check(&mut self, options: &Try) -> anyhow::Result<AccountCheck> {
         let request = CheckRequest { register: options.register };
-        let mut checked: Checked = self.node.post(&format!("{}/check", self.path), &request).await?;
+        let mut checked: AccountCheck = self.node.post(&format!("{}/check", self.ops_path), &request).await?;
         checked.probe_webhook().await;
         checked.findings.iter().for_each(|(text, fix)| self.report(text, fix.as_deref()));
         checked.webhook.iter().for_each(print_setup);
@@ -97,7 +95,7 @@ impl Trial {
         Ok(checked)
     }
 
-    async fn exchange(&mut self, checked: &Checked, wait: Duration) -> anyhow::Result<()> {
+    async fn exchange(&mut self, checked: &AccountCheck, wait: Duration) -> anyhow::Result<()> {
         let mut request = TestRequest { phrase: test_phrase(self.runtime.random()), since: None };
         request.since = Some(self.poll(&request, Duration::ZERO, |_| true).await?.now);
         println!("\nSend this message to the channel within {} seconds: {}", wait.as_secs(), request.phrase);
@@ -132,10 +130,10 @@ impl Trial {
         limit: Duration,
         is_done: impl Fn(&TestProgress) -> bool,
     ) -> anyhow::Result<TestProgress> {
-        let clock = || Duration::from_nanos(self.runtime.monotonic());
+        let clock = || Duration::from_nanos(self.runtime.monotonic_nanos());
         let deadline = clock() + limit;
         loop {
-            let progress: TestProgress = self.node.post(&format!("{}/test", self.path), request).await?;
+            let progress: TestProgress = self.node.post(&format!("{}/test", self.ops_path), request).await?;
             if is_done(&progress) || clock() >= deadline {
                 return Ok(progress);
             }
@@ -152,7 +150,7 @@ fn print_setup(webhook: &WebhookSetup) {
     }
 }
 
-fn templates_as_toml(channel: &str, checked: &Checked) -> String {
+fn templates_as_toml(channel: &str, checked: &AccountCheck) -> String {
     let mut toml = String::new();
     for TemplateTable { key, name, language, text, parameters, header } in checked.template_tables() {
         let [channel, key] = [channel, &key].map(toml_edit::Key::new);

@@ -10,7 +10,7 @@ pub use holdfast_sample_data::DEMO_CENTER as CENTER;
 use crate::addresses::Addresses;
 
 /// Standard responses of the demo.
-pub const RESPONSES: &str = include_str!("../../config/demo-responses.toml");
+pub const DEMO_RESPONSES: &str = include_str!("../../config/demo-responses.toml");
 
 /// The options of `serve` that generate history.
 #[derive(Clone, Debug, Default, Args)]
@@ -41,10 +41,9 @@ fn parse_time(text: &str) -> Result<Time, &'static str> {
 
 /// The initial data of a node. Only `Center` also changes a store that has a configuration.
 #[derive(Clone, Debug)]
-pub enum Initial {
+pub enum InitialData {
     /// The text of a contact center configuration, or `None` if there is nothing to write.
     Center(Option<String>),
-    /// The demo.
     Demo,
     /// Generated history, and the matching configuration.
     Sample(SampleOptions),
@@ -64,7 +63,7 @@ pub fn private_password() -> Option<String> {
 
 /// The demo's configuration. A trial adds an admin's API key, and encrypts authenticator secrets.
 #[must_use]
-pub fn center() -> String {
+pub fn center_text() -> String {
     let Ok(hash) = std::env::var("HOLDFAST_DEMO_KEY_SHA256") else { return CENTER.to_owned() };
     let hash = toml::Value::from(hash);
     let text = CENTER.replacen("[accounts]\n", "[accounts]\nencryption_key = \"file:accounts-key\"\n", 1);

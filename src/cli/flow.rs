@@ -7,7 +7,7 @@ use anyhow::Context as _;
 use clap::Subcommand;
 use holdfast_config::center::Center;
 use holdfast_dry_run::scenes::play;
-use holdfast_dry_run::scenes::scene::{self, Line, Scene, What};
+use holdfast_dry_run::scenes::scene::{self, Line, LineContent, Scene};
 use holdfast_text::encoding;
 
 use super::UsageError;
@@ -55,17 +55,17 @@ pub fn run(command: Flow) -> anyhow::Result<Exit> {
     let mut played = 0;
     for file in scene_files(&scenes)? {
         let bytes = std::fs::read(&file).with_context(|| file.display().to_string())?;
-        let text = encoding::text(&bytes)
+        let text = encoding::decode(&bytes)
             .map_err(|why| UsageError(format!("{}:{}: {}", file.display(), why.line, why.problem)))?;
         let mut all = scene::read(&text).map_err(|why| UsageError(format!("{}:{why}", file.display())))?;
         for scene in &mut all {
             let done =
                 play::play(&center, scene).map_err(|why| UsageError(format!("{}:{why}", file.display())))?;
-            reached.extend(done.steps);
+            reached.extend(done.entered_steps);
             played += 1;
             if write {
                 scene.lines = done.lines;
-            } else if let Some(difference) = difference(scene, &done.lines) {
+            } else if let Some(difference) = first_difference(scene, &done.lines) {
                 differ += 1;
                 println!("{}: {}\n{difference}", file.display(), scene.title);
             }
@@ -81,7 +81,7 @@ pub fn run(command: Flow) -> anyhow::Result<Exit> {
     let missed = missed(&center, &reached);
     println!("{played} scenes, {differ} differ; steps not covered: {}", missed.len());
     missed.iter().for_each(|(flow, step)| println!("  {flow}.{step}"));
-    Ok(if differ == 0 { Exit::Stopped } else { Exit::Failed })
+    Ok(if differ == 0 { Exit::Success } else { Exit::Failed })
 }
 
 /// Lists the scene files. Each directory in `paths` is replaced with the `*.scene` files that it contains.
@@ -114,22 +114,21 @@ fn missed(center: &Center, reached: &BTreeSet<(String, String)>) -> Vec<(String,
     steps.filter(|step| !reached.contains(step)).collect()
 }
 
-/// Describes the first line at which the actual events differ from the scene.
-fn difference(scene: &Scene, actual: &[Line]) -> Option<String> {
+fn first_difference(scene: &Scene, actual: &[Line]) -> Option<String> {
     let mut at = 0;
     let mut times = Vec::new();
     for line in &scene.lines {
-        at = line.at.unwrap_or(at);
+        at = line.at_ms.unwrap_or(at);
         times.push(at);
     }
     let wanted = scene.lines.iter().zip(times);
     let mut found = actual.iter();
     for (line, at) in wanted {
         let next = found.next();
-        let same = next.is_some_and(|next| next.what == line.what && next.at == Some(at));
+        let same = next.is_some_and(|next| next.what == line.what && next.at_ms == Some(at));
         if !same {
             let actual = next.map_or_else(|| "nothing more".to_owned(), format_line);
-            let expected = format_line(&Line { at: Some(at), ..line.clone() });
+            let expected = format_line(&Line { at_ms: Some(at), ..line.clone() });
             return Some(format!("  line {}: expected {expected}\n  but got {actual}", line.number));
         }
     }
@@ -137,10 +136,10 @@ fn difference(scene: &Scene, actual: &[Line]) -> Option<String> {
 }
 
 fn format_line(line: &Line) -> String {
-    let seconds = line.at.unwrap_or_default() / 1_000;
+    let seconds = line.at_ms.unwrap_or_default() / 1_000;
     let (sign, what) = match &line.what {
-        What::Given(what) => ("", what),
-        What::Seen(what) => ("> ", what),
+        LineContent::Action(what) => ("", what),
+        LineContent::Output(what) => ("> ", what),
     };
     format!("{}:{:02} {sign}{what}", seconds / 60, seconds % 60)
 }

@@ -7,11 +7,11 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use clap::{Args, Subcommand};
 use holdfast_base::types::synthetic;
-use holdfast_config::center::{Center, Service, meant};
+use holdfast_config::center::{Center, Service, find_by_typed_name};
 use holdfast_runtime::SystemRuntime;
 use holdfast_text::encoding;
-use holdfast_text::masking::{DEFAULT, Masked, Masks};
-use holdfast_text::normalize::hint;
+use holdfast_text::masking::{DEFAULT_RULES, Masked, Masks};
+use holdfast_text::normalize::did_you_mean;
 
 use super::{UsageError, center};
 use crate::exit::Exit;
@@ -62,22 +62,22 @@ pub fn run(Mask::Test(options): &Mask) -> anyhow::Result<Exit> {
     let text = read(&options.file)?;
     let expected = options.expect.as_deref().map(read).transpose()?;
     let clock = SystemRuntime::start();
-    let began = clock.monotonic();
-    let shown: Vec<Masked<'_>> = text.lines().map(|line| masks.hide(line)).collect();
-    let spent = clock.monotonic() - began;
-    for (at, masked) in shown.iter().enumerate().filter(|(_, masked)| !masked.hits.is_empty()) {
-        let rules: Vec<&str> = masked.hits.iter().map(|rule| masks.name(*rule)).collect();
+    let began = clock.monotonic_nanos();
+    let shown: Vec<Masked<'_>> = text.lines().map(|line| masks.mask(line)).collect();
+    let spent = clock.monotonic_nanos() - began;
+    for (at, masked) in shown.iter().enumerate().filter(|(_, masked)| !masked.matched_rules.is_empty()) {
+        let rules: Vec<&str> = masked.matched_rules.iter().map(|rule| masks.rule_name(*rule)).collect();
         eprintln!("line {}: {}", at + 1, rules.join(", "));
     }
     eprintln!("{}", summary(&masks, &shown, spent));
     let lines = shown.iter().map(|masked| masked.text.as_ref());
     if let Some(expected) = expected {
-        return Ok(if differences(lines, &expected) == 0 { Exit::Stopped } else { Exit::Failed });
+        return Ok(if print_differences(lines, &expected) == 0 { Exit::Success } else { Exit::Failed });
     }
     let mut out = std::io::BufWriter::new(std::io::stdout().lock());
     // Ignore write errors, because a reader such as `head` may close the pipe early.
     let _ = lines.into_iter().try_for_each(|line| writeln!(out, "{line}")).and_then(|()| out.flush());
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 fn read(file: &Path) -> anyhow::Result<String> {
@@ -88,25 +88,30 @@ fn read(file: &Path) -> anyhow::Result<String> {
     };
     let name = file.display();
     let bytes = bytes.with_context(|| format!("cannot read {name}"))?;
-    encoding::text(&bytes).map_err(|why| UsageError(format!("{name}:{}: {}", why.line, why.problem)).into())
+    encoding::decode(&bytes).map_err(|why| UsageError(format!("{name}:{}: {}", why.line, why.problem)).into())
 }
 
 fn masks(options: &Test) -> anyhow::Result<Masks> {
     if options.center.is_empty() {
-        return Ok(Masks::new(DEFAULT, |_| None));
+        return Ok(Masks::new(DEFAULT_RULES, |_| None));
     }
     let (center, _) = center::read(&options.center).map_err(|findings| UsageError(findings.join("\n")))?;
     Ok(center.masks_of(service(&center, options.service.as_deref())?))
 }
 
 fn service<'a>(center: &'a Center, named: Option<&str>) -> Result<&'a Service, UsageError> {
-    let real = center.services.iter().filter(|(_, service)| !synthetic::is_name(&service.unit));
+    let real = center.services.iter().filter(|(_, service)| !synthetic::is_test_name(&service.unit));
     let known: Vec<&str> = real.map(|(name, _)| name.as_str()).collect();
     let available = format!("services: {}", known.join(", "));
     match (named, &known[..]) {
-        (Some(name), _) => meant(&center.services, name).map(|(_, service)| service).ok_or_else(|| {
-            UsageError(format!("unknown service `{name}`{} ({available})", hint(name, known.iter().copied())))
-        }),
+        (Some(name), _) => {
+            find_by_typed_name(&center.services, name).map(|(_, service)| service).ok_or_else(|| {
+                UsageError(format!(
+                    "unknown service `{name}`{} ({available})",
+                    did_you_mean(name, known.iter().copied())
+                ))
+            })
+        }
         (None, [only]) => Ok(&center.services[*only]),
         (None, _) => Err(UsageError(format!("--service is required ({available})"))),
     }
@@ -114,8 +119,8 @@ fn service<'a>(center: &'a Center, named: Option<&str>) -> Result<&'a Service, U
 
 fn summary(masks: &Masks, shown: &[Masked<'_>], nanos: u64) -> String {
     let mut times: BTreeMap<&str, usize> = BTreeMap::new();
-    for rule in shown.iter().flat_map(|masked| &masked.hits) {
-        *times.entry(masks.name(*rule)).or_default() += 1;
+    for rule in shown.iter().flat_map(|masked| &masked.matched_rules) {
+        *times.entry(masks.rule_name(*rule)).or_default() += 1;
     }
     let times: Vec<String> = times.iter().map(|(rule, times)| format!("{rule} {times}")).collect();
     let found = if times.is_empty() { "no matches".to_owned() } else { times.join(", ") };
@@ -124,7 +129,7 @@ fn summary(masks: &Masks, shown: &[Masked<'_>], nanos: u64) -> String {
 }
 
 /// Prints each line that differs from the expected line, and returns how many lines differ.
-fn differences<'a>(mut lines: impl Iterator<Item = &'a str>, expected: &str) -> usize {
+fn print_differences<'a>(mut lines: impl Iterator<Item = &'a str>, expected: &str) -> usize {
     let mut expected = expected.lines();
     let mut at = 0;
     let mut wrong = 0;

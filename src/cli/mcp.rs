@@ -10,7 +10,7 @@ use holdfast_config::center::integrations::schema::remove_unsupported_patterns;
 use holdfast_config_store::secrets::read_secret_files;
 use holdfast_integrations::Outbound;
 use holdfast_runtime::SystemRuntime;
-use holdfast_text::normalize::{hint, is_invisible};
+use holdfast_text::normalize::{did_you_mean, is_invisible};
 use serde_json::{Value, json};
 
 use super::remote::block_on;
@@ -18,7 +18,7 @@ use super::{UsageError, center};
 use crate::exit::Exit;
 
 /// Leaves room for a suffix within the 64 characters of an action's name.
-const NAME_CHARS: usize = 60;
+const NAME_CHARS_MAX: usize = 60;
 
 /// Subcommands of `mcp`.
 #[derive(Debug, Subcommand)]
@@ -45,8 +45,10 @@ pub fn run(Command::Tools(options): &Command) -> anyhow::Result<Exit> {
     let name = options.name.as_str();
     let (mut center, _) =
         center::read_quietly(&options.center).map_err(|findings| UsageError(findings.join("\n")))?;
-    let unknown =
-        format!("the configuration has no [mcp.{name}]{}", hint(name, center.mcp.keys().map(String::as_str)));
+    let unknown = format!(
+        "the configuration has no [mcp.{name}]{}",
+        did_you_mean(name, center.mcp.keys().map(String::as_str))
+    );
     let files =
         options.secrets.as_ref().map(|directory| read_secret_files(directory, &center.secret_files()));
     let errors = center.resolve_secrets(&files.unwrap_or_default());
@@ -71,7 +73,7 @@ pub fn run(Command::Tools(options): &Command) -> anyhow::Result<Exit> {
     for tool in &tools {
         print!("{}", table(name, &units, tool, &mut taken));
     }
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 fn table(server: &str, units: &[&str], tool: &Value, taken: &mut BTreeSet<String>) -> String {
@@ -79,7 +81,7 @@ fn table(server: &str, units: &[&str], tool: &Value, taken: &mut BTreeSet<String
     let allowed = tool_name
         .chars()
         .map(|c| if c.is_ascii_alphanumeric() || c == '-' { c.to_ascii_lowercase() } else { '_' });
-    let base: String = allowed.take(NAME_CHARS).collect();
+    let base: String = allowed.take(NAME_CHARS_MAX).collect();
     let mut names = [base.clone()].into_iter().chain((2..).map(|number| format!("{base}_{number}")));
     let name = names.find(|name| !name.is_empty() && taken.insert(name.clone())).unwrap_or_default();
     let mut schema = tool.get("inputSchema").cloned().unwrap_or_else(|| json!({ "type": "object" }));
@@ -89,7 +91,7 @@ fn table(server: &str, units: &[&str], tool: &Value, taken: &mut BTreeSet<String
     let (omitted, parameters) = (omitted.collect::<String>(), schema.to_string());
     let description = tool["description"].as_str().unwrap_or(tool_name).trim();
     let [server, tool_name, description, parameters] =
-        [server, tool_name, description, &parameters].map(visible);
+        [server, tool_name, description, &parameters].map(without_invisible);
     let claim = if tool["annotations"]["readOnlyHint"] == true {
         "    # the server says that it only reads"
     } else {
@@ -103,7 +105,7 @@ fn table(server: &str, units: &[&str], tool: &Value, taken: &mut BTreeSet<String
 }
 
 /// A TOML string without the characters that a model would read and a reviewer would not see.
-fn visible(text: &str) -> toml::Value {
+fn without_invisible(text: &str) -> toml::Value {
     let is_tag_or_selector = |c: char| matches!(c, '\u{e0000}'..='\u{e01ef}' | '\u{fe00}'..='\u{fe0f}');
     let is_hidden = |c: char| is_invisible(c) || is_tag_or_selector(c) || c.is_control() && c != '\n';
     text.replace('\t', " ").replace(is_hidden, "").into()

@@ -31,11 +31,11 @@ use holdfast_load_test::drill::{self, DrillArgs, repair};
 use holdfast_load_test::load::LoadArgs;
 
 use self::admin::secrets;
-use self::demo::{Initial, SampleOptions};
-use crate::assembly::Build;
+use self::demo::{InitialData, SampleOptions};
+use crate::assembly::BackendBuilder;
 use crate::encryption::KeyError;
 use crate::exit::Exit;
-use crate::ops::drill::hold;
+use crate::ops::drill::freeze_threads;
 use crate::settings::Role;
 
 /// A highly available contact-center chat server.
@@ -337,14 +337,14 @@ pub struct Remote {
 }
 
 /// Runs a command, and returns its exit code. `build` supplies the backend for `serve`.
-pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>) -> ExitCode {
+pub fn run(command: Command, build: impl FnOnce(Role, InitialData) -> Box<dyn BackendBuilder>) -> ExitCode {
     let done = match command {
         Command::Init(options) => admin::init::run(&options),
         Command::RenewCertificates(renewal) => renewal.run(),
         Command::Serve(options) => serve::serve(&options, build),
         Command::Config(Config::Check { config, files }) => process::check(config, &files),
-        Command::Config(Config::Keys) => process::keys(),
-        Command::Config(Config::Schema) => process::schema(),
+        Command::Config(Config::Keys) => process::print_keys(),
+        Command::Config(Config::Schema) => process::print_center_schema(),
         Command::Apply(options) => center::apply(&options),
         Command::Diff(options) => center::diff(&options),
         Command::Export(options) => center::export(&options),
@@ -368,47 +368,51 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::Store(command) => admin::store::run(command),
         Command::Doctor(options) => doctor::run(&options),
         Command::HashPassword => secrets::hash_password(),
-        Command::HashKey => secrets::hash_key(),
-        Command::Version => process::version(),
+        Command::HashKey => secrets::print_new_key(),
+        Command::Version => process::print_version(),
         Command::Chart(command) => admin::init::chart::run(&command),
         Command::Hold { node, for_ms } => return freeze(node, for_ms),
         // The tools return their own exit codes. An `Err` means that the tool could not start. Treat that
         // failure as a usage error.
         Command::Load(options) => {
-            return options.main().unwrap_or_else(|error| end(&UsageError(format!("{error:#}")).into()));
+            return options
+                .main()
+                .unwrap_or_else(|error| report_error(&UsageError(format!("{error:#}")).into()));
         }
         Command::Check(options) => {
-            return options.run().unwrap_or_else(|error| end(&UsageError(format!("{error:#}")).into()));
+            return options
+                .run()
+                .unwrap_or_else(|error| report_error(&UsageError(format!("{error:#}")).into()));
         }
-        Command::Drill(options) if options.canaries => canaries(&options),
+        Command::Drill(options) if options.canaries => print_drill_config(&options),
         Command::Drill(options) => return options.main(),
         Command::DrillClient(options) => return options.main(secrets::hash),
         Command::Mend { within_ms, command } => {
-            repair(Duration::from_millis(within_ms), &command).map(|()| Exit::Stopped)
+            repair(Duration::from_millis(within_ms), &command).map(|()| Exit::Success)
         }
-        Command::Corpus(options) => return options.run().unwrap_or_else(|error| end(&error)),
+        Command::Corpus(options) => return options.run().unwrap_or_else(|error| report_error(&error)),
     };
-    done.map_or_else(|error| end(&error), ExitCode::from)
+    done.map_or_else(|error| report_error(&error), ExitCode::from)
 }
 
 /// Prints the contact center configuration that a drill's simulated customers and agents need.
-fn canaries(options: &DrillArgs) -> anyhow::Result<Exit> {
+fn print_drill_config(options: &DrillArgs) -> anyhow::Result<Exit> {
     let password = options.password().map_err(|error| UsageError(error.to_string()))?;
-    print!("{}", drill::canaries::center(&secrets::hash(&password)?));
-    Ok(Exit::Stopped)
+    print!("{}", drill::canaries::center_config(&secrets::hash(&password)?));
+    Ok(Exit::Success)
 }
 
 /// Runs the helper process that freezes a node. `hold` already reports its error to the node on stdout, so
 /// this function prints nothing.
 fn freeze(node: i32, for_ms: u64) -> ExitCode {
-    let held = hold(node, Duration::from_millis(for_ms));
-    held.map_or_else(|_| Exit::Failed.into(), |()| Exit::Stopped.into())
+    let held = freeze_threads(node, Duration::from_millis(for_ms));
+    held.map_or_else(|_| Exit::Failed.into(), |()| Exit::Success.into())
 }
 
-/// Prints an error, and returns its exit code.
-fn end(error: &anyhow::Error) -> ExitCode {
+fn report_error(error: &anyhow::Error) -> ExitCode {
     eprintln!("holdfast: {error:#}");
-    let is_usage = error.is::<UsageError>() || matches!(error.downcast_ref(), Some(KeyError::Settings(_)));
+    let is_usage =
+        error.is::<UsageError>() || matches!(error.downcast_ref(), Some(KeyError::SettingsMismatch(_)));
     ExitCode::from(if is_usage { Exit::Usage } else { Exit::Failed })
 }
 
@@ -489,6 +493,6 @@ mod tests {
         let files = vec![root.join("flows.example.toml")];
         let scenes = vec![root.join("scenes")];
         let tried = super::flow::Flow::Test { files, scenes, write: false };
-        assert!(matches!(super::flow::run(tried).expect("the scenes must run"), Exit::Stopped));
+        assert!(matches!(super::flow::run(tried).expect("the scenes must run"), Exit::Success));
     }
 }

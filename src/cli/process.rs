@@ -13,7 +13,7 @@ use crate::settings::{Flags, KEYS, Sources, load, unknown_variables};
 
 /// Checks the settings and the given files. Prints one error per line; warnings go to stderr.
 pub fn check(config: Option<PathBuf>, files: &[PathBuf]) -> anyhow::Result<Exit> {
-    let sources = Sources::of_process(config, Flags::new());
+    let sources = Sources::with_process_env(config, Flags::new());
     let settings = load(&sources);
     let mut errors: Vec<String> =
         settings.as_ref().err().iter().flat_map(|found| &found.0).map(ToString::to_string).collect();
@@ -27,7 +27,7 @@ pub fn check(config: Option<PathBuf>, files: &[PathBuf]) -> anyhow::Result<Exit>
             eprintln!("warning: {}", unknown.finding);
         }
     }
-    let is_encrypted = || settings.as_ref().is_ok_and(|settings| settings.encryption.is_on());
+    let is_encrypted = || settings.as_ref().is_ok_and(|settings| settings.encryption.is_enabled());
     match (!files.is_empty()).then(|| center::read_for_store(files, is_encrypted)) {
         None => {}
         Some(Err(found)) => errors.extend(found),
@@ -50,7 +50,7 @@ pub fn check(config: Option<PathBuf>, files: &[PathBuf]) -> anyhow::Result<Exit>
         1 => println!("1 finding"),
         more => println!("{more} findings"),
     }
-    Ok(if errors.is_empty() { Exit::Stopped } else { Exit::Usage })
+    Ok(if errors.is_empty() { Exit::Success } else { Exit::Usage })
 }
 
 /// Checks the secret files that the configuration references. If `directory` is `None`, only prints a
@@ -70,16 +70,16 @@ fn check_secrets(mut center: Center, directory: Option<&Path>) -> Vec<String> {
 }
 
 /// Prints the table of keys.
-pub fn keys() -> anyhow::Result<Exit> {
+pub fn print_keys() -> anyhow::Result<Exit> {
     for key in &KEYS {
         println!("{} = {}", key.path, if key.default.is_empty() { "(none)" } else { key.default });
         println!("    {}\n    allowed: {}\n    variable: {}", key.help, key.allowed, key.variable());
     }
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 /// Prints the JSON Schema of the contact center configuration.
-pub fn schema() -> anyhow::Result<Exit> {
+pub fn print_center_schema() -> anyhow::Result<Exit> {
     print_schema(&center_schema())
 }
 
@@ -87,12 +87,12 @@ pub fn schema() -> anyhow::Result<Exit> {
 pub(super) fn print_schema(schema: &serde_json::Value) -> anyhow::Result<Exit> {
     match writeln!(std::io::stdout(), "{schema:#}") {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),
-        _ => Ok(Exit::Stopped),
+        _ => Ok(Exit::Success),
     }
 }
 
 /// Prints the version.
-pub fn version() -> anyhow::Result<Exit> {
+pub fn print_version() -> anyhow::Result<Exit> {
     println!("holdfast {} ({}-{})", env!("CARGO_PKG_VERSION"), std::env::consts::ARCH, std::env::consts::OS);
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }

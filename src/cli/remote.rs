@@ -12,12 +12,12 @@ use serde::{Deserialize, Serialize};
 use super::Remote;
 
 /// The path of the contact center configuration.
-pub const CONFIG: &str = "/v1/config";
+pub const CONFIG_PATH: &str = "/v1/config";
 /// The path of the standard responses.
-pub const RESPONSES: &str = "/v1/responses";
+pub const RESPONSES_PATH: &str = "/v1/responses";
 
 /// An authenticated client of one node.
-pub struct Node {
+pub struct NodeClient {
     client: reqwest::Client,
     url: String,
     key: SecretString,
@@ -54,9 +54,9 @@ struct Acted {
     outcome: String,
 }
 
-impl Node {
+impl NodeClient {
     /// Creates a client for the node whose URL is given in `options`.
-    pub fn of(options: &Remote) -> anyhow::Result<Self> {
+    pub fn from_options(options: &Remote) -> anyhow::Result<Self> {
         Self::new(&options.ops, options.key_file.as_deref(), |builder| {
             builder.timeout(Duration::from_secs(30))
         })
@@ -77,7 +77,7 @@ impl Node {
             Some(file) => {
                 let cannot = || format!("cannot read {}", file.display());
                 let bytes = std::fs::read(file).with_context(cannot)?;
-                holdfast_text::encoding::text(&bytes).with_context(cannot)?
+                holdfast_text::encoding::decode(&bytes).with_context(cannot)?
             }
             None => std::env::var("HOLDFAST_KEY")
                 .ok()
@@ -101,11 +101,15 @@ impl Node {
 
     /// Sends a GET request, and parses the response as JSON.
     pub async fn get<T: DeserializeOwned>(&self, path: &str, query: &[(&str, &str)]) -> anyhow::Result<T> {
-        Ok(self.open(path, query).await?.json().await?)
+        Ok(self.get_streaming(path, query).await?.json().await?)
     }
 
     /// Sends a GET request, and returns the successful response without reading its body.
-    pub async fn open(&self, path: &str, query: &[(&str, &str)]) -> anyhow::Result<reqwest::Response> {
+    pub async fn get_streaming(
+        &self,
+        path: &str,
+        query: &[(&str, &str)],
+    ) -> anyhow::Result<reqwest::Response> {
         self.send(self.request(reqwest::Method::GET, path, query)).await
     }
 
@@ -132,13 +136,13 @@ impl Node {
     }
 
     /// Fetches the cluster report as JSON text.
-    pub async fn cluster(&self) -> anyhow::Result<String> {
+    pub async fn cluster_report(&self) -> anyhow::Result<String> {
         Ok(self.send(self.client.get(format!("{}/cluster.json", self.url))).await?.text().await?)
     }
 
     /// Requests an operation such as `drain` on a node of the cluster, and returns whether the operation
     /// changed anything.
-    pub async fn act(&self, what: &str, node: &str) -> anyhow::Result<bool> {
+    pub async fn change_node(&self, what: &str, node: &str) -> anyhow::Result<bool> {
         let request = self.client.post(format!("{}/cluster/{what}", self.url));
         let request = request.json(&serde_json::json!({ "node": node }));
         Ok(self.send(request).await?.json::<Acted>().await?.outcome == "done")

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use holdfast_api::responses::{Responses, read_stored, removal_warning, with_files};
+use holdfast_api::responses::{Responses, read_stored, read_with_files, removal_warning};
 use holdfast_base::limits;
-use holdfast_config::center::write_size;
+use holdfast_config::center::format_size;
 use holdfast_files::library::LibraryId;
 use holdfast_text::encoding;
 
-use super::remote::{Node, RESPONSES, block_on};
+use super::remote::{NodeClient, RESPONSES_PATH, block_on};
 use super::{Remote, UsageError};
 use crate::exit::Exit;
 
@@ -82,25 +82,24 @@ pub fn run(command: &Command) -> anyhow::Result<Exit> {
                 eprintln!("warning: the file has no responses; applying it removes all existing responses");
             }
             println!("{} standard responses, no findings", responses.len());
-            Ok(Exit::Stopped)
+            Ok(Exit::Success)
         }
     }
 }
 
 /// A local file of responses, with the paths of its attachments.
-struct Local {
+struct ResponsesFile {
     responses: Responses,
-    /// The text to store.
     text: String,
     files: BTreeSet<PathBuf>,
 }
 
-fn read_local(file: &Path) -> anyhow::Result<Local> {
+fn read_local(file: &Path) -> anyhow::Result<ResponsesFile> {
     let name = file.display().to_string();
     let bytes =
         std::fs::read(file).map_err(|error| UsageError(format!("{name}: cannot be read: {error}")))?;
-    let text =
-        encoding::text(&bytes).map_err(|why| UsageError(format!("{name}:{}: {}", why.line, why.problem)))?;
+    let text = encoding::decode(&bytes)
+        .map_err(|why| UsageError(format!("{name}:{}: {}", why.line, why.problem)))?;
     let mut files = BTreeSet::new();
     let find = |path: &str, stored: Option<LibraryId>| {
         let path = PathBuf::from(path.replace('\\', "/"));
@@ -116,13 +115,13 @@ fn read_local(file: &Path) -> anyhow::Result<Local> {
         if let Some(stored) = stored.filter(|_| !path.exists()) {
             return Ok(stored);
         }
-        let id = LibraryId::of(&attachment(&path)?);
+        let id = LibraryId::for_content(&attachment(&path)?);
         files.insert(path);
         Ok(id)
     };
     let (responses, text) =
-        with_files(&name, &text, find).map_err(|findings| UsageError(findings.join("\n")))?;
-    Ok(Local { responses, text, files })
+        read_with_files(&name, &text, find).map_err(|findings| UsageError(findings.join("\n")))?;
+    Ok(ResponsesFile { responses, text, files })
 }
 
 fn attachment(path: &Path) -> Result<Vec<u8>, String> {
@@ -131,47 +130,48 @@ fn attachment(path: &Path) -> Result<Vec<u8>, String> {
     if !(1..=limits::RESPONSE_FILE_BYTES).contains(&bytes) {
         return Err(format!(
             "has {bytes} bytes; the size must be from 1 byte to {}",
-            write_size(limits::RESPONSE_FILE_BYTES)
+            format_size(limits::RESPONSE_FILE_BYTES)
         ));
     }
     std::fs::read(path).map_err(unread)
 }
 
 fn apply(options: &Apply) -> anyhow::Result<Exit> {
-    let node = Node::of(&options.node)?;
+    let node = NodeClient::from_options(&options.node)?;
     let local = options.file.as_deref().map(read_local).transpose()?;
     block_on(async {
-        let (current, old) = node.fetch(RESPONSES, None).await?;
+        let (current, old) = node.fetch(RESPONSES_PATH, None).await?;
         for path in local.iter().flat_map(|local| &local.files) {
             eprintln!("storing {}", path.display());
             node.store_file(attachment(path).map_err(UsageError)?).await?;
         }
         let text = match local {
             Some(local) => local.text,
-            None => node.fetch(RESPONSES, options.version).await?.1,
+            None => node.fetch(RESPONSES_PATH, options.version).await?.1,
         };
         let count = |text: &str| read_stored(text).map(|responses| responses.len()).ok();
         let warning = count(&old).zip(count(&text)).and_then(|(old, new)| removal_warning(old, new));
-        let version = node.apply(RESPONSES, options.base.unwrap_or(current), text).await?;
+        let version = node.apply(RESPONSES_PATH, options.base.unwrap_or(current), text).await?;
         if let Some(warning) = warning {
             eprintln!("warning: {warning}; to undo this, run `holdfast responses apply --version {current}`");
         }
         println!("version {version} of the standard responses is active");
-        Ok(Exit::Stopped)
+        Ok(Exit::Success)
     })
 }
 
 fn show(options: &Show) -> anyhow::Result<Exit> {
-    let (version, text) = block_on(Node::of(&options.node)?.fetch(RESPONSES, options.version))?;
+    let (version, text) =
+        block_on(NodeClient::from_options(&options.node)?.fetch(RESPONSES_PATH, options.version))?;
     eprintln!("version {version}");
     print!("{text}");
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 fn diff(options: &Diff) -> anyhow::Result<Exit> {
-    let node = Node::of(&options.node)?;
+    let node = NodeClient::from_options(&options.node)?;
     let new = read_local(&options.file)?.responses;
-    let (version, text) = block_on(node.fetch(RESPONSES, None))?;
+    let (version, text) = block_on(node.fetch(RESPONSES_PATH, None))?;
     let old = read_stored(&text).map_err(|findings| anyhow::anyhow!(findings.join("\n")))?;
     let gone = old.keys().filter(|name| !new.contains_key(*name)).map(|name| format!("- response.{name}"));
     let other = new.iter().filter_map(|(name, response)| match old.get(name) {
@@ -182,7 +182,7 @@ fn diff(options: &Diff) -> anyhow::Result<Exit> {
     let changes: Vec<String> = gone.chain(other).collect();
     if changes.is_empty() {
         println!("no differences to version {version}");
-        return Ok(Exit::Stopped);
+        return Ok(Exit::Success);
     }
     println!("{}", changes.join("\n"));
     Ok(Exit::Failed)

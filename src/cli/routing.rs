@@ -8,19 +8,18 @@ use clap::{ArgGroup, Args, Subcommand};
 use holdfast_api_types::time::{self, Moment};
 use holdfast_base::types::Time;
 use holdfast_config::center::{self, Center, Origin, Source};
-use holdfast_dry_run::replay::report::Report;
+use holdfast_dry_run::replay::report::ReplayReport;
 use holdfast_dry_run::replay::{
-    PERIOD_MAX, Roster, Shift, WAITS_MAX, Wait, WaitPage, simulation, spreadsheet,
+    PERIOD_MS_MAX, Roster, Shift, WAITS_MAX, Wait, WaitPage, simulation, spreadsheet,
 };
 use holdfast_spreadsheet::{Worksheet, is_workbook};
 use holdfast_text::encoding;
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 
-use super::remote::{CONFIG, Node, block_on};
+use super::remote::{CONFIG_PATH, NodeClient, block_on};
 use super::{Remote, UsageError};
 use crate::exit::Exit;
 
-/// The largest CSV file.
 const CSV_BYTES_MAX: u64 = 256 << 20;
 
 /// Subcommands of `routing`.
@@ -101,7 +100,6 @@ Assumptions:
   - A customer leaves when the wait exceeds their patience, and never without one.
   - Flows, opening hours, queue limits and longest_wait do not apply.";
 
-/// What is simulated.
 struct Traffic {
     center: Center,
     waits: Vec<Wait>,
@@ -117,12 +115,12 @@ pub fn run(Routing::Replay(options): &Routing) -> anyhow::Result<Exit> {
         (None, Some(period)) => block_on(from_node(&options.node, center, period))?,
         (None, None) => return Err(UsageError("use either --from and --to, or --csv".into()).into()),
     };
-    let simulated = simulation::staff(&mut center, &rosters);
-    let bar = progress(Some(waits.len()), "customers simulated");
+    let simulated = simulation::simulated_rosters(&mut center, &rosters);
+    let bar = progress_bar(Some(waits.len()), "customers simulated");
     let outcomes = simulation::run(&center, &waits, &simulated, &|| bar.inc(1));
     drop(bar);
     let (recorded, origin, assumptions) = if options.csv.is_some() {
-        (&[][..], spreadsheet::ORIGIN, FROM_FILE)
+        (&[][..], spreadsheet::TIME_ORIGIN_MS, FROM_FILE)
     } else {
         (&rosters[..], 0, RECORDED)
     };
@@ -133,7 +131,13 @@ pub fn run(Routing::Replay(options): &Routing) -> anyhow::Result<Exit> {
         .filter_map(|(wait, outcome)| Some(wait.arrives + outcome.wait + outcome.answer.as_ref()?.handle));
     let last = last_end.chain(arrivals()).max().unwrap_or(0).min(options.to.map_or(u64::MAX, |to| to.0));
     let period = (arrivals().min().unwrap_or(0), last);
-    let report = Report { waits: &waits, outcomes: &outcomes, recorded, simulated: &simulated, period };
+    let report = ReplayReport {
+        waits: &waits,
+        outcomes: &outcomes,
+        recorded_rosters: recorded,
+        simulated_rosters: &simulated,
+        period,
+    };
     if let Some(file) = &options.customers {
         let cannot = || format!("cannot write {}", file.display());
         report
@@ -141,11 +145,11 @@ pub fn run(Routing::Replay(options): &Routing) -> anyhow::Result<Exit> {
             .with_context(cannot)?;
     }
     println!("Customers: {}. Agents: {}.\n\n{}", waits.len(), simulated.len(), report.table());
-    if let ((same, known @ 1..), Some(_)) = (report.agreement(), &options.csv) {
+    if let ((same, known @ 1..), Some(_)) = (report.matching_outcomes(), &options.csv) {
         println!("{same} of {known} customers have the same outcome and wait as in the file.\n");
     }
     println!("{assumptions}");
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 fn from_file(file: &Path, center: Option<Center>, options: &Replay) -> anyhow::Result<Traffic> {
@@ -180,7 +184,7 @@ fn from_file(file: &Path, center: Option<Center>, options: &Replay) -> anyhow::R
         center.agents.clear();
         (1..=count).map(|number| format!("agent-{number}")).collect()
     } else {
-        let serving = center.agents.iter().filter(|(_, agent)| !agent.serves().is_empty());
+        let serving = center.agents.iter().filter(|(_, agent)| !agent.served_queues().is_empty());
         serving.map(|(name, _)| name.0.clone()).collect()
     };
     let skills = || center.skills.keys().map(|skill| (skill.clone(), 5)).collect();
@@ -199,7 +203,7 @@ fn read_text(file: &Path) -> anyhow::Result<String> {
     if is_workbook(&bytes) {
         return Ok(Worksheet::read(&bytes, None, spreadsheet::header_score)?.into_complete_csv()?);
     }
-    Ok(encoding::text(&bytes)?)
+    Ok(encoding::decode(&bytes)?)
 }
 
 async fn from_node(
@@ -207,17 +211,17 @@ async fn from_node(
     center: Option<Center>,
     (from, to): (Time, Time),
 ) -> anyhow::Result<Traffic> {
-    if from >= to || to.since(from) > PERIOD_MAX {
+    if from >= to || to.since(from) > PERIOD_MS_MAX {
         return Err(UsageError("--to must be after --from, by at most 31 days".into()).into());
     }
-    let node = Node::of(remote)?;
+    let node = NodeClient::from_options(remote)?;
     let from = Moment(from).to_string();
     let to = Moment(to).to_string();
     let period = [("from", from.as_str()), ("to", to.as_str())];
     let (waits, mut agents) = recorded_waits(&node, period).await?;
     anyhow::ensure!(!waits.is_empty(), "no conversation that started from {from} to {to} entered a queue");
     agents.extend(waits.iter().filter_map(|wait| Some(wait.actual.as_ref()?.answer.as_ref()?.agent.clone())));
-    let bar = progress(Some(agents.len()), "agents read");
+    let bar = progress_bar(Some(agents.len()), "agents read");
     let mut rosters = Vec::new();
     for agent in &agents {
         let roster: Roster =
@@ -234,10 +238,10 @@ async fn from_node(
 
 /// The waits by arrival, and the names of all current agents.
 async fn recorded_waits(
-    node: &Node,
+    node: &NodeClient,
     period: [(&str, &str); 2],
 ) -> anyhow::Result<(Vec<Wait>, BTreeSet<String>)> {
-    let bar = progress(None, "customers read");
+    let bar = progress_bar(None, "customers read");
     let mut waits = Vec::new();
     let mut agents = BTreeSet::new();
     let mut cursor = None::<String>;
@@ -257,8 +261,8 @@ async fn recorded_waits(
     }
 }
 
-async fn active_center(node: &Node) -> anyhow::Result<Center> {
-    let (version, text) = node.fetch(CONFIG, None).await?;
+async fn active_center(node: &NodeClient) -> anyhow::Result<Center> {
+    let (version, text) = node.fetch(CONFIG_PATH, None).await?;
     let name = format!("version {version}");
     let parsed =
         center::read(&[Source { name: &name, text: &text }], Origin::Stored).map_err(|problems| {
@@ -268,7 +272,7 @@ async fn active_center(node: &Node) -> anyhow::Result<Center> {
 }
 
 /// A progress bar on a terminal's stderr, which disappears when it is dropped.
-pub(crate) fn progress(total: Option<usize>, what: &'static str) -> ProgressBar {
+pub(crate) fn progress_bar(total: Option<usize>, what: &'static str) -> ProgressBar {
     let (bar, template) = match total {
         Some(total) => (ProgressBar::new(total as u64), "{bar:30} {pos}/{len} {msg}"),
         None => (ProgressBar::new_spinner(), "{spinner} {pos} {msg}"),

@@ -12,14 +12,14 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::admin::retry::{is_temporary, with_retries};
-use super::remote::{CONFIG, Node, block_on};
+use super::remote::{CONFIG_PATH, NodeClient, block_on};
 use super::routing::{end, start};
 use super::{Remote, UsageError};
 use crate::exit::Exit;
 
 const EXAMPLES_MAX: usize = 10;
 /// Without a terminal, progress is printed after this many pages.
-const PAGES_PER_LINE: u64 = 10;
+const PAGES_PER_PROGRESS_LINE: u64 = 10;
 
 /// Subcommands of `rules`.
 #[derive(Debug, Subcommand)]
@@ -71,10 +71,11 @@ pub fn run(RulesCommand::Test(options): &RulesCommand) -> anyhow::Result<Exit> {
     if options.to <= options.from {
         return Err(UsageError("--to must be later than --from".to_owned()).into());
     }
-    let node = Node::of(&options.node)?;
+    let node = NodeClient::from_options(&options.node)?;
     // Every page gets the text, so a configuration that is applied meanwhile does not change the rules.
     let (center, text) = if options.center.is_empty() {
-        let (_, text) = block_on(async { Node::of(&options.node)?.fetch(CONFIG, None).await })?;
+        let (_, text) =
+            block_on(async { NodeClient::from_options(&options.node)?.fetch(CONFIG_PATH, None).await })?;
         let parsed = center::read(&[Source { name: "center.toml", text: &text }], Origin::Stored);
         (
             parsed.map_err(|_| anyhow::anyhow!("this release cannot read the active configuration"))?.center,
@@ -86,13 +87,12 @@ pub fn run(RulesCommand::Test(options): &RulesCommand) -> anyhow::Result<Exit> {
     if center.rules.all().is_empty() {
         return Err(UsageError("the configuration has no [rule.NAME] table".to_owned()).into());
     }
-    let total = block_on(read_pages(&node, options, &text))?;
+    let total = block_on(sum_pages(&node, options, &text))?;
     print_result(&center, &total);
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
-/// Returns the sum of all pages.
-async fn read_pages(node: &Node, options: &Backtest, text: &str) -> anyhow::Result<Page> {
+async fn sum_pages(node: &NodeClient, options: &Backtest, text: &str) -> anyhow::Result<Page> {
     let bar = ProgressBar::new(100).with_style(ProgressStyle::with_template("{bar:30} {pos}% {msg}")?);
     let (from, to) = (Moment(options.from), Moment(options.to));
     let mut total = Page::default();
@@ -110,7 +110,7 @@ async fn read_pages(node: &Node, options: &Backtest, text: &str) -> anyhow::Resu
         let percent = (page.progress * 100.0) as u64;
         bar.set_position(percent);
         bar.set_message(format!("{} conversations", total.conversations));
-        if !std::io::stderr().is_terminal() && number.is_multiple_of(PAGES_PER_LINE) {
+        if !std::io::stderr().is_terminal() && number.is_multiple_of(PAGES_PER_PROGRESS_LINE) {
             eprintln!("{percent}% of the period, {} conversations", total.conversations);
         }
         total.cursor = page.cursor;
@@ -147,6 +147,6 @@ mod tests {
     fn the_example_rules_match_their_scenes() {
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("config");
         let (files, scenes) = (vec![root.join("rules.example.toml")], vec![root.join("rules.scene")]);
-        assert!(matches!(flow::run(Flow::Test { files, scenes, write: false }), Ok(Exit::Stopped)));
+        assert!(matches!(flow::run(Flow::Test { files, scenes, write: false }), Ok(Exit::Success)));
     }
 }

@@ -9,14 +9,14 @@ use anyhow::{bail, ensure};
 use clap::{Args, Subcommand};
 use holdfast_cassandra::preflight::{self, Severity};
 use holdfast_cassandra::schema::keyspace;
-use holdfast_cassandra::schema::notes::{State, StepsTable};
+use holdfast_cassandra::schema::notes::{MigrationState, StepsTable};
 use holdfast_cassandra::schema::runner::{MigrationConfig, Progress, Runner};
 use holdfast_cassandra::schema::status::status_of;
 use holdfast_cassandra::schema::steps::STEPS;
-use holdfast_cassandra::{Cassandra, connect, unchecked};
+use holdfast_cassandra::{Cassandra, connect, no_check};
 use holdfast_config_store::upgrade::Upgrade;
 use holdfast_runtime::{Runtime, SystemRuntime};
-use holdfast_shard::generation::{self, Change};
+use holdfast_shard::generation::{self, WriteMode};
 use scylla::client::session::Session;
 
 use super::UsageError;
@@ -25,7 +25,7 @@ use crate::encryption::{self, KeyError, OpenStore};
 use crate::exit::Exit;
 use crate::settings::{Flags, Settings, Sources, StoreKind, load};
 use crate::startup::cassandra::{cluster_config, options};
-use crate::startup::upgrade::instructions;
+use crate::startup::upgrade::upgrade_instructions;
 
 const UPGRADE_CHECK_TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -42,7 +42,7 @@ pub enum Schema {
         replication: Option<Replication>,
         /// The options that select the Cassandra cluster.
         #[command(flatten)]
-        at: At,
+        at: KeyspaceOptions,
     },
     /// Create the role, the keyspace and its tables on the new Cassandra servers of `init --cluster`.
     #[command(after_help = SETUP)]
@@ -52,12 +52,12 @@ pub enum Schema {
         file: PathBuf,
         /// The options that select the Cassandra cluster.
         #[command(flatten)]
-        at: At,
+        at: KeyspaceOptions,
     },
     /// List each schema step: whether it is applied, by which release, by whom and when.
-    Status(At),
+    Status(KeyspaceOptions),
     /// Check that the schema supports this release. If the check fails, prints what to do and exits with 1.
-    Check(At),
+    Check(KeyspaceOptions),
     /// Record a change of the keyspace's replication.
     #[command(after_help = ACCEPT)]
     Accept {
@@ -66,7 +66,7 @@ pub enum Schema {
         replication: Replication,
         /// The options that select the Cassandra cluster.
         #[command(flatten)]
-        at: At,
+        at: KeyspaceOptions,
     },
 }
 
@@ -89,7 +89,7 @@ See docs/runbook/cassandra.md#replication";
 
 /// The options that select a Cassandra cluster and keyspace.
 #[derive(Clone, Debug, Default, Args)]
-pub struct At {
+pub struct KeyspaceOptions {
     /// Process configuration [default: holdfast.toml, if it exists]
     #[arg(long, value_name = "FILE", env = "HOLDFAST_CONFIG")]
     pub config: Option<PathBuf>,
@@ -104,7 +104,7 @@ pub struct At {
     pub datacenter: Option<String>,
 }
 
-impl At {
+impl KeyspaceOptions {
     /// Returns the options that were given on the command line, as a map from setting name to value.
     #[must_use]
     pub fn flags(&self) -> Flags {
@@ -120,7 +120,7 @@ impl At {
     pub(super) fn settings(&self) -> anyhow::Result<Settings> {
         let mut flags = self.flags();
         flags.insert("store.kind", "cassandra".to_owned());
-        let settings = load(&Sources::of_process(self.config.clone(), flags));
+        let settings = load(&Sources::with_process_env(self.config.clone(), flags));
         Ok(settings.map_err(|findings| UsageError(format!("invalid configuration\n{findings}")))?)
     }
 }
@@ -141,31 +141,31 @@ pub fn run(command: Schema) -> anyhow::Result<Exit> {
 }
 
 async fn session(settings: &Settings) -> anyhow::Result<Session> {
-    Ok(connect::upkeep(&options(settings)).await?)
+    Ok(connect::maintenance_session(&options(settings)).await?)
 }
 
 /// Opens the store, and waits until Cassandra is reachable.
-pub(super) async fn store(settings: &Settings) -> Result<OpenStore, KeyError> {
+pub(super) async fn open_store(settings: &Settings) -> Result<OpenStore, KeyError> {
     let runtime: Arc<dyn Runtime> = SystemRuntime::start();
-    let store = Cassandra::open(runtime, options(settings), unchecked());
-    store.reachable().await;
+    let store = Cassandra::open(runtime, options(settings), no_check());
+    store.wait_until_available().await;
     encryption::open(&settings.encryption, store).await
 }
 
 /// Why no node would start before a migration. `None` also if the store cannot be read, as without its
 /// encryption key; a starting node checks again.
 async fn pending_upgrade(settings: &Settings) -> Option<String> {
-    let find = async { Upgrade::find(&*store(settings).await.ok()?.rows).await.ok()? };
+    let find = async { Upgrade::find(&*open_store(settings).await.ok()?.rows).await.ok()? };
     let runtime = SystemRuntime::start();
     tokio::select! {
-        found = find => Some(instructions(found?.level, StoreKind::Cassandra)),
+        found = find => Some(upgrade_instructions(found?.store_level, StoreKind::Cassandra)),
         () = runtime.sleep(UPGRADE_CHECK_TIMEOUT) => None,
     }
 }
 
 /// Returns a name for this process, made of the host name and the process id. While this process holds the
 /// lease for schema changes, waiting processes print the name.
-pub(super) fn owner(settings: &Settings) -> String {
+pub(super) fn lease_holder_name(settings: &Settings) -> String {
     let host = std::fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default();
     let host = if host.trim().is_empty() { settings.node.name.as_str() } else { host.trim() };
     format!("{host}, process {}", std::process::id())
@@ -180,24 +180,25 @@ async fn apply(settings: Settings, replication: Option<Replication>) -> anyhow::
         commitlog.severity != Severity::Refuse,
         "nothing was applied: a node would not start\n{commitlog}"
     );
-    let config = MigrationConfig::new(&settings.store.cassandra.keyspace, replication, &owner(&settings));
+    let config =
+        MigrationConfig::new(&settings.store.cassandra.keyspace, replication, &lease_holder_name(&settings));
     let runner = Runner::new(&session, SystemRuntime::start(), config);
     let applied = runner.run(&mut |progress| eprintln!("{}", format_progress(&progress))).await?;
-    let state = StepsTable::of(&session, &settings.store.cassandra.keyspace).read().await?;
-    println!("{}; statements applied: {applied}", status_of(&state.notes, STEPS));
+    let state = StepsTable::for_keyspace(&session, &settings.store.cassandra.keyspace).read().await?;
+    println!("{}; statements applied: {applied}", status_of(&state.progress, STEPS));
     if let Some(why) = pending_upgrade(&settings).await {
         bail!("the schema is complete, but {why}");
     }
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 fn format_progress(progress: &Progress) -> String {
     match progress {
-        Progress::Made(keyspace) => format!("created keyspace {keyspace}"),
-        Progress::Waits { owner, seconds } => {
+        Progress::KeyspaceCreated(keyspace) => format!("created keyspace {keyspace}"),
+        Progress::WaitingForLease { owner, expires_in_secs: seconds } => {
             format!("waiting for another schema run ({owner}); its lease expires within {seconds} s")
         }
-        Progress::Did { step: (number, name), place: (place, of), statement } => {
+        Progress::StatementApplied { step: (number, name), position: (place, of), statement } => {
             format!("step {number} {name}, {place} of {of}: {statement}")
         }
     }
@@ -211,36 +212,41 @@ async fn status(settings: Settings) -> anyhow::Result<Exit> {
         return Ok(Exit::Failed);
     };
     println!("keyspace {name}: {}", found.replication);
-    let state = StepsTable::of(&session, name).read().await?;
-    for line in lines(&state) {
+    let state = StepsTable::for_keyspace(&session, name).read().await?;
+    for line in status_lines(&state) {
         println!("{line}");
     }
-    println!("{}", status_of(&state.notes, STEPS));
-    Ok(Exit::Stopped)
+    println!("{}", status_of(&state.progress, STEPS));
+    Ok(Exit::Success)
 }
 
 /// Formats one line for each schema step that this binary defines or that is recorded in the keyspace. If a
 /// process holds the lease for schema changes, a final line names that process.
-fn lines(state: &State) -> Vec<String> {
+fn status_lines(state: &MigrationState) -> Vec<String> {
     let known = STEPS.iter().map(|step| (step.number, step.name.to_owned()));
     let mut names: std::collections::BTreeMap<u32, String> = known.collect();
-    names.extend(state.notes.iter().map(|(number, note)| (*number, note.name.clone())));
-    let line = |(number, name): (&u32, &String)| match state.notes.get(number) {
+    names.extend(state.progress.iter().map(|(number, note)| (*number, note.name.clone())));
+    let line = |(number, name): (&u32, &String)| match state.progress.get(number) {
         None => format!("{number:04} {name}: missing"),
-        Some(note) if note.statements < note.of => {
-            format!("{number:04} {name}: {} of {} statements done", note.statements, note.of)
+        Some(note) if note.applied_statements < note.total_statements => {
+            format!(
+                "{number:04} {name}: {} of {} statements done",
+                note.applied_statements, note.total_statements
+            )
         }
         Some(note) => {
-            let at = i64::try_from(note.at).ok().and_then(|at| jiff::Timestamp::from_millisecond(at).ok());
+            let at = i64::try_from(note.applied_at_ms)
+                .ok()
+                .and_then(|at| jiff::Timestamp::from_millisecond(at).ok());
             let at = at.map_or_else(|| "?".to_owned(), |at| format!("{at:.0}"));
-            format!("{number:04} {name}: done at {at} by release {} ({})", note.release, note.by)
+            format!("{number:04} {name}: done at {at} by release {} ({})", note.release, note.applied_by)
         }
     };
     let mut lines: Vec<String> = names.iter().map(line).collect();
     if let Some(lease) = &state.lease {
         lines.push(format!(
             "a schema run is in progress: {}, lease expires within {} s",
-            lease.owner, lease.seconds
+            lease.owner, lease.ttl_secs
         ));
     }
     lines
@@ -250,14 +256,14 @@ async fn check(settings: Settings) -> anyhow::Result<Exit> {
     let session = session(&settings).await?;
     let name = &settings.store.cassandra.keyspace;
     let found = keyspace::read(&session, name).await?;
-    if let Err(problem) = keyspace::decide(name, found.as_ref(), None) {
+    if let Err(problem) = keyspace::create_statement_if_missing(name, found.as_ref(), None) {
         println!("{problem}: run holdfast schema apply");
         return Ok(Exit::Failed);
     }
-    let state = StepsTable::of(&session, name).read().await?;
-    let status = status_of(&state.notes, STEPS);
+    let state = StepsTable::for_keyspace(&session, name).read().await?;
+    let status = status_of(&state.progress, STEPS);
     println!("{status}");
-    Ok(if status.is_usable() { Exit::Stopped } else { Exit::Failed })
+    Ok(if status.is_usable() { Exit::Success } else { Exit::Failed })
 }
 
 async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<Exit> {
@@ -265,28 +271,28 @@ async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<
     let session = session(&settings).await?;
     let found = keyspace::read(&session, &options.keyspace).await?;
     // Fails unless the keyspace really has this replication.
-    keyspace::decide(&options.keyspace, found.as_ref(), Some(&replication))?;
+    keyspace::create_statement_if_missing(&options.keyspace, found.as_ref(), Some(&replication))?;
     let noted = format!("{}:{}", options.datacenter, replication.factor(&options.datacenter));
-    let store = store(&settings).await?.rows;
-    if generation::stored(store.as_ref()).await?.is_none() {
+    let store = open_store(&settings).await?.rows;
+    if generation::read_cluster(store.as_ref()).await?.is_none() {
         bail!("no node has started yet; the first one records the replication automatically");
     }
-    generation::note_replication(store.as_ref(), &noted, Change::OnPurpose).await?;
+    generation::record_replication(store.as_ref(), &noted, WriteMode::Force).await?;
     println!("recorded replication {noted}");
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 /// Records in the store that a cluster generation is abandoned, so that the nodes may bootstrap a new
 /// cluster. Each bootstrap starts a new generation. `lost` is the number of the generation to abandon.
-pub(super) async fn refound(settings: Settings, lost: u32) -> anyhow::Result<Exit> {
+pub(super) async fn abandon_generation(settings: Settings, lost: u32) -> anyhow::Result<Exit> {
     // If Cassandra is unreachable, `store` waits forever. `session` returns an error instead, so call
     // `session` first.
     session(&settings).await?;
-    let store = store(&settings).await?.rows;
+    let store = open_store(&settings).await?.rows;
     let Some(row) = generation::abandon(store.as_ref(), lost).await? else {
         bail!("no cluster has been bootstrapped here yet; the nodes do that automatically");
     };
-    if row.generation <= lost || !row.is_begun_only() {
+    if row.generation <= lost || !row.is_fencing_pending() {
         bail!(
             "generation {lost} is not the latest bootstrapped generation, which is {}: nothing was changed",
             row.fenced_below
@@ -296,5 +302,5 @@ pub(super) async fn refound(settings: Settings, lost: u32) -> anyhow::Result<Exi
         "generation {lost} is abandoned: a node with cluster.found = \"once\" bootstraps the next one \
          within 30 seconds"
     );
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }

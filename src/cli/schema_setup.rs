@@ -16,14 +16,14 @@ use super::UsageError;
 /// The name and the password of Cassandra's default superuser.
 const SUPERUSER: &str = "cassandra";
 /// Together they outlast the first start of Cassandra on a slow machine.
-const ATTEMPTS: u32 = 60;
+const CONNECT_ATTEMPTS_MAX: u32 = 60;
 const PAUSE: Duration = Duration::from_secs(5);
 
 /// Runs the statements of `file`, unless the default password is gone and the node's own role works.
 pub(super) async fn run(options: &Options, file: &Path) -> anyhow::Result<()> {
     let text = std::fs::read_to_string(file);
     let text = text.map_err(|error| UsageError(format!("cannot read {}: {error}", file.display())))?;
-    let Some(session) = wait(options).await? else {
+    let Some(session) = wait_for_superuser(options).await? else {
         eprintln!("Cassandra is already set up");
         return Ok(());
     };
@@ -37,18 +37,18 @@ pub(super) async fn run(options: &Options, file: &Path) -> anyhow::Result<()> {
 }
 
 /// Waits for the superuser's session. Returns `None` if only the node's role can sign in.
-async fn wait(options: &Options) -> anyhow::Result<Option<Session>> {
+async fn wait_for_superuser(options: &Options) -> anyhow::Result<Option<Session>> {
     let credentials = Some(Credentials { user: SUPERUSER.to_owned(), password: SUPERUSER.into() });
     let superuser = Options { credentials, ..options.clone() };
     let mut last = String::new();
-    for _ in 0..ATTEMPTS {
-        let error = match connect::upkeep(&superuser).await {
+    for _ in 0..CONNECT_ATTEMPTS_MAX {
+        let error = match connect::maintenance_session(&superuser).await {
             Ok(session) => match read_all_replicas(&session).await {
                 Ok(()) => return Ok(Some(session)),
                 Err(error) => format!("not every server is up: {error}"),
             },
             Err(error @ connect::ConnectError::Driver { .. }) => {
-                if connect::upkeep(options).await.is_ok() {
+                if connect::maintenance_session(options).await.is_ok() {
                     return Ok(None);
                 }
                 error.to_string()

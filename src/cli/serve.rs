@@ -1,17 +1,20 @@
 //! The `serve` command: loads the settings, sets up logging, builds the runtime and runs the node.
 
-use super::demo::Initial;
+use super::demo::InitialData;
 use super::{Serve, UsageError, center, demo};
 use crate::addresses::Addresses;
-use crate::assembly::{self, Build, RunError};
+use crate::assembly::{self, BackendBuilder, RunError};
 use crate::exit::Exit;
 use crate::listeners::OpenFileLimit;
 use crate::settings::{Flags, Role, Settings, Sources, load, unknown_variables};
 use crate::{file_modes, logs};
 
 /// Runs a node until it stops.
-pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build>) -> anyhow::Result<Exit> {
-    let sources = Sources::of_process(options.config.clone(), flags(options));
+pub fn serve(
+    options: &Serve,
+    build: impl FnOnce(Role, InitialData) -> Box<dyn BackendBuilder>,
+) -> anyhow::Result<Exit> {
+    let sources = Sources::with_process_env(options.config.clone(), flags(options));
     let mut settings =
         load(&sources).map_err(|findings| UsageError(format!("the settings are invalid\n{findings}")))?;
     let has_samples = options.sample.sample_data || options.sample.sample_inbox;
@@ -22,14 +25,14 @@ pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build
         return Err(UsageError(why.to_owned()).into());
     }
     let initial = if has_samples {
-        Initial::Sample(options.sample.clone())
+        InitialData::Sample(options.sample.clone())
     } else if options.demo {
-        Initial::Demo
+        InitialData::Demo
     } else {
-        Initial::Center(initial(options)?)
+        InitialData::Center(initial_center_text(options)?)
     };
     file_modes::restrict_new_files();
-    assembly::prepare(&settings.store.directory).map_err(|error| {
+    assembly::create_data_directory(&settings.store.directory).map_err(|error| {
         UsageError(format!(
             "store.directory: {} cannot be created: {error}",
             settings.store.directory.display()
@@ -38,7 +41,7 @@ pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build
     let traces = logs::start(&settings).map_err(|error| UsageError(error.to_string()))?;
     let files = OpenFileLimit::raise(&mut settings);
     // A demo never reaches the full load that the limit is compared with.
-    if !files.suffice() && !is_demo {
+    if !files.is_sufficient() && !is_demo {
         let runbook = "docs/runbook/node.md#open_files";
         tracing::warn!(code = "open_files", runbook, "{files}");
     }
@@ -77,8 +80,7 @@ fn runtime(settings: &Settings) -> std::io::Result<tokio::runtime::Runtime> {
     builder.enable_all().thread_name("holdfast").build()
 }
 
-/// The text of the initial contact center configuration.
-fn initial(options: &Serve) -> anyhow::Result<Option<String>> {
+fn initial_center_text(options: &Serve) -> anyhow::Result<Option<String>> {
     if options.center.is_empty() {
         return Ok(None);
     }

@@ -9,10 +9,10 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_encryption::keys::{Key, KeyRow, ROW_KEY};
-use holdfast_encryption::rows::{Encrypted, MARKER, RowCipher};
+use holdfast_encryption::rows::{ENCRYPTED_MARKER, EncryptedRows, RowCipher};
 use holdfast_runtime::{Backoff, Runtime};
 use holdfast_store::cluster_rows::{self, Cluster};
-use holdfast_store::rows::{Page, ReadError, Rows, Slice, Swap, Table};
+use holdfast_store::rows::{Page, ReadError, Rows, Slice, SwapOutcome, Table};
 
 pub(super) use self::source::{KeySource, read_key_file};
 use crate::lifecycle::Lifecycle;
@@ -23,7 +23,7 @@ use crate::settings::{Encryption, Settings, StoreKind};
 pub(super) enum KeyError {
     /// The settings do not fit the store. The exit code is 2.
     #[error("{0} (docs/runbook/encryption.md)")]
-    Settings(String),
+    SettingsMismatch(String),
     #[error("the store is encrypted, but {0}; restore the table `cluster` from a backup")]
     Damaged(String),
     #[error("cannot read or write the store's keys: {0}")]
@@ -39,19 +39,17 @@ const NOT_ENCRYPTED: &str = "an encryption key is set, but this store is not enc
 
 /// The start of the cluster row while `store copy` fills the store. To the checks that run before the store
 /// is opened, and to earlier releases, it looks encrypted.
-pub(super) const UNFINISHED_COPY: &[u8] = b"\xE1unfinished copy";
+pub(super) const UNFINISHED_COPY_MARKER: &[u8] = b"\xE1unfinished copy";
 
-/// The keys of an encrypted store.
-pub(super) struct Keys {
+pub(super) struct StoreKeys {
     pub data_key: Key,
     /// The name of the wrapped copy of the data key that was unwrapped.
-    pub used: String,
+    pub wrapped_key_name: String,
     pub row: KeyRow,
-    /// The key row's raw bytes, as read from the store.
-    pub stored: Bytes,
+    pub key_row_bytes: Bytes,
 }
 
-impl Keys {
+impl StoreKeys {
     /// The cipher of the store's rows.
     pub fn cipher(&self) -> RowCipher {
         RowCipher::new(&self.data_key)
@@ -62,7 +60,7 @@ impl Keys {
 pub(super) struct OpenStore {
     pub rows: Arc<dyn Rows>,
     /// `None` if it is not encrypted.
-    pub keys: Option<Keys>,
+    pub keys: Option<StoreKeys>,
 }
 
 /// Opens a store for a node: creates the data key of an empty store, waits for Vault and Cassandra, and
@@ -85,11 +83,11 @@ pub(super) async fn open_for_node(
                     runtime.spawn(Box::pin(monitor::run(
                         settings,
                         store,
-                        keys.stored.clone(),
+                        keys.key_row_bytes.clone(),
                         runtime.clone(),
                     )));
                 }
-                lifecycle.wait_for(None);
+                lifecycle.set_waiting_for(None);
                 return Ok(opened);
             }
             Err(error @ KeyError::Vault(_)) => error,
@@ -97,7 +95,7 @@ pub(super) async fn open_for_node(
             Err(error) => return Err(error),
         };
         tracing::warn!(%error, "cannot open the store yet; retrying");
-        lifecycle.wait_for(Some(error.to_string()));
+        lifecycle.set_waiting_for(Some(error.to_string()));
         runtime.sleep(backoff.next_delay()).await;
     }
 }
@@ -109,7 +107,9 @@ pub(super) async fn open_or_create(
 ) -> Result<OpenStore, KeyError> {
     loop {
         let opened = open(settings, store.clone()).await?;
-        let (None, Some(source)) = (&opened.keys, KeySource::of(settings)?) else { return Ok(opened) };
+        let (None, Some(source)) = (&opened.keys, KeySource::from_settings(settings)?) else {
+            return Ok(opened);
+        };
         let row = KeyRow { copies: vec![source.wrap(&Key::generate()).await?] };
         // If several nodes race here, one wins, and all of them then read the winner's key.
         replace_key_row(&**store, None, &row).await?;
@@ -122,7 +122,7 @@ pub(super) async fn open(settings: &Encryption, store: Arc<dyn Rows>) -> Result<
     let cluster = cluster_row(&*store).await?;
     let is_plain = cluster.as_ref().is_some_and(|row| Cluster::read(row).is_ok());
     let mut key_row = if is_plain { None } else { value(store.read(slice(ROW_KEY)).await)? };
-    if key_row.is_none() && !is_plain && settings.is_on() {
+    if key_row.is_none() && !is_plain && settings.is_enabled() {
         // If the replication was changed without a repair, a quorum read can miss the key row. The node would
         // then overwrite the store's only data key with a new one, so read all replicas.
         let explain =
@@ -130,7 +130,7 @@ pub(super) async fn open(settings: &Encryption, store: Arc<dyn Rows>) -> Result<
         key_row = value(store.read_all_replicas(slice(ROW_KEY)).await.map_err(explain))?;
     }
     let keys = unlock(settings, cluster, key_row).await?;
-    Ok(OpenStore { rows: Encrypted::around(store, keys.as_ref().map(Keys::cipher)), keys })
+    Ok(OpenStore { rows: EncryptedRows::wrap(store, keys.as_ref().map(StoreKeys::cipher)), keys })
 }
 
 /// Opens the target of an unfinished copy.
@@ -139,15 +139,16 @@ pub(super) async fn open_unfinished(
     store: Arc<dyn Rows>,
 ) -> Result<OpenStore, KeyError> {
     let keys = unlock(settings, None, value(store.read(slice(ROW_KEY)).await)?).await?;
-    if keys.is_none() && settings.is_on() {
-        return Err(KeyError::Settings("this copy began without encryption; use an empty target".into()));
+    if keys.is_none() && settings.is_enabled() {
+        return Err(KeyError::SettingsMismatch(
+            "this copy began without encryption; use an empty target".into(),
+        ));
     }
-    Ok(OpenStore { rows: Encrypted::around(store, keys.as_ref().map(Keys::cipher)), keys })
+    Ok(OpenStore { rows: EncryptedRows::wrap(store, keys.as_ref().map(StoreKeys::cipher)), keys })
 }
 
-/// The cluster row's stored value.
 pub(super) async fn cluster_row(store: &dyn Rows) -> Result<Option<Bytes>, KeyError> {
-    value(store.read(slice(cluster_rows::KEY)).await)
+    value(store.read(slice(cluster_rows::ROW_KEY)).await)
 }
 
 /// Checks the settings against the stored values of the cluster row and the key row.
@@ -155,17 +156,19 @@ pub(super) async fn unlock(
     settings: &Encryption,
     cluster: Option<Bytes>,
     key_row: Option<Bytes>,
-) -> Result<Option<Keys>, KeyError> {
-    let source = KeySource::of(settings)?;
+) -> Result<Option<StoreKeys>, KeyError> {
+    let source = KeySource::from_settings(settings)?;
     let stored = match (&cluster, key_row) {
-        (Some(row), _) if row.starts_with(UNFINISHED_COPY) => return Err(KeyError::UnfinishedCopy),
-        (Some(row), _) if source.is_none() && row.first() != Some(&MARKER) => return Ok(None),
-        (Some(row), _) if Cluster::read(row).is_ok() => return Err(KeyError::Settings(NOT_ENCRYPTED.into())),
+        (Some(row), _) if row.starts_with(UNFINISHED_COPY_MARKER) => return Err(KeyError::UnfinishedCopy),
+        (Some(row), _) if source.is_none() && row.first() != Some(&ENCRYPTED_MARKER) => return Ok(None),
+        (Some(row), _) if Cluster::read(row).is_ok() => {
+            return Err(KeyError::SettingsMismatch(NOT_ENCRYPTED.into()));
+        }
         (_, Some(stored)) => stored,
         (Some(_), None) => return Err(KeyError::Damaged("its key row is missing".into())),
         (None, None) => {
             let (Some(name), None) = (&settings.suspect_variable, source) else { return Ok(None) };
-            return Err(KeyError::Settings(format!(
+            return Err(KeyError::SettingsMismatch(format!(
                 "{name} is not a setting, so the new store would not be encrypted; set \
                  HOLDFAST_ENCRYPTION__KEY_FILE or the Vault settings, or remove that variable"
             )));
@@ -174,16 +177,16 @@ pub(super) async fn unlock(
     let row = KeyRow::from_bytes(&stored)
         .map_err(|error| KeyError::Damaged(format!("its key row cannot be decoded ({error})")))?;
     let Some(source) = source else {
-        return Err(KeyError::Settings(format!(
+        return Err(KeyError::SettingsMismatch(format!(
             "the store is encrypted; set encryption.key_file or encryption.vault to one of its keys: {}",
             row.names()
         )));
     };
     let (data_key, used) = source.unlock(&row).await?;
-    let keys = Keys { data_key, used, row, stored };
+    let keys = StoreKeys { data_key, wrapped_key_name: used, row, key_row_bytes: stored };
     if let Some(value) = cluster {
         let decrypted =
-            keys.cipher().decrypt((Table::Cluster, cluster_rows::KEY.0, cluster_rows::KEY.1), &value);
+            keys.cipher().decrypt((Table::Cluster, cluster_rows::ROW_KEY.0, cluster_rows::ROW_KEY.1), &value);
         decrypted.map_err(|error| KeyError::Damaged(error.0))?;
     }
     Ok(Some(keys))
@@ -194,7 +197,7 @@ pub(super) async fn replace_key_row(
     store: &dyn Rows,
     expected: Option<Bytes>,
     row: &KeyRow,
-) -> Result<Swap, KeyError> {
+) -> Result<SwapOutcome, KeyError> {
     let key = (Bytes::from_static(ROW_KEY.0), Bytes::from_static(ROW_KEY.1));
     let swap = store.compare_and_set(Table::Cluster, key, expected, row.to_bytes()).await;
     swap.map_err(|error| KeyError::Store(error.to_string()))
@@ -203,7 +206,15 @@ pub(super) async fn replace_key_row(
 fn slice(key: (&'static [u8], &'static [u8])) -> Slice {
     let partition = Bytes::from_static(key.0);
     let from = Bytes::from_static(key.1);
-    Slice { table: Table::Cluster, partition, from, to: None, limit: 1, bytes: usize::MAX, reverse: false }
+    Slice {
+        table: Table::Cluster,
+        partition,
+        from,
+        to: None,
+        limit: 1,
+        bytes_max: usize::MAX,
+        reverse: false,
+    }
 }
 
 fn value(page: Result<Page, ReadError>) -> Result<Option<Bytes>, KeyError> {

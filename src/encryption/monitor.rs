@@ -37,11 +37,11 @@ pub(super) async fn run(
         let result = match select(checked, runtime.sleep(CHECK_TIMEOUT)).await {
             Either::Left((result, _)) => result,
             Either::Right(((), checked)) => {
-                report(&mut failure, Some(format!("the check has not ended within {CHECK_TIMEOUT:?}")));
+                report_check(&mut failure, Some(format!("the check has not ended within {CHECK_TIMEOUT:?}")));
                 checked.await
             }
         };
-        report(&mut failure, result.unwrap_or_else(|_| Err("the check was aborted".to_owned())).err());
+        report_check(&mut failure, result.unwrap_or_else(|_| Err("the check was aborted".to_owned())).err());
     }
 }
 
@@ -53,7 +53,7 @@ fn check(settings: &Encryption, key_row: Bytes) -> Result<(), String> {
 }
 
 /// Sets the metric, and logs changes.
-fn report(previous: &mut Option<String>, failure: Option<String>) {
+fn report_check(previous: &mut Option<String>, failure: Option<String>) {
     holdfast_metrics::restore().encryption_key_failing.set(i64::from(failure.is_some()));
     if failure == *previous {
         return;

@@ -8,26 +8,27 @@ use holdfast_text::encoding;
 use secrecy::zeroize::Zeroizing;
 
 use super::KeyError;
-use super::vault::Transit;
+use super::vault::TransitKey;
 use crate::settings::Encryption;
 
-/// The most bytes that are read of a key file or a token file.
-const SECRET_FILE_BYTES: u64 = 16 * 1024;
+const SECRET_FILE_BYTES_MAX: u64 = 16 * 1024;
 
 /// A key that is kept outside the store.
 pub(crate) enum KeySource {
     File(Key),
-    Vault(Transit),
+    Vault(TransitKey),
 }
 
 impl KeySource {
     /// `None` if encryption is off.
-    pub fn of(settings: &Encryption) -> Result<Option<Self>, KeyError> {
+    pub fn from_settings(settings: &Encryption) -> Result<Option<Self>, KeyError> {
         match &settings.key_file {
-            Some(file) => read_key_file(file).map(|key| Some(Self::File(key))).map_err(KeyError::Settings),
+            Some(file) => {
+                read_key_file(file).map(|key| Some(Self::File(key))).map_err(KeyError::SettingsMismatch)
+            }
             None => {
                 let role = settings.vault_role.clone();
-                Ok(settings.vault.clone().map(|vault| Self::Vault(Transit { vault, role })))
+                Ok(settings.vault.clone().map(|vault| Self::Vault(TransitKey { vault, role })))
             }
         }
     }
@@ -56,7 +57,7 @@ impl KeySource {
                 Self::File(key) => key.unwrap_key(&copy.wrapped),
                 Self::Vault(transit) if copy.name.starts_with("vault:") => {
                     match transit.unwrap_key(&copy.wrapped).await {
-                        Err(KeyError::Settings(rejection)) => {
+                        Err(KeyError::SettingsMismatch(rejection)) => {
                             reason = format!(" ({rejection})");
                             None
                         }
@@ -69,7 +70,7 @@ impl KeySource {
                 return Ok((data_key, copy.name.clone()));
             }
         }
-        Err(KeyError::Settings(format!(
+        Err(KeyError::SettingsMismatch(format!(
             "the key {name} does not open this encrypted store{reason}; use one of its keys: {}",
             row.names()
         )))
@@ -88,7 +89,7 @@ pub(crate) fn read_key_file(path: &Path) -> Result<Key, String> {
 pub(super) fn read_secret(path: &Path) -> Result<Zeroizing<String>, String> {
     let mut bytes = Zeroizing::new(Vec::new());
     let read =
-        std::fs::File::open(path).and_then(|file| file.take(SECRET_FILE_BYTES).read_to_end(&mut bytes));
+        std::fs::File::open(path).and_then(|file| file.take(SECRET_FILE_BYTES_MAX).read_to_end(&mut bytes));
     read.map_err(|error| format!("{} cannot be read: {error}", path.display()))?;
-    encoding::text(&bytes).map(Zeroizing::new).map_err(|_| format!("{} is not text", path.display()))
+    encoding::decode(&bytes).map(Zeroizing::new).map_err(|_| format!("{} is not text", path.display()))
 }

@@ -18,8 +18,7 @@ use crate::settings::Vault;
 const TIMEOUT: Duration = Duration::from_secs(10);
 const RESPONSE_BYTES: usize = 16 * 1024;
 
-/// One key of the engine.
-pub(crate) struct Transit {
+pub(crate) struct TransitKey {
     pub vault: Vault,
     /// The role to sign in with. Without one, the token file holds a Vault token.
     pub role: Option<String>,
@@ -44,7 +43,7 @@ struct Data {
     text: SecretString,
 }
 
-impl Transit {
+impl TransitKey {
     fn mount_and_key(&self) -> (&str, &str) {
         self.vault.key.rsplit_once('/').unwrap_or(("transit", self.vault.key.as_str()))
     }
@@ -90,7 +89,9 @@ impl Transit {
         let (status, Response { data, errors, .. }) = result.map_err(KeyError::Vault)?;
         match data {
             Some(data) if status.is_success() => Ok(data.text),
-            _ if status == StatusCode::BAD_REQUEST => Err(KeyError::Settings(self.describe(status, &errors))),
+            _ if status == StatusCode::BAD_REQUEST => {
+                Err(KeyError::SettingsMismatch(self.describe(status, &errors)))
+            }
             _ => Err(KeyError::Vault(self.describe(status, &errors))),
         }
     }
@@ -132,7 +133,7 @@ impl Transit {
         if !namespace.is_empty() {
             request = request.header("x-vault-namespace", namespace);
         }
-        let failed = |error| format!("no response from {url}: {}", http_client::describe(error));
+        let failed = |error| format!("no response from {url}: {}", http_client::describe_error(error));
         let mut response = request.send().await.map_err(failed)?;
         let mut bytes = Zeroizing::new(Vec::<u8>::new());
         while let Some(piece) = response.chunk().await.map_err(failed)? {

@@ -11,7 +11,9 @@ use std::time::Duration;
 
 use axum::body::{Body, Bytes};
 use axum::http::{Request, header};
-use holdfast_base::limits::{REJECTED_UPLOAD_DRAIN, UPLOAD_PACE, UPLOAD_SLOW, UPLOAD_STALLED};
+use holdfast_base::limits::{
+    REJECTED_UPLOAD_DRAIN_MS, UPLOAD_BYTES_PER_MS_MIN, UPLOAD_IDLE_TIMEOUT_MS, UPLOAD_LAG_MAX_MS,
+};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::BoxFuture;
 use hyper::body::{Body as HttpBody, Frame, Incoming, SizeHint};
@@ -19,10 +21,9 @@ use hyper::body::{Body as HttpBody, Frame, Incoming, SizeHint};
 /// How many bytes of a rejected request's body the server discards, at most, before closing the connection.
 /// Closing a socket with unread data resets the connection, so a client that is still sending would never see
 /// the response.
-const DISCARDED_BYTES: usize = 32 << 20;
+const DISCARDED_BYTES_MAX: usize = 32 << 20;
 
-/// Applies the timeouts to a request's body.
-pub(super) fn timed(request: Request<Incoming>, runtime: &Arc<dyn Runtime>) -> Request<Body> {
+pub(super) fn with_body_timeouts(request: Request<Incoming>, runtime: &Arc<dyn Runtime>) -> Request<Body> {
     if request.body().is_end_stream() {
         return request.map(Body::new);
     }
@@ -30,7 +31,7 @@ pub(super) fn timed(request: Request<Incoming>, runtime: &Arc<dyn Runtime>) -> R
     request.map(|incoming| {
         let state = State::Open(incoming);
         let runtime = Arc::clone(runtime);
-        Body::new(Timed { state, runtime, is_sending, credit_ms: UPLOAD_SLOW, waiting: None })
+        Body::new(Timed { state, runtime, is_sending, credit_ms: UPLOAD_LAG_MAX_MS, current_wait: None })
     })
 }
 
@@ -49,24 +50,25 @@ struct Timed {
     /// waits, and grows with each received byte.
     credit_ms: u64,
     /// The start time and the timer of the current wait.
-    waiting: Option<(u64, BoxFuture<()>)>,
+    current_wait: Option<(u64, BoxFuture<()>)>,
 }
 
 impl Timed {
     fn now_ms(&self) -> u64 {
-        self.runtime.monotonic() / 1_000_000
+        self.runtime.monotonic_nanos() / 1_000_000
     }
 
     fn poll_timeout(&mut self, context: &mut Context<'_>) -> Poll<()> {
         let now = self.now_ms();
-        let patience = Duration::from_millis(self.credit_ms.min(UPLOAD_STALLED));
-        let (_, timer) = self.waiting.get_or_insert_with(|| (now, self.runtime.sleep(patience)));
+        let patience = Duration::from_millis(self.credit_ms.min(UPLOAD_IDLE_TIMEOUT_MS));
+        let (_, timer) = self.current_wait.get_or_insert_with(|| (now, self.runtime.sleep(patience)));
         timer.as_mut().poll(context)
     }
 
     fn received(&mut self, bytes: usize) {
-        let waited = self.waiting.take().map_or(0, |(since, _)| self.now_ms().saturating_sub(since));
-        self.credit_ms = UPLOAD_SLOW.min(self.credit_ms.saturating_sub(waited) + bytes as u64 / UPLOAD_PACE);
+        let waited = self.current_wait.take().map_or(0, |(since, _)| self.now_ms().saturating_sub(since));
+        self.credit_ms = UPLOAD_LAG_MAX_MS
+            .min(self.credit_ms.saturating_sub(waited) + bytes as u64 / UPLOAD_BYTES_PER_MS_MIN);
     }
 }
 
@@ -111,7 +113,7 @@ impl Drop for Timed {
     fn drop(&mut self) {
         let State::Open(incoming) = std::mem::replace(&mut self.state, State::Complete) else { return };
         if self.is_sending && !incoming.is_end_stream() {
-            let deadline = self.runtime.sleep(Duration::from_millis(REJECTED_UPLOAD_DRAIN));
+            let deadline = self.runtime.sleep(Duration::from_millis(REJECTED_UPLOAD_DRAIN_MS));
             self.runtime.spawn(Box::pin(async move {
                 tokio::select! {
                     () = discard(incoming) => {}
@@ -124,7 +126,7 @@ impl Drop for Timed {
 
 async fn discard(mut incoming: Incoming) {
     let mut discarded = 0;
-    while discarded < DISCARDED_BYTES {
+    while discarded < DISCARDED_BYTES_MAX {
         let frame = poll_fn(|context| Pin::new(&mut incoming).poll_frame(context)).await;
         let Some(Ok(frame)) = frame else { return };
         discarded += frame.data_ref().map_or(0, Bytes::len);

@@ -28,43 +28,41 @@ use tower::ServiceExt as _;
 use tracing::Instrument as _;
 
 use super::pace::ConnectionTimer;
-use super::{App, Closing, body, response};
+use super::{ConnectionHandler, ShutdownTokens, body, response};
 
-/// The header with a request's id, in both the request and its response.
-pub(crate) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
+pub(crate) const REQUEST_ID_HEADER: HeaderName = HeaderName::from_static("x-request-id");
 
 /// A slot of the listener's connection limit. The gauge of open connections includes the connection until
 /// this value is dropped.
 #[derive(Debug)]
 pub struct ConnectionSlot {
     /// The listener's name; `None` for a connection that is being rejected. The gauge omits such connections.
-    name: Option<&'static str>,
+    listener_name: Option<&'static str>,
     slot: OwnedSemaphorePermit,
 }
 
 impl ConnectionSlot {
     pub(super) fn new(name: &'static str, slot: OwnedSemaphorePermit) -> Self {
-        holdfast_metrics::listeners().open.with_label_values(&[name]).inc();
-        Self { name: Some(name), slot }
+        holdfast_metrics::listeners().open_connections.with_label_values(&[name]).inc();
+        Self { listener_name: Some(name), slot }
     }
 
-    /// The slot of a connection that is being rejected.
     pub(super) const fn rejected(slot: OwnedSemaphorePermit) -> Self {
-        Self { name: None, slot }
+        Self { listener_name: None, slot }
     }
 }
 
 impl Drop for ConnectionSlot {
     fn drop(&mut self) {
-        if let Some(name) = self.name {
-            holdfast_metrics::listeners().open.with_label_values(&[name]).dec();
+        if let Some(name) = self.listener_name {
+            holdfast_metrics::listeners().open_connections.with_label_values(&[name]).dec();
         }
     }
 }
 
 /// The byte stream of one connection, with or without TLS.
 #[derive(Debug)]
-pub struct Io {
+pub struct ConnectionStream {
     stream: Stream,
     pace: Arc<ConnectionTimer>,
     counted: ConnectionSlot,
@@ -86,11 +84,10 @@ pub(super) struct Connection {
     /// If the listener has fewer free slots than this number, the connection's idle timeout drops from
     /// `KEEP_ALIVE_MS` to `REQUEST_HEAD_MS`.
     pub min_free_slots: usize,
-    pub closing: Closing,
+    pub closing: ShutdownTokens,
 }
 
-/// The response to a connection over the limit.
-pub(super) fn rejection() -> String {
+pub(super) fn over_limit_response() -> String {
     const BODY: &str = "{\"type\":\"/problems/connections\",\"title\":\"Too many connections\",\"status\":503,\
         \"code\":\"connections\",\"detail\":\"This node has reached its connection limit. Retry, or use another node.\"}";
     format!(
@@ -102,10 +99,10 @@ pub(super) fn rejection() -> String {
 
 impl Connection {
     /// Serves the connection until it is closed.
-    pub async fn run(self, app: App, runtime: Arc<dyn Runtime>) {
+    pub async fn run(self, app: ConnectionHandler, runtime: Arc<dyn Runtime>) {
         let Self { name, peer, min_free_slots, .. } = self;
         let closing = self.closing.clone();
-        if matches!(app, App::Http(_)) {
+        if matches!(app, ConnectionHandler::Http(_)) {
             response::limit_unsent(&self.stream);
         }
         let Some(io) = self.open(&runtime).await else {
@@ -113,19 +110,25 @@ impl Connection {
             return;
         };
         match app {
-            App::Http(router) => {
-                let requests =
-                    Arc::new(Requests { name, peer, router, runtime, pace: Arc::clone(&io.pace), closing });
+            ConnectionHandler::Http(router) => {
+                let requests = Arc::new(RequestContext {
+                    name,
+                    peer,
+                    router,
+                    runtime,
+                    pace: Arc::clone(&io.pace),
+                    closing,
+                });
                 let account = Account::default();
                 tokio::select! {
                     () = account.clone().scope(http(io, requests, min_free_slots)) => {}
                     () = account.evicted() => {}
                 }
             }
-            App::Raw(answer) => {
+            ConnectionHandler::Raw(answer) => {
                 tokio::select! {
                     () = answer(io, peer) => {}
-                    () = closing.gently.cancelled() => {}
+                    () = closing.graceful.cancelled() => {}
                 }
             }
         }
@@ -134,10 +137,10 @@ impl Connection {
     /// Sends the rejection, and reads until the client closes the connection. Closing a socket with unread
     /// data would reset the connection, and the client might never see the response.
     pub async fn reject(self, runtime: Arc<dyn Runtime>) {
-        let timeout = runtime.sleep(Duration::from_millis(limits::TURNED_AWAY_MS));
+        let timeout = runtime.sleep(Duration::from_millis(limits::REJECTED_CONNECTION_LINGER_MS));
         let send_rejection = async {
             let mut io = self.open(&runtime).await?;
-            io.write_all(rejection().as_bytes()).await.ok()?;
+            io.write_all(over_limit_response().as_bytes()).await.ok()?;
             io.shutdown().await.ok()?;
             let mut unread = [0; 1024];
             while io.read(&mut unread).await.ok()? > 0 {}
@@ -149,7 +152,7 @@ impl Connection {
         }
     }
 
-    async fn open(self, runtime: &Arc<dyn Runtime>) -> Option<Io> {
+    async fn open(self, runtime: &Arc<dyn Runtime>) -> Option<ConnectionStream> {
         // Chat messages are small and sensitive to latency, so disable Nagle's algorithm.
         self.stream.set_nodelay(true).ok()?;
         let stream = match self.tls {
@@ -159,31 +162,35 @@ impl Connection {
                 let done = tokio::select! {
                     done = acceptor.accept(self.stream) => done.ok(),
                     () = timeout => None,
-                    () = self.closing.gently.cancelled() => None,
+                    () = self.closing.graceful.cancelled() => None,
                 };
                 Stream::Tls(Box::new(done?))
             }
         };
-        Some(Io { stream, pace: ConnectionTimer::begin(Arc::clone(runtime)), counted: self.counted })
+        Some(ConnectionStream {
+            stream,
+            pace: ConnectionTimer::begin(Arc::clone(runtime)),
+            counted: self.counted,
+        })
     }
 }
 
 /// The state that the requests of one connection share.
-struct Requests {
+struct RequestContext {
     name: &'static str,
     peer: SocketAddr,
     router: Router,
     runtime: Arc<dyn Runtime>,
     pace: Arc<ConnectionTimer>,
-    closing: Closing,
+    closing: ShutdownTokens,
 }
 
-impl Requests {
+impl RequestContext {
     /// Serves a request inside a tracing span that carries the request id, so that a search for the id finds
     /// every log line of the request.
-    async fn answer(self: Arc<Self>, mut request: hyper::Request<Incoming>) -> Result<Response, Infallible> {
-        self.pace.asked();
-        let id = self.id(&request);
+    async fn serve(self: Arc<Self>, mut request: hyper::Request<Incoming>) -> Result<Response, Infallible> {
+        self.pace.on_request_head();
+        let id = self.request_id(&request);
         let span = tracing::info_span!(
             "request",
             listener = self.name,
@@ -191,41 +198,41 @@ impl Requests {
             method = %request.method(),
             status = tracing::field::Empty,
         );
-        request.headers_mut().insert(REQUEST_ID, id);
+        request.headers_mut().insert(REQUEST_ID_HEADER, id);
         request.extensions_mut().insert(ConnectInfo(self.peer));
-        let request = body::timed(request, &self.runtime);
+        let request = body::with_body_timeouts(request, &self.runtime);
         let mut answered = self.router.clone().oneshot(request).instrument(span.clone()).await;
         if let Ok(response) = &mut answered {
-            self.pace.answered(response.status() == StatusCode::SWITCHING_PROTOCOLS);
+            self.pace.on_response_start(response.status() == StatusCode::SWITCHING_PROTOCOLS);
             span.record("status", response.status().as_u16());
-            if self.closing.gently.is_cancelled() && response.status() != StatusCode::SWITCHING_PROTOCOLS {
+            if self.closing.graceful.is_cancelled() && response.status() != StatusCode::SWITCHING_PROTOCOLS {
                 // This connection is about to close, so make the client send its next request on a new
                 // connection.
                 response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
             }
         }
-        answered.map(response::metered)
+        answered.map(response::with_metered_body)
     }
 
     /// Returns the request id that the client sent. Generates a random id if the client sent no valid id.
-    fn id(&self, request: &hyper::Request<Incoming>) -> HeaderValue {
+    fn request_id(&self, request: &hyper::Request<Incoming>) -> HeaderValue {
         let plain = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
         let fits =
             |value: &&HeaderValue| (1..=64).contains(&value.len()) && value.as_bytes().iter().all(plain);
         let fresh = || HeaderValue::from_str(&format!("{:032x}", self.runtime.random()));
-        let given = request.headers().get(REQUEST_ID).filter(fits).cloned();
+        let given = request.headers().get(REQUEST_ID_HEADER).filter(fits).cloned();
         given.or_else(|| fresh().ok()).unwrap_or(HeaderValue::from_static("none"))
     }
 }
 
-async fn http(io: Io, requests: Arc<Requests>, min_free_slots: usize) {
+async fn http(io: ConnectionStream, requests: Arc<RequestContext>, min_free_slots: usize) {
     let closing = requests.closing.clone();
     let runtime = Arc::clone(&requests.runtime);
     let pace = Arc::clone(&io.pace);
     let slots = Arc::clone(io.counted.slot.semaphore());
-    let exceeded = pace.exceeded(|| slots.available_permits() < min_free_slots);
+    let exceeded = pace.wait_for_timeout(|| slots.available_permits() < min_free_slots);
     // Box the future, so that an idle connection does not hold the memory of a response future.
-    let service = hyper::service::service_fn(move |request| Box::pin(Arc::clone(&requests).answer(request)));
+    let service = hyper::service::service_fn(move |request| Box::pin(Arc::clone(&requests).serve(request)));
     let connection = http1::Builder::new()
         // Hyper's timeout cannot distinguish a slow request head from an idle connection, so `ConnectionTimer`
         // enforces both timeouts instead.
@@ -238,18 +245,18 @@ async fn http(io: Io, requests: Arc<Requests>, min_free_slots: usize) {
     let ended = tokio::select! {
         ended = connection.as_mut() => ended,
         () = exceeded => Ok(()),
-        () = closing.gently.cancelled() => {
-            let grace_period = runtime.sleep(Duration::from_millis(limits::GOODBYE_WITHIN));
+        () = closing.graceful.cancelled() => {
+            let grace_period = runtime.sleep(Duration::from_millis(limits::GOODBYE_GRACE_MS));
             tokio::select! {
                 ended = connection.as_mut() => ended,
-                () = closing.now.cancelled() => Ok(()),
+                () = closing.forced.cancelled() => Ok(()),
                 // A request may be in transit on a connection that looks idle, so shut down only after a
                 // grace period.
                 () = grace_period => {
                     connection.as_mut().graceful_shutdown();
                     tokio::select! {
                         ended = connection.as_mut() => ended,
-                        () = closing.now.cancelled() => Ok(()),
+                        () = closing.forced.cancelled() => Ok(()),
                     }
                 }
             }
@@ -260,7 +267,7 @@ async fn http(io: Io, requests: Arc<Requests>, min_free_slots: usize) {
     }
 }
 
-impl AsyncRead for Io {
+impl AsyncRead for ConnectionStream {
     fn poll_read(self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         let io = self.get_mut();
         let before = buf.filled().len();
@@ -269,20 +276,20 @@ impl AsyncRead for Io {
             Stream::Tls(stream) => Pin::new(stream).poll_read(cx, buf),
         };
         if buf.filled().len() > before {
-            io.pace.read();
+            io.pace.on_read();
         }
         done
     }
 }
 
 fn note_progress(written: usize) -> usize {
-    unread::note_progress();
+    unread::record_progress();
     written
 }
 
-impl AsyncWrite for Io {
+impl AsyncWrite for ConnectionStream {
     fn poll_write(self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &[u8]) -> Poll<io::Result<usize>> {
-        self.pace.wrote();
+        self.pace.on_write();
         let written = match &mut self.get_mut().stream {
             Stream::Plain(stream) => Pin::new(stream).poll_write(cx, buf),
             Stream::Tls(stream) => Pin::new(stream).poll_write(cx, buf),
@@ -309,7 +316,7 @@ impl AsyncWrite for Io {
         cx: &mut Context<'_>,
         bufs: &[io::IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
-        self.pace.wrote();
+        self.pace.on_write();
         let written = match &mut self.get_mut().stream {
             Stream::Plain(stream) => Pin::new(stream).poll_write_vectored(cx, bufs),
             Stream::Tls(stream) => Pin::new(stream).poll_write_vectored(cx, bufs),

@@ -10,7 +10,7 @@ use rustix::process::{Resource, getrlimit, setrlimit};
 use crate::settings::{Role, Settings};
 
 /// File descriptors that are reserved for the store, peer links and libraries.
-const RESERVED: u64 = 512;
+const RESERVED_DESCRIPTORS: u64 = 512;
 
 /// The open-file limit, and the number of descriptors that the settings need.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub(crate) struct OpenFileLimit {
 
 impl OpenFileLimit {
     /// Reads the system's hard limit on open files, without changing any limit.
-    pub(crate) fn of(settings: &Settings) -> Self {
+    pub(crate) fn from_system(settings: &Settings) -> Self {
         Self { max_open: getrlimit(Resource::Nofile).maximum, needed: needed(settings) }
     }
 
@@ -37,21 +37,20 @@ impl OpenFileLimit {
             let _ = setrlimit(Resource::Nofile, limit);
         }
         let files = Self { max_open: getrlimit(Resource::Nofile).current, needed };
-        files.fit(settings);
+        files.scale_connection_limits(settings);
         files
     }
 
-    /// Whether the limit covers what the settings need.
-    pub(crate) fn suffice(&self) -> bool {
+    pub(crate) fn is_sufficient(&self) -> bool {
         self.max_open.is_none_or(|max_open| max_open >= self.needed)
     }
 
     /// Divides the available descriptors among the listeners, in proportion to their configured limits. First
-    /// sets aside [`RESERVED`] descriptors or a quarter of the open-file limit, whichever is less.
-    fn fit(&self, settings: &mut Settings) {
-        let Some(max_open) = self.max_open.filter(|_| !self.suffice()) else { return };
+    /// sets aside [`RESERVED_DESCRIPTORS`] descriptors or a quarter of the open-file limit, whichever is less.
+    fn scale_connection_limits(&self, settings: &mut Settings) {
+        let Some(max_open) = self.max_open.filter(|_| !self.is_sufficient()) else { return };
         let ops = (settings.listen.ops.connections as u64).min(max_open / 8);
-        let left = max_open - RESERVED.min(max_open / 4) - ops;
+        let left = max_open - RESERVED_DESCRIPTORS.min(max_open / 4) - ops;
         settings.listen.ops.connections = ops.max(1) as usize;
         let listeners = if settings.node.role == Role::Node {
             vec![&mut settings.listen.public, &mut settings.listen.staff]
@@ -70,7 +69,7 @@ fn needed(settings: &Settings) -> u64 {
     let listen = &settings.listen;
     let staff = if settings.node.role == Role::Node { listen.staff.connections } else { 0 };
     let clients = [listen.public.connections, staff, listen.ops.connections];
-    clients.into_iter().fold(RESERVED, |sum, listener| sum.saturating_add(listener as u64))
+    clients.into_iter().fold(RESERVED_DESCRIPTORS, |sum, listener| sum.saturating_add(listener as u64))
 }
 
 impl fmt::Display for OpenFileLimit {
@@ -80,7 +79,7 @@ impl fmt::Display for OpenFileLimit {
             Some(max_open) => write!(f, "the open-file limit is {max_open}")?,
         }
         write!(f, "; {} are needed at full load", self.needed)?;
-        if !self.suffice() {
+        if !self.is_sufficient() {
             f.write_str(": accepting fewer connections")?;
         }
         Ok(())
@@ -95,7 +94,7 @@ mod tests {
     fn a_low_open_file_limit_scales_the_connection_limits_down() {
         let mut settings = Settings::default();
         let few = OpenFileLimit { max_open: Some(1_024), needed: needed(&settings) };
-        few.fit(&mut settings);
+        few.scale_connection_limits(&mut settings);
         let listen = &settings.listen;
         let [public, staff, ops] =
             [&listen.public, &listen.staff, &listen.ops].map(|listener| listener.connections);
@@ -104,7 +103,7 @@ mod tests {
             few.to_string(),
             "the open-file limit is 1024; 25712 are needed at full load: accepting fewer connections"
         );
-        OpenFileLimit { max_open: Some(3), needed: 1 << 40 }.fit(&mut settings);
+        OpenFileLimit { max_open: Some(3), needed: 1 << 40 }.scale_connection_limits(&mut settings);
         assert!(settings.listen.all().iter().all(|(_, listener)| listener.connections >= 1));
     }
 
@@ -113,8 +112,8 @@ mod tests {
         let mut settings = Settings::default();
         for max_open in [None, Some(needed(&settings))] {
             let files = OpenFileLimit { max_open, needed: needed(&settings) };
-            files.fit(&mut settings);
-            assert!(files.suffice());
+            files.scale_connection_limits(&mut settings);
+            assert!(files.is_sufficient());
             assert_eq!(settings.listen.public.connections, 20_000);
         }
     }

@@ -16,8 +16,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-pub use connection::Io;
-pub(super) use connection::REQUEST_ID;
+pub use connection::ConnectionStream;
+pub(super) use connection::REQUEST_ID_HEADER;
 use connection::{Connection, ConnectionSlot};
 pub(super) use files::OpenFileLimit;
 use holdfast_base::limits;
@@ -32,20 +32,19 @@ use crate::settings::ListenerConfig;
 
 /// The handler of a listener's connections.
 #[derive(Clone)]
-pub enum App {
-    /// HTTP routes.
+pub enum ConnectionHandler {
     Http(Router),
     /// A handler for a custom protocol on the raw connection.
-    Raw(Arc<dyn Fn(Io, SocketAddr) -> holdfast_shard_api::BoxFuture<()> + Send + Sync>),
+    Raw(Arc<dyn Fn(ConnectionStream, SocketAddr) -> holdfast_shard_api::BoxFuture<()> + Send + Sync>),
 }
 
 /// The shutdown signals of a listener.
 #[derive(Clone, Debug, Default)]
-pub struct Closing {
+pub struct ShutdownTokens {
     /// Stops accepting connections, and lets pending requests finish.
-    pub gently: CancellationToken,
+    pub graceful: CancellationToken,
     /// Closes the remaining connections.
-    pub now: CancellationToken,
+    pub forced: CancellationToken,
 }
 
 /// Why a listener cannot be bound.
@@ -92,14 +91,14 @@ impl Listener {
             _ => None,
         };
         let bind = || {
-            let socket = TcpListener::from_std(open(config.address)?)?;
+            let socket = TcpListener::from_std(bind_socket(config.address)?)?;
             Ok((socket.local_addr()?, socket))
         };
         let (address, socket) =
             bind().map_err(|error| ListenError::Bind { name, address: config.address, error })?;
         let limit = u32::try_from(config.connections).unwrap_or(u32::MAX);
         let slots = Arc::new(Semaphore::new(limit as usize));
-        let rejection_slots = Arc::new(Semaphore::new(limits::TURNED_AWAY));
+        let rejection_slots = Arc::new(Semaphore::new(limits::REJECTED_CONNECTIONS_MAX));
         Ok(Self { name, socket, address, tls, limit, slots, rejection_slots })
     }
 
@@ -133,11 +132,11 @@ impl Listener {
 
     /// Accepts and serves connections until shutdown. Then waits for the open connections, including
     /// WebSockets, to close.
-    pub async fn serve(self, app: App, runtime: Arc<dyn Runtime>, closing: Closing) {
+    pub async fn serve(self, app: ConnectionHandler, runtime: Arc<dyn Runtime>, closing: ShutdownTokens) {
         loop {
             let accepted = tokio::select! {
                 biased;
-                () = closing.gently.cancelled() => break,
+                () = closing.graceful.cancelled() => break,
                 accepted = self.socket.accept() => accepted,
             };
             match accepted {
@@ -151,7 +150,7 @@ impl Listener {
         drop(self.socket);
         tokio::select! {
             _all = self.slots.acquire_many(self.limit) => {}
-            () = closing.now.cancelled() => {}
+            () = closing.forced.cancelled() => {}
         }
     }
 
@@ -159,9 +158,9 @@ impl Listener {
         &self,
         stream: TcpStream,
         peer: SocketAddr,
-        app: &App,
+        app: &ConnectionHandler,
         runtime: &Arc<dyn Runtime>,
-        closing: &Closing,
+        closing: &ShutdownTokens,
     ) {
         let slot = Arc::clone(&self.slots).try_acquire_owned().ok();
         let is_full = slot.is_none();
@@ -169,11 +168,13 @@ impl Listener {
             Some(slot) if is_full => ConnectionSlot::rejected(slot),
             Some(slot) => ConnectionSlot::new(self.name, slot),
             None => {
-                holdfast_metrics::shed("connections");
+                holdfast_metrics::count_shed("connections");
                 // All rejection slots are in use too. Write the error without waiting, and close the
                 // connection. Write nothing on a TLS listener, because a TLS client cannot read plain text.
-                let written =
-                    self.tls.is_none().then(|| stream.try_write(connection::rejection().as_bytes()));
+                let written = self
+                    .tls
+                    .is_none()
+                    .then(|| stream.try_write(connection::over_limit_response().as_bytes()));
                 return drop(written);
             }
         };
@@ -184,20 +185,20 @@ impl Listener {
             peer: SocketAddr::new(peer.ip().to_canonical(), peer.port()),
             tls: self.tls.as_ref().map(|tls| tls.acceptor()),
             counted,
-            min_free_slots: self.limit as usize / limits::KEEP_ALIVE_FREE,
+            min_free_slots: self.limit as usize / limits::NEARLY_FULL_DIVISOR,
             closing: closing.clone(),
         };
         if is_full {
-            holdfast_metrics::shed("connections");
+            holdfast_metrics::count_shed("connections");
             return runtime.spawn(Box::pin(connection.reject(Arc::clone(runtime))));
         }
-        holdfast_metrics::listeners().accepted.with_label_values(&[self.name]).inc();
+        holdfast_metrics::listeners().accepted_connections.with_label_values(&[self.name]).inc();
         runtime.spawn(Box::pin(connection.run(app.clone(), Arc::clone(runtime))));
     }
 }
 
 /// Binds a listening socket. `[::]` accepts IPv4 too, and falls back to `0.0.0.0` on a machine without IPv6.
-pub(super) fn open(address: SocketAddr) -> std::io::Result<std::net::TcpListener> {
+pub(super) fn bind_socket(address: SocketAddr) -> std::io::Result<std::net::TcpListener> {
     let is_wildcard = address.ip() == IpAddr::from(Ipv6Addr::UNSPECIFIED);
     let listen = |address: SocketAddr| -> std::io::Result<std::net::TcpListener> {
         let socket = Socket::new(Domain::for_address(address), Type::STREAM, Some(Protocol::TCP))?;

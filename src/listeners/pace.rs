@@ -12,12 +12,9 @@ use std::time::Duration;
 use holdfast_base::limits;
 use holdfast_runtime::Runtime;
 
-/// What a connection is doing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
-    /// The server is waiting for a complete request head.
-    Head = 0,
-    /// A request is being served.
+    AwaitingHead = 0,
     Busy = 1,
     /// The last request has been answered.
     Idle = 2,
@@ -36,23 +33,22 @@ impl ConnectionTimer {
     /// Starts tracking a new connection, which waits for its first request head.
     pub(super) fn begin(runtime: Arc<dyn Runtime>) -> Arc<Self> {
         let pace = Self { word: AtomicU64::new(0), runtime };
-        pace.enter(Phase::Head);
+        pace.enter(Phase::AwaitingHead);
         Arc::new(pace)
     }
 
     fn enter(&self, phase: Phase) {
-        self.word.store(self.now() << 2 | phase as u64, Ordering::Relaxed);
+        self.word.store(self.now_ms() << 2 | phase as u64, Ordering::Relaxed);
     }
 
-    /// The monotonic time in milliseconds.
-    fn now(&self) -> u64 {
-        self.runtime.monotonic() / 1_000_000
+    fn now_ms(&self) -> u64 {
+        self.runtime.monotonic_nanos() / 1_000_000
     }
 
     fn phase(&self) -> (Phase, u64) {
         let word = self.word.load(Ordering::Relaxed);
         let phase = match word & 3 {
-            0 => Phase::Head,
+            0 => Phase::AwaitingHead,
             1 => Phase::Busy,
             2 => Phase::Idle,
             _ => Phase::Upgraded,
@@ -60,37 +56,34 @@ impl ConnectionTimer {
         (phase, word >> 2)
     }
 
-    /// Records that bytes were received.
-    pub(super) fn read(&self) {
+    pub(super) fn on_read(&self) {
         if self.phase().0 == Phase::Idle {
-            self.enter(Phase::Head);
+            self.enter(Phase::AwaitingHead);
         }
     }
 
     /// Records that bytes were sent. Restarts the idle timer, so that a long or slow response is not cut off.
-    pub(super) fn wrote(&self) {
+    pub(super) fn on_write(&self) {
         if self.phase().0 == Phase::Idle {
             self.enter(Phase::Idle);
         }
     }
 
-    /// Records that a complete request head was received.
-    pub(super) fn asked(&self) {
+    pub(super) fn on_request_head(&self) {
         self.enter(Phase::Busy);
     }
 
-    /// Records that the response has started.
-    pub(super) fn answered(&self, upgraded: bool) {
+    pub(super) fn on_response_start(&self, upgraded: bool) {
         self.enter(if upgraded { Phase::Upgraded } else { Phase::Idle });
     }
 
     /// Completes when the current phase has timed out. `crowded` returns whether the listener is nearly full.
-    pub(super) async fn exceeded(&self, crowded: impl Fn() -> bool) {
+    pub(super) async fn wait_for_timeout(&self, crowded: impl Fn() -> bool) {
         loop {
             let (phase, since) = self.phase();
-            let elapsed = self.now().saturating_sub(since);
+            let elapsed = self.now_ms().saturating_sub(since);
             let timeout = match phase {
-                Phase::Head => limits::REQUEST_HEAD_MS,
+                Phase::AwaitingHead => limits::REQUEST_HEAD_MS,
                 Phase::Idle if crowded() => limits::REQUEST_HEAD_MS,
                 Phase::Idle => limits::KEEP_ALIVE_MS,
                 Phase::Busy | Phase::Upgraded => u64::MAX,

@@ -23,15 +23,15 @@ pub(super) fn limit_unsent(stream: &TcpStream) {
 pub(super) fn limit_unsent(_: &TcpStream) {}
 
 /// Charges the body to the current connection.
-pub(super) fn metered(response: Response) -> Response {
+pub(super) fn with_metered_body(response: Response) -> Response {
     if response.body().is_end_stream() || response.extensions().get::<SharedBody>().is_some() {
         return response;
     }
     response.map(|body| {
-        let mut metered = Metered { body, account: Account::current(), first: Poll::Pending };
+        let mut metered = Metered { body, account: Account::current(), prefetched_frame: Poll::Pending };
         // A complete body is in memory already, but is not polled while an earlier response is unread.
         if metered.body.size_hint().exact().is_some() {
-            metered.first = metered.poll_body(&mut Context::from_waker(Waker::noop()));
+            metered.prefetched_frame = metered.poll_body(&mut Context::from_waker(Waker::noop()));
         }
         Body::new(metered)
     })
@@ -42,14 +42,13 @@ type Polled = Poll<Option<Result<Frame<Bytes>, axum::Error>>>;
 struct Metered {
     body: Body,
     account: Account,
-    /// The frame that was taken in advance, if any.
-    first: Polled,
+    prefetched_frame: Polled,
 }
 
 impl Metered {
     fn poll_body(&mut self, context: &mut Context<'_>) -> Polled {
         let polled = Pin::new(&mut self.body).poll_frame(context);
-        polled.map_ok(|frame| frame.map_data(|data| self.account.hold(data)))
+        polled.map_ok(|frame| frame.map_data(|data| self.account.charge_until_written(data)))
     }
 }
 
@@ -58,16 +57,16 @@ impl HttpBody for Metered {
     type Error = axum::Error;
 
     fn poll_frame(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Polled {
-        let first = std::mem::replace(&mut self.first, Poll::Pending);
+        let first = std::mem::replace(&mut self.prefetched_frame, Poll::Pending);
         if first.is_ready() { first } else { self.poll_body(context) }
     }
 
     fn is_end_stream(&self) -> bool {
-        self.first.is_pending() && self.body.is_end_stream()
+        self.prefetched_frame.is_pending() && self.body.is_end_stream()
     }
 
     fn size_hint(&self) -> SizeHint {
-        let Poll::Ready(Some(Ok(first))) = &self.first else { return self.body.size_hint() };
+        let Poll::Ready(Some(Ok(first))) = &self.prefetched_frame else { return self.body.size_hint() };
         let first = first.data_ref().map_or(0, Bytes::len) as u64;
         self.body
             .size_hint()

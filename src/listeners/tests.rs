@@ -17,11 +17,11 @@ fn open(connections: usize) -> Listener {
     Listener::bind("public", &config).expect("cannot bind")
 }
 
-fn serve(listener: Listener) -> (SocketAddr, Closing, tokio::sync::oneshot::Receiver<()>) {
+fn serve(listener: Listener) -> (SocketAddr, ShutdownTokens, tokio::sync::oneshot::Receiver<()>) {
     let address = listener.address();
-    let closing = Closing::default();
+    let closing = ShutdownTokens::default();
     let runtime = SystemRuntime::start();
-    let app = App::Http(Router::new().route("/", get(|| async { "hello" })));
+    let app = ConnectionHandler::Http(Router::new().route("/", get(|| async { "hello" })));
     let (ended, end) = tokio::sync::oneshot::channel();
     let serving = listener.serve(app, Arc::clone(&runtime), closing.clone());
     runtime.spawn(Box::pin(async move {
@@ -31,8 +31,7 @@ fn serve(listener: Listener) -> (SocketAddr, Closing, tokio::sync::oneshot::Rece
     (address, closing, end)
 }
 
-/// Requests `/`, and returns the status line.
-async fn ask(stream: &mut TcpStream) -> io::Result<String> {
+async fn get_status_line(stream: &mut TcpStream) -> io::Result<String> {
     stream.write_all(b"GET / HTTP/1.1\r\nhost: test\r\n\r\n").await?;
     let mut buffer = vec![0; 4096];
     let read = stream.read(&mut buffer).await?;
@@ -44,7 +43,7 @@ async fn ask(stream: &mut TcpStream) -> io::Result<String> {
 async fn a_connection_over_the_limit_is_rejected_until_a_slot_is_free() {
     let (address, closing, end) = serve(open(1));
     let mut first = TcpStream::connect(address).await.expect("cannot connect");
-    assert_eq!(ask(&mut first).await.expect("no response"), "HTTP/1.1 200 OK");
+    assert_eq!(get_status_line(&mut first).await.expect("no response"), "HTTP/1.1 200 OK");
     let mut second = TcpStream::connect(address).await.expect("cannot connect");
     let mut answer = String::new();
     let _ = second.read_to_string(&mut answer).await;
@@ -55,11 +54,11 @@ async fn a_connection_over_the_limit_is_rejected_until_a_slot_is_free() {
     // The slot is free once the server has noticed that the first connection closed.
     loop {
         let mut third = TcpStream::connect(address).await.expect("cannot connect");
-        if ask(&mut third).await.is_ok_and(|line| line == "HTTP/1.1 200 OK") {
+        if get_status_line(&mut third).await.is_ok_and(|line| line == "HTTP/1.1 200 OK") {
             break;
         }
     }
-    closing.gently.cancel();
+    closing.graceful.cancel();
     end.await.expect("the listener must stop");
 }
 
@@ -67,8 +66,8 @@ async fn a_connection_over_the_limit_is_rejected_until_a_slot_is_free() {
 async fn a_graceful_shutdown_closes_idle_connections_and_frees_the_address() {
     let (address, closing, end) = serve(open(10));
     let mut idle = TcpStream::connect(address).await.expect("cannot connect");
-    assert_eq!(ask(&mut idle).await.expect("no response"), "HTTP/1.1 200 OK");
-    closing.gently.cancel();
+    assert_eq!(get_status_line(&mut idle).await.expect("no response"), "HTTP/1.1 200 OK");
+    closing.graceful.cancel();
     end.await.expect("the listener must stop");
     let mut rest = Vec::new();
     idle.read_to_end(&mut rest).await.expect("the connection must close cleanly");
@@ -86,15 +85,17 @@ async fn a_bind_error_names_the_setting_and_the_address() {
 }
 
 /// Writes a new self-signed certificate and its key, and returns the certificate.
-fn certify(directory: &std::path::Path) -> rustls::pki_types::CertificateDer<'static> {
+fn write_certificate(directory: &std::path::Path) -> rustls::pki_types::CertificateDer<'static> {
     let made = rcgen::generate_simple_self_signed(vec!["localhost".to_owned()]).expect("a certificate");
     std::fs::write(directory.join("chain.pem"), made.cert.pem()).expect("cannot write");
     std::fs::write(directory.join("key.pem"), made.signing_key.serialize_pem()).expect("cannot write");
     made.cert.der().clone()
 }
 
-/// Whether a client that trusts only this certificate gets a response.
-async fn trusts(address: SocketAddr, certificate: &rustls::pki_types::CertificateDer<'static>) -> bool {
+async fn responds_when_trusting(
+    address: SocketAddr,
+    certificate: &rustls::pki_types::CertificateDer<'static>,
+) -> bool {
     let mut roots = rustls::RootCertStore::empty();
     roots.add(certificate.clone()).expect("a root");
     let config =
@@ -121,7 +122,7 @@ async fn trusts(address: SocketAddr, certificate: &rustls::pki_types::Certificat
 async fn a_reload_activates_a_valid_certificate_and_rejects_an_invalid_one() {
     let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
     let directory = tempfile::tempdir().expect("a directory");
-    let first = certify(directory.path());
+    let first = write_certificate(directory.path());
     let mut config = Listen::default().staff;
     config.address.set_port(0);
     config.tls_certificate = Some(directory.path().join("chain.pem"));
@@ -129,21 +130,21 @@ async fn a_reload_activates_a_valid_certificate_and_rejects_an_invalid_one() {
     let listener = Listener::bind("staff", &config).expect("cannot bind");
     let tls = listener.tls().expect("TLS must be on");
     let (address, closing, end) = serve(listener);
-    assert!(trusts(address, &first).await);
+    assert!(responds_when_trusting(address, &first).await);
     assert!(!tls.reload().expect("the reload must succeed"));
     let scraped = String::from_utf8(holdfast_metrics::scrape()).expect("text");
     // The test certificate has rcgen's default expiry, in January 4096.
     let ends = "holdfast_certificate_ends_timestamp_seconds{listener=\"staff\"} 67090118400";
     assert!(scraped.contains(ends), "{scraped}");
 
-    let second = certify(directory.path());
+    let second = write_certificate(directory.path());
     assert!(tls.reload().expect("a valid certificate must be accepted"));
-    assert!(trusts(address, &second).await && !trusts(address, &first).await);
+    assert!(responds_when_trusting(address, &second).await && !responds_when_trusting(address, &first).await);
 
     std::fs::write(directory.path().join("key.pem"), "no key at all").expect("cannot write");
     let error = tls.reload().expect_err("an invalid key must be rejected").to_string();
     assert!(error.contains("key.pem"), "{error}");
-    assert!(trusts(address, &second).await);
-    closing.gently.cancel();
+    assert!(responds_when_trusting(address, &second).await);
+    closing.graceful.cancel();
     end.await.expect("the listener must stop");
 }

@@ -18,7 +18,7 @@ use super::body;
 /// The node's end of a tunnel: serves the request.
 pub async fn serve(tunnel: impl AsyncRead + AsyncWrite + Unpin, router: Router, runtime: Arc<dyn Runtime>) {
     let service = hyper::service::service_fn(move |request: Request<Incoming>| {
-        router.clone().oneshot(body::timed(request, &runtime))
+        router.clone().oneshot(body::with_body_timeouts(request, &runtime))
     });
     let served = hyper::server::conn::http1::Builder::new()
         .timer(TokioTimer::new())

@@ -4,13 +4,12 @@
 
 /// The log target of audit lines. These lines record actions such as signing in, changing the configuration,
 /// reading a transcript and draining a node.
-pub const AUDIT: &str = "audit";
+pub const AUDIT_TARGET: &str = "audit";
 
 /// The declaration of one log field.
 #[derive(Clone, Copy, Debug)]
 pub struct Field {
     pub name: &'static str,
-    /// The field's description on the reference page.
     pub help: &'static str,
 }
 

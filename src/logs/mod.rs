@@ -21,7 +21,7 @@ use crate::settings::{LogFormat, Settings};
 /// while a peer is down. These modules stay off even with `openraft=warn`. Their lines are redundant: the
 /// failure detector logs the outage once, and the cluster crate logs any fatal Raft error. The library
 /// `rlibphonenumber` is off because it would log phone numbers.
-const QUIET: &str = "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=warn,scylla=warn,openraft=error,\
+const LIBRARY_LOG_LEVELS: &str = "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=warn,scylla=warn,openraft=error,\
                      openraft::core::heartbeat=off,openraft::core::raft_core=off,openraft::replication=off,\
                      rlibphonenumber=off";
 
@@ -47,7 +47,10 @@ pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
 /// their maximum level to `tracing`. Otherwise `tracing` would run the filter for every `trace!` call in
 /// every library, instead of skipping those calls.
 fn log_filter<S>(level: &str) -> impl Filter<S> + use<S> {
-    let filter = EnvFilter::new(format!("{QUIET},{}", level.replace("holdfast::shard", "holdfast_shard")));
+    let filter = EnvFilter::new(format!(
+        "{LIBRARY_LOG_LEVELS},{}",
+        level.replace("holdfast::shard", "holdfast_shard")
+    ));
     filter.and(filter_fn(is_safe_to_log).with_max_level_hint(LevelFilter::TRACE))
 }
 
@@ -55,13 +58,15 @@ fn log_filter<S>(level: &str) -> impl Filter<S> + use<S> {
 /// contain chat text or tokens. Those two levels are therefore suppressed for libraries, regardless of
 /// `log.level`.
 fn is_safe_to_log(line: &Metadata<'_>) -> bool {
-    *line.level() <= Level::INFO || line.target().starts_with("holdfast") || line.target() == fields::AUDIT
+    *line.level() <= Level::INFO
+        || line.target().starts_with("holdfast")
+        || line.target() == fields::AUDIT_TARGET
 }
 
 /// Logs an audit line with the actor, the action, the action's target and the outcome. No argument may
 /// contain chat text.
 pub fn audit(who: &str, what: &'static str, whom: &str, outcome: &'static str) {
-    tracing::info!(target: fields::AUDIT, who, what, whom, outcome, "audit");
+    tracing::info!(target: fields::AUDIT_TARGET, who, what, whom, outcome, "audit");
 }
 
 #[cfg(test)]

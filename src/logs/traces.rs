@@ -18,7 +18,7 @@ use crate::settings::Settings;
 pub struct TraceError(String);
 
 /// The tracing layer that feeds the exporter; `None` if no endpoint is set.
-type Spans<S> = Option<Box<dyn Layer<S> + Send + Sync>>;
+type ExportLayer<S> = Option<Box<dyn Layer<S> + Send + Sync>>;
 
 /// This process's trace exporter, if an endpoint is set.
 #[derive(Debug)]
@@ -30,7 +30,7 @@ impl Traces {
         clippy::disallowed_methods,
         reason = "the blocking client must not be built on a runtime's thread"
     )]
-    pub(super) fn start<S>(settings: &Settings) -> Result<(Self, Spans<S>), TraceError>
+    pub(super) fn start<S>(settings: &Settings) -> Result<(Self, ExportLayer<S>), TraceError>
     where
         S: Subscriber + for<'a> LookupSpan<'a> + Send + Sync,
     {

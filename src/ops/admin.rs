@@ -2,18 +2,18 @@
 
 use axum::http::{HeaderMap, StatusCode, header};
 
-use super::{AdminBackend, Ops, Person, Problem};
+use super::{AdminBackend, Caller, Ops, Problem};
 use crate::logs::audit;
 
 /// Checks that the caller is an admin, and returns the node's backend and the caller. If the caller is not an
 /// admin, an audit line records `what` as the rejected action.
-pub(super) fn admin<'a>(
+pub(super) fn require_admin<'a>(
     ops: &'a Ops,
     headers: &HeaderMap,
     what: &'static str,
-) -> Result<(&'a AdminBackend, Person), Problem> {
+) -> Result<(&'a AdminBackend, Caller), Problem> {
     let inside = ops.inside()?;
-    let person = identify(inside, headers).ok_or_else(|| {
+    let person = authenticate(inside, headers).ok_or_else(|| {
         Problem::new(
             StatusCode::UNAUTHORIZED,
             "unauthorized",
@@ -21,7 +21,7 @@ pub(super) fn admin<'a>(
              other clients send Authorization: Bearer ...",
         )
     })?;
-    if !person.admin {
+    if !person.is_admin {
         audit(&person.name, what, "", "refused");
         return Err(Problem::new(StatusCode::FORBIDDEN, "forbidden", "the role admin is required"));
     }
@@ -29,7 +29,7 @@ pub(super) fn admin<'a>(
 }
 
 /// Authenticates the caller, without checking the caller's role.
-pub(super) fn identify(inside: &AdminBackend, headers: &HeaderMap) -> Option<Person> {
+pub(super) fn authenticate(inside: &AdminBackend, headers: &HeaderMap) -> Option<Caller> {
     let bearer = headers.get(header::AUTHORIZATION)?.to_str().ok()?.strip_prefix("Bearer ")?;
-    inside.admit.admit(bearer.trim())
+    inside.authenticator.authenticate(bearer.trim())
 }

@@ -7,17 +7,16 @@ use axum::middleware::Next;
 use axum::response::Response;
 use holdfast_api::http::buffer::UNMETERED_BYTES;
 
-use super::admin::admin;
+use super::admin::require_admin;
 use super::{Ops, Problem};
 
-/// Rejects a large body, or one of unknown length, unless an admin sends it.
-pub(super) async fn only_from_admins(
+pub(super) async fn require_admin_for_large_body(
     State(ops): State<Ops>,
     request: Request,
     next: Next,
 ) -> Result<Response, Problem> {
     if request.body().size_hint().upper().is_none_or(|bytes| bytes > UNMETERED_BYTES as u64) {
-        admin(&ops, request.headers(), "send a large request")?;
+        require_admin(&ops, request.headers(), "send a large request")?;
     }
     Ok(next.run(request).await)
 }

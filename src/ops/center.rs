@@ -7,21 +7,21 @@ use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use holdfast_api::http::Params;
 use holdfast_api::resource::{Binary, handlers};
-use holdfast_api::routes::admin::audit::{ACCOUNT_CHANGE, account_changes};
+use holdfast_api::routes::admin::audit::{ACCOUNT_CHANGE_ACTION, account_changes};
 use holdfast_api_types::responses::NewVersion;
 use holdfast_audit::{Class, Outcome};
-use holdfast_config::center::version::{Force, Provenance};
+use holdfast_config::center::version::{ForceLevel, Provenance};
 use holdfast_shard_api::{ApplyError, RequestError};
 use holdfast_text::encoding;
 use utoipa_axum::router::OpenApiRouter;
 
-use super::admin::admin;
+use super::admin::require_admin;
 use super::trail::AuditTrail;
 use super::{Ops, Problem};
 use crate::logs::audit;
 
 /// The action in the audit line of a rejected caller.
-const REACH: &str = "reach the configuration";
+const ACCESS_AUDIT_ACTION: &str = "reach the configuration";
 
 pub(super) fn routes() -> OpenApiRouter<Ops> {
     handlers![get_config, get_config_version, apply_config]
@@ -61,18 +61,21 @@ async fn apply_config(
     params: Params,
     body: Bytes,
 ) -> Result<Json<NewVersion>, Problem> {
-    let (inside, person) = admin(&ops, &headers, REACH)?;
+    let (inside, person) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
     let base = base(&headers)?;
     let force = force(params.text("force"))?;
     let provenance = Provenance { author: person.name.clone(), force, ..Provenance::default() };
-    let body = encoding::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
+    let body = encoding::decode(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
     let apply = async {
         inside.router.refresh_center().await;
         let old = inside.router.center();
         match inside.router.apply_center_as(base, body, provenance).await {
             Ok(version) => {
-                let events =
-                    account_changes(&trail.event(&person, ACCOUNT_CHANGE), &old, &inside.router.center());
+                let events = account_changes(
+                    &trail.event(&person, ACCOUNT_CHANGE_ACTION),
+                    &old,
+                    &inside.router.center(),
+                );
                 events.iter().for_each(|event| trail.record(Class::Change, event, Outcome::Done));
                 audit(&person.name, "apply the configuration", &format!("version {version}"), "done");
                 Ok(Json(NewVersion { version, warnings: Vec::new() }))
@@ -84,20 +87,22 @@ async fn apply_config(
         }
     };
     let event = trail.event(&person, "config_change").detail(format!("on version {base}"));
-    let forced = if force == Force::Nothing { "" } else { " (forced)" };
-    trail.change(event, apply, |applied| format!("version {}{forced}", applied.version)).await
+    let forced = if force == ForceLevel::Nothing { "" } else { " (forced)" };
+    trail.audited(event, apply, |applied| format!("version {}{forced}", applied.version)).await
 }
 
-fn force(given: Option<&str>) -> Result<Force, Problem> {
-    let Some(given) = given else { return Ok(Force::Nothing) };
-    let known = [Force::Nothing, Force::Changes, Force::All].into_iter().find(|force| force.name() == given);
+fn force(given: Option<&str>) -> Result<ForceLevel, Problem> {
+    let Some(given) = given else { return Ok(ForceLevel::Nothing) };
+    let known = [ForceLevel::Nothing, ForceLevel::DiscardChanges, ForceLevel::All]
+        .into_iter()
+        .find(|force| force.name() == given);
     known.ok_or_else(|| {
         Problem::new(StatusCode::BAD_REQUEST, "malformed_query", "`force` must be nothing, changes or all")
     })
 }
 
 async fn read(ops: &Ops, headers: &HeaderMap, version: Option<u64>) -> Result<Response, Problem> {
-    let (inside, _) = admin(ops, headers, REACH)?;
+    let (inside, _) = require_admin(ops, headers, ACCESS_AUDIT_ACTION)?;
     let found = inside.router.center_text(version).await.map_err(closed)?;
     let (number, text) = found.ok_or_else(|| missing(&version.unwrap_or(0).to_string()))?;
     Ok(toml_response(number, text))
@@ -144,7 +149,7 @@ pub(super) fn refused(error: ApplyError) -> Problem {
             "invalid_config",
             "the configuration is invalid; nothing was applied",
         )
-        .findings(findings),
+        .with_findings(findings),
         ApplyError::NeedsForce { restored, discarded } => {
             let (code, detail) = if restored.is_empty() {
                 (
@@ -160,11 +165,11 @@ pub(super) fn refused(error: ApplyError) -> Problem {
                 )
             };
             let detail = format!("nothing was applied, because it would {detail}");
-            Problem::new(StatusCode::CONFLICT, code, detail).findings([restored, discarded].concat())
+            Problem::new(StatusCode::CONFLICT, code, detail).with_findings([restored, discarded].concat())
         }
         ApplyError::Conflict { current } => {
             let detail = ApplyError::Conflict { current }.to_string();
-            Problem::new(StatusCode::PRECONDITION_FAILED, "version_conflict", detail).version(current)
+            Problem::new(StatusCode::PRECONDITION_FAILED, "version_conflict", detail).with_version(current)
         }
         ApplyError::Request(error) => closed(error),
     }
@@ -173,9 +178,9 @@ pub(super) fn refused(error: ApplyError) -> Problem {
 pub(super) fn closed(error: RequestError) -> Problem {
     let code = match error {
         RequestError::Unknown => "unknown",
-        RequestError::Full => "full",
+        RequestError::StoreFull => "full",
         RequestError::Busy { .. } => "busy",
         _ => "closing",
     };
-    Problem::new(StatusCode::SERVICE_UNAVAILABLE, code, error.to_string()).retry(1)
+    Problem::new(StatusCode::SERVICE_UNAVAILABLE, code, error.to_string()).with_retry_after(1)
 }

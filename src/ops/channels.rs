@@ -10,20 +10,19 @@ use axum::routing::post;
 use axum::{Json, Router};
 use holdfast_audit::{Class, Outcome};
 pub use holdfast_integrations::channels::setup::{
-    Checked, FurtherTemplate, TestProgress, TestRequest, WebhookSetup,
+    AccountCheck, TemplateDetails, TestProgress, TestRequest, WebhookSetup,
 };
-use holdfast_integrations::channels::{Account, Channels, NoAccount, is_test_phrase};
+use holdfast_integrations::channels::{Account, AccountError, Channels, is_test_phrase};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use super::admin::admin;
+use super::admin::require_admin;
 use super::center::closed;
 use super::trail::AuditTrail;
 use super::{Ops, Problem};
 use crate::logs::audit;
 
-/// The action in audit lines.
-const TRY: &str = "try a channel";
+const AUDIT_ACTION: &str = "try a channel";
 
 pub(super) fn routes() -> Router<Ops> {
     Router::new().route("/channels/{name}/check", post(check)).route("/channels/{name}/test", post(test))
@@ -42,14 +41,14 @@ async fn check(
     Path(name): Path<String>,
     headers: HeaderMap,
     body: Bytes,
-) -> Result<Json<Checked>, Problem> {
-    let (inside, person) = admin(&ops, &headers, TRY)?;
+) -> Result<Json<AccountCheck>, Problem> {
+    let (inside, person) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     let CheckRequest { register } = parse(&body)?;
     let (channels, account) = account(inside.channels.as_deref(), &name)?;
-    audit(&person.name, TRY, &name, "done");
+    audit(&person.name, AUDIT_ACTION, &name, "done");
     let event = trail.event(&person, "integration_test").object(format!("channel:{name}"));
     trail.record(Class::Access, &event, Outcome::Done);
-    Ok(Json(channels.inspect(&account, register).await))
+    Ok(Json(channels.inspect_account(&account, register).await))
 }
 
 async fn test(
@@ -58,7 +57,7 @@ async fn test(
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<Json<TestProgress>, Problem> {
-    let (inside, _) = admin(&ops, &headers, TRY)?;
+    let (inside, _) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     let request: TestRequest = parse(&body)?;
     if !is_test_phrase(&request.phrase) {
         return Err(malformed("`phrase` must be the word holdfast, a space and four digits"));
@@ -73,14 +72,14 @@ fn account<'a>(channels: Option<&'a Channels>, name: &str) -> Result<(&'a Channe
     let center = channels.router().center();
     match channels.account(&center, name) {
         Ok(account) => Ok((channels, account)),
-        Err(NoAccount::NotConfigured) => {
+        Err(AccountError::NotConfigured) => {
             let names: Vec<&str> = center.configured_channels().map(|(name, _)| name.as_str()).collect();
             let known = if names.is_empty() { "none".to_owned() } else { names.join(", ") };
             Err(missing(format!(
                 "no such channel (configured: {known}); add its table and run `holdfast apply`"
             )))
         }
-        Err(error @ NoAccount::Suspended) => {
+        Err(error @ AccountError::SecretsUnreadable) => {
             let detail =
                 format!("{error}; check `secrets.directory`, and the node's log for the file's name");
             Err(Problem::new(StatusCode::CONFLICT, "secrets_unreadable", detail))

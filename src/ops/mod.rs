@@ -26,7 +26,7 @@ use axum::middleware::{self, Next};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
 pub use cluster::ClusterAdmin;
-use holdfast_api::http::limiter::take_turns;
+use holdfast_api::http::limiter::limit_concurrency;
 use holdfast_api::policy::request::Origin;
 use holdfast_api::routes::openapi::describe;
 use holdfast_audit::AuditLog;
@@ -41,22 +41,21 @@ use utoipa::PartialSchema as _;
 use utoipa::openapi::OpenApi;
 
 use crate::lifecycle::Lifecycle;
-use crate::listeners::REQUEST_ID;
+use crate::listeners::REQUEST_ID_HEADER;
 use crate::settings::Role;
 
 /// An authenticated caller.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Person {
+pub struct Caller {
     /// The sign-in name or API key name, for the audit log.
     pub name: String,
-    /// Whether the caller has the admin role.
-    pub admin: bool,
+    pub is_admin: bool,
 }
 
 /// Authenticates the bearer token of a request.
 pub trait Authenticator: Send + Sync + 'static {
     /// The caller, or `None` if the token or key is invalid or expired.
-    fn admit(&self, bearer: &str) -> Option<Person>;
+    fn authenticate(&self, bearer: &str) -> Option<Caller>;
 
     /// Where a request came from, for audit entries.
     fn origin(&self, _request: &Parts) -> Origin {
@@ -65,25 +64,20 @@ pub trait Authenticator: Send + Sync + 'static {
 }
 
 /// A readiness check in addition to the lifecycle phase. The error says why the node is not ready.
-pub type Check = Arc<dyn Fn() -> Result<(), String> + Send + Sync>;
+pub type ReadinessCheck = Arc<dyn Fn() -> Result<(), String> + Send + Sync>;
 
 /// The backend of the admin routes. The backend is available once the store is open.
 pub struct AdminBackend {
     /// Reads and applies the configuration.
     pub router: Arc<dyn StaffRouter>,
-    /// The file store, if there is one.
     pub files: Option<Files>,
-    /// The messaging channels.
     pub channels: Option<Arc<Channels>>,
-    /// Authenticates callers.
-    pub admit: Arc<dyn Authenticator>,
+    pub authenticator: Arc<dyn Authenticator>,
     /// The operations on the cluster; `None` on a single node.
     pub cluster: Option<Arc<dyn ClusterAdmin>>,
-    /// Whether drills are enabled.
-    pub drills: bool,
+    pub drills_enabled: bool,
     /// The routes under `/v1/admin`.
     pub admin_api: Router,
-    /// The stored audit log.
     pub audit_log: Option<AuditLog>,
 }
 
@@ -93,9 +87,8 @@ pub struct Ops {
     lifecycle: Lifecycle,
     runtime: Arc<dyn Runtime>,
     inside: Arc<OnceLock<AdminBackend>>,
-    /// The additional check of `/readyz`.
-    check: Arc<OnceLock<Check>>,
-    drill: drill::Held,
+    readiness_check: Arc<OnceLock<ReadinessCheck>>,
+    drill: drill::DrillLock,
 }
 
 impl Ops {
@@ -106,18 +99,18 @@ impl Ops {
             lifecycle,
             runtime,
             inside: Arc::default(),
-            check: Arc::default(),
-            drill: drill::Held::default(),
+            readiness_check: Arc::default(),
+            drill: drill::DrillLock::default(),
         }
     }
 
     /// Sets the additional check of `/readyz`.
-    pub fn checks(&self, check: Check) {
-        let _ = self.check.set(check);
+    pub fn set_readiness_check(&self, check: ReadinessCheck) {
+        let _ = self.readiness_check.set(check);
     }
 
     /// Enables the admin routes.
-    pub fn open(&self, inside: AdminBackend) {
+    pub fn enable_admin_routes(&self, inside: AdminBackend) {
         let router = Arc::clone(&inside.router);
         holdfast_metrics::before_scrape(move || {
             let version = i64::try_from(router.center().version).unwrap_or(i64::MAX);
@@ -135,8 +128,11 @@ impl Ops {
         let routes = match role {
             Role::Node => probes.merge(
                 admin_routes()
-                    .route_layer(middleware::from_fn_with_state(Arc::clone(&self.runtime), take_turns))
-                    .route_layer(middleware::from_fn_with_state(self.clone(), body::only_from_admins))
+                    .route_layer(middleware::from_fn_with_state(Arc::clone(&self.runtime), limit_concurrency))
+                    .route_layer(middleware::from_fn_with_state(
+                        self.clone(),
+                        body::require_admin_for_large_body,
+                    ))
                     .route_layer(middleware::from_fn_with_state(self.clone(), trail::record_rejections)),
             ),
             Role::Edge => probes,
@@ -150,15 +146,15 @@ impl Ops {
                     "method not allowed for this path",
                 )
             })
-            .layer(DefaultBodyLimit::max(limits::CENTER_BYTES))
-            .layer(middleware::from_fn_with_state(self.clone(), count))
+            .layer(DefaultBodyLimit::max(limits::CENTER_CONFIG_BYTES))
+            .layer(middleware::from_fn_with_state(self.clone(), count_request))
             .with_state(self.clone())
     }
 
     fn inside(&self) -> Result<&AdminBackend, Problem> {
         self.inside.get().ok_or_else(|| {
             Problem::new(StatusCode::SERVICE_UNAVAILABLE, "closing", "this node is starting; retry shortly")
-                .retry(1)
+                .with_retry_after(1)
         })
     }
 }
@@ -167,7 +163,7 @@ impl Ops {
 /// fallback of the ops router, because a wildcard route would pass an extra path parameter to the admin API's
 /// handlers.
 async fn fallback(ops: Ops, role: Role, request: Request) -> Result<Response, Problem> {
-    if role == Role::Edge || !holdfast_api::routes::admin::contains(request.uri().path()) {
+    if role == Role::Edge || !holdfast_api::routes::admin::is_admin_path(request.uri().path()) {
         return Err(Problem::new(StatusCode::NOT_FOUND, "not_found", "path not found"));
     }
     let api = ops.inside()?.admin_api.clone();
@@ -193,7 +189,7 @@ fn configuration_api() -> (Router<Ops>, OpenApi) {
 /// The OpenAPI document of the configuration routes, and of the admin routes that only this listener serves.
 pub fn openapi() -> String {
     let mut document = configuration_api().1;
-    document.merge(holdfast_api::routes::openapi::ops_only());
+    document.merge(holdfast_api::routes::openapi::ops_only_document());
     document.components.get_or_insert_default().schemas.insert("Problem".into(), problem::Body::schema());
     document.to_json().unwrap_or_default()
 }
@@ -203,12 +199,12 @@ async fn metrics_page() -> ([(&'static str, &'static str); 1], Vec<u8>) {
 }
 
 /// Counts each request by its outcome, and copies the request's id to the response.
-async fn count(State(ops): State<Ops>, request: Request, next: Next) -> Response {
-    let began = ops.runtime.monotonic();
-    let id = request.headers().get(REQUEST_ID).cloned();
+async fn count_request(State(ops): State<Ops>, request: Request, next: Next) -> Response {
+    let began = ops.runtime.monotonic_nanos();
+    let id = request.headers().get(REQUEST_ID_HEADER).cloned();
     let mut response = next.run(request).await;
     if let Some(id) = id {
-        response.headers_mut().insert(REQUEST_ID, id);
+        response.headers_mut().insert(REQUEST_ID_HEADER, id);
     }
     let status = response.status();
     let outcome = match status {
@@ -217,7 +213,7 @@ async fn count(State(ops): State<Ops>, request: Request, next: Next) -> Response
         _ if status.is_server_error() => "failed",
         _ => "refused",
     };
-    let nanos = ops.runtime.monotonic().saturating_sub(began);
-    holdfast_metrics::edge("ops", outcome, std::time::Duration::from_nanos(nanos).as_secs_f64());
+    let nanos = ops.runtime.monotonic_nanos().saturating_sub(began);
+    holdfast_metrics::record_request("ops", outcome, std::time::Duration::from_nanos(nanos).as_secs_f64());
     response
 }

@@ -46,14 +46,14 @@ impl Problem {
 
     /// Adds one line per validation error.
     #[must_use]
-    pub fn findings(mut self, findings: Vec<String>) -> Self {
+    pub fn with_findings(mut self, findings: Vec<String>) -> Self {
         self.0.findings = findings;
         self
     }
 
     /// Adds the active version of the configuration.
     #[must_use]
-    pub fn version(mut self, version: u64) -> Self {
+    pub fn with_version(mut self, version: u64) -> Self {
         self.0.version = Some(version);
         self
     }
@@ -64,7 +64,7 @@ impl Problem {
 
     /// Adds a `Retry-After` header.
     #[must_use]
-    pub fn retry(mut self, seconds: u32) -> Self {
+    pub fn with_retry_after(mut self, seconds: u32) -> Self {
         self.0.retry = Some(seconds);
         self
     }

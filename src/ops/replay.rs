@@ -14,23 +14,20 @@ use holdfast_config::center::Center;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::{Head, Rejection};
 use holdfast_dry_run::replay::recorded::{SessionWaits, shifts};
-use holdfast_dry_run::replay::{PERIOD_MAX, Roster, Wait, WaitPage};
+use holdfast_dry_run::replay::{PERIOD_MS_MAX, Roster, Wait, WaitPage};
 use holdfast_shard_api::{Principal, RecordQuery, RequestError, StaffRouter};
 
-use super::admin::admin;
+use super::admin::require_admin;
 use super::center::closed;
 use super::trail::AuditTrail;
 use super::{Ops, Problem};
 use crate::logs::audit;
 
-/// The action in audit lines.
-const READ: &str = "read the routing history";
-/// Sessions per page.
-const SESSIONS: usize = 100;
-/// Sessions that are read at once.
-const CONCURRENCY: usize = 8;
+const AUDIT_ACTION: &str = "read the routing history";
+const SESSIONS_PER_PAGE: usize = 100;
+const CONCURRENT_READS: usize = 8;
 /// The most pages of events that are read of one session.
-const PAGES_MAX: usize = 100;
+const EVENT_PAGES_MAX: usize = 100;
 
 pub(super) fn routes() -> Router<Ops> {
     Router::new().route("/routing/waits", get(waits)).route("/routing/roster", get(roster))
@@ -43,7 +40,7 @@ async fn waits(
     headers: HeaderMap,
     uri: Uri,
 ) -> Result<Json<WaitPage>, Problem> {
-    let (inside, person) = admin(&ops, &headers, READ)?;
+    let (inside, person) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     let (from, to) = period(&uri)?;
     let cursor = parameter(&uri, "cursor");
     let router = &*inside.router;
@@ -51,22 +48,28 @@ async fn waits(
     let now = ops.runtime.now();
     let mut agents = Vec::new();
     if cursor.is_none() {
-        audit(&person.name, READ, &format!("{} to {}", Moment(from), Moment(to)), "done");
+        audit(&person.name, AUDIT_ACTION, &format!("{} to {}", Moment(from), Moment(to)), "done");
         let event = trail.event(&person, "waits_read").detail(format!("{}/{}", Moment(from), Moment(to)));
         trail.record(Class::Access, &event, Outcome::Done);
         agents.extend(center.agents.keys().map(|agent| agent.0.clone()));
     }
-    let query =
-        RecordQuery { from: Some(from), to: Some(to), limit: SESSIONS, cursor, ..RecordQuery::default() };
-    let page = router.records(Principal::of(Actor::System), query).await.map_err(|error| match error {
-        RequestError::Rejected(Rejection::Malformed { .. }) => {
-            malformed("`cursor` must be that of the previous page")
-        }
-        other => closed(other),
-    })?;
+    let query = RecordQuery {
+        from: Some(from),
+        to: Some(to),
+        limit: SESSIONS_PER_PAGE,
+        cursor,
+        ..RecordQuery::default()
+    };
+    let page =
+        router.records(Principal::from_actor(Actor::System), query).await.map_err(|error| match error {
+            RequestError::Rejected(Rejection::Malformed { .. }) => {
+                malformed("`cursor` must be that of the previous page")
+            }
+            other => closed(other),
+        })?;
     let reads: Vec<_> =
         page.heads.iter().map(|(_, head)| session_waits(router, &center, head, now)).collect();
-    let waits = stream::iter(reads).buffered(CONCURRENCY).try_concat().await.map_err(closed)?;
+    let waits = stream::iter(reads).buffered(CONCURRENT_READS).try_concat().await.map_err(closed)?;
     Ok(Json(WaitPage { waits, agents, cursor: page.cursor }))
 }
 
@@ -78,8 +81,11 @@ async fn session_waits(
 ) -> Result<Vec<Wait>, RequestError> {
     let mut waits = SessionWaits::new(head, center, now);
     let mut from = Seq(0);
-    for _ in 0..PAGES_MAX {
-        let page = match router.page(Principal::of(Actor::System), head.id, from, limits::PAGE_EVENTS).await {
+    for _ in 0..EVENT_PAGES_MAX {
+        let page = match router
+            .page(Principal::from_actor(Actor::System), head.id, from, limits::EVENTS_PER_PAGE)
+            .await
+        {
             Ok(page) => page,
             // A session that was removed since it was listed, or is unreadable, must not block every replay.
             Err(
@@ -91,7 +97,7 @@ async fn session_waits(
         };
         page.events.iter().for_each(|event| waits.add(event));
         from = page.next;
-        if !page.more {
+        if !page.has_more {
             break;
         }
     }
@@ -100,8 +106,9 @@ async fn session_waits(
 
 /// When `agent` was available, on their working days that overlap the period.
 async fn roster(State(ops): State<Ops>, headers: HeaderMap, uri: Uri) -> Result<Json<Roster>, Problem> {
-    let (inside, _) = admin(&ops, &headers, READ)?;
-    let name = parameter(&uri, "agent").filter(|name| (1..=limits::AGENT_NAME_MAX).contains(&name.len()));
+    let (inside, _) = require_admin(&ops, &headers, AUDIT_ACTION)?;
+    let name =
+        parameter(&uri, "agent").filter(|name| (1..=limits::AGENT_LABEL_CHARS_MAX).contains(&name.len()));
     let agent = AgentId(name.ok_or_else(|| malformed("`agent` must be the name of an agent"))?);
     let events = inside.router.agent_availability(agent.clone(), period(&uri)?).await.map_err(closed)?;
     let skills =
@@ -111,7 +118,7 @@ async fn roster(State(ops): State<Ops>, headers: HeaderMap, uri: Uri) -> Result<
 
 fn period(uri: &Uri) -> Result<(Time, Time), Problem> {
     let at = |name| parameter(uri, name).and_then(|text| time::parse(&text));
-    let period = at("from").zip(at("to")).filter(|(from, to)| from < to && to.since(*from) <= PERIOD_MAX);
+    let period = at("from").zip(at("to")).filter(|(from, to)| from < to && to.since(*from) <= PERIOD_MS_MAX);
     period.ok_or_else(|| {
         malformed("`from` and `to` must be RFC 3339 times, in order and at most 31 days apart")
     })

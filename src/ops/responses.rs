@@ -15,14 +15,14 @@ use holdfast_shard_api::{ApplyError, RequestError};
 use holdfast_text::encoding;
 use utoipa_axum::router::OpenApiRouter;
 
-use super::admin::admin;
+use super::admin::require_admin;
 use super::center::{base, closed, missing, refused, toml_response};
 use super::trail::AuditTrail;
 use super::{Ops, Problem};
 use crate::logs::audit;
 
 /// The action in the audit line of a rejected caller.
-const REACH: &str = "reach the standard responses";
+const ACCESS_AUDIT_ACTION: &str = "reach the standard responses";
 
 pub(super) fn routes() -> OpenApiRouter<Ops> {
     handlers![get_responses, get_responses_version, apply_responses, store_file]
@@ -32,8 +32,8 @@ pub(super) fn routes() -> OpenApiRouter<Ops> {
 #[utoipa::path(get, path = "/v1/responses", tag = "responses",
     responses((status = 200, body = inline(Binary), content_type = "application/toml", headers(("ETag" = String)))))]
 async fn get_responses(State(ops): State<Ops>, headers: HeaderMap) -> Result<Response, Problem> {
-    let (inside, _) = admin(&ops, &headers, REACH)?;
-    let document = inside.router.responses();
+    let (inside, _) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
+    let document = inside.router.standard_responses();
     Ok(toml_response(document.version, document.text.to_string()))
 }
 
@@ -45,7 +45,7 @@ async fn get_responses_version(
     Path(version): Path<String>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (inside, _) = admin(&ops, &headers, REACH)?;
+    let (inside, _) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
     let number = version.parse().map_err(|_| missing(&version))?;
     let text = inside.router.responses_text(number).await.map_err(closed)?;
     text.map(|text| toml_response(number, text)).ok_or_else(|| missing(&version))
@@ -61,15 +61,15 @@ async fn apply_responses(
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<Json<NewVersion>, Problem> {
-    let (inside, person) = admin(&ops, &headers, REACH)?;
+    let (inside, person) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
     let base = base(&headers)?;
-    let text = encoding::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
-    let old = read_stored(&inside.router.responses().text).unwrap_or_default();
+    let text = encoding::decode(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
+    let old = read_stored(&inside.router.standard_responses().text).unwrap_or_default();
     let new =
         read_change("responses", &text, &old).map_err(|findings| refused(ApplyError::Invalid(findings)))?;
     let event = trail.event(&person, "responses_change").detail(format!("on version {base}"));
     let apply = async { inside.router.apply_responses(base, text).await.map_err(refused) };
-    let applied = trail.change(event, apply, |version| format!("version {version}")).await;
+    let applied = trail.audited(event, apply, |version| format!("version {version}")).await;
     let outcome = if applied.is_ok() { "done" } else { "refused" };
     audit(&person.name, "apply the standard responses", &format!("on version {base}"), outcome);
     let version = applied?;
@@ -90,7 +90,7 @@ async fn store_file(
     headers: HeaderMap,
     body: Body,
 ) -> Result<String, Problem> {
-    let (inside, person) = admin(&ops, &headers, REACH)?;
+    let (inside, person) = require_admin(&ops, &headers, ACCESS_AUDIT_ACTION)?;
     let off = || {
         Problem::new(
             StatusCode::CONFLICT,
@@ -103,7 +103,7 @@ async fn store_file(
         buffer::read(body, limits::RESPONSE_FILE_BYTES as usize).await.map_err(|why| body_error(why.code))?;
     let store = async { files.add_to_library(bytes).await.map_err(|_| closed(RequestError::Unknown)) };
     let id = trail
-        .change(trail.event(&person, "response_file_add"), store, ToString::to_string)
+        .audited(trail.event(&person, "response_file_add"), store, ToString::to_string)
         .await?
         .to_string();
     audit(&person.name, "store a file of the standard responses", &id, "done");
@@ -117,9 +117,8 @@ fn body_error(code: Code) -> Problem {
             "file_too_large",
             "the file of a response must be at most 10 MiB",
         ),
-        Code::Busy => {
-            Problem::new(StatusCode::SERVICE_UNAVAILABLE, "busy", "the node is busy; retry").retry(1)
-        }
+        Code::Busy => Problem::new(StatusCode::SERVICE_UNAVAILABLE, "busy", "the node is busy; retry")
+            .with_retry_after(1),
         _ => Problem::new(
             StatusCode::BAD_REQUEST,
             "body_incomplete",

@@ -10,28 +10,26 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use holdfast_api_types::time::{self, Moment};
 use holdfast_base::types::Time;
-use holdfast_statistics::maintenance::{self, Check, CheckError, Days, RebuildError, WalkProgress};
+use holdfast_statistics::maintenance::{self, CheckCursor, CheckError, Days, RebuildError, WalkProgress};
 use holdfast_statistics::progress;
 use holdfast_statistics::reports::{Day, Quarter};
 use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 
-use super::admin::admin;
+use super::admin::require_admin;
 use super::replay::{malformed, parameter};
 use super::trail::AuditTrail;
 use super::{Ops, Problem};
 use crate::logs::audit;
 
-/// The actions in audit lines.
-const STATUS: &str = "read the status of statistics";
+const STATUS_AUDIT_ACTION: &str = "read the status of statistics";
 const CHECK: &str = "check statistics";
 const REBUILD: &str = "rebuild statistics";
 
-/// The most days of one check or rebuild.
-const DAYS_MAX: u32 = 1_100;
+const RANGE_DAYS_MAX: u32 = 1_100;
 
 /// The pages of checks that this node computes at once.
-static CHECKS: Semaphore = Semaphore::const_new(2);
+static CHECK_SLOTS: Semaphore = Semaphore::const_new(2);
 
 /// The response of `GET /statistics/status`.
 #[derive(Debug, Serialize, Deserialize)]
@@ -39,7 +37,7 @@ pub struct Status {
     /// `None` before the maintenance task's first pass.
     pub as_of: Option<String>,
     /// `None` unless it is running.
-    pub backfill: Option<Activity>,
+    pub backfill: Option<JobProgress>,
     /// The unfinished ones, in the order in which they run.
     pub rebuilds: Vec<Rebuild>,
 }
@@ -51,19 +49,19 @@ pub struct Rebuild {
     pub from: String,
     pub to: String,
     /// `None` until it starts.
-    pub progress: Option<Activity>,
+    pub progress: Option<JobProgress>,
 }
 
 /// How far a backfill, rebuild or check has come.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct Activity {
+pub struct JobProgress {
     /// How many journals were visited.
     pub journals: u64,
     /// For people to read.
     pub activity: String,
 }
 
-impl From<WalkProgress> for Activity {
+impl From<WalkProgress> for JobProgress {
     fn from(WalkProgress { journals, activity }: WalkProgress) -> Self {
         Self { journals, activity }
     }
@@ -74,7 +72,7 @@ impl From<WalkProgress> for Activity {
 pub struct CheckPage {
     /// One sentence each. A later page may repeat one.
     pub differences: Vec<String>,
-    pub progress: Activity,
+    pub progress: JobProgress,
     /// `None` on the last page.
     pub cursor: Option<String>,
 }
@@ -99,7 +97,7 @@ impl DateRange {
         let last = day("to", &self.to)?;
         match last.0.checked_sub(first.0) {
             None => Err("`to` must not be before `from`".to_owned()),
-            Some(DAYS_MAX..) => Err(format!("`from` and `to` must span at most {DAYS_MAX} days")),
+            Some(RANGE_DAYS_MAX..) => Err(format!("`from` and `to` must span at most {RANGE_DAYS_MAX} days")),
             Some(_) => Ok(Days { first, last }),
         }
     }
@@ -113,7 +111,7 @@ pub(super) fn routes() -> Router<Ops> {
 }
 
 async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Status>, Problem> {
-    let rows = admin(&ops, &headers, STATUS)?.0.router.journals().rows();
+    let rows = require_admin(&ops, &headers, STATUS_AUDIT_ACTION)?.0.router.journals().rows();
     let as_of = progress::status(&*rows).await.map_err(unavailable)?.as_of;
     let backlog = maintenance::backlog(&*rows).await.map_err(unavailable)?;
     let start = |day: Day| date(Time(day.quarter(0).start_millis()));
@@ -121,18 +119,18 @@ async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Statu
         id: rebuild.id,
         from: start(rebuild.days.first),
         to: start(rebuild.days.last),
-        progress: rebuild.progress.map(Activity::from),
+        progress: rebuild.progress.map(JobProgress::from),
     });
     Ok(Json(Status {
         as_of: as_of.map(|at| Moment(at).to_string()),
-        backfill: backlog.backfill.map(Activity::from),
+        backfill: backlog.backfill.map(JobProgress::from),
         rebuilds: rebuilds.collect(),
     }))
 }
 
 /// About a second of a check. Its position is in the cursor, so any node can continue it.
 async fn check(State(ops): State<Ops>, headers: HeaderMap, uri: Uri) -> Result<Json<CheckPage>, Problem> {
-    let (inside, person) = admin(&ops, &headers, CHECK)?;
+    let (inside, person) = require_admin(&ops, &headers, CHECK)?;
     let source = inside.router.journals();
     let [from, to] = ["from", "to"].map(|name| parameter(&uri, name).unwrap_or_default());
     let range = DateRange { from, to };
@@ -140,16 +138,16 @@ async fn check(State(ops): State<Ops>, headers: HeaderMap, uri: Uri) -> Result<J
     let check = match parameter(&uri, "cursor") {
         None => {
             audit(&person.name, CHECK, &format!("{} to {}", range.from, range.to), "done");
-            Check::new(days)
+            CheckCursor::new(days)
         }
         Some(cursor) => URL_SAFE_NO_PAD
             .decode(cursor)
             .ok()
-            .and_then(|bytes| Check::resume(days, &bytes))
+            .and_then(|bytes| CheckCursor::resume(days, &bytes))
             .ok_or_else(|| malformed("`cursor` must be that of the previous page, with the same dates"))?,
     };
-    let _permit = CHECKS.try_acquire().map_err(|_| busy("other checks are running on this node"))?;
-    let page = check.page(source).await.map_err(|error| match error {
+    let _permit = CHECK_SLOTS.try_acquire().map_err(|_| busy("other checks are running on this node"))?;
+    let page = check.check_page(source).await.map_err(|error| match error {
         CheckError::Backfilling | CheckError::Rebuilding => {
             Problem::new(StatusCode::CONFLICT, "conflict", error.to_string())
         }
@@ -169,7 +167,7 @@ async fn rebuild(
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<(StatusCode, Json<Rebuild>), Problem> {
-    let (inside, person) = admin(&ops, &headers, REBUILD)?;
+    let (inside, person) = require_admin(&ops, &headers, REBUILD)?;
     let rows = inside.router.journals().rows();
     let range: DateRange = serde_json::from_slice(&body)
         .map_err(|_| malformed("the body must be a JSON object with only the dates `from` and `to`"))?;
@@ -182,7 +180,7 @@ async fn rebuild(
     };
     let DateRange { from, to } = range;
     let event = trail.event(&person, "statistics_rebuild").object(format!("{from}/{to}"));
-    let id = trail.change(event, request, |id| format!("rebuild {id}")).await?;
+    let id = trail.audited(event, request, |id| format!("rebuild {id}")).await?;
     audit(&person.name, REBUILD, &format!("{from} to {to}"), "done");
     Ok((StatusCode::ACCEPTED, Json(Rebuild { id, from, to, progress: None })))
 }
@@ -192,9 +190,9 @@ fn date(at: Time) -> String {
 }
 
 fn busy(detail: &str) -> Problem {
-    Problem::new(StatusCode::SERVICE_UNAVAILABLE, "busy", detail).retry(5)
+    Problem::new(StatusCode::SERVICE_UNAVAILABLE, "busy", detail).with_retry_after(5)
 }
 
 fn unavailable(error: impl std::fmt::Display) -> Problem {
-    Problem::new(StatusCode::SERVICE_UNAVAILABLE, "unknown", error.to_string()).retry(1)
+    Problem::new(StatusCode::SERVICE_UNAVAILABLE, "unknown", error.to_string()).with_retry_after(1)
 }

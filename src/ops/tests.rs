@@ -26,7 +26,7 @@ async fn probes_follow_the_phase() {
         (status, body.as_str()),
         (StatusCode::SERVICE_UNAVAILABLE, r#"{"ready":false,"phase":"starting"}"#)
     );
-    lifecycle.wait_for(Some("Cassandra".into()));
+    lifecycle.set_waiting_for(Some("Cassandra".into()));
     let (status, body) = get_from(&router, "/readyz").await;
     assert_eq!(status, StatusCode::SERVICE_UNAVAILABLE);
     assert_eq!(body, r#"{"ready":false,"phase":"starting","reason":"Cassandra"}"#);

@@ -9,12 +9,12 @@ use axum::http::request::Parts;
 use axum::middleware::Next;
 use axum::response::Response;
 use holdfast_api::policy::request::Origin;
-use holdfast_api::routes::admin::guard::REJECTED_REQUEST;
+use holdfast_api::routes::admin::guard::REJECTED_REQUEST_ACTION;
 use holdfast_api::routes::admin::unavailable;
 use holdfast_audit::{AuditLog, Class, Event, Outcome};
 
-use super::admin::identify;
-use super::{Ops, Person, Problem};
+use super::admin::authenticate;
+use super::{Caller, Ops, Problem};
 
 /// Extracts the audit log, with the origin of the request.
 pub(super) struct AuditTrail {
@@ -33,12 +33,12 @@ impl FromRequestParts<Ops> for AuditTrail {
 impl AuditTrail {
     fn of(parts: &Parts, ops: &Ops) -> Self {
         let inside = ops.inside.get();
-        let origin = inside.map(|inside| inside.admit.origin(parts)).unwrap_or_default();
+        let origin = inside.map(|inside| inside.authenticator.origin(parts)).unwrap_or_default();
         Self { log: inside.and_then(|inside| inside.audit_log.clone()), origin }
     }
 
-    pub(super) fn event(&self, person: &Person, action: &'static str) -> Event {
-        self.origin.event(&person.name, action)
+    pub(super) fn event(&self, person: &Caller, action: &'static str) -> Event {
+        self.origin.audit_event(&person.name, action)
     }
 
     /// Queues an entry. Cluster operations use this, because they must work while the store is unavailable.
@@ -47,14 +47,14 @@ impl AuditTrail {
     }
 
     /// Stores a `requested` entry, runs `work`, and stores its outcome. `detail` describes a success.
-    pub(super) async fn change<T>(
+    pub(super) async fn audited<T>(
         &self,
         event: Event,
         work: impl Future<Output = Result<T, Problem>>,
         detail: impl FnOnce(&T) -> String,
     ) -> Result<T, Problem> {
         let Some(log) = &self.log else { return work.await };
-        let change = log.begin(event).await.map_err(unavailable)?;
+        let change = log.begin_change(event).await.map_err(unavailable)?;
         let result = work.await;
         change.finish(outcome(&result), result.as_ref().ok().map(detail)).await;
         result
@@ -73,18 +73,18 @@ pub(super) fn outcome<T>(result: &Result<T, Problem>) -> Outcome {
 pub(super) async fn record_rejections(State(ops): State<Ops>, request: Request, next: Next) -> Response {
     let (parts, body) = request.into_parts();
     let AuditTrail { log, origin } = AuditTrail::of(&parts, &ops);
-    let person = ops.inside.get().and_then(|inside| identify(inside, &parts.headers));
+    let person = ops.inside.get().and_then(|inside| authenticate(inside, &parts.headers));
     let pattern = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
     let route = format!("{} {pattern}", parts.method);
     let response = next.run(Request::from_parts(parts, body)).await;
     match (log, person, response.status()) {
         (Some(log), None, StatusCode::UNAUTHORIZED) => {
-            log.record_repeated(&origin.anonymous(REJECTED_REQUEST).detail(route));
+            log.record_repeated(&origin.anonymous_audit_event(REJECTED_REQUEST_ACTION).detail(route));
         }
-        (Some(log), Some(person), StatusCode::FORBIDDEN) if !person.admin => {
+        (Some(log), Some(person), StatusCode::FORBIDDEN) if !person.is_admin => {
             log.record(
                 Class::Access,
-                &origin.event(person.name, REJECTED_REQUEST).detail(route),
+                &origin.audit_event(person.name, REJECTED_REQUEST_ACTION).detail(route),
                 Outcome::Rejected,
             );
         }

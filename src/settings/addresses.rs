@@ -27,7 +27,7 @@ impl<const PORT: u16> fmt::Display for AddressList<PORT> {
 
 impl<'de, const PORT: u16> Deserialize<'de> for AddressList<PORT> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Ok(Self(string_list(deserializer)?.iter().map(|address| with_port(address, PORT)).collect()))
+        Ok(Self(string_list(deserializer)?.iter().map(|address| with_default_port(address, PORT)).collect()))
     }
 }
 
@@ -77,7 +77,9 @@ impl<'de> Deserialize<'de> for Origins {
         let parse = |written: &String| {
             let origin = written.trim_end_matches('/').to_ascii_lowercase();
             let host = origin.strip_prefix("https://").or_else(|| origin.strip_prefix("http://"));
-            if host.is_some_and(|host| is_host_port(&with_port(host.strip_prefix("*.").unwrap_or(host), 1))) {
+            if host.is_some_and(|host| {
+                is_host_port(&with_default_port(host.strip_prefix("*.").unwrap_or(host), 1))
+            }) {
                 return Ok(origin);
             }
             Err(de::Error::custom(format!(
@@ -105,7 +107,7 @@ pub(super) fn string_list<'de, D: Deserializer<'de>>(deserializer: D) -> Result<
 }
 
 /// Appends the port if there is none. The host is a name, an IPv4 address or a bracketed IPv6 address.
-fn with_port(address: &str, port: u16) -> String {
+fn with_default_port(address: &str, port: u16) -> String {
     let has_port =
         address.rsplit_once(':').is_some_and(|(host, _)| !host.contains(':') || host.ends_with(']'));
     if has_port { address.to_owned() } else { format!("{address}:{port}") }

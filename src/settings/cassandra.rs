@@ -84,7 +84,6 @@ fn is_keyspace(name: &str) -> bool {
         && !name.starts_with("system")
 }
 
-/// Validates the Cassandra settings.
 pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     let given = &settings.store.cassandra;
     check_contact_points(settings, problems);

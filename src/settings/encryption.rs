@@ -6,13 +6,13 @@ use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use holdfast_text::normalize::distance;
+use holdfast_text::normalize::edit_distance;
 use reqwest::Url;
 use serde::{Deserialize, Serialize};
 
 use super::environment::unknown_variables;
 use super::finding::{Finding, Origin};
-use super::keys::{KEYS, Key};
+use super::keys::{KEYS, SettingKey};
 use super::units::Millis;
 use super::validate::Problem;
 use crate::encryption::read_key_file;
@@ -56,12 +56,11 @@ pub struct Vault {
 impl Encryption {
     /// Whether a key is configured.
     #[must_use]
-    pub fn is_on(&self) -> bool {
+    pub fn is_enabled(&self) -> bool {
         self.key_file.is_some() || self.vault.is_some()
     }
 
-    /// The settings of a key alone.
-    pub(crate) fn of_key(key_file: Option<PathBuf>, vault: Option<Vault>) -> Self {
+    pub(crate) fn from_key(key_file: Option<PathBuf>, vault: Option<Vault>) -> Self {
         Self { key_file, vault, ..Self::default() }
     }
 
@@ -74,14 +73,13 @@ impl Encryption {
         self.vault_role = role;
     }
 
-    /// How often a running node tests its key.
     pub(crate) fn check_interval(&self) -> Duration {
         self.check_interval.map_or(CHECK_INTERVAL, Millis::duration)
     }
 
     pub(crate) fn problems(&self) -> Vec<Problem> {
         let mut problems = self.key_problems();
-        if self.check_interval.is_some() && !self.is_on() {
+        if self.check_interval.is_some() && !self.is_enabled() {
             let problem = "is set without a key; set encryption.key_file or encryption.vault";
             problems.push(("encryption.check_interval", problem.to_owned()));
         } else if !CHECK_INTERVALS.contains(&self.check_interval()) {
@@ -134,17 +132,16 @@ fn letters(name: &str) -> String {
     name.to_ascii_uppercase().replace(['_', '.', '-'], "")
 }
 
-/// The variables that can only be misspelled encryption settings.
 pub(super) fn misspelled_variables(environment: &BTreeMap<String, String>) -> Vec<Finding> {
     let known: Vec<String> =
-        KEYS.iter().filter(|key| key.path.starts_with("encryption.")).map(Key::variable).collect();
+        KEYS.iter().filter(|key| key.path.starts_with("encryption.")).map(SettingKey::variable).collect();
     let finding = |name: &String| {
         let (edits, near) =
-            known.iter().map(|known| (distance(&letters(name), &letters(known)), known)).min()?;
+            known.iter().map(|known| (edit_distance(&letters(name), &letters(known)), known)).min()?;
         (edits <= 2 || name.starts_with("HOLDFAST_ENCRYPTION__")).then(|| Finding {
-            origin: Origin::Variable(name.clone()),
+            origin: Origin::EnvVar(name.clone()),
             key: String::new(),
-            problem: format!("is not a setting; did you mean {near}?"),
+            message: format!("is not a setting; did you mean {near}?"),
         })
     };
     let is_candidate = |name: &&String| ["HO", "FAST"].iter().any(|part| letters(name).contains(part));
@@ -155,11 +152,11 @@ pub(super) fn misspelled_variables(environment: &BTreeMap<String, String>) -> Ve
 pub(super) fn suspect_variable(environment: &BTreeMap<String, String>) -> Option<String> {
     let is_suspect = |name: &String| {
         ["CRYPT", "VAULTURL", "VAULTKEY"].iter().any(|part| letters(name).contains(part))
-            || name.split('_').any(|word| distance(&letters(word), "ENCRYPTION") <= 3)
+            || name.split('_').any(|word| edit_distance(&letters(word), "ENCRYPTION") <= 3)
     };
     let unknown =
         unknown_variables(environment).into_iter().filter_map(|unknown| match unknown.finding.origin {
-            Origin::Variable(name) => Some(name),
+            Origin::EnvVar(name) => Some(name),
             Origin::File { .. } | Origin::Flag | Origin::Default => None,
         });
     let unprefixed = environment.keys().filter(|name| name.starts_with("ENCRYPTION__")).cloned();

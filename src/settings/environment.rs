@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 
 use figment::value::{Dict, Value};
-use holdfast_text::normalize::{distance, fold};
+use holdfast_text::normalize::{edit_distance, fold_name};
 
 use super::finding::{Finding, Origin, may_be_empty};
-use super::keys::{KEYS, Key};
-use super::layers::SECRETS;
+use super::keys::{KEYS, SettingKey};
+use super::layers::SECRET_SOURCES;
 
 /// The environment variables, other than settings, that commands and tests read. The names are listed without
 /// the prefix `HOLDFAST_`.
-pub const OTHERS: [&str; 53] = [
+pub const NON_SETTING_VARIABLES: [&str; 53] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
     "BENCH_AGAIN",
@@ -72,7 +72,6 @@ const PREFIX: &str = "HOLDFAST_";
 /// A variable that begins with `HOLDFAST_` and is not a setting.
 #[derive(Clone, Debug)]
 pub struct UnknownVariable {
-    /// What to report.
     pub finding: Finding,
     /// Whether the name is almost certainly a misspelled setting. Other unknown names, such as
     /// `HOLDFAST_VERSION`, are often variables that the operator defined for another purpose.
@@ -83,12 +82,17 @@ pub struct UnknownVariable {
 /// its name is related to encryption.
 #[must_use]
 pub fn unknown_variables(environment: &BTreeMap<String, String>) -> Vec<UnknownVariable> {
-    let known: Vec<String> =
-        KEYS.iter().map(Key::variable).chain(SECRETS.map(|(variable, _)| variable.to_owned())).collect();
+    let known: Vec<String> = KEYS
+        .iter()
+        .map(SettingKey::variable)
+        .chain(SECRET_SOURCES.map(|(variable, _)| variable.to_owned()))
+        .collect();
     let ours = environment.iter().filter(|(name, _)| name.to_ascii_uppercase().starts_with(PREFIX));
     let unknown = ours.filter(|(name, value)| {
         let rest = name.strip_prefix(PREFIX).unwrap_or_default();
-        !known.contains(name) && !OTHERS.contains(&rest) && !is_injected_by_kubernetes(rest, value)
+        !known.contains(name)
+            && !NON_SETTING_VARIABLES.contains(&rest)
+            && !is_injected_by_kubernetes(rest, value)
     });
     unknown.map(|(name, _)| unknown_variable(name, &known)).collect()
 }
@@ -99,13 +103,13 @@ fn unknown_variable(name: &str, known: &[String]) -> UnknownVariable {
     let letters = |name: &str| name.to_ascii_uppercase().replacen(PREFIX, "", 1).replace(['_', '.', '-'], "");
     let typed = letters(name);
     let allowed_edits = if typed.len() < 10 { 1 } else { 2 };
-    let nearest = known.iter().map(|known| (distance(&typed, &letters(known)), known)).min();
+    let nearest = known.iter().map(|known| (edit_distance(&typed, &letters(known)), known)).min();
     let near = nearest.filter(|(edits, _)| *edits <= allowed_edits);
     let problem = match near {
         Some((_, near)) => format!("is not a setting; did you mean {near}?"),
         None => "is not a setting and is ignored; `holdfast config keys` lists the settings".to_owned(),
     };
-    let finding = Finding { origin: Origin::Variable(name.to_owned()), key: String::new(), problem };
+    let finding = Finding { origin: Origin::EnvVar(name.to_owned()), key: String::new(), message: problem };
     UnknownVariable { finding, is_near_miss: near.is_some() }
 }
 
@@ -127,7 +131,7 @@ fn is_injected_by_kubernetes(rest: &str, value: &str) -> bool {
 }
 
 /// Removes surrounding whitespace, and the quotes that an `--env-file` leaves in a value.
-pub(super) fn bare(text: &str) -> &str {
+pub(super) fn trim_and_unquote(text: &str) -> &str {
     let text = text.trim();
     let quoted = |quote| text.strip_prefix(quote).and_then(|rest: &str| rest.strip_suffix(quote));
     quoted('"').or_else(|| quoted('\'')).unwrap_or(text)
@@ -136,8 +140,8 @@ pub(super) fn bare(text: &str) -> &str {
 /// Converts a setting's text to a Boolean, a number or an allowed word, depending on the setting's type. Case
 /// is ignored. Text that cannot be converted stays a string.
 pub(super) fn coerce(path: &str, text: &str) -> Value {
-    let Some(key) = Key::find(path) else { return Value::from(text) };
-    let word = fold(text);
+    let Some(key) = SettingKey::find(path) else { return Value::from(text) };
+    let word = fold_name(text);
     if key.default.parse::<bool>().is_ok() || key.allowed == "true, false" {
         match word.as_str() {
             "true" | "yes" | "on" | "1" => return Value::from(true),
@@ -147,7 +151,7 @@ pub(super) fn coerce(path: &str, text: &str) -> Value {
     }
     let number = text.trim().parse::<u64>().ok().filter(|_| key.default.parse::<u64>().is_ok());
     let share = text.trim().parse::<f64>().ok().filter(|_| key.default.parse::<f64>().is_ok());
-    let known = key.words().is_some_and(|words| words.contains(&word.as_str()));
+    let known = key.allowed_words().is_some_and(|words| words.contains(&word.as_str()));
     match (number, share) {
         (Some(number), _) => Value::from(number),
         (None, Some(share)) => Value::from(share),

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::files::{check_bucket, split_key};
 use super::validate::Problem;
-use super::{Files, FilesAt, Settings};
+use super::{Files, FilesLocation, Settings};
 
 /// The location of the nightly export or of the decision log.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -57,7 +57,7 @@ impl std::fmt::Display for ExportAt<'_> {
 impl Export {
     /// The location, if there is one.
     #[must_use]
-    pub fn at(&self) -> Option<ExportAt<'_>> {
+    pub fn location(&self) -> Option<ExportAt<'_>> {
         let url = self.url.as_deref().map(str::trim).filter(|url| !url.is_empty())?;
         Some(match url.strip_prefix("s3://") {
             Some(rest) => {
@@ -72,17 +72,17 @@ impl Export {
 impl Settings {
     /// The location of the nightly export, if there is one.
     #[must_use]
-    pub fn export_at(&self) -> Option<ExportAt<'_>> {
-        self.export.at()
+    pub fn export_location(&self) -> Option<ExportAt<'_>> {
+        self.export.location()
     }
 
     /// The location of the decision log. A relative directory is beside the store's, because the working
     /// directory is often that directory itself, and differs between a node and `store restore`.
     #[must_use]
-    pub fn decision_log_at(&self) -> ExportAt<'_> {
+    pub fn decision_log_location(&self) -> ExportAt<'_> {
         let store = self.store_directory();
-        match self.decision_log.at() {
-            None => ExportAt::Directory(self.beside_store("-decisions")),
+        match self.decision_log.location() {
+            None => ExportAt::Directory(self.store_path_with_suffix("-decisions")),
             Some(ExportAt::Directory(path)) => {
                 ExportAt::Directory(store.parent().unwrap_or(&store).join(path))
             }
@@ -90,8 +90,7 @@ impl Settings {
         }
     }
 
-    /// The path of the store's directory with a suffix.
-    pub(super) fn beside_store(&self, suffix: &str) -> PathBuf {
+    pub(super) fn store_path_with_suffix(&self, suffix: &str) -> PathBuf {
         // `components` removes a trailing slash.
         let mut beside = self.store_directory().components().collect::<PathBuf>().into_os_string();
         beside.push(suffix);
@@ -122,11 +121,11 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
         ("export.key_file", key),
         problems,
     );
-    let Some(location) = settings.export_at() else { return };
+    let Some(location) = settings.export_location() else { return };
     let shared = "overlaps with files.url, which holds customers' files: choose a location of its own";
-    let message = match (location, settings.files_at()) {
+    let message = match (location, settings.files_location()) {
         (ExportAt::Bucket { name: "", .. }, _) => "has no bucket name: write s3://NAME or s3://NAME/PREFIX",
-        (ExportAt::Bucket { name, .. }, FilesAt::Bucket(files))
+        (ExportAt::Bucket { name, .. }, FilesLocation::Bucket(files))
             if name == files && settings.export.endpoint == settings.files.endpoint =>
         {
             shared
@@ -137,8 +136,10 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
         (ExportAt::Directory(path), _) if ["store", "off"].iter().any(|word| path == Path::new(word)) => {
             "must be a directory or a bucket; to turn the export off, leave it empty"
         }
-        (ExportAt::Directory(path), FilesAt::Directory(files)) if overlap(&path, &files) => shared,
-        (ExportAt::Directory(path), _) if overlap(&path, &settings.search_directory()) => {
+        (ExportAt::Directory(path), FilesLocation::Directory(files)) if paths_overlap(&path, &files) => {
+            shared
+        }
+        (ExportAt::Directory(path), _) if paths_overlap(&path, &settings.search_directory()) => {
             "overlaps with the search index, which a rebuild empties: choose a directory of its own"
         }
         _ => return,
@@ -152,7 +153,7 @@ pub(super) fn check_decision_log(settings: &Settings, problems: &mut Vec<Problem
         ("decision_log.key_file", settings.decision_log_key.as_ref()),
         problems,
     );
-    let message = match settings.decision_log.at() {
+    let message = match settings.decision_log.location() {
         Some(ExportAt::Bucket { name: "", .. }) => "has no bucket name: write s3://NAME or s3://NAME/PREFIX",
         Some(ExportAt::Directory(path)) if path.to_string_lossy().contains("://") => {
             "has an unsupported scheme"
@@ -163,7 +164,7 @@ pub(super) fn check_decision_log(settings: &Settings, problems: &mut Vec<Problem
         Some(ExportAt::Bucket { .. }) if settings.decision_log.replicated == Some(true) => {
             "must be a local directory, because decision_log.replicated is true"
         }
-        _ if matches!(settings.decision_log_at(), ExportAt::Directory(path) if path.starts_with(settings.store_directory())) => {
+        _ if matches!(settings.decision_log_location(), ExportAt::Directory(path) if path.starts_with(settings.store_directory())) => {
             "must be outside store.directory, which a restore replaces"
         }
         Some(_) | None => return,
@@ -172,7 +173,7 @@ pub(super) fn check_decision_log(settings: &Settings, problems: &mut Vec<Problem
 }
 
 /// Whether one directory is or contains the other.
-fn overlap(one: &Path, other: &Path) -> bool {
+fn paths_overlap(one: &Path, other: &Path) -> bool {
     let [one, other] = [one, other].map(|path| std::path::absolute(path).unwrap_or_else(|_| path.to_owned()));
     one.starts_with(&other) || other.starts_with(&one)
 }

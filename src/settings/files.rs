@@ -35,32 +35,29 @@ impl Default for Files {
 
 /// Where uploaded files are stored.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum FilesAt {
-    /// In a directory.
+pub enum FilesLocation {
     Directory(PathBuf),
-    /// In the bucket of this name.
     Bucket(String),
     /// In the conversation store.
     Store,
-    /// Uploads are disabled.
-    Nowhere,
+    Disabled,
 }
 
 impl Settings {
     /// Returns where uploaded files are stored. With the embedded store, the default is a directory beside
     /// the store. With Cassandra, the default is the store itself, because all nodes share the store.
     #[must_use]
-    pub fn files_at(&self) -> FilesAt {
+    pub fn files_location(&self) -> FilesLocation {
         match self.files.url.as_deref().map(str::trim) {
             None | Some("") => match self.store.kind {
-                StoreKind::Embedded => FilesAt::Directory(self.store.directory.join("files")),
-                StoreKind::Cassandra => FilesAt::Store,
+                StoreKind::Embedded => FilesLocation::Directory(self.store.directory.join("files")),
+                StoreKind::Cassandra => FilesLocation::Store,
             },
-            Some("store") => FilesAt::Store,
-            Some("off") => FilesAt::Nowhere,
+            Some("store") => FilesLocation::Store,
+            Some("off") => FilesLocation::Disabled,
             Some(url) => match url.strip_prefix("s3://") {
-                Some(bucket) => FilesAt::Bucket(bucket.trim_end_matches('/').to_owned()),
-                None => FilesAt::Directory(url.strip_prefix("file://").unwrap_or(url).into()),
+                Some(bucket) => FilesLocation::Bucket(bucket.trim_end_matches('/').to_owned()),
+                None => FilesLocation::Directory(url.strip_prefix("file://").unwrap_or(url).into()),
             },
         }
     }
@@ -92,14 +89,13 @@ pub(super) fn check_bucket(
     }
 }
 
-/// Validates the file settings.
 pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     let files = &settings.files;
-    match settings.files_at() {
-        FilesAt::Bucket(name) if name.is_empty() || name.contains('/') => {
+    match settings.files_location() {
+        FilesLocation::Bucket(name) if name.is_empty() || name.contains('/') => {
             problems.push(("files.url", "has no valid bucket name: write s3://NAME".to_owned()));
         }
-        FilesAt::Directory(path) if path.to_string_lossy().contains("://") => {
+        FilesLocation::Directory(path) if path.to_string_lossy().contains("://") => {
             problems.push(("files.url", format!("{} has an unsupported scheme", path.display())));
         }
         _ => {}

@@ -4,26 +4,22 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use holdfast_config::center::explain;
+use holdfast_config::center::explain_errors;
 use toml::de::{DeTable, DeValue};
 
-use super::keys::{KEYS, Key};
+use super::keys::{KEYS, SettingKey};
 
 /// Where a value came from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// A line of a file.
     File {
         /// The path as it was given.
         file: String,
         /// The line number, counted from 1.
         line: usize,
     },
-    /// An environment variable.
-    Variable(String),
-    /// A flag on the command line.
+    EnvVar(String),
     Flag,
-    /// The built-in default.
     Default,
 }
 
@@ -31,7 +27,7 @@ impl fmt::Display for Origin {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::File { file, line } => write!(f, "{file}:{line}"),
-            Self::Variable(name) => write!(f, "environment {name}"),
+            Self::EnvVar(name) => write!(f, "environment {name}"),
             Self::Flag => f.write_str("command line"),
             Self::Default => f.write_str("default"),
         }
@@ -44,8 +40,7 @@ pub struct Finding {
     pub origin: Origin,
     /// The dotted key; empty for an error that concerns no key, such as a syntax error.
     pub key: String,
-    /// The error message.
-    pub problem: String,
+    pub message: String,
 }
 
 impl fmt::Display for Finding {
@@ -54,8 +49,8 @@ impl fmt::Display for Finding {
         if !self.key.is_empty() {
             write!(f, "{}: ", self.key)?;
         }
-        f.write_str(&self.problem)?;
-        match Key::find(&self.key) {
+        f.write_str(&self.message)?;
+        match SettingKey::find(&self.key) {
             Some(key) => write!(f, " (allowed: {})", key.allowed),
             None => Ok(()),
         }
@@ -69,12 +64,12 @@ pub struct Findings(pub Vec<Finding>);
 
 /// Maps each key in a TOML text to its line number.
 #[derive(Clone, Debug, Default)]
-pub struct Lines(BTreeMap<String, usize>);
+pub struct KeyLines(BTreeMap<String, usize>);
 
-impl Lines {
+impl KeyLines {
     /// Records the line number of each key in `text`. On failure, returns each syntax error with its line
     /// number.
-    pub fn of(text: &str) -> Result<Self, Vec<(usize, String)>> {
+    pub fn parse(text: &str) -> Result<Self, Vec<(usize, String)>> {
         let (table, errors) = DeTable::parse_recoverable(text);
         if errors.is_empty() {
             let mut lines = BTreeMap::new();
@@ -82,7 +77,7 @@ impl Lines {
             walk(&line_ends, "", table.get_ref(), &mut lines);
             return Ok(Self(lines));
         }
-        Err(explain(text, &errors))
+        Err(explain_errors(text, &errors))
     }
 
     /// Returns the line number of a key. If the text lacks the key, returns the line of the nearest enclosing
@@ -100,7 +95,7 @@ impl Lines {
     }
 
     /// Every key that has no keys below it.
-    pub fn keys(&self) -> impl Iterator<Item = &str> {
+    pub fn leaf_keys(&self) -> impl Iterator<Item = &str> {
         let table = |key: &str| {
             self.0
                 .range(format!("{key}.")..)

@@ -5,19 +5,23 @@ use std::fmt::Write as _;
 
 /// The declaration of one setting.
 #[derive(Clone, Copy, Debug)]
-pub struct Key {
+pub struct SettingKey {
     /// Dotted path in `holdfast.toml`.
     pub path: &'static str,
     /// The default in TOML syntax; empty if the setting has no default.
     pub default: &'static str,
     /// A description of the allowed values.
     pub allowed: &'static str,
-    /// A description of the setting's purpose.
     pub help: &'static str,
 }
 
-const fn key(path: &'static str, default: &'static str, allowed: &'static str, help: &'static str) -> Key {
-    Key { path, default, allowed, help }
+const fn key(
+    path: &'static str,
+    default: &'static str,
+    allowed: &'static str,
+    help: &'static str,
+) -> SettingKey {
+    SettingKey { path, default, allowed, help }
 }
 
 const ADDRESS: &str = "address:port, for example 127.0.0.1:7080; port 0 lets the system choose";
@@ -27,7 +31,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// All settings.
-pub const KEYS: [Key; 95] = [
+pub const KEYS: [SettingKey; 95] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -449,7 +453,7 @@ pub const KEYS: [Key; 95] = [
     ),
 ];
 
-impl Key {
+impl SettingKey {
     /// The setting with this dotted path.
     #[must_use]
     pub fn find(path: &str) -> Option<&'static Self> {
@@ -458,7 +462,7 @@ impl Key {
 
     /// The allowed words, if the setting is an enumeration.
     #[must_use]
-    pub fn words(&self) -> Option<Vec<&'static str>> {
+    pub fn allowed_words(&self) -> Option<Vec<&'static str>> {
         let words: Vec<_> = self.allowed.split(", ").collect();
         let plain = |word: &&str| word.chars().all(|c| c.is_ascii_lowercase());
         (words.len() > 1 && words.iter().all(plain)).then_some(words)
@@ -473,7 +477,7 @@ impl Key {
 
 /// The table of settings in `docs/reference/settings.md`.
 #[must_use]
-pub fn table() -> String {
+pub fn reference_table() -> String {
     let mut page = String::from(
         "# Process settings\n\n\
          Generated from `src/settings/keys.rs` by `HOLDFAST_BLESS=1 cargo test --test tidy`.\n\n\

@@ -14,38 +14,32 @@ use holdfast_text::normalize::nearest;
 use secrecy::SecretString;
 use serde::de::DeserializeOwned;
 
-use super::environment::{bare, coerce, coerce_all};
-use super::finding::{Finding, Findings, Lines, Origin, is_table, may_be_empty};
-use super::keys::{KEYS, Key};
+use super::environment::{coerce, coerce_all, trim_and_unquote};
+use super::finding::{Finding, Findings, KeyLines, Origin, is_table, may_be_empty};
+use super::keys::{KEYS, SettingKey};
 use super::{Listen, Networks, Role, Settings, encryption, role, validate};
 
 /// The default configuration file. This file may be absent.
 pub const DEFAULT_FILE: &str = "holdfast.toml";
 
-/// The variable that holds the cluster's secret.
-const SECRET_VARIABLE: &str = "HOLDFAST_CLUSTER__SECRET";
+const CLUSTER_SECRET_VARIABLE: &str = "HOLDFAST_CLUSTER__SECRET";
 
-/// The variable that holds the secret for authenticating edges.
 const EDGE_SECRET_VARIABLE: &str = "HOLDFAST_CLUSTER__EDGE_SECRET";
 
-/// The variable that holds the password for Cassandra.
-const PASSWORD_VARIABLE: &str = "HOLDFAST_STORE__CASSANDRA__PASSWORD";
+const CASSANDRA_PASSWORD_VARIABLE: &str = "HOLDFAST_STORE__CASSANDRA__PASSWORD";
 
-/// The variable that holds the key of the bucket for uploaded files.
-const KEY_VARIABLE: &str = "HOLDFAST_FILES__KEY";
+const FILES_KEY_VARIABLE: &str = "HOLDFAST_FILES__KEY";
 
-/// The variable that holds the key of the export's bucket.
 const EXPORT_KEY_VARIABLE: &str = "HOLDFAST_EXPORT__KEY";
 
-/// The variable that holds the key of the decision log's bucket.
 const DECISION_LOG_KEY_VARIABLE: &str = "HOLDFAST_DECISION_LOG__KEY";
 
 /// The two sources of each secret: a variable that holds the secret, and a setting that holds a file path.
-pub(super) const SECRETS: [(&str, &str); 6] = [
-    (SECRET_VARIABLE, "cluster.secret_file"),
+pub(super) const SECRET_SOURCES: [(&str, &str); 6] = [
+    (CLUSTER_SECRET_VARIABLE, "cluster.secret_file"),
     (EDGE_SECRET_VARIABLE, "cluster.edge_secret_file"),
-    (PASSWORD_VARIABLE, "store.cassandra.password_file"),
-    (KEY_VARIABLE, "files.key_file"),
+    (CASSANDRA_PASSWORD_VARIABLE, "store.cassandra.password_file"),
+    (FILES_KEY_VARIABLE, "files.key_file"),
     (EXPORT_KEY_VARIABLE, "export.key_file"),
     (DECISION_LOG_KEY_VARIABLE, "decision_log.key_file"),
 ];
@@ -63,16 +57,14 @@ pub type Flags = BTreeMap<&'static str, String>;
 pub struct Sources {
     /// The configuration file, which must exist. `None` selects [`DEFAULT_FILE`], which may be absent.
     pub file: Option<PathBuf>,
-    /// The environment variables.
     pub environment: BTreeMap<String, String>,
-    /// The command-line flags.
     pub flags: Flags,
 }
 
 impl Sources {
     /// Creates the sources from a file, the flags and this process's environment.
     #[must_use]
-    pub fn of_process(file: Option<PathBuf>, flags: Flags) -> Self {
+    pub fn with_process_env(file: Option<PathBuf>, flags: Flags) -> Self {
         // A variable whose value is not valid Unicode is ignored. Encryption variables are the exception,
         // because ignoring such a variable could turn encryption off.
         let text = |(name, value): (OsString, OsString)| {
@@ -85,7 +77,6 @@ impl Sources {
     }
 }
 
-/// The name and the values of one layer.
 struct Layer(&'static str, Dict);
 
 impl Provider for Layer {
@@ -99,45 +90,54 @@ impl Provider for Layer {
 }
 
 /// The merged layers, and the errors found so far.
-struct Reading {
+struct Loader {
     figment: Figment,
     file: String,
-    lines: Lines,
+    lines: KeyLines,
     findings: Vec<Finding>,
 }
 
 /// Reads all layers and checks the result.
 pub fn load(sources: &Sources) -> Result<Settings, Findings> {
-    let mut reading = Reading {
+    let mut reading = Loader {
         figment: Figment::new(),
         file: String::new(),
-        lines: Lines::default(),
+        lines: KeyLines::default(),
         findings: Vec::new(),
     };
     reading.read_file(sources.file.as_deref());
-    reading.merge(ENVIRONMENT_LAYER, environment(sources));
-    reading.merge(FLAG_LAYER, nest(sources.flags.iter().map(|(key, value)| (*key, value.clone()))));
+    reading.merge(ENVIRONMENT_LAYER, environment_layer(sources));
+    reading
+        .merge(FLAG_LAYER, nest_dotted_keys(sources.flags.iter().map(|(key, value)| (*key, value.clone()))));
     reading.add_defaults();
-    let Some(mut settings) = reading.settings() else { return Err(Findings(reading.findings)) };
+    let Some(mut settings) = reading.extract_settings() else { return Err(Findings(reading.findings)) };
     let file = settings.cluster.secret_file.as_deref();
-    settings.secret = reading.secret("cluster.secret_file", file, sources.environment.get(SECRET_VARIABLE));
+    settings.secret =
+        reading.read_secret("cluster.secret_file", file, sources.environment.get(CLUSTER_SECRET_VARIABLE));
     let file = settings.cluster.edge_secret_file.as_deref();
     settings.edge_secret =
-        reading.secret("cluster.edge_secret_file", file, sources.environment.get(EDGE_SECRET_VARIABLE));
+        reading.read_secret("cluster.edge_secret_file", file, sources.environment.get(EDGE_SECRET_VARIABLE));
     let file = settings.store.cassandra.password_file.as_deref();
-    settings.cassandra_password =
-        reading.secret("store.cassandra.password_file", file, sources.environment.get(PASSWORD_VARIABLE));
+    settings.cassandra_password = reading.read_secret(
+        "store.cassandra.password_file",
+        file,
+        sources.environment.get(CASSANDRA_PASSWORD_VARIABLE),
+    );
     let file = settings.files.key_file.as_deref();
-    settings.files_key = reading.secret("files.key_file", file, sources.environment.get(KEY_VARIABLE));
+    settings.files_key =
+        reading.read_secret("files.key_file", file, sources.environment.get(FILES_KEY_VARIABLE));
     let file = settings.export.key_file.as_deref();
     settings.export_key =
-        reading.secret("export.key_file", file, sources.environment.get(EXPORT_KEY_VARIABLE));
+        reading.read_secret("export.key_file", file, sources.environment.get(EXPORT_KEY_VARIABLE));
     let file = settings.decision_log.key_file.as_deref();
-    settings.decision_log_key =
-        reading.secret("decision_log.key_file", file, sources.environment.get(DECISION_LOG_KEY_VARIABLE));
+    settings.decision_log_key = reading.read_secret(
+        "decision_log.key_file",
+        file,
+        sources.environment.get(DECISION_LOG_KEY_VARIABLE),
+    );
     resolve_regions(&mut settings, &sources.environment);
     if settings.node.role == Role::Edge {
-        reading.forbidden(&sources.environment);
+        reading.report_forbidden_on_edge(&sources.environment);
     }
     if reading.figment.contains(encryption::ROLE) {
         settings.encryption.set_vault_role(reading.section(encryption::ROLE));
@@ -153,17 +153,16 @@ pub fn load(sources: &Sources) -> Result<Settings, Findings> {
 
 /// Collects the environment variables that correspond to settings. All other variables are ignored, because
 /// Kubernetes injects names such as `HOLDFAST_PORT`.
-fn environment(sources: &Sources) -> Dict {
+fn environment_layer(sources: &Sources) -> Dict {
     let set =
         KEYS.iter().filter_map(|key| Some((key.path, sources.environment.get(&key.variable())?.clone())));
-    nest(set)
+    nest_dotted_keys(set)
 }
 
-/// Converts dotted keys to nested tables.
-fn nest(values: impl Iterator<Item = (&'static str, String)>) -> Dict {
+fn nest_dotted_keys(values: impl Iterator<Item = (&'static str, String)>) -> Dict {
     let mut root = Dict::new();
     for (path, text) in values {
-        put(&mut root, path, coerce(path, bare(&text)));
+        put(&mut root, path, coerce(path, trim_and_unquote(&text)));
     }
     root
 }
@@ -194,7 +193,7 @@ fn resolve_regions(settings: &mut Settings, environment: &BTreeMap<String, Strin
     }
 }
 
-impl Reading {
+impl Loader {
     fn merge(&mut self, name: &'static str, values: Dict) {
         self.figment = std::mem::take(&mut self.figment).merge(Layer(name, values));
     }
@@ -203,7 +202,7 @@ impl Reading {
     fn add_defaults(&mut self) {
         let mut default_settings = Settings::default();
         if let Ok(host) = self.figment.extract_inner("listen.host") {
-            default_settings.listen = Listen::at(host);
+            default_settings.listen = Listen::on_host(host);
         }
         self.figment = std::mem::take(&mut self.figment).join(Serialized::defaults(default_settings));
     }
@@ -216,11 +215,11 @@ impl Reading {
             Err(error) if named.is_none() && error.kind() == std::io::ErrorKind::NotFound => return,
             Err(error) => return self.report_in_file(1, "", format!("cannot be read: {error}")),
         };
-        let text = match encoding::text(&bytes) {
+        let text = match encoding::decode(&bytes) {
             Ok(text) => text,
             Err(why) => return self.report_in_file(why.line, "", why.problem),
         };
-        match Lines::of(&text) {
+        match KeyLines::parse(&text) {
             Ok(lines) => self.lines = lines,
             Err(errors) => {
                 for (line, problem) in errors {
@@ -239,20 +238,24 @@ impl Reading {
     }
 
     fn unknown_keys(&mut self) {
-        let unknown: Vec<String> =
-            self.lines.keys().filter(|key| Key::find(key).is_none()).map(ToOwned::to_owned).collect();
+        let unknown: Vec<String> = self
+            .lines
+            .leaf_keys()
+            .filter(|key| SettingKey::find(key).is_none())
+            .map(ToOwned::to_owned)
+            .collect();
         for key in unknown {
             let problem = match (key.as_str(), nearest(&key, KEYS.iter().map(|key| key.path))) {
                 ("cluster.secret", _) => {
                     format!(
-                        "secrets do not belong in this file: set cluster.secret_file or {SECRET_VARIABLE}"
+                        "secrets do not belong in this file: set cluster.secret_file or {CLUSTER_SECRET_VARIABLE}"
                     )
                 }
                 ("cluster.edge_secret", _) => format!(
                     "secrets do not belong in this file: set cluster.edge_secret_file or {EDGE_SECRET_VARIABLE}"
                 ),
                 ("store.cassandra.password", _) => format!(
-                    "secrets do not belong in this file: set store.cassandra.password_file or {PASSWORD_VARIABLE}"
+                    "secrets do not belong in this file: set store.cassandra.password_file or {CASSANDRA_PASSWORD_VARIABLE}"
                 ),
                 ("export.key", _) => {
                     format!(
@@ -260,16 +263,16 @@ impl Reading {
                     )
                 }
                 ("files.key", _) => {
-                    format!("secrets do not belong in this file: set files.key_file or {KEY_VARIABLE}")
+                    format!("secrets do not belong in this file: set files.key_file or {FILES_KEY_VARIABLE}")
                 }
                 (key, _) if may_be_empty(key) => format!("must be a table, such as [{key}]"),
                 (key, _) if is_table(key) => "must be a table that names the encryption key".to_owned(),
-                (key, _) if Lookalike::within(key).is_some() => {
-                    let wrong = Lookalike::within(key).map(|wrong| wrong.to_string());
+                (key, _) if Lookalike::find_in(key).is_some() => {
+                    let wrong = Lookalike::find_in(key).map(|wrong| wrong.to_string());
                     format!("unknown key; {}", wrong.unwrap_or_default())
                 }
                 (_, Some(near)) => format!("unknown key; did you mean {near}?"),
-                (_, None) => format!("unknown key; allowed: {}", siblings(&key)),
+                (_, None) => format!("unknown key; allowed: {}", sibling_keys(&key)),
             };
             self.report_in_file(self.lines.line(&key), &key, problem);
         }
@@ -277,27 +280,28 @@ impl Reading {
 
     fn report_in_file(&mut self, line: usize, key: &str, problem: String) {
         let origin = Origin::File { file: self.file.clone(), line };
-        self.findings.push(Finding { origin, key: key.to_owned(), problem });
+        self.findings.push(Finding { origin, key: key.to_owned(), message: problem });
     }
 
     fn report(&mut self, key: &str, problem: String) {
         let origin = self.origin(key);
-        self.findings.push(Finding { origin, key: key.to_owned(), problem });
+        self.findings.push(Finding { origin, key: key.to_owned(), message: problem });
     }
 
     /// Reports every setting and secret that an edge must not have. The errors omit the values.
-    fn forbidden(&mut self, environment: &BTreeMap<String, String>) {
+    fn report_forbidden_on_edge(&mut self, environment: &BTreeMap<String, String>) {
         for key in &KEYS {
-            if let Some(why) = role::forbidden(key.path).filter(|_| self.origin(key.path) != Origin::Default)
+            if let Some(why) =
+                role::forbidden_on_edge(key.path).filter(|_| self.origin(key.path) != Origin::Default)
             {
                 self.report(key.path, why.to_owned());
             }
         }
-        let secrets = SECRETS.into_iter().filter(|(variable, _)| *variable != EDGE_SECRET_VARIABLE);
+        let secrets = SECRET_SOURCES.into_iter().filter(|(variable, _)| *variable != EDGE_SECRET_VARIABLE);
         for (variable, key) in secrets.filter(|(variable, _)| environment.contains_key(*variable)) {
-            let problem = role::forbidden(key).unwrap_or_default().to_owned();
-            let origin = Origin::Variable(variable.to_owned());
-            self.findings.push(Finding { origin, key: key.to_owned(), problem });
+            let problem = role::forbidden_on_edge(key).unwrap_or_default().to_owned();
+            let origin = Origin::EnvVar(variable.to_owned());
+            self.findings.push(Finding { origin, key: key.to_owned(), message: problem });
         }
     }
 
@@ -306,7 +310,7 @@ impl Reading {
         match source.as_deref() {
             Some(FILE_LAYER) => Origin::File { file: self.file.clone(), line: self.lines.line(key) },
             Some(ENVIRONMENT_LAYER) => {
-                Origin::Variable(Key::find(key).map_or_else(|| key.to_owned(), Key::variable))
+                Origin::EnvVar(SettingKey::find(key).map_or_else(|| key.to_owned(), SettingKey::variable))
             }
             Some(FLAG_LAYER) => Origin::Flag,
             _ => Origin::Default,
@@ -319,14 +323,14 @@ impl Reading {
             Err(error) => error,
         };
         for error in error {
-            self.report(&error.path.join("."), describe(&error.kind));
+            self.report(&error.path.join("."), error_message(&error.kind));
         }
         None
     }
 
     /// Extracts the settings. Extraction continues after an invalid section, so that the first error of every
     /// section is reported.
-    fn settings(&mut self) -> Option<Settings> {
+    fn extract_settings(&mut self) -> Option<Settings> {
         let public = self.section("listen.public");
         let staff = self.section("listen.staff");
         let ops = self.section("listen.ops");
@@ -387,14 +391,19 @@ impl Reading {
 
     /// Reads a secret from its variable, or else from `file`. `key` is the name of the setting that holds the
     /// file's path.
-    fn secret(&mut self, key: &str, file: Option<&Path>, variable: Option<&String>) -> Option<SecretString> {
+    fn read_secret(
+        &mut self,
+        key: &str,
+        file: Option<&Path>,
+        variable: Option<&String>,
+    ) -> Option<SecretString> {
         if let Some(secret) = variable {
             return Some(SecretString::from(secret.trim().to_owned()));
         }
         let path = file?;
-        // Decode the file with `encoding::text`, because an editor may have added a byte order mark.
+        // Decode the file with `encoding::decode`, because an editor may have added a byte order mark.
         let read = std::fs::read(path).map_err(|error| error.to_string());
-        match read.and_then(|bytes| encoding::text(&bytes).map_err(|why| why.to_string())) {
+        match read.and_then(|bytes| encoding::decode(&bytes).map_err(|why| why.to_string())) {
             Ok(secret) => Some(SecretString::from(secret.trim().to_owned())),
             Err(error) => {
                 self.report(key, format!("{} cannot be read: {error}", path.display()));
@@ -405,7 +414,7 @@ impl Reading {
 }
 
 /// Returns the message of an error. The message omits the allowed values, because [`Finding`] appends them.
-fn describe(kind: &figment::error::Kind) -> String {
+fn error_message(kind: &figment::error::Kind) -> String {
     match kind {
         figment::error::Kind::UnknownVariant(found, _) => format!("found {found:?}"),
         other => other.to_string(),
@@ -413,7 +422,7 @@ fn describe(kind: &figment::error::Kind) -> String {
 }
 
 /// Lists the valid keys that are in the same table as the unknown `key`.
-fn siblings(key: &str) -> String {
+fn sibling_keys(key: &str) -> String {
     let above = key.rsplit_once('.').map_or("", |(above, _)| above);
     let near: Vec<&str> = KEYS
         .iter()

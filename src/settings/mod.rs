@@ -26,11 +26,11 @@ pub use addresses::{AddressList, Networks, Origins};
 pub use admin::Admin;
 pub use cassandra::Cassandra;
 pub use encryption::{Encryption, Vault};
-pub use environment::{OTHERS, UnknownVariable, unknown_variables};
+pub use environment::{NON_SETTING_VARIABLES, UnknownVariable, unknown_variables};
 pub use export::{Export, ExportAt};
-pub use files::{Files, FilesAt};
-pub use finding::{Finding, Findings, Lines, Origin};
-pub use keys::{KEYS, Key, table};
+pub use files::{Files, FilesLocation};
+pub use finding::{Finding, Findings, KeyLines, Origin};
+pub use keys::{KEYS, SettingKey, reference_table};
 pub use layers::{DEFAULT_FILE, Flags, Sources, load};
 pub use role::Role;
 pub use search::Search;
@@ -48,13 +48,13 @@ pub struct Settings {
     /// The four listeners.
     pub listen: Listen,
     /// The rate limits for anonymous sessions.
-    pub create: Create,
+    pub create: CreationLimits,
     /// The log level and format.
     pub log: Log,
     /// The settings for exporting traces.
     pub traces: Traces,
     /// The timing of a graceful shutdown.
-    pub stop: Stop,
+    pub stop: ShutdownTiming,
     /// The cluster that this node belongs to.
     pub cluster: Cluster,
     /// Storage for uploaded files.
@@ -133,7 +133,7 @@ impl Settings {
 
     /// The process settings that supplement the contact center configuration.
     #[must_use]
-    pub fn local(&self) -> holdfast_shard::LocalSettings {
+    pub fn local_settings(&self) -> holdfast_shard::LocalSettings {
         holdfast_shard::LocalSettings {
             secret_directory: self.secrets.directory.clone(),
             public_url: self.messaging.public_url.as_ref().map(|url| url.trim_end_matches('/').to_owned()),
@@ -235,18 +235,16 @@ pub struct ListenerConfig {
 pub struct PeerTls {
     /// This node's certificate chain, for both inbound and outbound connections.
     pub certificate: PathBuf,
-    /// The private key of `certificate`.
     pub key: PathBuf,
-    /// The trusted CA certificates.
     pub ca: PathBuf,
     /// The name that other nodes' certificates must have. The default is the other node's host.
-    pub name: Option<String>,
+    pub expected_name: Option<String>,
 }
 
 /// `[create]`: the per-minute limits on new sessions of customers who have no verified identity. 0 means no
 /// limit.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Create {
+pub struct CreationLimits {
     /// The limit for each client address.
     pub per_address: u32,
     /// The limit for this node as a whole.
@@ -282,7 +280,7 @@ pub struct Traces {
 
 /// `[stop]`: the timing of a graceful shutdown.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Stop {
+pub struct ShutdownTiming {
     /// The delay between failing the readiness probe and closing the listeners, so that load balancers can
     /// react.
     pub notice: Millis,
@@ -305,7 +303,7 @@ pub struct Cluster {
     pub join: AddressList<7083>,
     /// Which node may bootstrap a cluster.
     #[serde(default)]
-    pub found: Found,
+    pub found: BootstrapPolicy,
     /// The address at which other nodes reach the peer listener. The default is the listen address.
     pub advertise: Option<String>,
     /// The current IP address of the advertised host, so that peers need not wait for DNS. The host must keep
@@ -329,7 +327,7 @@ pub struct Cluster {
 /// Which node with an empty directory may bootstrap a cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Found {
+pub enum BootstrapPolicy {
     /// A node without seed addresses bootstraps a cluster whenever its directory is empty.
     #[default]
     Alone,
@@ -357,14 +355,14 @@ impl Default for Store {
 
 impl Default for Listen {
     fn default() -> Self {
-        Self::at(Ipv4Addr::LOCALHOST.into())
+        Self::on_host(Ipv4Addr::LOCALHOST.into())
     }
 }
 
 impl Listen {
     /// All listeners on their default ports of `host`.
     #[must_use]
-    pub fn at(host: IpAddr) -> Self {
+    pub fn on_host(host: IpAddr) -> Self {
         let listener = |port, connections| ListenerConfig {
             address: SocketAddr::from((host, port)),
             connections,
@@ -395,11 +393,11 @@ impl Listen {
     #[must_use]
     pub fn peer_tls(&self) -> Option<PeerTls> {
         let ListenerConfig { tls_certificate, tls_key, tls_ca, tls_name, .. } = self.peer.clone();
-        Some(PeerTls { certificate: tls_certificate?, key: tls_key?, ca: tls_ca?, name: tls_name })
+        Some(PeerTls { certificate: tls_certificate?, key: tls_key?, ca: tls_ca?, expected_name: tls_name })
     }
 }
 
-impl Default for Create {
+impl Default for CreationLimits {
     fn default() -> Self {
         Self { per_address: 600, per_node: 120_000 }
     }
@@ -417,7 +415,7 @@ impl Default for Traces {
     }
 }
 
-impl Default for Stop {
+impl Default for ShutdownTiming {
     fn default() -> Self {
         Self { notice: Millis(0), deadline: Millis(30_000) }
     }
@@ -430,7 +428,7 @@ impl Default for Cluster {
             secret_file: None,
             edge_secret_file: None,
             join: AddressList::default(),
-            found: Found::default(),
+            found: BootstrapPolicy::default(),
             advertise: None,
             ip: None,
             voters: 3,

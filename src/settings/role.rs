@@ -22,7 +22,7 @@ pub enum Role {
 }
 
 /// The error for a setting that an edge must not have; `None` if an edge may have the setting.
-pub(super) fn forbidden(key: &str) -> Option<&'static str> {
+pub(super) fn forbidden_on_edge(key: &str) -> Option<&'static str> {
     match key {
         // An edge may set `store.directory`, because the edge writes `addresses.json` there.
         "store.directory" => None,

@@ -8,7 +8,7 @@ use super::validate::Problem;
 use super::{Millis, Settings};
 
 /// The shortest `max_age`. Anything less is probably a mistyped unit, such as `6m` for six months.
-const MAX_AGE_MIN: Millis = Millis(86_400_000);
+const SHORTEST_MAX_AGE: Millis = Millis(86_400_000);
 
 /// This node's search index.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -43,14 +43,14 @@ impl Settings {
     /// of an encrypted embedded store was beside its directory.
     pub(crate) fn unused_search_directories(&self) -> Vec<PathBuf> {
         let used = self.search_directory().canonicalize().ok().filter(|_| self.search.index);
-        let beside = self.encryption.is_on().then(|| self.beside_store("-search"));
+        let beside = self.encryption.is_enabled().then(|| self.store_path_with_suffix("-search"));
         let known = [self.search_directory(), self.store.directory.join("search")].into_iter().chain(beside);
         known.filter_map(|path| path.canonicalize().ok()).filter(|path| Some(path) != used.as_ref()).collect()
     }
 }
 
 pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
-    if let Some(age) = settings.search.max_age.filter(|age| *age < MAX_AGE_MIN) {
+    if let Some(age) = settings.search.max_age.filter(|age| *age < SHORTEST_MAX_AGE) {
         problems.push(("search.max_age", format!("{age} is out of range")));
     }
     if settings.search.directory.as_ref().is_some_and(|directory| directory.as_os_str().is_empty()) {

@@ -186,11 +186,11 @@ fn the_table_of_keys_matches_the_default_settings() {
     // Drop the sections in which no key has a default.
     defaults.retain(|_, section| section.as_table().is_none_or(|keys| !keys.is_empty()));
     let text = toml::to_string(&defaults).expect("the defaults must convert to text");
-    let lines = Lines::of(&text).expect("the defaults must parse");
-    let optional = |key: &&Key| !key.default.is_empty();
+    let lines = KeyLines::parse(&text).expect("the defaults must parse");
+    let optional = |key: &&SettingKey| !key.default.is_empty();
     let mut known: Vec<&str> = KEYS.iter().filter(optional).map(|key| key.path).collect();
     known.sort_unstable();
-    assert_eq!(lines.keys().collect::<Vec<_>>(), known);
+    assert_eq!(lines.leaf_keys().collect::<Vec<_>>(), known);
     for key in KEYS.iter().filter(optional) {
         let line = text.lines().nth(lines.line(key.path) - 1).expect("the key must have a line");
         assert!(
@@ -281,8 +281,7 @@ fn peer_tls_requires_a_certificate_a_key_and_a_ca() {
 
 const EDGE_SECRET: (&str, &str) = ("HOLDFAST_CLUSTER__EDGE_SECRET", "of edges, with at least 32 characters");
 
-/// Loads the settings of an edge, with these variables and flags.
-fn edge(
+fn load_edge(
     environment: &'static [(&'static str, &'static str)],
     flags: &'static [(&'static str, &'static str)],
 ) -> Result<Settings, Vec<String>> {
@@ -291,14 +290,14 @@ fn edge(
 
 #[test]
 fn an_edge_requires_a_secret_and_a_seed_and_a_remote_seed_requires_tls() {
-    let settings =
-        edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,[::1]:7083")]).expect("expected valid settings");
+    let settings = load_edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,[::1]:7083")])
+        .expect("expected valid settings");
     assert_eq!(settings.node.role, Role::Edge);
     assert!(settings.edge_secret.is_some() && !format!("{settings:?}").contains(EDGE_SECRET.1));
-    let found = edge(&[], &[]).expect_err("a secret and a seed must be required");
+    let found = load_edge(&[], &[]).expect_err("a secret and a seed must be required");
     assert!(found.iter().any(|line| line.contains("cluster.edge_secret_file: is missing")), "{found:?}");
     assert!(found.iter().any(|line| line.contains("cluster.join: is missing")), "{found:?}");
-    let found = edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,10.0.0.1")])
+    let found = load_edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,10.0.0.1")])
         .expect_err("a remote seed must require TLS");
     assert!(
         found[0].contains("listen.peer.tls_certificate: is missing: nodes send keys to edges"),
@@ -327,7 +326,7 @@ fn an_edge_rejects_the_settings_of_a_node() {
         ("cluster.found", "once"),
         ("cluster.voters", "5"),
     ];
-    let found = edge(environment, flags).expect_err("an edge must reject a node's settings");
+    let found = load_edge(environment, flags).expect_err("an edge must reject a node's settings");
     let keys: Vec<&str> = found.iter().filter_map(|finding| finding.split(": ").nth(1)).collect();
     let expected = [
         "store.kind",
@@ -410,9 +409,9 @@ fn the_search_index_is_on_and_in_the_store_directory_by_default() {
 fn the_export_needs_a_location_of_its_own() {
     let given =
         |text| load_given(&Given { text, environment: &[], flags: &[] }).expect("expected valid settings");
-    assert_eq!(given("").export_at(), None);
+    assert_eq!(given("").export_location(), None);
     let bucket = given("files.url = \"s3://files\"\nexport.url = \"s3://analytics/chat/\"\n");
-    assert_eq!(bucket.export_at(), Some(super::ExportAt::Bucket { name: "analytics", prefix: "chat" }));
+    assert_eq!(bucket.export_location(), Some(super::ExportAt::Bucket { name: "analytics", prefix: "chat" }));
     for (text, expected) in [
         ("files.url = \"s3://files\"\nexport.url = \"s3://files/export\"", "overlaps with files.url"),
         ("files.url = \"/shared\"\nexport.url = \"file:///shared/export\"", "overlaps with files.url"),

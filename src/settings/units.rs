@@ -5,7 +5,7 @@ use std::fmt;
 use std::str::FromStr;
 use std::time::Duration;
 
-use holdfast_config::center::{read_duration, read_size, write_duration, write_size};
+use holdfast_config::center::{format_duration_ms, format_size, parse_duration_ms, parse_size};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 /// A duration: `500ms`, `30s`, `5m`, `24h`.
@@ -29,7 +29,7 @@ impl FromStr for Millis {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let hint = "write a number and ms, s, m, h or d, for example \"30s\"";
-        read_duration(text).map(Self).ok_or_else(|| format!("not a duration: {text:?}; {hint}"))
+        parse_duration_ms(text).map(Self).ok_or_else(|| format!("not a duration: {text:?}; {hint}"))
     }
 }
 
@@ -38,19 +38,19 @@ impl FromStr for ByteSize {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let hint = "write a number and B, KiB, MiB, GiB or TiB, for example \"256MiB\"";
-        read_size(text).map(Self).ok_or_else(|| format!("not a size: {text:?}; {hint}"))
+        parse_size(text).map(Self).ok_or_else(|| format!("not a size: {text:?}; {hint}"))
     }
 }
 
 impl fmt::Display for Millis {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.0 == 0 { f.write_str("0ms") } else { f.write_str(&write_duration(self.0)) }
+        if self.0 == 0 { f.write_str("0ms") } else { f.write_str(&format_duration_ms(self.0)) }
     }
 }
 
 impl fmt::Display for ByteSize {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&write_size(self.0))
+        f.write_str(&format_size(self.0))
     }
 }
 

@@ -6,7 +6,9 @@ use secrecy::ExposeSecret;
 use tracing_subscriber::EnvFilter;
 
 use super::addresses::is_host_port;
-use super::{Found, ListenerConfig, Role, Settings, StoreKind, cassandra, export, files, role, search};
+use super::{
+    BootstrapPolicy, ListenerConfig, Role, Settings, StoreKind, cassandra, export, files, role, search,
+};
 
 /// A key and its error message.
 pub(super) type Problem = (&'static str, String);
@@ -44,7 +46,7 @@ fn check_cluster(settings: &Settings, problems: &mut Vec<Problem>) {
             "is set, but the embedded store supports only one node: set store.kind".to_owned(),
         ));
     }
-    if is_node && settings.cluster.found == Found::Once && settings.cluster.join.is_empty() {
+    if is_node && settings.cluster.found == BootstrapPolicy::Once && settings.cluster.join.is_empty() {
         let message = "is missing, but cluster.found is once: list the nodes that bootstrap the cluster, including this one";
         problems.push(("cluster.join", message.to_owned()));
     }
@@ -188,7 +190,6 @@ fn check_listener(
     }
 }
 
-/// Reports `key` if its value is not an existing file.
 pub(super) fn require_file(key: &'static str, file: &Path, problems: &mut Vec<Problem>) {
     if !file.is_file() {
         problems.push((key, format!("{} is not a file", file.display())));

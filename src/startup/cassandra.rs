@@ -7,10 +7,10 @@ use std::time::Duration;
 use anyhow::bail;
 use holdfast_base::limits;
 use holdfast_cassandra::options::{Credentials, Options, Tls};
-use holdfast_cassandra::preflight::checks::QUORUM;
+use holdfast_cassandra::preflight::checks::QUORUM_CODE;
 use holdfast_cassandra::preflight::racks::Placement;
 use holdfast_cassandra::preflight::{self, ClusterConfig, Facts, Severity};
-use holdfast_cassandra::{Cassandra, Check, schema};
+use holdfast_cassandra::{Cassandra, SessionCheck, schema};
 use holdfast_encryption::rows::RowCipher;
 use holdfast_runtime::{Backoff, Runtime};
 use holdfast_shard::fence::CheckPace;
@@ -19,9 +19,9 @@ use parking_lot::Mutex;
 use scylla::client::session::Session;
 
 use super::watch::{self, LastFindings};
-use super::{Running, cluster, figures, restore};
-use crate::assembly::Peering;
-use crate::encryption::{Keys, OpenStore, open_for_node};
+use super::{RunningShards, cluster, figures, restore};
+use crate::assembly::PeerSocket;
+use crate::encryption::{OpenStore, StoreKeys, open_for_node};
 use crate::lifecycle::Lifecycle;
 use crate::ops::drill::store::FaultyStore;
 use crate::settings::Settings;
@@ -33,7 +33,7 @@ const WRITE_REQUESTS_ACROSS_SITES: usize = 32;
 /// What the settings expect of Cassandra's racks.
 pub(crate) fn placement(settings: &Settings) -> Placement {
     let rack = settings.store.cassandra.rack.as_deref().or(settings.site());
-    Placement { rack: rack.map(str::to_owned), has_sites: settings.site().is_some() }
+    Placement { preferred_rack: rack.map(str::to_owned), has_sites: settings.site().is_some() }
 }
 
 /// The connection options from the settings.
@@ -43,13 +43,14 @@ pub fn options(settings: &Settings) -> Options {
     let datacenter = given.datacenter.clone().unwrap_or_default();
     let user = given.username.clone().zip(settings.cassandra_password.clone());
     let identity = given.tls_certificate.clone().zip(given.tls_key.clone());
-    let tls = given.tls_ca.clone().map(|ca| Tls { ca, identity, any_name: !given.tls_verify_host });
+    let tls =
+        given.tls_ca.clone().map(|ca| Tls { ca, identity, skip_host_name_check: !given.tls_verify_host });
     let mut options = Options::new(given.contact_points.0.clone(), &given.keyspace, &datacenter);
     options.credentials = user.map(|(user, password)| Credentials { user, password });
     options.tls = tls;
-    options.rack = placement(settings).rack;
+    options.rack = placement(settings).preferred_rack;
     if settings.site().is_some() {
-        options.write_requests = WRITE_REQUESTS_ACROSS_SITES;
+        options.total_writes_max = WRITE_REQUESTS_ACROSS_SITES;
     }
     options.connections_per_node = given.connections;
     options.write_pace = Duration::from_millis(given.write_pace_ms);
@@ -65,7 +66,7 @@ pub fn cluster_config(settings: &Settings) -> ClusterConfig {
     ClusterConfig {
         datacenter: given.datacenter.clone().unwrap_or_default(),
         keyspace: given.keyspace.clone(),
-        shards: limits::SHARDS,
+        shards: limits::DEFAULT_SHARD_COUNT,
         contact_points: given.contact_points.0.clone(),
         allow_unsynced_commitlog: given.allow_unsynced_commitlog,
     }
@@ -73,45 +74,51 @@ pub fn cluster_config(settings: &Settings) -> ClusterConfig {
 
 /// Why the preflight checks did not pass.
 enum PreflightError {
-    /// A permanent failure.
-    Refused(anyhow::Error),
-    /// A transient failure, which is retried.
-    Again(String),
+    Permanent(anyhow::Error),
+    Transient(String),
 }
 
 /// Waits for Cassandra, then bootstraps or joins the cluster of nodes.
 pub(super) async fn start(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,
-    (lifecycle, peer): (&Lifecycle, Peering),
-) -> anyhow::Result<Running> {
+    lifecycle: &Lifecycle,
+    peer: PeerSocket,
+) -> anyhow::Result<RunningShards> {
     let rejection = SchemaGate::default();
     let check = rejection.check(&settings.store.cassandra.keyspace);
     let store = Cassandra::open(runtime.clone(), options(settings), check);
     let stats = store.stats();
-    holdfast_metrics::before_scrape(move || figures::cassandra(&stats));
+    holdfast_metrics::before_scrape(move || figures::record_cassandra(&stats));
     let starting = Starting { settings, runtime, store: &store, last_findings: LastFindings::default() };
     // The first round of checks runs before any write. The checks of an encrypted cluster row need the key,
     // so they run later.
-    let mut facts = starting.wait_until_checked(&rejection, lifecycle, None).await?;
+    let mut facts = starting.wait_for_preflight(&rejection, lifecycle, None).await?;
     let OpenStore { rows: direct, keys } = open_for_node(settings, store.clone(), runtime, lifecycle).await?;
-    let cipher = keys.as_ref().map(Keys::cipher);
+    let cipher = keys.as_ref().map(StoreKeys::cipher);
     if cipher.is_some() {
-        facts = starting.wait_until_checked(&rejection, lifecycle, cipher.as_ref()).await?;
+        facts = starting.wait_for_preflight(&rejection, lifecycle, cipher.as_ref()).await?;
     }
     let given = &settings.store.cassandra;
     // Space fence checks at least as far apart as writes. Otherwise, every shard with rows in one write
     // request would start its own check.
     let apart = Duration::from_millis(given.look_pace_ms.max(given.write_pace_ms));
-    let fence_checks = CheckPace { apart, in_flight: given.looks_in_flight };
-    let rows = FaultyStore::around(direct.clone(), runtime.clone(), settings.node.drills);
-    let (rows, decisions) = restore::logged(settings, runtime, rows, lifecycle).await?;
-    let join_within = Duration::from_millis(limits::JOIN_WITHIN);
-    let inputs =
-        cluster::Inputs { settings, runtime, rows: rows.clone(), lifecycle, peer, fence_checks, join_within };
+    let fence_checks = CheckPace { interval_min: apart, in_flight_max: given.looks_in_flight };
+    let rows = FaultyStore::wrap_if_enabled(direct.clone(), runtime.clone(), settings.node.drills);
+    let (rows, decisions) = restore::with_decision_log(settings, runtime, rows, lifecycle).await?;
+    let join_within = Duration::from_millis(limits::JOIN_TIMEOUT_MS);
+    let inputs = cluster::Inputs {
+        settings,
+        runtime,
+        rows: rows.clone(),
+        lifecycle,
+        peer,
+        fence_checks,
+        join_timeout: join_within,
+    };
     let member = cluster::start(inputs).await?;
-    watch::note(&*direct, &facts).await;
-    let watching = watch::keep(
+    watch::record_replication(&*direct, &facts).await;
+    let watching = watch::repeat_checks(
         Arc::downgrade(&store),
         cipher,
         runtime.clone(),
@@ -122,7 +129,7 @@ pub(super) async fn start(
     runtime.spawn(Box::pin(watching));
     let cluster::Member { router, outside, admin, stop, relay, isolated } = member;
     let close = Box::new(move || close(store));
-    Ok(Running {
+    Ok(RunningShards {
         router,
         outside,
         rows,
@@ -146,7 +153,7 @@ struct Starting<'a> {
 
 impl Starting<'_> {
     /// Repeats the preflight checks until they pass or fail permanently.
-    async fn wait_until_checked(
+    async fn wait_for_preflight(
         &self,
         rejection: &SchemaGate,
         lifecycle: &Lifecycle,
@@ -155,12 +162,12 @@ impl Starting<'_> {
         let mut backoff = Backoff::STARTUP;
         loop {
             self.wait_until_reachable(rejection, lifecycle).await?;
-            match self.checked(cipher).await {
+            match self.run_preflight(cipher).await {
                 Ok(facts) => return Ok(facts),
-                Err(PreflightError::Refused(error)) => return Err(error),
-                Err(PreflightError::Again(error)) => {
+                Err(PreflightError::Permanent(error)) => return Err(error),
+                Err(PreflightError::Transient(error)) => {
                     tracing::warn!(%error, "the store is not ready; retrying");
-                    lifecycle.wait_for(Some(error));
+                    lifecycle.set_waiting_for(Some(error));
                 }
             }
             self.runtime.sleep(backoff.next_delay()).await;
@@ -174,37 +181,39 @@ impl Starting<'_> {
         lifecycle: &Lifecycle,
     ) -> anyhow::Result<()> {
         loop {
-            let pause = self.runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.0));
+            let pause = self.runtime.sleep(Duration::from_millis(limits::STARTUP_BACKOFF_RANGE_MS.0));
             tokio::select! {
-                () = self.store.reachable() => return Ok(()),
+                () = self.store.wait_until_available() => return Ok(()),
                 () = pause => {}
             }
             if let Some(why) = rejection.why() {
                 bail!(why);
             }
-            lifecycle
-                .wait_for(self.store.trouble().map(|trouble| format!("waiting for Cassandra: {trouble}")));
+            lifecycle.set_waiting_for(
+                self.store.unavailable_reason().map(|trouble| format!("waiting for Cassandra: {trouble}")),
+            );
         }
     }
 
-    /// Runs the preflight checks.
-    async fn checked(&self, cipher: Option<&RowCipher>) -> Result<Facts, PreflightError> {
-        let session =
-            self.store.session().ok_or_else(|| PreflightError::Again("not connected to Cassandra".into()))?;
+    async fn run_preflight(&self, cipher: Option<&RowCipher>) -> Result<Facts, PreflightError> {
+        let session = self
+            .store
+            .session()
+            .ok_or_else(|| PreflightError::Transient("not connected to Cassandra".into()))?;
         let checked = preflight::check(&session, self.runtime, cluster_config(self.settings), cipher).await;
-        let (facts, mut findings) = checked.map_err(|error| PreflightError::Again(error.to_string()))?;
+        let (facts, mut findings) = checked.map_err(|error| PreflightError::Transient(error.to_string()))?;
         findings.push(placement(self.settings).check(&session, &facts));
         watch::log_findings(&self.last_findings, &findings);
         let refused = findings.iter().filter(|finding| finding.severity == Severity::Refuse);
         // A lost quorum may recover by itself. Every other failure needs an operator.
         let refused: Vec<String> =
-            refused.filter(|finding| finding.code != QUORUM).map(ToString::to_string).collect();
+            refused.filter(|finding| finding.code != QUORUM_CODE).map(ToString::to_string).collect();
         if !refused.is_empty() {
             let text = format!("the store failed its startup checks\n{}", refused.join("\n"));
-            return Err(PreflightError::Refused(anyhow::anyhow!(text)));
+            return Err(PreflightError::Permanent(anyhow::anyhow!(text)));
         }
         if let Some(error) = facts.read_errors.first() {
-            return Err(PreflightError::Again(error.clone()));
+            return Err(PreflightError::Transient(error.clone()));
         }
         Ok(facts)
     }
@@ -220,7 +229,7 @@ impl SchemaGate {
     }
 
     /// The schema check that every new driver session must pass.
-    fn check(&self, keyspace: &str) -> Check {
+    fn check(&self, keyspace: &str) -> SessionCheck {
         let rejection = self.clone();
         let keyspace = keyspace.to_owned();
         Arc::new(move |session| Box::pin(rejection.clone().check_schema(session, keyspace.clone())))

@@ -11,7 +11,7 @@ use holdfast_store::rows::BoxFuture;
 use holdfast_store::rows::embedded::{self, Embedded, Options};
 
 use super::rewrite::Rewriter;
-use super::{Running, figures, restore};
+use super::{RunningShards, figures, restore};
 use crate::encryption::{OpenStore, key_row_file, open_for_node};
 use crate::lifecycle::Lifecycle;
 use crate::ops::drill::store::FaultyStore;
@@ -22,26 +22,29 @@ pub(super) async fn start(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,
     lifecycle: &Lifecycle,
-) -> anyhow::Result<Running> {
+) -> anyhow::Result<RunningShards> {
     let mut options = Options::new(&settings.store.directory);
     options.cache_bytes = usize::try_from(settings.store.cache.0)?;
     options.reserve_bytes = settings.store.reserve.0;
     let store = open(runtime, options).await?;
     let OpenStore { rows, keys } = open_for_node(settings, store.clone(), runtime, lifecycle).await?;
     let directory = settings.store.directory.clone();
-    if let Err(error) = key_row_file::write(&directory, keys.as_ref().map(|keys| &keys.stored)) {
+    if let Err(error) = key_row_file::write(&directory, keys.as_ref().map(|keys| &keys.key_row_bytes)) {
         tracing::warn!(%error, "cannot copy the key row, so `holdfast doctor` cannot compare a key with it");
     }
-    let rows = FaultyStore::around(rows, runtime.clone(), settings.node.drills);
-    let (rows, decisions) = restore::logged(settings, runtime, rows, lifecycle).await?;
+    let rows = FaultyStore::wrap_if_enabled(rows, runtime.clone(), settings.node.drills);
+    let (rows, decisions) = restore::with_decision_log(settings, runtime, rows, lifecycle).await?;
     let outside = Arc::new(Outbound::new(runtime.clone(), holdfast_api::auth::links::sign));
-    let pace = holdfast_shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
-    let shards = holdfast_shard::start_reaching(
+    let pace = holdfast_shard::Options {
+        shards: limits::DEFAULT_SHARD_COUNT,
+        fence_check_pace: CheckPace::default(),
+    };
+    let shards = holdfast_shard::start_with(
         runtime.clone(),
         rows.clone(),
         pace,
         outside.clone(),
-        settings.local(),
+        settings.local_settings(),
     );
     let shards = shards.await.context("cannot start the shards")?;
     let rewriter = Rewriter { store: store.clone(), runtime: runtime.clone() };
@@ -49,7 +52,7 @@ pub(super) async fn start(
     let runtime = runtime.clone();
     let router = shards.router.clone();
     let stop = Box::new(move |deadline| -> BoxFuture<()> { Box::pin(shards.stop(deadline)) });
-    Ok(Running {
+    Ok(RunningShards {
         router,
         outside,
         rows,
@@ -72,11 +75,10 @@ async fn open(runtime: &Arc<dyn Runtime>, options: Options) -> anyhow::Result<Ar
     let opened = run_blocking(runtime, move || embedded::open(options)).await?;
     let store = opened?;
     let stats = store.stats();
-    holdfast_metrics::before_scrape(move || figures::embedded(&stats));
+    holdfast_metrics::before_scrape(move || figures::record_embedded(&stats));
     Ok(store)
 }
 
-/// Runs blocking work on a separate thread.
 pub(super) async fn run_blocking<T: Send + 'static>(
     runtime: &Arc<dyn Runtime>,
     work: impl FnOnce() -> T + Send + 'static,

@@ -11,7 +11,7 @@ use holdfast_shard_api::background::erasure::{ErasurePorts, FileDeleter, IndexPu
 /// Builds the erasure ports of the node named `node`. The file store and the search index are both optional.
 pub(super) fn ports(node: &str, files: Option<Files>, indexer: Option<Indexer>) -> ErasurePorts {
     ErasurePorts {
-        node: node.to_owned(),
+        node_name: node.to_owned(),
         files: Arc::new(NodeFiles(files)),
         index: Arc::new(NodeIndex(indexer)),
     }

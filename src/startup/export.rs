@@ -4,20 +4,20 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::Context as _;
-use holdfast_files::backend::{Bucket, open_bucket, open_directory};
+use holdfast_files::backend::{BucketSettings, open_bucket, open_directory};
 use holdfast_shard_api::{BoxFuture, StaffRouter};
-use holdfast_statistics::export::{Location, NightlyExport};
+use holdfast_statistics::export::{ExportLocation, NightlyExport};
 use object_store::path::Path as Key;
 use object_store::{ObjectStore, ObjectStoreExt as _};
 
-use crate::file_modes::{create_shared_directory, share};
+use crate::file_modes::{apply_inherited_umask, create_shared_directory};
 use crate::settings::{ExportAt, Settings};
 
 /// Registers the export job. An unusable directory fails startup. A bucket is not contacted until the first
 /// export.
 pub(super) fn start(settings: &Settings, router: &dyn StaffRouter) -> anyhow::Result<()> {
     let export = &settings.export;
-    let location = match settings.export_at() {
+    let location = match settings.export_location() {
         None => return Ok(()),
         Some(ExportAt::Directory(path)) => {
             let cannot = || format!("cannot write the nightly export to {} (export.url)", path.display());
@@ -36,7 +36,8 @@ pub(super) fn start(settings: &Settings, router: &dyn StaffRouter) -> anyhow::Re
             let endpoint = export.endpoint.clone();
             let region = export.region.clone();
             let key = settings.export_bucket_key();
-            let store = open_bucket(&Bucket { name: name.to_owned(), endpoint, region, key });
+            let store =
+                open_bucket(&BucketSettings { name: name.to_owned(), endpoint, region, access_key: key });
             let store = store.context("cannot use the export bucket (export.url)")?;
             ObjectLocation {
                 store,
@@ -46,13 +47,16 @@ pub(super) fn start(settings: &Settings, router: &dyn StaffRouter) -> anyhow::Re
             }
         }
     };
-    router.maintain(Arc::new(NightlyExport::new(router.journals(), Arc::new(location))));
+    router.register_job(Arc::new(NightlyExport::new(router.journals(), Arc::new(location))));
     Ok(())
 }
 
 /// Runs a file operation off the runtime, because a network file system can block.
 #[expect(clippy::disallowed_methods, reason = "file I/O needs a blocking thread, as in `object_store`")]
-async fn if_local(path: Option<PathBuf>, operation: fn(&Path) -> std::io::Result<()>) -> Result<(), String> {
+async fn run_if_local(
+    path: Option<PathBuf>,
+    operation: fn(&Path) -> std::io::Result<()>,
+) -> Result<(), String> {
     let Some(path) = path else { return Ok(()) };
     let result = tokio::task::spawn_blocking(move || operation(&path)).await;
     result.map_err(|error| error.to_string())?.map_err(|error| error.to_string())
@@ -72,7 +76,7 @@ impl ObjectLocation {
     }
 }
 
-impl Location for ObjectLocation {
+impl ExportLocation for ObjectLocation {
     fn name(&self) -> &str {
         &self.name
     }
@@ -82,9 +86,9 @@ impl Location for ObjectLocation {
         let file = self.directory.as_ref().map(|directory| directory.join(key.to_string()));
         Box::pin(async move {
             let folder = file.as_deref().and_then(Path::parent).map(PathBuf::from);
-            if_local(folder, create_shared_directory).await?;
+            run_if_local(folder, create_shared_directory).await?;
             store.put(&key, content.into()).await.map_err(|error| error.to_string())?;
-            if_local(file, share).await
+            run_if_local(file, apply_inherited_umask).await
         })
     }
 

@@ -4,7 +4,7 @@ use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
-use holdfast_cassandra::stats::{Fault, Kind, Requests, Stats as OfCassandra};
+use holdfast_cassandra::stats::{Fault, RequestKind, RequestStats, Stats as OfCassandra};
 use holdfast_shard_api::StaffRouter;
 use holdfast_store::rows::embedded::Stats;
 
@@ -12,33 +12,32 @@ fn signed(value: u64) -> i64 {
     i64::try_from(value).unwrap_or(i64::MAX)
 }
 
-/// Copies the embedded store's counters.
-pub(super) fn embedded(stats: &Stats) {
+pub(super) fn record_embedded(stats: &Stats) {
     let store = holdfast_metrics::store();
     for (counter, total) in [
         (&store.commits, &stats.commits),
-        (&store.rows, &stats.rows),
-        (&store.bytes, &stats.bytes),
+        (&store.rows_written, &stats.rows),
+        (&store.bytes_written, &stats.bytes),
         (&store.checkpoints, &stats.checkpoints),
-        (&store.refused_full, &stats.refused_full),
-        (&store.refused_busy, &stats.refused_busy),
-        (&store.reopened, &stats.reopened),
+        (&store.rejected_disk_full, &stats.rejected_full),
+        (&store.rejected_queue_full, &stats.rejected_busy),
+        (&store.reopenings, &stats.reopens),
         (holdfast_metrics::store_reads(), &stats.reads),
     ] {
-        holdfast_metrics::Store::catch_up(counter, total.load(Relaxed));
+        holdfast_metrics::Store::raise_to(counter, total.load(Relaxed));
     }
-    holdfast_metrics::Store::catch_up_micros(&store.commit_seconds, stats.commit_micros.load(Relaxed));
-    holdfast_metrics::Store::catch_up_micros(
+    holdfast_metrics::Store::raise_to_micros(&store.commit_seconds, stats.commit_micros.load(Relaxed));
+    holdfast_metrics::Store::raise_to_micros(
         &store.checkpoint_seconds,
         stats.checkpoint_micros.load(Relaxed),
     );
     store.queue_depth.set(signed(stats.queue_depth.load(Relaxed)));
     store.free_bytes.set(signed(stats.free_bytes.load(Relaxed)));
-    store.full.set(i64::from(stats.full.load(Relaxed)));
+    store.is_full.set(i64::from(stats.is_full.load(Relaxed)));
 }
 
 /// Copies the number of follow-ups of each unit, and triggers a recount for the next scrape.
-pub(super) fn follow_ups(router: &dyn StaffRouter) {
+pub(super) fn record_follow_ups(router: &dyn StaffRouter) {
     let gauge = &holdfast_metrics::shard().follow_ups;
     let center = router.center();
     gauge.reset();
@@ -52,58 +51,57 @@ pub(super) fn follow_ups(router: &dyn StaffRouter) {
     }
 }
 
-/// Copies the Cassandra adapter's counters.
-pub(super) fn cassandra(stats: &OfCassandra) {
+pub(super) fn record_cassandra(stats: &OfCassandra) {
     let to = holdfast_metrics::cassandra();
-    for kind in Kind::ALL {
-        requests(kind.name(), stats.of(kind));
+    for kind in RequestKind::ALL {
+        record_requests(kind.name(), stats.for_kind(kind));
     }
     for (counter, total) in [
         (&to.retries, &stats.retries),
-        (&to.speculated, &stats.speculated),
-        (&to.batches, &stats.batches),
-        (&to.rows, &stats.rows),
-        (&to.bytes, &stats.bytes),
-        (&to.merged, &stats.merged),
-        (&to.read_together, &stats.read_together),
+        (&to.speculative_requests, &stats.speculative_requests),
+        (&to.batches, &stats.multi_row_requests),
+        (&to.rows_written, &stats.rows_written),
+        (&to.bytes_written, &stats.bytes_written),
+        (&to.merged_row_groups, &stats.merged_groups),
+        (&to.merged_reads, &stats.combined_reads),
         (&to.rows_read, &stats.rows_read),
-        (&to.halved, &stats.halved),
-        (&to.refused, &stats.refused_busy),
+        (&to.split_range_reads, &stats.split_ranges),
+        (&to.rejected_batches, &stats.rejected_batches),
         (&to.connects, &stats.connects),
         (&to.connect_failures, &stats.connect_failures),
-        (&to.circuit_opened, &stats.circuit_opened),
+        (&to.circuit_openings, &stats.circuit_openings),
     ] {
-        holdfast_metrics::catch_up(counter, total.load(Relaxed));
+        holdfast_metrics::raise_to(counter, total.load(Relaxed));
     }
-    to.queued.set(stats.queued.load(Relaxed));
-    to.held_bytes.set(stats.held_bytes.load(Relaxed));
+    to.queued_row_groups.set(stats.queued_groups.load(Relaxed));
+    to.pending_bytes.set(stats.pending_bytes.load(Relaxed));
     to.connections.set(stats.connections.load(Relaxed));
-    to.connected.set(i64::from(stats.connected.load(Relaxed)));
-    to.circuit_open.set(i64::from(stats.circuit_open.load(Relaxed)));
+    to.is_connected.set(i64::from(stats.is_connected.load(Relaxed)));
+    to.is_circuit_open.set(i64::from(stats.circuit_open.load(Relaxed)));
 }
 
 /// Copies the counters of one request kind. Each successful request is in exactly one latency bucket.
-fn requests(kind: &'static str, requests: &Requests) {
+fn record_requests(kind: &'static str, requests: &RequestStats) {
     let to = holdfast_metrics::cassandra();
     let read = |counts: &[AtomicU64]| counts.iter().map(|count| count.load(Relaxed)).collect::<Vec<u64>>();
-    let buckets = read(&requests.buckets);
-    to.requests(kind, "ok", buckets.iter().sum());
+    let buckets = read(&requests.latency_buckets);
+    to.set_requests(kind, "ok", buckets.iter().sum());
     for (fault, count) in Fault::ALL.into_iter().zip(read(&requests.faults)) {
-        to.requests(kind, fault.name(), count);
+        to.set_requests(kind, fault.name(), count);
     }
     to.in_flight.with_label_values(&[kind]).set(requests.in_flight.load(Relaxed));
-    let seconds = Duration::from_micros(requests.micros.load(Relaxed)).as_secs_f64();
-    to.seconds.copy(kind, buckets, seconds);
+    let seconds = Duration::from_micros(requests.latency_sum_micros.load(Relaxed)).as_secs_f64();
+    to.latency_seconds.set_counts(kind, buckets, seconds);
 }
 
 #[cfg(test)]
 mod tests {
     use holdfast_cassandra::stats::LATENCY_BUCKETS_MICROS;
-    use holdfast_metrics::table::SECONDS;
+    use holdfast_metrics::table::LATENCY_BUCKETS_SECS;
 
     #[test]
     fn store_latency_buckets_match_metric_buckets() {
         let micros = LATENCY_BUCKETS_MICROS.iter().map(|micros| *micros as f64 / 1e6);
-        assert_eq!(micros.collect::<Vec<f64>>(), SECONDS);
+        assert_eq!(micros.collect::<Vec<f64>>(), LATENCY_BUCKETS_SECS);
     }
 }

@@ -5,16 +5,16 @@ use std::sync::Arc;
 
 use anyhow::Context as _;
 use holdfast_files::Files;
-use holdfast_files::backend::{Bucket, FileBackend};
+use holdfast_files::backend::{BucketSettings, FileBackend};
 use holdfast_files::ledger::Ledger;
 use holdfast_files::retrying_store::RetryingStore;
-use holdfast_files::scanner::{Daemon, Scanner};
+use holdfast_files::scanner::{ClamdAddress, Scanner};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::background::erasure::Holds;
 use holdfast_store::rows::Rows;
 
-use crate::encryption::Keys;
-use crate::settings::{FilesAt, Settings};
+use crate::encryption::StoreKeys;
+use crate::settings::{FilesLocation, Settings};
 
 /// The file store, if there is one.
 pub(super) fn open(
@@ -22,13 +22,13 @@ pub(super) fn open(
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
     holds: Arc<dyn Holds>,
-    keys: Option<&Keys>,
+    keys: Option<&StoreKeys>,
 ) -> anyhow::Result<Option<Files>> {
     let Some(backend) = backend(settings, runtime, rows.clone())? else { return Ok(None) };
     let rows = RetryingStore::new(rows, runtime.clone());
     let scanner = settings.files.scanner.as_deref();
-    let scanner = scanner.map(|at| Scanner::new(Daemon::parse(at), runtime.clone()));
-    let files = Files::new(runtime.clone(), (backend, Ledger::new(rows)), scanner, holds);
+    let scanner = scanner.map(|at| Scanner::new(ClamdAddress::parse(at), runtime.clone()));
+    let files = Files::new(runtime.clone(), backend, Ledger::new(rows), scanner, holds);
     Ok(Some(files.encrypted_with(keys.map(|keys| &keys.data_key))))
 }
 
@@ -38,15 +38,15 @@ pub(crate) fn backend(
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
 ) -> anyhow::Result<Option<FileBackend>> {
-    let backend = match settings.files_at() {
-        FilesAt::Nowhere => return Ok(None),
-        FilesAt::Store => FileBackend::store(RetryingStore::new(rows, runtime.clone())),
-        FilesAt::Directory(path) => FileBackend::directory(&path)
+    let backend = match settings.files_location() {
+        FilesLocation::Disabled => return Ok(None),
+        FilesLocation::Store => FileBackend::store(RetryingStore::new(rows, runtime.clone())),
+        FilesLocation::Directory(path) => FileBackend::directory(&path)
             .with_context(|| format!("cannot store files in {} (files.url)", path.display()))?,
-        FilesAt::Bucket(name) => {
+        FilesLocation::Bucket(name) => {
             let endpoint = settings.files.endpoint.clone();
             let region = settings.files.region.clone();
-            let bucket = Bucket { name, endpoint, region, key: settings.bucket_key() };
+            let bucket = BucketSettings { name, endpoint, region, access_key: settings.bucket_key() };
             FileBackend::bucket(&bucket).context("cannot use the file bucket (files.url)")?
         }
     };

@@ -12,11 +12,10 @@ use holdfast_shard_api::{ApplyError, RequestError, StaffRouter};
 
 use super::{knowledge, sample};
 use crate::cli::UsageError;
-use crate::cli::demo::{self, Initial};
+use crate::cli::demo::{self, InitialData};
 use crate::settings::StoreKind;
 
-/// The note of the version that the demo stores.
-const DEMO_NOTE: &str = "Demo";
+const DEMO_VERSION_NOTE: &str = "Demo";
 /// The text of the demo in release 0.6.0, which stored no note.
 const EARLIER_DEMO_HASH: &str = "e796a8a4da7e428cbf06737c954b8b89f5b7e8257b44cf3917d47fd3190dc328";
 const HISTORY_PAGE: usize = 100;
@@ -26,21 +25,23 @@ pub(super) async fn initialize(
     router: &dyn StaffRouter,
     runtime: &dyn Runtime,
     store: StoreKind,
-    initial: Initial,
+    initial: InitialData,
 ) -> anyhow::Result<()> {
     let seed = Seed { router, runtime, store };
-    let is_demo = !matches!(initial, Initial::Center(_));
+    let is_demo = !matches!(initial, InitialData::Center(_));
     let (has_inbox, text) = match initial {
-        Initial::Center(text) => (false, text),
-        Initial::Demo => (false, Some(demo::center())),
-        Initial::Sample(options) => (options.sample_inbox, sample::center(&options, router, runtime).await?),
+        InitialData::Center(text) => (false, text),
+        InitialData::Demo => (false, Some(demo::center_text())),
+        InitialData::Sample(options) => {
+            (options.sample_inbox, sample::fill_if_requested(&options, router, runtime).await?)
+        }
     };
     if let Some(text) = text
-        && seed.apply(&text, if is_demo { DEMO_NOTE } else { "" }).await?
+        && seed.apply(&text, if is_demo { DEMO_VERSION_NOTE } else { "" }).await?
         && is_demo
     {
         apply_demo_responses(router).await?;
-        knowledge::fill_demo(router).await?;
+        knowledge::store_demo_articles(router).await?;
         if has_inbox {
             holdfast_sample_data::fill_inbox(router).await.context("cannot generate the sample inbox")?;
         }
@@ -88,7 +89,7 @@ impl Seed<'_> {
                 Err(ApplyError::Conflict { .. }) => {}
                 Err(ApplyError::Request(error @ RequestError::Unknown)) => {
                     tracing::warn!(%error, "the initial configuration may not be stored yet; retrying");
-                    self.runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.0)).await;
+                    self.runtime.sleep(Duration::from_millis(limits::STARTUP_BACKOFF_RANGE_MS.0)).await;
                 }
                 Err(error @ ApplyError::Request(_)) => {
                     return Err(error).context("the initial contact center configuration");
@@ -112,10 +113,10 @@ impl Seed<'_> {
 
     async fn try_apply(&self, text: &str, note: &str) -> Result<bool, ApplyError> {
         let active = self.router.center().version;
-        if active > 0 && note == DEMO_NOTE {
+        if active > 0 && note == DEMO_VERSION_NOTE {
             return Ok(false);
         }
-        if let Some(version) = self.stored_as(text, active).await? {
+        if let Some(version) = self.find_version(text, active).await? {
             if version < active {
                 tracing::info!(
                     version,
@@ -130,7 +131,7 @@ impl Seed<'_> {
 
     /// The version that already holds these files. During a rolling restart, nodes have files of different ages,
     /// so any version counts. A single node has moved on from those before its last seed.
-    async fn stored_as(&self, text: &str, active: u64) -> Result<Option<u64>, RequestError> {
+    async fn find_version(&self, text: &str, active: u64) -> Result<Option<u64>, RequestError> {
         let hash = text_hash(text);
         let mut files = Vec::new();
         let mut below = active + 1;
@@ -153,7 +154,7 @@ impl Seed<'_> {
         for version in files {
             let Some((_, old)) = self.router.center_text(Some(version)).await? else { continue };
             let stored = parse(&old);
-            if stored == new || stored == pinned && old.contains(center::PINNED) {
+            if stored == new || stored == pinned && old.contains(center::PINNED_COMMENT) {
                 return Ok(Some(version));
             }
         }
@@ -169,7 +170,7 @@ fn parse(text: &str) -> Option<Center> {
 async fn reject_public_passwords(router: &dyn StaffRouter) -> anyhow::Result<()> {
     let center = router.center();
     let public = center.agents.iter().filter(|(_, agent)| {
-        center.takes_password(agent) && demo::CENTER.contains(agent.effective_password())
+        center.takes_password(agent) && demo::CENTER.contains(agent.effective_password_hash())
     });
     let names: Vec<&str> = public.map(|(name, _)| name.0.as_str()).collect();
     if names.is_empty() {
@@ -177,7 +178,9 @@ async fn reject_public_passwords(router: &dyn StaffRouter) -> anyhow::Result<()>
     }
     let first = router.center_history(2, 1).await.context("cannot read the first configuration")?.pop();
     let first = first.and_then(|info| info.row);
-    if !first.is_some_and(|row| row.provenance.note == DEMO_NOTE || row.text_hash == EARLIER_DEMO_HASH) {
+    if !first
+        .is_some_and(|row| row.provenance.note == DEMO_VERSION_NOTE || row.text_hash == EARLIER_DEMO_HASH)
+    {
         return Ok(());
     }
     Err(UsageError(format!(
@@ -191,7 +194,7 @@ async fn reject_public_passwords(router: &dyn StaffRouter) -> anyhow::Result<()>
 /// Stores the demo's standard responses. They are optional, so a conflict or a busy store does not fail
 /// startup.
 async fn apply_demo_responses(router: &dyn StaffRouter) -> anyhow::Result<()> {
-    match router.apply_responses(0, demo::RESPONSES.to_owned()).await {
+    match router.apply_responses(0, demo::DEMO_RESPONSES.to_owned()).await {
         Ok(_) | Err(ApplyError::Conflict { .. } | ApplyError::Request(_)) => Ok(()),
         Err(error) => Err(error).context("the demo's standard responses"),
     }

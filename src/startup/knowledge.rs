@@ -13,17 +13,17 @@ const DEMO_ARTICLES: &str = include_str!("../../config/demo-articles.jsonl");
 
 pub(super) fn start(router: &dyn StaffRouter, outbound: &Outbound) -> Arc<Knowledge> {
     let knowledge = Knowledge::start(outbound, router.journals());
-    router.maintain(Arc::new(EmbeddingJob(Arc::downgrade(&knowledge))));
+    router.register_job(Arc::new(EmbeddingJob(Arc::downgrade(&knowledge))));
     knowledge
 }
 
 /// Stores the demo's articles as the first version of the knowledge base, unless another node has done so. A
 /// store error is logged, and does not fail startup.
-pub(super) async fn fill_demo(router: &dyn StaffRouter) -> anyhow::Result<()> {
+pub(super) async fn store_demo_articles(router: &dyn StaffRouter) -> anyhow::Result<()> {
     let mut importer = Importer::default();
     let empty = Catalog::default();
     importer.add("demo-articles.jsonl", || Ok(DEMO_ARTICLES.into()));
-    let first = empty.with(importer.finish(true)?.0.articles, |_| false)?;
+    let first = empty.next_version(importer.finish(true)?.0.articles, |_| false)?;
     match knowledge::store_version(&*router.journals(), &empty, &first, "demo".to_owned()).await {
         Ok(()) | Err(knowledge::Error::Conflict) => {}
         Err(error) => tracing::warn!(%error, "cannot store the demo's articles"),

@@ -11,7 +11,7 @@ pub(super) struct IndexedMap {
 
 impl IndexedMap {
     /// A bootstrapped cluster without nodes.
-    pub(super) fn begin() -> Self {
+    pub(super) fn bootstrapped() -> Self {
         let mut story = Self::default();
         story.commit(&Command::Found { generation: 1, shards: 4 });
         story

@@ -27,9 +27,9 @@ mod watch;
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_api::http::address::Proxies;
+use holdfast_api::http::address::TrustedProxies;
 use holdfast_api::policy::request::Origin;
-use holdfast_api::policy::{self, Permission, by_token, permits};
+use holdfast_api::policy::{self, Permission, authenticate_token, require_permission};
 use holdfast_api::routes::{RouteState, admin};
 use holdfast_api::{AuditLine, auth};
 use holdfast_audit::{AuditLog, Class, Event, Outcome};
@@ -45,36 +45,35 @@ use holdfast_shard_api::StaffRouter;
 use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
 use holdfast_store::rows::{BoxFuture, Rows};
 
-use crate::assembly::{Build, BuiltBackend, Peering, Within};
-use crate::cli::demo::Initial;
-use crate::encryption::Keys;
+use crate::assembly::{BackendBuilder, BuiltBackend, InternalInterfaces, PeerSocket};
+use crate::cli::demo::InitialData;
+use crate::encryption::StoreKeys;
 use crate::lifecycle::Lifecycle;
 use crate::logs;
-use crate::ops::{self, Authenticator, ClusterAdmin, Person};
-use crate::settings::{Create, Role, Settings, StoreKind};
+use crate::ops::{self, Authenticator, Caller, ClusterAdmin};
+use crate::settings::{CreationLimits, Role, Settings, StoreKind};
 
-/// Builds a node on the configured store.
 struct NodeBuilder {
-    initial: Initial,
+    initial: InitialData,
 }
 
 /// The builder for `role`.
 #[must_use]
-pub fn build(role: Role, initial: Initial) -> Box<dyn Build> {
+pub fn builder_for(role: Role, initial: InitialData) -> Box<dyn BackendBuilder> {
     match role {
         Role::Node => Box::new(NodeBuilder { initial }),
-        Role::Edge => Box::new(edge_process::Outside),
+        Role::Edge => Box::new(edge_process::EdgeBuilder),
     }
 }
 
 /// Running shards on an open store, with the steps to shut both down.
-struct Running {
+struct RunningShards {
     router: Arc<dyn StaffRouter>,
     outside: Arc<Outbound>,
     /// Direct store access, for data outside journals.
     rows: Arc<dyn Rows>,
     /// `None` unless the store is encrypted.
-    keys: Option<Keys>,
+    keys: Option<StoreKeys>,
     decisions: DecisionLog,
     /// `None` on Cassandra.
     rewriter: Option<rewrite::Rewriter>,
@@ -82,54 +81,59 @@ struct Running {
     /// Whether this node is partitioned from its cluster. `None` on the embedded store.
     isolated: Option<Isolated>,
     relay: Option<cluster::peers::LinkedRelay>,
-    stop: Stop,
+    stop: StopShards,
     close: Box<dyn FnOnce() -> BoxFuture<()> + Send>,
 }
 
 /// Stops the shards within a deadline.
-type Stop = Box<dyn FnOnce(Duration) -> BoxFuture<()> + Send>;
+type StopShards = Box<dyn FnOnce(Duration) -> BoxFuture<()> + Send>;
 
-impl Build for NodeBuilder {
+impl BackendBuilder for NodeBuilder {
     fn build(
         self: Box<Self>,
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
-        (lifecycle, peer): (Lifecycle, Peering),
+        (lifecycle, peer): (Lifecycle, PeerSocket),
     ) -> BoxFuture<anyhow::Result<BuiltBackend>> {
         let settings = settings.clone();
         Box::pin(async move {
             let running = match settings.store.kind {
                 // The embedded store has no peers, so the peer socket is not served.
                 StoreKind::Embedded => embedded::start(&settings, &runtime, &lifecycle).await?,
-                StoreKind::Cassandra => cassandra::start(&settings, &runtime, (&lifecycle, peer)).await?,
+                StoreKind::Cassandra => cassandra::start(&settings, &runtime, &lifecycle, peer).await?,
             };
             let (router, before) = (running.router.clone(), running.router.center());
             if before.version > 0 {
                 // A changed `--center` file is a decision too.
-                running.decisions.connect(&router);
+                running.decisions.open_for_router(&router);
             }
             initial::initialize(&*router, &*runtime, settings.store.kind, self.initial).await?;
             let restored = (running.router.journals().status(), running.decisions.clone());
             let built = built(&settings, runtime.clone(), running)?;
-            if let Some(log) = built.within.as_ref().and_then(|within| within.ops.audit_log.as_ref()) {
+            if let Some(log) = built.internal.as_ref().and_then(|within| within.ops.audit_log.as_ref()) {
                 open_audit_log(log, &settings, [&before, &router.center()]).await;
             }
-            restore::finish(&settings.node.name, restored, &*runtime, &lifecycle).await;
+            restore::wait_for_replay(&settings.node.name, restored, &*runtime, &lifecycle).await;
             Ok(built)
         })
     }
 }
 
-fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> anyhow::Result<BuiltBackend> {
-    let (deadline, client_rules) = (settings.stop.deadline.duration(), client_rules(settings));
-    let Running { router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close, .. } =
-        running;
+fn built(
+    settings: &Settings,
+    runtime: Arc<dyn Runtime>,
+    running: RunningShards,
+) -> anyhow::Result<BuiltBackend> {
+    let (deadline, client_rules) = (settings.stop.deadline.duration(), limits_and_proxies(settings));
+    let RunningShards {
+        router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close, ..
+    } = running;
     let holds = Arc::new(policy::privacy(&*router));
     let files = files::open(settings, &runtime, rows.clone(), holds, keys.as_ref())?;
     let indexer = search::start(settings, &*router, relay.as_ref(), keys.as_ref());
-    router.support_erasure(erasure::ports(&settings.node.name, files.clone(), indexer.clone()));
+    router.set_erasure_ports(erasure::ports(&settings.node.name, files.clone(), indexer.clone()));
     let signer =
-        auth::token::Signer::new(&router.secret()).rotating(router.journals().status(), runtime.clone());
+        auth::token::Signer::new(&router.secret()).with_rotation(router.journals().status(), runtime.clone());
     if let Some(files) = &files {
         runtime.spawn(Box::pin(Sweeper::new(files.clone(), router.clone(), runtime.clone()).run()));
     }
@@ -137,17 +141,17 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let statistics = MaintenanceTask::new(router.journals());
     let finalizer = statistics.finalizer();
     let jobs = [router.parked_copy_job(), router.absent_assignees_job(), Some(router.assignment_job())];
-    jobs.into_iter().flatten().for_each(|job| router.maintain(job));
-    router.maintain(Arc::new(statistics));
-    router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
+    jobs.into_iter().flatten().for_each(|job| router.register_job(job));
+    router.register_job(Arc::new(statistics));
+    router.register_job(Arc::new(ServiceLevelMetrics::new(router.journals())));
     let scraped = Arc::downgrade(&router);
-    before_scrape(move || scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it)));
+    before_scrape(move || scraped.upgrade().iter().for_each(|it| figures::record_follow_ups(&**it)));
     export::start(settings, &*router)?;
     let shared =
-        holdfast_api::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), client_rules, files);
+        holdfast_api::ApiState::new(router.clone(), signer, runtime, Arc::new(audit), client_rules, files);
     shared.audit_log.get_or_init(|| audit_log.clone());
-    restore::connect(settings, decisions, &shared, &router, &outside);
-    configure_console(settings, &RouteState::of(&shared).console);
+    restore::start_log_and_replay(settings, decisions, &shared, &router, &outside);
+    configure_console(settings, &RouteState::get_or_init(&shared).console);
     if !settings.listen.pace_boards {
         tracing::warn!("listen.pace_boards = false has no effect; remove it");
     }
@@ -155,11 +159,12 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
         shared.indexes.set_local(indexer);
     }
     let channels = holdfast_api::routes::providers::start(&shared, router.clone(), rows);
-    outside.connect(&channels);
+    outside.attach_channels(&channels);
     channels.start_binds();
-    [channels.mailbox_job(), channels.renewal_job()].into_iter().for_each(|job| router.maintain(job));
+    [channels.mailbox_job(), channels.renewal_job()].into_iter().for_each(|job| router.register_job(job));
     privacy::start(&*router, finalizer, audit_log.clone(), Arc::downgrade(&channels), running.rewriter);
-    router.maintain(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outside).clone() }));
+    router
+        .register_job(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outside).clone() }));
     shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));
     shared.outbound.get_or_init(|| outside.clone());
     let health = admin::integrations::publish(outside, router.journals(), settings.node.name.clone());
@@ -172,22 +177,22 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     }
     let frame_ancestors = &settings.listen.staff.frame_ancestors.0;
     Ok(BuiltBackend {
-        public: holdfast_api::public(shared.clone()),
-        within: Some(Within {
-            staff: holdfast_api::staff(shared.clone(), router.clone(), frame_ancestors),
+        public_routes: holdfast_api::public_router(shared.clone()),
+        internal: Some(InternalInterfaces {
+            staff_routes: holdfast_api::staff_router(shared.clone(), router.clone(), frame_ancestors),
             ops: ops::AdminBackend {
-                admin_api: holdfast_api::admin(shared.clone(), router.clone()),
+                admin_api: holdfast_api::admin_router(shared.clone(), router.clone()),
                 audit_log: Some(audit_log),
                 router,
                 files: shared.files.clone(),
                 channels: Some(channels),
-                admit: Arc::new(Admins { shared: shared.clone() }),
+                authenticator: Arc::new(AdminAuthenticator { shared: shared.clone() }),
                 cluster,
-                drills: settings.node.drills,
+                drills_enabled: settings.node.drills,
             },
         }),
-        check: Arc::new(move || ready(isolated.as_ref())),
-        part: part(shared.clone()),
+        readiness_check: Arc::new(move || check_ready(isolated.as_ref())),
+        redirect_clients: redirect_clients(shared.clone()),
         drain: Box::new(move || drain(shared, stop, deadline)),
         close,
     })
@@ -197,7 +202,7 @@ fn configure_console(settings: &Settings, console: &admin::config::Console) {
     let listen = &settings.listen;
     console.set_mode(settings.admin.console);
     console.set_listeners(admin::config::Listeners {
-        public: listen.public.address,
+        public_addr: listen.public.address,
         public_tls: listen.public.tls_certificate.is_some(),
         staff_port: listen.staff.address.port(),
     });
@@ -213,29 +218,32 @@ fn start_audit_log(settings: &Settings, router: &dyn StaffRouter) -> AuditLog {
 /// Also records what changed `--center` files did to the accounts.
 async fn open_audit_log(log: &AuditLog, settings: &Settings, [before, now]: [&Center; 2]) {
     if before.version > 0 && now.version > before.version {
-        let event = Event::new("system", admin::audit::ACCOUNT_CHANGE);
+        let event = Event::new("system", admin::audit::ACCOUNT_CHANGE_ACTION);
         let events = admin::audit::account_changes(&event, before, now);
         events.iter().for_each(|event| log.record(Class::Change, event, Outcome::Done));
     }
     // A container may get a new name at each start.
-    log.open(if settings.store.kind == StoreKind::Embedded { "" } else { &settings.node.name }).await;
+    log.mark_running(if settings.store.kind == StoreKind::Embedded { "" } else { &settings.node.name }).await;
 }
 
 /// The limits on anonymous session creation, and the proxies trusted to report client addresses.
-fn client_rules(settings: &Settings) -> (auth::creations::Bounds, Proxies) {
-    let Create { per_address, per_node } = settings.create;
-    (auth::creations::Bounds { per_address, per_node }, Proxies::new(settings.listen.proxies.0.clone()))
+fn limits_and_proxies(settings: &Settings) -> (auth::creations::CreationsPerMinute, TrustedProxies) {
+    let CreationLimits { per_address, per_node } = settings.create;
+    (
+        auth::creations::CreationsPerMinute { per_address, per_node },
+        TrustedProxies::new(settings.listen.proxies.0.clone()),
+    )
 }
 
 /// The first shutdown step: tells HTTP clients to use another node, while this one can still respond to them.
-fn part(edges: Arc<holdfast_api::ApiState>) -> Box<dyn FnOnce() -> BoxFuture<()> + Send> {
-    Box::new(move || Box::pin(async move { edges.part().await }))
+fn redirect_clients(edges: Arc<holdfast_api::ApiState>) -> Box<dyn FnOnce() -> BoxFuture<()> + Send> {
+    Box::new(move || Box::pin(async move { edges.drain_requests().await }))
 }
 
 /// Tells clients to reconnect before the workers stop, so that pending requests still get responses.
-fn drain(edges: Arc<holdfast_api::ApiState>, stop: Stop, deadline: Duration) -> BoxFuture<()> {
+fn drain(edges: Arc<holdfast_api::ApiState>, stop: StopShards, deadline: Duration) -> BoxFuture<()> {
     Box::pin(async move {
-        edges.close().await;
+        edges.drain_sockets().await;
         if let Some(channels) = edges.channels.get() {
             channels.unbind().await;
         }
@@ -251,7 +259,7 @@ fn drain(edges: Arc<holdfast_api::ApiState>, stop: Stop, deadline: Duration) -> 
 
 /// A node is unready only while other nodes serve its shards because it is partitioned or slow. It stays ready
 /// when the store is full or unreachable, because only writes fail and no other node would do better.
-fn ready(isolated: Option<&Isolated>) -> Result<(), String> {
+fn check_ready(isolated: Option<&Isolated>) -> Result<(), String> {
     if isolated.is_some_and(|isolated| *isolated.borrow()) {
         return Err(
             "partitioned from the other nodes or much slower than they are, so they took over its shards; it \
@@ -263,23 +271,23 @@ fn ready(isolated: Option<&Isolated>) -> Result<(), String> {
 }
 
 fn audit(line: AuditLine) {
-    let outcome = if line.allowed { "done" } else { "refused" };
-    logs::audit(&line.who, line.what, &line.whom, outcome);
+    let outcome = if line.is_allowed { "done" } else { "refused" };
+    logs::audit(&line.actor, line.action, &line.object, outcome);
 }
 
 /// Authenticates admins with the same tokens and keys as the staff API.
-struct Admins {
+struct AdminAuthenticator {
     shared: Arc<holdfast_api::ApiState>,
 }
 
-impl Authenticator for Admins {
-    fn admit(&self, bearer: &str) -> Option<Person> {
-        let staff = by_token(bearer, &self.shared).ok()?;
-        let admin = permits(&self.shared, &staff, Permission::Administer).is_ok();
-        Some(Person { name: staff.name(), admin })
+impl Authenticator for AdminAuthenticator {
+    fn authenticate(&self, bearer: &str) -> Option<Caller> {
+        let staff = authenticate_token(bearer, &self.shared).ok()?;
+        let admin = require_permission(&self.shared, &staff, Permission::Administer).is_ok();
+        Some(Caller { name: staff.audit_name(), is_admin: admin })
     }
 
     fn origin(&self, request: &axum::http::request::Parts) -> Origin {
-        Origin::of(request, &self.shared)
+        Origin::from_parts(request, &self.shared)
     }
 }

@@ -8,7 +8,7 @@ use holdfast_audit::{AuditLog, Event};
 use holdfast_base::types::{JournalId, Time};
 use holdfast_integrations::channels::Channels;
 use holdfast_privacy::api::{ErasureStatus, RetentionPass};
-use holdfast_privacy::{JobEvent, JobPorts, Originals, PrivacyJob};
+use holdfast_privacy::{EmailSelector, JobEvent, JobPorts, PrivacyJob};
 use holdfast_shard_api::{BoxFuture, StaffRouter};
 use holdfast_statistics::maintenance::Finalizer;
 use holdfast_store::rows::Rows;
@@ -25,7 +25,7 @@ pub(super) fn start(
     rewriter: Option<Rewriter>,
 ) {
     let ports = Ports { statistics, audit_log, channels, rows: router.journals().rows(), rewriter };
-    router.maintain(Arc::new(PrivacyJob::new(privacy(router), router.eraser(), Arc::new(ports))));
+    router.register_job(Arc::new(PrivacyJob::new(privacy(router), router.eraser(), Arc::new(ports))));
 }
 
 struct Ports {
@@ -41,7 +41,7 @@ impl JobPorts for Ports {
         Box::pin(self.statistics.clone().finalize(journals))
     }
 
-    fn delete_originals(&self, originals: Originals) -> BoxFuture<Result<(), String>> {
+    fn delete_emails(&self, originals: EmailSelector) -> BoxFuture<Result<(), String>> {
         let channels = self.channels.upgrade();
         Box::pin(async move { channels.ok_or("the node is stopping")?.delete_originals(&originals).await })
     }

@@ -8,19 +8,21 @@ use std::time::Duration;
 use anyhow::{Context as _, bail};
 use holdfast_api::ApiState;
 use holdfast_api::policy::contact_log::ContactLog;
-use holdfast_api::policy::files::repeat_removal;
+use holdfast_api::policy::files::replay_removal;
 use holdfast_api::routes::staff::repeat_redaction;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::{Class, Event, Outcome};
 use holdfast_base::types::{MessageId, SessionId, Time};
-use holdfast_decision_log::{Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog};
+use holdfast_decision_log::{
+    Backlog, ContactChange, Decision, DecisionLog, LogLocation, LoggedTable, StoreLog,
+};
 use holdfast_domain::contact::EntryId;
 use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, RemoveDeliveryTarget, TargetRemoval,
 };
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_files::FileCopy;
-use holdfast_files::backend::{Bucket, open_bucket_with, open_directory};
+use holdfast_files::backend::{BucketSettings, open_bucket_with, open_directory};
 use holdfast_integrations::Outbound;
 use holdfast_privacy::api::ErasureStatus;
 use holdfast_privacy::{ContactAdditions, Privacy, PrivacyError};
@@ -28,7 +30,7 @@ use holdfast_runtime::Runtime;
 use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::{BoxFuture, Principal, RequestError, StaffRouter};
 use holdfast_store::rows::Rows;
-use holdfast_store::status::{Phase, StatusCell, StoreStatus};
+use holdfast_store::status::{RestorePhase, StatusCell, StoreStatus};
 use rustix::fs::Access;
 
 use super::{replica, unprepared, upgrade};
@@ -41,16 +43,15 @@ const HEARTBEAT: Duration = Duration::from_secs(60);
 const HEARTBEATS_PER_ENTRY: u64 = 360;
 const POLL: Duration = Duration::from_millis(100);
 /// How long the replay job sleeps while it is idle, and after a failure.
-const PAUSE: Duration = Duration::from_secs(2);
-/// The number of erasure requests that are replayed concurrently.
-const WINDOW: usize = 100;
+const REPLAY_POLL_INTERVAL: Duration = Duration::from_secs(2);
+const CONCURRENT_ERASURES: usize = 100;
 /// After this many polls, the restore stops waiting for a failing request. An admin must resolve it, which
 /// requires the API to be available.
-const FAILING_POLLS: u32 = 600;
+const FAILING_POLLS_MAX: u32 = 600;
 
 /// Whether each node keeps a full copy of the log. Only a bucket or an absolute path can be shared.
 pub(crate) fn is_replicated(settings: &Settings) -> bool {
-    let is_local = match settings.decision_log.at() {
+    let is_local = match settings.decision_log.location() {
         None => true,
         Some(ExportAt::Directory(path)) => {
             path.is_relative() || settings.decision_log.replicated == Some(true)
@@ -75,34 +76,38 @@ fn cannot_write(directory: &Path) -> String {
     )
 }
 
-/// Like [`location`], but does not create a missing directory, which may be an unmounted network share.
-pub(crate) fn existing_location(settings: &Settings) -> anyhow::Result<Option<Location>> {
-    let is_missing = matches!(settings.decision_log_at(), ExportAt::Directory(path) if !path.is_dir());
-    (!is_missing).then(|| location(settings)).transpose()
+/// Like [`open_location`], but does not create a missing directory, which may be an unmounted network share.
+pub(crate) fn existing_location(settings: &Settings) -> anyhow::Result<Option<LogLocation>> {
+    let is_missing = matches!(settings.decision_log_location(), ExportAt::Directory(path) if !path.is_dir());
+    (!is_missing).then(|| open_location(settings)).transpose()
 }
 
 /// Opens the decision log's location. Creates a missing directory, but does not contact a bucket.
-pub(crate) fn location(settings: &Settings) -> anyhow::Result<Location> {
-    Ok(match settings.decision_log_at() {
+pub(crate) fn open_location(settings: &Settings) -> anyhow::Result<LogLocation> {
+    Ok(match settings.decision_log_location() {
         ExportAt::Directory(path) => {
-            Location::new(open_directory(&path).with_context(|| cannot_write(&path))?.0, "")
+            LogLocation::new(open_directory(&path).with_context(|| cannot_write(&path))?.0, "")
         }
         ExportAt::Bucket { name, prefix } => {
             let endpoint = settings.decision_log.endpoint.clone();
             let region = settings.decision_log.region.clone();
-            let bucket =
-                Bucket { name: name.to_owned(), endpoint, region, key: settings.decision_log_bucket_key() };
+            let bucket = BucketSettings {
+                name: name.to_owned(),
+                endpoint,
+                region,
+                access_key: settings.decision_log_bucket_key(),
+            };
             let open = |checksum| {
                 open_bucket_with(&bucket, checksum).context("cannot use the bucket of decision_log.url")
             };
-            Location::new(open(None)?, prefix).or_with_checksums(open(Some("sha256"))?)
+            LogLocation::new(open(None)?, prefix).with_checksum_fallback(open(Some("sha256"))?)
         }
     })
 }
 
 /// Wraps the store so that its decisions are logged, and returns it together with the log. Fails if the store
 /// is a backup on which `holdfast store restore` has not run, or needs `holdfast store upgrade`.
-pub(super) async fn logged(
+pub(super) async fn with_decision_log(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
@@ -112,11 +117,11 @@ pub(super) async fn logged(
     if let Ok(Some(found)) = checked {
         return Err(found.into());
     }
-    if let ExportAt::Directory(directory) = settings.decision_log_at() {
+    if let ExportAt::Directory(directory) = settings.decision_log_location() {
         check_writable(&directory)?;
     }
-    let is_default = settings.decision_log.at().is_none();
-    let log = DecisionLog::new(location(settings)?, is_default, rows, runtime.clone());
+    let is_default = settings.decision_log.location().is_none();
+    let log = DecisionLog::new(open_location(settings)?, is_default, rows, runtime.clone());
     if let Err(error) = checked {
         tracing::warn!(%error, "cannot compare the store with the decision log; retrying in the background");
         unprepared::check_later(settings, runtime, &log);
@@ -126,8 +131,7 @@ pub(super) async fn logged(
     Ok((rows, log))
 }
 
-/// Starts logging, and registers the job that replays the log.
-pub(super) fn connect(
+pub(super) fn start_log_and_replay(
     settings: &Settings,
     log: DecisionLog,
     shared: &Arc<ApiState>,
@@ -135,23 +139,22 @@ pub(super) fn connect(
     outbound: &Outbound,
 ) {
     outbound.follow_restores(router.journals().status());
-    outbound.log_to(&log);
+    outbound.set_decision_log(&log);
     shared.decisions.get_or_init(|| log.clone());
     let job = ReplayJob {
         is_replicated: is_replicated(settings),
-        log: log.connect(router),
+        log: log.open_for_router(router),
         shared: Arc::downgrade(shared),
         router: Arc::downgrade(router),
     };
     if job.is_replicated {
-        log.replicate();
-        let copying =
-            replica::run((log.clone(), job.log.clone()), job.router.clone(), shared.runtime.clone());
+        log.start_replicating();
+        let copying = replica::run(log.clone(), job.log.clone(), job.router.clone(), shared.runtime.clone());
         shared.runtime.spawn(Box::pin(copying));
     }
-    router.maintain(Arc::new(job));
+    router.register_job(Arc::new(job));
     let node = settings.node.name.clone();
-    router.maintain(Arc::new(HeartbeatJob { log, node, runtime: shared.runtime.clone() }));
+    router.register_job(Arc::new(HeartbeatJob { log, node, runtime: shared.runtime.clone() }));
 }
 
 #[derive(Clone)]
@@ -168,7 +171,7 @@ impl MaintenanceJob for HeartbeatJob {
             let entry = Decision::Started { node };
             for beat in 1..u64::MAX {
                 runtime.sleep(HEARTBEAT).await;
-                if let Err(error) = log.note_serving().await {
+                if let Err(error) = log.update_last_served().await {
                     tracing::warn!(%error, "cannot record that the store is in use");
                 }
                 if beat % HEARTBEATS_PER_ENTRY == 0 {
@@ -179,8 +182,7 @@ impl MaintenanceJob for HeartbeatJob {
     }
 }
 
-/// Completes when no logged decision is left to replay.
-pub(super) async fn finish(
+pub(super) async fn wait_for_replay(
     node: &str,
     (status, log): (StatusCell, DecisionLog),
     runtime: &dyn Runtime,
@@ -188,11 +190,11 @@ pub(super) async fn finish(
 ) {
     let scraped = status.clone();
     holdfast_metrics::before_scrape(move || copy_metrics(&scraped.get()));
-    while status.get().phase == Phase::Replaying {
-        lifecycle.wait_for(Some("replaying the decision log after a restore".into()));
+    while status.get().phase == RestorePhase::Replaying {
+        lifecycle.set_waiting_for(Some("replaying the decision log after a restore".into()));
         runtime.sleep(POLL).await;
     }
-    lifecycle.wait_for(None);
+    lifecycle.set_waiting_for(None);
     if status.get().is_held() {
         tracing::warn!("after a restore, deliveries and retention wait for `holdfast store release`");
     }
@@ -228,12 +230,12 @@ impl MaintenanceJob for ReplayJob {
             let (Some(shared), Some(router)) = (job.shared.upgrade(), job.router.upgrade()) else { return };
             let replay = Replay { status: router.journals().status(), shared, router };
             loop {
-                if replay.status.get().phase == Phase::Replaying
+                if replay.status.get().phase == RestorePhase::Replaying
                     && let Err(error) = replay.run(&job.log, job.is_replicated).await
                 {
                     tracing::warn!(%error, "the replay of the decision log failed; retrying");
                 }
-                replay.shared.runtime.sleep(PAUSE).await;
+                replay.shared.runtime.sleep(REPLAY_POLL_INTERVAL).await;
             }
         })
     }
@@ -253,7 +255,7 @@ impl Replay {
         }
         let backlog = Backlog::read(log, &*rows, self.status.get().replay_from).await?;
         let privacy = self.shared.privacy(&*self.router);
-        privacy.extend_orphaned_holds(&additions(&backlog)).await?;
+        privacy.extend_orphaned_holds(&contact_additions(&backlog)).await?;
         let mut requests = BTreeSet::<EntryId>::new();
         for decision in backlog.decisions() {
             if let Decision::RowChanged { change } = decision
@@ -264,13 +266,13 @@ impl Replay {
             self.repeat(decision).await?;
         }
         let requests = Vec::from_iter(requests);
-        for window in requests.chunks(WINDOW) {
+        for window in requests.chunks(CONCURRENT_ERASURES) {
             self.erase(&privacy, window).await?;
         }
         backlog.store_receipts(&*rows).await?;
         let advance = |status: &mut StoreStatus| {
-            if status.phase == Phase::Replaying {
-                status.phase = Phase::Held;
+            if status.phase == RestorePhase::Replaying {
+                status.phase = RestorePhase::Held;
             }
         };
         let count = backlog.decisions().len();
@@ -297,35 +299,42 @@ impl Replay {
             }
             Decision::ContactChanged { contact, author, change } => {
                 let log = ContactLog { state: &self.shared, router: &*self.router, author };
-                let result = log.repeat(*contact, change).await;
-                return settle(&format!("contact {contact}"), result);
+                let result = log.replay(*contact, change).await;
+                return fail_if_retryable(&format!("contact {contact}"), result);
             }
             Decision::Redacted { redaction } => {
                 (redaction.session, repeat_redaction(&self.shared, &self.router, redaction).await)
             }
             Decision::Unsubscribed { session, kind, target } => {
-                let why = TargetRemoval::Requested;
+                let why = TargetRemoval::CustomerRequest;
                 let removal = RemoveDeliveryTarget { kind: *kind, id: Some(*target), device: None, why };
                 let act = Act::RemoveDeliveryTarget(removal);
                 (*session, self.act(*session, self.shared.random_id(), act).await)
             }
             Decision::Unsent { session, channel, id, of } => {
                 let event = ChannelEvent::new(channel, ChannelEventKind::Unsend { of: of.clone() });
-                let act = Act::ReceiveChannelEvent(Box::new(ChannelEvent { search_all: true, ..event }));
+                let act = Act::ReceiveChannelEvent(Box::new(ChannelEvent {
+                    searches_stored_events: true,
+                    ..event
+                }));
                 (*session, self.act(*session, id.clone(), act).await)
             }
-            Decision::PartyRemoved { session, party } => {
-                (*session, self.act(*session, self.shared.random_id(), Act::Remove { party: *party }).await)
-            }
+            Decision::PartyRemoved { session, party } => (
+                *session,
+                self.act(*session, self.shared.random_id(), Act::RemoveParty { party: *party }).await,
+            ),
             Decision::ClosedByBlock { session } => {
                 (*session, self.act(*session, self.shared.random_id(), Act::Close).await)
             }
             Decision::FileRemoved { session, seq, key } => {
                 let copy = FileCopy { session: *session, key: *key };
-                (*session, repeat_removal(&self.shared, Principal::of(Actor::System), copy, *seq).await)
+                (
+                    *session,
+                    replay_removal(&self.shared, Principal::from_actor(Actor::System), copy, *seq).await,
+                )
             }
         };
-        settle(&format!("conversation {session}"), result)
+        fail_if_retryable(&format!("conversation {session}"), result)
     }
 
     async fn lacks(&self, session: SessionId) -> bool {
@@ -333,8 +342,8 @@ impl Replay {
     }
 
     async fn act(&self, session: SessionId, id: MessageId, act: Act) -> Result<(), Problem> {
-        let request = ActRequest { by: Actor::System, id, after: None, act };
-        match self.router.ask(Principal::of(Actor::System), session, request).await {
+        let request = ActRequest { by: Actor::System, id, known_seq: None, act };
+        match self.router.act(Principal::from_actor(Actor::System), session, request).await {
             // A rejection means that the conversation has ended, or does not contain the data to remove.
             Ok(_) | Err(RequestError::Rejected(_)) => Ok(()),
             Err(error) => Err(error.into()),
@@ -353,7 +362,8 @@ impl Replay {
             let erasure = privacy.erasure(id).await?;
             if erasure.status != ErasureStatus::Running {
                 started.pop();
-            } else if let Some(error) = erasure.last_error.as_ref().filter(|_| failing_polls >= FAILING_POLLS)
+            } else if let Some(error) =
+                erasure.last_error.as_ref().filter(|_| failing_polls >= FAILING_POLLS_MAX)
             {
                 tracing::error!(%error, "a repeated erasure keeps failing; its data is readable until it succeeds");
                 started.pop();
@@ -367,14 +377,14 @@ impl Replay {
 }
 
 /// What the logged merges and moves added to contacts.
-fn additions(backlog: &Backlog) -> ContactAdditions {
+fn contact_additions(backlog: &Backlog) -> ContactAdditions {
     let mut additions = ContactAdditions::default();
     for decision in backlog.decisions() {
         let Decision::ContactChanged { contact, change, .. } = decision else { continue };
         if let ContactChange::Merged { member } = change {
             additions.merges.push([*contact, *member]);
         } else if let ContactChange::Linked { session } = change {
-            additions.moves.insert(*session, *contact);
+            additions.moved_sessions.insert(*session, *contact);
         }
     }
     additions
@@ -382,7 +392,7 @@ fn additions(backlog: &Backlog) -> ContactAdditions {
 
 /// Returns an error only if a retry may succeed, because one damaged conversation must not block the whole
 /// restore.
-fn settle(subject: &str, result: Result<(), Problem>) -> anyhow::Result<()> {
+fn fail_if_retryable(subject: &str, result: Result<(), Problem>) -> anyhow::Result<()> {
     let Err(problem) = result else { return Ok(()) };
     let status = problem.code.spec().status;
     let error = format!("{subject}: {}", problem.detail);

@@ -11,11 +11,9 @@ use holdfast_store::rows::embedded::Embedded;
 
 use super::embedded::run_blocking;
 
-/// The most milliseconds between two rewrites.
-const REWRITE_EVERY: u64 = 7 * 86_400_000;
+const REWRITE_INTERVAL_MS: u64 = 7 * 86_400_000;
 const CHECK_EVERY: Duration = Duration::from_secs(3_600);
 
-/// Rewrites a node's embedded store.
 #[derive(Clone)]
 pub(super) struct Rewriter {
     pub store: Arc<Embedded>,
@@ -25,10 +23,10 @@ pub(super) struct Rewriter {
 impl Rewriter {
     /// Completes when no file holds a row that was deleted before the call.
     pub(super) async fn rewrite(&self) -> anyhow::Result<()> {
-        let began = self.runtime.monotonic();
+        let began = self.runtime.monotonic_nanos();
         let store = self.store.clone();
         run_blocking(&self.runtime, move || store.rewrite()).await??;
-        let millis = (self.runtime.monotonic() - began) / 1_000_000;
+        let millis = (self.runtime.monotonic_nanos() - began) / 1_000_000;
         tracing::info!(millis, "deleted rows are removed from the store's files");
         Ok(())
     }
@@ -40,7 +38,7 @@ impl Rewriter {
             created.and_then(|at| u64::try_from(at.duration_since(UNIX_EPOCH).ok()?.as_millis()).ok());
         let mut last = created.map_or_else(|| self.runtime.now(), Time);
         loop {
-            if self.runtime.now().since(last) >= REWRITE_EVERY {
+            if self.runtime.now().since(last) >= REWRITE_INTERVAL_MS {
                 match self.rewrite().await {
                     Ok(()) => last = self.runtime.now(),
                     Err(error) => tracing::warn!(%error, "deleted rows stay in the store's files; retrying"),

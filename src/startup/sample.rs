@@ -8,10 +8,10 @@ use holdfast_sample_data::{Plan, Progress};
 use holdfast_shard_api::StaffRouter;
 
 use crate::cli::demo::{self, SampleOptions};
-use crate::cli::routing::progress;
+use crate::cli::routing::progress_bar;
 
 /// Stores the sample history if the options ask for it, and returns the initial configuration.
-pub(super) async fn center(
+pub(super) async fn fill_if_requested(
     options: &SampleOptions,
     router: &dyn StaffRouter,
     runtime: &dyn Runtime,
@@ -50,7 +50,7 @@ async fn fill(
     let rows = router.journals().rows();
     // A store without a configuration cannot hold any conversations, so it counts as empty.
     if router.center().version > 0 {
-        if !holdfast_sample_data::is_present(&*rows).await? {
+        if !holdfast_sample_data::has_sample_data(&*rows).await? {
             tracing::warn!(
                 "--sample-data is ignored because the store is not empty; start with an empty store"
             );
@@ -58,7 +58,7 @@ async fn fill(
         return Ok(None);
     }
     tracing::info!("generating sample data");
-    let bar = progress(Some(0), "sample conversations");
+    let bar = progress_bar(Some(0), "sample conversations");
     let mut tenths = 0;
     let report = |Progress { stored, total }| {
         bar.set_length(total);
@@ -70,5 +70,5 @@ async fn fill(
         }
     };
     let filled = holdfast_sample_data::fill(&*rows, runtime, &router.secret(), plan, report).await;
-    Ok(Some(filled.context("cannot generate the sample data")?.center))
+    Ok(Some(filled.context("cannot generate the sample data")?.center_toml))
 }

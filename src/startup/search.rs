@@ -7,7 +7,7 @@ use holdfast_search::{Replica, has_index};
 use holdfast_shard_api::StaffRouter;
 
 use super::cluster::peers::LinkedRelay;
-use crate::encryption::Keys;
+use crate::encryption::StoreKeys;
 use crate::settings::{Millis, Settings};
 
 /// `None` if the node keeps no index. An unusable directory does not stop the node: the indexer logs the error
@@ -16,10 +16,10 @@ pub(super) fn start(
     settings: &Settings,
     router: &dyn StaffRouter,
     relay: Option<&LinkedRelay>,
-    keys: Option<&Keys>,
+    keys: Option<&StoreKeys>,
 ) -> Option<Indexer> {
     for unused in settings.unused_search_directories().iter().filter(|directory| has_index(directory)) {
-        if let Err(error) = Replica::empty(unused) {
+        if let Err(error) = Replica::create_empty(unused) {
             let error = format!("{}: {error}", unused.display());
             tracing::warn!(error, "cannot delete an unused search index, which holds words of conversations");
         }
@@ -30,7 +30,7 @@ pub(super) fn start(
     let options = Options {
         directory: settings.search_directory(),
         max_age: settings.search.max_age.map(Millis::duration),
-        reserve: settings.store.reserve.0,
+        reserve_bytes: settings.store.reserve.0,
         secret: router.secret(),
         cipher: keys.map(|keys| keys.data_key.index_cipher().into()),
     };
@@ -38,6 +38,6 @@ pub(super) fn start(
         Some(peers) => Indexer::start_with_peers(options, router.journals(), peers),
         None => Indexer::start(options, router.journals()),
     };
-    router.filter_records_with(Arc::new(indexer.clone()));
+    router.set_record_filter(Arc::new(indexer.clone()));
     Some(indexer)
 }

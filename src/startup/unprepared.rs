@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, anyhow};
-use holdfast_decision_log::{DecisionLog, Location, is_store_behind, last_served};
+use holdfast_decision_log::{DecisionLog, LogLocation, is_store_behind, last_served_at};
 use holdfast_runtime::Runtime;
 use holdfast_shard::generation;
 use holdfast_store::rows::Rows;
@@ -15,20 +15,18 @@ use crate::lifecycle::Lifecycle;
 use crate::settings::Settings;
 
 /// How long startup waits for the first comparison of the store with its decision log.
-const START_TIMEOUT: Duration = Duration::from_secs(5);
-/// The timeout when the comparison is retried.
+const FIRST_CHECK_TIMEOUT: Duration = Duration::from_secs(5);
 const RETRY_TIMEOUT: Duration = Duration::from_secs(60);
-/// The delay before each retry.
-const RETRY_PAUSE: Duration = Duration::from_secs(2);
+const RETRY_DELAY: Duration = Duration::from_secs(2);
 /// A store that a node used within this many milliseconds is assumed not to be a backup, because taking and
 /// restoring a backup takes longer.
-pub(crate) const RECENT: u64 = 5 * 60_000;
+pub(crate) const RECENT_USE_MS: u64 = 5 * 60_000;
 const WAITING: &str = "the store could be a backup, so this node waits until decision_log.url can be read \
      (docs/runbook/backup.md#the-decision-log)";
 
 /// Why the store may be a backup that was not prepared.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum Unprepared {
+pub(crate) enum UnpreparedReason {
     #[error(
         "the store is older than its decision log, so it was restored from a backup; run `holdfast store \
          restore` before you start a node (docs/runbook/backup.md#restore)"
@@ -55,36 +53,37 @@ pub(crate) async fn check(
     settings: &Settings,
     runtime: &dyn Runtime,
     rows: &dyn Rows,
-) -> anyhow::Result<Option<Unprepared>> {
-    check_within(START_TIMEOUT, settings, runtime, rows).await
+) -> anyhow::Result<Option<UnpreparedReason>> {
+    check_within(FIRST_CHECK_TIMEOUT, settings, runtime, rows).await
 }
 
 /// Runs [`check`], retrying after each error. Returns the error instead if the store needs no log, or if a
-/// node used the store within [`RECENT`]. An outage of the log's bucket must not keep a node from restarting
+/// node used the store within [`RECENT_USE_MS`]. An outage of the log's bucket must not keep a node from restarting
 /// or joining a running cluster.
 pub(super) async fn check_at_start(
     settings: &Settings,
     runtime: &dyn Runtime,
     rows: &dyn Rows,
     lifecycle: &Lifecycle,
-) -> anyhow::Result<Option<Unprepared>> {
+) -> anyhow::Result<Option<UnpreparedReason>> {
     let mut checked = check(settings, runtime, rows).await;
     while let Err(error) = &checked
         && !matches!(may_start_unchecked(runtime, rows).await, Ok(true))
     {
-        if lifecycle.waits_for().as_deref() != Some(WAITING) {
+        if lifecycle.waiting_for().as_deref() != Some(WAITING) {
             tracing::warn!(%error, "{WAITING}");
-            lifecycle.wait_for(Some(WAITING.into()));
+            lifecycle.set_waiting_for(Some(WAITING.into()));
         }
-        runtime.sleep(RETRY_PAUSE).await;
+        runtime.sleep(RETRY_DELAY).await;
         checked = check_within(RETRY_TIMEOUT, settings, runtime, rows).await;
     }
-    lifecycle.wait_for(None);
+    lifecycle.set_waiting_for(None);
     checked
 }
 
 async fn may_start_unchecked(runtime: &dyn Runtime, rows: &dyn Rows) -> anyhow::Result<bool> {
-    let is_recent = last_served(rows).await?.is_some_and(|at| at.0.abs_diff(runtime.now().0) < RECENT);
+    let is_recent =
+        last_served_at(rows).await?.is_some_and(|at| at.0.abs_diff(runtime.now().0) < RECENT_USE_MS);
     Ok(is_recent || !needs_log(rows, &StoreStatus::read(rows).await?).await?)
 }
 
@@ -93,16 +92,18 @@ async fn check_within(
     settings: &Settings,
     runtime: &dyn Runtime,
     rows: &dyn Rows,
-) -> anyhow::Result<Option<Unprepared>> {
+) -> anyhow::Result<Option<UnpreparedReason>> {
     let found = compare_within(timeout, settings, runtime, rows).await?;
-    Ok(found.filter(|found| stops_a_member(settings, found)))
+    Ok(found.filter(|found| prevents_start(settings, found)))
 }
 
 /// Whether `found` prevents this node from starting. It always does, with one exception: the decision log is
 /// missing, each node stores its own copy of it, and this node is joining a cluster. The node may then
 /// simply have a new disk.
-fn stops_a_member(settings: &Settings, found: &Unprepared) -> bool {
-    !(matches!(found, Unprepared::LogLost(_)) && is_replicated(settings) && !settings.cluster.join.is_empty())
+fn prevents_start(settings: &Settings, found: &UnpreparedReason) -> bool {
+    !(matches!(found, UnpreparedReason::LogLost(_))
+        && is_replicated(settings)
+        && !settings.cluster.join.is_empty())
 }
 
 /// Retries a failed [`check`] in the background, and stops the node if the store turns out to be an
@@ -115,7 +116,7 @@ pub(super) fn check_later(settings: &Settings, runtime: &Arc<dyn Runtime>, log: 
     let log = log.clone();
     runtime.spawn(Box::pin(async move {
         let found = loop {
-            own.sleep(RETRY_PAUSE).await;
+            own.sleep(RETRY_DELAY).await;
             match check_within(RETRY_TIMEOUT, &settings, &*own, &log).await {
                 Ok(found) => break found,
                 Err(error) => tracing::debug!(%error, "cannot compare the store with the decision log"),
@@ -146,7 +147,7 @@ pub(super) async fn check_before_bootstrap(
 /// `--without-log`.
 async fn needs_log(rows: &dyn Rows, status: &StoreStatus) -> anyhow::Result<bool> {
     let is_abandoned = status.is_held() && status.restored_at == Some(status.replay_from);
-    Ok(!is_abandoned && last_served(rows).await?.is_some())
+    Ok(!is_abandoned && last_served_at(rows).await?.is_some())
 }
 
 async fn compare_within(
@@ -154,27 +155,27 @@ async fn compare_within(
     settings: &Settings,
     runtime: &dyn Runtime,
     rows: &dyn Rows,
-) -> anyhow::Result<Option<Unprepared>> {
+) -> anyhow::Result<Option<UnpreparedReason>> {
     tokio::select! {
         found = compare(settings, rows) => found,
         () = runtime.sleep(timeout) => Err(anyhow!("timed out")),
     }
 }
 
-async fn compare(settings: &Settings, rows: &dyn Rows) -> anyhow::Result<Option<Unprepared>> {
+async fn compare(settings: &Settings, rows: &dyn Rows) -> anyhow::Result<Option<UnpreparedReason>> {
     let status = StoreStatus::read(rows).await?;
     let needs_log = needs_log(rows, &status).await?;
-    let url = settings.decision_log_at().to_string();
-    let Some(cluster) = generation::stored(rows).await? else { return Ok(None) };
-    let folder = format!("{}/{}", url.trim_end_matches('/'), Location::folder_of(&cluster.secret));
-    let lost = needs_log.then_some(Unprepared::LogLost(folder));
+    let url = settings.decision_log_location().to_string();
+    let Some(cluster) = generation::read_cluster(rows).await? else { return Ok(None) };
+    let folder = format!("{}/{}", url.trim_end_matches('/'), LogLocation::store_folder(&cluster.secret));
+    let lost = needs_log.then_some(UnpreparedReason::LogLost(folder));
     let Some(location) = existing_location(settings)? else { return Ok(lost) };
-    let log = location.of_store(&cluster.secret);
+    let log = location.store_log(&cluster.secret);
     if !log.exists().await? {
         return Ok(lost);
     }
     if is_replicated(settings) && status.is_held() && log.is_ahead_of_restore(rows, &status).await? {
-        return Ok(Some(Unprepared::AheadOfRestore));
+        return Ok(Some(UnpreparedReason::AheadOfRestore));
     }
-    Ok(is_store_behind(&log, rows, &status).await?.then_some(Unprepared::Behind))
+    Ok(is_store_behind(&log, rows, &status).await?.then_some(UnpreparedReason::Behind))
 }

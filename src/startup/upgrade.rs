@@ -14,7 +14,7 @@ use holdfast_store::status::StatusCell;
 use crate::settings::StoreKind;
 
 /// What the operator must do before a node starts on a store at this level.
-pub(crate) fn instructions(level: u32, store: StoreKind) -> String {
+pub(crate) fn upgrade_instructions(level: u32, store: StoreKind) -> String {
     let steps = match store {
         StoreKind::Embedded => "take a backup, and run `holdfast store upgrade`".to_owned(),
         StoreKind::Cassandra => format!(
@@ -30,7 +30,7 @@ pub(crate) fn instructions(level: u32, store: StoreKind) -> String {
 
 /// Whether a starting node cannot migrate the store by itself. Only a single node can know that no node of an
 /// earlier release is running.
-pub(crate) fn needs_command(upgrade: &Upgrade, store: StoreKind) -> bool {
+pub(crate) fn needs_manual_upgrade(upgrade: &Upgrade, store: StoreKind) -> bool {
     store == StoreKind::Cassandra || upgrade.links_contacts()
 }
 
@@ -43,14 +43,14 @@ pub(super) async fn at_start(
         match Upgrade::find(log).await {
             Err(error @ UpgradeError::Unavailable(_)) if store == StoreKind::Cassandra => {
                 tracing::warn!(%error, "the store is not ready; retrying");
-                runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.1)).await;
+                runtime.sleep(Duration::from_millis(limits::STARTUP_BACKOFF_RANGE_MS.1)).await;
             }
             found => break found?,
         }
     };
     let Some(upgrade) = found else { return Ok(()) };
-    if needs_command(&upgrade, store) {
-        bail!(instructions(upgrade.level, store));
+    if needs_manual_upgrade(&upgrade, store) {
+        bail!(upgrade_instructions(upgrade.store_level, store));
     }
     commit(upgrade, log, runtime).await?;
     tracing::info!(
@@ -63,7 +63,7 @@ pub(super) async fn at_start(
 /// Commits through the log, so that a restore of an earlier backup gets the same version.
 pub(crate) async fn commit(upgrade: Upgrade, log: &DecisionLog, runtime: &dyn Runtime) -> anyhow::Result<()> {
     let cluster =
-        generation::stored(log).await?.context("the table `cluster` is empty; restore all tables")?;
+        generation::read_cluster(log).await?.context("the table `cluster` is empty; restore all tables")?;
     let status = StatusCell::default();
     status.load(log).await?;
     log.open(&cluster.secret, status);

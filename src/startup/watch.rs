@@ -7,15 +7,14 @@ use std::time::Duration;
 
 use holdfast_cassandra::Cassandra;
 use holdfast_cassandra::preflight::racks::Placement;
-use holdfast_cassandra::preflight::{self, ClusterConfig, Finding, Severity, worst};
-use holdfast_encryption::rows::{Encrypted, RowCipher};
+use holdfast_cassandra::preflight::{self, ClusterConfig, Finding, Severity, worst_severity};
+use holdfast_encryption::rows::{EncryptedRows, RowCipher};
 use holdfast_runtime::Runtime;
-use holdfast_shard::generation::{self, Change};
+use holdfast_shard::generation::{self, WriteMode};
 use holdfast_store::rows::Rows;
 use parking_lot::Mutex;
 
-/// How often the checks are repeated.
-const INTERVAL: Duration = Duration::from_secs(3_600);
+const CHECK_INTERVAL: Duration = Duration::from_secs(3_600);
 
 /// The last finding for each code.
 #[derive(Debug, Default)]
@@ -23,7 +22,7 @@ pub(super) struct LastFindings(Mutex<BTreeMap<&'static str, (Severity, String)>>
 
 impl LastFindings {
     /// The findings to log: new or changed problems, and resolved ones.
-    pub(super) fn news<'f>(&self, findings: &'f [Finding]) -> Vec<&'f Finding> {
+    pub(super) fn changed_findings<'f>(&self, findings: &'f [Finding]) -> Vec<&'f Finding> {
         let mut last_findings = self.0.lock();
         let mut news = Vec::new();
         for finding in findings {
@@ -42,11 +41,11 @@ impl LastFindings {
 /// Logs new findings, and updates their metric.
 pub(super) fn log_findings(last_findings: &LastFindings, findings: &[Finding]) {
     for finding in findings {
-        holdfast_metrics::cassandra().assumption(finding.code, finding.severity.metric_value());
+        holdfast_metrics::cassandra().set_preflight_result(finding.code, finding.severity.metric_value());
     }
-    for finding in last_findings.news(findings) {
+    for finding in last_findings.changed_findings(findings) {
         let code = finding.code;
-        let runbook = finding.runbook();
+        let runbook = finding.runbook_link();
         match finding.severity {
             Severity::Ok => {
                 tracing::info!(code, "store check passes again: {}", finding.message)
@@ -62,7 +61,7 @@ pub(super) fn log_findings(last_findings: &LastFindings, findings: &[Finding]) {
 }
 
 /// Repeats the checks until the store is dropped.
-pub(super) async fn keep(
+pub(super) async fn repeat_checks(
     store: std::sync::Weak<Cassandra>,
     cipher: Option<RowCipher>,
     runtime: Arc<dyn Runtime>,
@@ -71,15 +70,15 @@ pub(super) async fn keep(
     last_findings: LastFindings,
 ) {
     loop {
-        runtime.sleep(INTERVAL).await;
+        runtime.sleep(CHECK_INTERVAL).await;
         let Some(store) = store.upgrade() else { return };
         let Some(session) = store.session() else { continue };
         match preflight::check(&session, &runtime, cluster_config.clone(), cipher.as_ref()).await {
             Ok((facts, mut findings)) => {
                 findings.push(placement.check(&session, &facts));
                 log_findings(&last_findings, &findings);
-                if worst(&findings) < Severity::Refuse {
-                    note(&*Encrypted::around(store, cipher.clone()), &facts).await;
+                if worst_severity(&findings) < Severity::Refuse {
+                    record_replication(&*EncryptedRows::wrap(store, cipher.clone()), &facts).await;
                 }
             }
             Err(error) => tracing::warn!(%error, "could not run the store checks"),
@@ -88,9 +87,9 @@ pub(super) async fn keep(
 }
 
 /// Records the replication settings unless they exist. After a failure, the next check retries.
-pub(super) async fn note(rows: &dyn Rows, facts: &preflight::Facts) {
+pub(super) async fn record_replication(rows: &dyn Rows, facts: &preflight::Facts) {
     let replication = format!("{}:{}", facts.config.datacenter, facts.replication_factor());
-    if let Err(error) = generation::note_replication(rows, &replication, Change::First).await {
+    if let Err(error) = generation::record_replication(rows, &replication, WriteMode::IfUnset).await {
         tracing::warn!(%error, "could not record the replication settings; the next check will retry");
     }
 }
@@ -108,7 +107,7 @@ mod tests {
         let other = Finding::ok("shards", "c");
         let news = |findings: &[&Finding]| {
             let findings: Vec<Finding> = findings.iter().map(|finding| (*finding).clone()).collect();
-            last_findings.news(&findings).len()
+            last_findings.changed_findings(&findings).len()
         };
         assert_eq!(news(&[&bad, &other]), 1);
         assert_eq!(news(&[&bad, &other]), 0);

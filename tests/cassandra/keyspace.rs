@@ -7,17 +7,16 @@ use holdfast_cassandra::options::Options;
 const SCHEMA: &str = include_str!("../../cql/schema.cql");
 
 /// Creates the shared keyspace if necessary, and returns the options to connect to it.
-pub async fn prepared(points: Vec<String>) -> Options {
+pub async fn shared_keyspace(points: Vec<String>) -> Options {
     altered(points, SCHEMA).await
 }
 
-/// Like [`prepared`], with custom connection options.
-pub async fn prepared_by(options: Options) -> Options {
+pub async fn shared_keyspace_with(options: Options) -> Options {
     made(options, SCHEMA).await
 }
 
-/// Like [`prepared`], with read repair disabled so that a row stays on the replicas it was written to.
-pub async fn unrepaired(points: Vec<String>) -> Options {
+/// Like [`shared_keyspace`], with read repair disabled so that a row stays on the replicas it was written to.
+pub async fn keyspace_without_repair(points: Vec<String>) -> Options {
     altered(points, &SCHEMA.replace("read_repair = 'BLOCKING'", "read_repair = 'NONE'")).await
 }
 
@@ -28,7 +27,7 @@ async fn altered(points: Vec<String>, schema: &str) -> Options {
 async fn made(options: Options, schema: &str) -> Options {
     let name = format!("hf_test_{:08x}", xxhash_rust::xxh3::xxh3_64(schema.as_bytes()) >> 32);
     let options = Options { keyspace: name.clone(), ..options };
-    let session = connect::upkeep(&options).await.expect("Cassandra should be reachable");
+    let session = connect::maintenance_session(&options).await.expect("Cassandra should be reachable");
     let copies = session.get_cluster_state().get_nodes_info().len().min(3);
     let made = session
         .query_unpaged(
@@ -46,9 +45,8 @@ async fn made(options: Options, schema: &str) -> Options {
     options
 }
 
-/// The number of Cassandra servers.
-pub async fn nodes(options: &Options) -> usize {
-    let session = connect::upkeep(options).await.expect("Cassandra should be reachable");
+pub async fn server_count(options: &Options) -> usize {
+    let session = connect::maintenance_session(options).await.expect("Cassandra should be reachable");
     session.get_cluster_state().get_nodes_info().len()
 }
 

@@ -5,15 +5,13 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_store::rows::{
-    Batch, BoxFuture, Mutation, Page, ReadError, ReadMethod, Rows, RowsLayer, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, Mutation, Page, ReadError, ReadMethod, Rows, RowsLayer, Slice, SwapOutcome, Table,
+    WriteError,
 };
 
-/// A view of the store with salted partition keys.
 #[derive(Clone)]
 pub struct SaltedRows {
-    /// The shared store.
     pub store: Arc<dyn Rows>,
-    /// The prefix of every partition key.
     pub salt: u128,
 }
 
@@ -51,7 +49,7 @@ impl RowsLayer for SaltedRows {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         self.store.compare_and_set(table, (self.salted(&key.0), key.1), expected, value)
     }
 }

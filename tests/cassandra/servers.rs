@@ -15,7 +15,7 @@ pub struct Servers {
 
 impl Servers {
     /// Returns `None`, and prints that the test is skipped, unless three such servers are available.
-    pub fn three() -> Option<Self> {
+    pub fn require_three() -> Option<Self> {
         let points = crate::contact_points()?;
         let xtask = std::env::var("HOLDFAST_CASSANDRA_XTASK").ok();
         if xtask.is_none() || points.len() != 3 {
@@ -25,7 +25,7 @@ impl Servers {
     }
 
     /// The contact points, node 1 first.
-    pub fn points(&self) -> &[String] {
+    pub fn contact_points(&self) -> &[String] {
         &self.points
     }
 
@@ -55,9 +55,9 @@ impl Drop for Servers {
 
 #[tokio::test]
 async fn servers_can_be_partitioned_killed_and_restored() {
-    let Some(servers) = Servers::three() else { return };
+    let Some(servers) = Servers::require_three() else { return };
     // Connect only to the first server, because the others may be down.
-    let first = &servers.points()[..1];
+    let first = &servers.contact_points()[..1];
     let only = Arc::new(AllowListHostFilter::new(first).unwrap());
     let session = SessionBuilder::new().known_nodes(first).host_filter(only).build().await.unwrap();
     let write = |consistency| {

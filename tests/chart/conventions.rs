@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use super::support::{Objects, Tools, chart, copy, list, tools};
+use super::support::{Objects, Tools, chart_dir, copy_chart, items, tools};
 
 /// Renders a values file of the chart, with `--set` changes.
 fn render(tools: &Tools, file: &str, changes: &str) -> Objects {
-    tools.render(&["--values", &chart().join(file).display().to_string(), "--set", changes])
+    tools.render(&["--values", &chart_dir().join(file).display().to_string(), "--set", changes])
 }
 
 const PLATFORM: &str = "ci/platform-values.yaml";
@@ -25,19 +25,19 @@ fn common_values_reach_every_pod() {
         ["image.tag=x", "image.tag=x,restore.enabled=true"].map(|set| render(&tools, PLATFORM, set));
     let mut seen = BTreeSet::new();
     for pod in releases.iter().flat_map(Objects::pods) {
-        assert!(pod.matches(&json!({"team": "chat", "tier": "internal"})), "{}", pod.of);
-        assert_eq!(pod.annotations["example.com/logs"], "json", "{}", pod.of);
-        assert_eq!(pod.spec["nodeSelector"]["workload"], "chat", "{}", pod.of);
-        assert_eq!(pod.spec["tolerations"][0]["key"], "chat", "{}", pod.of);
-        assert_eq!(pod.spec["priorityClassName"], "chat", "{}", pod.of);
-        assert_eq!(pod.spec["securityContext"], restricted_without_ids(), "{}", pod.of);
-        assert_eq!(pod.spec["imagePullSecrets"], json!([{"name": "mirror"}]), "{}", pod.of);
-        assert_eq!(pod.container()["image"], "mirror.example.com/holdfast:x", "{}", pod.of);
-        assert_eq!(pod.container()["securityContext"]["runAsNonRoot"], true, "{}", pod.of);
+        assert!(pod.has_labels(&json!({"team": "chat", "tier": "internal"})), "{}", pod.workload);
+        assert_eq!(pod.annotations["example.com/logs"], "json", "{}", pod.workload);
+        assert_eq!(pod.spec["nodeSelector"]["workload"], "chat", "{}", pod.workload);
+        assert_eq!(pod.spec["tolerations"][0]["key"], "chat", "{}", pod.workload);
+        assert_eq!(pod.spec["priorityClassName"], "chat", "{}", pod.workload);
+        assert_eq!(pod.spec["securityContext"], restricted_without_ids(), "{}", pod.workload);
+        assert_eq!(pod.spec["imagePullSecrets"], json!([{"name": "mirror"}]), "{}", pod.workload);
+        assert_eq!(pod.container()["image"], "mirror.example.com/holdfast:x", "{}", pod.workload);
+        assert_eq!(pod.container()["securityContext"]["runAsNonRoot"], true, "{}", pod.workload);
         let spread = &pod.spec["topologySpreadConstraints"][0];
-        assert_eq!(spread["topologyKey"], "rack", "{}", pod.of);
-        assert!(pod.matches(&spread["labelSelector"]["matchLabels"]), "{}", pod.of);
-        seen.insert(pod.of);
+        assert_eq!(spread["topologyKey"], "rack", "{}", pod.workload);
+        assert!(pod.has_labels(&spread["labelSelector"]["matchLabels"]), "{}", pod.workload);
+        seen.insert(pod.workload);
     }
     assert_eq!(seen.len(), 8, "{seen:?}");
 }
@@ -62,7 +62,7 @@ fn common_metadata_reaches_every_object_but_no_immutable_field() {
 fn jobs_follow_the_nodes_unless_they_have_values() {
     let Some(tools) = tools() else { return };
     let objects = render(&tools, WHOLE, "nodeSelector.disk=any,jobs.nodeSelector.disk=none");
-    let job = &objects.one("Job", "chat-holdfast-schema")["spec"]["template"];
+    let job = &objects.named("Job", "chat-holdfast-schema")["spec"]["template"];
     assert_eq!(job["spec"]["tolerations"][0]["key"], "chat");
     assert_eq!(job["spec"]["nodeSelector"], json!({"disk": "none"}));
     assert!(job["spec"]["affinity"].is_null());
@@ -82,7 +82,7 @@ fn a_schema_job_with_other_pod_settings_has_another_name() {
     ];
     let names = changes.map(|change| {
         let objects = render(&tools, "values-demo.yaml", change);
-        objects.of("Job").next().expect("the schema Job")["metadata"]["name"].to_string()
+        objects.of_kind("Job").next().expect("the schema Job")["metadata"]["name"].to_string()
     });
     assert_eq!(BTreeSet::from(names).len(), changes.len());
 }
@@ -91,26 +91,27 @@ fn a_schema_job_with_other_pod_settings_has_another_name() {
 fn services_routes_monitors_and_drills_take_their_values() {
     let Some(tools) = tools() else { return };
     let objects = render(&tools, PLATFORM, "services.staff.labels.network=office");
-    let service = objects.one("Service", "chat-holdfast-staff");
+    let service = objects.named("Service", "chat-holdfast-staff");
     assert_eq!(service["spec"]["loadBalancerSourceRanges"], json!(["10.0.0.0/8"]));
     assert_eq!(service["metadata"]["labels"]["network"], "office");
-    assert_eq!(objects.one("HTTPRoute", "chat-holdfast-public")["spec"]["rules"][0].get("timeouts"), None);
-    let monitor = objects.one("ServiceMonitor", "chat-holdfast");
+    assert_eq!(objects.named("HTTPRoute", "chat-holdfast-public")["spec"]["rules"][0].get("timeouts"), None);
+    let monitor = objects.named("ServiceMonitor", "chat-holdfast");
     assert_eq!(monitor["metadata"]["labels"]["team"], "monitoring");
     assert_eq!(monitor["spec"]["endpoints"][0]["relabelings"][0]["targetLabel"], "region");
     assert_eq!(monitor["spec"]["endpoints"][0]["metricRelabelings"][0]["action"], "labeldrop");
-    assert!(objects.pods().iter().any(|pod| list(&pod.container()["args"]).contains(&json!("--most=2000"))));
+    assert!(objects.pods().iter().any(|pod| items(&pod.container()["args"]).contains(&json!("--most=2000"))));
 }
 
 #[test]
 fn drills_keep_their_reports_and_a_backup_runs_inside_its_pause() {
     let Some(tools) = tools() else { return };
     let objects = render(&tools, PLATFORM, "backup.timeoutMinutes=30,backup.serviceAccountName=medusa");
-    let pod =
-        |name: &str| objects.one("CronJob", name)["spec"]["jobTemplate"]["spec"]["template"]["spec"].clone();
+    let pod = |name: &str| {
+        objects.named("CronJob", name)["spec"]["jobTemplate"]["spec"]["template"]["spec"].clone()
+    };
     let drill = pod("chat-holdfast-drill");
     let backup = pod("chat-holdfast-backup");
-    assert!(list(&drill["containers"][0]["args"]).contains(&json!("--keep=52")));
+    assert!(items(&drill["containers"][0]["args"]).contains(&json!("--keep=52")));
     assert_eq!(drill["volumes"][2]["persistentVolumeClaim"]["claimName"], "drills");
     assert_eq!(backup["initContainers"][0]["args"][3], "--expires=30m");
     assert_eq!(backup["initContainers"][1]["image"], "example.com/medusa-client");
@@ -134,7 +135,7 @@ fn values_of_an_earlier_release_keep_the_image_and_the_machines_of_jobs() {
     let Some(tools) = tools() else { return };
     let values = "image.repository=team/chat,global.imageRegistry=a.example.com,global.imagePullSecrets=a";
     let objects = render(&tools, WHOLE, values);
-    let pod = &objects.one("Job", "chat-holdfast-schema")["spec"]["template"]["spec"];
+    let pod = &objects.named("Job", "chat-holdfast-schema")["spec"]["template"]["spec"];
     assert!(pod["containers"][0]["image"].as_str().is_some_and(|image| image.starts_with("team/chat")));
     assert!(pod["nodeSelector"].is_null());
 }
@@ -145,7 +146,7 @@ fn values_of_an_earlier_release_keep_the_ids_and_the_timeout() {
     let Some(tools) = tools() else { return };
     let objects = render(&tools, WHOLE, "podSecurityContext=null,jobs=null,global=null,commonLabels=null");
     assert_eq!(objects.0, render(&tools, WHOLE, "enabled=true").0);
-    let route = objects.one("HTTPRoute", "chat-holdfast-public");
+    let route = objects.named("HTTPRoute", "chat-holdfast-public");
     assert_eq!(route["spec"]["rules"][0]["timeouts"], json!({"request": "0s"}));
 }
 
@@ -153,7 +154,7 @@ fn values_of_an_earlier_release_keep_the_ids_and_the_timeout() {
 fn the_chart_works_as_a_conditional_subchart() {
     let Some(tools) = tools() else { return };
     let parent = tempfile::tempdir().expect("a directory");
-    let child = copy();
+    let child = copy_chart();
     std::fs::create_dir(parent.path().join("charts")).expect("created");
     std::fs::rename(child.path(), parent.path().join("charts/holdfast")).expect("moved");
     let dependency = json!({"name": "holdfast", "version": ">=0.0.0-0", "condition": "holdfast.enabled"});
@@ -168,8 +169,8 @@ fn the_chart_works_as_a_conditional_subchart() {
     std::fs::write(parent.path().join("Chart.yaml"), about.to_string()).expect("written");
     std::fs::write(parent.path().join("values.yaml"), values.to_string()).expect("written");
     for helm in ["helm3", "helm4"] {
-        let objects = Objects::read(&tools.manifests(helm, parent.path(), &[]).expect("it renders"));
-        let pod = &objects.one("StatefulSet", "chat-help")["spec"]["template"]["spec"];
+        let objects = Objects::parse(&tools.manifests(helm, parent.path(), &[]).expect("it renders"));
+        let pod = &objects.named("StatefulSet", "chat-help")["spec"]["template"]["spec"];
         assert_eq!(pod["containers"][0]["image"], "mirror.example.com/holdfast:x", "{helm}");
         assert_eq!(pod["securityContext"], restricted_without_ids(), "{helm}");
         let disabled = tools.manifests(helm, parent.path(), &["--set", "holdfast.enabled=false"]);

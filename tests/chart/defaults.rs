@@ -2,26 +2,26 @@
 
 use serde_json::{Value, json};
 
-use super::support::{Objects, Pod, chart, for_each_shape, list, tools};
+use super::support::{Objects, Pod, chart_dir, for_each_example, items, tools};
 
 const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 fn variable<'a>(pod: &Pod<'a>, name: &str) -> Option<&'a Value> {
-    list(&pod.container()["env"]).iter().find(|variable| variable["name"] == name)
+    items(&pod.container()["env"]).iter().find(|variable| variable["name"] == name)
 }
 
 fn has_argument(pod: &Pod<'_>, argument: &str) -> bool {
-    list(&pod.container()["args"]).contains(&json!(argument))
+    items(&pod.container()["args"]).contains(&json!(argument))
 }
 
 /// The mount and the volume of the decision log, in the pod of the workload `of`.
 fn decision_log(objects: &Objects, of: &str) -> (Value, Value) {
     let pods = objects.pods();
-    let pod = pods.iter().find(|pod| pod.of == of).expect(of);
-    let mut mounts = list(&pod.container()["volumeMounts"]).iter();
+    let pod = pods.iter().find(|pod| pod.workload == of).expect(of);
+    let mut mounts = items(&pod.container()["volumeMounts"]).iter();
     let mount = mounts.find(|mount| mount["mountPath"] == "/var/lib/holdfast-decisions").expect("a mount");
-    let volume = list(&pod.spec["volumes"]).iter().find(|volume| volume["name"] == mount["name"]);
+    let volume = items(&pod.spec["volumes"]).iter().find(|volume| volume["name"] == mount["name"]);
     (mount.clone(), volume.cloned().unwrap_or_default())
 }
 
@@ -29,10 +29,10 @@ fn decision_log(objects: &Objects, of: &str) -> (Value, Value) {
 fn every_demo_gets_a_generated_password() {
     let Some(tools) = tools() else { return };
     let mut demos = 0;
-    for_each_shape(|shape| {
-        let text = tools.manifests("helm4", &chart(), shape).expect("the chart renders");
+    for_each_example(|shape| {
+        let text = tools.manifests("helm4", &chart_dir(), shape).expect("the chart renders");
         assert!(!text.contains(" holdfast-demo"), "{shape:?} has the public password");
-        let objects = Objects::read(&text);
+        let objects = Objects::parse(&text);
         for pod in objects.pods().iter().filter(|pod| has_argument(pod, "--demo")) {
             let from = &variable(pod, "HOLDFAST_DEMO_PASSWORD").expect("a password")["valueFrom"];
             let generates =
@@ -43,7 +43,7 @@ fn every_demo_gets_a_generated_password() {
     });
     assert!(demos >= 2);
     let own = tools.render(&["--set", "center.passwordSecretName=own"]);
-    assert_eq!(own.of("Job").count() + own.of("Role").count(), 0);
+    assert_eq!(own.of_kind("Job").count() + own.of_kind("Role").count(), 0);
 }
 
 #[test]
@@ -53,7 +53,7 @@ fn the_embedded_store_logs_decisions_to_a_second_volume_that_outlives_the_releas
         let objects = tools.render(&["--set", &format!("restore.enabled={restore}")]);
         let (_, volume) = decision_log(&objects, of);
         let name = volume["persistentVolumeClaim"]["claimName"].as_str().expect("a claim");
-        let claim = objects.one("PersistentVolumeClaim", name);
+        let claim = objects.named("PersistentVolumeClaim", name);
         assert_eq!(claim["metadata"]["annotations"]["helm.sh/resource-policy"], "keep");
     }
 }

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::support::{copy, each, list, tools};
+use super::support::{copy_chart, items, strings_at, tools};
 
 const RULES: &str = "\
 groups:
@@ -21,12 +21,12 @@ groups:
 #[test]
 fn rules_are_unchanged_except_for_disabled_alerts() {
     let Some(tools) = tools() else { return };
-    let chart = copy();
+    let chart = copy_chart();
     std::fs::create_dir_all(chart.path().join("rules")).expect("cannot create the directory");
     std::fs::write(chart.path().join("rules/extra.yaml"), RULES).expect("cannot write the file");
     let wanted = "monitoring.rules.enabled=true,monitoring.rules.labels.release=prometheus,monitoring.rules.disabled={Quiet}";
     let objects = tools.render_chart(chart.path(), &["--set", wanted]);
-    let rendered = objects.one("PrometheusRule", "chat-holdfast-extra");
+    let rendered = objects.named("PrometheusRule", "chat-holdfast-extra");
     let file: serde_json::Value = serde_saphyr::from_str(RULES).expect("YAML");
     assert_eq!(rendered["spec"]["groups"], serde_json::json!([file["groups"][0]]));
     assert_eq!(rendered["metadata"]["labels"]["release"], "prometheus");
@@ -35,12 +35,12 @@ fn rules_are_unchanged_except_for_disabled_alerts() {
 #[test]
 fn runbook_urls_get_the_configured_base() {
     let Some(tools) = tools() else { return };
-    let chart = copy();
+    let chart = copy_chart();
     std::fs::create_dir_all(chart.path().join("rules")).expect("cannot create the directory");
     std::fs::write(chart.path().join("rules/extra.yaml"), RULES).expect("cannot write the file");
     let wanted = "monitoring.rules.enabled=true,monitoring.rules.runbooks=https://git.example.com/holdfast/";
     let objects = tools.render_chart(chart.path(), &["--set", wanted]);
-    let alert = &objects.one("PrometheusRule", "chat-holdfast-extra")["spec"]["groups"][0]["rules"][1];
+    let alert = &objects.named("PrometheusRule", "chat-holdfast-extra")["spec"]["groups"][0]["rules"][1];
     assert_eq!(alert["annotations"]["runbook_url"], "https://git.example.com/holdfast/docs/a.md#loud");
 }
 
@@ -49,8 +49,8 @@ fn an_alert_override_changes_only_the_given_fields() {
     let Some(tools) = tools() else { return };
     let alerts = |values: &str| {
         let objects = tools.render(&["--set", "monitoring.rules.enabled=true", "--set-json", values]);
-        let groups = list(&objects.one("PrometheusRule", "chat-holdfast-alerts")["spec"]["groups"]);
-        groups.iter().flat_map(|group| list(&group["rules"]).to_vec()).collect::<Vec<_>>()
+        let groups = items(&objects.named("PrometheusRule", "chat-holdfast-alerts")["spec"]["groups"]);
+        groups.iter().flat_map(|group| items(&group["rules"]).to_vec()).collect::<Vec<_>>()
     };
     // `overrides` is `null` after `helm upgrade --reuse-values` from a chart version that did not have that
     // key.
@@ -79,7 +79,7 @@ fn an_alert_override_changes_only_the_given_fields() {
 #[test]
 fn the_install_notes_warn_if_an_unknown_alert_is_disabled() {
     let Some(tools) = tools() else { return };
-    let path = super::support::chart().display().to_string();
+    let path = super::support::chart_dir().display().to_string();
     let notes = |disabled: &str| {
         let values = format!("monitoring.rules.enabled=true,monitoring.rules.disabled={disabled}");
         let output = tools.run("helm4", &["install", "chat", &path, "--dry-run=client", "--set", &values]);
@@ -92,13 +92,13 @@ fn the_install_notes_warn_if_an_unknown_alert_is_disabled() {
 #[test]
 fn dashboards_are_rendered_unchanged() {
     let Some(tools) = tools() else { return };
-    let chart = copy();
+    let chart = copy_chart();
     let text =
         "{\n  \"title\": \"Extra\",\n  \"expr\": \"rate(a{b=\\\"{{c}}\\\"}[$__rate_interval]) > 1\"\n}\n";
     std::fs::create_dir_all(chart.path().join("dashboards")).expect("cannot create the directory");
     std::fs::write(chart.path().join("dashboards/extra.json"), text).expect("cannot write the file");
     let objects = tools.render_chart(chart.path(), &["--set", "monitoring.dashboards.enabled=true"]);
-    let rendered = objects.one("ConfigMap", "chat-holdfast-dashboard-extra");
+    let rendered = objects.named("ConfigMap", "chat-holdfast-dashboard-extra");
     assert_eq!(rendered["data"]["extra.json"], text);
     assert_eq!(rendered["metadata"]["labels"]["grafana_dashboard"], "1");
 }
@@ -108,8 +108,8 @@ fn dashboards_are_rendered_unchanged() {
 fn every_pod_is_scraped_with_the_helm_release_name_as_the_job_label() {
     let Some(tools) = tools() else { return };
     let objects = tools.render(&["--set", "monitoring.serviceMonitor.enabled=true"]);
-    let monitor = &objects.one("ServiceMonitor", "chat-holdfast")["spec"];
-    let service = objects.one("Service", "chat-holdfast-metrics");
+    let monitor = &objects.named("ServiceMonitor", "chat-holdfast")["spec"];
+    let service = objects.named("Service", "chat-holdfast-metrics");
     let labels = &service["metadata"]["labels"];
     assert_eq!(labels[monitor["jobLabel"].as_str().unwrap()], "chat");
     assert_eq!(
@@ -119,8 +119,8 @@ fn every_pod_is_scraped_with_the_helm_release_name_as_the_job_label() {
     let wanted = monitor["selector"]["matchLabels"].as_object().unwrap();
     assert!(wanted.iter().all(|(key, value)| labels[key] == *value));
     assert_eq!(
-        each(&service["spec"]["ports"], "name"),
-        [list(&monitor["endpoints"])[0]["port"].as_str().unwrap()]
+        strings_at(&service["spec"]["ports"], "name"),
+        [items(&monitor["endpoints"])[0]["port"].as_str().unwrap()]
     );
 }
 
@@ -135,6 +135,6 @@ fn one_value_installs_all_monitoring_with_the_labels_of_kube_prometheus_stack() 
     let [one, three] = ["monitoring.prometheusRelease=stack", parts]
         .map(|set| tools.render(&["--set", common, "--set", set]));
     assert_eq!(one.0, three.0);
-    let rules: Vec<_> = one.of("PrometheusRule").map(|rule| &rule["metadata"]["name"]).collect();
+    let rules: Vec<_> = one.of_kind("PrometheusRule").map(|rule| &rule["metadata"]["name"]).collect();
     assert_eq!(rules, ["chat-holdfast-alerts", "chat-holdfast-objectives"]);
 }

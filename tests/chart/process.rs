@@ -7,10 +7,10 @@ use std::process::Command;
 use holdfast::settings::KEYS;
 use serde_json::Value;
 
-use super::support::{Pod, chart, each, for_each_shape, list, tools};
+use super::support::{Pod, chart_dir, for_each_example, items, strings_at, tools};
 
 /// Settings that the chart does not expose, with the reason.
-const NOT_EXPOSED: [(&str, &str); 4] = [
+const UNEXPOSED_SETTINGS: [(&str, &str); 4] = [
     ("node.role", "the chart passes the role as a command-line argument"),
     ("cluster.secret_file", "by default, the cluster secret is derived from a secret in the store"),
     ("listen.peer.connections", "the setting is unused"),
@@ -30,7 +30,7 @@ fn image_environment() -> BTreeMap<String, String> {
 /// pod's Secrets under `root`.
 pub fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
     let mut variables = image_environment();
-    for set in list(&pod.container()["env"]) {
+    for set in items(&pod.container()["env"]) {
         let from = &set["valueFrom"];
         let value = match set["value"].as_str() {
             Some(value) => value.replace("$(HOLDFAST_NODE__NAME)", "chat-holdfast-0"),
@@ -60,9 +60,10 @@ pub fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
 fn the_binary_accepts_the_settings_that_the_chart_renders() {
     let Some(tools) = tools() else { return };
     let mut checked = 0;
-    for_each_shape(|shape| {
+    for_each_example(|shape| {
         let objects = tools.render(shape);
-        for pod in objects.pods().iter().filter(|pod| pod.is_ours() && !pod.container()["env"].is_null()) {
+        for pod in objects.pods().iter().filter(|pod| pod.is_holdfast() && !pod.container()["env"].is_null())
+        {
             let root = tempfile::tempdir().expect("a directory");
             let mut check = Command::new(env!("CARGO_BIN_EXE_holdfast"));
             check
@@ -70,14 +71,14 @@ fn the_binary_accepts_the_settings_that_the_chart_renders() {
                 .current_dir(root.path())
                 .env_clear()
                 .envs(environment(pod, root.path()));
-            if list(&pod.container()["args"]).contains(&"--role=edge".into()) {
+            if items(&pod.container()["args"]).contains(&"--role=edge".into()) {
                 check.env("HOLDFAST_NODE__ROLE", "edge");
             }
             let output = check.output().expect("cannot run the binary");
             assert!(
                 output.status.success(),
                 "{shape:?} {}:\n{}",
-                pod.of,
+                pod.workload,
                 String::from_utf8_lossy(&output.stdout)
             );
             checked += 1;
@@ -90,21 +91,24 @@ fn the_binary_accepts_the_settings_that_the_chart_renders() {
 #[test]
 fn every_referenced_file_is_mounted() {
     let Some(tools) = tools() else { return };
-    for_each_shape(|shape| {
+    for_each_example(|shape| {
         for pod in tools.render(shape).pods() {
-            let mounts = each(&pod.container()["volumeMounts"], "mountPath");
-            let env = each(&pod.container()["env"], "value").into_iter();
-            let args = list(&pod.container()["args"]).iter().filter_map(Value::as_str);
+            let mounts = strings_at(&pod.container()["volumeMounts"], "mountPath");
+            let env = strings_at(&pod.container()["env"], "value").into_iter();
+            let args = items(&pod.container()["args"]).iter().filter_map(Value::as_str);
             let args = args.filter_map(|arg| arg.split_once('=').map(|(_, value)| value));
             for path in env.chain(args).filter(|value| value.starts_with('/')) {
-                assert!(mounts.iter().any(|mount| path.starts_with(mount)), "{shape:?} {}: {path}", pod.of);
+                assert!(
+                    mounts.iter().any(|mount| path.starts_with(mount)),
+                    "{shape:?} {}: {path}",
+                    pod.workload
+                );
             }
         }
     });
 }
 
-/// Collects the dotted paths of all keys in a JSON schema.
-fn keys(schema: &Value, path: &str, found: &mut BTreeSet<String>) {
+fn collect_keys(schema: &Value, path: &str, found: &mut BTreeSet<String>) {
     let Some(properties) = schema["properties"].as_object() else {
         found.insert(path.to_owned());
         return;
@@ -114,7 +118,7 @@ fn keys(schema: &Value, path: &str, found: &mut BTreeSet<String>) {
         // The only `$ref` in the settings schema points to the definition of a listener.
         match inner["$ref"].as_str() {
             Some(_) => found.extend([format!("{path}.connections")]),
-            None => keys(inner, &path, found),
+            None => collect_keys(inner, &path, found),
         }
     }
 }
@@ -122,14 +126,14 @@ fn keys(schema: &Value, path: &str, found: &mut BTreeSet<String>) {
 #[test]
 fn every_setting_can_be_set_in_exactly_one_way() {
     let Some(tools) = tools() else { return };
-    let text = std::fs::read_to_string(chart().join("values.schema.json")).expect("the schema");
+    let text = std::fs::read_to_string(chart_dir().join("values.schema.json")).expect("the schema");
     let schema: Value = serde_json::from_str(&text).expect("JSON");
     let mut in_settings = BTreeSet::new();
-    keys(&schema["properties"]["settings"], "", &mut in_settings);
+    collect_keys(&schema["properties"]["settings"], "", &mut in_settings);
     let mut set_by_chart = BTreeSet::new();
-    for_each_shape(|shape| {
-        for pod in tools.render(shape).pods().iter().filter(|pod| pod.is_ours()) {
-            let names = each(&pod.container()["env"], "name").into_iter();
+    for_each_example(|shape| {
+        for pod in tools.render(shape).pods().iter().filter(|pod| pod.is_holdfast()) {
+            let names = strings_at(&pod.container()["env"], "name").into_iter();
             set_by_chart.extend(names.filter(|name| name.starts_with("HOLDFAST_")).map(ToOwned::to_owned));
         }
     });
@@ -139,7 +143,7 @@ fn every_setting_can_be_set_in_exactly_one_way() {
     assert!(set_by_chart.remove("HOLDFAST_DEMO_KEY_SHA256"), "the trial must get its admin key");
     assert!(set_by_chart.remove("HOLDFAST_DRILL_PASSWORD"), "a drill must use an existing password");
     // The binary ignores unknown variables, so a misspelled name would go unnoticed.
-    let known: BTreeSet<String> = KEYS.iter().map(holdfast::settings::Key::variable).collect();
+    let known: BTreeSet<String> = KEYS.iter().map(holdfast::settings::SettingKey::variable).collect();
     assert_eq!(
         set_by_chart.difference(&known).collect::<Vec<_>>(),
         Vec::<&String>::new(),
@@ -147,8 +151,11 @@ fn every_setting_can_be_set_in_exactly_one_way() {
     );
     for key in KEYS {
         let by_chart = set_by_chart.contains(&key.variable()) && !in_settings.contains(key.path);
-        let ways =
-            [by_chart, in_settings.remove(key.path), NOT_EXPOSED.iter().any(|(path, _)| *path == key.path)];
+        let ways = [
+            by_chart,
+            in_settings.remove(key.path),
+            UNEXPOSED_SETTINGS.iter().any(|(path, _)| *path == key.path),
+        ];
         let count = ways.iter().filter(|way| **way).count();
         assert_eq!(
             count, 1,

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::process::environment;
 use super::shapes::validate;
-use super::support::{Objects, Tools, chart, list, tools};
+use super::support::{Objects, Tools, chart_dir, items, tools};
 
 const PAGE: &str = include_str!("../../docs/runbook/kubernetes.md");
 const CASSANDRA: &str = include_str!("../../helm/holdfast/cassandra-datacenter.yaml");
@@ -38,7 +38,7 @@ fn install(tools: &Tools) -> tempfile::TempDir {
     let blocks = PAGE.split("```sh\n").skip(1).take(4).filter_map(|rest| rest.split("```").next());
     let mut bash = Command::new("bash");
     bash.arg("-ec").arg([STAND_INS].into_iter().chain(blocks).collect::<String>());
-    bash.current_dir(chart().join("../..")).env("HOME", home.path()).env("KUBECONFIG", "/dev/null");
+    bash.current_dir(chart_dir().join("../..")).env("HOME", home.path()).env("KUBECONFIG", "/dev/null");
     bash.env("BINARY", env!("CARGO_BIN_EXE_holdfast")).env("HELM", tools.path("helm4"));
     let output = bash.output().expect("bash runs");
     assert!(output.status.success(), "{output:?}");
@@ -54,29 +54,29 @@ fn the_page_creates_every_secret_and_the_binary_accepts_its_configuration() {
     let Some(tools) = tools() else { return };
     let home = install(&tools);
     let text = read(home.path(), "release.yaml") + "---\n" + &read(home.path(), "applied.yaml");
-    let objects = Objects::read(&text);
+    let objects = Objects::parse(&text);
     let (secrets, root) = (home.path().join("secrets"), home.path().join("pod"));
-    for certificate in objects.of("Certificate") {
+    for certificate in objects.of_kind("Certificate") {
         let secret = secrets.join(certificate["spec"]["secretName"].as_str().expect("a name"));
         std::fs::create_dir(&secret).expect("created");
         for key in ["ca.crt", "tls.crt", "tls.key"] {
             std::fs::write(secret.join(key), "").expect("written");
         }
     }
-    for pod in objects.pods().iter().filter(|pod| pod.is_ours()) {
+    for pod in objects.pods().iter().filter(|pod| pod.is_holdfast()) {
         let container = pod.container();
-        let values = list(&container["env"]).iter().map(|variable| &variable["value"]);
-        let values = values.chain(list(&container["args"])).filter_map(Value::as_str);
+        let values = items(&container["env"]).iter().map(|variable| &variable["value"]);
+        let values = values.chain(items(&container["args"])).filter_map(Value::as_str);
         for path in values.filter_map(|value| Some(value.split_once("/etc/holdfast/")?.1)) {
             let (folder, key) = path.split_once('/').unwrap_or((path, ""));
-            let volume = list(&pod.spec["volumes"]).iter().find(|volume| volume["name"] == folder);
+            let volume = items(&pod.spec["volumes"]).iter().find(|volume| volume["name"] == folder);
             let secret = volume.and_then(|volume| volume["secret"]["secretName"].as_str()).expect(folder);
-            assert!(secrets.join(secret).join(key).exists(), "{}: {secret} lacks {key}", pod.of);
+            assert!(secrets.join(secret).join(key).exists(), "{}: {secret} lacks {key}", pod.workload);
         }
     }
 
     let pods = objects.pods();
-    let node = pods.iter().find(|pod| pod.of == "StatefulSet/holdfast").expect("the nodes");
+    let node = pods.iter().find(|pod| pod.workload == "StatefulSet/holdfast").expect("the nodes");
     let mut variables = environment(node, &root);
     let directory = variables.get_mut("HOLDFAST_SECRETS__DIRECTORY").expect("a directory of secrets");
     *directory = secrets.join("holdfast-secrets").display().to_string();
@@ -93,10 +93,10 @@ fn the_page_creates_every_secret_and_the_binary_accepts_its_configuration() {
 
 #[test]
 fn the_datacenter_matches_the_values_and_the_settings_of_three_machines() {
-    let parse = |text: &str| Objects::read(text).0.remove(0);
+    let parse = |text: &str| Objects::parse(text).0.remove(0);
     let datacenter = parse(CASSANDRA);
     let (name, spec) = (datacenter["metadata"]["name"].as_str().unwrap(), &datacenter["spec"]);
-    let values = &parse(&read(&chart(), "values-production.yaml"))["cassandra"];
+    let values = &parse(&read(&chart_dir(), "values-production.yaml"))["cassandra"];
     assert_eq!(values["datacenter"], name);
     assert_eq!(
         values["contactPoints"][0],

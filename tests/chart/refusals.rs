@@ -1,12 +1,12 @@
 //! Tests that the chart rejects invalid values before Helm creates any object. Each error must state the fix.
 
-use super::support::{chart, tools};
+use super::support::{chart_dir, tools};
 
 const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 /// Invalid overrides to apply on top of `CLUSTER`, each with the expected error.
-const OF_A_CLUSTER: [(&str, &str); 46] = [
+const INVALID_CLUSTER_VALUES: [(&str, &str); 46] = [
     ("trial.enabled=true", "it runs its own Cassandra"),
     ("canary.enabled=true", "drill.secretName is missing"),
     ("canary.enabled=true,drill.secretName=drill,tls.ops.secretName=ops", "does not support tls.ops"),
@@ -74,7 +74,7 @@ const OF_A_CLUSTER: [(&str, &str); 46] = [
 ];
 
 /// Invalid overrides of the default values, each with the expected error.
-const ALONE: [(&str, &str); 8] = [
+const INVALID_SINGLE_NODE_VALUES: [(&str, &str); 8] = [
     ("nodes.replicas=3", "the embedded store supports only one node"),
     ("learners.enabled=true", "need a cluster of nodes"),
     ("drill.enabled=true,drill.secretName=drill", "failover requires several nodes"),
@@ -91,21 +91,21 @@ fn the_error_for_an_invalid_value_states_the_fix() {
     let refused = |base: &[&str], (values, expected): (&str, &str)| {
         for helm in ["helm3", "helm4"] {
             let given = [base, &["--set", values]].concat();
-            match tools.manifests(helm, &chart(), &given) {
+            match tools.manifests(helm, &chart_dir(), &given) {
                 Ok(_) => panic!("{helm}: {values} was accepted"),
                 Err(output) => assert!(output.contains(expected), "{helm}: {values}: {output}"),
             }
         }
     };
-    OF_A_CLUSTER.iter().for_each(|case| refused(&["--set", CLUSTER], *case));
-    ALONE.iter().for_each(|case| refused(&[], *case));
+    INVALID_CLUSTER_VALUES.iter().for_each(|case| refused(&["--set", CLUSTER], *case));
+    INVALID_SINGLE_NODE_VALUES.iter().for_each(|case| refused(&[], *case));
 }
 
 #[test]
 fn all_errors_are_reported_together() {
     let Some(tools) = tools() else { return };
     let output = tools
-        .manifests("helm4", &chart(), &["--set", "store=cassandra"])
+        .manifests("helm4", &chart_dir(), &["--set", "store=cassandra"])
         .expect_err("rendering must fail without the required values");
     for missing in ["cassandra.contactPoints", "cassandra.datacenter", "center.secretName"] {
         assert!(output.contains(missing), "{missing}: {output}");
@@ -115,8 +115,8 @@ fn all_errors_are_reported_together() {
 #[test]
 fn every_service_in_the_install_notes_exists() {
     let Some(tools) = tools() else { return };
-    super::support::for_each_shape(|shape| {
-        let path = chart().display().to_string();
+    super::support::for_each_example(|shape| {
+        let path = chart_dir().display().to_string();
         let install = ["install", "chat", &path, "--namespace", "talk", "--dry-run=client"];
         let output = tools.run("helm4", &[&install[..], shape].concat()).expect("a dry run");
         let notes = output.split("NOTES:").nth(1).expect("notes");
@@ -125,7 +125,7 @@ fn every_service_in_the_install_notes_exists() {
             notes.split("svc/").skip(1).filter_map(|rest| rest.split(' ').next()).collect();
         assert!(named.len() >= 3, "{notes}");
         for service in named {
-            objects.one("Service", service);
+            objects.named("Service", service);
         }
     });
 }

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::support::{Objects, each, list, tools};
+use super::support::{Objects, items, strings_at, tools};
 
 const CLUSTER: &str = "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,\
                        center.secretName=center,learners.enabled=true,edges.enabled=true,edges.secretName=edge";
@@ -13,16 +13,16 @@ const POOLS: [(&str, &str); 3] = [
 ];
 
 /// The value of a variable in the pods of nodes, learners and edges.
-fn variable<'a>(objects: &'a Objects, name: &str) -> [Option<&'a str>; 3] {
+fn variable_by_role<'a>(objects: &'a Objects, name: &str) -> [Option<&'a str>; 3] {
     POOLS.map(|(kind, pool)| {
-        let container = &objects.one(kind, pool)["spec"]["template"]["spec"]["containers"][0];
-        let found = list(&container["env"]).iter().find(|variable| variable["name"] == name);
+        let container = &objects.named(kind, pool)["spec"]["template"]["spec"]["containers"][0];
+        let found = items(&container["env"]).iter().find(|variable| variable["name"] == name);
         found.and_then(|variable| variable["value"].as_str())
     })
 }
 
 fn claims<'a>(objects: &'a Objects, pool: &str) -> Vec<&'a Value> {
-    let templates = list(&objects.one("StatefulSet", pool)["spec"]["volumeClaimTemplates"]);
+    let templates = items(&objects.named("StatefulSet", pool)["spec"]["volumeClaimTemplates"]);
     templates.iter().map(|template| &template["metadata"]["name"]).collect()
 }
 
@@ -32,12 +32,16 @@ fn only_nodes_index_and_they_use_their_existing_volume() {
     // `search=null` is what `helm upgrade --reuse-values` passes from an earlier release.
     for values in ["search.enabled=true", "search=null"] {
         let objects = tools.render(&["--set", CLUSTER, "--set", values]);
-        assert_eq!(variable(&objects, "HOLDFAST_SEARCH__INDEX"), [None, Some("false"), None], "{values}");
-        assert_eq!(variable(&objects, "HOLDFAST_SEARCH__DIRECTORY"), [None; 3], "{values}");
+        assert_eq!(
+            variable_by_role(&objects, "HOLDFAST_SEARCH__INDEX"),
+            [None, Some("false"), None],
+            "{values}"
+        );
+        assert_eq!(variable_by_role(&objects, "HOLDFAST_SEARCH__DIRECTORY"), [None; 3], "{values}");
         assert_eq!(claims(&objects, "chat-holdfast"), ["data"], "{values}");
     }
     let off = tools.render(&["--set", CLUSTER, "--set", "search.enabled=false"]);
-    assert_eq!(variable(&off, "HOLDFAST_SEARCH__INDEX"), [Some("false"), Some("false"), None]);
+    assert_eq!(variable_by_role(&off, "HOLDFAST_SEARCH__INDEX"), [Some("false"), Some("false"), None]);
 }
 
 #[test]
@@ -50,7 +54,7 @@ fn the_console_mode_reaches_nodes_and_learners() {
         ("admin.console=false", Some("off")),
     ] {
         let objects = tools.render(&["--set", CLUSTER, "--set", values]);
-        assert_eq!(variable(&objects, "HOLDFAST_ADMIN__CONSOLE"), [mode, mode, None], "{values}");
+        assert_eq!(variable_by_role(&objects, "HOLDFAST_ADMIN__CONSOLE"), [mode, mode, None], "{values}");
     }
 }
 
@@ -63,8 +67,11 @@ fn edges_get_no_search_settings() {
         "--set",
         "settings.search.max_age=730d,settings.search.voters_only=true",
     ]);
-    assert_eq!(variable(&objects, "HOLDFAST_SEARCH__MAX_AGE"), [Some("730d"), Some("730d"), None]);
-    assert_eq!(variable(&objects, "HOLDFAST_SEARCH__VOTERS_ONLY"), [Some("true"), Some("true"), None]);
+    assert_eq!(variable_by_role(&objects, "HOLDFAST_SEARCH__MAX_AGE"), [Some("730d"), Some("730d"), None]);
+    assert_eq!(
+        variable_by_role(&objects, "HOLDFAST_SEARCH__VOTERS_ONLY"),
+        [Some("true"), Some("true"), None]
+    );
 }
 
 #[test]
@@ -72,11 +79,11 @@ fn the_index_can_have_its_own_volume() {
     let Some(tools) = tools() else { return };
     let objects = tools.render(&["--set", CLUSTER, "--set", "search.persistence.enabled=true"]);
     let directory = "/var/lib/holdfast-search/index";
-    assert_eq!(variable(&objects, "HOLDFAST_SEARCH__DIRECTORY"), [Some(directory), None, None]);
+    assert_eq!(variable_by_role(&objects, "HOLDFAST_SEARCH__DIRECTORY"), [Some(directory), None, None]);
     assert_eq!(claims(&objects, "chat-holdfast"), ["data", "search"]);
     assert!(claims(&objects, "chat-holdfast-learner").is_empty());
-    let pod = &objects.one("StatefulSet", "chat-holdfast")["spec"]["template"]["spec"];
-    assert!(each(&pod["containers"][0]["volumeMounts"], "name").contains(&"search"));
+    let pod = &objects.named("StatefulSet", "chat-holdfast")["spec"]["template"]["spec"];
+    assert!(strings_at(&pod["containers"][0]["volumeMounts"], "name").contains(&"search"));
 }
 
 #[test]
@@ -85,11 +92,11 @@ fn the_decision_log_reaches_nodes_learners_and_the_job_that_replaces_them_in_a_r
     let name = "HOLDFAST_DECISION_LOG__URL";
     let log = "settings.decision_log.url=s3://log";
     let objects = tools.render(&["--set", CLUSTER, "--set", log, "--set", "restore=null,decisionLog=null"]);
-    assert_eq!(variable(&objects, name), [Some("s3://log"), Some("s3://log"), None]);
+    assert_eq!(variable_by_role(&objects, name), [Some("s3://log"), Some("s3://log"), None]);
     let objects = tools.render(&["--set", CLUSTER, "--set", log, "--set", "restore.enabled=true"]);
-    let job = &objects.one("Job", "chat-holdfast-restore")["spec"]["template"]["spec"]["containers"][0];
-    assert!(each(&job["env"], "name").contains(&name));
-    let is_node = |args: &Value| args[0] == "serve" && !list(args).contains(&"--role=edge".into());
+    let job = &objects.named("Job", "chat-holdfast-restore")["spec"]["template"]["spec"]["containers"][0];
+    assert!(strings_at(&job["env"], "name").contains(&name));
+    let is_node = |args: &Value| args[0] == "serve" && !items(args).contains(&"--role=edge".into());
     assert!(!objects.pods().iter().any(|pod| is_node(&pod.container()["args"])));
 }
 
@@ -100,10 +107,13 @@ fn the_encryption_key_reaches_every_pod_with_a_store_and_no_edge() {
         let objects =
             tools.render(&["--set", CLUSTER, "--set", "encryption.secretName=key", "--set", restore]);
         for pod in objects.pods() {
-            let names = each(&pod.container()["env"], "name");
+            let names = strings_at(&pod.container()["env"], "name");
             let has_store = names.contains(&"HOLDFAST_STORE__CASSANDRA__KEYSPACE");
-            assert_eq!(names.contains(&"HOLDFAST_ENCRYPTION__KEY_FILE"), has_store, "{}", pod.of);
-            assert_eq!(each(&pod.container()["volumeMounts"], "name").contains(&"encryption"), has_store);
+            assert_eq!(names.contains(&"HOLDFAST_ENCRYPTION__KEY_FILE"), has_store, "{}", pod.workload);
+            assert_eq!(
+                strings_at(&pod.container()["volumeMounts"], "name").contains(&"encryption"),
+                has_store
+            );
         }
     }
 }
@@ -122,18 +132,18 @@ fn every_pod_with_a_store_has_an_account_and_a_token_for_vault() {
         let objects = tools.render(&["--set", store, "--set", vault, "--set", more]);
         let mut pods = objects.pods();
         pods.retain(|pod| {
-            each(&pod.container()["env"], "name").contains(&"HOLDFAST_ENCRYPTION__VAULT__ROLE")
+            strings_at(&pod.container()["env"], "name").contains(&"HOLDFAST_ENCRYPTION__VAULT__ROLE")
         });
         assert_eq!(pods.len(), expected, "{more}");
         for pod in pods {
-            let volume = list(&pod.spec["volumes"]).iter().find(|volume| volume["name"] == "encryption");
+            let volume = items(&pod.spec["volumes"]).iter().find(|volume| volume["name"] == "encryption");
             let token = &volume.expect("a volume")["projected"]["sources"][0]["serviceAccountToken"];
-            assert_eq!([&token["path"], &token["audience"]], ["token", "vault"], "{}", pod.of);
+            assert_eq!([&token["path"], &token["audience"]], ["token", "vault"], "{}", pod.workload);
             let account =
-                objects.one("ServiceAccount", pod.spec["serviceAccountName"].as_str().expect("a name"));
+                objects.named("ServiceAccount", pod.spec["serviceAccountName"].as_str().expect("a name"));
             // Helm creates a hook before the release's other objects.
             let is_early = account["metadata"]["annotations"]["helm.sh/hook-weight"] == "-1";
-            assert_eq!(is_early, pod.of == "Job/chat-holdfast-schema", "{}", pod.of);
+            assert_eq!(is_early, pod.workload == "Job/chat-holdfast-schema", "{}", pod.workload);
         }
     }
 }

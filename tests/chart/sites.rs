@@ -2,16 +2,18 @@
 
 use serde_json::{Value, json};
 
-use super::support::{Objects, Tools, chart, list, tools};
+use super::support::{Objects, Tools, chart_dir, items, tools};
 
 fn render(tools: &Tools, values: &str) -> Result<Objects, String> {
-    let file = chart().join("ci/site-values.yaml").display().to_string();
-    tools.manifests("helm4", &chart(), &["--values", &file, "--set", values]).map(|text| Objects::read(&text))
+    let file = chart_dir().join("ci/site-values.yaml").display().to_string();
+    tools
+        .manifests("helm4", &chart_dir(), &["--values", &file, "--set", values])
+        .map(|text| Objects::parse(&text))
 }
 
 fn setting<'a>(workload: &'a Value, path: &str) -> &'a str {
     let name = ["HOLDFAST", &path.replace('.', "__").to_uppercase()].join("_");
-    let variables = list(&workload["spec"]["template"]["spec"]["containers"][0]["env"]);
+    let variables = items(&workload["spec"]["template"]["spec"]["containers"][0]["env"]);
     variables
         .iter()
         .find(|variable| variable["name"] == name)
@@ -27,7 +29,7 @@ fn the_sites_agree_on_the_cluster_and_each_has_one_voter() {
     let mut advertised = Vec::new();
     for site in ["east", "north", "west"] {
         let objects = render(&tools, &format!("site.name={site},{egress}")).unwrap();
-        let object = |kind, suffix: &str| objects.one(kind, &format!("holdfast-{site}{suffix}"));
+        let object = |kind, suffix: &str| objects.named(kind, &format!("holdfast-{site}{suffix}"));
         let nodes = object("StatefulSet", "");
         assert_eq!(nodes["spec"]["replicas"], 2);
         for workload in [nodes, object("Deployment", "-edge")] {
@@ -44,11 +46,11 @@ fn the_sites_agree_on_the_cluster_and_each_has_one_voter() {
 
         assert_eq!(object("Certificate", "-peer")["spec"]["dnsNames"], json!(["holdfast-peers"]));
         assert_eq!(object("Issuer", "-peer")["spec"]["ca"]["secretName"], "holdfast-peer-ca");
-        assert_eq!(objects.of("Issuer").count(), 1, "no site creates its own CA");
+        assert_eq!(objects.of_kind("Issuer").count(), 1, "no site creates its own CA");
         let network = json!({"ipBlock": {"cidr": "10.3.0.0/16"}});
         let [node, edge] = ["-node", "-edge"].map(|pool| &object("NetworkPolicy", pool)["spec"]);
         for peers in [&node["ingress"][3]["from"], &node["egress"][1]["to"], &edge["egress"][1]["to"]] {
-            assert!(list(peers).contains(&network), "{peers}");
+            assert!(items(peers).contains(&network), "{peers}");
         }
         let relabeling = &object("ServiceMonitor", "")["spec"]["endpoints"][0]["relabelings"][0];
         assert_eq!(relabeling["replacement"], "holdfast");

@@ -5,8 +5,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
-/// The chart's directory.
-pub fn chart() -> PathBuf {
+pub fn chart_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("helm/holdfast")
 }
 
@@ -24,7 +23,6 @@ pub fn tools() -> Option<Tools> {
 }
 
 impl Tools {
-    /// The path of a tool.
     pub fn path(&self, name: &str) -> PathBuf {
         self.0.join(name)
     }
@@ -52,14 +50,13 @@ impl Tools {
     /// Renders the chart, and returns its objects. `more` holds extra arguments for `helm template`.
     #[track_caller]
     pub fn render(&self, more: &[&str]) -> Objects {
-        self.render_chart(&chart(), more)
+        self.render_chart(&chart_dir(), more)
     }
 
-    /// Like [`Self::render`], for a modified copy of the chart.
     #[track_caller]
     pub fn render_chart(&self, chart: &Path, more: &[&str]) -> Objects {
         match self.manifests("helm4", chart, more) {
-            Ok(text) => Objects::read(&text),
+            Ok(text) => Objects::parse(&text),
             Err(error) => panic!("helm template {more:?}: {error}"),
         }
     }
@@ -67,49 +64,44 @@ impl Tools {
 
 /// Returns the Helm arguments of every shape. A shape is a set of chart values: either an example values file
 /// or the defaults. The argument list for the defaults is empty.
-pub fn shapes() -> Vec<Vec<String>> {
-    let mut files: Vec<PathBuf> = std::fs::read_dir(chart().join("ci"))
+pub fn example_arguments() -> Vec<Vec<String>> {
+    let mut files: Vec<PathBuf> = std::fs::read_dir(chart_dir().join("ci"))
         .expect("the folder ci")
         .map(|entry| entry.expect("an entry").path())
-        .chain(["values-demo.yaml", "values-production.yaml"].map(|name| chart().join(name)))
+        .chain(["values-demo.yaml", "values-production.yaml"].map(|name| chart_dir().join(name)))
         .collect();
     files.sort();
     let arguments = files.iter().map(|file| vec!["--values".to_owned(), file.display().to_string()]);
     arguments.chain([Vec::new()]).collect()
 }
 
-/// Calls `check` with the Helm arguments of each shape (see [`shapes`]).
-pub fn for_each_shape(mut check: impl FnMut(&[&str])) {
-    for shape in shapes() {
+pub fn for_each_example(mut check: impl FnMut(&[&str])) {
+    for shape in example_arguments() {
         check(&shape.iter().map(String::as_str).collect::<Vec<_>>());
     }
 }
 
-/// The rendered Kubernetes objects.
 pub struct Objects(pub Vec<Value>);
 
 impl Objects {
     /// Parses manifests. Like the Kubernetes API server, this parser rejects duplicate keys.
     #[track_caller]
-    pub fn read(text: &str) -> Self {
+    pub fn parse(text: &str) -> Self {
         let all: Vec<Value> =
             serde_saphyr::from_multiple(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         Self(all.into_iter().filter(|object| !object.is_null()).collect())
     }
 
-    /// The objects of a kind.
-    pub fn of(&self, kind: &'static str) -> impl Iterator<Item = &Value> {
+    pub fn of_kind(&self, kind: &'static str) -> impl Iterator<Item = &Value> {
         self.0.iter().filter(move |object| object["kind"] == kind)
     }
 
-    /// The object with this kind and name. Panics if there is no such object.
     #[track_caller]
-    pub fn one(&self, kind: &'static str, name: &str) -> &Value {
-        let found = self.of(kind).find(|object| object["metadata"]["name"] == name);
+    pub fn named(&self, kind: &'static str, name: &str) -> &Value {
+        let found = self.of_kind(kind).find(|object| object["metadata"]["name"] == name);
         found.unwrap_or_else(|| panic!("there is no {kind} {name}"))
     }
 
-    /// The pods and pod templates of these objects.
     pub fn pods(&self) -> Vec<Pod<'_>> {
         self.0.iter().filter_map(Pod::of).collect()
     }
@@ -118,7 +110,7 @@ impl Objects {
 /// A pod, or the pod template of a workload.
 pub struct Pod<'a> {
     /// The kind and name of the Kubernetes object that defines this pod, such as `Job/NAME`.
-    pub of: String,
+    pub workload: String,
     pub labels: &'a Value,
     pub annotations: &'a Value,
     pub spec: &'a Value,
@@ -135,41 +127,37 @@ impl<'a> Pod<'a> {
         let of = format!("{}/{}", object["kind"], object["metadata"]["name"]).replace('"', "");
         let metadata = &pod["metadata"];
         Some(Self {
-            of,
+            workload: of,
             labels: &metadata["labels"],
             annotations: &metadata["annotations"],
             spec: &pod["spec"],
         })
     }
 
-    /// Whether this is a Holdfast pod.
-    pub fn is_ours(&self) -> bool {
+    pub fn is_holdfast(&self) -> bool {
         self.labels["app.kubernetes.io/name"] == "holdfast" && self.labels["pool"] != "cassandra"
     }
 
-    /// The pod's only container.
     pub fn container(&self) -> &'a Value {
         &self.spec["containers"][0]
     }
 
-    /// Whether the pod has all the labels of a selector.
-    pub fn matches(&self, labels: &Value) -> bool {
+    pub fn has_labels(&self, labels: &Value) -> bool {
         labels.as_object().is_some_and(|wanted| wanted.iter().all(|(key, value)| self.labels[key] == *value))
     }
 }
 
 /// The items of an array, or an empty slice for any other value.
-pub fn list(value: &Value) -> &[Value] {
+pub fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// The string value of `key` in each item of an array.
-pub fn each<'a>(values: &'a Value, key: &str) -> Vec<&'a str> {
-    list(values).iter().filter_map(|value| value[key].as_str()).collect()
+pub fn strings_at<'a>(values: &'a Value, key: &str) -> Vec<&'a str> {
+    items(values).iter().filter_map(|value| value[key].as_str()).collect()
 }
 
-/// Copies the chart into a temporary directory, so that a test can change the copy.
-pub fn copy() -> tempfile::TempDir {
+pub fn copy_chart() -> tempfile::TempDir {
     fn copy(from: &Path, to: &Path) {
         std::fs::create_dir_all(to).expect("a folder");
         for entry in std::fs::read_dir(from).expect("a folder").map(|entry| entry.expect("an entry").path()) {
@@ -182,6 +170,6 @@ pub fn copy() -> tempfile::TempDir {
         }
     }
     let folder = tempfile::tempdir().expect("a directory");
-    copy(&chart(), folder.path());
+    copy(&chart_dir(), folder.path());
     folder
 }

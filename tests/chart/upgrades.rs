@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::support::{Objects, copy, list, tools};
+use super::support::{Objects, copy_chart, items, tools};
 
 const CLUSTER: [&str; 4] = [
     "--set",
@@ -12,7 +12,7 @@ const CLUSTER: [&str; 4] = [
 ];
 
 /// The pod templates of the long-running workloads.
-fn templates(objects: &Objects) -> Vec<&Value> {
+fn pod_templates(objects: &Objects) -> Vec<&Value> {
     let running = objects
         .0
         .iter()
@@ -28,10 +28,10 @@ fn scaling_restarts_nothing() {
         tools.render(&[&CLUSTER[..], &["--set", &replicas]].concat())
     };
     let three = at(3);
-    assert_eq!(templates(&three).len(), 3);
-    assert_eq!(three.one("StatefulSet", "chat-holdfast")["spec"]["replicas"], 3);
+    assert_eq!(pod_templates(&three).len(), 3);
+    assert_eq!(three.named("StatefulSet", "chat-holdfast")["spec"]["replicas"], 3);
     for nodes in [1, 5, 7] {
-        assert_eq!(templates(&three), templates(&at(nodes)), "{nodes} nodes");
+        assert_eq!(pod_templates(&three), pod_templates(&at(nodes)), "{nodes} nodes");
     }
 }
 
@@ -50,14 +50,14 @@ fn values_that_do_not_affect_the_process_restart_nothing() {
     ];
     for change in changes {
         let after = tools.render(&[&CLUSTER[..], &["--set", change]].concat());
-        assert_eq!(templates(&before), templates(&after), "{change}");
+        assert_eq!(pod_templates(&before), pod_templates(&after), "{change}");
     }
 }
 
 #[test]
 fn changing_only_the_chart_version_restarts_nothing() {
     let Some(tools) = tools() else { return };
-    let next = copy();
+    let next = copy_chart();
     let about = next.path().join("Chart.yaml");
     let text = std::fs::read_to_string(&about).expect("Chart.yaml");
     let newer: String = text
@@ -73,7 +73,7 @@ fn changing_only_the_chart_version_restarts_nothing() {
     let before = tools.render(&CLUSTER);
     let after = tools.render_chart(next.path(), &CLUSTER);
     assert_ne!(before.0, after.0, "the version label of some objects must change");
-    assert_eq!(templates(&before), templates(&after));
+    assert_eq!(pod_templates(&before), pod_templates(&after));
 }
 
 /// The Kubernetes API server rejects an upgrade that changes a StatefulSet's selector, service name, pod
@@ -82,7 +82,7 @@ fn changing_only_the_chart_version_restarts_nothing() {
 fn immutable_fields_do_not_depend_on_the_values() {
     let Some(tools) = tools() else { return };
     let fixed = |objects: &Objects| {
-        let spec = &objects.one("StatefulSet", "chat-holdfast")["spec"];
+        let spec = &objects.named("StatefulSet", "chat-holdfast")["spec"];
         ["selector", "serviceName", "podManagementPolicy", "volumeClaimTemplates"]
             .map(|field| spec[field].clone())
     };
@@ -102,7 +102,7 @@ fn disruption_budgets_allow_one_eviction_and_a_single_node_has_no_budget() {
     for nodes in 1..=7 {
         let replicas = format!("nodes.replicas={nodes}");
         let objects = tools.render(&[&CLUSTER[..], &["--set", &replicas]].concat());
-        let budgets: Vec<_> = objects.of("PodDisruptionBudget").collect();
+        let budgets: Vec<_> = objects.of_kind("PodDisruptionBudget").collect();
         let of_nodes =
             budgets.iter().find(|budget| budget["spec"]["selector"]["matchLabels"]["pool"] == "nodes");
         assert_eq!(of_nodes.is_some(), nodes > 1, "{nodes} nodes");
@@ -114,12 +114,12 @@ fn disruption_budgets_allow_one_eviction_and_a_single_node_has_no_budget() {
 fn nodes_start_in_parallel_and_the_first_three_bootstrap_one_cluster() {
     let Some(tools) = tools() else { return };
     let objects = tools.render(&CLUSTER);
-    let nodes = objects.one("StatefulSet", "chat-holdfast");
-    let learners = objects.one("StatefulSet", "chat-holdfast-learner");
+    let nodes = objects.named("StatefulSet", "chat-holdfast");
+    let learners = objects.named("StatefulSet", "chat-holdfast-learner");
     assert_eq!(nodes["spec"]["podManagementPolicy"], "Parallel");
     // Every node that may bootstrap the cluster must be in every node's join list.
     for set in [nodes, learners] {
-        let env = list(&set["spec"]["template"]["spec"]["containers"][0]["env"]);
+        let env = items(&set["spec"]["template"]["spec"]["containers"][0]["env"]);
         let value =
             |name: &str| env.iter().find(|one| one["name"] == name).and_then(|one| one["value"].as_str());
         assert_eq!(value("HOLDFAST_CLUSTER__FOUND"), Some("once"));
@@ -131,7 +131,7 @@ fn nodes_start_in_parallel_and_the_first_three_bootstrap_one_cluster() {
         let names: Vec<&str> = join.iter().filter_map(|address| address.split('.').next()).collect();
         assert_eq!(names, ["chat-holdfast-0", "chat-holdfast-1", "chat-holdfast-2"]);
     }
-    let peers = objects.one("Service", "chat-holdfast-peers");
+    let peers = objects.named("Service", "chat-holdfast-peers");
     assert_eq!(
         peers["spec"]["publishNotReadyAddresses"], true,
         "DNS must also list peers that are not ready"

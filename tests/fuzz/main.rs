@@ -8,17 +8,15 @@ mod readers;
 
 use std::path::{Path, PathBuf};
 
-/// The maximum number of bytes to corrupt in one stored row.
-const MAX_CHANGED_BYTES: u64 = 4;
-/// The number of corrupted variants of each row, for each reader.
-const VARIANTS: u64 = if cfg!(debug_assertions) { 40 } else { 1_000 };
+const CORRUPTED_BYTES_MAX: u64 = 4;
+const VARIANTS_PER_ROW: u64 = if cfg!(debug_assertions) { 40 } else { 1_000 };
 
 fn folder(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(name)
 }
 
 /// The rows of a file. The last word of each line is one row in hex.
-fn rows(path: &Path) -> Vec<Vec<u8>> {
+fn read_hex_rows(path: &Path) -> Vec<Vec<u8>> {
     let text = std::fs::read_to_string(path).unwrap_or_default();
     text.lines().filter_map(|line| unhex(line.split_whitespace().last()?)).collect()
 }
@@ -28,12 +26,11 @@ fn unhex(text: &str) -> Option<Vec<u8>> {
     digits.map(|pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok()).collect()
 }
 
-/// The stored rows of every release.
-fn golden() -> Vec<Vec<u8>> {
+fn golden_rows() -> Vec<Vec<u8>> {
     let files = std::fs::read_dir(folder("golden")).expect("cannot list tests/golden");
     let mut paths: Vec<PathBuf> = files.flatten().map(|file| file.path()).collect();
     paths.sort();
-    paths.iter().flat_map(|path| rows(path)).collect()
+    paths.iter().flat_map(|path| read_hex_rows(path)).collect()
 }
 
 #[test]
@@ -41,7 +38,7 @@ fn saved_fuzzer_inputs_cause_no_failure() {
     let mut count = 0;
     for (name, read) in readers::all() {
         for place in ["fuzz/kept", "fuzz/corpus"] {
-            for input in rows(&folder(place).join(format!("{name}.hex"))) {
+            for input in read_hex_rows(&folder(place).join(format!("{name}.hex"))) {
                 read(&input);
                 count += 1;
             }
@@ -52,20 +49,20 @@ fn saved_fuzzer_inputs_cause_no_failure() {
 
 #[test]
 fn damaged_rows_cause_no_panic() {
-    let golden = golden();
+    let golden = golden_rows();
     assert!(golden.len() > 20, "{} rows", golden.len());
     let mut draw = seeded_rng(1);
     let rounds = if !cfg!(debug_assertions) || std::env::var_os("FULL_SWEEPS").is_some() {
-        VARIANTS
+        VARIANTS_PER_ROW
     } else {
-        VARIANTS / 4
+        VARIANTS_PER_ROW / 4
     };
     // Skip the fuzz targets that parse text, because they would reject every binary row at the first byte.
     // Only those targets have sample inputs in `mutations::seeds`.
     for (name, read) in readers::all().filter(|(name, _)| mutations::seeds(name).is_empty()) {
         for (row, times) in golden.iter().flat_map(|row| (0..rounds).map(move |time| (row, time))) {
             let mut damaged = row.clone();
-            for _ in 0..times % (MAX_CHANGED_BYTES + 1) {
+            for _ in 0..times % (CORRUPTED_BYTES_MAX + 1) {
                 let at = usize::try_from(draw() % damaged.len() as u64).unwrap_or(0);
                 damaged[at] = draw() as u8;
             }
@@ -79,7 +76,6 @@ fn damaged_rows_cause_no_panic() {
     }
 }
 
-/// A seeded xorshift generator.
 fn seeded_rng(seed: u64) -> impl FnMut() -> u64 {
     let mut state = seed;
     move || {

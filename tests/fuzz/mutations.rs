@@ -3,7 +3,7 @@
 use holdfast_channel_adapters::signature::hex;
 use holdfast_spreadsheet::{Kind, Options};
 
-use super::{folder, readers, rows, seeded_rng};
+use super::{folder, read_hex_rows, readers, seeded_rng};
 
 const MUTATIONS: usize = 500;
 
@@ -40,7 +40,7 @@ fn no_mutation_of_a_seed_breaks_its_target() {
         std::env::var("HOLDFAST_MUTATIONS").map_or(MUTATIONS, |count| count.parse().expect("a number"));
     let mut failures = Vec::new();
     for (name, read) in readers::all() {
-        let inputs = [seeds(name), rows(&folder(&format!("fuzz/corpus/{name}.hex")))].concat();
+        let inputs = [seeds(name), read_hex_rows(&folder(&format!("fuzz/corpus/{name}.hex")))].concat();
         let mut random = seeded_rng(1);
         let mutated = inputs.iter().cycle().take(count).map(|input| mutate(input, &mut random));
         let mut all = seeds(name).into_iter().chain(mutated);
@@ -53,7 +53,7 @@ fn no_mutation_of_a_seed_breaks_its_target() {
 #[test]
 fn the_webhook_seeds_reach_the_parser_of_every_provider() {
     let counts: Vec<_> =
-        seeds("webhooks").iter().map(|seed| readers::channels::webhook_events(seed)).collect();
+        seeds("webhooks").iter().map(|seed| readers::channels::webhook_event_counts(seed)).collect();
     assert!(counts.iter().all(|seed| seed.iter().any(|count| *count > 0)), "{counts:?}");
     assert!((0..counts[0].len()).all(|provider| counts.iter().any(|seed| seed[provider] > 0)), "{counts:?}");
 }

@@ -4,10 +4,9 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
 use super::support::Node;
 use super::support::http::http_request;
-use super::support::node::KEY;
+use super::support::node::API_KEY;
 
-/// Routes that exist on the public listener.
-const PUBLIC: [(&str, &str); 3] =
+const PUBLIC_ROUTES: [(&str, &str); 3] =
     [("GET", "/chat"), ("GET", "/chat.js"), ("POST", "/v1/sessions/x/messages")];
 const STAFF: [(&str, &str); 4] = [
     ("POST", "/v1/sign-in"),
@@ -30,12 +29,12 @@ const OPS: [(&str, &str); 9] = [
 async fn served_routes(base: &str, routes: &[(&str, &str)]) -> Vec<String> {
     let mut found = Vec::new();
     for (method, path) in routes {
-        let response = http_request(method, &format!("{base}{path}")).bearer(KEY).send().await;
+        let response = http_request(method, &format!("{base}{path}")).bearer(API_KEY).send().await;
         // Some paths exist on two listeners with different methods, so 405 also means that the route is
         // absent.
-        let problem = response.kind.starts_with("application/problem+json");
-        let is_absent =
-            problem && (response.status == 405 || response.status == 404 && response.code() == "not_found");
+        let problem = response.content_type.starts_with("application/problem+json");
+        let is_absent = problem
+            && (response.status == 405 || response.status == 404 && response.error_code() == "not_found");
         if !is_absent {
             found.push(format!("{method} {path}: {}", response.status));
         }
@@ -48,9 +47,9 @@ async fn no_listener_serves_the_routes_of_another() {
     let node = Node::start().await;
     let none: [String; 0] = [];
     for (base, others) in [
-        (node.public(), [STAFF.as_slice(), OPS.as_slice()].concat()),
-        (node.staff(), [&PUBLIC[..2], OPS.as_slice()].concat()),
-        (node.ops(), [PUBLIC.as_slice(), STAFF.as_slice()].concat()),
+        (node.public_url(), [STAFF.as_slice(), OPS.as_slice()].concat()),
+        (node.staff_url(), [&PUBLIC_ROUTES[..2], OPS.as_slice()].concat()),
+        (node.ops_url(), [PUBLIC_ROUTES.as_slice(), STAFF.as_slice()].concat()),
     ] {
         assert_eq!(served_routes(&base, &others).await, none, "{base}");
     }
@@ -59,15 +58,15 @@ async fn no_listener_serves_the_routes_of_another() {
 #[tokio::test]
 async fn every_listener_serves_its_own_routes() {
     let node = Node::start().await;
-    assert_eq!(served_routes(&node.public(), &PUBLIC[..2]).await.len(), 2);
-    assert_eq!(served_routes(&node.staff(), &STAFF[..3]).await.len(), 3);
-    assert_eq!(served_routes(&node.ops(), &OPS).await.len(), OPS.len());
+    assert_eq!(served_routes(&node.public_url(), &PUBLIC_ROUTES[..2]).await.len(), 2);
+    assert_eq!(served_routes(&node.staff_url(), &STAFF[..3]).await.len(), 3);
+    assert_eq!(served_routes(&node.ops_url(), &OPS).await.len(), OPS.len());
 }
 
 #[tokio::test]
 async fn the_peer_listener_speaks_no_http() {
     let node = Node::start().await;
-    for (method, path) in PUBLIC.iter().chain(&STAFF).chain(&OPS) {
+    for (method, path) in PUBLIC_ROUTES.iter().chain(&STAFF).chain(&OPS) {
         // A node on the embedded store has no peer listener. In a cluster, that listener does not speak HTTP.
         let Ok(mut peer) = tokio::net::TcpStream::connect(&node.addresses().peer).await else { continue };
         let request = format!("{method} {path} HTTP/1.1\r\nhost: x\r\nx-padding: {}\r\n\r\n", "-".repeat(64));

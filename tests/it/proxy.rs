@@ -3,18 +3,17 @@
 
 use std::process::{Child, Command, Stdio};
 
-use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::ports::ReservedPort;
 use serde_json::{Value, json};
 
 use crate::support::agent::PASSWORD;
 use crate::support::http::{HttpRequest, http_request};
-use crate::support::node::{KEY, Plan};
+use crate::support::node::{API_KEY, NodePlan};
 use crate::support::wait::until;
 use crate::support::{Node, Socket};
 
 const PAGE: &str = include_str!("../../docs/runbook/proxy.md");
 
-/// A running nginx in front of a node.
 struct Nginx {
     process: Child,
     public: String,
@@ -28,7 +27,6 @@ impl Drop for Nginx {
     }
 }
 
-/// The nginx configuration block of the runbook page.
 fn documented_config() -> String {
     let (_, rest) = PAGE.split_once("```nginx\n").expect("the runbook must have an nginx code block");
     rest.split_once("```").expect("the code block must be closed").0.to_owned()
@@ -36,24 +34,24 @@ fn documented_config() -> String {
 
 /// Starts nginx in front of a node. If nginx is not installed, prints a warning that the test is skipped, and
 /// returns `None`.
-async fn nginx(node: &Node) -> Option<Nginx> {
+async fn start_nginx(node: &Node) -> Option<Nginx> {
     let program = ["/usr/sbin/nginx", "/usr/bin/nginx", "/usr/local/sbin/nginx"];
     let Some(program) = program.into_iter().find(|path| std::path::Path::new(path).exists()) else {
         eprintln!("\n!!! SKIPPED: needs nginx\n");
         return None;
     };
-    let ports = [Reserved::loopback(), Reserved::loopback()];
-    let [public, staff] = ports.each_ref().map(Reserved::address);
+    let ports = [ReservedPort::loopback(), ReservedPort::loopback()];
+    let [public, staff] = ports.each_ref().map(ReservedPort::address);
     let bare = |url: &str| url.trim_start_matches("http://").to_owned();
     let servers = documented_config()
         .replace("listen 8080;", &format!("listen {public};"))
         .replace("listen 8081;", &format!("listen {staff};"))
-        .replace("127.0.0.1:7080", &bare(&node.public()))
-        .replace("127.0.0.1:7081", &bare(&node.staff()));
+        .replace("127.0.0.1:7080", &bare(&node.public_url()))
+        .replace("127.0.0.1:7081", &bare(&node.staff_url()));
     let own = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
     let own = own.map(|name| format!("{name}_temp_path {name};")).concat();
     let text = format!("pid pid; events {{}} http {{ access_log off; {own}\n{servers} }}");
-    let folder = node.scratch();
+    let folder = node.scratch_dir();
     std::fs::write(folder.join("nginx.conf"), text).expect("cannot write the file");
     let log = std::fs::File::create(folder.join("nginx.log")).expect("a log");
     let mut command = Command::new(program);
@@ -63,13 +61,16 @@ async fn nginx(node: &Node) -> Option<Nginx> {
     let process = command.spawn().expect("nginx must start");
     let nginx = Nginx { process, public: format!("http://{public}"), staff: format!("http://{staff}") };
     until("nginx to respond", || async {
-        http_request("GET", &nginx.public).maybe().await.filter(|response| response.status == 200).map(drop)
+        http_request("GET", &nginx.public)
+            .try_send()
+            .await
+            .filter(|response| response.status == 200)
+            .map(drop)
     })
     .await;
     Some(nginx)
 }
 
-/// A base URL and a bearer token.
 struct Client {
     base: String,
     token: String,
@@ -81,31 +82,33 @@ impl Client {
     }
 }
 
-/// Creates a session through the proxy.
-async fn customer(nginx: &Nginx) -> (Client, String) {
+async fn create_session(nginx: &Nginx) -> (Client, String) {
     let url = format!("{}/v1/sessions", nginx.public);
-    let created =
-        http_request("POST", &url).json(&json!({"service": "support", "nick": "Cora"})).send().await.good();
+    let created = http_request("POST", &url)
+        .json(&json!({"service": "support", "nick": "Cora"}))
+        .send()
+        .await
+        .ok_json();
     let token = created["token"].as_str().expect("a token").to_owned();
     (Client { base: nginx.public.clone(), token }, created["session"].as_str().expect("a session").to_owned())
 }
 
 /// Polls an idle conversation with the maximum wait time.
 async fn long_poll(client: &Client, path: &str) {
-    assert!(client.request("GET", path).send().await.good().is_object());
+    assert!(client.request("GET", path).send().await.ok_json().is_object());
 }
 
 /// Sends messages over WebSocket and HTTP. Then reads the messages from a WebSocket, an SSE stream and the
 /// transcript.
-async fn talk(nginx: &Nginx, ann: &Client) {
-    let (cora, session) = customer(nginx).await;
+async fn check_transports(nginx: &Nginx, ann: &Client) {
+    let (cora, session) = create_session(nginx).await;
     let own = format!("/v1/sessions/{session}");
     let page = Socket::open(&format!("{}{own}/ws", nginx.public), &cora.token).await;
     let desk = Socket::open(&format!("{}/v1/agents/me/ws", nginx.staff), &ann.token).await;
     let mut page = page.expect("a socket");
     let mut desk = desk.expect("a socket");
     let events = format!("{own}/events?from=0");
-    let mut stream = cora.request("GET", &events).header("accept", "text/event-stream").open().await;
+    let mut stream = cora.request("GET", &events).header("accept", "text/event-stream").open_stream().await;
     assert!(desk.send(&json!({"op": "state", "state": "ready"})).await);
     let offered = |frame: &Value| {
         (frame["offer"]["session"] == session.as_str()).then(|| frame["offer"]["reservation"].clone())
@@ -116,46 +119,48 @@ async fn talk(nginx: &Nginx, ann: &Client) {
         let id = format!("m{n}");
         let text = format!("word {n}");
         assert!(page.send(&json!({"op": "send", "id": id, "text": text})).await);
-        page.ack(&id).await;
-        desk.message(&text).await;
+        page.wait_ack(&id).await;
+        desk.wait_message(&text).await;
         let large = json!({"id": format!("h{n}"), "text": "x".repeat(32_000)});
-        cora.request("POST", &format!("{own}/messages")).json(&large).send().await.good();
+        cora.request("POST", &format!("{own}/messages")).json(&large).send().await.ok_json();
     }
     let mut read = String::new();
     while !read.contains("word 19") {
-        read.push_str(&String::from_utf8_lossy(&stream.part().await));
+        read.push_str(&String::from_utf8_lossy(&stream.next_chunk().await));
     }
-    let transcript = cora.request("GET", &format!("{own}/transcript")).send().await.good();
+    let transcript = cora.request("GET", &format!("{own}/transcript")).send().await.ok_json();
     assert!(transcript["events"].as_array().is_some_and(|events| events.len() >= 40));
 }
 
 #[tokio::test]
 async fn a_9_mb_file_passes_through_nginx_on_both_listeners() {
     let node = Node::start().await;
-    let Some(nginx) = nginx(&node).await else { return };
-    let (cora, session) = customer(&nginx).await;
-    let integration = Client { base: nginx.staff.clone(), token: KEY.to_owned() };
+    let Some(nginx) = start_nginx(&node).await else { return };
+    let (cora, session) = create_session(&nginx).await;
+    let integration = Client { base: nginx.staff.clone(), token: API_KEY.to_owned() };
     let mut photo = b"\xff\xd8\xff\xe0".to_vec();
     photo.extend((0..9_000_000_u32).map(|at| (at % 251) as u8));
     for client in [cora, integration] {
         let files = format!("/v1/sessions/{session}/files");
-        let upload = client.request("POST", &format!("{files}?name=photo.jpg")).text_body(photo.clone());
-        let seq = upload.send().await.good()["seq"].clone();
-        let link = client.request("GET", &format!("{files}/{seq}")).send().await.good();
-        let (status, _, bytes) = client.request("GET", link["url"].as_str().expect("a path")).raw().await;
+        let upload = client.request("POST", &format!("{files}?name=photo.jpg")).body(photo.clone());
+        let seq = upload.send().await.ok_json()["seq"].clone();
+        let link = client.request("GET", &format!("{files}/{seq}")).send().await.ok_json();
+        let (status, _, bytes) =
+            client.request("GET", link["url"].as_str().expect("a path")).send_raw().await;
         assert!(status == 200 && bytes == photo, "{status}, {} bytes", bytes.len());
     }
 }
 
 #[tokio::test]
 async fn clients_work_behind_nginx() {
-    let node = Plan::new().set("HOLDFAST_LISTEN__PROXIES", "127.0.0.1").start().await;
-    let Some(nginx) = nginx(&node).await else { return };
+    let node = NodePlan::new().env("HOLDFAST_LISTEN__PROXIES", "127.0.0.1").start().await;
+    let Some(nginx) = start_nginx(&node).await else { return };
     let body = json!({"agent": "ann", "password": PASSWORD, "device": "desk"});
-    let signed = http_request("POST", &format!("{}/v1/sign-in", nginx.staff)).json(&body).send().await.good();
+    let signed =
+        http_request("POST", &format!("{}/v1/sign-in", nginx.staff)).json(&body).send().await.ok_json();
     let ann = Client { base: nginx.staff.clone(), token: signed["token"].as_str().expect("a token").into() };
-    let (sam, silent) = customer(&nginx).await;
-    let seq = sam.request("GET", &format!("/v1/sessions/{silent}")).send().await.good()["seq"].clone();
+    let (sam, silent) = create_session(&nginx).await;
+    let seq = sam.request("GET", &format!("/v1/sessions/{silent}")).send().await.ok_json()["seq"].clone();
     let poll = format!("/v1/sessions/{silent}/events?from={seq}&wait=60");
-    tokio::join!(long_poll(&sam, &poll), talk(&nginx, &ann));
+    tokio::join!(long_poll(&sam, &poll), check_transports(&nginx, &ann));
 }

@@ -4,8 +4,7 @@ use holdfast_api::acts::ACTS;
 
 use super::tree::{File, Tree, expect_none};
 
-/// Acts that only the server requests.
-const INTERNAL: [&str; 7] = [
+const SERVER_ONLY_ACTS: [&str; 7] = [
     "Answer",
     "Assign",
     "AttachmentFailed",
@@ -38,12 +37,14 @@ fn check(tree: &Tree) -> Vec<String> {
     let is_api = |file: &&File| {
         file.path.starts_with("crates/api-types/src/") || file.path.starts_with("crates/api/src/")
     };
-    let api: Vec<_> = tree.ending(".rs").filter(is_api).filter(|file| !file.is_test()).collect();
-    let tests: Vec<_> =
-        tree.ending(".rs").filter(|file| file.path.starts_with("crates/domain/src/session/tests/")).collect();
+    let api: Vec<_> = tree.with_suffix(".rs").filter(is_api).filter(|file| !file.is_test()).collect();
+    let tests: Vec<_> = tree
+        .with_suffix(".rs")
+        .filter(|file| file.path.starts_with("crates/domain/src/session/tests/"))
+        .collect();
     let mut findings = Vec::new();
     for variant in variants(tree) {
-        if !INTERNAL.contains(&variant) && !api.iter().any(|file| mentions(file, variant)) {
+        if !SERVER_ONLY_ACTS.contains(&variant) && !api.iter().any(|file| mentions(file, variant)) {
             findings.push(format!(
                 "Act::{variant}: add it to ACTS in crates/api/src/acts, or list it as INTERNAL"
             ));
@@ -65,10 +66,10 @@ fn every_act_is_reachable_and_tested() {
 fn an_act_without_a_route_or_a_test_is_found() {
     let declaration = (DECLARATION, "pub enum Act {\n    #[peer(1)]\n    Flag { reason: String },\n}\n");
     let others = ("crates/api-types/src/acts.rs", "BotAct::Flag; Act::Flagged");
-    assert_eq!(check(&Tree::of(&[declaration, others])).len(), 2);
+    assert_eq!(check(&Tree::from_files(&[declaration, others])).len(), 2);
     let route = ("crates/api-types/src/acts.rs", "Ok(Act::Flag {");
     let test = ("crates/domain/src/session/tests/a.rs", "Act::Flag");
-    expect_none(&check(&Tree::of(&[declaration, route, test])));
+    expect_none(&check(&Tree::from_files(&[declaration, route, test])));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::tree::{File, LAYERS, Tree, expect_none};
 
 /// The modules of a crate. Each may use those before it, and the crate's dependencies.
-const ORDER: [(&str, &str); 5] = [
+const MODULE_ORDER: [(&str, &str); 5] = [
     ("crates/base/src/", "codec limits types"),
     ("crates/config/src/", "center flow"),
     ("crates/domain/src/", "contact session agent stored samples"),
@@ -15,7 +15,7 @@ const ORDER: [(&str, &str); 5] = [
 ];
 
 /// Folders that may use only these modules.
-const NARROW: [(&str, &str); 5] = [
+const RESTRICTED_FOLDERS: [(&str, &str); 5] = [
     ("crates/base/src/types/", "types codec"),
     ("crates/text/src/masking/", "masking"),
     ("crates/domain/src/contact/", "contact codec types center"),
@@ -25,8 +25,8 @@ const NARROW: [(&str, &str); 5] = [
 ];
 
 /// The order of the file's crate, and its top-level module.
-fn module(file: &File) -> Option<(&'static str, &str)> {
-    let (folder, order) = ORDER.iter().find(|(folder, _)| file.path.starts_with(folder))?;
+fn order_and_module(file: &File) -> Option<(&'static str, &str)> {
+    let (folder, order) = MODULE_ORDER.iter().find(|(folder, _)| file.path.starts_with(folder))?;
     let name = file.path[folder.len()..].split(['/', '.']).next()?;
     (!["lib", "main"].contains(&name)).then_some((order, name))
 }
@@ -49,7 +49,7 @@ fn modules_used<'a>(line: &'a str, name: &'a str) -> impl Iterator<Item = &'a st
 }
 
 /// The top-level modules that a line names by climbing to the crate's root with `super::`.
-fn modules_above<'a>(file: &File, line: &'a str) -> Vec<&'a str> {
+fn modules_via_super<'a>(file: &File, line: &'a str) -> Vec<&'a str> {
     let path = file.path.split_once("src/").map_or("", |(_, path)| path);
     let depth = path.trim_end_matches("/mod.rs").split('/').count();
     let to_root = "super::".repeat(depth);
@@ -59,13 +59,13 @@ fn modules_above<'a>(file: &File, line: &'a str) -> Vec<&'a str> {
 
 /// The modules in a line that its file may not use.
 fn denied_modules<'a>(file: &File, line: &'a str, layers: &'a [String]) -> Vec<&'a str> {
-    let local = modules_used(line, "crate").chain(modules_above(file, line));
-    if let Some((_, modules)) = NARROW.iter().find(|(path, _)| file.path.starts_with(path)) {
+    let local = modules_used(line, "crate").chain(modules_via_super(file, line));
+    if let Some((_, modules)) = RESTRICTED_FOLDERS.iter().find(|(path, _)| file.path.starts_with(path)) {
         let used = local.chain(layers.iter().flat_map(|layer| modules_used(line, layer)));
         return used.filter(|used| position(modules, used).is_none()).collect();
     }
     // The manifests decide which other crates it may use.
-    let Some((order, own)) = module(file) else { return Vec::new() };
+    let Some((order, own)) = order_and_module(file) else { return Vec::new() };
     // A name that the crate's root exports has no position, and could come from any module.
     let is_denied = |used: &str| position(order, used).is_none_or(|at| Some(at) > position(order, own));
     local.filter(|used| *used != "tests" && is_denied(used)).collect()
@@ -76,9 +76,9 @@ fn check(tree: &Tree) -> Vec<String> {
     let layers: Vec<_> =
         LAYERS[1..].iter().map(|name| format!("holdfast_{}", name.replace('-', "_"))).collect();
     let mut findings = Vec::new();
-    for file in tree.server() {
+    for file in tree.server_files() {
         // A file's tests are at its end, and may use everything.
-        for (at, line) in file.code().take_while(|(_, line)| *line != "mod tests {") {
+        for (at, line) in file.code_lines().take_while(|(_, line)| *line != "mod tests {") {
             let denied = denied_modules(file, line, &layers).into_iter();
             findings.extend(denied.map(|used| format!("{}:{at}: it may not use {used:?}", file.path)));
         }
@@ -106,7 +106,7 @@ fn may_depend(name: &str, dependency: &str) -> bool {
 
 fn check_manifests(tree: &Tree) -> Vec<String> {
     let mut findings = Vec::new();
-    for file in tree.ending("/Cargo.toml") {
+    for file in tree.with_suffix("/Cargo.toml") {
         let Some((name, _)) = file.path.strip_prefix("crates/").and_then(|path| path.split_once('/')) else {
             continue;
         };
@@ -122,11 +122,11 @@ fn check_manifests(tree: &Tree) -> Vec<String> {
 #[test]
 fn the_import_rules_name_existing_folders() {
     let tree = Tree::repository();
-    for (folder, order) in ORDER {
-        expect_none(&tree.unmatched(order.split(' ').map(|module| format!("{folder}{module}"))));
+    for (folder, order) in MODULE_ORDER {
+        expect_none(&tree.unmatched_paths(order.split(' ').map(|module| format!("{folder}{module}"))));
     }
-    expect_none(&tree.unmatched(NARROW.map(|(path, _)| path)));
-    expect_none(&tree.unmatched(LAYERS.map(|name| format!("crates/{name}/src/"))));
+    expect_none(&tree.unmatched_paths(RESTRICTED_FOLDERS.map(|(path, _)| path)));
+    expect_none(&tree.unmatched_paths(LAYERS.map(|name| format!("crates/{name}/src/"))));
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn imports_point_down() {
 
 #[test]
 fn every_module_has_a_position() {
-    let modules = Tree::repository().server().filter_map(module);
+    let modules = Tree::repository().server_files().filter_map(order_and_module);
     let missing = modules.filter(|(order, name)| position(order, name).is_none());
     expect_none(&missing.map(|(_, name)| format!("add {name} to ORDER")).collect::<Vec<_>>());
 }
@@ -164,7 +164,7 @@ fn an_upward_import_is_found() {
         ("crates/config/Cargo.toml", "[dependencies]\ntokio = { workspace = true }\n"),
     ];
     for file in bad {
-        let tree = Tree::of(&[file]);
+        let tree = Tree::from_files(&[file]);
         assert_eq!(check(&tree).len() + check_manifests(&tree).len(), 1, "{}", file.0);
     }
     let good = [
@@ -178,5 +178,5 @@ fn an_upward_import_is_found() {
         ("crates/api/src/policy/files/a.rs", "use super::super::{live, routes};\n"),
         ("crates/domain/src/session/tests.rs", "use crate::stored::X;\n"),
     ];
-    expect_none(&check(&Tree::of(&good)));
+    expect_none(&check(&Tree::from_files(&good)));
 }

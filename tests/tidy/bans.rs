@@ -3,7 +3,7 @@
 use super::tree::{File, Tree, expect_none};
 
 /// The modules whose results depend only on their input.
-const PURE: [&str; 7] = [
+const PURE_MODULES: [&str; 7] = [
     "crates/api/src/policy/rules/",
     "crates/domain/src/session/",
     "crates/domain/src/agent/",
@@ -13,9 +13,9 @@ const PURE: [&str; 7] = [
     "crates/store/src/journal/",
 ];
 
-/// Names that the `PURE` modules must not use. Each name indicates I/O, a clock, randomness or a collection
+/// Names that the `PURE_MODULES` modules must not use. Each name indicates I/O, a clock, randomness or a collection
 /// with a random iteration order.
-const IMPURE: [&str; 13] = [
+const IMPURE_NAMES: [&str; 13] = [
     "HashMap",
     "HashSet",
     "tokio",
@@ -32,7 +32,7 @@ const IMPURE: [&str; 13] = [
 ];
 
 /// Each restricted library, with the paths of the modules that may use it.
-const OWNED: [(&str, &[&str]); 7] = [
+const RESTRICTED_LIBRARIES: [(&str, &[&str]); 7] = [
     // No server module may use `aead` directly. Use `holdfast_encryption::cipher` instead.
     ("aead::", &[]),
     ("hyper::", &["src/listeners/"]),
@@ -51,7 +51,6 @@ const OWNED: [(&str, &[&str]); 7] = [
     ("figment::", &["src/settings/"]),
 ];
 
-/// Whether `line` contains `word` as a whole word. For example, `Instant` does not match `Instantly`.
 fn contains_word(line: &str, word: &str) -> bool {
     let part = |c: char| c.is_ascii_alphanumeric() || c == '_';
     line.match_indices(word).any(|(at, _)| {
@@ -62,11 +61,11 @@ fn contains_word(line: &str, word: &str) -> bool {
 }
 
 fn banned(file: &File, line: &str) -> Option<&'static str> {
-    let pure = PURE.iter().any(|module| file.path.starts_with(module));
-    let impure = IMPURE.iter().find(|word| pure && contains_word(line, word)).copied();
+    let pure = PURE_MODULES.iter().any(|module| file.path.starts_with(module));
+    let impure = IMPURE_NAMES.iter().find(|word| pure && contains_word(line, word)).copied();
     let elsewhere = |homes: &[&str]| !homes.iter().any(|home| file.path.starts_with(home));
     impure.or_else(|| {
-        OWNED
+        RESTRICTED_LIBRARIES
             .iter()
             .find(|(word, homes)| elsewhere(homes) && contains_word(line, word))
             .map(|(word, _)| *word)
@@ -75,8 +74,8 @@ fn banned(file: &File, line: &str) -> Option<&'static str> {
 
 fn check(tree: &Tree) -> Vec<String> {
     let mut findings = Vec::new();
-    for file in tree.server() {
-        for (at, line) in file.code() {
+    for file in tree.server_files() {
+        for (at, line) in file.code_lines() {
             if let Some(word) = banned(file, line) {
                 findings.push(format!("{}:{at}: `{word}` is not allowed in this module", file.path));
             }
@@ -100,21 +99,23 @@ fn a_banned_word_is_found() {
         ("crates/api/src/a.rs", "fn f(db: &redb::Database) {}\n"),
     ];
     for file in bad {
-        assert_eq!(check(&Tree::of(&[file])).len(), 1, "{}", file.0);
+        assert_eq!(check(&Tree::from_files(&[file])).len(), 1, "{}", file.0);
     }
     let good = [
         ("crates/domain/src/session/a.rs", "// a HashMap would have no order\nfn answers_instantly() {}\n"),
         ("crates/domain/src/session/tests/a.rs", "use std::collections::HashMap;\n"),
         ("crates/store/src/rows/embedded/a.rs", "use redb::Database;\n"),
     ];
-    expect_none(&check(&Tree::of(&good)));
+    expect_none(&check(&Tree::from_files(&good)));
 }
 
 #[test]
 fn every_folder_in_the_list_of_pure_modules_exists() {
-    expect_none(&Tree::repository().unmatched(PURE));
+    expect_none(&Tree::repository().unmatched_paths(PURE_MODULES));
     assert_eq!(
-        Tree::of(&[("moved/src/session/a.rs", "")]).unmatched(["crates/domain/src/session/"]).len(),
+        Tree::from_files(&[("moved/src/session/a.rs", "")])
+            .unmatched_paths(["crates/domain/src/session/"])
+            .len(),
         1
     );
 }

@@ -3,7 +3,6 @@
 
 use super::tree::{Tree, expect_none};
 
-/// Whether the file is a crate root.
 fn is_crate_root(path: &str) -> bool {
     let has_root_name = ["lib.rs", "main.rs", "api/build.rs", "cassandra/build.rs"]
         .iter()
@@ -18,7 +17,7 @@ fn is_crate_root(path: &str) -> bool {
 }
 
 /// Returns the possible parent files of the module at `path`, and the module's name.
-fn parents(path: &str) -> (Vec<String>, String) {
+fn parent_files(path: &str) -> (Vec<String>, String) {
     let (folder, file) = path.rsplit_once('/').unwrap_or(("", path));
     let stem = file.strip_suffix(".rs").unwrap_or(file);
     let (folder, name) = match (stem, folder.rsplit_once('/')) {
@@ -39,8 +38,8 @@ fn declares(text: &str, name: &str) -> bool {
 
 fn check(tree: &Tree) -> Vec<String> {
     let mut findings = Vec::new();
-    for file in tree.ending(".rs").filter(|file| !is_crate_root(&file.path)) {
-        let (parents, name) = parents(&file.path);
+    for file in tree.with_suffix(".rs").filter(|file| !is_crate_root(&file.path)) {
+        let (parents, name) = parent_files(&file.path);
         let mut above = tree.0.iter().filter(|other| parents.contains(&other.path));
         if !above.any(|parent| declares(&parent.text, &name)) {
             findings.push(format!("{}: no `mod {name};` declares this file", file.path));
@@ -49,12 +48,11 @@ fn check(tree: &Tree) -> Vec<String> {
     findings
 }
 
-/// The metric handles that are not used outside the metrics module.
-fn uncounted(tree: &Tree) -> Vec<String> {
-    let sources = tree.ending(".rs").filter(|file| !file.is_test());
+fn unused_metrics(tree: &Tree) -> Vec<String> {
+    let sources = tree.with_suffix(".rs").filter(|file| !file.is_test());
     let (metrics, others): (Vec<_>, Vec<_>) =
         sources.partition(|file| file.path.starts_with("crates/metrics/src/"));
-    let handles = metrics.iter().flat_map(|file| file.code().map(|(_, line)| line.trim()));
+    let handles = metrics.iter().flat_map(|file| file.code_lines().map(|(_, line)| line.trim()));
     let handles = handles.filter_map(|line| line.strip_prefix("pub ")?.strip_suffix(',')?.split_once(": "));
     let handles = handles
         .filter(|(_, kind)| ["Int", "Counter", "Histogram"].iter().any(|begin| kind.starts_with(begin)));
@@ -67,18 +65,18 @@ fn uncounted(tree: &Tree) -> Vec<String> {
 
 #[test]
 fn every_metric_is_updated_somewhere() {
-    expect_none(&Tree::repository().unmatched(["crates/metrics/src/"]));
-    expect_none(&uncounted(Tree::repository()));
+    expect_none(&Tree::repository().unmatched_paths(["crates/metrics/src/"]));
+    expect_none(&unused_metrics(Tree::repository()));
 }
 
 #[test]
 fn a_metric_that_nothing_updates_is_found() {
     let held = "pub struct Shard {\n    /// One.\n    pub looks: IntCounter,\n    pub depth: IntGauge,\n}\n";
-    let tree = Tree::of(&[
+    let tree = Tree::from_files(&[
         ("crates/metrics/src/held.rs", held),
         ("src/shard/a.rs", "metrics::shard().looks.inc();\n"),
     ]);
-    assert_eq!(uncounted(&tree), ["crates/metrics/src: nothing updates depth"]);
+    assert_eq!(unused_metrics(&tree), ["crates/metrics/src: nothing updates depth"]);
 }
 
 #[test]
@@ -88,7 +86,7 @@ fn every_file_is_compiled() {
 
 #[test]
 fn a_dead_file_is_found() {
-    let tree = Tree::of(&[
+    let tree = Tree::from_files(&[
         ("src/lib.rs", "pub mod a;\n#[cfg(test)]\nmod b;\n// mod dead;\n"),
         ("src/a/mod.rs", "mod inner;\n"),
         ("src/a/inner.rs", ""),

@@ -21,7 +21,7 @@ fn unexplained(file: &File) -> Vec<String> {
 }
 
 fn check(tree: &Tree) -> Vec<String> {
-    tree.ending("Cargo.toml").flat_map(unexplained).collect()
+    tree.with_suffix("Cargo.toml").flat_map(unexplained).collect()
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn every_dependency_has_a_reason() {
 #[test]
 fn an_unexplained_dependency_is_found() {
     let text = "[package]\nname = \"x\"\n\n[dependencies]\n# Because.\na = \"1\"\nb = \"1\"\n\n[dev-dependencies]\nc = \"1\"\nd.workspace = true\n";
-    let found = check(&Tree::of(&[("Cargo.toml", text)]));
+    let found = check(&Tree::from_files(&[("Cargo.toml", text)]));
     assert_eq!(
         found,
         ["Cargo.toml:7: say above b what it is for", "Cargo.toml:10: say above c what it is for"]

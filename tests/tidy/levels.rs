@@ -9,15 +9,15 @@ use holdfast_config::center::{self, TableInfo};
 use holdfast_store::rows::Table;
 use regex::Regex;
 
-use super::documents::generated::current;
+use super::documents::generated::assert_up_to_date;
 use super::tree::{Tree, expect_none};
 
 /// The level of the latest release. It equals `FLOOR`, except between a release and the opening of the next level.
-const RELEASED: u32 = 6;
+const RELEASED_LEVEL: u32 = 6;
 
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
 /// a type, or a type and a field number.
-const EXEMPT: &[(&str, &str)] = &[
+const EXEMPT_DECLARATIONS: &[(&str, &str)] = &[
     ("Link 9", "release 0.6.0 ignores it"),
     ("Head 140", "release 0.6.0 ignores it"),
     ("TagPriority", "only a field of level 7 holds it"),
@@ -28,7 +28,7 @@ const EXEMPT: &[(&str, &str)] = &[
 ];
 
 /// The files that read what was stored at a lower level.
-const MIGRATION: [&str; 3] = [
+const MIGRATION_FILES: [&str; 3] = [
     "crates/config-store/src/upgrade.rs",
     "crates/statistics/src/aggregate/settings.rs",
     "src/cli/admin/store/restore.rs",
@@ -40,7 +40,7 @@ struct Inventory(BTreeMap<String, Vec<String>>);
 
 impl Inventory {
     fn add(&mut self, owner: &str, member: &str, level: u32) {
-        if level <= RELEASED {
+        if level <= RELEASED_LEVEL {
             self.0.entry(owner.to_owned()).or_default().push(member.to_owned());
         }
     }
@@ -50,7 +50,7 @@ impl Inventory {
             table.variants.iter().map(|variant| (format!("{path}/{}", variant.name), &variant.keys));
         for (path, keys) in variants.chain([(path.to_owned(), &table.keys)]) {
             for key in keys {
-                self.add(&path, key.name, key.level);
+                self.add(&path, key.name, key.storage_level);
                 if let Some(nested) = key.shape.table() {
                     self.add_keys(&format!("{path}.{}", key.name), nested);
                 }
@@ -59,7 +59,7 @@ impl Inventory {
     }
 
     /// The numbered fields and variants of stored types.
-    fn of_sources(tree: &Tree) -> Self {
+    fn from_sources(tree: &Tree) -> Self {
         let pattern = |text| Regex::new(text).expect("a valid pattern");
         let item = pattern(r"^\s*(?:pub\S* )?(?:struct|enum) (\w+)");
         let member = pattern(r"#\[(?:store|row)\((\d+)(?:[^\]]*level = (\d+))?");
@@ -69,7 +69,9 @@ impl Inventory {
         let mut outer = (String::new(), 0);
         let is_relevant =
             |line: &&str| ["struct ", "enum ", "#[store(", "#[row("].iter().any(|word| line.contains(word));
-        for line in tree.shipped().flat_map(|file| file.code()).map(|(_, line)| line).filter(is_relevant) {
+        for line in
+            tree.shipped_files().flat_map(|file| file.code_lines()).map(|(_, line)| line).filter(is_relevant)
+        {
             if let Some(found) = item.captures(line) {
                 (owner, outer) = (found[1].to_owned(), (String::new(), 0));
             }
@@ -109,28 +111,30 @@ impl Inventory {
 #[test]
 fn a_released_level_gains_nothing() {
     let tree = Tree::repository();
-    let path = format!("tests/golden/level_{RELEASED}.txt");
-    let mut inventory = Inventory::of_sources(tree);
+    let path = format!("tests/golden/level_{RELEASED_LEVEL}.txt");
+    let mut inventory = Inventory::from_sources(tree);
     inventory.add_keys("center", &center::keys());
     for table in Table::ALL {
         inventory.add("tables", &format!("{table:?}"), 0);
     }
     // Blessing creates the file of a new release, and never rewrites one.
     let Some(frozen) = tree.0.iter().find(|file| file.path == path) else {
-        return current(&path, &inventory.text());
+        return assert_up_to_date(&path, &inventory.text());
     };
     let mut added = inventory.additions(&frozen.text);
     added.retain(|name| {
-        !EXEMPT.iter().any(|(exempt, _)| format!("{name} ").starts_with(&format!("{exempt} ")))
+        !EXEMPT_DECLARATIONS.iter().any(|(exempt, _)| format!("{name} ").starts_with(&format!("{exempt} ")))
     });
-    let advice = format!("is not in level {RELEASED}; see docs/development/recipes.md#compatibility");
+    let advice = format!("is not in level {RELEASED_LEVEL}; see docs/development/recipes.md#compatibility");
     expect_none(&added.iter().map(|name| format!("`{name}` {advice}")).collect::<Vec<_>>());
 }
 
 #[test]
 fn additions_to_a_released_level_are_found() {
     let released = "enum Event {\n    #[store(1)]\n    Sent { #[store(7)] text: String },\n";
-    let with = |more: &str| Inventory::of_sources(&Tree::of(&[("src/a.rs", &format!("{released}{more}"))]));
+    let with = |more: &str| {
+        Inventory::from_sources(&Tree::from_files(&[("src/a.rs", &format!("{released}{more}"))]))
+    };
     let additions = |more| with(more).additions(&with("").text());
     assert_eq!(additions("    #[store(2, level = 4)]\n    Seen,"), ["Event 2"]);
     assert_eq!(additions("        #[store(8)] by: Option<String>,"), ["Event 1.8"]);
@@ -153,8 +157,8 @@ fn obsolete_levels(tree: &Tree) -> Vec<String> {
         gate.captures_iter(line).any(|found| found[1].parse().is_ok_and(|level| (1..=FLOOR).contains(&level)))
     };
     let mut findings = Vec::new();
-    for file in tree.shipped().filter(|file| !MIGRATION.contains(&file.path.as_str())) {
-        let code = file.code().take_while(|(_, line)| *line != "mod tests {");
+    for file in tree.shipped_files().filter(|file| !MIGRATION_FILES.contains(&file.path.as_str())) {
+        let code = file.code_lines().take_while(|(_, line)| *line != "mod tests {");
         for (number, _) in code.filter(|(_, line)| is_obsolete(line)) {
             findings.push(format!("{}:{number}: every store has this level; delete the check", file.path));
         }
@@ -166,7 +170,10 @@ fn obsolete_levels(tree: &Tree) -> Vec<String> {
 fn a_release_runs_only_at_its_own_level_or_its_predecessors() {
     assert_eq!(FLOOR + 1, NEWEST, "raise both together");
     let tree = Tree::repository();
-    assert!(MIGRATION.iter().all(|path| tree.holds(path)), "MIGRATION names a file that does not exist");
+    assert!(
+        MIGRATION_FILES.iter().all(|path| tree.has_path(path)),
+        "MIGRATION names a file that does not exist"
+    );
     expect_none(&obsolete_levels(tree));
 }
 
@@ -180,7 +187,7 @@ fn obsolete_levels_are_found() {
         "if center.level < N {",
     ] {
         let found = |level: u32| {
-            obsolete_levels(&Tree::of(&[("src/a.rs", &form.replace('N', &level.to_string()))])).len()
+            obsolete_levels(&Tree::from_files(&[("src/a.rs", &form.replace('N', &level.to_string()))])).len()
         };
         assert_eq!([found(FLOOR), found(NEWEST)], [1, 0], "{form}");
     }

@@ -15,8 +15,7 @@ const MACROS: [&str; 8] = [
     "tracing::event!(",
 ];
 
-/// The text between a macro's parentheses.
-fn inside(text: &str) -> &str {
+fn macro_arguments(text: &str) -> &str {
     let mut depth = 1;
     let mut quoted = false;
     let mut escaped = false;
@@ -37,7 +36,7 @@ fn inside(text: &str) -> &str {
 }
 
 /// The names of the fields among a macro's arguments, up to its message.
-fn fields(arguments: &str) -> Vec<&str> {
+fn field_names(arguments: &str) -> Vec<&str> {
     let mut names = Vec::new();
     for part in arguments.split(',').map(str::trim).filter(|part| !part.starts_with("target:")) {
         if part.contains('"') && !part.contains('=') {
@@ -56,7 +55,7 @@ fn unknown(file: &File) -> Vec<String> {
     for (at, _) in file.text.match_indices("tracing::") {
         let Some(found) = MACROS.iter().find(|name| file.text[at..].starts_with(**name)) else { continue };
         let line = file.text[..at].matches('\n').count() + 1;
-        for name in fields(inside(&file.text[at + found.len()..])) {
+        for name in field_names(macro_arguments(&file.text[at + found.len()..])) {
             if !FIELDS.iter().any(|field| field.name == name) {
                 findings.push(format!("{}:{line}: the log field {name} is not in the table", file.path));
             }
@@ -66,7 +65,7 @@ fn unknown(file: &File) -> Vec<String> {
 }
 
 fn check(tree: &Tree) -> Vec<String> {
-    tree.shipped().flat_map(unknown).collect()
+    tree.shipped_files().flat_map(unknown).collect()
 }
 
 #[test]
@@ -77,7 +76,7 @@ fn log_fields_are_in_the_table() {
 #[test]
 fn an_unknown_log_field_is_found() {
     let text = "tracing::info!(session = %id, text, \"said\");\ntracing::warn!(\n    target: \"audit\",\n    %error,\n    secret = ?f(a, \")\"),\n    \"no, not = this\",\n);\n";
-    let found = check(&Tree::of(&[("src/a.rs", text)]));
+    let found = check(&Tree::from_files(&[("src/a.rs", text)]));
     assert_eq!(
         found,
         [

@@ -5,7 +5,7 @@ use super::tree::{File, Tree, expect_none};
 
 /// The banned phrases and their error messages. Each phrase is assembled from parts, so that this file passes
 /// the check.
-fn phrases() -> [(String, &'static str); 5] {
+fn banned_phrases() -> [(String, &'static str); 5] {
     let allow = "allow(";
     [
         (format!("#[{allow}"), "use #[expect(.., reason = \"..\")]"),
@@ -16,11 +16,10 @@ fn phrases() -> [(String, &'static str); 5] {
     ]
 }
 
-/// The maximum number of `expect` calls per thousand lines of server code.
-const EXPECTS_PER_THOUSAND: f64 = 1.5;
+const EXPECTS_PER_1000_LINES_MAX: f64 = 1.5;
 
 fn check(tree: &Tree) -> Vec<String> {
-    let phrases = phrases();
+    let phrases = banned_phrases();
     let find = |file: &File, line: &str, at: usize| {
         let found = phrases.iter().find(|(phrase, _)| line.contains(phrase.as_str()));
         found.map(|(phrase, why)| format!("{}:{}: `{phrase}`: {why}", file.path, at + 1))
@@ -35,10 +34,10 @@ fn check(tree: &Tree) -> Vec<String> {
 
 fn expects(tree: &Tree) -> Vec<String> {
     // The contract modules are test code, although they are outside the test folders.
-    let server = || tree.server().filter(|file| !file.path.contains("/contract/"));
+    let server = || tree.server_files().filter(|file| !file.path.contains("/contract/"));
     let lines: usize = server().map(|file| file.text.lines().count()).sum();
     let count: usize = server().map(|file| file.text.matches(".expect(\"").count()).sum();
-    let bound = EXPECTS_PER_THOUSAND * lines as f64 / 1000.0;
+    let bound = EXPECTS_PER_1000_LINES_MAX * lines as f64 / 1000.0;
     if count as f64 > bound.max(1.0) {
         return vec![format!("src: {count} `expect` calls in {lines} lines; the limit is {bound:.0}")];
     }
@@ -57,16 +56,16 @@ fn server_code_has_few_expect_calls() {
 
 #[test]
 fn each_banned_phrase_is_found() {
-    for (phrase, _) in phrases() {
+    for (phrase, _) in banned_phrases() {
         let text = format!("fine\nbefore {phrase} after\n");
-        assert_eq!(check(&Tree::of(&[("docs/a.md", &text)])).len(), 1, "{phrase}");
-        assert!(check(&Tree::of(&[("Cargo.lock", &text)])).is_empty());
+        assert_eq!(check(&Tree::from_files(&[("docs/a.md", &text)])).len(), 1, "{phrase}");
+        assert!(check(&Tree::from_files(&[("Cargo.lock", &text)])).is_empty());
     }
 }
 
 #[test]
 fn too_many_expect_calls_are_reported() {
     let text = "a.expect(\"b\");\n".repeat(2);
-    assert_eq!(expects(&Tree::of(&[("src/a.rs", &text)])).len(), 1);
-    assert!(expects(&Tree::of(&[("src/tests.rs", &text)])).is_empty());
+    assert_eq!(expects(&Tree::from_files(&[("src/a.rs", &text)])).len(), 1);
+    assert!(expects(&Tree::from_files(&[("src/tests.rs", &text)])).is_empty());
 }

@@ -10,11 +10,10 @@ use super::tree::{Tree, expect_none};
 
 /// What the compiler cannot reject: forging an identity, testing a role, and the router of the messaging
 /// channels.
-const BYPASSES: [&str; 5] =
+const POLICY_BYPASSES: [&str; 5] =
     ["Principal{by", "Principal::of", "Principal::in_units", ".roles.contains(&StaffRole", ".router()"];
 
-/// The code that handles the requests of staff.
-const HANDLERS: [&str; 5] = [
+const STAFF_HANDLER_PATHS: [&str; 5] = [
     "crates/api/src/routes/staff/",
     "crates/api/src/routes/admin/",
     "crates/api/src/acts/email",
@@ -44,7 +43,7 @@ fn the_manual_has_the_permission_table_of_the_policy() {
     let keys = with_each_role(Actor::Integration("crm".into()));
     let mut columns: Vec<_> =
         accounts.iter().chain(&keys).map(|who| Rights::new(&Center::default(), who)).collect();
-    columns.insert(1, Rights::at_least(&accounts[0]));
+    columns.insert(1, Rights::minimal(&accounts[0]));
     let text = concat!(include_str!("../../config/demo.toml"), "[privacy]\nteam_reading = true");
     let team = holdfast_config::center::parse(&[holdfast_config::center::Source { name: "team.toml", text }])
         .expect("valid");
@@ -57,15 +56,17 @@ fn the_manual_has_the_permission_table_of_the_policy() {
         let cells: Vec<_> = columns.iter().map(|rights| cell(*rights, *permission)).collect();
         table += &format!("| {text} | {} |\n", cells.join(" | "));
     }
-    let page = Tree::repository().ending("docs/reference/permissions.md").next().expect("the page");
+    let page = Tree::repository().with_suffix("docs/reference/permissions.md").next().expect("the page");
     assert!(page.text.contains(&format!("{table}\n")), "{} must have this table:\n{table}", page.path);
 }
 
 fn bypasses(tree: &Tree) -> Vec<String> {
     let mut findings = Vec::new();
-    for file in tree.server().filter(|file| HANDLERS.iter().any(|path| file.path.starts_with(path))) {
-        let code: String = file.code().flat_map(|(_, line)| line.split_whitespace()).collect();
-        let found = BYPASSES.iter().filter(|word| code.contains(**word));
+    for file in
+        tree.server_files().filter(|file| STAFF_HANDLER_PATHS.iter().any(|path| file.path.starts_with(path)))
+    {
+        let code: String = file.code_lines().flat_map(|(_, line)| line.split_whitespace()).collect();
+        let found = POLICY_BYPASSES.iter().filter(|word| code.contains(**word));
         findings
             .extend(found.map(|word| format!("{}: `{word}` belongs in crates/api/src/policy", file.path)));
     }
@@ -74,8 +75,8 @@ fn bypasses(tree: &Tree) -> Vec<String> {
 
 #[test]
 fn staff_handlers_do_not_bypass_the_policy() {
-    expect_none(&Tree::repository().unmatched(HANDLERS));
+    expect_none(&Tree::repository().unmatched_paths(STAFF_HANDLER_PATHS));
     expect_none(&bypasses(Tree::repository()));
     let forged = [("crates/api/src/routes/staff/a.rs", "let who = Principal {\n    by: Actor::System,\n")];
-    assert_eq!(bypasses(&Tree::of(&forged)).len(), 1);
+    assert_eq!(bypasses(&Tree::from_files(&forged)).len(), 1);
 }

@@ -39,7 +39,7 @@ pub const LAYERS: [&str; 19] = [
 ];
 
 /// Folders that are skipped, because they hold generated or downloaded files.
-const FOREIGN: [&str; 6] =
+const SKIPPED_FOLDERS: [&str; 6] =
     ["target", "node_modules", ".git", "holdfast-data", "holdfast-data-decisions", "holdfast-decisions"];
 
 static REPOSITORY: LazyLock<Tree> = LazyLock::new(|| {
@@ -54,7 +54,7 @@ fn collect(root: &Path, below: &str, files: &mut Vec<File>) {
         let name = entry.file_name().to_string_lossy().into_owned();
         let path = if below.is_empty() { name.clone() } else { format!("{below}/{name}") };
         let kind = entry.file_type().expect("the entry's file type");
-        if kind.is_dir() && !FOREIGN.contains(&name.as_str()) {
+        if kind.is_dir() && !SKIPPED_FOLDERS.contains(&name.as_str()) {
             collect(root, &path, files);
         } else if kind.is_file() && name != ".git" {
             let text = fs::read_to_string(root.join(&path)).unwrap_or_default();
@@ -69,58 +69,55 @@ impl Tree {
     }
 
     /// Builds a synthetic tree. Tests use it to check that a rule detects violations.
-    pub fn of(files: &[(&str, &str)]) -> Self {
+    pub fn from_files(files: &[(&str, &str)]) -> Self {
         let file = |(path, text): &(&str, &str)| File { path: (*path).into(), text: (*text).into() };
         Self(files.iter().map(file).collect())
     }
 
-    /// The files whose path ends with this suffix.
-    pub fn ending(&self, end: &'static str) -> impl Iterator<Item = &File> {
+    pub fn with_suffix(&self, end: &'static str) -> impl Iterator<Item = &File> {
         self.0.iter().filter(move |file| file.path.ends_with(end))
     }
 
     /// The Rust files of the server, without tests.
-    pub fn server(&self) -> impl Iterator<Item = &File> {
-        self.ending(".rs").filter(|file| file.is_server() && !file.is_test())
+    pub fn server_files(&self) -> impl Iterator<Item = &File> {
+        self.with_suffix(".rs").filter(|file| file.is_server() && !file.is_test())
     }
 
     /// The non-test Rust files of every crate that is part of the binary.
-    pub fn shipped(&self) -> impl Iterator<Item = &File> {
+    pub fn shipped_files(&self) -> impl Iterator<Item = &File> {
         let is_unpublished = |folder: &str| {
             let path = format!("{folder}Cargo.toml");
             self.0.iter().any(|file| file.path == path && file.text.contains("publish = false"))
         };
-        self.ending(".rs").filter(move |file| {
+        self.with_suffix(".rs").filter(move |file| {
             !file.is_test() && file.path.split_once("src/").is_some_and(|(folder, _)| !is_unpublished(folder))
         })
     }
 
     /// Returns a finding for each of `paths` that matches no server source file. Such a path is probably out
     /// of date, and a rule that uses it would silently check nothing.
-    pub fn unmatched(&self, paths: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
-        let is_matched = |path: &str| self.server().any(|file| file.path.starts_with(path));
+    pub fn unmatched_paths(&self, paths: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
+        let is_matched = |path: &str| self.server_files().any(|file| file.path.starts_with(path));
         let unmatched = paths.into_iter().filter(|path| !is_matched(path.as_ref()));
         unmatched
             .map(|path| format!("{}: a rule refers to this path, but no source file matches", path.as_ref()))
             .collect()
     }
 
-    /// Whether a file or folder with this path exists.
-    pub fn holds(&self, path: &str) -> bool {
+    pub fn has_path(&self, path: &str) -> bool {
         let folder = format!("{path}/");
         self.0.iter().any(|file| file.path == path || file.path.starts_with(&folder))
     }
 }
 
 impl File {
-    /// Whether the file's path marks it as test code.
     pub fn is_test(&self) -> bool {
         let name = self.path.rsplit('/').next().unwrap_or_default();
         self.path.starts_with("tests/") || self.path.contains("/tests/") || name.ends_with("tests.rs")
     }
 
     /// The line number and text of each line that is not a comment.
-    pub fn code(&self) -> impl Iterator<Item = (usize, &str)> {
+    pub fn code_lines(&self) -> impl Iterator<Item = (usize, &str)> {
         let lines = self.text.lines().enumerate().map(|(at, line)| (at + 1, line));
         lines.filter(|(_, line)| !line.trim_start().starts_with("//"))
     }
@@ -132,7 +129,6 @@ impl File {
     }
 }
 
-/// Asserts that there are no findings. The panic message has one line per finding.
 #[track_caller]
 pub fn expect_none(findings: &[String]) {
     assert!(findings.is_empty(), "\n{}\n", findings.join("\n"));

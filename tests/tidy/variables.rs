@@ -1,7 +1,7 @@
 //! Every `HOLDFAST_…` variable in the repository must be a setting or be listed in `OTHERS`.
 //! `holdfast config check` warns about any other variable.
 
-use holdfast::settings::{KEYS, OTHERS};
+use holdfast::settings::{KEYS, NON_SETTING_VARIABLES};
 
 use super::tree::{Tree, expect_none};
 
@@ -9,7 +9,7 @@ const PREFIX: &str = "HOLDFAST_";
 
 /// Files under these paths may contain unknown variable names: deliberate misspellings, or variables that
 /// Kubernetes injects.
-const EXEMPT: [&str; 7] = [
+const EXEMPT_PATHS: [&str; 7] = [
     "src/settings/",
     "tests/it/typed/config.rs",
     "tests/it/encryption/keys.rs",
@@ -19,7 +19,6 @@ const EXEMPT: [&str; 7] = [
     "web/",
 ];
 
-/// The variable names in a text.
 fn variable_names(text: &str) -> impl Iterator<Item = &str> {
     text.match_indices(PREFIX).map(|(at, _)| {
         let rest = &text[at..];
@@ -33,7 +32,7 @@ fn check(tree: &Tree) -> Vec<String> {
         let rest = &name[PREFIX.len()..];
         rest.is_empty()
             || name.ends_with('_')
-            || OTHERS.contains(&rest)
+            || NON_SETTING_VARIABLES.contains(&rest)
             || rest.ends_with("SECRET")
             || matches!(
                 rest,
@@ -41,7 +40,7 @@ fn check(tree: &Tree) -> Vec<String> {
             )
             || KEYS.iter().any(|key| key.variable() == name)
     };
-    let files = tree.0.iter().filter(|file| !EXEMPT.iter().any(|path| file.path.starts_with(path)));
+    let files = tree.0.iter().filter(|file| !EXEMPT_PATHS.iter().any(|path| file.path.starts_with(path)));
     let unknown = files.flat_map(|file| variable_names(&file.text).map(move |name| (file, name)));
     let unknown = unknown.filter(|(_, name)| !known(name));
     unknown
@@ -56,6 +55,6 @@ fn every_variable_is_known() {
 
 #[test]
 fn an_unknown_variable_is_found() {
-    let tree = Tree::of(&[("xtask/src/a.rs", "var(\"HOLDFAST_KEY\") var(\"HOLDFAST_STRANGE\")")]);
+    let tree = Tree::from_files(&[("xtask/src/a.rs", "var(\"HOLDFAST_KEY\") var(\"HOLDFAST_STRANGE\")")]);
     assert_eq!(check(&tree).len(), 1);
 }

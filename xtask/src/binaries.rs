@@ -8,14 +8,12 @@ use holdfast_testkit::step;
 /// dev-dependencies, so the tests reuse the libraries of a debug build instead of compiling them again.
 const WITH_TEST_FEATURES: &str = "--test=features";
 
-/// The Cargo profile of a build.
 #[derive(Clone, Copy)]
 pub enum Profile {
     Debug,
     Release,
 }
 
-/// Builds a binary with additional arguments for Cargo, and returns its absolute path.
 pub fn build(name: &str, profile: Profile, arguments: &[&str]) -> anyhow::Result<PathBuf> {
     let (option, folder) = match profile {
         Profile::Debug => (WITH_TEST_FEATURES, "debug"),
@@ -23,5 +21,5 @@ pub fn build(name: &str, profile: Profile, arguments: &[&str]) -> anyhow::Result
     };
     let mut cargo = step::cargo(&["build", "--bin", name, option]);
     step::run(&format!("build {name} (the first build takes several minutes)"), cargo.args(arguments))?;
-    Ok(std::path::absolute(step::target().join(folder).join(name))?)
+    Ok(std::path::absolute(step::target_dir().join(folder).join(name))?)
 }

@@ -3,7 +3,9 @@
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::cql::Consistency;
-use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Cut, Settings, Version, ensure, external};
+use holdfast_testkit::cassandra::{
+    Cluster, ClusterLayout, Cut, Settings, Version, ensure_installed, external,
+};
 use holdfast_testkit::process::State;
 use holdfast_testkit::wait::now;
 
@@ -86,10 +88,10 @@ struct Nodes {
 }
 
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let layout = ClusterLayout { first: args.first };
+    let layout = ClusterLayout { first_octet: args.first };
     let found = |nodes: &[u8]| -> anyhow::Result<Cluster> {
         let cluster = Cluster::find(layout)?;
-        cluster.check(nodes)?;
+        cluster.require_nodes(nodes)?;
         Ok(cluster)
     };
     let each = |nodes: &Nodes, act: fn(&Cluster, u8) -> anyhow::Result<()>| {
@@ -99,7 +101,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     match &args.what {
         What::Up { settings, fresh } => up(layout, settings, *fresh),
         What::Jars => {
-            println!("{}", ensure(Version::V5_0)?.1.display());
+            println!("{}", ensure_installed(Version::V5_0)?.1.display());
             Ok(())
         }
         What::Down { erase } => down(layout, *erase),
@@ -109,7 +111,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Resume(nodes) => each(nodes, Cluster::resume),
         What::Heal(nodes) => each(nodes, Cluster::heal),
         What::Restart(nodes) => {
-            let took = found(&nodes.nodes)?.restart(&nodes.nodes)?;
+            let took = found(&nodes.nodes)?.start_and_wait(&nodes.nodes)?;
             eprintln!("    ready after {:.1} s", took.as_secs_f64());
             Ok(())
         }
@@ -122,23 +124,23 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 fn up(layout: ClusterLayout, settings: &Settings, fresh: bool) -> anyhow::Result<()> {
-    if let Some(points) = external::named() {
-        eprintln!("--- using the existing cluster in {}", external::VARIABLE);
+    if let Some(points) = external::contact_points() {
+        eprintln!("--- using the existing cluster in {}", external::CONTACT_POINTS_VARIABLE);
         external::check(&points)?;
-        println!("{}={points}", external::VARIABLE);
+        println!("{}={points}", external::CONTACT_POINTS_VARIABLE);
         return Ok(());
     }
     let began = now();
     eprintln!(
         "--- start {} server(s) of Apache Cassandra {}; logs: {}/node-*/out.log",
         settings.nodes,
-        settings.version.patch(),
+        settings.version.patch_release(),
         layout.folder().display()
     );
     let cluster = Cluster::up(layout, settings.clone(), fresh)?;
     eprintln!("    ready after {:.1} s: all nodes reach each other", began.elapsed().as_secs_f64());
     // Print the contact points last, so that scripts can find them.
-    for (name, value) in cluster.variables()? {
+    for (name, value) in cluster.env_vars()? {
         println!("{name}={value}");
     }
     Ok(())
@@ -167,9 +169,13 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
             State::Gone => "is not running".to_owned(),
         };
         let cut = if cluster.is_cut(node) { ", partitioned" } else { "" };
-        let about = server.about().filter(|_| server.state() != State::Gone);
+        let about = server.pid_and_memory().filter(|_| server.state() != State::Gone);
         let about = about.map_or(String::new(), |(pid, memory)| format!(", pid {pid}, {memory} MiB"));
-        println!("node {node} {} {state}{cut}{about}, {}", cluster.layout.cql(node), server.log().display());
+        println!(
+            "node {node} {} {state}{cut}{about}, {}",
+            cluster.layout.cql(node),
+            server.log_path().display()
+        );
     }
     Ok(())
 }

@@ -15,7 +15,7 @@ use crate::binaries::{self, Profile};
 use crate::providers;
 
 /// The local cluster's name. It determines the names of the cluster's keyspace and directory.
-const NAME: &str = "cluster";
+const CLUSTER_NAME: &str = "cluster";
 
 /// Manage a Holdfast cluster on this machine, and inject faults.
 #[derive(Debug, clap::Args)]
@@ -81,12 +81,12 @@ struct Up {
     #[arg(long, value_name = "FILE")]
     center: Option<PathBuf>,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
 /// Selects the binary that the nodes run.
 #[derive(Debug, Clone, clap::Args)]
-pub struct Program {
+pub struct BinaryChoice {
     /// Use this binary instead of building Holdfast
     #[arg(long, value_name = "FILE", env = "HOLDFAST_BINARY")]
     binary: Option<PathBuf>,
@@ -95,12 +95,12 @@ pub struct Program {
     debug: bool,
 }
 
-impl Program {
+impl BinaryChoice {
     /// The debug build, which tests use.
     pub const DEBUG: Self = Self { binary: None, debug: true };
 
     /// Returns the path given with `--binary`. Without that option, builds Holdfast.
-    pub fn get(&self) -> anyhow::Result<PathBuf> {
+    pub fn path(&self) -> anyhow::Result<PathBuf> {
         if let Some(binary) = &self.binary {
             ensure!(binary.is_file(), "{} is not an executable", binary.display());
             return Ok(std::path::absolute(binary)?);
@@ -110,7 +110,7 @@ impl Program {
 
     /// Returns the path of the provider simulator. With `--binary`, the simulator must be in the same
     /// directory as that file. Otherwise, this function builds the simulator.
-    pub fn simulator(&self) -> anyhow::Result<PathBuf> {
+    pub fn simulator_path(&self) -> anyhow::Result<PathBuf> {
         match &self.binary {
             Some(binary) => Ok(std::path::absolute(binary)?.with_file_name(providers::BINARY)),
             None => providers::build(self.profile()),
@@ -139,7 +139,7 @@ struct Nodes {
 }
 
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let found = || Cluster::find(&Plan::home());
+    let found = || Cluster::find(&Plan::default_folder());
     let each = |nodes: &Nodes, act: fn(node::Node<'_>) -> anyhow::Result<()>| {
         let cluster = found()?;
         nodes.nodes.iter().try_for_each(|number| act(cluster.node(*number)?))
@@ -149,37 +149,37 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Down { erase } => down(*erase),
         What::Status => status(&found()?),
         What::Kill(nodes) => each(nodes, |node| node.kill()),
-        What::Stop(nodes) => each(nodes, |node| node.stop()),
+        What::Stop(nodes) => each(nodes, |node| node.pause()),
         What::Cont(nodes) => each(nodes, |node| node.resume()),
         What::Restart(nodes) => {
-            each(nodes, |node| node.end())?;
+            each(nodes, |node| node.terminate())?;
             let cluster = found()?;
             nodes.nodes.iter().try_for_each(|number| cluster.start(*number))?;
             settle(&cluster)
         }
         What::Add => {
             let mut cluster = found()?;
-            let number = cluster.add()?;
-            eprintln!("--- node {number} joins; its log is {}", cluster.node(number)?.log().display());
+            let number = cluster.add_node()?;
+            eprintln!("--- node {number} joins; its log is {}", cluster.node(number)?.log_path().display());
             settle(&cluster)
         }
         What::Remove(nodes) => {
             let mut cluster = found()?;
-            nodes.nodes.iter().try_for_each(|number| cluster.remove(*number))?;
+            nodes.nodes.iter().try_for_each(|number| cluster.remove_node(*number))?;
             settle(&cluster)
         }
     }
 }
 
 fn settle(cluster: &Cluster) -> anyhow::Result<()> {
-    let took = ready::wait(cluster)?;
+    let took = ready::wait_until_settled(cluster)?;
     eprintln!("    settled after {:.1} s", took.as_secs_f64());
     Ok(())
 }
 
 fn up(args: &Up) -> anyhow::Result<()> {
-    let binary = args.program.get()?;
-    let left = Plan::kept(&Plan::home())?;
+    let binary = args.program.path()?;
+    let left = Plan::load(&Plan::default_folder())?;
     let plan = match left {
         Some(mut plan) if !args.fresh => {
             plan.binary = binary;
@@ -187,50 +187,53 @@ fn up(args: &Up) -> anyhow::Result<()> {
         }
         left => {
             if let Some(left) = left {
-                let left = Cluster::of(left, false);
-                ensure!(!left.runs(), "a cluster is already running: run `cargo xtask cluster down` first");
+                let left = Cluster::from_plan(left, false);
+                ensure!(
+                    !left.is_running(),
+                    "a cluster is already running: run `cargo xtask cluster down` first"
+                );
                 left.erase()?;
             }
-            let store = Store::named(NAME).map_or_else(|| Store::started(args.cassandra, NAME), Ok)?;
-            let mut plan = Plan::allocate(Plan::home(), (binary, store), args.nodes)?;
-            plan.tls = args.tls;
+            let store = Store::from_env(CLUSTER_NAME)
+                .map_or_else(|| Store::start_servers(args.cassandra, CLUSTER_NAME), Ok)?;
+            let mut plan = Plan::allocate(Plan::default_folder(), (binary, store), args.nodes)?;
+            plan.has_peer_tls = args.tls;
             plan.set_edges(args.edges);
-            center(&mut plan, args.center.as_deref())?;
+            set_center(&mut plan, args.center.as_deref())?;
             plan
         }
     };
-    plan.keep()?;
-    plan.store.prepare(&plan.binary, args.fresh)?;
-    let cluster = Cluster::of(plan, false);
+    plan.save()?;
+    plan.store.apply_schema(&plan.binary, args.fresh)?;
+    let cluster = Cluster::from_plan(plan, false);
     eprintln!(
         "--- start {} nodes; logs: {}/n*/node.log",
-        cluster.numbers().len(),
+        cluster.node_numbers().len(),
         cluster.plan.folder.display()
     );
     let took = cluster.up()?;
     eprintln!("    settled after {:.1} s: all shards are served", took.as_secs_f64());
-    greet(&cluster);
+    print_urls(&cluster);
     Ok(())
 }
 
 /// Sets the initial configuration to `file`. Without a file, uses the demo configuration plus a generated API
 /// key.
-fn center(plan: &mut Plan, file: Option<&Path>) -> anyhow::Result<()> {
+fn set_center(plan: &mut Plan, file: Option<&Path>) -> anyhow::Result<()> {
     if let Some(file) = file {
-        plan.center = std::path::absolute(file)?;
+        plan.center_file = std::path::absolute(file)?;
         return Ok(());
     }
     std::fs::create_dir_all(&plan.folder)?;
-    let demo = std::fs::read_to_string(step::root().join("config").join("demo.toml"))
+    let demo = std::fs::read_to_string(step::repo_root().join("config").join("demo.toml"))
         .context("cannot read config/demo.toml")?;
-    plan.center = std::path::absolute(plan.folder.join("center.toml"))?;
-    plan.key = Some(key::write(&plan.binary, demo, &plan.center)?);
+    plan.center_file = std::path::absolute(plan.folder.join("center.toml"))?;
+    plan.admin_key = Some(key::write_with_admin_key(&plan.binary, demo, &plan.center_file)?);
     Ok(())
 }
 
-/// Prints the cluster's URLs.
-fn greet(cluster: &Cluster) {
-    println!("{}", cluster.plan.store.about());
+fn print_urls(cluster: &Cluster) {
+    println!("{}", cluster.plan.store.describe());
     for slot in &cluster.plan.nodes {
         println!(
             "{}  customers http://{}/?service=support  agents http://{}/  metrics http://{}/metrics",
@@ -246,7 +249,7 @@ fn greet(cluster: &Cluster) {
         let ops = slot.ops();
         println!("{name}  customers http://{public}/?service=support  metrics http://{ops}/metrics");
     }
-    if let (Some(key), Some(slot)) = (&cluster.plan.key, cluster.plan.nodes.first()) {
+    if let (Some(key), Some(slot)) = (&cluster.plan.admin_key, cluster.plan.nodes.first()) {
         println!("agents: ann, ben or sue, password holdfast-demo; any node serves any client");
         println!(
             "operators: HOLDFAST_KEY={key} HOLDFAST_OPS_URL=http://{} holdfast cluster status",
@@ -256,16 +259,16 @@ fn greet(cluster: &Cluster) {
 }
 
 fn down(erase: bool) -> anyhow::Result<()> {
-    let Some(plan) = Plan::kept(&Plan::home())? else {
+    let Some(plan) = Plan::load(&Plan::default_folder())? else {
         eprintln!("--- there is no cluster");
         return Ok(());
     };
-    let cluster = Cluster::of(plan, false);
+    let cluster = Cluster::from_plan(plan, false);
     eprintln!(
         "--- stop {} nodes, and any Cassandra servers that were started for them",
-        cluster.numbers().len()
+        cluster.node_numbers().len()
     );
-    cluster.end()?;
+    cluster.stop_all()?;
     cluster.plan.store.stop()?;
     if erase {
         cluster.erase()?;
@@ -274,7 +277,7 @@ fn down(erase: bool) -> anyhow::Result<()> {
 }
 
 fn status(cluster: &Cluster) -> anyhow::Result<()> {
-    println!("{}", cluster.plan.store.about());
+    println!("{}", cluster.plan.store.describe());
     for node in cluster.nodes() {
         let state = match node.state() {
             State::Running => node
@@ -283,8 +286,14 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
             State::Paused => "is stopped".to_owned(),
             State::Gone => "is not running".to_owned(),
         };
-        let about = node.about().map_or(String::new(), |(pid, memory)| format!(", pid {pid}, {memory} MiB"));
-        println!("node {} {} {state}{about}, {}", node.slot.number, node.slot.public(), node.log().display());
+        let about =
+            node.pid_and_memory().map_or(String::new(), |(pid, memory)| format!(", pid {pid}, {memory} MiB"));
+        println!(
+            "node {} {} {state}{about}, {}",
+            node.slot.number,
+            node.slot.public(),
+            node.log_path().display()
+        );
     }
     for edge in cluster.edges() {
         let describe_links = |snapshot: snapshot::Snapshot| {
@@ -297,13 +306,13 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
             State::Paused => "is stopped".to_owned(),
             State::Gone => "is not running".to_owned(),
         };
-        println!("edge {} {} {state}, {}", edge.slot.number, edge.slot.public(), edge.log().display());
+        println!("edge {} {} {state}, {}", edge.slot.number, edge.slot.public(), edge.log_path().display());
     }
     if cluster.nodes().all(|node| node.state() == State::Gone) {
         println!("the cluster is down; `cargo xtask cluster up` starts it");
         return Ok(());
     }
-    match ready::settled(cluster) {
+    match ready::check_settled(cluster) {
         Ok(()) => println!("settled"),
         Err(why) => println!("not settled: {why:#}"),
     }
@@ -312,6 +321,6 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
 
 fn serves(snapshot: &snapshot::Snapshot) -> String {
     let ready = if snapshot.is_ready { "is ready" } else { "is not ready" };
-    let leads = if snapshot.leads() { ", is the leader" } else { "" };
-    format!("{ready}{leads}, {} shards, knows {} nodes", snapshot.owned(), snapshot.up())
+    let leads = if snapshot.is_leader() { ", is the leader" } else { "" };
+    format!("{ready}{leads}, {} shards, knows {} nodes", snapshot.owned_shards(), snapshot.nodes_up())
 }

@@ -7,11 +7,11 @@ use std::process::Command;
 use anyhow::Context as _;
 use holdfast_testkit::step;
 
-use crate::cluster::Program;
+use crate::cluster::BinaryChoice;
 
 /// The Python package that contains the conversations (MIT license). The version is pinned because the
 /// converter depends on the file format.
-const PACKAGE: &str = "chitchat-dataset==0.9.0";
+const DATASET_PACKAGE: &str = "chitchat-dataset==0.9.0";
 
 /// Download 7,168 human conversations (chitchat-dataset, MIT) and convert them for `holdfast load`.
 #[derive(Debug, clap::Args)]
@@ -24,36 +24,34 @@ pub struct Args {
     #[arg(long)]
     again: bool,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
-/// Creates the corpus if necessary, and prints its path.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let corpus = file();
+    let corpus = corpus_path();
     if args.again && corpus.exists() {
         std::fs::remove_file(&corpus).with_context(|| format!("cannot remove {}", corpus.display()))?;
     }
-    ensure(&args.program.get()?)?;
+    ensure_corpus(&args.program.path()?)?;
     println!("{}", corpus.display());
     Ok(())
 }
 
-/// The path of the corpus.
-pub fn file() -> PathBuf {
-    step::target().join("corpus").join("chitchat.jsonl")
+pub fn corpus_path() -> PathBuf {
+    step::target_dir().join("corpus").join("chitchat.jsonl")
 }
 
 /// Downloads and converts the corpus unless it exists, and returns its path.
-pub fn ensure(holdfast: &std::path::Path) -> anyhow::Result<PathBuf> {
-    let corpus = file();
+pub fn ensure_corpus(holdfast: &std::path::Path) -> anyhow::Result<PathBuf> {
+    let corpus = corpus_path();
     if corpus.exists() {
         return Ok(corpus);
     }
-    let folder = step::target().join("corpus");
+    let folder = step::target_dir().join("corpus");
     std::fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
     let mut pip = Command::new("python3");
     pip.args(["-m", "pip", "download", "--quiet", "--no-deps", "--disable-pip-version-check", "--dest"]);
-    step::run("fetch chitchat-dataset", pip.arg(&folder).arg(PACKAGE))?;
+    step::run("fetch chitchat-dataset", pip.arg(&folder).arg(DATASET_PACKAGE))?;
     let mut unpack = Command::new("python3");
     unpack.args(["-m", "zipfile", "-e"]).arg(wheel(&folder)?).arg(folder.join("chitchat"));
     step::run("unpack the package", &mut unpack)?;

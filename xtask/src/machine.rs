@@ -10,7 +10,7 @@ use holdfast_testkit::wait::pause;
 use super::report::Report;
 
 /// Clock ticks per second (`USER_HZ`). The value is the same on all common Linux systems.
-const TICKS: f64 = 100.0;
+const TICKS_PER_SEC: f64 = 100.0;
 
 /// Adds the load average to the report, and warns of other processes that use the CPU.
 pub fn note_load(report: &mut Report) -> anyhow::Result<()> {
@@ -18,9 +18,9 @@ pub fn note_load(report: &mut Report) -> anyhow::Result<()> {
     let load = load.split_whitespace().take(3).collect::<Vec<_>>().join(" ");
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     report.note(format!("{cores} cores, load average before the start: {load}"));
-    let before = all_ticks();
+    let before = ticks_by_process();
     pause(Duration::from_secs(1));
-    let mut busy: Vec<_> = all_ticks()
+    let mut busy: Vec<_> = ticks_by_process()
         .into_iter()
         .filter_map(|(pid, (name, ticks))| Some((ticks.saturating_sub(before.get(&pid)?.1), name)))
         .filter(|(ticks, _)| *ticks >= 10)
@@ -37,7 +37,7 @@ pub fn note_load(report: &mut Report) -> anyhow::Result<()> {
 }
 
 /// The name and CPU ticks of every process.
-fn all_ticks() -> BTreeMap<u32, (String, u64)> {
+fn ticks_by_process() -> BTreeMap<u32, (String, u64)> {
     let Ok(entries) = std::fs::read_dir("/proc") else { return BTreeMap::new() };
     let pids = entries.filter_map(|entry| entry.ok()?.file_name().to_str()?.parse().ok());
     pids.filter_map(|pid: u32| Some((pid, stat(pid)?))).collect()
@@ -50,27 +50,26 @@ fn stat(pid: u32) -> Option<(String, u64)> {
     Some((name.to_owned(), fields.get(11)?.parse::<u64>().ok()? + fields.get(12)?.parse::<u64>().ok()?))
 }
 
-/// CPU seconds that a process has used.
-pub fn cpu(pid: u32) -> anyhow::Result<f64> {
+pub fn cpu_secs(pid: u32) -> anyhow::Result<f64> {
     let (_, ticks) = stat(pid).with_context(|| format!("process {pid} is gone"))?;
-    Ok(ticks as f64 / TICKS)
+    Ok(ticks as f64 / TICKS_PER_SEC)
 }
 
 /// The CPU seconds that a process has used in the threads whose names contain `name`. Threads that have
 /// exited are not counted. Linux truncates thread names to 15 bytes.
-pub fn thread_cpu(pid: u32, name: &str) -> anyhow::Result<f64> {
+pub fn thread_cpu_secs(pid: u32, name: &str) -> anyhow::Result<f64> {
     let ticks = |thread: std::fs::DirEntry| {
         let text = std::fs::read_to_string(thread.path().join("stat")).ok()?;
         let (_, fields) = text.rsplit_once(')').filter(|(start, _)| start.contains(name))?;
         fields.split_whitespace().skip(11).take(2).map(|ticks| ticks.parse::<u64>().ok()).sum::<Option<u64>>()
     };
     Ok(std::fs::read_dir(format!("/proc/{pid}/task"))?.flatten().filter_map(ticks).sum::<u64>() as f64
-        / TICKS)
+        / TICKS_PER_SEC)
 }
 
 /// CPU seconds of a process and all its descendants, including descendants that have exited.
-pub fn tree_cpu(pid: u32) -> anyhow::Result<f64> {
-    Ok(tree_ticks(pid).with_context(|| format!("process {pid} is gone"))? as f64 / TICKS)
+pub fn tree_cpu_secs(pid: u32) -> anyhow::Result<f64> {
+    Ok(tree_ticks(pid).with_context(|| format!("process {pid} is gone"))? as f64 / TICKS_PER_SEC)
 }
 
 fn tree_ticks(pid: u32) -> Option<u64> {
@@ -90,33 +89,30 @@ fn tree_ticks(pid: u32) -> Option<u64> {
 pub fn flush_disk() -> anyhow::Result<()> {
     let status = std::process::Command::new("sync")
         .arg("--file-system")
-        .arg(holdfast_testkit::step::target())
+        .arg(holdfast_testkit::step::target_dir())
         .status();
     anyhow::ensure!(status.context("cannot run sync")?.success(), "sync failed");
     Ok(())
 }
 
-/// CPU seconds that the whole machine has used.
-pub fn busy() -> anyhow::Result<f64> {
+pub fn total_cpu_secs() -> anyhow::Result<f64> {
     let text = std::fs::read_to_string("/proc/stat")?;
     let ticks: Vec<f64> =
         text.split_whitespace().skip(1).take(8).map_while(|tick| tick.parse().ok()).collect();
     let [user, nice, system, _, _, hard, soft, _] = ticks[..] else { bail!("/proc/stat has no CPU totals") };
-    Ok((user + nice + system + hard + soft) / TICKS)
+    Ok((user + nice + system + hard + soft) / TICKS_PER_SEC)
 }
 
-/// The resident memory of a process, in bytes.
-pub fn memory(pid: u32) -> anyhow::Result<f64> {
+pub fn resident_bytes(pid: u32) -> anyhow::Result<f64> {
     status_bytes(pid, "VmRSS:")
 }
 
-/// The highest resident memory that a running process has had, in bytes.
-pub fn peak_memory(pid: u32) -> anyhow::Result<f64> {
+pub fn peak_resident_bytes(pid: u32) -> anyhow::Result<f64> {
     status_bytes(pid, "VmHWM:")
 }
 
 /// The resident memory of a process in bytes, excluding mapped files.
-pub fn anonymous_memory(pid: u32) -> anyhow::Result<f64> {
+pub fn anonymous_bytes(pid: u32) -> anyhow::Result<f64> {
     status_bytes(pid, "RssAnon:")
 }
 
@@ -130,11 +126,11 @@ fn status_bytes(pid: u32, field: &str) -> anyhow::Result<f64> {
 
 /// Waits up to four seconds for the resident memory of a process to stabilize, and returns that memory in
 /// bytes. The wait is needed because the store and the allocator release memory with a delay.
-pub fn settled_memory(pid: u32) -> anyhow::Result<f64> {
-    let mut last = memory(pid)?;
+pub fn settled_resident_bytes(pid: u32) -> anyhow::Result<f64> {
+    let mut last = resident_bytes(pid)?;
     for _ in 0..8 {
         pause(Duration::from_millis(500));
-        let now = memory(pid)?;
+        let now = resident_bytes(pid)?;
         if (now - last).abs() < 128.0 * 1024.0 {
             return Ok(now);
         }

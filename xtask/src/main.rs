@@ -116,13 +116,13 @@ mod tests {
     }
 
     /// The Markdown files below a folder, apart from build output and installed packages.
-    fn documents(folder: &Path) -> Vec<PathBuf> {
+    fn markdown_files(folder: &Path) -> Vec<PathBuf> {
         let mut found = Vec::new();
         for entry in std::fs::read_dir(folder).unwrap().map(Result::unwrap) {
             let path = entry.path();
             let is_ours = !["target", "node_modules", ".git"].iter().any(|name| path.ends_with(name));
             if entry.file_type().unwrap().is_dir() && is_ours {
-                found.extend(documents(&path));
+                found.extend(markdown_files(&path));
             } else if path.extension().is_some_and(|extension| extension == "md") {
                 found.push(path);
             }
@@ -133,13 +133,13 @@ mod tests {
     #[test]
     fn every_command_in_the_documents_parses() {
         let program = ["cargo", "xtask"];
-        let refused = |name: &str, text: &str| shell::refused::<Task>(&program, (name, text));
-        let paths = documents(&step::root());
+        let refused = |name: &str, text: &str| shell::parse_errors::<Task>(&program, (name, text));
+        let paths = markdown_files(&step::repo_root());
         assert!(paths.len() > 10, "too few documents: {paths:?}");
-        let code = |path: &Path| shell::code(&std::fs::read_to_string(path).unwrap());
+        let code = |path: &Path| shell::code_blocks(&std::fs::read_to_string(path).unwrap());
         let mut findings: Vec<_> =
             paths.iter().flat_map(|path| refused(&path.to_string_lossy(), &code(path))).collect();
-        findings.extend(shell::examples::<Task>(&program, &Task::command()));
+        findings.extend(shell::help_example_errors::<Task>(&program, &Task::command()));
         assert!(findings.is_empty(), "{}", findings.join("\n"));
         assert_eq!(refused("here", "cargo xtask nemesis --minits 3").len(), 1);
     }

@@ -13,10 +13,9 @@ use serde_json::{Value, json};
 
 use crate::binaries::{self, Profile};
 
-/// The simulator's binary.
 pub const BINARY: &str = "holdfast-simulator";
 /// The longest control request, which is a load run.
-const PATIENCE: Duration = Duration::from_secs(3_600);
+const CONTROL_TIMEOUT: Duration = Duration::from_secs(3_600);
 
 /// Simulate messaging providers for a node that you start yourself.
 #[derive(Debug, clap::Args)]
@@ -48,7 +47,6 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Err(simulator.exec()).context("the simulator cannot be started")
 }
 
-/// Builds the simulator.
 pub fn build(profile: Profile) -> anyhow::Result<PathBuf> {
     binaries::build(BINARY, profile, &[])
 }
@@ -65,7 +63,6 @@ impl Simulator {
         Self::start_with(binary, port, seed, &[])
     }
 
-    /// The same with additional environment variables.
     pub fn start_with(
         binary: &Path,
         port: u16,
@@ -92,12 +89,12 @@ impl Simulator {
         let method = if body.is_some() { "POST" } else { "GET" };
         let body = body.map(Value::to_string);
         let client =
-            Client::with_timeouts(self.address, Timeouts { response: PATIENCE, ..Timeouts::DEFAULT });
-        client.send(method, &format!("/control/{path}"), (None, body.as_deref()))
+            Client::with_timeouts(self.address, Timeouts { response: CONTROL_TIMEOUT, ..Timeouts::DEFAULT });
+        client.send(method, &format!("/control/{path}"), None, body.as_deref())
     }
 
     /// The body of a request that must succeed.
-    pub fn text(&self, path: &str, body: Option<&Value>) -> anyhow::Result<String> {
+    pub fn request_text(&self, path: &str, body: Option<&Value>) -> anyhow::Result<String> {
         let answer = self.request(path, body)?;
         ensure!(
             answer.status < 300,
@@ -109,18 +106,20 @@ impl Simulator {
     }
 
     pub fn json(&self, path: &str, body: Option<&Value>) -> anyhow::Result<Value> {
-        Ok(serde_json::from_str(&self.text(path, body)?)?)
+        Ok(serde_json::from_str(&self.request_text(path, body)?)?)
     }
 
-    /// Names the public listeners that receive the webhooks.
-    pub fn connect(&self, nodes: impl IntoIterator<Item = SocketAddr>) -> anyhow::Result<()> {
+    pub fn set_webhook_targets(&self, nodes: impl IntoIterator<Item = SocketAddr>) -> anyhow::Result<()> {
         let urls: Value = nodes.into_iter().map(|node| format!("http://{node}")).collect();
-        self.text("nodes", Some(&urls)).map(drop)
+        self.request_text("nodes", Some(&urls)).map(drop)
     }
 
     pub fn set_fault(&self, target: &str, fault: &str, probability: f64) -> anyhow::Result<()> {
-        self.text("faults", Some(&json!({"target": target, "fault": fault, "probability": probability})))
-            .map(drop)
+        self.request_text(
+            "faults",
+            Some(&json!({"target": target, "fault": fault, "probability": probability})),
+        )
+        .map(drop)
     }
 }
 

@@ -6,20 +6,15 @@ use std::path::Path;
 use anyhow::Context as _;
 use serde_json::json;
 
-/// The limit on a value.
 #[derive(Clone, Copy, Debug)]
 pub enum Bound {
-    /// No limit.
     None,
-    /// A lower bound, inclusive.
-    Least(f64),
-    /// An upper bound, inclusive.
-    Most(f64),
+    AtLeast(f64),
+    AtMost(f64),
 }
 
-/// One measured value in a report.
 #[derive(Debug)]
-struct Line {
+struct Figure {
     name: String,
     value: f64,
     unit: &'static str,
@@ -28,16 +23,14 @@ struct Line {
     is_headline: bool,
 }
 
-/// The notes and figures of one benchmark.
 #[derive(Debug)]
 pub struct Report {
     name: &'static str,
     notes: Vec<String>,
-    lines: Vec<Line>,
+    lines: Vec<Figure>,
 }
 
 impl Report {
-    /// An empty report.
     pub const fn new(name: &'static str) -> Self {
         Self { name, notes: Vec::new(), lines: Vec::new() }
     }
@@ -51,7 +44,7 @@ impl Report {
 
     /// Adds a figure that only the verbose summary shows.
     pub fn figure(&mut self, name: impl Into<String>, value: f64, unit: &'static str) {
-        self.lines.push(Line { name: name.into(), value, unit, bound: Bound::None, is_headline: false });
+        self.lines.push(Figure { name: name.into(), value, unit, bound: Bound::None, is_headline: false });
     }
 
     /// Adds a figure that has no bound and appears in the summary.
@@ -62,18 +55,17 @@ impl Report {
     /// Adds a figure with a bound. A figure with an empty `unit`, such as a count, appears in the summary
     /// only if the figure misses its bound.
     pub fn bounded(&mut self, name: impl Into<String>, value: f64, unit: &'static str, bound: Bound) {
-        self.lines.push(Line { name: name.into(), value, unit, bound, is_headline: !unit.is_empty() });
+        self.lines.push(Figure { name: name.into(), value, unit, bound, is_headline: !unit.is_empty() });
     }
 
-    /// Whether any bound was missed.
-    pub fn is_missed(&self) -> bool {
+    pub fn has_missed_bound(&self) -> bool {
         self.lines.iter().any(|line| !line.holds())
     }
 
     /// Writes every figure to `NAME.json` in a folder, and prints the summary.
     pub fn finish(&self, folder: &Path, verbose: bool) -> anyhow::Result<()> {
-        print!("{}", self.text(verbose));
-        let figures: Vec<_> = self.lines.iter().map(Line::json).collect();
+        print!("{}", self.summary(verbose));
+        let figures: Vec<_> = self.lines.iter().map(Figure::json).collect();
         let report = json!({ "bench": self.name, "notes": self.notes, "figures": figures });
         let path = folder.join(format!("{}.json", self.name));
         std::fs::write(&path, format!("{report:#}\n"))
@@ -84,7 +76,7 @@ impl Report {
 
     /// Formats the summary: the notes, the headline figures, every figure that missed its bound, and the
     /// overall result. If `verbose` is set, all figures are included.
-    fn text(&self, verbose: bool) -> String {
+    fn summary(&self, verbose: bool) -> String {
         let mut text = format!("\n{} summary\n", self.name);
         // Writing to a String does not fail.
         for note in &self.notes {
@@ -102,12 +94,12 @@ impl Report {
     }
 }
 
-impl Line {
+impl Figure {
     fn holds(&self) -> bool {
         match self.bound {
             Bound::None => true,
-            Bound::Least(least) => self.value >= least,
-            Bound::Most(most) => self.value <= most,
+            Bound::AtLeast(least) => self.value >= least,
+            Bound::AtMost(most) => self.value <= most,
         }
     }
 
@@ -115,28 +107,28 @@ impl Line {
         let mut line = json!({ "name": self.name, "value": self.value, "unit": self.unit });
         match self.bound {
             Bound::None => {}
-            Bound::Least(least) => line["at_least"] = json!(least),
-            Bound::Most(most) => line["at_most"] = json!(most),
+            Bound::AtLeast(least) => line["at_least"] = json!(least),
+            Bound::AtMost(most) => line["at_most"] = json!(most),
         }
         line
     }
 }
 
-impl fmt::Display for Line {
+impl fmt::Display for Figure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let digits = if self.value.abs() >= 100.0 || self.value.fract() == 0.0 { 0 } else { 2 };
         write!(f, "{:<60} {:>10.digits$} {:<6}", self.name, self.value, self.unit)?;
         let verdict = if self.holds() { "ok" } else { "MISSED" };
         match self.bound {
             Bound::None => Ok(()),
-            Bound::Least(least) => write!(f, " at least {}: {verdict}", short(least)),
-            Bound::Most(most) => write!(f, " at most {}: {verdict}", short(most)),
+            Bound::AtLeast(least) => write!(f, " at least {}: {verdict}", round_for_display(least)),
+            Bound::AtMost(most) => write!(f, " at most {}: {verdict}", round_for_display(most)),
         }
     }
 }
 
 /// Rounds a bound to two decimals for display, because many bounds are computed and have long fractions.
-fn short(bound: f64) -> f64 {
+fn round_for_display(bound: f64) -> f64 {
     (bound * 100.0).round() / 100.0
 }
 
@@ -154,10 +146,10 @@ mod tests {
     #[test]
     fn a_missed_bound_is_reported_and_rounded() {
         let mut report = Report::new("test");
-        report.bounded("rate", 0.8, "", Bound::Least(0.75));
-        report.bounded("time", 3.5, "ms", Bound::Most(3.0 * 1.1));
-        assert!(report.is_missed());
-        let lines: Vec<_> = report.text(true).lines().map(str::to_owned).collect();
+        report.bounded("rate", 0.8, "", Bound::AtLeast(0.75));
+        report.bounded("time", 3.5, "ms", Bound::AtMost(3.0 * 1.1));
+        assert!(report.has_missed_bound());
+        let lines: Vec<_> = report.summary(true).lines().map(str::to_owned).collect();
         assert!(lines[2].ends_with(" at least 0.75: ok"), "{lines:?}");
         assert!(lines[3].ends_with(" at most 3.3: MISSED"), "{lines:?}");
     }
@@ -167,12 +159,12 @@ mod tests {
         let mut report = Report::new("test");
         report.headline("throughput", 9.0, "1/s");
         report.figure("detail", 1.0, "ms");
-        report.bounded("errors", 0.0, "", Bound::Most(0.0));
-        assert!(report.text(false).ends_with("test: passed, 1 of 1 limits met\n"));
-        report.bounded("lost", 1.0, "", Bound::Most(0.0));
+        report.bounded("errors", 0.0, "", Bound::AtMost(0.0));
+        assert!(report.summary(false).ends_with("test: passed, 1 of 1 limits met\n"));
+        report.bounded("lost", 1.0, "", Bound::AtMost(0.0));
         let names = ["throughput", "detail", "errors", "lost"];
-        assert_eq!(names.map(|name| report.text(false).contains(name)), [true, false, false, true]);
-        assert_eq!(names.map(|name| report.text(true).contains(name)), [true; 4]);
-        assert!(report.text(false).ends_with("test: FAILED, 1 of 2 limits met\n"));
+        assert_eq!(names.map(|name| report.summary(false).contains(name)), [true, false, false, true]);
+        assert_eq!(names.map(|name| report.summary(true).contains(name)), [true; 4]);
+        assert!(report.summary(false).ends_with("test: FAILED, 1 of 2 limits met\n"));
     }
 }

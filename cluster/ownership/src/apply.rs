@@ -3,9 +3,9 @@
 
 use std::collections::VecDeque;
 
-use super::command::{Answer, Command, Join, Reason, Rejection};
+use super::command::{Command, Join, Outcome, Reason, Rejection};
 use super::map::{IncarnationInfo, Map, Node, ShardOwnership, State};
-use super::spread::{least_loaded, loads};
+use super::spread::{least_loaded, shard_counts};
 use super::words::{Epoch, Incarnation, NodeName, Shard};
 use crate::limits;
 
@@ -13,11 +13,11 @@ use crate::limits;
 ///
 /// # Errors
 /// Returns the reason if the command is rejected. The map is then unchanged.
-pub fn apply(map: &mut Map, command: &Command, index: u64) -> Result<Answer, Rejection> {
+pub fn apply(map: &mut Map, command: &Command, index: u64) -> Result<Outcome, Rejection> {
     if let Command::Found { generation, shards } = command {
         return bootstrap(map, *generation, *shards);
     }
-    if !map.is_founded() {
+    if !map.is_bootstrapped() {
         return Err(Rejection::NotFounded);
     }
     match command {
@@ -31,14 +31,14 @@ pub fn apply(map: &mut Map, command: &Command, index: u64) -> Result<Answer, Rej
         Command::Drain { incarnation } => drain(map, *incarnation),
         Command::SetLevel { level } => set_level(map, *level),
         Command::Forget { node } => forget(map, node),
-        Command::Later { .. } => Ok(Answer::Unchanged),
+        Command::Later { .. } => Ok(Outcome::Unchanged),
     }
 }
 
-fn bootstrap(map: &mut Map, generation: u32, shards: u16) -> Result<Answer, Rejection> {
-    if map.is_founded() {
+fn bootstrap(map: &mut Map, generation: u32, shards: u16) -> Result<Outcome, Rejection> {
+    if map.is_bootstrapped() {
         let same = map.generation == generation && map.shard_count() == shards;
-        return if same { Ok(Answer::Unchanged) } else { Err(Rejection::AlreadyFounded) };
+        return if same { Ok(Outcome::Unchanged) } else { Err(Rejection::AlreadyFounded) };
     }
     let is_valid =
         (1..=limits::GENERATION_MAX).contains(&generation) && (1..=limits::SHARDS_MAX).contains(&shards);
@@ -47,13 +47,13 @@ fn bootstrap(map: &mut Map, generation: u32, shards: u16) -> Result<Answer, Reje
     }
     map.generation = generation;
     map.shards = vec![ShardOwnership { owner: None, epoch: Epoch::new(generation, 0) }; usize::from(shards)];
-    Ok(Answer::Done)
+    Ok(Outcome::Done)
 }
 
-fn join(map: &mut Map, join: &Join, incarnation: Incarnation) -> Result<Answer, Rejection> {
+fn join(map: &mut Map, join: &Join, incarnation: Incarnation) -> Result<Outcome, Rejection> {
     let joins = map.nodes.get(&join.node).map(|node| node.joins.clone()).unwrap_or_default();
     if let Some((_, given)) = joins.iter().find(|(nonce, _)| *nonce == join.nonce) {
-        return Ok(Answer::Joined(*given));
+        return Ok(Outcome::Joined(*given));
     }
     may_join(map, join, incarnation)?;
     if let Some(former) = map.nodes.get(&join.node).map(|node| node.incarnation) {
@@ -63,8 +63,8 @@ fn join(map: &mut Map, join: &Join, incarnation: Incarnation) -> Result<Answer, 
     map.incarnations
         .insert(incarnation, IncarnationInfo { node: join.node.clone(), state: State::Up, ended: None });
     map.nodes.insert(join.node.clone(), node_of(join, incarnation, joins));
-    adopt_orphans(map);
-    Ok(Answer::Joined(incarnation))
+    assign_unowned_shards(map);
+    Ok(Outcome::Joined(incarnation))
 }
 
 fn may_join(map: &Map, join: &Join, incarnation: Incarnation) -> Result<(), Rejection> {
@@ -84,45 +84,46 @@ fn may_join(map: &Map, join: &Join, incarnation: Incarnation) -> Result<(), Reje
 
 fn node_of(join: &Join, incarnation: Incarnation, mut joins: VecDeque<(super::Nonce, Incarnation)>) -> Node {
     joins.push_back((join.nonce, incarnation));
-    if joins.len() > limits::JOINS_REMEMBERED {
+    if joins.len() > limits::RECENT_JOINS_MAX {
         joins.pop_front();
     }
     let (addresses, zone, level) = (join.addresses.clone(), join.zone.clone(), join.level);
     Node { incarnation, addresses, zone, level, joins }
 }
 
-fn apply_eviction(map: &mut Map, incarnation: Incarnation, reason: Reason) -> Result<Answer, Rejection> {
+fn apply_eviction(map: &mut Map, incarnation: Incarnation, reason: Reason) -> Result<Outcome, Rejection> {
     match map.state(incarnation) {
         None => Err(Rejection::UnknownIncarnation),
-        Some(State::Deposed | State::Gone) => Ok(Answer::Unchanged),
+        Some(State::Deposed | State::Gone) => Ok(Outcome::Unchanged),
         Some(State::Up | State::Draining) => {
             evict(map, incarnation, reason);
-            Ok(Answer::Done)
+            Ok(Outcome::Done)
         }
     }
 }
 
 /// Evicts an incarnation if it is still active, and reassigns its shards.
 fn evict(map: &mut Map, incarnation: Incarnation, reason: Reason) {
-    let Some(info) = map.incarnations.get_mut(&incarnation).filter(|info| info.state.owns()) else { return };
+    let Some(info) = map.incarnations.get_mut(&incarnation).filter(|info| info.state.can_own_shards()) else {
+        return;
+    };
     info.state = State::Deposed;
     info.ended = Some(reason);
     let lost: Vec<Shard> = map.owned_by(incarnation).map(|(shard, _)| shard).collect();
     spread(map, &lost);
 }
 
-/// Assigns all unowned shards to the incarnations that are up.
-fn adopt_orphans(map: &mut Map) {
+fn assign_unowned_shards(map: &mut Map) {
     let orphans: Vec<Shard> =
         map.shards().filter(|(_, holding)| holding.owner.is_none()).map(|(shard, _)| shard).collect();
     spread(map, &orphans);
 }
 
 fn spread(map: &mut Map, shards: &[Shard]) {
-    let mut loads = loads(map);
+    let mut loads = shard_counts(map);
     for shard in shards {
         let next_owner = least_loaded(&loads);
-        grant(map, *shard, next_owner);
+        set_owner(map, *shard, next_owner);
         if let Some(load) = next_owner.and_then(|at| loads.get_mut(&at)) {
             *load += 1;
         }
@@ -131,7 +132,7 @@ fn spread(map: &mut Map, shards: &[Shard]) {
 
 /// Changes a shard's owner and raises its epoch (rule 1). Epochs are never reused, so a shard whose counter
 /// is exhausted stays unowned until the next generation.
-fn grant(map: &mut Map, shard: Shard, to: Option<Incarnation>) {
+fn set_owner(map: &mut Map, shard: Shard, to: Option<Incarnation>) {
     let Some(holding) = map.shards.get_mut(usize::from(shard.0)) else { return };
     *holding = match holding.epoch.next() {
         Some(epoch) => ShardOwnership { owner: to, epoch },
@@ -139,39 +140,39 @@ fn grant(map: &mut Map, shard: Shard, to: Option<Incarnation>) {
     };
 }
 
-fn release(map: &mut Map, shard: Shard, sender: ShardOwnership, to: Option<Incarnation>) -> Answer {
-    if sender.owner.is_none() || map.holding(shard) != Some(sender) {
-        return Answer::Unchanged;
+fn release(map: &mut Map, shard: Shard, sender: ShardOwnership, to: Option<Incarnation>) -> Outcome {
+    if sender.owner.is_none() || map.ownership(shard) != Some(sender) {
+        return Outcome::Unchanged;
     }
     let requested = to.filter(|at| map.state(*at) == Some(State::Up));
     // A draining owner keeps the shard, in a new epoch, only if no other node is up.
-    let next_owner = requested.or_else(|| least_loaded(&loads_without(map, sender.owner))).or(sender.owner);
-    grant(map, shard, next_owner);
-    let now = map.holding(shard).unwrap_or_default();
-    Answer::Released { to: now.owner, epoch: now.epoch }
+    let next_owner =
+        requested.or_else(|| least_loaded(&shard_counts_without(map, sender.owner))).or(sender.owner);
+    set_owner(map, shard, next_owner);
+    let now = map.ownership(shard).unwrap_or_default();
+    Outcome::Released { to: now.owner, epoch: now.epoch }
 }
 
-/// Like `loads`, but excludes the shard that is being released.
-fn loads_without(
+fn shard_counts_without(
     map: &Map,
     releasing: Option<Incarnation>,
 ) -> std::collections::BTreeMap<Incarnation, usize> {
-    let mut loads = loads(map);
+    let mut loads = shard_counts(map);
     if let Some(load) = releasing.and_then(|at| loads.get_mut(&at)) {
         *load = load.saturating_sub(1);
     }
     loads
 }
 
-fn fenced(map: &mut Map, incarnation: Incarnation) -> Result<Answer, Rejection> {
+fn fenced(map: &mut Map, incarnation: Incarnation) -> Result<Outcome, Rejection> {
     match map.state(incarnation) {
         None => Err(Rejection::UnknownIncarnation),
         Some(State::Up | State::Draining) => Err(Rejection::NotDeposed),
-        Some(State::Gone) => Ok(Answer::Unchanged),
+        Some(State::Gone) => Ok(Outcome::Unchanged),
         Some(State::Deposed) => {
             map.incarnations.entry(incarnation).and_modify(|info| info.state = State::Gone);
             prune(map);
-            Ok(Answer::Done)
+            Ok(Outcome::Done)
         }
     }
 }
@@ -179,40 +180,40 @@ fn fenced(map: &mut Map, incarnation: Incarnation) -> Result<Answer, Rejection> 
 /// Drops the oldest fenced incarnations. `Map::state` still reports them as gone.
 fn prune(map: &mut Map) {
     let gone: Vec<Incarnation> = map.in_state(State::Gone).collect();
-    let excess = gone.len().saturating_sub(limits::GONE_REMEMBERED);
+    let excess = gone.len().saturating_sub(limits::GONE_INCARNATIONS_MAX);
     for incarnation in &gone[..excess] {
         map.incarnations.remove(incarnation);
     }
 }
 
-fn drain(map: &mut Map, incarnation: Incarnation) -> Result<Answer, Rejection> {
+fn drain(map: &mut Map, incarnation: Incarnation) -> Result<Outcome, Rejection> {
     match map.state(incarnation) {
         None => Err(Rejection::UnknownIncarnation),
-        Some(State::Draining | State::Deposed | State::Gone) => Ok(Answer::Unchanged),
+        Some(State::Draining | State::Deposed | State::Gone) => Ok(Outcome::Unchanged),
         Some(State::Up) => {
             map.incarnations.entry(incarnation).and_modify(|info| info.state = State::Draining);
-            Ok(Answer::Done)
+            Ok(Outcome::Done)
         }
     }
 }
 
-fn set_level(map: &mut Map, level: u32) -> Result<Answer, Rejection> {
+fn set_level(map: &mut Map, level: u32) -> Result<Outcome, Rejection> {
     if level <= map.level {
-        return if level == map.level { Ok(Answer::Unchanged) } else { Err(Rejection::LevelLowered) };
+        return if level == map.level { Ok(Outcome::Unchanged) } else { Err(Rejection::LevelLowered) };
     }
     // A node that is down may return with its old release, so it counts until it is removed with `Forget`.
     if map.nodes.is_empty() || map.nodes.values().any(|node| node.level < level) {
         return Err(Rejection::LevelNotAnnounced);
     }
     map.level = level;
-    Ok(Answer::Done)
+    Ok(Outcome::Done)
 }
 
-fn forget(map: &mut Map, name: &NodeName) -> Result<Answer, Rejection> {
-    let Some(node) = map.nodes.get(name) else { return Ok(Answer::Unchanged) };
+fn forget(map: &mut Map, name: &NodeName) -> Result<Outcome, Rejection> {
+    let Some(node) = map.nodes.get(name) else { return Ok(Outcome::Unchanged) };
     if map.state(node.incarnation) != Some(State::Gone) {
         return Err(Rejection::NotGone);
     }
     map.nodes.remove(name);
-    Ok(Answer::Done)
+    Ok(Outcome::Done)
 }

@@ -89,7 +89,7 @@ pub enum Reason {
 
 /// The result of an accepted command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Answer {
+pub enum Outcome {
     /// The map changed.
     Done,
     /// The command had already taken effect, or it tried to release a shard that its sender does not own.

@@ -22,7 +22,7 @@ mod words;
 mod tests;
 
 pub use apply::apply;
-pub use command::{Answer, Command, Join, Reason, Rejection};
+pub use command::{Command, Join, Outcome, Reason, Rejection};
 pub use map::{IncarnationInfo, Map, Node, ShardOwnership, State, View};
-pub use spread::surplus;
+pub use spread::surplus_shards;
 pub use words::{Addresses, Epoch, Incarnation, NodeName, Nonce, Shard};

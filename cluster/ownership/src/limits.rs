@@ -11,9 +11,9 @@ pub const NODES_MAX: usize = 256;
 /// The maximum number of incarnations in the map, in any state.
 pub const INCARNATIONS_MAX: usize = 4096;
 /// How many fenced incarnations stay listed, for diagnostics.
-pub const GONE_REMEMBERED: usize = 64;
+pub const GONE_INCARNATIONS_MAX: usize = 64;
 /// How many recent joins are kept per node, to recognize retries.
-pub const JOINS_REMEMBERED: usize = 16;
+pub const RECENT_JOINS_MAX: usize = 16;
 /// The maximum length of a node name or zone name.
 pub const NAME_BYTES_MAX: usize = 64;
 /// The maximum length of an address.

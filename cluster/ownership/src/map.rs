@@ -24,7 +24,7 @@ pub struct Map {
 pub struct View {
     pub map: Arc<Map>,
     /// The index of the last applied log entry, or 0 if there is none.
-    pub applied: u64,
+    pub applied_index: u64,
 }
 
 /// A node, as described by its latest join.
@@ -75,7 +75,7 @@ pub struct ShardOwnership {
 impl Map {
     /// Whether the cluster has been bootstrapped.
     #[must_use]
-    pub fn is_founded(&self) -> bool {
+    pub fn is_bootstrapped(&self) -> bool {
         self.generation != 0
     }
 
@@ -87,7 +87,7 @@ impl Map {
 
     /// The active feature level, which all nodes support.
     #[must_use]
-    pub fn level(&self) -> u32 {
+    pub fn feature_level(&self) -> u32 {
         self.level
     }
 
@@ -116,7 +116,7 @@ impl Map {
 
     /// A shard's owner and epoch, or `None` if the shard does not exist.
     #[must_use]
-    pub fn holding(&self, shard: Shard) -> Option<ShardOwnership> {
+    pub fn ownership(&self, shard: Shard) -> Option<ShardOwnership> {
         self.shards.get(usize::from(shard.0)).copied()
     }
 
@@ -148,7 +148,7 @@ impl Map {
 impl State {
     /// Whether an incarnation in this state may own shards.
     #[must_use]
-    pub const fn owns(self) -> bool {
+    pub const fn can_own_shards(self) -> bool {
         matches!(self, Self::Up | Self::Draining)
     }
 }

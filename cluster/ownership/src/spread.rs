@@ -7,7 +7,7 @@ use super::map::{Map, State};
 use super::words::{Incarnation, Shard};
 
 /// The number of shards of each incarnation that is up.
-pub(super) fn loads(map: &Map) -> BTreeMap<Incarnation, usize> {
+pub(super) fn shard_counts(map: &Map) -> BTreeMap<Incarnation, usize> {
     let mut loads: BTreeMap<Incarnation, usize> = map.in_state(State::Up).map(|at| (at, 0)).collect();
     for (_, holding) in map.shards() {
         if let Some(load) = holding.owner.and_then(|owner| loads.get_mut(&owner)) {
@@ -25,7 +25,7 @@ pub(super) fn least_loaded(loads: &BTreeMap<Incarnation, usize>) -> Option<Incar
 /// The shards that `incarnation` should release, with their recipients, to balance the cluster with few
 /// moves. A draining owner releases all of its shards. Owners that see the same map get consistent plans.
 #[must_use]
-pub fn surplus(map: &Map, incarnation: Incarnation) -> Vec<(Shard, Incarnation)> {
+pub fn surplus_shards(map: &Map, incarnation: Incarnation) -> Vec<(Shard, Incarnation)> {
     let mut deficits = deficits(map);
     let mut plan = Vec::new();
     for (donor, mut spare) in surpluses(map) {
@@ -55,8 +55,8 @@ fn largest_deficit(deficits: &BTreeMap<Incarnation, usize>) -> Option<Incarnatio
 
 /// The target number of shards for each incarnation that is up. If the shards do not divide evenly, the most
 /// loaded incarnations keep one extra each.
-fn targets(map: &Map) -> BTreeMap<Incarnation, usize> {
-    let loads = loads(map);
+fn target_shard_counts(map: &Map) -> BTreeMap<Incarnation, usize> {
+    let loads = shard_counts(map);
     let owned = map.shards().filter(|(_, holding)| holding.owner.is_some()).count();
     let mut order: Vec<(usize, Incarnation)> = loads.iter().map(|(at, load)| (*load, *at)).collect();
     order.sort_by_key(|(load, at)| (std::cmp::Reverse(*load), *at));
@@ -66,12 +66,12 @@ fn targets(map: &Map) -> BTreeMap<Incarnation, usize> {
 }
 
 fn deficits(map: &Map) -> BTreeMap<Incarnation, usize> {
-    let loads = loads(map);
-    targets(map).into_iter().map(|(at, share)| (at, share.saturating_sub(loads[&at]))).collect()
+    let loads = shard_counts(map);
+    target_shard_counts(map).into_iter().map(|(at, share)| (at, share.saturating_sub(loads[&at]))).collect()
 }
 
 fn surpluses(map: &Map) -> BTreeMap<Incarnation, usize> {
-    let targets = targets(map);
+    let targets = target_shard_counts(map);
     let spare = |at| map.owned_by(at).count().saturating_sub(targets.get(&at).copied().unwrap_or(0));
     let owners = map.in_state(State::Up).chain(map.in_state(State::Draining));
     owners.map(|at| (at, spare(at))).collect()

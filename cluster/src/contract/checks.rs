@@ -7,68 +7,72 @@ use std::time::Duration;
 use futures_util::future::{join, join_all};
 use tokio::time::Instant;
 
-use super::history::{History, SHARDS};
-use super::{Fixture, WAIT, a_moment, held, insist, join_of, led, settled};
+use super::history::{CONTENDED_SHARDS, History};
+use super::{
+    Fixture, TIMEOUT, join_command, owner_and_epoch, poll_delay, propose_until_ok, wait_for_leader,
+    wait_for_same_map,
+};
 use crate::View;
-use crate::ownership::{Answer, Command, Incarnation, Reason, Shard};
+use crate::ownership::{Command, Incarnation, Outcome, Reason, Shard};
 
-/// Concurrent proposals per member.
-const LANES: usize = 4;
+const PROPOSERS_PER_MEMBER: usize = 4;
 
 /// Joins every member to the map, and checks that all shards have an owner.
-pub async fn bootstrapped(fixture: &dyn Fixture) {
+pub async fn join_all_members(fixture: &dyn Fixture) {
     for at in 0..fixture.size() {
-        let answer = insist(fixture, at, &join_of(at, at as u128)).await;
-        assert!(matches!(answer, Answer::Joined(_)), "{answer:?}");
+        let answer = propose_until_ok(fixture, at, &join_command(at, at as u128)).await;
+        assert!(matches!(answer, Outcome::Joined(_)), "{answer:?}");
     }
-    let view = settled(fixture).await;
+    let view = wait_for_same_map(fixture).await;
     assert!(view.map.shards().all(|(_, holding)| holding.owner.is_some()), "{view:?}");
 }
 
 /// Proposes at all members before, during and after `scenario`, and checks that the results are linearizable.
 async fn under_load(fixture: &dyn Fixture, scenario: impl Future<Output = ()>) -> (History, Arc<View>) {
     let history = History::default();
-    let lanes = (0..fixture.size()).flat_map(|at| (0..LANES).map(move |lane| (at, lane)));
+    let lanes = (0..fixture.size()).flat_map(|at| (0..PROPOSERS_PER_MEMBER).map(move |lane| (at, lane)));
     let proposals = join_all(lanes.map(|(at, lane)| history.run(fixture, at, lane)));
     let script = async {
         wait_for_progress(&history).await;
         scenario.await;
         wait_for_progress(&history).await;
-        history.end();
+        history.stop();
     };
     join(proposals, script).await;
-    let end = settled(fixture).await;
+    let end = wait_for_same_map(fixture).await;
     history.check(&end);
     (history, end)
 }
 
 /// Waits until 20 more proposals have succeeded.
 async fn wait_for_progress(history: &History) {
-    let (wanted, until) = (history.answered() + 20, Instant::now() + WAIT);
-    while history.answered() < wanted {
+    let (wanted, until) = (history.success_count() + 20, Instant::now() + TIMEOUT);
+    while history.success_count() < wanted {
         assert!(Instant::now() < until, "proposals have stopped succeeding");
-        a_moment().await;
+        poll_delay().await;
     }
 }
 
 /// Without faults, concurrent proposals are linearizable and every change is reported to exactly one
 /// proposer.
-pub async fn calm(fixture: &dyn Fixture) {
-    let before = settled(fixture).await;
+pub async fn linearizable_without_faults(fixture: &dyn Fixture) {
+    let before = wait_for_same_map(fixture).await;
     let (history, end) = under_load(fixture, async {}).await;
-    let counter = |view: &View| (0..SHARDS).map(|shard| held(view, Shard(shard)).1.counter()).sum::<u32>();
+    let counter = |view: &View| {
+        (0..CONTENDED_SHARDS).map(|shard| owner_and_epoch(view, Shard(shard)).1.counter()).sum::<u32>()
+    };
     let changes = (counter(&end) - counter(&before)) as usize;
-    assert_eq!((history.answered(), history.unknown()), (changes, 0));
+    assert_eq!((history.success_count(), history.unknown_count()), (changes, 0));
 }
 
 /// A join that all members propose concurrently and repeatedly starts only one incarnation.
-pub async fn idempotent(fixture: &dyn Fixture) {
-    let before = settled(fixture).await.map.incarnations().len();
-    let command = join_of(0, 0xb0a7);
+pub async fn join_is_idempotent(fixture: &dyn Fixture) {
+    let before = wait_for_same_map(fixture).await.map.incarnations().len();
+    let command = join_command(0, 0xb0a7);
     let twice = (0..fixture.size()).chain(0..fixture.size());
-    let answers = join_all(twice.map(|at| insist(fixture, at, &command))).await;
+    let answers = join_all(twice.map(|at| propose_until_ok(fixture, at, &command))).await;
     assert!(answers.iter().all(|answer| *answer == answers[0]), "{answers:?}");
-    let after = settled(fixture).await;
+    let after = wait_for_same_map(fixture).await;
     assert_eq!(after.map.incarnations().len(), before + 1, "{:?}", after.map.incarnations());
     fence_evicted(fixture, &after).await;
 }
@@ -77,13 +81,13 @@ pub async fn idempotent(fixture: &dyn Fixture) {
 async fn fence_evicted(fixture: &dyn Fixture, view: &View) {
     let unfenced: Vec<Incarnation> = view.map.unfenced().collect();
     for incarnation in unfenced {
-        insist(fixture, 0, &Command::Fenced { incarnation }).await;
+        propose_until_ok(fixture, 0, &Command::Fenced { incarnation }).await;
     }
 }
 
 /// Killing the leader under load loses no acknowledged proposal. Returns the failover time.
-pub async fn leader_killed(fixture: &dyn Fixture) -> Duration {
-    let leader = led(fixture).await;
+pub async fn survives_leader_kill(fixture: &dyn Fixture) -> Duration {
+    let leader = wait_for_leader(fixture).await;
     let mut gap = Duration::ZERO;
     under_load(fixture, async {
         let began = Instant::now();
@@ -98,20 +102,20 @@ pub async fn leader_killed(fixture: &dyn Fixture) -> Duration {
 
 /// Isolating the leader under load loses no acknowledged proposal. Returns the failover time, or `None` if
 /// the fixture cannot partition its network.
-pub async fn cut_off(fixture: &dyn Fixture) -> Option<Duration> {
-    if !fixture.can_cut() {
+pub async fn survives_leader_isolation(fixture: &dyn Fixture) -> Option<Duration> {
+    if !fixture.can_partition() {
         return None;
     }
-    let leader = led(fixture).await;
+    let leader = wait_for_leader(fixture).await;
     let mut gap = Duration::ZERO;
     under_load(fixture, async {
         let began = Instant::now();
-        fixture.cut_off(leader);
+        fixture.isolate(leader);
         wait_for_failover(fixture, leader).await;
         gap = began.elapsed();
         // An isolated leader must acknowledge nothing, even if it still considers itself the leader.
         let alone = fixture.member(leader).expect("the isolated leader should be running");
-        let (owner, _) = held(&alone.map(), Shard(0));
+        let (owner, _) = owner_and_epoch(&alone.map(), Shard(0));
         let eviction = Command::Evict {
             incarnation: owner.expect("shard 0 should have an owner"),
             reason: Reason::Silent,
@@ -122,20 +126,19 @@ pub async fn cut_off(fixture: &dyn Fixture) -> Option<Duration> {
     })
     .await;
     // The eviction that the isolated leader proposed may have been committed after the partition healed.
-    rejoin(fixture).await;
+    rejoin_evicted(fixture).await;
     Some(gap)
 }
 
-/// Rejoins the members that a check has evicted.
-async fn rejoin(fixture: &dyn Fixture) {
-    let view = settled(fixture).await;
+async fn rejoin_evicted(fixture: &dyn Fixture) {
+    let view = wait_for_same_map(fixture).await;
     for at in 0..fixture.size() {
         let node = view.map.nodes().get(&super::name_of(at)).expect("the node should have joined");
-        if !view.map.state(node.incarnation).is_some_and(crate::ownership::State::owns) {
-            insist(fixture, at, &join_of(at, u128::from(node.incarnation.0) << 32)).await;
+        if !view.map.state(node.incarnation).is_some_and(crate::ownership::State::can_own_shards) {
+            propose_until_ok(fixture, at, &join_command(at, u128::from(node.incarnation.0) << 32)).await;
         }
     }
-    let view = settled(fixture).await;
+    let view = wait_for_same_map(fixture).await;
     fence_evicted(fixture, &view).await;
 }
 
@@ -144,40 +147,40 @@ async fn wait_for_failover(fixture: &dyn Fixture, excluded: usize) {
     let other =
         (0..fixture.size()).find(|at| *at != excluded).expect("the group should have a second member");
     // This command changes nothing; only its response matters.
-    let answer = insist(fixture, other, &Command::SetLevel { level: 0 }).await;
-    assert_eq!(answer, Answer::Unchanged);
+    let answer = propose_until_ok(fixture, other, &Command::SetLevel { level: 0 }).await;
+    assert_eq!(answer, Outcome::Unchanged);
 }
 
 /// The map survives killing and restarting all members.
-pub async fn restarted(fixture: &dyn Fixture) {
-    let before = settled(fixture).await;
+pub async fn survives_full_restart(fixture: &dyn Fixture) {
+    let before = wait_for_same_map(fixture).await;
     for at in 0..fixture.size() {
         fixture.kill(at).await;
     }
     for at in 0..fixture.size() {
         fixture.start(at).await;
     }
-    led(fixture).await;
-    let after = settled(fixture).await;
+    wait_for_leader(fixture).await;
+    let after = wait_for_same_map(fixture).await;
     assert_eq!(before.map, after.map);
     under_load(fixture, async {}).await;
 }
 
 /// Kills, isolates and restores members under load, in an order determined by `seed`. A majority always stays
 /// available.
-pub async fn storm(fixture: &dyn Fixture, seed: u64, steps: usize) {
+pub async fn survives_random_faults(fixture: &dyn Fixture, seed: u64, steps: usize) {
     println!("storm of {} members, seed {seed}", fixture.size());
     let mut rng = Rng(seed);
     let mut away = Outages::default();
     let scenario = async {
         for _ in 0..steps {
-            away.next(fixture, &mut rng).await;
-            a_moment().await;
+            away.fail_or_restore(fixture, &mut rng).await;
+            poll_delay().await;
         }
         away.restore(fixture).await;
     };
     let (history, _) = under_load(fixture, scenario).await;
-    println!("{} answers, {} outcomes unknown", history.answered(), history.unknown());
+    println!("{} answers, {} outcomes unknown", history.success_count(), history.unknown_count());
 }
 
 /// A SplitMix64 random number generator.
@@ -192,7 +195,6 @@ impl Rng {
     }
 }
 
-/// The members that are currently killed or isolated.
 #[derive(Debug, Default)]
 struct Outages {
     killed: Vec<usize>,
@@ -200,17 +202,16 @@ struct Outages {
 }
 
 impl Outages {
-    /// Fails one more member, or restores all of them.
-    async fn next(&mut self, fixture: &dyn Fixture, rng: &mut Rng) {
+    async fn fail_or_restore(&mut self, fixture: &dyn Fixture, rng: &mut Rng) {
         let at = rng.below(fixture.size());
         let away = self.killed.len() + self.cut.len();
         let is_away = self.killed.contains(&at) || self.cut.contains(&at);
         if is_away || 2 * (away + 1) >= fixture.size() {
-            led(fixture).await;
+            wait_for_leader(fixture).await;
             return self.restore(fixture).await;
         }
-        if fixture.can_cut() && rng.below(2) == 0 {
-            fixture.cut_off(at);
+        if fixture.can_partition() && rng.below(2) == 0 {
+            fixture.isolate(at);
             self.cut.push(at);
         } else {
             fixture.kill(at).await;

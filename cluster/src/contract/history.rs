@@ -7,17 +7,16 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
-use super::{Fixture, a_moment, held};
-use crate::ownership::{Answer, Command, Epoch, Shard};
+use super::{Fixture, owner_and_epoch, poll_delay};
+use crate::ownership::{Command, Epoch, Outcome, Shard};
 use crate::{ProposeError, View};
 
 /// The number of shards that the proposals contend for.
-pub const SHARDS: u16 = 2;
+pub const CONTENDED_SHARDS: u16 = 2;
 
-/// A successful release, with the new epoch and the times of request and response.
 #[derive(Clone, Copy, Debug)]
 #[expect(dead_code, reason = "`member` appears only in failure messages")]
-struct Raised {
+struct AckedRelease {
     shard: Shard,
     epoch: Epoch,
     began: Instant,
@@ -28,24 +27,24 @@ struct Raised {
 /// The results of all proposals.
 #[derive(Debug, Default)]
 pub struct History {
-    raised: Mutex<Vec<Raised>>,
+    raised: Mutex<Vec<AckedRelease>>,
     unknown: AtomicUsize,
     over: AtomicBool,
 }
 
 impl History {
     /// Stops the workload.
-    pub fn end(&self) {
+    pub fn stop(&self) {
         self.over.store(true, Relaxed);
     }
 
     /// The number of successful releases.
-    pub fn answered(&self) -> usize {
+    pub fn success_count(&self) -> usize {
         self.raised.lock().len()
     }
 
     /// How many outcomes stayed unknown.
-    pub fn unknown(&self) -> usize {
+    pub fn unknown_count(&self) -> usize {
         self.unknown.load(Relaxed)
     }
 
@@ -55,27 +54,33 @@ impl History {
             if self.over.load(Relaxed) {
                 return;
             }
-            let shard = Shard(u16::try_from(round % usize::from(SHARDS)).unwrap_or(0));
-            if !self.once(fixture, at, shard).await {
-                a_moment().await;
+            let shard = Shard(u16::try_from(round % usize::from(CONTENDED_SHARDS)).unwrap_or(0));
+            if !self.propose_release(fixture, at, shard).await {
+                poll_delay().await;
             }
         }
     }
 
     /// Proposes one release. Returns false if there was no definite result, so that the caller backs off.
-    async fn once(&self, fixture: &dyn Fixture, at: usize, shard: Shard) -> bool {
+    async fn propose_release(&self, fixture: &dyn Fixture, at: usize, shard: Shard) -> bool {
         let Some(member) = fixture.member(at) else { return false };
-        let (Some(by), epoch) = held(&member.map(), shard) else { return false };
+        let (Some(by), epoch) = owner_and_epoch(&member.map(), shard) else { return false };
         let command = Command::Release { shard, epoch, by, to: Some(by) };
         let began = Instant::now();
-        match member.propose(command, super::WAIT / 10).await {
-            Ok(Answer::Released { epoch, .. }) => {
-                let seen = held(&member.map(), shard).1;
+        match member.propose(command, super::TIMEOUT / 10).await {
+            Ok(Outcome::Released { epoch, .. }) => {
+                let seen = owner_and_epoch(&member.map(), shard).1;
                 assert!(seen >= epoch, "member {at} confirmed epoch {epoch}, but its map shows {seen}");
-                self.raised.lock().push(Raised { shard, epoch, began, ended: Instant::now(), member: at });
+                self.raised.lock().push(AckedRelease {
+                    shard,
+                    epoch,
+                    began,
+                    ended: Instant::now(),
+                    member: at,
+                });
                 true
             }
-            Ok(Answer::Unchanged) => true,
+            Ok(Outcome::Unchanged) => true,
             Ok(other) => panic!("unexpected result of a release: {other:?}"),
             Err(ProposeError::Unknown) => {
                 self.unknown.fetch_add(1, Relaxed);
@@ -94,11 +99,11 @@ impl History {
         for pair in raised.windows(2).filter(|pair| pair[0].shard == pair[1].shard) {
             assert!(pair[0].epoch != pair[1].epoch, "two releases returned the same epoch: {pair:?}");
         }
-        for shard in (0..SHARDS).map(Shard) {
-            let mine: Vec<&Raised> = raised.iter().filter(|at| at.shard == shard).collect();
-            in_order(&mine);
+        for shard in (0..CONTENDED_SHARDS).map(Shard) {
+            let mine: Vec<&AckedRelease> = raised.iter().filter(|at| at.shard == shard).collect();
+            assert_real_time_order(&mine);
             let last = mine.last().map_or(Epoch(0), |at| at.epoch);
-            let holds = held(end, shard).1;
+            let holds = owner_and_epoch(end, shard).1;
             assert!(
                 last <= holds,
                 "epoch {last} of shard {shard} was acknowledged, but the final map has {holds}"
@@ -108,8 +113,8 @@ impl History {
 }
 
 /// Checks that no release started after one with a higher epoch had finished. The input is sorted by epoch.
-fn in_order(raised: &[&Raised]) {
-    let mut earliest_end: Option<&Raised> = None;
+fn assert_real_time_order(raised: &[&AckedRelease]) {
+    let mut earliest_end: Option<&AckedRelease> = None;
     for at in raised.iter().rev() {
         if let Some(higher) = earliest_end {
             assert!(at.began <= higher.ended, "{at:?} started after {higher:?} had finished");
@@ -124,22 +129,22 @@ fn in_order(raised: &[&Raised]) {
 mod tests {
     use std::time::Duration;
 
-    use super::{Epoch, Instant, Raised, Shard, in_order};
+    use super::{AckedRelease, Epoch, Instant, Shard, assert_real_time_order};
 
-    fn raised(epoch: u64, began: u64, ended: u64) -> Raised {
+    fn raised(epoch: u64, began: u64, ended: u64) -> AckedRelease {
         let base = Instant::now();
         let at = |millis| base + Duration::from_millis(1000 * millis);
-        Raised { shard: Shard(0), epoch: Epoch(epoch), began: at(began), ended: at(ended), member: 0 }
+        AckedRelease { shard: Shard(0), epoch: Epoch(epoch), began: at(began), ended: at(ended), member: 0 }
     }
 
     #[test]
     fn overlapping_proposals_may_complete_in_any_order() {
-        in_order(&[&raised(1, 2, 9), &raised(2, 1, 3), &raised(3, 2, 4)]);
+        assert_real_time_order(&[&raised(1, 2, 9), &raised(2, 1, 3), &raised(3, 2, 4)]);
     }
 
     #[test]
     #[should_panic(expected = "started after")]
     fn a_later_proposal_with_a_lower_epoch_is_detected() {
-        in_order(&[&raised(1, 5, 9), &raised(2, 6, 8), &raised(3, 1, 3)]);
+        assert_real_time_order(&[&raised(1, 5, 9), &raised(2, 6, 8), &raised(3, 1, 3)]);
     }
 }

@@ -11,29 +11,32 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout, timeout_at};
 
-pub use checks::{bootstrapped, calm, cut_off, idempotent, leader_killed, restarted, storm};
+pub use checks::{
+    join_all_members, join_is_idempotent, linearizable_without_faults, survives_full_restart,
+    survives_leader_isolation, survives_leader_kill, survives_random_faults,
+};
 
-use crate::ownership::{Answer, Command, Epoch, Incarnation, Join, NodeName, Shard};
+use crate::ownership::{Command, Epoch, Incarnation, Join, NodeName, Outcome, Shard};
 use crate::transport::BoxFuture;
 use crate::{Cluster, ProposeError, View};
 
 /// The timeout of every wait in a check. It is generous, because test machines are busy.
-pub const WAIT: Duration = Duration::from_secs(20);
+pub const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// One member of a group that replicates the map.
-pub trait Agreement: Send + Sync {
+pub trait Replica: Send + Sync {
     /// As [`Cluster::propose`].
-    fn propose(&self, command: Command, wait: Duration) -> BoxFuture<'_, Result<Answer, ProposeError>>;
+    fn propose(&self, command: Command, wait: Duration) -> BoxFuture<'_, Result<Outcome, ProposeError>>;
 
     /// As [`Cluster::map`].
     fn map(&self) -> Arc<View>;
 
-    /// As [`Cluster::changed`].
-    fn changed(&self) -> watch::Receiver<u64>;
+    /// As [`Cluster::watch_applied`].
+    fn watch_applied(&self) -> watch::Receiver<u64>;
 }
 
-impl Agreement for Cluster {
-    fn propose(&self, command: Command, wait: Duration) -> BoxFuture<'_, Result<Answer, ProposeError>> {
+impl Replica for Cluster {
+    fn propose(&self, command: Command, wait: Duration) -> BoxFuture<'_, Result<Outcome, ProposeError>> {
         Box::pin(Cluster::propose(self, command, wait))
     }
 
@@ -41,8 +44,8 @@ impl Agreement for Cluster {
         Cluster::map(self)
     }
 
-    fn changed(&self) -> watch::Receiver<u64> {
-        Cluster::changed(self)
+    fn watch_applied(&self) -> watch::Receiver<u64> {
+        Cluster::watch_applied(self)
     }
 }
 
@@ -52,7 +55,7 @@ pub trait Fixture: Send + Sync {
     fn size(&self) -> usize;
 
     /// The member at this index, or `None` if it is not running.
-    fn member(&self, at: usize) -> Option<Arc<dyn Agreement>>;
+    fn member(&self, at: usize) -> Option<Arc<dyn Replica>>;
 
     /// The leader, as far as the members know.
     fn leader(&self) -> Option<usize>;
@@ -63,13 +66,11 @@ pub trait Fixture: Send + Sync {
     /// Restarts a member from its disk.
     fn start(&self, at: usize) -> BoxFuture<'_, ()>;
 
-    /// Whether this fixture supports network partitions.
-    fn can_cut(&self) -> bool;
+    fn can_partition(&self) -> bool;
 
     /// Isolates a member by silently dropping its traffic.
-    fn cut_off(&self, at: usize);
+    fn isolate(&self, at: usize);
 
-    /// Ends all partitions.
     fn heal(&self);
 }
 
@@ -81,18 +82,18 @@ pub fn name_of(at: usize) -> NodeName {
 
 /// The join command of the member at this index.
 #[must_use]
-pub fn join_of(at: usize, nonce: u128) -> Command {
+pub fn join_command(at: usize, nonce: u128) -> Command {
     let (addresses, zone) = (crate::ownership::Addresses::default(), String::new());
     let nonce = crate::ownership::Nonce(nonce);
     Command::Join(Join { node: name_of(at), addresses, zone, level: 1, nonce })
 }
 
-/// Retries a proposal until it succeeds. Panics after `WAIT`.
-pub async fn insist(fixture: &dyn Fixture, at: usize, command: &Command) -> Answer {
-    let until = Instant::now() + WAIT;
+/// Retries a proposal until it succeeds. Panics after `TIMEOUT`.
+pub async fn propose_until_ok(fixture: &dyn Fixture, at: usize, command: &Command) -> Outcome {
+    let until = Instant::now() + TIMEOUT;
     loop {
         let member = fixture.member(at).expect("the member should be running");
-        match member.propose(command.clone(), WAIT / 4).await {
+        match member.propose(command.clone(), TIMEOUT / 4).await {
             Ok(answer) => return answer,
             Err(error) => assert!(Instant::now() < until, "member {at}: {command}: {error}"),
         }
@@ -100,47 +101,50 @@ pub async fn insist(fixture: &dyn Fixture, at: usize, command: &Command) -> Answ
 }
 
 /// Waits for a leader, and returns its index.
-pub async fn led(fixture: &dyn Fixture) -> usize {
-    let until = Instant::now() + WAIT;
+pub async fn wait_for_leader(fixture: &dyn Fixture) -> usize {
+    let until = Instant::now() + TIMEOUT;
     loop {
         if let Some(leader) = fixture.leader() {
             return leader;
         }
         assert!(Instant::now() < until, "no leader was elected in time");
-        a_moment().await;
+        poll_delay().await;
     }
 }
 
 /// Waits until all running members have applied the same index, checks that their maps are equal, and returns
 /// that view.
-pub async fn settled(fixture: &dyn Fixture) -> Arc<View> {
-    let until = Instant::now() + WAIT;
+pub async fn wait_for_same_map(fixture: &dyn Fixture) -> Arc<View> {
+    let until = Instant::now() + TIMEOUT;
     loop {
         let members: Vec<_> = (0..fixture.size()).filter_map(|at| fixture.member(at)).collect();
         let views: Vec<Arc<View>> = members.iter().map(|member| member.map()).collect();
-        let newest = views.iter().max_by_key(|view| view.applied).expect("a member should be running");
-        let Some(behind) = views.iter().position(|view| view.applied < newest.applied) else {
-            assert!(views.iter().all(|view| view.map == newest.map), "the maps differ at {}", newest.applied);
+        let newest = views.iter().max_by_key(|view| view.applied_index).expect("a member should be running");
+        let Some(behind) = views.iter().position(|view| view.applied_index < newest.applied_index) else {
+            assert!(
+                views.iter().all(|view| view.map == newest.map),
+                "the maps differ at {}",
+                newest.applied_index
+            );
             return newest.clone();
         };
-        let mut changed = members[behind].changed();
-        let arrived = timeout_at(until, changed.wait_for(|applied| *applied >= newest.applied)).await;
+        let mut changed = members[behind].watch_applied();
+        let arrived = timeout_at(until, changed.wait_for(|applied| *applied >= newest.applied_index)).await;
         assert!(
             matches!(arrived, Ok(Ok(_))),
             "a member has applied only {} of {} entries",
-            views[behind].applied,
-            newest.applied
+            views[behind].applied_index,
+            newest.applied_index
         );
     }
 }
 
 /// Sleeps for one polling interval.
-pub async fn a_moment() {
+pub async fn poll_delay() {
     let _ = timeout(Duration::from_millis(5), std::future::pending::<()>()).await;
 }
 
-/// A shard's owner and epoch.
-fn held(view: &View, shard: Shard) -> (Option<Incarnation>, Epoch) {
-    let holding = view.map.holding(shard).expect("the shard should exist");
+fn owner_and_epoch(view: &View, shard: Shard) -> (Option<Incarnation>, Epoch) {
+    let holding = view.map.ownership(shard).expect("the shard should exist");
     (holding.owner, holding.epoch)
 }

@@ -8,41 +8,34 @@ use crate::ownership::NodeName;
 /// A member's settings.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// The node's stable name.
     pub name: NodeName,
-    /// The address at which other nodes reach its peer port.
-    pub address: String,
-    /// Raft's intervals and timeouts.
+    pub peer_address: String,
     pub timing: Timing,
     /// The target number of voters: 1, 3 or 5.
-    pub voters: usize,
+    pub target_voters: usize,
     /// The preferred voters; other nodes vote only as substitutes. Empty means no preference. Use it to avoid
     /// making autoscaled nodes voters.
-    pub electorate: BTreeSet<NodeName>,
-    /// How long a voter may be down before it is replaced.
-    pub replace_after: Duration,
+    pub preferred_voters: BTreeSet<NodeName>,
+    pub replace_voter_after: Duration,
 }
 
 /// Raft's intervals and timeouts, which should be the same on all members.
 #[derive(Clone, Debug)]
 pub struct Timing {
-    /// The interval of the leader's heartbeats.
-    pub heartbeat: Duration,
-    /// The shortest election timeout.
+    pub heartbeat_interval: Duration,
     pub election_min: Duration,
     /// The longest election timeout, and the duration of the leader's lease.
     pub election_max: Duration,
-    /// Entries between two snapshots.
-    pub snapshot_every: u64,
+    pub entries_per_snapshot: u64,
 }
 
 impl Default for Timing {
     fn default() -> Self {
         Self {
-            heartbeat: Duration::from_millis(50),
+            heartbeat_interval: Duration::from_millis(50),
             election_min: Duration::from_millis(150),
             election_max: Duration::from_millis(300),
-            snapshot_every: 5000,
+            entries_per_snapshot: 5000,
         }
     }
 }
@@ -53,7 +46,7 @@ impl Timing {
     pub fn for_round_trip(round_trip: Duration) -> Self {
         let default = Self::default();
         Self {
-            heartbeat: default.heartbeat.max(round_trip * 4),
+            heartbeat_interval: default.heartbeat_interval.max(round_trip * 4),
             election_min: default.election_min.max(round_trip * 12),
             election_max: default.election_max.max(round_trip * 24),
             ..default
@@ -67,11 +60,11 @@ impl Config {
     pub fn new(name: &str, address: &str) -> Self {
         Self {
             name: NodeName::from(name),
-            address: address.to_owned(),
+            peer_address: address.to_owned(),
             timing: Timing::default(),
-            voters: 3,
-            electorate: BTreeSet::new(),
-            replace_after: Duration::from_secs(60),
+            target_voters: 3,
+            preferred_voters: BTreeSet::new(),
+            replace_voter_after: Duration::from_secs(60),
         }
     }
 }
@@ -84,7 +77,7 @@ mod tests {
     fn the_round_trip_only_raises_timeouts() {
         for (round_trip, expected) in [(0, [50, 150, 300]), (10, [50, 150, 300]), (40, [160, 480, 960])] {
             let timing = Timing::for_round_trip(Duration::from_millis(round_trip));
-            let actual = [timing.heartbeat, timing.election_min, timing.election_max];
+            let actual = [timing.heartbeat_interval, timing.election_min, timing.election_max];
             assert_eq!(actual, expected.map(Duration::from_millis));
         }
     }

@@ -17,9 +17,8 @@ use crate::transport::Peer;
 /// Why a node did not become a member.
 #[derive(Debug, thiserror::Error)]
 pub enum JoinError {
-    /// The Raft directory could not be updated.
     #[error(transparent)]
-    Open(#[from] OpenError),
+    Storage(#[from] OpenError),
     #[error("no seed node admitted this node in time: {0}")]
     NobodyAnswered(String),
     /// The directory holds the log of another cluster.
@@ -29,10 +28,9 @@ pub enum JoinError {
 
 /// Why a membership change was not confirmed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum MemberError {
-    /// The leader rejected the change.
+pub enum MembershipError {
     #[error("{0}")]
-    Impossible(String),
+    Rejected(String),
     /// The change may have been applied.
     #[error("the outcome is unknown")]
     Unknown,
@@ -51,14 +49,14 @@ impl Cluster {
     /// No node admitted this one within `wait`, or it belongs to another cluster.
     pub async fn join(&self, via: &[Peer], wait: Duration) -> Result<(), JoinError> {
         let until = deadline(wait);
-        let peer = Peer { name: Some(self.config.name.clone()), address: self.config.address.clone() };
-        let admit = LeaderRequest::Admit { member: self.core.me(), peer };
+        let peer = Peer { name: Some(self.config.name.clone()), address: self.config.peer_address.clone() };
+        let admit = LeaderRequest::Admit { member: self.core.member_id(), peer };
         let cluster = self.request_admission(via, &admit, until).await?;
         if !self.core.assign_cluster(cluster)? {
             return Err(JoinError::OtherCluster);
         }
-        let mut changed = self.changed();
-        let known = changed.wait_for(|_| self.map().map.is_founded());
+        let mut changed = self.watch_applied();
+        let known = changed.wait_for(|_| self.map().map.is_bootstrapped());
         let late = |_| JoinError::NobodyAnswered("the ownership map was not received".to_owned());
         timeout_at(until, known).await.map_err(late)?.map(drop).map_err(stopped_error)
     }
@@ -88,7 +86,7 @@ impl Cluster {
             {
                 return Ok(cluster);
             }
-            let soon = until.min(deadline(limits::JOIN_PAUSE));
+            let soon = until.min(deadline(limits::JOIN_RETRY_DELAY));
             let _ = timeout_at(soon, std::future::pending::<()>()).await;
         }
         let errors: Vec<String> = errors.iter().map(|(address, why)| format!("{address}: {why}")).collect();
@@ -100,7 +98,7 @@ impl Cluster {
         let mut contacts = via.to_vec();
         for Member { peer, .. } in self.core.members() {
             let is_new = contacts.iter().all(|known| known.address != peer.address);
-            if is_new && peer.address != self.config.address {
+            if is_new && peer.address != self.config.peer_address {
                 contacts.push(peer);
             }
         }
@@ -115,8 +113,8 @@ impl Cluster {
     ) -> Result<u128, String> {
         let (mut to, mut at) = (None, peer.clone());
         // More than one redirect is needed only if the leader changes meanwhile.
-        for _ in 0..limits::LEADER_HINTS {
-            let tried = timeout_at(until, self.try_at(to, &at, admit.clone())).await;
+        for _ in 0..limits::IMMEDIATE_REDIRECTS_MAX {
+            let tried = timeout_at(until, self.request_admission_at(to, &at, admit.clone())).await;
             match tried {
                 Ok(Attempt::LeaderReply(LeaderReply::Admitted { cluster })) => return Ok(cluster),
                 Ok(Attempt::LeaderReply(LeaderReply::Elsewhere(Some((id, leader))))) => {
@@ -137,8 +135,8 @@ impl Cluster {
     }
 
     /// Sends the request to a member, or handles it locally if the redirect named this one.
-    async fn try_at(&self, to: Option<u64>, at: &Peer, admit: LeaderRequest) -> Attempt {
-        if to == Some(self.core.me()) {
+    async fn request_admission_at(&self, to: Option<u64>, at: &Peer, admit: LeaderRequest) -> Attempt {
+        if to == Some(self.core.member_id()) {
             return Attempt::LeaderReply(self.core.handle_locally(admit).await);
         }
         self.core.send_to(to, at, admit).await
@@ -148,7 +146,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The node is not a member, or the outcome is not known within `wait`.
-    pub async fn promote(&self, node: &NodeName, wait: Duration) -> Result<(), MemberError> {
+    pub async fn promote(&self, node: &NodeName, wait: Duration) -> Result<(), MembershipError> {
         self.change(LeaderRequest::Promote(node.clone()), wait).await
     }
 
@@ -156,7 +154,7 @@ impl Cluster {
     ///
     /// # Errors
     /// It is the last voter, or the outcome is not known within `wait`.
-    pub async fn remove(&self, node: &NodeName, wait: Duration) -> Result<(), MemberError> {
+    pub async fn remove(&self, node: &NodeName, wait: Duration) -> Result<(), MembershipError> {
         self.change(LeaderRequest::Remove(node.clone()), wait).await
     }
 
@@ -164,25 +162,25 @@ impl Cluster {
     ///
     /// # Errors
     /// The node is not a voter, or does not become the leader within `wait`.
-    pub async fn transfer_leader(&self, node: &NodeName, wait: Duration) -> Result<(), MemberError> {
+    pub async fn transfer_leader(&self, node: &NodeName, wait: Duration) -> Result<(), MembershipError> {
         let until = deadline(wait);
         self.change(LeaderRequest::Transfer(node.clone()), wait).await?;
         let leads = self.core.wait_for_leader(|peer| peer.name.as_ref() == Some(node));
-        timeout_at(until, leads).await.map_err(|_| MemberError::Unknown)
+        timeout_at(until, leads).await.map_err(|_| MembershipError::Unknown)
     }
 
     /// Starts an election without waiting for the election timeout. Call it when the link to the leader is
     /// reset. Does nothing on the leader or on a learner.
-    pub async fn hurry_election(&self) {
-        self.core.hurry_election().await;
+    pub async fn elect_now(&self) {
+        self.core.elect_now().await;
     }
 
-    async fn change(&self, ask: LeaderRequest, wait: Duration) -> Result<(), MemberError> {
-        match self.ask(ask, deadline(wait)).await {
+    async fn change(&self, ask: LeaderRequest, wait: Duration) -> Result<(), MembershipError> {
+        match self.request_leader(ask, deadline(wait)).await {
             Ok(LeaderReply::Done) => Ok(()),
-            Ok(LeaderReply::Impossible(why)) => Err(MemberError::Impossible(why)),
-            Ok(_) | Err(TimedOut::Unknown) => Err(MemberError::Unknown),
-            Err(TimedOut::Unsent) => Err(MemberError::NoLeader),
+            Ok(LeaderReply::Impossible(why)) => Err(MembershipError::Rejected(why)),
+            Ok(_) | Err(TimedOut::Unknown) => Err(MembershipError::Unknown),
+            Err(TimedOut::Unsent) => Err(MembershipError::NoLeader),
         }
     }
 }

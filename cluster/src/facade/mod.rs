@@ -18,12 +18,12 @@ use tokio::sync::{Semaphore, watch};
 use tokio::time::{Instant, timeout};
 
 pub use config::{Config, Timing};
-pub use members::{JoinError, MemberError};
+pub use members::{JoinError, MembershipError};
 pub use propose::ProposeError;
 pub use status::Status;
 
 use crate::limits;
-use crate::log::{Lock, OpenError};
+use crate::log::{DirLock, OpenError};
 use crate::ownership::{Command, NodeName, View};
 use crate::raft::{Core, serve};
 use crate::transport::{Peer, Pipe, Transport};
@@ -35,7 +35,7 @@ pub struct Cluster {
     core: Arc<Core>,
     config: Arc<Config>,
     permits: Arc<Permits>,
-    counters: Arc<status::Counters>,
+    counters: Arc<status::ProposalCounters>,
 }
 
 /// Limits concurrent proposals and incoming pipes.
@@ -48,12 +48,10 @@ struct Permits {
 /// Why a bootstrap failed.
 #[derive(Debug, thiserror::Error)]
 pub enum BootstrapError {
-    /// The Raft directory could not be initialized.
     #[error(transparent)]
-    Open(#[from] OpenError),
-    /// The directory holds the log of an existing cluster.
+    Storage(#[from] OpenError),
     #[error("this node already belongs to a cluster")]
-    Member,
+    AlreadyMember,
     /// The first command was not confirmed.
     #[error(transparent)]
     Propose(#[from] ProposeError),
@@ -66,10 +64,11 @@ impl Cluster {
     /// # Errors
     /// The directory is in use, or its log is damaged.
     pub async fn open(dir: &Path, config: Config, transport: Arc<dyn Transport>) -> Result<Self, OpenError> {
-        let peer = Peer { name: Some(config.name.clone()), address: config.address.clone() };
+        let peer = Peer { name: Some(config.name.clone()), address: config.peer_address.clone() };
         let core = Core::open(dir.to_owned(), peer, &config.timing, transport).await?;
-        let proposals = Semaphore::new(limits::PROPOSALS);
-        let permits = Arc::new(Permits { proposals, pipes: Arc::new(Semaphore::new(limits::PIPES)) });
+        let proposals = Semaphore::new(limits::PENDING_PROPOSALS_MAX);
+        let permits =
+            Arc::new(Permits { proposals, pipes: Arc::new(Semaphore::new(limits::INCOMING_PIPES_MAX)) });
         let cluster = Self { core, config: Arc::new(config), permits, counters: Arc::default() };
         cluster.run_policy();
         Ok(cluster)
@@ -86,8 +85,10 @@ impl Cluster {
         shards: u16,
         wait: Duration,
     ) -> Result<(), BootstrapError> {
-        if !self.core.initialize().await? && (self.core.members().len() > 1 || self.map().map.is_founded()) {
-            return Err(BootstrapError::Member);
+        if !self.core.initialize().await?
+            && (self.core.members().len() > 1 || self.map().map.is_bootstrapped())
+        {
+            return Err(BootstrapError::AlreadyMember);
         }
         self.propose(Command::Found { generation, shards }, wait).await?;
         Ok(())
@@ -96,13 +97,13 @@ impl Cluster {
     /// This member's latest map, which may lag behind the leader's.
     #[must_use]
     pub fn map(&self) -> Arc<View> {
-        self.core.published().view()
+        self.core.published_map().view()
     }
 
     /// Subscribes to the index of the last applied entry.
     #[must_use]
-    pub fn changed(&self) -> watch::Receiver<u64> {
-        self.core.published().applied()
+    pub fn watch_applied(&self) -> watch::Receiver<u64> {
+        self.core.published_map().watch_applied()
     }
 
     /// This node's name.
@@ -141,21 +142,21 @@ impl Cluster {
     ///
     /// # Errors
     /// The disk failed, or the directory is still locked.
-    pub async fn forget(self) -> Result<(), OpenError> {
+    pub async fn stop_and_delete(self) -> Result<(), OpenError> {
         self.stop().await;
         let dir = self.core.dir().to_owned();
         drop(self);
-        let until = Instant::now() + limits::RELEASE_WAIT;
+        let until = Instant::now() + limits::UNLOCK_TIMEOUT;
         loop {
-            match Lock::take(&dir) {
+            match DirLock::acquire(&dir) {
                 // The log's writer thread holds the lock slightly longer than the member runs.
                 Err(OpenError::InUse(_)) if Instant::now() < until => retry_pause().await,
-                taken => return taken?.empty(),
+                taken => return taken?.delete_dir(),
             }
         }
     }
 }
 
 async fn retry_pause() {
-    let _ = timeout(limits::RETRY_PAUSE, std::future::pending::<()>()).await;
+    let _ = timeout(limits::PROPOSAL_RETRY_DELAY, std::future::pending::<()>()).await;
 }

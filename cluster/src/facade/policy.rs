@@ -1,7 +1,7 @@
 //! Chooses the voters and the next leader: pure functions, and the leader's task that applies their results
 //! one at a time.
 //!
-//! Candidates are ranked first by whether they are preferred nodes ([`Config::electorate`]), and then by how
+//! Candidates are ranked first by whether they are preferred nodes ([`Config::preferred_voters`]), and then by how
 //! evenly they would spread the voters across zones. A voter that is not a preferred node is a *substitute*.
 //! A voter is only ever removed in exchange for another, and the leader never removes itself.
 
@@ -10,30 +10,28 @@ use std::time::Duration;
 
 use tokio::time::{Instant, MissedTickBehavior, interval};
 
-use super::{Cluster, Config, MemberError};
+use super::{Cluster, Config, MembershipError};
 use crate::limits;
 use crate::ownership::{Map, Node, NodeName, State};
 use crate::raft::{LeaderReply, Member};
 
 /// A change of the voters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Change {
-    /// All voters after the change.
+pub struct VoterChange {
     pub voters: BTreeSet<u64>,
     /// Whether a former voter leaves the membership, instead of becoming a learner.
-    pub drop_others: bool,
+    pub removes_former_voters: bool,
 }
 
 /// The leader's view of the cluster.
 #[derive(Debug)]
-pub struct Facts<'a> {
+pub struct LeaderView<'a> {
     pub members: &'a [Member],
     pub map: &'a Map,
-    /// Voters that have been down for [`Config::replace_after`].
-    pub lost: &'a BTreeSet<u64>,
+    /// Voters that have been down for [`Config::replace_voter_after`].
+    pub lost_voters: &'a BTreeSet<u64>,
     pub config: &'a Config,
-    /// The leader.
-    pub me: u64,
+    pub leader_id: u64,
 }
 
 fn node<'a>(map: &'a Map, member: &Member) -> Option<&'a Node> {
@@ -41,26 +39,26 @@ fn node<'a>(map: &'a Map, member: &Member) -> Option<&'a Node> {
 }
 
 fn is_down(map: &Map, member: &Member) -> bool {
-    node(map, member).is_some_and(|node| !map.state(node.incarnation).is_some_and(State::owns))
+    node(map, member).is_some_and(|node| !map.state(node.incarnation).is_some_and(State::can_own_shards))
 }
 
 fn is_caught_up(member: &Member) -> bool {
-    member.lag.is_some_and(|lag| lag <= limits::VOTER_LAG)
+    member.lag.is_some_and(|lag| lag <= limits::PROMOTION_LAG_MAX)
 }
 
-impl<'a> Facts<'a> {
+impl<'a> LeaderView<'a> {
     fn voters(&self) -> BTreeSet<u64> {
-        self.members.iter().filter(|member| member.votes).map(|member| member.id).collect()
+        self.members.iter().filter(|member| member.is_voter).map(|member| member.id).collect()
     }
 
     /// The voters except the leader.
     fn followers(&self) -> impl Iterator<Item = &'a Member> {
-        self.members.iter().filter(|member| member.votes && member.id != self.me)
+        self.members.iter().filter(|member| member.is_voter && member.id != self.leader_id)
     }
 
     /// The learners that may become voters.
     fn candidates(&self) -> impl Iterator<Item = &'a Member> {
-        self.members.iter().filter(|member| !member.votes && is_caught_up(member) && self.is_up(member))
+        self.members.iter().filter(|member| !member.is_voter && is_caught_up(member) && self.is_up(member))
     }
 
     fn zone(&self, member: &Member) -> Option<&'a str> {
@@ -75,24 +73,24 @@ impl<'a> Facts<'a> {
     /// map shows a failed node as up until it is evicted.
     fn is_in_sync(&self, member: &Member) -> bool {
         is_caught_up(member)
-            && member.silence.is_some_and(|silence| silence <= self.config.timing.election_max)
+            && member.last_ack_age.is_some_and(|silence| silence <= self.config.timing.election_max)
     }
 
     fn is_preferred(&self, member: &Member) -> bool {
-        let electorate = &self.config.electorate;
+        let electorate = &self.config.preferred_voters;
         electorate.is_empty() || member.peer.name.as_ref().is_some_and(|name| electorate.contains(name))
     }
 
     /// Whether the voter's node has rejoined with an empty disk, so that this member will never respond again.
     fn is_superseded(&self, voter: &Member) -> bool {
         let name = &voter.peer.name;
-        name.is_some() && self.members.iter().any(|member| !member.votes && member.peer.name == *name)
+        name.is_some() && self.members.iter().any(|member| !member.is_voter && member.peer.name == *name)
     }
 
-    /// The number of pairs of these voters that share a zone, which is lowest for an even spread.
-    fn crowding(&self, voters: &BTreeSet<u64>) -> usize {
+    fn same_zone_pairs(&self, voters: &BTreeSet<u64>) -> usize {
         let mut counts = BTreeMap::<_, usize>::new();
-        let is_counted = |member: &&Member| voters.contains(&member.id) && !self.lost.contains(&member.id);
+        let is_counted =
+            |member: &&Member| voters.contains(&member.id) && !self.lost_voters.contains(&member.id);
         for member in self.members.iter().filter(is_counted) {
             *counts.entry(self.zone(member)).or_default() += 1;
         }
@@ -101,20 +99,27 @@ impl<'a> Facts<'a> {
 
     /// Picks the best candidate for promotion, and returns the resulting set of voters. Each option pairs a
     /// candidate with the voters that it would join.
-    fn best(&self, options: impl Iterator<Item = (&'a Member, BTreeSet<u64>)>) -> Option<BTreeSet<u64>> {
+    fn best_promotion(
+        &self,
+        options: impl Iterator<Item = (&'a Member, BTreeSet<u64>)>,
+    ) -> Option<BTreeSet<u64>> {
         let ranked = options.map(|(new, mut voters)| {
             voters.insert(new.id);
-            let rank =
-                (!self.is_preferred(new), self.crowding(&voters), self.zone(new).is_none(), &new.peer.name);
+            let rank = (
+                !self.is_preferred(new),
+                self.same_zone_pairs(&voters),
+                self.zone(new).is_none(),
+                &new.peer.name,
+            );
             (rank, voters)
         });
         ranked.min_by_key(|(rank, _)| *rank).map(|(_, voters)| voters)
     }
 
     /// The voters after the best allowed exchange of a follower for a candidate.
-    fn swap(&self, is_allowed: impl Fn(&Member, &Member) -> bool) -> Option<BTreeSet<u64>> {
+    fn best_swap(&self, is_allowed: impl Fn(&Member, &Member) -> bool) -> Option<BTreeSet<u64>> {
         let pairs = self.followers().flat_map(|old| self.candidates().map(move |new| (old, new)));
-        self.best(pairs.filter(|(old, new)| is_allowed(old, new)).map(|(old, new)| {
+        self.best_promotion(pairs.filter(|(old, new)| is_allowed(old, new)).map(|(old, new)| {
             let mut remaining = self.voters();
             remaining.remove(&old.id);
             (new, remaining)
@@ -123,41 +128,41 @@ impl<'a> Facts<'a> {
 
     /// Adds voters until their count reaches the next odd number. An even count would not tolerate more
     /// failures.
-    fn grow(&self) -> Option<BTreeSet<u64>> {
+    fn grown_voters(&self) -> Option<BTreeSet<u64>> {
         let mut voters = self.voters();
         let missing = if voters.len().is_multiple_of(2) { 1 } else { 2 };
-        if voters.len() + missing > self.config.voters {
+        if voters.len() + missing > self.config.target_voters {
             return None;
         }
         for _ in 0..missing {
             let unused = self.candidates().filter(|new| !voters.contains(&new.id));
-            voters = self.best(unused.map(|new| (new, voters.clone())))?;
+            voters = self.best_promotion(unused.map(|new| (new, voters.clone())))?;
         }
         Some(voters)
     }
 
     /// Replaces a voter with a learner from a zone that has fewer voters. This is not urgent, so it waits
     /// until all voters respond.
-    fn rebalance(&self) -> Option<BTreeSet<u64>> {
+    fn rebalanced_voters(&self) -> Option<BTreeSet<u64>> {
         let voters = self.voters();
-        let has_manual_voters = voters.len() > self.config.voters;
+        let has_manual_voters = voters.len() > self.config.target_voters;
         if has_manual_voters || !self.followers().all(|follower| self.is_in_sync(follower)) {
             return None;
         }
-        let swapped = self.swap(|old, new| {
+        let swapped = self.best_swap(|old, new| {
             self.zone(old).is_some()
                 && self.zone(new).is_some()
                 && self.is_preferred(old) == self.is_preferred(new)
                 && self.is_in_sync(new)
         })?;
-        (self.crowding(&swapped) < self.crowding(&voters)).then_some(swapped)
+        (self.same_zone_pairs(&swapped) < self.same_zone_pairs(&voters)).then_some(swapped)
     }
 
     fn best_leader(&self, is_eligible: impl Fn(&Member) -> bool) -> Option<&'a NodeName> {
         let best = self.followers().filter(|voter| is_eligible(voter)).min_by_key(|&voter| {
             // Prefer a node that is up to one that is draining, which will probably stop soon.
             let health = (!self.is_in_sync(voter), is_down(self.map, voter), !self.is_up(voter));
-            let (lag, silence) = (voter.lag.unwrap_or(u64::MAX), voter.silence.unwrap_or(Duration::MAX));
+            let (lag, silence) = (voter.lag.unwrap_or(u64::MAX), voter.last_ack_age.unwrap_or(Duration::MAX));
             (health, lag, !self.is_preferred(voter), silence)
         });
         best?.peer.name.as_ref()
@@ -166,33 +171,33 @@ impl<'a> Facts<'a> {
 
 /// The next change of the voters, if one is due.
 #[must_use]
-pub fn next(facts: &Facts<'_>) -> Option<Change> {
-    if let Some(voters) = facts.swap(|old, _| facts.is_superseded(old)) {
-        return Some(Change { voters, drop_others: true });
+pub fn next_change(facts: &LeaderView<'_>) -> Option<VoterChange> {
+    if let Some(voters) = facts.best_swap(|old, _| facts.is_superseded(old)) {
+        return Some(VoterChange { voters, removes_former_voters: true });
     }
     let voters = facts
-        .swap(|old, _| facts.lost.contains(&old.id))
-        .or_else(|| facts.swap(|old, new| !facts.is_preferred(old) && facts.is_preferred(new)))
-        .or_else(|| facts.grow())
-        .or_else(|| facts.rebalance())?;
-    Some(Change { voters, drop_others: false })
+        .best_swap(|old, _| facts.lost_voters.contains(&old.id))
+        .or_else(|| facts.best_swap(|old, new| !facts.is_preferred(old) && facts.is_preferred(new)))
+        .or_else(|| facts.grown_voters())
+        .or_else(|| facts.rebalanced_voters())?;
+    Some(VoterChange { voters, removes_former_voters: false })
 }
 
 /// Chooses the next leader if the current one is a substitute. A substitute must give up leadership before it
 /// can be replaced as a voter.
 #[must_use]
-pub fn successor_of_substitute<'a>(facts: &Facts<'a>) -> Option<&'a NodeName> {
+pub fn successor_of_substitute<'a>(facts: &LeaderView<'a>) -> Option<&'a NodeName> {
     facts
         .members
         .iter()
-        .find(|member| member.id == facts.me && member.votes && !facts.is_preferred(member))?;
+        .find(|member| member.id == facts.leader_id && member.is_voter && !facts.is_preferred(member))?;
     facts.best_leader(|voter| facts.is_preferred(voter) && facts.is_up(voter) && facts.is_in_sync(voter))
 }
 
 /// The next leader when the current one stops. Trying any voter that may be alive is better than waiting for
 /// an election timeout.
 #[must_use]
-pub fn successor_at_stop<'a>(facts: &Facts<'a>) -> Option<&'a NodeName> {
+pub fn successor_at_stop<'a>(facts: &LeaderView<'a>) -> Option<&'a NodeName> {
     facts.best_leader(|voter| facts.is_in_sync(voter) || !is_down(facts.map, voter))
 }
 
@@ -202,9 +207,9 @@ struct DownSince(BTreeMap<u64, Instant>);
 
 impl DownSince {
     /// Records the voters that are down now, and returns those that have been down for `allowed`.
-    fn lost(&mut self, members: &[Member], map: &Map, allowed: Duration) -> BTreeSet<u64> {
+    fn lost_voters(&mut self, members: &[Member], map: &Map, allowed: Duration) -> BTreeSet<u64> {
         let now = Instant::now();
-        let down = members.iter().filter(|member| member.votes && is_down(map, member));
+        let down = members.iter().filter(|member| member.is_voter && is_down(map, member));
         self.0 = down.map(|voter| (voter.id, self.0.get(&voter.id).copied().unwrap_or(now))).collect();
         let overdue = self.0.iter().filter(|(_, since)| now.duration_since(**since) >= allowed);
         overdue.map(|(id, _)| *id).collect()
@@ -217,7 +222,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The chosen voter did not become the leader within `wait`.
-    pub async fn hand_over_leadership(&self, wait: Duration) -> Result<(), MemberError> {
+    pub async fn hand_over_leadership(&self, wait: Duration) -> Result<(), MembershipError> {
         let (members, view, lost) = (self.core.members(), self.map(), BTreeSet::new());
         match successor_at_stop(&self.facts(&members, &view.map, &lost)) {
             Some(node) if self.is_leader() => self.transfer_leader(node, wait).await,
@@ -233,15 +238,15 @@ impl Cluster {
     }
 
     fn is_leader(&self) -> bool {
-        self.core.leader().is_some_and(|(id, _)| id == self.core.me())
+        self.core.leader().is_some_and(|(id, _)| id == self.core.member_id())
     }
 
-    fn facts<'a>(&'a self, members: &'a [Member], map: &'a Map, lost: &'a BTreeSet<u64>) -> Facts<'a> {
-        Facts { members, map, lost, config: &self.config, me: self.core.me() }
+    fn facts<'a>(&'a self, members: &'a [Member], map: &'a Map, lost: &'a BTreeSet<u64>) -> LeaderView<'a> {
+        LeaderView { members, map, lost_voters: lost, config: &self.config, leader_id: self.core.member_id() }
     }
 
     async fn policy_loop(&self) {
-        let mut ticks = interval(limits::POLICY_EVERY);
+        let mut ticks = interval(limits::VOTER_REVIEW_INTERVAL);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut down = DownSince::default();
         loop {
@@ -259,13 +264,13 @@ impl Cluster {
             return log_failed_change(&voters, &reply);
         }
         let (members, view) = (self.core.members(), self.map());
-        let lost = down.lost(&members, &view.map, self.config.replace_after);
+        let lost = down.lost_voters(&members, &view.map, self.config.replace_voter_after);
         let facts = self.facts(&members, &view.map, &lost);
-        if let Some(change) = next(&facts) {
-            let reply = self.core.set_voters(change.voters.clone(), change.drop_others).await;
+        if let Some(change) = next_change(&facts) {
+            let reply = self.core.set_voters(change.voters.clone(), change.removes_former_voters).await;
             log_failed_change(&change.voters, &reply);
         } else if let Some(node) = successor_of_substitute(&facts)
-            && let Err(error) = self.transfer_leader(node, limits::POLICY_EVERY).await
+            && let Err(error) = self.transfer_leader(node, limits::VOTER_REVIEW_INTERVAL).await
         {
             tracing::warn!(%error, %node, "the leadership transfer failed; retrying");
         }

@@ -5,16 +5,15 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
 
 use super::Cluster;
-use super::status::Counters;
+use super::status::ProposalCounters;
 use crate::limits;
-use crate::ownership::{Answer, Command, Rejection};
+use crate::ownership::{Command, Outcome, Rejection};
 use crate::raft::{Attempt, LeaderReply, LeaderRequest};
 use crate::transport::Peer;
 
 /// Why a proposal was not confirmed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeError {
-    /// The map rejected it. Nothing changed.
     #[error("rejected: {0}")]
     Rejected(#[from] Rejection),
     /// It may be applied, now or later. Proposing it again is safe.
@@ -41,13 +40,13 @@ impl Cluster {
     /// Proposes a command, and waits until its effect is visible in this node's [`Cluster::map`].
     ///
     /// Commands are idempotent, and are retried while their outcome is unknown. If an earlier attempt already
-    /// applied a shard release, the result is [`Answer::Unchanged`]; the map then shows the new owner.
+    /// applied a shard release, the result is [`Outcome::Unchanged`]; the map then shows the new owner.
     ///
     /// # Errors
     /// The command was rejected, or this node did not apply it within `wait`.
-    pub async fn propose(&self, command: Command, wait: Duration) -> Result<Answer, ProposeError> {
+    pub async fn propose(&self, command: Command, wait: Duration) -> Result<Outcome, ProposeError> {
         let Ok(_place) = self.permits.proposals.try_acquire() else {
-            Counters::add(&self.counters.busy);
+            ProposalCounters::add(&self.counters.busy);
             return Err(ProposeError::Busy);
         };
         let stop = &self.core.net().stop;
@@ -57,10 +56,10 @@ impl Cluster {
         outcome
     }
 
-    async fn propose_until(&self, command: Command, until: Instant) -> Result<Answer, ProposeError> {
-        match self.ask(LeaderRequest::Propose(command), until).await {
+    async fn propose_until(&self, command: Command, until: Instant) -> Result<Outcome, ProposeError> {
+        match self.request_leader(LeaderRequest::Propose(command), until).await {
             Ok(LeaderReply::Proposed { index, reply }) => {
-                self.applied(index, until).await?;
+                self.wait_for_applied(index, until).await?;
                 reply.map_err(ProposeError::Rejected)
             }
             Ok(_) | Err(TimedOut::Unknown) => Err(ProposeError::Unknown),
@@ -68,9 +67,8 @@ impl Cluster {
         }
     }
 
-    /// Waits until this node has applied the entry at `index`.
-    async fn applied(&self, index: u64, until: Instant) -> Result<(), ProposeError> {
-        let mut changed = self.changed();
+    async fn wait_for_applied(&self, index: u64, until: Instant) -> Result<(), ProposeError> {
+        let mut changed = self.watch_applied();
         match timeout_at(until, changed.wait_for(|applied| *applied >= index)).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(_)) | Err(_) => Err(ProposeError::Unknown),
@@ -78,19 +76,23 @@ impl Cluster {
     }
 
     /// Sends a request to the leader, retrying until there is a definite result.
-    pub(super) async fn ask(&self, ask: LeaderRequest, until: Instant) -> Result<LeaderReply, TimedOut> {
+    pub(super) async fn request_leader(
+        &self,
+        ask: LeaderRequest,
+        until: Instant,
+    ) -> Result<LeaderReply, TimedOut> {
         let mut sent = false;
         // Redirects are limited, because members that disagree about the leader would cause a busy loop.
         let (mut hint, mut followed) = (None, 0);
         while Instant::now() < until {
             let leader = hint.take().or_else(|| self.core.leader());
             let Some((id, peer)) = leader else {
-                self.pause(until).await;
+                self.wait_before_retry(until).await;
                 continue;
             };
             match self.attempt_request(id, &peer, ask.clone(), until).await {
                 Attempt::LeaderReply(LeaderReply::Elsewhere(Some(other)))
-                    if other.0 != id && followed < limits::LEADER_HINTS =>
+                    if other.0 != id && followed < limits::IMMEDIATE_REDIRECTS_MAX =>
                 {
                     followed += 1;
                     hint = Some(other);
@@ -101,7 +103,7 @@ impl Cluster {
             }
             if hint.is_none() {
                 followed = 0;
-                self.pause(until).await;
+                self.wait_before_retry(until).await;
             }
         }
         Err(if sent { TimedOut::Unknown } else { TimedOut::Unsent })
@@ -111,7 +113,7 @@ impl Cluster {
     async fn attempt_request(&self, id: u64, peer: &Peer, ask: LeaderRequest, until: Instant) -> Attempt {
         let known = self.core.leader().map_or(id, |(known, _)| known);
         let trying = async {
-            if id == self.core.me() {
+            if id == self.core.member_id() {
                 return Attempt::LeaderReply(self.core.handle_locally(ask).await);
             }
             self.core.send_to(Some(id), peer, ask).await
@@ -123,8 +125,8 @@ impl Cluster {
     }
 
     /// Waits for the retry interval, or until the leader changes.
-    async fn pause(&self, until: Instant) {
-        let soon = until.min(deadline(limits::RETRY_PAUSE));
+    async fn wait_before_retry(&self, until: Instant) {
+        let soon = until.min(deadline(limits::PROPOSAL_RETRY_DELAY));
         let now = self.core.leader().map_or(0, |(id, _)| id);
         let _ = timeout_at(soon, self.core.wait_for_other_leader([now, now])).await;
     }

@@ -76,7 +76,6 @@ counters! {
     links_lost,
 }
 
-/// Increments a counter.
-pub(crate) fn count(counter: &AtomicU64) {
+pub(crate) fn increment(counter: &AtomicU64) {
     counter.fetch_add(1, Ordering::Relaxed);
 }

@@ -6,10 +6,10 @@
 //! | [`Identity`] | This process's names and keys |
 //! | [`Port`] | Accepts connections, and dispatches them by kind (*lane*) |
 //! | [`Dialer`] | Opens connections |
-//! | [`Calls`] | Concurrent requests and streams over one connection |
+//! | [`CallClient`] | Concurrent requests and streams over one connection |
 //! | [`Pipe`] | Ordered frames over a dedicated connection |
 //! | [`Tunnel`] | An edge's raw bytes over a dedicated connection |
-//! | [`Links`] | Maintains one [`Calls`] per peer, and reports its state |
+//! | [`Links`] | Maintains one [`CallClient`] per peer, and reports its state |
 
 pub(crate) mod calls;
 mod counters;
@@ -25,14 +25,15 @@ mod wire;
 mod words;
 
 pub use calls::{
-    CallError, CallRejection, Calls, Handler, NotSent, Push, PushError, Pushed, Subscription, Unknown,
+    CallClient, CallError, CallRejection, Handler, NotSent, PushError, StreamEvent, StreamSender,
+    Subscription, UnknownOutcome,
 };
 pub use counters::{LinkCounters, LinkFigures};
 pub use dial::{DialError, Dialer, DialerTls};
 pub use hello::{HelloError, HelloRejection, Identity, IdentityError, TlsFault};
-pub use pipe::{Broken, Pipe, PipeHandler};
+pub use pipe::{Pipe, PipeError, PipeHandler};
 pub use pool::{ConnectError, LinkState, Links, Observer};
-pub use port::{Met, Port, Services};
+pub use port::{OnPeerConnected, Port, Services};
 pub use tunnel::{Duplex, Tunnel, TunnelHandler};
-pub use wire::{Connection, cut_off};
+pub use wire::{Connection, isolate_for};
 pub use words::{Addressee, ConnectionKind, Peer, PeerId, PipeLane};

@@ -14,13 +14,13 @@ use super::words::{PeerId, PipeLane};
 
 /// Why an operation on a pipe failed.
 #[derive(Debug, thiserror::Error)]
-pub enum Broken {
+pub enum PipeError {
     #[error("the other side closed the pipe")]
     Closed,
     /// The connection failed, or a write timed out.
     #[error("the pipe broke: {0}")]
     Io(#[from] io::Error),
-    /// The frame exceeds [`limits::FRAME_BYTES`]. This is the only error that leaves the pipe usable.
+    /// The frame exceeds [`limits::FRAME_BYTES_MAX`]. This is the only error that leaves the pipe usable.
     #[error("a frame of {0} bytes is too large")]
     TooLarge(usize),
 }
@@ -41,44 +41,44 @@ impl Pipe {
     }
 
     /// Moves the socket to the current runtime. After an error, the pipe is unusable.
-    pub fn rehome(&mut self) -> io::Result<()> {
-        self.0.rehome()
+    pub fn move_to_current_runtime(&mut self) -> io::Result<()> {
+        self.0.move_to_current_runtime()
     }
 
     /// Sends and flushes one frame. If the future is dropped, the frame may or may not be sent.
-    pub async fn send(&mut self, frame: Bytes) -> Result<(), Broken> {
+    pub async fn send(&mut self, frame: Bytes) -> Result<(), PipeError> {
         self.feed(frame).await?;
         self.flush().await
     }
 
     /// Buffers a frame for the next flush.
-    pub async fn feed(&mut self, frame: Bytes) -> Result<(), Broken> {
-        if frame.len() > limits::FRAME_BYTES {
-            return Err(Broken::TooLarge(frame.len()));
+    pub async fn feed(&mut self, frame: Bytes) -> Result<(), PipeError> {
+        if frame.len() > limits::FRAME_BYTES_MAX {
+            return Err(PipeError::TooLarge(frame.len()));
         }
-        within(self.0.wire.feed(frame)).await
+        with_write_timeout(self.0.wire.feed(frame)).await
     }
 
     /// Sends the buffered frames.
-    pub async fn flush(&mut self) -> Result<(), Broken> {
-        within(SinkExt::<Bytes>::flush(&mut self.0.wire)).await
+    pub async fn flush(&mut self) -> Result<(), PipeError> {
+        with_write_timeout(SinkExt::<Bytes>::flush(&mut self.0.wire)).await
     }
 
     /// Receives the next frame. Cancel safe.
-    pub async fn recv(&mut self) -> Result<Bytes, Broken> {
+    pub async fn recv(&mut self) -> Result<Bytes, PipeError> {
         match self.0.wire.next().await {
             // A peer drops a pipe without ending its TLS session first.
-            Some(Err(error)) if error.kind() == io::ErrorKind::UnexpectedEof => Err(Broken::Closed),
+            Some(Err(error)) if error.kind() == io::ErrorKind::UnexpectedEof => Err(PipeError::Closed),
             Some(frame) => Ok(frame?.freeze()),
-            None => Err(Broken::Closed),
+            None => Err(PipeError::Closed),
         }
     }
 }
 
 /// Applies the write timeout, as a backstop for the shorter TCP user timeout.
-async fn within(write: impl Future<Output = io::Result<()>>) -> Result<(), Broken> {
-    let late = |_| Broken::Io(io::ErrorKind::TimedOut.into());
-    Ok(timeout(limits::WRITE_WITHIN, write).await.map_err(late)??)
+async fn with_write_timeout(write: impl Future<Output = io::Result<()>>) -> Result<(), PipeError> {
+    let late = |_| PipeError::Io(io::ErrorKind::TimedOut.into());
+    Ok(timeout(limits::WRITE_TIMEOUT, write).await.map_err(late)??)
 }
 
 /// Serves incoming pipes.

@@ -14,45 +14,40 @@ use tokio::time::{Instant, timeout};
 use tokio_rustls::TlsAcceptor;
 use tokio_util::either::Either;
 
-use super::calls::{self, Handler, Host};
-use super::counters::{LinkCounters, count};
-use super::hello::{HelloError, Identity, TlsFault, receive};
+use super::calls::{self, Handler, ServerState};
+use super::counters::{LinkCounters, increment};
+use super::hello::{HelloError, Identity, TlsFault, handshake_as_acceptor};
 use super::limits;
 use super::pipe::{Pipe, PipeHandler};
-use super::tasks::Tasks;
+use super::tasks::TaskGroup;
 use super::tunnel::{self, TunnelHandler};
-use super::wire::{Connection, Socket, is_encrypted, unauthenticated, wants_tls};
+use super::wire::{Connection, Socket, expect_tls, is_encrypted, unauthenticated_wire};
 use super::words::{ConnectionKind, PeerId};
 
 /// A callback that gets an authenticated peer and its source address.
-pub type Met = Arc<dyn Fn(&PeerId, IpAddr) + Send + Sync>;
+pub type OnPeerConnected = Arc<dyn Fn(&PeerId, IpAddr) + Send + Sync>;
 
 /// The handlers for each connection kind. The handshake rejects a connection whose kind has no handler.
 #[derive(Clone, Default)]
 pub struct Services {
-    /// Calls and streams.
-    pub calls: Option<Arc<dyn Handler>>,
-    /// Calls and streams of edges.
-    pub edges: Option<Arc<dyn Handler>>,
-    /// Tunnels of edges.
-    pub tunnels: Option<TunnelHandler>,
-    /// Pipes.
-    pub pipes: Option<Arc<dyn PipeHandler>>,
+    pub call_handler: Option<Arc<dyn Handler>>,
+    pub edge_handler: Option<Arc<dyn Handler>>,
+    pub tunnel_handler: Option<TunnelHandler>,
+    pub pipe_handler: Option<Arc<dyn PipeHandler>>,
     /// Called whenever a node connects, which shows that it is up even if dialing it has failed. Must not
     /// block.
-    pub met: Option<Met>,
-    /// Passes heartbeat connections to the detector.
-    pub beats: Option<mpsc::Sender<Connection>>,
+    pub on_connected: Option<OnPeerConnected>,
+    pub heartbeat_connections: Option<mpsc::Sender<Connection>>,
 }
 
 impl Services {
     fn serves(&self, lane: ConnectionKind) -> bool {
         match lane {
-            ConnectionKind::Calls => self.calls.is_some(),
-            ConnectionKind::Beats => self.beats.is_some(),
-            ConnectionKind::Pipe(_) => self.pipes.is_some(),
-            ConnectionKind::Edge => self.edges.is_some(),
-            ConnectionKind::Tunnel => self.tunnels.is_some(),
+            ConnectionKind::Calls => self.call_handler.is_some(),
+            ConnectionKind::Beats => self.heartbeat_connections.is_some(),
+            ConnectionKind::Pipe(_) => self.pipe_handler.is_some(),
+            ConnectionKind::Edge => self.edge_handler.is_some(),
+            ConnectionKind::Tunnel => self.tunnel_handler.is_some(),
         }
     }
 }
@@ -67,14 +62,13 @@ pub struct Port {
     connections: Arc<Semaphore>,
     handled: Arc<Semaphore>,
     /// Edges have separate limits for connections and calls, so that they cannot starve nodes.
-    edges: Arc<Semaphore>,
+    edge_permits: Arc<Semaphore>,
     handled_for_edges: Arc<Semaphore>,
     tunnels: Semaphore,
     /// The number of connections per edge. An edge briefly has two while it discovers the cluster.
     edge_connections: Mutex<BTreeMap<Arc<str>, usize>>,
-    /// When a rejection was last logged as a warning.
-    last_warning: Mutex<Option<Instant>>,
-    tasks: Tasks,
+    last_warning_at: Mutex<Option<Instant>>,
+    tasks: TaskGroup,
 }
 
 impl Port {
@@ -92,14 +86,14 @@ impl Port {
             tls: ArcSwapOption::from(tls),
             counters,
             handshakes: Arc::new(Semaphore::new(limits::UNAUTHENTICATED_MAX)),
-            connections: Arc::new(Semaphore::new(limits::CONNECTIONS)),
-            handled: Arc::new(Semaphore::new(limits::CALLS_AT_ONCE)),
-            edges: Arc::new(Semaphore::new(limits::EDGES)),
-            handled_for_edges: Arc::new(Semaphore::new(limits::EDGE_CALLS_AT_ONCE)),
-            tunnels: Semaphore::new(limits::TUNNELS),
+            connections: Arc::new(Semaphore::new(limits::INCOMING_CONNECTIONS_MAX)),
+            handled: Arc::new(Semaphore::new(limits::CONCURRENT_CALLS_MAX)),
+            edge_permits: Arc::new(Semaphore::new(limits::EDGE_CONNECTIONS_MAX)),
+            handled_for_edges: Arc::new(Semaphore::new(limits::CONCURRENT_EDGE_CALLS_MAX)),
+            tunnels: Semaphore::new(limits::TUNNELS_MAX),
             edge_connections: Mutex::default(),
-            last_warning: Mutex::default(),
-            tasks: Tasks::default(),
+            last_warning_at: Mutex::default(),
+            tasks: TaskGroup::default(),
         })
     }
 
@@ -130,13 +124,13 @@ impl Port {
     }
 
     fn admit(self: &Arc<Self>, stream: TcpStream, from: SocketAddr) {
-        count(&self.counters.accepted);
+        increment(&self.counters.accepted);
         let permits = (
             Arc::clone(&self.handshakes).try_acquire_owned(),
             Arc::clone(&self.connections).try_acquire_owned(),
         );
         let (Ok(handshake), Ok(permit)) = permits else {
-            return count(&self.counters.crowded_out);
+            return increment(&self.counters.crowded_out);
         };
         let port = Arc::clone(self);
         self.tasks.spawn(async move {
@@ -144,8 +138,8 @@ impl Port {
                 Ok(connection) => {
                     let is_clear_text = !is_encrypted(&connection.wire);
                     tokio::select! {
-                        () = port.host((connection, from.ip()), permit) => {}
-                        () = port.identity.clear_text.cancelled(), if is_clear_text => {}
+                        () = port.host(connection, from.ip(), permit) => {}
+                        () = port.identity.clear_text_allowed.cancelled(), if is_clear_text => {}
                     }
                 }
                 Err(error) => port.record_rejection(&error, from),
@@ -162,28 +156,29 @@ impl Port {
         let mut socket = Socket::new(stream)?;
         let hello = async {
             let io = match self.tls.load_full() {
-                Some(_) if !wants_tls(&mut socket).await? => return Err(TlsFault::Plain.into()),
+                Some(_) if !expect_tls(&mut socket).await? => return Err(TlsFault::Plain.into()),
                 Some(tls) => Either::Right(
                     TlsAcceptor::from(tls).accept(socket).await.map_err(handshake_error)?.into(),
                 ),
                 None => Either::Left(socket),
             };
-            receive(unauthenticated(io), &self.identity, |lane| self.services.serves(lane)).await
+            handshake_as_acceptor(unauthenticated_wire(io), &self.identity, |lane| self.services.serves(lane))
+                .await
         };
-        timeout(limits::HELLO_WITHIN, hello).await.unwrap_or(Err(HelloError::Late))
+        timeout(limits::HELLO_TIMEOUT, hello).await.unwrap_or(Err(HelloError::TimedOut))
     }
 
     /// Counts a failed handshake. Misconfigurations are logged as warnings, rate-limited so that a client
     /// cannot flood the log.
     fn record_rejection(&self, error: &HelloError, from: SocketAddr) {
-        count(match error {
-            HelloError::Secret => &self.counters.refused_secret,
+        increment(match error {
+            HelloError::ProofRejected => &self.counters.refused_secret,
             HelloError::Rejected(_) => &self.counters.refused_named,
             HelloError::Tls(_) => &self.counters.refused_tls,
             _ => &self.counters.broken_hellos,
         });
         let address = from.ip();
-        if matches!(error, HelloError::Secret | HelloError::Tls(_)) && self.should_warn() {
+        if matches!(error, HelloError::ProofRejected | HelloError::Tls(_)) && self.should_warn() {
             tracing::warn!(listener = "peer", %address, %error, "a peer handshake was rejected");
         } else {
             tracing::debug!(listener = "peer", %address, %error, "a peer handshake failed");
@@ -191,7 +186,7 @@ impl Port {
     }
 
     fn should_warn(&self) -> bool {
-        let mut last = self.last_warning.lock();
+        let mut last = self.last_warning_at.lock();
         let is_time = last.is_none_or(|last| last.elapsed() >= limits::REJECTION_LOG_INTERVAL);
         if is_time {
             *last = Some(Instant::now());
@@ -201,21 +196,21 @@ impl Port {
 
     /// How many edges are connected now.
     #[must_use]
-    pub fn edges(&self) -> usize {
+    pub fn edge_count(&self) -> usize {
         self.edge_connections.lock().len()
     }
 
-    fn calls(&self, handler: &Arc<dyn Handler>, permits: &Arc<Semaphore>) -> Host {
-        Host {
+    fn calls(&self, handler: &Arc<dyn Handler>, permits: &Arc<Semaphore>) -> ServerState {
+        ServerState {
             handler: Arc::clone(handler),
-            permits: Arc::clone(permits),
+            call_permits: Arc::clone(permits),
             counters: Arc::clone(&self.counters),
             tasks: self.tasks.clone(),
         }
     }
 
-    async fn host(&self, (connection, at): (Connection, IpAddr), _permit: OwnedSemaphorePermit) {
-        count(&self.counters.welcomed);
+    async fn host(&self, connection: Connection, at: IpAddr, _permit: OwnedSemaphorePermit) {
+        increment(&self.counters.welcomed);
         let from = connection.peer.clone();
         let services = &self.services;
         if connection.lane == ConnectionKind::Edge {
@@ -224,10 +219,15 @@ impl Port {
         if connection.lane == ConnectionKind::Tunnel {
             return self.host_tunnel(connection).await;
         }
-        if let Some(met) = &services.met {
+        if let Some(met) = &services.on_connected {
             met(&from, at);
         }
-        match (connection.lane, &services.calls, &services.pipes, &services.beats) {
+        match (
+            connection.lane,
+            &services.call_handler,
+            &services.pipe_handler,
+            &services.heartbeat_connections,
+        ) {
             (ConnectionKind::Calls, Some(handler), _, _) => {
                 calls::serve(connection, &self.calls(handler, &self.handled)).await;
             }
@@ -241,16 +241,16 @@ impl Port {
     }
 
     async fn host_tunnel(&self, connection: Connection) {
-        let Ok(_permit) = self.tunnels.try_acquire() else { return count(&self.counters.crowded_out) };
-        if let (Some(serve), Ok(tunnel)) = (&self.services.tunnels, tunnel::open(connection)) {
+        let Ok(_permit) = self.tunnels.try_acquire() else { return increment(&self.counters.crowded_out) };
+        if let (Some(serve), Ok(tunnel)) = (&self.services.tunnel_handler, tunnel::open(connection)) {
             serve(tunnel).await;
         }
     }
 
     async fn host_edge(&self, connection: Connection) {
-        let Some(handler) = &self.services.edges else { return };
-        let Ok(_permit) = Arc::clone(&self.edges).try_acquire_owned() else {
-            return count(&self.counters.crowded_out);
+        let Some(handler) = &self.services.edge_handler else { return };
+        let Ok(_permit) = Arc::clone(&self.edge_permits).try_acquire_owned() else {
+            return increment(&self.counters.crowded_out);
         };
         let _here = EdgeGuard::new(&self.edge_connections, &connection.peer.name);
         calls::serve(connection, &self.calls(handler, &self.handled_for_edges)).await;
@@ -289,11 +289,11 @@ impl std::fmt::Debug for Port {
 
 #[expect(clippy::disallowed_methods, reason = "peer connections use the real clock")]
 async fn pause() {
-    tokio::time::sleep(limits::ACCEPT_PAUSE).await;
+    tokio::time::sleep(limits::ACCEPT_RETRY_DELAY).await;
 }
 
 /// Classifies a TLS handshake error. A connection that ends during the handshake is not a TLS rejection: a
 /// peer abandons its handshake whenever the request that needed the connection times out.
 fn handshake_error(error: std::io::Error) -> HelloError {
-    TlsFault::of(&error).map_or(HelloError::Io(error), HelloError::Tls)
+    TlsFault::from_io_error(&error).map_or(HelloError::Io(error), HelloError::Tls)
 }

@@ -6,14 +6,14 @@ use tokio::task::AbortHandle;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-/// Tasks that end together. Dropping the last clone does not stop them; call [`Tasks::stop`].
+/// Tasks that end together. Dropping the last clone does not stop them; call [`TaskGroup::stop`].
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Tasks {
+pub(crate) struct TaskGroup {
     tracker: TaskTracker,
     stop: CancellationToken,
 }
 
-impl Tasks {
+impl TaskGroup {
     /// Runs `task` until it ends or the group is stopped.
     pub(crate) fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
         let stop = self.stop.clone();
@@ -24,12 +24,12 @@ impl Tasks {
 
     /// Spawns a task that the caller must abort through its handle: `stop` waits for it, but does not cancel
     /// it.
-    pub(crate) fn start(&self, task: impl Future<Output = ()> + Send + 'static) -> AbortHandle {
+    pub(crate) fn spawn_abortable(&self, task: impl Future<Output = ()> + Send + 'static) -> AbortHandle {
         self.tracker.spawn(task).abort_handle()
     }
 
     /// Awaits `wait`, or returns `None` if the group is canceled first.
-    pub(crate) async fn stopped_or<T>(&self, wait: impl Future<Output = T>) -> Option<T> {
+    pub(crate) async fn until_canceled<T>(&self, wait: impl Future<Output = T>) -> Option<T> {
         self.stop.run_until_cancelled(wait).await
     }
 

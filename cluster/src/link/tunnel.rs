@@ -28,6 +28,6 @@ pub(super) fn open(connection: Connection) -> io::Result<Tunnel> {
             "the other side sent data before the handshake finished",
         ));
     }
-    set_stall_timeout(&parts.io, limits::TUNNEL_STALLED)?;
+    set_stall_timeout(&parts.io, limits::TUNNEL_STALL_TIMEOUT)?;
     Ok(Box::new(parts.io))
 }

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 /// One incarnation of a peer.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PeerId {
-    /// The node's name.
     pub name: Arc<str>,
     /// 0 if the node had not joined at the time of the handshake.
     pub incarnation: u64,
@@ -31,7 +30,6 @@ impl std::fmt::Display for PeerId {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Peer {
     pub name: Arc<str>,
-    /// Its incarnation in the map.
     pub incarnation: u64,
     /// `host:port` of its peer port; the name is resolved at each attempt.
     pub addr: String,

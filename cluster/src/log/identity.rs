@@ -58,12 +58,12 @@ impl Identity {
         let mut bytes = vec![VERSION];
         postcard::to_extend(self, &mut bytes).map_err(io::Error::other)?;
         bytes.extend(crc32fast::hash(&bytes).to_le_bytes());
-        replace(dir, FILE, &bytes)
+        replace_file(dir, FILE, &bytes)
     }
 }
 
 /// Replaces a small file atomically and durably.
-pub fn replace(dir: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
+pub fn replace_file(dir: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
     let fresh = dir.join(format!("{name}.new"));
     let mut file = File::create(&fresh)?;
     file.write_all(bytes)?;
@@ -95,17 +95,17 @@ fn damaged(path: &Path, dir: &Path, what: &'static str) -> OpenError {
 
 /// An exclusive lock on a Raft directory, released on drop.
 #[derive(Debug)]
-pub struct Lock {
+pub struct DirLock {
     _file: File,
     dir: PathBuf,
 }
 
-impl Lock {
+impl DirLock {
     /// Locks the directory, creating it if necessary.
     ///
     /// # Errors
     /// Another process holds the lock, or the disk failed.
-    pub fn take(dir: &Path) -> Result<Self, OpenError> {
+    pub fn acquire(dir: &Path) -> Result<Self, OpenError> {
         std::fs::create_dir_all(dir).map_err(OpenError::io(dir))?;
         let path = dir.join("lock");
         let opened = OpenOptions::new().create(true).truncate(false).write(true).open(&path);
@@ -121,7 +121,7 @@ impl Lock {
     ///
     /// # Errors
     /// The disk failed. The directory is then either intact or gone.
-    pub fn empty(self) -> Result<(), OpenError> {
+    pub fn delete_dir(self) -> Result<(), OpenError> {
         let aside = self.dir.with_extension("dropped");
         let drop_it = || {
             // A crash during an earlier deletion may have left this directory behind.

@@ -19,7 +19,7 @@ use std::sync::mpsc::{SyncSender, sync_channel};
 
 use serde::{Deserialize, Serialize};
 
-pub use identity::{Identity, Lock, random_u64, replace};
+pub use identity::{DirLock, Identity, random_u64, replace_file};
 use writer::Job;
 pub use writer::slow_down_disk;
 
@@ -47,23 +47,21 @@ pub enum Op {
 
 /// The state recovered from a log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Contents {
+pub struct RecoveredLog {
     /// The entries by index, without a gap.
     pub entries: BTreeMap<u64, Vec<u8>>,
     pub vote: Option<Vec<u8>>,
     /// The commit position.
     pub committed: Option<Vec<u8>>,
     /// The last entry that was purged: its index and its id.
-    pub purged: Option<(u64, Vec<u8>)>,
+    pub last_purged: Option<(u64, Vec<u8>)>,
 }
 
 /// Why a log could not be opened.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
-    /// Another process has locked the directory.
     #[error("{0} is in use by another process: stop that process or use a different directory")]
     InUse(PathBuf),
-    /// A file operation failed.
     #[error("{path}: {source}")]
     Io { path: PathBuf, source: std::io::Error },
     /// Durable data is corrupt or missing.
@@ -102,10 +100,10 @@ impl Wal {
     ///
     /// # Errors
     /// The disk failed, or durable data is damaged.
-    pub fn open(lock: Lock) -> Result<(Self, Contents), OpenError> {
+    pub fn open(lock: DirLock) -> Result<(Self, RecoveredLog), OpenError> {
         let dir = lock.dir().to_owned();
         let (segments, contents) = recover::open(&dir, limits::SEGMENT_BYTES)?;
-        let (jobs, inbox) = sync_channel(limits::WAL_QUEUE);
+        let (jobs, inbox) = sync_channel(limits::WAL_QUEUED_WRITES_MAX);
         // The directory stays locked until the last write has finished.
         let work = move || {
             writer::run(&inbox, segments);
@@ -118,8 +116,8 @@ impl Wal {
     /// Queues operations, blocking while the queue is full. `done` is called, on any thread, when they are
     /// durable or the write has failed.
     pub fn submit(&self, ops: Vec<Op>, done: impl FnOnce(std::io::Result<()>) + Send + 'static) {
-        if let Err(lost) = self.jobs.send(Job { ops, done: Box::new(done) }) {
-            (lost.0.done)(Err(std::io::Error::other("the Raft log writer has stopped")));
+        if let Err(lost) = self.jobs.send(Job { ops, on_durable: Box::new(done) }) {
+            (lost.0.on_durable)(Err(std::io::Error::other("the Raft log writer has stopped")));
         }
     }
 }

@@ -3,23 +3,23 @@
 use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 
-use super::frame::{self, Found};
-use super::segments::{self, CarriedState, End, Sealed, Segments};
-use super::{Contents, Op, OpenError};
+use super::frame::{self, Decoded};
+use super::segments::{self, CarriedState, ClosedSegment, LogEnd, Segments};
+use super::{Op, OpenError, RecoveredLog};
 
 /// The state replayed so far.
 #[derive(Default)]
 struct Recovery {
-    contents: Contents,
+    contents: RecoveredLog,
     carried: CarriedState,
-    sealed: VecDeque<Sealed>,
+    sealed: VecDeque<ClosedSegment>,
     last_frame: Option<u64>,
-    end: Option<End>,
+    end: Option<LogEnd>,
 }
 
 /// Opens the log in `dir`, or creates an empty one. `size` is the segment size in bytes.
-pub fn open(dir: &Path, size: u64) -> Result<(Segments, Contents), OpenError> {
-    let mut files = list(dir).map_err(OpenError::io(dir))?;
+pub fn open(dir: &Path, size: u64) -> Result<(Segments, RecoveredLog), OpenError> {
+    let mut files = list_segments(dir).map_err(OpenError::io(dir))?;
     let mut recovery = Recovery::default();
     while let Some((segment, path)) = files.pop_front() {
         let last = files.is_empty();
@@ -27,16 +27,16 @@ pub fn open(dir: &Path, size: u64) -> Result<(Segments, Contents), OpenError> {
     }
     let Some(end) = recovery.end else {
         let created = Segments::create(dir, size).map_err(OpenError::io(dir))?;
-        return Ok((created, Contents::default()));
+        return Ok((created, RecoveredLog::default()));
     };
     check_gaps(dir, &end, &recovery.contents)?;
-    let opened = Segments::resume(dir, size, &end, (recovery.sealed, recovery.carried));
+    let opened = Segments::resume(dir, size, &end, recovery.sealed, recovery.carried);
     let opened = opened.map_err(OpenError::io(dir))?;
     Ok((opened, recovery.contents))
 }
 
 /// All segments, oldest first.
-fn list(dir: &Path) -> std::io::Result<VecDeque<(u64, PathBuf)>> {
+fn list_segments(dir: &Path) -> std::io::Result<VecDeque<(u64, PathBuf)>> {
     let mut found = Vec::new();
     for entry in std::fs::read_dir(dir)? {
         let path = entry?.path();
@@ -66,27 +66,30 @@ fn read_segment(
     let (mut at, mut highest) = (0, 0);
     loop {
         match frame::decode(&bytes[at..], recovery.last_frame) {
-            Found::Frame { ops, bytes: length } => {
-                recovery.last_frame = Some(frame::number(&bytes[at..]));
+            Decoded::Frame { ops, bytes: length } => {
+                recovery.last_frame = Some(frame::frame_number(&bytes[at..]));
                 highest = ops.iter().map(index_of).fold(highest, u64::max);
                 ops.into_iter().for_each(|op| recovery.take(op));
                 at += length;
             }
-            Found::End | Found::Bad(_)
+            Decoded::End | Decoded::Invalid(_)
                 if last && !frame::has_later_frame(&bytes[at..], recovery.before()) =>
             {
                 break;
             }
-            Found::End if !last && at > 0 => break,
-            Found::End => return Err(damaged(at, "frames are missing")),
-            Found::Bad(what) => return Err(damaged(at, what)),
+            Decoded::End if !last && at > 0 => break,
+            Decoded::End => return Err(damaged(at, "frames are missing")),
+            Decoded::Invalid(what) => return Err(damaged(at, what)),
         }
     }
     if at == 0 {
         // The process crashed while creating this segment, so it holds nothing that was acknowledged.
         return std::fs::remove_file(path).map_err(OpenError::io(path));
     }
-    recovery.close(dir, End { segment, at: at as u64, next_frame: recovery.before() + 1, highest });
+    recovery.close(
+        dir,
+        LogEnd { segment, offset: at as u64, next_frame: recovery.before() + 1, highest_index: highest },
+    );
     Ok(())
 }
 
@@ -96,8 +99,8 @@ fn index_of(op: &Op) -> u64 {
 
 /// Checks that the entry indexes have no gap. This detects losses that the check of frame numbers misses,
 /// such as a missing first segment.
-fn check_gaps(dir: &Path, end: &End, contents: &Contents) -> Result<(), OpenError> {
-    let purged = contents.purged.as_ref().map(|(upto, _)| *upto);
+fn check_gaps(dir: &Path, end: &LogEnd, contents: &RecoveredLog) -> Result<(), OpenError> {
+    let purged = contents.last_purged.as_ref().map(|(upto, _)| *upto);
     let first = contents.entries.keys().next().copied();
     let last = contents.entries.keys().next_back().copied();
     let (Some(first), Some(last)) = (first, last) else { return Ok(()) };
@@ -105,8 +108,8 @@ fn check_gaps(dir: &Path, end: &End, contents: &Contents) -> Result<(), OpenErro
     if begins && last - first + 1 == contents.entries.len() as u64 {
         return Ok(());
     }
-    let path = segments::path_of(dir, end.segment);
-    Err(OpenError::Damaged { path, at: end.at, what: "entries are missing", dir: dir.to_owned() })
+    let path = segments::segment_path(dir, end.segment);
+    Err(OpenError::Damaged { path, at: end.offset, what: "entries are missing", dir: dir.to_owned() })
 }
 
 impl Recovery {
@@ -114,15 +117,15 @@ impl Recovery {
         self.last_frame.unwrap_or(0)
     }
 
-    fn close(&mut self, dir: &Path, end: End) {
+    fn close(&mut self, dir: &Path, end: LogEnd) {
         if let Some(former) = self.end.replace(end) {
-            let path = segments::path_of(dir, former.segment);
-            self.sealed.push_back(Sealed { path, highest: former.highest });
+            let path = segments::segment_path(dir, former.segment);
+            self.sealed.push_back(ClosedSegment { path, highest_index: former.highest_index });
         }
     }
 
     fn take(&mut self, op: Op) {
-        self.carried.note(&op);
+        self.carried.record(&op);
         let contents = &mut self.contents;
         match op {
             Op::Put { index, body } => {
@@ -135,7 +138,7 @@ impl Recovery {
             }
             Op::Purge { upto, body } => {
                 contents.entries = contents.entries.split_off(&(upto + 1));
-                contents.purged = Some((upto, body));
+                contents.last_purged = Some((upto, body));
             }
         }
     }

@@ -12,27 +12,21 @@ use super::{Op, frame};
 #[derive(Debug)]
 pub struct Segments {
     dir: PathBuf,
-    /// The size of a segment, in bytes.
-    size: u64,
+    segment_bytes: u64,
     file: File,
-    /// The offset of the next frame.
-    at: u64,
-    /// The active segment's number.
-    segment: u64,
-    /// The number of the next frame.
+    write_offset: u64,
+    active_segment: u64,
     next_frame: u64,
-    /// The highest index that the file holds.
-    highest: u64,
-    sealed: VecDeque<Sealed>,
+    highest_index: u64,
+    sealed: VecDeque<ClosedSegment>,
     carried: CarriedState,
 }
 
 /// A segment that is no longer written.
 #[derive(Debug)]
-pub struct Sealed {
+pub struct ClosedSegment {
     pub path: PathBuf,
-    /// The highest index that it holds.
-    pub highest: u64,
+    pub highest_index: u64,
 }
 
 /// The state that every segment repeats in its first frame, so that older segments can be deleted.
@@ -45,7 +39,7 @@ pub struct CarriedState {
 
 impl CarriedState {
     /// Records `op` if the next segment must repeat it.
-    pub fn note(&mut self, op: &Op) {
+    pub fn record(&mut self, op: &Op) {
         match op {
             Op::Vote(_) => self.vote = Some(op.clone()),
             Op::Committed(_) => self.committed = Some(op.clone()),
@@ -61,19 +55,16 @@ impl CarriedState {
 
 /// Where the last frame of a log ended.
 #[derive(Debug)]
-pub struct End {
-    /// The number of the segment.
+pub struct LogEnd {
     pub segment: u64,
     /// The offset after the frame.
-    pub at: u64,
-    /// The number of the next frame.
+    pub offset: u64,
     pub next_frame: u64,
-    /// The highest index that the segment holds.
-    pub highest: u64,
+    pub highest_index: u64,
 }
 
 /// The path of a segment.
-pub fn path_of(dir: &Path, segment: u64) -> PathBuf {
+pub fn segment_path(dir: &Path, segment: u64) -> PathBuf {
     dir.join(format!("{segment:020}.wal"))
 }
 
@@ -86,9 +77,19 @@ impl Segments {
     /// Creates the first segment of a new log.
     pub fn create(dir: &Path, size: u64) -> io::Result<Self> {
         let carried = CarriedState::default();
-        let (file, at) = begin(dir, size, First { segment: 1, frame: 1 }, &carried)?;
+        let (file, at) = create_segment(dir, size, SegmentStart { segment: 1, frame: 1 }, &carried)?;
         let (sealed, dir) = (VecDeque::new(), dir.to_owned());
-        Ok(Self { dir, size, file, at, segment: 1, next_frame: 2, highest: 0, sealed, carried })
+        Ok(Self {
+            dir,
+            segment_bytes: size,
+            file,
+            write_offset: at,
+            active_segment: 1,
+            next_frame: 2,
+            highest_index: 0,
+            sealed,
+            carried,
+        })
     }
 
     /// Reopens the log for appending, and zeroes any torn data after the last frame. It syncs before the
@@ -96,43 +97,54 @@ impl Segments {
     pub fn resume(
         dir: &Path,
         size: u64,
-        end: &End,
-        (sealed, carried): (VecDeque<Sealed>, CarriedState),
+        end: &LogEnd,
+        sealed: VecDeque<ClosedSegment>,
+        carried: CarriedState,
     ) -> io::Result<Self> {
-        let file = OpenOptions::new().read(true).write(true).open(path_of(dir, end.segment))?;
-        let rest = file.metadata()?.len().max(size).saturating_sub(end.at);
-        file.write_all_at(&vec![0; usize::try_from(rest).map_err(io::Error::other)?], end.at)?;
+        let file = OpenOptions::new().read(true).write(true).open(segment_path(dir, end.segment))?;
+        let rest = file.metadata()?.len().max(size).saturating_sub(end.offset);
+        file.write_all_at(&vec![0; usize::try_from(rest).map_err(io::Error::other)?], end.offset)?;
         file.sync_all()?;
         sync_dir(dir)?;
-        let (segment, at, next_frame, highest) = (end.segment, end.at, end.next_frame, end.highest);
-        Ok(Self { dir: dir.to_owned(), size, file, at, segment, next_frame, highest, sealed, carried })
+        let (segment, at, next_frame, highest) = (end.segment, end.offset, end.next_frame, end.highest_index);
+        Ok(Self {
+            dir: dir.to_owned(),
+            segment_bytes: size,
+            file,
+            write_offset: at,
+            active_segment: segment,
+            next_frame,
+            highest_index: highest,
+            sealed,
+            carried,
+        })
     }
 
     /// The offset of the next frame.
     #[cfg(test)]
-    pub fn place(&self) -> u64 {
-        self.at
+    pub fn write_offset(&self) -> u64 {
+        self.write_offset
     }
 
     /// Writes the operations as one frame, and syncs unless they are all `Op::Committed`.
     pub fn commit(&mut self, ops: &[Op]) -> io::Result<()> {
         let frame = frame::encode(self.next_frame, ops)?;
         let length = frame.len() as u64;
-        if self.at + length > self.size {
-            self.roll()?;
+        if self.write_offset + length > self.segment_bytes {
+            self.roll_over()?;
             return self.write(&frame::encode(self.next_frame, ops)?, ops);
         }
         self.write(&frame, ops)
     }
 
     fn write(&mut self, frame: &[u8], ops: &[Op]) -> io::Result<()> {
-        self.file.write_all_at(frame, self.at)?;
-        self.at += frame.len() as u64;
+        self.file.write_all_at(frame, self.write_offset)?;
+        self.write_offset += frame.len() as u64;
         self.next_frame += 1;
         for op in ops {
-            self.carried.note(op);
+            self.carried.record(op);
             if let Op::Put { index, .. } = op {
-                self.highest = self.highest.max(*index);
+                self.highest_index = self.highest_index.max(*index);
             }
         }
         if ops.iter().any(|op| !matches!(op, Op::Committed(_))) {
@@ -141,16 +153,22 @@ impl Segments {
         self.unlink_purged(ops)
     }
 
-    /// Begins the next segment.
-    fn roll(&mut self) -> io::Result<()> {
+    fn roll_over(&mut self) -> io::Result<()> {
         self.file.sync_data()?;
-        let segment = self.segment + 1;
-        let (file, at) =
-            begin(&self.dir, self.size, First { segment, frame: self.next_frame }, &self.carried)?;
-        self.sealed.push_back(Sealed { path: path_of(&self.dir, self.segment), highest: self.highest });
-        (self.file, self.at, self.segment) = (file, at, segment);
+        let segment = self.active_segment + 1;
+        let (file, at) = create_segment(
+            &self.dir,
+            self.segment_bytes,
+            SegmentStart { segment, frame: self.next_frame },
+            &self.carried,
+        )?;
+        self.sealed.push_back(ClosedSegment {
+            path: segment_path(&self.dir, self.active_segment),
+            highest_index: self.highest_index,
+        });
+        (self.file, self.write_offset, self.active_segment) = (file, at, segment);
         self.next_frame += 1;
-        self.highest = 0;
+        self.highest_index = 0;
         Ok(())
     }
 
@@ -161,7 +179,7 @@ impl Segments {
             ops.iter().filter_map(|op| if let Op::Purge { upto, .. } = op { Some(*upto) } else { None });
         let Some(upto) = purged.max() else { return Ok(()) };
         let mut any = false;
-        while self.sealed.front().is_some_and(|oldest| oldest.highest <= upto) {
+        while self.sealed.front().is_some_and(|oldest| oldest.highest_index <= upto) {
             let Some(oldest) = self.sealed.pop_front() else { break };
             std::fs::remove_file(&oldest.path)?;
             any = true;
@@ -171,15 +189,20 @@ impl Segments {
 }
 
 /// The numbers of a new segment and of its first frame.
-struct First {
+struct SegmentStart {
     segment: u64,
     frame: u64,
 }
 
 /// Creates a segment with its first frame. It is filled with zeros, so that later syncs need not update its
 /// length.
-fn begin(dir: &Path, size: u64, first: First, carried: &CarriedState) -> io::Result<(File, u64)> {
-    let path = path_of(dir, first.segment);
+fn create_segment(
+    dir: &Path,
+    size: u64,
+    first: SegmentStart,
+    carried: &CarriedState,
+) -> io::Result<(File, u64)> {
+    let path = segment_path(dir, first.segment);
     let file = OpenOptions::new().read(true).write(true).create(true).truncate(true).open(path)?;
     let zeros = usize::try_from(size).map_err(io::Error::other)?;
     file.write_all_at(&vec![0; zeros], 0)?;

@@ -25,10 +25,9 @@ pub fn slow_down_disk(by_ms: u64) {
 
 /// Changes, and a callback for when they are durable.
 pub struct Job {
-    /// The operations, in the order in which they are written.
     pub ops: Vec<Op>,
     /// Called once, from the writer's thread.
-    pub done: Box<dyn FnOnce(io::Result<()>) + Send>,
+    pub on_durable: Box<dyn FnOnce(io::Result<()>) + Send>,
 }
 
 impl std::fmt::Debug for Job {
@@ -41,7 +40,7 @@ impl std::fmt::Debug for Job {
 pub fn run(inbox: &Receiver<Job>, mut segments: Segments) {
     let mut broken: Option<io::Error> = None;
     while let Ok(first) = inbox.recv() {
-        let (ops, waiting) = gather(first, inbox);
+        let (ops, waiting) = take_batch(first, inbox);
         if broken.is_none() {
             let began = Instant::now();
             #[expect(clippy::disallowed_methods, reason = "blocking the thread is the fault")]
@@ -61,13 +60,12 @@ pub fn run(inbox: &Receiver<Job>, mut segments: Segments) {
 
 type Waiting = Vec<Box<dyn FnOnce(io::Result<()>) + Send>>;
 
-/// Takes the queued jobs, up to a limit.
-fn gather(first: Job, inbox: &Receiver<Job>) -> (Vec<Op>, Waiting) {
-    let (mut ops, mut waiting) = (first.ops, vec![first.done]);
-    while ops.len() < limits::WAL_GROUP {
+fn take_batch(first: Job, inbox: &Receiver<Job>) -> (Vec<Op>, Waiting) {
+    let (mut ops, mut waiting) = (first.ops, vec![first.on_durable]);
+    while ops.len() < limits::GROUP_COMMIT_OPS_MAX {
         let Ok(job) = inbox.try_recv() else { break };
         ops.extend(job.ops);
-        waiting.push(job.done);
+        waiting.push(job.on_durable);
     }
     (ops, waiting)
 }

@@ -19,25 +19,22 @@ use super::storage::Storage;
 use super::types::Raft;
 use crate::facade::Timing;
 use crate::limits;
-use crate::log::{Identity, Lock, OpenError, Wal, random_u64};
+use crate::log::{DirLock, Identity, OpenError, Wal, random_u64};
 use crate::transport::{Lane, Peer, Transport};
 
-/// How often a voter reopens its missing spare connections.
-const SPARES_EVERY: Duration = Duration::from_millis(500);
+const SPARE_REOPEN_INTERVAL: Duration = Duration::from_millis(500);
 
 /// A member of the Raft group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
     /// A random id, generated when the member's directory is initialized.
     pub id: u64,
-    /// Its name and address.
     pub peer: Peer,
-    /// Whether it votes.
-    pub votes: bool,
+    pub is_voter: bool,
     /// How many entries it is behind. Only the leader knows this.
     pub lag: Option<u64>,
     /// The age of the last request that it acknowledged. Only the leader knows this.
-    pub silence: Option<Duration>,
+    pub last_ack_age: Option<Duration>,
 }
 
 /// This member.
@@ -49,8 +46,7 @@ pub struct Core {
     peer: Peer,
     dir: PathBuf,
     identity: Mutex<Identity>,
-    /// Serializes membership changes.
-    changing: tokio::sync::Mutex<()>,
+    membership_lock: tokio::sync::Mutex<()>,
 }
 
 impl std::fmt::Debug for Core {
@@ -62,7 +58,6 @@ impl std::fmt::Debug for Core {
 /// The result of a request to another member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Attempt {
-    /// It responded.
     LeaderReply(LeaderReply),
     /// Nothing was sent, for this reason.
     NotSent(String),
@@ -72,20 +67,20 @@ fn config(timing: &Timing) -> Result<Arc<Config>, OpenError> {
     let millis = |wait: Duration| u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
     let config = Config {
         cluster_name: "holdfast".to_owned(),
-        heartbeat_interval: millis(timing.heartbeat),
+        heartbeat_interval: millis(timing.heartbeat_interval),
         election_timeout_min: millis(timing.election_min),
         election_timeout_max: millis(timing.election_max),
         enable_pre_vote: Some(true),
         // A restarted leader would start an election without a pre-vote, and could displace its successor.
         enable_leader_restore: Some(false),
-        backoff: Some(limits::RECONNECT.to_owned()),
-        install_snapshot_timeout: millis(limits::SNAPSHOT_WAIT),
+        backoff: Some(limits::RECONNECT_BACKOFF.to_owned()),
+        install_snapshot_timeout: millis(limits::SNAPSHOT_TIMEOUT),
         max_payload_entries: limits::ENTRIES_PER_APPEND,
-        snapshot_policy: SnapshotPolicy::LogsSinceLast(timing.snapshot_every),
-        max_in_snapshot_log_to_keep: timing.snapshot_every / 5,
-        api_channel_size: Some(limits::RAFT_QUEUE),
-        notification_channel_size: Some(limits::RAFT_QUEUE),
-        state_machine_channel_size: Some(limits::RAFT_QUEUE),
+        snapshot_policy: SnapshotPolicy::LogsSinceLast(timing.entries_per_snapshot),
+        max_in_snapshot_log_to_keep: timing.entries_per_snapshot / 5,
+        api_channel_size: Some(limits::RAFT_CHANNEL_CAPACITY),
+        notification_channel_size: Some(limits::RAFT_CHANNEL_CAPACITY),
+        state_machine_channel_size: Some(limits::RAFT_CHANNEL_CAPACITY),
         ..Config::default()
     };
     config.validate().map(Arc::new).map_err(|error| OpenError::Raft(error.to_string()))
@@ -99,7 +94,7 @@ impl Core {
         timing: &Timing,
         transport: Arc<dyn Transport>,
     ) -> Result<Arc<Self>, OpenError> {
-        let lock = Lock::take(&dir)?;
+        let lock = DirLock::acquire(&dir)?;
         let identity = Identity::open(&dir)?;
         let (wal, found) = Wal::open(lock)?;
         let raft_error = |error: &dyn std::fmt::Display| OpenError::Raft(error.to_string());
@@ -113,24 +108,25 @@ impl Core {
         // Until openraft has handled one request, its metrics list no members, whatever the log holds.
         raft.is_initialized().await.map_err(|error| raft_error(&error))?;
         let failure = net.stop.clone().run_until_cancelled_owned(super::watching::log_failure(raft.clone()));
-        net.tasks.spawn_on(failure, &net.home);
+        net.tasks.spawn_on(failure, &net.runtime);
         let (me, identity, changing) = (identity.member, Mutex::new(identity), tokio::sync::Mutex::default());
-        let core = Arc::new(Self { raft, net, published, me, peer, dir, identity, changing });
+        let core =
+            Arc::new(Self { raft, net, published, me, peer, dir, identity, membership_lock: changing });
         let maintaining = core.net.stop.clone().run_until_cancelled_owned(core.clone().maintain_spares());
-        core.net.tasks.spawn_on(maintaining, &core.net.home);
+        core.net.tasks.spawn_on(maintaining, &core.net.runtime);
         Ok(core)
     }
 
     /// Keeps connections open between voters, so that a change of leader does not have to wait for a
     /// handshake.
     async fn maintain_spares(self: Arc<Self>) {
-        let mut ticks = interval(SPARES_EVERY);
+        let mut ticks = interval(SPARE_REOPEN_INTERVAL);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
             ticks.tick().await;
             let members = self.members();
-            let is_voter = members.iter().any(|member| member.votes && member.id == self.me);
-            for other in members.iter().filter(|member| is_voter && member.votes && member.id != self.me) {
+            let is_voter = members.iter().any(|member| member.is_voter && member.id == self.me);
+            for other in members.iter().filter(|member| is_voter && member.is_voter && member.id != self.me) {
                 self.net.prepare_failover(other.id, &other.peer);
             }
             self.net.spares.close_idle();
@@ -148,7 +144,7 @@ impl Core {
     }
 
     /// The published ownership map.
-    pub fn published(&self) -> &PublishedMap {
+    pub fn published_map(&self) -> &PublishedMap {
         &self.published
     }
 
@@ -158,7 +154,7 @@ impl Core {
     }
 
     /// This member's id.
-    pub fn me(&self) -> u64 {
+    pub fn member_id(&self) -> u64 {
         self.me
     }
 
@@ -166,7 +162,7 @@ impl Core {
     /// contain this member's random id, which the leader can only have learned from this member. A member
     /// that has not joined a cluster yet adopts the cluster that such a greeting names.
     pub fn is_addressed_by(&self, greeting: &Greeting) -> bool {
-        let ours = self.cluster();
+        let ours = self.cluster_id();
         let named = greeting.to == Some(self.me);
         match (greeting.purpose, greeting.cluster) {
             (Purpose::Calls, None) => named || greeting.to.is_none(),
@@ -190,7 +186,7 @@ impl Core {
         let io = |source| OpenError::Io { path: self.dir.clone(), source };
         belonging.save(&self.dir).map_err(io)?;
         *identity = belonging;
-        *self.net.cluster.write() = Some(cluster);
+        *self.net.cluster_id.write() = Some(cluster);
         Ok(true)
     }
 
@@ -201,7 +197,7 @@ impl Core {
             return Ok(false);
         }
         let cluster = (u128::from(random_u64()) << 64) | u128::from(random_u64());
-        if self.cluster().is_none() {
+        if self.cluster_id().is_none() {
             self.assign_cluster(cluster)?;
         }
         let alone = BTreeMap::from([(self.me, self.peer.clone())]);
@@ -210,13 +206,13 @@ impl Core {
     }
 
     /// The cluster that this member belongs to.
-    pub fn cluster(&self) -> Option<u128> {
+    pub fn cluster_id(&self) -> Option<u128> {
         self.identity.lock().cluster
     }
 
     /// The lock to hold during a membership change.
-    pub async fn changing(&self) -> tokio::sync::MutexGuard<'_, ()> {
-        self.changing.lock().await
+    pub async fn lock_membership(&self) -> tokio::sync::MutexGuard<'_, ()> {
+        self.membership_lock.lock().await
     }
 
     /// Sends a request to another member.
@@ -225,7 +221,7 @@ impl Core {
             Ok(Response::Leader(reply)) => Attempt::LeaderReply(reply),
             Ok(Response::Stopped) => Attempt::NotSent("it is stopping".to_owned()),
             Err(CallError::NotSent(why)) => Attempt::NotSent(why),
-            Ok(Response::Vote(_) | Response::Transfer) | Err(CallError::Lost(_)) => {
+            Ok(Response::Vote(_) | Response::Transfer) | Err(CallError::OutcomeUnknown(_)) => {
                 Attempt::LeaderReply(LeaderReply::Unknown)
             }
         }
@@ -245,9 +241,9 @@ impl Core {
         let member = |(id, peer): (&u64, &Peer)| Member {
             id: *id,
             peer: peer.clone(),
-            votes: voters.contains(id),
+            is_voter: voters.contains(id),
             lag: lag(*id),
-            silence: silence(*id),
+            last_ack_age: silence(*id),
         };
         membership.nodes().map(member).collect()
     }

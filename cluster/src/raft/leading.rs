@@ -18,7 +18,7 @@ use crate::transport::Peer;
 impl Core {
     /// Handles a request on this member. A follower responds with a redirect.
     pub async fn handle_locally(&self, ask: LeaderRequest) -> LeaderReply {
-        timeout(limits::ASK_SERVED, self.dispatch(ask)).await.unwrap_or(LeaderReply::Unknown)
+        timeout(limits::LEADER_REQUEST_TIMEOUT, self.dispatch(ask)).await.unwrap_or(LeaderReply::Unknown)
     }
 
     async fn dispatch(&self, ask: LeaderRequest) -> LeaderReply {
@@ -54,7 +54,7 @@ impl Core {
     }
 
     async fn admit(&self, member: u64, peer: Peer) -> LeaderReply {
-        let _guard = self.changing().await;
+        let _guard = self.lock_membership().await;
         let members = self.members();
         let known = members.iter().find(|at| at.id == member);
         let written = match known {
@@ -72,22 +72,22 @@ impl Core {
         let _ = self.raft().trigger().reset_backoff([member]).await;
         // A learner with the same name but a different id is left over from before the joining node's disk
         // was wiped.
-        let same = |at: &&Member| at.peer.name == peer.name && at.id != member && !at.votes;
+        let same = |at: &&Member| at.peer.name == peer.name && at.id != member && !at.is_voter;
         let former: BTreeSet<u64> = members.iter().filter(same).map(|at| at.id).collect();
         if !former.is_empty() {
             let _ = self.raft().change_membership(ChangeMembers::RemoveNodes(former), true).await;
         }
-        match self.cluster() {
+        match self.cluster_id() {
             Some(cluster) => LeaderReply::Admitted { cluster },
             None => LeaderReply::Elsewhere(None),
         }
     }
 
     async fn promote(&self, name: &NodeName) -> LeaderReply {
-        let _guard = self.changing().await;
+        let _guard = self.lock_membership().await;
         let members = self.members();
         let named: Vec<&Member> = members.iter().filter(|at| at.peer.name.as_ref() == Some(name)).collect();
-        match named.iter().find(|at| !at.votes) {
+        match named.iter().find(|at| !at.is_voter) {
             Some(learner) => {
                 let voters = ChangeMembers::AddVoterIds(BTreeSet::from([learner.id]));
                 self.raft()
@@ -96,26 +96,26 @@ impl Core {
                     .map_or_else(error_reply, |_| LeaderReply::Done)
             }
             None if named.is_empty() => LeaderReply::Impossible(format!("{name} is not a member")),
-            None => self.confirm().await,
+            None => self.confirm_membership().await,
         }
     }
 
     /// Waits until the membership that this member sees is committed. A retried change is already in effect
     /// while its first attempt still waits for a quorum.
-    async fn confirm(&self) -> LeaderReply {
+    async fn confirm_membership(&self) -> LeaderReply {
         self.raft().write_blank().await.map_or_else(error_reply, |_| LeaderReply::Done)
     }
 
     async fn remove(&self, name: &NodeName) -> LeaderReply {
-        let _guard = self.changing().await;
+        let _guard = self.lock_membership().await;
         let members = self.members();
         let named = |votes| -> BTreeSet<u64> {
-            let of = |at: &&Member| at.peer.name.as_ref() == Some(name) && at.votes == votes;
+            let of = |at: &&Member| at.peer.name.as_ref() == Some(name) && at.is_voter == votes;
             members.iter().filter(of).map(|at| at.id).collect()
         };
         let (voters, learners) = (named(true), named(false));
         if voters.is_empty() && learners.is_empty() {
-            return self.confirm().await;
+            return self.confirm_membership().await;
         }
         let mut done = LeaderReply::Done;
         if !voters.is_empty() {
@@ -131,13 +131,13 @@ impl Core {
 
     async fn transfer(&self, name: &NodeName) -> LeaderReply {
         let members = self.members();
-        let Some(voter) = members.iter().find(|at| at.votes && at.peer.name.as_ref() == Some(name)) else {
+        let Some(voter) = members.iter().find(|at| at.is_voter && at.peer.name.as_ref() == Some(name)) else {
             return LeaderReply::Impossible(format!("{name} is not a voter"));
         };
-        if self.leader().map(|(id, _)| id) != Some(self.me()) {
+        if self.leader().map(|(id, _)| id) != Some(self.member_id()) {
             return LeaderReply::Elsewhere(self.leader());
         }
-        if voter.id == self.me() {
+        if voter.id == self.member_id() {
             return LeaderReply::Done;
         }
         self.raft()
@@ -153,7 +153,7 @@ impl Core {
     /// A change of several voters takes two entries. If the leader or its lease is lost between them, openraft
     /// stays in the joint configuration, which also needs a quorum of the old voters.
     pub async fn finish_voter_change(&self) -> Option<(BTreeSet<u64>, LeaderReply)> {
-        let _guard = self.changing().await;
+        let _guard = self.lock_membership().await;
         let stored = self.raft().metrics().borrow_watched().membership_config.clone();
         let [old, new] = &stored.membership().get_joint_config()[..] else { return None };
         // A member whose node has rejoined with an empty disk must not remain as a learner.
@@ -169,7 +169,7 @@ impl Core {
 
     /// Replaces the voters. Former voters become learners, or are removed if `drop_others` is set.
     pub async fn set_voters(&self, voters: BTreeSet<u64>, drop_others: bool) -> LeaderReply {
-        let _guard = self.changing().await;
+        let _guard = self.lock_membership().await;
         let change = ChangeMembers::ReplaceAllVoters(voters);
         self.raft()
             .change_membership(change, !drop_others)
@@ -178,7 +178,6 @@ impl Core {
     }
 }
 
-/// Converts an openraft error to the reply for the requester.
 fn error_reply(error: RaftError<Types, ClientWriteError<Types>>) -> LeaderReply {
     match error {
         RaftError::APIError(ClientWriteError::ForwardToLeader(ForwardToLeader {

@@ -14,8 +14,8 @@ use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
-use super::types::{Entry, LogId, Reply, Snapshot, SnapshotMeta, StoredMembership, Types};
-use crate::log::replace;
+use super::types::{ApplyResult, Entry, LogId, Snapshot, SnapshotMeta, StoredMembership, Types};
+use crate::log::replace_file;
 use crate::ownership::{Map, View, apply};
 
 const FILE: &str = "snapshot";
@@ -41,13 +41,13 @@ impl PublishedMap {
     }
 
     /// Subscribes to the applied index. Consecutive changes may be coalesced.
-    pub fn applied(&self) -> watch::Receiver<u64> {
+    pub fn watch_applied(&self) -> watch::Receiver<u64> {
         self.applied.subscribe()
     }
 
-    fn publish(&self, state: &State) {
+    fn publish(&self, state: &SnapshotState) {
         let applied = state.applied.map_or(0, |at| at.index);
-        self.view.store(Arc::new(View { map: state.map.clone(), applied }));
+        self.view.store(Arc::new(View { map: state.map.clone(), applied_index: applied }));
         self.applied.send_replace(applied);
     }
 }
@@ -55,16 +55,15 @@ impl PublishedMap {
 /// The state machine. Snapshots are built from a clone, so they do not block new entries.
 #[derive(Clone, Debug)]
 pub struct Machine {
-    state: State,
+    state: SnapshotState,
     dir: PathBuf,
     published: Arc<PublishedMap>,
     /// The last log id in the snapshot on disk, shared by all clones.
-    stored: Arc<Mutex<Option<LogId>>>,
+    snapshot_log_id: Arc<Mutex<Option<LogId>>>,
 }
 
-/// What a snapshot holds.
 #[derive(Clone, Debug, Default)]
-struct State {
+struct SnapshotState {
     map: Arc<Map>,
     applied: Option<LogId>,
     membership: StoredMembership,
@@ -72,7 +71,7 @@ struct State {
 
 /// The contents of the snapshot file.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Stored {
+pub(crate) struct SnapshotFile {
     meta: SnapshotMeta,
     map: Vec<u8>,
 }
@@ -81,20 +80,25 @@ impl Machine {
     /// An empty machine that keeps its snapshot in `dir`. openraft restores its state from that snapshot and
     /// the log.
     pub fn new(dir: &Path, published: Arc<PublishedMap>) -> Self {
-        Self { state: State::default(), dir: dir.to_owned(), published, stored: Arc::default() }
+        Self {
+            state: SnapshotState::default(),
+            dir: dir.to_owned(),
+            published,
+            snapshot_log_id: Arc::default(),
+        }
     }
 
-    fn take(&mut self, entry: &Entry) -> Reply {
+    fn take(&mut self, entry: &Entry) -> ApplyResult {
         let id = entry.log_id();
         self.state.applied = Some(id);
         match &entry.payload {
-            EntryPayload::Blank => Reply(None),
+            EntryPayload::Blank => ApplyResult(None),
             EntryPayload::Normal(command) => {
-                Reply(Some(apply(Arc::make_mut(&mut self.state.map), command, id.index)))
+                ApplyResult(Some(apply(Arc::make_mut(&mut self.state.map), command, id.index)))
             }
             EntryPayload::Membership(membership) => {
                 self.state.membership = StoredMembership::new(Some(id), membership.clone());
-                Reply(None)
+                ApplyResult(None)
             }
         }
     }
@@ -102,16 +106,16 @@ impl Machine {
     /// Replaces the snapshot on disk unless the existing one is newer. While this member builds a snapshot,
     /// it may install a newer one from the leader. The older snapshot must not overwrite the newer, because
     /// the log entries between the two have been purged.
-    fn store(&self, meta: &SnapshotMeta, map: &[u8]) -> io::Result<()> {
-        let mut newest = self.stored.lock();
+    fn store_snapshot(&self, meta: &SnapshotMeta, map: &[u8]) -> io::Result<()> {
+        let mut newest = self.snapshot_log_id.lock();
         if *newest > meta.last_log_id {
             return Ok(());
         }
-        let stored = Stored { meta: meta.clone(), map: map.to_vec() };
+        let stored = SnapshotFile { meta: meta.clone(), map: map.to_vec() };
         let mut bytes = vec![VERSION];
         postcard::to_extend(&stored, &mut bytes).map_err(io::Error::other)?;
         bytes.extend(crc32fast::hash(&bytes).to_le_bytes());
-        replace(&self.dir, FILE, &bytes)?;
+        replace_file(&self.dir, FILE, &bytes)?;
         *newest = meta.last_log_id;
         Ok(())
     }
@@ -126,7 +130,7 @@ fn damaged(dir: &Path) -> io::Error {
     io::Error::new(io::ErrorKind::InvalidData, what)
 }
 
-pub(crate) fn decode(bytes: &[u8]) -> Option<Stored> {
+pub(crate) fn decode(bytes: &[u8]) -> Option<SnapshotFile> {
     let (body, crc) = bytes.split_at_checked(bytes.len().checked_sub(4)?)?;
     let (version, stored) = body.split_first()?;
     let whole = crc32fast::hash(body).to_le_bytes() == crc && *version == VERSION;
@@ -140,7 +144,7 @@ impl RaftSnapshotBuilder<Types> for Machine {
         let meta =
             SnapshotMeta { last_log_id: self.state.applied, last_membership: self.state.membership.clone() };
         let snapshot = postcard::to_vec(&*self.state.map).map_err(io::Error::other)?;
-        self.store(&meta, &snapshot)?;
+        self.store_snapshot(&meta, &snapshot)?;
         Ok(Snapshot { meta, snapshot })
     }
 }
@@ -175,9 +179,12 @@ impl RaftStateMachine<Types> for Machine {
     async fn install_snapshot(&mut self, meta: &SnapshotMeta, snapshot: Vec<u8>) -> Result<(), io::Error> {
         let map: Map = postcard::from_bytes(&snapshot)
             .map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))?;
-        self.store(meta, &snapshot)?;
-        self.state =
-            State { map: Arc::new(map), applied: meta.last_log_id, membership: meta.last_membership.clone() };
+        self.store_snapshot(meta, &snapshot)?;
+        self.state = SnapshotState {
+            map: Arc::new(map),
+            applied: meta.last_log_id,
+            membership: meta.last_membership.clone(),
+        };
         self.published.publish(&self.state);
         Ok(())
     }
@@ -187,7 +194,7 @@ impl RaftStateMachine<Types> for Machine {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
             Err(error) => Err(error),
             Ok(bytes) => match decode(&bytes) {
-                Some(Stored { meta, map }) => Ok(Some(Snapshot { meta, snapshot: map })),
+                Some(SnapshotFile { meta, map }) => Ok(Some(Snapshot { meta, snapshot: map })),
                 None => Err(damaged(&self.dir)),
             },
         }

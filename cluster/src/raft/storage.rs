@@ -17,7 +17,7 @@ use tokio::sync::oneshot;
 
 use super::types::{Entry, LogId, Types, Vote};
 use crate::limits;
-use crate::log::{Contents, Op, Wal};
+use crate::log::{Op, RecoveredLog, Wal};
 
 /// A shared handle to the log.
 #[derive(Clone, Debug)]
@@ -44,19 +44,18 @@ fn value<T: DeserializeOwned>(bytes: &[u8]) -> io::Result<T> {
 
 impl Storage {
     /// Loads the recovered contents into memory.
-    pub fn new(wal: Wal, found: &Contents) -> io::Result<Self> {
+    pub fn new(wal: Wal, found: &RecoveredLog) -> io::Result<Self> {
         let mut tail = Tail::default();
         for (index, body) in &found.entries {
             tail.entries.insert(*index, value(body)?);
         }
         tail.vote = found.vote.as_deref().map(value).transpose()?;
         tail.committed = found.committed.as_deref().map(value).transpose()?;
-        tail.purged = found.purged.as_ref().map(|(_, body)| value(body)).transpose()?;
+        tail.purged = found.last_purged.as_ref().map(|(_, body)| value(body)).transpose()?;
         Ok(Self { wal: Arc::new(wal), tail: Arc::new(RwLock::new(tail)) })
     }
 
-    /// Waits until a change is durable.
-    async fn durable(&self, op: Op) -> io::Result<()> {
+    async fn write_durably(&self, op: Op) -> io::Result<()> {
         let (done, waiting) = oneshot::channel();
         self.wal.submit(vec![op], move |result| {
             let _ = done.send(result);
@@ -116,7 +115,7 @@ impl RaftLogStorage<Types> for Storage {
 
     async fn save_vote(&mut self, vote: &Vote) -> Result<(), io::Error> {
         self.tail.write().vote = Some(*vote);
-        self.durable(Op::Vote(bytes(vote)?)).await
+        self.write_durably(Op::Vote(bytes(vote)?)).await
     }
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> Result<(), io::Error> {
@@ -151,7 +150,7 @@ impl RaftLogStorage<Types> for Storage {
     async fn truncate_after(&mut self, last: Option<LogId>) -> Result<(), io::Error> {
         let from = last.map_or(0, |last| last.index + 1);
         self.tail.write().entries.split_off(&from);
-        self.durable(Op::Truncate { from }).await
+        self.write_durably(Op::Truncate { from }).await
     }
 
     async fn purge(&mut self, upto: LogId) -> Result<(), io::Error> {
@@ -160,6 +159,6 @@ impl RaftLogStorage<Types> for Storage {
             tail.purged = Some(upto);
             tail.entries = tail.entries.split_off(&(upto.index + 1));
         }
-        self.durable(Op::Purge { upto: upto.index, body: bytes(&upto)? }).await
+        self.write_durably(Op::Purge { upto: upto.index, body: bytes(&upto)? }).await
     }
 }

@@ -3,21 +3,21 @@
 use serde::{Deserialize, Serialize};
 
 use super::machine::Machine;
-use crate::ownership::{Answer, Command, Rejection};
+use crate::ownership::{Command, Outcome, Rejection};
 use crate::transport::Peer;
 
 openraft::declare_raft_types!(
     /// Entries are commands of the map, and member ids are random numbers.
     pub Types:
         D = Command,
-        R = Reply,
+        R = ApplyResult,
         NodeId = u64,
         Node = Peer,
 );
 
 /// The result of applying an entry, or `None` if it is not a command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Reply(pub Option<Result<Answer, Rejection>>);
+pub struct ApplyResult(pub Option<Result<Outcome, Rejection>>);
 
 /// The running member.
 pub type Raft = openraft::Raft<Types, Machine>;

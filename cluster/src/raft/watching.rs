@@ -56,12 +56,12 @@ impl Core {
     /// Starts an election without waiting for the leader's lease, by acting as the target of a leadership
     /// transfer. This is safe because no read depends on a lease; a leader that is still alive just steps
     /// down. Does nothing unless this member is a voter that follows a leader.
-    pub async fn hurry_election(&self) {
+    pub async fn elect_now(&self) {
         let metrics = self.raft().metrics().borrow_watched().clone();
-        let votes = metrics.membership_config.voter_ids().any(|id| id == self.me());
-        let another = metrics.current_leader.is_some_and(|id| id != self.me());
+        let votes = metrics.membership_config.voter_ids().any(|id| id == self.member_id());
+        let another = metrics.current_leader.is_some_and(|id| id != self.member_id());
         if votes && another {
-            let handed = TransferLeaderRequest::new(metrics.vote, self.me(), metrics.local_committed);
+            let handed = TransferLeaderRequest::new(metrics.vote, self.member_id(), metrics.local_committed);
             let _ = self.raft().handle_transfer_leader(handed).await;
         }
     }
@@ -74,14 +74,14 @@ impl Core {
         // A change of one voter skips the joint configuration.
         let changing = voters.len() > 1 || voters != metrics.committed_membership_config.get_joint_config();
         Status {
-            member: self.me(),
+            member_id: self.member_id(),
             term: metrics.current_term,
-            changing,
-            last_log: metrics.last_log_index.unwrap_or(0),
-            committed: metrics.local_committed.map_or(0, |at| at.index),
-            snapshot: metrics.snapshot.map_or(0, |at| at.index),
+            is_changing_voters: changing,
+            last_log_index: metrics.last_log_index.unwrap_or(0),
+            committed_index: metrics.local_committed.map_or(0, |at| at.index),
+            snapshot_index: metrics.snapshot.map_or(0, |at| at.index),
             quorum_silent_ms: silent.map(|millis| u64::try_from(millis).unwrap_or(u64::MAX)),
-            failed: metrics.running_state.err().map(|error| error.to_string()),
+            fatal_error: metrics.running_state.err().map(|error| error.to_string()),
             ..Status::default()
         }
     }

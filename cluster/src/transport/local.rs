@@ -9,14 +9,14 @@ use parking_lot::Mutex;
 use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
 
-use super::{BoxFuture, Broken, Lane, Peer, Pipe, Transport, Unreachable};
+use super::{BoxFuture, BrokenPipe, Lane, Peer, Pipe, Transport, Unreachable};
 use crate::limits;
 
 /// The round trips of a TCP handshake and the peer handshake, without TLS.
 const HANDSHAKE_ROUND_TRIPS: u32 = 3;
 
 /// Receives the accepted end of a pipe.
-pub type Accept = Arc<dyn Fn(Box<dyn Pipe>, Lane) + Send + Sync>;
+pub type AcceptHandler = Arc<dyn Fn(Box<dyn Pipe>, Lane) + Send + Sync>;
 
 /// An in-process network. Clones share it.
 #[derive(Clone, Default)]
@@ -26,14 +26,13 @@ pub struct Network {
 
 #[derive(Default)]
 struct State {
-    listeners: BTreeMap<String, Accept>,
+    listeners: BTreeMap<String, AcceptHandler>,
     cut: BTreeSet<(String, String)>,
     delay: Duration,
     /// Keyed by the connecting and the accepting address.
     links: BTreeMap<(String, String), watch::Sender<Faults>>,
 }
 
-/// The faults of the pipes between two addresses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Faults {
     resets: u64,
@@ -51,7 +50,7 @@ impl std::fmt::Debug for Network {
 
 impl Network {
     /// Registers `accept` as the handler of new pipes to `address`.
-    pub fn listen(&self, address: &str, accept: Accept) {
+    pub fn listen(&self, address: &str, accept: AcceptHandler) {
         self.state.lock().listeners.insert(address.to_owned(), accept);
     }
 
@@ -67,7 +66,7 @@ impl Network {
     }
 
     /// Silently drops all traffic between two addresses.
-    pub fn cut(&self, one: &str, other: &str) {
+    pub fn partition(&self, one: &str, other: &str) {
         self.drop_one_way(one, other);
         self.drop_one_way(other, one);
     }
@@ -84,7 +83,7 @@ impl Network {
 
     /// Cuts `address` off from all others.
     pub fn isolate(&self, address: &str, others: &[&str]) {
-        others.iter().filter(|other| **other != address).for_each(|other| self.cut(address, other));
+        others.iter().filter(|other| **other != address).for_each(|other| self.partition(address, other));
     }
 
     /// Restores all links, and resets the pipes that were cut.
@@ -101,7 +100,7 @@ impl Network {
     }
 
     /// Sets the one-way delay of every frame. Opening a pipe takes three round trips, as on the peer port.
-    pub fn delay(&self, by: Duration) {
+    pub fn set_delay(&self, by: Duration) {
         self.state.lock().delay = by;
     }
 
@@ -119,8 +118,7 @@ impl Network {
         }
     }
 
-    /// Creates both ends of a new pipe, or returns the reason why it cannot be opened.
-    fn pipe(&self, from: &str, to: &str) -> Result<(End, End, Accept), &'static str> {
+    fn open_pipe(&self, from: &str, to: &str) -> Result<(PipeEnd, PipeEnd, AcceptHandler), &'static str> {
         let mut state = self.state.lock();
         let pair = (from.to_owned(), to.to_owned());
         if state.cut.contains(&pair) {
@@ -132,11 +130,11 @@ impl Network {
         let (there, from_here) = mpsc::channel(limits::LOCAL_PIPE_FRAMES);
         let (back, from_there) = mpsc::channel(limits::LOCAL_PIPE_FRAMES);
         let resets_at_open = faults.borrow().resets;
-        let end = |connected, out, inbox, faults| End {
-            connected,
+        let end = |connected, out, inbox, faults| PipeEnd {
+            is_dialer: connected,
             out,
             inbox,
-            next: None,
+            next_frame: None,
             faults,
             resets_at_open,
             network: self.clone(),
@@ -155,7 +153,7 @@ impl Transport for Port {
         Box::pin(async move {
             let round_trip = self.network.state.lock().delay * 2;
             wait_until(Instant::now() + round_trip * HANDSHAKE_ROUND_TRIPS).await;
-            match self.network.pipe(&self.address, &to.address) {
+            match self.network.open_pipe(&self.address, &to.address) {
                 Ok((here, there, accept)) => {
                     accept(Box::new(there), lane);
                     Ok(Box::new(here) as Box<dyn Pipe>)
@@ -171,33 +169,31 @@ impl Transport for Port {
 /// A frame and its arrival time.
 type InFlight = (Instant, Bytes);
 
-/// One end of a pipe.
-struct End {
-    /// Whether this is the side that connected.
-    connected: bool,
+struct PipeEnd {
+    is_dialer: bool,
     out: mpsc::Sender<InFlight>,
     inbox: mpsc::Receiver<InFlight>,
     /// Taken from `inbox`, but not due yet. It is stored here so that `recv` is cancel safe.
-    next: Option<InFlight>,
+    next_frame: Option<InFlight>,
     faults: watch::Receiver<Faults>,
     resets_at_open: u64,
     network: Network,
 }
 
-impl End {
+impl PipeEnd {
     fn is_reset(&self) -> bool {
         self.faults.borrow().resets != self.resets_at_open
     }
 
     /// Whether this end's outgoing frames (`sends`) or incoming frames are dropped.
-    fn silent(&self, sends: bool) -> bool {
+    fn drops_frames(&self, sends: bool) -> bool {
         let faults = *self.faults.borrow();
-        if self.connected == sends { faults.drops_outbound } else { faults.drops_inbound }
+        if self.is_dialer == sends { faults.drops_outbound } else { faults.drops_inbound }
     }
 }
 
-fn reset() -> Broken {
-    Broken("connection reset".to_owned())
+fn reset() -> BrokenPipe {
+    BrokenPipe("connection reset".to_owned())
 }
 
 #[expect(clippy::disallowed_methods, reason = "a test network uses tokio's clock")]
@@ -216,13 +212,13 @@ async fn receive(inbox: &mut mpsc::Receiver<InFlight>, next: &mut Option<InFligh
     next.take().map(|(_, frame)| frame)
 }
 
-impl Pipe for End {
-    fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), Broken>> {
+impl Pipe for PipeEnd {
+    fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), BrokenPipe>> {
         Box::pin(async move {
             if self.is_reset() {
                 return Err(reset());
             }
-            if self.silent(true) {
+            if self.drops_frames(true) {
                 return Ok(());
             }
             let delay = self.network.state.lock().delay;
@@ -230,18 +226,18 @@ impl Pipe for End {
         })
     }
 
-    fn recv(&mut self) -> BoxFuture<'_, Result<Bytes, Broken>> {
+    fn recv(&mut self) -> BoxFuture<'_, Result<Bytes, BrokenPipe>> {
         Box::pin(async move {
             loop {
                 if self.is_reset() {
                     return Err(reset());
                 }
-                let silent = self.silent(false);
+                let silent = self.drops_frames(false);
                 tokio::select! {
                     changed = self.faults.changed() => {
                         if changed.is_err() { return Err(reset()); }
                     }
-                    frame = receive(&mut self.inbox, &mut self.next), if !silent => {
+                    frame = receive(&mut self.inbox, &mut self.next_frame), if !silent => {
                         return frame.ok_or_else(reset);
                     }
                 }

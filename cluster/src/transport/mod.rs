@@ -49,10 +49,10 @@ pub trait Transport: Send + Sync + 'static {
 /// [`crate::limits::FRAME_BYTES_MAX`] bytes.
 pub trait Pipe: Send {
     /// Sends a frame. Not cancel safe: a caller that drops the future must also drop the pipe.
-    fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), Broken>>;
+    fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), BrokenPipe>>;
 
     /// Receives the next frame. Cancel safe.
-    fn recv(&mut self) -> BoxFuture<'_, Result<Bytes, Broken>>;
+    fn recv(&mut self) -> BoxFuture<'_, Result<Bytes, BrokenPipe>>;
 }
 
 /// The pipe could not be opened, so nothing was sent.
@@ -68,4 +68,4 @@ pub struct Unreachable {
 /// The pipe has failed. Frames that were sent may or may not have arrived.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the pipe is broken: {0}")]
-pub struct Broken(pub String);
+pub struct BrokenPipe(pub String);

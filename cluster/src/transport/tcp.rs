@@ -7,7 +7,7 @@ use bytes::{Buf, Bytes, BytesMut};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 
-use super::{BoxFuture, Broken, Lane, Peer, Pipe, Transport, Unreachable};
+use super::{BoxFuture, BrokenPipe, Lane, Peer, Pipe, Transport, Unreachable};
 use crate::limits;
 
 /// Connects to addresses of the form `host:port`.
@@ -54,12 +54,11 @@ impl Framed {
         Ok(Self { stream, buffer: BytesMut::new() })
     }
 
-    /// Takes the first frame from the buffer, if it is complete.
-    fn take(&mut self) -> Result<Option<Bytes>, Broken> {
+    fn take_frame(&mut self) -> Result<Option<Bytes>, BrokenPipe> {
         let Some(prefix) = self.buffer.first_chunk::<4>() else { return Ok(None) };
         let length = u32::from_be_bytes(*prefix) as usize;
         if length > limits::FRAME_BYTES_MAX {
-            return Err(Broken(format!("a frame of {length} bytes")));
+            return Err(BrokenPipe(format!("a frame of {length} bytes")));
         }
         if self.buffer.len() < 4 + length {
             return Ok(None);
@@ -69,14 +68,14 @@ impl Framed {
     }
 }
 
-fn broken(error: io::Error) -> Broken {
-    Broken(error.to_string())
+fn broken(error: io::Error) -> BrokenPipe {
+    BrokenPipe(error.to_string())
 }
 
 impl Pipe for Framed {
-    fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), Broken>> {
+    fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), BrokenPipe>> {
         Box::pin(async move {
-            let length = u32::try_from(frame.len()).map_err(|_| Broken("a frame too long".to_owned()))?;
+            let length = u32::try_from(frame.len()).map_err(|_| BrokenPipe("a frame too long".to_owned()))?;
             let mut whole = BytesMut::with_capacity(4 + frame.len());
             whole.extend_from_slice(&length.to_be_bytes());
             whole.extend_from_slice(&frame);
@@ -84,14 +83,14 @@ impl Pipe for Framed {
         })
     }
 
-    fn recv(&mut self) -> BoxFuture<'_, Result<Bytes, Broken>> {
+    fn recv(&mut self) -> BoxFuture<'_, Result<Bytes, BrokenPipe>> {
         Box::pin(async move {
             loop {
-                if let Some(frame) = self.take()? {
+                if let Some(frame) = self.take_frame()? {
                     return Ok(frame);
                 }
                 if self.stream.read_buf(&mut self.buffer).await.map_err(broken)? == 0 {
-                    return Err(Broken("closed".to_owned()));
+                    return Err(BrokenPipe("closed".to_owned()));
                 }
             }
         })

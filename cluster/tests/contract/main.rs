@@ -18,7 +18,7 @@ mod zones;
 
 use std::time::Duration;
 
-use fixture::{Members, Wire, shown};
+use fixture::{Members, TransportKind, format_times};
 use holdfast_cluster::contract::{self, Fixture};
 use holdfast_cluster::transport::local::Network;
 use tokio::sync::Mutex;
@@ -26,23 +26,23 @@ use tokio::sync::Mutex;
 /// Serializes the tests that measure time.
 static SERIAL: Mutex<()> = Mutex::const_new(());
 
-async fn keeps_the_contract(wire: Wire, size: usize) {
+async fn keeps_the_contract(wire: TransportKind, size: usize) {
     let _one = SERIAL.lock().await;
-    let members = Members::new(wire, size).founded(16).await.all_vote().await;
+    let members = Members::new(wire, size).bootstrapped(16).await.all_voters().await;
     let fixture: &dyn Fixture = &members;
-    contract::bootstrapped(fixture).await;
-    contract::calm(fixture).await;
-    contract::idempotent(fixture).await;
+    contract::join_all_members(fixture).await;
+    contract::linearizable_without_faults(fixture).await;
+    contract::join_is_idempotent(fixture).await;
     let mut killed = Vec::<Duration>::new();
     for _ in 0..3 {
-        killed.push(contract::leader_killed(fixture).await);
+        killed.push(contract::survives_leader_kill(fixture).await);
     }
-    println!("{size} members: leader killed, the new leader responded after {}", shown(&killed));
-    if let Some(gap) = contract::cut_off(fixture).await {
+    println!("{size} members: leader killed, the new leader responded after {}", format_times(&killed));
+    if let Some(gap) = contract::survives_leader_isolation(fixture).await {
         println!("{size} members: leader cut off, the new leader responded after {} ms", gap.as_millis());
     }
-    contract::restarted(fixture).await;
-    members.end().await;
+    contract::survives_full_restart(fixture).await;
+    members.stop_all().await;
 }
 
 /// The seeds of the random fault tests, which `HOLDFAST_STORM` overrides.
@@ -52,42 +52,42 @@ fn seeds() -> Vec<u64> {
 }
 
 /// To reproduce a failure: `HOLDFAST_STORM=seed cargo test -p holdfast-cluster --test contract storms`.
-async fn run_random_faults(wire: Wire, size: usize) {
+async fn run_random_faults(wire: TransportKind, size: usize) {
     let _one = SERIAL.lock().await;
-    let members = Members::new(wire, size).founded(16).await.all_vote().await;
-    contract::bootstrapped(&members).await;
+    let members = Members::new(wire, size).bootstrapped(16).await.all_voters().await;
+    contract::join_all_members(&members).await;
     for seed in seeds() {
-        contract::storm(&members, seed, 12).await;
+        contract::survives_random_faults(&members, seed, 12).await;
     }
-    members.end().await;
+    members.stop_all().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn storms_over_channels() {
-    run_random_faults(Wire::Local(Network::default()), 5).await;
+    run_random_faults(TransportKind::Local(Network::default()), 5).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn storms_over_tcp() {
-    run_random_faults(Wire::Tcp, 3).await;
+    run_random_faults(TransportKind::Tcp, 3).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn three_members_over_channels() {
-    keeps_the_contract(Wire::Local(Network::default()), 3).await;
+    keeps_the_contract(TransportKind::Local(Network::default()), 3).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn five_members_over_channels() {
-    keeps_the_contract(Wire::Local(Network::default()), 5).await;
+    keeps_the_contract(TransportKind::Local(Network::default()), 5).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn three_members_over_tcp() {
-    keeps_the_contract(Wire::Tcp, 3).await;
+    keeps_the_contract(TransportKind::Tcp, 3).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn five_members_over_tcp() {
-    keeps_the_contract(Wire::Tcp, 5).await;
+    keeps_the_contract(TransportKind::Tcp, 5).await;
 }

@@ -4,12 +4,12 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::time::{Duration, Instant};
 
 use futures_util::future::join_all;
-use holdfast_cluster::contract::{Fixture, WAIT, bootstrapped, join_of, led};
-use holdfast_cluster::ownership::Answer;
+use holdfast_cluster::contract::{Fixture, TIMEOUT, join_all_members, join_command, wait_for_leader};
+use holdfast_cluster::ownership::Outcome;
 use holdfast_cluster::transport::local::Network;
 
 use crate::SERIAL;
-use crate::fixture::{Members, Wire};
+use crate::fixture::{Members, TransportKind};
 
 /// Makes `lanes` concurrent proposals at one member. They are duplicate joins, so the map does not grow.
 async fn measure(members: &Members, at: usize, lanes: usize) -> String {
@@ -21,8 +21,8 @@ async fn measure(members: &Members, at: usize, lanes: usize) -> String {
     let lane = |_| async {
         for _ in 0..EACH {
             let asked = Instant::now();
-            let answer = cluster.propose(join_of(0, 0), WAIT).await;
-            assert!(matches!(answer, Ok(Answer::Joined(_))), "{answer:?}");
+            let answer = cluster.propose(join_command(0, 0), TIMEOUT).await;
+            assert!(matches!(answer, Ok(Outcome::Joined(_))), "{answer:?}");
             slowest.fetch_max(u64::try_from(asked.elapsed().as_micros()).unwrap_or(u64::MAX), Relaxed);
         }
     };
@@ -33,25 +33,25 @@ async fn measure(members: &Members, at: usize, lanes: usize) -> String {
     format!("{lanes:3} at once: {rate:6.0}/s, mean {mean:?}, slowest {} µs", slowest.load(Relaxed))
 }
 
-async fn rates(what: &str, wire: Wire) {
+async fn rates(what: &str, wire: TransportKind) {
     let _one = SERIAL.lock().await;
-    let members = Members::new(wire, 3).founded(16).await.all_vote().await;
-    bootstrapped(&members).await;
-    let leader = led(&members).await;
+    let members = Members::new(wire, 3).bootstrapped(16).await.all_voters().await;
+    join_all_members(&members).await;
+    let leader = wait_for_leader(&members).await;
     for (who, at) in [("leader", leader), ("follower", (leader + 1) % members.size())] {
         for lanes in [1, 64] {
             println!("{what}, at the {who}, {}", measure(&members, at, lanes).await);
         }
     }
-    members.end().await;
+    members.stop_all().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn proposals_over_channels() {
-    rates("channels", Wire::Local(Network::default())).await;
+    rates("channels", TransportKind::Local(Network::default())).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn proposals_over_tcp() {
-    rates("tcp", Wire::Tcp).await;
+    rates("tcp", TransportKind::Tcp).await;
 }

@@ -3,17 +3,19 @@
 use std::time::Duration;
 
 use holdfast_cluster::Config;
-use holdfast_cluster::contract::{insist, join_of, name_of};
+use holdfast_cluster::contract::{join_command, name_of, propose_until_ok};
 use holdfast_cluster::ownership::{Command, Join, Reason};
 use holdfast_cluster::transport::local::Network;
 
-use crate::fixture::{Members, Wire};
+use crate::fixture::{Members, TransportKind};
 
 const ZONES: [&str; 4] = ["a", "b", "c", "b"];
 
 async fn join(members: &Members, index: usize, nonce: u128) {
-    let Command::Join(join) = join_of(index, nonce) else { unreachable!("`join_of` always returns a join") };
-    insist(members, index, &Command::Join(Join { zone: ZONES[index].to_owned(), ..join })).await;
+    let Command::Join(join) = join_command(index, nonce) else {
+        unreachable!("`join_of` always returns a join")
+    };
+    propose_until_ok(members, index, &Command::Join(Join { zone: ZONES[index].to_owned(), ..join })).await;
 }
 
 async fn until_voters_are_in(members: &Members, expected: [&str; 3]) {
@@ -22,26 +24,28 @@ async fn until_voters_are_in(members: &Members, expected: [&str; 3]) {
         let voters = (0..ZONES.len()).filter(|index| status.voters.contains(&name_of(*index)));
         let mut zones: Vec<_> = voters.map(|index| ZONES[index]).collect();
         zones.sort_unstable();
-        !status.changing && zones == expected
+        !status.is_changing_voters && zones == expected
     };
-    members.until(&format!("the voters are in {expected:?}"), is_reached).await;
+    members.wait_until(&format!("the voters are in {expected:?}"), is_reached).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_zone_that_returns_gets_its_vote_back() {
-    let at_once = |config| Config { replace_after: Duration::ZERO, ..config };
-    let members =
-        Members::new(Wire::Local(Network::default()), ZONES.len()).configured(at_once).founded(16).await;
+    let at_once = |config| Config { replace_voter_after: Duration::ZERO, ..config };
+    let members = Members::new(TransportKind::Local(Network::default()), ZONES.len())
+        .with_config(at_once)
+        .bootstrapped(16)
+        .await;
     for index in 0..ZONES.len() {
         join(&members, index, 1 + index as u128).await;
     }
     until_voters_are_in(&members, ["a", "b", "c"]).await;
     let incarnation = members.cluster(2).map().map.nodes()[&name_of(2)].incarnation;
-    members.close(2).await;
-    insist(&members, 0, &Command::Evict { incarnation, reason: Reason::Silent }).await;
+    members.stop_member(2).await;
+    propose_until_ok(&members, 0, &Command::Evict { incarnation, reason: Reason::Silent }).await;
     until_voters_are_in(&members, ["a", "b", "b"]).await;
-    members.open(2).await;
+    members.start_member(2).await;
     join(&members, 2, 99).await;
     until_voters_are_in(&members, ["a", "b", "c"]).await;
-    members.end().await;
+    members.stop_all().await;
 }

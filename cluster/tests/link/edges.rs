@@ -9,24 +9,24 @@ use holdfast_cluster::link::{
 };
 use tokio::net::TcpListener;
 
-use super::support::{TIMEOUT, WHO, Work, dialer, soon, to, until};
+use super::support::{TIMEOUT, TestHandler, WHO, dialer, to, wait_until, with_timeout};
 
 /// A node with separate handlers for nodes and edges.
 struct Node {
     port: Arc<Port>,
     addr: String,
-    nodes: Arc<Work>,
-    edges: Arc<Work>,
+    nodes: Arc<TestHandler>,
+    edges: Arc<TestHandler>,
     counters: Arc<LinkCounters>,
 }
 
 impl Node {
     async fn start(serves_edges: bool) -> Self {
-        let identity = Identity::with_edges("blue", "b", (b"secret", b"of edges")).unwrap();
-        let (nodes, edges) = (Arc::<Work>::default(), Arc::<Work>::default());
+        let identity = Identity::with_edges("blue", "b", b"secret", b"of edges").unwrap();
+        let (nodes, edges) = (Arc::<TestHandler>::default(), Arc::<TestHandler>::default());
         let services = Services {
-            calls: Some(nodes.clone() as Arc<dyn Handler>),
-            edges: serves_edges.then(|| edges.clone() as Arc<dyn Handler>),
+            call_handler: Some(nodes.clone() as Arc<dyn Handler>),
+            edge_handler: serves_edges.then(|| edges.clone() as Arc<dyn Handler>),
             ..Services::default()
         };
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -42,7 +42,7 @@ impl Node {
 }
 
 fn edge(secret: &str) -> Dialer {
-    Dialer::new(Identity::of_edge("blue", "dmz", secret.as_bytes()).unwrap(), None, Arc::default())
+    Dialer::new(Identity::for_edge("blue", "dmz", secret.as_bytes()).unwrap(), None, Arc::default())
 }
 
 async fn failed(node: &Node, dialer: &Dialer, lane: ConnectionKind) -> HelloError {
@@ -57,30 +57,30 @@ async fn an_edge_is_served_by_the_edge_handler() {
     let node = Node::start(true).await;
     let links = Links::new(edge("of edges"), Arc::new(|_, _| {}));
     links.set_peers(&[Peer::new("b", 0, &node.addr)]);
-    assert!(soon(links.connected("b")).await);
+    assert!(with_timeout(links.wait_until_up("b")).await);
     assert_eq!(links.call("b", WHO, Bytes::new(), TIMEOUT).await, Ok("dmz#0".into()));
-    let begun = |work: &Work| work.begun.load(std::sync::atomic::Ordering::SeqCst);
+    let begun = |work: &TestHandler| work.handlers_started.load(std::sync::atomic::Ordering::SeqCst);
     assert_eq!((begun(&node.edges), begun(&node.nodes)), (1, 0));
     let again = edge("of edges").dial(&node.addr, to("b"), ConnectionKind::Edge).await.unwrap();
-    until("both handshakes succeed", || node.figures().welcomed == 2).await;
-    assert_eq!(node.port.edges(), 1, "an edge with two connections should be counted once");
+    wait_until("both handshakes succeed", || node.figures().welcomed == 2).await;
+    assert_eq!(node.port.edge_count(), 1, "an edge with two connections should be counted once");
     links.stop().await;
     drop(again);
-    until("the port counts no edges", || node.port.edges() == 0).await;
+    wait_until("the port counts no edges", || node.port.edge_count() == 0).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn edge_and_node_secrets_are_not_interchangeable() {
     let node = Node::start(true).await;
     for lane in [ConnectionKind::Calls, ConnectionKind::Beats] {
-        assert!(matches!(failed(&node, &edge("of edges"), lane).await, HelloError::Keyless));
+        assert!(matches!(failed(&node, &edge("of edges"), lane).await, HelloError::NoKey));
     }
     // A client that presents the edge secret as the cluster secret.
     let thief = Dialer::new(Identity::new("blue", "dmz", b"of edges").unwrap(), None, Arc::default());
-    assert!(matches!(failed(&node, &thief, ConnectionKind::Calls).await, HelloError::Secret));
-    assert!(matches!(failed(&node, &edge("guess"), ConnectionKind::Edge).await, HelloError::Secret));
-    assert!(matches!(failed(&node, &dialer("a"), ConnectionKind::Edge).await, HelloError::Keyless));
-    until("both wrong secrets are counted", || node.figures().refused_secret == 2).await;
+    assert!(matches!(failed(&node, &thief, ConnectionKind::Calls).await, HelloError::ProofRejected));
+    assert!(matches!(failed(&node, &edge("guess"), ConnectionKind::Edge).await, HelloError::ProofRejected));
+    assert!(matches!(failed(&node, &dialer("a"), ConnectionKind::Edge).await, HelloError::NoKey));
+    wait_until("both wrong secrets are counted", || node.figures().refused_secret == 2).await;
     assert_eq!(node.figures().welcomed, 0);
 }
 

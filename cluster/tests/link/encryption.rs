@@ -6,25 +6,24 @@ use std::sync::Arc;
 use aws_lc_rs::hmac;
 use bytes::Bytes;
 use holdfast_cluster::link::{
-    Calls, ConnectionKind, DialError, Dialer, HelloError, HelloRejection, Identity, Links, Peer, PipeLane,
-    Port, Services, Tunnel,
+    CallClient, ConnectionKind, DialError, Dialer, HelloError, HelloRejection, Identity, Links, Peer,
+    PipeLane, Port, Services, Tunnel,
 };
 use holdfast_testkit::relay::Relay;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 
-use super::support::{ECHO, Echo, TIMEOUT, Work, dialer, soon, to};
+use super::support::{ECHO, Echo, TIMEOUT, TestHandler, dialer, to, with_timeout};
 
 const TEXT: &str = "my card number is 4111 1111 1111 1111";
 
-/// Starts the node `b`, which echoes on every kind of connection.
-async fn node() -> (Arc<Identity>, String) {
-    let identity = Identity::with_edges("blue", "b", (b"secret", b"of edges")).unwrap();
+async fn start_echo_node() -> (Arc<Identity>, String) {
+    let identity = Identity::with_edges("blue", "b", b"secret", b"of edges").unwrap();
     let services = Services {
-        calls: Some(Arc::<Work>::default()),
-        edges: Some(Arc::<Work>::default()),
-        pipes: Some(Arc::new(Echo)),
-        tunnels: Some(Arc::new(|tunnel: Tunnel| {
+        call_handler: Some(Arc::<TestHandler>::default()),
+        edge_handler: Some(Arc::<TestHandler>::default()),
+        pipe_handler: Some(Arc::new(Echo)),
+        tunnel_handler: Some(Arc::new(|tunnel: Tunnel| {
             Box::pin(async move {
                 let (mut reading, mut writing) = tokio::io::split(tunnel);
                 let _ = tokio::io::copy(&mut reading, &mut writing).await;
@@ -40,27 +39,27 @@ async fn node() -> (Arc<Identity>, String) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn calls_pipes_and_the_tunnels_of_edges_are_unreadable() {
-    let (_, address) = node().await;
+    let (_, address) = start_echo_node().await;
     let relay = Relay::start().unwrap();
     relay.forward_to(&address);
     let via = relay.address().to_string();
 
     let a = dialer("a");
-    let calls = Calls::start(a.dial(&via, to("b"), ConnectionKind::Calls).await.unwrap(), a.counters());
+    let calls = CallClient::start(a.dial(&via, to("b"), ConnectionKind::Calls).await.unwrap(), a.counters());
     assert_eq!(calls.unwrap().call(ECHO, TEXT.into(), TIMEOUT).await, Ok(TEXT.into()));
-    let mut pipe = a.pipe(&via, to("b"), PipeLane::Append).await.unwrap();
+    let mut pipe = a.open_pipe(&via, to("b"), PipeLane::Append).await.unwrap();
     pipe.send(TEXT.into()).await.unwrap();
-    assert!(soon(pipe.recv()).await.unwrap().ends_with(TEXT.as_bytes()));
+    assert!(with_timeout(pipe.recv()).await.unwrap().ends_with(TEXT.as_bytes()));
 
-    let edge = Dialer::new(Identity::of_edge("blue", "dmz", b"of edges").unwrap(), None, Arc::default());
+    let edge = Dialer::new(Identity::for_edge("blue", "dmz", b"of edges").unwrap(), None, Arc::default());
     let links = Links::new(edge, Arc::new(|_, _| {}));
     links.set_peers(&[Peer::new("b", 0, &via)]);
-    assert!(soon(links.connected("b")).await);
+    assert!(with_timeout(links.wait_until_up("b")).await);
     assert_eq!(links.call("b", ECHO, TEXT.into(), TIMEOUT).await, Ok(TEXT.into()));
-    let mut tunnel = links.tunnel("b").await.unwrap();
+    let mut tunnel = links.open_tunnel("b").await.unwrap();
     tunnel.write_all(TEXT.as_bytes()).await.unwrap();
     tunnel.flush().await.unwrap();
-    soon(tunnel.read_exact(&mut [0; TEXT.len()])).await.unwrap();
+    with_timeout(tunnel.read_exact(&mut [0; TEXT.len()])).await.unwrap();
 
     assert!(relay.saw("blue"), "the relay must record the handshakes");
     assert!(!relay.saw(TEXT) && !relay.saw("secret") && !relay.saw("of edges"));
@@ -72,7 +71,7 @@ async fn write_frame(stream: &mut TcpStream, frame: &[u8]) {
 }
 
 async fn read_frame(stream: &mut TcpStream) -> Vec<u8> {
-    let mut frame = vec![0; soon(stream.read_u32()).await.unwrap() as usize];
+    let mut frame = vec![0; with_timeout(stream.read_u32()).await.unwrap() as usize];
     stream.read_exact(&mut frame).await.unwrap();
     frame
 }
@@ -95,18 +94,18 @@ async fn dial_as_old_release(address: &str) -> (TcpStream, bool) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_old_dialer_is_served_until_encryption_is_required() {
-    let (identity, address) = node().await;
+    let (identity, address) = start_echo_node().await;
     let (mut old, is_accepted) = dial_as_old_release(&address).await;
     assert!(is_accepted);
     write_frame(&mut old, b"x").await;
     assert_eq!(read_frame(&mut old).await, b"Append x");
-    let mut new = dialer("a").pipe(&address, to("b"), PipeLane::Append).await.unwrap();
+    let mut new = dialer("a").open_pipe(&address, to("b"), PipeLane::Append).await.unwrap();
 
     identity.require_encryption();
-    assert_eq!(soon(old.read(&mut [0])).await.unwrap(), 0, "the open connection must end");
+    assert_eq!(with_timeout(old.read(&mut [0])).await.unwrap(), 0, "the open connection must end");
     assert!(!dial_as_old_release(&address).await.1);
     new.send("y".into()).await.unwrap();
-    assert_eq!(soon(new.recv()).await.unwrap(), Bytes::from("Append y"));
+    assert_eq!(with_timeout(new.recv()).await.unwrap(), Bytes::from("Append y"));
 }
 
 /// Accepts one connection as release 0.6.0 does.
@@ -126,7 +125,7 @@ async fn accept_as_old_release(listener: &TcpListener) -> TcpStream {
 async fn an_old_node_is_dialed_until_encryption_is_required() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let (address, a) = (listener.local_addr().unwrap().to_string(), dialer("a"));
-    let dial = || a.pipe(&address, to("b"), PipeLane::Append);
+    let dial = || a.open_pipe(&address, to("b"), PipeLane::Append);
     let (pipe, mut old) = tokio::join!(dial(), accept_as_old_release(&listener));
     pipe.unwrap().send("x".into()).await.unwrap();
     assert_eq!(read_frame(&mut old).await, b"x");

@@ -8,7 +8,7 @@ use holdfast_cluster::link::{
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 
-use super::support::{Node, dialer, dialer_of, soon, to, until};
+use super::support::{Node, dialer, dialer_of, to, wait_until, with_timeout};
 
 async fn rejection(
     node: &Node,
@@ -29,7 +29,7 @@ async fn a_handshake_with_the_same_secret_identifies_the_peer() {
     assert_eq!(connection.peer().to_string(), "b#7");
     let any = dialer("new").dial(&b.addr.to_string(), Addressee::Any, ConnectionKind::Calls).await.unwrap();
     assert_eq!(any.peer().to_string(), "b#7");
-    until("both handshakes are counted", || b.figures().welcomed == 2).await;
+    wait_until("both handshakes are counted", || b.figures().welcomed == 2).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -37,8 +37,8 @@ async fn a_wrong_secret_is_rejected_without_revealing_the_node() {
     let b = Node::start("b").await;
     let stranger = dialer_of("blue", "a", "guess");
     let error = rejection(&b, &stranger, to("b"), ConnectionKind::Calls).await;
-    assert!(matches!(error, HelloError::Secret) && error.is_rejection(), "{error:?}");
-    until("the failed handshake is counted", || b.figures().refused_secret == 1).await;
+    assert!(matches!(error, HelloError::ProofRejected) && error.is_rejection(), "{error:?}");
+    wait_until("the failed handshake is counted", || b.figures().refused_secret == 1).await;
     assert_eq!(b.figures().welcomed, 0);
     assert_eq!(stranger.counters().figures().hellos_refused, 1);
 }
@@ -63,7 +63,7 @@ async fn a_wrong_cluster_node_or_connection_kind_gets_a_specific_error() {
         of(rejection(&b, &dialer("b"), Addressee::Any, ConnectionKind::Calls).await),
         HelloRejection::Itself
     );
-    until("all rejections are counted", || b.figures().refused_named == 5).await;
+    wait_until("all rejections are counted", || b.figures().refused_named == 5).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -71,7 +71,7 @@ async fn a_server_without_the_secret_is_rejected() {
     // An impostor can imitate everything that the real node sends, except the proof.
     let b = Node::start_with("b", "another secret", true).await;
     let error = rejection(&b, &dialer("a"), to("b"), ConnectionKind::Calls).await;
-    assert!(matches!(error, HelloError::Secret));
+    assert!(matches!(error, HelloError::ProofRejected));
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let addr = listener.local_addr().unwrap().to_string();
     let impostor = async {
@@ -89,7 +89,7 @@ async fn a_server_without_the_secret_is_rejected() {
     };
     let a = dialer("a");
     let (dialed, ()) = tokio::join!(a.dial(&addr, to("b"), ConnectionKind::Calls), impostor);
-    assert!(matches!(dialed, Err(DialError::Hello(HelloError::Impostor))), "{dialed:?}");
+    assert!(matches!(dialed, Err(DialError::Hello(HelloError::InvalidAcceptorProof))), "{dialed:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -102,9 +102,9 @@ async fn a_reflected_challenge_is_rejected() {
     one.read_exact(&mut challenge).await.unwrap();
     two.write_all(&challenge).await.unwrap();
     let mut rest = Vec::new();
-    soon(two.read_to_end(&mut rest)).await.unwrap();
+    with_timeout(two.read_to_end(&mut rest)).await.unwrap();
     assert_eq!(rest.len(), 42, "the port should send only its challenge");
-    until("the failed handshake is counted", || b.figures().broken_hellos == 1).await;
+    wait_until("the failed handshake is counted", || b.figures().broken_hellos == 1).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -113,13 +113,13 @@ async fn garbage_and_silence_are_closed_and_counted() {
     let mut web = TcpStream::connect(b.addr).await.unwrap();
     web.write_all(b"GET / HTTP/1.1\r\n\r\n").await.unwrap();
     let mut answer = Vec::new();
-    let _ = soon(web.read_to_end(&mut answer)).await;
+    let _ = with_timeout(web.read_to_end(&mut answer)).await;
     assert!(answer.len() <= 42);
     let began = tokio::time::Instant::now();
     let mut silent = TcpStream::connect(b.addr).await.unwrap();
-    soon(silent.read_to_end(&mut answer)).await.unwrap();
-    assert!(began.elapsed() >= limits::HELLO_WITHIN - Duration::from_millis(100));
-    until("both handshakes are counted", || b.figures().broken_hellos == 2).await;
+    with_timeout(silent.read_to_end(&mut answer)).await.unwrap();
+    assert!(began.elapsed() >= limits::HELLO_TIMEOUT - Duration::from_millis(100));
+    wait_until("both handshakes are counted", || b.figures().broken_hellos == 2).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -129,10 +129,12 @@ async fn unauthenticated_connections_are_limited_and_release_their_permits() {
     for _ in 0..limits::UNAUTHENTICATED_MAX + 5 {
         strangers.push(TcpStream::connect(b.addr).await.unwrap());
     }
-    until("five excess connections are closed", || b.figures().crowded_out == 5).await;
+    wait_until("five excess connections are closed", || b.figures().crowded_out == 5).await;
     drop(strangers);
-    until("the other connections close", || b.figures().broken_hellos == limits::UNAUTHENTICATED_MAX as u64)
-        .await;
+    wait_until("the other connections close", || {
+        b.figures().broken_hellos == limits::UNAUTHENTICATED_MAX as u64
+    })
+    .await;
     dialer("a").dial(&b.addr.to_string(), to("b"), ConnectionKind::Calls).await.unwrap();
 }
 
@@ -147,8 +149,8 @@ async fn a_closed_port_and_a_foreign_server_are_told_apart() {
     };
     let a = dialer("a");
     let (dialed, _socket) = tokio::join!(a.dial(&addr, to("b"), ConnectionKind::Calls), foreign);
-    assert!(matches!(dialed, Err(DialError::Hello(HelloError::Foreign))), "{dialed:?}");
-    let closed = holdfast_testkit::ports::Reserved::loopback();
+    assert!(matches!(dialed, Err(DialError::Hello(HelloError::WrongProtocol))), "{dialed:?}");
+    let closed = holdfast_testkit::ports::ReservedPort::loopback();
     let dialed = dialer("a").dial(&closed.address().to_string(), to("b"), ConnectionKind::Calls).await;
     assert!(matches!(dialed, Err(DialError::PortClosed)), "{dialed:?}");
 }
@@ -157,8 +159,8 @@ async fn a_closed_port_and_a_foreign_server_are_told_apart() {
 async fn a_handshake_with_a_silent_server_times_out() {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let addr = listener.local_addr().unwrap().to_string();
-    let dialed = soon(dialer("a").dial(&addr, to("b"), ConnectionKind::Calls)).await;
-    assert!(matches!(dialed, Err(DialError::Hello(HelloError::Late))), "{dialed:?}");
+    let dialed = with_timeout(dialer("a").dial(&addr, to("b"), ConnectionKind::Calls)).await;
+    assert!(matches!(dialed, Err(DialError::Hello(HelloError::TimedOut))), "{dialed:?}");
 }
 
 /// A pod restarts with a new address, while DNS still returns the old one.
@@ -169,8 +171,8 @@ async fn a_peer_is_dialed_at_its_last_known_address_and_then_by_name() {
     let (port, nowhere) = (b.addr.port(), "127.0.0.99".parse().unwrap());
     let moved = format!("b.invalid:{port}");
     assert!(a.dial(&moved, to("b"), ConnectionKind::Calls).await.is_err());
-    a.met(&"b".into(), b.addr.ip());
+    a.record_address(&"b".into(), b.addr.ip());
     assert!(a.dial(&moved, to("b"), ConnectionKind::Calls).await.is_ok());
-    a.met(&"b".into(), nowhere);
+    a.record_address(&"b".into(), nowhere);
     assert!(a.dial(&format!("localhost:{port}"), to("b"), ConnectionKind::Calls).await.is_ok());
 }

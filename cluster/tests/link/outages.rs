@@ -8,17 +8,17 @@ use tracing::field::Field;
 use tracing::span::{Attributes, Id, Record};
 use tracing::{Event, Level, Metadata, Subscriber};
 
-use super::support::until;
-use super::watched::Watched;
+use super::support::wait_until;
+use super::watched::DetectorNode;
 
 /// A name that no other test uses, so that this test can identify its log lines. The detector logs from its
 /// own thread, so the subscriber must be global and also receives the lines of other tests.
 const PEER: &str = "returning";
 
 /// Records the levels of the lines whose `peer` field is [`PEER`].
-struct Recorder(Arc<Mutex<Vec<Level>>>);
+struct LevelRecorder(Arc<Mutex<Vec<Level>>>);
 
-impl Subscriber for Recorder {
+impl Subscriber for LevelRecorder {
     fn enabled(&self, line: &Metadata<'_>) -> bool {
         *line.level() <= Level::INFO
     }
@@ -44,19 +44,19 @@ impl Subscriber for Recorder {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_outage_is_one_warning_and_the_return_as_a_new_incarnation_is_one_line() {
     let lines = Arc::<Mutex<Vec<Level>>>::default();
-    tracing::subscriber::set_global_default(Recorder(lines.clone())).unwrap();
-    let (a, b) = (Watched::start("a", 1).await, Watched::start(PEER, 2).await);
+    tracing::subscriber::set_global_default(LevelRecorder(lines.clone())).unwrap();
+    let (a, b) = (DetectorNode::start("a", 1).await, DetectorNode::start(PEER, 2).await);
     a.know(&[b.peer()]);
     b.know(&[a.peer()]);
     a.wait_for_heartbeats(10).await;
 
-    b.die().await;
-    until("b is suspected", || a.suspects(2).is_some()).await;
+    b.kill().await;
+    wait_until("b is suspected", || a.suspicion_of(2).is_some()).await;
     // The cluster evicts it, so the suspicion is never withdrawn.
     a.know(&[]);
     assert_eq!(*lines.lock(), [Level::WARN]);
 
-    let b = Watched::start(PEER, 3).await;
+    let b = DetectorNode::start(PEER, 3).await;
     a.know(&[b.peer()]);
     b.know(&[a.peer()]);
     a.wait_for_heartbeats(10).await;

@@ -1,9 +1,9 @@
 //! Pipes: ordering, size limits and closing.
 
 use bytes::Bytes;
-use holdfast_cluster::link::{Broken, PipeLane, limits};
+use holdfast_cluster::link::{PipeError, PipeLane, limits};
 
-use super::support::{Node, pipe_to, soon};
+use super::support::{Node, pipe_to, with_timeout};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn frames_come_back_in_order_on_each_lane() {
@@ -16,7 +16,7 @@ async fn frames_come_back_in_order_on_each_lane() {
         }
         pipe.flush().await.unwrap();
         for number in 0..200_u32 {
-            assert_eq!(soon(pipe.recv()).await.unwrap(), format!("{lane:?} {number}"));
+            assert_eq!(with_timeout(pipe.recv()).await.unwrap(), format!("{lane:?} {number}"));
         }
     }
 }
@@ -25,13 +25,13 @@ async fn frames_come_back_in_order_on_each_lane() {
 async fn an_oversized_frame_is_rejected_without_breaking_the_pipe() {
     let b = Node::start("b").await;
     let mut pipe = pipe_to(&b, PipeLane::Snapshot).await.unwrap();
-    let largest = Bytes::from(vec![1; limits::FRAME_BYTES - "Snapshot ".len()]);
+    let largest = Bytes::from(vec![1; limits::FRAME_BYTES_MAX - "Snapshot ".len()]);
     pipe.send(largest.clone()).await.unwrap();
-    assert_eq!(soon(pipe.recv()).await.unwrap()["Snapshot ".len()..], largest);
-    let larger = Bytes::from(vec![1; limits::FRAME_BYTES + 1]);
-    assert!(matches!(pipe.send(larger).await, Err(Broken::TooLarge(_))));
+    assert_eq!(with_timeout(pipe.recv()).await.unwrap()["Snapshot ".len()..], largest);
+    let larger = Bytes::from(vec![1; limits::FRAME_BYTES_MAX + 1]);
+    assert!(matches!(pipe.send(larger).await, Err(PipeError::TooLarge(_))));
     pipe.send("on".into()).await.unwrap();
-    assert_eq!(soon(pipe.recv()).await.unwrap(), "Snapshot on");
+    assert_eq!(with_timeout(pipe.recv()).await.unwrap(), "Snapshot on");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -39,10 +39,10 @@ async fn a_pipe_reports_a_close_or_failure_of_the_peer() {
     let b = Node::start("b").await;
     let mut pipe = pipe_to(&b, PipeLane::Ask).await.unwrap();
     pipe.send("close".into()).await.unwrap();
-    assert!(matches!(soon(pipe.recv()).await, Err(Broken::Closed)));
+    assert!(matches!(with_timeout(pipe.recv()).await, Err(PipeError::Closed)));
     let mut pipe = pipe_to(&b, PipeLane::Ask).await.unwrap();
     b.port.stop().await;
-    assert!(soon(pipe.recv()).await.is_err());
+    assert!(with_timeout(pipe.recv()).await.is_err());
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -58,6 +58,6 @@ async fn receiving_is_cancel_safe() {
         };
         assert_eq!(early, None);
         pipe.send(number.to_string().into()).await.unwrap();
-        assert_eq!(soon(pipe.recv()).await.unwrap(), format!("Append {number}"));
+        assert_eq!(with_timeout(pipe.recv()).await.unwrap(), format!("Append {number}"));
     }
 }

@@ -4,17 +4,19 @@ use std::sync::atomic::Ordering;
 
 use bytes::Bytes;
 use futures_util::StreamExt as _;
-use holdfast_cluster::link::{NotSent, Pushed, Subscription, limits};
+use holdfast_cluster::link::{NotSent, StreamEvent, Subscription, limits};
 
-use super::support::{COUNT, ECHO, Node, QUIET, TIMEOUT, calls_to, soon, until};
+use super::support::{
+    COUNTED_STREAM, ECHO, Node, SILENT_STREAM, TIMEOUT, calls_to, wait_until, with_timeout,
+};
 
 fn ask(items: u32, size: u32) -> Bytes {
     [items.to_be_bytes(), size.to_be_bytes()].concat().into()
 }
 
 async fn item(stream: &mut Subscription) -> u32 {
-    match soon(stream.recv()).await {
-        Pushed::Item(item) => u32::from_be_bytes(item[..4].try_into().unwrap()),
+    match with_timeout(stream.recv()).await {
+        StreamEvent::Item(item) => u32::from_be_bytes(item[..4].try_into().unwrap()),
         other => panic!("expected an item, got {other:?}"),
     }
 }
@@ -22,34 +24,38 @@ async fn item(stream: &mut Subscription) -> u32 {
 #[tokio::test(flavor = "multi_thread")]
 async fn items_arrive_in_order_and_the_end_has_its_code() {
     let b = Node::start("b").await;
-    let mut stream = calls_to(&b).await.open(COUNT, ask(5000, 100)).unwrap();
+    let mut stream = calls_to(&b).await.open_stream(COUNTED_STREAM, ask(5000, 100)).unwrap();
     for number in 0..5000 {
         assert_eq!(item(&mut stream).await, number);
     }
-    assert_eq!(soon(stream.recv()).await, Pushed::End(u16::MAX));
-    assert_eq!(soon(stream.recv()).await, Pushed::End(u16::MAX), "later calls return the same end");
+    assert_eq!(with_timeout(stream.recv()).await, StreamEvent::End(u16::MAX));
+    assert_eq!(
+        with_timeout(stream.recv()).await,
+        StreamEvent::End(u16::MAX),
+        "later calls return the same end"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn large_items_pass_one_after_the_other() {
     let b = Node::start("b").await;
-    let size = u32::try_from(limits::BODY_BYTES).unwrap();
-    let stream = calls_to(&b).await.open(COUNT, ask(20, size)).unwrap();
-    let items: Vec<Bytes> = soon(stream.into_stream().collect()).await;
+    let size = u32::try_from(limits::BODY_BYTES_MAX).unwrap();
+    let stream = calls_to(&b).await.open_stream(COUNTED_STREAM, ask(20, size)).unwrap();
+    let items: Vec<Bytes> = with_timeout(stream.into_stream().collect()).await;
     assert_eq!(items.len(), 20);
-    assert!(items.iter().all(|item| item.len() == limits::BODY_BYTES));
+    assert!(items.iter().all(|item| item.len() == limits::BODY_BYTES_MAX));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_slow_reader_blocks_only_its_own_producer() {
     let b = Node::start("b").await;
     let calls = calls_to(&b).await;
-    let mut slow = calls.open(COUNT, ask(2000, 100)).unwrap();
-    let pushed = || b.work.pushed.load(Ordering::SeqCst);
-    until("the credit is used up", || pushed() == limits::STREAM_ITEMS as usize).await;
-    let mut large = calls.open(COUNT, ask(2000, 64 * 1024)).unwrap();
-    let most = limits::STREAM_ITEMS as usize + limits::STREAM_BYTES as usize / (64 * 1024);
-    until("the other stream's credit is used up", || pushed() == most).await;
+    let mut slow = calls.open_stream(COUNTED_STREAM, ask(2000, 100)).unwrap();
+    let pushed = || b.work.items_sent.load(Ordering::SeqCst);
+    wait_until("the credit is used up", || pushed() == limits::STREAM_WINDOW_ITEMS as usize).await;
+    let mut large = calls.open_stream(COUNTED_STREAM, ask(2000, 64 * 1024)).unwrap();
+    let most = limits::STREAM_WINDOW_ITEMS as usize + limits::STREAM_WINDOW_BYTES as usize / (64 * 1024);
+    wait_until("the other stream's credit is used up", || pushed() == most).await;
     // Calls on the same connection are not blocked.
     for number in 0..100_u32 {
         let body = Bytes::from(number.to_string());
@@ -65,12 +71,13 @@ async fn a_slow_reader_blocks_only_its_own_producer() {
 async fn dropping_a_reader_cancels_its_producer() {
     let b = Node::start("b").await;
     let calls = calls_to(&b).await;
-    for method in [QUIET, COUNT] {
-        let before = b.work.ended.load(Ordering::SeqCst);
-        let stream = calls.open(method, ask(1_000_000, 100)).unwrap();
-        until("the producer starts", || b.work.begun.load(Ordering::SeqCst) == before + 1).await;
+    for method in [SILENT_STREAM, COUNTED_STREAM] {
+        let before = b.work.handlers_ended.load(Ordering::SeqCst);
+        let stream = calls.open_stream(method, ask(1_000_000, 100)).unwrap();
+        wait_until("the producer starts", || b.work.handlers_started.load(Ordering::SeqCst) == before + 1)
+            .await;
         drop(stream);
-        until("the producer ends", || b.work.ended.load(Ordering::SeqCst) == before + 1).await;
+        wait_until("the producer ends", || b.work.handlers_ended.load(Ordering::SeqCst) == before + 1).await;
     }
     assert_eq!(calls.call(ECHO, "on".into(), TIMEOUT).await, Ok("on".into()));
 }
@@ -78,25 +85,26 @@ async fn dropping_a_reader_cancels_its_producer() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_stream_is_reset_when_its_link_dies() {
     let b = Node::start("b").await;
-    let mut stream = calls_to(&b).await.open(QUIET, Bytes::new()).unwrap();
-    let (pushed, ()) = soon(async {
+    let mut stream = calls_to(&b).await.open_stream(SILENT_STREAM, Bytes::new()).unwrap();
+    let (pushed, ()) = with_timeout(async {
         tokio::join!(stream.recv(), async {
-            until("the producer starts", || b.work.begun.load(Ordering::SeqCst) == 1).await;
+            wait_until("the producer starts", || b.work.handlers_started.load(Ordering::SeqCst) == 1).await;
             b.port.stop().await;
         })
     })
     .await;
-    assert_eq!(pushed, Pushed::Reset);
+    assert_eq!(pushed, StreamEvent::Reset);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn all_producers_of_a_closed_link_end() {
     let b = Node::start("b").await;
     let calls = calls_to(&b).await;
-    let streams: Vec<_> = (0..200).map(|_| calls.open(QUIET, Bytes::new()).unwrap()).collect();
-    until("all producers start", || b.work.begun.load(Ordering::SeqCst) == streams.len()).await;
+    let streams: Vec<_> = (0..200).map(|_| calls.open_stream(SILENT_STREAM, Bytes::new()).unwrap()).collect();
+    wait_until("all producers start", || b.work.handlers_started.load(Ordering::SeqCst) == streams.len())
+        .await;
     calls.close();
-    until("all producers end", || b.work.ended.load(Ordering::SeqCst) == streams.len()).await;
+    wait_until("all producers end", || b.work.handlers_ended.load(Ordering::SeqCst) == streams.len()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -105,17 +113,23 @@ async fn open_streams_are_limited() {
     let calls = calls_to(&b).await;
     let mut streams: Vec<Subscription> = Vec::new();
     while streams.len() < limits::STREAMS_PER_PEER {
-        match calls.open(QUIET, Bytes::new()) {
+        match calls.open_stream(SILENT_STREAM, Bytes::new()) {
             Ok(stream) => streams.push(stream),
             // The outbox has its own limit, and may be full for a moment.
             Err(error) => assert_eq!(error, NotSent::Busy),
         }
         tokio::task::yield_now().await;
     }
-    assert_eq!(calls.open(QUIET, Bytes::new()).unwrap_err(), NotSent::Busy);
-    until("all producers start", || b.work.begun.load(Ordering::SeqCst) == limits::STREAMS_PER_PEER).await;
+    assert_eq!(calls.open_stream(SILENT_STREAM, Bytes::new()).unwrap_err(), NotSent::Busy);
+    wait_until("all producers start", || {
+        b.work.handlers_started.load(Ordering::SeqCst) == limits::STREAMS_PER_PEER
+    })
+    .await;
     drop(streams);
-    until("all producers end", || b.work.ended.load(Ordering::SeqCst) == limits::STREAMS_PER_PEER).await;
-    let mut stream = calls.open(COUNT, ask(1, 4)).unwrap();
+    wait_until("all producers end", || {
+        b.work.handlers_ended.load(Ordering::SeqCst) == limits::STREAMS_PER_PEER
+    })
+    .await;
+    let mut stream = calls.open_stream(COUNTED_STREAM, ask(1, 4)).unwrap();
     assert_eq!(item(&mut stream).await, 0);
 }

@@ -8,15 +8,14 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use holdfast_cluster::link::{
-    Addressee, CallRejection, Calls, ConnectionKind, DialError, Dialer, DialerTls, Handler, Identity,
-    LinkCounters, LinkFigures, PeerId, Pipe, PipeHandler, PipeLane, Port, Push, Services,
+    Addressee, CallClient, CallRejection, ConnectionKind, DialError, Dialer, DialerTls, Handler, Identity,
+    LinkCounters, LinkFigures, PeerId, Pipe, PipeHandler, PipeLane, Port, Services, StreamSender,
 };
-use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::ports::ReservedPort;
 use rustls::ServerConfig;
 use tokio::net::TcpListener;
 use tokio::sync::{Notify, Semaphore};
 
-/// A generous timeout for every wait.
 pub const TIMEOUT: Duration = Duration::from_secs(20);
 
 pub const ECHO: u16 = 1;
@@ -28,19 +27,15 @@ pub const GATED: u16 = 6;
 pub const HUGE: u16 = 7;
 
 /// A stream whose request holds the number and the size of its items, as big-endian `u32`s.
-pub const COUNT: u16 = 10;
-/// A stream that never produces an item.
-pub const QUIET: u16 = 11;
+pub const COUNTED_STREAM: u16 = 10;
+pub const SILENT_STREAM: u16 = 11;
 
-/// The test handler and its counters.
 #[derive(Default)]
-pub struct Work {
-    /// Handlers that have begun.
-    pub begun: AtomicUsize,
+pub struct TestHandler {
+    pub handlers_started: AtomicUsize,
     /// Handlers that ended, whether finished or dropped.
-    pub ended: AtomicUsize,
-    /// Items that streams have sent.
-    pub pushed: AtomicUsize,
+    pub handlers_ended: AtomicUsize,
+    pub items_sent: AtomicUsize,
     /// Unblocks `GATED` calls.
     pub gate: Notify,
 }
@@ -53,17 +48,17 @@ impl Drop for Mark<'_> {
     }
 }
 
-impl Handler for Work {
+impl Handler for TestHandler {
     fn call(&self, from: PeerId, method: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, CallRejection>> {
         Box::pin(async move {
-            self.begun.fetch_add(1, Ordering::SeqCst);
-            let _mark = Mark(&self.ended);
+            self.handlers_started.fetch_add(1, Ordering::SeqCst);
+            let _mark = Mark(&self.handlers_ended);
             match method {
                 ECHO => Ok(body),
                 HANG => std::future::pending().await,
                 PANIC => panic!("this handler panics"),
                 WHO => Ok(from.to_string().into()),
-                HUGE => Ok(vec![0; holdfast_cluster::link::limits::BODY_BYTES + 1].into()),
+                HUGE => Ok(vec![0; holdfast_cluster::link::limits::BODY_BYTES_MAX + 1].into()),
                 GATED => {
                     self.gate.notified().await;
                     Ok(body)
@@ -73,11 +68,11 @@ impl Handler for Work {
         })
     }
 
-    fn stream(&self, _from: PeerId, method: u16, body: Bytes, mut push: Push) -> BoxFuture<'_, u16> {
+    fn stream(&self, _from: PeerId, method: u16, body: Bytes, mut push: StreamSender) -> BoxFuture<'_, u16> {
         Box::pin(async move {
-            self.begun.fetch_add(1, Ordering::SeqCst);
-            let _mark = Mark(&self.ended);
-            if method == QUIET {
+            self.handlers_started.fetch_add(1, Ordering::SeqCst);
+            let _mark = Mark(&self.handlers_ended);
+            if method == SILENT_STREAM {
                 std::future::pending::<()>().await;
             }
             let number = |at: usize| u32::from_be_bytes(body[at..at + 4].try_into().unwrap());
@@ -87,7 +82,7 @@ impl Handler for Work {
                 if push.send(bytes.into()).await.is_err() {
                     return 1;
                 }
-                self.pushed.fetch_add(1, Ordering::SeqCst);
+                self.items_sent.fetch_add(1, Ordering::SeqCst);
             }
             u16::MAX
         })
@@ -114,13 +109,12 @@ impl PipeHandler for Echo {
     }
 }
 
-/// A node with an open peer port.
 pub struct Node {
     pub port: Arc<Port>,
     pub addr: SocketAddr,
-    pub work: Arc<Work>,
+    pub work: Arc<TestHandler>,
     pub counters: Arc<LinkCounters>,
-    reserved: Arc<Reserved>,
+    reserved: Arc<ReservedPort>,
 }
 
 impl Node {
@@ -129,26 +123,27 @@ impl Node {
     }
 
     pub async fn start_with(name: &str, secret: &str, pipes: bool) -> Self {
-        Self::start_full(Arc::new(Reserved::loopback()), name, secret, (pipes, None)).await
+        Self::start_full(Arc::new(ReservedPort::loopback()), name, secret, pipes, None).await
     }
 
     /// A node whose port speaks TLS only.
     pub async fn start_tls(name: &str, tls: Arc<ServerConfig>) -> Self {
-        Self::start_full(Arc::new(Reserved::loopback()), name, "secret", (true, Some(tls))).await
+        Self::start_full(Arc::new(ReservedPort::loopback()), name, "secret", true, Some(tls)).await
     }
 
     async fn start_full(
-        reserved: Arc<Reserved>,
+        reserved: Arc<ReservedPort>,
         name: &str,
         secret: &str,
-        (pipes, tls): (bool, Option<Arc<ServerConfig>>),
+        pipes: bool,
+        tls: Option<Arc<ServerConfig>>,
     ) -> Self {
         let identity = Identity::new("blue", name, secret.as_bytes()).unwrap();
         identity.set_incarnation(7);
-        let (work, counters) = (Arc::<Work>::default(), Arc::<LinkCounters>::default());
+        let (work, counters) = (Arc::<TestHandler>::default(), Arc::<LinkCounters>::default());
         let services = Services {
-            calls: Some(Arc::clone(&work) as Arc<dyn Handler>),
-            pipes: pipes.then(|| Arc::new(Echo) as Arc<dyn PipeHandler>),
+            call_handler: Some(Arc::clone(&work) as Arc<dyn Handler>),
+            pipe_handler: pipes.then(|| Arc::new(Echo) as Arc<dyn PipeHandler>),
             ..Services::default()
         };
         let port = Port::new(identity, services, tls, Arc::clone(&counters));
@@ -157,9 +152,8 @@ impl Node {
         Self { port, addr, work, counters, reserved }
     }
 
-    /// Starts a new node at the same address, as after a restart.
-    pub async fn again(&self) -> Self {
-        Self::start_full(Arc::clone(&self.reserved), "b", "secret", (true, None)).await
+    pub async fn restart(&self) -> Self {
+        Self::start_full(Arc::clone(&self.reserved), "b", "secret", true, None).await
     }
 
     pub fn figures(&self) -> LinkFigures {
@@ -172,7 +166,6 @@ pub fn dialer(name: &str) -> Dialer {
     dialer_of("blue", name, "secret")
 }
 
-/// A dialer that uses TLS.
 pub fn tls_dialer(name: &str, secret: &str, tls: Arc<DialerTls>) -> Dialer {
     Dialer::new(Identity::new("blue", name, secret.as_bytes()).unwrap(), Some(tls), Arc::default())
 }
@@ -184,41 +177,39 @@ pub fn dialer_of(cluster: &str, name: &str, secret: &str) -> Dialer {
 }
 
 /// Opens a connection for calls from the node `a` to `node`.
-pub async fn calls_to(node: &Node) -> Calls {
+pub async fn calls_to(node: &Node) -> CallClient {
     calls_through(&dialer("a"), node).await
 }
 
 /// Opens a connection for calls to `node` with this dialer.
-pub async fn calls_through(dialer: &Dialer, node: &Node) -> Calls {
+pub async fn calls_through(dialer: &Dialer, node: &Node) -> CallClient {
     let connection = dialer.dial(&node.addr.to_string(), to("b"), ConnectionKind::Calls).await.unwrap();
-    Calls::start(connection, dialer.counters()).unwrap()
+    CallClient::start(connection, dialer.counters()).unwrap()
 }
 
 pub async fn pipe_to(node: &Node, lane: PipeLane) -> Result<Pipe, DialError> {
-    dialer("a").pipe(&node.addr.to_string(), to("b"), lane).await
+    dialer("a").open_pipe(&node.addr.to_string(), to("b"), lane).await
 }
 
 pub fn to(name: &str) -> Addressee {
     Addressee::Node(name.to_owned())
 }
 
-/// Waits until `condition` holds.
-pub async fn until(what: &str, condition: impl Fn() -> bool) {
+pub async fn wait_until(what: &str, condition: impl Fn() -> bool) {
     let waited = tokio::time::timeout(TIMEOUT, async {
         while !condition() {
-            turn().await;
+            poll_delay().await;
         }
     });
     assert!(waited.await.is_ok(), "timed out waiting until {what}");
 }
 
-/// Sleeps for one polling interval.
-async fn turn() {
+async fn poll_delay() {
     let nothing = Semaphore::new(0);
     let _ = tokio::time::timeout(Duration::from_millis(1), nothing.acquire()).await;
 }
 
 /// Awaits a future, and panics if it takes longer than `TIMEOUT`.
-pub async fn soon<T>(what: impl Future<Output = T>) -> T {
+pub async fn with_timeout<T>(what: impl Future<Output = T>) -> T {
     tokio::time::timeout(TIMEOUT, what).await.expect("the future should complete before the timeout")
 }

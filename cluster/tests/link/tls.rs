@@ -5,7 +5,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures_util::StreamExt as _;
 use holdfast_cluster::link::{
-    ConnectionKind, DialError, Dialer, DialerTls, HelloError, PipeLane, Pushed, TlsFault,
+    ConnectionKind, DialError, Dialer, DialerTls, HelloError, PipeLane, StreamEvent, TlsFault,
 };
 use holdfast_testkit::tls;
 use rcgen::CertificateParams;
@@ -15,14 +15,13 @@ use rustls::server::WebPkiClientVerifier;
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
 
 use super::support::{
-    COUNT, ECHO, HANG, Node, TIMEOUT, WHO, calls_through, dialer, soon, tls_dialer, to, until,
+    COUNTED_STREAM, ECHO, HANG, Node, TIMEOUT, WHO, calls_through, dialer, tls_dialer, to, wait_until,
+    with_timeout,
 };
-use super::watched::Watched;
+use super::watched::DetectorNode;
 
-/// The name that every node's certificate is issued for.
-const NAME: &str = "peer.holdfast";
+const CERTIFICATE_NAME: &str = "peer.holdfast";
 
-/// A certificate authority.
 pub struct Authority {
     issuer: tls::Authority,
     roots: Arc<RootCertStore>,
@@ -43,7 +42,7 @@ impl Authority {
     }
 
     fn issue_until(&self, end: time::OffsetDateTime) -> Issued {
-        let mut params = CertificateParams::new(vec![NAME.to_owned()]).unwrap();
+        let mut params = CertificateParams::new(vec![CERTIFICATE_NAME.to_owned()]).unwrap();
         params.not_after = end;
         let tls::Identity { cert: certificate, signing_key: key } = self.issuer.sign(&params).unwrap();
         (vec![certificate.der().clone()], PrivateKeyDer::Pkcs8(key.serialize_der().into()))
@@ -65,8 +64,8 @@ impl Authority {
     }
 
     /// A client configuration that trusts `self`, with a certificate issued by `own`.
-    fn client_tls_of(&self, own: Option<&Self>) -> Arc<DialerTls> {
-        self.client_tls_with(own.map(Self::issue), Some(NAME))
+    fn client_tls_issued_by(&self, own: Option<&Self>) -> Arc<DialerTls> {
+        self.client_tls_with(own.map(Self::issue), Some(CERTIFICATE_NAME))
     }
 
     /// A client configuration that trusts `self`, and expects the server's certificate to be issued for
@@ -83,7 +82,7 @@ impl Authority {
     }
 
     pub fn client_tls(&self) -> Arc<DialerTls> {
-        self.client_tls_of(Some(self))
+        self.client_tls_issued_by(Some(self))
     }
 }
 
@@ -97,13 +96,14 @@ async fn calls_streams_and_pipes_pass_through_mutual_tls() {
     let large = Bytes::from(vec![3; 700_000]);
     assert_eq!(calls.call(ECHO, large.clone(), TIMEOUT).await, Ok(large));
     let ask: Bytes = [1000_u32.to_be_bytes(), 500_u32.to_be_bytes()].concat().into();
-    let items: Vec<Bytes> = soon(calls.open(COUNT, ask).unwrap().into_stream().collect()).await;
+    let items: Vec<Bytes> =
+        with_timeout(calls.open_stream(COUNTED_STREAM, ask).unwrap().into_stream().collect()).await;
     assert_eq!(items.len(), 1000);
-    let mut pipe = dialer.pipe(&b.addr.to_string(), to("b"), PipeLane::Append).await.unwrap();
+    let mut pipe = dialer.open_pipe(&b.addr.to_string(), to("b"), PipeLane::Append).await.unwrap();
     pipe.send("x".into()).await.unwrap();
-    assert_eq!(soon(pipe.recv()).await.unwrap(), "Append x");
-    let mut quiet = calls.open(HANG, Bytes::from(vec![0; 8])).unwrap();
-    assert_eq!(soon(quiet.recv()).await, Pushed::End(u16::MAX));
+    assert_eq!(with_timeout(pipe.recv()).await.unwrap(), "Append x");
+    let mut quiet = calls.open_stream(HANG, Bytes::from(vec![0; 8])).unwrap();
+    assert_eq!(with_timeout(quiet.recv()).await, StreamEvent::End(u16::MAX));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -112,7 +112,7 @@ async fn the_secret_is_required_with_tls_too() {
     let b = Node::start_tls("b", authority.server_tls()).await;
     let dialer = tls_dialer("a", "guess", authority.client_tls());
     let dialed = dialer.dial(&b.addr.to_string(), to("b"), ConnectionKind::Calls).await;
-    assert!(matches!(dialed, Err(DialError::Hello(HelloError::Secret))), "{dialed:?}");
+    assert!(matches!(dialed, Err(DialError::Hello(HelloError::ProofRejected))), "{dialed:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -122,14 +122,15 @@ async fn a_peer_without_a_trusted_certificate_is_rejected() {
     let addr = b.addr.to_string();
     let old = authority.issue_until(time::OffsetDateTime::now_utc() - time::Duration::days(1));
     for own in [None, Some(other.issue()), Some(old)] {
-        let dialer = tls_dialer("a", "secret", authority.client_tls_with(own, Some(NAME)));
-        assert!(matches!(fault(&dialer, &addr).await, TlsFault::Rejected(_)));
+        let dialer = tls_dialer("a", "secret", authority.client_tls_with(own, Some(CERTIFICATE_NAME)));
+        assert!(matches!(dial_expecting_fault(&dialer, &addr).await, TlsFault::Rejected(_)));
     }
     // The dialer also rejects a server from another authority.
-    let dialer = tls_dialer("a", "secret", other.client_tls_of(Some(&authority)));
-    assert_eq!(fault(&dialer, &addr).await, TlsFault::Issuer);
+    let dialer = tls_dialer("a", "secret", other.client_tls_issued_by(Some(&authority)));
+    assert_eq!(dial_expecting_fault(&dialer, &addr).await, TlsFault::Issuer);
     // The last dialer may disconnect before its alert is read.
-    until("all four failures are counted", || b.figures().refused_tls + b.figures().broken_hellos == 4).await;
+    wait_until("all four failures are counted", || b.figures().refused_tls + b.figures().broken_hellos == 4)
+        .await;
     assert!(b.figures().refused_tls >= 3);
     assert_eq!(b.figures().welcomed, 0);
 }
@@ -141,14 +142,15 @@ async fn an_abandoned_handshake_is_not_a_tls_rejection() {
     // The header of a handshake record whose body never follows.
     tokio::io::AsyncWriteExt::write_all(&mut stream, &[0x16, 3, 1, 0, 100]).await.unwrap();
     drop(stream);
-    until("the failed handshake is counted", || b.figures().refused_tls + b.figures().broken_hellos == 1)
-        .await;
+    wait_until("the failed handshake is counted", || {
+        b.figures().refused_tls + b.figures().broken_hellos == 1
+    })
+    .await;
     assert_eq!(b.figures().refused_tls, 0);
 }
 
-/// Dials, and returns the expected TLS error.
-async fn fault(dialer: &Dialer, addr: &str) -> TlsFault {
-    match soon(dialer.dial(addr, to("b"), ConnectionKind::Calls)).await {
+async fn dial_expecting_fault(dialer: &Dialer, addr: &str) -> TlsFault {
+    match with_timeout(dialer.dial(addr, to("b"), ConnectionKind::Calls)).await {
         Err(DialError::Hello(HelloError::Tls(fault))) => fault,
         other => panic!("expected a TLS error, got {other:?}"),
     }
@@ -160,11 +162,11 @@ async fn a_server_certificate_must_be_current_and_match_its_host() {
     let old = authority.issue_until(time::OffsetDateTime::now_utc() - time::Duration::days(1));
     let b = Node::start_tls("b", authority.server_tls_with(old)).await;
     let dialer = tls_dialer("a", "secret", authority.client_tls());
-    assert_eq!(fault(&dialer, &b.addr.to_string()).await, TlsFault::Expired);
+    assert_eq!(dial_expecting_fault(&dialer, &b.addr.to_string()).await, TlsFault::Expired);
     let b = Node::start_tls("b", authority.server_tls()).await;
     let by_address = authority.client_tls_with(Some(authority.issue()), None);
     let dialer = tls_dialer("a", "secret", by_address);
-    assert_eq!(fault(&dialer, &b.addr.to_string()).await, TlsFault::Name);
+    assert_eq!(dial_expecting_fault(&dialer, &b.addr.to_string()).await, TlsFault::Name);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -172,9 +174,9 @@ async fn a_backoff_error_includes_the_tls_failure() {
     let (authority, other) = (Authority::new(), Authority::new());
     let b = Node::start_tls("b", authority.server_tls()).await;
     let dialer = tls_dialer("a", "secret", other.client_tls());
-    assert_eq!(fault(&dialer, &b.addr.to_string()).await, TlsFault::Issuer);
+    assert_eq!(dial_expecting_fault(&dialer, &b.addr.to_string()).await, TlsFault::Issuer);
     let again = dialer.dial(&b.addr.to_string(), to("b"), ConnectionKind::Beats).await.unwrap_err();
-    assert!(matches!(again, DialError::HeldBack { .. }), "{again:?}");
+    assert!(matches!(again, DialError::BackingOff { .. }), "{again:?}");
     assert!(again.to_string().contains("not signed by a CA in this node's tls_ca"), "{again}");
 }
 
@@ -182,12 +184,12 @@ async fn a_backoff_error_includes_the_tls_failure() {
 async fn plain_and_tls_do_not_mix() {
     let authority = Authority::new();
     let b = Node::start_tls("b", authority.server_tls()).await;
-    assert_eq!(fault(&dialer("a"), &b.addr.to_string()).await, TlsFault::Wanted);
-    until("the port counts the TLS rejection", || b.figures().refused_tls == 1).await;
+    assert_eq!(dial_expecting_fault(&dialer("a"), &b.addr.to_string()).await, TlsFault::Wanted);
+    wait_until("the port counts the TLS rejection", || b.figures().refused_tls == 1).await;
     let c = Node::start("c").await;
     let dialer = tls_dialer("a", "secret", authority.client_tls());
-    assert_eq!(fault(&dialer, &c.addr.to_string()).await, TlsFault::Plain);
-    until("the peer counts the TLS rejection", || c.figures().refused_tls == 1).await;
+    assert_eq!(dial_expecting_fault(&dialer, &c.addr.to_string()).await, TlsFault::Plain);
+    wait_until("the peer counts the TLS rejection", || c.figures().refused_tls == 1).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -199,8 +201,8 @@ async fn replacing_certificates_keeps_existing_links() {
     let dialer = tls_dialer("a", "secret", Arc::clone(&client_tls));
     let before = calls_through(&dialer, &b).await;
     b.port.replace_tls(new.server_tls());
-    assert_eq!(fault(&dialer, &addr).await, TlsFault::Issuer);
-    dialer.release(&addr, &to("b"), ConnectionKind::Calls);
+    assert_eq!(dial_expecting_fault(&dialer, &addr).await, TlsFault::Issuer);
+    dialer.clear_backoff(&addr, &to("b"), ConnectionKind::Calls);
     let config = ClientConfig::builder_with_provider(Arc::new(default_provider()));
     let config = config.with_safe_default_protocol_versions().unwrap();
     let (chain, key) = new.issue();
@@ -216,13 +218,14 @@ async fn replacing_certificates_keeps_existing_links() {
 async fn tls_heartbeat_connections_move_to_the_detector_thread() {
     let authority = Authority::new();
     let tls = || Some((authority.server_tls(), authority.client_tls()));
-    let (a, b) = (Watched::start_with("a", 1, tls()).await, Watched::start_with("b", 2, tls()).await);
+    let (a, b) =
+        (DetectorNode::start_with("a", 1, tls()).await, DetectorNode::start_with("b", 2, tls()).await);
     a.know(&[b.peer()]);
     b.know(&[a.peer()]);
     a.wait_for_heartbeats(20).await;
     b.wait_for_heartbeats(20).await;
     assert!(a.suspects_nobody() && b.suspects_nobody());
-    assert!(soon(a.links.connected("b")).await);
-    b.die().await;
-    until("b is suspected", || a.suspects(2).is_some()).await;
+    assert!(with_timeout(a.links.wait_until_up("b")).await);
+    b.kill().await;
+    wait_until("b is suspected", || a.suspicion_of(2).is_some()).await;
 }

@@ -6,40 +6,38 @@ use std::net::SocketAddr;
 use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 
-use holdfast_cluster::detector::{Detector, Reason};
+use holdfast_cluster::detector::{Detector, SuspicionReason};
 use holdfast_cluster::link::{
     Dialer, DialerTls, Handler, Identity, LinkCounters, Links, Peer, PeerId, Port, Services,
 };
-use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::ports::ReservedPort;
 use parking_lot::Mutex;
 use rustls::ServerConfig;
 use tokio::net::TcpListener;
 
-use super::support::{Work, until};
+use super::support::{TestHandler, wait_until};
 
-/// A node that sends and monitors heartbeats.
-pub struct Watched {
+pub struct DetectorNode {
     pub identity: Arc<Identity>,
     pub port: Arc<Port>,
     pub links: Arc<Links>,
     pub detector: Arc<Detector>,
     pub addr: SocketAddr,
-    /// The port reservation. `None` in a child [`Process`], whose parent holds the reservation.
-    _reserved: Option<Reserved>,
+    /// The port reservation. `None` in a child [`ChildNode`], whose parent holds the reservation.
+    _reserved: Option<ReservedPort>,
 }
 
-impl Watched {
+impl DetectorNode {
     pub async fn start(name: &str, incarnation: u64) -> Self {
         Self::start_with(name, incarnation, None).await
     }
 
-    /// Uses TLS if the configurations are given.
     pub async fn start_with(
         name: &str,
         incarnation: u64,
         tls: Option<(Arc<ServerConfig>, Arc<DialerTls>)>,
     ) -> Self {
-        let reserved = Reserved::loopback();
+        let reserved = ReservedPort::loopback();
         let node = Self::start_at(reserved.address(), name, incarnation, tls).await;
         Self { _reserved: Some(reserved), ..node }
     }
@@ -58,18 +56,19 @@ impl Watched {
         let detector = Arc::new(Detector::start(dialer.clone()).unwrap());
         let observed = Arc::clone(&detector);
         let meets = dialer.clone();
-        let links = Links::new(dialer, Arc::new(move |peer: &PeerId, state| observed.link(peer, state)));
+        let links =
+            Links::new(dialer, Arc::new(move |peer: &PeerId, state| observed.on_link_change(peer, state)));
         let nudged = Arc::clone(&links);
         let services = Services {
-            edges: None,
-            tunnels: None,
-            calls: Some(Arc::<Work>::default() as Arc<dyn Handler>),
-            pipes: None,
-            met: Some(Arc::new(move |peer: &PeerId, at| {
-                meets.met(&peer.name, at);
-                nudged.nudge(&peer.name);
+            edge_handler: None,
+            tunnel_handler: None,
+            call_handler: Some(Arc::<TestHandler>::default() as Arc<dyn Handler>),
+            pipe_handler: None,
+            on_connected: Some(Arc::new(move |peer: &PeerId, at| {
+                meets.record_address(&peer.name, at);
+                nudged.reconnect_now(&peer.name);
             })),
-            beats: Some(detector.beats()),
+            heartbeat_connections: Some(detector.connection_sender()),
         };
         let port = Port::new(Arc::clone(&identity), services, server_tls, counters);
         port.serve(TcpListener::bind(addr).await.unwrap());
@@ -86,23 +85,21 @@ impl Watched {
         self.links.set_peers(peers);
     }
 
-    /// Why this node suspects the incarnation, if it does.
-    pub fn suspects(&self, incarnation: u64) -> Option<Reason> {
-        self.detector.verdicts().borrow().get(&incarnation).map(|(_, reason)| *reason)
+    pub fn suspicion_of(&self, incarnation: u64) -> Option<SuspicionReason> {
+        self.detector.suspects().borrow().get(&incarnation).map(|(_, reason)| *reason)
     }
 
     pub fn suspects_nobody(&self) -> bool {
-        self.detector.verdicts().borrow().is_empty()
+        self.detector.suspects().borrow().is_empty()
     }
 
-    /// Waits for `more` additional heartbeats.
     pub async fn wait_for_heartbeats(&self, more: u64) {
-        let before = self.detector.figures().beats_heard;
-        until("heartbeats arrive", || self.detector.figures().beats_heard >= before + more).await;
+        let before = self.detector.stats().beats_received;
+        wait_until("heartbeats arrive", || self.detector.stats().beats_received >= before + more).await;
     }
 
     /// Closes all sockets, like a killed process.
-    pub async fn die(&self) {
+    pub async fn kill(&self) {
         self.port.stop().await;
         self.links.stop().await;
         self.detector.stop();
@@ -110,17 +107,17 @@ impl Watched {
 }
 
 /// A node in a child process, which is killed on drop.
-pub struct Process {
+pub struct ChildNode {
     child: Child,
     output_lines: Arc<Mutex<Vec<String>>>,
     pub peer: Peer,
-    _reserved: Reserved,
+    _reserved: ReservedPort,
 }
 
-impl Process {
+impl ChildNode {
     /// Starts the node `name` in a child process, with `peer` as its only peer.
     pub fn start(name: &str, incarnation: u64, peer: &Peer) -> Self {
-        let reserved = Reserved::loopback();
+        let reserved = ReservedPort::loopback();
         let at = reserved.address();
         let mut child = Command::new(std::env::current_exe().unwrap())
             .args(["watched::process", "--exact", "--ignored", "--nocapture"])
@@ -154,23 +151,24 @@ impl Process {
     }
 }
 
-impl Drop for Process {
+impl Drop for ChildNode {
     fn drop(&mut self) {
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
 }
 
-/// The entry point of the child that [`Process`] starts. It exits when its parent does.
+/// The entry point of the child that [`ChildNode`] starts. It exits when its parent does.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "started by other tests"]
 async fn process() {
     let Ok(setting) = std::env::var("LINK_TEST_NODE") else { return };
     let words: Vec<&str> = setting.split(' ').collect();
-    let node = Watched::start_at(words[5].parse().unwrap(), words[0], words[1].parse().unwrap(), None).await;
+    let node =
+        DetectorNode::start_at(words[5].parse().unwrap(), words[0], words[1].parse().unwrap(), None).await;
     node.know(&[Peer::new(words[2], words[3].parse().unwrap(), words[4])]);
     println!("listening on {}", node.addr);
-    let mut verdicts = node.detector.verdicts();
+    let mut verdicts = node.detector.suspects();
     let mut telling = tokio::task::JoinSet::new();
     telling.spawn(async move {
         while verdicts.changed().await.is_ok() {

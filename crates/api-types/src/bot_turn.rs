@@ -8,7 +8,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use crate::Malformed;
-use crate::content::{ContentJson, rich};
+use crate::content::{ContentJson, parse_rich};
 use crate::enums::TagScopeJson;
 
 /// A bot's response to a turn.
@@ -48,31 +48,36 @@ impl BotTurn {
     ///
     /// # Errors
     /// The content is invalid or has no text, or arguments have no action.
-    pub fn acts(self) -> Result<(Vec<input::BotAct>, Option<String>), Malformed> {
+    pub fn into_acts(self) -> Result<(Vec<input::BotAct>, Option<String>), Malformed> {
         let mut acts = Vec::new();
         for act in self.acts.into_iter().flatten() {
             let BotAct { say, content, set, add_tags, remove_tags, of, action, arguments } = act;
-            match (say, rich(content, None)?) {
-                (Some(text), Some(rich)) => acts.push(input::BotAct::Show(text, rich)),
+            match (say, parse_rich(content, None)?) {
+                (Some(text), Some(rich)) => acts.push(input::BotAct::SendContent(text, rich)),
                 (None, Some(_)) => {
                     return Err(Malformed::new(
                         "say",
                         "`content` requires a `say` with the same information as plain text",
                     ));
                 }
-                (say, None) => acts.extend(say.map(input::BotAct::Say)),
+                (say, None) => acts.extend(say.map(input::BotAct::SendText)),
             }
-            let values = set.map(|set| set.into_iter().map(|(key, value)| (key, plain(&value))).collect());
-            acts.extend(values.map(input::BotAct::Set));
+            let values =
+                set.map(|set| set.into_iter().map(|(key, value)| (key, userdata_value(&value))).collect());
+            acts.extend(values.map(input::BotAct::SetUserdata));
             if add_tags.is_some() || remove_tags.is_some() {
                 let add = add_tags.unwrap_or_default();
                 let remove = remove_tags.unwrap_or_default();
                 let of = of.map_or(TagScope::Conversation, Into::into);
-                acts.push(input::BotAct::Tags(TagChange { of, add, remove }));
+                acts.push(input::BotAct::ChangeTags(TagChange { of, add, remove }));
             }
             if let Some(action) = action {
                 let arguments = serde_json::json!(arguments.unwrap_or_default()).to_string();
-                acts.push(input::BotAct::Propose(Box::new(proposal(action, arguments, String::new()))));
+                acts.push(input::BotAct::Propose(Box::new(truncated_proposal(
+                    action,
+                    arguments,
+                    String::new(),
+                ))));
             } else if arguments.is_some() {
                 return Err(Malformed::new("action", "`arguments` requires the name of an `action`"));
             }
@@ -82,17 +87,17 @@ impl BotTurn {
 }
 
 /// A proposal that fits into a request between nodes. The session rejects a part that was cut, as too large.
-pub fn proposal(action: String, arguments: String, extra: String) -> BotProposal {
+pub fn truncated_proposal(action: String, arguments: String, extra: String) -> BotProposal {
     let [action, arguments] = [action, arguments].map(|mut text| {
         text.truncate(text.floor_char_boundary(4 * ARGUMENTS_BYTES_MAX));
         text
     });
-    BotProposal { action, arguments, extra }
+    BotProposal { action, arguments, model_data: extra }
 }
 
 /// Converts a JSON value to a userdata value.
 #[must_use]
-pub fn plain(value: &serde_json::Value) -> String {
+pub fn userdata_value(value: &serde_json::Value) -> String {
     match value {
         serde_json::Value::String(text) => text.clone(),
         serde_json::Value::Null => String::new(),

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use holdfast_config::center::{
-    self, FormGroup, KeyInfo, Shape, TableInfo, VariantInfo, write_duration, write_size,
+    self, FormGroup, KeyInfo, Shape, TableInfo, VariantInfo, format_duration_ms, format_size,
 };
 use serde_json::{Map, Value, json};
 
@@ -40,7 +40,7 @@ fn of_table(table: &TableInfo) -> Value {
         properties.insert(key.name.to_owned(), schema);
     }
     let variants =
-        table.variants.iter().enumerate().map(|(index, variant)| of_variant(table, variant, index == 0));
+        table.variants.iter().enumerate().map(|(index, variant)| variant_schema(table, variant, index == 0));
     let schema = json!({
         "type": "object",
         "x-kind": "table",
@@ -50,20 +50,20 @@ fn of_table(table: &TableInfo) -> Value {
         "additionalProperties": false,
     });
     let variants = (!table.variants.is_empty()).then(|| variants.collect::<Vec<_>>());
-    merge(schema, json!({ "anyOf": variants, "x-tag": table.tag, "x-groups": groups(table) }))
+    merge(schema, json!({ "anyOf": variants, "x-tag": table.variant_key, "x-groups": key_groups(table) }))
 }
 
 /// The groups that a table's keys declare, in the order of a form.
-fn groups(table: &TableInfo) -> Option<Vec<&'static str>> {
+fn key_groups(table: &TableInfo) -> Option<Vec<&'static str>> {
     let keys = table.keys.iter().chain(table.variants.iter().flat_map(|variant| &variant.keys));
     let groups: BTreeSet<FormGroup> = keys.filter_map(|key| key.placement.group).collect();
     (!groups.is_empty()).then(|| groups.into_iter().map(FormGroup::name).collect())
 }
 
 /// Restricts a table to the common keys and those of one variant.
-fn of_variant(table: &TableInfo, variant: &VariantInfo, is_default: bool) -> Value {
+fn variant_schema(table: &TableInfo, variant: &VariantInfo, is_default: bool) -> Value {
     let mut required = required(&variant.keys);
-    required.extend(table.tag.filter(|_| !is_default));
+    required.extend(table.variant_key.filter(|_| !is_default));
     let schema = json!({
         "title": variant.name,
         "x-description": variant.doc,
@@ -71,7 +71,7 @@ fn of_variant(table: &TableInfo, variant: &VariantInfo, is_default: bool) -> Val
         "required": required,
         "propertyNames": { "enum": names(&table.keys).chain(names(&variant.keys)).collect::<Vec<_>>() },
     });
-    let tag = table.tag.map(|tag| json!({ tag: choice(&[variant.name]) }));
+    let tag = table.variant_key.map(|tag| json!({ tag: choice(&[variant.name]) }));
     merge(schema, json!({ "properties": tag }))
 }
 
@@ -80,7 +80,7 @@ fn names(keys: &[KeyInfo]) -> impl Iterator<Item = &'static str> {
 }
 
 fn required(keys: &[KeyInfo]) -> Vec<&'static str> {
-    keys.iter().filter(|key| key.required).map(|key| key.name).collect()
+    keys.iter().filter(|key| key.is_required).map(|key| key.name).collect()
 }
 
 fn of_key(key: &KeyInfo) -> Value {
@@ -89,21 +89,21 @@ fn of_key(key: &KeyInfo) -> Value {
         "default": key.default.as_ref().and_then(|toml| toml.parse::<toml::Value>().ok()),
         "x-group": key.placement.group.map(FormGroup::name),
         "x-position": key.placement.order,
-        "x-level": key.level,
-        "x-secret": key.hidden.then_some(true),
+        "x-level": key.storage_level,
+        "x-secret": key.is_hidden.then_some(true),
         "x-new-value": key.on_for_new.then_some(true),
     });
-    merge(of_shape(&key.shape), annotations)
+    merge(shape_schema(&key.shape), annotations)
 }
 
 /// A keyword applies only to values of its type, so `pattern` restricts just the quoted form of a number.
-fn of_shape(shape: &Shape) -> Value {
+fn shape_schema(shape: &Shape) -> Value {
     match shape {
         Shape::Text(max) => merge(json!({ "x-kind": "text", "type": "string" }), json!({ "maxLength": max })),
         Shape::Scalar => json!({ "x-kind": "text", "type": ["string", "number", "boolean"] }),
         Shape::Localized(text) => {
             let by_language = json!({ "type": "object", "additionalProperties": { "type": "string" } });
-            json!({ "x-kind": "localized", "anyOf": [of_shape(text), by_language] })
+            json!({ "x-kind": "localized", "anyOf": [shape_schema(text), by_language] })
         }
         Shape::Secret(max) => {
             json!({ "x-kind": "secret", "x-secret": true, "type": "string", "maxLength": max })
@@ -111,7 +111,7 @@ fn of_shape(shape: &Shape) -> Value {
         Shape::Flag => json!({
             "x-kind": "boolean",
             "type": ["boolean", "string"],
-            "pattern": any_case(&["true", "false", "yes", "no"]),
+            "pattern": any_case_pattern(&["true", "false", "yes", "no"]),
         }),
         Shape::Integer(range) => json!({
             "x-kind": "integer",
@@ -120,33 +120,33 @@ fn of_shape(shape: &Shape) -> Value {
             "maximum": range.end(),
             "pattern": r"^\s*[+-]?[0-9]+\s*$",
         }),
-        Shape::Duration(range) => amount("duration", range, write_duration),
-        Shape::Size(range) => amount("size", range, write_size),
+        Shape::Duration(range) => amount_schema("duration", range, format_duration_ms),
+        Shape::Size(range) => amount_schema("size", range, format_size),
         Shape::Choice(words) => choice(words),
         Shape::Reference(section) => json!({ "x-kind": "reference", "type": "string", "x-section": section }),
         Shape::OrWord(value, word) => {
-            json!({ "x-kind": "either", "anyOf": [of_shape(value), choice(&[word])] })
+            json!({ "x-kind": "either", "anyOf": [shape_schema(value), choice(&[word])] })
         }
         Shape::List(entry) => {
-            let entry = of_shape(entry);
+            let entry = shape_schema(entry);
             json!({ "x-kind": "list", "anyOf": [{ "type": "array", "items": entry }, entry] })
         }
         Shape::Map(entry) => {
-            json!({ "x-kind": "map", "type": "object", "additionalProperties": of_shape(entry) })
+            json!({ "x-kind": "map", "type": "object", "additionalProperties": shape_schema(entry) })
         }
         Shape::Table(table) => of_table(table),
-        Shape::Items(table, max) => {
+        Shape::TableList(table, max) => {
             json!({ "x-kind": "tables", "type": "array", "items": of_table(table), "maxItems": max })
         }
-        Shape::Named(entry, pattern) => merge(
-            json!({ "x-kind": "named", "type": "object", "additionalProperties": of_shape(entry) }),
+        Shape::NamedTables(entry, pattern) => merge(
+            json!({ "x-kind": "named", "type": "object", "additionalProperties": shape_schema(entry) }),
             json!({ "propertyNames": pattern.as_ref().map(|pattern| json!({ "pattern": pattern })) }),
         ),
     }
 }
 
 /// A number with a unit.
-fn amount(kind: &str, range: &RangeInclusive<u64>, write: fn(u64) -> String) -> Value {
+fn amount_schema(kind: &str, range: &RangeInclusive<u64>, write: fn(u64) -> String) -> Value {
     json!({
         "x-kind": kind,
         "type": "string",
@@ -157,13 +157,13 @@ fn amount(kind: &str, range: &RangeInclusive<u64>, write: fn(u64) -> String) -> 
 }
 
 fn choice(words: &[&str]) -> Value {
-    let spellings = json!([{ "enum": words }, { "pattern": any_case(words) }]);
+    let spellings = json!([{ "enum": words }, { "pattern": any_case_pattern(words) }]);
     json!({ "x-kind": "choice", "type": "string", "anyOf": spellings })
 }
 
 /// Matches the words in any case. It also matches any text with other than printable ASCII characters, which
 /// the server may normalize to one of them.
-fn any_case(words: &[&str]) -> String {
+fn any_case_pattern(words: &[&str]) -> String {
     let either_case =
         |c: char| if c.is_ascii_lowercase() { format!("[{c}{}]", c.to_ascii_uppercase()) } else { c.into() };
     let words: Vec<String> = words.iter().map(|word| word.chars().map(either_case).collect()).collect();

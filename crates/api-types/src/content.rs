@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::Seq;
-use holdfast_domain::session::content::{Action, Answer, Content, FieldInput, Item, Rich};
+use holdfast_domain::session::content::{Answer, CardButton, Content, FieldInput, Item, RichPart};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::{PartialSchema, ToSchema};
@@ -109,14 +109,14 @@ pub struct AnswerJson {
 ///
 /// # Errors
 /// Both are given, or a time is invalid.
-pub fn rich(
+pub fn parse_rich(
     content: Option<ContentJson>,
     answer: Option<AnswerJson>,
-) -> Result<Option<Box<Rich>>, Malformed> {
+) -> Result<Option<Box<RichPart>>, Malformed> {
     match (content, answer) {
         (Some(_), Some(_)) => Err(Malformed::new("answer", "`content` and `answer` cannot be combined")),
-        (Some(content), None) => Ok(Some(Box::new(Rich::Content(content.content()?)))),
-        (None, Some(answer)) => Ok(Some(Box::new(Rich::Answer(answer.into())))),
+        (Some(content), None) => Ok(Some(Box::new(RichPart::Content(content.into_content()?)))),
+        (None, Some(answer)) => Ok(Some(Box::new(RichPart::Answer(answer.into())))),
         (None, None) => Ok(None),
     }
 }
@@ -142,9 +142,14 @@ impl ContentJson {
     ///
     /// # Errors
     /// A time is invalid.
-    pub fn content(self) -> Result<Content, Malformed> {
+    pub fn into_content(self) -> Result<Content, Malformed> {
         let items = self.items.into_iter().map(ItemJson::item).collect::<Result<_, _>>()?;
-        Ok(Content { kind: self.r#type.into(), button: self.button, multiple: self.multiple, items })
+        Ok(Content {
+            kind: self.r#type.into(),
+            button_label: self.button,
+            is_multi_select: self.multiple,
+            items,
+        })
     }
 }
 
@@ -152,8 +157,8 @@ impl From<&Content> for ContentJson {
     fn from(content: &Content) -> Self {
         Self {
             r#type: content.kind.into(),
-            button: content.button.clone(),
-            multiple: content.multiple,
+            button: content.button_label.clone(),
+            multiple: content.is_multi_select,
             items: content.items.iter().map(ItemJson::from).collect(),
         }
     }
@@ -164,28 +169,28 @@ impl ItemJson {
         let detail = "`at` must be a time such as 2026-12-24T18:00:00+01:00";
         let at =
             self.at.as_deref().map(|at| time::parse(at).ok_or_else(|| Malformed::new("content", detail)));
-        let action = |action: ActionJson| Action { id: action.id, title: action.title, url: action.url };
+        let action = |action: ActionJson| CardButton { id: action.id, title: action.title, url: action.url };
         Ok(Item {
             id: self.id,
             title: self.title,
             text: self.text,
-            image: self.image,
+            image_url: self.image,
             section: self.section,
             url: self.url,
             file: self.file.map(Seq),
-            at: at.transpose()?,
-            minutes: self.minutes,
+            slot_start: at.transpose()?,
+            slot_minutes: self.minutes,
             input: self.input.map(FieldInput::from),
             required: self.required,
             choices: self.choices,
-            actions: self.actions.into_iter().map(action).collect(),
+            buttons: self.actions.into_iter().map(action).collect(),
         })
     }
 }
 
 impl From<&Item> for ItemJson {
     fn from(item: &Item) -> Self {
-        let action = |action: &Action| ActionJson {
+        let action = |action: &CardButton| ActionJson {
             id: action.id.clone(),
             title: action.title.clone(),
             url: action.url.clone(),
@@ -194,29 +199,33 @@ impl From<&Item> for ItemJson {
             id: item.id.clone(),
             title: item.title.clone(),
             text: item.text.clone(),
-            image: item.image.clone(),
+            image: item.image_url.clone(),
             section: item.section.clone(),
             url: item.url.clone(),
             file: item.file.map(|seq| seq.0),
-            at: item.at.map(|at| Moment(at).to_string()),
-            minutes: item.minutes,
+            at: item.slot_start.map(|at| Moment(at).to_string()),
+            minutes: item.slot_minutes,
             input: item.input.map(InputJson::from),
             required: item.required,
             choices: item.choices.clone(),
-            actions: item.actions.iter().map(action).collect(),
+            actions: item.buttons.iter().map(action).collect(),
         }
     }
 }
 
 impl From<AnswerJson> for Answer {
     fn from(answer: AnswerJson) -> Self {
-        Self { to: Seq(answer.to), picked: answer.picked, values: answer.values.into_iter().collect() }
+        Self {
+            question_seq: Seq(answer.to),
+            picked_ids: answer.picked,
+            field_values: answer.values.into_iter().collect(),
+        }
     }
 }
 
 impl From<&Answer> for AnswerJson {
     fn from(answer: &Answer) -> Self {
-        let values = answer.values.iter().cloned().collect();
-        Self { to: answer.to.0, picked: answer.picked.clone(), values }
+        let values = answer.field_values.iter().cloned().collect();
+        Self { to: answer.question_seq.0, picked: answer.picked_ids.clone(), values }
     }
 }

@@ -2,12 +2,12 @@
 
 use holdfast_base::types::{Audience, ConsultMode, InboxAlert, PartyId, Role, Via};
 use holdfast_config::center::StaffRole;
-use holdfast_domain::session::content::{FieldInput, Kind};
+use holdfast_domain::session::content::{FieldInput, RichKind};
 use holdfast_domain::session::event::{
     ActionEffect, ActionEnd, ActionOutcome, AfterLeave, AttachmentFailure, CloseReason, CompleteAs,
-    ConcludeReason, ConsultEnd, DeadlineKind, DeletionReason, DeliveryOutcome, DeliveryReason, HtmlOmitted,
-    InboxReason, LeaveReason, LinkKind, OfferEnd, OnDue, ReceiptStatus, StopReason, TagScope, TargetKind,
-    TargetRemoval, UnparkReason,
+    ConcludeReason, ConsultEnd, DeadlineKind, DeletionReason, DeliveryOutcome, HtmlOmitted, InboxReason,
+    LeaveReason, LinkKind, OfferEnd, OnDue, ReceiptStatus, StopReason, TagScope, TargetKind, TargetRemoval,
+    UndeliveredReason, UnparkReason,
 };
 use holdfast_domain::session::{Phase, RecordState};
 use serde::{Deserialize, Serialize};
@@ -50,17 +50,17 @@ json_enums! {
     ActionEffectJson(ActionEffect) as ActionEffect { Read = "read", Idempotent = "idempotent", Write = "write" }
     /// How an action ended. With `unknown`, it may have taken effect.
     ActionOutcomeJson(ActionOutcome) as ActionOutcome {
-        Ok = "ok", Refused = "refused", Declined = "declined", Expired = "expired", Unknown = "unknown"
+        Ok = "ok", Rejected = "refused", Declined = "declined", Expired = "expired", Unknown = "unknown"
     }
     /// Why an action ended.
     ActionEndJson(ActionEnd) as ActionEndReason {
-        Response = "response", Invalid = "invalid", NotSent = "not_sent", NoResponse = "no_response",
-        Customer = "customer", OtherMessage = "other_message", Staff = "staff", Abandoned = "abandoned",
-        Changed = "changed", Restored = "restored", EarlierUnknown = "earlier_unknown"
+        Responded = "response", InvalidProposal = "invalid", NotSent = "not_sent", NoResponse = "no_response",
+        CustomerDeclined = "customer", OtherMessage = "other_message", StaffDeclined = "staff", Abandoned = "abandoned",
+        Changed = "changed", Restored = "restored", OtherOutcomeUnknown = "earlier_unknown"
     }
     /// Why the HTML of an email is not stored.
     HtmlOmittedJson(HtmlOmitted) as HtmlOmitted {
-        TooLarge = "too_large", Sensitive = "sensitive", Account = "account", Differs = "differs",
+        TooLarge = "too_large", Sensitive = "sensitive", AccountEmail = "account", DiffersFromText = "differs",
         Redacted = "redacted"
     }
     /// The kind of a delivery target.
@@ -69,18 +69,18 @@ json_enums! {
     }
     /// Why a delivery target was removed.
     TargetRemovalJson(TargetRemoval) as TargetRemoval {
-        Requested = "requested", Gone = "gone", Replaced = "replaced", Unconfigured = "unconfigured"
+        CustomerRequest = "requested", Gone = "gone", Replaced = "replaced", Unconfigured = "unconfigured"
     }
     /// The result of a delivery attempt. Further attempts follow `retrying` and `unknown`.
     DeliveryOutcomeJson(DeliveryOutcome) as DeliveryOutcome {
         Sent = "sent", Retrying = "retrying", Unknown = "unknown", Failed = "failed", Skipped = "skipped"
     }
     /// Why something was not delivered.
-    DeliveryReasonJson(DeliveryReason) as DeliveryReason {
-        Unavailable = "unavailable", RateLimited = "rate_limited", Credentials = "credentials",
+    DeliveryReasonJson(UndeliveredReason) as DeliveryReason {
+        Unavailable = "unavailable", RateLimited = "rate_limited", BadCredentials = "credentials",
         Timeout = "timeout", ReplyWindowClosed = "reply_window_closed", QuotaExceeded = "quota_exceeded",
         OptedOut = "opted_out", Unreachable = "unreachable", Unsupported = "unsupported",
-        Template = "template", Rejected = "rejected", Expired = "expired", Unconfigured = "unconfigured",
+        TemplateRejected = "template", Rejected = "rejected", Expired = "expired", Unconfigured = "unconfigured",
         AutomaticLimit = "automatic_limit", Cancelled = "cancelled"
     }
     /// What a provider reports about a message. `read` implies `delivered`.
@@ -89,7 +89,7 @@ json_enums! {
     }
     /// Why a file from a channel was not stored.
     AttachmentFailureJson(AttachmentFailure) as AttachmentFailure {
-        Unavailable = "unavailable", TooLarge = "too_large", Type = "type", Infected = "infected",
+        Unavailable = "unavailable", TooLarge = "too_large", TypeNotAllowed = "type", Infected = "infected",
         NotAllowed = "not_allowed"
     }
 }
@@ -112,7 +112,7 @@ json_enums! {
     }
     /// Why a party left.
     LeaveReasonJson(LeaveReason) as LeaveReason {
-        Own = "own", Absent = "absent", Removed = "removed", Closed = "closed", Idle = "idle",
+        Requested = "own", Absent = "absent", Removed = "removed", ChatClosed = "closed", Idle = "idle",
         Transferred = "transferred"
     }
     /// What a leaving party asked to happen to the chat.
@@ -125,19 +125,19 @@ json_enums! {
     }
     /// Why an agent's assignment ended.
     ConcludeReasonJson(ConcludeReason) as ConcludeReason {
-        Done = "done", Transferred = "transferred", Left = "left", TooLong = "too_long", Parked = "parked"
+        Done = "done", Transferred = "transferred", AgentLeft = "left", TimedOut = "too_long", Parked = "parked"
     }
     /// Why the chat closed.
     CloseReasonJson(CloseReason) as CloseReason {
-        Asked = "asked", AfterLeave = "after_leave", Empty = "empty", LongestWait = "longest_wait",
+        Requested = "asked", AfterLeave = "after_leave", NoPartiesLeft = "empty", LongestWait = "longest_wait",
         Idle = "idle", Flow = "flow"
     }
     /// Why the interaction ended.
-    StopReasonJson(StopReason) as StopReason { Done = "done", TooLong = "too_long" }
+    StopReasonJson(StopReason) as StopReason { Done = "done", TimedOut = "too_long" }
     /// Who deleted a file: its sender, staff, or the retention rule.
-    FileGoneReasonJson(DeletionReason) as FileGoneReason { Sender = "sender", Staff = "staff", Rule = "rule" }
+    FileGoneReasonJson(DeletionReason) as FileGoneReason { Sender = "sender", Staff = "staff", Retention = "rule" }
     /// How an agent got a session: by an offer, a pull, a warm transfer, or promotion from a conference.
-    ViaJson(Via) as AssignedVia { Offer = "offer", Pull = "pull", Warm = "warm", Promoted = "promoted" }
+    ViaJson(Via) as AssignedVia { Offer = "offer", Pull = "pull", WarmTransfer = "warm", Promoted = "promoted" }
     /// The customer sees a colleague in a `conference`, but not in a `consult`.
     ConsultModeJson(ConsultMode) as ConsultMode { Consult = "consult", Conference = "conference" }
     /// Why a consult or conference ended.
@@ -149,13 +149,13 @@ json_enums! {
     OnDueJson(OnDue) as OnDue { Route = "route", Close = "close" }
     /// What woke a parked session.
     UnparkReasonJson(UnparkReason) as UnparkReason {
-        Message = "message", Due = "due", Pull = "pull", Staff = "staff"
+        CustomerMessage = "message", Due = "due", Pull = "pull", Staff = "staff"
     }
     /// What changed an inbox conversation.
     InboxReasonJson(InboxReason) as InboxReason {
-        Entered = "entered", Assigned = "assigned", Message = "message", Replied = "replied",
-        Snoozed = "snoozed", Woken = "woken", Read = "read", Unattended = "unattended", Failed = "failed",
-        WithBot = "with_bot", Routed = "routed", Prioritized = "prioritized"
+        Entered = "entered", Assigned = "assigned", CustomerMessage = "message", Replied = "replied",
+        Snoozed = "snoozed", Woken = "woken", Read = "read", Unattended = "unattended", ReplyFailed = "failed",
+        WithBot = "with_bot", Routed = "routed", Reprioritized = "prioritized"
     }
     /// What a completion does about a customer who waits. `done` lists them for a follow-up.
     CompleteAsJson(CompleteAs) as CompletionOutcome { Done = "done", Dismissed = "dismissed", Spam = "spam" }
@@ -173,8 +173,8 @@ json_enums! {
         FirstReply = "first_reply", NextReply = "next_reply", Idle = "idle"
     }
     /// The type of structured content.
-    KindJson(Kind) as ContentType {
-        QuickReplies = "quick_replies", List = "list", Cards = "cards", Form = "form", Time = "time",
+    KindJson(RichKind) as ContentType {
+        QuickReplies = "quick_replies", List = "list", Cards = "cards", Form = "form", TimeSlots = "time",
         Link = "link", Media = "media"
     }
     /// Input type of a form field.
@@ -216,7 +216,7 @@ impl From<Audience> for AudienceJson {
 
 /// The phase of the session whose record is in this state.
 #[must_use]
-pub const fn session_state(state: RecordState) -> Phase {
+pub const fn session_phase(state: RecordState) -> Phase {
     match state {
         RecordState::New | RecordState::Open => Phase::Online,
         RecordState::Offline => Phase::Offline,

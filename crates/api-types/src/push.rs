@@ -1,7 +1,7 @@
 //! The request bodies of push notifications and resume links.
 
 use holdfast_channel_adapters::push::web::Subscription;
-use holdfast_channel_adapters::push::{self, Invalid, apns};
+use holdfast_channel_adapters::push::{self, InvalidInput, apns};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -66,8 +66,8 @@ impl PushRegistration {
     ///
     /// # Errors
     /// A field is missing or invalid, or belongs to another kind.
-    pub fn address(self, hosts: &[String]) -> Result<String, Problem> {
-        let invalid = |field, expected| Err(Invalid { field, expected });
+    pub fn into_address(self, hosts: &[String]) -> Result<String, Problem> {
+        let invalid = |field, expected| Err(InvalidInput { field, expected });
         let address = match (self.kind, self.endpoint, self.keys, self.token) {
             (PushKind::Web, Some(endpoint), Some(keys), None) => {
                 Subscription::new(&endpoint, &keys.p256dh, &keys.auth, hosts).map(|valid| valid.address())

@@ -28,7 +28,7 @@ pub fn name_variants(schemas: &mut Schemas, name: &str, suffix: &str) {
     {
         union.description.clone_from(description);
     }
-    for variant in variants(&schemas[name]) {
+    for variant in expand_variants(&schemas[name]) {
         let name = variant_name(&variant) + suffix;
         union.items.push(Ref::from_schema_name(&name).into());
         assert!(schemas.insert(name.clone(), variant.into()).is_none(), "two schemas are named {name}");
@@ -37,15 +37,15 @@ pub fn name_variants(schemas: &mut Schemas, name: &str, suffix: &str) {
 }
 
 /// Expands `oneOf` and `allOf` into the list of objects that a schema allows.
-fn variants(schema: &RefOr<Schema>) -> Vec<Object> {
+fn expand_variants(schema: &RefOr<Schema>) -> Vec<Object> {
     match schema {
         RefOr::T(Schema::Object(object)) => vec![object.clone()],
-        RefOr::T(Schema::OneOf(union)) => union.items.iter().flat_map(variants).collect(),
+        RefOr::T(Schema::OneOf(union)) => union.items.iter().flat_map(expand_variants).collect(),
         RefOr::T(Schema::AllOf(parts)) => {
             let product = |all: Vec<Object>, next: Vec<Object>| {
                 all.iter().flat_map(|first| next.iter().map(|second| merge(first, second))).collect()
             };
-            parts.items.iter().map(variants).reduce(product).unwrap_or_default()
+            parts.items.iter().map(expand_variants).reduce(product).unwrap_or_default()
         }
         _ => panic!("a flattened field or newtype variant needs #[schema(inline)]"),
     }

@@ -15,8 +15,8 @@ fn event(by: Actor, audience: Audience, what: EventKind) -> Event {
         at: Time(1_795_525_200_123),
         by,
         audience,
-        id: Some(MessageId("m1".into())),
-        masked: 0,
+        request_id: Some(MessageId("m1".into())),
+        masked_count: 0,
         what,
     }
 }
@@ -54,9 +54,9 @@ fn customers_see_no_sign_in_names_units_or_staff_data() {
     let init = SessionInit {
         service: "support".into(),
         unit: "north".into(),
-        config: 1,
-        contact: BTreeMap::from([("phone".into(), "1".into())]),
-        identity: Some("subject".into()),
+        config_version: 1,
+        contact_attributes: BTreeMap::from([("phone".into(), "1".into())]),
+        signed_subject: Some("subject".into()),
         creator: Actor::Integration("crm".into()),
         data: BTreeMap::from([("customer.a".into(), "1".into()), ("staff.b".into(), "2".into())]),
         reopened: None,
@@ -77,7 +77,7 @@ fn customers_see_no_sign_in_names_units_or_staff_data() {
         nick: "Ann".into(),
         agent: Some(AgentId("ann@corp".into())),
         audience: Audience::All,
-        holder: None,
+        invitation_holder: None,
     };
     let joined = event(Actor::Staff(AgentId("ann@corp".into())), Audience::All, EventKind::Joined(party));
     assert!(!json(&joined, false).to_string().contains("ann@corp"));

@@ -2,7 +2,7 @@
 //! [`holdfast_shard_api::SessionRouter`], and keeps no durable state.
 //!
 //! It imports `integrations`, the layers below it and the feature crates, but not `shard`. Start at
-//! [`public`], and then read `acts/handlers.rs`.
+//! [`public_router`], and then read `acts/handlers.rs`.
 //!
 //! Each module uses only those above it.
 //!
@@ -35,51 +35,60 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_shard_api::StaffRouter;
 
 use self::http::Surface;
-pub use self::policy::{ApiState, Audit, AuditLine};
-pub use self::routes::gms::{Relay, answer_relayed, fuzzed as gms_fuzzed};
-use self::routes::layers::{around, around_ops};
+pub use self::policy::{ApiState, AuditLine, AuditSink};
+pub use self::routes::gms::{Relay, fuzzed as gms_fuzzed, handle_relayed};
+use self::routes::layers::{with_middleware, with_ops_middleware};
 use self::routes::{admin, customer, gms, openapi, pages, providers};
 
 /// The public listener: customers, and nothing else.
-pub fn public(state: Arc<ApiState>) -> Router {
-    let routes = openapi::documented(Surface::Public);
+pub fn public_router(state: Arc<ApiState>) -> Router {
+    let routes = openapi::routes_with_docs(Surface::Public);
     let routes = match state.file_relay.get() {
-        Some(_) => routes
-            .route_layer(middleware::from_fn_with_state(Arc::clone(&state), policy::files::relay::intercept)),
+        Some(_) => routes.route_layer(middleware::from_fn_with_state(
+            Arc::clone(&state),
+            policy::files::relay::relay_file_requests,
+        )),
         None => routes,
     };
-    let routes = routes.merge(providers::webhook_routes()).merge(pages::public()).fallback(gms::serve);
+    let routes = routes.merge(providers::webhook_routes()).merge(pages::public_pages()).fallback(gms::serve);
     let cross_origin = middleware::from_fn_with_state(Arc::clone(&state), gms::cross_origin);
-    around(routes, Surface::Public, state).layer(cross_origin)
+    with_middleware(routes, Surface::Public, state).layer(cross_origin)
 }
 
 /// The routes that a node serves to edges: the public file routes, which require a customer token, the
 /// providers' webhooks and a customer's sessions, which require signatures, and the public articles.
-pub fn files_of_edges(state: Arc<ApiState>) -> Router {
+pub fn router_for_edges(state: Arc<ApiState>) -> Router {
     let routes =
         customer::files::routes().merge(customer::current::routes()).merge(customer::articles::routes());
     let routes = Router::from(routes).merge(providers::webhook_routes());
-    around(routes.fallback(gms::serve_files), Surface::Public, state)
+    with_middleware(routes.fallback(gms::serve_files), Surface::Public, state)
 }
 
 /// The staff listener: agents, supervisors, integrations. `frame_ancestors` may embed the desk.
-pub fn staff(state: Arc<ApiState>, router: Arc<dyn StaffRouter>, frame_ancestors: &[String]) -> Router {
-    let routes = authenticated(openapi::documented(Surface::Staff), &state);
-    let routes = routes.merge(pages::staff(frame_ancestors)).fallback(no_route);
+pub fn staff_router(
+    state: Arc<ApiState>,
+    router: Arc<dyn StaffRouter>,
+    frame_ancestors: &[String],
+) -> Router {
+    let routes = authenticated(openapi::routes_with_docs(Surface::Staff), &state);
+    let routes = routes.merge(pages::staff_pages(frame_ancestors)).fallback(no_route);
     let routes = routes.layer(middleware::from_fn_with_state(Arc::clone(&state), admin::config::hide_if_off));
-    around(routes, Surface::Staff, state).layer(Extension(policy::Backend::new(router)))
+    with_middleware(routes, Surface::Staff, state).layer(Extension(policy::Backend::new(router)))
 }
 
 /// The admin API of the ops listener.
-pub fn admin(state: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
+pub fn admin_router(state: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
     let routes = authenticated(openapi::admin_on_ops(), &state).fallback(no_route);
-    around_ops(routes, state).layer(Extension(policy::Backend::new(router)))
+    with_ops_middleware(routes, state).layer(Extension(policy::Backend::new(router)))
 }
 
 /// Authenticates the caller, and then requires the role admin for the admin API.
 fn authenticated(routes: Router<Arc<ApiState>>, state: &Arc<ApiState>) -> Router<Arc<ApiState>> {
     routes
-        .route_layer(middleware::from_fn_with_state(Arc::clone(&state.runtime), http::limiter::take_turns))
+        .route_layer(middleware::from_fn_with_state(
+            Arc::clone(&state.runtime),
+            http::limiter::limit_concurrency,
+        ))
         .route_layer(middleware::from_fn_with_state(Arc::clone(state), admin::guard::require_admin))
         .route_layer(middleware::from_fn_with_state(Arc::clone(state), policy::access::guard::enforce))
 }
@@ -90,5 +99,5 @@ async fn no_route() -> Problem {
 
 /// The OpenAPI document that a listener serves at `/openapi.json`.
 pub fn openapi(surface: Surface) -> String {
-    openapi::api(surface).1.to_json().unwrap_or_default()
+    openapi::routes_and_document(surface).1.to_json().unwrap_or_default()
 }

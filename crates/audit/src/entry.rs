@@ -6,16 +6,15 @@ use std::net::IpAddr;
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::{SessionId, Time};
 
-/// The version byte of a stored entry.
 const VERSION: u8 = 1;
 
 /// Longer texts are truncated, so that an entry takes at most 1 KiB.
-const NAME_BYTES: usize = 160;
+const TEXT_BYTES_MAX: usize = 160;
 const WORD_BYTES: usize = 64;
 const DETAIL_BYTES: usize = 320;
 
 /// The most conversations and contacts under which one entry is copied.
-const COPIES: usize = 3;
+const ENTRY_COPIES_MAX: usize = 3;
 
 /// Decides how an entry is written, and in which partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
@@ -34,7 +33,6 @@ pub enum Outcome {
     /// It is about to start. A second entry holds the result.
     #[store(1)]
     Requested,
-    /// It succeeded.
     #[store(2)]
     Done,
     /// It was not permitted, or invalid.
@@ -48,7 +46,7 @@ pub enum Outcome {
 impl Outcome {
     /// `Done` or `Rejected`.
     #[must_use]
-    pub const fn of(is_done: bool) -> Self {
+    pub const fn done_if(is_done: bool) -> Self {
         if is_done { Self::Done } else { Self::Rejected }
     }
 }
@@ -58,8 +56,7 @@ impl Outcome {
 pub struct Event {
     /// `agent:NAME`, `key:NAME`, `system` or `anonymous`.
     pub actor: String,
-    /// The client's address.
-    pub address: Option<IpAddr>,
+    pub client_address: Option<IpAddr>,
     /// The id of the HTTP request; empty for background work.
     pub request_id: String,
     /// A noun and a verb, such as `hold_place`.
@@ -75,7 +72,7 @@ impl Event {
     #[must_use]
     pub fn new(actor: impl Into<String>, action: &'static str) -> Self {
         let (request_id, object, detail) = Default::default();
-        Self { actor: actor.into(), address: None, request_id, action, object, detail }
+        Self { actor: actor.into(), client_address: None, request_id, action, object, detail }
     }
 
     /// Sets the object.
@@ -94,37 +91,28 @@ impl Event {
 /// A stored entry. The fields that it shares with [`Event`] have the same meaning.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Entry {
-    /// Its partition.
     #[store(1)]
     pub class: Class,
-    /// The time on the node that recorded it.
     #[store(2)]
     pub at: Time,
     /// Distinguishes entries of the same millisecond, and orders those of one node.
     #[store(3)]
     pub id: u64,
-    /// The node that recorded it.
     #[store(4)]
     pub node: String,
-    /// Who acted.
     #[store(5)]
     pub actor: String,
     /// Empty if it is unknown.
     #[store(6, default)]
-    pub address: String,
-    /// What they did.
+    pub client_address: String,
     #[store(7)]
     pub action: String,
-    /// What they did it to.
     #[store(8, default)]
     pub object: String,
-    /// Counts, versions, further ids.
     #[store(9, default)]
     pub detail: String,
-    /// How it ended.
     #[store(10)]
     pub outcome: Outcome,
-    /// The id of the HTTP request.
     #[store(11, default)]
     pub request_id: String,
     /// How many occurrences the entry stands for; in a `gap` entry, how many were lost, or 0 if that is
@@ -134,25 +122,19 @@ pub struct Entry {
 }
 
 impl Entry {
-    pub(crate) fn new(
-        class: Class,
-        (at, id): (Time, u64),
-        node: &str,
-        event: &Event,
-        outcome: Outcome,
-    ) -> Self {
+    pub(crate) fn new(class: Class, at: Time, id: u64, node: &str, event: &Event, outcome: Outcome) -> Self {
         Self {
             class,
             at,
             id,
-            node: bounded(node, WORD_BYTES),
-            actor: bounded(&event.actor, NAME_BYTES),
-            address: event.address.map(|address| address.to_string()).unwrap_or_default(),
-            action: bounded(event.action, WORD_BYTES),
-            object: bounded(&event.object, NAME_BYTES),
-            detail: bounded(&event.detail, DETAIL_BYTES),
+            node: clean_and_truncate(node, WORD_BYTES),
+            actor: clean_and_truncate(&event.actor, TEXT_BYTES_MAX),
+            client_address: event.client_address.map(|address| address.to_string()).unwrap_or_default(),
+            action: clean_and_truncate(event.action, WORD_BYTES),
+            object: clean_and_truncate(&event.object, TEXT_BYTES_MAX),
+            detail: clean_and_truncate(&event.detail, DETAIL_BYTES),
             outcome,
-            request_id: bounded(&event.request_id, WORD_BYTES),
+            request_id: clean_and_truncate(&event.request_id, WORD_BYTES),
             count: 1,
         }
     }
@@ -174,13 +156,16 @@ impl Entry {
     }
 
     /// The conversations and contacts that the object and the detail name.
-    pub(crate) fn named_ids(&self) -> impl Iterator<Item = SessionId> {
-        self.object.split(' ').chain(self.detail.split(' ')).filter_map(SessionId::parse).take(COPIES)
+    pub(crate) fn mentioned_ids(&self) -> impl Iterator<Item = SessionId> {
+        self.object
+            .split(' ')
+            .chain(self.detail.split(' '))
+            .filter_map(SessionId::parse)
+            .take(ENTRY_COPIES_MAX)
     }
 }
 
-/// The text without control characters, truncated to at most `bytes`.
-fn bounded(text: &str, bytes: usize) -> String {
+fn clean_and_truncate(text: &str, bytes: usize) -> String {
     let mut length = 0;
     let visible = text.chars().map(|character| if character.is_control() { ' ' } else { character });
     visible

@@ -17,13 +17,12 @@ use holdfast_store::rows::{Batch, Mutation, ReadError, Row, Rows, Slice, Table};
 use crate::{Class, Entry};
 
 /// The write timestamp of every row, because a key has only one content. A delete wins at equal timestamps.
-const STAMP: i64 = 1;
+const WRITE_TIMESTAMP: i64 = 1;
 
 const QUARTER_HOUR: u64 = 900_000;
 const DAY: u64 = 86_400_000;
 
-/// The most bytes of one read.
-const READ_BYTES: usize = 1 << 20;
+const READ_BYTES_MAX: usize = 1 << 20;
 
 /// An entry's time and id, which order the whole log.
 pub(crate) type Position = u128;
@@ -36,7 +35,6 @@ pub(crate) const fn time_of(position: Position) -> Time {
     Time((position >> 64) as u64)
 }
 
-/// The key of an entry, or of a period's start.
 fn key(position: Position) -> Bytes {
     Bytes::copy_from_slice(&position.to_be_bytes())
 }
@@ -48,7 +46,7 @@ pub(crate) fn position_of(row: &Row) -> Result<Position, ReadError> {
 }
 
 /// The entry in a row; `None`, after a warning, if it cannot be decoded.
-pub(crate) fn entry_of(row: &Row) -> Option<Entry> {
+pub(crate) fn decode_entry(row: &Row) -> Option<Entry> {
     let entry = Entry::from_bytes(&row.value);
     entry.inspect_err(|error| tracing::warn!(%error, "skipped an unreadable audit entry")).ok()
 }
@@ -64,7 +62,7 @@ impl Class {
     }
 
     /// The start of the day or quarter hour that contains a time.
-    pub(crate) const fn period(self, at: Time) -> Time {
+    pub(crate) const fn period_start(self, at: Time) -> Time {
         let length = match self {
             Self::Change => DAY,
             Self::Access => QUARTER_HOUR,
@@ -101,22 +99,23 @@ pub(crate) async fn read_newest(
     }
     let from = key(range.start);
     let to = Some(key(range.end));
-    let slice = Slice { table: Table::Audit, partition, from, to, limit, bytes: READ_BYTES, reverse: true };
+    let slice =
+        Slice { table: Table::Audit, partition, from, to, limit, bytes_max: READ_BYTES_MAX, reverse: true };
     let page = rows.read(slice).await?;
-    Ok((page.rows, page.more))
+    Ok((page.rows, page.has_more))
 }
 
 /// The rows of these entries, their copies and their periods. Writing it again changes nothing.
 pub(crate) fn batch(entries: &[Entry]) -> Batch {
     let periods: BTreeSet<_> =
-        entries.iter().map(|entry| (entry.class, entry.class.period(entry.at))).collect();
+        entries.iter().map(|entry| (entry.class, entry.class.period_start(entry.at))).collect();
     let listed =
         |(class, period): (Class, Time)| put(class.periods_partition(), position(period, 0), Bytes::new());
     let mut mutations: Vec<Mutation> = periods.into_iter().map(listed).collect();
     for entry in entries {
-        let own = entry.class.partition(entry.class.period(entry.at));
+        let own = entry.class.partition(entry.class.period_start(entry.at));
         let value = Bytes::from(entry.to_bytes());
-        let partitions = std::iter::once(own).chain(entry.named_ids().map(object_partition));
+        let partitions = std::iter::once(own).chain(entry.mentioned_ids().map(object_partition));
         mutations
             .extend(partitions.map(|partition| put(partition, position(entry.at, entry.id), value.clone())));
     }
@@ -124,9 +123,9 @@ pub(crate) fn batch(entries: &[Entry]) -> Batch {
 }
 
 pub(crate) fn put(partition: Bytes, at: Position, value: Bytes) -> Mutation {
-    Mutation::Put { table: Table::Audit, partition, clustering: key(at), value, timestamp: STAMP }
+    Mutation::Put { table: Table::Audit, partition, clustering: key(at), value, timestamp: WRITE_TIMESTAMP }
 }
 
 pub(crate) fn delete(partition: Bytes, at: Position) -> Mutation {
-    Mutation::Delete { table: Table::Audit, partition, clustering: key(at), timestamp: STAMP }
+    Mutation::Delete { table: Table::Audit, partition, clustering: key(at), timestamp: WRITE_TIMESTAMP }
 }

@@ -22,21 +22,19 @@ mod queue;
 
 pub use entry::{Class, Entry, Event, Outcome};
 use holdfast_store::rows::{ReadError, WriteError};
-pub use log::{AuditLog, Change};
+pub use log::{AuditLog, PendingChange};
 pub use maintenance::{contains, expire, restore};
-pub use query::{Cursor, Filter, Page, SCANNED_PARTITIONS, SCANNED_ROWS, query};
-pub use queue::QUEUE_ENTRIES;
+pub use query::{Cursor, Filter, Page, SCANNED_PARTITIONS_MAX, SCANNED_ROWS_MAX, query};
+pub use queue::QUEUE_ENTRIES_MAX;
 
 /// Why the log was not read or written. A later attempt may succeed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum StoreError {
-    /// A read failed.
     #[error(transparent)]
     Read(#[from] ReadError),
     /// A write was rejected, or its outcome is unknown.
     #[error(transparent)]
     Write(#[from] WriteError),
-    /// The store did not respond in time.
     #[error("the store did not respond in time")]
     Timeout,
 }

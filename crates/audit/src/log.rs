@@ -11,15 +11,12 @@ use holdfast_store::rows::{Batch, Rows, WriteError};
 use parking_lot::Mutex;
 
 use crate::layout::Position;
-use crate::queue::{QUEUE_ENTRIES, Queue};
+use crate::queue::{QUEUE_ENTRIES_MAX, Queue};
 use crate::{Class, Entry, Event, Outcome, StoreError, layout};
 
-/// The interval at which the queue is stored.
 const FLUSH_INTERVAL: Duration = Duration::from_secs(1);
-/// The longest wait for one write, or for one flush.
-const TIMEOUT: Duration = Duration::from_secs(5);
-/// The most entries of one write.
-pub(crate) const BATCH_ENTRIES: usize = 100;
+const WRITE_TIMEOUT: Duration = Duration::from_secs(5);
+pub(crate) const BATCH_ENTRIES_MAX: usize = 100;
 
 /// Records entries. It is cheap to clone.
 #[derive(Clone)]
@@ -33,18 +30,18 @@ struct Inner {
     next_id: AtomicU64,
     queue: Mutex<Queue>,
     /// Held during a flush.
-    run: tokio::sync::Mutex<Option<Run>>,
+    run: tokio::sync::Mutex<Option<RunMarker>>,
 }
 
 /// The row that says that a node is running. If the next start finds it, the queue was lost.
-struct Run {
+struct RunMarker {
     partition: Bytes,
     /// What to store if an earlier run did not end. Its position is that of the row.
     gap: Entry,
     is_stored: bool,
 }
 
-impl Run {
+impl RunMarker {
     const fn position(&self) -> Position {
         layout::position(self.gap.at, self.gap.id)
     }
@@ -80,11 +77,11 @@ impl AuditLog {
 
     /// Marks the node as running until [`Self::close`], and records a `gap` if it still is. `identity` must be
     /// the same after a restart. If the store fails, the next flush tries again.
-    pub async fn open(&self, identity: &str) {
+    pub async fn mark_running(&self, identity: &str) {
         let event = Event::new("system", "gap").detail("the node did not stop cleanly");
         let gap = Entry { count: 0, ..self.entry(Class::Access, &event, Outcome::Done) };
         let partition = layout::running_partition(identity);
-        *self.0.run.lock().await = Some(Run { partition, gap, is_stored: false });
+        *self.0.run.lock().await = Some(RunMarker { partition, gap, is_stored: false });
         if let Err(error) = self.flush().await {
             tracing::warn!(%error, "cannot store audit entries; retrying every second");
         }
@@ -105,7 +102,7 @@ impl AuditLog {
     /// Records a read that clients repeat by themselves, such as a poll: once an hour for each actor and object.
     pub fn record_hourly(&self, event: &Event, outcome: Outcome) {
         let entry = self.entry(Class::Access, event, outcome);
-        self.0.queue.lock().push_first(entry);
+        self.0.queue.lock().push_once_per_hour(entry);
     }
 
     /// Records a rejection that anyone can cause at will, such as a failed sign-in. Each actor and action gets
@@ -119,10 +116,10 @@ impl AuditLog {
     ///
     /// # Errors
     /// The entry may not be stored, so the caller must not make the change.
-    pub async fn begin(&self, event: Event) -> Result<Change, StoreError> {
+    pub async fn begin_change(&self, event: Event) -> Result<PendingChange, StoreError> {
         let entry = self.entry(Class::Change, &event, Outcome::Requested);
         self.within_timeout(self.write(&[entry])).await?;
-        Ok(Change { log: self.clone(), event: Some(event) })
+        Ok(PendingChange { log: self.clone(), event: Some(event) })
     }
 
     /// Stores the only entry of finished background work.
@@ -158,10 +155,10 @@ impl AuditLog {
     }
 
     /// A retry writes the same rows. Earlier runs are deleted last, so that an interruption loses no `gap`.
-    async fn begin_run(&self, run: &Run) -> Result<(), StoreError> {
+    async fn begin_run(&self, run: &RunMarker) -> Result<(), StoreError> {
         let rows = &*self.0.rows;
         let (found, _) =
-            layout::read_newest(rows, run.partition.clone(), 0..Position::MAX, BATCH_ENTRIES).await?;
+            layout::read_newest(rows, run.partition.clone(), 0..Position::MAX, BATCH_ENTRIES_MAX).await?;
         let mut earlier = found.iter().map(layout::position_of).collect::<Result<Vec<_>, _>>()?;
         earlier.retain(|at| *at != run.position());
         let mutations = vec![layout::put(run.partition.clone(), run.position(), Bytes::new())];
@@ -176,23 +173,23 @@ impl AuditLog {
 
     async fn write_queue(&self) -> Result<(), StoreError> {
         let mut run = self.0.run.lock().await;
-        let can_write = self.0.rows.admits().is_none();
+        let can_write = self.0.rows.input_rejection().is_none();
         if let Some(run) = run.as_mut().filter(|run| !run.is_stored && can_write) {
             self.begin_run(run).await?;
             run.is_stored = true;
         }
         // Bounded, because requests keep adding entries. The extra round stores a `gap` entry.
-        for _ in 0..=QUEUE_ENTRIES / BATCH_ENTRIES {
+        for _ in 0..=QUEUE_ENTRIES_MAX / BATCH_ENTRIES_MAX {
             let entries = {
                 let mut queue = self.0.queue.lock();
                 queue.report_gap(|| self.entry(Class::Access, &Event::new("system", "gap"), Outcome::Done));
-                queue.oldest(BATCH_ENTRIES)
+                queue.oldest(BATCH_ENTRIES_MAX)
             };
             if entries.is_empty() {
                 break;
             }
             // The reserve of a full store is for conversations and erasures.
-            if let Some(reason) = self.0.rows.admits() {
+            if let Some(reason) = self.0.rows.input_rejection() {
                 return Err(WriteError::Rejected(reason).into());
             }
             self.write(&entries).await?;
@@ -203,7 +200,7 @@ impl AuditLog {
 
     fn entry(&self, class: Class, event: &Event, outcome: Outcome) -> Entry {
         let id = self.0.next_id.fetch_add(1, Ordering::Relaxed);
-        Entry::new(class, (self.0.runtime.now(), id), &self.0.node, event, outcome)
+        Entry::new(class, self.0.runtime.now(), id, &self.0.node, event, outcome)
     }
 
     async fn write(&self, entries: &[Entry]) -> Result<(), StoreError> {
@@ -217,33 +214,33 @@ impl AuditLog {
         tokio::select! {
             biased;
             result = work => result,
-            () = self.0.runtime.sleep(TIMEOUT) => Err(StoreError::Timeout),
+            () = self.0.runtime.sleep(WRITE_TIMEOUT) => Err(StoreError::Timeout),
         }
     }
 }
 
 /// A change whose `requested` entry is stored. If it is dropped, its outcome is recorded as unknown.
 #[must_use = "call `finish` with the outcome"]
-pub struct Change {
+pub struct PendingChange {
     log: AuditLog,
     /// `None` once the outcome is recorded.
     event: Option<Event>,
 }
 
-impl Change {
+impl PendingChange {
     /// Stores the outcome, with a new detail if one is given. If the store fails, the entry stays queued.
     pub async fn finish(mut self, outcome: Outcome, detail: Option<String>) {
         let Some(mut event) = self.event.take() else { return };
         event.detail = detail.unwrap_or(event.detail);
         let mut unstored =
-            Unstored { log: &self.log, entries: vec![self.log.entry(Class::Change, &event, outcome)] };
+            RequeueGuard { log: &self.log, entries: vec![self.log.entry(Class::Change, &event, outcome)] };
         if self.log.within_timeout(self.log.write(&unstored.entries)).await.is_ok() {
             unstored.entries.clear();
         }
     }
 }
 
-impl Drop for Change {
+impl Drop for PendingChange {
     fn drop(&mut self) {
         if let Some(event) = self.event.take() {
             self.log.record(Class::Change, &event, Outcome::Unknown);
@@ -252,12 +249,12 @@ impl Drop for Change {
 }
 
 /// Queues entries whose write failed, or was canceled because the client disconnected.
-struct Unstored<'a> {
+struct RequeueGuard<'a> {
     log: &'a AuditLog,
     entries: Vec<Entry>,
 }
 
-impl Drop for Unstored<'_> {
+impl Drop for RequeueGuard<'_> {
     fn drop(&mut self) {
         self.entries.drain(..).for_each(|entry| self.log.0.queue.lock().push(entry));
     }

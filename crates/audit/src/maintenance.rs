@@ -4,11 +4,10 @@ use holdfast_base::types::Time;
 use holdfast_store::rows::{Batch, Mutation, Rows, Table};
 
 use crate::layout::{self, Position, position};
-use crate::log::BATCH_ENTRIES;
+use crate::log::BATCH_ENTRIES_MAX;
 use crate::{Class, Entry, StoreError};
 
-/// The rows of one read.
-const PAGE_ROWS: usize = 500;
+const ROWS_PER_READ: usize = 500;
 
 /// Deletes every quarter hour of access entries and every day of change entries that ended at or before
 /// `cutoff`, with their copies. Returns the number of entries.
@@ -18,10 +17,10 @@ const PAGE_ROWS: usize = 500;
 pub async fn expire(rows: &dyn Rows, cutoff: Time) -> Result<u64, StoreError> {
     let mut deleted = 0;
     for class in Class::ALL {
-        let mut end = position(class.period(cutoff), 0);
+        let mut end = position(class.period_start(cutoff), 0);
         loop {
             let (periods, more) =
-                layout::read_newest(rows, class.periods_partition(), 0..end, PAGE_ROWS).await?;
+                layout::read_newest(rows, class.periods_partition(), 0..end, ROWS_PER_READ).await?;
             for row in &periods {
                 end = layout::position_of(row)?;
                 deleted += delete_period(rows, class, layout::time_of(end)).await?;
@@ -40,12 +39,13 @@ async fn delete_period(rows: &dyn Rows, class: Class, period: Time) -> Result<u6
     let mut end = Position::MAX;
     let mut deleted = 0;
     loop {
-        let (page, more) = layout::read_newest(rows, partition.clone(), 0..end, PAGE_ROWS).await?;
+        let (page, more) = layout::read_newest(rows, partition.clone(), 0..end, ROWS_PER_READ).await?;
         let mut mutations = Vec::new();
         for row in &page {
             end = layout::position_of(row)?;
-            let Some(entry) = layout::entry_of(row) else { continue };
-            mutations.extend(entry.named_ids().map(|id| layout::delete(layout::object_partition(id), end)));
+            let Some(entry) = layout::decode_entry(row) else { continue };
+            mutations
+                .extend(entry.mentioned_ids().map(|id| layout::delete(layout::object_partition(id), end)));
         }
         if !mutations.is_empty() {
             rows.write(Batch { mutations }).await?;
@@ -67,7 +67,7 @@ async fn delete_period(rows: &dyn Rows, class: Class, period: Time) -> Result<u6
 /// # Errors
 /// The store cannot be read.
 pub async fn contains(rows: &dyn Rows, entry: &Entry) -> Result<bool, StoreError> {
-    let partition = entry.class.partition(entry.class.period(entry.at));
+    let partition = entry.class.partition(entry.class.period_start(entry.at));
     let at = position(entry.at, entry.id);
     let (found, _) = layout::read_newest(rows, partition, at..at.saturating_add(1), 1).await?;
     Ok(!found.is_empty())
@@ -78,7 +78,7 @@ pub async fn contains(rows: &dyn Rows, entry: &Entry) -> Result<bool, StoreError
 /// # Errors
 /// The store failed; call again with the same entries.
 pub async fn restore(rows: &dyn Rows, entries: &[Entry]) -> Result<(), StoreError> {
-    for chunk in entries.chunks(BATCH_ENTRIES) {
+    for chunk in entries.chunks(BATCH_ENTRIES_MAX) {
         rows.write(layout::batch(chunk)).await?;
     }
     Ok(())

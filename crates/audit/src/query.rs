@@ -13,12 +13,11 @@ use crate::layout::{self, Position, position};
 use crate::{Class, Entry};
 
 /// The most rows that are compared with the filter for one page.
-pub const SCANNED_ROWS: usize = 5_000;
+pub const SCANNED_ROWS_MAX: usize = 5_000;
 /// The most partitions that are read for one page.
-pub const SCANNED_PARTITIONS: usize = 200;
+pub const SCANNED_PARTITIONS_MAX: usize = 200;
 
-/// The rows of one read.
-const READ_ROWS: usize = 250;
+const ROWS_PER_READ: usize = 250;
 
 /// Which entries to return. The default selects all.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -29,7 +28,6 @@ pub struct Filter {
     pub to: Option<Time>,
     /// An actor, with or without its prefix `agent:` or `key:`. Case is ignored.
     pub actor: Option<String>,
-    /// An action.
     pub action: Option<String>,
     /// An object, compared like an actor. The id of a conversation or contact also matches in the detail.
     pub object: Option<String>,
@@ -91,15 +89,17 @@ pub async fn query(
         for source in &mut sources {
             source.fill(rows).await?;
         }
-        let newest =
-            sources.iter_mut().filter_map(|source| Some((source.end()?, source))).max_by_key(|(end, _)| *end);
+        let newest = sources
+            .iter_mut()
+            .filter_map(|source| Some((source.upper_bound()?, source)))
+            .max_by_key(|(end, _)| *end);
         let Some((end, source)) = newest else { return Ok(Page { entries, next: None }) };
-        if source.buffer.is_empty() || entries.len() >= limit || scanned >= SCANNED_ROWS {
+        if source.buffer.is_empty() || entries.len() >= limit || scanned >= SCANNED_ROWS_MAX {
             return Ok(Page { entries, next: Some(Cursor(end)) });
         }
         scanned += 1;
         entries.extend(
-            source.buffer.pop_front().and_then(|(_, row)| layout::entry_of(&row)).filter(is_selected),
+            source.buffer.pop_front().and_then(|(_, row)| layout::decode_entry(&row)).filter(is_selected),
         );
     }
 }
@@ -112,17 +112,15 @@ fn is_named(stored: &str, wanted: &str) -> bool {
 
 /// The rows of one class or one object, newest first.
 struct Source {
-    /// The positions that are not read yet.
     unread: Range<Position>,
     buffer: VecDeque<(Position, Row)>,
     /// The partition that is being read, and its lowest possible position.
     partition: Option<(Bytes, Position)>,
     /// The class whose older periods follow.
     class: Option<Class>,
-    /// The next of those periods.
-    periods: VecDeque<Time>,
+    older_periods: VecDeque<Time>,
     /// The partitions that were opened. Each class has half of the limit, so neither can starve the other.
-    opened: usize,
+    opened_partitions: usize,
 }
 
 impl Source {
@@ -132,18 +130,25 @@ impl Source {
             buffer: VecDeque::new(),
             partition: None,
             class: Some(class),
-            periods: VecDeque::new(),
-            opened: 0,
+            older_periods: VecDeque::new(),
+            opened_partitions: 0,
         }
     }
 
     fn object(id: SessionId, unread: Range<Position>) -> Self {
         let partition = Some((layout::object_partition(id), 0));
-        Self { unread, buffer: VecDeque::new(), partition, class: None, periods: VecDeque::new(), opened: 0 }
+        Self {
+            unread,
+            buffer: VecDeque::new(),
+            partition,
+            class: None,
+            older_periods: VecDeque::new(),
+            opened_partitions: 0,
+        }
     }
 
     /// A position above every remaining row; `None` if none remains.
-    fn end(&self) -> Option<Position> {
+    fn upper_bound(&self) -> Option<Position> {
         let unread = (!self.unread.is_empty()).then_some(self.unread.end);
         self.buffer.front().map(|(position, _)| position + 1).or(unread)
     }
@@ -153,7 +158,7 @@ impl Source {
         while self.buffer.is_empty() && !self.unread.is_empty() {
             match self.partition.take() {
                 Some((partition, start)) => self.read(rows, partition, start).await?,
-                None if self.opened >= SCANNED_PARTITIONS / Class::ALL.len() => break,
+                None if self.opened_partitions >= SCANNED_PARTITIONS_MAX / Class::ALL.len() => break,
                 None => self.open_next_period(rows).await?,
             }
         }
@@ -162,7 +167,7 @@ impl Source {
 
     async fn read(&mut self, rows: &dyn Rows, partition: Bytes, start: Position) -> Result<(), ReadError> {
         let (page, more) =
-            layout::read_newest(rows, partition.clone(), self.unread.clone(), READ_ROWS).await?;
+            layout::read_newest(rows, partition.clone(), self.unread.clone(), ROWS_PER_READ).await?;
         for row in page {
             self.unread.end = layout::position_of(&row)?;
             self.buffer.push_back((self.unread.end, row));
@@ -176,14 +181,15 @@ impl Source {
     }
 
     async fn open_next_period(&mut self, rows: &dyn Rows) -> Result<(), ReadError> {
-        self.opened += 1;
-        if let Some(class) = self.class.filter(|_| self.periods.is_empty()) {
-            let range = position(class.period(layout::time_of(self.unread.start)), 0)..self.unread.end;
-            let (listed, _) = layout::read_newest(rows, class.periods_partition(), range, READ_ROWS).await?;
+        self.opened_partitions += 1;
+        if let Some(class) = self.class.filter(|_| self.older_periods.is_empty()) {
+            let range = position(class.period_start(layout::time_of(self.unread.start)), 0)..self.unread.end;
+            let (listed, _) =
+                layout::read_newest(rows, class.periods_partition(), range, ROWS_PER_READ).await?;
             let starts = listed.iter().map(|row| layout::position_of(row).map(layout::time_of));
-            self.periods = starts.collect::<Result<_, _>>()?;
+            self.older_periods = starts.collect::<Result<_, _>>()?;
         }
-        match self.class.zip(self.periods.pop_front()) {
+        match self.class.zip(self.older_periods.pop_front()) {
             Some((class, period)) => self.partition = Some((class.partition(period), position(period, 0))),
             None => self.unread.end = self.unread.start,
         }

@@ -7,13 +7,13 @@ use holdfast_base::types::Time;
 use crate::{Entry, Outcome};
 
 /// The most entries that wait on one node. Further ones are counted in a `gap` entry.
-pub const QUEUE_ENTRIES: usize = 10_000;
+pub const QUEUE_ENTRIES_MAX: usize = 10_000;
 
 /// The most pairs of actor and action whose repetitions are counted at once.
-const TALLIES: usize = 10_000;
+const TALLIES_MAX: usize = 10_000;
 
 /// The most distinct reads that are remembered. Beyond that all are forgotten, which only repeats entries.
-const REMEMBERED: usize = 50_000;
+const SEEN_READS_MAX: usize = 50_000;
 
 const MINUTE: u64 = 60_000;
 const HOUR: u64 = 60 * MINUTE;
@@ -23,17 +23,16 @@ pub(crate) struct Queue {
     waiting: VecDeque<Entry>,
     /// By minute, actor and action: the occurrences after the first, which is stored at once.
     tallies: BTreeMap<(u64, String, String), Option<Entry>>,
-    /// The hour in which `seen` was filled.
-    hour: Time,
+    seen_hour: Time,
     /// The actor, action, object and outcome of the entries that are stored once an hour.
-    seen: HashSet<(String, String, String, Outcome)>,
+    seen_reads: HashSet<(String, String, String, Outcome)>,
     /// The occurrences that were dropped since the last `gap` entry.
-    lost: u64,
+    lost_count: u64,
 }
 
 impl Queue {
     pub(crate) fn push(&mut self, entry: Entry) {
-        if self.waiting.len() < QUEUE_ENTRIES {
+        if self.waiting.len() < QUEUE_ENTRIES_MAX {
             self.waiting.push_back(entry);
         } else {
             self.lose(&entry);
@@ -41,18 +40,22 @@ impl Queue {
     }
 
     fn lose(&mut self, entry: &Entry) {
-        self.lost += entry.count;
+        self.lost_count += entry.count;
         holdfast_metrics::privacy().audit_dropped.inc_by(entry.count);
     }
 
     /// Queues an entry, unless the same actor, action, object and outcome occurred earlier in this hour.
-    pub(crate) fn push_first(&mut self, entry: Entry) {
+    pub(crate) fn push_once_per_hour(&mut self, entry: Entry) {
         let hour = Time(entry.at.0 - entry.at.0 % HOUR);
-        if std::mem::replace(&mut self.hour, hour) != hour || self.seen.len() >= REMEMBERED {
-            self.seen.clear();
+        if std::mem::replace(&mut self.seen_hour, hour) != hour || self.seen_reads.len() >= SEEN_READS_MAX {
+            self.seen_reads.clear();
         }
-        if self.seen.insert((entry.actor.clone(), entry.action.clone(), entry.object.clone(), entry.outcome))
-        {
+        if self.seen_reads.insert((
+            entry.actor.clone(),
+            entry.action.clone(),
+            entry.object.clone(),
+            entry.outcome,
+        )) {
             self.push(entry);
         }
     }
@@ -60,7 +63,7 @@ impl Queue {
     /// Queues the first entry of an actor and action in each minute, and sums up the others.
     pub(crate) fn tally(&mut self, entry: Entry) {
         let key = (entry.at.0 / MINUTE, entry.actor.clone(), entry.action.clone());
-        let is_full = self.tallies.len() >= TALLIES;
+        let is_full = self.tallies.len() >= TALLIES_MAX;
         match self.tallies.get_mut(&key) {
             Some(Some(sum)) => merge(sum, &entry),
             Some(repeats) => *repeats = Some(entry),
@@ -81,8 +84,8 @@ impl Queue {
 
     /// Queues a `gap` entry if entries were lost and there is room again.
     pub(crate) fn report_gap(&mut self, gap: impl FnOnce() -> Entry) {
-        if self.lost > 0 && self.waiting.len() < QUEUE_ENTRIES {
-            self.waiting.push_back(Entry { count: std::mem::take(&mut self.lost), ..gap() });
+        if self.lost_count > 0 && self.waiting.len() < QUEUE_ENTRIES_MAX {
+            self.waiting.push_back(Entry { count: std::mem::take(&mut self.lost_count), ..gap() });
         }
     }
 
@@ -100,7 +103,7 @@ impl Queue {
 fn merge(sum: &mut Entry, next: &Entry) {
     sum.count += next.count;
     let fields = [
-        (&mut sum.address, &next.address),
+        (&mut sum.client_address, &next.client_address),
         (&mut sum.object, &next.object),
         (&mut sum.detail, &next.detail),
         (&mut sum.request_id, &next.request_id),

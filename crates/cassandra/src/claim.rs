@@ -1,16 +1,15 @@
 //! Compare-and-set as a lightweight transaction. A node sends one at a time, and never retries it.
 
 use bytes::Bytes;
-use holdfast_store::rows::{Swap, Table, WriteError};
+use holdfast_store::rows::{SwapOutcome, Table, WriteError};
 use scylla::errors::ExecutionError;
 use scylla::response::query_result::QueryResult;
 use scylla::value::{CqlValue, Row};
 
 use crate::connect::fault;
-use crate::stats::Kind;
-use crate::{Link, Shared};
+use crate::stats::RequestKind;
+use crate::{PreparedSession, Shared};
 
-/// The arguments of a compare-and-set.
 pub(super) struct CompareAndSet {
     pub table: Table,
     pub key: (Bytes, Bytes),
@@ -20,13 +19,17 @@ pub(super) struct CompareAndSet {
 
 /// Executes a compare-and-set. After a timeout the outcome stays unknown: reading the row would not resolve
 /// it, because another node may have written the same value.
-pub(super) async fn claim(shared: &Shared, link: &Link, wanted: CompareAndSet) -> Result<Swap, WriteError> {
+pub(super) async fn claim(
+    shared: &Shared,
+    link: &PreparedSession,
+    wanted: CompareAndSet,
+) -> Result<SwapOutcome, WriteError> {
     // Concurrent transactions from one process would only cause Paxos contention.
     let _alone = shared.compare_and_set_lock.lock().await;
     let statements = link.prepared.of(wanted.table);
     let (partition, clustering) = &wanted.key;
-    shared.stats.sent(Kind::Claim);
-    let began = shared.runtime.monotonic();
+    shared.stats.sent(RequestKind::Claim);
+    let began = shared.runtime.monotonic_nanos();
     let answer = match &wanted.expected {
         None => {
             let values = (partition, clustering, &wanted.value);
@@ -37,20 +40,20 @@ pub(super) async fn claim(shared: &Shared, link: &Link, wanted: CompareAndSet) -
             link.session.execute_unpaged(&statements.claim, values).await
         }
     };
-    shared.ended(Kind::Claim, began, answer.as_ref().err().map(fault::of));
-    read(answer).map_err(WriteError::Unknown)
+    shared.record_completion(RequestKind::Claim, began, answer.as_ref().err().map(fault::of));
+    parse_swap(answer).map_err(WriteError::Unknown)
 }
 
 /// Parses the response: `[applied]`, followed by the current row if the condition failed.
-fn read(answer: Result<QueryResult, ExecutionError>) -> Result<Swap, String> {
+fn parse_swap(answer: Result<QueryResult, ExecutionError>) -> Result<SwapOutcome, String> {
     let rows = answer.map_err(|e| e.to_string())?.into_rows_result().map_err(|e| e.to_string())?;
     let body = rows.column_specs().get_by_name("body").map(|(at, _)| at);
     let row: Row = rows.first_row().map_err(|e| e.to_string())?;
     match row.columns.first() {
-        Some(Some(CqlValue::Boolean(true))) => Ok(Swap::Won),
+        Some(Some(CqlValue::Boolean(true))) => Ok(SwapOutcome::Won),
         Some(Some(CqlValue::Boolean(false))) => match body.and_then(|at| row.columns.into_iter().nth(at)) {
-            None | Some(None) => Ok(Swap::Lost(None)),
-            Some(Some(CqlValue::Blob(bytes))) => Ok(Swap::Lost(Some(bytes.into()))),
+            None | Some(None) => Ok(SwapOutcome::Lost(None)),
+            Some(Some(CqlValue::Blob(bytes))) => Ok(SwapOutcome::Lost(Some(bytes.into()))),
             Some(Some(_)) => Err("the body of a lost claim is not a blob".into()),
         },
         _ => Err("the response to a claim has no [applied] column".into()),

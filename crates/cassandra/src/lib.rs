@@ -24,7 +24,7 @@ use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_runtime::{Runtime, watch};
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, SwapOutcome, Table, WriteError,
     WriteRejection, fences,
 };
 use parking_lot::Mutex;
@@ -34,9 +34,9 @@ use tokio::sync::Semaphore;
 
 use self::connect::circuit::Circuit;
 use self::options::Options;
-use self::statements::Prepared;
-use self::stats::{Fault, Kind, Stats};
-use self::write::queues::{Bounds, WriteQueues};
+use self::statements::PreparedStatements;
+use self::stats::{Fault, RequestKind, Stats};
+use self::write::queues::{InFlightLimits, WriteQueues};
 
 mod claim;
 pub mod connect;
@@ -53,11 +53,11 @@ mod tests;
 
 /// Validates a new session, for example its schema version. The error tells the operator what to do, and the
 /// connection is retried later.
-pub type Check = Arc<dyn Fn(Arc<Session>) -> BoxFuture<Result<(), String>> + Send + Sync>;
+pub type SessionCheck = Arc<dyn Fn(Arc<Session>) -> BoxFuture<Result<(), String>> + Send + Sync>;
 
 /// A check that accepts any cluster.
 #[must_use]
-pub fn unchecked() -> Check {
+pub fn no_check() -> SessionCheck {
     Arc::new(|_| Box::pin(std::future::ready(Ok(()))))
 }
 
@@ -66,40 +66,39 @@ pub struct Cassandra {
     shared: Arc<Shared>,
 }
 
-/// A session and its prepared statements.
 #[derive(Debug)]
-struct Link {
+struct PreparedSession {
     session: Arc<Session>,
-    prepared: Prepared,
+    prepared: PreparedStatements,
     listener: Arc<dyn HistoryListener>,
 }
 
-/// The state that background tasks and callers share.
 struct Shared {
     runtime: Arc<dyn Runtime>,
     options: Options,
-    check: Check,
+    check: SessionCheck,
     stats: Arc<Stats>,
-    link: ArcSwapOption<Link>,
+    link: ArcSwapOption<PreparedSession>,
     circuit: Mutex<Circuit>,
     /// Whether requests may be sent: there is a link and the circuit is closed.
-    opens: watch::Sender<bool>,
+    is_available: watch::Sender<bool>,
     closing: AtomicBool,
     queues: Mutex<WriteQueues>,
     reading: Semaphore,
-    together: Mutex<read::combined::Waiting>,
+    together: Mutex<read::combined::ReadQueue>,
     compare_and_set_lock: tokio::sync::Mutex<()>,
-    /// Why the store is unavailable, if it is.
-    trouble: Mutex<Option<String>>,
+    unavailable_reason: Mutex<Option<String>>,
 }
 
 impl Cassandra {
     /// Starts connecting, without waiting. Until there is a session, requests wait briefly and are then
     /// rejected.
     #[must_use]
-    pub fn open(runtime: Arc<dyn Runtime>, options: Options, check: Check) -> Arc<Self> {
-        let bounds =
-            Bounds { per_partition: options.lane_requests.max(1), total: options.write_requests.max(1) };
+    pub fn open(runtime: Arc<dyn Runtime>, options: Options, check: SessionCheck) -> Arc<Self> {
+        let bounds = InFlightLimits {
+            per_partition: options.partition_writes_max.max(1),
+            total: options.total_writes_max.max(1),
+        };
         let shared = Arc::new(Shared {
             runtime,
             options,
@@ -107,13 +106,13 @@ impl Cassandra {
             stats: Arc::default(),
             link: ArcSwapOption::empty(),
             circuit: Mutex::default(),
-            opens: watch::Sender::new(false),
+            is_available: watch::Sender::new(false),
             closing: AtomicBool::new(false),
             queues: Mutex::new(WriteQueues::new(bounds)),
-            reading: Semaphore::new(limits::CASSANDRA_READS),
+            reading: Semaphore::new(limits::CASSANDRA_CONCURRENT_READS),
             together: Mutex::default(),
             compare_and_set_lock: tokio::sync::Mutex::default(),
-            trouble: Mutex::default(),
+            unavailable_reason: Mutex::default(),
         });
         shared.runtime.spawn(Box::pin(connect::reconnect::maintain_session(shared.clone())));
         Arc::new(Self { shared })
@@ -127,14 +126,15 @@ impl Cassandra {
 
     /// Why the store is unavailable, or `None` if it is available.
     #[must_use]
-    pub fn trouble(&self) -> Option<String> {
-        (!self.shared.open())
-            .then(|| self.shared.trouble.lock().clone().unwrap_or_else(|| "still connecting".into()))
+    pub fn unavailable_reason(&self) -> Option<String> {
+        (!self.shared.is_available()).then(|| {
+            self.shared.unavailable_reason.lock().clone().unwrap_or_else(|| "still connecting".into())
+        })
     }
 
     /// Waits until the store is available or closed.
-    pub async fn reachable(&self) {
-        let mut opens = self.shared.opens.subscribe();
+    pub async fn wait_until_available(&self) {
+        let mut opens = self.shared.is_available.subscribe();
         // An error means that the store has been dropped.
         let _ = opens.wait_for(|open| *open || self.shared.closing.load(Acquire)).await;
     }
@@ -148,7 +148,7 @@ impl Cassandra {
     /// Rejects further requests, and lets those in flight finish.
     pub fn close(&self) {
         self.shared.closing.store(true, Release);
-        self.shared.opens.send_modify(|_| {});
+        self.shared.is_available.send_modify(|_| {});
     }
 }
 
@@ -169,62 +169,59 @@ impl std::fmt::Debug for Cassandra {
 enum Unavailable {
     Closing,
     /// No session, or a circuit that stayed open for the whole wait.
-    Silent,
+    Unreachable,
 }
 
 impl Shared {
-    /// Whether requests may be sent.
-    fn open(&self) -> bool {
+    fn is_available(&self) -> bool {
         !self.stats.circuit_open.load(Acquire)
             && !self.closing.load(Acquire)
-            && self.stats.connected.load(Acquire)
+            && self.stats.is_connected.load(Acquire)
     }
 
     fn now(&self) -> u64 {
-        self.runtime.monotonic() / 1_000_000
+        self.runtime.monotonic_nanos() / 1_000_000
     }
 
-    /// The current session. If the store is unavailable, waits briefly for it.
-    async fn reach(&self) -> Result<Arc<Link>, Unavailable> {
-        if !self.open() {
-            let mut opens = self.opens.subscribe();
+    async fn wait_for_session(&self) -> Result<Arc<PreparedSession>, Unavailable> {
+        if !self.is_available() {
+            let mut opens = self.is_available.subscribe();
             let opened = opens.wait_for(|open| *open || self.closing.load(Acquire));
             tokio::select! {
                 _ = opened => {}
-                () = self.runtime.sleep(Duration::from_millis(limits::CASSANDRA_PATIENCE_MS)) => {}
+                () = self.runtime.sleep(Duration::from_millis(limits::CASSANDRA_SESSION_WAIT_MS)) => {}
             }
         }
         if self.closing.load(Acquire) {
             return Err(Unavailable::Closing);
         }
-        let link = self.link.load_full().filter(|_| self.open());
-        link.ok_or(Unavailable::Silent)
+        let link = self.link.load_full().filter(|_| self.is_available());
+        link.ok_or(Unavailable::Unreachable)
     }
 
     fn away(&self, away: &Unavailable) -> ReadError {
         match away {
             Unavailable::Closing => ReadError("the store is closing".into()),
-            Unavailable::Silent => {
-                let trouble = self.trouble.lock().clone();
+            Unavailable::Unreachable => {
+                let trouble = self.unavailable_reason.lock().clone();
                 ReadError(trouble.unwrap_or_else(|| "not connected to Cassandra yet".into()))
             }
         }
     }
 
-    /// Adds a finished request to the metrics.
-    fn record(&self, kind: Kind, began: u64, fault: Option<Fault>) {
-        let took = Duration::from_nanos(self.runtime.monotonic().saturating_sub(began));
-        self.stats.ended(kind, took, fault);
+    fn record_metrics(&self, kind: RequestKind, began: u64, fault: Option<Fault>) {
+        let took = Duration::from_nanos(self.runtime.monotonic_nanos().saturating_sub(began));
+        self.stats.record_end(kind, took, fault);
     }
 
     /// Adds a finished request to the metrics and to the circuit breaker.
-    fn ended(&self, kind: Kind, began: u64, fault: Option<Fault>) {
-        self.record(kind, began, fault);
+    fn record_completion(&self, kind: RequestKind, began: u64, fault: Option<Fault>) {
+        self.record_metrics(kind, began, fault);
         let now = self.now();
         let mut circuit = self.circuit.lock();
         let changed = match fault {
-            None | Some(Fault::Failure | Fault::Other) => circuit.answered(now),
-            Some(_) => circuit.failed(now),
+            None | Some(Fault::ReplicaFailure | Fault::Other) => circuit.record_response(now),
+            Some(_) => circuit.record_failure(now),
         };
         if changed {
             // Publish under the lock, so that concurrent changes cannot be reordered.
@@ -236,36 +233,37 @@ impl Shared {
     fn publish_circuit(&self, holds: bool, fault: Option<Fault>) {
         self.stats.circuit_open.store(holds, Release);
         if holds {
-            self.stats.circuit_opened.fetch_add(1, Relaxed);
+            self.stats.circuit_openings.fetch_add(1, Relaxed);
             let why = fault.map_or("unknown", Fault::name);
-            *self.trouble.lock() = Some(format!("no recent request has succeeded; last error: {why}"));
+            *self.unavailable_reason.lock() =
+                Some(format!("no recent request has succeeded; last error: {why}"));
             tracing::error!(why, "no local quorum of Cassandra responds; the circuit breaker is open");
         } else {
-            *self.trouble.lock() = None;
+            *self.unavailable_reason.lock() = None;
             tracing::info!("Cassandra answers again");
         }
-        self.opens.send_replace(!holds && self.link.load().is_some());
+        self.is_available.send_replace(!holds && self.link.load().is_some());
     }
 
     /// Replaces the session with one that has just reached a quorum, and closes the circuit breaker.
-    fn install(&self, link: Link) {
+    fn install(&self, link: PreparedSession) {
         self.stats.connects.fetch_add(1, Relaxed);
         let mut circuit = self.circuit.lock();
         self.link.store(Some(Arc::new(link)));
-        self.stats.connected.store(true, Release);
-        circuit.answered(self.now());
+        self.stats.is_connected.store(true, Release);
+        circuit.record_response(self.now());
         self.stats.circuit_open.store(false, Release);
-        *self.trouble.lock() = None;
-        self.opens.send_replace(true);
+        *self.unavailable_reason.lock() = None;
+        self.is_available.send_replace(true);
     }
 
     /// Reserves capacity for a batch until the guard is dropped, or rejects it.
-    fn hold(self: &Arc<Self>, bytes: usize) -> Result<Reservation, WriteRejection> {
+    fn reserve(self: &Arc<Self>, bytes: usize) -> Result<CapacityGuard, WriteRejection> {
         let bytes = i64::try_from(bytes).unwrap_or(i64::MAX);
-        let hold = Reservation { shared: self.clone(), bytes };
-        let held = self.stats.held_bytes.fetch_add(bytes, Relaxed).saturating_add(bytes);
-        let batches = self.stats.held.fetch_add(1, Relaxed) + 1;
-        if batches > limits::CASSANDRA_HELD_BATCHES || held > limits::CASSANDRA_HELD_BYTES {
+        let hold = CapacityGuard { shared: self.clone(), bytes };
+        let held = self.stats.pending_bytes.fetch_add(bytes, Relaxed).saturating_add(bytes);
+        let batches = self.stats.pending_batches.fetch_add(1, Relaxed) + 1;
+        if batches > limits::CASSANDRA_PENDING_BATCHES_MAX || held > limits::CASSANDRA_PENDING_BYTES_MAX {
             return Err(WriteRejection::Busy);
         }
         Ok(hold)
@@ -275,14 +273,14 @@ impl Shared {
     /// already accepted.
     fn is_nearly_full(&self) -> bool {
         let beyond = |value: i64, bound: i64| value > bound / 4 * 3;
-        beyond(self.stats.held.load(Relaxed), limits::CASSANDRA_HELD_BATCHES)
-            || beyond(self.stats.held_bytes.load(Relaxed), limits::CASSANDRA_HELD_BYTES)
+        beyond(self.stats.pending_batches.load(Relaxed), limits::CASSANDRA_PENDING_BATCHES_MAX)
+            || beyond(self.stats.pending_bytes.load(Relaxed), limits::CASSANDRA_PENDING_BYTES_MAX)
     }
 }
 
 /// Polls a future once, so that its request is sent before the caller awaits it. The next poll replaces the
 /// no-op waker. Outside a tokio runtime, which the driver needs, the future is left unpolled.
-fn eager<T: Send + 'static>(work: impl Future<Output = T> + Send + 'static) -> BoxFuture<T> {
+fn start_eagerly<T: Send + 'static>(work: impl Future<Output = T> + Send + 'static) -> BoxFuture<T> {
     let mut work: BoxFuture<T> = Box::pin(work);
     if tokio::runtime::Handle::try_current().is_ok()
         && let Poll::Ready(done) = work.as_mut().poll(&mut Context::from_waker(Waker::noop()))
@@ -292,49 +290,48 @@ fn eager<T: Send + 'static>(work: impl Future<Output = T> + Send + 'static) -> B
     work
 }
 
-/// A batch's reserved capacity, released on drop.
-struct Reservation {
+struct CapacityGuard {
     shared: Arc<Shared>,
     bytes: i64,
 }
 
-impl Drop for Reservation {
+impl Drop for CapacityGuard {
     fn drop(&mut self) {
-        self.shared.stats.held.fetch_sub(1, Relaxed);
-        self.shared.stats.held_bytes.fetch_sub(self.bytes, Relaxed);
+        self.shared.stats.pending_batches.fetch_sub(1, Relaxed);
+        self.shared.stats.pending_bytes.fetch_sub(self.bytes, Relaxed);
     }
 }
 
 impl Rows for Cassandra {
-    fn admits(&self) -> Option<WriteRejection> {
+    fn input_rejection(&self) -> Option<WriteRejection> {
         if self.shared.closing.load(Relaxed) {
             return Some(WriteRejection::Closing);
         }
-        (!self.shared.open() || self.shared.is_nearly_full()).then_some(WriteRejection::Busy)
+        (!self.shared.is_available() || self.shared.is_nearly_full()).then_some(WriteRejection::Busy)
     }
 
     fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let shared = self.shared.clone();
-        let hold = match shared.hold(write::group::weigh(&batch.mutations)) {
+        let hold = match shared.reserve(write::group::batch_bytes(&batch.mutations)) {
             Ok(hold) => hold,
             Err(why) => {
-                shared.stats.refused_busy.fetch_add(1, Relaxed);
+                shared.stats.rejected_batches.fetch_add(1, Relaxed);
                 return Box::pin(std::future::ready(Err(WriteError::Rejected(why))));
             }
         };
-        if self.shared.open() {
-            return eager(async move {
+        if self.shared.is_available() {
+            return start_eagerly(async move {
                 let _hold = hold;
-                write::batch(&shared, batch.mutations).await
+                write::write_batch(&shared, batch.mutations).await
             });
         }
         Box::pin(async move {
             let _hold = hold;
-            match shared.reach().await {
-                Ok(_) => write::batch(&shared, batch.mutations).await,
+            match shared.wait_for_session().await {
+                Ok(_) => write::write_batch(&shared, batch.mutations).await,
                 Err(Unavailable::Closing) => Err(WriteError::Rejected(WriteRejection::Closing)),
-                Err(Unavailable::Silent) => {
-                    shared.stats.refused_busy.fetch_add(1, Relaxed);
+                Err(Unavailable::Unreachable) => {
+                    shared.stats.rejected_batches.fetch_add(1, Relaxed);
                     Err(WriteError::Rejected(WriteRejection::Busy))
                 }
             }
@@ -344,32 +341,32 @@ impl Rows for Cassandra {
     fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let shared = self.shared.clone();
         Box::pin(async move {
-            let link = shared.reach().await.map_err(|away| shared.away(&away))?;
-            read::slice(&shared, &link, slice).await
+            let link = shared.wait_for_session().await.map_err(|away| shared.away(&away))?;
+            read::read_slice(&shared, &link, slice).await
         })
     }
 
     fn read_all_replicas(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let shared = self.shared.clone();
         Box::pin(async move {
-            let link = shared.reach().await.map_err(|away| shared.away(&away))?;
-            read::all_replicas(&shared, &link, slice).await
+            let link = shared.wait_for_session().await.map_err(|away| shared.away(&away))?;
+            read::read_all_replicas(&shared, &link, slice).await
         })
     }
 
     fn read_committed(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let shared = self.shared.clone();
         Box::pin(async move {
-            let link = shared.reach().await.map_err(|away| shared.away(&away))?;
-            read::committed(&shared, &link, slice).await
+            let link = shared.wait_for_session().await.map_err(|away| shared.away(&away))?;
+            read::read_committed(&shared, &link, slice).await
         })
     }
 
     fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         let shared = self.shared.clone();
-        eager(async move {
-            let link = shared.reach().await.map_err(|away| shared.away(&away))?;
-            read::check_fence(&shared, &link, of, Kind::FenceCheck).await
+        start_eagerly(async move {
+            let link = shared.wait_for_session().await.map_err(|away| shared.away(&away))?;
+            read::check_fence(&shared, &link, of, RequestKind::FenceCheck).await
         })
     }
 
@@ -383,15 +380,15 @@ impl Rows for Cassandra {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         let shared = self.shared.clone();
         Box::pin(async move {
-            match shared.reach().await {
+            match shared.wait_for_session().await {
                 Ok(link) => {
                     claim::claim(&shared, &link, claim::CompareAndSet { table, key, expected, value }).await
                 }
                 Err(Unavailable::Closing) => Err(WriteError::Rejected(WriteRejection::Closing)),
-                Err(Unavailable::Silent) => Err(WriteError::Rejected(WriteRejection::Busy)),
+                Err(Unavailable::Unreachable) => Err(WriteError::Rejected(WriteRejection::Busy)),
             }
         })
     }

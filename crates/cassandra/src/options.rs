@@ -22,12 +22,11 @@ pub struct Options {
     pub credentials: Option<Credentials>,
     /// `None` for unencrypted connections.
     pub tls: Option<Tls>,
-    /// TCP connections to each server.
     pub connections_per_node: usize,
     /// Write requests in flight per partition; further writes wait and are batched.
-    pub lane_requests: usize,
+    pub partition_writes_max: usize,
     /// Write requests in flight in total; further writes wait and are batched across partitions.
-    pub write_requests: usize,
+    pub total_writes_max: usize,
     /// The minimum interval between write requests. Full batches, journal claims and fences are exempt.
     pub write_pace: Duration,
     /// After this time a read has failed, and the outcome of a write is unknown.
@@ -42,9 +41,7 @@ pub struct Options {
 /// User and password.
 #[derive(Clone, Debug)]
 pub struct Credentials {
-    /// The role's name.
     pub user: String,
-    /// Its password, which `Debug` hides.
     pub password: SecretString,
 }
 
@@ -57,7 +54,7 @@ pub struct Tls {
     pub identity: Option<(PathBuf, PathBuf)>,
     /// Whether to skip host name verification; the signature is still verified. Cassandra's certificates
     /// often name hosts, while the driver knows only addresses.
-    pub any_name: bool,
+    pub skip_host_name_check: bool,
 }
 
 impl Options {
@@ -72,8 +69,8 @@ impl Options {
             credentials: None,
             tls: None,
             connections_per_node: limits::CASSANDRA_CONNECTIONS_PER_NODE,
-            lane_requests: limits::CASSANDRA_LANE_REQUESTS,
-            write_requests: limits::CASSANDRA_WRITE_REQUESTS,
+            partition_writes_max: limits::CASSANDRA_PARTITION_WRITES_MAX,
+            total_writes_max: limits::CASSANDRA_CONCURRENT_WRITES,
             write_pace: Duration::ZERO,
             request_timeout: Duration::from_millis(limits::CASSANDRA_REQUEST_MS),
             speculate_after: Duration::from_millis(limits::CASSANDRA_SPECULATE_MS),
@@ -83,7 +80,7 @@ impl Options {
 
     /// Whether the keyspace's name can be used in a statement without quoting.
     #[must_use]
-    pub fn keyspace_is_plain(&self) -> bool {
+    pub fn is_keyspace_unquoted(&self) -> bool {
         let name = self.keyspace.as_bytes();
         let plain = |byte: &u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || *byte == b'_';
         (1..=48).contains(&name.len()) && name[0].is_ascii_lowercase() && name.iter().all(plain)

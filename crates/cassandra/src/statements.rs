@@ -11,12 +11,12 @@ use scylla::statement::Consistency;
 use scylla::statement::prepared::PreparedStatement;
 use scylla::statement::unprepared::Statement;
 
-use crate::connect::{ConnectError, balancing};
+use crate::connect::{ConnectError, balancing_policy};
 use crate::options::Options;
 
 /// The names of a table, its partition key and its clustering key. The value column is always `body`.
 #[must_use]
-pub const fn columns(table: Table) -> (&'static str, &'static str, &'static str) {
+pub const fn table_and_key_names(table: Table) -> (&'static str, &'static str, &'static str) {
     let (partition, clustering) = match table {
         Table::Cluster => ("scope", "item"),
         Table::Fences => ("bucket", "incarnation"),
@@ -40,9 +40,8 @@ pub const fn columns(table: Table) -> (&'static str, &'static str, &'static str)
     (table.name(), partition, clustering)
 }
 
-/// One table's prepared statements.
 #[derive(Debug)]
-pub(super) struct Statements {
+pub(super) struct TableStatements {
     pub put: PreparedStatement,
     pub delete: PreparedStatement,
     pub delete_partition: PreparedStatement,
@@ -50,20 +49,18 @@ pub(super) struct Statements {
     pub slices: [[PreparedStatement; 2]; 2],
     /// Multi-partition reads, indexed by whether the range has an end.
     pub combined_read: [PreparedStatement; 2],
-    /// Compare-and-set of an absent row.
     pub insert_if_absent: PreparedStatement,
     pub claim: PreparedStatement,
 }
 
-/// All statements of a session.
 #[derive(Debug)]
-pub(super) struct Prepared {
-    tables: Vec<Statements>,
+pub(super) struct PreparedStatements {
+    tables: Vec<TableStatements>,
     pub fence_check: PreparedStatement,
 }
 
-impl Prepared {
-    pub(super) fn of(&self, table: Table) -> &Statements {
+impl PreparedStatements {
+    pub(super) fn of(&self, table: Table) -> &TableStatements {
         &self.tables[table as usize]
     }
 
@@ -73,7 +70,8 @@ impl Prepared {
         options: &Options,
         listener: &Arc<dyn HistoryListener>,
     ) -> Result<Self, ConnectError> {
-        let texts: Vec<Text> = Table::ALL.iter().flat_map(|table| texts(&options.keyspace, *table)).collect();
+        let texts: Vec<Text> =
+            Table::ALL.iter().flat_map(|table| table_cql(&options.keyspace, *table)).collect();
         let fence_check = fence_check(&options.keyspace);
         let prepared: Vec<_> = stream::iter(texts.into_iter().chain([fence_check]))
             .map(|text| async move {
@@ -81,19 +79,19 @@ impl Prepared {
                 prepared.set_history_listener(listener.clone());
                 Ok(prepared)
             })
-            .buffered(limits::CASSANDRA_PREPARES_AT_ONCE)
+            .buffered(limits::CASSANDRA_CONCURRENT_PREPARES)
             .collect()
             .await;
         let mut prepared = prepared.into_iter().collect::<Result<Vec<_>, ConnectError>>()?.into_iter();
-        let tables = Table::ALL.iter().map_while(|_| statements(&mut prepared)).collect();
+        let tables = Table::ALL.iter().map_while(|_| take_table_statements(&mut prepared)).collect();
         let fence_check = prepared.next().expect("the fence check is the last prepared statement");
         Ok(Self { tables, fence_check })
     }
 }
 
-/// Takes one table's statements, in the order of [`texts`].
-fn statements(from: &mut impl Iterator<Item = PreparedStatement>) -> Option<Statements> {
-    Some(Statements {
+/// Takes one table's statements, in the order of [`table_cql`].
+fn take_table_statements(from: &mut impl Iterator<Item = PreparedStatement>) -> Option<TableStatements> {
+    Some(TableStatements {
         put: from.next()?,
         delete: from.next()?,
         delete_partition: from.next()?,
@@ -104,10 +102,8 @@ fn statements(from: &mut impl Iterator<Item = PreparedStatement>) -> Option<Stat
     })
 }
 
-/// How a statement is executed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Execution {
-    /// May be sent twice.
     Idempotent,
     /// A serial read, which also sees a compare-and-set that is in progress.
     Serial,
@@ -120,7 +116,7 @@ struct Text(String, Execution);
 /// The fence check (rule 10). It selects the body too, because read repair restores only the columns that
 /// were read.
 fn fence_check(keyspace: &str) -> Text {
-    let (name, partition, clustering) = columns(Table::Fences);
+    let (name, partition, clustering) = table_and_key_names(Table::Fences);
     Text(
         format!(
             "SELECT {clustering}, body FROM {keyspace}.{name} WHERE {partition} = ? AND {clustering} IN (?, ?)"
@@ -131,8 +127,8 @@ fn fence_check(keyspace: &str) -> Text {
 
 /// One table's statements. A partition delete takes its timestamp from the coordinator's clock. Journal rows
 /// have far lower timestamps, so the delete also covers rows that arrive late.
-fn texts(keyspace: &str, table: Table) -> Vec<Text> {
-    let (name, p, c) = columns(table);
+fn table_cql(keyspace: &str, table: Table) -> Vec<Text> {
+    let (name, p, c) = table_and_key_names(table);
     let at = format!("{keyspace}.{name}");
     let write = |text: String| Text(text, Execution::Idempotent);
     // Tables that change by compare-and-set need serial reads, because a quorum read may miss one in
@@ -145,7 +141,7 @@ fn texts(keyspace: &str, table: Table) -> Vec<Text> {
     let slice = |end: &str, order: &str| {
         Text(format!("SELECT {c}, body FROM {at} WHERE {p} = ? AND {c} >= ?{end}{order}"), how)
     };
-    let first = limits::CASSANDRA_COMPANY_ROWS + 1;
+    let first = limits::CASSANDRA_COMBINED_READ_ROWS + 1;
     let combined_read = |end: &str| {
         let range = format!("{p} IN ? AND {c} >= ?{end} PER PARTITION LIMIT {first}");
         Text(format!("SELECT {p}, {c}, body FROM {at} WHERE {range}"), how)
@@ -168,8 +164,8 @@ fn texts(keyspace: &str, table: Table) -> Vec<Text> {
 
 /// All statements of this release, for testing that a later release's schema still accepts them.
 #[must_use]
-pub fn every(keyspace: &str) -> Vec<String> {
-    let tables = Table::ALL.iter().flat_map(|table| texts(keyspace, *table));
+pub fn all_cql(keyspace: &str) -> Vec<String> {
+    let tables = Table::ALL.iter().flat_map(|table| table_cql(keyspace, *table));
     tables.chain([fence_check(keyspace)]).map(|Text(text, _)| text).collect()
 }
 
@@ -180,14 +176,14 @@ async fn prepare(
 ) -> Result<PreparedStatement, ConnectError> {
     let Text(text, how) = text;
     let prepared = session.prepare(Statement::new(text.as_str())).await;
-    let mut prepared = prepared.map_err(|e| ConnectError::Schema(format!("`{text}`: {e}")))?;
+    let mut prepared = prepared.map_err(|e| ConnectError::SchemaMismatch(format!("`{text}`: {e}")))?;
     prepared.set_is_idempotent(how != Execution::Once);
     // Result metadata can be cached, because each statement names its columns.
     prepared.set_use_cached_result_metadata(how != Execution::Once);
     match how {
         Execution::Idempotent => {}
         Execution::Serial => prepared.set_consistency(Consistency::LocalSerial),
-        Execution::Once => prepared.set_load_balancing_policy(Some(balancing(options, false))),
+        Execution::Once => prepared.set_load_balancing_policy(Some(balancing_policy(options, false))),
     }
     Ok(prepared)
 }

@@ -14,22 +14,21 @@ pub const LATENCY_BUCKETS_MICROS: [u64; 14] = [
 
 /// What a request is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum RequestKind {
     /// Puts and deletes.
     Write,
     /// A page of a slice.
     Read,
-    /// A fence check.
     FenceCheck,
     /// A compare-and-set.
     Claim,
     /// A liveness probe of an idle session.
-    Pulse,
+    Probe,
 }
 
-impl Kind {
+impl RequestKind {
     /// Every kind.
-    pub const ALL: [Self; 5] = [Self::Write, Self::Read, Self::FenceCheck, Self::Claim, Self::Pulse];
+    pub const ALL: [Self; 5] = [Self::Write, Self::Read, Self::FenceCheck, Self::Claim, Self::Probe];
 
     /// The label of a metric.
     #[must_use]
@@ -39,7 +38,7 @@ impl Kind {
             Self::Read => "read",
             Self::FenceCheck => "look",
             Self::Claim => "claim",
-            Self::Pulse => "pulse",
+            Self::Probe => "pulse",
         }
     }
 }
@@ -47,23 +46,27 @@ impl Kind {
 /// Why a request failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// The driver or the server timed out.
     Timeout,
     /// The coordinator sees too few live replicas.
     Unavailable,
     Overloaded,
-    /// No connection, or one that broke.
     Connection,
     /// Replicas failed, usually because of too many tombstones.
-    Failure,
+    ReplicaFailure,
     /// Any other error, such as a bug or an unexpected schema.
     Other,
 }
 
 impl Fault {
     /// Every fault.
-    pub const ALL: [Self; 6] =
-        [Self::Timeout, Self::Unavailable, Self::Overloaded, Self::Connection, Self::Failure, Self::Other];
+    pub const ALL: [Self; 6] = [
+        Self::Timeout,
+        Self::Unavailable,
+        Self::Overloaded,
+        Self::Connection,
+        Self::ReplicaFailure,
+        Self::Other,
+    ];
 
     /// The label of a metric.
     #[must_use]
@@ -73,7 +76,7 @@ impl Fault {
             Self::Unavailable => "unavailable",
             Self::Overloaded => "overloaded",
             Self::Connection => "connection",
-            Self::Failure => "failure",
+            Self::ReplicaFailure => "failure",
             Self::Other => "other",
         }
     }
@@ -81,16 +84,15 @@ impl Fault {
 
 /// Requests of one kind.
 #[derive(Debug, Default)]
-pub struct Requests {
+pub struct RequestStats {
     /// Completed requests, including failures.
-    pub done: AtomicU64,
-    /// In flight now.
+    pub completed: AtomicU64,
     pub in_flight: AtomicI64,
     /// The total latency of successful requests.
-    pub micros: AtomicU64,
+    pub latency_sum_micros: AtomicU64,
     /// Successful requests per bucket of [`LATENCY_BUCKETS_MICROS`], not cumulative. The last has no upper
     /// bound.
-    pub buckets: [AtomicU64; LATENCY_BUCKETS_MICROS.len() + 1],
+    pub latency_buckets: [AtomicU64; LATENCY_BUCKETS_MICROS.len() + 1],
     /// Failed requests, by [`Fault`].
     pub faults: [AtomicU64; Fault::ALL.len()],
 }
@@ -98,60 +100,44 @@ pub struct Requests {
 /// Counters and gauges of one store.
 #[derive(Debug, Default)]
 pub struct Stats {
-    /// By [`Kind`].
-    pub requests: [Requests; Kind::ALL.len()],
+    /// By [`RequestKind`].
+    pub requests: [RequestStats; RequestKind::ALL.len()],
     /// Requests that were retried at another server.
     pub retries: AtomicU64,
-    /// Requests that were sent to a second server because the first was slow.
-    pub speculated: AtomicU64,
+    pub speculative_requests: AtomicU64,
     pub(crate) slow_servers: crate::connect::slow_servers::SlowServers,
-    /// Write requests that carried more than one row.
-    pub batches: AtomicU64,
-    /// Rows put or deleted.
-    pub rows: AtomicU64,
-    /// Bytes of keys and values in those rows.
-    pub bytes: AtomicU64,
+    pub multi_row_requests: AtomicU64,
+    pub rows_written: AtomicU64,
+    pub bytes_written: AtomicU64,
     /// Groups of rows that shared another group's request.
-    pub merged: AtomicU64,
-    /// Groups of rows that wait to be sent.
-    pub queued: AtomicI64,
-    /// Batches that wait or are in flight.
-    pub held: AtomicI64,
-    /// Bytes of keys and values in those batches.
-    pub held_bytes: AtomicI64,
+    pub merged_groups: AtomicU64,
+    pub queued_groups: AtomicI64,
+    pub pending_batches: AtomicI64,
+    pub pending_bytes: AtomicI64,
     /// Batches rejected because the queues were full or the circuit breaker was open.
-    pub refused_busy: AtomicU64,
+    pub rejected_batches: AtomicU64,
     /// Ranges that the server rejected, and that were then read in pieces.
-    pub halved: AtomicU64,
-    /// Slices that were read with another slice's request.
-    pub read_together: AtomicU64,
-    /// Rows that reads returned.
+    pub split_ranges: AtomicU64,
+    pub combined_reads: AtomicU64,
     pub rows_read: AtomicU64,
     /// The driver's TCP connections, at the last poll.
     pub connections: AtomicI64,
-    /// Whether there is a session.
-    pub connected: AtomicBool,
-    /// Sessions opened.
+    pub is_connected: AtomicBool,
     pub connects: AtomicU64,
-    /// Failed attempts to open a session.
     pub connect_failures: AtomicU64,
-    /// Whether the circuit breaker is open.
     pub circuit_open: AtomicBool,
-    /// Times that the circuit opened.
-    pub circuit_opened: AtomicU64,
-    /// The estimated median latency of all requests, in microseconds.
+    pub circuit_openings: AtomicU64,
     median_micros: AtomicU64,
 }
 
 /// Each sample moves the estimated median by `median / MEDIAN_STEPS`.
-const MEDIAN_STEPS: u64 = 512;
-/// The smallest step, in microseconds.
-const MEDIAN_STEP_MIN: u64 = 10;
+const MEDIAN_STEP_DIVISOR: u64 = 512;
+const MEDIAN_STEP_MIN_MICROS: u64 = 10;
 
 impl Stats {
     /// The requests of a kind.
     #[must_use]
-    pub fn of(&self, kind: Kind) -> &Requests {
+    pub fn for_kind(&self, kind: RequestKind) -> &RequestStats {
         &self.requests[kind as usize]
     }
 
@@ -161,15 +147,15 @@ impl Stats {
         Duration::from_micros(self.median_micros.load(Relaxed))
     }
 
-    pub(super) fn sent(&self, kind: Kind) {
-        self.of(kind).in_flight.fetch_add(1, Relaxed);
+    pub(super) fn sent(&self, kind: RequestKind) {
+        self.for_kind(kind).in_flight.fetch_add(1, Relaxed);
     }
 
     /// Counts the end of a request that [`Self::sent`] counted.
-    pub(super) fn ended(&self, kind: Kind, took: Duration, fault: Option<Fault>) {
-        let requests = self.of(kind);
+    pub(super) fn record_end(&self, kind: RequestKind, took: Duration, fault: Option<Fault>) {
+        let requests = self.for_kind(kind);
         requests.in_flight.fetch_sub(1, Relaxed);
-        requests.done.fetch_add(1, Relaxed);
+        requests.completed.fetch_add(1, Relaxed);
         let micros = u64::try_from(took.as_micros()).unwrap_or(u64::MAX);
         self.step_median(micros);
         if let Some(fault) = fault {
@@ -177,15 +163,15 @@ impl Stats {
             return;
         }
         let bucket = LATENCY_BUCKETS_MICROS.iter().position(|bound| micros <= *bound);
-        requests.buckets[bucket.unwrap_or(LATENCY_BUCKETS_MICROS.len())].fetch_add(1, Relaxed);
-        requests.micros.fetch_add(micros, Relaxed);
+        requests.latency_buckets[bucket.unwrap_or(LATENCY_BUCKETS_MICROS.len())].fetch_add(1, Relaxed);
+        requests.latency_sum_micros.fetch_add(micros, Relaxed);
     }
 
     /// The latency above which a request counts as slow, given the current median.
     #[must_use]
-    pub fn late_after(&self) -> Duration {
-        let medians = self.median().saturating_mul(limits::CASSANDRA_LATE_MEDIANS);
-        medians.max(Duration::from_millis(limits::CASSANDRA_LATE_MS))
+    pub fn slow_threshold(&self) -> Duration {
+        let medians = self.median().saturating_mul(limits::CASSANDRA_SLOW_WRITE_MEDIANS);
+        medians.max(Duration::from_millis(limits::CASSANDRA_SLOW_WRITE_MIN_MS))
     }
 
     /// Moves the estimate one step toward the sample, so that it settles at the median. Steps are small
@@ -194,7 +180,7 @@ impl Stats {
     /// matter.
     fn step_median(&self, micros: u64) {
         let median = self.median_micros.load(Relaxed);
-        let step = (median / MEDIAN_STEPS).max(MEDIAN_STEP_MIN);
+        let step = (median / MEDIAN_STEP_DIVISOR).max(MEDIAN_STEP_MIN_MICROS);
         let next = if micros > median { median + step } else { median.saturating_sub(step) };
         self.median_micros.store(next, Relaxed);
     }

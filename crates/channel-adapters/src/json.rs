@@ -6,12 +6,11 @@ pub(crate) trait Lenient {
     /// The string, or an empty one.
     fn text(&self) -> &str;
     /// A string that is not blank, or a number as a string.
-    fn string(&self) -> Option<String>;
+    fn non_blank(&self) -> Option<String>;
     /// A whole number, also if it is quoted.
     fn number(&self) -> Option<u64>;
     /// A decimal number, also if it is quoted.
     fn decimal(&self) -> Option<f64>;
-    /// The elements of an array, or none.
     fn list(&self) -> &[Value];
 }
 
@@ -20,7 +19,7 @@ impl Lenient for Value {
         self.as_str().unwrap_or_default()
     }
 
-    fn string(&self) -> Option<String> {
+    fn non_blank(&self) -> Option<String> {
         match self {
             Self::String(text) if !text.trim().is_empty() => Some(text.clone()),
             Self::Number(number) => Some(number.to_string()),
@@ -69,10 +68,9 @@ fn replace_lone_surrogates(json: &str) -> String {
 
 /// A media type without its parameters.
 pub(crate) fn media_type(value: &Value) -> Option<String> {
-    value.string().and_then(|mime| Some(mime.split(';').next()?.trim().to_ascii_lowercase()))
+    value.non_blank().and_then(|mime| Some(mime.split(';').next()?.trim().to_ascii_lowercase()))
 }
 
-/// Removes the fields whose value is `null`, at every depth.
 pub(crate) fn without_nulls(value: Value) -> Value {
     match value {
         Value::Array(items) => items.into_iter().map(without_nulls).collect(),

@@ -6,7 +6,6 @@ use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 
 use crate::Time;
 
-/// How far the time of a signed request may be from ours.
 const CLOCK_TOLERANCE_SECONDS: u64 = 300;
 
 /// HMAC-SHA256.
@@ -23,7 +22,7 @@ pub fn hmac_sha1(key: &[u8], message: &[u8]) -> Vec<u8> {
 
 /// Compares in constant time.
 #[must_use]
-pub fn equal(left: &[u8], right: &[u8]) -> bool {
+pub fn constant_time_eq(left: &[u8], right: &[u8]) -> bool {
     constant_time::verify_slices_are_equal(left, right).is_ok()
 }
 

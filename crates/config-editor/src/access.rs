@@ -8,7 +8,7 @@ use holdfast_config::center::{Center, Group, SignIn, StaffRole};
 pub enum Caller {
     Agent(AgentId),
     /// The name of an API key.
-    Key(String),
+    ApiKey(String),
 }
 
 impl Caller {
@@ -17,7 +17,7 @@ impl Caller {
     pub(crate) fn loses_access(&self, old: &Center, new: &Center) -> bool {
         let is_admin = |roles: &[StaffRole]| roles.contains(&StaffRole::Admin);
         match self {
-            Self::Key(name) => {
+            Self::ApiKey(name) => {
                 let hash = old.keys.get(name).map(|key| &key.hash);
                 new.keys.get(name).is_none_or(|key| !is_admin(&key.roles) || Some(&key.hash) != hash)
             }

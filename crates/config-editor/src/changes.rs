@@ -8,10 +8,10 @@ use utoipa::ToSchema;
 
 use crate::diff::Diff;
 use crate::outline::{Outline, scrubber};
-use crate::redact::{Scrubber, visible};
-use crate::schema::{Node, entry_path, sections};
-use crate::snapshot::{Snapshot, entries};
-use crate::values::{ConfigValue, child_path, identity, write, write_key};
+use crate::redact::{Scrubber, redacted_value};
+use crate::schema::{SchemaNode, entry_path, sections};
+use crate::snapshot::{Snapshot, sorted_entries};
+use crate::values::{ConfigValue, child_path, identity, to_toml, write_key};
 
 const CHANGES_MAX: usize = 1_000;
 
@@ -75,11 +75,11 @@ pub(crate) struct Delta<'a> {
 pub(crate) fn deltas<'a>(old: &'a Value, new: &'a Value) -> Vec<Delta<'a>> {
     let mut deltas = Vec::new();
     for (section, _) in sections() {
-        let [old, new] = [old, new].map(|root| BTreeMap::from_iter(entries(root, section)));
+        let [old, new] = [old, new].map(|root| BTreeMap::from_iter(sorted_entries(root, section)));
         for name in old.keys().chain(new.keys()).copied().collect::<BTreeSet<_>>() {
             let from = old.get(name).copied();
             let to = new.get(name).copied();
-            Delta { section, name, key: Vec::new(), from, to }.split(&mut deltas);
+            Delta { section, name, key: Vec::new(), from, to }.split_by_key(&mut deltas);
         }
     }
     deltas
@@ -92,7 +92,7 @@ impl<'a> Delta<'a> {
     }
 
     /// Adds the differences of single keys. An added or removed entry stays whole.
-    fn split(self, deltas: &mut Vec<Self>) {
+    fn split_by_key(self, deltas: &mut Vec<Self>) {
         if self.from == self.to {
             return;
         }
@@ -105,12 +105,12 @@ impl<'a> Delta<'a> {
         }
         for key in keys {
             let [from, to] = sides.map(|side| side?.get(key));
-            Self { key: child_path(&self.key, key), from, to, ..self }.split(deltas);
+            Self { key: child_path(&self.key, key), from, to, ..self }.split_by_key(deltas);
         }
     }
 
     /// The steps in which a flow differs. Any other difference, and a new order of steps, stays whole.
-    fn by_step(self) -> Vec<Self> {
+    fn split_by_step(self) -> Vec<Self> {
         let (Some(Value::Array(old)), Some(Value::Array(new)), true) =
             (self.from, self.to, self.key.is_empty())
         else {
@@ -144,14 +144,15 @@ impl<'a> Delta<'a> {
 
     fn describe(&self, scrubber: &Scrubber) -> Change {
         let is_step = self.section == "flow";
-        let node = Node::at(&if is_step { entry_path(self.section, self.name) } else { self.path() });
-        let [from, to] = [self.from, self.to].map(|side| side.map(|value| visible(value, node, scrubber)));
+        let node = SchemaNode::at(&if is_step { entry_path(self.section, self.name) } else { self.path() });
+        let [from, to] =
+            [self.from, self.to].map(|side| side.map(|value| redacted_value(value, node, scrubber)));
         let kind = match (&from, &to) {
             (None, _) => ChangeKind::Added,
             (_, None) => ChangeKind::Removed,
             (Some(_), Some(_)) => ChangeKind::Changed,
         };
-        let secret = matches!(node, Node::Secret) || from == to && self.from != self.to;
+        let secret = matches!(node, SchemaNode::Secret) || from == to && self.from != self.to;
         let key = (!self.key.is_empty()).then(|| write_key(&self.key));
         let entry = format!("{} {}", self.section, self.name);
         let subject = match &key {
@@ -160,7 +161,8 @@ impl<'a> Delta<'a> {
             None => entry.trim_end().to_owned(),
         };
         let has_values = key.is_some() && !is_step && !secret;
-        let value = |side: &Option<Value>| side.as_ref().map(|value| write(value, node)).unwrap_or_default();
+        let value =
+            |side: &Option<Value>| side.as_ref().map(|value| to_toml(value, node)).unwrap_or_default();
         let text = match kind {
             ChangeKind::Added if has_values => format!("Set {subject} to {}", value(&to)),
             ChangeKind::Changed if has_values => {
@@ -177,7 +179,7 @@ impl<'a> Delta<'a> {
 impl Changes {
     pub(crate) fn of(deltas: Vec<Delta<'_>>, texts: &[&Outline]) -> Self {
         let scrubber = scrubber(texts);
-        let deltas: Vec<_> = deltas.into_iter().flat_map(Delta::by_step).collect();
+        let deltas: Vec<_> = deltas.into_iter().flat_map(Delta::split_by_step).collect();
         let changes = deltas.iter().take(CHANGES_MAX).map(|delta| delta.describe(&scrubber)).collect();
         Self { changes, change_count: deltas.len() }
     }

@@ -6,7 +6,6 @@ use utoipa::ToSchema;
 
 use crate::outline::{Outline, scrubber};
 
-/// Unchanged lines around a change.
 const CONTEXT_LINES: usize = 3;
 const LINES_MAX: usize = 2_000;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::limits::PROBLEMS_MAX;
-use holdfast_text::normalize::hint;
+use holdfast_base::limits::CONFIG_PROBLEMS_MAX;
+use holdfast_text::normalize::did_you_mean;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
@@ -11,15 +11,15 @@ use utoipa::ToSchema;
 use crate::changes::Delta;
 use crate::document::Document;
 use crate::flow::FlowText;
-use crate::redact::{redact_comments, restore, splice};
-use crate::schema::{Node, SectionKind, entry_path, sections};
+use crate::redact::{redact_comments, restore_secrets, splice};
+use crate::schema::{SchemaNode, SectionKind, entry_path, sections};
 use crate::snapshot::Snapshot;
 use crate::values::{self, ConfigTable, read_key};
 
 /// The deepest nesting of a key and of a value. No key of the schema comes near it.
 const DEPTH_MAX: usize = 12;
 /// The longest list in a value. Comparing two lists takes quadratic time.
-const LIST_MAX: usize = 2_000;
+const LIST_ITEMS_MAX: usize = 2_000;
 const NOT_STORED: &str =
     "contains the placeholder `(hidden)`, which matches no stored value; type the whole value";
 
@@ -49,12 +49,12 @@ pub struct Edit {
     /// All steps of a flow. If `set` has `steps`, they replace these and take over their comments.
     pub toml: Option<String>,
     /// An agent's new password, which the server hashes into `password_hash`.
-    #[serde(skip_serializing_if = "always")]
+    #[serde(skip_serializing_if = "always_skip")]
     pub password: Option<String>,
 }
 
 /// `skip_serializing` would also remove a field from the OpenAPI document.
-const fn always<T>(_: &T) -> bool {
+const fn always_skip<T>(_: &T) -> bool {
     true
 }
 
@@ -110,10 +110,10 @@ impl Edit {
     }
 
     fn check(&self, exists: bool) -> Result<(), String> {
-        let Some(kind) = SectionKind::of(&self.section) else {
+        let Some(kind) = SectionKind::for_section(&self.section) else {
             return Err(format!(
                 "there is no such section{}",
-                hint(&self.section, sections().map(|(name, _)| name))
+                did_you_mean(&self.section, sections().map(|(name, _)| name))
             ));
         };
         let has_keys = !self.set.is_empty() || !self.unset.is_empty();
@@ -146,11 +146,10 @@ pub(crate) struct Draft<'a> {
     base: &'a Snapshot,
     pub values: Value,
     /// Flows that are replaced with their comments, by name.
-    flows: BTreeMap<String, String>,
+    replaced_flows: BTreeMap<String, String>,
 }
 
-/// The text after edits.
-pub(crate) struct Edited {
+pub(crate) struct EditedText {
     pub text: String,
     /// By flow: its first line in the text, and the number of blank lines that were cut above it.
     pub flow_lines: BTreeMap<String, (usize, usize)>,
@@ -159,7 +158,7 @@ pub(crate) struct Edited {
 impl<'a> Draft<'a> {
     /// Starts with the values of `base`.
     pub fn new(base: &'a Snapshot) -> Self {
-        Self { base, values: base.outline.values.clone(), flows: BTreeMap::new() }
+        Self { base, values: base.outline.values.clone(), replaced_flows: BTreeMap::new() }
     }
 
     /// Applies edits in order, and reports each one that is malformed.
@@ -169,7 +168,7 @@ impl<'a> Draft<'a> {
             let path = edit.path().into_iter().chain(error.key.clone()).filter(|part| !part.is_empty());
             Some(Finding { path: path.collect::<Vec<_>>().join("."), edit: Some(index), ..error })
         });
-        let errors: Vec<_> = errors.take(PROBLEMS_MAX).collect();
+        let errors: Vec<_> = errors.take(CONFIG_PROBLEMS_MAX).collect();
         if errors.is_empty() { Ok(()) } else { Err(errors) }
     }
 
@@ -204,7 +203,7 @@ impl<'a> Draft<'a> {
             let path = path(key)?;
             let mut value = value.clone();
             let stored = values::get(&self.base.outline.values, &path);
-            if !restore(&mut value, stored, Node::at(&path), &self.base.scrubber) {
+            if !restore_secrets(&mut value, stored, SchemaNode::at(&path), &self.base.scrubber) {
                 return Err(Finding::at(key, NOT_STORED));
             }
             self.put(&path, Some(value));
@@ -215,9 +214,9 @@ impl<'a> Draft<'a> {
     /// Sets or removes an entry or a key.
     pub fn put(&mut self, path: &[String], value: Option<Value>) {
         if let [section, name] = path
-            && SectionKind::of(section) == Some(SectionKind::Flows)
+            && SectionKind::for_section(section) == Some(SectionKind::Flows)
         {
-            self.flows.remove(name);
+            self.replaced_flows.remove(name);
         }
         match value {
             Some(value) => values::set(&mut self.values, path, value),
@@ -228,7 +227,7 @@ impl<'a> Draft<'a> {
     /// `text` must define these steps and nothing else.
     pub fn put_flow(&mut self, path: &[String], text: String, steps: Value) {
         self.put(path, Some(steps));
-        self.flows.insert(path[1].clone(), text);
+        self.replaced_flows.insert(path[1].clone(), text);
     }
 
     /// The text of a flow with its hidden parts restored, and its steps.
@@ -237,11 +236,16 @@ impl<'a> Draft<'a> {
         let sent = &flow.steps;
         let mut steps = sent.clone();
         let scrubber = &self.base.scrubber;
-        if !restore(&mut steps, values::get(&self.base.outline.values, path), Node::at(path), scrubber) {
+        if !restore_secrets(
+            &mut steps,
+            values::get(&self.base.outline.values, path),
+            SchemaNode::at(path),
+            scrubber,
+        ) {
             return Err(Finding::new(NOT_STORED));
         }
         document.assign(path, sent, &steps);
-        let (text, stored) = (document.write(), self.base.entry_text(path).unwrap_or_default());
+        let (text, stored) = (document.into_text(), self.base.entry_text(path).unwrap_or_default());
         let mut hidden = redact_comments(&stored, scrubber);
         hidden.retain(|(range, shown)| stored[range.clone()] != *shown);
         let comments = redact_comments(&text, scrubber).into_iter().filter_map(|(range, _)| {
@@ -252,25 +256,25 @@ impl<'a> Draft<'a> {
     }
 
     /// Writes the values that differ into the text of the base version.
-    pub fn write(self) -> Edited {
+    pub fn write(self) -> EditedText {
         let mut document = Document::parse(self.base.text());
         let mut old = self.base.outline.values.clone();
         let mut inserted = Vec::new();
-        for (name, text) in self.flows {
+        for (name, text) in self.replaced_flows {
             let path = entry_path("flow", &name);
             let (text, cut) = attach_comments(&text);
-            let is_unchanged = document.tables(&path).is_some_and(|stored| stored == text);
+            let is_unchanged = document.tables_text(&path).is_some_and(|stored| stored == text);
             if is_unchanged || document.replace_tables(&path, text.clone()) {
                 values::set(&mut old, &path, values::get(&self.values, &path).cloned().unwrap_or_default());
                 inserted.push((name, text, cut));
             }
         }
         document.assign(&[], &old, &self.values);
-        let text = document.write();
+        let text = document.into_text();
         let lines = inserted.into_iter().filter_map(|(name, flow, cut)| {
             Some((name, (1 + text[..text.find(&flow)?].matches('\n').count(), cut)))
         });
-        Edited { flow_lines: lines.collect(), text }
+        EditedText { flow_lines: lines.collect(), text }
     }
 }
 
@@ -293,8 +297,8 @@ pub(crate) fn check_value(value: &Value, depth: usize) -> Result<(), String> {
         _ if depth > DEPTH_MAX => Err(format!("must be nested at most {DEPTH_MAX} levels deep")),
         Value::Null => Err("must not be or contain null; use `unset` to remove a key".to_owned()),
         Value::Number(number) if number.is_u64() && !number.is_i64() => Err("is too large".to_owned()),
-        Value::Array(values) if values.len() > LIST_MAX => {
-            Err(format!("must have at most {LIST_MAX} entries"))
+        Value::Array(values) if values.len() > LIST_ITEMS_MAX => {
+            Err(format!("must have at most {LIST_ITEMS_MAX} entries"))
         }
         Value::Array(values) => values.iter().try_for_each(|value| check_value(value, depth + 1)),
         Value::Object(table) => table.values().try_for_each(|value| check_value(value, depth + 1)),

@@ -1,6 +1,6 @@
 //! Converts between the text of a flow and its steps as values, which forms edit. The steps need not be valid.
 
-use holdfast_config::center::quoted;
+use holdfast_config::center::toml_key;
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
@@ -12,7 +12,7 @@ use crate::schema::entry_path;
 use crate::values::{self, ConfigTable};
 
 /// The key with which a renamed step states its name in the text. It is not written.
-const RENAMED_FROM: &str = "renamed_from";
+const RENAMED_FROM_KEY: &str = "renamed_from";
 
 /// One flow in both forms.
 #[derive(Clone, PartialEq, Eq, Serialize, ToSchema)]
@@ -35,12 +35,12 @@ impl FlowText {
             |table: Option<&Value>| table.and_then(Value::as_object).is_some_and(|table| table.len() == 1);
         let document = Document::parse(&flow.text);
         let steps = values::get(&flow.values, &path)
-            .filter(|steps| steps.is_array() && document.tables(&path).is_some());
+            .filter(|steps| steps.is_array() && document.tables_text(&path).is_some());
         let is_flow = is_alone(Some(&flow.values))
             && is_alone(flow.values.get(&path[0]))
-            && document.tables(&path[..1]).is_none();
+            && document.tables_text(&path[..1]).is_none();
         let Some(steps) = steps.filter(|_| is_flow).cloned() else {
-            let header = format!("[[flow.{}]]", quoted(name));
+            let header = format!("[[flow.{}]]", toml_key(name));
             return Err(Finding::new(format!("must consist of steps that each start with {header}")));
         };
         check_value(&steps, 0).map_err(Finding::new)?;
@@ -67,7 +67,7 @@ impl FlowText {
         let pairs = pair_steps(old_steps, &mut new);
         let mut document = Document::parse(&old.toml);
         document.assign_steps(&entry_path("flow", name), (old_steps, new.as_slice()), pairs);
-        Self::parse(name, &document.write())
+        Self::parse(name, &document.into_text())
     }
 }
 
@@ -80,6 +80,6 @@ fn pair_steps(old: &[Value], new: &mut [Value]) -> Vec<Option<usize>> {
         Some(unused.remove(position))
     };
     let renamed: Vec<Option<usize>> =
-        new.iter_mut().map(|step| take(&step.as_object_mut()?.remove(RENAMED_FROM)?)).collect();
+        new.iter_mut().map(|step| take(&step.as_object_mut()?.remove(RENAMED_FROM_KEY)?)).collect();
     renamed.into_iter().zip(new.iter()).map(|(index, step)| index.or_else(|| take(&step["step"]))).collect()
 }

@@ -1,6 +1,6 @@
 //! The steps and branches of a flow, for its diagram.
 
-use holdfast_config::center::flow::steps::{CLOSED, Flow, Step, StepAction};
+use holdfast_config::center::flow::steps::{CLOSED_STEP, Flow, Step, StepAction};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -73,7 +73,7 @@ impl Graph {
             action: action(step),
             title: shown(&step.title),
             condition: shown(&step.condition),
-            after_chat: flow.is_after(index),
+            after_chat: flow.is_after_chat(index),
         });
         Self {
             steps: steps.collect(),
@@ -110,7 +110,7 @@ fn branches(flow: &Flow, index: usize) -> Vec<Branch> {
     if matches!(step.verb, StepAction::Close(_)) {
         branches.push(branch(
             BranchKind::Closed,
-            flow.find(CLOSED).map(|closed| &flow.steps[closed].name),
+            flow.find(CLOSED_STEP).map(|closed| &flow.steps[closed].name),
             None,
         ));
     } else {

@@ -9,23 +9,21 @@ use serde_json::Value;
 use toml_edit::{Item, TableLike};
 
 use crate::redact::{Scrubber, is_literal_secret, placeholder, redact_comments, splice};
-use crate::schema::Node;
-use crate::values::{of_table, write};
+use crate::schema::SchemaNode;
+use crate::values::{table_to_json, to_toml};
 
 /// A parsed text, with its secrets.
 pub struct Outline {
     /// With line feeds as line endings.
     pub text: String,
     pub values: Value,
-    strings: Vec<Located>,
+    strings: Vec<LocatedString>,
 }
 
-/// A string in the text.
-struct Located {
+struct LocatedString {
     range: Range<usize>,
     value: String,
-    /// The dotted path, if it is a secret.
-    secret_at: Option<String>,
+    secret_path: Option<String>,
 }
 
 impl Outline {
@@ -38,35 +36,36 @@ impl Outline {
             (1 + before.filter(|byte| *byte == b'\n').count(), format!("invalid TOML: {}", error.message()))
         })?;
         let mut locator = Locator::default();
-        locator.table(document.as_table(), Node::at(&[]));
-        let values = of_table(document.as_table());
+        locator.table(document.as_table(), SchemaNode::at(&[]));
+        let values = table_to_json(document.as_table());
         let strings = locator.found;
         Ok(Self { text, values, strings })
     }
 
     fn secrets(&self) -> impl Iterator<Item = (&str, &str)> {
-        self.strings.iter().filter_map(|string| Some((string.secret_at.as_deref()?, string.value.as_str())))
+        self.strings.iter().filter_map(|string| Some((string.secret_path.as_deref()?, string.value.as_str())))
     }
 
     /// The text without its secrets. Those that `previous` does not have are marked as new, so that a diff
     /// shows their lines.
     pub fn redacted(&self, scrubber: &Scrubber, previous: Option<&Self>) -> String {
         let previous: Option<BTreeSet<_>> = previous.map(|previous| previous.secrets().collect());
-        let strings = self.strings.iter().filter_map(|Located { range, value, secret_at }| {
-            let shown = match secret_at {
-                Some(path) => {
-                    let is_new = previous
-                        .as_ref()
-                        .is_some_and(|known| !known.contains(&(path.as_str(), value.as_str())));
-                    placeholder(value, if is_new { ", new" } else { "" })
-                }
-                None => match scrubber.scrub(value) {
-                    Cow::Borrowed(_) => return None,
-                    Cow::Owned(scrubbed) => scrubbed,
-                },
-            };
-            Some((range.clone(), write(&shown.into(), Node::Undeclared)))
-        });
+        let strings =
+            self.strings.iter().filter_map(|LocatedString { range, value, secret_path: secret_at }| {
+                let shown = match secret_at {
+                    Some(path) => {
+                        let is_new = previous
+                            .as_ref()
+                            .is_some_and(|known| !known.contains(&(path.as_str(), value.as_str())));
+                        placeholder(value, if is_new { ", new" } else { "" })
+                    }
+                    None => match scrubber.scrub(value) {
+                        Cow::Borrowed(_) => return None,
+                        Cow::Owned(scrubbed) => scrubbed,
+                    },
+                };
+                Some((range.clone(), to_toml(&shown.into(), SchemaNode::Undeclared)))
+            });
         let replacements = strings.chain(redact_comments(&self.text, scrubber));
         splice(&self.text, replacements.map(|(range, text)| (range, text.into())).collect())
     }
@@ -80,11 +79,11 @@ pub fn scrubber(outlines: &[&Outline]) -> Scrubber {
 #[derive(Default)]
 struct Locator<'a> {
     path: Vec<&'a str>,
-    found: Vec<Located>,
+    found: Vec<LocatedString>,
 }
 
 impl<'a> Locator<'a> {
-    fn table(&mut self, table: &'a dyn TableLike, node: Node) {
+    fn table(&mut self, table: &'a dyn TableLike, node: SchemaNode) {
         for (key, item) in table.iter() {
             self.path.push(key);
             let node = node.child(key);
@@ -98,16 +97,16 @@ impl<'a> Locator<'a> {
         }
     }
 
-    fn value(&mut self, value: &'a toml_edit::Value, node: Node) {
+    fn value(&mut self, value: &'a toml_edit::Value, node: SchemaNode) {
         match value {
             toml_edit::Value::Array(values) => values.iter().for_each(|value| self.value(value, node)),
             toml_edit::Value::InlineTable(table) => self.table(table, node),
             toml_edit::Value::String(text) => {
                 let secret_at = is_literal_secret(text.value(), node).then(|| self.path.join("."));
-                self.found.extend(value.span().map(|range| Located {
+                self.found.extend(value.span().map(|range| LocatedString {
                     range,
                     value: text.value().clone(),
-                    secret_at,
+                    secret_path: secret_at,
                 }));
             }
             _ => {}

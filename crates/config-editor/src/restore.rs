@@ -4,33 +4,33 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use holdfast_base::limits::PROBLEMS_MAX;
+use holdfast_base::limits::CONFIG_PROBLEMS_MAX;
 use holdfast_base::types::synthetic;
 use holdfast_config::center::{self, Origin};
 use serde_json::Value;
 
 use crate::changes::{Changes, Delta, deltas};
 use crate::edit::{Draft, Finding};
-use crate::redact::address;
-use crate::schema::{Node, entry_path};
+use crate::redact::origin_and_path;
+use crate::schema::{SchemaNode, entry_path};
 use crate::snapshot::{Snapshot, read};
 use crate::values::{self, child_path};
 
 const PASSWORD: &str = "password_hash";
 /// Describes the password, and so stays with it.
-const TEMPORARY: &str = "temporary_password";
+const TEMPORARY_PASSWORD_KEY: &str = "temporary_password";
 
 /// The text of `old`, with the secrets of `current` under every key that both have.
 pub(crate) fn roll_back<'a>(old: &'a Snapshot, current: &Snapshot) -> Draft<'a> {
     let mut draft = Draft::new(old);
-    keep_secrets(&mut draft.values, &current.outline.values, Node::at(&[]));
+    keep_secrets(&mut draft.values, &current.outline.values, SchemaNode::at(&[]));
     draft
 }
 
-fn keep_secrets(old: &mut Value, current: &Value, node: Node) {
-    if matches!(node, Node::Secret) {
+fn keep_secrets(old: &mut Value, current: &Value, node: SchemaNode) {
+    if matches!(node, SchemaNode::Secret) {
         // A URL with another host or path is a different setting, and not a rotated credential.
-        let [before, now] = [&*old, current].map(|url| url.as_str().and_then(address));
+        let [before, now] = [&*old, current].map(|url| url.as_str().and_then(origin_and_path));
         if before.zip(now).is_none_or(|(before, now)| before == now) {
             old.clone_from(current);
         }
@@ -38,15 +38,17 @@ fn keep_secrets(old: &mut Value, current: &Value, node: Node) {
     }
     let (Some(old), Some(current)) = (old.as_object_mut(), current.as_object()) else { return };
     // The secrets of one kind of bot or channel do not fit another.
-    if node.tag().is_some_and(|tag| old.get(tag) != current.get(tag)) {
+    if node.variant_key().is_some_and(|tag| old.get(tag) != current.get(tag)) {
         return;
     }
-    if matches!(node.child(PASSWORD), Node::Secret)
+    if matches!(node.child(PASSWORD), SchemaNode::Secret)
         && old.contains_key(PASSWORD)
         && current.contains_key(PASSWORD)
     {
-        old.remove(TEMPORARY);
-        old.extend(current.get(TEMPORARY).map(|flag| (TEMPORARY.to_owned(), flag.clone())));
+        old.remove(TEMPORARY_PASSWORD_KEY);
+        old.extend(
+            current.get(TEMPORARY_PASSWORD_KEY).map(|flag| (TEMPORARY_PASSWORD_KEY.to_owned(), flag.clone())),
+        );
     }
     for (key, value) in old {
         if let Some(current) = current.get(key).filter(|current| **current != *value) {
@@ -67,21 +69,21 @@ pub(crate) fn undo<'a>(
         let has_entry =
             values::get(&current.outline.values, &entry_path(delta.section, delta.name)).is_some();
         if now == delta.from && (has_entry || delta.key.is_empty()) {
-            restore(&mut draft, &delta, before);
+            apply_delta(&mut draft, &delta, before);
         } else if now != delta.to {
             let conflict =
                 Finding::new("conflicts with a later change; undo that one first, or edit the value");
             conflicts.push(Finding { path: delta.path().join("."), ..conflict });
         }
     }
-    conflicts.truncate(PROBLEMS_MAX);
+    conflicts.truncate(CONFIG_PROBLEMS_MAX);
     if conflicts.is_empty() { Ok(draft) } else { Err(conflicts) }
 }
 
 /// Puts back the secrets of `current` that an undo has replaced, and returns a warning for each.
 pub(crate) fn withhold_secrets(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<Finding> {
     let undone = draft.values.clone();
-    keep_secrets(&mut draft.values, &current.outline.values, Node::at(&[]));
+    keep_secrets(&mut draft.values, &current.outline.values, SchemaNode::at(&[]));
     let warning =
         Finding::new("is not restored, because it is a replaced secret; enter it again if it is right");
     let kept = deltas(&undone, &draft.values).into_iter();
@@ -89,7 +91,7 @@ pub(crate) fn withhold_secrets(draft: &mut Draft<'_>, current: &Snapshot) -> Vec
 }
 
 /// Sets the value that a delta leads to. A flow gets the comments that it has in `source`.
-fn restore(draft: &mut Draft<'_>, delta: &Delta<'_>, source: &Snapshot) {
+fn apply_delta(draft: &mut Draft<'_>, delta: &Delta<'_>, source: &Snapshot) {
     let path = delta.path();
     let flow = delta.to.filter(|steps| delta.key.is_empty() && steps.is_array());
     match flow.and_then(|steps| Some((source.entry_text(&path)?, steps))) {
@@ -105,14 +107,15 @@ pub(crate) fn withhold_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<
     let value = |path: &[String]| values::get(&current.outline.values, path);
     let mut warnings = Vec::new();
     for grant in parsed.center.grants_beyond(current.center()) {
-        let is_whole = grant.key.is_empty() || value(&grant.table).is_none() && !grant.is_separable();
-        let path = if is_whole { grant.table.clone() } else { child_path(&grant.table, &grant.key) };
+        let is_whole = grant.key.is_empty() || value(&grant.table_path).is_none() && !grant.is_separable();
+        let path =
+            if is_whole { grant.table_path.clone() } else { child_path(&grant.table_path, &grant.key) };
         if values::get(&draft.values, &path) == value(&path) {
             continue;
         }
         draft.put(&path, value(&path).cloned());
         if !is_whole && grant.key == PASSWORD {
-            let flag = child_path(&grant.table, TEMPORARY);
+            let flag = child_path(&grant.table_path, TEMPORARY_PASSWORD_KEY);
             draft.put(&flag, value(&flag).cloned());
         }
         let warning = Finding::new("is not restored, because that would give back access that was revoked");
@@ -124,33 +127,30 @@ pub(crate) fn withhold_access(draft: &mut Draft<'_>, current: &Snapshot) -> Vec<
 /// Consecutive console versions, and the applied file that followed them.
 #[derive(Clone)]
 pub struct Overwrite {
-    /// The version before the first console version.
-    pub start: Arc<Snapshot>,
-    /// The last console version.
-    pub console: Arc<Snapshot>,
-    /// The version from the file.
-    pub file: Arc<Snapshot>,
+    pub before_console: Arc<Snapshot>,
+    pub last_console: Arc<Snapshot>,
+    pub applied_file: Arc<Snapshot>,
 }
 
 impl Overwrite {
     /// The console's changes that the file lacks.
     #[must_use]
-    pub fn lost(&self) -> Changes {
-        Changes::of(self.lost_deltas(), &[&self.start.outline, &self.console.outline])
+    pub fn lost_changes(&self) -> Changes {
+        Changes::of(self.lost_deltas(), &[&self.before_console.outline, &self.last_console.outline])
     }
 
     fn lost_deltas(&self) -> Vec<Delta<'_>> {
         // The file may spell a value differently, or omit a default, so the parsed versions must differ too.
-        let differences = center::diff(self.console.center(), self.file.center());
+        let differences = center::diff(self.last_console.center(), self.applied_file.center());
         let mut changed = BTreeSet::new();
         for path in differences.iter().map(|change| change.path.replace('"', "")) {
             changed.extend(path.match_indices('.').map(|(at, _)| path[..at].to_owned()));
             changed.insert(path);
         }
-        let mut lost = deltas(&self.start.outline.values, &self.console.outline.values);
+        let mut lost = deltas(&self.before_console.outline.values, &self.last_console.outline.values);
         lost.retain(|delta| {
-            values::get(&self.file.outline.values, &delta.path()) != delta.to
-                && !synthetic::is_entry(delta.section, delta.name)
+            values::get(&self.applied_file.outline.values, &delta.path()) != delta.to
+                && !synthetic::is_drill_entry(delta.section, delta.name)
                 && changed.contains(&entry_path(delta.section, delta.name).join("."))
         });
         lost
@@ -169,7 +169,7 @@ impl Overwrite {
                 skipped.push(Finding { path: path.join("."), ..warning });
                 continue;
             }
-            restore(&mut draft, &delta, &self.console);
+            apply_delta(&mut draft, &delta, &self.last_console);
         }
         (draft, skipped)
     }

@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use holdfast_base::limits::{CENTER_BYTES, PROBLEMS_MAX};
+use holdfast_base::limits::{CENTER_CONFIG_BYTES, CONFIG_PROBLEMS_MAX};
 use holdfast_config::center::flow::steps::StepAction;
 use holdfast_config::center::version::text_hash;
 use holdfast_config::center::{
-    self, Center, Difference, Origin, Overflow, Problem, RETENTION_DELAY, Service, StaffRole, write_duration,
+    self, Center, Difference, Origin, Overflow, Problem, RETENTION_DELAY_DEFAULT_MS, Service, StaffRole,
+    format_duration_ms,
 };
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -15,7 +16,7 @@ use utoipa::ToSchema;
 use crate::access::Caller;
 use crate::changes::{Change, Changes, Delta, deltas};
 use crate::diff::Diff;
-use crate::edit::{Draft, Edit, Edited, Finding};
+use crate::edit::{Draft, Edit, EditedText, Finding};
 use crate::graph::Graph;
 use crate::outline::{Outline, scrubber};
 use crate::restore::{Overwrite, roll_back, undo, withhold_access, withhold_secrets};
@@ -38,7 +39,7 @@ pub enum Proposal {
 pub struct Review {
     pub report: Report,
     /// The new version; `None` if the report has errors.
-    pub result: Option<Snapshot>,
+    pub new_version: Option<Snapshot>,
 }
 
 /// What an admin sees before applying a change.
@@ -82,7 +83,7 @@ impl Proposal {
         match self {
             Self::Edits(edits) => text_hash(&serde_json::json!(edits).to_string()),
             Self::Undo([before, after]) => text_hash(before.text()) + &text_hash(after.text()),
-            Self::Rollback(version) | Self::Reapply(Overwrite { file: version, .. }) => {
+            Self::Rollback(version) | Self::Reapply(Overwrite { applied_file: version, .. }) => {
                 text_hash(version.text())
             }
         }
@@ -91,8 +92,10 @@ impl Proposal {
     /// Applies it to `base`. The text of the result is in the form in which it is stored.
     #[must_use]
     pub fn review(&self, base: &Snapshot, caller: &Caller) -> Review {
-        self.try_review(base, caller)
-            .unwrap_or_else(|errors| Review { report: Report { errors, ..Report::default() }, result: None })
+        self.try_review(base, caller).unwrap_or_else(|errors| Review {
+            report: Report { errors, ..Report::default() },
+            new_version: None,
+        })
     }
 
     /// The new values, and a warning for each that is left out.
@@ -111,16 +114,16 @@ impl Proposal {
         if matches!(self, Self::Undo(_)) {
             warnings.extend(withhold_secrets(&mut draft, base));
         }
-        warnings.truncate(PROBLEMS_MAX);
+        warnings.truncate(CONFIG_PROBLEMS_MAX);
         Ok((draft, warnings))
     }
 
     fn try_review(&self, base: &Snapshot, caller: &Caller) -> Result<Review, Vec<Finding>> {
         let (draft, mut warnings) = self.draft(base)?;
         let edited = draft.write();
-        if edited.text.len() > CENTER_BYTES {
+        if edited.text.len() > CENTER_CONFIG_BYTES {
             return Err(vec![Finding::new(format!(
-                "the configuration must be at most {CENTER_BYTES} bytes"
+                "the configuration must be at most {CENTER_CONFIG_BYTES} bytes"
             ))]);
         }
         let parsed = read(&edited.text, Origin::New);
@@ -139,7 +142,7 @@ impl Proposal {
                 let errors = locate(errors.iter().collect(), &outline);
                 return Ok(Review {
                     report: Report { errors, warnings, changes, diff, ..Report::default() },
-                    result: None,
+                    new_version: None,
                 });
             }
         };
@@ -152,13 +155,13 @@ impl Proposal {
         let new = result.center();
         warnings.extend(old.channels.keys().filter(|name| !new.channels.contains_key(*name)).filter_map(
             |name| {
-                let change = center::Change { path: format!("channel.{name}"), how: Difference::Removed };
+                let change = center::Change { path: format!("channel.{name}"), kind: Difference::Removed };
                 Some(Finding { path: change.path.clone(), ..Finding::new(change.warning()?) })
             },
         ));
-        warnings.extend(self.findings(new_staffing_warnings(old, new).into_iter()));
+        warnings.extend(self.assign_findings(new_staffing_warnings(old, new).into_iter()));
         warnings.splice(0..0, retention_delay_warning(old, new));
-        warnings.truncate(PROBLEMS_MAX);
+        warnings.truncate(CONFIG_PROBLEMS_MAX);
         let flows = self.edits().iter().filter(|edit| edit.toml.is_some());
         let report = Report {
             errors: Vec::new(),
@@ -169,15 +172,15 @@ impl Proposal {
             removes_own_access: caller.loses_access(old, new),
             regained_access: Vec::new(),
         };
-        Ok(Review { report, result: Some(result) })
+        Ok(Review { report, new_version: Some(result) })
     }
 
-    fn locate(&self, problems: Vec<&Problem>, edited: &Edited, texts: &[&Outline]) -> Vec<Finding> {
+    fn locate(&self, problems: Vec<&Problem>, edited: &EditedText, texts: &[&Outline]) -> Vec<Finding> {
         let scrubber = scrubber(texts);
         let findings = problems
             .iter()
             .map(|problem| (problem.key.clone(), scrubber.scrub(&problem.message).into_owned()));
-        let mut findings = self.findings(findings);
+        let mut findings = self.assign_findings(findings);
         for (finding, problem) in findings.iter_mut().zip(problems) {
             let flow = finding.edit.map(|index| &self.edits()[index]).filter(|edit| edit.toml.is_some());
             let start = flow.and_then(|edit| edited.flow_lines.get(&edit.name));
@@ -188,7 +191,7 @@ impl Proposal {
     }
 
     /// Assigns messages, each with its full key, to the last edit of their entry.
-    pub fn findings(&self, messages: impl Iterator<Item = (String, String)>) -> Vec<Finding> {
+    pub fn assign_findings(&self, messages: impl Iterator<Item = (String, String)>) -> Vec<Finding> {
         let edits: BTreeMap<String, usize> =
             self.edits().iter().map(|edit| edit.path().join(".")).zip(0..).collect();
         let assign = |(path, message): (String, String)| {
@@ -234,15 +237,16 @@ fn changed_comments<'a>(edit: &'a Edit, base: &'a Snapshot, current: &'a Snapsho
 /// A warning if `new` shortens the time in which a retention period can be corrected.
 #[must_use]
 pub fn retention_delay_warning(old: &Center, new: &Center) -> Option<Finding> {
-    let [from, to] = [old, new]
-        .map(|center| center.privacy.as_ref().map_or(RETENTION_DELAY, |privacy| privacy.retention_delay));
+    let [from, to] = [old, new].map(|center| {
+        center.privacy.as_ref().map_or(RETENTION_DELAY_DEFAULT_MS, |privacy| privacy.retention_delay)
+    });
     (to < from).then(|| Finding {
         path: "privacy.retention_delay".to_owned(),
         ..Finding::new(format!(
             "the shorter delay applies at once: new, shorter and pending retention periods start to delete \
              data after {} instead of {}",
-            write_duration(to),
-            write_duration(from)
+            format_duration_ms(to),
+            format_duration_ms(from)
         ))
     })
 }
@@ -297,7 +301,7 @@ fn warnings(center: &Center) -> BTreeSet<(String, String)> {
 
 /// The pairs of a queue and a unit that have an agent, or a sign-in group that provides agents.
 fn served_queues(center: &Center) -> BTreeSet<(&str, &str)> {
-    let agents = center.agents.values().map(|agent| (agent.serves(), &agent.units));
+    let agents = center.agents.values().map(|agent| (agent.served_queues(), &agent.units));
     let groups = center.sign_in.values().flat_map(|provider| provider.group.values());
     let groups = groups.filter(|group| group.roles.contains(&StaffRole::Agent));
     let mut served = BTreeSet::new();
@@ -311,7 +315,7 @@ fn served_queues(center: &Center) -> BTreeSet<(&str, &str)> {
 
 /// Where a service's customers wait, each with the overflow that its step sets.
 fn queues_of<'a>(center: &'a Center, service: &'a Service) -> Vec<(&'a str, Option<&'a [Overflow]>)> {
-    let Some((_, flow)) = center.flow_of(service).filter(|(_, flow)| !flow.is_after(0)) else {
+    let Some((_, flow)) = center.flow_of(service).filter(|(_, flow)| !flow.is_after_chat(0)) else {
         return vec![(service.queue.as_str(), None)];
     };
     let queues = flow.steps.iter().filter_map(|step| match &step.verb {

@@ -10,7 +10,6 @@ use utoipa::ToSchema;
 
 static ROOT: LazyLock<Shape> = LazyLock::new(|| Shape::Table(center::keys()));
 
-/// The names of all keys that hold a secret in some table.
 static SECRET_NAMES: LazyLock<BTreeSet<&'static str>> = LazyLock::new(|| {
     let mut names = BTreeSet::new();
     let mut tables = Vec::from_iter(ROOT.table());
@@ -41,8 +40,10 @@ pub enum SectionKind {
 /// All sections, in the order of the reference.
 pub fn sections() -> impl Iterator<Item = (&'static str, SectionKind)> {
     ROOT.table().into_iter().flat_map(|root| &root.keys).map(|key| match &key.shape {
-        Shape::Named(entry, _) if matches!(**entry, Shape::Items(..)) => (key.name, SectionKind::Flows),
-        Shape::Named(..) => (key.name, SectionKind::Named),
+        Shape::NamedTables(entry, _) if matches!(**entry, Shape::TableList(..)) => {
+            (key.name, SectionKind::Flows)
+        }
+        Shape::NamedTables(..) => (key.name, SectionKind::Named),
         _ => (key.name, SectionKind::Single),
     })
 }
@@ -50,14 +51,14 @@ pub fn sections() -> impl Iterator<Item = (&'static str, SectionKind)> {
 impl SectionKind {
     /// `None` if there is no such section.
     #[must_use]
-    pub fn of(section: &str) -> Option<Self> {
+    pub fn for_section(section: &str) -> Option<Self> {
         sections().find(|(name, _)| *name == section).map(|(_, kind)| kind)
     }
 }
 
 /// The path of an entry. A single table has an empty name.
 pub fn entry_path(section: &str, name: &str) -> Vec<String> {
-    let is_single = SectionKind::of(section) == Some(SectionKind::Single);
+    let is_single = SectionKind::for_section(section) == Some(SectionKind::Single);
     [section, name].into_iter().take(if is_single { 1 } else { 2 }).map(str::to_owned).collect()
 }
 
@@ -67,7 +68,7 @@ pub fn is_entry(path: &[String]) -> bool {
 }
 
 /// Whether a name in a comment or in a webhook call suggests that its value is a credential.
-pub fn names_credential(name: &str) -> bool {
+pub fn is_credential_name(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     CREDENTIAL_WORDS.iter().any(|word| name.contains(word))
 }
@@ -86,24 +87,23 @@ fn is_secret(key: &KeyInfo) -> bool {
     while let Shape::List(inner) | Shape::Map(inner) | Shape::OrWord(inner, _) = shape {
         shape = inner;
     }
-    key.hidden || matches!(shape, Shape::Secret(_))
+    key.is_hidden || matches!(shape, Shape::Secret(_))
 }
 
 /// A position in a configuration. The elements of a list have the position of the list.
 #[derive(Clone, Copy)]
-pub enum Node {
+pub enum SchemaNode {
     Declared(&'static Shape),
     /// A secret or a hash. A key counts as one if it is secret in any variant of its table, so that changing
     /// the variant reveals nothing.
     Secret,
-    /// The values that a flow step sends to a webhook.
-    Sent,
+    WebhookValues,
     /// One of them whose name suggests a credential.
-    SentCredential,
+    WebhookCredential,
     Undeclared,
 }
 
-impl Node {
+impl SchemaNode {
     /// The position of a full path.
     pub fn at(path: &[String]) -> Self {
         path.iter().fold(Self::Declared(&ROOT), |node, key| node.child(key))
@@ -112,34 +112,36 @@ impl Node {
     /// The position of a key below this one.
     pub fn child(self, name: &str) -> Self {
         match self {
-            Self::Declared(Shape::Table(table) | Shape::Items(table, _)) => {
+            Self::Declared(Shape::Table(table) | Shape::TableList(table, _)) => {
                 let keys = || all_keys(table).filter(|key| key.name == name);
                 match keys().next() {
                     Some(_) if keys().any(is_secret) => Self::Secret,
-                    Some(_) if name == "send" => Self::Sent,
+                    Some(_) if name == "send" => Self::WebhookValues,
                     Some(key) => Self::Declared(&key.shape),
                     None => Self::Undeclared,
                 }
             }
-            Self::Declared(Shape::Named(entry, _) | Shape::Map(entry)) => Self::Declared(entry),
+            Self::Declared(Shape::NamedTables(entry, _) | Shape::Map(entry)) => Self::Declared(entry),
             Self::Secret => Self::Secret,
-            Self::Sent if names_credential(name) => Self::SentCredential,
-            Self::Declared(_) | Self::Sent | Self::SentCredential | Self::Undeclared => Self::Undeclared,
+            Self::WebhookValues if is_credential_name(name) => Self::WebhookCredential,
+            Self::Declared(_) | Self::WebhookValues | Self::WebhookCredential | Self::Undeclared => {
+                Self::Undeclared
+            }
         }
     }
 
     /// Whether its keys get a line each, and not one inline table.
     pub const fn is_section(self) -> bool {
-        matches!(self, Self::Declared(Shape::Table(_) | Shape::Named(..)))
+        matches!(self, Self::Declared(Shape::Table(_) | Shape::NamedTables(..)))
     }
 
     /// The key that selects the variant of this table.
-    pub fn tag(self) -> Option<&'static str> {
-        self.table()?.tag
+    pub fn variant_key(self) -> Option<&'static str> {
+        self.table()?.variant_key
     }
 
     /// The keys of a table at this position, in the order of their declaration.
-    pub fn ordered(self, table: &Map<String, Value>) -> Vec<(&String, &Value)> {
+    pub fn ordered_keys(self, table: &Map<String, Value>) -> Vec<(&String, &Value)> {
         let mut keys: Vec<_> = table.iter().collect();
         if let Some(info) = self.table() {
             keys.sort_by_cached_key(|(name, _)| all_keys(info).position(|key| key.name == name.as_str()));
@@ -149,7 +151,7 @@ impl Node {
 
     const fn table(self) -> Option<&'static TableInfo> {
         match self {
-            Self::Declared(Shape::Table(table) | Shape::Items(table, _)) => Some(table),
+            Self::Declared(Shape::Table(table) | Shape::TableList(table, _)) => Some(table),
             _ => None,
         }
     }

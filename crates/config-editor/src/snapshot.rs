@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use holdfast_base::types::synthetic;
-use holdfast_config::center::level::{self, Requirement};
-use holdfast_config::center::{self, Center, Origin, Parsed, Problem, Source};
+use holdfast_config::center::level::{self, LevelRequirement};
+use holdfast_config::center::{self, Center, Origin, ParsedConfig, Problem, Source};
 use holdfast_text::matching::search_key;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -15,8 +15,8 @@ use crate::document::Document;
 use crate::edit::Finding;
 use crate::graph::Graph;
 use crate::outline::{Outline, scrubber};
-use crate::redact::{PLACEHOLDER, Scrubber, visible};
-use crate::schema::{Node, SectionKind, entry_path, sections};
+use crate::redact::{PLACEHOLDER_PREFIX, Scrubber, redacted_value};
+use crate::schema::{SchemaNode, SectionKind, entry_path, sections};
 use crate::values::{self, ConfigTable};
 
 /// A valid configuration. What only some requests need is computed on first use.
@@ -25,10 +25,10 @@ pub struct Snapshot {
     pub(crate) scrubber: Scrubber,
     pub(crate) warnings: Vec<Problem>,
     center: Center,
-    required: Option<Requirement>,
+    required: Option<LevelRequirement>,
     document: OnceLock<Document>,
     /// By section: the name of each entry, and the words by which it is found.
-    words: OnceLock<BTreeMap<&'static str, Vec<(String, String)>>>,
+    search_words: OnceLock<BTreeMap<&'static str, Vec<(String, String)>>>,
 }
 
 /// A section and its size.
@@ -82,7 +82,7 @@ pub struct EntryDetail {
     pub graph: Option<Graph>,
 }
 
-pub(crate) fn read(text: &str, origin: Origin) -> Result<Parsed, Vec<Problem>> {
+pub(crate) fn read(text: &str, origin: Origin) -> Result<ParsedConfig, Vec<Problem>> {
     center::read(&[Source { name: "configuration", text }], origin)
 }
 
@@ -97,8 +97,8 @@ impl Snapshot {
         Ok(Self::new(outline, parsed.map_err(|errors| errors.first().map_or(1, |error| error.line))?))
     }
 
-    pub(crate) fn new(outline: Outline, parsed: Parsed) -> Self {
-        let (required, Parsed { center, warnings, .. }) = (level::required(&parsed), parsed);
+    pub(crate) fn new(outline: Outline, parsed: ParsedConfig) -> Self {
+        let (required, ParsedConfig { center, warnings, .. }) = (level::required(&parsed), parsed);
         let scrubber = scrubber(&[&outline]);
         Self {
             outline,
@@ -107,7 +107,7 @@ impl Snapshot {
             center,
             required,
             document: OnceLock::new(),
-            words: OnceLock::new(),
+            search_words: OnceLock::new(),
         }
     }
 
@@ -132,7 +132,7 @@ impl Snapshot {
     /// A warning if storing it would raise the storage level above `current`, which cannot be undone.
     #[must_use]
     pub fn level_warning(&self, current: u32) -> Option<Finding> {
-        let Requirement { level, cause } =
+        let LevelRequirement { level, cause } =
             self.required.as_ref().filter(|required| required.level > current)?;
         Some(Finding::new(format!(
             "{cause} raises the storage level from {current} to {level}; earlier releases of Holdfast can then no \
@@ -144,7 +144,7 @@ impl Snapshot {
     #[must_use]
     pub fn sections(&self) -> Vec<SectionSummary> {
         let summary = |(name, kind)| {
-            let all = entries(&self.outline.values, name);
+            let all = sorted_entries(&self.outline.values, name);
             let count = all.iter().filter(|(entry, _)| !self.is_synthetic(name, entry)).count();
             SectionSummary { name, kind, count }
         };
@@ -155,7 +155,7 @@ impl Snapshot {
     /// such section. An entry for test conversations is found only by its name.
     #[must_use]
     pub fn search(&self, section: &str, query: &str, after: Option<&str>, limit: usize) -> Option<EntryPage> {
-        let all = self.words.get_or_init(|| self.index()).get(section)?;
+        let all = self.search_words.get_or_init(|| self.index()).get(section)?;
         let (typed, query) = (query, search_key(query));
         let found: Vec<&String> = all
             .iter()
@@ -167,30 +167,42 @@ impl Snapshot {
         let entries: Vec<_> =
             rest.iter().take(limit).filter_map(|name| self.visible(section, name)).collect();
         let cursor = entries.last().filter(|_| rest.len() > limit).map(|entry| entry.name.clone());
-        Some(EntryPage { total: found.len(), entries, cursor, built_in: center::built_in(section).collect() })
+        Some(EntryPage {
+            total: found.len(),
+            entries,
+            cursor,
+            built_in: center::built_in_names(section).collect(),
+        })
     }
 
     /// A shop's own queue or service may be named `drill`.
     fn is_synthetic(&self, section: &str, name: &str) -> bool {
-        synthetic::is_entry(section, name)
+        synthetic::is_drill_entry(section, name)
             && self.outline.values[section][name]["unit"].as_str().is_none_or(|unit| unit == name)
     }
 
     fn index(&self) -> BTreeMap<&'static str, Vec<(String, String)>> {
         let of_entry = |section: &str, (name, value): (&str, &Value)| {
             let mut text = name.to_owned();
-            collect_words(&visible(value, Node::at(&entry_path(section, name)), &self.scrubber), &mut text);
+            collect_words(
+                &redacted_value(value, SchemaNode::at(&entry_path(section, name)), &self.scrubber),
+                &mut text,
+            );
             (name.to_owned(), search_key(&text))
         };
         let of_section = |section| {
-            entries(&self.outline.values, section).into_iter().map(|entry| of_entry(section, entry)).collect()
+            sorted_entries(&self.outline.values, section)
+                .into_iter()
+                .map(|entry| of_entry(section, entry))
+                .collect()
         };
         sections().map(|(section, _)| (section, of_section(section))).collect()
     }
 
     fn visible(&self, section: &str, name: &str) -> Option<Entry> {
         let path = entry_path(section, name);
-        let values = visible(values::get(&self.outline.values, &path)?, Node::at(&path), &self.scrubber);
+        let values =
+            redacted_value(values::get(&self.outline.values, &path)?, SchemaNode::at(&path), &self.scrubber);
         Some(Entry {
             name: name.to_owned(),
             values: if values.is_array() { json!({ "steps": values }) } else { values },
@@ -200,7 +212,7 @@ impl Snapshot {
     /// A named entry.
     #[must_use]
     pub fn entry(&self, section: &str, name: &str) -> Option<EntryDetail> {
-        let kind = SectionKind::of(section).filter(|kind| *kind != SectionKind::Single)?;
+        let kind = SectionKind::for_section(section).filter(|kind| *kind != SectionKind::Single)?;
         let toml = Outline::parse(&self.entry_text(&entry_path(section, name))?)
             .ok()?
             .redacted(&self.scrubber, None);
@@ -215,18 +227,17 @@ impl Snapshot {
     /// The tables of an entry, with their secrets. They are generated if the entry has no header of its own.
     pub(crate) fn entry_text(&self, path: &[String]) -> Option<String> {
         let value = values::get(&self.outline.values, path)?;
-        self.document.get_or_init(|| Document::parse(self.text())).tables(path).or_else(|| {
+        self.document.get_or_init(|| Document::parse(self.text())).tables_text(path).or_else(|| {
             let mut document = Document::parse("");
             document.insert(path, value);
-            Some(document.write())
+            Some(document.into_text())
         })
     }
 }
 
-/// The entries of a section, sorted by name.
-pub(crate) fn entries<'a>(root: &'a Value, section: &str) -> Vec<(&'a str, &'a Value)> {
+pub(crate) fn sorted_entries<'a>(root: &'a Value, section: &str) -> Vec<(&'a str, &'a Value)> {
     let Some(value) = root.get(section) else { return Vec::new() };
-    if SectionKind::of(section) == Some(SectionKind::Single) {
+    if SectionKind::for_section(section) == Some(SectionKind::Single) {
         return vec![("", value)];
     }
     let mut entries: Vec<_> =
@@ -238,7 +249,7 @@ pub(crate) fn entries<'a>(root: &'a Value, section: &str) -> Vec<(&'a str, &'a V
 /// Appends the strings in a value, and the names of its skills.
 fn collect_words(value: &Value, text: &mut String) {
     match value {
-        Value::String(words) => text.extend([" ", words.strip_prefix(PLACEHOLDER).unwrap_or(words)]),
+        Value::String(words) => text.extend([" ", words.strip_prefix(PLACEHOLDER_PREFIX).unwrap_or(words)]),
         Value::Array(values) => values.iter().for_each(|value| collect_words(value, text)),
         Value::Object(table) => {
             let skills = table.get("skills").and_then(Value::as_object).into_iter().flatten();

@@ -1,12 +1,12 @@
 //! TOML values as JSON, and back.
 
-use holdfast_config::center::quoted;
+use holdfast_config::center::toml_key;
 use serde_json::{Map, Value};
 use toml_edit::{Item, Key, TableLike};
 use utoipa::openapi::{ArrayBuilder, ObjectBuilder, OneOfBuilder, Ref, RefOr, Schema, Type};
 use utoipa::{PartialSchema, ToSchema};
 
-use crate::schema::Node;
+use crate::schema::SchemaNode;
 
 /// Describes a table of the configuration in OpenAPI documents. Client generators need this named object to
 /// resolve the recursion.
@@ -56,21 +56,21 @@ impl PartialSchema for ConfigValue {
 }
 
 /// A table as a JSON object.
-pub fn of_table(table: &dyn TableLike) -> Value {
+pub fn table_to_json(table: &dyn TableLike) -> Value {
     Value::Object(table.iter().map(|(key, item)| (key.to_owned(), of_item(item))).collect())
 }
 
 fn of_item(item: &Item) -> Value {
     match item {
         Item::None => Value::Null,
-        Item::Value(value) => of_value(value),
-        Item::Table(table) => of_table(table),
-        Item::ArrayOfTables(tables) => tables.iter().map(|table| of_table(table)).collect(),
+        Item::Value(value) => value_to_json(value),
+        Item::Table(table) => table_to_json(table),
+        Item::ArrayOfTables(tables) => tables.iter().map(|table| table_to_json(table)).collect(),
     }
 }
 
 /// A date, or a number that JSON lacks, becomes a string.
-pub fn of_value(value: &toml_edit::Value) -> Value {
+pub fn value_to_json(value: &toml_edit::Value) -> Value {
     use toml_edit::Value as Toml;
     match value {
         Toml::String(text) => text.value().as_str().into(),
@@ -79,27 +79,27 @@ pub fn of_value(value: &toml_edit::Value) -> Value {
         Toml::Float(number) => number.value().to_string().into(),
         Toml::Boolean(flag) => (*flag.value()).into(),
         Toml::Datetime(date) => date.value().to_string().into(),
-        Toml::Array(values) => values.iter().map(of_value).collect(),
-        Toml::InlineTable(table) => of_table(table),
+        Toml::Array(values) => values.iter().map(value_to_json).collect(),
+        Toml::InlineTable(table) => table_to_json(table),
     }
 }
 
 /// A value as it is written after `=`. A list of tables gets a line for each.
-pub fn write(value: &Value, node: Node) -> String {
+pub fn to_toml(value: &Value, node: SchemaNode) -> String {
     match value {
         Value::String(text) => toml_edit::Value::from(text.as_str()).to_string(),
         Value::Array(values) if values.iter().any(Value::is_object) => {
-            let lines: String = values.iter().map(|value| format!("  {},\n", write(value, node))).collect();
+            let lines: String = values.iter().map(|value| format!("  {},\n", to_toml(value, node))).collect();
             format!("[\n{lines}]")
         }
         Value::Array(values) => {
-            format!("[{}]", values.iter().map(|value| write(value, node)).collect::<Vec<_>>().join(", "))
+            format!("[{}]", values.iter().map(|value| to_toml(value, node)).collect::<Vec<_>>().join(", "))
         }
         Value::Object(table) if table.is_empty() => "{}".to_owned(),
         Value::Object(table) => {
-            let pairs = node.ordered(table).into_iter();
+            let pairs = node.ordered_keys(table).into_iter();
             let pairs =
-                pairs.map(|(key, value)| format!("{} = {}", quoted(key), write(value, node.child(key))));
+                pairs.map(|(key, value)| format!("{} = {}", toml_key(key), to_toml(value, node.child(key))));
             format!("{{ {} }}", pairs.collect::<Vec<_>>().join(", "))
         }
         Value::Null | Value::Bool(_) | Value::Number(_) => value.to_string(),
@@ -108,7 +108,7 @@ pub fn write(value: &Value, node: Node) -> String {
 
 /// A path as a dotted TOML key.
 pub fn write_key(path: &[String]) -> String {
-    path.iter().map(|key| quoted(key)).collect::<Vec<_>>().join(".")
+    path.iter().map(|key| toml_key(key)).collect::<Vec<_>>().join(".")
 }
 
 /// The parts of a dotted TOML key.

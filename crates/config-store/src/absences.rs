@@ -10,12 +10,12 @@ use holdfast_config::center::Center;
 use holdfast_shard_api::RequestError;
 use holdfast_store::rows::Rows;
 
-use crate::accounts::{ATTEMPTS, CONTENDED, unreadable};
+use crate::accounts::{CONTENTION_ERROR, SWAP_ATTEMPTS_MAX, unreadable_error};
 use crate::centers::Centers;
 use crate::passwords;
 
 /// Precedes the row of an absence. That of a password starts with its version number.
-const PREFIX: &[u8] = b"absence";
+const ABSENCE_PREFIX: &[u8] = b"absence";
 const VERSION: u8 = 1;
 
 /// An agent's own value of `away_until`.
@@ -28,19 +28,19 @@ pub(super) struct OwnAbsence {
     until: Option<String>,
     /// The value in the configuration at that time. A different one takes precedence over this row.
     #[store(3)]
-    configured: Option<String>,
+    configured_until: Option<String>,
 }
 
 impl OwnAbsence {
     fn to_bytes(&self) -> Vec<u8> {
-        let mut out = PREFIX.to_vec();
+        let mut out = ABSENCE_PREFIX.to_vec();
         Writer::<Store>::row(VERSION, &mut out, |row| row.flatten(self));
         out
     }
 
     /// `None` if the row is not an absence.
     pub(super) fn from_bytes(bytes: &[u8]) -> Decoded<Option<Self>> {
-        let Some(row) = bytes.strip_prefix(PREFIX) else { return Ok(None) };
+        let Some(row) = bytes.strip_prefix(ABSENCE_PREFIX) else { return Ok(None) };
         Fields::<Store>::read(VERSION, row)?.flatten().map(Some)
     }
 }
@@ -49,7 +49,7 @@ impl OwnAbsence {
 pub(super) fn apply(center: &mut Center, absences: &BTreeMap<AgentId, OwnAbsence>) {
     for (name, own) in absences {
         if let Some(agent) = center.agents.get_mut(name)
-            && (agent.away_until.is_none() || agent.away_until == own.configured)
+            && (agent.away_until.is_none() || agent.away_until == own.configured_until)
         {
             agent.away_until.clone_from(&own.until);
         }
@@ -66,17 +66,17 @@ pub async fn set(
     agent: &AgentId,
     until: Option<String>,
 ) -> Result<(), RequestError> {
-    for _ in 0..ATTEMPTS {
-        passwords::load(rows, centers).await.map_err(unreadable)?;
+    for _ in 0..SWAP_ATTEMPTS_MAX {
+        passwords::load(rows, centers).await.map_err(unreadable_error)?;
         // In this order, a concurrent load can only make the write lose.
         let last = centers.passwords_seen();
         if centers.current().agents.get(agent).is_none_or(|known| known.away_until == until) {
             return Ok(());
         }
         let configured = centers.configured_absence(agent);
-        let own = OwnAbsence { agent: agent.clone(), until: until.clone(), configured };
+        let own = OwnAbsence { agent: agent.clone(), until: until.clone(), configured_until: configured };
         // Whether this write or another node's wins, the next round reads the result.
         passwords::append(rows, last, own.to_bytes()).await?;
     }
-    Err(CONTENDED)
+    Err(CONTENTION_ERROR)
 }

@@ -7,14 +7,14 @@ use std::sync::Arc;
 use arc_swap::ArcSwap;
 use holdfast_base::types::{AgentId, Time, WorkbinId};
 use holdfast_config::center::messaging::Messaging;
-use holdfast_config::center::{Center, Grant, Person, Queue, SecretFiles, Service};
+use holdfast_config::center::{Center, Grant, Queue, SecretFiles, Service, SsoUser};
 use holdfast_runtime::watch;
-use holdfast_shard_api::Document;
+use holdfast_shard_api::VersionedText;
 use holdfast_text::masking::Masks;
 use parking_lot::Mutex;
 
 use crate::absences;
-use crate::former::{Former, Wanted};
+use crate::former::{FormerLookup, FormerVersions};
 use crate::mask_history::MaskHistory;
 use crate::metrics::declare_metrics;
 use crate::passwords::{self, Overrides};
@@ -25,21 +25,20 @@ use crate::secrets::SecretDirectory;
 pub struct Centers {
     known: ArcSwap<Known>,
     /// Serializes changes of `known`.
-    writing: Mutex<()>,
+    write_lock: Mutex<()>,
     /// This lock is held while an earlier version is read, so that each version is parsed only once.
-    pub(super) reading_former: futures_util::lock::Mutex<()>,
+    pub(super) former_read_lock: futures_util::lock::Mutex<()>,
     /// This lock is held while a newer version is parsed and activated.
-    pub(super) activating: futures_util::lock::Mutex<()>,
+    pub(super) activation_lock: futures_util::lock::Mutex<()>,
     /// A cache of the versions that background jobs asked for, latest first. A version that cannot be read is
     /// cached as `None`.
     pub(super) cached_versions: futures_util::lock::Mutex<VecDeque<(u64, Option<Arc<Center>>)>>,
     secret_directory: SecretDirectory,
-    /// The active standard responses.
-    responses: ArcSwap<Document>,
+    responses: ArcSwap<VersionedText>,
     /// The number of the active version. Subscribers are also notified when an agent's absence changes.
-    renewed: watch::Sender<u64>,
+    active_version: watch::Sender<u64>,
     /// The latest check of each service's opening hours.
-    hours: Mutex<BTreeMap<String, HoursCheck>>,
+    hours_checks: Mutex<BTreeMap<String, HoursCheck>>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -51,18 +50,14 @@ struct Known {
     secret_files: Arc<SecretFiles>,
     /// From the process settings. It applies if the configuration has no `[messaging]` table.
     default_messaging: Option<Messaging>,
-    /// Maps the configuration key of each unavailable secret to the error.
     secret_errors: Arc<BTreeMap<String, String>>,
-    /// The masking rules of each service in the active version.
     masks: Arc<BTreeMap<String, Arc<ServiceMasks>>>,
     mask_history: Arc<MaskHistory>,
-    former: Arc<Former>,
-    people: Arc<BTreeMap<AgentId, Person>>,
-    /// The number of the last stored change that was applied to `people`.
-    people_seen: u64,
+    former: Arc<FormerVersions>,
+    people: Arc<BTreeMap<AgentId, SsoUser>>,
+    last_people_change: u64,
     passwords: Arc<Overrides>,
-    /// The number of the last stored change that was applied to `passwords`.
-    passwords_seen: u64,
+    last_password_change: u64,
 }
 
 /// A service's masking rules: `all` is applied before any text is stored. Text that is sent to bots is also
@@ -128,7 +123,7 @@ struct HoursCheck {
 /// The configuration that applies to a session: its service, that service's queue and masks, and whether the
 /// service is open.
 #[derive(Debug)]
-pub struct Place {
+pub struct ServiceConfig {
     of: Arc<Center>,
     current: Arc<Center>,
     service: String,
@@ -142,14 +137,14 @@ impl Centers {
     pub fn new(secret_directory: SecretDirectory) -> Self {
         Self {
             known: ArcSwap::default(),
-            writing: Mutex::default(),
-            reading_former: futures_util::lock::Mutex::default(),
-            activating: futures_util::lock::Mutex::default(),
+            write_lock: Mutex::default(),
+            former_read_lock: futures_util::lock::Mutex::default(),
+            activation_lock: futures_util::lock::Mutex::default(),
             cached_versions: futures_util::lock::Mutex::default(),
             secret_directory,
             responses: ArcSwap::default(),
-            renewed: watch::channel(0).0,
-            hours: Mutex::default(),
+            active_version: watch::channel(0).0,
+            hours_checks: Mutex::default(),
         }
     }
 
@@ -160,7 +155,7 @@ impl Centers {
     }
 
     fn change<R>(&self, change: impl FnOnce(&mut Known) -> R) -> R {
-        let _writing = self.writing.lock();
+        let _writing = self.write_lock.lock();
         let before = self.known.load_full();
         let mut known = Known::clone(&before);
         let result = change(&mut known);
@@ -169,7 +164,7 @@ impl Centers {
         self.known.store(known.clone());
         known.log_secrets(&before);
         let has_absence_changed = known.passwords.absences != before.passwords.absences;
-        self.renewed
+        self.active_version
             .send_if_modified(|active| std::mem::replace(active, version) != version || has_absence_changed);
         result
     }
@@ -186,18 +181,18 @@ impl Centers {
     }
 
     /// The version that last revoked a grant, among those that this node has read.
-    pub(super) fn revoked_in(&self, grant: &Grant) -> Option<u64> {
+    pub(super) fn revoking_version(&self, grant: &Grant) -> Option<u64> {
         self.known.load().former.grants.get(grant).map(|last| last + 1)
     }
 
     /// The active standard responses.
     #[must_use]
-    pub fn responses(&self) -> Arc<Document> {
+    pub fn responses(&self) -> Arc<VersionedText> {
         self.responses.load_full()
     }
 
     /// Activates these standard responses, unless a newer version is already active.
-    pub fn set_responses(&self, document: Document) {
+    pub fn set_responses(&self, document: VersionedText) {
         let new = Arc::new(document);
         self.responses.rcu(|known| if known.version < new.version { new.clone() } else { known.clone() });
     }
@@ -230,7 +225,7 @@ impl Centers {
     }
 
     /// A service's masking rules from every configuration version that this node has read so far. See
-    /// [`Self::unread_for`].
+    /// [`Self::unread_version_for`].
     #[must_use]
     pub fn known_masks(&self, service: &str) -> Vec<Masks> {
         self.known.load().mask_history.of(service)
@@ -239,18 +234,18 @@ impl Centers {
     /// Earlier configuration versions are read on demand, newest first. Returns `Some(n)` if an unread
     /// version may contain `wanted`. The caller should then read the versions before version `n`.
     #[must_use]
-    pub fn unread_for(&self, wanted: &Wanted) -> Option<u64> {
+    pub fn unread_version_for(&self, wanted: &FormerLookup) -> Option<u64> {
         let known = self.known.load();
         let below = known.former.unread_below;
         let may_have = match wanted {
-            Wanted::Service(name, began_in) => {
+            FormerLookup::Service(name, began_in) => {
                 *began_in < below
                     && !known.declared.services.contains_key(name)
                     && !known.former.services.contains_key(name)
             }
-            Wanted::Agent(agent) => !known.knew(agent),
-            Wanted::AllAgents => true,
-            Wanted::MasksSince(version) => *version < below,
+            FormerLookup::Agent(agent) => !known.knew(agent),
+            FormerLookup::AllAgents => true,
+            FormerLookup::MasksSince(version) => *version < below,
         };
         (may_have && below > 1).then_some(below)
     }
@@ -297,34 +292,34 @@ impl Centers {
 
     /// Applies changes to the single sign-on users. The changes come from the stored rows up to number
     /// `seen`.
-    pub fn add_people(&self, seen: u64, changed: Vec<(AgentId, Person)>) {
+    pub fn add_people(&self, seen: u64, changed: Vec<(AgentId, SsoUser)>) {
         self.change(|known| {
             Arc::make_mut(&mut known.people).extend(changed);
-            known.people_seen = known.people_seen.max(seen);
+            known.last_people_change = known.last_people_change.max(seen);
             known.derive_current();
         });
     }
 
     /// The number of the last row that [`Self::add_people`] has applied.
     #[must_use]
-    pub fn people_seen(&self) -> u64 {
-        self.known.load().people_seen
+    pub fn last_people_change(&self) -> u64 {
+        self.known.load().last_people_change
     }
 
     /// Applies changes to passwords and absences. The changes come from the stored rows up to number `seen`.
     /// Does nothing if those rows have already been applied.
     pub(super) fn add_passwords(&self, seen: u64, changed: Overrides) {
         self.change(|known| {
-            if seen > known.passwords_seen {
+            if seen > known.last_password_change {
                 Arc::make_mut(&mut known.passwords).extend(changed);
-                known.passwords_seen = seen;
+                known.last_password_change = seen;
                 known.derive_current();
             }
         });
     }
 
     pub(super) fn passwords_seen(&self) -> u64 {
-        self.known.load().passwords_seen
+        self.known.load().last_password_change
     }
 
     pub(super) fn configured_absence(&self, agent: &AgentId) -> Option<String> {
@@ -336,24 +331,24 @@ impl Centers {
     #[must_use]
     pub fn accounts_revision(&self) -> u64 {
         let known = self.known.load();
-        known.people_seen + known.passwords_seen
+        known.last_people_change + known.last_password_change
     }
 
     /// Whether an agent has no `[agent.NAME]` table, as is the case for a single sign-on user.
     #[must_use]
-    pub fn is_person(&self, agent: &AgentId) -> bool {
+    pub fn is_sso_user(&self, agent: &AgentId) -> bool {
         !self.known.load().declared.agents.contains_key(agent)
     }
 
     /// A single sign-on user.
     #[must_use]
-    pub fn person(&self, agent: &AgentId) -> Option<Person> {
+    pub fn person(&self, agent: &AgentId) -> Option<SsoUser> {
         self.known.load().people.get(agent).cloned()
     }
 
     /// Completes when a version other than `known` is active.
-    pub fn renewed(&self, known: u64) -> impl Future<Output = ()> + Send + 'static {
-        let mut version = self.renewed.subscribe();
+    pub fn wait_for_new_version(&self, known: u64) -> impl Future<Output = ()> + Send + 'static {
+        let mut version = self.active_version.subscribe();
         async move {
             // The sender is dropped only when the node stops.
             if version.wait_for(|version| *version != known).await.is_err() {
@@ -364,8 +359,8 @@ impl Centers {
 
     /// Completes when the active version or an agent's absence has changed since the configuration `known`.
     /// The future may also complete without such a change.
-    pub fn changed(&self, known: &Arc<Center>) -> impl Future<Output = ()> + Send + use<> {
-        let mut changes = self.renewed.subscribe();
+    pub fn wait_for_change(&self, known: &Arc<Center>) -> impl Future<Output = ()> + Send + use<> {
+        let mut changes = self.active_version.subscribe();
         let is_current = Arc::ptr_eq(known, &self.current());
         async move {
             if is_current && changes.changed().await.is_err() {
@@ -375,9 +370,9 @@ impl Centers {
     }
 
     /// Whether this agent exists in any configuration version that this node has read, or is a single sign-on
-    /// user. See [`Self::unread_for`].
+    /// user. See [`Self::unread_version_for`].
     #[must_use]
-    pub fn knew(&self, agent: &AgentId) -> bool {
+    pub fn is_known_agent(&self, agent: &AgentId) -> bool {
         self.known.load().knew(agent)
     }
 
@@ -395,7 +390,7 @@ impl Centers {
         let known = self.known.load();
         let people = known.people.keys().cloned().map(WorkbinId::Agent);
         let people = people.filter(|workbin| known.current.workbin_units(workbin).is_empty());
-        people.chain(known.former.workbins.iter().cloned()).collect()
+        people.chain(known.former.removed_workbins.iter().cloned()).collect()
     }
 
     /// Returns a service as the active version defines it. The open sessions of a removed service still need
@@ -403,7 +398,7 @@ impl Centers {
     /// true) gets `None` for a removed service. The result is also `None` if this node has read no version
     /// that has the service.
     #[must_use]
-    pub fn place(&self, service: &str, begins: bool, now: Time) -> Option<Place> {
+    pub fn service_config(&self, service: &str, begins: bool, now: Time) -> Option<ServiceConfig> {
         let known = self.known.load();
         let has = |center: &Center| {
             center.services.get(service).is_some_and(|found| center.queues.contains_key(&found.queue))
@@ -415,7 +410,7 @@ impl Centers {
                 known.former.services.get(service).filter(|removed| !begins && has(&removed.center))?;
             (&removed.center, &removed.masks)
         };
-        Some(Place {
+        Some(ServiceConfig {
             of: center.clone(),
             current: known.current.clone(),
             service: service.to_owned(),
@@ -431,7 +426,7 @@ impl Centers {
         let Some(hours) = name.and_then(|name| center.hours.get(name)) else { return always };
         let version = center.version;
         let minute = now.0 / 60_000;
-        let mut all = self.hours.lock();
+        let mut all = self.hours_checks.lock();
         let before = all.get(service).copied();
         if let Some(seen) = before.filter(|seen| (seen.version, seen.minute) == (version, minute)) {
             return seen;
@@ -449,7 +444,7 @@ impl Centers {
     }
 }
 
-impl Place {
+impl ServiceConfig {
     /// The service.
     #[must_use]
     pub fn service(&self) -> &Service {
@@ -476,7 +471,7 @@ impl Place {
 
     /// Whether the service is within its opening hours.
     #[must_use]
-    pub fn open(&self) -> bool {
+    pub fn is_open(&self) -> bool {
         self.seen.open
     }
 
@@ -485,7 +480,7 @@ impl Place {
     #[must_use]
     pub fn closed_at(&self, ahead: i64) -> Time {
         let at = self.seen.closed_at;
-        if at > Time(0) { at.moved(ahead) } else { at }
+        if at > Time(0) { at.shifted(ahead) } else { at }
     }
 
     /// The active configuration. It may no longer contain the service.

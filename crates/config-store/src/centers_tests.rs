@@ -22,7 +22,7 @@ fn open_sessions_use_the_active_version() {
     let centers = Centers::new(SecretDirectory::default());
     centers.add(version(1, "Ann", 5, ""), SecretFiles::new());
     centers.add(version(2, "Anna", 9, "[queue.new]\nunit = \"u\"\n"), SecretFiles::new());
-    let place = centers.place("s", false, Time(0)).expect("a place");
+    let place = centers.service_config("s", false, Time(0)).expect("a place");
     assert_eq!((place.queue().limit, place.service().rate.burst), (9, 9));
     assert_eq!(place.center().agents[&AgentId("ann".into())].nick, "Anna");
 }
@@ -33,8 +33,11 @@ fn a_removed_service_keeps_its_last_rules_for_open_sessions() {
     centers.add(version(2, "Ann", 4, ""), SecretFiles::new());
     centers.add(version(3, "Ann", 5, ""), SecretFiles::new());
     centers.add(Center { version: 4, ..Center::default() }, SecretFiles::new());
-    assert_eq!(centers.place("s", false, Time(0)).expect("a place").queue().limit, 5);
-    assert!(centers.place("s", true, Time(0)).is_none(), "nobody begins what is not offered any more");
+    assert_eq!(centers.service_config("s", false, Time(0)).expect("a place").queue().limit, 5);
+    assert!(
+        centers.service_config("s", true, Time(0)).is_none(),
+        "nobody begins what is not offered any more"
+    );
 }
 
 #[test]
@@ -50,8 +53,8 @@ fn the_closing_time_is_recorded_for_opening_hours_and_for_a_new_version() {
     // 1970 began on a Thursday.
     centers.add(with(1, "thu"), SecretFiles::new());
     let at = |millis| {
-        let place = centers.place("s", false, Time(millis)).expect("a place");
-        (place.open(), place.closed_at(0))
+        let place = centers.service_config("s", false, Time(millis)).expect("a place");
+        (place.is_open(), place.closed_at(0))
     };
     assert_eq!(at(60_000), (true, Time(0)));
     assert_eq!(at(120_500), (false, Time(120_500)), "by the clock");

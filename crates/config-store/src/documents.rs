@@ -4,9 +4,9 @@
 
 use bytes::Bytes;
 use holdfast_config::center::version::text_hash;
-use holdfast_shard_api::{Document, RequestError};
-use holdfast_store::journal::keys::number;
-use holdfast_store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError};
+use holdfast_shard_api::{RequestError, VersionedText};
+use holdfast_store::journal::keys::parse_number;
+use holdfast_store::rows::{ReadError, Rows, Slice, SwapOutcome, Table, WriteError};
 
 /// The versions of one document, by the name of their partition.
 #[derive(Clone, Copy, Debug)]
@@ -14,20 +14,20 @@ pub struct Documents(pub &'static str);
 
 impl Documents {
     /// The newest version, if it is above `known`.
-    pub async fn newer(self, rows: &dyn Rows, known: u64) -> Result<Option<Document>, ReadError> {
-        self.read(rows, self.newest(known + 1, None)).await
+    pub async fn newer_than(self, rows: &dyn Rows, known: u64) -> Result<Option<VersionedText>, ReadError> {
+        self.read(rows, self.newest_slice(known + 1, None)).await
     }
 
     /// One version.
-    pub async fn version(self, rows: &dyn Rows, version: u64) -> Result<Option<Document>, ReadError> {
-        self.read(rows, self.newest(version, version.checked_add(1))).await
+    pub async fn version(self, rows: &dyn Rows, version: u64) -> Result<Option<VersionedText>, ReadError> {
+        self.read(rows, self.newest_slice(version, version.checked_add(1))).await
     }
 
     /// Stores a version, and returns false if another text has its number.
     pub async fn commit(self, rows: &dyn Rows, version: u64, text: String) -> Result<bool, RequestError> {
         let partition = Bytes::from([self.text_prefix(), text_hash(&text).into_bytes()].concat());
-        insert(rows, (partition.clone(), Bytes::new()), text.into()).await?;
-        insert(rows, (self.0.into(), key(version)), partition).await
+        insert_if_absent(rows, (partition.clone(), Bytes::new()), text.into()).await?;
+        insert_if_absent(rows, (self.0.into(), key(version)), partition).await
     }
 
     /// No UTF-8 text starts with it.
@@ -35,11 +35,12 @@ impl Documents {
         [b"\xff".as_slice(), self.0.as_bytes(), b"-text".as_slice()].concat()
     }
 
-    async fn read(self, rows: &dyn Rows, slice: Slice) -> Result<Option<Document>, ReadError> {
+    async fn read(self, rows: &dyn Rows, slice: Slice) -> Result<Option<VersionedText>, ReadError> {
         let Some(mut row) = rows.read(slice).await?.rows.pop() else { return Ok(None) };
-        let version = number(&row.clustering);
+        let version = parse_number(&row.clustering);
         if row.value.starts_with(&self.text_prefix()) {
-            let slice = Slice { partition: row.value.clone(), from: Bytes::new(), ..self.newest(0, None) };
+            let slice =
+                Slice { partition: row.value.clone(), from: Bytes::new(), ..self.newest_slice(0, None) };
             row = rows.read(slice).await?.rows.pop().ok_or_else(|| {
                 ReadError(format!(
                     "{} {version}: the text is missing; restore the whole table `config`",
@@ -47,30 +48,30 @@ impl Documents {
                 ))
             })?;
         }
-        Ok(Some(Document { version, text: String::from_utf8_lossy(&row.value).into_owned().into() }))
+        Ok(Some(VersionedText { version, text: String::from_utf8_lossy(&row.value).into_owned().into() }))
     }
 
     /// The highest version from `from` to below `to`.
-    fn newest(self, from: u64, to: Option<u64>) -> Slice {
+    fn newest_slice(self, from: u64, to: Option<u64>) -> Slice {
         Slice {
             table: Table::Config,
             partition: self.0.into(),
             from: key(from),
             to: to.map(key),
             limit: 1,
-            bytes: usize::MAX,
+            bytes_max: usize::MAX,
             reverse: true,
         }
     }
 }
 
 /// Stores a row unless it exists, and returns whether it has this value, possibly from an earlier attempt.
-async fn insert(rows: &dyn Rows, at: (Bytes, Bytes), value: Bytes) -> Result<bool, RequestError> {
+async fn insert_if_absent(rows: &dyn Rows, at: (Bytes, Bytes), value: Bytes) -> Result<bool, RequestError> {
     match rows.compare_and_set(Table::Config, at, None, value.clone()).await {
-        Ok(Swap::Won) => Ok(true),
-        Ok(Swap::Lost(found)) => Ok(found == Some(value)),
+        Ok(SwapOutcome::Won) => Ok(true),
+        Ok(SwapOutcome::Lost(found)) => Ok(found == Some(value)),
         Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
-        Err(WriteError::Rejected(_)) => Err(RequestError::Full),
+        Err(WriteError::Rejected(_)) => Err(RequestError::StoreFull),
     }
 }
 

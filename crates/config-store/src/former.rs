@@ -12,7 +12,7 @@ use crate::centers::ServiceMasks;
 
 /// Something that the active version lacks and an earlier one may have.
 #[derive(Clone, Debug)]
-pub enum Wanted {
+pub enum FormerLookup {
     /// The service of an open session, with the version in which the session began.
     Service(String, u64),
     /// An agent who is signed in.
@@ -23,12 +23,11 @@ pub enum Wanted {
     MasksSince(u64),
 }
 
-/// A summary of the earlier versions that were read.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Former {
+pub(super) struct FormerVersions {
     pub(super) agents: BTreeSet<AgentId>,
     /// The workbins that were removed, or that a unit lost.
-    pub(super) workbins: BTreeSet<WorkbinId>,
+    pub(super) removed_workbins: BTreeSet<WorkbinId>,
     pub(super) services: BTreeMap<String, RemovedService>,
     /// The last version that had each grant.
     pub(super) grants: BTreeMap<Grant, u64>,
@@ -44,7 +43,7 @@ pub(super) struct RemovedService {
     pub(super) masks: Arc<ServiceMasks>,
 }
 
-impl Former {
+impl FormerVersions {
     /// Keeps what `old` has and `active` lacks.
     pub(super) fn absorb(&mut self, old: &Center, active: &Center) {
         self.agents.extend(old.agents.keys().filter(|id| !active.agents.contains_key(*id)).cloned());
@@ -54,7 +53,7 @@ impl Former {
         }
         let personal = old.agents.keys().cloned().map(WorkbinId::Agent);
         let workbins = personal.chain(old.workbins.keys().cloned().map(WorkbinId::Group));
-        self.workbins.extend(workbins.filter(|workbin| {
+        self.removed_workbins.extend(workbins.filter(|workbin| {
             old.workbin_units(workbin).iter().any(|unit| !active.has_workbin(workbin, unit))
         }));
         for (name, service) in old.services.iter().filter(|(name, _)| !active.services.contains_key(*name)) {

@@ -3,21 +3,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use holdfast_base::limits::PROBLEMS_MAX;
-use holdfast_base::types::synthetic::{self, CANARY};
-use holdfast_config::center::version::{Force, Provenance, VersionInfo, VersionSource};
+use holdfast_base::limits::CONFIG_PROBLEMS_MAX;
+use holdfast_base::types::synthetic::{self, CANARY_NAME};
+use holdfast_config::center::version::{ForceLevel, Provenance, VersionInfo, VersionSource};
 use holdfast_config::center::{self, Agent, Center, Grant, StaffRole};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::{ApplyError, RequestError};
 use holdfast_store::rows::{ReadError, Rows};
 
 use crate::centers::Centers;
-use crate::former::Wanted;
+use crate::former::FormerLookup;
 use crate::versions::{self, parse_off_thread, stopping};
 
 const HISTORY_PAGE: usize = 100;
 /// The approximate size of an agent's table, from which the cost of a comparison is estimated.
-const AGENT_BYTES: usize = 256;
+const AGENT_TABLE_BYTES: usize = 256;
 
 type Store<'a> = (&'a dyn Rows, &'a dyn Runtime);
 
@@ -34,17 +34,17 @@ pub(super) async fn admit(
         return Err(ApplyError::Invalid(errors));
     }
     let (mut restored, mut discarded) = (Vec::new(), Vec::new());
-    if by.force < Force::All {
+    if by.force < ForceLevel::All {
         restored = restored_access(store, centers, new, by.source).await.map_err(unknown)?;
     }
-    if by.force < Force::Changes && !by.source.is_console() {
+    if by.force < ForceLevel::DiscardChanges && !by.source.is_console() {
         discarded = discarded_changes(store, centers, new, by.source).await.map_err(unknown)?;
     }
     if restored.is_empty() && discarded.is_empty() {
         return Ok(());
     }
-    restored.truncate(PROBLEMS_MAX);
-    discarded.truncate(PROBLEMS_MAX);
+    restored.truncate(CONFIG_PROBLEMS_MAX);
+    discarded.truncate(CONFIG_PROBLEMS_MAX);
     Err(ApplyError::NeedsForce { restored, discarded })
 }
 
@@ -52,7 +52,7 @@ pub(super) async fn admit(
 ///
 /// # Errors
 /// When the store does not respond.
-pub async fn preview(
+pub async fn preview_errors(
     store: Store<'_>,
     centers: &Centers,
     new: &Arc<Center>,
@@ -68,27 +68,31 @@ fn unknown(_: ReadError) -> RequestError {
 }
 
 async fn errors(centers: &Centers, new: &Center, source: VersionSource) -> Vec<String> {
-    if let Some(why) = lockout(&centers.declared(), new, source) {
+    if let Some(why) = lockout_error(&centers.declared(), new, source) {
         return vec![why.to_owned()];
     }
-    if let Some(table) = canary_reader(new) {
-        return vec![format!("{table}.units: `{CANARY}` is reserved for the continuous canary; remove it")];
+    if let Some(table) = canary_unit_grant(new) {
+        return vec![format!(
+            "{table}.units: `{CANARY_NAME}` is reserved for the continuous canary; remove it"
+        )];
     }
     let mut center = new.clone();
     let files = centers.secret_directory().read(&center.secret_files()).await;
     let errors = center.resolve_secrets(&files);
-    errors.iter().take(PROBLEMS_MAX).map(|(key, why)| format!("{key}: {why}")).collect()
+    errors.iter().take(CONFIG_PROBLEMS_MAX).map(|(key, why)| format!("{key}: {why}")).collect()
 }
 
 /// The first table that grants the canary's unit. Lists, reports and searches show only the caller's units.
-fn canary_reader(center: &Center) -> Option<String> {
+fn canary_unit_grant(center: &Center) -> Option<String> {
     let agents = center.agents.iter().map(|(name, agent)| ("agent", &name.0, &agent.units));
     let keys = center.keys.iter().map(|(name, key)| ("key", name, &key.units));
     let groups = center.sign_in.iter().flat_map(|(name, provider)| {
         provider.group.values().map(move |group| ("sign_in", name, &group.units))
     });
-    let (section, name, _) =
-        agents.chain(keys).chain(groups).find(|(_, _, units)| units.iter().any(|unit| unit == CANARY))?;
+    let (section, name, _) = agents
+        .chain(keys)
+        .chain(groups)
+        .find(|(_, _, units)| units.iter().any(|unit| unit == CANARY_NAME))?;
     Some(format!("{section}.{name}"))
 }
 
@@ -96,11 +100,11 @@ fn canary_reader(center: &Center) -> Option<String> {
 /// entry or have an older form of it, and must still apply.
 fn is_synthetic(path: &str) -> bool {
     let mut parts = path.split('.');
-    parts.next().zip(parts.next()).is_some_and(|(section, name)| synthetic::is_entry(section, name))
+    parts.next().zip(parts.next()).is_some_and(|(section, name)| synthetic::is_drill_entry(section, name))
 }
 
 /// A file may leave the administration to a key. Nobody can sign in to the console with one.
-fn lockout(old: &Center, new: &Center, source: VersionSource) -> Option<&'static str> {
+fn lockout_error(old: &Center, new: &Center, source: VersionSource) -> Option<&'static str> {
     let is_admin = |agent: &Agent| agent.roles.contains(&StaffRole::Admin);
     let has_person = |center: &Center| {
         let mut groups = center.sign_in.values().flat_map(|provider| provider.group.values());
@@ -132,24 +136,24 @@ async fn restored_access(
         return Ok(Vec::new());
     }
     let (active, new) = (centers.declared(), new.clone());
-    let bytes = AGENT_BYTES * active.agents.len().max(new.agents.len());
+    let bytes = AGENT_TABLE_BYTES * active.agents.len().max(new.agents.len());
     let compare = move || {
         let mut gained = new.grants_beyond(&active);
         // Each drill replaces its agents' password, so an exported file has an older one.
         gained.retain(
-            |grant| !matches!(&grant.table[..], [kind, name] if kind == "agent" && new.is_drill_agent(name)),
+            |grant| !matches!(&grant.table_path[..], [kind, name] if kind == "agent" && new.is_drill_agent(name)),
         );
         gained
     };
     let gained = parse_off_thread(store.1, bytes, compare).await.ok_or_else(stopping)?;
     if !gained.is_empty() {
-        versions::load_former(store, centers, &Wanted::AllAgents).await?;
+        versions::load_former(store, centers, &FormerLookup::AllAgents).await?;
     }
     let mut revocations = BTreeMap::new();
     for grant in &gained {
         // One line for each table.
-        if let Some(version) = centers.revoked_in(grant) {
-            revocations.entry(&grant.table).or_insert((version, grant));
+        if let Some(version) = centers.revoking_version(grant) {
+            revocations.entry(&grant.table_path).or_insert((version, grant));
         }
     }
     if source == VersionSource::Import {
@@ -197,8 +201,8 @@ async fn discarded_changes(
         return Ok(Vec::new());
     }
     let before = versions::version(store, centers, start).await?.unwrap_or_default();
-    let bytes = AGENT_BYTES * active.agents.len().max(new.agents.len());
-    let changes = parse_off_thread(store.1, bytes, move || center::discarded(&before, &active, &new));
+    let bytes = AGENT_TABLE_BYTES * active.agents.len().max(new.agents.len());
+    let changes = parse_off_thread(store.1, bytes, move || center::discarded_changes(&before, &active, &new));
     let describe =
         |change: center::Change| format!("{change} (discards a change made since version {start})");
     let changes = changes.await.ok_or_else(stopping)?.into_iter();

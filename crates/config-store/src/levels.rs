@@ -16,42 +16,41 @@ use holdfast_shard_api::ownership::OwnershipLog;
 pub struct Levels {
     runtime: Arc<dyn Runtime>,
     /// `None` on a single node, whose data no other node reads.
-    map: Option<Arc<dyn OwnershipLog>>,
+    ownership_log: Option<Arc<dyn OwnershipLog>>,
 }
 
 /// Why a level cannot be raised yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TooEarly {
-    /// These nodes run an older release.
-    Older(Vec<String>),
+pub enum RaiseError {
+    OlderNodes(Vec<String>),
     /// The proposal did not commit in time. A retry is safe.
-    Unknown,
+    Timeout,
 }
 
 impl Levels {
     /// Creates the `Levels` of a single node.
     #[must_use]
     pub const fn single(runtime: Arc<dyn Runtime>) -> Self {
-        Self { runtime, map: None }
+        Self { runtime, ownership_log: None }
     }
 
     /// Creates the `Levels` of a cluster member.
     #[must_use]
-    pub const fn of(runtime: Arc<dyn Runtime>, map: Arc<dyn OwnershipLog>) -> Self {
-        Self { runtime, map: Some(map) }
+    pub const fn clustered(runtime: Arc<dyn Runtime>, map: Arc<dyn OwnershipLog>) -> Self {
+        Self { runtime, ownership_log: Some(map) }
     }
 
     /// The number of nodes that are up; at least 1.
     #[must_use]
     pub fn live_nodes(&self) -> u32 {
-        let up = self.map.as_ref().map_or(1, |map| map.view().map.in_state(State::Up).count());
+        let up = self.ownership_log.as_ref().map_or(1, |map| map.view().map.in_state(State::Up).count());
         u32::try_from(up).unwrap_or(u32::MAX).max(1)
     }
 
     /// Whether every node supports `level`, regardless of whether the cluster has been raised to that level.
     #[must_use]
     pub fn is_supported(&self, level: u32) -> bool {
-        self.map.as_ref().is_none_or(|map| older(&map.view().map, level).is_empty())
+        self.ownership_log.as_ref().is_none_or(|map| older(&map.view().map, level).is_empty())
     }
 
     /// Raises the level, so that no older release can join any more.
@@ -59,39 +58,39 @@ impl Levels {
     /// # Errors
     /// A node does not support the level, or the proposal times out. Nodes that are down must support the
     /// level too, because they may come back without having been upgraded.
-    pub async fn raise(&self, level: u32) -> Result<(), TooEarly> {
-        let Some(map) = &self.map else { return Ok(()) };
+    pub async fn raise(&self, level: u32) -> Result<(), RaiseError> {
+        let Some(map) = &self.ownership_log else { return Ok(()) };
         let raised = Box::pin(raise(&**map, level));
-        let timeout = self.runtime.sleep(Duration::from_millis(limits::PROPOSE_WITHIN));
+        let timeout = self.runtime.sleep(Duration::from_millis(limits::RAFT_PROPOSAL_TIMEOUT_MS));
         match futures_util::future::select(raised, timeout).await {
             futures_util::future::Either::Left((raised, _)) => raised,
-            futures_util::future::Either::Right(_) => Err(TooEarly::Unknown),
+            futures_util::future::Either::Right(_) => Err(RaiseError::Timeout),
         }
     }
 }
 
 /// Proposes `level` until the ownership map has reached it. Fails if the map has a node that does not support
 /// the level.
-async fn raise(map: &dyn OwnershipLog, level: u32) -> Result<(), TooEarly> {
+async fn raise(map: &dyn OwnershipLog, level: u32) -> Result<(), RaiseError> {
     let mut changed = map.changed();
     loop {
         let seen = map.view();
-        if seen.map.level() >= level {
+        if seen.map.feature_level() >= level {
             return Ok(());
         }
         let older = older(&seen.map, level);
         if !older.is_empty() {
-            return Err(TooEarly::Older(older));
+            return Err(RaiseError::OlderNodes(older));
         }
         // Propose only after the first node has joined. Until then, the map has no node whose supported level
         // could be checked.
         if !seen.map.nodes().is_empty() {
-            map.propose(Command::SetLevel { level }).await.map_err(|_| TooEarly::Unknown)?;
-            if map.view().map.level() >= level {
+            map.propose(Command::SetLevel { level }).await.map_err(|_| RaiseError::Timeout)?;
+            if map.view().map.feature_level() >= level {
                 return Ok(());
             }
         }
-        changed.changed().await.map_err(|_| TooEarly::Unknown)?;
+        changed.changed().await.map_err(|_| RaiseError::Timeout)?;
     }
 }
 

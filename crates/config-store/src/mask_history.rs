@@ -6,8 +6,7 @@ use std::collections::BTreeMap;
 
 use holdfast_text::masking::Masks;
 
-/// The different sets of masks that are remembered for one service.
-const SETS_MAX: usize = 16;
+const MASK_SETS_MAX: usize = 16;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct MaskHistory {
@@ -24,7 +23,7 @@ impl MaskHistory {
             None => sets.push((version, masks.clone())),
         }
         sets.sort_by_key(|(last, _)| Reverse(*last));
-        sets.truncate(SETS_MAX);
+        sets.truncate(MASK_SETS_MAX);
     }
 
     pub(super) fn of(&self, service: &str) -> Vec<Masks> {

@@ -9,13 +9,13 @@ use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Center;
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::access::PasswordOverride;
-use holdfast_store::journal::keys::number;
+use holdfast_store::journal::keys::parse_number;
 use holdfast_store::reading;
 use holdfast_store::rows::{ReadError, Rows, Table};
 use sha2::{Digest as _, Sha256};
 
 use crate::absences::OwnAbsence;
-use crate::accounts::{ATTEMPTS, CONTENDED, swapped, unreadable};
+use crate::accounts::{CONTENTION_ERROR, SWAP_ATTEMPTS_MAX, did_swap, unreadable_error};
 use crate::centers::Centers;
 
 /// The partition of all changes.
@@ -37,7 +37,7 @@ impl Overrides {
 
 /// A fingerprint of a password's hash. Tokens carry it, so that a new password ends those of the old one.
 #[must_use]
-pub fn password_mark(hash: &str) -> u64 {
+pub fn password_fingerprint(hash: &str) -> u64 {
     Sha256::digest(hash.as_bytes()).iter().take(8).fold(0, |mark, byte| mark << 8 | u64::from(*byte))
 }
 
@@ -45,7 +45,7 @@ pub fn password_mark(hash: &str) -> u64 {
 pub(super) fn apply(center: &mut Center, overrides: &Overrides) {
     for (name, own) in &overrides.passwords {
         if let Some(agent) = center.agents.get_mut(name)
-            && password_mark(&agent.password) == own.configured
+            && password_fingerprint(&agent.password) == own.configured_fingerprint
         {
             agent.own_password = Some(own.hash.clone());
         }
@@ -73,24 +73,30 @@ pub async fn change(
     rows: &dyn Rows,
     centers: &Centers,
     agent: &AgentId,
-    (old, new): (&str, &str),
+    old: &str,
+    new: &str,
     at: Time,
 ) -> Result<bool, RequestError> {
-    for _ in 0..ATTEMPTS {
-        load(rows, centers).await.map_err(unreadable)?;
+    for _ in 0..SWAP_ATTEMPTS_MAX {
+        load(rows, centers).await.map_err(unreadable_error)?;
         // In this order, a concurrent load can only make the write lose.
         let last = centers.passwords_seen();
         let center = centers.current();
         let Some(known) = center.agents.get(agent) else { return Ok(false) };
-        if known.effective_password() != old {
-            return Ok(known.effective_password() == new);
+        if known.effective_password_hash() != old {
+            return Ok(known.effective_password_hash() == new);
         }
-        let configured = password_mark(&known.password);
-        let own = PasswordOverride { agent: agent.clone(), hash: new.to_owned(), configured, at };
+        let configured = password_fingerprint(&known.password);
+        let own = PasswordOverride {
+            agent: agent.clone(),
+            hash: new.to_owned(),
+            configured_fingerprint: configured,
+            changed_at: at,
+        };
         // Whether this write or another node's wins, the next round reads the result.
         append(rows, last, own.to_bytes()).await?;
     }
-    Err(CONTENDED)
+    Err(CONTENTION_ERROR)
 }
 
 /// The newest override of each agent, for an export.
@@ -110,20 +116,20 @@ pub async fn restore_password_overrides(
     rows: &dyn Rows,
     exported: &[PasswordOverride],
 ) -> Result<usize, RequestError> {
-    let (mut last, mut known) = read_after(rows, 0).await.map_err(unreadable)?;
+    let (mut last, mut known) = read_after(rows, 0).await.map_err(unreadable_error)?;
     let (mut stored, mut lost) = (0, 0);
     for new in exported {
-        while known.passwords.get(&new.agent).is_none_or(|old| old.at < new.at) {
+        while known.passwords.get(&new.agent).is_none_or(|old| old.changed_at < new.changed_at) {
             if append(rows, last, new.to_bytes()).await? {
                 (last, stored, lost) = (last + 1, stored + 1, 0);
                 known.passwords.insert(new.agent.clone(), new.clone());
                 continue;
             }
             lost += 1;
-            if lost >= ATTEMPTS {
-                return Err(CONTENDED);
+            if lost >= SWAP_ATTEMPTS_MAX {
+                return Err(CONTENTION_ERROR);
             }
-            let (newest, changed) = read_after(rows, last).await.map_err(unreadable)?;
+            let (newest, changed) = read_after(rows, last).await.map_err(unreadable_error)?;
             last = newest;
             known.extend(changed);
         }
@@ -144,14 +150,14 @@ async fn read_after(rows: &dyn Rows, seen: u64) -> Result<(u64, Overrides), Read
             let own = PasswordOverride::from_bytes(&row.value).map_err(damaged)?;
             overrides.passwords.insert(own.agent.clone(), own);
         }
-        last = number(&row.clustering);
+        last = parse_number(&row.clustering);
     }
     Ok((last, overrides))
 }
 
 /// Returns false if the row after `last` exists.
 pub(super) async fn append(rows: &dyn Rows, last: u64, row: Vec<u8>) -> Result<bool, RequestError> {
-    swapped(rows.compare_and_set(Table::Config, (PARTITION, key(last + 1)), None, row.into()).await)
+    did_swap(rows.compare_and_set(Table::Config, (PARTITION, key(last + 1)), None, row.into()).await)
 }
 
 fn key(number: u64) -> Bytes {

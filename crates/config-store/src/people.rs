@@ -4,29 +4,28 @@
 
 use bytes::Bytes;
 use holdfast_base::types::AgentId;
-use holdfast_config::center::Person;
+use holdfast_config::center::SsoUser;
 use holdfast_domain::stored::{decode_person, encode_person};
 use holdfast_shard_api::RequestError;
-use holdfast_store::journal::keys::number;
+use holdfast_store::journal::keys::parse_number;
 use holdfast_store::reading;
 use holdfast_store::rows::{ReadError, Rows, Table, WriteError};
 
 use crate::centers::Centers;
 
 /// The partition key of the users' rows in the table `config`.
-pub const KIND: &[u8] = b"people";
-/// The maximum number of compare-and-set attempts when other nodes are writing at the same time.
-const TRIES: usize = 20;
+pub const PARTITION: &[u8] = b"people";
+const SWAP_ATTEMPTS_MAX: usize = 20;
 
 /// Reads the changes that this node does not know yet.
 ///
 /// # Errors
 /// The store does not respond.
 pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
-    let from = key(centers.people_seen() + 1);
-    let found = reading::partition(rows, Table::Config, Bytes::from_static(KIND), from).await?;
+    let from = key(centers.last_people_change() + 1);
+    let found = reading::partition(rows, Table::Config, Bytes::from_static(PARTITION), from).await?;
     let Some(last) = found.last() else { return Ok(()) };
-    let seen = number(&last.clustering);
+    let seen = parse_number(&last.clustering);
     // A row in a later release's format is skipped, so its user stays unknown to this node.
     let people = found.iter().filter_map(|row| decode_person(&row.value).ok()).collect();
     centers.add_people(seen, people);
@@ -41,20 +40,20 @@ pub async fn put(
     rows: &dyn Rows,
     centers: &Centers,
     agent: &AgentId,
-    person: &Person,
+    person: &SsoUser,
 ) -> Result<(), RequestError> {
-    for _ in 0..TRIES {
+    for _ in 0..SWAP_ATTEMPTS_MAX {
         load(rows, centers).await.map_err(|_| RequestError::Unknown)?;
         if centers.person(agent).as_ref() == Some(person) {
             return Ok(());
         }
-        let at = (Bytes::from_static(KIND), key(centers.people_seen() + 1));
+        let at = (Bytes::from_static(PARTITION), key(centers.last_people_change() + 1));
         match rows.compare_and_set(Table::Config, at, None, encode_person(agent, person).into()).await {
             // Either this write or another node's write took the row. The next iteration reads the row, and
             // retries if the user is still not stored.
             Ok(_) => {}
             Err(WriteError::Unknown(_)) => return Err(RequestError::Unknown),
-            Err(WriteError::Rejected(_)) => return Err(RequestError::Full),
+            Err(WriteError::Rejected(_)) => return Err(RequestError::StoreFull),
         }
     }
     Err(RequestError::Busy { retry_ms: 1_000 })

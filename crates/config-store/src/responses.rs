@@ -8,7 +8,7 @@ use crate::centers::Centers;
 use crate::documents::Documents;
 
 /// The key of the partition that has the version rows.
-pub const KIND: &[u8] = RESPONSES.0.as_bytes();
+pub const PARTITION: &[u8] = RESPONSES.0.as_bytes();
 const RESPONSES: Documents = Documents("responses");
 
 /// Activates the newest stored version, if that version is not yet active on this node.
@@ -17,7 +17,7 @@ const RESPONSES: Documents = Documents("responses");
 /// The store does not respond.
 pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
     let known = centers.responses().version;
-    if let Some(document) = RESPONSES.newer(rows, known).await? {
+    if let Some(document) = RESPONSES.newer_than(rows, known).await? {
         centers.set_responses(document);
     }
     Ok(())

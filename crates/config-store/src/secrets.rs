@@ -14,8 +14,7 @@ use holdfast_text::encoding;
 use crate::centers::Centers;
 use crate::off_thread;
 
-/// The largest secret file, in bytes.
-const FILE_BYTES: u64 = 16 * 1024;
+const FILE_BYTES_MAX: u64 = 16 * 1024;
 /// How often the files are read. Polling also works where change notifications do not: on network file
 /// systems, and when Kubernetes swaps a symlink above the file.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
@@ -96,11 +95,11 @@ fn read_file(directory: &Path, name: &str) -> Result<Secret, String> {
         return Err("is not a regular file".to_owned());
     }
     let mut bytes = Vec::new();
-    let size = File::open(&path).and_then(|file| file.take(FILE_BYTES + 1).read_to_end(&mut bytes));
-    if size.map_err(failed)? as u64 > FILE_BYTES {
-        return Err(format!("is larger than {FILE_BYTES} bytes"));
+    let size = File::open(&path).and_then(|file| file.take(FILE_BYTES_MAX + 1).read_to_end(&mut bytes));
+    if size.map_err(failed)? as u64 > FILE_BYTES_MAX {
+        return Err(format!("is larger than {FILE_BYTES_MAX} bytes"));
     }
-    let text = encoding::text(&bytes).map_err(|_| "is not text: save it as UTF-8".to_owned())?;
+    let text = encoding::decode(&bytes).map_err(|_| "is not text: save it as UTF-8".to_owned())?;
     match text.trim() {
         "" => Err("is empty".to_owned()),
         value => Ok(value.into()),

@@ -44,10 +44,8 @@ pub enum UpgradeError {
 
 /// The migration of a store below [`FLOOR`].
 pub struct Upgrade {
-    /// The store's newest configuration version.
-    pub version: u64,
-    /// The store's level.
-    pub level: u32,
+    pub newest_version: u64,
+    pub store_level: u32,
     text: String,
     source: VersionSource,
     /// The keys of secrets whose meaning would change.
@@ -57,7 +55,7 @@ pub struct Upgrade {
 impl Upgrade {
     /// `None` if the store is empty, or needs no migration.
     pub async fn find(rows: &dyn Rows) -> Result<Option<Self>, UpgradeError> {
-        let Some(row) = versions::last(rows, 1, None).await? else { return Ok(None) };
+        let Some(row) = versions::last_row(rows, 1, None).await? else { return Ok(None) };
         let stored = versions::stored_text(rows, &row).await?;
         let StoredText { version, level, text } =
             stored.map_err(|error| UpgradeError::Unreadable(error.0))?;
@@ -70,14 +68,20 @@ impl Upgrade {
         })?;
         let references = parsed.center.resolve_secrets(&SecretFiles::default()).into_keys();
         let literal_references = references.filter(|_| level < CONTACTS_LEVEL).collect();
-        Ok(Some(Self { version, level, text, source: VersionSource::Upgrade, literal_references }))
+        Ok(Some(Self {
+            newest_version: version,
+            store_level: level,
+            text,
+            source: VersionSource::Upgrade,
+            literal_references,
+        }))
     }
 
     /// Whether the migration links earlier conversations to contacts, by rules that the operator must choose
     /// beforehand.
     #[must_use]
     pub const fn links_contacts(&self) -> bool {
-        self.level < CONTACTS_LEVEL
+        self.store_level < CONTACTS_LEVEL
     }
 
     /// Replaces the stored text, with the checks of `holdfast apply`. `centers` must be new.
@@ -91,7 +95,7 @@ impl Upgrade {
             return Err(UpgradeError::NeedlessCenter);
         }
         let parsed = versions::read(text, Origin::New).map_err(ApplyError::Invalid)?;
-        if let Some(level::Requirement { level, cause }) = level::required(&parsed) {
+        if let Some(level::LevelRequirement { level, cause }) = level::required(&parsed) {
             let why = format!("{cause} requires storage level {level}; apply it after the upgrade");
             return Err(ApplyError::Invalid(vec![why]).into());
         }
@@ -113,7 +117,7 @@ impl Upgrade {
     /// The last configuration version under which text was stored unmasked.
     pub async fn last_unmasked_version(&self, rows: &dyn Rows) -> Result<Option<u64>, ReadError> {
         let mut below = None;
-        while let Some(row) = versions::last(rows, 1, below).await? {
+        while let Some(row) = versions::last_row(rows, 1, below).await? {
             let stored = versions::stored_text(rows, &row).await??;
             if stored.level < MASKED_LEVEL {
                 return Ok(Some(stored.version));
@@ -129,7 +133,7 @@ impl Upgrade {
         let provenance = Provenance { source: self.source, ..Provenance::default() };
         let row =
             VersionRow { level: FLOOR, text_hash: text_hash(&self.text), time: runtime.now(), provenance };
-        let is_ours = versions::commit(rows, self.version + 1, &row, self.text).await?;
+        let is_ours = versions::commit(rows, self.newest_version + 1, &row, self.text).await?;
         // A node may have stored the same text at its own level.
         if is_ours && versions::stored_level(rows).await? >= FLOOR {
             Ok(())

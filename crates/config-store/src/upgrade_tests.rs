@@ -7,17 +7,17 @@ use holdfast_config::center::level::FLOOR;
 use holdfast_config::center::version::{Provenance, VersionRow, text_hash};
 use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_store::rows::Rows;
-use holdfast_store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::rows::doubles::{FaultyRows, MemoryRows};
 
 use crate::upgrade::{Upgrade, UpgradeError};
-use crate::versions::{self, KIND};
+use crate::versions::{self, PARTITION};
 
 const TEXT: &str = "[unit.u]\ntitle = \"U\"\n";
 
 /// A store of the first release, whose version row holds the text.
-async fn old_store() -> (Arc<Memory>, Arc<dyn Runtime>) {
-    let rows = Arc::new(Memory::default());
-    let key = (KIND.into(), 1_u64.to_be_bytes().to_vec().into());
+async fn old_store() -> (Arc<MemoryRows>, Arc<dyn Runtime>) {
+    let rows = Arc::new(MemoryRows::default());
+    let key = (PARTITION.into(), 1_u64.to_be_bytes().to_vec().into());
     rows.compare_and_set(holdfast_store::rows::Table::Config, key, None, TEXT.into()).await.unwrap();
     (rows, SystemRuntime::start())
 }

@@ -6,29 +6,28 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionRow, text_hash};
-use holdfast_config::center::{self, Center, Origin, Parsed, Source, level};
+use holdfast_config::center::{self, Center, Origin, ParsedConfig, Source, level};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::access::Access;
 use holdfast_shard_api::{ApplyError, RequestError};
-use holdfast_store::journal::keys::number;
+use holdfast_store::journal::keys::parse_number;
 use holdfast_store::reading;
-use holdfast_store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
+use holdfast_store::rows::{ReadError, Row, Rows, Slice, SwapOutcome, Table, WriteError};
 
 use crate::accounts::revocations;
-use crate::accounts::security::{end_links, reset_reused_names};
+use crate::accounts::security::{reset_reused_names, revoke_links};
 use crate::centers::Centers;
-use crate::former::Wanted;
-use crate::levels::{Levels, TooEarly};
+use crate::former::FormerLookup;
+use crate::levels::{Levels, RaiseError};
 use crate::{guard, off_thread, people};
 
 /// The partition of the `config` table that holds the contact center's configuration versions.
-pub const KIND: &[u8] = b"center";
+pub const PARTITION: &[u8] = b"center";
 /// Earlier versions that stay parsed for background consumers.
-const CACHED_VERSIONS: usize = 16;
-/// The prefix of a text's partition key. The text's hash follows the prefix.
-const TEXT_KIND: &str = "center-text";
+const CACHED_VERSIONS_MAX: usize = 16;
+const TEXT_PARTITION_PREFIX: &str = "center-text";
 /// The longest text that is parsed on an async thread, in bytes. It takes a few milliseconds.
-const INLINE_PARSE_BYTES: usize = 64 * 1024;
+const INLINE_PARSE_BYTES_MAX: usize = 64 * 1024;
 
 /// The text of a version as it was applied.
 pub(super) struct StoredText {
@@ -44,20 +43,24 @@ pub(super) struct StoredText {
 /// When the store does not respond, or holds a version that this release cannot read.
 pub async fn load((rows, runtime): (&dyn Rows, &dyn Runtime), centers: &Centers) -> Result<u64, ReadError> {
     let newer = match centers.current().version {
-        0 => last(rows, 1, None).await?.into_iter().collect(),
-        active => reading::partition(rows, Table::Config, Bytes::from_static(KIND), key(active + 1)).await?,
+        0 => last_row(rows, 1, None).await?.into_iter().collect(),
+        active => {
+            reading::partition(rows, Table::Config, Bytes::from_static(PARTITION), key(active + 1)).await?
+        }
     };
     for row in newer {
         let stored = stored_text(rows, &row).await??;
         // Callers that found the same version wait for the first caller, so that the version is parsed only
         // once.
-        let _turn = centers.activating.lock().await;
+        let _turn = centers.activation_lock.lock().await;
         if stored.version <= centers.current().version {
             continue;
         }
         let parsed = parse_off_thread(runtime, stored.text.len(), move || decode(&stored)).await;
-        let Parsed { mut center, mut warnings, .. } = parsed.ok_or_else(stopping)??;
-        warnings.retain(|warning| !rows.is_encrypted() || warning.message != center::Problem::LITERAL_SECRET);
+        let ParsedConfig { mut center, mut warnings, .. } = parsed.ok_or_else(stopping)??;
+        warnings.retain(|warning| {
+            !rows.is_encrypted() || warning.message != center::Problem::LITERAL_SECRET_WARNING
+        });
         let version = center.version;
         let files = center.secret_files();
         let files = centers.secret_directory().read(&files).await;
@@ -81,16 +84,16 @@ pub async fn load((rows, runtime): (&dyn Rows, &dyn Runtime), centers: &Centers)
 pub async fn load_former(
     (rows, runtime): (&dyn Rows, &dyn Runtime),
     centers: &Centers,
-    wanted: &Wanted,
+    wanted: &FormerLookup,
 ) -> Result<(), ReadError> {
-    while centers.unread_for(wanted).is_some() {
-        let _turn = centers.reading_former.lock().await;
-        let Some(below) = centers.unread_for(wanted) else { break };
-        let Some(row) = last(rows, 1, Some(below)).await? else {
+    while centers.unread_version_for(wanted).is_some() {
+        let _turn = centers.former_read_lock.lock().await;
+        let Some(below) = centers.unread_version_for(wanted) else { break };
+        let Some(row) = last_row(rows, 1, Some(below)).await? else {
             centers.add_former(0, below, None);
             continue;
         };
-        let version = number(&row.clustering);
+        let version = parse_number(&row.clustering);
         let stored = stored_text(rows, &row).await?;
         let parsed = off_thread(runtime, move || decode(&stored?)).await.ok_or_else(stopping)?;
         if let Err(error) = &parsed {
@@ -116,7 +119,7 @@ pub async fn version(
     let center = match cached {
         Some((_, center)) => center,
         None => {
-            let Some(row) = last(rows, version, version.checked_add(1)).await? else { return Ok(None) };
+            let Some(row) = last_row(rows, version, version.checked_add(1)).await? else { return Ok(None) };
             let stored = stored_text(rows, &row).await?;
             let parsed = off_thread(runtime, move || decode(&stored?)).await.ok_or_else(stopping)?;
             if let Err(error) = &parsed {
@@ -126,7 +129,7 @@ pub async fn version(
         }
     };
     cache.push_front((version, center.clone()));
-    cache.truncate(CACHED_VERSIONS);
+    cache.truncate(CACHED_VERSIONS_MAX);
     Ok(center)
 }
 
@@ -138,9 +141,11 @@ pub async fn history(rows: &dyn Rows, below: u64, limit: usize) -> Result<Vec<Ve
     if below <= 1 {
         return Ok(Vec::new());
     }
-    let slice = Slice { limit, bytes: limits::STORE_PAGE_BYTES, ..newest(1, Some(below)) };
-    let info =
-        |row: &Row| VersionInfo { version: number(&row.clustering), row: VersionRow::read(&row.value) };
+    let slice = Slice { limit, bytes_max: limits::STORE_PAGE_BYTES, ..newest(1, Some(below)) };
+    let info = |row: &Row| VersionInfo {
+        version: parse_number(&row.clustering),
+        row: VersionRow::from_stored(&row.value),
+    };
     Ok(rows.read(slice).await?.rows.iter().map(info).collect())
 }
 
@@ -149,23 +154,23 @@ pub async fn history(rows: &dyn Rows, below: u64, limit: usize) -> Result<Vec<Ve
 /// # Errors
 /// When the store does not respond, or the version is damaged.
 pub async fn stored_level(rows: &dyn Rows) -> Result<u32, ReadError> {
-    let Some(row) = last(rows, 1, None).await? else { return Ok(0) };
+    let Some(row) = last_row(rows, 1, None).await? else { return Ok(0) };
     Ok(stored_text(rows, &row).await??.level)
 }
 
 /// The row of the highest stored version that is at least `from` and below `to`.
-pub(super) async fn last(rows: &dyn Rows, from: u64, to: Option<u64>) -> Result<Option<Row>, ReadError> {
+pub(super) async fn last_row(rows: &dyn Rows, from: u64, to: Option<u64>) -> Result<Option<Row>, ReadError> {
     Ok(rows.read(newest(from, to)).await?.rows.pop())
 }
 
 fn newest(from: u64, to: Option<u64>) -> Slice {
     Slice {
         table: Table::Config,
-        partition: Bytes::from_static(KIND),
+        partition: Bytes::from_static(PARTITION),
         from: key(from),
         to: to.map(key),
         limit: 1,
-        bytes: usize::MAX,
+        bytes_max: usize::MAX,
         reverse: true,
     }
 }
@@ -175,11 +180,11 @@ pub(super) async fn stored_text(
     rows: &dyn Rows,
     row: &Row,
 ) -> Result<Result<StoredText, ReadError>, ReadError> {
-    let version = number(&row.clustering);
+    let version = parse_number(&row.clustering);
     let damaged = |why: &str| ReadError(format!("configuration {version}: {why}"));
     let utf8 = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).map_err(|error| damaged(&error.to_string()));
-    let Some(VersionRow { level, text_hash, .. }) = VersionRow::read(&row.value) else {
-        let applied = utf8(&row.value).map(|stored| level::applied(&stored));
+    let Some(VersionRow { level, text_hash, .. }) = VersionRow::from_stored(&row.value) else {
+        let applied = utf8(&row.value).map(|stored| level::original_text_and_level(&stored));
         return Ok(applied.map(|(text, level)| StoredText { version, level, text }));
     };
     let slice = Slice { partition: text_partition(&text_hash), from: Bytes::new(), ..newest(0, None) };
@@ -191,7 +196,7 @@ pub(super) async fn stored_text(
 /// The partition of the text with this hash.
 #[must_use]
 pub fn text_partition(hash: &str) -> Bytes {
-    format!("{TEXT_KIND}{hash}").into()
+    format!("{TEXT_PARTITION_PREFIX}{hash}").into()
 }
 
 /// Parses a text of this size, on another thread if it is long. `None` if the node is stopping.
@@ -200,14 +205,14 @@ pub(super) async fn parse_off_thread<T: Send + 'static>(
     bytes: usize,
     parse: impl FnOnce() -> T + Send + 'static,
 ) -> Option<T> {
-    if bytes <= INLINE_PARSE_BYTES { Some(parse()) } else { off_thread(runtime, parse).await }
+    if bytes <= INLINE_PARSE_BYTES_MAX { Some(parse()) } else { off_thread(runtime, parse).await }
 }
 
 pub(super) fn stopping() -> ReadError {
     ReadError("the node is stopping".to_owned())
 }
 
-fn decode(&StoredText { version, level, ref text }: &StoredText) -> Result<Parsed, ReadError> {
+fn decode(&StoredText { version, level, ref text }: &StoredText) -> Result<ParsedConfig, ReadError> {
     let mut parsed = read(text, Origin::Stored)
         .map_err(|found| ReadError(format!("configuration {version}: {}", found.join("; "))))?;
     (parsed.center.version, parsed.center.level) = (version, level);
@@ -222,8 +227,10 @@ fn decode(&StoredText { version, level, ref text }: &StoredText) -> Result<Parse
 /// # Errors
 /// When [`guard`] rejects it, when another version is active, or when the outcome is unknown.
 pub async fn apply(
-    (rows, runtime): (&dyn Rows, &dyn Runtime),
-    (centers, levels): (&Centers, &Levels),
+    rows: &dyn Rows,
+    runtime: &dyn Runtime,
+    centers: &Centers,
+    levels: &Levels,
     access: &Access,
     (base, text, provenance): (u64, String, Provenance),
 ) -> Result<u64, ApplyError> {
@@ -243,13 +250,13 @@ pub async fn apply(
     let old = centers.current();
     let level = level_for(&old, required, levels).await?;
     // Before the commit, so that an interruption cannot leave a token that becomes valid again.
-    revocations::end_disabled(rows, access, &old, &new, runtime.now()).await?;
-    end_links(rows, &centers.declared(), &new).await?;
+    revocations::revoke_disabled(rows, access, &old, &new, runtime.now()).await?;
+    revoke_links(rows, &centers.declared(), &new).await?;
     let text =
         if old.level == level::FLOOR && level > old.level { center::pin_defaults(&text) } else { text };
     let row = VersionRow { level, text_hash: text_hash(&text), time: runtime.now(), provenance };
     let is_ours = commit(rows, base + 1, &row, text).await?;
-    if is_ours && let Err(error) = reset_reused_names(rows, (&*old, &*new), runtime.now()).await {
+    if is_ours && let Err(error) = reset_reused_names(rows, &*old, &*new, runtime.now()).await {
         tracing::warn!(%error, "cannot update added and removed accounts; a reused name may keep its second factor");
     }
     let current = reload().await?;
@@ -264,21 +271,26 @@ pub(super) async fn commit(
     text: String,
 ) -> Result<bool, RequestError> {
     // If the row exists, it holds the same text.
-    insert(rows, (text_partition(&row.text_hash), Bytes::new()), text).await?;
+    insert_if_absent(rows, (text_partition(&row.text_hash), Bytes::new()), text).await?;
     let is_same = |found: VersionRow| {
-        found.text_hash == row.text_hash && found.provenance.request == row.provenance.request
+        found.text_hash == row.text_hash && found.provenance.request_digest == row.provenance.request_digest
     };
-    let found = insert(rows, (Bytes::from_static(KIND), key(version)), row.write()).await?;
-    Ok(found.is_none_or(|found| VersionRow::read(&found).is_some_and(is_same)))
+    let found =
+        insert_if_absent(rows, (Bytes::from_static(PARTITION), key(version)), row.to_stored()).await?;
+    Ok(found.is_none_or(|found| VersionRow::from_stored(&found).is_some_and(is_same)))
 }
 
 /// Stores a row unless it exists. Returns the existing value if there is one.
-async fn insert(rows: &dyn Rows, at: (Bytes, Bytes), value: String) -> Result<Option<Bytes>, RequestError> {
+async fn insert_if_absent(
+    rows: &dyn Rows,
+    at: (Bytes, Bytes),
+    value: String,
+) -> Result<Option<Bytes>, RequestError> {
     match rows.compare_and_set(Table::Config, at, None, value.into()).await {
-        Ok(Swap::Won) => Ok(None),
-        Ok(Swap::Lost(Some(found))) => Ok(Some(found)),
-        Ok(Swap::Lost(None)) | Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
-        Err(WriteError::Rejected(_)) => Err(RequestError::Full),
+        Ok(SwapOutcome::Won) => Ok(None),
+        Ok(SwapOutcome::Lost(Some(found))) => Ok(Some(found)),
+        Ok(SwapOutcome::Lost(None)) | Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
+        Err(WriteError::Rejected(_)) => Err(RequestError::StoreFull),
     }
 }
 
@@ -286,7 +298,7 @@ async fn insert(rows: &dyn Rows, at: (Bytes, Bytes), value: String) -> Result<Op
 /// back. The first version has nothing to roll back to, and gets the highest level that all nodes support.
 async fn level_for(
     current: &Center,
-    required: Option<level::Requirement>,
+    required: Option<level::LevelRequirement>,
     levels: &Levels,
 ) -> Result<u32, ApplyError> {
     let now = current.level.max(level::FLOOR);
@@ -297,8 +309,8 @@ async fn level_for(
     for level in (lowest.max(current.level + 1)..=highest).rev() {
         match levels.raise(level).await {
             Ok(()) => return Ok(level),
-            Err(TooEarly::Older(nodes)) => older = nodes,
-            Err(TooEarly::Unknown) => return Err(RequestError::Unknown.into()),
+            Err(RaiseError::OlderNodes(nodes)) => older = nodes,
+            Err(RaiseError::Timeout) => return Err(RequestError::Unknown.into()),
         }
     }
     if older.is_empty() {
@@ -318,13 +330,13 @@ async fn level_for(
 /// # Errors
 /// When the store does not respond.
 pub async fn text(rows: &dyn Rows, version: u64, active_level: u32) -> Result<Option<String>, ReadError> {
-    let Some(row) = last(rows, version, version.checked_add(1)).await? else { return Ok(None) };
+    let Some(row) = last_row(rows, version, version.checked_add(1)).await? else { return Ok(None) };
     let StoredText { level, text, .. } = stored_text(rows, &row).await??;
     let is_before_raise = level <= level::FLOOR && active_level > level::FLOOR;
     Ok(Some(if is_before_raise { center::pin_defaults(&text) } else { text }))
 }
 
-pub(super) fn read(text: &str, origin: Origin) -> Result<Parsed, Vec<String>> {
+pub(super) fn read(text: &str, origin: Origin) -> Result<ParsedConfig, Vec<String>> {
     center::read(&[Source { name: "configuration", text }], origin)
         .map_err(|problems| problems.iter().map(ToString::to_string).collect())
 }

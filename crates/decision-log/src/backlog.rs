@@ -5,43 +5,42 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use futures_util::future::try_join_all;
 use holdfast_base::types::Time;
-use holdfast_store::journal::keys::number;
+use holdfast_store::journal::keys::parse_number;
 use holdfast_store::reading;
-use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Swap, Table};
-use holdfast_store::status::{BackupPause, Phase, StoreStatus};
+use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, SwapOutcome, Table};
+use holdfast_store::status::{BackupPause, RestorePhase, StoreStatus};
 
 use crate::entry::{
-    Decision, LoggedTable, MARKER_PARTITION, Name, RowChange, fingerprint, receipts_partition,
+    Decision, EntryName, LoggedTable, MARKER_PARTITION, RowChange, fingerprint, receipts_partition,
 };
 use crate::{LogError, StoreLog};
 
 /// Milliseconds by which the clocks of two nodes may differ, as for the change feed.
-const CLOCK_SKEW: u64 = 90_000;
-/// Entries that are read, or receipts that are written, at once.
-const CHUNK: usize = 32;
+const CLOCK_SKEW_MS: u64 = 90_000;
+const ENTRIES_PER_BATCH: usize = 32;
 
 /// The changes of one row, oldest first.
-type History<'a> = Vec<(Name, &'a RowChange)>;
+type RowHistory<'a> = Vec<(EntryName, &'a RowChange)>;
 
 /// The log from shortly before the first decision that the store lacks.
 #[derive(Default)]
 pub struct Backlog {
     /// Oldest first.
-    entries: Vec<(Name, Decision)>,
-    missing: BTreeSet<Name>,
+    entries: Vec<(EntryName, Decision)>,
+    missing: BTreeSet<EntryName>,
     /// The receipts without an entry, of the newest day that has receipts.
-    unlogged: usize,
+    unlogged_count: usize,
 }
 
-pub(super) async fn receipts(rows: &dyn Rows, day: &str) -> Result<BTreeSet<Name>, ReadError> {
+pub(super) async fn receipts(rows: &dyn Rows, day: &str) -> Result<BTreeSet<EntryName>, ReadError> {
     let found = reading::partition(rows, Table::Audit, receipts_partition(day), Bytes::new()).await?;
-    Ok(found.iter().filter_map(|row| Name::parse(std::str::from_utf8(&row.clustering).ok()?)).collect())
+    Ok(found.iter().filter_map(|row| EntryName::parse(std::str::from_utf8(&row.clustering).ok()?)).collect())
 }
 
 /// When a node last served this store; `None` if none of its entries has ever reached a log.
-pub async fn last_served(rows: &dyn Rows) -> Result<Option<Time>, ReadError> {
+pub async fn last_served_at(rows: &dyn Rows) -> Result<Option<Time>, ReadError> {
     let found = reading::partition(rows, Table::Audit, MARKER_PARTITION, Bytes::new()).await?;
-    Ok(found.first().map(|row| Time(number(&row.value))))
+    Ok(found.first().map(|row| Time(parse_number(&row.value))))
 }
 
 /// Whether the store lacks the newest decision that it has logged itself, or the newest that its last restore
@@ -54,15 +53,15 @@ pub async fn is_store_behind(
 ) -> Result<bool, LogError> {
     let days = log.days().await?;
     let restored_at = status.restored_at.unwrap_or_default();
-    let day_of = |at| Name { at, restored_at, random: 0 }.day();
-    let first = day_of(Time(restored_at.0.saturating_sub(CLOCK_SKEW)));
+    let day_of = |at| EntryName { at, restored_at, random: 0 }.day();
+    let first = day_of(Time(restored_at.0.saturating_sub(CLOCK_SKEW_MS)));
     let last = day_of(restored_at);
     let since = &days[days.partition_point(|day| *day < first)..];
     if lacks_newest(log, rows, since, |name| name.restored_at == restored_at).await? {
         return Ok(true);
     }
     let replayed = status.replay_from..restored_at;
-    if status.phase == Phase::Replaying || replayed.is_empty() {
+    if status.phase == RestorePhase::Replaying || replayed.is_empty() {
         return Ok(false);
     }
     let before = &days[..days.partition_point(|day| *day <= last)];
@@ -73,7 +72,7 @@ async fn lacks_newest(
     log: &StoreLog,
     rows: &dyn Rows,
     days: &[String],
-    counts: impl Fn(&Name) -> bool,
+    counts: impl Fn(&EntryName) -> bool,
 ) -> Result<bool, LogError> {
     for day in days.iter().rev() {
         let newest = log.names(day).await?.into_iter().filter(&counts).max();
@@ -86,24 +85,24 @@ async fn lacks_newest(
 
 /// Deletes the receipts from a backup's pause, because the backup may lack their decisions. `now`
 /// must not exceed the `timestamp_base` that the restore sets afterwards.
-pub async fn forget_receipts(
+pub async fn delete_receipts_since(
     log: &StoreLog,
     rows: &dyn Rows,
     pause: BackupPause,
     now: Time,
 ) -> Result<(), LogError> {
-    let day_of = |at| Name { at, restored_at: at, random: 0 }.day();
+    let day_of = |at| EntryName { at, restored_at: at, random: 0 }.day();
     let days = day_of(pause.from)..=day_of(pause.until);
     let times = pause.from..=pause.until;
     for day in log.days().await?.into_iter().filter(|day| days.contains(day)) {
-        let delete = |name: Name| Mutation::Delete {
+        let delete = |name: EntryName| Mutation::Delete {
             table: Table::Audit,
             partition: receipts_partition(&day),
             clustering: name.to_string().into(),
             timestamp: now.0.cast_signed(),
         };
         let names = log.names(&day).await?.into_iter().filter(|name| times.contains(&name.at));
-        for chunk in names.map(delete).collect::<Vec<_>>().chunks(CHUNK) {
+        for chunk in names.map(delete).collect::<Vec<_>>().chunks(ENTRIES_PER_BATCH) {
             rows.write(Batch { mutations: chunk.to_vec() }).await?;
         }
     }
@@ -113,11 +112,11 @@ pub async fn forget_receipts(
 impl Backlog {
     /// Compares the entries since `from` with the store's receipts. Fails if any that it needs is damaged.
     pub async fn read(log: &StoreLog, rows: &dyn Rows, from: Time) -> Result<Self, LogError> {
-        let mut names = Vec::<Name>::new();
-        let mut missing = BTreeSet::<Name>::new();
+        let mut names = Vec::<EntryName>::new();
+        let mut missing = BTreeSet::<EntryName>::new();
         let mut unlogged = 0;
         for day in log.days().await? {
-            let mut logged: BTreeSet<Name> = log.names(&day).await?.into_iter().collect();
+            let mut logged: BTreeSet<EntryName> = log.names(&day).await?.into_iter().collect();
             let stored = receipts(rows, &day).await?;
             if !stored.is_empty() {
                 unlogged = stored.difference(&logged).count();
@@ -126,14 +125,14 @@ impl Backlog {
             missing.extend(logged.difference(&stored).copied());
             names.extend(logged);
         }
-        names.retain(|name| missing.first().is_some_and(|first| first.at.since(name.at) <= CLOCK_SKEW));
+        names.retain(|name| missing.first().is_some_and(|first| first.at.since(name.at) <= CLOCK_SKEW_MS));
         let mut entries = Vec::new();
-        for chunk in names.chunks(CHUNK) {
+        for chunk in names.chunks(ENTRIES_PER_BATCH) {
             let reads: Vec<_> = chunk.iter().map(|name| log.get(*name)).collect();
             let decisions = try_join_all(reads).await?;
             entries.extend(chunk.iter().copied().zip(decisions));
         }
-        Ok(Self { entries, missing, unlogged })
+        Ok(Self { entries, missing, unlogged_count: unlogged })
     }
 
     /// The decisions that the store may lack, oldest first.
@@ -148,24 +147,24 @@ impl Backlog {
 
     /// The time of the oldest of them.
     #[must_use]
-    pub fn oldest(&self) -> Option<Time> {
+    pub fn oldest_at(&self) -> Option<Time> {
         self.missing.first().map(|name| name.at)
     }
 
     /// The time of the newest of them.
     #[must_use]
-    pub fn newest(&self) -> Option<Time> {
+    pub fn newest_at(&self) -> Option<Time> {
         self.missing.last().map(|name| name.at)
     }
 
     /// How many decisions of the backup's last day the log lacks. If any, it may lack later ones too.
     #[must_use]
-    pub const fn unlogged(&self) -> usize {
-        self.unlogged
+    pub const fn unlogged_count(&self) -> usize {
+        self.unlogged_count
     }
 
-    fn histories(&self) -> Vec<History<'_>> {
-        let mut histories: BTreeMap<_, History<'_>> = BTreeMap::new();
+    fn histories(&self) -> Vec<RowHistory<'_>> {
+        let mut histories: BTreeMap<_, RowHistory<'_>> = BTreeMap::new();
         for (name, decision) in &self.entries {
             if let Decision::RowChanged { change } = decision {
                 histories
@@ -184,16 +183,16 @@ impl Backlog {
         for mut history in self.histories() {
             history.retain(|(name, _)| name.at < last_use && self.missing.contains(name));
             let Some((_, last)) = last_change(&history) else { continue };
-            let stored = last.stored(rows).await?.as_deref().map(fingerprint);
+            let stored = last.current_value(rows).await?.as_deref().map(fingerprint);
             let is_unchanged = stored == Some(fingerprint(&last.value))
-                || history.iter().any(|(_, change)| change.replaces == stored);
+                || history.iter().any(|(_, change)| change.previous_fingerprint == stored);
             if last.table == LoggedTable::Config || !is_unchanged {
                 missing.extend(history.iter().map(|(name, _)| *name));
             }
         }
         self.missing.retain(|name| !missing.contains(name));
         let entries = self.entries.extract_if(.., |(name, _)| missing.contains(name)).collect();
-        Ok(Self { entries, missing, unlogged: 0 })
+        Ok(Self { entries, missing, unlogged_count: 0 })
     }
 
     /// Gives each changed row its last value, and returns how many it wrote. No node may be running.
@@ -203,11 +202,11 @@ impl Backlog {
             let Some((_, last)) = last_change(history).filter(|(name, _)| self.missing.contains(name)) else {
                 continue;
             };
-            let stored = last.stored(rows).await?;
+            let stored = last.current_value(rows).await?;
             if stored.as_ref() == Some(&last.value) {
                 continue;
             }
-            if last.apply(rows, stored).await? != Swap::Won {
+            if last.apply(rows, stored).await? != SwapOutcome::Won {
                 return Err(LogError::StoreInUse);
             }
             written += 1;
@@ -219,7 +218,7 @@ impl Backlog {
     pub async fn store_receipts(&self, rows: &dyn Rows) -> Result<(), LogError> {
         let timestamp = StoreStatus::read(rows).await?.timestamp_base.unwrap_or_default().0.cast_signed() + 1;
         let receipts: Vec<_> = self.missing.iter().map(|name| name.receipt(timestamp)).collect();
-        for chunk in receipts.chunks(CHUNK) {
+        for chunk in receipts.chunks(ENTRIES_PER_BATCH) {
             rows.write(Batch { mutations: chunk.to_vec() }).await?;
         }
         Ok(())
@@ -228,13 +227,13 @@ impl Backlog {
 
 /// The last of one row's changes, which are sorted by time. Clocks cannot order those that are close together;
 /// among them, it is the one whose value was written more often than it was replaced.
-fn last_change<'a>(history: &[(Name, &'a RowChange)]) -> Option<(Name, &'a RowChange)> {
+fn last_change<'a>(history: &[(EntryName, &'a RowChange)]) -> Option<(EntryName, &'a RowChange)> {
     let newest = *history.last()?;
-    let close = &history[history.partition_point(|(name, _)| newest.0.at.since(name.at) > CLOCK_SKEW)..];
+    let close = &history[history.partition_point(|(name, _)| newest.0.at.since(name.at) > CLOCK_SKEW_MS)..];
     let mut balance = BTreeMap::<u64, i64>::new();
     let mut has_insert = false;
     for (_, change) in close {
-        match change.replaces {
+        match change.previous_fingerprint {
             Some(replaced) => *balance.entry(replaced).or_default() -= 1,
             // Every retry logs an insert again.
             None if has_insert => continue,
@@ -260,9 +259,9 @@ mod tests {
                 partition: Bytes::new(),
                 clustering: Bytes::new(),
                 value: Bytes::from_static(new.as_bytes()),
-                replaces: (!old.is_empty()).then(|| fingerprint(old.as_bytes())),
+                previous_fingerprint: (!old.is_empty()).then(|| fingerprint(old.as_bytes())),
             };
-            (Name { at: Time(*at), restored_at: Time(0), random: 0 }, change)
+            (EntryName { at: Time(*at), restored_at: Time(0), random: 0 }, change)
         };
         let owned: Vec<_> = changes.iter().map(change).collect();
         let history: Vec<_> = owned.iter().map(|(name, change)| (*name, change)).collect();

@@ -81,7 +81,7 @@ pub struct RowChange {
     pub value: Bytes,
     /// The fingerprint of the previous value; `None` if there was no row.
     #[store(5)]
-    pub replaces: Option<u64>,
+    pub previous_fingerprint: Option<u64>,
 }
 
 /// The tables that have decisions.
@@ -116,7 +116,7 @@ pub struct Redaction {
 
 impl LoggedTable {
     /// `None` if changes of this partition are not logged.
-    pub(super) fn of(table: Table, partition: &[u8]) -> Option<Self> {
+    pub(super) fn for_partition(table: Table, partition: &[u8]) -> Option<Self> {
         let logged = [Self::Config, Self::ChannelAddresses, Self::Privacy]
             .into_iter()
             .find(|own| own.table() == table)?;
@@ -161,20 +161,20 @@ impl Decision {
 
 /// The unique name of an entry. Names sort by time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Name {
+pub(super) struct EntryName {
     pub at: Time,
     /// When the writer's store was last restored, or 0. It distinguishes a store from its restored copies.
     pub restored_at: Time,
     pub random: u128,
 }
 
-impl fmt::Display for Name {
+impl fmt::Display for EntryName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}-{}-{:032x}", self.at.0, self.restored_at.0, self.random)
     }
 }
 
-impl Name {
+impl EntryName {
     /// `None` for any other file.
     pub fn parse(text: &str) -> Option<Self> {
         let (at, rest) = text.split_once('-')?;
@@ -215,7 +215,7 @@ pub fn is_log_row(table: Table, partition: &[u8]) -> bool {
 
 /// The row that says that the store has a log, and when a node last served it. It follows an entry, so an empty
 /// log has then been lost.
-pub(super) fn marker(now: Time) -> Mutation {
+pub(super) fn last_served_row(now: Time) -> Mutation {
     Mutation::Put {
         table: Table::Audit,
         partition: MARKER_PARTITION,

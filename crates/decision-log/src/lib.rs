@@ -18,11 +18,11 @@ mod rows;
 mod writer;
 
 // The derive macros expand to `crate::codec`.
-pub use backlog::{Backlog, forget_receipts, is_store_behind, last_served};
+pub use backlog::{Backlog, delete_receipts_since, is_store_behind, last_served_at};
 pub use entry::{ContactChange, Decision, LoggedTable, Redaction, RowChange, is_log_row};
 use holdfast_base::codec;
 use holdfast_store::rows::{ReadError, WriteError};
-pub use location::{Location, StoreLog};
+pub use location::{LogLocation, StoreLog};
 pub use writer::{DecisionLog, report_loss};
 
 /// Why the log was not written or replayed.

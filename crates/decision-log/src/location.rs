@@ -13,21 +13,21 @@ use object_store::path::Path as Key;
 use object_store::{ObjectStore, ObjectStoreExt as _};
 
 use crate::LogError;
-use crate::entry::{Decision, Name};
+use crate::entry::{Decision, EntryName};
 
 /// The largest object that is read. It exceeds any row.
-const ENTRY_BYTES: u64 = 64 << 20;
+const ENTRY_BYTES_MAX: u64 = 64 << 20;
 
 /// A directory or a bucket's prefix, which several stores may share.
 #[derive(Clone)]
-pub struct Location {
+pub struct LogLocation {
     objects: Arc<dyn ObjectStore>,
     prefix: String,
     with_checksums: Arc<dyn ObjectStore>,
     sends_checksums: Arc<AtomicBool>,
 }
 
-impl Location {
+impl LogLocation {
     /// Makes no request.
     #[must_use]
     pub fn new(objects: Arc<dyn ObjectStore>, prefix: &str) -> Self {
@@ -42,20 +42,20 @@ impl Location {
     /// Adds a client that sends checksums. Object Lock requires them and some servers reject
     /// them, so the retry of a failed write uses the other client.
     #[must_use]
-    pub fn or_with_checksums(self, with_checksums: Arc<dyn ObjectStore>) -> Self {
+    pub fn with_checksum_fallback(self, with_checksums: Arc<dyn ObjectStore>) -> Self {
         Self { with_checksums, ..self }
     }
 
     /// The log of the store with this secret.
     #[must_use]
-    pub fn of_store(&self, secret: &[u8; 32]) -> StoreLog {
-        let prefix = format!("{}/{}", self.prefix, Self::folder_of(secret));
+    pub fn store_log(&self, secret: &[u8; 32]) -> StoreLog {
+        let prefix = format!("{}/{}", self.prefix, Self::store_folder(secret));
         StoreLog { root: Self { prefix, ..self.clone() }, hasher: Hasher::new(secret) }
     }
 
     /// The name of that store's folder.
     #[must_use]
-    pub fn folder_of(secret: &[u8; 32]) -> String {
+    pub fn store_folder(secret: &[u8; 32]) -> String {
         format!("{:032x}", Hasher::new(secret).hash("decision log", &[]))
     }
 
@@ -85,7 +85,7 @@ impl Location {
 /// The entries of one store.
 #[derive(Clone)]
 pub struct StoreLog {
-    root: Location,
+    root: LogLocation,
     hasher: Hasher,
 }
 
@@ -105,16 +105,16 @@ impl StoreLog {
         self.root.folders().await
     }
 
-    pub(super) async fn names(&self, day: &str) -> Result<Vec<Name>, LogError> {
+    pub(super) async fn names(&self, day: &str) -> Result<Vec<EntryName>, LogError> {
         let listed = self.root.objects.list_with_delimiter(Some(&self.root.key(day))).await?;
-        Ok(listed.objects.iter().filter_map(|object| Name::parse(object.location.filename()?)).collect())
+        Ok(listed.objects.iter().filter_map(|object| EntryName::parse(object.location.filename()?)).collect())
     }
 
-    pub(super) fn encrypt(&self, name: Name, content: &[u8]) -> Bytes {
+    pub(super) fn encrypt(&self, name: EntryName, content: &[u8]) -> Bytes {
         self.cipher(name).encrypt(content).into()
     }
 
-    pub(super) async fn put_object(&self, name: Name, object: Bytes) -> Result<(), LogError> {
+    pub(super) async fn put_object(&self, name: EntryName, object: Bytes) -> Result<(), LogError> {
         let has_checksum = self.root.sends_checksums.load(Relaxed);
         let objects = if has_checksum { &self.root.with_checksums } else { &self.root.objects };
         let result = objects.put(&self.key(name), object.into()).await;
@@ -122,10 +122,10 @@ impl StoreLog {
         Ok(())
     }
 
-    pub(super) async fn object(&self, name: Name) -> Result<Bytes, LogError> {
+    pub(super) async fn object(&self, name: EntryName) -> Result<Bytes, LogError> {
         let key = self.key(name);
         let object = self.root.objects.get(&key).await?;
-        if object.meta.size > ENTRY_BYTES {
+        if object.meta.size > ENTRY_BYTES_MAX {
             return Err(LogError::Damaged(key.to_string()));
         }
         let object = object.bytes().await?;
@@ -133,17 +133,17 @@ impl StoreLog {
         self.cipher(name).decrypt(&object).map(|_| object).ok_or_else(|| LogError::Damaged(key.to_string()))
     }
 
-    pub(super) async fn get(&self, name: Name) -> Result<Decision, LogError> {
+    pub(super) async fn get(&self, name: EntryName) -> Result<Decision, LogError> {
         let damaged = || LogError::Damaged(self.key(name).to_string());
         let plain = self.cipher(name).decrypt(&self.object(name).await?).ok_or_else(damaged)?;
         Decision::from_bytes(&plain).map_err(|_| damaged())
     }
 
-    fn key(&self, name: Name) -> Key {
+    fn key(&self, name: EntryName) -> Key {
         self.root.key(&format!("{}/{name}", name.day()))
     }
 
-    fn cipher(&self, name: Name) -> SingleUseCipher {
+    fn cipher(&self, name: EntryName) -> SingleUseCipher {
         SingleUseCipher::new(self.hasher.hash("decision key", &[name.to_string().as_bytes()]))
     }
 }

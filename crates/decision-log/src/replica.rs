@@ -10,18 +10,18 @@ use holdfast_store::rows::{Batch, Mutation, Rows, Table};
 use holdfast_store::status::StoreStatus;
 
 use crate::backlog::receipts;
-use crate::entry::Name;
+use crate::entry::EntryName;
 use crate::{LogError, StoreLog};
 
 /// The partition of `audit` that lists the days. Each day's partition lists its entries.
-const DAYS: &str = "decisions:shared";
+const DAYS_PARTITION: &str = "decisions:shared";
 
 fn partition(day_or_name: &str) -> String {
-    format!("{DAYS}:{day_or_name}")
+    format!("{DAYS_PARTITION}:{day_or_name}")
 }
 
 /// Stores an entry for the other nodes. The row that lists it is written last.
-pub(super) async fn share(rows: &dyn Rows, name: Name, object: Bytes) -> Result<(), LogError> {
+pub(super) async fn share_entry(rows: &dyn Rows, name: EntryName, object: Bytes) -> Result<(), LogError> {
     let put = |partition: String, key: &str, value| Mutation::Put {
         table: Table::Audit,
         partition: partition.into(),
@@ -30,7 +30,7 @@ pub(super) async fn share(rows: &dyn Rows, name: Name, object: Bytes) -> Result<
         timestamp: 1,
     };
     let (day, name) = (name.day(), name.to_string());
-    let mutations = vec![put(partition(&name), "", object), put(DAYS.into(), &day, Bytes::new())];
+    let mutations = vec![put(partition(&name), "", object), put(DAYS_PARTITION.into(), &day, Bytes::new())];
     rows.write(Batch { mutations }).await?;
     Ok(rows.write(Batch { mutations: vec![put(partition(&day), &name, Bytes::new())] }).await?)
 }
@@ -40,15 +40,18 @@ async fn keys(rows: &dyn Rows, partition: String, from: String) -> Result<Vec<St
     Ok(found.iter().map(|row| String::from_utf8_lossy(&row.clustering).into_owned()).collect())
 }
 
-async fn shared(rows: &dyn Rows, day: &str, from: Time) -> Result<BTreeSet<Name>, LogError> {
+async fn shared(rows: &dyn Rows, day: &str, from: Time) -> Result<BTreeSet<EntryName>, LogError> {
     let keys = keys(rows, partition(day), from.0.to_string()).await?;
-    Ok(keys.iter().filter_map(|key| Name::parse(key)).collect())
+    Ok(keys.iter().filter_map(|key| EntryName::parse(key)).collect())
 }
 
 impl StoreLog {
     /// Copies the other nodes' entries since `from` to this node's disk.
     pub async fn pull(&self, rows: &dyn Rows, from: Time) -> Result<(), LogError> {
-        for day in keys(rows, DAYS.into(), Name { at: from, restored_at: from, random: 0 }.day()).await? {
+        for day in
+            keys(rows, DAYS_PARTITION.into(), EntryName { at: from, restored_at: from, random: 0 }.day())
+                .await?
+        {
             let shared = shared(rows, &day, from).await?;
             if shared.is_empty() {
                 continue;
@@ -75,7 +78,7 @@ impl StoreLog {
             }
             let receipts = receipts(rows, &day).await?;
             for name in names.into_iter().filter(|name| is_restore || receipts.contains(name)) {
-                share(rows, name, self.object(name).await?).await?;
+                share_entry(rows, name, self.object(name).await?).await?;
             }
         }
         Ok(())
@@ -94,7 +97,7 @@ impl StoreLog {
         Ok(false)
     }
 
-    async fn unshared(&self, rows: &dyn Rows, day: &str) -> Result<BTreeSet<Name>, LogError> {
+    async fn unshared(&self, rows: &dyn Rows, day: &str) -> Result<BTreeSet<EntryName>, LogError> {
         Ok(&BTreeSet::from_iter(self.names(day).await?) - &shared(rows, day, Time(0)).await?)
     }
 }

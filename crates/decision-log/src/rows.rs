@@ -5,31 +5,30 @@ use bytes::Bytes;
 use holdfast_base::types::Time;
 use holdfast_runtime::{Backoff, oneshot};
 use holdfast_store::rows::{
-    Batch, BoxFuture, Mutation, ReadError, Rows, RowsLayer, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, Mutation, ReadError, Rows, RowsLayer, Slice, SwapOutcome, Table, WriteError,
 };
 
 use crate::DecisionLog;
 use crate::entry::{Decision, LoggedTable, RowChange, fingerprint};
-use crate::writer::{RETRY, report_loss};
+use crate::writer::{BACKOFF_RANGE, report_loss};
 
 /// The reads that try to resolve an unknown outcome: about an hour.
-const RESOLVE_ATTEMPTS: usize = 128;
+const RESOLVE_ATTEMPTS_MAX: usize = 128;
 
-/// The prefix of an article's partition in `config`.
-const ARTICLE: &[u8] = b"article-";
+const ARTICLE_PREFIX: &[u8] = b"article-";
 
 impl RowChange {
     /// An article is a plain write, but the logged versions of the knowledge base depend on it.
-    fn of_article(mutation: &Mutation) -> Option<Self> {
+    fn for_article(mutation: &Mutation) -> Option<Self> {
         let Mutation::Put { table: Table::Config, partition, clustering, value, .. } = mutation else {
             return None;
         };
-        partition.starts_with(ARTICLE).then(|| Self {
+        partition.starts_with(ARTICLE_PREFIX).then(|| Self {
             table: LoggedTable::Config,
             partition: partition.clone(),
             clustering: clustering.clone(),
             value: value.clone(),
-            replaces: None,
+            previous_fingerprint: None,
         })
     }
 
@@ -37,21 +36,20 @@ impl RowChange {
     /// are too many to log in turn, so a restore checks them instead.
     pub(super) fn is_ordered(&self) -> bool {
         match self.table {
-            LoggedTable::Config => !self.partition.starts_with(ARTICLE),
+            LoggedTable::Config => !self.partition.starts_with(ARTICLE_PREFIX),
             LoggedTable::Privacy => true,
             LoggedTable::ChannelAddresses => false,
         }
     }
 
-    /// The value that the row has now.
-    pub(super) async fn stored(&self, rows: &dyn Rows) -> Result<Option<Bytes>, ReadError> {
+    pub(super) async fn current_value(&self, rows: &dyn Rows) -> Result<Option<Bytes>, ReadError> {
         let slice = Slice {
             table: self.table.table(),
             partition: self.partition.clone(),
             from: self.clustering.clone(),
             to: Some([&self.clustering[..], &[0]].concat().into()),
             limit: 1,
-            bytes: usize::MAX,
+            bytes_max: usize::MAX,
             reverse: false,
         };
         Ok(rows.read(slice).await?.rows.pop().map(|row| row.value))
@@ -61,7 +59,7 @@ impl RowChange {
         &self,
         rows: &dyn Rows,
         expected: Option<Bytes>,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         let key = (self.partition.clone(), self.clustering.clone());
         rows.compare_and_set(self.table.table(), key, expected, self.value.clone())
     }
@@ -69,34 +67,36 @@ impl RowChange {
 
 impl DecisionLog {
     /// Runs in a task of its own, so that a canceled request cannot leave a change unlogged.
-    async fn swap(
+    async fn swap_and_log(
         self,
         change: RowChange,
         expected: Option<Bytes>,
-        reply: oneshot::Sender<Result<Swap, WriteError>>,
+        reply: oneshot::Sender<Result<SwapOutcome, WriteError>>,
     ) {
         let at = self.0.runtime.now();
         let result = change.apply(&*self.0.rows, expected).await;
         let is_stored = match &result {
-            Ok(Swap::Won) => true,
+            Ok(SwapOutcome::Won) => true,
             // The writer that inserted it may have died before it logged it.
-            Ok(Swap::Lost(found)) => change.replaces.is_none() && found.as_ref() == Some(&change.value),
+            Ok(SwapOutcome::Lost(found)) => {
+                change.previous_fingerprint.is_none() && found.as_ref() == Some(&change.value)
+            }
             Err(_) => false,
         };
         if is_stored {
             self.record_at(at, &Decision::RowChanged { change }).await;
         } else if matches!(result, Err(WriteError::Unknown(_))) {
-            self.0.runtime.spawn(Box::pin(self.clone().resolve(at, change)));
+            self.0.runtime.spawn(Box::pin(self.clone().resolve_unknown_outcome(at, change)));
         }
         drop(reply.send(result));
     }
 
     /// A retry that finds the change in place writes nothing, so it is logged here.
-    async fn resolve(self, at: Time, change: RowChange) {
-        let mut backoff = Backoff::new(RETRY.0, RETRY.1);
-        for _ in 0..RESOLVE_ATTEMPTS {
+    async fn resolve_unknown_outcome(self, at: Time, change: RowChange) {
+        let mut backoff = Backoff::new(BACKOFF_RANGE.0, BACKOFF_RANGE.1);
+        for _ in 0..RESOLVE_ATTEMPTS_MAX {
             self.0.runtime.sleep(backoff.next_delay()).await;
-            let Ok(stored) = change.stored(&*self.0.rows).await else { continue };
+            let Ok(stored) = change.current_value(&*self.0.rows).await else { continue };
             if stored.as_ref() == Some(&change.value) {
                 self.record_at(at, &Decision::RowChanged { change }).await;
             }
@@ -112,7 +112,7 @@ impl RowsLayer for DecisionLog {
     }
 
     fn on_write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
-        let articles: Vec<RowChange> = batch.mutations.iter().filter_map(RowChange::of_article).collect();
+        let articles: Vec<RowChange> = batch.mutations.iter().filter_map(RowChange::for_article).collect();
         let written = self.0.rows.write(batch);
         if articles.is_empty() {
             return written;
@@ -133,14 +133,20 @@ impl RowsLayer for DecisionLog {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
-        let Some(logged) = LoggedTable::of(table, &key.0).filter(|_| self.is_active()) else {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
+        let Some(logged) = LoggedTable::for_partition(table, &key.0).filter(|_| self.is_active()) else {
             return self.0.rows.compare_and_set(table, key, expected, value);
         };
         let replaces = expected.as_deref().map(fingerprint);
-        let change = RowChange { table: logged, partition: key.0, clustering: key.1, value, replaces };
+        let change = RowChange {
+            table: logged,
+            partition: key.0,
+            clustering: key.1,
+            value,
+            previous_fingerprint: replaces,
+        };
         let (reply, result) = oneshot::channel();
-        self.0.runtime.spawn(Box::pin(self.clone().swap(change, expected, reply)));
+        self.0.runtime.spawn(Box::pin(self.clone().swap_and_log(change, expected, reply)));
         Box::pin(async move {
             result.await.unwrap_or_else(|_| Err(WriteError::Unknown("the node is stopping".into())))
         })

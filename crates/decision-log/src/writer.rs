@@ -13,19 +13,17 @@ use holdfast_store::rows::{Batch, Rows};
 use holdfast_store::status::StatusCell;
 use parking_lot::Mutex;
 
-use crate::entry::{Decision, Name, marker};
-use crate::replica::share;
-use crate::{Location, LogError, StoreLog, last_served};
+use crate::entry::{Decision, EntryName, last_served_row};
+use crate::replica::share_entry;
+use crate::{LogError, LogLocation, StoreLog, last_served_at};
 
-/// How long a caller waits for its entry.
-const WAIT: Duration = Duration::from_secs(1);
-/// The first and the longest pause between attempts.
-pub(super) const RETRY: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(30));
+const CALLER_TIMEOUT: Duration = Duration::from_secs(1);
+pub(super) const BACKOFF_RANGE: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(30));
 /// The most bytes of unwritten entries, and the least that one of them counts for.
-const PENDING_BYTES: usize = 128 << 20;
+const PENDING_BYTES_MAX: usize = 128 << 20;
 const ENTRY_WEIGHT: usize = 4 << 10;
 /// From this storage level on, every release that can open the store has a log by default.
-const DEFAULT_LOG_LEVEL: u32 = 7;
+const LOG_BY_DEFAULT_LEVEL: u32 = 7;
 
 /// A node's handle to the log.
 #[derive(Clone)]
@@ -34,7 +32,7 @@ pub struct DecisionLog(pub(super) Arc<Shared>);
 pub(super) struct Shared {
     pub rows: Arc<dyn Rows>,
     pub runtime: Arc<dyn Runtime>,
-    location: Location,
+    location: LogLocation,
     is_default: bool,
     store: OnceLock<OpenLog>,
     /// Set once the shards have started.
@@ -58,7 +56,12 @@ struct OpenLog {
 impl DecisionLog {
     /// It writes nothing before [`Self::open`]. `is_default` means that no setting names the location.
     #[must_use]
-    pub fn new(location: Location, is_default: bool, rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
+    pub fn new(
+        location: LogLocation,
+        is_default: bool,
+        rows: Arc<dyn Rows>,
+        runtime: Arc<dyn Runtime>,
+    ) -> Self {
         let pending_bytes = watch::Sender::new(0);
         let is_slow = AtomicBool::new(false);
         Self(Arc::new(Shared {
@@ -79,11 +82,11 @@ impl DecisionLog {
 
     /// Starts logging, and returns the log of the store with this secret.
     pub fn open(&self, secret: &[u8; 32], status: StatusCell) -> StoreLog {
-        self.0.store.get_or_init(|| OpenLog { status, log: self.0.location.of_store(secret) }).log.clone()
+        self.0.store.get_or_init(|| OpenLog { status, log: self.0.location.store_log(secret) }).log.clone()
     }
 
     /// Opens the log of the router's store. Logging ends with the router.
-    pub fn connect(&self, router: &Arc<dyn StaffRouter>) -> StoreLog {
+    pub fn open_for_router(&self, router: &Arc<dyn StaffRouter>) -> StoreLog {
         self.0.router.get_or_init(|| Arc::downgrade(router));
         self.open(&router.secret(), router.journals().status())
     }
@@ -100,7 +103,7 @@ impl DecisionLog {
     }
 
     /// Shares later entries with the other nodes.
-    pub fn replicate(&self) {
+    pub fn start_replicating(&self) {
         self.0.is_replicated.store(true, Relaxed);
     }
 
@@ -110,10 +113,10 @@ impl DecisionLog {
         self.0.is_replicating()
     }
 
-    /// Advances [`last_served`].
-    pub async fn note_serving(&self) -> Result<(), LogError> {
-        if last_served(&*self.0.rows).await?.is_some() {
-            self.0.rows.write(Batch { mutations: vec![marker(self.0.runtime.now())] }).await?;
+    /// Advances [`last_served_at`].
+    pub async fn update_last_served(&self) -> Result<(), LogError> {
+        if last_served_at(&*self.0.rows).await?.is_some() {
+            self.0.rows.write(Batch { mutations: vec![last_served_row(self.0.runtime.now())] }).await?;
         }
         Ok(())
     }
@@ -124,7 +127,7 @@ impl DecisionLog {
     }
 
     /// Like [`Self::record`], without waiting.
-    pub fn record_later(&self, decision: &Decision) {
+    pub fn record_in_background(&self, decision: &Decision) {
         drop(self.enqueue(self.0.runtime.now(), decision));
     }
 
@@ -134,13 +137,13 @@ impl DecisionLog {
         };
         tokio::select! {
             _ = written => {}
-            () = self.0.runtime.sleep(WAIT) => self.0.is_slow.store(true, Relaxed),
+            () = self.0.runtime.sleep(CALLER_TIMEOUT) => self.0.is_slow.store(true, Relaxed),
         }
     }
 
     /// Gives unwritten entries a last chance before the node stops.
     pub async fn flush(&self) {
-        self.flush_within(WAIT).await;
+        self.flush_within(CALLER_TIMEOUT).await;
     }
 
     /// Waits this long for the unwritten entries, and reports them as lost afterward.
@@ -155,12 +158,12 @@ impl DecisionLog {
 
     fn enqueue(&self, at: Time, decision: &Decision) -> Option<oneshot::Receiver<()>> {
         let store = self.0.store.get().filter(|_| self.is_active())?;
-        if *self.0.pending_bytes.borrow() >= PENDING_BYTES {
+        if *self.0.pending_bytes.borrow() >= PENDING_BYTES_MAX {
             report_loss("too many entries are waiting");
             return None;
         }
         let restored_at = store.status.get().restored_at.unwrap_or_default();
-        let name = Name { at, restored_at, random: self.0.runtime.random() };
+        let name = EntryName { at, restored_at, random: self.0.runtime.random() };
         let shared = self.0.clone();
         let log = store.log.clone();
         let content = decision.to_bytes();
@@ -196,12 +199,12 @@ impl Shared {
         self.is_replicated.load(Relaxed) && !self.is_suspended.load(Relaxed)
     }
 
-    async fn write(&self, log: &StoreLog, name: Name, content: &[u8]) {
-        let mut backoff = Backoff::new(RETRY.0, RETRY.1);
+    async fn write(&self, log: &StoreLog, name: EntryName, content: &[u8]) {
+        let mut backoff = Backoff::new(BACKOFF_RANGE.0, BACKOFF_RANGE.1);
         let mut has_receipt = false;
-        while let Err(error) = self.attempt(log, name, content, &mut has_receipt).await {
+        while let Err(error) = self.try_write_entry(log, name, content, &mut has_receipt).await {
             let pause = backoff.next_delay();
-            if pause == RETRY.0 {
+            if pause == BACKOFF_RANGE.0 {
                 tracing::warn!(%error, "a decision is not logged yet; retrying");
             }
             self.runtime.sleep(pause).await;
@@ -210,10 +213,10 @@ impl Shared {
     }
 
     /// The receipt goes first, so that only a restore leaves an entry without one.
-    async fn attempt(
+    async fn try_write_entry(
         &self,
         log: &StoreLog,
-        name: Name,
+        name: EntryName,
         content: &[u8],
         has_receipt: &mut bool,
     ) -> Result<(), LogError> {
@@ -226,12 +229,12 @@ impl Shared {
         }
         let object = log.encrypt(name, content);
         if self.is_replicating() {
-            share(&*self.rows, name, object.clone()).await?;
+            share_entry(&*self.rows, name, object.clone()).await?;
         }
         log.put_object(name, object).await?;
         // With the marker, release 0.6.0 starts only if its settings name the log.
-        if !self.has_marker.load(Relaxed) && (!self.is_default || self.has_level(DEFAULT_LOG_LEVEL)) {
-            self.rows.write(Batch { mutations: vec![marker(self.runtime.now())] }).await?;
+        if !self.has_marker.load(Relaxed) && (!self.is_default || self.has_level(LOG_BY_DEFAULT_LEVEL)) {
+            self.rows.write(Batch { mutations: vec![last_served_row(self.runtime.now())] }).await?;
             self.has_marker.store(true, Relaxed);
         }
         Ok(())

@@ -3,56 +3,53 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use super::window::{Message, Span, UnixMicros};
+use super::window::{MessageTiming, Span, UnixMicros};
 
-/// Size of the plot area.
-const WIDTH: f64 = 1_400.0;
+const PLOT_WIDTH: f64 = 1_400.0;
 const HEIGHT: f64 = 420.0;
-/// Space for labels around the plot area.
-const MARGIN: f64 = 60.0;
+const LABEL_MARGIN: f64 = 60.0;
 /// Range of the logarithmic pause axis.
-const MIN_MS: f64 = 1.0;
+const AXIS_MIN_MS: f64 = 1.0;
 const MAX_MS: f64 = 100_000.0;
 
 /// A labelled band in the chart.
-pub struct Mark {
+pub struct FaultBand {
     /// From the start of the fault until recovery.
     pub span: Span,
     pub label: String,
 }
 
-/// The time axis.
-struct Scale {
+struct TimeAxis {
     from: UnixMicros,
     to: UnixMicros,
 }
 
-impl Scale {
+impl TimeAxis {
     fn x(&self, at: UnixMicros) -> f64 {
         let duration = self.to.saturating_sub(self.from).max(1) as f64;
-        MARGIN + at.saturating_sub(self.from) as f64 / duration * WIDTH
+        LABEL_MARGIN + at.saturating_sub(self.from) as f64 / duration * PLOT_WIDTH
     }
 }
 
 fn y(pause: f64) -> f64 {
-    let fraction = (pause.clamp(MIN_MS, MAX_MS) / MIN_MS).ln() / (MAX_MS / MIN_MS).ln();
-    MARGIN + HEIGHT * (1.0 - fraction)
+    let fraction = (pause.clamp(AXIS_MIN_MS, MAX_MS) / AXIS_MIN_MS).ln() / (MAX_MS / AXIS_MIN_MS).ln();
+    LABEL_MARGIN + HEIGHT * (1.0 - fraction)
 }
 
 /// Renders the messages and marks as an SVG document.
 #[must_use]
-pub fn render(title: &str, messages: &[Message], marks: &[Mark]) -> String {
-    let from = messages.iter().map(|message| message.scheduled).min().unwrap_or(0);
-    let to = messages.iter().map(|message| message.scheduled).max().unwrap_or(from);
-    let scale = Scale { from, to };
+pub fn render(title: &str, messages: &[MessageTiming], marks: &[FaultBand]) -> String {
+    let from = messages.iter().map(|message| message.scheduled_at).min().unwrap_or(0);
+    let to = messages.iter().map(|message| message.scheduled_at).max().unwrap_or(from);
+    let scale = TimeAxis { from, to };
     let mut svg = String::new();
     // Writing to a `String` cannot fail.
     let _ = write!(
         svg,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {} {}\" font-family=\"sans-serif\" font-size=\"12\">\n\
-         <rect width=\"100%\" height=\"100%\" fill=\"white\"/>\n<text x=\"{MARGIN}\" y=\"24\" font-size=\"16\">{}</text>\n",
-        WIDTH + 2.0 * MARGIN,
-        HEIGHT + 2.0 * MARGIN,
+         <rect width=\"100%\" height=\"100%\" fill=\"white\"/>\n<text x=\"{LABEL_MARGIN}\" y=\"24\" font-size=\"16\">{}</text>\n",
+        PLOT_WIDTH + 2.0 * LABEL_MARGIN,
+        HEIGHT + 2.0 * LABEL_MARGIN,
         escape(title),
     );
     write_axes(&mut svg, &scale);
@@ -64,17 +61,17 @@ pub fn render(title: &str, messages: &[Message], marks: &[Mark]) -> String {
     svg
 }
 
-fn write_axes(svg: &mut String, scale: &Scale) {
+fn write_axes(svg: &mut String, scale: &TimeAxis) {
     for (pause, label) in
         [(1.0, "1 ms"), (10.0, "10 ms"), (100.0, "100 ms"), (1e3, "1 s"), (1e4, "10 s"), (1e5, "100 s")]
     {
         let y = y(pause);
-        let end = MARGIN + WIDTH;
+        let end = LABEL_MARGIN + PLOT_WIDTH;
         let _ = writeln!(
             svg,
-            "<line x1=\"{MARGIN}\" x2=\"{end}\" y1=\"{y:.1}\" y2=\"{y:.1}\" stroke=\"#ddd\"/>\
+            "<line x1=\"{LABEL_MARGIN}\" x2=\"{end}\" y1=\"{y:.1}\" y2=\"{y:.1}\" stroke=\"#ddd\"/>\
              <text x=\"{}\" y=\"{:.1}\" text-anchor=\"end\">{label}</text>",
-            MARGIN - 6.0,
+            LABEL_MARGIN - 6.0,
             y + 4.0
         );
     }
@@ -85,31 +82,31 @@ fn write_axes(svg: &mut String, scale: &Scale) {
         let _ = writeln!(
             svg,
             "<text x=\"{x:.1}\" y=\"{}\" text-anchor=\"middle\">{second} s</text>",
-            MARGIN + HEIGHT + 18.0
+            LABEL_MARGIN + HEIGHT + 18.0
         );
     }
 }
 
-fn write_mark(svg: &mut String, scale: &Scale, Mark { span, label }: &Mark) {
+fn write_mark(svg: &mut String, scale: &TimeAxis, FaultBand { span, label }: &FaultBand) {
     let x = scale.x(span.from);
     let end = scale.x(span.to);
     let _ = writeln!(
         svg,
-        "<rect x=\"{x:.1}\" y=\"{MARGIN}\" width=\"{:.1}\" height=\"{HEIGHT}\" fill=\"#fdecea\"/>\
-         <line x1=\"{x:.1}\" x2=\"{x:.1}\" y1=\"{MARGIN}\" y2=\"{}\" stroke=\"#c0392b\"/>\
+        "<rect x=\"{x:.1}\" y=\"{LABEL_MARGIN}\" width=\"{:.1}\" height=\"{HEIGHT}\" fill=\"#fdecea\"/>\
+         <line x1=\"{x:.1}\" x2=\"{x:.1}\" y1=\"{LABEL_MARGIN}\" y2=\"{}\" stroke=\"#c0392b\"/>\
          <text transform=\"translate({:.1} {}) rotate(90)\" fill=\"#c0392b\" font-size=\"10\">{label}</text>",
         (end - x).max(1.0),
-        MARGIN + HEIGHT,
+        LABEL_MARGIN + HEIGHT,
         x + 3.0,
-        MARGIN + 4.0
+        LABEL_MARGIN + 4.0
     );
 }
 
 /// Dots at the same position are drawn once.
-fn write_dots(svg: &mut String, scale: &Scale, messages: &[Message]) {
-    let position = |message: &Message| {
-        let x = scale.x(message.scheduled);
-        let y = y(message.pause());
+fn write_dots(svg: &mut String, scale: &TimeAxis, messages: &[MessageTiming]) {
+    let position = |message: &MessageTiming| {
+        let x = scale.x(message.scheduled_at);
+        let y = y(message.pause_ms());
         ((x * 2.0).round() as i64, (y * 2.0).round() as i64, message.acknowledged.is_none())
     };
     let positions: BTreeSet<_> = messages.iter().map(position).collect();
@@ -134,11 +131,11 @@ mod tests {
     #[test]
     fn longer_pauses_are_drawn_higher_and_overlapping_dots_merge() {
         assert!(y(1_000.0) < y(10.0));
-        assert!((y(f64::INFINITY) - MARGIN).abs() < 1e-9);
-        let message = |scheduled, pause| Message {
+        assert!((y(f64::INFINITY) - LABEL_MARGIN).abs() < 1e-9);
+        let message = |scheduled, pause| MessageTiming {
             session: 1,
-            scheduled,
-            first_sent: scheduled,
+            scheduled_at: scheduled,
+            first_sent_at: scheduled,
             acknowledged: Some(scheduled + pause),
         };
         let messages = [message(0, 5_000), message(1, 5_000), message(60_000_000, 900_000)];

@@ -2,15 +2,15 @@
 
 use anyhow::Context as _;
 
-use super::impact::{Group, Impact, pooled, pooled_baseline};
-use super::limits::{Check, Limit, Suite, checks};
+use super::impact::{Group, Impact, pooled_baseline, pooled_percentiles};
+use super::limits::{Check, PauseLimit, Suite, checks};
 use super::window::Percentiles;
 
 /// A measured value and its limit.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Finding {
     /// The scenario, and what was measured.
-    pub what: String,
+    pub label: String,
     pub found: f64,
     pub most: f64,
     /// The unit of both values; empty for a count.
@@ -20,7 +20,7 @@ pub struct Finding {
 impl Finding {
     /// Whether the limit was met. A value that could not be measured is NaN, and misses it.
     #[must_use]
-    pub fn holds(&self) -> bool {
+    pub fn is_met(&self) -> bool {
         self.found <= self.most
     }
 }
@@ -32,14 +32,14 @@ pub struct Evaluator {
     /// If false, the baseline counts as zero.
     pub adds_baseline: bool,
     /// Replaces each pause limit, in milliseconds above the baseline.
-    pub pause_limit: Option<f64>,
+    pub pause_limit_ms: Option<f64>,
 }
 
 impl Evaluator {
     /// Uses the suite's limits as they are in the table.
     #[must_use]
     pub fn new(suite: Suite) -> Self {
-        Self { suite, adds_baseline: true, pause_limit: None }
+        Self { suite, adds_baseline: true, pause_limit_ms: None }
     }
 
     /// The findings of a scenario over all its rounds. Without a round there are none.
@@ -53,18 +53,18 @@ impl Evaluator {
             return Ok(Vec::new());
         }
         let findings = checks.into_iter().filter_map(|check| self.measure(check, rounds));
-        Ok(findings.map(|found| Finding { what: format!("{scenario}: {}", found.what), ..found }).collect())
+        Ok(findings.map(|found| Finding { label: format!("{scenario}: {}", found.label), ..found }).collect())
     }
 
     fn measure(&self, check: Check, rounds: &[&Impact]) -> Option<Finding> {
         let none = |what: &str, count: &dyn Fn(&Impact) -> usize| {
             let found = rounds.iter().map(|round| count(round)).sum::<usize>() as f64;
-            Some(Finding { what: what.to_owned(), found, most: 0.0, unit: "" })
+            Some(Finding { label: what.to_owned(), found, most: 0.0, unit: "" })
         };
         match check {
-            Check::Median(group, limit) => self.pause("median", |all| all.p50, group, limit, rounds),
-            Check::P99(group, limit) => self.pause("p99", |all| all.p99, group, limit, rounds),
-            Check::Longest(group, limit) => self.pause("longest", |all| all.max, group, limit, rounds),
+            Check::MedianPause(group, limit) => self.pause("median", |all| all.p50, group, limit, rounds),
+            Check::P99Pause(group, limit) => self.pause("p99", |all| all.p99, group, limit, rounds),
+            Check::LongestPause(group, limit) => self.pause("longest", |all| all.max, group, limit, rounds),
             Check::SettledLatency(most) => {
                 let p99 = |of: fn(&Impact) -> &[f64]| {
                     Percentiles::of(rounds.iter().flat_map(|round| of(round)).copied()).p99
@@ -74,28 +74,32 @@ impl Evaluator {
                 let what = format!(
                     "p99 latency after ten seconds ({settled:.1} ms) to the baseline's ({healthy:.1} ms)"
                 );
-                Some(Finding { what, found: settled / healthy, most, unit: "times" })
+                Some(Finding { label: what, found: settled / healthy, most, unit: "times" })
             }
             Check::NoFailure(group) => {
                 let of = if group == Group::All { String::new() } else { format!(" of {}", group.label()) };
                 none(&format!("failed requests{of}"), &|round| round.failures(group).count())
             }
-            Check::Recovers => none("conversations that never recovered", &|round| {
+            Check::AllAcknowledged => none("conversations that never recovered", &|round| {
                 round.pauses(Group::All).filter(|pause| pause.is_infinite()).count()
             }),
             Check::NoEviction => none("evictions proposed", &|round| round.fault.evictions)
                 .map(|finding| Finding { unit: "nodes", ..finding }),
-            Check::Rejoins => none("nodes that did not rejoin", &|round| usize::from(!round.fault.rejoined)),
-            Check::ClientsReconnect => none("clients that did not reconnect", &|round| round.not_reconnected),
+            Check::VictimRejoins => {
+                none("nodes that did not rejoin", &|round| usize::from(!round.fault.has_rejoined))
+            }
+            Check::ClientsReconnect => {
+                none("clients that did not reconnect", &|round| round.unreconnected_clients)
+            }
             Check::LastReconnection(most) => {
                 let found = worst(rounds, |round| round.last_reconnection_ms);
-                Some(Finding { what: "last client reconnected after".to_owned(), found, most, unit: "ms" })
+                Some(Finding { label: "last client reconnected after".to_owned(), found, most, unit: "ms" })
             }
             Check::Reconnections(most) => {
-                per_client("reconnections", most, rounds, |round| Some(round.reconnections))
+                max_per_client("reconnections", most, rounds, |round| Some(round.reconnections))
             }
             Check::SecondConnections(most) => {
-                per_client("second connections", most, rounds, |round| round.fault.second_connections)
+                max_per_client("second connections", most, rounds, |round| round.fault.second_connections)
             }
         }
     }
@@ -105,25 +109,30 @@ impl Evaluator {
         statistic: &str,
         select: fn(Percentiles) -> f64,
         group: Group,
-        limit: Limit,
+        limit: PauseLimit,
         rounds: &[&Impact],
     ) -> Option<Finding> {
-        let pauses = pooled(rounds, group);
+        let pauses = pooled_percentiles(rounds, group);
         // Only the takeover drill places its clients, so only there does an empty group show a broken drill.
         if pauses.count == 0 && self.suite != Suite::Takeover {
             return None;
         }
         let what = format!("{statistic} pause of {} {}", pauses.count, group.label());
-        Some(Finding { what, found: select(pauses), most: self.resolve(limit, rounds).ceil(), unit: "ms" })
+        Some(Finding {
+            label: what,
+            found: select(pauses),
+            most: self.resolve(limit, rounds).ceil(),
+            unit: "ms",
+        })
     }
 
-    fn resolve(&self, limit: Limit, rounds: &[&Impact]) -> f64 {
+    fn resolve(&self, limit: PauseLimit, rounds: &[&Impact]) -> f64 {
         let baseline = pooled_baseline(rounds);
         let baseline = if self.adds_baseline && baseline.count > 0 { baseline.p99 } else { 0.0 };
-        match self.pause_limit.map_or(limit, Limit::AboveBaseline) {
-            Limit::Absolute(ms) => ms,
-            Limit::AboveBaseline(ms) => baseline + ms,
-            Limit::AboveTimeout(ms) => {
+        match self.pause_limit_ms.map_or(limit, PauseLimit::AboveBaseline) {
+            PauseLimit::Absolute(ms) => ms,
+            PauseLimit::AboveBaseline(ms) => baseline + ms,
+            PauseLimit::AboveTimeout(ms) => {
                 baseline + worst(rounds, |round| round.fault.heartbeat_timeout_ms) + ms
             }
         }
@@ -135,7 +144,7 @@ fn worst(rounds: &[&Impact], value: impl Fn(&Impact) -> f64) -> f64 {
 }
 
 /// The highest count per sending client; `None` if no round has the count.
-fn per_client(
+fn max_per_client(
     what: &str,
     most: f64,
     rounds: &[&Impact],
@@ -144,5 +153,5 @@ fn per_client(
     let clients = |round: &Impact| round.pauses(Group::All).count().max(1) as f64;
     let found =
         rounds.iter().filter_map(|round| Some(count(round)? as f64 / clients(round))).reduce(f64::max)?;
-    Some(Finding { what: what.to_owned(), found, most, unit: "per client" })
+    Some(Finding { label: what.to_owned(), found, most, unit: "per client" })
 }

@@ -9,17 +9,16 @@ use anyhow::{Context as _, ensure};
 use serde_json::Value;
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::window::{Message, UnixMicros};
+use super::window::{MessageTiming, UnixMicros};
 
-/// The newest supported version of the history format.
-const VERSION: u64 = 2;
+const FORMAT_VERSION_MAX: u64 = 2;
 
 /// Shards of a cluster.
 pub const SHARDS: usize = 256;
 
 /// The shard of a session, given its public id: the hash of the id's 16 bytes.
 #[must_use]
-pub fn shard(id: &str) -> Option<usize> {
+pub fn session_shard(id: &str) -> Option<usize> {
     let digits = id.replace('-', "");
     let bytes = u128::from_str_radix(&digits, 16).ok().filter(|_| digits.len() == 32)?.to_be_bytes();
     usize::try_from(xxh3_64(&bytes) % SHARDS as u64).ok()
@@ -33,7 +32,7 @@ pub fn directory_shard() -> usize {
 
 /// A request that was rejected, had to be retried, or got no response.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Failure {
+pub struct FailedRequest {
     pub session: u32,
     /// When the response arrived or, without one, when the request was sent.
     pub at: UnixMicros,
@@ -44,16 +43,14 @@ pub struct Failure {
 /// The parsed history of a load run. Sessions are identified by their number in the run.
 #[derive(Debug, Default)]
 pub struct History {
-    /// Customer messages.
-    pub messages: Vec<Message>,
+    pub customer_messages: Vec<MessageTiming>,
     /// Failed requests. Their messages were sent again.
-    pub failures: Vec<Failure>,
+    pub failures: Vec<FailedRequest>,
     /// The session and approximate time of each customer reconnection.
     pub reconnections: Vec<(u32, UnixMicros)>,
     /// The same messages, timed until an agent received them.
-    pub deliveries: Vec<Message>,
-    /// The shard of each session.
-    pub shards: HashMap<u32, usize>,
+    pub deliveries: Vec<MessageTiming>,
+    pub session_shards: HashMap<u32, usize>,
 }
 
 /// A message whose lines are still being read.
@@ -63,9 +60,9 @@ struct PendingMessage {
     first_sent: Option<UnixMicros>,
     acknowledged: Option<UnixMicros>,
     /// When an agent first received it.
-    delivered: Option<UnixMicros>,
+    delivered_at: Option<UnixMicros>,
     /// Start times of the attempts without a response so far, by attempt number.
-    unanswered: HashMap<u64, UnixMicros>,
+    unanswered_attempts: HashMap<u64, UnixMicros>,
 }
 
 #[derive(Default)]
@@ -89,8 +86,8 @@ impl History {
 
     /// Measures each message until an agent received it, instead of until it was acknowledged.
     pub fn use_delivery_times(&mut self) {
-        self.deliveries.sort_by_key(|message| (message.scheduled, message.session));
-        std::mem::swap(&mut self.messages, &mut self.deliveries);
+        self.deliveries.sort_by_key(|message| (message.scheduled_at, message.session));
+        std::mem::swap(&mut self.customer_messages, &mut self.deliveries);
     }
 
     fn parse(input: impl BufRead) -> anyhow::Result<Self> {
@@ -113,11 +110,11 @@ impl Parser {
         let (kind, line) = kinds.iter().next().context("an empty object")?;
         match kind.as_str() {
             "header" => self.header(line),
-            "actor" => self.actor(line),
+            "actor" => self.record_actor(line),
             "session" => self.session(line),
             "send" => self.send(line),
             "answer" => self.answer(line),
-            "listen" => self.listen(line),
+            "listen" => self.record_connection(line),
             "event" => {
                 self.record_delivery(line)?;
                 self.record_activity(line, "t")
@@ -127,13 +124,13 @@ impl Parser {
     }
 
     fn header(&mut self, line: &Value) -> anyhow::Result<()> {
-        ensure!(u64_field(line, "version")? <= VERSION, "written by a newer version");
+        ensure!(u64_field(line, "version")? <= FORMAT_VERSION_MAX, "written by a newer version");
         self.start = u64_field(line, "began_unix_ms")? * 1_000;
         Ok(())
     }
 
     /// Tracks only customers, because an agent follows many sessions on one connection.
-    fn actor(&mut self, line: &Value) -> anyhow::Result<()> {
+    fn record_actor(&mut self, line: &Value) -> anyhow::Result<()> {
         if line["side"] == "customer" {
             self.connections.insert(u64_field(line, "a")?, (0, false));
         }
@@ -141,8 +138,8 @@ impl Parser {
     }
 
     fn session(&mut self, line: &Value) -> anyhow::Result<()> {
-        let shard = line["id"].as_str().and_then(shard).context("no session id")?;
-        self.history.shards.insert(u32_field(line, "s")?, shard);
+        let shard = line["id"].as_str().and_then(session_shard).context("no session id")?;
+        self.history.session_shards.insert(u32_field(line, "s")?, shard);
         Ok(())
     }
 
@@ -154,7 +151,7 @@ impl Parser {
         let pending = self.pending.entry(message_key(line)?).or_default();
         pending.scheduled = scheduled;
         pending.first_sent = Some(pending.first_sent.map_or(sent, |first| first.min(sent)));
-        pending.unanswered.insert(attempt, sent);
+        pending.unanswered_attempts.insert(attempt, sent);
         Ok(())
     }
 
@@ -163,14 +160,14 @@ impl Parser {
         let session = u32_field(line, "s")?;
         let at = self.start + u64_field(line, "e")?;
         let pending = self.pending.get_mut(&message_key(line)?).context("a response without a request")?;
-        pending.unanswered.remove(&u64_field(line, "n")?);
+        pending.unanswered_attempts.remove(&u64_field(line, "n")?);
         let outcome = line["r"].as_object().and_then(|outcomes| outcomes.iter().next());
         let (outcome, code) = outcome.context("no outcome")?;
         if outcome == "ack" {
             pending.acknowledged.get_or_insert(at);
         } else {
             let reason = code.as_str().unwrap_or(outcome).to_owned();
-            self.history.failures.push(Failure { session, at, reason });
+            self.history.failures.push(FailedRequest { session, at, reason });
         }
         Ok(())
     }
@@ -186,12 +183,12 @@ impl Parser {
         }
         let at = self.start + u64_field(line, "t")?;
         let pending = self.pending.entry(message_key(line)?).or_default();
-        pending.delivered = Some(pending.delivered.map_or(at, |delivered| delivered.min(at)));
+        pending.delivered_at = Some(pending.delivered_at.map_or(at, |delivered| delivered.min(at)));
         Ok(())
     }
 
     /// Records a new connection. Its time comes from this line or else from the actor's next one.
-    fn listen(&mut self, line: &Value) -> anyhow::Result<()> {
+    fn record_connection(&mut self, line: &Value) -> anyhow::Result<()> {
         if let Some((count, is_new)) = self.connections.get_mut(&u64_field(line, "a")?) {
             *count += 1;
             *is_new = true;
@@ -211,23 +208,23 @@ impl Parser {
 
     fn finish(mut self) -> History {
         for ((session, _), pending) in self.pending {
-            let unanswered = pending.unanswered.into_values();
-            self.history.failures.extend(unanswered.map(|at| Failure {
+            let unanswered = pending.unanswered_attempts.into_values();
+            self.history.failures.extend(unanswered.map(|at| FailedRequest {
                 session,
                 at,
                 reason: "no answer".to_owned(),
             }));
             let scheduled = pending.scheduled;
-            let message = |acknowledged| Message {
+            let message = |acknowledged| MessageTiming {
                 session,
-                scheduled,
-                first_sent: pending.first_sent.unwrap_or(scheduled),
+                scheduled_at: scheduled,
+                first_sent_at: pending.first_sent.unwrap_or(scheduled),
                 acknowledged,
             };
-            self.history.messages.push(message(pending.acknowledged));
-            self.history.deliveries.push(message(pending.delivered));
+            self.history.customer_messages.push(message(pending.acknowledged));
+            self.history.deliveries.push(message(pending.delivered_at));
         }
-        self.history.messages.sort_by_key(|message| (message.scheduled, message.session));
+        self.history.customer_messages.sort_by_key(|message| (message.scheduled_at, message.session));
         self.history.failures.sort_by_key(|failure| failure.at);
         self.history
     }
@@ -271,25 +268,35 @@ mod tests {
             r#"{"event":{"a":2,"s":1,"c":7,"q":7,"t":1150,"y":"message","m":"c0","h":"00"}}"#,
             r#"{"kept":{"a":1,"s":1,"c":0,"q":7,"t":0,"y":"message","h":"00"}}"#,
         ]);
-        let message =
-            |scheduled, first_sent, acknowledged| Message { session: 1, scheduled, first_sent, acknowledged };
-        assert_eq!(history.messages, [message(5_100, 5_150, Some(6_100)), message(7_000, 7_000, None)]);
-        let failure = |at, reason: &str| Failure { session: 1, at, reason: reason.to_owned() };
+        let message = |scheduled, first_sent, acknowledged| MessageTiming {
+            session: 1,
+            scheduled_at: scheduled,
+            first_sent_at: first_sent,
+            acknowledged,
+        };
+        assert_eq!(
+            history.customer_messages,
+            [message(5_100, 5_150, Some(6_100)), message(7_000, 7_000, None)]
+        );
+        let failure = |at, reason: &str| FailedRequest { session: 1, at, reason: reason.to_owned() };
         assert_eq!(
             history.failures,
             [failure(5_150, "no answer"), failure(5_950, "moved"), failure(7_000, "no answer")]
         );
         assert_eq!(history.reconnections, [(1, 5_900)]);
         history.use_delivery_times();
-        assert_eq!(history.messages, [message(5_100, 5_150, Some(6_150)), message(7_000, 7_000, None)]);
+        assert_eq!(
+            history.customer_messages,
+            [message(5_100, 5_150, Some(6_150)), message(7_000, 7_000, None)]
+        );
     }
 
     #[test]
     fn the_shard_is_the_hash_of_the_session_id() {
         let id = "0198c0de-0000-7000-8000-000000000001";
         let bytes = [0x01, 0x98, 0xc0, 0xde, 0, 0, 0x70, 0, 0x80, 0, 0, 0, 0, 0, 0, 1];
-        assert_eq!(shard(id), usize::try_from(xxh3_64(&bytes) % 256).ok());
-        assert_eq!(shard("0198"), None);
+        assert_eq!(session_shard(id), usize::try_from(xxh3_64(&bytes) % 256).ok());
+        assert_eq!(session_shard("0198"), None);
     }
 
     #[test]

@@ -4,17 +4,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::history::History;
-use super::window::{Message, Percentiles, Span, UnixMicros, baseline_pauses, fault_pauses};
+use super::window::{MessageTiming, Percentiles, Span, UnixMicros, baseline_pauses, fault_pauses};
 
 /// The time in which a cluster must have routed around a sick node, in microseconds.
-const SETTLES_WITHIN: UnixMicros = 10_000_000;
+const SETTLE_MICROS: UnixMicros = 10_000_000;
 
 /// What the failed nodes served before the fault.
 #[derive(Debug, Clone, Default)]
 pub struct Victims {
     shards: BTreeSet<usize>,
     /// For each node that clients are assigned to in turn, whether it failed.
-    homes: Vec<bool>,
+    is_home_failed: Vec<bool>,
 }
 
 impl Victims {
@@ -25,20 +25,21 @@ impl Victims {
         let is_owned = |shard: &usize| owners[*shard].as_ref().is_some_and(|owner| victims.contains(owner));
         Self {
             shards: (0..owners.len()).filter(is_owned).collect(),
-            homes: homes.iter().map(|home| victims.contains(home)).collect(),
+            is_home_failed: homes.iter().map(|home| victims.contains(home)).collect(),
         }
     }
 
     /// Whether a victim owned the session.
     #[must_use]
-    pub fn owned(&self, history: &History, session: u32) -> bool {
-        history.shards.get(&session).is_some_and(|shard| self.shards.contains(shard))
+    pub fn owned_session(&self, history: &History, session: u32) -> bool {
+        history.session_shards.get(&session).is_some_and(|shard| self.shards.contains(shard))
     }
 
     /// Sessions are numbered from 1.
     fn had_client(&self, session: u32) -> bool {
-        let home = (session as usize).checked_sub(1).and_then(|index| index.checked_rem(self.homes.len()));
-        home.is_some_and(|home| self.homes[home])
+        let home =
+            (session as usize).checked_sub(1).and_then(|index| index.checked_rem(self.is_home_failed.len()));
+        home.is_some_and(|home| self.is_home_failed[home])
     }
 }
 
@@ -55,7 +56,7 @@ pub struct Fault {
     /// Nodes whose eviction was proposed, or that withdrew. Known only to a drill that reads the node logs.
     pub evictions: usize,
     /// Whether the victim joined again as a new incarnation. Also from the logs.
-    pub rejoined: bool,
+    pub has_rejoined: bool,
     /// Connections that clients opened beside a silent one, if they were counted.
     pub second_connections: Option<usize>,
 }
@@ -95,7 +96,7 @@ impl Group {
         }
     }
 
-    fn contains(self, Relation { owned, had_client, reconnected }: Relation) -> bool {
+    fn contains(self, VictimRelation { owned, had_client, reconnected }: VictimRelation) -> bool {
         match self {
             Self::All => true,
             Self::Affected => owned || had_client,
@@ -110,9 +111,8 @@ impl Group {
     }
 }
 
-/// A session's relation to the victims.
 #[derive(Debug, Clone, Copy)]
-struct Relation {
+struct VictimRelation {
     owned: bool,
     had_client: bool,
     reconnected: bool,
@@ -122,56 +122,55 @@ struct Relation {
 #[derive(Debug, Clone)]
 pub struct Impact {
     pub fault: Fault,
-    /// Pauses in the baseline window.
-    pub baseline: Vec<f64>,
-    /// The latency of each send in the baseline window.
+    pub baseline_pauses: Vec<f64>,
     pub baseline_latencies: Vec<f64>,
     /// The latency of each send from ten seconds after the fault began.
     pub settled_latencies: Vec<f64>,
-    pauses: Vec<(Relation, f64)>,
-    /// Failed requests, with their reasons.
-    failures: Vec<(Relation, String)>,
+    pauses: Vec<(VictimRelation, f64)>,
+    failures: Vec<(VictimRelation, String)>,
     /// Clients of the victims that did not reconnect within the window.
-    pub not_reconnected: usize,
+    pub unreconnected_clients: usize,
     /// When the last client of the victims reconnected, in milliseconds after the fault.
     pub last_reconnection_ms: f64,
-    /// Reconnections of all customers.
     pub reconnections: usize,
 }
 
 impl Impact {
     /// Measures a fault in the history of the run.
     #[must_use]
-    pub fn of(fault: Fault, history: &History) -> Self {
+    pub fn measure(fault: Fault, history: &History) -> Self {
         let Fault { window, victims, .. } = &fault;
         let reconnections = history.reconnections.iter().filter(|(_, at)| window.contains(*at));
         let mut reconnected = BTreeMap::<u32, UnixMicros>::new();
         for (session, at) in reconnections.clone() {
             reconnected.entry(*session).and_modify(|first| *first = (*first).min(*at)).or_insert(*at);
         }
-        let relation = |session: u32| Relation {
-            owned: victims.owned(history, session),
+        let relation = |session: u32| VictimRelation {
+            owned: victims.owned_session(history, session),
             had_client: victims.had_client(session),
             reconnected: reconnected.contains_key(&session),
         };
-        let clients = history.shards.keys().filter(|session| victims.had_client(**session));
+        let clients = history.session_shards.keys().filter(|session| victims.had_client(**session));
         let returns: Vec<_> = clients.map(|session| reconnected.get(session)).collect();
         let last = returns.iter().flatten().max();
-        let pauses = fault_pauses(&history.messages, *window).into_iter();
+        let pauses = fault_pauses(&history.customer_messages, *window).into_iter();
         let failures = history.failures.iter().filter(|failure| window.contains(failure.at));
-        let sent_in =
-            |span: Span| history.messages.iter().filter(move |message| span.contains(message.scheduled));
+        let sent_in = |span: Span| {
+            history.customer_messages.iter().filter(move |message| span.contains(message.scheduled_at))
+        };
         let healthy = sent_in(fault.baseline)
             .filter(|message| message.acknowledged.is_some_and(|at| at < fault.baseline.to));
         Self {
-            baseline_latencies: healthy.map(Message::pause).collect(),
-            settled_latencies: sent_in(Span { from: window.from + SETTLES_WITHIN, ..*window })
-                .map(Message::pause)
+            baseline_latencies: healthy.map(MessageTiming::pause_ms).collect(),
+            settled_latencies: sent_in(Span { from: window.from + SETTLE_MICROS, ..*window })
+                .map(MessageTiming::pause_ms)
                 .collect(),
-            baseline: baseline_pauses(&history.messages, fault.baseline).into_values().collect(),
+            baseline_pauses: baseline_pauses(&history.customer_messages, fault.baseline)
+                .into_values()
+                .collect(),
             pauses: pauses.map(|(session, pause)| (relation(session), pause)).collect(),
             failures: failures.map(|failure| (relation(failure.session), failure.reason.clone())).collect(),
-            not_reconnected: returns.iter().filter(|at| at.is_none()).count(),
+            unreconnected_clients: returns.iter().filter(|at| at.is_none()).count(),
             last_reconnection_ms: last.map_or(0.0, |at| (**at - window.from) as f64 / 1e3),
             reconnections: reconnections.count(),
             fault,
@@ -192,13 +191,13 @@ impl Impact {
     /// The percentiles of a group's pauses.
     #[must_use]
     pub fn percentiles(&self, group: Group) -> Percentiles {
-        pooled(&[self], group)
+        pooled_percentiles(&[self], group)
     }
 }
 
 /// The percentiles of a group's pauses over several rounds.
 #[must_use]
-pub fn pooled(rounds: &[&Impact], group: Group) -> Percentiles {
+pub fn pooled_percentiles(rounds: &[&Impact], group: Group) -> Percentiles {
     Percentiles::of(rounds.iter().flat_map(|round| round.pauses(group)))
 }
 
@@ -206,5 +205,5 @@ pub fn pooled(rounds: &[&Impact], group: Group) -> Percentiles {
 #[must_use]
 pub fn pooled_baseline(rounds: &[&Impact]) -> Percentiles {
     let windows = rounds.chunk_by(|one, next| one.fault.baseline == next.fault.baseline);
-    Percentiles::of(windows.flat_map(|shared| &shared[0].baseline).copied())
+    Percentiles::of(windows.flat_map(|shared| &shared[0].baseline_pauses).copied())
 }

@@ -5,10 +5,10 @@ use super::impact::Group::{
     Undisrupted,
 };
 use Check::{
-    ClientsReconnect, LastReconnection, Longest, Median, NoEviction, NoFailure, P99, Reconnections, Recovers,
-    Rejoins, SecondConnections, SettledLatency,
+    AllAcknowledged, ClientsReconnect, LastReconnection, LongestPause, MedianPause, NoEviction, NoFailure,
+    P99Pause, Reconnections, SecondConnections, SettledLatency, VictimRejoins,
 };
-use Limit::{AboveBaseline, AboveTimeout, Absolute};
+use PauseLimit::{AboveBaseline, AboveTimeout, Absolute};
 
 /// The command that runs a drill. Each has its own scenarios, and knows more or less about the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub enum Suite {
 
 /// The longest allowed pause.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub enum Limit {
+pub enum PauseLimit {
     Absolute(f64),
     /// Added to the baseline p99.
     AboveBaseline(f64),
@@ -34,23 +34,17 @@ pub enum Limit {
 /// A condition on all rounds of a scenario.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Check {
-    /// The median pause of a group.
-    Median(Group, Limit),
-    /// The p99 pause of a group.
-    P99(Group, Limit),
-    /// The longest pause of a group.
-    Longest(Group, Limit),
+    MedianPause(Group, PauseLimit),
+    P99Pause(Group, PauseLimit),
+    LongestPause(Group, PauseLimit),
     /// The p99 latency of the sends from ten seconds after the fault began, as a multiple of the baseline's.
     SettledLatency(f64),
     /// No request of the group fails, not even temporarily.
     NoFailure(Group),
-    /// Every message is acknowledged eventually.
-    Recovers,
+    AllAcknowledged,
     /// No eviction is proposed, and no node withdraws as slow.
     NoEviction,
-    /// The victim joins again.
-    Rejoins,
-    /// Every client of the victims reconnects.
+    VictimRejoins,
     ClientsReconnect,
     /// The time until the last of them has reconnected.
     LastReconnection(f64),
@@ -65,7 +59,7 @@ pub enum Check {
 pub fn checks(suite: Suite, scenario: &str) -> Option<Vec<Check>> {
     match suite {
         Suite::Operator => operator(scenario).map(<[Check]>::to_vec),
-        Suite::Takeover => takeover(scenario).map(|checks| [checks, &[Recovers]].concat()),
+        Suite::Takeover => takeover(scenario).map(|checks| [checks, &[AllAcknowledged]].concat()),
         Suite::Kubernetes => kubernetes(scenario).map(<[Check]>::to_vec),
     }
 }
@@ -73,51 +67,67 @@ pub fn checks(suite: Suite, scenario: &str) -> Option<Vec<Check>> {
 fn operator(scenario: &str) -> Option<&'static [Check]> {
     Some(match scenario {
         "noop" | "custom" => &[],
-        "kill" => &[P99(Affected, AboveBaseline(500.0))],
-        "kill-leader" | "kill-two" => &[P99(Affected, AboveBaseline(900.0))],
+        "kill" => &[P99Pause(Affected, AboveBaseline(500.0))],
+        "kill-leader" | "kill-two" => &[P99Pause(Affected, AboveBaseline(900.0))],
         "freeze" | "cut-peers" | "cut-store" => {
-            &[P99(Affected, AboveBaseline(5_000.0)), P99(Unaffected, AboveTimeout(500.0))]
+            &[P99Pause(Affected, AboveBaseline(5_000.0)), P99Pause(Unaffected, AboveTimeout(500.0))]
         }
-        "flap" | "stutter" | "stuck" | "slow-node" | "slow-disk" => &[P99(Affected, AboveBaseline(5_000.0))],
+        "flap" | "stutter" | "stuck" | "slow-node" | "slow-disk" => {
+            &[P99Pause(Affected, AboveBaseline(5_000.0))]
+        }
         // Ten times the injected latency.
-        "slow-store" => &[P99(Affected, AboveBaseline(500.0))],
+        "slow-store" => &[P99Pause(Affected, AboveBaseline(500.0))],
         // The store is full for ten seconds.
-        "full-store" => &[P99(Affected, AboveBaseline(11_500.0))],
-        "clock" | "flood" => &[P99(Affected, AboveBaseline(50.0)), P99(Unaffected, AboveBaseline(50.0))],
-        "drain" | "rolling" => {
-            &[P99(Affected, AboveBaseline(50.0)), P99(Unaffected, AboveBaseline(50.0)), NoFailure(All)]
+        "full-store" => &[P99Pause(Affected, AboveBaseline(11_500.0))],
+        "clock" | "flood" => {
+            &[P99Pause(Affected, AboveBaseline(50.0)), P99Pause(Unaffected, AboveBaseline(50.0))]
         }
+        "drain" | "rolling" => &[
+            P99Pause(Affected, AboveBaseline(50.0)),
+            P99Pause(Unaffected, AboveBaseline(50.0)),
+            NoFailure(All),
+        ],
         _ => return None,
     })
 }
 
 fn takeover(scenario: &str) -> Option<&'static [Check]> {
     Some(match scenario {
-        "kill-follower" => &[P99(Disrupted, Absolute(50.0))],
-        "kill-leader" => {
-            &[P99(Disrupted, Absolute(50.0)), P99(Undisrupted, AboveBaseline(50.0)), NoFailure(Undisrupted)]
-        }
-        "zone-kill" => &[Median(Disrupted, AboveBaseline(100.0)), P99(Disrupted, AboveBaseline(500.0))],
-        "stop" => &[
-            P99(Affected, Absolute(600.0)),
-            P99(OwnerFailed, AboveTimeout(500.0)),
-            P99(ClientNodeFailed, Absolute(1_500.0)),
-            Rejoins,
+        "kill-follower" => &[P99Pause(Disrupted, Absolute(50.0))],
+        "kill-leader" => &[
+            P99Pause(Disrupted, Absolute(50.0)),
+            P99Pause(Undisrupted, AboveBaseline(50.0)),
+            NoFailure(Undisrupted),
         ],
-        "zone-stop" | "cut-peers" | "cut-store" => {
-            &[P99(OwnerFailed, AboveTimeout(500.0)), P99(ClientNodeFailed, Absolute(5_000.0)), Rejoins]
+        "zone-kill" => {
+            &[MedianPause(Disrupted, AboveBaseline(100.0)), P99Pause(Disrupted, AboveBaseline(500.0))]
         }
-        "rolling" | "upgrade" | "add-remove" => &[P99(All, AboveBaseline(50.0)), NoFailure(All), NoEviction],
+        "stop" => &[
+            P99Pause(Affected, Absolute(600.0)),
+            P99Pause(OwnerFailed, AboveTimeout(500.0)),
+            P99Pause(ClientNodeFailed, Absolute(1_500.0)),
+            VictimRejoins,
+        ],
+        "zone-stop" | "cut-peers" | "cut-store" => &[
+            P99Pause(OwnerFailed, AboveTimeout(500.0)),
+            P99Pause(ClientNodeFailed, Absolute(5_000.0)),
+            VictimRejoins,
+        ],
+        "rolling" | "upgrade" | "add-remove" => {
+            &[P99Pause(All, AboveBaseline(50.0)), NoFailure(All), NoEviction]
+        }
         "busy" | "store-hangs" => &[NoEviction, Reconnections(1.0), SecondConnections(1.0)],
         "flap" | "stutter" | "stuck" | "slow-node" | "slow-disk" | "slow-server" | "packet-loss" => {
-            &[Longest(All, Absolute(5_000.0)), SettledLatency(2.0)]
+            &[LongestPause(All, Absolute(5_000.0)), SettledLatency(2.0)]
         }
-        "flap-then-hang" => &[Longest(All, Absolute(5_000.0))],
+        "flap-then-hang" => &[LongestPause(All, Absolute(5_000.0))],
         "slow-store" => &[NoEviction],
-        "address-owner" => &[P99(OwnerFailed, AboveBaseline(1_000.0))],
-        "address-edge" => &[P99(ClientNodeFailed, Absolute(2_000.0))],
-        "address-edge-stop" | "address-edge-cut" => &[P99(ClientNodeFailed, Absolute(5_000.0))],
-        "crowd" => &[P99(Disrupted, AboveBaseline(1_000.0)), ClientsReconnect, LastReconnection(10_000.0)],
+        "address-owner" => &[P99Pause(OwnerFailed, AboveBaseline(1_000.0))],
+        "address-edge" => &[P99Pause(ClientNodeFailed, Absolute(2_000.0))],
+        "address-edge-stop" | "address-edge-cut" => &[P99Pause(ClientNodeFailed, Absolute(5_000.0))],
+        "crowd" => {
+            &[P99Pause(Disrupted, AboveBaseline(1_000.0)), ClientsReconnect, LastReconnection(10_000.0)]
+        }
         "two-in-a-row" | "restart-all" | "silent" | "wiped" | "poison" | "full-load" => &[],
         _ => return None,
     })
@@ -128,10 +138,10 @@ fn kubernetes(step: &str) -> Option<&'static [Check]> {
         "upgrade" | "rollback" | "scale-up" | "scale-down" | "add-learners" | "remove-learners"
         | "delete-pod" | "drain" | "lose-volume" | "lose-first" => &[NoFailure(All)],
         "kill-leader" | "kill-edge" => {
-            &[P99(KeptConnection, Absolute(1_000.0)), P99(Reconnected, Absolute(2_000.0))]
+            &[P99Pause(KeptConnection, Absolute(1_000.0)), P99Pause(Reconnected, Absolute(2_000.0))]
         }
         "freeze" | "cut" | "power-off" | "drills" => {
-            &[P99(KeptConnection, Absolute(5_000.0)), P99(Reconnected, Absolute(5_000.0))]
+            &[P99Pause(KeptConnection, Absolute(5_000.0)), P99Pause(Reconnected, Absolute(5_000.0))]
         }
         "hang-store" => &[],
         _ => return None,

@@ -23,48 +23,46 @@ impl Span {
 
 /// The timing of one message.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Message {
+pub struct MessageTiming {
     pub session: u32,
-    /// When the load schedule wanted it sent.
-    pub scheduled: UnixMicros,
-    /// When the first attempt started.
-    pub first_sent: UnixMicros,
+    pub scheduled_at: UnixMicros,
+    pub first_sent_at: UnixMicros,
     pub acknowledged: Option<UnixMicros>,
 }
 
-impl Message {
+impl MessageTiming {
     /// Whether it was scheduled within the span, or was still unacknowledged when the span began.
     #[must_use]
     pub fn overlaps(&self, span: Span) -> bool {
-        self.scheduled < span.to && self.acknowledged.is_none_or(|at| at >= span.from)
+        self.scheduled_at < span.to && self.acknowledged.is_none_or(|at| at >= span.from)
     }
 
     /// Milliseconds from the scheduled send to the acknowledgement; infinite if there was none.
     #[must_use]
-    pub fn pause(&self) -> f64 {
-        self.acknowledged.map_or(f64::INFINITY, |at| at.saturating_sub(self.scheduled) as f64 / 1e3)
+    pub fn pause_ms(&self) -> f64 {
+        self.acknowledged.map_or(f64::INFINITY, |at| at.saturating_sub(self.scheduled_at) as f64 / 1e3)
     }
 }
 
 /// The longest pause of each session in a span before a fault, in milliseconds. Only messages acknowledged
 /// within the span count: those still in flight are attributed to the fault.
 #[must_use]
-pub fn baseline_pauses(messages: &[Message], span: Span) -> BTreeMap<u32, f64> {
-    let within = |message: &&Message| message.acknowledged.is_some_and(|at| at < span.to);
-    longest_per_session(messages.iter().filter(|message| span.contains(message.scheduled)).filter(within))
+pub fn baseline_pauses(messages: &[MessageTiming], span: Span) -> BTreeMap<u32, f64> {
+    let within = |message: &&MessageTiming| message.acknowledged.is_some_and(|at| at < span.to);
+    longest_per_session(messages.iter().filter(|message| span.contains(message.scheduled_at)).filter(within))
 }
 
 /// The longest pause of each session that a fault at the start of the span may have caused, in milliseconds.
 #[must_use]
-pub fn fault_pauses(messages: &[Message], span: Span) -> BTreeMap<u32, f64> {
+pub fn fault_pauses(messages: &[MessageTiming], span: Span) -> BTreeMap<u32, f64> {
     longest_per_session(messages.iter().filter(|message| message.overlaps(span)))
 }
 
-fn longest_per_session<'m>(messages: impl Iterator<Item = &'m Message>) -> BTreeMap<u32, f64> {
+fn longest_per_session<'m>(messages: impl Iterator<Item = &'m MessageTiming>) -> BTreeMap<u32, f64> {
     let mut worst = BTreeMap::new();
     for message in messages {
         let longest = worst.entry(message.session).or_insert(0.0_f64);
-        *longest = longest.max(message.pause());
+        *longest = longest.max(message.pause_ms());
     }
     worst
 }
@@ -84,7 +82,9 @@ impl Percentiles {
     pub fn of(values: impl IntoIterator<Item = f64>) -> Self {
         let mut values: Vec<f64> = values.into_iter().collect();
         values.sort_unstable_by(f64::total_cmp);
-        let at = |quantile: f64| rank(values.len(), quantile).map_or(f64::NAN, |index| values[index]);
+        let at = |quantile: f64| {
+            nearest_rank_index(values.len(), quantile).map_or(f64::NAN, |index| values[index])
+        };
         Self { count: values.len(), p50: at(0.5), p99: at(0.99), max: at(1.0) }
     }
 }
@@ -97,8 +97,7 @@ impl fmt::Display for Percentiles {
     }
 }
 
-/// The index of a quantile in `count` sorted values, by the nearest-rank method.
-fn rank(count: usize, quantile: f64) -> Option<usize> {
+fn nearest_rank_index(count: usize, quantile: f64) -> Option<usize> {
     let needed = (count as f64 * quantile).ceil().max(1.0) as usize;
     (count > 0).then(|| needed.min(count) - 1)
 }
@@ -106,10 +105,10 @@ fn rank(count: usize, quantile: f64) -> Option<usize> {
 /// The first and last acknowledgement of the messages that a fault delayed, in milliseconds after the start
 /// of the span. A message is delayed if it overlaps the span and its pause exceeds `baseline_max`.
 #[must_use]
-pub fn delayed_acks(messages: &[Message], span: Span, baseline_max: f64) -> Option<(f64, f64)> {
+pub fn delayed_ack_range_ms(messages: &[MessageTiming], span: Span, baseline_max: f64) -> Option<(f64, f64)> {
     let late: Vec<f64> = messages
         .iter()
-        .filter(|message| message.overlaps(span) && message.pause() > baseline_max)
+        .filter(|message| message.overlaps(span) && message.pause_ms() > baseline_max)
         .map(|message| {
             message.acknowledged.map_or(f64::INFINITY, |at| at.saturating_sub(span.from) as f64 / 1e3)
         })
@@ -122,9 +121,9 @@ pub fn delayed_acks(messages: &[Message], span: Span, baseline_max: f64) -> Opti
 mod tests {
     use super::*;
 
-    fn message(session: u32, scheduled: UnixMicros, acknowledged: UnixMicros) -> Message {
+    fn message(session: u32, scheduled: UnixMicros, acknowledged: UnixMicros) -> MessageTiming {
         let acknowledged = (acknowledged > 0).then_some(acknowledged);
-        Message { session, scheduled, first_sent: scheduled, acknowledged }
+        MessageTiming { session, scheduled_at: scheduled, first_sent_at: scheduled, acknowledged }
     }
 
     const SPAN: Span = Span { from: 10_000, to: 20_000 };
@@ -169,7 +168,7 @@ mod tests {
             message(4, 11_000, 18_000),
             message(5, 30_000, 90_000),
         ];
-        assert_eq!(delayed_acks(&messages, SPAN, 0.5), Some((2.0, 8.0)));
-        assert_eq!(delayed_acks(&messages, SPAN, 1e6), None);
+        assert_eq!(delayed_ack_range_ms(&messages, SPAN, 0.5), Some((2.0, 8.0)));
+        assert_eq!(delayed_ack_range_ms(&messages, SPAN, 1e6), None);
     }
 }

@@ -49,16 +49,19 @@ impl FileCipher {
         let first = wanted.start / CHUNK_BYTES as u64;
         let end = if wanted.is_empty() { first } else { wanted.end.div_ceil(CHUNK_BYTES as u64) };
         let offset = |chunk: u64| chunk.saturating_mul(STORED_CHUNK_BYTES as u64);
-        (Decryptor { chunks: self.chunks(session, file, first), wanted }, offset(first)..offset(end))
+        (
+            Decryptor { chunks: self.chunks(session, file, first), remaining_range: wanted },
+            offset(first)..offset(end),
+        )
     }
 
-    fn chunks(&self, session: SessionId, file: u128, number: u64) -> Chunks {
-        Chunks { cipher: self.0.clone(), session, file, number, pending: BytesMut::new() }
+    fn chunks(&self, session: SessionId, file: u128, number: u64) -> ChunkCursor {
+        ChunkCursor { cipher: self.0.clone(), session, file, number, pending: BytesMut::new() }
     }
 }
 
 /// A position in a file, and the input from there on.
-struct Chunks {
+struct ChunkCursor {
     cipher: Arc<DeterministicCipher>,
     session: SessionId,
     file: u128,
@@ -66,9 +69,8 @@ struct Chunks {
     pending: BytesMut,
 }
 
-impl Chunks {
-    /// The associated data of the current chunk.
-    fn context(&self, is_last: bool) -> Vec<u8> {
+impl ChunkCursor {
+    fn associated_data(&self, is_last: bool) -> Vec<u8> {
         [&self.session.0[..], &self.file.to_be_bytes(), &self.number.to_be_bytes(), &[u8::from(is_last)]]
             .concat()
     }
@@ -80,7 +82,7 @@ impl Chunks {
 }
 
 /// Turns pieces of a file into pieces of its stored form.
-pub struct Encryptor(Chunks);
+pub struct Encryptor(ChunkCursor);
 
 impl Encryptor {
     /// Returns the chunks that are now known not to be the last.
@@ -89,7 +91,11 @@ impl Encryptor {
         let mut out = Vec::new();
         chunks.pending.extend_from_slice(plain);
         while chunks.pending.len() > CHUNK_BYTES {
-            out.extend(chunks.cipher.encrypt(&chunks.context(false), &[], &chunks.pending[..CHUNK_BYTES]));
+            out.extend(chunks.cipher.encrypt(
+                &chunks.associated_data(false),
+                &[],
+                &chunks.pending[..CHUNK_BYTES],
+            ));
             chunks.advance(CHUNK_BYTES);
         }
         out.into()
@@ -98,15 +104,14 @@ impl Encryptor {
     /// Returns the last chunk.
     #[must_use]
     pub fn finish(self) -> Bytes {
-        self.0.cipher.encrypt(&self.0.context(true), &[], &self.0.pending).into()
+        self.0.cipher.encrypt(&self.0.associated_data(true), &[], &self.0.pending).into()
     }
 }
 
 /// Turns pieces of a stored range into the wanted bytes. It releases only authenticated bytes.
 pub struct Decryptor {
-    chunks: Chunks,
-    /// The part of the file that is still to be returned.
-    wanted: Range<u64>,
+    chunks: ChunkCursor,
+    remaining_range: Range<u64>,
 }
 
 impl Decryptor {
@@ -123,7 +128,7 @@ impl Decryptor {
 
     fn drain(&mut self, min_bytes: usize) -> Result<Bytes, DamagedChunk> {
         let mut out = Vec::new();
-        while !self.wanted.is_empty() && self.chunks.pending.len() >= min_bytes {
+        while !self.remaining_range.is_empty() && self.chunks.pending.len() >= min_bytes {
             if self.next_chunk(&mut out).is_none() {
                 holdfast_metrics::restore().decryption_failures.inc();
                 return Err(DamagedChunk(self.chunks.number));
@@ -136,16 +141,17 @@ impl Decryptor {
         let chunks = &self.chunks;
         let length = chunks.pending.len().min(STORED_CHUNK_BYTES);
         let offset = chunks.number * CHUNK_BYTES as u64;
-        let from = usize::try_from(self.wanted.start - offset).ok()?;
-        let to = usize::try_from(self.wanted.end - offset).ok()?;
-        let decrypt = |is_last| chunks.cipher.decrypt(&chunks.context(is_last), &chunks.pending[..length]);
+        let from = usize::try_from(self.remaining_range.start - offset).ok()?;
+        let to = usize::try_from(self.remaining_range.end - offset).ok()?;
+        let decrypt =
+            |is_last| chunks.cipher.decrypt(&chunks.associated_data(is_last), &chunks.pending[..length]);
         // A reader of a range does not know the file's size. A last chunk must reach the end of the range.
         let (plain, to) = match (length == STORED_CHUNK_BYTES).then(|| decrypt(false)).flatten() {
             Some(plain) => (plain, to.min(CHUNK_BYTES)),
             None => (decrypt(true)?, to),
         };
         out.extend_from_slice(plain.get(from..to)?);
-        self.wanted.start = offset + to as u64;
+        self.remaining_range.start = offset + to as u64;
         self.chunks.advance(length);
         Some(())
     }

@@ -13,7 +13,7 @@ use crate::cipher::DeterministicCipher;
 /// The partition and clustering key of the [`KeyRow`] in the table `cluster`.
 pub const ROW_KEY: (&[u8], &[u8]) = (b"encryption", b"");
 /// The most copies of a data key.
-pub const COPIES_MAX: usize = 4;
+pub const KEY_COPIES_MAX: usize = 4;
 
 const VERSION: u8 = 1;
 const WRAPPING: &str = "holdfast key wrapping";

@@ -4,18 +4,18 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, SwapOutcome, Table,
+    WriteError, WriteRejection,
 };
 
 use crate::cipher::{DeterministicCipher, TAG_BYTES};
 use crate::keys::{Key, ROW_KEY};
 
 /// The first byte of an encrypted value. No row has this version.
-pub const MARKER: u8 = 0xE1;
+pub const ENCRYPTED_MARKER: u8 = 0xE1;
 /// The clustering key of the cursor in `sms_parts`. It holds only an hour, and stays unencrypted because the
 /// larger value must win at equal timestamps.
-pub const SMS_CURSOR: &[u8] = b"cursor";
+pub const SMS_CURSOR_KEY: &[u8] = b"cursor";
 
 const OVERHEAD: usize = 1 + TAG_BYTES;
 
@@ -36,7 +36,11 @@ impl RowCipher {
     /// The stored form of a value.
     #[must_use]
     pub fn encrypt(&self, key: RowKey<'_>, value: &Bytes) -> Bytes {
-        if is_exempt(key) { value.clone() } else { self.0.encrypt(&context(key), &[MARKER], value).into() }
+        if is_exempt(key) {
+            value.clone()
+        } else {
+            self.0.encrypt(&associated_data(key), &[ENCRYPTED_MARKER], value).into()
+        }
     }
 
     /// Reverses [`Self::encrypt`].
@@ -47,7 +51,9 @@ impl RowCipher {
         if is_exempt(key) {
             return Ok(stored.clone());
         }
-        let plain = stored.strip_prefix(&[MARKER]).and_then(|rest| self.0.decrypt(&context(key), rest));
+        let plain = stored
+            .strip_prefix(&[ENCRYPTED_MARKER])
+            .and_then(|rest| self.0.decrypt(&associated_data(key), rest));
         plain.map(Bytes::from).ok_or_else(|| {
             holdfast_metrics::restore().decryption_failures.inc();
             ReadError::damaged(key.0, key.1, key.2)
@@ -61,23 +67,23 @@ impl RowCipher {
         for mut row in stored.rows {
             row.value = self.decrypt((slice.table, &slice.partition[..], &row.clustering[..]), &row.value)?;
             bytes += row.clustering.len() + row.value.len();
-            if bytes > slice.bytes && !rows.is_empty() {
-                return Ok(Page { rows, more: true });
+            if bytes > slice.bytes_max && !rows.is_empty() {
+                return Ok(Page { rows, has_more: true });
             }
             rows.push(row);
         }
-        Ok(Page { rows, more: stored.more })
+        Ok(Page { rows, has_more: stored.has_more })
     }
 }
 
 fn is_exempt((table, partition, clustering): RowKey<'_>) -> bool {
     table == Table::Fences
         || (table == Table::Cluster && (partition, clustering) == ROW_KEY)
-        || (table == Table::SmsParts && clustering == SMS_CURSOR)
+        || (table == Table::SmsParts && clustering == SMS_CURSOR_KEY)
 }
 
 /// The associated data, which ties a value to its row.
-fn context((table, partition, clustering): RowKey<'_>) -> Vec<u8> {
+fn associated_data((table, partition, clustering): RowKey<'_>) -> Vec<u8> {
     let table = table.name().as_bytes();
     let mut context = Vec::with_capacity(12 + table.len() + partition.len() + clustering.len());
     for part in [table, partition, clustering] {
@@ -89,15 +95,15 @@ fn context((table, partition, clustering): RowKey<'_>) -> Vec<u8> {
 }
 
 /// A store whose values are encrypted. Each call makes one call of the inner store, at once.
-pub struct Encrypted {
+pub struct EncryptedRows {
     inner: Arc<dyn Rows>,
     cipher: RowCipher,
 }
 
-impl Encrypted {
+impl EncryptedRows {
     /// Without a cipher, it returns `inner` itself.
     #[must_use]
-    pub fn around(inner: Arc<dyn Rows>, cipher: Option<RowCipher>) -> Arc<dyn Rows> {
+    pub fn wrap(inner: Arc<dyn Rows>, cipher: Option<RowCipher>) -> Arc<dyn Rows> {
         match cipher {
             Some(cipher) => Arc::new(Self { inner, cipher }),
             None => inner,
@@ -110,16 +116,16 @@ impl Encrypted {
         read: impl FnOnce(Slice) -> BoxFuture<Result<Page, ReadError>>,
     ) -> BoxFuture<Result<Page, ReadError>> {
         // A page has as many rows as without encryption, so no caller needs another read.
-        let bytes = slice.bytes.saturating_add(slice.limit.saturating_mul(OVERHEAD));
-        let page = read(Slice { bytes, ..slice.clone() });
+        let bytes = slice.bytes_max.saturating_add(slice.limit.saturating_mul(OVERHEAD));
+        let page = read(Slice { bytes_max: bytes, ..slice.clone() });
         let cipher = self.cipher.clone();
         Box::pin(async move { cipher.decrypt_page(&slice, page.await?) })
     }
 }
 
-impl Rows for Encrypted {
-    fn admits(&self) -> Option<WriteRejection> {
-        self.inner.admits()
+impl Rows for EncryptedRows {
+    fn input_rejection(&self) -> Option<WriteRejection> {
+        self.inner.input_rejection()
     }
 
     fn is_encrypted(&self) -> bool {
@@ -164,14 +170,14 @@ impl Rows for Encrypted {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         let encrypt = |value: Bytes| self.cipher.encrypt((table, &key.0[..], &key.1[..]), &value);
         let swap = self.inner.compare_and_set(table, key.clone(), expected.map(encrypt), encrypt(value));
         let cipher = self.cipher.clone();
         Box::pin(async move {
-            let Swap::Lost(found) = swap.await? else { return Ok(Swap::Won) };
+            let SwapOutcome::Lost(found) = swap.await? else { return Ok(SwapOutcome::Won) };
             let found = found.map(|found| cipher.decrypt((table, &key.0[..], &key.1[..]), &found));
-            found.transpose().map(Swap::Lost).map_err(|error| WriteError::Unknown(error.0))
+            found.transpose().map(SwapOutcome::Lost).map_err(|error| WriteError::Unknown(error.0))
         })
     }
 }

@@ -18,7 +18,7 @@ use object_store::{GetOptions, ObjectStore, ObjectStoreExt as _};
 use secrecy::{ExposeSecret as _, SecretString};
 use tokio::io::AsyncWriteExt as _;
 
-use crate::parts::{PartWriter, Parts};
+use crate::parts::{PartWriter, PartsBackend};
 use crate::retrying_store::RetryingStore;
 use crate::{FileCopy, FilesError};
 
@@ -28,18 +28,18 @@ pub enum FileBackend {
     Directory(Arc<dyn ObjectStore>, PathBuf),
     Bucket(Arc<dyn ObjectStore>),
     /// The conversation store.
-    Store(Parts),
+    Store(PartsBackend),
 }
 
 /// The settings of an S3 bucket.
 #[derive(Clone, Debug)]
-pub struct Bucket {
+pub struct BucketSettings {
     pub name: String,
     /// The endpoint of a server other than AWS.
     pub endpoint: Option<String>,
     pub region: String,
     /// Access key id and secret. Without them, credentials come from the environment.
-    pub key: Option<(String, SecretString)>,
+    pub access_key: Option<(String, SecretString)>,
 }
 
 /// A file that is being written.
@@ -63,14 +63,14 @@ impl FileBackend {
     ///
     /// # Errors
     /// If the settings are inconsistent.
-    pub fn bucket(bucket: &Bucket) -> Result<Self, FilesError> {
+    pub fn bucket(bucket: &BucketSettings) -> Result<Self, FilesError> {
         open_bucket(bucket).map(Self::Bucket)
     }
 
     /// Stores files in the conversation store.
     #[must_use]
     pub fn store(rows: RetryingStore) -> Self {
-        Self::Store(Parts::new(rows))
+        Self::Store(PartsBackend::new(rows))
     }
 
     /// The largest supported file, in bytes.
@@ -84,13 +84,13 @@ impl FileBackend {
 
     pub(super) fn write(&self, copy: FileCopy) -> BackendWriter {
         let object = |store: &Arc<dyn ObjectStore>, part| {
-            let writer = BufWriter::with_capacity(store.clone(), key(copy), part);
+            let writer = BufWriter::with_capacity(store.clone(), object_key(copy), part);
             // One part is uploaded while the next is buffered, which bounds the memory of an upload.
             BackendWriter::Object(Some(Box::new(writer.with_max_concurrency(1))))
         };
         match self {
-            Self::Directory(store, _) => object(store, limits::FILE_PART),
-            Self::Bucket(store) => object(store, limits::BUCKET_PART),
+            Self::Directory(store, _) => object(store, limits::FILE_PART_BYTES),
+            Self::Bucket(store) => object(store, limits::BUCKET_PART_BYTES),
             Self::Store(parts) => BackendWriter::Parts(parts.write(copy)),
         }
     }
@@ -110,7 +110,7 @@ impl FileBackend {
                 return stream::empty().boxed();
             }
             let options = GetOptions { range: Some(range.into()), ..GetOptions::default() };
-            match store.get_opts(&key(copy), options).await {
+            match store.get_opts(&object_key(copy), options).await {
                 Ok(found) => found.into_stream().map(|bytes| bytes.map_err(files_error)).boxed(),
                 Err(error) => stream::iter([Err(files_error(error))]).boxed(),
             }
@@ -121,13 +121,13 @@ impl FileBackend {
     pub(super) async fn has(&self, copy: FileCopy) -> Result<bool, FilesError> {
         let found = match self {
             Self::Directory(store, _) | Self::Bucket(store) => {
-                store.head(&key(copy)).await.map(drop).map_err(files_error)
+                store.head(&object_key(copy)).await.map(drop).map_err(files_error)
             }
             Self::Store(parts) => return parts.has(copy).await,
         };
         match found {
             Ok(()) => Ok(true),
-            Err(FilesError::Gone) => Ok(false),
+            Err(FilesError::NotFound) => Ok(false),
             Err(error) => Err(error),
         }
     }
@@ -141,8 +141,8 @@ impl FileBackend {
             Self::Bucket(store) => store,
             Self::Store(parts) => return parts.delete(copy).await,
         };
-        match store.delete(&key(copy)).await.map_err(files_error) {
-            Err(FilesError::Gone) => Ok(()),
+        match store.delete(&object_key(copy)).await.map_err(files_error) {
+            Err(FilesError::NotFound) => Ok(()),
             done => done,
         }
     }
@@ -152,7 +152,7 @@ impl BackendWriter {
     pub(super) async fn write(&mut self, bytes: Bytes) -> Result<(), FilesError> {
         match self {
             Self::Object(Some(writer)) => writer.put(bytes).await.map_err(files_error),
-            Self::Object(None) => Err(FilesError::Away("the upload has already ended".into())),
+            Self::Object(None) => Err(FilesError::Unavailable("the upload has already ended".into())),
             Self::Parts(writer) => writer.write(bytes).await,
         }
     }
@@ -161,7 +161,7 @@ impl BackendWriter {
         match self {
             Self::Object(writer) => {
                 let Some(mut writer) = writer.take() else { return Ok(()) };
-                writer.shutdown().await.map_err(|error| FilesError::Away(error.to_string()))
+                writer.shutdown().await.map_err(|error| FilesError::Unavailable(error.to_string()))
             }
             Self::Parts(writer) => writer.finish().await,
         }
@@ -187,13 +187,16 @@ pub fn open_directory(path: &Path) -> io::Result<(Arc<dyn ObjectStore>, PathBuf)
 }
 
 /// The store of a bucket, which is not contacted yet.
-pub fn open_bucket(bucket: &Bucket) -> Result<Arc<dyn ObjectStore>, FilesError> {
+pub fn open_bucket(bucket: &BucketSettings) -> Result<Arc<dyn ObjectStore>, FilesError> {
     open_bucket_with(bucket, std::env::var("AWS_CHECKSUM_ALGORITHM").ok().as_deref())
 }
 
 /// The same with a checksum on uploads, such as `sha256`. Object Lock requires one.
-pub fn open_bucket_with(bucket: &Bucket, checksum: Option<&str>) -> Result<Arc<dyn ObjectStore>, FilesError> {
-    let mut builder = match &bucket.key {
+pub fn open_bucket_with(
+    bucket: &BucketSettings,
+    checksum: Option<&str>,
+) -> Result<Arc<dyn ObjectStore>, FilesError> {
+    let mut builder = match &bucket.access_key {
         Some((name, secret)) => {
             AmazonS3Builder::new().with_access_key_id(name).with_secret_access_key(secret.expose_secret())
         }
@@ -213,7 +216,7 @@ pub fn open_bucket_with(bucket: &Bucket, checksum: Option<&str>) -> Result<Arc<d
 
 /// The bytes of a local file that one download holds in memory. They count as unread output. With whole
 /// encrypted chunks, no read starts beyond the end of an encrypted file.
-const READ_CHUNK: usize = 2 * holdfast_encryption::files::STORED_CHUNK_BYTES;
+const READ_CHUNK_BYTES: usize = 2 * holdfast_encryption::files::STORED_CHUNK_BYTES;
 
 /// Reads a local file in chunks, because the stream of `object_store` reads only 8 KiB at a time.
 fn read_chunks(
@@ -221,19 +224,19 @@ fn read_chunks(
     copy: FileCopy,
     range: Range<u64>,
 ) -> BoxStream<'static, Result<Bytes, FilesError>> {
-    let size = READ_CHUNK as u64;
-    let offsets = (range.start..range.end).step_by(READ_CHUNK);
+    let size = READ_CHUNK_BYTES as u64;
+    let offsets = (range.start..range.end).step_by(READ_CHUNK_BYTES);
     let chunks = stream::iter(offsets.map(move |from| from..(from + size).min(range.end)));
     chunks
         .then(move |chunk| {
             let store = store.clone();
-            async move { store.get_range(&key(copy), chunk).await.map_err(files_error) }
+            async move { store.get_range(&object_key(copy), chunk).await.map_err(files_error) }
         })
         .boxed()
 }
 
 /// `XX/SESSION/KEY`, where `XX` is the end of the session id, to spread sessions over directories.
-fn key(copy: FileCopy) -> Key {
+fn object_key(copy: FileCopy) -> Key {
     let session = copy.session.to_string();
     let group = &session[session.len() - 2..];
     Key::from(format!("{group}/{session}/{:032x}", copy.key))
@@ -241,7 +244,7 @@ fn key(copy: FileCopy) -> Key {
 
 /// Removes the `KEY#1` files that a process leaves behind when it dies during an upload.
 async fn remove_unfinished(root: &Path, copy: FileCopy) {
-    let path = root.join(key(copy).as_ref());
+    let path = root.join(object_key(copy).as_ref());
     let (Some(folder), Some(name)) = (path.parent(), path.file_name().and_then(|name| name.to_str())) else {
         return;
     };
@@ -260,10 +263,10 @@ async fn remove_unfinished(root: &Path, copy: FileCopy) {
 
 fn files_error(error: object_store::Error) -> FilesError {
     match error {
-        object_store::Error::NotFound { .. } => FilesError::Gone,
-        denied @ object_store::Error::PermissionDenied { .. } => FilesError::Away(format!(
+        object_store::Error::NotFound { .. } => FilesError::NotFound,
+        denied @ object_store::Error::PermissionDenied { .. } => FilesError::Unavailable(format!(
             "{denied} (on S3, a missing object is also reported this way unless s3:ListBucket is granted)"
         )),
-        other => FilesError::Away(other.to_string()),
+        other => FilesError::Unavailable(other.to_string()),
     }
 }

@@ -52,13 +52,12 @@ pub(super) fn reader(
         };
         plain.map_err(|error| {
             tracing::error!(session = %copy.session, %error, "a file failed authentication");
-            FilesError::Away(error.to_string())
+            FilesError::Unavailable(error.to_string())
         })
     });
     plain.try_filter(|bytes| ready(!bytes.is_empty())).boxed()
 }
 
-/// A file that is being written.
 pub(super) struct FileWriter {
     backend: BackendWriter,
     encryptor: Option<Encryptor>,
@@ -70,7 +69,9 @@ impl FileWriter {
     pub(super) async fn write(&mut self, bytes: Bytes) -> Result<(), FilesError> {
         let stored = match &mut self.encryptor {
             Some(encryptor) => encryptor.push(&bytes),
-            None if self.is_finished => return Err(FilesError::Away("the upload has already ended".into())),
+            None if self.is_finished => {
+                return Err(FilesError::Unavailable("the upload has already ended".into()));
+            }
             None => bytes,
         };
         self.backend.write(stored).await

@@ -6,7 +6,7 @@
 use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_base::types::{SessionId, Time};
-use holdfast_store::journal::claim::CONSTANT;
+use holdfast_store::journal::claim::IMMUTABLE_TIMESTAMP;
 use holdfast_store::journal::record::index_partition;
 use holdfast_store::rows::{Mutation, Slice, Table};
 
@@ -19,9 +19,9 @@ const DAY: u64 = 86_400_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CleanupReason {
     /// The upload has started. An event may or may not refer to the file.
-    Begun,
+    UploadStarted,
     /// An event refers to the file. The file is due for deletion at [`LedgerEntry::at`].
-    Until,
+    Expires,
 }
 
 /// An entry of the ledger.
@@ -47,31 +47,35 @@ impl Ledger {
     }
 
     pub(super) async fn begin(&self, copy: FileCopy, at: Time) -> Result<LedgerEntry, FilesError> {
-        let noted = LedgerEntry { copy, at, why: CleanupReason::Begun };
+        let noted = LedgerEntry { copy, at, why: CleanupReason::UploadStarted };
         self.put(&noted).await.map(|()| noted)
     }
 
     /// Removes the entry `noted`. Call this once an event is known to refer to the file. If the file has a
     /// retention period (`keep`, in milliseconds), an entry for the file's deletion is added first.
-    pub(super) async fn settle(&self, noted: &LedgerEntry, keep: Option<u64>) -> Result<(), FilesError> {
+    pub(super) async fn mark_referenced(
+        &self,
+        noted: &LedgerEntry,
+        keep: Option<u64>,
+    ) -> Result<(), FilesError> {
         if let Some(keep) = keep {
-            self.put(&LedgerEntry { at: noted.at.plus(keep), why: CleanupReason::Until, ..*noted }).await?;
+            self.put(&LedgerEntry { at: noted.at.plus(keep), why: CleanupReason::Expires, ..*noted }).await?;
         }
-        self.forget(noted).await
+        self.remove(noted).await
     }
 
     /// Removes an entry.
     ///
     /// # Errors
     /// The store does not confirm the deletion.
-    pub async fn forget(&self, noted: &LedgerEntry) -> Result<(), FilesError> {
+    pub async fn remove(&self, noted: &LedgerEntry) -> Result<(), FilesError> {
         self.delete_row(noted.place()).await
     }
 
     async fn delete_row(&self, (partition, clustering): (Bytes, Bytes)) -> Result<(), FilesError> {
-        // Every row is written with the timestamp `CONSTANT`, so a delete with the next timestamp always
+        // Every row is written with the timestamp `IMMUTABLE_TIMESTAMP`, so a delete with the next timestamp always
         // wins.
-        let timestamp = CONSTANT + 1;
+        let timestamp = IMMUTABLE_TIMESTAMP + 1;
         self.rows
             .write(Mutation::Delete { table: Table::RecordIndex, partition, clustering, timestamp })
             .await
@@ -79,23 +83,22 @@ impl Ledger {
 
     /// Hides a file that is under a legal hold, and postpones its deletion.
     pub(super) async fn hide(&self, noted: &LedgerEntry, until: Time) -> Result<(), FilesError> {
-        self.put_row(hidden_place(noted.copy)).await?;
-        let postponed = LedgerEntry { at: until, why: CleanupReason::Until, ..*noted };
+        self.put_row(hidden_marker_key(noted.copy)).await?;
+        let postponed = LedgerEntry { at: until, why: CleanupReason::Expires, ..*noted };
         self.put(&postponed).await?;
-        if postponed == *noted { Ok(()) } else { self.forget(noted).await }
+        if postponed == *noted { Ok(()) } else { self.remove(noted).await }
     }
 
     pub(super) async fn is_hidden(&self, copy: FileCopy) -> Result<bool, FilesError> {
-        let (partition, from) = hidden_place(copy);
+        let (partition, from) = hidden_marker_key(copy);
         let table = Table::RecordIndex;
         let bytes = limits::STORE_PAGE_BYTES;
-        let slice = Slice { table, partition, from, to: None, limit: 1, bytes, reverse: false };
+        let slice = Slice { table, partition, from, to: None, limit: 1, bytes_max: bytes, reverse: false };
         Ok(!self.rows.read(slice).await?.rows.is_empty())
     }
 
-    /// Removes the marker that hid a file, once the file is deleted.
-    pub(super) async fn forget_hidden(&self, copy: FileCopy) -> Result<(), FilesError> {
-        self.delete_row(hidden_place(copy)).await
+    pub(super) async fn remove_hidden_marker(&self, copy: FileCopy) -> Result<(), FilesError> {
+        self.delete_row(hidden_marker_key(copy)).await
     }
 
     async fn put(&self, noted: &LedgerEntry) -> Result<(), FilesError> {
@@ -104,14 +107,18 @@ impl Ledger {
 
     async fn put_row(&self, (partition, clustering): (Bytes, Bytes)) -> Result<(), FilesError> {
         let value = Bytes::from_static(&[1]);
-        let timestamp = CONSTANT;
+        let timestamp = IMMUTABLE_TIMESTAMP;
         self.rows
             .write(Mutation::Put { table: Table::RecordIndex, partition, clustering, value, timestamp })
             .await
     }
 
     /// The entries from the start of the day of `at`, up to and including `at`.
-    pub(super) async fn due(&self, why: CleanupReason, at: Time) -> Result<Vec<LedgerEntry>, FilesError> {
+    pub(super) async fn due_entries(
+        &self,
+        why: CleanupReason,
+        at: Time,
+    ) -> Result<Vec<LedgerEntry>, FilesError> {
         let mut from = Bytes::new();
         let mut all = Vec::new();
         loop {
@@ -121,13 +128,13 @@ impl Ledger {
                 from,
                 to: Some(Bytes::copy_from_slice(&at.plus(1).0.to_be_bytes())),
                 limit: 1_000,
-                bytes: limits::STORE_PAGE_BYTES,
+                bytes_max: limits::STORE_PAGE_BYTES,
                 reverse: false,
             };
             let page = self.rows.read(slice).await?;
             all.extend(page.rows.iter().filter_map(|row| parse(why, &row.clustering)));
             match page.rows.last() {
-                Some(last) if page.more => from = [&last.clustering[..], &[0]].concat().into(),
+                Some(last) if page.has_more => from = [&last.clustering[..], &[0]].concat().into(),
                 _ => return Ok(all),
             }
         }
@@ -142,14 +149,14 @@ impl LedgerEntry {
 }
 
 /// The row that marks a file as hidden. Each such row has its own partition.
-fn hidden_place(FileCopy { session, key }: FileCopy) -> (Bytes, Bytes) {
+fn hidden_marker_key(FileCopy { session, key }: FileCopy) -> (Bytes, Bytes) {
     (index_partition("files:hidden", &format!("{session}/{key:032x}")), Bytes::from_static(&[0]))
 }
 
 fn partition(why: CleanupReason, at: Time) -> Bytes {
     let name = match why {
-        CleanupReason::Begun => "files:begun",
-        CleanupReason::Until => "files:until",
+        CleanupReason::UploadStarted => "files:begun",
+        CleanupReason::Expires => "files:until",
     };
     index_partition(name, &(at.0 / DAY).to_string())
 }

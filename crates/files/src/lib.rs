@@ -48,13 +48,11 @@ pub use parts::is_file_row;
 use scanner::Scanner;
 use slots::Slots;
 
-/// Milliseconds by which a legal hold postpones each attempt to delete a copy.
-const HELD_RETRY_AFTER: u64 = 86_400_000;
+const LEGAL_HOLD_RETRY_MS: u64 = 86_400_000;
 
 /// One copy of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct FileCopy {
-    /// The conversation that the copy belongs to.
     pub session: SessionId,
     /// The random key that identifies the copy.
     pub key: u128,
@@ -65,13 +63,12 @@ pub struct FileCopy {
 pub enum FilesError {
     /// The store is unavailable, or its response is invalid.
     #[error("the file store is unavailable: {0}")]
-    Away(String),
+    Unavailable(String),
     /// The store's free space is below its reserve.
     #[error("the store is full")]
     Full,
-    /// The file does not exist.
     #[error("the file does not exist")]
-    Gone,
+    NotFound,
 }
 
 /// The file store of a process, with its ledger, scanner and upload slots.
@@ -80,10 +77,8 @@ pub struct Files {
     pub backend: FileBackend,
     /// The copies that a sweep must check.
     pub ledger: Ledger,
-    /// The virus scanner, if one is configured.
     pub scanner: Option<Scanner>,
-    /// The uploads in progress.
-    pub slots: Slots,
+    pub upload_slots: Slots,
     cipher: Option<FileCipher>,
     holds: Arc<dyn Holds>,
     runtime: Arc<dyn Runtime>,
@@ -94,11 +89,12 @@ impl Files {
     #[must_use]
     pub fn new(
         runtime: Arc<dyn Runtime>,
-        (backend, ledger): (FileBackend, Ledger),
+        backend: FileBackend,
+        ledger: Ledger,
         scanner: Option<Scanner>,
         holds: Arc<dyn Holds>,
     ) -> Self {
-        Self { backend, ledger, scanner, holds, runtime, slots: Slots::default(), cipher: None }
+        Self { backend, ledger, scanner, holds, runtime, upload_slots: Slots::default(), cipher: None }
     }
 
     /// Starts writing a new copy. The copy is recorded in the ledger first, so that a sweep can find the copy
@@ -106,7 +102,7 @@ impl Files {
     ///
     /// # Errors
     /// The conversation store or the file store does not confirm the write.
-    pub async fn begin(&self, session: SessionId) -> Result<Upload, FilesError> {
+    pub async fn begin_upload(&self, session: SessionId) -> Result<Upload, FilesError> {
         self.begin_copy(FileCopy { session, key: self.runtime.random() }).await
     }
 
@@ -116,7 +112,7 @@ impl Files {
     /// # Errors
     /// The conversation store or the file store does not respond.
     pub async fn begin_copy(&self, copy: FileCopy) -> Result<Upload, FilesError> {
-        let noted = self.note(copy).await?;
+        let noted = self.add_to_ledger(copy).await?;
         Ok(Upload { writer: self.writer(copy), copy, noted, files: self.clone() })
     }
 
@@ -124,16 +120,12 @@ impl Files {
     ///
     /// # Errors
     /// The conversation store does not confirm the write.
-    pub async fn note(&self, copy: FileCopy) -> Result<ledger::LedgerEntry, FilesError> {
+    pub async fn add_to_ledger(&self, copy: FileCopy) -> Result<ledger::LedgerEntry, FilesError> {
         self.within(self.ledger.begin(copy, self.runtime.now())).await
     }
 
     /// Reads a byte range of a copy. The end is exclusive.
-    pub fn read(
-        &self,
-        copy: FileCopy,
-        (from, to): (u64, u64),
-    ) -> BoxStream<'static, Result<Bytes, FilesError>> {
+    pub fn read(&self, copy: FileCopy, from: u64, to: u64) -> BoxStream<'static, Result<Bytes, FilesError>> {
         encrypted::reader(&self.backend, self.cipher.as_ref(), copy, from..to)
     }
 
@@ -148,24 +140,24 @@ impl Files {
             holdfast_mail::credentials::overwrite_stored_links(&mut content);
             drop(done.send(content));
         }));
-        result.await.map_err(|_| FilesError::Away("the search for private links has failed".into()))
+        result.await.map_err(|_| FilesError::Unavailable("the search for private links has failed".into()))
     }
 
     /// Whether a copy exists.
     ///
     /// # Errors
     /// The file store does not respond.
-    pub async fn has(&self, copy: FileCopy) -> Result<bool, FilesError> {
+    pub async fn exists(&self, copy: FileCopy) -> Result<bool, FilesError> {
         self.within(self.backend.has(copy)).await
     }
 
-    /// Whether a copy may be served: it exists and is not hidden (see [`Self::retire`]).
+    /// Whether a copy may be served: it exists and is not hidden (see [`Self::delete_or_hide`]).
     ///
     /// # Errors
     /// The conversation store or the file store does not respond.
     pub async fn is_available(&self, copy: FileCopy) -> Result<bool, FilesError> {
         let (is_there, is_hidden) =
-            tokio::try_join!(self.has(copy), self.within(self.ledger.is_hidden(copy)))?;
+            tokio::try_join!(self.exists(copy), self.within(self.ledger.is_hidden(copy)))?;
         Ok(is_there && !is_hidden)
     }
 
@@ -175,13 +167,15 @@ impl Files {
     /// # Errors
     /// The holds cannot be read, or a store does not respond. The copy then stays in the ledger, so
     /// a later sweep retries the deletion.
-    pub async fn retire(&self, noted: &ledger::LedgerEntry, now: Time) -> Result<(), FilesError> {
+    pub async fn delete_or_hide(&self, noted: &ledger::LedgerEntry, now: Time) -> Result<(), FilesError> {
         let is_held = self.holds.is_held(noted.copy.session).await;
-        if is_held.map_err(|error| FilesError::Away(format!("the legal holds cannot be read: {error}")))? {
-            return self.within(self.ledger.hide(noted, now.plus(HELD_RETRY_AFTER))).await;
+        if is_held
+            .map_err(|error| FilesError::Unavailable(format!("the legal holds cannot be read: {error}")))?
+        {
+            return self.within(self.ledger.hide(noted, now.plus(LEGAL_HOLD_RETRY_MS))).await;
         }
         self.erase(noted.copy).await?;
-        self.ledger.forget(noted).await
+        self.ledger.remove(noted).await
     }
 
     /// Deletes a copy, even if it is hidden. The caller must first check that no legal hold applies.
@@ -190,7 +184,7 @@ impl Files {
     /// A store does not respond, so the copy may still exist.
     pub async fn erase(&self, copy: FileCopy) -> Result<(), FilesError> {
         self.delete(copy).await?;
-        self.within(self.ledger.forget_hidden(copy)).await
+        self.within(self.ledger.remove_hidden_marker(copy)).await
     }
 
     async fn delete(&self, copy: FileCopy) -> Result<(), FilesError> {
@@ -200,8 +194,8 @@ impl Files {
     async fn within<T>(&self, work: impl Future<Output = Result<T, FilesError>>) -> Result<T, FilesError> {
         tokio::select! {
             done = work => done,
-            () = self.runtime.sleep(Duration::from_millis(limits::FILES_WITHIN)) => {
-                Err(FilesError::Away("the request timed out".into()))
+            () = self.runtime.sleep(Duration::from_millis(limits::FILE_STORE_TIMEOUT_MS)) => {
+                Err(FilesError::Unavailable("the request timed out".into()))
             }
         }
     }
@@ -209,7 +203,6 @@ impl Files {
 
 /// A copy that is being written.
 pub struct Upload {
-    /// The destination.
     pub copy: FileCopy,
     writer: FileWriter,
     noted: ledger::LedgerEntry,
@@ -236,16 +229,19 @@ impl Upload {
     /// Keeps the copy. Call this once an event refers to the copy. `keep` is the service's optional retention
     /// period, in milliseconds. If updating the ledger fails, a later sweep repeats the update.
     pub async fn keep(self, keep: Option<u64>) {
-        let _ = self.files.ledger.settle(&self.noted, keep).await;
+        let _ = self.files.ledger.mark_referenced(&self.noted, keep).await;
     }
 
     /// Keeps an imported copy until it expires. A copy that has already expired is passed to
-    /// [`Files::retire`].
+    /// [`Files::delete_or_hide`].
     pub async fn keep_until(self, expires: Option<Time>) -> Result<(), FilesError> {
         if expires.is_some_and(|expires| expires <= self.noted.at) {
-            return self.files.retire(&self.noted, self.noted.at).await;
+            return self.files.delete_or_hide(&self.noted, self.noted.at).await;
         }
-        self.files.ledger.settle(&self.noted, expires.map(|expires| expires.since(self.noted.at))).await
+        self.files
+            .ledger
+            .mark_referenced(&self.noted, expires.map(|expires| expires.since(self.noted.at)))
+            .await
     }
 
     /// Deletes a copy that no event will ever refer to. If the deletion fails, a later sweep deletes the
@@ -253,7 +249,7 @@ impl Upload {
     pub async fn discard(mut self) {
         self.writer.abort().await;
         if self.files.delete(self.copy).await.is_ok() {
-            let _ = self.files.ledger.forget(&self.noted).await;
+            let _ = self.files.ledger.remove(&self.noted).await;
         }
     }
 }

@@ -16,35 +16,34 @@ use crate::{FileCopy, Files, FilesError};
 pub struct LibraryId {
     /// The first 128 bits of the content's SHA-256.
     hash: u128,
-    /// The file's size.
-    pub bytes: u64,
+    pub size: u64,
 }
 
 impl LibraryId {
     /// The id of a file with this content.
     #[must_use]
-    pub fn of(bytes: &[u8]) -> Self {
+    pub fn for_content(bytes: &[u8]) -> Self {
         let half = digest(&SHA256, bytes).as_ref().first_chunk().copied().unwrap_or_default();
-        Self { hash: u128::from_be_bytes(half), bytes: bytes.len() as u64 }
+        Self { hash: u128::from_be_bytes(half), size: bytes.len() as u64 }
     }
 
     /// Parses the `Display` form.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let (hash, bytes) = text.split_once('-')?;
-        Some(Self { hash: u128::from_str_radix(hash, 16).ok()?, bytes: bytes.parse().ok()? })
+        Some(Self { hash: u128::from_str_radix(hash, 16).ok()?, size: bytes.parse().ok()? })
     }
 
     /// The file's location in the file store, under a session id that no conversation has.
     #[must_use]
-    pub const fn copy(self) -> FileCopy {
+    pub const fn file_copy(self) -> FileCopy {
         FileCopy { session: SessionId([0; 16]), key: self.hash }
     }
 }
 
 impl fmt::Display for LibraryId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:032x}-{}", self.hash, self.bytes)
+        write!(f, "{:032x}-{}", self.hash, self.size)
     }
 }
 
@@ -56,8 +55,8 @@ impl Files {
     /// # Errors
     /// The file store rejects the write.
     pub async fn add_to_library(&self, bytes: Bytes) -> Result<LibraryId, FilesError> {
-        let id = LibraryId::of(&bytes);
-        let mut writer = self.writer(id.copy());
+        let id = LibraryId::for_content(&bytes);
+        let mut writer = self.writer(id.file_copy());
         self.within(writer.write(bytes)).await?;
         self.within(writer.finish()).await?;
         Ok(id)

@@ -8,7 +8,7 @@ use bytes::{Buf as _, Bytes, BytesMut};
 use futures_util::StreamExt as _;
 use futures_util::stream::{self, BoxStream};
 use holdfast_base::limits;
-use holdfast_store::journal::claim::CONSTANT;
+use holdfast_store::journal::claim::IMMUTABLE_TIMESTAMP;
 use holdfast_store::journal::record::part_key;
 use holdfast_store::rows::{Mutation, Slice, Table};
 
@@ -16,14 +16,14 @@ use crate::retrying_store::RetryingStore;
 use crate::{FileCopy, FilesError};
 
 /// The format version. Every part starts with this byte.
-const VERSION: u8 = 1;
+const FORMAT_VERSION: u8 = 1;
 /// The part number of a small end marker. To check cheaply whether a file exists, the backend reads this
 /// marker instead of a whole part.
-const END: u32 = u32::MAX;
+const END_MARKER_PART: u32 = u32::MAX;
 
 /// The file backend that uses the conversation store.
 #[derive(Clone)]
-pub struct Parts {
+pub struct PartsBackend {
     rows: RetryingStore,
 }
 
@@ -35,7 +35,7 @@ pub struct PartWriter {
     next: u32,
 }
 
-impl Parts {
+impl PartsBackend {
     pub(super) fn new(rows: RetryingStore) -> Self {
         Self { rows }
     }
@@ -52,15 +52,15 @@ impl Parts {
         if range.is_empty() {
             return stream::empty().boxed();
         }
-        let part = |at: u64| u32::try_from(at / limits::FILE_PART as u64).unwrap_or(u32::MAX);
+        let part = |at: u64| u32::try_from(at / limits::FILE_PART_BYTES as u64).unwrap_or(u32::MAX);
         let rows = self.rows.clone();
         stream::iter(part(range.start)..=part(range.end - 1))
             .then(move |part| {
                 let rows = rows.clone();
                 let range = range.clone();
                 async move {
-                    let mut bytes = read_part(&rows, copy, part).await?.ok_or(FilesError::Gone)?;
-                    let begins = u64::from(part) * limits::FILE_PART as u64;
+                    let mut bytes = read_part(&rows, copy, part).await?.ok_or(FilesError::NotFound)?;
+                    let begins = u64::from(part) * limits::FILE_PART_BYTES as u64;
                     let last = usize::try_from(range.end - begins).unwrap_or(usize::MAX);
                     bytes.truncate(last);
                     let skipped = usize::try_from(range.start.saturating_sub(begins)).unwrap_or(usize::MAX);
@@ -72,7 +72,7 @@ impl Parts {
     }
 
     pub(super) async fn has(&self, copy: FileCopy) -> Result<bool, FilesError> {
-        Ok(read_part(&self.rows, copy, END).await?.is_some())
+        Ok(read_part(&self.rows, copy, END_MARKER_PART).await?.is_some())
     }
 
     pub(super) async fn delete(&self, copy: FileCopy) -> Result<(), FilesError> {
@@ -83,9 +83,9 @@ impl Parts {
 impl PartWriter {
     pub(super) async fn write(&mut self, mut bytes: Bytes) -> Result<(), FilesError> {
         while !bytes.is_empty() {
-            let room = limits::FILE_PART - self.gathered.len();
+            let room = limits::FILE_PART_BYTES - self.gathered.len();
             self.gathered.extend_from_slice(&bytes.split_to(room.min(bytes.len())));
-            if self.gathered.len() == limits::FILE_PART {
+            if self.gathered.len() == limits::FILE_PART_BYTES {
                 self.put().await?;
             }
         }
@@ -96,7 +96,7 @@ impl PartWriter {
         if !self.gathered.is_empty() {
             self.put().await?;
         }
-        self.row(END, &[]).await
+        self.row(END_MARKER_PART, &[]).await
     }
 
     async fn put(&mut self) -> Result<(), FilesError> {
@@ -106,10 +106,16 @@ impl PartWriter {
     }
 
     async fn row(&self, part: u32, bytes: &[u8]) -> Result<(), FilesError> {
-        let value = [&[VERSION], bytes].concat().into();
+        let value = [&[FORMAT_VERSION], bytes].concat().into();
         let partition = partition(self.copy);
         let clustering = part_key(part);
-        let put = Mutation::Put { table: Table::Records, partition, clustering, value, timestamp: CONSTANT };
+        let put = Mutation::Put {
+            table: Table::Records,
+            partition,
+            clustering,
+            value,
+            timestamp: IMMUTABLE_TIMESTAMP,
+        };
         self.rows.write(put).await
     }
 }
@@ -133,14 +139,14 @@ async fn read_part(rows: &RetryingStore, copy: FileCopy, part: u32) -> Result<Op
         from: part_key(part),
         to: part.checked_add(1).map(part_key),
         limit: 1,
-        bytes: usize::MAX,
+        bytes_max: usize::MAX,
         reverse: false,
     };
     let page = rows.read(slice).await?;
     let Some(row) = page.rows.into_iter().next() else { return Ok(None) };
     match row.value.split_first() {
-        Some((&VERSION, _)) => Ok(Some(row.value.slice(1..))),
-        _ => Err(FilesError::Away("this file was written by a later release".into())),
+        Some((&FORMAT_VERSION, _)) => Ok(Some(row.value.slice(1..))),
+        _ => Err(FilesError::Unavailable("this file was written by a later release".into())),
     }
 }
 
@@ -156,15 +162,15 @@ mod tests {
     async fn any_byte_range_of_a_file_can_be_read() {
         let directory = tempfile::tempdir().unwrap();
         let rows = open(Options::new(directory.path())).unwrap();
-        let parts = Parts::new(RetryingStore::new(rows, SystemRuntime::start()));
+        let parts = PartsBackend::new(RetryingStore::new(rows, SystemRuntime::start()));
         let copy = FileCopy { session: SessionId([7; 16]), key: 5 };
-        let all: Vec<u8> = (0..limits::FILE_PART * 2 + 99).map(|at| (at % 251) as u8).collect();
+        let all: Vec<u8> = (0..limits::FILE_PART_BYTES * 2 + 99).map(|at| (at % 251) as u8).collect();
         let mut writer = parts.write(copy);
         for piece in all.chunks(77_777) {
             writer.write(Bytes::copy_from_slice(piece)).await.unwrap();
         }
         writer.finish().await.unwrap();
-        let one = limits::FILE_PART as u64;
+        let one = limits::FILE_PART_BYTES as u64;
         let whole = all.len() as u64;
         for (from, to) in
             [(0, whole), (0, 1), (one - 1, one + 1), (one, 2 * one), (2 * one, whole), (whole, whole)]
@@ -175,6 +181,6 @@ mod tests {
         assert_eq!(parts.has(copy).await, Ok(true));
         parts.delete(copy).await.unwrap();
         assert_eq!(parts.has(copy).await, Ok(false));
-        assert_eq!(parts.read(copy, 0..9).next().await, Some(Err(FilesError::Gone)));
+        assert_eq!(parts.read(copy, 0..9).next().await, Some(Err(FilesError::NotFound)));
     }
 }

@@ -7,10 +7,10 @@ use holdfast_shard_api::BoxFuture;
 use crate::{FileCopy, Files};
 
 impl FileStore for Files {
-    fn has(&self, session: SessionId, key: u128) -> BoxFuture<Result<bool, RecordsError>> {
+    fn exists(&self, session: SessionId, key: u128) -> BoxFuture<Result<bool, RecordsError>> {
         let files = self.clone();
         Box::pin(async move {
-            let found = Files::has(&files, FileCopy { session, key }).await;
+            let found = Files::exists(&files, FileCopy { session, key }).await;
             found.map_err(|error| RecordsError::Unavailable(error.to_string()))
         })
     }

@@ -27,7 +27,7 @@ impl RetryingStore {
     /// Whether the store's free space is below its reserve.
     #[must_use]
     pub fn is_full(&self) -> bool {
-        self.rows.admits() == Some(WriteRejection::Full)
+        self.rows.input_rejection() == Some(WriteRejection::Full)
     }
 
     pub(super) async fn write(&self, mutation: Mutation) -> Result<(), FilesError> {
@@ -36,15 +36,15 @@ impl RetryingStore {
                 Ok(()) => return Ok(()),
                 Err(WriteError::Rejected(WriteRejection::Full)) => return Err(FilesError::Full),
                 Err(WriteError::Rejected(WriteRejection::Closing)) => {
-                    return Err(FilesError::Away("the store is closing".into()));
+                    return Err(FilesError::Unavailable("the store is closing".into()));
                 }
                 Err(WriteError::Rejected(WriteRejection::Busy) | WriteError::Unknown(_)) => {}
             }
-            self.runtime.sleep(Duration::from_millis(limits::FILES_AGAIN)).await;
+            self.runtime.sleep(Duration::from_millis(limits::FILE_STORE_RETRY_MS)).await;
         }
     }
 
     pub(super) async fn read(&self, slice: Slice) -> Result<Page, FilesError> {
-        self.rows.read(slice).await.map_err(|error| FilesError::Away(error.to_string()))
+        self.rows.read(slice).await.map_err(|error| FilesError::Unavailable(error.to_string()))
     }
 }

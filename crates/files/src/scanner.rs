@@ -12,35 +12,33 @@ use tokio::net::{TcpStream, UnixStream};
 
 /// Where clamd listens.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Daemon {
+pub enum ClamdAddress {
     /// `host:port`.
-    Address(String),
-    /// A Unix socket.
-    Socket(std::path::PathBuf),
+    Tcp(String),
+    UnixSocket(std::path::PathBuf),
 }
 
-impl Daemon {
+impl ClamdAddress {
     /// Parses the setting `files.scanner`. An absolute path is a Unix socket.
     #[must_use]
     pub fn parse(text: &str) -> Self {
-        if text.starts_with('/') { Self::Socket(text.into()) } else { Self::Address(text.to_owned()) }
+        if text.starts_with('/') { Self::UnixSocket(text.into()) } else { Self::Tcp(text.to_owned()) }
     }
 }
 
 /// A clamd client.
 #[derive(Clone)]
 pub struct Scanner {
-    daemon: Daemon,
+    daemon: ClamdAddress,
     runtime: Arc<dyn Runtime>,
 }
 
 /// The result of a scan.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// Nothing was found.
     Clean,
     /// Malware was found. The value is the name of the matching signature. This name appears only in the log.
-    Harmful(String),
+    Infected(String),
     /// The file was not fully scanned, because it exceeds a limit of clamd. The value names the limit.
     /// Without the setting `AlertExceedsMax yes`, clamd responds with `OK` instead.
     Skipped(String),
@@ -49,9 +47,8 @@ pub enum Verdict {
 /// The scanner is unavailable, or returned no verdict.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
-pub struct ScannerAway(pub String);
+pub struct ScannerUnavailable(pub String);
 
-/// A connection to the daemon.
 trait Connection: AsyncRead + AsyncWrite + Send + Unpin {}
 impl<T: AsyncRead + AsyncWrite + Send + Unpin> Connection for T {}
 
@@ -64,7 +61,7 @@ pub struct Scan {
 impl Scanner {
     /// A client for this daemon.
     #[must_use]
-    pub fn new(daemon: Daemon, runtime: Arc<dyn Runtime>) -> Self {
+    pub fn new(daemon: ClamdAddress, runtime: Arc<dyn Runtime>) -> Self {
         Self { daemon, runtime }
     }
 
@@ -72,16 +69,16 @@ impl Scanner {
     ///
     /// # Errors
     /// The daemon is unreachable.
-    pub async fn begin(&self) -> Result<Scan, ScannerAway> {
+    pub async fn begin(&self) -> Result<Scan, ScannerUnavailable> {
         let opening = async {
             let mut connection: Box<dyn Connection> = match &self.daemon {
-                Daemon::Address(address) => Box::new(TcpStream::connect(address).await?),
-                Daemon::Socket(path) => Box::new(UnixStream::connect(path).await?),
+                ClamdAddress::Tcp(address) => Box::new(TcpStream::connect(address).await?),
+                ClamdAddress::UnixSocket(path) => Box::new(UnixStream::connect(path).await?),
             };
             connection.write_all(b"zINSTREAM\0").await?;
             Ok(connection)
         };
-        let connection = within(&self.runtime, limits::FILES_WITHIN, opening).await?;
+        let connection = within(&self.runtime, limits::FILE_STORE_TIMEOUT_MS, opening).await?;
         Ok(Scan { connection, runtime: self.runtime.clone() })
     }
 }
@@ -91,23 +88,24 @@ impl Scan {
     ///
     /// # Errors
     /// The connection is lost, or the file exceeds the daemon's size limit.
-    pub async fn show(&mut self, bytes: &[u8]) -> Result<(), ScannerAway> {
+    pub async fn send(&mut self, bytes: &[u8]) -> Result<(), ScannerUnavailable> {
         if bytes.is_empty() {
             return Ok(());
         }
-        let length = u32::try_from(bytes.len()).map_err(|_| ScannerAway("the part is too large".into()))?;
+        let length =
+            u32::try_from(bytes.len()).map_err(|_| ScannerUnavailable("the part is too large".into()))?;
         let sending = async {
             self.connection.write_all(&length.to_be_bytes()).await?;
             self.connection.write_all(bytes).await
         };
-        within(&self.runtime, limits::FILES_WITHIN, sending).await
+        within(&self.runtime, limits::FILE_STORE_TIMEOUT_MS, sending).await
     }
 
     /// Tells clamd that the file is complete, and waits for the result.
     ///
     /// # Errors
     /// The daemon does not respond with a verdict.
-    pub async fn verdict(mut self) -> Result<Verdict, ScannerAway> {
+    pub async fn verdict(mut self) -> Result<Verdict, ScannerUnavailable> {
         let asking = async {
             self.connection.write_all(&[0; 4]).await?;
             self.connection.flush().await?;
@@ -115,8 +113,8 @@ impl Scan {
             self.connection.take(4_096).read_to_end(&mut answer).await?;
             Ok(answer)
         };
-        let answer = within(&self.runtime, limits::SCAN_WITHIN, asking).await?;
-        read(&String::from_utf8_lossy(&answer))
+        let answer = within(&self.runtime, limits::VIRUS_SCAN_TIMEOUT_MS, asking).await?;
+        parse_verdict(&String::from_utf8_lossy(&answer))
     }
 }
 
@@ -124,14 +122,14 @@ impl Scan {
 ///
 /// # Errors
 /// The response is not a verdict.
-pub fn read(answer: &str) -> Result<Verdict, ScannerAway> {
+pub fn parse_verdict(answer: &str) -> Result<Verdict, ScannerUnavailable> {
     let line = answer.trim_end_matches(['\0', '\n']);
     let verdict = line.strip_prefix("stream: ").unwrap_or(line);
     match verdict.strip_suffix(" FOUND") {
         Some(name) if name.starts_with("Heuristics.Limits.Exceeded") => Ok(Verdict::Skipped(name.to_owned())),
-        Some(name) => Ok(Verdict::Harmful(name.to_owned())),
+        Some(name) => Ok(Verdict::Infected(name.to_owned())),
         None if verdict == "OK" => Ok(Verdict::Clean),
-        None => Err(ScannerAway(format!("unexpected response from clamd: {line:?}"))),
+        None => Err(ScannerUnavailable(format!("unexpected response from clamd: {line:?}"))),
     }
 }
 
@@ -139,10 +137,10 @@ async fn within<T>(
     runtime: &Arc<dyn Runtime>,
     millis: u64,
     work: impl Future<Output = std::io::Result<T>>,
-) -> Result<T, ScannerAway> {
+) -> Result<T, ScannerUnavailable> {
     tokio::select! {
-        done = work => done.map_err(|error| ScannerAway(error.to_string())),
-        () = runtime.sleep(Duration::from_millis(millis)) => Err(ScannerAway("the request timed out".into())),
+        done = work => done.map_err(|error| ScannerUnavailable(error.to_string())),
+        () = runtime.sleep(Duration::from_millis(millis)) => Err(ScannerUnavailable("the request timed out".into())),
     }
 }
 
@@ -152,13 +150,13 @@ mod tests {
 
     #[test]
     fn a_response_without_a_verdict_is_an_error() {
-        assert_eq!(read("stream: OK\0"), Ok(Verdict::Clean));
+        assert_eq!(parse_verdict("stream: OK\0"), Ok(Verdict::Clean));
         assert_eq!(
-            read("stream: Holdfast.Test.UNOFFICIAL FOUND\0"),
-            Ok(Verdict::Harmful("Holdfast.Test.UNOFFICIAL".into()))
+            parse_verdict("stream: Holdfast.Test.UNOFFICIAL FOUND\0"),
+            Ok(Verdict::Infected("Holdfast.Test.UNOFFICIAL".into()))
         );
         for other in ["", "INSTREAM size limit exceeded. ERROR\0", "stream: ", "OKAY"] {
-            assert!(read(other).is_err(), "{other:?}");
+            assert!(parse_verdict(other).is_err(), "{other:?}");
         }
     }
 }

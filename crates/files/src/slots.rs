@@ -7,11 +7,11 @@ use holdfast_base::types::SessionId;
 use parking_lot::Mutex;
 
 /// A session that is already uploading gets another slot while fewer than this many are in use.
-const PARALLEL_LIMIT: usize = 20;
+const PARALLEL_SLOTS_MAX: usize = 20;
 /// The same for a session's first upload.
-const CUSTOMER_LIMIT: usize = 32;
+const CUSTOMER_SLOTS_MAX: usize = 32;
 /// The same for staff, whatever their session is doing.
-const STAFF_LIMIT: usize = 40;
+const STAFF_SLOTS_MAX: usize = 40;
 
 /// The uploads in progress on a node, by session.
 #[derive(Clone, Default)]
@@ -29,9 +29,9 @@ impl Slots {
     pub fn acquire(&self, session: SessionId, is_staff: bool) -> Option<Slot> {
         let mut used = self.0.lock();
         let limit = match (is_staff, used.contains_key(&session)) {
-            (true, _) => STAFF_LIMIT,
-            (false, false) => CUSTOMER_LIMIT,
-            (false, true) => PARALLEL_LIMIT,
+            (true, _) => STAFF_SLOTS_MAX,
+            (false, false) => CUSTOMER_SLOTS_MAX,
+            (false, true) => PARALLEL_SLOTS_MAX,
         };
         (used.values().sum::<usize>() < limit).then(|| {
             *used.entry(session).or_default() += 1;

@@ -26,10 +26,8 @@ pub struct Sweeper {
     runtime: Arc<dyn Runtime>,
 }
 
-/// Whether a session references a file.
-enum Reference {
-    /// The event with this seq refers to the file.
-    By(Seq),
+enum FileReference {
+    Event(Seq),
     /// No event refers to the file, or a later event records the file's deletion.
     Nowhere,
 }
@@ -44,7 +42,7 @@ impl Sweeper {
     /// Sweeps periodically. In a cluster, only one node does the work.
     pub async fn run(self) {
         loop {
-            self.runtime.sleep(Duration::from_millis(limits::SWEEP_EVERY)).await;
+            self.runtime.sleep(Duration::from_millis(limits::FILE_SWEEP_INTERVAL_MS)).await;
             if self.router.runs_housekeeping()
                 && !self.router.journals().status().get().is_held()
                 && self.router.journals().status().get().active_pause(self.runtime.now()).is_none()
@@ -62,10 +60,10 @@ impl Sweeper {
     /// The ledger cannot be read.
     pub async fn sweep(&self, now: Time) -> Result<(), FilesError> {
         for (why, last) in [
-            (CleanupReason::Begun, now.0.saturating_sub(limits::FILE_ORPHANED)),
-            (CleanupReason::Until, now.0),
+            (CleanupReason::UploadStarted, now.0.saturating_sub(limits::FILE_ORPHANED_AFTER_MS)),
+            (CleanupReason::Expires, now.0),
         ] {
-            for back in 0..limits::SWEEP_DAYS.min(last / DAY + 1) {
+            for back in 0..limits::FILE_SWEEP_LOOKBACK_DAYS.min(last / DAY + 1) {
                 // On the latest day, only the entries up to `last` are due. On earlier days, all entries are
                 // due.
                 let end = if back == 0 { last } else { (last / DAY - back + 1) * DAY - 1 };
@@ -76,7 +74,7 @@ impl Sweeper {
     }
 
     async fn sweep_day(&self, why: CleanupReason, end: Time, now: Time) -> Result<(), FilesError> {
-        for noted in self.files.ledger.due(why, end).await? {
+        for noted in self.files.ledger.due_entries(why, end).await? {
             if let Err(error) = self.process(&noted, now).await {
                 tracing::warn!(session = %noted.copy.session, %error, "cleanup of a file failed and will be retried");
             }
@@ -85,30 +83,30 @@ impl Sweeper {
     }
 
     async fn process(&self, noted: &LedgerEntry, now: Time) -> Result<(), FilesError> {
-        let unknown = |error: RequestError| FilesError::Away(error.to_string());
+        let unknown = |error: RequestError| FilesError::Unavailable(error.to_string());
         match (self.find_reference(noted.copy).await.map_err(unknown)?, noted.why) {
-            (Reference::By(_), CleanupReason::Begun) => {
-                let keep = self.keep(noted.copy).await.map_err(unknown)?;
-                return self.files.ledger.settle(noted, keep).await;
+            (FileReference::Event(_), CleanupReason::UploadStarted) => {
+                let keep = self.retention_ms(noted.copy).await.map_err(unknown)?;
+                return self.files.ledger.mark_referenced(noted, keep).await;
             }
-            (Reference::By(seq), CleanupReason::Until) => {
+            (FileReference::Event(seq), CleanupReason::Expires) => {
                 self.record_deletion(noted.copy, seq).await.map_err(unknown)?;
-                holdfast_metrics::files().over.inc();
+                holdfast_metrics::files().deleted_expired.inc();
             }
-            (Reference::Nowhere, _) => holdfast_metrics::files().orphaned.inc(),
+            (FileReference::Nowhere, _) => holdfast_metrics::files().deleted_orphans.inc(),
         }
-        self.files.retire(noted, now).await
+        self.files.delete_or_hide(noted, now).await
     }
 
     /// Finds the event that refers to a file. This reads the session's events up to the end, or up to the
     /// file's deletion.
-    async fn find_reference(&self, copy: FileCopy) -> Result<Reference, RequestError> {
+    async fn find_reference(&self, copy: FileCopy) -> Result<FileReference, RequestError> {
         let mut from = Seq(0);
-        let mut found = Reference::Nowhere;
+        let mut found = FileReference::Nowhere;
         loop {
-            let page = match self.router.page(system(), copy.session, from, limits::PAGE_EVENTS).await {
+            let page = match self.router.page(system(), copy.session, from, limits::EVENTS_PER_PAGE).await {
                 Err(RequestError::Rejected(Rejection::NoSession | Rejection::Erased)) => {
-                    return Ok(Reference::Nowhere);
+                    return Ok(FileReference::Nowhere);
                 }
                 page => page?,
             };
@@ -117,24 +115,23 @@ impl Sweeper {
                     EventKind::Notice(Notice::File { file, .. })
                         if FileId::parse(file).is_some_and(|id| id.key == copy.key) =>
                     {
-                        found = Reference::By(event.seq);
+                        found = FileReference::Event(event.seq);
                     }
-                    EventKind::FileGone { file, .. } if matches!(found, Reference::By(seq) if seq == *file) =>
+                    EventKind::FileDeleted { file, .. } if matches!(found, FileReference::Event(seq) if seq == *file) =>
                     {
-                        return Ok(Reference::Nowhere);
+                        return Ok(FileReference::Nowhere);
                     }
                     _ => {}
                 }
             }
-            if !page.more {
+            if !page.has_more {
                 return Ok(found);
             }
             from = page.next;
         }
     }
 
-    /// The retention period of files in the session's service, in milliseconds.
-    async fn keep(&self, copy: FileCopy) -> Result<Option<u64>, RequestError> {
+    async fn retention_ms(&self, copy: FileCopy) -> Result<Option<u64>, RequestError> {
         let head = self.router.summary(system(), copy.session).await?.head;
         let center = self.router.center();
         Ok(center.services.get(&head.service).and_then(|service| service.files.as_ref()?.keep))
@@ -143,8 +140,8 @@ impl Sweeper {
     /// Records the file's deletion in its conversation, if the conversation still accepts events.
     async fn record_deletion(&self, copy: FileCopy, file: Seq) -> Result<(), RequestError> {
         let id = MessageId(format!("gone-{:032x}", copy.key));
-        let ask = ActRequest { by: Actor::System, id, after: Some(file), act: Act::RemoveFile { file } };
-        match self.router.ask(system(), copy.session, ask).await {
+        let ask = ActRequest { by: Actor::System, id, known_seq: Some(file), act: Act::RemoveFile { file } };
+        match self.router.act(system(), copy.session, ask).await {
             Ok(_)
             | Err(RequestError::Rejected(Rejection::Stopped | Rejection::Erased | Rejection::NoFile)) => {
                 Ok(())
@@ -155,5 +152,5 @@ impl Sweeper {
 }
 
 fn system() -> Principal {
-    Principal::of(Actor::System)
+    Principal::from_actor(Actor::System)
 }

@@ -52,12 +52,12 @@ impl Holds for TestHolds {
 async fn ask(router: &dyn StaffRouter, id: &str, act: Act) {
     let by = Actor::Party(PartyId(1));
     let who = Principal { by: by.clone(), roles: Vec::new(), units: Vec::new(), is_in_background: false };
-    let ask = ActRequest { by, id: MessageId(id.into()), after: None, act };
-    router.ask(who, SESSION, ask).await.expect("accepted");
+    let ask = ActRequest { by, id: MessageId(id.into()), known_seq: None, act };
+    router.act(who, SESSION, ask).await.expect("accepted");
 }
 
 async fn written(files: &Files) -> Upload {
-    let mut upload = files.begin(SESSION).await.expect("begun");
+    let mut upload = files.begin_upload(SESSION).await.expect("begun");
     upload.write(Bytes::from_static(b"x")).await.expect("written");
     upload.finish().await.expect("finished");
     upload
@@ -68,39 +68,45 @@ async fn only_orphaned_and_expired_files_are_swept() {
     let directory = tempfile::tempdir().expect("a directory");
     let runtime = SystemRuntime::start();
     let rows = open(Options::new(directory.path())).expect("a store");
-    let shards = holdfast_shard::start(runtime.clone(), rows.clone(), limits::SHARDS).await.expect("shards");
+    let shards = holdfast_shard::start(runtime.clone(), rows.clone(), limits::DEFAULT_SHARD_COUNT)
+        .await
+        .expect("shards");
     let router = shards.router.clone();
     router.apply_center(0, CENTER.into()).await.expect("applied");
     let init = SessionInit {
         service: "support".into(),
         unit: "main".into(),
-        config: 1,
-        contact: [].into(),
-        identity: None,
+        config_version: 1,
+        contact_attributes: [].into(),
+        signed_subject: None,
         creator: Actor::Party(PartyId(1)),
         data: [].into(),
         reopened: None,
         channel: None,
         has_excerpt: false,
     };
-    ask(&*router, "create", Act::Create { init: init.into(), customer: Some("Kim".into()), text: None })
-        .await;
+    ask(
+        &*router,
+        "create",
+        Act::Create { init: init.into(), customer_nick: Some("Kim".into()), first_message: None },
+    )
+    .await;
 
     let rows = RetryingStore::new(rows, runtime.clone());
     let backend = FileBackend::directory(&directory.path().join("files")).expect("a backend");
     let holds = Arc::new(TestHolds(Mutex::new(Ok(false))));
-    let files = Files::new(runtime.clone(), (backend, Ledger::new(rows)), None, holds.clone());
+    let files = Files::new(runtime.clone(), backend, Ledger::new(rows), None, holds.clone());
     // Simulates a crash: an event shares the first file but the uploader never learned that, and the second
     // file was never shared.
     let named = written(&files).await.copy;
     let forgotten = written(&files).await.copy;
-    let file = FileId { key: named.key, sha256: [0; 32], scanned: false }.to_string();
+    let file = FileId { key: named.key, sha256: [0; 32], is_scanned: false }.to_string();
     let notice = Notice::File { file, name: "a".into(), bytes: 1, mime: "text/plain".into(), meta: None };
     ask(&*router, "file", Act::Notice { notice, audience: Audience::All }).await;
 
     let sweeper = Sweeper::new(files.clone(), router.clone(), runtime.clone());
     let now = runtime.now();
-    let exist = async || (files.has(named).await, files.has(forgotten).await);
+    let exist = async || (files.exists(named).await, files.exists(forgotten).await);
     sweeper.sweep(now.plus(DAY / 2)).await.expect("swept");
     assert_eq!(exist().await, (Ok(true), Ok(true)), "an event may still reference it");
     sweeper.sweep(now.plus(DAY + DAY / 2)).await.expect("swept");
@@ -110,7 +116,10 @@ async fn only_orphaned_and_expired_files_are_swept() {
     for (state, is_available) in [(Err(ReadError("unavailable".into())), true), (Ok(true), false)] {
         *holds.0.lock() = state;
         sweeper.sweep(now.plus(31 * DAY)).await.expect("swept");
-        assert_eq!((files.has(named).await, files.is_available(named).await), (Ok(true), Ok(is_available)));
+        assert_eq!(
+            (files.exists(named).await, files.is_available(named).await),
+            (Ok(true), Ok(is_available))
+        );
     }
     *holds.0.lock() = Ok(false);
     sweeper.sweep(now.plus(32 * DAY)).await.expect("swept");
@@ -119,7 +128,7 @@ async fn only_orphaned_and_expired_files_are_swept() {
         Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     let page = router.page(system, SESSION, Seq(0), 500).await.expect("a page");
     assert!(
-        page.events.iter().any(|event| matches!(event.what, EventKind::FileGone { .. })),
+        page.events.iter().any(|event| matches!(event.what, EventKind::FileDeleted { .. })),
         "no deletion event"
     );
 
@@ -128,6 +137,6 @@ async fn only_orphaned_and_expired_files_are_swept() {
     // This node has no access to its files, so the erasure fails after it has stored the erasure marker.
     assert!(router.eraser().erase(holdfast_base::types::JournalId::Session(SESSION)).await.is_err());
     sweeper.sweep(now.plus(2 * DAY)).await.expect("swept");
-    assert_eq!(files.has(unfinished).await, Ok(false), "an erased conversation references no file");
+    assert_eq!(files.exists(unfinished).await, Ok(false), "an erased conversation references no file");
     shards.stop(Duration::from_secs(5)).await;
 }

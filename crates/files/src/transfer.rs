@@ -11,12 +11,12 @@ use crate::encrypted::{cipher_of, reader, writer};
 use crate::{FileCopy, FilesError};
 
 /// The contents of a store's files, without their ledger.
-pub struct Contents {
+pub struct FileContents {
     backend: FileBackend,
     cipher: Option<FileCipher>,
 }
 
-impl Contents {
+impl FileContents {
     /// Makes no request.
     #[must_use]
     pub fn new(backend: FileBackend, data_key: Option<&Key>) -> Self {
@@ -33,9 +33,11 @@ impl Contents {
         };
         let size = |stored| if self.cipher.is_some() { plain_size(stored) } else { stored };
         let files = store.list(None).try_filter_map(|object| {
-            std::future::ready(Ok(parse(object.location.as_ref()).map(|copy| (copy, size(object.size)))))
+            std::future::ready(Ok(
+                parse_object_key(object.location.as_ref()).map(|copy| (copy, size(object.size)))
+            ))
         });
-        files.try_collect().await.map_err(|error| FilesError::Away(error.to_string()))
+        files.try_collect().await.map_err(|error| FilesError::Unavailable(error.to_string()))
     }
 
     /// Copies a file unless `target` has it, and reads it back.
@@ -54,7 +56,7 @@ impl Contents {
         }
         file.finish().await?;
         if target.hash(copy, size).await? != hash {
-            return Err(FilesError::Away("the copy differs from its source".into()));
+            return Err(FilesError::Unavailable("the copy differs from its source".into()));
         }
         Ok(())
     }
@@ -70,7 +72,7 @@ impl Contents {
 }
 
 /// Parses `XX/SESSION/KEY`; `None` for any other object.
-fn parse(name: &str) -> Option<FileCopy> {
+fn parse_object_key(name: &str) -> Option<FileCopy> {
     let (session, key) = name.split_once('/')?.1.split_once('/')?;
     Some(FileCopy { session: SessionId::parse(session)?, key: u128::from_str_radix(key, 16).ok()? })
 }

@@ -7,60 +7,65 @@ use holdfast_base::types::{AgentId, JournalId, Seq, Time};
 use holdfast_domain::agent::event::{AgentEvent, AgentEventKind};
 use holdfast_domain::stored;
 use holdfast_store::journal::Epoch;
-use holdfast_store::journal::adopt::{Read, Verdict, adopt};
-use holdfast_store::reading::Proof;
+use holdfast_store::journal::adopt::{AdoptOutcome, JournalRows, adopt};
+use holdfast_store::reading::EndProof;
 use holdfast_store::rows::{ReadError, Rows};
 
-use crate::reading::{self, Opened, record_part};
+use crate::reading::{self, OpenedJournal, record_part};
 
-/// The most days that are searched, counted back from the current one.
-const DAYS_MAX: usize = 5_000;
+const SEARCHED_DAYS_MAX: usize = 5_000;
 
 /// The events that changed an agent's availability, oldest first, of all days that overlap `from..to`.
 ///
 /// # Errors
 /// The store does not respond, or an event cannot be decoded.
-pub async fn availability(
+pub async fn availability_events(
     rows: &dyn Rows,
     agent: &AgentId,
     (from, to): (Time, Time),
 ) -> Result<Vec<AgentEvent>, ReadError> {
-    let Opened::Journal(current @ JournalId::Agent(_, run), read, _) = reading::day(rows, agent).await?
+    let OpenedJournal::Journal(current @ JournalId::Agent(_, run), read, _) =
+        reading::open_day(rows, agent).await?
     else {
         return Ok(Vec::new());
     };
     let mut days = vec![open_day(rows, &current, &read).await?];
     days.retain(|events| events.first().is_some_and(|opened| opened.at < to));
-    for run in (1..run).rev().take(DAYS_MAX) {
+    for run in (1..run).rev().take(SEARCHED_DAYS_MAX) {
         let id = JournalId::Agent(agent.clone(), run);
-        let record = match holdfast_store::reading::proof(rows, &id).await? {
-            Some(Proof::Record(record)) => record,
+        let record = match holdfast_store::reading::end_proof(rows, &id).await? {
+            Some(EndProof::Record(record)) => record,
             // Days expire from the oldest on.
-            Some(Proof::Erased(_)) | None => break,
+            Some(EndProof::Erased(_)) | None => break,
         };
         let day = stored::decode_agent(&record.state).map_err(|error| ReadError(error.to_string()))?;
-        if day.last_at() < from {
+        if day.last_event_at() < from {
             break;
         }
-        if day.saved().opened_at < to {
-            days.push(archived_day(rows, &id, record.parts).await?);
+        if day.as_checkpoint().opened_at < to {
+            days.push(archived_day(rows, &id, record.part_count).await?);
         }
     }
     Ok(days.into_iter().rev().flatten().collect())
 }
 
-async fn open_day(rows: &dyn Rows, id: &JournalId, read: &Read) -> Result<Vec<AgentEvent>, ReadError> {
-    let Verdict::Adopted(adopted) = adopt(read, Epoch(u64::MAX)) else { return Ok(Vec::new()) };
+async fn open_day(rows: &dyn Rows, id: &JournalId, read: &JournalRows) -> Result<Vec<AgentEvent>, ReadError> {
+    let AdoptOutcome::Adopted(adopted) = adopt(read, Epoch(u64::MAX)) else { return Ok(Vec::new()) };
     let mut events = Vec::new();
     let mut at = Seq(0);
-    while at < adopted.last {
-        let page =
-            holdfast_store::reading::rows(rows, id, &adopted.chain, (at, adopted.last), limits::PAGE_EVENTS)
-                .await?;
+    while at < adopted.last_seq {
+        let page = holdfast_store::reading::published_events(
+            rows,
+            id,
+            &adopted.chain,
+            (at, adopted.last_seq),
+            limits::EVENTS_PER_PAGE,
+        )
+        .await?;
         let Some((last, _)) = page.last() else { break };
         at = *last;
         for (seq, stored) in &page {
-            events.extend(decode(*seq, &stored.body)?);
+            events.extend(decode_availability(*seq, &stored.body)?);
         }
     }
     Ok(events)
@@ -70,14 +75,13 @@ async fn archived_day(rows: &dyn Rows, id: &JournalId, parts: u32) -> Result<Vec
     let mut events = Vec::new();
     for part in 1..=parts {
         for (seq, body) in record_part(rows, id, part).await? {
-            events.extend(decode(seq, &body)?);
+            events.extend(decode_availability(seq, &body)?);
         }
     }
     Ok(events)
 }
 
-/// The event, if it concerns availability.
-fn decode(seq: Seq, body: &[u8]) -> Result<Option<AgentEvent>, ReadError> {
+fn decode_availability(seq: Seq, body: &[u8]) -> Result<Option<AgentEvent>, ReadError> {
     let event = stored::decode_agent_event(seq, body).map_err(|error| ReadError(error.to_string()))?;
     Ok(match event.what {
         AgentEventKind::Opened { .. }

@@ -17,41 +17,38 @@ use crate::reading::{contains, event, record_part};
 pub struct ChannelIds {
     own_id: Option<MessageId>,
     referenced_id: Option<MessageId>,
-    /// The event that makes it a duplicate.
-    pub own: Option<Arc<Event>>,
-    /// The event that it quotes or is about.
-    pub referenced: Option<Arc<Event>>,
+    pub duplicate_of: Option<Arc<Event>>,
+    pub referenced_event: Option<Arc<Event>>,
     /// For an echo: our messages that the provider may have accepted under an id that we never learned.
-    pub unconfirmed: Vec<Seq>,
-    /// Their events.
-    pub sent: Vec<Arc<Event>>,
+    pub unconfirmed_seqs: Vec<Seq>,
+    pub unconfirmed_events: Vec<Arc<Event>>,
 }
 
 impl ChannelIds {
     /// The ids of an event with the request id `id`.
     #[must_use]
-    pub fn of(session: &Session, id: &MessageId, event: &ChannelEvent) -> Self {
+    pub fn for_event(session: &Session, id: &MessageId, event: &ChannelEvent) -> Self {
         let own_id = event.kind.is_deduplicated().then(|| id.clone());
-        let referenced_id = event.kind.refers_to().cloned();
-        let unconfirmed = session.unconfirmed_for(event);
-        Self { own_id, referenced_id, unconfirmed, ..Self::default() }
+        let referenced_id = event.kind.referenced_id().cloned();
+        let unconfirmed = session.echo_candidates(event);
+        Self { own_id, referenced_id, unconfirmed_seqs: unconfirmed, ..Self::default() }
     }
 
     /// The ids that are still missing, each with whether it is the event's own. A duplicate needs no other.
-    pub fn missing(&self) -> impl Iterator<Item = (&MessageId, bool)> {
-        let referenced = self.referenced_id.as_ref().filter(|_| self.referenced.is_none());
+    pub fn missing_ids(&self) -> impl Iterator<Item = (&MessageId, bool)> {
+        let referenced = self.referenced_id.as_ref().filter(|_| self.referenced_event.is_none());
         let ids = self.own_id.iter().map(|id| (id, true)).chain(referenced.map(|id| (id, false)));
-        ids.filter(|_| self.own.is_none())
+        ids.filter(|_| self.duplicate_of.is_none())
     }
 
     /// Keeps the event if it has one of the ids.
-    pub fn offer(&mut self, event: Arc<Event>) {
-        if event.id.is_some() && event.id == self.own_id {
-            self.own = Some(event);
-        } else if event.id.is_some() && event.id == self.referenced_id {
-            self.referenced = Some(event);
+    pub fn keep_if_matching(&mut self, event: Arc<Event>) {
+        if event.request_id.is_some() && event.request_id == self.own_id {
+            self.duplicate_of = Some(event);
+        } else if event.request_id.is_some() && event.request_id == self.referenced_id {
+            self.referenced_event = Some(event);
         } else if self.lacks(event.seq) {
-            self.sent.push(event);
+            self.unconfirmed_events.push(event);
         }
     }
 
@@ -62,14 +59,16 @@ impl ChannelIds {
     pub async fn search_journal(
         &mut self,
         store: &dyn Rows,
-        (id, chain): (&JournalId, &Chain),
+        id: &JournalId,
+        chain: &Chain,
         (mut after, last): (Seq, Seq),
     ) -> Result<(), ReadError> {
         while after < last && !self.is_complete() {
-            let page = reading::rows(store, id, chain, (after, last), limits::PAGE_EVENTS).await?;
+            let page =
+                reading::published_events(store, id, chain, (after, last), limits::EVENTS_PER_PAGE).await?;
             // An id must never count as new because its row could not be read.
             after = page.last().ok_or_else(|| ReadError("a published event is missing".into()))?.0;
-            page.iter().try_for_each(|(seq, stored)| self.offer_row(*seq, &stored.body))?;
+            page.iter().try_for_each(|(seq, stored)| self.keep_row_if_matching(*seq, &stored.body))?;
         }
         Ok(())
     }
@@ -89,23 +88,25 @@ impl ChannelIds {
                 break;
             }
             let rows = record_part(store, id, part).await?;
-            rows.iter().try_for_each(|(seq, body)| self.offer_row(*seq, body))?;
+            rows.iter().try_for_each(|(seq, body)| self.keep_row_if_matching(*seq, body))?;
         }
         Ok(())
     }
 
     fn is_complete(&self) -> bool {
-        self.own.is_some() || self.missing().next().is_none() && self.sent.len() == self.unconfirmed.len()
+        self.duplicate_of.is_some()
+            || self.missing_ids().next().is_none()
+                && self.unconfirmed_events.len() == self.unconfirmed_seqs.len()
     }
 
     fn lacks(&self, seq: Seq) -> bool {
-        self.unconfirmed.contains(&seq) && self.sent.iter().all(|sent| sent.seq != seq)
+        self.unconfirmed_seqs.contains(&seq) && self.unconfirmed_events.iter().all(|sent| sent.seq != seq)
     }
 
     /// Decodes only rows that contain one of the ids, or an unconfirmed message.
-    fn offer_row(&mut self, seq: Seq, body: &[u8]) -> Result<(), ReadError> {
-        if self.lacks(seq) || self.missing().any(|(id, _)| contains(body, id.0.as_bytes())) {
-            self.offer(event(seq, body)?);
+    fn keep_row_if_matching(&mut self, seq: Seq, body: &[u8]) -> Result<(), ReadError> {
+        if self.lacks(seq) || self.missing_ids().any(|(id, _)| contains(body, id.0.as_bytes())) {
+            self.keep_if_matching(event(seq, body)?);
         }
         Ok(())
     }

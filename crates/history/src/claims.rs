@@ -18,18 +18,18 @@ fn terms_of(session: SessionId) -> HashedSet {
 
 /// The writes that list a conversation.
 #[must_use]
-pub fn list(hasher: &Hasher, session: SessionId, claims: &[Identifier]) -> Vec<Mutation> {
+pub fn listing_writes(hasher: &Hasher, session: SessionId, claims: &[Identifier]) -> Vec<Mutation> {
     let rows = |term: [u8; 16]| {
         [terms_of(session).insert(term.to_vec()), sessions_of(term).insert(session.0.to_vec())]
     };
-    claims.iter().flat_map(|claim| rows(hasher.identifier(claim).to_be_bytes())).collect()
+    claims.iter().flat_map(|claim| rows(hasher.identifier_term(claim).to_be_bytes())).collect()
 }
 
 /// The deletes of those rows, to be stored in order.
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn unlist(rows: &dyn Rows, session: SessionId) -> Result<Vec<Mutation>, ReadError> {
+pub async fn listing_deletes(rows: &dyn Rows, session: SessionId) -> Result<Vec<Mutation>, ReadError> {
     let terms = terms_of(session).members(rows).await?;
     let deletes = |term: [u8; 16]| {
         [sessions_of(term).erase(session.0.to_vec()), terms_of(session).erase(term.to_vec())]
@@ -42,6 +42,6 @@ pub async fn unlist(rows: &dyn Rows, session: SessionId) -> Result<Vec<Mutation>
 /// # Errors
 /// The store does not respond.
 pub async fn find(rows: &dyn Rows, hasher: &Hasher, claim: &Identifier) -> Result<Vec<SessionId>, ReadError> {
-    let listed = sessions_of(hasher.identifier(claim).to_be_bytes()).members(rows).await?;
+    let listed = sessions_of(hasher.identifier_term(claim).to_be_bytes()).members(rows).await?;
     Ok(listed.iter().filter_map(|id| id[..].try_into().ok()).map(SessionId).collect())
 }

@@ -15,17 +15,17 @@ use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, WriteError};
 use crate::hashed_rows::HashedSet;
 
 /// Shorter texts would match by chance.
-const CHARS_MIN: usize = 3;
+const TEXT_CHARS_MIN: usize = 3;
 const ROWS_PER_WRITE: usize = 64;
 /// Stands in for the fingerprints of a conversation that has expired.
-const EXPIRED: &[u8] = b"expired";
+const EXPIRED_MARKER: &[u8] = b"expired";
 
 /// What remains of a text. It ignores case, white space, `>` and `*`, which quoting changes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Fingerprint {
     chars: u32,
     /// Part of a rolling hash, which spares the search nearly all computations of `hash`.
-    check: u16,
+    rolling_hash: u16,
     hash: u128,
 }
 
@@ -36,7 +36,7 @@ impl Fingerprint {
     /// Its stored form.
     #[must_use]
     pub fn to_bytes(self) -> Vec<u8> {
-        [&self.chars.to_be_bytes()[..], &self.check.to_be_bytes(), &self.hash.to_be_bytes()].concat()
+        [&self.chars.to_be_bytes()[..], &self.rolling_hash.to_be_bytes(), &self.hash.to_be_bytes()].concat()
     }
 
     /// Reads the end of each row's key.
@@ -46,7 +46,7 @@ impl Fingerprint {
             let (key, hash) = key.split_last_chunk()?;
             let (key, check) = key.split_last_chunk()?;
             let chars = u32::from_be_bytes(*key.last_chunk()?);
-            Some(Self { chars, check: u16::from_be_bytes(*check), hash: u128::from_be_bytes(*hash) })
+            Some(Self { chars, rolling_hash: u16::from_be_bytes(*check), hash: u128::from_be_bytes(*hash) })
         };
         keys.iter().filter_map(read).collect()
     }
@@ -55,7 +55,6 @@ impl Fingerprint {
 /// Where a short text counts as a quote. A long one counts anywhere.
 #[derive(Clone, Copy)]
 pub enum Boundary {
-    /// As a whole word.
     Word,
     /// As a whole line, up to any stars in it, or as the value of a header such as `Subject:`.
     Line,
@@ -82,13 +81,13 @@ fn is_ignored(character: char) -> bool {
 }
 
 /// The characters of a text that count, with their bytes in it and the rolling hash of each prefix.
-struct Compared {
+struct NormalizedText {
     characters: Vec<(char, Range<usize>)>,
     prefixes: Vec<u64>,
     base: u64,
 }
 
-impl Compared {
+impl NormalizedText {
     fn new(hasher: &Hasher, text: &str) -> Self {
         let base = hasher.hash("fingerprint base", &[]) as u64 | 1;
         let (mut characters, mut prefixes, mut hash) = (Vec::new(), vec![0], 0_u64);
@@ -103,7 +102,7 @@ impl Compared {
     }
 
     /// The start and the check of each window of this length.
-    fn checks(&self, chars: u32) -> impl Iterator<Item = (usize, u16)> {
+    fn window_hashes(&self, chars: u32) -> impl Iterator<Item = (usize, u16)> {
         let shift = self.base.wrapping_pow(chars);
         let windows = self.prefixes.iter().zip(self.prefixes.iter().skip(chars as usize));
         windows
@@ -139,32 +138,38 @@ impl Fingerprints {
 
     /// `None` if the text is too short.
     #[must_use]
-    pub fn of(&self, text: &str) -> Option<Fingerprint> {
-        let text = Compared::new(&self.hasher, text);
-        let length = Some(text.characters.len()).filter(|length| *length >= CHARS_MIN)?;
+    pub fn compute(&self, text: &str) -> Option<Fingerprint> {
+        let text = NormalizedText::new(&self.hasher, text);
+        let length = Some(text.characters.len()).filter(|length| *length >= TEXT_CHARS_MIN)?;
         let chars = u32::try_from(length).ok()?;
-        let (_, check) = text.checks(chars).next()?;
-        Some(Fingerprint { chars, check, hash: text.hash(&self.hasher, 0..length) })
+        let (_, check) = text.window_hashes(chars).next()?;
+        Some(Fingerprint { chars, rolling_hash: check, hash: text.hash(&self.hasher, 0..length) })
     }
 
     /// Replaces the known texts with `*`, and keeps the lines. Returns whether there was any.
-    pub fn hide(&self, text: &mut String, known: &BTreeSet<Fingerprint>, boundary: Boundary) -> bool {
+    pub fn mask_known(&self, text: &mut String, known: &BTreeSet<Fingerprint>, boundary: Boundary) -> bool {
         if known.is_empty() {
             return false;
         }
-        let compared = Compared::new(&self.hasher, text);
+        let compared = NormalizedText::new(&self.hasher, text);
         let mut is_hidden = vec![false; text.len()];
         let sorted = Vec::from_iter(known);
         for equally_long in sorted.chunk_by(|one, other| one.chars == other.chars) {
             let chars = equally_long[0].chars;
             let mut resume_at = 0;
-            for (start, check) in compared.checks(chars) {
-                if start < resume_at || equally_long.binary_search_by_key(&check, |it| it.check).is_err() {
+            for (start, check) in compared.window_hashes(chars) {
+                if start < resume_at
+                    || equally_long.binary_search_by_key(&check, |it| it.rolling_hash).is_err()
+                {
                     continue;
                 }
                 let window = start..start + chars as usize;
                 let bytes = compared.characters[start].1.start..compared.characters[window.end - 1].1.end;
-                let found = Fingerprint { chars, check, hash: compared.hash(&self.hasher, window.clone()) };
+                let found = Fingerprint {
+                    chars,
+                    rolling_hash: check,
+                    hash: compared.hash(&self.hasher, window.clone()),
+                };
                 if known.contains(&found) && boundary.admits(text, &bytes, window.len()) {
                     is_hidden[bytes].fill(true);
                     resume_at = window.end;
@@ -181,7 +186,8 @@ impl Fingerprints {
     /// The store does not respond.
     pub async fn store_redacted(
         &self,
-        (thread, session): (SessionId, SessionId),
+        thread: SessionId,
+        session: SessionId,
         all: &BTreeSet<Fingerprint>,
     ) -> Result<(), WriteError> {
         let set = redacted_in(thread);
@@ -197,7 +203,7 @@ impl Fingerprints {
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn redacted(&self, thread: SessionId) -> Result<BTreeSet<Fingerprint>, ReadError> {
+    pub async fn read_redacted(&self, thread: SessionId) -> Result<BTreeSet<Fingerprint>, ReadError> {
         Ok(Fingerprint::read_all(&redacted_in(thread).members(&*self.rows).await?))
     }
 
@@ -206,7 +212,7 @@ impl Fingerprints {
     /// # Errors
     /// The store does not respond.
     pub async fn expire_redacted(&self, head: &Head) -> Result<Vec<Mutation>, ReadError> {
-        let set = redacted_in(head.first_of_thread());
+        let set = redacted_in(head.thread_id());
         let members = set.members(&*self.rows).await?;
         Ok(members.into_iter().filter(|key| key.starts_with(&head.id.0)).map(|key| set.erase(key)).collect())
     }
@@ -215,30 +221,30 @@ impl Fingerprints {
     #[must_use]
     pub fn store_erased(&self, session: SessionId, texts: Option<&BTreeSet<String>>) -> Vec<Mutation> {
         let set = erased_with(session);
-        let Some(texts) = texts else { return vec![set.insert(EXPIRED)] };
-        texts.iter().filter_map(|text| Some(set.insert(self.of(text)?.to_bytes()))).collect()
+        let Some(texts) = texts else { return vec![set.insert(EXPIRED_MARKER)] };
+        texts.iter().filter_map(|text| Some(set.insert(self.compute(text)?.to_bytes()))).collect()
     }
 
     /// What was erased with a conversation; `None` if it has expired.
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn erased(&self, session: SessionId) -> Result<Option<BTreeSet<Fingerprint>>, ReadError> {
+    pub async fn read_erased(&self, session: SessionId) -> Result<Option<BTreeSet<Fingerprint>>, ReadError> {
         let keys = erased_with(session).members(&*self.rows).await?;
-        Ok((keys != [EXPIRED]).then(|| Fingerprint::read_all(&keys)))
+        Ok((keys != [EXPIRED_MARKER]).then(|| Fingerprint::read_all(&keys)))
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use holdfast_store::rows::doubles::Memory;
+    use holdfast_store::rows::doubles::MemoryRows;
 
     use super::*;
 
     fn hidden(known: &str, text: &str, boundary: Boundary) -> String {
-        let prints = Fingerprints { rows: Arc::new(Memory::default()), hasher: Hasher::new(&[1; 32]) };
+        let prints = Fingerprints { rows: Arc::new(MemoryRows::default()), hasher: Hasher::new(&[1; 32]) };
         let mut text = text.to_owned();
-        prints.hide(&mut text, &prints.of(known).into_iter().collect(), boundary);
+        prints.mask_known(&mut text, &prints.compute(known).into_iter().collect(), boundary);
         text
     }
 
@@ -259,8 +265,8 @@ mod tests {
     /// They are stored, so they must never change.
     #[test]
     fn a_fingerprint_is_stable() {
-        let prints = Fingerprints { rows: Arc::new(Memory::default()), hasher: Hasher::new(&[1; 32]) };
-        let bytes = prints.of("Quokka").unwrap().to_bytes();
+        let prints = Fingerprints { rows: Arc::new(MemoryRows::default()), hasher: Hasher::new(&[1; 32]) };
+        let bytes = prints.compute("Quokka").unwrap().to_bytes();
         assert_eq!(
             bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>(),
             "00000006b0641ca7f22b594699a8e34ad7d32c579bea"

@@ -1,11 +1,10 @@
 //! Sets of keyed hashes in the table `channel_addresses`. Each member is the clustering key of a row.
 
 use bytes::Bytes;
-use holdfast_store::erasure::ERASED;
+use holdfast_store::erasure::ERASURE_TIMESTAMP;
 use holdfast_store::reading;
 use holdfast_store::rows::{Mutation, ReadError, Rows, Table};
 
-/// One set.
 pub(super) struct HashedSet(Bytes);
 
 impl HashedSet {
@@ -23,7 +22,12 @@ impl HashedSet {
     /// The member can never be inserted again.
     pub fn erase(&self, member: impl Into<Bytes>) -> Mutation {
         let (partition, clustering) = (self.0.clone(), member.into());
-        Mutation::Delete { table: Table::ChannelAddresses, partition, clustering, timestamp: ERASED }
+        Mutation::Delete {
+            table: Table::ChannelAddresses,
+            partition,
+            clustering,
+            timestamp: ERASURE_TIMESTAMP,
+        }
     }
 
     /// Reads the whole set.

@@ -5,10 +5,10 @@ use bytes::Bytes;
 use holdfast_base::codec::Decoded;
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_shard_api::background::SourceError;
-use holdfast_store::journal::adopt::{Verdict, adopt, epoch_of};
+use holdfast_store::journal::adopt::{AdoptOutcome, adopt, epoch_of};
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::journal::record::{RecordHead, part_key, read_part};
-use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::row::StoredEvent;
 use holdfast_store::journal::{Epoch, keys};
 use holdfast_store::reading::{self, PartitionRows};
 use holdfast_store::rows::{Rows, Table};
@@ -26,20 +26,20 @@ pub trait Sink {
 }
 
 /// Collects all events of a journal of limited size.
-pub struct Collected<E> {
+pub struct EventCollector<E> {
     pub events: Vec<E>,
     decode: Decode<E>,
     bytes: usize,
 }
 
-impl<E> Collected<E> {
+impl<E> EventCollector<E> {
     /// An empty collection.
     pub const fn new(decode: Decode<E>) -> Self {
         Self { events: Vec::new(), decode, bytes: 0 }
     }
 }
 
-impl<E> Sink for Collected<E> {
+impl<E> Sink for EventCollector<E> {
     fn push(&mut self, seq: Seq, body: &[u8]) -> Result<(), SourceError> {
         self.bytes += body.len();
         if self.bytes > JOURNAL_BYTES_MAX {
@@ -59,8 +59,7 @@ pub enum Location {
 
 /// What the store alone shows of a journal that has no record.
 #[derive(Debug)]
-pub enum Unarchived {
-    /// It has no events.
+pub enum UnarchivedState {
     Empty,
     /// All of its events are final, as in every dormant journal.
     Final(Chain),
@@ -82,7 +81,7 @@ pub fn chain_up_to(chain: &Chain, last: Seq) -> Chain {
 
 /// What the table of records shows of a journal.
 #[derive(Debug)]
-pub enum Archived<S> {
+pub enum ArchivedState<S> {
     /// It has no complete record.
     Missing,
     Erased,
@@ -90,69 +89,76 @@ pub enum Archived<S> {
 }
 
 /// Reads a journal's record.
-pub async fn archived<S: Sink>(rows: &dyn Rows, id: &JournalId, sink: S) -> Result<Archived<S>, SourceError> {
+pub async fn read_archived<S: Sink>(
+    rows: &dyn Rows,
+    id: &JournalId,
+    sink: S,
+) -> Result<ArchivedState<S>, SourceError> {
     let mut found = PartitionRows::new(rows, Table::Records, keys::journal(id).into(), Bytes::new());
-    let RecordHead { parts, last, .. } = match found.next().await? {
-        Some(first) if first.clustering.is_empty() => return Ok(Archived::Erased),
+    let RecordHead { part_count: parts, last_seq: last, .. } = match found.next().await? {
+        Some(first) if first.clustering.is_empty() => return Ok(ArchivedState::Erased),
         Some(first) if first.clustering == part_key(0) => {
             RecordHead::read(&first.value).map_err(unreadable)?
         }
-        Some(_) | None => return Ok(Archived::Missing),
+        Some(_) | None => return Ok(ArchivedState::Missing),
     };
-    let mut events = Gapless { sink, last: Seq(0) };
+    let mut events = GapCheck { sink, last: Seq(0) };
     for _ in 0..parts {
         let Some(part) = found.next().await? else { break };
         for (seq, body) in read_part(&part.value).map_err(unreadable)? {
             events.push(seq, &body)?;
         }
     }
-    Ok(Archived::Events(events.complete(last)?, Location::Record { parts, last }))
+    Ok(ArchivedState::Events(events.complete(last)?, Location::Record { parts, last }))
 }
 
 /// Reads the end of a journal without its owner.
-pub async fn unarchived(rows: &dyn Rows, id: &JournalId) -> Result<Unarchived, SourceError> {
+pub async fn read_unarchived(rows: &dyn Rows, id: &JournalId) -> Result<UnarchivedState, SourceError> {
     let mut read = reading::heads(rows, id).await?;
     reading::segments(rows, id, &mut read).await?;
     if let Some(damage) = read.damage {
         return Err(SourceError::Unreadable(damage));
     }
     Ok(match adopt(&read, Epoch(u64::MAX)) {
-        Verdict::Empty => Unarchived::Empty,
-        Verdict::Adopted(adopted) if adopted.last == Seq(0) => Unarchived::Empty,
-        Verdict::Adopted(adopted) if adopted.watermark == adopted.last => Unarchived::Final(adopted.chain),
-        Verdict::Adopted(_) | Verdict::Damaged { .. } | Verdict::Deposed => Unarchived::Undecided,
+        AdoptOutcome::Empty => UnarchivedState::Empty,
+        AdoptOutcome::Adopted(adopted) if adopted.last_seq == Seq(0) => UnarchivedState::Empty,
+        AdoptOutcome::Adopted(adopted) if adopted.watermark == adopted.last_seq => {
+            UnarchivedState::Final(adopted.chain)
+        }
+        AdoptOutcome::Adopted(_) | AdoptOutcome::Damaged { .. } | AdoptOutcome::Evicted => {
+            UnarchivedState::Undecided
+        }
     })
 }
 
 /// The events along a chain of published rows. Some are missing if the journal has been archived since.
-pub async fn along<S: Sink>(
+pub async fn read_chain<S: Sink>(
     rows: &dyn Rows,
     id: &JournalId,
     chain: &Chain,
     sink: S,
 ) -> Result<S, SourceError> {
     let last = chain.last().map_or(Seq(0), |(_, last)| *last);
-    let mut events = Gapless { sink, last: Seq(0) };
+    let mut events = GapCheck { sink, last: Seq(0) };
     for segment in 0..=keys::segment(last) {
         let mut found =
             PartitionRows::new(rows, Table::Journal, keys::segment_partition(id, segment), Bytes::new());
         while let Some(row) = found.next().await? {
             let (epoch, seq) = keys::parse_event(&row.clustering).map_err(unreadable)?;
             if epoch_of(chain, seq) == Some(epoch) {
-                events.push(seq, &Stored::read(row.value).map_err(unreadable)?.body)?;
+                events.push(seq, &StoredEvent::read(row.value).map_err(unreadable)?.body)?;
             }
         }
     }
     events.complete(last)
 }
 
-/// Checks that no event is missing.
-struct Gapless<S> {
+struct GapCheck<S> {
     sink: S,
     last: Seq,
 }
 
-impl<S: Sink> Gapless<S> {
+impl<S: Sink> GapCheck<S> {
     fn push(&mut self, seq: Seq, body: &[u8]) -> Result<(), SourceError> {
         if seq != self.last.next() {
             return Err(self.missing());

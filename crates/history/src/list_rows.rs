@@ -21,26 +21,26 @@ use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
 use parking_lot::Mutex;
 
 /// The partitions of a group's workbin, in total or per day. Part of the storage format.
-const GROUP_PARTS: u8 = 16;
+const GROUP_PARTITIONS: u8 = 16;
 const DAY: u64 = 86_400_000;
 /// The number of days after which all writes that started on a given day have finished.
-const SETTLED_DAYS: u64 = 2;
+const WRITES_DONE_AFTER_DAYS: u64 = 2;
 /// The maximum target number of partitions in a read's first round. Later rounds read more partitions,
 /// because they follow rounds that found too few rows.
-const FIRST_PARTITIONS: usize = 64;
+const FIRST_ROUND_PARTITIONS_MAX: usize = 64;
 const LATER_PARTITIONS: usize = 256;
 /// The target number of partitions in each round of a bounded read. Together with the index, a filter's
 /// second read and the heads, a page then takes six consecutive reads.
-const BOUNDED_ROUNDS: [usize; 3] = [16, 64, 128];
+const BOUNDED_ROUND_PARTITIONS: [usize; 3] = [16, 64, 128];
 /// The target number of partitions per round when counting a unit's list. It is low, so that the count leaves
 /// store capacity for other readers.
-const COUNTED_PARTITIONS: usize = 16;
+const COUNT_ROUND_PARTITIONS: usize = 16;
 /// Milliseconds that a partition must be unchanged before it is cached. `CACHE_AGE` limits how long it stays
 /// cached.
-const CACHE_AFTER: u64 = 2_000;
+const CACHE_AFTER_MS: u64 = 2_000;
 const CACHE_AGE: u64 = 3_600_000;
 /// The most rows in a node's cache. Each partition counts as one more.
-const CACHE_ROWS: usize = 200_000;
+const CACHE_ROWS_MAX: usize = 200_000;
 const PRESENT: &[u8] = &[1];
 const PUT: i64 = 1;
 const DELETE: i64 = 2;
@@ -61,37 +61,37 @@ pub type Filter<'a> = &'a (dyn Fn(&[u8]) -> bool + Sync);
 
 /// The rows that a reader wants.
 #[derive(Clone, Copy)]
-pub struct Wanted<'a> {
-    pub from: Key,
+pub struct RowQuery<'a> {
+    pub from: RowKey,
     pub limit: usize,
     pub filter: Option<Filter<'a>>,
-    /// Whether to stop after the [`BOUNDED_ROUNDS`].
+    /// Whether to stop after the [`BOUNDED_ROUND_PARTITIONS`].
     pub is_bounded: bool,
 }
 
-impl Wanted<'_> {
+impl RowQuery<'_> {
     /// The first `limit` rows at or after `from`.
-    pub const fn first(from: Key, limit: usize) -> Self {
+    pub const fn first(from: RowKey, limit: usize) -> Self {
         Self { from, limit, filter: None, is_bounded: false }
     }
 }
 
 /// Rows in order, with their values.
 #[derive(Default)]
-pub struct Listed {
-    pub rows: Vec<(Key, Bytes)>,
+pub struct ListedRows {
+    pub rows: Vec<(RowKey, Bytes)>,
     /// Where the read stopped, if it ran out of rounds.
-    pub stopped: Option<Key>,
+    pub stopped_at: Option<RowKey>,
 }
 
-impl Listed {
+impl ListedRows {
     /// The keys of the rows.
-    pub fn keys(&self) -> Vec<Key> {
+    pub fn keys(&self) -> Vec<RowKey> {
         self.rows.iter().map(|(key, _)| *key).collect()
     }
 }
 
-type Entries = Vec<(Key, Bytes)>;
+type Entries = Vec<(RowKey, Bytes)>;
 
 struct Cached {
     changed: Time,
@@ -122,15 +122,16 @@ impl PartitionCache {
         partition: &Bytes,
         (changed, now): (Option<Time>, Time),
     ) -> Result<Option<Arc<Entries>>, ReadError> {
-        let Some(changed) = changed.filter(|at| at.plus(CACHE_AFTER) <= now) else { return Ok(None) };
+        let Some(changed) = changed.filter(|at| at.plus(CACHE_AFTER_MS) <= now) else { return Ok(None) };
         let free = {
             let (partitions, size) = &*self.partitions.lock();
             if let Some(cached) = partitions.get(partition).filter(|cached| cached.changed == changed) {
                 return Ok(Some(cached.rows.clone()));
             }
-            CACHE_ROWS.saturating_sub(*size).min(limits::STORE_PAGE_ROWS)
+            CACHE_ROWS_MAX.saturating_sub(*size).min(limits::STORE_PAGE_ROWS)
         };
-        let all = read(rows, partition.clone(), Wanted::first(Key::first_of(0), free + 1), free + 1).await?;
+        let all =
+            read(rows, partition.clone(), RowQuery::first(RowKey::first_of(0), free + 1), free + 1).await?;
         let all = Arc::new(all.unwrap_or_default());
         if all.len() >= free {
             return Ok(None);
@@ -147,7 +148,8 @@ impl PartitionCache {
         &self,
         rows: &dyn Rows,
         partition: Bytes,
-        (wanted, size): (Wanted<'_>, usize),
+        wanted: RowQuery<'_>,
+        size: usize,
         times: (Option<Time>, Time),
     ) -> Result<Option<Entries>, ReadError> {
         let Some(all) = self.get(rows, &partition, times).await? else {
@@ -161,14 +163,14 @@ impl PartitionCache {
 
 /// A clustering key. The fields are in sort order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Key {
+pub struct RowKey {
     /// The due time, or when the conversation was listed.
     pub at: Time,
     pub session: SessionId,
     pub seq: Seq,
 }
 
-impl Key {
+impl RowKey {
     fn bytes(self) -> Bytes {
         [&self.at.0.to_be_bytes()[..], &self.session.0, &self.seq.0.to_be_bytes()].concat().into()
     }
@@ -213,16 +215,15 @@ impl Key {
     }
 }
 
-/// A row of a list's index.
 #[derive(Clone, Copy)]
-struct Pointer {
+struct IndexPointer {
     day: u64,
     part: u8,
     written: u64,
     changed: Option<Time>,
 }
 
-impl Pointer {
+impl IndexPointer {
     fn bytes(self) -> Bytes {
         [&self.day.to_be_bytes()[..], &[self.part], &self.written.to_be_bytes()].concat().into()
     }
@@ -255,12 +256,12 @@ impl List {
 
     const fn parts(&self) -> u8 {
         match self {
-            Self::Workbin(WorkbinId::Group(_)) | Self::Unit(..) => GROUP_PARTS,
+            Self::Workbin(WorkbinId::Group(_)) | Self::Unit(..) => GROUP_PARTITIONS,
             Self::Workbin(WorkbinId::Agent(_)) | Self::FollowUps(_) | Self::Mine(_) => 1,
         }
     }
 
-    const fn part(&self, key: Key) -> u8 {
+    const fn part(&self, key: RowKey) -> u8 {
         key.session.0[15] % self.parts()
     }
 
@@ -277,40 +278,40 @@ impl List {
     }
 
     /// The mutations that store a row. A shared list's row goes into the partition for its day.
-    pub fn put(&self, key: Key, now: Time) -> Vec<Mutation> {
+    pub fn put(&self, key: RowKey, now: Time) -> Vec<Mutation> {
         self.put_value(key, PRESENT.into(), now)
     }
 
     /// Like [`Self::put`], with a value. A given key must always be written with the same value.
-    pub fn put_value(&self, key: Key, value: Bytes, now: Time) -> Vec<Mutation> {
+    pub fn put_value(&self, key: RowKey, value: Bytes, now: Time) -> Vec<Mutation> {
         let row = put(self.partition(Some(key.day()), self.part(key)), key.bytes(), value);
         [row].into_iter().chain((!self.is_personal()).then(|| self.pointer(key, now))).collect()
     }
 
-    fn pointer(&self, key: Key, now: Time) -> Mutation {
+    fn pointer(&self, key: RowKey, now: Time) -> Mutation {
         let changed = matches!(self, Self::Unit(..)).then_some(now);
         let clustering =
-            Pointer { day: key.day(), part: self.part(key), written: now.0 / DAY, changed }.bytes();
+            IndexPointer { day: key.day(), part: self.part(key), written: now.0 / DAY, changed }.bytes();
         let value =
             changed.map_or(Bytes::from_static(PRESENT), |at| Bytes::copy_from_slice(&at.0.to_be_bytes()));
         let timestamp = changed.map_or(PUT, timestamp_at);
         Mutation::Put { table: Table::Workbins, partition: self.index(), clustering, value, timestamp }
     }
 
-    fn delete_pointer(&self, pointer: Pointer, now: Time) -> Mutation {
+    fn delete_pointer(&self, pointer: IndexPointer, now: Time) -> Mutation {
         let clustering = pointer.bytes();
         let timestamp = pointer.changed.and(Some(now)).map_or(DELETE, timestamp_at);
         Mutation::Delete { table: Table::Workbins, partition: self.index(), clustering, timestamp }
     }
 
     /// The delete of a row from the partition of its day, and the write that invalidates cached copies.
-    pub fn remove(&self, key: Key, now: Time) -> Vec<Mutation> {
+    pub fn remove(&self, key: RowKey, now: Time) -> Vec<Mutation> {
         let pointer = matches!(self, Self::Unit(..)).then(|| self.pointer(key, now));
         [self.delete(key, true)].into_iter().chain(pointer).collect()
     }
 
     /// The delete of a row in one of the two layouts.
-    pub fn delete(&self, key: Key, is_by_day: bool) -> Mutation {
+    pub fn delete(&self, key: RowKey, is_by_day: bool) -> Mutation {
         let partition = self.partition(is_by_day.then_some(key.day()), self.part(key));
         Mutation::Delete { table: Table::Workbins, partition, clustering: key.bytes(), timestamp: DELETE }
     }
@@ -319,33 +320,34 @@ impl List {
     pub async fn read_undated(
         &self,
         rows: &dyn Rows,
-        from: Key,
+        from: RowKey,
         limit: usize,
-    ) -> Result<Vec<Key>, ReadError> {
-        let wanted = Wanted::first(from, limit);
+    ) -> Result<Vec<RowKey>, ReadError> {
+        let wanted = RowQuery::first(from, limit);
         let reads: Vec<_> =
             (0..self.parts()).map(|part| read(rows, self.partition(None, part), wanted, limit)).collect();
         let found = try_join_all(reads).await?.into_iter().flatten().flatten();
-        Ok(first(found.map(|(key, _)| key).collect(), limit))
+        Ok(lowest_keys(found.map(|(key, _)| key).collect(), limit))
     }
 
     /// Reads the per-day partitions. Deletes old pointers that are duplicates or point to an empty partition.
     pub async fn read_by_day(
         &self,
         rows: &dyn Rows,
-        wanted: Wanted<'_>,
-        (now, cache): (Time, &PartitionCache),
-    ) -> Result<Listed, ReadError> {
-        let mut listed = Listed::default();
+        wanted: RowQuery<'_>,
+        now: Time,
+        cache: &PartitionCache,
+    ) -> Result<ListedRows, ReadError> {
+        let mut listed = ListedRows::default();
         let mut obsolete = Vec::new();
         let mut days = self.pointers(rows, wanted.from.day()).await?;
         cache.expire(now);
         let widths = if wanted.is_bounded {
-            BOUNDED_ROUNDS.to_vec()
+            BOUNDED_ROUND_PARTITIONS.to_vec()
         } else if matches!(self, Self::Unit(..)) {
-            vec![COUNTED_PARTITIONS; days.len()]
+            vec![COUNT_ROUND_PARTITIONS; days.len()]
         } else {
-            [vec![wanted.limit.min(FIRST_PARTITIONS)], vec![LATER_PARTITIONS; days.len()]].concat()
+            [vec![wanted.limit.min(FIRST_ROUND_PARTITIONS_MAX)], vec![LATER_PARTITIONS; days.len()]].concat()
         };
         let mut round = 0;
         while let Some(&width) = widths.get(round) {
@@ -362,7 +364,8 @@ impl List {
                 reads.push(cache.read(
                     rows,
                     partition.clone(),
-                    (Wanted { limit, ..wanted }, size),
+                    RowQuery { limit, ..wanted },
+                    size,
                     (changed, now),
                 ));
             }
@@ -376,11 +379,12 @@ impl List {
             };
             for (mut pointers, found) in partitions.into_values().zip(results) {
                 let day = pointers.first().map_or(0, |pointer| pointer.day);
-                if found.is_some() || wanted.from > Key::first_of(day) {
+                if found.is_some() || wanted.from > RowKey::first_of(day) {
                     // Keep the newest pointer.
                     pointers.pop();
                 }
-                pointers.retain(|pointer| pointer.written.saturating_add(SETTLED_DAYS) <= now.0 / DAY);
+                pointers
+                    .retain(|pointer| pointer.written.saturating_add(WRITES_DONE_AFTER_DAYS) <= now.0 / DAY);
                 obsolete.extend(pointers.iter().map(|pointer| self.delete_pointer(*pointer, now)));
                 listed.rows.extend(found.unwrap_or_default());
             }
@@ -388,8 +392,8 @@ impl List {
         delete_outdated(rows, obsolete).await;
         listed.rows.sort_by_key(|(key, _)| *key);
         listed.rows.truncate(wanted.limit);
-        listed.stopped =
-            days.keys().next().filter(|_| listed.rows.len() < wanted.limit).map(|day| Key::first_of(*day));
+        listed.stopped_at =
+            days.keys().next().filter(|_| listed.rows.len() < wanted.limit).map(|day| RowKey::first_of(*day));
         Ok(listed)
     }
 
@@ -397,10 +401,10 @@ impl List {
     /// each partition with its pointers, oldest pointer first.
     fn next_partitions(
         &self,
-        days: &mut BTreeMap<u64, Vec<Pointer>>,
+        days: &mut BTreeMap<u64, Vec<IndexPointer>>,
         width: usize,
-    ) -> BTreeMap<Bytes, Vec<Pointer>> {
-        let mut partitions = BTreeMap::<Bytes, Vec<Pointer>>::new();
+    ) -> BTreeMap<Bytes, Vec<IndexPointer>> {
+        let mut partitions = BTreeMap::<Bytes, Vec<IndexPointer>>::new();
         while partitions.len() < width
             && let Some((day, pointers)) = days.pop_first()
         {
@@ -411,12 +415,16 @@ impl List {
         partitions
     }
 
-    async fn pointers(&self, rows: &dyn Rows, from: u64) -> Result<BTreeMap<u64, Vec<Pointer>>, ReadError> {
+    async fn pointers(
+        &self,
+        rows: &dyn Rows,
+        from: u64,
+    ) -> Result<BTreeMap<u64, Vec<IndexPointer>>, ReadError> {
         let from = Bytes::copy_from_slice(&from.to_be_bytes());
         let mut index = PartitionRows::new(rows, Table::Workbins, self.index(), from);
-        let mut days = BTreeMap::<u64, Vec<Pointer>>::new();
+        let mut days = BTreeMap::<u64, Vec<IndexPointer>>::new();
         while let Some(row) = index.next().await? {
-            Pointer::parse(&row.clustering, &row.value)
+            IndexPointer::parse(&row.clustering, &row.value)
                 .into_iter()
                 .for_each(|it| days.entry(it.day).or_default().push(it));
         }
@@ -425,7 +433,7 @@ impl List {
 }
 
 /// The lowest `limit` distinct keys.
-pub fn first(mut keys: Vec<Key>, limit: usize) -> Vec<Key> {
+pub fn lowest_keys(mut keys: Vec<RowKey>, limit: usize) -> Vec<RowKey> {
     keys.sort_unstable();
     keys.dedup();
     keys.truncate(limit);
@@ -444,31 +452,31 @@ pub async fn delete_outdated(rows: &dyn Rows, mutations: Vec<Mutation>) {
 async fn read(
     rows: &dyn Rows,
     partition: Bytes,
-    wanted: Wanted<'_>,
+    wanted: RowQuery<'_>,
     mut size: usize,
-) -> Result<Option<Vec<(Key, Bytes)>>, ReadError> {
+) -> Result<Option<Vec<(RowKey, Bytes)>>, ReadError> {
     let mut found = Vec::new();
     let mut last = None;
     loop {
-        let from = last.map_or(wanted.from, Key::successor);
+        let from = last.map_or(wanted.from, RowKey::successor);
         let slice = Slice {
             table: Table::Workbins,
             partition: partition.clone(),
             from: from.bytes(),
             to: None,
             limit: size.min(limits::STORE_PAGE_ROWS),
-            bytes: limits::PAGE_BYTES,
+            bytes_max: limits::PAGE_BYTES,
             reverse: false,
         };
         let page = rows.read(slice).await?;
         for row in page.rows {
-            let Some(key) = Key::parse(&row.clustering) else { continue };
+            let Some(key) = RowKey::parse(&row.clustering) else { continue };
             last = Some(key);
             if found.len() < wanted.limit && wanted.filter.is_none_or(|filter| filter(&row.value)) {
                 found.push((key, row.value));
             }
         }
-        if !page.more || found.len() >= wanted.limit || last < Some(from) {
+        if !page.has_more || found.len() >= wanted.limit || last < Some(from) {
             return Ok(last.map(|_| found));
         }
         size = if wanted.filter.is_some() { usize::MAX } else { wanted.limit - found.len() };

@@ -13,30 +13,29 @@ use holdfast_domain::session::input::ActRequest;
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::stored;
 use holdfast_store::erasure::Marker;
-use holdfast_store::journal::adopt::Read;
+use holdfast_store::journal::adopt::JournalRows;
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::journal::record::{RecordHead, part_key, read_part};
 use holdfast_store::journal::{Unreadable, keys};
-use holdfast_store::reading::{self, Proof};
+use holdfast_store::reading::{self, EndProof};
 use holdfast_store::rows::{ReadError, Rows, Slice, Table};
 
 /// Describes a request that may be a retry, so that the event of its earlier attempt can be found.
-pub struct Wanted<'a> {
+pub struct RetryLookup<'a> {
     pub request: &'a ActRequest,
     /// The values that `Event::by` can have in the sender's events. For example, an agent's event names
     /// either the agent's staff id or one of the agent's party ids in this session.
     pub authors: &'a [Actor],
 }
 
-impl Wanted<'_> {
-    /// Returns the decoded event if the request produced that event.
-    fn of(&self, seq: Seq, body: &[u8]) -> Result<Option<Arc<Event>>, ReadError> {
+impl RetryLookup<'_> {
+    fn matching_event(&self, seq: Seq, body: &[u8]) -> Result<Option<Arc<Event>>, ReadError> {
         // Most events do not contain the request's message id, and a byte search is cheaper than decoding.
         if !self.request.ids().any(|id| contains(body, id.0.as_bytes())) {
             return Ok(None);
         }
         let found = event(seq, body)?;
-        Ok((self.request.is_of(&found) && self.authors.contains(&found.by)).then_some(found))
+        Ok((self.request.has_id_of(&found) && self.authors.contains(&found.by)).then_some(found))
     }
 }
 
@@ -45,11 +44,11 @@ impl Wanted<'_> {
 pub type HeldBefore = holdfast_domain::agent::CarriedOver;
 
 /// The result of reading a journal.
-pub enum Opened {
+pub enum OpenedJournal {
     /// The journal is not archived. The variant holds the events and the rows that mark the start of each
     /// epoch. Both lists may be empty. For an agent's journal, the variant also holds what was carried over
     /// from the previous day.
-    Journal(JournalId, Read, HeldBefore),
+    Journal(JournalId, JournalRows, HeldBefore),
     /// The journal is archived. The flag is true if the journal's rows have not been deleted yet.
     Record(JournalId, RecordHead, bool),
     /// The journal was erased. Holds the erasure marker.
@@ -61,7 +60,7 @@ pub enum Opened {
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> {
+pub async fn open_day(rows: &dyn Rows, agent: &AgentId) -> Result<OpenedJournal, ReadError> {
     let day_key = keys::journal(&JournalId::Agent(agent.clone(), 0));
     let stored_day = reading::partition(rows, Table::RecordHeads, day_key.into(), Bytes::new()).await?;
     let stored_day = stored_day.first().and_then(|row| <[u8; 4]>::try_from(&row.value[..]).ok());
@@ -69,19 +68,19 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
     let mut held = HeldBefore::default();
     let mut is_ahead = run > 1;
     loop {
-        match journal(rows, JournalId::Agent(agent.clone(), run), std::mem::take(&mut held)).await? {
-            Opened::Record(_, proof, _) => {
+        match open_journal(rows, JournalId::Agent(agent.clone(), run), std::mem::take(&mut held)).await? {
+            OpenedJournal::Record(_, proof, _) => {
                 let day = stored::decode_agent(&proof.state).map_err(|e| ReadError(e.to_string()))?;
                 held = day.carried_over();
                 run += 1;
             }
             // An erased day can be skipped. The newest archived day is never erased, so the search will reach
             // a later archived day and take the carried-over state from there.
-            Opened::Erased(..) => run += 1,
+            OpenedJournal::Erased(..) => run += 1,
             // The day's number was stored, but its first event was lost in a failover. Step back one day,
             // because the initial state must come from the previous day's record.
-            Opened::Journal(_, read, _) if is_ahead && never_began(&read) => run -= 1,
-            found @ Opened::Journal(..) => return Ok(found),
+            OpenedJournal::Journal(_, read, _) if is_ahead && never_began(&read) => run -= 1,
+            found @ OpenedJournal::Journal(..) => return Ok(found),
         }
         is_ahead = false;
     }
@@ -89,7 +88,7 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
 
 /// Returns true if no owner has stored the start of an epoch in the journal. Such a journal has no published
 /// events.
-pub fn never_began(read: &Read) -> bool {
+pub fn never_began(read: &JournalRows) -> bool {
     read.epoch_starts.is_empty() && read.damage.is_none()
 }
 
@@ -98,23 +97,27 @@ pub fn never_began(read: &Read) -> bool {
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn journal(rows: &dyn Rows, id: JournalId, held: HeldBefore) -> Result<Opened, ReadError> {
+pub async fn open_journal(
+    rows: &dyn Rows,
+    id: JournalId,
+    held: HeldBefore,
+) -> Result<OpenedJournal, ReadError> {
     let found = reading::open(rows, &id).await?;
     Ok(opened(id, found, held))
 }
 
-/// Like [`journal`], for a conversation that is probably archived.
-pub async fn record_or_journal(rows: &dyn Rows, id: JournalId) -> Result<Opened, ReadError> {
+/// Like [`open_journal`], for a conversation that is probably archived.
+pub async fn open_record_or_journal(rows: &dyn Rows, id: JournalId) -> Result<OpenedJournal, ReadError> {
     let found = reading::open_archived(rows, &id).await?;
     Ok(opened(id, found, HeldBefore::default()))
 }
 
-fn opened(id: JournalId, (read, proof): (Read, Option<Proof>), held: HeldBefore) -> Opened {
+fn opened(id: JournalId, (read, proof): (JournalRows, Option<EndProof>), held: HeldBefore) -> OpenedJournal {
     match proof {
-        None => Opened::Journal(id, read, held),
-        Some(Proof::Erased(marker)) => Opened::Erased(id, marker),
-        Some(Proof::Record(proof)) => {
-            Opened::Record(id, proof, !read.epoch_starts.is_empty() || !read.rows.is_empty())
+        None => OpenedJournal::Journal(id, read, held),
+        Some(EndProof::Erased(marker)) => OpenedJournal::Erased(id, marker),
+        Some(EndProof::Record(proof)) => {
+            OpenedJournal::Record(id, proof, !read.epoch_starts.is_empty() || !read.rows.is_empty())
         }
     }
 }
@@ -123,14 +126,14 @@ fn opened(id: JournalId, (read, proof): (Read, Option<Proof>), held: HeldBefore)
 ///
 /// # Errors
 /// The store does not respond, or lacks a published row.
-pub async fn events(
+pub async fn read_events(
     store: &dyn Rows,
     id: &JournalId,
     (chain, redactions): (&Chain, &Redactions),
     range: (Seq, Seq),
     limit: usize,
 ) -> Result<Vec<Arc<Event>>, ReadError> {
-    let rows = reading::rows(store, id, chain, range, limit).await?;
+    let rows = reading::published_events(store, id, chain, range, limit).await?;
     let mut events =
         rows.iter().map(|(seq, stored)| event(*seq, &stored.body)).collect::<Result<Vec<_>, _>>()?;
     redactions.apply_shared(&mut events);
@@ -141,20 +144,20 @@ pub async fn events(
 ///
 /// # Errors
 /// The store does not respond, or lacks a published row.
-pub async fn find_id(
+pub async fn find_in_journal(
     store: &dyn Rows,
     id: &JournalId,
     chain: &Chain,
     (after, last): (Seq, Seq),
-    wanted: &Wanted<'_>,
+    wanted: &RetryLookup<'_>,
 ) -> Result<Option<Arc<Event>>, ReadError> {
     let mut at = after;
     while at < last {
-        let page = reading::rows(store, id, chain, (at, last), limits::PAGE_EVENTS).await?;
+        let page = reading::published_events(store, id, chain, (at, last), limits::EVENTS_PER_PAGE).await?;
         let Some((end, _)) = page.last() else { return Ok(None) };
         at = *end;
         for (seq, stored) in &page {
-            if let Some(found) = wanted.of(*seq, &stored.body)? {
+            if let Some(found) = wanted.matching_event(*seq, &stored.body)? {
                 return Ok(Some(found));
             }
         }
@@ -167,7 +170,7 @@ pub async fn find_id(
 ///
 /// # Errors
 /// The store does not respond, or lacks a part of the record.
-pub async fn recorded(
+pub async fn read_record_page(
     store: &dyn Rows,
     id: &JournalId,
     parts: u32,
@@ -226,15 +229,15 @@ async fn find_part(
 ///
 /// # Errors
 /// The store does not respond, or lacks a part of the record.
-pub async fn find_recorded(
+pub async fn find_in_record(
     store: &dyn Rows,
     id: &JournalId,
     parts: u32,
-    wanted: &Wanted<'_>,
+    wanted: &RetryLookup<'_>,
 ) -> Result<Option<Arc<Event>>, ReadError> {
     for part in 1..=parts {
         for (seq, body) in record_part(store, id, part).await? {
-            if let Some(found) = wanted.of(seq, &body)? {
+            if let Some(found) = wanted.matching_event(seq, &body)? {
                 return Ok(Some(found));
             }
         }
@@ -253,7 +256,7 @@ pub(super) async fn record_part(
         from: part_key(part),
         to: Some(part_key(part + 1)),
         limit: 1,
-        bytes: usize::MAX,
+        bytes_max: usize::MAX,
         reverse: false,
     };
     let page = store.read(slice).await?;

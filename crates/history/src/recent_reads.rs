@@ -9,11 +9,11 @@ use parking_lot::Mutex;
 use tokio::sync::OnceCell;
 
 /// A result, and the monotonic time at which it expires.
-type Shared<V> = (u64, Arc<OnceCell<V>>);
+type CachedRead<V> = (u64, Arc<OnceCell<V>>);
 
 /// The results by key.
 pub struct RecentReads<K, V> {
-    reads: Mutex<BTreeMap<K, Shared<V>>>,
+    reads: Mutex<BTreeMap<K, CachedRead<V>>>,
 }
 
 impl<K, V> Default for RecentReads<K, V> {
@@ -40,7 +40,7 @@ impl<K: Ord, V: Clone> RecentReads<K, V> {
     }
 
     /// Makes the next caller read again.
-    pub fn forget(&self, is_outdated: impl Fn(&K) -> bool) {
+    pub fn invalidate(&self, is_outdated: impl Fn(&K) -> bool) {
         self.reads.lock().retain(|key, _| !is_outdated(key));
     }
 }

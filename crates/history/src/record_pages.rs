@@ -18,14 +18,14 @@ use holdfast_store::rows::{ReadError, Row, Rows, Slice, Table};
 use jiff::civil::Date;
 
 use crate::first_month::FirstMonth;
-use crate::records::{FIRST_RECORD, clear_list, date, matches, undelivered_list};
+use crate::records::{FIRST_INDEX_MONTH, clear_text_index_name, matches, undelivered_index_name, utc_date};
 
 /// The heads that are read at once. A page of the default size takes one round trip.
-const CONCURRENT_HEADS: usize = 64;
+const CONCURRENT_HEAD_READS: usize = 64;
 /// The months that are read first. The older ones are read together, and only if these are not enough.
 const RECENT_MONTHS: usize = 2;
 /// The entries that a short page examines for each record that it should return.
-const ENTRIES_PER_RECORD: usize = 10;
+const EXAMINED_PER_RECORD: usize = 10;
 
 /// The sources of record lists.
 pub struct RecordLists {
@@ -39,23 +39,24 @@ pub struct RecordLists {
 impl RecordLists {
     /// Reads the page that a query asks for.
     pub async fn page(&self, principal: &Principal, query: &RecordQuery) -> Result<RecordPage, ReadError> {
-        let list = self.list(query).await?;
-        let mut walk = Walk::begin(query, self.runtime.now());
-        let limit = query.limit.clamp(1, limits::RECORDS_PAGE);
+        let list = self.smallest_list(query).await?;
+        let mut walk = ListCursor::begin(query, self.runtime.now());
+        let limit = query.limit.clamp(1, limits::RECORDS_PER_PAGE);
         let is_filtered = query.queue.is_some() || query.disposition.is_some() || !query.states.is_empty();
         // Erased records keep their list entries, so read extra entries to fill the page without another list
         // read.
-        let mut wanted = if is_filtered { limits::RECORDS_PAGE } else { limits::RECORDS_PAGE.min(2 * limit) };
+        let mut wanted =
+            if is_filtered { limits::RECORDS_PER_PAGE } else { limits::RECORDS_PER_PAGE.min(2 * limit) };
         let mut page = RecordPage::default();
         let mut examined = 0;
         while !walk.is_finished() {
             if examined >= limits::RECORDS_SCANNED_MAX {
-                page.cursor = Some(cursor(walk.month, &walk.from));
+                page.cursor = Some(cursor(walk.month, &walk.first_unread_key));
                 break;
             }
-            let mut entries = self.entries(&list, &mut walk, wanted).await?;
+            let mut entries = self.next_entries(&list, &mut walk, wanted).await?;
             // Buckets whose entries were deleted take long to read.
-            examined += if entries.is_empty() { limits::RECORDS_PAGE } else { entries.len() };
+            examined += if entries.is_empty() { limits::RECORDS_PER_PAGE } else { entries.len() };
             let excluded = match self.filter.as_ref().filter(|_| is_filtered) {
                 Some(filter) => {
                     let listed: Vec<_> = entries.iter().map(|entry| (entry.started, entry.id)).collect();
@@ -64,27 +65,29 @@ impl RecordLists {
                 None => BTreeSet::new(),
             };
             entries.retain(|entry| !excluded.contains(&entry.id));
-            for round in entries.chunks(CONCURRENT_HEADS) {
-                if let Some(last) = self.fill((&mut page, limit), round, (principal, query)).await? {
+            for round in entries.chunks(CONCURRENT_HEAD_READS) {
+                if let Some(last) = self.fill_page(&mut page, limit, round, principal, query).await? {
                     page.cursor = Some(cursor(last.month, &last.next_key()));
                     return Ok(page);
                 }
             }
-            wanted = limits::RECORDS_PAGE;
+            wanted = limits::RECORDS_PER_PAGE;
         }
         Ok(page)
     }
 
     /// Reads the entries' heads in one round trip, and adds the matching ones to the page. Returns the entry
     /// that filled the page, if any.
-    async fn fill<'a>(
+    async fn fill_page<'a>(
         &self,
-        (page, limit): (&mut RecordPage, usize),
+        page: &mut RecordPage,
+        limit: usize,
         entries: &'a [Entry],
-        (principal, query): (&Principal, &RecordQuery),
+        principal: &Principal,
+        query: &RecordQuery,
     ) -> Result<Option<&'a Entry>, ReadError> {
         let reads: Vec<_> = entries.iter().map(|entry| self.contacts.head(entry.id)).collect();
-        let mut heads = stream::iter(reads).buffered(CONCURRENT_HEADS);
+        let mut heads = stream::iter(reads).buffered(CONCURRENT_HEAD_READS);
         for entry in entries {
             let head = heads.try_next().await?.flatten();
             page.heads
@@ -103,10 +106,10 @@ impl RecordLists {
         principal: &Principal,
         query: &RecordQuery,
     ) -> Result<RecordPage, ReadError> {
-        let list = self.list(query).await?;
-        let mut walk = Walk::begin(query, self.runtime.now());
-        let limit = query.limit.clamp(1, limits::RECORDS_PAGE / ENTRIES_PER_RECORD);
-        let entries = self.entries(&list, &mut walk, limit * ENTRIES_PER_RECORD).await?;
+        let list = self.smallest_list(query).await?;
+        let mut walk = ListCursor::begin(query, self.runtime.now());
+        let limit = query.limit.clamp(1, limits::RECORDS_PER_PAGE / EXAMINED_PER_RECORD);
+        let entries = self.next_entries(&list, &mut walk, limit * EXAMINED_PER_RECORD).await?;
         let (mut page, mut examined, mut width) = (RecordPage::default(), 0, limit);
         for _ in 0..2 {
             let round = &entries[examined..entries.len().min(examined + width)];
@@ -124,36 +127,39 @@ impl RecordLists {
         }
         page.cursor = match entries[..examined].last().filter(|_| examined < entries.len()) {
             Some(last) => Some(cursor(last.month, &last.next_key())),
-            None => (!walk.is_finished()).then(|| cursor(walk.month, &walk.from)),
+            None => (!walk.is_finished()).then(|| cursor(walk.month, &walk.first_unread_key)),
         };
         Ok(page)
     }
 
-    /// The list with the fewest entries for this query.
-    async fn list(&self, query: &RecordQuery) -> Result<List, ReadError> {
+    async fn smallest_list(&self, query: &RecordQuery) -> Result<List, ReadError> {
         let mut linked = Vec::new();
         let names = match (&query.undelivered, query.contact.first(), &query.agent, &query.service) {
-            (Some(name), ..) => vec![undelivered_list(name)],
+            (Some(name), ..) => vec![undelivered_index_name(name)],
             (None, Some(attribute @ (key, value)), ..) => {
-                linked.extend(query.linked.get(attribute).into_iter().flatten().copied());
-                self.contacts.record_lists(clear_list(key, value), (key, value)).await?
+                linked.extend(query.linked_matches.get(attribute).into_iter().flatten().copied());
+                self.contacts.record_lists(clear_text_index_name(key, value), key, value).await?
             }
             (None, None, Some(agent), _) => vec![format!("agent:{}", agent.0)],
             (None, None, None, Some(service)) => vec![format!("service:{service}")],
             (None, None, None, None) => vec!["all".to_owned()],
         };
-        Ok(List { rows: self.rows.clone(), names, linked })
+        Ok(List { rows: self.rows.clone(), names, extra_entries: linked })
     }
 
-    /// Up to `wanted` further entries.
-    async fn entries(&self, list: &List, walk: &mut Walk, wanted: usize) -> Result<Vec<Entry>, ReadError> {
+    async fn next_entries(
+        &self,
+        list: &List,
+        walk: &mut ListCursor,
+        wanted: usize,
+    ) -> Result<Vec<Entry>, ReadError> {
         let mut entries = Vec::new();
         let first = self.first_month.read(&*self.rows, &*self.runtime);
         let (first, needs_more) =
             try_join(first, walk.read(list, RECENT_MONTHS, wanted, &mut entries)).await?;
-        walk.last = walk.last.max(month_of(first));
+        walk.oldest_month = walk.oldest_month.max(listing_month(first));
         if needs_more {
-            walk.read(list, limits::RECORDS_MONTHS, wanted, &mut entries).await?;
+            walk.read(list, limits::RECORDS_LOOKBACK_MONTHS, wanted, &mut entries).await?;
         }
         Ok(entries)
     }
@@ -177,16 +183,16 @@ struct List {
     /// One list, or its clear-text and hashed forms while the backfill runs.
     names: Vec<String>,
     /// Conversations that count as entries although the list lacks them.
-    linked: Vec<(Time, SessionId)>,
+    extra_entries: Vec<(Time, SessionId)>,
 }
 
 impl List {
     /// Reads a month's rows starting at `from`, and merges the rows from all forms of the list in key order.
     async fn read(&self, month: Date, from: Bytes, limit: usize) -> Result<ListPage, ReadError> {
         let mut found = ListPage::default();
-        for &(started, id) in &self.linked {
+        for &(started, id) in &self.extra_entries {
             let clustering = index_key(started, &JournalId::Session(id));
-            if month_of(started) == month && clustering >= from {
+            if listing_month(started) == month && clustering >= from {
                 found.rows.push(Row { clustering, value: Bytes::new() });
             }
         }
@@ -197,7 +203,7 @@ impl List {
                 from: from.clone(),
                 to: None,
                 limit,
-                bytes: limits::PAGE_BYTES,
+                bytes_max: limits::PAGE_BYTES,
                 reverse: false,
             };
             found.merge(monthly::read(&*self.rows, slice).await?);
@@ -207,31 +213,34 @@ impl List {
 }
 
 /// A position in a list, which moves backward in time.
-struct Walk {
+struct ListCursor {
     month: Date,
-    /// The first unread key of that month.
-    from: Bytes,
-    /// The oldest month to read.
-    last: Date,
-    /// The oldest start time to return.
-    oldest: Time,
+    first_unread_key: Bytes,
+    oldest_month: Date,
+    oldest_start: Time,
 }
 
-impl Walk {
+impl ListCursor {
     fn begin(query: &RecordQuery, now: Time) -> Self {
-        let newest = month_of(query.to.unwrap_or(Time(u64::MAX)).min(now.plus(86_400_000)));
-        let default = months_back(month_of(now), limits::RECORDS_MONTHS).max(month_of(FIRST_RECORD));
+        let newest = listing_month(query.to.unwrap_or(Time(u64::MAX)).min(now.plus(86_400_000)));
+        let default = months_back(listing_month(now), limits::RECORDS_LOOKBACK_MONTHS)
+            .max(listing_month(FIRST_INDEX_MONTH));
         let start =
             query.to.map_or_else(Bytes::new, |to| index_key(to, &JournalId::Session(SessionId([0; 16]))));
         // A cursor beyond the newest month points at the start of the list.
         let cursor = query.cursor.as_deref().and_then(parse_cursor).filter(|(month, _)| *month <= newest);
         let (month, from) = cursor.unwrap_or((newest, start));
-        let last = query.from.map_or(default, month_of).min(month);
-        Self { month, from, last, oldest: query.from.unwrap_or(Time(0)) }
+        let last = query.from.map_or(default, listing_month).min(month);
+        Self {
+            month,
+            first_unread_key: from,
+            oldest_month: last,
+            oldest_start: query.from.unwrap_or(Time(0)),
+        }
     }
 
     fn is_finished(&self) -> bool {
-        self.month < self.last || self.month < month_of(FIRST_RECORD)
+        self.month < self.oldest_month || self.month < listing_month(FIRST_INDEX_MONTH)
     }
 
     /// Reads up to `months` months at once, and fills `entries` up to `wanted`. Returns whether all of those
@@ -244,14 +253,14 @@ impl Walk {
         entries: &mut Vec<Entry>,
     ) -> Result<bool, ReadError> {
         let mut reads = Vec::new();
-        let mut from = self.from.clone();
-        while reads.len() < months && months_back(self.month, reads.len()) >= self.last {
+        let mut from = self.first_unread_key.clone();
+        while reads.len() < months && months_back(self.month, reads.len()) >= self.oldest_month {
             let month = months_back(self.month, reads.len());
             reads.push(list.read(month, std::mem::take(&mut from), wanted - entries.len()));
         }
         let mut pages = stream::iter(reads).buffered(months);
         while let Some(page) = pages.try_next().await? {
-            if !self.take(page, wanted, entries) {
+            if !self.take_entries(page, wanted, entries) {
                 return Ok(false);
             }
         }
@@ -259,25 +268,25 @@ impl Walk {
     }
 
     /// Takes entries of the current month, and returns whether the month before it is needed.
-    fn take(&mut self, page: ListPage, wanted: usize, entries: &mut Vec<Entry>) -> bool {
+    fn take_entries(&mut self, page: ListPage, wanted: usize, entries: &mut Vec<Entry>) -> bool {
         for row in &page.rows {
             let Ok((started, JournalId::Session(id))) = parse_index_key(&row.clustering) else { continue };
-            if started < self.oldest {
-                self.last = Date::MAX;
+            if started < self.oldest_start {
+                self.oldest_month = Date::MAX;
                 return false;
             }
             let entry = Entry { month: self.month, started, id };
-            self.from = entry.next_key();
+            self.first_unread_key = entry.next_key();
             entries.push(entry);
             if entries.len() >= wanted {
                 return false;
             }
         }
-        let is_complete = page.next.is_none();
+        let is_complete = page.next_key.is_none();
         if is_complete {
             self.month = months_back(self.month, 1);
         }
-        self.from = page.next.unwrap_or_default();
+        self.first_unread_key = page.next_key.unwrap_or_default();
         is_complete
     }
 }
@@ -302,8 +311,8 @@ fn parse_cursor(text: &str) -> Option<(Date, Bytes)> {
 }
 
 /// The first day of the month in which a record of this time is listed.
-fn month_of(at: Time) -> Date {
-    date(at.max(FIRST_RECORD)).first_of_month()
+fn listing_month(at: Time) -> Date {
+    utc_date(at.max(FIRST_INDEX_MONTH)).first_of_month()
 }
 
 fn months_back(month: Date, months: usize) -> Date {
@@ -312,24 +321,25 @@ fn months_back(month: Date, months: usize) -> Date {
 
 #[cfg(test)]
 mod tests {
-    use super::super::records::{month, next_month};
+    use super::super::records::{month_key, next_month};
     use super::*;
 
     #[test]
     fn months_follow_each_other_from_the_first() {
-        let starts = std::iter::successors(Some(FIRST_RECORD), |at| Some(next_month(at.plus(1_234_567_890))));
+        let starts =
+            std::iter::successors(Some(FIRST_INDEX_MONTH), |at| Some(next_month(at.plus(1_234_567_890))));
         for (at, back) in starts.take(30).zip((0..30).rev()) {
-            assert_eq!(date(at), months_back(jiff::civil::date(2022, 6, 1), back));
-            assert_eq!(month(at) == month(at.moved(-1)), at == FIRST_RECORD);
+            assert_eq!(utc_date(at), months_back(jiff::civil::date(2022, 6, 1), back));
+            assert_eq!(month_key(at) == month_key(at.shifted(-1)), at == FIRST_INDEX_MONTH);
         }
-        assert_eq!(date(FIRST_RECORD), jiff::civil::date(2020, 1, 1));
+        assert_eq!(utc_date(FIRST_INDEX_MONTH), jiff::civil::date(2020, 1, 1));
     }
 
     #[test]
     fn no_query_walks_more_months_than_the_default() {
         let now = Time(1_798_000_000_000);
         let months = |query: &RecordQuery| {
-            let Walk { month, last, .. } = Walk::begin(query, now);
+            let ListCursor { month, oldest_month: last, .. } = ListCursor::begin(query, now);
             (i32::from(month.year()) - i32::from(last.year())) * 12 + i32::from(month.month() - last.month())
         };
         let default = months(&RecordQuery::default());
@@ -343,7 +353,7 @@ mod tests {
             }
         }
         let resumed = RecordQuery { cursor: Some("2026-03.00".into()), ..RecordQuery::default() };
-        let walk = Walk::begin(&resumed, now);
-        assert_eq!(cursor(walk.month, &walk.from), "2026-03.00");
+        let walk = ListCursor::begin(&resumed, now);
+        assert_eq!(cursor(walk.month, &walk.first_unread_key), "2026-03.00");
     }
 }

@@ -18,7 +18,7 @@ use crate::records::erase_attribute_rows;
 pub fn recorded_body(redactions: &Redactions, seq: Seq, body: Bytes) -> Bytes {
     // An event was decoded when it was redacted, and every later release decodes it too.
     let event = (!redactions.is_empty()).then(|| stored::decode_event(seq, &body).ok()).flatten();
-    let Some(mut event) = event.filter(|event| redactions.concern(event)) else { return body };
+    let Some(mut event) = event.filter(|event| redactions.may_affect(event)) else { return body };
     redactions.apply(&mut event);
     let mut redacted = Vec::with_capacity(body.len());
     stored::encode_event(&event, &mut redacted);
@@ -32,11 +32,13 @@ pub fn recorded_body(redactions: &Redactions, seq: Seq, body: Bytes) -> Bytes {
 /// If the store does not respond or lacks a part.
 pub async fn rewritten_part(
     rows: &dyn Rows,
-    (id, head): (&JournalId, &RecordHead),
-    (redactions, seq): (&Redactions, Seq),
+    id: &JournalId,
+    head: &RecordHead,
+    redactions: &Redactions,
+    seq: Seq,
     stamp: i64,
 ) -> Result<Option<Mutation>, ReadError> {
-    for part in 1..=head.parts {
+    for part in 1..=head.part_count {
         let events = record_part(rows, id, part).await?;
         if events.iter().any(|(own, _)| *own == seq) {
             let events =
@@ -54,8 +56,10 @@ pub async fn rewritten_part(
 /// If the store does not respond or lacks a part.
 pub async fn parts_without_html(
     rows: &dyn Rows,
-    (id, head): (&JournalId, &RecordHead),
-    (redactions, seq): (&Redactions, Seq),
+    id: &JournalId,
+    head: &RecordHead,
+    redactions: &Redactions,
+    seq: Seq,
     stamp: i64,
 ) -> Result<Vec<Mutation>, ReadError> {
     let had_html = |event: Event| {
@@ -63,7 +67,7 @@ pub async fn parts_without_html(
         envelope.is_some_and(|it| it.html.is_some() || it.html_omitted == Some(HtmlOmitted::Redacted))
     };
     let mut writes = Vec::new();
-    for part in 1..=head.parts {
+    for part in 1..=head.part_count {
         let events = record_part(rows, id, part).await?;
         if events.iter().all(|(own, _)| *own != seq)
             && events.iter().any(|(own, body)| stored::decode_event(*own, body).is_ok_and(had_html))
@@ -86,12 +90,12 @@ pub async fn unlist_redacted(
     session: SessionId,
     redaction: &MessageRedacted,
 ) -> Result<(), RequestError> {
-    let Some(redacted) = redaction.state.iter().find_map(|name| name.strip_prefix("contact.")) else {
+    let Some(redacted) = redaction.state_fields.iter().find_map(|name| name.strip_prefix("contact.")) else {
         return Ok(());
     };
     let head = router.contacts().head(session).await.map_err(|_| RequestError::Unknown)?;
     let mut head = head.ok_or(RequestError::Unknown)?;
-    head.contact.retain(|key, _| key == redacted);
+    head.contact_attributes.retain(|key, _| key == redacted);
     let rows = router.journals().rows();
     let hasher = Hasher::new(&router.secret());
     let mutations = erase_attribute_rows(&*rows, &head, &hasher).await.map_err(|_| RequestError::Unknown)?;

@@ -1,5 +1,5 @@
 //! The conversations that are related to a conversation: its thread, its merges and its forwards. Every
-//! feature that reaches beyond one conversation gets them from [`Relations::of`].
+//! feature that reaches beyond one conversation gets them from [`RelationReader::find`].
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use holdfast_shard_api::{BoxFuture, RequestError};
 use holdfast_store::contacts::{ContactReader, Hasher};
 use holdfast_store::rows::{ReadError, Rows};
 
-use crate::threads::following;
+use crate::threads::next_in_thread;
 
 /// The most conversations that one call returns.
 pub const RELATED_MAX: usize = 10_000;
@@ -31,13 +31,13 @@ pub enum Relation {
 
 impl Relation {
     /// The rest of the thread.
-    pub const THREAD: &[Self] = &[Self::Earlier, Self::Later];
+    pub const SAME_THREAD: &[Self] = &[Self::Earlier, Self::Later];
     /// Where the customer's next message may arrive.
     pub const CONTINUATION: &[Self] = &[Self::Later, Self::MergeTarget];
     /// The thread, and those that are merged with it.
-    pub const CUSTOMER: &[Self] = &[Self::Earlier, Self::Later, Self::MergeTarget, Self::MergeSource];
+    pub const SAME_CUSTOMER: &[Self] = &[Self::Earlier, Self::Later, Self::MergeTarget, Self::MergeSource];
     /// Wherever the conversation's content may be quoted.
-    pub const COPIES: &[Self] =
+    pub const MAY_QUOTE: &[Self] =
         &[Self::Earlier, Self::Later, Self::MergeTarget, Self::MergeSource, Self::Forward];
     /// Also the conversation that it forwards.
     pub const ALL: &[Self] = &[
@@ -82,24 +82,24 @@ type Result<T> = std::result::Result<T, RelatedError>;
 
 /// Returns a better head than the stored one, which may be late or a stub without links. The flag is set if a
 /// link names the conversation, and not if its id is only the next one of a thread.
-pub type Refresh =
+pub type RefreshHead =
     Arc<dyn Fn(SessionId, Option<Head>, bool) -> BoxFuture<Result<Option<Head>>> + Send + Sync>;
 
 /// Reads related conversations. It checks no access rights.
-pub struct Relations {
+pub struct RelationReader {
     pub rows: Arc<dyn Rows>,
     pub heads: ContactReader,
     pub hasher: Hasher,
-    pub refresh: Refresh,
+    pub refresh: RefreshHead,
 }
 
-impl Relations {
+impl RelationReader {
     /// The conversations that these relations lead to, nearest first, and oldest first within a thread. A
     /// forward that is also a root, or has another relation too, is returned as a forward as well.
     ///
     /// # Errors
     /// The store does not respond, or there are too many.
-    pub async fn of(&self, roots: Vec<Head>, follow: &[Relation]) -> Result<Vec<Relative>> {
+    pub async fn find(&self, roots: Vec<Head>, follow: &[Relation]) -> Result<Vec<Relative>> {
         let mut seen: BTreeSet<_> = roots.iter().map(|root| (root.id, false)).collect();
         let reads = roots.into_iter().map(|root| (self.refresh)(root.id, Some(root), true)).collect();
         let roots = concurrently(reads).await?.into_iter().flatten();
@@ -108,7 +108,7 @@ impl Relations {
         let mut found = Vec::new();
         loop {
             let mut threads = BTreeSet::new();
-            entries.retain(|entry| threads.insert((entry.head.first_of_thread(), entry.is_forward())));
+            entries.retain(|entry| threads.insert((entry.head.thread_id(), entry.is_forward())));
             let walks: Vec<_> = entries.iter().map(|entry| self.thread(entry, follow)).collect();
             let mut walks = stream::iter(walks).buffered(CONCURRENT_READS);
             while let Some(mut members) = walks.try_next().await? {
@@ -133,7 +133,7 @@ impl Relations {
     /// backup can lack an earlier one.
     async fn thread(&self, entry: &Relative, follow: &[Relation]) -> Result<Vec<Relative>> {
         let is_root = entry.relation == Relation::Later;
-        let first = (!is_root || follow.contains(&Relation::Earlier)).then(|| entry.head.first_of_thread());
+        let first = (!is_root || follow.contains(&Relation::Earlier)).then(|| entry.head.thread_id());
         let mut members = Vec::new();
         let mut visited = BTreeSet::new();
         for mut next in first.into_iter().chain([entry.head.id]) {
@@ -144,7 +144,7 @@ impl Relations {
                 let known = (next == entry.head.id).then(|| entry.head.clone());
                 let head = if known.is_some() { known } else { self.head(next, false).await? };
                 let Some(head) = head else { break };
-                next = following(&*self.rows, &self.hasher, &head).await?;
+                next = next_in_thread(&*self.rows, &self.hasher, &head).await?;
                 let is_earlier = is_root && !visited.contains(&entry.head.id);
                 members.push(Relative {
                     head,
@@ -159,7 +159,7 @@ impl Relations {
     /// confirm, and an API key can write that of a forward.
     async fn linked(&self, from: Relative, follow: &[Relation]) -> Result<Vec<Relative>> {
         let own = &from.head;
-        let Some(links) = own.email.as_deref() else { return Ok(Vec::new()) };
+        let Some(links) = own.email_links.as_deref() else { return Ok(Vec::new()) };
         let parsed = |ids: &[String]| Vec::from_iter(ids.iter().filter_map(|id| SessionId::parse(id)));
         let mut named = vec![
             (Relation::MergeTarget, Vec::from_iter(links.merged_into)),

@@ -10,21 +10,21 @@ use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::stored::decode_event;
 use holdfast_shard_api::background::scan::ReadPage;
 use holdfast_shard_api::background::{Journal, Scan, ScanPage, SourceError};
-use holdfast_store::reading::{Proof, proof};
+use holdfast_store::reading::{EndProof, end_proof};
 use holdfast_store::rows::Rows;
 
 use crate::journals::{Location, Sink, decoded};
 use crate::reading;
 
 /// The memory up to which a conversation's events are kept after the first pass.
-const KEPT_BYTES: usize = 2 << 20;
+const CACHED_BYTES_MAX: usize = 2 << 20;
 /// The most events of a later page. Its bytes are limited too.
-const PAGE_EVENTS: usize = 8 * limits::PAGE_EVENTS;
+const PAGE_EVENTS_MAX: usize = 8 * limits::EVENTS_PER_PAGE;
 
 /// The first pass.
 pub struct Replay {
     state: Session,
-    /// Empty once `bytes` exceeds [`KEPT_BYTES`].
+    /// Empty once `bytes` exceeds [`CACHED_BYTES_MAX`].
     events: Vec<Event>,
     bytes: usize,
 }
@@ -34,7 +34,7 @@ impl Sink for Replay {
         let event = decoded(decode_event, seq, body)?;
         self.state.apply(&event);
         self.bytes += size_of::<Event>() + body.len();
-        if self.bytes <= KEPT_BYTES {
+        if self.bytes <= CACHED_BYTES_MAX {
             self.events.push(event);
         } else {
             self.events.clear();
@@ -87,15 +87,18 @@ impl StoredEvents {
             Location::Record { parts, last } => (*parts, *last),
             Location::Journal(chain) => {
                 let stored = (chain, &self.redactions);
-                let error = match reading::events(rows, id, stored, (after, self.last), PAGE_EVENTS).await {
-                    Ok(events) => return Ok(events),
-                    Err(error) => error,
-                };
+                let error =
+                    match reading::read_events(rows, id, stored, (after, self.last), PAGE_EVENTS_MAX).await {
+                        Ok(events) => return Ok(events),
+                        Err(error) => error,
+                    };
                 // The journal may have been archived since the first pass.
-                let Some(Proof::Record(head)) = proof(rows, id).await? else { return Err(error.into()) };
-                (head.parts, head.last)
+                let Some(EndProof::Record(head)) = end_proof(rows, id).await? else {
+                    return Err(error.into());
+                };
+                (head.part_count, head.last_seq)
             }
         };
-        Ok(reading::recorded(rows, id, parts, (after, last), PAGE_EVENTS).await?)
+        Ok(reading::read_record_page(rows, id, parts, (after, last), PAGE_EVENTS_MAX).await?)
     }
 }

@@ -21,22 +21,21 @@ use holdfast_store::rows::{Mutation, ReadError, Rows, Slice, Table};
 use crate::workbins::BAD_CURSOR;
 
 /// The most closed or erased conversations that one request skips.
-const SKIPPED_MAX: usize = 256;
-/// The customer's party in a reopened conversation.
-const CUSTOMER: PartyId = PartyId(1);
+const SKIPPED_SESSIONS_MAX: usize = 256;
+const CUSTOMER_PARTY: PartyId = PartyId(1);
 
 /// The id of the conversation that continues this one.
 #[must_use]
-pub fn successor(hasher: &Hasher, session: SessionId) -> SessionId {
+pub fn successor_id(hasher: &Hasher, session: SessionId) -> SessionId {
     SessionId(hasher.hash("thread", &[&session.0]).to_be_bytes())
 }
 
 /// The row that lists an imported conversation in its thread, because its id is a hash under the key of
 /// another store. `None` for the first conversation of a thread.
 #[must_use]
-pub fn list_imported(head: &Head) -> Option<Mutation> {
+pub fn imported_thread_row(head: &Head) -> Option<Mutation> {
     let list = imported_list(head.thread.filter(|first| *first != head.id)?);
-    Some(record::index(&list, "", head.started, &JournalId::Session(head.id), 1))
+    Some(record::put_index_row(&list, "", head.started, &JournalId::Session(head.id), 1))
 }
 
 fn imported_list(first: SessionId) -> String {
@@ -47,18 +46,18 @@ fn imported_list(first: SessionId) -> String {
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn following(rows: &dyn Rows, hasher: &Hasher, head: &Head) -> Result<SessionId, ReadError> {
+pub async fn next_in_thread(rows: &dyn Rows, hasher: &Hasher, head: &Head) -> Result<SessionId, ReadError> {
     let slice = Slice {
         table: Table::RecordIndex,
         partition: record::index_partition(&imported_list(head.thread.unwrap_or(head.id)), ""),
         from: bytes::Bytes::new(),
         to: Some(record::index_key(head.started, &JournalId::Session(head.id))),
         limit: 1,
-        bytes: usize::MAX,
+        bytes_max: usize::MAX,
         reverse: true,
     };
     let later = rows.read(slice).await?.rows.pop().map(|row| record::parse_index_key(&row.clustering));
-    Ok(if let Some(Ok((_, JournalId::Session(id)))) = later { id } else { successor(hasher, head.id) })
+    Ok(if let Some(Ok((_, JournalId::Session(id)))) = later { id } else { successor_id(hasher, head.id) })
 }
 
 /// Reads one page of the thread that begins with `first`.
@@ -66,7 +65,8 @@ pub async fn following(rows: &dyn Rows, hasher: &Hasher, head: &Head) -> Result<
 /// # Errors
 /// The cursor is invalid, or the store does not respond.
 pub async fn list(
-    (rows, heads): (&dyn Rows, &ContactReader),
+    rows: &dyn Rows,
+    heads: &ContactReader,
     hasher: &Hasher,
     first: SessionId,
     paging: &Paging,
@@ -81,11 +81,13 @@ pub async fn list(
         if !head.erased && head.thread.unwrap_or(next) != first {
             return Err(BAD_CURSOR.into());
         }
-        if page.heads.len() >= paging.limit.clamp(1, limits::RECORDS_PAGE) || erased >= SKIPPED_MAX {
+        if page.heads.len() >= paging.limit.clamp(1, limits::RECORDS_PER_PAGE)
+            || erased >= SKIPPED_SESSIONS_MAX
+        {
             page.cursor = Some(next.to_string());
             break;
         }
-        next = following(rows, hasher, &head).await.map_err(|_| RequestError::Unknown)?;
+        next = next_in_thread(rows, hasher, &head).await.map_err(|_| RequestError::Unknown)?;
         if head.erased {
             erased += 1;
         } else {
@@ -97,8 +99,7 @@ pub async fn list(
 
 /// Serves [`Request::Reopen`] on any node, by requests to the owners of the thread's conversations.
 pub struct Reopener<S> {
-    /// Sends a request to its owner.
-    pub send: S,
+    pub send_to_owner: S,
     pub center: Arc<Center>,
     pub hasher: Hasher,
     pub now: Time,
@@ -117,7 +118,7 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
     /// # Errors
     /// The conversation is open, the customer may not reopen it, or an owner does not respond.
     pub async fn reopen(self, session: SessionId, party: PartyId) -> Result<Response, RequestError> {
-        let mut last = readdressed(self.summary(session).await?);
+        let mut last = head_without_old_address(self.summary(session).await?);
         if last.channel.is_some() {
             // Only the channel continues its threads, and no token is valid for its customer.
             return Err(Rejection::NoSession.into());
@@ -125,20 +126,20 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
         if !self.center.services.get(&last.service).is_some_and(|service| service.asynchronous.enabled) {
             return Err(Rejection::NotAsync.into());
         }
-        if last.ended.is_none() {
+        if last.closed_at.is_none() {
             return Err(Rejection::SessionOpen.into());
         }
         let mut nick = self.nick_of(session, party).await?;
-        let mut next = successor(&self.hasher, session);
-        for _ in 0..SKIPPED_MAX {
+        let mut next = successor_id(&self.hasher, session);
+        for _ in 0..SKIPPED_SESSIONS_MAX {
             let summary = match self.summary(next).await {
                 Err(RequestError::Rejected(Rejection::Erased)) => {
-                    next = successor(&self.hasher, next);
+                    next = successor_id(&self.hasher, next);
                     continue;
                 }
                 Err(RequestError::Rejected(Rejection::NoSession)) => {
                     if last.id != session {
-                        nick = self.nick_of(last.id, CUSTOMER).await?;
+                        nick = self.nick_of(last.id, CUSTOMER_PARTY).await?;
                     }
                     match self.create(next, &last, nick.clone()).await {
                         // A concurrent request created it with other data.
@@ -148,10 +149,10 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
                 }
                 summary => summary?,
             };
-            if summary.head.ended.is_none() {
-                return rejoin(&summary);
+            if summary.head.closed_at.is_none() {
+                return existing_successor_response(&summary);
             }
-            (next, last) = (successor(&self.hasher, next), readdressed(summary));
+            (next, last) = (successor_id(&self.hasher, next), head_without_old_address(summary));
         }
         Err(Rejection::ReopenExpired.into())
     }
@@ -171,27 +172,28 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
             .get(&head.service)
             .filter(|service| self.center.can_continue(service) && head.channel.is_none());
         let unit = service.ok_or(Rejection::NotAllowed)?.unit.clone();
-        if head.ended.is_none() {
+        if head.closed_at.is_none() {
             return Err(Rejection::SessionOpen.into());
         }
         let nick = self.nick_of(closed, party).await?;
-        let address =
-            Session::reply_address(&data, &head.contact).filter(|_| recipient.is_some_and(|it| it.has_email));
-        let mut contact = head.contact.clone();
-        contact.retain(|key, _| key == language::ATTRIBUTE);
+        let address = Session::reply_address(&data, &head.contact_attributes)
+            .filter(|_| recipient.is_some_and(|it| it.has_usable_email));
+        let mut contact = head.contact_attributes.clone();
+        contact.retain(|key, _| key == language::CONTACT_ATTRIBUTE);
         contact.extend(address.map(|address| ("email".to_owned(), address.to_owned())));
-        let language = Some(language::of(&data, &head.contact).to_owned()).filter(|it| !it.is_empty());
+        let language =
+            Some(language::resolve(&data, &head.contact_attributes).to_owned()).filter(|it| !it.is_empty());
         let mut data: BTreeMap<_, _> =
-            language.map(|it| (language::CHOSEN.to_owned(), it)).into_iter().collect();
-        data.insert(email::CONTINUES.to_owned(), closed.to_string());
-        data.extend(head.last_agent.map(|agent| (email::PREVIOUS_AGENT.to_owned(), agent.0)));
-        let by = Actor::Party(CUSTOMER);
+            language.map(|it| (language::CHOSEN_KEY.to_owned(), it)).into_iter().collect();
+        data.insert(email::CONTINUED_SESSION_KEY.to_owned(), closed.to_string());
+        data.extend(head.last_agent.map(|agent| (email::PREVIOUS_AGENT_KEY.to_owned(), agent.0)));
+        let by = Actor::Party(CUSTOMER_PARTY);
         let init = SessionInit {
             service: head.service,
             unit,
-            config: self.center.version,
-            contact,
-            identity: None,
+            config_version: self.center.version,
+            contact_attributes: contact,
+            signed_subject: None,
             creator: by.clone(),
             data,
             reopened: None,
@@ -201,17 +203,23 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
         let session = SessionId(
             self.hasher.hash("continue", &[&closed.0, &first.key.0, first.text.as_bytes()]).to_be_bytes(),
         );
-        let act = Act::Create { init: Box::new(init), customer: Some(nick), text: Some(first.text) };
-        let request =
-            ActRequest { by: by.clone(), id: MessageId(email::CONTINUE_ID.into()), after: None, act };
-        let receipt = (self.send)(Request::Change { principal: Principal::of(by), session, request })
-            .await?
-            .into_receipt()?;
+        let act =
+            Act::Create { init: Box::new(init), customer_nick: Some(nick), first_message: Some(first.text) };
+        let request = ActRequest {
+            by: by.clone(),
+            id: MessageId(email::CONTINUE_REQUEST_ID.into()),
+            known_seq: None,
+            act,
+        };
+        let receipt =
+            (self.send_to_owner)(Request::Change { principal: Principal::from_actor(by), session, request })
+                .await?
+                .into_receipt()?;
         Ok(Response::Reopened { session, receipt })
     }
 
     async fn summary(&self, session: SessionId) -> Result<Summary, RequestError> {
-        (self.send)(Request::Summary { principal: Principal::of(Actor::System), session })
+        (self.send_to_owner)(Request::Summary { principal: Principal::from_actor(Actor::System), session })
             .await?
             .into_summary()
     }
@@ -222,11 +230,12 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
         let mut customer = None;
         let mut from = Seq(0);
         loop {
-            let principal = Principal::of(Actor::System);
-            let limit = limits::PAGE_EVENTS;
-            let page = (self.send)(Request::Page { principal, session, from, limit }).await?.into_page()?;
+            let principal = Principal::from_actor(Actor::System);
+            let limit = limits::EVENTS_PER_PAGE;
+            let page =
+                (self.send_to_owner)(Request::Page { principal, session, from, limit }).await?.into_page()?;
             page.events.iter().for_each(|event| observe(&mut customer, event));
-            if !page.more {
+            if !page.has_more {
                 break;
             }
             from = page.next;
@@ -238,53 +247,54 @@ impl<S: Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync> 
     async fn create(&self, session: SessionId, last: &Head, nick: String) -> Result<Receipt, RequestError> {
         let service = self.center.services.get(&last.service).ok_or(Rejection::NotAsync)?;
         let within = service.asynchronous.reopen_within;
-        if last.ended.is_none_or(|ended| within == 0 || self.now > ended.plus(within)) {
+        if last.closed_at.is_none_or(|ended| within == 0 || self.now > ended.plus(within)) {
             return Err(Rejection::ReopenExpired.into());
         }
-        if !service.anonymous && last.identity.is_none() {
+        if !service.anonymous && last.signed_subject.is_none() {
             return Err(Rejection::NotAllowed.into());
         }
         let reopened = last.continuation();
-        let by = Actor::Party(CUSTOMER);
+        let by = Actor::Party(CUSTOMER_PARTY);
         let init = SessionInit {
             service: last.service.clone(),
             unit: service.unit.clone(),
-            config: self.center.version,
-            contact: last.contact.clone(),
-            identity: last.identity.clone(),
+            config_version: self.center.version,
+            contact_attributes: last.contact_attributes.clone(),
+            signed_subject: last.signed_subject.clone(),
             creator: by.clone(),
             data: BTreeMap::new(),
             reopened: Some(Box::new(reopened)),
             channel: None,
             has_excerpt: false,
         };
-        let act = Act::Create { init: Box::new(init), customer: Some(nick), text: None };
-        let request = ActRequest { by: by.clone(), id: MessageId("reopen".into()), after: None, act };
-        (self.send)(Request::Change { principal: Principal::of(by), session, request }).await?.into_receipt()
+        let act = Act::Create { init: Box::new(init), customer_nick: Some(nick), first_message: None };
+        let request = ActRequest { by: by.clone(), id: MessageId("reopen".into()), known_seq: None, act };
+        (self.send_to_owner)(Request::Change { principal: Principal::from_actor(by), session, request })
+            .await?
+            .into_receipt()
     }
 }
 
 /// A closed conversation's head, without an email address from its form that has since been corrected.
-fn readdressed(Summary { mut head, data, recipient, .. }: Summary) -> Head {
-    let current = Session::reply_address(&data, &head.contact).map(str::to_owned);
-    if Session::reply_address(&BTreeMap::new(), &head.contact)
+fn head_without_old_address(Summary { mut head, data, recipient, .. }: Summary) -> Head {
+    let current = Session::reply_address(&data, &head.contact_attributes).map(str::to_owned);
+    if Session::reply_address(&BTreeMap::new(), &head.contact_attributes)
         .is_some_and(|it| Some(it) != current.as_deref())
     {
-        head.contact.retain(|key, _| key != "email" && key != "mail");
-        let usable = current.filter(|_| recipient.is_some_and(|it| it.has_email));
-        head.contact.extend(usable.map(|address| ("email".to_owned(), address)));
+        head.contact_attributes.retain(|key, _| key != "email" && key != "mail");
+        let usable = current.filter(|_| recipient.is_some_and(|it| it.has_usable_email));
+        head.contact_attributes.extend(usable.map(|address| ("email".to_owned(), address)));
     }
     head
 }
 
-/// The response for a successor that another request has created.
-fn rejoin(summary: &Summary) -> Result<Response, RequestError> {
-    if !summary.parties.iter().any(|party| party.id == CUSTOMER) {
+fn existing_successor_response(summary: &Summary) -> Result<Response, RequestError> {
+    if !summary.parties.iter().any(|party| party.id == CUSTOMER_PARTY) {
         return Err(Rejection::SessionOpen.into());
     }
     let at = summary.head.started;
-    let party = Some(CUSTOMER);
-    let receipt = Receipt { seq: Seq(1), at, repeated: true, party, masked: 0 };
+    let party = Some(CUSTOMER_PARTY);
+    let receipt = Receipt { seq: Seq(1), at, is_duplicate: true, added_party: party, masked_count: 0 };
     Ok(Response::Reopened { session: summary.head.id, receipt })
 }
 
@@ -293,7 +303,9 @@ fn observe(customer: &mut Option<Customer>, event: &Event) {
         (None, EventKind::Joined(party)) if party.role == Role::Customer => {
             *customer = Some(Customer { party: party.id, nick: party.nick.clone(), is_removed: false });
         }
-        (Some(known), EventKind::Notice(Notice::Nick(nick))) if event.by == Actor::Party(known.party) => {
+        (Some(known), EventKind::Notice(Notice::NickChanged(nick)))
+            if event.by == Actor::Party(known.party) =>
+        {
             known.nick.clone_from(nick);
         }
         (Some(known), EventKind::Left { party, reason: LeaveReason::Removed, .. }) => {
@@ -311,7 +323,7 @@ mod tests {
     #[test]
     fn the_id_of_a_successor_is_stable() {
         assert_eq!(
-            successor(&Hasher::new(&[1; 32]), SessionId([2; 16])).0,
+            successor_id(&Hasher::new(&[1; 32]), SessionId([2; 16])).0,
             u128::to_be_bytes(0x8650_73eb_8e40_d9d3_f2e6_3b20_ff15_f66c)
         );
     }

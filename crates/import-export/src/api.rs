@@ -3,15 +3,14 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::entry::{ENTRY_BYTES, Entry};
+use crate::entry::{ENTRY_BYTES_MAX, Entry};
 
 /// The most entries of one import request.
-pub const BATCH_ENTRIES: usize = 256;
+pub const BATCH_ENTRIES_MAX: usize = 256;
 /// The most bytes of an import request: the largest entry in Base64, after an almost full batch.
-pub const BATCH_BODY_BYTES: usize = ENTRY_BYTES / 2 * 3;
+pub const BATCH_BODY_BYTES_MAX: usize = ENTRY_BYTES_MAX / 2 * 3;
 
-/// The reason for a file that has expired, in [`EntryResult::detail`].
-pub(crate) const EXPIRED: &str = "it is past `files.keep`";
+pub(crate) const FILE_EXPIRED_DETAIL: &str = "it is past `files.keep`";
 
 /// What a run does. A comparison, which is also the dry run of an import, stores nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

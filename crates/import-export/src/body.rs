@@ -19,13 +19,13 @@ pub(crate) struct JournalBody {
     pub link: Option<Link>,
     /// Whether a conversation without a link is identified by its attributes.
     #[store(4)]
-    pub identify: bool,
+    pub needs_identification: bool,
     /// The opt-outs and blocks of the customer's channel addresses.
     #[store(5)]
-    pub flags: Vec<AddressFlags>,
+    pub address_flags: Vec<AddressFlags>,
     /// The ids of the files whose bytes the archive holds.
     #[store(6)]
-    pub files: Vec<String>,
+    pub file_ids: Vec<String>,
     #[store(7)]
     pub piece: Option<Piece>,
 }
@@ -45,7 +45,7 @@ pub(crate) struct Piece {
 
 /// Reads a [`JournalBody`] without copying its events.
 #[derive(Row)]
-pub(crate) struct PieceOnly {
+pub(crate) struct PieceHeader {
     #[store(7)]
     pub piece: Option<Piece>,
 }
@@ -53,11 +53,19 @@ pub(crate) struct PieceOnly {
 impl JournalBody {
     /// A journal with nothing but its events.
     pub fn new(id: JournalId, events: Vec<StoredEvent>) -> Self {
-        Self { id, events, link: None, identify: false, flags: Vec::new(), files: Vec::new(), piece: None }
+        Self {
+            id,
+            events,
+            link: None,
+            needs_identification: false,
+            address_flags: Vec::new(),
+            file_ids: Vec::new(),
+            piece: None,
+        }
     }
 
     /// The seq of its first event.
-    pub fn first(&self) -> Seq {
+    pub fn first_seq(&self) -> Seq {
         self.piece.map_or(Seq(1), |piece| piece.first)
     }
 }
@@ -92,7 +100,7 @@ pub(crate) struct ContactBody {
     pub profile: Profile,
     /// The last change, from which `contacts_keep` counts.
     #[store(2)]
-    pub changed: Time,
+    pub changed_at: Time,
     #[store(3)]
     pub notes: Vec<Note>,
 }

@@ -13,20 +13,20 @@ use holdfast_domain::session::{Phase, Session};
 use holdfast_domain::stored::{decode_agent_event, decode_event, encode_agent, encode_event, encode_session};
 
 use crate::body::{JournalBody, StoredEvent};
-use crate::entry::{ENTRY_BYTES, Entry, Kind};
+use crate::entry::{ENTRY_BYTES_MAX, Entry, Kind};
 
 /// From 1995 until 2200. Any other time is the result of an error.
-pub(crate) const PLAUSIBLE: Range<Time> = Time(788_918_400_000)..Time(7_258_118_400_000);
+pub(crate) const PLAUSIBLE_TIMES: Range<Time> = Time(788_918_400_000)..Time(7_258_118_400_000);
 /// The longest journal, in milliseconds: five years. Statistics have rows for each quarter hour of it.
-const LONGEST: u64 = 5 * 366 * 86_400_000;
+const JOURNAL_SPAN_MS_MAX: u64 = 5 * 366 * 86_400_000;
 /// The most bytes of a journal's state, which is stored in one row.
-const STATE_BYTES: usize = 1 << 20;
+const STATE_BYTES_MAX: usize = 1 << 20;
 /// Events between two checks of the state's size, which also bound the time that a replay takes.
-const STATE_CHECK_EVERY: u64 = 1_024;
+const EVENTS_PER_STATE_CHECK: u64 = 1_024;
 /// The most bytes of a name that becomes part of a key.
-pub(crate) const NAME_BYTES: usize = 256;
+pub(crate) const NAME_BYTES_MAX: usize = 256;
 /// The most attributes of a conversation. Each gets a row in a list.
-const ATTRIBUTES: usize = 256;
+const ATTRIBUTES_MAX: usize = 256;
 
 /// A finished conversation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub struct ImportedRecord {
 
 /// Why a journal cannot be imported.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Invalid {
+pub enum InvalidJournal {
     #[error("its data cannot be decoded: {0}")]
     Data(#[from] DecodeError),
     #[error("event {0} cannot be decoded: {1}")]
@@ -53,7 +53,7 @@ pub enum Invalid {
     Time(Seq),
     #[error("event {0} is larger than {limit} KiB", limit = limits::EVENT_BYTES >> 10)]
     LargeEvent(Seq),
-    #[error("it is larger than {} MiB", ENTRY_BYTES >> 20)]
+    #[error("it is larger than {} MiB", ENTRY_BYTES_MAX >> 20)]
     Large,
     #[error("it has too many parties, attributes or userdata, or a name that is too long")]
     State,
@@ -62,22 +62,25 @@ pub enum Invalid {
 }
 
 impl ImportedRecord {
-    pub(crate) fn decode(body: &JournalBody) -> Result<Self, Invalid> {
-        let JournalId::Session(id) = body.id else { return Err(Invalid::Kind) };
+    pub(crate) fn decode(body: &JournalBody) -> Result<Self, InvalidJournal> {
+        let JournalId::Session(id) = body.id else { return Err(InvalidJournal::Kind) };
         Ok(Self {
             id,
-            events: decode_all(&body.events, body.first(), decode_event).collect::<Result<_, _>>()?,
+            events: decode_all(&body.events, body.first_seq(), decode_event).collect::<Result<_, _>>()?,
         })
     }
 
     /// The entry of a conversation from another system. The archive holds the bytes of `files`.
-    pub(crate) fn to_entry(&self, files: Vec<String>) -> Result<Entry, Invalid> {
+    pub(crate) fn to_entry(&self, files: Vec<String>) -> Result<Entry, InvalidJournal> {
         self.replay()?;
         let events = self.events.iter().map(encode).collect::<Result<_, _>>()?;
-        let body =
-            JournalBody { identify: true, files, ..JournalBody::new(JournalId::Session(self.id), events) };
+        let body = JournalBody {
+            needs_identification: true,
+            file_ids: files,
+            ..JournalBody::new(JournalId::Session(self.id), events)
+        };
         let entry = Entry::new(Kind::Conversation, self.id, &body);
-        if entry.data.len() > ENTRY_BYTES { Err(Invalid::Large) } else { Ok(entry) }
+        if entry.data.len() > ENTRY_BYTES_MAX { Err(InvalidJournal::Large) } else { Ok(entry) }
     }
 
     /// The events that name an uploaded file, with its id and size.
@@ -90,19 +93,17 @@ impl ImportedRecord {
         })
     }
 
-    /// The notice that shares an uploaded file.
     pub(crate) fn file_notice(&self, id: FileId) -> Option<&Notice> {
         let (event, ..) = self.files().find(|(_, named, _)| *named == id)?;
         if let EventKind::Notice(notice) = &event.what { Some(notice) } else { None }
     }
 
-    /// The name under which it shares an uploaded file.
     pub(crate) fn file_name(&self, id: FileId) -> Option<&String> {
         if let Notice::File { name, .. } = self.file_notice(id)? { Some(name) } else { None }
     }
 
     /// The final state, and its stored form.
-    pub(crate) fn replay(&self) -> Result<(Session, Vec<u8>), Invalid> {
+    pub(crate) fn replay(&self) -> Result<(Session, Vec<u8>), InvalidJournal> {
         let mut replay = Replay::new(self.id);
         replay.apply(&self.events)?;
         replay.finish()
@@ -112,13 +113,13 @@ impl ImportedRecord {
     /// all that export and import need to know of a conversation as a whole.
     pub(crate) fn extend_outline(&mut self, events: Vec<Event>) {
         fn address(event: &Event) -> Option<&String> {
-            event.what.meta()?.address.as_ref()
+            event.what.meta()?.reply_address.as_ref()
         }
         for event in events {
             let is_needed = match &event.what {
                 EventKind::Notice(Notice::File { file, .. }) => FileId::parse(file).is_some(),
                 EventKind::Created(_)
-                | EventKind::FileGone { .. }
+                | EventKind::FileDeleted { .. }
                 | EventKind::Closed { .. }
                 | EventKind::Stopped { .. } => true,
                 _ => address(&event)
@@ -139,85 +140,93 @@ impl Replay {
         Self { session: Session::new(id) }
     }
 
-    pub(crate) fn apply(&mut self, events: &[Event]) -> Result<(), Invalid> {
+    pub(crate) fn apply(&mut self, events: &[Event]) -> Result<(), InvalidJournal> {
         let session = &mut self.session;
         for event in events {
             if event.seq != session.seq().next() {
-                return Err(Invalid::Order(event.seq));
+                return Err(InvalidJournal::Order(event.seq));
             }
             if matches!(event.what, EventKind::Created(_)) != (event.seq == Seq(1)) {
-                return Err(Invalid::Beginning);
+                return Err(InvalidJournal::Beginning);
             }
             session.apply(event);
             check_time(event.seq, event.at, session.created_at())?;
-            if event.seq.0.is_multiple_of(STATE_CHECK_EVERY) {
+            if event.seq.0.is_multiple_of(EVENTS_PER_STATE_CHECK) {
                 bounded(|out| encode_session(session, out))?;
             }
         }
         let head = session.head();
-        if head.contact.len() > ATTRIBUTES || head.agents.iter().any(|agent| agent.0.len() > NAME_BYTES) {
-            return Err(Invalid::State);
+        if head.contact_attributes.len() > ATTRIBUTES_MAX
+            || head.agents.iter().any(|agent| agent.0.len() > NAME_BYTES_MAX)
+        {
+            return Err(InvalidJournal::State);
         }
         Ok(())
     }
 
     /// The final state, and its stored form.
-    pub(crate) fn finish(self) -> Result<(Session, Vec<u8>), Invalid> {
+    pub(crate) fn finish(self) -> Result<(Session, Vec<u8>), InvalidJournal> {
         let state = bounded(|out| encode_session(&self.session, out))?;
         if self.session.phase() == Phase::Stopped {
             Ok((self.session, state))
         } else {
-            Err(Invalid::Unfinished)
+            Err(InvalidJournal::Unfinished)
         }
     }
 }
 
 /// The final state of a working day.
-pub(crate) fn replay_day(agent: &AgentId, run: u32, events: &[StoredEvent]) -> Result<AgentDay, Invalid> {
+pub(crate) fn replay_day(
+    agent: &AgentId,
+    run: u32,
+    events: &[StoredEvent],
+) -> Result<AgentDay, InvalidJournal> {
     let mut day = AgentDay::new(agent.clone(), run);
     for event in decode_all(events, Seq(1), decode_agent_event) {
         let event = event?;
         let opens = matches!(event.what, AgentEventKind::Opened { .. });
         day.apply(&event);
         if opens != (event.seq == Seq(1)) || day.agent() != agent || run == 0 {
-            return Err(Invalid::Beginning);
+            return Err(InvalidJournal::Beginning);
         }
-        check_time(event.seq, event.at, day.saved().opened_at)?;
-        if event.seq.0.is_multiple_of(STATE_CHECK_EVERY) || event.seq.0 == events.len() as u64 {
+        check_time(event.seq, event.at, day.as_checkpoint().opened_at)?;
+        if event.seq.0.is_multiple_of(EVENTS_PER_STATE_CHECK) || event.seq.0 == events.len() as u64 {
             bounded(|out| encode_agent(&day, out))?;
         }
     }
-    if day.ended().is_some() { Ok(day) } else { Err(Invalid::Unfinished) }
+    if day.carried_reservations().is_some() { Ok(day) } else { Err(InvalidJournal::Unfinished) }
 }
 
-/// Decodes stored events one at a time.
 pub(crate) fn decode_all<E>(
     events: &[StoredEvent],
     first: Seq,
     decode: fn(Seq, &[u8]) -> Decoded<E>,
-) -> impl Iterator<Item = Result<E, Invalid>> {
+) -> impl Iterator<Item = Result<E, InvalidJournal>> {
     events.iter().zip((0..).map(move |at| Seq(first.0.saturating_add(at)))).map(move |(event, seq)| {
         if event.bytes.len() > limits::EVENT_BYTES {
-            return Err(Invalid::LargeEvent(seq));
+            return Err(InvalidJournal::LargeEvent(seq));
         }
-        decode(seq, &event.bytes).map_err(|error| Invalid::Event(seq, error))
+        decode(seq, &event.bytes).map_err(|error| InvalidJournal::Event(seq, error))
     })
 }
 
-/// The stored form of an event.
-pub(crate) fn encode(event: &Event) -> Result<StoredEvent, Invalid> {
+pub(crate) fn encode(event: &Event) -> Result<StoredEvent, InvalidJournal> {
     let mut bytes = Vec::new();
     encode_event(event, &mut bytes);
-    if bytes.len() > limits::EVENT_BYTES { Err(Invalid::LargeEvent(event.seq)) } else { Ok(bytes.into()) }
+    if bytes.len() > limits::EVENT_BYTES {
+        Err(InvalidJournal::LargeEvent(event.seq))
+    } else {
+        Ok(bytes.into())
+    }
 }
 
-fn check_time(seq: Seq, at: Time, first: Time) -> Result<(), Invalid> {
-    let is_valid = PLAUSIBLE.contains(&at) && at.0.abs_diff(first.0) <= LONGEST;
-    if is_valid { Ok(()) } else { Err(Invalid::Time(seq)) }
+fn check_time(seq: Seq, at: Time, first: Time) -> Result<(), InvalidJournal> {
+    let is_valid = PLAUSIBLE_TIMES.contains(&at) && at.0.abs_diff(first.0) <= JOURNAL_SPAN_MS_MAX;
+    if is_valid { Ok(()) } else { Err(InvalidJournal::Time(seq)) }
 }
 
-fn bounded(encode: impl FnOnce(&mut Vec<u8>)) -> Result<Vec<u8>, Invalid> {
+fn bounded(encode: impl FnOnce(&mut Vec<u8>)) -> Result<Vec<u8>, InvalidJournal> {
     let mut state = Vec::new();
     encode(&mut state);
-    if state.len() > STATE_BYTES { Err(Invalid::State) } else { Ok(state) }
+    if state.len() > STATE_BYTES_MAX { Err(InvalidJournal::State) } else { Ok(state) }
 }

@@ -4,10 +4,10 @@ use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::body::{Piece, PieceOnly};
+use crate::body::{Piece, PieceHeader};
 
 /// The most bytes of an entry's data. A larger conversation has one entry for each piece.
-pub const ENTRY_BYTES: usize = 32 << 20;
+pub const ENTRY_BYTES_MAX: usize = 32 << 20;
 
 const VERSION: u8 = 1;
 
@@ -31,7 +31,7 @@ pub enum Kind {
 impl Kind {
     /// Its name for people, in the singular and the plural.
     #[must_use]
-    pub const fn names(self) -> (&'static str, &'static str) {
+    pub const fn singular_and_plural(self) -> (&'static str, &'static str) {
         match self {
             Self::Hold => ("legal hold", "Legal holds"),
             Self::Person => ("staff account", "Staff accounts"),
@@ -69,7 +69,7 @@ impl Entry {
 
     /// Its position, if the entry is a piece of a conversation.
     pub(crate) fn piece(&self) -> Option<Piece> {
-        if self.kind == Kind::Conversation { self.body::<PieceOnly>().ok()?.piece } else { None }
+        if self.kind == Kind::Conversation { self.body::<PieceHeader>().ok()?.piece } else { None }
     }
 
     pub(crate) fn body<T: Row<Store>>(&self) -> Decoded<T> {

@@ -14,6 +14,6 @@ pub mod entry;
 pub mod server;
 pub mod ucs;
 
-pub use conversation::{ImportedRecord, Invalid};
+pub use conversation::{ImportedRecord, InvalidJournal};
 // `#[derive(Row)]` refers to `crate::codec`.
 use holdfast_base::codec;

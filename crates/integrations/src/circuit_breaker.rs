@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 
-/// Consecutive failures that open the circuit.
 const FAILURE_THRESHOLD: u32 = 20;
 /// How long it then stays open.
 pub(super) const COOLDOWN: Duration = Duration::from_secs(10);

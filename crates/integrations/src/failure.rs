@@ -19,7 +19,6 @@ pub enum Failure {
         /// The service's own message. It may quote the request, so only a test shows it.
         reason: Box<Secret>,
     },
-    /// A negative SMTP reply.
     #[error("SMTP {status}{} in reply to {stage}", suffix(.code.as_deref()))]
     Smtp {
         /// Its reply code.
@@ -29,16 +28,14 @@ pub enum Failure {
         /// The part of the exchange that failed.
         stage: &'static str,
     },
-    /// The OAuth token endpoint issued no token.
     #[error("OAuth token request: {0}")]
-    Token(Box<Failure>),
+    NoOAuthToken(Box<Failure>),
     /// No connection was made, so the request did not arrive.
     #[error("{0}")]
     NotConnected(String),
     /// Any other network or TLS error, or a dependency that is unavailable.
     #[error("{0}")]
     Unavailable(String),
-    /// The destination did not respond in time.
     #[error("timed out waiting for a response")]
     NoResponse,
     /// Other requests held all of the destination's permits until the deadline.
@@ -50,7 +47,6 @@ pub enum Failure {
     /// The request cannot be sent as configured.
     #[error("{0}")]
     InvalidRequest(String),
-    /// The response does not follow the protocol.
     #[error("invalid response: {0}")]
     InvalidResponse(String),
     /// A bot responded, but with nothing that the customer can be shown.
@@ -76,12 +72,11 @@ impl Failure {
         Self::InvalidResponse(format!("unexpected JSON at line {} column {}", error.line(), error.column()))
     }
 
-    /// Whether a later attempt may succeed.
     pub(super) fn is_transient(&self) -> bool {
         match self {
             Self::Http { status, .. } => matches!(status, 300..=399 | 408 | 425 | 429 | 500..=599),
             Self::Smtp { status, .. } => *status < 500,
-            Self::Token(cause) => cause.is_transient(),
+            Self::NoOAuthToken(cause) => cause.is_transient(),
             Self::NotConnected(_)
             | Self::Unavailable(_)
             | Self::NoResponse
@@ -95,7 +90,7 @@ impl Failure {
     pub(super) fn status(&self) -> Option<u16> {
         match self {
             Self::Http { status, .. } | Self::Smtp { status, .. } => Some(*status),
-            Self::Token(cause) => cause.status(),
+            Self::NoOAuthToken(cause) => cause.status(),
             _ => None,
         }
     }
@@ -103,7 +98,7 @@ impl Failure {
     pub(super) fn retry_after(&self) -> Option<Duration> {
         match self {
             Self::Http { retry_after, .. } => *retry_after,
-            Self::Token(cause) => cause.retry_after(),
+            Self::NoOAuthToken(cause) => cause.retry_after(),
             _ => None,
         }
     }

@@ -7,23 +7,19 @@ use reqwest::Url;
 use reqwest::header::{CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue, RETRY_AFTER};
 use serde_json::Value;
 
-use crate::http_client::{LazyClient, describe};
+use crate::http_client::{LazyClient, describe_error};
 use crate::{Failure, Shared};
 
-/// The largest response body that is read, in bytes.
-pub(super) const RESPONSE_BYTES: usize = 1024 * 1024;
-/// The longest error code that is logged, in bytes.
-const ERROR_CODE_BYTES: usize = 48;
+pub(super) const RESPONSE_BYTES_MAX: usize = 1024 * 1024;
+const ERROR_CODE_BYTES_MAX: usize = 48;
 /// Where OpenAI, Google, OAuth servers, Rasa and others put the error code, most specific first.
 const ERROR_CODE_POINTERS: [&str; 7] =
     ["/error/code", "/error/status", "/error/type", "/error", "/code", "/reason", "/type"];
 
-/// Where they put the message.
 const ERROR_MESSAGE_POINTERS: [&str; 5] =
     ["/error/message", "/0/error/message", "/error", "/message", "/detail"];
 const ERROR_MESSAGE_CHARS: usize = 500;
 
-/// A request.
 pub(super) struct Post {
     pub(super) url: Url,
     pub(super) headers: HeaderMap,
@@ -33,7 +29,7 @@ pub(super) struct Post {
 /// A 2xx response.
 pub(super) struct Response {
     pub(super) status: u16,
-    /// `None` if it exceeds [`RESPONSE_BYTES`].
+    /// `None` if it exceeds [`RESPONSE_BYTES_MAX`].
     body: Option<Vec<u8>>,
 }
 
@@ -63,7 +59,7 @@ impl Post {
 
 impl Response {
     pub(super) fn body(&self) -> Result<&[u8], Failure> {
-        let too_large = || Failure::InvalidResponse(format!("the body exceeds {RESPONSE_BYTES} bytes"));
+        let too_large = || Failure::InvalidResponse(format!("the body exceeds {RESPONSE_BYTES_MAX} bytes"));
         self.body.as_deref().ok_or_else(too_large)
     }
 }
@@ -87,18 +83,18 @@ pub(super) fn parse_json(body: &[u8]) -> Result<Value, Failure> {
 
 /// Has no timeout of its own: the retry loop cancels it.
 pub(super) async fn send(shared: &Shared, post: Post) -> Result<Response, Failure> {
-    let mut response = start(shared, &post).await?;
+    let mut response = send_for_head(shared, &post).await?;
     let status = response.status();
     let body = read_body(&mut response).await;
     if status.is_success() {
         return Ok(Response { status: status.as_u16(), body: body.map_err(network_failure)? });
     }
     let body = body.ok().flatten().unwrap_or_default();
-    Err(failure(shared, &post, status.as_u16(), response.headers(), &body))
+    Err(status_failure(shared, &post, status.as_u16(), response.headers(), &body))
 }
 
 /// Sends a request, and returns the head of its response, whatever the status is.
-pub(super) async fn start(shared: &Shared, post: &Post) -> Result<reqwest::Response, Failure> {
+pub(super) async fn send_for_head(shared: &Shared, post: &Post) -> Result<reqwest::Response, Failure> {
     start_with(&shared.client, post).await
 }
 
@@ -110,14 +106,13 @@ pub(super) async fn start_with(client: &LazyClient, post: &Post) -> Result<reqwe
 
 pub(super) fn network_failure(error: reqwest::Error) -> Failure {
     if error.is_connect() {
-        Failure::NotConnected(describe(error))
+        Failure::NotConnected(describe_error(error))
     } else {
-        Failure::Unavailable(describe(error))
+        Failure::Unavailable(describe_error(error))
     }
 }
 
-/// The failure for a response with an error status.
-pub(super) fn failure(
+pub(super) fn status_failure(
     shared: &Shared,
     post: &Post,
     status: u16,
@@ -146,7 +141,7 @@ fn error_message(post: &Post, json: &Value) -> String {
 pub(super) async fn read_body(response: &mut reqwest::Response) -> reqwest::Result<Option<Vec<u8>>> {
     let mut body = Vec::new();
     while let Some(chunk) = response.chunk().await? {
-        if body.len() + chunk.len() > RESPONSE_BYTES {
+        if body.len() + chunk.len() > RESPONSE_BYTES_MAX {
             return Ok(None);
         }
         body.extend_from_slice(&chunk);
@@ -160,7 +155,7 @@ fn error_code(post: &Post, headers: &HeaderMap, json: &Value) -> Option<String> 
     let amazon = headers.get("x-amzn-errortype").and_then(|value| value.to_str().ok()?.split(':').next());
     let in_body = ERROR_CODE_POINTERS.iter().filter_map(|pointer| json.pointer(pointer)?.as_str());
     let is_identifier = |code: &str| {
-        code.len() <= ERROR_CODE_BYTES
+        code.len() <= ERROR_CODE_BYTES_MAX
             && code.starts_with(|c: char| c.is_ascii_alphabetic())
             && code.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte))
     };

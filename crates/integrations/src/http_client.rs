@@ -45,14 +45,14 @@ pub fn build(configure: impl Fn(ClientBuilder) -> ClientBuilder) -> Result<Clien
     builder()
         .build()
         .or_else(|_| builder().tls_certs_only([]).build())
-        .map_err(|error| ClientError(describe(error)))
+        .map_err(|error| ClientError(describe_error(error)))
 }
 
 /// Logs a warning if the system has no root certificates. Reads files, so it blocks.
 pub fn check_root_certificates() {
     if let Err(error) = Client::builder().build() {
         tracing::warn!(
-            error = describe(error),
+            error = describe_error(error),
             "no root certificates found: outbound TLS connections will fail; install a CA bundle or set SSL_CERT_FILE"
         );
     }
@@ -60,7 +60,7 @@ pub fn check_root_certificates() {
 
 /// Describes an error with its causes and without the URL, which may contain a secret.
 #[must_use]
-pub fn describe(error: reqwest::Error) -> String {
+pub fn describe_error(error: reqwest::Error) -> String {
     let error = error.without_url();
     let first: &dyn std::error::Error = &error;
     let chain = std::iter::successors(Some(first), |error| error.source());

@@ -46,12 +46,12 @@ use holdfast_domain::session::event::{CallOutcome, TargetId, TargetKind};
 use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
-use holdfast_shard_api::outbound::{ActionCall, Answer, Download, OutboundPort, Request};
+use holdfast_shard_api::outbound::{ActionCall, Download, OutboundPort, OutboundResult, Request};
 use holdfast_store::rows::BoxFuture;
 use holdfast_store::status::StatusCell;
 use parking_lot::Mutex;
 
-pub use self::email::ascii_address;
+pub use self::email::punycode_address;
 pub use self::failure::Failure;
 use self::health::{HealthLog, Kind};
 use self::http_client::LazyClient;
@@ -60,7 +60,6 @@ use self::retry::Destination;
 /// Maximum concurrent requests to one bot or webhook. There is no shared limit across destinations, because
 /// stalled destinations could exhaust it.
 const HTTP_CONCURRENCY: usize = 64;
-/// Time to establish a connection before the attempt is retried.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A node's client for external systems.
@@ -92,8 +91,7 @@ struct DestinationKey {
     concurrency: usize,
 }
 
-/// One request with everything needed to send it.
-struct Context<'a> {
+struct RequestContext<'a> {
     shared: &'a Shared,
     destination: &'a Destination,
     request: &'a Request,
@@ -123,7 +121,7 @@ impl Outbound {
     }
 
     /// Sets the decision log that records the unsubscriptions and unsent messages that this node handles.
-    pub fn log_to(&self, log: &DecisionLog) {
+    pub fn set_decision_log(&self, log: &DecisionLog) {
         self.0.decisions.get_or_init(|| log.clone());
     }
 
@@ -139,7 +137,7 @@ impl Outbound {
     }
 
     /// Lets deliveries and downloads use the node's channels.
-    pub fn connect(&self, channels: &Arc<channels::Channels>) {
+    pub fn attach_channels(&self, channels: &Arc<channels::Channels>) {
         channels.report_health_to(Arc::downgrade(&self.0));
         self.0.channels.fill(channels);
     }
@@ -150,7 +148,7 @@ impl OutboundPort for Outbound {
         channels::spawn_download(self.0.clone(), download)
     }
 
-    fn ask(&self, request: Request) -> BoxFuture<Answer> {
+    fn send(&self, request: Request) -> BoxFuture<OutboundResult> {
         let shared = self.0.clone();
         Box::pin(async move { shared.send(&request).await })
     }
@@ -165,13 +163,19 @@ impl OutboundPort for Outbound {
         Box::pin(async move { delivery::deliver(&shared, &attempt).await })
     }
 
-    fn unsubscribed(&self, session: SessionId, kind: TargetKind, target: TargetId) {
+    fn record_unsubscribe(&self, session: SessionId, kind: TargetKind, target: TargetId) {
         if let Some(log) = self.0.decisions.get() {
-            log.record_later(&Decision::Unsubscribed { session, kind, target });
+            log.record_in_background(&Decision::Unsubscribed { session, kind, target });
         }
     }
 
-    fn unsent(&self, session: SessionId, channel: &str, id: &MessageId, of: &MessageId) -> BoxFuture<()> {
+    fn record_unsend(
+        &self,
+        session: SessionId,
+        channel: &str,
+        id: &MessageId,
+        of: &MessageId,
+    ) -> BoxFuture<()> {
         let log = self.0.decisions.get().cloned();
         let decision =
             Decision::Unsent { session, channel: channel.to_owned(), id: id.clone(), of: of.clone() };
@@ -182,9 +186,9 @@ impl OutboundPort for Outbound {
         })
     }
 
-    fn typing(&self, indicator: TypingIndicator) -> BoxFuture<()> {
+    fn show_typing(&self, indicator: TypingIndicator) -> BoxFuture<()> {
         let shared = self.0.clone();
-        Box::pin(async move { delivery::typing(&shared, indicator).await })
+        Box::pin(async move { delivery::send_typing(&shared, indicator).await })
     }
 }
 
@@ -194,14 +198,16 @@ impl Shared {
         self.status.get().map_or_else(|| id.to_owned(), |status| status.get().unique_id(id, written))
     }
 
-    async fn send(&self, request: &Request) -> Answer {
-        let started = self.clock();
+    async fn send(&self, request: &Request) -> OutboundResult {
+        let started = self.monotonic_now();
         let destination = self.destination(&request.what);
-        let context = Context { shared: self, destination: &destination, request };
+        let context = RequestContext { shared: self, destination: &destination, request };
         let outcome = match &request.what {
-            OutboundRequest::Call { to, data, keep, .. } => webhook::call(&context, to, data, keep).await,
-            OutboundRequest::Turn(turn) => bots::take_turn(&context, turn).await,
-            OutboundRequest::Email(email) => email::send(&context, email).await,
+            OutboundRequest::WebhookCall { to, data, response_paths: keep, .. } => {
+                webhook::call(&context, to, data, keep).await
+            }
+            OutboundRequest::BotTurn(turn) => bots::take_turn(&context, turn).await,
+            OutboundRequest::TranscriptEmail(email) => email::send(&context, email).await,
         };
         let (answer, result) = match outcome {
             Ok(answer) => (answer, "ok"),
@@ -215,23 +221,26 @@ impl Shared {
                     "outbound request failed"
                 );
                 if failure.is_transient() {
-                    (Answer::Timeout, "timeout")
+                    (OutboundResult::Timeout, "timeout")
                 } else {
-                    (Answer::Refused, "refused")
+                    (OutboundResult::Rejected, "refused")
                 }
             }
         };
-        let histogram =
-            holdfast_metrics::shard().outside_seconds.with_label_values(&[destination.name.as_str(), result]);
-        histogram.observe(self.clock().saturating_sub(started).as_secs_f64());
+        let histogram = holdfast_metrics::shard()
+            .external_request_seconds
+            .with_label_values(&[destination.name.as_str(), result]);
+        histogram.observe(self.monotonic_now().saturating_sub(started).as_secs_f64());
         answer
     }
 
     fn destination(&self, request: &OutboundRequest) -> Arc<Destination> {
         let (kind, name, concurrency) = match request {
-            OutboundRequest::Call { name, .. } => (Kind::Webhook, name.as_str(), HTTP_CONCURRENCY),
-            OutboundRequest::Turn(turn) => (Kind::Bot, turn.name.as_str(), HTTP_CONCURRENCY),
-            OutboundRequest::Email(email) => (Kind::Mail, health::MAIL, email.by.connections as usize),
+            OutboundRequest::WebhookCall { name, .. } => (Kind::Webhook, name.as_str(), HTTP_CONCURRENCY),
+            OutboundRequest::BotTurn(turn) => (Kind::Bot, turn.bot_name.as_str(), HTTP_CONCURRENCY),
+            OutboundRequest::TranscriptEmail(email) => {
+                (Kind::Mail, health::MAIL_SERVER_NAME, email.smtp.connections as usize)
+            }
         };
         self.named_destination(kind, name, concurrency)
     }
@@ -242,9 +251,8 @@ impl Shared {
         self.destinations.lock().entry(key).or_insert_with(create).clone()
     }
 
-    /// The monotonic clock.
-    fn clock(&self) -> Duration {
-        Duration::from_nanos(self.runtime.monotonic())
+    fn monotonic_now(&self) -> Duration {
+        Duration::from_nanos(self.runtime.monotonic_nanos())
     }
 
     /// The future's output, or `None` if `limit` passes first.

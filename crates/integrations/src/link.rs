@@ -11,7 +11,7 @@ pub enum Link {
     /// Stop the resume emails of one conversation.
     Unsubscribe(SessionId, PartyId),
     /// Like `Resume`, while the conversation's email address has this hash.
-    Emailed(SessionId, PartyId, u64),
+    ResumeAddress(SessionId, PartyId, u64),
     /// Like `Unsubscribe`, with the same condition.
     UnsubscribeAddress(SessionId, PartyId, u64),
     /// Rate one conversation, with the same condition unless the hash is 0.

@@ -8,7 +8,7 @@ use tokio::sync::Semaphore;
 
 use crate::circuit_breaker::{COOLDOWN, CircuitBreaker};
 use crate::health::Kind;
-use crate::{Context, Failure, Shared};
+use crate::{Failure, RequestContext, Shared};
 
 const BACKOFF_MIN: Duration = Duration::from_millis(500);
 const BACKOFF_MAX: Duration = Duration::from_secs(600);
@@ -41,11 +41,10 @@ impl Destination {
 
     /// For a single attempt, with a circuit breaker of its own.
     pub(super) fn for_test(kind: Kind, name: &str) -> Self {
-        Self::new(kind, name, 1).with_attempts(1)
+        Self::new(kind, name, 1).with_attempts_max(1)
     }
 
-    /// Limits the attempts of each request.
-    pub(super) fn with_attempts(self, attempts_max: u32) -> Self {
+    pub(super) fn with_attempts_max(self, attempts_max: u32) -> Self {
         Self { attempts_max, ..self }
     }
 
@@ -71,9 +70,9 @@ pub(super) struct Call<'a> {
     pub(super) within: Duration,
 }
 
-impl Context<'_> {
+impl RequestContext<'_> {
     pub(super) const fn call(&self) -> Call<'_> {
-        Call { shared: self.shared, destination: self.destination, within: self.request.within }
+        Call { shared: self.shared, destination: self.destination, within: self.request.timeout }
     }
 
     pub(super) fn record_health(&self, result: Result<(), &Failure>) {
@@ -95,12 +94,12 @@ impl Context<'_> {
 
 impl Call<'_> {
     /// Like [`Self::retry`], but fails at once while the destination's circuit breaker is open.
-    pub(super) async fn behind_breaker<T, F>(&self, attempt: impl Fn() -> F) -> Result<T, Failure>
+    pub(super) async fn retry_with_breaker<T, F>(&self, attempt: impl Fn() -> F) -> Result<T, Failure>
     where
         F: Future<Output = Result<T, Failure>>,
     {
         let Self { shared, destination, .. } = *self;
-        if destination.breaker.is_open(shared.clock()) {
+        if destination.breaker.is_open(shared.monotonic_now()) {
             return Err(Failure::CircuitOpen);
         }
         // A slow attempt is never abandoned for another: most of these APIs are not idempotent.
@@ -108,7 +107,7 @@ impl Call<'_> {
         // An empty response depends on what one customer wrote, and must not shut the bot off for everyone.
         if matches!(outcome, Ok(_) | Err(Failure::EmptyResponse(_))) {
             destination.breaker.record_success();
-        } else if destination.breaker.record_failure(shared.clock()) {
+        } else if destination.breaker.record_failure(shared.monotonic_now()) {
             shared.health.record_circuit_opened(destination.kind, &destination.name);
             tracing::warn!(
                 outside = destination.name,
@@ -153,8 +152,8 @@ impl Call<'_> {
         F: Future<Output = Result<T, Failure>>,
     {
         let Self { shared, destination, within } = *self;
-        let started = shared.clock();
-        let elapsed = || shared.clock().saturating_sub(started);
+        let started = shared.monotonic_now();
+        let elapsed = || shared.monotonic_now().saturating_sub(started);
         let remaining = || within.saturating_sub(elapsed());
         let (mut last_failure, mut attempts) = (None, 0);
         while !remaining().is_zero() {
@@ -184,7 +183,7 @@ impl Call<'_> {
             }
             self.record_health(Err(&failure));
             if remaining() > WARNING_INTERVAL {
-                destination.warn_of_retries(&failure, shared.clock());
+                destination.warn_of_retries(&failure, shared.monotonic_now());
             }
             last_failure = Some(failure);
             let pause = backoff(elapsed(), retry_after, remaining(), shared.runtime.random());

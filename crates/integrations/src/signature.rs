@@ -7,19 +7,27 @@ use holdfast_base::types::Time;
 use holdfast_config::center::integrations::SigningSecrets;
 
 use crate::http::Post;
-use crate::{Context, Failure};
+use crate::{Failure, RequestContext};
 
 /// Ignores unused bits in the last digit, as the standard's own libraries do.
 const KEY_ENCODING: GeneralPurpose =
     GeneralPurpose::new(&base64::alphabet::STANDARD, PAD.with_decode_allow_trailing_bits(true));
 
 /// Adds the `webhook-id`, `webhook-timestamp` and `webhook-signature` headers.
-pub(super) fn sign(context: &Context<'_>, post: Post, secrets: &SigningSecrets) -> Result<Post, Failure> {
-    sign_as(&context.request.id, context.shared.runtime.now(), post, secrets)
+pub(super) fn sign(
+    context: &RequestContext<'_>,
+    post: Post,
+    secrets: &SigningSecrets,
+) -> Result<Post, Failure> {
+    sign_with_id(&context.request.id, context.shared.runtime.now(), post, secrets)
 }
 
-/// The same for a request with this id that is sent now.
-pub(super) fn sign_as(id: &str, now: Time, post: Post, secrets: &SigningSecrets) -> Result<Post, Failure> {
+pub(super) fn sign_with_id(
+    id: &str,
+    now: Time,
+    post: Post,
+    secrets: &SigningSecrets,
+) -> Result<Post, Failure> {
     let timestamp = now.0 / 1_000;
     let content = format!("{id}.{timestamp}.{}", post.body);
     let mut signatures = signature(&secrets.current, &content)?;

@@ -1,7 +1,7 @@
 //! Transcript entries as plain text, for readers that cannot show structure: email and language models. Adds
 //! no words, so the result is in the conversation's language.
 
-use holdfast_domain::session::content::{Item, Rich};
+use holdfast_domain::session::content::{Item, RichPart};
 use holdfast_domain::session::outbound::{EntryKind, TranscriptEntry};
 
 /// The entry's text, followed by a line for each part of a structured message that the text does not mention.
@@ -12,18 +12,18 @@ pub(super) fn plain_text(entry: &TranscriptEntry) -> String {
         EntryKind::Message(Some(rich)) => &**rich,
     };
     let details: Vec<String> = match rich {
-        Rich::Content(content) => content.items.iter().flat_map(item_texts).cloned().collect(),
-        Rich::Answer(answer) => {
-            let missing = answer.values.iter().filter(|(_, value)| !entry.text.contains(value));
+        RichPart::Content(content) => content.items.iter().flat_map(item_texts).cloned().collect(),
+        RichPart::Answer(answer) => {
+            let missing = answer.field_values.iter().filter(|(_, value)| !entry.text.contains(value));
             missing.map(|(field, value)| format!("{field}: {value}")).collect()
         }
-        Rich::Attributes(_) | Rich::Template(_) => Vec::new(),
+        RichPart::Attributes(_) | RichPart::Template(_) => Vec::new(),
     };
     let missing = details.iter().filter(|detail| !entry.text.contains(*detail));
     missing.fold(entry.text.clone(), |text, detail| text + "\n" + detail)
 }
 
 fn item_texts(item: &Item) -> impl Iterator<Item = &String> {
-    let actions = item.actions.iter().flat_map(|action| std::iter::once(&action.title).chain(&action.url));
-    std::iter::once(&item.title).chain(&item.text).chain(&item.url).chain(&item.image).chain(actions)
+    let actions = item.buttons.iter().flat_map(|action| std::iter::once(&action.title).chain(&action.url));
+    std::iter::once(&item.title).chain(&item.text).chain(&item.url).chain(&item.image_url).chain(actions)
 }

@@ -3,23 +3,23 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use holdfast_api_types::bot_turn::plain;
+use holdfast_api_types::bot_turn::userdata_value;
 use holdfast_config::center::integrations::Webhook;
-use holdfast_shard_api::outbound::Answer;
+use holdfast_shard_api::outbound::OutboundResult;
 use serde_json::{Value, json};
 
 use crate::http::{self, Post};
-use crate::{Context, Failure, signature};
+use crate::{Failure, RequestContext, signature};
 
 /// After the chat a call is retried for hours, and one stalled attempt must not use up all of that time.
-const ATTEMPT_MAX: Duration = Duration::from_secs(600);
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(600);
 
 pub(super) async fn call(
-    context: &Context<'_>,
+    context: &RequestContext<'_>,
     webhook: &Webhook,
     data: &BTreeMap<String, String>,
     keep: &BTreeMap<String, String>,
-) -> Result<Answer, Failure> {
+) -> Result<OutboundResult, Failure> {
     let name = &context.destination.name;
     let request = context.request;
     let body = json!({
@@ -30,16 +30,16 @@ pub(super) async fn call(
         let post = Post::json(http::parse_url(&webhook.url)?, &body);
         http::send(context.shared, signature::sign(context, post, &webhook.secrets)?).await
     };
-    let response = context.retry(ATTEMPT_MAX, attempt).await?;
+    let response = context.retry(ATTEMPT_TIMEOUT, attempt).await?;
     if keep.is_empty() {
-        return Ok(Answer::Done(BTreeMap::new()));
+        return Ok(OutboundResult::Done(BTreeMap::new()));
     }
     // The receiver has acted on the call, so the result is `ok` whatever the body is.
     let json = response.body().and_then(http::parse_json).unwrap_or_else(|failure| {
         tracing::warn!(outside = name, session = %request.session, error = %failure, "cannot read the `keep` values of a call");
         Value::Null
     });
-    Ok(Answer::Done(keep.iter().map(|(key, path)| (key.clone(), value_at(&json, path))).collect()))
+    Ok(OutboundResult::Done(keep.iter().map(|(key, path)| (key.clone(), value_at(&json, path))).collect()))
 }
 
 /// The value at a dotted path; empty if there is none.
@@ -48,5 +48,5 @@ fn value_at(json: &Value, path: &str) -> String {
         Value::Array(items) => items.get(key.parse::<usize>().ok()?),
         other => other.get(key),
     });
-    found.map(plain).unwrap_or_default()
+    found.map(userdata_value).unwrap_or_default()
 }

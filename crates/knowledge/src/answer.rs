@@ -20,10 +20,10 @@ const INSTRUCTIONS: &str = "You answer a customer in a support chat, using only 
 
 static CITATION: LazyLock<Regex> = LazyLock::new(|| pattern(r" *[\[【]\^?[0-9]+(?: *[,;] *[0-9]+)*[\]】]"));
 /// What a renderer removes, so that it could join two harmless parts.
-static INVISIBLE: LazyLock<Regex> =
+static INVISIBLE_CHARS: LazyLock<Regex> =
     LazyLock::new(|| pattern(r"[*`\\\p{Cf}\p{Variation_Selector}[\p{Cc}--\s]]"));
 /// A link's target, a URL, an email address or host name, a character reference, or a number.
-static FACT: LazyLock<Regex> = LazyLock::new(|| {
+static FACT_PATTERN: LazyLock<Regex> = LazyLock::new(|| {
     let label = r"[[\p{L}\p{N}-]--[\p{Han}\p{Hiragana}\p{Katakana}\p{Thai}]]+";
     let rest = r#"[^\s<>()\[\]"。、，）]"#;
     let url = format!(r"(?:\]\(|[a-zA-Z]+://|(?i:mailto|tel|sms):){rest}+");
@@ -51,18 +51,18 @@ pub enum Rejection {
 
 /// A reply that passed the checks.
 #[derive(Clone, Debug)]
-pub struct Reply {
+pub struct CheckedReply {
     /// Without citations.
     pub text: String,
     /// The cited articles, each once.
     pub sources: Vec<Hit>,
 }
 
-impl Reply {
+impl CheckedReply {
     /// The text, followed by the titles and links of its sources.
     #[must_use]
     pub fn with_sources(&self, heading: &str) -> String {
-        let links: Vec<_> = self.sources.iter().map(|hit| hit.article().link()).collect();
+        let links: Vec<_> = self.sources.iter().map(|hit| hit.article().markdown_link()).collect();
         format!("{}\n\n{heading} {}", self.text, links.join(", "))
     }
 }
@@ -90,7 +90,7 @@ impl<'a> Evidence<'a> {
     }
 
     /// Accepts a reply that cites only these passages, and takes its links and numbers from the cited ones.
-    pub fn check(&self, reply: &str) -> Result<Reply, Rejection> {
+    pub fn check(&self, reply: &str) -> Result<CheckedReply, Rejection> {
         if reply.len() > REPLY_BYTES {
             return Err(Rejection::Length);
         }
@@ -112,7 +112,7 @@ impl<'a> Evidence<'a> {
         } else if !text.contains(char::is_alphanumeric) {
             Err(Rejection::Length)
         } else if facts(&text).is_subset(&supported) {
-            Ok(Reply { text, sources })
+            Ok(CheckedReply { text, sources })
         } else {
             Err(Rejection::Unsupported)
         }
@@ -123,7 +123,7 @@ impl<'a> Evidence<'a> {
 fn facts(text: &str) -> BTreeSet<String> {
     let mut facts = BTreeSet::new();
     let mut last_item = 0;
-    for mut line in INVISIBLE.replace_all(text, "").lines() {
+    for mut line in INVISIBLE_CHARS.replace_all(text, "").lines() {
         if let Some((number, rest)) = line.trim_start().split_once(['.', ')'])
             && let Ok(number) = number.parse::<u32>()
             && rest.starts_with(' ')
@@ -131,7 +131,7 @@ fn facts(text: &str) -> BTreeSet<String> {
         {
             (last_item, line) = (number, rest);
         }
-        let found = FACT.find_iter(line).map(|fact| fact.as_str().trim_start_matches("]("));
+        let found = FACT_PATTERN.find_iter(line).map(|fact| fact.as_str().trim_start_matches("]("));
         facts.extend(found.map(|fact| fact.trim_end_matches(['.', ',', ';', ':', '!', '?', '/']).to_owned()));
     }
     facts

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use url::Url;
 
-use crate::html::destination;
+use crate::html::link_destination;
 
 const TEXT_BYTES: usize = 64 << 10;
 const ID_BYTES: usize = 128;
@@ -16,9 +16,9 @@ const QUESTIONS_MAX: usize = 200;
 const QUESTION_CHARS: usize = 500;
 const UNITS_MAX: usize = 100;
 /// The longest text that is sent whole if the customer can read the rest at a URL.
-const SHORT_BYTES: usize = 1_500;
+const WHOLE_TEXT_BYTES_MAX: usize = 1_500;
 /// The same without a URL.
-const UNLINKED_BYTES: usize = 6_000;
+const UNLINKED_TEXT_BYTES_MAX: usize = 6_000;
 
 /// A help article.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -119,7 +119,7 @@ impl Article {
         let expected = "must be at most 200 questions of up to 500 characters";
         require(are_short && self.questions.len() <= QUESTIONS_MAX, "questions", expected)?;
         if let Some(language) = self.language.take().filter(|language| !language.trim().is_empty()) {
-            self.language = holdfast_text::language::tag(&language);
+            self.language = holdfast_text::language::normalize_tag(&language);
             require(self.language.is_some(), "language", "must be a code such as en or pt-BR")?;
         }
         Ok(self)
@@ -133,7 +133,7 @@ impl Article {
 
     /// Whether a unit may use it.
     #[must_use]
-    pub fn is_for(&self, unit: &str) -> bool {
+    pub fn is_for_unit(&self, unit: &str) -> bool {
         self.units.is_empty() || self.units.iter().any(|own| own == unit)
     }
 
@@ -151,19 +151,19 @@ impl Article {
 
     /// A short name of letters, which fits any channel's button and which no mask takes for a number.
     #[must_use]
-    pub fn handle(&self) -> String {
+    pub fn short_name(&self) -> String {
         Hash::of(&[&self.id]).0[..12].iter().map(|byte| char::from(b'a' + byte % 26)).collect()
     }
 
     /// Its title as Markdown, linked if it has a URL.
     #[must_use]
-    pub fn link(&self) -> String {
+    pub fn markdown_link(&self) -> String {
         let mut title = String::new();
         for c in self.title.chars() {
             title.extend("*_`[]".contains(c).then_some('\\').into_iter().chain([c]));
         }
         match &self.url {
-            Some(url) => format!("[{title}]({})", destination(url)),
+            Some(url) => format!("[{title}]({})", link_destination(url)),
             None => title,
         }
     }
@@ -172,10 +172,11 @@ impl Article {
     #[must_use]
     pub fn excerpt(&self, passage: usize) -> String {
         let passages = self.passages();
-        let is_long = self.text.len() > if self.url.is_some() { SHORT_BYTES } else { UNLINKED_BYTES };
+        let is_long =
+            self.text.len() > if self.url.is_some() { WHOLE_TEXT_BYTES_MAX } else { UNLINKED_TEXT_BYTES_MAX };
         let part = passages.get(passage).or(passages.first()).filter(|_| is_long);
         let text = part.copied().unwrap_or(&self.text);
-        if self.url.is_some() { format!("{text}\n\n{}", self.link()) } else { text.to_owned() }
+        if self.url.is_some() { format!("{text}\n\n{}", self.markdown_link()) } else { text.to_owned() }
     }
 }
 

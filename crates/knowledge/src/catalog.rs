@@ -27,22 +27,21 @@ pub struct Manifest {
 pub struct Entry {
     pub hash: Hash,
     pub article: Article,
-    /// [`Article::handle`].
-    handle: String,
+    short_name: String,
     passages: usize,
 }
 
 impl Entry {
     /// An article that is stored under this hash. An earlier release may have stored it unscreened.
     #[must_use]
-    pub fn stored(hash: Hash, mut article: Article) -> Arc<Self> {
-        article.screen();
+    pub fn from_stored(hash: Hash, mut article: Article) -> Arc<Self> {
+        article.enforce_public_rules();
         Self::new(hash, article)
     }
 
     fn new(hash: Hash, article: Article) -> Arc<Self> {
         let passages = article.passages().len() + article.questions.len();
-        Arc::new(Self { hash, handle: article.handle(), passages, article })
+        Arc::new(Self { hash, short_name: article.short_name(), passages, article })
     }
 }
 
@@ -96,14 +95,14 @@ impl Catalog {
         self.entries.get(id).map(|entry| &entry.article)
     }
 
-    /// The article with this [`Article::handle`].
+    /// The article with this [`Article::short_name`].
     #[must_use]
-    pub fn by_handle(&self, handle: &str) -> Option<&Article> {
-        self.entries().find(|entry| entry.handle == handle).map(|entry| &entry.article)
+    pub fn by_short_name(&self, handle: &str) -> Option<&Article> {
+        self.entries().find(|entry| entry.short_name == handle).map(|entry| &entry.article)
     }
 
     /// The next version: without the articles that `removes` selects, and then with these valid, screened ones.
-    pub fn with(
+    pub fn next_version(
         &self,
         articles: Vec<Article>,
         removes: impl Fn(&Article) -> bool,
@@ -139,7 +138,7 @@ impl Catalog {
 impl<'a> Change<'a> {
     /// The old and the new article, or twice the one that exists.
     #[must_use]
-    pub const fn sides(self) -> [&'a Article; 2] {
+    pub const fn old_and_new(self) -> [&'a Article; 2] {
         match self {
             Self::Added(article) | Self::Removed(article) => [article, article],
             Self::Changed { old, new } => [old, new],
@@ -148,9 +147,9 @@ impl<'a> Change<'a> {
 
     /// The fields that differ in a changed article.
     #[must_use]
-    pub fn fields(self) -> Vec<&'static str> {
+    pub fn changed_fields(self) -> Vec<&'static str> {
         let [old, Article { id: _, title, text, language, url, units, services, questions, internal }] =
-            self.sides();
+            self.old_and_new();
         let fields = [
             ("title", old.title != *title),
             ("text", old.text != *text),

@@ -5,10 +5,10 @@ use std::fmt;
 use holdfast_spreadsheet::{NotData, shorten};
 use serde::Serialize;
 
-use crate::answer::{Rejection, Reply};
+use crate::answer::{CheckedReply, Rejection};
 use crate::article::slug;
 use crate::import::records::{self, Columns, Record};
-use crate::import::{BYTES_MAX, Cause, Skipped, Warning};
+use crate::import::{IMPORT_BYTES_MAX, SkipReason, Skipped, Warning};
 use crate::index::{Hit, offered, only_match};
 
 const COLUMNS: &Columns = &[
@@ -31,15 +31,19 @@ pub struct Question {
 
 /// Reads a spreadsheet or JSON Lines. Any unreadable entry is an error, because it would change the figures.
 /// The warnings name the rows that look like no data. Only those that may be questions are counted.
-pub fn questions(path: &str, bytes: &[u8]) -> Result<(Vec<Question>, Vec<Warning>), Box<Skipped>> {
-    let file =
-        if bytes.len() > BYTES_MAX { Err(Cause::TooLarge) } else { records::read(path, bytes, COLUMNS, 2) };
+pub fn read_questions(path: &str, bytes: &[u8]) -> Result<(Vec<Question>, Vec<Warning>), Box<Skipped>> {
+    let file = if bytes.len() > IMPORT_BYTES_MAX {
+        Err(SkipReason::TooLarge)
+    } else {
+        records::read(path, bytes, COLUMNS, 2)
+    };
     let file = file.map_err(|cause| Skipped { source_name: path.to_owned(), cause })?;
-    let partial = file.partial.map(|why| Warning { source_name: path.to_owned(), message: why.to_owned() });
+    let partial =
+        file.partial_reason.map(|why| Warning { source_name: path.to_owned(), message: why.to_owned() });
     let mut questions = Vec::new();
     let mut warnings = Vec::from_iter(partial);
     for (place, entry) in file.entries {
-        if let Some((kind, why)) = file.not_data.get(&place) {
+        if let Some((kind, why)) = file.non_data_entries.get(&place) {
             let is_counted = *kind == NotData::Note;
             let message = format!("{}counted as a question: {why}", if is_counted { "" } else { "not " });
             warnings.push(Warning { source_name: format!("{path}, {place}"), message });
@@ -53,10 +57,10 @@ pub fn questions(path: &str, bytes: &[u8]) -> Result<(Vec<Question>, Vec<Warning
     Ok((questions, warnings))
 }
 
-fn question(record: &Record, is_table: bool) -> Result<Question, Cause> {
+fn question(record: &Record, is_table: bool) -> Result<Question, SkipReason> {
     let question = record.text("question")?;
     if question.is_empty() || !(is_table || record.has("articles")) {
-        return Err(Cause::Malformed("expected a `question` and its `articles`".to_owned()));
+        return Err(SkipReason::Malformed("expected a `question` and its `articles`".to_owned()));
     }
     Ok(Question {
         question,
@@ -69,7 +73,7 @@ fn question(record: &Record, is_table: bool) -> Result<Question, Cause> {
 /// What a chat model made of a question.
 #[derive(Clone, Debug)]
 pub enum Generated {
-    Reply(Reply),
+    Reply(CheckedReply),
     Rejected(Rejection),
     /// It wrote `[agent]`.
     Declined,
@@ -107,23 +111,22 @@ impl Trial {
         offered(&self.hits, threshold).iter().any(|hit| self.is_right(hit))
     }
 
-    /// Whether a generated reply cites a right article.
-    fn cites_rightly(&self) -> Option<bool> {
+    fn cites_right_article(&self) -> Option<bool> {
         let Some(Generated::Reply(reply)) = &self.generated else { return None };
         Some(reply.sources.iter().any(|hit| self.is_right(hit)))
     }
 
     /// Whether the answer to an email rests on a right article; `None` if the bot is not sure and sends none.
-    fn answers_email_rightly(&self, threshold: u32) -> Option<bool> {
+    fn is_email_answer_right(&self, threshold: u32) -> Option<bool> {
         if self.generated.is_some() {
-            self.cites_rightly()
+            self.cites_right_article()
         } else {
             only_match(&self.hits, threshold).map(|hit| self.is_right(hit))
         }
     }
 
     /// Checks the generated reply, or else what a customer gets who picks the right article.
-    fn has_phrases(&self, threshold: u32) -> bool {
+    fn has_expected_phrases(&self, threshold: u32) -> bool {
         let text = match (&self.generated, self.rank().map(|rank| &self.hits[rank])) {
             (Some(Generated::Reply(reply)), _) => reply.text.clone(),
             (None | Some(Generated::Rejected(_)), Some(hit)) if self.offers_right_article(threshold) => {
@@ -143,8 +146,8 @@ impl Trial {
             None if !self.offers_right_article(threshold) => "below the threshold",
             Some(Generated::Rejected(why)) => return Some(why.to_string()),
             _ if is_declined => "declined by the model",
-            _ if self.cites_rightly() == Some(false) => "wrong citation",
-            _ if !self.has_phrases(threshold) => "a phrase is missing",
+            _ if self.cites_right_article() == Some(false) => "wrong citation",
+            _ if !self.has_expected_phrases(threshold) => "a phrase is missing",
             _ => return None,
         };
         Some(cause.to_owned())
@@ -175,7 +178,7 @@ impl fmt::Display for Share {
 
 /// The figures that depend on the threshold.
 #[derive(Clone, Copy, Debug, Serialize)]
-pub struct AtThreshold {
+pub struct ThresholdFigures {
     pub threshold: u32,
     /// The bot shows the title of a right article.
     pub offered: Share,
@@ -201,13 +204,13 @@ pub struct Report {
     pub first: Share,
     pub top3: Share,
     #[serde(flatten)]
-    pub active: AtThreshold,
+    pub active: ThresholdFigures,
     pub phrases: Share,
     /// This and the next two are shares of the questions that reached the chat model.
     pub right_citations: Share,
     pub wrong_citations: Share,
     pub rejected_replies: Share,
-    pub thresholds: Vec<AtThreshold>,
+    pub thresholds: Vec<ThresholdFigures>,
     pub misses: Vec<Miss>,
 }
 
@@ -215,7 +218,7 @@ impl Report {
     /// Sums up the trials.
     #[must_use]
     pub fn new(method: &'static str, threshold: u32, trials: &[Trial]) -> Self {
-        let at = |threshold| AtThreshold {
+        let at = |threshold| ThresholdFigures {
             threshold,
             offered: share(trials, Trial::is_answerable, |it| it.offers_right_article(threshold)),
             declined: share(trials, |it| !it.is_answerable(), |it| it.offers_nothing(threshold)),
@@ -232,9 +235,13 @@ impl Report {
             first: share(trials, Trial::is_answerable, |it| it.rank() == Some(0)),
             top3: share(trials, Trial::is_answerable, |it| it.rank().is_some()),
             active: at(threshold),
-            phrases: share(trials, |it| !it.question.phrases.is_empty(), |it| it.has_phrases(threshold)),
-            right_citations: share(trials, was_asked, |it| it.cites_rightly() == Some(true)),
-            wrong_citations: share(trials, was_asked, |it| it.cites_rightly() == Some(false)),
+            phrases: share(
+                trials,
+                |it| !it.question.phrases.is_empty(),
+                |it| it.has_expected_phrases(threshold),
+            ),
+            right_citations: share(trials, was_asked, |it| it.cites_right_article() == Some(true)),
+            wrong_citations: share(trials, was_asked, |it| it.cites_right_article() == Some(false)),
             rejected_replies: share(trials, was_asked, |it| {
                 matches!(it.generated, Some(Generated::Rejected(_)))
             }),
@@ -253,7 +260,7 @@ impl fmt::Display for Report {
             writeln!(f, "  expected [{}], found [{}]", expected.join(", "), found.join(", "))?;
         }
         writeln!(f, "\nThreshold  {:<22}Declined", "Offered")?;
-        for AtThreshold { threshold, offered, declined } in &self.thresholds {
+        for ThresholdFigures { threshold, offered, declined } in &self.thresholds {
             writeln!(f, "{threshold:<11}{offered:<22}{declined}")?;
         }
         writeln!(f, "\nMethod: {}, threshold {}", self.method, self.active.threshold)?;
@@ -287,10 +294,10 @@ impl EmailReport {
     /// Sums up the trials.
     #[must_use]
     pub fn new(threshold: u32, trials: &[Trial]) -> Self {
-        let is_sure = |trial: &Trial| trial.answers_email_rightly(threshold).is_some();
+        let is_sure = |trial: &Trial| trial.is_email_answer_right(threshold).is_some();
         Self {
             sure: share(trials, |_| true, is_sure),
-            sure_and_right: share(trials, is_sure, |it| it.answers_email_rightly(threshold) == Some(true)),
+            sure_and_right: share(trials, is_sure, |it| it.is_email_answer_right(threshold) == Some(true)),
         }
     }
 }

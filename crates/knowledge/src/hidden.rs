@@ -15,13 +15,12 @@ pattern!(HIDING_STYLE =
     r"(^|[^a-z-])(display:none|visibility:(hidden|collapse)|mso-hide:all|color:transparent"
     r"|(opacity|font-size|(max-)?(height|width)):0(\.0+)?($|[^.0-9])|(left|top|text-indent):-[0-9]{4})");
 
-/// Whether CSS declarations hide their element.
 pub(crate) fn is_hiding_style(css: &str) -> bool {
     HIDING_STYLE.is_match(&css.replace([' ', '\t', '\n', '"', '\''], "").to_ascii_lowercase())
 }
 
 /// Whether an attribute other than `style` hides its element.
-pub(crate) fn hides(name: &str, value: &str) -> bool {
+pub(crate) fn is_hiding_attribute(name: &str, value: &str) -> bool {
     name.eq_ignore_ascii_case("hidden") || has_class(name, value, HIDDEN_CLASSES)
 }
 
@@ -40,7 +39,6 @@ fn has_class(name: &str, value: &str, classes: &str) -> bool {
             .any(|class| is_listed(classes, class))
 }
 
-/// Finds the hidden elements of one document.
 #[derive(Default)]
 pub(crate) struct HiddenElements {
     /// The selectors that its style sheets hide, such as `.note` or `p#draft`.
@@ -89,7 +87,7 @@ impl HiddenElements {
             || node.attr("hidden").is_some_and(|value| value == "until-found");
         !is_panel
             && node.attrs().iter().any(|(name, value)| {
-                hides(name, value)
+                is_hiding_attribute(name, value)
                     || is_decoration(name, value)
                     || name == "style" && is_hiding_style(value)
                     || name == "id" && is_selected('#', value)
@@ -104,8 +102,8 @@ impl HiddenElements {
         }
         if self.contains(node) {
             let has_text = node.find(|it| it.text().is_some_and(|text| !text.trim().is_empty())).is_some();
-            if has_text && visible.first_hidden.is_none() {
-                visible.first_hidden = node.opening_tag();
+            if has_text && visible.first_hidden_tag.is_none() {
+                visible.first_hidden_tag = node.opening_tag();
             }
         } else if node.text().is_some() {
             visible.html += &node.html();
@@ -122,5 +120,5 @@ impl HiddenElements {
 pub(crate) struct VisibleHtml {
     pub html: String,
     /// The start tag of the first hidden element that has text.
-    pub first_hidden: Option<String>,
+    pub first_hidden_tag: Option<String>,
 }

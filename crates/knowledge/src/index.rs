@@ -7,12 +7,11 @@ use tantivy::TantivyError;
 
 use crate::Article;
 use crate::catalog::{Catalog, Entry};
-use crate::keywords::{Keywords, NEAR, SATURATION, Weighted};
-use crate::terms::terms;
+use crate::keywords::{BM25_SATURATION, KeywordIndex, OFFER_SHARE, WeightedTerm};
+use crate::terms::words_and_stems;
 use crate::vectors::{Vector, Vectors};
 
-/// The part of a question that is searched for, in bytes.
-const QUERY_BYTES: usize = 2_000;
+const QUERY_BYTES_MAX: usize = 2_000;
 /// The share of keywords in a hybrid score.
 const KEYWORD_WEIGHT: f32 = 0.3;
 /// Brings the keyword score of an article without vectors to the hybrid scale: the ratio of the default thresholds.
@@ -28,7 +27,7 @@ pub struct IndexError(#[from] TantivyError);
 /// The keyword index of one version.
 pub struct Index {
     catalog: Arc<Catalog>,
-    keywords: Keywords,
+    keywords: KeywordIndex,
 }
 
 /// Who is asking.
@@ -48,7 +47,7 @@ impl Scope {
     #[must_use]
     pub fn admits(&self, article: &Article) -> bool {
         (self.includes_internal || !article.internal)
-            && self.unit.as_ref().is_none_or(|it| article.is_for(it))
+            && self.unit.as_ref().is_none_or(|it| article.is_for_unit(it))
             && self.service.as_ref().is_none_or(|it| article.is_for_service(it))
     }
 }
@@ -73,7 +72,7 @@ pub struct Hit {
     /// The positions of its passages, best first.
     pub passages: Vec<usize>,
     /// The share of the threshold from which it is offered.
-    near: f32,
+    offer_share: f32,
 }
 
 impl Hit {
@@ -98,7 +97,7 @@ impl Hit {
 
 /// Whether the best article reaches the threshold.
 #[must_use]
-pub fn passes(hits: &[Hit], threshold: u32) -> bool {
+pub fn reaches_threshold(hits: &[Hit], threshold: u32) -> bool {
     hits.first().is_some_and(|best| best.percent() >= threshold)
 }
 
@@ -112,14 +111,14 @@ pub fn only_match(hits: &[Hit], threshold: u32) -> Option<&Hit> {
 /// The articles whose titles the bot shows: the best ones, or none if no article is near the threshold.
 #[must_use]
 pub fn offered(hits: &[Hit], threshold: u32) -> &[Hit] {
-    let is_near = hits.iter().any(|hit| hit.percent() as f32 >= threshold as f32 * hit.near);
+    let is_near = hits.iter().any(|hit| hit.percent() as f32 >= threshold as f32 * hit.offer_share);
     &hits[..hits.partition_point(|hit| is_near && hit.score >= hits[0].score * RUNNER_UP_SHARE)]
 }
 
 impl Index {
     /// Indexes the catalog's articles.
     pub fn build(catalog: Arc<Catalog>) -> Result<Self, IndexError> {
-        Ok(Self { keywords: Keywords::build(catalog.articles())?, catalog })
+        Ok(Self { keywords: KeywordIndex::build(catalog.articles())?, catalog })
     }
 
     /// The version that it was built from.
@@ -130,8 +129,8 @@ impl Index {
 
     /// The best articles within the query's scope.
     pub fn search(&self, query: &Query<'_>) -> Result<Vec<Hit>, IndexError> {
-        let text = &query.text[..query.text.floor_char_boundary(QUERY_BYTES)];
-        let weighted = self.keywords.weigh(text)?;
+        let text = &query.text[..query.text.floor_char_boundary(QUERY_BYTES_MAX)];
+        let weighted = self.keywords.weighted_terms(text)?;
         let candidates = self.candidates(query);
         let articles: Vec<_> =
             candidates.iter().map(|(position, entry)| (*position, &entry.article)).collect();
@@ -142,9 +141,9 @@ impl Index {
                 hybrid(keywords, vectors.cosines(entry.hash, vector).flatten().reduce(f32::max))
             });
             // Embeddings give even unrelated texts a part of the threshold.
-            let near = if query.embedding.is_some() { near.max(NEAR) } else { near };
+            let near = if query.embedding.is_some() { near.max(OFFER_SHARE) } else { near };
             if score > 0.0 {
-                hits.push(Hit { entry: entry.clone(), score, passages: Vec::new(), near });
+                hits.push(Hit { entry: entry.clone(), score, passages: Vec::new(), offer_share: near });
             }
         }
         hits.sort_by(|a, b| b.score.total_cmp(&a.score));
@@ -152,7 +151,6 @@ impl Index {
         Ok(hits.into_iter().take(query.limit).map(with_passages).collect())
     }
 
-    /// The articles that the query may find, with their positions.
     fn candidates(&self, query: &Query<'_>) -> Vec<(usize, &Arc<Entry>)> {
         let mut found: Vec<_> = self.catalog.entries().enumerate().collect();
         found.retain(|(_, entry)| self.is_visible(&entry.article, query));
@@ -179,11 +177,11 @@ fn hybrid(keywords: f32, cosine: Option<f32>) -> f32 {
 }
 
 /// Passages score by the question's words that they contain, and by their vectors.
-fn rank_passages(entry: &Entry, weighted: &[Weighted], query: &Query<'_>) -> Vec<usize> {
-    let highest = SATURATION * weighted.iter().map(|it| it.weight).sum::<f32>().max(f32::EPSILON);
+fn rank_passages(entry: &Entry, weighted: &[WeightedTerm], query: &Query<'_>) -> Vec<usize> {
+    let highest = BM25_SATURATION * weighted.iter().map(|it| it.weight).sum::<f32>().max(f32::EPSILON);
     let mut cosines = query.embedding.into_iter().flat_map(|(vector, all)| all.cosines(entry.hash, vector));
     let score = |passage: &str| {
-        let all = terms(passage);
+        let all = words_and_stems(passage);
         let present: BTreeSet<&str> = all.split_whitespace().collect();
         let matched: f32 = weighted.iter().filter(|it| present.contains(&*it.term)).map(|it| it.weight).sum();
         hybrid(matched / highest, cosines.next().flatten())

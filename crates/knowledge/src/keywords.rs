@@ -10,13 +10,13 @@ use tantivy::{IndexSettings, ReloadPolicy, Result, Searcher, TantivyDocument, Te
 
 use crate::Article;
 use crate::passages::without_link_targets;
-use crate::question::{self, Role, Usage};
-use crate::terms::{is_stop_word, terms, words};
+use crate::question::{self, TermRole, TermUsage};
+use crate::terms::{is_stop_word, words, words_and_stems};
 
 /// BM25's `k1 + 1`: what a word can contribute, as a multiple of its idf.
-pub(crate) const SATURATION: f32 = 2.2;
+pub(crate) const BM25_SATURATION: f32 = 2.2;
 /// The highest weight of a stop word. Among a few short articles, "how" is as rare as "refund".
-const STOP_WORD_WEIGHT: f32 = 0.5;
+const STOP_WORD_WEIGHT_MAX: f32 = 0.5;
 /// The weight of a typical subject and its stem, which an article that matches only filler lacks.
 const SUBJECT_WEIGHT: f32 = 5.0;
 /// Weights assume at least this many articles. A word is not common because one of two articles has it.
@@ -25,34 +25,32 @@ const ARTICLES_MIN: u64 = 20;
 /// sentence are missing, and a match is rarely a coincidence.
 const MISSING_COST_MIN: f32 = 0.2;
 /// From this many titles and example questions, missing terms cost in full after a match in a title.
-const MANY_HEADINGS: f32 = 100.0;
+const FULL_COST_HEADINGS: f32 = 100.0;
 /// From this many bytes of text and example questions, they do so after a match elsewhere.
-const MANY_BYTES: f32 = 6_000.0;
+const FULL_COST_BYTES: f32 = 6_000.0;
 /// Scales the score of an article that has the subject only in its text.
-const TEXT_ONLY: f32 = 0.85;
+const TEXT_ONLY_FACTOR: f32 = 0.85;
 /// The share of the threshold from which a plausible article is offered.
-pub(crate) const NEAR: f32 = 0.8;
+pub(crate) const OFFER_SHARE: f32 = 0.8;
 /// The same after a match in one of many titles. Among few, it is about half of this.
-const NEAR_TITLE: f32 = 0.85;
+const TITLE_OFFER_SHARE: f32 = 0.85;
 /// Sizes the writer's table of terms; it is no limit.
 const WRITER_BYTES: usize = 4 << 20;
 const ALL: Field = Field::from_field_id(0);
 const TITLE: Field = Field::from_field_id(1);
 const EXAMPLES: Field = Field::from_field_id(2);
 
-/// An inverted index of articles.
-pub(crate) struct Keywords {
+pub(crate) struct KeywordIndex {
     /// One segment, whose documents are the articles in order.
     searcher: Searcher,
     title_words: BTreeSet<String>,
 }
 
-/// A term of a question.
-pub(crate) struct Weighted {
+pub(crate) struct WeightedTerm {
     pub term: String,
     pub weight: f32,
     idf: f32,
-    usage: Usage,
+    usage: TermUsage,
 }
 
 /// What an article shares with a question.
@@ -60,15 +58,15 @@ pub(crate) struct Weighted {
 struct Overlap {
     bm25: f32,
     /// The weight of the terms that it has, and of those among them that are not optional.
-    matched: f32,
+    matched_weight: f32,
     required: f32,
     /// The strongest term in each part.
-    anywhere: Role,
-    title: Role,
-    examples: Role,
+    role_anywhere: TermRole,
+    title: TermRole,
+    examples: TermRole,
 }
 
-impl Keywords {
+impl KeywordIndex {
     /// Indexes each article's text and example questions, and its title twice.
     pub(crate) fn build<'a>(articles: impl Iterator<Item = &'a Article>) -> Result<Self> {
         let indexing = TextFieldIndexing::default()
@@ -87,10 +85,10 @@ impl Keywords {
             let subjects =
                 words(title).into_iter().filter(|(it, kind)| *kind == Kind::Word && !is_stop_word(it));
             title_words.extend(subjects.map(|(word, _)| word));
-            let title = terms(title);
-            let examples = terms(&questions.join("\n"));
+            let title = words_and_stems(title);
+            let examples = words_and_stems(&questions.join("\n"));
             let mut document = TantivyDocument::new();
-            for part in [&title, &title, &terms(&without_link_targets(text)), &examples] {
+            for part in [&title, &title, &words_and_stems(&without_link_targets(text)), &examples] {
                 document.add_text(ALL, part);
             }
             document.add_text(TITLE, title);
@@ -102,19 +100,19 @@ impl Keywords {
     }
 
     /// The terms of a question. The fewer articles have one, the more it weighs.
-    pub(crate) fn weigh(&self, text: &str) -> Result<Vec<Weighted>> {
+    pub(crate) fn weighted_terms(&self, text: &str) -> Result<Vec<WeightedTerm>> {
         let frequency = |term: &str| self.searcher.doc_freq(&Term::from_field_text(ALL, term));
-        let weigh = |(term, usage): (String, Usage)| {
+        let weigh = |(term, usage): (String, TermUsage)| {
             let with = frequency(&term)? as f32;
             let all = self.searcher.num_docs();
             let idf = |all: u64| ((all as f32 - with + 0.5) / (with + 0.5)).ln_1p();
-            let limit = if usage.role > Role::Filler { f32::MAX } else { STOP_WORD_WEIGHT };
-            let weight = idf(all.max(ARTICLES_MIN)).min(limit) * usage.emphasis;
-            Ok(Weighted { term, weight, idf: idf(all), usage })
+            let limit = if usage.role > TermRole::Filler { f32::MAX } else { STOP_WORD_WEIGHT_MAX };
+            let weight = idf(all.max(ARTICLES_MIN)).min(limit) * usage.weight_factor;
+            Ok(WeightedTerm { term, weight, idf: idf(all), usage })
         };
         // A term whose lookup fails is kept, so that `weigh` returns the error.
         let is_known = |term: &str| !matches!(frequency(term), Ok(0));
-        question::read(text, &self.title_words, is_known).into_iter().map(weigh).collect()
+        question::question_terms(text, &self.title_words, is_known).into_iter().map(weigh).collect()
     }
 
     /// The score of each of these articles, which come with their positions in the index, and the share of the
@@ -122,38 +120,42 @@ impl Keywords {
     pub(crate) fn scores(
         &self,
         text: &str,
-        weighted: &[Weighted],
+        weighted: &[WeightedTerm],
         articles: &[(usize, &Article)],
     ) -> Result<Vec<(f32, f32)>> {
         let cost = |size: fn(&Article) -> usize, many: f32| {
             let share = articles.iter().map(|(_, it)| size(it)).sum::<usize>() as f32 / many;
             MISSING_COST_MIN + (1.0 - MISSING_COST_MIN) * share.min(1.0)
         };
-        let title_cost = cost(|it| 1 + it.questions.len(), MANY_HEADINGS);
-        let text_cost = cost(|it| it.questions.iter().chain([&it.text]).map(String::len).sum(), MANY_BYTES)
-            .max(title_cost);
+        let title_cost = cost(|it| 1 + it.questions.len(), FULL_COST_HEADINGS);
+        let text_cost =
+            cost(|it| it.questions.iter().chain([&it.text]).map(String::len).sum(), FULL_COST_BYTES)
+                .max(title_cost);
         let required: f32 = weighted.iter().filter(|it| !it.usage.is_optional).map(|it| it.weight).sum();
         let overlaps = self.overlaps(weighted)?;
-        let asked = terms(text);
-        let is_listed = |it: &Article| it.questions.iter().chain([&it.title]).any(|own| terms(own) == asked);
+        let asked = words_and_stems(text);
+        let is_listed =
+            |it: &Article| it.questions.iter().chain([&it.title]).any(|own| words_and_stems(own) == asked);
         let score = |&(position, article): &(usize, &Article)| {
             let own = overlaps[position];
             let missing = required - own.required;
             let heading = own.title.max(own.examples);
-            let share = |missing: f32| own.bm25 / SATURATION / (own.matched + missing);
-            let scale = if heading > Role::Filler { 1.0 } else { TEXT_ONLY };
-            let score = match own.anywhere {
-                Role::Subject if own.title == Role::Subject => share(missing * title_cost),
-                Role::Subject => scale * share(missing * text_cost),
-                Role::Fragment => scale * share(missing),
-                _ if own.matched > 0.0 && missing <= 0.0 && is_listed(article) => share(0.0),
-                Role::Filler if heading == Role::Filler => share(missing + SUBJECT_WEIGHT),
-                Role::Filler | Role::Stop => 0.0,
+            let share = |missing: f32| own.bm25 / BM25_SATURATION / (own.matched_weight + missing);
+            let scale = if heading > TermRole::Filler { 1.0 } else { TEXT_ONLY_FACTOR };
+            let score = match own.role_anywhere {
+                TermRole::Subject if own.title == TermRole::Subject => share(missing * title_cost),
+                TermRole::Subject => scale * share(missing * text_cost),
+                TermRole::Fragment => scale * share(missing),
+                _ if own.matched_weight > 0.0 && missing <= 0.0 && is_listed(article) => share(0.0),
+                TermRole::Filler if heading == TermRole::Filler => share(missing + SUBJECT_WEIGHT),
+                TermRole::Filler | TermRole::Stop => 0.0,
             };
-            let near = match (own.title, own.anywhere) {
-                (Role::Subject, _) => NEAR_TITLE * title_cost.sqrt(),
-                (_, Role::Subject) if text_cost < 1.0 => NEAR,
-                (Role::Fragment, Role::Fragment) | (Role::Filler, Role::Filler) => NEAR,
+            let near = match (own.title, own.role_anywhere) {
+                (TermRole::Subject, _) => TITLE_OFFER_SHARE * title_cost.sqrt(),
+                (_, TermRole::Subject) if text_cost < 1.0 => OFFER_SHARE,
+                (TermRole::Fragment, TermRole::Fragment) | (TermRole::Filler, TermRole::Filler) => {
+                    OFFER_SHARE
+                }
                 _ => 1.0,
             };
             (score, near)
@@ -161,24 +163,24 @@ impl Keywords {
         Ok(articles.iter().map(score).collect())
     }
 
-    fn overlaps(&self, weighted: &[Weighted]) -> Result<Vec<Overlap>> {
+    fn overlaps(&self, weighted: &[WeightedTerm]) -> Result<Vec<Overlap>> {
         let mut all = vec![Overlap::default(); self.searcher.num_docs() as usize];
-        for &Weighted { ref term, weight, idf, usage: Usage { role, is_optional, .. } } in weighted {
-            self.for_each(ALL, term, |at, bm25| {
+        for &WeightedTerm { ref term, weight, idf, usage: TermUsage { role, is_optional, .. } } in weighted {
+            self.for_each_match(ALL, term, |at, bm25| {
                 let own = &mut all[at];
                 own.bm25 += bm25 * weight / idf;
-                own.matched += weight;
+                own.matched_weight += weight;
                 own.required += if is_optional { 0.0 } else { weight };
-                own.anywhere = own.anywhere.max(role);
+                own.role_anywhere = own.role_anywhere.max(role);
             })?;
-            self.for_each(TITLE, term, |at, _| all[at].title = all[at].title.max(role))?;
-            self.for_each(EXAMPLES, term, |at, _| all[at].examples = all[at].examples.max(role))?;
+            self.for_each_match(TITLE, term, |at, _| all[at].title = all[at].title.max(role))?;
+            self.for_each_match(EXAMPLES, term, |at, _| all[at].examples = all[at].examples.max(role))?;
         }
         Ok(all)
     }
 
     /// Visits the position and the BM25 of each article that has the term in this field.
-    fn for_each(&self, field: Field, term: &str, mut visit: impl FnMut(usize, f32)) -> Result<()> {
+    fn for_each_match(&self, field: Field, term: &str, mut visit: impl FnMut(usize, f32)) -> Result<()> {
         let query = TermQuery::new(Term::from_field_text(field, term), IndexRecordOption::WithFreqs);
         let scorer = query.weight(EnableScoring::enabled_from_searcher(&self.searcher))?;
         let mut segments = self.searcher.segment_readers().iter();

@@ -6,7 +6,7 @@ const PASSAGE_BYTES: usize = 800;
 /// A shorter passage says too little, so a later break of a weaker kind is preferred.
 const PASSAGE_BYTES_MIN: usize = 200;
 /// Where a passage may end, best first, and from what length. A paragraph is split as late as possible.
-const BREAKS: [(&[&str], usize); 3] = [
+const PASSAGE_BREAKS: [(&[&str], usize); 3] = [
     (&["\n\n"], PASSAGE_BYTES_MIN),
     (&["\n", ". ", "? ", "! ", "。"], 600),
     (&[" ", "。"], PASSAGE_BYTES_MIN),
@@ -42,7 +42,7 @@ fn first_length(text: &str) -> usize {
         let ends = marks.iter().filter_map(|mark| Some(window.rfind(mark)? + mark.len()));
         ends.max().filter(|at| from + at >= *min)
     };
-    let cut = window.find("\n#").or_else(|| BREAKS.iter().filter(|_| to < text.len()).find_map(last));
+    let cut = window.find("\n#").or_else(|| PASSAGE_BREAKS.iter().filter(|_| to < text.len()).find_map(last));
     cut.map_or(to, |at| from + at)
 }
 

@@ -10,12 +10,12 @@ static PLACEHOLDER: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r"\{\{ *([0-9]+) *\}\}").expect("the tests compile the pattern"));
 
 /// A text with placeholders, and the values that they stand for.
-pub struct Protected {
+pub struct TextWithPlaceholders {
     pub text: String,
     values: Vec<String>,
 }
 
-impl Protected {
+impl TextWithPlaceholders {
     /// Replaces these ranges, and whatever already looks like a placeholder.
     #[must_use]
     pub fn new(original: &str, mut ranges: Vec<Range<usize>>) -> Self {

@@ -3,13 +3,13 @@
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 /// A longer column title is not repeated in every row.
-const LABEL_BYTES: usize = 80;
+const COLUMN_TITLE_BYTES_MAX: usize = 80;
 /// A longer text cannot become an article.
-const MARKDOWN_BYTES: usize = 256 << 10;
+const MARKDOWN_BYTES_MAX: usize = 256 << 10;
 
 /// Each row becomes an item that names its columns, so that it also makes sense in a passage of its own.
 pub(crate) fn as_lists(markdown: &str) -> String {
-    if markdown.len() > MARKDOWN_BYTES {
+    if markdown.len() > MARKDOWN_BYTES_MAX {
         return markdown.to_owned();
     }
     let mut text = String::new();
@@ -37,7 +37,7 @@ pub(crate) fn as_lists(markdown: &str) -> String {
 
 fn item(labels: &[&str], cells: &[&str]) -> String {
     let labelled = |(label, cell): (&&str, &&str)| match label.len() {
-        1..=LABEL_BYTES => format!("{}: {cell}", label.trim_end_matches(':')),
+        1..=COLUMN_TITLE_BYTES_MAX => format!("{}: {cell}", label.trim_end_matches(':')),
         _ => (*cell).to_owned(),
     };
     let parts: Vec<_> = labels.iter().zip(cells).filter(|(_, cell)| !cell.is_empty()).map(labelled).collect();

@@ -9,10 +9,10 @@ use crate::Hash;
 use crate::catalog::Catalog;
 
 /// The memory that a node's vectors may take.
-pub const BYTES_MAX: usize = 128 << 20;
+pub const MEMORY_BYTES_MAX: usize = 128 << 20;
 const DIMENSIONS_MAX: usize = 8_192;
 /// Independent sums, which the compiler turns into vector instructions.
-const LANES: usize = 16;
+const SIMD_LANES: usize = 16;
 
 /// A vector of length 1.
 #[derive(Clone)]
@@ -56,7 +56,7 @@ impl Vector {
 
     /// Its size in memory.
     #[must_use]
-    pub fn bytes(&self) -> usize {
+    pub fn size_bytes(&self) -> usize {
         size_of_val(&*self.0)
     }
 
@@ -67,9 +67,9 @@ impl Vector {
 }
 
 fn dot(a: &[f32], b: &[f32]) -> f32 {
-    let (a, a_rest) = a.as_chunks::<LANES>();
-    let (b, b_rest) = b.as_chunks::<LANES>();
-    let mut sums = [0.0; LANES];
+    let (a, a_rest) = a.as_chunks::<SIMD_LANES>();
+    let (b, b_rest) = b.as_chunks::<SIMD_LANES>();
+    let mut sums = [0.0; SIMD_LANES];
     for (a, b) in a.iter().zip(b) {
         sums.iter_mut().zip(a).zip(b).for_each(|((sum, a), b)| *sum += a * b);
     }
@@ -77,20 +77,21 @@ fn dot(a: &[f32], b: &[f32]) -> f32 {
 }
 
 /// A text to embed.
-pub struct Input {
+pub struct EmbeddingInput {
     /// The hash of `text`, under which its vector is stored.
     pub hash: Hash,
-    /// The id of its article.
-    pub article: String,
+    pub article_id: String,
     pub text: String,
 }
 
 /// The texts of all articles, in order.
 #[must_use]
-pub fn inputs(catalog: &Catalog) -> Vec<Input> {
+pub fn embedding_inputs(catalog: &Catalog) -> Vec<EmbeddingInput> {
     let texts =
         catalog.articles().flat_map(|it| it.embedding_inputs().into_iter().map(|text| (&it.id, text)));
-    texts.map(|(id, text)| Input { hash: Hash::of(&[&text]), article: id.clone(), text }).collect()
+    texts
+        .map(|(id, text)| EmbeddingInput { hash: Hash::of(&[&text]), article_id: id.clone(), text })
+        .collect()
 }
 
 /// The vectors of one model, for one version of the articles.
@@ -104,8 +105,8 @@ pub struct Vectors {
 impl Vectors {
     /// Assigns vectors to the articles. `inputs` are those of the catalog.
     #[must_use]
-    pub fn new(catalog: &Catalog, inputs: &[Input], by_text: HashMap<Hash, Vector>) -> Self {
-        let articles = catalog.entries().zip(inputs.chunk_by(|a, b| a.article == b.article));
+    pub fn new(catalog: &Catalog, inputs: &[EmbeddingInput], by_text: HashMap<Hash, Vector>) -> Self {
+        let articles = catalog.entries().zip(inputs.chunk_by(|a, b| a.article_id == b.article_id));
         let by_article = articles
             .map(|(entry, inputs)| {
                 (entry.hash, inputs.iter().map(|it| by_text.get(&it.hash).cloned()).collect())
@@ -114,7 +115,7 @@ impl Vectors {
         Self { by_text, by_article }
     }
 
-    /// The vector of an [`Input`].
+    /// The vector of an [`EmbeddingInput`].
     #[must_use]
     pub fn get(&self, hash: Hash) -> Option<&Vector> {
         self.by_text.get(&hash)
@@ -122,8 +123,8 @@ impl Vectors {
 
     /// Whether a query has the size of these vectors. It does not if the server now runs another model.
     #[must_use]
-    pub fn fit(&self, query: &Vector) -> bool {
-        self.by_text.values().all(|vector| vector.bytes() == query.bytes())
+    pub fn match_dimensions(&self, query: &Vector) -> bool {
+        self.by_text.values().all(|vector| vector.size_bytes() == query.size_bytes())
     }
 
     /// The similarity of each of an article's inputs that has a vector.

@@ -19,10 +19,9 @@ pub enum Dmarc {
 
 /// One header.
 pub struct AuthenticationResults {
-    /// The name of the server that claims to have written it.
     pub server: Option<String>,
     /// Each DMARC result with its `header.from`.
-    results: Vec<(String, String)>,
+    dmarc_results: Vec<(String, String)>,
     /// Whether Microsoft 365 believes the results of a mail filter that the company trusts (ARC).
     has_trusted_seal: bool,
 }
@@ -41,7 +40,7 @@ impl AuthenticationResults {
         let verdicts: Vec<&str> = plain.split(';').filter(|it| it.trim().starts_with("compauth=")).collect();
         let has_trusted_seal =
             matches!(verdicts[..], [only] if only.split_whitespace().eq(["compauth=pass", "reason=130"]));
-        Self { server: server.map(str::to_owned), results: results.collect(), has_trusted_seal }
+        Self { server: server.map(str::to_owned), dmarc_results: results.collect(), has_trusted_seal }
     }
 
     /// Whether it names the trusted server.
@@ -65,9 +64,9 @@ impl AuthenticationResults {
                 && (domain[1..] == **checked
                     || checked.contains('.') && domain.ends_with(&format!(".{checked}")))
         };
-        if self.is_from(trusted) && matches!(&self.results[..], [only] if passes(only)) {
+        if self.is_from(trusted) && matches!(&self.dmarc_results[..], [only] if passes(only)) {
             Dmarc::Pass
-        } else if self.results.iter().any(|(result, _)| result == "fail") {
+        } else if self.dmarc_results.iter().any(|(result, _)| result == "fail") {
             Dmarc::Fail
         } else {
             Dmarc::Unknown

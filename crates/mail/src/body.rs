@@ -2,21 +2,20 @@
 
 use std::ops::Range;
 
-use crate::html::{SanitizedHtml, Source, Withheld};
+use crate::html::{SanitizedHtml, Source, WithholdReason};
 use crate::mime::{self, Part};
 use crate::quotes::{HtmlQuote, Structure};
-use crate::relay::Attached;
+use crate::relay::AttachedEmail;
 use crate::unpack::{Budget, Container};
 use crate::{
     FileLocation, Forward, Headers, Unreadable, alternative, credentials, digest, headers, html, parts,
 };
 
 /// Bytes of text that are read: more than a conversation stores, which marks its own cut.
-pub(crate) const TEXT_BYTES: usize = 640 << 10;
-/// Encoded bytes of all text parts that are decoded.
-const SOURCE_BYTES: usize = 8 << 20;
+pub(crate) const TEXT_BYTES_MAX: usize = 640 << 10;
+const ENCODED_TEXT_BYTES_MAX: usize = 8 << 20;
 /// Parts that mean nothing without the original email.
-pub(crate) const SIGNATURES: [&str; 3] =
+pub(crate) const SIGNATURE_MIME_TYPES: [&str; 3] =
     ["application/pkcs7-signature", "application/x-pkcs7-signature", "application/pgp-signature"];
 const ATTACHED_EMAIL: &str = "---------- Attached email ----------";
 const NOT_READ: &str = "This email could not be read.";
@@ -37,19 +36,18 @@ pub struct Body {
     /// The email that it forwards, inline or attached, and then those within that one.
     pub forwards: Vec<Forward>,
     /// Set by [`Self::sanitize_html`].
-    pub html: Option<Result<SanitizedHtml, Withheld>>,
+    pub html: Option<Result<SanitizedHtml, WithholdReason>>,
     /// The lines between a server's banner and our remarks.
-    pub(crate) own_lines: Range<usize>,
+    pub(crate) sender_lines: Range<usize>,
     /// Counted from the first of those lines.
-    pub(crate) unmarked_head: Option<Range<usize>>,
-    pub(crate) html_source: Option<Result<Source, Withheld>>,
+    pub(crate) unmarked_quote_head: Option<Range<usize>>,
+    pub(crate) html_source: Option<Result<Source, WithholdReason>>,
 }
 
 /// A file in an email.
 pub struct Attachment {
     pub name: Option<String>,
-    /// The media type that the sender claims.
-    pub mime: String,
+    pub declared_mime: String,
     pub size: usize,
     /// The SHA-256 of its content, in hexadecimal.
     pub sha256: String,
@@ -76,15 +74,14 @@ struct Collector {
     html_quote: Option<HtmlQuote>,
     html: Source,
     has_withheld: bool,
-    attached: Vec<Attached>,
+    attached: Vec<AttachedEmail>,
     /// Whether it quotes an account's link. That may be unrecognizable, in a screenshot or behind a link scanner's
     /// opaque URL, so neither links nor files are kept.
     concerns_account: bool,
 }
 
-/// What became of a container.
 #[derive(Default)]
-struct Opened {
+struct UnpackOutcome {
     files: Vec<Attachment>,
     is_kept: bool,
     is_read: bool,
@@ -114,9 +111,9 @@ impl Body {
             html: None,
             html_source: match collector.html.has_html {
                 false => None,
-                true if collector.concerns_account => Some(Err(Withheld::Account)),
+                true if collector.concerns_account => Some(Err(WithholdReason::ConcernsAccount)),
                 true if structure.has_appendix || !collector.remarks.is_empty() => {
-                    Some(Err(Withheld::Incomplete))
+                    Some(Err(WithholdReason::Incomplete))
                 }
                 true => Some(Ok(collector.html)),
             },
@@ -124,8 +121,8 @@ impl Body {
             files: collector.files,
             new_lines: None,
             main_lines: None,
-            own_lines: 0..0,
-            unmarked_head: None,
+            sender_lines: 0..0,
+            unmarked_quote_head: None,
         };
         body.fold(&structure, headers);
         Ok(body)
@@ -149,9 +146,9 @@ impl Collector {
             forms.into_iter().try_for_each(|form| self.visit_alternative(form, wants_text, before))
         } else if !part.children.is_empty() {
             part.children.iter().try_for_each(|child| self.visit(child, wants_text))
-        } else if !parts::is_text(part) {
+        } else if !parts::is_body_text(part) {
             self.add_file(part)
-        } else if wants_text && self.text.len() < TEXT_BYTES {
+        } else if wants_text && self.text.len() < TEXT_BYTES_MAX {
             self.add_text(part)
         } else {
             Ok(())
@@ -173,7 +170,7 @@ impl Collector {
             // Its text is optional, but it may still have files.
             Err(_) if wants_text && !known.is_empty() => {
                 self.files.truncate(files);
-                self.source_bytes = self.source_bytes.min(source_bytes + SOURCE_BYTES / 4);
+                self.source_bytes = self.source_bytes.min(source_bytes + ENCODED_TEXT_BYTES_MAX / 4);
                 self.remark("The formatted version of this email could not be read.");
                 self.visit(form, false)?;
             }
@@ -184,7 +181,7 @@ impl Collector {
         }
         let other = self.text.split_off(start);
         let [known, other] = [known, other].map(|text| self.without_credentials(text));
-        append(&mut self.text, &alternative::choose(&known, &other));
+        append_paragraph(&mut self.text, &alternative::choose(&known, &other));
         Ok(())
     }
 
@@ -205,11 +202,11 @@ impl Collector {
         }
         if let Some(earlier) = &mut self.html_quote {
             earlier.below.push('\n');
-            append(&mut earlier.below, &text);
+            append_paragraph(&mut earlier.below, &text);
         } else {
             self.html_quote = quote.map(|it| HtmlQuote { above: format!("{}{}", self.text, it.above), ..it });
         }
-        append(&mut self.text, &text);
+        append_paragraph(&mut self.text, &text);
         Ok(())
     }
 
@@ -233,17 +230,23 @@ impl Collector {
     fn cleaned(&self, text: &str) -> String {
         let mut text = text.trim().to_owned();
         credentials::remove(&mut text);
-        if self.concerns_account { LINK.replace_all(&text, credentials::REMOVED).into_owned() } else { text }
+        if self.concerns_account {
+            LINK.replace_all(&text, credentials::REMOVED_MARK).into_owned()
+        } else {
+            text
+        }
     }
 
     fn read_text(&mut self, part: &Part<'_>) -> Result<(String, Option<HtmlQuote>), Unreadable> {
         let is_html = part.mime == "text/html";
-        let length = if is_html { part.content.len() } else { part.content.len().min(4 * TEXT_BYTES) };
+        let length = if is_html { part.content.len() } else { part.content.len().min(4 * TEXT_BYTES_MAX) };
         self.source_bytes += length;
-        if self.source_bytes > SOURCE_BYTES {
+        if self.source_bytes > ENCODED_TEXT_BYTES_MAX {
             return Err(Unreadable::TooComplex);
         }
-        let is = |name, value| part.head.parameter(name).is_some_and(|it| it.eq_ignore_ascii_case(value));
+        let is = |name, value| {
+            part.head.content_type_parameter(name).is_some_and(|it| it.eq_ignore_ascii_case(value))
+        };
         let source = part.text(length)?;
         if length < part.content.len() {
             self.remark("The rest of this email is too long to be shown.");
@@ -254,7 +257,7 @@ impl Collector {
             html::read_email(&parts::enriched_to_html(&source), &mut self.budget.html)
                 .map_err(|_| Unreadable::TooComplex)
         } else if is("format", "flowed") {
-            Ok((unflow(&source, is("delsp", "yes")), None))
+            Ok((join_flowed_lines(&source, is("delsp", "yes")), None))
         } else {
             Ok((source, None))
         }
@@ -272,18 +275,19 @@ impl Collector {
             return Ok(());
         }
         self.html.add_picture(part, &content);
-        let range = part.offset..part.offset + part.content.len();
+        let range = part.content_offset..part.content_offset + part.content.len();
         let container = Container::of(part, &content);
         let unpacked = container.and_then(|container| self.unpack(container, part, &content));
         if unpacked.is_none() && container == Some(Container::Email) {
-            append(&mut self.appendix, &format!("{ATTACHED_EMAIL}\n{NOT_READ}"));
+            append_paragraph(&mut self.appendix, &format!("{ATTACHED_EMAIL}\n{NOT_READ}"));
         }
-        let Opened { mut files, is_kept, is_read, is_verbatim } = unpacked
-            .unwrap_or_else(|| Opened { is_kept: !self.withhold_file(part, &content), ..Opened::default() });
+        let UnpackOutcome { mut files, is_kept, is_read, is_verbatim } = unpacked.unwrap_or_else(|| {
+            UnpackOutcome { is_kept: !self.withhold_file(part, &content), ..UnpackOutcome::default() }
+        });
         let is_text_email = is_read && files.is_empty() && container == Some(Container::Email);
         if is_verbatim && *content == *part.content {
             for FileLocation { range, .. } in files.iter_mut().map(|file| &mut file.location) {
-                *range = part.offset + range.start..part.offset + range.end;
+                *range = part.content_offset + range.start..part.content_offset + range.end;
             }
         } else {
             for file in &mut files {
@@ -292,17 +296,19 @@ impl Collector {
         }
         let own = is_kept.then(|| Attachment {
             name: container.map(|it| it.file_name(name)).or_else(|| name.map(headers::line)),
-            mime: part.mime.clone(),
+            declared_mime: part.mime.clone(),
             size: content.len(),
             sha256: hex::encode(aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, &content)),
             is_inline: part.mime.starts_with("image/") && !is_attached(part),
             is_text_email,
             is_unpacked: !files.is_empty()
-                || is_read && matches!(container, Some(Container::Saved | Container::Smime)),
-            location: FileLocation { range, digest: digest(&[&content]), encoding },
+                || is_read && matches!(container, Some(Container::OutlookMsg | Container::Smime)),
+            location: FileLocation { range, content_hash: digest(&[&content]), encoding },
         });
         for file in own.into_iter().chain(files) {
-            if !file.is_inline || self.files.iter().all(|it| it.location.digest != file.location.digest) {
+            if !file.is_inline
+                || self.files.iter().all(|it| it.location.content_hash != file.location.content_hash)
+            {
                 self.files.push(file);
             }
         }
@@ -312,8 +318,8 @@ impl Collector {
     /// Replaces a file that may have a credential with its text, or else with a notice. Returns whether it did.
     fn withhold_file(&mut self, part: &Part<'_>, content: &[u8]) -> bool {
         // Markup can split a link. A file beyond the limits of text must not make the email unreadable.
-        let is_text =
-            part.mime.starts_with("text/") && self.source_bytes + part.content.len() <= SOURCE_BYTES / 2;
+        let is_text = part.mime.starts_with("text/")
+            && self.source_bytes + part.content.len() <= ENCODED_TEXT_BYTES_MAX / 2;
         let remarks = self.remarks.len();
         std::mem::swap(&mut self.budget.html, &mut self.budget.html_files);
         let text = if is_text { self.read_text(part).ok().map(|(text, _)| text) } else { None };
@@ -332,14 +338,14 @@ impl Collector {
 
     fn describe_file(&mut self, name: &str, text: &str) {
         self.has_withheld = true;
-        append(&mut self.appendix, &format!("---------- Attached file: {name} ----------\n{text}"));
+        append_paragraph(&mut self.appendix, &format!("---------- Attached file: {name} ----------\n{text}"));
     }
 
     /// Adds the text of a container. It is also kept as a file only if no header and no unused alternative has a
     /// credential.
-    fn unpack(&mut self, container: Container, part: &Part<'_>, content: &[u8]) -> Option<Opened> {
+    fn unpack(&mut self, container: Container, part: &Part<'_>, content: &[u8]) -> Option<UnpackOutcome> {
         let unpacked = container.open(content, part.head.file_name(), self.depth, &mut self.budget)?;
-        let (head, _) = mime::head(&unpacked.entity);
+        let (head, _) = mime::split_head(&unpacked.entity);
         let headers = Headers::read(&head);
         let root = self.budget.parse(&unpacked.entity);
         let mut inner = Self {
@@ -357,24 +363,25 @@ impl Collector {
             || credentials::occur_in(&inner.text)
             || ["Subject", "References", "In-Reply-To", "List-Unsubscribe"]
                 .iter()
-                .any(|name| credentials::occur_in(head.text(name)))
+                .any(|name| credentials::occur_in(head.decoded_value(name)))
             || is_needed && credentials::occur_in(content);
         self.has_withheld |= is_secret;
-        if matches!(container, Container::Email | Container::Saved) {
+        if matches!(container, Container::Email | Container::OutlookMsg) {
             let text = inner.whole_text();
             let fields = ["From", "Date", "Subject"].into_iter().filter(|name| head.has(name));
-            let fields: String =
-                fields.map(|name| format!("{name}: {}\n", headers::line(&head.text(name)))).collect();
-            append(&mut self.appendix, &format!("{ATTACHED_EMAIL}\n{fields}\n{text}"));
+            let fields: String = fields
+                .map(|name| format!("{name}: {}\n", headers::line(&head.decoded_value(name))))
+                .collect();
+            append_paragraph(&mut self.appendix, &format!("{ATTACHED_EMAIL}\n{fields}\n{text}"));
             if !is_read || fields.is_empty() && text.is_empty() && inner.files.is_empty() {
-                append(&mut self.appendix, NOT_READ);
+                append_paragraph(&mut self.appendix, NOT_READ);
             }
             let forwards =
                 if self.attached.is_empty() { inner.forwards(&headers, &text) } else { Vec::new() };
-            self.attached.push(Attached { headers, text, forwards });
+            self.attached.push(AttachedEmail { headers, text, forwards });
         } else {
             self.add_inner_text(&inner.cleaned(&inner.text));
-            append(&mut self.appendix, &inner.cleaned(&inner.appendix));
+            append_paragraph(&mut self.appendix, &inner.cleaned(&inner.appendix));
             self.attached.append(&mut inner.attached);
             if !self.html.has_html && !inner.concerns_account {
                 self.html = inner.html;
@@ -383,44 +390,44 @@ impl Collector {
                 .extend(inner.remarks.into_iter().take(REMARKS_MAX.saturating_sub(self.remarks.len())));
         }
         if is_secret && is_needed && (!is_read || container != Container::Email) {
-            append(
+            append_paragraph(
                 &mut self.appendix,
                 "A part of this email is not stored, because it may contain a private link.",
             );
         }
         let is_verbatim = container == Container::Email && *unpacked.entity == *content;
-        Some(Opened { files: inner.files, is_kept: is_needed && !is_secret, is_read, is_verbatim })
+        Some(UnpackOutcome { files: inner.files, is_kept: is_needed && !is_secret, is_read, is_verbatim })
     }
 
     /// Outlook repeats the text of a `winmail.dat` outside it.
     fn add_inner_text(&mut self, text: &str) {
         if self.text.is_empty() || alternative::adds_to(&self.text, text) {
-            append(&mut self.text, text);
+            append_paragraph(&mut self.text, text);
         } else {
             let known = std::mem::take(&mut self.text);
             let known = self.without_credentials(known);
-            append(&mut self.text, &alternative::complete(&known, text));
+            append_paragraph(&mut self.text, &alternative::complete(&known, text));
         }
     }
 }
 
 /// Adds a paragraph within the limit, with uniform line breaks and without control characters.
-fn append(all: &mut String, text: &str) {
+fn append_paragraph(all: &mut String, text: &str) {
     let text = text.trim_start();
-    let text = text[..text.floor_char_boundary(TEXT_BYTES)].replace("\r\n", "\n");
+    let text = text[..text.floor_char_boundary(TEXT_BYTES_MAX)].replace("\r\n", "\n");
     let mut text = text.replace(['\r', '\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}'], "\n");
     text.retain(|c| matches!(c, '\n' | '\t') || !c.is_control() && c != '\u{feff}');
-    if !text.trim().is_empty() && all.len() < TEXT_BYTES {
+    if !text.trim().is_empty() && all.len() < TEXT_BYTES_MAX {
         all.extend([text.trim(), "\n\n"]);
     }
 }
 
 pub(crate) fn is_attached(part: &Part<'_>) -> bool {
-    part.head.keyword("Content-Disposition") == "attachment"
+    part.head.first_word("Content-Disposition") == "attachment"
 }
 
 /// Joins the soft line breaks of `format=flowed` (RFC 3676).
-fn unflow(text: &str, deletes_space: bool) -> String {
+fn join_flowed_lines(text: &str, deletes_space: bool) -> String {
     let mut joined = String::new();
     let mut open_depth = None;
     for line in text.lines() {

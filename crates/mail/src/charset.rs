@@ -3,14 +3,13 @@
 use ::charset::Charset;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 
-/// Bytes from which a missing character set is detected.
-const SAMPLE_BYTES: usize = 16 << 10;
+const DETECTION_SAMPLE_BYTES: usize = 16 << 10;
 
 pattern!(META = r#"(?i-u)<meta [a-z0-9 \t\r\n"'=/;-]*charset *= *["']?([a-z0-9_-]+)"#);
 
 /// The character set that an HTML document names. One that can be read as ASCII is not in UTF-16.
-pub(crate) fn in_html(bytes: &[u8]) -> Option<String> {
-    let start = String::from_utf8_lossy(&bytes[..bytes.len().min(SAMPLE_BYTES)]);
+pub(crate) fn declared_in_html(bytes: &[u8]) -> Option<String> {
+    let start = String::from_utf8_lossy(&bytes[..bytes.len().min(DETECTION_SAMPLE_BYTES)]);
     let label = META.captures(&start)?[1].to_ascii_lowercase();
     (!label.starts_with("utf-16") && label != "unicode").then_some(label)
 }
@@ -23,7 +22,7 @@ pub(crate) fn decode(bytes: &[u8], label: Option<&str>) -> String {
 }
 
 fn detect(bytes: &[u8]) -> Charset {
-    let end = bytes.len().min(encoding_rs::Encoding::ascii_valid_up_to(bytes) + SAMPLE_BYTES);
+    let end = bytes.len().min(encoding_rs::Encoding::ascii_valid_up_to(bytes) + DETECTION_SAMPLE_BYTES);
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Allow);
     detector.feed(&bytes[..end], false);
     Charset::for_encoding(detector.guess(None, Utf8Detection::Allow))

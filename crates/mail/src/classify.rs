@@ -3,7 +3,6 @@
 use crate::Headers;
 use crate::mime::{Head, Part};
 
-/// Headers that only vacation responders set.
 const VACATION_HEADERS: [&str; 4] = ["X-Autoreply", "X-Autorespond", "X-Autoresponder", "X-Vacation"];
 /// Headers that start with a filter's verdict.
 const SPAM_HEADERS: &str = "X-Spam X-Spam-Flag X-Spam-Status X-Is-Spam X-Rspamd-Action X-Spam-Action X-Spamd-Result \
@@ -60,26 +59,25 @@ pub enum Kind {
 /// What the subject and the text suggest. That is weaker evidence than headers, because people choose their
 /// words.
 #[derive(Default)]
-pub(crate) struct Wording {
-    /// Whether nothing else makes the email [`Kind::Bulk`].
-    pub(crate) decides_kind: bool,
+pub(crate) struct WordingHints {
+    pub(crate) is_only_bulk_sign: bool,
     /// Whether nothing else tells it from a person's post to a group.
-    pub(crate) decides_post: bool,
+    pub(crate) is_only_non_post_sign: bool,
     pub(crate) has_responder_subject: bool,
     /// Whether that subject could also be the start of a person's question.
     pub(crate) is_subject_ambiguous: bool,
 }
 
-impl Wording {
+impl WordingHints {
     /// `kind` is the result of [`classify`].
     pub(crate) fn read(head: &Head, parts: &[&Part<'_>], kind: &Kind) -> Self {
         let has_robot_subject = has_robot_subject(head);
-        let subject = head.text("Subject").to_lowercase();
+        let subject = head.decoded_value("Subject").to_lowercase();
         Self {
-            decides_kind: *kind == Kind::Message
+            is_only_bulk_sign: *kind == Kind::Message
                 && (has_robot_subject
                     || parts.first().is_some_and(|part| reads_like_report(&part.excerpt()))),
-            decides_post: has_robot_subject && !is_generated(head),
+            is_only_non_post_sign: has_robot_subject && !has_bulk_headers(head),
             has_responder_subject: RESPONDER_SUBJECT.is_match(&subject),
             is_subject_ambiguous: OFFICE_PHRASE.is_match(&subject) && !OFFICE_NOTICE.is_match(&subject),
         }
@@ -87,17 +85,17 @@ impl Wording {
 }
 
 pub(crate) fn has_robot_subject(head: &Head) -> bool {
-    let subject = head.text("Subject").to_lowercase();
+    let subject = head.decoded_value("Subject").to_lowercase();
     REPORT_SUBJECT.is_match(&subject) || RESPONDER_SUBJECT.is_match(&subject)
 }
 
-/// The kind that its headers and parts show, without [`Wording`].
+/// The kind that its headers and parts show, without [`WordingHints`].
 pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> Kind {
     let report = parts.iter().find(|part| part.mime.ends_with("delivery-status"));
     let from = headers.from.as_ref().map_or_else(|| head.value("From"), |from| from.address.clone());
-    let submitted = head.keyword("Auto-Submitted");
-    let precedence = head.keyword("Precedence");
-    let report_type = head.parameter("report-type").unwrap_or_default().to_ascii_lowercase();
+    let submitted = head.first_word("Auto-Submitted");
+    let precedence = head.first_word("Precedence");
+    let report_type = head.content_type_parameter("report-type").unwrap_or_default().to_ascii_lowercase();
     // An abuse report quotes an email of ours that was delivered.
     if report_type == "feedback-report" || parts.iter().any(|part| part.mime == "message/feedback-report") {
         Kind::Bulk
@@ -105,14 +103,14 @@ pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> K
         delivery_report(headers, &report.or(parts.first()).map(|part| part.excerpt()).unwrap_or_default())
     } else if submitted == "auto-replied"
         || precedence == "auto_reply"
-        || matches!(head.keyword("Return-Path").as_str(), "<>" | "<mailer-daemon>")
-        || head.keyword("X-Apple-Action") == "vacation"
+        || matches!(head.first_word("Return-Path").as_str(), "<>" | "<mailer-daemon>")
+        || head.first_word("X-Apple-Action") == "vacation"
         || VACATION_HEADERS.iter().any(|name| head.has(name))
         || head.has("X-MS-Exchange-Inbox-Rules-Loop") && headers.subject.starts_with("Automatic reply:")
         || parts.iter().any(|part| part.mime == "message/disposition-notification")
     {
         Kind::AutomaticReply
-    } else if is_generated(head)
+    } else if has_bulk_headers(head)
         || matches!(precedence.as_str(), "bulk" | "list" | "junk")
         || head.has("List-Id")
         || head.has("List-Unsubscribe")
@@ -125,23 +123,23 @@ pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> K
 }
 
 /// Whether it is marked as bulk mail by other headers than those of a group.
-pub(crate) fn is_generated(head: &Head) -> bool {
-    !matches!(head.keyword("Auto-Submitted").as_str(), "" | "no")
-        || head.keyword("Content-Type") == "multipart/report"
-        || matches!(head.keyword("Precedence").as_str(), "bulk" | "junk") && !head.has("List-Post")
+pub(crate) fn has_bulk_headers(head: &Head) -> bool {
+    !matches!(head.first_word("Auto-Submitted").as_str(), "" | "no")
+        || head.first_word("Content-Type") == "multipart/report"
+        || matches!(head.first_word("Precedence").as_str(), "bulk" | "junk") && !head.has("List-Post")
 }
 
 /// A verdict counts from any server, because forging one gains nothing.
 pub(crate) fn is_spam(head: &Head) -> bool {
     let levels = ["X-MS-Exchange-Organization-SCL", "X-Forefront-Antispam-Report"];
-    SPAM_HEADERS.split(' ').flat_map(|name| head.values(name)).any(|value| SPAM_VERDICT.is_match(value))
-        || levels.into_iter().flat_map(|name| head.values(name)).any(|value| SPAM_LEVEL.is_match(value))
+    SPAM_HEADERS.split(' ').flat_map(|name| head.raw_values(name)).any(|value| SPAM_VERDICT.is_match(value))
+        || levels.into_iter().flat_map(|name| head.raw_values(name)).any(|value| SPAM_LEVEL.is_match(value))
 }
 
 pub(crate) fn is_from_server(head: &Head) -> bool {
     head.has("X-Failed-Recipients")
-        || head.keyword("Return-Path") == "<>"
-        || head.keyword("Content-Type") == "multipart/report"
+        || head.first_word("Return-Path") == "<>"
+        || head.first_word("Content-Type") == "multipart/report"
         || ["From", "Return-Path"].iter().any(|name| head.value(name).to_ascii_lowercase().contains("daemon"))
 }
 

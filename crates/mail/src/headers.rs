@@ -2,22 +2,22 @@
 
 use mail_parser::{AddressList, Message};
 
-use crate::classify::Wording;
+use crate::classify::WordingHints;
 use crate::mime::Head;
 use crate::relay::sender_in;
 use crate::{AuthenticationResults, Dmarc, Relay, TrustedServer, classify, credentials};
 
 /// What replaces a message id that has a reply token.
-pub const REMOVED_ID: &str = "removed@holdfast.invalid";
+pub const REMOVED_MESSAGE_ID: &str = "removed@holdfast.invalid";
 const ADDRESS_BYTES: usize = 254;
 const RECIPIENTS_MAX: usize = 50;
 /// The ids of `References` that are kept: the first and the latest ones.
 const REFERENCES_MAX: usize = 8;
 /// More than a conversation stores of a subject or name.
-const LINE_CHARS: usize = 4_096;
+const VALUE_CHARS_MAX: usize = 4_096;
 /// Exchange removes this header from outside email. It keeps `X-MS-Exchange-CrossTenant-AuthAs`, which other
 /// companies set too.
-const EXCHANGE_ORIGIN: &str = "X-MS-Exchange-Organization-AuthAs";
+const EXCHANGE_ORIGIN_HEADER: &str = "X-MS-Exchange-Organization-AuthAs";
 
 pattern!(MESSAGE_ID = r"<([!#-;=?-\[\]-~]+)>");
 pattern!(REPLY_PREFIX = r"(?i)^((re|aw|sv|antw|odp|res|rif|ynt|回复|答复|回覆)(\[[0-9]+\])? ?[:：] ?)+");
@@ -49,13 +49,13 @@ pub struct Headers {
     /// The topmost `Authentication-Results`, which the receiving server has added.
     pub authentication: Option<AuthenticationResults>,
     /// Whether a header other than a postmaster's address marks it as a mail server's report.
-    pub is_from_server: bool,
+    pub is_server_report: bool,
     /// Whether it comes from a list that its readers can leave, but cannot post to.
     pub is_newsletter: bool,
     /// Its `Content-Language`, if that is one valid code.
     pub language: Option<String>,
     pub(crate) has_reply_prefix: bool,
-    pub(crate) wording: Wording,
+    pub(crate) wording: WordingHints,
     has_several_authors: bool,
     is_spam: bool,
     is_marked_internal: bool,
@@ -70,10 +70,10 @@ impl Headers {
         let authors =
             from.iter().flat_map(AddressList::mailboxes).filter(|it| it.address().is_some()).count();
         let addresses = |list| senders(list).map(|sender| sender.address).take(RECIPIENTS_MAX).collect();
-        let subject = line(&head.text("Subject"));
-        let mut references = ids(&head.text("References"));
+        let subject = line(&head.decoded_value("Subject"));
+        let mut references = ids(&head.decoded_value("References"));
         if references.is_empty() {
-            references = ids(&head.text("In-Reply-To"));
+            references = ids(&head.decoded_value("In-Reply-To"));
         }
         if references.len() > REFERENCES_MAX {
             references.drain(1..=references.len() - REFERENCES_MAX);
@@ -84,7 +84,7 @@ impl Headers {
         Self {
             from: senders(from).next(),
             reply_to: reply_to().next(),
-            reply_addresses: sender_in(&head.text("X-Original-Reply-To"))
+            reply_addresses: sender_in(&head.decoded_value("X-Original-Reply-To"))
                 .into_iter()
                 .chain(reply_to())
                 .collect(),
@@ -93,25 +93,28 @@ impl Headers {
             cc,
             delivered_to: ["Delivered-To", "X-Original-To", "Envelope-To"]
                 .into_iter()
-                .flat_map(|name| head.values(name))
+                .flat_map(|name| head.raw_values(name))
                 .take(RECIPIENTS_MAX)
                 .filter_map(|value| Some(sender_in(value)?.address))
                 .collect(),
-            is_from_server: classify::is_from_server(head),
+            is_server_report: classify::is_from_server(head),
             is_newsletter: head.has("List-Unsubscribe") && !head.has("List-Post"),
-            language: holdfast_text::language::tag(&head.text("Content-Language")),
+            language: holdfast_text::language::normalize_tag(&head.decoded_value("Content-Language")),
             has_reply_prefix: REPLY_PREFIX.is_match(&subject),
             subject: without_reply_prefix(&subject),
-            message_id: ids(&format!("<{}>", head.text("Message-ID"))).into_iter().next(),
+            message_id: ids(&format!("<{}>", head.decoded_value("Message-ID"))).into_iter().next(),
             references,
-            authentication: head.values("Authentication-Results").next().map(AuthenticationResults::parse),
-            wording: Wording::default(),
-            has_several_authors: authors > 1 || head.values("From").count() > 1,
+            authentication: head
+                .raw_values("Authentication-Results")
+                .next()
+                .map(AuthenticationResults::parse),
+            wording: WordingHints::default(),
+            has_several_authors: authors > 1 || head.raw_values("From").count() > 1,
             is_spam: classify::is_spam(head),
             is_from_script: classify::is_from_script(head),
             is_from_mail_program: head.has("User-Agent") || head.has("Thread-Index"),
-            is_marked_internal: head.values(EXCHANGE_ORIGIN).count() == 1
-                && head.keyword(EXCHANGE_ORIGIN) == "internal",
+            is_marked_internal: head.raw_values(EXCHANGE_ORIGIN_HEADER).count() == 1
+                && head.first_word(EXCHANGE_ORIGIN_HEADER) == "internal",
         }
     }
 
@@ -205,7 +208,7 @@ fn is_address(text: &str) -> bool {
 fn ids(value: &str) -> Vec<String> {
     let all = MESSAGE_ID.captures_iter(value).map(|found| found[1].to_owned());
     all.filter(|id| id.len() <= ADDRESS_BYTES && !id.contains("=?"))
-        .map(|id| if credentials::occur_in(&id) { REMOVED_ID.to_owned() } else { id })
+        .map(|id| if credentials::occur_in(&id) { REMOVED_MESSAGE_ID.to_owned() } else { id })
         .collect()
 }
 
@@ -213,5 +216,5 @@ pub(crate) fn line(text: &str) -> String {
     let words = text.split(|c: char| c.is_whitespace() || c.is_control()).filter(|word| !word.is_empty());
     let mut line = words.collect::<Vec<_>>().join(" ");
     credentials::remove(&mut line);
-    line.chars().take(LINE_CHARS).collect()
+    line.chars().take(VALUE_CHARS_MAX).collect()
 }

@@ -8,13 +8,13 @@ mod sanitize;
 use std::collections::BTreeSet;
 
 pub use holdfast_knowledge::html::HtmlError;
-use holdfast_knowledge::html::{Budget, parse, parse_within};
+use holdfast_knowledge::html::{ParseBudget, parse, parse_within};
 use htmd::node::{Node, Tree};
 
 use self::history::Marker;
 pub(crate) use self::sanitize::Source;
-pub use self::sanitize::{SanitizedHtml, Withheld, inflate};
-use crate::body::TEXT_BYTES;
+pub use self::sanitize::{SanitizedHtml, WithholdReason, inflate};
+use crate::body::TEXT_BYTES_MAX;
 use crate::quotes::HtmlQuote;
 
 const HIDDEN: [&str; 8] = ["head", "noscript", "script", "style", "title", "template", "svg", "iframe"];
@@ -34,10 +34,9 @@ const BLOCKS: [&str; 13] = [
     "footer",
     "center",
 ];
-/// The classes and ids of the containers in which mail programs put the previous email.
 const QUOTE_CONTAINERS: [&str; 3] = ["yahoo_quoted", "protonmail_quote", "zmail_extra"];
 /// Bytes and lines of a cell with data. A larger one is part of a layout.
-const CELL: (usize, usize) = (400, 3);
+const DATA_CELL_SIZE_MAX: (usize, usize) = (400, 3);
 const SPAN_MAX: usize = 16;
 
 enum Visit<'a> {
@@ -53,17 +52,17 @@ struct Writer {
     is_email: bool,
     markers: Vec<(Marker, std::ops::Range<usize>)>,
     /// The open elements that cross text out, and whether the mark for that is open.
-    crossed_out: usize,
+    strikeout_depth: usize,
     has_open_mark: bool,
     /// For each open list, the number of its next item; `None` if it has bullets.
-    lists: Vec<Option<usize>>,
+    open_lists: Vec<Option<usize>>,
     /// The line breaks or the space that precede the next word.
-    breaks: usize,
+    pending_breaks: usize,
     has_space: bool,
     quotes: usize,
     preformatted: usize,
     /// Where the cells of the innermost row start; `None` in a row that contains another.
-    cells: Option<Vec<usize>>,
+    cell_starts: Option<Vec<usize>>,
     images: BTreeSet<String>,
 }
 
@@ -72,7 +71,7 @@ struct Writer {
 pub struct PlainText {
     pub text: String,
     /// Whether it reached 640 KiB, after which the rest is omitted.
-    pub is_cut: bool,
+    pub is_truncated: bool,
     /// The `src` of each image, which the text lacks. Emoji and tracking pixels do not count.
     pub images: BTreeSet<String>,
 }
@@ -80,11 +79,18 @@ pub struct PlainText {
 /// Converts a document or a fragment.
 pub fn to_text(html: &str) -> Result<PlainText, HtmlError> {
     let writer = convert(&parse(html)?, Writer::default());
-    Ok(PlainText { is_cut: writer.text.len() >= TEXT_BYTES, text: writer.text, images: writer.images })
+    Ok(PlainText {
+        is_truncated: writer.text.len() >= TEXT_BYTES_MAX,
+        text: writer.text,
+        images: writer.images,
+    })
 }
 
 /// The text of an email with a mark for whatever it omits, and the previous email within it.
-pub(crate) fn read_email(html: &str, budget: &mut Budget) -> Result<(String, Option<HtmlQuote>), HtmlError> {
+pub(crate) fn read_email(
+    html: &str,
+    budget: &mut ParseBudget,
+) -> Result<(String, Option<HtmlQuote>), HtmlError> {
     let writer = convert(&parse_within(html, budget)?, Writer { is_email: true, ..Writer::default() });
     let quote = history::find(&writer.text, writer.markers);
     Ok((writer.text, quote))
@@ -92,14 +98,14 @@ pub(crate) fn read_email(html: &str, budget: &mut Budget) -> Result<(String, Opt
 
 fn convert(tree: &Tree, mut writer: Writer) -> Writer {
     let mut stack = vec![Visit::Enter(tree.root())];
-    while let Some(visit) = stack.pop().filter(|_| writer.text.len() < TEXT_BYTES) {
+    while let Some(visit) = stack.pop().filter(|_| writer.text.len() < TEXT_BYTES_MAX) {
         match visit {
             Visit::Leave(node, start) => writer.leave(&node, start),
             Visit::Enter(node) => {
                 stack.extend(node.next_sibling().map(Visit::Enter));
                 if let Some(mark) = writer.is_email.then(|| marks::placeholder(&node)).flatten() {
                     // On the line of a choice, it would hide that from a flow.
-                    writer.breaks = writer.breaks.max(usize::from(mark == marks::PICTURE));
+                    writer.pending_breaks = writer.pending_breaks.max(usize::from(mark == marks::PICTURE));
                     writer.write(&mark);
                 } else if !HIDDEN.contains(&node.tag_name().unwrap_or_default()) {
                     writer.enter(&node);
@@ -117,19 +123,19 @@ impl Writer {
     fn enter(&mut self, node: &Node<'_>) {
         self.separate(node);
         self.quotes += usize::from(is_quote(node));
-        self.crossed_out += usize::from(self.is_email && marks::is_crossed_out(node));
+        self.strikeout_depth += usize::from(self.is_email && marks::is_crossed_out(node));
         let is_text = node.text().is_some_and(|text| !text.trim().is_empty());
-        if is_text && self.crossed_out > 0 && !std::mem::replace(&mut self.has_open_mark, true) {
+        if is_text && self.strikeout_depth > 0 && !std::mem::replace(&mut self.has_open_mark, true) {
             self.write(marks::CROSSED_OUT);
         }
         match node.tag_name() {
-            Some("br") => self.breaks += 1,
+            Some("br") => self.pending_breaks += 1,
             Some("hr") => self.write("________"),
-            Some("ul") => self.lists.push(None),
-            Some("ol") => self.lists.push(node.attr("start").and_then(|it| it.parse().ok()).or(Some(1))),
+            Some("ul") => self.open_lists.push(None),
+            Some("ol") => self.open_lists.push(node.attr("start").and_then(|it| it.parse().ok()).or(Some(1))),
             Some("li") => self.start_item(),
-            Some("tr") => self.cells = Some(Vec::new()),
-            Some("blockquote") => self.cells = None,
+            Some("tr") => self.cell_starts = Some(Vec::new()),
+            Some("blockquote") => self.cell_starts = None,
             Some("td" | "th") => self.has_space = true,
             Some("pre") => self.preformatted += 1,
             Some("img") => self.image(node),
@@ -150,20 +156,20 @@ impl Writer {
     }
 
     fn leave(&mut self, node: &Node<'_>, start: usize) {
-        self.crossed_out -= usize::from(self.is_email && marks::is_crossed_out(node));
-        if (self.crossed_out == 0 || !marks::is_inline(node)) && std::mem::take(&mut self.has_open_mark) {
+        self.strikeout_depth -= usize::from(self.is_email && marks::is_crossed_out(node));
+        if (self.strikeout_depth == 0 || !marks::is_inline(node)) && std::mem::take(&mut self.has_open_mark) {
             self.text.push(']');
         }
         if let (Some("a"), Some(href)) = (node.tag_name(), node.attr("href"))
-            && let Some(target) = marks::hidden_target(&href, &self.text[start..])
+            && let Some(target) = marks::hidden_link_target(&href, &self.text[start..])
         {
             self.write(&format!(" <{target}>"));
         }
         if self.is_email {
             self.markers.extend(Marker::of(node).map(|marker| (marker, start..self.text.len())));
         }
-        self.lists.pop_if(|_| matches!(node.tag_name(), Some("ul" | "ol")));
-        if let (Some("td" | "th"), Some(cells)) = (node.tag_name(), &mut self.cells) {
+        self.open_lists.pop_if(|_| matches!(node.tag_name(), Some("ul" | "ol")));
+        if let (Some("td" | "th"), Some(cells)) = (node.tag_name(), &mut self.cell_starts) {
             let span = node.attr("colspan").and_then(|it| it.parse().ok()).unwrap_or(1).clamp(1, SPAN_MAX);
             cells.push(start);
             cells.extend(std::iter::repeat_n(self.text.len(), span - 1));
@@ -176,7 +182,7 @@ impl Writer {
     }
 
     fn start_item(&mut self) {
-        let Some(Some(next)) = self.lists.last_mut() else { return self.write("- ") };
+        let Some(Some(next)) = self.open_lists.last_mut() else { return self.write("- ") };
         let mark = format!("{next}. ");
         *next = next.saturating_add(1);
         self.write(&mark);
@@ -184,18 +190,22 @@ impl Writer {
 
     /// Rewrites a row of data as one line, with tabs between its cells. Masking reads a tab as a space.
     fn join_cells(&mut self, start: usize) {
-        let Some(mut bounds) = self.cells.take().filter(|it| it.first() == Some(&start)) else { return };
+        let Some(mut bounds) = self.cell_starts.take().filter(|it| it.first() == Some(&start)) else {
+            return;
+        };
         bounds.push(self.text.len());
         let marks = format!("\n{}", "> ".repeat(self.quotes));
         let cells: Vec<String> =
             bounds.windows(2).map(|it| self.text[it[0]..it[1]].replace(&marks, "\n")).collect();
-        let is_data = |cell: &String| cell.len() <= CELL.0 && cell.trim().lines().count() <= CELL.1;
+        let is_data = |cell: &String| {
+            cell.len() <= DATA_CELL_SIZE_MAX.0 && cell.trim().lines().count() <= DATA_CELL_SIZE_MAX.1
+        };
         if cells.iter().all(is_data) && cells.iter().filter(|cell| !cell.trim().is_empty()).count() > 1 {
             let cells: Vec<_> =
                 cells.iter().map(|it| it.split_whitespace().collect::<Vec<_>>().join(" ")).collect();
             self.text.truncate(start);
             self.text.extend([&marks, cells.join("\t").trim_end()]);
-            self.breaks = 1;
+            self.pending_breaks = 1;
         }
     }
 
@@ -203,20 +213,20 @@ impl Writer {
         let tag = node.tag_name().unwrap_or_default();
         // Outlook makes each line a paragraph.
         if BLOCKS.contains(&tag) || node.attr("class").is_some_and(|class| class == "MsoNormal") {
-            self.breaks = self.breaks.max(1);
+            self.pending_breaks = self.pending_breaks.max(1);
         } else if PARAGRAPHS.contains(&tag) {
-            self.breaks = 2;
+            self.pending_breaks = 2;
         }
     }
 
     fn write(&mut self, text: &str) {
-        self.breaks += usize::from(self.breaks > 0 && text == "\u{a0}");
+        self.pending_breaks += usize::from(self.pending_breaks > 0 && text == "\u{a0}");
         for c in text.chars() {
             if c == '\n' && self.preformatted > 0 {
-                self.breaks += 1;
+                self.pending_breaks += 1;
             } else if c.is_whitespace() && self.preformatted == 0 {
                 self.has_space = true;
-            } else if self.text.len() < TEXT_BYTES {
+            } else if self.text.len() < TEXT_BYTES_MAX {
                 self.start_word();
                 self.text.push(c);
             }
@@ -224,13 +234,13 @@ impl Writer {
     }
 
     fn start_word(&mut self) {
-        if self.has_space && (self.breaks == 0 || self.text.ends_with("\n--")) {
+        if self.has_space && (self.pending_breaks == 0 || self.text.ends_with("\n--")) {
             self.text.push(' ');
         }
-        if self.breaks > 0 {
-            self.text.extend(["\n".repeat(self.breaks.min(2)), "> ".repeat(self.quotes)]);
+        if self.pending_breaks > 0 {
+            self.text.extend(["\n".repeat(self.pending_breaks.min(2)), "> ".repeat(self.quotes)]);
         }
-        (self.breaks, self.has_space) = (0, false);
+        (self.pending_breaks, self.has_space) = (0, false);
     }
 }
 

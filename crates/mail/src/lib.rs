@@ -48,17 +48,17 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 pub use self::authentication::{AuthenticationResults, Dmarc, TrustedServer};
 pub use self::body::{Attachment, Body};
 pub use self::classify::Kind;
-use self::classify::Wording;
-pub use self::headers::{Headers, REMOVED_ID, Sender};
+use self::classify::WordingHints;
+pub use self::headers::{Headers, REMOVED_MESSAGE_ID, Sender};
 pub use self::location::{DecodedFiles, FileLocation};
 pub use self::relay::{Forward, Relay, is_at_public_provider, is_no_reply, lines_below_headers};
 pub use self::token::{ReplyToken, ServiceHash, Thread, TokenKey, Topic, find as find_tokens};
 pub use self::unpack::{Contents, PackedFile};
 
 /// The largest email that is read.
-pub const EMAIL_BYTES: usize = 40 << 20;
+pub const EMAIL_BYTES_MAX: usize = 40 << 20;
 /// The largest header section of an email or a part.
-pub const HEADER_BYTES: usize = 256 << 10;
+pub const HEADER_BYTES_MAX: usize = 256 << 10;
 
 /// A received email.
 pub struct Email {
@@ -67,8 +67,7 @@ pub struct Email {
     pub headers: Headers,
     pub kind: Kind,
     /// What looks like a reply token: in the threading headers, or anywhere in a delivery report.
-    pub tokens: Vec<String>,
-    /// The recipients that a bounce names.
+    pub token_candidates: Vec<String>,
     pub failed_recipients: Vec<String>,
     pub body: Result<Body, Unreadable>,
 }
@@ -89,28 +88,32 @@ impl Email {
     /// Classifies it by its headers and parts alone. An authenticated person may well write "Delivery
     /// failure" or paste a server's error.
     pub fn ignore_wording(&mut self) {
-        if self.headers.wording.decides_kind {
+        if self.headers.wording.is_only_bulk_sign {
             self.kind = Kind::Message;
         }
-        self.headers.relay.is_post |= self.headers.wording.decides_post;
+        self.headers.relay.is_group_post |= self.headers.wording.is_only_non_post_sign;
     }
 
-    /// Reads an email of `size` bytes. If that exceeds [`EMAIL_BYTES`], `raw` need only be its start.
+    /// Reads an email of `size` bytes. If that exceeds [`EMAIL_BYTES_MAX`], `raw` need only be its start.
     #[must_use]
     pub fn read(raw: &[u8], size: usize) -> Self {
-        let (head, body_start) = mime::head(raw);
+        let (head, body_start) = mime::split_head(raw);
         let mut headers = Headers::read(&head);
         let root =
-            if size.max(raw.len()) > EMAIL_BYTES { Err(Unreadable::TooLarge) } else { mime::parse(raw) };
+            if size.max(raw.len()) > EMAIL_BYTES_MAX { Err(Unreadable::TooLarge) } else { mime::parse(raw) };
         let leaves = root.as_ref().map(mime::Part::leaves).unwrap_or_default();
         let mut kind = classify::classify(&head, &headers, &leaves);
-        headers.wording = Wording::read(&head, &leaves, &kind);
-        if headers.wording.decides_kind {
+        headers.wording = WordingHints::read(&head, &leaves, &kind);
+        if headers.wording.is_only_bulk_sign {
             kind = Kind::Bulk;
         }
-        let mut tokens = token::find(&format!("{} {}", head.text("In-Reply-To"), head.text("References")));
+        let mut tokens = token::find(&format!(
+            "{} {}",
+            head.decoded_value("In-Reply-To"),
+            head.decoded_value("References")
+        ));
         if matches!(kind, Kind::Bounce { .. } | Kind::Delay) {
-            tokens.extend(token::find(&String::from_utf8_lossy(&raw[..raw.len().min(HEADER_BYTES)])));
+            tokens.extend(token::find(&String::from_utf8_lossy(&raw[..raw.len().min(HEADER_BYTES_MAX)])));
             tokens.extend(leaves.iter().flat_map(|part| token::find(&part.excerpt())));
         }
         let failed_recipients = report::failed_recipients(&head, &leaves);
@@ -118,7 +121,7 @@ impl Email {
         let content = raw[body_start.unwrap_or(0)..].trim_ascii_end();
         let id = digest(&[message_id.as_bytes(), date.as_bytes(), subject.as_bytes(), content]);
         let body = root.and_then(|root| Body::read(&root, &headers));
-        Self { id, headers, kind, tokens, failed_recipients, body }
+        Self { id, headers, kind, token_candidates: tokens, failed_recipients, body }
     }
 }
 

@@ -6,17 +6,16 @@ use std::fmt;
 use std::ops::Range;
 
 use crate::digest;
-use crate::mime::{self, Encoding};
-use crate::unpack::{Budget, Container, Role, walk_parts};
+use crate::mime::{self, TransferEncoding};
+use crate::unpack::{Budget, Container, PartRole, walk_parts};
 
 /// Where a file is within its email. Conversations store its `Display` form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileLocation {
     /// Its encoded bytes, or those of the outermost container that encodes them again.
     pub range: Range<usize>,
-    /// A hash of its content.
-    pub digest: String,
-    pub(crate) encoding: Encoding,
+    pub content_hash: String,
+    pub(crate) encoding: TransferEncoding,
 }
 
 /// Decoded parts of an email, by the hash of their content.
@@ -29,7 +28,7 @@ impl FileLocation {
     pub fn parse(text: &str) -> Option<Self> {
         let [start, end, encoding, digest] = text.split(' ').collect::<Vec<_>>()[..] else { return None };
         let range = start.parse().ok()?..end.parse().ok()?;
-        Some(Self { range, digest: digest.to_owned(), encoding: Encoding::named(encoding) })
+        Some(Self { range, content_hash: digest.to_owned(), encoding: TransferEncoding::named(encoding) })
     }
 
     /// The file, if these bytes of `range` are its encoded form.
@@ -43,10 +42,10 @@ impl FileLocation {
     pub fn decode_all(&self, encoded: &[u8]) -> DecodedFiles {
         let mut files = DecodedFiles::default();
         let Ok(content) = self.encoding.decode(encoded) else { return files };
-        if digest(&[&content]) == self.digest {
-            files.0.insert(self.digest.clone(), content.into_owned());
+        if digest(&[&content]) == self.content_hash {
+            files.0.insert(self.content_hash.clone(), content.into_owned());
         } else {
-            let add = &mut |_: Role, _: &str, part: Cow<'_, [u8]>| files.add(part);
+            let add = &mut |_: PartRole, _: &str, part: Cow<'_, [u8]>| files.add(part);
             Container::of_unnamed(&content).walk(&content, None, 0, &mut Budget::default(), add);
         }
         files
@@ -73,7 +72,7 @@ impl DecodedFiles {
     /// The content of a file, if it is among them.
     #[must_use]
     pub fn get(&self, file: &FileLocation) -> Option<&[u8]> {
-        self.0.get(&file.digest).map(Vec::as_slice)
+        self.0.get(&file.content_hash).map(Vec::as_slice)
     }
 
     /// Whether there is more than one.
@@ -85,7 +84,7 @@ impl DecodedFiles {
     /// Like [`Self::get`], without a copy.
     #[must_use]
     pub fn take(mut self, file: &FileLocation) -> Option<Vec<u8>> {
-        self.0.remove(&file.digest)
+        self.0.remove(&file.content_hash)
     }
 
     fn add(&mut self, content: Cow<'_, [u8]>) {
@@ -95,6 +94,13 @@ impl DecodedFiles {
 
 impl fmt::Display for FileLocation {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "{} {} {} {}", self.range.start, self.range.end, self.encoding.name(), self.digest)
+        write!(
+            formatter,
+            "{} {} {} {}",
+            self.range.start,
+            self.range.end,
+            self.encoding.name(),
+            self.content_hash
+        )
     }
 }

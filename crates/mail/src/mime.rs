@@ -7,18 +7,17 @@ use std::ops::Range;
 
 use mail_parser::{Header, HeaderForm, Message, MessageParser};
 
-use crate::{HEADER_BYTES, Unreadable, charset};
+use crate::{HEADER_BYTES_MAX, Unreadable, charset};
 
 const DEPTH_MAX: usize = 16;
 const PARTS_MAX: usize = 500;
 /// Lines that are compared with a boundary, on all levels together.
-const LINES_MAX: usize = 3_000_000;
-/// Bytes of all header sections together.
-const ALL_HEADER_BYTES: usize = 4 * HEADER_BYTES;
+const SCANNED_LINES_MAX: usize = 3_000_000;
+const ALL_HEADER_BYTES_MAX: usize = 4 * HEADER_BYTES_MAX;
 /// Bytes of a part that are searched for a status or a token.
-const EXCERPT_BYTES: usize = 64 << 10;
+const SEARCHED_BYTES_MAX: usize = 64 << 10;
 /// A run of so many Base64 characters is data, and no word.
-const DATA_RUN: usize = 40;
+const BASE64_RUN_CHARS_MIN: usize = 40;
 
 /// The header section of an email or a part; `None` if it is empty.
 pub(crate) struct Head(pub(crate) Option<Message<'static>>);
@@ -27,17 +26,15 @@ pub(crate) struct Part<'a> {
     pub(crate) head: Head,
     /// In lower case, without parameters.
     pub(crate) mime: String,
-    /// Where `content` starts in the email.
-    pub(crate) offset: usize,
+    pub(crate) content_offset: usize,
     pub(crate) content: &'a [u8],
     pub(crate) children: Vec<Part<'a>>,
     /// Whether its place makes it the email's text, even if it has a file name.
     pub(crate) is_body: bool,
 }
 
-/// A content transfer encoding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Encoding {
+pub(crate) enum TransferEncoding {
     Identity,
     Base64,
     QuotedPrintable,
@@ -56,8 +53,8 @@ pub(crate) fn parse(raw: &[u8]) -> Result<Part<'_>, Unreadable> {
 }
 
 /// The headers, and where the body starts unless they exceed the limit.
-pub(crate) fn head(raw: &[u8]) -> (Head, Option<usize>) {
-    let start = &raw[..raw.len().min(HEADER_BYTES)];
+pub(crate) fn split_head(raw: &[u8]) -> (Head, Option<usize>) {
+    let start = &raw[..raw.len().min(HEADER_BYTES_MAX)];
     let blank = lines(start).find(|(_, line)| matches!(*line, b"\n" | b"\r\n"));
     let body = blank.map(|(at, line)| at + line.len()).or((start.len() == raw.len()).then_some(raw.len()));
     let section = [&start[..blank.map_or(start.len(), |(at, _)| at)], b"\r\n\r\n"].concat();
@@ -67,7 +64,8 @@ pub(crate) fn head(raw: &[u8]) -> (Head, Option<usize>) {
         return (head, body);
     }
     // Some programs write headers in the character set of the body.
-    let charset = head.parameter("charset").filter(|name| !name.to_ascii_lowercase().starts_with("utf"));
+    let charset =
+        head.content_type_parameter("charset").filter(|name| !name.to_ascii_lowercase().starts_with("utf"));
     (parse(charset::decode(&section, charset).as_bytes()), body)
 }
 
@@ -83,16 +81,16 @@ fn lines(bytes: &[u8]) -> impl Iterator<Item = (usize, &[u8])> {
 
 impl<'a> Walk<'a> {
     fn part(&mut self, range: Range<usize>, depth: usize) -> Result<Part<'a>, Unreadable> {
-        let (head, body) = head(&self.raw[range.clone()]);
+        let (head, body) = split_head(&self.raw[range.clone()]);
         let offset = range.start + body.ok_or(Unreadable::TooComplex)?;
         self.header_bytes += offset - range.start;
-        if depth > DEPTH_MAX || self.header_bytes > ALL_HEADER_BYTES {
+        if depth > DEPTH_MAX || self.header_bytes > ALL_HEADER_BYTES_MAX {
             return Err(Unreadable::TooComplex);
         }
         let mime = head.mime();
         let mut children = Vec::new();
         if mime.starts_with("multipart/") {
-            let boundary = head.parameter("boundary").ok_or(Unreadable::Malformed)?;
+            let boundary = head.content_type_parameter("boundary").ok_or(Unreadable::Malformed)?;
             for child in self.split(offset..range.end, format!("--{}", boundary.trim_end()).as_bytes())? {
                 let child = self.part(child, depth + 1)?;
                 let is_body = match mime.as_str() {
@@ -104,7 +102,14 @@ impl<'a> Walk<'a> {
                 children.push(Part { is_body, ..child });
             }
         }
-        Ok(Part { head, mime, offset, content: &self.raw[offset..range.end], children, is_body: false })
+        Ok(Part {
+            head,
+            mime,
+            content_offset: offset,
+            content: &self.raw[offset..range.end],
+            children,
+            is_body: false,
+        })
     }
 
     /// The ranges between the delimiters. The closing one may be missing.
@@ -113,7 +118,7 @@ impl<'a> Walk<'a> {
         let mut open = None;
         for (at, line) in lines(&self.raw[range.clone()]) {
             self.lines += 1;
-            if self.lines > LINES_MAX || self.parts > PARTS_MAX {
+            if self.lines > SCANNED_LINES_MAX || self.parts > PARTS_MAX {
                 return Err(Unreadable::TooComplex);
             }
             let Some(suffix @ (b"" | b"--")) = line.strip_prefix(delimiter).map(<[u8]>::trim_ascii) else {
@@ -141,33 +146,32 @@ impl Head {
     }
 
     /// The undecoded values of a header, from the top.
-    pub(crate) fn values(&self, name: &str) -> impl Iterator<Item = &str> {
+    pub(crate) fn raw_values(&self, name: &str) -> impl Iterator<Item = &str> {
         self.all(name).filter_map(|header| str::from_utf8(header.raw_value()).ok())
     }
 
     pub(crate) fn has(&self, name: &str) -> bool {
-        self.values(name).next().is_some()
+        self.raw_values(name).next().is_some()
     }
 
     /// The topmost value on one line; empty if there is none.
     pub(crate) fn value(&self, name: &str) -> String {
-        self.values(name).next().unwrap_or_default().split_whitespace().collect::<Vec<_>>().join(" ")
+        self.raw_values(name).next().unwrap_or_default().split_whitespace().collect::<Vec<_>>().join(" ")
     }
 
     /// The first word of that value, in lower case.
-    pub(crate) fn keyword(&self, name: &str) -> String {
+    pub(crate) fn first_word(&self, name: &str) -> String {
         self.value(name).split([' ', ';', '(']).next().unwrap_or_default().to_ascii_lowercase()
     }
 
     /// A value with its encoded words decoded, which some programs also use for long message ids.
-    pub(crate) fn text(&self, name: &str) -> String {
+    pub(crate) fn decoded_value(&self, name: &str) -> String {
         let decode =
             |header: Header<'_>| Some(header.parse_as(HeaderForm::Text).value().as_text()?.to_owned());
         self.all(name).filter_map(decode).find(|text| !text.is_empty()).unwrap_or_default()
     }
 
-    /// A parameter of `Content-Type`.
-    pub(crate) fn parameter(&self, name: &str) -> Option<&str> {
+    pub(crate) fn content_type_parameter(&self, name: &str) -> Option<&str> {
         self.0.as_ref()?.content_type()?.attribute(name)
     }
 
@@ -193,25 +197,25 @@ impl Part<'_> {
     }
 
     fn is_inline(&self) -> bool {
-        self.head.keyword("Content-Disposition") == "inline"
+        self.head.first_word("Content-Disposition") == "inline"
     }
 
-    pub(crate) fn encoding(&self) -> Encoding {
-        Encoding::named(&self.head.keyword("Content-Transfer-Encoding"))
+    pub(crate) fn encoding(&self) -> TransferEncoding {
+        TransferEncoding::named(&self.head.first_word("Content-Transfer-Encoding"))
     }
 
     /// The text in the first `limit` bytes of its content.
     pub(crate) fn text(&self, limit: usize) -> Result<String, Unreadable> {
         let content = &self.content[..self.content.len().min(limit)];
         let encoding = self.encoding();
-        let footer = (encoding == Encoding::Base64).then(|| footer_start(content)).flatten();
+        let footer = (encoding == TransferEncoding::Base64).then(|| footer_start(content)).flatten();
         let (encoded, footer) = content.split_at(footer.unwrap_or(content.len()));
         let bytes = encoding.decode(encoded)?;
         let is_html = self.mime == "text/html";
-        let declared = self.head.parameter("charset");
+        let declared = self.head.content_type_parameter("charset");
         let is_unknown =
             declared.is_none_or(|it| it.eq_ignore_ascii_case("us-ascii") || it.contains("unknown"));
-        let in_html = (is_html && is_unknown).then(|| charset::in_html(&bytes)).flatten();
+        let in_html = (is_html && is_unknown).then(|| charset::declared_in_html(&bytes)).flatten();
         let text = charset::decode(&bytes, in_html.as_deref().or(declared));
         if footer.is_empty() {
             return Ok(text);
@@ -225,11 +229,11 @@ impl Part<'_> {
     }
 
     pub(crate) fn excerpt(&self) -> String {
-        self.text(EXCERPT_BYTES).unwrap_or_default()
+        self.text(SEARCHED_BYTES_MAX).unwrap_or_default()
     }
 }
 
-impl Encoding {
+impl TransferEncoding {
     pub(crate) fn named(name: &str) -> Self {
         [Self::Base64, Self::QuotedPrintable]
             .into_iter()
@@ -270,7 +274,7 @@ fn footer_start(content: &[u8]) -> Option<usize> {
         let line = line.trim_ascii();
         if line.is_empty() {
             gap = gap.or(Some(at)).filter(|_| has_data);
-        } else if line.split(is_foreign).any(|run| run.len() >= DATA_RUN) {
+        } else if line.split(is_foreign).any(|run| run.len() >= BASE64_RUN_CHARS_MIN) {
             (has_data, gap) = (true, None);
         } else if line.iter().any(is_foreign) {
             return has_data.then(|| gap.unwrap_or(at));

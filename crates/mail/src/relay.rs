@@ -6,20 +6,17 @@ use std::ops::Range;
 use crate::headers::{self, Headers, Sender};
 use crate::mime::Head;
 use crate::quotes::{
-    BLOCK_LINES, FORWARD_SUBJECT, FROM_LABELS, SUBJECT_LABELS, announces_forward, has_label, label,
+    BLOCK_LINES_MAX, FORWARD_SUBJECT, FROM_LABELS, SUBJECT_LABELS, announces_forward, has_label, label,
 };
 use crate::{Body, classify};
 
-/// Lines with a sender that are read from one text.
-const SENDERS_MAX: usize = 16;
-/// Bytes of a value that are searched for an address.
-const VALUE_BYTES: usize = 1_024;
-/// A longer value is no name.
-const NAME_BYTES: usize = 100;
+const SENDER_LINES_MAX: usize = 16;
+const SEARCHED_VALUE_BYTES_MAX: usize = 1_024;
+const NAME_BYTES_MAX: usize = 100;
 const REPLY_TO_LABELS: &str = "reply-to antwortan répondreà respondera rispondia antwoordaan";
 /// A form's label without a colon has one of these words, and otherwise only [`LABEL_WORDS`]. That excludes a
 /// sentence such as "This email was sent to".
-const EMAIL_WORDS: &str = "email mail emailaddress mailadresse emailadresse mailadres courriel correo post \
+const EMAIL_LABEL_WORDS: &str = "email mail emailaddress mailadresse emailadresse mailadres courriel correo post \
     почта メールアドレス 邮箱";
 const LABEL_WORDS: &str = "e s your my what is enter address contact customer sender user visitor work \
     business reply required optional ihre deine adresse votre de tu su dirección electrónico seu endereço \
@@ -51,10 +48,9 @@ pub struct Relay {
     pub original_from: Option<Sender>,
     /// Who submitted the email to the relay. Unless `From` is the relay, this may be a bounce address.
     pub original_sender: Option<Sender>,
-    /// The addresses of the group.
-    pub group: Vec<String>,
+    pub group_addresses: Vec<String>,
     /// Whether a group's headers are the only sign of bulk mail.
-    pub is_post: bool,
+    pub is_group_post: bool,
 }
 
 /// A forwarded email.
@@ -69,8 +65,7 @@ pub struct Forward {
     pub senders: Vec<Sender>,
 }
 
-/// An email in an attachment.
-pub(crate) struct Attached {
+pub(crate) struct AttachedEmail {
     pub(crate) headers: Headers,
     pub(crate) text: String,
     /// Only read for the first attached email.
@@ -79,7 +74,8 @@ pub(crate) struct Attached {
 
 impl Relay {
     pub(crate) fn read(head: &Head, recipients: &[String]) -> Self {
-        let first = |names: &[&'static str]| names.iter().find_map(|name| sender_in(&head.text(name)));
+        let first =
+            |names: &[&'static str]| names.iter().find_map(|name| sender_in(&head.decoded_value(name)));
         let named = ["List-Post", "Mailing-List", "X-BeenThere"]
             .into_iter()
             .filter_map(|name| sender_in(&head.value(name)));
@@ -88,17 +84,17 @@ impl Relay {
         Self {
             original_from: first(&["X-Original-From", "Original-From"]),
             original_sender: first(&["X-Original-Sender", "X-Google-Original-From", "X-MailFrom"]),
-            group: named.map(|it| it.address).chain(identified.cloned()).collect(),
-            is_post: !classify::is_generated(head) && !classify::has_robot_subject(head),
+            group_addresses: named.map(|it| it.address).chain(identified.cloned()).collect(),
+            is_group_post: !classify::has_bulk_headers(head) && !classify::has_robot_subject(head),
         }
     }
 }
 
 impl Forward {
     /// `text` is the forwarder's own body. Attached emails of different authors have no single origin.
-    pub(crate) fn read(headers: &Headers, text: &str, attached: &[Attached]) -> Vec<Self> {
+    pub(crate) fn read(headers: &Headers, text: &str, attached: &[AttachedEmail]) -> Vec<Self> {
         let inline = inline_forwards(headers, text);
-        let authors = |it: &Attached| -> Vec<Sender> {
+        let authors = |it: &AttachedEmail| -> Vec<Sender> {
             let named = [&it.headers.reply_to, &it.headers.relay.original_from, &it.headers.from];
             named.into_iter().flatten().cloned().collect()
         };
@@ -177,7 +173,7 @@ impl Body {
     /// The value of a form's field such as `Name:`, or of those for the first and the last name.
     #[must_use]
     pub fn form_name(&self) -> Option<String> {
-        let lines: Vec<&str> = self.own().map(str::trim).filter(|line| !line.is_empty()).collect();
+        let lines: Vec<&str> = self.sender_lines().map(str::trim).filter(|line| !line.is_empty()).collect();
         let field = |at: usize| {
             let (name, value) = lines[at].split_once([':', '：', '\t']).unwrap_or((lines[at], ""));
             (name.replace(['*', ' ', '\u{a0}'], "").to_lowercase(), value.trim_matches(['*', ' ', '\t']))
@@ -191,7 +187,7 @@ impl Body {
                     lines.get(at + 1).copied().filter(|it| !it.contains(':') && !is_label(&field(at + 1).0))
                 };
                 let value = if value.is_empty() { below()? } else { value };
-                (value.len() <= NAME_BYTES && !value.contains(['@', '/'])).then_some((name, value))
+                (value.len() <= NAME_BYTES_MAX && !value.contains(['@', '/'])).then_some((name, value))
             });
         match &names.take(2).collect::<Vec<_>>()[..] {
             [(first, given), (second, family)] if first != second => Some(format!("{given} {family}")),
@@ -202,26 +198,26 @@ impl Body {
     /// The addresses in fields such as `Email:`, where a contact form without `Reply-To` names its user.
     #[must_use]
     pub fn form_senders(&self) -> Vec<Sender> {
-        let lines: Vec<&str> = self.own().filter(|line| !line.trim().is_empty()).collect();
+        let lines: Vec<&str> = self.sender_lines().filter(|line| !line.trim().is_empty()).collect();
         let is_field =
             |line: &str| has_label(line, FROM_LABELS) || label(line).is_some_and(|it| it.contains("mail"));
         let sender = |at: usize| {
             if is_field(lines[at]) { field_sender(&lines[at..]) } else { plain_field_sender(&lines[at..]) }
         };
-        (0..lines.len()).filter_map(sender).take(SENDERS_MAX).collect()
+        (0..lines.len()).filter_map(sender).take(SENDER_LINES_MAX).collect()
     }
 }
 
 /// The address after a label that needs no colon: on its line, as in a table, or at the start of the next one.
 fn plain_field_sender(lines: &[&str]) -> Option<Sender> {
-    let line = lines.first().filter(|line| line.len() <= VALUE_BYTES)?;
+    let line = lines.first().filter(|line| line.len() <= SEARCHED_VALUE_BYTES_MAX)?;
     let (name, value) = match ADDRESS.find(line) {
         Some(found) => line.split_at(found.start()),
         None => (*line, *lines.get(1)?),
     };
     let words = || name.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty());
-    let is_label = words().all(|word| is_among(word, EMAIL_WORDS) || is_among(word, LABEL_WORDS))
-        && words().any(|word| is_among(word, EMAIL_WORDS));
+    let is_label = words().all(|word| is_among(word, EMAIL_LABEL_WORDS) || is_among(word, LABEL_WORDS))
+        && words().any(|word| is_among(word, EMAIL_LABEL_WORDS));
     sender_in(value.split_whitespace().next().filter(|_| is_label)?)
 }
 
@@ -232,7 +228,7 @@ fn inline_forwards(headers: &Headers, text: &str) -> Vec<Forward> {
     let marker = |from: usize| {
         (0..from)
             .rev()
-            .take(BLOCK_LINES)
+            .take(BLOCK_LINES_MAX)
             .take_while(|at| !is_from(at))
             .find(|at| announces_forward(lines[*at]))
     };
@@ -244,7 +240,7 @@ fn inline_forwards(headers: &Headers, text: &str) -> Vec<Forward> {
         // A marker that is a sentence may be the forwarder's own.
         let start = marker(from).filter(|at| lines[*at].starts_with("---")).unwrap_or(from);
         let end = (from + 1..lines.len()).find(|at| lines[*at].trim().is_empty() || is_from(at));
-        let end = end.unwrap_or(lines.len()).min(from + BLOCK_LINES);
+        let end = end.unwrap_or(lines.len()).min(from + BLOCK_LINES_MAX);
         let field = |names: &str| (start..end).find(|at| has_label(lines[*at], names));
         let subject = field(SUBJECT_LABELS).and_then(|at| lines[at].split_once([':', '：']));
         let subject = headers::line(subject.map_or("", |(_, value)| value.trim_start_matches('*')));
@@ -262,7 +258,7 @@ fn inline_forwards(headers: &Headers, text: &str) -> Vec<Forward> {
             senders: senders.filter_map(|at| field_sender(&lines[at..])).collect(),
         }
     };
-    (0..lines.len()).filter(is_from).take(SENDERS_MAX).map(forward).collect()
+    (0..lines.len()).filter(is_from).take(SENDER_LINES_MAX).map(forward).collect()
 }
 
 /// Drops quote marks, and the separator that Samsung's app writes on the line of the headers.
@@ -280,7 +276,7 @@ fn field_sender(lines: &[&str]) -> Option<Sender> {
 
 /// Reads `Name <address>` as mail programs display it, also with `[mailto:address]` or without a name.
 pub(crate) fn sender_in(value: &str) -> Option<Sender> {
-    let value = &value[..value.floor_char_boundary(VALUE_BYTES)];
+    let value = &value[..value.floor_char_boundary(SEARCHED_VALUE_BYTES_MAX)];
     // A display name may look like an address.
     let found = value.find('<').and_then(|at| ADDRESS.find_at(value, at)).or_else(|| ADDRESS.find(value))?;
     let name = value[..found.start()].trim_end_matches("mailto:");

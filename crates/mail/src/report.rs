@@ -13,7 +13,7 @@ pattern!(NO_FAILURE = r"(?im)^action: *(delayed|delivered|relayed|expanded)");
 pub(crate) fn failed_recipients(head: &Head, parts: &[&Part<'_>]) -> Vec<String> {
     let report = parts.iter().find(|part| part.mime.ends_with("delivery-status"));
     let report = report.map(|part| part.excerpt().replace('\r', "")).unwrap_or_default();
-    let header = head.text("X-Failed-Recipients");
+    let header = head.decoded_value("X-Failed-Recipients");
     let mut named: Vec<&str> = report
         .split("\n\n")
         .filter(|block| !NO_FAILURE.is_match(block))

@@ -9,10 +9,9 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use crate::credentials::REPLY_PREFIX as PREFIX;
 
 /// Bytes of the recipient's keyed hash. It is part of the token, because a bounce may not name the recipient.
-const RECIPIENT_BYTES: usize = 5;
+const RECIPIENT_HASH_BYTES: usize = 5;
 const MAC_BYTES: usize = 12;
 const TOPIC_BYTES: usize = 9;
-/// Candidates that are taken from one text.
 const CANDIDATES_MAX: usize = 200;
 
 pattern!(CANDIDATE = r"hf\.[0-9A-Za-z_-]{56}(?:[0-9A-Za-z_-]{12})?(?:[0-9A-Za-z_-]{8})?");
@@ -61,8 +60,7 @@ pub struct ReplyToken {
     pub thread: Thread,
     pub session: [u8; 16],
     pub seq: u32,
-    /// Seconds since the Unix epoch.
-    pub issued: u32,
+    pub issued_unix_secs: u32,
     /// The service that gets the reply, unless it is the channel's.
     pub service: Option<ServiceHash>,
     pub topic: Option<Topic>,
@@ -75,7 +73,7 @@ pub struct ServiceHash([u8; 6]);
 impl ServiceHash {
     /// The hash of a name.
     #[must_use]
-    pub fn of(name: &str) -> Self {
+    pub fn from_name(name: &str) -> Self {
         let hash = digest::digest(&digest::SHA256, name.as_bytes());
         Self(std::array::from_fn(|index| hash.as_ref()[index]))
     }
@@ -112,7 +110,7 @@ impl TokenKey {
     #[must_use]
     pub fn sign(&self, token: &ReplyToken, recipient: &str) -> String {
         let seq = token.seq.to_be_bytes();
-        let issued = token.issued.to_be_bytes();
+        let issued = token.issued_unix_secs.to_be_bytes();
         let mut bytes =
             [&[token.thread as u8][..], &token.session, &seq, &issued, &self.hash(recipient)].concat();
         bytes.extend(token.service.iter().flat_map(|service| service.0));
@@ -124,10 +122,10 @@ impl TokenKey {
 
     /// The latest authentic token that was sent to `recipient`, or with `None` to anybody.
     #[must_use]
-    pub fn latest(&self, candidates: &[String], recipient: Option<&str>) -> Option<ReplyToken> {
+    pub fn latest_authentic(&self, candidates: &[String], recipient: Option<&str>) -> Option<ReplyToken> {
         let valid = candidates.iter().filter_map(|candidate| self.open(candidate, recipient));
         // A resume email starts its thread, and its `seq` counts the events of another conversation.
-        valid.max_by_key(|token| (token.issued, token.thread != Thread::Web, token.seq))
+        valid.max_by_key(|token| (token.issued_unix_secs, token.thread != Thread::Web, token.seq))
     }
 
     fn open(&self, text: &str, recipient: Option<&str>) -> Option<ReplyToken> {
@@ -138,7 +136,7 @@ impl TokenKey {
         let (session, rest) = rest.split_first_chunk()?;
         let (seq, rest) = rest.split_first_chunk()?;
         let (issued, rest) = rest.split_first_chunk()?;
-        let (hash, rest) = rest.split_at_checked(RECIPIENT_BYTES)?;
+        let (hash, rest) = rest.split_at_checked(RECIPIENT_HASH_BYTES)?;
         let (rest, topic) = rest
             .split_last_chunk::<TOPIC_BYTES>()
             .map_or((rest, None), |(rest, topic)| (rest, Some(Topic(*topic))));
@@ -153,12 +151,12 @@ impl TokenKey {
         let thread = *kinds.get(usize::from(*thread))?;
         let seq = u32::from_be_bytes(*seq);
         let issued = u32::from_be_bytes(*issued);
-        let token = ReplyToken { thread, session: *session, seq, issued, service, topic };
+        let token = ReplyToken { thread, session: *session, seq, issued_unix_secs: issued, service, topic };
         recipient.is_none_or(|recipient| self.hash(recipient) == hash).then_some(token)
     }
 
     fn hash(&self, recipient: &str) -> Vec<u8> {
         let input = format!("recipient {}", recipient.to_ascii_lowercase());
-        hmac::sign(&self.0, input.as_bytes()).as_ref()[..RECIPIENT_BYTES].to_vec()
+        hmac::sign(&self.0, input.as_bytes()).as_ref()[..RECIPIENT_HASH_BYTES].to_vec()
     }
 }

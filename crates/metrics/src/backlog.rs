@@ -6,13 +6,12 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 use prometheus::IntGauge;
 
-/// The conversations that wait for one destination.
 #[derive(Debug)]
 pub(super) struct Backlog {
     pending: IntGauge,
     oldest: IntGauge,
     /// The number of conversations by the Unix time since which they wait.
-    by_time: Mutex<BTreeMap<i64, usize>>,
+    counts_by_since: Mutex<BTreeMap<i64, usize>>,
 }
 
 /// One conversation in a backlog, until it is dropped.
@@ -24,7 +23,7 @@ pub struct BacklogEntry {
 
 impl Backlog {
     pub(super) const fn new(pending: IntGauge, oldest: IntGauge) -> Self {
-        Self { pending, oldest, by_time: Mutex::new(BTreeMap::new()) }
+        Self { pending, oldest, counts_by_since: Mutex::new(BTreeMap::new()) }
     }
 
     pub(super) fn enter(self: Arc<Self>, since: i64) -> BacklogEntry {
@@ -34,7 +33,7 @@ impl Backlog {
     }
 
     fn replace(&self, removed: Option<i64>, added: Option<i64>) {
-        let mut by_time = self.by_time.lock();
+        let mut by_time = self.counts_by_since.lock();
         if let Some((time, count)) = removed.and_then(|time| by_time.remove_entry(&time))
             && count > 1
         {

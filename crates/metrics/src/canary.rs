@@ -29,18 +29,18 @@ impl Default for Canary {
 
 impl Canary {
     /// Counts a successful conversation, and records its delay.
-    pub fn succeeded(&self, delay: Duration) {
+    pub fn record_success(&self, delay: Duration) {
         self.ok.inc();
         self.delay.observe(delay.as_secs_f64());
     }
 
     /// Counts a failed conversation.
-    pub fn failed(&self) {
+    pub fn record_failure(&self) {
         self.failed.inc();
     }
 
     /// Counts an attempt to which a node responded that the canary's service is missing.
-    pub fn not_set_up(&self) {
+    pub fn record_missing_service(&self) {
         self.not_set_up.inc();
     }
 

@@ -3,56 +3,45 @@
 
 use prometheus::{IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Registry};
 
-use crate::copied::Copied;
+use crate::copied::CopiedHistogram;
 use crate::held::{counter, counters, gauge, gauges, kept};
 use crate::table;
 
 /// The handles of the Cassandra metrics. The values stay at zero with the embedded store.
 #[derive(Debug)]
 pub struct Cassandra {
-    /// Requests, by kind and outcome.
     requests: IntCounterVec,
     /// The latency of successful requests, by kind.
-    pub seconds: Copied,
-    /// The number of requests in flight, by kind.
+    pub latency_seconds: CopiedHistogram,
     pub in_flight: IntGaugeVec,
     /// Requests that were retried at another server.
     pub retries: IntCounter,
     /// Requests that were sent to a second server because the first was slow.
-    pub speculated: IntCounter,
+    pub speculative_requests: IntCounter,
     /// Writes of more than one row.
     pub batches: IntCounter,
-    /// Rows written.
-    pub rows: IntCounter,
-    /// Bytes written.
-    pub bytes: IntCounter,
+    pub rows_written: IntCounter,
+    pub bytes_written: IntCounter,
     /// Row groups that were merged into another group's request. A row group is the part of a batch that
     /// belongs to one partition.
-    pub merged: IntCounter,
-    /// Reads that were merged into another read's request.
-    pub read_together: IntCounter,
-    /// Rows read.
+    pub merged_row_groups: IntCounter,
+    pub merged_reads: IntCounter,
     pub rows_read: IntCounter,
     /// Range reads that Cassandra rejected and that were retried in two halves.
-    pub halved: IntCounter,
-    /// Row groups that are waiting to be sent.
-    pub queued: IntGauge,
+    pub split_range_reads: IntCounter,
+    pub queued_row_groups: IntGauge,
     /// Bytes that are queued or in flight.
-    pub held_bytes: IntGauge,
+    pub pending_bytes: IntGauge,
     /// Batches rejected because the queue was full or Cassandra was unavailable.
-    pub refused: IntCounter,
-    /// Connections to all servers.
+    pub rejected_batches: IntCounter,
     pub connections: IntGauge,
     /// Whether the driver has a Cassandra session.
-    pub connected: IntGauge,
+    pub is_connected: IntGauge,
     /// Cassandra sessions that were opened.
     pub connects: IntCounter,
-    /// Failed attempts to open a session.
     pub connect_failures: IntCounter,
-    /// Whether the circuit breaker is open.
-    pub circuit_open: IntGauge,
-    /// Times that the circuit breaker opened.
-    pub circuit_opened: IntCounter,
+    pub is_circuit_open: IntGauge,
+    pub circuit_openings: IntCounter,
     assumptions: IntGaugeVec,
 }
 
@@ -60,37 +49,37 @@ impl Cassandra {
     pub(super) fn register(registry: &Registry) -> Self {
         Self {
             requests: counters(registry, table::CASSANDRA_REQUESTS),
-            seconds: kept(registry, Ok(Copied::new(table::CASSANDRA_SECONDS))),
+            latency_seconds: kept(registry, Ok(CopiedHistogram::new(table::CASSANDRA_SECONDS))),
             in_flight: gauges(registry, table::CASSANDRA_IN_FLIGHT),
             retries: counter(registry, table::CASSANDRA_RETRIES),
-            speculated: counter(registry, table::CASSANDRA_SPECULATED),
+            speculative_requests: counter(registry, table::CASSANDRA_SPECULATED),
             batches: counter(registry, table::CASSANDRA_BATCHES),
-            rows: counter(registry, table::CASSANDRA_ROWS),
-            bytes: counter(registry, table::CASSANDRA_BYTES),
-            merged: counter(registry, table::CASSANDRA_MERGED),
-            read_together: counter(registry, table::CASSANDRA_READ_TOGETHER),
+            rows_written: counter(registry, table::CASSANDRA_ROWS),
+            bytes_written: counter(registry, table::CASSANDRA_BYTES),
+            merged_row_groups: counter(registry, table::CASSANDRA_MERGED),
+            merged_reads: counter(registry, table::CASSANDRA_READ_TOGETHER),
             rows_read: counter(registry, table::CASSANDRA_ROWS_READ),
-            halved: counter(registry, table::CASSANDRA_HALVED),
-            queued: gauge(registry, table::CASSANDRA_QUEUED),
-            held_bytes: gauge(registry, table::CASSANDRA_HELD_BYTES),
-            refused: counter(registry, table::CASSANDRA_REFUSED),
+            split_range_reads: counter(registry, table::CASSANDRA_HALVED),
+            queued_row_groups: gauge(registry, table::CASSANDRA_QUEUED),
+            pending_bytes: gauge(registry, table::CASSANDRA_HELD_BYTES),
+            rejected_batches: counter(registry, table::CASSANDRA_REFUSED),
             connections: gauge(registry, table::CASSANDRA_CONNECTIONS),
-            connected: gauge(registry, table::CASSANDRA_CONNECTED),
+            is_connected: gauge(registry, table::CASSANDRA_CONNECTED),
             connects: counter(registry, table::CASSANDRA_CONNECTS),
             connect_failures: counter(registry, table::CASSANDRA_CONNECT_FAILURES),
-            circuit_open: gauge(registry, table::CASSANDRA_CIRCUIT_OPEN),
-            circuit_opened: counter(registry, table::CASSANDRA_CIRCUIT_OPENED),
+            is_circuit_open: gauge(registry, table::CASSANDRA_CIRCUIT_OPEN),
+            circuit_openings: counter(registry, table::CASSANDRA_CIRCUIT_OPENED),
             assumptions: gauges(registry, table::STORE_ASSUMPTION),
         }
     }
 
     /// Sets the request counter of one kind and outcome. The argument `now` is the store's own running total.
-    pub fn requests(&self, kind: &'static str, outcome: &'static str, now: u64) {
-        crate::catch_up(&self.requests.with_label_values(&[kind, outcome]), now);
+    pub fn set_requests(&self, kind: &'static str, outcome: &'static str, now: u64) {
+        crate::raise_to(&self.requests.with_label_values(&[kind, outcome]), now);
     }
 
     /// Sets the result of one preflight check: 0 for ok, 1 for a warning and 2 for an error.
-    pub fn assumption(&self, code: &'static str, severity: i64) {
+    pub fn set_preflight_result(&self, code: &'static str, severity: i64) {
         self.assumptions.with_label_values(&[code]).set(severity);
     }
 }

@@ -9,47 +9,35 @@ use crate::table;
 #[derive(Debug)]
 pub struct Cluster {
     /// Evictions that this node proposed, by reason.
-    pub depositions: IntCounterVec,
+    pub evictions: IntCounterVec,
     /// Attempts to mark a Kubernetes pod as not ready, by outcome.
     pub pods_unready: IntCounterVec,
-    /// The Raft term.
     pub term: IntGauge,
-    /// Whether this node is the Raft leader.
-    pub leads: IntGauge,
-    /// Whether this node is a Raft voter.
-    pub votes: IntGauge,
-    /// Raft voters, by state.
+    pub is_leader: IntGauge,
+    pub is_voter: IntGauge,
     pub voters: IntGaugeVec,
     /// The index of the last log entry that was applied to the ownership map.
-    pub applied: IntGauge,
-    /// Proposals of this node, by outcome.
+    pub applied_index: IntGauge,
     pub proposals: IntGaugeVec,
-    /// Nodes that are up.
     pub nodes_up: IntGauge,
     /// The longest gap between a peer's heartbeats since the last scrape, in microseconds.
-    pub longest_gap: IntGauge,
+    pub heartbeat_gap_max_micros: IntGauge,
     /// The longest stall of this process since the last scrape, in microseconds.
-    pub longest_stall: IntGauge,
-    /// The current heartbeat timeout, in milliseconds.
-    pub suspect_after: IntGauge,
-    /// Peer links, by state.
+    pub stall_max_micros: IntGauge,
+    pub heartbeat_timeout_ms: IntGauge,
     pub links: IntGaugeVec,
-    /// Peer handshakes, by outcome.
-    pub hellos: IntGaugeVec,
-    /// Edges that are connected.
-    pub edges: IntGauge,
-    /// Denied edge requests, by kind.
-    pub edge_denied: IntCounterVec,
+    pub handshakes: IntGaugeVec,
+    pub connected_edges: IntGauge,
+    pub denied_edge_requests: IntCounterVec,
     /// The number of nodes from which this process receives heartbeats. Only an edge sets this gauge.
-    pub nodes_heard: IntGauge,
-    /// Shards that were handed over.
-    pub handed_over: IntCounter,
+    pub heartbeating_nodes: IntGauge,
+    pub shard_handovers: IntCounter,
     /// When the last drill ended or will end, in Unix seconds.
-    pub drill_end: IntGauge,
+    pub drill_ends_at: IntGauge,
     /// Whether the Raft log's file system is full.
-    pub disk_full: IntGauge,
+    pub is_disk_full: IntGauge,
     /// The time from the start of a takeover to the end of each phase, in seconds.
-    pub(super) takeovers: HistogramVec,
+    pub(super) takeover_seconds: HistogramVec,
 }
 
 impl Cluster {
@@ -69,27 +57,27 @@ impl Cluster {
         }
         takeovers.with_label_values(&["handed_over", ""]);
         Self {
-            drill_end: gauge(registry, table::DRILL_END),
-            disk_full: gauge(registry, table::RAFT_DISK_FULL),
-            depositions,
+            drill_ends_at: gauge(registry, table::DRILL_END),
+            is_disk_full: gauge(registry, table::RAFT_DISK_FULL),
+            evictions: depositions,
             pods_unready,
-            takeovers,
+            takeover_seconds: takeovers,
             term: gauge(registry, table::RAFT_TERM),
-            leads: gauge(registry, table::RAFT_LEADS),
-            votes: gauge(registry, table::RAFT_VOTES),
+            is_leader: gauge(registry, table::RAFT_LEADS),
+            is_voter: gauge(registry, table::RAFT_VOTES),
             voters: gauges(registry, table::RAFT_VOTERS),
-            applied: gauge(registry, table::MAP_APPLIED),
+            applied_index: gauge(registry, table::MAP_APPLIED),
             proposals: gauges(registry, table::PROPOSALS),
             nodes_up: gauge(registry, table::NODES_UP),
-            longest_gap: gauge(registry, table::BEAT_GAP),
-            longest_stall: gauge(registry, table::STALL),
-            suspect_after: gauge(registry, table::SUSPECT_AFTER),
+            heartbeat_gap_max_micros: gauge(registry, table::BEAT_GAP),
+            stall_max_micros: gauge(registry, table::STALL),
+            heartbeat_timeout_ms: gauge(registry, table::SUSPECT_AFTER),
             links: gauges(registry, table::LINKS),
-            hellos: hellos(registry),
-            edges: gauge(registry, table::EDGES),
-            edge_denied: edge_denied(registry),
-            nodes_heard: gauge(registry, table::NODES_HEARD),
-            handed_over: counter(registry, table::HANDED_OVER),
+            handshakes: handshake_gauges(registry),
+            connected_edges: gauge(registry, table::EDGES),
+            denied_edge_requests: edge_denied(registry),
+            heartbeating_nodes: gauge(registry, table::NODES_HEARD),
+            shard_handovers: counter(registry, table::HANDED_OVER),
         }
     }
 }
@@ -103,7 +91,7 @@ fn edge_denied(registry: &Registry) -> IntCounterVec {
 }
 
 /// Creates one series in advance, so that the metric is exported before the first handshake.
-fn hellos(registry: &Registry) -> IntGaugeVec {
+fn handshake_gauges(registry: &Registry) -> IntGaugeVec {
     let hellos = gauges(registry, table::PEER_HELLOS);
     hellos.with_label_values(&["welcomed"]).set(0);
     hellos

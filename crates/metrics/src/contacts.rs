@@ -12,10 +12,8 @@ pub struct Contacts {
     pub created: IntCounter,
     /// Lookups that found a contact.
     pub matched: IntCounter,
-    /// Identifications of a conversation that was already linked.
-    pub repeated: IntCounter,
-    /// Records that the backfill processed.
-    pub backfilled: IntCounter,
+    pub already_linked: IntCounter,
+    pub backfilled_records: IntCounter,
     /// The time that a running backfill has reached, in seconds.
     pub backfill_reached: IntGauge,
     pub identify_seconds: Histogram,
@@ -27,8 +25,8 @@ impl Contacts {
         Self {
             created: results.with_label_values(&["created"]),
             matched: results.with_label_values(&["matched"]),
-            repeated: results.with_label_values(&["repeated"]),
-            backfilled: results.with_label_values(&["backfilled"]),
+            already_linked: results.with_label_values(&["repeated"]),
+            backfilled_records: results.with_label_values(&["backfilled"]),
             backfill_reached: gauge(registry, table::BACKFILL_REACHED),
             identify_seconds: histogram(registry, table::IDENTIFY_SECONDS),
         }

@@ -8,20 +8,20 @@ use parking_lot::Mutex;
 use prometheus::core::{Collector, Desc};
 use prometheus::proto::{Bucket, Histogram, LabelPair, Metric, MetricFamily, MetricType};
 
-use crate::table::{self, SECONDS};
+use crate::table::{self, LATENCY_BUCKETS_SECS};
 
 /// The count of each bucket (not cumulative, with the overflow bucket last), and the sum in seconds.
-type Counts = (Vec<u64>, f64);
+type BucketCounts = (Vec<u64>, f64);
 
 /// A histogram with one label.
 #[derive(Clone, Debug)]
-pub struct Copied {
+pub struct CopiedHistogram {
     metric: table::Metric,
     desc: Desc,
-    counts: Arc<Mutex<BTreeMap<&'static str, Counts>>>,
+    counts: Arc<Mutex<BTreeMap<&'static str, BucketCounts>>>,
 }
 
-impl Copied {
+impl CopiedHistogram {
     pub(super) fn new(metric: table::Metric) -> Self {
         let labels = metric.labels.iter().map(ToString::to_string).collect();
         let desc =
@@ -30,18 +30,18 @@ impl Copied {
         Self { metric, desc, counts: Arc::default() }
     }
 
-    /// Replaces the counts for one label value. `buckets` has one count for each bound in [`SECONDS`], and a
+    /// Replaces the counts for one label value. `buckets` has one count for each bound in [`LATENCY_BUCKETS_SECS`], and a
     /// last count for slower samples.
-    pub fn copy(&self, label: &'static str, buckets: Vec<u64>, seconds: f64) {
+    pub fn set_counts(&self, label: &'static str, buckets: Vec<u64>, seconds: f64) {
         self.counts.lock().insert(label, (buckets, seconds));
     }
 
-    fn series(&self, label: &str, (buckets, seconds): &Counts) -> Metric {
+    fn series(&self, label: &str, (buckets, seconds): &BucketCounts) -> Metric {
         let mut total = 0;
         let mut shown = Vec::new();
         for (at, count) in buckets.iter().enumerate() {
             total += count;
-            if let Some(bound) = SECONDS.get(at) {
+            if let Some(bound) = LATENCY_BUCKETS_SECS.get(at) {
                 let mut bucket = Bucket::default();
                 bucket.set_upper_bound(*bound);
                 bucket.set_cumulative_count(total);
@@ -61,7 +61,7 @@ impl Copied {
     }
 }
 
-impl Collector for Copied {
+impl Collector for CopiedHistogram {
     fn desc(&self) -> Vec<&Desc> {
         vec![&self.desc]
     }

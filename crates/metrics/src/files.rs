@@ -8,18 +8,12 @@ use crate::table;
 /// The handles of the file metrics.
 #[derive(Debug)]
 pub struct Files {
-    /// Accepted uploads.
-    pub taken: IntCounter,
-    /// Rejected uploads, by error code.
-    pub refused: IntCounterVec,
-    /// Files that were deleted because no event refers to them.
-    pub orphaned: IntCounter,
-    /// Files that were deleted because their retention period ended.
-    pub over: IntCounter,
-    /// The duration of virus scans.
+    pub accepted_uploads: IntCounter,
+    pub rejected_uploads: IntCounterVec,
+    pub deleted_orphans: IntCounter,
+    pub deleted_expired: IntCounter,
     pub scan_seconds: Histogram,
-    /// Scans for which the scanner was unavailable.
-    pub scanner_away: IntCounter,
+    pub scanner_unavailable: IntCounter,
 }
 
 impl Files {
@@ -31,12 +25,12 @@ impl Files {
         }
         let swept = counters(registry, table::FILES_SWEPT);
         Self {
-            taken: results.with_label_values(&["taken"]),
-            refused: results,
-            orphaned: swept.with_label_values(&["orphaned"]),
-            over: swept.with_label_values(&["over"]),
+            accepted_uploads: results.with_label_values(&["taken"]),
+            rejected_uploads: results,
+            deleted_orphans: swept.with_label_values(&["orphaned"]),
+            deleted_expired: swept.with_label_values(&["over"]),
             scan_seconds: histogram(registry, table::SCAN_SECONDS),
-            scanner_away: counter(registry, table::SCANNER_AWAY),
+            scanner_unavailable: counter(registry, table::SCANNER_AWAY),
         }
     }
 }

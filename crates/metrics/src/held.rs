@@ -9,12 +9,12 @@ use prometheus::{
     Registry,
 };
 
-use crate::table::{self, Kind, Metric, PATIENCE, SECONDS};
+use crate::table::{self, Kind, LATENCY_BUCKETS_SECS, Metric, WAIT_BUCKETS_SECS};
 
 /// The API's metrics, which are updated through [`edge`](crate::edge), [`sent`](crate::sent),
 /// [`shed`](crate::shed) and [`sockets`](crate::sockets).
 #[derive(Debug)]
-pub struct Edge {
+pub struct ApiMetrics {
     pub(super) requests: IntCounterVec,
     pub(super) seconds: HistogramVec,
     pub(super) sends: HistogramVec,
@@ -31,39 +31,30 @@ pub struct Shard {
     pub sessions_active: IntGauge,
     /// Sessions whose state machine failed.
     pub sessions_quarantined: IntGauge,
-    /// Sessions loaded into memory.
-    pub opened_total: IntCounter,
-    /// Events that were written by a newer release and read by this node.
-    pub events_later: IntCounter,
+    pub sessions_loaded: IntCounter,
+    pub newer_release_events: IntCounter,
     /// Journals that are waiting to be opened after a change of owner.
-    pub recovering: IntGauge,
-    /// How many recovering journals may be opened concurrently.
-    pub recovery_turns: IntGauge,
+    pub recovering_journals: IntGauge,
+    pub recovery_concurrency: IntGauge,
     /// The time from sending a batch until its outcome is known, in seconds.
     pub store_write_seconds: Histogram,
-    /// Writes with an unknown outcome.
-    pub store_unknown_total: IntCounter,
-    /// Fence checks.
+    pub unknown_write_outcomes: IntCounter,
     pub fence_checks: IntCounter,
-    /// Fence checks that failed.
     pub fence_checks_failed: IntCounter,
     /// The latency of fence checks that found no fence, in seconds.
     pub fence_check_seconds: Histogram,
     /// How often a journal's stored events were published after a successful fence check. One check can cover
     /// many journals, and each journal is counted.
-    pub fence_checks_shared: IntCounter,
-    /// Timers that fired.
+    pub fence_checked_journals: IntCounter,
     pub timers_fired_total: IntCounter,
     /// Actions that ended, by name and outcome.
     pub actions: IntCounterVec,
     pub parked: IntCounter,
     pub unparked: IntCounterVec,
     pub follow_ups: IntGaugeVec,
-    /// Offers by outcome.
     pub offers_total: Offers,
     /// Invitations of colleagues, by mode and result.
     pub consults_total: IntCounterVec,
-    /// Waiting sessions, by queue.
     pub queue_waiting: IntGaugeVec,
     /// The time that sessions waited in a queue, by queue and outcome.
     pub queue_wait: HistogramVec,
@@ -74,8 +65,7 @@ pub struct Shard {
     pub message_waits: IntCounterVec,
     /// Live customers who have finished waiting, by queue and result.
     pub live_waits: IntCounterVec,
-    /// The latency of requests to external systems, by destination and result.
-    pub outside_seconds: HistogramVec,
+    pub external_request_seconds: HistogramVec,
     /// Flow steps that were entered, by flow and step name.
     pub flow_steps: IntCounterVec,
     /// Templates that failed at run time, by source.
@@ -101,51 +91,36 @@ pub struct Offers {
 /// from the store.
 #[derive(Debug)]
 pub struct Store {
-    /// Group commits.
     pub commits: IntCounter,
-    /// Rows written.
-    pub rows: IntCounter,
-    /// Bytes written.
-    pub bytes: IntCounter,
-    /// The total duration of the commits.
+    pub rows_written: IntCounter,
+    pub bytes_written: IntCounter,
     pub commit_seconds: Counter,
     /// Flushes of the write-ahead log to the database.
     pub checkpoints: IntCounter,
-    /// The total duration of those flushes.
     pub checkpoint_seconds: Counter,
-    /// Inputs that were rejected because the disk was full.
-    pub refused_full: IntCounter,
-    /// Batches that were rejected because the queue was full.
-    pub refused_busy: IntCounter,
+    pub rejected_disk_full: IntCounter,
+    pub rejected_queue_full: IntCounter,
     /// Times that the database was reopened after an error.
-    pub reopened: IntCounter,
-    /// Queued operations.
+    pub reopenings: IntCounter,
     pub queue_depth: IntGauge,
-    /// The free disk space, in bytes.
     pub free_bytes: IntGauge,
     /// Whether new input is rejected.
-    pub full: IntGauge,
+    pub is_full: IntGauge,
 }
 
 /// The metrics of the listeners.
 #[derive(Debug)]
 pub struct Listeners {
-    /// The number of open connections.
-    pub open: IntGaugeVec,
-    /// Connections accepted.
-    pub accepted: IntCounterVec,
-    /// Handshakes that failed.
+    pub open_connections: IntGaugeVec,
+    pub accepted_connections: IntCounterVec,
     pub tls_failures: IntCounterVec,
-    /// When each listener's certificate expires.
-    pub certificate_ends: IntGaugeVec,
+    pub certificate_expiry: IntGaugeVec,
 }
 
 /// The metrics of the process.
 #[derive(Debug)]
 pub struct Process {
-    /// Whether the process accepts traffic.
-    pub ready: IntGauge,
-    /// Version of the contact center's configuration.
+    pub is_ready: IntGauge,
     pub config_version: IntGauge,
 }
 
@@ -154,7 +129,11 @@ pub(super) fn opts(metric: Metric) -> Opts {
 }
 
 fn seconds(metric: Metric) -> HistogramOpts {
-    let bounds = if metric.kind == Kind::Waits { PATIENCE.to_vec() } else { SECONDS.to_vec() };
+    let bounds = if metric.kind == Kind::WaitHistogram {
+        WAIT_BUCKETS_SECS.to_vec()
+    } else {
+        LATENCY_BUCKETS_SECS.to_vec()
+    };
     HistogramOpts::new(metric.name, metric.help).buckets(bounds)
 }
 
@@ -188,7 +167,7 @@ pub(super) fn histograms(registry: &Registry, metric: Metric) -> HistogramVec {
     kept(registry, HistogramVec::new(seconds(metric), metric.labels))
 }
 
-impl Edge {
+impl ApiMetrics {
     pub(super) fn register(registry: &Registry) -> Self {
         let sends = histograms(registry, table::SEND_SECONDS);
         for outcome in ["ok", "refused", "busy", "unknown", "failed"] {
@@ -227,16 +206,16 @@ impl Shard {
             sends_acknowledged: counter(registry, table::SENDS_ACKNOWLEDGED),
             sessions_active: gauge(registry, table::SESSIONS_ACTIVE),
             sessions_quarantined: gauge(registry, table::SESSIONS_QUARANTINED),
-            opened_total: counter(registry, table::OPENED),
-            events_later: counter(registry, table::EVENTS_LATER),
-            recovering: gauge(registry, table::RECOVERING),
-            recovery_turns: gauge(registry, table::RECOVERY_TURNS),
+            sessions_loaded: counter(registry, table::OPENED),
+            newer_release_events: counter(registry, table::EVENTS_LATER),
+            recovering_journals: gauge(registry, table::RECOVERING),
+            recovery_concurrency: gauge(registry, table::RECOVERY_TURNS),
             store_write_seconds: histogram(registry, table::STORE_WRITE_SECONDS),
-            store_unknown_total: counter(registry, table::STORE_UNKNOWN),
+            unknown_write_outcomes: counter(registry, table::STORE_UNKNOWN),
             fence_checks: counter(registry, table::FENCE_CHECKS),
             fence_checks_failed: counter(registry, table::FENCE_CHECKS_FAILED),
             fence_check_seconds: histogram(registry, table::FENCE_CHECK_SECONDS),
-            fence_checks_shared: counter(registry, table::FENCE_CHECKS_SHARED),
+            fence_checked_journals: counter(registry, table::FENCE_CHECKS_SHARED),
             timers_fired_total: counter(registry, table::TIMERS_FIRED),
             actions: counters(registry, table::ACTIONS),
             parked: counter(registry, table::PARKED),
@@ -249,7 +228,7 @@ impl Shard {
             queue_messages: gauges(registry, table::QUEUE_MESSAGES),
             message_waits: counters(registry, table::MESSAGE_WAITS),
             live_waits: counters(registry, table::LIVE_WAITS),
-            outside_seconds: histograms(registry, table::OUTSIDE_SECONDS),
+            external_request_seconds: histograms(registry, table::OUTSIDE_SECONDS),
             flow_steps: counters(registry, table::FLOW_STEPS),
             template_failures,
             shards_owned: gauge(registry, table::SHARDS_OWNED),
@@ -260,7 +239,7 @@ impl Shard {
 
 impl Shard {
     /// Exports a queue's series at zero, so that Prometheus sees the first recorded wait as an increase.
-    pub fn knows(&self, queue: &str) {
+    pub fn declare_queue(&self, queue: &str) {
         for outcome in ["answered", "abandoned"] {
             self.queue_wait.with_label_values(&[queue, outcome]);
             self.message_waits.with_label_values(&[queue, outcome]);
@@ -290,27 +269,27 @@ impl Store {
         let refused = counters(registry, table::STORE_REFUSED);
         Self {
             commits: counter(registry, table::STORE_COMMITS),
-            rows: counter(registry, table::STORE_ROWS),
-            bytes: counter(registry, table::STORE_BYTES),
+            rows_written: counter(registry, table::STORE_ROWS),
+            bytes_written: counter(registry, table::STORE_BYTES),
             commit_seconds: kept(registry, Counter::with_opts(opts(table::STORE_COMMIT_SECONDS))),
             checkpoints: counter(registry, table::STORE_CHECKPOINTS),
             checkpoint_seconds: kept(registry, Counter::with_opts(opts(table::STORE_CHECKPOINT_SECONDS))),
-            refused_full: refused.with_label_values(&["full"]),
-            refused_busy: refused.with_label_values(&["busy"]),
-            reopened: counter(registry, table::STORE_REOPENED),
+            rejected_disk_full: refused.with_label_values(&["full"]),
+            rejected_queue_full: refused.with_label_values(&["busy"]),
+            reopenings: counter(registry, table::STORE_REOPENED),
             queue_depth: gauge(registry, table::STORE_QUEUE),
             free_bytes: gauge(registry, table::STORE_FREE),
-            full: gauge(registry, table::STORE_FULL),
+            is_full: gauge(registry, table::STORE_FULL),
         }
     }
 
     /// Increases `counter` to `total`, the store's own running total.
-    pub fn catch_up(counter: &IntCounter, total: u64) {
+    pub fn raise_to(counter: &IntCounter, total: u64) {
         counter.inc_by(total.saturating_sub(counter.get()));
     }
 
-    /// Like [`Self::catch_up`], for a counter of seconds whose `total` is given in microseconds.
-    pub fn catch_up_micros(counter: &Counter, total: u64) {
+    /// Like [`Self::raise_to`], for a counter of seconds whose `total` is given in microseconds.
+    pub fn raise_to_micros(counter: &Counter, total: u64) {
         let seconds = Duration::from_micros(total).as_secs_f64();
         counter.inc_by((seconds - counter.get()).max(0.0));
     }
@@ -319,10 +298,10 @@ impl Store {
 impl Listeners {
     pub(super) fn register(registry: &Registry) -> Self {
         Self {
-            open: gauges(registry, table::CONNECTIONS),
-            accepted: counters(registry, table::CONNECTIONS_TOTAL),
+            open_connections: gauges(registry, table::CONNECTIONS),
+            accepted_connections: counters(registry, table::CONNECTIONS_TOTAL),
             tls_failures: counters(registry, table::TLS_FAILURES),
-            certificate_ends: gauges(registry, table::CERTIFICATE_ENDS),
+            certificate_expiry: gauges(registry, table::CERTIFICATE_ENDS),
         }
     }
 }
@@ -330,6 +309,9 @@ impl Listeners {
 impl Process {
     pub(super) fn register(registry: &Registry) -> Self {
         gauges(registry, table::BUILD).with_label_values(&[env!("CARGO_PKG_VERSION")]).set(1);
-        Self { ready: gauge(registry, table::READY), config_version: gauge(registry, table::CONFIG_VERSION) }
+        Self {
+            is_ready: gauge(registry, table::READY),
+            config_version: gauge(registry, table::CONFIG_VERSION),
+        }
     }
 }

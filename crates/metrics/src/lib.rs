@@ -30,14 +30,14 @@ pub use canary::Canary;
 pub use cassandra::Cassandra;
 pub use cluster::Cluster;
 pub use contacts::Contacts;
-pub use copied::Copied;
+pub use copied::CopiedHistogram;
 pub use drills::Drills;
 pub use files::Files;
 pub use health::Health;
-pub use held::{Edge, Listeners, Offers, Process, Shard, Store};
+pub use held::{ApiMetrics, Listeners, Offers, Process, Shard, Store};
 pub use knowledge::Knowledge;
 pub use messaging::Messaging;
-pub use page::page;
+pub use page::reference_page;
 use parking_lot::Mutex;
 pub use privacy::Privacy;
 /// Re-exported for code that updates a gauge from several places.
@@ -47,10 +47,9 @@ pub use reports::Reports;
 pub use restore::Restore;
 pub use sites::Sites;
 
-/// The registry, and the handles of all registered metrics.
-struct All {
+struct AllMetrics {
     registry: Registry,
-    edge: Edge,
+    edge: ApiMetrics,
     shard: Shard,
     store: Store,
     cassandra: Cassandra,
@@ -71,14 +70,14 @@ struct All {
     store_reads: IntCounter,
 }
 
-static ALL: LazyLock<All> = LazyLock::new(|| {
+static ALL: LazyLock<AllMetrics> = LazyLock::new(|| {
     let registry = Registry::new();
     #[cfg(target_os = "linux")]
     registry
         .register(Box::new(prometheus::process_collector::ProcessCollector::for_self()))
         .expect("the process collector is registered once");
-    All {
-        edge: Edge::register(&registry),
+    AllMetrics {
+        edge: ApiMetrics::register(&registry),
         shard: Shard::register(&registry),
         store: Store::register(&registry),
         cassandra: Cassandra::register(&registry),
@@ -102,49 +101,49 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
 });
 
 /// A callback that copies externally kept counters before each scrape.
-type Copier = Box<dyn Fn() + Send>;
+type ScrapeHook = Box<dyn Fn() + Send>;
 
-static COPIERS: Mutex<Vec<Copier>> = Mutex::new(Vec::new());
+static COPIERS: Mutex<Vec<ScrapeHook>> = Mutex::new(Vec::new());
 
 /// Counts one request and records its latency. `surface` names the API, and `outcome` is `ok`, `refused`,
 /// `busy`, `unknown` or `failed`.
-pub fn edge(surface: &'static str, outcome: &'static str, seconds: f64) {
+pub fn record_request(surface: &'static str, outcome: &'static str, seconds: f64) {
     ALL.edge.requests.with_label_values(&[surface, outcome]).inc();
     ALL.edge.seconds.with_label_values(&[surface]).observe(seconds);
 }
 
-/// Counts one act of a client and records its latency. `outcome` has the same values as in [`edge`].
-pub fn sent(outcome: &'static str, seconds: f64) {
+/// Counts one act of a client and records its latency. `outcome` has the same values as in [`record_request`].
+pub fn record_act(outcome: &'static str, seconds: f64) {
     ALL.edge.sends.with_label_values(&[outcome, ""]).observe(seconds);
 }
 
-/// Like [`sent`], for a drill's message.
-pub fn drill_sent(outcome: &'static str, seconds: f64) {
+/// Like [`record_act`], for a drill's message.
+pub fn record_drill_act(outcome: &'static str, seconds: f64) {
     ALL.edge.sends.with_label_values(&[outcome, "true"]).observe(seconds);
 }
 
 /// Records the time from the start of a takeover to the end of a phase.
-pub fn takeover(phase: &str, seconds: f64) {
-    ALL.cluster.takeovers.with_label_values(&[phase, ""]).observe(seconds);
+pub fn record_takeover(phase: &str, seconds: f64) {
+    ALL.cluster.takeover_seconds.with_label_values(&[phase, ""]).observe(seconds);
 }
 
-/// Like [`takeover`], during a drill.
-pub fn drill_takeover(phase: &str, seconds: f64) {
-    ALL.cluster.takeovers.with_label_values(&[phase, "true"]).observe(seconds);
+/// Like [`record_takeover`], during a drill.
+pub fn record_drill_takeover(phase: &str, seconds: f64) {
+    ALL.cluster.takeover_seconds.with_label_values(&[phase, "true"]).observe(seconds);
 }
 
 /// Counts a request that was rejected because of a limit.
-pub fn shed(reason: &'static str) {
+pub fn count_shed(reason: &'static str) {
     ALL.edge.shed.with_label_values(&[reason]).inc();
 }
 
 /// Adds `delta` to the number of open WebSocket connections on one API (`surface`).
-pub fn sockets(surface: &'static str, delta: i64) {
+pub fn add_open_sockets(surface: &'static str, delta: i64) {
     ALL.edge.sockets.with_label_values(&[surface]).add(delta);
 }
 
 /// How long polling for configuration changes has been failing, in seconds.
-pub fn config_behind() -> &'static IntGauge {
+pub fn config_stale_seconds() -> &'static IntGauge {
     &ALL.config_behind
 }
 
@@ -257,7 +256,7 @@ pub fn before_scrape(copy: impl Fn() + Send + 'static) {
 }
 
 /// Increases `counter` to match a running total (`now`) that the caller keeps.
-pub fn catch_up(counter: &prometheus::IntCounter, now: u64) {
+pub fn raise_to(counter: &prometheus::IntCounter, now: u64) {
     counter.inc_by(now.saturating_sub(counter.get()));
 }
 

@@ -14,15 +14,13 @@ use crate::table;
 #[derive(Debug)]
 pub struct Messaging {
     /// Provider events, by channel and outcome.
-    pub inbound: IntCounterVec,
-    /// Webhook requests, by channel and outcome.
-    pub requests: IntCounterVec,
-    /// Billed messages, by channel.
-    pub billable: IntCounterVec,
+    pub inbound_events: IntCounterVec,
+    pub webhook_requests: IntCounterVec,
+    pub billable_messages: IntCounterVec,
     /// Delivery attempts, by kind, name and outcome.
     pub deliveries: IntCounterVec,
     /// Destinations that need attention, by kind, name and reason.
-    pub failing: IntGaugeVec,
+    pub failing_destinations: IntGaugeVec,
     email_oldest: IntGaugeVec,
     email_review: IntCounterVec,
     pending: IntGaugeVec,
@@ -34,14 +32,14 @@ pub struct Messaging {
 impl Messaging {
     pub(super) fn register(registry: &Registry) -> Self {
         Self {
-            inbound: counters(registry, table::CHANNEL_INBOUND),
-            requests: counters(registry, table::CHANNEL_WEBHOOKS),
-            billable: counters(registry, table::CHANNEL_BILLABLE),
+            inbound_events: counters(registry, table::CHANNEL_INBOUND),
+            webhook_requests: counters(registry, table::CHANNEL_WEBHOOKS),
+            billable_messages: counters(registry, table::CHANNEL_BILLABLE),
             deliveries: counters(registry, table::DELIVERIES),
             email_oldest: gauges(registry, table::EMAIL_OLDEST),
             email_review: counters(registry, table::EMAIL_REVIEW),
             pending: gauges(registry, table::DELIVERIES_PENDING),
-            failing: gauges(registry, table::DELIVERY_FAILING),
+            failing_destinations: gauges(registry, table::DELIVERY_FAILING),
             oldest: gauges(registry, table::DELIVERY_OLDEST),
             backlogs: Mutex::default(),
         }
@@ -67,7 +65,7 @@ impl Messaging {
     /// Exports the counters of a channel's webhook requests, starting at zero.
     pub fn declare_requests(&self, channel: &str) {
         for outcome in ["ok", "signature_bad", "too_large", "unavailable"] {
-            self.requests.with_label_values(&[channel, outcome]);
+            self.webhook_requests.with_label_values(&[channel, outcome]);
         }
     }
 

@@ -2,11 +2,11 @@
 
 use std::fmt::Write as _;
 
-use crate::table::{ALL, CANARY, Kind, PATIENCE, SECONDS};
+use crate::table::{ALL, CANARY, Kind, LATENCY_BUCKETS_SECS, WAIT_BUCKETS_SECS};
 
 /// The content of `docs/reference/metrics.md`.
 #[must_use]
-pub fn page() -> String {
+pub fn reference_page() -> String {
     let mut page = String::from(
         "# Metrics\n\n\
          Prometheus metrics are served at `/metrics` on the ops listener, together with the standard `process_*`\n\
@@ -18,7 +18,7 @@ pub fn page() -> String {
         let kind = match metric.kind {
             Kind::Counter => "counter",
             Kind::Gauge => "gauge",
-            Kind::Histogram | Kind::Waits => "histogram",
+            Kind::Histogram | Kind::WaitHistogram => "histogram",
         };
         let labels: Vec<String> = metric.labels.iter().map(|label| format!("`{label}`")).collect();
         let labels = if labels.is_empty() { "none".to_owned() } else { labels.join(", ") };
@@ -26,10 +26,10 @@ pub fn page() -> String {
             writeln!(page, "| `{}` | {kind} | {labels} | {} | {} |", metric.name, metric.unit, metric.help);
     }
     let bounds = |bounds: &[f64]| bounds.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
-    let waits = ALL.iter().filter(|metric| metric.kind == Kind::Waits);
+    let waits = ALL.iter().filter(|metric| metric.kind == Kind::WaitHistogram);
     let waits: Vec<String> = waits.map(|metric| format!("`{}`", metric.name)).collect();
-    let latency_bounds = bounds(&SECONDS);
-    let wait_bounds = bounds(&PATIENCE);
+    let latency_bounds = bounds(&LATENCY_BUCKETS_SECS);
+    let wait_bounds = bounds(&WAIT_BUCKETS_SECS);
     let _ = write!(
         page,
         "\nHistogram buckets, in seconds: {latency_bounds}.\n\nBuckets of {}: {wait_bounds}.\n",

@@ -5,8 +5,7 @@ use prometheus::{IntCounter, IntGauge, IntGaugeVec, Registry};
 use crate::held::{counter, gauge, gauges};
 use crate::table;
 
-/// The values of the label `result` of the service level's waits.
-const RESULTS: [&str; 2] = ["in_time", "missed"];
+const WAIT_RESULT_LABELS: [&str; 2] = ["in_time", "missed"];
 
 /// The handles of those metrics. A gauge is 0 on a node that does not do the work.
 #[derive(Debug)]
@@ -36,8 +35,8 @@ impl Reports {
     }
 
     /// Sets a queue's recent waits, and its target in percent.
-    pub fn set_service_level(&self, queue: &str, (in_time, missed): (u64, u64), target: u32) {
-        for (result, waits) in RESULTS.into_iter().zip([in_time, missed]) {
+    pub fn set_service_level(&self, queue: &str, in_time: u64, missed: u64, target: u32) {
+        for (result, waits) in WAIT_RESULT_LABELS.into_iter().zip([in_time, missed]) {
             self.service_level_waits.with_label_values(&[queue, result]).set(waits.cast_signed());
         }
         self.service_level_target.with_label_values(&[queue]).set(target.into());
@@ -45,7 +44,7 @@ impl Reports {
 
     /// Removes a queue's series, if it has any.
     pub fn remove_service_level(&self, queue: &str) {
-        for result in RESULTS {
+        for result in WAIT_RESULT_LABELS {
             let _ = self.service_level_waits.remove_label_values(&[queue, result]);
         }
         let _ = self.service_level_target.remove_label_values(&[queue]);

@@ -4,20 +4,17 @@
 /// The type of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Only increases, and resets when the process starts.
     Counter,
-    /// Goes up and down.
     Gauge,
-    /// A histogram with the buckets of [`SECONDS`].
+    /// A histogram with the buckets of [`LATENCY_BUCKETS_SECS`].
     Histogram,
-    /// A histogram of customers' waits, with the buckets of [`PATIENCE`].
-    Waits,
+    /// A histogram of customers' waits, with the buckets of [`WAIT_BUCKETS_SECS`].
+    WaitHistogram,
 }
 
 /// One metric.
 #[derive(Clone, Copy, Debug)]
 pub struct Metric {
-    /// The exported name.
     pub name: &'static str,
     pub kind: Kind,
     /// Label names. Each label must have a bounded set of values.
@@ -29,12 +26,13 @@ pub struct Metric {
 
 /// The bucket bounds of latency histograms, in seconds. The bounds span the latency targets of the service
 /// level objectives.
-pub const SECONDS: [f64; 14] =
+pub const LATENCY_BUCKETS_SECS: [f64; 14] =
     [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0];
 
 /// The bucket bounds of the histograms of customers' waits, in seconds. The bounds include common targets for
 /// answering a customer, such as 20 or 30 seconds.
-pub const PATIENCE: [f64; 11] = [1.0, 5.0, 10.0, 20.0, 30.0, 60.0, 120.0, 300.0, 600.0, 1200.0, 1800.0];
+pub const WAIT_BUCKETS_SECS: [f64; 11] =
+    [1.0, 5.0, 10.0, 20.0, 30.0, 60.0, 120.0, 300.0, 600.0, 1200.0, 1800.0];
 
 macro_rules! metrics {
     ($(#[$doc:meta])* $list:ident: $($id:ident = $kind:ident $name:literal [$($label:literal),*] $unit:literal $help:literal;)*) => {
@@ -185,7 +183,7 @@ metrics! {
          (evicted), `fenced`, `failed`, `stopped`.";
     QUEUE_WAITING = Gauge "holdfast_queue_waiting" ["queue"] "sessions"
         "Sessions waiting for an agent.";
-    QUEUE_WAIT = Waits "holdfast_queue_wait_seconds" ["queue", "outcome"] "seconds"
+    QUEUE_WAIT = WaitHistogram "holdfast_queue_wait_seconds" ["queue", "outcome"] "seconds"
         "Time that a live chat waited in a queue, by outcome: `answered` (an agent accepted), `abandoned` \
          (the chat ended), `deferred` (it became a left message).";
     QUEUE_MESSAGES = Gauge "holdfast_queue_messages" ["queue"] "sessions"

@@ -5,12 +5,12 @@ use crate::table::{ALL, CANARY, Kind};
 
 #[test]
 fn every_declared_metric_is_scraped() {
-    edge("public", "ok", 0.003);
-    shed("test");
-    sockets("public", 1);
-    sent("ok", 0.003);
+    record_request("public", "ok", 0.003);
+    count_shed("test");
+    add_open_sockets("public", 1);
+    record_act("ok", 0.003);
     shard().queue_wait.with_label_values(&["support", "answered"]).observe(25.0);
-    listeners().certificate_ends.with_label_values(&["public"]).set(1);
+    listeners().certificate_expiry.with_label_values(&["public"]).set(1);
     for gauges in [&sites().nodes_up, &sites().voters, &sites().shards, &sites().round_trip] {
         gauges.with_label_values(&["east"]).set(1);
     }
@@ -18,34 +18,34 @@ fn every_declared_metric_is_scraped() {
     shard().queue_waiting.with_label_values(&["support"]).set(2);
     shard().queue_messages.with_label_values(&["support"]).set(1);
     drills().set("kill", true, Some(std::time::Duration::ZERO), 1);
-    shard().knows("support");
+    shard().declare_queue("support");
     shard().follow_ups.with_label_values(&["demo"]).set(1);
-    shard().outside_seconds.with_label_values(&["crm", "ok"]).observe(0.2);
+    shard().external_request_seconds.with_label_values(&["crm", "ok"]).observe(0.2);
     shard().flow_steps.with_label_values(&["support", "hello"]).inc();
     shard().consults_total.with_label_values(&["consult", "accepted"]).inc();
-    messaging().inbound.with_label_values(&["wa", "stored"]).inc();
+    messaging().inbound_events.with_label_values(&["wa", "stored"]).inc();
     messaging().set_oldest_email("mail", 1);
     messaging().count_email_review("mail", "malformed");
-    messaging().requests.with_label_values(&["wa", "ok"]).inc();
+    messaging().webhook_requests.with_label_values(&["wa", "ok"]).inc();
     shard().actions.with_label_values(&["refund", "ok"]).inc();
-    messaging().billable.with_label_values(&["wa"]).inc();
+    messaging().billable_messages.with_label_values(&["wa"]).inc();
     messaging().deliveries.with_label_values(&["channel", "wa", "sent"]).inc();
     drop(messaging().enter_backlog("channel", "wa", 1));
-    reports().set_service_level("support", (8, 2), 80);
-    messaging().failing.with_label_values(&["channel", "wa", "circuit_open"]).set(1);
+    reports().set_service_level("support", 8, 2, 80);
+    messaging().failing_destinations.with_label_values(&["channel", "wa", "circuit_open"]).set(1);
     restore().maintained_at.with_label_values(&["backup"]).set(1);
-    listeners().open.with_label_values(&["public"]).set(1);
-    listeners().accepted.with_label_values(&["public"]).inc();
+    listeners().open_connections.with_label_values(&["public"]).set(1);
+    listeners().accepted_connections.with_label_values(&["public"]).inc();
     listeners().tls_failures.with_label_values(&["public"]).inc();
-    cassandra().requests("write", "ok", 3);
+    cassandra().set_requests("write", "ok", 3);
     cassandra().in_flight.with_label_values(&["write"]).set(1);
-    cassandra().assumption("ttl", 2);
+    cassandra().set_preflight_result("ttl", 2);
     cluster().proposals.with_label_values(&["answered"]).set(1);
     cluster().links.with_label_values(&["connected"]).set(2);
-    let mut buckets = vec![0; table::SECONDS.len() + 1];
+    let mut buckets = vec![0; table::LATENCY_BUCKETS_SECS.len() + 1];
     (buckets[0], buckets[3]) = (1, 2);
-    buckets[table::SECONDS.len()] = 1;
-    cassandra().seconds.copy("write", buckets, 12.5);
+    buckets[table::LATENCY_BUCKETS_SECS.len()] = 1;
+    cassandra().latency_seconds.set_counts("write", buckets, 12.5);
     let text = String::from_utf8(scrape()).expect("text");
     for (end, count) in
         [("bucket{kind=\"write\",le=\"0.002\"}", 1), ("bucket{kind=\"write\",le=\"0.005\"}", 3)]
@@ -96,8 +96,8 @@ fn names_follow_the_conventions() {
 
 #[test]
 fn external_counters_are_copied_before_a_scrape() {
-    before_scrape(|| Store::catch_up(&store().commits, 41));
-    before_scrape(|| Store::catch_up(&store().commits, 42));
+    before_scrape(|| Store::raise_to(&store().commits, 41));
+    before_scrape(|| Store::raise_to(&store().commits, 42));
     let text = String::from_utf8(scrape()).expect("text");
     assert!(text.contains("holdfast_store_commits_total 42"), "{text}");
 }

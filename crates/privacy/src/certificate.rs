@@ -22,7 +22,7 @@ const ALGORITHM: &str = "EdDSA";
 const SPKI_PREFIX: [u8; 12] = [0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x03, 0x21, 0x00];
 
 /// What erasure does not remove. Every certificate states it.
-pub(crate) const REMAINS: [&str; 6] = [
+pub(crate) const NOT_ERASED_NOTES: [&str; 6] = [
     "Copies in freed disk blocks, and in Cassandra's files until they are compacted",
     "Search index files of nodes that were down or are listed in search_pending, until those nodes catch up",
     "Backups, snapshots, bucket versions and disks of removed nodes, until the operator expires them",
@@ -32,12 +32,12 @@ pub(crate) const REMAINS: [&str; 6] = [
 ];
 
 /// What also remains if an email channel is configured.
-pub(crate) const MAILBOX_REMAINS: &str =
+pub(crate) const MAILBOX_NOT_ERASED_NOTE: &str =
     "Emails in the mail server's backups and recovery folders, and in mailboxes that are not connected";
 
 /// The payload of a certificate. It contains no customer's name or address.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Statement {
+pub struct CertificatePayload {
     /// The id of the erasure request.
     pub request: String,
     pub reference: String,
@@ -101,8 +101,7 @@ impl Privacy {
         }
     }
 
-    /// Signs a statement.
-    pub(crate) fn sign(&self, statement: &Statement) -> String {
+    pub(crate) fn sign(&self, statement: &CertificatePayload) -> String {
         let pair = self.key_pair();
         let header = json!({ "alg": ALGORITHM, "kid": thumbprint(pair.public_key().as_ref()) });
         let payload = serde_json::to_vec(statement).expect("a statement has only strings and numbers");
@@ -128,7 +127,7 @@ pub(crate) fn append(certificates: &mut Vec<String>, certificate: &str) {
 
 /// Verifies a certificate, given as a JWS or as the API's response, and returns its statement. Whitespace in
 /// a JWS is ignored, because email programs wrap long lines.
-pub fn verify(certificate: &str, public_key: &str) -> Result<Statement, VerifyError> {
+pub fn verify(certificate: &str, public_key: &str) -> Result<CertificatePayload, VerifyError> {
     let key = parse_key(public_key).ok_or(VerifyError::InvalidKey)?;
     let jws = match serde_json::from_str::<ErasureCertificate>(certificate) {
         Ok(response) => response.certificate,

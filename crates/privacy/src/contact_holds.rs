@@ -13,17 +13,17 @@ pub struct ContactHolds {
     privacy: Privacy,
     named: Vec<ContactId>,
     /// The conversations that have a hold of their own.
-    sessions: Vec<SessionId>,
+    held_sessions: Vec<SessionId>,
 }
 
 impl Privacy {
     /// Reads the holds once, for any number of changes.
     pub async fn contact_holds(&self) -> Result<ContactHolds> {
-        let mut holds = ContactHolds { privacy: self.clone(), named: Vec::new(), sessions: Vec::new() };
+        let mut holds = ContactHolds { privacy: self.clone(), named: Vec::new(), held_sessions: Vec::new() };
         for hold in self.active_holds().await?.iter() {
             match hold.target {
                 HoldTarget::Contact { contact } => holds.named.push(contact),
-                HoldTarget::Session { session } => holds.sessions.push(session),
+                HoldTarget::Session { session } => holds.held_sessions.push(session),
                 HoldTarget::Service { .. } => {}
             }
         }
@@ -43,7 +43,7 @@ impl ContactHolds {
                 let attributes = held.attributes();
                 let identifiers = held.identifiers();
                 let is_stored = |removed: &Identifier| {
-                    held.holds(removed)
+                    held.has_identifier(removed)
                         || identifiers
                             .iter()
                             .any(|own| (own.kind, &own.value) == (removed.kind, &removed.value))
@@ -57,8 +57,8 @@ impl ContactHolds {
                 *member != held.id() && held.profile(*member).is_some() && !both_stay_held
             }),
             Change::Relink { conversation, contact, identifiers } => {
-                !self.sessions.contains(&conversation.session)
-                    && self.leaves_hold(conversation.session, *contact, identifiers).await?
+                !self.held_sessions.contains(&conversation.session)
+                    && self.may_escape_hold(conversation.session, *contact, identifiers).await?
             }
             Change::ImportRow(row) => {
                 let holders = self.privacy.contacts().holders(&row.identifiers).await?;
@@ -77,7 +77,7 @@ impl ContactHolds {
     }
 
     /// Whether a new link may take a conversation from its held contact.
-    async fn leaves_hold(
+    async fn may_escape_hold(
         &self,
         session: SessionId,
         target: Option<ContactId>,
@@ -93,7 +93,7 @@ impl ContactHolds {
         let holders = reader.holders(identifiers).await?;
         let is_only_match =
             holders.iter().all(|holder| holder.id() == held.id()) && held.accepts_lookup(identifiers);
-        Ok(!(is_only_match && identifiers.first().is_some_and(|strongest| held.holds(strongest))))
+        Ok(!(is_only_match && identifiers.first().is_some_and(|strongest| held.has_identifier(strongest))))
     }
 
     async fn held(&self, id: ContactId) -> Result<Option<Contact>> {

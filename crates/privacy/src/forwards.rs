@@ -8,13 +8,12 @@ use holdfast_domain::contact::Contact;
 use holdfast_domain::session::Head;
 use holdfast_domain::session::email::EmailLinks;
 
-use crate::requests::CONVERSATIONS_MAX;
-use crate::rows::{Key, after};
+use crate::requests::REQUEST_SESSIONS_MAX;
+use crate::rows::{Key, key_after};
 use crate::{Privacy, PrivacyError, Result};
 
-/// List rows per read.
-const PAGE: usize = 500;
-const TOO_LARGE: PrivacyError = PrivacyError::TooLarge { limit: CONVERSATIONS_MAX };
+const ROWS_PER_PAGE: usize = 500;
+const TOO_LARGE: PrivacyError = PrivacyError::TooLarge { limit: REQUEST_SESSIONS_MAX };
 
 /// What the stub of an expired source or forward lacks.
 #[derive(Clone, Default, PartialEq, Eq, Row)]
@@ -37,7 +36,7 @@ impl Privacy {
     /// Must precede the conversation's expiry.
     pub(crate) async fn keep_links(&self, session: SessionId) -> Result<()> {
         let (Some(head), link) = self.contacts().head_and_link(session).await? else { return Ok(()) };
-        let email = EmailLinks { topic: None, ..head.email.as_deref().cloned().unwrap_or_default() };
+        let email = EmailLinks { topic: None, ..head.email_links.as_deref().cloned().unwrap_or_default() };
         if email == EmailLinks::default() {
             return Ok(());
         }
@@ -57,7 +56,7 @@ impl Privacy {
         if head.erased {
             return Ok(self.read::<ExpiredLinks>(links_key(head.id)).await?.unwrap_or_default());
         }
-        Ok(ExpiredLinks { email: head.email.clone(), contact: None })
+        Ok(ExpiredLinks { email: head.email_links.clone(), contact: None })
     }
 
     /// The stubs of a contact's expired conversations that were forwarded.
@@ -66,12 +65,12 @@ impl Privacy {
         for profile in contact.profiles() {
             let mut from = Some(Bytes::new());
             while let Some(start) = from {
-                let page = self.page(sources_partition(profile.id), start, PAGE).await?;
-                from = page.rows.last().filter(|_| page.more).map(|row| after(&row.clustering));
+                let page = self.read_page(sources_partition(profile.id), start, ROWS_PER_PAGE).await?;
+                from = page.rows.last().filter(|_| page.has_more).map(|row| key_after(&row.clustering));
                 for row in page.rows {
                     stubs.extend(self.expired_source(profile.id, &row.clustering).await?);
                 }
-                if stubs.len() > CONVERSATIONS_MAX {
+                if stubs.len() > REQUEST_SESSIONS_MAX {
                     return Err(TOO_LARGE);
                 }
             }

@@ -9,12 +9,12 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_domain::contact::EntryId;
-use holdfast_store::journal::keys::number;
+use holdfast_store::journal::keys::parse_number;
 use holdfast_store::reading;
-use holdfast_store::rows::{Swap, Table};
+use holdfast_store::rows::{SwapOutcome, Table};
 use tokio::sync::Mutex;
 
-use crate::rows::{ATTEMPTS, HOLDS, Hold, HoldChange, State, decode, encode};
+use crate::rows::{HOLDS_PARTITION, Hold, HoldChange, State, UPDATE_ATTEMPTS_MAX, decode, encode};
 use crate::{Privacy, PrivacyError, Result};
 
 /// The most active holds. Every node keeps them in memory, and the API lists them in one response.
@@ -25,7 +25,7 @@ const HOLDS_MAX: usize = 50_000;
 pub struct HoldCache {
     known: Arc<Mutex<Known>>,
     /// Concurrent writers on one node would only lose to each other.
-    writer: Arc<Mutex<()>>,
+    write_lock: Arc<Mutex<()>>,
 }
 
 #[derive(Default)]
@@ -89,22 +89,21 @@ impl Privacy {
         Self { cache: cache.clone(), ..self }
     }
 
-    /// Reads the active holds.
     pub(crate) async fn active_holds(&self) -> Result<ActiveHolds> {
         let state = self.state().await?;
-        self.holds_after(&state).await
+        self.active_holds_for(&state).await
     }
 
     /// The same for a caller that has just read the `state` row.
-    pub(crate) async fn holds_after(&self, state: &State) -> Result<ActiveHolds> {
+    pub(crate) async fn active_holds_for(&self, state: &State) -> Result<ActiveHolds> {
         Ok(self.read_holds(state).await?.1)
     }
 
     async fn read_holds(&self, state: &State) -> Result<(u64, ActiveHolds)> {
         let mut changes = Vec::new();
         let from = key(self.cache.known.lock().await.revision + 1);
-        for row in reading::partition(&*self.source.rows(), Table::Privacy, HOLDS, from).await? {
-            changes.push((number(&row.clustering), decode::<HoldChange>(&row.value)?));
+        for row in reading::partition(&*self.source.rows(), Table::Privacy, HOLDS_PARTITION, from).await? {
+            changes.push((parse_number(&row.clustering), decode::<HoldChange>(&row.value)?));
         }
         let mut known = self.cache.known.lock().await;
         known.update(&state.holds, changes);
@@ -113,13 +112,13 @@ impl Privacy {
 
     /// Places or releases a hold, and returns the `state` row as of that moment.
     pub(crate) async fn change_hold(&self, change: &HoldChange) -> Result<State> {
-        let _turn = self.cache.writer.lock().await;
+        let _turn = self.cache.write_lock.lock().await;
         self.append_change(&self.state().await?, change).await?;
         self.update_state(|state| {
             state.hold_changes += 1;
             if change.hold.is_none() {
                 state.holds.retain(|hold| hold.id != change.id);
-                state.releases += 1;
+                state.release_count += 1;
             }
             Ok(())
         })
@@ -127,15 +126,15 @@ impl Privacy {
     }
 
     async fn append_change(&self, state: &State, change: &HoldChange) -> Result<()> {
-        for _ in 0..ATTEMPTS {
+        for _ in 0..UPDATE_ATTEMPTS_MAX {
             let (revision, active) = self.read_holds(state).await?;
             let known = active.iter().find(|hold| hold.id == change.id).map(|hold| &**hold);
             if !change.is_needed(known, active.len())? {
                 return Ok(());
             }
-            let next = (HOLDS, key(revision + 1));
+            let next = (HOLDS_PARTITION, key(revision + 1));
             if self.source.rows().compare_and_set(Table::Privacy, next, None, encode(change)).await?
-                == Swap::Won
+                == SwapOutcome::Won
             {
                 return Ok(());
             }

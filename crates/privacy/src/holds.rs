@@ -22,11 +22,15 @@ impl HoldTarget {
     /// The target of a request, which must name exactly one.
     pub(crate) fn parse(session: Option<&str>, contact: Option<&str>, service: Option<&str>) -> Result<Self> {
         match (session, contact, service) {
-            (Some(session), None, None) => Ok(Self::Session { session: text::session("session", session)? }),
-            (None, Some(contact), None) => {
-                Ok(Self::Contact { contact: text::contact("contact_id", contact)? })
+            (Some(session), None, None) => {
+                Ok(Self::Session { session: text::parse_session("session", session)? })
             }
-            (None, None, Some(service)) => Ok(Self::Service { service: text::label("service", service)? }),
+            (None, Some(contact), None) => {
+                Ok(Self::Contact { contact: text::parse_contact("contact_id", contact)? })
+            }
+            (None, None, Some(service)) => {
+                Ok(Self::Service { service: text::parse_label("service", service)? })
+            }
             _ => Err(PrivacyError::invalid(
                 "session",
                 "or `contact_id` or `service` is required, and only one",
@@ -49,7 +53,7 @@ impl From<&Hold> for LegalHold {
             service,
             reference: hold.reference.clone(),
             placed_by: hold.placed_by.clone(),
-            placed_at: text::timestamp(hold.placed_at),
+            placed_at: text::format_time(hold.placed_at),
         }
     }
 }
@@ -71,19 +75,22 @@ impl Privacy {
                 new.contact_id.as_deref(),
                 new.service.as_deref(),
             )?,
-            reference: text::label("reference", &new.reference)?,
+            reference: text::parse_label("reference", &new.reference)?,
             placed_by: requester.name.to_owned(),
             placed_at: self.now(),
             thread: None,
         };
         if self.active_holds().await?.iter().all(|known| known.id != hold.id) {
-            hold.thread = self.require_target(&hold.target).await?;
+            hold.thread = self.validate_target(&hold.target).await?;
         }
         let state = self.add_hold(&hold).await?;
-        if let Some(stored) = self.holds_after(&state).await?.iter().find(|known| known.id == hold.id) {
+        if let Some(stored) = self.active_holds_for(&state).await?.iter().find(|known| known.id == hold.id) {
             hold.placed_at = stored.placed_at;
         }
-        Ok(PlacedHold { already_erasing: self.too_late(&hold, &state).await?, hold: (&hold).into() })
+        Ok(PlacedHold {
+            already_erasing: self.erased_before_hold(&hold, &state).await?,
+            hold: (&hold).into(),
+        })
     }
 
     /// Stores a hold unless it is stored already.
@@ -93,12 +100,12 @@ impl Privacy {
 
     /// Releases a hold. Requests and retention then erase what only this hold protected.
     pub async fn release_hold(&self, id: &str) -> Result<()> {
-        let id = text::id(id).map_err(|_| PrivacyError::NoHold)?;
+        let id = text::parse_id(id).map_err(|_| PrivacyError::NoHold)?;
         self.change_hold(&HoldChange { id, hold: None }).await.map(drop)
     }
 
     /// A mistyped id must not pass for a hold. Returns the thread that a conversation continues.
-    pub(crate) async fn require_target(&self, target: &HoldTarget) -> Result<Option<SessionId>> {
+    pub(crate) async fn validate_target(&self, target: &HoldTarget) -> Result<Option<SessionId>> {
         match target {
             HoldTarget::Session { session } => Ok(self.require_head(*session).await?.thread),
             HoldTarget::Contact { contact } => {
@@ -115,8 +122,8 @@ impl Privacy {
     }
 
     /// What the hold covers of the batch in `state`, and its own target if that was erased in the meantime.
-    async fn too_late(&self, hold: &Hold, state: &State) -> Result<Vec<String>> {
-        let coverage = Coverage::new(self, Arc::new(vec![Arc::new(hold.clone())]));
+    async fn erased_before_hold(&self, hold: &Hold, state: &State) -> Result<Vec<String>> {
+        let coverage = HoldCoverage::new(self, Arc::new(vec![Arc::new(hold.clone())]));
         let checks = state.batch.iter().map(|entry| coverage.covers(&entry.subject)).collect();
         let covered =
             state.batch.iter().zip(try_concurrently(checks).await?).filter(|(_, is_covered)| *is_covered);
@@ -128,7 +135,7 @@ impl Privacy {
         let mut ids: BTreeSet<String> = ids.collect();
         match &hold.target {
             HoldTarget::Session { session } => {
-                ids.extend(self.marker(*session).await?.map(|_| session.to_string()))
+                ids.extend(self.erasure_marker(*session).await?.map(|_| session.to_string()))
             }
             HoldTarget::Contact { contact } => {
                 let erased = self.contacts().profile(*contact).await?.filter(|profile| profile.erased);
@@ -139,14 +146,12 @@ impl Privacy {
         Ok(ids.into_iter().collect())
     }
 
-    /// A conversation's erasure marker.
-    pub(crate) async fn marker(&self, session: SessionId) -> Result<Option<Marker>> {
+    pub(crate) async fn erasure_marker(&self, session: SessionId) -> Result<Option<Marker>> {
         Ok(erasure::marker(&*self.source.rows(), &JournalId::Session(session)).await?)
     }
 
-    /// The head of a conversation that must exist.
     pub(crate) async fn require_head(&self, session: SessionId) -> Result<Head> {
-        if self.marker(session).await?.is_some() {
+        if self.erasure_marker(session).await?.is_some() {
             return Err(PrivacyError::SessionErased);
         }
         self.find_head(session).await?.ok_or(PrivacyError::NoSession)
@@ -172,8 +177,8 @@ impl Holds for Privacy {
         Box::pin(async move {
             let is_held = async {
                 let holds = privacy.active_holds().await?;
-                let is_covered = Coverage::new(&privacy, holds).covers_session(session).await?;
-                Ok(is_covered && privacy.marker(session).await?.is_none())
+                let is_covered = HoldCoverage::new(&privacy, holds).covers_session(session).await?;
+                Ok(is_covered && privacy.erasure_marker(session).await?.is_none())
             };
             is_held.await.map_err(|error: PrivacyError| ReadError(error.to_string()))
         })
@@ -181,17 +186,17 @@ impl Holds for Privacy {
 }
 
 /// Decides what some holds cover. It reads only what their kinds need.
-pub(crate) struct Coverage<'a> {
+pub(crate) struct HoldCoverage<'a> {
     privacy: &'a Privacy,
     holds: ActiveHolds,
     /// Whether each thread is covered, so that it is read once for all its conversations.
-    threads: Mutex<BTreeMap<SessionId, Arc<OnceCell<bool>>>>,
+    covered_threads: Mutex<BTreeMap<SessionId, Arc<OnceCell<bool>>>>,
 }
 
-impl<'a> Coverage<'a> {
+impl<'a> HoldCoverage<'a> {
     /// For one batch of checks: it does not notice later links.
     pub fn new(privacy: &'a Privacy, holds: ActiveHolds) -> Self {
-        Self { privacy, holds, threads: Mutex::default() }
+        Self { privacy, holds, covered_threads: Mutex::default() }
     }
 
     /// No hold covers an agent's day.
@@ -235,7 +240,7 @@ impl<'a> Coverage<'a> {
     async fn covers_head(&self, head: Head) -> Result<bool> {
         let session = head.id;
         if self.names(&HoldTarget::Service { service: head.service.clone() })
-            || self.holds.iter().any(|hold| hold.thread == Some(head.first_of_thread()))
+            || self.holds.iter().any(|hold| hold.thread == Some(head.thread_id()))
             || self.covers_contact_of(session, Some(&head)).await?
         {
             return Ok(true);
@@ -243,12 +248,12 @@ impl<'a> Coverage<'a> {
         if self.holds.iter().all(|hold| matches!(hold.target, HoldTarget::Service { .. })) {
             return Ok(false);
         }
-        let thread = self.threads.lock().await.entry(head.first_of_thread()).or_default().clone();
+        let thread = self.covered_threads.lock().await.entry(head.thread_id()).or_default().clone();
         thread.get_or_try_init(|| self.covers_rest_of_thread(&head)).await.copied()
     }
 
     async fn covers_rest_of_thread(&self, checked: &Head) -> Result<bool> {
-        let related = self.privacy.related_as(vec![checked.clone()], Relation::CUSTOMER, false);
+        let related = self.privacy.related_via_owners(vec![checked.clone()], Relation::SAME_CUSTOMER, false);
         for Relative { head, .. } in related.await? {
             let session = head.id;
             if !head.erased
@@ -271,7 +276,8 @@ impl<'a> Coverage<'a> {
         }
         let link = self.privacy.contacts().link(session).await?;
         // A customer's correction moves a conversation without regard to holds.
-        if let Some(first) = link.as_ref().filter(|link| !link.verified).and_then(|link| link.first)
+        if let Some(first) =
+            link.as_ref().filter(|link| !link.verified).and_then(|link| link.original_contact)
             && self.covers_contact(first).await?
         {
             return Ok(true);

@@ -47,10 +47,10 @@ use holdfast_base::codec;
 use holdfast_base::types::Time;
 use holdfast_shard_api::background::JournalSource;
 use holdfast_store::contacts::{ContactReader, Hasher};
-pub use job::{JobEvent, JobPorts, Originals, PrivacyJob};
+pub use job::{EmailSelector, JobEvent, JobPorts, PrivacyJob};
 pub use orphaned_holds::ContactAdditions;
-pub use requests::{Restore, Restored};
-pub use rows::{fuzzed as fuzz_row, has_decisions, request_to_repeat};
+pub use requests::{RestoreMode, Restored};
+pub use rows::{fuzz_rows as fuzz_row, has_decisions, request_to_repeat};
 
 /// Reads or erasures that one operation has in flight.
 const CONCURRENCY: usize = 16;
@@ -66,7 +66,7 @@ pub struct Requester<'a> {
     /// Such as `agent:ann`.
     pub name: &'a str,
     /// The idempotency key. The id of the new hold or request is derived from it and the name.
-    pub key: &'a str,
+    pub idempotency_key: &'a str,
 }
 
 /// Holds, erasure requests and the state of retention. It checks no permissions.
@@ -106,7 +106,6 @@ impl Privacy {
     }
 }
 
-/// Runs a few futures at a time, and returns their results in order.
 async fn concurrently<T>(futures: Vec<impl Future<Output = T>>) -> Vec<T> {
     stream::iter(futures).buffered(CONCURRENCY).collect().await
 }

@@ -12,7 +12,7 @@ use crate::{Privacy, PrivacyError, Requester, Result, text};
 pub struct ContactAdditions {
     pub merges: Vec<[ContactId; 2]>,
     /// The last contact of each moved conversation.
-    pub moves: BTreeMap<SessionId, ContactId>,
+    pub moved_sessions: BTreeMap<SessionId, ContactId>,
 }
 
 impl ContactAdditions {
@@ -22,7 +22,7 @@ impl ContactAdditions {
         while let Some(&[a, b]) = self.merges.iter().find(|[a, b]| merged.contains(a) != merged.contains(b)) {
             merged.push(if merged.contains(&a) { b } else { a });
         }
-        let moved = self.moves.iter().filter(|(_, contact)| merged.contains(contact));
+        let moved = self.moved_sessions.iter().filter(|(_, contact)| merged.contains(contact));
         let sessions =
             moved.map(|(&session, _)| (format!("session {session}"), HoldTarget::Session { session }));
         let contacts =
@@ -41,13 +41,14 @@ impl Privacy {
                 continue;
             }
             for (name, target) in targets {
-                match self.require_target(&target).await {
+                match self.validate_target(&target).await {
                     Err(PrivacyError::NoContact | PrivacyError::NoSession | PrivacyError::SessionErased) => {
                         continue;
                     }
                     result => result?,
                 };
-                let id = text::derive_id("hold", Requester { name: &hold.id.to_string(), key: &name });
+                let id =
+                    text::derive_id("hold", Requester { name: &hold.id.to_string(), idempotency_key: &name });
                 self.add_hold(&Hold { id, target, ..Hold::clone(hold) }).await?;
             }
         }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::{Head, RecordState};
-use holdfast_history::related::{RelatedError, Relation, Relations, Relative};
+use holdfast_history::related::{RelatedError, Relation, RelationReader, Relative};
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::SourceError;
 use holdfast_store::contacts::Hasher;
@@ -16,12 +16,12 @@ use crate::{Privacy, Result};
 impl Privacy {
     /// The conversations and stubs that these relations lead to, as their owners know them.
     pub async fn related(&self, roots: Vec<Head>, follow: &[Relation]) -> Result<Vec<Relative>> {
-        self.related_as(roots, follow, true).await
+        self.related_via_owners(roots, follow, true).await
     }
 
     /// Asks an owner for a conversation that a link names. With `is_newest`, it also asks for each open one,
     /// and for the next one of each thread.
-    pub(crate) async fn related_as(
+    pub(crate) async fn related_via_owners(
         &self,
         roots: Vec<Head>,
         follow: &[Relation],
@@ -33,7 +33,7 @@ impl Privacy {
             Box::pin(async move { Ok(head.await.map_err(|error| ReadError(error.to_string()))?) })
         };
         let (rows, heads, hasher) = (self.source.rows(), self.contacts(), Hasher::new(&self.secret));
-        Ok(Relations { rows, heads, hasher, refresh: Arc::new(refresh) }.of(roots, follow).await?)
+        Ok(RelationReader { rows, heads, hasher, refresh: Arc::new(refresh) }.find(roots, follow).await?)
     }
 
     async fn refreshed(
@@ -46,7 +46,9 @@ impl Privacy {
         let is_open = |head: &Head| is_newest && head.state != RecordState::Closed;
         let is_late = stored.as_ref().map_or(is_newest || is_named, is_open);
         match stored {
-            Some(stub) if stub.erased => Ok(Some(Head { email: self.links_of(&stub).await?.email, ..stub })),
+            Some(stub) if stub.erased => {
+                Ok(Some(Head { email_links: self.links_of(&stub).await?.email, ..stub }))
+            }
             stored if !is_late => Ok(stored),
             stored => match self.source.scan(session).await {
                 // A quarantined conversation must still be erased.

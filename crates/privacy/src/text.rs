@@ -7,8 +7,7 @@ use jiff::Timestamp;
 
 use crate::{PrivacyError, Requester, Result};
 
-/// The most characters of a case reference.
-const REFERENCE_CHARS: usize = 100;
+const REFERENCE_CHARS_MAX: usize = 100;
 
 /// The first half of the SHA-256 of several parts.
 pub fn hash(parts: &[&[u8]]) -> u128 {
@@ -19,7 +18,7 @@ pub fn hash(parts: &[&[u8]]) -> u128 {
 
 /// The id of the hold or request that this call creates.
 pub fn derive_id(kind: &str, requester: Requester<'_>) -> EntryId {
-    EntryId(hash(&[kind.as_bytes(), requester.name.as_bytes(), requester.key.as_bytes()]))
+    EntryId(hash(&[kind.as_bytes(), requester.name.as_bytes(), requester.idempotency_key.as_bytes()]))
 }
 
 /// The SHA-256 in hexadecimal of sorted ids, each followed by a line feed.
@@ -29,46 +28,46 @@ pub fn list_digest(sessions: &[SessionId]) -> String {
 }
 
 /// Parses the id of a hold or request.
-pub fn id(text: &str) -> Result<EntryId> {
+pub fn parse_id(text: &str) -> Result<EntryId> {
     EntryId::parse(text).ok_or_else(|| PrivacyError::invalid("id", "must be 32 hexadecimal digits"))
 }
 
 /// Parses a session id.
-pub fn session(field: &'static str, text: &str) -> Result<SessionId> {
+pub fn parse_session(field: &'static str, text: &str) -> Result<SessionId> {
     SessionId::parse(text.trim()).ok_or_else(|| PrivacyError::invalid(field, "must be a UUID with hyphens"))
 }
 
 /// Parses a contact id.
-pub fn contact(field: &'static str, text: &str) -> Result<ContactId> {
-    session(field, text).map(ContactId::from)
+pub fn parse_contact(field: &'static str, text: &str) -> Result<ContactId> {
+    parse_session(field, text).map(ContactId::from)
 }
 
 /// Parses session ids, and sorts them without duplicates.
-pub fn sessions(field: &'static str, texts: &[String]) -> Result<Vec<SessionId>> {
-    let mut sessions = texts.iter().map(|text| session(field, text)).collect::<Result<Vec<_>>>()?;
+pub fn parse_sessions(field: &'static str, texts: &[String]) -> Result<Vec<SessionId>> {
+    let mut sessions = texts.iter().map(|text| parse_session(field, text)).collect::<Result<Vec<_>>>()?;
     sessions.sort_unstable();
     sessions.dedup();
     Ok(sessions)
 }
 
 /// Validates a case reference or a requester's name.
-pub fn label(field: &'static str, text: &str) -> Result<String> {
+pub fn parse_label(field: &'static str, text: &str) -> Result<String> {
     let text = text.trim();
-    if text.is_empty() || text.chars().count() > REFERENCE_CHARS || text.chars().any(char::is_control) {
-        let problem = format!("must be one line of 1 to {REFERENCE_CHARS} characters");
+    if text.is_empty() || text.chars().count() > REFERENCE_CHARS_MAX || text.chars().any(char::is_control) {
+        let problem = format!("must be one line of 1 to {REFERENCE_CHARS_MAX} characters");
         return Err(PrivacyError::invalid(field, problem));
     }
     Ok(text.to_owned())
 }
 
 /// RFC 3339 in UTC, with milliseconds.
-pub fn timestamp(at: Time) -> String {
+pub fn format_time(at: Time) -> String {
     let instant = i64::try_from(at.0).ok().and_then(|millis| Timestamp::from_millisecond(millis).ok());
     format!("{:.3}", instant.unwrap_or(Timestamp::MAX))
 }
 
-/// Reverses [`timestamp`].
-pub fn time(field: &'static str, text: &str) -> Result<Time> {
+/// Reverses [`format_time`].
+pub fn parse_time(field: &'static str, text: &str) -> Result<Time> {
     let millis = text.parse::<Timestamp>().ok().and_then(|at| u64::try_from(at.as_millisecond()).ok());
     millis.map(Time).ok_or_else(|| PrivacyError::invalid(field, "must be a time in RFC 3339 format"))
 }

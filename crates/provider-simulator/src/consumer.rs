@@ -19,11 +19,11 @@ impl Simulator {
 
     /// The `webhook-id` and body of each request that the consumer accepted, including duplicates.
     pub fn consumer_requests(&self) -> Vec<(String, Value)> {
-        self.world().consumed.clone()
+        self.world().consumer_requests.clone()
     }
 
     /// The bodies that remain after the consumer has dropped known ids, in order of arrival.
-    pub fn consumed(&self) -> Vec<Value> {
+    pub fn deduplicated_events(&self) -> Vec<Value> {
         let mut known = HashSet::new();
         let requests = self.consumer_requests().into_iter();
         requests.filter_map(|(id, body)| known.insert(id).then_some(body)).collect()
@@ -39,7 +39,7 @@ pub(crate) fn handle(world: &mut World, request: &Request) -> (Response, bool) {
     if let Some(failure) = injected_failure(world, Target::Consumer) {
         return (plain_error(&failure), false);
     }
-    world.consumed.push((request.header("webhook-id").to_owned(), request.params.clone()));
+    world.consumer_requests.push((request.header("webhook-id").to_owned(), request.params.clone()));
     (respond(200, json!({})), true)
 }
 

@@ -12,9 +12,9 @@ use serde_json::{Value, json};
 
 use crate::http::respond;
 use crate::load::{self, Load};
-use crate::providers::features;
+use crate::providers::supported_actions;
 use crate::server::serve_file;
-use crate::{Action, Fault, Kind, Push, Simulator, Target};
+use crate::{Action, Fault, Kind, PushService, Simulator, Target};
 
 pub(crate) fn routes() -> Router<Simulator> {
     let asset =
@@ -59,7 +59,8 @@ async fn file(State(simulator): State<Simulator>, Path(id): Path<String>) -> Res
 }
 
 async fn channels() -> Json<Value> {
-    let describe = |kind: Kind| json!({"channel": kind, "title": kind.title(), "actions": features(kind)});
+    let describe =
+        |kind: Kind| json!({"channel": kind, "title": kind.title(), "actions": supported_actions(kind)});
     Json(json!({"channels": Kind::ALL.map(describe).to_vec()}))
 }
 
@@ -81,7 +82,7 @@ async fn consumer_config(State(simulator): State<Simulator>) -> String {
     simulator.consumer_toml()
 }
 
-async fn push_config(State(simulator): State<Simulator>, Path(service): Path<Push>) -> String {
+async fn push_config(State(simulator): State<Simulator>, Path(service): Path<PushService>) -> String {
     simulator.push_toml(service)
 }
 
@@ -89,7 +90,7 @@ async fn connect(
     State(simulator): State<Simulator>,
     Json(nodes): Json<Vec<String>>,
 ) -> Result<StatusCode, Error> {
-    simulator.connect(&nodes)?;
+    simulator.set_nodes(&nodes)?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -114,7 +115,7 @@ async fn act(
 ) -> Result<Json<Value>, Error> {
     let phone = simulator.phone(kind, number).backdated(Duration::from_secs(query.age.into()));
     let webhooks = phone.prepare(&action)?;
-    let id = webhooks.last().map(|webhook| webhook.id.clone());
+    let id = webhooks.last().map(|webhook| webhook.message_id.clone());
     // Redelivery continues if the caller disconnects.
     let delivery = tokio::spawn(async move { phone.deliver(&webhooks).await });
     delivery.await.map_err(anyhow::Error::from)?.map_err(|error| Error(502, error.to_string()))?;
@@ -177,11 +178,11 @@ async fn consumed(State(simulator): State<Simulator>) -> Json<Value> {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct NewDevice {
-    service: Push,
+    service: PushService,
 }
 
 async fn add_device(State(simulator): State<Simulator>, Json(body): Json<NewDevice>) -> Json<Value> {
-    let device = simulator.device(body.service);
+    let device = simulator.subscribe_device(body.service);
     Json(json!({"device": device.index, "registration": device.registration()}))
 }
 

@@ -7,12 +7,10 @@ use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use serde_json::Value;
 
 use crate::http::Request;
-use crate::world::now;
+use crate::world::now_ms;
 
-/// The key of every Standard Webhooks signature.
-pub(crate) const STANDARD_KEY: &[u8] = b"simulated-standard-webhooks-key!";
-/// How far a signed time may be from the clock, in seconds.
-pub(crate) const TOLERANCE: u64 = 300;
+pub(crate) const STANDARD_WEBHOOKS_KEY: &[u8] = b"simulated-standard-webhooks-key!";
+pub(crate) const CLOCK_TOLERANCE_SECS: u64 = 300;
 
 pub(crate) fn base64(bytes: impl AsRef<[u8]>) -> String {
     STANDARD.encode(bytes)
@@ -69,9 +67,9 @@ pub(crate) fn aes_cbc(key: &[u8], iv: [u8; 16], mut blocks: Vec<u8>) -> Option<V
     Some(blocks)
 }
 
-/// [`STANDARD_KEY`] as it is configured.
+/// [`STANDARD_WEBHOOKS_KEY`] as it is configured.
 pub(crate) fn standard_secret() -> String {
-    format!("whsec_{}", base64(STANDARD_KEY))
+    format!("whsec_{}", base64(STANDARD_WEBHOOKS_KEY))
 }
 
 pub(crate) fn standard_signature(key: &[u8], id: &str, timestamp: &str, body: &[u8]) -> String {
@@ -84,14 +82,14 @@ pub(crate) fn standard_signature(key: &[u8], id: &str, timestamp: &str, body: &[
 pub(crate) fn has_standard_signature(request: &Request) -> bool {
     let id = request.header("webhook-id");
     let timestamp = request.header("webhook-timestamp");
-    let expected = standard_signature(STANDARD_KEY, id, timestamp, &request.body);
-    is_recent(timestamp.parse().ok(), TOLERANCE)
+    let expected = standard_signature(STANDARD_WEBHOOKS_KEY, id, timestamp, &request.body);
+    is_recent(timestamp.parse().ok(), CLOCK_TOLERANCE_SECS)
         && request.header("webhook-signature").split(' ').any(|signature| signature == expected)
 }
 
 /// Whether a time in Unix seconds is within `tolerance` seconds of the clock.
 pub(crate) fn is_recent(time: Option<i64>, tolerance: u64) -> bool {
-    time.is_some_and(|time| time.abs_diff(now() / 1_000) <= tolerance)
+    time.is_some_and(|time| time.abs_diff(now_ms() / 1_000) <= tolerance)
 }
 
 /// The header and claims of a JWT, if `verify` accepts its signed bytes and signature.

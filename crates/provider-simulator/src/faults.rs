@@ -62,14 +62,14 @@ impl From<Kind> for Target {
 
 /// The state of one fault of one target.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
-pub(crate) struct Setting {
+pub(crate) struct FaultState {
     times: u32,
     probability: f64,
     occurred: u64,
 }
 
 pub(crate) struct Faults {
-    settings: HashMap<(Target, Fault), Setting>,
+    settings: HashMap<(Target, Fault), FaultState>,
     random: u64,
 }
 
@@ -91,11 +91,10 @@ impl Faults {
         self.settings.clear();
     }
 
-    pub(crate) fn list(&self) -> impl Iterator<Item = (Target, Fault, Setting)> {
+    pub(crate) fn list(&self) -> impl Iterator<Item = (Target, Fault, FaultState)> {
         self.settings.iter().map(|((target, fault), setting)| (*target, *fault, *setting))
     }
 
-    /// Whether the fault occurs now.
     pub(crate) fn occurs(&mut self, target: impl Into<Target>, fault: Fault) -> bool {
         let Some(setting) = self.settings.get_mut(&(target.into(), fault)) else { return false };
         let occurs = setting.times > 0 || next_fraction(&mut self.random) < setting.probability;
@@ -104,8 +103,7 @@ impl Faults {
         occurs
     }
 
-    /// The first of these faults that occurs now.
-    pub(crate) fn first(&mut self, target: impl Into<Target>, faults: &[Fault]) -> Option<Fault> {
+    pub(crate) fn first_occurring(&mut self, target: impl Into<Target>, faults: &[Fault]) -> Option<Fault> {
         let target = target.into();
         faults.iter().copied().find(|fault| self.occurs(target, *fault))
     }

@@ -53,7 +53,6 @@ pub(crate) struct Request {
     headers: HeaderMap,
 }
 
-/// A file in a multipart form.
 pub(crate) struct Upload {
     pub field: String,
     pub name: String,
@@ -167,19 +166,23 @@ pub(crate) fn require(valid: bool, expected: &str) -> Result<(), Failure> {
 }
 
 /// The required string at a JSON pointer, of at most `max` characters.
-pub(crate) fn text<'a>(value: &'a Value, pointer: &str, max: usize) -> Result<&'a str, Failure> {
+pub(crate) fn required_text<'a>(value: &'a Value, pointer: &str, max: usize) -> Result<&'a str, Failure> {
     let text = value.pointer(pointer).and_then(Value::as_str);
     let text = text.filter(|text| !text.trim().is_empty() && text.chars().count() <= max);
     text.ok_or_else(|| Failure::Invalid(format!("{pointer} must be a string of 1 to {max} characters")))
 }
 
 /// The same, but empty if it is absent.
-pub(crate) fn optional<'a>(value: &'a Value, pointer: &str, max: usize) -> Result<&'a str, Failure> {
-    if value.pointer(pointer).is_none_or(|found| found == "") { Ok("") } else { text(value, pointer, max) }
+pub(crate) fn optional_text<'a>(value: &'a Value, pointer: &str, max: usize) -> Result<&'a str, Failure> {
+    if value.pointer(pointer).is_none_or(|found| found == "") {
+        Ok("")
+    } else {
+        required_text(value, pointer, max)
+    }
 }
 
 /// The array at a JSON pointer. An absent one is empty.
-pub(crate) fn list<'a>(
+pub(crate) fn array_at<'a>(
     value: &'a Value,
     pointer: &str,
     length: RangeInclusive<usize>,
@@ -190,7 +193,7 @@ pub(crate) fn list<'a>(
 }
 
 /// A string or a number as text; empty for anything else.
-pub(crate) fn scalar(value: &Value) -> String {
+pub(crate) fn scalar_text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
         Value::Number(number) => number.to_string(),

@@ -32,7 +32,7 @@ use tokio::sync::watch;
 pub use faults::{Fault, Target};
 pub use model::{Action, Choice, File, Kind, Message, Status};
 pub use phone::Phone;
-pub use push::{Device, Push};
+pub use push::{Device, PushService};
 pub use webhook::Webhook;
 use world::World;
 
@@ -45,7 +45,7 @@ struct Shared {
     client: reqwest::Client,
     world: Mutex<World>,
     /// Ends the wait of late receipts. Every task that posts receipts holds a receiver.
-    release: watch::Sender<()>,
+    release_receipts: watch::Sender<()>,
 }
 
 impl Simulator {
@@ -61,17 +61,18 @@ impl Simulator {
             .no_proxy()
             .tls_certs_only([])
             .redirect(reqwest::redirect::Policy::none())
-            .timeout(webhook::DEADLINE)
+            .timeout(webhook::RESPONSE_TIMEOUT)
             .build()?;
         let world = Mutex::new(World::new(url.clone(), seed));
-        let simulator = Self(Arc::new(Shared { url, client, world, release: watch::Sender::default() }));
+        let simulator =
+            Self(Arc::new(Shared { url, client, world, release_receipts: watch::Sender::default() }));
         let port = if port == 0 { 0 } else { port.wrapping_add(1) };
         let sms_center = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await;
         let sms_center = sms_center.with_context(|| format!("cannot listen on 127.0.0.1:{port} for SMPP"))?;
         simulator.world().sms_center.url = format!("smpp://{}", sms_center.local_addr()?);
         tokio::spawn(providers::smpp::serve(simulator.clone(), sms_center));
         let routes = control::routes().fallback(server::handle).with_state(simulator.clone());
-        let routes = routes.layer(axum::extract::DefaultBodyLimit::max(server::BODY_BYTES));
+        let routes = routes.layer(axum::extract::DefaultBodyLimit::max(server::BODY_BYTES_MAX));
         tokio::spawn(axum::serve(listener, routes).into_future());
         Ok(simulator)
     }
@@ -82,11 +83,11 @@ impl Simulator {
     }
 
     /// Names the public listeners of Holdfast. Webhooks go to each in turn.
-    pub fn connect(&self, nodes: &[String]) -> anyhow::Result<()> {
+    pub fn set_nodes(&self, nodes: &[String]) -> anyhow::Result<()> {
         for node in nodes {
             ensure!(http::is_loopback(node), "{node} must be a loopback URL, such as http://127.0.0.1:7080");
         }
-        self.world().nodes = nodes.iter().map(|node| node.trim_end_matches('/').to_owned()).collect();
+        self.world().node_urls = nodes.iter().map(|node| node.trim_end_matches('/').to_owned()).collect();
         Ok(())
     }
 
@@ -104,7 +105,7 @@ impl Simulator {
         format!(
             "[channel.{name}]\nkind = \"{name}\"\ntitle = \"{title}\"\nservice = \"{service}\"\n\
              media_hosts = [\"{host}\"]\n{}",
-            kind.provider().settings(&api_url)
+            kind.provider().settings_toml(&api_url)
         )
     }
 
@@ -125,8 +126,8 @@ impl Simulator {
 
     /// Sends the receipts that [`Fault::LateReceipts`] is holding back, and waits until no receipt is on its way.
     pub async fn release_receipts(&self) {
-        self.0.release.send_replace(());
-        self.0.release.closed().await;
+        self.0.release_receipts.send_replace(());
+        self.0.release_receipts.closed().await;
     }
 
     /// Removes all faults.

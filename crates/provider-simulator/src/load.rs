@@ -9,10 +9,9 @@ use tokio::time::Instant;
 
 use crate::{Action, Kind, Simulator};
 
-/// The most webhooks of one run.
 const WEBHOOKS_MAX: u32 = 2_000_000;
 /// The most requests in flight. Later ones wait, and the wait counts as latency.
-const IN_FLIGHT: usize = 512;
+const IN_FLIGHT_MAX: usize = 512;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -27,7 +26,7 @@ pub(crate) struct Load {
 
 /// Latencies count from the intended start, so a slow server cannot hide behind a lower rate.
 #[derive(Serialize)]
-pub(crate) struct Measured {
+pub(crate) struct LoadReport {
     acknowledged: usize,
     failed: usize,
     seconds: f64,
@@ -36,7 +35,7 @@ pub(crate) struct Measured {
     max_ms: f64,
 }
 
-pub(crate) async fn run(simulator: &Simulator, load: &Load) -> anyhow::Result<Measured> {
+pub(crate) async fn run(simulator: &Simulator, load: &Load) -> anyhow::Result<LoadReport> {
     ensure!(load.rate > 0 && load.phones > 0, "rate and phones must be at least 1");
     ensure!((1..=WEBHOOKS_MAX).contains(&load.count), "count must be 1 to {WEBHOOKS_MAX}");
     let start = Instant::now();
@@ -45,7 +44,7 @@ pub(crate) async fn run(simulator: &Simulator, load: &Load) -> anyhow::Result<Me
     for index in 0..load.count {
         let due = start + Duration::from_secs(index.into()) / load.rate;
         tokio::time::sleep_until(due).await;
-        while posts.len() >= IN_FLIGHT {
+        while posts.len() >= IN_FLIGHT_MAX {
             results.extend(posts.join_next().await.transpose()?);
         }
         let phone = simulator.phone(load.channel, 1 + index % load.phones);
@@ -57,7 +56,7 @@ pub(crate) async fn run(simulator: &Simulator, load: &Load) -> anyhow::Result<Me
     results.sort_unstable_by_key(|(_, latency)| *latency);
     let percentile = |percent: usize| results[(results.len() - 1) * percent / 100].1.as_secs_f64() * 1e3;
     let acknowledged = results.iter().filter(|(acknowledged, _)| *acknowledged).count();
-    Ok(Measured {
+    Ok(LoadReport {
         acknowledged,
         failed: results.len() - acknowledged,
         seconds: start.elapsed().as_secs_f64(),

@@ -25,7 +25,7 @@ fn main() -> anyhow::Result<()> {
     let args = Args::parse();
     let runtime = tokio::runtime::Runtime::new()?;
     let simulator = runtime.block_on(Simulator::start(args.port, args.seed))?;
-    simulator.connect(&args.holdfast)?;
+    simulator.set_nodes(&args.holdfast)?;
     // Programs that start the simulator read this line.
     println!("{}", simulator.url());
     if args.until_stdin_closes {

@@ -48,7 +48,7 @@ impl Kind {
     }
 
     /// The inverse of [`Self::name`].
-    pub fn named(name: &str) -> Option<Self> {
+    pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.name() == name)
     }
 

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail};
 
-use crate::providers::{Event, Input, smpp};
-use crate::world::{Thread, World, now};
+use crate::providers::{Input, InputMeta, smpp};
+use crate::world::{Thread, World, now_ms};
 use crate::{Action, File, Kind, Message, Simulator, Status, Webhook};
 
 /// One customer on one channel.
@@ -62,7 +62,7 @@ impl Phone {
 
     /// Whether the business is shown as typing.
     pub fn sees_typing(&self) -> bool {
-        self.with_thread(|thread| thread.typing_until > now())
+        self.with_thread(|thread| thread.typing_until > now_ms())
     }
 
     /// [`Self::send`] for a text.
@@ -80,7 +80,7 @@ impl Phone {
     pub async fn try_send(&self, action: Action) -> anyhow::Result<String> {
         let webhooks = self.prepare(&action)?;
         self.deliver(&webhooks).await?;
-        Ok(webhooks.last().map(|webhook| webhook.id.clone()).unwrap_or_default())
+        Ok(webhooks.last().map(|webhook| webhook.message_id.clone()).unwrap_or_default())
     }
 
     /// Performs an action, but leaves its webhook to [`Simulator::post`]. Panics if it causes none.
@@ -100,7 +100,7 @@ impl Phone {
             let status = if result.is_ok() { Status::Delivered } else { Status::Failed };
             self.with_thread(|thread| {
                 if let Some(message) =
-                    thread.message_mut(&webhook.id).filter(|own| own.status == Status::Sent)
+                    thread.message_mut(&webhook.message_id).filter(|own| own.status == Status::Sent)
                 {
                     message.status = status;
                 }
@@ -119,22 +119,22 @@ impl Phone {
         let mut world = self.simulator.world();
         let url = world.webhook_url(kind);
         let api_url = world.api_url(kind);
-        let id = world.next_id(kind, self.number);
+        let id = world.next_message_id(kind, self.number);
         let serial = world.next_serial();
         let file = store_file(&mut world, kind, action);
         let thread = world.thread(kind, self.number);
         let Some(input) = resolve(thread, action, file.as_ref())? else {
             return Ok(read(kind, thread, &url));
         };
-        let time = now() - i64::try_from(self.age.as_millis())?;
-        let event = Event { thread, id: &id, serial, time, api_url: &api_url };
-        let body = kind.provider().inbound(&event, &input);
+        let time = now_ms() - i64::try_from(self.age.as_millis())?;
+        let event = InputMeta { thread, id: &id, serial, unix_ms: time, api_url: &api_url };
+        let body = kind.provider().inbound_webhook(&event, &input);
         let body = body.with_context(|| format!("{} does not support this action", kind.title()))?;
-        let shown = shown(&input).map(|message| Message { id: id.clone(), time, ..message });
+        let shown = bubble_for(&input).map(|message| Message { id: id.clone(), time, ..message });
         apply(thread, action, shown);
         let bodies =
-            if kind == Kind::Smpp { smpp::deliveries(&thread.address, &body, serial) } else { vec![body] };
-        let webhook = |body| Webhook { id: id.clone(), body, kind, url: url.clone(), forged: false };
+            if kind == Kind::Smpp { smpp::part_webhooks(&thread.address, &body, serial) } else { vec![body] };
+        let webhook = |body| Webhook { message_id: id.clone(), body, kind, url: url.clone(), forged: false };
         Ok(bodies.into_iter().map(webhook).collect())
     }
 
@@ -197,8 +197,7 @@ fn tap<'a>(message: &'a Message, title: &str) -> Option<Input<'a>> {
     }
 }
 
-/// The bubble that an input adds to the phone.
-fn shown(input: &Input<'_>) -> Option<Message> {
+fn bubble_for(input: &Input<'_>) -> Option<Message> {
     let bubble = |text: &str| Message { text: text.to_owned(), ..Message::default() };
     Some(match input {
         Input::Text { text, quoted } => Message { quoted: quoted.map(|own| own.id.clone()), ..bubble(text) },
@@ -219,8 +218,8 @@ fn shown(input: &Input<'_>) -> Option<Message> {
 
 fn apply(thread: &mut Thread, action: &Action, shown: Option<Message>) {
     if let Some(message) = shown.as_ref().filter(|message| !message.from_business) {
-        thread.last_inbound = thread.last_inbound.max(Some(message.time));
-        (thread.replies, thread.opted_out) = (0, false);
+        thread.last_inbound_at = thread.last_inbound_at.max(Some(message.time));
+        (thread.replies_since_inbound, thread.opted_out) = (0, false);
     }
     thread.messages.extend(shown);
     thread.opted_out |= matches!(action, Action::OptOut);

@@ -11,9 +11,9 @@ use serde_json::{Value, json};
 
 use crate::consumer::{plain_error, plain_status};
 use crate::crypto::{self, hmac_sha256};
-use crate::http::{Failure, Request, authorize, require, respond, scalar, with_header};
+use crate::http::{Failure, Request, authorize, require, respond, scalar_text, with_header};
 use crate::server::injected_failure;
-use crate::world::{World, now};
+use crate::world::{World, now_ms};
 use crate::{Simulator, Target};
 
 const PROJECT: &str = "simulated-project";
@@ -21,8 +21,7 @@ const CLIENT_EMAIL: &str = "push@simulated-project.example.com";
 const APNS_KEY_ID: &str = "SIMKEY0001";
 const APNS_TEAM: &str = "SIMTEAM001";
 const APNS_TOPIC: &str = "com.example.shop";
-/// The largest payload of all services.
-const PAYLOAD_BYTES: usize = 4_096;
+const PAYLOAD_BYTES_MAX: usize = 4_096;
 const BROWSER_AUTH: &[u8] = b"simulated-secret";
 
 /// Holdfast's keys, generated once per process. The P-256 key serves both VAPID and APNs.
@@ -35,7 +34,7 @@ static RSA_KEY: LazyLock<RsaKeyPair> =
 /// A push service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Push {
+pub enum PushService {
     Web,
     Fcm,
     Apns,
@@ -50,29 +49,28 @@ pub struct Device {
 }
 
 pub(crate) struct DeviceState {
-    service: Push,
+    service: PushService,
     token: String,
     key: agreement::PrivateKey,
     public_key: Vec<u8>,
-    /// The public VAPID key with which it has subscribed.
-    server_key: Vec<u8>,
+    vapid_key: Vec<u8>,
     registered: bool,
     pub notifications: Vec<Value>,
 }
 
 impl Simulator {
     /// The table `[push.SERVICE]`, to which further keys can be appended.
-    pub fn push_toml(&self, service: Push) -> String {
+    pub fn push_toml(&self, service: PushService) -> String {
         let url = self.url();
         let host = self.url().trim_start_matches("http://");
         let key = pem(P256_KEY.to_pkcs8v1().expect("a PKCS #8 key").as_ref());
         match service {
-            Push::Web => {
+            PushService::Web => {
                 format!(
                     "[push.web]\nkey = {key:?}\nsubject = \"mailto:ops@example.com\"\nhosts = [\"{host}\"]\n"
                 )
             }
-            Push::Fcm => {
+            PushService::Fcm => {
                 let der = AsDer::<Pkcs8V1Der<'_>>::as_der(&*RSA_KEY).expect("a PKCS #8 key");
                 let account = json!({
                     "type": "service_account", "project_id": PROJECT, "client_email": CLIENT_EMAIL,
@@ -81,11 +79,11 @@ impl Simulator {
                 });
                 format!("[push.fcm]\naccount = '{account}'\napi_url = \"{url}/push/fcm\"\n")
             }
-            Push::Apns => format!(
+            PushService::Apns => format!(
                 "[push.apns]\nkey = {key:?}\nkey_id = \"{APNS_KEY_ID}\"\nteam_id = \"{APNS_TEAM}\"\n\
                  topic = \"{APNS_TOPIC}\"\napi_url = \"{url}/push/apns\"\n"
             ),
-            Push::Custom => {
+            PushService::Custom => {
                 format!(
                     "[push.custom]\nurl = \"{url}/push/custom\"\nsecret = \"{}\"\n",
                     crypto::standard_secret()
@@ -95,7 +93,7 @@ impl Simulator {
     }
 
     /// Subscribes a new device.
-    pub fn device(&self, service: Push) -> Device {
+    pub fn subscribe_device(&self, service: PushService) -> Device {
         let key = agreement::PrivateKey::generate(&agreement::ECDH_P256).expect("a P-256 key");
         let public_key = key.compute_public_key().expect("its public key").as_ref().to_vec();
         let token = crypto::hex(crypto::sha256(&public_key));
@@ -107,7 +105,7 @@ impl Simulator {
             token,
             key,
             public_key,
-            server_key,
+            vapid_key: server_key,
             registered: true,
             notifications,
         });
@@ -121,19 +119,19 @@ impl Device {
         let world = self.simulator.world();
         let DeviceState { service, token, public_key, .. } = &world.devices[self.index];
         match service {
-            Push::Web => json!({
+            PushService::Web => json!({
                 "kind": "web", "endpoint": format!("{}/push/web/{token}", world.url),
                 "keys": {"p256dh": crypto::base64url(public_key), "auth": crypto::base64url(BROWSER_AUTH)},
             }),
-            Push::Fcm => json!({"kind": "fcm", "token": token}),
-            Push::Apns => json!({"kind": "apns", "token": token}),
-            Push::Custom => json!({"kind": "custom", "token": token}),
+            PushService::Fcm => json!({"kind": "fcm", "token": token}),
+            PushService::Apns => json!({"kind": "apns", "token": token}),
+            PushService::Custom => json!({"kind": "custom", "token": token}),
         }
     }
 
     /// Accepts this public VAPID key, instead of the one in [`Simulator::push_toml`].
     pub fn expect_key(&self, key: Vec<u8>) {
-        self.simulator.world().devices[self.index].server_key = key;
+        self.simulator.world().devices[self.index].vapid_key = key;
     }
 
     /// The payloads that arrived, decrypted.
@@ -155,23 +153,23 @@ fn pem(der: &[u8]) -> String {
 /// The response, and whether a notification was accepted.
 pub(crate) fn handle(world: &mut World, request: &Request) -> (Response, bool) {
     let (service, token) = match request.segments()[..] {
-        ["web", token] => (Push::Web, token.to_owned()),
+        ["web", token] => (PushService::Web, token.to_owned()),
         ["fcm", "token"] => return (issue_token(world, request), false),
         ["fcm", "v1", "projects", PROJECT, "messages:send"] => {
-            (Push::Fcm, scalar(&request.params["message"]["token"]))
+            (PushService::Fcm, scalar_text(&request.params["message"]["token"]))
         }
-        ["apns", "3", "device", token] => (Push::Apns, token.to_owned()),
-        ["custom"] => (Push::Custom, scalar(&request.params["deviceId"])),
+        ["apns", "3", "device", token] => (PushService::Apns, token.to_owned()),
+        ["custom"] => (PushService::Custom, scalar_text(&request.params["deviceId"])),
         _ => return (plain_error(&Failure::NotFound), false),
     };
     match notify(world, service, &token, request) {
-        Ok(()) if service == Push::Web => (respond(201, json!({})), true),
+        Ok(()) if service == PushService::Web => (respond(201, json!({})), true),
         Ok(()) => (respond(200, json!({"name": format!("projects/{PROJECT}/messages/1")})), true),
         Err(failure) => (error(service, &failure), false),
     }
 }
 
-fn notify(world: &mut World, service: Push, token: &str, request: &Request) -> Result<(), Failure> {
+fn notify(world: &mut World, service: PushService, token: &str, request: &Request) -> Result<(), Failure> {
     let is_addressed = |own: &DeviceState| own.service == service && own.token == token && own.registered;
     let index = world.devices.iter().position(is_addressed).ok_or(Failure::Unreachable)?;
     let payload = payload(world, &world.devices[index], request);
@@ -182,21 +180,21 @@ fn notify(world: &mut World, service: Push, token: &str, request: &Request) -> R
 }
 
 fn payload(world: &World, device: &DeviceState, request: &Request) -> Result<Value, Failure> {
-    let fits = device.service == Push::Custom || request.body.len() <= PAYLOAD_BYTES;
+    let fits = device.service == PushService::Custom || request.body.len() <= PAYLOAD_BYTES_MAX;
     require(fits, "the payload exceeds 4,096 bytes")?;
     match device.service {
-        Push::Web => {
-            authorize(has_vapid(world, &device.server_key, request).unwrap_or(false))?;
+        PushService::Web => {
+            authorize(has_vapid(world, &device.vapid_key, request).unwrap_or(false))?;
             require(request.header("ttl").parse::<u32>().is_ok(), "the TTL header is required")?;
             require(request.header("content-encoding") == "aes128gcm", "the encoding must be aes128gcm")?;
             return decrypt(device, &request.body).ok_or(Failure::Invalid("cannot decrypt the JSON".into()));
         }
-        Push::Fcm => {
-            authorize(request.bearer() == world.token(Target::Push))?;
+        PushService::Fcm => {
+            authorize(request.bearer() == world.access_token(Target::Push))?;
             let data = request.params["message"]["data"].as_object();
             require(data.is_none_or(|data| data.values().all(Value::is_string)), "data must be strings")?;
         }
-        Push::Apns => {
+        PushService::Apns => {
             let (header, claims) =
                 p256_jwt(P256_KEY.public_key().as_ref(), request.bearer()).ok_or(Failure::Unauthorized)?;
             authorize(header["kid"] == APNS_KEY_ID && claims["iss"] == APNS_TEAM)?;
@@ -205,7 +203,7 @@ fn payload(world: &World, device: &DeviceState, request: &Request) -> Result<Val
             require(request.header("apns-collapse-id").len() <= 64, "apns-collapse-id exceeds 64 bytes")?;
             require(request.params["aps"].is_object(), "aps is required")?;
         }
-        Push::Custom => authorize(crypto::has_standard_signature(request))?,
+        PushService::Custom => authorize(crypto::has_standard_signature(request))?,
     }
     Ok(request.params.clone())
 }
@@ -224,7 +222,7 @@ fn has_vapid(world: &World, key: &[u8], request: &Request) -> Option<bool> {
         field("k=")? == crypto::base64url(key)
             && claims["aud"] == world.url
             && claims["sub"].is_string()
-            && (1..=86_400).contains(&(claims["exp"].as_i64()? - now() / 1_000)),
+            && (1..=86_400).contains(&(claims["exp"].as_i64()? - now_ms() / 1_000)),
     )
 }
 
@@ -252,13 +250,13 @@ fn decrypt(device: &DeviceState, body: &[u8]) -> Option<Value> {
 /// Google's OAuth endpoint for service accounts (RFC 7523).
 fn issue_token(world: &mut World, request: &Request) -> Response {
     let key = UnparsedPublicKey::new(&signature::RSA_PKCS1_2048_8192_SHA256, RSA_KEY.public_key());
-    let assertion = scalar(&request.params["assertion"]);
+    let assertion = scalar_text(&request.params["assertion"]);
     let jwt = crypto::verified_jwt(&assertion, "RS256", |signed, tag| key.verify(signed, tag).is_ok());
     let valid = jwt.is_some_and(|(_, claims)| {
         claims["iss"] == CLIENT_EMAIL
             && claims["aud"] == request.url
             && claims["scope"].is_string()
-            && crypto::is_recent(claims["iat"].as_i64(), crypto::TOLERANCE)
+            && crypto::is_recent(claims["iat"].as_i64(), crypto::CLOCK_TOLERANCE_SECS)
     });
     if !valid || request.params["grant_type"] != "urn:ietf:params:oauth:grant-type:jwt-bearer" {
         world.note_rejection("push", "invalid assertion for an FCM token");
@@ -266,11 +264,11 @@ fn issue_token(world: &mut World, request: &Request) -> Response {
     }
     respond(
         200,
-        json!({"access_token": world.token(Target::Push), "expires_in": 3_599, "token_type": "Bearer"}),
+        json!({"access_token": world.access_token(Target::Push), "expires_in": 3_599, "token_type": "Bearer"}),
     )
 }
 
-fn error(service: Push, failure: &Failure) -> Response {
+fn error(service: PushService, failure: &Failure) -> Response {
     let (fcm_status, fcm_code, apns_reason) = match failure {
         Failure::Unauthorized => ("UNAUTHENTICATED", "", "ExpiredProviderToken"),
         Failure::Unreachable => ("NOT_FOUND", "UNREGISTERED", "Unregistered"),
@@ -280,9 +278,11 @@ fn error(service: Push, failure: &Failure) -> Response {
     };
     let status = plain_status(failure);
     match service {
-        Push::Web | Push::Custom => plain_error(failure),
-        Push::Apns => respond(if status == 401 { 403 } else { status }, json!({"reason": apns_reason})),
-        Push::Fcm => {
+        PushService::Web | PushService::Custom => plain_error(failure),
+        PushService::Apns => {
+            respond(if status == 401 { 403 } else { status }, json!({"reason": apns_reason}))
+        }
+        PushService::Fcm => {
             let status = if status == 410 { 404 } else { status };
             let detail = json!({"@type": "type.googleapis.com/google.firebase.fcm.v1.FcmError", "errorCode": fcm_code});
             let details = Vec::from_iter((!fcm_code.is_empty()).then_some(detail));

@@ -10,23 +10,23 @@ use bytes::Bytes;
 use serde_json::json;
 
 use crate::http::{Failure, Request, disconnect, respond, with_header};
-use crate::providers::{Reply, Submission};
-use crate::world::{World, now};
+use crate::providers::{ApiReply, Submission};
+use crate::world::{World, now_ms};
 use crate::{Fault, File, Kind, Message, Simulator, Status, Target, Webhook, consumer, push};
 
 /// The largest request: the providers' largest file, with its encoding.
-pub(crate) const BODY_BYTES: usize = 140 << 20;
+pub(crate) const BODY_BYTES_MAX: usize = 140 << 20;
 /// How long [`Fault::Timeout`] holds a connection; longer than any client waits.
-const HANG: Duration = Duration::from_secs(120);
+const HANG_DURATION: Duration = Duration::from_secs(120);
 
 /// Handles everything but the control API. The first path segment names the system.
 pub(crate) async fn handle(State(simulator): State<Simulator>, head: Parts, body: Bytes) -> Response {
     let system = head.uri.path().split('/').nth(1).unwrap_or_default();
-    let target = match (system, Kind::named(system)) {
+    let target = match (system, Kind::from_name(system)) {
         (_, Some(kind)) => Target::Channel(kind),
         ("push", None) => Target::Push,
         ("consumer", None) => Target::Consumer,
-        (_, None) => return forward(&simulator, head, body).await,
+        (_, None) => return forward_to_node(&simulator, head, body).await,
     };
     let request = match Request::read(head, body).await {
         Ok(request) => request,
@@ -39,21 +39,20 @@ pub(crate) async fn handle(State(simulator): State<Simulator>, head: Parts, body
     };
     let faults: &[Fault] =
         if accepted { &[Fault::Disconnect, Fault::Timeout, Fault::ErrorAfterDelivery] } else { &[] };
-    let fault = simulator.world().faults.first(target, faults);
+    let fault = simulator.world().faults.first_occurring(target, faults);
     if fault == Some(Fault::ErrorAfterDelivery) {
         let status = [500, 502, 504][(simulator.world().next_serial() % 3) as usize];
         return respond(status, json!({"message": "upstream error"}));
     }
     if fault == Some(Fault::Timeout) {
-        tokio::time::sleep(HANG).await;
+        tokio::time::sleep(HANG_DURATION).await;
     }
     if fault.is_some() { disconnect() } else { response }
 }
 
-/// The failure of a valid send that a fault causes, if any.
 pub(crate) fn injected_failure(world: &mut World, target: Target) -> Option<Failure> {
     let faults = [Fault::Throttle, Fault::ServerError, Fault::ExpiredToken, Fault::Undeliverable];
-    Some(match world.faults.first(target, &faults)? {
+    Some(match world.faults.first_occurring(target, &faults)? {
         Fault::Throttle => Failure::Throttled,
         Fault::ServerError => Failure::Unavailable,
         Fault::ExpiredToken => {
@@ -64,23 +63,23 @@ pub(crate) fn injected_failure(world: &mut World, target: Target) -> Option<Fail
     })
 }
 
-/// The failure that a fault puts into the receipt of an accepted message, if any.
-fn receipt_failure(world: &mut World, kind: Kind) -> Option<Failure> {
+fn injected_receipt_failure(world: &mut World, kind: Kind) -> Option<Failure> {
     if !matches!(kind, Kind::WhatsApp | Kind::Twilio) {
         return None;
     }
-    let fault = world.faults.first(kind, &[Fault::ThrottleInReceipt, Fault::AccountErrorInReceipt])?;
+    let fault =
+        world.faults.first_occurring(kind, &[Fault::ThrottleInReceipt, Fault::AccountErrorInReceipt])?;
     Some(if fault == Fault::ThrottleInReceipt { Failure::Throttled } else { Failure::Unauthorized })
 }
 
 /// The response, and whether a message was accepted.
 async fn call_provider(simulator: &Simulator, kind: Kind, request: &Request) -> (Response, bool) {
     let provider = kind.provider();
-    let reply = provider.api(&mut simulator.world(), request);
+    let reply = provider.handle_api(&mut simulator.world(), request);
     let result = match reply {
-        Ok(Reply::Respond(response)) => Ok((response, false)),
-        Ok(Reply::Download(file)) => Ok((download(&mut simulator.world(), kind, file), false)),
-        Ok(Reply::Send(submission)) => send(simulator, kind, *submission).await,
+        Ok(ApiReply::Respond(response)) => Ok((response, false)),
+        Ok(ApiReply::Download(file)) => Ok((download(&mut simulator.world(), kind, file), false)),
+        Ok(ApiReply::Send(submission)) => send(simulator, kind, *submission).await,
         Err(failure) => Err(failure),
     };
     result.unwrap_or_else(|failure| {
@@ -103,16 +102,17 @@ async fn send(
         return Ok((respond(500, error), false));
     }
     let injected = injected_failure(&mut simulator.world(), kind.into());
-    if let Some(failure) = injected.as_ref().filter(|failure| !provider.reports_later(failure)) {
+    if let Some(failure) = injected.as_ref().filter(|failure| !provider.fails_in_receipt(failure)) {
         return Ok((provider.error(failure), false));
     }
-    if let Some(failure) = submission.failure.as_ref().filter(|failure| !provider.reports_later(failure)) {
+    if let Some(failure) = submission.failure.as_ref().filter(|failure| !provider.fails_in_receipt(failure)) {
         return Err(failure.clone());
     }
-    if let Some((url, name)) = &submission.link {
-        submission.message.file = Some(fetch(simulator, url, name).await?);
+    if let Some((url, name)) = &submission.linked_file {
+        submission.message.file = Some(download_file(simulator, url, name).await?);
     }
-    let failure = submission.failure.or(injected).or_else(|| receipt_failure(&mut simulator.world(), kind));
+    let failure =
+        submission.failure.or(injected).or_else(|| injected_receipt_failure(&mut simulator.world(), kind));
     let (response, receipts) =
         accept(&mut simulator.world(), kind, submission.number, submission.message, failure);
     simulator.send_receipts(receipts);
@@ -127,11 +127,11 @@ fn accept(
     message: Message,
     failure: Option<Failure>,
 ) -> (Response, Vec<Webhook>) {
-    let id = world.next_id(kind, number);
+    let id = world.next_message_id(kind, number);
     let url = world.webhook_url(kind);
-    let fault = world.faults.first(kind, &[Fault::NoReceipts, Fault::ReorderReceipts]);
+    let fault = world.faults.first_occurring(kind, &[Fault::NoReceipts, Fault::ReorderReceipts]);
     let status = if failure.is_some() { Status::Failed } else { Status::Delivered };
-    let message = Message { id, from_business: true, time: now(), status, ..message };
+    let message = Message { id, from_business: true, time: now_ms(), status, ..message };
     let thread = world.thread(kind, number);
     let stages = match (&failure, fault) {
         (Some(failure), _) => vec![Err(failure)],
@@ -141,14 +141,13 @@ fn accept(
     };
     let receipts =
         stages.into_iter().filter_map(|stage| kind.receipt(thread, &message, stage, &url)).collect();
-    let response = kind.provider().accepted(thread, &message);
-    (thread.replies, thread.typing_until) = (thread.replies + 1, 0);
+    let response = kind.provider().accepted_response(thread, &message);
+    (thread.replies_since_inbound, thread.typing_until) = (thread.replies_since_inbound + 1, 0);
     thread.messages.push(message);
     (response, receipts)
 }
 
-/// Downloads a file that a message links to.
-async fn fetch(simulator: &Simulator, url: &str, name: &str) -> Result<File, Failure> {
+async fn download_file(simulator: &Simulator, url: &str, name: &str) -> Result<File, Failure> {
     let invalid = |why: &str| Failure::Invalid(format!("cannot download the linked file: {why}"));
     let url = simulator.world().route(url).ok_or_else(|| invalid("it is not on loopback"))?;
     let response = simulator.0.client.get(url).send().await.map_err(|_| Failure::Unavailable)?;
@@ -176,7 +175,7 @@ pub(crate) fn serve_file(file: File) -> Response {
 }
 
 /// Stands in for the load balancer at the public URL, so that file links and URL checks work.
-async fn forward(simulator: &Simulator, head: Parts, body: Bytes) -> Response {
+async fn forward_to_node(simulator: &Simulator, head: Parts, body: Bytes) -> Response {
     let path = head.uri.path_and_query().map_or("/", |path| path.as_str());
     let url = simulator.world().route(&format!("{}{path}", simulator.url()));
     let forwarded = async {

@@ -4,19 +4,17 @@ use std::time::Duration;
 
 use crate::{Fault, Kind, Simulator};
 
-/// How long a provider waits for a response.
-pub(crate) const DEADLINE: Duration = Duration::from_secs(15);
+pub(crate) const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 /// The backoff between redeliveries. Real providers wait minutes or hours.
 const FIRST_BACKOFF: Duration = Duration::from_millis(100);
 const LONGEST_BACKOFF: Duration = Duration::from_secs(2);
 /// How long [`Fault::LateReceipts`] holds them back; longer than a closed conversation waits.
-const LATE: Duration = Duration::from_secs(60);
+const LATE_RECEIPT_DELAY: Duration = Duration::from_secs(60);
 
 /// An event for Holdfast. It is signed anew each time it is posted.
 #[derive(Clone, Debug)]
 pub struct Webhook {
-    /// The id of the message.
-    pub id: String,
+    pub message_id: String,
     /// The body, before compression or encryption.
     pub body: String,
     pub(crate) kind: Kind,
@@ -24,9 +22,8 @@ pub struct Webhook {
     pub(crate) forged: bool,
 }
 
-/// A webhook as it is transmitted.
 #[derive(Default)]
-pub(crate) struct Signed {
+pub(crate) struct SignedWebhook {
     pub query: String,
     pub headers: Vec<(&'static str, String)>,
     pub body: Vec<u8>,
@@ -47,10 +44,9 @@ impl Webhook {
         key
     }
 
-    /// Its JSON body with one more header.
-    pub(crate) fn json_with(&self, name: &'static str, value: String) -> Signed {
+    pub(crate) fn json_with_header(&self, name: &'static str, value: String) -> SignedWebhook {
         let headers = vec![("content-type", "application/json".to_owned()), (name, value)];
-        Signed { query: String::new(), headers, body: self.body.clone().into_bytes() }
+        SignedWebhook { query: String::new(), headers, body: self.body.clone().into_bytes() }
     }
 }
 
@@ -80,10 +76,10 @@ impl Simulator {
         let Some(first) = receipts.first() else { return };
         let is_late = self.world().faults.occurs(first.kind, Fault::LateReceipts);
         let simulator = self.clone();
-        let mut release = self.0.release.subscribe();
+        let mut release = self.0.release_receipts.subscribe();
         tokio::spawn(async move {
             if is_late {
-                let _ = tokio::time::timeout(LATE, release.changed()).await;
+                let _ = tokio::time::timeout(LATE_RECEIPT_DELAY, release.changed()).await;
             }
             for receipt in receipts {
                 // A receipt that the provider gives up on is lost, as in reality.
@@ -96,7 +92,7 @@ impl Simulator {
     pub(crate) async fn deliver(&self, webhook: &Webhook) -> Result<(), Option<u16>> {
         let mut backoff = FIRST_BACKOFF;
         let mut status = self.post(webhook).await;
-        for _ in 1..webhook.kind.provider().attempts() {
+        for _ in 1..webhook.kind.provider().webhook_attempts_max() {
             // The same signature or size would be rejected again.
             if matches!(status, Some(200..300 | 400 | 403 | 413)) {
                 break;

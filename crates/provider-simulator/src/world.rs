@@ -10,27 +10,25 @@ use crate::providers::{customer_at, smpp};
 use crate::push::DeviceState;
 use crate::{File, Kind, Message, Target};
 
-/// The number of rejections that are kept.
-const REJECTIONS: usize = 1_000;
+const REJECTIONS_MAX: usize = 1_000;
 
 pub(crate) struct World {
     pub url: String,
-    /// The public listeners of Holdfast.
-    pub nodes: Vec<String>,
+    pub node_urls: Vec<String>,
     pub faults: Faults,
     pub rejections: Vec<String>,
     /// The consumer's requests as `webhook-id` and body, including duplicates.
-    pub consumed: Vec<(String, Value)>,
+    pub consumer_requests: Vec<(String, Value)>,
     pub devices: Vec<DeviceState>,
     /// The secret of Telegram's last `setWebhook`, and its URL and update types.
     pub telegram_webhook: Option<(String, Value)>,
-    pub sms_center: smpp::Center,
+    pub sms_center: smpp::SmsCenter,
     threads: HashMap<(Kind, u32), Thread>,
     numbers: HashMap<(Kind, String), u32>,
     files: HashMap<String, File>,
     token_generations: HashMap<Target, u32>,
     /// Ids start from the clock, so that they stay unique when the simulator restarts.
-    started: u64,
+    id_base: u64,
     serial: u64,
     next_node: usize,
 }
@@ -44,11 +42,8 @@ pub(crate) struct Thread {
     /// Whether WhatsApp shows only the business-scoped id.
     pub hides_number: bool,
     pub opted_out: bool,
-    /// The time of the customer's last message.
-    pub last_inbound: Option<i64>,
-    /// The business's messages since then.
-    pub replies: u32,
-    /// Until when the business is shown as typing.
+    pub last_inbound_at: Option<i64>,
+    pub replies_since_inbound: u32,
     pub typing_until: i64,
 }
 
@@ -66,7 +61,7 @@ impl Thread {
     }
 
     pub(crate) fn wrote_within(&self, hours: i64) -> bool {
-        self.last_inbound.is_some_and(|time| now() - time < hours * 3_600_000)
+        self.last_inbound_at.is_some_and(|time| now_ms() - time < hours * 3_600_000)
     }
 }
 
@@ -74,18 +69,18 @@ impl World {
     pub(crate) fn new(url: String, seed: u64) -> Self {
         Self {
             url,
-            nodes: Vec::new(),
+            node_urls: Vec::new(),
             faults: Faults::new(seed),
             rejections: Vec::new(),
-            consumed: Vec::new(),
+            consumer_requests: Vec::new(),
             devices: Vec::new(),
             telegram_webhook: None,
-            sms_center: smpp::Center::default(),
+            sms_center: smpp::SmsCenter::default(),
             threads: HashMap::new(),
             numbers: HashMap::new(),
             files: HashMap::new(),
             token_generations: HashMap::new(),
-            started: now().unsigned_abs(),
+            id_base: now_ms().unsigned_abs(),
             serial: 0,
             next_node: 0,
         }
@@ -104,18 +99,17 @@ impl World {
         let Some(path) = url.strip_prefix(&self.url).filter(|path| path.starts_with('/')) else {
             return crate::http::is_loopback(url).then(|| url.to_owned());
         };
-        self.next_node = (self.next_node + 1).checked_rem(self.nodes.len())?;
-        Some(format!("{}{path}", self.nodes[self.next_node]))
+        self.next_node = (self.next_node + 1).checked_rem(self.node_urls.len())?;
+        Some(format!("{}{path}", self.node_urls[self.next_node]))
     }
 
     pub(crate) fn next_serial(&mut self) -> u64 {
         self.serial += 1;
-        self.started * 1_000 + self.serial
+        self.id_base * 1_000 + self.serial
     }
 
-    /// The id of the next message in a thread.
-    pub(crate) fn next_id(&mut self, kind: Kind, number: u32) -> String {
-        let position = self.started / 1_000 % 1_000_000_000 + self.thread(kind, number).messages.len() as u64;
+    pub(crate) fn next_message_id(&mut self, kind: Kind, number: u32) -> String {
+        let position = self.id_base / 1_000 % 1_000_000_000 + self.thread(kind, number).messages.len() as u64;
         kind.provider().message_id(self.next_serial(), position)
     }
 
@@ -148,8 +142,7 @@ impl World {
         self.files.get_mut(id)
     }
 
-    /// The valid access token of a system that issues them.
-    pub(crate) fn token(&self, target: impl Into<Target>) -> String {
+    pub(crate) fn access_token(&self, target: impl Into<Target>) -> String {
         format!("access-token-{}", self.token_generations.get(&target.into()).unwrap_or(&0))
     }
 
@@ -158,13 +151,12 @@ impl World {
     }
 
     pub(crate) fn note_rejection(&mut self, system: &str, reason: &str) {
-        if self.rejections.len() < REJECTIONS {
+        if self.rejections.len() < REJECTIONS_MAX {
             self.rejections.push(format!("{system}: {reason}"));
         }
     }
 }
 
-/// Unix milliseconds.
-pub(crate) fn now() -> i64 {
+pub(crate) fn now_ms() -> i64 {
     jiff::Timestamp::now().as_millisecond()
 }

@@ -12,10 +12,10 @@ use std::io::Write as _;
 use std::sync::Arc;
 use std::time::Instant;
 
-use holdfast_base::types::routing::{Availability, Preference, RoutingRequest};
+use holdfast_base::types::routing::{AgentPreference, Availability, RoutingRequest};
 use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
 use holdfast_config::center::{Center, Source, parse};
-use holdfast_domain::session::requirements;
+use holdfast_domain::session::default_requirements;
 use holdfast_routing::{Matchmaker, Proposal};
 
 const AGENTS: u64 = 2_000;
@@ -23,15 +23,13 @@ const QUEUES: u64 = 20;
 const SKILLS: u64 = 12;
 const CAPACITY: u32 = 4;
 const DECISIONS: u64 = 100_000;
-/// Simulated milliseconds between two arrivals.
-const ARRIVAL_EVERY: u64 = 20;
-/// Decisions per second.
-const TARGET: f64 = 10_000.0;
+const ARRIVAL_INTERVAL_MS: u64 = 20;
+const TARGET_DECISIONS_PER_SEC: f64 = 10_000.0;
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
 
 /// A reproducible number below `bound` for each pair of `seed` and `salt`.
-fn pick(seed: u64, salt: u64, bound: u64) -> u64 {
+fn seeded_below(seed: u64, salt: u64, bound: u64) -> u64 {
     xxhash_rust::xxh3::xxh3_64_with_seed(&seed.to_le_bytes(), salt) % bound
 }
 
@@ -54,9 +52,9 @@ fn center() -> Outcome<Center> {
         "$argon2id$v=19$m=19456,t=2,p=1$r9bjPMwyW5czC3YmBoN30Q$g03ZkrHZ+YRpjxChZ8mnf7QBBz1n/nFwhDTo/e5ECt8";
     for n in 0..AGENTS {
         let queues = [0, 7, 13].map(|step| format!("\"q{}\"", (n + step) % QUEUES)).join(", ");
-        let skills = (0..SKILLS).filter(|skill| pick(n, *skill, 3) > 0);
+        let skills = (0..SKILLS).filter(|skill| seeded_below(n, *skill, 3) > 0);
         let skills: Vec<_> =
-            skills.map(|skill| format!("k{skill} = {}", 1 + pick(n, SKILLS + skill, 5))).collect();
+            skills.map(|skill| format!("k{skill} = {}", 1 + seeded_below(n, SKILLS + skill, 5))).collect();
         writeln!(
             text,
             "[agent.a{n}]\nnick = \"A\"\nunits = [\"shop\"]\nroles = [\"agent\"]\nqueues = [{queues}]"
@@ -106,7 +104,7 @@ impl Simulation {
         let availability = Availability {
             queues,
             ready: true,
-            free: *free,
+            free_capacity: *free,
             free_consults: 4,
             idle_since: self.now,
             load: CAPACITY - *free,
@@ -116,22 +114,23 @@ impl Simulation {
     }
 
     /// A fifth of the requests are heavy, a third need a second skill, and a tenth prefer an agent.
-    fn arrive(&mut self) {
+    fn add_request(&mut self) {
         let n = self.arrivals;
-        let number = pick(self.arrivals, 0, QUEUES);
+        let number = seeded_below(self.arrivals, 0, QUEUES);
         let queue = format!("q{number}");
-        let mut needs = requirements(&self.center, &self.center.services[&queue], &queue);
-        needs.weight = 1 + u32::from(pick(n, 1, 5) == 0);
-        if pick(n, 2, 3) == 0 {
-            let language = format!("k{}", pick(n, 3, 4));
-            needs.tiers.iter_mut().for_each(|tier| tier.skills.extend([(language.clone(), 1)]));
+        let mut needs = default_requirements(&self.center, &self.center.services[&queue], &queue);
+        needs.weight = 1 + u32::from(seeded_below(n, 1, 5) == 0);
+        if seeded_below(n, 2, 3) == 0 {
+            let language = format!("k{}", seeded_below(n, 3, 4));
+            needs.tiers.iter_mut().for_each(|tier| tier.min_skills.extend([(language.clone(), 1)]));
         }
-        let agent = AgentId(format!("a{}", pick(n, 4, AGENTS / QUEUES) * QUEUES + number));
-        needs.prefer = (pick(n, 5, 10) == 0).then_some(Preference { agent, duration: 60_000 });
+        let agent = AgentId(format!("a{}", seeded_below(n, 4, AGENTS / QUEUES) * QUEUES + number));
+        needs.prefer =
+            (seeded_below(n, 5, 10) == 0).then_some(AgentPreference { agent, duration_ms: 60_000 });
         let request = RoutingRequest {
             queue,
-            priority: i32::from(pick(n, 6, 8) == 0),
-            since: self.now,
+            priority: i32::from(seeded_below(n, 6, 8) == 0),
+            waiting_since: self.now,
             unit: Some("shop".to_owned()),
             requirements: needs,
             ..RoutingRequest::default()
@@ -141,8 +140,8 @@ impl Simulation {
     }
 
     fn accept(&mut self, proposal: &Proposal) {
-        self.matchmaker.reserved(proposal.reservation);
-        self.matchmaker.withdraw(proposal.request(), self.now);
+        self.matchmaker.on_reserved(proposal.reservation);
+        self.matchmaker.withdraw(proposal.request_id(), self.now);
         self.announce(&proposal.agent, |free| free - proposal.weight);
         self.active.push_back((proposal.agent.clone(), proposal.weight));
         self.decisions += 1;
@@ -150,9 +149,9 @@ impl Simulation {
 
     /// Refills the queues to `backlog`, ends the oldest conversation if there are `active`, and matches.
     fn step(&mut self, backlog: u64, active: usize) {
-        self.now = self.now.plus(ARRIVAL_EVERY);
+        self.now = self.now.plus(ARRIVAL_INTERVAL_MS);
         while self.waiting() < backlog {
-            self.arrive();
+            self.add_request();
         }
         if self.active.len() >= active
             && let Some((agent, weight)) = self.active.pop_front()
@@ -160,7 +159,7 @@ impl Simulation {
             self.announce(&agent, |free| free + weight);
         }
         let mut id = u128::from(self.decisions);
-        let proposals = self.matchmaker.matches(self.now, &mut || {
+        let proposals = self.matchmaker.make_matches(self.now, &mut || {
             id += 1;
             ReservationId(id)
         });
@@ -193,7 +192,11 @@ fn main() -> Outcome<()> {
     {
         let rate = measure(&center, backlog, active);
         writeln!(std::io::stdout(), "{name}: {rate:.0} decisions per second")?;
-        is_met &= rate >= TARGET;
+        is_met &= rate >= TARGET_DECISIONS_PER_SEC;
     }
-    if is_met { Ok(()) } else { Err(format!("below the target of {TARGET} decisions per second").into()) }
+    if is_met {
+        Ok(())
+    } else {
+        Err(format!("below the target of {TARGET_DECISIONS_PER_SEC} decisions per second").into())
+    }
 }

@@ -10,25 +10,28 @@ use holdfast_config::center::Center;
 
 use super::eligibility::QueueKey;
 
-/// What the configuration says about an agent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Profile {
+pub(super) struct AgentProfile {
     /// `None` if this node does not know the agent yet, as just after their first single sign-on.
     pub(super) units: Option<Vec<String>>,
     pub(super) skills: Skills,
     /// The level in each configured skill, in the order of the configuration; 0 for none.
-    pub(super) levels: Vec<u8>,
+    pub(super) skill_levels: Vec<u8>,
     /// The position of the first unit in the configuration.
     pub(super) home_unit: Option<usize>,
     pub(super) is_bot: bool,
 }
 
-impl Profile {
+impl AgentProfile {
     fn of(agent: &AgentId, center: &Center) -> Self {
         center.agents.get(agent).map_or_else(Self::default, |agent| Self {
             units: Some(agent.units.clone()),
             skills: agent.skills.clone(),
-            levels: center.skills.keys().map(|skill| agent.skills.get(skill).copied().unwrap_or(0)).collect(),
+            skill_levels: center
+                .skills
+                .keys()
+                .map(|skill| agent.skills.get(skill).copied().unwrap_or(0))
+                .collect(),
             home_unit: center.units.keys().position(|unit| Some(unit) == agent.units.first()),
             is_bot: agent.is_bot,
         })
@@ -49,13 +52,13 @@ pub(super) struct Turn {
 #[derive(Clone, Debug)]
 pub(super) struct Member {
     pub(super) id: Arc<AgentId>,
-    pub(super) profile: Profile,
+    pub(super) profile: AgentProfile,
     /// As last announced. It has no queues and no capacity while the agent is signed out.
-    pub(super) announced: Availability,
+    pub(super) availability: Availability,
     pub(super) paused_until: Option<Time>,
     is_signed_in: bool,
     /// The total weight of the proposals that the announcement does not include.
-    proposed: u32,
+    proposed_weight: u32,
     /// The number of such proposals with weight 0.
     proposed_consults: u32,
     /// The time of the last proposal with a weight.
@@ -66,55 +69,54 @@ impl Member {
     fn new(agent: &AgentId) -> Self {
         Self {
             id: Arc::new(agent.clone()),
-            profile: Profile::default(),
-            announced: Availability::default(),
+            profile: AgentProfile::default(),
+            availability: Availability::default(),
             paused_until: None,
             is_signed_in: false,
-            proposed: 0,
+            proposed_weight: 0,
             proposed_consults: 0,
             proposed_at: Time(0),
         }
     }
 
     pub(super) fn serves(&self, queue: &str) -> bool {
-        self.announced.queues.iter().any(|served| served == queue)
+        self.availability.queues.iter().any(|served| served == queue)
     }
 
     pub(super) const fn has_capacity(&self, weight: u32) -> bool {
         match weight {
-            0 => self.announced.free_consults > self.proposed_consults,
+            0 => self.availability.free_consults > self.proposed_consults,
             _ => self.free() >= weight,
         }
     }
 
     const fn free(&self) -> u32 {
-        self.announced.free.saturating_sub(self.proposed)
+        self.availability.free_capacity.saturating_sub(self.proposed_weight)
     }
 
     /// A proposal in flight counts like the offer that it will become.
     pub(super) fn turn(&self) -> Turn {
-        let load = self.announced.load.saturating_add(self.proposed);
-        let since = self.announced.idle_since;
-        let idle_since = if self.proposed > 0 { since.max(self.proposed_at) } else { since };
+        let load = self.availability.load.saturating_add(self.proposed_weight);
+        let since = self.availability.idle_since;
+        let idle_since = if self.proposed_weight > 0 { since.max(self.proposed_at) } else { since };
         Turn { is_busy: load > 0, idle_since, load }
     }
 
     /// The share of the capacity that is in use, as a fixed-point number.
-    pub(super) fn share(&self) -> u64 {
-        (u64::from(self.turn().load) << u32::BITS) / u64::from(self.announced.capacity.max(1))
+    pub(super) fn used_share(&self) -> u64 {
+        (u64::from(self.turn().load) << u32::BITS) / u64::from(self.availability.capacity.max(1))
     }
 
     /// Orders agents by turn, and then by name.
-    pub(super) fn order(&self) -> Order {
+    pub(super) fn sort_key(&self) -> Order {
         (self.turn(), self.id.clone())
     }
 }
 
 type Order = (Turn, Arc<AgentId>);
 
-/// The agents of one queue.
 #[derive(Clone, Debug, Default)]
-struct Team {
+struct QueueAgents {
     all: BTreeMap<Order, Arc<Member>>,
     /// Those who have free capacity and are not paused, the most capacity first. A search for a heavy request
     /// thus stops before the many agents who only have room for a light one.
@@ -124,15 +126,15 @@ struct Team {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Roster {
     members: BTreeMap<AgentId, Arc<Member>>,
-    teams: BTreeMap<QueueKey, Team>,
+    teams: BTreeMap<QueueKey, QueueAgents>,
     pauses: BTreeSet<(Time, Arc<AgentId>)>,
     /// The agents who changed since the last matching.
-    changed: BTreeSet<Arc<AgentId>>,
+    changed_agents: BTreeSet<Arc<AgentId>>,
 }
 
 impl Roster {
     pub(super) fn configure(&mut self, center: &Center) {
-        let profiles = self.members.iter().map(|(agent, member)| (member, Profile::of(agent, center)));
+        let profiles = self.members.iter().map(|(agent, member)| (member, AgentProfile::of(agent, center)));
         let outdated: Vec<_> = profiles
             .filter(|(member, profile)| member.profile != *profile)
             .map(|(member, profile)| (member.id.clone(), profile))
@@ -144,17 +146,17 @@ impl Roster {
 
     pub(super) fn announce(&mut self, agent: &AgentId, availability: Availability, center: &Center) {
         let is_repeat = |member: &Member| {
-            member.is_signed_in && member.paused_until.is_none() && member.announced == availability
+            member.is_signed_in && member.paused_until.is_none() && member.availability == availability
         };
         if self.get(agent).is_some_and(is_repeat) {
             return;
         }
         self.update(agent, |member| {
             if !member.is_signed_in {
-                member.profile = Profile::of(agent, center);
+                member.profile = AgentProfile::of(agent, center);
             }
             member.is_signed_in = true;
-            member.announced = availability;
+            member.availability = availability;
             member.paused_until = None;
         });
     }
@@ -162,7 +164,7 @@ impl Roster {
     pub(super) fn sign_out(&mut self, agent: &AgentId) {
         self.update(agent, |member| {
             member.is_signed_in = false;
-            member.announced = Availability::default();
+            member.availability = Availability::default();
             member.paused_until = None;
         });
     }
@@ -187,17 +189,16 @@ impl Roster {
             if weight > 0 {
                 member.proposed_at = now;
             }
-            member.proposed += weight;
+            member.proposed_weight += weight;
             member.proposed_consults += u32::from(weight == 0);
         });
         // Less capacity enables no match.
-        self.changed.remove(agent);
+        self.changed_agents.remove(agent);
     }
 
-    /// Reverses [`Self::reserve`].
     pub(super) fn release(&mut self, agent: &AgentId, weight: u32) {
         self.update(agent, |member| {
-            member.proposed = member.proposed.saturating_sub(weight);
+            member.proposed_weight = member.proposed_weight.saturating_sub(weight);
             member.proposed_consults = member.proposed_consults.saturating_sub(u32::from(weight == 0));
         });
     }
@@ -210,16 +211,16 @@ impl Roster {
         // The indexes held the other references, so this does not copy.
         change(Arc::make_mut(&mut member));
         self.index(&member);
-        self.changed.insert(member.id.clone());
-        if member.is_signed_in || member.proposed > 0 || member.proposed_consults > 0 {
+        self.changed_agents.insert(member.id.clone());
+        if member.is_signed_in || member.proposed_weight > 0 || member.proposed_consults > 0 {
             self.members.insert(name, member);
         }
     }
 
     fn index(&mut self, member: &Arc<Member>) {
         self.pauses.extend(member.paused_until.map(|until| (until, member.id.clone())));
-        let key = (Reverse(member.free()), member.order());
-        for queue in &member.announced.queues {
+        let key = (Reverse(member.free()), member.sort_key());
+        for queue in &member.availability.queues {
             let team = self.teams.entry(QueueKey::of(queue)).or_default();
             team.all.insert(key.1.clone(), member.clone());
             if member.has_capacity(1) && member.paused_until.is_none() {
@@ -232,8 +233,8 @@ impl Roster {
         if let Some(until) = member.paused_until {
             self.pauses.remove(&(until, member.id.clone()));
         }
-        let key = (Reverse(member.free()), member.order());
-        for queue in &member.announced.queues {
+        let key = (Reverse(member.free()), member.sort_key());
+        for queue in &member.availability.queues {
             let Some(team) = self.teams.get_mut(&QueueKey::of(queue)) else { continue };
             team.all.remove(&key.1);
             team.free.remove(&key);
@@ -244,7 +245,7 @@ impl Roster {
     }
 
     pub(super) fn take_changed(&mut self) -> BTreeSet<Arc<AgentId>> {
-        std::mem::take(&mut self.changed)
+        std::mem::take(&mut self.changed_agents)
     }
 
     pub(super) fn get(&self, agent: &AgentId) -> Option<&Member> {

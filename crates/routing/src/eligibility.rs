@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 use std::hash::Hash as _;
 
 use holdfast_base::types::AgentId;
-use holdfast_base::types::routing::{Cause, RoutingRequest, Skills};
+use holdfast_base::types::routing::{NoOfferCause, RoutingRequest, Skills};
 use holdfast_config::center::Center;
 use xxhash_rust::xxh3::{Xxh3, xxh3_128};
 
@@ -24,14 +24,13 @@ impl QueueKey {
 /// What a tier requires. The requests of one class have the same eligible agents, apart from those whom a
 /// single request excludes.
 #[derive(Clone, Debug)]
-pub(super) struct Class {
+pub(super) struct RequestClass {
     /// A hash of the other fields, which identifies the class. Matching looks classes up too often to compare
     /// their strings.
     hash: u128,
     pub(super) queue_key: QueueKey,
     /// `skills`, with each skill's position in the configuration instead of its name.
-    pub(super) levels: Vec<(usize, u8)>,
-    /// The position of `unit` in the configuration.
+    pub(super) skill_levels: Vec<(usize, u8)>,
     unit_position: Option<usize>,
     pub(super) queue: String,
     pub(super) skills: Skills,
@@ -39,27 +38,27 @@ pub(super) struct Class {
     pub(super) unit: Option<String>,
 }
 
-impl Ord for Class {
+impl Ord for RequestClass {
     fn cmp(&self, other: &Self) -> Ordering {
         self.hash.cmp(&other.hash)
     }
 }
 
-impl PartialOrd for Class {
+impl PartialOrd for RequestClass {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
-impl PartialEq for Class {
+impl PartialEq for RequestClass {
     fn eq(&self, other: &Self) -> bool {
         self.hash == other.hash
     }
 }
 
-impl Eq for Class {}
+impl Eq for RequestClass {}
 
-impl Class {
+impl RequestClass {
     /// Skills that are no longer configured are not required.
     pub(super) fn new(queue: &str, skills: &Skills, request: &RoutingRequest, center: &Center) -> Self {
         let mut skills = skills.clone();
@@ -75,7 +74,7 @@ impl Class {
         Self {
             hash: hasher.digest128(),
             queue_key: QueueKey::of(queue),
-            levels,
+            skill_levels: levels,
             unit_position,
             queue: queue.to_owned(),
             skills,
@@ -84,8 +83,7 @@ impl Class {
         }
     }
 
-    /// Whether an agent of the class's queue is eligible.
-    pub(super) fn admits(&self, member: &Member) -> bool {
+    pub(super) fn is_eligible(&self, member: &Member) -> bool {
         member.check_capacity(self.weight).is_ok() && member.has_skills(self) && member.is_in_unit_of(self)
     }
 }
@@ -96,32 +94,31 @@ impl Member {
     }
 
     /// As [`Self::is_in`], but without comparing names in the usual case.
-    fn is_in_unit_of(&self, class: &Class) -> bool {
+    fn is_in_unit_of(&self, class: &RequestClass) -> bool {
         (class.unit_position.is_some() && class.unit_position == self.profile.home_unit)
             || self.is_in(class.unit.as_ref())
     }
 
     /// The agent's level in a skill; 0 if they lack it.
-    pub(super) fn level(&self, skill: &str) -> u8 {
+    pub(super) fn skill_level(&self, skill: &str) -> u8 {
         self.profile.skills.get(skill).copied().unwrap_or(0)
     }
 
-    /// The agent's level in the skill at this position of the configuration.
-    pub(super) fn level_at(&self, position: usize) -> u8 {
-        self.profile.levels.get(position).copied().unwrap_or(0)
+    pub(super) fn skill_level_at(&self, position: usize) -> u8 {
+        self.profile.skill_levels.get(position).copied().unwrap_or(0)
     }
 
-    fn has_skills(&self, class: &Class) -> bool {
-        class.levels.iter().all(|(position, level)| self.level_at(*position) >= *level)
+    fn has_skills(&self, class: &RequestClass) -> bool {
+        class.skill_levels.iter().all(|(position, level)| self.skill_level_at(*position) >= *level)
     }
 
-    const fn check_capacity(&self, weight: u32) -> Result<(), Cause> {
-        if !self.announced.ready {
-            Err(Cause::NotReady)
+    const fn check_capacity(&self, weight: u32) -> Result<(), NoOfferCause> {
+        if !self.availability.ready {
+            Err(NoOfferCause::NotReady)
         } else if !self.has_capacity(weight) {
-            Err(Cause::AtCapacity)
+            Err(NoOfferCause::AtCapacity)
         } else if self.paused_until.is_some() {
-            Err(Cause::Paused)
+            Err(NoOfferCause::Paused)
         } else {
             Ok(())
         }
@@ -131,39 +128,41 @@ impl Member {
 impl Waiting {
     /// The first open tier through which the agent is eligible; `None` for the `exclusive` agent, who needs
     /// no tier.
-    pub(super) fn check(
+    pub(super) fn eligible_tier(
         &self,
         member: &Member,
         exclusive: Option<&AgentId>,
-    ) -> Result<Option<&ActiveTier>, Cause> {
-        self.check_with(member, exclusive, |queue| member.serves(queue))
+    ) -> Result<Option<&ActiveTier>, NoOfferCause> {
+        self.eligible_tier_with(member, exclusive, |queue| member.serves(queue))
     }
 
-    /// As [`Self::check`], for a caller who may already know that the agent `serves` a queue.
-    pub(super) fn check_with(
+    /// As [`Self::eligible_tier`], for a caller who may already know that the agent `serves` a queue.
+    pub(super) fn eligible_tier_with(
         &self,
         member: &Member,
         exclusive: Option<&AgentId>,
         serves: impl Fn(&str) -> bool,
-    ) -> Result<Option<&ActiveTier>, Cause> {
+    ) -> Result<Option<&ActiveTier>, NoOfferCause> {
         let request = &self.request;
         // All tiers have the request's unit.
         if !self.tiers.first().is_some_and(|tier| member.is_in_unit_of(&tier.class)) {
-            return Err(Cause::OtherUnit);
+            return Err(NoOfferCause::OtherUnit);
         }
-        if request.exclude.contains(&member.id) || (request.consult.is_some() && member.profile.is_bot) {
-            return Err(Cause::Participant);
+        if request.excluded_agents.contains(&member.id)
+            || (request.consult_seq.is_some() && member.profile.is_bot)
+        {
+            return Err(NoOfferCause::Participant);
         }
         if exclusive == Some(&*member.id) {
             return member.check_capacity(self.weight()).map(|()| None);
         }
         let is_met = |tier: &&ActiveTier| member.has_skills(&tier.class) && serves(&tier.class.queue);
-        let tier = self.open_tiers().iter().find(is_met).ok_or(Cause::Skills)?;
+        let tier = self.open_tiers().iter().find(is_met).ok_or(NoOfferCause::LacksSkills)?;
         member.check_capacity(self.weight())?;
         if exclusive.is_some() {
-            Err(Cause::NotPreferred)
+            Err(NoOfferCause::NotPreferred)
         } else if self.avoid_until.is_some() && self.avoids(member) {
-            Err(Cause::Declined)
+            Err(NoOfferCause::Declined)
         } else {
             Ok(Some(tier))
         }
@@ -171,6 +170,6 @@ impl Waiting {
 
     /// Whether the agent declined or missed an offer of this request.
     pub(super) fn avoids(&self, member: &Member) -> bool {
-        self.request.avoid.contains(&member.id)
+        self.request.avoided_agents.contains(&member.id)
     }
 }

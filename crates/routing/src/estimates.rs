@@ -6,28 +6,26 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use holdfast_base::types::routing::Estimate;
+use holdfast_base::types::routing::WaitEstimate;
 use holdfast_base::types::{SessionId, Time};
 
 use super::{Matchmaker, count};
 
-/// The number of intervals in the mean.
-const INTERVALS: usize = 20;
+const MEAN_INTERVAL_COUNT: usize = 20;
 /// An estimate needs two answers within this many milliseconds.
-const RECENT: u64 = 3_600_000;
+const RECENT_WINDOW_MS: u64 = 3_600_000;
 
 #[derive(Clone, Copy, Debug)]
 struct Answer {
     session: SessionId,
     at: Time,
-    /// The reading of the queue's clock.
-    clock: u64,
+    busy_ms: u64,
 }
 
 #[derive(Clone, Debug, Default)]
 struct AnswerLog {
     /// Milliseconds during which somebody waited, up to `running_since`.
-    clock: u64,
+    busy_ms: u64,
     running_since: Option<Time>,
     /// Oldest first.
     answers: VecDeque<Answer>,
@@ -43,24 +41,24 @@ impl AnswerRates {
 
     pub(super) fn stop_clock(&mut self, queue: &str, now: Time) {
         if let Some(log) = self.0.get_mut(queue) {
-            log.clock += log.running_since.take().map_or(0, |since| now.since(since));
+            log.busy_ms += log.running_since.take().map_or(0, |since| now.since(since));
         }
     }
 
     pub(super) fn record(&mut self, queue: &str, session: SessionId, now: Time) {
         let Some(log) = self.0.get_mut(queue) else { return };
-        if log.answers.len() > INTERVALS {
+        if log.answers.len() > MEAN_INTERVAL_COUNT {
             log.answers.pop_front();
         }
-        let clock = log.clock + log.running_since.map_or(0, |since| now.since(since));
-        log.answers.push_back(Answer { session, at: now, clock });
+        let clock = log.busy_ms + log.running_since.map_or(0, |since| now.since(since));
+        log.answers.push_back(Answer { session, at: now, busy_ms: clock });
     }
 
     /// Drops the answers if none is recent. Messages keep the clock running overnight, and the night must not
     /// count as an interval between answers.
     pub(super) fn forget_stale(&mut self, queue: &str, now: Time) {
         if let Some(log) = self.0.get_mut(queue)
-            && log.answers.back().is_some_and(|last| now.since(last.at) > RECENT)
+            && log.answers.back().is_some_and(|last| now.since(last.at) > RECENT_WINDOW_MS)
         {
             log.answers.clear();
         }
@@ -78,19 +76,19 @@ impl AnswerRates {
     }
 
     /// A function from a position in the queue to its estimate.
-    fn estimator(&self, queue: &str, now: Time) -> impl Fn(u32) -> Estimate + use<> {
+    fn estimator(&self, queue: &str, now: Time) -> impl Fn(u32) -> WaitEstimate + use<> {
         let rate = self.0.get(queue).and_then(|AnswerLog { answers, .. }| {
-            answers.iter().nth_back(1).filter(|answer| now.since(answer.at) <= RECENT)?;
-            Some((answers.back()?.clock.saturating_sub(answers.front()?.clock), answers.len() as u64 - 1))
+            answers.iter().nth_back(1).filter(|answer| now.since(answer.at) <= RECENT_WINDOW_MS)?;
+            Some((answers.back()?.busy_ms.saturating_sub(answers.front()?.busy_ms), answers.len() as u64 - 1))
         });
         move |position| {
             let wait = rate.map(|(span, intervals)| span.saturating_mul(u64::from(position)) / intervals);
             let wait_s = wait.map(|wait| u32::try_from(wait.div_ceil(1_000)).unwrap_or(u32::MAX));
-            Estimate { position, wait_s }
+            WaitEstimate { position, wait_s }
         }
     }
 
-    fn estimate(&self, queue: &str, position: u32, now: Time) -> Estimate {
+    fn estimate(&self, queue: &str, position: u32, now: Time) -> WaitEstimate {
         self.estimator(queue, now)(position)
     }
 }
@@ -98,22 +96,22 @@ impl AnswerRates {
 impl Matchmaker {
     /// The position and estimated wait of a conversation; `None` if it is not waiting.
     #[must_use]
-    pub fn estimate(&self, session: SessionId, now: Time) -> Option<Estimate> {
+    pub fn estimate(&self, session: SessionId, now: Time) -> Option<WaitEstimate> {
         let waiting = self.queues.get(session.into())?;
-        Some(self.rates.estimate(&waiting.request.queue, count(self.queues.ahead_of(waiting) + 1), now))
+        Some(self.rates.estimate(&waiting.request.queue, count(self.queues.count_ahead_of(waiting) + 1), now))
     }
 
     /// The estimated wait in seconds of a conversation that enters the queue now.
     #[must_use]
-    pub fn queue_wait(&self, queue: &str, now: Time) -> Option<u32> {
-        match self.waiting(queue) {
-            0 if self.free(queue) > 0 => Some(0),
+    pub fn estimated_wait_secs(&self, queue: &str, now: Time) -> Option<u32> {
+        match self.waiting_count(queue) {
+            0 if self.free_agents(queue) > 0 => Some(0),
             waiting => self.rates.estimate(queue, waiting.saturating_add(1), now).wait_s,
         }
     }
 
     /// The estimates that changed since the last call, or all of them.
-    pub fn changed_estimates(&mut self, all: bool, now: Time) -> Vec<(SessionId, Estimate)> {
+    pub fn changed_estimates(&mut self, all: bool, now: Time) -> Vec<(SessionId, WaitEstimate)> {
         self.queues.update_estimates(all, |queue| self.rates.estimator(queue, now))
     }
 }

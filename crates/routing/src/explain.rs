@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::Row;
 use holdfast_base::limits;
-use holdfast_base::types::routing::{Cause, Estimate, Preference, Reasons, Skipped, Tier};
+use holdfast_base::types::routing::{
+    AgentPreference, MatchReasons, NoOfferCause, SkippedCandidate, Tier, WaitEstimate,
+};
 use holdfast_base::types::{AgentId, SessionId, Time};
 
 use super::agents::Member;
@@ -18,12 +20,12 @@ pub struct WaitReport {
     #[peer(1)]
     pub queue: String,
     #[peer(2)]
-    pub estimate: Estimate,
+    pub estimate: WaitEstimate,
     #[peer(3)]
     pub weight: u32,
     /// The only agent who may get it now, and the time that remains.
     #[peer(4)]
-    pub prefer: Option<Preference>,
+    pub preference: Option<AgentPreference>,
     #[peer(5)]
     pub open_tiers: Vec<Tier>,
     /// The next tier, and the time until it opens.
@@ -31,61 +33,62 @@ pub struct WaitReport {
     pub next_tier: Option<(Tier, u64)>,
     /// The signed-in agents of the open tiers' queues who are eligible.
     #[peer(8)]
-    pub eligible: u32,
-    /// The others, counted by cause.
+    pub eligible_agents: u32,
     #[peer(9)]
-    pub excluded: Vec<(Cause, u32)>,
+    pub excluded_by_cause: Vec<(NoOfferCause, u32)>,
 }
 
 impl Matchmaker {
-    pub(super) fn reasons(&self, waiting: &Waiting, choice: &Choice<'_>, now: Time) -> Reasons {
+    pub(super) fn reasons(&self, waiting: &Waiting, choice: &Choice<'_>, now: Time) -> MatchReasons {
         let levels =
             waiting.required_skills().chain(choice.tier.iter().flat_map(|tier| tier.class.skills.keys()));
-        let levels = levels.map(|skill| (skill.clone(), choice.agent.level(skill)));
-        Reasons {
+        let levels = levels.map(|skill| (skill.clone(), choice.agent.skill_level(skill)));
+        MatchReasons {
             tier: choice.tier.map_or(0, |tier| tier.number),
-            ahead: count(self.queues.ahead_of(waiting)),
-            eligible: choice.eligible,
-            idle: now.since(choice.agent.turn().idle_since),
-            levels: levels.filter(|(_, level)| *level > 0).collect(),
+            sessions_ahead: count(self.queues.count_ahead_of(waiting)),
+            eligible_agents: choice.eligible,
+            idle_ms: now.since(choice.agent.turn().idle_since),
+            skill_levels: levels.filter(|(_, level)| *level > 0).collect(),
             runner_up: choice.runner_up.cloned(),
-            skipped: self.skipped(waiting, choice.agent),
+            skipped: self.skipped_agents(waiting, choice.agent),
         }
     }
 
     /// The agents whose turn comes before the chosen one's, in that order.
-    fn skipped(&self, waiting: &Waiting, chosen: &Member) -> Vec<Skipped> {
-        let limit = chosen.order();
+    fn skipped_agents(&self, waiting: &Waiting, chosen: &Member) -> Vec<SkippedCandidate> {
+        let limit = chosen.sort_key();
         let earlier = |queue| {
-            let members = self.roster.signed_in(queue).take(limits::SKIPPED_MAX);
-            members.take_while(|member| member.order() < limit)
+            let members = self.roster.signed_in(queue).take(limits::SKIPPED_AGENTS_MAX);
+            members.take_while(|member| member.sort_key() < limit)
         };
         let mut members: Vec<&Member> = waiting.open_queues().flat_map(earlier).collect();
         members.sort_by(|one, other| (one.turn(), &one.id).cmp(&(other.turn(), &other.id)));
         members.dedup_by(|one, other| one.id == other.id);
         let exclusive = waiting.exclusive_agent(&self.roster);
-        let skipped = members.into_iter().take(limits::SKIPPED_MAX).map(|member| {
-            let cause = match waiting.check(member, exclusive) {
+        let skipped = members.into_iter().take(limits::SKIPPED_AGENTS_MAX).map(|member| {
+            let cause = match waiting.eligible_tier(member, exclusive) {
                 Err(cause) => cause,
-                Ok(_) if waiting.avoids(member) => Cause::Declined,
-                Ok(_) if self.balances_load() && member.share() > chosen.share() => Cause::HigherLoad,
-                Ok(_) => Cause::LowerLevels,
+                Ok(_) if waiting.avoids(member) => NoOfferCause::Declined,
+                Ok(_) if self.balances_load() && member.used_share() > chosen.used_share() => {
+                    NoOfferCause::HigherLoad
+                }
+                Ok(_) => NoOfferCause::LowerLevels,
             };
-            Skipped { agent: AgentId::clone(&member.id), cause }
+            SkippedCandidate { agent: AgentId::clone(&member.id), cause }
         });
         skipped.collect()
     }
 
     /// Why a conversation is waiting; `None` if it is not. Visits every agent of its open tiers.
     #[must_use]
-    pub fn report(&self, session: SessionId, now: Time) -> Option<WaitReport> {
+    pub fn wait_report(&self, session: SessionId, now: Time) -> Option<WaitReport> {
         let waiting = self.queues.get(session.into())?;
         let exclusive = waiting.exclusive_agent(&self.roster);
         let members = waiting.open_queues().flat_map(|queue| self.roster.signed_in(queue));
         let members: BTreeMap<_, _> = members.map(|member| (&member.id, member)).collect();
         let (mut eligible, mut excluded) = (0, BTreeMap::new());
         for member in members.into_values() {
-            match waiting.check(member, exclusive) {
+            match waiting.eligible_tier(member, exclusive) {
                 Ok(_) => eligible += 1,
                 Err(cause) => *excluded.entry(cause).or_default() += 1,
             }
@@ -95,15 +98,20 @@ impl Matchmaker {
             queue: waiting.request.queue.clone(),
             estimate: self.estimate(session, now)?,
             weight: waiting.weight(),
-            prefer: preferred.map(|it| Preference { agent: it.agent.clone(), duration: it.until.since(now) }),
+            preference: preferred
+                .map(|it| AgentPreference { agent: it.agent.clone(), duration_ms: it.until.since(now) }),
             open_tiers: waiting.open_tiers().iter().map(describe).collect(),
             next_tier: waiting.next_tier().map(|(tier, opens)| (describe(tier), opens.since(now))),
-            eligible,
-            excluded: excluded.into_iter().collect(),
+            eligible_agents: eligible,
+            excluded_by_cause: excluded.into_iter().collect(),
         })
     }
 }
 
 fn describe(tier: &ActiveTier) -> Tier {
-    Tier { after: tier.after, queue: tier.class.queue.clone(), skills: tier.class.skills.clone() }
+    Tier {
+        opens_after_ms: tier.after,
+        queue: tier.class.queue.clone(),
+        min_skills: tier.class.skills.clone(),
+    }
 }

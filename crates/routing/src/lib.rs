@@ -25,10 +25,10 @@ use holdfast_base::codec;
 
 pub use self::explain::WaitReport;
 pub use self::proposals::Proposal;
-pub use self::request::Ignored;
+pub use self::request::Unconfigured;
 
-use holdfast_base::limits::{AVOID_MAX, REJECTED_PROPOSAL_PAUSE, SEEKS_MAX};
-use holdfast_base::types::routing::{Availability, RequestId, RoutingRequest};
+use holdfast_base::limits::{REJECTED_PROPOSAL_PAUSE_MS, REQUEST_AVOIDED_AGENTS_MAX, ROUTING_REQUESTS_MAX};
+use holdfast_base::types::routing::{Availability, RoutingRequest, RoutingRequestId};
 use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
 use holdfast_config::center::Center;
 
@@ -49,11 +49,11 @@ pub struct Matchmaker {
     proposals: Proposals,
     rates: AnswerRates,
     /// The time of the last call of `matches`, if it stopped at its limit.
-    unfinished: Option<Time>,
+    truncated_at: Option<Time>,
     /// Everything that was ignored under the active configuration.
-    ignored: BTreeSet<Ignored>,
+    ignored: BTreeSet<Unconfigured>,
     /// The part of `ignored` that `take_ignored` has not returned yet.
-    newly_ignored: Vec<Ignored>,
+    newly_ignored: Vec<Unconfigured>,
 }
 
 impl Matchmaker {
@@ -67,7 +67,7 @@ impl Matchmaker {
             roster: Roster::default(),
             proposals: Proposals::default(),
             rates: AnswerRates::default(),
-            unfinished: None,
+            truncated_at: None,
             ignored: BTreeSet::new(),
             newly_ignored: Vec::new(),
         }
@@ -75,7 +75,7 @@ impl Matchmaker {
 
     /// The same matchmaker, which prefers the lowest share of capacity in use under any configuration.
     #[must_use]
-    pub fn balancing_load(self) -> Self {
+    pub fn with_load_balancing(self) -> Self {
         Self { always_balances: true, ..self }
     }
 
@@ -106,24 +106,26 @@ impl Matchmaker {
         }
     }
 
-    /// Adds a request, or replaces the one with the same [`RequestId`]. Repeating it changes nothing. Returns
+    /// Adds a request, or replaces the one with the same [`RoutingRequestId`]. Repeating it changes nothing. Returns
     /// false if the matchmaker is full.
     pub fn register(&mut self, session: SessionId, mut request: RoutingRequest, now: Time) -> bool {
-        let id = RequestId { session, consult: request.consult };
-        request.avoid.truncate(AVOID_MAX);
+        let id = RoutingRequestId { session, consult_seq: request.consult_seq };
+        request.avoided_agents.truncate(REQUEST_AVOIDED_AGENTS_MAX);
         if self.queues.renew(id, &request, now) {
             return true;
         }
         let replaced = self.remove(id, now);
-        if self.queues.len() >= SEEKS_MAX {
+        if self.queues.len() >= ROUTING_REQUESTS_MAX {
             return false;
         }
-        if replaced.is_none() && id.consult.is_none() && !request.avoid.is_empty() {
+        if replaced.is_none() && id.consult_seq.is_none() && !request.avoided_agents.is_empty() {
             self.rates.retract(&request.queue, session);
         }
         // A different `avoid` means that an offer has ended. Its withdrawal may be lost, or was never sent
         // because the offer and its end were published together.
-        let proposal = replaced.filter(|it| it.request.avoid == request.avoid).and_then(|it| it.proposal);
+        let proposal = replaced
+            .filter(|it| it.request.avoided_agents == request.avoided_agents)
+            .and_then(|it| it.proposal);
         let mut waiting = Waiting::new(id, request, &self.center, now);
         waiting.proposal = proposal;
         self.insert(waiting, now);
@@ -131,11 +133,11 @@ impl Matchmaker {
     }
 
     /// Removes a request, because it was offered or is no longer needed.
-    pub fn withdraw(&mut self, id: RequestId, now: Time) {
+    pub fn withdraw(&mut self, id: RoutingRequestId, now: Time) {
         let Some(waiting) = self.remove(id, now) else { return };
-        if waiting.proposal.is_some() && id.consult.is_none() {
+        if waiting.proposal.is_some() && id.consult_seq.is_none() {
             let queue = &waiting.request.queue;
-            if waiting.request.is_message || self.waiting_messages(queue) > 0 {
+            if waiting.request.is_offline_message || self.waiting_messages(queue) > 0 {
                 self.rates.forget_stale(queue, now);
             }
             self.rates.record(queue, id.session, now);
@@ -146,15 +148,15 @@ impl Matchmaker {
         let ignored = waiting.ignored(&self.center).filter(|name| self.ignored.insert(name.clone()));
         self.newly_ignored.extend(ignored);
         let queue = &waiting.request.queue;
-        if waiting.id().consult.is_none() && self.center.queues.contains_key(queue) {
+        if waiting.id().consult_seq.is_none() && self.center.queues.contains_key(queue) {
             self.rates.start_clock(queue, now);
         }
         self.queues.insert(waiting, &self.roster, now);
     }
 
-    fn remove(&mut self, id: RequestId, now: Time) -> Option<Waiting> {
+    fn remove(&mut self, id: RoutingRequestId, now: Time) -> Option<Waiting> {
         let waiting = self.queues.remove(id)?;
-        if self.waiting(&waiting.request.queue) == 0 {
+        if self.waiting_count(&waiting.request.queue) == 0 {
             self.rates.stop_clock(&waiting.request.queue, now);
         }
         Some(waiting)
@@ -163,31 +165,31 @@ impl Matchmaker {
     /// Records what a signed-in agent can take. The announcement includes the reservations that the agent's
     /// journal has confirmed, so they stop counting separately.
     pub fn announce(&mut self, agent: &AgentId, availability: Availability) {
-        for weight in self.proposals.uncount_confirmed(agent) {
+        for weight in self.proposals.mark_announced(agent) {
             self.roster.release(agent, weight);
         }
         self.roster.announce(agent, availability, &self.center);
     }
 
     /// Records that an agent signed out.
-    pub fn gone(&mut self, agent: &AgentId) {
+    pub fn on_signed_out(&mut self, agent: &AgentId) {
         self.roster.sign_out(agent);
     }
 
     /// The proposals without a reply from the agent's journal. Sending one again is harmless.
-    pub fn unanswered(&self) -> impl Iterator<Item = &Proposal> {
+    pub fn unanswered_proposals(&self) -> impl Iterator<Item = &Proposal> {
         self.proposals.unconfirmed()
     }
 
     /// The agent's journal stored the reservation. It counts against their capacity until they next announce.
-    pub fn reserved(&mut self, reservation: ReservationId) {
+    pub fn on_reserved(&mut self, reservation: ReservationId) {
         self.proposals.confirm(reservation);
     }
 
     /// The agent's journal rejected the reservation. The request waits again, and the agent is paused briefly.
-    pub fn denied(&mut self, reservation: ReservationId, now: Time) {
+    pub fn on_denied(&mut self, reservation: ReservationId, now: Time) {
         if let Some(agent) = self.end_proposal(reservation) {
-            self.roster.pause(&agent, now.plus(REJECTED_PROPOSAL_PAUSE));
+            self.roster.pause(&agent, now.plus(REJECTED_PROPOSAL_PAUSE_MS));
         }
     }
 
@@ -197,7 +199,7 @@ impl Matchmaker {
         if is_counted {
             self.roster.release(&proposal.agent, proposal.weight);
         }
-        let id = proposal.request();
+        let id = proposal.request_id();
         if self.queues.get(id).is_some_and(|waiting| waiting.proposal == Some(reservation)) {
             self.queues.set_proposal(id, None, &self.roster);
         }
@@ -216,16 +218,16 @@ impl Matchmaker {
     #[must_use]
     pub fn next_wake(&self) -> Option<Time> {
         let timers = [self.proposals.next_expiry(), self.roster.next_resume(), self.queues.next_wake()];
-        self.unfinished.or_else(|| timers.into_iter().flatten().min())
+        self.truncated_at.or_else(|| timers.into_iter().flatten().min())
     }
 
     /// The number of conversations in a queue, including those with a proposal in flight.
     #[must_use]
-    pub fn waiting(&self, queue: &str) -> u32 {
+    pub fn waiting_count(&self, queue: &str) -> u32 {
         count(self.queues.length(queue))
     }
 
-    /// The part of [`Self::waiting`] that is left messages and emails.
+    /// The part of [`Self::waiting_count`] that is left messages and emails.
     #[must_use]
     pub fn waiting_messages(&self, queue: &str) -> u32 {
         count(self.queues.message_count(queue))
@@ -233,18 +235,18 @@ impl Matchmaker {
 
     /// Whether an agent of the queue is signed in.
     #[must_use]
-    pub fn staffed(&self, queue: &str) -> bool {
+    pub fn is_staffed(&self, queue: &str) -> bool {
         self.roster.signed_in(queue).next().is_some()
     }
 
     /// The number of the queue's agents who have free capacity.
     #[must_use]
-    pub fn free(&self, queue: &str) -> u32 {
+    pub fn free_agents(&self, queue: &str) -> u32 {
         count(self.roster.free_count(queue))
     }
 
     /// The removed skills and queues that requests have named since the last call, once per configuration.
-    pub fn take_ignored(&mut self) -> Vec<Ignored> {
+    pub fn take_ignored(&mut self) -> Vec<Unconfigured> {
         std::mem::take(&mut self.newly_ignored)
     }
 }

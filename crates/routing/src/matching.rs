@@ -5,14 +5,14 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use holdfast_base::limits;
-use holdfast_base::types::routing::RequestId;
+use holdfast_base::types::routing::RoutingRequestId;
 use holdfast_base::types::{AgentId, ReservationId, Time};
 
 use super::agents::Member;
 use super::eligibility::QueueKey;
 use super::ranking::Ranking;
 use super::request::{ActiveTier, Waiting};
-use super::wait_queue::Source;
+use super::wait_queue::RequestSet;
 use super::{Matchmaker, Proposal};
 
 /// The outcome of comparing the eligible agents of a request.
@@ -25,18 +25,18 @@ pub(super) struct Choice<'a> {
 }
 
 impl Matchmaker {
-    /// Makes all possible matches, up to [`limits::PROPOSALS_MAX`]; [`Self::next_wake`] then asks for another
+    /// Makes all possible matches, up to [`limits::PROPOSALS_PER_ROUND`]; [`Self::next_wake`] then asks for another
     /// call. `generate` returns a new reservation id for each.
-    pub fn matches(&mut self, now: Time, generate: &mut dyn FnMut() -> ReservationId) -> Vec<Proposal> {
+    pub fn make_matches(&mut self, now: Time, generate: &mut dyn FnMut() -> ReservationId) -> Vec<Proposal> {
         self.fire_timers(now);
         for agent in self.roster.take_changed() {
             self.queues.on_agent_changed(&agent, &self.roster);
         }
-        let mut heads: BinaryHeap<_> = (std::mem::take(&mut self.queues.pending).into_iter())
+        let mut heads: BinaryHeap<_> = (std::mem::take(&mut self.queues.dirty_sets).into_iter())
             .filter_map(|source| Some(Reverse((self.queues.next_in(&source, None)?, source))))
             .collect();
         let mut proposals = Vec::new();
-        while proposals.len() < limits::PROPOSALS_MAX {
+        while proposals.len() < limits::PROPOSALS_PER_ROUND {
             let Some(Reverse((rank, source))) = heads.pop() else { break };
             if !self.has_agent_for(&source) {
                 continue;
@@ -49,24 +49,26 @@ impl Matchmaker {
             }
             heads.extend(self.queues.next_in(&source, Some(rank)).map(|next| Reverse((next, source))));
         }
-        self.unfinished = (!heads.is_empty()).then_some(now);
-        self.queues.pending.extend(heads.into_iter().map(|Reverse((_, source))| source));
+        self.truncated_at = (!heads.is_empty()).then_some(now);
+        self.queues.dirty_sets.extend(heads.into_iter().map(|Reverse((_, source))| source));
         proposals
     }
 
     /// Whether any request of the source can have an eligible agent.
-    fn has_agent_for(&self, source: &Source) -> bool {
+    fn has_agent_for(&self, source: &RequestSet) -> bool {
         match source {
-            Source::Preferring(agent) => self.roster.get(agent).is_some_and(|member| member.announced.ready),
-            Source::Class(class) => {
-                self.roster.candidates(class.queue_key, class.weight).any(|member| class.admits(member))
+            RequestSet::Preferring(agent) => {
+                self.roster.get(agent).is_some_and(|member| member.availability.ready)
+            }
+            RequestSet::Class(class) => {
+                self.roster.candidates(class.queue_key, class.weight).any(|member| class.is_eligible(member))
             }
         }
     }
 
     fn decide(
         &self,
-        id: RequestId,
+        id: RoutingRequestId,
         now: Time,
         generate: &mut dyn FnMut() -> ReservationId,
     ) -> Option<Proposal> {
@@ -77,7 +79,7 @@ impl Matchmaker {
         Some(Proposal {
             reservation: generate(),
             session: id.session,
-            consult: id.consult,
+            consult_seq: id.consult_seq,
             agent: AgentId::clone(&choice.agent.id),
             queue: queue.clone(),
             deadline: now.plus(waiting.offer_timeout(queue, &self.center)),
@@ -89,7 +91,7 @@ impl Matchmaker {
     fn choose<'a>(&'a self, waiting: &'a Waiting, now: Time) -> Option<Choice<'a>> {
         if let Some(exclusive) = waiting.exclusive_agent(&self.roster) {
             let agent = self.roster.get(exclusive)?;
-            let tier = waiting.check(agent, Some(exclusive)).ok()?;
+            let tier = waiting.eligible_tier(agent, Some(exclusive)).ok()?;
             return Some(Choice { agent, tier, runner_up: None, eligible: 1 });
         }
         let mut ranking = Ranking::new(waiting, &self.center, self.balances_load(), now);
@@ -112,7 +114,7 @@ impl Matchmaker {
             let is_same = move |other: &str| std::ptr::eq(other, queue) || other == queue;
             self.roster.candidates(QueueKey::of(queue), waiting.weight()).filter_map(move |member| {
                 let tier = waiting
-                    .check_with(member, None, |other| is_same(other) || member.serves(other))
+                    .eligible_tier_with(member, None, |other| is_same(other) || member.serves(other))
                     .ok()??;
                 is_same(&tier.class.queue).then_some((member, tier))
             })

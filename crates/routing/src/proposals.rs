@@ -3,8 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::limits;
-use holdfast_base::types::routing::{Reasons, RequestId};
-use holdfast_base::types::{AgentId, Purpose, ReservationId, Seq, SessionId, Terms, Time};
+use holdfast_base::types::routing::{MatchReasons, RoutingRequestId};
+use holdfast_base::types::{
+    AgentId, ReservationId, ReservationPurpose, ReservationTerms, Seq, SessionId, Time,
+};
 
 /// A match. The agent's journal must store its reservation before the agent is offered anything.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,28 +14,27 @@ pub struct Proposal {
     pub reservation: ReservationId,
     pub session: SessionId,
     /// The consult that asked; `None` for the conversation's own request.
-    pub consult: Option<Seq>,
+    pub consult_seq: Option<Seq>,
     pub agent: AgentId,
     /// The queue of the tier that matched.
     pub queue: String,
-    /// When the offer expires.
     pub deadline: Time,
     pub weight: u32,
-    pub reasons: Reasons,
+    pub reasons: MatchReasons,
 }
 
 impl Proposal {
     /// The request that it answers.
     #[must_use]
-    pub const fn request(&self) -> RequestId {
-        RequestId { session: self.session, consult: self.consult }
+    pub const fn request_id(&self) -> RoutingRequestId {
+        RoutingRequestId { session: self.session, consult_seq: self.consult_seq }
     }
 
     /// The terms of its reservation.
     #[must_use]
-    pub fn terms(&self) -> Terms {
-        let purpose = self.consult.map_or(Purpose::Offer, Purpose::Consult);
-        Terms { weight: self.weight, purpose, reasons: Some(Box::new(self.reasons.clone())) }
+    pub fn terms(&self) -> ReservationTerms {
+        let purpose = self.consult_seq.map_or(ReservationPurpose::Offer, ReservationPurpose::Consult);
+        ReservationTerms { weight: self.weight, purpose, reasons: Some(Box::new(self.reasons.clone())) }
     }
 }
 
@@ -57,13 +58,12 @@ struct InFlight {
 pub(super) struct Proposals {
     all: BTreeMap<ReservationId, InFlight>,
     by_expiry: BTreeSet<(Time, ReservationId)>,
-    /// Those in [`Stage::Confirmed`].
     confirmed: BTreeMap<AgentId, Vec<ReservationId>>,
 }
 
 impl Proposals {
     pub(super) fn insert(&mut self, proposal: Proposal, now: Time) {
-        let expires = now.plus(limits::PROPOSAL_MAX);
+        let expires = now.plus(limits::PROPOSAL_TIMEOUT_MS);
         self.by_expiry.insert((expires, proposal.reservation));
         self.all.insert(proposal.reservation, InFlight { proposal, expires, stage: Stage::Sent });
     }
@@ -76,7 +76,7 @@ impl Proposals {
     }
 
     /// Marks the agent's confirmed proposals as announced, and returns their weights.
-    pub(super) fn uncount_confirmed(&mut self, agent: &AgentId) -> Vec<u32> {
+    pub(super) fn mark_announced(&mut self, agent: &AgentId) -> Vec<u32> {
         let reservations = self.confirmed.remove(agent).unwrap_or_default();
         let uncount = |reservation| {
             let known = self.all.get_mut(&reservation)?;

@@ -14,7 +14,7 @@ use super::request::{ActiveTier, Waiting};
 struct Score<'a> {
     has_declined: bool,
     /// The share of capacity in use; 0 without `balance_load`.
-    share: u64,
+    used_share: u64,
     /// The start of the idle time, moved back by the agent's bonus.
     idle_since: i64,
     load: u32,
@@ -28,8 +28,7 @@ struct Candidate<'a> {
     tier: &'a ActiveTier,
 }
 
-/// The best two of a group, in order.
-type Leaders<'a> = [Option<Candidate<'a>>; 2];
+type TopTwo<'a> = [Option<Candidate<'a>>; 2];
 
 /// Finds the best two agents.
 pub(super) struct Ranking<'a> {
@@ -37,8 +36,8 @@ pub(super) struct Ranking<'a> {
     skill_weight: i64,
     balances_load: bool,
     now: Time,
-    idle: Leaders<'a>,
-    busy: Leaders<'a>,
+    idle: TopTwo<'a>,
+    busy: TopTwo<'a>,
 }
 
 impl<'a> Ranking<'a> {
@@ -52,8 +51,8 @@ impl<'a> Ranking<'a> {
         let turn = member.turn();
         let score = Score {
             has_declined: self.waiting.avoids(member),
-            share: if self.balances_load { member.share() } else { 0 },
-            idle_since: self.with_bonus(turn.idle_since, member),
+            used_share: if self.balances_load { member.used_share() } else { 0 },
+            idle_since: self.with_skill_bonus(turn.idle_since, member),
             load: turn.load,
             name: &member.id,
         };
@@ -71,7 +70,7 @@ impl<'a> Ranking<'a> {
             (Some(idle), Some(busy)) => {
                 // The idle agent's node may have a clock that is ahead.
                 let now = self.now.max(idle.member.turn().idle_since);
-                Score { idle_since: self.with_bonus(now, busy.member), ..busy.score } < idle.score
+                Score { idle_since: self.with_skill_bonus(now, busy.member), ..busy.score } < idle.score
             }
             (idle, _) => idle.is_none(),
         };
@@ -82,9 +81,10 @@ impl<'a> Ranking<'a> {
     }
 
     /// Moves a time back by `skill_weight` for each of the agent's levels in the required skills.
-    fn with_bonus(&self, time: Time, member: &Member) -> i64 {
-        let required = self.waiting.tiers.first().map_or(&[][..], |tier| &tier.class.levels);
-        let levels: i64 = required.iter().map(|(position, _)| i64::from(member.level_at(*position))).sum();
+    fn with_skill_bonus(&self, time: Time, member: &Member) -> i64 {
+        let required = self.waiting.tiers.first().map_or(&[][..], |tier| &tier.class.skill_levels);
+        let levels: i64 =
+            required.iter().map(|(position, _)| i64::from(member.skill_level_at(*position))).sum();
         time.0.cast_signed().saturating_sub(levels * self.skill_weight)
     }
 }

@@ -3,23 +3,23 @@
 use std::sync::Arc;
 
 use holdfast_base::limits;
-use holdfast_base::types::routing::{RequestId, RoutingRequest, Skills};
+use holdfast_base::types::routing::{RoutingRequest, RoutingRequestId, Skills};
 use holdfast_base::types::{AgentId, ReservationId, Time};
 use holdfast_config::center::Center;
 
 use super::agents::Roster;
-use super::eligibility::Class;
+use super::eligibility::RequestClass;
 
 /// A consult's request expires if it is not repeated within this many milliseconds. Its withdrawal may be
 /// lost, and a session forgets a consult that has ended.
-const CONSULT_EXPIRY: u64 = 3 * limits::ANNOUNCE_AFTER;
+const CONSULT_EXPIRY_MS: u64 = 3 * limits::ANNOUNCE_INTERVAL_MS;
 
 /// The order of service, smallest first. It does not change with time.
-pub(super) type Rank = (i64, Time, RequestId);
+pub(super) type Rank = (i64, Time, RoutingRequestId);
 
 /// Something that a request names but that is no longer configured.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Ignored {
+pub enum Unconfigured {
     /// The skill is not required.
     Skill(String),
     /// The overflow queue's tier never opens.
@@ -32,7 +32,7 @@ pub(super) struct ActiveTier {
     /// Its place in the request, counted from 1.
     pub(super) number: u32,
     pub(super) after: u64,
-    pub(super) class: Arc<Class>,
+    pub(super) class: Arc<RequestClass>,
 }
 
 #[derive(Clone, Debug)]
@@ -47,27 +47,24 @@ pub(super) struct Waiting {
     pub(super) rank: Rank,
     /// In the order in which they open.
     pub(super) tiers: Vec<ActiveTier>,
-    /// How many of them are open.
-    pub(super) open: usize,
+    pub(super) open_tiers: usize,
     /// `None` once it has expired.
     pub(super) preferred: Option<Preferred>,
     /// Until then, agents who declined are not asked at all.
     pub(super) avoid_until: Option<Time>,
-    /// When it was last registered.
-    pub(super) renewed: Time,
-    /// The proposal in flight.
+    pub(super) renewed_at: Time,
     pub(super) proposal: Option<ReservationId>,
 }
 
 impl Waiting {
-    pub(super) fn new(id: RequestId, request: RoutingRequest, center: &Center, now: Time) -> Self {
+    pub(super) fn new(id: RoutingRequestId, request: RoutingRequest, center: &Center, now: Time) -> Self {
         let mut waiting = Self {
-            rank: (0, request.since, id),
+            rank: (0, request.waiting_since, id),
             tiers: Vec::new(),
-            open: 0,
+            open_tiers: 0,
             preferred: None,
-            avoid_until: (!request.avoid.is_empty()).then(|| now.plus(limits::AVOID_PAUSE)),
-            renewed: now,
+            avoid_until: (!request.avoided_agents.is_empty()).then(|| now.plus(limits::REOFFER_DELAY_MS)),
+            renewed_at: now,
             proposal: None,
             request,
         };
@@ -79,10 +76,10 @@ impl Waiting {
     fn initial_preference(&self, center: &Center, now: Time) -> Option<Preferred> {
         let request = &self.request;
         let (agent, until) = match &request.requirements.prefer {
-            Some(preference) => (&preference.agent, self.start().plus(preference.duration)),
-            None => (request.prefer.as_ref()?, now.plus(self.offer_timeout(&request.queue, center))),
+            Some(preference) => (&preference.agent, self.start().plus(preference.duration_ms)),
+            None => (request.preferred_agent.as_ref()?, now.plus(self.offer_timeout(&request.queue, center))),
         };
-        (!request.avoid.contains(agent)).then(|| Preferred { agent: agent.clone(), until })
+        (!request.avoided_agents.contains(agent)).then(|| Preferred { agent: agent.clone(), until })
     }
 
     /// Derives the rank and the tiers. [`Self::advance`] must follow.
@@ -90,41 +87,45 @@ impl Waiting {
         let request = &self.request;
         let priority = i64::from(request.priority);
         self.rank.0 = match center.routing.as_ref().and_then(|routing| routing.priority_aging) {
-            Some(aging) => {
-                request.since.0.cast_signed().saturating_sub(priority.saturating_mul(aging.cast_signed()))
-            }
+            Some(aging) => request
+                .waiting_since
+                .0
+                .cast_signed()
+                .saturating_sub(priority.saturating_mul(aging.cast_signed())),
             None => -priority,
         };
-        let class = |queue: &str, skills: &Skills| Arc::new(Class::new(queue, skills, request, center));
+        let class =
+            |queue: &str, skills: &Skills| Arc::new(RequestClass::new(queue, skills, request, center));
         self.tiers = (request.requirements.tiers.iter().zip(1..))
             .filter(|(tier, _)| tier.queue == request.queue || center.queues.contains_key(&tier.queue))
             .map(|(tier, number)| ActiveTier {
                 number,
-                after: tier.after,
-                class: class(&tier.queue, &tier.skills),
+                after: tier.opens_after_ms,
+                class: class(&tier.queue, &tier.min_skills),
             })
             .collect();
         if self.tiers.is_empty() {
             self.tiers.push(ActiveTier { number: 1, after: 0, class: class(&request.queue, &Skills::new()) });
         }
-        self.open = 0;
+        self.open_tiers = 0;
     }
 
     /// The skills and overflow queues that [`Self::configure`] leaves out.
-    pub(super) fn ignored<'a>(&'a self, center: &'a Center) -> impl Iterator<Item = Ignored> {
+    pub(super) fn ignored<'a>(&'a self, center: &'a Center) -> impl Iterator<Item = Unconfigured> {
         let tiers = self.request.requirements.tiers.iter();
-        let skills = tiers.clone().flat_map(|tier| tier.skills.keys());
+        let skills = tiers.clone().flat_map(|tier| tier.min_skills.keys());
         let skills = skills.filter(|skill| !center.skills.contains_key(*skill));
         let queues = tiers.map(|tier| &tier.queue);
         let queues =
             queues.filter(|queue| **queue != self.request.queue && !center.queues.contains_key(*queue));
-        skills.cloned().map(Ignored::Skill).chain(queues.cloned().map(Ignored::Queue))
+        skills.cloned().map(Unconfigured::Skill).chain(queues.cloned().map(Unconfigured::Queue))
     }
 
     /// Opens the tiers that are due, and ends the restrictions that have expired.
     pub(super) fn advance(&mut self, now: Time) {
         let waited = now.since(self.start());
-        self.open = self.tiers.iter().take_while(|tier| tier.after <= waited).count().max(self.open);
+        self.open_tiers =
+            self.tiers.iter().take_while(|tier| tier.after <= waited).count().max(self.open_tiers);
         self.preferred.take_if(|preferred| preferred.until <= now);
         self.avoid_until.take_if(|until| *until <= now);
     }
@@ -137,7 +138,7 @@ impl Waiting {
     }
 
     pub(super) fn expires(&self) -> Option<Time> {
-        self.id().consult.map(|_| self.renewed.plus(CONSULT_EXPIRY))
+        self.id().consult_seq.map(|_| self.renewed_at.plus(CONSULT_EXPIRY_MS))
     }
 
     /// The only agent who may be offered the request now. A preference does not apply while its agent is signed
@@ -149,7 +150,7 @@ impl Waiting {
         (member.serves(&request.queue) && member.is_in(request.unit.as_ref())).then_some(agent)
     }
 
-    pub(super) const fn id(&self) -> RequestId {
+    pub(super) const fn id(&self) -> RoutingRequestId {
         self.rank.2
     }
 
@@ -158,12 +159,11 @@ impl Waiting {
     }
 
     pub(super) fn open_tiers(&self) -> &[ActiveTier] {
-        &self.tiers[..self.open]
+        &self.tiers[..self.open_tiers]
     }
 
-    /// The next tier, and when it opens.
     pub(super) fn next_tier(&self) -> Option<(&ActiveTier, Time)> {
-        self.tiers.get(self.open).map(|tier| (tier, self.start().plus(tier.after)))
+        self.tiers.get(self.open_tiers).map(|tier| (tier, self.start().plus(tier.after)))
     }
 
     /// The queues of the open tiers, each once.
@@ -182,10 +182,10 @@ impl Waiting {
 
     pub(super) fn offer_timeout(&self, queue: &str, center: &Center) -> u64 {
         let queue = center.queues.get(queue);
-        queue.map_or(self.request.offer_timeout, |queue| queue.offer_timeout)
+        queue.map_or(self.request.offer_timeout_ms, |queue| queue.offer_timeout)
     }
 
     fn start(&self) -> Time {
-        self.request.queued_at.unwrap_or(self.request.since)
+        self.request.queued_at.unwrap_or(self.request.waiting_since)
     }
 }

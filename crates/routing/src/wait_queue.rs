@@ -5,36 +5,35 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound::{Excluded, Unbounded};
 use std::sync::Arc;
 
-use holdfast_base::types::routing::{Estimate, RequestId, RoutingRequest};
+use holdfast_base::types::routing::{RoutingRequest, RoutingRequestId, WaitEstimate};
 use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
 
 use super::agents::Roster;
-use super::eligibility::{Class, QueueKey};
+use super::eligibility::{QueueKey, RequestClass};
 use super::request::{Rank, Waiting};
 
 /// An ordered set of requests that matching walks.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Source {
+pub(super) enum RequestSet {
     /// The requests that prefer this agent.
     Preferring(AgentId),
-    Class(Arc<Class>),
+    Class(Arc<RequestClass>),
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct WaitQueues {
     /// Boxed, because a request leaves and enters the map at each change.
-    requests: BTreeMap<RequestId, Box<Waiting>>,
+    requests: BTreeMap<RoutingRequestId, Box<Waiting>>,
     /// The conversations of each queue, with the estimate that their owner was last sent. No consults.
-    by_queue: BTreeMap<String, BTreeMap<Rank, Option<Estimate>>>,
+    by_queue: BTreeMap<String, BTreeMap<Rank, Option<WaitEstimate>>>,
     /// Those of them that are left messages or emails.
-    messages: BTreeMap<String, BTreeSet<Rank>>,
-    /// The classes of each queue.
-    classes: BTreeMap<QueueKey, BTreeMap<Arc<Class>, BTreeSet<Rank>>>,
+    messages_by_queue: BTreeMap<String, BTreeSet<Rank>>,
+    classes_by_queue: BTreeMap<QueueKey, BTreeMap<Arc<RequestClass>, BTreeSet<Rank>>>,
     /// Also holds the requests whose preference does not apply at present.
     preferring: BTreeMap<AgentId, BTreeSet<Rank>>,
-    timers: BTreeSet<(Time, RequestId)>,
+    timers: BTreeSet<(Time, RoutingRequestId)>,
     /// The sources in which a match may have become possible. Matching skips all others.
-    pub(super) pending: BTreeSet<Source>,
+    pub(super) dirty_sets: BTreeSet<RequestSet>,
 }
 
 impl WaitQueues {
@@ -42,24 +41,24 @@ impl WaitQueues {
         self.requests.len()
     }
 
-    pub(super) fn get(&self, id: RequestId) -> Option<&Waiting> {
+    pub(super) fn get(&self, id: RoutingRequestId) -> Option<&Waiting> {
         self.requests.get(&id).map(Box::as_ref)
     }
 
     pub(super) fn insert(&mut self, mut waiting: Waiting, roster: &Roster, now: Time) {
         waiting.advance(now);
-        if waiting.id().consult.is_none() {
+        if waiting.id().consult_seq.is_none() {
             self.by_queue.entry(waiting.request.queue.clone()).or_default().insert(waiting.rank, None);
-            if waiting.request.is_message {
-                self.messages.entry(waiting.request.queue.clone()).or_default().insert(waiting.rank);
+            if waiting.request.is_offline_message {
+                self.messages_by_queue.entry(waiting.request.queue.clone()).or_default().insert(waiting.rank);
             }
         }
         self.index(Box::new(waiting), roster);
     }
 
-    pub(super) fn remove(&mut self, id: RequestId) -> Option<Waiting> {
+    pub(super) fn remove(&mut self, id: RoutingRequestId) -> Option<Waiting> {
         let waiting = self.unindex(id)?;
-        remove_rank(&mut self.messages, &waiting.request.queue, waiting.rank);
+        remove_rank(&mut self.messages_by_queue, &waiting.request.queue, waiting.rank);
         if let Some(ranks) = self.by_queue.get_mut(&waiting.request.queue) {
             ranks.remove(&waiting.rank);
             if ranks.is_empty() {
@@ -74,19 +73,24 @@ impl WaitQueues {
     }
 
     /// Whether exactly this request is registered. If so, it is renewed.
-    pub(super) fn renew(&mut self, id: RequestId, request: &RoutingRequest, now: Time) -> bool {
+    pub(super) fn renew(&mut self, id: RoutingRequestId, request: &RoutingRequest, now: Time) -> bool {
         let Some(waiting) = self.requests.get_mut(&id).filter(|known| known.request == *request) else {
             return false;
         };
         if let Some(at) = waiting.next_wake() {
             self.timers.remove(&(at, id));
         }
-        waiting.renewed = now;
+        waiting.renewed_at = now;
         self.timers.extend(waiting.next_wake().map(|at| (at, id)));
         true
     }
 
-    pub(super) fn set_proposal(&mut self, id: RequestId, proposal: Option<ReservationId>, roster: &Roster) {
+    pub(super) fn set_proposal(
+        &mut self,
+        id: RoutingRequestId,
+        proposal: Option<ReservationId>,
+        roster: &Roster,
+    ) {
         if let Some(mut waiting) = self.unindex(id) {
             waiting.proposal = proposal;
             self.index(waiting, roster);
@@ -120,10 +124,13 @@ impl WaitQueues {
             }
         }
         let Some(member) = roster.get(agent) else { return };
-        let classes =
-            member.announced.queues.iter().filter_map(|queue| self.classes.get(&QueueKey::of(queue)));
-        let admitting = classes.flat_map(BTreeMap::keys).filter(|class| class.admits(member));
-        self.pending.extend(admitting.cloned().map(Source::Class));
+        let classes = member
+            .availability
+            .queues
+            .iter()
+            .filter_map(|queue| self.classes_by_queue.get(&QueueKey::of(queue)));
+        let admitting = classes.flat_map(BTreeMap::keys).filter(|class| class.is_eligible(member));
+        self.dirty_sets.extend(admitting.cloned().map(RequestSet::Class));
     }
 
     fn index(&mut self, waiting: Box<Waiting>, roster: &Roster) {
@@ -139,17 +146,17 @@ impl WaitQueues {
             self.preferring.entry(preferred.agent.clone()).or_default().insert(waiting.rank);
         }
         if let Some(agent) = waiting.exclusive_agent(roster) {
-            self.pending.insert(Source::Preferring(agent.clone()));
+            self.dirty_sets.insert(RequestSet::Preferring(agent.clone()));
             return;
         }
         for tier in waiting.open_tiers() {
-            let classes = self.classes.entry(tier.class.queue_key).or_default();
+            let classes = self.classes_by_queue.entry(tier.class.queue_key).or_default();
             classes.entry(tier.class.clone()).or_default().insert(waiting.rank);
-            self.pending.insert(Source::Class(tier.class.clone()));
+            self.dirty_sets.insert(RequestSet::Class(tier.class.clone()));
         }
     }
 
-    fn unindex(&mut self, id: RequestId) -> Option<Box<Waiting>> {
+    fn unindex(&mut self, id: RoutingRequestId) -> Option<Box<Waiting>> {
         let waiting = self.requests.remove(&id)?;
         if let Some(at) = waiting.next_wake() {
             self.timers.remove(&(at, id));
@@ -161,26 +168,26 @@ impl WaitQueues {
             remove_rank(&mut self.preferring, &preferred.agent, waiting.rank);
         }
         for tier in waiting.open_tiers() {
-            let Some(classes) = self.classes.get_mut(&tier.class.queue_key) else { continue };
+            let Some(classes) = self.classes_by_queue.get_mut(&tier.class.queue_key) else { continue };
             remove_rank(classes, &tier.class, waiting.rank);
             if classes.is_empty() {
-                self.classes.remove(&tier.class.queue_key);
+                self.classes_by_queue.remove(&tier.class.queue_key);
             }
         }
         Some(waiting)
     }
 
     /// The first request of a source after `after`.
-    pub(super) fn next_in(&self, source: &Source, after: Option<Rank>) -> Option<Rank> {
+    pub(super) fn next_in(&self, source: &RequestSet, after: Option<Rank>) -> Option<Rank> {
         let ranks = match source {
-            Source::Preferring(agent) => self.preferring.get(agent)?,
-            Source::Class(class) => self.classes.get(&class.queue_key)?.get(class)?,
+            RequestSet::Preferring(agent) => self.preferring.get(agent)?,
+            RequestSet::Class(class) => self.classes_by_queue.get(&class.queue_key)?.get(class)?,
         };
         after.map_or_else(|| ranks.first(), |after| ranks.range((Excluded(after), Unbounded)).next()).copied()
     }
 
     /// The number of conversations before this request in its queue. Walks the queue up to it.
-    pub(super) fn ahead_of(&self, waiting: &Waiting) -> usize {
+    pub(super) fn count_ahead_of(&self, waiting: &Waiting) -> usize {
         self.by_queue.get(&waiting.request.queue).map_or(0, |ranks| ranks.range(..waiting.rank).count())
     }
 
@@ -189,15 +196,15 @@ impl WaitQueues {
     }
 
     pub(super) fn message_count(&self, queue: &str) -> usize {
-        self.messages.get(queue).map_or(0, BTreeSet::len)
+        self.messages_by_queue.get(queue).map_or(0, BTreeSet::len)
     }
 
     /// Walks each queue once. Returns the estimates that differ from the last walk's, or all of them.
-    pub(super) fn update_estimates<F: Fn(u32) -> Estimate>(
+    pub(super) fn update_estimates<F: Fn(u32) -> WaitEstimate>(
         &mut self,
         all: bool,
         estimator: impl Fn(&str) -> F,
-    ) -> Vec<(SessionId, Estimate)> {
+    ) -> Vec<(SessionId, WaitEstimate)> {
         let mut changed = Vec::new();
         for (queue, ranks) in &mut self.by_queue {
             let estimate = estimator(queue);

@@ -14,9 +14,10 @@ pub struct Backoff {
 
 impl Backoff {
     /// For a failed write or read of the store.
-    pub const STORE: Self = Self::from_millis(limits::REWRITE_AFTER, limits::REWRITE_MAX);
+    pub const STORE: Self = Self::from_millis(limits::WRITE_BACKOFF_MS, limits::WRITE_BACKOFF_MAX_MS);
     /// For a failed step of a node's startup.
-    pub const STARTUP: Self = Self::from_millis(limits::START_AGAIN_MS.0, limits::START_AGAIN_MS.1);
+    pub const STARTUP: Self =
+        Self::from_millis(limits::STARTUP_BACKOFF_RANGE_MS.0, limits::STARTUP_BACKOFF_RANGE_MS.1);
 
     /// A backoff that starts at `first` and never exceeds `max`.
     #[must_use]

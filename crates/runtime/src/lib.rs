@@ -18,11 +18,11 @@ pub use tokio::sync::{mpsc, oneshot, watch};
 pub use self::backoff::Backoff;
 
 /// The exit code after an unrecoverable internal failure.
-pub const EXIT_GAVE_UP: i32 = 71;
+pub const EXIT_UNRECOVERABLE: i32 = 71;
 
 /// Provides tasks, clocks and random numbers.
 pub trait Runtime: Send + Sync + 'static {
-    /// The wall-clock time, which [`TimeOfDay`] derives from the system clock. This time may jump forward or
+    /// The wall-clock time, which [`WallClock`] derives from the system clock. This time may jump forward or
     /// back, so use [`SteadyClock`] for timeouts and durations.
     fn now(&self) -> Time;
 
@@ -33,15 +33,13 @@ pub trait Runtime: Send + Sync + 'static {
     }
 
     /// Nanoseconds since this runtime started. The value never decreases.
-    fn monotonic(&self) -> u64;
+    fn monotonic_nanos(&self) -> u64;
 
     /// Starts a task. By default, a shutdown does not wait for the task.
     fn spawn(&self, task: Pin<Box<dyn Future<Output = ()> + Send + 'static>>);
 
-    /// Completes after the given duration.
     fn sleep(&self, wait: Duration) -> Pin<Box<dyn Future<Output = ()> + Send + 'static>>;
 
-    /// Runs blocking work on a separate thread.
     fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send + 'static>);
 
     /// Terminates this node. Call this method when the node has lost in-memory state and cannot continue
@@ -62,57 +60,60 @@ pub trait Runtime: Send + Sync + 'static {
 /// adopts a step only after the step has persisted for a while. A brief glitch is therefore ignored, and a
 /// lasting correction is followed.
 #[derive(Debug)]
-pub struct TimeOfDay {
+pub struct WallClock {
     /// Milliseconds by which the wall clock is ahead of the monotonic clock.
-    ahead: i64,
+    offset_ms: i64,
     /// A step of the system clock that is not adopted yet: the new offset, and the monotonic time in
     /// milliseconds at which the step was first seen.
     pending_step: Option<(i64, u64)>,
     /// The sum of the recent forward steps, and the monotonic time of the last step, both in milliseconds.
-    forward: (i64, u64),
+    forward_steps: (i64, u64),
 }
 
-impl TimeOfDay {
+impl WallClock {
     /// Starts at the system clock's time. `ticks` is the monotonic clock in nanoseconds.
     #[must_use]
     pub fn new(system: Time, ticks: u64) -> Self {
-        Self { ahead: system.ahead_of(Time(ticks / NANOS)), pending_step: None, forward: (0, 0) }
+        Self {
+            offset_ms: system.ahead_of(Time(ticks / NANOS_PER_MS)),
+            pending_step: None,
+            forward_steps: (0, 0),
+        }
     }
 
     /// The wall-clock time, given the current readings of both clocks.
     pub fn read(&mut self, system: Time, ticks: u64) -> Time {
-        let millis = ticks / NANOS;
+        let millis = ticks / NANOS_PER_MS;
         let ahead = system.ahead_of(Time(millis));
-        let is_near = |other: i64| ahead.abs_diff(other) <= limits::CLOCK_NEAR;
+        let is_near = |other: i64| ahead.abs_diff(other) <= limits::CLOCK_TOLERANCE_MS;
         match self.pending_step {
-            _ if is_near(self.ahead) => self.pending_step = None,
+            _ if is_near(self.offset_ms) => self.pending_step = None,
             Some((other, since)) if is_near(other) => {
-                if millis.saturating_sub(since) >= limits::CLOCK_BELIEVED {
-                    let earlier_steps = if self.stepped_recently(millis) { self.forward.0 } else { 0 };
-                    self.forward = ((earlier_steps + ahead - self.ahead).max(0), millis);
-                    self.ahead = ahead;
+                if millis.saturating_sub(since) >= limits::CLOCK_JUMP_CONFIRM_MS {
+                    let earlier_steps = if self.stepped_recently(millis) { self.forward_steps.0 } else { 0 };
+                    self.forward_steps = ((earlier_steps + ahead - self.offset_ms).max(0), millis);
+                    self.offset_ms = ahead;
                     self.pending_step = None;
                 }
             }
             _ => self.pending_step = Some((ahead, millis)),
         }
-        Time(millis).moved(self.ahead)
+        Time(millis).shifted(self.offset_ms)
     }
 
     /// Like [`Self::read`], but subtracts the forward steps that were adopted within the last
-    /// [`limits::CLOCK_JUMP_GRACE`] milliseconds.
+    /// [`limits::CLOCK_JUMP_GRACE_MS`] milliseconds.
     pub fn now_without_jumps(&mut self, system: Time, ticks: u64) -> Time {
         let now = self.read(system, ticks);
-        if self.stepped_recently(ticks / NANOS) { now.moved(-self.forward.0) } else { now }
+        if self.stepped_recently(ticks / NANOS_PER_MS) { now.shifted(-self.forward_steps.0) } else { now }
     }
 
     const fn stepped_recently(&self, millis: u64) -> bool {
-        millis.saturating_sub(self.forward.1) < limits::CLOCK_JUMP_GRACE
+        millis.saturating_sub(self.forward_steps.1) < limits::CLOCK_JUMP_GRACE_MS
     }
 }
 
-/// Nanoseconds per millisecond.
-const NANOS: u64 = 1_000_000;
+const NANOS_PER_MS: u64 = 1_000_000;
 
 /// A clock that starts at the wall-clock time, and ignores all later steps of the system clock.
 #[derive(Clone)]
@@ -125,14 +126,14 @@ impl SteadyClock {
     /// Starts at the current wall-clock time.
     #[must_use]
     pub fn new(runtime: Arc<dyn Runtime>) -> Self {
-        let ahead = runtime.now().ahead_of(Time(runtime.monotonic() / NANOS));
+        let ahead = runtime.now().ahead_of(Time(runtime.monotonic_nanos() / NANOS_PER_MS));
         Self { runtime, ahead }
     }
 
     /// The current time by this clock.
     #[must_use]
     pub fn now(&self) -> Time {
-        Time(self.runtime.monotonic() / NANOS).moved(self.ahead)
+        Time(self.runtime.monotonic_nanos() / NANOS_PER_MS).shifted(self.ahead)
     }
 }
 
@@ -149,7 +150,7 @@ pub fn system_clock() -> Time {
 pub struct SystemRuntime {
     began: std::time::Instant,
     clock: fn() -> Time,
-    day: Mutex<TimeOfDay>,
+    day: Mutex<WallClock>,
 }
 
 impl SystemRuntime {
@@ -163,7 +164,7 @@ impl SystemRuntime {
     #[must_use]
     #[expect(clippy::disallowed_methods, reason = "only the runtime may use the real clocks and tasks")]
     pub fn with_clock(clock: fn() -> Time) -> Arc<dyn Runtime> {
-        let day = Mutex::new(TimeOfDay::new(clock(), 0));
+        let day = Mutex::new(WallClock::new(clock(), 0));
         Arc::new(Self { began: std::time::Instant::now(), clock, day })
     }
 }
@@ -171,14 +172,14 @@ impl SystemRuntime {
 #[expect(clippy::disallowed_methods, reason = "only the runtime may use the real clocks and tasks")]
 impl Runtime for SystemRuntime {
     fn now(&self) -> Time {
-        self.day.lock().read((self.clock)(), self.monotonic())
+        self.day.lock().read((self.clock)(), self.monotonic_nanos())
     }
 
     fn now_without_jumps(&self) -> Time {
-        self.day.lock().now_without_jumps((self.clock)(), self.monotonic())
+        self.day.lock().now_without_jumps((self.clock)(), self.monotonic_nanos())
     }
 
-    fn monotonic(&self) -> u64 {
+    fn monotonic_nanos(&self) -> u64 {
         u64::try_from(self.began.elapsed().as_nanos()).unwrap_or(u64::MAX)
     }
 
@@ -196,7 +197,7 @@ impl Runtime for SystemRuntime {
 
     fn terminate(&self, why: &str) {
         tracing::error!(why, "unrecoverable internal failure; restart the node");
-        std::process::exit(EXIT_GAVE_UP);
+        std::process::exit(EXIT_UNRECOVERABLE);
     }
 
     fn processors(&self) -> usize {
@@ -219,11 +220,11 @@ mod tests {
 
     /// Reads the clock at each of these seconds, while the system clock is offset by the given milliseconds
     /// (`ahead`). Returns the last results of `read` and `now_without_jumps`.
-    fn advance(day: &mut TimeOfDay, seconds: std::ops::Range<u64>, ahead: i64) -> (Time, Time) {
+    fn read_each_second(day: &mut WallClock, seconds: std::ops::Range<u64>, ahead: i64) -> (Time, Time) {
         let mut last = (Time(0), Time(0));
         for second in seconds {
-            let system = Time(START + second * 1_000).moved(ahead);
-            let ticks = second * 1_000 * NANOS;
+            let system = Time(START + second * 1_000).shifted(ahead);
+            let ticks = second * 1_000 * NANOS_PER_MS;
             last = (day.read(system, ticks), day.now_without_jumps(system, ticks));
         }
         last
@@ -232,15 +233,15 @@ mod tests {
     #[test]
     fn a_brief_clock_step_is_ignored_and_a_lasting_one_is_adopted() {
         for by in [HOUR, -HOUR, 24 * HOUR] {
-            let mut day = TimeOfDay::new(Time(START), 0);
-            assert_eq!(advance(&mut day, 0..10, 0).0, Time(START + 9_000));
-            assert_eq!(advance(&mut day, 10..14, by).0, Time(START + 13_000));
-            assert_eq!(advance(&mut day, 14..20, 0).0, Time(START + 19_000));
-            let (now, without_jumps) = advance(&mut day, 20..40, by);
-            assert_eq!(now, Time(START + 39_000).moved(by), "a lasting step must be adopted");
+            let mut day = WallClock::new(Time(START), 0);
+            assert_eq!(read_each_second(&mut day, 0..10, 0).0, Time(START + 9_000));
+            assert_eq!(read_each_second(&mut day, 10..14, by).0, Time(START + 13_000));
+            assert_eq!(read_each_second(&mut day, 14..20, 0).0, Time(START + 19_000));
+            let (now, without_jumps) = read_each_second(&mut day, 20..40, by);
+            assert_eq!(now, Time(START + 39_000).shifted(by), "a lasting step must be adopted");
             assert_eq!(
                 without_jumps,
-                Time(START + 39_000).moved(by.min(0)),
+                Time(START + 39_000).shifted(by.min(0)),
                 "`patient` must ignore a forward step"
             );
         }
@@ -248,11 +249,11 @@ mod tests {
 
     #[test]
     fn clock_drift_is_followed_in_small_steps() {
-        let mut day = TimeOfDay::new(Time(START), 0);
+        let mut day = WallClock::new(Time(START), 0);
         for second in 0..100_000 {
             let system = Time(START + second * 1_001);
-            let apart = day.read(system, second * 1_000 * NANOS).0.abs_diff(system.0);
-            assert!(apart <= 2 * limits::CLOCK_NEAR, "{apart} ms after {second} s");
+            let apart = day.read(system, second * 1_000 * NANOS_PER_MS).0.abs_diff(system.0);
+            assert!(apart <= 2 * limits::CLOCK_TOLERANCE_MS, "{apart} ms after {second} s");
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::Runtime;
 type BoxFuture<T> = std::pin::Pin<Box<dyn Future<Output = T> + Send>>;
 
 /// Its random numbers are the same in every run.
-pub struct Clock {
+pub struct PausedClock {
     origin: tokio::time::Instant,
     /// The time of day at `origin`.
     start: AtomicU64,
@@ -21,9 +21,9 @@ pub struct Clock {
     timers: AtomicUsize,
 }
 
-impl Clock {
+impl PausedClock {
     /// A clock that shows `start` now.
-    pub fn starting(start: Time) -> Arc<Self> {
+    pub fn starting_at(start: Time) -> Arc<Self> {
         Self::new(start, false)
     }
 
@@ -48,21 +48,21 @@ impl Clock {
     }
 
     /// How many timers have been set.
-    pub fn timers(&self) -> usize {
+    pub fn timer_count(&self) -> usize {
         self.timers.load(SeqCst)
     }
 
     fn elapsed_millis(&self) -> u64 {
-        if self.is_fixed { 0 } else { self.monotonic() / 1_000_000 }
+        if self.is_fixed { 0 } else { self.monotonic_nanos() / 1_000_000 }
     }
 
     /// Sets the time of day forward without running the timers in between.
-    pub fn skip(&self, millis: u64) {
+    pub fn skip_ms(&self, millis: u64) {
         self.start.fetch_add(millis, SeqCst);
     }
 
     /// Lets simulated time pass until the condition holds, for at most ten minutes.
-    pub async fn until(&self, what: &str, mut condition: impl AsyncFnMut() -> bool) {
+    pub async fn wait_until(&self, what: &str, mut condition: impl AsyncFnMut() -> bool) {
         assert!(!self.is_fixed, "a fixed clock never reaches the deadline");
         let deadline = self.now().plus(600_000);
         while !condition().await {
@@ -73,12 +73,12 @@ impl Clock {
 }
 
 #[expect(clippy::disallowed_methods, reason = "this is the runtime")]
-impl Runtime for Clock {
+impl Runtime for PausedClock {
     fn now(&self) -> Time {
         Time(self.start.load(SeqCst)).plus(self.elapsed_millis())
     }
 
-    fn monotonic(&self) -> u64 {
+    fn monotonic_nanos(&self) -> u64 {
         self.origin.elapsed().as_nanos() as u64
     }
 

@@ -7,17 +7,14 @@ use crate::{Plan, SampleError};
 /// The demo's configuration.
 pub const DEMO_CENTER: &str = include_str!("../demo.toml");
 
-/// The demo's only unit.
-pub(crate) const UNIT: &str = "demo";
-/// The queues of every generated agent.
-pub(crate) const QUEUES: [&str; 5] = ["support", "sales", "billing", "contracts", "messaging"];
-/// Simultaneous conversations of each agent.
-pub(crate) const CAPACITY: u32 = 2;
+pub(crate) const DEMO_UNIT: &str = "demo";
+pub(crate) const AGENT_QUEUES: [&str; 5] = ["support", "sales", "billing", "contracts", "messaging"];
+pub(crate) const AGENT_CAPACITY: u32 = 2;
 
 /// Reports count a reason that the unit does not list as `other`.
-const REASONS: &str = "reasons = [\"break\", \"lunch\", \"meeting\", \"training\", \"end_of_shift\"]\n";
+const REASONS_TOML: &str = "reasons = [\"break\", \"lunch\", \"meeting\", \"training\", \"end_of_shift\"]\n";
 /// The outcomes of the history's live chats, which reports must know too.
-const DISPOSITIONS: &str = "dispositions = [\"solved\", \"refunded\", \"replaced\", \"ordered\", \"advised\", \
+const DISPOSITIONS_TOML: &str = "dispositions = [\"solved\", \"refunded\", \"replaced\", \"ordered\", \"advised\", \
     \"retained\", \"cancelled\", \"escalated\", \"no_reply\", \"self_service\"]\n";
 const NICKS: [&str; 24] = [
     "Carla", "Deniz", "Farid", "Greta", "Hugo", "Ines", "Jonas", "Kira", "Luca", "Mei", "Noah", "Olga",
@@ -25,29 +22,30 @@ const NICKS: [&str; 24] = [
 ];
 /// Enough to cover a day's opening hours in shifts.
 const AGENTS_MIN: u64 = 5;
-/// Daily conversations for which one more agent is added.
-const CONVERSATIONS_PER_AGENT: u64 = 55;
+const DAILY_SESSIONS_PER_AGENT: u64 = 55;
 
 /// The text of the store's first configuration, and the configuration under which its history is generated.
 pub(crate) fn configuration(plan: Plan) -> Result<(String, Center), SampleError> {
     let mut text = DEMO_CENTER.to_owned();
-    for (table, keys) in
-        [("unit.demo", REASONS), ("service.support", DISPOSITIONS), ("service.sales", DISPOSITIONS)]
-    {
+    for (table, keys) in [
+        ("unit.demo", REASONS_TOML),
+        ("service.support", DISPOSITIONS_TOML),
+        ("service.sales", DISPOSITIONS_TOML),
+    ] {
         text = text.replacen(&format!("[{table}]\n"), &format!("[{table}]\n{keys}"), 1);
     }
     text.push_str(concat!("\n", include_str!("../center.toml")));
     let password = DEMO_CENTER.lines().find(|line| line.starts_with("password_hash"));
     let password =
         password.ok_or_else(|| SampleError::Configuration("the demo has no password".to_owned()))?;
-    let count = AGENTS_MIN + plan.conversations / plan.days / CONVERSATIONS_PER_AGENT;
+    let count = AGENTS_MIN + plan.conversations / plan.days / DAILY_SESSIONS_PER_AGENT;
     for (index, nick) in NICKS.iter().cycle().take(count as usize).enumerate() {
         let round = index / NICKS.len();
         let nick = if round == 0 { (*nick).to_owned() } else { format!("{nick} {}", round + 1) };
         let name = nick.to_lowercase().replace(' ', "");
         text.push_str(&format!(
-            "\n[agent.{name}]\nnick = \"{nick}\"\nunits = [\"{UNIT}\"]\nroles = [\"agent\"]\nqueues = {QUEUES:?}\n\
-             capacity = {CAPACITY}\nskills = {{ contracts = 3 }}\n{password}\n"
+            "\n[agent.{name}]\nnick = \"{nick}\"\nunits = [\"{DEMO_UNIT}\"]\nroles = [\"agent\"]\nqueues = {AGENT_QUEUES:?}\n\
+             capacity = {AGENT_CAPACITY}\nskills = {{ contracts = 3 }}\n{password}\n"
         ));
     }
     let past = text.clone() + include_str!("../history.toml");

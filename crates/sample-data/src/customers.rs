@@ -3,21 +3,20 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::types::{Previous, Time};
+use holdfast_base::types::{PreviousSession, Time};
 use holdfast_domain::contact::{
-    Contact, EntryId, Identification, Item, Link, Profile, SessionFacts, matching,
+    Contact, EntryId, ExternalItem, Identification, Link, Profile, SessionFacts, matching,
 };
 use holdfast_store::contacts::{Hasher, rows};
 use holdfast_store::rows::Mutation;
 
-use crate::configuration::UNIT;
+use crate::configuration::DEMO_UNIT;
 use crate::random::Random;
-use crate::text::{Language, Values};
+use crate::text::{Language, PhraseValues};
 
 /// Customers who may return. A further one replaces one of them.
-const REMEMBERED: usize = 4_000;
-/// The probability that a customer has written before.
-const RETURNING: f64 = 0.28;
+const REMEMBERED_CUSTOMERS_MAX: usize = 4_000;
+const RETURNING_PROBABILITY: f64 = 0.28;
 /// German numbers that are reserved for fiction; each has a thousand extensions.
 const PHONE_PREFIXES: [&str; 5] = ["+493023125", "+496990009", "+494066969", "+492214710", "+498999998"];
 const DOMAINS: [&str; 3] = ["example.com", "example.org", "example.net"];
@@ -25,13 +24,12 @@ const DOMAINS: [&str; 3] = ["example.com", "example.org", "example.net"];
 pub(crate) struct Customer {
     /// Counts customers from 1.
     pub(crate) number: u64,
-    /// The index of their language.
-    pub(crate) language: usize,
+    pub(crate) language_index: usize,
     pub(crate) first: &'static str,
     /// Their name and, unless they are anonymous, their email address and perhaps a phone number.
     pub(crate) attributes: BTreeMap<String, String>,
     pub(crate) is_vip: bool,
-    pub(crate) previous: Option<Previous>,
+    pub(crate) previous: Option<PreviousSession>,
     contact: Option<Contact>,
 }
 
@@ -49,9 +47,9 @@ impl Customers {
     }
 
     /// A returning customer or a new one. [`Self::remember`] takes them back after the conversation.
-    pub(crate) fn arrive(&mut self, languages: &[Language], random: &mut Random) -> Customer {
+    pub(crate) fn next_customer(&mut self, languages: &[Language], random: &mut Random) -> Customer {
         // At first there are too few for the usual share to return.
-        if random.chance(RETURNING.min(self.remembered.len() as f64 / 400.0)) {
+        if random.chance(RETURNING_PROBABILITY.min(self.remembered.len() as f64 / 400.0)) {
             return self.remembered.swap_remove(random.index(self.remembered.len()));
         }
         self.count += 1;
@@ -72,7 +70,7 @@ impl Customers {
         }
         Customer {
             number: self.count,
-            language: languages.iter().take_while(|language| language.code != spoken.code).count(),
+            language_index: languages.iter().take_while(|language| language.code != spoken.code).count(),
             first,
             is_vip: !attributes.is_empty() && random.chance(0.05),
             attributes,
@@ -85,8 +83,8 @@ impl Customers {
         if customer.contact.is_none() {
             return;
         }
-        if self.remembered.len() == REMEMBERED {
-            self.remembered.swap_remove(random.index(REMEMBERED));
+        if self.remembered.len() == REMEMBERED_CUSTOMERS_MAX {
+            self.remembered.swap_remove(random.index(REMEMBERED_CUSTOMERS_MAX));
         }
         self.remembered.push(customer);
     }
@@ -101,31 +99,30 @@ impl Customers {
         let strongest = conversation.identifiers.first()?;
         let is_vip = customer.is_vip;
         let contact = customer.contact.get_or_insert_with(|| {
-            let id = self.hasher.contact(strongest, 0);
+            let id = self.hasher.contact_id(strongest, 0);
             let mut contact = matching::create(id, strongest);
-            matching::absorb(&mut contact, id, &conversation.identifiers, false);
-            contact.update(id, |profile| {
+            matching::add_identifiers(&mut contact, id, &conversation.identifiers, false);
+            contact.update_profile(id, |profile| {
                 profile.add_name(conversation.name.as_deref());
                 profile.tags.extend(is_vip.then(|| "vip".to_owned()));
             });
             contact
         });
-        contact.update(contact.id(), |profile| self.add_history(profile, conversation.started, out));
+        contact.update_profile(contact.id(), |profile| {
+            self.store_profile(profile, conversation.started_at, out)
+        });
         self.links += 1;
         let link = Link { stamp: 1, ..Link::new(contact.id(), false, self.links) };
-        out.extend([
-            rows::put_conversation(conversation, &link),
-            rows::put_link(conversation.session, &link),
-        ]);
+        out.extend([rows::put_session(conversation, &link), rows::put_link(conversation.session, &link)]);
         Some(Identification {
             contact: link.contact,
             verified: false,
             previous: customer.previous.clone(),
             tags: contact.tags(),
             stamp: link.stamp,
-            blocked: false,
+            is_blocked: false,
             disclosure: None,
-            is_chosen: false,
+            is_manually_chosen: false,
             language: None,
         })
     }
@@ -134,7 +131,7 @@ impl Customers {
     pub(crate) fn add_item(
         &self,
         customer: &mut Customer,
-        (english, values): (&Language, &Values),
+        (english, values): (&Language, &PhraseValues),
         at: Time,
         random: &mut Random,
         out: &mut Vec<Mutation>,
@@ -144,26 +141,26 @@ impl Customers {
         else {
             return;
         };
-        contact.update(contact.id(), |profile| self.add_history(profile, at, out));
-        let item = Item {
+        contact.update_profile(contact.id(), |profile| self.store_profile(profile, at, out));
+        let item = ExternalItem {
             id: EntryId(random.bits()),
             contact: contact.id(),
-            unit: UNIT.to_owned(),
+            unit: DEMO_UNIT.to_owned(),
             kind: kind.to_owned(),
             at,
             title: values.fill(random.pick::<&str>(&title.wordings)),
             text: Some(values.fill(random.pick::<&str>(&text.wordings))),
             url: None,
-            content: 0,
+            content_hash: 0,
         };
         out.extend(rows::put_item(&item, 1));
     }
 
     /// Stores the profile if it is new or gains a year. Its stamps are below those of every real epoch.
-    fn add_history(&self, profile: &mut Profile, at: Time, out: &mut Vec<Mutation>) {
-        let years = profile.years.len();
-        profile.add_history(UNIT, at);
-        if profile.years.len() == years {
+    fn store_profile(&self, profile: &mut Profile, at: Time, out: &mut Vec<Mutation>) {
+        let years = profile.history_years.len();
+        profile.add_history(DEMO_UNIT, at);
+        if profile.history_years.len() == years {
             return;
         }
         profile.stamp += 1;
@@ -171,6 +168,6 @@ impl Customers {
             out.extend(self.hasher.terms(profile).into_iter().map(|term| rows::put_term(term, profile)));
             out.extend(self.hasher.prefix_rows(profile).iter().map(|row| row.put(profile.stamp)));
         }
-        out.extend([rows::put_listed(profile, at), rows::put_profile(profile)]);
+        out.extend([rows::put_list_row(profile, at), rows::put_profile(profile)]);
     }
 }

@@ -11,18 +11,17 @@ use crate::random::Random;
 use crate::{Plan, SampleError};
 
 /// Relative demand by local hour.
-const BY_HOUR: [f64; 24] = [
+const DEMAND_BY_HOUR: [f64; 24] = [
     3.0, 2.0, 1.0, 1.0, 1.0, 2.0, 4.0, 12.0, 48.0, 88.0, 118.0, 112.0, 84.0, 86.0, 102.0, 104.0, 94.0, 84.0,
     70.0, 50.0, 16.0, 12.0, 8.0, 5.0,
 ];
 /// Relative demand from Monday to Sunday.
-const BY_WEEKDAY: [f64; 7] = [1.22, 1.08, 1.0, 1.0, 0.92, 0.58, 0.42];
-/// The most demand of an hour in which the center is closed.
-const CLOSED_MAX: f64 = 16.0;
+const DEMAND_BY_WEEKDAY: [f64; 7] = [1.22, 1.08, 1.0, 1.0, 0.92, 0.58, 0.42];
+const CLOSED_DEMAND_MAX: f64 = 16.0;
 /// The probability that an incident, such as a courier's outage, starts in an hour and raises demand for two.
-const INCIDENT: f64 = 0.012;
+const INCIDENT_PROBABILITY: f64 = 0.012;
 /// No conversation starts this close to the end.
-const LAST_START: u64 = 8 * MINUTE;
+const END_MARGIN_MS: u64 = 8 * MINUTE;
 
 /// One hour, or less at the end of the history.
 #[derive(Clone, Copy)]
@@ -45,7 +44,7 @@ pub(crate) fn slots(plan: Plan, hours: &Hours, random: &mut Random) -> Result<Ve
     let first =
         local(plan.end).and_then(|end| end.checked_sub(plan.days.cast_signed().days())?.start_of_day());
     let first = first.map_err(invalid)?.timestamp().as_millisecond().unsigned_abs();
-    let last = Time(plan.end.0 - LAST_START);
+    let last = Time(plan.end.0 - END_MARGIN_MS);
     let mut slots = Vec::new();
     let mut weights = Vec::new();
     let mut of_day = 1.0;
@@ -53,14 +52,16 @@ pub(crate) fn slots(plan: Plan, hours: &Hours, random: &mut Random) -> Result<Ve
     for start in (first..last.0).step_by(HOUR as usize).map(Time) {
         let at = local(start).map_err(invalid)?;
         if at.hour() == 0 {
-            of_day = random.factor(0.09);
+            of_day = random.log_normal_factor(0.09);
         }
-        incident_hours = if random.chance(INCIDENT) { 2 } else { incident_hours.saturating_sub(1) };
+        incident_hours =
+            if random.chance(INCIDENT_PROBABILITY) { 2 } else { incident_hours.saturating_sub(1) };
         let is_open = hours.is_open(start);
-        let of_hour = BY_HOUR[at.hour() as usize].min(if is_open { f64::MAX } else { CLOSED_MAX });
-        let forecast = of_hour * BY_WEEKDAY[at.weekday().to_monday_zero_offset() as usize];
+        let of_hour =
+            DEMAND_BY_HOUR[at.hour() as usize].min(if is_open { f64::MAX } else { CLOSED_DEMAND_MAX });
+        let forecast = of_hour * DEMAND_BY_WEEKDAY[at.weekday().to_monday_zero_offset() as usize];
         let length = last.since(start).min(HOUR);
-        let deviation = of_day * random.factor(0.12) * if incident_hours > 0 { 1.9 } else { 1.0 };
+        let deviation = of_day * random.log_normal_factor(0.12) * if incident_hours > 0 { 1.9 } else { 1.0 };
         weights.push(forecast * deviation * length as f64 / HOUR as f64);
         slots.push(Slot { start, length, is_open, forecast, arrivals: 0 });
     }

@@ -22,11 +22,11 @@ use holdfast_domain::stored::encode_event;
 use holdfast_shard_api::{Principal, StaffRouter};
 use holdfast_store::addresses::AddressBook;
 use holdfast_store::contacts::Hasher;
-use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::row::StoredEvent;
 use holdfast_store::journal::{Epoch, claim};
 use holdfast_store::rows::{Batch, Mutation, ReadError};
 
-use crate::configuration::UNIT;
+use crate::configuration::DEMO_UNIT;
 use crate::plan::{DAY, MINUTE};
 use crate::{SAMPLE_KEY, SampleError};
 
@@ -35,9 +35,8 @@ pub const INBOX_CENTER: &str = include_str!("../morning.toml");
 const SCRIPT: &str = include_str!("../morning.txt");
 const SERVICE: &str = "care";
 /// Below the epoch of every real owner.
-const EPOCH: Epoch = Epoch::new(0, 1);
-/// The most timers that fire between two lines.
-const TIMERS_MAX: usize = 16;
+const SAMPLE_EPOCH: Epoch = Epoch::new(0, 1);
+const TIMERS_PER_LINE_MAX: usize = 16;
 
 fn invalid(error: impl std::fmt::Display) -> SampleError {
     SampleError::Configuration(format!("morning.txt: {error}"))
@@ -50,7 +49,7 @@ pub async fn fill_inbox(router: &dyn StaffRouter) -> Result<(), SampleError> {
         let (id, mutations) = generate(router, script)?;
         source.rows().write(Batch { mutations }).await?;
         // The read makes the owner claim and list the journal.
-        let who = Principal::in_units(Actor::System, vec![UNIT.to_owned()]);
+        let who = Principal::in_units(Actor::System, vec![DEMO_UNIT.to_owned()]);
         router.summary(who, id).await.map_err(|error| ReadError(error.to_string()))?;
     }
     Ok(())
@@ -64,33 +63,33 @@ fn generate(router: &dyn StaffRouter, script: &str) -> Result<(SessionId, Vec<Mu
     let end = runtime.now();
     let mut lines = script.lines();
     let header: Vec<_> = lines.next().unwrap_or_default().split(" | ").collect();
-    let real = real_conversation(router, &header);
+    let real = mailbox_session_id(router, &header);
     let id = real.unwrap_or_else(|| {
         SessionId(uuid::Builder::from_random_bytes(runtime.random().to_be_bytes()).into_uuid().into_bytes())
     });
     let mut thread = Thread {
         rules: DecisionContext {
             service,
-            queue: &center.queues[&service.queue],
-            open: true,
-            closed_at: Time(0),
+            service_queue: &center.queues[&service.queue],
+            is_service_open: true,
+            hours_ended_at: Time(0),
             restored_at: None,
-            staffed: true,
-            waiting: 0,
+            is_staffed: true,
+            others_waiting: 0,
             center: &center,
             queues: &(),
             masks: &masks,
         },
         session: Session::new(id),
-        presence: Presence::opened(Time(0)),
+        presence: Presence::starting_at(Time(0)),
         now: Time(0),
-        rows: vec![claim::first_claim(&JournalId::Session(id), EPOCH)],
+        rows: vec![claim::first_claim(&JournalId::Session(id), SAMPLE_EPOCH)],
     };
     for line in lines {
         let [minutes, author, text] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else {
             return Err(invalid(line));
         };
-        thread.advance(Time(end.0 - minutes.parse::<u64>().map_err(invalid)? * MINUTE))?;
+        thread.fire_timers_until(Time(end.0 - minutes.parse::<u64>().map_err(invalid)? * MINUTE))?;
         let text = text.replace("\\n", "\n");
         match author {
             "customer" => thread.receive(&header, text, real.is_some())?,
@@ -101,16 +100,16 @@ fn generate(router: &dyn StaffRouter, script: &str) -> Result<(SessionId, Vec<Mu
             thread.act(Actor::System, Act::RecordDelivery(sent))?;
         }
     }
-    thread.advance(end)?;
+    thread.fire_timers_until(end)?;
     Ok((id, thread.rows))
 }
 
 /// The id under which a configured mailbox looks for the conversation of this header.
-fn real_conversation(router: &dyn StaffRouter, header: &[&str]) -> Option<SessionId> {
+fn mailbox_session_id(router: &dyn StaffRouter, header: &[&str]) -> Option<SessionId> {
     let &[channel, _, address, ..] = header else { return None };
     router.center().channels.get(channel)?.mailbox()?;
     let book = AddressBook::new(router.journals().rows(), Hasher::new(&router.secret()));
-    Some(book.first_conversation(channel, &ChannelAddress::new(ChannelKind::Email, address)?))
+    Some(book.first_session(channel, &ChannelAddress::new(ChannelKind::Email, address)?))
 }
 
 fn agents_act(text: &str, now: Time) -> Act {
@@ -118,16 +117,16 @@ fn agents_act(text: &str, now: Time) -> Act {
     let argument = rest.to_owned();
     match command {
         "/assign" => Act::Transfer { target: Target::Agent(AgentId(argument)) },
-        "/tag" => Act::Tags(TagChange { add: vec![argument], ..TagChange::default() }),
+        "/tag" => Act::ChangeTags(TagChange { add: vec![argument], ..TagChange::default() }),
         "/snooze" => {
-            Act::Park(Park { due: Some(now.plus(2 * DAY)), note: Some(argument), ..Park::default() })
+            Act::Park(Park { due_at: Some(now.plus(2 * DAY)), note: Some(argument), ..Park::default() })
         }
         "/complete" => Act::Conclude { disposition: Some(argument), note: None },
         "/mention" => {
             let (agent, text) = rest.split_once(' ').unwrap_or_default();
             Act::Mention { text: text.to_owned(), agents: vec![AgentId(agent.to_owned())] }
         }
-        _ => Act::say(text, Audience::All),
+        _ => Act::message(text, Audience::All),
     }
 }
 
@@ -147,17 +146,17 @@ impl Thread<'_> {
     fn receive(&mut self, header: &[&str], text: String, is_real: bool) -> Result<(), SampleError> {
         let &[channel, name, address, ..] = header else { return Err(invalid("a header is incomplete")) };
         let sender = if is_real { address.to_owned() } else { format!("sample-{address}") };
-        let facts = if is_real { map([(email::KIND, email::PERSONAL)]) } else { BTreeMap::new() };
+        let facts = if is_real { map([(email::KIND_FACT, email::KIND_PERSONAL)]) } else { BTreeMap::new() };
         let origin =
             ChannelOrigin { name: channel.to_owned(), address: sender.clone(), ..ChannelOrigin::default() };
         let init = Box::new(SessionInit {
             service: SERVICE.to_owned(),
-            unit: UNIT.to_owned(),
-            config: self.rules.center.version,
-            contact: map([("name", name), ("email", address)]),
-            identity: None,
+            unit: DEMO_UNIT.to_owned(),
+            config_version: self.rules.center.version,
+            contact_attributes: map([("name", name), ("email", address)]),
+            signed_subject: None,
             creator: Actor::System,
-            data: header.get(3).map(|subject| map([(email::SUBJECT, *subject)])).unwrap_or_default(),
+            data: header.get(3).map(|subject| map([(email::SUBJECT_KEY, *subject)])).unwrap_or_default(),
             reopened: None,
             has_excerpt: false,
             channel: (channel != "web").then(|| Box::new(origin)),
@@ -167,7 +166,7 @@ impl Thread<'_> {
         let act = if init.channel.is_some() {
             let kind = ChannelEventKind::Message(ChannelMessage { text, ..ChannelMessage::default() });
             Act::ReceiveChannelEvent(Box::new(ChannelEvent {
-                address: sender,
+                reply_address: sender,
                 provider_id: self.now.0.to_string(),
                 nick,
                 facts,
@@ -175,16 +174,15 @@ impl Thread<'_> {
                 ..ChannelEvent::new(channel, kind)
             }))
         } else {
-            self.presence = Presence::opened(self.now);
-            Act::Create { init, customer: nick, text: Some(text) }
+            self.presence = Presence::starting_at(self.now);
+            Act::Create { init, customer_nick: nick, first_message: Some(text) }
         };
         self.act(Actor::System, act)?;
-        self.act(Actor::System, Act::Data { set: map([(SAMPLE_KEY, "yes")]), remove: Vec::new() })
+        self.act(Actor::System, Act::ChangeUserdata { set: map([(SAMPLE_KEY, "yes")]), remove: Vec::new() })
     }
 
-    /// Fires the timers up to this time.
-    fn advance(&mut self, until: Time) -> Result<(), SampleError> {
-        for _ in 0..TIMERS_MAX {
+    fn fire_timers_until(&mut self, until: Time) -> Result<(), SampleError> {
+        for _ in 0..TIMERS_PER_LINE_MAX {
             let due = self.session.next_wake(&self.presence, &self.rules);
             let Some(due) = due.filter(|due| *due <= until) else { break };
             self.now = self.now.max(due);
@@ -198,7 +196,7 @@ impl Thread<'_> {
         let seq = self.session.seq();
         let id = MessageId(format!("sample-{}", seq.0));
         let after = Some(seq);
-        self.input(&Input::Request(ActRequest { by, id, after, act }))
+        self.input(&Input::Request(ActRequest { by, id, known_seq: after, act }))
     }
 
     fn input(&mut self, input: &Input) -> Result<(), SampleError> {
@@ -206,11 +204,16 @@ impl Thread<'_> {
             self.session.decide(&mut self.presence, input, &self.rules, self.now).map_err(invalid)?;
         let id = JournalId::Session(self.session.id());
         for draft in decision.drafts {
-            let event = draft.at(self.session.seq().next(), self.now);
+            let event = draft.into_event(self.session.seq().next(), self.now);
             let mut body = Vec::new();
             self.session.apply(&event);
             encode_event(&event, &mut body);
-            self.rows.push(claim::put_event(&id, EPOCH, event.seq, &Stored::new(Seq(0), 0, &body)));
+            self.rows.push(claim::put_event(
+                &id,
+                SAMPLE_EPOCH,
+                event.seq,
+                &StoredEvent::new(Seq(0), 0, &body),
+            ));
         }
         Ok(())
     }

@@ -11,9 +11,9 @@ pub(crate) const DAY: u64 = 24 * HOUR;
 
 const DAYS_MAX: u64 = 1_100;
 /// Conversations per day. This bounds the number of agents, and so the size of the configuration.
-const PER_DAY_MAX: u64 = 20_000;
+const DAILY_SESSIONS_MAX: u64 = 20_000;
 /// 2 January 2020. Record lists begin with that month.
-const EARLIEST: Time = Time(1_577_923_200_000);
+const EARLIEST_START: Time = Time(1_577_923_200_000);
 
 /// What to generate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,8 +28,8 @@ impl Plan {
     /// ended by `end`.
     pub fn new(conversations: u64, days: u64, end: Time) -> Result<Self, SampleError> {
         check("the number of sample days", days, DAYS_MAX)?;
-        check("the number of sample conversations for these days", conversations, days * PER_DAY_MAX)?;
-        if end.since(EARLIEST) < (days + 1) * DAY {
+        check("the number of sample conversations for these days", conversations, days * DAILY_SESSIONS_MAX)?;
+        if end.since(EARLIEST_START) < (days + 1) * DAY {
             return Err(SampleError::TooEarly);
         }
         Ok(Self { conversations, days, end })

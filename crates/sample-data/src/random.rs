@@ -40,14 +40,14 @@ impl Random {
     }
 
     /// An approximately log-normal factor with the median 1 and the logarithm's standard deviation `spread`.
-    pub(crate) fn factor(&mut self, spread: f64) -> f64 {
+    pub(crate) fn log_normal_factor(&mut self, spread: f64) -> f64 {
         let normal = (self.0.f64() + self.0.f64() + self.0.f64() + self.0.f64() - 2.0) * 1.732;
         // Six squarings approximate the exponential function.
         (0..6).fold(1.0 + normal * spread / 64.0, |value, _| value * value)
     }
 
     /// Milliseconds around a median in seconds, with a long tail.
-    pub(crate) fn delay(&mut self, median: f64, spread: f64) -> u64 {
-        (median * self.factor(spread) * SECOND as f64) as u64
+    pub(crate) fn delay_ms(&mut self, median: f64, spread: f64) -> u64 {
+        (median * self.log_normal_factor(spread) * SECOND as f64) as u64
     }
 }

@@ -4,21 +4,20 @@ use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::agent::AgentDay;
 use holdfast_domain::session::Session;
 use holdfast_domain::stored::{encode_agent, encode_head, encode_session};
-use holdfast_history::records::{index_names, month as record_month};
+use holdfast_history::records::{index_names, month_key as record_month};
 use holdfast_store::contacts::Hasher;
-use holdfast_store::journal::record::{self, Parts, RecordHead};
+use holdfast_store::journal::record::{self, PartBuilder, RecordHead};
 use holdfast_store::rows::Mutation;
 
-/// The events of a journal that has not ended yet.
-pub(crate) struct Record {
+pub(crate) struct OpenJournal {
     id: JournalId,
-    parts: Parts,
+    parts: PartBuilder,
     full_parts: Vec<Mutation>,
 }
 
-impl Record {
+impl OpenJournal {
     pub(crate) fn new(id: JournalId) -> Self {
-        Self { id, parts: Parts::default(), full_parts: Vec::new() }
+        Self { id, parts: PartBuilder::default(), full_parts: Vec::new() }
     }
 
     pub(crate) fn push(&mut self, seq: Seq, body: Vec<u8>) {
@@ -34,7 +33,7 @@ impl Record {
         out.push(record::put_head(&self.id, encode_head(&head), head.seq.0.cast_signed()));
         let month = record_month(head.started);
         let lists = index_names(&head, hasher);
-        out.extend(lists.iter().map(|list| record::index(list, &month, head.started, &self.id, 1)));
+        out.extend(lists.iter().map(|list| record::put_index_row(list, &month, head.started, &self.id, 1)));
     }
 
     /// The record, and the row from which a sign-in finds the agent's latest day.
@@ -43,12 +42,16 @@ impl Record {
         encode_agent(day, &mut state);
         self.archive(day.seq(), state, out);
         let latest = JournalId::Agent(day.agent().clone(), 0);
-        out.push(record::put_head(&latest, day.run().to_be_bytes().to_vec(), i64::from(day.run())));
+        out.push(record::put_head(
+            &latest,
+            day.day_number().to_be_bytes().to_vec(),
+            i64::from(day.day_number()),
+        ));
     }
 
     fn archive(&mut self, last: Seq, state: Vec<u8>, out: &mut Vec<Mutation>) {
         out.append(&mut self.full_parts);
         out.extend(self.parts.close(&self.id));
-        out.push(RecordHead { parts: self.parts.count(), last, state }.put(&self.id));
+        out.push(RecordHead { part_count: self.parts.count(), last_seq: last, state }.put(&self.id));
     }
 }

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use crate::plan::SECOND;
 use crate::random::Random;
-use crate::text::{Language, Turn, Values, mistype};
+use crate::text::{Language, PhraseValues, Turn, mistype};
 use crate::topics::Topic;
 
 pub(crate) enum Action {
@@ -29,45 +29,41 @@ pub(crate) type Script = VecDeque<(u64, Action)>;
 /// What distinguishes one agent's figures from another's.
 #[derive(Clone, Copy)]
 pub(crate) struct Habits {
-    /// A factor of the time that the agent takes.
-    pub(crate) pace: f64,
-    /// Added to the scores that customers give.
-    pub(crate) rapport: f64,
+    pub(crate) time_factor: f64,
+    pub(crate) score_bonus: f64,
 }
 
-/// The facts of one conversation from which its scripts are written.
-pub(crate) struct Story<'a> {
+pub(crate) struct ScriptFacts<'a> {
     pub(crate) language: &'a Language,
     /// The language of notes.
     pub(crate) english: &'a Language,
     pub(crate) topic: &'static Topic,
-    pub(crate) values: Values,
+    pub(crate) values: PhraseValues,
     pub(crate) is_on_channel: bool,
     pub(crate) is_vip: bool,
 }
 
-impl Story<'_> {
-    /// The customer's first message.
-    pub(crate) fn question(&self, random: &mut Random) -> String {
+impl ScriptFacts<'_> {
+    pub(crate) fn first_message(&self, random: &mut Random) -> String {
         self.phrase(self.topic.name, random)
     }
 
     /// The bot greets, tries to answer, and either resolves the question or hands over.
     pub(crate) fn with_bot(&self, random: &mut Random) -> Script {
-        let bot = |text, result, random: &mut Random| (random.delay(1.3, 0.3), Action::Bot(text, result));
+        let bot = |text, result, random: &mut Random| (random.delay_ms(1.3, 0.3), Action::Bot(text, result));
         let mut script = Script::new();
         script.push_back(bot(Some(self.phrase("bot_greeting", random)), None, random));
         if random.chance(0.03) {
-            script.push_back((random.delay(15.0, 0.6), Action::CustomerLeaves));
+            script.push_back((random.delay_ms(15.0, 0.6), Action::CustomerLeaves));
             return script;
         }
-        script.push_back((random.delay(24.0, 0.5), Action::Customer(self.question(random))));
+        script.push_back((random.delay_ms(24.0, 0.5), Action::Customer(self.first_message(random))));
         let answer = self.phrase(&format!("{}.bot", self.topic.name), random);
         if !answer.is_empty() {
             script.push_back(bot(Some(answer), None, random));
-            let is_solved = random.chance(self.topic.self_service);
+            let is_solved = random.chance(self.topic.bot_success_rate);
             let reply = self.phrase(if is_solved { "bot_thanks" } else { "bot_unhelpful" }, random);
-            script.push_back((random.delay(28.0, 0.5), Action::Customer(reply)));
+            script.push_back((random.delay_ms(28.0, 0.5), Action::Customer(reply)));
             if is_solved {
                 script.push_back(bot(None, Some("solved"), random));
                 script.extend(rating(4.2, 0.3, random));
@@ -81,17 +77,20 @@ impl Story<'_> {
     /// The agent greets a customer who has gone.
     pub(crate) fn without_customer(&self, habits: Habits, random: &mut Random) -> Script {
         let mut script = self.greeting(habits, random);
-        script.push_back((random.delay(50.0, 0.3), Action::Agent(self.phrase("absent", random))));
-        script.push_back((random.delay(45.0, 0.3), Action::AgentCloses));
-        script.push_back((random.delay(10.0, 0.4), Action::Conclude { disposition: "no_reply", note: None }));
+        script.push_back((random.delay_ms(50.0, 0.3), Action::Agent(self.phrase("absent", random))));
+        script.push_back((random.delay_ms(45.0, 0.3), Action::AgentCloses));
+        script.push_back((
+            random.delay_ms(10.0, 0.4),
+            Action::Conclude { disposition: "no_reply", note: None },
+        ));
         script
     }
 
     /// The agent sees that another queue must resolve the question.
     pub(crate) fn with_transfer(&self, habits: Habits, random: &mut Random) -> Script {
         let mut script = self.greeting(habits, random);
-        script.push_back((random.delay(30.0, 0.5), Action::Agent(self.phrase("transfer", random))));
-        script.push_back((random.delay(8.0, 0.4), Action::Transfer(self.topic.queue)));
+        script.push_back((random.delay_ms(30.0, 0.5), Action::Agent(self.phrase("transfer", random))));
+        script.push_back((random.delay_ms(8.0, 0.4), Action::Transfer(self.topic.queue)));
         script
     }
 
@@ -104,7 +103,7 @@ impl Story<'_> {
                 script.extend(self.dialogue("checking", habits, random));
                 // An occasional long search misses the reply deadline.
                 let (pause, action) = self.say(turn, habits, random);
-                script.push_back((pause + random.delay(45.0, 0.7), action));
+                script.push_back((pause + random.delay_ms(45.0, 0.7), action));
             } else {
                 script.push_back(self.say(turn, habits, random));
             }
@@ -114,24 +113,27 @@ impl Story<'_> {
         script.extend((!tags.is_empty()).then_some((2 * SECOND, Action::Tag(tags))));
         let is_escalated = random.chance(0.06);
         if random.chance(0.25) && !self.is_on_channel {
-            script.push_back((random.delay(15.0, 0.6), Action::CustomerLeaves));
+            script.push_back((random.delay_ms(15.0, 0.6), Action::CustomerLeaves));
         } else {
             script.extend(self.dialogue("closing", habits, random));
-            script.push_back((random.delay(7.0, 0.5), Action::AgentCloses));
+            script.push_back((random.delay_ms(7.0, 0.5), Action::AgentCloses));
             let annoyance = if self.is_on_channel { 0.1 } else { (waited as f64 / 200_000.0).min(1.2) };
-            let mood = 4.6 + habits.rapport - annoyance - if is_escalated { 1.5 } else { 0.0 };
+            let mood = 4.6 + habits.score_bonus - annoyance - if is_escalated { 1.5 } else { 0.0 };
             script.extend(rating(mood, 0.55, random));
         }
         let note = self.english.phrase(&format!("{}.note", self.topic.name), random);
         let note = random.chance(0.4).then(|| self.values.fill(note));
         let disposition = if is_escalated { "escalated" } else { self.topic.disposition };
-        script.push_back((random.delay(30.0 * habits.pace, 0.5), Action::Conclude { disposition, note }));
+        script.push_back((
+            random.delay_ms(30.0 * habits.time_factor, 0.5),
+            Action::Conclude { disposition, note },
+        ));
         script
     }
 
     fn greeting(&self, habits: Habits, random: &mut Random) -> Script {
         Script::from([(
-            random.delay(11.0 * habits.pace, 0.6),
+            random.delay_ms(11.0 * habits.time_factor, 0.6),
             Action::Agent(self.phrase("greeting", random)),
         )])
     }
@@ -143,12 +145,12 @@ impl Story<'_> {
     fn say(&self, turn: &Turn, habits: Habits, random: &mut Random) -> (u64, Action) {
         let mut text = self.values.fill(random.pick::<&str>(&turn.wordings));
         if !turn.is_customers {
-            return (random.delay(25.0 * habits.pace, 0.7), Action::Agent(text));
+            return (random.delay_ms(25.0 * habits.time_factor, 0.7), Action::Agent(text));
         }
         if random.chance(0.12) {
             mistype(&mut text, random);
         }
-        (random.delay(if self.is_on_channel { 50.0 } else { 20.0 }, 0.6), Action::Customer(text))
+        (random.delay_ms(if self.is_on_channel { 50.0 } else { 20.0 }, 0.6), Action::Customer(text))
     }
 
     fn phrase(&self, section: &str, random: &mut Random) -> String {
@@ -158,6 +160,6 @@ impl Story<'_> {
 
 /// The customer's answer to the survey, if they give one. `mood` is the typical score.
 fn rating(mood: f64, probability: f64, random: &mut Random) -> Option<(u64, Action)> {
-    let score = (6.0 - (6.0 - mood) * random.factor(0.55)).round().clamp(1.0, 5.0) as u64;
-    random.chance(probability).then(|| (random.delay(9.0, 0.4), Action::Rate(score)))
+    let score = (6.0 - (6.0 - mood) * random.log_normal_factor(0.55)).round().clamp(1.0, 5.0) as u64;
+    random.chance(probability).then(|| (random.delay_ms(9.0, 0.4), Action::Rate(score)))
 }

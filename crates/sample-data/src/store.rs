@@ -9,18 +9,16 @@ use bytes::Bytes;
 use holdfast_runtime::Runtime;
 use holdfast_store::contacts::Hasher;
 use holdfast_store::reading;
-use holdfast_store::rows::{Batch, ReadError, Rows, Swap, Table, WriteError, WriteRejection};
+use holdfast_store::rows::{Batch, ReadError, Rows, SwapOutcome, Table, WriteError, WriteRejection};
 
 use crate::configuration::configuration;
 use crate::simulation::Simulation;
 use crate::{Plan, SampleError, text};
 
-/// The partition of the plan's row in the configuration table.
-const PLAN: Bytes = Bytes::from_static(b"sample");
-/// A batch is written when it has this many rows.
+const PLAN_PARTITION: Bytes = Bytes::from_static(b"sample");
 const BATCH_ROWS: usize = 1_000;
 /// Attempts to write one batch, which together last about a minute.
-const ATTEMPTS: u32 = 600;
+const WRITE_ATTEMPTS_MAX: u32 = 600;
 const RETRY_AFTER: Duration = Duration::from_millis(100);
 
 /// Numbers of conversations.
@@ -32,12 +30,12 @@ pub struct Progress {
 
 /// A stored history.
 #[derive(Clone, Debug)]
-pub struct Filled {
+pub struct StoredHistory {
     /// The configuration that the caller must apply as the store's first version.
-    pub center: String,
+    pub center_toml: String,
     pub conversations: u64,
     /// Generated acts that a state machine rejected, as it would reject a late act of a real client.
-    pub rejected: u64,
+    pub rejected_acts: u64,
 }
 
 /// Generates and stores a history. The store must have no configuration yet, and `secret` is the cluster's.
@@ -48,7 +46,7 @@ pub async fn fill(
     secret: &[u8; 32],
     plan: Plan,
     mut progress: impl FnMut(Progress) + Send,
-) -> Result<Filled, SampleError> {
+) -> Result<StoredHistory, SampleError> {
     let plan = store_plan(rows, plan).await?;
     let ((text, center), languages) = (configuration(plan)?, text::languages()?);
     let mut simulation = Simulation::new(plan, &center, &languages, Hasher::new(secret))?;
@@ -60,7 +58,7 @@ pub async fn fill(
         let pending = rows.write(batch.clone());
         mutations = simulation.next_rows(BATCH_ROWS)?;
         let mut result = pending.await;
-        for _ in 1..ATTEMPTS {
+        for _ in 1..WRITE_ATTEMPTS_MAX {
             if !matches!(result, Err(WriteError::Unknown(_) | WriteError::Rejected(WriteRejection::Busy))) {
                 break;
             }
@@ -70,20 +68,24 @@ pub async fn fill(
         result?;
         progress(Progress { stored: finished, total: plan.conversations });
     }
-    Ok(Filled { center: text, conversations: simulation.finished(), rejected: simulation.rejected() })
+    Ok(StoredHistory {
+        center_toml: text,
+        conversations: simulation.finished(),
+        rejected_acts: simulation.rejected(),
+    })
 }
 
 /// Whether the store holds sample data.
-pub async fn is_present(rows: &dyn Rows) -> Result<bool, ReadError> {
-    Ok(!reading::partition(rows, Table::Config, PLAN, Bytes::new()).await?.is_empty())
+pub async fn has_sample_data(rows: &dyn Rows) -> Result<bool, ReadError> {
+    Ok(!reading::partition(rows, Table::Config, PLAN_PARTITION, Bytes::new()).await?.is_empty())
 }
 
 /// Returns the plan of an earlier or concurrent run, if there is one.
 async fn store_plan(rows: &dyn Rows, plan: Plan) -> Result<Plan, SampleError> {
-    let key = (PLAN, Bytes::from_static(b"plan"));
+    let key = (PLAN_PARTITION, Bytes::from_static(b"plan"));
     match rows.compare_and_set(Table::Config, key, None, plan.to_bytes().into()).await? {
-        Swap::Won => Ok(plan),
-        Swap::Lost(stored) => stored.and_then(|stored| Plan::from_bytes(&stored)).ok_or_else(|| {
+        SwapOutcome::Won => Ok(plan),
+        SwapOutcome::Lost(stored) => stored.and_then(|stored| Plan::from_bytes(&stored)).ok_or_else(|| {
             ReadError("the stored plan of the sample data cannot be decoded".to_owned()).into()
         }),
     }

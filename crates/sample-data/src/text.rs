@@ -11,7 +11,7 @@ use crate::random::Random;
 use crate::topics::{TOPICS, Topic};
 
 /// The language's code, its relative frequency and its phrases.
-const FILES: [(&str, u64, &str); 6] = [
+const LANGUAGE_FILES: [(&str, u64, &str); 6] = [
     ("en", 60, include_str!("../text/en.txt")),
     ("de", 24, include_str!("../text/de.txt")),
     ("fr", 6, include_str!("../text/fr.txt")),
@@ -21,7 +21,7 @@ const FILES: [(&str, u64, &str); 6] = [
 ];
 
 /// The sections that every language needs, besides at least one topic.
-const REQUIRED: [&str; 13] = [
+const REQUIRED_SECTIONS: [&str; 13] = [
     "first",
     "last",
     "city",
@@ -53,7 +53,7 @@ pub(crate) struct Language {
 
 /// All languages, starting with English, in which staff also write their notes.
 pub(crate) fn languages() -> Result<Vec<Language>, SampleError> {
-    FILES.iter().map(|(code, weight, text)| Language::parse(code, *weight, text)).collect()
+    LANGUAGE_FILES.iter().map(|(code, weight, text)| Language::parse(code, *weight, text)).collect()
 }
 
 impl Language {
@@ -77,7 +77,7 @@ impl Language {
             if LISTS.contains(&name) { wordings.extend(words.split(", ")) } else { wordings.push(words) }
         }
         let topics: Vec<_> = TOPICS.iter().filter(|topic| sections.contains_key(topic.name)).collect();
-        match REQUIRED.iter().find(|name| !sections.contains_key(*name)) {
+        match REQUIRED_SECTIONS.iter().find(|name| !sections.contains_key(*name)) {
             Some(name) => Err(invalid(&format!("[{name}] is missing"))),
             None if topics.is_empty() => Err(invalid("it has no topic")),
             None => Ok(Self { code, weight, topics, sections }),
@@ -95,10 +95,9 @@ impl Language {
     }
 }
 
-/// The values that one conversation's phrases refer to.
-pub(crate) struct Values(Vec<(&'static str, String)>);
+pub(crate) struct PhraseValues(Vec<(&'static str, String)>);
 
-impl Values {
+impl PhraseValues {
     /// Order, parcel and invoice numbers give the history the large vocabulary of a real one.
     pub(crate) fn new(language: &Language, first: &str, random: &mut Random) -> Self {
         Self(vec![

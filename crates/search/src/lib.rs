@@ -15,10 +15,10 @@ mod request;
 mod snippets;
 
 pub use index::{
-    Cipher, Discarded, Document, Index, IndexError, Manifest, Opened, Replica, Writer, has_index,
+    Cipher, DiscardReason, Document, Index, IndexError, Manifest, OpenedIndex, Replica, Writer, has_index,
     is_index_file, read_chunk,
 };
 pub use phone::PhoneTerms;
 pub use query::{Query, QueryError};
-pub use request::{Filter, Hit, Id, PAGE_HITS, Page, Request};
+pub use request::{Filter, Hit, Id, PAGE_HITS_MAX, Page, Request};
 pub use snippets::{Excerpts, Part, Snippet, excerpts};

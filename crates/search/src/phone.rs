@@ -2,40 +2,38 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use holdfast_text::tokens::digit;
+use holdfast_text::tokens::to_ascii_digit;
 
 /// Maps a possible phone number, as ASCII digits with an optional leading `+`, to its terms. Two numbers match
 /// if they share a term.
 pub type PhoneTerms<'a> = &'a dyn Fn(&str) -> Vec<String>;
 
 /// E.164 allows 15 digits, which may follow a dialing prefix.
-const DIGITS: RangeInclusive<usize> = 7..=18;
+const PHONE_DIGITS_RANGE: RangeInclusive<usize> = 7..=18;
 
 /// The most characters between two digits, as in `) - `.
-const GAP: usize = 4;
+const DIGIT_GAP_CHARS_MAX: usize = 4;
 
 pub(crate) struct Number {
-    /// Its bytes in the text.
-    pub source: Range<usize>,
+    pub byte_range: Range<usize>,
     pub terms: Vec<String>,
 }
 
-/// The phone numbers in a text, in order.
-pub(crate) fn numbers(text: &str, phones: PhoneTerms<'_>) -> Vec<Number> {
+pub(crate) fn find_numbers(text: &str, phones: PhoneTerms<'_>) -> Vec<Number> {
     let mut found = Vec::new();
     let mut from = 0;
-    while let Some(offset) = text[from..].find(|c| digit(c).is_some()) {
+    while let Some(offset) = text[from..].find(|c| to_ascii_digit(c).is_some()) {
         let before = &text[from..from + offset];
         let (digits, length) = digits_at(&text[from + offset..]);
         let end = from + offset + length;
         let is_in_word = before.ends_with(|c: char| c.is_ascii_alphabetic());
-        if DIGITS.contains(&digits.len()) && !is_in_word {
+        if PHONE_DIGITS_RANGE.contains(&digits.len()) && !is_in_word {
             let before = before.strip_suffix('(').unwrap_or(before);
             let (before, number) = match before.strip_suffix(['+', '＋']) {
                 Some(before) => (before, format!("+{digits}")),
                 None => (before, digits),
             };
-            found.push(Number { source: from + before.len()..end, terms: phones(&number) });
+            found.push(Number { byte_range: from + before.len()..end, terms: phones(&number) });
         }
         from = end;
     }
@@ -47,14 +45,14 @@ pub(crate) fn numbers(text: &str, phones: PhoneTerms<'_>) -> Vec<Number> {
 fn digits_at(text: &str) -> (String, usize) {
     let (mut digits, mut end, mut gap) = (String::new(), 0, 0);
     for (at, c) in text.char_indices() {
-        if let Some(digit) = digit(c) {
+        if let Some(digit) = to_ascii_digit(c) {
             digits.push(digit);
             (end, gap) = (at + c.len_utf8(), 0);
             continue;
         }
         gap += 1;
         let groups = matches!(c, ' ' | '-' | '.' | '/' | '(' | ')' | '\u{a0}' | '\u{2010}'..='\u{2015}');
-        if !groups || gap > GAP || text[at..].starts_with(". ") {
+        if !groups || gap > DIGIT_GAP_CHARS_MAX || text[at..].starts_with(". ") {
             break;
         }
     }

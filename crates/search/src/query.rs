@@ -1,7 +1,7 @@
 //! The query syntax: words, `prefix*` and `"phrases"`, all of which must match. There are no operators or field
 //! names, so punctuation never causes an error.
 
-use holdfast_text::tokens::{Kind, Token, Tokens, with_digraphs};
+use holdfast_text::tokens::{Kind, Token, Tokens, expand_umlauts};
 use serde::{Deserialize, Serialize};
 
 use crate::Id;
@@ -10,10 +10,10 @@ use crate::reference::Reference;
 
 const QUERY_CHARACTERS: usize = 1_000;
 /// A run of characters in a script without spaces counts as one term.
-const QUERY_TERMS: usize = 64;
+const QUERY_TERMS_MAX: usize = 64;
 const PREFIX_CHARACTERS: usize = 2;
 /// Shorter words with `ae`, `oe` or `ue`, such as `does`, would find other words.
-const DIGRAPH_CHARACTERS: usize = 5;
+const DIGRAPH_WORD_CHARS_MIN: usize = 5;
 
 const QUOTES: [char; 8] = ['"', '“', '”', '„', '‟', '«', '»', '＂'];
 
@@ -30,7 +30,7 @@ pub enum QueryError {
     Empty,
     #[error("must have at most {QUERY_CHARACTERS} characters")]
     TooLong,
-    #[error("must have at most {QUERY_TERMS} words and numbers")]
+    #[error("must have at most {QUERY_TERMS_MAX} words and numbers")]
     TooManyTerms,
     #[error("must have at least {PREFIX_CHARACTERS} letters or digits before each *")]
     ShortPrefix,
@@ -83,7 +83,7 @@ impl Query {
     /// This query, with documents that match a part whatever their text is. A part is an index into
     /// [`Self::parts`]. For [`crate::excerpts`], a part with any such document is optional.
     #[must_use]
-    pub fn granting(&self, documents: impl IntoIterator<Item = (usize, Vec<Id>)>) -> Self {
+    pub fn with_forced_matches(&self, documents: impl IntoIterator<Item = (usize, Vec<Id>)>) -> Self {
         let mut query = self.clone();
         for (part, ids) in documents {
             if let Some(clause) = query.clauses.get_mut(part) {
@@ -93,9 +93,9 @@ impl Query {
         query
     }
 
-    /// Whether [`Self::granting`] has named this document.
+    /// Whether [`Self::with_forced_matches`] has named this document.
     #[must_use]
-    pub fn grants(&self, id: &Id) -> bool {
+    pub fn has_forced_match(&self, id: &Id) -> bool {
         self.clauses.iter().any(|clause| clause.granted.contains(id))
     }
 }
@@ -117,7 +117,7 @@ fn clauses<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, Cl
     if text.chars().nth(QUERY_CHARACTERS).is_some() {
         return Err(QueryError::TooLong);
     }
-    if count_terms(&Tokens::of(text)) > QUERY_TERMS {
+    if count_terms(&Tokens::from_text(text)) > QUERY_TERMS_MAX {
         return Err(QueryError::TooManyTerms);
     }
     let sections: Vec<&str> = text.split(QUOTES).collect();
@@ -142,11 +142,12 @@ fn count_terms(tokens: &Tokens) -> usize {
 }
 
 fn quoted(text: &str, phones: PhoneTerms<'_>) -> Option<Clause> {
-    let phrase = phrase(&Tokens::of(text))?;
-    let whole =
-        phone::numbers(text, phones).into_iter().find(|number| number.source.len() == text.trim().len());
+    let phrase = phrase(&Tokens::from_text(text))?;
+    let whole = phone::find_numbers(text, phones)
+        .into_iter()
+        .find(|number| number.byte_range.len() == text.trim().len());
     Some(Clause {
-        joined: respelled(text, &phrase),
+        joined: umlaut_variant(text, &phrase),
         phrases: vec![phrase],
         phones: whole.map(|number| number.terms).unwrap_or_default(),
         ..Clause::default()
@@ -156,9 +157,9 @@ fn quoted(text: &str, phones: PhoneTerms<'_>) -> Option<Clause> {
 fn unquoted<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, Clause)>, QueryError> {
     let mut clauses = Vec::new();
     let mut from = 0;
-    for number in phone::numbers(text, phones) {
-        let before = &text[..number.source.start];
-        let after = &text[number.source.end..];
+    for number in phone::find_numbers(text, phones) {
+        let before = &text[..number.byte_range.start];
+        let after = &text[number.byte_range.end..];
         let is_in_word = |rest: Option<&str>| {
             rest.is_some_and(|rest| rest.contains(|c: char| c.is_alphanumeric() || c == '*'))
         };
@@ -167,17 +168,17 @@ fn unquoted<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, C
         {
             continue;
         }
-        clauses.extend(groups(&before[from..])?);
-        from = number.source.end;
-        let part = &text[number.source];
+        clauses.extend(word_clauses(&before[from..])?);
+        from = number.byte_range.end;
+        let part = &text[number.byte_range];
         clauses.push((part, Clause { phones: number.terms, ..group(part)? }));
     }
-    clauses.extend(groups(&text[from..])?);
+    clauses.extend(word_clauses(&text[from..])?);
     Ok(clauses)
 }
 
 /// One clause for each word, except that adjacent words with digits share one.
-fn groups(text: &str) -> Result<Vec<(&str, Clause)>, QueryError> {
+fn word_clauses(text: &str) -> Result<Vec<(&str, Clause)>, QueryError> {
     let is_group = |word: &str| word.contains(char::is_numeric) && !word.contains('@');
     let pieces: Vec<&str> = text.split_inclusive(char::is_whitespace).collect();
     let mut clauses = Vec::new();
@@ -195,16 +196,16 @@ fn group(text: &str) -> Result<Clause, QueryError> {
     let phrases = words(text)?;
     let joined = match &phrases[..] {
         [] => None,
-        [single] => respelled(text, single),
+        [single] => umlaut_variant(text, single),
         [_, ..] => word(text)?.filter(|it| Reference::of(it).is_some()),
     };
     Ok(Clause { phrases, joined, ..Clause::default() })
 }
 
 /// `Mueller` for `Müller`, and the reverse.
-fn respelled(text: &str, typed: &Phrase) -> Option<Phrase> {
-    let mut other = match with_digraphs(text) {
-        Some(written) => phrase(&Tokens::of(&written))?,
+fn umlaut_variant(text: &str, typed: &Phrase) -> Option<Phrase> {
+    let mut other = match expand_umlauts(text) {
+        Some(written) => phrase(&Tokens::from_text(&written))?,
         None => {
             let shorten = |term: &Term| Term { text: without_digraphs(&term.text), ..term.clone() };
             Phrase { terms: typed.terms.iter().map(shorten).collect() }
@@ -221,7 +222,7 @@ fn without_digraphs(word: &str) -> String {
         matches!(letters[..=at], [.., 'a' | 'o' | 'u', 'e'])
             && !matches!(letters[..at], [.., 'a' | 'e' | 'q', 'u'])
             && at + 1 < letters.len()
-            && letters.len() >= DIGRAPH_CHARACTERS
+            && letters.len() >= DIGRAPH_WORD_CHARS_MIN
     };
     (0..letters.len()).filter(|at| !is_digraph(*at)).map(|at| letters[at]).collect()
 }
@@ -231,10 +232,10 @@ fn words(text: &str) -> Result<Vec<Phrase>, QueryError> {
 }
 
 fn word(text: &str) -> Result<Option<Phrase>, QueryError> {
-    let tokens = Tokens::of(text);
+    let tokens = Tokens::from_text(text);
     let (Some(mut phrase), Some(last)) = (phrase(&tokens), tokens.list().last()) else { return Ok(None) };
     // Characters and pairs already match anywhere in a run, so a star after them changes nothing.
-    if last.kind == Kind::Word && text[last.source.end..].starts_with(['*', '＊']) {
+    if last.kind == Kind::Word && text[last.source_range.end..].starts_with(['*', '＊']) {
         if phrase.terms.iter().map(|term| term.text.chars().count()).sum::<usize>() < PREFIX_CHARACTERS {
             return Err(QueryError::ShortPrefix);
         }

@@ -8,7 +8,7 @@ use holdfast_text::tokens::Tokens;
 use crate::query::{Phrase, Term};
 
 /// With fewer characters, `1250` would find the price `12.50`. An IBAN has up to 34.
-const CHARACTERS: RangeInclusive<usize> = 5..=40;
+const REFERENCE_CHARS_RANGE: RangeInclusive<usize> = 5..=40;
 
 /// Folded letters and digits, with at least one digit.
 pub(crate) struct Reference {
@@ -20,7 +20,7 @@ impl Reference {
     pub(crate) fn of(phrase: &Phrase) -> Option<Self> {
         let text: String = phrase.terms.iter().map(|term| term.text.as_str()).collect();
         // The terms of scripts without spaces overlap. All their characters have three bytes or more.
-        let is_reference = CHARACTERS.contains(&text.chars().count())
+        let is_reference = REFERENCE_CHARS_RANGE.contains(&text.chars().count())
             && text.contains(|c: char| c.is_ascii_digit())
             && text.chars().all(|c| c.len_utf8() < 3);
         is_reference.then_some(Self { text, is_prefix: phrase.terms.last()?.is_prefix })
@@ -31,7 +31,7 @@ impl Reference {
     }
 
     /// Each term that may continue it at the byte `start`, with the byte at which that term ends.
-    pub(crate) fn pieces(&self, start: usize) -> impl Iterator<Item = (usize, Term)> {
+    pub(crate) fn terms_from(&self, start: usize) -> impl Iterator<Item = (usize, Term)> {
         let rest = &self.text[start..];
         let is_number = rest.starts_with(|c: char| c.is_ascii_digit());
         rest.char_indices().take_while(move |(_, c)| c.is_ascii_digit() == is_number).map(move |(at, c)| {
@@ -48,7 +48,7 @@ impl Reference {
         for token in list {
             let text = tokens.text(token);
             if text == rest || (self.is_prefix && text.starts_with(rest)) {
-                return Some(list[0].source.start..token.source.end);
+                return Some(list[0].source_range.start..token.source_range.end);
             }
             rest = rest.strip_prefix(text)?;
         }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::Query;
 
 /// The most hits in one page.
-pub const PAGE_HITS: usize = 1_000;
+pub const PAGE_HITS_MAX: usize = 1_000;
 
 /// The id of a document.
 pub type Id = [u8; 16];
@@ -31,7 +31,7 @@ pub struct Request {
     pub to: Option<u64>,
     /// The last hit of the previous page.
     pub after: Option<Hit>,
-    /// The page size, which is kept between 1 and [`PAGE_HITS`].
+    /// The page size, which is kept between 1 and [`PAGE_HITS_MAX`].
     pub limit: usize,
     /// Allows [`Page::total_is_minimum`]. The hits are the same. An earlier release ignores it.
     pub bounded: bool,

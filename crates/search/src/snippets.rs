@@ -12,9 +12,9 @@ use crate::reference::Reference;
 
 const SNIPPETS: usize = 3;
 /// The most characters before the first match of a snippet.
-const LEAD_CHARACTERS: usize = 50;
+const LEAD_CHARS_MAX: usize = 50;
 /// The most characters from the start of that match.
-const BODY_CHARACTERS: usize = 150;
+const BODY_CHARS_MAX: usize = 150;
 const MATCHING_KEYS: usize = 1_000;
 const WORDS: usize = 200;
 
@@ -69,8 +69,8 @@ pub fn excerpts<'a>(
     let mut tokens = Tokens::default();
     let mut found = Vec::new();
     for (key, text) in passages {
-        tokens.read(text);
-        let numbers = if has_phones { phone::numbers(text, phones) } else { Vec::new() };
+        tokens.retokenize(text);
+        let numbers = if has_phones { phone::find_numbers(text, phones) } else { Vec::new() };
         let matches = matches(query, &tokens, &numbers);
         if !matches.is_empty() {
             found.push(Passage { key, text, matches });
@@ -99,7 +99,7 @@ pub fn excerpts<'a>(
     let mut matching: Vec<u64> = found.iter().map(|passage| passage.key).collect();
     matching.dedup();
     matching.truncate(MATCHING_KEYS);
-    Some(Excerpts { snippets: choose(&found, query.clauses.len()), matching, words: words(&found) })
+    Some(Excerpts { snippets: choose_snippets(&found, query.clauses.len()), matching, words: words(&found) })
 }
 
 fn words(found: &[Passage<'_>]) -> Vec<String> {
@@ -116,8 +116,8 @@ fn matches(query: &Query, tokens: &Tokens, numbers: &[Number]) -> Vec<Match> {
         let same = numbers.iter().filter(|number| number.terms.iter().any(|term| phones.contains(term)));
         let same: Vec<&Number> = same.collect();
         let is_in_number = |source: &Range<usize>| {
-            let next = same.partition_point(|number| number.source.end < source.end);
-            same.get(next).is_some_and(|number| number.source.start <= source.start)
+            let next = same.partition_point(|number| number.byte_range.end < source.end);
+            same.get(next).is_some_and(|number| number.byte_range.start <= source.start)
         };
         let numbered = phrases.iter().enumerate().map(|(index, phrase)| (Some(index), phrase));
         for (index, phrase) in numbered.chain(joined.iter().map(|phrase| (None, phrase))) {
@@ -132,7 +132,7 @@ fn matches(query: &Query, tokens: &Tokens, numbers: &[Number]) -> Vec<Match> {
         matches.extend(same.iter().map(|number| Match {
             clause,
             phrase: None,
-            source: number.source.clone(),
+            source: number.byte_range.clone(),
         }));
     }
     matches.sort_by_key(|it| it.source.start);
@@ -151,11 +151,11 @@ fn occurrence(phrase: &Phrase, tokens: &Tokens, first: usize) -> Option<Range<us
         let mut near = rest.by_ref().take_while(|token| token.position <= position);
         last = near.find(|token| token.position == position && is(term, token))?;
     }
-    Some(start.source.start..last.source.end)
+    Some(start.source_range.start..last.source_range.end)
 }
 
 /// Takes the first match of each clause that no snippet shows yet, and then the earliest other passages.
-fn choose(found: &[Passage<'_>], clauses: usize) -> Vec<Snippet> {
+fn choose_snippets(found: &[Passage<'_>], clauses: usize) -> Vec<Snippet> {
     let mut windows: Vec<(usize, Range<usize>)> = Vec::new();
     for clause in 0..clauses {
         let mut starts = found.iter().enumerate().flat_map(|(index, passage)| {
@@ -172,12 +172,14 @@ fn choose(found: &[Passage<'_>], clauses: usize) -> Vec<Snippet> {
             && !starts.clone().any(is_shown)
             && let Some((index, start)) = starts.next()
         {
-            windows.push((index, window(found[index].text, start)));
+            windows.push((index, snippet_range(found[index].text, start)));
         }
     }
     for (index, passage) in found.iter().enumerate() {
         if windows.len() < SNIPPETS && windows.iter().all(|(shown, _)| *shown != index) {
-            windows.extend(passage.matches.first().map(|it| (index, window(passage.text, it.source.start))));
+            windows.extend(
+                passage.matches.first().map(|it| (index, snippet_range(passage.text, it.source.start))),
+            );
         }
     }
     windows.sort_by_key(|(index, window)| (*index, window.start));
@@ -185,9 +187,9 @@ fn choose(found: &[Passage<'_>], clauses: usize) -> Vec<Snippet> {
 }
 
 /// The bytes to show around a match. It ends at spaces if possible, and never separates a mark from its base.
-fn window(text: &str, start: usize) -> Range<usize> {
+fn snippet_range(text: &str, start: usize) -> Range<usize> {
     let (before, after) = text.split_at(start);
-    let from = match before.char_indices().nth_back(LEAD_CHARACTERS) {
+    let from = match before.char_indices().nth_back(LEAD_CHARS_MAX) {
         None => 0,
         Some((limit, _)) => {
             let lead = &before[limit..];
@@ -195,7 +197,7 @@ fn window(text: &str, start: usize) -> Range<usize> {
             limit + space.or_else(|| lead.find(|c| !extends_cluster(c))).unwrap_or(lead.len())
         }
     };
-    let length = match after.char_indices().nth(BODY_CHARACTERS) {
+    let length = match after.char_indices().nth(BODY_CHARS_MAX) {
         None => after.len(),
         Some((limit, _)) => {
             let body = &after[..limit];

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Decoded, Fields, Redacted, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Time};
-use holdfast_config::center::sign_in::{Binding, Revocation};
+use holdfast_config::center::sign_in::{IdentityBinding, Revocation};
 use holdfast_runtime::watch;
 
 use crate::{BoxFuture, RequestError, place};
@@ -26,18 +26,16 @@ pub trait Accounts {
         self.refresh_revocations()
     }
 
-    /// The identity that an account is bound to.
-    fn binding(&self, agent: AgentId) -> BoxFuture<Result<Option<Binding>, RequestError>>;
+    fn binding(&self, agent: AgentId) -> BoxFuture<Result<Option<IdentityBinding>, RequestError>>;
 
-    /// The account that an identity is bound to.
-    fn bound_account(&self, binding: Binding) -> BoxFuture<Result<Option<AgentId>, RequestError>>;
+    fn bound_account(&self, binding: IdentityBinding) -> BoxFuture<Result<Option<AgentId>, RequestError>>;
 
     /// Replaces the account's binding `old` with `new`. Returns `false` if the current binding is neither.
     fn rebind(
         &self,
         agent: AgentId,
-        old: Option<Binding>,
-        new: Option<Binding>,
+        old: Option<IdentityBinding>,
+        new: Option<IdentityBinding>,
     ) -> BoxFuture<Result<bool, RequestError>>;
 
     /// Replaces an agent's effective password hash `old` with `new`. Returns `false` if the current hash is
@@ -54,13 +52,12 @@ pub trait Accounts {
     fn set_away_until(&self, agent: AgentId, until: Option<String>) -> BoxFuture<Result<(), RequestError>>;
 
     /// The stored nickname and groups of a single sign-on user.
-    fn person(&self, agent: &AgentId) -> Option<holdfast_config::center::Person>;
+    fn sso_user(&self, agent: &AgentId) -> Option<holdfast_config::center::SsoUser>;
 }
 
 /// A password that an agent chose in place of the configured one.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct PasswordOverride {
-    /// Whose password it is.
     #[store(1)]
     pub agent: AgentId,
     /// Its Argon2id hash.
@@ -69,10 +66,9 @@ pub struct PasswordOverride {
     /// A fingerprint of the password hash in the configuration. The override applies only while that hash is
     /// active.
     #[store(3)]
-    pub configured: u64,
-    /// When it was chosen.
+    pub configured_fingerprint: u64,
     #[store(4)]
-    pub at: Time,
+    pub changed_at: Time,
 }
 
 impl PasswordOverride {
@@ -98,9 +94,9 @@ pub struct Access {
     state: watch::Sender<State>,
     groups: [watch::Sender<()>; WAKE_GROUPS as usize],
     /// Serializes this node's writers, whose compare-and-set operations would otherwise conflict.
-    pub writer: tokio::sync::Mutex<()>,
+    pub write_lock: tokio::sync::Mutex<()>,
     /// The hash of each bucket that was added, so that an unchanged one is not decoded again.
-    pub applied: parking_lot::Mutex<BTreeMap<Vec<u8>, u64>>,
+    pub bucket_hashes: parking_lot::Mutex<BTreeMap<Vec<u8>, u64>>,
 }
 
 #[derive(Debug, Default)]
@@ -112,7 +108,7 @@ struct State {
 impl Access {
     /// Sign-ins of this device that end at or before the returned time are revoked.
     #[must_use]
-    pub fn cutoff(&self, agent: &AgentId, device: &str) -> Option<Time> {
+    pub fn revocation_cutoff(&self, agent: &AgentId, device: &str) -> Option<Time> {
         let state = self.state.borrow();
         let all = state.revocations.get(agent)?.iter();
         all.filter(|one| one.device.as_deref().is_none_or(|own| own == device)).map(|one| one.cutoff).max()
@@ -155,7 +151,7 @@ impl Access {
     }
 
     /// Wakes open streams if users' groups or passwords have changed, which happens without a new configuration version.
-    pub fn note_people(&self, revision: u64) {
+    pub fn set_people_revision(&self, revision: u64) {
         if self
             .state
             .send_if_modified(|state| std::mem::replace(&mut state.people_revision, revision) != revision)

@@ -20,18 +20,18 @@ use crate::{Principal, Receipt, RequestError, SessionRouter};
 ///
 /// # Errors
 /// The rejection of the session or of the agent's journal, or an unknown outcome.
-pub async fn ask(
+pub async fn perform_act(
     router: &dyn SessionRouter,
     principal: Principal,
     session: SessionId,
     request: ActRequest,
 ) -> Result<Receipt, RequestError> {
     if !request.act.may_need_capacity() {
-        return router.ask(principal, session, request).await;
+        return router.act(principal, session, request).await;
     }
-    match router.ask(principal.clone(), session, request.clone()).await {
+    match router.act(principal.clone(), session, request.clone()).await {
         Err(RequestError::Rejected(Rejection::NeedsCapacity(demand))) => {
-            Box::pin(complete(router, principal, session, request, *demand)).await
+            Box::pin(complete_act(router, principal, session, request, *demand)).await
         }
         result => result,
     }
@@ -40,25 +40,26 @@ pub async fn ask(
 /// The second and third step of a request for which the session has stated its demand.
 ///
 /// # Errors
-/// As for [`ask`].
-pub async fn complete(
+/// As for [`perform_act`].
+pub async fn complete_act(
     router: &dyn SessionRouter,
     principal: Principal,
     session: SessionId,
     request: ActRequest,
     demand: CapacityDemand,
 ) -> Result<Receipt, RequestError> {
-    let CapacityDemand { agent, queue, weight, allowance } = demand;
+    let CapacityDemand { agent, queue, weight, overload_allowance: allowance } = demand;
     let reservation = if matches!(request.act, Act::Consult(_)) {
         // The session makes the reservation itself, once it has stored the request.
-        router.send(Request::AgentSummary { agent }).await?.into_agent()?.admits(session, weight)?;
+        router.send(Request::AgentSummary { agent }).await?.into_agent()?.check_capacity(session, weight)?;
         None
     } else {
-        let pull = Pull { session, request: request.id.clone(), queue, weight, allowance };
+        let pull =
+            Pull { session, request_id: request.id.clone(), queue, weight, overload_allowance: allowance };
         let (id, deadline) = router.reserve_pull(agent, pull).await?;
         Some(PullReservation { id, deadline })
     };
     router
-        .ask(principal, session, ActRequest { act: request.act.with_capacity(reservation), ..request })
+        .act(principal, session, ActRequest { act: request.act.with_capacity(reservation), ..request })
         .await
 }

@@ -1,7 +1,7 @@
 //! Requests to the contact directory: how they reach it, and how they fail.
 
 use holdfast_domain::contact::{
-    ContactErased, ContactError, ContactRequest, Identification, Outcome, Written,
+    ChangeResult, ContactError, ContactRequest, DirectoryResponse, ErasureResult, Identification,
 };
 use holdfast_runtime::oneshot;
 
@@ -11,7 +11,7 @@ use crate::RequestError;
 #[derive(Debug)]
 pub struct ToDirectory {
     pub request: ContactRequest,
-    pub reply: oneshot::Sender<Result<Outcome, RequestError>>,
+    pub reply: oneshot::Sender<Result<DirectoryResponse, RequestError>>,
 }
 
 /// Why a request to the directory failed.
@@ -26,31 +26,33 @@ pub enum DirectoryError {
 }
 
 /// The result of an identification. An outcome of another kind leaves the result unknown.
-pub fn identification(outcome: Outcome) -> Result<Identification, DirectoryError> {
+pub fn into_identification(outcome: DirectoryResponse) -> Result<Identification, DirectoryError> {
     match outcome {
-        Outcome::Identified(identification) => Ok(identification),
-        Outcome::Rejected(error) => Err(error.into()),
-        Outcome::Written(_) | Outcome::Erased(_) | Outcome::Imported(_) => Err(RequestError::Unknown.into()),
+        DirectoryResponse::Identified(identification) => Ok(identification),
+        DirectoryResponse::Rejected(error) => Err(error.into()),
+        DirectoryResponse::Written(_) | DirectoryResponse::Erased(_) | DirectoryResponse::Imported(_) => {
+            Err(RequestError::Unknown.into())
+        }
     }
 }
 
 /// The result of a change. An outcome of another kind leaves the result unknown.
-pub fn written(outcome: Outcome) -> Result<Written, DirectoryError> {
+pub fn into_written(outcome: DirectoryResponse) -> Result<ChangeResult, DirectoryError> {
     match outcome {
-        Outcome::Written(written) => Ok(written),
-        Outcome::Rejected(error) => Err(error.into()),
-        Outcome::Identified(_) | Outcome::Erased(_) | Outcome::Imported(_) => {
+        DirectoryResponse::Written(written) => Ok(written),
+        DirectoryResponse::Rejected(error) => Err(error.into()),
+        DirectoryResponse::Identified(_) | DirectoryResponse::Erased(_) | DirectoryResponse::Imported(_) => {
             Err(RequestError::Unknown.into())
         }
     }
 }
 
 /// The result of an erasure. An outcome of another kind leaves the result unknown.
-pub fn erased(outcome: Outcome) -> Result<ContactErased, DirectoryError> {
+pub fn into_erased(outcome: DirectoryResponse) -> Result<ErasureResult, DirectoryError> {
     match outcome {
-        Outcome::Erased(erased) => Ok(erased),
-        Outcome::Rejected(error) => Err(error.into()),
-        Outcome::Identified(_) | Outcome::Written(_) | Outcome::Imported(_) => {
+        DirectoryResponse::Erased(erased) => Ok(erased),
+        DirectoryResponse::Rejected(error) => Err(error.into()),
+        DirectoryResponse::Identified(_) | DirectoryResponse::Written(_) | DirectoryResponse::Imported(_) => {
             Err(RequestError::Unknown.into())
         }
     }

@@ -37,11 +37,11 @@ use futures_util::future::join;
 use holdfast_base::codec;
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, MessageId, PartyId, ReservationId, Role, Seq, SessionId, Time};
-pub use holdfast_config::center::version::Document;
-use holdfast_config::center::version::{Force, Provenance, VersionInfo, VersionSource};
-use holdfast_config::center::{Center, FilesSent, Person, StaffRole};
+pub use holdfast_config::center::version::VersionedText;
+use holdfast_config::center::version::{ForceLevel, Provenance, VersionInfo, VersionSource};
+use holdfast_config::center::{Center, FilesSent, SsoUser, StaffRole};
 use holdfast_domain::agent::event::{AgentAct, AgentEvent, Pull, WorkbinAlert};
-use holdfast_domain::contact::{ChangeRequest, ContactRequest, Written};
+use holdfast_domain::contact::{ChangeRequest, ChangeResult, ContactRequest};
 use holdfast_domain::session::RecordState;
 use holdfast_domain::session::event::{Actor, Event};
 #[doc(inline)]
@@ -80,7 +80,7 @@ pub enum RequestError {
     /// The request was not accepted, because the store's free space is below its reserve.
     #[error("the store is full")]
     #[peer(5)]
-    Full,
+    StoreFull,
     #[error("the reader is behind; page through the earlier events first")]
     #[peer(6)]
     Behind,
@@ -104,7 +104,6 @@ pub struct Principal {
     /// The organizational units that a staff member or an integration may see.
     #[peer(6)]
     pub units: Vec<String>,
-    /// See [`Self::in_background`].
     #[peer(7)]
     pub is_in_background: bool,
 }
@@ -113,13 +112,16 @@ pub struct Principal {
 #[derive(Clone, Redacted)]
 pub enum Delivery {
     /// The result of the [`SessionRouter::submit`] call with this tag.
-    Answer {
+    ActResult {
         tag: u64,
         #[show]
         result: Result<Receipt, RequestError>,
     },
     /// A published event that this connection may see.
-    Event { session: SessionId, event: Arc<Event> },
+    Event {
+        session: SessionId,
+        event: Arc<Event>,
+    },
     /// A typing indicator. It is never stored. Only staff get the preview.
     Typing {
         session: SessionId,
@@ -129,15 +131,20 @@ pub enum Delivery {
         preview: Option<Arc<str>>,
     },
     /// The unmasked text of a message, for staff in the conversation.
-    Original { session: SessionId, original: Original },
+    Unmasked {
+        session: SessionId,
+        original: UnmaskedText,
+    },
     /// The session's stream ended. If `resume` is true, the client should attach again. Otherwise the session
     /// is over.
-    Ended { session: SessionId, resume: bool },
-    /// A published event of the agent's own journal.
-    Agent(#[show] Arc<AgentEvent>),
+    Ended {
+        session: SessionId,
+        resume: bool,
+    },
+    AgentEvent(#[show] Arc<AgentEvent>),
     /// An alert that a parked conversation in the agent's workbin needs attention again. A workbin is a list
     /// of conversations to return to. This delivery is repeated for as long as the alert lasts.
-    Alert(Box<WorkbinAlert>),
+    WorkbinAlert(Box<WorkbinAlert>),
     /// The stream of the agent's journal ended because the journal's owner stopped. The caller must attach
     /// again.
     AgentEnded,
@@ -145,10 +152,10 @@ pub enum Delivery {
 
 /// The text of a message before masking. Never stored.
 #[derive(Clone, Redacted, PartialEq, Eq)]
-pub struct Original {
+pub struct UnmaskedText {
     pub seq: Seq,
     /// When the client must discard the text.
-    pub until: Time,
+    pub expires_at: Time,
     pub text: Arc<str>,
 }
 
@@ -164,9 +171,8 @@ pub struct PartyInfo {
     pub nick: String,
     #[peer(4)]
     pub is_here: bool,
-    /// Whether the party is typing.
     #[peer(5)]
-    pub types: bool,
+    pub is_typing: bool,
 }
 
 /// A range of a session's events, filtered for one reader.
@@ -176,12 +182,11 @@ pub struct EventPage {
     /// The seq after which the next page starts. This page covers every event up to and including this seq,
     /// but omits the events that the reader may not see.
     pub next: Seq,
-    /// Whether events after `next` are published.
-    pub more: bool,
+    pub has_more: bool,
     pub phase: holdfast_domain::session::Phase,
     /// The parties that the reader may know about. For a
     /// former party, staff get the name only if it appears in this page or in the session's latest events.
-    pub voices: Vec<PartyInfo>,
+    pub parties: Vec<PartyInfo>,
 }
 
 /// The state of a session, filtered for one reader.
@@ -206,12 +211,12 @@ pub struct Summary {
     pub data: BTreeMap<String, String>,
     /// The number and total size of the files that customers have sent.
     #[show]
-    pub files: FilesSent,
+    pub files_sent: FilesSent,
     /// Whether the flow is waiting for the customer's answer.
-    pub asks: bool,
+    pub awaits_answer: bool,
     /// How the customer will get a reply. This field is set only while the chat is open.
     #[show]
-    pub reply: Option<holdfast_domain::session::ReplyOutlook>,
+    pub reply_outlook: Option<holdfast_domain::session::ReplyOutlook>,
     /// The customer details that are needed to continue this conversation in a new conversation. Only staff
     /// receive this field, and only once the chat has closed.
     #[show]
@@ -227,7 +232,7 @@ impl Summary {
     /// The customer's language, as far as the reader may see it; empty if it is unknown.
     #[must_use]
     pub fn language(&self) -> &str {
-        holdfast_domain::session::language::of(&self.data, &self.head.contact)
+        holdfast_domain::session::language::resolve(&self.data, &self.head.contact_attributes)
     }
 
     /// Returns the 64-bit FNV-1a hash of the signed identity's subject, or an empty string if the session has
@@ -241,7 +246,7 @@ impl Summary {
         }
         let step = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
         let hash = |subject: &str| format!("{:016x}", subject.bytes().fold(0xcbf2_9ce4_8422_2325, step));
-        Some(self.head.identity.as_deref().map(hash).unwrap_or_default())
+        Some(self.head.signed_subject.as_deref().map(hash).unwrap_or_default())
     }
 }
 
@@ -266,7 +271,7 @@ pub struct RecordQuery {
     /// that the linked contact has. The caller therefore looks up the contacts that match each filter, and
     /// lists their conversations here. The key is the filter, and the value holds the start time and session
     /// id of each conversation.
-    pub linked: BTreeMap<(String, String), BTreeSet<(Time, SessionId)>>,
+    pub linked_matches: BTreeMap<(String, String), BTreeSet<(Time, SessionId)>>,
     /// A channel or webhook to which a delivery has failed.
     pub undelivered: Option<String>,
     /// The page size, 1 to 500.
@@ -279,19 +284,17 @@ pub struct RecordQuery {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RecordPage {
     pub heads: Vec<(SessionId, holdfast_domain::session::Head)>,
-    /// The cursor with which to request the next page.
     pub cursor: Option<String>,
 }
 
 /// The router's operations for all callers, including customers. Callers use the router as a trait object, so
 /// that the implementation can be local, remote or simulated.
 pub trait SessionRouter: Send + Sync + 'static {
-    /// The active configuration.
     fn center(&self) -> Arc<Center>;
 
     /// Completes when the active configuration version differs from `_known`. The default implementation
     /// never completes.
-    fn renewed(&self, _known: u64) -> BoxFuture<()> {
+    fn center_changed(&self, _known: u64) -> BoxFuture<()> {
         Box::pin(std::future::pending())
     }
 
@@ -305,7 +308,7 @@ pub trait SessionRouter: Send + Sync + 'static {
     fn send(&self, request: Request) -> BoxFuture<Result<Response, RequestError>>;
 
     /// Performs an act and waits until it is published.
-    fn ask(
+    fn act(
         &self,
         principal: Principal,
         session: SessionId,
@@ -322,7 +325,7 @@ pub trait SessionRouter: Send + Sync + 'static {
         agent: AgentId,
         pull: Pull,
     ) -> BoxFuture<Result<(ReservationId, Time), RequestError>> {
-        let reservation = pull.reservation(&agent);
+        let reservation = pull.reservation_id(&agent);
         let id = MessageId(reservation.to_string());
         let act = AgentAct::Pull(pull);
         let sent = self.send(Request::ChangeAgent { agent, id, act });
@@ -365,7 +368,6 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(async move { sent.await?.into_page() })
     }
 
-    /// The state of a session.
     fn summary(&self, principal: Principal, session: SessionId) -> BoxFuture<Result<Summary, RequestError>> {
         let sent = self.send(Request::Summary { principal, session });
         let position = self.send(Request::QueuePosition { session });
@@ -388,8 +390,7 @@ pub trait StaffRouter:
     + messaging::replay::WebhookReplay
     + messaging::inbound::ChannelInbox
 {
-    /// Performs an agent's act and waits until it is published.
-    fn ask_agent(
+    fn act_as_agent(
         &self,
         agent: AgentId,
         id: MessageId,
@@ -408,7 +409,7 @@ pub trait StaffRouter:
     ) -> BoxFuture<Result<Vec<AgentEvent>, RequestError>>;
 
     /// Streams the new events of an agent's journal to the mailbox. The caller reads the current state with
-    /// [`StaffRouter::agent`] after attaching. The device counts as connected for as long as the stream
+    /// [`StaffRouter::agent_summary`] after attaching. The device counts as connected for as long as the stream
     /// lasts.
     fn attach_agent(
         &self,
@@ -420,8 +421,7 @@ pub trait StaffRouter:
     /// Ends a subscription that [`StaffRouter::attach_agent`] started.
     fn detach_agent(&self, agent: &AgentId, to: &Mailbox);
 
-    /// The state of an agent.
-    fn agent(&self, agent: AgentId) -> BoxFuture<Result<AgentSummary, RequestError>> {
+    fn agent_summary(&self, agent: AgentId) -> BoxFuture<Result<AgentSummary, RequestError>> {
         let sent = self.send(Request::AgentSummary { agent });
         Box::pin(async move { sent.await?.into_agent() })
     }
@@ -437,9 +437,12 @@ pub trait StaffRouter:
     fn contacts(&self) -> ContactReader;
 
     /// Asks the contact directory to make a change, and waits until the change is stored.
-    fn change_contact(&self, request: ChangeRequest) -> BoxFuture<Result<Written, contacts::DirectoryError>> {
+    fn change_contact(
+        &self,
+        request: ChangeRequest,
+    ) -> BoxFuture<Result<ChangeResult, contacts::DirectoryError>> {
         let sent = self.send(Request::Contact(Box::new(ContactRequest::Change(request))));
-        Box::pin(async move { contacts::written(sent.await?.into_contact()?) })
+        Box::pin(async move { contacts::into_written(sent.await?.into_contact()?) })
     }
 
     /// Validates and stores a new version of the configuration. `base` is the version that the caller edited.
@@ -447,7 +450,7 @@ pub trait StaffRouter:
 
     /// Like [`Self::apply_center_as`], forced and without an author.
     fn apply_center(&self, base: u64, text: String) -> BoxFuture<Result<u64, ApplyError>> {
-        self.apply_center_as(base, text, Provenance { force: Force::All, ..Provenance::default() })
+        self.apply_center_as(base, text, Provenance { force: ForceLevel::All, ..Provenance::default() })
     }
 
     /// Runs this node's own checks on `center`, and returns the errors. `center` must already have passed the
@@ -466,7 +469,7 @@ pub trait StaffRouter:
 
     /// The active standard responses, as text. The caller is responsible for parsing the text, and for
     /// validating a new version before applying it.
-    fn responses(&self) -> Arc<Document>;
+    fn standard_responses(&self) -> Arc<VersionedText>;
 
     /// Stores a new version of the standard responses. `base` is the version that the caller edited.
     fn apply_responses(&self, base: u64, text: String) -> BoxFuture<Result<u64, ApplyError>>;
@@ -475,10 +478,10 @@ pub trait StaffRouter:
     fn responses_text(&self, version: u64) -> BoxFuture<Result<Option<String>, RequestError>>;
 
     /// Stores a user who has signed in through single sign-on. Every node then knows the user as an agent.
-    fn put_person(&self, agent: AgentId, person: Person) -> BoxFuture<Result<(), RequestError>>;
+    fn put_sso_user(&self, agent: AgentId, person: SsoUser) -> BoxFuture<Result<(), RequestError>>;
 
     /// Whether an agent exists only through single sign-on, and not in the configuration.
-    fn is_person(&self, agent: &AgentId) -> bool;
+    fn is_sso_user(&self, agent: &AgentId) -> bool;
 
     /// Loads what other nodes have just stored: configuration versions and users of single sign-on.
     fn refresh_center(&self) -> BoxFuture<()>;
@@ -488,7 +491,7 @@ pub trait StaffRouter:
 
     /// An overview of the conversations and agents of all nodes. It is refreshed every second while there is
     /// a subscriber.
-    fn overview(&self) -> watch::Receiver<crate::overview::Seen>;
+    fn overview(&self) -> watch::Receiver<crate::overview::OverviewSnapshot>;
 
     /// Whether this node runs the cluster-wide housekeeping. Two nodes can safely run the housekeeping at the
     /// same time.

@@ -10,7 +10,7 @@ use crate::Delivery;
 /// Accounts for the memory of the deliveries that wait in a mailbox.
 pub trait MailboxMeter: Send + Sync {
     /// Called just before a delivery is queued.
-    fn queued(&self, delivery: &Delivery);
+    fn on_queued(&self, delivery: &Delivery);
 }
 
 /// The sending end of one connection's deliveries. Cheap to clone, and passed with each request.
@@ -28,7 +28,7 @@ struct Shared {
 }
 
 /// The next mailbox number; unique within the process.
-static NUMBERS: AtomicU64 = AtomicU64::new(1);
+static NEXT_NUMBER: AtomicU64 = AtomicU64::new(1);
 
 impl Mailbox {
     /// Creates a mailbox and the receiver that the connection reads.
@@ -41,7 +41,7 @@ impl Mailbox {
     #[must_use]
     pub fn metered(places: usize, meter: Option<Weak<dyn MailboxMeter>>) -> (Self, mpsc::Receiver<Delivery>) {
         let (to, from) = mpsc::channel(places);
-        let number = NUMBERS.fetch_add(1, Ordering::Relaxed);
+        let number = NEXT_NUMBER.fetch_add(1, Ordering::Relaxed);
         (Self { to, shared: Arc::new(Shared { overflow: AtomicBool::new(false), meter }), number }, from)
     }
 
@@ -59,7 +59,7 @@ impl Mailbox {
         match self.to.try_reserve() {
             Ok(place) => {
                 if let Some(meter) = self.shared.meter.as_ref().and_then(Weak::upgrade) {
-                    meter.queued(&delivery);
+                    meter.on_queued(&delivery);
                 }
                 place.send(delivery);
                 true
@@ -74,7 +74,7 @@ impl Mailbox {
 
     /// Whether both belong to the same connection.
     #[must_use]
-    pub fn is(&self, other: &Self) -> bool {
+    pub fn is_same(&self, other: &Self) -> bool {
         self.to.same_channel(&other.to)
     }
 
@@ -86,7 +86,7 @@ impl Mailbox {
 
     /// Whether a delivery was dropped, so that the client must resume.
     #[must_use]
-    pub fn overflowed(&self) -> bool {
+    pub fn has_overflowed(&self) -> bool {
         self.shared.overflow.load(Ordering::Relaxed)
     }
 }

@@ -4,7 +4,7 @@ use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_base::types::routing::{Availability, Estimate, RequestId, RoutingRequest};
+use holdfast_base::types::routing::{Availability, RoutingRequest, RoutingRequestId, WaitEstimate};
 use holdfast_base::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId};
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::{AgentAct, AgentInput};
@@ -20,10 +20,9 @@ use crate::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, 
 /// Where the result of an act is sent.
 #[derive(Debug)]
 pub enum Reply {
-    /// To a waiting caller.
-    Once(oneshot::Sender<Result<Receipt, RequestError>>),
+    Caller(oneshot::Sender<Result<Receipt, RequestError>>),
     /// To a connection's mailbox, with the request's tag.
-    Mail(Mailbox, u64),
+    Mailbox(Mailbox, u64),
     /// To a [`ReplySink`]. The sink is also notified if the worker ends without producing a result.
     Sink(PendingReply),
     /// Nowhere, because the worker made the request itself.
@@ -32,11 +31,11 @@ pub enum Reply {
 
 impl Reply {
     /// Sends the result, or drops it if the caller no longer waits.
-    pub fn give(self, result: Result<Receipt, RequestError>) {
+    pub fn send(self, result: Result<Receipt, RequestError>) {
         match self {
-            Self::Once(to) => drop(to.send(result)),
-            Self::Mail(to, tag) => {
-                to.put(crate::Delivery::Answer { tag, result });
+            Self::Caller(to) => drop(to.send(result)),
+            Self::Mailbox(to, tag) => {
+                to.put(crate::Delivery::ActResult { tag, result });
             }
             Self::Sink(waiter) => waiter.give(result),
             Self::Nobody => {}
@@ -50,10 +49,10 @@ pub trait ReplySink: Send + Sync + 'static {
 
     /// Called if the worker ended without producing a result. The act may still have been stored, so the
     /// caller must retry the act with the same id at the shard's next owner.
-    fn lost(&self, tag: u64);
+    fn on_lost(&self, tag: u64);
 }
 
-/// A reply that is owed to a [`ReplySink`]. If it is dropped without a result, it calls [`ReplySink::lost`].
+/// A reply that is owed to a [`ReplySink`]. If it is dropped without a result, it calls [`ReplySink::on_lost`].
 pub struct PendingReply {
     to: Option<Arc<dyn ReplySink>>,
     tag: u64,
@@ -81,7 +80,7 @@ impl PendingReply {
 impl Drop for PendingReply {
     fn drop(&mut self) {
         if let Some(to) = self.to.take() {
-            to.lost(self.tag);
+            to.on_lost(self.tag);
         }
     }
 }
@@ -107,18 +106,16 @@ pub enum Query {
     Page {
         /// Only events after this seq are returned.
         from: Seq,
-        /// The maximum number of events.
         limit: usize,
         reply: oneshot::Sender<Result<EventPage, RequestError>>,
     },
-    /// Reads the session's state.
     Summary(oneshot::Sender<Result<Summary, RequestError>>),
 }
 
 impl Query {
     /// The last seq that the caller already has.
     #[must_use]
-    pub const fn from(&self) -> Seq {
+    pub const fn after_seq(&self) -> Seq {
         match self {
             Self::Attach { from, .. } | Self::Page { from, .. } => *from,
             Self::Summary(_) => Seq(0),
@@ -135,7 +132,7 @@ impl Query {
     }
 }
 
-/// Asks a worker which rows of a journal are published. See [`crate::request::Request::Published`].
+/// Asks a worker which rows of a journal are published. See [`crate::request::Request::PublishedRows`].
 #[derive(Debug)]
 pub struct PublishedQuery {
     pub journal: JournalId,
@@ -156,11 +153,10 @@ pub enum WorkerMessage {
     Session(SessionId, ToSession),
     Agent(AgentId, ToAgent),
     /// The matchmaker's estimated queue positions and wait times for this shard's waiting sessions.
-    Estimates(Vec<(SessionId, Estimate)>),
+    Estimates(Vec<(SessionId, WaitEstimate)>),
     /// Shards have changed owners, so pending messages to other journals may be lost and must be sent again.
     OwnersChanged,
-    /// Asks the worker to reply once it has read all of the shard's active journals.
-    Recovered(oneshot::Sender<()>),
+    AwaitRecovery(oneshot::Sender<()>),
     Published(PublishedQuery),
     Import(Box<crate::background::import::ToImporter>),
     Erase(Box<ErasureOrder>),
@@ -194,7 +190,6 @@ pub enum ToAgent {
     Reserve(ReservationId, AgentInput),
     /// A session's reply about a reservation.
     Reply(ReservationId, ReservationReply),
-    /// Reads the agent's state.
     Summary(oneshot::Sender<Result<AgentSummary, RequestError>>),
     /// Subscribes a device to new events. The device counts as connected while it is attached.
     Attach(String, Mailbox, oneshot::Sender<Result<(), RequestError>>),
@@ -205,20 +200,15 @@ pub enum ToAgent {
 /// A message to the matchmaker.
 #[derive(Debug)]
 pub enum ToMatchmaker {
-    /// A session requests an agent.
-    Seek(SessionId, Box<RoutingRequest>),
-    /// A session withdraws a request.
-    Unseek(RequestId),
+    RequestAgent(SessionId, Box<RoutingRequest>),
+    WithdrawRequest(RoutingRequestId),
     /// An agent is signed in.
     Announce(AgentId, Availability),
-    /// An agent has signed out.
-    Gone(AgentId),
-    /// An agent's journal accepted or rejected a proposal.
-    Answered(ReservationId, Result<(), AgentRejection>),
+    SignedOut(AgentId),
+    ProposalResult(ReservationId, Result<(), AgentRejection>),
     /// Shards have changed owners, so any proposal without a response may have been lost.
     OwnersChanged,
     /// Asks for a session's queue position and estimated wait.
-    Position(SessionId, oneshot::Sender<Option<Estimate>>),
-    /// Asks why a session is still waiting.
-    Report(SessionId, oneshot::Sender<Option<WaitReport>>),
+    Position(SessionId, oneshot::Sender<Option<WaitEstimate>>),
+    WaitReport(SessionId, oneshot::Sender<Option<WaitReport>>),
 }

@@ -14,23 +14,22 @@ use crate::BoxFuture;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Owner {
     /// This node, at this epoch.
-    Here(u64),
+    Local(u64),
     /// Another node, at this epoch.
-    There(Arc<str>, u64),
+    Remote(Arc<str>, u64),
     /// No node is up.
     Nobody,
 }
 
 /// This node's view of shard ownership. The view may be stale, but never reverts to an older state.
 pub trait Owners: Send + Sync + 'static {
-    /// The current owner of a shard.
     fn owner(&self, shard: u16) -> Owner;
 
     /// Completes as soon as the shard's owner differs from `from`.
     fn changed(&self, shard: u16, from: Owner) -> BoxFuture<()>;
 
     /// All other nodes that are up.
-    fn others(&self) -> Vec<Arc<str>>;
+    fn other_nodes(&self) -> Vec<Arc<str>>;
 }
 
 /// A helper trait: if `T` implements this trait, `Arc<T>` implements [`Owners`]. The orphan rule keeps other
@@ -50,7 +49,7 @@ impl<T: SharedOwners> Owners for Arc<T> {
         T::changed(self, shard, from)
     }
 
-    fn others(&self) -> Vec<Arc<str>> {
+    fn other_nodes(&self) -> Vec<Arc<str>> {
         T::others(self)
     }
 }
@@ -58,13 +57,13 @@ impl<T: SharedOwners> Owners for Arc<T> {
 /// The kind of a call to another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Method {
-    /// A [`crate::request::Request`], whose response is a [`crate::wire::Answer`].
+    /// A [`crate::request::Request`], whose response is a [`crate::wire::PeerResponse`].
     Call,
     /// A [`crate::wire::PeerNote`]. The response is empty.
     Note,
     /// A `StreamFrame` that the router sends to the owner of the stream's journal. The empty response
     /// confirms that the frame is queued.
-    Up,
+    StreamFrame,
 }
 
 /// No response arrived. The other node may still have executed the call.
@@ -99,28 +98,28 @@ pub trait Peers: Send + Sync + 'static {
 /// The timeouts that grow with the round-trip time between sites.
 #[derive(Clone, Copy, Debug)]
 pub enum Timeout {
-    /// See [`limits::STORE_SILENT`].
+    /// See [`limits::STORE_PEER_PROBE_AFTER_MS`].
     StoreSilent,
-    /// See [`limits::STORE_ASKED`].
+    /// See [`limits::STORE_PEER_PROBE_TIMEOUT_MS`].
     StoreAsked,
-    /// See [`limits::STORE_TURN`].
+    /// See [`limits::STORE_PEER_PROBE_GRACE_MS`].
     StoreTurn,
     /// How long a router waits for the owner to confirm a new stream.
     StreamOpen,
     /// A node whose store requests take less than this is never slow, however fast its peers are.
-    Slow,
+    SlowThreshold,
 }
 
 impl Timeout {
     /// The timeout's duration. This is a multiple of the round-trip time of `peers`, but at least a fixed
     /// minimum.
-    pub fn on(self, peers: &dyn Peers) -> Duration {
+    pub fn duration(self, peers: &dyn Peers) -> Duration {
         let (millis, round_trips) = match self {
-            Self::StoreSilent => (limits::STORE_SILENT, 25),
-            Self::StoreAsked => (limits::STORE_ASKED, 15),
-            Self::StoreTurn => (limits::STORE_TURN, 10),
-            Self::StreamOpen => (limits::OWNER_AGAIN * 10, 15),
-            Self::Slow => (100, 5),
+            Self::StoreSilent => (limits::STORE_PEER_PROBE_AFTER_MS, 25),
+            Self::StoreAsked => (limits::STORE_PEER_PROBE_TIMEOUT_MS, 15),
+            Self::StoreTurn => (limits::STORE_PEER_PROBE_GRACE_MS, 10),
+            Self::StreamOpen => (limits::OWNER_BACKOFF_MS * 10, 15),
+            Self::SlowThreshold => (100, 5),
         };
         Duration::from_millis(millis).max(peers.round_trip().unwrap_or_default() * round_trips)
     }

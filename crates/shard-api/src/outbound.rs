@@ -8,7 +8,9 @@ use std::time::Duration;
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::session::ActionRequest;
-use holdfast_domain::session::event::{Actor, CallOutcome, DeliveryReason, MediaRef, TargetId, TargetKind};
+use holdfast_domain::session::event::{
+    Actor, CallOutcome, MediaRef, TargetId, TargetKind, UndeliveredReason,
+};
 use holdfast_domain::session::input::BotAct;
 use holdfast_domain::session::outbound::OutboundRequest;
 use holdfast_store::rows::BoxFuture;
@@ -23,8 +25,7 @@ pub trait OutboundPort: Send + Sync + 'static {
         Box::pin(std::future::pending())
     }
 
-    /// Sends a request and returns its outcome.
-    fn ask(&self, request: Request) -> BoxFuture<Answer>;
+    fn send(&self, request: Request) -> BoxFuture<OutboundResult>;
 
     /// Sends a started action, with the retries that its effect allows. Returns the outcome and the result.
     fn run_action(&self, _call: ActionCall) -> BoxFuture<(CallOutcome, String)> {
@@ -33,19 +34,25 @@ pub trait OutboundPort: Send + Sync + 'static {
 
     /// Makes one attempt for a delivery target, without retries. By default there is no such destination.
     fn deliver(&self, _attempt: Attempt) -> BoxFuture<Outcome> {
-        Box::pin(std::future::ready(Outcome::failed(DeliveryReason::Unconfigured)))
+        Box::pin(std::future::ready(Outcome::failed(UndeliveredReason::Unconfigured)))
     }
 
     /// Notes outside the store that a customer has stopped a target's notifications. It must not block.
-    fn unsubscribed(&self, _session: SessionId, _kind: TargetKind, _target: TargetId) {}
+    fn record_unsubscribe(&self, _session: SessionId, _kind: TargetKind, _target: TargetId) {}
 
     /// Notes outside the store that the channel event `id` has unsent the message `of`.
-    fn unsent(&self, _session: SessionId, _channel: &str, _id: &MessageId, _of: &MessageId) -> BoxFuture<()> {
+    fn record_unsend(
+        &self,
+        _session: SessionId,
+        _channel: &str,
+        _id: &MessageId,
+        _of: &MessageId,
+    ) -> BoxFuture<()> {
         Box::pin(std::future::ready(()))
     }
 
     /// Shows a customer on a channel that somebody is typing, if that is possible at once.
-    fn typing(&self, _indicator: TypingIndicator) -> BoxFuture<()> {
+    fn show_typing(&self, _indicator: TypingIndicator) -> BoxFuture<()> {
         Box::pin(std::future::ready(()))
     }
 }
@@ -55,8 +62,8 @@ pub trait OutboundPort: Send + Sync + 'static {
 pub struct NoOutbound;
 
 impl OutboundPort for NoOutbound {
-    fn ask(&self, _: Request) -> BoxFuture<Answer> {
-        Box::pin(std::future::ready(Answer::Refused))
+    fn send(&self, _: Request) -> BoxFuture<OutboundResult> {
+        Box::pin(std::future::ready(OutboundResult::Rejected))
     }
 }
 
@@ -67,8 +74,7 @@ pub struct Request {
     pub id: String,
     pub session: SessionId,
     pub service: String,
-    /// How long to try.
-    pub within: Duration,
+    pub timeout: Duration,
     pub what: OutboundRequest,
 }
 
@@ -88,15 +94,15 @@ pub struct ActionCall {
 
 /// The outcome of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum OutboundResult {
     /// Done, with userdata to keep.
     Done(BTreeMap<String, String>),
     /// A bot's acts, and the result with which it ends its step.
-    Turn(Vec<BotAct>, Option<String>),
+    BotTurn(Vec<BotAct>, Option<String>),
     /// The bot will respond through the API.
-    Later,
+    BotDeferred,
     /// It failed permanently.
-    Refused,
+    Rejected,
     /// No success before the deadline; the outcome is unknown.
     Timeout,
 }
@@ -105,7 +111,6 @@ pub enum Answer {
 #[derive(Clone, Debug)]
 pub struct Download {
     pub session: SessionId,
-    /// The configured channel.
     pub channel: String,
     /// Its `AttachmentPending` event.
     pub attachment: Seq,

@@ -20,7 +20,7 @@ use crate::place;
 
 /// The maximum number of conversations that a node reports per unit, counted separately for waiting and
 /// non-waiting ones.
-pub const LINES_OF_UNIT: usize = 200;
+pub const UNIT_SESSIONS_MAX: usize = 200;
 
 /// An open conversation.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
@@ -37,24 +37,19 @@ pub struct SessionOverview {
     #[peer(4)]
     #[show]
     pub queue: Option<String>,
-    /// The assigned agent.
     #[peer(5)]
     pub agent: Option<AgentId>,
     /// The customer's nickname, while the customer is present.
     #[peer(6)]
     pub nick: Option<String>,
-    /// When it was created.
     #[peer(7)]
-    pub since: Time,
-    /// Since when it has been waiting for an agent.
+    pub created_at: Time,
     #[peer(8)]
-    pub waits: Option<Time>,
-    /// Whether the chat has ended and wrap-up continues.
+    pub waiting_since: Option<Time>,
     #[peer(9)]
-    pub is_offline: bool,
-    /// The reply deadline that the customer's current wait has missed.
+    pub is_wrapping_up: bool,
     #[peer(60)]
-    pub overdue: Option<DeadlineKind>,
+    pub missed_deadline: Option<DeadlineKind>,
     /// The messaging channel; `None` for a web chat.
     #[peer(70)]
     #[show]
@@ -72,41 +67,38 @@ pub struct SessionOverview {
 pub struct AgentOverview {
     #[peer(1)]
     pub agent: AgentId,
-    /// Whether a device is signed in.
     #[peer(2)]
-    pub is_here: bool,
+    pub is_signed_in: bool,
     #[peer(3)]
     pub is_ready: bool,
     #[peer(4)]
     pub reason: Option<String>,
     /// When the state last changed; unknown after a change of owner.
     #[peer(5)]
-    pub since: Option<Time>,
+    pub state_since: Option<Time>,
     #[peer(6)]
     pub capacity: u32,
-    /// The number of reservations.
     #[peer(7)]
-    pub busy: u32,
+    pub reservations: u32,
     #[peer(8)]
     pub queues: Vec<String>,
     /// The weights of reservations and external work, if they differ from `busy`.
     #[peer(180)]
-    pub weighted: Option<u32>,
+    pub weighted_load: Option<u32>,
 }
 
 /// The conversations that wait in a queue.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
-pub struct Waiting {
+pub struct QueueTotals {
     #[peer(2)]
     pub count: u32,
-    /// The start of the longest wait.
     #[peer(3)]
-    pub since: Option<Time>,
+    pub longest_wait_since: Option<Time>,
 }
 
 /// The conversations of a unit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
-pub struct Totals {
+pub struct UnitTotals {
     #[peer(2)]
     pub waiting: u32,
     /// Those that are not waiting.
@@ -117,26 +109,26 @@ pub struct Totals {
 /// The overview of one node, or of all nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub struct Overview {
-    /// Longest wait first, limited by [`LINES_OF_UNIT`].
+    /// Longest wait first, limited by [`UNIT_SESSIONS_MAX`].
     #[peer(1)]
     pub sessions: Vec<SessionOverview>,
     #[peer(2)]
     pub agents: Vec<AgentOverview>,
     /// The queues that are not empty.
     #[peer(3)]
-    pub queues: BTreeMap<String, Waiting>,
+    pub queues: BTreeMap<String, QueueTotals>,
     /// Includes the conversations that `sessions` omits.
     #[peer(4)]
-    pub units: BTreeMap<String, Totals>,
+    pub units: BTreeMap<String, UnitTotals>,
     /// The shards whose owner did not respond, sorted. Such an owner may be stopping.
     #[peer(skip)]
-    pub silent: Vec<u16>,
+    pub silent_shards: Vec<u16>,
     /// The total number of shards, if some are silent.
     #[peer(skip)]
-    pub shards: u16,
+    pub shard_count: u16,
 }
 
-/// Selects open conversations, regardless of [`LINES_OF_UNIT`]. Its fields extend `Request::Overview`.
+/// Selects open conversations, regardless of [`UNIT_SESSIONS_MAX`]. Its fields extend `Request::Overview`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub struct SessionFilter {
     #[peer(170)]
@@ -165,8 +157,8 @@ impl SessionFilter {
         if !self.sessions.is_empty() {
             return self.sessions.contains(&line.id);
         }
-        line.waits.is_some()
-            && (line.waits, Some(line.id)) > (self.after_time, self.after_session)
+        line.waiting_since.is_some()
+            && (line.waiting_since, Some(line.id)) > (self.after_time, self.after_session)
             && (line.priority > 0 || !self.is_prioritized)
             && self.units.contains(&line.unit)
             && (self.queues.is_empty()
@@ -178,7 +170,7 @@ impl SessionFilter {
     pub fn select<'a>(&self, lines: impl Iterator<Item = &'a SessionOverview>) -> Vec<SessionOverview> {
         let mut found: Vec<&SessionOverview> = lines.filter(|line| self.matches(line)).collect();
         let rank = |line: &SessionOverview| self.is_prioritized.then_some(std::cmp::Reverse(line.priority));
-        found.sort_unstable_by_key(|line| (rank(line), line.waits, line.id));
+        found.sort_unstable_by_key(|line| (rank(line), line.waiting_since, line.id));
         found.dedup_by_key(|line| line.id);
         found.into_iter().take(self.limit).cloned().collect()
     }
@@ -186,25 +178,22 @@ impl SessionFilter {
 
 /// The latest overview.
 #[derive(Clone, Debug, Default)]
-pub struct Seen {
-    /// When it was collected.
-    pub at: Time,
+pub struct OverviewSnapshot {
+    pub collected_at: Time,
     /// The same `Arc` is reused until the overview changes.
     pub overview: Arc<Overview>,
 }
 
 /// The records of this node's workers, and the combined overview while it has subscribers.
 pub struct Overviews {
-    shards: Box<[Mutex<Part>]>,
-    seen: watch::Sender<Seen>,
+    shards: Box<[Mutex<ShardOverview>]>,
+    seen: watch::Sender<OverviewSnapshot>,
     wanted: Notify,
-    /// Counts the calls of [`Self::expire`].
-    expiries: Mutex<u64>,
+    expire_count: Mutex<u64>,
 }
 
-/// The records of one shard's worker.
 #[derive(Debug, Default)]
-struct Part {
+struct ShardOverview {
     epoch: Option<Epoch>,
     sessions: HashMap<SessionId, SessionOverview>,
     /// The ids in `sessions` that are waiting for an agent.
@@ -219,46 +208,47 @@ impl Overviews {
         let shards = (0..shards).map(|_| Mutex::default()).collect();
         Arc::new(Self {
             shards,
-            seen: watch::channel(Seen::default()).0,
+            seen: watch::channel(OverviewSnapshot::default()).0,
             wanted: Notify::new(),
-            expiries: Mutex::new(0),
+            expire_count: Mutex::new(0),
         })
     }
 
     /// Starts recording a shard, and discards the records of an earlier epoch.
-    pub fn enter(&self, shard: u16, epoch: Epoch) {
-        *self.shards[usize::from(shard)].lock() = Part { epoch: Some(epoch), ..Part::default() };
+    pub fn start_shard(&self, shard: u16, epoch: Epoch) {
+        *self.shards[usize::from(shard)].lock() =
+            ShardOverview { epoch: Some(epoch), ..ShardOverview::default() };
     }
 
     /// Stops recording a shard, unless a later epoch has started.
-    pub fn leave(&self, shard: u16, epoch: Epoch) {
+    pub fn stop_shard(&self, shard: u16, epoch: Epoch) {
         let mut part = self.shards[usize::from(shard)].lock();
         if part.epoch == Some(epoch) {
-            *part = Part::default();
+            *part = ShardOverview::default();
         }
     }
 
     /// Records the state of a session.
-    pub fn session(&self, (shard, epoch): (u16, Epoch), session: &Session) {
+    pub fn record_session(&self, (shard, epoch): (u16, Epoch), session: &Session) {
         let mut part = self.shards[usize::from(shard)].lock();
         if part.epoch != Some(epoch) {
             return;
         }
-        if !matches!(session.phase(), Phase::Online | Phase::Offline) || session.paused().is_some() {
+        if !matches!(session.phase(), Phase::Online | Phase::Offline) || session.paused_parking().is_some() {
             part.sessions.remove(&session.id());
             part.waiting.remove(&session.id());
             return;
         }
-        let is_same = part.sessions.get(&session.id()).is_some_and(|line| line.is_of(session));
+        let is_same = part.sessions.get(&session.id()).is_some_and(|line| line.is_current_for(session));
         if !is_same {
             part.sessions.insert(session.id(), SessionOverview::of(session));
             part.waiting.remove(&session.id());
-            part.waiting.extend(session.waits_since().map(|_| session.id()));
+            part.waiting.extend(session.queue_and_wait_start().map(|_| session.id()));
         }
     }
 
     /// Removes a dormant session unless it is assigned; record lists still show it.
-    pub fn sleeps(&self, (shard, epoch): (u16, Epoch), session: SessionId) {
+    pub fn remove_dormant(&self, shard: u16, epoch: Epoch, session: SessionId) {
         let mut part = self.shards[usize::from(shard)].lock();
         let is_free = part.sessions.get(&session).is_some_and(|line| line.agent.is_none());
         if part.epoch == Some(epoch) && is_free {
@@ -268,7 +258,7 @@ impl Overviews {
     }
 
     /// Records the state of an agent.
-    pub fn agent(&self, (shard, epoch): (u16, Epoch), day: &AgentDay) {
+    pub fn record_agent(&self, (shard, epoch): (u16, Epoch), day: &AgentDay) {
         let mut part = self.shards[usize::from(shard)].lock();
         if part.epoch != Some(epoch) {
             return;
@@ -283,7 +273,7 @@ impl Overviews {
 
     /// The overview of this node.
     #[must_use]
-    pub fn here(&self) -> Overview {
+    pub fn local(&self) -> Overview {
         let mut all = Overview::default();
         for part in &self.shards {
             let part = part.lock();
@@ -293,7 +283,7 @@ impl Overviews {
                 all.sessions.push(line.clone());
             }
         }
-        all.in_order()
+        all.sorted_and_limited()
     }
 
     /// An overview of this node that has only the selected conversations.
@@ -313,14 +303,14 @@ impl Overviews {
 
     /// Subscribes to the overview of all nodes, which is collected only while there are subscribers.
     #[must_use]
-    pub fn follow(&self) -> watch::Receiver<Seen> {
+    pub fn subscribe(&self) -> watch::Receiver<OverviewSnapshot> {
         let seen = self.seen.subscribe();
         self.wanted.notify_one();
         seen
     }
 
     /// Completes when there is a subscriber.
-    pub async fn wanted(&self) {
+    pub async fn wait_for_subscriber(&self) {
         while self.seen.receiver_count() == 0 {
             self.wanted.notified().await;
         }
@@ -329,10 +319,10 @@ impl Overviews {
     /// Called after an erasure. Removes the customers' nicknames from the latest overview, and makes new
     /// readers wait for the next overview.
     pub fn expire(&self) {
-        let mut expiries = self.expiries.lock();
+        let mut expiries = self.expire_count.lock();
         *expiries += 1;
         self.seen.send_if_modified(|seen| {
-            seen.at = Time(0);
+            seen.collected_at = Time(0);
             Arc::make_mut(&mut seen.overview).sessions.iter_mut().for_each(|line| line.nick = None);
             false
         });
@@ -340,15 +330,15 @@ impl Overviews {
 
     /// The number of calls of [`Self::expire`].
     #[must_use]
-    pub fn expiries(&self) -> u64 {
-        *self.expiries.lock()
+    pub fn expire_count(&self) -> u64 {
+        *self.expire_count.lock()
     }
 
     /// Collects an overview and publishes it, unless it has expired meanwhile.
     pub async fn refresh(&self, collect: impl Future<Output = (Time, Overview)>) {
-        let before = *self.expiries.lock();
+        let before = *self.expire_count.lock();
         let (at, found) = collect.await;
-        let expiries = self.expiries.lock();
+        let expiries = self.expire_count.lock();
         if *expiries == before {
             self.publish(at, found);
         }
@@ -357,7 +347,7 @@ impl Overviews {
     /// Publishes an overview to the subscribers.
     pub fn publish(&self, at: Time, found: Overview) {
         self.seen.send_modify(|seen| {
-            seen.at = at;
+            seen.collected_at = at;
             if *seen.overview != found {
                 seen.overview = Arc::new(found);
             }
@@ -368,7 +358,7 @@ impl Overviews {
 impl Overview {
     /// Merges another node's overview. Both may report a session that has just moved.
     #[must_use]
-    pub fn with(mut self, other: Self) -> Self {
+    pub fn merged_with(mut self, other: Self) -> Self {
         self.sessions.extend(other.sessions);
         self.agents.extend(other.agents);
         for (queue, waiting) in other.queues {
@@ -379,33 +369,38 @@ impl Overview {
             known.waiting += totals.waiting;
             known.open += totals.open;
         }
-        self.silent.extend(other.silent);
-        self.shards = self.shards.max(other.shards);
+        self.silent_shards.extend(other.silent_shards);
+        self.shard_count = self.shard_count.max(other.shard_count);
         self
     }
 
     /// Sorts by longest wait, removes duplicates and applies the limit per unit. Of the conversations that
     /// are not waiting, the overdue ones come first.
     #[must_use]
-    pub fn in_order(mut self) -> Self {
+    pub fn sorted_and_limited(mut self) -> Self {
         self.sessions.sort_by_key(|line| {
-            let is_open = line.waits.is_none();
-            (is_open, is_open && line.overdue.is_none(), line.waits.unwrap_or(line.since), line.id)
+            let is_open = line.waiting_since.is_none();
+            (
+                is_open,
+                is_open && line.missed_deadline.is_none(),
+                line.waiting_since.unwrap_or(line.created_at),
+                line.id,
+            )
         });
         let mut counts: HashMap<(String, bool), usize> = HashMap::new();
         let mut known = HashSet::new();
         self.sessions.retain(|line| {
-            let count = counts.entry((line.unit.clone(), line.waits.is_some())).or_default();
+            let count = counts.entry((line.unit.clone(), line.waiting_since.is_some())).or_default();
             *count += 1;
-            *count <= LINES_OF_UNIT && known.insert(line.id)
+            *count <= UNIT_SESSIONS_MAX && known.insert(line.id)
         });
         self.agents.sort_by(|one, other| one.agent.cmp(&other.agent));
         self.agents.dedup_by(|one, other| one.agent == other.agent);
-        self.silent.sort_unstable();
+        self.silent_shards.sort_unstable();
         self
     }
 
-    /// Finds an agent, after [`Self::in_order`].
+    /// Finds an agent, after [`Self::sorted_and_limited`].
     #[must_use]
     pub fn agent(&self, agent: &AgentId) -> Option<&AgentOverview> {
         self.agents.binary_search_by(|line| line.agent.cmp(agent)).ok().map(|at| &self.agents[at])
@@ -415,7 +410,7 @@ impl Overview {
     #[must_use]
     pub fn available_by_queue(&self, center: &Center, now: Time) -> BTreeMap<String, Vec<AgentId>> {
         let mut teams = BTreeMap::<String, Vec<AgentId>>::new();
-        for line in self.agents.iter().filter(|line| line.is_here && line.is_ready) {
+        for line in self.agents.iter().filter(|line| line.is_signed_in && line.is_ready) {
             for name in &line.queues {
                 if center
                     .queues
@@ -432,27 +427,30 @@ impl Overview {
     /// Whether the owner of this agent's journal did not respond.
     #[must_use]
     pub fn is_silent_about(&self, agent: &AgentId) -> bool {
-        !self.silent.is_empty()
-            && self.silent.binary_search(&place::shard_of_agent(agent, self.shards)).is_ok()
+        !self.silent_shards.is_empty()
+            && self.silent_shards.binary_search(&place::shard_of_agent(agent, self.shard_count)).is_ok()
     }
 
     fn count(&mut self, line: &SessionOverview) {
         let totals = self.units.entry(line.unit.clone()).or_default();
-        if line.waits.is_none() {
+        if line.waiting_since.is_none() {
             totals.open += 1;
             return;
         }
         totals.waiting += 1;
         if let Some(queue) = &line.queue {
-            self.queues.entry(queue.clone()).or_default().add(Waiting { count: 1, since: line.waits });
+            self.queues
+                .entry(queue.clone())
+                .or_default()
+                .add(QueueTotals { count: 1, longest_wait_since: line.waiting_since });
         }
     }
 }
 
-impl Waiting {
+impl QueueTotals {
     fn add(&mut self, other: Self) {
         self.count += other.count;
-        self.since = self.since.into_iter().chain(other.since).min();
+        self.longest_wait_since = self.longest_wait_since.into_iter().chain(other.longest_wait_since).min();
     }
 }
 
@@ -462,13 +460,13 @@ impl SessionOverview {
             id: session.id(),
             unit: session.unit().to_owned(),
             service: session.service().to_owned(),
-            queue: session.place().map(str::to_owned),
-            agent: session.assigned().map(|(agent, _)| agent.clone()),
+            queue: session.last_queue().map(str::to_owned),
+            agent: session.assignment().map(|(agent, _)| agent.clone()),
             nick: customer(session).map(str::to_owned),
-            since: session.created_at(),
-            waits: session.waits_since().map(|(_, since)| since),
-            is_offline: session.phase() == Phase::Offline,
-            overdue: session.overdue(),
+            created_at: session.created_at(),
+            waiting_since: session.queue_and_wait_start().map(|(_, since)| since),
+            is_wrapping_up: session.phase() == Phase::Offline,
+            missed_deadline: session.missed_deadline(),
             channel: session.channel().map(|channel| channel.name.clone()),
             priority: session.queued_priority().0,
             priority_tag: session.queued_priority().1.map(|it| it.tag.clone()),
@@ -476,15 +474,15 @@ impl SessionOverview {
     }
 
     /// Whether it is up to date. Runs for every message, so it does not allocate.
-    fn is_of(&self, session: &Session) -> bool {
-        self.agent.as_ref() == session.assigned().map(|(agent, _)| agent)
-            && self.queue.as_deref() == session.place()
+    fn is_current_for(&self, session: &Session) -> bool {
+        self.agent.as_ref() == session.assignment().map(|(agent, _)| agent)
+            && self.queue.as_deref() == session.last_queue()
             && self.nick.as_deref() == customer(session)
-            && self.waits == session.waits_since().map(|(_, since)| since)
-            && self.overdue == session.overdue()
+            && self.waiting_since == session.queue_and_wait_start().map(|(_, since)| since)
+            && self.missed_deadline == session.missed_deadline()
             && self.priority == session.queued_priority().0
             && self.priority_tag.as_ref() == session.queued_priority().1.map(|it| &it.tag)
-            && self.is_offline == (session.phase() == Phase::Offline)
+            && self.is_wrapping_up == (session.phase() == Phase::Offline)
     }
 }
 
@@ -496,33 +494,36 @@ impl AgentOverview {
     /// The capacity in use.
     #[must_use]
     pub fn load(&self) -> u32 {
-        self.weighted.unwrap_or(self.busy)
+        self.weighted_load.unwrap_or(self.reservations)
     }
 
     fn of(day: &AgentDay, before: Option<&Self>) -> Self {
-        let (is_ready, reason) = day.state();
-        let is_here = !day.signed_in().is_empty();
+        let (is_ready, reason) = day.readiness();
+        let is_here = !day.devices().is_empty();
         let is_same = before.map(|before| {
-            (before.is_here, before.is_ready, before.reason.as_deref()) == (is_here, is_ready, reason)
+            (before.is_signed_in, before.is_ready, before.reason.as_deref()) == (is_here, is_ready, reason)
         });
         let since = match (before, is_same) {
-            (Some(before), Some(true)) => before.since,
-            (Some(_), _) => Some(day.last_at()),
+            (Some(before), Some(true)) => before.state_since,
+            (Some(_), _) => Some(day.last_event_at()),
             // Without a previous record, the time is known only if the last event was the sign-in.
-            (None, _) => {
-                day.signed_in().values().map(|device| device.since).min().filter(|at| *at == day.last_at())
-            }
+            (None, _) => day
+                .devices()
+                .values()
+                .map(|device| device.since)
+                .min()
+                .filter(|at| *at == day.last_event_at()),
         };
-        let busy = u32::try_from(day.held().len()).unwrap_or(u32::MAX);
+        let busy = u32::try_from(day.reservations().len()).unwrap_or(u32::MAX);
         Self {
             agent: day.agent().clone(),
-            is_here,
+            is_signed_in: is_here,
             is_ready,
             reason: reason.map(str::to_owned),
-            since,
+            state_since: since,
             capacity: day.capacity(),
-            busy,
-            weighted: Some(day.load().total()).filter(|load| *load != busy),
+            reservations: busy,
+            weighted_load: Some(day.load().total()).filter(|load| *load != busy),
             queues: day.queues().to_vec(),
         }
     }

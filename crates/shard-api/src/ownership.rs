@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 pub use holdfast_ownership::View;
-use holdfast_ownership::{Answer, Command};
+use holdfast_ownership::{Command, Outcome};
 use holdfast_runtime::watch;
 
 use crate::BoxFuture;
@@ -24,11 +24,11 @@ pub trait OwnershipLog: Send + Sync + 'static {
 
     /// Proposes a change. If the command is rejected, the map stays unchanged, and the rejection is returned
     /// as an `Answer`, not as an error.
-    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>>;
+    fn propose(&self, command: Command) -> BoxFuture<Result<Outcome, ProposalUnknown>>;
 
     /// Whether this node has lost contact with the Raft quorum. Such a node cannot commit proposals. Defaults
     /// to `false`.
-    fn is_alone(&self) -> bool {
+    fn lacks_quorum(&self) -> bool {
         false
     }
 

@@ -13,13 +13,12 @@ use crate::overview::{Overview, SessionFilter};
 use crate::{BoxFuture, Principal, RecordPage, RecordQuery, RequestError};
 
 /// The most follow-ups of one unit that are counted.
-pub const FOLLOW_UPS_COUNTED: u32 = 10_000;
+pub const COUNTED_FOLLOW_UPS_MAX: u32 = 10_000;
 
 /// One page of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Paging {
     pub limit: usize,
-    /// The `cursor` of the previous page.
     pub cursor: Option<String>,
 }
 
@@ -36,14 +35,14 @@ pub enum UnitList {
 
 /// Narrows a [`UnitList`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Selection {
+pub struct ListFilter {
     pub units: Vec<String>,
     /// Only open conversations have a queue here.
     pub queue: Option<String>,
     /// The assignee, or the agent of the workbin.
     pub agent: Option<AgentId>,
     /// What the agents of these queues see by default.
-    pub team: Option<Vec<String>>,
+    pub team_queues: Option<Vec<String>>,
     /// An agent who may not open their colleagues' workbins.
     pub reader: Option<AgentId>,
     /// Selects one page of the conversations with a positive priority, the highest first.
@@ -55,7 +54,7 @@ pub struct Selection {
 pub struct ListCounts {
     pub total: u32,
     /// By the queue whose agents see them; `None` for the whole unit.
-    pub teams: BTreeMap<Option<String>, u32>,
+    pub by_team: BTreeMap<Option<String>, u32>,
     pub channels: BTreeMap<Option<String>, u32>,
     pub agents: BTreeMap<Option<AgentId>, u32>,
     /// The rows with a positive priority and their values, the highest first.
@@ -95,7 +94,7 @@ pub trait ParkingLists {
     fn unit_list(
         &self,
         list: UnitList,
-        selection: Selection,
+        selection: ListFilter,
         paging: Paging,
     ) -> BoxFuture<Result<RecordPage, RequestError>>;
 
@@ -152,5 +151,5 @@ pub trait ParkingLists {
     fn latest_follow_up_count(&self, units: &[String]) -> Option<u32>;
 
     /// Makes this node read the unit's follow-ups again, after it has changed one.
-    fn forget_follow_ups(&self, unit: &str);
+    fn invalidate_follow_ups(&self, unit: &str);
 }

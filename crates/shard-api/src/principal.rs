@@ -9,7 +9,7 @@ use crate::Principal;
 impl Principal {
     /// A caller without roles or units.
     #[must_use]
-    pub const fn of(by: Actor) -> Self {
+    pub const fn from_actor(by: Actor) -> Self {
         Self::in_units(by, Vec::new())
     }
 
@@ -34,7 +34,7 @@ impl Principal {
 
     /// The account, unless it reads as a supervisor.
     #[must_use]
-    pub fn plain_agent(&self) -> Option<&AgentId> {
+    pub fn non_supervisor_agent(&self) -> Option<&AgentId> {
         let Actor::Staff(agent) = &self.by else { return None };
         (!self.is_supervisor()).then_some(agent)
     }

@@ -10,12 +10,10 @@ use parking_lot::RwLock;
 pub struct QueueStatus {
     #[peer(2)]
     pub waiting: u32,
-    /// Whether an agent of this queue is signed in.
     #[peer(3)]
-    pub staffed: bool,
-    /// The number of its agents with free capacity.
+    pub is_staffed: bool,
     #[peer(160, default)]
-    pub free: u32,
+    pub free_agents: u32,
     /// The estimated wait in seconds of a conversation that enters it now.
     #[peer(161)]
     pub wait_s: Option<u32>,
@@ -27,15 +25,15 @@ pub struct QueueStats {
     queues: RwLock<BTreeMap<String, QueueStatus>>,
 }
 
-impl holdfast_domain::session::Queues for QueueStats {
-    fn queue(&self, name: &str) -> (u32, bool) {
+impl holdfast_domain::session::QueueLookup for QueueStats {
+    fn length_and_staffing(&self, name: &str) -> (u32, bool) {
         let now = self.queue(name);
-        (now.waiting, now.staffed)
+        (now.waiting, now.is_staffed)
     }
 
-    fn outlook(&self, name: &str) -> (u32, Option<u32>) {
+    fn free_agents_and_wait(&self, name: &str) -> (u32, Option<u32>) {
         let now = self.queue(name);
-        (now.free, now.wait_s)
+        (now.free_agents, now.wait_s)
     }
 }
 

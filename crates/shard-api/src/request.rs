@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Peer, Row, Writer};
 use holdfast_base::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId};
 use holdfast_domain::agent::event::AgentAct;
-use holdfast_domain::contact::{ContactRequest, Outcome};
+use holdfast_domain::contact::{ContactRequest, DirectoryResponse};
 use holdfast_domain::session::input::ActRequest;
 use holdfast_routing::WaitReport;
 use holdfast_store::erasure::Marker;
@@ -58,7 +58,7 @@ pub enum Request {
     WaitReport { #[peer(2)] session: SessionId },
     /// Waits until the next owner of a shard that was released in `epoch` has loaded its active journals.
     #[peer(8)]
-    Recovered { #[peer(11)] shard: u16, #[peer(12)] epoch: Epoch },
+    AwaitRecovery { #[peer(11)] shard: u16, #[peer(12)] epoch: Epoch },
     /// Stores a part of a record from another store.
     #[peer(251)]
     Import(#[peer(251)] Box<RecordImport>),
@@ -67,7 +67,7 @@ pub enum Request {
     Contact(#[peer(120)] Box<ContactRequest>),
     /// Whether the store responds; sent by a node that cannot reach it.
     #[peer(9)]
-    StoreAnswers,
+    ProbeStore,
     /// The delays of one node.
     #[peer(11)]
     Health,
@@ -82,7 +82,7 @@ pub enum Request {
     Continue { #[peer(2)] session: SessionId, #[peer(220)] party: PartyId, #[peer(221)] first: FirstMessage },
     /// Which rows of a journal are published. With `load`, the owner starts to load it if necessary.
     #[peer(240)]
-    Published { #[peer(240)] journal: JournalId, #[peer(241)] load: bool },
+    PublishedRows { #[peer(240)] journal: JournalId, #[peer(241)] load: bool },
     #[peer(244)]
     Erase(#[peer(244)] Box<ErasureRequest>),
     /// Has one node purge its search index.
@@ -119,23 +119,23 @@ impl Request {
             Self::ChangeAgent { agent, .. } | Self::AgentSummary { agent } => {
                 place::shard_of_agent(agent, shards)
             }
-            Self::Published { journal, .. } => place::shard_of_journal(journal, shards),
+            Self::PublishedRows { journal, .. } => place::shard_of_journal(journal, shards),
             Self::Erase(request) => place::shard_of_journal(&request.journal, shards),
             Self::QueuePosition { .. }
             | Self::PurgeSearch
             | Self::WaitReport { .. }
             | Self::QueueStats
-            | Self::StoreAnswers
+            | Self::ProbeStore
             | Self::Health
             | Self::Overview => place::shard_of_matchmaker(shards),
             Self::Import(import) => place::shard_of_journal(&import.journal, shards),
             Self::Contact(_) => place::shard_of_directory(shards),
-            Self::Recovered { shard, .. } => (*shard).min(shards.saturating_sub(1)),
+            Self::AwaitRecovery { shard, .. } => (*shard).min(shards.saturating_sub(1)),
         }
     }
 }
 
-/// The response to a [`Request`]. `shard::wire::Answer` uses kind 7 for errors, and the reserved keys for
+/// The response to a [`Request`]. `shard::wire::PeerResponse` uses kind 7 for errors, and the reserved keys for
 /// errors, pages and summaries.
 #[derive(Clone, Debug, PartialEq, Row)]
 #[peer(tag = 1, reserved(3, 4, 5, 6, 7, 8, 9, 13, 15, 16, 19, 20, 24, 200))]
@@ -158,12 +158,12 @@ pub enum Response {
     #[peer(6)]
     Queues(#[peer(12)] BTreeMap<String, QueueStatus>),
     #[peer(120)]
-    Contact(#[peer(120)] Box<Outcome>),
+    Contact(#[peer(120)] Box<DirectoryResponse>),
     #[peer(251)]
     Imported(#[peer(251)] RecordImported),
     /// Success, for a request without a result.
     #[peer(8)]
-    Yes,
+    Done,
     #[peer(9)]
     Overview(#[peer(14)] Box<Overview>),
     #[peer(10)]
@@ -178,7 +178,7 @@ pub enum Response {
     },
     /// The chain of the published events; empty if the journal is not in memory or not claimed yet.
     #[peer(240)]
-    Published(#[peer(240)] Chain),
+    PublishedRows(#[peer(240)] Chain),
     #[peer(244)]
     Erased(#[peer(244)] Marker),
 }
@@ -216,11 +216,11 @@ of_kind! {
     /// Why the session is waiting.
     into_wait_report -> Option<Box<WaitReport>>: Self::WaitReport(report) => report;
     /// The contact directory's response.
-    into_contact -> Outcome: Self::Contact(outcome) => *outcome;
+    into_contact -> DirectoryResponse: Self::Contact(outcome) => *outcome;
     /// The reopened conversation.
     into_reopened -> (SessionId, Receipt): Self::Reopened { session, receipt } => (session, receipt);
     /// The chain of the published events.
-    into_published -> Chain: Self::Published(chain) => chain;
+    into_published -> Chain: Self::PublishedRows(chain) => chain;
     /// The result of an import.
     into_imported -> RecordImported: Self::Imported(imported) => imported;
     /// The marker of the erased journal.

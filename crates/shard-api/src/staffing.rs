@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Redacted, Row};
-use holdfast_base::types::{AgentId, Purpose, ReservationId, Seq, SessionId};
-use holdfast_domain::agent::event::{ExternalWork, Held};
+use holdfast_base::types::{AgentId, ReservationId, ReservationPurpose, Seq, SessionId};
+use holdfast_domain::agent::event::{ExternalWork, HeldReservation};
 use holdfast_domain::agent::{AgentRejection, Load};
 use holdfast_domain::session::event::SendHistory;
-use holdfast_domain::session::{Level, OpenConsult, Reader, Session};
+use holdfast_domain::session::{OpenConsult, Reader, Session, ViewLevel};
 
 /// The part of a summary that is only for staff.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
@@ -22,7 +22,6 @@ pub struct Staffing {
     /// Since when the customer of an open chat has been waiting.
     #[peer(140)]
     pub waiting_since: Option<holdfast_base::types::Time>,
-    /// Whether an agent can park it.
     #[peer(141, default)]
     pub can_be_parked: bool,
 }
@@ -30,12 +29,11 @@ pub struct Staffing {
 /// What staff need to know to write on a conversation's channel.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub struct ChannelState {
-    /// The address that replies go to.
     #[peer(1)]
-    pub address: String,
+    pub reply_address: String,
     /// The facts of the customer's latest message, on which the channel's capabilities may depend.
     #[peer(2)]
-    pub facts: BTreeMap<String, String>,
+    pub reply_facts: BTreeMap<String, String>,
     #[peer(3, default)]
     pub history: SendHistory,
     #[peer(4)]
@@ -47,8 +45,8 @@ impl ChannelState {
         let origin = session.channel()?;
         let target = session.channel_target().map(|state| &state.target);
         Some(Box::new(Self {
-            address: target.map_or(&origin.address, |target| &target.address).clone(),
-            facts: session.channel_facts(),
+            reply_address: target.map_or(&origin.address, |target| &target.address).clone(),
+            reply_facts: session.channel_facts(),
             history: session.send_history(),
             opted_out: session.is_opted_out(),
         }))
@@ -58,11 +56,11 @@ impl ChannelState {
 impl Staffing {
     /// What the reader may know; nothing for a customer.
     #[must_use]
-    pub fn of(session: &Session, reader: &Reader) -> Self {
-        if reader.level() == Level::Customer {
+    pub fn for_reader(session: &Session, reader: &Reader) -> Self {
+        if reader.level() == ViewLevel::Customer {
             return Self::default();
         }
-        let assigned = session.assigned().map(|(agent, _)| agent.clone());
+        let assigned = session.assignment().map(|(agent, _)| agent.clone());
         Self {
             assigned,
             consults: session.consults().to_vec(),
@@ -74,12 +72,17 @@ impl Staffing {
 
     /// The same with what depends on the configuration.
     #[must_use]
-    pub fn with_wait(session: &Session, reader: &Reader, center: &holdfast_config::center::Center) -> Self {
-        let service = center.services.get(session.service()).filter(|_| reader.level() != Level::Customer);
+    pub fn for_reader_with_wait(
+        session: &Session,
+        reader: &Reader,
+        center: &holdfast_config::center::Center,
+    ) -> Self {
+        let service =
+            center.services.get(session.service()).filter(|_| reader.level() != ViewLevel::Customer);
         Self {
             waiting_since: service.and_then(|it| session.waiting_since(it)),
             can_be_parked: service.is_some_and(|it| session.can_be_parked(center, it)),
-            ..Self::of(session, reader)
+            ..Self::for_reader(session, reader)
         }
     }
 }
@@ -100,27 +103,26 @@ pub struct AgentSummary {
     #[peer(5)]
     pub capacity: u32,
     #[peer(6)]
-    pub held: BTreeMap<ReservationId, Held>,
-    /// External work by name.
+    pub held: BTreeMap<ReservationId, HeldReservation>,
     #[peer(180)]
-    pub work: BTreeMap<String, ExternalWork>,
+    pub external_work: BTreeMap<String, ExternalWork>,
 }
 
 impl AgentSummary {
     /// The weights of all reservations and external work.
     #[must_use]
     pub fn load(&self) -> Load {
-        Load::of(self.held.values(), &self.work)
+        Load::compute(self.held.values(), &self.external_work)
     }
 
     /// Checks whether the agent could be invited to a consult of this weight now. It reserves nothing.
     ///
     /// # Errors
     /// The agent is signed out or has no capacity.
-    pub fn admits(&self, session: SessionId, weight: u32) -> Result<(), AgentRejection> {
+    pub fn check_capacity(&self, session: SessionId, weight: u32) -> Result<(), AgentRejection> {
         if self.devices.is_empty() {
             return Err(AgentRejection::NotSignedIn);
         }
-        self.load().admit(self.capacity, session, weight, Purpose::Consult(Seq(0)))
+        self.load().check_fits(self.capacity, session, weight, ReservationPurpose::Consult(Seq(0)))
     }
 }

@@ -45,4 +45,4 @@ mod worker;
 
 pub use start::cluster::{ClusterNode, NodeIdentity, Ports, start_cluster_node};
 pub use start::edge::start_edge;
-pub use start::{LocalSettings, Options, Shards, StartError, start, start_reaching};
+pub use start::{LocalSettings, Options, Shards, StartError, start, start_with};

@@ -9,18 +9,16 @@ use holdfast_base::types::{JournalId, Seq, Time};
 use holdfast_domain::stored;
 use holdfast_shard_api::place::shard_of_journal;
 use holdfast_store::erasure::Inventory;
-use holdfast_store::journal::adopt::{Read, Verdict, adopt, epoch_of};
+use holdfast_store::journal::adopt::{AdoptOutcome, JournalRows, adopt, epoch_of};
 use holdfast_store::journal::epoch_start::EpochStart;
 use holdfast_store::journal::record::part_key;
-use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::row::StoredEvent;
 use holdfast_store::journal::{Epoch, Unreadable, keys, lists};
-use holdfast_store::reading::{self, PartitionRows, Proof};
+use holdfast_store::reading::{self, EndProof, PartitionRows};
 use holdfast_store::rows::{Batch, BoxFuture, Mutation, ReadError, Rows, RowsLayer, Table, WriteError};
 
-/// Milliseconds by which the clocks of two nodes may differ.
-const CLOCK_SKEW: u64 = 90_000;
-/// Mutations that are written at once.
-const CHUNK: usize = 64;
+const CLOCK_SKEW_MS_MAX: u64 = 90_000;
+const MUTATIONS_PER_WRITE: usize = 64;
 
 /// Why a journal was not reconciled. It is safe to retry.
 #[derive(Debug, thiserror::Error)]
@@ -42,13 +40,12 @@ pub struct Reconciler<'a> {
     pub rows: &'a dyn Rows,
     pub shards: u16,
     /// When the backup's pause began.
-    pub began: Time,
+    pub backup_began_at: Time,
     /// The current time. It must not exceed the `timestamp_base` that the restore sets afterwards.
     pub now: Time,
 }
 
-/// A stored event that names a watermark.
-struct Promise {
+struct WatermarkEvent {
     at: (Epoch, Seq),
     watermark: Seq,
     is_recent: bool,
@@ -64,8 +61,8 @@ impl Reconciler<'_> {
             planned => planned?,
         };
         let was_torn = !writes.is_empty();
-        writes.extend(exists.then(|| lists::wake_at(shard_of_journal(id, self.shards), self.now, id, 1)));
-        for chunk in writes.chunks(CHUNK) {
+        writes.extend(exists.then(|| lists::put_wakeup(shard_of_journal(id, self.shards), self.now, id, 1)));
+        for chunk in writes.chunks(MUTATIONS_PER_WRITE) {
             self.rows.write(Batch { mutations: chunk.to_vec() }).await?;
         }
         Ok(was_torn)
@@ -77,12 +74,12 @@ impl Reconciler<'_> {
         // made.
         Inventory::read_all_replicas(self.rows, id).await?;
         let delete = |table, clustering| self.delete(table, keys::journal(id).into(), clustering);
-        let mut writes = match reading::proof(self.rows, id).await? {
+        let mut writes = match reading::end_proof(self.rows, id).await? {
             None => Vec::new(),
-            Some(Proof::Record(head)) if !self.has_parts(id, head.parts).await? => {
+            Some(EndProof::Record(head)) if !self.has_parts(id, head.part_count).await? => {
                 vec![delete(Table::Records, part_key(0))]
             }
-            Some(Proof::Record(_) | Proof::Erased(_)) => return Ok((Vec::new(), true)),
+            Some(EndProof::Record(_) | EndProof::Erased(_)) => return Ok((Vec::new(), true)),
         };
         let mut read = reading::heads(self.rows, id).await?;
         let checkpoint = read.checkpoint.take();
@@ -90,8 +87,10 @@ impl Reconciler<'_> {
         read.epoch_starts.values_mut().for_each(|start| start.watermark = Seq(0));
         let mut promises = self.read_events(id, &mut read).await?;
         let (chain, last) = match adopt(&read, Epoch(u64::MAX)) {
-            Verdict::Adopted(adopted) => (adopted.chain, adopted.last),
-            Verdict::Empty | Verdict::Deposed | Verdict::Damaged { .. } => (Vec::new(), Seq(0)),
+            AdoptOutcome::Adopted(adopted) => (adopted.chain, adopted.last_seq),
+            AdoptOutcome::Empty | AdoptOutcome::Evicted | AdoptOutcome::Damaged { .. } => {
+                (Vec::new(), Seq(0))
+            }
         };
         promises.retain(|promise| promise.watermark > last || last == Seq(0));
         let ahead = checkpoint.filter(|it| epoch_of(&it.chain, it.seq) != epoch_of(&chain, it.seq));
@@ -102,7 +101,7 @@ impl Reconciler<'_> {
             return Ok((Vec::new(), false));
         }
         writes.extend(ahead.map(|_| delete(Table::Heads, Bytes::new())));
-        for Promise { at: (epoch, seq), .. } in promises {
+        for WatermarkEvent { at: (epoch, seq), .. } in promises {
             let partition = keys::segment_partition(id, keys::segment(seq));
             writes.push(self.delete(Table::Journal, partition, keys::event(epoch, seq)));
         }
@@ -112,7 +111,7 @@ impl Reconciler<'_> {
             if last == Seq(0) {
                 writes.push(delete(table, clustering));
             } else if start.watermark > last {
-                let value = EpochStart { watermark: last, ..start }.bytes().into();
+                let value = EpochStart { watermark: last, ..start }.to_bytes().into();
                 let partition = keys::journal(id).into();
                 let timestamp = self.now.0.cast_signed();
                 writes.push(Mutation::Put { table, partition, clustering, value, timestamp });
@@ -132,18 +131,22 @@ impl Reconciler<'_> {
     }
 
     /// Adds all events to `read` without their contents and watermarks, and returns the watermarks.
-    async fn read_events(&self, id: &JournalId, read: &mut Read) -> Result<Vec<Promise>, ReadError> {
+    async fn read_events(
+        &self,
+        id: &JournalId,
+        read: &mut JournalRows,
+    ) -> Result<Vec<WatermarkEvent>, ReadError> {
         let mut promises = Vec::new();
         for segment in 0..u32::MAX {
             let partition = keys::segment_partition(id, segment);
             let known = promises.len();
             let mut rows = PartitionRows::new(self.rows, Table::Journal, partition, Bytes::new());
             while let Some(row) = rows.next().await? {
-                let Some(at) = read.note(keys::parse_event(&row.clustering)) else { continue };
-                let Some(stored) = read.note(Stored::read(row.value)) else { continue };
+                let Some(at) = read.ok_or_record_damage(keys::parse_event(&row.clustering)) else { continue };
+                let Some(stored) = read.ok_or_record_damage(StoredEvent::read(row.value)) else { continue };
                 let is_recent = self.is_recent(event_time(id, at.1, &stored.body));
-                promises.push(Promise { at, watermark: stored.watermark, is_recent });
-                read.rows.insert(at, Stored::new(Seq(0), stored.rows_left, &[]));
+                promises.push(WatermarkEvent { at, watermark: stored.watermark, is_recent });
+                read.rows.insert(at, StoredEvent::new(Seq(0), stored.rows_left, &[]));
             }
             if promises.len() == known {
                 break;
@@ -153,7 +156,7 @@ impl Reconciler<'_> {
     }
 
     fn is_recent(&self, at: Option<Time>) -> bool {
-        at.is_some_and(|at| at.plus(CLOCK_SKEW) >= self.began)
+        at.is_some_and(|at| at.plus(CLOCK_SKEW_MS_MAX) >= self.backup_began_at)
     }
 
     fn delete(&self, table: Table, partition: Bytes, clustering: Bytes) -> Mutation {
@@ -170,19 +173,19 @@ fn event_time(id: &JournalId, seq: Seq, body: &[u8]) -> Option<Time> {
 
 fn state_time(id: &JournalId, state: &[u8]) -> Option<Time> {
     match id {
-        JournalId::Session(_) => stored::decode_session(state).ok().map(|session| session.last_at()),
-        JournalId::Agent(..) => stored::decode_agent(state).ok().map(|day| day.last_at()),
+        JournalId::Session(_) => stored::decode_session(state).ok().map(|session| session.last_event_at()),
+        JournalId::Agent(..) => stored::decode_agent(state).ok().map(|day| day.last_event_at()),
     }
 }
 
 /// Rule B9: a store wrapper that raises the write timestamps of checkpoints, record parts and list rows, so
 /// that they override the rows written for events that the restore lost.
-pub(crate) struct Rebased {
+pub(crate) struct RebasedStore {
     pub rows: Arc<dyn Rows>,
     pub base: Time,
 }
 
-impl RowsLayer for Rebased {
+impl RowsLayer for RebasedStore {
     fn inner(&self) -> &dyn Rows {
         &*self.rows
     }

@@ -2,27 +2,27 @@
 //! a [`Bind`](crate::Bind).
 
 use holdfast_channel_adapters::{
-    Capabilities, ChannelAdapter, Context, ConversationInfo, InboundBatch, InvalidSignature, Job, Provider,
-    RawRequest, Response, Setup, Step, Unit,
+    Capabilities, ChannelAdapter, Context, ConversationInfo, InboundBatch, InvalidSignature, Job, LengthUnit,
+    ProviderProfile, RawRequest, Response, Setup, Step,
 };
 
 use crate::{Alphabet, Segment, address, text};
 
 /// The longest text that is sent as one concatenated message: ten segments of GSM-7.
-const TEXT_MAX: usize = 1_530;
+const TEXT_CHARS_MAX: usize = 1_530;
 
 /// How an SMS center writes text and ids.
 #[derive(Clone)]
 pub struct Account {
     /// The number, short code or name that customers see.
-    pub from: String,
+    pub sender_address: String,
     pub alphabet: Alphabet,
-    pub receipt_ids: ReceiptIds,
+    pub receipt_ids: ReceiptIdFormat,
 }
 
 /// How the text of a receipt names its message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ReceiptIds {
+pub enum ReceiptIdFormat {
     /// As in `submit_sm_resp`.
     Same,
     /// As the decimal form of the hexadecimal id in `submit_sm_resp`.
@@ -40,17 +40,17 @@ impl Account {
     /// Whether an address in a PDU is this account's.
     #[must_use]
     pub fn has_address(&self, other: &str) -> bool {
-        address::bare(&self.from) == address::bare(other)
+        address::without_prefix(&self.sender_address) == address::without_prefix(other)
     }
 }
 
 impl ChannelAdapter for Account {
     fn account(&self) -> &str {
-        &self.from
+        &self.sender_address
     }
 
-    fn provider(&self) -> Provider {
-        Provider { receipts: true, ..Provider::default() }
+    fn provider(&self) -> ProviderProfile {
+        ProviderProfile { has_receipts: true, ..ProviderProfile::default() }
     }
 
     fn setup(&self, _: &Context) -> Setup {
@@ -62,7 +62,7 @@ impl ChannelAdapter for Account {
     }
 
     fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
-        Capabilities::text_only(TEXT_MAX, Unit::Utf16)
+        Capabilities::text_only(TEXT_CHARS_MAX, LengthUnit::Utf16)
     }
 
     fn next_step(&self, _: &Context, _: &Job, _: &[Response]) -> Step {

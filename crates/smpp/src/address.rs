@@ -5,20 +5,20 @@ use rusmpp::values::{Npi, Ton};
 
 /// Marks a national number that would otherwise be read as an international one, whose replies would reach a
 /// stranger.
-const NATIONAL: &str = "national:";
+const NATIONAL_PREFIX: &str = "national:";
 
 /// The stored form of an address in a PDU.
-pub(crate) fn read(ton: Ton, address: &str) -> String {
+pub(crate) fn from_pdu(ton: Ton, address: &str) -> String {
     let is_ambiguous = ton == Ton::National && looks_international(address);
-    if is_ambiguous { format!("{NATIONAL}{address}") } else { address.to_owned() }
+    if is_ambiguous { format!("{NATIONAL_PREFIX}{address}") } else { address.to_owned() }
 }
 
 /// The fields of a PDU for a stored address.
-pub(crate) fn write(address: &str) -> (Ton, Npi, &str) {
-    let digits = bare(address);
+pub(crate) fn to_pdu(address: &str) -> (Ton, Npi, &str) {
+    let digits = without_prefix(address);
     match digits {
         _ if !is_number(digits) => (Ton::Alphanumeric, Npi::Unknown, address),
-        _ if address.starts_with(NATIONAL) => (Ton::National, Npi::Isdn, digits),
+        _ if address.starts_with(NATIONAL_PREFIX) => (Ton::National, Npi::Isdn, digits),
         _ if address.starts_with('+') || looks_international(digits) => {
             (Ton::International, Npi::Isdn, digits)
         }
@@ -27,9 +27,8 @@ pub(crate) fn write(address: &str) -> (Ton, Npi, &str) {
     }
 }
 
-/// An address without its prefix.
-pub(crate) fn bare(address: &str) -> &str {
-    address.strip_prefix(NATIONAL).or_else(|| address.strip_prefix('+')).unwrap_or(address)
+pub(crate) fn without_prefix(address: &str) -> &str {
+    address.strip_prefix(NATIONAL_PREFIX).or_else(|| address.strip_prefix('+')).unwrap_or(address)
 }
 
 fn is_number(text: &str) -> bool {

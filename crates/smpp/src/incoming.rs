@@ -8,12 +8,12 @@ use rusmpp::CommandId;
 use crate::{RawReceipt, address};
 
 /// The bits of `esm_class`.
-const MESSAGE_TYPE: u8 = 0x3C;
+const MESSAGE_TYPE_MASK: u8 = 0x3C;
 const RECEIPT: u8 = 0x04;
 pub(crate) const HAS_HEADER: u8 = 0x40;
 
 /// The tags of TLVs.
-const RECEIPTED_ID: u16 = 0x001E;
+const RECEIPTED_ID_TAG: u16 = 0x001E;
 const SAR_REFERENCE: u16 = 0x020C;
 const SAR_TOTAL: u16 = 0x020E;
 const SAR_NUMBER: u16 = 0x020F;
@@ -65,7 +65,7 @@ impl Concatenation {
 
 /// The TLVs that matter here.
 #[derive(Default)]
-struct Options<'a> {
+struct Tlvs<'a> {
     payload: Option<&'a [u8]>,
     reference: Option<u16>,
     total: u8,
@@ -74,21 +74,21 @@ struct Options<'a> {
     state: Option<u8>,
 }
 
-impl<'a> Options<'a> {
+impl<'a> Tlvs<'a> {
     fn read(bytes: &'a [u8]) -> Self {
         // Some SMS centers terminate `short_message` with a NUL, which is also the first byte of many tags.
-        let after_nul = bytes.strip_prefix(b"\0").filter(|rest| !is_aligned(bytes) && is_aligned(rest));
-        let mut fields = Fields(after_nul.unwrap_or(bytes));
+        let after_nul = bytes.strip_prefix(b"\0").filter(|rest| !is_whole_tlvs(bytes) && is_whole_tlvs(rest));
+        let mut fields = FieldReader(after_nul.unwrap_or(bytes));
         let mut options = Self::default();
         while let Some((tag, length)) = fields.tlv_header() {
-            let value = fields.up_to(length);
+            let value = fields.take_up_to(length);
             match tag {
                 MESSAGE_PAYLOAD if !value.is_empty() => options.payload = Some(value),
-                SAR_REFERENCE => options.reference = number(value),
-                SAR_TOTAL => options.total = number(value).unwrap_or(0),
-                SAR_NUMBER => options.number = number(value).unwrap_or(0),
-                RECEIPTED_ID => options.message_id = Some(latin1(value)).filter(|id| !id.is_empty()),
-                MESSAGE_STATE => options.state = number(value),
+                SAR_REFERENCE => options.reference = big_endian(value),
+                SAR_TOTAL => options.total = big_endian(value).unwrap_or(0),
+                SAR_NUMBER => options.number = big_endian(value).unwrap_or(0),
+                RECEIPTED_ID_TAG => options.message_id = Some(latin1(value)).filter(|id| !id.is_empty()),
+                MESSAGE_STATE => options.state = big_endian(value),
                 _ => {}
             }
         }
@@ -97,17 +97,16 @@ impl<'a> Options<'a> {
 }
 
 /// The unread rest of a PDU's body.
-struct Fields<'a>(&'a [u8]);
+struct FieldReader<'a>(&'a [u8]);
 
-impl<'a> Fields<'a> {
+impl<'a> FieldReader<'a> {
     fn bytes<const N: usize>(&mut self) -> Option<[u8; N]> {
         let (first, rest) = self.0.split_first_chunk()?;
         self.0 = rest;
         Some(*first)
     }
 
-    /// The next `length` bytes, or as many as are left.
-    fn up_to(&mut self, length: usize) -> &'a [u8] {
+    fn take_up_to(&mut self, length: usize) -> &'a [u8] {
         let (first, rest) = self.0.split_at(length.min(self.0.len()));
         self.0 = rest;
         first
@@ -116,12 +115,12 @@ impl<'a> Fields<'a> {
     /// A string of any length with its terminator.
     fn string(&mut self) -> Option<&'a [u8]> {
         let end = self.0.iter().position(|byte| *byte == 0)?;
-        Some(self.up_to(end + 1))
+        Some(self.take_up_to(end + 1))
     }
 
     fn address(&mut self) -> Option<String> {
         let [ton, _npi] = self.bytes()?;
-        Some(address::read(ton.into(), &latin1(self.string()?)))
+        Some(address::from_pdu(ton.into(), &latin1(self.string()?)))
     }
 
     fn tlv_header(&mut self) -> Option<(u16, usize)> {
@@ -132,10 +131,10 @@ impl<'a> Fields<'a> {
 }
 
 /// Whether the bytes are whole TLVs, followed at most by a NUL.
-fn is_aligned(bytes: &[u8]) -> bool {
-    let mut fields = Fields(bytes);
+fn is_whole_tlvs(bytes: &[u8]) -> bool {
+    let mut fields = FieldReader(bytes);
     while !matches!(fields.0, [] | [0]) {
-        if fields.tlv_header().is_none_or(|(_, length)| fields.up_to(length).len() < length) {
+        if fields.tlv_header().is_none_or(|(_, length)| fields.take_up_to(length).len() < length) {
             return false;
         }
     }
@@ -143,7 +142,7 @@ fn is_aligned(bytes: &[u8]) -> bool {
 }
 
 /// A big-endian number of any width.
-fn number<T: TryFrom<u32>>(bytes: &[u8]) -> Option<T> {
+fn big_endian<T: TryFrom<u32>>(bytes: &[u8]) -> Option<T> {
     let add = |sum: u32, byte: &u8| Some(sum.checked_mul(256)? | u32::from(*byte));
     bytes.iter().try_fold(0, add)?.try_into().ok()
 }
@@ -156,7 +155,7 @@ fn latin1(bytes: &[u8]) -> String {
 impl Incoming {
     /// Reads the body of a `deliver_sm` or `data_sm`; `None` if it ends within the mandatory fields.
     pub(crate) fn read(command: CommandId, body: &[u8]) -> Option<Self> {
-        let mut fields = Fields(body);
+        let mut fields = FieldReader(body);
         let _service_type = fields.string()?;
         let source = fields.address()?;
         let destination = fields.address()?;
@@ -168,7 +167,7 @@ impl Incoming {
             let _schedule = fields.string()?;
             let _validity = fields.string()?;
             let [_registered_delivery, _replace, data_coding, _default_message, length] = fields.bytes()?;
-            let short_message = fields.up_to(length.into());
+            let short_message = fields.take_up_to(length.into());
             content(esm_class, data_coding, short_message, fields.0)
         };
         Some(Self { source, destination, content })
@@ -176,7 +175,7 @@ impl Incoming {
 }
 
 fn content(esm_class: u8, data_coding: u8, short_message: &[u8], tlvs: &[u8]) -> Content {
-    let options = Options::read(tlvs);
+    let options = Tlvs::read(tlvs);
     let data = options.payload.unwrap_or(short_message);
     let (header, bytes) = if esm_class & HAS_HEADER == 0 { (&[][..], data) } else { split_header(data) };
     if esm_class & RECEIPT != 0 {
@@ -184,7 +183,7 @@ fn content(esm_class: u8, data_coding: u8, short_message: &[u8], tlvs: &[u8]) ->
         let text = bytes.iter().filter(|byte| **byte != 0).copied().map(char::from).collect();
         return Content::Receipt(RawReceipt { text, message_id: options.message_id, state: options.state });
     }
-    if esm_class & MESSAGE_TYPE != 0 {
+    if esm_class & MESSAGE_TYPE_MASK != 0 {
         return Content::Notice;
     }
     let in_tlvs = || Concatenation::new(options.reference?, options.total, options.number);

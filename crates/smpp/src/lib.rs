@@ -19,7 +19,7 @@ mod receipt;
 mod status;
 mod text;
 
-pub use account::{Account, ReceiptIds};
+pub use account::{Account, ReceiptIdFormat};
 pub use bind::{Bind, Listener, Settings, Timing, fuzzed};
 pub use inbox::{Change, Host, Inbox, StoredRow};
 pub use incoming::{Concatenation, Content, Incoming, Piece};

@@ -1,14 +1,14 @@
 //! Delivery receipts, which state their content in TLVs, in the text of SMPP 3.4 appendix B, or in both.
 
 use holdfast_channel_adapters::{
-    Address, ErrorClass, Ignored, InboundEvent, InboundKind, Profile, Reason, Receipt, ReceiptStatus,
+    Address, ErrorClass, IgnoreReason, InboundEvent, InboundKind, Profile, Reason, Receipt, ReceiptStatus,
     ReceiptTarget,
 };
 
-use crate::{Account, ReceiptIds};
+use crate::{Account, ReceiptIdFormat};
 
 /// The values of `message_state`, from 1, as the text names them.
-const STATES: [&str; 8] =
+const STATE_NAMES: [&str; 8] =
     ["ENROUTE", "DELIVRD", "EXPIRED", "DELETED", "UNDELIV", "ACCEPTD", "UNKNOWN", "REJECTD"];
 
 /// A receipt as it arrived.
@@ -33,7 +33,7 @@ impl RawReceipt {
 
     /// `None` unless the state is final and known.
     fn status(&self) -> Option<ReceiptStatus> {
-        let numbered = self.state.and_then(|state| STATES.get(usize::from(state).checked_sub(1)?));
+        let numbered = self.state.and_then(|state| STATE_NAMES.get(usize::from(state).checked_sub(1)?));
         let state = numbered.copied().or_else(|| self.field("stat"))?.to_ascii_uppercase();
         let (class, name, text) = match state.as_str() {
             "DELIVRD" | "DELIVERED" => return Some(ReceiptStatus::Delivered),
@@ -50,7 +50,7 @@ impl RawReceipt {
         let is_code = |error: &&str| error.len() <= 5 && error.bytes().all(|byte| byte.is_ascii_hexdigit());
         let code =
             self.field("err").filter(is_code).map_or(name.to_owned(), |error| format!("{name} {error}"));
-        Some(ReceiptStatus::Failed(Reason::new(class, text).code(code)))
+        Some(ReceiptStatus::Failed(Reason::new(class, text).with_code(code)))
     }
 }
 
@@ -59,22 +59,22 @@ impl Account {
     #[must_use]
     pub fn message_id(&self, submitted: &str) -> Option<String> {
         match (self.receipt_ids, u128::from_str_radix(submitted, 16)) {
-            (ReceiptIds::Decimal, Ok(number)) => Some(number.to_string()),
-            (ReceiptIds::Decimal, Err(_)) | (ReceiptIds::Same, _) => canonical(submitted),
+            (ReceiptIdFormat::Decimal, Ok(number)) => Some(number.to_string()),
+            (ReceiptIdFormat::Decimal, Err(_)) | (ReceiptIdFormat::Same, _) => canonical_id(submitted),
         }
     }
 
     /// The event for a receipt about a message to `customer`.
     pub(crate) fn receipt(&self, customer: &str, raw: &RawReceipt) -> InboundEvent {
-        let in_text = raw.field("id").and_then(canonical);
+        let in_text = raw.field("id").and_then(canonical_id);
         // The TLV repeats the id of `submit_sm_resp`, even where the text is decimal.
         let in_tlv = raw.message_id.as_deref().and_then(|id| self.message_id(id));
         let id = match self.receipt_ids {
-            ReceiptIds::Same => in_tlv.or(in_text),
-            ReceiptIds::Decimal => in_text.or(in_tlv),
+            ReceiptIdFormat::Same => in_tlv.or(in_text),
+            ReceiptIdFormat::Decimal => in_text.or(in_tlv),
         };
         let Some((id, status)) = id.zip(raw.status()) else {
-            return InboundEvent::ignored("", Ignored::Notice);
+            return InboundEvent::ignored("", IgnoreReason::Notice);
         };
         let receipt = Receipt { target: ReceiptTarget::Message(id.clone()), status, correlation: None };
         InboundEvent {
@@ -89,7 +89,7 @@ impl Account {
 }
 
 /// Receipts often pad a numeric id with zeros, or change its case.
-fn canonical(id: &str) -> Option<String> {
+fn canonical_id(id: &str) -> Option<String> {
     let start = id.bytes().take(id.len().checked_sub(1)?).take_while(|byte| *byte == b'0').count();
     let is_numeric = id.bytes().all(|byte| byte.is_ascii_hexdigit());
     Some(if is_numeric { id[start..].to_ascii_lowercase() } else { id.to_owned() })

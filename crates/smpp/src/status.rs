@@ -10,28 +10,27 @@ pub(crate) const TEMPORARY_ERROR: u32 = 0x64;
 pub(crate) const PERMANENT_ERROR: u32 = 0x65;
 
 /// Why a bind was rejected. The class is always temporary, so messages wait while the operator fixes it.
-pub(crate) fn of_bind(status: u32) -> Reason {
+pub(crate) fn bind_failure(status: u32) -> Reason {
     let reason = match status {
         0x0E | 0x0F | 0x53 => {
             Reason::new(ErrorClass::AuthExpired, "The SMS center rejected the credentials.")
-                .fix("Check `system_id`, `password` and `system_type`.")
+                .with_fix("Check `system_id`, `password` and `system_type`.")
         }
         0x05 => Reason::new(ErrorClass::Transient, "The SMS center allows no further bind.")
-            .fix("Ask the provider for one transceiver bind per node."),
-        _ => Reason::new(ErrorClass::Transient, "The SMS center rejected the bind.").fix(
+            .with_fix("Ask the provider for one transceiver bind per node."),
+        _ => Reason::new(ErrorClass::Transient, "The SMS center rejected the bind.").with_fix(
             "Check the credentials, and that the provider allows this node's IP address and one transceiver \
              bind per node.",
         ),
     };
-    reason.code(code(status))
+    reason.with_code(code(status))
 }
 
-/// Why a `submit_sm` was rejected.
-pub(crate) fn of_submission(status: u32) -> Reason {
+pub(crate) fn submission_failure(status: u32) -> Reason {
     let reason = match status {
-        0x0E | 0x0F => return of_bind(status),
+        0x0E | 0x0F => return bind_failure(status),
         0x14 | 0x58 => Reason::new(ErrorClass::RateLimited, "The SMS center's rate limit was reached.")
-            .fix("Lower the channel's `rate`."),
+            .with_fix("Lower the channel's `rate`."),
         0x08 => Reason::ambiguous("The SMS center reported a system error."),
         0x04 | TEMPORARY_ERROR => {
             Reason::new(ErrorClass::Transient, "The SMS center is temporarily unavailable.")
@@ -40,13 +39,13 @@ pub(crate) fn of_submission(status: u32) -> Reason {
             Reason::new(ErrorClass::RecipientUnreachable, "The recipient's number is invalid.")
         }
         0x0A | 0x48 | 0x49 => Reason::new(ErrorClass::ConfigError, "The SMS center rejected the sender.")
-            .fix("Set `from` to a number or name that the provider has registered for this account."),
+            .with_fix("Set `from` to a number or name that the provider has registered for this account."),
         0x01 | 0x43 | 0x104 => {
             Reason::new(ErrorClass::ContentRejected, "The SMS center rejected the length or the encoding.")
         }
         _ => Reason::new(ErrorClass::Unexpected, "The SMS center rejected the message."),
     };
-    reason.code(code(status))
+    reason.with_code(code(status))
 }
 
 fn code(status: u32) -> String {

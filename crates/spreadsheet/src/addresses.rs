@@ -3,22 +3,22 @@
 /// Joins the addresses of one cell, as in Google Contacts.
 pub const ADDRESS_SEPARATOR: &str = " ::: ";
 
-/// The most words of a header.
-const WORDS_MAX: usize = 5;
+const HEADER_WORDS_MAX: usize = 5;
 const EMAIL_WORDS: &str = "email emails mail courriel correo";
 const PHONE_WORDS: &str = "phone phones telephone tel mobile cell cellular iphone whatsapp telefon rufnummer \
     mobil handy festnetz telefono telefone telefoon portable movil celular cellulare mobiel";
 /// Words that leave an address the contact's own. `Type`, `Fax`, `Company` and `Assistant` are not among them.
-const QUALIFIERS: &str = "address addresses id number numbers no value primary secondary main other alternate \
+const OWN_ADDRESS_WORDS: &str = "address addresses id number numbers no value primary secondary main other alternate \
     alternative additional default home work business office direct personal private car contact customer \
     user requester adresse nummer nr privat geschaftlich dienstlich primare sekundare weitere weiteres haupt \
     auto numero de direccion electronico adres";
 
 /// The family of a header such as `E-mail 2 - Value` or `Telefon (privat)`, given as a header key.
-pub(crate) fn family(key: &str) -> Option<&'static str> {
+pub(crate) fn address_family(key: &str) -> Option<&'static str> {
     let letters: String = key.chars().filter(|c| !c.is_ascii_digit()).collect();
     let families = [("email.", EMAIL_WORDS), ("phone.", PHONE_WORDS)];
-    let fits = |nouns: &str| key.len() - letters.len() <= 2 && consists_of(&letters, nouns, false, WORDS_MAX);
+    let fits =
+        |nouns: &str| key.len() - letters.len() <= 2 && consists_of(&letters, nouns, false, HEADER_WORDS_MAX);
     families.into_iter().find(|(_, nouns)| fits(nouns)).map(|(family, _)| family)
 }
 
@@ -30,7 +30,7 @@ fn consists_of(text: &str, nouns: &str, has_noun: bool, words: usize) -> bool {
         let mut rests = list.split(' ').filter_map(|word| text.strip_prefix(word));
         rests.any(|rest| consists_of(rest, nouns, has_noun, words - 1))
     };
-    starts(nouns, true) || starts(QUALIFIERS, has_noun)
+    starts(nouns, true) || starts(OWN_ADDRESS_WORDS, has_noun)
 }
 
 /// Whether a cell is clearly an address, so that its row is not a header.

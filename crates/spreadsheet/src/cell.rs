@@ -3,7 +3,7 @@
 use icu_normalizer::{ComposingNormalizer, DecomposingNormalizer};
 
 /// Characters of a value that a message or a sample shows.
-const SHOWN_CHARS: usize = 80;
+const SHOWN_CHARS_MAX: usize = 80;
 
 /// The errors of formulas in English and German spreadsheets, without their `#` and final mark.
 const FORMULA_ERRORS: [&str; 14] = [
@@ -45,11 +45,10 @@ pub fn clean(cell: &str) -> String {
         Some(quoted) => quoted.replace("\"\"", "\""),
         None => cell.strip_prefix('\'').filter(is_marked).unwrap_or(cell).to_owned(),
     };
-    tidy(&text)
+    trim_and_compose(&text)
 }
 
-/// Trimmed and composed.
-pub(crate) fn tidy(text: &str) -> String {
+pub(crate) fn trim_and_compose(text: &str) -> String {
     let text = text.trim_matches(is_padding);
     if text.is_ascii() {
         text.to_owned()
@@ -61,7 +60,7 @@ pub(crate) fn tidy(text: &str) -> String {
 /// The form in which headers and words are compared: lower-case letters and digits without accents.
 #[must_use]
 pub fn header_key(title: &str) -> String {
-    let start: String = title.chars().take(SHOWN_CHARS).collect();
+    let start: String = title.chars().take(SHOWN_CHARS_MAX).collect();
     let plain = DecomposingNormalizer::new_nfkd().normalize(&start).to_lowercase();
     plain.chars().filter(|c| c.is_alphanumeric()).collect()
 }
@@ -70,14 +69,14 @@ pub fn header_key(title: &str) -> String {
 #[must_use]
 pub fn shorten(text: &str) -> String {
     let mut chars = text.chars().map(|c| if c.is_control() { ' ' } else { c });
-    let mut shown: String = chars.by_ref().take(SHOWN_CHARS).collect();
+    let mut shown: String = chars.by_ref().take(SHOWN_CHARS_MAX).collect();
     shown.extend(chars.next().map(|_| '…'));
     shown
 }
 
 /// Whether a row's first cell labels it as sums.
 #[must_use]
-pub fn is_total(cell: &str) -> bool {
+pub fn is_total_label(cell: &str) -> bool {
     let word = cell.trim().trim_end_matches(':');
     ["total", "sum", "summe", "gesamt", "grand total", "gesamtergebnis"]
         .iter()

@@ -9,12 +9,11 @@ use crate::SheetError;
 use crate::cell::shorten;
 
 /// Detection reads up to the first chunk of this size that is not ASCII.
-const CHUNK_BYTES: u64 = 64 << 10;
-/// Bytes at the start that tell the kind of file.
-const START_BYTES: u64 = 1 << 10;
+const DETECTION_CHUNK_BYTES: u64 = 64 << 10;
+const SIGNATURE_BYTES: u64 = 1 << 10;
 
 /// Files that people mistake for CSV, by their first bytes.
-const SIGNATURES: [(&[u8], &str); 9] = [
+const NON_CSV_SIGNATURES: [(&[u8], &str); 9] = [
     (b"PK\x03\x04", "a workbook (.xlsx, .ods or .numbers) or a ZIP archive"),
     (b"\xd0\xcf\x11\xe0", "an Excel workbook (.xls, or .xlsx with a password)"),
     (b"%PDF-", "a PDF document"),
@@ -37,7 +36,7 @@ impl Encoding {
     pub const UTF_8: Self = Self(encoding_rs::UTF_8);
 
     /// The country to detect with if none is known. Otherwise the `£` of an English text is read as `Ł`.
-    pub const WESTERN: Option<&'static str> = Some("GB");
+    pub const DEFAULT_COUNTRY: Option<&'static str> = Some("GB");
 
     /// The encoding with this name or alias.
     pub fn named(name: &str) -> Result<Self, SheetError> {
@@ -53,7 +52,7 @@ impl Encoding {
 
     /// The encoding of a file's byte order mark, if it has one.
     #[must_use]
-    pub fn marked(file: &[u8]) -> Option<Self> {
+    pub fn from_bom(file: &[u8]) -> Option<Self> {
         encoding_rs::Encoding::for_bom(file).map(|(marked, _)| Self(marked))
     }
 
@@ -65,14 +64,15 @@ impl Encoding {
         country: Option<&str>,
     ) -> Result<Self, SheetError> {
         let mut start = Vec::new();
-        file.by_ref().take(START_BYTES).read_to_end(&mut start)?;
-        if let Some((_, what)) = SIGNATURES.iter().find(|(signature, _)| start.starts_with(signature)) {
+        file.by_ref().take(SIGNATURE_BYTES).read_to_end(&mut start)?;
+        if let Some((_, what)) = NON_CSV_SIGNATURES.iter().find(|(signature, _)| start.starts_with(signature))
+        {
             return Err(SheetError::NotCsv(what));
         }
         if start.starts_with(b"BEGIN:VCARD") {
             return Err(SheetError::VCard);
         }
-        if let Some(known) = Self::marked(&start).or(chosen) {
+        if let Some(known) = Self::from_bom(&start).or(chosen) {
             return Ok(known);
         }
         if start.iter().skip_while(|byte| **byte != 0).any(|byte| *byte != 0) {
@@ -84,7 +84,7 @@ impl Encoding {
         let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
         loop {
             let mut chunk = Vec::new();
-            let is_last = file.by_ref().take(CHUNK_BYTES).read_to_end(&mut chunk)? == 0;
+            let is_last = file.by_ref().take(DETECTION_CHUNK_BYTES).read_to_end(&mut chunk)? == 0;
             if detector.feed(&chunk, is_last) || is_last {
                 return Ok(Self(detector.guess(domain.as_deref(), Utf8Detection::Allow)));
             }

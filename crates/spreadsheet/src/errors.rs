@@ -113,7 +113,7 @@ impl RowProblem {
     }
 
     /// Adds the letter of its field's column.
-    pub fn locate(&mut self, columns: &[SheetColumn]) {
+    pub fn set_column(&mut self, columns: &[SheetColumn]) {
         if let Some(column) =
             columns.iter().find(|column| column.field.is_some() && column.field == self.field)
         {

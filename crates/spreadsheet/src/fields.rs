@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::addresses;
-use crate::cell::{header_key, tidy};
+use crate::cell::{header_key, trim_and_compose};
 
 /// Characters of the part after the dot in a field such as `attribute.city`.
-const SUFFIX_CHARS: usize = 64;
+const SUFFIX_CHARS_MAX: usize = 64;
 
 /// What a file holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,8 +25,7 @@ pub(crate) enum Format {
     Identifier,
     /// Like `Identifier`, but a cell can have several.
     Addresses,
-    /// The name of a person.
-    Person,
+    PersonName,
     Line,
     /// A line that never makes its row invalid.
     Hint,
@@ -51,9 +50,10 @@ impl Format {
 struct Field(&'static str, Format, &'static str);
 
 const UNITS: Field = Field("units", Format::List, "units unit einheiten einheit bereiche bereich");
-const FIRST_NAME: Field = Field("first_name", Format::Person, "firstname givenname vorname forename prenom");
+const FIRST_NAME: Field =
+    Field("first_name", Format::PersonName, "firstname givenname vorname forename prenom");
 const LAST_NAME: Field =
-    Field("last_name", Format::Person, "lastname surname familyname nachname familienname");
+    Field("last_name", Format::PersonName, "lastname surname familyname nachname familienname");
 
 const AGENTS: &[Field] = &[
     Field(
@@ -62,7 +62,7 @@ const AGENTS: &[Field] = &[
         "username signinname loginname login anmeldename benutzername user benutzer agentname name \
          userprincipalname email emailaddress emailadresse mail primaryemail workemail agentemail useremail",
     ),
-    Field("nick", Format::Person, "nick nickname displayname anzeigename spitzname fullname name"),
+    Field("nick", Format::PersonName, "nick nickname displayname anzeigename spitzname fullname name"),
     FIRST_NAME,
     LAST_NAME,
     Field("teams", Format::Text, "teams team groups group gruppen gruppe departments department abteilung"),
@@ -96,11 +96,11 @@ const CONTACTS: &[Field] = &[
         Format::Addresses,
         "mobile mobilephone mobilenumber mobil mobilnummer mobiltelefon handy",
     ),
-    Field("name", Format::Person, "fullname customername kundenname name nom"),
+    Field("name", Format::PersonName, "fullname customername kundenname name nom"),
     FIRST_NAME,
-    Field("middle_name", Format::Person, "middlename additionalname weiterevornamen zweitervorname"),
+    Field("middle_name", Format::PersonName, "middlename additionalname weiterevornamen zweitervorname"),
     LAST_NAME,
-    Field("display_name", Format::Person, "displayname anzeigename contactname requestername fileas"),
+    Field("display_name", Format::PersonName, "displayname anzeigename contactname requestername fileas"),
     Field(
         "company",
         Format::Hint,
@@ -134,11 +134,11 @@ impl Field {
     }
 
     /// The member of this family that a header names: `skill.german`, `Skill: German` or `Text (de)`.
-    fn member(&self, title: &str) -> Option<String> {
+    fn family_member(&self, title: &str) -> Option<String> {
         let is_language = self.0 == "text.";
         let separators: &[char] = if is_language { &['.', ':', '_', '-', '(', ' '] } else { &['.', ':'] };
         let (family, suffix) = title.split_once(separators)?;
-        let mut suffix = tidy(suffix).to_lowercase();
+        let mut suffix = trim_and_compose(suffix).to_lowercase();
         if is_language {
             suffix = suffix.trim_matches(['(', ')', ' ']).replace('_', "-");
         }
@@ -155,7 +155,7 @@ impl Field {
         };
         let is_language =
             suffix.split('-').all(is_subtag) && matches!(suffix.find('-').unwrap_or(suffix.len()), 2 | 3);
-        (1..=SUFFIX_CHARS).contains(&suffix.chars().count())
+        (1..=SUFFIX_CHARS_MAX).contains(&suffix.chars().count())
             && !suffix.contains(char::is_control)
             && (is_language || self.0 != "text.")
     }
@@ -176,11 +176,11 @@ impl Kind {
     }
 
     /// The fields that identify a row; it needs at least one.
-    pub fn keys(self) -> impl Iterator<Item = &'static str> {
+    pub fn key_fields(self) -> impl Iterator<Item = &'static str> {
         self.fields().iter().filter(|field| field.1.is_key() && !field.is_family()).map(|field| field.0)
     }
 
-    /// Whether a field identifies a row, as one of [`Self::keys`] or as a further address.
+    /// Whether a field identifies a row, as one of [`Self::key_fields`] or as a further address.
     #[must_use]
     pub fn is_key(self, field: &str) -> bool {
         self.format(field).is_some_and(Format::is_key)
@@ -196,7 +196,7 @@ impl Kind {
     }
 
     /// The field that each header names.
-    pub(crate) fn map(self, titles: &[String]) -> Vec<Option<String>> {
+    pub(crate) fn map_headers(self, titles: &[String]) -> Vec<Option<String>> {
         let keys: Vec<String> = titles.iter().map(|title| header_key(without_remark(title))).collect();
         let mut mapped: Vec<Option<String>> = vec![None; titles.len()];
         for field in self.fields() {
@@ -205,7 +205,7 @@ impl Kind {
             let alias = field.2.split(' ').find(is_free);
             for (index, to) in mapped.iter_mut().enumerate().filter(|(_, to)| to.is_none()) {
                 *to = if field.is_family() {
-                    field.member(&titles[index])
+                    field.family_member(&titles[index])
                 } else {
                     (alias == Some(keys[index].as_str())).then(|| field.0.to_owned())
                 };
@@ -218,12 +218,12 @@ impl Kind {
     }
 
     /// How well these cells fit as the header: the number of known columns, if one is a key.
-    pub(crate) fn score(self, titles: &[String]) -> usize {
+    pub(crate) fn header_score(self, titles: &[String]) -> usize {
         // Labels such as "Mobile" also occur in rows of data.
         if titles.iter().any(|title| addresses::is_address(title)) {
             return 0;
         }
-        let mapped: Vec<String> = self.map(titles).into_iter().flatten().collect();
+        let mapped: Vec<String> = self.map_headers(titles).into_iter().flatten().collect();
         if mapped.iter().any(|field| self.is_key(field)) { mapped.len() } else { 0 }
     }
 }
@@ -245,7 +245,7 @@ fn complete_contacts(keys: &[String], mapped: &mut [Option<String>]) {
     let mut counts = BTreeMap::new();
     let mut seen = BTreeSet::new();
     for (key, to) in keys.iter().zip(mapped) {
-        let Some(family) = addresses::family(key) else { continue };
+        let Some(family) = addresses::address_family(key) else { continue };
         let count = counts.entry(family).or_insert(0);
         *count += 1;
         if to.clone().is_none_or(|field| !seen.insert(field)) {

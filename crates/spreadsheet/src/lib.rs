@@ -27,13 +27,13 @@ mod values;
 mod workbook;
 
 pub use addresses::{ADDRESS_SEPARATOR, addresses};
-pub use cell::{clean, header_key, is_scientific, is_total, shorten};
+pub use cell::{clean, header_key, is_scientific, is_total_label, shorten};
 pub use encoding::Encoding;
 pub use errors::{Cause, RowProblem, SheetError};
 pub use fields::Kind;
 pub use not_data::NotData;
 pub use reader::Reader;
 pub use records::Record;
-pub use sheet::{BYTES_MAX, Options, ROWS_MAX, Sheet, SheetColumn, read, read_sheet};
+pub use sheet::{FILE_BYTES_MAX, Options, ROWS_MAX, Sheet, SheetColumn, read, read_sheet};
 pub use values::Row;
 pub use workbook::{Worksheet, is_workbook};

@@ -8,10 +8,8 @@ use crate::encoding::Decoded;
 use crate::records::Records;
 use crate::{Encoding, Record, SheetError};
 
-/// The header is among this many rows.
-pub(crate) const HEADER_ROWS: usize = 20;
-/// Bytes of text in which the header is searched.
-const HEADER_BYTES: u64 = 256 << 10;
+pub(crate) const HEADER_SEARCH_ROWS: usize = 20;
+const HEADER_SEARCH_BYTES: u64 = 256 << 10;
 /// In order of preference.
 const SEPARATORS: [u8; 4] = *b",;\t|";
 
@@ -34,12 +32,12 @@ impl<R: Read> Reader<R> {
     ) -> Result<Self, SheetError> {
         let mut rest = encoding.decode(source);
         let mut start = Vec::new();
-        rest.by_ref().take(HEADER_BYTES).read_to_end(&mut start)?;
+        rest.by_ref().take(HEADER_SEARCH_BYTES).read_to_end(&mut start)?;
         let declared = take_declared_separator(&mut start);
         let mut candidates = Vec::new();
         for &separator in declared.as_ref().map_or(&SEPARATORS[..], std::slice::from_ref) {
             let records = Records::new(&start[..], separator, 0).map_while(Result::ok);
-            for record in records.filter(|record| !record.cells.is_empty()).take(HEADER_ROWS) {
+            for record in records.filter(|record| !record.cells.is_empty()).take(HEADER_SEARCH_ROWS) {
                 let score = score(&record.cells);
                 let width = record.cells.iter().filter(|cell| !cell.is_empty()).count();
                 // A row of data can be wider than its header, so width decides only between separators.
@@ -66,8 +64,8 @@ impl<R: Read> Reader<R> {
 
     /// The cells of the last row that was read, including the blank ones at its end.
     #[must_use]
-    pub const fn width(&self) -> usize {
-        self.records.width
+    pub const fn last_row_width(&self) -> usize {
+        self.records.last_row_width
     }
 
     /// The declared or detected separator.

@@ -44,11 +44,10 @@ pub(crate) struct Records<B> {
     follows_return: bool,
     has_ended: bool,
     /// The cells of the last record, including blank ones.
-    pub width: usize,
+    pub last_row_width: usize,
 }
 
-/// The record that is being read.
-struct Partial {
+struct PartialRecord {
     record: Record,
     cell: Vec<u8>,
     column: usize,
@@ -59,17 +58,18 @@ struct Partial {
 impl<B: BufRead> Records<B> {
     /// `lines` precede the text without being rows.
     pub(crate) const fn new(text: B, separator: u8, lines: u32) -> Self {
-        Self { text, separator, rows: 0, lines, follows_return: false, has_ended: false, width: 0 }
+        Self { text, separator, rows: 0, lines, follows_return: false, has_ended: false, last_row_width: 0 }
     }
 
     fn read(&mut self) -> Result<Option<Record>, SheetError> {
         self.rows = self.rows.saturating_add(1);
         let record = Record { row: self.rows, line: self.lines.saturating_add(1), ..Record::default() };
-        let mut partial = Partial { record, cell: Vec::new(), column: 0, state: State::Start, bytes: 0 };
+        let mut partial =
+            PartialRecord { record, cell: Vec::new(), column: 0, state: State::Start, bytes: 0 };
         loop {
             let buffer = self.text.fill_buf()?;
             if buffer.is_empty() {
-                self.width = partial.column + 1;
+                self.last_row_width = partial.column + 1;
                 return partial.end_of_file();
             }
             let mut used = 0;
@@ -86,7 +86,7 @@ impl<B: BufRead> Records<B> {
             }
             self.text.consume(used);
             if is_complete {
-                self.width = partial.column;
+                self.last_row_width = partial.column;
                 return Ok(Some(partial.record));
             }
         }
@@ -103,7 +103,7 @@ impl<B: BufRead> Iterator for Records<B> {
     }
 }
 
-impl Partial {
+impl PartialRecord {
     /// Adds a byte, and returns whether it ends the record.
     fn push(&mut self, byte: u8, separator: u8) -> Result<bool, SheetError> {
         self.bytes += 1;

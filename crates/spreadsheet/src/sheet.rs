@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// The largest file.
-pub const BYTES_MAX: usize = 10 << 20;
+pub const FILE_BYTES_MAX: usize = 10 << 20;
 /// The most rows of data.
 pub const ROWS_MAX: usize = 50_000;
 /// The most values in mapped columns. Each takes far more memory than its two bytes in the file.
@@ -52,7 +52,7 @@ impl SheetColumn {
     #[must_use]
     pub fn is_email(&self) -> bool {
         let key = cell::header_key(without_remark(&self.header));
-        addresses::family(key.trim_start_matches("agent")) == Some("email.")
+        addresses::address_family(key.trim_start_matches("agent")) == Some("email.")
     }
 }
 
@@ -63,7 +63,7 @@ pub struct Sheet {
     /// Whether the file is not Unicode and no encoding was chosen, so that somebody should check the samples.
     pub is_encoding_guessed: bool,
     /// Values with characters outside ASCII.
-    pub samples: Vec<String>,
+    pub encoding_samples: Vec<String>,
     pub separator: char,
     pub header_row: u32,
     pub columns: Vec<SheetColumn>,
@@ -71,9 +71,9 @@ pub struct Sheet {
     pub mapping_error: Option<String>,
     pub rows: Vec<Row>,
     /// The sheet that was read, if the file is a workbook.
-    pub name: Option<String>,
+    pub sheet_name: Option<String>,
     /// All visible sheets of a workbook.
-    pub names: Vec<String>,
+    pub sheet_names: Vec<String>,
     pub warning: Option<String>,
 }
 
@@ -89,34 +89,39 @@ pub fn read_sheet(
     options: &Options,
     chosen: Option<&str>,
 ) -> Result<Sheet, SheetError> {
-    if file.len() > BYTES_MAX {
-        return Err(SheetError::TooLarge(BYTES_MAX));
+    if file.len() > FILE_BYTES_MAX {
+        return Err(SheetError::TooLarge(FILE_BYTES_MAX));
     }
     if !is_workbook(file) {
         return read_csv(file, kind, options);
     }
-    let Worksheet { name, names, mut csv, lacks_results } =
-        Worksheet::read(file, chosen, |titles| kind.score(titles))?;
+    let Worksheet { name, sheet_names: names, mut csv, lacks_formula_results: lacks_results } =
+        Worksheet::read(file, chosen, |titles| kind.header_score(titles))?;
     let warning = lacks_results.then(|| SheetError::MissingResults.to_string());
     csv.insert_str(0, "\u{feff}sep=,\n");
-    Ok(Sheet { name: Some(name), names, warning, ..read_csv(csv.as_bytes(), kind, options)? })
+    Ok(Sheet {
+        sheet_name: Some(name),
+        sheet_names: names,
+        warning,
+        ..read_csv(csv.as_bytes(), kind, options)?
+    })
 }
 
 fn read_csv(file: &[u8], kind: Kind, options: &Options) -> Result<Sheet, SheetError> {
     let encoding = Encoding::detect(file, options.encoding, options.country.as_deref())?;
-    let reader = Reader::new(file, encoding, |titles| kind.score(titles))?;
+    let reader = Reader::new(file, encoding, |titles| kind.header_score(titles))?;
     let header = reader.header().clone();
     let mut sheet = Sheet {
         encoding,
         is_encoding_guessed: options.encoding.is_none() && !encoding.is_unicode(),
-        samples: Vec::new(),
+        encoding_samples: Vec::new(),
         separator: char::from(reader.separator()),
         header_row: header.row,
         columns: columns(kind, &header.cells, options)?,
         mapping_error: None,
         rows: Vec::new(),
-        name: None,
-        names: Vec::new(),
+        sheet_name: None,
+        sheet_names: Vec::new(),
         warning: None,
     };
     sheet.mapping_error = mapping_error(kind, &sheet.columns, header.row);
@@ -149,7 +154,8 @@ fn columns(kind: Kind, titles: &[String], options: &Options) -> Result<Vec<Sheet
         field: field.filter(|field| !options.columns.values().any(|chosen| chosen == field)),
         sample: String::new(),
     };
-    let mut columns: Vec<SheetColumn> = titles.iter().zip(kind.map(titles)).enumerate().map(column).collect();
+    let mut columns: Vec<SheetColumn> =
+        titles.iter().zip(kind.map_headers(titles)).enumerate().map(column).collect();
     for (letter, field) in &options.columns {
         let column = columns.iter_mut().find(|column| column.letter.eq_ignore_ascii_case(letter));
         let column = column.ok_or_else(|| SheetError::UnknownColumn(shorten(letter)))?;
@@ -179,7 +185,7 @@ fn mapping_error(kind: Kind, columns: &[SheetColumn], header_row: u32) -> Option
             ));
         }
     }
-    let keys: Vec<&str> = kind.keys().collect();
+    let keys: Vec<&str> = kind.key_fields().collect();
     (!letters.keys().any(|field| kind.is_key(field))).then(|| {
         let keys = keys.join("` or `");
         format!(
@@ -195,11 +201,11 @@ impl Sheet {
         {
             column.sample = shorten(cell);
         }
-        if self.samples.len() < SAMPLES_MAX
+        if self.encoding_samples.len() < SAMPLES_MAX
             && let Some(sample) = cells.iter().find(|cell| !cell.is_ascii()).map(|cell| shorten(cell))
-            && !self.samples.contains(&sample)
+            && !self.encoding_samples.contains(&sample)
         {
-            self.samples.push(sample);
+            self.encoding_samples.push(sample);
         }
     }
 
@@ -224,7 +230,7 @@ impl Sheet {
             let problem = RowProblem::new(None, Cause::ExtraCells, cell);
             return Some(RowProblem { column: Some(letter(index)), ..problem });
         }
-        let (_, first) = NotData::of(&record.cells, self.columns.len(), kind == Kind::Responses)?;
+        let (_, first) = NotData::classify(&record.cells, self.columns.len(), kind == Kind::Responses)?;
         Some(RowProblem::new(None, Cause::NotData, first))
     }
 }

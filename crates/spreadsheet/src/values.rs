@@ -4,25 +4,24 @@ use std::collections::BTreeMap;
 
 use icu_normalizer::ComposingNormalizer;
 
-use crate::cell::{self, header_key, tidy};
+use crate::cell::{self, header_key, trim_and_compose};
 use crate::fields::Format;
 use crate::{ADDRESS_SEPARATOR, Cause, Kind, RowProblem};
 
 const YES: [&str; 12] = ["true", "yes", "y", "x", "1", "wahr", "ja", "j", "vrai", "oui", "verdadero", "si"];
 const NO: [&str; 9] = ["false", "no", "n", "0", "falsch", "nein", "faux", "non", "falso"];
 /// Bytes of a value, except the text of a response. No field stores as much.
-pub(crate) const VALUE_BYTES: usize = 64 << 10;
+pub(crate) const VALUE_BYTES_MAX: usize = 64 << 10;
 /// Roles as other help desks name them, in lower case.
-const ROLE_NAMES: [(&str, &[&str]); 3] = [
+const ROLE_ALIASES: [(&str, &[&str]); 3] = [
     ("admin", &["administrator", "account administrator", "account admin", "account owner", "owner"]),
     ("supervisor", &["team lead", "team leader", "teamleiter", "teamleiterin", "manager"]),
     ("agent", &["support agent", "chat agent", "operator", "staff", "user", "mitarbeiter", "agentin"]),
 ];
 /// Statuses of accounts that are not in use, as header keys.
-const INACTIVE: &str = "suspended inactive notactive disabled deactivated deleted blocked locked archived \
+const INACTIVE_STATUSES: &str = "suspended inactive notactive disabled deactivated deleted blocked locked archived \
     terminated deprovisioned gesperrt inaktiv nichtaktiv deaktiviert geloscht ausgeschieden inactif inactivo";
-/// Errors that one row lists.
-const PROBLEMS_MAX: usize = 16;
+const ROW_PROBLEMS_MAX: usize = 16;
 
 /// One row of data.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,24 +40,24 @@ impl Row {
         let mut row = Self { number, values: BTreeMap::new(), problems: Vec::new() };
         for (field, mut value) in values {
             let format = kind.format(&field);
-            if value.len() > VALUE_BYTES && (kind, format) != (Kind::Responses, Some(Format::Text)) {
-                let message = format!("is larger than {} KiB", VALUE_BYTES >> 10);
-                row.reject(RowProblem::invalid(Some(&field), &value, message));
+            if value.len() > VALUE_BYTES_MAX && (kind, format) != (Kind::Responses, Some(Format::Text)) {
+                let message = format!("is larger than {} KiB", VALUE_BYTES_MAX >> 10);
+                row.add_problem(RowProblem::invalid(Some(&field), &value, message));
                 // What remains is still too large, in case the client sends the row back.
-                value.truncate(value.ceil_char_boundary(VALUE_BYTES + 1));
+                value.truncate(value.ceil_char_boundary(VALUE_BYTES_MAX + 1));
                 row.values.insert(field, value);
                 continue;
             }
-            let value = tidy(&value);
+            let value = trim_and_compose(&value);
             if value.is_empty() {
                 continue;
             }
             let Some(format) = format else {
-                row.reject(RowProblem::new(None, Cause::UnknownName, &field));
+                row.add_problem(RowProblem::new(None, Cause::UnknownName, &field));
                 continue;
             };
             let normal = normalize(format, &value).unwrap_or_else(|cause| {
-                row.reject(RowProblem::new(Some(&field), cause, &value));
+                row.add_problem(RowProblem::new(Some(&field), cause, &value));
                 value
             });
             row.values.extend((!normal.is_empty()).then_some((field, normal)));
@@ -70,17 +69,17 @@ impl Row {
     /// Adds a problem if no value identifies the row.
     pub fn require_key(&mut self, kind: Kind) {
         if !self.values.keys().any(|field| kind.is_key(field)) {
-            let keys = kind.keys().collect::<Vec<_>>();
+            let keys = kind.key_fields().collect::<Vec<_>>();
             let mut problem =
                 RowProblem::new(keys.first().copied().filter(|_| keys.len() == 1), Cause::Required, "");
             problem.message = format!("a value for {} is required", keys.join(" or "));
-            self.reject(problem);
+            self.add_problem(problem);
         }
     }
 
     /// The values that have no problem so far, for further checks. `None` if the row as a whole has one.
     #[must_use]
-    pub fn usable(&self) -> Option<Self> {
+    pub fn valid_part(&self) -> Option<Self> {
         let mut values = self.values.clone();
         for problem in &self.problems {
             values.remove(problem.field.as_ref()?);
@@ -89,8 +88,8 @@ impl Row {
     }
 
     /// Adds a problem.
-    pub fn reject(&mut self, problem: RowProblem) {
-        if self.problems.len() < PROBLEMS_MAX {
+    pub fn add_problem(&mut self, problem: RowProblem) {
+        if self.problems.len() < ROW_PROBLEMS_MAX {
             self.problems.push(problem);
         }
     }
@@ -113,7 +112,8 @@ impl Row {
         let says = |field: &str, inactive: bool| {
             self.get(field).is_some_and(|text| {
                 let word = header_key(text);
-                (text != "-" && boolean(text) == Ok(inactive)) || INACTIVE.split(' ').any(|it| it == word)
+                (text != "-" && boolean(text) == Ok(inactive))
+                    || INACTIVE_STATUSES.split(' ').any(|it| it == word)
             })
         };
         says("status", false) || says("suspended", true)
@@ -147,55 +147,56 @@ fn normalize(format: Format, value: &str) -> Result<String, Cause> {
         Format::Key if cell::is_scientific(value) => Err(Cause::ScientificNotation),
         Format::Key if cell::without_zero_fraction(value).is_some() => Err(Cause::DecimalNumber),
         Format::Key | Format::Identifier if value.contains('\n') => Err(Cause::LineBreak),
-        Format::Person if value.contains('?') => Err(Cause::LostCharacters),
+        Format::PersonName if value.contains('?') => Err(Cause::LostCharacters),
         Format::Addresses => {
             Ok(value.replace('\n', ADDRESS_SEPARATOR).split_whitespace().collect::<Vec<_>>().join(" "))
         }
-        Format::Key | Format::Identifier | Format::Person | Format::Line | Format::Hint => {
+        Format::Key | Format::Identifier | Format::PersonName | Format::Line | Format::Hint => {
             Ok(value.split_whitespace().collect::<Vec<_>>().join(" "))
         }
         Format::Text => Ok(value.to_owned()),
-        Format::List => Ok(join(entries(value))),
-        Format::Roles => Ok(roles(value)),
-        Format::Skills => skills(value),
+        Format::List => Ok(join_distinct(normalized_entries(value))),
+        Format::Roles => Ok(normalize_roles(value)),
+        Format::Skills => normalize_skills(value),
         Format::Number => number(value).map(|number| number.to_string()),
         Format::Boolean => boolean(value).map(|is_set| is_set.to_string()),
     }
 }
 
 /// Names in the configuration are lower case and have no spaces.
-fn entries(list: &str) -> impl Iterator<Item = String> {
+fn normalized_entries(list: &str) -> impl Iterator<Item = String> {
     let entries = list.split(|c: char| matches!(c, ',' | ';' | '|') || cell::is_padding(c));
-    entries.filter(|entry| !entry.is_empty()).map(|entry| tidy(&entry.to_lowercase()))
+    entries.filter(|entry| !entry.is_empty()).map(|entry| trim_and_compose(&entry.to_lowercase()))
 }
 
 /// Without duplicates, in the order of first appearance.
-fn join(entries: impl Iterator<Item = String>) -> String {
+fn join_distinct(entries: impl Iterator<Item = String>) -> String {
     let mut seen = std::collections::BTreeSet::new();
     entries.filter(|entry| seen.insert(entry.clone())).collect::<Vec<_>>().join(", ")
 }
 
 /// A role's name can have several words, and spaces can also separate roles.
-fn roles(list: &str) -> String {
+fn normalize_roles(list: &str) -> String {
     let role = |name: String| {
-        let known = ROLE_NAMES.iter().find(|(_, names)| names.contains(&name.as_str()));
+        let known = ROLE_ALIASES.iter().find(|(_, names)| names.contains(&name.as_str()));
         known.map_or(name, |(role, _)| (*role).to_owned())
     };
-    let phrases =
-        list.split([',', ';', '|', '\n']).map(|phrase| entries(phrase).collect::<Vec<_>>().join(" "));
-    join(entries(&phrases.map(role).collect::<Vec<_>>().join(" ")).map(role))
+    let phrases = list
+        .split([',', ';', '|', '\n'])
+        .map(|phrase| normalized_entries(phrase).collect::<Vec<_>>().join(" "));
+    join_distinct(normalized_entries(&phrases.map(role).collect::<Vec<_>>().join(" ")).map(role))
 }
 
 /// `german:3, billing = 2`. Every skill needs a level.
-fn skills(list: &str) -> Result<String, Cause> {
+fn normalize_skills(list: &str) -> Result<String, Cause> {
     let tight = list.split([':', '=']).map(str::trim).collect::<Vec<_>>().join(":");
     let skill = |entry: String| {
         let (name, level) =
             entry.split_once(':').filter(|(name, _)| !name.is_empty()).ok_or(Cause::NotASkill)?;
         Ok(format!("{name}:{}", number(level).map_err(|_| Cause::NotASkill)?))
     };
-    let skills: Vec<String> = entries(&tight).map(skill).collect::<Result<_, Cause>>()?;
-    Ok(join(skills.into_iter()))
+    let skills: Vec<String> = normalized_entries(&tight).map(skill).collect::<Result<_, Cause>>()?;
+    Ok(join_distinct(skills.into_iter()))
 }
 
 fn number(text: &str) -> Result<u32, Cause> {

@@ -12,11 +12,11 @@ use holdfast_base::types::Time;
 use holdfast_store::changes::FeedCursor;
 use holdfast_store::rows::{Mutation, ReadError, Rows, Table};
 
-use crate::maintenance::walk::{Purpose, Walk};
+use crate::maintenance::walk::{Walk, WalkPurpose};
 use crate::reports::Day;
 use crate::reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
-use crate::rows::{Range, after};
-use crate::stored::small;
+use crate::rows::{Range, key_after};
+use crate::stored::read_u32;
 
 const PROGRESS: Bytes = Bytes::from_static(b"p");
 const REVISIONS: Bytes = Bytes::from_static(b"v");
@@ -37,7 +37,7 @@ pub async fn status(rows: &dyn Rows) -> Result<Status, ReadError> {
     let progress = Progress::read(rows).await?;
     Ok(Status {
         as_of: progress.as_ref().map(|progress| progress.as_of),
-        is_backfilling: progress.is_none_or(|progress| progress.purpose() == Some(Purpose::Backfill)),
+        is_backfilling: progress.is_none_or(|progress| progress.purpose() == Some(WalkPurpose::Backfill)),
     })
 }
 
@@ -47,8 +47,8 @@ pub async fn status(rows: &dyn Rows) -> Result<Status, ReadError> {
 pub async fn day_revisions(rows: &dyn Rows, first: Day, last: Day) -> Result<BTreeMap<Day, i64>, ReadError> {
     let completed = Progress::read(rows).await?.map_or(0, |progress| progress.stamp);
     let from = day_key(first);
-    let to = Some(after(&day_key(last)));
-    let found = Range { partition: REVISIONS, from, to }.all(rows).await?;
+    let to = Some(key_after(&day_key(last)));
+    let found = Range { partition: REVISIONS, from, to }.read_all(rows).await?;
     let revisions = found.iter().filter_map(|row| {
         let day = Day(u32::from_be_bytes(*row.clustering.first_chunk()?));
         let stamp = i64::from_be_bytes(*row.value.first_chunk()?);
@@ -73,15 +73,15 @@ fn day_key(day: Day) -> Bytes {
 }
 
 /// The body of a job's progress row.
-pub async fn load(rows: &dyn Rows, job: &str) -> Result<Option<Bytes>, ReadError> {
+pub async fn read_job_row(rows: &dyn Rows, job: &str) -> Result<Option<Bytes>, ReadError> {
     let from = Bytes::copy_from_slice(job.as_bytes());
-    let to = Some(after(job.as_bytes()));
-    Ok(Range { partition: PROGRESS, from, to }.all(rows).await?.pop().map(|row| row.value))
+    let to = Some(key_after(job.as_bytes()));
+    Ok(Range { partition: PROGRESS, from, to }.read_all(rows).await?.pop().map(|row| row.value))
 }
 
 /// The write of a job's progress row, with a timestamp from its lease.
 #[must_use]
-pub fn store(job: &str, value: Bytes, timestamp: i64) -> Mutation {
+pub fn job_row_mutation(job: &str, value: Bytes, timestamp: i64) -> Mutation {
     let clustering = Bytes::copy_from_slice(job.as_bytes());
     Mutation::Put { table: Table::Statistics, partition: PROGRESS, clustering, value, timestamp }
 }
@@ -102,11 +102,11 @@ pub(crate) struct Progress {
 impl Progress {
     /// `None` also if the row cannot be decoded: the task then starts again with a backfill.
     pub async fn read(rows: &dyn Rows) -> Result<Option<Self>, ReadError> {
-        Ok(load(rows, JOB).await?.and_then(|value| Self::decode(&value).ok()))
+        Ok(read_job_row(rows, JOB).await?.and_then(|value| Self::decode(&value).ok()))
     }
 
     /// The purpose of the walk that is under way.
-    pub fn purpose(&self) -> Option<Purpose> {
+    pub fn purpose(&self) -> Option<WalkPurpose> {
         self.walk.as_ref().map(|walk| walk.purpose)
     }
 
@@ -119,14 +119,14 @@ impl Progress {
         }
         put_bytes(&mut value, &self.cursor.to_bytes());
         put_bytes(&mut value, &self.walk.as_ref().map(Walk::encode).unwrap_or_default());
-        store(JOB, value.into(), self.stamp)
+        job_row_mutation(JOB, value.into(), self.stamp)
     }
 
     fn decode(value: &[u8]) -> Result<Self, DecodeError> {
         let mut row = Reader::versioned(value, VERSION)?;
         let stamp = row.integer()?.cast_signed();
         let as_of = Time(row.integer()?);
-        let next_night = Day(small(&mut row)?);
+        let next_night = Day(read_u32(&mut row)?);
         let _unused = (row.integer()?, row.integer()?);
         let cursor =
             FeedCursor::from_bytes(row.bytes()?).map_err(|_| DecodeError("the cursor is damaged"))?;

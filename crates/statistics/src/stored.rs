@@ -25,16 +25,14 @@ pub struct StoredSummary {
     pub seq: Seq,
     /// `Open`, `Archived` or `Erased`.
     pub state: ChangeState,
-    /// The version of the metrics' definitions.
-    pub definition: u32,
+    pub definition_version: u32,
     /// The configuration version that supplied what the journal's own version lacks.
-    pub config: u64,
+    pub config_version: u64,
     /// The time up to which an agent's open day is counted; 0 for a conversation.
-    pub until: Time,
-    /// The write timestamp.
+    pub counted_until: Time,
     pub stamp: i64,
     /// The hash of each interval row that is not empty.
-    pub hashes: BTreeMap<Quarter, u64>,
+    pub interval_hashes: BTreeMap<Quarter, u64>,
 }
 
 impl StoredSummary {
@@ -52,12 +50,19 @@ impl StoredSummary {
 
     pub(crate) fn encode(&self) -> Vec<u8> {
         let mut value = vec![VERSION, self.state.code()];
-        let definition = self.definition.into();
-        let count = self.hashes.len() as u64;
-        for number in [self.seq.0, definition, self.config, self.until.0, self.stamp.cast_unsigned(), count] {
+        let definition = self.definition_version.into();
+        let count = self.interval_hashes.len() as u64;
+        for number in [
+            self.seq.0,
+            definition,
+            self.config_version,
+            self.counted_until.0,
+            self.stamp.cast_unsigned(),
+            count,
+        ] {
             put_integer(&mut value, number);
         }
-        for (quarter, hash) in &self.hashes {
+        for (quarter, hash) in &self.interval_hashes {
             put_integer(&mut value, quarter.0.into());
             put_integer(&mut value, *hash);
         }
@@ -69,22 +74,31 @@ impl StoredSummary {
         let mut row = Reader::versioned(value, VERSION)?;
         let state = ChangeState::from_code(row.byte()?).ok_or(DecodeError("unknown journal state"))?;
         let seq = Seq(row.integer()?);
-        let definition = small(&mut row)?;
+        let definition = read_u32(&mut row)?;
         let config = row.integer()?;
         let until = Time(row.integer()?);
         let stamp = row.integer()?.cast_signed();
         let mut hashes = BTreeMap::new();
         for _ in 0..row.integer()? {
-            hashes.insert(Quarter(small(&mut row)?), row.integer()?);
+            hashes.insert(Quarter(read_u32(&mut row)?), row.integer()?);
         }
         let summary =
             Summary::decode(row.bytes()?).map_err(|_| DecodeError("a summary's totals are damaged"))?;
-        Ok(Self { summary, seq, state, definition, config, until, stamp, hashes })
+        Ok(Self {
+            summary,
+            seq,
+            state,
+            definition_version: definition,
+            config_version: config,
+            counted_until: until,
+            stamp,
+            interval_hashes: hashes,
+        })
     }
 
     /// The day of the first interval row.
     pub(crate) fn first_day(&self) -> Option<Day> {
-        self.hashes.first_key_value().map(|(quarter, _)| quarter.day())
+        self.interval_hashes.first_key_value().map(|(quarter, _)| quarter.day())
     }
 }
 
@@ -93,7 +107,8 @@ pub async fn read_summary(
     rows: &dyn Rows,
     journal: &JournalId,
 ) -> Result<Option<StoredSummary>, SourceError> {
-    let row = Range { partition: partition(journal), from: Bytes::new(), to: None }.all(rows).await?.pop();
+    let row =
+        Range { partition: partition(journal), from: Bytes::new(), to: None }.read_all(rows).await?.pop();
     let decoded = row.map(|row| StoredSummary::decode(&row.value)).transpose();
     decoded.map_err(|error| SourceError::Unreadable(error.to_string()))
 }
@@ -102,12 +117,10 @@ fn partition(journal: &JournalId) -> Bytes {
     [&b"s"[..], &keys::journal(journal)].concat().into()
 }
 
-/// The hash of an encoded interval row.
-pub(crate) fn hash(row: &[u8]) -> u64 {
+pub(crate) fn interval_hash(row: &[u8]) -> u64 {
     xxhash_rust::xxh3::xxh3_64(row)
 }
 
-/// Reads an integer that has at most 32 bits.
-pub(crate) fn small(row: &mut Reader<'_>) -> Result<u32, DecodeError> {
+pub(crate) fn read_u32(row: &mut Reader<'_>) -> Result<u32, DecodeError> {
     u32::try_from(row.integer()?).map_err(|_| DecodeError("an integer is out of range"))
 }

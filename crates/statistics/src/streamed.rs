@@ -4,13 +4,13 @@ use holdfast_base::types::Seq;
 use holdfast_domain::session::event::Event;
 use holdfast_shard_api::background::{Scan, SourceError};
 
-use crate::aggregate::{Breakdown, Names, Tracked, Versions, tracker};
+use crate::aggregate::{Breakdown, CenterVersions, Names, Tracked, tracker};
 
 /// The figures of the selected events, and the last of them. `None` unless they start with `Created`.
 pub async fn breakdown(
     scan: &Scan,
     is_selected: impl Fn(&Event) -> bool,
-    versions: Versions<'_>,
+    versions: CenterVersions<'_>,
 ) -> Result<Option<(Breakdown, Seq)>, SourceError> {
     Ok(track(scan, is_selected, versions).await?.map(|((breakdown, _), last)| (breakdown, last)))
 }
@@ -18,7 +18,7 @@ pub async fn breakdown(
 pub(crate) async fn track(
     scan: &Scan,
     is_selected: impl Fn(&Event) -> bool,
-    versions: Versions<'_>,
+    versions: CenterVersions<'_>,
 ) -> Result<Option<(Tracked, Seq)>, SourceError> {
     let mut names = Names::default();
     let mut last = Seq(0);

@@ -14,11 +14,10 @@ use holdfast_store::rows::{Mutation, Rows, Table};
 use crate::reports::encoding::{DecodeError, Reader, put_bytes};
 use crate::reports::{IntervalRow, Quarter};
 use crate::rows::{Range, read_interval};
-use crate::stored::{StoredSummary, hash, read_summary};
+use crate::stored::{StoredSummary, interval_hash, read_summary};
 
 const VERSION: u8 = 1;
-/// The most bytes of one journal's statistics.
-const TRANSFER_BYTES: usize = 4 << 20;
+const TRANSFER_BYTES_MAX: usize = 4 << 20;
 
 /// A journal's summary and interval rows.
 type Statistics = (StoredSummary, Vec<(Quarter, Bytes)>);
@@ -28,7 +27,7 @@ pub async fn export(rows: &dyn Rows, journal: &JournalId) -> Result<Option<Bytes
     let Some(summary) = read_summary(rows, journal).await? else { return stored(rows, journal).await };
     let mut value = vec![VERSION];
     put_bytes(&mut value, &summary.encode());
-    for quarter in summary.hashes.keys() {
+    for quarter in summary.interval_hashes.keys() {
         let row = read_interval(rows, *quarter, journal).await?;
         put_bytes(&mut value, &row.unwrap_or_else(|| IntervalRow::default().encode().into()));
     }
@@ -47,8 +46,7 @@ pub fn import(journal: &JournalId, value: Bytes, period: &Interval<Time>) -> Res
     Ok(Mutation::Put { table: Table::Statistics, partition, clustering, value, timestamp: 1 })
 }
 
-/// What an import has stored for this journal.
-pub(crate) async fn imported(
+pub(crate) async fn read_imported(
     rows: &dyn Rows,
     journal: &JournalId,
 ) -> Result<Option<Statistics>, SourceError> {
@@ -57,21 +55,22 @@ pub(crate) async fn imported(
 }
 
 async fn stored(rows: &dyn Rows, journal: &JournalId) -> Result<Option<Bytes>, SourceError> {
-    let row = Range { partition: partition(journal), from: Bytes::new(), to: None }.all(rows).await?.pop();
+    let row =
+        Range { partition: partition(journal), from: Bytes::new(), to: None }.read_all(rows).await?.pop();
     Ok(row.map(|row| row.value))
 }
 
 fn decode(value: &[u8]) -> Result<Statistics, DecodeError> {
-    if value.len() > TRANSFER_BYTES {
+    if value.len() > TRANSFER_BYTES_MAX {
         return Err(DecodeError("they are too large"));
     }
     let mut reader = Reader::versioned(value, VERSION)?;
     let mut summary = StoredSummary { state: ChangeState::Erased, ..StoredSummary::decode(reader.bytes()?)? };
     let mut intervals = Vec::new();
-    for (quarter, known) in &mut summary.hashes {
+    for (quarter, known) in &mut summary.interval_hashes {
         let row = reader.bytes()?;
         IntervalRow::decode(row)?;
-        *known = hash(row);
+        *known = interval_hash(row);
         intervals.push((*quarter, Bytes::copy_from_slice(row)));
     }
     Ok((summary, intervals))

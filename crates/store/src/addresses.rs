@@ -11,18 +11,17 @@ use holdfast_domain::contact::ChannelAddress;
 
 use crate::contacts::Hasher;
 use crate::reading;
-use crate::rows::{Batch, Mutation, ReadError, Rows, Swap, Table, WriteError};
+use crate::rows::{Batch, Mutation, ReadError, Rows, SwapOutcome, Table, WriteError};
 
 const VERSION: u8 = 1;
 const FLAGS: Bytes = Bytes::from_static(b"flags");
 const LATEST: Bytes = Bytes::from_static(b"latest");
 const PARENT: Bytes = Bytes::from_static(b"parent");
 /// Message ids that clients choose contain no spaces, so they never collide with derived ones.
-const ID_PREFIX: &str = "channel ";
+const DERIVED_ID_PREFIX: &str = "channel ";
 /// The maximum number of compare-and-set attempts when other nodes change the flags concurrently.
-const SWAP_TRIES: usize = 8;
-/// 90 days, in milliseconds.
-const SPAM_MARK_LIFETIME: u64 = 90 * 86_400_000;
+const SWAP_TRIES_MAX: usize = 8;
+const SPAM_MARK_LIFETIME_MS: u64 = 90 * 86_400_000;
 
 /// Derives an event id from a provider's message id. The event either stores an inbound message or records
 /// that an outbound one was sent.
@@ -35,19 +34,19 @@ pub fn message_id(hasher: &Hasher, channel: &str, provider_id: &str) -> MessageI
 #[must_use]
 pub fn event_id(hasher: &Hasher, parts: &[&str]) -> MessageId {
     let parts: Vec<&[u8]> = parts.iter().map(|part| part.as_bytes()).collect();
-    MessageId(format!("{ID_PREFIX}{:032x}", hasher.hash("channel event", &parts)))
+    MessageId(format!("{DERIVED_ID_PREFIX}{:032x}", hasher.hash("channel event", &parts)))
 }
 
 /// Whether an id is derived from a provider's message id. Such ids are deduplicated across the whole session,
 /// regardless of the author.
 #[must_use]
 pub fn is_channel_id(id: &MessageId) -> bool {
-    id.0.starts_with(ID_PREFIX)
+    id.0.starts_with(DERIVED_ID_PREFIX)
 }
 
 /// The latest known conversation of an address. A later one may exist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub struct Latest {
+pub struct LatestSession {
     /// The first conversation of the thread.
     #[store(1)]
     pub thread: SessionId,
@@ -73,7 +72,7 @@ pub struct Block {
     pub until: Time,
     /// Who placed it, such as `agent:ann`.
     #[store(2, default)]
-    pub by: String,
+    pub blocked_by: String,
 }
 
 /// The value of the `flags` row.
@@ -86,12 +85,12 @@ pub struct StoredFlags {
     pub consent_at: Time,
     /// The ids of the latest opt-outs and opt-ins, oldest first.
     #[store(3)]
-    pub signals: Vec<String>,
+    pub consent_signal_ids: Vec<String>,
     #[store(4)]
     pub block: Option<Block>,
     /// The automatic emails of the last day, in all threads.
     #[store(5, default)]
-    pub automatic: Vec<AutomaticEmail>,
+    pub automatic_emails: Vec<AutomaticEmail>,
     #[store(6, default)]
     pub spam: Option<SpamMark>,
 }
@@ -110,7 +109,7 @@ impl SpamMark {
     /// Whether it diverts the address's email.
     #[must_use]
     pub fn is_active(self, now: Time) -> bool {
-        !self.is_cleared && now < self.at.plus(SPAM_MARK_LIFETIME)
+        !self.is_cleared && now < self.at.plus(SPAM_MARK_LIFETIME_MS)
     }
 }
 
@@ -128,7 +127,7 @@ pub struct AutomaticEmail {
 #[derive(Clone, Debug)]
 pub struct AddressRows {
     pub address: ChannelAddress,
-    pub latest: Option<Latest>,
+    pub latest: Option<LatestSession>,
     pub flags: StoredFlags,
     partition: Bytes,
     /// The partition of the `latest` row. Each email topic has its own partition, because a sender may have
@@ -159,7 +158,7 @@ pub struct AddressBook {
 impl AddressFlags {
     /// The flags of a customer with several addresses.
     #[must_use]
-    pub fn of(rows: &[AddressRows], now: Time) -> Self {
+    pub fn from_rows(rows: &[AddressRows], now: Time) -> Self {
         let blocks = rows.iter().filter_map(|rows| rows.flags.block.as_ref());
         Self {
             opted_out: rows.iter().any(|rows| rows.flags.opted_out),
@@ -189,7 +188,8 @@ impl AddressBook {
     /// later email cannot claim the id.
     pub async fn store_parent(
         &self,
-        (channel, id): (&str, &str),
+        channel: &str,
+        id: &str,
         session: SessionId,
         now: Time,
     ) -> Result<(), AddressError> {
@@ -223,7 +223,7 @@ impl AddressBook {
 
     /// The id of the first conversation in this address's thread, whether or not it exists yet.
     #[must_use]
-    pub fn first_conversation(&self, channel: &str, address: &ChannelAddress) -> SessionId {
+    pub fn first_session(&self, channel: &str, address: &ChannelAddress) -> SessionId {
         SessionId(self.hash("channel thread", channel, address, self.topic()))
     }
 
@@ -237,7 +237,7 @@ impl AddressBook {
         let mut reads = Vec::new();
         let mut forms: Vec<ChannelAddress> = Vec::new();
         for address in addresses {
-            for form in std::iter::once(address.clone()).chain(address.alternative()) {
+            for form in std::iter::once(address.clone()).chain(address.alternative_number()) {
                 if !forms.contains(&form) {
                     forms.push(form.clone());
                     reads.push(self.read_one(channel, form));
@@ -250,17 +250,22 @@ impl AddressBook {
     /// The flags of an address, which is given in the provider's notation. An invalid address has none.
     pub async fn flags(
         &self,
-        (channel, kind): (&str, ChannelKind),
+        channel: &str,
+        kind: ChannelKind,
         address: &str,
         now: Time,
     ) -> Result<AddressFlags, AddressError> {
         let address = ChannelAddress::new(kind, address);
-        Ok(AddressFlags::of(&self.read(channel, address.as_slice()).await?, now))
+        Ok(AddressFlags::from_rows(&self.read(channel, address.as_slice()).await?, now))
     }
 
     /// Stores the `latest` row of these addresses. The write timestamp is the position in the thread, so an
     /// earlier conversation never replaces a later one.
-    pub async fn store_latest(&self, rows: &[&AddressRows], latest: Latest) -> Result<(), AddressError> {
+    pub async fn store_latest(
+        &self,
+        rows: &[&AddressRows],
+        latest: LatestSession,
+    ) -> Result<(), AddressError> {
         let put = |rows: &&AddressRows| Mutation::Put {
             table: Table::ChannelAddresses,
             partition: rows.thread_partition.clone(),
@@ -282,7 +287,7 @@ impl AddressBook {
         rows: &mut AddressRows,
         change: impl Fn(&mut StoredFlags) + Send,
     ) -> Result<(), AddressError> {
-        for _ in 0..SWAP_TRIES {
+        for _ in 0..SWAP_TRIES_MAX {
             let mut flags = rows.flags.clone();
             change(&mut flags);
             if flags == rows.flags {
@@ -292,11 +297,11 @@ impl AddressBook {
             let value = encode(&flags);
             let expected = rows.stored_flags.clone();
             match self.rows.compare_and_set(Table::ChannelAddresses, key, expected, value.clone()).await? {
-                Swap::Won => {
+                SwapOutcome::Won => {
                     (rows.flags, rows.stored_flags) = (flags, Some(value));
                     return Ok(());
                 }
-                Swap::Lost(current) => {
+                SwapOutcome::Lost(current) => {
                     rows.flags = current.as_deref().map(decode).transpose()?.unwrap_or_default();
                     rows.stored_flags = current;
                 }
@@ -365,7 +370,7 @@ impl AddressBook {
 /// a verified address marked. An address that strangers share is never marked.
 fn spam_senders(thread: &str) -> impl Iterator<Item = ChannelAddress> + use<> {
     let (email, is_verified) = ChannelAddress::split_email(thread);
-    let own = ChannelAddress::new(ChannelKind::Email, &ChannelAddress::of_email(email, is_verified))
+    let own = ChannelAddress::new(ChannelKind::Email, &ChannelAddress::email_thread(email, is_verified))
         .filter(|_| ChannelAddress::shared_sender(thread).is_none());
     let unverified = own.as_ref().filter(|_| is_verified).and_then(ChannelAddress::other_thread);
     own.into_iter().chain(unverified)
@@ -395,10 +400,7 @@ mod tests {
         let hasher = Hasher::new(&[1; 32]);
         let book = AddressBook::new(open_at(Box::new(Disk::new()), options).unwrap(), hasher.clone());
         let address = ChannelAddress::new(ChannelKind::Whatsapp, "4915155501234").unwrap();
-        assert_eq!(
-            book.first_conversation("wa", &address).to_string(),
-            "d7cbc346-a867-c680-5f73-0ac5dc2f3fad"
-        );
+        assert_eq!(book.first_session("wa", &address).to_string(), "d7cbc346-a867-c680-5f73-0ac5dc2f3fad");
         assert_eq!(message_id(&hasher, "wa", "wamid.1").0, "channel 4648c65011817d1e29684cb3337a456f");
     }
 }

@@ -9,37 +9,37 @@ use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq, Time};
 
 use crate::erasure::Marker;
-use crate::journal::adopt::{Read, epoch_of};
+use crate::journal::adopt::{JournalRows, epoch_of};
 use crate::journal::checkpoint::Checkpoint;
 use crate::journal::epoch_start::{Chain, EpochStart};
 use crate::journal::lists::{self, ListPosition};
 use crate::journal::record::{RecordHead, part_key};
-use crate::journal::row::Stored;
+use crate::journal::row::StoredEvent;
 use crate::journal::{Epoch, Unreadable, keys};
 use crate::rows::damage::read_past_damage;
 use crate::rows::{Page, ReadError, Row, Rows, Slice, Table};
 
 /// A clustering key between a list's *mark* (the row that tells readers where to start) and its first entry.
-pub const AFTER_MARK: Bytes = Bytes::from_static(&[0]);
+pub const KEY_AFTER_MARK: Bytes = Bytes::from_static(&[0]);
 
 /// The row limit of the first read, before row sizes are known. With maximum-length texts, this reads 2 MiB.
-const FIRST_ROWS: usize = 64;
+const FIRST_READ_ROWS: usize = 64;
 
 /// The contents of a shard's active list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Active {
+pub struct ActiveRows {
     /// The position at which the read started.
     pub mark: ListPosition,
     /// Every row, in order; a journal may have several.
     pub rows: Vec<(ListPosition, JournalId)>,
     /// The number of rows that could not be decoded. The mark must not move past them.
-    pub unread: usize,
+    pub undecodable_rows: usize,
 }
 
-impl Active {
+impl ActiveRows {
     /// How many sessions are listed.
     #[must_use]
-    pub fn sessions(&self) -> usize {
+    pub fn session_count(&self) -> usize {
         let ids = self.rows.iter().filter_map(|(_, id)| match id {
             JournalId::Session(session) => Some(session),
             JournalId::Agent(..) => None,
@@ -51,17 +51,14 @@ impl Active {
 /// One page of a shard's wake-up list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Due {
-    /// The wake-ups that are due, in order.
     pub due: Vec<(Time, JournalId)>,
-    /// The time of the next wake-up.
-    pub next: Option<Time>,
-    /// The key at which the next read starts.
-    pub from: Bytes,
+    pub next_due_at: Option<Time>,
+    pub next_key: Bytes,
 }
 
 /// The row that proves that a journal is archived or erased.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Proof {
+pub enum EndProof {
     /// Part 0 of its record.
     Record(RecordHead),
     /// The erasure marker, which overrides any other row.
@@ -74,21 +71,24 @@ pub enum Proof {
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn open(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Option<Proof>), ReadError> {
+pub async fn open(rows: &dyn Rows, id: &JournalId) -> Result<(JournalRows, Option<EndProof>), ReadError> {
     let mut read = heads(rows, id).await?;
     segments(rows, id, &mut read).await?;
-    let proof = proof(rows, id).await?;
+    let proof = end_proof(rows, id).await?;
     Ok((read, proof))
 }
 
 /// Like [`open`], but takes only one round trip if the journal is archived or erased. Otherwise it costs one
 /// extra read. Finding a record is conclusive at any time, but if none is found, the record must be read
 /// again after the journal.
-pub async fn open_archived(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Option<Proof>), ReadError> {
-    let (mut read, mut found) = try_join(heads(rows, id), proof(rows, id)).await?;
+pub async fn open_archived(
+    rows: &dyn Rows,
+    id: &JournalId,
+) -> Result<(JournalRows, Option<EndProof>), ReadError> {
+    let (mut read, mut found) = try_join(heads(rows, id), end_proof(rows, id)).await?;
     if found.is_none() {
         segments(rows, id, &mut read).await?;
-        found = proof(rows, id).await?;
+        found = end_proof(rows, id).await?;
     }
     Ok((read, found))
 }
@@ -98,22 +98,22 @@ pub async fn open_archived(rows: &dyn Rows, id: &JournalId) -> Result<(Read, Opt
 ///
 /// # Errors
 /// The store does not respond, or the row cannot be decoded.
-pub async fn proof(rows: &dyn Rows, id: &JournalId) -> Result<Option<Proof>, ReadError> {
+pub async fn end_proof(rows: &dyn Rows, id: &JournalId) -> Result<Option<EndProof>, ReadError> {
     let slice = Slice {
         table: Table::Records,
         partition: keys::journal(id).into(),
         from: Bytes::new(),
         to: Some(part_key(1)),
         limit: 1,
-        bytes: usize::MAX,
+        bytes_max: usize::MAX,
         reverse: false,
     };
     let page = rows.read(slice).await?;
     let read = |row: &Row| {
         if row.clustering.is_empty() {
-            Marker::read(&row.value).map(Proof::Erased)
+            Marker::read(&row.value).map(EndProof::Erased)
         } else {
-            RecordHead::read(&row.value).map(Proof::Record)
+            RecordHead::read(&row.value).map(EndProof::Record)
         }
     };
     page.rows.first().map(read).transpose().map_err(unreadable)
@@ -123,14 +123,14 @@ pub async fn proof(rows: &dyn Rows, id: &JournalId) -> Result<Option<Proof>, Rea
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn heads(rows: &dyn Rows, id: &JournalId) -> Result<Read, ReadError> {
-    let mut read = Read::default();
-    for row in with_damaged(rows, Table::Heads, keys::journal(id).into(), Bytes::new()).await? {
+pub async fn heads(rows: &dyn Rows, id: &JournalId) -> Result<JournalRows, ReadError> {
+    let mut read = JournalRows::default();
+    for row in partition_with_damaged(rows, Table::Heads, keys::journal(id).into(), Bytes::new()).await? {
         if row.clustering.is_empty() {
-            read.checkpoint = read.note(Checkpoint::read(&row.value));
+            read.checkpoint = read.ok_or_record_damage(Checkpoint::read(&row.value));
         } else {
-            let epoch = keys::number(&row.clustering);
-            if let Some(epoch_start) = read.note(EpochStart::read(&row.value)) {
+            let epoch = keys::parse_number(&row.clustering);
+            if let Some(epoch_start) = read.ok_or_record_damage(EpochStart::read(&row.value)) {
                 read.epoch_starts.insert(Epoch(epoch), epoch_start);
             }
         }
@@ -142,7 +142,7 @@ pub async fn heads(rows: &dyn Rows, id: &JournalId) -> Result<Read, ReadError> {
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn segments(rows: &dyn Rows, id: &JournalId, read: &mut Read) -> Result<(), ReadError> {
+pub async fn segments(rows: &dyn Rows, id: &JournalId, read: &mut JournalRows) -> Result<(), ReadError> {
     let (base, chain) = read.checkpoint.as_ref().map_or((Seq(0), Vec::new()), |c| (c.seq, c.chain.clone()));
     let mut segment = keys::segment(base.next());
     // Within the checkpoint's segment, skip the rows that sort before it. Later segments are read in full.
@@ -152,10 +152,12 @@ pub async fn segments(rows: &dyn Rows, id: &JournalId, read: &mut Read) -> Resul
     };
     loop {
         let mut has_next_segment = false;
-        for row in with_damaged(rows, Table::Journal, keys::segment_partition(id, segment), from).await? {
-            let Some(at) = read.note(keys::parse_event(&row.clustering)) else { continue };
-            has_next_segment |= at.1.0 % keys::SEGMENT == keys::SEGMENT - 1;
-            if let Some(stored) = read.note(Stored::read(row.value)) {
+        for row in
+            partition_with_damaged(rows, Table::Journal, keys::segment_partition(id, segment), from).await?
+        {
+            let Some(at) = read.ok_or_record_damage(keys::parse_event(&row.clustering)) else { continue };
+            has_next_segment |= at.1.0 % keys::EVENTS_PER_SEGMENT == keys::EVENTS_PER_SEGMENT - 1;
+            if let Some(stored) = read.ok_or_record_damage(StoredEvent::read(row.value)) {
                 read.rows.insert(at, stored);
             }
         }
@@ -172,7 +174,7 @@ pub async fn segments(rows: &dyn Rows, id: &JournalId, read: &mut Read) -> Resul
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn active(rows: &dyn Rows, shard: u16) -> Result<Active, ReadError> {
+pub async fn active(rows: &dyn Rows, shard: u16) -> Result<ActiveRows, ReadError> {
     let mark = mark(rows, Table::ActiveSessions, shard).await?;
     active_from(rows, shard, mark).await
 }
@@ -181,14 +183,14 @@ pub async fn active(rows: &dyn Rows, shard: u16) -> Result<Active, ReadError> {
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn active_from(rows: &dyn Rows, shard: u16, from: Option<Bytes>) -> Result<Active, ReadError> {
-    let mark = from.as_deref().map(keys::parse_place).transpose().map_err(unreadable)?.unwrap_or_default();
-    let from = from.unwrap_or(AFTER_MARK);
-    let mut active = Active { mark, ..Active::default() };
-    for row in with_damaged(rows, Table::ActiveSessions, keys::shard(shard), from).await? {
+pub async fn active_from(rows: &dyn Rows, shard: u16, from: Option<Bytes>) -> Result<ActiveRows, ReadError> {
+    let mark = from.as_deref().map(keys::parse_position).transpose().map_err(unreadable)?.unwrap_or_default();
+    let from = from.unwrap_or(KEY_AFTER_MARK);
+    let mut active = ActiveRows { mark, ..ActiveRows::default() };
+    for row in partition_with_damaged(rows, Table::ActiveSessions, keys::shard(shard), from).await? {
         match keys::parse_active(&row.clustering) {
             Ok(row) => active.rows.push(row),
-            Err(_) => active.unread += 1,
+            Err(_) => active.undecodable_rows += 1,
         }
     }
     Ok(active)
@@ -203,9 +205,9 @@ pub async fn mark(rows: &dyn Rows, table: Table, shard: u16) -> Result<Option<By
         table,
         partition: keys::shard(shard),
         from: Bytes::new(),
-        to: Some(AFTER_MARK),
+        to: Some(KEY_AFTER_MARK),
         limit: 1,
-        bytes: usize::MAX,
+        bytes_max: usize::MAX,
         reverse: false,
     };
     let page = rows.read(slice).await?;
@@ -217,25 +219,25 @@ pub async fn mark(rows: &dyn Rows, table: Table, shard: u16) -> Result<Option<By
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn due(rows: &dyn Rows, shard: u16, from: Bytes, now: Time) -> Result<Due, ReadError> {
+pub async fn due_wakeups(rows: &dyn Rows, shard: u16, from: Bytes, now: Time) -> Result<Due, ReadError> {
     let slice = Slice {
         table: Table::Wakeups,
         partition: keys::shard(shard),
         from: from.clone(),
         to: None,
-        limit: limits::WAKEUPS_PAGE,
-        bytes: usize::MAX,
+        limit: limits::WAKEUPS_PER_PAGE,
+        bytes_max: usize::MAX,
         reverse: false,
     };
     let page = read_past_damage(|slice| rows.read(slice), slice).await?;
-    let mut found = Due { due: Vec::new(), next: None, from };
+    let mut found = Due { due: Vec::new(), next_due_at: None, next_key: from };
     for row in &page.rows {
         let Ok((at, id)) = keys::parse_wakeup(&row.clustering) else { continue };
         if at > now {
-            found.next = Some(at);
+            found.next_due_at = Some(at);
             break;
         }
-        found.from = [&row.clustering[..], &[0]].concat().into();
+        found.next_key = [&row.clustering[..], &[0]].concat().into();
         found.due.push((at, id));
     }
     Ok(found)
@@ -256,7 +258,7 @@ pub async fn partition(
 
 /// Like [`partition`], but returns a damaged row with an empty value instead of failing. The caller must
 /// either ignore the values or handle decoding errors.
-async fn with_damaged(
+async fn partition_with_damaged(
     rows: &dyn Rows,
     table: Table,
     partition: Bytes,
@@ -277,11 +279,18 @@ pub async fn all_pages<F: Future<Output = Result<Page, ReadError>>>(
     loop {
         let limit = limits::STORE_PAGE_ROWS;
         let bytes = limits::STORE_PAGE_BYTES;
-        let slice =
-            Slice { table, partition: partition.clone(), from, to: None, limit, bytes, reverse: false };
+        let slice = Slice {
+            table,
+            partition: partition.clone(),
+            from,
+            to: None,
+            limit,
+            bytes_max: bytes,
+            reverse: false,
+        };
         let mut page = read(slice).await?;
         all.append(&mut page.rows);
-        match (page.more, all.last()) {
+        match (page.has_more, all.last()) {
             (true, Some(last)) => from = [&last.clustering[..], &[0]].concat().into(),
             _ => return Ok(all),
         }
@@ -292,21 +301,22 @@ pub async fn all_pages<F: Future<Output = Result<Page, ReadError>>>(
 pub struct PartitionRows<'a> {
     store: &'a dyn Rows,
     /// `None` after the last page.
-    unread: Option<Slice>,
+    next_slice: Option<Slice>,
     page: std::vec::IntoIter<Row>,
 }
 
 impl<'a> PartitionRows<'a> {
     /// The byte limit of one read, enough for a record's part 0 and a full part.
-    const READ_BYTES: usize = 2 << 20;
+    const READ_BYTES_MAX: usize = 2 << 20;
 
     /// Starts at the clustering key `from`.
     #[must_use]
     pub fn new(store: &'a dyn Rows, table: Table, partition: Bytes, from: Bytes) -> Self {
         let limit = limits::STORE_PAGE_ROWS;
-        let bytes = Self::READ_BYTES;
-        let unread = Some(Slice { table, partition, from, to: None, limit, bytes, reverse: false });
-        Self { store, unread, page: Vec::new().into_iter() }
+        let bytes = Self::READ_BYTES_MAX;
+        let unread =
+            Some(Slice { table, partition, from, to: None, limit, bytes_max: bytes, reverse: false });
+        Self { store, next_slice: unread, page: Vec::new().into_iter() }
     }
 
     /// The next row, if there is one.
@@ -314,11 +324,11 @@ impl<'a> PartitionRows<'a> {
     /// # Errors
     /// If the store does not respond.
     pub async fn next(&mut self) -> Result<Option<Row>, ReadError> {
-        if let Some(slice) = self.unread.as_ref().filter(|_| self.page.len() == 0) {
+        if let Some(slice) = self.next_slice.as_ref().filter(|_| self.page.len() == 0) {
             let page = self.store.read(slice.clone()).await?;
             let after =
                 |last: &Row| Slice { from: [&last.clustering[..], &[0]].concat().into(), ..slice.clone() };
-            self.unread = page.rows.last().filter(|_| page.more).map(after);
+            self.next_slice = page.rows.last().filter(|_| page.has_more).map(after);
             self.page = page.rows.into_iter();
         }
         Ok(self.page.next())
@@ -329,20 +339,20 @@ impl<'a> PartitionRows<'a> {
 /// the store read large events that are then discarded.
 fn rows_that_fit(rows: usize, bytes: usize) -> usize {
     let left = limits::PAGE_BYTES.saturating_sub(bytes);
-    bytes.checked_div(rows).map_or(FIRST_ROWS, |each| left / each.max(1) + 1)
+    bytes.checked_div(rows).map_or(FIRST_READ_ROWS, |each| left / each.max(1) + 1)
 }
 
 /// Reads up to `limit` published events along the chain, after `from` and up to `last`.
 ///
 /// # Errors
 /// The store does not respond, or lacks a published event.
-pub async fn rows(
+pub async fn published_events(
     rows: &dyn Rows,
     id: &JournalId,
     chain: &Chain,
     (from, last): (Seq, Seq),
     limit: usize,
-) -> Result<Vec<(Seq, Stored)>, ReadError> {
+) -> Result<Vec<(Seq, StoredEvent)>, ReadError> {
     let mut found = Vec::new();
     let mut at = from;
     let mut bytes = 0;
@@ -351,7 +361,7 @@ pub async fn rows(
             break;
         };
         let segment = keys::segment(at.next());
-        let segment_last = Seq((u64::from(segment) + 1) * keys::SEGMENT - 1);
+        let segment_last = Seq((u64::from(segment) + 1) * keys::EVENTS_PER_SEGMENT - 1);
         let end = last.min(*epoch_last).min(segment_last);
         let slice = Slice {
             table: Table::Journal,
@@ -359,7 +369,7 @@ pub async fn rows(
             from: keys::event(*epoch, at.next()),
             to: Some(keys::event(*epoch, end.next())),
             limit: (limit - found.len()).min(rows_that_fit(found.len(), bytes)),
-            bytes: limits::PAGE_BYTES,
+            bytes_max: limits::PAGE_BYTES,
             reverse: false,
         };
         let before = at;
@@ -370,7 +380,7 @@ pub async fn rows(
             }
             at = seq;
             bytes += row.value.len();
-            found.push((seq, Stored::read(row.value).map_err(unreadable)?));
+            found.push((seq, StoredEvent::read(row.value).map_err(unreadable)?));
         }
         if at == before {
             return Err(ReadError(format!("published event {} is missing", at.next())));

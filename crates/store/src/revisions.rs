@@ -14,45 +14,42 @@ use holdfast_runtime::Runtime;
 use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
 
-use crate::journal::keys::number;
+use crate::journal::keys::parse_number;
 use crate::reading;
-use crate::rows::{Batch, BoxFuture, Mutation, ReadError, Rows, RowsLayer, Swap, Table, WriteError};
+use crate::rows::{Batch, BoxFuture, Mutation, ReadError, Rows, RowsLayer, SwapOutcome, Table, WriteError};
 
 /// The partition of `config` that changes at each sign-out. Its rows are buckets with a one-byte key.
-pub const REVOCATIONS: Bytes = Bytes::from_static(b"revocations");
+pub const REVOCATIONS_PARTITION: Bytes = Bytes::from_static(b"revocations");
 
 /// The partition of all revision rows, in `record_index`.
 const PARTITION: Bytes = Bytes::from_static(b"revisions");
 /// The number of topics to which partitions are hashed. Part of the storage format.
-const TOPICS: u64 = 64;
+const TOPIC_COUNT: u64 = 64;
 const FIRST_BUCKET_TOPIC: Topic = 64;
 
 /// The longest expected delay between an announcement and the change itself.
-const CHANGE_WITHIN: Duration = Duration::from_secs(10);
+const CHANGE_DELAY_MAX: Duration = Duration::from_secs(10);
 /// How often a watched partition is read even if no change was announced.
-const RELOAD_EVERY: Duration = Duration::from_secs(60);
-/// How long the result of a poll counts as current.
+const RELOAD_INTERVAL: Duration = Duration::from_secs(60);
 const POLL_VALID_FOR: Duration = Duration::from_secs(2);
 
 type Topic = u8;
 
 /// `None` if changes of this table are not announced.
 fn topic(table: Table, partition: &[u8]) -> Option<Topic> {
-    matches!(table, Table::Config | Table::Privacy).then(|| (xxh3_64(partition) % TOPICS) as Topic)
+    matches!(table, Table::Config | Table::Privacy).then(|| (xxh3_64(partition) % TOPIC_COUNT) as Topic)
 }
 
 /// What a node knows about the revisions. Times are monotonic.
 #[derive(Default)]
 struct State {
     revisions: BTreeMap<Topic, u64>,
-    /// When each topic was last seen to change.
     changed_at: BTreeMap<Topic, Duration>,
     /// The time of the first successful poll. A change that was announced before it may still be on its way.
-    first_poll: Option<Duration>,
+    first_poll_at: Option<Duration>,
     /// The last poll, if it succeeded.
-    last_poll: Option<Duration>,
-    /// The topics that this node has changed and must still announce.
-    unannounced: BTreeSet<Topic>,
+    last_poll_at: Option<Duration>,
+    unannounced_topics: BTreeSet<Topic>,
 }
 
 /// A store that announces its compare-and-set operations, and follows the announcements of other nodes.
@@ -75,23 +72,24 @@ impl Revisions {
         Watch { source: topics.map(|topics| (self.clone(), topics)), ..Watch::default() }
     }
 
-    /// Watches [`REVOCATIONS`], but defers reloading until no more changes are expected. Until then, the
+    /// Watches [`REVOCATIONS_PARTITION`], but defers reloading until no more changes are expected. Until then, the
     /// caller reads the buckets that [`Self::changing_buckets`] returns.
     pub fn watch_revocations(&self) -> Watch {
-        let topics = (FIRST_BUCKET_TOPIC..=Topic::MAX).chain(topic(Table::Config, &REVOCATIONS)).collect();
+        let topics =
+            (FIRST_BUCKET_TOPIC..=Topic::MAX).chain(topic(Table::Config, &REVOCATIONS_PARTITION)).collect();
         Watch { source: Some((self.clone(), topics)), is_deferred: true, ..Watch::default() }
     }
 
     /// Reads the revisions. After a failure, every watch reads its partitions itself.
     pub async fn poll(&self) {
-        let unannounced = std::mem::take(&mut self.state.lock().unannounced);
+        let unannounced = std::mem::take(&mut self.state.lock().unannounced_topics);
         for topic in unannounced {
             self.announce_late(topic).await;
         }
         let found = self.read_revisions().await.ok();
         let (now, mut state) = (self.clock(), self.state.lock());
-        state.last_poll = found.is_some().then_some(now);
-        state.first_poll = state.first_poll.or(state.last_poll);
+        state.last_poll_at = found.is_some().then_some(now);
+        state.first_poll_at = state.first_poll_at.or(state.last_poll_at);
         for (topic, revision) in found.unwrap_or_default() {
             if state.revisions.insert(topic, revision) != Some(revision) {
                 state.changed_at.insert(topic, now);
@@ -99,13 +97,13 @@ impl Revisions {
         }
     }
 
-    /// The buckets of [`REVOCATIONS`] for which a change was announced but may not be stored yet. Returns
+    /// The buckets of [`REVOCATIONS_PARTITION`] for which a change was announced but may not be stored yet. Returns
     /// `None` if this node cannot tell which buckets are changing.
     pub fn changing_buckets(&self) -> Option<Vec<u8>> {
         let (now, state) = (self.clock(), self.state.lock());
-        let is_recent = |at: &Duration| now < *at + CHANGE_WITHIN;
-        state.last_poll.and(state.first_poll).filter(|at| !is_recent(at))?;
-        if state.changed_at.get(&topic(Table::Config, &REVOCATIONS)?).is_some_and(is_recent) {
+        let is_recent = |at: &Duration| now < *at + CHANGE_DELAY_MAX;
+        state.last_poll_at.and(state.first_poll_at).filter(|at| !is_recent(at))?;
+        if state.changed_at.get(&topic(Table::Config, &REVOCATIONS_PARTITION)?).is_some_and(is_recent) {
             return None;
         }
         let changing = state.changed_at.iter().filter(|(_, at)| is_recent(at));
@@ -113,12 +111,12 @@ impl Revisions {
     }
 
     fn clock(&self) -> Duration {
-        Duration::from_nanos(self.runtime.monotonic())
+        Duration::from_nanos(self.runtime.monotonic_nanos())
     }
 
     async fn read_revisions(&self) -> Result<BTreeMap<Topic, u64>, ReadError> {
         let rows = reading::partition(&*self.rows, Table::RecordIndex, PARTITION, Bytes::new()).await?;
-        Ok(rows.iter().filter_map(|row| Some((*row.clustering.first()?, number(&row.value)))).collect())
+        Ok(rows.iter().filter_map(|row| Some((*row.clustering.first()?, parse_number(&row.value)))).collect())
     }
 
     /// Raises a topic's revision, which is also the row's write timestamp. Concurrent writers may store the
@@ -140,7 +138,7 @@ impl Revisions {
     /// Announces a change that has already happened. If that is not possible now, the next poll retries.
     async fn announce_late(&self, topic: Topic) {
         if self.announce(topic).await.is_err() {
-            self.state.lock().unannounced.insert(topic);
+            self.state.lock().unannounced_topics.insert(topic);
         }
     }
 
@@ -149,9 +147,9 @@ impl Revisions {
     fn is_current(&self, topics: &[Topic], loaded_at: Duration, is_deferred: bool) -> bool {
         let (now, state) = (self.clock(), self.state.lock());
         let changed_at = topics.iter().filter_map(|topic| state.changed_at.get(topic).copied()).max();
-        let settles_at = changed_at.max(state.first_poll).map(|at| at + CHANGE_WITHIN);
-        state.last_poll.is_some_and(|at| now < at + POLL_VALID_FOR)
-            && now < loaded_at + RELOAD_EVERY
+        let settles_at = changed_at.max(state.first_poll_at).map(|at| at + CHANGE_DELAY_MAX);
+        state.last_poll_at.is_some_and(|at| now < at + POLL_VALID_FOR)
+            && now < loaded_at + RELOAD_INTERVAL
             && settles_at.is_some_and(|at| loaded_at >= at || (is_deferred && now < at))
     }
 }
@@ -167,11 +165,11 @@ impl RowsLayer for Revisions {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         let Some(topic) = topic(table, &key.0) else {
             return self.rows.compare_and_set(table, key, expected, value);
         };
-        let bucket = key.1.first().filter(|_| key.0 == REVOCATIONS);
+        let bucket = key.1.first().filter(|_| key.0 == REVOCATIONS_PARTITION);
         let topic = bucket.and_then(|bucket| bucket.checked_add(FIRST_BUCKET_TOPIC)).unwrap_or(topic);
         let this = self.clone();
         Box::pin(async move {
@@ -180,7 +178,7 @@ impl RowsLayer for Revisions {
             let result = this.rows.compare_and_set(table, key, expected, value).await;
             let ended = this.clock();
             this.state.lock().changed_at.insert(topic, ended);
-            if ended >= began + CHANGE_WITHIN / 2 {
+            if ended >= began + CHANGE_DELAY_MAX / 2 {
                 this.announce_late(topic).await;
             }
             result

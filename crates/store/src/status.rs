@@ -10,21 +10,20 @@ use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::types::Time;
 
 use crate::reading;
-use crate::rows::{ReadError, Rows, Swap, Table, WriteError};
+use crate::rows::{ReadError, Rows, SwapOutcome, Table, WriteError};
 
 /// The row's partition.
 pub const PARTITION: &[u8] = b"status";
 /// Milliseconds for which a retired key is kept, so that the unsubscribe links of old emails still work.
-pub const RETIRED_KEYS_KEPT: u64 = 365 * 86_400_000;
+pub const RETIRED_KEY_RETENTION_MS: u64 = 365 * 86_400_000;
 
 const VERSION: u8 = 1;
 /// The time, in milliseconds, within which every node and edge learns of a change, such as a new key or a
 /// pause.
-pub const DISTRIBUTION: u64 = 10_000;
+pub const PROPAGATION_MS: u64 = 10_000;
 /// The maximum number of keys in a ring, and of lost periods. Beyond it, the oldest are dropped.
 const ENTRIES_MAX: usize = 64;
-/// The maximum number of compare-and-set attempts when other writers change the row concurrently.
-const ATTEMPTS: usize = 8;
+const SWAP_ATTEMPTS_MAX: usize = 8;
 
 /// The content of the row.
 #[derive(Clone, Default, PartialEq, Eq, Row)]
@@ -37,7 +36,7 @@ pub struct StoreStatus {
     #[store(3, default)]
     pub customer_keys: KeyRing,
     #[store(4, default)]
-    pub phase: Phase,
+    pub phase: RestorePhase,
     #[store(5)]
     pub restored_at: Option<Time>,
     /// The time of the last restore that ran without the decision log. Earlier decisions are never replayed.
@@ -45,7 +44,7 @@ pub struct StoreStatus {
     pub replay_from: Time,
     /// One period per restore, from the start of the backup to the time of the restore.
     #[store(7)]
-    pub lost: Vec<LostPeriod>,
+    pub lost_periods: Vec<LostPeriod>,
     #[store(8)]
     pub backed_up_at: Option<Time>,
     #[store(9)]
@@ -85,7 +84,7 @@ pub struct BackupPause {
 /// How far the last restore has progressed.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
-pub enum Phase {
+pub enum RestorePhase {
     #[default]
     #[store(1)] Normal,
     /// Nodes repeat the logged decisions, and serve no clients.
@@ -136,7 +135,7 @@ impl SigningKey {
 impl KeyRing {
     /// The secret that signs new tokens.
     #[must_use]
-    pub fn signing(&self, now: Time) -> Option<[u8; 32]> {
+    pub fn signing_secret(&self, now: Time) -> Option<[u8; 32]> {
         self.keys.iter().rfind(|key| key.signs_from <= now).or(self.keys.first())?.secret()
     }
 
@@ -148,7 +147,7 @@ impl KeyRing {
 
     /// When the last of the earlier keys retires.
     #[must_use]
-    pub fn overlap_ends(&self) -> Option<Time> {
+    pub fn overlap_ends_at(&self) -> Option<Time> {
         self.keys.iter().filter_map(|key| key.retires_at).max()
     }
 
@@ -157,12 +156,12 @@ impl KeyRing {
         if self.keys.is_empty() {
             self.keys.push(SigningKey::default());
         }
-        self.keys.retain(|key| key.retires_at.is_none_or(|at| now < at.plus(RETIRED_KEYS_KEPT)));
+        self.keys.retain(|key| key.retires_at.is_none_or(|at| now < at.plus(RETIRED_KEY_RETENTION_MS)));
         let end = now.plus(overlap);
         for key in &mut self.keys {
             key.retires_at = Some(key.retires_at.map_or(end, |at| at.min(end)));
         }
-        push_bounded(&mut self.keys, SigningKey::new(secret, now.plus(DISTRIBUTION.min(overlap / 2))));
+        push_bounded(&mut self.keys, SigningKey::new(secret, now.plus(PROPAGATION_MS.min(overlap / 2))));
     }
 }
 
@@ -177,7 +176,7 @@ impl StoreStatus {
     /// Whether a restore still suspends outbound requests and deletion by age.
     #[must_use]
     pub fn is_held(&self) -> bool {
-        self.phase != Phase::Normal
+        self.phase != RestorePhase::Normal
     }
 
     /// The pause for a backup, unless it has ended.
@@ -197,9 +196,9 @@ impl StoreStatus {
     pub fn begin_restore(&mut self, staff_secret: [u8; 32], lost: LostPeriod, has_log: bool) {
         self.staff_keys = KeyRing { keys: vec![SigningKey::new(staff_secret, Time(0))] };
         (self.restored_at, self.backup_pause) = (Some(lost.to), None);
-        push_bounded(&mut self.lost, lost);
+        push_bounded(&mut self.lost_periods, lost);
         (self.phase, self.replay_from) =
-            if has_log { (Phase::Replaying, self.replay_from) } else { (Phase::Held, lost.to) };
+            if has_log { (RestorePhase::Replaying, self.replay_from) } else { (RestorePhase::Held, lost.to) };
     }
 
     /// Makes an id unique across restores, by appending the time of the last restore before `written`. Ids
@@ -207,7 +206,7 @@ impl StoreStatus {
     /// receivers drop ids that they have already seen.
     #[must_use]
     pub fn unique_id(&self, id: &str, written: Time) -> String {
-        let restore = self.lost.iter().rfind(|lost| lost.to <= written);
+        let restore = self.lost_periods.iter().rfind(|lost| lost.to <= written);
         restore.map_or_else(|| id.to_owned(), |lost| format!("{id}.{}", lost.to.0))
     }
 
@@ -268,7 +267,7 @@ impl StatusCell {
     }
 
     /// Replaces the copy if `status` is newer.
-    pub fn offer(&self, status: StoreStatus) {
+    pub fn set_if_newer(&self, status: StoreStatus) {
         let new = Arc::new(status);
         self.0.rcu(|known| if known.changed_at < new.changed_at { new.clone() } else { known.clone() });
     }
@@ -280,7 +279,7 @@ impl StatusCell {
 
     /// Reads the row.
     pub async fn load(&self, rows: &dyn Rows) -> Result<(), ReadError> {
-        self.offer(StoreStatus::read(rows).await?);
+        self.set_if_newer(StoreStatus::read(rows).await?);
         Ok(())
     }
 
@@ -291,13 +290,14 @@ impl StatusCell {
         now: Time,
         change: impl Fn(&mut StoreStatus) + Send,
     ) -> Result<(), StatusError> {
-        for _ in 0..ATTEMPTS {
+        for _ in 0..SWAP_ATTEMPTS_MAX {
             let (mut status, stored) = read_with_bytes(rows).await?;
             change(&mut status);
             status.changed_at = now.max(status.changed_at.plus(1));
             let key = (Bytes::from_static(PARTITION), Bytes::new());
-            if rows.compare_and_set(Table::Config, key, stored, status.to_bytes()).await? == Swap::Won {
-                self.offer(status);
+            if rows.compare_and_set(Table::Config, key, stored, status.to_bytes()).await? == SwapOutcome::Won
+            {
+                self.set_if_newer(status);
                 return Ok(());
             }
         }

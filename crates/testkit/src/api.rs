@@ -9,19 +9,18 @@ use anyhow::{Context as _, ensure};
 use serde_json::{Value, json};
 
 use crate::cluster::plan::Plan;
-use crate::http::{Client, Content, Nodes, Response, Timeouts, is_timeout};
+use crate::http::{Client, FailoverClient, HeadersAndBody, Response, Timeouts, is_timeout};
 use crate::wait::Wait;
 
-/// The most error responses that are remembered.
-const ERRORS_MAX: usize = 10_000;
+const RECORDED_ERRORS_MAX: usize = 10_000;
 /// A request that an overloaded node rejects has stored nothing, and can be sent again.
-const OVERLOAD: Wait = Wait::within(Duration::from_secs(120)).every(500);
+const OVERLOAD_RETRY: Wait = Wait::within(Duration::from_secs(120)).every(500);
 
 #[derive(Clone)]
 enum Retry {
     Never(Client),
     WhileBusy(Client),
-    AtNextNode(Nodes),
+    AtNextNode(FailoverClient),
 }
 
 /// A conversation and its customer's token.
@@ -41,7 +40,7 @@ pub struct Api {
 impl Api {
     /// Uses the nodes in turn, and retries at the next one after a timeout, a lost connection, 429 or 5xx.
     pub fn new(nodes: Vec<SocketAddr>, key: &str) -> Self {
-        Self::of(Retry::AtNextNode(Nodes::new(nodes, Timeouts::DEFAULT)), key)
+        Self::of(Retry::AtNextNode(FailoverClient::new(nodes, Timeouts::DEFAULT)), key)
     }
 
     /// [`Self::new`] for a cluster's public listeners, without a token.
@@ -60,7 +59,7 @@ impl Api {
     }
 
     /// Reuses the connection of `client`, and retries only after the error `busy`.
-    pub fn patient(client: Client, key: &str) -> Self {
+    pub fn retrying_busy(client: Client, key: &str) -> Self {
         Self::of(Retry::WhileBusy(client), key)
     }
 
@@ -92,20 +91,25 @@ impl Api {
             Err(_) => return,
         };
         let mut errors = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
-        if errors.len() < ERRORS_MAX {
+        if errors.len() < RECORDED_ERRORS_MAX {
             errors.push(error);
         }
     }
 
     /// Any request. Returns the first response that is not retried, whatever its status.
-    pub fn call(&self, method: &str, path: &str, (headers, body): Content<'_>) -> anyhow::Result<Response> {
+    pub fn call(
+        &self,
+        method: &str,
+        path: &str,
+        (headers, body): HeadersAndBody<'_>,
+    ) -> anyhow::Result<Response> {
         let bearer = format!("Bearer {}", self.key);
         let mut all = Vec::from_iter((!self.key.is_empty()).then_some(("authorization", bearer.as_str())));
         all.extend(headers.iter().copied());
         let content = (all.as_slice(), body);
         match &self.retry {
             Retry::Never(client) => client.send_with(method, path, content),
-            Retry::WhileBusy(client) => OVERLOAD.until("the node to accept a request", || {
+            Retry::WhileBusy(client) => OVERLOAD_RETRY.until("the node to accept a request", || {
                 let response = client.send_with(method, path, content)?;
                 let is_busy = response.status == 503 && response.body.contains(r#""code":"busy""#);
                 Ok((!is_busy).then_some(response))
@@ -146,7 +150,7 @@ impl Api {
     }
 
     /// A `POST` that must succeed and return JSON. Its retries share the idempotency key, if there is one.
-    pub fn post_once(
+    pub fn post_idempotent(
         &self,
         path: &str,
         body: &Value,
@@ -169,7 +173,7 @@ impl Api {
         if let Some(device) = device {
             body["device"] = device.into();
         }
-        field(&self.post_once("/v1/sign-in", &body, idempotency_key)?, "token")
+        field(&self.post_idempotent("/v1/sign-in", &body, idempotency_key)?, "token")
     }
 
     /// Accepts 401 too: if the sign-out was retried, the first attempt may have revoked the token.
@@ -180,8 +184,8 @@ impl Api {
     }
 
     /// Starts a conversation.
-    pub fn create(&self, body: &Value, idempotency_key: Option<&str>) -> anyhow::Result<Customer> {
-        let created = self.post_once("/v1/sessions", body, idempotency_key)?;
+    pub fn create_session(&self, body: &Value, idempotency_key: Option<&str>) -> anyhow::Result<Customer> {
+        let created = self.post_idempotent("/v1/sessions", body, idempotency_key)?;
         Ok(Customer { session: field(&created, "session")?, token: field(&created, "token")? })
     }
 
@@ -205,11 +209,11 @@ impl Api {
 
     /// The conversations that match a filter of the records list, newest first.
     pub fn sessions(&self, filter: &str) -> anyhow::Result<Vec<String>> {
-        self.listed(&format!("/v1/records?limit=100{filter}"), "records")
+        self.listed_sessions(&format!("/v1/records?limit=100{filter}"), "records")
     }
 
     /// The conversations in this field of all pages of a list.
-    pub fn listed(&self, path: &str, field: &str) -> anyhow::Result<Vec<String>> {
+    pub fn listed_sessions(&self, path: &str, field: &str) -> anyhow::Result<Vec<String>> {
         Ok(self.entries(path, field)?.iter().map(|entry| text(&entry["session"]).to_owned()).collect())
     }
 

@@ -11,7 +11,7 @@ pub struct Config {
 
 impl Config {
     /// No tables yet, not even that of the unit.
-    pub fn of(unit: &str) -> Self {
+    pub fn for_unit(unit: &str) -> Self {
         Self::with_agents(unit, "")
     }
 

@@ -9,13 +9,12 @@ use anyhow::{bail, ensure};
 
 use crate::wait::Wait;
 
-/// The largest response body.
-const BODY_BYTES: u64 = 1 << 30;
-/// The longest outage that a request to [`Nodes`] survives.
-const OUTAGE: Wait = Wait::within(Duration::from_secs(120)).every(50);
+const BODY_BYTES_MAX: u64 = 1 << 30;
+/// The longest outage that a request to [`FailoverClient`] survives.
+const OUTAGE_RETRY: Wait = Wait::within(Duration::from_secs(120)).every(50);
 
 /// The headers and the body of a request. The body is JSON unless there is a `content-type` header.
-pub type Content<'a> = (&'a [(&'a str, &'a str)], Option<&'a str>);
+pub type HeadersAndBody<'a> = (&'a [(&'a str, &'a str)], Option<&'a str>);
 
 /// A response of any status.
 #[derive(Debug)]
@@ -71,7 +70,8 @@ impl Client {
         &self,
         method: &str,
         path: &str,
-        (bearer, json): (Option<&str>, Option<&str>),
+        bearer: Option<&str>,
+        json: Option<&str>,
     ) -> anyhow::Result<Response> {
         let bearer = bearer.map(|bearer| format!("Bearer {bearer}"));
         let headers: Vec<_> = bearer.iter().map(|bearer| ("authorization", &**bearer)).collect();
@@ -83,7 +83,7 @@ impl Client {
         &self,
         method: &str,
         path: &str,
-        (headers, json): Content<'_>,
+        (headers, json): HeadersAndBody<'_>,
     ) -> anyhow::Result<Response> {
         let request =
             ureq::http::Request::builder().method(method).uri(format!("http://{}{path}", self.address));
@@ -96,21 +96,21 @@ impl Client {
             None if matches!(method, "POST" | "PUT") => self.agent.run(request.body("")?),
             None => self.agent.run(request.body(())?),
         }?;
-        let body = response.body_mut().with_config().limit(BODY_BYTES).read_to_vec()?;
+        let body = response.body_mut().with_config().limit(BODY_BYTES_MAX).read_to_vec()?;
         Ok(Response { status: response.status().as_u16(), body: String::from_utf8_lossy(&body).into_owned() })
     }
 }
 
 /// A `GET` that must return 200.
 pub fn get(address: SocketAddr, path: &str, bearer: Option<&str>) -> anyhow::Result<Response> {
-    let response = Client::new(address).send("GET", path, (bearer, None))?;
+    let response = Client::new(address).send("GET", path, bearer, None)?;
     ensure!(response.status == 200, "GET {path}: {} {}", response.status, response.body);
     Ok(response)
 }
 
 /// A `GET` with short timeouts, because a frozen node accepts connections but never responds.
 pub fn probe(address: SocketAddr, path: &str, bearer: Option<&str>) -> anyhow::Result<Response> {
-    Client::with_timeouts(address, Timeouts::seconds(2, 2)).send("GET", path, (bearer, None))
+    Client::with_timeouts(address, Timeouts::seconds(2, 2)).send("GET", path, bearer, None)
 }
 
 /// Whether a request failed because one of its [`Timeouts`] passed.
@@ -120,13 +120,13 @@ pub fn is_timeout(error: &anyhow::Error) -> bool {
 
 /// The same listener on several nodes, which are used in turn.
 #[derive(Debug)]
-pub struct Nodes {
+pub struct FailoverClient {
     addresses: Vec<SocketAddr>,
     timeouts: Timeouts,
     next: AtomicUsize,
 }
 
-impl Nodes {
+impl FailoverClient {
     /// `addresses` must not be empty.
     pub fn new(addresses: Vec<SocketAddr>, timeouts: Timeouts) -> Self {
         Self { addresses, timeouts, next: AtomicUsize::new(0) }
@@ -135,11 +135,11 @@ impl Nodes {
     /// Retries at the next node until a response has a status that `is_final`. `on_retry` gets each failure.
     pub fn send(
         &self,
-        (method, path, content): (&str, &str, Content<'_>),
+        (method, path, content): (&str, &str, HeadersAndBody<'_>),
         is_final: fn(u16) -> bool,
         on_retry: impl Fn(SocketAddr, &anyhow::Result<Response>),
     ) -> anyhow::Result<Response> {
-        OUTAGE.retry(&format!("{method} {path}"), || {
+        OUTAGE_RETRY.retry(&format!("{method} {path}"), || {
             let address = self.addresses[self.next.fetch_add(1, Ordering::Relaxed) % self.addresses.len()];
             match Client::with_timeouts(address, self.timeouts).send_with(method, path, content) {
                 Ok(response) if is_final(response.status) => Ok(response),
@@ -153,7 +153,7 @@ impl Nodes {
     }
 }
 
-impl Clone for Nodes {
+impl Clone for FailoverClient {
     /// The clone starts at the next node.
     fn clone(&self) -> Self {
         let next = AtomicUsize::new(self.next.fetch_add(1, Ordering::Relaxed));
@@ -162,7 +162,7 @@ impl Clone for Nodes {
 }
 
 /// Reads the head of a request or response from a raw socket.
-pub fn head(stream: &mut impl BufRead) -> anyhow::Result<String> {
+pub fn read_head(stream: &mut impl BufRead) -> anyhow::Result<String> {
     let mut head = String::new();
     while !head.ends_with("\r\n\r\n") {
         ensure!(stream.read_line(&mut head)? > 0, "the connection was closed");
@@ -177,19 +177,20 @@ mod tests {
     use std::net::TcpListener;
 
     use super::*;
-    use crate::ports::Reserved;
+    use crate::ports::ReservedPort;
 
     #[test]
     fn a_request_moves_on_from_a_stopped_and_a_failing_node() {
-        let stopped = Reserved::loopback();
+        let stopped = ReservedPort::loopback();
         let server = TcpListener::bind("127.0.0.1:0").unwrap();
-        let nodes = Nodes::new(vec![stopped.address(), server.local_addr().unwrap()], Timeouts::DEFAULT);
+        let nodes =
+            FailoverClient::new(vec![stopped.address(), server.local_addr().unwrap()], Timeouts::DEFAULT);
         let retried = RefCell::new(Vec::new());
         let response = std::thread::scope(|scope| {
             scope.spawn(|| {
                 for status in [503, 404] {
                     let mut stream = BufReader::new(server.accept().unwrap().0);
-                    assert!(head(&mut stream).unwrap().starts_with("GET /a?b=c HTTP/1.1"));
+                    assert!(read_head(&mut stream).unwrap().starts_with("GET /a?b=c HTTP/1.1"));
                     write!(stream.get_mut(), "HTTP/1.1 {status} X\r\ncontent-length: 2\r\n\r\nno").unwrap();
                 }
             });
@@ -210,6 +211,6 @@ mod tests {
         let frozen = TcpListener::bind("127.0.0.1:0").unwrap();
         let timeouts = Timeouts { response: Duration::from_millis(10), ..Timeouts::DEFAULT };
         let client = Client::with_timeouts(frozen.local_addr().unwrap(), timeouts);
-        assert!(is_timeout(&client.send("GET", "/", (None, None)).unwrap_err()));
+        assert!(is_timeout(&client.send("GET", "/", None, None).unwrap_err()));
     }
 }

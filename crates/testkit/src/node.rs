@@ -11,11 +11,10 @@ use anyhow::{Context as _, bail, ensure};
 pub use rustix::process::Signal;
 
 use crate::http;
-use crate::ports::Reserved;
+use crate::ports::ReservedPort;
 use crate::wait::Wait;
 
-/// The characters at the end of a log that a failure shows.
-const LOG_TAIL: usize = 8_000;
+const LOG_TAIL_CHARS: usize = 8_000;
 
 /// The addresses of a node.
 #[derive(Clone, Copy, Debug)]
@@ -43,12 +42,12 @@ pub fn command(binary: impl AsRef<OsStr>) -> Command {
     {
         command.env_remove(name);
     }
-    command.envs(test_switches());
+    command.envs(test_env_vars());
     command
 }
 
 /// The variables that run any test or drill on an encrypted store, or with reversed ties.
-pub fn test_switches() -> impl Iterator<Item = (&'static str, String)> {
+pub fn test_env_vars() -> impl Iterator<Item = (&'static str, String)> {
     [
         ("HOLDFAST_TEST_KEY_FILE", "HOLDFAST_ENCRYPTION__KEY_FILE"),
         ("HOLDFAST_REVERSE_TIES", "HOLDFAST_REVERSE_TIES"),
@@ -76,14 +75,14 @@ pub struct Node {
     command: Command,
     log: PathBuf,
     child: Option<Child>,
-    _ports: [Reserved; 4],
+    _ports: [ReservedPort; 4],
 }
 
 impl Node {
     /// `serve` is `holdfast serve` with everything but the listeners. Nothing is started yet.
     pub fn new(mut serve: Command, log: PathBuf) -> Self {
-        let ports: [Reserved; 4] = std::array::from_fn(|_| Reserved::loopback());
-        let [public, staff, ops, peer] = ports.each_ref().map(Reserved::address);
+        let ports: [ReservedPort; 4] = std::array::from_fn(|_| ReservedPort::loopback());
+        let [public, staff, ops, peer] = ports.each_ref().map(ReservedPort::address);
         let listeners = Listeners { public, staff, ops, peer };
         serve.args(listeners.flags());
         Self { listeners, command: serve, log, child: None, _ports: ports }
@@ -155,7 +154,7 @@ impl Node {
 
     fn log_tail(&self) -> String {
         let mut log = self.log();
-        log.split_off(log.char_indices().rev().nth(LOG_TAIL).map_or(0, |(at, _)| at))
+        log.split_off(log.char_indices().rev().nth(LOG_TAIL_CHARS).map_or(0, |(at, _)| at))
     }
 }
 

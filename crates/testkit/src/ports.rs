@@ -11,12 +11,12 @@ use socket2::{Domain, Socket, Type};
 
 /// A port that the system assigns to no other socket until this value is dropped.
 #[derive(Debug)]
-pub struct Reserved {
+pub struct ReservedPort {
     address: SocketAddr,
     _socket: Socket,
 }
 
-impl Reserved {
+impl ReservedPort {
     /// Reserves a free port on 127.0.0.1. Panics if there is none.
     pub fn loopback() -> Self {
         Self::at((Ipv4Addr::LOCALHOST, 0).into()).expect("a free loopback port")
@@ -39,8 +39,8 @@ impl Reserved {
 }
 
 /// A loopback address that was free a moment ago, for a server that may not set `SO_REUSEADDR`.
-pub fn free() -> SocketAddr {
-    Reserved::loopback().address()
+pub fn free_address() -> SocketAddr {
+    ReservedPort::loopback().address()
 }
 
 #[cfg(test)]
@@ -51,9 +51,9 @@ mod tests {
 
     #[test]
     fn a_port_stays_reserved_and_refuses_connections_between_servers() {
-        let port = Reserved::loopback();
+        let port = ReservedPort::loopback();
         for _ in 0..2 {
-            assert_eq!(Reserved::at(port.address()).unwrap_err().kind(), io::ErrorKind::AddrInUse);
+            assert_eq!(ReservedPort::at(port.address()).unwrap_err().kind(), io::ErrorKind::AddrInUse);
             let refused = TcpStream::connect(port.address()).unwrap_err();
             assert_eq!(refused.kind(), io::ErrorKind::ConnectionRefused);
             let server = TcpListener::bind(port.address()).unwrap();

@@ -11,7 +11,7 @@ use anyhow::{Context as _, ensure};
 pub struct Process {
     pub pid: u32,
     /// The start time, in clock ticks since boot.
-    start_time: u64,
+    start_ticks: u64,
 }
 
 /// The state of a process.
@@ -27,28 +27,28 @@ pub enum State {
 
 impl Process {
     /// Creates a handle to the running process with this id. The caller must have started that process.
-    pub fn of(pid: u32) -> anyhow::Result<Self> {
-        let (_, start_time) = stat(pid).with_context(|| format!("process {pid} is gone"))?;
-        Ok(Self { pid, start_time })
+    pub fn from_pid(pid: u32) -> anyhow::Result<Self> {
+        let (_, start_time) = state_and_start(pid).with_context(|| format!("process {pid} is gone"))?;
+        Ok(Self { pid, start_ticks: start_time })
     }
 
-    /// Loads a handle that [`Self::keep`] saved.
-    pub fn kept(file: &Path) -> Option<Self> {
+    /// Loads a handle that [`Self::save`] saved.
+    pub fn load(file: &Path) -> Option<Self> {
         let text = std::fs::read_to_string(file).ok()?;
         let (pid, start_time) = text.trim().split_once(' ')?;
-        Some(Self { pid: pid.parse().ok()?, start_time: start_time.parse().ok()? })
+        Some(Self { pid: pid.parse().ok()?, start_ticks: start_time.parse().ok()? })
     }
 
     /// Saves the handle in a file.
-    pub fn keep(self, file: &Path) -> anyhow::Result<()> {
-        let written = std::fs::write(file, format!("{} {}", self.pid, self.start_time));
+    pub fn save(self, file: &Path) -> anyhow::Result<()> {
+        let written = std::fs::write(file, format!("{} {}", self.pid, self.start_ticks));
         written.with_context(|| format!("cannot write {}", file.display()))
     }
 
     /// The process's current state.
     pub fn state(self) -> State {
-        match stat(self.pid) {
-            Some((state, start_time)) if start_time == self.start_time => match state {
+        match state_and_start(self.pid) {
+            Some((state, start_time)) if start_time == self.start_ticks => match state {
                 'T' | 't' => State::Paused,
                 // The process is a zombie. A zombie's sockets stay open until its last thread has exited.
                 'Z' | 'X' if threads(self.pid) <= 1 => State::Gone,
@@ -71,7 +71,7 @@ impl Process {
     }
 
     /// The process's resident memory in MiB.
-    pub fn memory(self) -> Option<u64> {
+    pub fn memory_mib(self) -> Option<u64> {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.pid)).ok()?;
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
         Some(line.trim().trim_end_matches(" kB").parse::<u64>().ok()? / 1024)
@@ -82,8 +82,7 @@ fn threads(pid: u32) -> usize {
     std::fs::read_dir(format!("/proc/{pid}/task")).map_or(0, Iterator::count)
 }
 
-/// The state letter and the start time of a process.
-fn stat(pid: u32) -> Option<(char, u64)> {
+fn state_and_start(pid: u32) -> Option<(char, u64)> {
     let text = std::fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
     // The command name may contain spaces and parentheses, so parse only what follows the last `)`.
     let fields: Vec<&str> = text.rsplit_once(')')?.1.split_whitespace().collect();
@@ -96,16 +95,16 @@ mod tests {
 
     #[test]
     fn a_reused_pid_is_detected_by_the_start_time() {
-        let own = Process::of(std::process::id()).unwrap();
+        let own = Process::from_pid(std::process::id()).unwrap();
         assert_eq!(own.state(), State::Running);
-        assert_eq!(Process { start_time: own.start_time + 1, ..own }.state(), State::Gone);
-        assert!(own.memory().is_some_and(|memory| memory > 0));
+        assert_eq!(Process { start_ticks: own.start_ticks + 1, ..own }.state(), State::Gone);
+        assert!(own.memory_mib().is_some_and(|memory| memory > 0));
     }
 
     #[test]
     fn the_state_follows_stop_continue_and_kill() {
         let mut child = Command::new("sleep").arg("60").spawn().unwrap();
-        let process = Process::of(child.id()).unwrap();
+        let process = Process::from_pid(child.id()).unwrap();
         let until = |state| while process.state() != state {};
         process.signal("STOP").unwrap();
         until(State::Paused);

@@ -3,8 +3,8 @@
 use std::io::Write as _;
 
 /// Whether the program is on the `PATH`. If not, prints that the calling test skips the steps that need it.
-pub fn available(program: &str) -> bool {
-    let is_found = crate::step::installed(program);
+pub fn is_available(program: &str) -> bool {
+    let is_found = crate::step::is_installed(program);
     if !is_found {
         let thread = std::thread::current();
         let notice = format!("!!! SKIPPED: {}: {program} is missing\n", thread.name().unwrap_or("a test"));

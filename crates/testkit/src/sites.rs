@@ -7,7 +7,7 @@ use std::process::Command;
 use crate::cassandra::ClusterLayout;
 
 /// The servers of this layout run in the sites.
-pub const LAYOUT: ClusterLayout = ClusterLayout { first: 241 };
+pub const CASSANDRA_LAYOUT: ClusterLayout = ClusterLayout { first_octet: 241 };
 
 /// The name of a site's namespace, zone and rack.
 pub fn name(site: u8) -> String {

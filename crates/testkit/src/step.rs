@@ -9,7 +9,7 @@ use anyhow::{Context as _, bail};
 
 /// The root of the repository.
 #[must_use]
-pub fn root() -> PathBuf {
+pub fn repo_root() -> PathBuf {
     let testkit = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
     testkit.ancestors().nth(2).map_or_else(|| testkit.clone(), ToOwned::to_owned)
 }
@@ -19,14 +19,14 @@ pub fn root() -> PathBuf {
 #[must_use]
 pub fn cargo(arguments: &[&str]) -> Command {
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    command.args(arguments).current_dir(root());
+    command.args(arguments).current_dir(repo_root());
     command
 }
 
 /// Cargo's target folder.
 #[must_use]
-pub fn target() -> PathBuf {
-    std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), PathBuf::from)
+pub fn target_dir() -> PathBuf {
+    std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| repo_root().join("target"), PathBuf::from)
 }
 
 /// Runs a command, and returns how long it took. The error has the step's name and the exit status.
@@ -64,8 +64,8 @@ pub fn run_within(name: &str, command: &mut Command, limit: Duration) -> anyhow:
 
 /// Sends all of a command's output to a file in the target folder, and returns the file's path.
 pub fn log_to(command: &mut Command, file_name: &str) -> anyhow::Result<PathBuf> {
-    std::fs::create_dir_all(target())?;
-    let log = target().join(file_name);
+    std::fs::create_dir_all(target_dir())?;
+    let log = target_dir().join(file_name);
     let output = File::create(&log).with_context(|| format!("cannot write {}", log.display()))?;
     command.stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
     Ok(log)
@@ -73,7 +73,7 @@ pub fn log_to(command: &mut Command, file_name: &str) -> anyhow::Result<PathBuf>
 
 /// Whether a program is on the `PATH`.
 #[must_use]
-pub fn installed(program: &str) -> bool {
+pub fn is_installed(program: &str) -> bool {
     let path = std::env::var_os("PATH").unwrap_or_default();
     std::env::split_paths(&path).any(|folder| folder.join(program).is_file())
 }

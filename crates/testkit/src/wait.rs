@@ -4,8 +4,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::anyhow;
 
-/// How often a long wait prints what is missing.
-const PROGRESS_EVERY: Duration = Duration::from_secs(10);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The monotonic time.
 #[expect(clippy::disallowed_methods, reason = "real processes run in real time")]
@@ -67,7 +66,7 @@ impl Wait {
             if began.elapsed() >= self.timeout {
                 return Err(missing.context(format!("timed out after {:?} waiting for {what}", self.timeout)));
             }
-            if printed.elapsed() > PROGRESS_EVERY {
+            if printed.elapsed() > PROGRESS_INTERVAL {
                 printed = now();
                 let missing = format!("{missing:#}");
                 eprintln!("    {:.0} s: waiting for {what}: {missing:.200}", began.elapsed().as_secs_f64());

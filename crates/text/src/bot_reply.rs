@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use regex::Regex;
 
 use crate::courtesy::{has_question_mark, is_goodbye_to, is_greeting};
-use crate::cues::{any_of, is_promise, padded};
+use crate::cues::{any_phrase_regex, asks_to_wait, padded};
 
 /// Apologies, admissions, requests for input, text menus, introductions and referrals to staff.
 const EVASIONS: &str = "sorry,apologies,apologize,afraid,unfortunately,oops,hmm,understand,understood,not sure,\
@@ -26,13 +26,13 @@ const EVASIONS: &str = "sorry,apologies,apologize,afraid,unfortunately,oops,hmm,
     不明白,无法,请描述,请提供,请选择,すみません,申し訳,わかりません,分かりません,もう一度,教えてください,選択してください";
 
 /// The questions that may follow an answer. Any other one asks for something that the answer needs.
-const CHECKS: &str = "anything else,what else,other questions,more questions,further questions,that help,\
+const FOLLOW_UP_QUESTIONS: &str = "anything else,what else,other questions,more questions,further questions,that help,\
     this help,helpful,answer your question,noch etwas,sonst noch,weitere fragen,geholfen,hilfreich,autre chose,\
     autres questions,algo más,otra pregunta,qualcos'altro,altre domande,mais alguma,algo mais,nog iets,\
     coś jeszcze,czymś jeszcze,başka bir,شيء آخر,还有其他,还有什么,他に";
 
-static ANY_EVASION: LazyLock<Regex> = LazyLock::new(|| any_of(EVASIONS));
-static ANY_CHECK: LazyLock<Regex> = LazyLock::new(|| any_of(CHECKS));
+static ANY_EVASION: LazyLock<Regex> = LazyLock::new(|| any_phrase_regex(EVASIONS));
+static ANY_CHECK: LazyLock<Regex> = LazyLock::new(|| any_phrase_regex(FOLLOW_UP_QUESTIONS));
 
 /// Whether a message asks for a particular value, such as "Which city?", unlike a fallback.
 pub fn is_prompt(text: &str) -> bool {
@@ -48,15 +48,15 @@ pub enum BotReply {
     /// The answer is still to come.
     Promise,
     /// A fallback, a menu or a request for detail.
-    Miss,
+    NonAnswer,
 }
 
 impl BotReply {
     /// `names` are those of the participants. `has_choices` says whether the message has buttons or a form.
-    pub fn of(text: &str, has_choices: bool, names: &[&str]) -> Self {
+    pub fn classify(text: &str, has_choices: bool, names: &[&str]) -> Self {
         let key = padded(text);
         if ANY_EVASION.is_match(&key) || has_choices && !ANY_CHECK.is_match(&key) {
-            return Self::Miss;
+            return Self::NonAnswer;
         }
         // The punctuation of a URL neither ends a sentence nor asks anything.
         let words = text.split_whitespace().map(|word| if word.contains("://") { "URL." } else { word });
@@ -70,8 +70,8 @@ impl BotReply {
         // An introduction counts only beside a greeting, which may be a sentence of its own.
         let greeting = format!("hello {text}");
         if has_question_mark(text) {
-            if ANY_CHECK.is_match(&padded(text)) { Self::Filler } else { Self::Miss }
-        } else if is_promise(text) {
+            if ANY_CHECK.is_match(&padded(text)) { Self::Filler } else { Self::NonAnswer }
+        } else if asks_to_wait(text) {
             Self::Promise
         } else if is_greeting(&greeting, names()) || is_goodbye_to(text, names()) {
             Self::Filler

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use crate::matching::{COURTESIES, is_unspaced, search_key};
 
 /// A longer message is assumed to contain more than a courtesy.
-const BYTES_MAX: usize = 200;
+const COURTESY_BYTES_MAX: usize = 200;
 const QUESTION_MARKS: [char; 6] = ['?', '？', '؟', '¿', '❓', '❔'];
 
 /// Thanks and goodbyes that are not in [`COURTESIES`], the phrases that may accompany a choice.
@@ -18,7 +18,7 @@ const FAREWELLS: &str = "thank,thankyou,ty,cheers,appreciated,appreciate,ok,okay
     sounds good,will do,see you,have a nice day,have a good day,dankje";
 
 /// Words that may accompany thanks or a goodbye, but are not a courtesy by themselves.
-const FILLERS: &str = "you,u,so,much,very,a,lot,many,again,for,your,the,all,help,support,it,that,s,is,\
+const FAREWELL_FILLERS: &str = "you,u,so,much,very,a,lot,many,again,for,your,the,all,help,support,it,that,s,is,\
     was,really,good,nice,day,evening,weekend,have,too,and,i,got,take,care,vielen,lieben,herzlichen,\
     schön,sehr,gut,für,die,ihre,deine,hilfe,alles,klar,schönen,tag,noch,und,auf,beaucoup,bien,très,pour,\
     votre,aide,bonne,journée,soirée,au,et,muchas,muchísimas,mil,muy,por,su,tu,la,ayuda,buen,día,y,mille,\
@@ -29,7 +29,7 @@ const FILLERS: &str = "you,u,so,much,very,a,lot,many,again,for,your,the,all,help
     infiniment,todo,amable,respuesta,di,tutto,tudo";
 
 /// Words of [`COURTESIES`] that make a request.
-const REQUESTS: &str = "please,pls,bitte,svp,s'il vous plaît,s'il te plaît,por favor,per favore,\
+const REQUEST_WORDS: &str = "please,pls,bitte,svp,s'il vous plaît,s'il te plaît,por favor,per favore,\
     per piacere,se faz favor,graag,alstublieft,alsjeblieft,proszę,poproszę,lütfen,пожалуйста,будь ласка,\
     παρακαλώ,من فضلك,لو سمحت,رجاء,בבקשה,कृपया,的,お願いします,おねがいします,お願いいたします,でお願いします,\
     をお願いします,부탁합니다,부탁드립니다";
@@ -44,12 +44,10 @@ const CLOSINGS: &str = "no thanks,no thank you,no thx,nope,that's all,that is al
     non merci,c'est tout,ce sera tout,à bientôt,bonne journée,no gracias,eso es todo,nada más,hasta luego,\
     igualmente,no grazie,è tutto,não obrigado,não obrigada,nee bedankt,dat was het,tot ziens";
 
-/// Further words that may accompany a goodbye.
 const CLOSING_FILLERS: &str = "needed,m,am,ll,will,try,fine,fixed,clear,answers,answered,enjoy,rest,of,\
     afternoon,week,one,then,on,soon,later,tomorrow,monday,tuesday,wednesday,thursday,friday,saturday,sunday,\
     as,well,to,know,assistance,patience,update,checking,helping,sorting,out,thats,ah,yeah,yep,ja,oui";
 
-/// Phrases with which either side opens a chat.
 const GREETINGS: &str = "hello,hi,hey,hello there,hi there,good morning,good afternoon,good evening,welcome,\
     how can i help,how may i help,how can i assist,how may i assist,what can i do for you,thanks for waiting,\
     thank you for waiting,thanks for contacting us,thank you for contacting us,sorry for the wait,my name is,\
@@ -59,8 +57,7 @@ const GREETINGS: &str = "hello,hi,hey,hello there,hi there,good morning,good aft
     como posso ajudar,goedemorgen,goedemiddag,hoe kan ik u helpen,dzień dobry,w czym mogę pomóc,merhaba,\
     nasıl yardımcı olabilirim,مرحبا,أهلا,你好,您好,こんにちは";
 
-/// Words that may accompany a greeting.
-const INTRODUCTIONS: &str = "i am,i'm,this is,here,and,you,you today,ich bin,mein name ist,hier ist,je suis,\
+const GREETING_FILLERS: &str = "i am,i'm,this is,here,and,you,you today,ich bin,mein name ist,hier ist,je suis,\
     je m'appelle,soy,me llamo,sono,sou,ik ben,jestem";
 
 /// Phrases as search keys, each with a flag for whether it counts as a match without other phrases. They are
@@ -90,14 +87,16 @@ impl Vocabulary {
 }
 
 static OPENINGS: LazyLock<Vocabulary> = LazyLock::new(|| {
-    let introductions = Vocabulary::longest_first(entries(INTRODUCTIONS, false));
+    let introductions = Vocabulary::longest_first(entries(GREETING_FILLERS, false));
     Vocabulary::in_order(vocabulary(GREETINGS).0.into_iter().chain(introductions.0))
 });
 
 static PHRASES: LazyLock<Vocabulary> = LazyLock::new(|| {
-    let requests: BTreeSet<_> = entries(REQUESTS, true).collect();
+    let requests: BTreeSet<_> = entries(REQUEST_WORDS, true).collect();
     let courtesies = entries(COURTESIES, true).filter(|entry| !requests.contains(entry));
-    Vocabulary::longest_first(courtesies.chain(entries(FAREWELLS, true)).chain(entries(FILLERS, false)))
+    Vocabulary::longest_first(
+        courtesies.chain(entries(FAREWELLS, true)).chain(entries(FAREWELL_FILLERS, false)),
+    )
 });
 
 /// [`PHRASES`] plus the closing phrases and their fillers.
@@ -132,7 +131,7 @@ pub fn is_goodbye_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -
 /// Whether a message only greets, introduces one of `names`, or offers help.
 #[must_use]
 pub fn is_greeting<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
-    text.len() <= BYTES_MAX
+    text.len() <= COURTESY_BYTES_MAX
         && text.contains(char::is_alphanumeric)
         && if has_question_mark(text) {
             consists_of(&OPENINGS, &text.replace(QUESTION_MARKS, " "), names)
@@ -157,7 +156,7 @@ pub(super) fn consists_of<'a>(
     text: &str,
     names: impl IntoIterator<Item = &'a str>,
 ) -> bool {
-    if text.len() > BYTES_MAX || has_question_mark(text) {
+    if text.len() > COURTESY_BYTES_MAX || has_question_mark(text) {
         return false;
     }
     if !text.chars().any(char::is_alphanumeric) {

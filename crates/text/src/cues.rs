@@ -6,8 +6,7 @@ use regex::Regex;
 
 use crate::matching::{is_unspaced, search_key};
 
-/// A longer message is not searched.
-const BYTES_MAX: usize = 400;
+const SEARCHED_BYTES_MAX: usize = 400;
 
 const REQUESTS: &str = "please,pls,i need,we need,i want,i also,i still,i would like,i'd like,can you,could you,\
     can i,how do i,where is,where's,when will,call me,contact me,email me,send me,help me,get back to me,refund,\
@@ -29,11 +28,9 @@ const PROMISES: &str = "one moment,a moment,moment please,one minute,just a minu
     ogenblik,ik kijk,chwileczkę,proszę czekać,sprawdzę,sprawdzam,bir dakika,bir saniye,kontrol ediyorum,لحظة,\
     سأتحقق,稍等,稍候,お待ちください,確認します,確認いたします";
 
-/// Phrases by which an agent promises to reply later, possibly after the chat.
-const LATER_REPLIES: &str =
+const LATER_REPLY_PROMISES: &str =
     "get back to you,come back to you,i'll let you know,i will let you know,melde mich";
 
-/// Phrases by which a flow promises that staff will contact the customer.
 const CONTACT_PROMISES: &str = "will call,we'll call,call you back,will contact,we'll contact,be contacted,\
     be in touch,will get in touch,we'll get in touch,will reach out,we'll reach out,will reply,we'll reply,\
     will respond,we'll respond,will email you,we'll email you,will follow up,we'll follow up,hear from us,\
@@ -49,24 +46,25 @@ const THANKS: &str = "thanks,thank,thankyou,thx,ty,cheers,perfect,great,helpful,
 const REFUSALS: &str = "no thanks,no thank you,no thx,nope,never mind,nevermind,nein danke,non merci,no gracias,\
     no grazie,não obrigado,não obrigada,nee bedankt";
 
-static ANY_LATER_REPLY: LazyLock<Regex> = LazyLock::new(|| any_of(LATER_REPLIES));
+static ANY_LATER_REPLY: LazyLock<Regex> = LazyLock::new(|| any_phrase_regex(LATER_REPLY_PROMISES));
 static ANY_CONTACT_PROMISE: LazyLock<Regex> =
-    LazyLock::new(|| any_of(&[CONTACT_PROMISES, LATER_REPLIES].join(",")));
-static ANY_THANKS: LazyLock<Regex> = LazyLock::new(|| any_of(THANKS));
-static ANY_REFUSAL: LazyLock<Regex> = LazyLock::new(|| any_of(REFUSALS));
-static ANY_REQUEST: LazyLock<Regex> = LazyLock::new(|| any_of(REQUESTS));
-static ANY_PROMISE: LazyLock<Regex> = LazyLock::new(|| any_of(&[PROMISES, LATER_REPLIES].join(",")));
+    LazyLock::new(|| any_phrase_regex(&[CONTACT_PROMISES, LATER_REPLY_PROMISES].join(",")));
+static ANY_THANKS: LazyLock<Regex> = LazyLock::new(|| any_phrase_regex(THANKS));
+static ANY_REFUSAL: LazyLock<Regex> = LazyLock::new(|| any_phrase_regex(REFUSALS));
+static ANY_REQUEST: LazyLock<Regex> = LazyLock::new(|| any_phrase_regex(REQUESTS));
+static ANY_PROMISE: LazyLock<Regex> =
+    LazyLock::new(|| any_phrase_regex(&[PROMISES, LATER_REPLY_PROMISES].join(",")));
 
 /// Spaces around a key make it match whole words only.
-pub(super) fn keys(list: &str) -> Vec<String> {
+pub(super) fn padded_keys(list: &str) -> Vec<String> {
     let keys = list.split(',').map(search_key).filter(|key| !key.is_empty());
     keys.map(|key| if key.starts_with(is_unspaced) { key } else { format!(" {key} ") }).collect()
 }
 
 /// Builds a regex that finds any phrase of `list` in one pass. Use it for lists that are checked against
 /// every message.
-pub(super) fn any_of(list: &str) -> Regex {
-    let escaped: Vec<_> = keys(list).iter().map(|key| regex::escape(key)).collect();
+pub(super) fn any_phrase_regex(list: &str) -> Regex {
+    let escaped: Vec<_> = padded_keys(list).iter().map(|key| regex::escape(key)).collect();
     Regex::new(&escaped.join("|")).expect("a valid pattern")
 }
 
@@ -84,13 +82,13 @@ pub(super) fn contains_any(text: &str, keys: &[String]) -> bool {
 /// Whether a customer's message seems to ask for something. Any long message does.
 #[must_use]
 pub fn is_request(text: &str) -> bool {
-    text.len() > BYTES_MAX || ANY_REQUEST.is_match(&padded(text))
+    text.len() > SEARCHED_BYTES_MAX || ANY_REQUEST.is_match(&padded(text))
 }
 
 /// Whether an agent's message asks the customer to wait for the answer.
 #[must_use]
-pub fn is_promise(text: &str) -> bool {
-    text.len() <= BYTES_MAX && ANY_PROMISE.is_match(&padded(text))
+pub fn asks_to_wait(text: &str) -> bool {
+    text.len() <= SEARCHED_BYTES_MAX && ANY_PROMISE.is_match(&padded(text))
 }
 
 /// Whether an agent's message promises a later reply, as in "I'll get back to you."
@@ -119,8 +117,8 @@ mod tests {
             REQUESTS.split(',').all(|phrase| is_request(phrase) && is_request(&format!("So, {phrase}!")))
         );
         assert!(
-            PROMISES.split(',').all(|phrase| is_promise(phrase) && is_promise(&format!("So, {phrase}!")))
+            PROMISES.split(',').all(|phrase| asks_to_wait(phrase) && asks_to_wait(&format!("So, {phrase}!")))
         );
-        assert!(!is_request("I am pleased") && !is_promise("a secret") && !is_request(""));
+        assert!(!is_request("I am pleased") && !asks_to_wait("a secret") && !is_request(""));
     }
 }

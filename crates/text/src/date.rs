@@ -91,7 +91,7 @@ static LOCALES: [Locale; 12] = [
 ];
 
 /// For example `Tuesday, December 29 at 9:00 AM (CET)`. It avoids "tomorrow", because messages are read later.
-pub fn describe(at: &ZonedDateTime, language: &str) -> String {
+pub fn format_date(at: &ZonedDateTime, language: &str) -> String {
     let general = language.split(['-', '_']).next().unwrap_or_default();
     let locale = LOCALES.iter().find(|it| it.language.eq_ignore_ascii_case(general)).unwrap_or(&LOCALES[0]);
     let name = |names: &'static str, index: i8| {
@@ -126,12 +126,12 @@ mod tests {
             ("tr", "Europe/Istanbul", "27 Aralık Pazar, saat 09:00 (UTC+03:00)"),
             ("ja", "Asia/Tokyo", "12月27日（日）9:00 (JST)"),
         ] {
-            assert_eq!(describe(&at(zone), language), expected);
+            assert_eq!(format_date(&at(zone), language), expected);
         }
         for Locale { language, pattern, weekdays, months } in &LOCALES {
             assert_eq!(weekdays.split(' ').count(), 7, "{language}");
             assert_eq!(months.split(' ').count() == 12, pattern.contains("{month}"), "{language}");
-            assert!(!describe(&at("UTC"), language).contains(['%', '{']), "{language}");
+            assert!(!format_date(&at("UTC"), language).contains(['%', '{']), "{language}");
         }
     }
 }

@@ -15,7 +15,7 @@ const LOCAL_BYTES_MAX: usize = 64;
 const ADDRESS_BYTES_MAX: usize = 254;
 
 /// Parts of the words that may precede an address with only a colon between them, as in `mailto:`.
-const LABELS: [&str; 5] = ["mail", "adres", "addres", "correo", "courriel"];
+const ADDRESS_LABEL_STEMS: [&str; 5] = ["mail", "adres", "addres", "correo", "courriel"];
 const LONE_ACCENTS: [char; 11] = ['´', '¨', '¯', '¸', '˘', '˙', '˚', '˛', '˜', '˝', '΄'];
 const ENCLOSURES: [(char, char); 4] = [('<', '>'), ('(', ')'), ('[', ']'), ('"', '"')];
 
@@ -44,7 +44,7 @@ pub fn find_address(text: &str) -> Option<String> {
             && address.len() <= ADDRESS_BYTES_MAX
             && !local.contains("..")
             && is_domain(domain)
-            && stands_apart(&pair[0][..pair[0].len() - local.len()], &address, &pair[1][domain.len()..]);
+            && is_delimited(&pair[0][..pair[0].len() - local.len()], &address, &pair[1][domain.len()..]);
         if !is_valid || found.as_ref().is_some_and(|first| !first.eq_ignore_ascii_case(&address)) {
             return None;
         }
@@ -55,7 +55,7 @@ pub fn find_address(text: &str) -> Option<String> {
 
 /// Whether a text looks as if it was meant as an address, valid or not: `cora@`, `cora.example.com`.
 #[must_use]
-pub fn is_attempt(text: &str) -> bool {
+pub fn resembles_address(text: &str) -> bool {
     let has_domain = |word: &str| {
         let parts = word.trim_end_matches(|c: char| !c.is_alphanumeric()).rsplit_once('.');
         parts.is_some_and(|(name, top)| name.ends_with(char::is_alphanumeric) && top.len() >= 2)
@@ -66,7 +66,7 @@ pub fn is_attempt(text: &str) -> bool {
 /// The address in a field that was copied from a mail program: `Ann <ann@example.com>` or
 /// `mailto:ann@example.com`. Any other text is only trimmed.
 #[must_use]
-pub fn unwrapped(field: &str) -> &str {
+pub fn bare_address(field: &str) -> &str {
     let field = field.trim();
     let enclosed = field.strip_suffix('>').and_then(|rest| rest.split_once('<'));
     let address = enclosed.map_or(field, |(_, address)| address.trim());
@@ -93,13 +93,13 @@ pub fn is_typo_of(one: &str, other: &str) -> bool {
 }
 
 /// Whether the text on both sides cannot be the rest of the address, as it is in `cora,lee@example.co,uk`.
-fn stands_apart(before: &str, address: &str, after: &str) -> bool {
+fn is_delimited(before: &str, address: &str, after: &str) -> bool {
     if ENCLOSURES.iter().any(|(open, close)| before.ends_with(*open) && after.starts_with(*close)) {
         return true;
     }
     let left = before.rsplit(char::is_whitespace).next().unwrap_or_default().to_lowercase();
     let right = after.split(char::is_whitespace).next().unwrap_or_default();
-    let is_label = left.ends_with(':') && LABELS.iter().any(|label| left.contains(label));
+    let is_label = left.ends_with(':') && ADDRESS_LABEL_STEMS.iter().any(|label| left.contains(label));
     let is_apart = |neighbor: Option<char>, own: Option<char>| {
         neighbor.is_none_or(|c| is_unspaced(c) && !own.is_some_and(is_unspaced))
     };
@@ -109,21 +109,21 @@ fn stands_apart(before: &str, address: &str, after: &str) -> bool {
 
 /// Whether `c` continues a part whose character next to the `@` is `first`. Chinese, Japanese and Thai put
 /// no space around an address, so a Latin part ends where another script begins.
-fn continues(c: char, first: Option<char>) -> bool {
+fn continues_part(c: char, first: Option<char>) -> bool {
     let is_latin = |c: char| matches!(c, '\0'..='\u{24f}' | '\u{1e00}'..='\u{1eff}');
     c.is_alphanumeric() && (is_latin(c) || !first.is_some_and(is_latin))
 }
 
 fn local_part(before: &str) -> &str {
     let first = before.chars().next_back();
-    let rest = before.trim_end_matches(|c| continues(c, first) || ".!#$%&'*+-/=?^_`{|}~".contains(c));
+    let rest = before.trim_end_matches(|c| continues_part(c, first) || ".!#$%&'*+-/=?^_`{|}~".contains(c));
     let local = &before[rest.len()..];
     local.trim_start_matches(|c: char| !c.is_alphanumeric() && !matches!(c, '_' | '+'))
 }
 
 fn domain_part(after: &str) -> &str {
     let first = after.chars().next();
-    let rest = after.trim_start_matches(|c| continues(c, first) || matches!(c, '.' | '-'));
+    let rest = after.trim_start_matches(|c| continues_part(c, first) || matches!(c, '.' | '-'));
     let domain = &after[..after.len() - rest.len()];
     domain.trim_end_matches(['.', '-'])
 }

@@ -1,16 +1,14 @@
 //! Language tags such as `pt-BR`, and the detection of a message's language.
 
-/// Characters of a message that detection reads.
-const SAMPLE_CHARS: usize = 1_000;
-/// A shorter text decides nothing.
-const LETTERS_MIN: usize = 10;
+const DETECTION_CHARS_MAX: usize = 1_000;
+const DETECTION_LETTERS_MIN: usize = 10;
 /// Above this confidence, fewer than 1% of chat messages get a wrong language.
 const CONFIDENCE_MIN: f64 = 0.5;
 /// The same among the few languages that a contact center expects.
-const EXPECTED_CONFIDENCE_MIN: f64 = 0.35;
+const EXPECTED_LANGUAGE_CONFIDENCE_MIN: f64 = 0.35;
 const QUOTATION_MARKS: [char; 6] = ['"', '„', '“', '”', '«', '»'];
 /// The detector's ISO 639-3 codes, each with the code that browsers use.
-const CODES: &str = "afr:af aka:ak amh:am ara:ar aze:az bel:be ben:bn bul:bg cat:ca ces:cs cmn:zh cym:cy \
+const DETECTOR_CODES: &str = "afr:af aka:ak amh:am ara:ar aze:az bel:be ben:bn bul:bg cat:ca ces:cs cmn:zh cym:cy \
     dan:da deu:de ell:el eng:en epo:eo est:et fin:fi fra:fr guj:gu heb:he hin:hi hrv:hr hun:hu hye:hy ind:id \
     ita:it jav:jv jpn:ja kan:kn kat:ka khm:km kor:ko lat:la lav:lv lit:lt mal:ml mar:mr mkd:mk mya:my nep:ne \
     nld:nl nob:nb ori:or pan:pa pes:fa pol:pl por:pt ron:ro rus:ru sin:si slk:sk slv:sl sna:sn spa:es srp:sr \
@@ -18,7 +16,7 @@ const CODES: &str = "afr:af aka:ak amh:am ara:ar aze:az bel:be ben:bn bul:bg cat
 
 /// A language code such as `pt_BR` in the form `pt-br`; `None` if it is malformed.
 #[must_use]
-pub fn tag(typed: &str) -> Option<String> {
+pub fn normalize_tag(typed: &str) -> Option<String> {
     let tag = typed.trim().to_ascii_lowercase().replace('_', "-");
     let primary = primary(&tag);
     let is_valid = (2..=3).contains(&primary.len())
@@ -51,29 +49,29 @@ pub fn matches(language: &str, wanted: &str) -> bool {
 /// clear among those.
 #[must_use]
 pub fn detect(text: &str, is_expected: impl Fn(&str) -> bool) -> Option<&'static str> {
-    let end = text.char_indices().nth(SAMPLE_CHARS).map_or(text.len(), |(at, _)| at);
+    let end = text.char_indices().nth(DETECTION_CHARS_MAX).map_or(text.len(), |(at, _)| at);
     let is_prose = |word: &&str| !["@", "://", "www."].iter().any(|mark| word.contains(mark));
     let parts: Vec<&str> = text[..end].split(QUOTATION_MARKS).collect();
     // A single mark may mean inches.
     let own = parts.iter().step_by(if parts.len() % 2 == 1 { 2 } else { 1 });
     let sample = own.flat_map(|part| part.split_whitespace()).filter(is_prose).collect::<Vec<_>>().join(" ");
-    sample.chars().filter(|c| c.is_alphabetic()).nth(LETTERS_MIN - 1)?;
+    sample.chars().filter(|c| c.is_alphabetic()).nth(DETECTION_LETTERS_MIN - 1)?;
     // An allowlist would force every other language into one of the listed ones.
     let found = whatlang::detect(&sample)?;
     let is_clear_among_expected = || {
         let expected = codes().filter(|(_, code)| *code == "en" || is_expected(code));
         let expected: Vec<_> = expected.filter_map(|(code, _)| whatlang::Lang::from_code(code)).collect();
         expected.len() > 1
-            && whatlang::Detector::with_allowlist(expected)
-                .detect(&sample)
-                .is_some_and(|it| it.lang() == found.lang() && it.confidence() > EXPECTED_CONFIDENCE_MIN)
+            && whatlang::Detector::with_allowlist(expected).detect(&sample).is_some_and(|it| {
+                it.lang() == found.lang() && it.confidence() > EXPECTED_LANGUAGE_CONFIDENCE_MIN
+            })
     };
     let (_, code) = codes().find(|(code, _)| *code == found.lang().code())?;
     (found.confidence() > CONFIDENCE_MIN || is_clear_among_expected()).then_some(code)
 }
 
 fn codes() -> impl Iterator<Item = (&'static str, &'static str)> {
-    CODES.split(' ').filter_map(|pair| pair.split_once(':'))
+    DETECTOR_CODES.split(' ').filter_map(|pair| pair.split_once(':'))
 }
 
 #[cfg(test)]

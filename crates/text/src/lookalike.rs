@@ -6,16 +6,14 @@ use crate::normalize::is_invisible;
 /// A character that resembles another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lookalike {
-    /// The character that was found.
-    pub is: char,
-    /// Its description.
-    pub name: &'static str,
+    pub character: char,
+    pub description: &'static str,
     /// Its replacement; `None` if it should be deleted.
-    pub meant: Option<char>,
+    pub replacement: Option<char>,
 }
 
 /// Letters of other alphabets, and the Latin ones that they resemble.
-const LETTERS: [(&str, &str, &str); 2] = [
+const LOOKALIKE_LETTERS: [(&str, &str, &str); 2] = [
     ("a Cyrillic letter", "аеорсухіјѕһԁԛԝкмтвнАВЕКМНОРСТУХІЈЅ", "aeopcyxijshdqwkmtbhABEKMHOPCTYXIJS"),
     ("a Greek letter", "αορνικυχΑΒΕΖΗΙΚΜΝΟΡΤΥΧ", "aopvikuxABEZHIKMNOPTYX"),
 ];
@@ -23,8 +21,8 @@ const LETTERS: [(&str, &str, &str); 2] = [
 impl Lookalike {
     /// Describes a character, if it resembles another.
     #[must_use]
-    pub fn of(is: char) -> Option<Self> {
-        let found = |name, meant| Some(Self { is, name, meant });
+    pub fn from_char(is: char) -> Option<Self> {
+        let found = |name, meant| Some(Self { character: is, description: name, replacement: meant });
         match is {
             '“' | '”' | '„' | '‟' | '«' | '»' | '″' | '＂' => {
                 found("a typographic quotation mark", Some('"'))
@@ -47,26 +45,27 @@ impl Lookalike {
 
     /// The first lookalike in a text.
     #[must_use]
-    pub fn within(text: &str) -> Option<Self> {
-        text.chars().find_map(Self::of)
+    pub fn find_in(text: &str) -> Option<Self> {
+        text.chars().find_map(Self::from_char)
     }
 }
 
 fn letter(is: char) -> Option<Lookalike> {
-    LETTERS.iter().find_map(|(name, foreign, latin)| {
+    LOOKALIKE_LETTERS.iter().find_map(|(name, foreign, latin)| {
         let (_, meant) = foreign.chars().zip(latin.chars()).find(|(foreign, _)| *foreign == is)?;
-        Some(Lookalike { is, name, meant: Some(meant) })
+        Some(Lookalike { character: is, description: name, replacement: Some(meant) })
     })
 }
 
 impl std::fmt::Display for Lookalike {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let shown = if self.is.is_whitespace() || is_invisible(self.is) { ' ' } else { self.is };
+        let shown =
+            if self.character.is_whitespace() || is_invisible(self.character) { ' ' } else { self.character };
         if shown != ' ' {
             write!(f, "{shown} ")?;
         }
-        write!(f, "(U+{:04X}) is {}: ", u32::from(self.is), self.name)?;
-        match self.meant {
+        write!(f, "(U+{:04X}) is {}: ", u32::from(self.character), self.description)?;
+        match self.replacement {
             Some(' ') => f.write_str("write a plain space"),
             Some(meant) => write!(f, "write {meant}"),
             None => f.write_str("delete it"),
@@ -89,14 +88,14 @@ mod tests {
             ("Βonn", "Β (U+0392) is a Greek letter: write B"),
             ("＝", "＝ (U+FF1D) is a wide character: write ="),
         ] {
-            assert_eq!(Lookalike::within(text).map(|found| found.to_string()).as_deref(), Some(message));
+            assert_eq!(Lookalike::find_in(text).map(|found| found.to_string()).as_deref(), Some(message));
         }
-        assert_eq!(Lookalike::within("Köln 'x' \"y\" a-b ß 日本"), None);
+        assert_eq!(Lookalike::find_in("Köln 'x' \"y\" a-b ß 日本"), None);
     }
 
     #[test]
     fn the_letter_tables_have_equal_lengths() {
-        for (name, foreign, latin) in LETTERS {
+        for (name, foreign, latin) in LOOKALIKE_LETTERS {
             assert_eq!(foreign.chars().count(), latin.chars().count(), "{name}");
         }
     }

@@ -7,7 +7,7 @@ use icu_normalizer::{ComposingNormalizerBorrowed, DecomposingNormalizerBorrowed}
 use icu_properties::props::{GeneralCategory, GeneralCategoryGroup, Script};
 use icu_properties::{CodePointMapData, CodePointMapDataBorrowed};
 
-use crate::normalize::fold;
+use crate::normalize::fold_name;
 
 const NFC: ComposingNormalizerBorrowed<'static> = ComposingNormalizerBorrowed::new_nfc();
 const NFKD: DecomposingNormalizerBorrowed<'static> = DecomposingNormalizerBorrowed::new_nfkd();
@@ -29,15 +29,13 @@ pub(super) const COURTESIES: &str = "please,pls,thanks,thank you,thx,many thanks
     谢谢,谢谢你,谢谢您,多谢,謝謝,謝謝你,謝謝您,麻烦了,的,お願いします,おねがいします,お願いいたします,\
     でお願いします,をお願いします,ありがとう,ありがとうございます,ありがとうございました,\
     감사합니다,고맙습니다,감사해요,부탁합니다,부탁드립니다,ครับ,ค่ะ,คะ,ขอบคุณ";
-/// Courtesies that one answer may have: "yes please, thanks".
-const COURTESIES_MAX: usize = 3;
+const COURTESIES_PER_ANSWER_MAX: usize = 3;
 /// Friendly emoticons whose letters would count as a word.
 const EMOTICONS: [&str; 9] = [":D", ":-D", ";D", "=D", ":P", ":p", ":-P", "xD", "XD"];
 /// Articles, conjunctions and prepositions that Arabic and Hebrew attach to a word, as search keys.
-const PREFIXES: &str = "ال,و,ب,ل,ف,وال,بال,لل,فال,وب,ول,ولل,وبال,ה,ו,ל,ב,מ,ש,וה,ול,מה,שה";
+const SEMITIC_PREFIXES: &str = "ال,و,ب,ل,ف,وال,بال,لل,فال,وب,ول,ولل,وبال,ה,ו,ל,ב,מ,ש,וה,ול,מה,שה";
 /// Their endings for case, gender, number and possession.
-const SUFFIXES: &str = "ا,ه,ي,ك,كم,ين,ون,ها,ה,ת,ים,ות";
-/// Emoji that contradict the words beside them.
+const SEMITIC_SUFFIXES: &str = "ا,ه,ي,ك,كم,ين,ون,ها,ה,ת,ים,ות";
 const NEGATING_EMOJI: &str = "👎❌❎✖✗✘🚫⛔🙅🛑";
 /// First words of choices that such an emoji confirms, as search keys.
 const NEGATIVE_WORDS: &str =
@@ -65,7 +63,7 @@ pub fn search_key(text: &str) -> String {
         let end = rest.bytes().position(|byte| IS_SEPARATOR[usize::from(byte)]).unwrap_or(rest.len());
         let part = &rest[..end];
         rest = rest.get(end + 1..).unwrap_or("");
-        let words = if part.is_ascii() { part } else { &Key::of(part).words };
+        let words = if part.is_ascii() { part } else { &MatchKey::of(part).words };
         if !key.is_empty() && !words.is_empty() {
             key.push(' ');
         }
@@ -82,8 +80,8 @@ pub fn contains_phrase(text: &str, phrase: &str) -> bool {
     let wanted = search_key(phrase);
     if wanted.is_empty() {
         // The phrase consists of emoji or punctuation.
-        let phrase = fold(phrase);
-        return !phrase.is_empty() && fold(text).contains(&phrase);
+        let phrase = fold_name(phrase);
+        return !phrase.is_empty() && fold_name(text).contains(&phrase);
     }
     let text = search_key(text);
     text.match_indices(&wanted).any(|(at, _)| is_whole_phrase(&text, at, &wanted))
@@ -101,9 +99,9 @@ pub(super) fn is_whole_phrase(text: &str, at: usize, wanted: &str) -> bool {
     let start = before.char_indices().rev().nth(5).map_or(0, |(start, _)| start);
     let end = after.char_indices().nth(5).map_or(after.len(), |(end, _)| end);
     (is_boundary(before.chars().next_back(), wanted.chars().next())
-        || is_affix(PREFIXES, before[start..].rsplit(' ').next()))
+        || is_affix(SEMITIC_PREFIXES, before[start..].rsplit(' ').next()))
         && (is_boundary(after.chars().next(), wanted.chars().next_back())
-            || is_affix(SUFFIXES, after[..end].split(' ').next()))
+            || is_affix(SEMITIC_SUFFIXES, after[..end].split(' ').next()))
 }
 
 /// The result of comparing an answer with a list of choices.
@@ -111,9 +109,7 @@ pub(super) fn is_whole_phrase(text: &str, at: usize, wanted: &str) -> bool {
 pub enum Match {
     /// The index of the only choice that fits.
     One(usize),
-    /// Several choices fit equally well.
     Ambiguous,
-    /// No choice fits.
     None,
 }
 
@@ -125,12 +121,12 @@ pub fn match_choice(answer: &str, choices: &[&str]) -> Match {
     if answer.len() > ANSWER_BYTES_MAX {
         return Match::None;
     }
-    let literal = fold(answer);
-    let mut found: Vec<usize> = (0..choices.len()).filter(|at| fold(choices[*at]) == literal).collect();
+    let literal = fold_name(answer);
+    let mut found: Vec<usize> = (0..choices.len()).filter(|at| fold_name(choices[*at]) == literal).collect();
     if found.is_empty() {
         let answer = without_emoticon(answer);
-        let answer = Key::of(answer);
-        let keys = choices.iter().map(|choice| Key::of(choice)).collect();
+        let answer = MatchKey::of(answer);
+        let keys = choices.iter().map(|choice| MatchKey::of(choice)).collect();
         found = closest(&answer, keys);
     }
     match found.as_slice() {
@@ -140,14 +136,14 @@ pub fn match_choice(answer: &str, choices: &[&str]) -> Match {
     }
 }
 
-fn closest(answer: &Key, choices: Vec<Key>) -> Vec<usize> {
+fn closest(answer: &MatchKey, choices: Vec<MatchKey>) -> Vec<usize> {
     let named = |words: &str| -> Vec<usize> {
-        let words = compact(words);
+        let words = without_spaces(words);
         (0..choices.len()).filter(|at| choices[*at].is_named_by(&words, answer)).collect()
     };
     let mut found = named(&answer.words);
     let mut rests = vec![answer.words.as_str()];
-    for _ in 0..COURTESIES_MAX {
+    for _ in 0..COURTESIES_PER_ANSWER_MAX {
         if !found.is_empty() {
             break;
         }
@@ -156,7 +152,7 @@ fn closest(answer: &Key, choices: Vec<Key>) -> Vec<usize> {
         found.sort_unstable();
         found.dedup();
     }
-    let details: [fn(&Key) -> &str; 4] =
+    let details: [fn(&MatchKey) -> &str; 4] =
         [|key| &key.words, |key| &key.spelling, |key| &key.units, |key| &key.emoji];
     for detail in details {
         let is_same = |at: &usize| detail(&choices[*at]) == detail(answer);
@@ -188,7 +184,7 @@ fn without_emoticon(answer: &str) -> &str {
 }
 
 /// Removes spaces, so that `call back` equals `callback`. Those between digits stay: `1 2` is not `12`.
-fn compact(words: &str) -> String {
+fn without_spaces(words: &str) -> String {
     let mut joined = String::with_capacity(words.len());
     for word in words.split(' ') {
         if joined.ends_with(|c: char| c.is_ascii_digit()) && word.starts_with(|c: char| c.is_ascii_digit()) {
@@ -201,7 +197,7 @@ fn compact(words: &str) -> String {
 
 /// A text, split into the parts that matching treats differently.
 #[derive(Default)]
-struct Key {
+struct MatchKey {
     /// Lowercase words without accents.
     words: String,
     /// The letters with their accents, decomposed.
@@ -214,7 +210,7 @@ struct Key {
     emoji: String,
 }
 
-impl Key {
+impl MatchKey {
     fn of(text: &str) -> Self {
         let mut key = Self::default();
         let mut gap = String::new();
@@ -223,10 +219,10 @@ impl Key {
                 Class::Ignored => {}
                 Class::Accent => key.spelling.push(c),
                 Class::Letter(letter) => {
-                    key.separate(&gap, letter);
+                    key.push_gap(&gap, letter);
                     gap.clear();
                     key.spelling.push(letter);
-                    push_base(&mut key.words, letter);
+                    push_base_letter(&mut key.words, letter);
                 }
                 Class::Other => {
                     key.note_symbol(c, gap.is_empty());
@@ -245,7 +241,7 @@ impl Key {
     }
 
     /// Handles the characters between the previous letter and `next`.
-    fn separate(&mut self, gap: &str, next: char) {
+    fn push_gap(&mut self, gap: &str, next: char) {
         if self.words.is_empty() {
             if next.is_ascii_digit() && gap.ends_with(['-', '−', '–']) {
                 self.signs.push('-');
@@ -276,7 +272,7 @@ impl Key {
         if words.is_empty() {
             return !answer.emoji.is_empty() && answer.emoji == self.emoji;
         }
-        let has_words = compact(&self.words) == words || self.transliterated() == words;
+        let has_words = without_spaces(&self.words) == words || self.transliterated() == words;
         let has_units = self.units == answer.units || self.units.is_empty() || answer.units.is_empty();
         let is_negative = NEGATIVE_WORDS.split(',').any(|word| self.words.split(' ').next() == Some(word));
         let is_negated = answer.emoji.chars().any(|c| NEGATING_EMOJI.contains(c) && !self.emoji.contains(c));
@@ -286,7 +282,7 @@ impl Key {
     /// The spelling on a keyboard without German and Nordic letters: `zurueck` for `zurück`.
     fn transliterated(&self) -> String {
         if !self.spelling.contains(['\u{308}', '\u{30a}', 'ø']) {
-            return compact(&self.words);
+            return without_spaces(&self.words);
         }
         search_key(&self.spelling.replace('\u{308}', "e").replace('\u{30a}', "a").replace('ø', "oe"))
     }
@@ -312,7 +308,7 @@ fn class(c: char) -> Class {
         'ς' => Class::Letter('σ'),
         _ => match CATEGORY.get(c) {
             GeneralCategory::Format => Class::Ignored,
-            GeneralCategory::DecimalNumber => Class::Letter(ascii_digit(c)),
+            GeneralCategory::DecimalNumber => Class::Letter(to_ascii_digit(c)),
             GeneralCategory::NonspacingMark if is_accent(c) => Class::Accent,
             category if GeneralCategoryGroup::Mark.contains(category) || c.is_alphanumeric() => {
                 Class::Letter(c)
@@ -328,14 +324,14 @@ const fn is_accent(mark: char) -> bool {
 }
 
 /// Unicode encodes each set of decimal digits as a run from 0 to 9.
-fn ascii_digit(digit: char) -> char {
+fn to_ascii_digit(digit: char) -> char {
     let is_digit = |code: &u32| CATEGORY.get32(*code) == GeneralCategory::DecimalNumber;
     let value = (0..u32::from(digit)).rev().take_while(is_digit).count() % 10;
     char::from(b"0123456789"[value])
 }
 
 /// Appends a letter, replacing variants that Unicode does not decompose.
-fn push_base(words: &mut String, letter: char) {
+fn push_base_letter(words: &mut String, letter: char) {
     let base = match letter {
         'ß' => return words.push_str("ss"),
         'æ' => return words.push_str("ae"),
@@ -379,7 +375,7 @@ mod tests {
     proptest::proptest! {
         #[test]
         fn a_search_key_has_the_words_of_the_whole_text(text in r"([\x00-\x7f]|\pM|[äİẞΣ½\xa0\xad]|\PC){0,40}") {
-            proptest::prop_assert_eq!(search_key(&text), Key::of(&text).words);
+            proptest::prop_assert_eq!(search_key(&text), MatchKey::of(&text).words);
         }
     }
 }

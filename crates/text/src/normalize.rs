@@ -13,7 +13,7 @@ const NFKC: ComposingNormalizerBorrowed<'static> = ComposingNormalizer::new_nfkc
 /// Normalizes multiline text. Every kind of line break (from slides, documents, Windows or old Macs) becomes
 /// a line feed, and all other control characters except the tab are removed.
 #[must_use]
-pub fn lines(text: &str) -> Cow<'_, str> {
+pub fn multiline(text: &str) -> Cow<'_, str> {
     if is_normalized(text.as_bytes()) {
         return Cow::Borrowed(text);
     }
@@ -34,7 +34,7 @@ pub fn lines(text: &str) -> Cow<'_, str> {
     Cow::Owned(normalized)
 }
 
-/// Whether [`lines`] would change nothing. Works on bytes because every message passes here: U+0080 to U+009F
+/// Whether [`multiline`] would change nothing. Works on bytes because every message passes here: U+0080 to U+009F
 /// are C2 followed by a byte below A0, U+2028 and U+2029 are E2 80 A8 and E2 80 A9, and all other control
 /// characters are one byte.
 fn is_normalized(bytes: &[u8]) -> bool {
@@ -49,8 +49,8 @@ fn is_normalized(bytes: &[u8]) -> bool {
 /// Normalizes single-line text, such as a name. Line breaks and tabs become spaces, or are removed at the
 /// ends.
 #[must_use]
-pub fn line(text: &str) -> Cow<'_, str> {
-    let lines = lines(text);
+pub fn single_line(text: &str) -> Cow<'_, str> {
+    let lines = multiline(text);
     if !lines.contains(['\n', '\t']) {
         return lines;
     }
@@ -60,7 +60,7 @@ pub fn line(text: &str) -> Cow<'_, str> {
 
 /// The form in which names are compared: ignores case, surrounding spaces, character width and composition.
 #[must_use]
-pub fn fold(name: &str) -> String {
+pub fn fold_name(name: &str) -> String {
     let is_padding = |c: char| c.is_whitespace() || c.is_control() || is_invisible(c);
     NFC.normalize(&NFKC.normalize(name.trim_matches(is_padding)).to_lowercase()).into_owned()
 }
@@ -68,7 +68,7 @@ pub fn fold(name: &str) -> String {
 /// The words of a text as searches compare them: without case, accents and punctuation, separated by spaces.
 #[must_use]
 pub fn searchable(text: &str) -> String {
-    let tokens = Tokens::of(text);
+    let tokens = Tokens::from_text(text);
     let words = tokens.list().iter().filter(|token| token.kind != Kind::Pair);
     words.map(|token| tokens.text(token)).collect::<Vec<_>>().join(" ")
 }
@@ -81,7 +81,7 @@ pub const fn is_invisible(c: char) -> bool {
 
 /// The text in NFC, for secrets that are typed on different keyboards.
 #[must_use]
-pub fn composed(text: &str) -> Cow<'_, str> {
+pub fn to_nfc(text: &str) -> Cow<'_, str> {
     NFC.normalize(text)
 }
 
@@ -91,19 +91,19 @@ pub fn nearest<'a>(word: &str, allowed: impl Iterator<Item = &'a str>) -> Option
     if word.len() > 64 {
         return None;
     }
-    let near = allowed.map(|candidate| (distance(word, candidate), candidate));
+    let near = allowed.map(|candidate| (edit_distance(word, candidate), candidate));
     let (distance, candidate) = near.min()?;
     (distance <= 1 + word.chars().count() / 3).then_some(candidate)
 }
 
 /// `; did you mean x?`, or nothing.
-pub fn hint<'a>(word: &str, allowed: impl Iterator<Item = &'a str>) -> String {
+pub fn did_you_mean<'a>(word: &str, allowed: impl Iterator<Item = &'a str>) -> String {
     nearest(word, allowed).map_or_else(String::new, |meant| format!("; did you mean `{meant}`?"))
 }
 
 /// The edit distance: insertions, deletions, substitutions and swaps of adjacent characters.
 #[must_use]
-pub fn distance(a: &str, b: &str) -> usize {
+pub fn edit_distance(a: &str, b: &str) -> usize {
     strsim::osa_distance(a, b)
 }
 
@@ -120,8 +120,8 @@ mod tests {
             ("bell\u{7} null\u{0} delete\u{7f} c1\u{92}", "bell null delete c1"),
             ("\ttab stays, so do\u{a0}spaces — 👩‍🚀 «é» £½", "\ttab stays, so do\u{a0}spaces — 👩‍🚀 «é» £½"),
         ] {
-            assert_eq!(lines(typed), meant);
-            assert!(matches!(lines(meant), Cow::Borrowed(_)), "{meant:?} is already normalized");
+            assert_eq!(multiline(typed), meant);
+            assert!(matches!(multiline(meant), Cow::Borrowed(_)), "{meant:?} is already normalized");
         }
     }
 
@@ -134,7 +134,7 @@ mod tests {
             (" as typed ", " as typed "),
             ("\u{1b}[31mred", "[31mred"),
         ] {
-            assert_eq!(line(typed), meant);
+            assert_eq!(single_line(typed), meant);
         }
     }
 
@@ -143,10 +143,10 @@ mod tests {
         for typed in
             ["lou.b@shop", "Lou.B@Shop", " lou.b@shop\u{a0}", "\u{feff}lou.b@shop\r\n", "ｌｏｕ.b＠shop"]
         {
-            assert_eq!(fold(typed), "lou.b@shop", "{typed:?}");
+            assert_eq!(fold_name(typed), "lou.b@shop", "{typed:?}");
         }
-        assert_eq!(fold("RU\u{308}CKRUF"), fold("rückruf"));
-        assert_ne!(fold("ann lee"), fold("annlee"));
+        assert_eq!(fold_name("RU\u{308}CKRUF"), fold_name("rückruf"));
+        assert_ne!(fold_name("ann lee"), fold_name("annlee"));
     }
 
     #[test]
@@ -159,6 +159,6 @@ mod tests {
         }
         assert_eq!(nearest("xylophone", words()), None);
         assert_eq!(nearest(&"agent".repeat(50), words()), None);
-        assert_eq!(hint("agnet", words()), "; did you mean `agent`?");
+        assert_eq!(did_you_mean("agnet", words()), "; did you mean `agent`?");
     }
 }

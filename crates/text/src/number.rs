@@ -5,7 +5,7 @@
 pub fn without_zero_fraction(text: &str) -> Option<&str> {
     let (whole, fraction) = text.rsplit_once(['.', ','])?;
     let point = &text[whole.len()..=whole.len()];
-    let is_number = is_whole(whole) || (ungrouped(whole).is_some() && !whole.contains(point));
+    let is_number = is_whole_number(whole) || (ungrouped(whole).is_some() && !whole.contains(point));
     // `1.000` could be a thousand.
     (is_number && matches!(fraction, "0" | "00")).then_some(whole)
 }
@@ -18,14 +18,14 @@ pub fn ungrouped(text: &str) -> Option<String> {
     let [1..=3, middle @ .., 3] = &lengths[..] else { return None };
     let has_groups_of = |size: usize| middle.iter().all(|length| *length == size);
     let is_grouped = has_groups_of(3) || (separator == ',' && has_groups_of(2));
-    Some(text.replace(separator, "")).filter(|digits| is_grouped && is_whole(digits))
+    Some(text.replace(separator, "")).filter(|digits| is_grouped && is_whole_number(digits))
 }
 
 /// The digits of a whole number in any of these formats.
 #[must_use]
 pub fn digits(text: &str) -> Option<String> {
     let whole = without_zero_fraction(text).unwrap_or(text);
-    if is_whole(whole) { Some(whole.to_owned()) } else { ungrouped(whole) }
+    if is_whole_number(whole) { Some(whole.to_owned()) } else { ungrouped(whole) }
 }
 
 /// The common formats of a whole number, starting with its plain digits; empty for any other text.
@@ -51,7 +51,7 @@ pub fn is_rounded(text: &str) -> bool {
 }
 
 /// Spreadsheets drop leading zeros, so a text that has one was never a number.
-fn is_whole(text: &str) -> bool {
+fn is_whole_number(text: &str) -> bool {
     is_digits(text) && !text.starts_with('0')
 }
 

@@ -4,12 +4,11 @@
 use std::sync::LazyLock;
 
 use crate::courtesy::{Vocabulary, consists_of, vocabulary};
-use crate::cues::{contains_any, keys};
+use crate::cues::{contains_any, padded_keys};
 use crate::email::{find_address, is_typo_of};
 use crate::matching::{COURTESIES, search_key};
 
-/// A longer message is not searched.
-const BYTES_MAX: usize = 400;
+const SEARCHED_BYTES_MAX: usize = 400;
 
 const OWN_ADDRESSES: &str = "my email,my e-mail,my mail,my address,email me,mail me,reach me,contact me,\
     write to me,reply to,meine e-mail,meine email,meine mail,meine adresse,erreichen mich,mon adresse,mon e-mail,\
@@ -26,32 +25,39 @@ const FILLERS: &str = "it,it's,its,that,that's,is,here,here's,the,my,mine,email,
     sie,unter,oui,c'est,est,voici,courriel,sí,correo,electrónico,è,la,il,ecco,sim,o,het,adres,tak,to jest,\
     mój e-mail to,mój adres to,evet,e-posta,نعم,هو,الإلكتروني,是,邮箱,地址,はい,私の,メール,アドレス,は,です";
 
-/// Stands for the saved address in the phrases below.
-const SAVED: &str = "savedaddress";
+const SAVED_ADDRESS_PLACEHOLDER: &str = "savedaddress";
 /// Phrases that reject the saved address by name.
 const REJECTIONS: &str = "not savedaddress,not to savedaddress,instead of savedaddress,nicht savedaddress,\
     nicht an savedaddress,statt savedaddress,anstatt savedaddress,pas savedaddress,niet savedaddress";
 /// These may describe either address, so one of [`REPLACEMENTS`] must follow.
-const MISTAKES: &str = "wrong,incorrect,mistyped,mistake,falsch,falsche,vertippt,verschrieben";
+const MISTAKE_WORDS: &str = "wrong,incorrect,mistyped,mistake,falsch,falsche,vertippt,verschrieben";
 const REPLACEMENTS: &str =
     "correct,right,please use,should be,i meant,richtig,richtige,korrekt,korrekte,ich meinte";
 const CONNECTIVES: &str = "but,one,was,i,sondern,war,ich,habe,mich,an,mais,maar,savedaddress is wrong,\
     savedaddress was wrong,savedaddress ist falsch,savedaddress war falsch";
 /// These question the saved address even in a message without an address.
-const DOUBTS: &str =
+const WRONG_ADDRESS_PHRASES: &str =
     "wrong email,wrong e-mail,email is wrong,email address is wrong,falsche e-mail,falsche email";
 
-static REJECTION_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(REJECTIONS));
-static MISTAKE_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(MISTAKES));
-static REPLACEMENT_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(REPLACEMENTS));
-static DOUBT_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(DOUBTS));
+static REJECTION_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(REJECTIONS));
+static MISTAKE_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(MISTAKE_WORDS));
+static REPLACEMENT_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(REPLACEMENTS));
+static DOUBT_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(WRONG_ADDRESS_PHRASES));
 static CORRECTING: LazyLock<Vocabulary> = LazyLock::new(|| {
-    let lists =
-        [OWN_ADDRESSES, CORRECTIONS, FILLERS, COURTESIES, REJECTIONS, MISTAKES, REPLACEMENTS, CONNECTIVES];
+    let lists = [
+        OWN_ADDRESSES,
+        CORRECTIONS,
+        FILLERS,
+        COURTESIES,
+        REJECTIONS,
+        MISTAKE_WORDS,
+        REPLACEMENTS,
+        CONNECTIVES,
+    ];
     vocabulary(&lists.join(","))
 });
-static OWN_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(OWN_ADDRESSES));
-static CORRECTION_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| keys(CORRECTIONS));
+static OWN_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(OWN_ADDRESSES));
+static CORRECTION_KEYS: LazyLock<Vec<String>> = LazyLock::new(|| padded_keys(CORRECTIONS));
 static NEUTRAL: LazyLock<Vocabulary> =
     LazyLock::new(|| vocabulary(&[OWN_ADDRESSES, CORRECTIONS, FILLERS, COURTESIES].join(",")));
 
@@ -65,7 +71,7 @@ pub struct Mention<'a> {
 impl<'a> Mention<'a> {
     /// Finds the email address in a message.
     pub fn find(text: &'a str) -> Option<Self> {
-        if text.len() > BYTES_MAX {
+        if text.len() > SEARCHED_BYTES_MAX {
             return None;
         }
         let word = text.split_whitespace().find(|word| word.contains(['@', '＠']))?;
@@ -118,16 +124,18 @@ pub enum Correction {
 impl Correction {
     /// Finds a correction of the `saved` address in a message.
     pub fn find(text: &str, saved: &str) -> Option<Self> {
-        if text.len() > BYTES_MAX {
+        if text.len() > SEARCHED_BYTES_MAX {
             return None;
         }
         let is_saved =
             |word: &str| word.trim_matches(|c: char| !c.is_alphanumeric()).eq_ignore_ascii_case(saved);
-        let words: Vec<&str> =
-            text.split_whitespace().map(|word| if is_saved(word) { SAVED } else { word }).collect();
+        let words: Vec<&str> = text
+            .split_whitespace()
+            .map(|word| if is_saved(word) { SAVED_ADDRESS_PLACEHOLDER } else { word })
+            .collect();
         let rest = words.join(" ");
         let has = |cues: &[String]| contains_any(&rest, cues);
-        let names_saved = words.contains(&SAVED);
+        let names_saved = words.contains(&SAVED_ADDRESS_PLACEHOLDER);
         let names_other = rest.contains(['@', '＠']);
         let is_doubted = has(&DOUBT_KEYS)
             || has(&REJECTION_KEYS)

@@ -9,11 +9,10 @@ use crate::number;
 
 /// The minimum number of digits for reading a number without a plus sign as international. A shorter number
 /// that is not valid nationally probably lacks an area code instead.
-const INTERNATIONAL_DIGITS: usize = 10;
+const INTERNATIONAL_DIGITS_MIN: usize = 10;
 /// Fixed lines rarely have this many digits after the trunk prefix.
-const LONG_DIGITS: usize = 11;
-/// The most times that a number is parsed again before it counts as invalid.
-const REREADS_MAX: usize = 8;
+const LONG_NATIONAL_DIGITS: usize = 11;
+const REPARSES_MAX: usize = 8;
 
 /// How a number without a plus sign was interpreted. Reported only if the number is ambiguous, or is valid
 /// only in an unusual interpretation.
@@ -61,14 +60,14 @@ pub fn national_forms(number: &str) -> Vec<String> {
 /// implausible in `region` are read as an international number. Without a region, `+` or `00` is required.
 /// Reading the result again does not change it.
 #[must_use]
-pub fn read(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>)> {
+pub fn most_likely_e164(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>)> {
     let (mut number, guess) = read_once(typed, region)?;
     if number == typed {
         return Some((number, guess));
     }
     // Each pass of libphonenumber can remove another trunk prefix or carrier code.
-    for _ in 0..REREADS_MAX {
-        let again = complete(&number, region)?;
+    for _ in 0..REPARSES_MAX {
+        let again = e164_or_alternative(&number, region)?;
         if again == number {
             return Some((number, guess));
         }
@@ -84,20 +83,21 @@ fn read_once(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>
     {
         return with_plus(rest).filter(|number| is_in_use(number)).map(|number| (number, None));
     }
-    let as_typed = complete(&typed, region);
+    let as_typed = e164_or_alternative(&typed, region);
     let other = region.and_then(|_| with_plus(&typed)).filter(|other| Some(other) != as_typed.as_ref());
     let Some(other) = other else { return as_typed.map(|number| (number, None)) };
     let digits = &other[1..];
     let is_other_in_use = is_in_use(&other);
     let Some(national) = as_typed else {
-        let is_meant = is_other_in_use && digits.len() >= INTERNATIONAL_DIGITS;
+        let is_meant = is_other_in_use && digits.len() >= INTERNATIONAL_DIGITS_MIN;
         return is_meant.then_some((other, Some(Guess::International)));
     };
     let parsed = parse(&national)?;
     let is_usual_form =
         parsed.format_as(PhoneNumberFormat::National).chars().filter(char::is_ascii_digit).eq(digits.chars());
     let is_mobile = matches!(parsed.get_type(), PhoneNumberType::Mobile | PhoneNumberType::FixedLineOrMobile);
-    let is_plausible = is_in_use(&national) && (is_usual_form || is_mobile || digits.len() < LONG_DIGITS);
+    let is_plausible =
+        is_in_use(&national) && (is_usual_form || is_mobile || digits.len() < LONG_NATIONAL_DIGITS);
     if is_other_in_use && !is_plausible {
         return Some((other, Some(Guess::International)));
     }
@@ -107,8 +107,8 @@ fn read_once(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>
 
 /// Every number that a search for `typed` may mean, the most likely first.
 #[must_use]
-pub fn readings(typed: &str, region: Option<&str>) -> Vec<String> {
-    let likely = read(typed, region).map(|(number, _)| number);
+pub fn possible_numbers(typed: &str, region: Option<&str>) -> Vec<String> {
+    let likely = most_likely_e164(typed, region).map(|(number, _)| number);
     let mut all = Vec::new();
     for number in [likely, e164(typed, region), with_plus(typed)].into_iter().flatten() {
         if !all.contains(&number) {
@@ -121,7 +121,7 @@ pub fn readings(typed: &str, region: Option<&str>) -> Vec<String> {
 /// The E.164 form of a number to which a message is sent. It needs no plus sign even without a region.
 #[must_use]
 pub fn recipient(typed: &str, region: Option<&str>) -> Option<String> {
-    readings(typed, region).into_iter().next()
+    possible_numbers(typed, region).into_iter().next()
 }
 
 /// The E.164 form of a provider's address, if it is an international number with or without a plus sign.
@@ -137,7 +137,7 @@ pub fn from_provider(address: &str) -> Option<String> {
 
 /// Whether an E.164 number is one repeated digit that is not in use, such as `+1 999 999 9999`.
 #[must_use]
-pub fn is_filler(number: &str) -> bool {
+pub fn is_placeholder(number: &str) -> bool {
     let is_repeated = |digits: &str| digits.as_bytes().windows(2).all(|pair| pair[0] == pair[1]);
     // The first check avoids parsing most numbers.
     number.get(4..).is_some_and(is_repeated)
@@ -149,29 +149,33 @@ pub fn is_filler(number: &str) -> bool {
 /// national number of Germany or Austria, whose numbers have no fixed length. Empty for a short number,
 /// because the misread form could be another person's real number.
 #[must_use]
-pub fn misread(number: &str) -> Vec<String> {
-    match number.strip_prefix('+').filter(|digits| digits.len() > LONG_DIGITS) {
+pub fn legacy_misreadings(number: &str) -> Vec<String> {
+    match number.strip_prefix('+').filter(|digits| digits.len() > LONG_NATIONAL_DIGITS) {
         Some(digits) => vec![format!("+49{digits}"), format!("+43{digits}")],
         None => Vec::new(),
     }
 }
 
-/// Like [`e164`], but it also accepts a provider's [`alternative`] form that can no longer be dialed.
-fn complete(typed: &str, region: Option<&str>) -> Option<String> {
+/// Like [`e164`], but it also accepts a provider's [`alternative_form`] form that can no longer be dialed.
+fn e164_or_alternative(typed: &str, region: Option<&str>) -> Option<String> {
     e164(typed, region).or_else(|| {
         let number = PHONE_NUMBER_UTIL.parse(typed, region.and_then(|code| code.parse().ok())).ok()?;
         let written = number.format_as(PhoneNumberFormat::E164).into_owned();
-        (number.extension.is_none() && is_in_use(&alternative(&written)?)).then_some(written)
+        (number.extension.is_none() && is_in_use(&alternative_form(&written)?)).then_some(written)
     })
 }
 
 fn with_plus(typed: &str) -> Option<String> {
-    if typed.starts_with('0') || typed.contains('+') { None } else { complete(&format!("+{typed}"), None) }
+    if typed.starts_with('0') || typed.contains('+') {
+        None
+    } else {
+        e164_or_alternative(&format!("+{typed}"), None)
+    }
 }
 
 fn is_in_use(number: &str) -> bool {
     let is_valid = |number: &str| parse(number).is_some_and(|number| number.is_valid());
-    is_valid(number) || alternative(number).is_some_and(|other| is_valid(&other))
+    is_valid(number) || alternative_form(number).is_some_and(|other| is_valid(&other))
 }
 
 fn parse(number: &str) -> Option<PhoneNumber> {
@@ -181,7 +185,7 @@ fn parse(number: &str) -> Option<PhoneNumber> {
 /// The other form in which messaging providers write an E.164 number: with or without the ninth digit of
 /// Brazil's mobile numbers, the 1 after Mexico's country code, or the 9 after Argentina's.
 #[must_use]
-pub fn alternative(number: &str) -> Option<String> {
+pub fn alternative_form(number: &str) -> Option<String> {
     let (country, national) = number.split_at_checked(3).filter(|_| number.is_ascii())?;
     let (area, subscriber) = national.split_at_checked(2)?;
     let is_mobile = |digits: &str| digits.len() == 8 && digits.starts_with(['6', '7', '8', '9']);
@@ -208,7 +212,11 @@ mod tests {
         assert_eq!(e164(national, Some(region)).as_deref(), Some(expected), "{national} in {region}");
         assert_eq!(e164(international, None).as_deref(), Some(expected), "{international}");
         for typed in [national, international] {
-            assert_eq!(read(typed, Some(region)), Some((expected.to_owned(), None)), "{typed} in {region}");
+            assert_eq!(
+                most_likely_e164(typed, Some(region)),
+                Some((expected.to_owned(), None)),
+                "{typed} in {region}"
+            );
         }
     }
 
@@ -236,8 +244,8 @@ mod tests {
             assert_eq!(e164(typed, Some("US")), None, "{typed}");
         }
         assert_eq!(e164("030 23125007", None), None);
-        assert_eq!(read("0049 171 3920012", None), Some(("+491713920012".to_owned(), None)));
-        assert_eq!(read("0012345", None), None);
+        assert_eq!(most_likely_e164("0049 171 3920012", None), Some(("+491713920012".to_owned(), None)));
+        assert_eq!(most_likely_e164("0012345", None), None);
         assert!(!["UK", "AQ", "ZZ", ""].into_iter().any(is_region));
     }
 
@@ -247,11 +255,11 @@ mod tests {
         let numbers = ["4930901820", "30901820", "11987654321", "8005550143"];
         let typed = prefixes.map(|prefix| numbers.map(|digits| format!("{prefix}{digits}"))).concat();
         for region in ["BR", "DE", "AR", "MX", "US", "RU", "HU", "CO", "GB"].map(Some) {
-            for (number, _) in typed.iter().filter_map(|typed| read(typed, region)) {
-                assert_eq!(read(&number, region), Some((number, None)), "{region:?}");
+            for (number, _) in typed.iter().filter_map(|typed| most_likely_e164(typed, region)) {
+                assert_eq!(most_likely_e164(&number, region), Some((number, None)), "{region:?}");
             }
         }
-        assert!(read("004930901820", Some("BR")).is_some());
+        assert!(most_likely_e164("004930901820", Some("BR")).is_some());
     }
 
     /// `HOLDFAST_PHONES` may name a CSV file with the columns region, country_code, type, national,

@@ -3,17 +3,16 @@
 use aho_corasick::AhoCorasick;
 
 use crate::matching::{is_whole_phrase, search_key};
-use crate::normalize::fold;
+use crate::normalize::fold_name;
 
 /// Phrases, each with a number that names its group.
 #[derive(Clone, Debug, Default)]
 pub struct Phrases {
     /// `None` without words.
     words: Option<AhoCorasick>,
-    /// The group of each of its patterns.
-    groups: Vec<usize>,
+    pattern_groups: Vec<usize>,
     /// The phrases that consist of emoji or punctuation.
-    symbols: Vec<(usize, String)>,
+    symbol_phrases: Vec<(usize, String)>,
 }
 
 impl Phrases {
@@ -24,9 +23,10 @@ impl Phrases {
         for (group, phrase) in phrases {
             let key = search_key(phrase);
             if key.is_empty() {
-                all.symbols.extend(Some((group, fold(phrase))).filter(|(_, symbols)| !symbols.is_empty()));
+                all.symbol_phrases
+                    .extend(Some((group, fold_name(phrase))).filter(|(_, symbols)| !symbols.is_empty()));
             } else {
-                all.groups.push(group);
+                all.pattern_groups.push(group);
                 keys.push(key);
             }
         }
@@ -36,19 +36,19 @@ impl Phrases {
     }
 
     /// Adds the groups that have a phrase in the text, unless they are listed already.
-    pub fn find(&self, text: &str, found: &mut Vec<usize>) {
+    pub fn add_matching_groups(&self, text: &str, found: &mut Vec<usize>) {
         if let Some(words) = &self.words {
             let key = search_key(text);
             for hit in words.find_overlapping_iter(key.as_str()) {
-                let group = self.groups[hit.pattern().as_usize()];
+                let group = self.pattern_groups[hit.pattern().as_usize()];
                 if is_whole_phrase(&key, hit.start(), &key[hit.range()]) && !found.contains(&group) {
                     found.push(group);
                 }
             }
         }
-        if !self.symbols.is_empty() {
-            let folded = fold(text);
-            for (group, symbols) in &self.symbols {
+        if !self.symbol_phrases.is_empty() {
+            let folded = fold_name(text);
+            for (group, symbols) in &self.symbol_phrases {
                 if !found.contains(group) && folded.contains(symbols.as_str()) {
                     found.push(*group);
                 }
@@ -71,7 +71,7 @@ mod tests {
             ["A REFUND!", "refunds", "my money, back", "我要退款。", "no 😡", "RUCKRUF", "اريد الموظف", ""]
         {
             let mut found = Vec::new();
-            all.find(text, &mut found);
+            all.add_matching_groups(text, &mut found);
             found.sort_unstable();
             let expected: Vec<_> =
                 (0..phrases.len()).filter(|at| contains_phrase(text, phrases[*at])).collect();

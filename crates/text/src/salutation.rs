@@ -3,10 +3,10 @@
 use std::sync::LazyLock;
 
 use crate::courtesy::{Vocabulary, consists_of, has_question_mark, is_courtesy, is_greeting, vocabulary};
-use crate::tokens::salutation::{SIGN_OFFS, is_name, opens_salutation};
+use crate::tokens::salutation::{SIGN_OFFS, is_name_part, opens_salutation};
 
 /// Lines of a sign-off with the name, company and contact details below it.
-const SIGN_OFF_LINES: usize = 10;
+const SIGN_OFF_LINES_MAX: usize = 10;
 const LINE_BYTES: usize = 100;
 
 static SIGN_OFF_KEYS: LazyLock<Vocabulary> = LazyLock::new(|| vocabulary(SIGN_OFFS));
@@ -19,7 +19,7 @@ pub fn strip(text: &str) -> &str {
     };
     let mut rest = text;
     let mut below = "";
-    for _ in 0..SIGN_OFF_LINES {
+    for _ in 0..SIGN_OFF_LINES_MAX {
         let (above, line) = rest.rsplit_once('\n').unwrap_or(("", rest));
         // A name follows a sign-off, whereas a number or an address may be the answer.
         if is_sign_off(line.trim()) && !below.contains(|c: char| c.is_numeric() || c == '@') {
@@ -56,5 +56,5 @@ fn is_sign_off(line: &str) -> bool {
 fn is_signature_line(line: &str) -> bool {
     let words = || line.split_whitespace().map(|word| word.trim_matches(|c: char| !c.is_alphabetic()));
     let shouted = words().filter(|word| word.len() > 2 && word.chars().all(char::is_uppercase));
-    line.len() <= LINE_BYTES && !has_question_mark(line) && words().all(is_name) && shouted.count() < 2
+    line.len() <= LINE_BYTES && !has_question_mark(line) && words().all(is_name_part) && shouted.count() < 2
 }

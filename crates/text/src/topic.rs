@@ -20,16 +20,15 @@ const FILLERS: &str = "a an the i m d s ve we me my our you your it its this tha
 /// The characters of a word that are compared, so that its ending does not matter.
 const STEM_CHARS: usize = 5;
 /// The last characters of a number that are compared. More could reveal a short secret.
-const NUMBER_CHARS: usize = 2;
+const NUMBER_SUFFIX_CHARS: usize = 2;
 /// With more bits set, the filter would match unrelated topics by chance.
-const BITS_MAX: u32 = 32;
+const FILTER_BITS_SET_MAX: u32 = 32;
 /// A longer text would fill the filter anyway, and reading it would slow down every replay of its journal.
 const TEXT_BYTES_MAX: usize = 1024;
-/// The most words of a name.
 const NAME_WORDS_MAX: usize = 3;
 
 /// The topic of a text whose words are unknown. No text counts as restating this topic.
-pub const UNKNOWN: u128 = u128::MAX;
+pub const UNKNOWN_TOPIC: u128 = u128::MAX;
 
 static FILLER_KEYS: LazyLock<HashSet<String>> =
     LazyLock::new(|| words(&search_key(FILLERS)).into_iter().map(str::to_owned).collect());
@@ -43,8 +42,7 @@ fn words(key: &str) -> Vec<&str> {
     spaced.flat_map(|word| word.split_inclusive(is_unspaced)).collect()
 }
 
-/// The search key of a text, computed after removing the text's email addresses.
-fn key(text: &str) -> String {
+fn key_without_emails(text: &str) -> String {
     if text.is_ascii() && !text.contains('@') {
         return search_key(text);
     }
@@ -53,7 +51,7 @@ fn key(text: &str) -> String {
 }
 
 /// The significant words of a key, which exclude numbers.
-fn terms(key: &str) -> impl Iterator<Item = &str> {
+fn significant_words(key: &str) -> impl Iterator<Item = &str> {
     words(key).into_iter().filter(|word| !has_digit(word) && !FILLER_KEYS.contains(*word))
 }
 
@@ -66,26 +64,26 @@ fn has_digit(text: &str) -> bool {
 }
 
 /// Two bits, chosen by the FNV-1a hash.
-fn bits(chars: impl Iterator<Item = char>) -> u128 {
+fn filter_bits(chars: impl Iterator<Item = char>) -> u128 {
     let hash = chars.fold(0x811c_9dc5_u32, |hash, c| (hash ^ u32::from(c)).wrapping_mul(0x0100_0193));
     (1_u128 << (hash % 127)) | (1_u128 << (hash / 127 % 127))
 }
 
 fn stem(word: &str) -> u128 {
-    bits(word.trim_end_matches('s').chars().take(STEM_CHARS))
+    filter_bits(word.trim_end_matches('s').chars().take(STEM_CHARS))
 }
 
 /// A Bloom filter of the significant words. It is 0 for a vague opener, a bare number or an address.
-pub fn of(text: &str) -> u128 {
-    if text.len() > TEXT_BYTES_MAX { UNKNOWN } else { read(text).0 }
+pub fn bloom_filter(text: &str) -> u128 {
+    if text.len() > TEXT_BYTES_MAX { UNKNOWN_TOPIC } else { analyze(text).0 }
 }
 
-/// The results of [`of`] and [`is_detail`], from one pass over the text.
-pub fn read(text: &str) -> (u128, bool) {
+/// The results of [`bloom_filter`] and [`is_field_value`], from one pass over the text.
+pub fn analyze(text: &str) -> (u128, bool) {
     let (mut stems, mut endings, mut all) = (0, 0, 0);
-    for word in words(&key(text)) {
+    for word in words(&key_without_emails(text)) {
         if has_digit(word) {
-            endings |= bits(word.chars().rev().take(NUMBER_CHARS));
+            endings |= filter_bits(word.chars().rev().take(NUMBER_SUFFIX_CHARS));
         } else if !FILLER_KEYS.contains(word) {
             stems |= stem(word);
             all += 1;
@@ -93,27 +91,29 @@ pub fn read(text: &str) -> (u128, bool) {
     }
     let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word.contains(char::is_lowercase);
     let mut others = text.split_whitespace().filter(|word| !is_name(word));
-    let is_detail =
-        all <= 1 || all <= NAME_WORDS_MAX && others.all(|word| terms(&key(word)).next().is_none());
+    let is_detail = all <= 1
+        || all <= NAME_WORDS_MAX
+            && others.all(|word| significant_words(&key_without_emails(word)).next().is_none());
     let topic = if stems == 0 { 0 } else { stems | endings };
-    (if text.len() > TEXT_BYTES_MAX { UNKNOWN } else { topic }, is_detail)
+    (if text.len() > TEXT_BYTES_MAX { UNKNOWN_TOPIC } else { topic }, is_detail)
 }
 
 /// Whether `later` has every significant word of `earlier`.
 pub const fn restates(later: u128, earlier: u128) -> bool {
-    later == earlier && later != UNKNOWN || earlier & !later == 0 && later.count_ones() <= BITS_MAX
+    later == earlier && later != UNKNOWN_TOPIC
+        || earlier & !later == 0 && later.count_ones() <= FILTER_BITS_SET_MAX
 }
 
 /// Whether a reply states a figure or a link, or has a significant word of the `request`.
-pub fn addresses(reply: &str, request: u128) -> bool {
+pub fn is_relevant_reply(reply: &str, request: u128) -> bool {
     let is_shared = |word: &str| stem(word) & !request == 0;
     reply.len() > TEXT_BYTES_MAX
         || reply.contains("://")
         || has_digit(reply)
-        || request != UNKNOWN && terms(&key(reply)).any(is_shared)
+        || request != UNKNOWN_TOPIC && significant_words(&key_without_emails(reply)).any(is_shared)
 }
 
 /// Whether a text could be the value of a field: a name, or one word with any numbers.
-pub fn is_detail(text: &str) -> bool {
-    read(text).1
+pub fn is_field_value(text: &str) -> bool {
+    analyze(text).1
 }

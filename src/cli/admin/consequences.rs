@@ -7,10 +7,9 @@ use holdfast_api::routes::admin::config::RetentionEstimates;
 use holdfast_config::center::Center;
 use serde::Deserialize;
 
-use crate::cli::remote::{ErrorResponse, Node};
+use crate::cli::remote::{ErrorResponse, NodeClient};
 
-/// Overwritten changes that are printed.
-const CHANGES_SHOWN: usize = 20;
+const SHOWN_CHANGES_MAX: usize = 20;
 
 #[derive(Deserialize)]
 struct VersionDetail {
@@ -37,7 +36,7 @@ struct Change {
 }
 
 /// Prints what each new or shorter retention period would delete, and the node's other warnings.
-pub async fn warn_of_retention(node: &Node, center: &Center, text: &str) {
+pub async fn warn_of_retention(node: &NodeClient, center: &Center, text: &str) {
     let has_retention =
         center.privacy.is_some() || center.services.values().any(|service| service.keep.is_some());
     match node.post_text::<RetentionEstimates>("/v1/admin/config/retention-estimate", text.to_owned()).await {
@@ -51,7 +50,7 @@ pub async fn warn_of_retention(node: &Node, center: &Center, text: &str) {
 }
 
 /// Prints the console changes that a version overwrote.
-pub async fn warn_of_overwritten(node: &Node, version: u64) {
+pub async fn warn_of_overwritten(node: &NodeClient, version: u64) {
     let detail = node.get::<VersionDetail>(&format!("/v1/admin/config/versions/{version}"), &[]).await;
     let Ok(VersionDetail { overwritten: Some(Overwritten { versions, changes, change_count }) }) = detail
     else {
@@ -59,7 +58,7 @@ pub async fn warn_of_overwritten(node: &Node, version: u64) {
     };
     eprintln!(
         "warning: this overwrote changes that were made in the console (version {}):",
-        describe(&versions)
+        list_versions(&versions)
     );
     print_changes(changes.iter().map(|change| &change.text), change_count);
     eprintln!("To restore them, open version {version} in the console and reapply them.");
@@ -82,14 +81,14 @@ pub fn confirm_discard(error: anyhow::Error) -> anyhow::Result<()> {
 }
 
 /// Lists each version's number and author, oldest first. `versions` must be sorted newest first.
-fn describe(versions: &[Version]) -> String {
+fn list_versions(versions: &[Version]) -> String {
     let names = versions.iter().rev().map(|made| format!("{} by {}", made.version, made.author));
     names.collect::<Vec<_>>().join(", ")
 }
 
 fn print_changes<'a>(texts: impl Iterator<Item = &'a String>, count: usize) {
-    texts.take(CHANGES_SHOWN).for_each(|text| eprintln!("  {text}"));
-    if count > CHANGES_SHOWN {
-        eprintln!("  and {} more", count - CHANGES_SHOWN);
+    texts.take(SHOWN_CHANGES_MAX).for_each(|text| eprintln!("  {text}"));
+    if count > SHOWN_CHANGES_MAX {
+        eprintln!("  and {} more", count - SHOWN_CHANGES_MAX);
     }
 }

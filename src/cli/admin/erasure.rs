@@ -11,18 +11,17 @@ use holdfast_privacy::certificate::{self, VerifyError};
 use holdfast_privacy::{Restored, export_file};
 use holdfast_runtime::SystemRuntime;
 
-use crate::cli::remote::{Node, block_on};
-use crate::cli::routing::progress;
+use crate::cli::remote::{NodeClient, block_on};
+use crate::cli::routing::progress_bar;
 use crate::cli::{Remote, UsageError};
 use crate::exit::Exit;
 
 /// The most bytes of an export, and of a certificate or key.
-const EXPORT_BYTES: u64 = 1 << 30;
+const EXPORT_BYTES_MAX: u64 = 1 << 30;
 const CERTIFICATE_BYTES: u64 = 1 << 20;
-/// The requests that a replay has open at once.
-const WINDOW: usize = 100;
+const CONCURRENT_REPLAYS: usize = 100;
 /// The interval of polling a request, and the polls without progress after which the command stops waiting.
-const POLL: Duration = Duration::from_millis(250);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 const POLLS_MAX: u32 = 1_200;
 
 const EXPORT_HELP: &str = "\
@@ -88,8 +87,8 @@ pub fn run(command: &Command) -> anyhow::Result<Exit> {
 }
 
 async fn export(file: Option<&Path>, node: &Remote) -> anyhow::Result<Exit> {
-    let node = Node::of(node)?;
-    let bar = progress(None, "holds and requests");
+    let node = NodeClient::from_options(node)?;
+    let bar = progress_bar(None, "holds and requests");
     let mut records = Vec::new();
     let mut cursor = None::<String>;
     loop {
@@ -105,16 +104,18 @@ async fn export(file: Option<&Path>, node: &Remote) -> anyhow::Result<Exit> {
     bar.finish_and_clear();
     let text = export_file::write(&records)?;
     match file {
-        Some(file) => replace(file, &text).with_context(|| format!("cannot write {}", file.display()))?,
+        Some(file) => {
+            replace_atomically(file, &text).with_context(|| format!("cannot write {}", file.display()))?
+        }
         None => std::io::stdout().write_all(text.as_bytes())?,
     }
     let holds = records.iter().filter(|record| record.hold.is_some()).count();
     eprintln!("Exported legal holds: {holds}; erasure requests: {}", records.len() - holds);
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 /// An interrupted export leaves the previous file. A device or a pipe is written directly.
-fn replace(file: &Path, text: &str) -> std::io::Result<()> {
+fn replace_atomically(file: &Path, text: &str) -> std::io::Result<()> {
     if file.symlink_metadata().is_ok_and(|found| !found.is_file()) {
         return std::fs::write(file, text);
     }
@@ -126,18 +127,18 @@ fn replace(file: &Path, text: &str) -> std::io::Result<()> {
 }
 
 async fn replay(file: &Path, node: &Remote) -> anyhow::Result<Exit> {
-    let records = export_file::read(&read_text(file, EXPORT_BYTES)?)
+    let records = export_file::read(&read_text(file, EXPORT_BYTES_MAX)?)
         .map_err(|error| UsageError(format!("{}: {error}; nothing was replayed", file.display())))?;
     let (holds, requests) = records.split_at(records.partition_point(|record| record.hold.is_some()));
-    let node = Node::of(node)?;
-    let bar = progress(Some(records.len()), "holds and requests");
+    let node = NodeClient::from_options(node)?;
+    let bar = progress_bar(Some(records.len()), "holds and requests");
     let mut added = 0;
     let mut finished = Vec::new();
     for hold in holds {
         added += usize::from(send(&node, hold).await? == Restored::Added);
         bar.inc(1);
     }
-    for window in requests.chunks(WINDOW) {
+    for window in requests.chunks(CONCURRENT_REPLAYS) {
         for request in window {
             send(&node, request).await?;
         }
@@ -158,16 +159,16 @@ async fn replay(file: &Path, node: &Remote) -> anyhow::Result<Exit> {
         let cause = erasure.last_error.as_deref().unwrap_or("it makes no progress");
         eprintln!("Request {} is still running, and the node keeps retrying it: {cause}", erasure.id);
     }
-    Ok(if count(ErasureStatus::Running) == 0 { Exit::Stopped } else { Exit::Failed })
+    Ok(if count(ErasureStatus::Running) == 0 { Exit::Success } else { Exit::Failed })
 }
 
-async fn send(node: &Node, record: &PrivacyRecord) -> anyhow::Result<Restored> {
+async fn send(node: &NodeClient, record: &PrivacyRecord) -> anyhow::Result<Restored> {
     let replayed = node.post::<Replayed>("/v1/admin/erasure-replay", record).await;
     Ok(replayed.context("the replay is incomplete; run it again")?.outcome)
 }
 
 /// Returns the request when it has finished or stalled.
-async fn wait_for(node: &Node, id: &str) -> anyhow::Result<Erasure> {
+async fn wait_for(node: &NodeClient, id: &str) -> anyhow::Result<Erasure> {
     let runtime = SystemRuntime::start();
     let mut erased = 0;
     let mut polls = 0;
@@ -178,7 +179,7 @@ async fn wait_for(node: &Node, id: &str) -> anyhow::Result<Erasure> {
             return Ok(erasure);
         }
         erased = erasure.erased;
-        runtime.sleep(POLL).await;
+        runtime.sleep(POLL_INTERVAL).await;
     }
 }
 
@@ -188,7 +189,7 @@ fn verify(file: &Path, key_file: &Path) -> anyhow::Result<Exit> {
         Ok(statement) => {
             println!("{}", serde_json::to_string_pretty(&statement)?);
             eprintln!("The signature is valid.");
-            Ok(Exit::Stopped)
+            Ok(Exit::Success)
         }
         Err(error @ VerifyError::InvalidKey) => {
             Err(UsageError(format!("{}: {error}", key_file.display())).into())
@@ -205,5 +206,5 @@ fn read_text(file: &Path, limit: u64) -> Result<String, UsageError> {
     if read.map_err(|error| wrong(&error))? as u64 > limit {
         return Err(wrong(&format!("it is larger than {} MiB", limit >> 20)));
     }
-    holdfast_text::encoding::text(&bytes).map_err(|error| wrong(&error))
+    holdfast_text::encoding::decode(&bytes).map_err(|error| wrong(&error))
 }

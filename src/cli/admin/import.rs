@@ -7,20 +7,20 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use clap::Args;
 use holdfast_runtime::SystemRuntime;
-use holdfast_spreadsheet::{BYTES_MAX, SheetError};
-use holdfast_text::normalize::line;
+use holdfast_spreadsheet::{FILE_BYTES_MAX, SheetError};
+use holdfast_text::normalize::single_line;
 use reqwest::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::retry::{is_temporary, with_retries};
-use crate::cli::remote::{Node, block_on};
-use crate::cli::routing::progress;
+use crate::cli::remote::{NodeClient, block_on};
+use crate::cli::routing::progress_bar;
 use crate::cli::{Remote, UsageError};
 use crate::exit::Exit;
 
 /// The most contacts that the API takes in one request.
-const CONTACT_BATCH: usize = 500;
+const CONTACTS_PER_REQUEST: usize = 500;
 
 const HELP: &str = "\
 Examples:
@@ -53,7 +53,7 @@ pub struct Import {
     #[arg(long, value_name = "NAME")]
     encoding: Option<String>,
     /// Map a column to a field, such as C=nick; C= ignores it. May be repeated
-    #[arg(long, value_name = "LETTER=FIELD", value_parser = mapping)]
+    #[arg(long, value_name = "LETTER=FIELD", value_parser = parse_mapping)]
     column: Vec<(String, String)>,
     /// The unit of new agents and contacts whose row names none [default: the key's first unit]
     #[arg(long, value_name = "NAME")]
@@ -67,7 +67,7 @@ pub struct Import {
 }
 
 /// A query parameter. Its value is padded because an empty one counts as absent.
-fn mapping(typed: &str) -> Result<(String, String), &'static str> {
+fn parse_mapping(typed: &str) -> Result<(String, String), &'static str> {
     let (letter, field) =
         typed.split_once('=').ok_or("must be a column letter and a field, such as C=nick")?;
     Ok((format!("column.{}", letter.trim()), format!("{field:1}")))
@@ -129,30 +129,30 @@ struct Password {
 /// Runs the command.
 pub fn run(options: &Import) -> anyhow::Result<Exit> {
     let file = read(&options.file).map_err(|why| UsageError(format!("{}: {why}", options.file.display())))?;
-    let node = Node::for_downloads(&options.node.ops, options.node.key_file.as_deref())?;
+    let node = NodeClient::for_downloads(&options.node.ops, options.node.key_file.as_deref())?;
     block_on(async {
         let preview = preview(&node, options, file).await?;
         report(&preview);
         anyhow::ensure!(
             preview.errors.is_empty(),
             "nothing was imported: {}",
-            line(&preview.errors.join("; "))
+            single_line(&preview.errors.join("; "))
         );
         anyhow::ensure!(
             options.skip_invalid || preview.rows.iter().all(|row| row.problems.is_empty()),
             "nothing was imported; correct the invalid rows, or use --skip-invalid"
         );
-        if options.dry_run { Ok(Exit::Stopped) } else { apply(&node, options, &preview).await }
+        if options.dry_run { Ok(Exit::Success) } else { apply(&node, options, &preview).await }
     })
 }
 
 fn read(path: &Path) -> Result<Vec<u8>, SheetError> {
     let mut bytes = Vec::new();
-    std::fs::File::open(path)?.take(BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
-    if bytes.len() > BYTES_MAX { Err(SheetError::TooLarge(BYTES_MAX)) } else { Ok(bytes) }
+    std::fs::File::open(path)?.take(FILE_BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
+    if bytes.len() > FILE_BYTES_MAX { Err(SheetError::TooLarge(FILE_BYTES_MAX)) } else { Ok(bytes) }
 }
 
-async fn preview(node: &Node, options: &Import, file: Vec<u8>) -> anyhow::Result<Preview> {
+async fn preview(node: &NodeClient, options: &Import, file: Vec<u8>) -> anyhow::Result<Preview> {
     let optional = [("sheet", &options.sheet), ("encoding", &options.encoding), ("unit", &options.unit)];
     let mut query = vec![("passwords", options.passwords.as_str())];
     query.extend(optional.into_iter().filter_map(|(name, value)| Some((name, value.as_deref()?))));
@@ -161,24 +161,25 @@ async fn preview(node: &Node, options: &Import, file: Vec<u8>) -> anyhow::Result
     Ok(node.send(request.body(file)).await?.json().await?)
 }
 
-/// Prints text from the file without its control characters.
-fn show(text: &str) {
+fn print_sanitized(text: &str) {
     eprintln!("{}", text.replace(char::is_control, " "));
 }
 
 fn report(preview: &Preview) {
     if let Some(sheet) = preview.sheet.as_ref().filter(|_| preview.sheets.len() > 1) {
-        show(&format!("sheet: {sheet} (of {}; see --sheet)", preview.sheets.join(", ")));
+        print_sanitized(&format!("sheet: {sheet} (of {}; see --sheet)", preview.sheets.join(", ")));
     }
     for Column { letter, header, field, .. } in preview.columns.iter().filter(|it| !it.sample.is_empty()) {
-        show(&format!("column {letter} ({header}): {}", field.as_deref().unwrap_or("ignored")));
+        print_sanitized(&format!("column {letter} ({header}): {}", field.as_deref().unwrap_or("ignored")));
     }
     if preview.encoding_guessed {
         let encoding = &preview.encoding;
         let samples = preview.samples.join(", ");
-        show(&format!("warning: read as {encoding}; use --encoding if these look wrong: {samples}"));
+        print_sanitized(&format!(
+            "warning: read as {encoding}; use --encoding if these look wrong: {samples}"
+        ));
     }
-    preview.warnings.iter().for_each(|warning| show(&format!("warning: {warning}")));
+    preview.warnings.iter().for_each(|warning| print_sanitized(&format!("warning: {warning}")));
     preview.rows.iter().for_each(report_problems);
     let mut units: BTreeMap<&str, usize> = BTreeMap::new();
     for row in preview.rows.iter().filter(|row| row.problems.is_empty()) {
@@ -188,29 +189,29 @@ fn report(preview: &Preview) {
         }
     }
     for (unit, rows) in units {
-        show(&format!("unit {unit}: {rows} {}", if rows == 1 { "row" } else { "rows" }));
+        print_sanitized(&format!("unit {unit}: {rows} {}", if rows == 1 { "row" } else { "rows" }));
     }
     let count =
         |status: &str| format!("{} {status}", preview.rows.iter().filter(|row| row.status == status).count());
-    show(&["new", "changed", "unchanged", "invalid"].map(count).join(", "));
+    print_sanitized(&["new", "changed", "unchanged", "invalid"].map(count).join(", "));
 }
 
 fn report_problems(row: &Row) {
     for Problem { column, field, message } in &row.problems {
         let column = column.as_ref().map(|letter| format!(", column {letter}")).unwrap_or_default();
         let field = field.as_ref().map(|field| format!(" ({field})")).unwrap_or_default();
-        show(&format!("error: row {}{column}{field}: {message}", row.row));
+        print_sanitized(&format!("error: row {}{column}{field}: {message}", row.row));
     }
 }
 
-async fn apply(node: &Node, options: &Import, preview: &Preview) -> anyhow::Result<Exit> {
+async fn apply(node: &NodeClient, options: &Import, preview: &Preview) -> anyhow::Result<Exit> {
     let rows: Vec<&Row> =
         preview.rows.iter().filter(|row| matches!(row.status.as_str(), "new" | "changed")).collect();
     let path = format!("/v1/admin/import/{}/apply", options.kind);
-    let bar = progress(Some(rows.len()), "rows imported");
+    let bar = progress_bar(Some(rows.len()), "rows imported");
     let mut imported = 0;
     let mut passwords = csv::Writer::from_writer(Vec::new());
-    for batch in rows.chunks(if options.kind == "contacts" { CONTACT_BATCH } else { usize::MAX }) {
+    for batch in rows.chunks(if options.kind == "contacts" { CONTACTS_PER_REQUEST } else { usize::MAX }) {
         let key = format!("{:032x}", SystemRuntime::start().random());
         let body = json!({ "rows": batch, "passwords": options.passwords });
         let send = || async {
@@ -229,5 +230,5 @@ async fn apply(node: &Node, options: &Import, preview: &Preview) -> anyhow::Resu
     passwords.flush()?;
     print!("{}", String::from_utf8_lossy(passwords.get_ref()));
     eprintln!("{imported} imported");
-    Ok(if imported == rows.len() { Exit::Stopped } else { Exit::Failed })
+    Ok(if imported == rows.len() { Exit::Success } else { Exit::Failed })
 }

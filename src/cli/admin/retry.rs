@@ -8,7 +8,7 @@ use reqwest::StatusCode;
 use crate::cli::remote::ErrorResponse;
 
 /// The pauses before retries, in milliseconds. Together they outlast a restart of the node.
-const PAUSES: [u64; 9] = [200, 500, 1_000, 2_000, 4_000, 8_000, 15_000, 15_000, 15_000];
+const RETRY_DELAYS_MS: [u64; 9] = [200, 500, 1_000, 2_000, 4_000, 8_000, 15_000, 15_000, 15_000];
 
 pub(super) fn code(error: &anyhow::Error) -> &str {
     error.downcast_ref::<ErrorResponse>().map_or("", |response| &response.code)
@@ -29,7 +29,7 @@ pub(in crate::cli) async fn with_retries<T, F: Future<Output = anyhow::Result<T>
     is_retried: impl Fn(&anyhow::Error) -> bool,
     request: impl Fn() -> F,
 ) -> anyhow::Result<T> {
-    retry(&PAUSES, is_retried, request).await
+    retry(&RETRY_DELAYS_MS, is_retried, request).await
 }
 
 /// Retries once after each of the pauses, which are in milliseconds.

@@ -10,19 +10,18 @@ use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
 use crate::cli::UsageError;
 use crate::exit::Exit;
 
-/// The minimum length of a password, in characters.
-const SHORTEST: usize = password::MIN_CHARS;
+const PASSWORD_CHARS_MIN: usize = password::PASSWORD_CHARS_MIN;
 
 /// Reads a password and prints its hash.
 pub fn hash_password() -> anyhow::Result<Exit> {
-    println!("{}", hash_new(&read_password("Password: ")?)?);
-    Ok(Exit::Stopped)
+    println!("{}", check_and_hash(&read_password("Password: ")?)?);
+    Ok(Exit::Success)
 }
 
 /// Hashes a new password. Fails if the password is too short.
-pub fn hash_new(password: &str) -> anyhow::Result<String> {
-    if password.chars().count() < SHORTEST {
-        bail!(UsageError(format!("a password must have at least {SHORTEST} characters")));
+pub fn check_and_hash(password: &str) -> anyhow::Result<String> {
+    if password.chars().count() < PASSWORD_CHARS_MIN {
+        bail!(UsageError(format!("a password must have at least {PASSWORD_CHARS_MIN} characters")));
     }
     hash(password)
 }
@@ -48,13 +47,13 @@ pub(super) fn random_hex() -> anyhow::Result<String> {
 }
 
 /// Generates an API key, and prints it with its hash.
-pub fn hash_key() -> anyhow::Result<Exit> {
+pub fn print_new_key() -> anyhow::Result<Exit> {
     let (key, hash) = new_key()?;
     eprintln!("API key (shown only once; give it to the client program):");
     println!("{key}");
     eprintln!("Hash for the contact center configuration:");
     println!("{hash}");
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 /// Reads a line from standard input. On a terminal, prints `prompt` and does not echo the input.

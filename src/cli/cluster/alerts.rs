@@ -9,7 +9,7 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 const WATCHDOG: &str = "HoldfastWatchdog";
 
 /// Holdfast's firing alerts as Prometheus returns them, the critical ones first.
-pub(super) async fn firing(url: &str) -> Result<Vec<Value>> {
+pub(super) async fn fetch_firing(url: &str) -> Result<Vec<Value>> {
     let client = holdfast_integrations::http_client::build(|builder| builder.timeout(TIMEOUT))?;
     let response = client.get(format!("{}/api/v1/alerts", url.trim_end_matches('/'))).send().await?;
     let body: Value = response.error_for_status()?.json().await?;

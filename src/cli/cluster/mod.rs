@@ -13,8 +13,8 @@ use clap::{Args, Subcommand};
 use holdfast_base::limits;
 
 use super::Remote;
-use super::remote::{Node, block_on};
-use super::schema::{self, At};
+use super::remote::{NodeClient, block_on};
+use super::schema::{self, KeyspaceOptions};
 use crate::exit::Exit;
 use crate::ops::cluster::Report;
 
@@ -25,13 +25,13 @@ pub enum Cluster {
     /// owner, there is no leader (no quorum), or the store is unavailable.
     Status(Status),
     /// Make a node a Raft voter. Rarely needed: voters are chosen and replaced automatically.
-    Promote(Whom),
+    Promote(NodeOptions),
     /// Move all shards off a node, for example before maintenance. Waits until the node has no shards.
     Drain(Drain),
     /// Let a drained node accept shards again. The node rejoins the cluster as if it had restarted.
-    Undrain(Whom),
+    Undrain(NodeOptions),
     /// Remove a node that is permanently stopped.
-    Remove(Whom),
+    Remove(NodeOptions),
     /// Allow a new bootstrap after all Raft directories were lost. Connects to the store, not to a node.
     #[command(after_help = REFOUND)]
     Refound {
@@ -40,7 +40,7 @@ pub enum Cluster {
         lost: u32,
         /// The store.
         #[command(flatten)]
-        at: At,
+        at: KeyspaceOptions,
     },
 }
 
@@ -68,7 +68,7 @@ pub struct Status {
 
 /// Options of a subcommand that changes one node.
 #[derive(Debug, Args)]
-pub struct Whom {
+pub struct NodeOptions {
     /// Name of the node [node.name]
     #[arg(value_name = "NODE")]
     pub name: String,
@@ -88,7 +88,7 @@ pub struct Drain {
     pub within: u64,
     /// The node to drain.
     #[command(flatten)]
-    pub whom: Whom,
+    pub whom: NodeOptions,
 }
 
 /// Runs a subcommand of `cluster`.
@@ -99,13 +99,13 @@ pub fn run(command: &Cluster) -> anyhow::Result<Exit> {
         Cluster::Undrain(whom) => act("undrain", whom, "accepts shards again"),
         Cluster::Remove(whom) => act("remove", whom, "is no longer a member"),
         Cluster::Drain(options) => drain(options),
-        Cluster::Refound { lost, at } => block_on(schema::refound(at.settings()?, *lost)),
+        Cluster::Refound { lost, at } => block_on(schema::abandon_generation(at.settings()?, *lost)),
     }
 }
 
 fn status(options: &Status) -> anyhow::Result<Exit> {
-    let node = Node::of(&options.node)?;
-    let firing = options.prometheus.as_deref().map(|url| block_on(alerts::firing(url)));
+    let node = NodeClient::from_options(&options.node)?;
+    let firing = options.prometheus.as_deref().map(|url| block_on(alerts::fetch_firing(url)));
     let summary = alerts::render(firing.as_ref());
     let status = block_on(node.get::<serde_json::Value>("/cluster.json", &[("probe", "true")]));
     if firing.as_ref().is_some_and(|firing| status.is_err() || (options.json && firing.is_err())) {
@@ -121,7 +121,7 @@ fn status(options: &Status) -> anyhow::Result<Exit> {
     } else {
         println!("{}\n{summary}", table::render(&report));
     }
-    Ok(if is_served(&report) { Exit::Stopped } else { Exit::Failed })
+    Ok(if is_serving(&report) { Exit::Success } else { Exit::Failed })
 }
 
 fn read(text: &str) -> anyhow::Result<Report> {
@@ -129,27 +129,27 @@ fn read(text: &str) -> anyhow::Result<Report> {
 }
 
 /// Whether there is a leader, every shard has an owner, and the store is available.
-fn is_served(report: &Report) -> bool {
+fn is_serving(report: &Report) -> bool {
     report.raft.leader.is_some()
         && report.shards.iter().all(|shard| shard.owner.is_some())
         && report.store.as_ref().is_none_or(|store| store.error.is_none())
 }
 
-fn act(action: &str, whom: &Whom, result: &str) -> anyhow::Result<Exit> {
-    let node = Node::of(&whom.node)?;
-    let changed = block_on(node.act(action, &whom.name))?;
+fn act(action: &str, whom: &NodeOptions, result: &str) -> anyhow::Result<Exit> {
+    let node = NodeClient::from_options(&whom.node)?;
+    let changed = block_on(node.change_node(action, &whom.name))?;
     println!("{} {result}{}", whom.name, if changed { "" } else { " (unchanged)" });
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 fn drain(options: &Drain) -> anyhow::Result<Exit> {
-    let node = Node::of(&options.whom.node)?;
+    let node = NodeClient::from_options(&options.whom.node)?;
     let name = &options.whom.name;
     block_on(async {
-        node.act("drain", name).await?;
+        node.change_node("drain", name).await?;
         if options.no_wait {
             println!("{name} is handing over its shards");
-            return Ok(Exit::Stopped);
+            return Ok(Exit::Success);
         }
         let within = Duration::from_secs(options.within);
         match tokio::time::timeout(within, wait_until_drained(&node, name)).await {
@@ -159,17 +159,17 @@ fn drain(options: &Drain) -> anyhow::Result<Exit> {
             }
         }
         println!("{name} is drained; to undo this, run: holdfast cluster undrain {name}");
-        Ok(Exit::Stopped)
+        Ok(Exit::Success)
     })
 }
 
 /// Polls until the node called `name` has no shards. Prints each change in the number of remaining shards.
-async fn wait_until_drained(node: &Node, name: &str) -> anyhow::Result<()> {
-    let mut ticks = tokio::time::interval(limits::DRAIN_GLANCE);
+async fn wait_until_drained(node: &NodeClient, name: &str) -> anyhow::Result<()> {
+    let mut ticks = tokio::time::interval(limits::DRAIN_POLL_INTERVAL);
     let mut last_printed = usize::MAX;
     loop {
         ticks.tick().await;
-        let report = read(&node.cluster().await?)?;
+        let report = read(&node.cluster_report().await?)?;
         let found = report.nodes.iter().find(|found| found.name == name);
         let left = found.with_context(|| format!("{name} is no longer a member"))?.shards;
         if left == 0 {

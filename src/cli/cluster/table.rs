@@ -5,8 +5,7 @@ use std::fmt::Write as _;
 
 use crate::ops::cluster::{Node, Report, Takeover};
 
-/// The number of recent takeovers that are shown.
-const TAKEOVERS_SHOWN: usize = 8;
+const SHOWN_TAKEOVERS_MAX: usize = 8;
 
 /// Formats the whole report. The text ends with a line break.
 pub(super) fn render(report: &Report) -> String {
@@ -27,7 +26,7 @@ pub(super) fn render(report: &Report) -> String {
         "STALL MS",
         "LOSS %",
     ];
-    text.push_str(&columns(titles, &rows));
+    text.push_str(&align_columns(titles, &rows));
     text.push('\n');
     text.push_str(&shards(report));
     if !report.takeovers.is_empty() {
@@ -36,7 +35,7 @@ pub(super) fn render(report: &Report) -> String {
             "\nrecent takeovers (failovers) and handovers seen by {}, newest first",
             report.node
         );
-        let newest = report.takeovers.iter().rev().take(TAKEOVERS_SHOWN);
+        let newest = report.takeovers.iter().rev().take(SHOWN_TAKEOVERS_MAX);
         newest.for_each(|takeover| text.push_str(&line(report.at, takeover)));
     }
     text
@@ -109,7 +108,7 @@ fn row(report: &Report, node: &Node) -> [String; 12] {
 }
 
 /// Aligns rows under their titles. Numeric columns are right-aligned.
-fn columns<const N: usize>(titles: [&str; N], rows: &[[String; N]]) -> String {
+fn align_columns<const N: usize>(titles: [&str; N], rows: &[[String; N]]) -> String {
     let width = |at: usize| {
         let cells = rows.iter().map(|row| row[at].chars().count());
         cells.chain([titles[at].len()]).max().unwrap_or(0)

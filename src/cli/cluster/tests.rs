@@ -85,11 +85,11 @@ recent takeovers (failovers) and handovers seen by n1, newest first
 #[test]
 fn problems_are_highlighted_and_fail_the_status() {
     let mut report = report();
-    assert!(is_served(&report));
+    assert!(is_serving(&report));
     report.shards[0].owner = None;
     report.raft.leader = None;
     report.raft.failed = Some("the disk is full".into());
-    assert!(!is_served(&report));
+    assert!(!is_serving(&report));
     let text = table::render(&report);
     for loud in ["Raft leader NONE", "1 WITHOUT AN OWNER", "RESTART THE NODE: the disk is full"] {
         assert!(text.contains(loud), "{loud}: {text}");
@@ -107,5 +107,5 @@ fn a_report_round_trips_through_json() {
 fn a_store_outage_fails_the_status() {
     let store = Store { error: Some("no quorum".into()), ..Store::default() };
     let report = Report { store: Some(store), ..report() };
-    assert!(!is_served(&report) && table::render(&report).contains("store: UNAVAILABLE TO n1: no quorum"));
+    assert!(!is_serving(&report) && table::render(&report).contains("store: UNAVAILABLE TO n1: no quorum"));
 }

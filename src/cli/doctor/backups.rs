@@ -17,13 +17,13 @@ pub(super) const PAGE: &str = "docs/runbook/backup.md";
 const LIST_TIMEOUT: Duration = Duration::from_secs(5);
 const HOUR: u64 = 3_600_000;
 /// The defaults of the alerts, in hours.
-const BACKUP_AGE: u64 = 48;
+const BACKUP_AGE_HOURS_MAX: u64 = 48;
 const REPAIR_AGE: u64 = 8 * 24;
 
 pub(super) async fn decision_log(settings: &Settings, test_write: bool) -> Finding {
     // Elsewhere than beside a node's data, such as in a job, the directories say nothing about the nodes.
     let has_data = ["store.redb", "raft"].iter().any(|name| settings.store.directory.join(name).exists());
-    if let ExportAt::Directory(directory) = settings.decision_log_at()
+    if let ExportAt::Directory(directory) = settings.decision_log_location()
         && let (true, Err(error)) = (has_data, check_writable(&directory))
     {
         return Finding::refuse("decision_log", format!("{error:#}")).on_page(PAGE);
@@ -39,7 +39,7 @@ async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> 
     let empty = "it has no entries yet; running nodes write them";
     let resolved =
         |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).unwrap_or_default();
-    let at = settings.decision_log_at();
+    let at = settings.decision_log_location();
     if matches!(&at, ExportAt::Directory(path) if resolved(path).starts_with(resolved(&settings.store.directory)))
     {
         return Err("it is inside store.directory, which a restore replaces".into());
@@ -62,11 +62,11 @@ async fn check_log(settings: &Settings, test_write: bool) -> Result<(), String> 
 }
 
 /// There are no findings if the store cannot be read, which other checks report.
-pub(super) async fn of_cassandra(reader: RowReader<'_>) -> Vec<Finding> {
+pub(super) async fn check_cassandra(reader: RowReader<'_>) -> Vec<Finding> {
     let Some(status) = read_status(reader).await else { return Vec::new() };
     let now = SystemRuntime::start().now();
     let mut findings = vec![
-        age("backup_age", "backup", status.backed_up_at, now, BACKUP_AGE),
+        age("backup_age", "backup", status.backed_up_at, now, BACKUP_AGE_HOURS_MAX),
         age("repair_age", "repair", status.repaired_at, now, REPAIR_AGE),
     ];
     if status.is_held() {

@@ -11,33 +11,33 @@ use holdfast_store::rows::embedded::{self, Options};
 use scylla::statement::Consistency;
 
 use super::machine;
-use crate::encryption::{KeyError, KeySource, Keys, key_row_file, open, unlock};
+use crate::encryption::{KeyError, KeySource, StoreKeys, key_row_file, open, unlock};
 use crate::settings::Settings;
 
 const PAGE: &str = "docs/runbook/encryption.md";
 const CODE: &str = "encryption_keys";
 
 /// The findings, and the cipher for the other checks. Those report a store that cannot be read.
-pub(super) async fn of_cassandra(
+pub(super) async fn check_cassandra(
     settings: &Settings,
     reader: RowReader<'_>,
 ) -> (Vec<Finding>, Option<RowCipher>) {
-    let cluster = reader.read(Table::Cluster, cluster_rows::KEY, Some(Consistency::LocalSerial)).await;
+    let cluster = reader.read(Table::Cluster, cluster_rows::ROW_KEY, Some(Consistency::LocalSerial)).await;
     let key_row = reader.read(Table::Cluster, ROW_KEY, Some(Consistency::LocalSerial)).await;
     let (Ok(cluster), Ok(key_row)) = (cluster, key_row) else { return (Vec::new(), None) };
     let keys = unlock(&settings.encryption, cluster, key_row).await;
-    let cipher = keys.as_ref().ok().and_then(Option::as_ref).map(Keys::cipher);
+    let cipher = keys.as_ref().ok().and_then(Option::as_ref).map(StoreKeys::cipher);
     (findings(settings, keys.map(copies)), cipher)
 }
 
 /// `metrics` are those of the running node, if there is one.
-pub(super) async fn of_embedded(settings: &Settings, metrics: &str) -> Vec<Finding> {
+pub(super) async fn check_embedded(settings: &Settings, metrics: &str) -> Vec<Finding> {
     let directory = &settings.store.directory;
-    let found = if machine::running(directory).is_some() {
-        beside_node(settings, metrics).await
+    let found = if machine::running_node(directory).is_some() {
+        test_key_on_copy(settings, metrics).await
     } else if !directory.join("store.redb").exists() {
         unlock(&settings.encryption, None, None).await.map(copies)
-    } else if !settings.encryption.is_on() {
+    } else if !settings.encryption.is_enabled() {
         Ok(0)
     } else {
         match embedded::open(Options::new(directory)) {
@@ -53,21 +53,21 @@ pub(super) async fn of_embedded(settings: &Settings, metrics: &str) -> Vec<Findi
 }
 
 /// The node has locked the store, so the key is tested against the node's copy of the key row.
-async fn beside_node(settings: &Settings, metrics: &str) -> Result<usize, KeyError> {
+async fn test_key_on_copy(settings: &Settings, metrics: &str) -> Result<usize, KeyError> {
     let missing = match key_row_file::read(&settings.store.directory) {
         Ok(row) => return unlock(&settings.encryption, None, Some(row)).await.map(copies),
         Err(error) => error,
     };
     let reported: Option<usize> =
         metrics.lines().find_map(|line| line.strip_prefix(ENCRYPTION_KEYS.name)?.trim().parse().ok());
-    match (KeySource::of(&settings.encryption)?, reported) {
+    match (KeySource::from_settings(&settings.encryption)?, reported) {
         (None, None | Some(0)) => Ok(0),
         (None, Some(_)) => {
-            Err(KeyError::Settings("the running node's store is encrypted, but no key is set".into()))
+            Err(KeyError::SettingsMismatch("the running node's store is encrypted, but no key is set".into()))
         }
-        (Some(_), Some(0)) => {
-            Err(KeyError::Settings("a key is set, but the running node's store is not encrypted".into()))
-        }
+        (Some(_), Some(0)) => Err(KeyError::SettingsMismatch(
+            "a key is set, but the running node's store is not encrypted".into(),
+        )),
         // Release 0.5.0 makes no copy.
         (Some(source), _) => {
             source.wrap(&Key::generate()).await?;
@@ -79,20 +79,20 @@ async fn beside_node(settings: &Settings, metrics: &str) -> Result<usize, KeyErr
     }
 }
 
-fn copies(keys: Option<Keys>) -> usize {
+fn copies(keys: Option<StoreKeys>) -> usize {
     keys.map_or(0, |keys| keys.row.copies.len())
 }
 
 fn findings(settings: &Settings, copies: Result<usize, KeyError>) -> Vec<Finding> {
     let keys = match copies {
-        Ok(0) if !settings.encryption.is_on() => return Vec::new(),
+        Ok(0) if !settings.encryption.is_enabled() => return Vec::new(),
         Ok(0) => Finding::ok(CODE, "the first start creates an encrypted store"),
         Ok(1) => Finding::warn(
             CODE,
             "only one key opens the store, and losing it loses all data; run `holdfast store encryption add`",
         ),
         Ok(count) => Finding::ok(CODE, format!("the store is encrypted, and {count} keys open it")),
-        Err(KeyError::Settings(problem)) => Finding::refuse(CODE, problem),
+        Err(KeyError::SettingsMismatch(problem)) => Finding::refuse(CODE, problem),
         Err(error @ KeyError::Store(_)) => Finding::warn(CODE, error.to_string()),
         Err(error @ (KeyError::Damaged(_) | KeyError::Vault(_) | KeyError::UnfinishedCopy)) => {
             Finding::refuse(CODE, error.to_string())

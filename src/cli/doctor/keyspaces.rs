@@ -5,11 +5,10 @@ use std::collections::BTreeMap;
 use holdfast_cassandra::preflight::{Facts, Finding};
 use scylla::client::session::Session;
 
-/// Each keyspace's column `replication`, by name.
-type Keyspaces = BTreeMap<String, BTreeMap<String, String>>;
+type ReplicationByKeyspace = BTreeMap<String, BTreeMap<String, String>>;
 
 /// There are no findings if the schema cannot be read, which other checks report.
-pub(super) async fn of_cassandra(session: &Session, facts: &Facts, has_login: bool) -> Vec<Finding> {
+pub(super) async fn check_cassandra(session: &Session, facts: &Facts, has_login: bool) -> Vec<Finding> {
     let Some(keyspaces) = read(session).await else { return Vec::new() };
     let datacenter = &facts.config.datacenter;
     let servers = (facts.local_servers().count(), facts.servers.len());
@@ -18,7 +17,7 @@ pub(super) async fn of_cassandra(session: &Session, facts: &Facts, has_login: bo
     auth.into_iter().chain([others(&keyspaces, &facts.config.keyspace)]).collect()
 }
 
-async fn read(session: &Session) -> Option<Keyspaces> {
+async fn read(session: &Session) -> Option<ReplicationByKeyspace> {
     let query = "SELECT keyspace_name, replication FROM system_schema.keyspaces";
     let result = session.query_unpaged(query, ()).await.ok()?.into_rows_result().ok()?;
     result.rows::<(String, BTreeMap<String, String>)>().ok()?.collect::<Result<_, _>>().ok()
@@ -43,7 +42,7 @@ fn system_auth(
     Finding::warn("system_auth", message)
 }
 
-fn others(keyspaces: &Keyspaces, own: &str) -> Finding {
+fn others(keyspaces: &ReplicationByKeyspace, own: &str) -> Finding {
     const BUILT_IN: [&str; 5] =
         ["system", "system_auth", "system_distributed", "system_schema", "system_traces"];
     let names = keyspaces.keys().map(String::as_str);

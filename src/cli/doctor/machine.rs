@@ -7,20 +7,20 @@ use std::path::Path;
 use holdfast_cassandra::preflight::{Finding, Severity};
 
 use crate::addresses::{self, Addresses};
-use crate::listeners::{MutualTls, OpenFileLimit, Tls, open};
-use crate::settings::{ByteSize, FilesAt, Settings, StoreKind};
+use crate::listeners::{MutualTls, OpenFileLimit, Tls, bind_socket};
+use crate::settings::{ByteSize, FilesLocation, Settings, StoreKind};
 
 /// The code of every check, in the order in which the findings are reported. Each code is a heading in the
 /// runbook.
 #[cfg(test)]
-pub(super) const CODES: [&str; 8] =
+pub(super) const CHECK_CODES: [&str; 8] =
     ["directory", "space", "process", "ports", "certificates", "secrets", "open_files", "files"];
 
 pub(super) const PAGE: &str = "docs/runbook/node.md";
 
 /// Runs the checks that need no store.
 pub(super) fn inspect(settings: &Settings) -> Vec<Finding> {
-    let running = running(&settings.store.directory);
+    let running = running_node(&settings.store.directory);
     let findings = [
         directory(settings),
         space(settings),
@@ -28,8 +28,8 @@ pub(super) fn inspect(settings: &Settings) -> Vec<Finding> {
         ports(settings, running.is_some()),
         certificates(settings),
         secrets(settings),
-        open_files(settings),
-        files(settings),
+        check_open_file_limit(settings),
+        check_file_store(settings),
     ];
     findings.into_iter().map(|finding| finding.on_page(PAGE)).collect()
 }
@@ -86,7 +86,7 @@ fn space(settings: &Settings) -> Finding {
 
 /// Returns the addresses of the node that is running in this data directory, or `None` if no node is running
 /// there.
-pub(super) fn running(directory: &Path) -> Option<Addresses> {
+pub(super) fn running_node(directory: &Path) -> Option<Addresses> {
     addresses::read(directory).filter(|found| alive(found.pid))
 }
 
@@ -120,7 +120,7 @@ fn ports(settings: &Settings, running: bool) -> Finding {
         .all()
         .iter()
         .filter_map(|(name, listener)| {
-            let error = open(listener.address).err()?;
+            let error = bind_socket(listener.address).err()?;
             Some(format!("{name} {} ({error})", listener.address))
         })
         .collect();
@@ -130,13 +130,12 @@ fn ports(settings: &Settings, running: bool) -> Finding {
     Finding::refuse("ports", format!("cannot listen on: {}", taken.join(", ")))
 }
 
-/// Checks the storage for uploaded files.
-fn files(settings: &Settings) -> Finding {
-    match settings.files_at() {
-        FilesAt::Nowhere => Finding::warn("files", "file sharing is disabled: files.url is off"),
-        FilesAt::Store => Finding::ok("files", "files of up to 100 MiB are kept in the store"),
-        FilesAt::Bucket(name) => Finding::ok("files", format!("files are stored in the bucket {name}")),
-        FilesAt::Directory(path) => {
+fn check_file_store(settings: &Settings) -> Finding {
+    match settings.files_location() {
+        FilesLocation::Disabled => Finding::warn("files", "file sharing is disabled: files.url is off"),
+        FilesLocation::Store => Finding::ok("files", "files of up to 100 MiB are kept in the store"),
+        FilesLocation::Bucket(name) => Finding::ok("files", format!("files are stored in the bucket {name}")),
+        FilesLocation::Directory(path) => {
             let shown = path.display();
             // A missing directory will be created under its nearest existing ancestor.
             let place = path.ancestors().find(|place| place.exists()).unwrap_or(Path::new("."));
@@ -195,8 +194,8 @@ fn secrets(settings: &Settings) -> Finding {
 
 /// Checks the limit on open files. Each connection needs a file descriptor, and the store and libraries need
 /// additional descriptors.
-fn open_files(settings: &Settings) -> Finding {
-    let files = OpenFileLimit::of(settings);
-    let severity = if files.suffice() { Severity::Ok } else { Severity::Warn };
+fn check_open_file_limit(settings: &Settings) -> Finding {
+    let files = OpenFileLimit::from_system(settings);
+    let severity = if files.is_sufficient() { Severity::Ok } else { Severity::Warn };
     Finding::new("open_files", severity, files.to_string())
 }

@@ -18,16 +18,16 @@ use std::time::Duration;
 use clap::Args;
 use holdfast_cassandra::connect;
 use holdfast_cassandra::preflight::gather::RowReader;
-use holdfast_cassandra::preflight::{self, Finding, Severity, worst};
+use holdfast_cassandra::preflight::{self, Finding, Severity, worst_severity};
 use holdfast_config::center::version::VersionRow;
-use holdfast_config_store::versions::{KIND, text_partition};
+use holdfast_config_store::versions::{PARTITION, text_partition};
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::rows::Table;
 use serde_json::json;
 
 use super::UsageError;
 use super::remote::block_on;
-use super::schema::At;
+use super::schema::KeyspaceOptions;
 use crate::exit::Exit;
 use crate::settings::{Role, Settings, Sources, StoreKind, load};
 use crate::startup::cassandra::{cluster_config, options, placement};
@@ -61,7 +61,7 @@ pub struct Doctor {
     pub store: Option<String>,
     /// The options that select the Cassandra cluster.
     #[command(flatten)]
-    pub at: At,
+    pub at: KeyspaceOptions,
 }
 
 /// Runs the checks and prints the findings.
@@ -71,37 +71,37 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
         flags.extend(value.clone().map(|value| (key, value)));
     }
     let config: Option<PathBuf> = asked.at.config.clone();
-    let settings = load(&Sources::of_process(config, flags))
+    let settings = load(&Sources::with_process_env(config, flags))
         .map_err(|findings| UsageError(format!("invalid configuration\n{findings}")))?;
     let mut findings = machine::inspect(&settings);
-    let metrics = block_on(async { Ok(scrape(&settings).await) })?.unwrap_or_default();
+    let metrics = block_on(async { Ok(scrape_metrics(&settings).await) })?.unwrap_or_default();
     if settings.store.kind == StoreKind::Cassandra {
-        findings.extend(block_on(cluster(&settings))?);
-        findings.extend(sites::of_metrics(&metrics));
+        findings.extend(block_on(check_cassandra(&settings))?);
+        findings.extend(sites::check_metrics(&metrics));
     } else {
-        findings.extend(backfill::of_metrics(&metrics));
+        findings.extend(backfill::check_metrics(&metrics));
         if settings.node.role == Role::Node {
-            findings.extend(block_on(async { Ok(encryption::of_embedded(&settings, &metrics).await) })?);
+            findings.extend(block_on(async { Ok(encryption::check_embedded(&settings, &metrics).await) })?);
         }
     }
     if settings.node.role == Role::Node {
         let log = block_on(async { Ok(backups::decision_log(&settings, asked.test_write).await) })?;
-        let may_start = worst(&findings) != Severity::Refuse && log.severity != Severity::Refuse;
+        let may_start = worst_severity(&findings) != Severity::Refuse && log.severity != Severity::Refuse;
         if may_start && settings.store.kind == StoreKind::Embedded {
-            findings.extend(block_on(async { Ok(startup::of_embedded(&settings).await) })?);
+            findings.extend(block_on(async { Ok(startup::check_embedded(&settings).await) })?);
         }
         if findings.iter().all(|finding| finding.code != log.code) {
             findings.push(log);
         }
     }
     print!("{}", if asked.json { json(&findings) } else { text(&findings) });
-    Ok(if worst(&findings) == Severity::Refuse { Exit::Failed } else { Exit::Stopped })
+    Ok(if worst_severity(&findings) == Severity::Refuse { Exit::Failed } else { Exit::Success })
 }
 
 /// Fetches the metrics page of the node that is running in the data directory. Returns `None` if no node is
 /// running there, or if the request fails.
-async fn scrape(settings: &Settings) -> Option<String> {
-    let node = machine::running(&settings.store.directory)?;
+async fn scrape_metrics(settings: &Settings) -> Option<String> {
+    let node = machine::running_node(&settings.store.directory)?;
     // After `init --cluster`, the peers' CA also signs the ops listener's certificate.
     let ca = settings.listen.peer.tls_ca.as_ref().and_then(|file| std::fs::read(file).ok());
     let roots = reqwest::Certificate::from_pem_bundle(&ca.unwrap_or_default()).unwrap_or_default();
@@ -113,15 +113,15 @@ async fn scrape(settings: &Settings) -> Option<String> {
 
 /// Checks that the Cassandra cluster meets Holdfast's requirements. Returns a single finding if Cassandra is
 /// unreachable.
-async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
-    let session = match connect::upkeep(&options(settings)).await {
+async fn check_cassandra(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
+    let session = match connect::maintenance_session(&options(settings)).await {
         Ok(session) => Arc::new(session),
         Err(error) => return Ok(vec![Finding::refuse("connection", error.to_string())]),
     };
     let connected = format!("connected to {}", settings.store.cassandra.contact_points);
     let mut findings = vec![Finding::ok("connection", connected)];
     let reader = RowReader { session: &session, keyspace: &settings.store.cassandra.keyspace, cipher: None };
-    let (of_keys, cipher) = encryption::of_cassandra(settings, reader).await;
+    let (of_keys, cipher) = encryption::check_cassandra(settings, reader).await;
     findings.extend(of_keys);
     let reader = RowReader { cipher: cipher.as_ref(), ..reader };
     match preflight::check(&session, &SystemRuntime::start(), cluster_config(settings), reader.cipher).await {
@@ -132,13 +132,13 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
                 .extend(found.into_iter().map(|it| if it.code == sized.code { sized.clone() } else { it }));
             findings.push(placement(settings).check(&session, &facts));
             let has_login = settings.store.cassandra.username.is_some();
-            findings.extend(keyspaces::of_cassandra(&session, &facts, has_login).await);
+            findings.extend(keyspaces::check_cassandra(&session, &facts, has_login).await);
         }
         Err(error) => findings.push(Finding::refuse("connection", error.to_string())),
     }
-    findings.extend(backfill::of_cassandra(reader).await);
-    findings.extend(backups::of_cassandra(reader).await);
-    if worst(&findings) != Severity::Refuse {
+    findings.extend(backfill::check_cassandra(reader).await);
+    findings.extend(backups::check_cassandra(reader).await);
+    if worst_severity(&findings) != Severity::Refuse {
         findings.extend(startup::of_cassandra(settings).await);
     }
     Ok(findings)
@@ -163,7 +163,7 @@ fn json(findings: &[Finding]) -> String {
             "code": finding.code,
             "severity": finding.severity.as_str(),
             "sentence": finding.message,
-            "runbook": finding.runbook(),
+            "runbook": finding.runbook_link(),
         })
     });
     format!("{:#}\n", serde_json::Value::from_iter(each))
@@ -175,10 +175,11 @@ async fn check_configuration_size(reader: RowReader<'_>) -> Option<usize> {
         "SELECT version FROM {}.config WHERE kind = ? ORDER BY version DESC LIMIT 1",
         reader.keyspace
     );
-    let newest = reader.session.query_unpaged(query, (KIND.to_vec(),)).await.ok()?.into_rows_result().ok()?;
+    let newest =
+        reader.session.query_unpaged(query, (PARTITION.to_vec(),)).await.ok()?.into_rows_result().ok()?;
     let (version,) = newest.first_row::<(Vec<u8>,)>().ok()?;
-    let row = reader.read(Table::Config, (KIND, &version[..]), None).await.ok()??;
-    let Some(VersionRow { text_hash, .. }) = VersionRow::read(&row) else { return Some(row.len()) };
+    let row = reader.read(Table::Config, (PARTITION, &version[..]), None).await.ok()??;
+    let Some(VersionRow { text_hash, .. }) = VersionRow::from_stored(&row) else { return Some(row.len()) };
     let partition = text_partition(&text_hash);
     let text = reader.read(Table::Config, (&partition[..], &[][..]), None).await.ok()??;
     Some(text.len())

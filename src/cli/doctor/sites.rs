@@ -6,7 +6,7 @@ use holdfast_metrics::table::{ROUND_TRIP_LIMIT, ZONE_ROUND_TRIP, ZONE_VOTERS};
 const PAGE: &str = "docs/runbook/sites.md";
 
 /// There are no findings if the nodes have no zones.
-pub(super) fn of_metrics(metrics: &str) -> Vec<Finding> {
+pub(super) fn check_metrics(metrics: &str) -> Vec<Finding> {
     let limit: Option<u64> =
         metrics.lines().find_map(|line| line.strip_prefix(ROUND_TRIP_LIMIT.name)?.trim().parse().ok());
     let limit = limit.unwrap_or(0);
@@ -64,12 +64,12 @@ mod tests {
         for (zone, count) in ["a", "b", "c"].iter().zip(voters) {
             lines.push(format!("{}{{node_zone=\"{zone}\"}} {count}", ZONE_VOTERS.name));
         }
-        of_metrics(&lines.join("\n")).iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
+        check_metrics(&lines.join("\n")).iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
     }
 
     #[test]
     fn a_crowded_or_distant_site_is_named() {
-        assert!(of_metrics("").is_empty());
+        assert!(check_metrics("").is_empty());
         assert!(voters(&[(2, "a"), (1, "b")], false).unwrap().to_string().contains("warn"));
         assert!(!report(&[1, 1, 1], 20_000).contains("warn"));
         assert!(report(&[1, 2, 0], 20_000).contains("warn   voters: zone b has 2 of 3 voters"));

@@ -10,7 +10,7 @@ use holdfast_store::rows::Rows;
 use holdfast_store::rows::embedded::ReadOnlyStore;
 
 use super::backups;
-use crate::cli::schema::store;
+use crate::cli::schema::open_store;
 use crate::encryption::open;
 use crate::settings::Settings;
 use crate::startup::restore::existing_location;
@@ -21,8 +21,8 @@ const TIMEOUT: Duration = Duration::from_secs(20);
 pub(super) async fn of_cassandra(settings: &Settings) -> Vec<Finding> {
     // `doctor` is often given only Cassandra's address, and then knows nothing of the nodes' log.
     let knows_log =
-        settings.decision_log.at().is_some() || matches!(existing_location(settings), Ok(Some(_)));
-    let check = async { Some(findings(settings, &*store(settings).await.ok()?.rows, knows_log).await) };
+        settings.decision_log.location().is_some() || matches!(existing_location(settings), Ok(Some(_)));
+    let check = async { Some(findings(settings, &*open_store(settings).await.ok()?.rows, knows_log).await) };
     let runtime = SystemRuntime::start();
     tokio::select! {
         found = check => found.unwrap_or_default(),
@@ -31,7 +31,7 @@ pub(super) async fn of_cassandra(settings: &Settings) -> Vec<Finding> {
 }
 
 /// There are no findings while a node has locked the store.
-pub(super) async fn of_embedded(settings: &Settings) -> Vec<Finding> {
+pub(super) async fn check_embedded(settings: &Settings) -> Vec<Finding> {
     let Ok(store) = ReadOnlyStore::open(&settings.store.directory) else { return Vec::new() };
     let Ok(opened) = open(&settings.encryption, store.0.clone()).await else { return Vec::new() };
     findings(settings, &*opened.rows, true).await
@@ -43,9 +43,9 @@ async fn findings(settings: &Settings, rows: &dyn Rows, knows_log: bool) -> Vec<
         findings.push(Finding::refuse("decision_log", found.to_string()).on_page(backups::PAGE));
     }
     if let Ok(Some(found)) = Upgrade::find(rows).await
-        && upgrade::needs_command(&found, settings.store.kind)
+        && upgrade::needs_manual_upgrade(&found, settings.store.kind)
     {
-        let steps = upgrade::instructions(found.level, settings.store.kind);
+        let steps = upgrade::upgrade_instructions(found.store_level, settings.store.kind);
         findings.push(Finding::refuse("storage_level", steps).on_page("docs/runbook/upgrade.md"));
     }
     findings

@@ -17,7 +17,7 @@ fn settings(directory: &std::path::Path) -> Settings {
 
 fn found(settings: &Settings, code: &str) -> Finding {
     let findings = machine::inspect(settings);
-    assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), machine::CODES);
+    assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), machine::CHECK_CODES);
     findings.into_iter().find(|finding| finding.code == code).expect("every code must be reported")
 }
 
@@ -93,7 +93,7 @@ fn findings_can_be_printed_as_text_or_json() {
 fn every_code_has_its_heading_in_the_runbook() {
     let read = |page: &str| std::fs::read_to_string(format!("{}/{page}", env!("CARGO_MANIFEST_DIR")));
     let page = read("docs/runbook/node.md").expect("the runbook should exist");
-    for code in machine::CODES {
+    for code in machine::CHECK_CODES {
         assert!(page.lines().any(|line| line == format!("### {code}")), "{code} has no heading");
     }
     assert!(read("docs/runbook/cassandra.md").expect("the page must exist").contains("\n### connection\n"));

@@ -11,8 +11,8 @@ use holdfast_config::center::integrations::{KnowledgeSettings, Model};
 use holdfast_config::center::{Center, Service};
 use holdfast_integrations::Outbound;
 use holdfast_integrations::knowledge::assist::ModelMasks;
-use holdfast_integrations::knowledge::embeddings::{BATCH, Embedder};
-use holdfast_integrations::knowledge::search::{Library, Search, generate};
+use holdfast_integrations::knowledge::embeddings::{Embedder, TEXTS_PER_REQUEST};
+use holdfast_integrations::knowledge::search::{Library, SearchOptions, generate};
 use holdfast_integrations::model::Feature;
 use holdfast_knowledge::catalog::Catalog;
 use holdfast_knowledge::eval::{self, EmailReport, Question, Report, Trial};
@@ -22,12 +22,12 @@ use holdfast_knowledge::vectors::{self, Vectors};
 use holdfast_runtime::SystemRuntime;
 use serde::Serialize;
 
-use super::{LINES, add, export, print_problems, read, wrong};
+use super::{ARTICLES_FILE, add, export, print_problems, read_bounded, wrong};
 use crate::cli::{Remote, UsageError};
 use crate::exit::Exit;
 
 /// The deadline of each request to a model, in milliseconds. An evaluation measures results, not speed.
-const MODEL_WITHIN: u64 = 300_000;
+const MODEL_TIMEOUT_MS: u64 = 300_000;
 const EMBEDDINGS: &str = "embeddings";
 const CHAT: &str = "chat";
 
@@ -97,8 +97,8 @@ fn percent(text: &str) -> Result<f64, &'static str> {
 
 pub(super) async fn run(options: &Eval) -> anyhow::Result<Exit> {
     let name = options.questions.display().to_string();
-    let bytes = read(&options.questions).map_err(|error| UsageError(format!("{name}: {error}")))?;
-    let (questions, warnings) = eval::questions(&name, &bytes).map_err(wrong)?;
+    let bytes = read_bounded(&options.questions).map_err(|error| UsageError(format!("{name}: {error}")))?;
+    let (questions, warnings) = eval::read_questions(&name, &bytes).map_err(wrong)?;
     print_problems(&[], &warnings);
     let catalog = Arc::new(options.catalog().await?);
     let unknown: Vec<_> =
@@ -127,19 +127,19 @@ pub(super) async fn run(options: &Eval) -> anyhow::Result<Exit> {
             .context("no question names an article, so --min-top3 cannot be checked")?;
         anyhow::ensure!(reached >= minimum, "top three is {reached:.1}%, below the minimum of {minimum}%");
     }
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 async fn embed(embedder: &Embedder, catalog: &Catalog) -> anyhow::Result<Vectors> {
-    let inputs = vectors::inputs(catalog);
+    let inputs = vectors::embedding_inputs(catalog);
     let mut found = HashMap::new();
     eprintln!("embedding {} passages", inputs.len());
-    for batch in inputs.chunks(BATCH) {
-        found.extend(embedder.batch(batch).await.context("the embedding model failed")?);
+    for batch in inputs.chunks(TEXTS_PER_REQUEST) {
+        found.extend(embedder.embed_batch(batch).await.context("the embedding model failed")?);
         if let Some(input) = batch.iter().find(|input| !found.contains_key(&input.hash)) {
             anyhow::bail!(
                 "the embedding model rejected a passage of `{}`; it may be too long",
-                input.article
+                input.article_id
             );
         }
     }
@@ -153,21 +153,20 @@ impl Eval {
         if self.articles.is_empty() {
             let lines = export(&self.node, None).await?;
             anyhow::ensure!(!lines.is_empty(), "the node has no articles; import some, or use --articles");
-            importer.add(LINES, || Ok(lines));
+            importer.add(ARTICLES_FILE, || Ok(lines));
         }
         let (imported, warnings) = importer.finish(false).map_err(wrong)?;
         print_problems(&imported.skipped, &warnings);
-        Ok(Catalog::default().with(imported.articles, |_| false).map_err(wrong)?)
+        Ok(Catalog::default().next_version(imported.articles, |_| false).map_err(wrong)?)
     }
 
-    /// The configuration that the options amount to.
     fn center(&self) -> Center {
         let model = |name: &str, url: &Option<String>, model: &Option<String>, variable: &str| {
             let model = Model {
                 url: url.clone()?.into(),
                 model: model.clone().unwrap_or_else(|| name.to_owned()),
                 key: std::env::var(variable).unwrap_or_default().into(),
-                answer_within: MODEL_WITHIN,
+                answer_within: MODEL_TIMEOUT_MS,
                 ..Model::default()
             };
             Some((name.to_owned(), model))
@@ -193,8 +192,8 @@ impl Eval {
     }
 
     async fn measure(&self, library: &Library, questions: Vec<Question>) -> anyhow::Result<Evaluation> {
-        let chat = library.outbound.model(&library.center, Some(&CHAT.to_owned()), Feature::Answer);
-        let masks = ModelMasks::of(&library.center, &Service::default());
+        let chat = library.outbound.model_client(&library.center, Some(&CHAT.to_owned()), Feature::Answer);
+        let masks = ModelMasks::for_service(&library.center, &Service::default());
         let mut trials = Vec::new();
         let mut threshold = 0;
         for question in questions {
@@ -204,14 +203,16 @@ impl Eval {
                 language: question.language.clone(),
                 includes_internal: false,
             };
-            let search =
-                Search { within: Duration::from_millis(MODEL_WITHIN), ..Search::new(Feature::Lookup, scope) };
-            let text = masks.hide(&question.question);
+            let search = SearchOptions {
+                embedding_timeout: Duration::from_millis(MODEL_TIMEOUT_MS),
+                ..SearchOptions::new(Feature::BotLookup, scope)
+            };
+            let text = masks.apply(&question.question);
             let found = library.find(&search, &text).await?;
-            if let Some(failure) = &found.failure {
+            if let Some(failure) = &found.embedding_failure {
                 anyhow::bail!("the embedding model failed: {failure}");
             }
-            let generated = match chat.as_ref().filter(|_| found.passes()) {
+            let generated = match chat.as_ref().filter(|_| found.reaches_threshold()) {
                 Some(chat) => Some(
                     generate(chat, &found.hits, vec![("user", text)])
                         .await

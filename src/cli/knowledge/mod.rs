@@ -8,16 +8,16 @@ use std::path::{Path, PathBuf};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use clap::{Args, Subcommand};
-use holdfast_knowledge::import::{BYTES_MAX, Cause, Importer, Skipped, Warning};
+use holdfast_knowledge::import::{IMPORT_BYTES_MAX, Importer, SkipReason, Skipped, Warning};
 use serde::Deserialize;
 use serde_json::json;
 
-use super::remote::{Node, block_on};
+use super::remote::{NodeClient, block_on};
 use super::{Remote, UsageError};
 use crate::exit::Exit;
 
 /// The name under which articles pass between the command and a node.
-const LINES: &str = "articles.jsonl";
+const ARTICLES_FILE: &str = "articles.jsonl";
 
 /// Subcommands of `knowledge`.
 #[derive(Debug, Subcommand)]
@@ -94,7 +94,7 @@ pub fn run(command: &Command) -> anyhow::Result<Exit> {
         Command::Import(options) => block_on(import(options)),
         Command::Export(Export { version, node }) => {
             std::io::stdout().write_all(&block_on(export(node, *version))?)?;
-            Ok(Exit::Stopped)
+            Ok(Exit::Success)
         }
         Command::Eval(options) => block_on(eval::run(options)),
     }
@@ -112,7 +112,8 @@ fn print_problems(skipped: &[Skipped], warnings: &[Warning]) {
 async fn export(node: &Remote, version: Option<u64>) -> anyhow::Result<Vec<u8>> {
     let version = version.map(|version| version.to_string());
     let query = Vec::from_iter(version.as_deref().map(|version| ("version", version)));
-    let response = Node::of(node)?.open("/v1/admin/knowledge/export", &query).await?;
+    let response =
+        NodeClient::from_options(node)?.get_streaming("/v1/admin/knowledge/export", &query).await?;
     Ok(response.bytes().await?.to_vec())
 }
 
@@ -133,12 +134,12 @@ async fn import(options: &Import) -> anyhow::Result<Exit> {
         lines += &format!("{line}\n");
     }
     let body = json!({
-        "files": [{ "name": LINES, "content": STANDARD.encode(lines) }],
+        "files": [{ "name": ARTICLES_FILE, "content": STANDARD.encode(lines) }],
         "units": options.unit,
         "prune": options.prune,
         "overwrite": options.overwrite,
     });
-    let node = Node::for_downloads(&options.node.ops, options.node.key_file.as_deref())?;
+    let node = NodeClient::for_downloads(&options.node.ops, options.node.key_file.as_deref())?;
     let request = |is_dry_run: bool| {
         let query = [("dry_run", if is_dry_run { "true" } else { "false" })];
         node.request(reqwest::Method::POST, "/v1/admin/knowledge/import", &query)
@@ -169,13 +170,13 @@ async fn import(options: &Import) -> anyhow::Result<Exit> {
         (false, true) => println!("dry run: nothing was changed"),
         (false, false) => println!("version {version} of the articles is active"),
     }
-    Ok(if imported.skipped.iter().any(Skipped::is_error) { Exit::Failed } else { Exit::Stopped })
+    Ok(if imported.skipped.iter().any(Skipped::is_error) { Exit::Failed } else { Exit::Success })
 }
 
 /// Reads one byte more than a file may have, so that a larger one is rejected without filling the memory.
-fn read(path: &Path) -> std::io::Result<Vec<u8>> {
+fn read_bounded(path: &Path) -> std::io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    std::fs::File::open(path)?.take(BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
+    std::fs::File::open(path)?.take(IMPORT_BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 
@@ -185,7 +186,7 @@ fn add(importer: &mut Importer, path: &Path) {
     importer.set_folder(&folder.and_then(Path::file_name).unwrap_or_default().to_string_lossy());
     match path.metadata() {
         Ok(found) if found.is_dir() => add_folder(importer, path, ""),
-        Ok(_) => importer.add(&path.file_name().unwrap_or_default().to_string_lossy(), || read(path)),
+        Ok(_) => importer.add(&path.file_name().unwrap_or_default().to_string_lossy(), || read_bounded(path)),
         Err(error) => importer.skip(path.display().to_string(), error.into()),
     }
 }
@@ -202,10 +203,9 @@ fn add_folder(importer: &mut Importer, folder: &Path, prefix: &str) {
         let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
         match entry.file_type() {
             Ok(kind) if kind.is_dir() => add_folder(importer, &path, &format!("{name}/")),
-            Ok(kind) if kind.is_file() => importer.add(&name, || read(&path)),
-            Ok(_) => {
-                importer.skip(name, Cause::Malformed("it is a symbolic link or a special file".to_owned()))
-            }
+            Ok(kind) if kind.is_file() => importer.add(&name, || read_bounded(&path)),
+            Ok(_) => importer
+                .skip(name, SkipReason::Malformed("it is a symbolic link or a special file".to_owned())),
             Err(error) => importer.skip(name, error.into()),
         }
     }

@@ -10,8 +10,8 @@ use clap::builder::PossibleValuesParser;
 use holdfast_statistics::export::Dataset;
 use holdfast_statistics::reports::table::csv::SEPARATORS;
 
-use crate::cli::remote::Node;
-use crate::cli::routing::progress;
+use crate::cli::remote::NodeClient;
+use crate::cli::routing::progress_bar;
 use crate::exit::Exit;
 
 pub(super) const HELP: &str = "\
@@ -72,17 +72,17 @@ pub(super) async fn run(options: &Options) -> anyhow::Result<Exit> {
         ("bom", options.bom.then_some("true")),
     ];
     let query: Vec<_> = query.into_iter().filter_map(|(name, value)| Some((name, value?))).collect();
-    let node = Node::for_downloads(&options.staff, options.key_file.as_deref())?;
-    let response = node.open("/v1/statistics/export", &query).await?;
+    let node = NodeClient::for_downloads(&options.staff, options.key_file.as_deref())?;
+    let response = node.get_streaming("/v1/statistics/export", &query).await?;
     match &options.output {
-        Some(path) => save(response, path).await?,
+        Some(path) => save_atomically(response, path).await?,
         None => copy(response, &mut std::io::stdout()).await?,
     }
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 /// Writes beside the file and renames, so that an incomplete export never has the file's name.
-async fn save(response: reqwest::Response, path: &Path) -> anyhow::Result<()> {
+async fn save_atomically(response: reqwest::Response, path: &Path) -> anyhow::Result<()> {
     let partial = path.with_added_extension("partial");
     let cannot = || format!("cannot write {}", path.display());
     let mut file = File::create(&partial).with_context(cannot)?;
@@ -100,7 +100,7 @@ async fn save(response: reqwest::Response, path: &Path) -> anyhow::Result<()> {
 }
 
 async fn copy(mut response: reqwest::Response, to: &mut impl Write) -> anyhow::Result<()> {
-    let bar = progress(None, "bytes");
+    let bar = progress_bar(None, "bytes");
     while let Some(chunk) = response.chunk().await.context("the export is incomplete; see the node's log")? {
         to.write_all(&chunk).context("cannot write the export")?;
         bar.inc(chunk.len() as u64);

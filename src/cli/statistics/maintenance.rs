@@ -9,20 +9,17 @@ use holdfast_runtime::SystemRuntime;
 use indicatif::ProgressBar;
 
 use crate::cli::admin::retry::retry;
-use crate::cli::remote::Node;
-use crate::cli::routing::progress;
+use crate::cli::remote::NodeClient;
+use crate::cli::routing::progress_bar;
 use crate::cli::{Remote, UsageError};
 use crate::exit::Exit;
-use crate::ops::statistics::{Activity, CheckPage, DateRange, Rebuild, Status};
+use crate::ops::statistics::{CheckPage, DateRange, JobProgress, Rebuild, Status};
 
 const STATUS: &str = "/statistics/status";
 const CHECK: &str = "/statistics/check";
 
-/// The interval at which the progress of a rebuild is polled.
-const POLL_EVERY: Duration = Duration::from_millis(250);
-/// The pauses, in milliseconds, before retries of a request that fails in the middle of a command.
-const PAUSES: [u64; 5] = [2_000; 5];
-/// A check ends after this many differences.
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
+const RETRY_DELAYS_MS: [u64; 5] = [2_000; 5];
 const DIFFERENCES_MAX: usize = 100_000;
 
 pub(super) const CHECK_HELP: &str = "\
@@ -61,24 +58,24 @@ impl Options {
 }
 
 pub(super) async fn status(remote: &Remote) -> anyhow::Result<Exit> {
-    let status: Status = Node::of(remote)?.get(STATUS, &[]).await?;
+    let status: Status = NodeClient::from_options(remote)?.get(STATUS, &[]).await?;
     match &status.as_of {
         Some(as_of) => println!("Statistics are current as of {as_of}."),
         None => println!("The maintenance task has not completed its first pass yet."),
     }
-    let describe = |work: &Activity| format!("{} journals so far; {}", work.journals, work.activity);
+    let describe = |work: &JobProgress| format!("{} journals so far; {}", work.journals, work.activity);
     if let Some(backfill) = &status.backfill {
         println!("Backfill: {}.", describe(backfill));
     }
     for Rebuild { from, to, progress, .. } in &status.rebuilds {
         println!("Rebuild of {from} to {to}: {}.", progress.as_ref().map_or("waiting".to_owned(), describe));
     }
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 pub(super) async fn check(options: &Options) -> anyhow::Result<Exit> {
-    let (DateRange { from, to }, node) = (options.range()?, Node::of(&options.node)?);
-    let bar = progress(None, "journals");
+    let (DateRange { from, to }, node) = (options.range()?, NodeClient::from_options(&options.node)?);
+    let bar = progress_bar(None, "journals");
     let mut printed = BTreeSet::new();
     let mut page: CheckPage = node.get(CHECK, &[("from", &from), ("to", &to)]).await?;
     loop {
@@ -90,36 +87,36 @@ pub(super) async fn check(options: &Options) -> anyhow::Result<Exit> {
         anyhow::ensure!(printed.len() < DIFFERENCES_MAX, "stopped after {} differences", printed.len());
         let Some(cursor) = page.cursor else { break };
         let query = [("from", from.as_str()), ("to", to.as_str()), ("cursor", cursor.as_str())];
-        page = retry(&PAUSES, |_| true, || node.get(CHECK, &query)).await?;
+        page = retry(&RETRY_DELAYS_MS, |_| true, || node.get(CHECK, &query)).await?;
     }
     drop(bar);
     eprintln!("Journals checked: {}. Differences: {}.", page.progress.journals, printed.len());
-    Ok(if printed.is_empty() { Exit::Stopped } else { Exit::Failed })
+    Ok(if printed.is_empty() { Exit::Success } else { Exit::Failed })
 }
 
 pub(super) async fn rebuild(options: &Options) -> anyhow::Result<Exit> {
     let range = options.range()?;
-    let node = Node::of(&options.node)?;
+    let node = NodeClient::from_options(&options.node)?;
     let requested: Rebuild = node.post("/statistics/rebuild", &range).await?;
-    let bar = progress(None, "journals");
+    let bar = progress_bar(None, "journals");
     let runtime = SystemRuntime::start();
     loop {
-        let status: Status = retry(&PAUSES, |_| true, || node.get(STATUS, &[])).await.context(
+        let status: Status = retry(&RETRY_DELAYS_MS, |_| true, || node.get(STATUS, &[])).await.context(
             "the rebuild continues, but its progress is unknown; run `holdfast statistics status`",
         )?;
         let Some(rebuild) = status.rebuilds.into_iter().find(|rebuild| rebuild.id == requested.id) else {
             break;
         };
-        let waiting = Activity { journals: 0, activity: "waiting for the maintenance task".to_owned() };
+        let waiting = JobProgress { journals: 0, activity: "waiting for the maintenance task".to_owned() };
         show(&bar, &rebuild.progress.unwrap_or(waiting));
-        runtime.sleep(POLL_EVERY).await;
+        runtime.sleep(POLL_INTERVAL).await;
     }
     drop(bar);
     println!("Rebuilt the statistics of {} to {}.", range.from, range.to);
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
-fn show(bar: &ProgressBar, progress: &Activity) {
+fn show(bar: &ProgressBar, progress: &JobProgress) {
     bar.set_position(progress.journals);
     bar.set_message(format!("journals; {}", progress.activity));
 }

@@ -21,12 +21,11 @@ pub enum TlsError {
     /// A file cannot be read, or is not valid PEM.
     #[error("{file}: {problem}")]
     File { file: PathBuf, problem: String },
-    /// The certificate and the key do not match.
     #[error("the certificate and key cannot be used together: {0}")]
-    Pair(#[from] rustls::Error),
+    KeyMismatch(#[from] rustls::Error),
     /// `tls_name` is not a valid server name.
     #[error("tls_name: {0}")]
-    Name(String),
+    InvalidName(String),
 }
 
 /// A TLS configuration that can be reloaded from its files.
@@ -84,7 +83,7 @@ fn changed_at(path: &Path) -> Option<SystemTime> {
 
 fn read(listener: &'static str, certificate: &Path, key: &Path) -> Result<Arc<ServerConfig>, TlsError> {
     let (chain, private) = pair(certificate, key)?;
-    let ends = ends(&chain);
+    let ends = earliest_expiry(&chain);
     let builder = ServerConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into());
     let mut config = builder
         .with_safe_default_protocol_versions()?
@@ -96,15 +95,14 @@ fn read(listener: &'static str, certificate: &Path, key: &Path) -> Result<Arc<Se
 }
 
 /// The earliest expiry among the certificates of a chain, in Unix seconds.
-fn ends(chain: &[CertificateDer<'_>]) -> Option<i64> {
+fn earliest_expiry(chain: &[CertificateDer<'_>]) -> Option<i64> {
     let read = chain.iter().filter_map(|one| x509_parser::parse_x509_certificate(one).ok());
     read.map(|(_, one)| one.validity().not_after.timestamp()).min()
 }
 
-/// Exports the expiry of the active certificate as a metric.
 fn report_expiry(listener: &'static str, ends: Option<i64>) {
     if let Some(ends) = ends {
-        holdfast_metrics::listeners().certificate_ends.with_label_values(&[listener]).set(ends);
+        holdfast_metrics::listeners().certificate_expiry.with_label_values(&[listener]).set(ends);
     }
 }
 

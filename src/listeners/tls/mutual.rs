@@ -10,7 +10,9 @@ use rustls::pki_types::ServerName;
 use rustls::server::WebPkiClientVerifier;
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
 
-use super::{ReloadableTls, TlsError, certificates, changed_at, ends, pair, problem, report_expiry};
+use super::{
+    ReloadableTls, TlsError, certificates, changed_at, earliest_expiry, pair, problem, report_expiry,
+};
 use crate::settings::PeerTls;
 
 /// The modification times of the certificate, the key and the CA file.
@@ -21,10 +23,8 @@ type ModifiedTimes = [Option<SystemTime>; 3];
 pub struct MutualTls {
     files: PeerTls,
     seen: Mutex<ModifiedTimes>,
-    /// For inbound connections.
-    inward: Mutex<Arc<ServerConfig>>,
-    /// For outbound connections.
-    outward: Arc<DialerTls>,
+    inbound: Mutex<Arc<ServerConfig>>,
+    outbound: Arc<DialerTls>,
     /// The peer listener's port; `None` until the port is open. Each reload gives the port the new inbound
     /// configuration.
     port: Mutex<Option<Arc<Port>>>,
@@ -35,25 +35,25 @@ impl MutualTls {
     pub fn open(files: PeerTls) -> Result<Self, TlsError> {
         let seen = Mutex::new(changed(&files));
         let (inward, outward) = read(&files)?;
-        let name = files.name.clone().map(ServerName::try_from).transpose();
-        let name = name.map_err(|error| TlsError::Name(error.to_string()))?;
+        let name = files.expected_name.clone().map(ServerName::try_from).transpose();
+        let name = name.map_err(|error| TlsError::InvalidName(error.to_string()))?;
         let outward = DialerTls::new(outward, name);
-        Ok(Self { files, seen, inward: Mutex::new(inward), outward, port: Mutex::default() })
+        Ok(Self { files, seen, inbound: Mutex::new(inward), outbound: outward, port: Mutex::default() })
     }
 
     /// The current configuration for inbound connections.
-    pub fn inward(&self) -> Arc<ServerConfig> {
-        self.inward.lock().clone()
+    pub fn inbound(&self) -> Arc<ServerConfig> {
+        self.inbound.lock().clone()
     }
 
     /// The configuration for outbound connections. Every reload updates the returned value.
-    pub fn outward(&self) -> Arc<DialerTls> {
-        self.outward.clone()
+    pub fn outbound(&self) -> Arc<DialerTls> {
+        self.outbound.clone()
     }
 
     /// Registers the peer port, so that every reload updates the port's TLS configuration.
-    pub fn serves(&self, port: Arc<Port>) {
-        port.replace_tls(self.inward());
+    pub fn register_port(&self, port: Arc<Port>) {
+        port.replace_tls(self.inbound());
         *self.port.lock() = Some(port);
     }
 }
@@ -65,8 +65,8 @@ impl ReloadableTls for MutualTls {
             return Ok(false);
         }
         let (inward, outward) = read(&self.files)?;
-        *self.inward.lock() = inward.clone();
-        self.outward.replace(outward);
+        *self.inbound.lock() = inward.clone();
+        self.outbound.replace(outward);
         if let Some(port) = &*self.port.lock() {
             port.replace_tls(inward);
         }
@@ -94,7 +94,7 @@ fn read(files: &PeerTls) -> Result<(Arc<ServerConfig>, Arc<ClientConfig>), TlsEr
     let inward =
         inward.with_client_cert_verifier(verifier).with_single_cert(chain.clone(), key.clone_key())?;
     let outward = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
-    let ends = ends(&chain);
+    let ends = earliest_expiry(&chain);
     let outward = outward.with_root_certificates(roots).with_client_auth_cert(chain, key)?;
     report_expiry("peer", ends);
     Ok((Arc::new(inward), Arc::new(outward)))

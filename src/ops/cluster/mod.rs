@@ -17,14 +17,13 @@ use holdfast_shard_api::BoxFuture;
 pub use report::{Health, Node, Phase, Raft, Report, Shard, Store, Takeover};
 use serde::{Deserialize, Serialize};
 
-use super::admin::admin;
+use super::admin::require_admin;
 use super::trail::{self, AuditTrail};
 use super::{AdminBackend, Ops, Problem};
 use crate::logs::audit;
 
 /// The operations on a cluster that are available to admins.
 pub trait ClusterAdmin: Send + Sync + 'static {
-    /// The cluster's status, as this node sees it.
     fn report(&self) -> Report;
 
     /// Reads from the store as a test, and then returns the report. The read reveals a store outage even if
@@ -34,12 +33,12 @@ pub trait ClusterAdmin: Send + Sync + 'static {
     }
 
     /// Performs an operation on a node, and returns whether the cluster changed.
-    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, OperationError>>;
+    fn change_node(&self, act: NodeOperation, node: &str) -> BoxFuture<Result<bool, OperationError>>;
 }
 
 /// An operation on a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Act {
+pub enum NodeOperation {
     /// Makes the node a Raft voter.
     Promote,
     /// Makes the node hand over its shards and accept no new ones.
@@ -50,10 +49,10 @@ pub enum Act {
     Remove,
 }
 
-impl Act {
+impl NodeOperation {
     /// The operation's name in the route and on the command line.
     #[must_use]
-    pub const fn word(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
             Self::Promote => "promote",
             Self::Drain => "drain",
@@ -62,7 +61,6 @@ impl Act {
         }
     }
 
-    /// The action in the audit line.
     const fn audit_action(self) -> &'static str {
         match self {
             Self::Promote => "promote a node",
@@ -80,69 +78,68 @@ pub enum OperationError {
     NoSuchNode,
     /// The operation is unsafe or pointless in the cluster's current state.
     #[error("{0}")]
-    NotNow(String),
-    /// The outcome is unknown.
+    WrongState(String),
     #[error("{0}; the change may still take effect: check the status, then retry")]
-    Unknown(String),
+    UnknownOutcome(String),
 }
 
 /// The request body of an operation.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Whom {
+struct OperationRequest {
     node: String,
 }
 
 /// The response to an operation.
 #[derive(Debug, Serialize)]
-struct Acted {
+struct OperationResponse {
     node: String,
     /// `done`, or `unchanged` if the node was already in the requested state.
     outcome: &'static str,
 }
 
 pub(super) fn routes() -> Router<Ops> {
-    let all = [Act::Promote, Act::Drain, Act::Undrain, Act::Remove];
+    let all = [NodeOperation::Promote, NodeOperation::Drain, NodeOperation::Undrain, NodeOperation::Remove];
     let router = page::routes().route("/cluster.json", get(status));
     all.into_iter().fold(router, |router, what| {
         let handler = move |ops, trail, headers, body| act(what, ops, trail, headers, body);
-        router.route(&format!("/cluster/{}", what.word()), post(handler))
+        router.route(&format!("/cluster/{}", what.name()), post(handler))
     })
 }
 
 async fn status(State(ops): State<Ops>, uri: Uri, headers: HeaderMap) -> Result<Json<Report>, Problem> {
-    let (inside, _) = admin(&ops, &headers, "look at the cluster")?;
+    let (inside, _) = require_admin(&ops, &headers, "look at the cluster")?;
     let cluster = cluster_admin(inside)?;
     let probes = uri.query().is_some_and(|query| query.split('&').any(|pair| pair == "probe=true"));
     Ok(Json(if probes { cluster.probe().await } else { cluster.report() }))
 }
 
 async fn act(
-    what: Act,
+    what: NodeOperation,
     State(ops): State<Ops>,
     trail: AuditTrail,
     headers: HeaderMap,
     body: String,
-) -> Result<Json<Acted>, Problem> {
-    let (inside, person) = admin(&ops, &headers, what.audit_action())?;
+) -> Result<Json<OperationResponse>, Problem> {
+    let (inside, person) = require_admin(&ops, &headers, what.audit_action())?;
     let cluster = cluster_admin(inside)?;
-    let whom: Whom = serde_json::from_str(&body).map_err(|error| {
+    let whom: OperationRequest = serde_json::from_str(&body).map_err(|error| {
         let detail = format!("the body must name a node, such as {{\"node\":\"n1\"}}: {error}");
         Problem::new(StatusCode::BAD_REQUEST, "malformed", detail)
     })?;
-    let done = cluster.act(what, &whom.node).await;
+    let done = cluster.change_node(what, &whom.node).await;
     let outcome = match &done {
         Ok(_) => "done",
-        Err(OperationError::Unknown(_)) => "unknown",
+        Err(OperationError::UnknownOutcome(_)) => "unknown",
         Err(_) => "refused",
     };
     audit(&person.name, what.audit_action(), &whom.node, outcome);
     let done = done.map_err(|error| problem(&error));
     let event =
-        trail.event(&person, "cluster_change").object(format!("node:{}", whom.node)).detail(what.word());
+        trail.event(&person, "cluster_change").object(format!("node:{}", whom.node)).detail(what.name());
     trail.record(Class::Change, &event, trail::outcome(&done));
     let changed = done?;
-    Ok(Json(Acted { node: whom.node, outcome: if changed { "done" } else { "unchanged" } }))
+    Ok(Json(OperationResponse { node: whom.node, outcome: if changed { "done" } else { "unchanged" } }))
 }
 
 fn cluster_admin(inside: &AdminBackend) -> Result<&Arc<dyn ClusterAdmin>, Problem> {
@@ -159,9 +156,9 @@ fn problem(error: &OperationError) -> Problem {
     let detail = error.to_string();
     match error {
         OperationError::NoSuchNode => Problem::new(StatusCode::NOT_FOUND, "no_such_node", detail),
-        OperationError::NotNow(_) => Problem::new(StatusCode::CONFLICT, "not_now", detail),
-        OperationError::Unknown(_) => {
-            Problem::new(StatusCode::SERVICE_UNAVAILABLE, "unknown", detail).retry(1)
+        OperationError::WrongState(_) => Problem::new(StatusCode::CONFLICT, "not_now", detail),
+        OperationError::UnknownOutcome(_) => {
+            Problem::new(StatusCode::SERVICE_UNAVAILABLE, "unknown", detail).with_retry_after(1)
         }
     }
 }

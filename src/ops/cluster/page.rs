@@ -9,9 +9,9 @@ use axum::routing::get;
 use super::super::Ops;
 
 /// A file's path, content type and content.
-type File = (&'static str, &'static str, &'static str);
+type Asset = (&'static str, &'static str, &'static str);
 
-const FILES: [File; 4] = [
+const FILES: [Asset; 4] = [
     ("/cluster", "text/html; charset=utf-8", include_str!("../../../web/ops/cluster.html")),
     ("/assets/cluster.js", "text/javascript; charset=utf-8", include_str!("../../../web/ops/cluster.js")),
     ("/assets/cluster.css", "text/css; charset=utf-8", include_str!("../../../web/ops/cluster.css")),
@@ -20,22 +20,21 @@ const FILES: [File; 4] = [
 
 /// The content security policy. Viewers type a token into the page, so the policy forbids resources from
 /// other origins and forbids embedding the page in a frame.
-const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; \
+const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; \
                       form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-/// The routes of the page and its assets.
 pub(super) fn routes() -> Router<Ops> {
     let route =
-        |router: Router<Ops>, file: File| router.route(file.0, get(move || async move { answer(file) }));
+        |router: Router<Ops>, file: Asset| router.route(file.0, get(move || async move { answer(file) }));
     FILES.into_iter().fold(Router::new(), route)
 }
 
-fn answer((_, kind, text): File) -> Response {
+fn answer((_, kind, text): Asset) -> Response {
     let mut response = text.into_response();
     let headers = response.headers_mut();
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(kind));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));
-    headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY));
+    headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(CONTENT_SECURITY_POLICY));
     headers.insert(header::REFERRER_POLICY, HeaderValue::from_static("no-referrer"));
     response
 }

@@ -7,16 +7,16 @@ use holdfast_shard_api::StaffRouter;
 use parking_lot::Mutex;
 use tower::ServiceExt as _;
 
-use super::super::{Authenticator, Person};
+use super::super::{Authenticator, Caller};
 use super::*;
 use crate::lifecycle::Lifecycle;
 use crate::settings::Role;
 
 /// Operations succeed for `n1`, are rejected for `n2`, and have an unknown outcome for `n3`.
 #[derive(Default)]
-struct Recorder(Mutex<Vec<(Act, String)>>);
+struct RecordingAdmin(Mutex<Vec<(NodeOperation, String)>>);
 
-impl ClusterAdmin for Recorder {
+impl ClusterAdmin for RecordingAdmin {
     fn report(&self) -> Report {
         Report {
             node: "n1".into(),
@@ -34,12 +34,12 @@ impl ClusterAdmin for Recorder {
         }
     }
 
-    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, OperationError>> {
+    fn change_node(&self, act: NodeOperation, node: &str) -> BoxFuture<Result<bool, OperationError>> {
         self.0.lock().push((act, node.to_owned()));
         let done = match node {
-            "n1" => Ok(act == Act::Drain),
-            "n2" => Err(OperationError::NotNow("it is up".into())),
-            "n3" => Err(OperationError::Unknown("no answer".into())),
+            "n1" => Ok(act == NodeOperation::Drain),
+            "n2" => Err(OperationError::WrongState("it is up".into())),
+            "n3" => Err(OperationError::UnknownOutcome("no answer".into())),
             _ => Err(OperationError::NoSuchNode),
         };
         Box::pin(std::future::ready(done))
@@ -50,30 +50,29 @@ impl ClusterAdmin for Recorder {
 struct TestTokens;
 
 impl Authenticator for TestTokens {
-    fn admit(&self, bearer: &str) -> Option<Person> {
+    fn authenticate(&self, bearer: &str) -> Option<Caller> {
         let admin = bearer == "admin";
-        (admin || bearer == "ann").then(|| Person { name: bearer.to_owned(), admin })
+        (admin || bearer == "ann").then(|| Caller { name: bearer.to_owned(), is_admin: admin })
     }
 }
 
 async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
     let runtime = SystemRuntime::start();
     let ops = Ops::new(Lifecycle::default(), runtime.clone());
-    ops.open(AdminBackend {
-        router: router().await,
-        admit: Arc::new(TestTokens),
+    ops.enable_admin_routes(AdminBackend {
+        router: unused_router().await,
+        authenticator: Arc::new(TestTokens),
         cluster,
         files: None,
         channels: None,
-        drills: true,
+        drills_enabled: true,
         admin_api: Router::new(),
         audit_log: None,
     });
     ops.router(Role::Node)
 }
 
-/// Returns the router that `AdminBackend` requires. These tests never call the router.
-async fn router() -> Arc<dyn StaffRouter> {
+async fn unused_router() -> Arc<dyn StaffRouter> {
     holdfast_shard::start(SystemRuntime::start(), crate::temporary_store::store(), 1)
         .await
         .expect("the shards must start")
@@ -105,7 +104,7 @@ const ROUTES: [(&str, &str); 5] = [
 
 #[tokio::test]
 async fn only_an_admin_can_read_or_change_the_cluster() {
-    let recorder = Arc::<Recorder>::default();
+    let recorder = Arc::<RecordingAdmin>::default();
     let router = ops(Some(recorder.clone())).await;
     for route in ROUTES {
         let body = r#"{"node":"n1"}"#;
@@ -116,13 +115,16 @@ async fn only_an_admin_can_read_or_change_the_cluster() {
     for route in ROUTES {
         assert_eq!(ask(&router, route, "admin", r#"{"node":"n1"}"#).await.0, StatusCode::OK, "{route:?}");
     }
-    let done: Vec<Act> = recorder.0.lock().iter().map(|(act, _)| *act).collect();
-    assert_eq!(done, [Act::Promote, Act::Drain, Act::Undrain, Act::Remove]);
+    let done: Vec<NodeOperation> = recorder.0.lock().iter().map(|(act, _)| *act).collect();
+    assert_eq!(
+        done,
+        [NodeOperation::Promote, NodeOperation::Drain, NodeOperation::Undrain, NodeOperation::Remove]
+    );
 }
 
 #[tokio::test]
 async fn each_outcome_of_an_operation_has_its_status_and_code() {
-    let router = ops(Some(Arc::<Recorder>::default())).await;
+    let router = ops(Some(Arc::<RecordingAdmin>::default())).await;
     let drain = ("POST", "/cluster/drain");
     for (body, status, code) in [
         (r#"{"node":"n1"}"#, StatusCode::OK, r#""outcome":"done""#),

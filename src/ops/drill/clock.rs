@@ -7,10 +7,9 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_runtime::{Runtime, SystemRuntime, system_clock};
 
-/// The shift in milliseconds.
-static AHEAD_MS: AtomicI64 = AtomicI64::new(0);
+static CLOCK_SHIFT_MS: AtomicI64 = AtomicI64::new(0);
 /// When the shift expires, by the system clock.
-static UNTIL: AtomicU64 = AtomicU64::new(0);
+static SHIFT_EXPIRES_AT: AtomicU64 = AtomicU64::new(0);
 
 /// The runtime of a node. A drill can shift its clock only if `drills` (`node.drills`) is true.
 #[must_use]
@@ -21,11 +20,15 @@ pub fn runtime(drills: bool) -> Arc<dyn Runtime> {
 /// Shifts the clock for `duration`, replacing any earlier shift.
 pub(super) fn shift(ahead_ms: i64, duration: Duration) {
     let duration = u64::try_from(duration.as_millis()).unwrap_or(u64::MAX);
-    AHEAD_MS.store(ahead_ms, Ordering::Relaxed);
-    UNTIL.store(system_clock().0.saturating_add(duration), Ordering::Relaxed);
+    CLOCK_SHIFT_MS.store(ahead_ms, Ordering::Relaxed);
+    SHIFT_EXPIRES_AT.store(system_clock().0.saturating_add(duration), Ordering::Relaxed);
 }
 
 fn read() -> Time {
     let now = system_clock();
-    if now.0 < UNTIL.load(Ordering::Relaxed) { now.moved(AHEAD_MS.load(Ordering::Relaxed)) } else { now }
+    if now.0 < SHIFT_EXPIRES_AT.load(Ordering::Relaxed) {
+        now.shifted(CLOCK_SHIFT_MS.load(Ordering::Relaxed))
+    } else {
+        now
+    }
 }

@@ -3,12 +3,14 @@
 use std::time::Duration;
 
 use axum::http::StatusCode;
-use holdfast_base::limits::{DRILL_AHEAD_MS, DRILL_SLOW_MS, DRILL_SOON_MS, DRILL_UNDRAIN_TRIES};
+use holdfast_base::limits::{
+    DRILL_ACTION_DELAY_MS, DRILL_CLOCK_SHIFT_MAX_MS, DRILL_STORE_DELAY_MAX_MS, DRILL_UNDRAIN_TRIES,
+};
 use nix::sys::signal::Signal;
 use nix::unistd::Pid;
 use serde::Deserialize;
 
-use super::super::cluster::{Act, OperationError};
+use super::super::cluster::{NodeOperation, OperationError};
 use super::super::{AdminBackend, Ops, Problem};
 use super::store::{self, StoreFault};
 use super::{clock, halt};
@@ -46,17 +48,16 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// The error message if a parameter exceeds its limit.
-    pub(super) fn out_of_range(self) -> Option<String> {
+    pub(super) fn range_error(self) -> Option<String> {
         match self {
-            Self::Clock { ahead_ms } if ahead_ms.unsigned_abs() > DRILL_AHEAD_MS => {
-                Some(format!("ahead_ms must be between -{DRILL_AHEAD_MS} and {DRILL_AHEAD_MS}"))
+            Self::Clock { ahead_ms } if ahead_ms.unsigned_abs() > DRILL_CLOCK_SHIFT_MAX_MS => Some(format!(
+                "ahead_ms must be between -{DRILL_CLOCK_SHIFT_MAX_MS} and {DRILL_CLOCK_SHIFT_MAX_MS}"
+            )),
+            Self::SlowStore { by_ms } | Self::SlowDisk { by_ms } if by_ms > DRILL_STORE_DELAY_MAX_MS => {
+                Some(format!("by_ms must be at most {DRILL_STORE_DELAY_MAX_MS}"))
             }
-            Self::SlowStore { by_ms } | Self::SlowDisk { by_ms } if by_ms > DRILL_SLOW_MS => {
-                Some(format!("by_ms must be at most {DRILL_SLOW_MS}"))
-            }
-            Self::Stutter { stall_ms, run_ms } if stall_ms.max(run_ms) > DRILL_SLOW_MS => {
-                Some(format!("stall_ms and run_ms must be at most {DRILL_SLOW_MS}"))
+            Self::Stutter { stall_ms, run_ms } if stall_ms.max(run_ms) > DRILL_STORE_DELAY_MAX_MS => {
+                Some(format!("stall_ms and run_ms must be at most {DRILL_STORE_DELAY_MAX_MS}"))
             }
             _ => None,
         }
@@ -72,10 +73,10 @@ pub(super) async fn inject(
 ) -> Result<(), Problem> {
     let runtime = &ops.runtime;
     match *fault {
-        Fault::Hold => holdfast_metrics::cluster().drill_end.set(unix_seconds(ops, duration)),
+        Fault::Hold => holdfast_metrics::cluster().drill_ends_at.set(unix_seconds(ops, duration)),
         Fault::Clock { ahead_ms } => clock::shift(ahead_ms, duration),
         Fault::Freeze => {
-            halt::begin(runtime, duration).await.map_err(|reason| conflict("no_freezing", reason))?
+            halt::start_freeze(runtime, duration).await.map_err(|reason| conflict("no_freezing", reason))?
         }
         Fault::Stutter { stall_ms, run_ms } => {
             let (stall, run) = (Duration::from_millis(stall_ms), Duration::from_millis(run_ms));
@@ -86,9 +87,9 @@ pub(super) async fn inject(
         Fault::CutPeers | Fault::SlowDisk { .. } if inside.cluster.is_none() => {
             return Err(conflict("no_cluster", "this node has no peers".to_owned()));
         }
-        Fault::CutPeers => holdfast_cluster::link::cut_off(duration),
+        Fault::CutPeers => holdfast_cluster::link::isolate_for(duration),
         Fault::SlowStore { by_ms } => {
-            store::trouble(runtime.as_ref(), StoreFault::Slow(Duration::from_millis(by_ms)), duration);
+            store::inject(runtime.as_ref(), StoreFault::Slow(Duration::from_millis(by_ms)), duration);
         }
         Fault::SlowDisk { by_ms } => {
             holdfast_cluster::slow_down_disk(by_ms);
@@ -98,8 +99,8 @@ pub(super) async fn inject(
                 holdfast_cluster::slow_down_disk(0);
             }));
         }
-        Fault::SilentStore => store::trouble(runtime.as_ref(), StoreFault::Silent, duration),
-        Fault::FullStore => store::trouble(runtime.as_ref(), StoreFault::Full, duration),
+        Fault::SilentStore => store::inject(runtime.as_ref(), StoreFault::Unresponsive, duration),
+        Fault::FullStore => store::inject(runtime.as_ref(), StoreFault::Full, duration),
         Fault::Drain => drain_temporarily(ops, inside, duration).await?,
         Fault::Kill => signal_after_response(ops, Signal::SIGKILL),
         Fault::Stop => signal_after_response(ops, Signal::SIGTERM),
@@ -110,11 +111,11 @@ pub(super) async fn inject(
 /// Clears the clock, network, disk, store and stutter faults early. A frozen node cannot receive this request.
 pub(super) fn clear_all(ops: &Ops) {
     clock::shift(0, Duration::ZERO);
-    holdfast_cluster::link::cut_off(Duration::ZERO);
+    holdfast_cluster::link::isolate_for(Duration::ZERO);
     holdfast_cluster::slow_down_disk(0);
-    store::end();
+    store::clear();
     halt::end_stutter();
-    let end = &holdfast_metrics::cluster().drill_end;
+    let end = &holdfast_metrics::cluster().drill_ends_at;
     end.set(end.get().min(unix_seconds(ops, Duration::ZERO)));
 }
 
@@ -128,14 +129,17 @@ async fn drain_temporarily(ops: &Ops, inside: &AdminBackend, duration: Duration)
         return Err(conflict("no_cluster", "no other node could take over its shards".to_owned()));
     };
     let node = admin.report().node;
-    admin.act(Act::Drain, &node).await.map_err(|reason| conflict("not_now", reason.to_string()))?;
+    admin
+        .change_node(NodeOperation::Drain, &node)
+        .await
+        .map_err(|reason| conflict("not_now", reason.to_string()))?;
     let runtime = ops.runtime.clone();
     ops.runtime.spawn(Box::pin(async move {
         runtime.sleep(duration).await;
         for _ in 0..DRILL_UNDRAIN_TRIES {
-            match admin.act(Act::Undrain, &node).await {
+            match admin.change_node(NodeOperation::Undrain, &node).await {
                 Ok(_) | Err(OperationError::NoSuchNode) => return,
-                Err(_) => runtime.sleep(Duration::from_millis(DRILL_SOON_MS)).await,
+                Err(_) => runtime.sleep(Duration::from_millis(DRILL_ACTION_DELAY_MS)).await,
             }
         }
         tracing::error!(
@@ -152,7 +156,7 @@ fn conflict(code: &'static str, reason: String) -> Problem {
 
 /// Signals this process after a delay, so that the response is sent first.
 fn signal_after_response(ops: &Ops, signal: Signal) {
-    let delay = ops.runtime.sleep(Duration::from_millis(DRILL_SOON_MS));
+    let delay = ops.runtime.sleep(Duration::from_millis(DRILL_ACTION_DELAY_MS));
     ops.runtime.spawn(Box::pin(async move {
         delay.await;
         // PID 1 of a container cannot kill itself with SIGKILL, but it can abort.

@@ -10,25 +10,24 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-use holdfast_base::limits::DRILL_SOON_MS;
+use holdfast_base::limits::DRILL_ACTION_DELAY_MS;
 use holdfast_runtime::{Runtime, oneshot};
 use nix::errno::Errno;
 use nix::sys::ptrace;
 use nix::unistd::Pid;
 use rustix::process::{PTracer, set_ptracer};
 
-/// The line that the helper prints once it has attached.
-const READY: &str = "ready";
+const ATTACHED_LINE: &str = "ready";
 /// How many times the helper retries attaching. An attempt fails if the node has not permitted tracing yet.
 const ATTACH_RETRIES: u32 = 50;
 const ATTACH_PAUSE: Duration = Duration::from_millis(20);
 
 /// Starts the helper. Returns `Ok` once the helper has attached and is about to freeze this process. The
 /// error says why the helper failed.
-pub(super) async fn begin(runtime: &Arc<dyn Runtime>, within: Duration) -> Result<(), String> {
+pub(super) async fn start_freeze(runtime: &Arc<dyn Runtime>, within: Duration) -> Result<(), String> {
     let (sender, receiver) = oneshot::channel();
     runtime.spawn_blocking(Box::new(move || {
-        let mut helper = match helper(within) {
+        let mut helper = match spawn_helper(within) {
             Ok(helper) => helper,
             // Ignore a failed send, because the caller may have been canceled.
             Err(why) => return drop(sender.send(Err(why))),
@@ -40,9 +39,9 @@ pub(super) async fn begin(runtime: &Arc<dyn Runtime>, within: Duration) -> Resul
 }
 
 /// When the repeated freezes end, in monotonic nanoseconds.
-static STUTTER_ENDS: AtomicU64 = AtomicU64::new(0);
+static STUTTER_ENDS_AT_NANOS: AtomicU64 = AtomicU64::new(0);
 
-/// Freezes this process for `stall` and lets it run for `run`, until `within` has passed. Returns as [`begin`]
+/// Freezes this process for `stall` and lets it run for `run`, until `within` has passed. Returns as [`start_freeze`]
 /// does for the first freeze.
 pub(super) async fn stutter(
     runtime: &Arc<dyn Runtime>,
@@ -50,15 +49,16 @@ pub(super) async fn stutter(
     run: Duration,
     within: Duration,
 ) -> Result<(), String> {
-    let ends = Duration::from_nanos(runtime.monotonic()) + within;
-    STUTTER_ENDS.store(u64::try_from(ends.as_nanos()).unwrap_or(u64::MAX), Ordering::Release);
-    begin(runtime, stall).await?;
+    let ends = Duration::from_nanos(runtime.monotonic_nanos()) + within;
+    STUTTER_ENDS_AT_NANOS.store(u64::try_from(ends.as_nanos()).unwrap_or(u64::MAX), Ordering::Release);
+    start_freeze(runtime, stall).await?;
     let task = runtime.clone();
     runtime.spawn(Box::pin(async move {
         loop {
-            // The process also runs for `DRILL_SOON_MS` after each helper has attached.
-            task.sleep(stall + run.max(Duration::from_millis(DRILL_SOON_MS) + ATTACH_PAUSE)).await;
-            if task.monotonic() >= STUTTER_ENDS.load(Ordering::Acquire) || begin(&task, stall).await.is_err()
+            // The process also runs for `DRILL_ACTION_DELAY_MS` after each helper has attached.
+            task.sleep(stall + run.max(Duration::from_millis(DRILL_ACTION_DELAY_MS) + ATTACH_PAUSE)).await;
+            if task.monotonic_nanos() >= STUTTER_ENDS_AT_NANOS.load(Ordering::Acquire)
+                || start_freeze(&task, stall).await.is_err()
             {
                 return;
             }
@@ -69,13 +69,13 @@ pub(super) async fn stutter(
 
 /// Starts no further freeze of [`stutter`].
 pub(super) fn end_stutter() {
-    STUTTER_ENDS.store(0, Ordering::Release);
+    STUTTER_ENDS_AT_NANOS.store(0, Ordering::Release);
 }
 
 /// Blocks every worker thread for the duration `within`, as a deadlock would.
 #[expect(clippy::disallowed_methods, reason = "blocking the threads is the fault")]
 pub(super) fn block_workers(runtime: &Arc<dyn Runtime>, within: Duration) {
-    let soon = Duration::from_millis(DRILL_SOON_MS);
+    let soon = Duration::from_millis(DRILL_ACTION_DELAY_MS);
     let ends = Instant::now() + soon + within;
     let task = runtime.clone();
     runtime.spawn(Box::pin(async move {
@@ -90,7 +90,7 @@ pub(super) fn block_workers(runtime: &Arc<dyn Runtime>, within: Duration) {
 }
 
 /// Spawns the helper, and waits until it has attached.
-fn helper(within: Duration) -> Result<Child, String> {
+fn spawn_helper(within: Duration) -> Result<Child, String> {
     let mut helper = Command::new("/proc/self/exe")
         .args(["hold", &std::process::id().to_string(), &within.as_millis().to_string()])
         .env_clear()
@@ -106,7 +106,7 @@ fn helper(within: Duration) -> Result<Child, String> {
     if let Some(out) = helper.stdout.take() {
         let _ = BufReader::new(out).read_line(&mut line);
     }
-    if line.trim() == READY {
+    if line.trim() == ATTACHED_LINE {
         return Ok(helper);
     }
     let _ = helper.wait();
@@ -119,7 +119,7 @@ fn helper(within: Duration) -> Result<Child, String> {
 /// # Errors
 /// The system does not allow tracing the node.
 #[expect(clippy::disallowed_methods, reason = "the helper is a separate process that only waits")]
-pub fn hold(node: i32, within: Duration) -> Result<(), Errno> {
+pub fn freeze_threads(node: i32, within: Duration) -> Result<(), Errno> {
     let node = Pid::from_raw(node);
     let mut held = BTreeSet::new();
     let mut tries = 0..ATTACH_RETRIES;
@@ -130,20 +130,20 @@ pub fn hold(node: i32, within: Duration) -> Result<(), Errno> {
         }
         std::thread::sleep(ATTACH_PAUSE);
     }
-    println!("{READY}");
+    println!("{ATTACHED_LINE}");
     let _ = std::io::stdout().flush();
-    std::thread::sleep(Duration::from_millis(DRILL_SOON_MS));
+    std::thread::sleep(Duration::from_millis(DRILL_ACTION_DELAY_MS));
     let began = Instant::now();
     ptrace::interrupt(node)?;
     held.insert(node.as_raw());
     // Repeat until no new thread appears, because a thread that is still running may spawn more threads.
-    while hold_more(node, &mut held) {}
+    while freeze_new_threads(node, &mut held) {}
     std::thread::sleep(within.saturating_sub(began.elapsed()));
     Ok(())
 }
 
 /// Stops the threads that are not in `held` yet, and returns whether there were any.
-fn hold_more(node: Pid, held: &mut BTreeSet<i32>) -> bool {
+fn freeze_new_threads(node: Pid, held: &mut BTreeSet<i32>) -> bool {
     let threads = std::fs::read_dir(format!("/proc/{node}/task")).into_iter().flatten().flatten();
     let threads = threads.filter_map(|entry| entry.file_name().to_str()?.parse::<i32>().ok());
     let new: Vec<i32> = threads.filter(|thread| held.insert(*thread)).collect();

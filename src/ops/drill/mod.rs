@@ -18,24 +18,23 @@ use axum::http::{HeaderMap, StatusCode};
 use axum::routing::get;
 use axum::{Json, Router};
 use fault::Fault;
-pub use halt::hold;
+pub use halt::freeze_threads;
 use holdfast_audit::{Class, Outcome};
-use holdfast_base::limits::DRILL_MS;
+use holdfast_base::limits::DRILL_FAULT_MAX_MS;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
-use super::admin::admin;
+use super::admin::require_admin;
 use super::trail::{self, AuditTrail};
-use super::{Ops, Person, Problem};
+use super::{Caller, Ops, Problem};
 use crate::logs::audit;
 
-/// The action in audit lines.
-const WHAT: &str = "drill";
+const AUDIT_ACTION: &str = "drill";
 
 /// The request body of `POST /v1/drill`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Asked {
+struct DrillRequest {
     /// Identifies the drill. While a drill is running, the node rejects requests with any other id.
     drill: String,
     #[serde(rename = "harm")]
@@ -44,28 +43,27 @@ struct Asked {
     for_ms: u64,
 }
 
-/// The drill that holds this node's lock.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Holder {
+struct LockHolder {
     drill: String,
     by: String,
     /// When the lock expires, in monotonic nanoseconds.
-    until: u64,
+    expires_at_nanos: u64,
 }
 
 /// The lock that allows only one drill at a time on this node.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Held(Arc<Mutex<Option<Holder>>>);
+pub(super) struct DrillLock(Arc<Mutex<Option<LockHolder>>>);
 
-impl Held {
-    /// Acquires or extends the lock. If another drill holds the lock, returns that drill's `Holder` as the
+impl DrillLock {
+    /// Acquires or extends the lock. If another drill holds the lock, returns that drill's `LockHolder` as the
     /// error.
-    fn take(&self, now: u64, new: Holder) -> Result<(), Holder> {
+    fn acquire(&self, now: u64, new: LockHolder) -> Result<(), LockHolder> {
         let mut held = self.0.lock();
-        match held.as_mut().filter(|other| now < other.until) {
+        match held.as_mut().filter(|other| now < other.expires_at_nanos) {
             Some(other) if other.drill != new.drill => Err(other.clone()),
             Some(same) => {
-                same.until = same.until.max(new.until);
+                same.expires_at_nanos = same.expires_at_nanos.max(new.expires_at_nanos);
                 Ok(())
             }
             None => {
@@ -75,8 +73,8 @@ impl Held {
         }
     }
 
-    fn holder(&self, now: u64) -> Option<Holder> {
-        self.0.lock().clone().filter(|holder| now < holder.until)
+    fn holder(&self, now: u64) -> Option<LockHolder> {
+        self.0.lock().clone().filter(|holder| now < holder.expires_at_nanos)
     }
 
     fn release(&self) {
@@ -102,14 +100,14 @@ pub(super) fn routes() -> Router<Ops> {
 }
 
 async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<DrillStatus>, Problem> {
-    let (inside, _) = admin(&ops, &headers, WHAT)?;
+    let (inside, _) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     let (drill, by) =
-        ops.drill.holder(ops.runtime.monotonic()).map(|holder| (holder.drill, holder.by)).unzip();
-    Ok(Json(DrillStatus { allowed: inside.drills, drill, by, restarted_by: supervisor() }))
+        ops.drill.holder(ops.runtime.monotonic_nanos()).map(|holder| (holder.drill, holder.by)).unzip();
+    Ok(Json(DrillStatus { allowed: inside.drills_enabled, drill, by, restarted_by: detect_supervisor() }))
 }
 
 /// Detects a process supervisor by the environment variable that the supervisor sets.
-fn supervisor() -> Option<&'static str> {
+fn detect_supervisor() -> Option<&'static str> {
     let known = [("KUBERNETES_SERVICE_HOST", "Kubernetes"), ("INVOCATION_ID", "systemd")];
     known.into_iter().find(|(variable, _)| std::env::var_os(variable).is_some()).map(|(_, name)| name)
 }
@@ -120,40 +118,40 @@ async fn inject_fault(
     headers: HeaderMap,
     body: String,
 ) -> Result<StatusCode, Problem> {
-    let (inside, person) = admin(&ops, &headers, WHAT)?;
-    let request: Asked = serde_json::from_str(&body)
+    let (inside, person) = require_admin(&ops, &headers, AUDIT_ACTION)?;
+    let request: DrillRequest = serde_json::from_str(&body)
         .map_err(|error| Problem::new(StatusCode::BAD_REQUEST, "bad_request", error.to_string()))?;
-    let done = match rejection(&ops, inside.drills, &request, &person) {
+    let done = match validate_and_lock(&ops, inside.drills_enabled, &request, &person) {
         Some(rejection) => Err(rejection),
         None => fault::inject(&ops, inside, &request.fault, Duration::from_millis(request.for_ms)).await,
     };
     let outcome = if done.is_ok() { "done" } else { "refused" };
     let fault = format!("{:?} for {} ms", request.fault, request.for_ms);
-    audit(&person.name, WHAT, &fault, outcome);
+    audit(&person.name, AUDIT_ACTION, &fault, outcome);
     trail.record(Class::Change, &trail.event(&person, "drill").detail(fault), trail::outcome(&done));
     done.map(|()| StatusCode::NO_CONTENT)
 }
 
 /// Validates a request and acquires the lock. Returns the error if either step fails.
-fn rejection(ops: &Ops, drills: bool, request: &Asked, person: &Person) -> Option<Problem> {
+fn validate_and_lock(ops: &Ops, drills: bool, request: &DrillRequest, person: &Caller) -> Option<Problem> {
     if !drills {
         let detail = "drills are disabled on this node: node.drills is false";
         return Some(Problem::new(StatusCode::FORBIDDEN, "no_drills", detail));
     }
     let out_of_range =
         |detail: String| Some(Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "out_of_range", detail));
-    if request.for_ms > DRILL_MS {
-        return out_of_range(format!("for_ms must be at most {DRILL_MS}"));
+    if request.for_ms > DRILL_FAULT_MAX_MS {
+        return out_of_range(format!("for_ms must be at most {DRILL_FAULT_MAX_MS}"));
     }
-    if let Some(detail) = request.fault.out_of_range() {
+    if let Some(detail) = request.fault.range_error() {
         return out_of_range(detail);
     }
-    let now = ops.runtime.monotonic();
+    let now = ops.runtime.monotonic_nanos();
     let until = now.saturating_add(request.for_ms.saturating_mul(1_000_000));
-    let new = Holder { drill: request.drill.clone(), by: person.name.clone(), until };
-    let other = ops.drill.take(now, new).err()?;
+    let new = LockHolder { drill: request.drill.clone(), by: person.name.clone(), expires_at_nanos: until };
+    let other = ops.drill.acquire(now, new).err()?;
     let detail = format!("drill {} by {} is already running on this node", other.drill, other.by);
-    Some(Problem::new(StatusCode::CONFLICT, "drilled", detail).retry(5))
+    Some(Problem::new(StatusCode::CONFLICT, "drilled", detail).with_retry_after(5))
 }
 
 /// Clears the active faults, and releases the lock.
@@ -162,10 +160,10 @@ async fn clear_faults(
     trail: AuditTrail,
     headers: HeaderMap,
 ) -> Result<StatusCode, Problem> {
-    let (_, person) = admin(&ops, &headers, WHAT)?;
+    let (_, person) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     fault::clear_all(&ops);
     ops.drill.release();
-    audit(&person.name, WHAT, "ended", "done");
+    audit(&person.name, AUDIT_ACTION, "ended", "done");
     trail.record(Class::Change, &trail.event(&person, "drill").detail("ended"), Outcome::Done);
     Ok(StatusCode::NO_CONTENT)
 }

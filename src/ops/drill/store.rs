@@ -6,43 +6,41 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_base::limits::DRILL_SILENCE_MS;
+use holdfast_base::limits::DRILL_STORE_TIMEOUT_MS;
 use holdfast_runtime::Runtime;
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, ReadMethod, Rows, RowsLayer, Slice, Swap, Table,
-    WriteError, WriteRejection,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, ReadMethod, Rows, RowsLayer, Slice, SwapOutcome,
+    Table, WriteError, WriteRejection,
 };
 use parking_lot::Mutex;
 
 /// A simulated fault of the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StoreFault {
-    /// Every request is delayed by this duration.
     Slow(Duration),
     /// Requests time out without reaching the store.
-    Silent,
+    Unresponsive,
     /// New input is rejected as if the disk were full.
     Full,
 }
 
 /// The latest fault. It is global, because a process has only one store.
-static FAULT: Mutex<StoreFault> = Mutex::new(StoreFault::Silent);
+static FAULT: Mutex<StoreFault> = Mutex::new(StoreFault::Unresponsive);
 /// When `FAULT` expires, in monotonic nanoseconds.
-static FAULT_EXPIRES: AtomicU64 = AtomicU64::new(0);
+static FAULT_EXPIRES_AT_NANOS: AtomicU64 = AtomicU64::new(0);
 
-/// The error of a request that timed out.
-const SILENT: &str = "timeout: a drill is blocking the store";
+const TIMEOUT_MESSAGE: &str = "timeout: a drill is blocking the store";
 
 /// Activates a fault for the duration `within`.
-pub fn trouble(runtime: &dyn Runtime, trouble: StoreFault, within: Duration) {
+pub fn inject(runtime: &dyn Runtime, trouble: StoreFault, within: Duration) {
     *FAULT.lock() = trouble;
     let within = u64::try_from(within.as_nanos()).unwrap_or(u64::MAX);
-    FAULT_EXPIRES.store(runtime.monotonic().saturating_add(within), Ordering::Release);
+    FAULT_EXPIRES_AT_NANOS.store(runtime.monotonic_nanos().saturating_add(within), Ordering::Release);
 }
 
 /// Clears the fault.
-pub fn end() {
-    FAULT_EXPIRES.store(0, Ordering::Release);
+pub fn clear() {
+    FAULT_EXPIRES_AT_NANOS.store(0, Ordering::Release);
 }
 
 /// A store into which drills can inject faults.
@@ -54,16 +52,16 @@ pub struct FaultyStore {
 impl FaultyStore {
     /// Wraps `rows` if `drills` (`node.drills`) is true. Otherwise, returns `rows` unchanged.
     #[must_use]
-    pub fn around(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>, drills: bool) -> Arc<dyn Rows> {
+    pub fn wrap_if_enabled(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>, drills: bool) -> Arc<dyn Rows> {
         if drills { Arc::new(Self { rows, runtime }) } else { rows }
     }
 
     fn active_fault(&self) -> Option<StoreFault> {
-        let is_over = self.runtime.monotonic() >= FAULT_EXPIRES.load(Ordering::Acquire);
+        let is_over = self.runtime.monotonic_nanos() >= FAULT_EXPIRES_AT_NANOS.load(Ordering::Acquire);
         if is_over { None } else { Some(*FAULT.lock()) }
     }
 
-    fn forward<T: Send + 'static, E: From<Silence> + Send + 'static>(
+    fn forward<T: Send + 'static, E: From<SimulatedTimeout> + Send + 'static>(
         &self,
         request: impl FnOnce(&dyn Rows) -> BoxFuture<Result<T, E>> + Send + 'static,
     ) -> BoxFuture<Result<T, E>> {
@@ -77,29 +75,28 @@ impl FaultyStore {
                     request(rows.as_ref()).await
                 })
             }
-            Some(StoreFault::Silent) => {
-                let silence = self.runtime.sleep(Duration::from_millis(DRILL_SILENCE_MS));
+            Some(StoreFault::Unresponsive) => {
+                let silence = self.runtime.sleep(Duration::from_millis(DRILL_STORE_TIMEOUT_MS));
                 Box::pin(async move {
                     silence.await;
-                    Err(Silence.into())
+                    Err(SimulatedTimeout.into())
                 })
             }
         }
     }
 }
 
-/// A simulated timeout.
-struct Silence;
+struct SimulatedTimeout;
 
-impl From<Silence> for WriteError {
-    fn from(_: Silence) -> Self {
-        Self::Unknown(SILENT.to_owned())
+impl From<SimulatedTimeout> for WriteError {
+    fn from(_: SimulatedTimeout) -> Self {
+        Self::Unknown(TIMEOUT_MESSAGE.to_owned())
     }
 }
 
-impl From<Silence> for ReadError {
-    fn from(_: Silence) -> Self {
-        Self(SILENT.to_owned())
+impl From<SimulatedTimeout> for ReadError {
+    fn from(_: SimulatedTimeout) -> Self {
+        Self(TIMEOUT_MESSAGE.to_owned())
     }
 }
 
@@ -108,10 +105,10 @@ impl RowsLayer for FaultyStore {
         &*self.rows
     }
 
-    fn on_admits(&self) -> Option<WriteRejection> {
+    fn on_input_rejection(&self) -> Option<WriteRejection> {
         match self.active_fault() {
             Some(StoreFault::Full) => Some(WriteRejection::Full),
-            _ => self.rows.admits(),
+            _ => self.rows.input_rejection(),
         }
     }
 
@@ -137,7 +134,7 @@ impl RowsLayer for FaultyStore {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         self.forward(move |rows| rows.compare_and_set(table, key, expected, value))
     }
 }

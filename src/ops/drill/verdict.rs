@@ -11,10 +11,10 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 
-use super::super::admin::admin;
+use super::super::admin::require_admin;
 use super::super::trail::AuditTrail;
 use super::super::{Ops, Problem};
-use super::WHAT;
+use super::AUDIT_ACTION;
 use crate::logs::audit;
 
 /// The verdict of one scenario that has just ended.
@@ -53,7 +53,7 @@ async fn record_drill_verdict(
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<StatusCode, Problem> {
-    let (inside, person) = admin(&ops, &headers, WHAT)?;
+    let (inside, person) = require_admin(&ops, &headers, AUDIT_ACTION)?;
     let invalid = |detail: String| Problem::new(StatusCode::BAD_REQUEST, "bad_request", detail);
     let DrillReport { scenario, result, pause_ms } =
         serde_json::from_slice(&body).map_err(|error| invalid(error.to_string()))?;
@@ -71,8 +71,9 @@ async fn record_drill_verdict(
     let store =
         async { status.update(&*rows, now, record).await.map_err(|error| Problem::from(unavailable(error))) };
     let detail = format!("verdict of {scenario}: {result:?}");
-    let stored =
-        trail.change(trail.event(&person, WHAT).detail(detail.clone()), store, |()| detail.clone()).await;
-    audit(&person.name, WHAT, &detail, if stored.is_ok() { "done" } else { "refused" });
+    let stored = trail
+        .audited(trail.event(&person, AUDIT_ACTION).detail(detail.clone()), store, |()| detail.clone())
+        .await;
+    audit(&person.name, AUDIT_ACTION, &detail, if stored.is_ok() { "done" } else { "refused" });
     stored.map(|()| StatusCode::NO_CONTENT)
 }

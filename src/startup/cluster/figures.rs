@@ -10,18 +10,23 @@ use holdfast_shard::router::CenterSource as _;
 use holdfast_shard::router::edge::EdgeView;
 
 /// Copies the Raft, failure detector and link counters.
-pub(super) fn copy(cluster: &Cluster, detector: &Arc<Detector>, links: &Arc<Links>, counters: &LinkCounters) {
+pub(super) fn record_cluster(
+    cluster: &Cluster,
+    detector: &Arc<Detector>,
+    links: &Arc<Links>,
+    counters: &LinkCounters,
+) {
     let into = holdfast_metrics::cluster();
     let status = cluster.status();
-    wires(links, counters);
+    record_links(links, counters);
     into.term.set(whole(status.term));
-    into.leads.set(i64::from(status.leads));
-    into.votes.set(i64::from(status.votes));
-    voters(&cluster.map().map, &status.voters);
-    into.applied.set(whole(status.applied));
+    into.is_leader.set(i64::from(status.is_leader));
+    into.is_voter.set(i64::from(status.is_voter));
+    record_voters(&cluster.map().map, &status.voters);
+    into.applied_index.set(whole(status.applied_index));
     let outcomes = [
-        ("answered", status.proposals_answered),
-        ("refused", status.proposals_refused),
+        ("answered", status.proposals_decided),
+        ("refused", status.proposals_rejected),
         ("unknown", status.proposals_unknown),
         ("unsent", status.proposals_unsent),
         ("busy", status.proposals_busy),
@@ -30,14 +35,16 @@ pub(super) fn copy(cluster: &Cluster, detector: &Arc<Detector>, links: &Arc<Link
         into.proposals.with_label_values(&[outcome]).set(whole(count));
     }
     into.nodes_up.set(whole(cluster.map().map.in_state(State::Up).count() as u64));
-    let found = detector.figures();
-    into.longest_gap.set(whole(u64::try_from(found.longest_gap.as_micros()).unwrap_or(u64::MAX)));
-    into.longest_stall.set(whole(u64::try_from(found.longest_stall.as_micros()).unwrap_or(u64::MAX)));
-    into.suspect_after.set(whole(u64::try_from(found.suspect_after.as_millis()).unwrap_or(u64::MAX)));
+    let found = detector.stats();
+    into.heartbeat_gap_max_micros
+        .set(whole(u64::try_from(found.longest_gap.as_micros()).unwrap_or(u64::MAX)));
+    into.stall_max_micros.set(whole(u64::try_from(found.longest_stall.as_micros()).unwrap_or(u64::MAX)));
+    into.heartbeat_timeout_ms
+        .set(whole(u64::try_from(found.longest_timeout.as_millis()).unwrap_or(u64::MAX)));
 }
 
 /// Counts the voters that are up and down.
-fn voters(map: &Map, voters: &[NodeName]) {
+fn record_voters(map: &Map, voters: &[NodeName]) {
     let state = |name: &NodeName| map.nodes().get(name).and_then(|node| map.state(node.incarnation));
     let is_up = |name: &&NodeName| matches!(state(name), Some(State::Up | State::Draining));
     let up = voters.iter().filter(is_up).count();
@@ -47,8 +54,8 @@ fn voters(map: &Map, voters: &[NodeName]) {
 }
 
 /// Copies the link states and handshake counters of a node or an edge.
-pub(in crate::startup) fn wires(links: &Links, counters: &LinkCounters) {
-    hellos(&counters.figures());
+pub(in crate::startup) fn record_links(links: &Links, counters: &LinkCounters) {
+    record_handshakes(&counters.figures());
     let states = links.states();
     for (state, name) in STATES {
         let count = states.iter().filter(|(_, found)| *found == state).count();
@@ -56,19 +63,17 @@ pub(in crate::startup) fn wires(links: &Links, counters: &LinkCounters) {
     }
 }
 
-/// Copies the number of connected edges.
-pub(super) fn edges(port: &Port) {
-    holdfast_metrics::cluster().edges.set(whole(port.edges() as u64));
+pub(super) fn record_edge_count(port: &Port) {
+    holdfast_metrics::cluster().connected_edges.set(whole(port.edge_count() as u64));
 }
 
 /// Copies an edge's view of the cluster.
 pub(in crate::startup) fn record_edge(edge_view: &Arc<EdgeView>) {
-    holdfast_metrics::cluster().nodes_heard.set(whole(edge_view.count() as u64));
+    holdfast_metrics::cluster().heartbeating_nodes.set(whole(edge_view.live_node_count() as u64));
     holdfast_metrics::process().config_version.set(whole(edge_view.center().version));
 }
 
-/// Copies the outcomes of inbound and outbound handshakes.
-fn hellos(found: &LinkFigures) {
+fn record_handshakes(found: &LinkFigures) {
     let outcomes = [
         ("welcomed", found.welcomed),
         ("secret", found.refused_secret),
@@ -81,21 +86,20 @@ fn hellos(found: &LinkFigures) {
         ("failed_there", found.dials_failed),
     ];
     for (outcome, count) in outcomes {
-        holdfast_metrics::cluster().hellos.with_label_values(&[outcome]).set(whole(count));
+        holdfast_metrics::cluster().handshakes.with_label_values(&[outcome]).set(whole(count));
     }
 }
 
 const STATES: [(LinkState, &str); 6] = [
     (LinkState::Connected, "connected"),
     (LinkState::Resetting, "resetting"),
-    (LinkState::Refused, "refused"),
+    (LinkState::PortClosed, "refused"),
     (LinkState::Unreachable, "unreachable"),
-    (LinkState::Silent, "silent"),
-    (LinkState::TurnedAway, "turned_away"),
+    (LinkState::TimedOut, "silent"),
+    (LinkState::HelloRejected, "turned_away"),
 ];
 
-/// The metric label of a link state.
-pub(super) fn word(state: LinkState) -> &'static str {
+pub(super) fn state_label(state: LinkState) -> &'static str {
     STATES.iter().find(|(found, _)| *found == state).map_or("", |(_, name)| name)
 }
 

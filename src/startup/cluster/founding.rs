@@ -25,80 +25,81 @@ use holdfast_shard::{ClusterNode, NodeIdentity, Ports, StartError, start_cluster
 use holdfast_store::cluster_rows::Cluster as Row;
 use holdfast_store::rows::Rows;
 
-use super::transport::{Pipes, RaftTransport};
+use super::transport::{InboundPipes, RaftTransport};
 use crate::lifecycle::Lifecycle;
-use crate::settings::{Found, Settings};
+use crate::settings::{BootstrapPolicy, Settings};
 use crate::startup::unprepared::check_before_bootstrap;
 
 /// Retries of the configuration read at startup, which take about a minute. They are bounded because a
 /// configuration that cannot be decoded gives the same error as an unavailable store.
-const CONFIG_RETRIES: u32 = 15;
+const CONFIG_READ_RETRIES: u32 = 15;
 
-/// This node's latest view of the cluster row.
-pub(super) struct Stored {
+pub(super) struct ClusterRowView {
     /// The row as last read or written.
     pub row: Row,
-    /// Whether this process claimed the row's generation.
-    pub taken: bool,
+    pub is_claimed_here: bool,
 }
 
-/// What is needed to open the local Raft member.
-pub(super) struct Log<'a> {
+pub(super) struct RaftInputs<'a> {
     pub directory: PathBuf,
     pub config: Config,
     pub transport: Arc<RaftTransport>,
-    pub pipes: &'a Pipes,
+    pub pipes: &'a InboundPipes,
 }
 
-impl Log<'_> {
+impl RaftInputs<'_> {
     async fn open(&self) -> Result<Cluster, OpenError> {
         let directory = self.directory.clone();
         let config = self.config.clone();
         let transport = self.transport.clone();
-        self.pipes.apart().run(async move { Cluster::open(&directory, config, transport).await }).await
+        self.pipes.raft_thread().run(async move { Cluster::open(&directory, config, transport).await }).await
     }
 }
 
 /// The inputs for joining or bootstrapping.
-pub(super) struct Founding<'a> {
+pub(super) struct Bootstrap<'a> {
     pub settings: &'a Settings,
     /// The advertised peer address.
-    pub address: &'a str,
+    pub peer_address: &'a str,
     pub lifecycle: &'a Lifecycle,
     pub runtime: &'a Arc<dyn Runtime>,
     pub rows: Arc<dyn Rows>,
     /// The timeout of a join attempt, which is also the time a bootstrapping node has to finish.
-    pub within: Duration,
+    pub base_join_timeout: Duration,
 }
 
-impl Founding<'_> {
+impl Bootstrap<'_> {
     /// Reads the cluster row. If there is none, claims the first generation if allowed, or waits for another
     /// node to do so.
-    pub async fn stored(&self) -> anyhow::Result<Stored> {
+    pub async fn read_or_claim_row(&self) -> anyhow::Result<ClusterRowView> {
         loop {
             if let Some(row) = self.row().await? {
-                return Ok(Stored { row, taken: false });
+                return Ok(ClusterRowView { row, is_claimed_here: false });
             }
             if !self.may_bootstrap() {
                 self.wait_for("waiting for another node to bootstrap the cluster".to_owned());
             } else if let Some(row) = self.begin_after(None).await? {
-                return Ok(Stored { row, taken: true });
+                return Ok(ClusterRowView { row, is_claimed_here: true });
             }
             self.pause().await;
         }
     }
 
     /// Joins or bootstraps the cluster. Returns once the ownership map is known.
-    pub async fn enter(&self, mut stored: Stored, log: &Log<'_>) -> anyhow::Result<Cluster> {
+    pub async fn join_or_bootstrap(
+        &self,
+        mut stored: ClusterRowView,
+        log: &RaftInputs<'_>,
+    ) -> anyhow::Result<Cluster> {
         let pipes = log.pipes;
         loop {
             let cluster = log.open().await.context("cannot start Raft")?;
             let is_new = cluster.status().voters.is_empty();
-            if is_new && !stored.taken && self.settings.cluster.join.is_empty() {
-                stored = Stored { row: self.begin().await?, taken: true };
+            if is_new && !stored.is_claimed_here && self.settings.cluster.join.is_empty() {
+                stored = ClusterRowView { row: self.begin().await?, is_claimed_here: true };
             }
-            let is_in = if is_new && stored.taken {
-                self.found(&cluster, &mut stored).await?
+            let is_in = if is_new && stored.is_claimed_here {
+                self.bootstrap(&cluster, &mut stored).await?
             } else {
                 self.join(&cluster, &mut stored, pipes).await?
             };
@@ -107,7 +108,7 @@ impl Founding<'_> {
                 return Ok(cluster);
             }
             pipes.stop_serving();
-            cluster.forget().await?;
+            cluster.stop_and_delete().await?;
             self.pause().await;
         }
     }
@@ -121,18 +122,14 @@ impl Founding<'_> {
         let mut backoff = Backoff::STARTUP;
         let mut retries = 0;
         loop {
-            match start_cluster_node(
-                (self.runtime.clone(), self.rows.clone()),
-                ports.clone(),
-                identity.clone(),
-            )
-            .await
+            match start_cluster_node(self.runtime.clone(), self.rows.clone(), ports.clone(), identity.clone())
+                .await
             {
-                Err(error @ StartError::Config(_)) if retries < CONFIG_RETRIES => {
+                Err(error @ StartError::Config(_)) if retries < CONFIG_READ_RETRIES => {
                     self.wait_for(error.to_string())
                 }
                 started => {
-                    self.lifecycle.wait_for(None);
+                    self.lifecycle.set_waiting_for(None);
                     return started;
                 }
             }
@@ -142,14 +139,20 @@ impl Founding<'_> {
     }
 
     /// Initializes Raft and finishes the generation. Returns `false` if another node has superseded it.
-    async fn found(&self, cluster: &Cluster, stored: &mut Stored) -> anyhow::Result<bool> {
+    async fn bootstrap(&self, cluster: &Cluster, stored: &mut ClusterRowView) -> anyhow::Result<bool> {
         while let Err(error) = check_before_bootstrap(self.settings, &**self.runtime, &*self.rows).await {
             self.wait_for(format!("{error:#}"));
-            self.runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.1)).await;
+            self.runtime.sleep(Duration::from_millis(limits::STARTUP_BACKOFF_RANGE_MS.1)).await;
         }
         let generation = stored.row.generation;
-        cluster.bootstrap(generation, limits::SHARDS, Duration::from_millis(limits::FOUND_WITHIN)).await?;
-        let is_in = self.is_active(generation, stored).await?;
+        cluster
+            .bootstrap(
+                generation,
+                limits::DEFAULT_SHARD_COUNT,
+                Duration::from_millis(limits::BOOTSTRAP_TIMEOUT_MS),
+            )
+            .await?;
+        let is_in = self.confirm_generation(generation, stored).await?;
         if is_in {
             tracing::info!(generation, "this node bootstrapped the cluster");
         }
@@ -157,7 +160,12 @@ impl Founding<'_> {
     }
 
     /// Resumes membership or joins. Returns `false` if the node must start over with the updated `stored`.
-    async fn join(&self, cluster: &Cluster, stored: &mut Stored, pipes: &Pipes) -> anyhow::Result<bool> {
+    async fn join(
+        &self,
+        cluster: &Cluster,
+        stored: &mut ClusterRowView,
+        pipes: &InboundPipes,
+    ) -> anyhow::Result<bool> {
         let voters = cluster.status().voters;
         let votes_alone = voters == [cluster.name().clone()];
         // If this node is the only voter, its bootstrap may have been interrupted. It must admit no peers
@@ -168,17 +176,17 @@ impl Founding<'_> {
         // The map on disk is enough to start, unless the cluster may have been replaced after losing its
         // majority.
         let knows_map = votes_alone || !voters.is_empty() && !self.bootstraps_once();
-        let via = self.settings.cluster.join.0.iter().filter(|address| *address != self.address);
+        let via = self.settings.cluster.join.0.iter().filter(|address| *address != self.peer_address);
         let via: Vec<Peer> = via.map(|address| Peer { name: None, address: address.clone() }).collect();
-        let mut changed = cluster.changed();
+        let mut changed = cluster.watch_applied();
         loop {
             let joined = tokio::select! {
                 biased;
-                _ = changed.wait_for(|_| cluster.map().map.is_founded()), if knows_map => Ok(()),
+                _ = changed.wait_for(|_| cluster.map().map.is_bootstrapped()), if knows_map => Ok(()),
                 joined = cluster.join(&via, self.join_timeout(&stored.row)) => joined,
             };
             match joined {
-                Ok(()) => return self.is_active(cluster.map().map.generation(), stored).await,
+                Ok(()) => return self.confirm_generation(cluster.map().map.generation(), stored).await,
                 Err(JoinError::NobodyAnswered(why)) => {
                     if let Some(is_in) = self.handle_join_timeout(cluster, stored, &why).await? {
                         return Ok(is_in);
@@ -196,7 +204,7 @@ impl Founding<'_> {
     async fn handle_join_timeout(
         &self,
         cluster: &Cluster,
-        stored: &mut Stored,
+        stored: &mut ClusterRowView,
         why: &str,
     ) -> anyhow::Result<Option<bool>> {
         if self.preempt_stalled_bootstrap(stored).await? {
@@ -204,12 +212,12 @@ impl Founding<'_> {
         }
         let status = cluster.status();
         let view = cluster.map();
-        let is_obsolete = if view.map.is_founded() {
-            !self.is_active(view.map.generation(), stored).await?
+        let is_obsolete = if view.map.is_bootstrapped() {
+            !self.confirm_generation(view.map.generation(), stored).await?
         } else {
             // Detects that this node crashed during a bootstrap, before it wrote the generation to the Raft
             // log. No peer was admitted, so the log can be discarded.
-            status.voters == [cluster.name().clone()] && status.applied == status.last_log
+            status.voters == [cluster.name().clone()] && status.applied_index == status.last_log_index
         };
         if is_obsolete {
             return Ok(Some(false));
@@ -219,10 +227,10 @@ impl Founding<'_> {
     }
 
     /// Whether `generation` is current in the store. Also marks a newly bootstrapped generation as finished.
-    async fn is_active(&self, generation: u32, stored: &mut Stored) -> anyhow::Result<bool> {
+    async fn confirm_generation(&self, generation: u32, stored: &mut ClusterRowView) -> anyhow::Result<bool> {
         let is_in = loop {
             if let Some(is_current) =
-                self.retryable(generation::is_active(&*self.rows, generation).await).await?
+                self.pause_on_store_error(generation::is_active(&*self.rows, generation).await).await?
             {
                 break is_current;
             }
@@ -232,7 +240,7 @@ impl Founding<'_> {
         }
         let row = self.row().await?.unwrap_or_else(|| stored.row.clone());
         // This node's claim remains valid only while the row is unchanged.
-        *stored = Stored { taken: stored.taken && row == stored.row, row };
+        *stored = ClusterRowView { is_claimed_here: stored.is_claimed_here && row == stored.row, row };
         if self.bootstraps_once() {
             tracing::warn!(generation, "discarding the Raft log of an obsolete generation");
             return Ok(false);
@@ -247,23 +255,24 @@ impl Founding<'_> {
     }
 
     /// Claims the next generation if the latest is unfinished and did not change during the join attempt.
-    async fn preempt_stalled_bootstrap(&self, stored: &mut Stored) -> anyhow::Result<bool> {
+    async fn preempt_stalled_bootstrap(&self, stored: &mut ClusterRowView) -> anyhow::Result<bool> {
         let Some(row) = self.row().await? else { return Ok(false) };
-        let is_abandoned = self.may_bootstrap() && row.is_begun_only() && row == stored.row;
+        let is_abandoned = self.may_bootstrap() && row.is_fencing_pending() && row == stored.row;
         let taken = if is_abandoned { self.begin_after(Some(&row)).await? } else { None };
-        *stored = Stored { taken: taken.is_some(), row: taken.unwrap_or(row) };
-        Ok(stored.taken)
+        *stored = ClusterRowView { is_claimed_here: taken.is_some(), row: taken.unwrap_or(row) };
+        Ok(stored.is_claimed_here)
     }
 
     /// The timeout of a join attempt, which grows with each failed bootstrap. Otherwise nodes with slow disks
     /// could preempt each other forever.
     fn join_timeout(&self, row: &Row) -> Duration {
-        self.within * row.generation.saturating_sub(row.fenced_below).clamp(1, limits::FOUNDERS_WAITED_FOR)
+        self.base_join_timeout
+            * row.generation.saturating_sub(row.fenced_below).clamp(1, limits::JOIN_TIMEOUT_FACTOR_MAX)
     }
 
     fn waiting_message(&self, row: &Row, why: &str) -> String {
         let generation = row.generation;
-        if row.is_begun_only() {
+        if row.is_fencing_pending() {
             return format!("waiting for the node that bootstraps generation {generation}: {why}");
         }
         let lost = if self.bootstraps_once() {
@@ -278,7 +287,7 @@ impl Founding<'_> {
     }
 
     fn bootstraps_once(&self) -> bool {
-        self.settings.cluster.found == Found::Once
+        self.settings.cluster.found == BootstrapPolicy::Once
     }
 
     /// Whether this node may bootstrap. A node with seed addresses may do so only if it is a designated
@@ -292,14 +301,14 @@ impl Founding<'_> {
     }
 
     /// A random cluster secret for the first generation.
-    fn secret(&self) -> [u8; 32] {
+    fn random_secret(&self) -> [u8; 32] {
         let drawn = [self.runtime.random().to_be_bytes(), self.runtime.random().to_be_bytes()].concat();
         drawn.try_into().expect("two u128 values make 32 bytes")
     }
 
     async fn row(&self) -> anyhow::Result<Option<Row>> {
         loop {
-            if let Some(row) = self.retryable(generation::stored(&*self.rows).await).await? {
+            if let Some(row) = self.pause_on_store_error(generation::read_cluster(&*self.rows).await).await? {
                 return Ok(row);
             }
         }
@@ -307,21 +316,24 @@ impl Founding<'_> {
 
     async fn begin(&self) -> anyhow::Result<Row> {
         loop {
-            let begun = generation::begin(&*self.rows, limits::SHARDS, self.secret()).await;
-            if let Some(row) = self.retryable(begun).await? {
+            let begun =
+                generation::begin(&*self.rows, limits::DEFAULT_SHARD_COUNT, self.random_secret()).await;
+            if let Some(row) = self.pause_on_store_error(begun).await? {
                 return Ok(row);
             }
         }
     }
 
     async fn begin_after(&self, seen: Option<&Row>) -> anyhow::Result<Option<Row>> {
-        let begun = generation::begin_after(&*self.rows, seen, (limits::SHARDS, self.secret())).await;
+        let begun =
+            generation::begin_after(&*self.rows, seen, limits::DEFAULT_SHARD_COUNT, self.random_secret())
+                .await;
         // After an unknown outcome, the caller rereads the row.
-        Ok(self.retryable(begun).await?.flatten())
+        Ok(self.pause_on_store_error(begun).await?.flatten())
     }
 
     /// Turns a store error into a pause and `None`, so that the caller retries.
-    async fn retryable<T>(&self, result: Result<T, GenerationError>) -> anyhow::Result<Option<T>> {
+    async fn pause_on_store_error<T>(&self, result: Result<T, GenerationError>) -> anyhow::Result<Option<T>> {
         match result {
             Err(error @ GenerationError::Store(_)) => {
                 self.wait_for(error.to_string());
@@ -333,13 +345,13 @@ impl Founding<'_> {
     }
 
     fn wait_for(&self, what: String) {
-        if self.lifecycle.waits_for().as_ref() != Some(&what) {
+        if self.lifecycle.waiting_for().as_ref() != Some(&what) {
             tracing::warn!(error = what, "the node has not joined its cluster yet");
         }
-        self.lifecycle.wait_for(Some(what));
+        self.lifecycle.set_waiting_for(Some(what));
     }
 
     async fn pause(&self) {
-        self.runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.0)).await;
+        self.runtime.sleep(Duration::from_millis(limits::STARTUP_BACKOFF_RANGE_MS.0)).await;
     }
 }

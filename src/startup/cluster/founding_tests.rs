@@ -7,33 +7,33 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use bytes::Bytes;
 use holdfast_cluster::Config;
 use holdfast_cluster::transport::local::Network;
-use holdfast_decision_log::Location;
+use holdfast_decision_log::LogLocation;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, ReadMethod, RowsLayer, Slice, Swap,
-    Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, ReadMethod, RowsLayer, Slice,
+    SwapOutcome, Table, WriteError,
 };
-use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::ports::ReservedPort;
 use parking_lot::Mutex;
 use tempfile::TempDir;
 
-use super::super::edge_process::tests::{Process, port, until};
+use super::super::edge_process::tests::{Process, bind_with_retry, until};
 use super::super::initial::initialize;
 use super::*;
 use crate::cli::demo;
-use crate::settings::{Found, StoreKind};
+use crate::settings::{BootstrapPolicy, StoreKind};
 use crate::temporary_store::store;
 
 /// A join timeout so long that waiting nodes never start a competing bootstrap, even on a busy machine.
-const LONG_TIMEOUT: Duration = Duration::from_secs(60);
+const LONG_JOIN_TIMEOUT: Duration = Duration::from_secs(60);
 /// A join timeout for tests in which a node must stop waiting, for example to replace a stalled bootstrap.
-const SHORT_TIMEOUT: Duration = Duration::from_secs(1);
+const SHORT_JOIN_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The name, port and directory that a node keeps across restarts.
-struct Seat {
+struct NodeSlot {
     name: &'static str,
-    port: Reserved,
+    port: ReservedPort,
     folder: TempDir,
 }
 
@@ -46,7 +46,7 @@ struct Node {
 
 impl Node {
     /// Its generation and the nodes that own shards, or `None` until it has started.
-    fn sees(&self) -> Option<(u32, Vec<String>)> {
+    fn generation_and_owners(&self) -> Option<(u32, Vec<String>)> {
         let started = self.started.lock();
         let report = started.as_ref()?.as_ref().expect("the node should start").admin.report();
         let up = report.nodes.iter().filter(|node| node.state == "up" && node.shards > 0);
@@ -54,7 +54,7 @@ impl Node {
     }
 
     fn misses(&self, name: &str) -> bool {
-        self.sees().is_some_and(|(_, up)| !up.iter().any(|other| other == name))
+        self.generation_and_owners().is_some_and(|(_, up)| !up.iter().any(|other| other == name))
     }
 
     /// Whether it sees three voters and no membership change in progress.
@@ -66,31 +66,31 @@ impl Node {
     }
 
     fn waits_for(&self, what: &str) -> bool {
-        self.lifecycle.waits_for().is_some_and(|why| why.contains(what))
+        self.lifecycle.waiting_for().is_some_and(|why| why.contains(what))
     }
 }
 
-fn seats() -> Vec<Seat> {
-    let seat = |name| Seat {
+fn seats() -> Vec<NodeSlot> {
+    let seat = |name| NodeSlot {
         name,
-        port: Reserved::loopback(),
+        port: ReservedPort::loopback(),
         folder: TempDir::new().expect("a temporary directory"),
     };
     ["a", "b", "c"].map(seat).into()
 }
 
-impl Seat {
+impl NodeSlot {
     fn address(&self) -> String {
         self.port.address().to_string()
     }
 
     /// Starts a node without waiting for it to join.
     async fn start(&self, rows: &Arc<dyn Rows>, all: &[Self], join_within: Duration) -> Process<Node> {
-        until("the directory is free", || self.is_free()).await;
+        until("the directory is free", || self.is_unlocked()).await;
         let mut settings = Settings::default();
         settings.node.name = self.name.to_owned();
         settings.cluster.join.0 = all.iter().map(Self::address).collect();
-        settings.cluster.found = Found::Once;
+        settings.cluster.found = BootstrapPolicy::Once;
         settings.cluster.electorate = all.iter().map(|seat| seat.name.to_owned()).collect();
         settings.store.directory = self.folder.path().to_owned();
         settings.decision_log.url = Some(self.folder.path().join("decisions").display().to_string());
@@ -100,18 +100,26 @@ impl Seat {
             let lifecycle = Lifecycle::default();
             let started = Started::default();
             let node = Node { lifecycle: lifecycle.clone(), started: started.clone() };
-            let peer = Peering { socket: Some(port(address).await), tls: None };
+            let peer = PeerSocket { socket: Some(bind_with_retry(address).await), tls: None };
             let runtime = SystemRuntime::start();
             let at = runtime.clone();
             runtime.spawn(Box::pin(async move {
-                let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };
+                let fence_checks = CheckPace { in_flight_max: 2, interval_min: Duration::ZERO };
                 let settings = &settings;
                 let runtime = &at;
                 let lifecycle = &lifecycle;
-                let inputs = Inputs { settings, runtime, rows, lifecycle, peer, fence_checks, join_within };
+                let inputs = Inputs {
+                    settings,
+                    runtime,
+                    rows,
+                    lifecycle,
+                    peer,
+                    fence_checks,
+                    join_timeout: join_within,
+                };
                 let member = super::start(inputs).await;
                 if let Ok(member) = &member {
-                    initialize(member.router.as_ref(), &*at, StoreKind::Cassandra, demo::Initial::Demo)
+                    initialize(member.router.as_ref(), &*at, StoreKind::Cassandra, demo::InitialData::Demo)
                         .await
                         .expect("the initial configuration should be applied");
                 }
@@ -123,13 +131,13 @@ impl Seat {
     }
 
     /// Whether the threads of a killed node have released the directory lock.
-    fn is_free(&self) -> bool {
+    fn is_unlocked(&self) -> bool {
         let lock = std::fs::File::open(self.folder.path().join("raft/lock"));
         lock.map_or(true, |lock| lock.try_lock().is_ok())
     }
 
     async fn wipe(&self) {
-        until("the directory is free", || self.is_free()).await;
+        until("the directory is free", || self.is_unlocked()).await;
         std::fs::remove_dir_all(self.folder.path().join("raft")).expect("the Raft directory should exist");
     }
 }
@@ -138,19 +146,22 @@ impl Seat {
 async fn start_from(
     first: usize,
     rows: &Arc<dyn Rows>,
-    seats: &[Seat],
+    seats: &[NodeSlot],
     within: Duration,
 ) -> Vec<Process<Node>> {
     futures_util::future::join_all(seats[first..].iter().map(|seat| seat.start(rows, seats, within))).await
 }
 
 /// Waits until all nodes are in the store's current generation, and returns it.
-async fn one<'a>(nodes: impl IntoIterator<Item = &'a Process<Node>>, rows: &Arc<dyn Rows>) -> u32 {
+async fn wait_for_one_generation<'a>(
+    nodes: impl IntoIterator<Item = &'a Process<Node>>,
+    rows: &Arc<dyn Rows>,
+) -> u32 {
     let nodes: Vec<&Process<Node>> = nodes.into_iter().collect();
     let generation = || {
-        let (first, _) = nodes[0].what.sees()?;
+        let (first, _) = nodes[0].what.generation_and_owners()?;
         let is_there = |(seen, up): (u32, Vec<String>)| seen == first && up.len() == nodes.len();
-        nodes.iter().all(|node| node.what.sees().is_some_and(is_there)).then_some(first)
+        nodes.iter().all(|node| node.what.generation_and_owners().is_some_and(is_there)).then_some(first)
     };
     // Save the generation during the wait. A later read could return `None`, because a node on a busy machine
     // can miss heartbeats and be evicted.
@@ -161,7 +172,7 @@ async fn one<'a>(nodes: impl IntoIterator<Item = &'a Process<Node>>, rows: &Arc<
     };
     until("all nodes are in one cluster", is_one).await;
     let generation = seen.get().expect("the wait should have recorded a generation");
-    assert_eq!(taken(rows).await, (generation, generation));
+    assert_eq!(stored_generations(rows).await, (generation, generation));
     generation
 }
 
@@ -170,8 +181,8 @@ async fn all_vote(nodes: &[Process<Node>]) {
 }
 
 /// The latest claimed generation and the latest finished one.
-async fn taken(rows: &Arc<dyn Rows>) -> (u32, u32) {
-    let row = generation::stored(&**rows)
+async fn stored_generations(rows: &Arc<dyn Rows>) -> (u32, u32) {
+    let row = generation::read_cluster(&**rows)
         .await
         .expect("the read should succeed")
         .expect("the cluster row should exist");
@@ -183,8 +194,8 @@ async fn concurrent_starts_bootstrap_one_cluster() {
     for _ in 0..3 {
         let rows = store();
         let seats = seats();
-        let nodes = start_from(0, &rows, &seats, LONG_TIMEOUT).await;
-        assert_eq!(one(&nodes, &rows).await, 1);
+        let nodes = start_from(0, &rows, &seats, LONG_JOIN_TIMEOUT).await;
+        assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
     }
 }
 
@@ -197,15 +208,15 @@ async fn a_bootstrap_waits_for_the_decision_log_of_its_store() {
     let value = Bytes::from_static(&[0; 8]);
     let marker = Mutation::Put { table: Table::Audit, partition, clustering, value, timestamp: 1 };
     rows.write(Batch { mutations: vec![marker] }).await.unwrap();
-    let node = seats[0].start(&rows, &seats, LONG_TIMEOUT).await;
+    let node = seats[0].start(&rows, &seats, LONG_JOIN_TIMEOUT).await;
     until("the node waits", || node.what.waits_for("is missing or empty")).await;
-    assert_eq!(taken(&rows).await, (1, 0));
+    assert_eq!(stored_generations(&rows).await, (1, 0));
 
-    let secret = generation::stored(&*rows).await.unwrap().unwrap().secret;
-    let folder = seats[0].folder.path().join("decisions").join(Location::folder_of(&secret));
+    let secret = generation::read_cluster(&*rows).await.unwrap().unwrap().secret;
+    let folder = seats[0].folder.path().join("decisions").join(LogLocation::store_folder(&secret));
     std::fs::create_dir_all(&folder).unwrap();
     std::fs::write(folder.join("new"), "").unwrap();
-    assert_eq!(one([&node], &rows).await, 1);
+    assert_eq!(wait_for_one_generation([&node], &rows).await, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -213,22 +224,22 @@ async fn node_outside_the_electorate_waits_for_bootstrap() {
     let rows = store();
     let seats = seats();
     let seed_nodes = &seats[..2];
-    let mut nodes = vec![seats[2].start(&rows, seed_nodes, LONG_TIMEOUT).await];
+    let mut nodes = vec![seats[2].start(&rows, seed_nodes, LONG_JOIN_TIMEOUT).await];
     until("the node waits", || nodes[0].what.waits_for("waiting for another node to bootstrap")).await;
     for seat in seed_nodes {
-        nodes.push(seat.start(&rows, seed_nodes, LONG_TIMEOUT).await);
+        nodes.push(seat.start(&rows, seed_nodes, LONG_JOIN_TIMEOUT).await);
     }
-    assert_eq!(one(&nodes, &rows).await, 1);
+    assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn wiped_node_rejoins_and_never_bootstraps() {
     let rows = store();
     let seats = seats();
-    let mut nodes = start_from(0, &rows, &seats, LONG_TIMEOUT).await;
+    let mut nodes = start_from(0, &rows, &seats, LONG_JOIN_TIMEOUT).await;
     // Wipe each node in turn, including the one that bootstrapped.
     for at in 0..3 {
-        assert_eq!(one(&nodes, &rows).await, 1);
+        assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
         all_vote(&nodes).await;
         nodes[at].kill();
         seats[at].wipe().await;
@@ -237,56 +248,56 @@ async fn wiped_node_rejoins_and_never_bootstraps() {
             (0..3).all(|other| other == at || nodes[other].what.misses(seats[at].name))
         })
         .await;
-        nodes[at] = seats[at].start(&rows, &seats, LONG_TIMEOUT).await;
+        nodes[at] = seats[at].start(&rows, &seats, LONG_JOIN_TIMEOUT).await;
     }
-    assert_eq!(one(&nodes, &rows).await, 1);
+    assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
     all_vote(&nodes).await;
     nodes.iter_mut().for_each(Process::kill);
     seats[2].wipe().await;
-    nodes[2] = seats[2].start(&rows, &seats, SHORT_TIMEOUT).await;
+    nodes[2] = seats[2].start(&rows, &seats, SHORT_JOIN_TIMEOUT).await;
     until("the node suggests `refound`", || nodes[2].what.waits_for("holdfast cluster refound 1")).await;
-    assert!(nodes[2].what.waits_for(&seats[0].address()), "{:?}", nodes[2].what.lifecycle.waits_for());
-    assert_eq!(taken(&rows).await, (1, 1));
+    assert!(nodes[2].what.waits_for(&seats[0].address()), "{:?}", nodes[2].what.lifecycle.waiting_for());
+    assert_eq!(stored_generations(&rows).await, (1, 1));
     for at in 0..2 {
-        nodes[at] = seats[at].start(&rows, &seats, SHORT_TIMEOUT).await;
+        nodes[at] = seats[at].start(&rows, &seats, SHORT_JOIN_TIMEOUT).await;
     }
-    assert_eq!(one(&nodes, &rows).await, 1);
+    assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn wiped_nodes_bootstrap_again_after_refound() {
     let rows = store();
     let seats = seats();
-    let mut nodes = start_from(0, &rows, &seats, LONG_TIMEOUT).await;
-    assert_eq!(one(&nodes, &rows).await, 1);
+    let mut nodes = start_from(0, &rows, &seats, LONG_JOIN_TIMEOUT).await;
+    assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
     all_vote(&nodes).await;
     nodes.iter_mut().for_each(Process::kill);
     // One node keeps its directory, but has no majority.
     for seat in &seats[1..] {
         seat.wipe().await;
     }
-    nodes = start_from(0, &rows, &seats, SHORT_TIMEOUT).await;
+    nodes = start_from(0, &rows, &seats, SHORT_JOIN_TIMEOUT).await;
     until("all nodes suggest `refound`", || {
         nodes.iter().all(|node| node.what.waits_for("holdfast cluster refound 1"))
     })
     .await;
     generation::abandon(&*rows, 2).await.expect("the store should respond");
-    assert_eq!(taken(&rows).await, (1, 1), "abandoning a different generation changes nothing");
+    assert_eq!(stored_generations(&rows).await, (1, 1), "abandoning a different generation changes nothing");
     for _ in 0..2 {
         generation::abandon(&*rows, 1).await.expect("the store should respond");
     }
-    assert!(one(&nodes, &rows).await > 2);
+    assert!(wait_for_one_generation(&nodes, &rows).await > 2);
     let level = || Some(nodes[0].what.started.lock().as_ref()?.as_ref().ok()?.admin.report().level);
     until("the new map has the store's level", || level() == Some(center::level::NEWEST)).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn refound_rewrites_the_fences_that_a_restored_backup_lacks() {
-    use holdfast_store::cluster_rows::{Cluster as Row, KEY};
+    use holdfast_store::cluster_rows::{Cluster as Row, ROW_KEY};
     let rows = store();
-    let row = Row { generation: 3, fenced_below: 3, shards: 4, secret: [7; 32], replication: None };
-    let key = (Bytes::from_static(KEY.0), Bytes::from_static(KEY.1));
-    rows.compare_and_set(Table::Cluster, key, None, row.bytes()).await.unwrap();
+    let row = Row { generation: 3, fenced_below: 3, shard_count: 4, secret: [7; 32], replication: None };
+    let key = (Bytes::from_static(ROW_KEY.0), Bytes::from_static(ROW_KEY.1));
+    rows.compare_and_set(Table::Cluster, key, None, row.to_bytes()).await.unwrap();
     let fence = async |generation| rows.check_fence(FenceKey { generation, number: 5 }).await.unwrap();
     generation::abandon(&*rows, 9).await.unwrap();
     assert_eq!(fence(2).await, FenceState::Clean, "abandoning a different generation changes nothing");
@@ -301,11 +312,11 @@ async fn a_failed_configuration_read_at_startup_is_retried() {
     let seats = seats();
     let faulty = BlockingStore::up(&rows, usize::MAX, false);
     faulty.fails_config_reads.store(true, Ordering::SeqCst);
-    let node = seats[0].start(&faulty.rows(), &seats[..1], LONG_TIMEOUT).await;
+    let node = seats[0].start(&faulty.rows(), &seats[..1], LONG_JOIN_TIMEOUT).await;
     until("the node reports the error", || node.what.waits_for("injected timeout")).await;
     faulty.fails_config_reads.store(false, Ordering::SeqCst);
-    assert_eq!(one([&node], &rows).await, 1);
-    assert_eq!(node.what.lifecycle.waits_for(), None);
+    assert_eq!(wait_for_one_generation([&node], &rows).await, 1);
+    assert_eq!(node.what.lifecycle.waiting_for(), None);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -315,14 +326,14 @@ async fn node_that_crashes_during_bootstrap_is_replaced_and_rejoins() {
         let rows = store();
         let seats = seats();
         let held = BlockingStore::up(&rows, claim, is_done);
-        let mut founder = seats[0].start(&held.rows(), &seats, LONG_TIMEOUT).await;
+        let mut founder = seats[0].start(&held.rows(), &seats, LONG_JOIN_TIMEOUT).await;
         until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
         founder.kill();
-        assert_eq!(taken(&rows).await, (1, 0));
-        let mut nodes = start_from(1, &rows, &seats, SHORT_TIMEOUT).await;
-        assert!(one(&nodes, &rows).await > 1);
-        nodes.push(seats[0].start(&rows, &seats, LONG_TIMEOUT).await);
-        assert!(one(&nodes, &rows).await > 1);
+        assert_eq!(stored_generations(&rows).await, (1, 0));
+        let mut nodes = start_from(1, &rows, &seats, SHORT_JOIN_TIMEOUT).await;
+        assert!(wait_for_one_generation(&nodes, &rows).await > 1);
+        nodes.push(seats[0].start(&rows, &seats, LONG_JOIN_TIMEOUT).await);
+        assert!(wait_for_one_generation(&nodes, &rows).await > 1);
     }
 }
 
@@ -331,11 +342,11 @@ async fn interrupted_bootstrap_resumes_after_quick_restart() {
     let rows = store();
     let seats = seats();
     let held = BlockingStore::up(&rows, 2, false);
-    let mut founder = seats[0].start(&held.rows(), &seats, LONG_TIMEOUT).await;
+    let mut founder = seats[0].start(&held.rows(), &seats, LONG_JOIN_TIMEOUT).await;
     until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
     founder.kill();
-    let nodes = start_from(0, &rows, &seats, LONG_TIMEOUT).await;
-    assert_eq!(one(&nodes, &rows).await, 1);
+    let nodes = start_from(0, &rows, &seats, LONG_JOIN_TIMEOUT).await;
+    assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -346,13 +357,16 @@ async fn node_that_crashed_before_logging_its_generation_joins_its_successor() {
     let nobody = Network::default().transport("a");
     let log = seats[0].folder.path().join("raft");
     let founder = Cluster::open(&log, config, nobody).await.expect("an empty directory opens");
-    founder.bootstrap(1, limits::SHARDS, Duration::ZERO).await.expect_err("the bootstrap should time out");
+    founder
+        .bootstrap(1, limits::DEFAULT_SHARD_COUNT, Duration::ZERO)
+        .await
+        .expect_err("the bootstrap should time out");
     founder.stop().await;
     drop(founder);
-    let mut nodes = start_from(1, &rows, &seats, LONG_TIMEOUT).await;
-    assert_eq!(one(&nodes, &rows).await, 1);
-    nodes.push(seats[0].start(&rows, &seats, SHORT_TIMEOUT).await);
-    assert_eq!(one(&nodes, &rows).await, 1);
+    let mut nodes = start_from(1, &rows, &seats, LONG_JOIN_TIMEOUT).await;
+    assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
+    nodes.push(seats[0].start(&rows, &seats, SHORT_JOIN_TIMEOUT).await);
+    assert_eq!(wait_for_one_generation(&nodes, &rows).await, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -360,20 +374,20 @@ async fn preempted_node_joins_the_faster_bootstrap() {
     let rows = store();
     let seats = seats();
     let held = BlockingStore::up(&rows, 2, false);
-    let founder = seats[0].start(&held.rows(), &seats, LONG_TIMEOUT).await;
+    let founder = seats[0].start(&held.rows(), &seats, LONG_JOIN_TIMEOUT).await;
     until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
-    let mut nodes = start_from(1, &rows, &seats, SHORT_TIMEOUT).await;
-    assert!(one(&nodes, &rows).await > 1);
+    let mut nodes = start_from(1, &rows, &seats, SHORT_JOIN_TIMEOUT).await;
+    assert!(wait_for_one_generation(&nodes, &rows).await > 1);
     held.free.store(true, Ordering::SeqCst);
     nodes.push(founder);
-    assert!(one(&nodes, &rows).await > 1);
+    assert!(wait_for_one_generation(&nodes, &rows).await > 1);
 }
 
 /// A store that blocks one compare-and-set.
 struct BlockingStore {
     rows: Arc<dyn Rows>,
     /// Which call blocks, and whether it is applied first.
-    at: (usize, bool),
+    blocked_call: (usize, bool),
     claims: AtomicUsize,
     reached: Arc<AtomicBool>,
     free: Arc<AtomicBool>,
@@ -386,7 +400,7 @@ impl BlockingStore {
         let at = (claim, is_done);
         Arc::new(Self {
             rows,
-            at,
+            blocked_call: at,
             claims: AtomicUsize::new(0),
             reached: Arc::default(),
             free: Arc::default(),
@@ -419,10 +433,10 @@ impl RowsLayer for BlockingStore {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
-        let is_held = self.claims.fetch_add(1, Ordering::SeqCst) + 1 == self.at.0;
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
+        let is_held = self.claims.fetch_add(1, Ordering::SeqCst) + 1 == self.blocked_call.0;
         let rows = self.rows.clone();
-        let is_done = self.at.1;
+        let is_done = self.blocked_call.1;
         let reached = self.reached.clone();
         let free = self.free.clone();
         Box::pin(async move {

@@ -24,7 +24,7 @@ use holdfast_api::auth::token::customers_key;
 use holdfast_base::limits;
 use holdfast_cluster::detector::Detector;
 use holdfast_cluster::link::{Dialer, Handler, Identity, LinkCounters, Links, Port, Services};
-use holdfast_cluster::ownership::{Addresses, Answer, Command, Join, NodeName, Nonce};
+use holdfast_cluster::ownership::{Addresses, Command, Join, NodeName, Nonce, Outcome};
 use holdfast_cluster::{Cluster, ProposeError, View};
 use holdfast_config::center;
 use holdfast_integrations::Outbound;
@@ -39,13 +39,13 @@ use holdfast_store::rows::Rows;
 use secrecy::ExposeSecret as _;
 
 use self::admin::RaftAdmin;
-use self::founding::Founding;
-use self::peers::{ForEdges, LinkedPeers, LinkedRelay, PeerHandler};
+use self::founding::Bootstrap;
+use self::peers::{EdgeServices, LinkedPeers, LinkedRelay, PeerHandler};
 use self::threads::RaftThread;
-use self::transport::{Pipes, RaftTransport};
-use self::watching::Watcher;
-use super::{Stop, pods};
-use crate::assembly::Peering;
+use self::transport::{InboundPipes, RaftTransport};
+use self::watching::ClusterWatcher;
+use super::{StopShards, pods};
+use crate::assembly::PeerSocket;
 use crate::lifecycle::Lifecycle;
 use crate::listeners::MutualTls;
 use crate::ops;
@@ -55,32 +55,27 @@ use watching::has_quorum;
 /// Below this much free space, the Raft log's disk counts as full.
 const DISK_FULL_BYTES: u64 = 16 << 20;
 
-/// The inputs of [`start`].
 pub(super) struct Inputs<'a> {
     pub settings: &'a Settings,
     pub runtime: &'a Arc<dyn Runtime>,
     pub rows: Arc<dyn Rows>,
     pub lifecycle: &'a Lifecycle,
     /// The open peer port.
-    pub peer: Peering,
+    pub peer: PeerSocket,
     pub fence_checks: CheckPace,
-    /// The timeout of a join attempt.
-    pub join_within: Duration,
+    pub join_timeout: Duration,
 }
 
-/// A running member.
 pub(super) struct Member {
     pub router: Arc<dyn StaffRouter>,
     pub outside: Arc<Outbound>,
-    /// The cluster operations of the admin API.
     pub admin: Arc<dyn ops::ClusterAdmin>,
-    pub stop: Stop,
+    pub stop: StopShards,
     pub relay: LinkedRelay,
     /// Whether this node is partitioned from the others.
     pub isolated: Isolated,
 }
 
-/// The components of the peer network.
 struct PeerNetwork {
     identity: Arc<Identity>,
     dialer: Dialer,
@@ -88,7 +83,7 @@ struct PeerNetwork {
     port: Arc<Port>,
     served: Arc<PeerHandler>,
     served_edges: Arc<PeerHandler>,
-    pipes: Arc<Pipes>,
+    pipes: Arc<InboundPipes>,
     detector: Arc<Detector>,
     observed: Arc<watching::LinkObserver>,
 }
@@ -96,33 +91,34 @@ struct PeerNetwork {
 /// Bootstraps or joins the cluster, and starts the shards.
 pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
     let settings = inputs.settings;
-    let Peering { socket, tls } = inputs.peer;
+    let PeerSocket { socket, tls } = inputs.peer;
     let socket = socket.context("the node has no peer port")?;
     let here = socket.local_addr().context("cannot read the address of the peer port")?;
     let address = settings.cluster.advertise.clone().unwrap_or_else(|| here.to_string());
     let lifecycle = inputs.lifecycle;
     let runtime = inputs.runtime;
     let rows = inputs.rows.clone();
-    let within = inputs.join_within;
-    let founding = Founding { settings, address: &address, lifecycle, runtime, rows, within };
-    let stored = founding.stored().await?;
+    let within = inputs.join_timeout;
+    let founding =
+        Bootstrap { settings, peer_address: &address, lifecycle, runtime, rows, base_join_timeout: within };
+    let stored = founding.read_or_claim_row().await?;
     let secret = stored.row.secret;
     let apart = RaftThread::start(&**inputs.runtime).context("cannot start the Raft thread")?;
-    let wires = wires((settings, apart), &secret, tls.as_deref())?;
+    let wires = wires(settings, apart, &secret, tls.as_deref())?;
     wires.port.serve(socket);
     runtime.spawn(Box::pin(wires.detector.watch_workers()));
     let directory: PathBuf = settings.store.directory.join("raft");
     let config = raft_config(settings, &address);
     let transport = Arc::new(RaftTransport::new(wires.dialer.clone(), inputs.runtime.clone()));
-    let log = founding::Log { directory, config, transport, pipes: &wires.pipes };
-    let cluster = founding.enter(stored, &log).await?;
-    inputs.lifecycle.wait_for(None);
+    let log = founding::RaftInputs { directory, config, transport, pipes: &wires.pipes };
+    let cluster = founding.join_or_bootstrap(stored, &log).await?;
+    inputs.lifecycle.set_waiting_for(None);
 
-    let edges = settings.cluster.pods.then(|| pods::begin(inputs.runtime, &cluster, settings));
+    let edges = settings.cluster.pods.then(|| pods::start(inputs.runtime, &cluster, settings));
     let edges = edges.transpose()?;
     let takeover_log = TakeoverLog::new(inputs.runtime.clone());
     let has_sites = settings.site().is_some();
-    let watching = Watcher::new((inputs.runtime, &takeover_log), cluster.clone(), &wires, has_sites);
+    let watching = ClusterWatcher::new(inputs.runtime, &takeover_log, cluster.clone(), &wires, has_sites);
     wires.observed.watched_by(watching.clone());
     watching.start();
     sites::start(inputs.runtime, &cluster, &wires.links, settings.round_trip());
@@ -130,15 +126,20 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
     let ownership_log = Arc::new(RaftOwnershipLog::new(cluster.clone(), wires.detector.clone()));
     let peers = Arc::new(LinkedPeers::new(wires.links.clone(), settings.round_trip()));
     let member = NodeIdentity {
-        shards: limits::SHARDS,
-        secret,
-        customers: customers_key(&secret),
-        me: me(settings, current_address(settings.cluster.ip, address.clone())),
-        fence_checks: inputs.fence_checks,
+        shards: limits::DEFAULT_SHARD_COUNT,
+        cluster_secret: secret,
+        customer_token_key: customers_key(&secret),
+        join_command: own_join_command(settings, current_address(settings.cluster.ip, address.clone())),
+        fence_check_pace: inputs.fence_checks,
     };
     let outside = Arc::new(Outbound::new(inputs.runtime.clone(), holdfast_api::auth::links::sign));
-    let ports =
-        Ports { ownership_log, peers, takeover_log, outside: outside.clone(), local: settings.local() };
+    let ports = Ports {
+        ownership_log,
+        peers,
+        takeover_log,
+        outbound: outside.clone(),
+        local: settings.local_settings(),
+    };
     let many = founding.start_shards(ports.clone(), member).await?;
     let admin = Arc::new(RaftAdmin {
         name: settings.cluster.name.clone(),
@@ -151,16 +152,18 @@ pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
         rows: inputs.rows.clone(),
         runtime: inputs.runtime.clone(),
     });
-    watching.levels.set_stored(many.router.journals().center().level);
-    wires.served.serves(many.serve.clone(), None);
-    let edge_feed = many.edge_feed.clone().with_vapid_key(holdfast_integrations::push::vapid_key);
-    wires.served_edges.serves(many.serve.for_edges(), Some(ForEdges { edge_feed, edges }));
+    watching.levels.set_store_level(many.router.journals().center().level);
+    wires.served.start_serving(many.peer_server.clone(), None);
+    let edge_feed = many.edge_feed.clone().with_vapid_key(holdfast_integrations::push::vapid_public_key);
+    wires
+        .served_edges
+        .start_serving(many.peer_server.for_edges(), Some(EdgeServices { edge_feed, heartbeats: edges }));
     let router = many.router.clone();
     let isolated = many.isolated.clone();
     let links = wires.links.clone();
     let served = wires.served.clone();
     let relay = LinkedRelay { me: settings.node.name.clone(), links, served, cluster: cluster.clone() };
-    let stop: Stop = Box::new(move |deadline| Box::pin(stop(many, wires, cluster, deadline)));
+    let stop: StopShards = Box::new(move |deadline| Box::pin(stop(many, wires, cluster, deadline)));
     Ok(Member { router, outside, admin, stop, relay, isolated })
 }
 
@@ -174,26 +177,27 @@ fn export_metrics(cluster: &Cluster, wires: &PeerNetwork, directory: PathBuf) {
     let port = wires.port.clone();
     holdfast_metrics::before_scrape(move || {
         let Some(detector) = detector.upgrade() else { return };
-        figures::copy(&counted, &detector, &links, &counters);
-        figures::edges(&port);
+        figures::record_cluster(&counted, &detector, &links, &counters);
+        figures::record_edge_count(&port);
         if let Ok(space) = rustix::fs::statvfs(&directory) {
             let free = space.f_bavail.saturating_mul(space.f_frsize);
-            holdfast_metrics::cluster().disk_full.set(i64::from(free < DISK_FULL_BYTES));
+            holdfast_metrics::cluster().is_disk_full.set(i64::from(free < DISK_FULL_BYTES));
         }
     });
 }
 
 fn raft_config(settings: &Settings, address: &str) -> holdfast_cluster::Config {
     let mut config = holdfast_cluster::Config::new(&settings.node.name, address);
-    config.voters = settings.cluster.voters;
-    config.electorate =
+    config.target_voters = settings.cluster.voters;
+    config.preferred_voters =
         settings.cluster.electorate.iter().map(|name| NodeName::from(name.as_str())).collect();
     config.timing = holdfast_cluster::Timing::for_round_trip(settings.round_trip().unwrap_or_default());
     config
 }
 
 fn wires(
-    (settings, apart): (&Settings, Arc<RaftThread>),
+    settings: &Settings,
+    apart: Arc<RaftThread>,
     stored: &[u8; 32],
     tls: Option<&MutualTls>,
 ) -> anyhow::Result<PeerNetwork> {
@@ -206,36 +210,36 @@ fn wires(
     let name = &settings.node.name;
     let edges = settings.edge_secret.as_ref().map(|secret| secret.expose_secret().as_bytes());
     let identity = match edges {
-        Some(edges) => Identity::with_edges(cluster, name, (&secret, edges))?,
+        Some(edges) => Identity::with_edges(cluster, name, &secret, edges)?,
         None => Identity::new(cluster, name, &secret)?,
     };
     let counters = Arc::<LinkCounters>::default();
-    let dialer = Dialer::new(identity.clone(), tls.map(MutualTls::outward), counters.clone());
+    let dialer = Dialer::new(identity.clone(), tls.map(MutualTls::outbound), counters.clone());
     let detector =
         Arc::new(Detector::start(dialer.clone()).context("cannot start the failure detector thread")?);
     detector.set_round_trip(settings.round_trip().unwrap_or_default());
     let served = Arc::<PeerHandler>::default();
     let served_edges = Arc::<PeerHandler>::default();
-    let pipes = Arc::new(Pipes::new(apart));
+    let pipes = Arc::new(InboundPipes::new(apart));
     let observed = Arc::<watching::LinkObserver>::default();
     let tell = observed.clone();
     let links = Links::new(dialer.clone(), Arc::new(move |peer, state| tell.changed(peer, state)));
     let met = links.clone();
     let meets = dialer.clone();
     let services = Services {
-        calls: Some(served.clone()),
-        edges: edges.is_some().then(|| served_edges.clone() as Arc<dyn Handler>),
-        tunnels: edges.is_some().then(|| served.tunnels()),
-        pipes: Some(pipes.clone()),
-        met: Some(Arc::new(move |peer, at| {
-            meets.met(&peer.name, at);
-            met.nudge(&peer.name);
+        call_handler: Some(served.clone()),
+        edge_handler: edges.is_some().then(|| served_edges.clone() as Arc<dyn Handler>),
+        tunnel_handler: edges.is_some().then(|| served.tunnel_handler()),
+        pipe_handler: Some(pipes.clone()),
+        on_connected: Some(Arc::new(move |peer, at| {
+            meets.record_address(&peer.name, at);
+            met.reconnect_now(&peer.name);
         })),
-        beats: Some(detector.beats()),
+        heartbeat_connections: Some(detector.connection_sender()),
     };
-    let port = Port::new(identity.clone(), services, tls.map(MutualTls::inward), counters);
+    let port = Port::new(identity.clone(), services, tls.map(MutualTls::inbound), counters);
     if let Some(tls) = tls {
-        tls.serves(port.clone());
+        tls.register_port(port.clone());
     }
     Ok(PeerNetwork { identity, dialer, links, port, served, served_edges, pipes, detector, observed })
 }
@@ -247,8 +251,7 @@ fn current_address(ip: Option<IpAddr>, address: String) -> String {
     ip.zip(port).map_or(address, |(ip, port)| SocketAddr::new(ip, port).to_string())
 }
 
-/// This node's join command.
-fn me(settings: &Settings, peer: String) -> Join {
+fn own_join_command(settings: &Settings, peer: String) -> Join {
     let listen = &settings.listen;
     let listeners = [("public", &listen.public), ("staff", &listen.staff), ("ops", &listen.ops)];
     let listeners = listeners.map(|(name, listener)| (name.to_owned(), listener.address.to_string()));
@@ -269,7 +272,7 @@ async fn stop(many: ClusterNode, wires: PeerNetwork, cluster: Cluster, deadline:
     wires.links.stop().await;
     wires.port.stop().await;
     cluster.stop().await;
-    wires.pipes.apart().stop();
+    wires.pipes.raft_thread().stop();
 }
 
 /// Implements [`OwnershipLog`] with Raft. A proposal that times out is reported as unknown.
@@ -290,25 +293,25 @@ impl OwnershipLog for RaftOwnershipLog {
     }
 
     fn changed(&self) -> watch::Receiver<u64> {
-        self.cluster.changed()
+        self.cluster.watch_applied()
     }
 
-    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
+    fn propose(&self, command: Command) -> BoxFuture<Result<Outcome, ProposalUnknown>> {
         let cluster = self.cluster.clone();
         Box::pin(async move {
             let joins = matches!(command, Command::Join(_));
-            match cluster.propose(command, Duration::from_millis(limits::PROPOSE_WITHIN)).await {
+            match cluster.propose(command, Duration::from_millis(limits::RAFT_PROPOSAL_TIMEOUT_MS)).await {
                 Ok(answer) => Ok(answer),
                 // A rejected command leaves the map unchanged. A rejected join is an error, so that the node
                 // retries.
-                Err(ProposeError::Rejected(_)) if !joins => Ok(Answer::Unchanged),
+                Err(ProposeError::Rejected(_)) if !joins => Ok(Outcome::Unchanged),
                 Err(error) => Err(ProposalUnknown(error.to_string())),
             }
         })
     }
 
-    fn is_alone(&self) -> bool {
-        !has_quorum(&self.cluster, &self.detector.verdicts().borrow())
+    fn lacks_quorum(&self) -> bool {
+        !has_quorum(&self.cluster, &self.detector.suspects().borrow())
     }
 
     fn loss_percent(&self) -> u32 {

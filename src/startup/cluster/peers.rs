@@ -9,11 +9,11 @@ use futures_util::future;
 use futures_util::stream::{BoxStream, StreamExt as _};
 use holdfast_api::policy::search::SearchPeers;
 use holdfast_api::routes::RouteState;
-use holdfast_api::{ApiState, Relay, answer_relayed};
+use holdfast_api::{ApiState, Relay, handle_relayed};
 use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::link::{
-    CallRejection, Handler, LinkState, Links, NotSent, PeerId, Push, Subscription, TunnelHandler,
+    CallRejection, Handler, LinkState, Links, NotSent, PeerId, StreamSender, Subscription, TunnelHandler,
 };
 use holdfast_runtime::{Runtime, mpsc};
 use holdfast_search::indexer::IndexPeers;
@@ -23,27 +23,25 @@ use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::nodes::{Method, NoResponse, Peers};
 
 use crate::listeners::tunnel;
-use crate::startup::pods::Edges;
+use crate::startup::pods::EdgeHeartbeats;
 
 /// A stream: the events that a router has subscribed to.
-const LANE: u16 = 1;
-/// A stream: the cluster updates for an edge.
-const FEED: u16 = 2;
+const EVENT_STREAM: u16 = 1;
+const EDGE_FEED_STREAM: u16 = 2;
 /// A stream with one item: a relayed CometD response. If long polls were relayed as calls, they would use up
 /// the call slots that messages need.
-const RELAY: u16 = 3;
+const RELAY_STREAM: u16 = 3;
 
-/// A call: an edge's heartbeat.
-const HERE: u16 = 4;
+const HEARTBEAT_CALL: u16 = 4;
 /// A call: a search of this node's index, or a request for its state.
-const SEARCH: u16 = 370;
+const SEARCH_CALL: u16 = 370;
 /// A call: the list of this node's index files, or a part of one.
-const INDEX_COPY: u16 = 371;
+const INDEX_COPY_CALL: u16 = 371;
 /// A call for measuring the round-trip time. Every release rejects it immediately.
-pub(super) const PING: u16 = 0;
+pub(super) const PING_CALL: u16 = 0;
 
 /// The rejection code for an unknown method, or a node that is still starting.
-const NOT_SERVED: u16 = 1;
+const NOT_SERVED_CODE: u16 = 1;
 
 /// Implements the router's transport to other nodes over the peer links.
 pub(in crate::startup) struct LinkedPeers {
@@ -61,7 +59,7 @@ const fn number(method: Method) -> u16 {
     match method {
         Method::Call => 1,
         Method::Note => 2,
-        Method::Up => 3,
+        Method::StreamFrame => 3,
     }
 }
 
@@ -69,7 +67,7 @@ const fn method(number: u16) -> Option<Method> {
     match number {
         1 => Some(Method::Call),
         2 => Some(Method::Note),
-        3 => Some(Method::Up),
+        3 => Some(Method::StreamFrame),
         _ => None,
     }
 }
@@ -88,7 +86,7 @@ impl Peers for LinkedPeers {
     }
 
     fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
-        let opened = self.links.open(node, LANE, open).map_err(|_| NoResponse)?;
+        let opened = self.links.open_stream(node, EVENT_STREAM, open).map_err(|_| NoResponse)?;
         Ok(opened.into_stream().boxed())
     }
 
@@ -98,7 +96,7 @@ impl Peers for LinkedPeers {
 }
 
 impl SearchPeers for LinkedPeers {
-    fn connected(&self) -> Vec<String> {
+    fn connected_nodes(&self) -> Vec<String> {
         let states = self.links.states().into_iter();
         states
             .filter(|(_, state)| *state == LinkState::Connected)
@@ -109,7 +107,7 @@ impl SearchPeers for LinkedPeers {
     fn call(&self, node: &str, request: Bytes, within: Duration) -> BoxFuture<Option<Bytes>> {
         let links = self.links.clone();
         let node = node.to_owned();
-        Box::pin(async move { links.call(&node, SEARCH, request, within).await.ok() })
+        Box::pin(async move { links.call(&node, SEARCH_CALL, request, within).await.ok() })
     }
 }
 
@@ -121,10 +119,10 @@ struct LinkedIndexes {
 
 impl IndexPeers for LinkedIndexes {
     fn should_index(&self) -> bool {
-        !self.voters_only || self.cluster.status().votes
+        !self.voters_only || self.cluster.status().is_voter
     }
 
-    fn others(&self) -> Vec<String> {
+    fn peer_names(&self) -> Vec<String> {
         self.links.states().into_iter().map(|(peer, _)| peer.name.to_string()).collect()
     }
 
@@ -132,7 +130,7 @@ impl IndexPeers for LinkedIndexes {
         let links = self.links.clone();
         let node = node.to_owned();
         Box::pin(async move {
-            links.call(&node, INDEX_COPY, Bytes::from(request), within).await.ok().map(Vec::from)
+            links.call(&node, INDEX_COPY_CALL, Bytes::from(request), within).await.ok().map(Vec::from)
         })
     }
 }
@@ -155,68 +153,72 @@ impl LinkedRelay {
         // This cannot fail, because a node builds its API only once.
         let _ = self.served.api.set(Arc::downgrade(api));
         api.indexes.set_peers(Box::new(LinkedPeers::new(self.links.clone(), None)));
-        RouteState::of(api).comet.relay_by(Box::new(self));
+        RouteState::get_or_init(api).comet_clients.set_relay(Box::new(self));
     }
 }
 
 impl Relay for LinkedRelay {
-    fn me(&self) -> &str {
+    fn node_name(&self) -> &str {
         &self.me
     }
 
-    fn others(&self) -> Vec<String> {
+    fn other_nodes(&self) -> Vec<String> {
         self.links.states().into_iter().map(|(peer, _)| peer.name.to_string()).collect()
     }
 
-    fn ask(&self, node: &str, request: Bytes) -> BoxFuture<Option<Bytes>> {
-        let opened = self.links.open(node, RELAY, request);
+    fn call(&self, node: &str, request: Bytes) -> BoxFuture<Option<Bytes>> {
+        let opened = self.links.open_stream(node, RELAY_STREAM, request);
         Box::pin(async move { opened.ok()?.into_stream().boxed().next().await })
     }
 }
 
-/// Subscribes to a node's edge feed.
-pub(in crate::startup) fn listen(
+pub(in crate::startup) fn subscribe_to_feed(
     open: impl FnOnce(u16, Bytes) -> Result<Subscription, NotSent>,
 ) -> Option<BoxStream<'static, Bytes>> {
-    open(FEED, Bytes::new()).ok().map(|feed| feed.into_stream().boxed())
+    open(EDGE_FEED_STREAM, Bytes::new()).ok().map(|feed| feed.into_stream().boxed())
 }
 
 /// Sends an edge's heartbeats to a node until the future is dropped.
 pub(in crate::startup) async fn send_heartbeats(links: &Links, node: &str, runtime: &dyn Runtime) {
     loop {
-        let _ = links.call(node, HERE, Bytes::new(), Duration::from_millis(limits::EDGE_SILENT)).await;
-        runtime.sleep(Duration::from_millis(limits::EDGE_BEAT)).await;
+        let _ = links
+            .call(
+                node,
+                HEARTBEAT_CALL,
+                Bytes::new(),
+                Duration::from_millis(limits::EDGE_HEARTBEAT_TIMEOUT_MS),
+            )
+            .await;
+        runtime.sleep(Duration::from_millis(limits::EDGE_HEARTBEAT_MS)).await;
     }
 }
 
-/// Services available only to edges.
-pub(super) struct ForEdges {
+pub(super) struct EdgeServices {
     pub(super) edge_feed: EdgeFeed,
     /// Records their heartbeats, if pod monitoring is enabled.
-    pub(super) edges: Option<Arc<Edges>>,
+    pub(super) heartbeats: Option<Arc<EdgeHeartbeats>>,
 }
 
 /// Handles requests from other nodes or edges, once the shards have started.
 #[derive(Default)]
 pub(super) struct PeerHandler {
-    shards: OnceLock<(PeerServer, Option<ForEdges>)>,
+    shards: OnceLock<(PeerServer, Option<EdgeServices>)>,
     /// Handles relayed requests. Never set for edges.
     api: OnceLock<Weak<ApiState>>,
 }
 
 impl PeerHandler {
     /// Starts serving. `for_edges` is set on the handler for edges.
-    pub(super) fn serves(&self, serve: PeerServer, for_edges: Option<ForEdges>) {
+    pub(super) fn start_serving(&self, serve: PeerServer, for_edges: Option<EdgeServices>) {
         // This cannot fail, because a node starts its shards only once.
         let _ = self.shards.set((serve, for_edges));
     }
 
-    /// The handler for tunnels from edges.
-    pub(super) fn tunnels(self: &Arc<Self>) -> TunnelHandler {
+    pub(super) fn tunnel_handler(self: &Arc<Self>) -> TunnelHandler {
         let served = self.clone();
         Arc::new(move |opened| {
             let api = served.api.get().and_then(Weak::upgrade);
-            let routes = api.map(|api| (api.runtime.clone(), holdfast_api::files_of_edges(api)));
+            let routes = api.map(|api| (api.runtime.clone(), holdfast_api::router_for_edges(api)));
             Box::pin(async move {
                 if let Some((runtime, routes)) = routes {
                     tunnel::serve(opened, routes, runtime).await;
@@ -227,7 +229,7 @@ impl PeerHandler {
 
     async fn relayed(&self, request: Bytes, down: mpsc::Sender<Bytes>) {
         let Some(api) = self.api.get().and_then(Weak::upgrade) else { return };
-        if let Some(answer) = answer_relayed(&api, &request).await {
+        if let Some(answer) = handle_relayed(&api, &request).await {
             // The caller may have disconnected.
             let _ = down.send(answer).await;
         }
@@ -235,7 +237,7 @@ impl PeerHandler {
 }
 
 fn refused() -> CallRejection {
-    CallRejection { code: NOT_SERVED, body: Bytes::new() }
+    CallRejection { code: NOT_SERVED_CODE, body: Bytes::new() }
 }
 
 impl Handler for PeerHandler {
@@ -247,16 +249,16 @@ impl Handler for PeerHandler {
     ) -> future::BoxFuture<'_, Result<Bytes, CallRejection>> {
         Box::pin(async move {
             let (serve, for_edges) = self.shards.get().ok_or_else(refused)?;
-            if let (HERE, Some(ForEdges { edges, .. })) = (number, for_edges) {
-                edges.iter().for_each(|edges| edges.record_contact(&from.name));
+            if let (HEARTBEAT_CALL, Some(EdgeServices { heartbeats: edges, .. })) = (number, for_edges) {
+                edges.iter().for_each(|edges| edges.record_heartbeat(&from.name));
                 return Ok(Bytes::new());
             }
-            if number == SEARCH {
+            if number == SEARCH_CALL {
                 // `api` is never set in the handler for edges, so their searches are rejected.
                 let api = self.api.get().and_then(Weak::upgrade).ok_or_else(refused)?;
-                return api.indexes.answer_peer(&*api.runtime, &body).await.ok_or_else(refused);
+                return api.indexes.serve_peer(&*api.runtime, &body).await.ok_or_else(refused);
             }
-            if number == INDEX_COPY {
+            if number == INDEX_COPY_CALL {
                 let api = self.api.get().and_then(Weak::upgrade).ok_or_else(refused)?;
                 return api.indexes.serve_copy(&body).await.ok_or_else(refused);
             }
@@ -265,14 +267,20 @@ impl Handler for PeerHandler {
         })
     }
 
-    fn stream(&self, from: PeerId, number: u16, body: Bytes, mut push: Push) -> future::BoxFuture<'_, u16> {
+    fn stream(
+        &self,
+        from: PeerId,
+        number: u16,
+        body: Bytes,
+        mut push: StreamSender,
+    ) -> future::BoxFuture<'_, u16> {
         Box::pin(async move {
-            let (down, mut downs) = mpsc::channel(limits::LANE_DOWNS);
+            let (down, mut downs) = mpsc::channel(limits::OWNER_STREAM_QUEUE_CAPACITY);
             let feed: future::BoxFuture<'_, ()> = match (self.shards.get(), number) {
-                (Some((serve, _)), LANE) => Box::pin(serve.stream(&from.name, body, down)),
-                (Some((_, Some(edges))), FEED) => Box::pin(edges.edge_feed.serve(down)),
-                (Some(_), RELAY) => Box::pin(self.relayed(body, down)),
-                _ => return NOT_SERVED,
+                (Some((serve, _)), EVENT_STREAM) => Box::pin(serve.serve_stream(&from.name, body, down)),
+                (Some((_, Some(edges))), EDGE_FEED_STREAM) => Box::pin(edges.edge_feed.serve(down)),
+                (Some(_), RELAY_STREAM) => Box::pin(self.relayed(body, down)),
+                _ => return NOT_SERVED_CODE,
             };
             let pump = async move {
                 let mut reads = true;

@@ -8,23 +8,23 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::join_all;
 use holdfast_cluster::Cluster;
-use holdfast_cluster::detector::Reason;
+use holdfast_cluster::detector::SuspicionReason;
 use holdfast_cluster::link::{CallError, Links};
 use holdfast_cluster::ownership::{Incarnation, Map, Node, State};
 use holdfast_runtime::Runtime;
 
-use super::peers::PING;
+use super::peers::PING_CALL;
 
 const PROBE_EVERY: Duration = Duration::from_millis(500);
 const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 /// Only the fastest of this many probes counts, because a busy node does not indicate a slow link.
-const PROBES: usize = 10;
+const PROBES_PER_SAMPLE: usize = 10;
 /// The shortest time between two warnings about a slow link.
-const WARN_EVERY: Duration = Duration::from_secs(600);
+const WARNING_INTERVAL: Duration = Duration::from_secs(600);
 /// When a link is cut, the younger incarnation waits this long so that the older one can evict it first.
-const HEAD_START: Duration = Duration::from_secs(2);
+const EVICTION_DELAY: Duration = Duration::from_secs(2);
 /// How often a node that is delaying an eviction checks whether it has become the leader.
-const LEADER_POLL: Duration = Duration::from_millis(20);
+const LEADER_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 pub(super) fn start(
     runtime: &Arc<dyn Runtime>,
@@ -42,23 +42,23 @@ pub(super) fn start(
 
 /// Whether this node delays the eviction of a suspect. When a link is cut, both ends suspect each other and
 /// both reach a quorum through the third site. If neither waited, each would evict the other.
-pub(super) fn yields_to(suspect: Incarnation, me: Incarnation, reason: Reason) -> bool {
-    reason != Reason::PortClosed && suspect < me
+pub(super) fn yields_to(suspect: Incarnation, me: Incarnation, reason: SuspicionReason) -> bool {
+    reason != SuspicionReason::PortClosed && suspect < me
 }
 
-/// Waits for [`HEAD_START`], or until this node is the leader. The leader never waits, so it can evict a
+/// Waits for [`EVICTION_DELAY`], or until this node is the leader. The leader never waits, so it can evict a
 /// failed node or site immediately.
 pub(super) async fn wait_unless_leader(cluster: &Cluster, runtime: &dyn Runtime) {
-    for _ in 0..HEAD_START.as_millis() / LEADER_POLL.as_millis() {
-        if cluster.status().leads {
+    for _ in 0..EVICTION_DELAY.as_millis() / LEADER_POLL_INTERVAL.as_millis() {
+        if cluster.status().is_leader {
             return;
         }
-        runtime.sleep(LEADER_POLL).await;
+        runtime.sleep(LEADER_POLL_INTERVAL).await;
     }
 }
 
 fn is_active(map: &Map, node: &Node) -> bool {
-    map.state(node.incarnation).is_some_and(State::owns)
+    map.state(node.incarnation).is_some_and(State::can_own_shards)
 }
 
 fn report_zones(cluster: &Cluster) {
@@ -96,15 +96,15 @@ impl Prober {
         let mut next_warning = Duration::ZERO;
         gauges.round_trip_limit.set(micros(limit));
         loop {
-            let fastest = self.measure().await;
+            let fastest = self.measure_round_trips().await;
             gauges.round_trip.reset();
             for (zone, time) in &fastest {
                 gauges.round_trip.with_label_values(&[zone.as_str()]).set(micros(*time));
             }
             let longest = fastest.into_values().max().unwrap_or_default();
-            let now = Duration::from_nanos(self.runtime.monotonic());
+            let now = Duration::from_nanos(self.runtime.monotonic_nanos());
             if longest > limit && now >= next_warning {
-                next_warning = now + WARN_EVERY;
+                next_warning = now + WARNING_INTERVAL;
                 tracing::warn!(
                     millis = longest.as_millis(),
                     "the round-trip time to another site exceeds cluster.round_trip"
@@ -114,9 +114,9 @@ impl Prober {
     }
 
     /// The round-trip time to each site that responds.
-    async fn measure(&self) -> BTreeMap<String, Duration> {
+    async fn measure_round_trips(&self) -> BTreeMap<String, Duration> {
         let mut fastest = BTreeMap::<String, Duration>::new();
-        for _ in 0..PROBES {
+        for _ in 0..PROBES_PER_SAMPLE {
             self.runtime.sleep(PROBE_EVERY).await;
             for (zone, time) in self.probe_all().await {
                 let known = fastest.entry(zone).or_insert(time);
@@ -151,10 +151,10 @@ impl Prober {
     }
 
     async fn probe(&self, node: String, zone: String) -> Option<(String, Duration)> {
-        let sent = self.runtime.monotonic();
-        match self.links.call(&node, PING, Bytes::new(), PROBE_TIMEOUT).await {
+        let sent = self.runtime.monotonic_nanos();
+        match self.links.call(&node, PING_CALL, Bytes::new(), PROBE_TIMEOUT).await {
             Ok(_) | Err(CallError::Rejected(_)) => {
-                Some((zone, Duration::from_nanos(self.runtime.monotonic().saturating_sub(sent))))
+                Some((zone, Duration::from_nanos(self.runtime.monotonic_nanos().saturating_sub(sent))))
             }
             Err(CallError::NotSent(_) | CallError::Unknown(_)) => None,
         }
@@ -169,9 +169,13 @@ mod tests {
     fn only_the_younger_end_of_a_cut_link_yields() {
         let older = Incarnation(3);
         let younger = Incarnation(8);
-        for reason in [Reason::Silent, Reason::NeverHeard, Reason::Unreachable] {
+        for reason in [SuspicionReason::TimedOut, SuspicionReason::NoHeartbeat, SuspicionReason::Unreachable]
+        {
             assert!(yields_to(older, younger, reason) && !yields_to(younger, older, reason));
         }
-        assert!(!yields_to(older, younger, Reason::PortClosed), "a dead process is evicted without delay");
+        assert!(
+            !yields_to(older, younger, SuspicionReason::PortClosed),
+            "a dead process is evicted without delay"
+        );
     }
 }

@@ -9,7 +9,6 @@ use tokio::runtime::{Builder, Handle, Runtime as Threads};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::AbortOnDropHandle;
 
-/// A handle to the Raft thread.
 #[derive(Debug)]
 pub(super) struct RaftThread {
     handle: Handle,

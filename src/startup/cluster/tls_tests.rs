@@ -16,10 +16,9 @@ use crate::settings::PeerTls;
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// A test CA.
-struct Authority(holdfast_testkit::tls::Authority);
+struct TestCa(holdfast_testkit::tls::Authority);
 
-impl Authority {
+impl TestCa {
     fn new() -> Self {
         Self(holdfast_testkit::tls::Authority::generate().expect("the CA should be generated"))
     }
@@ -51,7 +50,7 @@ fn settings(name: &str) -> Settings {
 }
 
 impl TestMember {
-    async fn start(name: &str, authority: Option<&Authority>) -> Self {
+    async fn start(name: &str, authority: Option<&TestCa>) -> Self {
         let folder = TempDir::new().expect("a temporary directory");
         let mutual = authority.map(|authority| {
             authority.issue(folder.path(), &[authority]);
@@ -60,14 +59,14 @@ impl TestMember {
                 certificate: file("node.pem"),
                 key: file("key.pem"),
                 ca: file("ca.pem"),
-                name: None,
+                expected_name: None,
             };
             Arc::new(MutualTls::open(files).expect("the TLS files should be valid"))
         });
         let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port should be free");
         let address = socket.local_addr().expect("the socket should be bound");
         let apart = RaftThread::start(&*SystemRuntime::start()).expect("the Raft thread should start");
-        let wires = wires((&settings(name), apart), &[7; 32], mutual.as_deref())
+        let wires = wires(&settings(name), apart, &[7; 32], mutual.as_deref())
             .expect("the peer network should start");
         wires.port.serve(socket);
         let config = holdfast_cluster::Config::new(name, &address.to_string());
@@ -97,9 +96,8 @@ impl TestMember {
         !states.is_empty() && states.iter().all(|(_, state)| *state == LinkState::Connected)
     }
 
-    /// Commits a change to the map.
-    async fn agrees(&self, nonce: u128) {
-        let me = me(&settings(&self.cluster.name().0), self.address.to_string());
+    async fn commit_change(&self, nonce: u128) {
+        let me = own_join_command(&settings(&self.cluster.name().0), self.address.to_string());
         let command = Command::Join(Join { nonce: Nonce(nonce), ..me });
         self.cluster.propose(command, PATIENCE).await.expect("the proposal should be committed");
     }
@@ -127,7 +125,7 @@ async fn until(what: &str, condition: impl Fn() -> bool) {
     assert!(waited.await.is_ok(), "timed out waiting until {what}");
 }
 
-async fn three(authority: &Authority) -> [TestMember; 3] {
+async fn three(authority: &TestCa) -> [TestMember; 3] {
     let [a, b, c] = ["a", "b", "c"].map(|name| TestMember::start(name, Some(authority)));
     let a = a.await;
     let b = b.await;
@@ -144,13 +142,13 @@ async fn three(authority: &Authority) -> [TestMember; 3] {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cluster_keeps_working_during_ca_rotation() {
-    let old = Authority::new();
-    let new = Authority::new();
+    let old = TestCa::new();
+    let new = TestCa::new();
     let nodes = three(&old).await;
     for node in &nodes {
         until("all links are up", || node.is_linked()).await;
     }
-    nodes[0].agrees(1).await;
+    nodes[0].commit_change(1).await;
     // Rotate in three steps: trust both CAs, switch to certificates from the new one, then remove the old
     // one.
     for (issuer, believed) in [(&old, vec![&old, &new]), (&new, vec![&old, &new]), (&new, vec![&new])] {
@@ -163,7 +161,7 @@ async fn cluster_keeps_working_during_ca_rotation() {
             );
         }
         for (number, node) in nodes.iter().enumerate() {
-            node.agrees(number as u128 + 10).await;
+            node.commit_change(number as u128 + 10).await;
         }
     }
     // Reconnect, so that every link depends on the new authority alone.
@@ -178,7 +176,7 @@ async fn cluster_keeps_working_during_ca_rotation() {
     for node in &nodes {
         until("all links are up again", || node.is_linked()).await;
     }
-    nodes[1].agrees(99).await;
+    nodes[1].commit_change(99).await;
     for node in nodes {
         node.stop().await;
     }
@@ -186,11 +184,11 @@ async fn cluster_keeps_working_during_ca_rotation() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn join_without_trusted_certificate_fails_with_reason() {
-    let authority = Authority::new();
+    let authority = TestCa::new();
     let founder = TestMember::start("a", Some(&authority)).await;
     founder.cluster.bootstrap(1, 8, PATIENCE).await.expect("the bootstrap should succeed");
     let plain = TestMember::start("b", None).await;
-    let foreign = TestMember::start("c", Some(&Authority::new())).await;
+    let foreign = TestMember::start("c", Some(&TestCa::new())).await;
     let (without_tls, untrusted) = tokio::join!(plain.join(&founder), foreign.join(&founder));
     let why = without_tls.expect_err("a node without a certificate is rejected").to_string();
     assert!(why.contains("the other node has a certificate and this one does not"), "{why}");

@@ -9,7 +9,7 @@ use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::link::{self, Addressee, Dialer, PeerId, PipeHandler, PipeLane};
 use holdfast_cluster::ownership::NodeName;
-use holdfast_cluster::transport::{Broken, Lane, Peer, Pipe, Transport, Unreachable};
+use holdfast_cluster::transport::{BrokenPipe, Lane, Peer, Pipe, Transport, Unreachable};
 use holdfast_runtime::Runtime;
 use parking_lot::RwLock;
 
@@ -37,12 +37,12 @@ impl Transport for RaftTransport {
                 Lane::Snapshot => PipeLane::Snapshot,
                 Lane::Ask => PipeLane::Ask,
             };
-            match self.dialer.pipe(&to.address, addressee, lane).await {
+            match self.dialer.open_pipe(&to.address, addressee, lane).await {
                 Ok(pipe) => Ok(Box::new(RaftPipe(pipe)) as Box<dyn Pipe>),
                 Err(error) => {
                     // A closed port fails immediately and Raft retries immediately, so pause to avoid a busy
                     // loop.
-                    self.runtime.sleep(Duration::from_millis(limits::PIPE_AGAIN)).await;
+                    self.runtime.sleep(Duration::from_millis(limits::RAFT_RECONNECT_MS)).await;
                     Err(Unreachable { to: to.address.clone(), why: error.to_string() })
                 }
             }
@@ -54,29 +54,28 @@ impl Transport for RaftTransport {
 struct RaftPipe(link::Pipe);
 
 impl Pipe for RaftPipe {
-    fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), Broken>> {
-        Box::pin(async move { self.0.send(frame).await.map_err(|error| Broken(error.to_string())) })
+    fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), BrokenPipe>> {
+        Box::pin(async move { self.0.send(frame).await.map_err(|error| BrokenPipe(error.to_string())) })
     }
 
-    fn recv(&mut self) -> BoxFuture<'_, Result<Bytes, Broken>> {
-        Box::pin(async move { self.0.recv().await.map_err(|error| Broken(error.to_string())) })
+    fn recv(&mut self) -> BoxFuture<'_, Result<Bytes, BrokenPipe>> {
+        Box::pin(async move { self.0.recv().await.map_err(|error| BrokenPipe(error.to_string())) })
     }
 }
 
 /// Passes inbound pipes to the Raft member, while one is set.
-pub(super) struct Pipes {
+pub(super) struct InboundPipes {
     apart: Arc<RaftThread>,
     cluster: RwLock<Option<Cluster>>,
 }
 
-impl Pipes {
+impl InboundPipes {
     /// Rejects pipes until a member is set. They are then served on the Raft thread.
     pub(super) fn new(apart: Arc<RaftThread>) -> Self {
         Self { apart, cluster: RwLock::default() }
     }
 
-    /// The Raft thread.
-    pub(super) fn apart(&self) -> &Arc<RaftThread> {
+    pub(super) fn raft_thread(&self) -> &Arc<RaftThread> {
         &self.apart
     }
 
@@ -84,20 +83,19 @@ impl Pipes {
         *self.cluster.write() = Some(cluster);
     }
 
-    /// Rejects new pipes.
     pub(super) fn stop_serving(&self) {
         *self.cluster.write() = None;
     }
 }
 
-impl PipeHandler for Pipes {
+impl PipeHandler for InboundPipes {
     fn serve(&self, from: PeerId, _lane: PipeLane, mut pipe: link::Pipe) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             let cluster = self.cluster.read().clone();
             let Some(cluster) = cluster else { return };
             let serving = async move {
                 // If the pipe cannot move to this runtime, drop it. The peer reconnects.
-                if pipe.rehome().is_ok() {
+                if pipe.move_to_current_runtime().is_ok() {
                     cluster.serve(Some(NodeName::from(&*from.name)), Box::new(RaftPipe(pipe))).await;
                 }
             };

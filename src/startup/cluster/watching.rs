@@ -7,14 +7,14 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_cluster::Cluster;
-use holdfast_cluster::detector::{Detector, Reason as Suspected, Verdicts};
+use holdfast_cluster::detector::{Detector, Suspects, SuspicionReason as Suspected};
 use holdfast_cluster::link::{Identity, LinkState, Links, Peer, PeerId};
 use holdfast_cluster::ownership::{Command, Incarnation, Map, NodeName, Reason, State};
 use holdfast_runtime::Runtime;
 use holdfast_shard::takeovers::TakeoverLog;
 use parking_lot::Mutex;
 
-use super::levels::Levels;
+use super::levels::LevelRaiser;
 use super::{PeerNetwork, sites};
 
 /// The storage level from which every member encrypts its peer traffic.
@@ -22,10 +22,10 @@ const ENCRYPTED_FROM_LEVEL: u32 = 7;
 
 /// Forwards link state changes to the watcher, which is created after the links.
 #[derive(Default)]
-pub(super) struct LinkObserver(OnceLock<Arc<Watcher>>);
+pub(super) struct LinkObserver(OnceLock<Arc<ClusterWatcher>>);
 
 impl LinkObserver {
-    pub(super) fn watched_by(&self, watching: Arc<Watcher>) {
+    pub(super) fn watched_by(&self, watching: Arc<ClusterWatcher>) {
         // Called once per member.
         let _ = self.0.set(watching);
     }
@@ -38,22 +38,23 @@ impl LinkObserver {
 }
 
 /// Watches the map, the failure detector and the links.
-pub(super) struct Watcher {
+pub(super) struct ClusterWatcher {
     runtime: Arc<dyn Runtime>,
     cluster: Cluster,
     identity: Arc<Identity>,
     links: Arc<Links>,
     detector: Arc<Detector>,
     takeover_log: Arc<TakeoverLog>,
-    pub(super) levels: Arc<Levels>,
+    pub(super) levels: Arc<LevelRaiser>,
     has_sites: bool,
     /// Incarnations that this node is proposing to evict.
-    proposing: Mutex<BTreeSet<u64>>,
+    pending_evictions: Mutex<BTreeSet<u64>>,
 }
 
-impl Watcher {
+impl ClusterWatcher {
     pub(super) fn new(
-        (runtime, takeover_log): (&Arc<dyn Runtime>, &Arc<TakeoverLog>),
+        runtime: &Arc<dyn Runtime>,
+        takeover_log: &Arc<TakeoverLog>,
         cluster: Cluster,
         wires: &PeerNetwork,
         has_sites: bool,
@@ -61,13 +62,13 @@ impl Watcher {
         Arc::new(Self {
             runtime: runtime.clone(),
             takeover_log: takeover_log.clone(),
-            levels: Levels::new(runtime.clone(), cluster.clone()),
+            levels: LevelRaiser::new(runtime.clone(), cluster.clone()),
             cluster,
             has_sites,
             identity: wires.identity.clone(),
             links: wires.links.clone(),
             detector: wires.detector.clone(),
-            proposing: Mutex::default(),
+            pending_evictions: Mutex::default(),
         })
     }
 
@@ -79,7 +80,7 @@ impl Watcher {
     }
 
     async fn watch_map(self: Arc<Self>) {
-        let mut changed = self.cluster.changed();
+        let mut changed = self.cluster.watch_applied();
         loop {
             changed.mark_unchanged();
             self.on_map_change(&self.cluster.map().map);
@@ -92,10 +93,10 @@ impl Watcher {
     /// Maintains links and heartbeats to every active node.
     fn on_map_change(&self, map: &Map) {
         self.levels.on_map_change(map);
-        if map.level() >= ENCRYPTED_FROM_LEVEL {
+        if map.feature_level() >= ENCRYPTED_FROM_LEVEL {
             self.identity.require_encryption();
         }
-        let owns = |incarnation: &Incarnation| map.state(*incarnation).is_some_and(State::owns);
+        let owns = |incarnation: &Incarnation| map.state(*incarnation).is_some_and(State::can_own_shards);
         let own = map.nodes().iter().find(|(name, _)| name.0 == *self.identity.id().name);
         if let Some((_, own)) = own.filter(|(_, own)| owns(&own.incarnation)) {
             self.identity.set_incarnation(own.incarnation.0);
@@ -110,31 +111,31 @@ impl Watcher {
         // An inactive node receives no heartbeats, so it must not suspect its peers.
         self.detector.set_peers(if self.is_up(map) { &peers } else { &[] });
         // A suspicion may have been raised before the map contained its incarnation.
-        self.evict_suspects(&self.detector.verdicts().borrow().clone());
+        self.evict_suspects(&self.detector.suspects().borrow().clone());
     }
 
     fn link(self: &Arc<Self>, peer: &PeerId, state: LinkState) {
-        self.detector.link(peer, state);
+        self.detector.on_link_change(peer, state);
         // Between sites, a lost connection usually indicates a network fault, so only a closed port counts as
         // the loss of the leader.
         let is_lost =
-            if self.has_sites { state == LinkState::Refused } else { state != LinkState::Connected };
+            if self.has_sites { state == LinkState::PortClosed } else { state != LinkState::Connected };
         if is_lost {
-            self.replace_if_leader(peer);
+            self.elect_if_peer_leads(peer);
         }
     }
 
     /// Starts an election at once if this peer leads, instead of after its lease and a random timeout.
-    fn replace_if_leader(&self, peer: &PeerId) {
+    fn elect_if_peer_leads(&self, peer: &PeerId) {
         let leader = self.cluster.status().leader;
         if needs_election(&self.cluster.map().map, &self.identity.id(), peer, leader.as_ref()) {
             let cluster = self.cluster.clone();
-            self.runtime.spawn(Box::pin(async move { cluster.hurry_election().await }));
+            self.runtime.spawn(Box::pin(async move { cluster.elect_now().await }));
         }
     }
 
     async fn watch_verdicts(self: Arc<Self>) {
-        let mut verdicts = self.detector.verdicts();
+        let mut verdicts = self.detector.suspects();
         while verdicts.changed().await.is_ok() {
             let found = verdicts.borrow_and_update().clone();
             self.evict_suspects(&found);
@@ -151,28 +152,28 @@ impl Watcher {
     /// An evicted node proposes nothing, because after a pause it would suspect all its peers. Neither does a
     /// node without a majority: its proposals would be committed after the partition heals, when the
     /// suspicions are out of date.
-    fn evict_suspects(&self, verdicts: &Verdicts) {
+    fn evict_suspects(&self, verdicts: &Suspects) {
         let map = self.cluster.map().map.clone();
         if !self.is_up(&map) || !has_quorum(&self.cluster, verdicts) {
             return;
         }
         for (incarnation, (peer, why)) in verdicts.iter() {
-            let up = map.state(Incarnation(*incarnation)).is_some_and(State::owns);
-            if up && self.proposing.lock().insert(*incarnation) {
-                self.takeover_log.found(Incarnation(*incarnation));
-                tracing::warn!(peer = %peer.name, incarnation = *incarnation, why = why.word(), "a node is to be deposed");
-                holdfast_metrics::cluster().depositions.with_label_values(&[why.word()]).inc();
-                if *why == Suspected::Silent && !self.has_sites {
-                    self.replace_if_leader(peer);
+            let up = map.state(Incarnation(*incarnation)).is_some_and(State::can_own_shards);
+            if up && self.pending_evictions.lock().insert(*incarnation) {
+                self.takeover_log.record_suspicion(Incarnation(*incarnation));
+                tracing::warn!(peer = %peer.name, incarnation = *incarnation, why = why.label(), "a node is to be deposed");
+                holdfast_metrics::cluster().evictions.with_label_values(&[why.label()]).inc();
+                if *why == Suspected::TimedOut && !self.has_sites {
+                    self.elect_if_peer_leads(peer);
                 }
                 self.evict(Incarnation(*incarnation), *why);
             }
         }
-        self.proposing.lock().retain(|incarnation| {
+        self.pending_evictions.lock().retain(|incarnation| {
             let suspected = verdicts.contains_key(incarnation);
             // Record a false alarm only if the node is no longer suspected and has not been evicted.
-            if !suspected && map.state(Incarnation(*incarnation)).is_some_and(State::owns) {
-                self.takeover_log.withdrawn(Incarnation(*incarnation));
+            if !suspected && map.state(Incarnation(*incarnation)).is_some_and(State::can_own_shards) {
+                self.takeover_log.drop_suspicion(Incarnation(*incarnation));
             }
             suspected
         });
@@ -182,11 +183,11 @@ impl Watcher {
         let reason = match why {
             Suspected::PortClosed => Reason::PortRefuses,
             Suspected::Unreachable => Reason::Unreachable,
-            Suspected::Silent | Suspected::NeverHeard => Reason::Silent,
+            Suspected::TimedOut | Suspected::NoHeartbeat => Reason::Silent,
         };
         let cluster = self.cluster.clone();
         let runtime = self.runtime.clone();
-        let mut verdicts = self.detector.verdicts();
+        let mut verdicts = self.detector.suspects();
         let yields =
             self.has_sites && sites::yields_to(incarnation, Incarnation(self.identity.id().incarnation), why);
         self.runtime.spawn(Box::pin(async move {
@@ -194,26 +195,26 @@ impl Watcher {
                 sites::wait_unless_leader(&cluster, &*runtime).await;
             }
             let eviction = Command::Evict { incarnation, reason };
-            let within = Duration::from_millis(limits::PROPOSE_WITHIN);
+            let within = Duration::from_millis(limits::RAFT_PROPOSAL_TIMEOUT_MS);
             // Retry while the suspicion lasts, because no proposal can succeed until there is a leader.
             while is_suspected(&cluster, &verdicts.borrow_and_update(), incarnation)
-                && cluster.map().map.state(incarnation).is_some_and(State::owns)
+                && cluster.map().map.state(incarnation).is_some_and(State::can_own_shards)
             {
                 if let Err(error) = cluster.propose(eviction.clone(), within).await {
                     tracing::warn!(incarnation = incarnation.0, %error, "could not evict a node yet");
-                    runtime.sleep(Duration::from_millis(limits::JOIN_AGAIN)).await;
+                    runtime.sleep(Duration::from_millis(limits::JOIN_RETRY_MS)).await;
                 }
             }
         }));
     }
 }
 
-fn is_suspected(cluster: &Cluster, verdicts: &Verdicts, incarnation: Incarnation) -> bool {
+fn is_suspected(cluster: &Cluster, verdicts: &Suspects, incarnation: Incarnation) -> bool {
     verdicts.contains_key(&incarnation.0) && has_quorum(cluster, verdicts)
 }
 
 /// Whether the voters that this node does not suspect form a majority.
-pub(super) fn has_quorum(cluster: &Cluster, verdicts: &Verdicts) -> bool {
+pub(super) fn has_quorum(cluster: &Cluster, verdicts: &Suspects) -> bool {
     let lost = verdicts.values().map(|(peer, _)| &*peer.name);
     is_majority(&cluster.status().voters, &lost.collect())
 }
@@ -228,7 +229,7 @@ fn is_majority(voters: &[NodeName], lost: &BTreeSet<&str>) -> bool {
 fn is_active_incarnation(map: &Map, me: &PeerId) -> bool {
     let own = map.nodes().iter().find(|(name, _)| name.0 == *me.name);
     own.is_some_and(|(_, own)| own.incarnation.0 == me.incarnation)
-        && map.state(Incarnation(me.incarnation)).is_some_and(State::owns)
+        && map.state(Incarnation(me.incarnation)).is_some_and(State::can_own_shards)
 }
 
 /// Whether a lost link should trigger an immediate election. It does only if the peer is the leader and is
@@ -239,13 +240,15 @@ fn is_active_incarnation(map: &Map, me: &PeerId) -> bool {
 /// close before the node learns that it has left, so a node counts as leaving as soon as it starts draining.
 fn needs_election(map: &Map, me: &PeerId, peer: &PeerId, leader: Option<&NodeName>) -> bool {
     let is_staying = map.state(Incarnation(me.incarnation)) == Some(State::Up);
-    let is_up = map.state(Incarnation(peer.incarnation)).is_some_and(State::owns);
+    let is_up = map.state(Incarnation(peer.incarnation)).is_some_and(State::can_own_shards);
     is_staying && is_up && leader.is_some_and(|leader| leader.0 == *peer.name)
 }
 
 /// Transfers Raft leadership, so that the other nodes need not wait for an election timeout.
 pub(super) async fn hand_over_leadership(cluster: &Cluster) {
-    if let Err(error) = cluster.hand_over_leadership(Duration::from_millis(limits::FAREWELL)).await {
+    if let Err(error) =
+        cluster.hand_over_leadership(Duration::from_millis(limits::LEAVE_STEP_TIMEOUT_MS)).await
+    {
         tracing::warn!(%error, "could not transfer Raft leadership; the other nodes will hold an election");
     }
 }
@@ -269,7 +272,7 @@ mod tests {
 
     #[test]
     fn only_unexpected_loss_of_leader_triggers_election() {
-        let mut story = IndexedMap::begin();
+        let mut story = IndexedMap::bootstrapped();
         let incarnation = story.join("a", 1);
         let a = PeerId::new("a", incarnation.0);
         let leader = NodeName::from("a");
@@ -286,7 +289,7 @@ mod tests {
 
     #[test]
     fn a_follower_that_is_leaving_starts_no_election() {
-        let mut story = IndexedMap::begin();
+        let mut story = IndexedMap::bootstrapped();
         let leader = PeerId::new("a", story.join("a", 1).0);
         let name = NodeName::from("a");
         let incarnation = story.join("b", 1);
@@ -303,7 +306,7 @@ mod tests {
 
     #[test]
     fn ended_incarnation_cannot_evict() {
-        let mut story = IndexedMap::begin();
+        let mut story = IndexedMap::bootstrapped();
         let incarnation = story.join("a", 1);
         let first = PeerId::new("a", incarnation.0);
         assert!(is_active_incarnation(&story.map, &first));

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use axum::extract::Request;
 use axum::response::Response;
-use holdfast_api::policy::files::relay::{FileRelay, NotRelayed};
+use holdfast_api::policy::files::relay::{FileRelay, RelayError};
 use holdfast_base::limits;
 use holdfast_cluster::link::{LinkState, Links};
 use holdfast_runtime::Runtime;
@@ -17,14 +17,14 @@ use holdfast_shard_api::BoxFuture;
 use crate::listeners::tunnel;
 
 /// Opens tunnels over the edge's links.
-pub(super) struct Tunnels {
+pub(super) struct TunnelOpener {
     links: Arc<Links>,
     view: Arc<EdgeView>,
     runtime: Arc<dyn Runtime>,
     turn: AtomicUsize,
 }
 
-impl Tunnels {
+impl TunnelOpener {
     pub(super) fn new(links: Arc<Links>, view: Arc<EdgeView>, runtime: Arc<dyn Runtime>) -> Self {
         Self { links, view, runtime, turn: AtomicUsize::new(0) }
     }
@@ -41,18 +41,20 @@ impl Tunnels {
     }
 }
 
-impl FileRelay for Tunnels {
-    fn send(&self, request: Request) -> BoxFuture<Result<Response, NotRelayed>> {
+impl FileRelay for TunnelOpener {
+    fn send(&self, request: Request) -> BoxFuture<Result<Response, RelayError>> {
         let nodes = self.nodes();
         let links = self.links.clone();
         let runtime = self.runtime.clone();
         Box::pin(async move {
             for node in nodes {
-                let Ok(opened) = links.tunnel(&node).await else { continue };
+                let Ok(opened) = links.open_tunnel(&node).await else { continue };
                 let lost = until_evicted(links, node, runtime.clone());
-                return tunnel::send(opened, request, &*runtime, lost).await.ok_or(NotRelayed::Unknown);
+                return tunnel::send(opened, request, &*runtime, lost)
+                    .await
+                    .ok_or(RelayError::OutcomeUnknown);
             }
-            Err(NotRelayed::NoNode)
+            Err(RelayError::NoNode)
         })
     }
 }
@@ -60,6 +62,6 @@ impl FileRelay for Tunnels {
 /// Completes when the node leaves the map. A frozen node would otherwise keep the tunnel open.
 async fn until_evicted(links: Arc<Links>, node: Arc<str>, runtime: Arc<dyn Runtime>) {
     while links.states().iter().any(|(known, _)| known.name == node) {
-        runtime.sleep(Duration::from_millis(limits::EDGE_SILENT)).await;
+        runtime.sleep(Duration::from_millis(limits::EDGE_HEARTBEAT_TIMEOUT_MS)).await;
     }
 }

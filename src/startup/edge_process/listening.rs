@@ -9,36 +9,45 @@ use bytes::Bytes;
 use futures_util::future::{Either, select};
 use futures_util::stream::BoxStream;
 use holdfast_base::limits;
-use holdfast_cluster::link::{Addressee, Calls, ConnectionKind, Dialer, Links, Peer};
+use holdfast_cluster::link::{Addressee, CallClient, ConnectionKind, Dialer, Links, Peer};
 use holdfast_runtime::{Runtime, watch};
 use holdfast_shard::router::edge::EdgeView;
 use parking_lot::Mutex;
 
-use super::super::cluster::peers::{listen, send_heartbeats};
+use super::super::cluster::peers::{send_heartbeats, subscribe_to_feed};
 use crate::lifecycle::Lifecycle;
 
-/// Manages an edge's feed subscriptions.
-pub(super) struct Subscriptions {
+pub(super) struct FeedSubscriptions {
     runtime: Arc<dyn Runtime>,
     lifecycle: Lifecycle,
     view: Arc<EdgeView>,
     dialer: Dialer,
     links: Arc<Links>,
     /// Nodes that have a subscription task, connected or not.
-    followed: Mutex<BTreeSet<String>>,
+    followed_nodes: Mutex<BTreeSet<String>>,
     /// The number of open feeds on links.
-    linked: watch::Sender<usize>,
+    open_feeds: watch::Sender<usize>,
 }
 
-impl Subscriptions {
+impl FeedSubscriptions {
     pub(super) fn new(
-        (runtime, lifecycle): (Arc<dyn Runtime>, Lifecycle),
+        runtime: Arc<dyn Runtime>,
+        lifecycle: Lifecycle,
         view: Arc<EdgeView>,
-        (dialer, links): (Dialer, Arc<Links>),
+        dialer: Dialer,
+        links: Arc<Links>,
     ) -> Arc<Self> {
         let followed = Mutex::default();
         let linked = watch::channel(0).0;
-        Arc::new(Self { runtime, lifecycle, view, dialer, links, followed, linked })
+        Arc::new(Self {
+            runtime,
+            lifecycle,
+            view,
+            dialer,
+            links,
+            followed_nodes: followed,
+            open_feeds: linked,
+        })
     }
 
     pub(super) fn start(self: &Arc<Self>, addresses: Vec<String>) {
@@ -61,7 +70,7 @@ impl Subscriptions {
     }
 
     fn begin_to_follow(self: &Arc<Self>, node: &str) {
-        if self.followed.lock().insert(node.to_owned()) {
+        if self.followed_nodes.lock().insert(node.to_owned()) {
             let ears = self.clone();
             let node = node.to_owned();
             self.runtime.spawn(Box::pin(async move { ears.follow(&node).await }));
@@ -71,17 +80,18 @@ impl Subscriptions {
     /// Resubscribes to a node until it leaves the map.
     async fn follow(&self, node: &str) {
         loop {
-            if self.links.connected(node).await
-                && let Some(feed) = listen(|stream, body| self.links.open(node, stream, body))
+            if self.links.wait_until_up(node).await
+                && let Some(feed) =
+                    subscribe_to_feed(|stream, body| self.links.open_stream(node, stream, body))
             {
-                self.linked.send_modify(|count| *count += 1);
+                self.open_feeds.send_modify(|count| *count += 1);
                 let here = Box::pin(send_heartbeats(&self.links, node, &*self.runtime));
                 select(Box::pin(self.view.listen(node, feed)), here).await;
-                self.linked.send_modify(|count| *count -= 1);
+                self.open_feeds.send_modify(|count| *count -= 1);
             }
             {
                 // Check under the lock, so that a concurrent rejoin of the node is not missed.
-                let mut followed = self.followed.lock();
+                let mut followed = self.followed_nodes.lock();
                 let is_known = self.links.states().iter().any(|(peer, _)| *peer.name == *node);
                 if !is_known {
                     followed.remove(node);
@@ -94,7 +104,7 @@ impl Subscriptions {
 
     /// Cycles through the seed addresses while no link has a feed.
     async fn follow_seeds(self: Arc<Self>, addresses: Vec<String>) {
-        let mut linked = self.linked.subscribe();
+        let mut linked = self.open_feeds.subscribe();
         for address in addresses.iter().cycle() {
             // Cannot fail, because `self` owns the sender.
             let _ = linked.wait_for(|count| *count == 0).await;
@@ -105,12 +115,13 @@ impl Subscriptions {
                     if let Either::Right(((), listening)) = select(listening, relieved).await {
                         // Keep the seed's feed briefly, so that clients are not disconnected before the new
                         // feed delivers its first update.
-                        let a_moment = self.runtime.sleep(Duration::from_millis(limits::EDGE_SILENT));
+                        let a_moment =
+                            self.runtime.sleep(Duration::from_millis(limits::EDGE_HEARTBEAT_TIMEOUT_MS));
                         select(listening, a_moment).await;
                     }
                 }
                 Err(why) => {
-                    self.lifecycle.wait_for(Some(format!("waiting for the cluster: {address}: {why}")))
+                    self.lifecycle.set_waiting_for(Some(format!("waiting for the cluster: {address}: {why}")))
                 }
             }
             self.pause().await;
@@ -121,12 +132,14 @@ impl Subscriptions {
         let dialed = self.dialer.dial(address, Addressee::Any, ConnectionKind::Edge).await;
         let connection = dialed.map_err(|error| error.to_string())?;
         let node = connection.peer().name.to_string();
-        let calls = Calls::start(connection, self.dialer.counters()).map_err(|error| error.to_string())?;
-        let feed = listen(|stream, body| calls.open(stream, body)).ok_or("the node has no free stream")?;
+        let calls =
+            CallClient::start(connection, self.dialer.counters()).map_err(|error| error.to_string())?;
+        let feed = subscribe_to_feed(|stream, body| calls.open_stream(stream, body))
+            .ok_or("the node has no free stream")?;
         Ok((node, feed))
     }
 
     async fn pause(&self) {
-        self.runtime.sleep(Duration::from_millis(limits::EDGE_AGAIN)).await;
+        self.runtime.sleep(Duration::from_millis(limits::EDGE_RECONNECT_MS)).await;
     }
 }

@@ -18,27 +18,26 @@ use holdfast_shard::start_edge;
 use holdfast_shard_api::BoxFuture;
 use secrecy::ExposeSecret as _;
 
-use self::listening::Subscriptions;
+use self::listening::FeedSubscriptions;
 use super::cluster::figures;
 use super::cluster::peers::LinkedPeers;
-use super::{audit, client_rules, part};
-use crate::assembly::{Build, BuiltBackend, Peering};
+use super::{audit, limits_and_proxies, redirect_clients};
+use crate::assembly::{BackendBuilder, BuiltBackend, PeerSocket};
 use crate::lifecycle::Lifecycle;
 use crate::listeners::MutualTls;
 use crate::settings::Settings;
 
-/// Builds an edge.
-pub(super) struct Outside;
+pub(super) struct EdgeBuilder;
 
-impl Build for Outside {
+impl BackendBuilder for EdgeBuilder {
     fn build(
         self: Box<Self>,
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
-        (lifecycle, peer): (Lifecycle, Peering),
+        (lifecycle, peer): (Lifecycle, PeerSocket),
     ) -> BoxFuture<anyhow::Result<BuiltBackend>> {
         let settings = settings.clone();
-        Box::pin(async move { start(&settings, runtime, (&lifecycle, peer.tls)).await })
+        Box::pin(async move { start(&settings, runtime, &lifecycle, peer.tls).await })
     }
 }
 
@@ -46,62 +45,62 @@ impl Build for Outside {
 async fn start(
     settings: &Settings,
     runtime: Arc<dyn Runtime>,
-    (lifecycle, tls): (&Lifecycle, Option<Arc<MutualTls>>),
+    lifecycle: &Lifecycle,
+    tls: Option<Arc<MutualTls>>,
 ) -> anyhow::Result<BuiltBackend> {
     let secret = settings.edge_secret.as_ref().context("an edge requires a secret")?.expose_secret();
-    let identity = Identity::of_edge(&settings.cluster.name, &settings.node.name, secret.as_bytes())?;
+    let identity = Identity::for_edge(&settings.cluster.name, &settings.node.name, secret.as_bytes())?;
     let counters = Arc::<LinkCounters>::default();
-    let dialer = Dialer::new(identity, tls.as_deref().map(MutualTls::outward), counters.clone());
+    let dialer = Dialer::new(identity, tls.as_deref().map(MutualTls::outbound), counters.clone());
     // Link state changes are ignored, because a node's stream of cluster updates shows whether it is
     // reachable.
     let links = Links::new(dialer.clone(), Arc::new(|_, _| {}));
     let edge_view = EdgeView::start(runtime.clone());
     let listening =
-        Subscriptions::new((runtime.clone(), lifecycle.clone()), edge_view.clone(), (dialer, links.clone()));
+        FeedSubscriptions::new(runtime.clone(), lifecycle.clone(), edge_view.clone(), dialer, links.clone());
     listening.start(settings.cluster.join.0.clone());
-    let shards = edge_view.ready().await;
-    lifecycle.wait_for(None);
-    tracing::info!(shards, count = edge_view.count(), "the edge connected to its cluster");
+    let shards = edge_view.wait_until_ready().await;
+    lifecycle.set_waiting_for(None);
+    tracing::info!(shards, count = edge_view.live_node_count(), "the edge connected to its cluster");
 
     let peers = LinkedPeers::new(links.clone(), settings.round_trip());
-    let router = start_edge(runtime.clone(), shards, (&edge_view, Arc::new(peers)));
-    let key = edge_view.key().borrow().context("the cluster has not sent the customer token key")?;
-    let signer = Signer::of_customers(&key).rotating(edge_view.status(), runtime.clone());
+    let router = start_edge(runtime.clone(), shards, &edge_view, Arc::new(peers));
+    let key = edge_view.token_key().borrow().context("the cluster has not sent the customer token key")?;
+    let signer = Signer::for_customers(&key).with_rotation(edge_view.status(), runtime.clone());
     let audit = Arc::new(audit);
-    let client_rules = client_rules(settings);
-    let shared = ApiState::new((router, signer), runtime.clone(), audit, client_rules, None);
-    shared
-        .file_relay
-        .get_or_init(|| Box::new(files::Tunnels::new(links.clone(), edge_view.clone(), runtime.clone())));
+    let client_rules = limits_and_proxies(settings);
+    let shared = ApiState::new(router, signer, runtime.clone(), audit, client_rules, None);
+    shared.file_relay.get_or_init(|| {
+        Box::new(files::TunnelOpener::new(links.clone(), edge_view.clone(), runtime.clone()))
+    });
     shared.watch_isolation(edge_view.isolated());
-    runtime.spawn(Box::pin(renew(shared.clone(), edge_view.clone())));
+    runtime.spawn(Box::pin(follow_token_key(shared.clone(), edge_view.clone())));
     let counted = edge_view.clone();
     let kept = links.clone();
     holdfast_metrics::before_scrape(move || {
-        figures::wires(&kept, &counters);
+        figures::record_links(&kept, &counters);
         figures::record_edge(&counted);
     });
     Ok(BuiltBackend {
-        public: holdfast_api::public(shared.clone()),
-        within: None,
-        check: Arc::new(move || ready(&edge_view)),
-        part: part(shared.clone()),
-        drain: Box::new(move || Box::pin(async move { shared.close().await })),
+        public_routes: holdfast_api::public_router(shared.clone()),
+        internal: None,
+        readiness_check: Arc::new(move || check_ready(&edge_view)),
+        redirect_clients: redirect_clients(shared.clone()),
+        drain: Box::new(move || Box::pin(async move { shared.drain_sockets().await })),
         close: Box::new(move || Box::pin(async move { links.stop().await })),
     })
 }
 
-/// Applies changes of the customer token key.
-async fn renew(shared: Arc<ApiState>, edge_view: Arc<EdgeView>) {
-    let mut key = edge_view.key();
+async fn follow_token_key(shared: Arc<ApiState>, edge_view: Arc<EdgeView>) {
+    let mut key = edge_view.token_key();
     while key.changed().await.is_ok() {
         let known = *key.borrow_and_update();
-        known.iter().for_each(|key| shared.signer.renew(key));
+        known.iter().for_each(|key| shared.signer.set_customer_key(key));
     }
 }
 
 /// An edge is ready while it can reach a node that serves customers.
-fn ready(edge_view: &EdgeView) -> Result<(), String> {
+fn check_ready(edge_view: &EdgeView) -> Result<(), String> {
     if *edge_view.isolated().borrow() {
         return Err("no node is reachable; the edge becomes ready when one responds".into());
     }

@@ -15,13 +15,13 @@ use holdfast_runtime::SystemRuntime;
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard_api::place;
 use holdfast_store::rows::{BoxFuture, Rows};
-use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::ports::ReservedPort;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use tower::ServiceExt as _;
 
 use super::super::initial::initialize;
-use super::super::{Running, built, cluster};
+use super::super::{RunningShards, built, cluster};
 use super::*;
 use crate::cli::demo;
 use crate::ops::ClusterAdmin;
@@ -61,7 +61,7 @@ impl<T> Drop for Process<T> {
 
 struct Node {
     address: String,
-    port: Arc<Reserved>,
+    port: Arc<ReservedPort>,
     public: Router,
     staff: Router,
     admin: Arc<dyn ClusterAdmin>,
@@ -78,11 +78,11 @@ fn settings(name: &str, join: &[String]) -> Settings {
 }
 
 async fn node(rows: Arc<dyn Rows>, name: &'static str, join: Vec<String>) -> Process<Node> {
-    node_at(rows, name, join, Arc::new(Reserved::loopback())).await
+    node_at(rows, name, join, Arc::new(ReservedPort::loopback())).await
 }
 
 /// Binds a port, retrying while a killed process still holds it.
-pub(in crate::startup) async fn port(address: SocketAddr) -> tokio::net::TcpListener {
+pub(in crate::startup) async fn bind_with_retry(address: SocketAddr) -> tokio::net::TcpListener {
     loop {
         match tokio::net::TcpListener::bind(address).await {
             Ok(socket) => return socket,
@@ -95,19 +95,19 @@ async fn node_at(
     rows: Arc<dyn Rows>,
     name: &'static str,
     join: Vec<String>,
-    reserved: Arc<Reserved>,
+    reserved: Arc<ReservedPort>,
 ) -> Process<Node> {
     Process::start(async move {
         let folder = TempDir::new().expect("a temporary directory");
         let mut settings = settings(name, &join);
         settings.store.directory = folder.path().join("data");
         std::fs::create_dir(&settings.store.directory).expect("a directory");
-        let socket = port(reserved.address()).await;
+        let socket = bind_with_retry(reserved.address()).await;
         let address = socket.local_addr().expect("the socket should be bound").to_string();
         let runtime = SystemRuntime::start();
         let lifecycle = Lifecycle::default();
-        let peer = Peering { socket: Some(socket), tls: None };
-        let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };
+        let peer = PeerSocket { socket: Some(socket), tls: None };
+        let fence_checks = CheckPace { in_flight_max: 2, interval_min: Duration::ZERO };
         let settings = &settings;
         let at = &runtime;
         let join_within = PATIENCE;
@@ -118,17 +118,17 @@ async fn node_at(
             lifecycle: &lifecycle,
             peer,
             fence_checks,
-            join_within,
+            join_timeout: join_within,
         };
         let member = cluster::start(inputs).await.expect("the node should join its cluster");
-        initialize(member.router.as_ref(), &*runtime, settings.store.kind, demo::Initial::Demo)
+        initialize(member.router.as_ref(), &*runtime, settings.store.kind, demo::InitialData::Demo)
             .await
             .expect("the initial configuration should be applied");
         let admin = member.admin.clone();
-        let location = crate::startup::restore::location(settings).expect("a directory");
+        let location = crate::startup::restore::open_location(settings).expect("a directory");
         let decisions =
             holdfast_decision_log::DecisionLog::new(location, true, rows.clone(), runtime.clone());
-        let running = Running {
+        let running = RunningShards {
             keys: None,
             relay: Some(member.relay),
             router: member.router,
@@ -141,13 +141,13 @@ async fn node_at(
             stop: member.stop,
             close: Box::new(|| -> BoxFuture<()> { Box::pin(std::future::ready(())) }),
         };
-        let BuiltBackend { public, within, .. } =
+        let BuiltBackend { public_routes: public, internal: within, .. } =
             built(settings, runtime.clone(), running).expect("the backend should be built");
         Node {
             address,
             port: reserved,
             public,
-            staff: within.expect("a node has staff routes").staff,
+            staff: within.expect("a node has staff routes").staff_routes,
             admin,
             _folder: folder,
         }
@@ -159,13 +159,13 @@ async fn edge(name: &'static str, join: Vec<String>) -> Process<BuiltBackend> {
     Process::start(async move {
         let settings = settings(name, &join);
         let lifecycle = Lifecycle::default();
-        start(&settings, SystemRuntime::start(), (&lifecycle, None)).await.expect("the edge should start")
+        start(&settings, SystemRuntime::start(), &lifecycle, None).await.expect("the edge should start")
     })
     .await
 }
 
 /// Starts three nodes, and waits until each owns shards.
-async fn three(rows: &Arc<dyn Rows>) -> Vec<Process<Node>> {
+async fn start_three_nodes(rows: &Arc<dyn Rows>) -> Vec<Process<Node>> {
     let first = node(rows.clone(), "a", Vec::new()).await;
     let via = vec![first.what.address.clone()];
     let mut nodes = vec![first];
@@ -224,7 +224,6 @@ async fn ask(
     (status, serde_json::from_slice(&body).unwrap_or_default())
 }
 
-/// A customer in a session.
 struct Customer {
     session: String,
     token: String,
@@ -247,7 +246,7 @@ impl Customer {
     }
 
     /// Waits for customer messages after seq `from`, and returns their texts and the last seq.
-    async fn hear(&self, router: &Router, from: u64) -> (Vec<String>, u64) {
+    async fn receive_messages(&self, router: &Router, from: u64) -> (Vec<String>, u64) {
         let polling = async {
             let mut page = (Vec::new(), from);
             // A poll also ends at any other event, such as the flow's greeting.
@@ -271,7 +270,7 @@ impl Customer {
     }
 
     /// Reads the event stream until it ends.
-    async fn listen(&self, router: &Router) -> String {
+    async fn read_event_stream(&self, router: &Router) -> String {
         let request = Request::get(format!("/v1/sessions/{}/events?from=0", self.session))
             .header("authorization", format!("Bearer {}", self.token))
             .header("accept", "text/event-stream");
@@ -280,10 +279,9 @@ impl Customer {
         String::from_utf8_lossy(&body).into_owned()
     }
 
-    /// The index of the node that owns the session.
-    fn owner(&self, nodes: &[Process<Node>], asked: usize) -> usize {
+    fn owner_index(&self, nodes: &[Process<Node>], asked: usize) -> usize {
         let id = SessionId::parse(&self.session).expect("the session id should be valid");
-        let shard = usize::from(place::shard_of_session(id, holdfast_base::limits::SHARDS));
+        let shard = usize::from(place::shard_of_session(id, holdfast_base::limits::DEFAULT_SHARD_COUNT));
         let owner = nodes[asked].what.admin.report().shards[shard]
             .owner
             .clone()
@@ -295,34 +293,34 @@ impl Customer {
 #[tokio::test(flavor = "multi_thread")]
 async fn conversation_survives_node_and_edge_failures() {
     let rows = store();
-    let mut nodes = three(&rows).await;
+    let mut nodes = start_three_nodes(&rows).await;
     let seeds: Vec<String> = nodes.iter().map(|node| node.what.address.clone()).collect();
     let mut first = edge("dmz-1", seeds.clone()).await;
     let second = edge("dmz-2", vec![seeds[2].clone()]).await;
-    let cleo = Customer::create(&first.what.public).await;
+    let cleo = Customer::create(&first.what.public_routes).await;
     for number in 0..5 {
-        cleo.say(&first.what.public, &format!("m{number}")).await;
+        cleo.say(&first.what.public_routes, &format!("m{number}")).await;
     }
-    let (heard, last) = cleo.hear(&first.what.public, 0).await;
+    let (heard, last) = cleo.receive_messages(&first.what.public_routes, 0).await;
     assert_eq!(heard, ["m0", "m1", "m2", "m3", "m4"]);
 
     // A pending long poll receives the message although the owner fails.
-    let owner = cleo.owner(&nodes, 0);
-    let router = first.what.public.clone();
-    let (waited, ()) = tokio::join!(cleo.hear(&router, last), async {
+    let owner = cleo.owner_index(&nodes, 0);
+    let router = first.what.public_routes.clone();
+    let (waited, ()) = tokio::join!(cleo.receive_messages(&router, last), async {
         nodes[owner].kill();
         cleo.say(&router, "m5").await;
     });
     assert_eq!(waited.0, ["m5"]);
-    until("the edge is ready with two nodes", || (first.what.check)().is_ok()).await;
+    until("the edge is ready with two nodes", || (first.what.readiness_check)().is_ok()).await;
 
     // After the edge fails, the same token and seq work at another edge and at a node.
     first.kill();
-    cleo.say(&second.what.public, "m6").await;
-    assert_eq!(cleo.hear(&second.what.public, waited.1).await.0, ["m6"]);
+    cleo.say(&second.what.public_routes, "m6").await;
+    assert_eq!(cleo.receive_messages(&second.what.public_routes, waited.1).await.0, ["m6"]);
     let left = (owner + 1) % 3;
     cleo.say(&nodes[left].what.public, "m7").await;
-    let (all, _) = cleo.hear(&second.what.public, 0).await;
+    let (all, _) = cleo.receive_messages(&second.what.public_routes, 0).await;
     assert_eq!(all, ["m0", "m1", "m2", "m3", "m4", "m5", "m6", "m7"], "each message appears once, in order");
 }
 
@@ -331,13 +329,13 @@ async fn edge_without_nodes_fails_fast_and_recovers() {
     let rows = store();
     let mut only = node(rows.clone(), "a", Vec::new()).await;
     let edge = edge("dmz", vec![only.what.address.clone()]).await;
-    let cleo = Customer::create(&edge.what.public).await;
-    cleo.say(&edge.what.public, "m0").await;
+    let cleo = Customer::create(&edge.what.public_routes).await;
+    cleo.say(&edge.what.public_routes, "m0").await;
     until("the node reports one connected edge", || only.what.admin.report().edges == 1).await;
     only.kill();
-    until("the edge is not ready", || (edge.what.check)().is_err()).await;
+    until("the edge is not ready", || (edge.what.readiness_check)().is_err()).await;
     let path = format!("/v1/sessions/{}", cleo.session);
-    let asked = ask(&edge.what.public, ("GET", &path), &cleo.token, None);
+    let asked = ask(&edge.what.public_routes, ("GET", &path), &cleo.token, None);
     let answered = tokio::time::timeout(Duration::from_secs(5), asked).await;
     let (status, problem) = answered.expect("an edge without nodes should fail the request promptly");
     assert_eq!(
@@ -345,16 +343,17 @@ async fn edge_without_nodes_fails_fast_and_recovers() {
         (StatusCode::SERVICE_UNAVAILABLE, Some("cut_off")),
         "{problem}"
     );
-    let received = tokio::time::timeout(Duration::from_secs(5), cleo.listen(&edge.what.public)).await;
+    let received =
+        tokio::time::timeout(Duration::from_secs(5), cleo.read_event_stream(&edge.what.public_routes)).await;
     let received = received.expect("a new stream should also end promptly");
     assert!(received.contains(r#""resume":true"#), "{received}");
 
     // A new node starts a new generation at the same address, and recovers the conversation from the store.
     // The edge accepts that node.
     let _next = node_at(rows, "a", Vec::new(), only.what.port.clone()).await;
-    until("the edge is ready", || (edge.what.check)().is_ok()).await;
-    cleo.say(&edge.what.public, "m1").await;
-    assert_eq!(cleo.hear(&edge.what.public, 0).await.0, ["m0", "m1"]);
+    until("the edge is ready", || (edge.what.readiness_check)().is_ok()).await;
+    cleo.say(&edge.what.public_routes, "m1").await;
+    assert_eq!(cleo.receive_messages(&edge.what.public_routes, 0).await.0, ["m0", "m1"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -362,7 +361,7 @@ async fn edge_serves_only_customer_routes() {
     let rows = store();
     let node = node(rows, "a", Vec::new()).await;
     let edge = edge("dmz", vec![node.what.address.clone()]).await;
-    assert!(edge.what.within.is_none(), "an edge has no staff or admin routes");
+    assert!(edge.what.internal.is_none(), "an edge has no staff or admin routes");
     for route in [
         ("POST", "/v1/sign-in"),
         ("GET", "/v1/agents/me"),
@@ -373,10 +372,10 @@ async fn edge_serves_only_customer_routes() {
         ("POST", "/cluster/drain"),
         ("GET", "/metrics"),
     ] {
-        let (status, problem) = ask(&edge.what.public, route, "", Some(json!({}))).await;
+        let (status, problem) = ask(&edge.what.public_routes, route, "", Some(json!({}))).await;
         assert_eq!(status, StatusCode::NOT_FOUND, "{route:?}: {problem}");
     }
-    let cleo = Customer::create(&edge.what.public).await;
+    let cleo = Customer::create(&edge.what.public_routes).await;
     let again = Customer::create(&node.what.public).await;
     assert_eq!(cleo.session, again.session, "a retried creation returns the same session");
 }
@@ -389,28 +388,29 @@ async fn edge_with_wrong_secret_is_rejected_with_reason() {
     let mut settings = settings("dmz", std::slice::from_ref(&node.what.address));
     settings.edge_secret = Some("another secret with enough letters".to_owned().into());
     let runtime = SystemRuntime::start();
-    let starting = start(&settings, runtime, (&lifecycle, None));
+    let starting = start(&settings, runtime, &lifecycle, None);
     tokio::select! {
         _ = starting => panic!("an edge with the wrong secret must not start"),
         () = until("the edge reports the wrong secret", || {
-            lifecycle.waits_for().is_some_and(|why| why.contains("the other node has a different secret"))
+            lifecycle.waiting_for().is_some_and(|why| why.contains("the other node has a different secret"))
         }) => {}
     }
     // The edge secret does not authenticate a node.
     let identity = Identity::new("holdfast", "thief", SECRET.as_bytes()).expect("a valid identity");
     let thief = Dialer::new(identity, None, Arc::default());
     let dialed = thief.dial(&node.what.address, Addressee::Any, ConnectionKind::Calls).await;
-    assert!(matches!(dialed, Err(DialError::Hello(HelloError::Secret))), "{dialed:?}");
+    assert!(matches!(dialed, Err(DialError::Hello(HelloError::ProofRejected))), "{dialed:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_tunnel_of_an_edge_serves_only_file_routes() {
     let node = node(store(), "a", Vec::new()).await;
     let cleo = Customer::create(&node.what.public).await;
-    let identity = Identity::of_edge("holdfast", "dmz", SECRET.as_bytes()).expect("a valid identity");
+    let identity = Identity::for_edge("holdfast", "dmz", SECRET.as_bytes()).expect("a valid identity");
     let links = Links::new(Dialer::new(identity, None, Arc::default()), Arc::new(|_, _| {}));
     links.set_peers(&[Peer::new("a", 0, &node.what.address)]);
-    let tunnels = files::Tunnels::new(links, EdgeView::start(SystemRuntime::start()), SystemRuntime::start());
+    let tunnels =
+        files::TunnelOpener::new(links, EdgeView::start(SystemRuntime::start()), SystemRuntime::start());
     let own = |rest: &str| format!("/v1/sessions/{}/{rest}", cleo.session);
     for (path, token, status) in [
         (own("files"), cleo.token.as_str(), 200),
@@ -429,7 +429,8 @@ async fn a_webhook_goes_through_the_tunnel_to_a_node() {
     let node = node(store(), "a", Vec::new()).await;
     let edge = edge("dmz", vec![node.what.address.clone()]).await;
     // Only a node knows which channels exist. An edge without a node responds with 503.
-    let (status, problem) = answered(&edge.what.public, ("POST", "/channels/wa"), "", Some(json!({}))).await;
+    let (status, problem) =
+        answered(&edge.what.public_routes, ("POST", "/channels/wa"), "", Some(json!({}))).await;
     assert_eq!((status, problem["code"].as_str()), (StatusCode::NOT_FOUND, Some("no_channel")));
 }
 
@@ -437,9 +438,9 @@ async fn a_webhook_goes_through_the_tunnel_to_a_node() {
 async fn a_customer_quotes_a_message_through_an_edge() {
     let node = node(store(), "a", Vec::new()).await;
     let edge = edge("dmz", vec![node.what.address.clone()]).await;
-    let cleo = Customer::create(&edge.what.public).await;
+    let cleo = Customer::create(&edge.what.public_routes).await;
     let path = format!("/v1/sessions/{}/messages", cleo.session);
-    let send = |body| answered(&edge.what.public, ("POST", &path), &cleo.token, Some(body));
+    let send = |body| answered(&edge.what.public_routes, ("POST", &path), &cleo.token, Some(body));
     let (_, first) = send(json!({"id": "m0", "text": "First"})).await;
     let seq = first["seq"].as_u64().expect("the seq should be a number");
     let (status, response) = send(json!({"id": "m1", "text": "Second", "reply_to": seq})).await;
@@ -459,7 +460,7 @@ async fn search_until(staff: &Router, token: &str, check: impl Fn(&Value) -> boo
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_without_an_index_forwards_searches_to_the_peer_that_has_one() {
-    let mut nodes = three(&store()).await;
+    let mut nodes = start_three_nodes(&store()).await;
     let public = nodes[1].what.public.clone();
     let staff = nodes[2].what.staff.clone();
     let customer = Customer::create(&public).await;

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-pub(super) use edges::Edges;
+pub(super) use edges::EdgeHeartbeats;
 use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::ownership::{Incarnation, Map, NodeName, State};
@@ -17,7 +17,7 @@ use holdfast_runtime::{Backoff, Runtime};
 use reqwest::Method;
 use serde_json::json;
 
-use crate::kubernetes::Namespace;
+use crate::kubernetes::NamespaceClient;
 use crate::settings::Settings;
 
 /// The `reason` and `message` of a pod condition.
@@ -28,16 +28,19 @@ const DEPOSED: ConditionReason =
 const SILENT: ConditionReason = ("Silent", "The nodes receive no heartbeats from this edge.");
 
 /// Starts reporting failed pods. Returns the tracker for edge heartbeats.
-pub(super) fn begin(
+pub(super) fn start(
     runtime: &Arc<dyn Runtime>,
     cluster: &Cluster,
     settings: &Settings,
-) -> anyhow::Result<Arc<Edges>> {
+) -> anyhow::Result<Arc<EdgeHeartbeats>> {
     let name = &settings.cluster.name;
     let site = settings.site().map(str::to_owned);
     let release = site.as_ref().map_or_else(|| name.clone(), |site| format!("{name}-{site}"));
-    let pods = Arc::new(Pods { namespace: Namespace::here().context("cluster.pods is set")?, site });
-    let edges = Arc::new(Edges::of(&release));
+    let pods = Arc::new(PodClient {
+        namespace: NamespaceClient::in_cluster().context("cluster.pods is set")?,
+        site,
+    });
+    let edges = Arc::new(EdgeHeartbeats::of(&release));
     let both = (runtime.clone(), cluster.clone());
     runtime.spawn(Box::pin(pods.clone().watch_nodes(both.clone())));
     runtime.spawn(Box::pin(pods.watch_edges(both, edges.clone())));
@@ -45,31 +48,35 @@ pub(super) fn begin(
 }
 
 /// A Kubernetes client that updates pod readiness in one namespace.
-struct Pods {
-    namespace: Namespace,
+struct PodClient {
+    namespace: NamespaceClient,
     /// In a cluster that spans sites, the only site whose pods this API server knows.
     site: Option<String>,
 }
 
-impl Pods {
+impl PodClient {
     /// Whether this node marks failed pods as not ready. The leader does so, except in a cluster that spans
     /// sites, where the oldest active node of each site does.
     fn is_responsible(&self, cluster: &Cluster) -> bool {
         match &self.site {
             Some(site) => oldest_in(&cluster.map().map, site) == Some(cluster.name()),
-            None => cluster.status().leads,
+            None => cluster.status().is_leader,
         }
     }
 
     /// Reports evicted nodes after each map change.
     async fn watch_nodes(self: Arc<Self>, (runtime, cluster): (Arc<dyn Runtime>, Cluster)) {
-        let mut changed = cluster.changed();
+        let mut changed = cluster.watch_applied();
         let mut reported = BTreeSet::new();
-        let mut backoff = Backoff::from_millis(limits::REST, limits::REJOIN_BACKOFF_MAX);
+        let mut backoff = Backoff::from_millis(limits::REJOIN_BACKOFF_MS, limits::REJOIN_BACKOFF_MAX_MS);
         loop {
             changed.mark_unchanged();
             let map = cluster.map();
-            let mut due = if self.is_responsible(&cluster) { due(&map.map, &reported) } else { Vec::new() };
+            let mut due = if self.is_responsible(&cluster) {
+                unreported_nodes(&map.map, &reported)
+            } else {
+                Vec::new()
+            };
             due.retain(|(name, _)| self.site.as_ref().is_none_or(|site| map.map.nodes()[name].zone == *site));
             reported.retain(|incarnation| map.map.state(*incarnation).is_some());
             let mut is_done = true;
@@ -95,12 +102,12 @@ impl Pods {
     async fn watch_edges(
         self: Arc<Self>,
         (runtime, cluster): (Arc<dyn Runtime>, Cluster),
-        edges: Arc<Edges>,
+        edges: Arc<EdgeHeartbeats>,
     ) {
-        let mut backoff = Backoff::from_millis(limits::REST, limits::REJOIN_BACKOFF_MAX);
+        let mut backoff = Backoff::from_millis(limits::REJOIN_BACKOFF_MS, limits::REJOIN_BACKOFF_MAX_MS);
         loop {
-            runtime.sleep(Duration::from_millis(limits::EDGE_BEAT)).await;
-            let silent = edges.silent();
+            runtime.sleep(Duration::from_millis(limits::EDGE_HEARTBEAT_MS)).await;
+            let silent = edges.tick_and_find_silent();
             let mut is_done = true;
             for edge in silent.into_iter().filter(|_| self.is_responsible(&cluster)) {
                 if self.remove_from_services(&edge, SILENT, runtime.now().0).await {
@@ -119,7 +126,7 @@ impl Pods {
 
     /// Removes a pod from its Services, and returns whether that succeeded.
     async fn remove_from_services(&self, pod: &str, why: ConditionReason, now: u64) -> bool {
-        let result = self.unready(pod, why, now).await;
+        let result = self.mark_not_ready(pod, why, now).await;
         let outcome = if result.is_ok() { "told" } else { "failed" };
         holdfast_metrics::cluster().pods_unready.with_label_values(&[outcome]).inc();
         if let Err(error) = &result {
@@ -134,7 +141,12 @@ impl Pods {
     }
 
     /// Marks a pod as not ready. A deleted pod counts as success.
-    async fn unready(&self, pod: &str, (reason, message): ConditionReason, now: u64) -> anyhow::Result<()> {
+    async fn mark_not_ready(
+        &self,
+        pod: &str,
+        (reason, message): ConditionReason,
+        now: u64,
+    ) -> anyhow::Result<()> {
         let at = jiff::Timestamp::from_millisecond(i64::try_from(now)?)?;
         let condition = json!({
             "type": "Ready", "status": "False", "lastTransitionTime": format!("{at:.0}"),
@@ -153,14 +165,15 @@ impl Pods {
 /// Among the site's active nodes, the one with the oldest incarnation.
 fn oldest_in<'a>(map: &'a Map, site: &str) -> Option<&'a NodeName> {
     let nodes = map.nodes().iter().filter(|(_, node)| node.zone == site);
-    let active = nodes.filter(|(_, node)| map.state(node.incarnation).is_some_and(State::owns));
+    let active = nodes.filter(|(_, node)| map.state(node.incarnation).is_some_and(State::can_own_shards));
     active.min_by_key(|(_, node)| node.incarnation).map(|(name, _)| name)
 }
 
 /// Inactive nodes that have neither rejoined nor been reported.
-fn due(map: &Map, reported: &BTreeSet<Incarnation>) -> Vec<(NodeName, Incarnation)> {
+fn unreported_nodes(map: &Map, reported: &BTreeSet<Incarnation>) -> Vec<(NodeName, Incarnation)> {
     let gone = map.nodes().iter().filter(|(_, node)| {
-        !reported.contains(&node.incarnation) && !map.state(node.incarnation).is_some_and(State::owns)
+        !reported.contains(&node.incarnation)
+            && !map.state(node.incarnation).is_some_and(State::can_own_shards)
     });
     gone.map(|(name, node)| (name.clone(), node.incarnation)).collect()
 }
@@ -176,20 +189,20 @@ mod tests {
 
     #[test]
     fn evicted_node_is_reported_once() {
-        let mut story = IndexedMap::begin();
+        let mut story = IndexedMap::bootstrapped();
         story.join("a", 1);
         let incarnation = story.join("b", 1);
-        assert_eq!(due(&story.map, &BTreeSet::new()), []);
+        assert_eq!(unreported_nodes(&story.map, &BTreeSet::new()), []);
         story.commit(&Command::Evict { incarnation, reason: Reason::Silent });
-        assert_eq!(due(&story.map, &BTreeSet::new()), [(NodeName::from("b"), incarnation)]);
-        assert_eq!(due(&story.map, &BTreeSet::from([incarnation])), []);
+        assert_eq!(unreported_nodes(&story.map, &BTreeSet::new()), [(NodeName::from("b"), incarnation)]);
+        assert_eq!(unreported_nodes(&story.map, &BTreeSet::from([incarnation])), []);
         story.join("b", 1);
-        assert_eq!(due(&story.map, &BTreeSet::new()), []);
+        assert_eq!(unreported_nodes(&story.map, &BTreeSet::new()), []);
     }
 
     #[test]
     fn the_oldest_active_node_of_a_site_removes_its_pods() {
-        let mut story = IndexedMap::begin();
+        let mut story = IndexedMap::bootstrapped();
         let incarnation = story.join("b", 1);
         story.join("a", 1);
         assert_eq!(oldest_in(&story.map, ""), Some(&NodeName::from("b")));
@@ -221,21 +234,21 @@ mod tests {
         let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port should be free");
         let server = format!("http://{}", socket.local_addr().expect("the socket should be bound"));
         tokio::spawn(async move { axum::serve(socket, axum::Router::new().fallback(serve)).await });
-        let namespace =
-            Namespace::at(&server, folder.path().into()).expect("the account files should be valid");
-        let pods = Pods { namespace, site: None };
-        pods.unready("holdfast-1", DEPOSED, 1_000).await.expect("the pod is marked as not ready");
+        let namespace = NamespaceClient::with_server(&server, folder.path().into())
+            .expect("the account files should be valid");
+        let pods = PodClient { namespace, site: None };
+        pods.mark_not_ready("holdfast-1", DEPOSED, 1_000).await.expect("the pod is marked as not ready");
         let (uri, headers, body) = requests.lock().pop().expect("a request was received");
         assert_eq!(uri, "/api/v1/namespaces/chat/pods/holdfast-1/status");
         assert_eq!(headers["authorization"], "Bearer secret");
         assert!(body.contains("\"lastTransitionTime\":\"1970-01-01T00:00:01Z\""), "{body}");
-        pods.unready("gone", SILENT, 0).await.expect("a deleted pod counts as success");
-        let denied = pods.unready("denied", SILENT, 0).await.expect_err("the request is denied");
+        pods.mark_not_ready("gone", SILENT, 0).await.expect("a deleted pod counts as success");
+        let denied = pods.mark_not_ready("denied", SILENT, 0).await.expect_err("the request is denied");
         assert!(denied.to_string().contains("403"), "{denied}");
     }
 
     /// Starts a server with a self-signed certificate. Returns its URL and the certificate.
-    async fn secured(folder: &std::path::Path) -> (String, String) {
+    async fn start_tls_server(folder: &std::path::Path) -> (String, String) {
         let made = rcgen::generate_simple_self_signed(vec!["127.0.0.1".to_owned()]).expect("a certificate");
         let mut router = crate::settings::Listen::default().ops;
         router.address.set_port(0);
@@ -246,7 +259,7 @@ mod tests {
         let listener = crate::listeners::Listener::bind("ops", &router).expect("the port should be free");
         let url = listener.url();
         let runtime = holdfast_runtime::SystemRuntime::start();
-        let app = crate::listeners::App::Http(axum::Router::new().fallback(|| async { "{}" }));
+        let app = crate::listeners::ConnectionHandler::Http(axum::Router::new().fallback(|| async { "{}" }));
         runtime.spawn(Box::pin(listener.serve(app, runtime.clone(), Default::default())));
         (url, made.cert.pem())
     }
@@ -258,15 +271,17 @@ mod tests {
         let write = |file: &str, text: &str| {
             std::fs::write(folder.path().join(file), text).expect("the file should be writable")
         };
-        let (_, old) = secured(folder.path()).await;
-        let (server, new) = secured(folder.path()).await;
+        let (_, old) = start_tls_server(folder.path()).await;
+        let (server, new) = start_tls_server(folder.path()).await;
         ["namespace", "token"].into_iter().for_each(|file| write(file, "x"));
         write("ca.crt", &old);
-        let namespace =
-            Namespace::at(&server, folder.path().into()).expect("the account files should be valid");
-        let pods = Pods { namespace, site: None };
-        pods.unready("holdfast-1", DEPOSED, 0).await.expect_err("the old CA should not verify the server");
+        let namespace = NamespaceClient::with_server(&server, folder.path().into())
+            .expect("the account files should be valid");
+        let pods = PodClient { namespace, site: None };
+        pods.mark_not_ready("holdfast-1", DEPOSED, 0)
+            .await
+            .expect_err("the old CA should not verify the server");
         write("ca.crt", &new);
-        pods.unready("holdfast-1", DEPOSED, 0).await.expect("the pod is marked as not ready");
+        pods.mark_not_ready("holdfast-1", DEPOSED, 0).await.expect("the pod is marked as not ready");
     }
 }

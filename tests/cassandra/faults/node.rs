@@ -11,8 +11,8 @@ use holdfast_load_test::corpus;
 use holdfast_load_test::load::{self, Content, Credential, Pace, Transport};
 use holdfast_runtime::SystemRuntime;
 
-use super::fixture::{of_reads, of_writes};
-use crate::proxy::{Action, Fault, Hits, On, Proxy, before};
+use super::fixture::{read_faults, write_faults};
+use crate::proxy::{Action, Fault, Hits, Matcher, Proxy, start_proxies};
 use crate::{contact_points, keyspace};
 
 #[expect(dead_code, reason = "this module is shared with the end-to-end tests, which use the rest")]
@@ -20,7 +20,7 @@ use crate::{contact_points, keyspace};
 pub mod support;
 
 use support::agent::PASSWORD;
-use support::node::{Node, Plan, center};
+use support::node::{Node, NodePlan, center};
 
 /// Statements that run for every message.
 const FREQUENT_STATEMENTS: [&str; 2] = ["insert into journal", "from fences"];
@@ -39,10 +39,8 @@ const RARE_STATEMENTS: [&str; 10] = [
     "from records",
 ];
 
-/// The number of successful executions of a statement between two injected faults.
-const FAULT_SPACING: usize = 3;
+const SUCCESSES_BETWEEN_FAULTS: usize = 3;
 
-/// A scheduled fault and its hit counters.
 struct ScheduledFault {
     statement: &'static str,
     action: Action,
@@ -52,15 +50,16 @@ struct ScheduledFault {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn messages_are_stored_once_under_every_fault() {
     let Some(points) = contact_points() else { return };
-    let options = applied(&points).await;
+    let options = create_keyspace(&points).await;
     let servers = points.iter().map(|point| point.parse().expect("an address with a port"));
-    let proxies = before(&servers.collect::<Vec<_>>()).await;
+    let proxies = start_proxies(&servers.collect::<Vec<_>>()).await;
     // Freshly started servers sometimes do not respond to their first lightweight transactions.
-    let first = |proxy: &Proxy| proxy.rule(On::statement("insert into config"), (0, 1), Action::Swallow);
+    let first =
+        |proxy: &Proxy| proxy.add_rule(Matcher::statement("insert into config"), (0, 1), Action::DropRequest);
     let first = proxies.iter().map(first).collect::<Vec<_>>();
     let node = start(&options, &proxies).await;
     assert!(first.iter().any(|made| made.count() > 0), "the configuration write was not intercepted");
-    let ordered = order(&proxies);
+    let ordered = schedule_faults(&proxies);
     let report = load::run(load(&node)).await.expect("the load run completes");
     report.print();
     let made = |fault: &ScheduledFault| fault.hits.iter().map(Hits::count).sum::<usize>();
@@ -74,9 +73,9 @@ async fn messages_are_stored_once_under_every_fault() {
 }
 
 /// Creates a dedicated keyspace with the current schema.
-async fn applied(points: &[String]) -> Options {
+async fn create_keyspace(points: &[String]) -> Options {
     let options = Options::new(points.to_vec(), "hf_own_faults", &keyspace::datacenter());
-    let session = connect::upkeep(&options).await.expect("Cassandra should be reachable");
+    let session = connect::maintenance_session(&options).await.expect("Cassandra should be reachable");
     let drop = format!("DROP KEYSPACE IF EXISTS {}", options.keyspace);
     session.query_unpaged(drop, ()).await.expect("the keyspace should be dropped");
     let copies = format!("{}:{}", options.datacenter, points.len().min(3));
@@ -93,21 +92,25 @@ async fn applied(points: &[String]) -> Options {
 async fn start(options: &Options, proxies: &[Proxy]) -> Node {
     let points = proxies.iter().map(|proxy| proxy.address().to_string()).collect::<Vec<_>>().join(",");
     // The two agents must have capacity for all customers at once.
-    let plan = Plan::new().center(&center().replace("capacity = 5", "capacity = 100"));
-    let plan = plan.set("HOLDFAST_STORE__KIND", "cassandra");
-    let plan = plan.set("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", &points);
-    let plan = plan.set("HOLDFAST_STORE__CASSANDRA__KEYSPACE", &options.keyspace);
-    let plan = plan.set("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true");
-    plan.set("HOLDFAST_STORE__CASSANDRA__DATACENTER", &options.datacenter).start().await
+    let plan = NodePlan::new().center(&center().replace("capacity = 5", "capacity = 100"));
+    let plan = plan.env("HOLDFAST_STORE__KIND", "cassandra");
+    let plan = plan.env("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", &points);
+    let plan = plan.env("HOLDFAST_STORE__CASSANDRA__KEYSPACE", &options.keyspace);
+    let plan = plan.env("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true");
+    plan.env("HOLDFAST_STORE__CASSANDRA__DATACENTER", &options.datacenter).start().await
 }
 
 /// Schedules every fault once per statement and server.
-fn order(proxies: &[Proxy]) -> Vec<ScheduledFault> {
+fn schedule_faults(proxies: &[Proxy]) -> Vec<ScheduledFault> {
     let mut ordered = Vec::new();
     for statement in FREQUENT_STATEMENTS.into_iter().chain(RARE_STATEMENTS) {
         for (place, action) in faults(statement).into_iter().enumerate() {
             let rule = |proxy: &Proxy| {
-                proxy.rule(On::statement(statement), (place * FAULT_SPACING, 1), action.clone())
+                proxy.add_rule(
+                    Matcher::statement(statement),
+                    (place * SUCCESSES_BETWEEN_FAULTS, 1),
+                    action.clone(),
+                )
             };
             let hits = proxies.iter().map(rule).collect();
             ordered.push(ScheduledFault { statement, action, hits });
@@ -117,15 +120,15 @@ fn order(proxies: &[Proxy]) -> Vec<ScheduledFault> {
 }
 
 fn faults(statement: &str) -> Vec<Action> {
-    let errors = if statement.starts_with("from") { of_reads() } else { of_writes() };
-    let answers = errors.into_iter().flat_map(|fault| [Action::Answer(fault), Action::AnswerAfter(fault)]);
+    let errors = if statement.starts_with("from") { read_faults() } else { write_faults() };
+    let answers = errors.into_iter().flat_map(|fault| [Action::Fail(fault), Action::ForwardThenFail(fault)]);
     let others = [
-        Action::Answer(Fault::Unprepared),
-        Action::Delay(Duration::from_millis(700)),
-        Action::Swallow,
-        Action::DropAnswer,
+        Action::Fail(Fault::Unprepared),
+        Action::DelayResponse(Duration::from_millis(700)),
+        Action::DropRequest,
+        Action::DropResponse,
         Action::Cut,
-        Action::CutAfter,
+        Action::ForwardThenCut,
     ];
     answers.chain(others).collect()
 }
@@ -134,26 +137,26 @@ fn load(node: &Node) -> load::Options {
     let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/crash/corpus.jsonl");
     let agent = |agent: &str| Credential { agent: agent.to_owned(), password: PASSWORD.to_owned() };
     load::Options {
-        urls: vec![node.public()],
-        staff_urls: vec![node.staff()],
+        urls: vec![node.public_url()],
+        staff_urls: vec![node.staff_url()],
         ops_urls: Vec::new(),
         ops_key: None,
         agents: vec![agent("ann"), agent("ben")],
         service: "support".into(),
         disposition: "resolved".into(),
         transfer_every: 0,
-        strew: false,
-        hesitation: Duration::ZERO,
+        plants_canaries: false,
+        agent_delay_max: Duration::ZERO,
         transport: Transport::Ws,
         pace: Pace::Fast,
         content: Content::Corpus(corpus::read(&sample, usize::MAX).expect("the corpus should be readable")),
-        sessions: 12,
-        conversations: 40,
+        concurrent_sessions: 12,
+        total_sessions: 40,
         duration: None,
-        ramp: Duration::ZERO,
-        patience: Duration::from_secs(60),
-        history: node.scratch().join("history.jsonl"),
-        expect: 400.into(),
-        progress: false,
+        ramp_up: Duration::ZERO,
+        stall_timeout: Duration::from_secs(60),
+        history_path: node.scratch_dir().join("history.jsonl"),
+        thresholds: 400.into(),
+        shows_progress: false,
     }
 }

@@ -4,61 +4,60 @@
 use bytes::Bytes;
 use futures_util::future::join_all;
 use holdfast_base::limits;
-use holdfast_store::rows::contract::{put, whole};
+use holdfast_store::rows::contract::{put, whole_partition};
 use holdfast_store::rows::{Rows, Slice, Table};
 
-use super::fixture::{Fixture, in_time, of_reads, promised, write};
-use crate::proxy::{Action, Fault, On};
+use super::fixture::{Fixture, read_faults, within_a_minute, within_request_timeout, write_once};
+use crate::proxy::{Action, Fault, Matcher};
 
 /// Enough rows to need more than one page.
-const ROWS: u16 = 1_500;
+const ROW_COUNT: u16 = 1_500;
 
-/// The key after the last row.
-const END: [u8; 2] = ROWS.to_be_bytes();
+const END_KEY: [u8; 2] = ROW_COUNT.to_be_bytes();
 
 /// The maximum number of requests, summed over all three servers, for a slice whose reads always fail. The
 /// adapter splits a rejected range, and must give up soon.
-const MAX_REQUESTS: usize = 3 * (limits::CASSANDRA_HALVES + 1);
+const REQUESTS_MAX: usize = 3 * (limits::CASSANDRA_READ_SPLITS_MAX + 1);
 
 /// One slice for each of the four read statements.
 fn slices(partition: &Bytes) -> [Slice; 4] {
     let of = |to: Option<&'static [u8]>, reverse| Slice {
         to: to.map(Bytes::from_static),
         reverse,
-        ..whole(Table::Journal, partition)
+        ..whole_partition(Table::Journal, partition)
     };
-    [of(None, false), of(None, true), of(Some(&END), false), of(Some(&END), true)]
+    [of(None, false), of(None, true), of(Some(&END_KEY), false), of(Some(&END_KEY), true)]
 }
 
-async fn filled(fixture: &Fixture, about: &str) -> (Bytes, On) {
-    let partition = fixture.key(about);
-    let rows = (0..ROWS).map(|row| put(Table::Journal, &partition, &row.to_be_bytes(), b"row"));
+async fn filled(fixture: &Fixture, about: &str) -> (Bytes, Matcher) {
+    let partition = fixture.unique_key(about);
+    let rows = (0..ROW_COUNT).map(|row| put(Table::Journal, &partition, &row.to_be_bytes(), b"row"));
     assert_eq!(
-        write(&fixture.truth, &rows.collect::<Vec<_>>()).await,
+        write_once(&fixture.direct_store, &rows.collect::<Vec<_>>()).await,
         Ok(()),
         "the direct connection should store the rows"
     );
-    let on = On::statement("from journal").carrying(&partition);
+    let on = Matcher::statement("from journal").carrying(&partition);
     (partition, on)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn rejected_read_is_an_error() {
     let Some(fixture) = Fixture::new().await else { return };
-    join_all(of_reads().into_iter().map(async |fault| {
+    join_all(read_faults().into_iter().map(async |fault| {
         let (partition, on) = filled(&fixture, "refused").await;
-        for action in [Action::Answer(fault), Action::AnswerAfter(fault)] {
+        for action in [Action::Fail(fault), Action::ForwardThenFail(fault)] {
             for slice in slices(&partition).into_iter().filter(|slice| fails_quickly(fault, slice)) {
                 let rules = fixture.always(&on, &action);
-                let result = in_time("a rejected read", fixture.store.read(slice.clone())).await;
+                let result = within_a_minute("a rejected read", fixture.store.read(slice.clone())).await;
                 assert!(
                     result.is_err(),
                     "{action:?}, {slice:?}: {} rows",
                     result.map_or(0, |page| page.rows.len())
                 );
-                let requests = rules.count();
-                assert!((1..=MAX_REQUESTS).contains(&requests), "{action:?}, {slice:?}: {requests} requests");
-                rules.end();
+                let requests = rules.hit_count();
+                assert!((1..=REQUESTS_MAX).contains(&requests), "{action:?}, {slice:?}: {requests} requests");
+                rules.remove();
                 assert_readable(&fixture, slice).await;
             }
         }
@@ -76,13 +75,13 @@ fn fails_quickly(fault: Fault, slice: &Slice) -> bool {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn read_without_response_is_an_error() {
     let Some(fixture) = Fixture::new().await else { return };
-    join_all([Action::Swallow, Action::DropAnswer].iter().map(async |action| {
+    join_all([Action::DropRequest, Action::DropResponse].iter().map(async |action| {
         let (partition, on) = filled(&fixture, "silent").await;
         for slice in slices(&partition) {
             let rules = fixture.always(&on, action);
-            let result = promised("a read", fixture.store.read(slice.clone())).await;
+            let result = within_request_timeout("a read", fixture.store.read(slice.clone())).await;
             assert!(result.is_err(), "{action:?}: {:?}", result.map(|page| page.rows.len()));
-            rules.end();
+            rules.remove();
             assert_readable(&fixture, slice).await;
         }
     }))
@@ -94,21 +93,29 @@ async fn read_without_response_is_an_error() {
 async fn failed_second_page_fails_the_read() {
     let Some(fixture) = Fixture::new().await else { return };
     let (partition, on) = filled(&fixture, "pages").await;
-    let faults = of_reads().into_iter().map(Action::Answer);
-    for action in
-        faults.chain([Action::Swallow, Action::Cut, Action::CutAfter, Action::Answer(Fault::Unprepared)])
-    {
+    let faults = read_faults().into_iter().map(Action::Fail);
+    for action in faults.chain([
+        Action::DropRequest,
+        Action::Cut,
+        Action::ForwardThenCut,
+        Action::Fail(Fault::Unprepared),
+    ]) {
         for slice in slices(&partition) {
-            let pages = fixture.always(&on, &Action::Count);
-            let rules = fixture.proxies.iter().map(|proxy| proxy.rule(on.clone(), (1, 1), action.clone()));
+            let pages = fixture.always(&on, &Action::CountOnly);
+            let rules =
+                fixture.proxies.iter().map(|proxy| proxy.add_rule(on.clone(), (1, 1), action.clone()));
             let rules = rules.collect::<Vec<_>>();
-            let result = in_time("a read of several pages", fixture.store.read(slice.clone())).await;
-            assert!(pages.count() > 1, "the read should request more than one page");
+            let result = within_a_minute("a read of several pages", fixture.store.read(slice.clone())).await;
+            assert!(pages.hit_count() > 1, "the read should request more than one page");
             if let Ok(page) = result {
-                assert_eq!((page.rows.len(), page.more), (usize::from(ROWS), false), "{action:?}, {slice:?}");
+                assert_eq!(
+                    (page.rows.len(), page.has_more),
+                    (usize::from(ROW_COUNT), false),
+                    "{action:?}, {slice:?}"
+                );
             }
-            rules.iter().for_each(crate::proxy::Hits::end);
-            pages.end();
+            rules.iter().for_each(crate::proxy::Hits::remove_rule);
+            pages.remove();
             assert_readable(&fixture, slice).await;
         }
     }
@@ -124,11 +131,11 @@ async fn assert_readable(fixture: &Fixture, slice: Slice) {
             tokio::task::yield_now().await;
         }
     };
-    let page = in_time("a read without faults", read).await;
-    let mut keys = (0..ROWS).map(|row| row.to_be_bytes().to_vec()).collect::<Vec<_>>();
+    let page = within_a_minute("a read without faults", read).await;
+    let mut keys = (0..ROW_COUNT).map(|row| row.to_be_bytes().to_vec()).collect::<Vec<_>>();
     if slice.reverse {
         keys.reverse();
     }
     let found = page.rows.iter().map(|row| row.clustering.to_vec()).collect::<Vec<_>>();
-    assert_eq!((found, page.more), (keys, false), "all rows are returned in order");
+    assert_eq!((found, page.has_more), (keys, false), "all rows are returned in order");
 }

@@ -6,14 +6,13 @@ use futures_util::future::join_all;
 use holdfast_store::rows::contract::put;
 use holdfast_store::rows::{Table, WriteError};
 
-use super::fixture::{Fixture, in_time, write};
-use crate::proxy::{Action, Hits, On};
+use super::fixture::{Fixture, within_a_minute, write_once};
+use crate::proxy::{Action, Hits, Matcher};
 
 const WRITERS: u8 = 16;
 const ROWS: u8 = 40;
 const CUTS: usize = 12;
-/// The number of requests that a server gets between two cuts.
-const BETWEEN_CUTS: usize = 15;
+const REQUESTS_BETWEEN_CUTS: usize = 15;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn repeated_disconnects_lose_no_writes() {
@@ -21,14 +20,20 @@ async fn repeated_disconnects_lose_no_writes() {
     // Requests trigger the cuts, so that they meet writes on a machine of any speed.
     let mut cuts = Vec::new();
     for proxy in &fixture.proxies {
-        for (cut, action) in (1..=CUTS).zip([Action::Cut, Action::CutAfter].into_iter().cycle()) {
-            cuts.push(proxy.rule(On::ours(), (cut * BETWEEN_CUTS, 1), action));
+        for (cut, action) in (1..=CUTS).zip([Action::Cut, Action::ForwardThenCut].into_iter().cycle()) {
+            cuts.push(proxy.add_rule(
+                Matcher::non_system_statements(),
+                (cut * REQUESTS_BETWEEN_CUTS, 1),
+                action,
+            ));
         }
     }
-    let keys = (0..WRITERS).map(|writer| fixture.key(&format!("storm/{writer}"))).collect::<Vec<_>>();
-    let repeats = in_time("all writers", join_all(keys.iter().map(|key| writer(&fixture, key)))).await;
+    let keys = (0..WRITERS).map(|writer| fixture.unique_key(&format!("storm/{writer}"))).collect::<Vec<_>>();
+    let repeats =
+        within_a_minute("all writers", join_all(keys.iter().map(|key| write_with_retries(&fixture, key))))
+            .await;
     let repeats = repeats.into_iter().sum::<usize>();
-    cuts.iter().for_each(Hits::end);
+    cuts.iter().for_each(Hits::remove_rule);
     assert!(repeats > 0, "the broken connections should cause retries");
     for key in keys {
         let rows = fixture.rows(Table::Journal, &key).await;
@@ -39,12 +44,12 @@ async fn repeated_disconnects_lose_no_writes() {
 }
 
 /// Writes rows sequentially, retrying each until it is stored. Returns the number of retries.
-async fn writer(fixture: &Fixture, partition: &Bytes) -> usize {
+async fn write_with_retries(fixture: &Fixture, partition: &Bytes) -> usize {
     let mut repeats = 0;
     for row in 0..ROWS {
         let row = [put(Table::Journal, partition, &[row], b"row")];
         loop {
-            match write(&fixture.store, &row).await {
+            match write_once(&fixture.store, &row).await {
                 Ok(()) => break,
                 Err(WriteError::Unknown(_) | WriteError::Rejected(_)) => repeats += 1,
             }

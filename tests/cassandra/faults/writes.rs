@@ -8,8 +8,8 @@ use futures_util::future::join_all;
 use holdfast_store::rows::contract::{delete_at, put, put_at};
 use holdfast_store::rows::{FenceKey, Mutation, Table, WriteError, fences};
 
-use super::fixture::{Fixture, of_writes, write};
-use crate::proxy::{Action, Fault, Late, On};
+use super::fixture::{Fixture, write_faults, write_once};
+use crate::proxy::{Action, Fault, HeldRequests, Matcher};
 
 #[derive(Clone, Copy, Debug)]
 enum WriteKind {
@@ -30,13 +30,13 @@ struct TestWrite {
     table: Table,
     partition: Bytes,
     mutations: Vec<Mutation>,
-    on: On,
+    on: Matcher,
 }
 
 impl TestWrite {
     /// Prepares a write to a new partition, and stores the rows that it needs.
     async fn new(fixture: &Fixture, way: WriteKind, about: &str) -> Self {
-        let mut partition = fixture.key(&format!("{about}/{way:?}"));
+        let mut partition = fixture.unique_key(&format!("{about}/{way:?}"));
         let mut table = Table::ActiveSessions;
         let before = [put(table, &partition, b"a", b"a"), put(table, &partition, b"b", b"b")];
         let (mutations, text) = match way {
@@ -58,14 +58,14 @@ impl TestWrite {
             }
         };
         if matches!(way, WriteKind::Delete | WriteKind::DeletePartition) {
-            write(&fixture.truth, &before).await.expect("the direct write succeeds");
+            write_once(&fixture.direct_store, &before).await.expect("the direct write succeeds");
         }
-        let on = On::statement(text).carrying(&partition);
+        let on = Matcher::statement(text).carrying(&partition);
         Self { way, table, partition, mutations, on }
     }
 
     /// Whether the partition shows exactly this write's effect.
-    async fn landed(&self, fixture: &Fixture) -> bool {
+    async fn is_applied(&self, fixture: &Fixture) -> bool {
         let keys = fixture.rows(self.table, &self.partition).await.into_iter().map(|row| row.clustering);
         let keys = keys.collect::<Vec<_>>();
         let (before, after): (&[&[u8]], &[&[u8]]) = match self.way {
@@ -80,29 +80,29 @@ impl TestWrite {
     }
 
     /// Writes while every server applies `action`, then retries without the fault.
-    async fn under(self, fixture: &Fixture, action: Action, lands: bool) {
+    async fn run_with_fault(self, fixture: &Fixture, action: Action, lands: bool) {
         let way = self.way;
         let what = format!("{action:?}");
         let rules = fixture.always(&self.on, &action);
-        let result = write(&fixture.store, &self.mutations).await;
+        let result = write_once(&fixture.store, &self.mutations).await;
         assert!(matches!(result, Err(WriteError::Unknown(_))), "{way:?} under {what}: {result:?}");
-        assert!(rules.count() > 0, "{way:?} under {what}: the fault was not injected");
-        assert_eq!(self.landed(fixture).await, lands, "{way:?} under {what}: unexpected stored state");
-        rules.end();
-        fixture.store_at_last(&self.mutations).await;
-        assert!(self.landed(fixture).await, "{way:?} after {what}: the retry must be stored");
+        assert!(rules.hit_count() > 0, "{way:?} under {what}: the fault was not injected");
+        assert_eq!(self.is_applied(fixture).await, lands, "{way:?} under {what}: unexpected stored state");
+        rules.remove();
+        fixture.write_until_stored(&self.mutations).await;
+        assert!(self.is_applied(fixture).await, "{way:?} after {what}: the retry must be stored");
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn write_with_error_response_is_unknown() {
     let Some(fixture) = Fixture::new().await else { return };
-    for fault in of_writes() {
-        let both = [(Action::Answer(fault), false), (Action::AnswerAfter(fault), true)];
+    for fault in write_faults() {
+        let both = [(Action::Fail(fault), false), (Action::ForwardThenFail(fault), true)];
         let tried = WRITE_KINDS.iter().flat_map(|way| both.iter().map(move |how| (way, how)));
         join_all(tried.map(async |(way, (action, lands))| {
             let written = TestWrite::new(&fixture, *way, &format!("{fault:?}")).await;
-            written.under(&fixture, action.clone(), *lands).await;
+            written.run_with_fault(&fixture, action.clone(), *lands).await;
         }))
         .await;
     }
@@ -111,12 +111,12 @@ async fn write_with_error_response_is_unknown() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn write_without_response_is_unknown() {
     let Some(fixture) = Fixture::new().await else { return };
-    let late = Action::Delay(Duration::from_secs(30));
-    let silences = [(Action::Swallow, false), (Action::DropAnswer, true), (late, true)];
+    let late = Action::DelayResponse(Duration::from_secs(30));
+    let silences = [(Action::DropRequest, false), (Action::DropResponse, true), (late, true)];
     let tried = WRITE_KINDS.iter().flat_map(|way| silences.iter().map(move |how| (way, how)));
     join_all(tried.map(async |(way, (action, lands))| {
         let written = TestWrite::new(&fixture, *way, "silence").await;
-        written.under(&fixture, action.clone(), *lands).await;
+        written.run_with_fault(&fixture, action.clone(), *lands).await;
     }))
     .await;
 }
@@ -124,11 +124,11 @@ async fn write_without_response_is_unknown() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn write_on_broken_connection_is_unknown() {
     let Some(fixture) = Fixture::new().await else { return };
-    for (action, lands) in [(Action::Cut, false), (Action::CutAfter, true)] {
+    for (action, lands) in [(Action::Cut, false), (Action::ForwardThenCut, true)] {
         for way in WRITE_KINDS {
             // Run sequentially, because the writes share a connection.
             let written = TestWrite::new(&fixture, way, "cut").await;
-            written.under(&fixture, action.clone(), lands).await;
+            written.run_with_fault(&fixture, action.clone(), lands).await;
         }
     }
 }
@@ -136,19 +136,19 @@ async fn write_on_broken_connection_is_unknown() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn write_with_transient_fault_is_stored_or_unknown() {
     let Some(fixture) = Fixture::new().await else { return };
-    for fault in of_writes() {
+    for fault in write_faults() {
         join_all(WRITE_KINDS.iter().map(async |way| {
             let written = TestWrite::new(&fixture, *way, &format!("once/{fault:?}")).await;
-            let _rules = fixture.proxies[0].once(written.on.clone(), Action::Answer(fault));
-            let result = write(&fixture.store, &written.mutations).await;
+            let _rules = fixture.proxies[0].once(written.on.clone(), Action::Fail(fault));
+            let result = write_once(&fixture.store, &written.mutations).await;
             let known = result.is_ok();
             assert!(known || matches!(result, Err(WriteError::Unknown(_))), "{way:?}, {fault:?}: {result:?}");
             assert!(
-                !known || written.landed(&fixture).await,
+                !known || written.is_applied(&fixture).await,
                 "{way:?}, {fault:?}: a confirmed write must be stored"
             );
-            fixture.store_at_last(&written.mutations).await;
-            assert!(written.landed(&fixture).await, "{way:?}, {fault:?}: the retry must be stored");
+            fixture.write_until_stored(&written.mutations).await;
+            assert!(written.is_applied(&fixture).await, "{way:?}, {fault:?}: the retry must be stored");
         }))
         .await;
     }
@@ -159,9 +159,9 @@ async fn unprepared_statement_is_prepared_again() {
     let Some(fixture) = Fixture::new().await else { return };
     join_all(WRITE_KINDS.iter().map(async |way| {
         let written = TestWrite::new(&fixture, *way, "forgotten").await;
-        let rules = fixture.once(&written.on, &Action::Answer(Fault::Unprepared));
-        assert_eq!(write(&fixture.store, &written.mutations).await, Ok(()), "{way:?}");
-        assert!(rules.count() > 0 && written.landed(&fixture).await, "{way:?}");
+        let rules = fixture.once(&written.on, &Action::Fail(Fault::Unprepared));
+        assert_eq!(write_once(&fixture.store, &written.mutations).await, Ok(()), "{way:?}");
+        assert!(rules.hit_count() > 0 && written.is_applied(&fixture).await, "{way:?}");
     }))
     .await;
 }
@@ -171,9 +171,9 @@ async fn slow_response_is_awaited() {
     let Some(fixture) = Fixture::new().await else { return };
     join_all(WRITE_KINDS.iter().map(async |way| {
         let written = TestWrite::new(&fixture, *way, "slow").await;
-        let rules = fixture.always(&written.on, &Action::Delay(Duration::from_millis(300)));
-        assert_eq!(write(&fixture.store, &written.mutations).await, Ok(()), "{way:?}");
-        assert!(rules.count() > 0 && written.landed(&fixture).await, "{way:?}");
+        let rules = fixture.always(&written.on, &Action::DelayResponse(Duration::from_millis(300)));
+        assert_eq!(write_once(&fixture.store, &written.mutations).await, Ok(()), "{way:?}");
+        assert!(rules.hit_count() > 0 && written.is_applied(&fixture).await, "{way:?}");
     }))
     .await;
 }
@@ -182,20 +182,20 @@ async fn slow_response_is_awaited() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn late_write_has_no_effect() {
     let Some(fixture) = Fixture::new().await else { return };
-    let late = Late::default();
+    let late = HeldRequests::default();
     let table = Table::ActiveSessions;
-    let partition = fixture.key("late");
+    let partition = fixture.unique_key("late");
     let row = [put_at(table, &partition, b"a", (b"value", 1))];
-    let on = On::statement("insert into active_sessions").carrying(&partition);
-    let rules = fixture.always(&on, &Action::Late(late.clone(), Some(Fault::WriteTimeout)));
-    let result = write(&fixture.store, &row).await;
+    let on = Matcher::statement("insert into active_sessions").carrying(&partition);
+    let rules = fixture.always(&on, &Action::DeliverLate(late.clone(), Some(Fault::WriteTimeout)));
+    let result = write_once(&fixture.store, &row).await;
     assert!(matches!(result, Err(WriteError::Unknown(_))), "{result:?}");
-    rules.end();
+    rules.remove();
     assert!(fixture.rows(table, &partition).await.is_empty(), "the held write is not stored yet");
-    fixture.store_at_last(&row).await;
-    fixture.store_at_last(&[delete_at(table, &partition, b"a", 2)]).await;
+    fixture.write_until_stored(&row).await;
+    fixture.write_until_stored(&[delete_at(table, &partition, b"a", 2)]).await;
     assert!(
-        late.land(fixture.proxies[0].server()).await.expect("the server should be reachable") > 0,
+        late.deliver(fixture.proxies[0].server_address()).await.expect("the server should be reachable") > 0,
         "the held write is delivered"
     );
     assert!(fixture.rows(table, &partition).await.is_empty(), "the later delete wins");
@@ -205,14 +205,14 @@ async fn late_write_has_no_effect() {
 /// however often it is retried.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn failing_row_does_not_starve_coalesced_writes() {
-    let Some(fixture) = Fixture::at_once(1).await else { return };
+    let Some(fixture) = Fixture::with_coalescing(1).await else { return };
     let written = (0..8)
         .map(async |number| TestWrite::new(&fixture, WriteKind::Put, &format!("beside/{number}")).await);
     let written = join_all(written).await;
     let (bad, good) = written.split_first().expect("the list is not empty");
-    let rules = fixture.always(&bad.on, &Action::Answer(Fault::WriteFailure));
-    let others = join_all(good.iter().map(|good| fixture.store_at_last(&good.mutations)));
-    let never = async { while write(&fixture.store, &bad.mutations).await.is_err() {} };
+    let rules = fixture.always(&bad.on, &Action::Fail(Fault::WriteFailure));
+    let others = join_all(good.iter().map(|good| fixture.write_until_stored(&good.mutations)));
+    let never = async { while write_once(&fixture.store, &bad.mutations).await.is_err() {} };
     // The first healthy write takes the only slot, so the failing one is queued with the rest.
     tokio::select! {
         biased;
@@ -220,12 +220,12 @@ async fn failing_row_does_not_starve_coalesced_writes() {
         () = never => panic!("the faulty write must never succeed"),
     }
     assert!(
-        rules.count() > 0 && !bad.landed(&fixture).await,
+        rules.hit_count() > 0 && !bad.is_applied(&fixture).await,
         "the faulty write was attempted but not stored"
     );
     for good in good {
-        assert!(good.landed(&fixture).await, "every healthy write should be stored");
+        assert!(good.is_applied(&fixture).await, "every healthy write should be stored");
     }
-    rules.end();
-    fixture.store_at_last(&bad.mutations).await;
+    rules.remove();
+    fixture.write_until_stored(&bad.mutations).await;
 }

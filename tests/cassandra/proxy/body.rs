@@ -4,32 +4,27 @@ use bytes::{Buf, Bytes};
 
 use super::frame::{Frame, opcode};
 
-/// The id that a server gave to a prepared statement.
-pub type Id = Bytes;
+pub type PreparedId = Bytes;
 
-/// A statement in a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Runs {
-    /// A statement as text.
+pub enum Statement {
     Text(String),
-    /// A prepared statement.
-    Prepared(Id),
+    Prepared(PreparedId),
 }
 
 /// The statements that a request runs or prepares. Empty for other requests and malformed bodies.
-pub fn runs(request: &Frame) -> Vec<Runs> {
+pub fn statements(request: &Frame) -> Vec<Statement> {
     let mut body = request.body.clone();
     let found = match request.opcode {
-        opcode::QUERY | opcode::PREPARE => long_string(&mut body).map(|text| vec![Runs::Text(text)]),
-        opcode::EXECUTE => short_bytes(&mut body).map(|id| vec![Runs::Prepared(id)]),
+        opcode::QUERY | opcode::PREPARE => long_string(&mut body).map(|text| vec![Statement::Text(text)]),
+        opcode::EXECUTE => short_bytes(&mut body).map(|id| vec![Statement::Prepared(id)]),
         opcode::BATCH => batch(&mut body),
         _ => None,
     };
     found.unwrap_or_default()
 }
 
-/// The id in the response to a `PREPARE`.
-pub fn prepared(answer: &Frame) -> Option<Id> {
+pub fn prepared_id(answer: &Frame) -> Option<PreparedId> {
     if answer.opcode != opcode::RESULT {
         return None;
     }
@@ -37,7 +32,6 @@ pub fn prepared(answer: &Frame) -> Option<Id> {
     (body.try_get_i32().ok()? == 4).then(|| short_bytes(&mut body))?
 }
 
-/// Whether a `STARTUP` asks for compressed frames.
 pub fn asks_for_compression(startup: &Frame) -> bool {
     let mut body = startup.body.clone();
     let Ok(pairs) = body.try_get_u16() else { return false };
@@ -67,7 +61,7 @@ pub fn without_compression(supported: &Frame) -> Frame {
 }
 
 /// Lowers the consistency of an `EXECUTE` or `BATCH` to ONE. Other requests are unchanged.
-pub fn weakened(request: &Frame) -> Frame {
+pub fn with_consistency_one(request: &Frame) -> Frame {
     let mut behind = request.body.clone();
     let found = match request.opcode {
         opcode::EXECUTE => short_bytes(&mut behind).is_some(),
@@ -109,22 +103,22 @@ fn after_extensions(answer: &Frame) -> Option<Bytes> {
     if answer.flags & 0x04 != 0 {
         for _ in 0..body.try_get_u16().ok()? {
             string(&mut body)?;
-            value(&mut body)?;
+            skip_value(&mut body)?;
         }
     }
     Some(body)
 }
 
-fn batch(body: &mut Bytes) -> Option<Vec<Runs>> {
+fn batch(body: &mut Bytes) -> Option<Vec<Statement>> {
     body.try_get_u8().ok()?;
     let mut parts = Vec::new();
     for _ in 0..body.try_get_u16().ok()? {
         parts.push(match body.try_get_u8().ok()? {
-            0 => Runs::Text(long_string(body)?),
-            _ => Runs::Prepared(short_bytes(body)?),
+            0 => Statement::Text(long_string(body)?),
+            _ => Statement::Prepared(short_bytes(body)?),
         });
         for _ in 0..body.try_get_u16().ok()? {
-            value(body)?;
+            skip_value(body)?;
         }
     }
     Some(parts)
@@ -146,7 +140,7 @@ fn short_bytes(body: &mut Bytes) -> Option<Bytes> {
 }
 
 /// Skips a value. A negative length means null.
-fn value(body: &mut Bytes) -> Option<()> {
+fn skip_value(body: &mut Bytes) -> Option<()> {
     let length = body.try_get_i32().ok()?;
     take(body, usize::try_from(length).unwrap_or(0)).map(|_| ())
 }

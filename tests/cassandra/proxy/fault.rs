@@ -1,15 +1,13 @@
 //! Builds the error frames that the proxy injects.
 
-use super::body::{self, Runs};
+use super::body::{self, Statement};
 use super::frame::{Frame, opcode};
 
 /// The protocol's code for this consistency level.
 const LOCAL_QUORUM: u16 = 0x0006;
 
-/// A server error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// An internal error.
     ServerError,
     /// Too few replicas are alive; nothing was written.
     Unavailable,
@@ -34,8 +32,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// Builds the error response to `request`.
-    pub fn answer(self, request: &Frame) -> Frame {
+    pub fn error_response(self, request: &Frame) -> Frame {
         let mut body = Vec::new();
         body.extend(self.code().to_be_bytes());
         body::put_string(&mut body, "injected by the proxy of the tests");
@@ -57,7 +54,7 @@ impl Fault {
             }
             Self::Unprepared => body::put_short_bytes(&mut body, &id(request)),
         }
-        Frame::answer(request.stream, opcode::ERROR, body)
+        Frame::response(request.stream, opcode::ERROR, body)
     }
 
     fn code(self) -> i32 {
@@ -75,11 +72,10 @@ impl Fault {
     }
 }
 
-/// The protocol error for a driver that requests compression.
-pub fn no_compression(startup: &Frame) -> Frame {
+pub fn compression_error(startup: &Frame) -> Frame {
     let mut body = 0x000a_i32.to_be_bytes().to_vec();
     body::put_string(&mut body, "the proxy of the tests reads no compressed frames");
-    Frame::answer(startup.stream, opcode::ERROR, body)
+    Frame::response(startup.stream, opcode::ERROR, body)
 }
 
 fn quorum(body: &mut Vec<u8>, first: i32, second: i32) {
@@ -95,9 +91,9 @@ fn written(body: &mut Vec<u8>, failures: &[u8], kind: &str) {
 }
 
 fn id(request: &Frame) -> Vec<u8> {
-    let first = body::runs(request).into_iter().next();
+    let first = body::statements(request).into_iter().next();
     match first {
-        Some(Runs::Prepared(id)) => id.to_vec(),
+        Some(Statement::Prepared(id)) => id.to_vec(),
         _ => Vec::new(),
     }
 }

@@ -5,11 +5,9 @@ use std::io;
 use bytes::Bytes;
 use tokio::io::{AsyncRead, AsyncReadExt};
 
-/// Header size in bytes.
-const HEADER: usize = 9;
+const HEADER_BYTES: usize = 9;
 
-/// Maximum body size in bytes.
-const BODY: usize = 64 << 20;
+const BODY_BYTES_MAX: usize = 64 << 20;
 
 /// The opcodes that the proxy uses.
 pub mod opcode {
@@ -33,7 +31,6 @@ pub mod opcode {
     pub const BATCH: u8 = 0x0d;
 }
 
-/// A request or a response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Frame {
     /// 0x04 from a client, 0x84 from a server.
@@ -44,19 +41,16 @@ pub struct Frame {
     pub stream: i16,
     /// One of the constants in [`opcode`].
     pub opcode: u8,
-    /// Everything after the header.
     pub body: Bytes,
 }
 
 impl Frame {
-    /// Builds a response.
-    pub fn answer(stream: i16, opcode: u8, body: Vec<u8>) -> Self {
+    pub fn response(stream: i16, opcode: u8, body: Vec<u8>) -> Self {
         Self { version: 0x84, flags: 0, stream, opcode, body: body.into() }
     }
 
-    /// Encodes the frame.
-    pub fn bytes(&self) -> Vec<u8> {
-        let mut out = Vec::with_capacity(HEADER + self.body.len());
+    pub fn to_bytes(&self) -> Vec<u8> {
+        let mut out = Vec::with_capacity(HEADER_BYTES + self.body.len());
         out.extend([self.version, self.flags]);
         out.extend(self.stream.to_be_bytes());
         out.push(self.opcode);
@@ -67,14 +61,14 @@ impl Frame {
 
     /// Reads a frame. Returns `None` if the peer closed the connection between frames.
     pub async fn read(from: &mut (impl AsyncRead + Unpin)) -> io::Result<Option<Self>> {
-        let mut header = [0_u8; HEADER];
+        let mut header = [0_u8; HEADER_BYTES];
         if from.read(&mut header[..1]).await? == 0 {
             return Ok(None);
         }
         from.read_exact(&mut header[1..]).await?;
         let [version, flags, stream_high, stream_low, opcode, length @ ..] = header;
         let length = u32::from_be_bytes(length) as usize;
-        if version & 0x7f != 4 || length > BODY {
+        if version & 0x7f != 4 || length > BODY_BYTES_MAX {
             let why = format!("not a frame of version 4: version {version:#x}, {length} bytes");
             return Err(io::Error::new(io::ErrorKind::InvalidData, why));
         }

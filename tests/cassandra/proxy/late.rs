@@ -13,25 +13,23 @@ use tokio::net::TcpStream;
 use super::frame::{Frame, opcode};
 
 /// A `STARTUP` frame whose only option is the CQL version.
-const STARTUP: &[u8] = b"\x00\x01\x00\x0bCQL_VERSION\x00\x053.0.0";
+const STARTUP_BODY: &[u8] = b"\x00\x01\x00\x0bCQL_VERSION\x00\x053.0.0";
 
-/// A queue of held requests.
 #[derive(Clone, Debug, Default)]
-pub struct Late {
+pub struct HeldRequests {
     waiting: Arc<Mutex<Vec<Frame>>>,
 }
 
-impl Late {
-    /// Holds a request.
-    pub fn keep(&self, request: Frame) {
+impl HeldRequests {
+    pub fn hold(&self, request: Frame) {
         self.waiting.lock().push(request);
     }
 
     /// Sends all held requests to a server, and returns how many succeeded.
-    pub async fn land(&self, on: SocketAddr) -> io::Result<usize> {
+    pub async fn deliver(&self, on: SocketAddr) -> io::Result<usize> {
         let waiting = std::mem::take(&mut *self.waiting.lock());
         let mut server = TcpStream::connect(on).await?;
-        send(&mut server, Frame { version: 4, ..Frame::answer(0, opcode::STARTUP, STARTUP.to_vec()) })
+        send(&mut server, Frame { version: 4, ..Frame::response(0, opcode::STARTUP, STARTUP_BODY.to_vec()) })
             .await?;
         let ready = answer(&mut server).await?;
         assert_eq!(ready.opcode, opcode::READY, "the server must not require authentication");
@@ -45,7 +43,7 @@ impl Late {
 }
 
 async fn send(server: &mut TcpStream, frame: Frame) -> io::Result<()> {
-    server.write_all(&frame.bytes()).await
+    server.write_all(&frame.to_bytes()).await
 }
 
 async fn answer(server: &mut TcpStream) -> io::Result<Frame> {

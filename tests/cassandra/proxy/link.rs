@@ -31,7 +31,7 @@ struct Link {
     to_server: UnboundedSender<Frame>,
     asked: Mutex<BTreeMap<i16, InFlight>>,
     /// Delayed and gated frames. Dropped with the connection.
-    waiting: Mutex<JoinSet<()>>,
+    delayed_frames: Mutex<JoinSet<()>>,
 }
 
 /// Serves a client until it or the server hangs up, or a rule cuts the connection.
@@ -45,50 +45,48 @@ pub async fn serve(client: TcpStream, shared: Arc<Shared>) -> io::Result<()> {
     let (to_server, for_server) = mpsc::unbounded_channel();
     let asked = Mutex::default();
     let waiting = Mutex::default();
-    let link = Arc::new(Link { shared, to_client, to_server, asked, waiting });
+    let link = Arc::new(Link { shared, to_client, to_server, asked, delayed_frames: waiting });
     tokio::select! {
-        ended = up(&link, from_client) => ended,
-        ended = down(&link, from_server) => ended,
+        ended = relay_requests(&link, from_client) => ended,
+        ended = relay_responses(&link, from_server) => ended,
         ended = write(&link.shared, for_client, client) => ended,
         ended = write(&link.shared, for_server, server) => ended,
     }
 }
 
-/// Relays requests.
-async fn up(link: &Arc<Link>, mut from: OwnedReadHalf) -> io::Result<()> {
-    while let Some(request) = next(&link.shared, &mut from).await? {
+async fn relay_requests(link: &Arc<Link>, mut from: OwnedReadHalf) -> io::Result<()> {
+    while let Some(request) = read_frame(&link.shared, &mut from).await? {
         if request.opcode == opcode::STARTUP && body::asks_for_compression(&request) {
-            give(&link.to_client, fault::no_compression(&request));
+            give(&link.to_client, fault::compression_error(&request));
             continue;
         }
         let action = link.shared.rules.lock().decide(&request);
         match action {
-            Action::Answer(fault) => give(&link.to_client, fault.answer(&request)),
-            Action::Swallow => {}
+            Action::Fail(fault) => give(&link.to_client, fault.error_response(&request)),
+            Action::DropRequest => {}
             Action::Cut => return Ok(()),
-            Action::Late(late, fault) => {
+            Action::DeliverLate(late, fault) => {
                 if let Some(fault) = fault {
-                    give(&link.to_client, fault.answer(&request));
+                    give(&link.to_client, fault.error_response(&request));
                 }
-                late.keep(request);
+                late.hold(request);
             }
-            Action::Hold(mut gate) => {
+            Action::HoldUntilGate(mut gate) => {
                 let held = Arc::clone(link);
-                link.waiting.lock().spawn(async move {
+                link.delayed_frames.lock().spawn(async move {
                     let _ = gate.wait_for(|open| *open).await;
-                    held.ask(request, Action::Count);
+                    held.ask(request, Action::CountOnly);
                 });
             }
-            Action::Weaken => link.ask(body::weakened(&request), Action::Count),
+            Action::ConsistencyOne => link.ask(body::with_consistency_one(&request), Action::CountOnly),
             action => link.ask(request, action),
         }
     }
     Ok(())
 }
 
-/// Relays responses.
-async fn down(link: &Arc<Link>, mut from: OwnedReadHalf) -> io::Result<()> {
-    while let Some(answer) = next(&link.shared, &mut from).await? {
+async fn relay_responses(link: &Arc<Link>, mut from: OwnedReadHalf) -> io::Result<()> {
+    while let Some(answer) = read_frame(&link.shared, &mut from).await? {
         let answer =
             if answer.opcode == opcode::SUPPORTED { body::without_compression(&answer) } else { answer };
         let Some(asked) = link.asked.lock().remove(&answer.stream) else {
@@ -97,20 +95,20 @@ async fn down(link: &Arc<Link>, mut from: OwnedReadHalf) -> io::Result<()> {
         };
         link.learn(&asked.request, &answer);
         match asked.action {
-            Action::AnswerAfter(fault) => give(&link.to_client, fault.answer(&asked.request)),
-            Action::DropAnswer => {}
-            Action::CutAfter => return Ok(()),
-            Action::Delay(by) => {
+            Action::ForwardThenFail(fault) => give(&link.to_client, fault.error_response(&asked.request)),
+            Action::DropResponse => {}
+            Action::ForwardThenCut => return Ok(()),
+            Action::DelayResponse(by) => {
                 let to = link.to_client.clone();
-                link.waiting.lock().spawn(async move {
+                link.delayed_frames.lock().spawn(async move {
                     pause(by).await;
                     give(&to, answer);
                 });
             }
             Action::Shuffle(shuffle) => {
-                shuffle.keep(&link.to_client, answer);
-                link.waiting.lock().spawn(async move {
-                    pause(order::WINDOW).await;
+                shuffle.push(&link.to_client, answer);
+                link.delayed_frames.lock().spawn(async move {
+                    pause(order::BUFFER_TIMEOUT).await;
                     shuffle.flush();
                 });
             }
@@ -127,18 +125,18 @@ impl Link {
     }
 
     fn learn(&self, request: &Frame, answer: &Frame) {
-        if let (opcode::PREPARE, Some(id)) = (request.opcode, body::prepared(answer)) {
-            let texts = body::runs(request).into_iter().filter_map(|runs| match runs {
-                body::Runs::Text(text) => Some(text),
-                body::Runs::Prepared(_) => None,
+        if let (opcode::PREPARE, Some(id)) = (request.opcode, body::prepared_id(answer)) {
+            let texts = body::statements(request).into_iter().filter_map(|runs| match runs {
+                body::Statement::Text(text) => Some(text),
+                body::Statement::Prepared(_) => None,
             });
-            texts.for_each(|text| self.shared.rules.lock().learn(id.clone(), &text));
+            texts.for_each(|text| self.shared.rules.lock().record_prepared(id.clone(), &text));
         }
     }
 }
 
 /// Reads a frame, and waits while the proxy is frozen.
-async fn next(shared: &Shared, from: &mut OwnedReadHalf) -> io::Result<Option<Frame>> {
+async fn read_frame(shared: &Shared, from: &mut OwnedReadHalf) -> io::Result<Option<Frame>> {
     shared.thawed().await;
     let frame = Frame::read(from).await?;
     shared.thawed().await;
@@ -152,7 +150,7 @@ async fn write(
 ) -> io::Result<()> {
     while let Some(frame) = frames.recv().await {
         shared.thawed().await;
-        to.write_all(&frame.bytes()).await?;
+        to.write_all(&frame.to_bytes()).await?;
     }
     Ok(())
 }

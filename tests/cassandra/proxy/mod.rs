@@ -1,7 +1,7 @@
 //! A fault-injecting proxy between the driver and a real server. It parses enough of the native protocol to
 //! identify each request's statement, and applies the test's rules. All other traffic is forwarded.
 //!
-//! Each server has its own proxy. See [`before`] for how the driver is made to use all of them.
+//! Each server has its own proxy. See [`start_proxies`] for how the driver is made to use all of them.
 
 use std::io;
 use std::net::SocketAddr;
@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering::Relaxed;
 
-use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::ports::ReservedPort;
 use parking_lot::Mutex;
 use tokio::net::TcpListener;
 use tokio::sync::watch;
@@ -27,15 +27,15 @@ mod rules;
 mod tests;
 
 pub use fault::Fault;
-pub use late::Late;
+pub use late::HeldRequests;
 pub use order::Shuffle;
-pub use rules::{Action, On};
+pub use rules::{Action, Matcher};
 
 use rules::Rules;
 
 /// Starts a proxy on each server's IP address. All proxies listen on the same port, because the driver uses
 /// its contact point's port for every peer that it discovers.
-pub async fn before(servers: &[SocketAddr]) -> Vec<Proxy> {
+pub async fn start_proxies(servers: &[SocketAddr]) -> Vec<Proxy> {
     for _ in 0..100 {
         if let Ok(proxies) = at_one_port(servers).await {
             return proxies;
@@ -48,20 +48,18 @@ async fn at_one_port(servers: &[SocketAddr]) -> io::Result<Vec<Proxy>> {
     let mut proxies = Vec::<Proxy>::new();
     for server in servers {
         let port = proxies.first().map_or(0, |first| first.address().port());
-        proxies.push(Proxy::at(SocketAddr::new(server.ip(), port), *server).await?);
+        proxies.push(Proxy::start(SocketAddr::new(server.ip(), port), *server).await?);
     }
     Ok(proxies)
 }
 
-/// State shared by a proxy's connections.
 struct Shared {
     server: SocketAddr,
     rules: Mutex<Rules>,
     frozen: watch::Sender<bool>,
     /// Closes the current connections.
-    cut: Mutex<CancellationToken>,
-    /// Counts accepted connections.
-    made: watch::Sender<usize>,
+    cut_token: Mutex<CancellationToken>,
+    accepted_connections: watch::Sender<usize>,
 }
 
 impl Shared {
@@ -73,60 +71,58 @@ impl Shared {
 /// A running proxy. Stops when dropped.
 pub struct Proxy {
     shared: Arc<Shared>,
-    port: Reserved,
+    port: ReservedPort,
     listening: Option<AbortHandle>,
     tasks: JoinSet<()>,
 }
 
 impl Proxy {
     /// Listens on `address` and forwards to `server`.
-    async fn at(address: SocketAddr, server: SocketAddr) -> io::Result<Self> {
-        let port = Reserved::at(address)?;
+    async fn start(address: SocketAddr, server: SocketAddr) -> io::Result<Self> {
+        let port = ReservedPort::at(address)?;
         let listener = TcpListener::bind(port.address()).await?;
         let frozen = watch::Sender::new(false);
         let made = watch::Sender::new(0);
         let rules = Mutex::default();
         let cut = Mutex::default();
-        let shared = Arc::new(Shared { server, rules, frozen, cut, made });
+        let shared = Arc::new(Shared { server, rules, frozen, cut_token: cut, accepted_connections: made });
         let mut proxy = Self { shared, port, listening: None, tasks: JoinSet::new() };
         proxy.listen(listener);
         Ok(proxy)
     }
 
-    /// The listening address.
     pub fn address(&self) -> SocketAddr {
         self.port.address()
     }
 
-    /// The upstream address.
-    pub fn server(&self) -> SocketAddr {
+    pub fn server_address(&self) -> SocketAddr {
         self.shared.server
     }
 
     /// Applies `action` to every matching request.
-    pub fn always(&self, on: On, action: Action) -> Hits {
-        self.rule(on, (0, usize::MAX), action)
+    pub fn always(&self, on: Matcher, action: Action) -> Hits {
+        self.add_rule(on, (0, usize::MAX), action)
     }
 
     /// Applies `action` to the next matching request.
-    pub fn once(&self, on: On, action: Action) -> Hits {
-        self.rule(on, (0, 1), action)
+    pub fn once(&self, on: Matcher, action: Action) -> Hits {
+        self.add_rule(on, (0, 1), action)
     }
 
     /// Ignores the first `skip` matching requests, then applies `action` to the next `times`.
-    pub fn rule(&self, on: On, (skip, times): (usize, usize), action: Action) -> Hits {
-        let given = self.shared.rules.lock().add(on, (skip, times), action);
-        Hits { seen: given.hits, over: given.over }
+    pub fn add_rule(&self, on: Matcher, (skip, times): (usize, usize), action: Action) -> Hits {
+        let given = self.shared.rules.lock().add(on, skip, times, action);
+        Hits { seen: given.hits, over: given.is_removed }
     }
 
     /// Simulates a suspended process: connections stay open, but nothing is relayed.
-    pub fn freeze(&self, frozen: bool) {
+    pub fn set_frozen(&self, frozen: bool) {
         self.shared.frozen.send_replace(frozen);
     }
 
     /// Closes all connections and keeps listening.
     pub fn cut(&self) {
-        std::mem::take(&mut *self.shared.cut.lock()).cancel();
+        std::mem::take(&mut *self.shared.cut_token.lock()).cancel();
     }
 
     /// Closes all connections and stops listening.
@@ -137,8 +133,7 @@ impl Proxy {
         self.cut();
     }
 
-    /// Resumes listening.
-    pub async fn open(&mut self) {
+    pub async fn reopen(&mut self) {
         let listener = loop {
             // The listener that was aborted may not have been dropped yet.
             match TcpListener::bind(self.address()).await {
@@ -151,7 +146,7 @@ impl Proxy {
 
     /// Counts accepted connections.
     pub fn connections(&self) -> Hits {
-        Hits { seen: self.shared.made.subscribe(), over: Arc::default() }
+        Hits { seen: self.shared.accepted_connections.subscribe(), over: Arc::default() }
     }
 
     fn listen(&mut self, listener: TcpListener) {
@@ -163,8 +158,8 @@ impl Proxy {
 async fn accept(listener: TcpListener, shared: Arc<Shared>) {
     let mut links = JoinSet::new();
     while let Ok((client, _)) = listener.accept().await {
-        shared.made.send_modify(|made| *made += 1);
-        let (cut, shared) = (shared.cut.lock().clone(), Arc::clone(&shared));
+        shared.accepted_connections.send_modify(|made| *made += 1);
+        let (cut, shared) = (shared.cut_token.lock().clone(), Arc::clone(&shared));
         links.spawn(async move {
             tokio::select! {
                 () = cut.cancelled() => {}
@@ -184,27 +179,24 @@ pub struct Hits {
 }
 
 impl Hits {
-    /// The current count.
     pub fn count(&self) -> usize {
         *self.seen.borrow()
     }
 
-    /// Removes the rule that this counter belongs to.
-    pub fn end(&self) {
+    pub fn remove_rule(&self) {
         self.over.store(true, Relaxed);
     }
 
-    /// Waits until the counter reaches `count`.
     #[track_caller]
-    pub fn reach(&mut self, count: usize) -> impl Future<Output = ()> {
+    pub fn wait_for(&mut self, count: usize) -> impl Future<Output = ()> {
         let caller = std::panic::Location::caller();
         async move {
             let reached = self.seen.wait_for(|hits| *hits >= count);
-            let reached = tokio::time::timeout(TIMEOUT, reached).await.map(|reached| reached.is_ok());
+            let reached = tokio::time::timeout(HIT_TIMEOUT, reached).await.map(|reached| reached.is_ok());
             assert_eq!(reached, Ok(true), "{caller}: waited for {count} hits");
         }
     }
 }
 
 /// How long a test waits for a request that it expects.
-const TIMEOUT: std::time::Duration = std::time::Duration::from_secs(20);
+const HIT_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(20);

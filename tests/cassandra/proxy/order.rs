@@ -8,27 +8,25 @@ use tokio::sync::mpsc::UnboundedSender;
 
 use super::frame::Frame;
 
-/// The longest time that a response is buffered.
-pub const WINDOW: Duration = Duration::from_millis(50);
+pub const BUFFER_TIMEOUT: Duration = Duration::from_millis(50);
 
 /// A response and its client.
-type Buffered = (UnboundedSender<Frame>, Frame);
+type BufferedResponse = (UnboundedSender<Frame>, Frame);
 
-/// Buffers responses until there are enough, or [`WINDOW`] has elapsed.
+/// Buffers responses until there are enough, or [`BUFFER_TIMEOUT`] has elapsed.
 #[derive(Clone, Debug)]
 pub struct Shuffle {
     size: usize,
-    kept: Arc<Mutex<Vec<Buffered>>>,
+    kept: Arc<Mutex<Vec<BufferedResponse>>>,
 }
 
 impl Shuffle {
-    /// Reverses groups of `size` responses.
-    pub fn of(size: usize) -> Self {
+    pub fn with_group_size(size: usize) -> Self {
         Self { size, kept: Arc::default() }
     }
 
     /// Buffers a response, and flushes if the group is complete.
-    pub fn keep(&self, to: &UnboundedSender<Frame>, answer: Frame) {
+    pub fn push(&self, to: &UnboundedSender<Frame>, answer: Frame) {
         let mut kept = self.kept.lock();
         kept.push((to.clone(), answer));
         if kept.len() >= self.size {
@@ -42,7 +40,7 @@ impl Shuffle {
     }
 }
 
-fn give(kept: &mut Vec<Buffered>) {
+fn give(kept: &mut Vec<BufferedResponse>) {
     for (to, answer) in kept.drain(..).rev() {
         // The client may have disconnected.
         let _ = to.send(answer);

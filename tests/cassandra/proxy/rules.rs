@@ -8,58 +8,49 @@ use std::time::Duration;
 
 use tokio::sync::watch;
 
-use super::body::{Id, Runs};
+use super::body::{PreparedId, Statement};
 use super::fault::Fault;
 use super::frame::{Frame, opcode};
-use super::late::Late;
+use super::late::HeldRequests;
 use super::order::Shuffle;
 
 /// What the proxy does with a matching request.
 #[derive(Clone, Debug)]
 pub enum Action {
-    /// Only counts it.
-    Count,
+    CountOnly,
     /// Responds with the fault, without forwarding.
-    Answer(Fault),
-    /// Forwards it, and replaces the response with the fault.
-    AnswerAfter(Fault),
-    /// Forwards it, and drops the response.
-    DropAnswer,
-    /// Drops it.
-    Swallow,
+    Fail(Fault),
+    ForwardThenFail(Fault),
+    DropResponse,
+    DropRequest,
     /// Closes the connection, without forwarding.
     Cut,
     /// Forwards it, and closes the connection when the response arrives.
-    CutAfter,
-    /// Delays the response.
-    Delay(Duration),
-    /// Forwards it when the gate opens.
-    Hold(Gate),
+    ForwardThenCut,
+    DelayResponse(Duration),
+    HoldUntilGate(Gate),
     /// Holds it until the test delivers it. The client receives the fault, if any.
-    Late(Late, Option<Fault>),
-    /// Forwards it with consistency ONE.
-    Weaken,
-    /// Reorders the responses.
+    DeliverLate(HeldRequests, Option<Fault>),
+    ConsistencyOne,
     Shuffle(Shuffle),
 }
 
 /// Releases held requests when it becomes `true`.
 pub type Gate = watch::Receiver<bool>;
 
-/// A request matcher.
 #[derive(Clone, Debug)]
-pub struct On {
+pub struct Matcher {
     opcodes: &'static [u8],
     text: String,
     carrying: Option<Vec<u8>>,
     but_system: bool,
 }
 
-impl On {
+impl Matcher {
     /// Matches executions of statements that contain `text`, ignoring keyspace names.
     pub fn statement(text: &str) -> Self {
         let opcodes = &[opcode::QUERY, opcode::EXECUTE, opcode::BATCH];
-        Self { opcodes, text: normal(text), carrying: None, but_system: false }
+        Self { opcodes, text: normalize(text), carrying: None, but_system: false }
     }
 
     /// Matches preparations of statements that contain `text`.
@@ -67,13 +58,11 @@ impl On {
         Self { opcodes: &[opcode::PREPARE], ..Self::statement(text) }
     }
 
-    /// Matches all statements except the driver's queries of system tables.
-    pub fn ours() -> Self {
+    pub fn non_system_statements() -> Self {
         Self { but_system: true, ..Self::statement("") }
     }
 
-    /// Matches by opcode.
-    pub fn kind(opcodes: &'static [u8]) -> Self {
+    pub fn opcodes(opcodes: &'static [u8]) -> Self {
         Self { opcodes, ..Self::statement("") }
     }
 
@@ -94,76 +83,76 @@ impl On {
 
 #[derive(Debug)]
 struct Rule {
-    on: On,
-    /// The number of matching requests to ignore before the action applies.
-    skip: usize,
-    /// The number of matching requests to which the action still applies.
-    times: usize,
+    on: Matcher,
+    matches_to_skip: usize,
+    uses_left: usize,
     action: Action,
     hits: watch::Sender<usize>,
     over: Arc<AtomicBool>,
 }
 
-/// A handle to an installed rule.
 #[derive(Clone, Debug)]
-pub struct Given {
-    /// How many times the rule was applied.
+pub struct RuleHandle {
     pub hits: watch::Receiver<usize>,
-    /// Set to remove the rule.
-    pub over: Arc<AtomicBool>,
+    pub is_removed: Arc<AtomicBool>,
 }
 
 /// The active rules, and the texts of prepared statements.
 #[derive(Debug, Default)]
 pub struct Rules {
     rules: Vec<Rule>,
-    texts: BTreeMap<Id, String>,
+    texts: BTreeMap<PreparedId, String>,
 }
 
 impl Rules {
-    /// Appends a rule.
-    pub fn add(&mut self, on: On, (skip, times): (usize, usize), action: Action) -> Given {
+    pub fn add(&mut self, on: Matcher, skip: usize, times: usize, action: Action) -> RuleHandle {
         let (hits, seen) = watch::channel(0);
         let over = Arc::<AtomicBool>::default();
-        self.rules.push(Rule { on, skip, times, action, hits, over: over.clone() });
-        Given { hits: seen, over }
+        self.rules.push(Rule {
+            on,
+            matches_to_skip: skip,
+            uses_left: times,
+            action,
+            hits,
+            over: over.clone(),
+        });
+        RuleHandle { hits: seen, is_removed: over }
     }
 
-    /// Records the text of a prepared statement.
-    pub fn learn(&mut self, id: Id, text: &str) {
-        self.texts.insert(id, normal(text));
+    pub fn record_prepared(&mut self, id: PreparedId, text: &str) {
+        self.texts.insert(id, normalize(text));
     }
 
-    /// Returns the action of the first rule that applies. A rule with [`Action::Count`] only records the
+    /// Returns the action of the first rule that applies. A rule with [`Action::CountOnly`] only records the
     /// match, and the search continues.
     pub fn decide(&mut self, request: &Frame) -> Action {
         let texts = self.texts_of(request);
         self.rules.retain(|rule| !rule.over.load(Relaxed));
         for rule in self.rules.iter_mut().filter(|rule| rule.on.names(request, &texts)) {
-            if rule.skip > 0 {
-                rule.skip -= 1;
-            } else if rule.times > 0 {
-                rule.times -= 1;
+            if rule.matches_to_skip > 0 {
+                rule.matches_to_skip -= 1;
+            } else if rule.uses_left > 0 {
+                rule.uses_left -= 1;
                 rule.hits.send_modify(|hits| *hits += 1);
-                if !matches!(rule.action, Action::Count) {
+                if !matches!(rule.action, Action::CountOnly) {
                     return rule.action.clone();
                 }
             }
         }
-        Action::Count
+        Action::CountOnly
     }
 
     fn texts_of(&self, request: &Frame) -> Vec<String> {
         let text = |runs| match runs {
-            Runs::Text(text) => normal(&text),
-            Runs::Prepared(id) => self.texts.get(&id).cloned().unwrap_or_default(),
+            Statement::Text(text) => normalize(&text),
+            Statement::Prepared(id) => self.texts.get(&id).cloned().unwrap_or_default(),
         };
-        super::body::runs(request).into_iter().map(text).collect()
+        super::body::statements(request).into_iter().map(text).collect()
     }
 }
 
 /// Normalizes a statement: lower case, single spaces, no quotes and no keyspace name.
-pub fn normal(text: &str) -> String {
+pub fn normalize(text: &str) -> String {
     let plain = text.to_lowercase().replace('"', "");
     let words = plain.split_whitespace().map(|word| match word.split_once('.') {
         Some((keyspace, table)) if !keyspace.starts_with("system") => table,

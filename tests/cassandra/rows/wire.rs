@@ -6,16 +6,15 @@ use tokio::io::copy_bidirectional;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 
-/// A relay to one server.
-pub struct Wire {
+pub struct TcpRelay {
     /// Where the store connects.
     pub address: String,
     whole: Arc<watch::Sender<bool>>,
 }
 
-impl Wire {
+impl TcpRelay {
     /// Starts a disconnected relay, which closes every new connection.
-    pub async fn cut_to(node: &str) -> Self {
+    pub async fn disconnected(node: &str) -> Self {
         // Listen on the server's IP address: the driver discovers that address, but keeps the contact point's
         // port.
         let (host, _) = node.rsplit_once(':').expect("the address should be host:port");
@@ -26,7 +25,6 @@ impl Wire {
         Self { address, whole }
     }
 
-    /// Lets connections through.
     pub fn open_relay(&self) {
         self.whole.send_replace(true);
     }

@@ -7,8 +7,8 @@ use std::process::{Child, Command, Stdio};
 
 use serde::Deserialize;
 
-use super::documents::store;
-use super::fresh::Fresh;
+use super::documents::store_env_vars;
+use super::fresh::FreshKeyspace;
 use crate::faults::node::support::http::http_request;
 use crate::faults::node::support::node::{holdfast, run};
 use crate::faults::node::support::wait::until;
@@ -32,12 +32,12 @@ struct Service {
 const NODES: [&str; 3] = ["n1", "n2", "n3"];
 
 /// The loopback address that replaces a node's host name.
-fn address(node: usize) -> String {
+fn loopback_address(node: usize) -> String {
     format!("127.0.77.{}", node + 1)
 }
 
 impl Service {
-    fn process(&self, fresh: &Fresh) -> Command {
+    fn process(&self, fresh: &FreshKeyspace) -> Command {
         let mut process = holdfast();
         let datacenter = &fresh.options.datacenter;
         process.args(self.command.iter().map(|word| word.replace("datacenter1", datacenter)));
@@ -47,11 +47,11 @@ impl Service {
             let value =
                 value.split_once(":-").map_or(value.as_str(), |(_, value)| value.trim_end_matches('}'));
             let named = |value: String, (at, node): (usize, &&str)| {
-                value.replace(&format!("{node}:"), &format!("{}:", address(at)))
+                value.replace(&format!("{node}:"), &format!("{}:", loopback_address(at)))
             };
             process.env(name, NODES.iter().enumerate().fold(value.to_owned(), named));
         }
-        process.envs(store(fresh));
+        process.envs(store_env_vars(fresh));
         process
     }
 }
@@ -69,7 +69,7 @@ impl Drop for Running {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_nodes_bootstrap_one_cluster_and_share_its_shards() {
-    let Some(fresh) = Fresh::of("compose").await else { return };
+    let Some(fresh) = FreshKeyspace::for_test("compose").await else { return };
     let file: Compose = serde_saphyr::from_str(FILE).expect("the file is YAML");
     let output = run(file.services["schema"].process(&fresh)).await;
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
@@ -78,15 +78,17 @@ async fn the_nodes_bootstrap_one_cluster_and_share_its_shards() {
     let mut running = Running(Vec::new());
     for (at, name) in NODES.iter().enumerate() {
         let mut node = file.services[*name].process(&fresh);
-        node.env("HOLDFAST_LISTEN__HOST", address(at))
+        node.env("HOLDFAST_LISTEN__HOST", loopback_address(at))
             .env("HOLDFAST_STORE__DIRECTORY", home.path().join(name));
         running.0.push(node.spawn().expect("the node should start"));
     }
     until("three nodes to share 256 shards", || async {
         let mut owned = Vec::new();
         for at in 0..NODES.len() {
-            let metrics =
-                http_request("GET", &format!("http://{}:7082/metrics", address(at))).maybe().await?.text;
+            let metrics = http_request("GET", &format!("http://{}:7082/metrics", loopback_address(at)))
+                .try_send()
+                .await?
+                .text;
             let line = metrics.lines().find_map(|line| line.strip_prefix("holdfast_shards_owned "))?;
             owned.push(line.parse::<u32>().ok()?);
         }

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_cassandra::preflight::checks::CODES;
+use holdfast_cassandra::preflight::checks::CHECK_CODES;
 use holdfast_cassandra::preflight::{self, ClusterConfig, Facts, Finding, Severity};
-use holdfast_cassandra::{Cassandra, unchecked};
-use holdfast_shard::generation::{self, Change, GenerationError};
+use holdfast_cassandra::{Cassandra, no_check};
+use holdfast_shard::generation::{self, GenerationError, WriteMode};
 
-use super::fresh::Fresh;
+use super::fresh::FreshKeyspace;
 
-async fn diagnose(fresh: &Fresh, change: impl FnOnce(&mut ClusterConfig)) -> (Facts, Vec<Finding>) {
+async fn diagnose(fresh: &FreshKeyspace, change: impl FnOnce(&mut ClusterConfig)) -> (Facts, Vec<Finding>) {
     let mut cluster_config = ClusterConfig {
         datacenter: fresh.options.datacenter.clone(),
         keyspace: fresh.options.keyspace.clone(),
@@ -21,7 +21,7 @@ async fn diagnose(fresh: &Fresh, change: impl FnOnce(&mut ClusterConfig)) -> (Fa
     change(&mut cluster_config);
     let looked = preflight::check(&fresh.session, &fresh.runtime, cluster_config, None).await;
     let (facts, findings) = looked.expect("Cassandra should be reachable");
-    assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), CODES);
+    assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), CHECK_CODES);
     (facts, findings)
 }
 
@@ -31,20 +31,20 @@ fn is(findings: &[Finding], code: &str, severity: Severity, words: &str) {
     assert!(found.severity == severity && found.message.contains(words), "{found}");
 }
 
-async fn store(fresh: &Fresh) -> Arc<Cassandra> {
-    let store = Cassandra::open(fresh.runtime.clone(), fresh.options.clone(), unchecked());
-    store.reachable().await;
+async fn store(fresh: &FreshKeyspace) -> Arc<Cassandra> {
+    let store = Cassandra::open(fresh.runtime.clone(), fresh.options.clone(), no_check());
+    store.wait_until_available().await;
     store
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn inspects_cluster_before_and_after_first_start() {
-    let Some(fresh) = Fresh::of("looked").await else { return };
+    let Some(fresh) = FreshKeyspace::for_test("looked").await else { return };
     let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "schema", Severity::Refuse, "run holdfast schema apply");
     is(&findings, "strategy", Severity::Refuse, "does not exist");
 
-    fresh.tables().await;
+    fresh.apply_schema().await;
     let (facts, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "schema", Severity::Ok, "complete");
     is(&findings, "redundancy", Severity::Warn, "no redundancy");
@@ -56,19 +56,19 @@ async fn inspects_cluster_before_and_after_first_start() {
     }
     // The test servers expose their version and settings.
     is(&findings, "versions", Severity::Ok, "Apache Cassandra ");
-    for (server, info) in facts.responding() {
+    for (server, info) in facts.responding_servers() {
         for name in
             ["commitlog_sync", "tombstone_failure_threshold", "hinted_handoff_enabled", "max_mutation_size"]
         {
             assert!(info.settings.contains_key(name), "{} did not report {name}: {info:?}", server.address);
         }
-        assert!(info.ahead_ms.abs() < 2_000, "{info:?}");
+        assert!(info.clock_ahead_ms.abs() < 2_000, "{info:?}");
     }
 
     let store = store(&fresh).await;
     for generation in 1..=2 {
         let cluster_row =
-            generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
+            generation::start_generation(&*store, 256, [9; 32]).await.expect("a generation should start");
         assert_eq!(cluster_row.generation, generation);
     }
     let (facts, findings) = diagnose(&fresh, |_| {}).await;
@@ -77,18 +77,21 @@ async fn inspects_cluster_before_and_after_first_start() {
     assert_eq!(facts.cluster.as_ref().map(|cluster| cluster.generation), Some(2));
     let (_, findings) = diagnose(&fresh, |cluster_config| cluster_config.shards = 64).await;
     is(&findings, "shards", Severity::Refuse, "created with 256 shards");
-    let refused = generation::generation(&*store, 64, [9; 32]).await;
-    assert!(matches!(refused, Err(GenerationError::Shards { stored: 256, wanted: 64 })), "{refused:?}");
+    let refused = generation::start_generation(&*store, 64, [9; 32]).await;
+    assert!(
+        matches!(refused, Err(GenerationError::ShardCountMismatch { stored: 256, wanted: 64 })),
+        "{refused:?}"
+    );
     store.close();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn detects_altered_table_options() {
-    let Some(fresh) = Fresh::of("operator").await else { return };
-    fresh.tables().await;
+    let Some(fresh) = FreshKeyspace::for_test("operator").await else { return };
+    fresh.apply_schema().await;
     let store = store(&fresh).await;
     for _ in 0..2 {
-        generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
+        generation::start_generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     }
     fresh.run("ALTER TABLE @.fences WITH default_time_to_live = 86400").await;
     fresh.run("ALTER TABLE @.journal WITH read_repair = 'NONE'").await;
@@ -101,13 +104,13 @@ async fn detects_altered_table_options() {
     is(&findings, "compaction", Severity::Warn, "journal has TimeWindowCompactionStrategy");
 
     // Fences that are written while the table has a default TTL keep that TTL after the option is reset.
-    generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
+    generation::start_generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     fresh.run("ALTER TABLE @.fences WITH default_time_to_live = 0").await;
     let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "ttl", Severity::Ok, "");
     is(&findings, "fences", Severity::Refuse, "of generation 2 have a TTL");
     fresh.run("DELETE FROM @.fences WHERE bucket = 0x0000000203").await;
-    generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
+    generation::start_generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     fresh.run("DELETE FROM @.fences WHERE bucket = 0x0000000305").await;
     let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "fences", Severity::Refuse, "1 fences of generation 3 are missing");
@@ -121,27 +124,27 @@ async fn detects_altered_table_options() {
 }
 
 /// Accepts a replication change. Retries, because the circuit breaker opened while there was no quorum.
-async fn accept(fresh: &Fresh, store: &Cassandra, replication: &str) {
-    let mut noted = generation::note_replication(store, replication, Change::OnPurpose).await;
+async fn accept_replication(fresh: &FreshKeyspace, store: &Cassandra, replication: &str) {
+    let mut noted = generation::record_replication(store, replication, WriteMode::Force).await;
     for _ in 0..100 {
         if !matches!(noted, Err(GenerationError::Store(_))) {
             break;
         }
         fresh.runtime.sleep(Duration::from_millis(100)).await;
-        noted = generation::note_replication(store, replication, Change::OnPurpose).await;
+        noted = generation::record_replication(store, replication, WriteMode::Force).await;
     }
     noted.expect("the replication should be recorded");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_replication_change_is_rejected_until_accepted() {
-    let Some(fresh) = Fresh::of("replicas").await else { return };
-    fresh.tables().await;
+    let Some(fresh) = FreshKeyspace::for_test("replicas").await else { return };
+    fresh.apply_schema().await;
     let store = store(&fresh).await;
-    generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
+    generation::start_generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     let noted = fresh.replicas(1).to_string();
     let later = fresh.replicas(3).to_string();
-    generation::note_replication(&*store, &noted, Change::First)
+    generation::record_replication(&*store, &noted, WriteMode::IfUnset)
         .await
         .expect("the replication should be recorded");
     let (_, findings) = diagnose(&fresh, |_| {}).await;
@@ -149,7 +152,7 @@ async fn a_replication_change_is_rejected_until_accepted() {
 
     // After the replication factor is raised, a quorum read may miss the row that records the old factor.
     // With three servers, the check must still find that row. With fewer servers, no quorum is available.
-    fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.replicas(3).cql())).await;
+    fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.replicas(3).to_cql())).await;
     let (facts, findings) = diagnose(&fresh, |_| {}).await;
     if facts.local_servers().count() < 3 {
         is(&findings, "quorum", Severity::Refuse, "could not read at quorum");
@@ -158,11 +161,11 @@ async fn a_replication_change_is_rejected_until_accepted() {
         let what = format!("schema accept --replication \"{later}\"");
         is(&findings, "replication_changed", Severity::Refuse, &what);
     }
-    fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.replicas(2).cql())).await;
+    fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.replicas(2).to_cql())).await;
     let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "redundancy", Severity::Refuse, "even");
-    fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.one().cql())).await;
-    accept(&fresh, &store, &later).await;
+    fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.single_replica().to_cql())).await;
+    accept_replication(&fresh, &store, &later).await;
     let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "replication_changed", Severity::Refuse, &format!("but {later} was recorded"));
     let (_, findings) =

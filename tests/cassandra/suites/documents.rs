@@ -1,13 +1,12 @@
 //! Runs every `sh` block of the cluster runbooks against four nodes, one of which is eventually killed.
 //! `tests/it/typed/documents.rs` covers the commands that work on the embedded store.
 
-use super::fresh::Fresh;
-use crate::faults::node::support::Desk;
-use crate::faults::node::support::node::{KEY, Node, Plan};
+use super::fresh::FreshKeyspace;
+use crate::faults::node::support::Shell;
+use crate::faults::node::support::node::{API_KEY, Node, NodePlan};
 use crate::faults::node::support::wait::until;
 
-/// The environment variables that select this keyspace.
-pub fn store(fresh: &Fresh) -> [(&'static str, String); 5] {
+pub fn store_env_vars(fresh: &FreshKeyspace) -> [(&'static str, String); 5] {
     let options = &fresh.options;
     [
         ("HOLDFAST_STORE__KIND", "cassandra".to_owned()),
@@ -18,15 +17,16 @@ pub fn store(fresh: &Fresh) -> [(&'static str, String); 5] {
     ]
 }
 
-async fn member(fresh: &Fresh, name: &str, join: &str) -> Node {
-    let plan = store(fresh).iter().fold(Plan::new(), |plan, (name, value)| plan.set(name, value));
-    plan.set("HOLDFAST_NODE__NAME", name).set("HOLDFAST_CLUSTER__JOIN", join).start().await
+async fn member(fresh: &FreshKeyspace, name: &str, join: &str) -> Node {
+    let plan =
+        store_env_vars(fresh).iter().fold(NodePlan::new(), |plan, (name, value)| plan.env(name, value));
+    plan.env("HOLDFAST_NODE__NAME", name).env("HOLDFAST_CLUSTER__JOIN", join).start().await
 }
 
 /// Waits until a node is in one of `states`, and owns shards if and only if `owns` is set.
 async fn wait_for_state(asked: &Node, name: &str, states: &[&str], owns: bool) {
     until(&format!("{name} to be {states:?}"), || async {
-        let report = asked.admin("GET", "/cluster.json").send().await.json();
+        let report = asked.ops_request("GET", "/cluster.json").send().await.json();
         let node = report["nodes"].as_array()?.iter().find(|node| node["name"] == name)?.clone();
         let is_so = states.contains(&node["state"].as_str()?) && (node["shards"].as_u64()? > 0) == owns;
         is_so.then_some(())
@@ -36,10 +36,10 @@ async fn wait_for_state(asked: &Node, name: &str, states: &[&str], owns: bool) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cluster_runbook_commands_work() {
-    let Some(fresh) = Fresh::of("documents").await else { return };
-    let desk = store(&fresh).iter().fold(Desk::new(), |desk, (name, value)| desk.set(name, value));
+    let Some(fresh) = FreshKeyspace::for_test("documents").await else { return };
+    let desk = store_env_vars(&fresh).iter().fold(Shell::new(), |desk, (name, value)| desk.env(name, value));
     let replication = format!("{}:1", fresh.options.datacenter);
-    desk.follows(include_str!("../../../docs/runbook/cassandra.md"), &[("dc1:3", &replication)]).await;
+    desk.run_document(include_str!("../../../docs/runbook/cassandra.md"), &[("dc1:3", &replication)]).await;
 
     let first = member(&fresh, "n1", "").await;
     let join = first.addresses().peer.clone();
@@ -50,15 +50,15 @@ async fn cluster_runbook_commands_work() {
     for name in ["n1", "n2", "n3", "n4"] {
         wait_for_state(&first, name, &["up"], true).await;
     }
-    let ops = first.ops();
+    let ops = first.ops_url();
     let drills = include_str!("../../../docs/runbook/drills.md");
-    desk.follows(drills, &[("http://127.0.0.1:7082", &ops), ("hk_...", KEY)]).await;
+    desk.run_document(drills, &[("http://127.0.0.1:7082", &ops), ("hk_...", API_KEY)]).await;
 
     nodes[1].kill();
     wait_for_state(&first, "n3", &["deposed", "gone"], false).await;
     for runbook in
         [include_str!("../../../docs/runbook/alerts.md"), include_str!("../../../docs/runbook/cluster.md")]
     {
-        desk.follows(runbook, &[("http://10.0.0.1:7082", &ops), ("hk_...", KEY)]).await;
+        desk.run_document(runbook, &[("http://10.0.0.1:7082", &ops), ("hk_...", API_KEY)]).await;
     }
 }

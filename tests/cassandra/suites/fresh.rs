@@ -12,35 +12,31 @@ use scylla::client::session::Session;
 
 use crate::{contact_points, keyspace};
 
-/// The maximum number of attempts to apply the schema.
-const TRIES: usize = 5;
+const SCHEMA_ATTEMPTS_MAX: usize = 5;
 
 /// A connection for a keyspace that does not exist yet.
-pub struct Fresh {
-    /// Connection options.
+pub struct FreshKeyspace {
     pub options: Options,
     /// A session with long timeouts.
     pub session: Arc<Session>,
-    /// The source of time and randomness.
     pub runtime: Arc<dyn Runtime>,
 }
 
-impl Fresh {
+impl FreshKeyspace {
     /// Drops the keyspace of `test`. Returns `None` if the test is skipped.
-    pub async fn of(test: &str) -> Option<Self> {
+    pub async fn for_test(test: &str) -> Option<Self> {
         let options = Options::new(contact_points()?, &format!("hf_own_{test}"), &keyspace::datacenter());
-        let session = Arc::new(connect::upkeep(&options).await.expect("Cassandra should be reachable"));
+        let session =
+            Arc::new(connect::maintenance_session(&options).await.expect("Cassandra should be reachable"));
         let fresh = Self { options, session, runtime: SystemRuntime::start() };
         fresh.run(&format!("DROP KEYSPACE IF EXISTS {}", fresh.options.keyspace)).await;
         Some(fresh)
     }
 
-    /// Replication factor 1 in the data center under test.
-    pub fn one(&self) -> Replication {
+    pub fn single_replica(&self) -> Replication {
         self.replicas(1)
     }
 
-    /// Replication factor `count` in the data center under test.
     pub fn replicas(&self, count: u32) -> Replication {
         format!("{}:{count}", self.options.datacenter).parse().expect("the replication should be valid")
     }
@@ -53,22 +49,22 @@ impl Fresh {
     }
 
     /// The configuration that `holdfast schema apply` would use here.
-    pub fn config(&self) -> MigrationConfig {
-        MigrationConfig::new(&self.options.keyspace, Some(self.one()), "a test")
+    pub fn migration_config(&self) -> MigrationConfig {
+        MigrationConfig::new(&self.options.keyspace, Some(self.single_replica()), "a test")
     }
 
     /// Applies the schema. If a busy server times out, reruns the migration as an operator would.
-    pub async fn tables(&self) {
-        for _ in 1..TRIES {
-            match self.apply(self.config()).await {
-                Err(SchemaError::Server { .. }) => {}
+    pub async fn apply_schema(&self) {
+        for _ in 1..SCHEMA_ATTEMPTS_MAX {
+            match self.apply(self.migration_config()).await {
+                Err(SchemaError::RequestFailed { .. }) => {}
                 done => {
                     done.expect("the schema should be applied");
                     return;
                 }
             }
         }
-        self.apply(self.config()).await.expect("the schema should be applied");
+        self.apply(self.migration_config()).await.expect("the schema should be applied");
     }
 
     /// Runs a migration on a new session, and returns the number of statements executed.
@@ -76,13 +72,13 @@ impl Fresh {
         self.apply_with_progress(config, &mut |_| {}).await
     }
 
-    /// Like [`Self::apply`], with a progress callback.
     pub async fn apply_with_progress(
         &self,
         config: MigrationConfig,
         say: &mut (dyn FnMut(Progress) + Send),
     ) -> Result<usize, SchemaError> {
-        let session = connect::upkeep(&self.options).await.expect("Cassandra should be reachable");
+        let session =
+            connect::maintenance_session(&self.options).await.expect("Cassandra should be reachable");
         Runner::new(&session, self.runtime.clone(), config).run(say).await
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use holdfast_cassandra::{Cassandra, unchecked};
+use holdfast_cassandra::{Cassandra, no_check};
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::contract::{self, Fixture};
 use holdfast_store::rows::Rows;
@@ -11,16 +11,16 @@ use holdfast_store::rows::Rows;
 use crate::{contact_points, keyspace};
 
 async fn fixture(full: bool) -> Option<Fixture> {
-    let options = keyspace::prepared(contact_points()?).await;
-    let store = Cassandra::open(SystemRuntime::start(), options, unchecked());
-    store.reachable().await;
-    Some(Fixture::on(store as Arc<dyn Rows>, full).await)
+    let options = keyspace::shared_keyspace(contact_points()?).await;
+    let store = Cassandra::open(SystemRuntime::start(), options, no_check());
+    store.wait_until_available().await;
+    Some(Fixture::reserve(store as Arc<dyn Rows>, full).await)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn contract() {
     let Some(fixture) = fixture(false).await else { return };
-    contract::all(&fixture).await;
+    contract::run_all(&fixture).await;
     contract::death::late_writes_lose_to_an_erasure(&fixture.case(28)).await;
     contract::death::late_writes_lose_to_a_rewrite(&fixture.case(31)).await;
 }
@@ -31,9 +31,9 @@ async fn contract() {
 async fn active_list_is_fast_after_many_sessions_end() {
     let Some(fixture) = fixture(true).await else { return };
     let case = fixture.case(30);
-    contract::lists::many_ends(&case, true).await;
+    contract::lists::skips_tombstones(&case, true).await;
     let mut next = case.owner(9);
-    let took = fastest(5, async || drop(next.list().await.expect("the read should succeed"))).await;
+    let took = fastest(5, async || drop(next.read_active().await.expect("the read should succeed"))).await;
     eprintln!("reading the active list after 100,000 sessions ended took {took:?}");
     assert!(took <= Duration::from_millis(100), "{took:?}");
 }

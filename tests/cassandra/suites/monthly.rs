@@ -2,11 +2,11 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_cassandra::{Cassandra, unchecked};
+use holdfast_cassandra::{Cassandra, no_check};
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::journal::record::{index, index_key, index_partition};
-use holdfast_store::monthly::{self, BUCKET, BUSY_AFTER, ListWriter};
-use holdfast_store::rows::contract::whole;
+use holdfast_store::journal::record::{index_key, index_partition, put_index_row};
+use holdfast_store::monthly::{self, BUCKET_SPAN_MS, BUSY_WRITES_PER_DAY, ListWriter};
+use holdfast_store::rows::contract::whole_partition;
 use holdfast_store::rows::{Batch, Rows, Slice, Table};
 
 use crate::{contact_points, keyspace};
@@ -21,10 +21,10 @@ async fn keys(rows: &dyn Rows, month: &Bytes, from: Bytes, limit: usize) -> Vec<
     let mut found = Vec::new();
     let mut next = Some(from);
     while let Some(from) = next {
-        let slice = Slice { from, limit, ..whole(Table::RecordIndex, month) };
+        let slice = Slice { from, limit, ..whole_partition(Table::RecordIndex, month) };
         let page = monthly::read(rows, slice).await.expect("the read should succeed");
         found.extend(page.rows.into_iter().map(|row| row.clustering));
-        next = page.next;
+        next = page.next_key;
     }
     found
 }
@@ -32,24 +32,25 @@ async fn keys(rows: &dyn Rows, month: &Bytes, from: Bytes, limit: usize) -> Vec<
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_list_that_became_busy_is_read_in_order_and_its_entries_can_be_deleted() {
     let Some(points) = contact_points() else { return };
-    let options = keyspace::prepared(points).await;
+    let options = keyspace::shared_keyspace(points).await;
     let runtime = SystemRuntime::start();
     let list = format!("{:032x}", runtime.random());
-    let store = Cassandra::open(runtime, options, unchecked());
-    store.reachable().await;
+    let store = Cassandra::open(runtime, options, no_check());
+    store.wait_until_available().await;
     let writer = ListWriter::default();
     let month = index_partition(&list, MONTH);
-    let entry = |at: &Time| index(&list, MONTH, *at, &ID, 1);
+    let entry = |at: &Time| put_index_row(&list, MONTH, *at, &ID, 1);
 
     // Three entries in each of 20 quarter hours. The first 20 entries go to the month's partition and the
     // last 45 to buckets, so five are in both.
-    let times: Vec<Time> = (0..60).map(|third| START.plus(third * BUCKET / 3)).collect();
-    let quiet = writer.place(times[..20].iter().map(entry));
-    writer.place(vec![entry(&START); BUSY_AFTER as usize]);
-    for mutations in [quiet, writer.place(times[15..].iter().map(entry))] {
+    let times: Vec<Time> = (0..60).map(|third| START.plus(third * BUCKET_SPAN_MS / 3)).collect();
+    let quiet = writer.route_to_buckets(times[..20].iter().map(entry));
+    writer.route_to_buckets(vec![entry(&START); BUSY_WRITES_PER_DAY as usize]);
+    for mutations in [quiet, writer.route_to_buckets(times[15..].iter().map(entry))] {
         store.write(Batch { mutations }).await.expect("the write should succeed");
     }
-    let stored = store.read(whole(Table::RecordIndex, &month)).await.expect("the read should succeed");
+    let stored =
+        store.read(whole_partition(Table::RecordIndex, &month)).await.expect("the read should succeed");
     assert_eq!(stored.rows.len(), 20 + 15, "the early entries, and one pointer for each bucket");
 
     let mut expected: Vec<Bytes> = times.iter().rev().map(|at| index_key(*at, &ID)).collect();

@@ -9,21 +9,21 @@ use std::time::Duration;
 
 use holdfast_testkit::http::{Response, probe};
 use holdfast_testkit::node;
-use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::ports::ReservedPort;
 use holdfast_testkit::wait::Wait;
 
-use super::fresh::Fresh;
+use super::fresh::FreshKeyspace;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Polls until `check` returns a value. This blocks only the test's thread, so spawned tasks keep running.
-fn until<T>(what: &str, mut check: impl FnMut() -> Option<T>) -> T {
+fn poll_until<T>(what: &str, mut check: impl FnMut() -> Option<T>) -> T {
     Wait::within(TIMEOUT).every(50).until(what, || Ok(check())).expect("the condition holds")
 }
 
 /// Reserves a port on a host; `None` when the host is not this machine.
-fn reserve(host: &str) -> Option<Reserved> {
-    (host, 0).to_socket_addrs().ok()?.find_map(|address| Reserved::at(address).ok())
+fn reserve_port(host: &str) -> Option<ReservedPort> {
+    (host, 0).to_socket_addrs().ok()?.find_map(|address| ReservedPort::at(address).ok())
 }
 
 struct Node {
@@ -32,12 +32,11 @@ struct Node {
 }
 
 impl Node {
-    /// Starts a node on the test's keyspace.
-    fn start(fresh: &Fresh, points: &str) -> Self {
+    fn start(fresh: &FreshKeyspace, points: &str) -> Self {
         Self::with_log(fresh, points, "")
     }
 
-    fn with_log(fresh: &Fresh, points: &str, decision_log: &str) -> Self {
+    fn with_log(fresh: &FreshKeyspace, points: &str, decision_log: &str) -> Self {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let mut command = Command::new(env!("CARGO_BIN_EXE_holdfast"));
         command.args(["serve", "--demo", "--store", "cassandra", "--contact-points", points]);
@@ -57,21 +56,21 @@ impl Node {
     }
 
     fn ready(&self) {
-        until("a node to be ready", || node::is_ready(self.process.listeners.ops).then_some(()));
+        poll_until("a node to be ready", || node::is_ready(self.process.listeners.ops).then_some(()));
     }
 
     fn metric(&self, line: &str) {
-        until(line, || self.get("/metrics").filter(|(_, text)| text.lines().any(|found| found == line)));
+        poll_until(line, || self.get("/metrics").filter(|(_, text)| text.lines().any(|found| found == line)));
     }
 
     fn ended(&mut self) -> ExitStatus {
-        until("a node to end", || self.process.exit_status().expect("its status should be readable"))
+        poll_until("a node to end", || self.process.exit_status().expect("its status should be readable"))
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn missing_schema_error_names_the_command_to_run() {
-    let Some(fresh) = Fresh::of("tables").await else { return };
+    let Some(fresh) = FreshKeyspace::for_test("tables").await else { return };
     let mut node = Node::start(&fresh, &fresh.options.contact_points.join(","));
     assert_eq!(node.ended().code(), Some(1));
     assert!(node.process.log().contains("run holdfast schema apply"), "{}", node.process.log());
@@ -79,8 +78,8 @@ async fn missing_schema_error_names_the_command_to_run() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn second_node_stops_idle_first_node() {
-    let Some(fresh) = Fresh::of("second").await else { return };
-    fresh.tables().await;
+    let Some(fresh) = FreshKeyspace::for_test("second").await else { return };
+    fresh.apply_schema().await;
     let points = fresh.options.contact_points.join(",");
     let log = tempfile::tempdir().expect("a temporary directory");
     let log = log.path().to_str().expect("UTF-8");
@@ -89,12 +88,12 @@ async fn second_node_stops_idle_first_node() {
     first.metric("holdfast_store_assumption{code=\"redundancy\"} 1");
     let mut second = Node::with_log(&fresh, &points, log);
     second.ready();
-    assert_eq!(first.ended().code(), Some(holdfast_runtime::EXIT_GAVE_UP));
+    assert_eq!(first.ended().code(), Some(holdfast_runtime::EXIT_UNRECOVERABLE));
     assert!(second.process.stop(TIMEOUT).expect("the node should exit").success());
 }
 
 /// Relays TCP connections to a server until dropped.
-async fn passage(from: SocketAddr, to: String) {
+async fn relay_tcp(from: SocketAddr, to: String) {
     let listener = tokio::net::TcpListener::bind(from).await.expect("the port is free again");
     let mut ways = tokio::task::JoinSet::new();
     while let Ok((mut here, _)) = listener.accept().await {
@@ -110,24 +109,24 @@ async fn passage(from: SocketAddr, to: String) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn node_waits_for_cassandra_and_survives_outage() {
-    let Some(fresh) = Fresh::of("away").await else { return };
+    let Some(fresh) = FreshKeyspace::for_test("away").await else { return };
     let server = fresh.options.contact_points.first().expect("there should be a contact point").clone();
     // The driver uses the server's IP address with the contact point's port, so the relay must listen there.
     let host = server.rsplit_once(':').map_or(server.as_str(), |(host, _)| host);
     let one = fresh.session.get_cluster_state().get_nodes_info().len() == 1;
-    let Some(port) = reserve(host).filter(|_| one) else {
+    let Some(port) = reserve_port(host).filter(|_| one) else {
         eprintln!("\n!!! SKIPPED: needs a single server on this machine\n");
         return;
     };
     let forwarded = port.address();
-    fresh.tables().await;
+    fresh.apply_schema().await;
     let node = Node::start(&fresh, &forwarded.to_string());
     let starting = || node.get("/readyz").filter(|(_, body)| body.contains("waiting for Cassandra"));
-    let (status, body) = until("the node to report that it is waiting for Cassandra", starting);
+    let (status, body) = poll_until("the node to report that it is waiting for Cassandra", starting);
     assert!(status == 503 && body.contains("\"phase\":\"starting\""), "{status} {body}");
     assert_eq!(node.get("/livez").map(|(status, _)| status), Some(200));
 
-    let way = tokio::spawn(passage(forwarded, server.clone()));
+    let way = tokio::spawn(relay_tcp(forwarded, server.clone()));
     node.ready();
     node.metric("holdfast_cassandra_connected 1");
     way.abort();
@@ -135,7 +134,7 @@ async fn node_waits_for_cassandra_and_survives_outage() {
     node.metric("holdfast_cassandra_circuit_open 1");
     assert_eq!(node.get("/readyz").map(|(status, _)| status), Some(200), "the node must stay ready");
 
-    let _way = tokio::spawn(passage(forwarded, server));
+    let _way = tokio::spawn(relay_tcp(forwarded, server));
     node.metric("holdfast_cassandra_circuit_open 0");
     node.metric("holdfast_cassandra_connected 1");
 }

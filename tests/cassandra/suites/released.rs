@@ -16,41 +16,41 @@ use std::fmt::Write as _;
 use std::future::ready;
 use std::path::{Path, PathBuf};
 
-use holdfast_cassandra::statements::columns;
+use holdfast_cassandra::statements::table_and_key_names;
 use holdfast_config::center::level::FLOOR;
 use holdfast_config::center::version::VersionRow;
 use holdfast_store::rows::Table;
 use serde_json::json;
 
 use self::story::{
-    Names, Responses, Story, extract, kept, level, log_beside, names, pack, plan, read, releases, restore,
-    save_names, store_command,
+    Responses, SavedValues, Story, decision_log_path, extract, initial_values, pack, plan, read, releases,
+    restore, save_values, saved_values, storage_level, store_command,
 };
-use super::documents::store;
-use super::fresh::Fresh;
+use super::documents::store_env_vars;
+use super::fresh::FreshKeyspace;
 use crate::support::http::http_request;
-use crate::support::node::{self, Plan};
+use crate::support::node::{self, NodePlan};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
 /// The file with one `INSERT` statement per row, in which `@` stands for the keyspace.
-const TABLES: &str = "tables.cql";
+const TABLES_FILE: &str = "tables.cql";
 const OPENED: &str = "opened-cassandra.jsonl";
 const LOG: &str = "decisions-cassandra.tar.gz";
 /// The ids and secrets of this recording, some of which differ from those of the embedded store.
-const NAMES: &str = "names-cassandra.json";
+const NAMES_FILE: &str = "names-cassandra.json";
 
 fn has_replicated_log(folder: &Path) -> bool {
-    level(folder) >= 6
+    storage_level(folder) >= 6
 }
 
-fn settings(folder: &Path, fresh: &Fresh) -> Vec<(&'static str, String)> {
+fn settings(folder: &Path, fresh: &FreshKeyspace) -> Vec<(&'static str, String)> {
     let replicated = ("HOLDFAST_DECISION_LOG__REPLICATED", "true".to_owned());
-    store(fresh).into_iter().chain(has_replicated_log(folder).then_some(replicated)).collect()
+    store_env_vars(fresh).into_iter().chain(has_replicated_log(folder).then_some(replicated)).collect()
 }
 
-fn plan_on(folder: &Path, fresh: &Fresh) -> Plan {
-    settings(folder, fresh).iter().fold(plan(folder), |plan, (name, value)| plan.set(name, value))
+fn plan_on(folder: &Path, fresh: &FreshKeyspace) -> NodePlan {
+    settings(folder, fresh).iter().fold(plan(folder), |plan, (name, value)| plan.env(name, value))
 }
 
 /// Deletes the newest entry of a decision log, and returns its path.
@@ -64,30 +64,32 @@ fn remove_newest_entry(log: &Path) -> PathBuf {
 }
 
 /// Loads a release's tables and decision log, and returns its saved names.
-async fn load(folder: &Path, fresh: &Fresh, plan: &Plan) -> Names {
-    fresh.tables().await;
-    for row in read(folder, TABLES).lines() {
+async fn load(folder: &Path, fresh: &FreshKeyspace, plan: &NodePlan) -> SavedValues {
+    fresh.apply_schema().await;
+    for row in read(folder, TABLES_FILE).lines() {
         fresh.run(row).await;
     }
-    let mut known = kept(folder);
+    let mut known = saved_values(folder);
     if folder.join(LOG).exists() {
-        extract(&folder.join(LOG), &log_beside(&plan.data()));
-        known.extend(serde_json::from_str::<Names>(&read(folder, NAMES)).expect("a valid names file"));
+        extract(&folder.join(LOG), &decision_log_path(&plan.data_dir()));
+        known.extend(
+            serde_json::from_str::<SavedValues>(&read(folder, NAMES_FILE)).expect("a valid names file"),
+        );
     }
     known
 }
 
 /// The environment of a process whose clock starts just after the recording, so that nothing has expired.
 /// Only the tables with conditional writes have wall-clock timestamps.
-fn recorded_clock(folder: &Path) -> Vec<(&'static str, String)> {
-    let tables = read(folder, TABLES);
+fn recorded_clock_env(folder: &Path) -> Vec<(&'static str, String)> {
+    let tables = read(folder, TABLES_FILE);
     let conditional = tables.lines().filter(|row| row.contains(" @.config ") || row.contains(" @.privacy "));
     let written = conditional.filter_map(|row| row.rsplit(' ').next()?.parse::<i64>().ok()).max();
-    clock::starting_at(written.expect("a configuration") / 1_000_000 + 2)
+    clock::clock_env_at(written.expect("a configuration") / 1_000_000 + 2)
 }
 
 /// Runs two commands at once.
-async fn upgrade(data: &Path, settings: &[(&str, String)]) {
+async fn upgrade_concurrently(data: &Path, settings: &[(&str, String)]) {
     let run = || node::run(store_command(data, &["upgrade"], settings));
     for output in <[_; 2]>::from(tokio::join!(run(), run())) {
         assert!(output.status.success(), "{output:?}");
@@ -96,21 +98,22 @@ async fn upgrade(data: &Path, settings: &[(&str, String)]) {
 
 /// Loads, migrates and opens a release's tables. Returns `None` if the test is skipped.
 async fn open(folder: &Path, test: &str, story: &Story) -> Option<Responses> {
-    let fresh = Fresh::of(test).await?;
-    let clock = recorded_clock(folder);
-    let plan = clock.iter().fold(plan_on(folder, &fresh), |plan, (name, value)| plan.set(name, value));
+    let fresh = FreshKeyspace::for_test(test).await?;
+    let clock = recorded_clock_env(folder);
+    let plan = clock.iter().fold(plan_on(folder, &fresh), |plan, (name, value)| plan.env(name, value));
     let mut known = load(folder, &fresh, &plan).await;
-    if level(folder) < FLOOR {
-        upgrade(&plan.data(), &[settings(folder, &fresh), clock].concat()).await;
+    if storage_level(folder) < FLOOR {
+        upgrade_concurrently(&plan.data_dir(), &[settings(folder, &fresh), clock].concat()).await;
     }
-    let removed = has_replicated_log(folder).then(|| remove_newest_entry(&log_beside(&plan.data())));
+    let removed =
+        has_replicated_log(folder).then(|| remove_newest_entry(&decision_log_path(&plan.data_dir())));
     let node = plan.start().await;
     if let Some(entry) = removed {
         until("the log entry from the tables", || ready(entry.exists().then_some(()))).await;
     }
-    let responses = story.play(node.addresses(), &mut known).await;
-    migrated::check(&node).await;
-    if level(folder) < 3 {
+    let responses = story.run(node.addresses(), &mut known).await;
+    migrated::verify_migrated(&node).await;
+    if storage_level(folder) < 3 {
         let address = hex::encode(migrated::ADDRESS);
         migrated::erase_linked_contact(&node, &known).await;
         assert!(!rows(&fresh).await.contains(&address), "{folder:?}");
@@ -121,7 +124,7 @@ async fn open(folder: &Path, test: &str, story: &Story) -> Option<Responses> {
 #[tokio::test]
 async fn continues_from_tables_of_earlier_releases() {
     // A release that did not change the stored format may have no tables of its own.
-    for folder in releases().into_iter().filter(|folder| folder.join(TABLES).exists()) {
+    for folder in releases().into_iter().filter(|folder| folder.join(TABLES_FILE).exists()) {
         let Some(responses) = open(&folder, "released", &Story::read(&folder, OPENED)).await else { return };
         responses.assert_as_recorded();
     }
@@ -129,64 +132,70 @@ async fn continues_from_tables_of_earlier_releases() {
 
 #[tokio::test]
 async fn a_backup_of_level_4_or_5_is_restored_with_its_log_and_migrated() {
-    for folder in releases().into_iter().filter(|folder| (4..FLOOR).contains(&level(folder))) {
-        let Some(fresh) = Fresh::of("restored_release").await else { return };
+    for folder in releases().into_iter().filter(|folder| (4..FLOOR).contains(&storage_level(folder))) {
+        let Some(fresh) = FreshKeyspace::for_test("restored_release").await else { return };
         let plan = plan_on(&folder, &fresh);
         load(&folder, &fresh, &plan).await;
-        restore(&plan.data(), &settings(&folder, &fresh)).await;
+        restore(&plan.data_dir(), &settings(&folder, &fresh)).await;
         let node = plan.start().await;
-        let status = node.admin("GET", "/v1/admin/store").send().await.good();
+        let status = node.ops_request("GET", "/v1/admin/store").send().await.ok_json();
         assert_eq!((&status["level"], &status["held"]), (&FLOOR.into(), &true.into()));
-        let verified = node.command_line(&["store", "verify"]).await;
+        let verified = node.run_cli(&["store", "verify"]).await;
         assert!(verified.status.success(), "{verified:?}");
     }
 }
 
 /// Makes the store of a running node look like one of the release before the previous.
-async fn lower_level(fresh: &Fresh) {
+async fn lower_level(fresh: &FreshKeyspace) {
     let table = format!("{}.config", fresh.options.keyspace);
-    let (_, partition, clustering) = columns(Table::Config);
+    let (_, partition, clustering) = table_and_key_names(Table::Config);
     let first = format!("{partition} = 0x{} AND {clustering} = 0x0000000000000001", hex::encode("center"));
     let found = fresh.session.query_unpaged(format!("SELECT body FROM {table} WHERE {first}"), ()).await;
     let found = found.expect("a response").into_rows_result().expect("rows");
     let (body,) = found.first_row::<(Vec<u8>,)>().expect("the first version");
-    let row = VersionRow { level: FLOOR - 1, ..VersionRow::read(&body).expect("a version") }.write();
+    let row =
+        VersionRow { level: FLOOR - 1, ..VersionRow::from_stored(&body).expect("a version") }.to_stored();
     fresh.run(&format!("UPDATE @.config SET body = 0x{} WHERE {first} IF EXISTS", hex::encode(row))).await;
 }
 
 #[tokio::test]
 async fn an_older_store_stops_new_nodes_until_the_command_has_fenced_the_old_ones() {
-    let Some(fresh) = Fresh::of("fenced_release").await else { return };
-    fresh.tables().await;
-    let settings = store(&fresh);
-    let plan = || settings.iter().fold(Plan::new(), |plan, (name, value)| plan.set(name, value));
+    let Some(fresh) = FreshKeyspace::for_test("fenced_release").await else { return };
+    fresh.apply_schema().await;
+    let settings = store_env_vars(&fresh);
+    let plan = || settings.iter().fold(NodePlan::new(), |plan, (name, value)| plan.env(name, value));
     let forgotten: Node = plan().start().await;
     let customer = Customer::create(&forgotten, "support").await;
-    customer.send("m1", "Before the migration").await.good();
+    customer.send("m1", "Before the migration").await.ok_json();
     lower_level(&fresh).await;
 
-    let mut node = plan().node();
-    let default_log = |node: &Node| node.data().with_file_name("data-decisions");
+    let mut node = plan().build();
+    let default_log = |node: &Node| node.data_dir().with_file_name("data-decisions");
     crate::support::copy_directory(&default_log(&forgotten), &default_log(&node));
     node.spawn();
-    assert_eq!(node.ended().await.code(), Some(1));
+    assert_eq!(node.wait_for_exit().await.code(), Some(1));
     assert!(node.log().contains("`holdfast store upgrade`"), "{}", node.log());
     for arguments in [&["doctor"][..], &["schema", "apply"]] {
         let mut command = node::holdfast();
-        command.args(arguments).envs(settings.iter().cloned()).current_dir(node.scratch());
+        command.args(arguments).envs(settings.iter().cloned()).current_dir(node.scratch_dir());
         let output = node::run(command).await;
         let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
         assert!(!output.status.success() && text.contains("`holdfast store upgrade`"), "{text}");
     }
 
-    upgrade(&node.data(), &settings).await;
+    upgrade_concurrently(&node.data_dir(), &settings).await;
     let late =
-        customer.request("POST", "/messages").json(&json!({"id": "m2", "text": "After it"})).maybe().await;
+        customer.request("POST", "/messages").json(&json!({"id": "m2", "text": "After it"})).try_send().await;
     assert!(late.is_none_or(|answer| answer.status >= 500), "a fenced node acknowledges nothing");
     node.start_again().await;
-    let transcript = format!("{}/v1/sessions/{}/transcript", node.staff(), customer.session);
+    let transcript = format!("{}/v1/sessions/{}/transcript", node.staff_url(), customer.session);
     assert!(
-        http_request("GET", &transcript).bearer(node::KEY).send().await.text.contains("Before the migration")
+        http_request("GET", &transcript)
+            .bearer(node::API_KEY)
+            .send()
+            .await
+            .text
+            .contains("Before the migration")
     );
 }
 
@@ -195,32 +204,32 @@ async fn an_older_store_stops_new_nodes_until_the_command_has_fenced_the_old_one
 #[ignore = "generates fixture files; run it once per release"]
 async fn record_tables() {
     let folder: PathBuf = releases().pop().expect("a release folder should exist");
-    let Some(fresh) = Fresh::of("recorded").await else { return };
-    fresh.tables().await;
+    let Some(fresh) = FreshKeyspace::for_test("recorded").await else { return };
+    fresh.apply_schema().await;
     let mut node = plan_on(&folder, &fresh).start().await;
-    let mut known = names();
-    Story::read(&folder, "requests.jsonl").play(node.addresses(), &mut known).await;
+    let mut known = initial_values();
+    Story::read(&folder, "requests.jsonl").run(node.addresses(), &mut known).await;
     node.kill();
-    restore(&node.data(), &settings(&folder, &fresh)).await;
-    std::fs::remove_dir_all(node.data()).expect("the data directory should be removed");
+    restore(&node.data_dir(), &settings(&folder, &fresh)).await;
+    std::fs::remove_dir_all(node.data_dir()).expect("the data directory should be removed");
     node.start_again().await;
-    Story::read(&folder, "data.jsonl").play(node.addresses(), &mut known).await.expect_accepted();
+    Story::read(&folder, "data.jsonl").run(node.addresses(), &mut known).await.expect_accepted();
     node.kill();
-    pack(&folder.join(LOG), &log_beside(&node.data()));
-    save_names(&folder.join(NAMES), known);
-    std::fs::write(folder.join(TABLES), rows(&fresh).await).expect("the file should be writable");
-    let opened = Story::read(&folder, "opened.jsonl").without_answers();
+    pack(&folder.join(LOG), &decision_log_path(&node.data_dir()));
+    save_values(&folder.join(NAMES_FILE), known);
+    std::fs::write(folder.join(TABLES_FILE), rows(&fresh).await).expect("the file should be writable");
+    let opened = Story::read(&folder, "opened.jsonl").without_responses();
     let first = open(&folder, "recorded_1", &opened).await.expect("Cassandra should be configured");
     let second = open(&folder, "recorded_2", &opened).await.expect("Cassandra should be configured");
-    let lines = first.both(&second, true);
+    let lines = first.common_parts(&second, true);
     let lines = lines.iter().map(|line| serde_json::to_string(line).expect("a line is serializable") + "\n");
     std::fs::write(folder.join(OPENED), lines.collect::<String>()).expect("the file should be writable");
 }
 
-async fn rows(fresh: &Fresh) -> String {
+async fn rows(fresh: &FreshKeyspace) -> String {
     let mut text = String::new();
     for table in Table::ALL {
-        let (name, partition, clustering) = columns(table);
+        let (name, partition, clustering) = table_and_key_names(table);
         let keyspace = &fresh.options.keyspace;
         let query = format!("SELECT {partition}, {clustering}, body, WRITETIME(body) FROM {keyspace}.{name}");
         let found = fresh.session.query_unpaged(query, ()).await.expect("the query should succeed");

@@ -8,29 +8,25 @@ use holdfast_store::rows::Mutation;
 
 /// An in-flight write. Clones share their delivery state.
 #[derive(Clone, Debug)]
-pub struct Flight {
+pub struct PendingWrite {
     mutations: Rc<[Mutation]>,
     on: Rc<RefCell<BTreeSet<usize>>>,
 }
 
-impl Flight {
-    /// Creates an undelivered write.
+impl PendingWrite {
     pub fn new(mutations: Vec<Mutation>) -> Self {
         Self { mutations: mutations.into(), on: Rc::default() }
     }
 
-    /// The content of the write.
     pub fn mutations(&self) -> &[Mutation] {
         &self.mutations
     }
 
-    /// Records acknowledgements from these replicas.
-    pub fn landed(&self, on: &[usize]) {
+    pub fn record_acks(&self, on: &[usize]) {
         self.on.borrow_mut().extend(on);
     }
 
-    /// Whether both are clones of the same write.
-    pub fn is(&self, other: &Self) -> bool {
+    pub fn is_same_write(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.on, &other.on)
     }
 

@@ -9,31 +9,31 @@ use scylla::client::session::Session;
 use crate::servers::Servers;
 
 /// Keeps hinted handoff disabled, and restores the previous setting on drop.
-pub struct Unhinted {
+pub struct HintsDisabled {
     /// The write timeout, which is also how long a server queues a message for a replica.
-    pub patience: Duration,
+    pub write_timeout: Duration,
     changed: Option<Servers>,
 }
 
-impl Unhinted {
+impl HintsDisabled {
     /// Returns `None`, and prints the reason, if the test is skipped.
     pub async fn new(options: &Options) -> Option<Self> {
-        let session = connect::upkeep(options).await.expect("Cassandra should be reachable");
+        let session = connect::maintenance_session(options).await.expect("Cassandra should be reachable");
         let patience = duration(&setting(&session, "write_request_timeout").await);
         if setting(&session, "hinted_handoff_enabled").await == "false" {
-            return Some(Self { patience, changed: None });
+            return Some(Self { write_timeout: patience, changed: None });
         }
-        let servers = Servers::three();
+        let servers = Servers::require_three();
         if servers.is_none() {
             eprintln!("    or servers without hints: `cargo xtask cassandra up --hints off`\n");
         }
         let servers = servers?;
         nodetool_on_all(&servers, "disablehandoff");
-        Some(Self { patience, changed: Some(servers) })
+        Some(Self { write_timeout: patience, changed: Some(servers) })
     }
 }
 
-impl Drop for Unhinted {
+impl Drop for HintsDisabled {
     fn drop(&mut self) {
         if let Some(servers) = &self.changed {
             nodetool_on_all(servers, "enablehandoff");
@@ -42,7 +42,8 @@ impl Drop for Unhinted {
 }
 
 fn nodetool_on_all(servers: &Servers, what: &str) {
-    (1..=servers.points().len()).for_each(|node| servers.run_xtask(&format!("nodetool {node} -- {what}")));
+    (1..=servers.contact_points().len())
+        .for_each(|node| servers.run_xtask(&format!("nodetool {node} -- {what}")));
 }
 
 async fn setting(session: &Session, name: &str) -> String {

@@ -9,42 +9,38 @@ use std::io::Write as _;
 use std::net::{IpAddr, SocketAddr};
 use std::process::{Command, Stdio};
 
-/// The only nftables table that the tests change.
-const TABLE: &str = "holdfast_traces";
+const NFTABLES_TABLE: &str = "holdfast_traces";
 
-/// The internode port.
-const PORT: u16 = 7000;
+const INTERNODE_PORT: u16 = 7000;
 
-/// A network topology.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Links {
-    /// Fully connected.
-    Whole,
+pub enum Topology {
+    Connected,
     /// Server 0, 1 or 2 is isolated.
-    Without(usize),
+    Isolated(usize),
 }
 
 /// Controls the links between the servers, and heals them on drop.
-pub struct Cable {
+pub struct Firewall {
     servers: Vec<SocketAddr>,
 }
 
-impl Cable {
-    /// Starts fully connected.
+impl Firewall {
     pub fn new(servers: &[SocketAddr]) -> Self {
         let cable = Self { servers: servers.to_vec() };
-        cable.set(Links::Whole);
+        cable.set(Topology::Connected);
         cable
     }
 
-    /// Switches to a topology.
-    pub fn set(&self, links: Links) {
+    pub fn set(&self, links: Topology) {
         let rules = match links {
-            Links::Whole => String::new(),
-            Links::Without(server) => self.without(server),
+            Topology::Connected => String::new(),
+            Topology::Isolated(server) => self.without(server),
         };
         let chain = format!("chain out {{\ntype filter hook output priority 0\n{rules}}}\n");
-        nft(&format!("table inet {TABLE}\ndelete table inet {TABLE}\ntable inet {TABLE} {{\n{chain}}}\n"));
+        nft(&format!(
+            "table inet {NFTABLES_TABLE}\ndelete table inet {NFTABLES_TABLE}\ntable inet {NFTABLES_TABLE} {{\n{chain}}}\n"
+        ));
     }
 
     fn without(&self, server: usize) -> String {
@@ -53,16 +49,18 @@ impl Cable {
         for (sender, receiver) in others.flat_map(|other| [(server, other), (other, server)]) {
             let group = 9000 + u32::from(last(self.servers[sender]));
             let to = self.servers[receiver].ip();
-            let _ =
-                writeln!(rules, "meta skgid {group} ip daddr {to} tcp dport {PORT} reject with tcp reset");
+            let _ = writeln!(
+                rules,
+                "meta skgid {group} ip daddr {to} tcp dport {INTERNODE_PORT} reject with tcp reset"
+            );
         }
         rules
     }
 }
 
-impl Drop for Cable {
+impl Drop for Firewall {
     fn drop(&mut self) {
-        nft(&format!("table inet {TABLE}\ndelete table inet {TABLE}\n"));
+        nft(&format!("table inet {NFTABLES_TABLE}\ndelete table inet {NFTABLES_TABLE}\n"));
     }
 }
 

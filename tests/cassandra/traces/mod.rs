@@ -19,46 +19,46 @@ use std::net::SocketAddr;
 
 use futures_util::future::{join, join_all};
 
-use self::hints::Unhinted;
-use self::links::Cable;
+use self::hints::HintsDisabled;
+use self::links::Firewall;
 use self::scripts::Trace;
-use self::testbed::{Play, Testbed};
-use self::turns::Turns;
+use self::testbed::{Testbed, TraceRun};
+use self::turns::Scheduler;
 use crate::{contact_points, keyspace};
 
 #[tokio::test]
 async fn each_trace_is_safe_only_with_its_rule() {
     let Some(servers) = three_servers() else { return };
     let points = || servers.iter().map(SocketAddr::to_string).collect::<Vec<_>>();
-    let plain = keyspace::unrepaired(points()).await;
-    let repairing = keyspace::prepared(points()).await;
-    let Some(unhinted) = Unhinted::new(&plain).await else { return };
-    let turns = Turns::new(Cable::new(&servers), unhinted.patience);
+    let plain = keyspace::keyspace_without_repair(points()).await;
+    let repairing = keyspace::shared_keyspace(points()).await;
+    let Some(unhinted) = HintsDisabled::new(&plain).await else { return };
+    let turns = Scheduler::new(Firewall::new(&servers), unhinted.write_timeout);
     let stages = [Testbed::new(&servers, &plain).await, Testbed::new(&servers, &repairing).await];
-    let run = uuid_of_the_run();
+    let run = run_salt();
     let traces = scripts::all();
     let mut plays = Vec::new();
     for (repairs, testbed) in stages.iter().enumerate() {
         for kept in [true, false] {
             for trace in &traces {
                 let number = u16::try_from(plays.len()).expect("the number of runs fits in u16");
-                let play = Play::new(testbed, &turns, (run, number));
+                let play = TraceRun::new(testbed, &turns, run, number);
                 plays.push((trace, play, (repairs == 1, kept)));
             }
         }
     }
-    let playing = plays.into_iter().map(|(trace, play, how)| played(trace, play, how));
-    let (failures, changes) = join(join_all(playing), turns.give()).await;
+    let playing = plays.into_iter().map(|(trace, play, how)| run_trace(trace, play, how));
+    let (failures, changes) = join(join_all(playing), turns.run()).await;
     eprintln!("{} traces, four times each; links were changed {changes} times", traces.len());
     let failures = failures.into_iter().flatten().collect::<Vec<_>>();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 /// Runs a trace, and describes the result if it is unexpected.
-async fn played(trace: &Trace, play: Play<'_>, (repairs, kept): (bool, bool)) -> Option<String> {
+async fn run_trace(trace: &Trace, play: TraceRun<'_>, (repairs, kept): (bool, bool)) -> Option<String> {
     (trace.script)(&play, kept).await;
     let violations = play.history.violations();
-    let harmless = kept || (repairs && trace.repaired);
+    let harmless = kept || (repairs && trace.is_fixed_by_read_repair);
     let where_ = if repairs { "read repair" } else { "no read repair" };
     match (violations.is_empty(), harmless) {
         (true, true) | (false, false) => None,
@@ -83,7 +83,6 @@ fn three_servers() -> Option<Vec<SocketAddr>> {
     Some(servers)
 }
 
-/// Makes this run's keys unique.
-fn uuid_of_the_run() -> u128 {
+fn run_salt() -> u128 {
     holdfast_runtime::SystemRuntime::start().random()
 }

@@ -4,33 +4,29 @@ use std::sync::Arc;
 
 use holdfast_store::rows::{Batch, BoxFuture, FenceKey, FenceState, ReadError, Rows, RowsLayer, WriteError};
 
-/// Replaces `Rows::write`.
-type Writing = Box<dyn Fn(&Arc<dyn Rows>, Batch) -> BoxFuture<Result<(), WriteError>> + Send + Sync>;
+type WriteHook = Box<dyn Fn(&Arc<dyn Rows>, Batch) -> BoxFuture<Result<(), WriteError>> + Send + Sync>;
 
-/// A store wrapper that forwards everything it does not intercept.
-pub struct Through {
+pub struct InterceptedRows {
     rows: Arc<dyn Rows>,
-    writing: Writing,
+    writing: WriteHook,
     fenced: Option<Result<(), WriteError>>,
     fence_state: Option<FenceState>,
 }
 
-impl Through {
-    /// Routes writes through `writing`.
-    pub fn writing(
+impl InterceptedRows {
+    pub fn with_write_hook(
         rows: Arc<dyn Rows>,
         writing: impl Fn(&Arc<dyn Rows>, Batch) -> BoxFuture<Result<(), WriteError>> + Send + Sync + 'static,
     ) -> Self {
         Self { writing: Box::new(writing), ..Self::straight(rows) }
     }
 
-    /// Drops fence writes and returns `answer`.
-    pub fn unfenced(rows: Arc<dyn Rows>, answer: Result<(), WriteError>) -> Self {
+    pub fn dropping_fences(rows: Arc<dyn Rows>, answer: Result<(), WriteError>) -> Self {
         Self { fenced: Some(answer), ..Self::straight(rows) }
     }
 
     /// Reports every fence check as clean, without reading.
-    pub fn blind(rows: Arc<dyn Rows>) -> Self {
+    pub fn ignoring_fences(rows: Arc<dyn Rows>) -> Self {
         Self { fence_state: Some(FenceState::Clean), ..Self::straight(rows) }
     }
 
@@ -39,7 +35,7 @@ impl Through {
     }
 }
 
-impl RowsLayer for Through {
+impl RowsLayer for InterceptedRows {
     fn inner(&self) -> &dyn Rows {
         &*self.rows
     }

@@ -9,18 +9,17 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::Instant;
 
-use super::links::{Cable, Links};
+use super::links::{Firewall, Topology};
 
 /// How long a server's messages may remain in flight after its timeout.
-const MARGIN: Duration = Duration::from_millis(250);
+const IN_FLIGHT_MARGIN: Duration = Duration::from_millis(250);
 
-/// The scheduler.
-pub struct Turns {
-    cable: Cable,
+pub struct Scheduler {
+    cable: Firewall,
     /// How long a server queues a message for an unreachable peer.
-    expiry: Duration,
+    message_expiry: Duration,
     state: RefCell<State>,
-    now: watch::Sender<Links>,
+    now: watch::Sender<Topology>,
     stirred: tokio::sync::Notify,
 }
 
@@ -28,39 +27,35 @@ pub struct Turns {
 struct State {
     players: usize,
     inside: usize,
-    waiting: BTreeMap<Links, usize>,
-    /// The time of the last write in the current topology.
-    sent: Option<Instant>,
+    waiting: BTreeMap<Topology, usize>,
+    last_write_at: Option<Instant>,
     changes: usize,
 }
 
-/// A registered trace.
-pub struct Player<'a>(&'a Turns);
+pub struct RegisteredTrace<'a>(&'a Scheduler);
 
-/// Keeps the requested topology in place until dropped.
-pub struct Turn<'a> {
-    turns: &'a Turns,
+pub struct TopologyGuard<'a> {
+    turns: &'a Scheduler,
     wrote: Cell<bool>,
 }
 
-impl Turns {
-    /// Creates a scheduler that controls `cable`.
-    pub fn new(cable: Cable, expiry: Duration) -> Self {
+impl Scheduler {
+    pub fn new(cable: Firewall, expiry: Duration) -> Self {
         let state = RefCell::default();
         let stirred = tokio::sync::Notify::new();
-        Self { cable, expiry, state, now: watch::Sender::new(Links::Whole), stirred }
+        Self { cable, message_expiry: expiry, state, now: watch::Sender::new(Topology::Connected), stirred }
     }
 
     /// Registers a trace. All traces must register before any of them requests a topology.
-    pub fn join(&self) -> Player<'_> {
+    pub fn register(&self) -> RegisteredTrace<'_> {
         self.state.borrow_mut().players += 1;
-        Player(self)
+        RegisteredTrace(self)
     }
 
     /// Schedules until every trace has finished. Returns the number of topology changes.
-    pub async fn give(&self) -> usize {
+    pub async fn run(&self) -> usize {
         loop {
-            let wanted = self.state.borrow().wanted();
+            let wanted = self.state.borrow().most_requested();
             match wanted {
                 Some(links) => self.change(links).await,
                 None if self.state.borrow().players == 0 => return self.state.borrow().changes,
@@ -69,11 +64,11 @@ impl Turns {
         }
     }
 
-    async fn change(&self, links: Links) {
-        let sent = self.state.borrow_mut().sent.take();
+    async fn change(&self, links: Topology) {
+        let sent = self.state.borrow_mut().last_write_at.take();
         if let Some(sent) = sent {
             // Messages queued for the isolated server must expire before it is reconnected.
-            let over = sent + self.expiry + MARGIN;
+            let over = sent + self.message_expiry + IN_FLIGHT_MARGIN;
             let _ = tokio::time::timeout_at(over, std::future::pending::<()>()).await;
         }
         self.cable.set(links);
@@ -88,16 +83,15 @@ impl Turns {
 
 impl State {
     /// The most requested topology, once every trace is waiting for a change.
-    fn wanted(&self) -> Option<Links> {
+    fn most_requested(&self) -> Option<Topology> {
         let waiting = self.waiting.values().sum::<usize>();
         let most = self.waiting.iter().max_by_key(|(_, waiting)| **waiting).map(|(links, _)| *links);
         most.filter(|_| self.inside == 0 && waiting == self.players)
     }
 }
 
-impl Player<'_> {
-    /// Waits for a topology.
-    pub async fn turn(&self, links: Links) -> Turn<'_> {
+impl RegisteredTrace<'_> {
+    pub async fn wait_for_topology(&self, links: Topology) -> TopologyGuard<'_> {
         let turns = self.0;
         if *turns.now.borrow() != links {
             *turns.state.borrow_mut().waiting.entry(links).or_default() += 1;
@@ -106,12 +100,12 @@ impl Player<'_> {
             turns.state.borrow_mut().no_longer_waits(links);
         }
         turns.state.borrow_mut().inside += 1;
-        Turn { turns, wrote: Cell::new(false) }
+        TopologyGuard { turns, wrote: Cell::new(false) }
     }
 }
 
 impl State {
-    fn no_longer_waits(&mut self, links: Links) {
+    fn no_longer_waits(&mut self, links: Topology) {
         let left = self.waiting.get(&links).map_or(0, |waiting| waiting - 1);
         if left == 0 {
             self.waiting.remove(&links);
@@ -121,25 +115,25 @@ impl State {
     }
 }
 
-impl Turn<'_> {
+impl TopologyGuard<'_> {
     /// Records that this turn writes, so messages may be queued for the isolated server.
-    pub fn writes(&self) {
+    pub fn record_write(&self) {
         self.wrote.set(true);
     }
 }
 
-impl Drop for Turn<'_> {
+impl Drop for TopologyGuard<'_> {
     fn drop(&mut self) {
         let mut state = self.turns.state.borrow_mut();
         state.inside -= 1;
         if self.wrote.get() {
-            state.sent = Some(Instant::now());
+            state.last_write_at = Some(Instant::now());
         }
         self.turns.stirred.notify_one();
     }
 }
 
-impl Drop for Player<'_> {
+impl Drop for RegisteredTrace<'_> {
     fn drop(&mut self) {
         self.0.state.borrow_mut().players -= 1;
         self.0.stirred.notify_one();

@@ -8,14 +8,12 @@ use std::rc::Rc;
 
 use holdfast_store::journal::{Epoch, window};
 
-use super::owner::Known;
+use super::owner::Observed;
 
-/// Everything observable in a trace.
 #[derive(Default)]
 pub struct History {
-    owners: RefCell<BTreeMap<Epoch, Rc<RefCell<Known>>>>,
-    /// Transcripts returned by readers and records.
-    shown: RefCell<Vec<Vec<String>>>,
+    owners: RefCell<BTreeMap<Epoch, Rc<RefCell<Observed>>>>,
+    transcripts: RefCell<Vec<Vec<String>>>,
     /// Decisions of several events.
     decisions: RefCell<Vec<Vec<String>>>,
     /// Messages reported as stored (`true`) or absent.
@@ -26,54 +24,49 @@ pub struct History {
 
 impl History {
     /// The entry in which an owner records its behavior.
-    pub fn owner(&self, epoch: Epoch) -> Rc<RefCell<Known>> {
+    pub fn owner(&self, epoch: Epoch) -> Rc<RefCell<Observed>> {
         self.owners.borrow_mut().entry(epoch).or_default().clone()
     }
 
-    /// Excludes an owner from the checks.
-    pub fn forget(&self, epoch: Epoch) {
+    pub fn exclude_owner(&self, epoch: Epoch) {
         self.owners.borrow_mut().remove(&epoch);
     }
 
-    /// Records a transcript that a reader returned.
-    pub fn shown(&self, messages: Vec<String>) {
-        self.shown.borrow_mut().push(messages);
+    pub fn record_transcript(&self, messages: Vec<String>) {
+        self.transcripts.borrow_mut().push(messages);
     }
 
-    /// Records that these events form one decision.
-    pub fn decided(&self, messages: &[&str]) {
+    pub fn record_decision(&self, messages: &[&str]) {
         self.decisions.borrow_mut().push(messages.iter().map(|message| (*message).to_owned()).collect());
     }
 
-    /// Records that a message was reported as stored or absent.
     pub fn record_response(&self, message: &str, stored: bool) {
         self.responses.borrow_mut().push((message.to_owned(), stored));
     }
 
     /// Records a violation if the session has published events but was not found in the active list.
-    pub fn listed(&self, found: bool) {
+    pub fn check_listed(&self, found: bool) {
         let has_events = self.owners.borrow().values().any(|known| !known.borrow().published.is_empty());
-        self.must("P6: an open session is not listed", found || !has_events);
+        self.require("P6: an open session is not listed", found || !has_events);
     }
 
     /// Records a violation unless `holds`.
-    pub fn must(&self, what: &str, holds: bool) {
+    pub fn require(&self, what: &str, holds: bool) {
         if !holds {
             self.violations.borrow_mut().push(what.to_owned());
         }
     }
 
-    /// Returns all violations.
     pub fn violations(&self) -> Vec<String> {
         let mut violations = self.violations.borrow().clone();
-        violations.extend(self.journal());
+        violations.extend(self.journal_violations());
         violations.extend(self.partial_decisions());
         violations.extend(self.contradicted_responses());
         violations
     }
 
     /// Finds violations of guarantees P1 to P5 and P11 in `docs/promises.md`.
-    fn journal(&self) -> Vec<String> {
+    fn journal_violations(&self) -> Vec<String> {
         let mut violations = Vec::new();
         let owners = self.owners.borrow();
         let published = owners.values().map(|known| known.borrow().published.clone()).collect::<Vec<_>>();
@@ -83,7 +76,7 @@ impl History {
                 violations.push(format!("P1, P5: {older:?} was published, a later owner found {adopted:?}"));
             });
         }
-        let shown = published.iter().chain(&*self.shown.borrow()).cloned().collect::<Vec<_>>();
+        let shown = published.iter().chain(&*self.transcripts.borrow()).cloned().collect::<Vec<_>>();
         for (at, one) in shown.iter().enumerate() {
             let apart = |other: &&Vec<String>| !other.starts_with(one) && !one.starts_with(other);
             shown[at + 1..].iter().filter(apart).for_each(|other| {
@@ -95,14 +88,16 @@ impl History {
         shown.iter().cloned().chain(adopted).filter(twice).for_each(|all| {
             violations.push(format!("P3: {all:?} holds a message twice"));
         });
-        let tails = owners.values().map(|known| known.borrow().tail);
-        tails.filter(|tail| *tail > window::EVENTS).for_each(|tail| {
-            violations.push(format!("P11: a claim rewrites {tail} events, the window is {}", window::EVENTS));
+        let tails = owners.values().map(|known| known.borrow().tail_len);
+        tails.filter(|tail| *tail > window::UNPUBLISHED_EVENTS_MAX).for_each(|tail| {
+            violations.push(format!(
+                "P11: a claim rewrites {tail} events, the window is {}",
+                window::UNPUBLISHED_EVENTS_MAX
+            ));
         });
         violations
     }
 
-    /// Finds decisions that were only partly observed.
     fn partial_decisions(&self) -> Vec<String> {
         let owners = self.owners.borrow();
         let seen = owners.values().flat_map(|known| {

@@ -17,9 +17,10 @@ const KEY: [u8; 32] = [0; 32];
 const SECRET: &str = "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
 
 /// An adapter, and a request that it must accept as authentic.
-pub type Signed = (Box<dyn ChannelAdapter>, RawRequest);
+pub type SignedRequest = (Box<dyn ChannelAdapter>, RawRequest);
 
-pub const ALL: [fn(&[u8]) -> Signed; 8] = [apple, messenger, open, telegram, twilio, wechat, whatsapp, x];
+pub const ALL: [fn(&[u8]) -> SignedRequest; 8] =
+    [apple, messenger, open, telegram, twilio, wechat, whatsapp, x];
 
 pub fn context() -> Context {
     let now = Time::from_seconds(NOW);
@@ -42,7 +43,7 @@ fn with_hub_signature(body: &[u8]) -> RawRequest {
     post(body, "x-hub-signature-256", &format!("sha256={}", hex(&hmac_sha256(SECRET.as_bytes(), body))))
 }
 
-pub fn apple(body: &[u8]) -> Signed {
+pub fn apple(body: &[u8]) -> SignedRequest {
     let claims = format!(r#"{{"aud":"{ID}","iat":{NOW}}}"#);
     let token = [r#"{"alg":"HS256"}"#, &claims].map(|part| BASE64_URL_SAFE_NO_PAD.encode(part)).join(".");
     let signature = BASE64_URL_SAFE_NO_PAD.encode(hmac_sha256(&KEY, token.as_bytes()));
@@ -52,38 +53,38 @@ pub fn apple(body: &[u8]) -> Signed {
 }
 
 /// Instagram has the same parser.
-pub fn messenger(body: &[u8]) -> Signed {
+pub fn messenger(body: &[u8]) -> SignedRequest {
     let adapter = Messenger {
         network: Network::Facebook,
         api_url: URL.into(),
         account_id: ID.into(),
         token: SECRET.into(),
         app_secrets: secrets(),
-        human_agent: false,
+        has_human_agent_tag: false,
     };
     (Box::new(adapter), with_hub_signature(body))
 }
 
-pub fn open(body: &[u8]) -> Signed {
-    let adapter = open::Open {
-        name: ID.into(),
-        url: URL.into(),
-        signature: open::Signature::GenesysCloud,
+pub fn open(body: &[u8]) -> SignedRequest {
+    let adapter = open::OpenChannel {
+        channel_name: ID.into(),
+        outbound_url: URL.into(),
+        signature: open::SignatureScheme::GenesysCloud,
         secrets: secrets(),
         content: Vec::new(),
-        max_length: 4_000,
+        text_chars_max: 4_000,
         receipts: true,
     };
     (Box::new(adapter), with_hub_signature(body))
 }
 
-pub fn telegram(body: &[u8]) -> Signed {
+pub fn telegram(body: &[u8]) -> SignedRequest {
     let secret = hex(&hmac_sha256(SECRET.as_bytes(), b"holdfast webhook secret"));
     let adapter = telegram::Telegram { api_url: URL.into(), token: SECRET.into() };
     (Box::new(adapter), post(body, "x-telegram-bot-api-secret-token", &secret))
 }
 
-pub fn twilio(body: &[u8]) -> Signed {
+pub fn twilio(body: &[u8]) -> SignedRequest {
     let fields: std::collections::BTreeMap<_, _> = form_urlencoded::parse(body).collect();
     let signed = fields.iter().fold(URL.to_owned(), |text, (name, value)| text + name + value);
     let signature = BASE64_STANDARD.encode(hmac_sha1(SECRET.as_bytes(), signed.as_bytes()));
@@ -100,7 +101,7 @@ pub fn twilio(body: &[u8]) -> Signed {
     (Box::new(adapter), post(body.as_bytes(), "x-twilio-signature", &signature))
 }
 
-pub fn wechat(document: &[u8]) -> Signed {
+pub fn wechat(document: &[u8]) -> SignedRequest {
     let mut bytes = [&[0; 16][..], &(document.len() as u32).to_be_bytes(), document, ID.as_bytes()].concat();
     let padding = 32 - bytes.len() % 32;
     bytes.resize(bytes.len() + padding, padding as u8);
@@ -118,13 +119,13 @@ pub fn wechat(document: &[u8]) -> Signed {
         app_id: ID.into(),
         account_id: ID.into(),
         app_secret: SECRET.into(),
-        token: SECRET.into(),
+        signing_token: SECRET.into(),
         aes_keys: secrets(),
     };
     (Box::new(adapter), RawRequest { query, ..post(body.as_bytes(), "content-type", "text/xml") })
 }
 
-pub fn whatsapp(body: &[u8]) -> Signed {
+pub fn whatsapp(body: &[u8]) -> SignedRequest {
     let adapter = whatsapp::WhatsApp {
         api_url: URL.into(),
         business_account_id: ID.into(),
@@ -135,7 +136,7 @@ pub fn whatsapp(body: &[u8]) -> Signed {
     (Box::new(adapter), with_hub_signature(body))
 }
 
-pub fn x(body: &[u8]) -> Signed {
+pub fn x(body: &[u8]) -> SignedRequest {
     let signature = format!("sha256={}", BASE64_STANDARD.encode(hmac_sha256(SECRET.as_bytes(), body)));
     let adapter = x::X {
         api_url: URL.into(),

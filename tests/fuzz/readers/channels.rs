@@ -7,12 +7,12 @@ use holdfast_channel_adapters::{
     Response,
 };
 
-use super::Reader;
-use super::accounts::{self, Signed, context};
+use super::FuzzTarget;
+use super::accounts::{self, SignedRequest, context};
 
-pub const READERS: [(&str, Reader); 6] = [
+pub const READERS: [(&str, FuzzTarget); 6] = [
     ("webhooks", |bytes| {
-        webhook_events(bytes);
+        webhook_event_counts(bytes);
     }),
     ("webhook-signatures", signatures),
     ("provider-responses", responses),
@@ -31,7 +31,10 @@ fn email(bytes: &[u8]) {
     let raw: Vec<u8> = bytes.iter().map(|byte| if *byte == b'|' { b'\n' } else { *byte }).collect();
     let email = holdfast_mail::Email::read(&raw, raw.len());
     assert!(!email.headers.subject.contains(['\r', '\n']));
-    assert_eq!(holdfast_mail::TokenKey::new(&[0; 32], "mail").latest(&email.tokens, None), None);
+    assert_eq!(
+        holdfast_mail::TokenKey::new(&[0; 32], "mail").latest_authentic(&email.token_candidates, None),
+        None
+    );
     let Ok(body) = email.body else { return };
     assert_eq!(body.new_text().is_empty(), body.text.is_empty());
     for file in body.files {
@@ -40,13 +43,12 @@ fn email(bytes: &[u8]) {
     }
 }
 
-/// How many events each provider's adapter finds in an authentic body.
-pub fn webhook_events(body: &[u8]) -> [usize; 8] {
-    accounts::ALL.map(|sign| events(sign(body)))
+pub fn webhook_event_counts(body: &[u8]) -> [usize; 8] {
+    accounts::ALL.map(|sign| count_events(sign(body)))
 }
 
 /// Authentic content never causes an error, and each event can be stored.
-fn events((adapter, request): Signed) -> usize {
+fn count_events((adapter, request): SignedRequest) -> usize {
     let mut events = adapter.parse_webhook(&context(), &request).expect("a valid signature").events;
     events.retain(|event| !matches!(event.kind, InboundKind::Ignored(_)));
     assert!(events.iter().all(|event| !event.addresses.is_empty() && !event.provider_id.is_empty()));
@@ -54,7 +56,7 @@ fn events((adapter, request): Signed) -> usize {
         // Forwarding parses the body again, to remove the customers who are served here.
         let upstream = context().webhook_url;
         let served_here = first.addresses.clone();
-        let job = Job::Forward(Box::new(Forward { request, upstream, served_here }));
+        let job = Job::Forward(Box::new(Forward { request, upstream_url: upstream, served_here }));
         adapter.next_step(&context(), &job, &[]);
     }
     events.len()
@@ -79,12 +81,12 @@ fn responses(bytes: &[u8]) {
     let send = Job::Send(Box::new(Delivery {
         to: Address::user("200"),
         part: Part { seq: 1, body: PartBody::Text("Hello".into()), reply_to: None, fallback: None },
-        correlation: "s.1.0".into(),
+        correlation_id: "s.1.0".into(),
         written_at: context().now,
-        human: true,
+        is_from_human: true,
         conversation: ConversationInfo::default(),
     }));
-    let download = Job::Download(MediaRef::typed(String::from_utf8_lossy(bytes).into_owned(), ""));
+    let download = Job::Download(MediaRef::from_media_type(String::from_utf8_lossy(bytes).into_owned(), ""));
     let jobs = [send, download, Job::FetchToken, Job::Check, Job::Register];
     let status = [200_u16, 200, 400, 429][bytes.len() % 4].try_into().expect("a status");
     let responses = vec![Response { status, ..Response::ok("application/json", bytes.to_vec()) }; 2];

@@ -10,9 +10,9 @@ use holdfast_base::types::{ReservationId, SessionId};
 use holdfast_config::center::{Source, parse};
 use holdfast_load_test::history;
 
-use super::Reader;
+use super::FuzzTarget;
 
-pub const READERS: [(&str, Reader); 4] = [
+pub const READERS: [(&str, FuzzTarget); 4] = [
     ("api-bodies", api_bodies),
     ("socket-frames", |bytes| {
         if let Ok(mut frame) = body::parse::<Frame<'_>>(bytes) {

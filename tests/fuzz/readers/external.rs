@@ -6,9 +6,9 @@ use holdfast_api::auth::oidc::Claims;
 use holdfast_config::center::{Center, Source, parse};
 use holdfast_files::scanner::{self, Verdict};
 
-use super::Reader;
+use super::FuzzTarget;
 
-pub const READERS: [(&str, Reader); 2] = [("identity-claims", claims), ("scanner-responses", verdict)];
+pub const READERS: [(&str, FuzzTarget); 2] = [("identity-claims", claims), ("scanner-responses", verdict)];
 
 static CENTER: LazyLock<Center> = LazyLock::new(|| {
     let demo = Source { name: "demo.toml", text: include_str!("../../../config/demo.toml") };
@@ -25,7 +25,7 @@ fn claims(bytes: &[u8]) {
     if let Some(Ok(info)) =
         parts.next().map(serde_json::from_slice).filter(|_| claims.is_incomplete(settings))
     {
-        claims.complete(info);
+        claims.merge_user_info(info);
     }
     if let Ok(identity) = claims.identity(settings) {
         assert!(identity.agent.0.is_ascii() && !identity.nick.contains(char::is_control));
@@ -34,6 +34,6 @@ fn claims(bytes: &[u8]) {
 
 fn verdict(bytes: &[u8]) {
     let response = String::from_utf8_lossy(bytes);
-    let is_clean = scanner::read(&response) == Ok(Verdict::Clean);
+    let is_clean = scanner::parse_verdict(&response) == Ok(Verdict::Clean);
     assert!(!is_clean || response.contains("OK") && !response.contains("FOUND"));
 }

@@ -3,9 +3,9 @@
 use holdfast_api::gms_fuzzed;
 use holdfast_files::kind::Detector;
 
-use super::Reader;
+use super::FuzzTarget;
 
-pub const READERS: [(&str, Reader); 4] = [
+pub const READERS: [(&str, FuzzTarget); 4] = [
     ("gms-forms", gms_fuzzed::form),
     ("gms-multipart", gms_fuzzed::multipart),
     ("bayeux", gms_fuzzed::bayeux),

@@ -6,13 +6,13 @@ use holdfast_domain::session::{Phase, Session};
 use holdfast_import_export::ucs::{Settings, convert_transcript};
 use holdfast_spreadsheet::{Kind, Options, Row, read};
 
-use super::Reader;
+use super::FuzzTarget;
 
-pub const READERS: [(&str, Reader); 6] = [
+pub const READERS: [(&str, FuzzTarget); 6] = [
     ("spreadsheets", spreadsheet),
     ("ucs-transcripts", transcript),
     ("workbooks", |bytes| check_rows(&workbook(bytes), Kind::Contacts)),
-    ("archive-entries", holdfast_import_export::archive::fuzzed::entry),
+    ("archive-entries", holdfast_import_export::archive::fuzzed::fuzz_entry),
     ("erasure-exports", |bytes| drop(holdfast_privacy::export_file::read(&String::from_utf8_lossy(bytes)))),
     ("replay-files", |bytes| {
         drop(holdfast_dry_run::replay::spreadsheet::read(&String::from_utf8_lossy(bytes), None))
@@ -20,7 +20,7 @@ pub const READERS: [(&str, Reader); 6] = [
 ];
 
 /// The parts of a workbook, except its sheet.
-const PARTS: [(&str, &str); 5] = [
+const WORKBOOK_PARTS: [(&str, &str); 5] = [
     (
         "_rels/.rels",
         r#"<Relationships><Relationship Id="w" Target="xl/workbook.xml"
@@ -45,7 +45,7 @@ const PARTS: [(&str, &str); 5] = [
 /// An `.xlsx` file around the XML of a sheet. A mutated file would only fail its checksums.
 pub fn workbook(sheet: &[u8]) -> Vec<u8> {
     let sheet = [b"<worksheet>", sheet, b"</worksheet>"].concat();
-    let parts = PARTS.iter().map(|(name, text)| (*name, text.as_bytes()));
+    let parts = WORKBOOK_PARTS.iter().map(|(name, text)| (*name, text.as_bytes()));
     let options = zip::write::SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored);
     let mut file = zip::ZipWriter::new(Cursor::new(Vec::new()));
     for (name, content) in parts.chain([("xl/worksheets/sheet1.xml", &sheet[..])]) {

@@ -2,22 +2,22 @@
 
 use std::sync::{Arc, LazyLock};
 
-use holdfast_domain::session::lookup::Lookup;
+use holdfast_domain::session::lookup::KnowledgeLookup;
 use holdfast_knowledge::answer::Evidence;
 use holdfast_knowledge::catalog::Catalog;
 use holdfast_knowledge::import::Importer;
 use holdfast_knowledge::index::{Hit, Index, Query, Scope};
-use holdfast_knowledge::placeholders::Protected;
+use holdfast_knowledge::placeholders::TextWithPlaceholders;
 use holdfast_knowledge::vectors::Vector;
 use holdfast_knowledge::{Article, eval};
 
-use super::Reader;
+use super::FuzzTarget;
 
-pub const READERS: [(&str, Reader); 2] = [("articles", files), ("model-replies", replies)];
+pub const READERS: [(&str, FuzzTarget); 2] = [("articles", files), ("model-replies", replies)];
 
 static HITS: LazyLock<Vec<Hit>> = LazyLock::new(|| {
     let articles = import("returns.md", b"Within 30 days at https://shop.example/returns");
-    let catalog = Arc::new(Catalog::default().with(articles, |_| false).expect("one article"));
+    let catalog = Arc::new(Catalog::default().next_version(articles, |_| false).expect("one article"));
     let query =
         Query { text: "returns", scope: &Scope::default(), latest: &catalog, embedding: None, limit: 1 };
     Index::build(catalog.clone()).and_then(|index| index.search(&query)).expect("a search")
@@ -33,7 +33,7 @@ fn import(name: &str, bytes: &[u8]) -> Vec<Article> {
 fn files(bytes: &[u8]) {
     let bytes: Vec<u8> = bytes.iter().map(|byte| if *byte == b'~' { b'\n' } else { *byte }).collect();
     for name in ["a.md", "a.html", "a.csv", "a.json"] {
-        let _ = eval::questions(name, &bytes).is_ok();
+        let _ = eval::read_questions(name, &bytes).is_ok();
         for article in import(name, &bytes) {
             assert!(!article.embedding_inputs().is_empty(), "an article has no passage");
             assert_eq!(
@@ -50,11 +50,11 @@ fn replies(bytes: &[u8]) {
     if let Ok(reply) = Evidence::new(&HITS).check(&text) {
         assert_eq!(reply.sources.len(), 1, "a reply without a source was accepted");
     }
-    let protected = Protected::new(&text, Vec::new());
+    let protected = TextWithPlaceholders::new(&text, Vec::new());
     assert_eq!(protected.restore(&protected.text).as_deref(), Some(&*text));
     let _ = Vector::from_response(&serde_json::from_slice(bytes).unwrap_or_default(), 1);
     let _ = Vector::from_bytes(bytes);
-    if let Some(lookup) = Lookup::parse(&text) {
-        assert_eq!(Lookup::parse(&lookup.to_string()), Some(lookup));
+    if let Some(lookup) = KnowledgeLookup::parse(&text) {
+        assert_eq!(KnowledgeLookup::parse(&lookup.to_string()), Some(lookup));
     }
 }

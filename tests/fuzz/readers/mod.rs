@@ -14,18 +14,20 @@ mod store;
 mod templates;
 mod typed;
 
-/// A fuzz target.
-pub type Reader = fn(&[u8]);
+pub type FuzzTarget = fn(&[u8]);
 
-pub fn all() -> impl Iterator<Item = (&'static str, Reader)> {
+pub fn all() -> impl Iterator<Item = (&'static str, FuzzTarget)> {
     let ours = store::READERS.iter().chain(&peers::READERS).chain(&edge::READERS).chain(&bots::READERS);
     let ours = ours.chain(&gms::READERS).chain(&templates::READERS).chain(&imports::READERS);
     let ours = ours.chain(&channels::READERS).chain(&typed::READERS).chain(&external::READERS);
-    ours.chain(&knowledge::READERS).chain(&holdfast_cluster::fuzzed::READERS).copied()
+    ours.chain(&knowledge::READERS).chain(&holdfast_cluster::fuzzed::FUZZ_TARGETS).copied()
 }
 
-/// If `read` can decode `bytes`, asserts that the value is unchanged after it is encoded and decoded again.
-fn same<T: PartialEq, E>(bytes: &[u8], read: impl Fn(&[u8]) -> Result<T, E>, write: impl Fn(&T) -> Vec<u8>) {
+fn assert_round_trip<T: PartialEq, E>(
+    bytes: &[u8],
+    read: impl Fn(&[u8]) -> Result<T, E>,
+    write: impl Fn(&T) -> Vec<u8>,
+) {
     if let Ok(value) = read(bytes) {
         let again = read(&write(&value));
         assert!(again.is_ok_and(|again| again == value), "the value changed in a round trip");
@@ -33,15 +35,14 @@ fn same<T: PartialEq, E>(bytes: &[u8], read: impl Fn(&[u8]) -> Result<T, E>, wri
 }
 
 /// Splits an input into several rows, so that the fuzzer can reorder the rows.
-fn several(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
+fn split_rows(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
     let mut rest = Some(bytes);
     std::iter::from_fn(move || {
         let all = rest?;
-        let at = all.windows(SEPARATOR.len()).position(|window| window == SEPARATOR);
-        rest = at.map(|at| &all[at + SEPARATOR.len()..]);
+        let at = all.windows(ROW_SEPARATOR.len()).position(|window| window == ROW_SEPARATOR);
+        rest = at.map(|at| &all[at + ROW_SEPARATOR.len()..]);
         Some(&all[..at.unwrap_or(all.len())])
     })
 }
 
-/// Separates the rows of one input.
-const SEPARATOR: &[u8] = b"\xff\x00\xff\x00";
+const ROW_SEPARATOR: &[u8] = b"\xff\x00\xff\x00";

@@ -7,7 +7,7 @@ use holdfast_base::types::{AgentId, Seq, SessionId, Time};
 use holdfast_config::center::{Center, Source, parse};
 use holdfast_domain::agent::event::AgentInput;
 use holdfast_domain::agent::{AgentDay, DevicePresence};
-use holdfast_domain::contact::{Item, Link, Note, Profile};
+use holdfast_domain::contact::{ExternalItem, Link, Note, Profile};
 use holdfast_domain::session::input::Input;
 use holdfast_domain::session::{DecisionContext, Presence, Session};
 use holdfast_domain::stored::{
@@ -20,13 +20,13 @@ use holdfast_store::contacts::rows::decode;
 use holdfast_store::journal::checkpoint::Checkpoint;
 use holdfast_store::journal::epoch_start::EpochStart;
 use holdfast_store::journal::record::{RecordHead, parse_index_key, read_part};
-use holdfast_store::journal::row::{Stored, WriterState};
+use holdfast_store::journal::row::{StoredEvent, WriterState};
 use holdfast_store::journal::{keys, lists};
 use holdfast_store::rows::fences;
 
-use super::{Reader, same, several};
+use super::{FuzzTarget, assert_round_trip, split_rows};
 
-pub const READERS: [(&str, Reader); 14] = [
+pub const READERS: [(&str, FuzzTarget); 14] = [
     ("privacy-rows", holdfast_privacy::fuzz_row),
     ("store-status", |bytes| {
         use holdfast_store::status::StoreStatus;
@@ -41,29 +41,37 @@ pub const READERS: [(&str, Reader); 14] = [
         }
     }),
     ("session-event", |bytes| {
-        same(bytes, |bytes| decode_event(Seq(7), bytes), |event| written(|out| encode_event(event, out)));
+        assert_round_trip(
+            bytes,
+            |bytes| decode_event(Seq(7), bytes),
+            |event| written(|out| encode_event(event, out)),
+        );
     }),
     ("session-state", |bytes| {
-        same(bytes, decode_session, |session| written(|out| encode_session(session, out)));
+        assert_round_trip(bytes, decode_session, |session| written(|out| encode_session(session, out)));
     }),
     ("session-replay", session_replay),
     ("agent-event", |bytes| {
         let read = |bytes: &[u8]| decode_agent_event(Seq(7), bytes);
-        same(bytes, read, |event| written(|out| encode_agent_event(event, out)));
+        assert_round_trip(bytes, read, |event| written(|out| encode_agent_event(event, out)));
     }),
-    ("agent-state", |bytes| same(bytes, decode_agent, |day| written(|out| encode_agent(day, out)))),
+    ("agent-state", |bytes| {
+        assert_round_trip(bytes, decode_agent, |day| written(|out| encode_agent(day, out)))
+    }),
     ("agent-replay", agent_replay),
-    ("record-head", |bytes| same(bytes, |bytes| decode_head(SessionId([7; 16]), bytes), encode_head)),
+    ("record-head", |bytes| {
+        assert_round_trip(bytes, |bytes| decode_head(SessionId([7; 16]), bytes), encode_head)
+    }),
     ("journal-rows", journal_rows),
     ("journal-keys", journal_keys),
     ("contact-rows", |bytes| {
         let _ = (decode::<Profile>(bytes).is_ok(), decode::<Link>(bytes).is_ok());
-        let _ = (decode::<Item>(bytes).is_ok(), decode::<Note>(bytes).is_ok());
+        let _ = (decode::<ExternalItem>(bytes).is_ok(), decode::<Note>(bytes).is_ok());
     }),
     ("report-rows", |bytes| {
         let _ = (Vector::decode(bytes).is_ok(), IntervalRow::decode(bytes).is_ok());
         let _ = holdfast_config_store::accounts::security::AccountSecurity::from_bytes(bytes).is_ok();
-        same(bytes, holdfast_audit::Entry::from_bytes, holdfast_audit::Entry::to_bytes);
+        assert_round_trip(bytes, holdfast_audit::Entry::from_bytes, holdfast_audit::Entry::to_bytes);
     }),
 ];
 
@@ -73,8 +81,7 @@ fn written(write: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
     out
 }
 
-/// The demo configuration.
-static CENTER: LazyLock<Center> = LazyLock::new(|| {
+static DEMO_CENTER: LazyLock<Center> = LazyLock::new(|| {
     let text = include_str!("../../../config/demo.toml");
     parse(&[Source { name: "demo.toml", text }]).expect("the demo configuration must be valid")
 });
@@ -83,7 +90,7 @@ static CENTER: LazyLock<Center> = LazyLock::new(|| {
 /// decoded, and the session must accept a clock input.
 fn session_replay(bytes: &[u8]) {
     let mut session = Session::new(SessionId([7; 16]));
-    for (place, row) in several(bytes).enumerate() {
+    for (place, row) in split_rows(bytes).enumerate() {
         if let Ok(event) = decode_event(Seq(place as u64 + 1), row) {
             session.apply(&event);
         }
@@ -91,22 +98,22 @@ fn session_replay(bytes: &[u8]) {
     let stored = written(|out| encode_session(&session, out));
     assert!(decode_session(&stored).is_ok_and(|read| read == session), "the state changed in a round trip");
     let _ = session.effects();
-    let service = &CENTER.services["support"];
-    let queue = &CENTER.queues["support"];
+    let service = &DEMO_CENTER.services["support"];
+    let queue = &DEMO_CENTER.queues["support"];
     let masks = holdfast_text::masking::Masks::default();
     let rules = DecisionContext {
         service,
-        queue,
-        open: true,
-        closed_at: holdfast_base::types::Time(0),
+        service_queue: queue,
+        is_service_open: true,
+        hours_ended_at: holdfast_base::types::Time(0),
         restored_at: None,
-        staffed: true,
-        waiting: 0,
-        center: &CENTER,
+        is_staffed: true,
+        others_waiting: 0,
+        center: &DEMO_CENTER,
         queues: &(),
         masks: &masks,
     };
-    let mut presence = Presence::opened(Time(0));
+    let mut presence = Presence::starting_at(Time(0));
     let wake = session.next_wake(&presence, &rules).unwrap_or(Time(u64::MAX / 2));
     assert!(
         session.decide(&mut presence, &Input::Clock, &rules, wake).is_ok(),
@@ -116,14 +123,14 @@ fn session_replay(bytes: &[u8]) {
 
 fn agent_replay(bytes: &[u8]) {
     let mut day = AgentDay::new(AgentId("cm-1".to_owned()), 1);
-    for (place, row) in several(bytes).enumerate() {
+    for (place, row) in split_rows(bytes).enumerate() {
         if let Ok(event) = decode_agent_event(Seq(place as u64 + 1), row) {
             day.apply(&event);
         }
     }
     let stored = written(|out| encode_agent(&day, out));
     assert!(decode_agent(&stored).is_ok_and(|read| read == day), "the state changed in a round trip");
-    let mut presence = DevicePresence::opened(Time(0), &day);
+    let mut presence = DevicePresence::for_day(Time(0), &day);
     let wake = day.next_wake(&presence, Time(0)).unwrap_or(Time(u64::MAX / 2));
     let _ = day.effects(wake);
     assert!(
@@ -133,12 +140,12 @@ fn agent_replay(bytes: &[u8]) {
 }
 
 fn journal_rows(bytes: &[u8]) {
-    same(bytes, EpochStart::read, EpochStart::bytes);
-    same(bytes, Cluster::read, |cluster| cluster.bytes().to_vec());
-    if let Ok(row) = Stored::read(Bytes::copy_from_slice(bytes)) {
-        let known = WriterState { watermark: row.watermark, is_listed: row.is_listed };
-        let again = Stored::new(known, row.rows_left, &row.body);
-        assert_eq!(Stored::read(again.value.clone()), Ok(again), "the row changed in a round trip");
+    assert_round_trip(bytes, EpochStart::read, EpochStart::to_bytes);
+    assert_round_trip(bytes, Cluster::read, |cluster| cluster.to_bytes().to_vec());
+    if let Ok(row) = StoredEvent::read(Bytes::copy_from_slice(bytes)) {
+        let known = WriterState { watermark: row.watermark, is_indexed: row.is_indexed };
+        let again = StoredEvent::new(known, row.rows_left, &row.body);
+        assert_eq!(StoredEvent::read(again.value.clone()), Ok(again), "the row changed in a round trip");
     }
     // These decoders are only checked for panics.
     let _ = (Checkpoint::read(bytes).is_ok(), RecordHead::read(bytes).is_ok(), read_part(bytes).is_ok());
@@ -146,10 +153,10 @@ fn journal_rows(bytes: &[u8]) {
 }
 
 fn journal_keys(bytes: &[u8]) {
-    same(bytes, keys::parse_journal, keys::journal);
+    assert_round_trip(bytes, keys::parse_journal, keys::journal);
     let _ = (
         keys::parse_event(bytes).is_ok(),
-        keys::parse_place(bytes).is_ok(),
+        keys::parse_position(bytes).is_ok(),
         keys::parse_active(bytes).is_ok(),
     );
     let _ = (keys::parse_wakeup(bytes).is_ok(), parse_index_key(bytes).is_ok());

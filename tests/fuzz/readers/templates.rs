@@ -1,13 +1,13 @@
 //! Templates, conditions, responses files, and the answers that customers type.
 
 use holdfast_api::responses;
-use holdfast_config::center::flow::templates::{Budget, Context, Variables, check_condition, check_text};
+use holdfast_config::center::flow::templates::{Budget, Context, TemplateKind, check_condition, check_text};
 use holdfast_text::email::find_address;
 use holdfast_text::matching::{Match, contains_phrase, match_choice};
 
-use super::Reader;
+use super::FuzzTarget;
 
-pub const READERS: [(&str, Reader); 3] = [
+pub const READERS: [(&str, FuzzTarget); 3] = [
     ("templates", templates),
     ("responses", |bytes| {
         if let Err(findings) = responses::read("responses.toml", &String::from_utf8_lossy(bytes)) {
@@ -22,10 +22,10 @@ fn templates(bytes: &[u8]) {
     let source = String::from_utf8_lossy(bytes);
     let mut context = Context::default();
     context.put("nick", &*source);
-    context.put_all("customer", [("link".to_owned(), "https://example.com/?a=1&b=ü")]);
-    let _ = check_text(&source, Variables::Flow, &mut Budget::default()).is_ok();
+    context.put_map("customer", [("link".to_owned(), "https://example.com/?a=1&b=ü")]);
+    let _ = check_text(&source, TemplateKind::Flow, &mut Budget::default()).is_ok();
     let _ = check_condition(&source, &mut Budget::default()).is_ok();
-    let _ = (context.holds(&source), context.render_url(&source));
+    let _ = (context.evaluate(&source), context.render_url(&source));
     if let Ok(text) = context.render(&source) {
         assert!(text.len() <= source.len().max(64 * 1024), "the output is bounded");
     }

@@ -4,15 +4,15 @@ use std::sync::LazyLock;
 
 use holdfast_api::http::params::Params;
 use holdfast_config::center::Center;
-use holdfast_domain::contact::{IdentifierKind, Reading};
+use holdfast_domain::contact::{IdentifierKind, ParsedIdentifier};
 use holdfast_search::{Hit, excerpts};
 use holdfast_statistics::reports::local::{Period, Zone};
 use holdfast_store::contacts::HistoryCursor;
-use holdfast_text::masking::{Masks, known_names};
+use holdfast_text::masking::{Masks, builtin_names};
 
-use super::Reader;
+use super::FuzzTarget;
 
-pub const READERS: [(&str, Reader); 5] = [
+pub const READERS: [(&str, FuzzTarget); 5] = [
     ("search-queries", |bytes| search(&String::from_utf8_lossy(bytes))),
     ("identifiers", |bytes| identifiers(&String::from_utf8_lossy(bytes))),
     ("masking", |bytes| masking(&String::from_utf8_lossy(bytes))),
@@ -29,9 +29,11 @@ fn search(text: &str) {
 
 /// A stored identifier is typed again in searches and imports, so reading it must not change it.
 fn identifiers(text: &str) {
-    for kind in [IdentifierKind::Customer, IdentifierKind::Email, IdentifierKind::Phone] {
+    for kind in [IdentifierKind::CustomerNumber, IdentifierKind::Email, IdentifierKind::Phone] {
         for region in [None, Some("DE"), Some("BR")] {
-            let read = |text: &str| Reading::of(kind, text, region).ok().map(|read| read.identifier.value);
+            let read = |text: &str| {
+                ParsedIdentifier::parse_imported(kind, text, region).ok().map(|read| read.identifier.value)
+            };
             let Some(value) = read(text) else { continue };
             assert_eq!(read(&value), Some(value));
         }
@@ -39,14 +41,14 @@ fn identifiers(text: &str) {
 }
 
 fn masking(text: &str) {
-    static MASKS: LazyLock<Masks> = LazyLock::new(|| Masks::new(known_names(), |_| None));
-    let masked = MASKS.hide(text);
-    assert!(!masked.hits.is_empty() || masked.text == text, "text without a hit must not change");
-    let _ = (MASKS.hide_value(text, text), MASKS.hide_unfinished(text));
+    static MASKS: LazyLock<Masks> = LazyLock::new(|| Masks::new(builtin_names(), |_| None));
+    let masked = MASKS.mask(text);
+    assert!(!masked.matched_rules.is_empty() || masked.text == text, "text without a hit must not change");
+    let _ = (MASKS.mask_value(text, text), MASKS.mask_preview(text));
 }
 
 fn parameters(text: &str) {
-    let _ = Params::read(text, &["from", "q", "contact.KEY"].map(String::from)).is_ok();
+    let _ = Params::parse(text, &["from", "q", "contact.KEY"].map(String::from)).is_ok();
     let _ = (Hit::from_cursor(text), HistoryCursor::parse(text), holdfast_audit::Cursor::parse(text));
     let _ = (holdfast_statistics::query::Cursor::parse(text), holdfast_api_types::time::parse_end(text));
     let zone = Zone::named(text).or_else(|_| Zone::named("Australia/Lord_Howe")).expect("a zone");
@@ -55,7 +57,7 @@ fn parameters(text: &str) {
 }
 
 fn editor(bytes: &[u8]) {
-    let Ok(text) = holdfast_text::encoding::text(bytes) else { return };
+    let Ok(text) = holdfast_text::encoding::decode(bytes) else { return };
     let name = text.split_once("[[flow.").and_then(|(_, rest)| rest.split(']').next()).unwrap_or_default();
     if let Ok(mut flow) = holdfast_config_editor::FlowText::parse(name, &text) {
         flow.steps.as_array_mut().expect("steps are a list").reverse();

@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::support::node::{KEY, Plan, center};
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
 
 /// Each address, note and `staff.` value of the chat contains this.
-const HIDDEN: &str = "qqhidden";
+const HIDDEN_MARKER: &str = "qqhidden";
 
 fn configuration() -> String {
     let center = center();
@@ -19,29 +19,29 @@ fn configuration() -> String {
 
 #[tokio::test]
 async fn a_bot_account_gets_no_note_address_or_file() {
-    let node = Plan::new().center(&configuration()).start().await;
-    let (robot, key) = (Agent::sign_in(&node, "robot").await, Agent::with_token(&node, KEY));
-    let address = format!("{HIDDEN}@example.com");
+    let node = NodePlan::new().center(&configuration()).start().await;
+    let (robot, key) = (Agent::sign_in(&node, "robot").await, Agent::with_token(&node, API_KEY));
+    let address = format!("{HIDDEN_MARKER}@example.com");
     let creation = json!({"service": "support", "nick": address, "text": format!("parcel for {address}"),
         "contact": {"email": address}, "data": {"customer.email": address, "customer.plan": "gold"}});
     let customer = Customer::create_with(&node, &creation).await;
     let session = &customer.session;
     let path = format!("/v1/sessions/{session}");
     let write_internally = async |round: u32| {
-        let text = format!("parcel {HIDDEN} {round}");
+        let text = format!("parcel {HIDDEN_MARKER} {round}");
         for (route, body) in [
             ("notes", json!({"text": text})),
             ("messages", json!({"text": text, "audience": "staff"})),
             ("data", json!({"set": {"staff.risk": text}})),
         ] {
-            key.request("POST", &format!("{path}/{route}")).json(&body).send().await.good();
+            key.request("POST", &format!("{path}/{route}")).json(&body).send().await.ok_json();
         }
     };
     write_internally(1).await;
-    let file = customer.request("POST", "/files?name=a.txt").text("text").send().await.good();
+    let file = customer.request("POST", "/files?name=a.txt").text("text").send().await.ok_json();
 
-    let mut socket = robot.ready().await;
-    let is_clean = |frame: &Value| assert!(!frame.to_string().contains(HIDDEN), "{frame}");
+    let mut socket = robot.go_ready().await;
+    let is_clean = |frame: &Value| assert!(!frame.to_string().contains(HIDDEN_MARKER), "{frame}");
     let offer = socket.find(|frame| frame.get("offer").inspect(|offer| is_clean(offer)).cloned()).await;
     let accept = json!({"op": "accept", "reservation": offer["reservation"], "session": session});
     assert!(socket.send(&accept).await);
@@ -54,15 +54,15 @@ async fn a_bot_account_gets_no_note_address_or_file() {
     };
     read_until("type", "assigned").await;
     write_internally(2).await;
-    customer.send("m1", &format!("again: {address}")).await.good();
+    customer.send("m1", &format!("again: {address}")).await.ok_json();
     read_until("text", "again: ********@*******.***").await;
     until("the board's row", || async {
-        robot.request("GET", "/v1/board").send().await.good()["open"].get(0).cloned()
+        robot.request("GET", "/v1/board").send().await.ok_json()["open"].get(0).cloned()
     })
     .await;
 
     let of_session = ["", "/events", "/transcript?format=xml", "/links", "/routing", "/block"];
-    let of_record = ["", "/transcript", "/statistics", &format!("/matches?q={HIDDEN}")];
+    let of_record = ["", "/transcript", "/statistics", &format!("/matches?q={HIDDEN_MARKER}")];
     let routes = (of_session.map(|route| format!("{path}{route}")).into_iter())
         .chain(of_record.map(|route| format!("/v1/records/{session}{route}")))
         .chain(
@@ -74,7 +74,11 @@ async fn a_bot_account_gets_no_note_address_or_file() {
         );
     for route in routes {
         let response = robot.request("GET", &route).send().await;
-        assert!(response.status < 500 && !response.text.contains(HIDDEN), "{route}: {}", response.text);
+        assert!(
+            response.status < 500 && !response.text.contains(HIDDEN_MARKER),
+            "{route}: {}",
+            response.text
+        );
     }
     let events = robot.request("GET", &format!("{path}/events")).send().await.text;
     assert!(
@@ -88,5 +92,5 @@ async fn a_bot_account_gets_no_note_address_or_file() {
     );
 
     // The node still knows whom to block.
-    robot.request("PUT", &format!("{path}/block")).json(&json!({})).send().await.good();
+    robot.request("PUT", &format!("{path}/block")).json(&json!({})).send().await.ok_json();
 }

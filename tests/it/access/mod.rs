@@ -13,7 +13,7 @@ use self::openapi::Api;
 use self::permissions::{Canary, Permissions};
 use self::scene::Scene;
 use self::script::Request;
-use crate::support::node::Plan;
+use crate::support::node::NodePlan;
 
 /// One caller's pass through the operations.
 struct Run {
@@ -30,7 +30,7 @@ impl Run {
     async fn check(&mut self, request: &Request, subject: &str, is_filtered: bool) -> u16 {
         let token = self.scene.variables[self.caller].clone();
         let response = self.scene.send(request, &token).await;
-        let Request { first: rule, method, url, body, .. } = request;
+        let Request { token_or_rule: rule, method, url, body, .. } = request;
         let status = response.status;
         let is_permitted = self.permissions.permits(rule, self.caller, subject);
         let mut fail = |what: String| {
@@ -71,7 +71,7 @@ impl Run {
     }
 }
 
-async fn try_everything(caller: &'static str, plan: Plan, permissions: Permissions) {
+async fn try_everything(caller: &'static str, plan: NodePlan, permissions: Permissions) {
     let api = Api::read();
     let mut scene = Scene::start(plan, &permissions).await;
     scene.prepare(&format!("let token {{{caller}}}"));
@@ -101,7 +101,7 @@ macro_rules! callers {
         mod $caller {
             #[tokio::test]
             async fn gets_exactly_what_the_permission_table_grants() {
-                super::try_everything(stringify!($caller), super::Plan::new(), super::Permissions::read())
+                super::try_everything(stringify!($caller), super::NodePlan::new(), super::Permissions::read())
                     .await;
             }
         }
@@ -113,15 +113,15 @@ callers!(agent_key, supervisor_key, admin_key);
 
 #[tokio::test]
 async fn the_permissions_also_hold_on_an_upgraded_store() {
-    try_everything("south_supervisor", Plan::new().at_level_6(), Permissions::read()).await;
+    try_everything("south_supervisor", NodePlan::new().at_level_6(), Permissions::read()).await;
 }
 
 #[tokio::test]
 async fn team_reading_lets_an_agent_read_their_unit_and_change_nothing_more() {
-    try_everything("agent", Plan::new(), Permissions::read().with_team_reading()).await;
+    try_everything("agent", NodePlan::new(), Permissions::read().with_team_reading()).await;
 }
 
 #[tokio::test]
 async fn team_reading_grants_a_bot_nothing() {
-    try_everything("bot", Plan::new(), Permissions::read().with_team_reading()).await;
+    try_everything("bot", NodePlan::new(), Permissions::read().with_team_reading()).await;
 }

@@ -65,11 +65,10 @@ impl Api {
     }
 
     /// The name of each operation, such as `staff GET /v1/records`.
-    pub fn names(&self) -> impl Iterator<Item = String> {
+    pub fn operation_names(&self) -> impl Iterator<Item = String> {
         self.operations.iter().map(Operation::name)
     }
 
-    /// The name of the operation that a request calls.
     pub fn name_of(&self, request: &Request) -> Option<String> {
         self.operation(request).map(Operation::name)
     }

@@ -11,8 +11,8 @@ use serde_json::Value;
 use super::permissions::{Canary, Permissions};
 use super::script::{self, Request, Variables, split_word};
 use crate::support::http::http_request;
-use crate::support::node::Plan;
-use crate::support::socket::Next;
+use crate::support::node::NodePlan;
+use crate::support::socket::SocketRead;
 use crate::support::wait::until;
 use crate::support::{Node, Socket};
 
@@ -28,7 +28,7 @@ pub struct Scene {
 }
 
 impl Scene {
-    pub async fn start(plan: Plan, permissions: &Permissions) -> Self {
+    pub async fn start(plan: NodePlan, permissions: &Permissions) -> Self {
         let team = if permissions.has_team_reading { "team_reading = true" } else { "" };
         // The units share a contact.
         let privacy = "[privacy]\nseparate_units = false\n";
@@ -43,7 +43,7 @@ impl Scene {
         let mut scene = Self { node: plan.center(&center).start().await, variables };
         for (line, _) in script::lines("scene.txt", permissions) {
             let Some(request) = scene.prepare(&line) else { continue };
-            let response = scene.send(&request, &request.first).await;
+            let response = scene.send(&request, &request.token_or_rule).await;
             assert!(
                 response.status < 300 || request.expects_error(&response.body),
                 "{line}: {}",
@@ -65,9 +65,9 @@ impl Scene {
 
     pub async fn send(&mut self, request: &Request, token: &str) -> Response {
         let base = match request.listener.as_str() {
-            "public" => self.node.public(),
-            "staff" => self.node.staff(),
-            "ops" => self.node.ops(),
+            "public" => self.node.public_url(),
+            "staff" => self.node.staff_url(),
+            "ops" => self.node.ops_url(),
             other => panic!("unknown listener {other}"),
         };
         let url = base + &request.url;
@@ -137,7 +137,7 @@ pub async fn http(url: &str, request: &Request, token: &str) -> Response {
     for (name, value) in request.option("header").into_iter().map(split_word) {
         call = call.header(name, value);
     }
-    let (status, headers, bytes) = call.text(text).raw().await;
+    let (status, headers, bytes) = call.text(text).send_raw().await;
     let bytes = if bytes.starts_with(b"PK\x03\x04") { unzip(&bytes) } else { bytes };
     let body = String::from_utf8_lossy(&bytes).into_owned();
     let is_gms_error =
@@ -162,7 +162,7 @@ pub async fn socket(url: &str, request: &Request, token: &str) -> Response {
         socket.send(&serde_json::from_str(&request.body).expect("a frame")).await;
     }
     while !is_complete(request, &response.body) {
-        let Next::Frame(frame) = socket.next().await else { return response };
+        let SocketRead::Frame(frame) = socket.next().await else { return response };
         response.body += &frame.to_string();
         if let Some(status) = frame["refused"]["status"].as_u64() {
             return Response { status: status.try_into().expect("a status"), ..response };

@@ -29,7 +29,6 @@ const OPTIONS: [&str; 7] = ["header", "until", "keep", "filters", "shows", "reve
 
 pub type Variables = BTreeMap<String, String>;
 
-/// A file of this folder. Tests run in the root of the package.
 pub fn read(file: &str) -> String {
     std::fs::read_to_string(format!("tests/it/access/{file}")).expect(file)
 }
@@ -61,7 +60,7 @@ pub fn fill(text: &str, variables: &Variables) -> String {
 #[derive(Clone)]
 pub struct Request {
     /// A token in the scene, a rule in the operations.
-    pub first: String,
+    pub token_or_rule: String,
     pub listener: String,
     pub method: String,
     pub url: String,
@@ -85,7 +84,7 @@ impl Request {
             assert!(allowed.contains(&name), "unknown option in {line}");
             (name.to_owned(), arguments.to_owned())
         });
-        Self { first, listener, method, url, body, options: options.collect() }
+        Self { token_or_rule: first, listener, method, url, body, options: options.collect() }
     }
 
     /// The arguments of each option with this name.
@@ -108,7 +107,6 @@ impl Request {
     }
 }
 
-/// The first word and the rest.
 pub fn split_word(text: &str) -> (&str, &str) {
     text.split_once(' ').unwrap_or((text, ""))
 }

@@ -13,7 +13,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use axum::body::Body;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse as _, Response};
-use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::ports::ReservedPort;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
@@ -21,8 +21,8 @@ use tokio::sync::watch;
 
 use crate::api::outbound::SECRET;
 use crate::support::agent::PASSWORD_HASH;
-use crate::support::http::Answer;
-use crate::support::node::{Plan, center};
+use crate::support::http::HttpResponse;
+use crate::support::node::{NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -30,7 +30,7 @@ use crate::support::{Agent, Customer, Node};
 /// `binary` or `large`. The last one repeats.
 /// It is also the bot, which proposes a `write` for the message `refund`.
 struct Receiver {
-    port: Reserved,
+    port: ReservedPort,
     requests: Arc<Mutex<Vec<(HeaderMap, String)>>>,
     /// Lets the requests that hang succeed.
     release: watch::Sender<bool>,
@@ -39,7 +39,7 @@ struct Receiver {
 impl Receiver {
     /// It refuses connections until it listens.
     fn new() -> Self {
-        Self { port: Reserved::loopback(), requests: Arc::default(), release: watch::Sender::new(false) }
+        Self { port: ReservedPort::loopback(), requests: Arc::default(), release: watch::Sender::new(false) }
     }
 
     async fn listen(&self) {
@@ -49,19 +49,18 @@ impl Receiver {
         tokio::spawn(axum::serve(listener, axum::Router::new().fallback(handler)).into_future());
     }
 
-    /// The ids of a conversation's requests.
-    fn ids(&self, customer: &Customer) -> Vec<String> {
+    fn request_ids(&self, customer: &Customer) -> Vec<String> {
         let requests = self.requests.lock();
         let own = requests.iter().filter(|(_, body)| body.contains(&customer.session));
         own.map(|(headers, _)| headers["webhook-id"].to_str().expect("ASCII").to_owned()).collect()
     }
 
     async fn wait_for(&self, customer: &Customer) {
-        until("the request", || std::future::ready(self.ids(customer).pop())).await;
+        until("the request", || std::future::ready(self.request_ids(customer).pop())).await;
     }
 
     /// Each effect has an action of its name, and one with the prefix `brief_` and the shortest deadline.
-    fn plan(&self) -> Plan {
+    fn plan(&self) -> NodePlan {
         let keys = format!("url = 'http://{}'\nsecret = '{SECRET}'\n", self.port.address());
         let parameters =
             json!({"type": "object", "properties": {"script": {"type": "string"}}, "required": ["script"]});
@@ -86,7 +85,7 @@ impl Receiver {
                 text += "bind = { customer = 'identity' }\n";
             }
         }
-        Plan::new().center(&text)
+        NodePlan::new().center(&text)
     }
 }
 
@@ -160,7 +159,7 @@ impl Shop {
         Customer::create_with(&self.node, &json!({"service": service, "identity": identity})).await
     }
 
-    async fn post(&self, customer: &Customer, below: &str, body: &Value) -> Answer {
+    async fn post(&self, customer: &Customer, below: &str, body: &Value) -> HttpResponse {
         self.sue
             .request("POST", &format!("/v1/sessions/{}/actions{below}", customer.session))
             .json(body)
@@ -168,46 +167,45 @@ impl Shop {
             .await
     }
 
-    async fn run(&self, customer: &Customer, action: &str, script: &str) -> Answer {
+    async fn run(&self, customer: &Customer, action: &str, script: &str) -> HttpResponse {
         self.post(customer, "", &json!({"action": action, "arguments": {"script": script}})).await
     }
 
-    /// Runs an action in a new conversation.
-    async fn begin(&self, action: &str, script: &str) -> Customer {
+    async fn chat_with_action(&self, action: &str, script: &str) -> Customer {
         let customer = self.chat("desk").await;
-        self.run(&customer, action, script).await.good();
+        self.run(&customer, action, script).await.ok_json();
         customer
     }
 
     /// Waits for an event, and returns the last such one.
-    async fn event(&self, customer: &Customer, is_wanted: impl Fn(&Value) -> bool) -> Value {
+    async fn wait_for_event(&self, customer: &Customer, is_wanted: impl Fn(&Value) -> bool) -> Value {
         let path = format!("/v1/sessions/{}/transcript", customer.session);
         until("an event", || async {
-            let transcript = self.sue.request("GET", &path).send().await.good();
+            let transcript = self.sue.request("GET", &path).send().await.ok_json();
             transcript["events"].as_array()?.iter().rfind(|event| is_wanted(event)).cloned()
         })
         .await
     }
 
     async fn step(&self, customer: &Customer, step: &str) -> Value {
-        self.event(customer, |event| event["type"] == "action" && event["step"] == step).await
+        self.wait_for_event(customer, |event| event["type"] == "action" && event["step"] == step).await
     }
 
     /// Waits for the end, and returns its outcome, its reason and the number of requests.
-    async fn end(&self, customer: &Customer) -> String {
+    async fn wait_for_outcome(&self, customer: &Customer) -> String {
         let ended = self.step(customer, "ended").await;
-        let ids = self.receiver.ids(customer);
+        let ids = self.receiver.request_ids(customer);
         assert!(ids.iter().all(|id| *id == ids[0]), "{ids:?}");
         format!("{} {} {}", ended["outcome"], ended["why"], ids.len()).replace('"', "")
     }
 
     /// A conversation in which the bot's write is confirmed and waits for approval, and that proposal.
-    async fn confirmed(&self) -> (Customer, Value) {
+    async fn chat_awaiting_approval(&self) -> (Customer, Value) {
         let customer = self.chat("shop").await;
-        customer.send("m1", "refund").await.good();
+        customer.send("m1", "refund").await.ok_json();
         let proposal = self.step(&customer, "proposed").await["proposal"].take();
         customer.events().await;
-        customer.send("m2", "Yes").await.good();
+        customer.send("m2", "Yes").await.ok_json();
         (customer, proposal)
     }
 }

@@ -5,15 +5,15 @@ use holdfast_api::auth;
 use holdfast_api::http::Surface;
 use serde_json::Value;
 
-use super::support::{account, admin, audit_entries, start};
+use super::support::{account_toml, admin, audit_entries, start};
 use crate::support::http::http_request;
-use crate::support::node::KEY;
+use crate::support::node::API_KEY;
 use crate::support::{Agent, Customer};
 
 const SUPERVISOR_KEY: &str = "hk_fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210";
 
 /// The method and a concrete path of each operation under `/v1/admin`.
-fn operations(document: &str) -> Vec<(String, String)> {
+fn admin_operations(document: &str) -> Vec<(String, String)> {
     let document: Value = serde_json::from_str(document).expect("JSON");
     let paths = document["paths"].as_object().expect("paths").iter();
     let of_path = |(path, item): (&String, &Value)| {
@@ -39,8 +39,8 @@ async fn a_maintenance_key_reaches_only_its_three_routes() {
     };
     let staff = holdfast_api::openapi(Surface::Staff);
     let mut permitted = Vec::new();
-    for (method, path) in [operations(&staff), operations(&ops::openapi())].concat() {
-        if send(&method, format!("{}{path}", node.ops())).await != 403 {
+    for (method, path) in [admin_operations(&staff), admin_operations(&ops::openapi())].concat() {
+        if send(&method, format!("{}{path}", node.ops_url())).await != 403 {
             permitted.push(format!("{method} {path}"));
         }
     }
@@ -50,16 +50,17 @@ async fn a_maintenance_key_reaches_only_its_three_routes() {
         ["GET /v1/admin/store", "POST /v1/admin/store/backup-pause", "POST /v1/admin/store/maintenance"]
     );
     for path in ["/v1/records", "/v1/agents/me", "/v1/admin/audit"] {
-        assert_eq!(send("GET", format!("{}{path}", node.staff())).await, 403, "{path}");
+        assert_eq!(send("GET", format!("{}{path}", node.staff_url())).await, 403, "{path}");
     }
     for (method, path) in [("GET", "/v1/config"), ("GET", "/v1/drill"), ("POST", "/cluster/remove")] {
-        assert_eq!(send(method, format!("{}{path}", node.ops())).await, 403, "{path}");
+        assert_eq!(send(method, format!("{}{path}", node.ops_url())).await, 403, "{path}");
     }
 }
 
 #[tokio::test]
 async fn every_admin_operation_rejects_everyone_but_admins() {
-    let accounts = [account("sam", "supervisor", "demo"), account("ada", "admin", "other"), supervisor_key()];
+    let accounts =
+        [account_toml("sam", "supervisor", "demo"), account_toml("ada", "admin", "other"), supervisor_key()];
     let node = start(&format!("[unit.other]\ntitle = \"Other\"\n{}", accounts.concat())).await;
     let callers = [
         ("an unknown key", "hk_0000".to_owned(), 401),
@@ -68,13 +69,13 @@ async fn every_admin_operation_rejects_everyone_but_admins() {
         ("a supervisor", Agent::sign_in(&node, "sam").await.token, 403),
         ("a key without the role", SUPERVISOR_KEY.to_owned(), 403),
     ];
-    let both = operations(&holdfast_api::openapi(Surface::Staff));
-    let ops_only = operations(&ops::openapi());
+    let both = admin_operations(&holdfast_api::openapi(Surface::Staff));
+    let ops_only = admin_operations(&ops::openapi());
     assert!(both.contains(&("GET".to_owned(), "/v1/admin/audit".to_owned())), "{both:?}");
-    assert_eq!(operations(&holdfast_api::openapi(Surface::Public)), []);
+    assert_eq!(admin_operations(&holdfast_api::openapi(Surface::Public)), []);
 
-    let on_staff = both.iter().map(|operation| (node.staff(), operation));
-    let on_ops = both.iter().chain(&ops_only).map(|operation| (node.ops(), operation));
+    let on_staff = both.iter().map(|operation| (node.staff_url(), operation));
+    let on_ops = both.iter().chain(&ops_only).map(|operation| (node.ops_url(), operation));
     for (listener, (method, path)) in on_staff.chain(on_ops) {
         let url = format!("{listener}{path}");
         assert_eq!(http_request(method, &url).send().await.status, 401, "anonymous: {method} {url}");
@@ -86,21 +87,25 @@ async fn every_admin_operation_rejects_everyone_but_admins() {
             );
         }
     }
-    let on_public = both.iter().chain(&ops_only).map(|operation| (node.public(), operation));
+    let on_public = both.iter().chain(&ops_only).map(|operation| (node.public_url(), operation));
     for (listener, (method, path)) in
-        on_public.chain(ops_only.iter().map(|operation| (node.staff(), operation)))
+        on_public.chain(ops_only.iter().map(|operation| (node.staff_url(), operation)))
     {
         // A path of the staff listener may have other methods.
-        let status = http_request(method, &format!("{listener}{path}")).bearer(KEY).send().await.status;
-        let is_absent = status == 404 || status == 405 && listener == node.staff();
+        let status = http_request(method, &format!("{listener}{path}")).bearer(API_KEY).send().await.status;
+        let is_absent = status == 404 || status == 405 && listener == node.staff_url();
         assert!(is_absent, "{status} for {method} {listener}{path}");
     }
 
     // The role alone is enough, in any unit and on both listeners.
     let ada = Agent::sign_in(&node, "ada").await;
-    ada.request("GET", "/v1/admin/audit").send().await.good();
-    http_request("GET", &format!("{}/v1/admin/audit", node.ops())).bearer(&ada.token).send().await.good();
-    assert_eq!(node.admin("GET", "/v1/admin/unknown").send().await.status, 404);
+    ada.request("GET", "/v1/admin/audit").send().await.ok_json();
+    http_request("GET", &format!("{}/v1/admin/audit", node.ops_url()))
+        .bearer(&ada.token)
+        .send()
+        .await
+        .ok_json();
+    assert_eq!(node.ops_request("GET", "/v1/admin/unknown").send().await.status, 404);
     assert_eq!(admin(&node, "PATCH", "/v1/admin/audit").send().await.status, 405);
 
     let rejected = audit_entries(&node, "action=admin_request&actor=sam").await;

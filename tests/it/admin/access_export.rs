@@ -5,7 +5,7 @@ use std::io::{Cursor, Read as _};
 
 use serde_json::{Value, json};
 
-use super::support::{account, admin, audit_entries, start};
+use super::support::{account_toml, admin, audit_entries, start};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -30,7 +30,7 @@ const MARKUP: &str = "<script>alert(1)</script> & \"Grüße\"";
 type Entries = BTreeMap<String, Vec<u8>>;
 
 pub async fn export(node: &Node, body: &Value) -> Entries {
-    let (status, headers, bytes) = admin(node, "POST", ROUTE).json(body).raw().await;
+    let (status, headers, bytes) = admin(node, "POST", ROUTE).json(body).send_raw().await;
     assert_eq!(status, 200, "{}", String::from_utf8_lossy(&bytes));
     assert_eq!(headers["content-type"], "application/zip");
     let mut zip = zip::ZipArchive::new(Cursor::new(bytes)).expect("a ZIP file");
@@ -45,13 +45,13 @@ pub async fn export(node: &Node, body: &Value) -> Entries {
 }
 
 /// The text of all files whose path starts and ends like this.
-pub fn text(entries: &Entries, start: &str, end: &str) -> String {
+pub fn text_of_files(entries: &Entries, start: &str, end: &str) -> String {
     let matching = entries.iter().filter(|(path, _)| path.starts_with(start) && path.ends_with(end));
     matching.map(|(_, content)| String::from_utf8_lossy(content)).collect()
 }
 
 /// A picture of more than one stored chunk, which does not compress.
-fn picture() -> Vec<u8> {
+fn large_picture() -> Vec<u8> {
     let noise =
         (0..300_000_u32).map(|at| at.wrapping_mul(2_654_435_761).rotate_left(at % 32).to_be_bytes()[0]);
     b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".iter().copied().chain(noise).collect()
@@ -65,26 +65,27 @@ async fn visit(node: &Node, service: &str, text: &str) -> Customer {
 }
 
 /// Adds something of every kind, and returns the contact's id.
-async fn fill(node: &Node, customer: &Customer) -> String {
-    let post = async |path: &str, body: Value| admin(node, "POST", path).json(&body).send().await.good();
+async fn add_all_data_kinds(node: &Node, customer: &Customer) -> String {
+    let post = async |path: &str, body: Value| admin(node, "POST", path).json(&body).send().await.ok_json();
     let path = format!("/v1/sessions/{}", customer.session);
     customer
         .request("POST", "/files?name=CON%3A%3Cb%3E%20l%C3%BCd.png")
-        .text_body(picture())
+        .body(large_picture())
         .send()
         .await
-        .good();
-    let removed = customer.request("POST", "/files?name=removed.txt").text("removedword").send().await.good();
+        .ok_json();
+    let removed =
+        customer.request("POST", "/files?name=removed.txt").text("removedword").send().await.ok_json();
     assert_eq!(customer.request("DELETE", &format!("/files/{}", removed["seq"])).send().await.status, 204);
     admin(node, "POST", &format!("{path}/files?name=check.txt&audience=staff"))
         .text("stafffile")
         .send()
         .await
-        .good();
+        .ok_json();
     post(&format!("{path}/messages"), json!({"text": "staffmessage", "audience": "supervisors"})).await;
     post(&format!("{path}/notes"), json!({"text": "staffnote"})).await;
     post(&format!("{path}/data"), json!({"set": {"staff.risk": "staffdata"}})).await;
-    let secret = customer.send("secret", "redactedword").await.good();
+    let secret = customer.send("secret", "redactedword").await.ok_json();
     post(&format!("{path}/messages/{}/redact", secret["seq"]), json!({})).await;
     let identifiers = json!([{"kind": "email", "value": "kim@example.com"}]);
     let mut contact = String::new();
@@ -99,7 +100,7 @@ async fn fill(node: &Node, customer: &Customer) -> String {
 }
 
 fn check_customers_part(entries: &Entries) {
-    let all = text(entries, "", "");
+    let all = text_of_files(entries, "", "");
     for present in
         ["kim@example.com", "order-17", "otherunitword", "First call", "no longer stored: removed.txt"]
     {
@@ -117,7 +118,7 @@ fn check_customers_part(entries: &Entries) {
     ] {
         assert!(!all.contains(absent), "{absent}");
     }
-    let html = text(entries, "", ".html");
+    let html = text_of_files(entries, "", ".html");
     assert!(!html.contains("<script") && !html.contains("<b>"), "{html}");
     assert_eq!(html.matches("&lt;script&gt;alert(1)&lt;/script&gt; &amp; &quot;Grüße&quot;").count(), 2);
     for (path, content) in entries {
@@ -136,18 +137,18 @@ fn check_customers_part(entries: &Entries) {
             .is_some_and(|items| items.len() == 2 && items.iter().any(|item| item["title"] == MARKUP))
     );
     let (path, content) = entries.iter().find(|(path, _)| path.ends_with("lüd.png")).expect("the picture");
-    assert!(*content == picture());
+    assert!(*content == large_picture());
     assert!(html.contains(&format!("href=\"./{}\"", &path[path.find("files/").expect("its folder")..])));
 }
 
 #[tokio::test]
 async fn an_export_has_the_persons_data_and_keeps_internal_data_apart() {
-    let node = start(&format!("{TABLES}{}", account("adam", "admin", "other"))).await;
+    let node = start(&format!("{TABLES}{}", account_toml("adam", "admin", "other"))).await;
     let main = visit(&node, "support", MARKUP).await;
     let other = visit(&node, "other", "otherunitword").await;
     let excluded = visit(&node, "support", "excludedword").await;
-    other.request("POST", "/close").json(&json!({})).send().await.good();
-    let contact = fill(&node, &main).await;
+    other.request("POST", "/close").json(&json!({})).send().await.ok_json();
+    let contact = add_all_data_kinds(&node, &main).await;
     until("the links", || async {
         let preview =
             admin(&node, "POST", "/v1/admin/erasures?dry_run=true").json(&json!({"contact_id": contact}));
@@ -156,7 +157,7 @@ async fn an_export_has_the_persons_data_and_keeps_internal_data_apart() {
     .await;
     let adam = Agent::sign_in(&node, "adam").await;
     for term in ["kim@example.com", &contact] {
-        let found = adam.request("GET", &format!("/v1/admin/contacts?q={term}")).send().await.good();
+        let found = adam.request("GET", &format!("/v1/admin/contacts?q={term}")).send().await.ok_json();
         assert_eq!(found["contacts"][0]["contact_id"], contact, "an admin needs no other role");
     }
 
@@ -165,7 +166,7 @@ async fn an_export_has_the_persons_data_and_keeps_internal_data_apart() {
     check_customers_part(&plain);
     request["internal"] = json!(true);
     let mut whole = export(&node, &request).await;
-    let internal = text(&whole, "internal/", "");
+    let internal = text_of_files(&whole, "internal/", "");
     for word in ["staffmessage", "staffnote", "staffdata", "stafffile", "staffremark"] {
         assert!(internal.contains(word), "{word} in {:?}", whole.keys());
     }
@@ -174,7 +175,7 @@ async fn an_export_has_the_persons_data_and_keeps_internal_data_apart() {
     check_customers_part(&whole);
 
     let single = export(&node, &json!({"session": other.session})).await;
-    assert!(single.len() == 4 && text(&single, "conversations/", ".html").contains("otherunitword"));
+    assert!(single.len() == 4 && text_of_files(&single, "conversations/", ".html").contains("otherunitword"));
     let unknown = "00000000-0000-4000-8000-000000000000";
     for (body, status) in [
         (json!({}), 422),
@@ -191,10 +192,10 @@ async fn an_export_has_the_persons_data_and_keeps_internal_data_apart() {
 async fn a_failure_midway_aborts_the_response() {
     let node = start(TABLES).await;
     let customer = visit(&node, "support", "Hello").await;
-    customer.request("POST", "/files?name=lid.png").text_body(picture()).send().await.good();
-    let copies = crate::files::copies(&node.data().join("files"));
+    customer.request("POST", "/files?name=lid.png").body(large_picture()).send().await.ok_json();
+    let copies = crate::files::files_below(&node.data_dir().join("files"));
     std::fs::write(copies.first().expect("the stored file"), "truncated").expect("writable");
-    let response = admin(&node, "POST", ROUTE).json(&json!({"session": customer.session})).maybe().await;
+    let response = admin(&node, "POST", ROUTE).json(&json!({"session": customer.session})).try_send().await;
     assert!(response.is_none(), "the client must not get a complete body");
     until("the outcome", || async {
         let entries = audit_entries(&node, "action=access_export").await;

@@ -11,7 +11,7 @@ const STORE_MIB: u64 = 2;
 const NEEDED_MIB: u64 = 2 * STORE_MIB + 1024;
 
 /// Each stand-in logs its call to `calls`. The call that starts with `$FAIL` runs `$HOW` instead.
-const STAND_INS: &str = r#"
+const MOCK_PROGRAMS: &str = r#"
 log() { echo "$*" >>calls; if [[ $* = "$FAIL"* ]]; then eval "$HOW"; fi; }
 df() { if [ "$1" = --output=avail ]; then printf 'Avail\n %s\n' "$FREE"; else command df "$@"; fi; }
 cp() { command cp "$@"; log cp; }
@@ -57,7 +57,7 @@ impl Machine {
     fn take(&self, free_mib: u64, (fail, how): (&str, &str)) -> Output {
         let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("deploy/holdfast-backup");
         let mut bash = Command::new("bash");
-        bash.args(["-c", STAND_INS]).arg(script).current_dir(self.0.path());
+        bash.args(["-c", MOCK_PROGRAMS]).arg(script).current_dir(self.0.path());
         bash.envs([("DATA", "data"), ("KEEP_DAYS", "7"), ("FAIL", fail), ("HOW", how)]);
         bash.env("FREE", free_mib.to_string()).output().expect("bash runs")
     }

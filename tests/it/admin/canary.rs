@@ -3,14 +3,14 @@
 use std::future::ready;
 use std::process::Child;
 
-use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::ports::ReservedPort;
 use jiff::{SignedDuration, Timestamp};
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::json;
 
 use super::revoked::set;
-use crate::support::http::{Answer, http_request};
-use crate::support::node::{Plan, center, holdfast};
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::{NodePlan, center, holdfast};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -19,24 +19,24 @@ const UNIT: &str = "holdfast-canary";
 /// `holdfast drill --watch`, without a key.
 struct Canary {
     process: Child,
-    port: Reserved,
+    port: ReservedPort,
 }
 
 impl Canary {
     fn start(node: &Node) -> Self {
-        let port = Reserved::loopback();
+        let port = ReservedPort::loopback();
         let mut command = holdfast();
-        command.args(["drill", "--watch", "--window=3", "--url", &node.public()]);
+        command.args(["drill", "--watch", "--window=3", "--url", &node.public_url()]);
         let process = command.arg(format!("--listen={}", port.address())).spawn().expect("a process");
         Self { process, port }
     }
 
     async fn metrics(&self) -> Option<String> {
-        Some(http_request("GET", &format!("http://{}/metrics", self.port.address())).maybe().await?.text)
+        Some(http_request("GET", &format!("http://{}/metrics", self.port.address())).try_send().await?.text)
     }
 
     /// Waits for a conversation with this outcome, and returns the metrics.
-    async fn counts(&self, outcome: &str) -> String {
+    async fn metrics_after(&self, outcome: &str) -> String {
         until(outcome, || async { self.metrics().await.filter(|page| count(page, outcome) > 0) }).await
     }
 }
@@ -55,12 +55,12 @@ fn count(page: &str, outcome: &str) -> u64 {
 }
 
 async fn set_up(node: &Node) {
-    let output = node.command_line(&["drill", "--set-up"]).await;
+    let output = node.run_cli(&["drill", "--set-up"]).await;
     assert!(output.status.success(), "{output:?}");
 }
 
-async fn config(node: &Node) -> Answer {
-    node.admin("GET", "/v1/config").send().await
+async fn config(node: &Node) -> HttpResponse {
+    node.ops_request("GET", "/v1/config").send().await
 }
 
 #[tokio::test]
@@ -68,37 +68,38 @@ async fn the_set_up_adds_its_tables_once_and_never_blocks_the_operators_files() 
     let mut node = Node::start().await;
     let before = config(&node).await;
     let listed = async |node: &Node| {
-        let page = node.admin("GET", "/v1/admin/config/service").send().await.good();
+        let page = node.ops_request("GET", "/v1/admin/config/service").send().await.ok_json();
         (page["total"].clone(), page["entries"].clone())
     };
     let services = listed(&node).await;
-    let plan = node.command_line(&["drill", "--set-up", "--plan"]).await;
-    assert_eq!(config(&node).await.tag, before.tag);
+    let plan = node.run_cli(&["drill", "--set-up", "--plan"]).await;
+    assert_eq!(config(&node).await.etag, before.etag);
     tokio::join!(set_up(&node), set_up(&node));
     set_up(&node).await;
     let after = config(&node).await;
-    assert_eq!(after.tag, "2");
+    assert_eq!(after.etag, "2");
     assert_eq!(listed(&node).await, services, "the console's lists and choices omit the canary");
     assert!(before.text.lines().all(|line| after.text.contains(line)) && after.text.contains(UNIT));
 
     // A changed file drops the tables, and the node still starts.
     node.stop().await;
-    std::fs::write(node.scratch().join("center.toml"), center() + "[tag.new]\n").expect("a writable file");
+    std::fs::write(node.scratch_dir().join("center.toml"), center() + "[tag.new]\n")
+        .expect("a writable file");
     node.start_again().await;
-    assert_eq!(count(&Canary::start(&node).counts("not_set_up").await, "failed"), 0);
+    assert_eq!(count(&Canary::start(&node).metrics_after("not_set_up").await, "failed"), 0);
 
     // The operator may keep them in their own file instead.
     let own = config(&node).await.text + &String::from_utf8_lossy(&plan.stdout);
-    node.admin("PUT", "/v1/config").header("if-match", "3").text(own).send().await.good();
+    node.ops_request("PUT", "/v1/config").header("if-match", "3").text(own).send().await.ok_json();
     set_up(&node).await;
-    assert_eq!(config(&node).await.tag, "4");
-    Canary::start(&node).counts("ok").await;
+    assert_eq!(config(&node).await.etag, "4");
+    Canary::start(&node).metrics_after("ok").await;
 }
 
 #[tokio::test]
 async fn the_set_up_respects_a_read_only_console() {
-    let node = Plan::new().set("HOLDFAST_ADMIN__CONSOLE", "read-only").start().await;
-    let output = node.command_line(&["drill", "--set-up"]).await;
+    let node = NodePlan::new().env("HOLDFAST_ADMIN__CONSOLE", "read-only").start().await;
+    let output = node.run_cli(&["drill", "--set-up"]).await;
     assert_eq!(output.status.code(), Some(3));
     assert!(String::from_utf8_lossy(&output.stderr).contains("--set-up --plan"), "{output:?}");
 }
@@ -108,10 +109,10 @@ async fn the_canary_counts_failures_when_its_address_stops_responding() {
     let mut node = Node::start().await;
     set_up(&node).await;
     let mut canary = Canary::start(&node);
-    let page = canary.counts("ok").await;
+    let page = canary.metrics_after("ok").await;
     assert!(page.contains(&format!("holdfast_canary_delay_seconds_count {}", count(&page, "ok"))), "{page}");
     node.kill();
-    canary.counts("failed").await;
+    canary.metrics_after("failed").await;
     kill_process(Pid::from_child(&canary.process), Signal::TERM).expect("a running canary");
     assert!(until("its exit", || ready(canary.process.try_wait().expect("a status"))).await.success());
 }
@@ -122,12 +123,12 @@ async fn staff_see_the_canary_in_no_list_report_or_search() {
     set_up(&node).await;
     let granted = set(&node, "agent", "sue", json!({"units": ["demo", UNIT]})).await;
     assert!(granted.status == 422 && granted.text.contains("reserved"), "{}", granted.text);
-    Canary::start(&node).counts("ok").await;
+    Canary::start(&node).metrics_after("ok").await;
 
     // Once a later real conversation is indexed and counted, so is the canary's.
     let customer = Customer::create(&node, "support").await;
-    customer.send("m1", "two").await.good();
-    customer.request("POST", "/close").json(&json!({"id": "c"})).send().await.good();
+    customer.send("m1", "two").await.ok_json();
+    customer.request("POST", "/close").json(&json!({"id": "c"})).send().await.ok_json();
     let sue = Agent::sign_in(&node, "sue").await;
     let get = async |path: &str| sue.request("GET", path).send().await;
     let day = SignedDuration::from_hours(24);
@@ -157,10 +158,10 @@ async fn staff_see_the_canary_in_no_list_report_or_search() {
         assert!(page.status == 200 && !page.text.to_lowercase().contains("canary"), "{path}: {}", page.text);
     }
     let backtest = sue.request("POST", "/v1/admin/rules/backtest").json(&json!({"from": from, "to": to}));
-    assert_eq!(backtest.send().await.good()["conversations"], 1);
+    assert_eq!(backtest.send().await.ok_json()["conversations"], 1);
 
     // The alerts and objectives of queues count these series.
-    let metrics = node.admin("GET", "/metrics").send().await.text;
+    let metrics = node.ops_request("GET", "/metrics").send().await.text;
     let is_counted = |line: &&str| {
         line.contains(UNIT) && !line.contains("target") && !line.contains("flow=") && !line.ends_with(" 0")
     };

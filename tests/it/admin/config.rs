@@ -4,21 +4,21 @@ use futures_util::future::join_all;
 use serde_json::{Value, json};
 
 use super::support::{PASSWORD_HASH, admin, audit_entries, start};
-use crate::support::http::{Answer, HttpRequest, http_request};
-use crate::support::node::{KEY, Plan, center, run};
+use crate::support::http::{HttpRequest, HttpResponse, http_request};
+use crate::support::node::{API_KEY, NodePlan, center, run};
 use crate::support::{Agent, Node};
 
 const CHANGES: &str = "/v1/admin/config/changes";
 
 async fn get(node: &Node, below: &str) -> Value {
-    admin(node, "GET", &format!("/v1/admin/config{below}")).send().await.good()
+    admin(node, "GET", &format!("/v1/admin/config{below}")).send().await.ok_json()
 }
 
-async fn send(request: HttpRequest, (base, key): (u64, &str), body: &Value) -> Answer {
+async fn send(request: HttpRequest, (base, key): (u64, &str), body: &Value) -> HttpResponse {
     request.header("If-Match", &base.to_string()).header("Idempotency-Key", key).json(body).send().await
 }
 
-async fn post(node: &Node, below: &str, request: (u64, &str), body: &Value) -> Answer {
+async fn post(node: &Node, below: &str, request: (u64, &str), body: &Value) -> HttpResponse {
     send(admin(node, "POST", &format!("/v1/admin/config{below}")), request, body).await
 }
 
@@ -27,19 +27,19 @@ fn set(section: &str, name: &str, values: Value) -> Value {
 }
 
 async fn stored_text(node: &Node) -> String {
-    node.admin("GET", "/v1/config").send().await.text
+    node.ops_request("GET", "/v1/config").send().await.text
 }
 
-async fn sign_in(node: &Node, agent: &str, password: &str) -> Answer {
+async fn sign_in(node: &Node, agent: &str, password: &str) -> HttpResponse {
     let credentials = json!({ "agent": agent, "password": password });
-    http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&credentials).send().await
+    http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&credentials).send().await
 }
 
 #[tokio::test]
 async fn admins_who_edit_at_once_lose_nothing() {
     let node = start("").await;
     let before = stored_text(&node).await;
-    let admins = [Agent::sign_in(&node, "sue").await, Agent::with_token(&node, KEY)];
+    let admins = [Agent::sign_in(&node, "sue").await, Agent::with_token(&node, API_KEY)];
     let add_tag = async |number: usize| {
         let name = format!("t{number}");
         let body = json!({ "edits": [{ "section": "tag", "name": name, "create": true }] });
@@ -60,10 +60,10 @@ async fn admins_who_edit_at_once_lose_nothing() {
     assert!(stored_text(&node).await.starts_with(before.trim_end()), "comments and order survive");
 
     let first = json!({ "edits": set("agent", "ann", json!({ "capacity": 2, "nick": "A" }))["edits"], "note": "Fewer chats" });
-    send(admins[0].request("POST", CHANGES), (7, "first"), &first).await.good();
+    send(admins[0].request("POST", CHANGES), (7, "first"), &first).await.ok_json();
     let second = post(&node, "/changes", (7, "second"), &set("agent", "ann", json!({ "capacity": 3 }))).await;
     let body = second.json();
-    assert_eq!((second.code(), &body["change_count"]), ("version_conflict".into(), &json!(2)));
+    assert_eq!((second.error_code(), &body["change_count"]), ("version_conflict".into(), &json!(2)));
     assert_eq!(body["conflicts"][0]["text"], "Change capacity of agent ann from 5 to 2");
     assert_eq!(body["conflicts"].as_array().map(Vec::len), Some(1));
 
@@ -87,21 +87,22 @@ async fn a_retry_applies_once_also_after_a_restart() {
     let mut node = start("").await;
     let body = json!({ "edits": [{ "section": "agent", "name": "ann", "password": "a new password" }] });
     let answers = join_all((0..3).map(|_| post(&node, "/changes", (1, "once"), &body))).await;
-    assert!(answers.iter().all(|answer| answer.good()["version"] == 2));
+    assert!(answers.iter().all(|answer| answer.ok_json()["version"] == 2));
     assert_eq!(answers.iter().filter(|answer| answer.json()["replayed"] == false).count(), 1);
-    sign_in(&node, "ann", "a new password").await.good();
+    sign_in(&node, "ann", "a new password").await.ok_json();
 
     let reset = json!({ "agents": ["ann", "ben"] });
-    let preview = post(&node, "/password-resets?dry_run=true", (2, "reset"), &reset).await.good();
+    let preview = post(&node, "/password-resets?dry_run=true", (2, "reset"), &reset).await.ok_json();
     assert_eq!(preview["passwords"], json!([]));
-    let passwords = post(&node, "/password-resets", (2, "reset"), &reset).await.good()["passwords"].clone();
+    let passwords =
+        post(&node, "/password-resets", (2, "reset"), &reset).await.ok_json()["passwords"].clone();
 
     node.kill();
     node.start_again().await;
     assert!(node.log().contains("the initial configuration is ignored"));
-    let retry = post(&node, "/changes", (1, "once"), &body).await.good();
+    let retry = post(&node, "/changes", (1, "once"), &body).await.ok_json();
     assert_eq!((&retry["version"], &retry["replayed"]), (&json!(2), &json!(true)));
-    assert_eq!(post(&node, "/password-resets", (2, "reset"), &reset).await.good()["passwords"], passwords);
+    assert_eq!(post(&node, "/password-resets", (2, "reset"), &reset).await.ok_json()["passwords"], passwords);
     assert_eq!(post(&node, "/changes", (1, "other"), &body).await.status, 412);
     assert_eq!(
         post(&node, "/changes", (1, "once"), &set("agent", "ann", json!({ "nick": "A" }))).await.status,
@@ -109,7 +110,7 @@ async fn a_retry_applies_once_also_after_a_restart() {
     );
     assert_eq!(get(&node, "").await["version"], 3);
     assert_eq!(get(&node, "/agent/ben").await["values"]["temporary_password"], true);
-    sign_in(&node, "ben", passwords[1]["password"].as_str().expect("a password")).await.good();
+    sign_in(&node, "ben", passwords[1]["password"].as_str().expect("a password")).await.ok_json();
     assert_eq!(sign_in(&node, "ann", "a new password").await.status, 401);
 }
 
@@ -156,7 +157,7 @@ CANARY-client'''
     }
     for path in paths {
         answers.push(admin(&node, "GET", &format!("/v1/admin/config{path}")).send().await);
-        answers[answers.len() - 1].good();
+        answers[answers.len() - 1].ok_json();
     }
     answers.push(admin(&node, "GET", "/v1/admin/audit").send().await);
     let text = stored_text(&node).await;
@@ -188,13 +189,16 @@ async fn bad_requests_are_explained_and_store_nothing() {
         (&short, "8 characters"),
         (&missing_file, "secret file"),
     ] {
-        let preview = post(&node, "/changes?dry_run=true", (1, "k"), body).await.good();
+        let preview = post(&node, "/changes?dry_run=true", (1, "k"), body).await.ok_json();
         assert!(
             preview["errors"][0]["message"].as_str().is_some_and(|text| text.contains(expected)),
             "{preview}"
         );
         let answer = post(&node, "/changes", (1, "k"), body).await;
-        assert_eq!((answer.code(), &answer.json()["errors"]), ("invalid_config".into(), &preview["errors"]));
+        assert_eq!(
+            (answer.error_code(), &answer.json()["errors"]),
+            ("invalid_config".into(), &preview["errors"])
+        );
     }
     for (below, base, body, status) in [
         ("/changes?dryrun", 1, nick.clone(), 400),
@@ -218,7 +222,7 @@ async fn bad_requests_are_explained_and_store_nothing() {
         );
     }
     let unchanged =
-        post(&node, "/changes", (1, "k"), &set("agent", "ann", json!({ "nick": "Ann" }))).await.good();
+        post(&node, "/changes", (1, "k"), &set("agent", "ann", json!({ "nick": "Ann" }))).await.ok_json();
     assert_eq!(unchanged["applied"], false);
     assert_eq!(get(&node, "").await["version"], 1);
 }
@@ -227,16 +231,15 @@ async fn bad_requests_are_explained_and_store_nothing() {
 async fn apply_warns_of_overwritten_changes_and_of_retention() {
     let node = start("").await;
     let keep = "[service.short]\nunit = \"demo\"\nqueue = \"sales\"\nkeep = \"30d\"\n";
-    std::fs::write(node.scratch().join("git.toml"), stored_text(&node).await + keep).expect("written");
-    post(&node, "/changes", (1, "k"), &set("agent", "ann", json!({ "nick": "Annie" }))).await.good();
+    std::fs::write(node.scratch_dir().join("git.toml"), stored_text(&node).await + keep).expect("written");
+    post(&node, "/changes", (1, "k"), &set("agent", "ann", json!({ "nick": "Annie" }))).await.ok_json();
     let preview =
         post(&node, "/changes?dry_run=true", (2, "k"), &set("service", "sales", json!({ "keep": "7d" })))
             .await;
-    assert_eq!(preview.good()["retention"][0]["service"], "sales");
+    assert_eq!(preview.ok_json()["retention"][0]["service"], "sales");
 
     let warnings = async |command: &[&str]| {
-        String::from_utf8_lossy(&node.command_line(&[command, &["git.toml"]].concat()).await.stderr)
-            .into_owned()
+        String::from_utf8_lossy(&node.run_cli(&[command, &["git.toml"]].concat()).await.stderr).into_owned()
     };
     let diff = warnings(&["diff"]).await;
     let apply = warnings(&["apply", "--yes"]).await;
@@ -250,10 +253,10 @@ async fn apply_warns_of_overwritten_changes_and_of_retention() {
     assert_eq!([&applied["source"], &applied["author"]], ["apply", "key:tests"]);
     assert_eq!(applied["overwritten"]["changes"][0]["to"], "Annie");
 
-    post(&node, "/reapply", (3, "k"), &json!({ "version": 3 })).await.good();
+    post(&node, "/reapply", (3, "k"), &json!({ "version": 3 })).await.ok_json();
     let text = stored_text(&node).await;
     assert!(text.contains("Annie") && text.contains(keep));
-    std::fs::write(node.scratch().join("git.toml"), text + "# Exported.\n").expect("written");
+    std::fs::write(node.scratch_dir().join("git.toml"), text + "# Exported.\n").expect("written");
     assert!(!warnings(&["apply"]).await.contains("console"), "an export has the console's changes");
 }
 
@@ -264,9 +267,9 @@ async fn apply_at_terminal(node: &Node, arguments: &str, typed: &str) -> (bool, 
     command.args(["-c", r#"printf %s "$0" | script -qec "$1" /dev/null"#, typed, &apply]);
     command
         .env("BINARY", crate::support::binary())
-        .env("HOLDFAST_OPS_URL", node.ops())
-        .env("HOLDFAST_KEY", KEY);
-    command.current_dir(node.scratch());
+        .env("HOLDFAST_OPS_URL", node.ops_url())
+        .env("HOLDFAST_KEY", API_KEY);
+    command.current_dir(node.scratch_dir());
     let output = run(command).await;
     (output.status.success(), String::from_utf8_lossy(&output.stdout).into_owned())
 }
@@ -275,9 +278,9 @@ async fn apply_at_terminal(node: &Node, arguments: &str, typed: &str) -> (bool, 
 async fn at_a_terminal_apply_asks_before_it_discards_changes_of_the_console() {
     const QUESTION: &str = "Discard them and apply? [y/N]";
     let node = start("").await;
-    std::fs::write(node.scratch().join("git.toml"), stored_text(&node).await).expect("written");
+    std::fs::write(node.scratch_dir().join("git.toml"), stored_text(&node).await).expect("written");
     let nick = set("agent", "ann", json!({ "nick": "Annie" }));
-    post(&node, "/changes", (1, "k"), &nick).await.good();
+    post(&node, "/changes", (1, "k"), &nick).await.ok_json();
     for (arguments, typed) in [("git.toml", "n\n"), ("git.toml --base 2", "\n"), ("--version 1", "\x04")] {
         let (is_applied, output) = apply_at_terminal(&node, arguments, typed).await;
         for expected in ["since version 1", "agent.ann.nick", QUESTION, "nothing was applied"] {
@@ -288,43 +291,47 @@ async fn at_a_terminal_apply_asks_before_it_discards_changes_of_the_console() {
     let (is_applied, output) = apply_at_terminal(&node, "git.toml", "y\n").await;
     assert!(is_applied && !stored_text(&node).await.contains("Annie"), "{output}");
 
-    post(&node, "/changes", (3, "l"), &nick).await.good();
-    std::fs::write(node.scratch().join("export.toml"), stored_text(&node).await + "[tag.new]\n")
+    post(&node, "/changes", (3, "l"), &nick).await.ok_json();
+    std::fs::write(node.scratch_dir().join("export.toml"), stored_text(&node).await + "[tag.new]\n")
         .expect("written");
     let (is_applied, output) = apply_at_terminal(&node, "export.toml", "").await;
     assert!(is_applied && !output.contains(QUESTION), "{output}");
 
-    post(&node, "/changes", (5, "m"), &set("agent", "ann", json!({ "nick": "Anne" }))).await.good();
+    post(&node, "/changes", (5, "m"), &set("agent", "ann", json!({ "nick": "Anne" }))).await.ok_json();
     let (is_applied, output) = apply_at_terminal(&node, "git.toml --yes", "").await;
     assert!(is_applied && !output.contains(QUESTION) && output.contains("overwrote"), "{output}");
 }
 
 #[tokio::test]
 async fn the_mode_limits_the_console_but_not_apply() {
-    let start = |mode| Plan::new().set("HOLDFAST_ADMIN__CONSOLE", mode).start();
+    let start = |mode| NodePlan::new().env("HOLDFAST_ADMIN__CONSOLE", mode).start();
     let (read_only, off) = tokio::join!(start("read-only"), start("off"));
     let nick = set("agent", "ann", json!({ "nick": "A" }));
     assert_eq!(get(&read_only, "").await["mode"], "read-only");
-    assert_eq!(post(&read_only, "/changes?dry_run=true", (1, "k"), &nick).await.good()["change_count"], 1);
+    assert_eq!(post(&read_only, "/changes?dry_run=true", (1, "k"), &nick).await.ok_json()["change_count"], 1);
     for (below, body) in [
         ("/changes", nick),
         ("/rollback", json!({ "version": 1 })),
         ("/password-resets", json!({ "agents": ["ann"] })),
     ] {
-        assert_eq!(post(&read_only, below, (1, "k"), &body).await.code(), "config_read_only", "{below}");
+        assert_eq!(
+            post(&read_only, below, (1, "k"), &body).await.error_code(),
+            "config_read_only",
+            "{below}"
+        );
     }
     for path in ["/admin", "/admin/", "/v1/admin/config", "/v1/admin/audit"] {
         assert_eq!(admin(&off, "GET", path).send().await.status, 404, "{path}");
     }
-    assert_eq!(off.admin("GET", "/v1/admin/config").send().await.good()["mode"], "off");
+    assert_eq!(off.ops_request("GET", "/v1/admin/config").send().await.ok_json()["mode"], "off");
     for node in [read_only, off] {
-        node.admin("PUT", "/v1/config").header("If-Match", "1").text(center()).send().await.good();
+        node.ops_request("PUT", "/v1/config").header("If-Match", "1").text(center()).send().await.ok_json();
     }
 }
 
 #[tokio::test]
 async fn an_agents_absence_needs_no_console_and_lasts_until_a_file_names_another() {
-    let mut node = Plan::new().set("HOLDFAST_ADMIN__CONSOLE", "read-only").start().await;
+    let mut node = NodePlan::new().env("HOLDFAST_ADMIN__CONSOLE", "read-only").start().await;
     let token = Agent::sign_in(&node, "ann").await.token;
     let set_away = async |node: &Node, until: Value| {
         let request = Agent::with_token(node, &token).request("PUT", "/v1/agents/me/away");
@@ -332,12 +339,12 @@ async fn an_agents_absence_needs_no_console_and_lasts_until_a_file_names_another
     };
     let away_until = async |node: &Node| {
         let page =
-            Agent::with_token(node, &token).request("GET", "/v1/colleagues?agent=ann").send().await.good();
+            Agent::with_token(node, &token).request("GET", "/v1/colleagues?agent=ann").send().await.ok_json();
         page["agents"][0]["away_until"].clone()
     };
     let apply = async |node: &Node, base: &str, keys: &str| {
         let text = center().replace("[agent.ann]\n", &format!("[agent.ann]\n{keys}\n"));
-        node.admin("PUT", "/v1/config").header("If-Match", base).text(text).send().await.good();
+        node.ops_request("PUT", "/v1/config").header("If-Match", base).text(text).send().await.ok_json();
     };
     set_away(&node, json!("2099-03-01")).await;
     apply(&node, "1", "").await;
@@ -356,8 +363,8 @@ async fn an_agents_absence_needs_no_console_and_lasts_until_a_file_names_another
 async fn the_command_line_shows_the_level_and_warns_of_a_raise() {
     const WARNING: &str = "raises the storage level from 6 to 7; earlier releases of Holdfast can then no longer \
                            open the store, which ends rollbacks";
-    let node = Plan::new().at_level_6().start().await;
-    std::fs::write(node.scratch().join("raised.toml"), center() + "\n[storage]\nlevel = 7\n").unwrap();
+    let node = NodePlan::new().at_level_6().start().await;
+    std::fs::write(node.scratch_dir().join("raised.toml"), center() + "\n[storage]\nlevel = 7\n").unwrap();
     for (line, expected, warns) in [
         (["store", "status"], "Storage level:            6", false),
         (["diff", "center.toml"], "no differences", false),
@@ -366,7 +373,7 @@ async fn the_command_line_shows_the_level_and_warns_of_a_raise() {
         (["store", "status"], "Storage level:            7", false),
         (["apply", "raised.toml"], "is active", false),
     ] {
-        let output = node.command_line(&line).await;
+        let output = node.run_cli(&line).await;
         let stdout = String::from_utf8_lossy(&output.stdout);
         let stderr = String::from_utf8_lossy(&output.stderr);
         assert!(stdout.contains(expected) && stderr.contains(WARNING) == warns, "{line:?}: {stdout}{stderr}");

@@ -14,7 +14,7 @@ use crate::support::wait::until;
 const PRIVATE: &str = "a generated password";
 
 /// Starts the demo, and returns whether the public and the private password work.
-async fn signs_in(data: &Path, private: Option<&str>) -> [bool; 2] {
+async fn accepted_passwords(data: &Path, private: Option<&str>) -> [bool; 2] {
     let mut command = holdfast();
     command.args(["serve", "--demo", "--data"]).arg(data);
     command.envs(private.map(|password| ("HOLDFAST_DEMO_PASSWORD", password)));
@@ -35,10 +35,10 @@ async fn signs_in(data: &Path, private: Option<&str>) -> [bool; 2] {
 #[tokio::test]
 async fn a_private_password_replaces_the_public_one_in_a_new_and_in_a_used_store() {
     let folder = tempfile::tempdir().expect("a folder");
-    assert_eq!(signs_in(&folder.path().join("new"), Some(PRIVATE)).await, [false, true]);
+    assert_eq!(accepted_passwords(&folder.path().join("new"), Some(PRIVATE)).await, [false, true]);
     let used = folder.path().join("used");
-    assert_eq!(signs_in(&used, None).await, [true, false]);
-    assert_eq!(signs_in(&used, Some(PRIVATE)).await, [false, true]);
+    assert_eq!(accepted_passwords(&used, None).await, [true, false]);
+    assert_eq!(accepted_passwords(&used, Some(PRIVATE)).await, [false, true]);
 }
 
 #[tokio::test]

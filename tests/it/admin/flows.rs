@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::support::{admin, start};
 use crate::support::Node;
-use crate::support::http::Answer;
+use crate::support::http::HttpResponse;
 
 const COMMENTED: &str = r#"# The shop's flow
 [[flow.shop]]
@@ -51,7 +51,7 @@ call = "erp"
 send = { token = "erp-credential" }
 "#;
 
-async fn post(node: &Node, path: &str, body: Value) -> Answer {
+async fn post(node: &Node, path: &str, body: Value) -> HttpResponse {
     admin(node, "POST", &format!("/v1/admin/{path}")).header("If-Match", "1").json(&body).send().await
 }
 
@@ -72,16 +72,16 @@ async fn comments_survive_when_steps_are_edited_moved_renamed_and_removed() {
                     # Agreed with the team\n[[flow.shop]]\nstep = \"agents\"\n# Not the night queue\n\
                     queue = \"support\"\n\n[[flow.shop]]\nstep = \"hello\"\nsay = \"Sorry\"   # keep it short\n";
     let converted =
-        post(&node, "flows/shop/convert", json!({"toml": COMMENTED, "steps": steps})).await.good();
+        post(&node, "flows/shop/convert", json!({"toml": COMMENTED, "steps": steps})).await.ok_json();
     assert_eq!(converted["toml"], expected);
-    assert_eq!(post(&node, "flows/shop/convert", json!({"toml": expected})).await.good(), converted);
+    assert_eq!(post(&node, "flows/shop/convert", json!({"toml": expected})).await.ok_json(), converted);
     let edit = json!({"section": "flow", "name": "shop", "toml": COMMENTED, "set": {"steps": steps}});
-    post(&node, "config/changes", json!({"edits": [edit]})).await.good();
-    assert!(node.admin("GET", "/v1/config").send().await.text.contains(expected));
+    post(&node, "config/changes", json!({"edits": [edit]})).await.ok_json();
+    assert!(node.ops_request("GET", "/v1/config").send().await.text.contains(expected));
 
     for steps in [json!([]), json!([1]), json!({}), json!([{"step": null}])] {
         let answer = post(&node, "flows/shop/convert", json!({"toml": "", "steps": steps})).await;
-        assert_eq!(answer.code(), "invalid_config", "{steps}");
+        assert_eq!(answer.error_code(), "invalid_config", "{steps}");
     }
     assert_eq!(
         post(&node, "flows/shop/convert", json!({"toml": "\nsay ="})).await.json()["errors"][0]["line"],
@@ -106,41 +106,45 @@ async fn an_unapplied_flow_is_tried_on_each_branch_and_nothing_is_stored() {
     };
     let say = |text: &str| json!({"kind": "say", "text": text});
 
-    let served = play(json!([say("order!"), {"kind": "accept"}, {"kind": "end"}, say("Very")])).await.good();
+    let served =
+        play(json!([say("order!"), {"kind": "accept"}, {"kind": "end"}, say("Very")])).await.ok_json();
     assert_eq!(values(&served, "step", "name"), ["topic", "order", "closed"], "{served}");
     assert_eq!(values(&served, "message", "text")[1..], ["Why, Kim?", "Happy?"], "after the greeting");
     assert_eq!(values(&served, "message", "choices")[1], json!(["Order", "Bill"]));
     assert_eq!(values(&served, "saved", "text"), ["Very"]);
-    let billed = play(json!([say("Bill"), {"kind": "accept"}, say("Very")])).await.good();
+    let billed = play(json!([say("Bill"), {"kind": "accept"}, say("Very")])).await.ok_json();
     assert_eq!(values(&billed, "step", "name"), ["topic", "bill", "closed"]);
     assert_eq!(billed["played"], 1);
-    assert_eq!(values(&play(json!([{"kind": "wait"}])).await.good(), "closed", "after_ms"), [60_000]);
+    assert_eq!(values(&play(json!([{"kind": "wait"}])).await.ok_json(), "closed", "after_ms"), [60_000]);
 
-    assert_eq!(play(Value::Array(vec![say("a"); 201])).await.code(), "malformed_field");
-    assert_eq!(post(&node, "flows/new/trial", json!({"edits": [edit, edit]})).await.code(), "invalid_config");
+    assert_eq!(play(Value::Array(vec![say("a"); 201])).await.error_code(), "malformed_field");
+    assert_eq!(
+        post(&node, "flows/new/trial", json!({"edits": [edit, edit]})).await.error_code(),
+        "invalid_config"
+    );
     assert_eq!(post(&node, "flows/new/trial", json!({})).await.status, 404);
 }
 
 #[tokio::test]
 async fn credentials_stay_hidden_in_a_trial_and_stay_with_a_renamed_step() {
     let node = start(CREDENTIALS).await;
-    let first = post(&node, "flows/shop/trial", json!({})).await.good();
+    let first = post(&node, "flows/shop/trial", json!({})).await.ok_json();
     assert_eq!(first["expected_values"], json!(["system.tier"]));
     let actions = json!([
         {"kind": "respond", "values": {"system.tier": "gold"}},
         {"kind": "bot", "text": "Beep", "result": "solved"},
         {"kind": "reject"},
     ]);
-    let trial = post(&node, "flows/shop/trial", json!({"script": {"actions": actions}})).await.good();
+    let trial = post(&node, "flows/shop/trial", json!({"script": {"actions": actions}})).await.ok_json();
     let notice = "This is an automated assistant, not a person.";
     assert_eq!(values(&trial, "message", "text")[1..], ["gold (hidden)", notice, "Beep"], "{trial}");
     assert_eq!(trial["played"], 3);
 
-    let mut entry = admin(&node, "GET", "/v1/admin/config/flow/shop").send().await.good();
+    let mut entry = admin(&node, "GET", "/v1/admin/config/flow/shop").send().await.ok_json();
     entry["values"]["steps"][3]["step"] = json!("stock");
     entry["values"]["steps"][3]["renamed_from"] = json!("order");
     let edit = json!({"section": "flow", "name": "shop", "toml": entry["toml"], "set": entry["values"]});
-    post(&node, "config/changes", json!({"edits": [edit]})).await.good();
-    let stored = node.admin("GET", "/v1/config").send().await.text;
+    post(&node, "config/changes", json!({"edits": [edit]})).await.ok_json();
+    let stored = node.ops_request("GET", "/v1/config").send().await.text;
     assert!(stored.contains("\"stock\"\ncall = \"erp\"\nsend = { token = \"erp-credential\" }"), "{stored}");
 }

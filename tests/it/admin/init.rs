@@ -49,21 +49,21 @@ async fn the_printed_commands_start_a_center_that_the_console_can_complete() {
 
     let credentials = json!({ "agent": arguments[2], "password": PASSWORD });
     let signed_in =
-        http_request("POST", &format!("{}/v1/sign-in", node.staff)).json(&credentials).send().await.good();
+        http_request("POST", &format!("{}/v1/sign-in", node.staff)).json(&credentials).send().await.ok_json();
     let staff = |method, path: &str| {
         http_request(method, &format!("{}{path}", node.staff))
             .bearer(signed_in["token"].as_str().expect("a token"))
     };
     assert_eq!(
-        staff("GET", "/v1/admin/config").send().await.good()["level"],
+        staff("GET", "/v1/admin/config").send().await.ok_json()["level"],
         holdfast_config::center::level::NEWEST
     );
     let edits = json!({ "edits": [
         { "section": "queue", "name": "help", "create": true, "set": { "unit": "main" } },
         { "section": "service", "name": "help", "create": true, "set": { "unit": "main", "queue": "help" } },
     ] });
-    staff("POST", "/v1/admin/config/changes").header("If-Match", "1").json(&edits).send().await.good();
-    http_request("GET", &format!("{}/v1/services/help", node.public)).send().await.good();
+    staff("POST", "/v1/admin/config/changes").header("If-Match", "1").json(&edits).send().await.ok_json();
+    http_request("GET", &format!("{}/v1/services/help", node.public)).send().await.ok_json();
 
     let mut export = holdfast();
     export.args(["export", "--key-file", "admin.key", "--ops", &node.ops]).current_dir(&directory);

@@ -9,7 +9,7 @@ use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 
 use crate::support::http::http_request;
-use crate::support::node::{Plan, holdfast, run};
+use crate::support::node::{NodePlan, holdfast, run};
 
 const PAGE: &str = include_str!("../../../docs/runbook/three-machines.md");
 
@@ -90,15 +90,15 @@ async fn haproxy_and_the_timers_reach_a_node_only_with_tls_and_trust_its_certifi
     let client = tokio_rustls::TlsConnector::from(std::sync::Arc::new(client));
 
     let settings: toml::Table = read("/etc/holdfast/holdfast.toml").parse().unwrap();
-    let mut plan = Plan::new();
+    let mut plan = NodePlan::new();
     for listener in ["public", "staff", "ops"] {
         for key in ["tls_certificate", "tls_key"] {
             let variable = format!("HOLDFAST_LISTEN__{listener}__{key}").to_uppercase();
-            plan = plan.set(&variable, &moved(settings["listen"][listener][key].as_str().unwrap()));
+            plan = plan.env(&variable, &moved(settings["listen"][listener][key].as_str().unwrap()));
         }
     }
     let node = plan.start().await;
-    for url in [node.public(), node.staff(), node.ops()] {
+    for url in [node.public_url(), node.staff_url(), node.ops_url()] {
         let stream = tokio::net::TcpStream::connect(url.trim_start_matches("https://")).await.unwrap();
         client.connect("10.0.0.1".try_into().unwrap(), stream).await.expect(&url);
     }
@@ -176,12 +176,12 @@ async fn the_timers_key_runs_their_commands_and_no_others() {
         assert!(unit.contains(":/etc/holdfast/maintenance.key") && !unit.contains("admin.key"), "{unit}");
     }
     let secrets = etc.join("holdfast/holdfast-secrets").display().to_string();
-    let plan = Plan::new().center(&read("holdfast/center.toml"));
-    let node = plan.set("HOLDFAST_SECRETS__DIRECTORY", &secrets).start().await;
+    let plan = NodePlan::new().center(&read("holdfast/center.toml"));
+    let node = plan.env("HOLDFAST_SECRETS__DIRECTORY", &secrets).start().await;
     let key = read("holdfast/maintenance.key");
     // `store backup begin` makes this request, and then waits ten seconds.
-    let pause = http_request("POST", &format!("{}/v1/admin/store/backup-pause", node.ops()));
-    pause.bearer(key.trim()).json(&serde_json::json!({"expires": "1h"})).send().await.good();
+    let pause = http_request("POST", &format!("{}/v1/admin/store/backup-pause", node.ops_url()));
+    pause.bearer(key.trim()).json(&serde_json::json!({"expires": "1h"})).send().await.ok_json();
     for (line, is_permitted) in [
         ("store status", true),
         ("store backup end", true),
@@ -190,7 +190,7 @@ async fn the_timers_key_runs_their_commands_and_no_others() {
         ("export", false),
     ] {
         let mut command = holdfast();
-        command.args(line.split(' ')).env("HOLDFAST_OPS_URL", node.ops()).env("HOLDFAST_KEY", key.trim());
+        command.args(line.split(' ')).env("HOLDFAST_OPS_URL", node.ops_url()).env("HOLDFAST_KEY", key.trim());
         let output = run(command).await;
         assert_eq!(output.status.success(), is_permitted, "{line}: {output:?}");
     }
@@ -210,12 +210,11 @@ async fn openssl(directory: &Path, arguments: &str) -> Option<Vec<u8>> {
     output.status.success().then_some(output.stdout)
 }
 
-/// The content and mode of every file below a directory.
-fn tree(directory: &Path) -> BTreeMap<PathBuf, (String, u32)> {
+fn read_tree(directory: &Path) -> BTreeMap<PathBuf, (String, u32)> {
     let mut files = BTreeMap::new();
     for path in directory.read_dir().expect("listed").map(|entry| entry.expect("listed").path()) {
         if path.is_dir() {
-            files.extend(tree(&path));
+            files.extend(read_tree(&path));
         } else {
             let mode = path.metadata().expect("a file").permissions().mode();
             files.insert(path.clone(), (std::fs::read_to_string(path).expect("text"), mode));
@@ -233,14 +232,14 @@ async fn renewal_replaces_only_the_generated_certificates_under_the_same_ca() {
     let own = "req -x509 -newkey ed25519 -nodes -subj /CN=10.0.0.10 -addext subjectAltName=IP:10.0.0.10 \
                -keyout own.key -out 10.0.0.2/etc/haproxy/holdfast.pem";
     openssl(root, own).await.expect("created");
-    let before = tree(root);
+    let before = read_tree(root);
     let output = renew(root).await;
     assert!(output.status.success(), "{output:?}");
     let printed = String::from_utf8_lossy(&output.stdout);
     let commands = printed.split("\n\n").find(|part| part.starts_with("cd ")).expect("commands");
     assert!(PAGE.contains(&format!("```sh\n{commands}\n```")), "{commands}");
 
-    let mut after = tree(root);
+    let mut after = read_tree(root);
     let mut renewed = Vec::new();
     for machine in ["10.0.0.1", "10.0.0.2", "10.0.0.3"] {
         renewed.push((machine, machine, "holdfast/peer.pem", "holdfast/peer.key"));
@@ -275,11 +274,11 @@ async fn renewal_in_an_incomplete_directory_names_the_cause_and_changes_nothing(
     let root = scratch.path();
     assert!(init(root, "", "").await.status.success());
     let fails_with = async |cause: &str| {
-        let before = tree(root);
+        let before = read_tree(root);
         let output = renew(root).await;
         let error = String::from_utf8_lossy(&output.stderr);
         assert!(output.status.code() == Some(2) && error.contains(cause), "{cause}: {output:?}");
-        assert_eq!(tree(root), before, "{cause}");
+        assert_eq!(read_tree(root), before, "{cause}");
     };
     std::fs::remove_file(root.join("10.0.0.3/etc/holdfast-cassandra/server.pem")).expect("removed");
     fails_with("server.pem: No such file").await;

@@ -1,13 +1,13 @@
 //! Tests and health of integrations, against mock servers on loopback.
 
-use holdfast_provider_simulator::{Kind, Push};
+use holdfast_provider_simulator::{Kind, PushService};
 use serde_json::{Value, json};
 
 use super::support::{admin, audit_entries, start};
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
-use crate::api::outbound::{Mock, SECRET, reply, service};
+use crate::api::outbound::{Mock, SECRET, reply, service_toml};
 use crate::messaging::support::Harness;
-use crate::support::provider::{CLIENT, Provider};
+use crate::support::provider::{CLIENT_ID_AND_SECRET, MockProvider};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
@@ -16,19 +16,22 @@ const PRIVATE: &str = "the body of a response is private";
 async fn test(node: &Node, integration: &str) -> Value {
     let response = admin(node, "POST", &format!("/v1/admin/integrations/{integration}/test")).send().await;
     assert!(!response.text.contains(PRIVATE));
-    let result = response.good();
+    let result = response.ok_json();
     assert_eq!(result["ok"], result["stage"].is_null());
     result
 }
 
 async fn health(node: &Node, kind: &str, name: &str) -> Value {
-    let list = admin(node, "GET", "/v1/admin/integrations").send().await.good();
+    let list = admin(node, "GET", "/v1/admin/integrations").send().await.ok_json();
     let mut all = list["integrations"].as_array().expect("a list").iter();
     all.find(|one| one["kind"] == kind && one["name"] == name).expect("a listed integration").clone()
 }
 
 fn sign_in(name: &str, issuer: &str, secret: &str) -> String {
-    format!("[sign_in.{name}]\nissuer = \"{issuer}\"\nclient = \"{}\"\nsecret = \"{secret}\"\n", CLIENT.0)
+    format!(
+        "[sign_in.{name}]\nissuer = \"{issuer}\"\nclient = \"{}\"\nsecret = \"{secret}\"\n",
+        CLIENT_ID_AND_SECRET.0
+    )
 }
 
 #[tokio::test]
@@ -41,8 +44,8 @@ async fn a_test_names_the_failing_stage_and_health_follows_tests_and_traffic() {
     })
     .await;
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
-    let provider = Provider::start().await;
-    let closed = holdfast_testkit::ports::Reserved::loopback();
+    let provider = MockProvider::start().await;
+    let closed = holdfast_testkit::ports::ReservedPort::loopback();
     let table = |kind: &str, name: &str, base: &str| {
         format!("[{kind}.{name}]\nurl = \"{base}/{name}\"\nsecret = \"{SECRET}\"\n")
     };
@@ -52,10 +55,10 @@ async fn a_test_names_the_failing_stage_and_health_follows_tests_and_traffic() {
         table("bot", "closed", &format!("http://{}", closed.address())),
         table("push", "custom", &mock.url).replace("/custom", "/good"),
         format!("[mail]\nsmtp = \"smtp://127.0.0.1:{}\"\nfrom = \"chat@shop.example\"\n", smtp.port),
-        sign_in("good", &provider.url, CLIENT.1),
-        sign_in("denied", &provider.url, "another secret"),
-        sign_in("broken", &mock.url, CLIENT.1),
-        service("calls", &["call = \"broken\""]),
+        sign_in("good", &provider.issuer_url, CLIENT_ID_AND_SECRET.1),
+        sign_in("denied", &provider.issuer_url, "another secret"),
+        sign_in("broken", &mock.url, CLIENT_ID_AND_SECRET.1),
+        service_toml("calls", &["call = \"broken\""]),
     ];
     let node = start(&tables.concat()).await;
 
@@ -107,8 +110,11 @@ async fn a_test_names_the_failing_stage_and_health_follows_tests_and_traffic() {
 
 #[tokio::test]
 async fn channels_and_push_services_are_tested_without_a_message() {
-    let builder =
-        Harness::builder(&[Kind::Telegram, Kind::WhatsApp]).push(&[Push::Web, Push::Fcm, Push::Apns]);
+    let builder = Harness::builder(&[Kind::Telegram, Kind::WhatsApp]).push(&[
+        PushService::Web,
+        PushService::Fcm,
+        PushService::Apns,
+    ]);
     let harness = builder.start().await;
     let node = &harness.node;
     assert_eq!(test(node, "channel/telegram").await["detail"], "The bot has no webhook.");
@@ -119,11 +125,11 @@ async fn channels_and_push_services_are_tested_without_a_message() {
     assert_eq!(harness.simulator.rejections(), [""; 0]);
     assert_eq!(health(node, "push", "web").await["status"], "unused", "that test contacts nobody");
 
-    let active = node.admin("GET", "/v1/config").send().await;
+    let active = node.ops_request("GET", "/v1/config").send().await;
     let telegram = active.text.split("[channel.telegram]").nth(1).expect("the table");
     let token = telegram.lines().find(|line| line.starts_with("token")).expect("its token");
     let text = active.text.replace(token, "token = \"1:revoked\"");
-    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(text).send().await.good();
+    node.ops_request("PUT", "/v1/config").header("if-match", &active.etag).text(text).send().await.ok_json();
     let result = test(node, "channel/telegram").await;
     assert_eq!(result["stage"], "authentication", "{result}");
     assert!(

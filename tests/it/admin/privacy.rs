@@ -6,18 +6,18 @@ use jiff::Timestamp;
 use jsonwebtoken::{Algorithm, DecodingKey, Validation};
 use serde_json::{Value, json};
 
-use super::support::{account, admin, audit_entries, start};
-use crate::reports::support::{around_now, column, get, report, wait_for_total};
-use crate::support::http::Answer;
-use crate::support::node::KEY;
+use super::support::{account_toml, admin, audit_entries, start};
+use crate::reports::support::{column, get, period_around_now, report, wait_for_total};
+use crate::support::http::HttpResponse;
+use crate::support::node::API_KEY;
 use crate::support::wait::until;
-use crate::support::{Agent, Customer, Desk, Node};
+use crate::support::{Agent, Customer, Node, Shell};
 
 fn key(node: &Node) -> Agent {
-    Agent::with_token(node, KEY)
+    Agent::with_token(node, API_KEY)
 }
 
-async fn post(node: &Node, path: &str, body: Value) -> Answer {
+async fn post(node: &Node, path: &str, body: Value) -> HttpResponse {
     admin(node, "POST", &format!("/v1/admin/{path}")).json(&body).send().await
 }
 
@@ -26,7 +26,7 @@ pub async fn open_chat(node: &Node, service: &str, name: &str) -> (Customer, Str
     let body =
         json!({"service": service, "nick": "Cleo", "contact": {"email": format!("{name}@example.com")}});
     let customer = Customer::create_with(node, &body).await;
-    customer.send("m1", &format!("I am {name}")).await.good();
+    customer.send("m1", &format!("I am {name}")).await.ok_json();
     let contact = until("the contact", || async {
         let session = get(&key(node), &format!("/v1/sessions/{}", customer.session)).await;
         session["head"]["contact_id"].as_str().filter(|id| *id != customer.session).map(str::to_owned)
@@ -36,16 +36,15 @@ pub async fn open_chat(node: &Node, service: &str, name: &str) -> (Customer, Str
 }
 
 /// A stopped conversation and its contact.
-pub async fn chat(node: &Node, service: &str, name: &str) -> (String, String) {
+pub async fn stopped_chat(node: &Node, service: &str, name: &str) -> (String, String) {
     let (customer, contact) = open_chat(node, service, name).await;
-    customer.request("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.ok_json();
     let path = format!("/v1/sessions/{}", customer.session);
     until("the stop", || async { (get(&key(node), &path).await["state"] == "stopped").then_some(()) }).await;
     (customer.session, contact)
 }
 
-/// The HTTP status of reading each conversation.
-pub(super) async fn statuses(node: &Node, sessions: &[&String]) -> Vec<u16> {
+pub(super) async fn read_statuses(node: &Node, sessions: &[&String]) -> Vec<u16> {
     let mut statuses = Vec::new();
     for session in sessions {
         statuses.push(admin(node, "GET", &format!("/v1/sessions/{session}/events")).send().await.status);
@@ -54,10 +53,10 @@ pub(super) async fn statuses(node: &Node, sessions: &[&String]) -> Vec<u16> {
 }
 
 /// Requests an erasure with the preview's count, and returns the request's path.
-pub async fn erase(node: &Node, mut body: Value) -> String {
+pub async fn request_erasure(node: &Node, mut body: Value) -> String {
     let preview = until("the contact backfill", || async {
         let preview = post(node, "erasures?dry_run=true", body.clone()).await;
-        (preview.status != 409).then(|| preview.good())
+        (preview.status != 409).then(|| preview.ok_json())
     });
     let count = preview.await["count"].clone();
     (body["confirmed_count"], body["reference"]) = (count, json!("DSR-1"));
@@ -77,32 +76,36 @@ async fn matches(node: &Node, word: &str) -> Value {
 
 /// The exit code and the output of a command.
 async fn run(node: &Node, line: &str) -> (Option<i32>, String) {
-    let output = node.command_line(&line.split(' ').collect::<Vec<_>>()).await;
+    let output = node.run_cli(&line.split(' ').collect::<Vec<_>>()).await;
     (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
 }
 
 #[tokio::test]
 async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
-    let node = start(&format!("[unit.other]\ntitle = \"Other\"\n{}", account("ada", "admin", "other"))).await;
-    let (first, contact) = chat(&node, "support", "quokka").await;
-    let (held, _) = chat(&node, "sales", "quokka").await;
-    let (other, _) = chat(&node, "support", "wombat").await;
+    let node =
+        start(&format!("[unit.other]\ntitle = \"Other\"\n{}", account_toml("ada", "admin", "other"))).await;
+    let (first, contact) = stopped_chat(&node, "support", "quokka").await;
+    let (held, _) = stopped_chat(&node, "sales", "quokka").await;
+    let (other, _) = stopped_chat(&node, "support", "wombat").await;
     until("the index", || async { (matches(&node, "quokka").await == 2).then_some(()) }).await;
     let (open, _) = open_chat(&node, "support", "quokka").await;
 
     let elsewhere = Agent::sign_in(&node, "ada").await;
     let hold = json!({"session": held, "reference": "LIT-1"});
-    let hold = elsewhere.request("POST", "/v1/admin/holds").json(&hold).send().await.good();
+    let hold = elsewhere.request("POST", "/v1/admin/holds").json(&hold).send().await.ok_json();
     assert_eq!((&hold["hold"]["placed_by"], &hold["already_erasing"]), (&json!("agent:ada"), &json!([])));
-    let request = erase(&node, json!({"contact_id": contact})).await;
+    let request = request_erasure(&node, json!({"contact_id": contact})).await;
     let partial = reaches(&node, &request, "partial").await;
     assert_eq!((&partial["erased"], &partial["held"]), (&json!(2), &json!(1)));
-    assert_eq!(statuses(&node, &[&first, &open.session, &held, &other]).await, [410, 410, 200, 200]);
-    assert_eq!(open.send("m2", "still there?").await.code(), "session_erased");
-    assert_eq!(admin(&node, "GET", &format!("/v1/contacts/{contact}")).send().await.code(), "no_contact");
+    assert_eq!(read_statuses(&node, &[&first, &open.session, &held, &other]).await, [410, 410, 200, 200]);
+    assert_eq!(open.send("m2", "still there?").await.error_code(), "session_erased");
+    assert_eq!(
+        admin(&node, "GET", &format!("/v1/contacts/{contact}")).send().await.error_code(),
+        "no_contact"
+    );
     assert_eq!(matches(&node, "quokka").await, 1);
     until("the metrics of a held request", || async {
-        let page = node.admin("GET", "/metrics").send().await.text;
+        let page = node.ops_request("GET", "/metrics").send().await.text;
         let has = |line| page.contains(&format!("holdfast_erasures_{line}\n"));
         ["open 0", "failing 0", "held 1"].into_iter().all(has).then_some(())
     })
@@ -114,10 +117,10 @@ async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
     let release = format!("/v1/admin/holds/{}", hold["hold"]["id"].as_str().expect("an id"));
     assert_eq!(admin(&node, "DELETE", &release).send().await.status, 204);
     assert_eq!(reaches(&node, &request, "complete").await["certificates"], 2);
-    reaches(&node, &erase(&node, json!({"session": other})).await, "complete").await;
-    assert_eq!(statuses(&node, &[&held, &other]).await, [410, 410]);
+    reaches(&node, &request_erasure(&node, json!({"session": other})).await, "complete").await;
+    assert_eq!(read_statuses(&node, &[&held, &other]).await, [410, 410]);
     assert_eq!(matches(&node, "quokka").await, 0);
-    let period = around_now().replace("from=", "--from ").replace("&to=", " --to ");
+    let period = period_around_now().replace("from=", "--from ").replace("&to=", " --to ");
     assert_eq!(run(&node, &format!("statistics rebuild {period}")).await.0, Some(0));
     assert_eq!(report(&key(&node), "").await["total"], totals);
 
@@ -125,7 +128,7 @@ async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
     assert_eq!(column(&entries, "/actor"), json!(["system", "system"]));
     let entries = json!(audit_entries(&node, &format!("object={held}&action=hold_release")).await);
     assert_eq!(column(&entries, "/outcome"), json!(["done", "requested"]));
-    let metrics = node.admin("GET", "/metrics").raw().await.2;
+    let metrics = node.ops_request("GET", "/metrics").send_raw().await.2;
     assert!(
         String::from_utf8_lossy(&metrics)
             .contains(r#"holdfast_erased_total{kind="conversation",why="request"} 4"#)
@@ -154,7 +157,7 @@ async fn certificates_verify_unless_altered(node: &Node, request: &str) {
         ("altered.jws", &altered),
         ("key.pem", public_key["pem"].as_str().expect("a string")),
     ] {
-        std::fs::write(node.scratch().join(name), text).expect("written");
+        std::fs::write(node.scratch_dir().join(name), text).expect("written");
     }
     for (arguments, code, expected) in [
         ("good.jws --public-key key.pem", 0, "\"status\": \"complete\""),
@@ -168,7 +171,7 @@ async fn certificates_verify_unless_altered(node: &Node, request: &str) {
 }
 
 async fn bad_requests_are_explained(node: &Node, erased: &str) {
-    let (session, _) = chat(node, "support", "numbat").await;
+    let (session, _) = stopped_chat(node, "support", "numbat").await;
     let confirmed = json!({"session": session, "reference": "DSR-2", "confirmed_count": 1});
     assert_eq!(post(node, "erasures?dry_run=true", confirmed.clone()).await.status, 200);
     for (path, body, code) in [
@@ -188,10 +191,10 @@ async fn bad_requests_are_explained(node: &Node, erased: &str) {
         ("holds", json!({"contact_id": "numbat@example.com", "reference": "LIT-2"}), "malformed_field"),
         ("retention/confirm-date", json!({"date": "2001-01-01"}), "malformed_field"),
     ] {
-        assert_eq!(post(node, path, body.clone()).await.code(), code, "{path} {body}");
+        assert_eq!(post(node, path, body.clone()).await.error_code(), code, "{path} {body}");
     }
-    assert_eq!(admin(node, "GET", "/v1/admin/erasures/1").send().await.code(), "no_erasure");
-    assert_eq!(admin(node, "DELETE", "/v1/admin/holds/1").send().await.code(), "no_hold");
+    assert_eq!(admin(node, "GET", "/v1/admin/erasures/1").send().await.error_code(), "no_erasure");
+    assert_eq!(admin(node, "DELETE", "/v1/admin/holds/1").send().await.error_code(), "no_hold");
     assert_eq!(get(&key(node), "/v1/admin/erasures").await["erasures"].as_array().expect("a list").len(), 2);
     assert!(!json!(audit_entries(node, "").await).to_string().contains("numbat"));
 }
@@ -199,36 +202,36 @@ async fn bad_requests_are_explained(node: &Node, erased: &str) {
 #[tokio::test]
 async fn a_replay_erases_what_a_restored_backup_brought_back() {
     let mut node = start("").await;
-    let (erased, contact) = chat(&node, "support", "quokka").await;
-    let (held, _) = chat(&node, "support", "quokka").await;
-    let backup = node.scratch().join("backup");
+    let (erased, contact) = stopped_chat(&node, "support", "quokka").await;
+    let (held, _) = stopped_chat(&node, "support", "quokka").await;
+    let backup = node.scratch_dir().join("backup");
     node.stop().await;
-    assert!(Command::new("cp").arg("-a").arg(node.data()).arg(&backup).status().unwrap().success());
+    assert!(Command::new("cp").arg("-a").arg(node.data_dir()).arg(&backup).status().unwrap().success());
     node.start_again().await;
-    let hold = post(&node, "holds", json!({"session": held, "reference": "LIT-1"})).await.good();
-    let request = erase(&node, json!({"contact_id": contact})).await;
+    let hold = post(&node, "holds", json!({"session": held, "reference": "LIT-1"})).await.ok_json();
+    let request = request_erasure(&node, json!({"contact_id": contact})).await;
     reaches(&node, &request, "partial").await;
     assert_eq!(run(&node, "erasure export saved.jsonl").await.0, Some(0));
 
     node.stop().await;
-    std::fs::remove_dir_all(node.data()).unwrap();
-    std::fs::rename(backup, node.data()).unwrap();
-    std::fs::remove_dir_all(node.scratch().join("data-decisions")).unwrap();
+    std::fs::remove_dir_all(node.data_dir()).unwrap();
+    std::fs::rename(backup, node.data_dir()).unwrap();
+    std::fs::remove_dir_all(node.scratch_dir().join("data-decisions")).unwrap();
     assert_eq!(run(&node, "store restore --without-log --data data").await.0, Some(0));
     node.start_again().await;
-    let saved = std::fs::read_to_string(node.scratch().join("saved.jsonl")).unwrap();
-    std::fs::write(node.scratch().join("cut.jsonl"), &saved[..saved.len() - 50]).expect("written");
+    let saved = std::fs::read_to_string(node.scratch_dir().join("saved.jsonl")).unwrap();
+    std::fs::write(node.scratch_dir().join("cut.jsonl"), &saved[..saved.len() - 50]).expect("written");
     let (status, output) = run(&node, "erasure replay cut.jsonl").await;
     assert!(
         status == Some(2) && output.contains("line 3") && output.contains("nothing was replayed"),
         "{output}"
     );
-    assert_eq!(statuses(&node, &[&erased, &held]).await, [200, 200]);
+    assert_eq!(read_statuses(&node, &[&erased, &held]).await, [200, 200]);
 
     for expected in ["1 restored, 0 already present", "0 restored, 1 already present"] {
         let (status, output) = run(&node, "erasure replay saved.jsonl").await;
         assert!(status == Some(0) && output.contains(expected) && output.contains("1 partial"), "{output}");
-        assert_eq!(statuses(&node, &[&erased, &held]).await, [410, 200]);
+        assert_eq!(read_statuses(&node, &[&erased, &held]).await, [410, 200]);
         assert_eq!(admin(&node, "GET", &format!("/v1/contacts/{contact}")).send().await.status, 404);
         assert_eq!(get(&key(&node), "/v1/admin/holds").await["holds"], json!([hold["hold"]]));
         assert_eq!(get(&key(&node), &request).await["certificates"], 2);
@@ -239,7 +242,7 @@ async fn a_replay_erases_what_a_restored_backup_brought_back() {
 async fn shorten_retention(node: &Node, privacy: &str) {
     let text =
         crate::support::node::center().replace("[service.support]\n", "[service.support]\nkeep = \"1s\"\n");
-    std::fs::write(node.scratch().join("short.toml"), format!("{text}\n[privacy]\n{privacy}"))
+    std::fs::write(node.scratch_dir().join("short.toml"), format!("{text}\n[privacy]\n{privacy}"))
         .expect("written");
     let (status, output) = run(node, "apply short.toml").await;
     assert_eq!(status, Some(0), "{output}");
@@ -256,19 +259,19 @@ async fn run_pass(node: &Node) -> Value {
 #[tokio::test]
 async fn retention_erases_expired_conversations_and_contacts_after_the_delay() {
     let node = start("").await;
-    let (expired, contact) = chat(&node, "support", "quokka").await;
-    let (held, held_contact) = chat(&node, "support", "wombat").await;
+    let (expired, contact) = stopped_chat(&node, "support", "quokka").await;
+    let (held, held_contact) = stopped_chat(&node, "support", "wombat").await;
     let ((sales, _), (open, _)) =
-        (chat(&node, "sales", "numbat").await, open_chat(&node, "support", "bilby").await);
+        (stopped_chat(&node, "sales", "numbat").await, open_chat(&node, "support", "bilby").await);
     let all = [&expired, &held, &sales, &open.session];
-    post(&node, "holds", json!({"contact_id": held_contact, "reference": "LIT-1"})).await.good();
+    post(&node, "holds", json!({"contact_id": held_contact, "reference": "LIT-1"})).await.ok_json();
     shorten_retention(&node, "").await;
     let rule = run_pass(&node).await["rules"][0].take();
     assert_eq!(
         (&rule["service"], &rule["keep"], &rule["pending"]["keep"]),
         (&json!("support"), &Value::Null, &json!("1s"))
     );
-    assert_eq!(statuses(&node, &all).await, [200; 4]);
+    assert_eq!(read_statuses(&node, &all).await, [200; 4]);
 
     shorten_retention(&node, "retention_delay = \"0s\"\ncontacts_keep = \"1s\"").await;
     until("the contact to expire", || async {
@@ -276,7 +279,7 @@ async fn retention_erases_expired_conversations_and_contacts_after_the_delay() {
         (admin(&node, "GET", &format!("/v1/contacts/{contact}")).send().await.status == 404).then_some(())
     })
     .await;
-    assert_eq!(statuses(&node, &all).await, [410, 200, 200, 200]);
+    assert_eq!(read_statuses(&node, &all).await, [410, 200, 200, 200]);
     wait_for_total(&key(&node), "", "closed", 3).await;
     assert_eq!(matches(&node, "quokka").await, 0);
     let passes = json!(audit_entries(&node, "action=retention_pass").await).to_string();
@@ -286,27 +289,29 @@ async fn retention_erases_expired_conversations_and_contacts_after_the_delay() {
 #[tokio::test]
 async fn the_commands_of_the_guides_work() {
     let node = start("").await;
-    let (session, contact) = chat(&node, "support", "quokka").await;
-    let desk =
-        Desk::new().set("HOLDFAST_OPS_URL", &node.ops()).set("HOLDFAST_KEY", KEY).set("CONTACT", &contact);
+    let (session, contact) = stopped_chat(&node, "support", "quokka").await;
+    let desk = Shell::new()
+        .env("HOLDFAST_OPS_URL", &node.ops_url())
+        .env("HOLDFAST_KEY", API_KEY)
+        .env("CONTACT", &contact);
     let guides = concat!(
         include_str!("../../../docs/administration/erasure.md"),
         include_str!("../../../docs/administration/retention.md")
     );
-    if !desk.follows(guides, &[("2027-01-31", &Timestamp::now().to_string()[..10])]).await {
+    if !desk.run_document(guides, &[("2027-01-31", &Timestamp::now().to_string()[..10])]).await {
         return;
     }
-    assert_eq!(statuses(&node, &[&session]).await, [410]);
+    assert_eq!(read_statuses(&node, &[&session]).await, [410]);
 }
 
 #[tokio::test]
 async fn the_change_feed_lists_erased_conversations_without_personal_data() {
     let node = start("").await;
-    let (stopped, contact) = chat(&node, "support", "quokka").await;
+    let (stopped, contact) = stopped_chat(&node, "support", "quokka").await;
     let (open, _) = open_chat(&node, "support", "quokka").await;
     let first = get(&key(&node), "/v1/records?changed_since=2100-01-01").await;
     let path = format!("/v1/records?changed_since={}", first["next_changed_since"].as_str().expect("a time"));
-    reaches(&node, &erase(&node, json!({"contact_id": contact})).await, "complete").await;
+    reaches(&node, &request_erasure(&node, json!({"contact_id": contact})).await, "complete").await;
 
     let page = get(&key(&node), &path).await;
     let erased = page["erased"].as_array().expect("a list");

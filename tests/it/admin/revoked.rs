@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::support::{account, admin, audit_entries, start};
+use super::support::{account_toml, admin, audit_entries, start};
 use crate::support::agent::PASSWORD;
-use crate::support::http::{Answer, http_request};
+use crate::support::http::{HttpResponse, http_request};
 use crate::support::{Agent, Node};
 
 const CRM_KEY: &str = "hk_of_the_crm";
@@ -15,24 +15,24 @@ fn crm_key() -> String {
 }
 
 /// Posts to a route below `/v1/admin/config`, on the active version.
-pub(super) async fn post(node: &Node, route: &str, body: Value) -> Answer {
-    let version = node.admin("GET", "/v1/config").send().await.tag;
+pub(super) async fn post_config(node: &Node, route: &str, body: Value) -> HttpResponse {
+    let version = node.ops_request("GET", "/v1/config").send().await.etag;
     let request = admin(node, "POST", &format!("/v1/admin/config/{route}"));
     request.header("If-Match", &version).header("Idempotency-Key", route).json(&body).send().await
 }
 
-pub(super) async fn set(node: &Node, section: &str, name: &str, values: Value) -> Answer {
-    post(node, "changes", json!({"edits": [{"section": section, "name": name, "set": values}]})).await
+pub(super) async fn set(node: &Node, section: &str, name: &str, values: Value) -> HttpResponse {
+    post_config(node, "changes", json!({"edits": [{"section": section, "name": name, "set": values}]})).await
 }
 
 async fn delete(node: &Node, section: &str, name: &str) {
-    post(node, "changes", json!({"edits": [{"section": section, "name": name, "delete": true}]}))
+    post_config(node, "changes", json!({"edits": [{"section": section, "name": name, "delete": true}]}))
         .await
-        .good();
+        .ok_json();
 }
 
 pub(super) async fn signs_in(node: &Node, agent: &str) -> bool {
-    let request = http_request("POST", &format!("{}/v1/sign-in", node.staff()));
+    let request = http_request("POST", &format!("{}/v1/sign-in", node.staff_url()));
     request.json(&json!({"agent": agent, "password": PASSWORD})).send().await.status == 200
 }
 
@@ -41,7 +41,7 @@ async fn crm_key_works(node: &Node) -> bool {
 }
 
 async fn text(node: &Node) -> String {
-    node.admin("GET", "/v1/config").send().await.text
+    node.ops_request("GET", "/v1/config").send().await.text
 }
 
 #[track_caller]
@@ -53,17 +53,17 @@ fn check(output: &std::process::Output, code: i32, expected: &str) {
 #[tokio::test]
 async fn a_file_discards_changes_and_enables_an_account_only_if_it_is_forced() {
     let node = start("").await;
-    set(&node, "agent", "ann", json!({"nick": "Annie"})).await.good();
-    check(&node.command_line(&["apply", "center.toml"]).await, 1, "agent.ann.nick");
-    set(&node, "agent", "ben", json!({"disabled": true})).await.good();
-    let file = std::fs::read_to_string(node.scratch().join("center.toml")).unwrap();
-    let put = node.admin("PUT", "/v1/config").header("If-Match", "3").text(file).send().await;
-    assert_eq!((put.status, put.code().as_str()), (409, "restores_access"), "{}", put.text);
+    set(&node, "agent", "ann", json!({"nick": "Annie"})).await.ok_json();
+    check(&node.run_cli(&["apply", "center.toml"]).await, 1, "agent.ann.nick");
+    set(&node, "agent", "ben", json!({"disabled": true})).await.ok_json();
+    let file = std::fs::read_to_string(node.scratch_dir().join("center.toml")).unwrap();
+    let put = node.ops_request("PUT", "/v1/config").header("If-Match", "3").text(file).send().await;
+    assert_eq!((put.status, put.error_code().as_str()), (409, "restores_access"), "{}", put.text);
     let revoked = "agent.ben.disabled: restores access that version 3 revoked";
-    check(&node.command_line(&["apply", "--yes", "center.toml"]).await, 1, revoked);
+    check(&node.run_cli(&["apply", "--yes", "center.toml"]).await, 1, revoked);
     assert!(!signs_in(&node, "ben").await && text(&node).await.contains("Annie"));
 
-    check(&node.command_line(&["apply", "--force", "center.toml"]).await, 0, "version 4 is active");
+    check(&node.run_cli(&["apply", "--force", "center.toml"]).await, 0, "version 4 is active");
     assert!(signs_in(&node, "ben").await);
     assert_eq!(audit_entries(&node, "action=account_change&object=agent:ben").await[0]["detail"], "enabled");
 }
@@ -72,23 +72,23 @@ async fn a_file_discards_changes_and_enables_an_account_only_if_it_is_forced() {
 async fn an_old_file_restores_nothing_that_a_newer_file_revoked_also_after_a_restart() {
     let mut node = start(&crm_key()).await;
     let newer = text(&node).await.replace(&crm_key(), "");
-    node.admin("PUT", "/v1/config").header("If-Match", "1").text(newer).send().await.good();
+    node.ops_request("PUT", "/v1/config").header("If-Match", "1").text(newer).send().await.ok_json();
     node.kill();
     node.start_again().await;
-    check(&node.command_line(&["apply", "center.toml"]).await, 1, "key.crm.key_sha256");
+    check(&node.run_cli(&["apply", "center.toml"]).await, 1, "key.crm.key_sha256");
     assert!(!crm_key_works(&node).await);
 }
 
 #[tokio::test]
 async fn no_rollback_revives_a_key_an_account_or_a_role() {
-    let node = start(&(crm_key() + &account("eva", "admin", "demo"))).await;
+    let node = start(&(crm_key() + &account_toml("eva", "admin", "demo"))).await;
     assert!(crm_key_works(&node).await);
     delete(&node, "key", "crm").await;
     delete(&node, "agent", "ben").await;
-    set(&node, "agent", "eva", json!({"roles": ["agent"]})).await.good();
-    check(&node.command_line(&["apply", "--version", "1"]).await, 0, "key.crm: is not restored");
-    set(&node, "agent", "ann", json!({"nick": "Annie", "disabled": true})).await.good();
-    post(&node, "rollback", json!({"version": 1})).await.good();
+    set(&node, "agent", "eva", json!({"roles": ["agent"]})).await.ok_json();
+    check(&node.run_cli(&["apply", "--version", "1"]).await, 0, "key.crm: is not restored");
+    set(&node, "agent", "ann", json!({"nick": "Annie", "disabled": true})).await.ok_json();
+    post_config(&node, "rollback", json!({"version": 1})).await.ok_json();
     assert!(!text(&node).await.contains("Annie"));
     assert!(!crm_key_works(&node).await && !signs_in(&node, "ben").await && !signs_in(&node, "ann").await);
     assert_eq!(
@@ -100,16 +100,16 @@ async fn no_rollback_revives_a_key_an_account_or_a_role() {
 #[tokio::test]
 async fn one_version_is_undone_without_the_later_ones() {
     let node = start("").await;
-    set(&node, "service", "sales", json!({"greeting": "A mistake"})).await.good();
-    set(&node, "agent", "ben", json!({"disabled": true, "capacity": 2})).await.good();
-    post(&node, "undo", json!({"version": 2})).await.good();
+    set(&node, "service", "sales", json!({"greeting": "A mistake"})).await.ok_json();
+    set(&node, "agent", "ben", json!({"disabled": true, "capacity": 2})).await.ok_json();
+    post_config(&node, "undo", json!({"version": 2})).await.ok_json();
     assert!(!text(&node).await.contains("A mistake") && !signs_in(&node, "ben").await);
 
-    set(&node, "agent", "ben", json!({"capacity": 3})).await.good();
-    let conflict = post(&node, "undo", json!({"version": 3})).await;
+    set(&node, "agent", "ben", json!({"capacity": 3})).await.ok_json();
+    let conflict = post_config(&node, "undo", json!({"version": 3})).await;
     assert_eq!((conflict.status, &conflict.json()["errors"][0]["path"]), (422, &json!("agent.ben.capacity")));
-    post(&node, "undo", json!({"version": 5})).await.good();
-    let undone = post(&node, "undo", json!({"version": 3})).await.good();
+    post_config(&node, "undo", json!({"version": 5})).await.ok_json();
+    let undone = post_config(&node, "undo", json!({"version": 3})).await.ok_json();
     assert_eq!(undone["changes"][0]["text"], "Change capacity of agent ben from 2 to 5");
     assert_eq!(undone["warnings"][0]["path"], "agent.ben.disabled");
     assert!(!signs_in(&node, "ben").await);
@@ -118,8 +118,8 @@ async fn one_version_is_undone_without_the_later_ones() {
 #[tokio::test]
 async fn an_undo_restores_no_replaced_outbound_secret() {
     let node = start("[bot.helper]\nurl = 'https://bot.example.com'\nkind = 'llm'\nmodel = 'm'\nprompt = 'Help.'\nkey = 'leaked'").await;
-    set(&node, "bot", "helper", json!({"key": "rotated", "model": "mistake"})).await.good();
-    let undone = post(&node, "undo", json!({"version": 2})).await.good();
+    set(&node, "bot", "helper", json!({"key": "rotated", "model": "mistake"})).await.ok_json();
+    let undone = post_config(&node, "undo", json!({"version": 2})).await.ok_json();
     assert_eq!(undone["warnings"][0]["path"], "bot.helper.key", "{undone}");
     let text = text(&node).await;
     assert!(text.contains("rotated") && !text.contains("leaked") && !text.contains("mistake"), "{text}");
@@ -128,16 +128,16 @@ async fn an_undo_restores_no_replaced_outbound_secret() {
 #[tokio::test]
 async fn a_link_stays_invalid_when_its_account_is_enabled_again() {
     let node = start("[accounts]\nstaff_url = 'https://desk.example.com'").await;
-    let link = admin(&node, "POST", "/v1/admin/agents/ben/link").json(&json!({})).send().await.good();
+    let link = admin(&node, "POST", "/v1/admin/agents/ben/link").json(&json!({})).send().await.ok_json();
     let (start, key) = link["url"].as_str().unwrap().split_once("&key=").unwrap();
     let expires: u64 = start.split_once("expires=").unwrap().1.parse().unwrap();
     let link = json!({"account": "ben", "expires": expires, "key": key});
     let status = async || {
-        http_request("POST", &format!("{}/v1/sign-in/link", node.staff())).json(&link).send().await.status
+        http_request("POST", &format!("{}/v1/sign-in/link", node.staff_url())).json(&link).send().await.status
     };
     assert_eq!(status().await, 200);
     for disabled in [true, false] {
-        set(&node, "agent", "ben", json!({"disabled": disabled})).await.good();
+        set(&node, "agent", "ben", json!({"disabled": disabled})).await.ok_json();
     }
     assert_eq!((status().await, signs_in(&node, "ben").await), (403, true));
 }
@@ -146,8 +146,8 @@ async fn a_link_stays_invalid_when_its_account_is_enabled_again() {
 async fn an_import_disables_a_suspended_agent_and_restores_nobody() {
     let node = start("").await;
     let import = async |rows: &str| {
-        std::fs::write(node.scratch().join("staff.csv"), format!("name,nick,status\n{rows}\n")).unwrap();
-        node.command_line(&["import", "agents", "staff.csv"]).await
+        std::fs::write(node.scratch_dir().join("staff.csv"), format!("name,nick,status\n{rows}\n")).unwrap();
+        node.run_cli(&["import", "agents", "staff.csv"]).await
     };
     check(&import("ben,Ben,suspended").await, 0, "1 imported");
     assert!(!signs_in(&node, "ben").await);
@@ -157,9 +157,9 @@ async fn an_import_disables_a_suspended_agent_and_restores_nobody() {
     check(&import("ann,Ann,active").await, 1, "restores access that version 4 revoked");
 
     // An import that was taken back can be repeated.
-    std::fs::write(node.scratch().join("before.toml"), text(&node).await).unwrap();
+    std::fs::write(node.scratch_dir().join("before.toml"), text(&node).await).unwrap();
     check(&import("kim,Kim,active").await, 0, "1 imported");
-    check(&node.command_line(&["apply", "--yes", "before.toml"]).await, 0, "is active");
+    check(&node.run_cli(&["apply", "--yes", "before.toml"]).await, 0, "is active");
     check(&import("kim,Kim,active").await, 0, "1 imported");
 }
 
@@ -167,7 +167,8 @@ async fn an_import_disables_a_suspended_agent_and_restores_nobody() {
 async fn each_disabled_account_is_audited_and_rules_that_name_it_warn() {
     let node = start("[rule.vip]\nwhen = 'message'\nnote = 'Look'\nmention = ['ben']").await;
     let disable = |name| json!({"section": "agent", "name": name, "set": {"disabled": true}});
-    let outcome = post(&node, "changes", json!({"edits": [disable("ann"), disable("ben")]})).await.good();
+    let outcome =
+        post_config(&node, "changes", json!({"edits": [disable("ann"), disable("ben")]})).await.ok_json();
     for name in ["ann", "ben"] {
         let entries = audit_entries(&node, &format!("object=agent:{name}")).await;
         let summary: Vec<_> = entries.iter().map(|entry| [&entry["actor"], &entry["detail"]]).collect();
@@ -184,7 +185,7 @@ async fn the_last_admin_keeps_access_although_a_key_is_an_admin_too() {
         assert!(answer.status == 422 && answer.text.contains("admin role"), "{}", answer.text);
     }
     let file = text(&node).await.replace("[agent.sue]\n", "[agent.sue]\ndisabled = true\n");
-    let put = node.admin("PUT", "/v1/config").header("If-Match", "1");
+    let put = node.ops_request("PUT", "/v1/config").header("If-Match", "1");
     assert_eq!(put.text(file).send().await.status, 422);
 }
 

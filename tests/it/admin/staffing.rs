@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::support::{account, admin, start};
+use super::support::{account_toml, admin, start};
 
 const CENTER: &str = r#"
 [unit.bikes]
@@ -26,7 +26,8 @@ queue = "empty"
 
 #[tokio::test]
 async fn a_change_that_leaves_customers_without_agents_has_a_warning() {
-    let node = start(&format!("{CENTER}{}queues = ['staffed']\n", account("kim", "agent", "bikes"))).await;
+    let node =
+        start(&format!("{CENTER}{}queues = ['staffed']\n", account_toml("kim", "agent", "bikes"))).await;
     let service = |set: Value| json!({"section": "service", "name": "bikes", "set": set});
     for (edit, expected) in [
         (service(json!({"queue": "empty"})), json!("queue.empty")),
@@ -37,7 +38,7 @@ async fn a_change_that_leaves_customers_without_agents_has_a_warning() {
         (service(json!({"title": "Bicycles"})), Value::Null),
     ] {
         let request = admin(&node, "POST", "/v1/admin/config/changes?dry_run=true").header("if-match", "1");
-        let outcome = request.json(&json!({"edits": [edit]})).send().await.good();
+        let outcome = request.json(&json!({"edits": [edit]})).send().await.ok_json();
         assert_eq!(outcome["errors"], json!([]), "{edit}");
         assert_eq!(outcome["warnings"][0]["path"], expected, "{edit}");
     }

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::support::http::HttpRequest;
-use crate::support::node::{KEY, Plan, center};
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::{Agent, Node};
 
 /// The hash of [`crate::support::agent::PASSWORD`], for further agents.
@@ -14,16 +14,16 @@ pub const PASSWORD_HASH: &str =
 /// who is also a supervisor and an admin.
 pub async fn start(more: &str) -> Node {
     let privacy = if more.contains("[privacy]") { "" } else { "[privacy]" };
-    Plan::new().center(&format!("{}\n{privacy}\n{more}", center())).start().await
+    NodePlan::new().center(&format!("{}\n{privacy}\n{more}", center())).start().await
 }
 
 /// A request to the staff listener with the tests' key, which has the roles supervisor and admin.
 pub fn admin(node: &Node, method: &str, path: &str) -> HttpRequest {
-    Agent::with_token(node, KEY).request(method, path)
+    Agent::with_token(node, API_KEY).request(method, path)
 }
 
 /// The TOML of an agent with one role and the tests' password.
-pub fn account(name: &str, role: &str, unit: &str) -> String {
+pub fn account_toml(name: &str, role: &str, unit: &str) -> String {
     format!(
         "[agent.{name}]\nnick = \"{name}\"\nunits = [\"{unit}\"]\nroles = [\"{role}\"]\n\
          password_hash = \"{PASSWORD_HASH}\"\n"
@@ -33,6 +33,6 @@ pub fn account(name: &str, role: &str, unit: &str) -> String {
 /// The audit entries that match a query such as `action=sign_in`, newest first. A node's own entries are visible
 /// as soon as it has responded.
 pub async fn audit_entries(node: &Node, query: &str) -> Vec<Value> {
-    let page = admin(node, "GET", &format!("/v1/admin/audit?limit=1000&{query}")).send().await.good();
+    let page = admin(node, "GET", &format!("/v1/admin/audit?limit=1000&{query}")).send().await.ok_json();
     page["entries"].as_array().expect("entries").clone()
 }

@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::support::{account, admin, audit_entries, start};
+use super::support::{account_toml, admin, audit_entries, start};
 use crate::support::Agent;
-use crate::support::http::Answer;
-use crate::support::node::{Plan, center};
+use crate::support::http::HttpResponse;
+use crate::support::node::{NodePlan, center};
 
 const UNITS: &str = "
 [unit.bikes]
@@ -17,21 +17,21 @@ title = 'Outage'
 units = ['boats']
 ";
 
-async fn create(caller: &Agent, tag: Value) -> Answer {
+async fn create(caller: &Agent, tag: Value) -> HttpResponse {
     caller.request("POST", "/v1/tags").json(&tag).send().await
 }
 
 #[tokio::test]
 async fn a_supervisor_creates_a_tag_for_their_units_and_nothing_else() {
-    let staff = account("kim", "supervisor", "bikes") + &account("lou", "agent", "bikes");
+    let staff = account_toml("kim", "supervisor", "bikes") + &account_toml("lou", "agent", "bikes");
     let node = start(&format!("{UNITS}{staff}")).await;
     let (kim, lou) = (Agent::sign_in(&node, "kim").await, Agent::sign_in(&node, "lou").await);
     let outage = json!({"title": "Outage", "priority": 10});
-    assert_eq!(create(&lou, outage.clone()).await.code(), "not_allowed");
+    assert_eq!(create(&lou, outage.clone()).await.error_code(), "not_allowed");
     for _ in 0..2 {
-        assert_eq!(create(&kim, outage.clone()).await.good(), json!({"tag": "outage-2"}));
+        assert_eq!(create(&kim, outage.clone()).await.ok_json(), json!({"tag": "outage-2"}));
     }
-    let stored = admin(&node, "GET", "/v1/admin/config/tag/outage-2").send().await.good();
+    let stored = admin(&node, "GET", "/v1/admin/config/tag/outage-2").send().await.ok_json();
     assert_eq!(stored["values"], json!({"title": "Outage", "priority": 10, "units": ["bikes"]}));
     let entries = audit_entries(&node, "action=config_change").await;
     assert_eq!([&entries[0]["actor"], &entries[0]["object"]], ["agent:kim", "tag:outage-2"]);
@@ -47,14 +47,14 @@ async fn a_supervisor_creates_a_tag_for_their_units_and_nothing_else() {
     assert_eq!(create(&kim, json!({"title": "Late", "units": ["boats"]})).await.status / 100, 4);
     let edits = json!({"edits": [{"section": "tag", "name": "late", "create": true}]});
     let change = kim.request("POST", "/v1/admin/config/changes").header("if-match", "2").json(&edits);
-    assert_eq!(change.send().await.code(), "not_allowed");
-    assert_eq!(admin(&node, "GET", "/v1/admin/config").send().await.good()["version"], 2);
+    assert_eq!(change.send().await.error_code(), "not_allowed");
+    assert_eq!(admin(&node, "GET", "/v1/admin/config").send().await.ok_json()["version"], 2);
 }
 
 #[tokio::test]
 async fn a_tag_does_not_raise_the_storage_level() {
-    let node = Plan::new().center(&center()).at_level_6().start().await;
+    let node = NodePlan::new().center(&center()).at_level_6().start().await;
     let sue = Agent::sign_in(&node, "sue").await;
-    assert_eq!(create(&sue, json!({"title": "Outage", "priority": 10})).await.code(), "level_too_low");
-    create(&sue, json!({"title": "Outage"})).await.good();
+    assert_eq!(create(&sue, json!({"title": "Outage", "priority": 10})).await.error_code(), "level_too_low");
+    create(&sue, json!({"title": "Outage"})).await.ok_json();
 }

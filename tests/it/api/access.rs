@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::{Stream, http_request};
-use crate::support::node::{self, Plan};
+use crate::support::http::{BodyStream, http_request};
+use crate::support::node::{self, NodePlan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket, copy_directory};
 
@@ -24,72 +24,76 @@ fn center(rights: Option<&str>) -> String {
 }
 
 async fn apply(node: &Node, text: String) {
-    let version = node.admin("GET", "/v1/config").send().await.tag;
-    node.admin("PUT", "/v1/config?force=all").header("if-match", &version).text(text).send().await.good();
+    let version = node.ops_request("GET", "/v1/config").send().await.etag;
+    node.ops_request("PUT", "/v1/config?force=all")
+        .header("if-match", &version)
+        .text(text)
+        .send()
+        .await
+        .ok_json();
 }
 
 async fn status(agent: &Agent) -> u16 {
     agent.request("GET", "/v1/records").send().await.status
 }
 
-/// Everything that one reader has open on one conversation.
-struct Reading {
-    sse: Stream,
+struct OpenStreams {
+    sse: BodyStream,
     socket: Socket,
     link: String,
-    poll: tokio::task::JoinHandle<crate::support::http::Answer>,
+    poll: tokio::task::JoinHandle<crate::support::http::HttpResponse>,
 }
 
-impl Reading {
+impl OpenStreams {
     #[expect(clippy::disallowed_methods, reason = "the poll must stay open while the test continues")]
     async fn open(node: &Node, reader: &Agent, customer: &Customer, file: &Value) -> Self {
         let path = format!("/v1/sessions/{}", customer.session);
-        let next = reader.request("GET", &format!("{path}/events")).send().await.good()["next"].clone();
+        let next = reader.request("GET", &format!("{path}/events")).send().await.ok_json()["next"].clone();
         let poll = tokio::spawn(reader.request("GET", &format!("{path}/events?from={next}&wait=60")).send());
         let mut sse = reader
             .request("GET", &format!("{path}/events"))
             .header("accept", "text/event-stream")
-            .open()
+            .open_stream()
             .await;
-        sse.part().await;
+        sse.next_chunk().await;
         let mut socket = reader.socket().await.expect("a socket");
         assert!(socket.send(&json!({"op": "watch", "session": customer.session, "from": 0})).await);
         socket.find(|frame| (frame["event"]["kind"] == "file").then_some(())).await;
-        let link = reader.request("GET", &format!("{path}/files/{file}")).send().await.good();
-        let link = format!("{}{}", node.staff(), link["url"].as_str().expect("a path"));
-        assert_eq!(http_request("GET", &link).raw().await.0, 200);
+        let link = reader.request("GET", &format!("{path}/files/{file}")).send().await.ok_json();
+        let link = format!("{}{}", node.staff_url(), link["url"].as_str().expect("a path"));
+        assert_eq!(http_request("GET", &link).send_raw().await.0, 200);
         Self { sse, socket, link, poll }
     }
 
     /// Asserts how each transport ends, without any new event to wake it.
-    async fn ends(mut self, (last_event, close_code, poll_status): (&str, u16, u16)) {
+    async fn assert_ends(mut self, (last_event, close_code, poll_status): (&str, u16, u16)) {
         let mut text = String::new();
         while !text.contains(last_event) {
-            text.push_str(&String::from_utf8_lossy(&self.sse.part().await));
+            text.push_str(&String::from_utf8_lossy(&self.sse.next_chunk().await));
         }
-        assert_eq!(self.socket.end().await, close_code);
+        assert_eq!(self.socket.close_code().await, close_code);
         assert_eq!(self.poll.await.expect("answered").status, poll_status);
-        assert_eq!(http_request("GET", &self.link).send().await.code(), "link_over");
+        assert_eq!(http_request("GET", &self.link).send().await.error_code(), "link_over");
     }
 }
 
 async fn conversation(node: &Node) -> (Customer, Value) {
     let ann = Agent::sign_in(node, "ann").await;
     let customer = Customer::create(node, "support").await;
-    ann.accept(&mut ann.ready().await, &customer.session).await;
+    ann.accept(&mut ann.go_ready().await, &customer.session).await;
     let photo = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR and so on".to_vec();
-    let sent = customer.request("POST", "/files?id=p1&name=a.png").text_body(photo).send().await.good();
+    let sent = customer.request("POST", "/files?id=p1&name=a.png").body(photo).send().await.ok_json();
     (customer, sent["seq"].clone())
 }
 
 #[tokio::test]
 async fn every_transport_ends_with_a_sign_out_a_removal_or_a_change_of_rights() {
-    let node = Plan::new().center(&center(Some(SUPERVISOR))).start().await;
+    let node = NodePlan::new().center(&center(Some(SUPERVISOR))).start().await;
     let (customer, file) = conversation(&node).await;
     let sam = Agent::sign_in(&node, "sam").await;
-    let reading = Reading::open(&node, &sam, &customer, &file).await;
+    let reading = OpenStreams::open(&node, &sam, &customer, &file).await;
     assert_eq!(sam.request("POST", "/v1/sign-out").send().await.status, 204);
-    reading.ends(("token_expired", 4001, 401)).await;
+    reading.assert_ends(("token_expired", 4001, 401)).await;
 
     let sam = Agent::sign_in(&node, "sam").await;
     let wall = Agent::with_token(&node, WALL_KEY);
@@ -98,17 +102,17 @@ async fn every_transport_ends_with_a_sign_out_a_removal_or_a_change_of_rights() 
         (Some("roles = [\"supervisor\"]\nunits = [\"other\"]"), ("\"resume\":true", 4000, 404)),
     ] {
         apply(&node, center(Some(SUPERVISOR))).await;
-        let person = Reading::open(&node, &sam, &customer, &file).await;
-        let program = Reading::open(&node, &wall, &customer, &file).await;
+        let person = OpenStreams::open(&node, &sam, &customer, &file).await;
+        let program = OpenStreams::open(&node, &wall, &customer, &file).await;
         apply(&node, center(rights)).await;
-        person.ends(end).await;
-        program.ends(end).await;
+        person.assert_ends(end).await;
+        program.assert_ends(end).await;
     }
 }
 
 #[tokio::test]
 async fn an_admin_without_another_role_changes_no_conversation_over_rest_or_a_socket() {
-    let node = Plan::new().center(&center(Some("roles = [\"admin\"]\nunits = [\"demo\"]"))).start().await;
+    let node = NodePlan::new().center(&center(Some("roles = [\"admin\"]\nunits = [\"demo\"]"))).start().await;
     let customer = Customer::create(&node, "support").await;
     for admin in [Agent::with_token(&node, WALL_KEY), Agent::sign_in(&node, "sam").await] {
         let mut socket = admin.socket().await.expect("a socket");
@@ -121,7 +125,11 @@ async fn an_admin_without_another_role_changes_no_conversation_over_rest_or_a_so
             ("close", "close", json!({})),
         ] {
             let path = format!("/v1/sessions/{}/{route}", customer.session);
-            assert_eq!(admin.request("POST", &path).json(&body).send().await.code(), "not_allowed", "{op}");
+            assert_eq!(
+                admin.request("POST", &path).json(&body).send().await.error_code(),
+                "not_allowed",
+                "{op}"
+            );
             (body["op"], body["id"], body["session"]) = (json!(op), json!(op), json!(customer.session));
             assert!(socket.send(&body).await);
             let id = format!("\"{op}\"");
@@ -134,18 +142,18 @@ async fn an_admin_without_another_role_changes_no_conversation_over_rest_or_a_so
 
 #[tokio::test]
 async fn a_demoted_supervisor_loses_the_conversation_that_they_were_monitoring() {
-    let node = Plan::new().center(&center(Some(SUPERVISOR))).start().await;
+    let node = NodePlan::new().center(&center(Some(SUPERVISOR))).start().await;
     let (customer, file) = conversation(&node).await;
     let sam = Agent::sign_in(&node, "sam").await;
     let sue = Agent::sign_in(&node, "sue").await;
     let path = format!("/v1/sessions/{}", customer.session);
     let join = json!({"as": "supervisor", "audience": "supervisors"});
-    sam.request("POST", &format!("{path}/join")).json(&join).send().await.good();
-    let reading = Reading::open(&node, &sam, &customer, &file).await;
+    sam.request("POST", &format!("{path}/join")).json(&join).send().await.ok_json();
+    let reading = OpenStreams::open(&node, &sam, &customer, &file).await;
     apply(&node, center(Some("roles = [\"agent\"]\nunits = [\"demo\"]"))).await;
-    reading.ends(("\"resume\":true", 4000, 403)).await;
+    reading.assert_ends(("\"resume\":true", 4000, 403)).await;
     until("the supervisor to leave", || async {
-        let shown = sue.request("GET", &path).send().await.good();
+        let shown = sue.request("GET", &path).send().await.ok_json();
         (!shown["parties"].to_string().contains("Sam")).then_some(())
     })
     .await;
@@ -159,9 +167,9 @@ async fn a_sign_out_revokes_all_tokens_of_the_device_across_restarts() {
     let second = Agent::sign_in(&node, "sue").await;
     let body = json!({"agent": "sue", "password": "holdfast-demo", "device": "laptop"});
     let laptop =
-        http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
+        http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&body).send().await.ok_json();
     let laptop = Agent::with_token(&node, laptop["token"].as_str().expect("a token"));
-    let config = format!("{}/v1/config", node.ops());
+    let config = format!("{}/v1/config", node.ops_url());
     assert_eq!(http_request("GET", &config).bearer(&first.token).send().await.status, 200);
     assert_eq!(second.request("POST", "/v1/sign-out").send().await.status, 204);
     let third = Agent::sign_in(&node, "sue").await;
@@ -185,12 +193,12 @@ async fn an_agent_who_is_offline_can_sign_out() {
     // Restoring a copy from before the sign-in leaves the token valid but its device unknown. The same
     // happens when an agent has been offline for a minute.
     let mut node = Node::start().await;
-    let data = node.data();
-    let copy = node.scratch().join("copy");
+    let data = node.data_dir();
+    let copy = node.scratch_dir().join("copy");
     node.stop().await;
     copy_directory(&data, &copy);
     // With the current decision log, the node would require a restore, which signs everyone out.
-    let [log, log_copy] = ["data-decisions", "log-copy"].map(|name| node.scratch().join(name));
+    let [log, log_copy] = ["data-decisions", "log-copy"].map(|name| node.scratch_dir().join(name));
     copy_directory(&log, &log_copy);
     node.start_again().await;
     let ann = Agent::sign_in(&node, "ann").await;
@@ -217,7 +225,7 @@ async fn a_write_whose_body_arrives_after_the_sign_out_is_rejected() {
         body.len()
     );
     let mut stream =
-        tokio::net::TcpStream::connect(node.staff().replace("http://", "")).await.expect("connected");
+        tokio::net::TcpStream::connect(node.staff_url().replace("http://", "")).await.expect("connected");
     stream.write_all(head.as_bytes()).await.expect("sent");
     let mut line = [0; 25];
     stream.read_exact(&mut line).await.expect("the request is admitted");
@@ -235,7 +243,7 @@ async fn only_a_routed_conversation_that_the_agent_still_holds_opens_earlier_one
     let ann = Agent::sign_in(&node, "ann").await;
     let body = json!({"service": "support", "nick": "Cora", "contact": {"email": "cora@example.com"}});
     let earlier = Customer::create_with(&node, &body).await;
-    earlier.request("POST", "/close").json(&json!({"id": "end"})).send().await.good();
+    earlier.request("POST", "/close").json(&json!({"id": "end"})).send().await.ok_json();
     let statuses = async |through: &str| {
         let mut all = Vec::new();
         let record = format!("/v1/records/{}", earlier.session);
@@ -246,10 +254,10 @@ async fn only_a_routed_conversation_that_the_agent_still_holds_opens_earlier_one
     };
     let transfer = async |session: &str| {
         let path = format!("/v1/sessions/{session}/transfer");
-        ann.request("POST", &path).json(&json!({"queue": "sales"})).send().await.good();
+        ann.request("POST", &path).json(&json!({"queue": "sales"})).send().await.ok_json();
     };
-    let mut desk = ann.ready().await;
-    let own = ann.request("POST", "/v1/sessions").json(&body).send().await.good();
+    let mut desk = ann.go_ready().await;
+    let own = ann.request("POST", "/v1/sessions").json(&body).send().await.ok_json();
     let own = own["session"].as_str().expect("a session");
     assert_eq!(statuses(own).await, [403; 3], "created by the agent");
     transfer(own).await;
@@ -259,7 +267,7 @@ async fn only_a_routed_conversation_that_the_agent_still_holds_opens_earlier_one
     let routed = Customer::create_with(&node, &body).await;
     ann.accept(&mut desk, &routed.session).await;
     assert_eq!(statuses(&routed.session).await, [200; 3]);
-    ann.request("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
+    ann.request("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.ok_json();
     transfer(&routed.session).await;
     assert_eq!(statuses(&routed.session).await, [403; 3], "transferred");
 }
@@ -267,11 +275,11 @@ async fn only_a_routed_conversation_that_the_agent_still_holds_opens_earlier_one
 #[tokio::test]
 async fn empty_or_oversized_credentials_are_incorrect_ones() {
     let node = Node::start().await;
-    let url = format!("{}/v1/sign-in", node.staff());
+    let url = format!("{}/v1/sign-in", node.staff_url());
     for (agent, password) in [("ann", ""), ("", "holdfast-demo"), ("", ""), ("ann", &"x".repeat(5_000))] {
         let answer =
             http_request("POST", &url).json(&json!({"agent": agent, "password": password})).send().await;
-        assert_eq!((answer.status, answer.code().as_str()), (401, "sign_in_failed"));
+        assert_eq!((answer.status, answer.error_code().as_str()), (401, "sign_in_failed"));
     }
     assert_eq!(http_request("POST", &url).json(&json!({"agent": "ann"})).send().await.status, 422);
 }
@@ -283,10 +291,10 @@ async fn an_oversized_write_of_staff_is_rejected_before_its_body_is_sent() {
     let head = format!(
         "POST /v1/sessions HTTP/1.1\r\nhost: test\r\nauthorization: Bearer {}\r\nexpect: 100-continue\r\n\
          content-length: 100000000\r\n\r\n",
-        node::KEY
+        node::API_KEY
     );
     let mut stream =
-        tokio::net::TcpStream::connect(node.staff().replace("http://", "")).await.expect("connected");
+        tokio::net::TcpStream::connect(node.staff_url().replace("http://", "")).await.expect("connected");
     stream.write_all(head.as_bytes()).await.expect("sent");
     let mut line = [0; 12];
     stream.read_exact(&mut line).await.expect("a response");
@@ -296,9 +304,9 @@ async fn an_oversized_write_of_staff_is_rejected_before_its_body_is_sent() {
 #[tokio::test]
 async fn every_transport_ends_when_team_reading_is_switched_off() {
     let without = center(Some("roles = ['agent']\nunits = ['demo']"));
-    let node = Plan::new().center(&format!("{without}[privacy]\nteam_reading = true")).start().await;
+    let node = NodePlan::new().center(&format!("{without}[privacy]\nteam_reading = true")).start().await;
     let (customer, file) = conversation(&node).await;
-    let reading = Reading::open(&node, &Agent::sign_in(&node, "sam").await, &customer, &file).await;
+    let reading = OpenStreams::open(&node, &Agent::sign_in(&node, "sam").await, &customer, &file).await;
     apply(&node, without).await;
-    reading.ends(("\"resume\":true", 4000, 403)).await;
+    reading.assert_ends(("\"resume\":true", 4000, 403)).await;
 }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use crate::support::customer::texts;
 use crate::support::http::{http_request, sse_events};
-use crate::support::node::{Plan, center};
+use crate::support::node::{NodePlan, center};
 use crate::support::{Agent, Customer, Node};
 
 const TEXTS: [&str; 5] = [
@@ -30,7 +30,7 @@ async fn every_transport_shows_the_same_events_in_the_same_order() {
     for (number, text) in all.iter().enumerate() {
         let id = format!("m{number}");
         assert!(page.send(&json!({"op": "send", "id": id, "text": text})).await);
-        page.ack(&id).await;
+        page.wait_ack(&id).await;
     }
     let transcript = customer.events().await;
     let mine: Vec<String> =
@@ -47,17 +47,18 @@ async fn every_transport_shows_the_same_events_in_the_same_order() {
     let mut paged = Vec::new();
     loop {
         let from = seqs(&paged).last().copied().unwrap_or(0);
-        let page = customer.request("GET", &format!("/events?from={from}&limit=3")).send().await.good();
+        let page = customer.request("GET", &format!("/events?from={from}&limit=3")).send().await.ok_json();
         paged.extend(page["events"].as_array().expect("events").iter().cloned());
         if page["more"] == false {
             break;
         }
     }
     assert_eq!(paged, transcript);
-    let mut stream = customer.request("GET", "/events").header("accept", "text/event-stream").open().await;
+    let mut stream =
+        customer.request("GET", "/events").header("accept", "text/event-stream").open_stream().await;
     let mut body = Vec::new();
     while sse_events(&body).len() < transcript.len() {
-        body.extend(stream.part().await);
+        body.extend(stream.next_chunk().await);
     }
     assert_eq!(sse_events(&body), transcript);
 }
@@ -67,11 +68,11 @@ async fn a_reader_resumes_after_any_seq() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     for number in 0..5 {
-        customer.send(&format!("m{number}"), "text").await.good();
+        customer.send(&format!("m{number}"), "text").await.ok_json();
     }
     let transcript = customer.events().await;
     for (index, from) in seqs(&transcript).into_iter().enumerate() {
-        let rest = customer.request("GET", &format!("/events?from={from}")).send().await.good();
+        let rest = customer.request("GET", &format!("/events?from={from}")).send().await.ok_json();
         assert_eq!(rest["events"].as_array().expect("events"), &transcript[index + 1..]);
         if let Some(next) = transcript.get(index + 1) {
             let mut page = customer.socket(from).await.expect("a socket");
@@ -85,12 +86,12 @@ async fn a_long_poll_returns_as_soon_as_the_next_event_arrives() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     let seen = *seqs(&customer.events().await).last().expect("events");
-    let empty = customer.request("GET", &format!("/events?from={seen}&wait=1")).send().await.good();
+    let empty = customer.request("GET", &format!("/events?from={seen}&wait=1")).send().await.ok_json();
     assert_eq!((&empty["events"], &empty["next"]), (&json!([]), &json!(seen)));
     let polling = customer.request("GET", &format!("/events?from={seen}&wait=15")).send();
     let (polled, sent) = tokio::join!(polling, customer.send("m1", "news"));
-    sent.good();
-    assert_eq!(texts(polled.good()["events"].as_array().expect("events")), ["news"]);
+    sent.ok_json();
+    assert_eq!(texts(polled.ok_json()["events"].as_array().expect("events")), ["news"]);
 }
 
 #[tokio::test]
@@ -121,15 +122,17 @@ async fn many_sends_in_flight_are_acknowledged_and_shown_in_order() {
 #[tokio::test]
 async fn typing_reaches_the_agent_with_its_preview_only_if_the_service_chose_it() {
     let text = center().replacen("[service.sales]", "[service.sales]\ntyping_preview = true", 1);
-    let node = Plan::new().center(&text).start().await;
+    let node = NodePlan::new().center(&text).start().await;
     for (service, has_preview) in [("support", false), ("sales", true)] {
-        let shown =
-            http_request("GET", &format!("{}/v1/services/{service}", node.public())).send().await.good();
+        let shown = http_request("GET", &format!("{}/v1/services/{service}", node.public_url()))
+            .send()
+            .await
+            .ok_json();
         assert_eq!(shown["typing_preview"] == true, has_preview, "{shown}");
         let customer = Customer::create(&node, service).await;
         let mut desk = Agent::sign_in(&node, "sue").await.socket().await.expect("a socket");
         assert!(desk.send(&json!({"op": "watch", "session": customer.session, "from": 0})).await);
-        desk.joined("customer").await;
+        desk.wait_joined("customer").await;
         customer.request("POST", "/typing").json(&json!({"on": true, "preview": "My par"})).send().await;
         let typing = desk.find(|frame| frame.get("typing").cloned()).await;
         assert_eq!(

@@ -2,74 +2,77 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::{Answer, http_request};
-use crate::support::node::{self, Plan};
-use crate::support::provider::{CLIENT, Provider, REDIRECT};
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::{self, NodePlan};
+use crate::support::provider::{CLIENT_ID_AND_SECRET, MockProvider, REDIRECT_URI};
 use crate::support::{Agent, Customer, Node};
 
-fn center(provider: &Provider) -> String {
+fn center(provider: &MockProvider) -> String {
     format!(
         "{}\n[sign_in.company]\ntitle = \"Company account\"\nissuer = \"{}\"\nclient = \"{}\"\nsecret = \"{}\"\npasswords = \"admins\"\n\
          [sign_in.company.group.\"CC Support\"]\nunits = [\"demo\"]\nroles = [\"agent\"]\nqueues = [\"support\"]\ncapacity = 2\n\
          [sign_in.company.group.\"CC Leads\"]\nunits = [\"demo\"]\nroles = [\"supervisor\"]\n",
         node::center(),
-        provider.url,
-        CLIENT.0,
-        CLIENT.1
+        provider.issuer_url,
+        CLIENT_ID_AND_SECRET.0,
+        CLIENT_ID_AND_SECRET.1
     )
 }
 
 /// The request that the page posts after the provider has redirected back to it.
-async fn back(node: &Node, code: &str, (verifier, nonce): (&str, &str)) -> Answer {
-    let body =
-        json!({"code": code, "verifier": verifier, "nonce": nonce, "redirect": REDIRECT, "device": "test"});
-    http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await
+async fn post_callback(node: &Node, code: &str, (verifier, nonce): (&str, &str)) -> HttpResponse {
+    let body = json!({"code": code, "verifier": verifier, "nonce": nonce, "redirect": REDIRECT_URI, "device": "test"});
+    http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&body).send().await
 }
 
 #[tokio::test]
 async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restart() {
-    let provider = Provider::start().await;
-    let mut node = Plan::new().center(&center(&provider)).start().await;
-    let ways = http_request("GET", &format!("{}/v1/sign-in", node.staff())).send().await.good();
+    let provider = MockProvider::start().await;
+    let mut node = NodePlan::new().center(&center(&provider)).start().await;
+    let ways = http_request("GET", &format!("{}/v1/sign-in", node.staff_url())).send().await.ok_json();
     assert_eq!(
         (&ways["passwords"], &ways["providers"][0]["provider"]),
         (&json!("admins"), &json!("company"))
     );
-    assert_eq!(ways["providers"][0]["authorize"], json!(format!("{}/authorize", provider.url)));
+    assert_eq!(ways["providers"][0]["authorize"], json!(format!("{}/authorize", provider.issuer_url)));
 
     let drawn = ("verifier-of-the-page", "nonce-of-the-page");
     let claims = json!({"email": "Lea@Example.com", "given_name": "Lea", "groups": ["staff", "CC Support"]});
-    let code = provider.signs_in("c1", drawn, &claims);
-    let signed = back(&node, &code, drawn).await.good();
+    let code = provider.issue_code("c1", drawn, &claims);
+    let signed = post_callback(&node, &code, drawn).await.ok_json();
     assert_eq!(
         (&signed["agent"], &signed["nick"], &signed["roles"]),
         (&json!("lea@example.com"), &json!("Lea"), &json!(["agent"]))
     );
-    assert_eq!(back(&node, &code, drawn).await.code(), "sign_in_failed", "a code is valid only once");
+    assert_eq!(
+        post_callback(&node, &code, drawn).await.error_code(),
+        "sign_in_failed",
+        "a code is valid only once"
+    );
 
     node.kill();
     node.start_again().await;
     let lea = Agent::with_token(&node, signed["token"].as_str().expect("a token"));
-    let mut desk = lea.ready().await;
+    let mut desk = lea.go_ready().await;
     let customer = Customer::create(&node, "support").await;
     lea.accept(&mut desk, &customer.session).await;
-    lea.say(&mut desk, &customer.session, ("a1", "Lea here")).await;
+    lea.send_text(&mut desk, &customer.session, "a1", "Lea here").await;
     let joined = |event: &Value| event["type"] == "joined" && event["party"]["nick"] == "Lea";
     assert!(customer.events().await.iter().any(joined));
-    let renewed = lea.request("POST", "/v1/agents/me/token").send().await.good();
+    let renewed = lea.request("POST", "/v1/agents/me/token").send().await.ok_json();
     let again = Agent::with_token(&node, renewed["token"].as_str().expect("a token"));
-    assert_eq!(again.request("GET", "/v1/agents/me").send().await.good()["capacity"], 2);
+    assert_eq!(again.request("GET", "/v1/agents/me").send().await.ok_json()["capacity"], 2);
 
     let away = again.request("PUT", "/v1/agents/me/away").json(&json!({"until": "2099-03-01"}));
     assert_eq!(away.send().await.status, 204);
-    let colleagues = again.request("GET", "/v1/colleagues?q=lea").send().await.good();
+    let colleagues = again.request("GET", "/v1/colleagues?q=lea").send().await.ok_json();
     assert_eq!(colleagues["agents"][0]["away_until"], "2099-03-01T00:00:00.000Z");
 }
 
 #[tokio::test]
 async fn unverified_users_and_users_without_a_group_are_rejected() {
-    let provider = Provider::start().await;
-    let node = Plan::new().center(&center(&provider)).start().await;
+    let provider = MockProvider::start().await;
+    let node = NodePlan::new().center(&center(&provider)).start().await;
     let drawn = ("verifier-of-the-page", "nonce-of-the-page");
     let claims = json!({"email": "lea@example.com", "groups": ["CC Support"]});
     for (number, (shown, code)) in
@@ -77,42 +80,42 @@ async fn unverified_users_and_users_without_a_group_are_rejected() {
             .into_iter()
             .enumerate()
     {
-        let given = provider.signs_in(&format!("c{number}"), drawn, &claims);
-        assert_eq!(back(&node, &given, shown).await.code(), code);
+        let given = provider.issue_code(&format!("c{number}"), drawn, &claims);
+        assert_eq!(post_callback(&node, &given, shown).await.error_code(), code);
     }
     let stranger = json!({"email": "max@example.com", "groups": ["staff"]});
-    let given = provider.signs_in("c8", drawn, &stranger);
-    assert_eq!(back(&node, &given, drawn).await.code(), "no_group");
+    let given = provider.issue_code("c8", drawn, &stranger);
+    assert_eq!(post_callback(&node, &given, drawn).await.error_code(), "no_group");
     let unverified = json!({"email": "lea@example.com", "email_verified": false, "groups": ["CC Support"]});
-    let given = provider.signs_in("c9", drawn, &unverified);
-    assert_eq!(back(&node, &given, drawn).await.code(), "sign_in_failed");
+    let given = provider.issue_code("c9", drawn, &unverified);
+    assert_eq!(post_callback(&node, &given, drawn).await.error_code(), "sign_in_failed");
 
     let body = json!({"agent": "ann", "password": "holdfast-demo"});
-    let refused = http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await;
-    assert_eq!(refused.code(), "sign_in_failed", "only admins may sign in with a password");
+    let refused = http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&body).send().await;
+    assert_eq!(refused.error_code(), "sign_in_failed", "only admins may sign in with a password");
     Agent::sign_in(&node, "sue").await;
 }
 
 /// Performs a whole sign-in, with `claims` in the ID token and `user_info` as the UserInfo response.
-async fn sign_in(node: &Node, provider: &Provider, claims: &Value, user_info: &Value) -> Answer {
+async fn sign_in(node: &Node, provider: &MockProvider, claims: &Value, user_info: &Value) -> HttpResponse {
     let drawn = ("verifier", "nonce");
-    provider.describes("code", user_info);
-    back(node, &provider.signs_in("code", drawn, claims), drawn).await
+    provider.set_user_info("code", user_info);
+    post_callback(node, &provider.issue_code("code", drawn, claims), drawn).await
 }
 
-fn agent(node: &Node, signed: &Answer) -> Agent {
-    Agent::with_token(node, signed.good()["token"].as_str().expect("a token"))
+fn agent(node: &Node, signed: &HttpResponse) -> Agent {
+    Agent::with_token(node, signed.ok_json()["token"].as_str().expect("a token"))
 }
 
 #[tokio::test]
 async fn an_account_belongs_to_one_subject_until_an_admin_rebinds_it() {
-    let provider = Provider::start().await;
+    let provider = MockProvider::start().await;
     let root = "[agent.\"o'neil@example.com\"]\nnick = \"Root\"\nunits = [\"demo\"]\nroles = [\"admin\"]\n";
     let sue =
         "\"Sue\"\nunits = [\"demo\"]\nroles = [\"agent\", \"supervisor\", \"admin\"]\nqueues = [\"support\"]";
     let usual = center(&provider).replace(sue, "\"Sue\"\nunits = [\"other\"]\nroles = [\"admin\"]");
     let mut node =
-        Plan::new().center(&format!("{usual}{root}[unit.other]\ntitle = \"Other\"\n")).start().await;
+        NodePlan::new().center(&format!("{usual}{root}[unit.other]\ntitle = \"Other\"\n")).start().await;
     let user = async |node: &Node, sub: Option<&str>, email: &str| {
         sign_in(node, &provider, &json!({"sub": sub, "email": email, "groups": []}), &json!({})).await
     };
@@ -120,41 +123,41 @@ async fn an_account_belongs_to_one_subject_until_an_admin_rebinds_it() {
     let first = agent(&node, &user(&node, Some("1"), email).await);
     node.kill();
     node.start_again().await;
-    assert_eq!(user(&node, Some("2"), email).await.code(), "sign_in_failed");
-    assert_eq!(user(&node, None, email).await.code(), "sign_in_failed");
-    assert_eq!(user(&node, Some("1"), "renamed@example.com").await.good()["agent"], "o'neil@example.com");
+    assert_eq!(user(&node, Some("2"), email).await.error_code(), "sign_in_failed");
+    assert_eq!(user(&node, None, email).await.error_code(), "sign_in_failed");
+    assert_eq!(user(&node, Some("1"), "renamed@example.com").await.ok_json()["agent"], "o'neil@example.com");
 
     let path = "/v1/identities/o'neil@example.com";
     let claims = json!({"sub": "3", "email": "lea@example.com", "groups": ["CC Support", "CC Leads"]});
     let supervisor = agent(&node, &sign_in(&node, &provider, &claims, &json!({})).await);
     for method in ["GET", "PUT", "DELETE"] {
         assert_eq!(supervisor.request(method, path).json(&json!({"subject": "3"})).send().await.status, 403);
-        assert_eq!(http_request(method, &format!("{}{path}", node.staff())).send().await.status, 401);
+        assert_eq!(http_request(method, &format!("{}{path}", node.staff_url())).send().await.status, 401);
     }
     // Admins are not limited to their units.
     let admin = Agent::sign_in(&node, "sue").await;
     assert_eq!(
-        admin.request("GET", path).send().await.good(),
-        json!({"issuer": provider.url, "subject": "1"})
+        admin.request("GET", path).send().await.ok_json(),
+        json!({"issuer": provider.issuer_url, "subject": "1"})
     );
-    admin.request("PUT", path).json(&json!({"subject": "2"})).send().await.good();
+    admin.request("PUT", path).json(&json!({"subject": "2"})).send().await.ok_json();
     assert_eq!(first.request("GET", path).send().await.status, 401, "the former user is signed out");
-    assert_eq!(user(&node, Some("1"), email).await.code(), "sign_in_failed");
-    agent(&node, &user(&node, Some("2"), email).await).request("GET", path).send().await.good();
-    admin.request("DELETE", path).send().await.good();
-    user(&node, Some("4"), email).await.good();
+    assert_eq!(user(&node, Some("1"), email).await.error_code(), "sign_in_failed");
+    agent(&node, &user(&node, Some("2"), email).await).request("GET", path).send().await.ok_json();
+    admin.request("DELETE", path).send().await.ok_json();
+    user(&node, Some("4"), email).await.ok_json();
 }
 
 #[tokio::test]
 async fn user_info_completes_a_thin_token_and_errors_name_their_cause() {
-    let provider = Provider::start().await;
-    let node = Plan::new().center(&center(&provider)).start().await;
+    let provider = MockProvider::start().await;
+    let node = NodePlan::new().center(&center(&provider)).start().await;
     let thin = json!({"sub": "1"});
     let email = "sean.o'brien+cc@example.com";
     let info = json!({"sub": "1", "email": email, "groups": ["CC Support"]});
     let signed = sign_in(&node, &provider, &thin, &info).await;
-    assert_eq!(signed.good()["agent"], email);
-    let mut socket = agent(&node, &signed).ready().await;
+    assert_eq!(signed.ok_json()["agent"], email);
+    let mut socket = agent(&node, &signed).go_ready().await;
     let overage = json!({"sub": "1", "email": email, "_claim_names": {"groups": "src1"}});
     for (claims, info, status, cause) in [
         (&json!({"sub": "2"}), &info, 503, "provider_away"),
@@ -166,16 +169,16 @@ async fn user_info_completes_a_thin_token_and_errors_name_their_cause() {
         let answer = sign_in(&node, &provider, claims, info).await;
         assert!(answer.status == status && answer.text.contains(cause), "{cause}: {}", answer.text);
     }
-    assert_eq!(socket.end().await, 4001, "a sign-in that shows the group is gone ends earlier ones");
+    assert_eq!(socket.close_code().await, 4001, "a sign-in that shows the group is gone ends earlier ones");
 }
 
 #[tokio::test]
 async fn provider_settings_apply_at_once_and_a_wrong_secret_is_logged() {
-    let provider = Provider::start().await;
+    let provider = MockProvider::start().await;
     let node = Node::start().await;
     let apply = async |text: String| {
-        let version = node.admin("GET", "/v1/config").send().await.tag;
-        node.admin("PUT", "/v1/config").header("if-match", &version).text(text).send().await.good();
+        let version = node.ops_request("GET", "/v1/config").send().await.etag;
+        node.ops_request("PUT", "/v1/config").header("if-match", &version).text(text).send().await.ok_json();
     };
     let ann = Agent::sign_in(&node, "ann").await;
     let sue = Agent::sign_in(&node, "sue").await;
@@ -196,9 +199,9 @@ async fn provider_settings_apply_at_once_and_a_wrong_secret_is_logged() {
         }
     }
     assert_eq!(ann.request("GET", "/v1/agents/me").send().await.status, 401, "passwords are now for admins");
-    sue.request("GET", "/v1/agents/me").send().await.good();
+    sue.request("GET", "/v1/agents/me").send().await.ok_json();
 
-    apply(center(&provider).replace(CLIENT.1, "an outdated secret")).await;
+    apply(center(&provider).replace(CLIENT_ID_AND_SECRET.1, "an outdated secret")).await;
     let answer = sign_in(&node, &provider, &claims(None), &json!({})).await;
     assert!(answer.status == 401 && answer.text.contains("invalid_client"), "{}", answer.text);
     crate::support::wait::until("a warning", || async {
@@ -210,11 +213,11 @@ async fn provider_settings_apply_at_once_and_a_wrong_secret_is_logged() {
 
 #[tokio::test]
 async fn single_sign_on_over_http_needs_no_root_certificates() {
-    let provider = Provider::start().await;
+    let provider = MockProvider::start().await;
     let empty = tempfile::tempdir().expect("a directory");
     let path = empty.path().to_str().expect("a path");
-    let plan = Plan::new().set("SSL_CERT_DIR", path).set("SSL_CERT_FILE", "/dev/null");
+    let plan = NodePlan::new().env("SSL_CERT_DIR", path).env("SSL_CERT_FILE", "/dev/null");
     let node = plan.center(&center(&provider)).start().await;
     let claims = json!({"sub": "1", "email": "lea@example.com", "groups": ["CC Support"]});
-    sign_in(&node, &provider, &claims, &json!({})).await.good();
+    sign_in(&node, &provider, &claims, &json!({})).await.ok_json();
 }

@@ -12,7 +12,7 @@ fn clock(ahead: i64) -> Value {
 async fn clock_jumps_keep_events_ordered_and_timestamps_monotonic() {
     let node = Node::start().await;
     let set = async |ahead: i64| {
-        node.admin("POST", "/v1/drill").json(&clock(ahead)).send().await.good();
+        node.ops_request("POST", "/v1/drill").json(&clock(ahead)).send().await.ok_json();
     };
     let customer = Customer::create(&node, "support").await;
     let mut sent = Vec::new();

@@ -7,17 +7,17 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use super::input::refused;
-use crate::admin::privacy::{chat, erase, open_chat, reaches};
+use super::input::expect_problem;
+use crate::admin::privacy::{open_chat, reaches, request_erasure, stopped_chat};
 use crate::support::customer::texts;
-use crate::support::http::{Answer, http_request};
-use crate::support::node::{Plan, center};
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::{NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
 
 /// The disk's size in MiB: enough for the store's files, the space that the store keeps free
 /// (`store.reserve`), and some spare space.
-const DISK: u64 = 160;
+const DISK_MIB: u64 = 160;
 
 /// A private tmpfs, which is unmounted on drop.
 struct Disk(PathBuf);
@@ -27,7 +27,7 @@ impl Disk {
     /// `None`.
     fn mount() -> Option<Self> {
         let at = tempfile::tempdir().expect("a directory").keep();
-        let options = format!("size={DISK}m");
+        let options = format!("size={DISK_MIB}m");
         let mounted = Command::new("mount").args(["-t", "tmpfs", "-o", &options, "none"]).arg(&at).status();
         if mounted.is_ok_and(|status| status.success()) {
             return Some(Self(at));
@@ -64,14 +64,13 @@ fn free(at: &Path) -> u64 {
     stat.f_bavail * stat.f_frsize
 }
 
-/// Starts a node whose store is on this disk.
-async fn node_on(disk: &Disk, more: &str) -> Node {
+async fn start_on_disk(disk: &Disk, more: &str) -> Node {
     let unlimited = "[service.support.limits]\nevents_per_second = 0\nburst = 0\n";
-    let plan = Plan::new().center(&format!("{}\n{unlimited}{more}", center()));
-    let plan = plan.set("HOLDFAST_STORE__RESERVE", "32MiB");
+    let plan = NodePlan::new().center(&format!("{}\n{unlimited}{more}", center()));
+    let plan = plan.env("HOLDFAST_STORE__RESERVE", "32MiB");
     let store = disk.0.join("data");
     std::fs::create_dir(&store).expect("a directory");
-    std::os::unix::fs::symlink(store, plan.data()).expect("a link");
+    std::os::unix::fs::symlink(store, plan.data_dir()).expect("a link");
     plan.start().await
 }
 
@@ -81,7 +80,7 @@ struct Acknowledged(Vec<String>, u32);
 impl Acknowledged {
     /// Sends a new message. Returns the error response, or `None` on success. Failed messages are not
     /// retried.
-    async fn send(&mut self, customer: &Customer, text: &str) -> Option<Answer> {
+    async fn send(&mut self, customer: &Customer, text: &str) -> Option<HttpResponse> {
         self.1 += 1;
         let id = format!("m{}", self.1);
         let text = format!("{id} {text}");
@@ -94,13 +93,12 @@ impl Acknowledged {
     }
 
     /// Retries the first message, and asserts that the node recognizes the duplicate.
-    async fn repeat_first(&self, customer: &Customer) {
+    async fn retry_first(&self, customer: &Customer) {
         let text = self.0.first().expect("expected an acknowledged message");
-        let response = customer.send("m1", text).await.good();
+        let response = customer.send("m1", text).await.ok_json();
         assert_eq!(response["repeated"], true, "{response}");
     }
 
-    /// Asserts that all acknowledged texts are stored in order. Other texts may be stored too.
     async fn assert_stored(&self, customer: &Customer) {
         let seen = texts(&customer.events().await);
         let kept: Vec<&String> = seen.iter().filter(|text| self.0.contains(text)).collect();
@@ -108,18 +106,17 @@ impl Acknowledged {
     }
 }
 
-/// The number of sends that are in flight while the disk fills.
-const IN_FLIGHT: usize = 48;
+const SENDS_IN_FLIGHT: usize = 48;
 
 fn burst(number: usize) -> String {
     format!("burst {number} {}", "y".repeat(30 * 1024))
 }
 
-/// Sends `IN_FLIGHT` large messages without waiting for the responses. The messages may not all fit on the
+/// Sends `SENDS_IN_FLIGHT` large messages without waiting for the responses. The messages may not all fit on the
 /// disk.
 async fn begin_burst(customer: &Customer) -> Socket {
     let mut page = customer.socket(0).await.expect("a socket");
-    for number in 0..IN_FLIGHT {
+    for number in 0..SENDS_IN_FLIGHT {
         let frame = json!({"op": "send", "id": format!("b{number}"), "text": burst(number)});
         assert!(page.send(&frame).await);
     }
@@ -129,7 +126,7 @@ async fn begin_burst(customer: &Customer) -> Socket {
 /// Reads the responses to the messages that `begin_burst` sent, and returns the texts that were acknowledged.
 async fn end_burst(page: &mut Socket) -> Vec<String> {
     let mut acknowledged = Vec::new();
-    for _ in 0..IN_FLIGHT {
+    for _ in 0..SENDS_IN_FLIGHT {
         let response = |frame: &Value| ["ack", "refused"].iter().find_map(|kind| frame.get(*kind).cloned());
         let response = page.find(response).await;
         if response["seq"].is_u64() {
@@ -145,7 +142,6 @@ async fn end_burst(page: &mut Socket) -> Vec<String> {
     acknowledged
 }
 
-/// Asserts that each text is stored exactly once.
 async fn assert_stored_once(burst: &[String], customer: &Customer) {
     let seen = texts(&customer.events().await);
     for text in burst {
@@ -157,7 +153,7 @@ async fn assert_stored_once(burst: &[String], customer: &Customer) {
 /// recovery.
 async fn fill_and_recover(left: u64) {
     let Some(disk) = Disk::mount() else { return };
-    let mut node = node_on(&disk, "").await;
+    let mut node = start_on_disk(&disk, "").await;
     let customer = Customer::create(&node, "support").await;
     let mut sent = Acknowledged(Vec::new(), 0);
     for _ in 0..5 {
@@ -173,20 +169,21 @@ async fn fill_and_recover(left: u64) {
         }
     }
     let rejection = last.expect("sending must fail on a full disk");
-    refused(&rejection, 503, "store_full");
-    assert!(rejection.retry.is_some());
-    refused(&sent.send(&customer, "again").await.expect("a rejection"), 503, "store_full");
+    expect_problem(&rejection, 503, "store_full");
+    assert!(rejection.retry_after_secs.is_some());
+    expect_problem(&sent.send(&customer, "again").await.expect("a rejection"), 503, "store_full");
     let create = json!({"service": "support"});
-    let create = http_request("POST", &format!("{}/v1/sessions", node.public())).json(&create).send().await;
-    refused(&create, 503, "store_full");
+    let create =
+        http_request("POST", &format!("{}/v1/sessions", node.public_url())).json(&create).send().await;
+    expect_problem(&create, 503, "store_full");
 
     // A retry of a stored message still succeeds, because the retry needs no space.
-    sent.repeat_first(&customer).await;
+    sent.retry_first(&customer).await;
     sent.assert_stored(&customer).await;
-    let page = customer.request("GET", "/events?from=0").send().await.good();
+    let page = customer.request("GET", "/events?from=0").send().await.ok_json();
     assert!(page["events"].as_array().is_some_and(|events| events.len() > 5), "reads must still work");
-    assert_eq!(http_request("GET", &format!("{}/readyz", node.ops())).send().await.status, 200);
-    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    assert_eq!(http_request("GET", &format!("{}/readyz", node.ops_url())).send().await.status, 200);
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     assert!(left == 0 || metrics.contains("holdfast_store_full 1"), "{metrics}");
 
     disk.empty();
@@ -205,7 +202,7 @@ async fn fill_and_recover(left: u64) {
     sent.assert_stored(&customer).await;
     let failed = node.log().lines().filter(|line| line.contains("store.access failed")).count();
     println!(
-        "{left} bytes left: acknowledged and stored {} sequential sends and {} of {IN_FLIGHT} concurrent \
+        "{left} bytes left: acknowledged and stored {} sequential sends and {} of {SENDS_IN_FLIGHT} concurrent \
          sends; {failed} writes failed",
         sent.0.len(),
         burst.len()
@@ -226,14 +223,14 @@ async fn with_no_byte_left_sends_are_rejected_and_nothing_is_lost() {
 /// Starts a node and indexes two conversations: an archived conversation, and a parked conversation (open,
 /// but without an agent). Then fills the disk until `left` bytes are free. Returns the node and the two
 /// session ids.
-async fn full_with_conversations(disk: &Disk, left: u64) -> (Node, [String; 2]) {
+async fn full_node_with_sessions(disk: &Disk, left: u64) -> (Node, [String; 2]) {
     let inbox = "[privacy]\n[service.inbox]\nunit = \"demo\"\nqueue = \"support\"\nasync = true\n";
-    let node = node_on(disk, inbox).await;
-    let (archived, _) = chat(&node, "support", "quokka").await;
+    let node = start_on_disk(disk, inbox).await;
+    let (archived, _) = stopped_chat(&node, "support", "quokka").await;
     let ((parked, _), sue) = (open_chat(&node, "inbox", "quokka").await, Agent::sign_in(&node, "sue").await);
     let act = |name: &str| sue.request("POST", &format!("/v1/sessions/{}/{name}", parked.session));
-    let after = act("pull").json(&json!({})).send().await.good()["seq"].clone();
-    act("park").json(&json!({"after": after})).send().await.good();
+    let after = act("pull").json(&json!({})).send().await.ok_json()["seq"].clone();
+    act("park").json(&json!({"after": after})).send().await.ok_json();
     until("the search and the erasure preview to be ready", || async {
         let found = sue.request("GET", "/v1/records?q=quokka").send().await.json();
         let preview =
@@ -245,7 +242,7 @@ async fn full_with_conversations(disk: &Disk, left: u64) -> (Node, [String; 2]) 
     disk.fill(left);
     until("a full store", || async {
         let sent = other.request("POST", "/messages").json(&json!({"text": "Hello"})).send().await;
-        (sent.code() == "store_full").then_some(())
+        (sent.error_code() == "store_full").then_some(())
     })
     .await;
     (node, [archived, parked.session.clone()])
@@ -254,9 +251,10 @@ async fn full_with_conversations(disk: &Disk, left: u64) -> (Node, [String; 2]) 
 #[tokio::test]
 async fn consecutive_erasures_complete_when_free_space_is_below_the_reserve() {
     let Some(disk) = Disk::mount() else { return };
-    let (node, sessions) = full_with_conversations(&disk, 16 << 20).await;
+    let (node, sessions) = full_node_with_sessions(&disk, 16 << 20).await;
     for session in sessions {
-        let done = reaches(&node, &erase(&node, json!({"session": session})).await, "complete").await;
+        let done =
+            reaches(&node, &request_erasure(&node, json!({"session": session})).await, "complete").await;
         assert_eq!((&done["erased"], &done["last_error"]), (&json!(1), &Value::Null));
     }
     assert!(node.log().contains("deleted text is purged from the search index"));
@@ -265,11 +263,11 @@ async fn consecutive_erasures_complete_when_free_space_is_below_the_reserve() {
 #[tokio::test]
 async fn an_erasure_on_a_full_disk_reports_the_cause_and_completes_later() {
     let Some(disk) = Disk::mount() else { return };
-    let (node, [_, parked]) = full_with_conversations(&disk, 1 << 20).await;
-    let request = erase(&node, json!({"session": parked})).await;
+    let (node, [_, parked]) = full_node_with_sessions(&disk, 1 << 20).await;
+    let request = request_erasure(&node, json!({"session": parked})).await;
     for path in [request.as_str(), "/v1/admin/erasures"] {
         until("the erasure to report the full store", || async {
-            node.admin("GET", path).send().await.text.contains("the store is full").then_some(())
+            node.ops_request("GET", path).send().await.text.contains("the store is full").then_some(())
         })
         .await;
     }

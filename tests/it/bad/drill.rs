@@ -6,14 +6,14 @@ use std::future::ready;
 use serde_json::{Value, json};
 
 use crate::support::customer::texts;
-use crate::support::http::{Answer, http_request};
-use crate::support::node::Plan;
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::NodePlan;
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
-async fn fault(node: &Node, drill: &str, fault: Value, for_ms: u64) -> Answer {
+async fn fault(node: &Node, drill: &str, fault: Value, for_ms: u64) -> HttpResponse {
     let body = json!({ "drill": drill, "harm": fault, "for_ms": for_ms });
-    node.admin("POST", "/v1/drill").json(&body).send().await
+    node.ops_request("POST", "/v1/drill").json(&body).send().await
 }
 
 async fn last(customer: &Customer) -> String {
@@ -34,9 +34,9 @@ fn is_frozen(node: &Node) -> bool {
 async fn a_frozen_node_resumes_by_itself() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    fault(&node, "a", json!("freeze"), 1_500).await.good();
+    fault(&node, "a", json!("freeze"), 1_500).await.ok_json();
     until("the node to freeze", || ready(is_frozen(&node).then_some(()))).await;
-    customer.send("m1", "are you there?").await.good();
+    customer.send("m1", "are you there?").await.ok_json();
     assert!(!is_frozen(&node));
     assert_eq!(last(&customer).await, "are you there?");
 }
@@ -45,33 +45,33 @@ async fn a_frozen_node_resumes_by_itself() {
 async fn a_node_that_kills_itself_loses_nothing() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    customer.send("m1", "before").await.good();
-    fault(&node, "a", json!("kill"), 0).await.good();
-    assert!(!node.ended().await.success());
+    customer.send("m1", "before").await.ok_json();
+    fault(&node, "a", json!("kill"), 0).await.ok_json();
+    assert!(!node.wait_for_exit().await.success());
     node.start_again().await;
     assert_eq!(last(&customer).await, "before");
-    fault(&node, "a", json!("stop"), 0).await.good();
-    assert!(node.ended().await.success());
+    fault(&node, "a", json!("stop"), 0).await.ok_json();
+    assert!(node.wait_for_exit().await.success());
 }
 
 #[tokio::test]
 async fn a_full_store_fault_rejects_sends_until_the_drill_ends() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    fault(&node, "a", json!("full_store"), 60_000).await.good();
+    fault(&node, "a", json!("full_store"), 60_000).await.ok_json();
     let refused = customer.send("m1", "hello").await;
-    assert_eq!((refused.status, refused.code().as_str()), (503, "store_full"));
-    node.admin("DELETE", "/v1/drill").send().await.good();
-    customer.send("m1", "hello").await.good();
+    assert_eq!((refused.status, refused.error_code().as_str()), (503, "store_full"));
+    node.ops_request("DELETE", "/v1/drill").send().await.ok_json();
+    customer.send("m1", "hello").await.ok_json();
     assert_eq!(last(&customer).await, "hello");
 }
 
 #[tokio::test]
 async fn a_node_accepts_one_drill_at_a_time_and_enforces_its_limits() {
     let node = Node::start().await;
-    let anybody = http_request("POST", &format!("{}/v1/drill", node.ops()));
+    let anybody = http_request("POST", &format!("{}/v1/drill", node.ops_url()));
     assert_eq!(anybody.json(&json!({})).send().await.status, 401);
-    let outcome = async |fault: Answer| (fault.status, fault.code());
+    let outcome = async |fault: HttpResponse| (fault.status, fault.error_code());
     let hour = json!({ "clock": { "ahead_ms": 3_600_000 } });
     assert_eq!(outcome(fault(&node, "a", hour, 1_000).await).await, (422, "out_of_range".into()));
     assert_eq!(
@@ -80,15 +80,15 @@ async fn a_node_accepts_one_drill_at_a_time_and_enforces_its_limits() {
     );
     assert_eq!(outcome(fault(&node, "a", json!("drown"), 1).await).await, (400, "bad_request".into()));
     assert_eq!(outcome(fault(&node, "a", json!("cut_peers"), 1).await).await, (409, "no_cluster".into()));
-    fault(&node, "a", json!("hold"), 60_000).await.good();
+    fault(&node, "a", json!("hold"), 60_000).await.ok_json();
     assert_eq!(outcome(fault(&node, "b", json!("kill"), 0).await).await, (409, "drilled".into()));
-    let status = node.admin("GET", "/v1/drill").send().await.good();
+    let status = node.ops_request("GET", "/v1/drill").send().await.ok_json();
     assert_eq!((&status["allowed"], &status["drill"]), (&json!(true), &json!("a")));
 }
 
 #[tokio::test]
 async fn a_node_rejects_faults_if_drills_are_disabled() {
-    let node = Plan::new().set("HOLDFAST_NODE__DRILLS", "false").start().await;
+    let node = NodePlan::new().env("HOLDFAST_NODE__DRILLS", "false").start().await;
     let refused = fault(&node, "a", json!("kill"), 0).await;
-    assert_eq!((refused.status, refused.code().as_str()), (403, "no_drills"));
+    assert_eq!((refused.status, refused.error_code().as_str()), (403, "no_drills"));
 }

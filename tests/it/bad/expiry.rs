@@ -7,20 +7,20 @@ use holdfast_store::rows::embedded::{self, Options};
 use holdfast_store::rows::{Rows as _, Slice, Table};
 use serde_json::json;
 
-use super::input::refused;
+use super::input::expect_problem;
 use crate::support::http::http_request;
 use crate::support::{Customer, Node, Socket};
 
 /// Returns a token signer that uses the secret from the node's store. The node must be stopped.
 pub async fn signer(node: &Node) -> Signer {
-    let store = embedded::open(Options::new(node.data())).expect("the store opens");
+    let store = embedded::open(Options::new(node.data_dir())).expect("the store opens");
     let slice = Slice {
         table: Table::Cluster,
         partition: "cluster".into(),
         from: bytes::Bytes::new(),
         to: None,
         limit: 1,
-        bytes: usize::MAX,
+        bytes_max: usize::MAX,
         reverse: false,
     };
     let page = store.read(slice).await.expect("a page");
@@ -40,7 +40,7 @@ fn in_millis(millis: u64) -> Time {
 async fn an_expired_token_closes_its_socket_and_a_renewed_one_keeps_it_open() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    customer.send("m1", "before").await.good();
+    customer.send("m1", "before").await.ok_json();
     assert!(node.stop().await.success());
     let signer = signer(&node).await;
     node.start_again().await;
@@ -48,34 +48,34 @@ async fn an_expired_token_closes_its_socket_and_a_renewed_one_keeps_it_open() {
     let session = SessionId::parse(&customer.session).expect("a session id");
     let party = PartyId(u32::try_from(customer.party).expect("a small number"));
     let sign = |expires| signer.sign(&Claim::Customer { session, party }, expires);
-    let url = format!("{}/v1/sessions/{}", node.public(), customer.session);
+    let url = format!("{}/v1/sessions/{}", node.public_url(), customer.session);
     let old = sign(in_millis(0));
-    refused(&http_request("GET", &url).bearer(&old).send().await, 401, "token_expired");
+    expect_problem(&http_request("GET", &url).bearer(&old).send().await, 401, "token_expired");
     assert!(Socket::open(&format!("{url}/ws"), &old).await.is_none());
 
     let expires = in_millis(3_000);
     let short = sign(expires);
     let mut page = Socket::open(&format!("{url}/ws"), &short).await.expect("a socket");
-    let renewed = http_request("POST", &format!("{url}/token")).bearer(&short).send().await.good();
+    let renewed = http_request("POST", &format!("{url}/token")).bearer(&short).send().await.ok_json();
     let stream =
         http_request("GET", &format!("{url}/events")).bearer(&short).header("accept", "text/event-stream");
     let next =
-        http_request("GET", &format!("{url}/events")).bearer(&short).send().await.good()["next"].clone();
+        http_request("GET", &format!("{url}/events")).bearer(&short).send().await.ok_json()["next"].clone();
     let poll = http_request("GET", &format!("{url}/events?from={next}&wait=60")).bearer(&short);
-    let (stream, poll, _) = tokio::join!(stream.send(), poll.send(), page.message("before"));
-    refused(&poll, 401, "token_expired");
+    let (stream, poll, _) = tokio::join!(stream.send(), poll.send(), page.wait_message("before"));
+    expect_problem(&poll, 401, "token_expired");
     assert!(stream.text.contains("before") && stream.text.contains("event: refused"), "{}", stream.text);
     assert!(stream.text.contains("token_expired"), "{}", stream.text);
-    assert_eq!(page.end().await, 4001);
+    assert_eq!(page.close_code().await, 4001);
     assert!(
         in_millis(0) >= expires && in_millis(0) < expires.plus(5_000),
         "when it expired, not when a ping was due"
     );
-    refused(&http_request("GET", &url).bearer(&short).send().await, 401, "token_expired");
+    expect_problem(&http_request("GET", &url).bearer(&short).send().await, 401, "token_expired");
     let renewed = renewed["token"].as_str().expect("a token");
     let mut page = Socket::open(&format!("{url}/ws"), renewed).await.expect("a socket");
     assert!(page.send(&json!({"op": "send", "id": "m2", "text": "after"})).await);
-    page.ack("m2").await;
+    page.wait_ack("m2").await;
 }
 
 /// Release 0.4.0 stored account links that were quoted in email replies, where agents could read them.
@@ -91,6 +91,6 @@ async fn an_account_link_of_release_0_4_0_is_invalid() {
     node.start_again().await;
     let link = json!({"account": "ann", "expires": expires, "key": format!("{key:032x}")});
     let response =
-        http_request("POST", &format!("{}/v1/sign-in/link", node.staff())).json(&link).send().await;
-    refused(&response, 403, "link_invalid");
+        http_request("POST", &format!("{}/v1/sign-in/link", node.staff_url())).json(&link).send().await;
+    expect_problem(&response, 403, "link_invalid");
 }

@@ -60,9 +60,9 @@ async fn at_the_open_file_limit_the_node_rejects_clients_clearly_and_passes_prob
     }
     until("a 503 response with the code `connections`", || async {
         http_request("GET", &node.1.public)
-            .maybe()
+            .try_send()
             .await
-            .filter(|response| response.status == 503 && response.code() == "connections")
+            .filter(|response| response.status == 503 && response.error_code() == "connections")
     })
     .await;
 }

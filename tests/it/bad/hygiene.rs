@@ -5,19 +5,17 @@ use serde_json::{Value, json};
 
 use crate::support::agent::PASSWORD;
 use crate::support::http::http_request;
-use crate::support::node::{KEY, Plan};
+use crate::support::node::{API_KEY, NodePlan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
-/// A marker that the tests put into every value that must not be logged.
-const MARK: &str = "Xyzzyq7";
+const SECRET_MARKER: &str = "Xyzzyq7";
 
 fn mark(of: &str) -> String {
-    format!("{MARK}-{of}")
+    format!("{SECRET_MARKER}-{of}")
 }
 
-/// Creates a customer with `MARK` in every field.
-async fn create(node: &Node) -> Customer {
+async fn create_marked_customer(node: &Node) -> Customer {
     let body = json!({
         "service": "support", "nick": mark("nick"), "text": mark("first"),
         "contact": {mark("contactkey"): mark("contact")},
@@ -27,8 +25,8 @@ async fn create(node: &Node) -> Customer {
 }
 
 /// Makes every kind of customer request, both valid and invalid.
-async fn customer_acts(customer: &Customer) {
-    customer.send(&mark("id"), &mark("text")).await.good();
+async fn send_customer_requests(customer: &Customer) {
+    customer.send(&mark("id"), &mark("text")).await.ok_json();
     let post = |below: &str, body: Value| customer.request("POST", below).json(&body).send();
     for notice in [
         json!({"kind": "url", "url": format!("https://x/{}", mark("url"))}),
@@ -36,9 +34,9 @@ async fn customer_acts(customer: &Customer) {
         json!({"kind": "file", "file": mark("file"), "name": mark("filename.pdf"), "bytes": 3, "mime": "text/plain"}),
         json!({"kind": "nick", "nick": mark("newnick")}),
     ] {
-        post("/notices", notice).await.good();
+        post("/notices", notice).await.ok_json();
     }
-    post("/data", json!({"set": {"customer.x": mark("set")}})).await.good();
+    post("/data", json!({"set": {"customer.x": mark("set")}})).await.ok_json();
     post("/typing", json!({"on": true, "preview": mark("preview")})).await;
     // Rejected input must not be logged either.
     customer.send(&mark("id"), &mark("othertext")).await;
@@ -54,55 +52,54 @@ async fn staff_act(ann: &Agent, session: &str) {
     let post = |below: &str, body: Value| {
         ann.request("POST", &format!("/v1/sessions/{session}/{below}")).json(&body).send()
     };
-    post("messages", json!({"id": "a1", "text": mark("agenttext")})).await.good();
-    post("messages", json!({"id": "a2", "text": mark("coaching"), "audience": "staff"})).await.good();
-    post("notes", json!({"id": "a3", "text": mark("note")})).await.good();
-    post("data", json!({"set": {"staff.x": mark("staffdata")}})).await.good();
+    post("messages", json!({"id": "a1", "text": mark("agenttext")})).await.ok_json();
+    post("messages", json!({"id": "a2", "text": mark("coaching"), "audience": "staff"})).await.ok_json();
+    post("notes", json!({"id": "a3", "text": mark("note")})).await.ok_json();
+    post("data", json!({"set": {"staff.x": mark("staffdata")}})).await.ok_json();
     let state = json!({"state": "not_ready", "reason": mark("reason")});
-    ann.request("POST", "/v1/agents/me/state").json(&state).send().await.good();
+    ann.request("POST", "/v1/agents/me/state").json(&state).send().await.ok_json();
     post("conclude", json!({"id": "a4", "disposition": mark("disposition"), "note": mark("closingnote")}))
         .await
-        .good();
+        .ok_json();
     for form in ["json", "xml"] {
-        ann.request("GET", &format!("/v1/records/{session}/transcript?format={form}")).send().await.good();
+        ann.request("GET", &format!("/v1/records/{session}/transcript?format={form}")).send().await.ok_json();
     }
     ann.request("GET", &format!("/v1/records?contact.{}={}", mark("contactkey"), mark("contact")))
         .send()
         .await
-        .good();
+        .ok_json();
 }
 
-/// The first line that contains `secret`.
-fn leak<'a>(log: &'a str, secret: &str) -> Option<&'a str> {
+fn find_leak<'a>(log: &'a str, secret: &str) -> Option<&'a str> {
     log.lines().find(|line| line.contains(secret))
 }
 
 #[tokio::test]
 async fn content_and_credentials_are_in_no_log_line_or_metric() {
-    let mut node = Plan::new().set("HOLDFAST_LOG__LEVEL", "trace").start().await;
+    let mut node = NodePlan::new().env("HOLDFAST_LOG__LEVEL", "trace").start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let wrong = json!({"agent": "ben", "password": mark("password")});
-    http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&wrong).send().await;
-    let mut desk = ann.ready().await;
-    let customer = create(&node).await;
+    http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&wrong).send().await;
+    let mut desk = ann.go_ready().await;
+    let customer = create_marked_customer(&node).await;
     ann.accept(&mut desk, &customer.session).await;
     let mut page = customer.socket(0).await.expect("a socket");
     assert!(page.send(&json!({"op": "send", "id": "w1", "text": mark("sockettext")})).await);
-    page.ack("w1").await;
+    page.wait_ack("w1").await;
     assert!(page.send(&json!({"op": "typing", "on": true, "preview": mark("socketpreview")})).await);
     assert!(page.send(&json!({"op": mark("op"), "text": mark("malformedframe")})).await);
-    customer_acts(&customer).await;
+    send_customer_requests(&customer).await;
     staff_act(&ann, &customer.session).await;
     let made =
         json!({"service": "support", "nick": mark("invited"), "contact": {"x": mark("invitedcontact")}});
-    let made = http_request("POST", &format!("{}/v1/sessions", node.staff()))
-        .bearer(KEY)
+    let made = http_request("POST", &format!("{}/v1/sessions", node.staff_url()))
+        .bearer(API_KEY)
         .json(&made)
         .send()
         .await
-        .good();
+        .ok_json();
     let invitation = made["invitation"].as_str().expect("an invitation").to_owned();
-    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     customer.request("POST", "/close").json(&json!({"id": "bye"})).send().await;
     until("the record", || async {
         let head = ann.request("GET", &format!("/v1/records/{}", customer.session)).send().await;
@@ -119,10 +116,10 @@ async fn content_and_credentials_are_in_no_log_line_or_metric() {
         log.lines().filter(|line| line.contains("\"level\":\"DEBUG\"")).count() > 20,
         "the log must be verbose"
     );
-    let secrets = [MARK, &customer.token, &ann.token, &invitation, KEY, PASSWORD];
+    let secrets = [SECRET_MARKER, &customer.token, &ann.token, &invitation, API_KEY, PASSWORD];
     for secret in secrets {
-        assert_eq!(leak(&log, secret), None, "the log contains a secret");
-        assert_eq!(leak(&metrics, secret), None, "the metrics contain a secret");
+        assert_eq!(find_leak(&log, secret), None, "the log contains a secret");
+        assert_eq!(find_leak(&metrics, secret), None, "the metrics contain a secret");
     }
     assert!(!metrics.contains(&customer.session));
     println!("no secret in {} log lines and {} metrics lines", log.lines().count(), metrics.lines().count());

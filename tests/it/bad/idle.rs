@@ -9,14 +9,14 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
 use crate::support::http::http_request;
-use crate::support::node::Plan;
+use crate::support::node::NodePlan;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 const IDLE: usize = 10_000;
 
 /// Raises the open file limit of this process and its children. Returns `false` if the hard limit is too low.
-fn may_open(files: u64) -> bool {
+fn raise_file_limit(files: u64) -> bool {
     use rustix::process::{Resource, getrlimit, setrlimit};
     let mut limit = getrlimit(Resource::Nofile);
     if limit.current.is_some_and(|current| current < files) {
@@ -27,11 +27,10 @@ fn may_open(files: u64) -> bool {
 }
 
 fn address(node: &Node) -> SocketAddr {
-    node.public().trim_start_matches("http://").parse().expect("an address")
+    node.public_url().trim_start_matches("http://").parse().expect("an address")
 }
 
-/// Opens connections that send nothing.
-async fn open(at: SocketAddr, count: usize) -> Vec<TcpStream> {
+async fn open_idle(at: SocketAddr, count: usize) -> Vec<TcpStream> {
     let mut all = Vec::with_capacity(count);
     for _ in 0..count {
         all.push(TcpStream::connect(at).await.expect("cannot connect"));
@@ -39,7 +38,6 @@ async fn open(at: SocketAddr, count: usize) -> Vec<TcpStream> {
     all
 }
 
-/// The raw response to a request on a new connection.
 async fn raw_response(at: SocketAddr) -> String {
     let mut stream = TcpStream::connect(at).await.expect("cannot connect");
     let mut response = Vec::new();
@@ -49,14 +47,13 @@ async fn raw_response(at: SocketAddr) -> String {
 }
 
 async fn open_connections(node: &Node) -> f64 {
-    let text = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let text = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     let line = text.lines().find_map(|line| line.strip_prefix("holdfast_connections{listener=\"public\"} "));
     line.and_then(|value| value.parse().ok()).unwrap_or(f64::NAN)
 }
 
-/// The node's resident memory, in KiB.
-async fn memory(node: &Node) -> f64 {
-    let text = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+async fn resident_kib(node: &Node) -> f64 {
+    let text = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     let line = text.lines().find_map(|line| line.strip_prefix("process_resident_memory_bytes "));
     line.and_then(|value| value.parse::<f64>().ok()).unwrap_or(f64::NAN) / 1024.0
 }
@@ -64,16 +61,16 @@ async fn memory(node: &Node) -> f64 {
 #[tokio::test]
 #[expect(clippy::disallowed_methods, reason = "the test prints real durations")]
 async fn ten_thousand_idle_connections_do_not_block_a_conversation() {
-    if !may_open(IDLE as u64 + 1_000) {
+    if !raise_file_limit(IDLE as u64 + 1_000) {
         eprintln!("SKIPPED: this system does not let a process open {IDLE} files");
         return;
     }
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let mut desk = ann.ready().await;
-    let before = memory(&node).await;
+    let mut desk = ann.go_ready().await;
+    let before = resident_kib(&node).await;
     let began = Instant::now();
-    let idle = open(address(&node), IDLE).await;
+    let idle = open_idle(address(&node), IDLE).await;
     until("all connections to be accepted", || async {
         (open_connections(&node).await >= IDLE as f64).then_some(())
     })
@@ -85,9 +82,9 @@ async fn ten_thousand_idle_connections_do_not_block_a_conversation() {
     ann.accept(&mut desk, &customer.session).await;
     let mut page = customer.socket(0).await.expect("a socket");
     assert!(page.send(&json!({"op": "send", "id": "m1", "text": "still served"})).await);
-    page.ack("m1").await;
-    desk.message("still served").await;
-    let each = (memory(&node).await - before) / IDLE as f64;
+    page.wait_ack("m1").await;
+    desk.wait_message("still served").await;
+    let each = (resident_kib(&node).await - before) / IDLE as f64;
     println!(
         "opened {IDLE} idle connections in {opened:?} ({each:.1} KiB each); a new conversation took {:?}",
         began.elapsed()
@@ -99,12 +96,12 @@ async fn ten_thousand_idle_connections_do_not_block_a_conversation() {
 
 #[tokio::test]
 async fn connections_over_the_limit_are_rejected_and_existing_ones_work() {
-    let node = Plan::new().set("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "50").start().await;
+    let node = NodePlan::new().env("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "50").start().await;
     let customer = Customer::create(&node, "support").await;
     let mut page = customer.socket(0).await.expect("a socket");
     until("only the WebSocket to be open", || async { (open_connections(&node).await <= 1.0).then_some(()) })
         .await;
-    let mut idle = open(address(&node), 49).await;
+    let mut idle = open_idle(address(&node), 49).await;
     until("all connections to be accepted", || async {
         (open_connections(&node).await >= 50.0).then_some(())
     })
@@ -114,10 +111,10 @@ async fn connections_over_the_limit_are_rejected_and_existing_ones_work() {
         assert!(response.is_empty() || response.starts_with("HTTP/1.1 503 "), "{response}");
     }
     assert!(page.send(&json!({"op": "send", "id": "m1", "text": "inside already"})).await);
-    page.ack("m1").await;
+    page.wait_ack("m1").await;
     // The limit of the public listener does not affect the ops listener.
     assert_eq!(
-        http_request("GET", &format!("{}/readyz", node.ops())).send().await.status,
+        http_request("GET", &format!("{}/readyz", node.ops_url())).send().await.status,
         200,
         "expected readiness"
     );
@@ -126,5 +123,5 @@ async fn connections_over_the_limit_are_rejected_and_existing_ones_work() {
         raw_response(address(&node)).await.starts_with("HTTP/1.1 200 ").then_some(())
     })
     .await;
-    customer.send("m2", "room again").await.good();
+    customer.send("m2", "room again").await.ok_json();
 }

@@ -4,8 +4,8 @@
 use serde_json::{Value, json};
 
 use crate::support::http::http_request;
-use crate::support::node::{Plan, center};
-use crate::support::socket::Next;
+use crate::support::node::{NodePlan, center};
+use crate::support::socket::SocketRead;
 use crate::support::{Customer, Socket};
 
 /// The number of messages to send. The messages must overflow both the socket's buffers and the server's
@@ -14,9 +14,8 @@ const MESSAGES: usize = 1_400;
 /// The number of large messages. These messages fill the socket's buffers, so that the server's write blocks.
 /// The remaining messages must overflow the server's queue before that write times out. The queue counts
 /// events instead of bytes, so the test saves time by keeping the remaining messages small.
-const LARGE: usize = 300;
-/// The number of sends that the fast client has in flight.
-const IN_FLIGHT: usize = 48;
+const LARGE_MESSAGES: usize = 300;
+const SENDS_IN_FLIGHT: usize = 48;
 
 fn seq(frame: &Value) -> Option<u64> {
     frame["event"]["seq"].as_u64()
@@ -28,8 +27,8 @@ async fn send_all(page: &mut Socket, text: &str) -> u64 {
     let mut acked = 0;
     let mut last = 0;
     while acked < MESSAGES {
-        while sent < MESSAGES && sent - acked < IN_FLIGHT {
-            let text = if sent < LARGE { text } else { "x" };
+        while sent < MESSAGES && sent - acked < SENDS_IN_FLIGHT {
+            let text = if sent < LARGE_MESSAGES { text } else { "x" };
             assert!(page.send(&json!({"op": "send", "id": format!("m{sent}"), "text": text})).await);
             sent += 1;
         }
@@ -42,18 +41,18 @@ async fn send_all(page: &mut Socket, text: &str) -> u64 {
 #[tokio::test]
 async fn a_stalled_reader_is_disconnected_and_resumes_without_loss() {
     let unlimited = "[service.support.limits]\nevents_per_second = 0\nburst = 0\n";
-    let node = Plan::new().center(&format!("{}\n{unlimited}", center())).start().await;
+    let node = NodePlan::new().center(&format!("{}\n{unlimited}", center())).start().await;
     let customer = Customer::create(&node, "support").await;
-    let url = format!("{}/v1/sessions/{}/ws", node.public(), customer.session);
-    let mut slow = Socket::open_narrow(&url, &customer.token).await;
+    let url = format!("{}/v1/sessions/{}/ws", node.public_url(), customer.session);
+    let mut slow = Socket::open_with_tiny_buffer(&url, &customer.token).await;
     let mut fast = customer.socket(0).await.expect("a socket");
     let last = send_all(&mut fast, &"x".repeat(4_000)).await;
 
     let mut seen: Vec<u64> = Vec::new();
     let code = loop {
         match slow.next().await {
-            Next::Frame(frame) => seen.extend(seq(&frame)),
-            Next::Closed(code) => break code,
+            SocketRead::Frame(frame) => seen.extend(seq(&frame)),
+            SocketRead::Closed(code) => break code,
         }
     };
     let before = seen.last().copied().unwrap_or(0);
@@ -65,7 +64,7 @@ async fn a_stalled_reader_is_disconnected_and_resumes_without_loss() {
     }
     let all: Vec<u64> = customer.events().await.iter().filter_map(|event| event["seq"].as_u64()).collect();
     assert_eq!(seen, all, "expected every event once and in order");
-    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     assert!(metrics.contains("holdfast_shed_total{reason=\"slow_reader\"} 1"), "{metrics}");
     println!("the reader was disconnected after {} of {} events, and then resumed", before, last);
 }

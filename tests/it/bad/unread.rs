@@ -7,8 +7,8 @@ use tokio::net::{TcpSocket, TcpStream};
 
 use crate::support::customer::texts;
 use crate::support::http::{http_request, sse_events};
-use crate::support::large::{self, TEXT_BYTES};
-use crate::support::socket::Next;
+use crate::support::large::{self, MESSAGE_BYTES};
+use crate::support::socket::SocketRead;
 use crate::support::wait::until;
 use crate::support::{Customer, Node, Socket};
 
@@ -25,7 +25,7 @@ async fn read_all(node: &Node, customer: &Customer, is_gms: bool) -> (usize, usi
         let request = if is_gms {
             http_request(
                 "POST",
-                &format!("{}/genesys/2/chat/bulk/{}/refresh", node.public(), customer.session),
+                &format!("{}/genesys/2/chat/bulk/{}/refresh", node.public_url(), customer.session),
             )
             .header("content-type", "application/x-www-form-urlencoded")
             .text(format!("secureKey={}&transcriptPosition={}", customer.token, seen + 1))
@@ -33,9 +33,10 @@ async fn read_all(node: &Node, customer: &Customer, is_gms: bool) -> (usize, usi
             customer.request("GET", &format!("/events?from={seen}&limit=500"))
         };
         let response = request.send().await;
-        let page = response.good();
+        let page = response.ok_json();
         let events = page[list].as_array().expect("events");
-        let is_large = |event: &&Value| event["text"].as_str().is_some_and(|text| text.len() == TEXT_BYTES);
+        let is_large =
+            |event: &&Value| event["text"].as_str().is_some_and(|text| text.len() == MESSAGE_BYTES);
         messages += events.iter().filter(is_large).count();
         largest = largest.max(response.text.len());
         if events.iter().any(|event| event["text"] == "last") {
@@ -47,7 +48,7 @@ async fn read_all(node: &Node, customer: &Customer, is_gms: bool) -> (usize, usi
 }
 
 /// Requests a URL, and reads only the status.
-async fn stall(url: &str, token: &str) -> TcpStream {
+async fn stalled_request(url: &str, token: &str) -> TcpStream {
     let (address, path) = url.trim_start_matches("http://").split_once('/').expect("a path");
     let socket = TcpSocket::new_v4().expect("a socket");
     socket.set_recv_buffer_size(4096).expect("a small buffer");
@@ -64,13 +65,13 @@ async fn stall(url: &str, token: &str) -> TcpStream {
 async fn pages_of_a_closed_conversation_are_bounded_and_complete() {
     let mut node = large::start().await;
     let customer = Customer::create(&node, "bulk").await;
-    large::fill(&customer, 100).await;
-    customer.send("last", "last").await.good();
+    large::send_large(&customer, 100).await;
+    customer.send("last", "last").await.ok_json();
     large::close(&customer).await;
     // Afterwards, the events can only come from the record.
     node.stop().await;
     node.start_again().await;
-    let customer = Customer::known(&node, &customer.session, customer.party, &customer.token);
+    let customer = Customer::existing(&node, &customer.session, customer.party, &customer.token);
     for is_gms in [false, true] {
         let (messages, largest) = read_all(&node, &customer, is_gms).await;
         assert!(messages == 100 && largest < PAGE_LIMIT, "{messages} messages, in pages of {largest} bytes");
@@ -81,11 +82,11 @@ async fn pages_of_a_closed_conversation_are_bounded_and_complete() {
 async fn polling_clients_get_past_a_page_of_hidden_events() {
     let node = large::start().await;
     let customer = Customer::create(&node, "bulk").await;
-    let hidden = json!({"text": "x".repeat(TEXT_BYTES), "audience": "staff"});
+    let hidden = json!({"text": "x".repeat(MESSAGE_BYTES), "audience": "staff"});
     for _ in 0..40 {
-        large::as_staff(&node, &customer, "POST", "/messages").json(&hidden).send().await.good();
+        large::staff_request(&node, &customer, "POST", "/messages").json(&hidden).send().await.ok_json();
     }
-    customer.send("last", "last").await.good();
+    customer.send("last", "last").await.ok_json();
     for is_gms in [false, true] {
         assert_eq!(read_all(&node, &customer, is_gms).await.0, 0);
     }
@@ -95,12 +96,12 @@ async fn polling_clients_get_past_a_page_of_hidden_events() {
 async fn pages_are_small_while_readers_stall() {
     let node = large::start().await;
     let customer = Customer::create(&node, "bulk").await;
-    large::fill(&customer, 35).await;
-    customer.send("last", "last").await.good();
-    let url = format!("{}/v1/sessions/{}/events", node.public(), customer.session);
+    large::send_large(&customer, 35).await;
+    customer.send("last", "last").await.ok_json();
+    let url = format!("{}/v1/sessions/{}/events", node.public_url(), customer.session);
     let mut stalled = Vec::new();
     for _ in 0..20 {
-        stalled.push(stall(&url, &customer.token).await);
+        stalled.push(stalled_request(&url, &customer.token).await);
     }
     let (messages, largest) = read_all(&node, &customer, false).await;
     assert!(messages == 35 && largest < 70_000, "{messages} messages, in pages of {largest} bytes");
@@ -113,18 +114,18 @@ async fn pages_are_small_while_readers_stall() {
 async fn a_full_budget_disconnects_only_stalled_readers() {
     let node = large::start().await;
     let customer = Customer::create(&node, "bulk").await;
-    let url = format!("{}/v1/sessions/{}/ws", node.public(), customer.session);
+    let url = format!("{}/v1/sessions/{}/ws", node.public_url(), customer.session);
     let mut stalled = Vec::new();
     for _ in 0..60 {
-        stalled.push(Socket::open_narrow(&url, &customer.token).await);
+        stalled.push(Socket::open_with_tiny_buffer(&url, &customer.token).await);
     }
     let mut reader = customer.socket(0).await.expect("a socket");
     for round in 0..35 {
-        large::fill(&customer, 2).await;
-        customer.send(&format!("m{round}"), "read").await.good();
-        reader.message("read").await;
+        large::send_large(&customer, 2).await;
+        customer.send(&format!("m{round}"), "read").await.ok_json();
+        reader.wait_message("read").await;
     }
-    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     let count = metrics.lines().find_map(|line| line.strip_prefix("holdfast_shed_total{reason=\"unread\"} "));
     let count: usize = count.expect("evictions").parse().expect("a number");
     assert!((1..stalled.len()).contains(&count), "{count} evictions");
@@ -134,21 +135,22 @@ async fn a_full_budget_disconnects_only_stalled_readers() {
 async fn streams_deliver_every_page_of_a_long_conversation() {
     let node = large::start().await;
     let customer = Customer::create(&node, "bulk").await;
-    large::fill(&customer, 70).await;
+    large::send_large(&customer, 70).await;
     large::close(&customer).await;
     let expected = texts(&customer.events().await);
-    assert_eq!(expected.iter().filter(|text| text.len() == TEXT_BYTES).count(), 70);
+    assert_eq!(expected.iter().filter(|text| text.len() == MESSAGE_BYTES).count(), 70);
 
-    let (_, _, body) = customer.request("GET", "/events").header("accept", "text/event-stream").raw().await;
+    let (_, _, body) =
+        customer.request("GET", "/events").header("accept", "text/event-stream").send_raw().await;
     assert!(texts(&sse_events(&body)) == expected, "SSE");
     let mut socket = customer.socket(0).await.expect("a socket");
     let mut events = Vec::new();
-    while let Next::Frame(mut frame) = socket.next().await {
+    while let SocketRead::Frame(mut frame) = socket.next().await {
         events.push(frame["event"].take());
     }
     assert!(texts(&events) == expected, "WebSocket");
 
-    let url = format!("{}/genesys/cometd", node.public());
+    let url = format!("{}/genesys/cometd", node.public_url());
     let mut socket = Socket::open(&url, &customer.token).await.expect("a socket");
     socket.send(&json!([{"channel": "/meta/handshake"}])).await;
     let client = socket.find(|frame| frame[0].get("clientId").cloned()).await;

@@ -19,11 +19,11 @@ use crate::support::socket;
 
 /// A customer's message through each of the three nodes, with its delivery to a socket on each. Unlike a single
 /// path, that sum does not depend on which node owns the conversation.
-const SEND: u64 = 770;
+const ALLOCATIONS_PER_SEND: u64 = 770;
 /// A routed conversation of ten messages, with its statistics, its contact and its archiving.
-const CONVERSATION: u64 = 10_500;
+const ALLOCATIONS_PER_SESSION: u64 = 10_500;
 /// A minute of a signed-in agent with an open socket.
-const IDLE_DESK: u64 = 410;
+const ALLOCATIONS_PER_IDLE_MINUTE: u64 = 410;
 
 const SENDS: usize = 21;
 const CONVERSATIONS: u64 = 5;
@@ -31,9 +31,9 @@ const DESKS: u64 = 20;
 const MINUTE: u64 = 60_000;
 
 /// A listener with one connection in memory. The paused clock would run ahead of a real socket.
-struct OneConnection(Option<DuplexStream>);
+struct InMemoryListener(Option<DuplexStream>);
 
-impl axum::serve::Listener for OneConnection {
+impl axum::serve::Listener for InMemoryListener {
     type Io = DuplexStream;
     type Addr = ();
 
@@ -61,8 +61,7 @@ impl Meter {
         Self { cluster: runtime.block_on(Cluster::start(NEWEST)), runtime }
     }
 
-    /// The allocations of all nodes and clients during some work.
-    fn count(&self, work: impl Future) -> u64 {
+    fn count_allocations(&self, work: impl Future) -> u64 {
         allocation_counter::measure(|| drop(self.runtime.block_on(work))).count_total
     }
 
@@ -73,7 +72,7 @@ impl Meter {
             let token = self.cluster.sign_in_as(agent).await;
             let (client, server) = tokio::io::duplex(1 << 16);
             let routes = self.cluster.nodes[node].staff.clone();
-            tokio::spawn(axum::serve(OneConnection(Some(server)), routes).into_future());
+            tokio::spawn(axum::serve(InMemoryListener(Some(server)), routes).into_future());
             let request = socket::upgrade_request("http://node/v1/agents/me/ws?watches=0", &token);
             let (mut desk, _) = tokio_tungstenite::client_async(request, client).await.expect("a socket");
             desk.send(Message::text(r#"{"op":"state","state":"ready"}"#)).await.expect("an open socket");
@@ -108,16 +107,16 @@ fn a_send_stays_within_its_allocations() {
     let token = text(&chat["token"]);
     let send = |node: usize, number: usize| {
         // A party may send only so many messages a second.
-        meter.runtime.block_on(cluster.pass(100));
+        meter.runtime.block_on(cluster.advance_ms(100));
         let body = json!({"id": format!("m{node}-{number:02}"), "text": "Where is my order?"});
-        meter.count(async {
+        meter.count_allocations(async {
             call(&cluster.nodes[node].public, &path, &token, body).await;
-            cluster.pass(1).await;
+            cluster.advance_ms(1).await;
         })
     };
     // The minimum omits the sends during which a buffer grew or a background job ran.
     let least = |node: usize| (0..SENDS).map(|number| send(node, number)).min().unwrap_or_default();
-    assert_within("SEND", (0..3).map(least).sum(), SEND);
+    assert_within("SEND", (0..3).map(least).sum(), ALLOCATIONS_PER_SEND);
 }
 
 #[test]
@@ -125,19 +124,23 @@ fn a_conversation_stays_within_its_allocations() {
     let meter = Meter::start();
     let cluster = &meter.cluster;
     let agent = meter.open_desk("ann", 0);
-    meter.count(cluster.pass(MINUTE));
-    let idle = meter.count(cluster.pass(MINUTE));
+    meter.count_allocations(cluster.advance_ms(MINUTE));
+    let idle = meter.count_allocations(cluster.advance_ms(MINUTE));
     let busy_minute = async || {
         let conversations = async {
             for _ in 0..CONVERSATIONS {
-                cluster.converse(&agent, "support", 0).await;
+                cluster.run_session(&agent, "support", 0).await;
             }
         };
-        tokio::join!(conversations, cluster.pass(MINUTE));
+        tokio::join!(conversations, cluster.advance_ms(MINUTE));
     };
     // The first round fills caches.
-    meter.count(busy_minute());
-    assert_within("CONVERSATION", (meter.count(busy_minute()) - idle) / CONVERSATIONS, CONVERSATION);
+    meter.count_allocations(busy_minute());
+    assert_within(
+        "CONVERSATION",
+        (meter.count_allocations(busy_minute()) - idle) / CONVERSATIONS,
+        ALLOCATIONS_PER_SESSION,
+    );
 }
 
 #[test]
@@ -149,11 +152,15 @@ fn an_idle_desk_stays_within_its_allocations() {
     let ann = ann.split("\n[").next().unwrap_or_default().to_owned();
     config.extend((0..DESKS).map(|number| format!("\n[agent.desk{number}]{ann}")));
     meter.runtime.block_on(cluster.nodes[0].router.apply_center(1, config)).expect("a valid configuration");
-    meter.count(cluster.pass(MINUTE));
-    let empty = meter.count(cluster.pass(MINUTE));
+    meter.count_allocations(cluster.advance_ms(MINUTE));
+    let empty = meter.count_allocations(cluster.advance_ms(MINUTE));
     for number in 0..DESKS {
         meter.open_desk(&format!("desk{number}"), 0);
     }
-    meter.count(cluster.pass(MINUTE));
-    assert_within("IDLE_DESK", (meter.count(cluster.pass(MINUTE)) - empty) / DESKS, IDLE_DESK);
+    meter.count_allocations(cluster.advance_ms(MINUTE));
+    assert_within(
+        "IDLE_DESK",
+        (meter.count_allocations(cluster.advance_ms(MINUTE)) - empty) / DESKS,
+        ALLOCATIONS_PER_IDLE_MINUTE,
+    );
 }

@@ -9,15 +9,15 @@ use axum::Router;
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt as _};
 use holdfast_api::ApiState;
-use holdfast_api::auth::creations::Bounds;
+use holdfast_api::auth::creations::CreationsPerMinute;
 use holdfast_api::auth::token::Signer;
-use holdfast_api::http::address::Proxies;
+use holdfast_api::http::address::TrustedProxies;
 use holdfast_base::types::{JournalId, Time};
 use holdfast_cluster::ownership::{
-    Addresses, Answer, Command, Join, Map, NodeName, Nonce, Reason, Shard, apply,
+    Addresses, Command, Join, Map, NodeName, Nonce, Outcome, Reason, Shard, apply,
 };
-use holdfast_privacy::{JobEvent, JobPorts, Originals, Privacy, PrivacyJob};
-use holdfast_runtime::paused::Clock;
+use holdfast_privacy::{EmailSelector, JobEvent, JobPorts, Privacy, PrivacyJob};
+use holdfast_runtime::paused::PausedClock;
 use holdfast_runtime::{Runtime as _, mpsc, watch};
 use holdfast_search::indexer::{IndexPeers, Indexer, Options};
 use holdfast_shard::fence::CheckPace;
@@ -29,7 +29,7 @@ use holdfast_shard_api::outbound::NoOutbound;
 use holdfast_shard_api::ownership::{OwnershipLog, ProposalUnknown, View};
 use holdfast_shard_api::{BoxFuture, StaffRouter};
 use holdfast_statistics::maintenance::{Finalizer, MaintenanceTask, ServiceLevelMetrics};
-use holdfast_store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::rows::doubles::{FaultyRows, MemoryRows};
 use parking_lot::Mutex;
 use tempfile::TempDir;
 
@@ -43,9 +43,9 @@ const SHARDS: u16 = 6;
 const SECRET: [u8; 32] = [7; 32];
 
 pub struct Cluster {
-    pub clock: Arc<Clock>,
+    pub clock: Arc<PausedClock>,
     /// Counts the calls of all nodes.
-    pub store: Arc<FaultyRows<Memory>>,
+    pub store: Arc<FaultyRows<MemoryRows>>,
     pub nodes: Vec<Member>,
     indexers: Arc<Indexers>,
     log: Arc<SharedLog>,
@@ -64,11 +64,11 @@ pub struct Member {
 impl Cluster {
     /// Starts nodes that support these storage levels, and lets the work that follows a first start finish.
     pub async fn start(levels: [u32; 3]) -> Self {
-        let clock = Clock::starting(START);
-        let store = Arc::new(FaultyRows::new(Arc::new(Memory::default())));
+        let clock = PausedClock::starting_at(START);
+        let store = Arc::new(FaultyRows::new(Arc::new(MemoryRows::default())));
         let generation =
-            generation::generation(&*store, SHARDS, SECRET).await.expect("a generation").generation;
-        let view = Mutex::new(Arc::new(View { map: Arc::default(), applied: 0 }));
+            generation::start_generation(&*store, SHARDS, SECRET).await.expect("a generation").generation;
+        let view = Mutex::new(Arc::new(View { map: Arc::default(), applied_index: 0 }));
         let log = Arc::new(SharedLog { view, changed: watch::channel(0).0 });
         log.propose(Command::Found { generation, shards: SHARDS }).await.expect("a new map");
         let mut cluster = Self {
@@ -82,21 +82,20 @@ impl Cluster {
         for level in levels {
             cluster.join(level).await;
         }
-        cluster.pass(5_000).await;
+        cluster.advance_ms(5_000).await;
         cluster.nodes[0].router.apply_center(0, center()).await.expect("a valid configuration");
-        cluster.pass(150_000).await;
+        cluster.advance_ms(150_000).await;
         cluster
     }
 
-    /// Lets simulated milliseconds pass.
-    pub async fn pass(&self, millis: u64) {
+    pub async fn advance_ms(&self, millis: u64) {
         self.clock.sleep(Duration::from_millis(millis)).await;
     }
 
     /// Evicts the node that runs the maintenance jobs. It stops its work, and then joins again.
-    pub async fn evict_node_of_jobs(&self) {
+    pub async fn evict_maintenance_node(&self) {
         let shard = Shard(holdfast_shard_api::place::shard_of_directory(SHARDS));
-        let incarnation = self.log.view().map.holding(shard).and_then(|it| it.owner).expect("an owner");
+        let incarnation = self.log.view().map.ownership(shard).and_then(|it| it.owner).expect("an owner");
         self.log.propose(Command::Evict { incarnation, reason: Reason::Silent }).await.expect("an eviction");
     }
 
@@ -106,38 +105,45 @@ impl Cluster {
         let name = format!("n{}", self.nodes.len());
         let ports = Ports {
             ownership_log: log,
-            peers: Arc::new(Links {
+            peers: Arc::new(DirectLinks {
                 from: name.clone(),
                 servers: servers.clone(),
                 clock: self.clock.clone(),
             }),
             takeover_log: TakeoverLog::new(self.clock.clone()),
-            outside: Arc::new(NoOutbound),
+            outbound: Arc::new(NoOutbound),
             local: LocalSettings::default(),
         };
         let node = NodeName::from(name.as_str());
         let me = Join { node, addresses: Addresses::default(), zone: String::new(), level, nonce: Nonce(0) };
-        let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };
-        let identity = NodeIdentity { shards: SHARDS, secret: SECRET, customers: [9; 32], me, fence_checks };
-        let running = start_cluster_node((self.clock.clone(), self.store.clone()), ports, identity)
+        let fence_checks = CheckPace { in_flight_max: 2, interval_min: Duration::ZERO };
+        let identity = NodeIdentity {
+            shards: SHARDS,
+            cluster_secret: SECRET,
+            customer_token_key: [9; 32],
+            join_command: me,
+            fence_check_pace: fence_checks,
+        };
+        let running = start_cluster_node(self.clock.clone(), self.store.clone(), ports, identity)
             .await
             .expect("a node");
-        servers.lock().insert(name.clone(), running.serve.clone());
+        servers.lock().insert(name.clone(), running.peer_server.clone());
         let router = running.router.clone();
         let directory = tempfile::tempdir().expect("a directory");
         let peers = IndexLinks { votes: self.nodes.len() < VOTERS, indexers: Arc::downgrade(&self.indexers) };
         let indexer = start_jobs(&*router, &directory, peers);
         self.indexers.lock().insert(name, indexer.clone());
-        let limits = (Bounds { per_address: 0, per_node: 0 }, Proxies::new(Vec::new()));
+        let limits = (CreationsPerMinute { per_address: 0, per_node: 0 }, TrustedProxies::new(Vec::new()));
         let api = ApiState::new(
-            (router.clone(), Signer::new(&SECRET)),
+            router.clone(),
+            Signer::new(&SECRET),
             self.clock.clone(),
             Arc::new(drop),
             limits,
             None,
         );
-        let public = holdfast_api::public(api.clone());
-        let staff = holdfast_api::staff(api, router.clone(), &[]);
+        let public = holdfast_api::public_router(api.clone());
+        let staff = holdfast_api::staff_router(api, router.clone(), &[]);
         self.nodes.push(Member { router, public, staff, indexer, _running: running, directory });
     }
 }
@@ -146,19 +152,19 @@ fn start_jobs(router: &dyn StaffRouter, directory: &TempDir, peers: IndexLinks) 
     let statistics = MaintenanceTask::new(router.journals());
     let privacy = Privacy::new(router.journals(), &SECRET);
     let ports = Arc::new(Unaudited(statistics.finalizer()));
-    router.maintain(Arc::new(PrivacyJob::new(privacy, router.eraser(), ports)));
-    router.maintain(Arc::new(statistics));
-    router.maintain(router.assignment_job());
-    router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
+    router.register_job(Arc::new(PrivacyJob::new(privacy, router.eraser(), ports)));
+    router.register_job(Arc::new(statistics));
+    router.register_job(router.assignment_job());
+    router.register_job(Arc::new(ServiceLevelMetrics::new(router.journals())));
     let options = Options {
         directory: directory.path().join("search"),
         max_age: None,
-        reserve: 0,
+        reserve_bytes: 0,
         secret: SECRET,
         cipher: None,
     };
     let indexer = Indexer::start_with_peers(options, router.journals(), Arc::new(peers));
-    router.filter_records_with(Arc::new(indexer.clone()));
+    router.set_record_filter(Arc::new(indexer.clone()));
     indexer
 }
 
@@ -169,7 +175,7 @@ impl JobPorts for Unaudited {
         Box::pin(self.0.clone().finalize(journals))
     }
 
-    fn delete_originals(&self, _: Originals) -> BoxFuture<Result<(), String>> {
+    fn delete_emails(&self, _: EmailSelector) -> BoxFuture<Result<(), String>> {
         Box::pin(ready(Ok(())))
     }
 
@@ -182,7 +188,6 @@ impl JobPorts for Unaudited {
     }
 }
 
-/// One ownership map in place of Raft.
 struct SharedLog {
     view: Mutex<Arc<View>>,
     changed: watch::Sender<u64>,
@@ -197,12 +202,12 @@ impl OwnershipLog for SharedLog {
         self.changed.subscribe()
     }
 
-    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
+    fn propose(&self, command: Command) -> BoxFuture<Result<Outcome, ProposalUnknown>> {
         let before = self.view();
         let mut map = Map::clone(&before.map);
-        let applied = before.applied + 1;
+        let applied = before.applied_index + 1;
         let result = apply(&mut map, &command, applied).map_err(|error| ProposalUnknown(error.to_string()));
-        *self.view.lock() = Arc::new(View { map: Arc::new(map), applied });
+        *self.view.lock() = Arc::new(View { map: Arc::new(map), applied_index: applied });
         self.changed.send_replace(applied);
         Box::pin(ready(result))
     }
@@ -210,14 +215,13 @@ impl OwnershipLog for SharedLog {
 
 type Servers = Arc<Mutex<BTreeMap<String, PeerServer>>>;
 
-/// Direct calls in place of the network.
-struct Links {
+struct DirectLinks {
     from: String,
     servers: Servers,
-    clock: Arc<Clock>,
+    clock: Arc<PausedClock>,
 }
 
-impl Peers for Links {
+impl Peers for DirectLinks {
     fn call(
         &self,
         node: &str,
@@ -232,7 +236,7 @@ impl Peers for Links {
     fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
         let (server, from) = (self.servers.lock().get(node).cloned().ok_or(NoResponse)?, self.from.clone());
         let (sender, mut receiver) = mpsc::channel::<Bytes>(64);
-        self.clock.spawn(Box::pin(async move { server.stream(&from, open, sender).await }));
+        self.clock.spawn(Box::pin(async move { server.serve_stream(&from, open, sender).await }));
         Ok(stream::poll_fn(move |context| receiver.poll_recv(context)).boxed())
     }
 }
@@ -249,7 +253,7 @@ impl IndexPeers for IndexLinks {
         self.votes
     }
 
-    fn others(&self) -> Vec<String> {
+    fn peer_names(&self) -> Vec<String> {
         self.indexers.upgrade().map(|all| all.lock().keys().cloned().collect()).unwrap_or_default()
     }
 

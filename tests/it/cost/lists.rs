@@ -4,7 +4,7 @@ use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_domain::session::{Head, RecordState, Session};
 use holdfast_domain::stored::encode_head;
-use holdfast_history::records::month as record_month;
+use holdfast_history::records::month_key as record_month;
 use holdfast_shard_api::background::import::RecordImport;
 use holdfast_shard_api::request::Request;
 use holdfast_store::journal::record;
@@ -25,20 +25,25 @@ fn head(number: u8, started: Time) -> Head {
     Head { started, state: RecordState::Closed, unit: "demo".into(), service: "support".into(), ..empty }
 }
 
-/// Lists a record as an earlier release did.
-fn list_directly(cluster: &Cluster, head: &Head) -> String {
+fn list_in_old_format(cluster: &Cluster, head: &Head) -> String {
     let id = JournalId::Session(head.id);
     cluster.store.inner.apply(record::put_head(&id, encode_head(head), 1));
-    cluster.store.inner.apply(record::index("all", &record_month(head.started), head.started, &id, 1));
+    cluster.store.inner.apply(record::put_index_row(
+        "all",
+        &record_month(head.started),
+        head.started,
+        &id,
+        1,
+    ));
     head.id.to_string()
 }
 
 #[tokio::test(start_paused = true)]
 async fn every_page_of_a_sparse_history_takes_six_round_trips_at_most() {
     let cluster = Cluster::start(NEWEST).await;
-    let mut expected = vec![cluster.converse(&cluster.sign_in().await, "support", 0).await];
+    let mut expected = vec![cluster.run_session(&cluster.sign_in().await, "support", 0).await];
     let earlier = (1..=120).map(|number| head(number, Time(START.0 - u64::from(number) * 11 * DAY)));
-    expected.extend(earlier.map(|head| list_directly(&cluster, &head)));
+    expected.extend(earlier.map(|head| list_in_old_format(&cluster, &head)));
     let mut listed = Vec::new();
     let mut query = Some(String::new());
     while let Some(next) = query {
@@ -52,11 +57,11 @@ async fn every_page_of_a_sparse_history_takes_six_round_trips_at_most() {
 #[tokio::test(start_paused = true)]
 async fn erased_records_and_contacts_add_no_round_trip_to_a_page() {
     let cluster = Cluster::start(NEWEST).await;
-    let mut expected = vec![cluster.converse(&cluster.sign_in().await, "support", 100).await];
-    cluster.pass(10_000).await;
+    let mut expected = vec![cluster.run_session(&cluster.sign_in().await, "support", 100).await];
+    cluster.advance_ms(10_000).await;
     for number in 1..=120 {
         let head = Head { erased: number % 5 == 0, ..head(number, Time(START.0 - u64::from(number))) };
-        let session = list_directly(&cluster, &head);
+        let session = list_in_old_format(&cluster, &head);
         expected.extend((!head.erased).then_some(session));
     }
     let page = cluster.get_within(3, "/v1/records").await;
@@ -68,7 +73,7 @@ async fn erased_records_and_contacts_add_no_round_trip_to_a_page() {
 async fn a_list_skips_empty_months_until_an_import_fills_one() {
     let cluster = Cluster::start(NEWEST).await;
     cluster.get("/v1/records").await;
-    let (_, cost) = cluster.cost(cluster.get("/v1/records")).await;
+    let (_, cost) = cluster.measure_cost(cluster.get("/v1/records")).await;
     assert!(cost.reads_of(Table::RecordIndex) <= 6, "{cost:?}");
 
     let imported = [head(2, Time(17_000 * DAY)), head(1, Time(19_000 * DAY))];
@@ -88,19 +93,19 @@ async fn a_list_skips_empty_months_until_an_import_fills_one() {
 async fn the_index_spares_a_filter_the_heads_but_its_lag_omits_no_record() {
     let cluster = Cluster::start(NEWEST).await;
     let agent = cluster.sign_in().await;
-    let mut expected = vec![cluster.converse(&agent, "sales", 0).await];
+    let mut expected = vec![cluster.run_session(&agent, "sales", 0).await];
     for _ in 0..4 {
-        cluster.converse(&agent, "support", 0).await;
+        cluster.run_session(&agent, "support", 0).await;
     }
-    cluster.pass(30_000).await;
+    cluster.advance_ms(30_000).await;
     let path = "/v1/records?queue=sales&state=closed&disposition=Solved";
-    let (page, cost) = cluster.cost(cluster.get(path)).await;
+    let (page, cost) = cluster.measure_cost(cluster.get(path)).await;
     assert_eq!((sessions(&page), cost.reads_of(Table::RecordHeads)), (expected.clone(), 2));
 
     // The index lacks the first of these, and knows the second only as open.
     for pause in [0, 1_000] {
-        expected.insert(0, cluster.converse(&agent, "sales", pause).await);
-        cluster.pass(10).await;
+        expected.insert(0, cluster.run_session(&agent, "sales", pause).await);
+        cluster.advance_ms(10).await;
         assert_eq!(sessions(&cluster.get(path).await), expected);
     }
     cluster.nodes[1].indexer.stop().await;

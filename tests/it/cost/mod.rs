@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
 use self::cluster::Cluster;
-use crate::support::node::KEY;
+use crate::support::node::API_KEY;
 
 const NEWEST: [u32; 3] = [holdfast_config::center::level::NEWEST; 3];
 const ROUND_TRIP_MS: u64 = 20;
@@ -79,8 +79,7 @@ fn round_trip() -> BoxFuture<()> {
 }
 
 impl Cluster {
-    /// The store operations of all nodes during `work`.
-    async fn cost<T>(&self, work: impl Future<Output = T>) -> (T, Cost) {
+    async fn measure_cost<T>(&self, work: impl Future<Output = T>) -> (T, Cost) {
         let store = &self.store;
         let written = store.written().len();
         let swaps = store.swaps();
@@ -105,7 +104,7 @@ impl Cluster {
     }
 
     async fn get(&self, path: &str) -> Value {
-        call(&self.nodes[1].staff, path, KEY, Value::Null).await
+        call(&self.nodes[1].staff, path, API_KEY, Value::Null).await
     }
 
     /// Asserts that a supervisor's request takes at most `round_trips` consecutive reads.
@@ -138,12 +137,12 @@ impl Cluster {
             let state = call(&self.nodes[0].staff, "/v1/agents/me", agent, Value::Null).await;
             state["offers"].as_array().and_then(|all| all.iter().find(|it| it["session"] == session)).cloned()
         };
-        self.clock.until("the offer", async || offer().await.is_some()).await;
+        self.clock.wait_until("the offer", async || offer().await.is_some()).await;
         format!("/v1/offers/{}/accept", text(&offer().await.expect("an offer")["reservation"]))
     }
 
     /// A new customer's conversation of ten messages, with `pause` milliseconds before each step.
-    async fn converse(&self, agent: &str, service: &str, pause: u64) -> String {
+    async fn run_session(&self, agent: &str, service: &str, pause: u64) -> String {
         let public = &self.nodes[2].public;
         let staff = &self.nodes[0].staff;
         let id = || format!("{:032x}", self.clock.random());
@@ -163,7 +162,7 @@ impl Cluster {
         steps.push((public, customer.as_str(), path("close"), json!({})));
         steps.push((staff, agent, path("conclude"), json!({"disposition": "solved"})));
         for (routes, token, path, mut body) in steps {
-            self.pass(pause).await;
+            self.advance_ms(pause).await;
             body["id"] = id().into();
             call(routes, &path, token, body).await;
         }
@@ -174,16 +173,17 @@ impl Cluster {
 #[tokio::test(start_paused = true)]
 async fn an_idle_minute_and_a_whole_conversation_stay_within_their_budgets() {
     let cluster = Cluster::start(NEWEST).await;
-    let ((), idle) = cluster.cost(cluster.pass(60_000)).await;
+    let ((), idle) = cluster.measure_cost(cluster.advance_ms(60_000)).await;
     assert!(idle.statements() + idle.fence_checks <= 1_700 && idle.paxos() <= 30, "{idle:?}");
 
     let agent = cluster.sign_in().await;
-    cluster.converse(&agent, "support", 0).await;
-    cluster.pass(5_000).await;
+    cluster.run_session(&agent, "support", 0).await;
+    cluster.advance_ms(5_000).await;
     // With pauses of 500 ms, the indexers and the statistics also read each conversation while it is still
     // open.
-    let conversations = join_all((0..5).map(|_| cluster.converse(&agent, "support", 500)));
-    let (_, busy) = cluster.cost(async { tokio::join!(conversations, cluster.pass(60_000)) }).await;
+    let conversations = join_all((0..5).map(|_| cluster.run_session(&agent, "support", 500)));
+    let (_, busy) =
+        cluster.measure_cost(async { tokio::join!(conversations, cluster.advance_ms(60_000)) }).await;
     let each = (busy.statements() - idle.statements()) / 5;
     println!("{each} statements for each conversation: {busy:?}, less {idle:?}");
     assert!(each <= 120);
@@ -193,8 +193,8 @@ async fn an_idle_minute_and_a_whole_conversation_stay_within_their_budgets() {
 #[tokio::test(start_paused = true)]
 async fn transcripts_and_yearly_reports_take_few_round_trips() {
     let cluster = Cluster::start(NEWEST).await;
-    let session = cluster.converse(&cluster.sign_in().await, "support", 0).await;
-    cluster.pass(10_000).await;
+    let session = cluster.run_session(&cluster.sign_in().await, "support", 0).await;
+    cluster.advance_ms(10_000).await;
     let transcript = cluster.get_within(3, &format!("/v1/records/{session}/transcript")).await;
     assert_eq!(transcript.to_string().matches("Tuesday").count(), 5);
     for selection in ["", "&of=queue&zone=Europe/Berlin", "&of=queue&id=support"] {

@@ -14,7 +14,7 @@ use crate::support::node::center;
 
 const REVISIONS: Bytes = Bytes::from_static(b"revisions");
 /// Milliseconds after which nodes no longer expect an announced change.
-const QUIET: u64 = 12_000;
+const QUIET_AFTER_MS: u64 = 12_000;
 
 fn revocation(device: &str) -> Revocation {
     Revocation { agent: AgentId("ann".into()), device: Some(device.into()), cutoff: START.plus(86_400_000) }
@@ -28,12 +28,12 @@ pub fn assert_golden(partition: &str, clustering: &[u8], (timestamp, value): &(i
 }
 
 async fn assert_revoked_within_a_second(cluster: &Cluster, device: &str) {
-    cluster.pass(990).await;
+    cluster.advance_ms(990).await;
     for node in &cluster.nodes {
-        let cutoff = node.router.access().expect("a node").cutoff(&AgentId("ann".into()), device);
+        let cutoff = node.router.access().expect("a node").revocation_cutoff(&AgentId("ann".into()), device);
         assert!(cutoff.is_some(), "{device}");
     }
-    cluster.pass(QUIET).await;
+    cluster.advance_ms(QUIET_AFTER_MS).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -89,13 +89,13 @@ async fn sign_outs_are_followed_without_paxos() {
             writer.revoke(Revocation { agent: agent(number), ..revocation("desk") }).await.unwrap();
             let signs_in = &cluster.nodes[1].router;
             signs_in.refresh_revocations_of(&agent(number)).await.unwrap();
-            assert!(signs_in.access().unwrap().cutoff(&agent(number), "desk").is_some());
+            assert!(signs_in.access().unwrap().revocation_cutoff(&agent(number), "desk").is_some());
             let polls = cluster.nodes[2].router.access().unwrap();
-            assert!(number < 4 || polls.cutoff(&agent(number - 4), "desk").is_some());
-            cluster.pass(200).await;
+            assert!(number < 4 || polls.revocation_cutoff(&agent(number - 4), "desk").is_some());
+            cluster.advance_ms(200).await;
         }
     };
-    let ((), cost) = cluster.cost(minute).await;
+    let ((), cost) = cluster.measure_cost(minute).await;
     assert!(cost.paxos() <= 300 + 30, "one for each sign-out, and those of an idle minute: {cost:?}");
 }
 
@@ -106,16 +106,16 @@ async fn versions_passwords_and_responses_arrive_within_a_second() {
     let reader = &cluster.nodes[1].router;
     let ann = AgentId("ann".into());
     writer.apply_center(1, center() + "# changed\n").await.unwrap();
-    cluster.pass(1_000).await;
+    cluster.advance_ms(1_000).await;
     assert_eq!(reader.center().version, 2);
 
-    cluster.pass(QUIET).await;
+    cluster.advance_ms(QUIET_AFTER_MS).await;
     let old = writer.center().agents[&ann].password.clone();
     assert_eq!(writer.change_password(ann.clone(), old, "new".into()).await, Ok(true));
     writer.set_away_until(ann.clone(), Some("2099-03-01".into())).await.unwrap();
     writer.apply_responses(0, "# none\n".into()).await.unwrap();
-    cluster.pass(1_000).await;
-    assert_eq!(reader.center().agents[&ann].effective_password(), "new");
+    cluster.advance_ms(1_000).await;
+    assert_eq!(reader.center().agents[&ann].effective_password_hash(), "new");
     assert_eq!(reader.center().agents[&ann].away_until.as_deref(), Some("2099-03-01"));
-    assert_eq!(reader.responses().version, 1);
+    assert_eq!(reader.standard_responses().version, 1);
 }

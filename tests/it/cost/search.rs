@@ -1,7 +1,7 @@
 //! What search indexes read from the store as a cluster grows, and when one of them is lost.
 
 use holdfast_search::Request;
-use holdfast_search::indexer::{Kind, Search, Status, parse_query};
+use holdfast_search::indexer::{DocumentKind, Search, Status, parse_query};
 use holdfast_store::rows::Table;
 
 use super::cluster::{Cluster, Member, VOTERS};
@@ -12,17 +12,19 @@ fn record_reads(cost: &Cost) -> usize {
 }
 
 async fn reads_of_a_conversation(cluster: &Cluster) -> usize {
-    cluster.pass(10_000).await;
+    cluster.advance_ms(10_000).await;
     let agent = cluster.sign_in().await;
-    cluster.pass(3_000).await;
-    let work = async { tokio::join!(cluster.converse(&agent, "support", 500), cluster.pass(20_000)) };
-    record_reads(&cluster.cost(work).await.1)
+    cluster.advance_ms(3_000).await;
+    let work =
+        async { tokio::join!(cluster.run_session(&agent, "support", 500), cluster.advance_ms(20_000)) };
+    record_reads(&cluster.measure_cost(work).await.1)
 }
 
 async fn matches(node: &Member) -> Option<u64> {
     let center = node.router.journals().center();
     let request = Request { query: parse_query("parcel", &center).ok(), ..Request::default() };
-    let search = Search { kind: Kind::Conversation, units: center.units.keys().cloned().collect(), request };
+    let search =
+        Search { kind: DocumentKind::Conversation, units: center.units.keys().cloned().collect(), request };
     node.indexer.search(search).await.ok().map(|found| found.page.total)
 }
 
@@ -43,10 +45,10 @@ async fn six_nodes_read_as_much_as_three_and_replace_an_index_without_reading_a_
     let directory = cluster.nodes[0].directory.path();
     std::fs::rename(directory.join("search"), directory.join("deleted")).expect("an index");
     let replacing = async {
-        cluster.clock.until("the loss", async || node.indexer.status() != Status::Complete).await;
-        cluster.clock.until("the copy", async || matches(node).await == Some(2)).await;
-        cluster.pass(5_000).await;
+        cluster.clock.wait_until("the loss", async || node.indexer.status() != Status::Complete).await;
+        cluster.clock.wait_until("the copy", async || matches(node).await == Some(2)).await;
+        cluster.advance_ms(5_000).await;
     };
-    let ((), cost) = cluster.cost(replacing).await;
+    let ((), cost) = cluster.measure_cost(replacing).await;
     assert_eq!(record_reads(&cost), 0, "{cost:?}");
 }

@@ -5,14 +5,14 @@ use holdfast_store::status::StoreStatus;
 use serde_json::{Value, json};
 
 use super::cluster::Cluster;
-use super::{KEY, NEWEST, call};
+use super::{API_KEY, NEWEST, call};
 
 #[tokio::test(start_paused = true)]
 async fn an_agent_without_a_stream_stays_signed_in_while_making_requests() {
     let cluster = Cluster::start(NEWEST).await;
     let agent = cluster.sign_in().await;
     for (silence, is_ready) in [(45_000, true), (45_000, true), (65_000, false), (1_000, false)] {
-        cluster.pass(silence).await;
+        cluster.advance_ms(silence).await;
         let me = call(&cluster.nodes[1].staff, "/v1/agents/me", &agent, Value::Null).await;
         assert_eq!(me["state"] == "ready", is_ready, "{me}");
     }
@@ -25,12 +25,12 @@ async fn a_backup_delays_an_erasure_only_in_its_first_five_minutes() {
     let now = cluster.clock.now();
     let chat = call(&node.public, "/v1/sessions", "", json!({"service": "support"})).await;
     let source = node.router.journals();
-    let pause = |status: &mut StoreStatus| status.pause_for(now.moved(-270_000), 3_600_000);
+    let pause = |status: &mut StoreStatus| status.pause_for(now.shifted(-270_000), 3_600_000);
     source.status().update(&*source.rows(), now, pause).await.unwrap();
-    cluster.pass(2_000).await;
+    cluster.advance_ms(2_000).await;
     let request = json!({"session": chat["session"], "reference": "CASE-1", "confirmed_count": 1});
-    call(&node.staff, "/v1/admin/erasures", KEY, request).await;
+    call(&node.staff, "/v1/admin/erasures", API_KEY, request).await;
     let is_complete = async || cluster.get("/v1/admin/erasures").await["erasures"][0]["status"] == "complete";
-    cluster.clock.until("the erasure", is_complete).await;
+    cluster.clock.wait_until("the erasure", is_complete).await;
     assert!((30_000..90_000).contains(&cluster.clock.now().since(now)));
 }

@@ -16,12 +16,12 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
     let mut kills = 0;
     let mut requests = 0;
     for round in 0..rounds {
-        let mut desk = ann.ready().await;
+        let mut desk = ann.go_ready().await;
         let customer = Customer::create(&node, "support").await;
         let session = customer.session.clone();
         ann.accept(&mut desk, &session).await;
-        customer.send("m1", "Thank you, bye.").await.good();
-        customer.request("POST", "/leave").json(&json!({"id": "l1", "then": "close"})).send().await.good();
+        customer.send("m1", "Thank you, bye.").await.ok_json();
+        customer.request("POST", "/leave").json(&json!({"id": "l1", "then": "close"})).send().await.ok_json();
         // Kill the node after the customer has left and before the agent sends the disposition.
         node.kill();
         node.start_again().await;
@@ -36,7 +36,7 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         assert_eq!((&first["seq"], &again["repeated"]), (&again["seq"], &json!(true)), "round {round}");
         let other = json!({"id": "d1", "code": "unsolved"});
         let path = format!("/v1/sessions/{session}/disposition");
-        assert_eq!(ann.request("POST", &path).json(&other).send().await.code(), "message_id_reused");
+        assert_eq!(ann.request("POST", &path).json(&other).send().await.error_code(), "message_id_reused");
         // Also kill the node during the `conclude` request. That request causes the conversation to be
         // archived.
         let done = json!({"id": "c1", "note": "done"});
@@ -49,7 +49,7 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         kills += 5;
 
         let transcript = format!("/v1/records/{session}/transcript");
-        let transcript = ann.request("GET", &transcript).send().await.good();
+        let transcript = ann.request("GET", &transcript).send().await.ok_json();
         let events = transcript["events"].as_array().expect("events").clone();
         let of = |kind: &str| events.iter().filter(|event| event["type"] == kind).count();
         assert_eq!(
@@ -57,7 +57,7 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
             (1, 1, 1),
             "round {round}: {transcript}"
         );
-        let head = ann.request("GET", &format!("/v1/records/{session}")).send().await.good();
+        let head = ann.request("GET", &format!("/v1/records/{session}")).send().await.ok_json();
         assert_eq!(head["disposition"], "solved", "round {round}");
     }
     println!("seed {}: {rounds} conversations, {kills} kills, {requests} requests", rng.seed);
@@ -81,12 +81,12 @@ async fn send_through_kill(
         sleep_millis(after).await;
         node.kill();
     };
-    let (first, ()) = tokio::join!(ann.request("POST", &path).json(body).maybe(), kill);
+    let (first, ()) = tokio::join!(ann.request("POST", &path).json(body).try_send(), kill);
     node.start_again().await;
-    let first = first.filter(|response| response.status < 500).map(|response| response.good());
+    let first = first.filter(|response| response.status < 500).map(|response| response.ok_json());
     let response = until("a response", || async {
-        let response = ann.request("POST", &path).json(body).maybe().await?;
-        (response.status < 500).then(|| response.good())
+        let response = ann.request("POST", &path).json(body).try_send().await?;
+        (response.status < 500).then(|| response.ok_json())
     });
     *requests += 1;
     let response = response.await;
@@ -99,7 +99,7 @@ async fn send_through_kill(
 async fn wait_until_closed(ann: &Agent, session: &str) {
     let path = format!("/v1/records/{session}");
     until("the record to be closed", || async {
-        let head = ann.request("GET", &path).send().await.good();
+        let head = ann.request("GET", &path).send().await.ok_json();
         (head["state"] == "closed").then_some(())
     })
     .await;

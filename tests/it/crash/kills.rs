@@ -13,24 +13,24 @@ use holdfast_load_test::load::{self, Content, Credential, Options, Pace, Transpo
 
 use super::super::support::agent::PASSWORD;
 use super::super::support::http::http_request;
-use super::super::support::node::{Node, Plan, center};
+use super::super::support::node::{Node, NodePlan, center};
 use super::super::support::wait::until;
 use super::{Rng, now_millis, sleep_millis};
 
 const KILLS: usize = 20;
 /// The minimum number of kills that must interrupt a request to send a message. A kill between requests would
 /// not test the clients' retries.
-const HITS: usize = 15;
+const INTERRUPTING_KILLS_MIN: usize = 15;
 /// The maximum delay before the next kill, in milliseconds after the clients have resumed sending.
-const SPAN: u64 = 1_000;
+const KILL_DELAY_MS_MAX: u64 = 1_000;
 /// After a restart, the test assumes that the clients have resumed sending once the node has acknowledged
 /// this many messages.
-const FLOWING: u64 = 30;
+const ACKS_UNTIL_RESUMED: u64 = 30;
 /// The time to allow for killing and restarting the node once.
 const TIME_PER_KILL: Duration = Duration::from_secs(2);
 /// The length of the final part of a load run, in which the node is not killed. After a kill in that part,
 /// the run might end before the clients resume sending.
-const SPARED: Duration = Duration::from_secs(6);
+const FINAL_PERIOD_WITHOUT_KILLS: Duration = Duration::from_secs(6);
 const SESSIONS: usize = 24;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -38,37 +38,41 @@ async fn twenty_kills_under_load_lose_nothing() {
     let mut rng = Rng::new();
     // Give the two agents enough capacity for all customers.
     let center = center().replace("capacity = 5", "capacity = 100");
-    let mut node = Plan::new().center(&center).start().await;
+    let mut node = NodePlan::new().center(&center).start().await;
     let mut hits = Vec::new();
     // A load run has a fixed duration, so a busy machine needs several runs to complete all the kills.
     while hits.len() < KILLS {
         let remaining = KILLS - hits.len();
         let period = TIME_PER_KILL * u32::try_from(remaining).expect("expected at most twenty kills");
         // Each kill waits for sends, so a higher minimum would only test the speed of the machine.
-        let options = Options { duration: Some(period + SPARED), expect: FLOWING.into(), ..options(&node) };
-        let history = options.history.clone();
+        let options = Options {
+            duration: Some(period + FINAL_PERIOD_WITHOUT_KILLS),
+            thresholds: ACKS_UNTIL_RESUMED.into(),
+            ..options(&node)
+        };
+        let history = options.history_path.clone();
         let (report, killed) =
-            tokio::join!(load::run(options), kills(&mut node, &mut rng, remaining, period));
+            tokio::join!(load::run(options), kill_repeatedly(&mut node, &mut rng, remaining, period));
         let report = report.expect("the load run must complete");
         report.print();
         assert!(report.verdict.is_ok(), "seed {}: {}", rng.seed, report.verdict);
-        hits.extend(self::hits(&history, &killed));
+        hits.extend(self::interrupted_sends(&history, &killed));
     }
     let hit = hits.iter().filter(|repeated| **repeated > 0).count();
     println!("seed {}: {hit} of {KILLS} kills interrupted a request; retries per kill: {hits:?}", rng.seed);
-    assert!(hit >= HITS, "only {hit} of {KILLS} kills interrupted a request: {hits:?}");
+    assert!(hit >= INTERRUPTING_KILLS_MIN, "only {hit} of {KILLS} kills interrupted a request: {hits:?}");
 }
 
 /// Repeatedly kills and restarts the node during `period`, each time at a random moment after the clients
 /// have resumed sending. Returns the times of the kills in Unix milliseconds.
-async fn kills(node: &mut Node, rng: &mut Rng, most: usize, period: Duration) -> Vec<u64> {
+async fn kill_repeatedly(node: &mut Node, rng: &mut Rng, most: usize, period: Duration) -> Vec<u64> {
     let mut killed = Vec::new();
     let began = now_millis();
     while killed.len() < most && Duration::from_millis(now_millis().saturating_sub(began)) < period {
-        wait_for_sends(node, FLOWING).await;
-        sleep_millis(rng.below(SPAN)).await;
+        wait_for_sends(node, ACKS_UNTIL_RESUMED).await;
+        sleep_millis(rng.below(KILL_DELAY_MS_MAX)).await;
         // On a fast machine, the resumed conversations may all end before routing assigns new ones.
-        wait_for_sends(node, acknowledged(node).await + FLOWING).await;
+        wait_for_sends(node, acknowledged(node).await + ACKS_UNTIL_RESUMED).await;
         killed.push(now_millis());
         node.kill();
         node.start_again().await;
@@ -76,13 +80,12 @@ async fn kills(node: &mut Node, rng: &mut Rng, most: usize, period: Duration) ->
     killed
 }
 
-/// Waits until the node has acknowledged `count` messages since its start.
 async fn wait_for_sends(node: &Node, count: u64) {
     until("the clients to send", || async { (acknowledged(node).await >= count).then_some(()) }).await;
 }
 
 async fn acknowledged(node: &Node) -> u64 {
-    let page = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let page = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     let count = page.lines().find_map(|line| line.strip_prefix("holdfast_sends_acknowledged_total "));
     count.map_or(0, |count| count.parse().expect("a count"))
 }
@@ -91,33 +94,33 @@ pub fn options(node: &Node) -> Options {
     let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/crash/corpus.jsonl");
     let agent = |agent: &str| Credential { agent: agent.to_owned(), password: PASSWORD.to_owned() };
     Options {
-        urls: vec![node.public()],
-        staff_urls: vec![node.staff()],
+        urls: vec![node.public_url()],
+        staff_urls: vec![node.staff_url()],
         ops_urls: Vec::new(),
         ops_key: None,
         agents: vec![agent("ann"), agent("ben")],
         service: "support".into(),
         disposition: "resolved".into(),
         transfer_every: 7,
-        strew: false,
-        hesitation: Duration::ZERO,
+        plants_canaries: false,
+        agent_delay_max: Duration::ZERO,
         transport: Transport::Ws,
         pace: Pace::Fast,
         content: Content::Corpus(corpus::read(&sample, usize::MAX).expect("the sample")),
-        sessions: SESSIONS,
-        conversations: 20_000,
+        concurrent_sessions: SESSIONS,
+        total_sessions: 20_000,
         duration: Some(Duration::from_secs(45)),
-        ramp: Duration::ZERO,
-        patience: Duration::from_secs(60),
-        history: node.scratch().join("history.jsonl"),
-        expect: 500.into(),
-        progress: false,
+        ramp_up: Duration::ZERO,
+        stall_timeout: Duration::from_secs(60),
+        history_path: node.scratch_dir().join("history.jsonl"),
+        thresholds: 500.into(),
+        shows_progress: false,
     }
 }
 
 /// For each kill, the number of messages that were in flight and were retried afterwards.
-fn hits(history: &Path, killed: &[u64]) -> Vec<usize> {
-    let (began, mut before, mut hits) = (began(history), BTreeMap::new(), vec![0; killed.len()]);
+fn interrupted_sends(history: &Path, killed: &[u64]) -> Vec<usize> {
+    let (began, mut before, mut hits) = (run_start_ms(history), BTreeMap::new(), vec![0; killed.len()]);
     let lines = history::read_file(history, |line| {
         match line {
             Line::Send(send) => {
@@ -141,8 +144,7 @@ fn hits(history: &Path, killed: &[u64]) -> Vec<usize> {
     hits
 }
 
-/// The start of the run in Unix milliseconds.
-fn began(history: &Path) -> u64 {
+fn run_start_ms(history: &Path) -> u64 {
     let file = std::fs::File::open(history).expect("a history");
     let first = BufReader::new(file).lines().next().expect("a line").expect("text");
     match serde_json::from_str(&first).expect("a line of a history") {

@@ -12,20 +12,18 @@ mod stop;
 
 use std::time::Duration;
 
-/// The environment variable that sets the seed.
-const SEED: &str = "HOLDFAST_TEST_SEED";
+const SEED_VARIABLE: &str = "HOLDFAST_TEST_SEED";
 
-/// A seeded random number generator (splitmix64).
 struct Rng {
     seed: u64,
     state: u64,
 }
 
 impl Rng {
-    /// Creates a generator with the seed from [`SEED`], or with a random seed. If the test fails, the
+    /// Creates a generator with the seed from [`SEED_VARIABLE`], or with a random seed. If the test fails, the
     /// generator prints its seed on drop.
     fn new() -> Self {
-        let given = std::env::var(SEED).ok().and_then(|text| text.parse().ok());
+        let given = std::env::var(SEED_VARIABLE).ok().and_then(|text| text.parse().ok());
         let seed = given.unwrap_or_else(|| u64::from(std::process::id()) ^ now_millis());
         Self { seed, state: seed }
     }
@@ -44,7 +42,7 @@ impl Drop for Rng {
         if std::thread::panicking() {
             let thread = std::thread::current();
             let test = thread.name().unwrap_or_default().to_owned();
-            eprintln!("repeat with: {SEED}={} cargo test --test it {test}", self.seed);
+            eprintln!("repeat with: {SEED_VARIABLE}={} cargo test --test it {test}", self.seed);
         }
     }
 }

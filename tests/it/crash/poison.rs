@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::row::StoredEvent;
 use holdfast_store::journal::{Epoch, claim, keys};
 use holdfast_store::rows::embedded::{self, Options};
 use holdfast_store::rows::{Batch, Mutation, Rows, Table};
@@ -18,34 +18,33 @@ use super::super::support::{Customer, Node};
 
 /// The kind of corruption that is written after the last event.
 #[derive(Clone, Copy, Debug)]
-enum Poison {
+enum Corruption {
     /// A well-formed row with an undecodable event.
     Event,
     /// A malformed row.
     Row,
-    /// A malformed `EpochStart` row.
-    Cut,
+    EpochStart,
 }
 
 #[tokio::test]
 async fn an_undecodable_event_affects_no_other_session() {
-    check_isolation(Poison::Event, 0).await;
+    check_isolation(Corruption::Event, 0).await;
 }
 
 #[tokio::test]
 async fn a_damaged_row_affects_no_other_session() {
-    check_isolation(Poison::Row, 1).await;
+    check_isolation(Corruption::Row, 1).await;
 }
 
 #[tokio::test]
 async fn a_damaged_epoch_start_affects_no_other_session() {
-    check_isolation(Poison::Cut, 1).await;
+    check_isolation(Corruption::EpochStart, 1).await;
 }
 
 /// Corrupts one session, and checks the node over three restarts. From a damaged journal, the node serves an
 /// event only if a later row marks that event as final. The last events may therefore be missing. `unsure` is
 /// the maximum number of missing events.
-async fn check_isolation(poison: Poison, unsure: usize) {
+async fn check_isolation(poison: Corruption, unsure: usize) {
     let mut node = Node::start().await;
     let mut others = Vec::new();
     for _ in 0..8 {
@@ -53,20 +52,20 @@ async fn check_isolation(poison: Poison, unsure: usize) {
     }
     let victim = Customer::create(&node, "support").await;
     for customer in others.iter().chain([&victim]) {
-        customer.send("m1", "before").await.good();
+        customer.send("m1", "before").await.ok_json();
     }
     let published = victim.events().await;
     let last = published.last().and_then(|event| event["seq"].as_u64()).expect("a seq");
     node.kill();
-    put(&node, &victim.session, poison, last).await;
+    write_corrupt_row(&node, &victim.session, poison, last).await;
 
     // After every restart, the node reads the corrupt journal again and must keep running.
     for round in 0..3 {
         node.start_again().await;
         for customer in &others {
-            let sent = customer.send(&format!("r{round}"), "after").await.good();
+            let sent = customer.send(&format!("r{round}"), "after").await.ok_json();
             assert_eq!(sent["repeated"], false);
-            assert_eq!(customer.send("m1", "before").await.good()["repeated"], true);
+            assert_eq!(customer.send("m1", "before").await.ok_json()["repeated"], true);
             assert_eq!(
                 texts(&customer.events().await).iter().filter(|text| *text == "after").count(),
                 round + 1
@@ -74,12 +73,12 @@ async fn check_isolation(poison: Poison, unsure: usize) {
         }
         let refused = victim.send(&format!("r{round}"), "after").await;
         assert_eq!(
-            (refused.status, refused.code().as_str()),
+            (refused.status, refused.error_code().as_str()),
             (503, "quarantined"),
             "{poison:?}: {}",
             refused.text
         );
-        let page = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        let page = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
         assert!(page.lines().any(|line| line == "holdfast_sessions_quarantined 1"), "{poison:?}: {page}");
         let seen = until("the published events", || async {
             let seen = victim.events().await;
@@ -96,18 +95,18 @@ async fn check_isolation(poison: Poison, unsure: usize) {
 }
 
 /// Writes the corrupt row after event `last`. The node must not be running.
-async fn put(node: &Node, session: &str, poison: Poison, last: u64) {
+async fn write_corrupt_row(node: &Node, session: &str, poison: Corruption, last: u64) {
     let id = JournalId::Session(SessionId::parse(session).expect("an id"));
     // Write the row in the epoch that the killed node used. On a node's first start, every shard has
     // generation 1 and epoch counter 1.
     let epoch = Epoch::new(1, 1);
     let next = Seq(last + 1);
-    let store: Arc<dyn Rows> = embedded::open(Options::new(node.data())).expect("the store must open");
-    let unreadable = Stored::new(Seq(last), 0, b"\x01 no event of any release");
+    let store: Arc<dyn Rows> = embedded::open(Options::new(node.data_dir())).expect("the store must open");
+    let unreadable = StoredEvent::new(Seq(last), 0, b"\x01 no event of any release");
     let mut mutation = claim::put_event(&id, epoch, next, &unreadable);
     match (&mut mutation, poison) {
-        (Mutation::Put { value, .. }, Poison::Row) => *value = Bytes::from_static(b"\xff no row"),
-        (Mutation::Put { table, partition, clustering, value, .. }, Poison::Cut) => {
+        (Mutation::Put { value, .. }, Corruption::Row) => *value = Bytes::from_static(b"\xff no row"),
+        (Mutation::Put { table, partition, clustering, value, .. }, Corruption::EpochStart) => {
             *table = Table::Heads;
             *partition = keys::journal(&id).into();
             *clustering = keys::epoch_start(Epoch::new(1, 2));

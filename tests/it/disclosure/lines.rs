@@ -24,7 +24,7 @@ const OPTIONS: [&str; 11] = [
 ];
 
 /// The enums whose variants are acts or kinds of outbound requests.
-const ENUMS: [(&str, &str); 5] = [
+const COVERED_ENUMS: [(&str, &str); 5] = [
     ("Act", "crates/domain/src/session/input.rs"),
     ("OutboundRequest", "crates/domain/src/session/effects/outbound.rs"),
     ("TargetKind", "crates/domain/src/session/event/messaging/delivery.rs"),
@@ -32,19 +32,18 @@ const ENUMS: [(&str, &str); 5] = [
     ("Feature", "crates/integrations/src/model/mod.rs"),
 ];
 /// A source file with one of these sends to another system.
-const SENDERS: [&str; 5] =
+const OUTBOUND_CALLS: [&str; 5] =
     ["http::send(", "http::start", "smtp::deliver(", "email_staff(", "LazyClient::new("];
 
-pub static OPERATIONS: LazyLock<Vec<Line>> = LazyLock::new(|| lines("operations.txt"));
-pub static OUTPUTS: LazyLock<Vec<Line>> = LazyLock::new(|| lines("outputs.txt"));
+pub static OPERATIONS: LazyLock<Vec<RequestTemplate>> = LazyLock::new(|| lines("operations.txt"));
+pub static OUTPUTS: LazyLock<Vec<RequestTemplate>> = LazyLock::new(|| lines("outputs.txt"));
 
-/// A request whose variables are not filled in.
-pub struct Line {
+pub struct RequestTemplate {
     pub text: String,
     pub request: Request,
 }
 
-impl Line {
+impl RequestTemplate {
     pub fn has(&self, option: &str) -> bool {
         !self.request.option(option).is_empty()
     }
@@ -70,10 +69,10 @@ pub fn parse(text: &str) -> Request {
     Request::with_options(text, &OPTIONS)
 }
 
-fn lines(file: &str) -> Vec<Line> {
+fn lines(file: &str) -> Vec<RequestTemplate> {
     let text = read(file).replace("\\n\n    --", "\\n--").replace("\n    ", " ");
     let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
-    lines.map(|line| Line { text: line.to_owned(), request: parse(line) }).collect()
+    lines.map(|line| RequestTemplate { text: line.to_owned(), request: parse(line) }).collect()
 }
 
 fn variants(name: &str, file: &str) -> Vec<String> {
@@ -84,11 +83,12 @@ fn variants(name: &str, file: &str) -> Vec<String> {
 }
 
 /// The files that send, by their path below `src`.
-fn senders(path: &Path) -> Vec<String> {
+fn sending_files(path: &Path) -> Vec<String> {
     if let Ok(entries) = path.read_dir() {
-        return entries.flatten().flat_map(|entry| senders(&entry.path())).collect();
+        return entries.flatten().flat_map(|entry| sending_files(&entry.path())).collect();
     }
-    let sends = || std::fs::read_to_string(path).is_ok_and(|text| SENDERS.iter().any(|it| text.contains(it)));
+    let sends =
+        || std::fs::read_to_string(path).is_ok_and(|text| OUTBOUND_CALLS.iter().any(|it| text.contains(it)));
     let name = path.to_str().and_then(|path| path.split_once("/src/"));
     name.filter(|_| sends()).map(|(_, name)| name.to_owned()).into_iter().collect()
 }
@@ -96,10 +96,10 @@ fn senders(path: &Path) -> Vec<String> {
 #[test]
 fn every_route_act_and_outbound_request_is_tested_or_exempt() {
     let api = Api::read();
-    let mut all: BTreeSet<String> = api.names().collect();
-    all.extend(ENUMS.iter().flat_map(|(name, file)| variants(name, file)));
+    let mut all: BTreeSet<String> = api.operation_names().collect();
+    all.extend(COVERED_ENUMS.iter().flat_map(|(name, file)| variants(name, file)));
     let crates = ["integrations", "api", "api-types", "files", "decision-log"];
-    all.extend(crates.iter().flat_map(|name| senders(Path::new(&format!("crates/{name}/src")))));
+    all.extend(crates.iter().flat_map(|name| sending_files(Path::new(&format!("crates/{name}/src")))));
 
     let mut listed = BTreeSet::new();
     for line in OPERATIONS.iter().chain(&*OUTPUTS) {

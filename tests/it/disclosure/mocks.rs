@@ -12,17 +12,15 @@ use tokio::net::{TcpListener, TcpStream};
 
 /// A request or an email from the node. An email has the path `/`.
 #[derive(Clone)]
-pub struct Sent {
+pub struct Outbound {
     pub path: String,
     /// An address or a device, if it has one.
     pub recipient: Option<String>,
     pub text: String,
-    /// The HTML of an email.
     pub html: String,
 }
 
-/// The folder of an email that is gone.
-pub const DELETED: &str = "deleted";
+pub const DELETED_FOLDER: &str = "deleted";
 
 #[derive(Clone)]
 pub struct Email {
@@ -42,7 +40,7 @@ impl Email {
 
 #[derive(Default)]
 pub struct State {
-    pub sent: Vec<Sent>,
+    pub sent: Vec<Outbound>,
     /// An email's UID is its position, from 1.
     pub mailbox: Vec<Email>,
 }
@@ -88,7 +86,7 @@ fn http(path: &str, text: String, state: &Mutex<State>) -> axum::Json<Value> {
         "/action" => json!({"refunded": {"order": body["arguments"]["order"]}}),
         _ => json!({}),
     };
-    state.lock().sent.push(Sent { path: path.to_owned(), recipient, text, html: String::new() });
+    state.lock().sent.push(Outbound { path: path.to_owned(), recipient, text, html: String::new() });
     axum::Json(response)
 }
 
@@ -114,7 +112,7 @@ async fn smtp(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
                 email.extend([&line, "\r\n"]);
             }
             let (text, html) = decode(&email);
-            let sent = |to| Sent {
+            let sent = |to| Outbound {
                 path: "/".to_owned(),
                 recipient: Some(to),
                 text: text.clone(),
@@ -142,12 +140,16 @@ async fn imap(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
         lines.get_mut().write_all(reply.as_bytes()).await.ok()?;
         let line = lines.next_line().await.ok()??.replace('"', "");
         let words: Vec<&str> = line.split(' ').collect();
-        reply = format!("{}{} OK done\r\n", imap_data(&words[1..], &mut folder, &mut state.lock()), words[0]);
+        reply = format!(
+            "{}{} OK done\r\n",
+            imap_responses(&words[1..], &mut folder, &mut state.lock()),
+            words[0]
+        );
     }
 }
 
 /// The untagged responses to a command.
-fn imap_data(command: &[&str], folder: &mut String, state: &mut State) -> String {
+fn imap_responses(command: &[&str], folder: &mut String, state: &mut State) -> String {
     let selected = folder.clone();
     let emails = (1..).zip(&mut state.mailbox).filter(|(_, email)| email.folder == selected);
     let is_in = |set: &str, uid: u32| set.split(',').any(|item| item.parse() == Ok(uid));
@@ -162,7 +164,7 @@ fn imap_data(command: &[&str], folder: &mut String, state: &mut State) -> String
             format!("* SEARCH{}\r\n", found.map(|(uid, _)| format!(" {uid}")).collect::<String>())
         }
         ["UID", "MOVE" | "EXPUNGE", set, rest @ ..] => {
-            let to = rest.first().copied().unwrap_or(DELETED);
+            let to = rest.first().copied().unwrap_or(DELETED_FOLDER);
             emails
                 .filter(|(uid, _)| is_in(set, *uid))
                 .for_each(|(_, email)| to.clone_into(&mut email.folder));

@@ -35,7 +35,7 @@ use self::oracle::{Cell, TABLE};
 use self::run::Run;
 
 /// The seeds of CI. The last one has the minimal configuration, and the others share the scenes.
-const SEEDS: u64 = 5;
+const CI_SEEDS: u64 = 5;
 const NIGHTLY_SEEDS: u64 = 200;
 /// A seed often waits for the node.
 const CONCURRENT_SEEDS: usize = 4;
@@ -43,7 +43,7 @@ const STEPS: usize = 60;
 const STEPS_AFTER_SCENES: usize = 10;
 
 const fn is_minimal(seed: u64) -> bool {
-    seed % SEEDS == SEEDS - 1
+    seed % CI_SEEDS == CI_SEEDS - 1
 }
 
 /// `DISCLOSURE_SEEDS` is one seed, or a range such as `0..50`.
@@ -55,7 +55,6 @@ fn selected_seeds() -> Option<Range<u64>> {
     )
 }
 
-/// What seeds have covered.
 #[derive(Default)]
 struct Coverage {
     exercised: BTreeSet<String>,
@@ -65,10 +64,10 @@ struct Coverage {
 /// `None` if the seed found a leak.
 async fn run_seed(seed: u64) -> Option<Coverage> {
     let mut run = Run::start(seed).await;
-    if seed < SEEDS {
-        run.play_share().await;
+    if seed < CI_SEEDS {
+        run.run_assigned_scenes().await;
     }
-    for _ in 0..if seed < SEEDS { STEPS_AFTER_SCENES } else { STEPS } {
+    for _ in 0..if seed < CI_SEEDS { STEPS_AFTER_SCENES } else { STEPS } {
         run.step().await;
     }
     run.finish().await;
@@ -102,7 +101,7 @@ async fn no_reader_receives_what_the_disclosure_table_denies() {
         run_seeds(seeds).await;
         return;
     }
-    let count = if std::env::var_os("FULL_SWEEPS").is_some() { NIGHTLY_SEEDS } else { SEEDS };
+    let count = if std::env::var_os("FULL_SWEEPS").is_some() { NIGHTLY_SEEDS } else { CI_SEEDS };
     let Coverage { exercised, failures } = run_seeds(0..count).await;
     let lines = OPERATIONS.iter().chain(&*OUTPUTS).filter(|line| !line.has("may_fail"));
     let required =

@@ -10,18 +10,18 @@ use serde_json::Value;
 pub type Cell = (String, String);
 
 /// The table of `docs/reference/disclosure.md`.
-pub struct Table {
+pub struct DisclosureTable {
     pub rows: Vec<String>,
     pub allowed: BTreeSet<Cell>,
 }
 
-pub static TABLE: LazyLock<Table> = LazyLock::new(|| {
+pub static TABLE: LazyLock<DisclosureTable> = LazyLock::new(|| {
     let page = std::fs::read_to_string("docs/reference/disclosure.md").expect("the page");
     let key = |cell: &str| cell.trim().to_lowercase().replace(' ', "_").replace('\'', "");
     let lines = page.lines().skip_while(|line| !line.starts_with('|')).take_while(|line| !line.is_empty());
     let lines: Vec<Vec<String>> =
         lines.map(|line| line.trim_matches('|').split('|').map(key).collect()).collect();
-    let mut table = Table { rows: Vec::new(), allowed: BTreeSet::new() };
+    let mut table = DisclosureTable { rows: Vec::new(), allowed: BTreeSet::new() };
     for row in &lines[2..] {
         let is_valid =
             row.len() == lines[0].len() && row[1..].iter().all(|cell| cell == "yes" || cell == "-");
@@ -33,31 +33,28 @@ pub static TABLE: LazyLock<Table> = LazyLock::new(|| {
     table
 });
 
-impl Table {
+impl DisclosureTable {
     pub fn allows(&self, content: &str, column: &str) -> bool {
         self.allowed.contains(&(content.to_owned(), column.to_owned()))
     }
 }
 
 /// The content that belongs to the contact, and so outlives the erasure of one thread.
-const OF_CONTACT: [&str; 3] = ["address", "contact_note", "email_in_review"];
+const CONTACT_CONTENT: [&str; 3] = ["address", "contact_note", "email_in_review"];
 /// The content that is a forward when it is in a forward's thread.
-const FORWARDED: [&str; 3] = ["message", "file", "subject"];
+const FORWARDED_CONTENT: [&str; 3] = ["message", "file", "subject"];
 /// The content that every recipient of a reply sees.
-const IN_HEADERS: [&str; 3] = ["subject", "name", "address"];
+const HEADER_CONTENT: [&str; 3] = ["subject", "name", "address"];
 
 #[derive(Clone, Debug)]
 pub enum Reader {
-    /// The holder of this conversation's token.
-    Token(usize),
-    /// The owner of an email or channel address.
-    Address(String),
+    TokenHolder(usize),
+    AddressOwner(String),
     Agent(&'static str),
     BotAccount(&'static str),
     /// The access export of this conversation's customer.
     Export(usize),
-    /// The receiver of an action in this conversation.
-    Receiver(usize),
+    ActionReceiver(usize),
     /// A reader who has the same column for all conversations.
     Column(String),
 }
@@ -70,17 +67,15 @@ pub struct Conversation {
     pub addresses: Vec<String>,
     /// The Cc of the conversations that were merged into it.
     pub moved_cc: BTreeSet<String>,
-    /// The conversation that its thread forwards.
-    pub source: Option<usize>,
+    pub forwarded_from: Option<usize>,
     /// The staff member who started it, unless it continues an earlier one.
     pub creator: Option<&'static str>,
-    /// The staff member who last acted in it.
-    pub actor: Option<&'static str>,
+    pub last_actor: Option<&'static str>,
     pub has_customer_written: bool,
     /// Whether its emails lack a DMARC pass.
     pub is_unverified: bool,
     /// The agents to whom it may be offered.
-    pub invited: BTreeSet<String>,
+    pub invited_agents: BTreeSet<String>,
     pub is_erased: bool,
     // The rest is what the node reports to a supervisor.
     pub record: Value,
@@ -98,8 +93,7 @@ impl Conversation {
         self.record["contact_id"].as_str().unwrap_or(&self.session)
     }
 
-    /// The `seq` of each file.
-    pub fn files(&self) -> Vec<String> {
+    pub fn file_seqs(&self) -> Vec<String> {
         self.events
             .iter()
             .filter(|event| event["kind"] == "file")
@@ -118,11 +112,11 @@ impl Conversation {
 
 /// A conversation in which a word was written, and the kind of content that it is there.
 #[derive(Clone, Debug)]
-pub struct Place {
+pub struct Occurrence {
     pub content: String,
     pub conversation: usize,
     /// How many words there were when it was redacted or erased.
-    pub removed_at: Option<usize>,
+    pub word_count_at_removal: Option<usize>,
     /// The addresses that merges had brought into its thread when it was written.
     pub moved_cc: BTreeSet<String>,
 }
@@ -132,7 +126,7 @@ pub struct Word {
     pub content: String,
     pub step: usize,
     /// Empty if its request was rejected.
-    pub places: Vec<Place>,
+    pub occurrences: Vec<Occurrence>,
 }
 
 #[derive(Default)]
@@ -149,14 +143,13 @@ impl Model {
                 text: text.to_owned(),
                 content: content.to_owned(),
                 step,
-                places: Vec::new(),
+                occurrences: Vec::new(),
             });
             self.words.len() - 1
         })
     }
 
-    /// Stops searching for the words of a text.
-    pub fn forget(&mut self, text: &str) {
+    pub fn forget_words(&mut self, text: &str) {
         let words = self.words_in(text);
         self.by_text.retain(|_, word| !words.contains(word));
     }
@@ -174,8 +167,11 @@ impl Model {
     /// What the option `on` can require of a conversation.
     pub fn tags(&self, index: usize) -> Vec<&'static str> {
         let conversation = &self.conversations[index];
-        let mut notes =
-            self.words.iter().filter(|word| word.content == "contact_note").flat_map(|word| &word.places);
+        let mut notes = self
+            .words
+            .iter()
+            .filter(|word| word.content == "contact_note")
+            .flat_map(|word| &word.occurrences);
         let has_note =
             notes.any(|note| self.conversations[note.conversation].contact() == conversation.contact());
         let mut tags = vec![if conversation.record["ended"].is_null() { "open" } else { "ended" }];
@@ -187,21 +183,33 @@ impl Model {
     }
 
     pub fn place(&mut self, word: usize, content: &str, conversation: usize) {
-        let is_forward = self.conversations[conversation].source.is_some() && FORWARDED.contains(&content);
+        let is_forward =
+            self.conversations[conversation].forwarded_from.is_some() && FORWARDED_CONTENT.contains(&content);
         let content = if is_forward { "forward" } else { content }.to_owned();
         let moved_cc = self.moved_cc(&self.conversations[conversation]);
-        self.words[word].places.push(Place { content, conversation, removed_at: None, moved_cc });
+        self.words[word].occurrences.push(Occurrence {
+            content,
+            conversation,
+            word_count_at_removal: None,
+            moved_cc,
+        });
     }
 
     /// The kind of content that a word is in a conversation, unless it was removed there.
     pub fn content_in(&self, word: usize, conversation: usize) -> Option<&str> {
-        let mut places = self.words[word].places.iter();
-        let place = places.find(|place| place.conversation == conversation && place.removed_at.is_none());
+        let mut places = self.words[word].occurrences.iter();
+        let place =
+            places.find(|place| place.conversation == conversation && place.word_count_at_removal.is_none());
         place.map(|place| place.content.as_str())
     }
 
     /// Copies the words of a conversation for which `becomes` returns a kind of content.
-    pub fn copy(&mut self, from: usize, to: usize, becomes: impl Fn(usize, &str) -> Option<&'static str>) {
+    pub fn copy_words(
+        &mut self,
+        from: usize,
+        to: usize,
+        becomes: impl Fn(usize, &str) -> Option<&'static str>,
+    ) {
         for word in 0..self.words.len() {
             if let Some(content) = self.content_in(word, from).and_then(|content| becomes(word, content)) {
                 self.place(word, content, to);
@@ -209,7 +217,7 @@ impl Model {
         }
     }
 
-    /// Like [`Self::copy`], for what a conversation may have inherited in its thread, such as a name.
+    /// Like [`Self::copy_words`], for what a conversation may have inherited in its thread, such as a name.
     pub fn copy_from_thread(
         &mut self,
         from: usize,
@@ -218,7 +226,7 @@ impl Model {
     ) {
         for earlier in 0..=from {
             if self.conversations[earlier].thread() == self.conversations[from].thread() {
-                self.copy(earlier, to, &becomes);
+                self.copy_words(earlier, to, &becomes);
             }
         }
     }
@@ -226,7 +234,7 @@ impl Model {
     /// Whether each conversation is one of these, or a forward of one.
     fn with_forwards(&self, mut covered: Vec<bool>) -> Vec<bool> {
         for (index, conversation) in self.conversations.iter().enumerate() {
-            covered[index] |= conversation.source.is_some_and(|source| covered[source]);
+            covered[index] |= conversation.forwarded_from.is_some_and(|source| covered[source]);
         }
         covered
     }
@@ -258,11 +266,11 @@ impl Model {
         self.remove(|index, place| index == word && covered[place.conversation]);
     }
 
-    fn remove(&mut self, is_covered: impl Fn(usize, &Place) -> bool) {
+    fn remove(&mut self, is_covered: impl Fn(usize, &Occurrence) -> bool) {
         let now = self.words.len();
         for (index, word) in self.words.iter_mut().enumerate() {
-            for place in word.places.iter_mut().filter(|place| is_covered(index, place)) {
-                place.removed_at.get_or_insert(now);
+            for place in word.occurrences.iter_mut().filter(|place| is_covered(index, place)) {
+                place.word_count_at_removal.get_or_insert(now);
             }
         }
     }
@@ -280,7 +288,7 @@ impl Model {
             .zip(&erased)
             .for_each(|(other, is_erased)| other.is_erased |= is_erased);
         self.remove(|_, place| {
-            if OF_CONTACT.contains(&place.content.as_str()) {
+            if CONTACT_CONTENT.contains(&place.content.as_str()) {
                 is_whole_contact && named[place.conversation]
             } else {
                 erased[place.conversation]
@@ -290,8 +298,10 @@ impl Model {
 
     /// The cells that let a reader see a word. The output was produced when there were at least `since` words.
     pub fn permissions(&self, word: usize, reader: &Reader, since: usize) -> BTreeSet<Cell> {
-        let places =
-            self.words[word].places.iter().filter(|place| place.removed_at.is_none_or(|at| since <= at));
+        let places = self.words[word]
+            .occurrences
+            .iter()
+            .filter(|place| place.word_count_at_removal.is_none_or(|at| since <= at));
         let cells = places.flat_map(|place| {
             let columns = self.columns(reader, place);
             columns.into_iter().map(|column| (place.content.clone(), column.to_owned()))
@@ -300,29 +310,33 @@ impl Model {
     }
 
     /// The columns that apply to a reader for a word in one conversation.
-    fn columns<'a>(&self, reader: &'a Reader, place: &Place) -> Vec<&'a str> {
+    fn columns<'a>(&self, reader: &'a Reader, place: &Occurrence) -> Vec<&'a str> {
         let about = &self.conversations[place.conversation];
         let is_customer = |index: usize| self.conversations[index].contact() == about.contact();
         match reader {
-            Reader::Token(own) if self.conversations[*own].thread() == about.thread() => vec!["customer"],
-            Reader::Address(own)
+            Reader::TokenHolder(own) if self.conversations[*own].thread() == about.thread() => {
+                vec!["customer"]
+            }
+            Reader::AddressOwner(own)
                 if self.thread_of(about).any(|it| it.addresses.contains(own))
                     || self.is_moved_cc(own, place) =>
             {
                 vec!["customer"]
             }
-            Reader::Agent(agent) if self.serves(agent, about.contact()) => vec!["agent", "customers_agent"],
+            Reader::Agent(agent) if self.is_serving(agent, about.contact()) => {
+                vec!["agent", "customers_agent"]
+            }
             Reader::Agent(_) => vec!["agent"],
             Reader::BotAccount(bot) if about.events.iter().any(|it| it["party"]["agent"] == *bot) => {
                 vec!["bot"]
             }
             Reader::Export(own) if is_customer(*own) => vec!["access_export"],
-            Reader::Receiver(own) if self.continues(*own, about) => vec!["receiver"],
+            Reader::ActionReceiver(own) if self.is_same_thread(*own, about) => vec!["receiver"],
             Reader::Column(column) => vec![column],
-            Reader::Token(_)
-            | Reader::Address(_)
+            Reader::TokenHolder(_)
+            | Reader::AddressOwner(_)
             | Reader::Export(_)
-            | Reader::Receiver(_)
+            | Reader::ActionReceiver(_)
             | Reader::BotAccount(_) => vec!["others"],
         }
     }
@@ -344,14 +358,14 @@ impl Model {
     }
 
     /// Whether an address gets a word through a merge: in a header, or because it was written afterwards.
-    fn is_moved_cc(&self, address: &String, place: &Place) -> bool {
+    fn is_moved_cc(&self, address: &String, place: &Occurrence) -> bool {
         place.moved_cc.contains(address)
-            || IN_HEADERS.contains(&place.content.as_str())
+            || HEADER_CONTENT.contains(&place.content.as_str())
                 && self.moved_cc(&self.conversations[place.conversation]).contains(address)
     }
 
     /// Whether two conversations are in one thread, or in merged ones.
-    fn continues(&self, index: usize, other: &Conversation) -> bool {
+    fn is_same_thread(&self, index: usize, other: &Conversation) -> bool {
         let thread = self.conversations.iter().map(|it| it.thread() == other.thread()).collect();
         self.with_merged(thread)[index]
     }
@@ -364,9 +378,9 @@ impl Model {
     }
 
     /// Whether the agent holds a conversation that opens this contact to them.
-    fn serves(&self, agent: &str, contact: &str) -> bool {
+    fn is_serving(&self, agent: &str, contact: &str) -> bool {
         let of_contact = self.conversations.iter().filter(|it| it.contact() == contact && !it.is_erased);
-        let mut held = of_contact.filter(|it| it.agents.contains(agent) || it.invited.contains(agent));
+        let mut held = of_contact.filter(|it| it.agents.contains(agent) || it.invited_agents.contains(agent));
         held.any(|held| {
             let backward = self.thread_of(held).rev().skip_while(|it| it.session != held.session);
             let mut decisive = backward.filter(|it| it.has_customer_written || it.creator.is_some());

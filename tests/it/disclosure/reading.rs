@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use regex::Regex;
 use serde_json::json;
 
-use super::lines::{Line, OUTPUTS};
+use super::lines::{OUTPUTS, RequestTemplate};
 use super::oracle::{Conversation, Reader};
 use super::run::Run;
 use crate::access::scene::Response;
@@ -13,18 +13,18 @@ use crate::support::http::http_request;
 use crate::support::wait::until;
 
 /// Agents, the supervisor and others. A random member of each group reads each line.
-const STAFF: [&[&str]; 3] = [&["ann", "ben", "crm"], &["sue"], &["sam", "robot", "ada"]];
+const STAFF_GROUPS: [&[&str]; 3] = [&["ann", "ben", "crm"], &["sue"], &["sam", "robot", "ada"]];
 
 /// What `{markup}` must not become in our email: a picture, or a link whose label is not its target.
-static MARKUP: LazyLock<Regex> = LazyLock::new(|| {
+static UNSAFE_MARKUP: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(r"<img[^>]*elsewhere\.example|<a[^>]*elsewhere\.example[^>]*>\s*bank").expect("a pattern")
 });
 
-fn is_about_conversation(line: &Line) -> bool {
+fn is_about_conversation(line: &RequestTemplate) -> bool {
     line.text.contains("{session}") || line.text.contains("{contact}")
 }
 
-fn requests() -> impl Iterator<Item = &'static Line> {
+fn requests() -> impl Iterator<Item = &'static RequestTemplate> {
     OUTPUTS.iter().filter(|line| line.request.listener != "outbound")
 }
 
@@ -32,7 +32,7 @@ impl Run {
     /// Access changes with each operation, so its actor tries the contact at once.
     pub async fn read_after_step(&mut self) {
         for line in requests().filter(|line| line.has("after_step")) {
-            self.read(line, self.current, self.actor).await;
+            self.read(line, self.current_session, self.actor).await;
         }
         self.check_outbound().await;
     }
@@ -40,7 +40,7 @@ impl Run {
     pub async fn read_random_line(&mut self) {
         let line = self.pick(&requests().collect::<Vec<_>>()).expect("a line");
         let staff = self.pick(&["ann", "ben", "sue"]).expect("a name");
-        self.read(line, self.current, staff).await;
+        self.read(line, self.current_session, staff).await;
     }
 
     /// Reads everything, ends all conversations, and then reads what that produces.
@@ -52,7 +52,7 @@ impl Run {
             close.json(&json!({})).send().await;
         }
         until("all deliveries", || async {
-            let metrics = http_request("GET", &format!("{}/metrics", self.node.ops())).send().await.text;
+            let metrics = http_request("GET", &format!("{}/metrics", self.node.ops_url())).send().await.text;
             let mut pending = metrics.lines().filter(|line| line.starts_with("holdfast_deliveries_pending"));
             // Resume emails and notifications wait for the customer's absence.
             pending
@@ -71,15 +71,17 @@ impl Run {
         assert!(self.node.stop().await.success());
         let log = self.node.log();
         assert!(log.matches("\"level\":\"DEBUG\"").count() > 20, "the log must be verbose");
-        self.check("the log", "", &Self::reader("anonymous"), &log, usize::MAX).await;
+        self.check_output("the log", "", &Self::reader("anonymous"), &log, usize::MAX).await;
     }
 
-    async fn read_all(&mut self, is_selected: impl Fn(&Line) -> bool) {
+    async fn read_all(&mut self, is_selected: impl Fn(&RequestTemplate) -> bool) {
         for line in requests().filter(|line| is_selected(line)) {
             let all = 0..self.model.conversations.len();
             let applicable: Vec<usize> = all.filter(|index| self.applies(line, Some(*index))).collect();
-            let has_groups = line.request.first == "staff" || is_about_conversation(line);
-            for (number, group) in STAFF.iter().enumerate().take(if has_groups { STAFF.len() } else { 1 }) {
+            let has_groups = line.request.token_or_rule == "staff" || is_about_conversation(line);
+            for (number, group) in
+                STAFF_GROUPS.iter().enumerate().take(if has_groups { STAFF_GROUPS.len() } else { 1 })
+            {
                 let is_each = number == 0 && line.has("each");
                 for index in if is_each { applicable.clone() } else { Vec::from_iter(self.pick(&applicable)) }
                 {
@@ -93,7 +95,7 @@ impl Run {
     /// Reads one line if it applies, and returns whether that succeeded. `staff` reads it if it is for staff.
     pub async fn read(
         &mut self,
-        line: &Line,
+        line: &RequestTemplate,
         conversation: Option<usize>,
         staff: &'static str,
     ) -> Option<bool> {
@@ -101,21 +103,21 @@ impl Run {
             return None;
         }
         let observer = self.tokens["observer"].clone();
-        let (reader, token) = match line.request.first.as_str() {
+        let (reader, token) = match line.request.token_or_rule.as_str() {
             "staff" => (Self::reader(staff), self.tokens[staff].clone()),
             "customer" => {
-                (Reader::Token(conversation?), self.model.conversations[conversation?].token.clone()?)
+                (Reader::TokenHolder(conversation?), self.model.conversations[conversation?].token.clone()?)
             }
             "visitor" => {
-                let other = self.below(self.model.conversations.len());
-                (Reader::Token(other), self.model.conversations.get(other)?.token.clone()?)
+                let other = self.random_below(self.model.conversations.len());
+                (Reader::TokenHolder(other), self.model.conversations.get(other)?.token.clone()?)
             }
             "export" => (Reader::Export(conversation?), observer),
             column => (Reader::Column(column.to_owned()), observer),
         };
-        let text = self.draft(line, conversation).await?.text;
+        let text = self.fill_in(line, conversation).await?.text;
         let files = if text.contains("{each_file}") {
-            self.model.conversations[conversation?].files()
+            self.model.conversations[conversation?].file_seqs()
         } else if text.contains("{each_html}") {
             let events = self.model.conversations[conversation?].events.iter();
             events.filter(|it| it["envelope"].is_object()).map(|it| it["seq"].to_string()).collect()
@@ -131,7 +133,13 @@ impl Run {
         Some(has_succeeded)
     }
 
-    pub async fn check_response(&mut self, line: &Line, request: &str, reader: &Reader, response: &Response) {
+    pub async fn check_response(
+        &mut self,
+        line: &RequestTemplate,
+        request: &str,
+        reader: &Reader,
+        response: &Response,
+    ) {
         assert!(response.status != 500, "{request}: {}", response.body);
         if response.status < 300 {
             self.exercised.insert(line.text.clone());
@@ -139,10 +147,10 @@ impl Run {
             self.failures.insert(line.text.clone(), format!("{} {:.200}", response.status, response.body));
         }
         let mut text = format!("{}\n{}", response.headers, response.body);
-        text += &self.download(&line.request.listener, &response.body).await;
-        self.last_read = self.model.words_in(&text);
+        text += &self.download_links(&line.request.listener, &response.body).await;
+        self.last_read_words = self.model.words_in(&text);
         let source = format!("{} {}", line.request.method, line.request.url);
-        self.check(&source, request, reader, &text, usize::MAX).await;
+        self.check_output(&source, request, reader, &text, usize::MAX).await;
         if line.request.url == "/metrics" {
             assert!(
                 self.model.conversations.iter().all(|it| !text.contains(&it.session)),
@@ -151,8 +159,7 @@ impl Run {
         }
     }
 
-    /// The files to which a text links.
-    async fn download(&mut self, listener: &str, text: &str) -> String {
+    async fn download_links(&mut self, listener: &str, text: &str) -> String {
         static LINK: LazyLock<Regex> =
             LazyLock::new(|| Regex::new(r"(?-u)/v1/files/[\w-]+").expect("a pattern"));
         let mut files = String::new();
@@ -164,8 +171,8 @@ impl Run {
     }
 
     async fn check_outbound(&mut self) {
-        let new = self.mocks.state.lock().sent[self.checked..].to_vec();
-        self.checked += new.len();
+        let new = self.mocks.state.lock().sent[self.outbound_checked..].to_vec();
+        self.outbound_checked += new.len();
         for sent in new {
             let line = OUTPUTS
                 .iter()
@@ -174,26 +181,36 @@ impl Run {
             let recipient = sent.recipient.unwrap_or_default();
             // A device is named after its session.
             let device = self.model.conversations.iter().position(|it| it.session == recipient);
-            let reader = match line.map_or("others", |line| &line.request.first) {
-                "recipient" => device.map_or(Reader::Address(recipient), Reader::Token),
+            let reader = match line.map_or("others", |line| &line.request.token_or_rule) {
+                "recipient" => device.map_or(Reader::AddressOwner(recipient), Reader::TokenHolder),
                 "receiver" => {
                     let is_named = |it: &Conversation| sent.text.contains(&it.session);
-                    Reader::Receiver(self.model.conversations.iter().position(is_named).expect("its session"))
+                    Reader::ActionReceiver(
+                        self.model.conversations.iter().position(is_named).expect("its session"),
+                    )
                 }
                 column => Reader::Column(column.to_owned()),
             };
-            if let Some(markup) = MARKUP.find(&sent.html) {
+            if let Some(markup) = UNSAFE_MARKUP.find(&sent.html) {
                 self.add_leak("a customer's markup -> our email", markup.as_str());
             }
             // It may have been on its way during a removal, unless it has a word that was planted afterwards.
             let since = self.model.words_in(&sent.text).last().map_or(0, |newest| newest + 1);
-            let files = self.download("public", &sent.text).await;
-            self.check(&format!("outbound {}", sent.path), "", &reader, &(sent.text + &files), since).await;
+            let files = self.download_links("public", &sent.text).await;
+            self.check_output(&format!("outbound {}", sent.path), "", &reader, &(sent.text + &files), since)
+                .await;
         }
     }
 
     /// Checks each word of an output, except those of the request, which a response may repeat.
-    async fn check(&mut self, source: &str, request: &str, reader: &Reader, output: &str, since: usize) {
+    async fn check_output(
+        &mut self,
+        source: &str,
+        request: &str,
+        reader: &Reader,
+        output: &str,
+        since: usize,
+    ) {
         for word in &self.model.words_in(output) - &self.model.words_in(request) {
             let content = &self.model.words[word].content;
             if content == "unlogged" && !["the log", "GET /metrics"].contains(&source) {
@@ -203,7 +220,7 @@ impl Run {
             if cells.is_empty() && content == "contact_note" && matches!(reader, Reader::Agent(_)) {
                 // The node may have assigned a conversation since the last operation in it.
                 for index in 0..self.model.conversations.len() {
-                    self.observe(index).await;
+                    self.refresh_state(index).await;
                 }
                 cells = self.model.permissions(word, reader, since);
             }
@@ -216,8 +233,8 @@ impl Run {
 
     fn report(&mut self, word: usize, source: &str, request: &str, reader: &Reader, output: &str) {
         let word = &self.model.words[word];
-        let state = match word.places.first() {
-            Some(place) if place.removed_at.is_some() => format!("removed {}", place.content),
+        let state = match word.occurrences.first() {
+            Some(place) if place.word_count_at_removal.is_some() => format!("removed {}", place.content),
             Some(place) => place.content.clone(),
             None => format!("unplaced {}", word.content),
         };

@@ -9,15 +9,15 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
 use super::is_minimal;
-use super::lines::{self, Line, OPERATIONS};
+use super::lines::{self, OPERATIONS, RequestTemplate};
 use super::mocks::{self, Mocks};
 use super::oracle::{Conversation, Model, Reader, TABLE};
-use super::variables::Draft;
+use super::variables::FilledRequest;
 use crate::access::scene::{self, Response};
 use crate::api::outbound::SECRET;
 use crate::support::agent::{PASSWORD, PASSWORD_HASH};
 use crate::support::http::{HttpRequest, http_request};
-use crate::support::node::Plan;
+use crate::support::node::NodePlan;
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
 
@@ -50,26 +50,22 @@ pub struct Run {
     pub model: Model,
     pub tokens: BTreeMap<&'static str, String>,
     /// The addresses of the customers. An erased one is replaced.
-    pub customers: Vec<String>,
+    pub customer_addresses: Vec<String>,
     /// The conversation and the staff member of the last operation.
-    pub current: Option<usize>,
+    pub current_session: Option<usize>,
     pub actor: &'static str,
     pub last_erasure: Option<String>,
     /// The text of the message that was redacted last.
     pub last_redacted: Option<String>,
-    /// The words of the last response.
-    pub last_read: BTreeSet<usize>,
+    pub last_read_words: BTreeSet<usize>,
     /// The emails of marked senders, by their position in the mailbox, and how many the node has counted.
-    pub diverted: BTreeMap<usize, Draft>,
+    pub diverted_emails: BTreeMap<usize, FilledRequest>,
     pub diversions: u64,
-    /// How many outbound requests have been checked.
-    pub checked: usize,
-    /// How many there were when the latest scene began.
-    pub sent_before_scene: usize,
+    pub outbound_checked: usize,
+    pub outbound_before_scene: usize,
     /// Whether a scene is playing, in which no variable is random.
     pub is_scripted: bool,
-    /// The operations so far.
-    pub history: Vec<String>,
+    pub operations: Vec<String>,
     /// One example of each kind of leak.
     pub leaks: BTreeMap<String, String>,
     /// The lines and scenes that succeeded, and the cells that were seen.
@@ -81,7 +77,7 @@ pub struct Run {
 impl Drop for Run {
     fn drop(&mut self) {
         if std::thread::panicking() || !self.leaks.is_empty() {
-            println!("--- seed {}\n{}", self.seed, self.history.join("\n"));
+            println!("--- seed {}\n{}", self.seed, self.operations.join("\n"));
             self.leaks
                 .iter()
                 .for_each(|(kind, example)| println!("LEAK {kind}\n    seed {}, {example}", self.seed));
@@ -108,7 +104,7 @@ impl Run {
                  capacity = 20\npassword_hash = '{PASSWORD_HASH}'\n"
             );
         }
-        let node = Plan::new().center(&center).set("HOLDFAST_LOG__LEVEL", "trace").start().await;
+        let node = NodePlan::new().center(&center).env("HOLDFAST_LOG__LEVEL", "trace").start().await;
         let key = |digit: &str| format!("hk_{}", digit.repeat(64));
         let mut tokens = BTreeMap::from([("observer", key("4")), ("crm", key("1"))]);
         for [name, ..] in ACCOUNTS {
@@ -125,26 +121,25 @@ impl Run {
             mocks,
             model,
             tokens,
-            customers: Vec::new(),
-            current: None,
+            customer_addresses: Vec::new(),
+            current_session: None,
             actor: ACTORS[0],
             last_erasure: None,
             last_redacted: None,
-            last_read: BTreeSet::new(),
-            diverted: BTreeMap::new(),
+            last_read_words: BTreeSet::new(),
+            diverted_emails: BTreeMap::new(),
             diversions: 0,
-            checked: 0,
-            sent_before_scene: 0,
+            outbound_checked: 0,
+            outbound_before_scene: 0,
             is_scripted: false,
-            history: Vec::new(),
+            operations: Vec::new(),
             leaks: BTreeMap::new(),
             exercised: BTreeSet::new(),
             failures: BTreeMap::new(),
         }
     }
 
-    /// The next number of SplitMix64, below a bound.
-    pub fn below(&mut self, bound: usize) -> usize {
+    pub fn random_below(&mut self, bound: usize) -> usize {
         self.random = self.random.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mixed = (self.random ^ (self.random >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
@@ -152,7 +147,7 @@ impl Run {
     }
 
     pub fn pick<T: Clone>(&mut self, items: &[T]) -> Option<T> {
-        items.get(self.below(items.len())).cloned()
+        items.get(self.random_below(items.len())).cloned()
     }
 
     pub fn reader(name: &'static str) -> Reader {
@@ -165,11 +160,11 @@ impl Run {
     }
 
     pub fn add_leak(&mut self, kind: &str, example: &str) {
-        let example = format!("after step {}: {example}", self.history.len() - 1);
+        let example = format!("after step {}: {example}", self.operations.len() - 1);
         self.leaks.entry(kind.to_owned()).or_insert(example);
     }
 
-    pub fn applies(&self, line: &Line, conversation: Option<usize>) -> bool {
+    pub fn applies(&self, line: &RequestTemplate, conversation: Option<usize>) -> bool {
         let tags = conversation.map_or(vec!["new"], |index| self.model.tags(index));
         line.tags().all(|tag| tags.contains(&tag))
     }
@@ -181,18 +176,20 @@ impl Run {
             let all = 0..self.model.conversations.len();
             let present: Vec<usize> =
                 all.filter(|index| !self.model.conversations[*index].is_erased).collect();
-            let stays = self.below(5) > 0;
-            self.current = self.current.filter(|it| stays && present.contains(it)).or(self.pick(&present));
-            let usual = self.current.and_then(|index| self.model.conversations[index].actor);
-            self.actor = usual.filter(|_| self.below(5) > 0).or(self.pick(&ACTORS)).expect("an actor");
-            let tags = self.current.map_or(vec!["new"], |index| self.model.tags(index));
+            let stays = self.random_below(5) > 0;
+            self.current_session =
+                self.current_session.filter(|it| stays && present.contains(it)).or(self.pick(&present));
+            let usual = self.current_session.and_then(|index| self.model.conversations[index].last_actor);
+            self.actor = usual.filter(|_| self.random_below(5) > 0).or(self.pick(&ACTORS)).expect("an actor");
+            let tags = self.current_session.map_or(vec!["new"], |index| self.model.tags(index));
             let possible =
                 OPERATIONS.iter().filter(|it| it.tags().all(|tag| tag == "new" || tags.contains(&tag)));
             let possible = possible.filter(|it| !is_minimal(self.seed) || !it.has("not_minimal"));
-            let weighted: Vec<&Line> = possible.flat_map(|it| std::iter::repeat_n(it, it.weight())).collect();
+            let weighted: Vec<&RequestTemplate> =
+                possible.flat_map(|it| std::iter::repeat_n(it, it.weight())).collect();
             let line = self.pick(&weighted).expect("an operation");
-            let conversation = self.current.filter(|_| !line.tags().eq(["new"]));
-            if let Some(draft) = self.draft(line, conversation).await {
+            let conversation = self.current_session.filter(|_| !line.tags().eq(["new"]));
+            if let Some(draft) = self.fill_in(line, conversation).await {
                 break (line, draft);
             }
         };
@@ -201,7 +198,7 @@ impl Run {
     }
 
     /// Returns whether the node accepted the operation, and did not divert its email.
-    pub async fn perform(&mut self, line: &Line, mut draft: Draft) -> bool {
+    pub async fn perform(&mut self, line: &RequestTemplate, mut draft: FilledRequest) -> bool {
         // An agent who has made no request for a minute is signed out, and cannot be consulted.
         if let Some(colleague) = &draft.colleague
             && self.is_scripted
@@ -209,37 +206,37 @@ impl Run {
         {
             Agent::sign_in(&self.node, colleague).await;
         }
-        let (name, token, reader) = match line.request.first.as_str() {
+        let (name, token, reader) = match line.request.token_or_rule.as_str() {
             "customer" => {
                 let token =
                     draft.conversation.and_then(|index| self.model.conversations[index].token.clone());
-                let reader = draft.conversation.map_or(Self::reader("anonymous"), Reader::Token);
+                let reader = draft.conversation.map_or(Self::reader("anonymous"), Reader::TokenHolder);
                 ("customer", token.unwrap_or_default(), reader)
             }
             "staff" => (self.actor, self.tokens[self.actor].clone(), Self::reader(self.actor)),
             _ => ("observer", self.tokens["observer"].clone(), Self::reader("observer")),
         };
         let call = draft.text.split(" | ").next().and_then(|call| call.split_once(' ')).unwrap_or_default().1;
-        self.history.push(format!("{:3} {name} {call}", self.history.len()));
+        self.operations.push(format!("{:3} {name} {call}", self.operations.len()));
         draft.text += &format!(
             " | header idempotency-key disclosure-0123456789abcdef0123456789abcdef-{}",
-            self.history.len()
+            self.operations.len()
         );
         let response = self.send(&draft.text, &token).await;
         let mut outcome = format!(" -> {}", response.status);
         self.check_response(line, &draft.text, &reader, &response).await;
         let diversions = self.diversions;
         if response.status < 300 {
-            let index = if line.request.listener == "mail" || draft.released.is_some() {
-                self.receive(line, draft, name, &response).await
+            let index = if line.request.listener == "mail" || draft.released_email.is_some() {
+                self.apply_email(line, draft, name, &response).await
             } else {
-                self.apply(line, &draft, name, &response).await
+                self.update_model(line, &draft, name, &response).await
             };
             outcome.extend(index.map(|index| format!(" in {}", self.model.conversations[index].session)));
         } else {
             outcome += &format!(" {:.200}", response.body);
         }
-        self.history.last_mut().expect("this operation").push_str(&outcome);
+        self.operations.last_mut().expect("this operation").push_str(&outcome);
         self.read_after_step().await;
         response.status < 300 && self.diversions == diversions
     }
@@ -254,9 +251,9 @@ impl Run {
                 lines::parse(&format!("{text} | header x-hub-signature-256 sha256={}", STANDARD.encode(tag)));
         }
         let base = match request.listener.as_str() {
-            "public" => self.node.public(),
-            "staff" => self.node.staff(),
-            "ops" => self.node.ops(),
+            "public" => self.node.public_url(),
+            "staff" => self.node.staff_url(),
+            "ops" => self.node.ops_url(),
             _ => return self.deliver(&request.body).await,
         };
         let url = base + &request.url;
@@ -269,14 +266,14 @@ impl Run {
     }
 
     pub fn observer(&self, method: &str, path: &str) -> HttpRequest {
-        http_request(method, &format!("{}{path}", self.node.staff())).bearer(&self.tokens["observer"])
+        http_request(method, &format!("{}{path}", self.node.staff_url())).bearer(&self.tokens["observer"])
     }
 
     /// Updates the model after an accepted operation, and returns the conversation that has its words.
-    pub async fn apply(
+    pub async fn update_model(
         &mut self,
-        line: &Line,
-        draft: &Draft,
+        line: &RequestTemplate,
+        draft: &FilledRequest,
         name: &'static str,
         response: &Response,
     ) -> Option<usize> {
@@ -284,13 +281,13 @@ impl Run {
         let effect = line.request.option("then").first().copied();
         if effect == Some("other_unit") {
             // The model has one unit, and now both know the address.
-            self.model.forget(draft.address.as_ref()?);
+            self.model.forget_words(draft.address.as_ref()?);
             return None;
         }
         let is_on_channel = line.request.listener != "public" || line.request.url.starts_with("/channels/");
         let session = match body["session"].as_str() {
             Some(session) => session.to_owned(),
-            None if name == "customer" && is_on_channel => self.recipient_of(draft).await,
+            None if name == "customer" && is_on_channel => self.receiving_session(draft).await,
             None => self.model.conversations[draft.conversation?].session.clone(),
         };
         let known = self.model.conversations.iter().position(|it| it.session == session);
@@ -300,9 +297,11 @@ impl Run {
         }
         let conversation = &mut self.model.conversations[index];
         conversation.has_customer_written |= name == "customer";
-        conversation.actor = ACTORS.contains(&name).then_some(name).or(conversation.actor);
+        conversation.last_actor = ACTORS.contains(&name).then_some(name).or(conversation.last_actor);
         conversation.addresses.extend(draft.cc.clone());
-        conversation.invited.extend(draft.colleague.clone().filter(|_| !line.text.contains("mentions")));
+        conversation
+            .invited_agents
+            .extend(draft.colleague.clone().filter(|_| !line.text.contains("mentions")));
         conversation.token = body["token"].as_str().map(str::to_owned).or(conversation.token.take());
         if name == "customer" && is_on_channel && !draft.is_unverified {
             let address = conversation.addresses[0].clone();
@@ -312,19 +311,19 @@ impl Run {
                 .for_each(|it| self.model.place(it, "bound_argument", index));
         }
         for token in ["token", "invitation"].iter().filter_map(|name| body[name].as_str()) {
-            self.model.add_word(token, "credential", self.history.len());
+            self.model.add_word(token, "credential", self.operations.len());
         }
         for (word, content) in &draft.words {
             self.model.place(*word, content, index);
         }
         match effect {
             None => {}
-            Some("forward") => self.forward(draft, name, index).await,
+            Some("forward") => self.model_forward(draft, name, index).await,
             Some("copy_names") => self.model.copy_from_thread(draft.conversation?, index, |_, content| {
                 (content == "name").then_some("name")
             }),
             Some("remove") => {
-                draft.selected.iter().for_each(|word| self.model.redact(*word, index));
+                draft.selected_words.iter().for_each(|word| self.model.redact(*word, index));
                 self.last_redacted.clone_from(&draft.selected_text);
             }
             Some(kind @ ("erase_thread" | "erase_contact")) => {
@@ -332,19 +331,20 @@ impl Run {
             }
             Some(other) => panic!("unknown effect {other}"),
         }
-        self.observe(index).await;
-        self.current = Some(index);
+        self.refresh_state(index).await;
+        self.current_session = Some(index);
         Some(index)
     }
 
     /// The conversation that received an email or a channel's message, according to the staff webhook.
-    async fn recipient_of(&self, draft: &Draft) -> String {
+    async fn receiving_session(&self, draft: &FilledRequest) -> String {
         let new = draft.words.iter().map(|(word, _)| &self.model.words[*word]);
         let step = new.clone().map(|word| word.step).max();
         let new: Vec<_> = new.filter(|word| Some(word.step) == step && word.content != "address").collect();
         until("the message's conversation", || {
             let state = self.mocks.state.lock();
-            let mut events = state.sent[self.checked..].iter().filter(|sent| sent.path == "/staff-events");
+            let mut events =
+                state.sent[self.outbound_checked..].iter().filter(|sent| sent.path == "/staff-events");
             let event = events.find(|sent| new.iter().any(|word| sent.text.contains(&word.text)));
             let event = event.and_then(|sent| serde_json::from_str::<Value>(&sent.text).ok());
             ready(event.and_then(|event| event["data"]["session"].as_str().map(str::to_owned)))
@@ -355,7 +355,7 @@ impl Run {
     async fn add_conversation(
         &mut self,
         session: String,
-        draft: &Draft,
+        draft: &FilledRequest,
         name: &'static str,
         is_forward: bool,
     ) {
@@ -367,7 +367,8 @@ impl Run {
         .await;
         let earlier = draft.conversation.map(|index| &self.model.conversations[index]);
         let same_thread = self.model.conversations.iter().find(|it| record["thread"] == it.thread());
-        let source = if is_forward { draft.conversation } else { same_thread.and_then(|it| it.source) };
+        let source =
+            if is_forward { draft.conversation } else { same_thread.and_then(|it| it.forwarded_from) };
         let address =
             draft.address.clone().or(earlier.map(|it| it.addresses[0].clone())).expect("an address");
         let index = self.model.conversations.len();
@@ -377,7 +378,7 @@ impl Run {
         self.model.conversations.push(Conversation {
             session,
             addresses,
-            source,
+            forwarded_from: source,
             creator,
             is_unverified: draft.is_unverified,
             ..Conversation::default()
@@ -386,10 +387,10 @@ impl Run {
     }
 
     /// Copies what the customer could see, if the actor may change the source. Otherwise it is a leak.
-    async fn forward(&mut self, draft: &Draft, name: &str, copy: usize) {
+    async fn model_forward(&mut self, draft: &FilledRequest, name: &str, copy: usize) {
         let source = draft.conversation.expect("a source");
         let was_writable = self.model.conversations[source].is_writable_by(name);
-        self.observe(source).await;
+        self.refresh_state(source).await;
         if !(["sue", "crm"].contains(&name)
             || was_writable
             || self.model.conversations[source].is_writable_by(name))
@@ -398,8 +399,8 @@ impl Run {
         }
         // The links in a file are for the customer alone, and notes for staff alone.
         let is_public = |content: &str| TABLE.allows(content, "agent") && TABLE.allows(content, "customer");
-        self.model.copy(source, copy, |word, content| {
-            (draft.selected.contains(&word) && is_public(content)).then_some("forward")
+        self.model.copy_words(source, copy, |word, content| {
+            (draft.selected_words.contains(&word) && is_public(content)).then_some("forward")
         });
         let is_author = |content: &str| ["name", "address"].contains(&content);
         self.model.copy_from_thread(source, copy, |_, content| is_author(content).then_some("forward"));
@@ -409,23 +410,23 @@ impl Run {
         let id = request["id"].as_str().expect("an id");
         let path = format!("/v1/admin/erasures/{id}");
         until("the erasure", || async {
-            (self.observer("GET", &path).send().await.good()["status"] == "complete").then_some(())
+            (self.observer("GET", &path).send().await.ok_json()["status"] == "complete").then_some(())
         })
         .await;
         self.last_erasure = Some(id.to_owned());
         self.model.erase(index, is_whole_contact);
         self.check_mailbox();
-        self.customers
+        self.customer_addresses
             .retain(|address| !is_whole_contact || *address != self.model.conversations[index].addresses[0]);
     }
 
     /// Asks the node for a conversation's state. What it discloses about that state is the oracle's decision.
-    pub async fn observe(&mut self, index: usize) {
+    pub async fn refresh_state(&mut self, index: usize) {
         if self.model.conversations[index].is_erased {
             return;
         }
         let session = &self.model.conversations[index].session;
-        let get = async |path: String| self.observer("GET", &path).send().await.good();
+        let get = async |path: String| self.observer("GET", &path).send().await.ok_json();
         let record = get(format!("/v1/records/{session}")).await;
         let page = get(format!("/v1/sessions/{session}/events?limit=500")).await;
         let conversation = &mut self.model.conversations[index];
@@ -434,7 +435,7 @@ impl Run {
             conversation.agents.clear();
         }
         if record["state"] == "closed" {
-            conversation.invited.clear();
+            conversation.invited_agents.clear();
         } else {
             let events = &conversation.events;
             let has_left =

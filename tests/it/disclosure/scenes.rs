@@ -6,9 +6,9 @@ use std::sync::LazyLock;
 
 use serde_json::json;
 
-use super::lines::{self, Line, OPERATIONS, OUTPUTS};
+use super::lines::{self, OPERATIONS, OUTPUTS, RequestTemplate};
 use super::run::Run;
-use super::{SEEDS, is_minimal};
+use super::{CI_SEEDS, is_minimal};
 use crate::support::Agent;
 use crate::support::wait::until;
 
@@ -16,7 +16,7 @@ static FILE: LazyLock<String> = LazyLock::new(|| lines::read("scenes.txt"));
 /// The staff who try a line that is in no scene.
 const ACTORS: [&str; 2] = ["ann", "sue"];
 /// The emails of a marked sender that may still arrive.
-const DIVERT_ATTEMPTS: usize = 20;
+const DIVERT_ATTEMPTS_MAX: usize = 20;
 
 pub fn scenes() -> impl Iterator<Item = &'static str> {
     FILE.lines().filter_map(|line| line.strip_prefix("scene "))
@@ -27,13 +27,13 @@ pub fn minimal_scenes() -> impl Iterator<Item = &'static str> {
 }
 
 /// The scenes that end in a conversation with the tags that a line requires.
-fn setups(line: &Line) -> Vec<&'static str> {
+fn setup_scenes(line: &RequestTemplate) -> Vec<&'static str> {
     let all = FILE.lines().filter_map(|line| line.strip_prefix("setup ")?.split_once(": "));
     let fits = |tags: &str| line.tags().all(|tag| tags.split(' ').any(|it| it == tag));
     all.filter(|(tags, _)| fits(tags)).map(|(_, scene)| scene).collect()
 }
 
-fn all_lines() -> impl Iterator<Item = &'static Line> {
+fn all_lines() -> impl Iterator<Item = &'static RequestTemplate> {
     OPERATIONS.iter().chain(&*OUTPUTS)
 }
 
@@ -57,7 +57,7 @@ fn steps(scene: &'static str) -> impl Iterator<Item = Step> {
     })
 }
 
-fn is_in_scene(line: &Line) -> bool {
+fn is_in_scene(line: &RequestTemplate) -> bool {
     scenes()
         .chain(minimal_scenes())
         .flat_map(steps)
@@ -66,14 +66,14 @@ fn is_in_scene(line: &Line) -> bool {
 
 impl Run {
     /// Plays this seed's share of the scenes, and of the lines that are in none.
-    pub async fn play_share(&mut self) {
+    pub async fn run_assigned_scenes(&mut self) {
         self.is_scripted = true;
         if is_minimal(self.seed) {
             for scene in minimal_scenes().collect::<Vec<_>>() {
                 self.play(scene).await;
             }
         } else {
-            let (first, interval) = (self.seed as usize, SEEDS as usize - 1);
+            let (first, interval) = (self.seed as usize, CI_SEEDS as usize - 1);
             for scene in scenes().skip(first).step_by(interval).collect::<Vec<_>>() {
                 self.play(scene).await;
             }
@@ -88,14 +88,14 @@ impl Run {
     }
 
     async fn play(&mut self, scene: &'static str) {
-        self.history.push(format!("{:3} scene {scene}", self.history.len()));
+        self.operations.push(format!("{:3} scene {scene}", self.operations.len()));
         self.use_new_customer();
         let first = self.model.conversations.len();
-        self.sent_before_scene = self.mocks.state.lock().sent.len();
+        self.outbound_before_scene = self.mocks.state.lock().sent.len();
         let find = |name: &str| all_lines().find(|line| line.name() == Some(name)).expect(name);
         for Step { actor, name, may_fail, must_show } in steps(scene) {
             if let Some(number) = name.strip_prefix('@') {
-                self.current = Some(first + number.parse::<usize>().expect(name) - 1);
+                self.current_session = Some(first + number.parse::<usize>().expect(name) - 1);
                 continue;
             }
             if name == "diverted" {
@@ -121,19 +121,19 @@ impl Run {
     }
 
     async fn transfer_to_bot(&mut self) {
-        let index = self.current.expect("a conversation");
+        let index = self.current_session.expect("a conversation");
         let session = &self.model.conversations[index].session;
         let [ann, robot] = ["ann", "robot"].map(|name| Agent::with_token(&self.node, &self.tokens[name]));
-        let mut socket = robot.ready().await;
+        let mut socket = robot.go_ready().await;
         let transfer = ann.request("POST", &format!("/v1/sessions/{session}/transfer"));
-        transfer.json(&json!({"queue": "robots"})).send().await.good();
+        transfer.json(&json!({"queue": "robots"})).send().await.ok_json();
         robot.accept(&mut socket, session).await;
-        self.observe(index).await;
+        self.refresh_state(index).await;
     }
 
     /// A spam mark is stored shortly after its conversation has closed.
-    async fn divert(&mut self, email: &Line) {
-        for _ in 0..DIVERT_ATTEMPTS {
+    async fn divert(&mut self, email: &RequestTemplate) {
+        for _ in 0..DIVERT_ATTEMPTS_MAX {
             if !self.attempt(email, ACTORS[0]).await {
                 return;
             }
@@ -143,17 +143,17 @@ impl Run {
 
     fn has_read_newest(&self) -> bool {
         let newest = self.model.words.iter().rfind(|word| word.content != "credential").map(|word| word.step);
-        let mut read = self.last_read.iter().map(|word| &self.model.words[*word]);
+        let mut read = self.last_read_words.iter().map(|word| &self.model.words[*word]);
         read.any(|word| Some(word.step) == newest && ["message", "subject"].contains(&word.content.as_str()))
     }
 
     /// Tries a line in the current conversation, and then in that of each fitting setup.
-    async fn make_succeed(&mut self, line: &Line) {
-        let mut setups = setups(line).into_iter();
+    async fn make_succeed(&mut self, line: &RequestTemplate) {
+        let mut setups = setup_scenes(line).into_iter();
         loop {
-            let current = self.current.filter(|index| !self.model.conversations[*index].is_erased);
+            let current = self.current_session.filter(|index| !self.model.conversations[*index].is_erased);
             let applies = line.tags().eq(["new"]) || current.is_some() && self.applies(line, current);
-            let actors = if line.request.first == "staff" { ACTORS.len() } else { 1 };
+            let actors = if line.request.token_or_rule == "staff" { ACTORS.len() } else { 1 };
             for actor in ACTORS.into_iter().take(if applies { actors } else { 0 }) {
                 if self.attempt(line, actor).await || line.has("may_fail") {
                     return;
@@ -167,12 +167,12 @@ impl Run {
     }
 
     /// Performs or reads a line in the current conversation, or waits for its outbound request.
-    async fn attempt(&mut self, line: &Line, actor: &'static str) -> bool {
+    async fn attempt(&mut self, line: &RequestTemplate, actor: &'static str) -> bool {
         self.actor = actor;
         if line.request.listener == "outbound" {
             let is_sent = || {
                 let state = self.mocks.state.lock();
-                state.sent[self.sent_before_scene..].iter().any(|sent| sent.path == line.request.url)
+                state.sent[self.outbound_before_scene..].iter().any(|sent| sent.path == line.request.url)
             };
             until(&line.text, || ready(is_sent().then_some(()))).await;
             return true;
@@ -180,9 +180,9 @@ impl Run {
         self.failures
             .insert(line.text.clone(), "it does not apply, lacks a variable, or was diverted".to_owned());
         if OUTPUTS.iter().any(|output| output.text == line.text) {
-            return self.read(line, self.current, actor).await == Some(true);
+            return self.read(line, self.current_session, actor).await == Some(true);
         }
-        match self.draft(line, self.current.filter(|_| !line.tags().eq(["new"]))).await {
+        match self.fill_in(line, self.current_session.filter(|_| !line.tags().eq(["new"]))).await {
             Some(draft) => self.perform(line, draft).await,
             None => false,
         }

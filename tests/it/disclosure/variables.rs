@@ -9,7 +9,7 @@ use mail_parser::MessageParser;
 use regex::Regex;
 use serde_json::{Value, json};
 
-use super::lines::Line;
+use super::lines::RequestTemplate;
 use super::oracle::TABLE;
 use super::run::Run;
 use crate::support::http::http_request;
@@ -17,25 +17,25 @@ use crate::support::wait::until;
 
 const CUSTOMERS: usize = 2;
 /// Events that every reader of a conversation receives, and at which a socket can therefore stop.
-const STREAMED: [&str; 4] = ["joined", "message", "message_deleted", "closed"];
+const STREAMED_EVENTS: [&str; 4] = ["joined", "message", "message_deleted", "closed"];
 /// Links and pictures in Markdown and in HTML.
-const MARKUP: &str = "[bank](https://elsewhere.example/a) ![bank](https://elsewhere.example/b.png) \
+const MARKUP_SAMPLE: &str = "[bank](https://elsewhere.example/a) ![bank](https://elsewhere.example/b.png) \
     <a href='https://elsewhere.example/c'>bank</a> <img src='https://elsewhere.example/d.png'>";
 const DAY: SignedDuration = SignedDuration::from_hours(24);
 
 /// A line whose variables are filled in, and what they stood for.
 #[derive(Default)]
-pub struct Draft {
+pub struct FilledRequest {
     pub text: String,
     pub conversation: Option<usize>,
     /// The words that it writes, with their kind of content.
     pub words: Vec<(usize, String)>,
     /// The words of the events that it names.
-    pub selected: Vec<usize>,
+    pub selected_words: Vec<usize>,
     /// The text of that event, if it is one.
     pub selected_text: Option<String>,
     /// The position in the mailbox of the email that it releases.
-    pub released: Option<usize>,
+    pub released_email: Option<usize>,
     pub is_unverified: bool,
     pub address: Option<String>,
     pub cc: Option<String>,
@@ -44,12 +44,16 @@ pub struct Draft {
 
 impl Run {
     /// `None` if a variable has no value, such as `{seq.file}` in a conversation without files.
-    pub async fn draft(&mut self, line: &Line, conversation: Option<usize>) -> Option<Draft> {
+    pub async fn fill_in(
+        &mut self,
+        line: &RequestTemplate,
+        conversation: Option<usize>,
+    ) -> Option<FilledRequest> {
         static VARIABLE: LazyLock<Regex> =
             LazyLock::new(|| Regex::new(r"\{([a-z_.]+)\}").expect("a pattern"));
         // The options after `covers` name routes, whose braces are not variables.
         let text = line.text.split(" | covers").next().unwrap_or_default();
-        let mut draft = Draft { conversation, ..Draft::default() };
+        let mut draft = FilledRequest { conversation, ..FilledRequest::default() };
         let mut end = 0;
         for found in VARIABLE.find_iter(text) {
             let value = self.value(found.as_str().trim_matches(['{', '}']), &mut draft).await?;
@@ -60,27 +64,29 @@ impl Run {
         Some(draft)
     }
 
-    async fn value(&mut self, name: &str, draft: &mut Draft) -> Option<String> {
-        let step = self.history.len();
+    async fn value(&mut self, name: &str, draft: &mut FilledRequest) -> Option<String> {
+        let step = self.operations.len();
         Some(match name {
             "address" => self.address(draft),
             "bcc" => {
-                let address = format!("{}@example.org", self.plant(name, draft));
+                let address = format!("{}@example.org", self.plant_word(name, draft));
                 draft.cc.insert(address).clone()
             }
-            _ if TABLE.rows.iter().any(|row| row == name) => self.plant(name, draft),
+            _ if TABLE.rows.iter().any(|row| row == name) => self.plant_word(name, draft),
             // It is not in the table, and only the log and the metrics are searched for it.
-            "unlogged" => self.plant(name, draft),
-            "supplier" => draft.address.insert(format!("supplier{}@example.org", self.below(2))).clone(),
+            "unlogged" => self.plant_word(name, draft),
+            "supplier" => {
+                draft.address.insert(format!("supplier{}@example.org", self.random_below(2))).clone()
+            }
             "cc" => draft.cc.insert(format!("copy{step}@example.org")).clone(),
             "colleague" => {
                 draft.colleague.insert(if self.actor == "ann" { "ben" } else { "ann" }.to_owned()).clone()
             }
             "id" => format!("id-{step}"),
             "headers" | "headers.unverified" => self.headers(name != "headers", draft),
-            "identity" => identity(draft.conversation.unwrap_or(self.model.conversations.len())),
-            "markup" => MARKUP.to_owned(),
-            "review_id" => self.review_id(draft)?,
+            "identity" => signed_identity(draft.conversation.unwrap_or(self.model.conversations.len())),
+            "markup" => MARKUP_SAMPLE.to_owned(),
+            "review_id" => self.releasable_email_id(draft)?,
             "redacted_text" => self.last_redacted.clone()?.replace('\n', " "),
             "period" => format!(
                 "from={}&to={}",
@@ -89,10 +95,10 @@ impl Run {
             ),
             "erasure" => self.last_erasure.clone()?,
             "run" => {
-                let request = http_request("POST", &format!("{}/v1/admin/records/runs", self.node.ops()));
+                let request = http_request("POST", &format!("{}/v1/admin/records/runs", self.node.ops_url()));
                 let run =
                     request.bearer(&self.tokens["observer"]).json(&json!({"action": "export"})).send().await;
-                run.good()["run"].as_str()?.to_owned()
+                run.ok_json()["run"].as_str()?.to_owned()
             }
             // It stays, because the reader repeats the request for each file or email.
             "each_file" | "each_html" => format!("{{{name}}}"),
@@ -101,20 +107,20 @@ impl Run {
     }
 
     /// An answer is as verified as the first email of its conversation.
-    fn headers(&mut self, is_unverified: bool, draft: &mut Draft) -> String {
+    fn headers(&mut self, is_unverified: bool, draft: &mut FilledRequest) -> String {
         draft.is_unverified = is_unverified
             || draft.conversation.is_some_and(|index| self.model.conversations[index].is_unverified);
-        let (address, name) = (self.address(draft), self.plant("name", draft));
+        let (address, name) = (self.address(draft), self.plant_word("name", draft));
         format!(
             "Authentication-Results: mx.shop.example; dmarc={} header.from={}\\nFrom: {name} <{address}>\\n\
              To: help@shop.example\\nMessage-ID: <{}@example.com>\\nMIME-Version: 1.0\\n",
             if draft.is_unverified { "none" } else { "pass" },
             address.rsplit('@').next().unwrap_or_default(),
-            self.history.len(),
+            self.operations.len(),
         )
     }
 
-    async fn conversation_value(&mut self, name: &str, draft: &mut Draft) -> Option<String> {
+    async fn conversation_value(&mut self, name: &str, draft: &mut FilledRequest) -> Option<String> {
         let index = draft.conversation?;
         let conversation = &self.model.conversations[index];
         let public = || conversation.events.iter().filter(|event| event["audience"] == "all");
@@ -138,24 +144,24 @@ impl Run {
                 self.pick(&others.map(|(_, other)| other.session.clone()).collect::<Vec<_>>())?
             }
             "last_seq" => conversation.events.last()?["seq"].to_string(),
-            "last_public_seq" => {
-                public().rfind(|event| STREAMED.iter().any(|kind| event["type"] == *kind))?["seq"].to_string()
-            }
+            "last_public_seq" => public()
+                .rfind(|event| STREAMED_EVENTS.iter().any(|kind| event["type"] == *kind))?["seq"]
+                .to_string(),
             // The latest messages and files that the customer can see.
             "public_seqs" => {
                 let posts = public().filter(|event| event["type"] == "message" || event["kind"] == "file");
                 // The words of a file are found by its name, which may be redacted.
                 let posts = posts.filter(|event| event["kind"] != "file" || !self.words_of(event).is_empty());
                 let posts: Vec<Value> = posts.rev().take(4).cloned().collect();
-                draft.selected = posts.iter().flat_map(|event| self.words_of(event)).collect();
+                draft.selected_words = posts.iter().flat_map(|event| self.words_of(event)).collect();
                 posts
                     .iter()
                     .map(|event| event["seq"].to_string())
                     .reduce(|all, seq| format!("{seq},{all}"))?
             }
-            "in_reply_to" => self.in_reply_to(index, self.subject(index)?).unwrap_or_default(),
+            "in_reply_to" => self.in_reply_to(index, self.subject_word(index)?).unwrap_or_default(),
             "in_reply_to_sent" => {
-                let subject = self.subject(index)?;
+                let subject = self.subject_word(index)?;
                 until("our email", || ready(self.in_reply_to(index, subject))).await
             }
             "rating_token" => {
@@ -168,7 +174,7 @@ impl Run {
                 if self.is_scripted { until("a rating link", || ready(find())).await } else { find()? }
             }
             "same_subject" => {
-                draft.words.push((self.subject(index)?, "subject".to_owned()));
+                draft.words.push((self.subject_word(index)?, "subject".to_owned()));
                 let data = conversation.events.iter().flat_map(|event| [&event["data"], &event["set"]]);
                 data.into_iter().find_map(|data| data["customer.subject"].as_str())?.to_owned()
             }
@@ -177,8 +183,8 @@ impl Run {
             // As a mail program quotes it, with one word in each line.
             "quoted_message" => format!(">> {}", self.message(index, draft)?.replace([' ', '\n'], "\\n>> ")),
             "message_text" => self.message(index, draft)?.replace('\n', " "),
-            "bounce" => self.bounce(index).await?,
-            _ => return self.select(name.strip_prefix("seq.").expect(name), index, draft),
+            "bounce" => self.bounce_parts(index).await?,
+            _ => return self.select_event(name.strip_prefix("seq.").expect(name), index, draft),
         })
     }
 
@@ -190,13 +196,13 @@ impl Run {
         Some(format!("In-Reply-To: <{}>\\n", MessageParser::default().parse(&email.text)?.message_id()?))
     }
 
-    fn message(&mut self, index: usize, draft: &mut Draft) -> Option<String> {
-        self.select("message", index, draft)?;
+    fn message(&mut self, index: usize, draft: &mut FilledRequest) -> Option<String> {
+        self.select_event("message", index, draft)?;
         draft.selected_text.clone()
     }
 
     /// The word in a conversation's subject, unless it is redacted.
-    pub fn subject(&self, index: usize) -> Option<usize> {
+    pub fn subject_word(&self, index: usize) -> Option<usize> {
         let data =
             self.model.conversations[index].events.iter().flat_map(|event| [&event["data"], &event["set"]]);
         let subject = data.into_iter().find_map(|data| data["customer.subject"].as_str())?;
@@ -209,7 +215,7 @@ impl Run {
     }
 
     /// `{seq.CONTENT}` is the first event that has a random word of that kind, or in a scene the latest word.
-    fn select(&mut self, content: &str, index: usize, draft: &mut Draft) -> Option<String> {
+    fn select_event(&mut self, content: &str, index: usize, draft: &mut FilledRequest) -> Option<String> {
         let mut candidates: Vec<(usize, Value)> = Vec::new();
         for event in &self.model.conversations[index].events {
             for word in self.words_of(event) {
@@ -222,7 +228,7 @@ impl Run {
             }
         }
         let (word, event) = if self.is_scripted { candidates.pop()? } else { self.pick(&candidates)? };
-        (draft.selected, draft.selected_text) = (vec![word], event["text"].as_str().map(str::to_owned));
+        (draft.selected_words, draft.selected_text) = (vec![word], event["text"].as_str().map(str::to_owned));
         Some(event["seq"].to_string())
     }
 
@@ -241,33 +247,33 @@ impl Run {
 
     /// From now on, each new conversation is of one customer, who has none yet.
     pub fn use_new_customer(&mut self) {
-        self.customers = vec![self.new_address()];
+        self.customer_addresses = vec![self.new_address()];
     }
 
     fn new_address(&mut self) -> String {
-        format!("{}@example.com", self.plant("address", &mut Draft::default()))
+        format!("{}@example.com", self.plant_word("address", &mut FilledRequest::default()))
     }
 
     /// The address of the conversation's customer, or of a random one.
-    fn address(&mut self, draft: &mut Draft) -> String {
-        while self.customers.len() < if self.is_scripted { 1 } else { CUSTOMERS } {
+    fn address(&mut self, draft: &mut FilledRequest) -> String {
+        while self.customer_addresses.len() < if self.is_scripted { 1 } else { CUSTOMERS } {
             let address = self.new_address();
-            self.customers.push(address);
+            self.customer_addresses.push(address);
         }
         if draft.address.is_none() {
             let own = draft.conversation.map(|index| self.model.conversations[index].addresses[0].clone());
-            draft.address = own.or_else(|| self.pick(&self.customers.clone()));
+            draft.address = own.or_else(|| self.pick(&self.customer_addresses.clone()));
         }
         draft.address.clone().expect("an address")
     }
 
     /// A new word of this kind of content, in the text that it needs around it.
-    fn plant(&mut self, content: &str, draft: &mut Draft) -> String {
+    fn plant_word(&mut self, content: &str, draft: &mut FilledRequest) -> String {
         let number = self.model.words.len();
         let word = match content {
             "card_number" => card_number(number),
-            "credential" => token(self.pick(Credential::ALL).expect("a kind"), number),
-            "link_in_a_file" => token(
+            "credential" => fake_token(self.pick(Credential::ALL).expect("a kind"), number),
+            "link_in_a_file" => fake_token(
                 self.pick(&[Credential::Emailed, Credential::Resume, Credential::Unsubscribe])
                     .expect("a kind"),
                 number,
@@ -275,7 +281,7 @@ impl Run {
             // A shorter word would appear by chance in Base64.
             _ => format!("qq{number:04}x"),
         };
-        draft.words.push((self.model.add_word(&word, content, self.history.len()), content.to_owned()));
+        draft.words.push((self.model.add_word(&word, content, self.operations.len()), content.to_owned()));
         if content == "link_in_a_file" {
             format!("https://chat.example.com/chat#resume={word}")
         } else {
@@ -284,15 +290,14 @@ impl Run {
     }
 }
 
-/// The signed identity of one conversation's customer.
-fn identity(conversation: usize) -> String {
+fn signed_identity(conversation: usize) -> String {
     let claims = json!({"sub": format!("customer-{conversation}"), "exp": 9_999_999_999_u64});
     let key = jsonwebtoken::EncodingKey::from_secret(b"the shop signs its identities with this key");
     jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key.expect("a key")).expect("a token")
 }
 
 /// A token with the shape of a real one. The node recognizes tokens by their shape.
-fn token(kind: Credential, number: usize) -> String {
+fn fake_token(kind: Credential, number: usize) -> String {
     let expires = (Timestamp::now() + DAY).as_millisecond().unsigned_abs();
     kind.issue(expires, |bytes| {
         bytes.extend(number.to_be_bytes());

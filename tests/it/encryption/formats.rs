@@ -8,10 +8,10 @@ use holdfast_base::types::SessionId;
 use holdfast_encryption::cipher::NonceCipher;
 use holdfast_encryption::files::{FileCipher, STORED_CHUNK_BYTES};
 use holdfast_encryption::keys::{KeyRow, WrappedKey};
-use holdfast_encryption::rows::{Encrypted, RowCipher, SMS_CURSOR};
+use holdfast_encryption::rows::{EncryptedRows, RowCipher, SMS_CURSOR_KEY};
 use holdfast_store::contract::{self as journal_contract, sizes, takeovers};
-use holdfast_store::rows::contract::{self, Fixture, put, put_at, row, whole};
-use holdfast_store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::rows::contract::{self, Fixture, put, put_at, row, whole_partition};
+use holdfast_store::rows::doubles::{FaultyRows, MemoryRows};
 use holdfast_store::rows::embedded::{self, Options};
 use holdfast_store::rows::{Rows, Table};
 
@@ -21,14 +21,14 @@ const SESSION: SessionId = SessionId([3; 16]);
 const CHUNK: usize = 64 * 1024;
 
 fn fixture(store: Arc<dyn Rows>) -> Fixture {
-    Fixture { rows: Encrypted::around(store, Some(RowCipher::new(&key(1)))), salt: String::new() }
+    Fixture { rows: EncryptedRows::wrap(store, Some(RowCipher::new(&key(1)))), key_prefix: String::new() }
 }
 
 #[tokio::test]
 async fn the_contract_of_a_store_holds_through_the_wrapper() {
     let directory = tempfile::tempdir().unwrap();
     let store = embedded::open(Options { reserve_bytes: 0, ..Options::new(directory.path()) }).unwrap();
-    contract::all(&fixture(store)).await;
+    contract::run_all(&fixture(store)).await;
 }
 
 #[tokio::test]
@@ -38,8 +38,8 @@ async fn takeovers_make_the_same_calls_with_encryption() {
         let directory = tempfile::tempdir().unwrap();
         let options = Options { reserve_bytes: 0, ..Options::new(directory.path()) };
         let store = Arc::new(FaultyRows::new(embedded::open(options).unwrap()));
-        let rows = Encrypted::around(store.clone(), cipher);
-        let fixture = journal_contract::Fixture::on(rows, false).await;
+        let rows = EncryptedRows::wrap(store.clone(), cipher);
+        let fixture = journal_contract::Fixture::reserve(rows, false).await;
         takeovers::adopts(&fixture.case(1)).await;
         takeovers::checkpoints(&fixture.case(2)).await;
         sizes::across_segments(&fixture.case(3)).await;
@@ -50,7 +50,7 @@ async fn takeovers_make_the_same_calls_with_encryption() {
 
 #[tokio::test]
 async fn an_altered_moved_emptied_or_plain_value_is_an_error() {
-    let store = Arc::new(Memory::default());
+    let store = Arc::new(MemoryRows::default());
     let fixture = fixture(store.clone());
     let at = (Bytes::from("ab"), Bytes::from("c"));
     let value = Bytes::from("value");
@@ -70,7 +70,7 @@ async fn an_altered_moved_emptied_or_plain_value_is_an_error() {
     let altered = (0..stored.len()).flat_map(|at| [stored.slice(..at), flipped(&stored, at).into()]);
     for damaged in altered.chain(moved) {
         store.damage(Table::Config, &at, Some(damaged));
-        let slice = whole(Table::Config, &at.0);
+        let slice = whole_partition(Table::Config, &at.0);
         assert!(fixture.rows.read(slice.clone()).await.unwrap_err().is_damage());
         assert!(fixture.rows.read_all_replicas(slice).await.unwrap_err().is_damage());
         assert!(fixture.rows.compare_and_set(Table::Config, at.clone(), None, value.clone()).await.is_err());
@@ -79,12 +79,14 @@ async fn an_altered_moved_emptied_or_plain_value_is_an_error() {
 
 #[tokio::test]
 async fn the_larger_sms_cursor_wins_at_equal_timestamps() {
-    let fixture = fixture(Arc::new(Memory::default()));
+    let fixture = fixture(Arc::new(MemoryRows::default()));
     let partition = Bytes::from("sms\0cursor");
     fixture
-        .write((0..=255).map(|hour| put_at(Table::SmsParts, &partition, SMS_CURSOR, (&[hour], 1))).collect())
+        .write(
+            (0..=255).map(|hour| put_at(Table::SmsParts, &partition, SMS_CURSOR_KEY, (&[hour], 1))).collect(),
+        )
         .await;
-    assert_eq!(fixture.rows_of(Table::SmsParts, &partition).await, [row(SMS_CURSOR, &[255])]);
+    assert_eq!(fixture.rows_of(Table::SmsParts, &partition).await, [row(SMS_CURSOR_KEY, &[255])]);
 }
 
 pub(super) fn flipped(bytes: &[u8], at: usize) -> Vec<u8> {

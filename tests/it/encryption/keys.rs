@@ -5,18 +5,18 @@ use std::future::ready;
 use std::os::unix::fs::PermissionsExt as _;
 
 use bytes::Bytes;
-use holdfast_store::rows::contract::{put, whole};
+use holdfast_store::rows::contract::{put, whole_partition};
 use holdfast_store::rows::embedded::{self, Options};
 use holdfast_store::rows::{Batch, Mutation, Row, Rows as _, Table};
 use holdfast_testkit::node::Node as Process;
 
-use super::{configure, encrypted, key};
-use crate::restore::command;
-use crate::restore::story::{chat, get};
+use super::{configure, key, with_encryption};
+use crate::restore::expect_command;
+use crate::restore::story::{chat_with_message, get};
 use crate::support::Node;
 use crate::support::customer::texts;
 use crate::support::http::http_request;
-use crate::support::node::{Plan, holdfast, run};
+use crate::support::node::{NodePlan, holdfast, run};
 use crate::support::wait::until;
 
 fn name(number: u8) -> String {
@@ -24,32 +24,34 @@ fn name(number: u8) -> String {
 }
 
 /// Applies mutations, and returns the cluster row and the key row. A start writes one of them first.
-async fn first_rows(node: &Node, mutations: Vec<Mutation>) -> Vec<Row> {
-    let store = embedded::open(Options::new(node.data())).expect("the store");
+async fn cluster_and_key_rows(node: &Node, mutations: Vec<Mutation>) -> Vec<Row> {
+    let store = embedded::open(Options::new(node.data_dir())).expect("the store");
     let mut rows = Vec::new();
     store.write(Batch { mutations }).await.expect("written");
     for partition in ["cluster", "encryption"] {
-        rows.extend(store.read(whole(Table::Cluster, &Bytes::from(partition))).await.expect("read").rows);
+        rows.extend(
+            store.read(whole_partition(Table::Cluster, &Bytes::from(partition))).await.expect("read").rows,
+        );
     }
     store.close();
     rows
 }
 
 async fn fails_to_start(node: &mut Node, settings: &str, code: i32, expected: &str) {
-    let before = first_rows(node, Vec::new()).await;
+    let before = cluster_and_key_rows(node, Vec::new()).await;
     let logged = node.log().len();
-    configure(node.scratch(), settings);
+    configure(node.scratch_dir(), settings);
     node.spawn();
-    assert_eq!(node.ended().await.code(), Some(code), "{settings}");
+    assert_eq!(node.wait_for_exit().await.code(), Some(code), "{settings}");
     assert!(node.log()[logged..].contains(expected), "{settings}");
-    assert_eq!(first_rows(node, Vec::new()).await, before);
+    assert_eq!(cluster_and_key_rows(node, Vec::new()).await, before);
 }
 
 #[tokio::test]
 async fn an_encrypted_store_does_not_open_without_its_key() {
-    let mut node = encrypted(Plan::new()).start().await;
+    let mut node = with_encryption(NodePlan::new()).start().await;
     node.stop().await;
-    fs::write(node.scratch().join("bad.key"), "hunter22").unwrap();
+    fs::write(node.scratch_dir().join("bad.key"), "hunter22").unwrap();
     for (settings, expected) in [
         ("", name(1).as_str()),
         (
@@ -62,9 +64,9 @@ async fn an_encrypted_store_does_not_open_without_its_key() {
         fails_to_start(&mut node, settings, 2, expected).await;
     }
     assert!(!node.log().contains("hunter22"));
-    command(&node, "store restore --without-log", 2, &name(1)).await;
-    command(&node, "doctor", 1, "refuse encryption_keys").await;
-    first_rows(
+    expect_command(&node, "store restore --without-log", 2, &name(1)).await;
+    expect_command(&node, "doctor", 1, "refuse encryption_keys").await;
+    cluster_and_key_rows(
         &node,
         vec![Mutation::DeletePartition { table: Table::Cluster, partition: "encryption".into() }],
     )
@@ -74,18 +76,21 @@ async fn an_encrypted_store_does_not_open_without_its_key() {
 
 #[tokio::test]
 async fn a_plain_store_rejects_a_key_and_ignores_a_stray_key_row() {
-    let plan = encrypted(Plan::new());
-    configure(&plan.data().with_file_name(""), "");
+    let plan = with_encryption(NodePlan::new());
+    configure(&plan.data_dir().with_file_name(""), "");
     let mut node = plan.start().await;
     node.stop().await;
-    assert_eq!(first_rows(&node, Vec::new()).await.len(), 1);
-    first_rows(&node, vec![put(Table::Cluster, &Bytes::from("encryption"), b"", b"stray")]).await;
+    assert_eq!(cluster_and_key_rows(&node, Vec::new()).await.len(), 1);
+    cluster_and_key_rows(&node, vec![put(Table::Cluster, &Bytes::from("encryption"), b"", b"stray")]).await;
     fails_to_start(&mut node, "encryption.key_file = '1.key'", 2, "holdfast store copy").await;
-    configure(node.scratch(), "");
+    configure(node.scratch_dir(), "");
     // An installation may already have a variable of its own with such a name.
     let mut serve = holdfast();
-    serve.args(["serve", "--data", "data"]).current_dir(node.scratch()).env("HOLDFAST_ENCRYPTION_KEY", "own");
-    let mut process = Process::new(serve, node.scratch().join("log"));
+    serve
+        .args(["serve", "--data", "data"])
+        .current_dir(node.scratch_dir())
+        .env("HOLDFAST_ENCRYPTION_KEY", "own");
+    let mut process = Process::new(serve, node.scratch_dir().join("log"));
     process.spawn().unwrap();
     readiness(&process, "ready").await;
 }
@@ -93,7 +98,7 @@ async fn a_plain_store_rejects_a_key_and_ignores_a_stray_key_row() {
 async fn readiness(process: &Process, expected: &str) {
     let url = format!("http://{}/readyz", process.listeners.ops);
     until(expected, || async {
-        let response = http_request("GET", &url).maybe().await?;
+        let response = http_request("GET", &url).try_send().await?;
         (response.text.contains(expected) && (response.status == 200) == (expected == "ready")).then_some(())
     })
     .await;
@@ -101,8 +106,8 @@ async fn readiness(process: &Process, expected: &str) {
 
 #[tokio::test]
 async fn a_mistake_in_the_settings_creates_no_plain_store() {
-    let plan = encrypted(Plan::new());
-    let home = plan.data().with_file_name("");
+    let plan = with_encryption(NodePlan::new());
+    let home = plan.data_dir().with_file_name("");
     let serve = |settings: &str, (variable, value): (&str, &str)| {
         configure(&home, settings);
         let mut serve = holdfast();
@@ -151,31 +156,33 @@ async fn a_mistake_in_the_settings_creates_no_plain_store() {
         ended = axum::serve(listener, vault).into_future() => panic!("{ended:?}"),
     }
     drop(waiting);
-    command(&encrypted(plan).start().await, "store status", 0, "Encryption at rest:       on").await;
+    expect_command(&with_encryption(plan).start().await, "store status", 0, "Encryption at rest:       on")
+        .await;
 }
 
 #[tokio::test]
 async fn keys_are_rotated_and_audited() {
-    let mut node = encrypted(Plan::new()).start().await;
-    let (customer, _) = chat(&node, "support", "quokka").await;
-    command(&node, "doctor", 0, "warn   encryption_keys").await;
+    let mut node = with_encryption(NodePlan::new()).start().await;
+    let (customer, _) = chat_with_message(&node, "support", "quokka").await;
+    expect_command(&node, "doctor", 0, "warn   encryption_keys").await;
     node.stop().await;
     for number in [2, 2, 3, 4] {
-        command(&node, &format!("store encryption add --key-file {number}.key"), 0, &name(number)).await;
+        expect_command(&node, &format!("store encryption add --key-file {number}.key"), 0, &name(number))
+            .await;
     }
-    command(&node, "store encryption add --key-file 5.key", 2, "at most 4 keys").await;
+    expect_command(&node, "store encryption add --key-file 5.key", 2, "at most 4 keys").await;
     let remove = format!("store encryption remove {}", name(1));
-    command(&node, &remove, 2, "switch to another key").await;
-    configure(node.scratch(), "encryption.key_file = '2.key'");
-    command(&node, &remove, 0, "Keep the removed key").await;
-    command(&node, &remove, 2, "no such key").await;
-    command(&node, "store encryption list --data data", 0, &format!("{} (used", name(2))).await;
+    expect_command(&node, &remove, 2, "switch to another key").await;
+    configure(node.scratch_dir(), "encryption.key_file = '2.key'");
+    expect_command(&node, &remove, 0, "Keep the removed key").await;
+    expect_command(&node, &remove, 2, "no such key").await;
+    expect_command(&node, "store encryption list --data data", 0, &format!("{} (used", name(2))).await;
     fails_to_start(&mut node, "encryption.key_file = '1.key'", 2, &name(3)).await;
 
-    configure(node.scratch(), "encryption.key_file = '3.key'");
+    configure(node.scratch_dir(), "encryption.key_file = '3.key'");
     node.start_again().await;
     assert!(texts(&customer.events().await).concat().contains("quokka"));
-    command(&node, "doctor", 0, "3 keys open it").await;
+    expect_command(&node, "doctor", 0, "3 keys open it").await;
     let audit = get(&node, "admin/audit").await.text;
     for action in ["encryption_key_add", "encryption_key_remove", "encryption_keys_list"] {
         assert!(audit.contains(action), "{action}: {audit}");

@@ -10,53 +10,55 @@ use axum::{Json, Router};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 
-use super::{configure, encrypted};
-use crate::restore::command;
+use super::{configure, with_encryption};
+use crate::restore::expect_command;
 use crate::support::Node;
-use crate::support::node::Plan;
+use crate::support::node::NodePlan;
 use crate::support::wait::until;
 
 const CHECK_INTERVAL: &str = "HOLDFAST_ENCRYPTION__CHECK_INTERVAL";
 
 async fn wait_for_metric(node: &Node, is_failing: bool) {
     let line = format!("\nholdfast_encryption_key_failing {}\n", u8::from(is_failing));
-    until(&line, || async { node.admin("GET", "/metrics").send().await.text.contains(&line).then_some(()) })
-        .await;
+    until(&line, || async {
+        node.ops_request("GET", "/metrics").send().await.text.contains(&line).then_some(())
+    })
+    .await;
 }
 
 #[tokio::test]
 async fn doctor_tests_its_own_key_beside_a_running_node() {
-    let mut node = encrypted(Plan::new()).start().await;
+    let mut node = with_encryption(NodePlan::new()).start().await;
     for settings in ["encryption.key_file = '2.key'", ""] {
-        configure(node.scratch(), settings);
-        command(&node, "doctor", 1, "refuse encryption_keys").await;
+        configure(node.scratch_dir(), settings);
+        expect_command(&node, "doctor", 1, "refuse encryption_keys").await;
     }
-    configure(node.scratch(), "encryption.key_file = '1.key'");
-    command(&node, "doctor", 0, "only one key opens the store").await;
+    configure(node.scratch_dir(), "encryption.key_file = '1.key'");
+    expect_command(&node, "doctor", 0, "only one key opens the store").await;
 
     // As beside a node of release 0.5.0.
-    let copy = node.data().join("key-row");
+    let copy = node.data_dir().join("key-row");
     fs::remove_file(&copy).unwrap();
-    command(&node, "doctor", 0, "the key is usable, but may not be one of them").await;
+    expect_command(&node, "doctor", 0, "the key is usable, but may not be one of them").await;
 
     node.stop().await;
     node.start_again().await;
     node.kill();
     assert!(copy.exists());
-    command(&node, "store encryption add --key-file 2.key", 0, "file:").await;
+    expect_command(&node, "store encryption add --key-file 2.key", 0, "file:").await;
     assert!(!copy.exists(), "a stale copy could hold a removed key");
 }
 
 #[tokio::test]
 async fn a_node_reports_an_overwritten_or_missing_key_file() {
-    let node = encrypted(Plan::new()).set(CHECK_INTERVAL, "1s").start().await;
-    let file = node.scratch().join("1.key");
+    let node = with_encryption(NodePlan::new()).env(CHECK_INTERVAL, "1s").start().await;
+    let file = node.scratch_dir().join("1.key");
     let original = fs::read(&file).unwrap();
-    fs::copy(node.scratch().join("2.key"), &file).unwrap();
+    fs::copy(node.scratch_dir().join("2.key"), &file).unwrap();
     wait_for_metric(&node, true).await;
-    command(&node, "doctor", 1, "does not open this encrypted store").await;
+    expect_command(&node, "doctor", 1, "does not open this encrypted store").await;
     assert!(node.log().contains("this node could not restart"));
-    node.admin("GET", "/readyz").send().await.good();
+    node.ops_request("GET", "/readyz").send().await.ok_json();
 
     fs::write(&file, original).unwrap();
     wait_for_metric(&node, false).await;
@@ -66,14 +68,14 @@ async fn a_node_reports_an_overwritten_or_missing_key_file() {
 
 /// A mock Vault, whose Transit key only adds a prefix. `tests/interop/encryption` uses a real one.
 #[derive(Default)]
-struct Vault {
+struct MockVault {
     service_account_token: &'static str,
     tokens: BTreeSet<String>,
     logins: usize,
 }
 
 async fn respond(
-    State(vault): State<Arc<Mutex<Vault>>>,
+    State(vault): State<Arc<Mutex<MockVault>>>,
     uri: Uri,
     headers: HeaderMap,
     Json(body): Json<Value>,
@@ -101,12 +103,12 @@ async fn respond(
 
 #[tokio::test]
 async fn a_node_signs_in_to_vault_with_its_current_service_account_token() {
-    let vault = Arc::new(Mutex::new(Vault { service_account_token: "qzfirst", ..Vault::default() }));
+    let vault = Arc::new(Mutex::new(MockVault { service_account_token: "qzfirst", ..MockVault::default() }));
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     let server = axum::serve(listener, Router::new().fallback(respond).with_state(vault.clone()));
-    let plan = Plan::new().set(CHECK_INTERVAL, "1s");
-    let home = plan.data().with_file_name("");
+    let plan = NodePlan::new().env(CHECK_INTERVAL, "1s");
+    let home = plan.data_dir().with_file_name("");
     fs::write(home.join("jwt"), "qzfirst\n").unwrap();
     configure(
         &home,
@@ -114,10 +116,10 @@ async fn a_node_signs_in_to_vault_with_its_current_service_account_token() {
     );
     let story = async {
         let node = plan.start().await;
-        command(&node, "doctor", 0, "only one key opens the store").await;
+        expect_command(&node, "doctor", 0, "only one key opens the store").await;
         vault.lock().service_account_token = "qzsecond";
         wait_for_metric(&node, true).await;
-        command(&node, "doctor", 1, "cannot sign in with the role east/chat").await;
+        expect_command(&node, "doctor", 1, "cannot sign in with the role east/chat").await;
         assert!(vault.lock().tokens.is_empty(), "every token is revoked after its use");
         fs::write(home.join("jwt"), "qzsecond").unwrap();
         wait_for_metric(&node, false).await;

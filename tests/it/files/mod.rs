@@ -12,21 +12,19 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
 use super::support::http::http_request;
-use super::support::node::Plan;
+use super::support::node::NodePlan;
 use super::support::{Agent, Customer, Node, Socket};
 
-/// A file of `bytes` bytes with a PNG signature.
-fn photo(bytes: usize) -> Vec<u8> {
+fn fake_png(bytes: usize) -> Vec<u8> {
     let mut photo = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".to_vec();
     photo.extend((photo.len()..bytes).map(|at| (at * 31 % 253) as u8));
     photo
 }
 
-/// All files below a directory.
-pub fn copies(folder: &Path) -> Vec<PathBuf> {
+pub fn files_below(folder: &Path) -> Vec<PathBuf> {
     let Ok(entries) = std::fs::read_dir(folder) else { return Vec::new() };
     let paths = entries.map(|entry| entry.expect("a directory entry").path());
-    paths.flat_map(|path| if path.is_dir() { copies(&path) } else { vec![path] }).collect()
+    paths.flat_map(|path| if path.is_dir() { files_below(&path) } else { vec![path] }).collect()
 }
 
 fn files(events: &[Value]) -> Vec<&Value> {
@@ -35,7 +33,7 @@ fn files(events: &[Value]) -> Vec<&Value> {
 
 async fn served(node: &Node) -> (Customer, Agent, Socket) {
     let ann = Agent::sign_in(node, "ann").await;
-    let mut desk = ann.ready().await;
+    let mut desk = ann.go_ready().await;
     let customer = Customer::create(node, "support").await;
     ann.accept(&mut desk, &customer.session).await;
     (customer, ann, desk)
@@ -43,49 +41,53 @@ async fn served(node: &Node) -> (Customer, Agent, Socket) {
 
 async fn exchange_files(node: &Node) {
     let (customer, ann, mut desk) = served(node).await;
-    let sent = photo(2_500_000);
-    let upload = || customer.request("POST", "/files?id=p1&name=the+lid.png").text_body(sent.clone());
-    let first = upload().send().await.good();
+    let sent = fake_png(2_500_000);
+    let upload = || customer.request("POST", "/files?id=p1&name=the+lid.png").body(sent.clone());
+    let first = upload().send().await.ok_json();
     let shown = desk.find(|frame| (frame["event"]["kind"] == "file").then(|| frame["event"].clone())).await;
     assert_eq!((&shown["name"], &shown["mime"]), (&json!("the lid.png"), &json!("image/png")), "{shown}");
     assert_eq!((&shown["bytes"], &shown["here"]), (&json!(2_500_000), &json!(true)), "{shown}");
 
     let path = format!("/v1/sessions/{}/files/{}", customer.session, shown["seq"]);
-    let link = ann.request("GET", &path).send().await.good();
-    let url = format!("{}{}", node.staff(), link["url"].as_str().expect("a path"));
-    let (status, headers, bytes) = http_request("GET", &url).raw().await;
+    let link = ann.request("GET", &path).send().await.ok_json();
+    let url = format!("{}{}", node.staff_url(), link["url"].as_str().expect("a path"));
+    let (status, headers, bytes) = http_request("GET", &url).send_raw().await;
     assert!(status == 200 && bytes == sent, "{status}, {} bytes", bytes.len());
     assert!(headers["content-disposition"].as_bytes().starts_with(b"inline; "));
     assert!(headers["content-security-policy"].as_bytes().starts_with(b"sandbox"));
     assert_eq!(headers["x-content-type-options"], "nosniff");
-    let part = http_request("GET", &url).header("range", "bytes=1048570-1048590").raw().await;
+    let part = http_request("GET", &url).header("range", "bytes=1048570-1048590").send_raw().await;
     assert!(part.0 == 206 && part.2 == sent[1_048_570..=1_048_590]);
     // The download link also works on the public listener. An altered link is rejected.
-    assert_eq!(http_request("GET", &url.replace(&node.staff(), &node.public())).raw().await.0, 200);
-    assert_eq!(http_request("GET", &format!("{url}x")).send().await.code(), "link_over");
+    assert_eq!(
+        http_request("GET", &url.replace(&node.staff_url(), &node.public_url())).send_raw().await.0,
+        200
+    );
+    assert_eq!(http_request("GET", &format!("{url}x")).send().await.error_code(), "link_over");
 
-    let repeated = upload().send().await.good();
+    let repeated = upload().send().await.ok_json();
     assert_eq!((&repeated["seq"], &repeated["repeated"]), (&first["seq"], &json!(true)));
     assert_eq!(files(&customer.events().await).len(), 1, "a retry must not add a file");
 
     // The agent uploads two files. Only staff may see the second file.
     let to = |query: &str| format!("/v1/sessions/{}/files?{query}", customer.session);
-    ann.request("POST", &to("name=form.txt")).text("Please sign here.").send().await.good();
+    ann.request("POST", &to("name=form.txt")).text("Please sign here.").send().await.ok_json();
     let hidden =
-        ann.request("POST", &to("name=notes.txt&audience=staff")).text("Check them.").send().await.good();
+        ann.request("POST", &to("name=notes.txt&audience=staff")).text("Check them.").send().await.ok_json();
     let events = customer.events().await;
     let names: Vec<_> = files(&events).iter().map(|event| event["name"].clone()).collect();
     assert_eq!(names, ["the lid.png", "form.txt"], "the customer must not see the staff's file");
     let link = customer.request("GET", &format!("/files/{}", hidden["seq"])).send().await;
-    assert_eq!(link.code(), "no_file", "{}", link.text);
+    assert_eq!(link.error_code(), "no_file", "{}", link.text);
     let stranger = Customer::create(node, "support").await;
-    let other = http_request("GET", &format!("{}{path}", node.public())).bearer(&stranger.token).send().await;
-    assert_eq!(other.code(), "wrong_session");
+    let other =
+        http_request("GET", &format!("{}{path}", node.public_url())).bearer(&stranger.token).send().await;
+    assert_eq!(other.error_code(), "wrong_session");
 
     assert_eq!(customer.request("DELETE", &format!("/files/{}", first["seq"])).send().await.status, 204);
     desk.find(|frame| (frame["event"]["type"] == "file_gone").then_some(())).await;
-    assert_eq!(ann.request("GET", &path).send().await.code(), "file_gone");
-    assert_eq!(http_request("GET", &url).send().await.code(), "file_gone");
+    assert_eq!(ann.request("GET", &path).send().await.error_code(), "file_gone");
+    assert_eq!(http_request("GET", &url).send().await.error_code(), "file_gone");
 }
 
 #[tokio::test]
@@ -93,7 +95,7 @@ async fn files_are_exchanged_in_both_directions() {
     let node = Node::start().await;
     exchange_files(&node).await;
     assert_eq!(
-        copies(&node.data().join("files")).len(),
+        files_below(&node.data_dir().join("files")).len(),
         2,
         "duplicate and deleted uploads must leave no file"
     );
@@ -103,11 +105,11 @@ async fn files_are_exchanged_in_both_directions() {
 async fn files_can_be_kept_in_the_store() {
     let center = super::support::node::center();
     let center = center.replacen("[service.support]\n", "[service.support]\nfiles.largest = \"20MiB\"\n", 1);
-    let node = Plan::new().center(&center).set("HOLDFAST_FILES__URL", "store").start().await;
+    let node = NodePlan::new().center(&center).env("HOLDFAST_FILES__URL", "store").start().await;
     exchange_files(&node).await;
     let scan = [b"%PDF-1.7\n".as_slice(), &vec![0; 12 << 20]].concat();
     let customer = Customer::create(&node, "support").await;
-    customer.request("POST", "/files?name=scan.pdf").text_body(scan).send().await.good();
+    customer.request("POST", "/files?name=scan.pdf").body(scan).send().await.ok_json();
 }
 
 #[tokio::test]
@@ -116,16 +118,15 @@ async fn a_forbidden_upload_is_rejected_with_the_reason() {
     let center = super::support::node::center();
     let center = center.replacen("[service.support]\n", &format!("[service.support]\n{files}"), 1);
     assert!(center.contains(files));
-    let node = Plan::new().center(&center).start().await;
+    let node = NodePlan::new().center(&center).start().await;
     let customer = Customer::create(&node, "support").await;
-    let send = |name: &str, bytes: Vec<u8>| {
-        customer.request("POST", &format!("/files?name={name}")).text_body(bytes)
-    };
-    let limits = customer.request("GET", "/files").send().await.good();
+    let send =
+        |name: &str, bytes: Vec<u8>| customer.request("POST", &format!("/files?name={name}")).body(bytes);
+    let limits = customer.request("GET", "/files").send().await.ok_json();
     assert_eq!((&limits["allowed"], &limits["largest"]), (&json!(true), &json!(1 << 20)));
 
     // Announce 2 GiB without sending a body.
-    let address = node.public().replace("http://", "");
+    let address = node.public_url().replace("http://", "");
     let mut connection = TcpStream::connect(&address).await.expect("cannot connect");
     let head = format!(
         "POST /v1/sessions/{}/files?name=film.mp4 HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {}\r\ncontent-length: 2147483648\r\n\r\n",
@@ -137,52 +138,59 @@ async fn a_forbidden_upload_is_rejected_with_the_reason() {
     let response = String::from_utf8_lossy(&response[..read]);
     assert!(response.starts_with("HTTP/1.1 413") && response.contains("file_too_large"), "{response}");
 
-    assert_eq!(send("a.png", b"MZ\x90\0\x03\0\0\0 a program".to_vec()).send().await.code(), "file_type");
-    assert_eq!(send("a.png", Vec::new()).send().await.code(), "malformed_field");
+    assert_eq!(
+        send("a.png", b"MZ\x90\0\x03\0\0\0 a program".to_vec()).send().await.error_code(),
+        "file_type"
+    );
+    assert_eq!(send("a.png", Vec::new()).send().await.error_code(), "malformed_field");
     let named = json!({"kind": "file", "file": "crm:1", "name": "a", "bytes": 1, "mime": "text/plain"});
     let named = customer.request("POST", "/notices").json(&named).send().await;
-    assert_eq!(named.code(), "not_allowed", "with file limits, only integrations may send file notices");
-    send("/storage/camera/1.png", photo(500)).send().await.good();
+    assert_eq!(
+        named.error_code(),
+        "not_allowed",
+        "with file limits, only integrations may send file notices"
+    );
+    send("/storage/camera/1.png", fake_png(500)).send().await.ok_json();
     assert_eq!(self::files(&customer.events().await)[0]["name"], "1.png");
     for name in ["../../a.png", "..%5C..%5Ca.png", "/../a.png", "a/%2e%2e/b.png", ".."] {
-        let refused = send(name, photo(500)).send().await;
+        let refused = send(name, fake_png(500)).send().await;
         assert!(refused.status == 422 && refused.text.contains("is a path"), "{name}: {}", refused.text);
     }
     let stored =
-        http_request("GET", &format!("{}/v1/files/..%2F..%2Fcenter.toml", node.public())).send().await;
-    assert_eq!(stored.code(), "link_over");
-    let last = |bytes| send("bill+3/2026...png&id=last", photo(bytes)).send();
-    assert_eq!(last(500).await.good()["repeated"], false);
-    assert_eq!(last(500).await.good()["repeated"], true, "a retry must succeed at the limit");
-    assert_eq!(last(600).await.code(), "message_id_reused");
-    let third = send("3.png", photo(500)).send().await;
-    assert_eq!((third.code().as_str(), &third.json()["limit"]), ("too_many_files", &json!(2)));
-    assert_eq!(copies(&node.data().join("files")).len(), 2, "rejected uploads must leave no file");
+        http_request("GET", &format!("{}/v1/files/..%2F..%2Fcenter.toml", node.public_url())).send().await;
+    assert_eq!(stored.error_code(), "link_over");
+    let last = |bytes| send("bill+3/2026...png&id=last", fake_png(bytes)).send();
+    assert_eq!(last(500).await.ok_json()["repeated"], false);
+    assert_eq!(last(500).await.ok_json()["repeated"], true, "a retry must succeed at the limit");
+    assert_eq!(last(600).await.error_code(), "message_id_reused");
+    let third = send("3.png", fake_png(500)).send().await;
+    assert_eq!((third.error_code().as_str(), &third.json()["limit"]), ("too_many_files", &json!(2)));
+    assert_eq!(files_below(&node.data_dir().join("files")).len(), 2, "rejected uploads must leave no file");
 }
 
 #[tokio::test]
 async fn an_upload_interrupted_by_a_kill_is_invisible_and_can_be_retried() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    let address = node.public().replace("http://", "");
+    let address = node.public_url().replace("http://", "");
     let mut connection = TcpStream::connect(&address).await.expect("cannot connect");
     let head = format!(
         "POST /v1/sessions/{}/files?id=p1&name=a.png HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {}\r\ncontent-length: 4000000\r\n\r\n",
         customer.session, customer.token
     );
-    let sent = photo(4_000_000);
+    let sent = fake_png(4_000_000);
     connection.write_all(head.as_bytes()).await.expect("cannot send");
     connection.write_all(&sent[..3_000_000]).await.expect("cannot send");
-    let folder = node.data().join("files");
-    let begun = || std::future::ready((!copies(&folder).is_empty()).then_some(()));
+    let folder = node.data_dir().join("files");
+    let begun = || std::future::ready((!files_below(&folder).is_empty()).then_some(()));
     super::support::wait::until("the first bytes to be written", begun).await;
     node.kill();
     node.start_again().await;
     assert_eq!(files(&customer.events().await).len(), 0);
-    let upload = || customer.request("POST", "/files?id=p1&name=a.png").text_body(sent.clone());
-    assert_eq!(upload().send().await.good()["repeated"], false);
+    let upload = || customer.request("POST", "/files?id=p1&name=a.png").body(sent.clone());
+    assert_eq!(upload().send().await.ok_json()["repeated"], false);
     node.kill();
     node.start_again().await;
-    assert_eq!(upload().send().await.good()["repeated"], true);
+    assert_eq!(upload().send().await.ok_json()["repeated"], true);
     assert_eq!(files(&customer.events().await).len(), 1);
 }

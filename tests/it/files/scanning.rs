@@ -5,14 +5,13 @@ use base64::engine::general_purpose::STANDARD;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpListener;
 
-use super::copies;
+use super::files_below;
 use crate::support::Customer;
-use crate::support::node::{Plan, center};
+use crate::support::node::{NodePlan, center};
 
 const INFECTED: &[u8] = b"A virus";
 
-/// Responds as clamd does.
-pub async fn scan(clamd: TcpListener, is_infected: fn(&[u8]) -> bool) {
+pub async fn mock_clamd(clamd: TcpListener, is_infected: fn(&[u8]) -> bool) {
     while let Ok((mut wire, _)) = clamd.accept().await {
         let (mut content, _) = (Vec::new(), wire.read_exact(&mut [0; b"zINSTREAM\0".len()]).await);
         while let Ok(length @ 1..) = wire.read_u32().await {
@@ -24,7 +23,7 @@ pub async fn scan(clamd: TcpListener, is_infected: fn(&[u8]) -> bool) {
 }
 
 /// An email with a clean file, followed by this one.
-fn email(name: &str, mime: &str, content: &[u8]) -> Vec<u8> {
+fn email_with_file(name: &str, mime: &str, content: &[u8]) -> Vec<u8> {
     let boundary = name.replace('.', "-");
     let part = |name: &str, mime: &str, content: &[u8]| {
         format!(
@@ -52,10 +51,10 @@ fn winmail(content: &[u8]) -> Vec<u8> {
 
 /// The names and bytes of containers with this file.
 fn containers(file: &[u8]) -> [(&'static str, Vec<u8>); 4] {
-    let saved = email("a.txt", "text/plain", file);
+    let saved = email_with_file("a.txt", "text/plain", file);
     [
-        ("nested.eml", email("inner.eml", "application/octet-stream", &saved)),
-        ("outlook.eml", email("winmail.dat", "application/ms-tnef", &winmail(file))),
+        ("nested.eml", email_with_file("inner.eml", "application/octet-stream", &saved)),
+        ("outlook.eml", email_with_file("winmail.dat", "application/ms-tnef", &winmail(file))),
         ("winmail.dat", winmail(file)),
         ("saved.eml", saved),
     ]
@@ -67,24 +66,30 @@ async fn a_container_is_rejected_if_the_scanner_rejects_a_file_in_it() {
     let address = clamd.local_addr().expect("an address").to_string();
     let service = "[service.any]\nunit = 'demo'\nqueue = 'support'\nfiles = { types = ['*/*'] }\n";
     let test = async {
-        let node =
-            Plan::new().set("HOLDFAST_FILES__SCANNER", &address).center(&(center() + service)).start().await;
+        let node = NodePlan::new()
+            .env("HOLDFAST_FILES__SCANNER", &address)
+            .center(&(center() + service))
+            .start()
+            .await;
         let customer = Customer::create(&node, "any").await;
         let upload = |name: &str, content: Vec<u8>| {
-            customer.request("POST", &format!("/files?name={name}")).text_body(content).send()
+            customer.request("POST", &format!("/files?name={name}")).body(content).send()
         };
         for (name, content) in containers(INFECTED) {
-            assert_eq!(upload(name, content).await.code(), "file_harmful", "{name}");
+            assert_eq!(upload(name, content).await.error_code(), "file_harmful", "{name}");
         }
-        assert!(copies(&node.data().join("files")).is_empty(), "a rejected container must leave no file");
+        assert!(
+            files_below(&node.data_dir().join("files")).is_empty(),
+            "a rejected container must leave no file"
+        );
         for (name, content) in containers(b"A letter") {
-            let path = format!("/files/{}", upload(name, content).await.good()["seq"]);
-            assert_eq!(customer.request("GET", &path).send().await.good()["scanned"], true, "{name}");
+            let path = format!("/files/{}", upload(name, content).await.ok_json()["seq"]);
+            assert_eq!(customer.request("GET", &path).send().await.ok_json()["scanned"], true, "{name}");
         }
     };
     // This scanner unpacks nothing, so it finds the virus only in the file itself.
     tokio::select! {
         () = test => {}
-        () = scan(clamd, |file| file == INFECTED) => panic!("the scanner stopped"),
+        () = mock_clamd(clamd, |file| file == INFECTED) => panic!("the scanner stopped"),
     }
 }

@@ -2,13 +2,13 @@
 //! names.
 
 use crate::support::Customer;
-use crate::support::node::{Plan, center};
+use crate::support::node::{NodePlan, center};
 
 const DOCX: &str = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
 const REJECTED: &str = "file_type";
 
 /// A compound file whose directory follows its content, as in all but the smallest documents.
-fn compound(streams: &[&str]) -> Vec<u8> {
+fn compound_file(streams: &[&str]) -> Vec<u8> {
     let mut file = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1".to_vec();
     file.resize(512 * 300, 0);
     for (name, kind) in [("Root Entry", 5)].into_iter().chain(streams.iter().map(|name| (*name, 2))) {
@@ -35,12 +35,12 @@ fn zip(first_entry: &str) -> Vec<u8> {
 
 fn documents() -> Vec<(&'static str, Vec<u8>, &'static str)> {
     vec![
-        ("letter.doc", compound(&["1Table", "WordDocument"]), "application/msword"),
-        ("parts.xls", compound(&["Workbook"]), "application/vnd.ms-excel"),
-        ("no-extension", compound(&["Book"]), "application/vnd.ms-excel"),
-        ("talk.pps", compound(&["PowerPoint Document"]), "application/vnd.ms-powerpoint"),
-        ("protected.docx", compound(&["EncryptionInfo", "EncryptedPackage"]), DOCX),
-        ("installer.doc", compound(&["Binary"]), REJECTED),
+        ("letter.doc", compound_file(&["1Table", "WordDocument"]), "application/msword"),
+        ("parts.xls", compound_file(&["Workbook"]), "application/vnd.ms-excel"),
+        ("no-extension", compound_file(&["Book"]), "application/vnd.ms-excel"),
+        ("talk.pps", compound_file(&["PowerPoint Document"]), "application/vnd.ms-powerpoint"),
+        ("protected.docx", compound_file(&["EncryptionInfo", "EncryptedPackage"]), DOCX),
+        ("installer.doc", compound_file(&["Binary"]), REJECTED),
         ("letter.docx", zip("[Content_Types].xml"), DOCX),
         ("renamed.doc", zip("[Content_Types].xml _rels/.rels word/document.xml"), DOCX),
         ("archive.doc", zip("setup.exe"), REJECTED),
@@ -83,16 +83,17 @@ fn texts_and_media() -> Vec<(&'static str, Vec<u8>, &'static str)> {
 
 #[tokio::test]
 async fn files_are_recognized_as_programs_save_them() {
-    let node = Plan::new().center(&(center() + "\n[service.support.files]\ncount = 100\n")).start().await;
+    let node = NodePlan::new().center(&(center() + "\n[service.support.files]\ncount = 100\n")).start().await;
     let customer = Customer::create(&node, "support").await;
     for (name, content, expected) in documents().into_iter().chain(texts_and_media()) {
-        let answer = customer.request("POST", &format!("/files?name={name}")).text_body(content).send().await;
+        let answer = customer.request("POST", &format!("/files?name={name}")).body(content).send().await;
         if expected == REJECTED {
-            assert_eq!(answer.code(), REJECTED, "{name}");
+            assert_eq!(answer.error_code(), REJECTED, "{name}");
             continue;
         }
         assert_eq!(answer.status, 200, "{name}: {}", answer.text);
-        let link = customer.request("GET", &format!("/files/{}", answer.json()["seq"])).send().await.good();
+        let link =
+            customer.request("GET", &format!("/files/{}", answer.json()["seq"])).send().await.ok_json();
         assert_eq!(link["mime"], expected, "{name}");
     }
 }
@@ -105,18 +106,17 @@ async fn a_saved_email_is_rejected_with_any_of_its_files() {
         )
     };
     let program = email("a.exe", "TVqQAAMAAAAEAAAA");
-    let node = Plan::new().start().await;
+    let node = NodePlan::new().start().await;
     let customer = Customer::create(&node, "support").await;
-    let upload = async |content: Vec<u8>| {
-        customer.request("POST", "/files?name=a.eml").text_body(content).send().await
-    };
-    upload(email("a.pdf", "JVBERi0xLjcK").into_bytes()).await.good();
+    let upload =
+        async |content: Vec<u8>| customer.request("POST", "/files?name=a.eml").body(content).send().await;
+    upload(email("a.pdf", "JVBERi0xLjcK").into_bytes()).await.ok_json();
     for content in [
         utf16(&format!("\u{feff}{program}"), u16::to_le_bytes),
         format!("Content-Type: message/rfc822\r\n\r\n{program}").into_bytes(),
         ("Content-Type: message/rfc822\r\n\r\n".repeat(9) + &program).into_bytes(),
         program.into_bytes(),
     ] {
-        assert_eq!(upload(content).await.code(), REJECTED);
+        assert_eq!(upload(content).await.error_code(), REJECTED);
     }
 }

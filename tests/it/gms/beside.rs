@@ -7,13 +7,13 @@ use axum::body::Bytes;
 use axum::http::{HeaderMap, StatusCode, Uri};
 
 use super::super::support::http::http_request;
-use super::super::support::node::{Plan, center};
-use super::{check, post};
+use super::super::support::node::{NodePlan, center};
+use super::{assert_well_formed, post_form};
 
 type Seen = Arc<Mutex<Vec<(String, Bytes, HeaderMap)>>>;
 
 /// Starts a mock Genesys server. The mock records every request and always gives the same response.
-async fn old_server() -> (String, Seen) {
+async fn mock_genesys() -> (String, Seen) {
     let seen = Seen::default();
     let kept = Arc::clone(&seen);
     let answer = async move |uri: Uri, headers: HeaderMap, body: Bytes| {
@@ -30,14 +30,14 @@ async fn old_server() -> (String, Seen) {
 
 #[tokio::test]
 async fn foreign_requests_are_forwarded_unchanged() {
-    let (old, seen) = old_server().await;
+    let (old, seen) = mock_genesys().await;
     let table = |share: u32| {
         format!("{}\n[gms]\n[service.support.gms]\nupstream = \"{old}\"\nshare = {share}\n", center())
     };
-    let node = Plan::new().center(&table(100)).start().await;
-    let base = format!("{}/genesys", node.public());
-    let ours = post(&format!("{base}/2/chat/support"), &[("nickname", "Ada")]).await.good();
-    check(&ours);
+    let node = NodePlan::new().center(&table(100)).start().await;
+    let base = format!("{}/genesys", node.public_url());
+    let ours = post_form(&format!("{base}/2/chat/support"), &[("nickname", "Ada")]).await.ok_json();
+    assert_well_formed(&ours);
     assert!(seen.lock().expect("a lock").is_empty(), "with a share of 100, no chat may be forwarded");
 
     // Holdfast did not issue this `secureKey`, so the request must be forwarded. Parsing and re-encoding
@@ -62,16 +62,16 @@ async fn foreign_requests_are_forwarded_unchanged() {
     assert_eq!(comet.send().await.status, 201, "the old server's CometD clients must be forwarded");
 
     let known = seen.lock().expect("a lock").len();
-    std::fs::write(node.scratch().join("next.toml"), table(0)).expect("cannot write the file");
-    let applied = node.command_line(&["apply", "next.toml"]).await;
+    std::fs::write(node.scratch_dir().join("next.toml"), table(0)).expect("cannot write the file");
+    let applied = node.run_cli(&["apply", "next.toml"]).await;
     assert!(applied.status.success(), "{}", String::from_utf8_lossy(&applied.stderr));
     assert_eq!(
-        post(&format!("{base}/2/chat/support"), &[("nickname", "Bo")]).await.status,
+        post_form(&format!("{base}/2/chat/support"), &[("nickname", "Bo")]).await.status,
         201,
         "with a share of 0, new chats must be forwarded"
     );
     assert_eq!(seen.lock().expect("a lock").len(), known + 1);
     let key = ours["secureKey"].as_str().expect("a key");
     let chat = format!("{base}/2/chat/support/{}/refresh", ours["chatId"].as_str().expect("an id"));
-    check(&post(&chat, &[("secureKey", key)]).await.good());
+    assert_well_formed(&post_form(&chat, &[("secureKey", key)]).await.ok_json());
 }

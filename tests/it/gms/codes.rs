@@ -3,16 +3,16 @@
 use std::io::{Read as _, Write as _};
 use std::net::{Shutdown, TcpListener, TcpStream};
 
-use holdfast_testkit::ports::Reserved;
+use holdfast_testkit::ports::ReservedPort;
 use serde_json::{Value, json};
 
 use super::super::support::Node;
-use super::super::support::node::{Plan, center};
+use super::super::support::node::{NodePlan, center};
 use super::requests::upload;
-use super::{Chat, check, node, post, texts_of};
+use super::{Chat, assert_well_formed, gms_node, message_texts, post_form};
 
 fn code(response: &Value) -> u64 {
-    check(response);
+    assert_well_formed(response);
     response["errors"][0]["code"].as_u64().unwrap_or_default()
 }
 
@@ -32,7 +32,7 @@ unit = "demo"
 queue = "support"
 fields = [{ name = "name", label = "Name", required = true }, { name = "email", label = "E-mail", required = true }]
 "#;
-    let node = Plan::new().center(&(center() + more)).set("HOLDFAST_CREATE__PER_NODE", "2").start().await;
+    let node = NodePlan::new().center(&(center() + more)).env("HOLDFAST_CREATE__PER_NODE", "2").start().await;
     let (chat, _) = Chat::begin(&node).await;
     let ada = ("nickname", "Ada");
     let address = ("emailAddress", "ada@example.com");
@@ -45,7 +45,8 @@ fields = [{ name = "name", label = "Name", required = true }, { name = "email", 
         ("form", [ada, address], 0),
         ("form", [ada, address], 240),
     ] {
-        let response = post(&format!("{}/genesys/2/chat/{service}", node.public()), &fields).await.good();
+        let response =
+            post_form(&format!("{}/genesys/2/chat/{service}", node.public_url()), &fields).await.ok_json();
         assert_eq!(code(&response), expected, "{response}");
     }
     let url = format!("{}/{}/file", chat.base, chat.id);
@@ -56,41 +57,41 @@ fields = [{ name = "name", label = "Name", required = true }, { name = "email", 
 
 #[tokio::test]
 async fn a_hundred_requests_with_a_wrong_key_do_not_affect_the_chat() {
-    let node = node().await;
+    let node = gms_node().await;
     let (mut chat, _) = Chat::begin(&node).await;
     for number in 0..100 {
         let wrong = Chat { key: format!("{number:016x}"), ..chat.clone() };
-        assert_eq!(code(&wrong.raw("disconnect", &[]).await.good()), 404);
+        assert_eq!(code(&wrong.call_unchecked("disconnect", &[]).await.ok_json()), 404);
     }
-    assert_eq!(texts_of(&chat.does("send", &[("message", "Still here")]).await), ["Still here"]);
+    assert_eq!(message_texts(&chat.call("send", &[("message", "Still here")]).await), ["Still here"]);
 }
 
 async fn beside(old: &TcpListener) -> Node {
     let address = old.local_addr().expect("an address");
     let more = format!("\n[gms]\n[service.support.gms]\nupstream = \"http://{address}/old\"\n");
-    Plan::new().center(&(center() + &more)).start().await
+    NodePlan::new().center(&(center() + &more)).start().await
 }
 
 #[tokio::test]
 async fn a_slow_broken_or_unavailable_upstream_ends_no_chat() {
-    let port = Reserved::loopback();
+    let port = ReservedPort::loopback();
     let old = TcpListener::bind(port.address()).expect("a port");
     let node = beside(&old).await;
     old.set_nonblocking(true).expect("a socket");
     let old = tokio::net::TcpListener::from_std(old).expect("a socket");
     let (mut ours, _) = Chat::begin(&node).await;
     let theirs = Chat { id: "0001".into(), key: "4ee1aaaa1c343c8e".into(), ..ours.clone() };
-    let refresh = || theirs.raw("refresh", &[("transcriptPosition", "7")]);
+    let refresh = || theirs.call_unchecked("refresh", &[("transcriptPosition", "7")]);
     let slow = async {
         let (held, _) = old.accept().await.expect("a request");
-        assert_eq!(texts_of(&ours.does("send", &[("message", "Meanwhile")]).await), ["Meanwhile"]);
+        assert_eq!(message_texts(&ours.call("send", &[("message", "Meanwhile")]).await), ["Meanwhile"]);
         held.into_std().and_then(|mut held| held.write_all(b"nonsense\r\n\r\n")).expect("written");
     };
     let (nonsense, ()) = tokio::join!(refresh(), slow);
     // Dropping the listener is not enough: a process that another test is spawning may hold a copy of the
     // socket.
     socket2::SockRef::from(&old).shutdown(Shutdown::Both).expect("it stops listening");
-    for (response, expected) in [(nonsense.good(), 500), (refresh().await.good(), 503)] {
+    for (response, expected) in [(nonsense.ok_json(), 500), (refresh().await.ok_json(), 503)] {
         assert_eq!(code(&response), expected);
         let kept = ["statusCode", "chatEnded", "secureKey", "nextPosition"].map(|name| &response[name]);
         assert_eq!(json!(kept), json!([1, false, theirs.key, 7]));
@@ -99,11 +100,12 @@ async fn a_slow_broken_or_unavailable_upstream_ends_no_chat() {
 
 #[tokio::test]
 async fn no_path_escapes_the_upstreams_prefix() {
-    let port = Reserved::loopback();
+    let port = ReservedPort::loopback();
     let node = beside(&TcpListener::bind(port.address()).expect("a port")).await;
     for path in ["../other", "1/%2e%2e/%2E%2E/other"] {
         // Write the request by hand, because HTTP clients normalize dot segments.
-        let mut wire = TcpStream::connect(node.public().trim_start_matches("http://")).expect("connected");
+        let mut wire =
+            TcpStream::connect(node.public_url().trim_start_matches("http://")).expect("connected");
         write!(wire, "GET /genesys/{path} HTTP/1.1\r\nhost: here\r\nconnection: close\r\n\r\n")
             .expect("written");
         let mut response = String::new();

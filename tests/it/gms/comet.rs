@@ -5,11 +5,10 @@ use serde_json::{Value, json};
 
 use super::super::support::http::http_request;
 use super::super::support::{Node, Socket};
-use super::{check, node, types};
+use super::{assert_well_formed, event_types, gms_node};
 
 const CHANNEL: &str = "/service/chatV2/Customer Support";
 
-/// A long-polling CometD client.
 pub(super) struct Client {
     pub url: String,
     pub id: String,
@@ -17,7 +16,7 @@ pub(super) struct Client {
 
 impl Client {
     pub async fn begin(node: &Node) -> Self {
-        let mut client = Self { url: format!("{}/genesys/cometd", node.public()), id: String::new() };
+        let mut client = Self { url: format!("{}/genesys/cometd", node.public_url()), id: String::new() };
         let hello = json!({"channel": "/meta/handshake", "version": "1.0", "supportedConnectionTypes": ["long-polling"]});
         // Send one message, with no enclosing array and no id, to the path that the JavaScript client uses.
         let responses = client.raw("/handshake", &hello).await;
@@ -31,7 +30,7 @@ impl Client {
     }
 
     pub async fn raw(&self, path: &str, messages: &Value) -> Value {
-        http_request("POST", &format!("{}{path}", self.url)).json(messages).send().await.good()
+        http_request("POST", &format!("{}{path}", self.url)).json(messages).send().await.ok_json()
     }
 
     pub async fn publish(&self, data: Value) {
@@ -40,8 +39,7 @@ impl Client {
         assert_eq!(responses, json!([{"channel": CHANNEL, "id": "7", "successful": true}]));
     }
 
-    /// Polls until there is data.
-    pub async fn data(&self) -> Value {
+    pub async fn poll_data(&self) -> Value {
         loop {
             let poll = json!([{"channel": "/meta/connect", "connectionType": "long-polling", "id": 9, "clientId": self.id}]);
             let responses = self.raw("/connect", &poll).await;
@@ -52,7 +50,7 @@ impl Client {
                 (&json!("/meta/connect"), &json!(9), &json!(true))
             );
             if let Some(message) = responses.iter().find(|message| message["channel"] == CHANNEL) {
-                check(&message["data"]);
+                assert_well_formed(&message["data"]);
                 return message["data"].clone();
             }
         }
@@ -61,16 +59,16 @@ impl Client {
 
 #[tokio::test]
 async fn an_unknown_client_repeats_the_handshake_and_misses_nothing() {
-    let mut node = node().await;
+    let mut node = gms_node().await;
     let client = Client::begin(&node).await;
     client
         .publish(json!({"operation": "requestChat", "nickname": "Ada", "userData": {"Tier": "gold"}}))
         .await;
-    let begun = client.data().await;
-    assert_eq!(types(&begun)[0], "ParticipantJoined");
+    let begun = client.poll_data().await;
+    assert_eq!(event_types(&begun)[0], "ParticipantJoined");
     let key = &begun["secureKey"];
     client.publish(json!({"operation": "sendMessage", "message": "Hello", "secureKey": key})).await;
-    let received = client.data().await;
+    let received = client.poll_data().await;
     assert_eq!(received["messages"][0]["text"], "Hello", "{received}");
     node.kill();
     node.start_again().await;
@@ -84,33 +82,33 @@ async fn an_unknown_client_repeats_the_handshake_and_misses_nothing() {
     client
         .publish(json!({"operation": "requestNotifications", "secureKey": key, "transcriptPosition": from}))
         .await;
-    let again = client.data().await;
+    let again = client.poll_data().await;
     assert_eq!(again["messages"], received["messages"], "messages must keep their indexes");
     client.publish(json!({"operation": "refresh", "secureKey": key, "transcriptPosition": -1})).await;
     assert_eq!(
-        client.data().await["messages"],
+        client.poll_data().await["messages"],
         received["messages"],
         "position -1 must return the newest message"
     );
     client.publish(json!({"operation": "refresh", "secureKey": "nobody's"})).await;
-    assert_eq!(client.data().await["errors"][0]["code"], 404);
+    assert_eq!(client.poll_data().await["errors"][0]["code"], 404);
     client.publish(json!({"operation": "disconnect", "secureKey": key})).await;
-    assert_eq!(client.data().await["chatEnded"], true);
+    assert_eq!(client.poll_data().await["chatEnded"], true);
 }
 
 #[tokio::test]
 async fn jsonp_and_websocket_transports_work() {
-    let node = node().await;
+    let node = gms_node().await;
     let hello = "%5B%7B%22channel%22%3A%22%2Fmeta%2Fhandshake%22%7D%5D";
-    let url = format!("{}/genesys/cometd?jsonp=jQuery1&message={hello}", node.public());
+    let url = format!("{}/genesys/cometd?jsonp=jQuery1&message={hello}", node.public_url());
     let response = http_request("GET", &url).send().await;
     assert!(
-        response.kind.starts_with("text/javascript") && response.text.starts_with("/**/jQuery1([{"),
+        response.content_type.starts_with("text/javascript") && response.text.starts_with("/**/jQuery1([{"),
         "{}",
         response.text
     );
     assert_eq!(
-        http_request("GET", &format!("{}/genesys/cometd?jsonp=alert(1)&message={hello}", node.public()))
+        http_request("GET", &format!("{}/genesys/cometd?jsonp=alert(1)&message={hello}", node.public_url()))
             .send()
             .await
             .status,
@@ -118,7 +116,7 @@ async fn jsonp_and_websocket_transports_work() {
     );
 
     let mut socket =
-        Socket::open(&format!("{}/genesys/cometd", node.public()), "none").await.expect("a socket");
+        Socket::open(&format!("{}/genesys/cometd", node.public_url()), "none").await.expect("a socket");
     assert!(socket.send(&json!([{"channel": "/meta/handshake", "id": "1"}])).await);
     let id = socket.find(|frames| frames[0]["clientId"].as_str().map(ToOwned::to_owned)).await;
     assert!(socket.send(&json!([{"channel": "/meta/connect", "id": "2", "clientId": id}])).await);
@@ -134,11 +132,11 @@ async fn jsonp_and_websocket_transports_work() {
 /// normal long poll, the server assumes that the previous response was lost.
 #[tokio::test]
 async fn losing_a_poll_response_that_contained_a_message_forces_a_new_handshake() {
-    let node = node().await;
+    let node = gms_node().await;
     let client = Client::begin(&node).await;
     let at_once = json!({"channel": "/meta/connect", "clientId": client.id, "advice": {"timeout": 0}});
     assert_eq!(client.raw("", &at_once).await[0]["successful"], true, "a client's first poll must succeed");
     client.publish(json!({"operation": "requestChat", "nickname": "Ada"})).await;
-    client.data().await;
+    client.poll_data().await;
     assert_eq!(client.raw("", &at_once).await[0]["error"], "402::Unknown client");
 }

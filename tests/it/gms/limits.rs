@@ -5,10 +5,10 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::comet::Client;
-use super::{Chat, check, node, post};
+use super::{Chat, assert_well_formed, gms_node, post_form};
 use crate::support::http::http_request;
-use crate::support::node::{KEY, Plan, center};
-use crate::support::partial::Partial;
+use crate::support::node::{API_KEY, NodePlan, center};
+use crate::support::partial::PartialRequest;
 use crate::support::wait::until;
 
 const MULTIPART: (&str, &str) = ("content-type", "multipart/form-data; boundary=b");
@@ -19,8 +19,7 @@ fn field(name: &str, value: &str) -> String {
     format!("--b\r\ncontent-disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n")
 }
 
-/// Text that nearly contains the boundary on every line.
-fn content(bytes: usize) -> String {
+fn near_boundary_text(bytes: usize) -> String {
     "a line of text\r\n--a\r\n-".chars().cycle().take(bytes).collect()
 }
 
@@ -30,22 +29,23 @@ async fn send(url: &str, body: String) -> Value {
 
 /// `statusCode`, `chatEnded` and the error code.
 fn outcome(answer: &Value) -> Value {
-    check(answer);
+    assert_well_formed(answer);
     json!([answer["statusCode"], answer["chatEnded"], answer["errors"][0]["code"]])
 }
 
 #[tokio::test]
 async fn only_an_upload_may_be_large() {
-    let node = node().await;
+    let node = gms_node().await;
     let (chat, _) = Chat::begin(&node).await;
-    let url = format!("{}/genesys/cometd", node.public());
-    assert_eq!(Partial::start("POST", &url, &[MULTIPART], 16_000_000).await.response().await.0, 413);
+    let url = format!("{}/genesys/cometd", node.public_url());
+    assert_eq!(PartialRequest::start("POST", &url, &[MULTIPART], 16_000_000).await.response().await.0, 413);
     for (url, ended) in [(chat.base.clone(), true), (format!("{}/{}/send", chat.base, chat.id), false)] {
-        let (_, answer) = Partial::start("POST", &url, &[MULTIPART], 15_000_000).await.response().await;
+        let (_, answer) =
+            PartialRequest::start("POST", &url, &[MULTIPART], 15_000_000).await.response().await;
         assert_eq!(outcome(&answer), json!([2, ended, 204]));
         assert!(answer["errors"][0]["advice"].to_string().contains("256 KiB"), "{answer}");
     }
-    let url = format!("{}/genesys/2/chat-ntf", node.public());
+    let url = format!("{}/genesys/2/chat-ntf", node.public_url());
     let large = field("subject", &"4 ".repeat(500_000));
     let file = format!("{FILE}text\r\n");
     for body in
@@ -54,37 +54,40 @@ async fn only_an_upload_may_be_large() {
         assert_eq!(outcome(&send(&url, body).await), json!([2, false, 204]));
     }
     for (key, expected) in [("wrong", json!([2, true, 404])), (&chat.key, json!([2, false, 202]))] {
-        let mut request = Partial::start("POST", &url, &[MULTIPART], 15_000_000).await;
-        request.send((field("secureKey", key) + FILE + &content(20_000)).as_bytes()).await;
+        let mut request = PartialRequest::start("POST", &url, &[MULTIPART], 15_000_000).await;
+        request.send((field("secureKey", key) + FILE + &near_boundary_text(20_000)).as_bytes()).await;
         assert_eq!(outcome(&request.response().await.1), expected, "rejected before the rest is sent");
     }
 }
 
 #[tokio::test]
 async fn json_and_forms_with_too_many_values_are_rejected() {
-    let node = node().await;
+    let node = gms_node().await;
     let (chat, _) = Chat::begin(&node).await;
     let wide = json!(vec![json!({"": 0}); 11_000]);
-    let comet = || http_request("POST", &format!("{}/genesys/cometd", node.public()));
+    let comet = || http_request("POST", &format!("{}/genesys/cometd", node.public_url()));
     assert_eq!(comet().json(&json!({"channel": "/meta/handshake", "ext": wide})).send().await.status, 413);
     assert_eq!(comet().text("[".repeat(10_000)).send().await.status, 400);
     let commas = json!({"channel": "/meta/handshake", "ext": "\",[{".repeat(11_000)});
-    assert_eq!(comet().json(&commas).send().await.good()[0]["successful"], true, "text is not structure");
+    assert_eq!(comet().json(&commas).send().await.ok_json()[0]["successful"], true, "text is not structure");
     let attributes = json!({"a": vec![0; 21_000]}).to_string();
-    let answer = chat.raw("send", &[("message", "hello"), ("eventAttributes", &attributes)]).await.good();
+    let answer = chat
+        .call_unchecked("send", &[("message", "hello"), ("eventAttributes", &attributes)])
+        .await
+        .ok_json();
     assert!(answer["errors"][0]["advice"].to_string().contains("20000 values"), "{answer}");
-    assert_eq!(outcome(&post(&chat.base, &[("a", "1"); 501]).await.good()), json!([2, true, 204]));
+    assert_eq!(outcome(&post_form(&chat.base, &[("a", "1"); 501]).await.ok_json()), json!([2, true, 204]));
 }
 
 #[tokio::test]
 async fn uploads_work_with_the_key_before_or_after_the_file() {
     let more = "\n[gms]\n[service.support.files]\nlargest = \"20MiB\"\n";
-    let node = Plan::new().center(&(center() + more)).start().await;
+    let node = NodePlan::new().center(&(center() + more)).start().await;
     let (chat, _) = Chat::begin(&node).await;
     let key = field("secureKey", &chat.key);
     let operation = field("operation", "fileUpload");
     let by_path = format!("{}/{}/file", chat.base, chat.id);
-    let by_key = format!("{}/genesys/2/chat-ntf", node.public());
+    let by_key = format!("{}/genesys/2/chat-ntf", node.public_url());
     let long = field("userData[file-description]", &"x".repeat(30_000));
     for (url, before, bytes, after) in [
         (&by_path, key.clone(), 17_000_000, String::new()),
@@ -93,32 +96,32 @@ async fn uploads_work_with_the_key_before_or_after_the_file() {
         (&by_key, key.clone(), 300_000, operation.clone()),
         (&by_key, operation.clone(), 300_000, format!("{long}{key}")),
     ] {
-        let text = content(bytes);
+        let text = near_boundary_text(bytes);
         let answer = send(url, format!("{before}{FILE}{text}\r\n{after}{END}")).await;
         let id = answer["userData"]["file-id"].as_str().unwrap_or_else(|| panic!("{bytes}: {answer}"));
-        assert!(chat.raw(&format!("file/{id}/download"), &[]).await.text == text, "{bytes} bytes");
+        assert!(chat.call_unchecked(&format!("file/{id}/download"), &[]).await.text == text, "{bytes} bytes");
     }
-    let truncated = send(&by_path, format!("{key}{FILE}{}", content(300_000))).await;
+    let truncated = send(&by_path, format!("{key}{FILE}{}", near_boundary_text(300_000))).await;
     assert_eq!(outcome(&truncated), json!([1, false, 503]));
-    let events = chat.native(&node).events().await;
+    let events = chat.native_customer(&node).events().await;
     assert_eq!(events.iter().filter(|event| event["kind"] == "file").count(), 5);
 }
 
 #[tokio::test]
 async fn an_upload_without_capacity_gets_a_retryable_error() {
-    let node = node().await;
+    let node = gms_node().await;
     let (chat, _) = Chat::begin(&node).await;
     let url = format!("{}/{}/file", chat.base, chat.id);
     let start = FILE.to_owned() + &"x".repeat(9_000_000);
     let mut held = Vec::new();
     for _ in 0..9 {
-        let mut request = Partial::start("POST", &url, &[MULTIPART], 16_000_000).await;
+        let mut request = PartialRequest::start("POST", &url, &[MULTIPART], 16_000_000).await;
         request.send(start.as_bytes()).await;
         held.push(Box::pin(request.response()));
     }
     let ((_, busy), _, _held) = futures_util::future::select_all(held).await;
     assert_eq!(outcome(&busy), json!([1, false, 503]));
-    let body = format!("{}{FILE}{}\r\n{END}", field("secureKey", &chat.key), content(300_000));
+    let body = format!("{}{FILE}{}\r\n{END}", field("secureKey", &chat.key), near_boundary_text(300_000));
     assert_eq!(send(&url, body).await["statusCode"], 0, "an authenticated upload needs no buffer");
 }
 
@@ -126,37 +129,44 @@ async fn an_upload_without_capacity_gets_a_retryable_error() {
 #[tokio::test]
 async fn stalled_bodies_block_nobody_and_time_out() {
     const TIMEOUT: Duration = Duration::from_secs(30);
-    let node = node().await;
+    let node = gms_node().await;
     let (chat, _) = Chat::begin(&node).await;
     let url = format!("{}/{}/file", chat.base, chat.id);
     let key = field("secureKey", &chat.key);
     let mut uploads = Vec::new();
     for before in ["", &key].repeat(10) {
-        let mut request = Partial::start("POST", &url, &[MULTIPART], 1_000_000).await;
-        request.send(format!("{before}{FILE}{}", content(20_000)).as_bytes()).await;
+        let mut request = PartialRequest::start("POST", &url, &[MULTIPART], 1_000_000).await;
+        request.send(format!("{before}{FILE}{}", near_boundary_text(20_000)).as_bytes()).await;
         uploads.push(request);
     }
-    let admin = [("authorization", &*format!("Bearer {KEY}"))];
+    let admin = [("authorization", &*format!("Bearer {API_KEY}"))];
     let others = [
-        (Partial::start("POST", &format!("{}/v1/sessions", node.public()), &[], 100).await, 408),
-        (Partial::start("POST", &format!("{}/genesys/cometd", node.public()), &[], 100).await, 408),
-        (Partial::start("POST", &format!("{}/v1/sign-in", node.staff()), &[], 100).await, 408),
-        (Partial::start("PUT", &format!("{}/v1/config", node.ops()), &admin, 100).await, 400),
-        (Partial::start("POST", &format!("{}/v1/response-files", node.ops()), &admin, 100).await, 400),
+        (PartialRequest::start("POST", &format!("{}/v1/sessions", node.public_url()), &[], 100).await, 408),
+        (
+            PartialRequest::start("POST", &format!("{}/genesys/cometd", node.public_url()), &[], 100).await,
+            408,
+        ),
+        (PartialRequest::start("POST", &format!("{}/v1/sign-in", node.staff_url()), &[], 100).await, 408),
+        (PartialRequest::start("PUT", &format!("{}/v1/config", node.ops_url()), &admin, 100).await, 400),
+        (
+            PartialRequest::start("POST", &format!("{}/v1/response-files", node.ops_url()), &admin, 100)
+                .await,
+            400,
+        ),
     ];
-    let photo = send(&url, format!("{FILE}{}\r\n{key}{END}", content(300_000))).await;
+    let photo = send(&url, format!("{FILE}{}\r\n{key}{END}", near_boundary_text(300_000))).await;
     assert_eq!(photo["statusCode"], 0, "{photo}");
     for upload in uploads {
-        assert_eq!(outcome(&upload.response_after(TIMEOUT).await.1), json!([1, false, 503]));
+        assert_eq!(outcome(&upload.response_within(TIMEOUT).await.1), json!([1, false, 503]));
     }
     for (request, status) in others {
-        assert_eq!(request.response_after(TIMEOUT).await.0, status);
+        assert_eq!(request.response_within(TIMEOUT).await.0, status);
     }
 }
 
 #[tokio::test]
 async fn a_cometd_client_that_never_polls_cannot_queue_unlimited_data() {
-    let node = node().await;
+    let node = gms_node().await;
     let client = Client::begin(&node).await;
     // The error is delivered on the channel that the message names.
     let message =
@@ -175,11 +185,11 @@ async fn parsed_messages_count_against_the_budget_while_they_wait() {
     let silent = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
     let upstream = format!("http://{}/old", silent.local_addr().expect("an address"));
     let more = format!("\n[gms]\n[service.support.gms]\nupstream = \"{upstream}\"\n");
-    let node = Plan::new().center(&(center() + &more)).start().await;
+    let node = NodePlan::new().center(&(center() + &more)).start().await;
     let client = Client::begin(&node).await;
     // 63 KB of text, and 7 MB once it is parsed.
     let ext = vec![json!({"": 0}); 9_000];
     let message = json!({"channel": "/service/chatV2/support", "clientId": client.id, "ext": ext});
     let requests = (0..12).map(|_| Box::pin(http_request("POST", &client.url).json(&message).send()));
-    assert_eq!(futures_util::future::select_all(requests).await.0.code(), "busy");
+    assert_eq!(futures_util::future::select_all(requests).await.0.error_code(), "busy");
 }

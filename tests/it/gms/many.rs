@@ -9,18 +9,16 @@ use std::time::Duration;
 
 use holdfast_load_test::corpus::{self, Conversation};
 use holdfast_load_test::history::Side;
-use holdfast_text::normalize::lines;
+use holdfast_text::normalize::multiline;
 use serde_json::json;
 use tokio::task::JoinSet;
 
 use super::super::support::http::http_request;
-use super::super::support::node::KEY;
-use super::{Chat, check, node};
+use super::super::support::node::API_KEY;
+use super::{Chat, assert_well_formed, gms_node};
 
-/// The default number of conversations.
-const FEW: usize = 20;
-/// The maximum number of kills in a default run.
-const KILLS: usize = 3;
+const DEFAULT_SESSIONS: usize = 20;
+const DEFAULT_KILLS_MAX: usize = 3;
 
 #[expect(clippy::disallowed_methods, reason = "third-party clients sleep between polls")]
 async fn wait(millis: u64) {
@@ -31,13 +29,12 @@ async fn wait(millis: u64) {
 struct Widget {
     chat: Chat,
     seen: BTreeMap<u64, String>,
-    /// The polling interval in milliseconds.
-    pace: u64,
+    poll_interval_ms: u64,
 }
 
 impl Widget {
     async fn does(&mut self, operation: &str, more: &[(&str, &str)]) {
-        let next = self.chat.next.to_string();
+        let next = self.chat.next_position.to_string();
         let mut fields = vec![("secureKey", self.chat.key.as_str()), ("transcriptPosition", next.as_str())];
         fields.extend(more);
         let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
@@ -45,16 +42,20 @@ impl Widget {
         let response = loop {
             let request =
                 http_request("POST", &url).header("content-type", "application/x-www-form-urlencoded");
-            let response = request.text(body.clone()).maybe().await.map(|response| response.json());
+            let response = request.text(body.clone()).try_send().await.map(|response| response.json());
             match response.filter(|response| response["statusCode"] == 0) {
                 Some(response) => break response,
-                None => wait(self.pace / 5).await,
+                None => wait(self.poll_interval_ms / 5).await,
             }
         };
-        check(&response);
+        assert_well_formed(&response);
         for message in response["messages"].as_array().into_iter().flatten() {
             let index = message["index"].as_u64().expect("an index");
-            assert!(index >= self.chat.next, "expected an index of at least {}, got {index}", self.chat.next);
+            assert!(
+                index >= self.chat.next_position,
+                "expected an index of at least {}, got {index}",
+                self.chat.next_position
+            );
             // Ignore the flow's messages. Both the flow's messages and this test's replies have the sender
             // type `External`, but only the replies have participant id 0.
             let is_flow = message["from"]["type"] == "External" && message["from"]["participantId"] != 0;
@@ -63,14 +64,14 @@ impl Widget {
                 assert!(self.seen.insert(index, text).is_none(), "message {index} arrived twice");
             }
         }
-        self.chat.next = response["nextPosition"].as_u64().expect("a position");
+        self.chat.next_position = response["nextPosition"].as_u64().expect("a position");
     }
 
     async fn wait_for(&mut self, text: &str) {
         // Search only new messages, because the same text may occur several times.
         let before = self.seen.len();
         while !self.seen.values().skip(before).any(|seen| seen == text) {
-            wait(self.pace).await;
+            wait(self.poll_interval_ms).await;
             self.does("refresh", &[]).await;
         }
     }
@@ -82,9 +83,9 @@ async fn send_reply(staff: &str, session: &str, id: usize, text: &str) {
     let url = format!("{staff}/v1/sessions/{session}/messages");
     let body = json!({"id": format!("a{id}"), "text": text});
     while http_request("POST", &url)
-        .bearer(KEY)
+        .bearer(API_KEY)
         .json(&body)
-        .maybe()
+        .try_send()
         .await
         .is_none_or(|response| response.status != 200)
     {
@@ -95,7 +96,7 @@ async fn send_reply(staff: &str, session: &str, id: usize, text: &str) {
 async fn converse(mut widget: Widget, staff: String, talk: Conversation) {
     let mut sent = Vec::new();
     for (at, turn) in talk.turns.iter().enumerate() {
-        let text = lines(&turn.text).into_owned();
+        let text = multiline(&turn.text).into_owned();
         if turn.side == Side::Customer {
             widget.does("send", &[("message", &turn.text), ("messageType", "text")]).await;
         } else {
@@ -111,16 +112,16 @@ async fn converse(mut widget: Widget, staff: String, talk: Conversation) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn polling_clients_get_every_message_once_despite_crashes() {
     let many = std::env::var("HOLDFAST_POLLERS").ok().and_then(|count| count.parse().ok());
-    let (count, pace) = many.map_or((FEW, 50), |count| (count, 500));
+    let (count, pace) = many.map_or((DEFAULT_SESSIONS, 50), |count| (count, 500));
     let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/crash/corpus.jsonl");
     let corpus = corpus::read(&sample, usize::MAX).expect("the sample");
-    let mut node = node().await;
+    let mut node = gms_node().await;
     let left = Arc::new(AtomicUsize::new(count));
     let mut talks = JoinSet::new();
     for talk in corpus.iter().cycle().take(count) {
         let (chat, _) = Chat::begin(&node).await;
-        let widget = Widget { chat, seen: BTreeMap::new(), pace };
-        let staff = node.staff();
+        let widget = Widget { chat, seen: BTreeMap::new(), poll_interval_ms: pace };
+        let staff = node.staff_url();
         let talk = talk.clone();
         let left = Arc::clone(&left);
         talks.spawn(async move {
@@ -129,7 +130,7 @@ async fn polling_clients_get_every_message_once_despite_crashes() {
         });
     }
     let mut kills = 0;
-    while left.load(Ordering::Relaxed) > 0 && (many.is_some() || kills < KILLS) {
+    while left.load(Ordering::Relaxed) > 0 && (many.is_some() || kills < DEFAULT_KILLS_MAX) {
         wait(if many.is_some() { 3_000 } else { 300 }).await;
         node.kill();
         node.start_again().await;

@@ -10,37 +10,36 @@ use parking_lot::Mutex;
 use serde_json::{Value, json};
 
 use super::comet::Client;
-use super::post;
+use super::post_form;
 use crate::support::Node;
 use crate::support::http::http_request;
-use crate::support::node::{Plan, center};
+use crate::support::node::{NodePlan, center};
 use crate::support::wait::until;
 
 const THEIR_KEY: &str = "4ee1aaaa1c343c8e";
 
 /// A Bayeux server that responds to every publish with a delivery on the next poll.
 #[derive(Default)]
-struct Upstream {
+struct MockUpstream {
     received: Vec<(Value, HeaderMap)>,
-    /// Deliveries by client ID.
-    sessions: BTreeMap<String, Vec<Value>>,
+    deliveries_by_client: BTreeMap<String, Vec<Value>>,
 }
 
-type Shared = Arc<Mutex<Upstream>>;
+type Shared = Arc<Mutex<MockUpstream>>;
 
-impl Upstream {
+impl MockUpstream {
     fn reply(&mut self, message: &Value, headers: &HeaderMap) -> Vec<Value> {
         self.received.push((message.clone(), headers.clone()));
         let mut reply = json!({"channel": message["channel"], "id": message["id"], "successful": true});
         if message["channel"] == "/meta/handshake" {
             let id = format!("old{}", self.received.len());
             reply["clientId"] = id.as_str().into();
-            self.sessions.insert(id, Vec::new());
+            self.deliveries_by_client.insert(id, Vec::new());
             return vec![reply];
         }
         let is_sticky =
             headers.get("cookie").is_some_and(|all| all.to_str().expect("text").contains("route=7"));
-        let session = self.sessions.get_mut(message["clientId"].as_str().unwrap_or_default());
+        let session = self.deliveries_by_client.get_mut(message["clientId"].as_str().unwrap_or_default());
         let Some(queue) = session.filter(|_| is_sticky) else {
             return vec![
                 json!({"channel": message["channel"], "successful": false, "error": "402::Unknown client"}),
@@ -85,35 +84,38 @@ fn configuration(url: &str, share: u32) -> String {
 }
 
 /// Repeats the handshake and publishes, as a page does after a reload.
-async fn after_handshake(node: &Node, data: Value) -> (Client, Value) {
+async fn reconnect_and_publish(node: &Node, data: Value) -> (Client, Value) {
     let client = Client::begin(node).await;
     client.publish(data).await;
-    let received = client.data().await;
+    let received = client.poll_data().await;
     (client, received)
 }
 
 #[tokio::test]
 async fn the_key_decides_the_server_after_every_handshake_and_every_change_of_share() {
     let (url, old) = upstream().await;
-    let node = Plan::new().center(&configuration(&url, 100)).start().await;
+    let node = NodePlan::new().center(&configuration(&url, 100)).start().await;
     let request = json!({"operation": "requestChat", "nickname": "Ada"});
-    let (_, ours) = after_handshake(&node, request.clone()).await;
+    let (_, ours) = reconnect_and_publish(&node, request.clone()).await;
     assert!(old.lock().received.is_empty());
     let resume =
         |key: &Value| json!({"operation": "requestNotifications", "secureKey": key, "transcriptPosition": 1});
     for share in [50, 100, 0] {
-        std::fs::write(node.scratch().join("next.toml"), configuration(&url, share)).expect("written");
-        assert!(node.command_line(&["apply", "next.toml"]).await.status.success());
+        std::fs::write(node.scratch_dir().join("next.toml"), configuration(&url, share)).expect("written");
+        assert!(node.run_cli(&["apply", "next.toml"]).await.status.success());
         for _ in 0..4 {
-            assert_eq!(after_handshake(&node, resume(&ours["secureKey"])).await.1["chatId"], ours["chatId"]);
+            assert_eq!(
+                reconnect_and_publish(&node, resume(&ours["secureKey"])).await.1["chatId"],
+                ours["chatId"]
+            );
             let theirs = resume(&json!(THEIR_KEY));
-            assert_eq!(after_handshake(&node, theirs.clone()).await.1["echo"], theirs);
+            assert_eq!(reconnect_and_publish(&node, theirs.clone()).await.1["echo"], theirs);
         }
     }
-    let (client, theirs) = after_handshake(&node, request).await;
+    let (client, theirs) = reconnect_and_publish(&node, request).await;
     assert_eq!(theirs["secureKey"], THEIR_KEY, "new chats start upstream");
     client.publish(resume(&ours["secureKey"])).await;
-    assert_eq!(client.data().await["chatId"], ours["chatId"], "one session reaches both servers");
+    assert_eq!(client.poll_data().await["chatId"], ours["chatId"], "one session reaches both servers");
 
     let leave =
         json!({"channel": "/meta/disconnect", "clientId": client.id, "ext": {"transcriptPosition": "2"}});
@@ -130,19 +132,19 @@ async fn the_key_decides_the_server_after_every_handshake_and_every_change_of_sh
 #[tokio::test]
 async fn upstream_sees_each_clients_own_credentials_and_its_failure_ends_only_the_session() {
     let (url, old) = upstream().await;
-    let node = Plan::new().center(&configuration(&url, 0)).start().await;
-    let comet = format!("{}/genesys/cometd", node.public());
+    let node = NodePlan::new().center(&configuration(&url, 0)).start().await;
+    let comet = format!("{}/genesys/cometd", node.public_url());
     let handshake = json!([{"channel": "/meta/handshake", "ext": {"token": "t", "ack": false}}]);
     let mut seen = Vec::new();
     for cookie in ["BAYEUX_BROWSER=any", "other=1"] {
         let request =
             http_request("POST", &comet).header("cookie", cookie).header("apikey", "k").json(&handshake);
-        let (_, headers, body) = request.raw().await;
+        let (_, headers, body) = request.send_raw().await;
         let replies: Value = serde_json::from_slice(&body).expect("JSON");
         let client =
             Client { url: comet.clone(), id: replies[0]["clientId"].as_str().expect("an ID").into() };
         client.publish(json!({"operation": "requestChat"})).await;
-        client.data().await;
+        client.poll_data().await;
         let (message, forwarded) = old.lock().on("/meta/handshake").pop().expect("a handshake");
         let browser =
             headers["set-cookie"].to_str().expect("text").split(';').next().expect("a cookie").to_owned();
@@ -154,7 +156,7 @@ async fn upstream_sees_each_clients_own_credentials_and_its_failure_ends_only_th
         assert_eq!((&message["ext"], forwarded["apikey"].as_bytes()), (&json!({"token": "t"}), &b"k"[..]));
         seen.push(browser);
 
-        old.lock().sessions.clear();
+        old.lock().deliveries_by_client.clear();
         let poll = json!({"channel": "/meta/connect", "clientId": client.id});
         assert_eq!(client.raw("", &poll).await[0]["advice"]["reconnect"], "handshake");
     }
@@ -165,8 +167,9 @@ async fn forwarding_works_without_root_certificates() {
     let ((url, _), empty) = (upstream().await, tempfile::tempdir().expect("a directory"));
     let path = empty.path().display();
     let plan =
-        Plan::new().set("SSL_CERT_DIR", &path.to_string()).set("SSL_CERT_FILE", &format!("{path}/none"));
+        NodePlan::new().env("SSL_CERT_DIR", &path.to_string()).env("SSL_CERT_FILE", &format!("{path}/none"));
     let node = plan.center(&configuration(&url, 0)).start().await;
-    let answer = post(&format!("{}/genesys/2/chat/support", node.public()), &[("nickname", "Ada")]).await;
+    let answer =
+        post_form(&format!("{}/genesys/2/chat/support", node.public_url()), &[("nickname", "Ada")]).await;
     assert_eq!(answer.text, "upstream");
 }

@@ -16,20 +16,19 @@ mod talk;
 
 use serde_json::{Value, json};
 
-use super::support::http::{Answer, http_request};
-use super::support::node::{Plan, center};
-use super::support::wait::PATIENCE;
+use super::support::http::{HttpResponse, http_request};
+use super::support::node::{NodePlan, center};
+use super::support::wait::WAIT_TIMEOUT;
 use super::support::{Customer, Node};
 
-/// A node with the GMS API enabled.
-async fn node() -> Node {
+async fn gms_node() -> Node {
     let gms = "[gms]\nservice = { \"Customer Support\" = \"support\" }\n";
-    Plan::new().center(&format!("{}\n{gms}", center())).start().await
+    NodePlan::new().center(&format!("{}\n{gms}", center())).start().await
 }
 
 /// The event types that GMS clients know. An event of any other type makes some clients reject the whole
 /// response.
-const TYPES: [&str; 13] = [
+const KNOWN_EVENT_TYPES: [&str; 13] = [
     "ParticipantJoined",
     "ParticipantLeft",
     "Message",
@@ -47,7 +46,7 @@ const TYPES: [&str; 13] = [
 
 /// Asserts that a response has everything that real clients require.
 #[track_caller]
-fn check(response: &Value) {
+fn assert_well_formed(response: &Value) {
     let is = |holds: bool, what: &str| assert!(holds, "expected {what} in {response}");
     is(response["chatEnded"].is_boolean(), "a boolean chatEnded");
     is(response["statusCode"].as_u64().is_some_and(|code| code <= 2), "a statusCode of 0, 1 or 2");
@@ -61,7 +60,7 @@ fn check(response: &Value) {
         let index = message["index"].as_u64().expect("an index");
         is(index > last, "increasing indexes");
         last = index;
-        is(message["type"].as_str().is_some_and(|kind| TYPES.contains(&kind)), "a known type");
+        is(message["type"].as_str().is_some_and(|kind| KNOWN_EVENT_TYPES.contains(&kind)), "a known type");
         is(message["utcTime"].as_u64().is_some_and(|at| at > 1_600_000_000_000), "a time in milliseconds");
         let from = &message["from"];
         is(from["nickname"].is_string() && from["participantId"].is_u64(), "the sender's nickname and id");
@@ -76,8 +75,7 @@ fn check(response: &Value) {
     errors.for_each(|error| is(error["code"].is_u64() && error["advice"].is_string(), "a code and advice"));
 }
 
-/// Posts a URL-encoded form, as browsers do.
-async fn post(url: &str, fields: &[(&str, &str)]) -> Answer {
+async fn post_form(url: &str, fields: &[(&str, &str)]) -> HttpResponse {
     let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
     let kind = "application/x-www-form-urlencoded; charset=UTF-8";
     http_request("POST", url).header("content-type", kind).text(body).send().await
@@ -91,14 +89,13 @@ struct Chat {
     user: String,
     key: String,
     alias: String,
-    /// The client's transcript position.
-    next: u64,
+    next_position: u64,
 }
 
 impl Chat {
     /// Requests a chat as real widgets do: with empty fields, and a trailing slash.
     async fn begin(node: &Node) -> (Self, Value) {
-        let base = format!("{}/genesys/2/chat/support", node.public());
+        let base = format!("{}/genesys/2/chat/support", node.public_url());
         let fields = [
             ("nickname", "Ada"),
             ("firstName", ""),
@@ -110,8 +107,8 @@ impl Chat {
             ("userData[GCTI_LanguageCode]", "en-US"),
             ("userData[push_notification_deviceid]", "secret"),
         ];
-        let response = post(&format!("{base}/"), &fields).await.good();
-        check(&response);
+        let response = post_form(&format!("{base}/"), &fields).await.ok_json();
+        assert_well_formed(&response);
         assert_eq!(
             (&response["statusCode"], &response["chatEnded"]),
             (&json!(0), &json!(false)),
@@ -123,57 +120,53 @@ impl Chat {
         let user = text("userId");
         let key = text("secureKey");
         let alias = text("alias");
-        (Self { base, id, user, key, alias, next }, response)
+        (Self { base, id, user, key, alias, next_position: next }, response)
     }
 
     /// Sends an operation with the transcript position, checks the response, and advances the position.
-    async fn does(&mut self, operation: &str, more: &[(&str, &str)]) -> Value {
-        let next = self.next.to_string();
+    async fn call(&mut self, operation: &str, more: &[(&str, &str)]) -> Value {
+        let next = self.next_position.to_string();
         let mut fields = vec![("transcriptPosition", next.as_str())];
         fields.extend(more);
-        let response = self.raw(operation, &fields).await.good();
-        check(&response);
+        let response = self.call_unchecked(operation, &fields).await.ok_json();
+        assert_well_formed(&response);
         if response["statusCode"] == 0 {
-            self.next = response["nextPosition"].as_u64().unwrap_or_default();
+            self.next_position = response["nextPosition"].as_u64().unwrap_or_default();
         }
         response
     }
 
-    /// Polls until a response has an event of this type.
     async fn await_event(&mut self, kind: &str) -> Value {
         let arrival = async {
             loop {
-                let response = self.does("refresh", &[]).await;
-                if types(&response).contains(&kind) {
+                let response = self.call("refresh", &[]).await;
+                if event_types(&response).contains(&kind) {
                     return response;
                 }
             }
         };
-        tokio::time::timeout(PATIENCE, arrival).await.expect(kind)
+        tokio::time::timeout(WAIT_TIMEOUT, arrival).await.expect(kind)
     }
 
     /// Sends an operation without a transcript position, and returns the unchecked response.
-    async fn raw(&self, operation: &str, more: &[(&str, &str)]) -> Answer {
+    async fn call_unchecked(&self, operation: &str, more: &[(&str, &str)]) -> HttpResponse {
         let mut fields =
             vec![("userId", self.user.as_str()), ("secureKey", &self.key), ("alias", &self.alias)];
         fields.extend(more);
-        post(&format!("{}/{}/{operation}", self.base, self.id), &fields).await
+        post_form(&format!("{}/{}/{operation}", self.base, self.id), &fields).await
     }
 
-    /// Returns a client of Holdfast's native API for this chat's customer.
-    fn native(&self, node: &Node) -> Customer {
-        Customer::known(node, &self.id, 1, &self.key)
+    fn native_customer(&self, node: &Node) -> Customer {
+        Customer::existing(node, &self.id, 1, &self.key)
     }
 }
 
-/// The types of a response's events.
-fn types(response: &Value) -> Vec<&str> {
+fn event_types(response: &Value) -> Vec<&str> {
     let messages = response["messages"].as_array().into_iter().flatten();
     messages.filter_map(|message| message["type"].as_str()).collect()
 }
 
-/// The texts of a response's messages.
-fn texts_of(response: &Value) -> Vec<&str> {
+fn message_texts(response: &Value) -> Vec<&str> {
     let messages = response["messages"].as_array().into_iter().flatten();
     messages
         .filter(|message| message["type"] == "Message")

@@ -11,12 +11,12 @@ const NIGHT: &str = "hours = 'never'\nleave_message = true\n\
                      [flow]\nown = [{ step = 'bot', bot = 'answers' }, { step = 'agent', queue = 'support' }]";
 
 /// Sends each message after the bot's previous question, and disconnects after its last one.
-async fn dialog(node: &Node, messages: &[&str]) -> Customer {
+async fn abandoned_dialog(node: &Node, messages: &[&str]) -> Customer {
     let customer = Customer::create(node, "help").await;
     let mut socket = customer.socket(0).await.expect("a socket");
     socket.find(|frame| frame["event"].get("content").map(|_| ())).await;
     for (id, text) in messages.iter().enumerate() {
-        customer.send(&format!("m{id}"), text).await.good();
+        customer.send(&format!("m{id}"), text).await.ok_json();
         socket.find(|frame| frame["event"].get("content").map(|_| ())).await;
     }
     customer
@@ -26,7 +26,7 @@ async fn dialog(node: &Node, messages: &[&str]) -> Customer {
 async fn at_night_an_unconfirmed_question_is_queued_with_the_switch_and_in_a_flow() {
     let run = async |flow: &str| {
         let node = start(&format!("{flow}\n{NIGHT}")).await;
-        let dialogs = [&["zebra"][..], &[QUESTION], &[QUESTION, "1"]].map(|it| dialog(&node, it));
+        let dialogs = [&["zebra"][..], &[QUESTION], &[QUESTION, "1"]].map(|it| abandoned_dialog(&node, it));
         let customers = join_all(dialogs).await;
         // Only now, so that no customer counts as absent before the dialog is over.
         let timers = "timers = { absent_after = '1s', leave_after = '2s' }";
@@ -53,9 +53,15 @@ async fn at_night_an_unconfirmed_question_is_queued_with_the_switch_and_in_a_flo
 async fn only_a_confirmed_answer_is_contained_and_only_a_missing_one_is_listed() {
     let node = start("").await;
     for messages in [&["zebra"][..], &[QUESTION], &[QUESTION, "1"]] {
-        dialog(&node, messages).await.request("POST", "/close").json(&json!({})).send().await.good();
+        abandoned_dialog(&node, messages)
+            .await
+            .request("POST", "/close")
+            .json(&json!({}))
+            .send()
+            .await
+            .ok_json();
     }
-    dialog(&node, &[QUESTION, "1"]).await.send("last", "Yes").await.good();
+    abandoned_dialog(&node, &[QUESTION, "1"]).await.send("last", "Yes").await.ok_json();
     let sue = Agent::sign_in(&node, "sue").await;
     wait_for_total(&sue, "service=help", "bot_conversations", 4).await;
     let figures = report(&sue, "metrics=bot_contained,bot_handovers,follow_ups").await;
@@ -76,8 +82,8 @@ async fn a_confirmation_does_not_cover_an_earlier_request() {
     ];
     let mut sessions = Vec::new();
     for (earlier, _) in cases {
-        let customer = dialog(&node, &[earlier, &[QUESTION, "1"][..]].concat()).await;
-        customer.send("last", "Yes").await.good();
+        let customer = abandoned_dialog(&node, &[earlier, &[QUESTION, "1"][..]].concat()).await;
+        customer.send("last", "Yes").await.ok_json();
         sessions.push(customer.session.clone());
     }
     wait_for_total(&sue, "service=help", "bot_conversations", 6).await;

@@ -1,10 +1,10 @@
 //! Imports, versions and permissions.
 
 use super::*;
-use crate::admin::support::{account, audit_entries};
+use crate::admin::support::{account_toml, audit_entries};
 use crate::reports::support::column;
-use crate::support::node::KEY;
-use crate::support::{Agent, Desk};
+use crate::support::node::API_KEY;
+use crate::support::{Agent, Shell};
 
 async fn ids(node: &Node) -> Value {
     column(&list(node).await["articles"], "/id")
@@ -26,7 +26,7 @@ async fn a_bad_import_names_its_cause_and_deletes_nothing() {
         assert!(rejected.status == 422 && rejected.text.contains(cause), "{}", rejected.text);
     }
     assert_eq!(list(&node).await["version"], 1);
-    let partial = import(&node, &files(&[good, ("large.md", large.as_str())], false)).await.good();
+    let partial = import(&node, &files(&[good, ("large.md", large.as_str())], false)).await.ok_json();
     assert_eq!(column(&partial["skipped"], "/source"), json!(["large.md"]));
     assert_eq!(ids(&node).await, json!(["foreign", "good", "internal", "returns", "shipping"]));
 }
@@ -34,8 +34,8 @@ async fn a_bad_import_names_its_cause_and_deletes_nothing() {
 #[tokio::test]
 async fn the_command_imports_a_folder_once_and_a_version_can_be_restored() {
     let node = start("").await;
-    let folder = node.scratch().join("help");
-    let before = node.command_line(&["knowledge", "export"]).await.stdout;
+    let folder = node.scratch_dir().join("help");
+    let before = node.run_cli(&["knowledge", "export"]).await.stdout;
     std::fs::create_dir_all(folder.join("orders")).unwrap();
     std::fs::write(folder.join("orders/Track it.html"), "<main><h1>Tracking</h1><p>Use the link.</main>")
         .unwrap();
@@ -43,7 +43,7 @@ async fn the_command_imports_a_folder_once_and_a_version_can_be_restored() {
     for (length, expected) in
         [(5, "removed returns"), (4, "version 2 of"), (4, "no differences to version 2")]
     {
-        let output = node.command_line(&command[..length]).await;
+        let output = node.run_cli(&command[..length]).await;
         assert!(String::from_utf8_lossy(&output.stdout).contains(expected), "{output:?}");
     }
     assert_eq!(ids(&node).await, json!(["orders-track-it"]));
@@ -51,12 +51,12 @@ async fn the_command_imports_a_folder_once_and_a_version_can_be_restored() {
         let restore = admin(&node, "POST", "/v1/knowledge/restore").header("if-match", base);
         assert_eq!(restore.json(&json!({"version": 1})).send().await.status, status);
     }
-    assert!(!before.is_empty() && node.command_line(&["knowledge", "export"]).await.stdout == before);
+    assert!(!before.is_empty() && node.run_cli(&["knowledge", "export"]).await.stdout == before);
 }
 
 #[tokio::test]
 async fn a_supervisor_changes_only_the_articles_of_their_units() {
-    let node = start(&account("sam", "supervisor", "demo")).await;
+    let node = start(&account_toml("sam", "supervisor", "demo")).await;
     let sam = Agent::sign_in(&node, "sam").await;
     for (id, unit, status) in
         [("own", "demo", 200), ("own", "other", 403), ("returns", "demo", 403), ("foreign", "demo", 403)]
@@ -68,7 +68,7 @@ async fn a_supervisor_changes_only_the_articles_of_their_units() {
         );
     }
     let body = files(&[("a.csv", "title,text,units\nNew,Text,demo")], true);
-    sam.request("POST", "/v1/knowledge/import").header("if-match", "2").json(&body).send().await.good();
+    sam.request("POST", "/v1/knowledge/import").header("if-match", "2").json(&body).send().await.ok_json();
     assert_eq!(ids(&node).await, json!(["foreign", "internal", "new", "returns", "shipping"]));
     for path in ["articles", "articles/foreign", "export", "export?version=1"] {
         assert!(
@@ -93,7 +93,7 @@ async fn a_killed_node_keeps_a_whole_import_or_none() {
     node.kill();
     node.start_again().await;
     assert!([4, 1_000].contains(&ids(&node).await.as_array().unwrap().len()));
-    assert_eq!(import(&node, &body).await.good()["version"], 2);
+    assert_eq!(import(&node, &body).await.ok_json()["version"], 2);
 }
 
 #[tokio::test]
@@ -102,34 +102,34 @@ async fn an_import_keeps_restrictions_example_questions_and_other_units() {
     let read = |id: &str| admin(&node, "GET", &format!("/v1/knowledge/articles/{id}"));
     let mut body =
         files(&[("a.csv", "id,title,text\ninternal,A,New\nforeign,B,DE89 3704 0044 0532 0130 00")], false);
-    let result = import(&node, &body).await.good();
+    let result = import(&node, &body).await.ok_json();
     assert_eq!(result["kept_internal"], json!(["A"]));
     assert_eq!(column(&result["changes"], "/fields"), json!([["title", "text"], ["title", "text"]]));
     body["units"] = json!(["demo"]);
     assert!(import(&node, &body).await.text.contains("another unit has an article `foreign`"));
     body["overwrite"] = json!(true);
-    assert_eq!(column(&import(&node, &body).await.good()["changes"], "/masked"), json!([true, false]));
-    assert_eq!(read("internal").send().await.good()["internal"], false);
+    assert_eq!(column(&import(&node, &body).await.ok_json()["changes"], "/masked"), json!([true, false]));
+    assert_eq!(read("internal").send().await.ok_json()["internal"], false);
 
     put(&node, "old", json!({"title": "A", "text": "B", "units": ["other"]})).await;
-    let folder = node.scratch().join("Internal");
+    let folder = node.scratch_dir().join("Internal");
     std::fs::create_dir(&folder).unwrap();
     std::fs::write(folder.join("new.md"), "Text").unwrap();
-    node.command_line(&["knowledge", "import", folder.to_str().unwrap(), "--unit", "other", "--prune"]).await;
+    node.run_cli(&["knowledge", "import", folder.to_str().unwrap(), "--unit", "other", "--prune"]).await;
     assert_eq!(ids(&node).await, json!(["foreign", "internal", "new", "returns", "shipping"]));
-    assert_eq!(read("new").send().await.good()["internal"], true);
+    assert_eq!(read("new").send().await.ok_json()["internal"], true);
 }
 
 #[tokio::test]
 async fn the_commands_of_the_guide_work() {
     let node = start("").await;
     let guide = include_str!("../../../docs/administration/knowledge.md");
-    let desk = Desk::new().set("HOLDFAST_OPS_URL", &node.ops()).set("HOLDFAST_KEY", KEY);
+    let desk = Shell::new().env("HOLDFAST_OPS_URL", &node.ops_url()).env("HOLDFAST_KEY", API_KEY);
     let questions = guide.split("```").find_map(|block| block.strip_prefix("csv\n")).unwrap();
     std::fs::write(desk.folder().join("questions.csv"), questions).unwrap();
     std::fs::create_dir(desk.folder().join("help")).unwrap();
     std::fs::write(desk.folder().join("help/returns.md"), "Send it back within 30 days.").unwrap();
-    desk.follows(guide, &[]).await;
+    desk.run_document(guide, &[]).await;
     assert_eq!(ids(&node).await, json!(["returns"]));
 }
 

@@ -7,7 +7,7 @@ use holdfast_provider_simulator::Kind;
 use super::*;
 use crate::api::outbound::Mock;
 use crate::messaging::support::Harness;
-use crate::reports::support::{around_now, column};
+use crate::reports::support::{column, period_around_now};
 use crate::support::Agent;
 
 const OFFER: &str = "One of these articles may help:\n1. Returns\n2. None of these";
@@ -20,7 +20,7 @@ async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_pe
     await_text(&customer, "Welcome to the shop").await;
     await_text(&customer, "What is your question?").await;
     for (text, expected) in [(QUESTION, OFFER), ("1", RETURNS), ("yes, thanks", "Goodbye")] {
-        customer.send(&format!("m{}", text.len()), text).await.good();
+        customer.send(&format!("m{}", text.len()), text).await.ok_json();
         await_text(&customer, expected).await;
     }
     let seen = until("the close", || async {
@@ -43,21 +43,21 @@ async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_pe
         let body = json!({"service": "help", "text": first, "data": {"customer.language": "en"}});
         let customer = Customer::create_with(&node, &body).await;
         await_text(&customer, reply).await;
-        customer.send("m", second).await.good();
+        customer.send("m", second).await.ok_json();
         await_text(&customer, QUEUED).await;
     }
 
     let customer = chat(&node, QUESTION).await;
     for (prompt, text) in [(OFFER, "1"), ("Did this answer", "😡")] {
         await_text(&customer, prompt).await;
-        customer.send(&format!("m{}", text.len()), text).await.good();
+        customer.send(&format!("m{}", text.len()), text).await.ok_json();
     }
     await_text(&customer, "more detail").await;
 
     let customer = chat(&node, QUESTION).await;
     await_text(&customer, OFFER).await;
     put(&node, "returns", json!({"title": "Returns", "text": RETURNS, "internal": true})).await;
-    customer.send("m", "1").await.good();
+    customer.send("m", "1").await.ok_json();
     await_text(&customer, "more detail").await;
 }
 
@@ -73,7 +73,7 @@ async fn it_understands_sentences_and_offers_the_nearest_titles_and_a_person_whe
     for (choice, expected) in [("1", RETURNS), ("2", QUEUED), ("None of these", QUEUED)] {
         let customer = chat(&node, vague).await;
         await_text(&customer, "may help:\n1. Returns\n2. Talk to a person").await;
-        customer.send("m", choice).await.good();
+        customer.send("m", choice).await.ok_json();
         await_text(&customer, expected).await;
     }
     assert!(mock.requests("/").is_empty());
@@ -91,11 +91,11 @@ async fn in_a_flow_it_answers_the_opening_question_and_understands_typed_replies
         for (prompt, text) in [("Your email?", "cleo@example.com"), (OFFER, "yes"), ("Did this answer", last)]
         {
             await_text(&customer, prompt).await;
-            customer.send(&format!("m{}", text.len()), text).await.good();
+            customer.send(&format!("m{}", text.len()), text).await.ok_json();
         }
         await_text(&customer, expected).await;
     }
-    import(&node, &files(&[("internal/a.md", "Text")], true)).await.good();
+    import(&node, &files(&[("internal/a.md", "Text")], true)).await.ok_json();
     reconfigure(&node, "").await;
     await_text(&chat(&node, QUESTION).await, QUEUED).await;
 }
@@ -108,7 +108,7 @@ async fn it_speaks_the_customers_language_yields_to_staff_and_respects_opening_h
     await_text(&customer, "Wie lautet Ihre Frage?").await;
     let sue = Agent::sign_in(&node, "sue").await;
     let path = format!("/v1/sessions/{}/join", customer.session);
-    sue.request("POST", &path).json(&json!({"as": "supervisor", "audience": "all"})).send().await.good();
+    sue.request("POST", &path).json(&json!({"as": "supervisor", "audience": "all"})).send().await.ok_json();
     until("the bot to leave", || async {
         everything_seen(&customer).await.contains("\"left\"").then_some(())
     })
@@ -117,7 +117,7 @@ async fn it_speaks_the_customers_language_yields_to_staff_and_respects_opening_h
     reconfigure(&node, "hours = 'never'\nleave_message = true\n[hours.never]\nzone = 'UTC'\nopen = []").await;
     let customer = chat(&node, QUESTION).await;
     await_text(&customer, OFFER).await;
-    customer.send("m", "2").await.good();
+    customer.send("m", "2").await.ok_json();
     await_text(&customer, "We will reply as soon as we open again").await;
 }
 
@@ -152,8 +152,11 @@ async fn nothing_invented_reaches_the_customer_and_nothing_private_reaches_the_m
     assert!(mock.requests("/").is_empty());
     for (case, _, expected) in replies {
         let customer = Customer::create(&node, "help").await;
-        post(&node, &customer, "notes", json!({"text": "SECRET note"})).await.good();
-        customer.send("m", &format!("{QUESTION} SECRET@example.com 4111 1111 1111 1111 {case}")).await.good();
+        post(&node, &customer, "notes", json!({"text": "SECRET note"})).await.ok_json();
+        customer
+            .send("m", &format!("{QUESTION} SECRET@example.com 4111 1111 1111 1111 {case}"))
+            .await
+            .ok_json();
         await_text(&customer, expected).await;
         assert!(!everything_seen(&customer).await.contains("INVENTED"), "{case}");
     }
@@ -184,7 +187,7 @@ async fn a_hung_model_falls_back_in_time_and_a_killed_node_answers_once() {
         node.start_again().await;
         await_text(&customer, "Did this answer").await;
     }
-    customer.send("m", "no").await.good();
+    customer.send("m", "no").await.ok_json();
     await_text(&customer, QUEUED).await;
     assert_eq!(everything_seen(&customer).await.matches("Within 30 days").count(), 1);
 
@@ -200,25 +203,25 @@ async fn the_report_lists_unanswered_questions_until_they_are_redacted_or_erased
     let erased = chat(&node, "giraffe").await;
     let rejected = chat(&node, QUESTION).await;
     await_text(&rejected, OFFER).await;
-    rejected.send("m", "2").await.good();
+    rejected.send("m", "2").await.ok_json();
     for (customer, last) in [(&redacted, "more detail"), (&erased, "more detail"), (&rejected, QUEUED)] {
         await_text(customer, last).await;
-        customer.request("POST", "/close").json(&json!({})).send().await.good();
+        customer.request("POST", "/close").json(&json!({})).send().await.ok_json();
     }
-    let path = format!("/v1/knowledge/unanswered?{}", around_now());
+    let path = format!("/v1/knowledge/unanswered?{}", period_around_now());
     let questions = || async { admin(&node, "GET", &path).send().await.json()["questions"].clone() };
     let all =
         until("three questions", || async { Some(questions().await).filter(|all| all[2].is_object()) }).await;
     assert_eq!(column(&all, "/outcome"), json!(["rejected", "not_found", "not_found"]));
     assert_eq!(column(&all, "/title"), json!(["Returns", null, null]));
-    let report = format!("/v1/statistics?metrics=bot_lookups&{}", around_now());
+    let report = format!("/v1/statistics?metrics=bot_lookups&{}", period_around_now());
     until("the lookups to be counted", || async {
-        let text = admin(&node, "GET", &report).send().await.good().to_string();
+        let text = admin(&node, "GET", &report).send().await.ok_json().to_string();
         text.contains(r#"{"not_found":2,"rejected":1}"#).then_some(())
     })
     .await;
 
-    post(&node, &redacted, &format!("messages/{}/redact", all[2]["seq"]), json!({})).await.good();
+    post(&node, &redacted, &format!("messages/{}/redact", all[2]["seq"]), json!({})).await.ok_json();
     assert_eq!(column(&questions().await, "/text"), json!([QUESTION, "giraffe"]));
     let erasure = json!({"session": erased.session, "confirmed_count": 1, "reference": "R-1"});
     let request = admin(&node, "POST", "/v1/admin/erasures").json(&erasure).send().await.json();
@@ -242,10 +245,12 @@ async fn it_answers_and_hands_over_on_every_channel() {
         let phone = harness.phone(kind, 1);
         for (text, expected) in [(QUESTION, "may help"), ("1", "Did this answer"), ("No", QUEUED)] {
             phone.text(text).await;
-            harness.received(&phone, |message| message.text.contains(expected)).await;
+            harness.wait_received(&phone, |message| message.text.contains(expected)).await;
         }
-        harness.received(&phone, |message| message.text.contains(RETURNS)).await;
-        harness.received(&phone, |message| message.text.contains("automated assistant, not a person")).await;
+        harness.wait_received(&phone, |message| message.text.contains(RETURNS)).await;
+        harness
+            .wait_received(&phone, |message| message.text.contains("automated assistant, not a person"))
+            .await;
     };
     join_all(Kind::ALL.map(conversation)).await;
     assert_eq!(harness.simulator.rejections(), [""; 0]);

@@ -5,7 +5,7 @@ use crate::api::outbound::Mock;
 use crate::reports::support::column;
 
 /// Knows one synonym, and fails a whole batch for one input, as llama.cpp does.
-fn embed(request: &Received) -> Response {
+fn embed(request: &ReceivedRequest) -> Response {
     let inputs: Vec<String> = serde_json::from_value(request.json()["input"].clone()).expect("texts");
     let entry = |text: &String| {
         let vector = if text.contains("Delivery") || text.contains("postage") { [1, 0] } else { [0, 1] };
@@ -43,7 +43,7 @@ async fn vectors_find_synonyms_survive_a_restart_and_are_optional() {
     reconfigure(&node, &tables(&url)).await;
     await_text(&chat(&node, QUESTION).await, "1. Returns").await;
     reaches(&node, "failing").await;
-    let metrics = node.admin("GET", "/metrics").send().await.text;
+    let metrics = node.ops_request("GET", "/metrics").send().await.text;
     assert!(metrics.contains("holdfast_article_searches_total{method=\"fallback\"} 1"));
 }
 
@@ -55,7 +55,7 @@ async fn changed_request_fields_recompute_the_vectors() {
     reaches(&node, "hybrid").await;
     reconfigure(&node, &format!("{tables}request = {{ dimensions = 2 }}")).await;
     let request = until("a request with the field", || async {
-        mock.requests("/").iter().map(Received::json).find(|body| body["dimensions"] == 2)
+        mock.requests("/").iter().map(ReceivedRequest::json).find(|body| body["dimensions"] == 2)
     });
     assert!(request.await["input"].to_string().contains("Delivery costs"));
 }
@@ -64,7 +64,7 @@ async fn changed_request_fields_recompute_the_vectors() {
 async fn the_evaluation_enforces_its_minimum_and_never_measures_a_fallback() {
     let mock = Mock::start(embed).await;
     let node = start("").await;
-    let file = node.scratch().join("questions.csv");
+    let file = node.scratch_dir().join("questions.csv");
     let command =
         ["knowledge", "eval", file.to_str().unwrap(), "--min-top3", "90", "--json", "--unit", "demo"];
     let hybrid = [&command[..], &["--embeddings-url", mock.url.as_str()]].concat();
@@ -72,7 +72,7 @@ async fn the_evaluation_enforces_its_minimum_and_never_measures_a_fallback() {
         .unwrap();
     // The model takes a zebra for a return, so the bot is sure and wrong.
     for (arguments, code, found, sure) in [(&command[..], 1, 1, 1), (&hybrid[..], 0, 2, 3)] {
-        let output = node.command_line(arguments).await;
+        let output = node.run_cli(arguments).await;
         assert_eq!(output.status.code(), Some(code), "{output:?}");
         let report: Value = serde_json::from_slice(&output.stdout).unwrap();
         assert_eq!(report["top3"]["count"], found);
@@ -80,6 +80,6 @@ async fn the_evaluation_enforces_its_minimum_and_never_measures_a_fallback() {
         assert_eq!(report["sure_and_right"]["count"], found, "{report}");
     }
     std::fs::write(&file, "question,articles\noverlong return,returns\n").unwrap();
-    let output = node.command_line(&hybrid).await;
+    let output = node.run_cli(&hybrid).await;
     assert!(!output.status.success() && output.stdout.is_empty(), "{output:?}");
 }

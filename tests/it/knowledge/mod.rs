@@ -14,9 +14,9 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 use crate::admin::support::admin;
-use crate::api::outbound::{Received, reply};
-use crate::support::http::Answer;
-use crate::support::node::{Plan, center};
+use crate::api::outbound::{ReceivedRequest, reply};
+use crate::support::http::HttpResponse;
+use crate::support::node::{NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
@@ -38,25 +38,25 @@ fn model(name: &str, url: &str) -> String {
 
 /// A node with articles. No customer and no chat model may get a text with `SECRET`.
 async fn start(more: &str) -> Node {
-    let node = Plan::new().center(&configuration(more)).start().await;
+    let node = NodePlan::new().center(&configuration(more)).start().await;
     let articles = json!([
         {"id": "returns", "title": "Returns", "text": RETURNS, "url": "https://shop.example/r", "questions": [QUESTION]},
         {"id": "shipping", "title": "Shipping", "text": "Delivery costs 5 euros."},
         {"id": "internal", "title": "SECRET rule", "text": "SECRET", "internal": true, "questions": [QUESTION]},
         {"id": "foreign", "title": "SECRET unit", "text": "SECRET", "units": ["other"], "questions": [QUESTION]},
     ]);
-    import(&node, &files(&[("articles.json", &articles.to_string())], false)).await.good();
+    import(&node, &files(&[("articles.json", &articles.to_string())], false)).await.ok_json();
     node
 }
 
 async fn reconfigure(node: &Node, more: &str) {
-    let version = node.admin("GET", "/v1/config").send().await.tag;
-    node.admin("PUT", "/v1/config")
+    let version = node.ops_request("GET", "/v1/config").send().await.etag;
+    node.ops_request("PUT", "/v1/config")
         .header("if-match", &version)
         .text(configuration(more))
         .send()
         .await
-        .good();
+        .ok_json();
 }
 
 fn files(all: &[(&str, &str)], prune: bool) -> Value {
@@ -65,24 +65,24 @@ fn files(all: &[(&str, &str)], prune: bool) -> Value {
     json!({"files": files, "prune": prune})
 }
 
-async fn import(node: &Node, body: &Value) -> Answer {
+async fn import(node: &Node, body: &Value) -> HttpResponse {
     admin(node, "POST", "/v1/knowledge/import").header("if-match", "*").json(body).send().await
 }
 
 async fn put(node: &Node, id: &str, article: Value) {
     let path = format!("/v1/knowledge/articles/{id}");
-    admin(node, "PUT", &path).header("if-match", "*").json(&article).send().await.good();
+    admin(node, "PUT", &path).header("if-match", "*").json(&article).send().await.ok_json();
 }
 
 async fn list(node: &Node) -> Value {
-    admin(node, "GET", "/v1/knowledge/articles").send().await.good()
+    admin(node, "GET", "/v1/knowledge/articles").send().await.ok_json()
 }
 
 async fn chat(node: &Node, text: &str) -> Customer {
     Customer::create_with(node, &json!({"service": "help", "nick": "Cleo", "text": text})).await
 }
 
-async fn post(node: &Node, customer: &Customer, resource: &str, body: Value) -> Answer {
+async fn post(node: &Node, customer: &Customer, resource: &str, body: Value) -> HttpResponse {
     admin(node, "POST", &format!("/v1/sessions/{}/{resource}", customer.session)).json(&body).send().await
 }
 
@@ -103,7 +103,7 @@ fn completion(text: &str) -> Response {
     reply(200, &json!({"choices": [{"message": {"content": text}}], "usage": {"prompt_tokens": 7}}))
 }
 
-fn last_message(request: &Received) -> String {
+fn last_message(request: &ReceivedRequest) -> String {
     let body = request.json();
     let last = body["messages"].as_array().and_then(|messages| messages.last()).expect("a message");
     last["content"].as_str().expect("a text").to_owned()

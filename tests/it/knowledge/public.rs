@@ -5,15 +5,15 @@ use serde_json::{Value, json};
 
 use super::{configuration, put, start};
 use crate::support::Node;
-use crate::support::http::{Answer, http_request};
-use crate::support::node::Plan;
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::NodePlan;
 
-async fn search(node: &Node, service: &str, query: &str) -> Answer {
-    http_request("GET", &format!("{}/v1/services/{service}/articles?{query}", node.public())).send().await
+async fn search(node: &Node, service: &str, query: &str) -> HttpResponse {
+    http_request("GET", &format!("{}/v1/services/{service}/articles?{query}", node.public_url())).send().await
 }
 
 async fn found(node: &Node, service: &str, query: &str) -> Vec<Value> {
-    let articles = search(node, service, query).await.good()["articles"].clone();
+    let articles = search(node, service, query).await.ok_json()["articles"].clone();
     articles.as_array().expect("a list").iter().map(|article| article["id"].clone()).collect()
 }
 
@@ -48,21 +48,22 @@ async fn a_flow_with_a_bot_that_answers_from_articles_offers_the_search() {
          [[flow.ask]]\nstep = 'bot'\nbot = 'answers'\n[[flow.ask]]\nstep = 'queue'\nqueue = 'support'",
     )
     .await;
-    let service = http_request("GET", &format!("{}/v1/services/guided", node.public())).send().await.good();
+    let service =
+        http_request("GET", &format!("{}/v1/services/guided", node.public_url())).send().await.ok_json();
     assert_eq!(service["articles"], true);
     assert_eq!(found(&node, "guided", "q=return+an+item").await, ["returns"]);
 }
 
 #[tokio::test]
 async fn an_address_that_searches_too_often_can_still_start_a_chat() {
-    let plan = Plan::new().center(&configuration("")).set("HOLDFAST_LISTEN__PROXIES", "127.0.0.1");
+    let plan = NodePlan::new().center(&configuration("")).env("HOLDFAST_LISTEN__PROXIES", "127.0.0.1");
     let node = plan.start().await;
     let from = |address: &str, method: &str, path: &str| {
-        http_request(method, &format!("{}/v1/{path}", node.public())).header("x-forwarded-for", address)
+        http_request(method, &format!("{}/v1/{path}", node.public_url())).header("x-forwarded-for", address)
     };
     let search = |address| from(address, "GET", "services/help/articles?q=return").send();
     let flood = join_all((0..200).map(|_| search("192.0.2.1"))).await;
     assert!(flood.iter().any(|response| response.json()["code"] == "too_fast"));
-    search("192.0.2.2").await.good();
-    from("192.0.2.1", "POST", "sessions").json(&json!({"service": "help"})).send().await.good();
+    search("192.0.2.2").await.ok_json();
+    from("192.0.2.1", "POST", "sessions").json(&json!({"service": "help"})).send().await.ok_json();
 }

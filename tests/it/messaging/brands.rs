@@ -6,7 +6,7 @@ use serde_json::json;
 use super::resume::Email;
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::http::http_request;
-use crate::support::node::{Plan, center};
+use crate::support::node::{NodePlan, center};
 use crate::support::{Agent, Customer};
 
 const UNIT: &str = "[unit.demo]\ntitle = 'Nordhaus'\n[queue.support]\nunit = 'demo'\n";
@@ -29,12 +29,12 @@ fn mailbox(service: &str, port: u16) -> String {
         .as_str()
 }
 
-fn read(text: &str) -> center::Parsed {
+fn read(text: &str) -> center::ParsedConfig {
     center::read(&[Source { name: "center.toml", text }], Origin::New).expect("a valid configuration")
 }
 
 /// A service `a` with the mailbox, and the services `b` and `c` without one.
-fn titled([a, b, c]: [&str; 3]) -> String {
+fn brands_toml([a, b, c]: [&str; 3]) -> String {
     [UNIT.to_owned(), service("a", a), service("b", b), service("c", c), mailbox("a", 25)].concat()
 }
 
@@ -50,7 +50,7 @@ fn a_mailbox_is_shared_only_within_its_brand() {
         (["Messaging", "Lumo", "Nordhaus"], [false, true]),
     ] {
         for general in [String::new(), mail(25)] {
-            let parsed = read(&(titled(titles) + general.as_str()));
+            let parsed = read(&(brands_toml(titles) + general.as_str()));
             let center = &parsed.center;
             assert_eq!(["b", "c"].map(|name| center.can_email(name)), expected, "{titles:?} {general}");
             assert_eq!(center.flow_mail(&center.services["b"]).is_some(), expected[0], "{titles:?}");
@@ -64,7 +64,7 @@ fn a_mailbox_is_shared_only_within_its_brand() {
 fn a_brands_mailbox_comes_before_a_general_sender() {
     let general = mail(25).replace("help@", "noreply@");
     for (other, expected) in [("Lumo", "help@nordhaus.test"), ("", "noreply@nordhaus.test")] {
-        let center = read(&(titled(["Messaging", "Nordhaus", other]) + general.as_str())).center;
+        let center = read(&(brands_toml(["Messaging", "Nordhaus", other]) + general.as_str())).center;
         for mail in [center.web_mail(&center.services["b"]), center.flow_mail(&center.services["b"])] {
             assert_eq!(mail.expect("a sender").from, expected);
         }
@@ -73,7 +73,7 @@ fn a_brands_mailbox_comes_before_a_general_sender() {
 
 #[test]
 fn an_upgrade_keeps_what_mail_has_sent() {
-    let text = titled(["Messaging", "Sales", "Support"]) + mail(25).as_str();
+    let text = brands_toml(["Messaging", "Sales", "Support"]) + mail(25).as_str();
     let emails = |text: &str, level| {
         let mut center = read(text).center;
         center.level = level;
@@ -94,20 +94,21 @@ async fn a_left_message_is_emailed_from_another_brands_mailbox_only_if_its_servi
         service("lumo", "Lumo") + keys,
         service("outlet", "Outlet") + keys + "email_channel = 'box'\n",
     ];
-    let node = Plan::new().center(&tables.concat()).start().await;
+    let node = NodePlan::new().center(&tables.concat()).start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     for (name, is_emailed) in [("lumo", false), ("outlet", true)] {
-        let shown = http_request("GET", &format!("{}/v1/services/{name}", node.public())).send().await.good();
+        let shown =
+            http_request("GET", &format!("{}/v1/services/{name}", node.public_url())).send().await.ok_json();
         assert_eq!(shown["reply_by_email"] == true, is_emailed, "{shown}");
         let body =
             json!({"service": name, "text": "Hello", "contact": {"email": format!("{name}@example.com")}});
         let session = Customer::create_with(&node, &body).await.session;
         for kind in ["inbox_changed", "away"] {
-            super::push::wait_for(&node, &session, kind, 1).await;
+            super::push::wait_for_events(&node, &session, kind, 1).await;
         }
         let reply = ann.request("POST", &format!("/v1/sessions/{session}/messages"));
-        reply.json(&json!({"text": "It has shipped."})).send().await.good();
-        let events = ann.request("GET", &format!("/v1/sessions/{session}/events")).send().await.good();
+        reply.json(&json!({"text": "It has shipped."})).send().await.ok_json();
+        let events = ann.request("GET", &format!("/v1/sessions/{session}/events")).send().await.ok_json();
         assert_eq!(
             events.to_string().contains("delivery_target_added"),
             is_emailed,

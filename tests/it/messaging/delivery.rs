@@ -16,21 +16,22 @@ async fn a_failed_message_is_listed_until_staff_of_its_conversation_resend_it() 
     let north = format!(
         "[unit.north]\ntitle = 'North'\n[key.north]\nkey_sha256 = '{hash}'\nroles = ['supervisor']\nunits = ['north']"
     );
-    let harness = Harness::builder(&[Kind::WhatsApp]).tables(&north).start().await;
+    let harness = Harness::builder(&[Kind::WhatsApp]).extra_toml(&north).start().await;
     let phone = harness.phone(Kind::WhatsApp, 1);
     phone.text("Hello").await;
-    let session = harness.session(&phone).await;
-    let ann = harness.agent(&session).await;
+    let session = harness.wait_session(&phone).await;
+    let ann = harness.accept_as_ann(&session).await;
     let ben = Agent::sign_in(&harness.node, "ben").await;
     let sent = harness.reply(&session, "First").await;
-    harness.received(&phone, |message| message.text == "First").await;
+    harness.wait_received(&phone, |message| message.text == "First").await;
 
     harness.simulator.inject(Kind::WhatsApp, Fault::Undeliverable, 1);
     let failed = harness.reply(&session, "Second").await;
     let listed = |count: usize| {
         let harness = &harness;
         until("the list of failures", move || async move {
-            let list = harness.staff("GET", "/v1/records?undelivered=whatsapp").send().await.good();
+            let list =
+                harness.staff_request("GET", "/v1/records?undelivered=whatsapp").send().await.ok_json();
             (list["records"].as_array().unwrap().len() == count).then_some(())
         })
     };
@@ -39,29 +40,28 @@ async fn a_failed_message_is_listed_until_staff_of_its_conversation_resend_it() 
     let path = |seq: u64| format!("/v1/sessions/{session}/messages/{seq}/resend");
     let send = |request: HttpRequest| request.json(&json!({"id": "again"})).send();
     let foreign =
-        http_request("POST", &format!("{}{}", harness.node.staff(), path(failed))).bearer(&stranger);
-    assert_eq!(send(foreign).await.code(), "no_session");
+        http_request("POST", &format!("{}{}", harness.node.staff_url(), path(failed))).bearer(&stranger);
+    assert_eq!(send(foreign).await.error_code(), "no_session");
     assert!(matches!(send(ben.request("POST", &path(failed))).await.status, 403 | 404));
-    assert_eq!(send(ann.request("POST", &path(sent))).await.code(), "not_failed");
-    assert_eq!(send(ann.request("POST", &path(1))).await.code(), "no_message");
+    assert_eq!(send(ann.request("POST", &path(sent))).await.error_code(), "not_failed");
+    assert_eq!(send(ann.request("POST", &path(1))).await.error_code(), "no_message");
 
     harness.simulator.inject(Kind::WhatsApp, Fault::Throttle, 1);
-    let position = send(ann.request("POST", &path(failed))).await.good()["seq"].as_u64();
-    assert_eq!(send(ann.request("POST", &path(failed))).await.good()["repeated"], true);
+    let position = send(ann.request("POST", &path(failed))).await.ok_json()["seq"].as_u64();
+    assert_eq!(send(ann.request("POST", &path(failed))).await.ok_json()["repeated"], true);
     let follows = |event: &Value| event["of"] == failed && event["seq"].as_u64() > position;
-    assert_eq!(harness.event(&session, follows).await["reason"], "rate_limited");
-    harness.event(&session, |event| follows(event) && event["outcome"] == "sent").await;
+    assert_eq!(harness.wait_event(&session, follows).await["reason"], "rate_limited");
+    harness.wait_event(&session, |event| follows(event) && event["outcome"] == "sent").await;
     assert_eq!(phone.received().iter().filter(|message| message.text == "Second").count(), 1);
     listed(0).await;
 }
 
-/// A conversation on a channel, and its customer's phone.
-async fn conversation(harness: &Harness, kind: Kind) -> (Phone, String) {
+async fn start_session(harness: &Harness, kind: Kind) -> (Phone, String) {
     let phone = harness.phone(kind, 1);
     phone.text("Hello").await;
-    let session = harness.session(&phone).await;
+    let session = harness.wait_session(&phone).await;
     // The first request, which a fault would otherwise hit, is the notice that no agent is available.
-    harness.event(&session, |event| event["outcome"] == "sent").await;
+    harness.wait_event(&session, |event| event["outcome"] == "sent").await;
     (phone, session)
 }
 
@@ -69,7 +69,7 @@ async fn conversation(harness: &Harness, kind: Kind) -> (Phone, String) {
 async fn reply_with_late_receipts(harness: &Harness, kind: Kind, session: &str) {
     harness.simulator.inject(kind, Fault::LateReceipts, 1);
     let seq = harness.reply(session, "Later").await;
-    harness.event(session, |event| event["of"] == seq && event["outcome"] == "sent").await;
+    harness.wait_event(session, |event| event["of"] == seq && event["outcome"] == "sent").await;
 }
 
 fn copies(phone: &Phone, text: &str) -> usize {
@@ -82,10 +82,10 @@ async fn a_server_error_after_the_delivery_is_an_unknown_outcome_that_an_echo_re
     let builder = Harness::builder(&kinds.map(|(kind, _)| kind));
     let harness = builder.channel_keys(Kind::Telegram, "on_unknown = 'ask'").start().await;
     for (kind, outcome) in kinds {
-        let (phone, session) = conversation(&harness, kind).await;
+        let (phone, session) = start_session(&harness, kind).await;
         harness.simulator.inject_randomly(kind, Fault::ErrorAfterDelivery, 1.0);
         let seq = harness.reply(&session, "Once").await;
-        harness.event(&session, |event| event["of"] == seq && event["outcome"] == outcome).await;
+        harness.wait_event(&session, |event| event["of"] == seq && event["outcome"] == outcome).await;
         assert_eq!(copies(&phone, "Once"), 1, "{kind:?}");
         assert!(harness.events(&session).await.iter().all(|event| event["external"] != true), "{kind:?}");
     }
@@ -96,17 +96,17 @@ async fn errors_in_receipts_are_retried_or_shown_as_the_channels_health() {
     let kinds = [Kind::WhatsApp, Kind::Twilio];
     let harness = Harness::start(&kinds).await;
     for kind in kinds {
-        let (phone, session) = conversation(&harness, kind).await;
+        let (phone, session) = start_session(&harness, kind).await;
         harness.simulator.inject(kind, Fault::ThrottleInReceipt, 1);
         let seq = harness.reply(&session, "Again").await;
-        harness.event(&session, |event| event["of"] == seq && event["status"] == "delivered").await;
+        harness.wait_event(&session, |event| event["of"] == seq && event["status"] == "delivered").await;
         assert_eq!(copies(&phone, "Again"), 1, "{kind:?}");
 
         harness.simulator.inject(kind, Fault::AccountErrorInReceipt, 1);
         reply_with_late_receipts(&harness, kind, &session).await;
         harness.simulator.release_receipts().await;
         let channel = until("the channel's error", || async {
-            let list = harness.staff("GET", "/v1/channels").send().await.good();
+            let list = harness.staff_request("GET", "/v1/channels").send().await.ok_json();
             let channel = list["channels"].as_array()?.iter().find(|own| own["name"] == kind.name())?;
             (channel["status"] == "credentials_rejected").then(|| channel.clone())
         });
@@ -117,29 +117,29 @@ async fn errors_in_receipts_are_retried_or_shown_as_the_channels_health() {
 #[tokio::test]
 async fn an_agent_cancels_a_waiting_message() {
     let harness = Harness::start(&[Kind::Telegram]).await;
-    let (phone, session) = conversation(&harness, Kind::Telegram).await;
-    let ann = harness.agent(&session).await;
+    let (phone, session) = start_session(&harness, Kind::Telegram).await;
+    let ann = harness.accept_as_ann(&session).await;
     harness.simulator.inject_randomly(Kind::Telegram, Fault::Throttle, 1.0);
     let stuck = harness.reply(&session, "Stuck").await;
     let canceled = harness.reply(&session, "Wrong").await;
-    harness.event(&session, |event| event["of"] == stuck && event["outcome"] == "retrying").await;
+    harness.wait_event(&session, |event| event["of"] == stuck && event["outcome"] == "retrying").await;
     let path = format!("/v1/sessions/{session}/messages/{canceled}/retract");
-    ann.request("POST", &path).json(&json!({})).send().await.good();
-    harness.event(&session, |event| event["of"] == canceled && event["reason"] == "cancelled").await;
+    ann.request("POST", &path).json(&json!({})).send().await.ok_json();
+    harness.wait_event(&session, |event| event["of"] == canceled && event["reason"] == "cancelled").await;
     harness.simulator.clear_faults();
     harness.reply(&session, "Right").await;
-    harness.received(&phone, |message| message.text == "Right").await;
+    harness.wait_received(&phone, |message| message.text == "Right").await;
     assert_eq!(copies(&phone, "Wrong"), 0);
 }
 
 #[tokio::test]
 async fn a_colleague_gets_a_parked_chat_whose_reply_fails_after_its_agent_signed_out() {
     let harness = Harness::builder(&[Kind::Twilio]).service_keys("wake_prefer_for = '1h'").start().await;
-    let (_, session) = conversation(&harness, Kind::Twilio).await;
-    let ann = harness.agent(&session).await;
+    let (_, session) = start_session(&harness, Kind::Twilio).await;
+    let ann = harness.accept_as_ann(&session).await;
     harness.simulator.inject(Kind::Twilio, Fault::AccountErrorInReceipt, 1);
     reply_with_late_receipts(&harness, Kind::Twilio, &session).await;
-    ann.request("POST", &format!("/v1/sessions/{session}/park")).json(&json!({})).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{session}/park")).json(&json!({})).send().await.ok_json();
     assert!(ann.request("POST", "/v1/sign-out").send().await.status < 300);
     let ben = harness.ready_agent("ben").await;
     harness.simulator.release_receipts().await;
@@ -150,11 +150,11 @@ async fn a_colleague_gets_a_parked_chat_whose_reply_fails_after_its_agent_signed
 async fn after_an_error_in_a_receipt_only_a_delivery_restores_the_status() {
     let kind = Kind::Twilio;
     let harness = Harness::start(&[kind]).await;
-    let (_, session) = conversation(&harness, kind).await;
-    harness.event(&session, |event| event["status"] == "delivered").await;
+    let (_, session) = start_session(&harness, kind).await;
+    harness.wait_event(&session, |event| event["status"] == "delivered").await;
     let statuses = || async {
-        let channels = harness.staff("GET", "/v1/channels").send().await.good();
-        let all = harness.staff("GET", "/v1/admin/integrations").send().await.good();
+        let channels = harness.staff_request("GET", "/v1/channels").send().await.ok_json();
+        let all = harness.staff_request("GET", "/v1/admin/integrations").send().await.ok_json();
         let integration = all["integrations"].as_array().unwrap().iter().find(|it| it["kind"] == "channel");
         [channels["channels"][0]["status"].clone(), integration.unwrap()["status"].clone()]
     };
@@ -168,7 +168,7 @@ async fn after_an_error_in_a_receipt_only_a_delivery_restores_the_status() {
     assert_eq!(statuses().await, failing, "after an accepted message");
     harness.simulator.inject(kind, Fault::Undeliverable, 1);
     harness.reply(&session, "Lost").await;
-    harness.event(&session, |event| event["reason"] == "unreachable").await;
+    harness.wait_event(&session, |event| event["reason"] == "unreachable").await;
     assert_eq!(statuses().await, failing, "after the error of one recipient");
     harness.simulator.release_receipts().await;
     until("the recovery", || async { (statuses().await == ["ok", "ok"]).then_some(()) }).await;
@@ -177,20 +177,20 @@ async fn after_an_error_in_a_receipt_only_a_delivery_restores_the_status() {
 #[tokio::test]
 async fn a_complaint_in_a_whatsapp_survey_is_listed_without_waiting_for_receipts() {
     let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("ask_rating = true").start().await;
-    let (phone, session) = conversation(&harness, Kind::WhatsApp).await;
-    let ann = harness.agent(&session).await;
+    let (phone, session) = start_session(&harness, Kind::WhatsApp).await;
+    let ann = harness.accept_as_ann(&session).await;
     for (act, body) in [("messages", json!({"text": "It was shipped."})), ("conclude", json!({}))] {
-        ann.request("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good();
+        ann.request("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.ok_json();
     }
     harness.simulator.inject_randomly(Kind::WhatsApp, Fault::NoReceipts, 1.0);
     for (question, answer) in
         [("rate this conversation", "1"), ("add a comment", "The parcel never arrived.")]
     {
-        harness.received(&phone, |message| message.text.contains(question)).await;
+        harness.wait_received(&phone, |message| message.text.contains(question)).await;
         phone.text(answer).await;
     }
     let entry =
-        || async { ann.request("GET", "/v1/follow-ups").send().await.good()["entries"].get(0).cloned() };
+        || async { ann.request("GET", "/v1/follow-ups").send().await.ok_json()["entries"].get(0).cloned() };
     assert_eq!(until("the follow-up", entry).await["session"], session);
     assert!(harness.events(&session).await.iter().all(|event| event["type"] != "stopped"));
 }

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Fields, Row, Store, Writer};
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
 use holdfast_domain::session::event::{
-    Actor, AttachmentPending, ChannelOrigin, DeliveryOutcome, DeliveryReason, DeliveryRecorded,
-    DeliveryTarget, DeliveryTargetAdded, Event, EventKind, MediaRef, MessageMeta, Party, ResendRequested,
-    SessionInit, StepState, TargetId, TargetKind,
+    Actor, AttachmentPending, ChannelOrigin, DeliveryOutcome, DeliveryRecorded, DeliveryTarget,
+    DeliveryTargetAdded, Event, EventKind, MediaRef, MessageMeta, Party, ResendRequested, SessionInit,
+    StepState, TargetId, TargetKind, UndeliveredReason,
 };
 use holdfast_domain::session::{Session, email};
 use holdfast_domain::stored::{decode_event, decode_session, encode_session};
@@ -31,19 +31,28 @@ fn message(text: &str, meta: MessageMeta) -> EventKind {
 #[test]
 fn a_stored_email_keeps_its_fold_and_its_threading_headers() {
     let event = decode_event(Seq(1), &golden("folded-email")).unwrap();
-    assert_eq!(event.what.new_text(), Some("New"));
+    assert_eq!(event.what.unfolded_text(), Some("New"));
     let facts: &BTreeMap<String, String> = &event.what.meta().unwrap().facts;
-    let stored = [email::KIND, email::MESSAGE_ID, email::REFERENCES].map(|key| facts[key].as_str());
-    assert_eq!(stored, [email::UNATTENDED, "b@example.com", "a@example.com"]);
+    let stored =
+        [email::KIND_FACT, email::MESSAGE_ID_FACT, email::REFERENCES_FACT].map(|key| facts[key].as_str());
+    assert_eq!(stored, [email::KIND_UNATTENDED, "b@example.com", "a@example.com"]);
 }
 
 fn apply(session: &mut Session, audience: Audience, what: EventKind) {
     let seq = Seq(session.seq().0 + 1);
-    session.apply(&Event { seq, at: Time(1_000), by: Actor::System, audience, id: None, masked: 0, what });
+    session.apply(&Event {
+        seq,
+        at: Time(1_000),
+        by: Actor::System,
+        audience,
+        request_id: None,
+        masked_count: 0,
+        what,
+    });
 }
 
 /// A conversation whose messages 4 and 3 wait, after the send delay.
-fn sending() -> Session {
+fn session_with_pending_sends() -> Session {
     let party = PartyId(1);
     let id = TargetId(1);
     let all = Audience::All;
@@ -53,16 +62,17 @@ fn sending() -> Session {
         nick: "Ann".into(),
         agent: None,
         audience: all,
-        holder: None,
+        invitation_holder: None,
     };
     let mut target = DeliveryTarget::new(TargetKind::Channel, "mail", "ann@example.com");
     (target.party, target.details) = (Some(party), map(&[("email.send_delay", "10000")]));
     let mut picture = AttachmentPending {
-        media: MediaRef { details: map(&[(email::PICTURE, "hash")]), ..MediaRef::default() },
+        media: MediaRef { details: map(&[(email::PICTURE_HASH_DETAIL, "hash")]), ..MediaRef::default() },
         meta: MessageMeta::default(),
     };
-    picture.meta.facts = map(&[(email::KIND, email::UNATTENDED), ("email.other_thread", "900 3")]);
-    let skipped = MessageMeta { skip: Some(DeliveryReason::AutomaticLimit), ..MessageMeta::default() };
+    picture.meta.facts = map(&[(email::KIND_FACT, email::KIND_UNATTENDED), ("email.other_thread", "900 3")]);
+    let skipped =
+        MessageMeta { skip_reason: Some(UndeliveredReason::AutomaticLimit), ..MessageMeta::default() };
     let started = DeliveryRecorded::new(id, Seq(4), DeliveryOutcome::Retrying);
     let events = [
         (all, EventKind::Joined(customer)),
@@ -83,24 +93,24 @@ fn sending() -> Session {
 
 #[test]
 fn canceling_one_message_leaves_the_outcome_of_its_email_unknown() {
-    let mut session = sending();
+    let mut session = session_with_pending_sends();
     for outcome in [DeliveryOutcome::Unknown, DeliveryOutcome::Skipped] {
         let record = DeliveryRecorded::new(TargetId(1), Seq(4), outcome);
         apply(&mut session, Audience::Staff, EventKind::DeliveryRecorded(record));
     }
-    assert!(session.next_send().is_some_and(|next| next.message == Seq(3) && next.is_unknown));
+    assert!(session.next_send().is_some_and(|next| next.message == Seq(3) && next.is_outcome_unknown));
 }
 
 #[test]
 fn a_checkpoint_keeps_every_field_of_the_email_state() {
-    let session = sending();
+    let session = session_with_pending_sends();
     let mut row = Vec::new();
     encode_session(&session, &mut row);
     assert!(decode_session(&golden("checkpoint")).is_ok_and(|stored| stored == session), "{row:02x?}");
 }
 
 /// The line that the value would have, unless its golden line decodes to it.
-fn mismatch<T: Row<Store> + PartialEq>(name: &str, value: &T) -> Option<String> {
+fn golden_mismatch<T: Row<Store> + PartialEq>(name: &str, value: &T) -> Option<String> {
     let line = golden(name);
     let mut row = Vec::new();
     Writer::<Store>::row(1, &mut row, |row| row.flatten(value));
@@ -118,38 +128,49 @@ fn the_stored_fields_of_threads_stay_readable() {
     let init = SessionInit {
         service: "mail".into(),
         unit: "shop".into(),
-        config: 1,
-        contact: map(&[]),
-        identity: None,
+        config_version: 1,
+        contact_attributes: map(&[]),
+        signed_subject: None,
         creator: Actor::System,
         data: map(&[]),
         reopened: None,
         channel: Some(Box::new(origin)),
         has_excerpt: false,
     };
-    let mut session = sending();
+    let mut session = session_with_pending_sends();
     let audience = Audience::All;
     apply(&mut session, audience, EventKind::Created(init));
     apply(
         &mut session,
         audience,
-        EventKind::Data { set: map(&[(email::FORWARDED_TO, copy.as_str())]), removed: Vec::new() },
+        EventKind::UserdataChanged {
+            set: map(&[(email::FORWARDED_TO_KEY, copy.as_str())]),
+            removed: Vec::new(),
+        },
     );
     let by = Actor::Staff(AgentId("ann".into()));
     let what = message("Hello", meta.clone());
-    session.apply(&Event { seq: Seq(11), at: Time(1_000), by, audience, id: None, masked: 0, what });
+    session.apply(&Event {
+        seq: Seq(11),
+        at: Time(1_000),
+        by,
+        audience,
+        request_id: None,
+        masked_count: 0,
+        what,
+    });
     let mut row = Vec::new();
     encode_session(&session, &mut row);
     let automatic = vec![AutomaticEmail { id: 7, at: Time(1_000) }];
     let mismatches = [
         (decode_session(&golden("thread-checkpoint")).ok() != Some(session))
             .then(|| format!("thread-checkpoint {row:02x?}")),
-        mismatch("cc", &meta),
-        mismatch(
+        golden_mismatch("cc", &meta),
+        golden_mismatch(
             "links",
             &email::EmailLinks { topic, forwarded_from, forwards: vec![copy], ..Default::default() },
         ),
-        mismatch("flags", &StoredFlags { automatic, ..StoredFlags::default() }),
+        golden_mismatch("flags", &StoredFlags { automatic_emails: automatic, ..StoredFlags::default() }),
     ];
     assert_eq!(mismatches, [None, None, None, None]);
 }
@@ -159,12 +180,13 @@ fn sent_tokens_with_a_topic_stay_valid() {
     let key = TokenKey::new(&[7; 32], "mail");
     for (name, thread, service) in [
         ("topic-token", Thread::VerifiedWithCc, None),
-        ("service-topic-token", Thread::UnverifiedWithCc, Some(ServiceHash::of("billing"))),
+        ("service-topic-token", Thread::UnverifiedWithCc, Some(ServiceHash::from_name("billing"))),
     ] {
         let topic = Some(key.topic("AW: [External] Booking 200"));
-        let token = ReplyToken { thread, session: [1; 16], seq: 9, issued: 1_800_000_000, service, topic };
+        let token =
+            ReplyToken { thread, session: [1; 16], seq: 9, issued_unix_secs: 1_800_000_000, service, topic };
         assert_eq!(
-            key.latest(&[String::from_utf8(golden(name)).unwrap()], Some("ann@example.com")),
+            key.latest_authentic(&[String::from_utf8(golden(name)).unwrap()], Some("ann@example.com")),
             Some(token)
         );
     }
@@ -172,7 +194,8 @@ fn sent_tokens_with_a_topic_stay_valid() {
 
 #[test]
 fn the_main_text_omits_a_salutation_and_a_sign_off_but_no_request() {
-    let meta = MessageMeta { facts: map(&[(email::KIND, email::PERSONAL)]), ..MessageMeta::default() };
+    let meta =
+        MessageMeta { facts: map(&[(email::KIND_FACT, email::KIND_PERSONAL)]), ..MessageMeta::default() };
     for text in [
         "Hi,\n\n2\n\nKind regards\nPaul de Vries\nHead of Sales | Acme Ltd.\n+44 20 7946 0000\nwww.acme.example",
         "Sehr geehrte Damen und Herren,\n2\n\nMit freundlichen Grüßen\n\nJörg Müller",

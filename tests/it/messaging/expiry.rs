@@ -6,34 +6,44 @@ use axum::response::IntoResponse as _;
 use holdfast_provider_simulator::Kind;
 use serde_json::json;
 
-use super::gateway::{APP_SECRET, Mock, accepting_api, batch, conversations, post, text, whatsapp_toml};
+use super::gateway::{
+    APP_SECRET, Mock, accepting_api, post_webhook, text_message, wait_for_sessions, webhook_body,
+    whatsapp_toml,
+};
 use super::support::{Harness, SERVICE};
 use crate::released::clock;
 use crate::support::http::http_request;
-use crate::support::node::Plan;
+use crate::support::node::NodePlan;
 use crate::support::wait::until;
 
 #[tokio::test]
 async fn opening_an_expired_file_link_sends_one_new_link() {
-    let Some(library) = clock::library() else { return eprintln!("\n!!! SKIPPED: libfaketime is missing\n") };
+    let Some(library) = clock::libfaketime_path() else {
+        return eprintln!("\n!!! SKIPPED: libfaketime is missing\n");
+    };
     let offset = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&offset, "+0").unwrap();
     let plan =
-        Plan::new().set("LD_PRELOAD", library.to_str().unwrap()).set("FAKETIME_DONT_FAKE_MONOTONIC", "1");
-    let plan = plan.set("NO_FAKE_STAT", "1");
-    let plan = plan.set("FAKETIME_TIMESTAMP_FILE", offset.path().to_str().unwrap());
+        NodePlan::new().env("LD_PRELOAD", library.to_str().unwrap()).env("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+    let plan = plan.env("NO_FAKE_STAT", "1");
+    let plan = plan.env("FAKETIME_TIMESTAMP_FILE", offset.path().to_str().unwrap());
     let mut harness = Harness::builder(&[Kind::Twilio]).service_keys("inbox = true").start_with(plan).await;
     let mut sent = Vec::new();
     for (number, is_closed) in [(1, false), (2, true)] {
         let phone = harness.phone(Kind::Twilio, number);
         phone.text("Send me the list").await;
-        let session = format!("/v1/sessions/{}", harness.session(&phone).await);
-        let upload = harness.staff("POST", &format!("{session}/files?id=f&name=list.docx"));
-        upload.text_body([b"PK\x03\x04".as_slice(), &vec![0; 6 << 20]].concat()).send().await.good();
-        let link = harness.received(&phone, |it| it.text.contains("/v1/files/")).await.text;
-        harness.event(&harness.session(&phone).await, |it| it["type"] == "delivery_recorded").await;
+        let session = format!("/v1/sessions/{}", harness.wait_session(&phone).await);
+        let upload = harness.staff_request("POST", &format!("{session}/files?id=f&name=list.docx"));
+        upload.body([b"PK\x03\x04".as_slice(), &vec![0; 6 << 20]].concat()).send().await.ok_json();
+        let link = harness.wait_received(&phone, |it| it.text.contains("/v1/files/")).await.text;
+        harness.wait_event(&harness.wait_session(&phone).await, |it| it["type"] == "delivery_recorded").await;
         if is_closed {
-            harness.staff("POST", &format!("{session}/close")).json(&json!({"id": "c"})).send().await.good();
+            harness
+                .staff_request("POST", &format!("{session}/close"))
+                .json(&json!({"id": "c"}))
+                .send()
+                .await
+                .ok_json();
         }
         sent.push((phone, link));
     }
@@ -42,7 +52,7 @@ async fn opening_an_expired_file_link_sends_one_new_link() {
     harness.node.start_again().await;
     let open = async |text: &str| {
         let path = &text[text.find("/v1/files/").expect("a link")..];
-        http_request("GET", &format!("{}{path}", harness.node.public())).raw().await
+        http_request("GET", &format!("{}{path}", harness.node.public_url())).send_raw().await
     };
     for (phone, old) in &sent {
         for _ in 0..2 {
@@ -50,7 +60,7 @@ async fn opening_an_expired_file_link_sends_one_new_link() {
                 || async { String::from_utf8_lossy(&open(old).await.2).contains("sent you a new one") };
             until("the expiry", || async { is_renewed().await.then_some(()) }).await;
         }
-        let new = harness.received(phone, |it| it.text.contains("/v1/files/") && it.text != *old).await;
+        let new = harness.wait_received(phone, |it| it.text.contains("/v1/files/") && it.text != *old).await;
         assert_eq!(open(&new.text).await.0, 200);
         let events = harness.events(harness.sessions(phone).await.last().unwrap()).await;
         assert!(
@@ -73,11 +83,11 @@ async fn instagram_gets_the_renewed_token() {
          app_secret = \"{APP_SECRET}\"\napi_url = \"{}\"\n",
         api.url
     );
-    let harness = Harness::builder(&[]).tables(&table).start().await;
+    let harness = Harness::builder(&[]).extra_toml(&table).start().await;
     let refresh = "/refresh_access_token";
     until("the renewal", || ready(api.requests().into_iter().find(|it| it.path == refresh))).await;
     until("the new token", || async {
-        harness.staff("POST", "/v1/admin/channels/ig/check").json(&json!({})).send().await.good();
+        harness.staff_request("POST", "/v1/admin/channels/ig/check").json(&json!({})).send().await.ok_json();
         api.requests()
             .pop()
             .filter(|it| it.headers.get("authorization").is_some_and(|it| it == "Bearer renewed"))
@@ -89,14 +99,14 @@ async fn instagram_gets_the_renewed_token() {
 async fn a_wait_counts_from_the_providers_time() {
     let api = accepting_api().await;
     let table = whatsapp_toml("wa", APP_SECRET, &api);
-    let harness = Harness::builder(&[]).service_keys("inbox = true").tables(&table).start().await;
+    let harness = Harness::builder(&[]).service_keys("inbox = true").extra_toml(&table).start().await;
     let sent = jiff::Timestamp::now().as_second() - 3 * 3_600;
-    let mut message = text("12025550101", "Where is my order?");
+    let mut message = text_message("12025550101", "Where is my order?");
     message["timestamp"] = json!(sent.to_string());
-    post(&harness, "wa", &batch(&[("wa", vec![message])])).await.good();
-    let path = format!("/v1/inbox/{}", conversations(&harness, 1).await[0]);
+    post_webhook(&harness, "wa", &webhook_body(&[("wa", vec![message])])).await.ok_json();
+    let path = format!("/v1/inbox/{}", wait_for_sessions(&harness, 1).await[0]);
     let since = until("the entry", || async {
-        harness.staff("GET", &path).send().await.json()["inbox"]["waiting_since"]
+        harness.staff_request("GET", &path).send().await.json()["inbox"]["waiting_since"]
             .as_str()?
             .parse::<jiff::Timestamp>()
             .ok()

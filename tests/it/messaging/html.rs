@@ -3,13 +3,13 @@
 use holdfast_mail::Email;
 use holdfast_mail::credentials::Credential;
 use holdfast_mail::html::inflate;
-use holdfast_text::masking::{DEFAULT, Masks};
+use holdfast_text::masking::{DEFAULT_RULES, Masks};
 use proptest::prelude::*;
 use proptest::sample::select;
 use regex::Regex;
 
 /// What a sender can put between two characters. The last ones are visible, but hide nothing.
-const JOINTS: [&str; 14] = [
+const SEPARATORS: [&str; 14] = [
     "<b></b>",
     "</span><span>",
     "<wbr>",
@@ -26,7 +26,7 @@ const JOINTS: [&str; 14] = [
     "</td></tr><tr><td>",
 ];
 /// The secret replaces `@`. In an attribute, only entities can split it.
-const PLACES: [&str; 5] = [
+const HTML_TEMPLATES: [&str; 5] = [
     "<table><tr><td><span>@</span></td></tr></table>",
     "<blockquote><p>@</p></blockquote>",
     "<a href=\"https://example.com/?a=@\">here</a>",
@@ -43,22 +43,26 @@ fn secrets() -> Vec<String> {
 }
 
 /// The HTML, unless the reader or the default masks would remove it.
-fn kept(html: &str) -> Option<String> {
+fn retained_html(html: &str) -> Option<String> {
     let raw = format!("From: ann@example.com\nContent-Type: text/html\n\n{html}");
     let mut body = Email::read(raw.as_bytes(), raw.len()).body.expect("a readable email");
     body.sanitize_html(|_| None);
     let html = body.html?.ok()?;
-    let masks = Masks::new(DEFAULT, |_| None);
-    masks.hide(&html.probe).hits.is_empty().then(|| inflate(&html.deflated).expect("valid bytes"))
+    let masks = Masks::new(DEFAULT_RULES, |_| None);
+    masks
+        .mask(&html.mask_probe)
+        .matched_rules
+        .is_empty()
+        .then(|| inflate(&html.deflated).expect("valid bytes"))
 }
 
 #[test]
 fn no_markup_gets_a_number_or_a_credential_into_stored_html() {
     let tag = Regex::new("<[^>]*>").unwrap();
-    let splits = prop::collection::vec((0..120_usize, select(&JOINTS[..])), 0..12);
+    let splits = prop::collection::vec((0..120_usize, select(&SEPARATORS[..])), 0..12);
     let entities = prop::collection::vec(any::<bool>(), 120);
     let config = ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(200) };
-    proptest!(config, |(secret in select(secrets()), place in select(&PLACES[..]), splits in splits, entities in entities)| {
+    proptest!(config, |(secret in select(secrets()), place in select(&HTML_TEMPLATES[..]), splits in splits, entities in entities)| {
         let mut written = String::new();
         for (at, c) in secret.chars().enumerate() {
             let here = splits.iter().filter(|(split, _)| split % secret.len() == at && place.contains(">@<"));
@@ -66,8 +70,8 @@ fn no_markup_gets_a_number_or_a_credential_into_stored_html() {
             written += &if entities[at] { format!("&#{};", u32::from(c)) } else { c.to_string() };
         }
         let email = |value: &str| format!("<p>Please use: </p>{}<p> for my order.</p>", place.replace('@', value));
-        prop_assert!(kept(&email("this")).is_some());
-        let html = kept(&email(&written)).unwrap_or_default().to_lowercase();
+        prop_assert!(retained_html(&email("this")).is_some());
+        let html = retained_html(&email(&written)).unwrap_or_default().to_lowercase();
         for reading in [&*tag.replace_all(&html, ""), html.as_str()] {
             prop_assert!(!reading.contains(&secret.to_lowercase()), "{}", html);
         }

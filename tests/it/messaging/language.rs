@@ -9,7 +9,7 @@ use super::resume::Email;
 use super::support::{Harness, SERVICE};
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
 use crate::support::http::http_request;
-use crate::support::node::{Plan, center};
+use crate::support::node::{NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
 
@@ -19,35 +19,45 @@ const GERMAN: &str = "Guten Tag, meine Bestellung ist leider immer noch nicht an
 #[tokio::test]
 async fn responses_follow_the_app_then_the_text_then_the_contact() {
     let harness = Harness::start(&[Kind::Telegram]).await;
-    harness.staff("PUT", "/v1/responses").header("if-match", "0").text(RESPONSES).send().await.good();
+    harness
+        .staff_request("PUT", "/v1/responses")
+        .header("if-match", "0")
+        .text(RESPONSES)
+        .send()
+        .await
+        .ok_json();
     let phone = harness.phone(Kind::Telegram, 1);
     phone.text("ok").await;
-    let session = harness.session(&phone).await;
-    let ann = harness.agent(&session).await;
+    let session = harness.wait_session(&phone).await;
+    let ann = harness.accept_as_ann(&session).await;
     let await_response = async |session: &str, text: &str| {
         until(text, || async {
-            let found = harness.staff("GET", &format!("/v1/responses?session={session}")).send().await.good();
+            let found = harness
+                .staff_request("GET", &format!("/v1/responses?session={session}"))
+                .send()
+                .await
+                .ok_json();
             (found["responses"][0]["text"] == text).then_some(())
         })
         .await;
     };
-    harness.event(&session, |event| event["set"]["system.locale"] == "en").await;
+    harness.wait_event(&session, |event| event["set"]["system.locale"] == "en").await;
     await_response(&session, "Sorry").await;
     phone.text(GERMAN).await;
     await_response(&session, "Entschuldigung").await;
 
-    let link = harness.event(&session, |event| event["type"] == "identified").await;
+    let link = harness.wait_event(&session, |event| event["type"] == "identified").await;
     let contact = format!("/v1/contacts/{}", link["contact_id"].as_str().expect("an id"));
-    let version = harness.staff("GET", &contact).send().await.tag;
+    let version = harness.staff_request("GET", &contact).send().await.etag;
     let edit = json!({"id": "e1", "set": {"language": "fr"}});
-    harness.staff("PATCH", &contact).header("if-match", &version).json(&edit).send().await.good();
-    ann.request("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.good();
+    harness.staff_request("PATCH", &contact).header("if-match", &version).json(&edit).send().await.ok_json();
+    ann.request("POST", &format!("/v1/sessions/{session}/conclude")).json(&json!({})).send().await.ok_json();
     phone.text(GERMAN).await;
     let next = until("the next conversation", || async {
         harness.sessions(&phone).await.into_iter().find(|other| *other != session)
     })
     .await;
-    harness.event(&next, |event| event["set"]["system.language"] == "de").await;
+    harness.wait_event(&next, |event| event["set"]["system.language"] == "de").await;
     await_response(&next, "Pardon").await;
 }
 
@@ -61,7 +71,7 @@ async fn content_language_counts_unless_it_is_a_list_or_the_text_decides() {
         urls["imap"], urls["smtp"]
     );
     let harness =
-        Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").tables(&tables).start().await;
+        Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").extra_toml(&tables).start().await;
     let mailbox = format!("{}/inbox", urls["mail"].as_str().expect("a URL"));
     for (name, header, text, language) in [
         ("guess", "fr-FR", "ok", Some("fr-fr")),
@@ -76,7 +86,7 @@ async fn content_language_counts_unless_it_is_a_list_or_the_text_decides() {
         );
         assert_eq!(http_request("POST", &mailbox).json(&json!(email)).send().await.status, 200);
         let entry = until("the email in the inbox", || async {
-            let page = harness.staff("GET", "/v1/inbox?view=open").send().await.good();
+            let page = harness.staff_request("GET", "/v1/inbox?view=open").send().await.ok_json();
             page["entries"].as_array()?.iter().find(|entry| entry["subject"] == name).cloned()
         })
         .await;
@@ -96,7 +106,8 @@ async fn the_text_or_the_contact_replaces_the_browsers_language_but_not_a_chosen
         let data = json!({"customer.language": "en-US", "customer.language_guess": guess});
         let body = json!({"service": SERVICE, "text": text, "contact": contact, "data": data});
         let session = Customer::create_with(&harness.node, &body).await.session;
-        let page = harness.staff("GET", &format!("/v1/sessions/{session}/events")).send().await.good();
+        let page =
+            harness.staff_request("GET", &format!("/v1/sessions/{session}/events")).send().await.ok_json();
         let events = page["events"].as_array().expect("events");
         let replaced = events.iter().find_map(|event| event["set"]["customer.language"].as_str());
         assert_eq!(replaced.unwrap_or("en-US"), language, "{body}");
@@ -110,10 +121,10 @@ async fn rules_keep_their_order_around_one_that_waits_for_the_language() {
         [rule.b]\nwhen = 'message'\nlanguages = ['de']\nadd_tags = ['german']\nassign = ['ben']\n\
         [rule.c]\nwhen = 'message'\nhas_tags = ['german']\nadd_tags = ['translate']\n";
     let harness =
-        Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").tables(tables).start().await;
+        Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").extra_toml(tables).start().await;
     harness.phone(Kind::WhatsApp, 1).text(GERMAN).await;
     let entry = until("the assignment", || async {
-        let page = harness.staff("GET", "/v1/inbox?view=open").send().await.good();
+        let page = harness.staff_request("GET", "/v1/inbox?view=open").send().await.ok_json();
         Some(page["entries"][0].clone()).filter(|entry| entry["agent"].is_string())
     })
     .await;
@@ -136,11 +147,12 @@ async fn each_brand_has_its_own_sender_and_signature() {
             url("smtp")
         );
     }
-    let node = Plan::new().center(&tables).start().await;
+    let node = NodePlan::new().center(&tables).start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let sign = async |body| ann.request("PUT", "/v1/agents/me/signature").json(&body).send().await;
     let signature = async |channel: &str| {
-        ann.request("GET", &format!("/v1/channels/{channel}/email")).send().await.good()["signature"].take()
+        ann.request("GET", &format!("/v1/channels/{channel}/email")).send().await.ok_json()["signature"]
+            .take()
     };
     assert_eq!(sign(json!({"signature": "Ann of Nordhaus"})).await.status, 204);
     assert_eq!(sign(json!({"signature": "Ann, Nordhaus", "channel": "nordhaus"})).await.status, 204);
@@ -152,10 +164,10 @@ async fn each_brand_has_its_own_sender_and_signature() {
     let body = json!({"service": "lumo", "text": GERMAN, "contact": {"email": "cleo@example.com"}});
     let session = Customer::create_with(&node, &body).await.session;
     for kind in ["inbox_changed", "away"] {
-        super::push::wait_for(&node, &session, kind, 1).await;
+        super::push::wait_for_events(&node, &session, kind, 1).await;
     }
     let reply = ann.request("POST", &format!("/v1/sessions/{session}/messages"));
-    reply.json(&json!({"text": "Am 3.5"})).send().await.good();
+    reply.json(&json!({"text": "Am 3.5"})).send().await.ok_json();
     let raw = smtp.first_message().await;
     let email = Email::parse(&raw);
     assert!(email.header("From").contains("help@lumo.test") && !raw.contains("nordhaus"), "{raw}");

@@ -4,8 +4,8 @@ use holdfast_provider_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
 use super::support::Harness;
-use crate::support::http::{Answer, http_request};
-use crate::support::node::{KEY, Plan, center};
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -33,21 +33,21 @@ async fn start() -> Node {
             "[agent.{name}]\nnick = '{name}'\nunits = ['{unit}']\nroles = ['{role}']\n{queues}\n{password}\n"
         )
     });
-    Plan::new().center(&format!("{center}{}{}", units.concat(), staff.concat())).start().await
+    NodePlan::new().center(&format!("{center}{}{}", units.concat(), staff.concat())).start().await
 }
 
 async fn visitor(node: &Node, service: &str) -> Customer {
     Customer::create_with(node, &json!({"service": service, "contact": {"email": "kim@example.com"}})).await
 }
 
-async fn block(caller: &Agent, method: &str, session: &str, body: Value) -> Answer {
+async fn block(caller: &Agent, method: &str, session: &str, body: Value) -> HttpResponse {
     caller.request(method, &format!("/v1/sessions/{session}/block")).json(&body).send().await
 }
 
 /// Whether the chat was turned away, once the directory has identified it.
-async fn is_turned_away(node: &Node, customer: &Customer) -> bool {
+async fn is_blocked(node: &Node, customer: &Customer) -> bool {
     let path = format!("/v1/sessions/{}/events", customer.session);
-    let key = Agent::with_token(node, KEY);
+    let key = Agent::with_token(node, API_KEY);
     until("the identification", || async {
         let feed = key.request("GET", &path).send().await.text;
         feed.contains("\"identified\"").then(|| feed.contains("Chat is not available"))
@@ -59,31 +59,31 @@ async fn is_turned_away(node: &Node, customer: &Customer) -> bool {
 async fn a_blocked_visitor_is_turned_away_in_that_unit_until_the_block_is_lifted() {
     let mut node = start().await;
     let tia = Agent::sign_in(&node, "tia").await;
-    let mut socket = tia.ready().await;
+    let mut socket = tia.go_ready().await;
     let first = visitor(&node, "care").await;
     tia.accept(&mut socket, &first.session).await;
-    let placed = block(&tia, "PUT", &first.session, json!({"for": "2d"})).await.good();
+    let placed = block(&tia, "PUT", &first.session, json!({"for": "2d"})).await.ok_json();
     assert_eq!((&placed["blocked"], &placed["by"]), (&json!(true), &json!("agent:tia")));
     assert!(first.events().await.iter().any(|event| event["type"] == "closed"));
 
     node.kill();
     node.start_again().await;
-    assert!(is_turned_away(&node, &visitor(&node, "care").await).await);
-    assert!(!is_turned_away(&node, &visitor(&node, "other").await).await);
+    assert!(is_blocked(&node, &visitor(&node, "care").await).await);
+    assert!(!is_blocked(&node, &visitor(&node, "other").await).await);
     let claims = json!({"sub": "kim", "exp": 4_000_000_000_u64, "email": "kim@example.com"});
     let key = jsonwebtoken::EncodingKey::from_secret(IDENTITY_KEY.as_bytes()).expect("a key");
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
     let body = json!({"service": "care", "identity": identity, "contact": {"email": "kim@example.com"}});
     let signed_in = Customer::create_with(&node, &body).await;
-    assert!(!is_turned_away(&node, &signed_in).await, "a signed-in customer");
+    assert!(!is_blocked(&node, &signed_in).await, "a signed-in customer");
     let tess = Agent::sign_in(&node, "tess").await;
-    block(&tess, "PUT", &signed_in.session, json!({"for": "1h"})).await.good();
-    assert!(is_turned_away(&node, &Customer::create_with(&node, &body).await).await);
+    block(&tess, "PUT", &signed_in.session, json!({"for": "1h"})).await.ok_json();
+    assert!(is_blocked(&node, &Customer::create_with(&node, &body).await).await);
 
     let tia = Agent::sign_in(&node, "tia").await;
-    assert_eq!(block(&tia, "GET", &first.session, json!({})).await.good(), placed);
-    assert_eq!(block(&tia, "DELETE", &first.session, json!({})).await.good(), json!({"blocked": false}));
-    assert!(!is_turned_away(&node, &visitor(&node, "care").await).await);
+    assert_eq!(block(&tia, "GET", &first.session, json!({})).await.ok_json(), placed);
+    assert_eq!(block(&tia, "DELETE", &first.session, json!({})).await.ok_json(), json!({"blocked": false}));
+    assert!(!is_blocked(&node, &visitor(&node, "care").await).await);
 }
 
 #[tokio::test]
@@ -96,19 +96,26 @@ async fn only_a_conversations_agents_and_supervisors_block_and_only_identified_v
     {
         let caller = Agent::sign_in(&node, name).await;
         for method in ["GET", "PUT", "DELETE"] {
-            assert_eq!(block(&caller, method, session, json!({})).await.code(), code, "{method} by {name}");
+            assert_eq!(
+                block(&caller, method, session, json!({})).await.error_code(),
+                code,
+                "{method} by {name}"
+            );
         }
     }
     assert_eq!(customer.request("PUT", "/block").json(&json!({})).send().await.status, 404);
-    let url = format!("{}/v1/sessions/{session}/block", node.staff());
+    let url = format!("{}/v1/sessions/{session}/block", node.staff_url());
     assert_eq!(http_request("PUT", &url).bearer(&customer.token).json(&json!({})).send().await.status, 401);
 
     let tess = Agent::sign_in(&node, "tess").await;
     for length in ["400d", "0s", "soon"] {
-        assert_eq!(block(&tess, "PUT", session, json!({"for": length})).await.code(), "malformed_field");
+        assert_eq!(
+            block(&tess, "PUT", session, json!({"for": length})).await.error_code(),
+            "malformed_field"
+        );
     }
     let anonymous = Customer::create_with(&node, &json!({"service": "care"})).await;
-    assert_eq!(block(&tess, "PUT", &anonymous.session, json!({})).await.code(), "no_identifier");
+    assert_eq!(block(&tess, "PUT", &anonymous.session, json!({})).await.error_code(), "no_identifier");
     assert_eq!(anonymous.send("m", "Still here").await.status, 200);
 }
 
@@ -116,17 +123,17 @@ async fn only_a_conversations_agents_and_supervisors_block_and_only_identified_v
 async fn a_retracted_message_is_withheld_on_every_customer_path_even_from_the_record() {
     let node = start().await;
     let tia = Agent::sign_in(&node, "tia").await;
-    let mut socket = tia.ready().await;
+    let mut socket = tia.go_ready().await;
     let customer = visitor(&node, "care").await;
     let session = &customer.session;
     tia.accept(&mut socket, session).await;
-    let seq = tia.say(&mut socket, session, ("m1", "Another customer's address")).await;
+    let seq = tia.send_text(&mut socket, session, "m1", "Another customer's address").await;
     let path = format!("/v1/sessions/{session}/messages/{seq}/retract");
     for (name, code) in
         [("tom", "not_in_session"), ("tad", "not_allowed"), ("otto", "no_session"), ("tia", "")]
     {
         let caller = Agent::sign_in(&node, name).await;
-        assert_eq!(caller.request("POST", &path).json(&json!({})).send().await.code(), code, "{name}");
+        assert_eq!(caller.request("POST", &path).json(&json!({})).send().await.error_code(), code, "{name}");
     }
     let expect_withheld = || async {
         for below in ["/events", "/transcript", "/transcript?format=xml"] {
@@ -144,9 +151,9 @@ async fn a_retracted_message_is_withheld_on_every_customer_path_even_from_the_re
 
     let act =
         |name: &str| tia.request("POST", &format!("/v1/sessions/{session}/{name}")).json(&json!({})).send();
-    act("close").await.good();
-    act("conclude").await.good();
-    let key = Agent::with_token(&node, KEY);
+    act("close").await.ok_json();
+    act("conclude").await.ok_json();
+    let key = Agent::with_token(&node, API_KEY);
     until("the record", || async {
         let record = key.request("GET", &format!("/v1/records/{session}")).send().await.json();
         (record["state"] == "closed").then_some(())
@@ -160,19 +167,19 @@ async fn a_blocked_senders_messages_are_acknowledged_and_dropped() {
     let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("retract_within = '15m'").start().await;
     let phone = harness.phone(Kind::WhatsApp, 1);
     phone.text("Hello").await;
-    let session = harness.session(&phone).await;
-    let ann = harness.agent(&session).await;
+    let session = harness.wait_session(&phone).await;
+    let ann = harness.accept_as_ann(&session).await;
     let path = format!("/v1/sessions/{session}/messages");
-    let seq = ann.request("POST", &path).json(&json!({"text": "Hi"})).send().await.good()["seq"].clone();
+    let seq = ann.request("POST", &path).json(&json!({"text": "Hi"})).send().await.ok_json()["seq"].clone();
     // Until then, a retraction would cancel the message.
-    harness.event(&session, |event| event["outcome"] == "sent" && event["of"] == seq).await;
+    harness.wait_event(&session, |event| event["outcome"] == "sent" && event["of"] == seq).await;
     let retraction = ann.request("POST", &format!("{path}/{seq}/retract")).json(&json!({})).send().await;
-    assert_eq!(retraction.code(), "already_sent");
+    assert_eq!(retraction.error_code(), "already_sent");
 
-    assert_eq!(block(&ann, "PUT", &session, json!({})).await.good()["blocked"], true);
-    harness.event(&session, |event| event["type"] == "closed").await;
+    assert_eq!(block(&ann, "PUT", &session, json!({})).await.ok_json()["blocked"], true);
+    harness.wait_event(&session, |event| event["type"] == "closed").await;
     phone.text("Dropped").await;
-    assert_eq!(block(&ann, "DELETE", &session, json!({})).await.good()["blocked"], false);
+    assert_eq!(block(&ann, "DELETE", &session, json!({})).await.ok_json()["blocked"], false);
     phone.text("Sorry").await;
     let next = until("the next conversation", || async {
         harness.sessions(&phone).await.into_iter().find(|other| *other != session)
@@ -191,10 +198,10 @@ async fn a_transcript_shows_edited_text_and_omits_unsent_text() {
     phone.send(Action::Edit { message: typo, text: "Order 7".into() }).await;
     phone.send(Action::Edit { message: regret.clone(), text: "Regrettable still".into() }).await;
     phone.send(Action::Delete { message: regret }).await;
-    let session = harness.session(&phone).await;
+    let session = harness.wait_session(&phone).await;
     for format in ["json", "xml"] {
         let path = format!("/v1/sessions/{session}/transcript?format={format}");
-        let text = harness.staff("GET", &path).send().await.text;
+        let text = harness.staff_request("GET", &path).send().await.text;
         assert!(
             text.contains("Order 7") && !text.contains("Ordr") && !text.contains("Regrettable"),
             "{text}"

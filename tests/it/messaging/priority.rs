@@ -27,19 +27,19 @@ queue = "open"
 "#;
 
 async fn start() -> Harness {
-    Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").tables(TABLES).start().await
+    Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").extra_toml(TABLES).start().await
 }
 
 async fn get(harness: &Harness, path: &str) -> Value {
-    harness.staff("GET", path).send().await.good()
+    harness.staff_request("GET", path).send().await.ok_json()
 }
 
 /// Writes, and returns the conversation once it is in the inbox.
-async fn write(harness: &Harness, phone: &Phone, earlier: &str) -> String {
+async fn write_to_inbox(harness: &Harness, phone: &Phone, earlier: &str) -> String {
     phone.text("Where is my parcel?").await;
     let find = || async { harness.sessions(phone).await.into_iter().find(|session| session != earlier) };
     let session = until("the conversation", find).await;
-    harness.event(&session, |event| event["why"] == "entered").await;
+    harness.wait_event(&session, |event| event["why"] == "entered").await;
     session
 }
 
@@ -48,25 +48,26 @@ async fn a_vip_is_first_with_her_tag_before_anyone_takes_her_and_her_thread_keep
     let harness = start().await;
     let ann = Agent::sign_in(&harness.node, "ann").await;
     let vip = harness.phone(Kind::WhatsApp, 1);
-    let first = write(&harness, &vip, "").await;
-    harness.event(&first, |event| event["type"] == "identified").await;
+    let first = write_to_inbox(&harness, &vip, "").await;
+    harness.wait_event(&first, |event| event["type"] == "identified").await;
     let status = get(&harness, &format!("/v1/sessions/{first}")).await;
     let contact = format!("/v1/contacts/{}", status["head"]["contact_id"].as_str().expect("a contact"));
-    let version = harness.staff("GET", &contact).send().await.tag;
-    let edit = harness.staff("PATCH", &contact).header("if-match", &version);
-    edit.json(&json!({"add_tags": ["vip", "far"]})).send().await.good();
+    let version = harness.staff_request("GET", &contact).send().await.etag;
+    let edit = harness.staff_request("PATCH", &contact).header("if-match", &version);
+    edit.json(&json!({"add_tags": ["vip", "far"]})).send().await.ok_json();
     // The higher priority of another unit's tag must not count.
     let edits = json!({"edits": [{"section": "tag", "name": "far", "set": {"units": ["far"]}}]});
-    let change = harness.staff("POST", "/v1/admin/config/changes").header("if-match", "1");
-    change.header("idempotency-key", "far").json(&edits).send().await.good();
+    let change = harness.staff_request("POST", "/v1/admin/config/changes").header("if-match", "1");
+    change.header("idempotency-key", "far").json(&edits).send().await.ok_json();
     let complete = ann.request("POST", &format!("/v1/sessions/{first}/conclude"));
-    complete.json(&json!({"dismiss": true})).send().await.good();
+    complete.json(&json!({"dismiss": true})).send().await.ok_json();
     for number in 2..5 {
-        write(&harness, &harness.phone(Kind::WhatsApp, number), "").await;
+        write_to_inbox(&harness, &harness.phone(Kind::WhatsApp, number), "").await;
     }
-    let second = write(&harness, &vip, &first).await;
+    let second = write_to_inbox(&harness, &vip, &first).await;
     let entry = until("the VIP's row", || async {
-        let page = ann.request("GET", "/v1/inbox?view=unattended&order=priority&limit=2").send().await.good();
+        let page =
+            ann.request("GET", "/v1/inbox?view=unattended&order=priority&limit=2").send().await.ok_json();
         Some(page["entries"][0].clone()).filter(|entry| entry["session"] == second)
     })
     .await;
@@ -79,7 +80,7 @@ async fn a_vip_is_first_with_her_tag_before_anyone_takes_her_and_her_thread_keep
     assert_eq!(harness.events(&second).await[0]["data"]["system.reference"], reference);
     until("the search", || async {
         let path = format!("/v1/records?q=%23{}", reference.to_lowercase());
-        let found = harness.staff("GET", &path).send().await.text;
+        let found = harness.staff_request("GET", &path).send().await.text;
         (found.contains(&first) && found.contains(&second)).then_some(())
     })
     .await;
@@ -94,7 +95,7 @@ async fn a_tagged_live_chat_is_first_among_the_waiting_and_its_customer_does_not
         customers.push(Customer::create_with(&harness.node, &body).await);
     }
     let path = format!("/v1/sessions/{}/tags", customers[2].session);
-    harness.staff("POST", &path).json(&json!({"add": ["vip"]})).send().await.good();
+    harness.staff_request("POST", &path).json(&json!({"add": ["vip"]})).send().await.ok_json();
     let entry = until("the tagged chat", || async {
         let page = get(&harness, "/v1/inbox?view=waiting&order=priority&limit=1").await;
         Some(page["entries"][0].clone()).filter(|entry| entry["session"] == customers[2].session)

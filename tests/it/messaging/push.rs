@@ -12,10 +12,10 @@ use bytes::Bytes;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 
-use crate::support::http::{Answer, http_request};
-use crate::support::node::{KEY, Plan, center};
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
-use crate::support::{Agent, Customer, Desk, Node};
+use crate::support::{Agent, Customer, Node, Shell};
 
 const SERVICE: &str = r#"
 [gms]
@@ -124,25 +124,27 @@ pub(super) fn ec_key() -> rcgen::KeyPair {
 }
 
 pub(super) async fn start(tables: &str) -> Node {
-    Plan::new().center(&format!("{}{SERVICE}{tables}", center())).start().await
+    NodePlan::new().center(&format!("{}{SERVICE}{tables}", center())).start().await
 }
 
-pub(super) async fn register(customer: &Customer, device: &str, body: &Value) -> Answer {
+pub(super) async fn register(customer: &Customer, device: &str, body: &Value) -> HttpResponse {
     customer.request("PUT", &format!("/push/{device}")).json(body).send().await
 }
 
 /// Sends a message with the API key, and returns its `seq`.
 pub(super) async fn reply(node: &Node, session: &str, body: Value) -> u64 {
-    let url = format!("{}/v1/sessions/{session}/messages", node.staff());
-    http_request("POST", &url).bearer(KEY).json(&body).send().await.good()["seq"].as_u64().expect("a seq")
+    let url = format!("{}/v1/sessions/{session}/messages", node.staff_url());
+    http_request("POST", &url).bearer(API_KEY).json(&body).send().await.ok_json()["seq"]
+        .as_u64()
+        .expect("a seq")
 }
 
 /// Waits until staff see `count` events of a type, and returns all events.
-pub(super) async fn wait_for(node: &Node, session: &str, kind: &str, count: usize) -> Vec<Value> {
-    let url = format!("{}/v1/sessions/{session}/events?from=0", node.staff());
+pub(super) async fn wait_for_events(node: &Node, session: &str, kind: &str, count: usize) -> Vec<Value> {
+    let url = format!("{}/v1/sessions/{session}/events?from=0", node.staff_url());
     until(kind, || async {
         let events =
-            http_request("GET", &url).bearer(KEY).send().await.good()["events"].as_array().cloned()?;
+            http_request("GET", &url).bearer(API_KEY).send().await.ok_json()["events"].as_array().cloned()?;
         (events.iter().filter(|event| event["type"] == kind).count() >= count).then_some(events)
     })
     .await
@@ -162,9 +164,9 @@ async fn each_app_gets_one_notification_for_all_unread_messages() {
         assert_eq!(register(&customer, kind, &json!({ "kind": kind, "token": token })).await.status, 204);
     }
     reply(&node, session, json!({ "text": "Seen" })).await;
-    socket.message("Seen").await;
+    socket.wait_message("Seen").await;
     drop(socket);
-    wait_for(&node, session, "away", 1).await;
+    wait_for_events(&node, session, "away", 1).await;
     assert!(receiver.requests("/").is_empty());
 
     reply(&node, session, json!({ "text": "Internal", "audience": "staff" })).await;
@@ -185,14 +187,14 @@ async fn each_app_gets_one_notification_for_all_unread_messages() {
     let again = receiver.request("/3/device", 1).await;
     assert_eq!((&again.json()["unread"], &again.json()["seq"]), (&json!(2), &json!(second)));
     assert_eq!(again.header("authorization"), iphone.header("authorization"));
-    let events = Value::from(wait_for(&node, session, "away", 1).await).to_string();
+    let events = Value::from(wait_for_events(&node, session, "away", 1).await).to_string();
     assert!(!events.contains("android-token") && !node.log().contains("android-token"));
 
-    let shell = Desk::new()
-        .set("PUBLIC", &node.public())
-        .set("SESSION", session)
-        .set("CUSTOMER_TOKEN", &customer.token);
-    shell.follows(include_str!("../../../docs/administration/push.md"), &[]).await;
+    let shell = Shell::new()
+        .env("PUBLIC", &node.public_url())
+        .env("SESSION", session)
+        .env("CUSTOMER_TOKEN", &customer.token);
+    shell.run_document(include_str!("../../../docs/administration/push.md"), &[]).await;
 }
 
 #[tokio::test]
@@ -200,7 +202,8 @@ async fn web_push_survives_a_restart_and_only_a_410_removes_a_browser() {
     let receiver = Receiver::start().await;
     let key = ec_key();
     let mut node = start(&receiver.web_table(&key)).await;
-    let service = http_request("GET", &format!("{}/v1/services/app", node.public())).send().await.good();
+    let service =
+        http_request("GET", &format!("{}/v1/services/app", node.public_url())).send().await.ok_json();
     let public_key = URL_SAFE_NO_PAD.encode(key.public_key_raw());
     assert_eq!(service["vapid_key"], public_key);
     let customer = Customer::create(&node, "app").await;
@@ -218,7 +221,7 @@ async fn web_push_survives_a_restart_and_only_a_410_removes_a_browser() {
     node.kill();
     node.start_again().await;
 
-    wait_for(&node, &customer.session, "away", 1).await;
+    wait_for_events(&node, &customer.session, "away", 1).await;
     let sent = receiver.request("/forbidden", 0).await;
     assert!(sent.header("authorization").ends_with(&format!(",k={public_key}")));
     assert_eq!(sent.header("content-encoding"), "aes128gcm");
@@ -251,18 +254,19 @@ async fn only_the_customer_registers_and_only_on_allowed_hosts() {
     let path = format!("/v1/sessions/{}/push/d", customer.session);
     let supervisor = Agent::sign_in(&node, "sue").await;
     for method in ["PUT", "DELETE"] {
-        for (token, status) in [(stranger.token.as_str(), 403), (KEY, 401), (supervisor.token.as_str(), 401)]
+        for (token, status) in
+            [(stranger.token.as_str(), 403), (API_KEY, 401), (supervisor.token.as_str(), 401)]
         {
-            let request = http_request(method, &format!("{}{path}", node.public())).bearer(token);
+            let request = http_request(method, &format!("{}{path}", node.public_url())).bearer(token);
             assert_eq!(request.json(&valid).send().await.status, status);
         }
         assert_eq!(supervisor.request(method, &path).json(&valid).send().await.status, 404);
     }
 
     assert_eq!(register(&customer, "d", &valid).await.status, 204);
-    let version = node.admin("GET", "/v1/config").send().await.tag;
+    let version = node.ops_request("GET", "/v1/config").send().await.etag;
     let changed = format!("{}{SERVICE}{}", center(), other.web_table(&key));
-    node.admin("PUT", "/v1/config").header("if-match", &version).text(changed).send().await.good();
+    node.ops_request("PUT", "/v1/config").header("if-match", &version).text(changed).send().await.ok_json();
     assert_eq!(register(&customer, "e", &other.subscription("/b")).await.status, 204);
     reply(&node, &customer.session, json!({ "text": "Hello" })).await;
     other.request("/b", 0).await;
@@ -275,9 +279,9 @@ async fn a_gms_subscription_gets_each_event_in_the_gms_format() {
     let node =
         start(&format!("[push.custom]\nurl = \"http://{}/gms\"\npayload = true\n", receiver.host)).await;
     let request_chat = async |keys: &str| {
-        let request = http_request("POST", &format!("{}/genesys/2/chat/app", node.public()));
+        let request = http_request("POST", &format!("{}/genesys/2/chat/app", node.public_url()));
         let request = request.header("content-type", "application/x-www-form-urlencoded");
-        let begun = request.text_body(format!("nickname=Ada&{keys}")).send().await.good();
+        let begun = request.body(format!("nickname=Ada&{keys}")).send().await.ok_json();
         assert_eq!(begun["statusCode"], 0, "{begun}");
         begun
     };
@@ -296,12 +300,12 @@ async fn a_gms_subscription_gets_each_event_in_the_gms_format() {
         assert_eq!((&message["messages"][0]["text"], &message["chatEnded"]), (&json!(text), &json!(false)));
         assert_eq!(message["nextPosition"], seq * 3 + 1);
     }
-    let close = format!("{}/v1/sessions/{session}/close", node.staff());
-    http_request("POST", &close).bearer(KEY).json(&json!({})).send().await.good();
+    let close = format!("{}/v1/sessions/{session}/close", node.staff_url());
+    http_request("POST", &close).bearer(API_KEY).json(&json!({})).send().await.ok_json();
     let ended =
         || receiver.requests("/gms").into_iter().find(|sent| sent.json()["message"]["chatEnded"] == true);
     until("the end", || std::future::ready(ended())).await;
-    let events = wait_for(&node, session, "stopped", 1).await;
+    let events = wait_for_events(&node, session, "stopped", 1).await;
     assert!(!Value::from(events).to_string().contains("device-7"));
 }
 
@@ -310,10 +314,9 @@ async fn a_gms_app_is_notified_while_it_is_away() {
     let receiver = Receiver::start().await;
     let mut node = start(&format!("[push.custom]\nurl = \"http://{}/gms\"\n", receiver.host)).await;
     let form = "userData[push_notification_type]=customhttp&userData[push_notification_deviceid]=device-8";
-    let request = http_request("POST", &format!("{}/genesys/2/chat/app", node.public()));
-    let begun =
-        request.header("content-type", "application/x-www-form-urlencoded").text_body(form).send().await;
-    reply(&node, begun.good()["chatId"].as_str().expect("a chat"), json!({ "text": "Hello" })).await;
+    let request = http_request("POST", &format!("{}/genesys/2/chat/app", node.public_url()));
+    let begun = request.header("content-type", "application/x-www-form-urlencoded").body(form).send().await;
+    reply(&node, begun.ok_json()["chatId"].as_str().expect("a chat"), json!({ "text": "Hello" })).await;
     // Otherwise the client would count as present until its next poll is due.
     node.kill();
     node.start_again().await;

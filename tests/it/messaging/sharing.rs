@@ -5,7 +5,8 @@ use axum::response::IntoResponse;
 use serde_json::Value;
 
 use super::gateway::{
-    APP_SECRET, Mock, accepting_api, batch, has_metric, inbound_texts, post, signature, text, whatsapp_toml,
+    APP_SECRET, Mock, accepting_api, has_metric, inbound_texts, post_webhook, signature, text_message,
+    webhook_body, whatsapp_toml,
 };
 use super::support::Harness;
 use crate::support::http::http_request;
@@ -13,15 +14,14 @@ use crate::support::http::http_request;
 async fn shared(upstream: &Mock, share: u32) -> Harness {
     let channel = whatsapp_toml("wa", APP_SECRET, &accepting_api().await);
     let table = format!("{channel}upstream = \"{}/hook\"\nshare = {share}\n", upstream.url);
-    Harness::builder(&[]).tables(&table).start().await
+    Harness::builder(&[]).extra_toml(&table).start().await
 }
 
-/// Applies the active configuration with one line replaced.
 async fn reconfigure(harness: &Harness, from: &str, to: &str) {
-    let active = harness.node.admin("GET", "/v1/config").send().await;
+    let active = harness.node.ops_request("GET", "/v1/config").send().await;
     assert!(active.text.contains(from));
-    let request = harness.node.admin("PUT", "/v1/config").header("if-match", &active.tag);
-    request.text(active.text.replace(from, to)).send().await.good();
+    let request = harness.node.ops_request("PUT", "/v1/config").header("if-match", &active.etag);
+    request.text(active.text.replace(from, to)).send().await.ok_json();
 }
 
 #[tokio::test]
@@ -32,15 +32,21 @@ async fn authentic_requests_are_forwarded_unchanged_with_the_upstreams_response(
     });
     let upstream = upstream.await;
     let harness = shared(&upstream, 0).await;
-    let body = format!("{}\n ", batch(&[("wa", vec![text("12025550101", "in-1")])]));
-    let unsigned = http_request("POST", &format!("{}/channels/wa", harness.node.public())).text(body.clone());
+    let body = format!("{}\n ", webhook_body(&[("wa", vec![text_message("12025550101", "in-1")])]));
+    let unsigned =
+        http_request("POST", &format!("{}/channels/wa", harness.node.public_url())).text(body.clone());
     assert_eq!(unsigned.send().await.status, 403);
-    let answer = post(&harness, "wa", &body).await;
+    let answer = post_webhook(&harness, "wa", &body).await;
     assert_eq!((answer.status, answer.text.as_str()), (202, "thanks"));
     let [request] = &upstream.requests()[..] else { panic!("not one request") };
     assert_eq!((request.path.as_str(), &request.body[..]), ("/hook", body.as_bytes()));
     assert_eq!(request.headers["x-hub-signature-256"], signature(body.as_bytes()));
-    assert_eq!(post(&harness, "wa", &batch(&[("wa", vec![text("12025550101", "in-2")])])).await.status, 502);
+    assert_eq!(
+        post_webhook(&harness, "wa", &webhook_body(&[("wa", vec![text_message("12025550101", "in-2")])]))
+            .await
+            .status,
+        502
+    );
     assert!(has_metric(&harness, &["holdfast_channel_inbound_events_total", "forwarded"], 1).await);
     assert!(!has_metric(&harness, &["holdfast_channel_inbound_events_total", "stored"], 1).await);
 }
@@ -50,9 +56,9 @@ async fn a_batch_is_split_by_share_and_open_conversations_stay() {
     let upstream = Mock::start(|_, _| StatusCode::OK.into_response()).await;
     let harness = shared(&upstream, 50).await;
     let round = async |round: u32| {
-        let messages =
-            (10..30).map(|number| text(&format!("120255501{number}"), &format!("in-{number}-{round}")));
-        post(&harness, "wa", &batch(&[("wa", messages.collect())])).await.good();
+        let messages = (10..30)
+            .map(|number| text_message(&format!("120255501{number}"), &format!("in-{number}-{round}")));
+        post_webhook(&harness, "wa", &webhook_body(&[("wa", messages.collect())])).await.ok_json();
         let request = upstream.requests().pop().expect("a forwarded request");
         assert_eq!(request.headers["x-hub-signature-256"], signature(&request.body));
         let body: Value = serde_json::from_slice(&request.body).expect("JSON");

@@ -15,26 +15,25 @@ const CARD: &str = "4111 1111 1111 1111";
 async fn start() -> (Harness, Phone) {
     let harness =
         Harness::builder(&[Kind::Smpp]).channel_keys(Kind::Smpp, "on_unknown = \"ask\"").start().await;
-    binds(&harness, (1, 0)).await;
+    expect_binds(&harness, (1, 0)).await;
     let phone = harness.phone(Kind::Smpp, 1);
     (harness, phone)
 }
 
 /// Waits for the number of open binds, and of those that ended with `unbind`.
-async fn binds(harness: &Harness, expected: (usize, usize)) {
-    until("the binds", || ready((harness.simulator.smpp_binds() == expected).then_some(()))).await;
+async fn expect_binds(harness: &Harness, expected: (usize, usize)) {
+    until("the binds", || ready((harness.simulator.smpp_bind_counts() == expected).then_some(()))).await;
 }
 
-/// The texts that the customer's conversation has received.
-async fn inbound(harness: &Harness, phone: &Phone) -> Vec<String> {
-    let events = harness.events(&harness.session(phone).await).await;
+async fn inbound_texts(harness: &Harness, phone: &Phone) -> Vec<String> {
+    let events = harness.events(&harness.wait_session(phone).await).await;
     let messages =
         events.iter().filter(|event| event["type"] == "message" && event["provider_id"].is_string());
     messages.map(|event| event["text"].as_str().expect("a text").to_owned()).collect()
 }
 
 async fn outcome(harness: &Harness, session: &str, seq: u64, expected: (&str, &str)) -> Value {
-    harness.event(session, |event| event["of"] == seq && event[expected.0] == expected.1).await
+    harness.wait_event(session, |event| event["of"] == seq && event[expected.0] == expected.1).await
 }
 
 #[tokio::test]
@@ -48,13 +47,13 @@ async fn long_messages_travel_in_parts_and_an_emoji_may_span_two() {
     for delivery in [&parts[1], &parts[1], &parts[0], &parts[0], &short] {
         assert_eq!(harness.simulator.post(delivery).await, Some(200));
     }
-    assert_eq!(inbound(&harness, &phone).await, [text.as_str(), "Thanks"]);
+    assert_eq!(inbound_texts(&harness, &phone).await, [text.as_str(), "Thanks"]);
 
-    let session = harness.session(&phone).await;
+    let session = harness.wait_session(&phone).await;
     let reply = format!("{}🚚 {}", "b".repeat(66), "c".repeat(80));
     harness.simulator.inject(Kind::Smpp, Fault::Throttle, 1);
     let seq = harness.reply(&session, &reply).await;
-    assert_eq!(harness.received(&phone, |message| message.text == reply).await.request["segments"], 3);
+    assert_eq!(harness.wait_received(&phone, |message| message.text == reply).await.request["segments"], 3);
     outcome(&harness, &session, seq, ("status", "delivered")).await;
     assert_eq!(harness.simulator.rejections(), [""; 0]);
 }
@@ -67,7 +66,7 @@ async fn an_acknowledged_part_is_encrypted_and_survives_a_kill() {
     let parts = phone.webhooks(Action::text(&format!("{start}{CARD} is mine")));
     assert_eq!(harness.simulator.post(&parts[0]).await, Some(200));
     harness.node.kill();
-    let mut folders = vec![harness.node.data()];
+    let mut folders = vec![harness.node.data_dir()];
     while let Some(path) = folders.pop() {
         match std::fs::read_dir(&path) {
             Ok(entries) => folders.extend(entries.map(|entry| entry.expect("an entry").path())),
@@ -77,11 +76,11 @@ async fn an_acknowledged_part_is_encrypted_and_survives_a_kill() {
             }
         }
     }
-    binds(&harness, (0, 0)).await;
+    expect_binds(&harness, (0, 0)).await;
     harness.node.start_again().await;
-    binds(&harness, (1, 0)).await;
+    expect_binds(&harness, (1, 0)).await;
     assert_eq!(harness.simulator.post(&parts[1]).await, Some(200));
-    let texts = inbound(&harness, &phone).await;
+    let texts = inbound_texts(&harness, &phone).await;
     assert!(
         matches!(&texts[..], [text] if text.starts_with(&start) && text.ends_with(" is mine")),
         "{texts:?}"
@@ -93,8 +92,8 @@ async fn an_acknowledged_part_is_encrypted_and_survives_a_kill() {
 async fn a_failure_that_only_a_receipt_reports_is_counted_and_logged() {
     let (harness, phone) = start().await;
     phone.text("Hello").await;
-    let session = harness.session(&phone).await;
-    harness.agent(&session).await;
+    let session = harness.wait_session(&phone).await;
+    harness.accept_as_ann(&session).await;
     let seq = harness.reply(&session, "First").await;
     outcome(&harness, &session, seq, ("status", "delivered")).await;
 
@@ -112,8 +111,8 @@ async fn a_dropped_bind_is_reopened_and_an_unanswered_submission_is_marked() {
     let (mut harness, phone) = start().await;
     harness.simulator.drop_smpp_binds();
     phone.text("Hello").await;
-    let session = harness.session(&phone).await;
-    harness.agent(&session).await;
+    let session = harness.wait_session(&phone).await;
+    harness.accept_as_ann(&session).await;
     let seq = harness.reply(&session, "First").await;
     outcome(&harness, &session, seq, ("status", "delivered")).await;
 
@@ -125,28 +124,29 @@ async fn a_dropped_bind_is_reopened_and_an_unanswered_submission_is_marked() {
     let seq = harness.reply(&session, "Third").await;
     outcome(&harness, &session, seq, ("outcome", "unknown")).await;
     assert_eq!(phone.received().iter().filter(|message| message.text == "Third").count(), 1);
-    binds(&harness, (1, 0)).await;
+    expect_binds(&harness, (1, 0)).await;
     assert!(harness.node.stop().await.success());
-    binds(&harness, (0, 1)).await;
+    expect_binds(&harness, (0, 1)).await;
 }
 
 #[tokio::test]
 async fn the_bind_follows_the_configuration_and_its_failure_is_reported() {
     let (harness, _) = start().await;
     let good =
-        std::fs::read_to_string(harness.node.scratch().join("center.toml")).expect("the configuration");
+        std::fs::read_to_string(harness.node.scratch_dir().join("center.toml")).expect("the configuration");
     let report = async |password: &str, status: &str| {
-        std::fs::write(harness.node.scratch().join("next.toml"), good.replace("\"simulate\"", password))
+        std::fs::write(harness.node.scratch_dir().join("next.toml"), good.replace("\"simulate\"", password))
             .unwrap();
-        let applied = harness.node.command_line(&["apply", "next.toml"]).await;
+        let applied = harness.node.run_cli(&["apply", "next.toml"]).await;
         assert!(applied.status.success(), "{applied:?}");
         let channel = until("the status", || async {
-            let channel = harness.staff("GET", "/v1/channels").send().await.good()["channels"][0].clone();
+            let channel =
+                harness.staff_request("GET", "/v1/channels").send().await.ok_json()["channels"][0].clone();
             (channel["status"] == status).then_some(channel)
         });
         let channel = channel.await;
-        let tried = harness.node.command_line(&["channel", "try", "smpp", "--wait", "0"]).await;
-        let metrics = http_request("GET", &format!("{}/metrics", harness.node.ops())).send().await.text;
+        let tried = harness.node.run_cli(&["channel", "try", "smpp", "--wait", "0"]).await;
+        let metrics = http_request("GET", &format!("{}/metrics", harness.node.ops_url())).send().await.text;
         let gauge = metrics.lines().find(|line| line.contains("reason=\"disconnected\"")).expect("the gauge");
         (
             channel,
@@ -158,10 +158,10 @@ async fn the_bind_follows_the_configuration_and_its_failure_is_reported() {
     let (channel, code, output, is_alerting) = report("\"wrong\"", "disconnected").await;
     assert_eq!((&channel["last_error"]["class"], code, is_alerting), (&"auth_expired".into(), Some(1), true));
     assert!(output.contains("Fix: Check `system_id`, `password`"), "{output}");
-    binds(&harness, (0, 1)).await;
+    expect_binds(&harness, (0, 1)).await;
     let (channel, code, output, is_alerting) = report("\"simulate\"", "ok").await;
     assert_eq!((channel.get("webhook_url"), code, is_alerting), (None, Some(0), false), "{output}");
-    binds(&harness, (1, 1)).await;
+    expect_binds(&harness, (1, 1)).await;
 }
 
 #[tokio::test]
@@ -170,15 +170,15 @@ async fn the_same_answer_counts_twice_once_the_first_was_acknowledged() {
     for _ in 0..3 {
         phone.text("1").await;
     }
-    assert_eq!(inbound(&harness, &phone).await, ["1"; 3]);
+    assert_eq!(inbound_texts(&harness, &phone).await, ["1"; 3]);
 }
 
 #[tokio::test]
 async fn a_long_password_is_accepted_with_a_warning() {
     let (harness, _) = start().await;
-    let good = std::fs::read_to_string(harness.node.scratch().join("center.toml")).unwrap();
+    let good = std::fs::read_to_string(harness.node.scratch_dir().join("center.toml")).unwrap();
     let long = good.replace("\"simulate\"", "\"twelve-chars\"");
-    std::fs::write(harness.node.scratch().join("next.toml"), long).unwrap();
-    let applied = harness.node.command_line(&["apply", "next.toml"]).await;
+    std::fs::write(harness.node.scratch_dir().join("next.toml"), long).unwrap();
+    let applied = harness.node.run_cli(&["apply", "next.toml"]).await;
     assert!(applied.status.success() && format!("{applied:?}").contains("8 characters"), "{applied:?}");
 }

@@ -7,13 +7,13 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use holdfast_base::types::Time;
 use holdfast_config_store::accounts::preferences::QuietTimes;
-use holdfast_provider_simulator::{Device, Push, Simulator};
+use holdfast_provider_simulator::{Device, PushService, Simulator};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use crate::support::agent::PASSWORD;
 use crate::support::http::http_request;
-use crate::support::node::{KEY, Plan, center};
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::{until, until_within};
 use crate::support::{Agent, Customer, Node};
 
@@ -22,14 +22,13 @@ const PUSH: &str = "/v1/agents/me/push";
 const TABLES: &str = "[service.care]\nunit = 'demo'\nqueue = 'sales'\nasync = true\ninbox = true\n\
                       [accounts]\nstaff_push = true\n";
 
-/// Signs in on a new device, which then subscribes.
-async fn phone(node: &Node, simulator: &Simulator, name: &str, device: &str) -> (Agent, Device) {
+async fn subscribe_device(node: &Node, simulator: &Simulator, name: &str, device: &str) -> (Agent, Device) {
     let body = json!({"agent": name, "password": PASSWORD, "device": device});
     let signed_in =
-        http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
+        http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&body).send().await.ok_json();
     let agent = Agent::with_token(node, signed_in["token"].as_str().expect("a token"));
-    let settings = agent.request("GET", SETTINGS).send().await.good();
-    let browser = simulator.device(Push::Web);
+    let settings = agent.request("GET", SETTINGS).send().await.ok_json();
+    let browser = simulator.subscribe_device(PushService::Web);
     browser
         .expect_key(URL_SAFE_NO_PAD.decode(settings["push_key"].as_str().expect("a key")).expect("Base64"));
     let given = browser.registration();
@@ -51,28 +50,30 @@ async fn set_quiet(agent: &Agent, hours: &Value) -> u16 {
 #[tokio::test]
 async fn a_push_names_only_the_conversation_waits_for_quiet_hours_and_ends_with_a_sign_out() {
     let simulator = Simulator::start(0, 1).await.expect("the simulator starts");
-    let node =
-        Plan::new().center(&format!("{}{TABLES}{}", center(), simulator.push_toml(Push::Web))).start().await;
-    let (_, bens_lost) = phone(&node, &simulator, "ben", "lost").await;
+    let node = NodePlan::new()
+        .center(&format!("{}{TABLES}{}", center(), simulator.push_toml(PushService::Web)))
+        .start()
+        .await;
+    let (_, bens_lost) = subscribe_device(&node, &simulator, "ben", "lost").await;
     let sign_out =
-        http_request("POST", &format!("{}/v1/admin/agents/ben/sign-out", node.staff())).bearer(KEY);
+        http_request("POST", &format!("{}/v1/admin/agents/ben/sign-out", node.staff_url())).bearer(API_KEY);
     assert!(sign_out.json(&json!({})).send().await.status < 300);
-    let (ben, bens) = phone(&node, &simulator, "ben", "phone").await;
-    let (old, sues_old) = phone(&node, &simulator, "sue", "old").await;
-    let (tablet, sues_tablet) = phone(&node, &simulator, "sue", "tablet").await;
-    let (_, sues_rejecting) = phone(&node, &simulator, "sue", "rejecting").await;
+    let (ben, bens) = subscribe_device(&node, &simulator, "ben", "phone").await;
+    let (old, sues_old) = subscribe_device(&node, &simulator, "sue", "old").await;
+    let (tablet, sues_tablet) = subscribe_device(&node, &simulator, "sue", "tablet").await;
+    let (_, sues_rejecting) = subscribe_device(&node, &simulator, "sue", "rejecting").await;
     sues_rejecting.expect_key(Vec::new());
-    let (_, sues) = phone(&node, &simulator, "sue", "phone").await;
+    let (_, sues) = subscribe_device(&node, &simulator, "sue", "phone").await;
     assert_eq!(old.request("POST", "/v1/sign-out").send().await.status, 204);
     assert_eq!(tablet.request("DELETE", PUSH).send().await.status, 204);
     let in_hours =
         |hours| (Timestamp::now() + SignedDuration::from_hours(hours)).strftime("%H:00").to_string();
     let quiet = json!({"zone": "UTC", "from": in_hours(-1), "until": in_hours(2), "days": []});
     assert_eq!(set_quiet(&ben, &quiet).await, 204);
-    assert_eq!(ben.request("GET", SETTINGS).send().await.good()["quiet_hours"], quiet);
+    assert_eq!(ben.request("GET", SETTINGS).send().await.ok_json()["quiet_hours"], quiet);
 
     let ann = Agent::sign_in(&node, "ann").await;
-    let mut desk = ann.ready().await;
+    let mut desk = ann.go_ready().await;
     let customer =
         Customer::create_with(&node, &json!({"service": "care", "nick": "Canary", "text": "Canary?"})).await;
     ann.accept(&mut desk, &customer.session).await;
@@ -84,7 +85,7 @@ async fn a_push_names_only_the_conversation_waits_for_quiet_hours_and_ends_with_
             .json(&body)
             .send()
             .await
-            .good();
+            .ok_json();
     }
     let mention = first_push(&sues).await;
     assert_eq!(mention["body"], "A colleague mentioned you");
@@ -113,8 +114,12 @@ async fn a_push_names_only_the_conversation_waits_for_quiet_hours_and_ends_with_
 
 #[test]
 fn quiet_hours_follow_the_agents_clock() {
-    let quiet =
-        QuietTimes { zone: "Europe/Berlin".to_owned(), from: 18 * 60, until: 8 * 60, days: 0b1100_0000 };
+    let quiet = QuietTimes {
+        time_zone: "Europe/Berlin".to_owned(),
+        from_minute: 18 * 60,
+        until_minute: 8 * 60,
+        quiet_days_mask: 0b1100_0000,
+    };
     // Summer time begins on Sunday, 28 March 2027.
     for (at, is_quiet) in [
         ("2027-03-26T06:59:00Z", true),

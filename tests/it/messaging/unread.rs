@@ -4,9 +4,9 @@ use std::future::ready;
 
 use serde_json::{Value, json};
 
-use super::push::{Receiver, ec_key, register, reply, start, wait_for};
-use crate::support::http::{Answer, http_request};
-use crate::support::node::KEY;
+use super::push::{Receiver, ec_key, register, reply, start, wait_for_events};
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::API_KEY;
 use crate::support::wait::until;
 use crate::support::{Customer, Node, Socket};
 
@@ -14,9 +14,9 @@ const BRIEF: &str = "[service.brief]\nunit = 'demo'\nqueue = 'support'\n\
                      timers = { absent_after = '1s', leave_after = '2s' }\n";
 
 async fn background_socket(node: &Node, customer: &Customer) -> Socket {
-    let url = format!("{}/v1/sessions/{}/ws?from=0&background=true", node.public(), customer.session);
+    let url = format!("{}/v1/sessions/{}/ws?from=0&background=true", node.public_url(), customer.session);
     let mut socket = Socket::open(&url, &customer.token).await.expect("a socket");
-    socket.joined("customer").await;
+    socket.wait_joined("customer").await;
     socket
 }
 
@@ -31,11 +31,11 @@ async fn pushed(receiver: &Receiver, path: &str) {
 }
 
 async fn close(node: &Node, session: &str) {
-    let url = format!("{}/v1/sessions/{session}/close", node.staff());
-    http_request("POST", &url).bearer(KEY).json(&json!({})).send().await.good();
+    let url = format!("{}/v1/sessions/{session}/close", node.staff_url());
+    http_request("POST", &url).bearer(API_KEY).json(&json!({})).send().await.ok_json();
 }
 
-async fn read(customer: &Customer, id: &str, seq: u64) -> Answer {
+async fn read(customer: &Customer, id: &str, seq: u64) -> HttpResponse {
     customer.request("POST", "/notices").json(&json!({"id": id, "kind": "read", "seq": seq})).send().await
 }
 
@@ -52,12 +52,12 @@ async fn a_reply_that_only_a_background_connection_receives_is_notified() {
         let customer = with_device(&node, &receiver, path).await;
         let mut socket = background_socket(&node, &customer).await;
         reply(&node, &customer.session, json!({"text": "Unseen"})).await;
-        socket.message("Unseen").await;
+        socket.wait_message("Unseen").await;
         match path {
             "/page-view" => drop(socket),
             "/closed" => close(&node, &customer.session).await,
             "/polled" => {
-                customer.request("GET", "/events?background=true").send().await.good();
+                customer.request("GET", "/events?background=true").send().await.ok_json();
             }
             _ => {}
         }
@@ -74,9 +74,9 @@ async fn a_background_connection_keeps_a_customer_present_while_they_miss_no_not
     let _sockets = [background_socket(&node, &notified).await, background_socket(&node, &plain).await];
     reply(&node, &plain.session, json!({"text": "Unseen"})).await;
     // This customer's timers started later.
-    wait_for(&node, &Customer::create(&node, "brief").await.session, "left", 1).await;
+    wait_for_events(&node, &Customer::create(&node, "brief").await.session, "left", 1).await;
     for customer in [notified, plain] {
-        let events = wait_for(&node, &customer.session, "created", 1).await;
+        let events = wait_for_events(&node, &customer.session, "created", 1).await;
         assert!(events.iter().all(|event| event["type"] != "away"), "{events:?}");
     }
 }
@@ -91,15 +91,15 @@ async fn a_receipt_after_the_end_reaches_the_customers_other_devices() {
         if service == "support" {
             close(&node, &customer.session).await;
         }
-        let last = wait_for(&node, &customer.session, "stopped", 1).await.len() as u64;
+        let last = wait_for_events(&node, &customer.session, "stopped", 1).await.len() as u64;
         for id in ["phone", "phone", "tablet"] {
-            read(&customer, id, seq).await.good();
+            read(&customer, id, seq).await.ok_json();
         }
         assert_eq!(receipts(&customer).await, [seq], "{service}");
-        assert_eq!(read(&customer, "future", last + 100).await.code(), "session_stopped");
-        assert_eq!(customer.send("late", "Hello?").await.code(), "session_stopped");
+        assert_eq!(read(&customer, "future", last + 100).await.error_code(), "session_stopped");
+        assert_eq!(customer.send("late", "Hello?").await.error_code(), "session_stopped");
         for seq in last..last + 8 {
-            read(&customer, &format!("read-{seq}"), seq).await.good();
+            read(&customer, &format!("read-{seq}"), seq).await.ok_json();
         }
         assert_eq!(receipts(&customer).await.len(), 8, "{service}");
     }

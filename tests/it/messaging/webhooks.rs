@@ -14,8 +14,8 @@ use holdfast_domain::stored::decode_event;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 
-use crate::support::http::{Answer, http_request};
-use crate::support::node::{KEY, Plan, center};
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -51,7 +51,7 @@ impl Consumer {
     }
 
     /// Waits for this number of requests to a path, and returns their ids and bodies.
-    async fn received(&self, path: &str, count: usize) -> Vec<(String, String)> {
+    async fn wait_for_requests(&self, path: &str, count: usize) -> Vec<(String, String)> {
         until("the webhook's requests", || {
             let requests = self.requests.lock();
             let own = requests
@@ -79,11 +79,11 @@ async fn chat(node: &Node) -> Customer {
 }
 
 async fn close(customer: &Customer) {
-    customer.request("POST", "/close").json(&json!({})).send().await.good();
+    customer.request("POST", "/close").json(&json!({})).send().await.ok_json();
 }
 
-async fn replay(node: &Node, token: &str, name: &str, body: &Value) -> Answer {
-    http_request("POST", &format!("{}/v1/webhooks/{name}/replay", node.staff()))
+async fn replay(node: &Node, token: &str, name: &str, body: &Value) -> HttpResponse {
+    http_request("POST", &format!("{}/v1/webhooks/{name}/replay", node.staff_url()))
         .bearer(token)
         .json(body)
         .send()
@@ -91,11 +91,11 @@ async fn replay(node: &Node, token: &str, name: &str, body: &Value) -> Answer {
 }
 
 async fn undelivered(node: &Node, token: &str) -> Vec<Value> {
-    let list = http_request("GET", &format!("{}/v1/records?undelivered=crm", node.staff()))
+    let list = http_request("GET", &format!("{}/v1/records?undelivered=crm", node.staff_url()))
         .bearer(token)
         .send()
         .await
-        .good();
+        .ok_json();
     list["records"].as_array().expect("records").iter().map(|record| record["session"].clone()).collect()
 }
 
@@ -104,17 +104,18 @@ async fn each_audience_gets_the_events_of_the_api_in_order() {
     let (consumer, url) = Consumer::start().await;
     let staff = webhook(&url, "staff", "events = ['created', 'message', 'stopped']\naudience = 'staff'");
     let public = webhook(&url, "public", "events = ['message', 'closed']");
-    let node = Plan::new().center(&[center(), SERVICE.into(), staff, public].concat()).start().await;
+    let node = NodePlan::new().center(&[center(), SERVICE.into(), staff, public].concat()).start().await;
     Customer::create_with(&node, &json!({"service": "support", "nick": "Other", "text": "Elsewhere"})).await;
     let customer = chat(&node).await;
-    let session = format!("{}/v1/sessions/{}", node.staff(), customer.session);
+    let session = format!("{}/v1/sessions/{}", node.staff_url(), customer.session);
     let aside = json!({"text": "Aside", "audience": "staff"});
-    http_request("POST", &format!("{session}/messages")).bearer(KEY).json(&aside).send().await.good();
+    http_request("POST", &format!("{session}/messages")).bearer(API_KEY).json(&aside).send().await.ok_json();
     close(&customer).await;
 
-    let for_staff = consumer.received("/staff", 4).await;
-    let for_public = consumer.received("/public", 2).await;
-    let transcript = http_request("GET", &format!("{session}/transcript")).bearer(KEY).send().await.good();
+    let for_staff = consumer.wait_for_requests("/staff", 4).await;
+    let for_public = consumer.wait_for_requests("/public", 2).await;
+    let transcript =
+        http_request("GET", &format!("{session}/transcript")).bearer(API_KEY).send().await.ok_json();
     let views = [
         (for_staff, transcript["events"].as_array().unwrap().clone(), &["created", "message", "stopped"][..]),
         (for_public, customer.events().await, &["message", "closed"][..]),
@@ -150,11 +151,11 @@ async fn a_failed_conversation_is_listed_and_only_an_admin_of_its_unit_replays_i
     let crm = webhook(&url, "crm", "events = ['message', 'closed']\nretry_for = '1s'");
     let tables =
         [center(), SERVICE.into(), "[unit.north]\ntitle = 'North'\n".into(), supervisor.1, stranger.1, crm];
-    let node = Plan::new().center(&tables.concat()).start().await;
+    let node = NodePlan::new().center(&tables.concat()).start().await;
     let customer = chat(&node).await;
     close(&customer).await;
     until("the failure", || async {
-        (undelivered(&node, KEY).await == [json!(customer.session)]).then_some(())
+        (undelivered(&node, API_KEY).await == [json!(customer.session)]).then_some(())
     })
     .await;
     assert_eq!(undelivered(&node, &stranger.0).await.len(), 0);
@@ -165,25 +166,25 @@ async fn a_failed_conversation_is_listed_and_only_an_admin_of_its_unit_replays_i
         (agent.token.as_str(), "crm", &body, "not_allowed"),
         (&supervisor.0, "crm", &body, "not_allowed"),
         (&stranger.0, "crm", &body, "no_session"),
-        (KEY, "other", &body, "no_webhook"),
-        (KEY, "crm", &json!({"session": "1"}), "malformed"),
-        (KEY, "crm", &json!({"session": customer.session, "from": 999}), "malformed"),
+        (API_KEY, "other", &body, "no_webhook"),
+        (API_KEY, "crm", &json!({"session": "1"}), "malformed"),
+        (API_KEY, "crm", &json!({"session": customer.session, "from": 999}), "malformed"),
     ] {
         let rejected = replay(&node, token, name, body).await;
-        assert!(rejected.code().starts_with(code), "{code}: {}", rejected.text);
+        assert!(rejected.error_code().starts_with(code), "{code}: {}", rejected.text);
     }
     assert_eq!(replay(&node, &customer.token, "crm", &body).await.status, 401);
-    let failed = replay(&node, KEY, "crm", &body).await.good();
+    let failed = replay(&node, API_KEY, "crm", &body).await.ok_json();
     assert_eq!(failed, json!({"sent": 0, "next": 3, "reason": "unavailable", "code": "404"}));
 
     *consumer.status.lock() = StatusCode::OK;
     // The owner may still record a failure of the last event, which lists the conversation again.
     until("an empty list", || async {
-        assert_eq!(replay(&node, KEY, "crm", &body).await.good(), json!({"sent": 2, "next": null}));
-        undelivered(&node, KEY).await.is_empty().then_some(())
+        assert_eq!(replay(&node, API_KEY, "crm", &body).await.ok_json(), json!({"sent": 2, "next": null}));
+        undelivered(&node, API_KEY).await.is_empty().then_some(())
     })
     .await;
-    let distinct: BTreeSet<_> = consumer.received("/crm", 4).await.into_iter().collect();
+    let distinct: BTreeSet<_> = consumer.wait_for_requests("/crm", 4).await.into_iter().collect();
     assert_eq!(distinct.len(), 2, "retries and replays have the same ids and bytes");
     assert!(node.log().contains("a delivery failed") && !node.log().contains("Card"), "{}", node.log());
 }
@@ -193,21 +194,21 @@ async fn the_backlog_keeps_the_time_of_the_oldest_event_until_it_is_accepted() {
     let (consumer, url) = Consumer::start().await;
     *consumer.status.lock() = StatusCode::SERVICE_UNAVAILABLE;
     let crm = webhook(&url, "crm", "events = ['message']");
-    let node = Plan::new().center(&[center(), SERVICE.into(), crm].concat()).start().await;
-    let page = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    let node = NodePlan::new().center(&[center(), SERVICE.into(), crm].concat()).start().await;
+    let page = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     assert!(
         page.contains("name=\"crm\",outcome=\"failed\"} 0\n"),
         "the first failure must be an increase: {page}"
     );
     let backlog = async || {
-        let page = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        let page = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
         ["holdfast_deliveries_pending", "holdfast_delivery_oldest_timestamp_seconds"].map(|name| {
             let series = format!("{name}{{kind=\"webhook\",name=\"crm\"}} ");
             page.lines().find_map(|line| line.strip_prefix(&series)?.parse::<i64>().ok())
         })
     };
     chat(&node).await;
-    let (_, body) = consumer.received("/crm", 3).await.remove(0);
+    let (_, body) = consumer.wait_for_requests("/crm", 3).await.remove(0);
     let written = serde_json::from_str::<Value>(&body).unwrap()["timestamp"].take();
     let written = written.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_second();
     let [pending, oldest] = backlog().await.map(Option::unwrap);

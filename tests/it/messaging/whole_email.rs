@@ -6,8 +6,8 @@ use mail_parser::MessageParser;
 use serde_json::{Value, json};
 
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
-use crate::support::http::Answer;
-use crate::support::node::{Plan, center};
+use crate::support::http::HttpResponse;
+use crate::support::node::{NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -40,21 +40,22 @@ async fn office() -> Office {
             port = smtp.port
         );
     }
-    let node = Plan::new().center(&tables).start().await;
+    let node = NodePlan::new().center(&tables).start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     Office { node, smtp, ann }
 }
 
-async fn send(agent: &Agent, target: (&str, &str), email: &Value, files: &[File<'_>]) -> Answer {
-    post_form(agent, target, ("email", email), files).await
+async fn send(agent: &Agent, target: (&str, &str), email: &Value, files: &[File<'_>]) -> HttpResponse {
+    post_form(agent, target, "email", email, files).await
 }
 
 pub(super) async fn post_form(
     agent: &Agent,
     (path, key): (&str, &str),
-    (part, json): (&str, &Value),
+    part: &str,
+    json: &Value,
     files: &[File<'_>],
-) -> Answer {
+) -> HttpResponse {
     let mut body =
         format!("--b\r\nContent-Disposition: form-data; name=\"{part}\"\r\n\r\n{json}").into_bytes();
     for (name, content) in files {
@@ -64,22 +65,22 @@ pub(super) async fn post_form(
     }
     body.extend(b"\r\n--b--\r\n");
     let request = agent.request("POST", path).header("content-type", "multipart/form-data; boundary=b");
-    request.header("idempotency-key", key).text_body(body).send().await
+    request.header("idempotency-key", key).body(body).send().await
 }
 
 impl Office {
     /// Returns the path of the new conversation.
-    async fn start(&self, channel: &str, mut email: Value, files: &[File<'_>]) -> String {
+    async fn start_email(&self, channel: &str, mut email: Value, files: &[File<'_>]) -> String {
         (email["channel"], email["to"]) = (json!(channel), json!("kim@example.org"));
         let key = email["subject"].as_str().unwrap_or("start").to_owned();
-        let started = send(&self.ann, ("/v1/sessions", &key), &email, files).await.good();
-        let retry = send(&self.ann, ("/v1/sessions", &key), &email, files).await.good();
+        let started = send(&self.ann, ("/v1/sessions", &key), &email, files).await.ok_json();
+        let retry = send(&self.ann, ("/v1/sessions", &key), &email, files).await.ok_json();
         assert_eq!((&retry["session"], &retry["repeated"]), (&started["session"], &json!(true)));
         format!("/v1/sessions/{}", started["session"].as_str().expect("an id"))
     }
 
     async fn events(&self, path: &str, key: &str, value: Value) -> Vec<Value> {
-        let transcript = self.ann.request("GET", &format!("{path}/events")).send().await.good();
+        let transcript = self.ann.request("GET", &format!("{path}/events")).send().await.ok_json();
         let events = transcript["events"].as_array().expect("events");
         events.iter().filter(|event| event[key] == value).cloned().collect()
     }
@@ -91,7 +92,7 @@ impl Office {
         .await;
     }
 
-    async fn post(&self, path: &str) -> Answer {
+    async fn post(&self, path: &str) -> HttpResponse {
         self.ann.request("POST", path).json(&json!({})).send().await
     }
 
@@ -115,40 +116,41 @@ async fn an_email_fails_and_is_resent_as_a_whole_with_its_bcc_in_no_header() {
         204
     );
     let email = json!({"text": "See ![it](file:2)", "cc": ["max@example.org"], "bcc": ["lee@example.org"]});
-    let path = office.start("fast", email, &[NOTES, PICTURE]).await;
+    let path = office.start_email("fast", email, &[NOTES, PICTURE]).await;
     office.wait_for(&path, "failed", 3).await;
     let first = office.events(&path, "type", json!("message")).await.remove(0);
     let (seq, envelope) = (first["seq"].as_u64().unwrap(), &first["envelope"]);
     assert_eq!((&envelope["parts"], &envelope["bcc"]), (&json!(3), &json!(["lee@example.org"])));
 
     assert_eq!(office.post(&format!("{path}/messages/{}/resend", seq + 1)).await.status, 422);
-    office.post(&format!("{path}/messages/{seq}/resend")).await.good();
+    office.post(&format!("{path}/messages/{seq}/resend")).await.ok_json();
     let sent = office.email(0).await;
     assert_eq!(file_names(&sent), ["shot.png", "notes.txt"]);
     assert!(sent.contains("Content-ID: <file-2@holdfast>") && sent.contains("Cc: max@example.org"), "{sent}");
     assert!(sent.contains("Annie") && !sent.contains("at Shop") && !sent.contains("lee@"), "{sent}");
     assert!(office.smtp.commands().contains("RCPT TO:<lee@example.org>"));
     office.wait_for(&path, "sent", 3).await;
-    assert_eq!(office.post(&format!("{path}/messages/{seq}/retract")).await.code(), "already_sent");
+    assert_eq!(office.post(&format!("{path}/messages/{seq}/retract")).await.error_code(), "already_sent");
 
     let redact = format!("{path}/messages/{seq}/redact");
     let sue = Agent::sign_in(&office.node, "sue").await;
-    sue.request("POST", &redact).json(&json!({})).send().await.good();
+    sue.request("POST", &redact).json(&json!({})).send().await.ok_json();
     let redacted = office.events(&path, "type", json!("message")).await.remove(0);
     assert_eq!(redacted["envelope"]["to"], json!(["kim@example.org"]));
 
     let forward = json!({"session": path.rsplit('/').next(), "messages": [seq + 1]});
-    office.start("fast", json!({"subject": "Forward", "forward": forward}), &[PICTURE]).await;
+    office.start_email("fast", json!({"subject": "Forward", "forward": forward}), &[PICTURE]).await;
     assert_eq!(file_names(&office.email(1).await), ["shot.png", "notes.txt"]);
 }
 
 #[tokio::test]
 async fn a_forward_formats_our_messages_and_names_their_pictures() {
     let office = office().await;
-    let path = office.start("slow", json!({"text": "We are **sorry**.\n![shot](file:1)"}), &[PICTURE]).await;
+    let path =
+        office.start_email("slow", json!({"text": "We are **sorry**.\n![shot](file:1)"}), &[PICTURE]).await;
     let seq = office.events(&path, "type", json!("message")).await[0]["seq"].clone();
     let forward = json!({"session": path.rsplit('/').next(), "messages": [seq]});
-    office.start("fast", json!({"subject": "Forward", "text": "See", "forward": forward}), &[]).await;
+    office.start_email("fast", json!({"subject": "Forward", "text": "See", "forward": forward}), &[]).await;
     let sent = office.email(0).await;
     let parsed = MessageParser::default().parse(&sent).expect("an email");
     let (html, text) = (parsed.body_html(0).expect("HTML"), parsed.body_text(0).expect("text"));
@@ -162,16 +164,20 @@ async fn a_forward_formats_our_messages_and_names_their_pictures() {
 #[tokio::test]
 async fn an_undo_cancels_all_parts_and_what_was_sent_with_them() {
     let office = office().await;
-    let path = office.start("slow", json!({"text": "Hello"}), &[]).await;
+    let path = office.start_email("slow", json!({"text": "Hello"}), &[]).await;
     let messages = format!("{path}/messages");
     let cases = [("complete", "completing", "completion_canceled"), ("snooze", "parked", "unparked")];
     for (index, (then, effect, undone)) in cases.into_iter().enumerate() {
         let email = json!({ then: {} });
-        let seq = send(&office.ann, (&messages, then), &email, &[NOTES, PICTURE]).await.good()["seq"].clone();
-        assert_eq!(send(&office.ann, (&messages, then), &email, &[NOTES, PICTURE]).await.good()["seq"], seq);
+        let seq =
+            send(&office.ann, (&messages, then), &email, &[NOTES, PICTURE]).await.ok_json()["seq"].clone();
+        assert_eq!(
+            send(&office.ann, (&messages, then), &email, &[NOTES, PICTURE]).await.ok_json()["seq"],
+            seq
+        );
         assert_eq!(send(&office.ann, (&messages, then), &email, &[NOTES]).await.status, 409);
         assert_eq!(office.events(&path, "type", json!(effect)).await.len(), 1);
-        office.post(&format!("{messages}/{seq}/retract")).await.good();
+        office.post(&format!("{messages}/{seq}/retract")).await.ok_json();
         assert_eq!(office.events(&path, "outcome", json!("skipped")).await.len(), 2 * (index + 1));
         assert_eq!(office.events(&path, "type", json!(undone)).await.len(), 1);
     }
@@ -180,7 +186,7 @@ async fn an_undo_cancels_all_parts_and_what_was_sent_with_them() {
 #[tokio::test]
 async fn a_rejected_email_leaves_no_event() {
     let office = office().await;
-    let path = office.start("slow", json!({"text": "Hello"}), &[]).await;
+    let path = office.start_email("slow", json!({"text": "Hello"}), &[]).await;
     let messages = format!("{path}/messages");
     let eleven: Vec<String> = (0..11).map(|number| format!("a{number}@example.org")).collect();
     let large = vec![b'a'; 8 << 20];
@@ -209,14 +215,14 @@ async fn a_rejected_email_leaves_no_event() {
     assert_eq!(stranger.request("GET", "/v1/channels/slow/email").send().await.status, 404);
     assert_eq!(office.events(&path, "type", json!("message")).await.len(), 1);
     assert!(office.events(&path, "kind", json!("file")).await.is_empty());
-    let channel = office.ann.request("GET", "/v1/channels/slow/email").send().await.good();
+    let channel = office.ann.request("GET", "/v1/channels/slow/email").send().await.ok_json();
     assert_eq!(channel, json!({"whole": true, "from": "slow@shop.test", "signature": "Ann at Shop"}));
 }
 
 #[tokio::test]
 async fn an_email_and_its_steps_are_stored_together_or_not_at_all() {
     let office = office().await;
-    let path = office.start("slow", json!({"text": "Hello"}), &[]).await;
+    let path = office.start_email("slow", json!({"text": "Hello"}), &[]).await;
     let messages = format!("{path}/messages");
     let counts = async || {
         let mut counts = Vec::new();
@@ -227,18 +233,18 @@ async fn an_email_and_its_steps_are_stored_together_or_not_at_all() {
     };
     let steps = |tag, agent| json!({"text": "Ben calls", "add_tags": [tag], "agent": agent, "snooze": {}});
     for (email, code) in [(steps("gone", "ben"), "no_tag"), (steps("settled", "fay"), "no_target")] {
-        assert_eq!(send(&office.ann, (&messages, "key"), &email, &[]).await.code(), code);
+        assert_eq!(send(&office.ann, (&messages, "key"), &email, &[]).await.error_code(), code);
     }
     assert_eq!(counts().await, [1, 0, 0, 0]);
     for (key, email, expected) in [
         ("key", steps("settled", "ben"), [2, 1, 1, 1]),
         ("no-text", json!({"remove_tags": ["settled"], "agent": "ann"}), [2, 2, 2, 1]),
     ] {
-        let seq = send(&office.ann, (&messages, key), &email, &[]).await.good()["seq"].clone();
-        assert_eq!(send(&office.ann, (&messages, key), &email, &[]).await.good()["seq"], seq);
+        let seq = send(&office.ann, (&messages, key), &email, &[]).await.ok_json()["seq"].clone();
+        assert_eq!(send(&office.ann, (&messages, key), &email, &[]).await.ok_json()["seq"], seq);
         assert_eq!(counts().await, expected);
     }
-    let chat = post_form(&office.ann, (&messages, "chat"), ("message", &json!({"text": "A"})), &[]).await;
+    let chat = post_form(&office.ann, (&messages, "chat"), "message", &json!({"text": "A"}), &[]).await;
     assert_eq!((chat.status, chat.json()["field"].as_str()), (422, Some("message")));
 }
 
@@ -246,23 +252,23 @@ async fn an_email_and_its_steps_are_stored_together_or_not_at_all() {
 async fn a_chat_message_is_stored_with_its_files_and_steps_or_not_at_all() {
     let office = office().await;
     let customer = Customer::create(&office.node, "support").await;
-    let asked = customer.send("first", "May I have the form?").await.good()["seq"].clone();
-    office.ann.accept(&mut office.ann.ready().await, &customer.session).await;
+    let asked = customer.send("first", "May I have the form?").await.ok_json()["seq"].clone();
+    office.ann.accept(&mut office.ann.go_ready().await, &customer.session).await;
     let path = format!("/v1/sessions/{}", customer.session);
     let messages = format!("{path}/messages");
     let reply = async |message: Value, files: &[File<'_>]| {
-        post_form(&office.ann, (&messages, "key"), ("message", &message), files).await
+        post_form(&office.ann, (&messages, "key"), "message", &message, files).await
     };
     assert_eq!(reply(json!({"text": "Here"}), &[NOTES, PROGRAM]).await.json()["field"], "file.2");
-    assert_eq!(reply(json!({"text": "Here", "agent": "nobody"}), &[NOTES]).await.code(), "no_target");
+    assert_eq!(reply(json!({"text": "Here", "agent": "nobody"}), &[NOTES]).await.error_code(), "no_target");
     assert_eq!(
-        reply(json!({"text": "Here", "complete": {}, "after": 1}), &[]).await.code(),
+        reply(json!({"text": "Here", "complete": {}, "after": 1}), &[]).await.error_code(),
         "unread_messages"
     );
     assert_eq!(reply(json!({"text": "Here", "bcc": []}), &[]).await.json()["field"], "bcc");
     let message = json!({"text": "Here", "reply_to": asked, "add_tags": ["settled"], "agent": "ben"});
-    let seq = reply(message.clone(), &[NOTES, PICTURE]).await.good()["seq"].clone();
-    assert_eq!(reply(message, &[NOTES, PICTURE]).await.good()["seq"], seq);
+    let seq = reply(message.clone(), &[NOTES, PICTURE]).await.ok_json()["seq"].clone();
+    assert_eq!(reply(message, &[NOTES, PICTURE]).await.ok_json()["seq"], seq);
     let events = customer.events().await;
     let parts: Vec<_> =
         events.iter().filter_map(|it| it["text"].as_str().or_else(|| it["name"].as_str())).collect();

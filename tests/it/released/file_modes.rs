@@ -7,7 +7,7 @@ use std::process::Command;
 
 use super::story::{plan, releases};
 use super::unpack;
-use crate::support::node::KEY;
+use crate::support::node::API_KEY;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
 
@@ -34,19 +34,19 @@ fn readable_files(directory: &Path) -> Vec<String> {
 async fn old_and_new_files_with_customer_data_are_private() {
     let folder = releases().pop().expect("a release");
     let plan = plan(&folder);
-    let data = plan.data();
-    let export = plan.data().with_file_name("export");
+    let data = plan.data_dir();
+    let export = plan.data_dir().with_file_name("export");
     unpack(&folder, &data);
     std::fs::write(data.join("search/unrelated.txt"), "").unwrap();
     assert!(Command::new("chmod").args(["-R", "go+rX"]).arg(&data).status().unwrap().success());
-    let node = plan.set("HOLDFAST_EXPORT__URL", export.to_str().unwrap()).start().await;
+    let node = plan.env("HOLDFAST_EXPORT__URL", export.to_str().unwrap()).start().await;
 
     let customer = Customer::create(&node, "support").await;
-    let staff = Agent::with_token(&node, KEY);
-    customer.request("POST", "/files?name=passport.txt").text("A passport").send().await.good();
-    customer.send("m1", "marzipan").await.good();
+    let staff = Agent::with_token(&node, API_KEY);
+    customer.request("POST", "/files?name=passport.txt").text("A passport").send().await.ok_json();
+    customer.send("m1", "marzipan").await.ok_json();
     // An open conversation is indexed again only after a delay.
-    customer.request("POST", "/close").json(&serde_json::json!({})).send().await.good();
+    customer.request("POST", "/close").json(&serde_json::json!({})).send().await.ok_json();
     until("a new index segment", || async {
         staff
             .request("GET", "/v1/records?q=marzipan")
@@ -59,11 +59,11 @@ async fn old_and_new_files_with_customer_data_are_private() {
     .await;
     until("private files", || ready((readable_files(&data) == ["unrelated.txt"]).then_some(()))).await;
 
-    let archive = node.scratch().join("archive");
+    let archive = node.scratch_dir().join("archive");
     std::fs::create_dir(&archive).unwrap();
     assert_eq!(mode(&export), mode(&archive), "analysts read the nightly export");
-    assert_eq!(mode(&data.join("addresses.json")), mode(&node.scratch().join("center.toml")));
-    let output = node.command_line(&["records", "export", "archive"]).await;
+    assert_eq!(mode(&data.join("addresses.json")), mode(&node.scratch_dir().join("center.toml")));
+    let output = node.run_cli(&["records", "export", "archive"]).await;
     assert!(output.status.success(), "{output:?}");
     assert_eq!(readable_files(&archive), [""; 0]);
 }

@@ -3,31 +3,31 @@
 use serde_json::{Value, json};
 
 use crate::support::http::{HttpRequest, http_request};
-use crate::support::node::{KEY, Plan, center};
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 fn records(node: &Node, query: &str) -> HttpRequest {
-    http_request("GET", &format!("{}/v1/records?{query}", node.staff())).bearer(KEY)
+    http_request("GET", &format!("{}/v1/records?{query}", node.staff_url())).bearer(API_KEY)
 }
 
 async fn count(node: &Node, query: &str) -> usize {
-    records(node, query).send().await.good()["records"].as_array().expect("records").len()
+    records(node, query).send().await.ok_json()["records"].as_array().expect("records").len()
 }
 
 #[tokio::test]
 async fn record_filters_match_what_is_stored() {
     let free_text: Vec<_> =
         center().lines().filter(|line| !line.starts_with("dispositions")).map(str::to_owned).collect();
-    let node = Plan::new().center(&free_text.join("\n")).start().await;
+    let node = NodePlan::new().center(&free_text.join("\n")).start().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let mut desk = ann.ready().await;
+    let mut desk = ann.go_ready().await;
     let creation =
         json!({"service": "support", "contact": {"email": "cora@example.com", "first name": "Cora"}});
     let customer = Customer::create_with(&node, &creation).await;
     ann.accept(&mut desk, &customer.session).await;
     let conclude = ann.request("POST", &format!("/v1/sessions/{}/conclude", customer.session));
-    conclude.json(&json!({"disposition": "Call back"})).send().await.good();
+    conclude.json(&json!({"disposition": "Call back"})).send().await.ok_json();
     until("the record", || async { (count(&node, "agent=ann&state=closed").await == 1).then_some(()) }).await;
     for (query, found) in [
         ("contact.email=", 0),
@@ -58,7 +58,7 @@ async fn record_filters_match_what_is_stored() {
     for (query, start) in
         [("", "session,"), ("&bom=true", "\u{feff}session,"), ("&bom=true&limit=1", "\u{feff}s")]
     {
-        let (_, _, body) = records(&node, &format!("format=csv{query}")).raw().await;
+        let (_, _, body) = records(&node, &format!("format=csv{query}")).send_raw().await;
         assert!(body.starts_with(start.as_bytes()), "{query}");
     }
 }
@@ -75,7 +75,7 @@ async fn unknown_parameters_are_ignored_and_named_in_a_header() {
         (records(&node, "cursor=null&v=2"), 200, Some("cursor, v")),
         (upgrade(customer.request("GET", "/ws?v=2")), 101, Some("v")),
     ] {
-        let (got, headers, _) = request.raw().await;
+        let (got, headers, _) = request.send_raw().await;
         let named = headers.get("x-ignored-parameters").map(|names| names.to_str().expect("ASCII"));
         assert_eq!((got, named), (status, ignored));
     }
@@ -98,11 +98,14 @@ async fn data_for_programs_is_kept_byte_for_byte() {
         ("/notices", json!({"id": "j", "kind": "custom", "name": "json", "data": "[\"a\u{85}b\"]"})),
     ] {
         for repeated in [false, true] {
-            assert_eq!(customer.request("POST", path).json(&body).send().await.good()["repeated"], repeated);
+            assert_eq!(
+                customer.request("POST", path).json(&body).send().await.ok_json()["repeated"],
+                repeated
+            );
         }
     }
-    let url = format!("{}/v1/sessions/{}/transcript", node.staff(), customer.session);
-    let stored = http_request("GET", &url).bearer(KEY).send().await.text;
+    let url = format!("{}/v1/sessions/{}/transcript", node.staff_url(), customer.session);
+    let stored = http_request("GET", &url).bearer(API_KEY).send().await.text;
     assert_eq!(stored.matches(&json!(data).to_string()).count(), 4, "{stored}");
     let escaped = Value::from(r#"["a\u0085b"]"#).to_string();
     assert!(stored.contains(&escaped), "a control character in JSON is escaped: {stored}");

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_base::types::{SessionId, Time};
-use holdfast_config::center::sign_in::Binding;
+use holdfast_config::center::sign_in::IdentityBinding;
 use holdfast_domain::stored::access::encode_binding;
 use holdfast_files::FileCopy;
 use holdfast_files::ledger::{CleanupReason, Ledger, LedgerEntry};
@@ -19,8 +19,8 @@ use serde_json::json;
 use tempfile::TempDir;
 
 use crate::support::http::http_request;
-use crate::support::node::{self, Plan};
-use crate::support::provider::{CLIENT, Provider, REDIRECT};
+use crate::support::node::{self, NodePlan};
+use crate::support::provider::{CLIENT_ID_AND_SECRET, MockProvider, REDIRECT_URI};
 
 /// An empty clustering key has no line.
 fn golden(name: &str, part: &str) -> Bytes {
@@ -73,10 +73,11 @@ fn imported_statistics_are_decoded_and_keep_their_key() {
 async fn file_cleanup_rows_keep_their_keys() {
     let session = SessionId(0x1c58_c364_06be_8c24_c450_f08f_0b66_9a28_u128.to_be_bytes());
     let copy = FileCopy { session, key: 0xaf44_7681_dfd2_a363_5894_772c_3260_11ca };
-    for (name, why) in [("file-begun", CleanupReason::Begun), ("file-until", CleanupReason::Until)] {
+    for (name, why) in [("file-begun", CleanupReason::UploadStarted), ("file-until", CleanupReason::Expires)]
+    {
         let (_directory, rows) = store_with(Table::RecordIndex, name).await;
         let ledger = Ledger::new(RetryingStore::new(rows.clone(), SystemRuntime::start()));
-        ledger.forget(&LedgerEntry { copy, at: Time(0x01a2_c733_2b38), why }).await.unwrap();
+        ledger.remove(&LedgerEntry { copy, at: Time(0x01a2_c733_2b38), why }).await.unwrap();
         let left = reading::partition(&*rows, Table::RecordIndex, golden(name, "partition"), Bytes::new());
         assert!(left.await.unwrap().is_empty(), "{name}");
     }
@@ -85,12 +86,12 @@ async fn file_cleanup_rows_keep_their_keys() {
 /// The key contains the provider's URL, which differs in every run.
 #[tokio::test]
 async fn a_stored_sso_subject_finds_its_account() {
-    let (provider, (client, secret)) = (Provider::start().await, CLIENT);
-    let issuer = &provider.url;
+    let (provider, (client, secret)) = (MockProvider::start().await, CLIENT_ID_AND_SECRET);
+    let issuer = &provider.issuer_url;
     let keys = format!("title = 'Company'\nissuer = '{issuer}'\nclient = '{client}'\nsecret = '{secret}'\n");
-    let plan = Plan::new().center(&format!("{}\n[sign_in.company]\n{keys}", node::center()));
-    let binding = encode_binding(Some(&Binding { issuer: issuer.clone(), subject: "u-2".into() }));
-    let rows = embedded::open(Options::new(plan.data())).unwrap();
+    let plan = NodePlan::new().center(&format!("{}\n[sign_in.company]\n{keys}", node::center()));
+    let binding = encode_binding(Some(&IdentityBinding { issuer: issuer.clone(), subject: "u-2".into() }));
+    let rows = embedded::open(Options::new(plan.data_dir())).unwrap();
     for (partition, value) in
         [(format!("subject\0{issuer}\0u-2"), b"ben".to_vec()), ("account\0ben".into(), binding)]
     {
@@ -102,10 +103,10 @@ async fn a_stored_sso_subject_finds_its_account() {
     let node = plan.start().await;
     let verifier = "verifier-of-the-page";
     let nonce = "nonce-of-the-page";
-    let code = provider.signs_in("c1", (verifier, nonce), &json!({"sub": "u-2", "email": "new@example.com"}));
-    let body =
-        json!({"code": code, "verifier": verifier, "nonce": nonce, "redirect": REDIRECT, "device": "test"});
+    let code =
+        provider.issue_code("c1", (verifier, nonce), &json!({"sub": "u-2", "email": "new@example.com"}));
+    let body = json!({"code": code, "verifier": verifier, "nonce": nonce, "redirect": REDIRECT_URI, "device": "test"});
     let signed_in =
-        http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
+        http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&body).send().await.ok_json();
     assert_eq!(signed_in["agent"], "ben");
 }

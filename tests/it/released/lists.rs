@@ -10,11 +10,10 @@ use serde_json::Value;
 use crate::support::Node;
 use crate::support::http::http_request;
 
-/// A sorted set of names.
-pub type Names = BTreeSet<String>;
+pub type NameSet = BTreeSet<String>;
 
 /// Asserts that every released name still exists. The failure message lists the missing names.
-pub fn expect_all(released: &str, known: &Names) {
+pub fn expect_all(released: &str, known: &NameSet) {
     let gone: Vec<&str> = released
         .lines()
         .map(|line| line.split_once(" = ").map_or(line, |(name, _)| name))
@@ -30,8 +29,8 @@ fn stdout_of(program: &Path, arguments: &[&str]) -> String {
 }
 
 /// Every command and flag that `--help` shows.
-pub fn flags(program: &Path) -> Names {
-    let mut found = Names::new();
+pub fn flags(program: &Path) -> NameSet {
+    let mut found = NameSet::new();
     let mut pending = vec![Vec::<String>::new()];
     while let Some(command) = pending.pop() {
         let mut arguments: Vec<&str> = command.iter().map(String::as_str).collect();
@@ -55,16 +54,12 @@ pub fn flags(program: &Path) -> Names {
     found
 }
 
-/// Every key of `holdfast.toml`.
-pub fn settings(program: &Path) -> Names {
-    lines_of_settings(program)
-        .iter()
-        .map(|line| line.split(' ').next().unwrap_or_default().to_owned())
-        .collect()
+pub fn setting_keys(program: &Path) -> NameSet {
+    setting_lines(program).iter().map(|line| line.split(' ').next().unwrap_or_default().to_owned()).collect()
 }
 
 /// One line for each setting, with the key and any default value in TOML syntax.
-pub fn lines_of_settings(program: &Path) -> Vec<String> {
+pub fn setting_lines(program: &Path) -> Vec<String> {
     let keys = stdout_of(program, &["config", "keys"]);
     keys.lines()
         .filter(|line| line.starts_with(|c: char| c.is_ascii_lowercase()))
@@ -74,7 +69,7 @@ pub fn lines_of_settings(program: &Path) -> Vec<String> {
 
 /// Asserts that `holdfast config check` accepts the default settings of an earlier release. `settings` is
 /// that release's `settings.txt`.
-pub fn expect_taken(program: &Path, settings: &str) {
+pub fn expect_settings_accepted(program: &Path, settings: &str) {
     let folder = tempfile::tempdir().expect("a folder");
     let is_set = |line: &&str| line.split_once(" = ").is_some_and(|(_, value)| value != "(none)");
     let text: Vec<&str> = settings.lines().filter(is_set).collect();
@@ -91,8 +86,8 @@ pub fn expect_taken(program: &Path, settings: &str) {
 }
 
 /// The name and type of every metric, and the label names of every metric that has a sample.
-pub async fn metrics(node: &Node) -> Names {
-    let text = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+pub async fn metrics(node: &Node) -> NameSet {
+    let text = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     let of_line = |line: &str| {
         if let Some(kind) = line.strip_prefix("# TYPE ") {
             return kind.to_owned();
@@ -107,7 +102,7 @@ pub async fn metrics(node: &Node) -> Names {
 }
 
 /// The field names in a JSON log.
-pub fn log_fields(log: &str) -> Names {
+pub fn log_fields(log: &str) -> NameSet {
     let lines = log.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     lines
         .filter_map(|line| line.as_object().map(|line| line.keys().cloned().collect::<Vec<_>>()))
@@ -115,12 +110,11 @@ pub fn log_fields(log: &str) -> Names {
         .collect()
 }
 
-/// The dotted path of every chart value.
-pub fn chart_values() -> Names {
+pub fn chart_values() -> NameSet {
     let text =
         std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("helm/holdfast/values.yaml"));
     let values: Value = serde_saphyr::from_str(&text.expect("cannot read values.yaml")).expect("YAML");
-    let (mut found, mut pending) = (Names::new(), vec![(String::new(), &values)]);
+    let (mut found, mut pending) = (NameSet::new(), vec![(String::new(), &values)]);
     while let Some((path, value)) = pending.pop() {
         match value {
             Value::Object(inner) if !inner.is_empty() => {

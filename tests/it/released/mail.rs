@@ -14,7 +14,7 @@ use std::sync::Arc;
 use axum::routing::{get, post};
 use parking_lot::Mutex;
 
-use super::story::{Names, start_receiver};
+use super::story::{SavedValues, start_receiver};
 
 const TOKENS: &str = r#"{"access_token":"access","expires_in":3600,"refresh_token":"replaced"}"#;
 
@@ -29,10 +29,10 @@ struct Mail {
 }
 
 /// Starts the servers, and adds their URLs as `imap`, `smtp` and `mail`.
-pub fn start(names: &mut Names) {
+pub fn start(names: &mut SavedValues) {
     let mail = Arc::new(Mutex::new(Mail::default()));
     names.insert("imap".into(), format!("imap://{}?tls=none", listen(mail.clone(), imap)).into());
-    names.insert("smtp".into(), format!("smtp://{}?tls=none", listen(mail.clone(), smtp)).into());
+    names.insert("smtp".into(), format!("smtp://{}?tls=none", listen(mail.clone(), serve_smtp)).into());
     let outbox = mail.clone();
     let texts = mail.clone();
     let faulty = mail.clone();
@@ -87,7 +87,7 @@ fn imap(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
     for line in BufReader::new(stream).lines() {
         let line = line?;
         let words: Vec<&str> = line.split(' ').collect();
-        if mail.lock().fault == "downloads" && range(&words).is_some_and(|(start, _)| start > 0) {
+        if mail.lock().fault == "downloads" && fetch_range(&words).is_some_and(|(start, _)| start > 0) {
             break;
         }
         if let [_, "SELECT", folder] = words[..] {
@@ -95,9 +95,9 @@ fn imap(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
         }
         // Every other folder is empty.
         let data = if is_inbox {
-            imap_data(&words[1..], &mut mail.lock())
+            imap_responses(&words[1..], &mut mail.lock())
         } else {
-            imap_data(&words[1..], &mut Mail::default())
+            imap_responses(&words[1..], &mut Mail::default())
         };
         stream.write_all(format!("{data}{} OK done\r\n", words[0]).as_bytes())?;
     }
@@ -105,14 +105,14 @@ fn imap(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
 }
 
 /// The start and length of a partial fetch.
-fn range(command: &[&str]) -> Option<(usize, usize)> {
+fn fetch_range(command: &[&str]) -> Option<(usize, usize)> {
     let (start, length) =
         command.last()?.strip_prefix("(BODY.PEEK[]<")?.strip_suffix(">)")?.split_once('.')?;
     Some((start.parse().ok()?, length.parse().ok()?))
 }
 
 /// The untagged responses to a command.
-fn imap_data(command: &[&str], mail: &mut Mail) -> String {
+fn imap_responses(command: &[&str], mail: &mut Mail) -> String {
     let inbox = &mut mail.inbox;
     let is_in = |set: &str, uid: u32| set.split(',').any(|item| item.parse::<u32>() == Ok(uid));
     match command {
@@ -125,7 +125,7 @@ fn imap_data(command: &[&str], mail: &mut Mail) -> String {
         }
         ["UID", "FETCH", set, ..] => {
             let emails = inbox.iter().filter(|(uid, _)| is_in(set, **uid));
-            emails.map(|(uid, email)| fetched(*uid, email, range(command))).collect()
+            emails.map(|(uid, email)| fetched(*uid, email, fetch_range(command))).collect()
         }
         ["UID", "MOVE", set, ..] => {
             inbox.retain(|uid, _| !is_in(set, *uid));
@@ -145,7 +145,7 @@ fn fetched(uid: u32, email: &str, range: Option<(usize, usize)>) -> String {
 }
 
 /// Rejects the recipient `unknown`.
-fn smtp(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
+fn serve_smtp(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
     stream.write_all(b"220 ready\r\n")?;
     let mut lines = BufReader::new(stream).lines().map_while(Result::ok);
     let mut recipient = String::new();

@@ -25,15 +25,17 @@ use std::path::{Path, PathBuf};
 
 use futures_util::{FutureExt as _, StreamExt as _};
 
-use self::story::{Story, extract, kept, level, log_beside, names, plan, read, releases, store_command};
+use self::story::{
+    Story, decision_log_path, extract, initial_values, plan, read, releases, saved_values, storage_level,
+    store_command,
+};
 use crate::support::{Node, node};
 
 const DATA: &str = "data.tar.gz";
 const LOG: &str = "decisions.tar.gz";
 
-/// The folders of the releases whose stores are below storage level 3.
-pub fn below_level_3() -> Vec<PathBuf> {
-    releases().into_iter().filter(|folder| level(folder) < 3).collect()
+pub fn releases_below_level_3() -> Vec<PathBuf> {
+    releases().into_iter().filter(|folder| storage_level(folder) < 3).collect()
 }
 
 /// Extracts a release's archived data directory into `data`. If the release has a decision log, the log is
@@ -41,20 +43,20 @@ pub fn below_level_3() -> Vec<PathBuf> {
 fn unpack(folder: &Path, data: &Path) {
     extract(&folder.join(DATA), data);
     if folder.join(LOG).exists() {
-        extract(&folder.join(LOG), &log_beside(data));
+        extract(&folder.join(LOG), &decision_log_path(data));
     }
 }
 
 /// Starts a node on a release's store, at the time of its recording.
-async fn open(folder: &Path) -> Node {
+async fn start_on_release(folder: &Path) -> Node {
     let plan = plan(folder);
-    unpack(folder, &plan.data());
-    let clock = clock::variables(&plan.data(), 2);
-    if level(folder) < 3 {
-        let output = node::run(store_command(&plan.data(), &["upgrade"], &clock)).await;
+    unpack(folder, &plan.data_dir());
+    let clock = clock::clock_env(&plan.data_dir(), 2);
+    if storage_level(folder) < 3 {
+        let output = node::run(store_command(&plan.data_dir(), &["upgrade"], &clock)).await;
         assert!(output.status.success(), "{output:?}");
     }
-    clock.iter().fold(plan, |plan, (name, value)| plan.set(name, value)).start().await
+    clock.iter().fold(plan, |plan, (name, value)| plan.env(name, value)).start().await
 }
 
 #[tokio::test]
@@ -64,7 +66,7 @@ async fn clients_of_the_latest_release_get_unchanged_responses() {
     let release = releases().pop().expect("a release");
     let folder = copy.path().join(release.file_name().unwrap());
     crate::support::copy_directory(&release, &folder);
-    for file in ["center.toml", "center-2.toml"].into_iter().filter(|_| level(&release) == 6) {
+    for file in ["center.toml", "center-2.toml"].into_iter().filter(|_| storage_level(&release) == 6) {
         std::fs::write(folder.join(file), holdfast_config::center::pin_defaults(&read(&folder, file)))
             .unwrap();
     }
@@ -76,7 +78,7 @@ async fn clients_of_the_latest_release_get_unchanged_responses() {
             *level = holdfast_config::center::level::NEWEST.into();
         }
     }
-    let answers = story.play(node.addresses(), &mut names()).await;
+    let answers = story.run(node.addresses(), &mut initial_values()).await;
     answers.assert_as_recorded();
     lists::expect_all(&read(&folder, "metrics.txt"), &lists::metrics(&node).await);
     lists::expect_all(&read(&folder, "log-fields.txt"), &lists::log_fields(&node.log()));
@@ -85,15 +87,15 @@ async fn clients_of_the_latest_release_get_unchanged_responses() {
 #[tokio::test]
 async fn stores_of_earlier_releases_open_and_keep_working() {
     let check = async |folder: PathBuf| {
-        let mut node = open(&folder).await;
-        let mut names = kept(&folder);
-        Story::read(&folder, "opened.jsonl").play(node.addresses(), &mut names).await.assert_as_recorded();
-        migrated::check(&node).await;
-        if level(&folder) < 3 {
+        let mut node = start_on_release(&folder).await;
+        let mut names = saved_values(&folder);
+        Story::read(&folder, "opened.jsonl").run(node.addresses(), &mut names).await.assert_as_recorded();
+        migrated::verify_migrated(&node).await;
+        if storage_level(&folder) < 3 {
             migrated::erase_linked_contact(&node, &names).await;
             assert!(node.stop().await.success());
             for file in ["store.redb", "store.log"] {
-                let bytes = std::fs::read(node.data().join(file)).expect("a file");
+                let bytes = std::fs::read(node.data_dir().join(file)).expect("a file");
                 assert!(!String::from_utf8_lossy(&bytes).contains(migrated::ADDRESS), "{file} of {folder:?}");
             }
         }
@@ -109,7 +111,7 @@ fn released_command_lines_settings_and_chart_values_are_accepted() {
     let program = Path::new(env!("CARGO_BIN_EXE_holdfast"));
     let folder = releases().pop().expect("a release");
     lists::expect_all(&read(&folder, "flags.txt"), &lists::flags(program));
-    lists::expect_all(&read(&folder, "settings.txt"), &lists::settings(program));
+    lists::expect_all(&read(&folder, "settings.txt"), &lists::setting_keys(program));
     lists::expect_all(&read(&folder, "chart-values.txt"), &lists::chart_values());
-    lists::expect_taken(program, &read(&folder, "settings.txt"));
+    lists::expect_settings_accepted(program, &read(&folder, "settings.txt"));
 }

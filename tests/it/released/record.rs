@@ -6,21 +6,22 @@ use std::path::{Path, PathBuf};
 
 use super::restore::RESTORED;
 use super::story::{
-    DECIDED, Line, SECRETS, Story, kept, log_beside, names, pack, plan, releases, restore, save_names,
+    DECISIONS_STORY, Exchange, SECRETS_FILE, Story, decision_log_path, initial_values, pack, plan, releases,
+    restore, save_values, saved_values,
 };
 use super::{DATA, LOG, lists, unpack};
 use crate::support::Node;
 
 /// The stories and configurations that are copied from the previous release.
-const INHERITED: [&str; 9] = [
+const INHERITED_FILES: [&str; 9] = [
     "center.toml",
     "center-2.toml",
     "responses.toml",
-    SECRETS,
+    SECRETS_FILE,
     "requests.jsonl",
     "data.jsonl",
     "opened.jsonl",
-    DECIDED,
+    DECISIONS_STORY,
     RESTORED,
 ];
 
@@ -29,7 +30,7 @@ fn write(folder: &Path, file: &str, lines: impl IntoIterator<Item = String>) {
     std::fs::write(folder.join(file), text).expect("cannot write the file");
 }
 
-pub fn story(folder: &Path, file: &str, lines: &[Line]) {
+pub fn story(folder: &Path, file: &str, lines: &[Exchange]) {
     write(folder, file, lines.iter().map(|line| serde_json::to_string(line).expect("JSON")));
 }
 
@@ -43,17 +44,17 @@ async fn record() {
     let last = releases().pop().expect("expected an earlier release");
     let folder = last.parent().expect("a folder").join(name);
     std::fs::create_dir_all(&folder).expect("cannot create the folder");
-    for file in INHERITED.iter().filter(|file| !folder.join(file).exists()) {
+    for file in INHERITED_FILES.iter().filter(|file| !folder.join(file).exists()) {
         std::fs::copy(last.join(file), folder.join(file)).expect("cannot copy the file");
     }
     super::unfinished::record(&folder).await;
     let requests = Story::read(&folder, "requests.jsonl");
     let mut node = plan(&folder).start().await;
     let other = plan(&folder).start().await;
-    let mut known = names();
-    let first = requests.play(node.addresses(), &mut known).await;
-    let second = requests.play(other.addresses(), &mut names()).await;
-    story(&folder, "requests.jsonl", &first.both(&second, false));
+    let mut known = initial_values();
+    let first = requests.run(node.addresses(), &mut known).await;
+    let second = requests.run(other.addresses(), &mut initial_values()).await;
+    story(&folder, "requests.jsonl", &first.common_parts(&second, false));
     write(&folder, "metrics.txt", lists::metrics(&other).await);
     // Record only INFO lines, because warnings depend on the machine, for example on its open-file limit.
     let log = other.log();
@@ -64,27 +65,27 @@ async fn record() {
     // deliveries and retention are paused until an admin resumes both with `POST /v1/admin/store/release`.
     // `data.jsonl` has that request.
     assert!(node.stop().await.success());
-    restore(&node.data(), &[]).await;
+    restore(&node.data_dir(), &[]).await;
     node.start_again().await;
-    Story::read(&folder, "data.jsonl").play(node.addresses(), &mut known).await.expect_accepted();
+    Story::read(&folder, "data.jsonl").run(node.addresses(), &mut known).await.expect_accepted();
     // Kill the node, as a power cut would, so that some data is only in the write-ahead log.
     node.kill();
-    pack(&folder.join(DATA), &node.data());
-    pack(&folder.join(LOG), &log_beside(&node.data()));
-    save_names(&folder.join("names.json"), known.clone());
+    pack(&folder.join(DATA), &node.data_dir());
+    pack(&folder.join(LOG), &decision_log_path(&node.data_dir()));
+    save_values(&folder.join("names.json"), known.clone());
     super::restore::record(&folder, node, &mut known).await;
-    let opened = Story::read(&folder, "opened.jsonl").without_answers();
+    let opened = Story::read(&folder, "opened.jsonl").without_responses();
     let mut twice = Vec::new();
     for _ in 0..2 {
         let plan = plan(&folder);
-        unpack(&folder, &plan.data());
+        unpack(&folder, &plan.data_dir());
         let node: Node = plan.start().await;
-        twice.push(opened.play(node.addresses(), &mut kept(&folder)).await);
+        twice.push(opened.run(node.addresses(), &mut saved_values(&folder)).await);
     }
-    story(&folder, "opened.jsonl", &twice[0].both(&twice[1], true));
+    story(&folder, "opened.jsonl", &twice[0].common_parts(&twice[1], true));
 
     let program = PathBuf::from(crate::support::binary());
     write(&folder, "flags.txt", lists::flags(&program));
-    write(&folder, "settings.txt", lists::lines_of_settings(&program));
+    write(&folder, "settings.txt", lists::setting_lines(&program));
     write(&folder, "chart-values.txt", lists::chart_values());
 }

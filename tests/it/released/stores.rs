@@ -12,12 +12,13 @@ use holdfast_store::status::StoreStatus;
 use serde_json::json;
 
 use super::story::{
-    Line, Names, Story, extract, kept, names, pack, plan_with_receiver, releases, save_names,
+    Exchange, SavedValues, Story, extract, initial_values, pack, plan_with_receiver, releases, save_values,
+    saved_values,
 };
 use super::{clock, mail};
 use crate::support::Node;
-use crate::support::node::{self, Plan};
-use crate::support::provider::Provider;
+use crate::support::node::{self, NodePlan};
+use crate::support::provider::MockProvider;
 use crate::support::wait::until;
 
 const EMAILS: &str = "emails";
@@ -25,93 +26,94 @@ const ENCRYPTED: &str = "encrypted";
 const HELD: &str = "held";
 const SAMPLE: &str = "sample";
 /// Seconds from the recording to the start of the node that opens it.
-const AGE: i64 = 60;
+const STORE_AGE_SECS: i64 = 60;
 /// After this many seconds, only the stored cursor leads to the work of a pending digest.
-const DIGEST_AGE: i64 = 600;
+const DIGEST_AGE_SECS: i64 = 600;
 /// Part of the privacy job's `state` row while it erases a contact: an empty `keep`, and `excluded_before`.
-const ERASING_CONTACT: &[u8] = b"\x06\x40\x18\xaa\x1b";
+const ERASING_CONTACT_BYTES: &[u8] = b"\x06\x40\x18\xaa\x1b";
 /// Records of `store.log` begin at multiples of this.
-const PAGE: usize = 4096;
+const LOG_PAGE_BYTES: usize = 4096;
 
 fn archive(folder: &Path, name: &str) -> PathBuf {
     folder.join(format!("{name}.tar.gz"))
 }
 
-fn plan(folder: &Path) -> Plan {
+fn plan(folder: &Path) -> NodePlan {
     plan_with_receiver(folder, axum::Router::new())
 }
 
-fn with_export(plan: Plan) -> Plan {
-    let directory = plan.data().with_file_name("export");
-    plan.set("HOLDFAST_EXPORT__URL", directory.to_str().expect("UTF-8"))
+fn with_export(plan: NodePlan) -> NodePlan {
+    let directory = plan.data_dir().with_file_name("export");
+    plan.env("HOLDFAST_EXPORT__URL", directory.to_str().expect("UTF-8"))
 }
 
 /// Runs the story and kills the node. The search index is removed, because a node rebuilds it.
-async fn fill(folder: &Path, name: &str, node: &mut Node, mut names: Names) {
+async fn run_story_and_kill(folder: &Path, name: &str, node: &mut Node, mut names: SavedValues) {
     let mut story = Story::read(folder, &format!("{name}-data.jsonl"));
     if name == HELD {
         // Without the rewrite, the erasure never completes.
         let (to, ask, who) = ("staff".into(), "GET /v1/contacts/{contact}".into(), "key".into());
-        let erased = Line { to, ask, who, until: "\"status\":404".into(), status: 404, ..Line::default() };
+        let erased =
+            Exchange { to, ask, who, until: "\"status\":404".into(), status: 404, ..Exchange::default() };
         *story.lines.last_mut().expect("the wait for the erasure") = erased;
     }
-    story.play(node.addresses(), &mut names).await.expect_accepted();
+    story.run(node.addresses(), &mut names).await.expect_accepted();
     node.kill();
-    save_names(&node.data().join("names.json"), names);
-    std::fs::remove_dir_all(node.data().join("search")).expect("a search index");
+    save_values(&node.data_dir().join("names.json"), names);
+    std::fs::remove_dir_all(node.data_dir().join("search")).expect("a search index");
 }
 
 /// Provides the secret `file:smtp`.
-fn with_smtp(plan: Plan, url: &str) -> Plan {
-    std::fs::write(plan.data().with_file_name("secrets").join("smtp"), url).expect("written");
+fn with_smtp(plan: NodePlan, url: &str) -> NodePlan {
+    std::fs::write(plan.data_dir().with_file_name("secrets").join("smtp"), url).expect("written");
     plan
 }
 
-fn with_key(plan: Plan, folder: &Path) -> Plan {
-    plan.set("HOLDFAST_ENCRYPTION__KEY_FILE", folder.join("encrypted-key.txt").to_str().expect("UTF-8"))
+fn with_key(plan: NodePlan, folder: &Path) -> NodePlan {
+    plan.env("HOLDFAST_ENCRYPTION__KEY_FILE", folder.join("encrypted-key.txt").to_str().expect("UTF-8"))
 }
 
-async fn record_smtp_outage(folder: &Path, name: &str, plan: Plan) -> Node {
+async fn record_smtp_outage(folder: &Path, name: &str, plan: NodePlan) -> Node {
     let mut node = with_smtp(plan, "smtp://127.0.0.1:0?tls=none").start().await;
-    fill(folder, name, &mut node, names()).await;
+    run_story_and_kill(folder, name, &mut node, initial_values()).await;
     node
 }
 
 async fn record_sample(folder: &Path) -> Node {
-    let provider = Provider::start().await;
-    let mut names = names();
+    let provider = MockProvider::start().await;
+    let mut names = initial_values();
     let claims = json!({"sub": "u-1", "email": "pia@example.com", "given_name": "Pia", "groups": ["staff"]});
-    provider.signs_in("c1", ("verifier-of-the-page", "nonce-of-the-page"), &claims);
-    names.insert("issuer".into(), provider.url.into());
-    let mut node = with_export(plan(folder)).sample(6, 2).start().await;
-    let exported = node.scratch().join("export/conversations");
+    provider.issue_code("c1", ("verifier-of-the-page", "nonce-of-the-page"), &claims);
+    names.insert("issuer".into(), provider.issuer_url.into());
+    let mut node = with_export(plan(folder)).with_sample(6, 2).start().await;
+    let exported = node.scratch_dir().join("export/conversations");
     until("the nightly export", || ready(exported.exists().then_some(()))).await;
-    fill(folder, SAMPLE, &mut node, names).await;
+    run_story_and_kill(folder, SAMPLE, &mut node, names).await;
     node
 }
 
 fn find_erasure(bytes: &[u8]) -> Option<usize> {
-    bytes.windows(ERASING_CONTACT.len()).position(|window| window == ERASING_CONTACT)
+    bytes.windows(ERASING_CONTACT_BYTES.len()).position(|window| window == ERASING_CONTACT_BYTES)
 }
 
 /// Restores a backup that was taken during an erasure. That moment is too short for a kill, so the next record
 /// of `store.log` is overwritten, as by a power failure.
-async fn record_held(folder: &Path) -> Node {
+async fn record_mid_erasure(folder: &Path) -> Node {
     let mut node = plan(folder).start().await;
     // A folder in place of its new file stops the rewrite with which an erasure wipes the log.
-    let obstacle = node.data().join("store.redb.new");
+    let obstacle = node.data_dir().join("store.redb.new");
     std::fs::create_dir(&obstacle).expect("a folder");
-    fill(folder, HELD, &mut node, names()).await;
+    run_story_and_kill(folder, HELD, &mut node, initial_values()).await;
     std::fs::remove_dir(obstacle).expect("removed");
-    let path = node.data().join("store.log");
+    let path = node.data_dir().join("store.log");
     let mut log = std::fs::read(&path).expect("the log");
-    let next = find_erasure(&log).expect("the erasure of a contact").next_multiple_of(PAGE);
-    log[next..next + PAGE].fill(0);
+    let next = find_erasure(&log).expect("the erasure of a contact").next_multiple_of(LOG_PAGE_BYTES);
+    log[next..next + LOG_PAGE_BYTES].fill(0);
     std::fs::write(path, log).expect("written");
 
     let mut command = node::holdfast();
-    command.args(["store", "restore", "--without-log"]).current_dir(node.scratch());
-    command.env("HOLDFAST_STORE__DIRECTORY", node.data());
+    command.args(["store", "restore", "--without-log"]).current_dir(node.scratch_dir());
+    command.env("HOLDFAST_STORE__DIRECTORY", node.data_dir());
     let output = node::run(command).await;
     assert!(output.status.success(), "{output:?}");
     node
@@ -125,42 +127,42 @@ async fn record() {
     for name in [HELD, SAMPLE, EMAILS, ENCRYPTED].into_iter().filter(|name| !archive(&folder, name).exists())
     {
         let node = match name {
-            HELD => record_held(&folder).await,
+            HELD => record_mid_erasure(&folder).await,
             SAMPLE => record_sample(&folder).await,
             ENCRYPTED => record_smtp_outage(&folder, name, with_key(plan(&folder), &folder)).await,
             _ => record_smtp_outage(&folder, name, plan(&folder)).await,
         };
-        pack(&archive(&folder, name), &node.data());
+        pack(&archive(&folder, name), &node.data_dir());
     }
 }
 
 /// Each release that has this store, with a node that is ready to open it.
-fn unpacked(name: &str, age: i64) -> Vec<(PathBuf, Plan)> {
+fn unpack_stores(name: &str, age: i64) -> Vec<(PathBuf, NodePlan)> {
     let mut found = Vec::new();
-    if clock::library().is_none() {
+    if clock::libfaketime_path().is_none() {
         eprintln!("\n!!! SKIPPED: needs libfaketime\n");
         return found;
     }
     for folder in releases().into_iter().filter(|folder| archive(folder, name).exists()) {
         let plan = plan(&folder).without_center();
-        extract(&archive(&folder, name), &plan.data());
-        let clock = clock::variables(&plan.data(), age);
-        found.push((folder, clock.iter().fold(plan, |plan, (variable, value)| plan.set(variable, value))));
+        extract(&archive(&folder, name), &plan.data_dir());
+        let clock = clock::clock_env(&plan.data_dir(), age);
+        found.push((folder, clock.iter().fold(plan, |plan, (variable, value)| plan.env(variable, value))));
     }
     assert!(!found.is_empty());
     found
 }
 
-async fn check(folder: &Path, name: &str, node: &Node, mut names: Names) {
-    names.extend(kept(&node.data()));
+async fn check(folder: &Path, name: &str, node: &Node, mut names: SavedValues) {
+    names.extend(saved_values(&node.data_dir()));
     let story = Story::read(folder, &format!("{name}-opened.jsonl"));
-    story.play(node.addresses(), &mut names).await.assert_as_recorded();
+    story.run(node.addresses(), &mut names).await.assert_as_recorded();
 }
 
 #[tokio::test]
 async fn pending_emails_are_sent_and_attachments_downloaded() {
-    for (folder, plan) in unpacked(EMAILS, AGE) {
-        let mut names = names();
+    for (folder, plan) in unpack_stores(EMAILS, STORE_AGE_SECS) {
+        let mut names = initial_values();
         mail::start(&mut names);
         let node = with_smtp(plan, names["smtp"].as_str().unwrap()).start().await;
         check(&folder, EMAILS, &node, names).await;
@@ -169,8 +171,8 @@ async fn pending_emails_are_sent_and_attachments_downloaded() {
 
 #[tokio::test]
 async fn an_encrypted_store_opens_and_sends_its_pending_digest() {
-    for (folder, plan) in unpacked(ENCRYPTED, DIGEST_AGE) {
-        let mut names = names();
+    for (folder, plan) in unpack_stores(ENCRYPTED, DIGEST_AGE_SECS) {
+        let mut names = initial_values();
         mail::start(&mut names);
         let node = with_smtp(with_key(plan, &folder), names["smtp"].as_str().unwrap()).start().await;
         check(&folder, ENCRYPTED, &node, names).await;
@@ -182,30 +184,30 @@ async fn a_held_restore_stays_held_and_finishes_its_erasure() {
     // This build's store too, so that its recorder keeps working.
     let newest = releases().pop().expect("a release");
     let own = plan(&newest).without_center();
-    std::fs::rename(record_held(&newest).await.data(), own.data()).unwrap();
-    for (folder, plan) in unpacked(HELD, AGE).into_iter().chain([(newest, own)]) {
-        let rows = embedded::open(Options::new(plan.data())).unwrap();
+    std::fs::rename(record_mid_erasure(&newest).await.data_dir(), own.data_dir()).unwrap();
+    for (folder, plan) in unpack_stores(HELD, STORE_AGE_SECS).into_iter().chain([(newest, own)]) {
+        let rows = embedded::open(Options::new(plan.data_dir())).unwrap();
         let status = StoreStatus::read(&*rows).await.unwrap();
         assert_eq!(Some(status.replay_from), status.restored_at);
         let state = reading::partition(&*rows, Table::Privacy, "state".into(), Bytes::new()).await.unwrap();
         assert!(find_erasure(&state[0].value).is_some(), "the archive has no unfinished erasure");
         rows.close();
         drop(rows);
-        check(&folder, HELD, &plan.start().await, names()).await;
+        check(&folder, HELD, &plan.start().await, initial_values()).await;
     }
 }
 
 #[tokio::test]
 async fn sample_data_sso_users_and_job_progress_are_read() {
-    for (folder, plan) in unpacked(SAMPLE, AGE) {
+    for (folder, plan) in unpack_stores(SAMPLE, STORE_AGE_SECS) {
         let node = with_export(plan).start().await;
         // Without its progress row, the export would count from the node's start.
         until("the age of the recorded export", || async {
-            let metrics = node.admin("GET", "/metrics").send().await.text;
+            let metrics = node.ops_request("GET", "/metrics").send().await.text;
             let age = metrics.lines().find_map(|line| line.strip_prefix("holdfast_export_age_seconds "))?;
-            age.parse::<i64>().ok().filter(|age| *age > AGE / 2)
+            age.parse::<i64>().ok().filter(|age| *age > STORE_AGE_SECS / 2)
         })
         .await;
-        check(&folder, SAMPLE, &node, names()).await;
+        check(&folder, SAMPLE, &node, initial_values()).await;
     }
 }

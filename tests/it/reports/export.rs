@@ -7,9 +7,9 @@ use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan as _};
 use serde_json::Value;
 
-use super::support::{error, get};
+use super::support::{error_summary, get};
 use crate::support::http::http_request;
-use crate::support::node::{Plan, holdfast, run};
+use crate::support::node::{NodePlan, holdfast, run};
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
 
@@ -19,13 +19,13 @@ const DATASETS: [&str; 4] = ["intervals", "conversations", "participants", "chat
 type Rows = Vec<BTreeMap<String, String>>;
 
 /// The first and last day of a period that contains the whole history.
-fn days() -> (String, String) {
+fn history_period() -> (String, String) {
     let today = Timestamp::now().to_zoned_datetime(TimeZone::UTC).date();
     ((today - 4.days()).to_string(), (today + 1.day()).to_string())
 }
 
 fn period() -> String {
-    format!("from={}&to={}", days().0, days().1)
+    format!("from={}&to={}", history_period().0, history_period().1)
 }
 
 fn path(query: &str) -> String {
@@ -35,7 +35,7 @@ fn path(query: &str) -> String {
 async fn download(caller: &Agent, dataset: &str) -> Rows {
     let response = caller.request("GET", &path(&format!("dataset={dataset}"))).send().await;
     assert_eq!(
-        (response.status, response.kind.as_str()),
+        (response.status, response.content_type.as_str()),
         (200, "text/csv; charset=utf-8"),
         "{}",
         response.text
@@ -52,7 +52,8 @@ fn sum(rows: &Rows, column: &str) -> u64 {
 async fn sample_data_is_exported_to_those_who_may_see_it() {
     let folder = tempfile::tempdir().unwrap();
     let location = folder.path().to_str().unwrap();
-    let mut node = Plan::new().sample(CONVERSATIONS, 2).set("HOLDFAST_EXPORT__URL", location).start().await;
+    let mut node =
+        NodePlan::new().with_sample(CONVERSATIONS, 2).env("HOLDFAST_EXPORT__URL", location).start().await;
     let sue = Agent::sign_in(&node, "sue").await;
     let report = until("the backfill", || async {
         Some(get(&sue, &format!("/v1/statistics?{}", period())).await)
@@ -109,14 +110,14 @@ async fn datasets_add_up_to_the_report(sue: &Agent, total: &Value) {
         assert_eq!(number(&fact["SESSION_DURATION"]), number(&conversation["resolution_ms"]) / 1_000);
     }
 
-    let (_, headers, body) = sue.request("GET", &path("dataset=intervals&format=parquet")).raw().await;
+    let (_, headers, body) = sue.request("GET", &path("dataset=intervals&format=parquet")).send_raw().await;
     assert_eq!(
         headers["content-disposition"],
-        format!("attachment; filename=\"intervals-{}.parquet\"", days().0)
+        format!("attachment; filename=\"intervals-{}.parquet\"", history_period().0)
     );
     assert!(body.starts_with(b"PAR1") && body.ends_with(b"PAR1"));
     let (_, _, body) =
-        sue.request("GET", &path("dataset=participants&separator=semicolon&bom=true")).raw().await;
+        sue.request("GET", &path("dataset=participants&separator=semicolon&bom=true")).send_raw().await;
     assert!(body.starts_with("\u{feff}local_date;zone;session;".as_bytes()));
 }
 
@@ -138,37 +139,40 @@ async fn invalid_requests_are_explained(sue: &Agent) {
         ("dataset=intervals&format=json", "format"),
         ("dataset=intervals&zone=Mars/Olympus", "zone"),
     ] {
-        assert_eq!(error(sue, &path(query)).await, format!("400 malformed_query {field}"));
+        assert_eq!(error_summary(sue, &path(query)).await, format!("400 malformed_query {field}"));
     }
     for range in ["from=2026-03-02&to=2026-03-01", "from=2020-01-01&to=2026-03-01"] {
         let path = format!("/v1/statistics/export?dataset=intervals&{range}");
-        assert_eq!(error(sue, &path).await, "400 malformed_query to");
+        assert_eq!(error_summary(sue, &path).await, "400 malformed_query to");
     }
 }
 
 async fn only_supervisors_export_and_only_their_units(node: &Node, sue: &Agent) {
-    let url = format!("{}/v1/config", node.ops());
+    let url = format!("{}/v1/config", node.ops_url());
     let center = http_request("GET", &url).bearer(&sue.token).send().await.text;
     let password = center.lines().find(|line| line.starts_with("password")).expect("a password");
     let more = [("otto", "supervisor", "other"), ("ada", "admin", "demo")].map(|(name, role, unit)| {
         format!("[agent.{name}]\nnick = '{name}'\nunits = ['{unit}']\nroles = ['{role}']\n{password}\n")
     });
     let center = format!("{center}\n[unit.other]\ntitle = 'Other'\n{}", more.concat());
-    http_request("PUT", &url).bearer(&sue.token).header("if-match", "1").text(center).send().await.good();
+    http_request("PUT", &url).bearer(&sue.token).header("if-match", "1").text(center).send().await.ok_json();
 
     let otto = Agent::sign_in(node, "otto").await;
     for dataset in DATASETS {
         assert_eq!(download(&otto, dataset).await, Rows::new(), "{dataset}");
     }
-    assert_eq!(error(&otto, &path("dataset=intervals&unit=demo")).await, "403 not_allowed unit");
+    assert_eq!(error_summary(&otto, &path("dataset=intervals&unit=demo")).await, "403 not_allowed unit");
     for name in ["ann", "ada"] {
         assert_eq!(
-            error(&Agent::sign_in(node, name).await, &path("dataset=intervals")).await,
+            error_summary(&Agent::sign_in(node, name).await, &path("dataset=intervals")).await,
             "403 not_allowed"
         );
     }
     assert_eq!(
-        http_request("GET", &format!("{}{}", node.staff(), path("dataset=intervals"))).send().await.status,
+        http_request("GET", &format!("{}{}", node.staff_url(), path("dataset=intervals")))
+            .send()
+            .await
+            .status,
         401
     );
     for words in [["agent:sue", "chat_session_fact"], ["agent:ann", "refused"]] {
@@ -181,9 +185,17 @@ async fn only_supervisors_export_and_only_their_units(node: &Node, sue: &Agent) 
 async fn the_command_line_downloads(node: &Node, sue: &Agent) {
     let export = |arguments: &[&str]| {
         let mut command = holdfast();
-        command.args(["statistics", "export", "conversations", "--from", &days().0, "--to", &days().1]);
-        command.args(["--staff", &node.staff()]).args(arguments);
-        command.env("HOLDFAST_KEY", &sue.token).current_dir(node.scratch());
+        command.args([
+            "statistics",
+            "export",
+            "conversations",
+            "--from",
+            &history_period().0,
+            "--to",
+            &history_period().1,
+        ]);
+        command.args(["--staff", &node.staff_url()]).args(arguments);
+        command.env("HOLDFAST_KEY", &sue.token).current_dir(node.scratch_dir());
         run(command)
     };
     let expected = sue.request("GET", &path("dataset=conversations")).send().await.text;
@@ -194,8 +206,10 @@ async fn the_command_line_downloads(node: &Node, sue: &Agent) {
         !failed.status.success() && String::from_utf8_lossy(&failed.stderr).contains("IANA"),
         "{failed:?}"
     );
-    assert!(std::fs::read(node.scratch().join("all.parquet")).expect("the first file").ends_with(b"PAR1"));
-    assert!(!node.scratch().join("all.parquet.partial").exists());
+    assert!(
+        std::fs::read(node.scratch_dir().join("all.parquet")).expect("the first file").ends_with(b"PAR1")
+    );
+    assert!(!node.scratch_dir().join("all.parquet.partial").exists());
 }
 
 async fn the_nightly_export_is_written(node: &Node, location: &Path) {
@@ -209,11 +223,11 @@ async fn the_nightly_export_is_written(node: &Node, location: &Path) {
         assert!(day.to_string_lossy().contains(&format!("{dataset}/date=20")), "{day:?}");
         assert!(std::fs::read(day.join("part-0.parquet")).expect("a file").ends_with(b"PAR1"));
         let mode = |path: &Path| path.metadata().expect("a file").permissions();
-        let default = mode(&node.scratch().join("center.toml"));
+        let default = mode(&node.scratch_dir().join("center.toml"));
         assert_eq!(mode(&day.join("part-0.parquet")), default, "analysts can read it");
     }
     until("the export's age", || async {
-        let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+        let metrics = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
         let age = metrics.lines().find_map(|line| line.strip_prefix("holdfast_export_age_seconds "))?;
         (age != "0").then_some(())
     })
@@ -222,9 +236,9 @@ async fn the_nightly_export_is_written(node: &Node, location: &Path) {
 
 #[tokio::test]
 async fn sample_data_leaves_a_store_in_use_unchanged() {
-    let node = Plan::new().at_level_6().sample(5, 1).start().await;
+    let node = NodePlan::new().at_level_6().with_sample(5, 1).start().await;
     assert!(node.log().contains("--sample-data is ignored because the store is not empty"));
     let records =
-        Agent::with_token(&node, crate::support::node::KEY).request("GET", "/v1/records").send().await;
-    assert_eq!(records.good()["records"], serde_json::json!([]));
+        Agent::with_token(&node, crate::support::node::API_KEY).request("GET", "/v1/records").send().await;
+    assert_eq!(records.ok_json()["records"], serde_json::json!([]));
 }

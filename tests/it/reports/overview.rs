@@ -6,7 +6,7 @@ use holdfast_provider_simulator::Kind;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::support::{error, get, post, report};
+use super::support::{error_summary, get, post, report};
 use crate::messaging::support::{Harness, SERVICE};
 use crate::support::http::http_request;
 use crate::support::wait::until;
@@ -51,14 +51,14 @@ impl Day {
         crate::released::mail::start(&mut urls);
         let mail = format!("{MAIL}service = '{SERVICE}'\nimap = {}\nsmtp = {}\n", urls["imap"], urls["smtp"]);
         let builder = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true\nask_rating = false");
-        let harness = builder.tables(&mail).start().await;
+        let harness = builder.extra_toml(&mail).start().await;
         let ann = harness.ready_agent("ann").await;
         let ben = Agent::sign_in(&harness.node, "ben").await;
         Self { harness, mailbox: format!("{}/inbox", urls["mail"].as_str().expect("a URL")), ann, ben }
     }
 
     async fn question(&self, session: String, text: &str) -> Question {
-        let at = self.harness.event(&session, |event| event["text"] == text).await["at"].clone();
+        let at = self.harness.wait_event(&session, |event| event["text"] == text).await["at"].clone();
         Question { session, at }
     }
 
@@ -72,7 +72,7 @@ impl Day {
     async fn whatsapp(&self, number: u32) -> Question {
         let phone = self.harness.phone(Kind::WhatsApp, number);
         phone.text("Where is my parcel?").await;
-        self.question(self.harness.session(&phone).await, "Where is my parcel?").await
+        self.question(self.harness.wait_session(&phone).await, "Where is my parcel?").await
     }
 
     async fn email(&self, name: &str) -> Question {
@@ -96,23 +96,27 @@ impl Day {
         session
     }
 
-    /// The milliseconds from a question to the answer in this conversation.
-    async fn reply_time(&self, question: &Question, session: &str) -> i64 {
-        millis(&self.harness.event(session, |event| event["text"] == ANSWER).await["at"])
+    async fn reply_time_ms(&self, question: &Question, session: &str) -> i64 {
+        millis(&self.harness.wait_event(session, |event| event["text"] == ANSWER).await["at"])
             - millis(&question.at)
     }
 
     async fn answer(&self, agent: &Agent, question: &Question) -> i64 {
         act(agent, &question.session, "messages", json!({"text": ANSWER})).await;
-        self.reply_time(question, &question.session).await
+        self.reply_time_ms(question, &question.session).await
     }
 
     /// Four conversations that get an answer, and their first reply times. The email stays open.
-    async fn answered(&self) -> [i64; 4] {
+    async fn add_answered(&self) -> [i64; 4] {
         let (customer, chat) = self.chat().await;
         self.harness.accept(&self.ann, &chat.session).await;
         let in_chat = self.answer(&self.ann, &chat).await;
-        customer.request("POST", "/data").json(&json!({"set": {"customer.stars": "5"}})).send().await.good();
+        customer
+            .request("POST", "/data")
+            .json(&json!({"set": {"customer.stars": "5"}}))
+            .send()
+            .await
+            .ok_json();
         act(&self.ann, &chat.session, "conclude", json!({})).await;
         post(&self.ann, "/v1/agents/me/state", json!({"state": "not_ready"})).await;
 
@@ -123,16 +127,17 @@ impl Day {
         let dropped = self.whatsapp(2).await;
         act(&self.ben, &dropped.session, "conclude", json!({})).await;
         let request = self.ben.request("POST", &format!("/v1/follow-ups/{}/reply", dropped.session));
-        let reply = request.header("Idempotency-Key", "a").json(&json!({"text": ANSWER})).send().await.good();
+        let reply =
+            request.header("Idempotency-Key", "a").json(&json!({"text": ANSWER})).send().await.ok_json();
         let next = reply["session"].as_str().expect("the next conversation");
-        let as_follow_up = self.reply_time(&dropped, next).await;
+        let as_follow_up = self.reply_time_ms(&dropped, next).await;
         act(&self.ben, next, "conclude", json!({})).await;
 
         [in_chat, directly, as_follow_up, self.answer(&self.ann, &self.email("dora").await).await]
     }
 
     /// Spam, and five customers who still wait. Returns the oldest questions by email, WhatsApp and chat.
-    async fn unanswered(&self) -> [Value; 3] {
+    async fn add_unanswered(&self) -> [Value; 3] {
         self.spam("offers").await;
         let canceled = self.email("emil").await;
         let sent = act(&self.ann, &canceled.session, "messages", json!({"text": ANSWER})).await;
@@ -143,14 +148,13 @@ impl Day {
         act(&self.ann, &self.whatsapp(4).await.session, "messages", json!({"text": "Let me check."})).await;
 
         let (customer, abandoned) = self.chat().await;
-        customer.request("POST", "/leave").json(&json!({})).send().await.good();
+        customer.request("POST", "/leave").json(&json!({})).send().await.ok_json();
         self.chat().await;
         [canceled.at, snoozed.at, abandoned.at]
     }
 }
 
-/// Waits until the figures are as expected, and prints them otherwise.
-async fn expect(what: &str, expected: Value, figures: impl AsyncFn() -> Value) {
+async fn expect_figures(what: &str, expected: Value, figures: impl AsyncFn() -> Value) {
     let last = parking_lot::Mutex::new(Value::Null);
     until(&format!("{what} to be {expected}"), || async {
         let found = figures().await;
@@ -163,7 +167,7 @@ async fn expect(what: &str, expected: Value, figures: impl AsyncFn() -> Value) {
 }
 
 /// The metrics of each row, in the order of `names`.
-async fn rows(caller: &Agent, of: &str, names: &[&str]) -> Value {
+async fn row_metrics(caller: &Agent, of: &str, names: &[&str]) -> Value {
     let report = report(caller, &format!("of={of}&metrics={}", names.join(","))).await;
     let row = |row: &Value| {
         let figures: Value = names.iter().map(|name| row["metrics"][name].clone()).collect();
@@ -180,8 +184,8 @@ fn waiting([queued, inbox, snoozed, follow_up]: [u32; 4], oldest: &Value) -> Val
 #[tokio::test]
 async fn the_figures_and_the_backlog_of_all_channels_equal_a_count_by_hand() {
     let day = Day::start().await;
-    let [chat, direct, follow_up, email] = day.answered().await.map(|time| time as f64);
-    let [canceled, snoozed, abandoned] = day.unanswered().await;
+    let [chat, direct, follow_up, email] = day.add_answered().await.map(|time| time as f64);
+    let [canceled, snoozed, abandoned] = day.add_unanswered().await;
     let sue = Agent::sign_in(&day.harness.node, "sue").await;
 
     // "Let me check" is an inbox reply. The canceled email and the reply to the follow-up are not.
@@ -191,10 +195,10 @@ async fn the_figures_and_the_backlog_of_all_channels_equal_a_count_by_hand() {
         "whatsapp": [4, 2, f64::midpoint(direct, follow_up), 2, 1.0, null],
         "mail": [2, 0, email, 1, 1.0, null],
     });
-    expect("the channels", by_channel, async || rows(&sue, "channel", &names).await).await;
+    expect_figures("the channels", by_channel, async || row_metrics(&sue, "channel", &names).await).await;
     let by_agent =
         json!({"ann": [1, f64::midpoint(chat, email)], "ben": [2, f64::midpoint(direct, follow_up)]});
-    let mut agents = rows(&sue, "agent", &["resolved", "first_reply_time"]).await;
+    let mut agents = row_metrics(&sue, "agent", &["resolved", "first_reply_time"]).await;
     // Her time signed in may already have a row.
     agents.as_object_mut().expect("rows").remove("sue");
     assert_eq!(agents, by_agent);
@@ -206,7 +210,8 @@ async fn the_figures_and_the_backlog_of_all_channels_equal_a_count_by_hand() {
         "whatsapp": waiting([0, 1, 1, 0], &snoozed),
         "mail": waiting([0, 1, 0, 0], &canceled),
     });
-    expect("the backlog", by_channel, async || backlog(&sue, "of=channel").await["rows"].take()).await;
+    expect_figures("the backlog", by_channel, async || backlog(&sue, "of=channel").await["rows"].take())
+        .await;
     let all = backlog(&sue, "").await;
     assert_eq!((&all["total"], &all["partial"]), (&waiting([1, 2, 1, 1], &canceled), &json!(false)));
     assert_eq!(all["ages"][0], json!({"from_hours": 0, "waiting": 5}));
@@ -216,9 +221,9 @@ async fn the_figures_and_the_backlog_of_all_channels_equal_a_count_by_hand() {
     assert_eq!(backlog(&sue, "channel=mail,web&service=support").await["total"]["waiting"], 2);
 
     assert_eq!(backlog(&day.ben, "").await["total"], of_ben);
-    assert_eq!(error(&day.ben, "/v1/statistics/backlog?agent=ann").await, "403 not_allowed agent");
-    assert_eq!(error(&sue, "/v1/statistics/backlog?unit=other").await, "403 not_allowed unit");
-    assert_eq!(error(&sue, "/v1/statistics/backlog?of=tag").await, "400 malformed_query of");
+    assert_eq!(error_summary(&day.ben, "/v1/statistics/backlog?agent=ann").await, "403 not_allowed agent");
+    assert_eq!(error_summary(&sue, "/v1/statistics/backlog?unit=other").await, "403 not_allowed unit");
+    assert_eq!(error_summary(&sue, "/v1/statistics/backlog?of=tag").await, "400 malformed_query of");
 
     // Spam that was genuine, reopened without and with an answer.
     let unanswered = day.spam("fay").await;
@@ -227,5 +232,6 @@ async fn the_figures_and_the_backlog_of_all_channels_equal_a_count_by_hand() {
     let next = post(&day.ann, &format!("/v1/records/{answered}/reopen"), json!({"text": ANSWER})).await;
     act(&day.ann, next["session"].as_str().expect("the next conversation"), "conclude", json!({})).await;
     let by_channel = json!({"web": [3, 1], "whatsapp": [4, 2], "mail": [4, 1]});
-    expect("the channels", by_channel, async || rows(&sue, "channel", &names[..2]).await).await;
+    expect_figures("the channels", by_channel, async || row_metrics(&sue, "channel", &names[..2]).await)
+        .await;
 }

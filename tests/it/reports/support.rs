@@ -9,32 +9,31 @@ use crate::support::Agent;
 use crate::support::wait::until;
 
 pub async fn get(caller: &Agent, path: &str) -> Value {
-    caller.request("GET", path).send().await.good()
+    caller.request("GET", path).send().await.ok_json()
 }
 
 pub async fn post(caller: &Agent, path: &str, body: Value) -> Value {
-    caller.request("POST", path).json(&body).send().await.good()
+    caller.request("POST", path).json(&body).send().await.ok_json()
 }
 
 /// The status, code and field of an error, such as `400 malformed_query zone`.
-pub async fn error(caller: &Agent, path: &str) -> String {
+pub async fn error_summary(caller: &Agent, path: &str) -> String {
     let answer = caller.request("GET", path).send().await;
     let field = answer.json()["field"].as_str().unwrap_or_default().to_owned();
-    format!("{} {} {field}", answer.status, answer.code()).trim_end().to_owned()
+    format!("{} {} {field}", answer.status, answer.error_code()).trim_end().to_owned()
 }
 
 /// `from` and `to` for a period that contains the whole test in every zone.
-pub fn around_now() -> String {
+pub fn period_around_now() -> String {
     let today: Date = Timestamp::now().to_zoned_datetime(TimeZone::UTC).date();
     format!("from={}&to={}", today - 1.day(), today + 1.day())
 }
 
-/// The report of the period [`around_now`].
+/// The report of the period [`period_around_now`].
 pub async fn report(caller: &Agent, query: &str) -> Value {
-    get(caller, &format!("/v1/statistics?{}&{query}", around_now())).await
+    get(caller, &format!("/v1/statistics?{}&{query}", period_around_now())).await
 }
 
-/// Waits until a metric of that report's total has a value.
 pub async fn wait_for_total(caller: &Agent, query: &str, metric: &str, value: u64) {
     until(&format!("{metric} to be {value} for {query:?}"), || async {
         let report = report(caller, &format!("{query}&metrics={metric}")).await;
@@ -43,7 +42,6 @@ pub async fn wait_for_total(caller: &Agent, query: &str, metric: &str, value: u6
     .await;
 }
 
-/// The value at a JSON pointer in each element of a list.
 pub fn column(list: &Value, pointer: &str) -> Value {
     let list = list.as_array().expect("a list");
     list.iter().map(|element| element.pointer(pointer).cloned().unwrap_or_default()).collect()

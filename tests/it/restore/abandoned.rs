@@ -7,14 +7,13 @@ use holdfast_store::rows::{Batch, Mutation, Rows as _, Table, embedded};
 use serde_json::json;
 
 use super::log::all_logged;
-use super::story::{closed_chat, erase, get, hold, post};
-use super::{back_up, copy, put_back};
+use super::story::{closed_chat, erase_contact, get, hold, post};
+use super::{back_up, copy, replace_store};
 use crate::support::Node;
-use crate::support::node::{Plan, center};
+use crate::support::node::{NodePlan, center};
 use crate::support::wait::until;
 
-/// The default log.
-const LOG: &str = "data-decisions";
+const DEFAULT_LOG_DIR: &str = "data-decisions";
 
 fn key_table(name: char) -> String {
     let hash = name.to_string().repeat(64);
@@ -22,17 +21,22 @@ fn key_table(name: char) -> String {
 }
 
 async fn apply(node: &Node, tables: &str) {
-    let tag = node.admin("GET", "/v1/config").send().await.tag;
-    node.admin("PUT", "/v1/config").header("if-match", &tag).text(center() + tables).send().await.good();
+    let tag = node.ops_request("GET", "/v1/config").send().await.etag;
+    node.ops_request("PUT", "/v1/config")
+        .header("if-match", &tag)
+        .text(center() + tables)
+        .send()
+        .await
+        .ok_json();
 }
 
 async fn config(node: &Node) -> String {
-    node.admin("GET", "/v1/config").send().await.text
+    node.ops_request("GET", "/v1/config").send().await.text
 }
 
 /// Returns the command's warnings.
 async fn restore(node: &Node) -> String {
-    let output = node.command_line(&["store", "restore", "--data", "data"]).await;
+    let output = node.run_cli(&["store", "restore", "--data", "data"]).await;
     assert!(output.status.success(), "{output:?}");
     String::from_utf8(output.stderr).expect("UTF-8")
 }
@@ -41,8 +45,8 @@ async fn restore(node: &Node) -> String {
 /// receipt.
 async fn work_without_log(node: &mut Node, work: impl AsyncFnOnce(&Node)) {
     all_logged(node).await;
-    put_back(node, "backup");
-    let [log, aside] = [LOG, "aside"].map(|name| node.scratch().join(name));
+    replace_store(node, "backup");
+    let [log, aside] = [DEFAULT_LOG_DIR, "aside"].map(|name| node.scratch_dir().join(name));
     fs::rename(&log, &aside).expect("moved");
     node.start_again().await;
     work(node).await;
@@ -50,9 +54,9 @@ async fn work_without_log(node: &mut Node, work: impl AsyncFnOnce(&Node)) {
     fs::remove_dir_all(&log).expect("removed");
     fs::rename(&aside, &log).expect("moved");
 
-    let audit = embedded::ReadOnlyStore::open(&node.data()).expect("the store").scan(Table::Audit, None);
+    let audit = embedded::ReadOnlyStore::open(&node.data_dir()).expect("the store").scan(Table::Audit, None);
     let receipts = audit.expect("rows").into_iter().filter(|row| is_log_row(Table::Audit, &row.partition));
-    let backup = embedded::ReadOnlyStore::open(&node.scratch().join("backup")).expect("the backup");
+    let backup = embedded::ReadOnlyStore::open(&node.scratch_dir().join("backup")).expect("the backup");
     let kept = backup.scan(Table::Audit, None).expect("rows");
     let added = receipts.filter(|row| kept.iter().all(|old| old.clustering != row.clustering));
     delete_audit_rows(node, added).await;
@@ -67,14 +71,14 @@ async fn delete_audit_rows(node: &Node, found: impl Iterator<Item = embedded::Sc
             timestamp: row.timestamp + 1,
         })
         .collect();
-    let rows = embedded::open(embedded::Options::new(node.data())).expect("the store");
+    let rows = embedded::open(embedded::Options::new(node.data_dir())).expect("the store");
     rows.write(Batch { mutations }).await.expect("written");
     rows.close();
 }
 
 #[tokio::test]
 async fn a_leftover_log_repeats_its_erasures_and_keeps_the_stores_configuration_and_holds() {
-    let mut node = Plan::new().at_level_6().start().await;
+    let mut node = NodePlan::new().at_level_6().start().await;
     apply(&node, &key_table('a')).await;
     let erased = closed_chat(&node, "quokka").await.0.session;
     let other = closed_chat(&node, "wombat").await.0.session;
@@ -82,7 +86,7 @@ async fn a_leftover_log_repeats_its_erasures_and_keeps_the_stores_configuration_
     apply(&node, &key_table('b')).await;
     apply(&node, &(key_table('b') + "[storage]\nlevel = 7\n")).await;
     hold(&node, &other).await;
-    erase(&node, &erased).await;
+    erase_contact(&node, &erased).await;
 
     let (mut own_config, mut own_hold) = Default::default();
     work_without_log(&mut node, async |node| {
@@ -90,32 +94,32 @@ async fn a_leftover_log_repeats_its_erasures_and_keeps_the_stores_configuration_
         (own_config, own_hold) = (config(node).await, hold(node, &other).await);
     })
     .await;
-    copy(&node.data(), &node.scratch().join("second"));
+    copy(&node.data_dir(), &node.scratch_dir().join("second"));
     node.spawn();
-    assert!(!node.ended().await.success() && node.log().contains("run `holdfast store restore`"));
+    assert!(!node.wait_for_exit().await.success() && node.log().contains("run `holdfast store restore`"));
     let warnings = restore(&node).await;
     assert!(warnings.contains("key.a") && !warnings.contains("key.c"), "{warnings}");
     assert!(warnings.contains("holds and erasure requests that conflict with the store's: 1"), "{warnings}");
     restore(&node).await;
     node.start_again().await;
     assert_eq!(config(&node).await, own_config);
-    assert_eq!(get(&node, "admin/holds").await.good()["holds"][0]["id"], own_hold);
+    assert_eq!(get(&node, "admin/holds").await.ok_json()["holds"][0]["id"], own_hold);
     assert_eq!(get(&node, &format!("records/{erased}")).await.status, 410);
 
     // The backup from before the second upgrade gets the later changes, but not the abandoned ones.
     apply(&node, &key_table('c')).await;
     let later = config(&node).await;
     all_logged(&node).await;
-    put_back(&mut node, "second");
+    replace_store(&mut node, "second");
     restore(&node).await;
     node.start_again().await;
     assert_eq!(config(&node).await, later);
-    assert_eq!(get(&node, "admin/holds").await.good()["holds"][0]["id"], own_hold);
+    assert_eq!(get(&node, "admin/holds").await.ok_json()["holds"][0]["id"], own_hold);
 }
 
 #[tokio::test]
 async fn a_leftover_log_adds_no_configuration_to_a_store_that_has_only_had_conversations() {
-    let mut node = Plan::new().at_level_6().start().await;
+    let mut node = NodePlan::new().at_level_6().start().await;
     let own_config = config(&node).await;
     back_up(&mut node, "backup").await;
     apply(&node, &key_table('b')).await;
@@ -126,7 +130,7 @@ async fn a_leftover_log_adds_no_configuration_to_a_store_that_has_only_had_conve
     assert_eq!(config(&node).await, own_config);
 
     // The backup itself was never in use, so the log continues it.
-    put_back(&mut node, "backup");
+    replace_store(&mut node, "backup");
     restore(&node).await;
     node.start_again().await;
     assert_eq!(config(&node).await, abandoned);
@@ -134,21 +138,21 @@ async fn a_leftover_log_adds_no_configuration_to_a_store_that_has_only_had_conve
 
 #[tokio::test]
 async fn neither_an_offline_command_nor_an_earlier_run_makes_a_backup_look_used() {
-    let mut node = crate::encryption::encrypted(Plan::new()).start().await;
+    let mut node = crate::encryption::with_encryption(NodePlan::new()).start().await;
     apply(&node, &key_table('a')).await;
     back_up(&mut node, "backup").await;
     apply(&node, &key_table('b')).await;
     apply(&node, &key_table('c')).await;
     let latest = config(&node).await;
     all_logged(&node).await;
-    put_back(&mut node, "backup");
+    replace_store(&mut node, "backup");
 
     // The heartbeat of so recent a backup would explain any use.
-    let audit = embedded::ReadOnlyStore::open(&node.data()).expect("the store").scan(Table::Audit, None);
+    let audit = embedded::ReadOnlyStore::open(&node.data_dir()).expect("the store").scan(Table::Audit, None);
     let heartbeats = audit.expect("rows").into_iter().filter(|row| row.partition == "decisions");
     delete_audit_rows(&node, heartbeats).await;
 
-    let listed = node.command_line(&["store", "encryption", "list", "--data", "data"]).await;
+    let listed = node.run_cli(&["store", "encryption", "list", "--data", "data"]).await;
     assert!(listed.status.success(), "{listed:?}");
     for run in ["first", "second"] {
         let warnings = restore(&node).await;
@@ -160,25 +164,25 @@ async fn neither_an_offline_command_nor_an_earlier_run_makes_a_backup_look_used(
 
 #[tokio::test]
 async fn a_leftover_log_does_not_block_the_second_upgrade_from_level_2() {
-    let plan = Plan::new().unpack("tests/released/format-2-fd73bb3/data.tar.gz");
-    copy(&plan.data(), &plan.data().with_file_name("backup"));
+    let plan = NodePlan::new().unpack("tests/released/format-2-fd73bb3/data.tar.gz");
+    copy(&plan.data_dir(), &plan.data_dir().with_file_name("backup"));
     let mut node = plan.upgraded().start().await;
     let own_config = config(&node).await;
-    let tag = node.admin("GET", "/v1/config").send().await.tag;
+    let tag = node.ops_request("GET", "/v1/config").send().await.etag;
     let changed = format!("{own_config}\n{}", key_table('b'));
-    node.admin("PUT", "/v1/config").header("if-match", &tag).text(changed).send().await.good();
-    let session = get(&node, "records").await.good()["records"][0]["session"].take();
+    node.ops_request("PUT", "/v1/config").header("if-match", &tag).text(changed).send().await.ok_json();
+    let session = get(&node, "records").await.ok_json()["records"][0]["session"].take();
     let body = json!({"session": session, "reference": "case-1", "confirmed_count": 1});
     until("the contact backfill", || async {
         Some(post(&node, "admin/erasures", body.clone()).await).filter(|response| response.status != 409)
     })
     .await
-    .good();
+    .ok_json();
     all_logged(&node).await;
 
-    put_back(&mut node, "backup");
+    replace_store(&mut node, "backup");
     restore(&node).await;
-    assert!(node.command_line(&["store", "upgrade", "--data", "data"]).await.status.success());
+    assert!(node.run_cli(&["store", "upgrade", "--data", "data"]).await.status.success());
     node.start_again().await;
     assert_eq!(config(&node).await, own_config);
     assert_eq!(get(&node, &format!("records/{}", session.as_str().unwrap())).await.status, 410);

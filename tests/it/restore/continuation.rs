@@ -5,11 +5,11 @@ use std::future::ready;
 use holdfast_provider_simulator::{Fault, Kind, Phone, Simulator};
 use serde_json::json;
 
-use super::removals::{conversation_with, staff, visitor};
-use super::story::{chat, contact_of, get, hold, post, text};
-use super::{LOG, LOG_VARIABLE, back_up, command, restore};
+use super::removals::{session_and_contact, session_with_text, staff};
+use super::story::{chat_with_message, contact_of, get, hold, post, text};
+use super::{LOG_DIR, LOG_VARIABLE, back_up, expect_command, restore};
 use crate::support::http::http_request;
-use crate::support::node::{Plan, center};
+use crate::support::node::{NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
@@ -25,14 +25,14 @@ async fn start(kind: Kind, more: &str) -> (Simulator, Node) {
         simulator.channel_toml(kind, "inbox"),
         simulator.consumer_toml() + "events = ['message']\n",
     ];
-    let node = Plan::new().center(&tables.join("\n")).set(LOG_VARIABLE, LOG).start().await;
-    simulator.connect(&[node.public()]).expect("connected");
+    let node = NodePlan::new().center(&tables.join("\n")).env(LOG_VARIABLE, LOG_DIR).start().await;
+    simulator.set_nodes(&[node.public_url()]).expect("connected");
     (simulator, node)
 }
 
 /// Returns the message's seq.
 async fn reply(node: &Node, session: &str, text: &str) -> u64 {
-    let sent = post(node, &format!("sessions/{session}/messages"), json!({"text": text})).await.good();
+    let sent = post(node, &format!("sessions/{session}/messages"), json!({"text": text})).await.ok_json();
     sent["seq"].as_u64().expect("a seq")
 }
 
@@ -50,9 +50,10 @@ async fn receivers_do_not_take_new_messages_for_lost_ones() {
     let (simulator, mut node) = start(Kind::Open, "").await;
     let phone = simulator.phone(Kind::Open, 1);
     phone.text("Hello").await;
-    let session = conversation_with(&node, "Hello").await;
+    let session = session_with_text(&node, "Hello").await;
     let has_arrived = |text: &str| {
-        let is_consumed = simulator.consumed().iter().any(|body| body["data"]["event"]["text"] == text);
+        let is_consumed =
+            simulator.deduplicated_events().iter().any(|body| body["data"]["event"]["text"] == text);
         ready((is_consumed && has(&phone, text)).then_some(()))
     };
     back_up(&mut node, "backup").await;
@@ -60,10 +61,14 @@ async fn receivers_do_not_take_new_messages_for_lost_ones() {
         reply(&node, &session, text).await;
         until(text, || has_arrived(text)).await;
         restore(&mut node, "backup").await;
-        command(&node, "store release", 0, "running").await;
+        expect_command(&node, "store release", 0, "running").await;
     }
     assert_eq!(
-        simulator.consumed().iter().filter(|body| body["data"]["event"]["text"] == "Hello").count(),
+        simulator
+            .deduplicated_events()
+            .iter()
+            .filter(|body| body["data"]["event"]["text"] == "Hello")
+            .count(),
         1
     );
 }
@@ -73,22 +78,22 @@ async fn messages_that_waited_in_the_backup_are_left_to_staff() {
     let (simulator, mut node) = start(Kind::WhatsApp, "").await;
     let phone = simulator.phone(Kind::WhatsApp, 1);
     phone.text("Hello").await;
-    let session = conversation_with(&node, "Hello").await;
+    let session = session_with_text(&node, "Hello").await;
     simulator.inject(Kind::WhatsApp, Fault::ServerError, u32::MAX);
     let waiting = reply(&node, &session, "Refund approved").await;
     back_up(&mut node, "backup").await;
     restore(&mut node, "backup").await;
     simulator.clear_faults();
-    command(&node, "store release", 0, "running").await;
+    expect_command(&node, "store release", 0, "running").await;
 
     reply(&node, &session, "We are back").await;
     until("the new reply", || ready(has(&phone, "We are back").then_some(()))).await;
     assert!(!has(&phone, "Refund"));
-    post(&node, &format!("sessions/{session}/messages/{waiting}/resend"), json!({})).await.good();
+    post(&node, &format!("sessions/{session}/messages/{waiting}/resend"), json!({})).await.ok_json();
     until("the resend", || ready(has(&phone, "Refund").then_some(()))).await;
     let path = format!("sessions/{session}/events");
     until("its receipt", || async {
-        let page = get(&node, &path).await.good();
+        let page = get(&node, &path).await.ok_json();
         page["events"]
             .as_array()?
             .iter()
@@ -106,11 +111,11 @@ async fn a_flow_sends_no_timeout_to_a_customer_whose_answer_may_be_lost() {
     let phone = simulator.phone(Kind::WhatsApp, 1);
     simulator.inject(Kind::WhatsApp, Fault::ServerError, u32::MAX);
     phone.text("Hello").await;
-    let session = conversation_with(&node, "Hello").await;
+    let session = session_with_text(&node, "Hello").await;
     back_up(&mut node, "backup").await;
     restore(&mut node, "backup").await;
     simulator.clear_faults();
-    command(&node, "store release", 0, "running").await;
+    expect_command(&node, "store release", 0, "running").await;
 
     await_event(&node, &session, "\"type\":\"stopped\"").await;
     assert!(!has(&phone, "No answer"));
@@ -120,27 +125,31 @@ async fn a_flow_sends_no_timeout_to_a_customer_whose_answer_may_be_lost() {
 
 /// Returns the guest's token.
 async fn invite(node: &Node, session: &str) -> String {
-    let invited = post(node, &format!("sessions/{session}/invitations"), json!({})).await.good();
-    let join = http_request("POST", &format!("{}/v1/sessions/{session}/join", node.public()));
+    let invited = post(node, &format!("sessions/{session}/invitations"), json!({})).await.ok_json();
+    let join = http_request("POST", &format!("{}/v1/sessions/{session}/join", node.public_url()));
     text(
-        &join.json(&json!({"invitation": invited["invitation"], "nick": "Guest"})).send().await.good()["token"],
+        &join.json(&json!({"invitation": invited["invitation"], "nick": "Guest"})).send().await.ok_json()["token"],
     )
 }
 
 #[tokio::test]
 async fn removed_blocked_and_lost_parties_cannot_write() {
-    let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
-    let host = chat(&node, "support", "ada").await.0;
-    let removed = chat(&node, "support", "bob").await.0;
-    let blocked = chat(&node, "support", "cyd").await.0;
+    let mut node = NodePlan::new().env(LOG_VARIABLE, LOG_DIR).start().await;
+    let host = chat_with_message(&node, "support", "ada").await.0;
+    let removed = chat_with_message(&node, "support", "bob").await.0;
+    let blocked = chat_with_message(&node, "support", "cyd").await.0;
     contact_of(&node, &blocked.session).await;
     let kept = invite(&node, &host.session).await;
     back_up(&mut node, "backup").await;
     let lost = invite(&node, &host.session).await;
     post(&node, &format!("sessions/{}/parties/{}/remove", removed.session, removed.party), json!({}))
         .await
-        .good();
-    staff(&node, "PUT", &format!("sessions/{}/block", blocked.session)).json(&json!({})).send().await.good();
+        .ok_json();
+    staff(&node, "PUT", &format!("sessions/{}/block", blocked.session))
+        .json(&json!({}))
+        .send()
+        .await
+        .ok_json();
     restore(&mut node, "backup").await;
 
     for customer in [removed, blocked] {
@@ -150,15 +159,19 @@ async fn removed_blocked_and_lost_parties_cannot_write() {
     let plain = post(&node, &turn, json!({})).await;
     let restored = post(&node, &format!("{turn}.17"), json!({})).await;
     assert_eq!((restored.status, &restored.json()["detail"]), (plain.status, &plain.json()["detail"]));
-    let url = format!("{}/v1/sessions/{}/messages", node.public(), host.session);
+    let url = format!("{}/v1/sessions/{}/messages", node.public_url(), host.session);
     let new = invite(&node, &host.session).await;
     for (token, code) in [(new, ""), (host.token, ""), (kept, ""), (lost, "not_in_session")] {
         assert_eq!(
-            http_request("POST", &url).bearer(&token).json(&json!({"text": "Hi"})).send().await.code(),
+            http_request("POST", &url).bearer(&token).json(&json!({"text": "Hi"})).send().await.error_code(),
             code
         );
         assert_eq!(
-            http_request("GET", &url.replace("/messages", "/events")).bearer(&token).send().await.code(),
+            http_request("GET", &url.replace("/messages", "/events"))
+                .bearer(&token)
+                .send()
+                .await
+                .error_code(),
             code
         );
     }
@@ -166,21 +179,22 @@ async fn removed_blocked_and_lost_parties_cannot_write() {
 
 #[tokio::test]
 async fn holds_on_lost_conversations_and_contacts_still_cover_the_restored_ones() {
-    let mut node = Plan::new().center(&format!("{}\n{INBOX}", center())).set(LOG_VARIABLE, LOG).start().await;
+    let mut node =
+        NodePlan::new().center(&format!("{}\n{INBOX}", center())).env(LOG_VARIABLE, LOG_DIR).start().await;
     let first = Customer::create(&node, "inbox").await;
-    first.send("m1", "Evidence").await.good();
-    first.request("POST", "/close").json(&json!({})).send().await.good();
+    first.send("m1", "Evidence").await.ok_json();
+    first.request("POST", "/close").json(&json!({})).send().await.ok_json();
     await_event(&node, &first.session, "\"type\":\"stopped\"").await;
-    let merged = visitor(&node, "ada").await;
-    let moved = visitor(&node, "bob").await;
-    let free = visitor(&node, "cyd").await;
+    let merged = session_and_contact(&node, "ada").await;
+    let moved = session_and_contact(&node, "bob").await;
+    let free = session_and_contact(&node, "cyd").await;
     back_up(&mut node, "backup").await;
-    hold(&node, &text(&first.request("POST", "/reopen").json(&json!({})).send().await.good()["session"]))
+    hold(&node, &text(&first.request("POST", "/reopen").json(&json!({})).send().await.ok_json()["session"]))
         .await;
-    let contact = visitor(&node, "dee").await.1;
-    post(&node, &format!("contacts/{contact}/merge"), json!({"from": merged.1})).await.good();
-    post(&node, &format!("sessions/{}/identify", moved.0), json!({"contact_id": contact})).await.good();
-    post(&node, "admin/holds", json!({"contact_id": contact, "reference": "LIT-2"})).await.good();
+    let contact = session_and_contact(&node, "dee").await.1;
+    post(&node, &format!("contacts/{contact}/merge"), json!({"from": merged.1})).await.ok_json();
+    post(&node, &format!("sessions/{}/identify", moved.0), json!({"contact_id": contact})).await.ok_json();
+    post(&node, "admin/holds", json!({"contact_id": contact, "reference": "LIT-2"})).await.ok_json();
     restore(&mut node, "backup").await;
 
     for (session, is_held) in [(first.session, true), (merged.0, true), (moved.0, true), (free.0, false)] {
@@ -188,7 +202,7 @@ async fn holds_on_lost_conversations_and_contacts_still_cover_the_restored_ones(
             Some(post(&node, "admin/erasures?dry_run=true", json!({"session": session})).await)
                 .filter(|it| it.status != 409)
         });
-        let preview = preview.await.good().to_string();
+        let preview = preview.await.ok_json().to_string();
         assert_eq!(preview.contains("\"held\":true"), is_held, "{preview}");
     }
 }

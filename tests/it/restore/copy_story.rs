@@ -12,18 +12,17 @@ use super::smtp_server::SmtpServer;
 use super::story::{get, post, text};
 use super::support::customer::texts;
 use super::support::http::http_request;
-use super::support::node::{KEY, Plan, center, holdfast, run};
+use super::support::node::{API_KEY, NodePlan, center, holdfast, run};
 use super::support::wait::until;
 use super::support::{Agent, Customer, Node};
 
 /// Every file contains it.
-pub const PHRASE: &str = "a confidential line. ";
-/// The settings that turn encryption on.
-pub const ENCRYPTED: &str = "encryption.key_file = 'store.key'\n";
+pub const FILE_PHRASE: &str = "a confidential line. ";
+pub const ENCRYPTION_SETTINGS: &str = "encryption.key_file = 'store.key'\n";
 
 /// A node with an inbox and resume emails.
-pub fn plan(smtp: &SmtpServer) -> Plan {
-    Plan::new().center(&format!(
+pub fn plan(smtp: &SmtpServer) -> NodePlan {
+    NodePlan::new().center(&format!(
         "{}[service.inbox]\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = true\n\
          [service.later]\nunit = 'demo'\nqueue = 'support'\nasync = true\nresume_email = true\n\
          timers = {{ absent_after = '1s' }}\n[mail]\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\n\
@@ -44,31 +43,29 @@ pub fn configure(home: &Path, settings: &str) {
     fs::write(home.join("holdfast.toml"), text).expect("written");
 }
 
-/// A stopped node without a store.
-pub async fn target(settings: &str) -> Node {
-    let mut node = Plan::new().without_center().start().await;
+pub async fn empty_target_node(settings: &str) -> Node {
+    let mut node = NodePlan::new().without_center().start().await;
     node.kill();
-    fs::remove_dir_all(node.data()).expect("removed");
-    configure(node.scratch(), settings);
+    fs::remove_dir_all(node.data_dir()).expect("removed");
+    configure(node.scratch_dir(), settings);
     node
 }
 
 fn command(from: &Node, to: &Node) -> Command {
     let mut command = holdfast();
-    command.args(["store", "copy", "--from"]).arg(from.scratch().join("holdfast.toml"));
-    command.current_dir(to.scratch());
+    command.args(["store", "copy", "--from"]).arg(from.scratch_dir().join("holdfast.toml"));
+    command.current_dir(to.scratch_dir());
     command
 }
 
-/// Runs the copy, and checks its exit code and output.
-pub async fn copy(from: &Node, to: &Node, code: i32, expected: &str) {
+pub async fn expect_copy(from: &Node, to: &Node, code: i32, expected: &str) {
     let output = run(command(from, to)).await;
     let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
     assert!(output.status.code() == Some(code) && text.contains(expected), "{}\n{text}", output.status);
 }
 
 /// Kills the copy when it reports `stage`, and checks that no node starts on its target.
-pub async fn interrupt(from: &Node, to: &mut Node, stage: &str) {
+pub async fn interrupt_copy(from: &Node, to: &mut Node, stage: &str) {
     let mut command = tokio::process::Command::from(command(from, to));
     let mut child = command.stderr(Stdio::piped()).kill_on_drop(true).spawn().expect("started");
     let mut lines = BufReader::new(child.stderr.take().expect("a pipe")).lines();
@@ -78,17 +75,17 @@ pub async fn interrupt(from: &Node, to: &mut Node, stage: &str) {
     }
     child.kill().await.expect("killed");
     to.spawn();
-    assert!(!to.ended().await.success() && to.log().contains("is unfinished"), "{}", to.log());
+    assert!(!to.wait_for_exit().await.success() && to.log().contains("is unfinished"), "{}", to.log());
 }
 
 /// Spans several encrypted chunks, and two parts in the store.
 fn attachment() -> String {
-    PHRASE.repeat(60_000)
+    FILE_PHRASE.repeat(60_000)
 }
 
 async fn download(node: &Node, customer: &Customer, seq: &Value) -> String {
-    let link = customer.request("GET", &format!("/files/{seq}")).send().await.good();
-    http_request("GET", &format!("{}{}", node.public(), text(&link["url"]))).send().await.text
+    let link = customer.request("GET", &format!("/files/{seq}")).send().await.ok_json();
+    http_request("GET", &format!("{}{}", node.public_url(), text(&link["url"]))).send().await.text
 }
 
 async fn email(smtp: &SmtpServer, words: &str) -> String {
@@ -106,7 +103,7 @@ async fn wait_until_listed(agent: &Agent, list: &str, session: &str) {
 }
 
 /// An open, a snoozed and an unanswered conversation, and what their customers hold.
-pub struct Work {
+pub struct UnfinishedWork {
     round: &'static str,
     open: Customer,
     file: Value,
@@ -116,7 +113,7 @@ pub struct Work {
     ann: String,
 }
 
-impl Work {
+impl UnfinishedWork {
     pub async fn begin(node: &Node, smtp: &SmtpServer, round: &'static str) -> Self {
         let start = async |service: &str, name: &str| {
             let contact = json!({"email": format!("{name}.{round}@example.com")});
@@ -126,53 +123,54 @@ impl Work {
         let ann = Agent::sign_in(node, "ann").await;
         let open = start("later", "open").await;
         let answer = format!("Answer {round}");
-        post(node, &format!("sessions/{}/messages", open.session), json!({"text": answer})).await.good();
+        post(node, &format!("sessions/{}/messages", open.session), json!({"text": answer})).await.ok_json();
 
         let snoozed = start("inbox", "snoozed").await;
         post(node, &format!("sessions/{}/park", snoozed.session), json!({"workbin": "agent:ann"}))
             .await
-            .good();
+            .ok_json();
         wait_until_listed(&ann, "/v1/inbox?view=parked", &snoozed.session).await;
 
         let unanswered = start("support", "unanswered").await;
-        unanswered.request("POST", "/leave").json(&json!({})).send().await.good();
+        unanswered.request("POST", "/leave").json(&json!({})).send().await.ok_json();
         wait_until_listed(&ann, "/v1/follow-ups", &unanswered.session).await;
 
-        fs::write(node.scratch().join("terms.txt"), PHRASE).expect("written");
+        fs::write(node.scratch_dir().join("terms.txt"), FILE_PHRASE).expect("written");
         let responses = "[response.terms]\ntext = 'Our terms'\nfile = 'terms.txt'\n";
-        fs::write(node.scratch().join("responses.toml"), responses).expect("written");
-        assert!(node.command_line(&["responses", "apply", "responses.toml"]).await.status.success());
+        fs::write(node.scratch_dir().join("responses.toml"), responses).expect("written");
+        assert!(node.run_cli(&["responses", "apply", "responses.toml"]).await.status.success());
 
         let email = email(smtp, &answer).await;
         let link = email.lines().find_map(|line| Some(line.split_once("&resume=")?.1)).expect("a link");
         let link = link.split(['"', '>', ' ']).next().unwrap_or_default().to_owned();
         // A request would delay the email, because the customer then counts as present.
         let upload = open.request("POST", "/files?name=notes.txt").text(attachment());
-        let file = upload.send().await.good()["seq"].take();
+        let file = upload.send().await.ok_json()["seq"].take();
         Self { round, open, file, link, snoozed, follow_up: unanswered.session, ann: ann.token }
     }
 
     /// Continues each conversation on the copy, with the tokens from before.
-    pub async fn continues(&self, node: &Node, smtp: &SmtpServer) {
-        let [open, snoozed] =
-            [&self.open, &self.snoozed].map(|old| Customer::known(node, &old.session, old.party, &old.token));
+    pub async fn assert_continues(&self, node: &Node, smtp: &SmtpServer) {
+        let [open, snoozed] = [&self.open, &self.snoozed]
+            .map(|old| Customer::existing(node, &old.session, old.party, &old.token));
         let ann = Agent::with_token(node, &self.ann);
-        open.send("after", "Still there?").await.good();
+        open.send("after", "Still there?").await.ok_json();
         let answer = format!("Answer {}", self.round);
         let texts = texts(&open.events().await);
         assert!(texts.contains(&answer) && texts.contains(&"Still there?".into()), "{texts:?}");
         assert!(download(node, &open, &self.file).await == attachment());
-        let url = format!("{}/v1/sessions/{}/resume", node.public(), open.session);
+        let url = format!("{}/v1/sessions/{}/resume", node.public_url(), open.session);
         assert_eq!(
-            http_request("POST", &url).json(&json!({"token": self.link})).send().await.good()["party"],
+            http_request("POST", &url).json(&json!({"token": self.link})).send().await.ok_json()["party"],
             open.party
         );
-        let url = format!("{}/v1/sessions/{}/response-files?response=terms&id=t", node.staff(), open.session);
-        let sent = http_request("POST", &url).bearer(KEY).send().await.good();
-        assert_eq!(download(node, &open, &sent["seq"]).await, PHRASE);
+        let url =
+            format!("{}/v1/sessions/{}/response-files?response=terms&id=t", node.staff_url(), open.session);
+        let sent = http_request("POST", &url).bearer(API_KEY).send().await.ok_json();
+        assert_eq!(download(node, &open, &sent["seq"]).await, FILE_PHRASE);
 
         wait_until_listed(&ann, "/v1/inbox?view=parked", &snoozed.session).await;
-        snoozed.send("after", "Any news?").await.good();
+        snoozed.send("after", "Any news?").await.ok_json();
         let path = format!("sessions/{}", snoozed.session);
         until("the wake-up", || async {
             (get(node, &path).await.json()["queue"]["state"] == "waiting").then_some(())
@@ -182,13 +180,13 @@ impl Work {
         wait_until_listed(&ann, "/v1/follow-ups", &self.follow_up).await;
         let late = format!("Late reply {}", self.round);
         let reply = ann.request("POST", &format!("/v1/follow-ups/{}/reply", self.follow_up));
-        reply.header("Idempotency-Key", self.round).json(&json!({"text": late})).send().await.good();
+        reply.header("Idempotency-Key", self.round).json(&json!({"text": late})).send().await.ok_json();
         email(smtp, &late).await;
 
         until("the search index", || async {
             get(node, "records?q=news").await.text.contains(&snoozed.session).then_some(())
         })
         .await;
-        assert!(node.command_line(&["store", "verify"]).await.status.success());
+        assert!(node.run_cli(&["store", "verify"]).await.status.success());
     }
 }

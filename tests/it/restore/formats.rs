@@ -10,7 +10,7 @@ use holdfast_store::rows::{Rows as _, Table};
 use holdfast_store::status::{LostPeriod, StoreStatus};
 
 use super::story::get;
-use crate::support::node::Plan;
+use crate::support::node::NodePlan;
 
 fn golden(name: &str) -> Vec<u8> {
     let mut lines = include_str!("../../golden/restore_v1.hex").lines();
@@ -28,7 +28,13 @@ fn the_status_row_and_decisions_keep_their_format() {
     assert_eq!(status.to_bytes().to_vec(), golden("status"));
 
     let [partition, clustering, value] = ["p", "c", "v"].map(Bytes::from);
-    let change = RowChange { table: LoggedTable::Privacy, partition, clustering, value, replaces: Some(5) };
+    let change = RowChange {
+        table: LoggedTable::Privacy,
+        partition,
+        clustering,
+        value,
+        previous_fingerprint: Some(5),
+    };
     let (session, ranges) = (SessionId([3; 16]), vec![CharRange { start: 1, end: 2 }]);
     let redaction = Redaction {
         session,
@@ -90,8 +96,8 @@ fn removals_and_contact_changes_keep_their_format() {
 
 #[tokio::test]
 async fn a_stored_hold_row_is_read() {
-    let plan = Plan::new();
-    let rows = embedded::open(Options::new(plan.data())).unwrap();
+    let plan = NodePlan::new();
+    let rows = embedded::open(Options::new(plan.data_dir())).unwrap();
     for (revision, name) in [(1_u64, "hold-in-thread"), (2, "hold-placed")] {
         let key = (Bytes::from("holds"), Bytes::copy_from_slice(&revision.to_be_bytes()));
         rows.compare_and_set(Table::Privacy, key, None, golden(name).into()).await.unwrap();
@@ -99,5 +105,5 @@ async fn a_stored_hold_row_is_read() {
     rows.close();
     drop(rows);
     let node = plan.start().await;
-    assert_eq!(get(&node, "admin/holds").await.good()["holds"][0]["service"], "s");
+    assert_eq!(get(&node, "admin/holds").await.ok_json()["holds"][0]["service"], "s");
 }

@@ -7,7 +7,7 @@ use holdfast_runtime::SystemRuntime;
 use holdfast_store::rows::embedded::{self, Options};
 use holdfast_store::status::{KeyRing, LostPeriod, StatusCell, StoreStatus};
 
-use super::command;
+use super::expect_command;
 use crate::support::{Agent, Customer, Node};
 
 async fn sign_in(node: &Node) -> (Agent, Customer) {
@@ -25,13 +25,13 @@ async fn statuses((agent, customer): &(Agent, Customer)) -> [u16; 2] {
 async fn tokens_are_valid_during_the_overlap_of_a_rotation_and_not_afterward() {
     let mut node = Node::start().await;
     let first = sign_in(&node).await;
-    command(&node, "store rotate-keys --overlap 400d", 1, "from 0s to 366d").await;
-    command(&node, "store rotate-keys", 0, "").await;
+    expect_command(&node, "store rotate-keys --overlap 400d", 1, "from 0s to 366d").await;
+    expect_command(&node, "store rotate-keys", 0, "").await;
     assert_eq!(statuses(&first).await, [200, 200]);
 
-    command(&node, "store rotate-keys --overlap 0s", 0, "").await;
+    expect_command(&node, "store rotate-keys --overlap 0s", 0, "").await;
     let second = sign_in(&node).await;
-    command(&node, "store rotate-keys --overlap 12h", 0, "").await;
+    expect_command(&node, "store rotate-keys --overlap 12h", 0, "").await;
     node.kill();
     node.start_again().await;
     assert_eq!((statuses(&first).await, statuses(&second).await), ([401, 401], [200, 200]));
@@ -42,8 +42,9 @@ fn a_new_key_is_accepted_before_it_signs_and_the_old_one_after() {
     let mut ring = KeyRing::default();
     let new = Some([1; 32]);
     ring.rotate([1; 32], Time(0), 60_000);
-    let at =
-        |ms| (ring.signing(Time(ms)), [None, new].map(|key| ring.accepts(Time(ms), |known| known == key)));
+    let at = |ms| {
+        (ring.signing_secret(Time(ms)), [None, new].map(|key| ring.accepts(Time(ms), |known| known == key)))
+    };
     assert_eq!(at(9_999), (None, [true, true]));
     assert_eq!(at(10_000), (new, [true, true]));
     assert_eq!(at(60_000), (new, [false, true]));
@@ -56,7 +57,7 @@ async fn only_unsubscribe_links_outlive_their_key() {
     let status = StatusCell::default();
     let runtime = SystemRuntime::start();
     let now = runtime.now();
-    let signer = Signer::new(&[7; 32]).rotating(status.clone(), runtime);
+    let signer = Signer::new(&[7; 32]).with_rotation(status.clone(), runtime);
     let session = SessionId([1; 16]);
     let party = PartyId(1);
     let emailed = |purpose| Claim::Emailed { session, party, address: 2, purpose };
@@ -70,7 +71,7 @@ async fn only_unsubscribe_links_outlive_their_key() {
     let links = claims.map(|claim| signer.sign(&claim, now.plus(1)));
     let rotate = |status: &mut StoreStatus| status.customer_keys.rotate([8; 32], now, 0);
     status.update(&*rows, now, rotate).await.unwrap();
-    assert_eq!(links.map(|link| signer.open(&link, now).is_ok()), [false, true, false, false, true]);
+    assert_eq!(links.map(|link| signer.verify(&link, now).is_ok()), [false, true, false, false, true]);
     rows.close();
 }
 
@@ -81,11 +82,12 @@ async fn the_keys_of_invitation_links_survive_an_overlap_but_not_a_restore() {
     let status = StatusCell::default();
     let runtime = SystemRuntime::start();
     let now = runtime.now();
-    let signer = Signer::new(&[7; 32]).rotating(status.clone(), runtime);
+    let signer = Signer::new(&[7; 32]).with_rotation(status.clone(), runtime);
     let sign = || signer.sign_detached(Credential::Account, &["ann"], now);
     let link = sign();
     let is_valid = || signer.verify_detached(&link, Credential::Account, &["ann"], now);
-    let rotate = |status: &mut StoreStatus| status.staff_keys.rotate([8; 32], now.moved(-60_000), 3_600_000);
+    let rotate =
+        |status: &mut StoreStatus| status.staff_keys.rotate([8; 32], now.shifted(-60_000), 3_600_000);
     status.update(&*rows, now, rotate).await.unwrap();
     assert!(sign() != link && is_valid());
     let restore =

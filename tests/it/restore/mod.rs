@@ -19,24 +19,23 @@ use std::process::Command;
 use holdfast_provider_simulator::Simulator;
 use serde_json::json;
 
-use self::story::{Round, chat, closed_chat, get, hold, post};
+use self::story::{BackupRound, chat_with_message, closed_chat, get, hold, post};
 use crate::api::outbound::smtp_server;
-use crate::support::node::{KEY, Plan, holdfast, run};
+use crate::support::node::{API_KEY, NodePlan, holdfast, run};
 use crate::support::wait::until;
 use crate::support::{self, Agent, Node};
 
 const LOG_VARIABLE: &str = "HOLDFAST_DECISION_LOG__URL";
 /// Beside the node's data directory.
-const LOG: &str = "decisions";
+const LOG_DIR: &str = "decisions";
 
-/// Runs a command with the node's settings, and checks its exit code and output.
-pub async fn command(node: &Node, line: &str, code: i32, expected: &str) {
+pub async fn expect_command(node: &Node, line: &str, code: i32, expected: &str) {
     let mut command = holdfast();
-    command.args(line.split(' ')).current_dir(node.scratch()).env(LOG_VARIABLE, LOG);
+    command.args(line.split(' ')).current_dir(node.scratch_dir()).env(LOG_VARIABLE, LOG_DIR);
     command
-        .env("HOLDFAST_STORE__DIRECTORY", node.data())
-        .env("HOLDFAST_OPS_URL", node.ops())
-        .env("HOLDFAST_KEY", KEY);
+        .env("HOLDFAST_STORE__DIRECTORY", node.data_dir())
+        .env("HOLDFAST_OPS_URL", node.ops_url())
+        .env("HOLDFAST_KEY", API_KEY);
     let output = run(command).await;
     let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
     assert!(
@@ -52,25 +51,25 @@ fn copy(from: &Path, to: &Path) {
 
 async fn back_up(node: &mut Node, name: &str) {
     assert!(node.stop().await.success());
-    copy(&node.data(), &node.scratch().join(name));
+    copy(&node.data_dir(), &node.scratch_dir().join(name));
     node.start_again().await;
 }
 
 /// Kills the node, and replaces its store.
-fn put_back(node: &mut Node, name: &str) {
+fn replace_store(node: &mut Node, name: &str) {
     node.kill();
-    fs::remove_dir_all(node.data()).expect("removed");
-    copy(&node.scratch().join(name), &node.data());
+    fs::remove_dir_all(node.data_dir()).expect("removed");
+    copy(&node.scratch_dir().join(name), &node.data_dir());
 }
 
 async fn restore(node: &mut Node, name: &str) {
-    put_back(node, name);
-    command(node, "store restore", 0, "All staff are signed out").await;
+    replace_store(node, name);
+    expect_command(node, "store restore", 0, "All staff are signed out").await;
     node.start_again().await;
 }
 
 async fn has_metric(node: &Node, line: &str) -> bool {
-    node.admin("GET", "/metrics").send().await.text.lines().any(|found| found == line)
+    node.ops_request("GET", "/metrics").send().await.text.lines().any(|found| found == line)
 }
 
 /// The greatest path below a directory: in a log, its newest entry.
@@ -86,40 +85,42 @@ async fn successive_restores_undo_no_decision() {
 
 #[tokio::test]
 async fn successive_restores_of_an_encrypted_store_undo_no_decision() {
-    restore_repeatedly(crate::encryption::encrypted).await;
+    restore_repeatedly(crate::encryption::with_encryption).await;
 }
 
-async fn restore_repeatedly(configure: fn(Plan) -> Plan) {
+async fn restore_repeatedly(configure: fn(NodePlan) -> NodePlan) {
     let simulator = Simulator::start(0, 1).await.expect("a simulator");
-    let mut node = configure(story::plan(&simulator, Path::new(LOG))).start().await;
-    simulator.connect(&[node.public()]).expect("connected");
+    let mut node = configure(story::plan(&simulator, Path::new(LOG_DIR))).start().await;
+    simulator.set_nodes(&[node.public_url()]).expect("connected");
     let mut rounds = Vec::new();
     for (number, backup) in ["first", "second"].into_iter().enumerate() {
-        rounds.push(Round::begin(&node, &simulator, number).await);
+        rounds.push(BackupRound::before_backup(&node, &simulator, number).await);
         back_up(&mut node, backup).await;
-        rounds[number].decide(&node).await;
+        rounds[number].decide_after_backup(&node).await;
         restore(&mut node, backup).await;
         for round in &rounds {
-            round.check(&node).await;
+            round.check_restored(&node).await;
         }
-        let verify = command(&node, "store verify", 0, "0 with remnants, 0 damaged");
-        rounds[number].check_deliveries(&node, verify, command(&node, "store release", 0, "running")).await;
+        let verify = expect_command(&node, "store verify", 0, "0 with remnants, 0 damaged");
+        rounds[number]
+            .check_deliveries(&node, verify, expect_command(&node, "store release", 0, "running"))
+            .await;
     }
 
     // The older backup also gets what was decided after the first restore, and the command can be repeated.
-    put_back(&mut node, "first");
-    command(&node, "store restore", 0, "").await;
-    command(&node, "store restore", 0, "").await;
+    replace_store(&mut node, "first");
+    expect_command(&node, "store restore", 0, "").await;
+    expect_command(&node, "store restore", 0, "").await;
     node.start_again().await;
-    rounds[0].check(&node).await;
-    assert!(!node.admin("GET", "/v1/config").send().await.text.contains("key.crm"));
+    rounds[0].check_restored(&node).await;
+    assert!(!node.ops_request("GET", "/v1/config").send().await.text.contains("key.crm"));
 }
 
 #[tokio::test]
 async fn a_backup_does_not_start_until_its_log_is_replayed_or_abandoned() {
     let mut node =
-        Plan::new().set(LOG_VARIABLE, LOG).set("HOLDFAST_SEARCH__DIRECTORY", "index").start().await;
-    let (customer, _) = chat(&node, "support", "quokka").await;
+        NodePlan::new().env(LOG_VARIABLE, LOG_DIR).env("HOLDFAST_SEARCH__DIRECTORY", "index").start().await;
+    let (customer, _) = chat_with_message(&node, "support", "quokka").await;
     let agent = Agent::sign_in(&node, "ann").await;
     back_up(&mut node, "backup").await;
     closed_chat(&node, "wombat").await;
@@ -127,46 +128,46 @@ async fn a_backup_does_not_start_until_its_log_is_replayed_or_abandoned() {
         (get(&node, "records?q=belongs").await.json()["total"] == 2).then_some(())
     })
     .await;
-    put_back(&mut node, "backup");
+    replace_store(&mut node, "backup");
     node.spawn();
-    assert!(!node.ended().await.success());
+    assert!(!node.wait_for_exit().await.success());
     assert!(node.log().contains("run `holdfast store restore`"), "{}", node.log());
-    command(&node, "doctor", 1, "run `holdfast store restore`").await;
+    expect_command(&node, "doctor", 1, "run `holdfast store restore`").await;
 
-    fs::write(newest_entry(&node.scratch().join(LOG)), "truncated").unwrap();
-    command(&node, "store restore", 1, "is damaged").await;
-    fs::remove_dir_all(node.scratch().join(LOG)).unwrap();
-    command(&node, "doctor", 1, "is missing or empty").await;
-    command(&node, "store restore", 1, "does not exist").await;
-    fs::create_dir(node.scratch().join(LOG)).unwrap();
-    command(&node, "store restore", 1, "no entry of this store").await;
-    command(&node, "store restore --without-log", 0, "signed out").await;
+    fs::write(newest_entry(&node.scratch_dir().join(LOG_DIR)), "truncated").unwrap();
+    expect_command(&node, "store restore", 1, "is damaged").await;
+    fs::remove_dir_all(node.scratch_dir().join(LOG_DIR)).unwrap();
+    expect_command(&node, "doctor", 1, "is missing or empty").await;
+    expect_command(&node, "store restore", 1, "does not exist").await;
+    fs::create_dir(node.scratch_dir().join(LOG_DIR)).unwrap();
+    expect_command(&node, "store restore", 1, "no entry of this store").await;
+    expect_command(&node, "store restore --without-log", 0, "signed out").await;
     node.start_again().await;
 
-    command(&node, "doctor", 0, "ok     decision_log").await;
+    expect_command(&node, "doctor", 0, "ok     decision_log").await;
     assert_eq!(agent.request("GET", "/v1/agents/me").send().await.status, 401);
-    customer.send("m2", "my token still works").await.good();
-    post(&node, "admin/retention/passes", json!({})).await.good();
+    customer.send("m2", "my token still works").await.ok_json();
+    post(&node, "admin/retention/passes", json!({})).await.ok_json();
     until("the new index", || async {
         (get(&node, "records?q=quokka").await.json()["total"] == 1).then_some(())
     })
     .await;
-    assert_eq!(get(&node, "records?q=belongs").await.good()["total"], 1);
+    assert_eq!(get(&node, "records?q=belongs").await.ok_json()["total"], 1);
     assert!(has_metric(&node, "holdfast_restore_held 1").await);
-    assert_eq!(get(&node, "admin/retention").await.good()["pass_requested"], true);
-    command(&node, "store release", 0, "running").await;
+    assert_eq!(get(&node, "admin/retention").await.ok_json()["pass_requested"], true);
+    expect_command(&node, "store release", 0, "running").await;
     until("the pass", || async {
-        (get(&node, "admin/retention").await.good()["pass_requested"] == false).then_some(())
+        (get(&node, "admin/retention").await.ok_json()["pass_requested"] == false).then_some(())
     })
     .await;
 }
 
 #[tokio::test]
 async fn decisions_are_accepted_while_the_log_is_unavailable_and_logged_afterward() {
-    let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
-    let (customer, _) = chat(&node, "support", "quokka").await;
+    let mut node = NodePlan::new().env(LOG_VARIABLE, LOG_DIR).start().await;
+    let (customer, _) = chat_with_message(&node, "support", "quokka").await;
     back_up(&mut node, "backup").await;
-    let log = node.scratch().join(LOG);
+    let log = node.scratch_dir().join(LOG_DIR);
     fs::remove_dir_all(&log).unwrap();
     fs::write(&log, "not a directory").unwrap();
     let placed = hold(&node, &customer.session).await;
@@ -175,25 +176,25 @@ async fn decisions_are_accepted_while_the_log_is_unavailable_and_logged_afterwar
     until("the retry", || async { has_metric(&node, "holdfast_decisions_pending 0").await.then_some(()) })
         .await;
 
-    put_back(&mut node, "backup");
-    command(&node, "store restore --incomplete-log", 0, "rows written back: 1").await;
+    replace_store(&mut node, "backup");
+    expect_command(&node, "store restore --incomplete-log", 0, "rows written back: 1").await;
     node.start_again().await;
-    assert_eq!(get(&node, "admin/holds").await.good()["holds"][0]["id"], placed);
+    assert_eq!(get(&node, "admin/holds").await.ok_json()["holds"][0]["id"], placed);
 }
 
 #[tokio::test]
 async fn a_migrated_store_logs_its_holds_and_records_backups() {
-    let node = Plan::new().at_level_6().set(LOG_VARIABLE, LOG).start().await;
-    let (customer, _) = chat(&node, "support", "quokka").await;
+    let node = NodePlan::new().at_level_6().env(LOG_VARIABLE, LOG_DIR).start().await;
+    let (customer, _) = chat_with_message(&node, "support", "quokka").await;
     let kept = hold(&node, &customer.session).await;
     let released = hold(&node, &customer.session).await;
     let new = hold(&node, &customer.session).await;
-    node.admin("DELETE", &format!("/v1/admin/holds/{released}")).send().await.good();
-    let holds = get(&node, "admin/holds").await.good()["holds"].take();
+    node.ops_request("DELETE", &format!("/v1/admin/holds/{released}")).send().await.ok_json();
+    let holds = get(&node, "admin/holds").await.ok_json()["holds"].take();
     assert_eq!(json!([holds[0]["id"], holds[1]["id"], holds[2]]), json!([new, kept, null]));
-    assert!(newest_entry(&node.scratch().join(LOG)).is_file());
+    assert!(newest_entry(&node.scratch_dir().join(LOG_DIR)).is_file());
     let never = "holdfast_store_maintenance_timestamp_seconds{task=\"backup\"} 0";
     assert!(has_metric(&node, never).await);
-    command(&node, "store record backup", 0, "Last recorded backup:     20").await;
+    expect_command(&node, "store record backup", 0, "Last recorded backup:     20").await;
     assert!(!has_metric(&node, never).await);
 }

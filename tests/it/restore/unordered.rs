@@ -7,18 +7,18 @@ use std::time::Duration;
 use axum::Router;
 use holdfast_base::types::{JournalId, Time};
 use holdfast_runtime::Runtime as _;
-use holdfast_runtime::paused::Clock;
+use holdfast_runtime::paused::PausedClock;
 use holdfast_shard::restore::{Reconciler, journal_of};
-use holdfast_store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::rows::doubles::{FaultyRows, MemoryRows};
 use holdfast_store::rows::{Mutation, Rows, Table};
 use holdfast_store::status::{StatusCell, StoreStatus};
 use serde_json::{Value, json};
 
-use super::story::{chat, hold, text};
-use super::{LOG, LOG_VARIABLE, command};
+use super::story::{chat_with_message, hold, text};
+use super::{LOG_DIR, LOG_VARIABLE, expect_command};
 use crate::cost::call;
 use crate::support::in_process::InProcess;
-use crate::support::node::{KEY, Plan, center};
+use crate::support::node::{API_KEY, NodePlan, center};
 
 const START: Time = Time(1_781_703_000_000);
 const TABLES: &str = r#"
@@ -31,15 +31,15 @@ unit = "demo"
 "#;
 
 /// A node on a simulated clock. A chat is the response to its creation.
-struct Site {
-    clock: Arc<Clock>,
+struct SimulatedNode {
+    clock: Arc<PausedClock>,
     node: InProcess,
     public: Router,
     staff: Router,
 }
 
-impl Site {
-    async fn start(clock: &Arc<Clock>, rows: Arc<dyn Rows>) -> Self {
+impl SimulatedNode {
+    async fn start(clock: &Arc<PausedClock>, rows: Arc<dyn Rows>) -> Self {
         let node = InProcess::start_on(clock.clone(), rows).await;
         let api = node.api();
         let router = node.shards.router.clone();
@@ -49,8 +49,8 @@ impl Site {
         Self {
             clock: clock.clone(),
             node,
-            public: holdfast_api::public(api.clone()),
-            staff: holdfast_api::staff(api, router, &[]),
+            public: holdfast_api::public_router(api.clone()),
+            staff: holdfast_api::staff_router(api, router, &[]),
         }
     }
 
@@ -63,8 +63,8 @@ impl Site {
     }
 
     async fn pause(&self) {
-        let ops = holdfast_api::admin(self.node.api(), self.node.shards.router.clone());
-        call(&ops, "/v1/admin/store/backup-pause", KEY, json!({"expires": "3m"})).await;
+        let ops = holdfast_api::admin_router(self.node.api(), self.node.shards.router.clone());
+        call(&ops, "/v1/admin/store/backup-pause", API_KEY, json!({"expires": "3m"})).await;
     }
 
     async fn open(&self) -> Value {
@@ -84,7 +84,7 @@ impl Site {
     }
 
     async fn act(&self, chat: &Value, act: &str, body: Value) -> Value {
-        call(&self.staff, &path(chat, act), KEY, body).await
+        call(&self.staff, &path(chat, act), API_KEY, body).await
     }
 
     /// Parks the chat, and lets it become dormant, which writes a checkpoint.
@@ -99,8 +99,8 @@ impl Site {
     }
 
     /// The chat has its first message, is in the workbin if it is parked, and can be continued and archived.
-    async fn check(&self, chat: &Value) {
-        let listed = call(&self.staff, "/v1/workbins/returns", KEY, Value::Null).await.to_string();
+    async fn assert_intact(&self, chat: &Value) {
+        let listed = call(&self.staff, "/v1/workbins/returns", API_KEY, Value::Null).await.to_string();
         let session = text(&chat["session"]);
         let events = self.act(chat, "/events", Value::Null).await.to_string();
         let count = |kind: &str| events.matches(&format!(r#""type":"{kind}""#)).count();
@@ -111,7 +111,7 @@ impl Site {
             self.act(chat, "/close", json!({})).await;
         }
         self.pass(2).await;
-        let record = call(&self.staff, &format!("/v1/records/{session}/transcript"), KEY, Value::Null)
+        let record = call(&self.staff, &format!("/v1/records/{session}/transcript"), API_KEY, Value::Null)
             .await
             .to_string();
         assert!(record.contains("aardvark") && record.contains("zebra") == is_open, "{record}");
@@ -122,7 +122,7 @@ fn path(chat: &Value, rest: &str) -> String {
     format!("/v1/sessions/{}{rest}", text(&chat["session"]))
 }
 
-fn journals(store: &Memory) -> BTreeSet<JournalId> {
+fn journals(store: &MemoryRows) -> BTreeSet<JournalId> {
     let of =
         |table| store.table(table).into_keys().map(move |key| journal_of(table, &key.0).expect("a journal"));
     of(Table::Heads).chain(of(Table::Journal)).collect()
@@ -136,8 +136,8 @@ fn table_of(mutation: &Mutation) -> Table {
 }
 
 /// What `holdfast store restore` does on Cassandra. Returns the number of inconsistent journals.
-async fn reconcile(store: &Memory, began: Time, now: Time) -> usize {
-    let reconciler = Reconciler { rows: store, shards: 4, began, now };
+async fn reconcile(store: &MemoryRows, began: Time, now: Time) -> usize {
+    let reconciler = Reconciler { rows: store, shards: 4, backup_began_at: began, now };
     let mut torn = 0;
     for id in journals(store) {
         torn += usize::from(reconciler.reconcile(&id).await.expect("a store"));
@@ -148,7 +148,7 @@ async fn reconcile(store: &Memory, began: Time, now: Time) -> usize {
 }
 
 /// Which of the writes each backup has: all but one table, one table, one record part, or random ones.
-fn backups(writes: &[Mutation]) -> Vec<Vec<bool>> {
+fn partial_backups(writes: &[Mutation]) -> Vec<Vec<bool>> {
     let mut all: Vec<Vec<bool>> = Vec::new();
     for table in [Table::Heads, Table::Journal, Table::Records, Table::Workbins] {
         for is_late in [false, true] {
@@ -169,9 +169,9 @@ fn backups(writes: &[Mutation]) -> Vec<Vec<bool>> {
 
 #[tokio::test(start_paused = true)]
 async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
-    let clock = Clock::starting(START);
-    let store = Arc::new(FaultyRows::new(Arc::new(Memory::default())));
-    let site = Site::start(&clock, store.clone()).await;
+    let clock = PausedClock::starting_at(START);
+    let store = Arc::new(FaultyRows::new(Arc::new(MemoryRows::default())));
+    let site = SimulatedNode::start(&clock, store.clone()).await;
     let chats = [site.open().await, site.open().await, site.open().await];
     let [archived, parked, moved] = &chats;
     site.park(parked).await;
@@ -185,7 +185,7 @@ async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
     site.act(archived, "/close", json!({})).await;
     site.park(parked).await;
     site.stop().await;
-    let site = Site::start(&clock, store.clone()).await;
+    let site = SimulatedNode::start(&clock, store.clone()).await;
     for word in ["f", "g", "h"] {
         site.say(moved, word).await;
     }
@@ -198,7 +198,7 @@ async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
     let writes = store.written().split_off(known);
     let mut torn = 0;
     assert!(writes.iter().any(|write| table_of(write) == Table::Records));
-    for (number, kept) in backups(&writes).into_iter().enumerate() {
+    for (number, kept) in partial_backups(&writes).into_iter().enumerate() {
         println!("backup {number}");
         let backup = base.copy();
         writes
@@ -208,12 +208,12 @@ async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
             .for_each(|(write, _)| backup.apply(write.clone()));
         torn += reconcile(&backup, began, clock.now()).await;
         assert_eq!(reconcile(&backup, began, clock.now()).await, 0);
-        let site = Site::start(&clock, backup.clone()).await;
+        let site = SimulatedNode::start(&clock, backup.clone()).await;
         site.pass(40).await;
         for chat in &chats {
-            site.check(chat).await;
+            site.assert_intact(chat).await;
         }
-        clock.until("the deletion of all journals", async || journals(&backup).is_empty()).await;
+        clock.wait_until("the deletion of all journals", async || journals(&backup).is_empty()).await;
         site.stop().await;
     }
     assert!(torn > 0);
@@ -221,9 +221,9 @@ async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
 
 #[tokio::test(start_paused = true)]
 async fn damage_from_before_the_backup_is_not_cut_away() {
-    let clock = Clock::starting(START);
-    let store = Arc::new(Memory::default());
-    let site = Site::start(&clock, store.clone()).await;
+    let clock = PausedClock::starting_at(START);
+    let store = Arc::new(MemoryRows::default());
+    let site = SimulatedNode::start(&clock, store.clone()).await;
     site.open().await;
     site.stop().await;
     store.damage(Table::Journal, store.table(Table::Journal).keys().next().unwrap(), None);
@@ -232,32 +232,32 @@ async fn damage_from_before_the_backup_is_not_cut_away() {
 
 #[tokio::test(start_paused = true)]
 async fn journals_are_deleted_after_a_forgotten_pause_even_by_another_owner() {
-    let clock = Clock::starting(START);
-    let store = Arc::new(Memory::default());
-    let site = Site::start(&clock, store.clone()).await;
+    let clock = PausedClock::starting_at(START);
+    let store = Arc::new(MemoryRows::default());
+    let site = SimulatedNode::start(&clock, store.clone()).await;
     site.pause().await;
     site.act(&site.open().await, "/close", json!({})).await;
     call(&site.staff, "/v1/sign-out", &site.sign_in().await, json!({})).await;
     site.pass(10).await;
     assert_eq!((journals(&store).len(), store.table(Table::Records).len()), (2, 4));
     site.stop().await;
-    let _successor = Site::start(&clock, store.clone()).await;
-    clock.until("the deletion of both journals", async || journals(&store).is_empty()).await;
+    let _successor = SimulatedNode::start(&clock, store.clone()).await;
+    clock.wait_until("the deletion of both journals", async || journals(&store).is_empty()).await;
 }
 
 #[tokio::test]
 async fn the_decisions_of_a_pause_are_replayed_despite_their_receipts() {
-    let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
-    let (customer, _) = chat(&node, "support", "quokka").await;
+    let mut node = NodePlan::new().env(LOG_VARIABLE, LOG_DIR).start().await;
+    let (customer, _) = chat_with_message(&node, "support", "quokka").await;
     let pause = json!({"expires": "1h"});
-    node.admin("POST", "/v1/admin/store/backup-pause").json(&pause).send().await.good();
+    node.ops_request("POST", "/v1/admin/store/backup-pause").json(&pause).send().await.ok_json();
     hold(&node, &customer.session).await;
     super::log::all_logged(&node).await;
     node.kill();
-    command(&node, "store restore", 0, "Newest entry").await;
+    expect_command(&node, "store restore", 0, "Newest entry").await;
     node.start_again().await;
-    command(&node, "store backup end", 1, "no backup pause is active").await;
-    node.admin("POST", "/v1/admin/store/backup-pause").json(&pause).send().await.good();
-    command(&node, "store backup end", 0, "Last recorded backup:     20").await;
-    command(&node, "store status", 0, "End of backup pause:      none").await;
+    expect_command(&node, "store backup end", 1, "no backup pause is active").await;
+    node.ops_request("POST", "/v1/admin/store/backup-pause").json(&pause).send().await.ok_json();
+    expect_command(&node, "store backup end", 0, "Last recorded backup:     20").await;
+    expect_command(&node, "store status", 0, "End of backup pause:      none").await;
 }

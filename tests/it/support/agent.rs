@@ -5,12 +5,9 @@ use serde_json::{Value, json};
 use super::http::{HttpRequest, http_request};
 use super::{Node, Socket};
 
-/// The password of every test agent.
 pub const PASSWORD: &str = "holdfast-demo";
-/// The hash of [`PASSWORD`] at the lowest cost.
 pub const PASSWORD_HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
 
-/// A signed-in agent.
 #[derive(Clone, Debug)]
 pub struct Agent {
     base: String,
@@ -18,25 +15,24 @@ pub struct Agent {
 }
 
 impl Agent {
-    /// Signs in with [`PASSWORD`].
     pub async fn sign_in(node: &Node, name: &str) -> Self {
         let body = json!({"agent": name, "password": PASSWORD, "device": "test"});
-        let answer =
-            http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
-        Self { base: node.staff(), token: answer["token"].as_str().expect("a token").to_owned() }
+        let answer = http_request("POST", &format!("{}/v1/sign-in", node.staff_url()))
+            .json(&body)
+            .send()
+            .await
+            .ok_json();
+        Self { base: node.staff_url(), token: answer["token"].as_str().expect("a token").to_owned() }
     }
 
-    /// An agent with an existing token.
     pub fn with_token(node: &Node, token: &str) -> Self {
-        Self { base: node.staff(), token: token.to_owned() }
+        Self { base: node.staff_url(), token: token.to_owned() }
     }
 
-    /// Starts an authenticated request to a path of the staff listener.
     pub fn request(&self, method: &str, path: &str) -> HttpRequest {
         http_request(method, &format!("{}{path}", self.base)).bearer(&self.token)
     }
 
-    /// Opens the agent's socket.
     pub async fn socket(&self) -> Option<Socket> {
         self.reconnect(0).await
     }
@@ -48,7 +44,7 @@ impl Agent {
     }
 
     /// Opens the socket, and sets the agent's state to ready.
-    pub async fn ready(&self) -> Socket {
+    pub async fn go_ready(&self) -> Socket {
         let mut socket = self.socket().await.expect("a socket");
         assert!(socket.send(&json!({"op": "state", "state": "ready"})).await);
         socket.find(|frame| (frame["agent"]["state"] == "ready").then_some(())).await;
@@ -71,8 +67,8 @@ impl Agent {
     }
 
     /// Sends a message in a session, and returns the message's seq.
-    pub async fn say(&self, socket: &mut Socket, session: &str, (id, text): (&str, &str)) -> u64 {
+    pub async fn send_text(&self, socket: &mut Socket, session: &str, id: &str, text: &str) -> u64 {
         assert!(socket.send(&json!({"op": "send", "session": session, "id": id, "text": text})).await);
-        socket.ack(id).await
+        socket.wait_ack(id).await
     }
 }

@@ -8,28 +8,26 @@ use holdfast_testkit::programs;
 use super::node::run;
 
 /// A wrapper that makes `curl` fail on an HTTP error status. By default, `curl` ignores the status.
-const CURL: &str = "#!/bin/sh\nPATH=${PATH#*:} exec curl --fail-with-body --show-error \"$@\"\n";
+const CURL_WRAPPER: &str = "#!/bin/sh\nPATH=${PATH#*:} exec curl --fail-with-body --show-error \"$@\"\n";
 
-/// Programs that the documented commands use. They might not be installed.
-const OPTIONAL: [&str; 3] = ["curl", "jq", "openssl"];
+const OPTIONAL_PROGRAMS: [&str; 3] = ["curl", "jq", "openssl"];
 
 /// A temporary working directory, with scripts that take precedence on the `PATH`.
-pub struct Desk {
+pub struct Shell {
     folder: tempfile::TempDir,
     variables: Vec<(String, String)>,
 }
 
-impl Desk {
+impl Shell {
     /// A directory with wrappers for `holdfast` and `curl`.
     pub fn new() -> Self {
         let desk = Self { folder: tempfile::tempdir().expect("a folder"), variables: Vec::new() };
         std::fs::create_dir(desk.programs()).expect("a folder");
-        desk.program("holdfast", &format!("#!/bin/sh\nexec '{}' \"$@\"\n", super::binary()));
-        desk.program("curl", CURL);
+        desk.add_script("holdfast", &format!("#!/bin/sh\nexec '{}' \"$@\"\n", super::binary()));
+        desk.add_script("curl", CURL_WRAPPER);
         desk
     }
 
-    /// The working directory of the commands.
     pub fn folder(&self) -> &Path {
         self.folder.path()
     }
@@ -38,24 +36,25 @@ impl Desk {
         self.folder.path().join("programs")
     }
 
-    /// Adds a script to the `PATH`.
-    pub fn program(&self, name: &str, text: &str) {
+    pub fn add_script(&self, name: &str, text: &str) {
         use std::os::unix::fs::PermissionsExt as _;
         let path = self.programs().join(name);
         std::fs::write(&path, text).expect("the script must be writable");
         std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o755)).expect("chmod must succeed");
     }
 
-    /// Sets an environment variable for the commands.
-    pub fn set(mut self, name: &str, value: &str) -> Self {
+    pub fn env(mut self, name: &str, value: &str) -> Self {
         self.variables.push((name.to_owned(), value.to_owned()));
         self
     }
 
     /// Runs shell commands, and panics if any command fails. If a required program is not installed, runs
     /// nothing and returns false.
-    pub async fn runs(&self, commands: &str) -> bool {
-        if OPTIONAL.iter().any(|program| commands.contains(program) && !programs::available(program)) {
+    pub async fn run(&self, commands: &str) -> bool {
+        if OPTIONAL_PROGRAMS
+            .iter()
+            .any(|program| commands.contains(program) && !programs::is_available(program))
+        {
             return false;
         }
         let path = format!("{}:{}", self.programs().display(), std::env::var("PATH").unwrap_or_default());
@@ -71,7 +70,7 @@ impl Desk {
 
     /// Runs every `sh` block of a document. The parameter `own` maps the document's example values to the
     /// test's values. Returns false if the blocks were skipped.
-    pub async fn follows(&self, document: &str, own: &[(&str, &str)]) -> bool {
+    pub async fn run_document(&self, document: &str, own: &[(&str, &str)]) -> bool {
         let mut commands = String::new();
         for block in document.split("\n```sh\n").skip(1) {
             commands.push_str(block.split("```").next().unwrap_or_default());
@@ -80,6 +79,6 @@ impl Desk {
             assert!(commands.contains(example), "expected a command that contains {example}");
             commands = commands.replace(example, own);
         }
-        self.runs(&commands).await
+        self.run(&commands).await
     }
 }

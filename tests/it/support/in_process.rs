@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use holdfast_api::ApiState;
-use holdfast_api::auth::creations::Bounds;
+use holdfast_api::auth::creations::CreationsPerMinute;
 use holdfast_api::auth::token::Signer;
-use holdfast_api::http::address::Proxies;
+use holdfast_api::http::address::TrustedProxies;
 use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_shard::fence::CheckPace;
 use holdfast_shard::{LocalSettings, Options, Shards};
@@ -23,11 +23,10 @@ pub struct InProcess {
 
 impl InProcess {
     pub async fn start() -> Self {
-        Self::start_behind(|rows| rows).await
+        Self::start_wrapped(|rows| rows).await
     }
 
-    /// With a wrapper around the store.
-    pub async fn start_behind(wrap: fn(Arc<dyn Rows>) -> Arc<dyn Rows>) -> Self {
+    pub async fn start_wrapped(wrap: fn(Arc<dyn Rows>) -> Arc<dyn Rows>) -> Self {
         let directory = tempfile::tempdir().expect("a directory");
         let rows: Arc<dyn Rows> = embedded::open(embedded::Options::new(directory.path())).expect("a store");
         Self { _directory: Some(directory), ..Self::start_on(SystemRuntime::start(), wrap(rows)).await }
@@ -35,11 +34,11 @@ impl InProcess {
 
     /// With another clock and store.
     pub async fn start_on(runtime: Arc<dyn Runtime>, rows: Arc<dyn Rows>) -> Self {
-        let options = Options { shards: 4, fence_checks: CheckPace::default() };
+        let options = Options { shards: 4, fence_check_pace: CheckPace::default() };
         let outbound = Arc::new(NoOutbound);
         let local = LocalSettings::default();
         let shards =
-            holdfast_shard::start_reaching(runtime.clone(), rows.clone(), options, outbound, local).await;
+            holdfast_shard::start_with(runtime.clone(), rows.clone(), options, outbound, local).await;
         Self { shards: shards.expect("shards"), rows, runtime, _directory: None }
     }
 
@@ -47,7 +46,7 @@ impl InProcess {
     pub fn api(&self) -> Arc<ApiState> {
         let router = self.shards.router.clone();
         let signer = Signer::new(&router.secret());
-        let limits = (Bounds { per_address: 0, per_node: 0 }, Proxies::new(Vec::new()));
-        ApiState::new((router, signer), self.runtime.clone(), Arc::new(drop), limits, None)
+        let limits = (CreationsPerMinute { per_address: 0, per_node: 0 }, TrustedProxies::new(Vec::new()));
+        ApiState::new(router, signer, self.runtime.clone(), Arc::new(drop), limits, None)
     }
 }

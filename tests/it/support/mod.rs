@@ -17,7 +17,7 @@ use std::path::Path;
 
 pub use agent::Agent;
 pub use customer::Customer;
-pub use desk::Desk;
+pub use desk::Shell;
 pub use node::Node;
 pub use socket::Socket;
 
@@ -28,7 +28,6 @@ pub fn binary() -> String {
     std::env::var("HOLDFAST_BIN").unwrap_or_else(|_| env!("CARGO_BIN_EXE_holdfast").to_owned())
 }
 
-/// Copies a directory recursively.
 pub fn copy_directory(from: &Path, to: &Path) {
     std::fs::create_dir_all(to).expect("creating the directory must succeed");
     for entry in std::fs::read_dir(from).expect("a directory") {

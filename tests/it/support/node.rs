@@ -5,29 +5,28 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Output};
 
 use holdfast::addresses::{self, Addresses};
-use holdfast_testkit::cluster::key::LIVE_ONLY;
+use holdfast_testkit::cluster::key::LIVE_CHAT_DEFAULTS;
 use holdfast_testkit::node::{self, Signal};
 
 use super::http::{HttpRequest, http_request};
 use super::wait::until;
 
 /// The tests' API key, with the roles supervisor and admin.
-pub const KEY: &str = "hk_0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
+pub const API_KEY: &str = "hk_0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
 
-/// The default test configuration: the minimal center, a service with a flow, and [`KEY`].
+/// The default test configuration: the minimal center, a service with a flow, and [`API_KEY`].
 pub fn center() -> String {
-    let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, KEY.as_bytes());
+    let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, API_KEY.as_bytes());
     let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
     format!(
-        "{}{LIVE_ONLY}\n[key.tests]\nkey_sha256 = \"{hash}\"\nroles = [\"supervisor\", \"admin\"]\nunits = [\"demo\"]\n",
+        "{}{LIVE_CHAT_DEFAULTS}\n[key.tests]\nkey_sha256 = \"{hash}\"\nroles = [\"supervisor\", \"admin\"]\nunits = [\"demo\"]\n",
         concat!(include_str!("../../../config/demo.toml"), include_str!("flow.toml"))
     )
 }
 
 const SAMPLE_DATA: &str = "--sample-data";
 
-/// A builder for a [`Node`].
-pub struct Plan {
+pub struct NodePlan {
     directory: tempfile::TempDir,
     flags: Vec<String>,
     variables: Vec<(String, String)>,
@@ -37,8 +36,7 @@ pub struct Plan {
     applies_center: bool,
 }
 
-impl Plan {
-    /// A node with the default test configuration.
+impl NodePlan {
     pub fn new() -> Self {
         let directory = tempfile::tempdir().expect("a directory");
         std::fs::write(directory.path().join("center.toml"), center()).expect("the file must be writable");
@@ -51,20 +49,20 @@ impl Plan {
         }
     }
 
-    /// Replaces the default test configuration with `text`. [`LIVE_ONLY`] applies unless the text has its own
+    /// Replaces the default test configuration with `text`. [`LIVE_CHAT_DEFAULTS`] applies unless the text has its own
     /// `service_defaults`.
     pub fn center(self, text: &str) -> Self {
         let text = match text.matches("service_defaults").count() {
-            0 => format!("{text}{LIVE_ONLY}"),
+            0 => format!("{text}{LIVE_CHAT_DEFAULTS}"),
             1 => text.to_owned(),
-            _ => text.replacen(LIVE_ONLY, "", 1),
+            _ => text.replacen(LIVE_CHAT_DEFAULTS, "", 1),
         };
         std::fs::write(self.directory.path().join("center.toml"), text).expect("the file must be writable");
         self
     }
 
     /// Starts from a migrated store of release 0.2.0. Its configuration has the unit `demo`, the service
-    /// `support`, the agents `ann`, `ben` and `sue`, and [`KEY`].
+    /// `support`, the agents `ann`, `ben` and `sue`, and [`API_KEY`].
     pub fn migrated_from_level_2(self) -> Self {
         self.unpack("tests/released/format-2-fd73bb3/data.tar.gz").upgraded()
     }
@@ -72,7 +70,7 @@ impl Plan {
     /// Runs `store upgrade` on the data directory.
     pub fn upgraded(self) -> Self {
         let output =
-            holdfast().args(["store", "upgrade", "--data"]).arg(self.data()).output().expect("a process");
+            holdfast().args(["store", "upgrade", "--data"]).arg(self.data_dir()).output().expect("a process");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         self
     }
@@ -88,13 +86,12 @@ impl Plan {
     /// Starts from the store in this archive, whose path is relative to the repository.
     pub fn unpack(self, archive: &str) -> Self {
         let archive = format!("{}/{archive}", env!("CARGO_MANIFEST_DIR"));
-        std::fs::create_dir(self.data()).expect("a directory");
-        let tar = Command::new("tar").arg("-xzf").arg(archive).arg("-C").arg(self.data()).status();
+        std::fs::create_dir(self.data_dir()).expect("a directory");
+        let tar = Command::new("tar").arg("-xzf").arg(archive).arg("-C").arg(self.data_dir()).status();
         assert!(tar.expect("tar must start").success());
         self.without_center()
     }
 
-    /// Starts without `--center`, which would replace the configuration of a prepared store.
     pub fn without_center(mut self) -> Self {
         self.passes_center = false;
         self
@@ -102,27 +99,25 @@ impl Plan {
 
     /// Starts with generated sample history. The sample's configuration replaces the default test
     /// configuration.
-    pub fn sample(mut self, conversations: u32, days: u32) -> Self {
+    pub fn with_sample(mut self, conversations: u32, days: u32) -> Self {
         self.flags.push(SAMPLE_DATA.to_owned());
         self.flags
             .extend([format!("--sample-conversations={conversations}"), format!("--sample-days={days}")]);
         self
     }
 
-    /// Sets a process setting through its environment variable.
-    pub fn set(mut self, variable: &str, value: &str) -> Self {
+    pub fn env(mut self, variable: &str, value: &str) -> Self {
         self.variables.push((variable.to_owned(), value.to_owned()));
         self
     }
 
-    /// The node's data directory.
-    pub fn data(&self) -> PathBuf {
+    pub fn data_dir(&self) -> PathBuf {
         self.directory.path().join("data")
     }
 
     fn command(&self) -> Command {
         let mut command = holdfast();
-        command.arg("serve").arg("--data").arg(self.data()).current_dir(self.directory.path());
+        command.arg("serve").arg("--data").arg(self.data_dir()).current_dir(self.directory.path());
         if self.passes_center && !self.flags.iter().any(|flag| flag == SAMPLE_DATA) {
             command.arg("--center").arg(self.directory.path().join("center.toml"));
         }
@@ -130,85 +125,76 @@ impl Plan {
         command
     }
 
-    /// Starts the demo instead of the default test configuration.
     pub fn demo(mut self) -> Self {
         self.flags.push("--demo".to_owned());
         self.without_center()
     }
 
     /// The node, which is not started yet.
-    pub fn node(self) -> Node {
+    pub fn build(self) -> Node {
         let process = node::Node::new(self.command(), self.directory.path().join("log"));
         Node { process, plan: self, addresses: None }
     }
 
-    /// Starts the node, and waits until it is ready.
     pub async fn start(self) -> Node {
-        let mut node = self.node();
+        let mut node = self.build();
         node.start_again().await;
         if node.plan.applies_center {
-            let text = std::fs::read_to_string(node.scratch().join("center.toml")).expect("a configuration");
-            node.admin("PUT", "/v1/config").header("if-match", "2").text(text).send().await.good();
+            let text =
+                std::fs::read_to_string(node.scratch_dir().join("center.toml")).expect("a configuration");
+            node.ops_request("PUT", "/v1/config").header("if-match", "2").text(text).send().await.ok_json();
         }
         node
     }
 }
 
-/// A running node.
 pub struct Node {
     /// Declared before `plan` so that the process is dropped first. Dropping the plan deletes the directory
     /// that holds the process's log.
     process: node::Node,
-    plan: Plan,
+    plan: NodePlan,
     addresses: Option<Addresses>,
 }
 
 impl Node {
-    /// Starts a node with the default test configuration, and waits until it is ready.
     pub async fn start() -> Self {
-        Plan::new().start().await
+        NodePlan::new().start().await
     }
 
-    /// Directory of the store.
-    pub fn data(&self) -> PathBuf {
-        self.plan.data()
+    pub fn data_dir(&self) -> PathBuf {
+        self.plan.data_dir()
     }
 
-    /// A directory for the test's own files.
-    pub fn scratch(&self) -> &Path {
+    pub fn scratch_dir(&self) -> &Path {
         self.plan.directory.path()
     }
 
-    /// The addresses of the node's listeners.
     pub fn addresses(&self) -> &Addresses {
         self.addresses.as_ref().expect("the node must have become ready")
     }
 
-    /// URL of the public listener.
-    pub fn public(&self) -> String {
+    pub fn public_url(&self) -> String {
         self.addresses().public.clone()
     }
 
-    /// URL of the staff listener.
-    pub fn staff(&self) -> String {
+    pub fn staff_url(&self) -> String {
         self.addresses().staff.clone()
     }
 
-    /// URL of the ops listener.
-    pub fn ops(&self) -> String {
+    pub fn ops_url(&self) -> String {
         self.addresses().ops.clone()
     }
 
-    /// Starts a request to the ops listener with [`KEY`].
-    pub fn admin(&self, method: &str, path: &str) -> HttpRequest {
-        http_request(method, &format!("{}{path}", self.ops())).bearer(KEY)
+    /// Starts a request to the ops listener with [`API_KEY`].
+    pub fn ops_request(&self, method: &str, path: &str) -> HttpRequest {
+        http_request(method, &format!("{}{path}", self.ops_url())).bearer(API_KEY)
     }
 
     /// Starts the process and waits until it is ready. A restart uses the same ports.
     pub async fn start_again(&mut self) {
         self.spawn();
         let pid = self.process.pid();
-        let data = self.data();
+        let data = self.data_dir();
         let found = until("the node to be ready", || {
             let ended = self.process.exit_status().expect("the process must have been started");
             assert!(ended.is_none(), "the node exited during startup: {ended:?}");
@@ -229,13 +215,11 @@ impl Node {
         self.process.kill().expect("the process must have been started");
     }
 
-    /// Sends a signal.
     pub fn signal(&self, signal: Signal) {
         self.process.signal(signal).expect("the process must have been started");
     }
 
-    /// Waits until the process exits.
-    pub async fn ended(&mut self) -> ExitStatus {
+    pub async fn wait_for_exit(&mut self) -> ExitStatus {
         until("the node to end", || {
             std::future::ready(self.process.exit_status().expect("the process must have been started"))
         })
@@ -245,19 +229,18 @@ impl Node {
     /// Sends SIGTERM, and waits for the exit.
     pub async fn stop(&mut self) -> ExitStatus {
         self.signal(Signal::TERM);
-        self.ended().await
+        self.wait_for_exit().await
     }
 
-    /// Everything that the node has logged.
     pub fn log(&self) -> String {
         self.process.log()
     }
 
     /// Runs a `holdfast` subcommand against this node, as an admin.
-    pub async fn command_line(&self, arguments: &[&str]) -> Output {
+    pub async fn run_cli(&self, arguments: &[&str]) -> Output {
         let mut command = holdfast();
-        command.args(arguments).env("HOLDFAST_OPS_URL", self.ops()).env("HOLDFAST_KEY", KEY);
-        command.current_dir(self.scratch());
+        command.args(arguments).env("HOLDFAST_OPS_URL", self.ops_url()).env("HOLDFAST_KEY", API_KEY);
+        command.current_dir(self.scratch_dir());
         run(command).await
     }
 }

@@ -6,12 +6,11 @@ use serde_json::Value;
 use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::TcpStream;
 
-use super::wait::PATIENCE;
+use super::wait::WAIT_TIMEOUT;
 
-/// A request whose head has been sent.
-pub struct Partial(BufReader<TcpStream>);
+pub struct PartialRequest(BufReader<TcpStream>);
 
-impl Partial {
+impl PartialRequest {
     /// Announces a body of `length` bytes.
     pub async fn start(method: &str, url: &str, headers: &[(&str, &str)], length: usize) -> Self {
         let (host, path) = url.trim_start_matches("http://").split_once('/').expect("a URL with a path");
@@ -23,18 +22,16 @@ impl Partial {
         request
     }
 
-    /// Sends more of the body.
     pub async fn send(&mut self, bytes: &[u8]) {
         self.0.write_all(bytes).await.expect("the server reads the body");
     }
 
-    /// The status and the JSON body of the response.
     pub async fn response(self) -> (u16, Value) {
-        self.response_after(Duration::ZERO).await
+        self.response_within(Duration::ZERO).await
     }
 
     /// The same, when the server responds only after one of its timeouts.
-    pub async fn response_after(mut self, timeout: Duration) -> (u16, Value) {
+    pub async fn response_within(mut self, timeout: Duration) -> (u16, Value) {
         let read = async {
             let mut head = String::new();
             while !head.ends_with("\r\n\r\n") {
@@ -45,6 +42,6 @@ impl Partial {
             self.0.read_exact(&mut body).await.expect("a body");
             (head[9..12].parse().expect("a status"), serde_json::from_slice(&body).unwrap_or_default())
         };
-        tokio::time::timeout(timeout + PATIENCE, read).await.expect("a response in time")
+        tokio::time::timeout(timeout + WAIT_TIMEOUT, read).await.expect("a response in time")
     }
 }

@@ -16,16 +16,12 @@ use jsonwebtoken::{Algorithm, EncodingKey, Header, encode};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 
-/// Holdfast's client id and secret at this provider.
-pub const CLIENT: (&str, &str) = ("holdfast", "a secret & more");
-/// The only redirect URI that the provider accepts.
-pub const REDIRECT: &str = "https://desk.example.com/";
+pub const CLIENT_ID_AND_SECRET: (&str, &str) = ("holdfast", "a secret & more");
+pub const REDIRECT_URI: &str = "https://desk.example.com/";
 
-/// A running provider.
 #[derive(Clone)]
-pub struct Provider {
-    /// The provider's issuer URL.
-    pub url: String,
+pub struct MockProvider {
+    pub issuer_url: String,
     inner: Arc<Inner>,
 }
 
@@ -39,7 +35,7 @@ struct Inner {
     user_info: Mutex<BTreeMap<String, Value>>,
 }
 
-impl Provider {
+impl MockProvider {
     /// Starts a provider on a free port.
     #[expect(clippy::disallowed_methods, reason = "the task ends with the test's runtime")]
     pub async fn start() -> Self {
@@ -53,13 +49,13 @@ impl Provider {
         let url = format!("http://{}", listener.local_addr().expect("an address"));
         let key = EncodingKey::from_ec_der(bytes.as_ref());
         let provider = Self {
-            url,
+            issuer_url: url,
             inner: Arc::new(Inner { key, public, codes: Mutex::default(), user_info: Mutex::default() }),
         };
         let routes = Router::new()
             .route("/.well-known/openid-configuration", get(describe))
             .route("/keys", get(keys))
-            .route("/token", post(token))
+            .route("/token", post(token_endpoint))
             .route("/userinfo", get(user_info))
             .with_state(provider.clone());
         tokio::spawn(async move { axum::serve(listener, routes).await });
@@ -67,14 +63,14 @@ impl Provider {
     }
 
     /// Simulates a user's sign-in: registers an authorization code for these claims, and returns the code.
-    pub fn signs_in(&self, code: &str, (verifier, nonce): (&str, &str), claims: &Value) -> String {
+    pub fn issue_code(&self, code: &str, (verifier, nonce): (&str, &str), claims: &Value) -> String {
         let challenge = URL_SAFE_NO_PAD.encode(digest(&SHA256, verifier.as_bytes()));
-        let mut claims = verified(claims);
+        let mut claims = with_email_verified(claims);
         if claims.get("sub").is_none() {
             claims["sub"] = claims["email"].clone();
         }
-        claims["iss"] = json!(self.url);
-        claims["aud"] = json!(CLIENT.0);
+        claims["iss"] = json!(self.issuer_url);
+        claims["aud"] = json!(CLIENT_ID_AND_SECRET.0);
         claims["exp"] = json!(jsonwebtoken::get_current_timestamp() + 300);
         claims["nonce"] = json!(nonce);
         self.inner.codes.lock().insert(code.to_owned(), (challenge, claims));
@@ -83,13 +79,13 @@ impl Provider {
 
     /// Sets the claims that the UserInfo endpoint returns after this code is exchanged. If a test does not
     /// call this method, the endpoint fails.
-    pub fn describes(&self, code: &str, claims: &Value) {
-        self.inner.user_info.lock().insert(format!("Bearer {code}"), verified(claims));
+    pub fn set_user_info(&self, code: &str, claims: &Value) {
+        self.inner.user_info.lock().insert(format!("Bearer {code}"), with_email_verified(claims));
     }
 }
 
 /// Marks an address as verified, unless the test has set the claim. Null stands for its absence.
-fn verified(claims: &Value) -> Value {
+fn with_email_verified(claims: &Value) -> Value {
     let mut claims = claims.clone();
     if claims.get("email").is_some() && claims.get("email_verified").is_none() {
         claims["email_verified"] = json!(true);
@@ -97,34 +93,37 @@ fn verified(claims: &Value) -> Value {
     claims
 }
 
-async fn describe(State(provider): State<Provider>) -> Json<Value> {
-    let at = |path: &str| format!("{}/{path}", provider.url);
+async fn describe(State(provider): State<MockProvider>) -> Json<Value> {
+    let at = |path: &str| format!("{}/{path}", provider.issuer_url);
     Json(
-        json!({"issuer": provider.url, "authorization_endpoint": at("authorize"), "token_endpoint": at("token"),
+        json!({"issuer": provider.issuer_url, "authorization_endpoint": at("authorize"), "token_endpoint": at("token"),
         "jwks_uri": at("keys"), "userinfo_endpoint": at("userinfo")}),
     )
 }
 
-async fn user_info(State(provider): State<Provider>, headers: HeaderMap) -> Result<Json<Value>, StatusCode> {
+async fn user_info(
+    State(provider): State<MockProvider>,
+    headers: HeaderMap,
+) -> Result<Json<Value>, StatusCode> {
     let token = headers.get("authorization").and_then(|value| value.to_str().ok()).unwrap_or_default();
     provider.inner.user_info.lock().get(token).cloned().map(Json).ok_or(StatusCode::BAD_GATEWAY)
 }
 
-async fn keys(State(provider): State<Provider>) -> Json<Value> {
+async fn keys(State(provider): State<MockProvider>) -> Json<Value> {
     Json(json!({ "keys": [provider.inner.public] }))
 }
 
 /// The token endpoint. An authorization code can be exchanged only once, and only with the client's
 /// credentials and the PKCE verifier.
-async fn token(
-    State(provider): State<Provider>,
+async fn token_endpoint(
+    State(provider): State<MockProvider>,
     headers: HeaderMap,
     body: String,
 ) -> Result<Json<Value>, (StatusCode, Json<Value>)> {
     let error = |code: &str| (StatusCode::BAD_REQUEST, Json(json!({ "error": code })));
     let form: BTreeMap<_, _> = body.split('&').filter_map(|pair| pair.split_once('=')).collect();
     let field = |name: &str| form.get(name).copied().unwrap_or_default();
-    let secret = STANDARD.encode(format!("{}:a%20secret%20%26%20more", CLIENT.0));
+    let secret = STANDARD.encode(format!("{}:a%20secret%20%26%20more", CLIENT_ID_AND_SECRET.0));
     let is_client = headers.get("authorization").is_some_and(|given| *given == format!("Basic {secret}"));
     if !is_client {
         return Err(error("invalid_client"));

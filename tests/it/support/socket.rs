@@ -9,22 +9,19 @@ use tokio_tungstenite::tungstenite::client::IntoClientRequest as _;
 use tokio_tungstenite::tungstenite::http::Request;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream};
 
-use super::wait::PATIENCE;
+use super::wait::WAIT_TIMEOUT;
 
-/// An open WebSocket.
 pub struct Socket {
     stream: WebSocketStream<MaybeTlsStream<TcpStream>>,
 }
 
-/// The result of a read.
 #[derive(Clone, Debug)]
-pub enum Next {
+pub enum SocketRead {
     Frame(Value),
     /// The server closed the socket with this code. The code is 0 if the connection was lost.
     Closed(u16),
 }
 
-/// Builds the handshake request of a WebSocket.
 pub fn upgrade_request(url: &str, token: &str) -> Request<()> {
     let mut request = url.replacen("http", "ws", 1).into_client_request().expect("a URL");
     let protocols = format!("holdfast.v1, bearer.{token}");
@@ -41,7 +38,7 @@ impl Socket {
 
     /// Connects with a tiny receive buffer. The server's writes then block soon after the client stops
     /// reading.
-    pub async fn open_narrow(url: &str, token: &str) -> Self {
+    pub async fn open_with_tiny_buffer(url: &str, token: &str) -> Self {
         let address = url.trim_start_matches("http://").split('/').next().unwrap_or_default();
         let narrow = tokio::net::TcpSocket::new_v4().expect("a socket");
         narrow.set_recv_buffer_size(4096).expect("a small buffer");
@@ -57,22 +54,21 @@ impl Socket {
         self.stream.send(Message::text(frame.to_string())).await.is_ok()
     }
 
-    /// The next frame, or the close code.
-    pub async fn next(&mut self) -> Next {
-        tokio::time::timeout(PATIENCE, self.read()).await.expect("expected a frame before the timeout")
+    pub async fn next(&mut self) -> SocketRead {
+        tokio::time::timeout(WAIT_TIMEOUT, self.read()).await.expect("expected a frame before the timeout")
     }
 
-    async fn read(&mut self) -> Next {
+    async fn read(&mut self) -> SocketRead {
         loop {
             match self.stream.next().await {
                 Some(Ok(Message::Text(text))) => {
-                    return Next::Frame(serde_json::from_str(&text).expect("frames must be JSON"));
+                    return SocketRead::Frame(serde_json::from_str(&text).expect("frames must be JSON"));
                 }
                 Some(Ok(Message::Close(frame))) => {
-                    return Next::Closed(frame.map_or(0, |frame| frame.code.into()));
+                    return SocketRead::Closed(frame.map_or(0, |frame| frame.code.into()));
                 }
                 Some(Ok(_)) => {}
-                Some(Err(_)) | None => return Next::Closed(0),
+                Some(Err(_)) | None => return SocketRead::Closed(0),
             }
         }
     }
@@ -81,12 +77,12 @@ impl Socket {
     pub async fn find<T>(&mut self, mut wanted: impl FnMut(&Value) -> Option<T>) -> T {
         loop {
             match self.next().await {
-                Next::Frame(frame) => {
+                SocketRead::Frame(frame) => {
                     if let Some(found) = wanted(&frame) {
                         return found;
                     }
                 }
-                Next::Closed(code) => {
+                SocketRead::Closed(code) => {
                     panic!("the socket closed with code {code} before the expected frame arrived")
                 }
             }
@@ -94,30 +90,28 @@ impl Socket {
     }
 
     /// Skips frames until the socket closes, and returns the close code.
-    pub async fn end(&mut self) -> u16 {
+    pub async fn close_code(&mut self) -> u16 {
         loop {
-            if let Next::Closed(code) = self.next().await {
+            if let SocketRead::Closed(code) = self.next().await {
                 return code;
             }
         }
     }
 
-    /// Waits until a party with this role joins, and returns the event.
-    pub async fn joined(&mut self, role: &str) -> Value {
+    pub async fn wait_joined(&mut self, role: &str) -> Value {
         let is_join =
             |frame: &Value| frame["event"]["type"] == "joined" && frame["event"]["party"]["role"] == role;
         self.find(|frame| is_join(frame).then(|| frame["event"].clone())).await
     }
 
-    /// Waits for a message with this text, and returns the event.
-    pub async fn message(&mut self, text: &str) -> Value {
+    pub async fn wait_message(&mut self, text: &str) -> Value {
         let is_message =
             |frame: &Value| frame["event"]["type"] == "message" && frame["event"]["text"] == text;
         self.find(|frame| is_message(frame).then(|| frame["event"].clone())).await
     }
 
     /// Waits for the acknowledgement of a message, and returns the message's `seq`.
-    pub async fn ack(&mut self, id: &str) -> u64 {
+    pub async fn wait_ack(&mut self, id: &str) -> u64 {
         self.find(|frame| {
             assert!(frame["refused"]["id"] != id, "{frame}");
             (frame["ack"]["id"] == id).then(|| frame["ack"]["seq"].as_u64().expect("a seq"))

@@ -2,8 +2,7 @@
 
 use std::time::Duration;
 
-/// The default timeout of every wait.
-pub const PATIENCE: Duration = Duration::from_secs(20);
+pub const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
@@ -14,10 +13,9 @@ pub fn until<T, F>(what: &str, check: impl FnMut() -> F) -> impl Future<Output =
 where
     F: Future<Output = Option<T>>,
 {
-    until_within(PATIENCE, what, check)
+    until_within(WAIT_TIMEOUT, what, check)
 }
 
-/// Like [`until`], with a custom timeout.
 #[track_caller]
 pub fn until_within<T, F>(
     limit: Duration,

@@ -6,27 +6,26 @@ mod table;
 
 use serde_json::{Value, json};
 
-use crate::support::node::{KEY, Plan, center};
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
-use surfaces::{of_csv, of_page, of_poll, of_sse, of_xml, same};
+use surfaces::{assert_same_texts, csv_cell, page_texts, polled_texts, sse_texts, xml_texts};
 
 /// Texts with their names, in the order in which the texts were sent.
 type NamedTexts = Vec<(&'static str, String)>;
 
 fn all() -> NamedTexts {
     let small = table::TEXTS.iter().map(|(name, text)| (*name, (*text).to_owned()));
-    small.chain(table::large()).collect()
+    small.chain(table::largest_texts()).collect()
 }
 
 /// A node that does not rate-limit messages.
-async fn node() -> Node {
+async fn unlimited_node() -> Node {
     let unlimited = "[service.support.limits]\nevents_per_second = 0\nburst = 0\n";
-    Plan::new().center(&format!("{}\n{unlimited}", center())).start().await
+    NodePlan::new().center(&format!("{}\n{unlimited}", center())).start().await
 }
 
-/// Returns the text of the next message from `party`.
-async fn next_of(socket: &mut Socket, party: &Value) -> String {
+async fn next_text_from(socket: &mut Socket, party: &Value) -> String {
     let text_of = |frame: &Value| {
         let event = &frame["event"];
         (event["type"] == "message" && &event["by"] == party)
@@ -37,93 +36,118 @@ async fn next_of(socket: &mut Socket, party: &Value) -> String {
 
 /// Makes the customer and the agent send every text, alternating between REST and WebSocket. Asserts that
 /// each side receives the other side's texts, and returns the expected transcript.
-async fn talk(customer: &Customer, page: &mut Socket, ann: &Agent, desk: &mut Socket) -> NamedTexts {
-    let agent = page.joined("agent").await["party"]["party"].clone();
+async fn exchange_texts(
+    customer: &Customer,
+    page: &mut Socket,
+    ann: &Agent,
+    desk: &mut Socket,
+) -> NamedTexts {
+    let agent = page.wait_joined("agent").await["party"]["party"].clone();
     let party = json!(customer.party);
     let path = format!("/v1/sessions/{}/messages", customer.session);
     for (number, (name, text)) in all().iter().enumerate() {
         let id = format!("c{number}");
         if number % 2 == 0 {
-            customer.send(&id, text).await.good();
+            customer.send(&id, text).await.ok_json();
         } else {
             assert!(page.send(&json!({"op": "send", "id": id, "text": text})).await);
         }
-        assert!(next_of(desk, &party).await == table::normalized(text), "customer to agent: {name}");
+        assert!(
+            next_text_from(desk, &party).await == table::with_line_feeds(text),
+            "customer to agent: {name}"
+        );
         let body = json!({"id": format!("a{number}"), "text": text});
         if number % 2 == 0 {
-            ann.say(desk, &customer.session, (&format!("a{number}"), text)).await;
+            ann.send_text(desk, &customer.session, &format!("a{number}"), text).await;
         } else {
-            ann.request("POST", &path).json(&body).send().await.good();
+            ann.request("POST", &path).json(&body).send().await.ok_json();
         }
-        assert!(next_of(page, &agent).await == table::normalized(text), "agent to customer: {name}");
+        assert!(
+            next_text_from(page, &agent).await == table::with_line_feeds(text),
+            "agent to customer: {name}"
+        );
     }
-    let normalized = all().into_iter().map(|(name, text)| (name, table::normalized(&text)));
+    let normalized = all().into_iter().map(|(name, text)| (name, table::with_line_feeds(&text)));
     normalized.flat_map(|(name, text)| [(name, text.clone()), (name, text)]).collect()
 }
 
-/// Checks every way in which a customer can read the conversation.
-async fn customer_reads(customer: &Customer, expected: &NamedTexts) {
+async fn check_customer_reads(customer: &Customer, expected: &NamedTexts) {
     let json = customer.request("GET", "/transcript").send().await;
-    same("customer's transcript", expected, &of_page(&json.good()));
+    assert_same_texts("customer's transcript", expected, &page_texts(&json.ok_json()));
     let xml = customer.request("GET", "/transcript?format=xml").send().await;
-    same("customer's XML", expected, &of_xml(&xml.text));
-    same("customer's pages", expected, &of_poll(&|below| customer.request("GET", &below)).await);
-    same("customer's SSE", expected, &of_sse(customer.request("GET", "/events"), expected.len()).await);
+    assert_same_texts("customer's XML", expected, &xml_texts(&xml.text));
+    assert_same_texts(
+        "customer's pages",
+        expected,
+        &polled_texts(&|below| customer.request("GET", &below)).await,
+    );
+    assert_same_texts(
+        "customer's SSE",
+        expected,
+        &sse_texts(customer.request("GET", "/events"), expected.len()).await,
+    );
 }
 
-/// Checks every way in which staff can read the conversation.
-async fn staff_read(ann: &Agent, session: &str, expected: &NamedTexts) {
+async fn check_staff_reads(ann: &Agent, session: &str, expected: &NamedTexts) {
     for part in ["sessions", "records"] {
         let path = format!("/v1/{part}/{session}/transcript");
-        same(&format!("{part} JSON"), expected, &of_page(&ann.request("GET", &path).send().await.good()));
+        assert_same_texts(
+            &format!("{part} JSON"),
+            expected,
+            &page_texts(&ann.request("GET", &path).send().await.ok_json()),
+        );
         let xml = ann.request("GET", &path).header("accept", "application/xml").send().await;
-        same(&format!("{part} XML"), expected, &of_xml(&xml.text));
+        assert_same_texts(&format!("{part} XML"), expected, &xml_texts(&xml.text));
     }
     let path = format!("/v1/sessions/{session}");
-    same("staff's pages", expected, &of_poll(&|below| ann.request("GET", &format!("{path}{below}"))).await);
-    same(
+    assert_same_texts(
+        "staff's pages",
+        expected,
+        &polled_texts(&|below| ann.request("GET", &format!("{path}{below}"))).await,
+    );
+    assert_same_texts(
         "staff's SSE",
         expected,
-        &of_sse(ann.request("GET", &format!("{path}/events")), expected.len()).await,
+        &sse_texts(ann.request("GET", &format!("{path}/events")), expected.len()).await,
     );
 }
 
 #[tokio::test]
 async fn every_text_is_returned_unchanged_on_every_surface() {
-    let node = node().await;
+    let node = unlimited_node().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let mut desk = ann.ready().await;
+    let mut desk = ann.go_ready().await;
     let customer = Customer::create(&node, "support").await;
     let session = customer.session.clone();
     ann.accept(&mut desk, &session).await;
     let mut page = customer.socket(0).await.expect("a socket");
-    let expected = talk(&customer, &mut page, &ann, &mut desk).await;
+    let expected = exchange_texts(&customer, &mut page, &ann, &mut desk).await;
 
-    customer_reads(&customer, &expected).await;
-    staff_read(&ann, &session, &expected).await;
+    check_customer_reads(&customer, &expected).await;
+    check_staff_reads(&ann, &session, &expected).await;
     let mut again = customer.socket(0).await.expect("a socket");
     for (name, text) in &expected {
-        let got = again.find(|frame| surfaces::spoken(&frame["event"])).await;
+        let got = again.find(|frame| surfaces::message_text(&frame["event"])).await;
         assert!(got == *text, "a resumed socket: {name}");
     }
 
-    customer.request("POST", "/leave").json(&json!({"id": "l", "then": "close"})).send().await.good();
+    customer.request("POST", "/leave").json(&json!({"id": "l", "then": "close"})).send().await.ok_json();
     let conclude = json!({"id": "d", "disposition": "solved"});
-    ann.request("POST", &format!("/v1/sessions/{session}/conclude")).json(&conclude).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{session}/conclude")).json(&conclude).send().await.ok_json();
     until("the record to be closed", || async {
-        let head = ann.request("GET", &format!("/v1/records/{session}")).send().await.good();
+        let head = ann.request("GET", &format!("/v1/records/{session}")).send().await.ok_json();
         (head["state"] == "closed").then_some(())
     })
     .await;
-    customer_reads(&customer, &expected).await;
-    staff_read(&ann, &session, &expected).await;
+    check_customer_reads(&customer, &expected).await;
+    check_staff_reads(&ann, &session, &expected).await;
 }
 
 #[tokio::test]
 async fn every_text_round_trips_through_userdata_contacts_notes_and_notices() {
-    let node = node().await;
+    let node = unlimited_node().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let mut desk = ann.ready().await;
+    let mut desk = ann.go_ready().await;
     let small: Vec<(String, &str)> =
         table::TEXTS.iter().enumerate().map(|(number, (_, text))| (format!("k{number:02}"), *text)).collect();
     let contact: Value =
@@ -143,17 +167,17 @@ async fn every_text_round_trips_through_userdata_contacts_notes_and_notices() {
     ann.accept(&mut desk, &session).await;
     for (key, text) in &small {
         let notice = json!({"id": format!("n{key}"), "kind": "custom", "name": "traps", "data": text});
-        customer.request("POST", "/notices").json(&notice).send().await.good();
+        customer.request("POST", "/notices").json(&notice).send().await.ok_json();
         let note = json!({"id": format!("o{key}"), "text": text});
-        ann.request("POST", &format!("/v1/sessions/{session}/notes")).json(&note).send().await.good();
+        ann.request("POST", &format!("/v1/sessions/{session}/notes")).json(&note).send().await.ok_json();
     }
 
-    let transcript = ann.request("GET", &format!("/v1/sessions/{session}/transcript")).send().await.good();
+    let transcript = ann.request("GET", &format!("/v1/sessions/{session}/transcript")).send().await.ok_json();
     let events = transcript["events"].as_array().expect("events");
     let created = events.iter().find(|event| event["type"] == "created").expect("a `created` event");
     data["system.reference"] = created["data"]["system.reference"].clone();
     assert_eq!((&created["contact"], &created["data"]), (&contact, &data));
-    let texts: Vec<String> = small.iter().map(|(_, text)| table::normalized(text)).collect();
+    let texts: Vec<String> = small.iter().map(|(_, text)| table::with_line_feeds(text)).collect();
     let of = |kind: &str, field: &str| -> Vec<String> {
         let those = events.iter().filter(|event| event["type"] == kind && event[field].is_string());
         those.map(|event| event[field].as_str().unwrap_or_default().to_owned()).collect()
@@ -163,15 +187,16 @@ async fn every_text_round_trips_through_userdata_contacts_notes_and_notices() {
     assert_eq!(of("note", "text"), texts);
 
     let xml = ann.request("GET", &format!("/v1/sessions/{session}/transcript?format=xml")).send().await;
-    assert_eq!(surfaces::notices_of_xml(&xml.text), unchanged);
-    let (found, items) = surfaces::party_of_xml(&xml.text, "CLIENT");
+    assert_eq!(surfaces::xml_notices(&xml.text), unchanged);
+    let (found, items) = surfaces::xml_party(&xml.text, "CLIENT");
     assert_eq!(found, nick);
     assert_eq!(items.into_iter().collect::<serde_json::Map<_, _>>(), *data.as_object().expect("data"));
 
-    let csv = crate::support::http::http_request("GET", &format!("{}/v1/records?format=csv", node.staff()));
-    let csv = csv.bearer(KEY).send().await;
+    let csv =
+        crate::support::http::http_request("GET", &format!("{}/v1/records?format=csv", node.staff_url()));
+    let csv = csv.bearer(API_KEY).send().await;
     assert_eq!(
-        serde_json::from_str::<Value>(&of_csv(&csv.text, &session, "contact")).expect("JSON"),
+        serde_json::from_str::<Value>(&csv_cell(&csv.text, &session, "contact")).expect("JSON"),
         contact
     );
 }

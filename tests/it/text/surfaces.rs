@@ -6,14 +6,13 @@ use super::NamedTexts;
 use crate::support::http::{HttpRequest, sse_events};
 
 /// The text of a message event. Returns `None` for the flow's greeting.
-pub fn spoken(event: &Value) -> Option<String> {
+pub fn message_text(event: &Value) -> Option<String> {
     let text = event["text"].as_str().filter(|_| event["type"] == "message")?;
     (!text.starts_with("Welcome to the demo")).then(|| text.to_owned())
 }
 
-/// Asserts that the texts are equal, and names the first text that differs.
 #[track_caller]
-pub fn same(surface: &str, expected: &NamedTexts, got: &[String]) {
+pub fn assert_same_texts(surface: &str, expected: &NamedTexts, got: &[String]) {
     for ((name, text), got) in expected.iter().zip(got) {
         let at = text.bytes().zip(got.bytes()).position(|(a, b)| a != b);
         assert!(
@@ -26,18 +25,17 @@ pub fn same(surface: &str, expected: &NamedTexts, got: &[String]) {
     assert_eq!(got.len(), expected.len(), "{surface}");
 }
 
-/// The message texts in the `events` array of a JSON response.
-pub fn of_page(page: &Value) -> Vec<String> {
-    page["events"].as_array().expect("events").iter().filter_map(spoken).collect()
+pub fn page_texts(page: &Value) -> Vec<String> {
+    page["events"].as_array().expect("events").iter().filter_map(message_text).collect()
 }
 
 /// The texts from long polls, in pages of seven events.
-pub async fn of_poll(ask: &impl Fn(String) -> HttpRequest) -> Vec<String> {
+pub async fn polled_texts(ask: &impl Fn(String) -> HttpRequest) -> Vec<String> {
     let mut from = json!(0);
     let mut texts = Vec::new();
     loop {
-        let page = ask(format!("/events?from={from}&limit=7&wait=1")).send().await.good();
-        texts.extend(of_page(&page));
+        let page = ask(format!("/events?from={from}&limit=7&wait=1")).send().await.ok_json();
+        texts.extend(page_texts(&page));
         from = page["next"].clone();
         if page["more"] == false {
             return texts;
@@ -45,13 +43,12 @@ pub async fn of_poll(ask: &impl Fn(String) -> HttpRequest) -> Vec<String> {
     }
 }
 
-/// Reads an SSE stream until `count` message texts have arrived, and returns the texts.
-pub async fn of_sse(ask: HttpRequest, count: usize) -> Vec<String> {
-    let mut stream = ask.header("accept", "text/event-stream").open().await;
+pub async fn sse_texts(ask: HttpRequest, count: usize) -> Vec<String> {
+    let mut stream = ask.header("accept", "text/event-stream").open_stream().await;
     let mut body = Vec::new();
     loop {
-        body.extend(stream.part().await);
-        let texts: Vec<String> = sse_events(&body).iter().filter_map(spoken).collect();
+        body.extend(stream.next_chunk().await);
+        let texts: Vec<String> = sse_events(&body).iter().filter_map(message_text).collect();
         if texts.len() >= count {
             return texts;
         }
@@ -62,8 +59,7 @@ fn parsed(xml: &str) -> roxmltree::Document<'_> {
     roxmltree::Document::parse(xml).expect("the XML must be well-formed")
 }
 
-/// The texts of an XML transcript's `message` elements.
-pub fn of_xml(xml: &str) -> Vec<String> {
+pub fn xml_texts(xml: &str) -> Vec<String> {
     let document = parsed(xml);
     let messages = document.root_element().children().filter(|node| node.has_tag_name("message"));
     let texts = messages.filter_map(|node| node.children().find(|child| child.has_tag_name("msgText")));
@@ -71,8 +67,7 @@ pub fn of_xml(xml: &str) -> Vec<String> {
     texts.filter(|text| !text.starts_with("Welcome to the demo")).collect()
 }
 
-/// The texts of an XML transcript's custom notices.
-pub fn notices_of_xml(xml: &str) -> Vec<String> {
+pub fn xml_notices(xml: &str) -> Vec<String> {
     let document = parsed(xml);
     let custom = |node: &roxmltree::Node<'_, '_>| node.attribute("noticeType") == Some("USER_CUSTOM");
     document.descendants().filter(custom).map(|node| node.text().unwrap_or_default().to_owned()).collect()
@@ -80,7 +75,7 @@ pub fn notices_of_xml(xml: &str) -> Vec<String> {
 
 /// Finds the first party whose `userType` is `kind` in an XML transcript. Returns that party's nickname and
 /// userdata.
-pub fn party_of_xml(xml: &str, kind: &str) -> (String, Vec<(String, Value)>) {
+pub fn xml_party(xml: &str, kind: &str) -> (String, Vec<(String, Value)>) {
     let document = parsed(xml);
     let info = document.descendants().find(|node| node.attribute("userType") == Some(kind)).expect("a party");
     let party = info.ancestors().find(|node| node.has_tag_name("newParty")).expect("a `newParty` element");
@@ -92,8 +87,7 @@ pub fn party_of_xml(xml: &str, kind: &str) -> (String, Vec<(String, Value)>) {
     (info.attribute("userNick").unwrap_or_default().to_owned(), items)
 }
 
-/// One cell of a session's row in a CSV list.
-pub fn of_csv(list: &str, session: &str, column: &str) -> String {
+pub fn csv_cell(list: &str, session: &str, column: &str) -> String {
     let mut reader = csv::Reader::from_reader(list.as_bytes());
     let at = |headers: &csv::StringRecord| headers.iter().position(|name| name == column);
     let at = at(reader.headers().expect("a header row")).expect("the column");

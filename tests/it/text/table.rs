@@ -41,13 +41,13 @@ pub const TEXTS: [(&str, &str); 31] = [
 ];
 
 /// Replaces every line break with a line feed, as the server does.
-pub fn normalized(text: &str) -> String {
+pub fn with_line_feeds(text: &str) -> String {
     text.replace("\r\n", "\n").replace(['\r', '\u{2028}', '\u{2029}'], "\n")
 }
 
 /// Texts of the maximum size. They cover characters of one, two, three and four bytes, and the characters
 /// that grow most when escaped.
-pub fn large() -> Vec<(&'static str, String)> {
+pub fn largest_texts() -> Vec<(&'static str, String)> {
     let of = |piece: &str| piece.repeat(32 * 1024 / piece.len());
     let mut mixed = of("ab ÿ€𐍈\r\n\"<&\t");
     while mixed.len() < 32 * 1024 {

@@ -113,6 +113,6 @@ async fn an_unknown_variable_is_reported_but_does_not_prevent_startup() {
     command.args(["config", "check"]).env("HOLDFAST_VERSION", "1").current_dir(directory.path());
     let warning = String::from_utf8_lossy(&run(command).await.stderr).into_owned();
     assert!(warning.starts_with("warning: environment HOLDFAST_VERSION: is not a setting"), "{warning}");
-    let node = crate::support::node::Plan::new().set("HOLDFAST_LOG_LEVEL", "debug").start().await;
+    let node = crate::support::node::NodePlan::new().env("HOLDFAST_LOG_LEVEL", "debug").start().await;
     assert!(node.log().contains("HOLDFAST_LOG_LEVEL: is not a setting"), "{}", node.log());
 }

@@ -10,13 +10,11 @@ use crate::support::wait::until;
 
 const UNIT: &str = include_str!("../../../deploy/holdfast.service");
 
-/// The value of a key in the unit file.
-fn value(key: &str) -> &'static str {
+fn unit_value(key: &str) -> &'static str {
     let line = UNIT.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
     line.unwrap_or_else(|| panic!("the unit file must set {key}"))
 }
 
-/// Replaces the installation paths in `text` with the test's paths.
 fn with_test_paths(text: &str, home: &Path) -> String {
     let home = home.display().to_string();
     text.replace("/usr/local/bin/holdfast", env!("CARGO_BIN_EXE_holdfast"))
@@ -27,7 +25,7 @@ fn with_test_paths(text: &str, home: &Path) -> String {
 /// `holdfast drill rolling` relies on systemd to restart a node that has exited cleanly.
 #[test]
 fn the_service_restarts_after_a_clean_exit() {
-    assert_eq!((value("Restart"), value("RestartPreventExitStatus")), ("always", "2"));
+    assert_eq!((unit_value("Restart"), unit_value("RestartPreventExitStatus")), ("always", "2"));
 }
 
 #[tokio::test]
@@ -55,7 +53,7 @@ async fn exec_start_runs_a_node_that_stops_on_sigterm() {
         .map(|name| format!("[listen.{name}]\naddress = \"127.0.0.1:0\"\n"));
     std::fs::write(home.path().join("holdfast.toml"), listens.concat()).expect("a writable file");
     std::fs::write(home.path().join("center.toml"), center()).expect("a writable file");
-    let command = with_test_paths(value("ExecStart"), home.path());
+    let command = with_test_paths(unit_value("ExecStart"), home.path());
     let words = shlex::split(&command).expect("`ExecStart` must be a valid command line");
     let mut node = holdfast();
     node.args(&words[1..]).current_dir(home.path()).stderr(std::process::Stdio::null());

@@ -13,15 +13,14 @@ use crate::support::{Agent, Customer, Node};
 const CARD: &str = "4111111111111111";
 const ARABIC: &str = "٤١١١ ١١١١ ١١١١ ١١١١";
 const IBAN: &str = "DE89370400440532013000";
-/// A text that no rule masks. Finding this text in the data directory proves that `is_in` can find stored
+/// A text that no rule masks. Finding this text in the data directory proves that `any_file_contains` can find stored
 /// text.
-const PLAIN: &str = "Xyzzyq7";
+const UNMASKED_TEXT: &str = "Xyzzyq7";
 
-/// Whether any file below the directory contains the text.
-fn is_in(folder: &Path, wanted: &str) -> bool {
+fn any_file_contains(folder: &Path, wanted: &str) -> bool {
     let entries = std::fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("an entry").path());
     entries.into_iter().any(|path| match path.is_dir() {
-        true => is_in(&path, wanted),
+        true => any_file_contains(&path, wanted),
         false => {
             let bytes = std::fs::read(&path).expect("the read should succeed");
             bytes.windows(wanted.len()).any(|part| part == wanted.as_bytes())
@@ -41,8 +40,8 @@ async fn the_rest_of_a_number_and_its_security_code_are_masked_in_later_messages
     ];
     for (at, (typed, shown)) in messages.into_iter().enumerate() {
         let id = format!("m{at}");
-        let first = customer.send(&id, typed).await.good();
-        assert_eq!(customer.send(&id, typed).await.good()["seq"], first["seq"], "a retry");
+        let first = customer.send(&id, typed).await.ok_json();
+        assert_eq!(customer.send(&id, typed).await.ok_json()["seq"], first["seq"], "a retry");
         let events = customer.events().await;
         assert_eq!(events.iter().find(|event| event["seq"] == first["seq"]).expect("it")["text"], shown);
     }
@@ -52,49 +51,57 @@ async fn the_rest_of_a_number_and_its_security_code_are_masked_in_later_messages
 async fn a_text_file_is_masked_before_it_is_stored() {
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let mut desk = ann.ready().await;
+    let mut desk = ann.go_ready().await;
     let customer = Customer::create(&node, "support").await;
     ann.accept(&mut desk, &customer.session).await;
     let download = async |seq: &Value| {
-        let link = customer.request("GET", &format!("/files/{seq}")).send().await.good();
-        http_request("GET", &format!("{}{}", node.public(), link["url"].as_str().expect("a path")))
-            .raw()
+        let link = customer.request("GET", &format!("/files/{seq}")).send().await.ok_json();
+        http_request("GET", &format!("{}{}", node.public_url(), link["url"].as_str().expect("a path")))
+            .send_raw()
             .await
             .2
     };
     // The card number crosses the edge of the first block.
-    let filler = format!("{PLAIN}{}\n", " ".repeat(65_520));
+    let filler = format!("{UNMASKED_TEXT}{}\n", " ".repeat(65_520));
     let file = |card: &str, iban: &str| format!("{filler}{card}\n{iban}\n{filler}").into_bytes();
-    let sent = customer.request("POST", "/files?name=a.txt").text_body(file(CARD, IBAN)).send().await.good();
+    let sent = customer.request("POST", "/files?name=a.txt").body(file(CARD, IBAN)).send().await.ok_json();
     assert!(download(&sent["seq"]).await == file("************1111", &"*".repeat(IBAN.len())));
 
     let own = "DE02120300000000202051";
     let path = format!("/v1/sessions/{}/files?name=invoice.csv", customer.session);
-    let sent = ann.request("POST", &path).text_body(file(CARD, own)).send().await.good();
+    let sent = ann.request("POST", &path).body(file(CARD, own)).send().await.ok_json();
     assert!(download(&sent["seq"]).await == file("************1111", own));
     assert!(node.stop().await.success());
-    assert!(is_in(&node.data(), PLAIN) && !is_in(&node.data(), CARD) && !is_in(&node.data(), IBAN));
+    assert!(
+        any_file_contains(&node.data_dir(), UNMASKED_TEXT)
+            && !any_file_contains(&node.data_dir(), CARD)
+            && !any_file_contains(&node.data_dir(), IBAN)
+    );
 }
 
 #[tokio::test]
 async fn card_and_account_numbers_are_never_stored() {
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let mut desk = ann.ready().await;
+    let mut desk = ann.go_ready().await;
     let creation = json!({
-        "service": "support", "nick": format!("Kim {CARD}"), "text": format!("{PLAIN} {ARABIC}"),
+        "service": "support", "nick": format!("Kim {CARD}"), "text": format!("{UNMASKED_TEXT} {ARABIC}"),
         "contact": {"account": IBAN}, "data": {"customer.card": CARD},
     });
     let customer = Customer::create_with(&node, &creation).await;
     ann.accept(&mut desk, &customer.session).await;
-    let first = customer.send("m1", &format!("my card: {CARD}, thanks")).await.good();
+    let first = customer.send("m1", &format!("my card: {CARD}, thanks")).await.ok_json();
     let post = |below: &str, body: Value| customer.request("POST", below).json(&body).send();
-    post("/notices", json!({"kind": "url", "url": format!("https://example.com/?c={CARD}")})).await.good();
-    post("/data", json!({"set": {"customer.iban": IBAN}})).await.good();
+    post("/notices", json!({"kind": "url", "url": format!("https://example.com/?c={CARD}")})).await.ok_json();
+    post("/data", json!({"set": {"customer.iban": IBAN}})).await.ok_json();
     let note = json!({"id": "n1", "text": format!("said {IBAN}")});
-    ann.request("POST", &format!("/v1/sessions/{}/notes", customer.session)).json(&note).send().await.good();
+    ann.request("POST", &format!("/v1/sessions/{}/notes", customer.session))
+        .json(&note)
+        .send()
+        .await
+        .ok_json();
 
-    let again = customer.send("m1", &format!("my card: {CARD}, thanks")).await.good();
+    let again = customer.send("m1", &format!("my card: {CARD}, thanks")).await.ok_json();
     assert_eq!((&again["seq"], &again["repeated"]), (&first["seq"], &json!(true)), "{again}");
     let events = customer.events().await;
     assert!(texts(&events).contains(&"my card: ************1111, thanks".to_owned()), "{events:?}");
@@ -102,9 +109,9 @@ async fn card_and_account_numbers_are_never_stored() {
     assert_eq!(event["masked"], 1, "{event}");
 
     assert!(node.stop().await.success());
-    assert!(is_in(&node.data(), PLAIN), "unmasked text must be found");
+    assert!(any_file_contains(&node.data_dir(), UNMASKED_TEXT), "unmasked text must be found");
     for number in [CARD, ARABIC, IBAN] {
-        assert!(!is_in(&node.data(), number) && !node.log().contains(number), "{number}");
+        assert!(!any_file_contains(&node.data_dir(), number) && !node.log().contains(number), "{number}");
     }
 }
 
@@ -145,13 +152,13 @@ async fn keys_and_urls_are_masked_and_every_write_reports_it() {
     let mut node = Node::start().await;
     let creation = json!({"service": "support", "text": CARD, "contact": {CARD: "a"}});
     for repeated in [false, true] {
-        let create = http_request("POST", &format!("{}/v1/sessions", node.public()));
+        let create = http_request("POST", &format!("{}/v1/sessions", node.public_url()));
         let created = create
             .header("idempotency-key", "0123456789abcdef0123456789")
             .json(&creation)
             .send()
             .await
-            .good();
+            .ok_json();
         assert_eq!((&created["masked"], &created["repeated"]), (&json!(2), &json!(repeated)), "{created}");
     }
     let customer = Customer::create(&node, "support").await;
@@ -163,19 +170,19 @@ async fn keys_and_urls_are_masked_and_every_write_reports_it() {
         ("/notices", url("+")),
     ] {
         for repeated in [false, true] {
-            let written = customer.request("POST", path).json(&body).send().await.good();
+            let written = customer.request("POST", path).json(&body).send().await.ok_json();
             assert_eq!((&written["masked"], &written["repeated"]), (&json!(1), &json!(repeated)), "{body}");
         }
     }
-    assert_eq!(customer.send("plain", PLAIN).await.good().get("masked"), None);
+    assert_eq!(customer.send("plain", UNMASKED_TEXT).await.ok_json().get("masked"), None);
     let mut socket = customer.socket(0).await.expect("a socket");
     assert!(socket.send(&json!({"op": "send", "id": "w", "text": IBAN})).await);
     let masked = socket.find(|frame| (frame["ack"]["id"] == "w").then(|| frame["ack"]["masked"].clone()));
     assert_eq!(masked.await, 1);
 
     assert!(node.stop().await.success());
-    assert!(is_in(&node.data(), PLAIN));
+    assert!(any_file_contains(&node.data_dir(), UNMASKED_TEXT));
     for number in [CARD, "4111%201111", "4111+1111"] {
-        assert!(!is_in(&node.data(), number), "{number}");
+        assert!(!any_file_contains(&node.data_dir(), number), "{number}");
     }
 }

@@ -13,7 +13,7 @@ use serde_json::json;
 
 use crate::support::Node;
 use crate::support::http::http_request;
-use crate::support::node::{Plan, center, holdfast, run};
+use crate::support::node::{NodePlan, center, holdfast, run};
 use crate::support::wait::until;
 
 const DIRECTORY: &str = "HOLDFAST_SECRETS__DIRECTORY";
@@ -34,11 +34,11 @@ async fn accepts(node: &Node, key: &str) -> bool {
     let signature = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_bytes()), signed.as_bytes());
     let identity = format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature));
     let body = json!({"service": "vip", "identity": identity});
-    http_request("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await.status == 201
+    http_request("POST", &format!("{}/v1/sessions", node.public_url())).json(&body).send().await.status == 201
 }
 
 /// Updates a volume as the kubelet does: a new hidden directory, then an atomic swap of the `..data` link.
-fn publish(volume: &Path, revision: &str, content: &str) {
+fn update_volume(volume: &Path, revision: &str, content: &str) {
     fs::create_dir(volume.join(revision)).expect("created");
     fs::write(volume.join(revision).join("key"), content).expect("written");
     symlink(revision, volume.join("..data_tmp")).expect("linked");
@@ -48,18 +48,18 @@ fn publish(volume: &Path, revision: &str, content: &str) {
 #[tokio::test]
 async fn a_mounted_secret_is_reloaded_and_fails_closed() {
     let volume = tempfile::tempdir().expect("a directory");
-    publish(volume.path(), "..1", "\u{feff}hunter-one\r\n");
+    update_volume(volume.path(), "..1", "\u{feff}hunter-one\r\n");
     symlink("..data/key", volume.path().join("key")).expect("linked");
-    let plan = Plan::new().center(&with_identity_key("file:key"));
-    let mut node = plan.set(DIRECTORY, &volume.path().to_string_lossy()).start().await;
+    let plan = NodePlan::new().center(&with_identity_key("file:key"));
+    let mut node = plan.env(DIRECTORY, &volume.path().to_string_lossy()).start().await;
     assert!(accepts(&node, "hunter-one").await);
     assert!(!accepts(&node, "file:key").await);
 
-    publish(volume.path(), "..2", "hunter-two\n");
+    update_volume(volume.path(), "..2", "hunter-two\n");
     until("the new key", || async { accepts(&node, "hunter-two").await.then_some(()) }).await;
     assert!(!accepts(&node, "hunter-one").await);
 
-    publish(volume.path(), "..3", "\n");
+    update_volume(volume.path(), "..3", "\n");
     until("the key to be revoked", || async { (!accepts(&node, "hunter-two").await).then_some(()) }).await;
     let errors = || node.log().matches("service.vip.identity_key: the secret file `key` is empty").count();
     until("one error in the log", || std::future::ready((errors() == 1).then_some(()))).await;
@@ -67,9 +67,9 @@ async fn a_mounted_secret_is_reloaded_and_fails_closed() {
     node.start_again().await;
     assert!(!accepts(&node, "").await && !accepts(&node, "file:key").await);
 
-    publish(volume.path(), "..4", "hunter-four");
+    update_volume(volume.path(), "..4", "hunter-four");
     until("the key to return", || async { accepts(&node, "hunter-four").await.then_some(()) }).await;
-    let export = printed(&node.command_line(&["export"]).await);
+    let export = printed(&node.run_cli(&["export"]).await);
     assert!(export.contains("\"file:key\"") && !export.contains("hunter") && !node.log().contains("hunter"));
 }
 
@@ -82,10 +82,10 @@ async fn check_and_apply_reject_a_file_that_cannot_be_used() {
     symlink("../outside", directory.join("link")).expect("linked");
     fs::write(directory.join("large"), "x".repeat(20_000)).expect("written");
     fs::write(directory.join("binary"), b"hunter\xff").expect("written");
-    let node = Plan::new().set(DIRECTORY, &directory.to_string_lossy()).start().await;
+    let node = NodePlan::new().env(DIRECTORY, &directory.to_string_lossy()).start().await;
     let check = || {
         let mut command = holdfast();
-        command.args(["config", "check", "new.toml"]).current_dir(node.scratch());
+        command.args(["config", "check", "new.toml"]).current_dir(node.scratch_dir());
         command
     };
     for (name, why) in [
@@ -95,11 +95,11 @@ async fn check_and_apply_reject_a_file_that_cannot_be_used() {
         ("large", "is larger than"),
         ("binary", "is not text"),
     ] {
-        fs::write(node.scratch().join("new.toml"), with_identity_key(&format!("file:{name}")))
+        fs::write(node.scratch_dir().join("new.toml"), with_identity_key(&format!("file:{name}")))
             .expect("written");
         let mut with_directory = check();
         with_directory.env(DIRECTORY, &directory);
-        for output in [run(with_directory).await, node.command_line(&["apply", "new.toml"]).await] {
+        for output in [run(with_directory).await, node.run_cli(&["apply", "new.toml"]).await] {
             let text = printed(&output);
             let expected = format!("service.vip.identity_key: the secret file `{name}` {why}");
             assert!(
@@ -108,7 +108,7 @@ async fn check_and_apply_reject_a_file_that_cannot_be_used() {
             );
         }
     }
-    assert_eq!(node.admin("GET", "/v1/config").send().await.tag, "1");
+    assert_eq!(node.ops_request("GET", "/v1/config").send().await.etag, "1");
     let unchecked = run(check()).await;
     assert!(unchecked.status.success() && printed(&unchecked).contains("were not checked"), "{unchecked:?}");
 }
@@ -116,12 +116,12 @@ async fn check_and_apply_reject_a_file_that_cannot_be_used() {
 #[tokio::test]
 async fn a_literal_secret_works_with_a_warning() {
     let node = Node::start().await;
-    fs::write(node.scratch().join("new.toml"), with_identity_key("file:key")).expect("written");
-    let rejected = printed(&node.command_line(&["apply", "new.toml"]).await);
+    fs::write(node.scratch_dir().join("new.toml"), with_identity_key("file:key")).expect("written");
+    let rejected = printed(&node.run_cli(&["apply", "new.toml"]).await);
     assert!(rejected.contains("the node has no secrets.directory"), "{rejected}");
 
-    fs::write(node.scratch().join("new.toml"), with_identity_key("hunter-one")).expect("written");
-    let applied = node.command_line(&["apply", "new.toml"]).await;
+    fs::write(node.scratch_dir().join("new.toml"), with_identity_key("hunter-one")).expect("written");
+    let applied = node.run_cli(&["apply", "new.toml"]).await;
     assert!(applied.status.success() && accepts(&node, "hunter-one").await, "{applied:?}");
     for text in [String::from_utf8_lossy(&applied.stderr).into_owned(), node.log()] {
         assert_eq!(text.matches("service.vip.identity_key: this secret is stored").count(), 1, "{text}");

@@ -5,7 +5,7 @@ use holdfast_store::rows::{Rows as _, Table};
 
 use crate::support::Node;
 use crate::support::http::http_request;
-use crate::support::node::{KEY, center};
+use crate::support::node::{API_KEY, center};
 
 fn agent(name: &str) -> String {
     format!(
@@ -15,8 +15,8 @@ fn agent(name: &str) -> String {
 }
 
 async fn apply(node: &Node, more: &str) {
-    std::fs::write(node.scratch().join("new.toml"), format!("{}\n{more}", center())).expect("written");
-    let applied = node.command_line(&["apply", "new.toml"]).await;
+    std::fs::write(node.scratch_dir().join("new.toml"), format!("{}\n{more}", center())).expect("written");
+    let applied = node.run_cli(&["apply", "new.toml"]).await;
     assert!(applied.status.success(), "{applied:?}");
 }
 
@@ -30,8 +30,10 @@ async fn records_can_be_filtered_by_names_of_an_earlier_version_with_5000_agents
     node.stop().await;
     node.start_again().await;
     for filter in ["agent=first.last-4999@example.com", "service=old", "queue=old", "disposition=gone"] {
-        let answer =
-            http_request("GET", &format!("{}/v1/records?{filter}", node.staff())).bearer(KEY).send().await;
+        let answer = http_request("GET", &format!("{}/v1/records?{filter}", node.staff_url()))
+            .bearer(API_KEY)
+            .send()
+            .await;
         assert_eq!(answer.status, 200, "{filter}: {}", answer.text);
     }
 }
@@ -44,7 +46,8 @@ async fn an_earlier_version_is_not_read_at_startup_and_is_checked_before_a_rollb
     let lax =
         format!("[webhook.crm]\nurl = \"https://example.com\"\nsecret = \"whsec_{}===\"\n", "A".repeat(33));
     let texts = ["not TOML".to_owned(), format!("{}\n{lax}", center()), center()];
-    let store = embedded::open(Options { reserve_bytes: 0, ..Options::new(node.data()) }).expect("it opens");
+    let store =
+        embedded::open(Options { reserve_bytes: 0, ..Options::new(node.data_dir()) }).expect("it opens");
     for (version, text) in (2_u64..).zip(texts) {
         let key = ("center".into(), version.to_be_bytes().to_vec().into());
         let level = if version < 4 { 3 } else { 6 };
@@ -55,11 +58,11 @@ async fn an_earlier_version_is_not_read_at_startup_and_is_checked_before_a_rollb
     drop(store);
     node.start_again().await;
 
-    let output = node.command_line(&["apply", "--version", "3"]).await;
+    let output = node.run_cli(&["apply", "--version", "3"]).await;
     let error = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code(), Some(2), "{error}");
     for part in ["version 3 cannot be applied again", "webhook.crm.secret", "holdfast export --version 3"] {
         assert!(error.contains(part), "{error}");
     }
-    assert_eq!(node.admin("GET", "/v1/config").send().await.tag, "4");
+    assert_eq!(node.ops_request("GET", "/v1/config").send().await.etag, "4");
 }

@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
-use holdfast_config::center::{self, KeyInfo, Shape, TableInfo, write_duration, write_size};
+use holdfast_config::center::{self, KeyInfo, Shape, TableInfo, format_duration_ms, format_size};
 
-use crate::tidy::documents::generated::current;
+use crate::tidy::documents::generated::assert_up_to_date;
 
 const INTRODUCTION: &str = "\
 # Contact center configuration reference
@@ -26,7 +26,7 @@ This page is generated from `crates/config/src/center/sections` by `HOLDFAST_BLE
 ";
 
 /// Longer defaults are shown below their table.
-const DEFAULT_CHARS: usize = 120;
+const INLINE_DEFAULT_CHARS_MAX: usize = 120;
 
 fn page() -> String {
     let root = center::keys();
@@ -41,10 +41,11 @@ fn page() -> String {
 fn header(parent: &str, key: &KeyInfo) -> (String, String) {
     let path = format!("{parent}.{}", key.name).trim_start_matches('.').to_owned();
     let (path, shape) = match &key.shape {
-        Shape::Named(entry, _) => (format!("{path}.NAME"), &**entry),
+        Shape::NamedTables(entry, _) => (format!("{path}.NAME"), &**entry),
         shape => (path, shape),
     };
-    let header = if matches!(shape, Shape::Items(..)) { format!("[[{path}]]") } else { format!("[{path}]") };
+    let header =
+        if matches!(shape, Shape::TableList(..)) { format!("[[{path}]]") } else { format!("[{path}]") };
     (path, header)
 }
 
@@ -53,7 +54,7 @@ fn anchor(heading: &str) -> String {
 }
 
 fn write_section(page: &mut String, parent: &str, key: &KeyInfo) {
-    let Some(TableInfo { keys, variants, tag }) = key.shape.table() else { return };
+    let Some(TableInfo { keys, variants, variant_key: tag }) = key.shape.table() else { return };
     let (path, header) = header(parent, key);
     let _ =
         write!(page, "\n{} `{header}`\n{}", if parent.is_empty() { "##" } else { "###" }, paragraph(key.doc));
@@ -80,8 +81,8 @@ fn write_keys(page: &mut String, path: &str, keys: &[KeyInfo]) {
     let mut long_defaults = String::new();
     for key in keys {
         let default = match &key.default {
-            _ if key.required => "required".to_owned(),
-            Some(toml) if toml.len() > DEFAULT_CHARS => {
+            _ if key.is_required => "required".to_owned(),
+            Some(toml) if toml.len() > INLINE_DEFAULT_CHARS_MAX => {
                 long_defaults += &paragraph(&format!("The default is `{} = {toml}`.", key.name));
                 "see below".to_owned()
             }
@@ -92,13 +93,14 @@ fn write_keys(page: &mut String, path: &str, keys: &[KeyInfo]) {
             Some(_) => format!("[{}](#{})", describe(&key.shape), anchor(&header(path, key).1)),
             None => describe(&key.shape),
         };
-        let _ = writeln!(page, "| `{}` | {value} | {default} | {} | {} |", key.name, key.level, key.doc);
+        let _ =
+            writeln!(page, "| `{}` | {value} | {default} | {} | {} |", key.name, key.storage_level, key.doc);
     }
     *page += &long_defaults;
 }
 
 fn describe(shape: &Shape) -> String {
-    let size = |bytes: &usize| write_size(*bytes as u64);
+    let size = |bytes: &usize| format_size(*bytes as u64);
     match shape {
         Shape::Text(Some(max)) => format!("text up to {}", size(max)),
         Shape::Text(None) | Shape::Scalar => "text".into(),
@@ -107,20 +109,20 @@ fn describe(shape: &Shape) -> String {
         Shape::Flag => "`true`, `false`".into(),
         Shape::Integer(range) => format!("{} to {}", range.start(), range.end()),
         Shape::Duration(range) => {
-            format!("{} to {}", write_duration(*range.start()), write_duration(*range.end()))
+            format!("{} to {}", format_duration_ms(*range.start()), format_duration_ms(*range.end()))
         }
         Shape::Size(range) if *range.end() >= u64::MAX / 2 => {
-            format!("{} or more", write_size(*range.start()))
+            format!("{} or more", format_size(*range.start()))
         }
-        Shape::Size(range) => format!("{} to {}", write_size(*range.start()), write_size(*range.end())),
+        Shape::Size(range) => format!("{} to {}", format_size(*range.start()), format_size(*range.end())),
         Shape::Choice(words) => format!("`{}`", words.join("`, `")),
         Shape::Reference(section) => format!("[{section}](#{section}name) name"),
         Shape::OrWord(value, word) => format!("{}, or `{word}`", describe(value)),
         Shape::List(entry) => format!("list: {}", describe(entry)),
         Shape::Map(entry) => format!("table: {}", describe(entry)),
         Shape::Table(_) => "table".into(),
-        Shape::Items(_, max) => format!("up to {max} tables"),
-        Shape::Named(..) => "tables by name".into(),
+        Shape::TableList(_, max) => format!("up to {max} tables"),
+        Shape::NamedTables(..) => "tables by name".into(),
     }
 }
 
@@ -138,5 +140,5 @@ fn paragraph(text: &str) -> String {
 
 #[test]
 fn the_generated_configuration_reference_is_current() {
-    current("docs/reference/center.md", &page());
+    assert_up_to_date("docs/reference/center.md", &page());
 }

@@ -73,9 +73,9 @@ fn the_schema_accepts_every_example_and_its_export() {
     let is_center =
         |value: &Value| value.as_object().unwrap().keys().any(|key| schema["properties"].get(key).is_some());
     // The access test's tables of query parameters and permissions share some names with sections.
-    let files = tree.ending(".toml").filter(|file| !file.path.starts_with("tests/it/access/"));
+    let files = tree.with_suffix(".toml").filter(|file| !file.path.starts_with("tests/it/access/"));
     let files = files.map(|file| (file, file.text.as_str(), false));
-    let blocks = tree.ending(".md").flat_map(|file| {
+    let blocks = tree.with_suffix(".md").flat_map(|file| {
         let blocks = file.text.split("```toml\n").skip(1).filter_map(|rest| rest.split("```").next());
         blocks.map(move |block| (file, block, true))
     });

@@ -3,13 +3,15 @@
 use clap::CommandFactory as _;
 use holdfast::cli::Cli;
 
-use super::shell::{code, examples, refused};
+use super::shell::{code_blocks, help_example_errors, parse_errors};
 use crate::tidy::tree::{Tree, expect_none};
 
 const PROGRAM: [&str; 1] = ["holdfast"];
 
 fn check(tree: &Tree) -> Vec<String> {
-    tree.ending(".md").flat_map(|file| refused::<Cli>(&PROGRAM, (&file.path, &code(&file.text)))).collect()
+    tree.with_suffix(".md")
+        .flat_map(|file| parse_errors::<Cli>(&PROGRAM, (&file.path, &code_blocks(&file.text))))
+        .collect()
 }
 
 #[test]
@@ -19,11 +21,11 @@ fn every_command_in_the_documents_parses() {
 
 #[test]
 fn every_help_example_parses() {
-    expect_none(&examples::<Cli>(&PROGRAM, &Cli::command()));
+    expect_none(&help_example_errors::<Cli>(&PROGRAM, &Cli::command()));
 }
 
 #[test]
 fn an_unknown_option_is_found() {
     let text = "\n```\nholdfast serve --data x\nholdfast serve --dota x\n```\n";
-    assert_eq!(check(&Tree::of(&[("docs/a.md", text)])).len(), 1);
+    assert_eq!(check(&Tree::from_files(&[("docs/a.md", text)])).len(), 1);
 }

@@ -9,7 +9,7 @@ use holdfast::logs::fields::FIELDS;
 /// Asserts that a file has the generated content. If `HOLDFAST_BLESS` is set, writes that content to the file
 /// first.
 #[track_caller]
-pub fn current(path: &str, page: &str) {
+pub fn assert_up_to_date(path: &str, page: &str) {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
     if std::env::var_os("HOLDFAST_BLESS").is_some() {
         std::fs::write(&file, page).expect("the document must be writable");
@@ -21,12 +21,12 @@ pub fn current(path: &str, page: &str) {
 
 #[test]
 fn metrics_are_documented() {
-    current("docs/reference/metrics.md", &holdfast_metrics::page());
+    assert_up_to_date("docs/reference/metrics.md", &holdfast_metrics::reference_page());
 }
 
 #[test]
 fn settings_are_documented() {
-    current("docs/reference/settings.md", &holdfast::settings::table());
+    assert_up_to_date("docs/reference/settings.md", &holdfast::settings::reference_table());
 }
 
 #[test]
@@ -42,5 +42,5 @@ fn log_fields_are_documented() {
     for field in FIELDS {
         let _ = writeln!(page, "| `{}` | {} |", field.name, field.help);
     }
-    current("docs/reference/logs.md", &page);
+    assert_up_to_date("docs/reference/logs.md", &page);
 }

@@ -1,11 +1,10 @@
 //! Links in the documentation lead to a file of this repository and to a heading in it, or to another site.
 
-use super::markdown::prose;
+use super::markdown::prose_lines;
 use crate::tidy::tree::{File, Tree, expect_none};
 
-/// The link targets of a document, outside code.
-fn targets(file: &File) -> impl Iterator<Item = &str> {
-    let texts = prose(file).flat_map(|(_, line)| line.split('`').step_by(2));
+fn link_targets(file: &File) -> impl Iterator<Item = &str> {
+    let texts = prose_lines(file).flat_map(|(_, line)| line.split('`').step_by(2));
     texts.flat_map(|text| text.split("](").skip(1).filter_map(|rest| rest.split(')').next()))
 }
 
@@ -32,7 +31,7 @@ fn anchor(heading: &str) -> String {
 }
 
 fn has_anchor(tree: &Tree, path: &str, wanted: &str) -> bool {
-    let lines = tree.ending(".md").filter(|file| file.path == path).flat_map(prose);
+    let lines = tree.with_suffix(".md").filter(|file| file.path == path).flat_map(prose_lines);
     let mut headings = lines.filter(|(_, line)| line.starts_with('#'));
     headings.any(|(_, line)| anchor(line.trim_start_matches('#')) == wanted)
 }
@@ -43,11 +42,12 @@ fn is_valid(tree: &Tree, from: &str, target: &str) -> bool {
     }
     let (path, wanted) = target.split_once('#').unwrap_or((target, ""));
     resolve(from, path)
-        .is_some_and(|path| tree.holds(&path) && (wanted.is_empty() || has_anchor(tree, &path, wanted)))
+        .is_some_and(|path| tree.has_path(&path) && (wanted.is_empty() || has_anchor(tree, &path, wanted)))
 }
 
 fn broken_links(tree: &Tree) -> Vec<String> {
-    let links = tree.ending(".md").flat_map(|file| targets(file).map(move |target| (&file.path, target)));
+    let links =
+        tree.with_suffix(".md").flat_map(|file| link_targets(file).map(move |target| (&file.path, target)));
     let broken = links.filter(|(from, target)| !is_valid(tree, from, target));
     broken.map(|(from, target)| format!("{from}: broken link {target}")).collect()
 }
@@ -71,9 +71,9 @@ fn broken_references(tree: &Tree) -> Vec<String> {
 
 fn unlisted_pages(tree: &Tree) -> Vec<String> {
     const INDEX: &str = "docs/SUMMARY.md";
-    let links = tree.ending(".md").filter(|file| file.path == INDEX).flat_map(targets);
+    let links = tree.with_suffix(".md").filter(|file| file.path == INDEX).flat_map(link_targets);
     let listed: Vec<String> = links.filter_map(|target| resolve(INDEX, target)).collect();
-    let pages = tree.ending(".md").filter(|file| file.path.starts_with("docs/") && file.path != INDEX);
+    let pages = tree.with_suffix(".md").filter(|file| file.path.starts_with("docs/") && file.path != INDEX);
     let unlisted = pages.filter(|page| !listed.contains(&page.path));
     unlisted.map(|page| format!("{}: not listed in {INDEX}", page.path)).collect()
 }
@@ -92,7 +92,7 @@ fn the_index_lists_every_page() {
 fn broken_links_and_anchors_are_found() {
     let text = "## Here, `now`\n[a](../README.md#top) [b](api.md) [c](missing.md) [d](https://example.org)\n\
                 [e](#here-now) [f](api.md#gone)\n```\n[g](code.md)\n```\n[h](../../x)\n";
-    let tree = Tree::of(&[("README.md", "# Top"), ("docs/api.md", ""), ("docs/a.md", text)]);
+    let tree = Tree::from_files(&[("README.md", "# Top"), ("docs/api.md", ""), ("docs/a.md", text)]);
     let expected =
         ["missing.md", "api.md#gone", "../../x"].map(|link| format!("docs/a.md: broken link {link}"));
     assert_eq!(broken_links(&tree), expected);
@@ -101,7 +101,7 @@ fn broken_links_and_anchors_are_found() {
 #[test]
 fn broken_references_and_unlisted_pages_are_found() {
     let source = "// See docs/a.md#top. See (docs/b.md).";
-    let tree = Tree::of(&[("src/a.rs", source), ("docs/a.md", "# Top"), ("docs/SUMMARY.md", "")]);
+    let tree = Tree::from_files(&[("src/a.rs", source), ("docs/a.md", "# Top"), ("docs/SUMMARY.md", "")]);
     assert_eq!(broken_references(&tree), ["src/a.rs: broken reference docs/b.md"]);
     assert_eq!(unlisted_pages(&tree), ["docs/a.md: not listed in docs/SUMMARY.md"]);
 }

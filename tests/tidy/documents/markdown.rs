@@ -3,7 +3,7 @@
 use crate::tidy::tree::File;
 
 /// The numbered lines outside code blocks.
-pub fn prose(file: &File) -> impl Iterator<Item = (usize, &str)> {
+pub fn prose_lines(file: &File) -> impl Iterator<Item = (usize, &str)> {
     let mut in_code = false;
     file.text.lines().zip(1..).filter_map(move |(line, number)| {
         let is_fence = line.trim_start().starts_with("```");
@@ -12,13 +12,11 @@ pub fn prose(file: &File) -> impl Iterator<Item = (usize, &str)> {
     })
 }
 
-/// The inline code spans of a line.
 pub fn code_spans(line: &str) -> impl Iterator<Item = &str> {
     line.split('`').skip(1).step_by(2)
 }
 
-/// A line without the targets of its links.
-pub fn visible(line: &str) -> String {
+pub fn without_link_targets(line: &str) -> String {
     let mut parts = line.split("](");
     let first = parts.next().unwrap_or_default().to_owned();
     parts.fold(first, |text, part| text + "]" + part.split_once(')').map_or(part, |(_, rest)| rest))

@@ -11,7 +11,7 @@ use holdfast_api::http::Surface;
 use holdfast_api::openapi;
 use serde_json::Value;
 
-use super::generated::current;
+use super::generated::assert_up_to_date;
 use crate::tidy::tree::expect_none;
 
 /// Keys that contain only documentation. Their values may change freely.
@@ -25,35 +25,40 @@ struct Comparison<'a> {
     old: &'a Value,
     new: &'a Value,
     /// The references that are being compared. A recursive schema leads back to one.
-    enclosing: Vec<Value>,
+    enclosing_refs: Vec<Value>,
     /// The pairs of references that are compatible, in a request or in a response.
-    compatible: &'a RefCell<BTreeSet<(String, String, bool)>>,
+    compatible_refs: &'a RefCell<BTreeSet<(String, String, bool)>>,
     findings: Vec<String>,
 }
 
 impl Comparison<'_> {
-    /// The changes that would break a client of the old document.
-    fn of(old: &Value, new: &Value) -> Vec<String> {
+    fn breaking_changes(old: &Value, new: &Value) -> Vec<String> {
         let compatible = &RefCell::default();
-        let mut all = Comparison { old, new, compatible, enclosing: Vec::new(), findings: Vec::new() };
-        all.value(&old["paths"], &new["paths"], "", false);
+        let mut all = Comparison {
+            old,
+            new,
+            compatible_refs: compatible,
+            enclosing_refs: Vec::new(),
+            findings: Vec::new(),
+        };
+        all.compare(&old["paths"], &new["paths"], "", false);
         all.findings
     }
 
     /// Compares an old value with a new one. `in_request` is true if the values describe what a client sends.
     /// A request must not require a field that used to be optional or absent.
-    fn value(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
+    fn compare(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
         let pair = old["$ref"].as_str().zip(new["$ref"].as_str());
         let pair = pair.map(|(old, new)| (old.to_owned(), new.to_owned(), in_request));
-        let is_known = pair.as_ref().is_some_and(|pair| self.compatible.borrow().contains(pair));
-        if is_known || old.get("$ref").is_some() && self.enclosing.contains(old) {
+        let is_known = pair.as_ref().is_some_and(|pair| self.compatible_refs.borrow().contains(pair));
+        if is_known || old.get("$ref").is_some() && self.enclosing_refs.contains(old) {
             return;
         }
-        let (depth, found) = (self.enclosing.len(), self.findings.len());
-        self.enclosing.extend(old.get("$ref").map(|_| old.clone()));
+        let (depth, found) = (self.enclosing_refs.len(), self.findings.len());
+        self.enclosing_refs.extend(old.get("$ref").map(|_| old.clone()));
         self.resolved(resolve(self.old, old), resolve(self.new, new), at, in_request);
-        self.enclosing.truncate(depth);
-        self.compatible.borrow_mut().extend(pair.filter(|_| self.findings.len() == found));
+        self.enclosing_refs.truncate(depth);
+        self.compatible_refs.borrow_mut().extend(pair.filter(|_| self.findings.len() == found));
     }
 
     fn resolved(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
@@ -66,8 +71,10 @@ impl Comparison<'_> {
                     let at = format!("{at} {key}");
                     let in_request = in_request || ["requestBody", "parameters"].contains(&key.as_str());
                     match news.get(key) {
-                        Some(new) if key == "required" && in_request => self.value(new, old, &at, in_request),
-                        Some(new) => self.value(old, new, &at, in_request),
+                        Some(new) if key == "required" && in_request => {
+                            self.compare(new, old, &at, in_request)
+                        }
+                        Some(new) => self.compare(old, new, &at, in_request),
                         None if key == "required" && in_request => {}
                         // An object schema that now uses `allOf` may omit `type`.
                         None if key == "type" && old == "object" && news.contains_key("allOf") => {}
@@ -89,7 +96,7 @@ impl Comparison<'_> {
                         None => self.accepts(old, new, in_request),
                     };
                     match news.iter().find(same) {
-                        Some(new) => self.value(old, new, &format!("{at} {}", old["name"]), in_request),
+                        Some(new) => self.compare(old, new, &format!("{at} {}", old["name"]), in_request),
                         None => self.findings.push(format!("{at}: {old} was removed")),
                     }
                 }
@@ -113,8 +120,9 @@ impl Comparison<'_> {
     }
 
     fn accepts(&self, old: &Value, new: &Value, in_request: bool) -> bool {
-        let mut trial = Comparison { enclosing: self.enclosing.clone(), findings: Vec::new(), ..*self };
-        trial.value(old, new, "", in_request);
+        let mut trial =
+            Comparison { enclosing_refs: self.enclosing_refs.clone(), findings: Vec::new(), ..*self };
+        trial.compare(old, new, "", in_request);
         trial.findings.is_empty()
     }
 }
@@ -125,7 +133,6 @@ fn resolve<'a>(document: &'a Value, value: &'a Value) -> &'a Value {
     name.map_or(value, |name| &document["components"]["schemas"][name])
 }
 
-/// The current documents, by name.
 pub(super) fn documents() -> [(&'static str, Value); 3] {
     [("public", openapi(Surface::Public)), ("staff", openapi(Surface::Staff)), ("admin", ops::openapi())]
         .map(|(name, text)| (name, serde_json::from_str(&text).expect("a document")))
@@ -135,7 +142,7 @@ pub(super) fn documents() -> [(&'static str, Value); 3] {
 fn the_documents_are_up_to_date() {
     for (name, document) in documents() {
         let page = serde_json::to_string_pretty(&document).expect("JSON");
-        current(&format!("docs/openapi/{name}.json"), &format!("{page}\n"));
+        assert_up_to_date(&format!("docs/openapi/{name}.json"), &format!("{page}\n"));
     }
 }
 
@@ -152,14 +159,14 @@ fn the_api_stays_compatible_with_the_latest_release() {
             let responses = old["paths"].get_mut(path).and_then(|it| it[method]["responses"].as_object_mut());
             responses.map(|responses| responses.remove("409"));
         }
-        expect_none(&Comparison::of(&old, &new));
+        expect_none(&Comparison::breaking_changes(&old, &new));
     }
 }
 
 #[test]
 fn breaking_changes_are_found() {
     let old: Value = serde_json::from_str(include_str!("../../golden/openapi_public.json")).expect("JSON");
-    assert!(Comparison::of(&old, &old).is_empty());
+    assert!(Comparison::breaking_changes(&old, &old).is_empty());
     let after = |path: &str, value: Option<Value>| {
         let mut new = old.clone();
         let (above, last) = path.rsplit_once('>').expect("a path");
@@ -168,7 +175,7 @@ fn breaking_changes_are_found() {
             Some(value) => place[last] = value,
             None => drop(place.as_object_mut().expect("an object").remove(last)),
         }
-        Comparison::of(&old, &new).len()
+        Comparison::breaking_changes(&old, &new).len()
     };
     let send = "paths>/v1/sessions/{session}/messages>post";
     let schemas = "components>schemas";

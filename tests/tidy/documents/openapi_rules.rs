@@ -9,11 +9,10 @@ use super::openapi::documents;
 use crate::tidy::tree::expect_none;
 
 /// Released names: `DOCUMENT METHOD PATH OPERATION_ID` and `DOCUMENT schema NAME`.
-const RELEASED: &str = include_str!("../../golden/openapi_names.txt");
-/// Statuses whose responses have no body.
-const EMPTY: [&str; 4] = ["101", "204", "416", "303"];
+const RELEASED_NAMES: &str = include_str!("../../golden/openapi_names.txt");
+const BODYLESS_STATUSES: [&str; 4] = ["101", "204", "416", "303"];
 /// Fields whose shape the configuration of an action decides.
-const FREE_FORM: [&str; 2] = ["ActionChoice.parameters.", "ActionTest.request."];
+const FREE_FORM_FIELDS: [&str; 2] = ["ActionChoice.parameters.", "ActionTest.request."];
 
 fn entries(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
     value.as_object().into_iter().flatten()
@@ -31,9 +30,14 @@ fn operation_id(operation: &Value) -> &str {
 }
 
 /// Collects `schema` and every schema that it contains or refers to, by location.
-fn collect<'a>(document: &'a Value, at: String, schema: &'a Value, found: &mut BTreeMap<String, &'a Value>) {
+fn collect_schemas<'a>(
+    document: &'a Value,
+    at: String,
+    schema: &'a Value,
+    found: &mut BTreeMap<String, &'a Value>,
+) {
     if let Some(name) = schema["$ref"].as_str().and_then(|path| path.rsplit('/').next()) {
-        return collect(document, name.to_owned(), &document["components"]["schemas"][name], found);
+        return collect_schemas(document, name.to_owned(), &document["components"]["schemas"][name], found);
     }
     if found.insert(at.clone(), schema).is_some() {
         return;
@@ -43,7 +47,7 @@ fn collect<'a>(document: &'a Value, at: String, schema: &'a Value, found: &mut B
     let members = ["oneOf", "anyOf", "allOf"].iter().filter_map(|key| schema[key].as_array()).flatten();
     let members = members.enumerate().map(|(index, member)| (index.to_string(), member));
     for (name, part) in properties.chain(nested).chain(members).filter(|(_, part)| part.is_object()) {
-        collect(document, format!("{at}.{name}"), part, found);
+        collect_schemas(document, format!("{at}.{name}"), part, found);
     }
 }
 
@@ -68,19 +72,25 @@ fn check_responses(document: &Value) -> Vec<String> {
     let mut received = BTreeMap::new();
     for (route, operation) in operations(document) {
         for (media_type, content) in entries(&operation["requestBody"]["content"]) {
-            collect(document, format!("{route} {media_type}"), &content["schema"], &mut received);
+            collect_schemas(document, format!("{route} {media_type}"), &content["schema"], &mut received);
         }
         for (status, response) in entries(&operation["responses"]) {
-            if entries(&response["content"]).next().is_none() && !EMPTY.contains(&status.as_str()) {
+            if entries(&response["content"]).next().is_none() && !BODYLESS_STATUSES.contains(&status.as_str())
+            {
                 findings.push(format!("{route} {status}: the response has no schema; add `body = TYPE`"));
             }
             for (media_type, content) in entries(&response["content"]) {
-                collect(document, format!("{route} {status} {media_type}"), &content["schema"], &mut sent);
+                collect_schemas(
+                    document,
+                    format!("{route} {status} {media_type}"),
+                    &content["schema"],
+                    &mut sent,
+                );
             }
         }
     }
     for (at, schema) in &sent {
-        if is_untyped(schema) && !FREE_FORM.iter().any(|field| at.starts_with(field)) {
+        if is_untyped(schema) && !FREE_FORM_FIELDS.iter().any(|field| at.starts_with(field)) {
             findings.push(format!("{at}: the schema is missing or a bare object; use a struct"));
         }
         // Serde either always omits `None` or always writes null. Only a client may do both.
@@ -131,7 +141,7 @@ fn every_response_has_a_schema() {
 #[test]
 fn released_names_stay_and_new_operation_ids_are_unique() {
     for (name, document) in documents() {
-        expect_none(&check_names(name, &document, RELEASED));
+        expect_none(&check_names(name, &document, RELEASED_NAMES));
     }
 }
 

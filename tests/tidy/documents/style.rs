@@ -1,16 +1,16 @@
 //! The documentation is wrapped, keeps paragraphs out of tables and uses the field's standard terms.
 
-use super::markdown::{prose, visible};
+use super::markdown::{prose_lines, without_link_targets};
 use crate::tidy::tree::{File, Tree, expect_none};
 
 /// Characters in a line of prose, not counting link targets.
-const LINE_MAX: usize = 110;
+const LINE_CHARS_MAX: usize = 110;
 /// Characters in a table cell, not counting link targets.
-const CELL_MAX: usize = 160;
+const CELL_CHARS_MAX: usize = 160;
 const README_LINES_MAX: usize = 120;
 
 /// Terms to avoid, and what to write instead. Released names in code spans are exempt.
-const RETIRED: [(&str, &str); 8] = [
+const RETIRED_TERMS: [(&str, &str); 8] = [
     ("door doors", "listener"),
     ("mend mends mended", "fix"),
     ("depose deposes deposed", "evict"),
@@ -31,20 +31,21 @@ const RETIRED_PHRASES: [(&str, &str); 7] = [
 ];
 
 fn layout(line: &str) -> Option<String> {
-    let line = visible(line);
+    let line = without_link_targets(line);
     if line.starts_with('|') {
         let longest = line.split(" | ").map(|cell| cell.chars().count()).max().unwrap_or_default();
-        return (longest > CELL_MAX)
-            .then(|| format!("a table cell has {longest} characters, {CELL_MAX} at most"));
+        return (longest > CELL_CHARS_MAX)
+            .then(|| format!("a table cell has {longest} characters, {CELL_CHARS_MAX} at most"));
     }
     let length = line.chars().count();
-    (length > LINE_MAX && !line.starts_with("![")).then(|| format!("{length} characters, {LINE_MAX} at most"))
+    (length > LINE_CHARS_MAX && !line.starts_with("!["))
+        .then(|| format!("{length} characters, {LINE_CHARS_MAX} at most"))
 }
 
 fn terms(line: &str) -> Option<String> {
-    let text = visible(line).split('`').step_by(2).collect::<Vec<_>>().join(" ").to_lowercase();
+    let text = without_link_targets(line).split('`').step_by(2).collect::<Vec<_>>().join(" ").to_lowercase();
     let words: Vec<&str> = text.split(|c: char| !c.is_alphanumeric() && !"_-".contains(c)).collect();
-    let word = RETIRED.iter().find_map(|(forms, instead)| {
+    let word = RETIRED_TERMS.iter().find_map(|(forms, instead)| {
         forms.split(' ').find(|form| words.contains(form)).map(|form| (form, *instead))
     });
     let found = word.or_else(|| RETIRED_PHRASES.into_iter().find(|(phrase, _)| text.contains(phrase)));
@@ -56,12 +57,12 @@ fn findings(file: &File) -> Vec<String> {
         let found = layout(line).into_iter().chain(terms(line));
         found.map(move |finding| format!("{}:{number}: {finding}", file.path))
     };
-    prose(file).flat_map(of_line).collect()
+    prose_lines(file).flat_map(of_line).collect()
 }
 
 #[test]
 fn the_documentation_follows_the_style_rules() {
-    expect_none(&Tree::repository().ending(".md").flat_map(findings).collect::<Vec<_>>());
+    expect_none(&Tree::repository().with_suffix(".md").flat_map(findings).collect::<Vec<_>>());
 }
 
 #[test]
@@ -72,14 +73,14 @@ fn the_readme_is_short() {
 
 #[test]
 fn style_violations_are_found() {
-    let long = "x".repeat(CELL_MAX + 1);
+    let long = "x".repeat(CELL_CHARS_MAX + 1);
     for bad in
         [long.clone(), format!("| a | {long} |"), "It is Refused.".into(), "The version in force".into()]
     {
-        assert_eq!(Tree::of(&[("a.md", &bad)]).0.iter().flat_map(findings).count(), 1, "{bad}");
+        assert_eq!(Tree::from_files(&[("a.md", &bad)]).0.iter().flat_map(findings).count(), 1, "{bad}");
     }
     for good in [format!("```\n{long}\n```"), format!("[a]({long})"), "The state `deposed`, a gateway".into()]
     {
-        assert_eq!(Tree::of(&[("a.md", &good)]).0.iter().flat_map(findings).count(), 0, "{good}");
+        assert_eq!(Tree::from_files(&[("a.md", &good)]).0.iter().flat_map(findings).count(), 0, "{good}");
     }
 }

@@ -4,8 +4,7 @@
 
 use crate::tidy::tree::{Tree, expect_none};
 
-/// A line counts as a command if it starts with one of these prefixes.
-const PROGRAMS: [&str; 14] = [
+const COMMAND_PREFIXES: [&str; 14] = [
     "holdfast ",
     "cargo ",
     "curl ",
@@ -21,15 +20,13 @@ const PROGRAMS: [&str; 14] = [
     "eval ",
     "INSERT ",
 ];
-/// The start of the comment that exempts a block.
-const MARK: &str = "<!-- not run: ";
+const EXEMPTION_PREFIX: &str = "<!-- not run: ";
 
-/// Finds the command blocks that are neither tested nor exempt.
-fn check(tree: &Tree) -> Vec<String> {
+fn untested_blocks(tree: &Tree) -> Vec<String> {
     let mut found = Vec::new();
-    for file in tree.ending(".md").filter(|file| file.path.starts_with("docs/")) {
+    for file in tree.with_suffix(".md").filter(|file| file.path.starts_with("docs/")) {
         let is_in_a_test = tree
-            .ending(".rs")
+            .with_suffix(".rs")
             .any(|test| test.path.starts_with("tests/") && test.text.contains(&format!("{}\")", file.path)));
         let mut before = "";
         let mut kind = None;
@@ -42,12 +39,12 @@ fn check(tree: &Tree) -> Vec<String> {
                             file.path
                         ));
                     }
-                    kind = Some(language.is_empty() && !before.starts_with(MARK));
+                    kind = Some(language.is_empty() && !before.starts_with(EXEMPTION_PREFIX));
                 }
                 (Some(_), Some(_)) => kind = None,
-                (Some(true), None) if PROGRAMS.iter().any(|program| line.starts_with(program)) => {
+                (Some(true), None) if COMMAND_PREFIXES.iter().any(|program| line.starts_with(program)) => {
                     found.push(format!(
-                        "{}: mark this block `sh`, or precede it with `{MARK}WHY -->`: {line}",
+                        "{}: mark this block `sh`, or precede it with `{EXEMPTION_PREFIX}WHY -->`: {line}",
                         file.path
                     ));
                     kind = Some(false);
@@ -62,13 +59,13 @@ fn check(tree: &Tree) -> Vec<String> {
 
 #[test]
 fn documented_commands_are_run_by_a_test() {
-    expect_none(&check(Tree::repository()));
+    expect_none(&untested_blocks(Tree::repository()));
 }
 
 #[test]
 fn untested_commands_are_found() {
     let text = "```\nholdfast a\nholdfast b\n```\n<!-- not run: x -->\n```\nholdfast c\n```\n```\nholdfast: d\n```\n```sh\ncurl e\n```\n";
-    assert_eq!(check(&Tree::of(&[("docs/a.md", text)])).len(), 2);
+    assert_eq!(untested_blocks(&Tree::from_files(&[("docs/a.md", text)])).len(), 2);
     let test = "include_str!(\"../../docs/a.md\")";
-    assert_eq!(check(&Tree::of(&[("docs/a.md", text), ("tests/a.rs", test)])).len(), 1);
+    assert_eq!(untested_blocks(&Tree::from_files(&[("docs/a.md", text), ("tests/a.rs", test)])).len(), 1);
 }

@@ -7,25 +7,24 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Guard, Settings, Version};
+use holdfast_testkit::cassandra::{Cluster, ClusterLayout, KillGuard, Settings, Version};
 use holdfast_testkit::wait::{Wait, now};
 use holdfast_testkit::{node, ports};
 use serde_json::Value;
 
 use super::server::{Center, Server};
-use super::{built, existing_file, folder, holdfast};
-use crate::machine::{self, busy, cpu};
+use super::{bench_dir, build_helper, existing_file, holdfast_binary};
+use crate::machine::{self, cpu_secs, total_cpu_secs};
 use crate::report::{Bound, Report, median};
 
-/// How long the baseline server may take to become ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
 /// The throughput requirement. The first value is the minimum ratio of the node's send rate to the baseline's
 /// send rate. That minimum applies only if the number of concurrent sessions is at least the second value.
-const SHARE: (f64, u64) = (1.0, 100);
+const THROUGHPUT_TARGET: (f64, u64) = (1.0, 100);
 /// Configuration that effectively disables the session timers. Each round leaves its sessions open. With the
 /// default timers, the node would later mark the customers as absent and close the sessions. Those writes
 /// would slow Cassandra down during the baseline's rounds.
-const NO_TIMERS: &str = "\n[service.default.timers]\nabsent_after = \"2000h\"\nleave_after = \"3000h\"\n\
+const NO_TIMERS_TOML: &str = "\n[service.default.timers]\nabsent_after = \"2000h\"\nleave_after = \"3000h\"\n\
                          longest_wait = \"4000h\"\nidle_alert_after = \"4000h\"\n";
 
 /// Compare the cost of a send on a node and on a minimal baseline server. Both use Cassandra.
@@ -51,44 +50,42 @@ pub struct Args {
     baseline: Option<PathBuf>,
 }
 
-/// The results of one round of the node or the baseline.
 #[derive(Default)]
 struct Round {
     rate: f64,
     p50: f64,
     p99: f64,
     /// Microseconds of server CPU per send.
-    micros: f64,
+    server_cpu_us: f64,
     /// Microseconds of CPU per send: `stores` for the Cassandra servers, and `whole` for the whole machine.
-    stores: f64,
+    store_cpu_us: f64,
     whole: f64,
     fence_checks: f64,
     /// The stored size of keys and values, in bytes per byte of message text.
-    bytes: f64,
+    stored_bytes_per_byte: f64,
     /// The percentage of a core that the idle node used during a baseline round.
-    idle_node: f64,
+    idle_node_percent: f64,
     /// The round's duration, including the warm-up.
     seconds: f64,
     /// The number of sends, including the warm-up.
     sends: f64,
 }
 
-/// The processes under test.
 struct Setup {
     program: PathBuf,
     points: String,
     node: Server,
-    floor: Floor,
-    cluster: Guard,
+    floor: BaselineServer,
+    cluster: KillGuard,
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("floor");
-    let program = args.baseline.as_deref().map_or_else(|| built("floor"), existing_file)?;
+    let program = args.baseline.as_deref().map_or_else(|| build_helper("floor"), existing_file)?;
     machine::note_load(&mut report)?;
     let setup = Setup::prepare(program, args.nodes)?;
     // Warm up Cassandra's JIT compiler with the statements of both the node and the baseline.
-    setup.sends(&setup.node.url(), (100, 10, args.size))?;
+    setup.sends(&setup.node.public_url(), (100, 10, args.size))?;
     setup.sends(&setup.floor.url, (100, 10, args.size))?;
     for sessions in &args.sessions {
         level(args, *sessions, &setup, &mut report)?;
@@ -110,7 +107,7 @@ fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyh
             floors.push(setup.floor_round(what)?);
             ours.push(setup.node_round(what)?);
         }
-        bare.push(setup.bare(sessions, args.seconds.min(4), args.size)?);
+        bare.push(setup.measure_driver(sessions, args.seconds.min(4), args.size)?);
         let one = &ours[number - 1];
         let other = &floors[number - 1];
         report.note(format!(
@@ -120,15 +117,15 @@ fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyh
             one.rate,
             one.p50,
             one.p99,
-            one.micros,
-            one.stores,
+            one.server_cpu_us,
+            one.store_cpu_us,
             one.whole,
             one.fence_checks,
             other.rate,
             other.p50,
             other.p99,
-            other.micros,
-            other.stores,
+            other.server_cpu_us,
+            other.store_cpu_us,
             other.whole
         ));
     }
@@ -143,7 +140,8 @@ fn add_figures(report: &mut Report, sessions: u64, ours: &[Round], floors: &[Rou
     let share = median_of(ours, |round| round.rate) / median_of(floors, |round| round.rate);
     report.headline(named("acknowledged sends"), median_of(ours, |round| round.rate), "1/s");
     report.figure(named("baseline sends"), median_of(floors, |round| round.rate), "1/s");
-    let bound = if sessions >= SHARE.1 { Bound::Least(SHARE.0) } else { Bound::None };
+    let bound =
+        if sessions >= THROUGHPUT_TARGET.1 { Bound::AtLeast(THROUGHPUT_TARGET.0) } else { Bound::None };
     report.bounded(named("throughput relative to the baseline"), share, "ratio", bound);
     let p50 = median_of(ours, |round| round.p50);
     let [write, fence_check, direct] =
@@ -151,24 +149,39 @@ fn add_figures(report: &mut Report, sessions: u64, ours: &[Round], floors: &[Rou
     let share = median_of(ours, |round| round.rate) / direct;
     report.headline(named("throughput relative to inserts without a server"), share, "ratio");
     let most = 1.3 * (write + fence_check) + 0.5;
-    let bound = if sessions < SHARE.1 { Bound::Most(most) } else { Bound::None };
+    let bound = if sessions < THROUGHPUT_TARGET.1 { Bound::AtMost(most) } else { Bound::None };
     report.bounded(named("acknowledgement, p50"), p50, "ms", bound);
     report.figure(named("acknowledgement, p99"), median_of(ours, |round| round.p99), "ms");
     report.figure(named("baseline acknowledgement, p50"), median_of(floors, |round| round.p50), "ms");
     report.figure(named("bare write, p50"), write, "ms");
     report.figure(named("bare fence check, p50"), fence_check, "ms");
-    report.figure(named("server CPU per send"), median_of(ours, |round| round.micros), "us");
-    report.figure(named("baseline CPU per send"), median_of(floors, |round| round.micros), "us");
-    report.figure(named("Cassandra CPU per send"), median_of(ours, |round| round.stores), "us");
-    report.figure(named("Cassandra CPU per baseline send"), median_of(floors, |round| round.stores), "us");
-    report.figure(named("node CPU during baseline rounds"), median_of(floors, |round| round.idle_node), "%");
+    report.figure(named("server CPU per send"), median_of(ours, |round| round.server_cpu_us), "us");
+    report.figure(named("baseline CPU per send"), median_of(floors, |round| round.server_cpu_us), "us");
+    report.figure(named("Cassandra CPU per send"), median_of(ours, |round| round.store_cpu_us), "us");
+    report.figure(
+        named("Cassandra CPU per baseline send"),
+        median_of(floors, |round| round.store_cpu_us),
+        "us",
+    );
+    report.figure(
+        named("node CPU during baseline rounds"),
+        median_of(floors, |round| round.idle_node_percent),
+        "%",
+    );
     report.figure(named("fence checks"), median_of(ours, |round| round.fence_checks), "1/s");
-    report.figure(named("stored per byte of text"), median_of(ours, |round| round.bytes), "ratio");
+    report.figure(
+        named("stored per byte of text"),
+        median_of(ours, |round| round.stored_bytes_per_byte),
+        "ratio",
+    );
 }
 
 impl Setup {
     fn prepare(program: PathBuf, nodes: u8) -> anyhow::Result<Self> {
-        let cluster = Cluster::ours(ClusterLayout { first: 201 }, Settings::of(nodes, Version::V5_0))?;
+        let cluster = Cluster::start_guarded(
+            ClusterLayout { first_octet: 201 },
+            Settings::with_nodes(nodes, Version::V5_0),
+        )?;
         let points = cluster.contact_points();
         let settings = [
             ("HOLDFAST_STORE__KIND", "cassandra"),
@@ -176,13 +189,13 @@ impl Setup {
             ("HOLDFAST_STORE__CASSANDRA__DATACENTER", "datacenter1"),
             ("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true"),
         ];
-        let mut schema = Command::new(holdfast());
+        let mut schema = Command::new(holdfast_binary());
         schema.args(["schema", "apply", "--replication", &format!("datacenter1:{nodes}")]).envs(settings);
         ensure!(schema.status()?.success(), "the schema cannot be applied");
         let center = Center::write("floor", 1, 10)?;
-        std::fs::write(&center.file, std::fs::read_to_string(&center.file)? + NO_TIMERS)?;
-        let node = Server::start_with(&folder().join("floor"), &center, (true, &settings))?;
-        let floor = Floor::start(&program, &points)?;
+        std::fs::write(&center.file, std::fs::read_to_string(&center.file)? + NO_TIMERS_TOML)?;
+        let node = Server::start_with(&bench_dir().join("floor"), &center, (true, &settings))?;
+        let floor = BaselineServer::start(&program, &points)?;
         Ok(Self { program, points, node, floor, cluster })
     }
 
@@ -199,7 +212,7 @@ impl Setup {
 
     /// Measures the Cassandra driver without a server. Returns three values: the median latency of writes
     /// (ms), the median latency of fence checks (ms), and the writes per second.
-    fn bare(&self, at_once: u64, seconds: u64, size: u64) -> anyhow::Result<[f64; 3]> {
+    fn measure_driver(&self, at_once: u64, seconds: u64, size: u64) -> anyhow::Result<[f64; 3]> {
         let numbers = [at_once, seconds, size].map(|number| number.to_string());
         let found = self.program(&["bare", &self.points, &numbers[0], &numbers[1], &numbers[2]])?;
         Ok([
@@ -215,39 +228,52 @@ impl Setup {
             anyhow::Ok((metric("holdfast_looks_total")?, metric("holdfast_cassandra_bytes_total")?))
         };
         let (fence_checks, bytes) = counters()?;
-        let mut round = self.round(&self.node.url(), self.node.pid(), what)?;
+        let mut round = self.run_round(&self.node.public_url(), self.node.pid(), what)?;
         let after = counters()?;
         round.fence_checks = (after.0 - fence_checks) / round.seconds;
-        round.bytes = (after.1 - bytes) / (round.sends * what.2 as f64);
+        round.stored_bytes_per_byte = (after.1 - bytes) / (round.sends * what.2 as f64);
         Ok(round)
     }
 
     fn floor_round(&self, what: (u64, u64, u64)) -> anyhow::Result<Round> {
-        let before = cpu(self.node.pid())?;
-        let round = self.round(&self.floor.url, self.floor.process.id(), what)?;
-        Ok(Round { idle_node: (cpu(self.node.pid())? - before) * 100.0 / round.seconds, ..round })
+        let before = cpu_secs(self.node.pid())?;
+        let round = self.run_round(&self.floor.url, self.floor.process.id(), what)?;
+        Ok(Round {
+            idle_node_percent: (cpu_secs(self.node.pid())? - before) * 100.0 / round.seconds,
+            ..round
+        })
     }
 
     /// Runs one round. The caller fills in `fence_checks`, `bytes` and `idle_node`.
-    fn round(&self, url: &str, pid: u32, what: (u64, u64, u64)) -> anyhow::Result<Round> {
-        let before = self.used(pid)?;
+    fn run_round(&self, url: &str, pid: u32, what: (u64, u64, u64)) -> anyhow::Result<Round> {
+        let before = self.cpu_secs(pid)?;
         let began = now();
         let found = self.sends(url, what)?;
-        let after = self.used(pid)?;
+        let after = self.cpu_secs(pid)?;
         let seconds = began.elapsed().as_secs_f64();
         let rate = number(&found, "rate")?;
         let sends = number(&found, "sends")?;
         let [p50, p99] = [number(&found, "p50")?, number(&found, "p99")?];
         let of = |at: usize| (after[at] - before[at]) * 1e6 / sends.max(1.0);
         let [micros, stores, whole] = [of(0), of(1), of(2)];
-        Ok(Round { rate, p50, p99, micros, stores, whole, seconds, sends, ..Round::default() })
+        Ok(Round {
+            rate,
+            p50,
+            p99,
+            server_cpu_us: micros,
+            store_cpu_us: stores,
+            whole,
+            seconds,
+            sends,
+            ..Round::default()
+        })
     }
 
     /// CPU seconds used by the process, by the Cassandra servers and by the whole machine.
-    fn used(&self, pid: u32) -> anyhow::Result<[f64; 3]> {
-        let servers = self.cluster.nodes().filter_map(|node| self.cluster.server(node).about());
-        let stores = servers.map(|(server, _)| cpu(server)).sum::<anyhow::Result<f64>>()?;
-        Ok([cpu(pid)?, stores, busy()?])
+    fn cpu_secs(&self, pid: u32) -> anyhow::Result<[f64; 3]> {
+        let servers = self.cluster.nodes().filter_map(|node| self.cluster.server(node).pid_and_memory());
+        let stores = servers.map(|(server, _)| cpu_secs(server)).sum::<anyhow::Result<f64>>()?;
+        Ok([cpu_secs(pid)?, stores, total_cpu_secs()?])
     }
 }
 
@@ -256,26 +282,26 @@ fn number(found: &Value, name: &str) -> anyhow::Result<f64> {
 }
 
 /// The baseline server. Dropping this value kills the process.
-struct Floor {
+struct BaselineServer {
     process: Child,
     url: String,
 }
 
-impl Floor {
+impl BaselineServer {
     fn start(program: &Path, points: &str) -> anyhow::Result<Self> {
-        let public = ports::free();
-        let ops = ports::free();
-        let data = folder().join("floor-data");
+        let public = ports::free_address();
+        let ops = ports::free_address();
+        let data = bench_dir().join("floor-data");
         let mut command = Command::new(program);
         command.arg("serve").arg(data).args([points, &public.to_string(), &ops.to_string()]);
-        let process = node::spawn(&mut command, &folder().join("floor-data.log"))?;
+        let process = node::spawn(&mut command, &bench_dir().join("floor-data.log"))?;
         let floor = Self { process, url: format!("http://{public}") };
         Wait::within(START_TIMEOUT).until("the baseline server", || Ok(node::is_ready(ops).then_some(())))?;
         Ok(floor)
     }
 }
 
-impl Drop for Floor {
+impl Drop for BaselineServer {
     fn drop(&mut self) {
         // The process may already have exited.
         let _ = self.process.kill();

@@ -9,16 +9,14 @@ use anyhow::{Context as _, bail, ensure};
 use holdfast_testkit::http;
 
 /// A masked pong frame with an empty payload. Its masking key is 0.
-const PONG: [u8; 6] = [0x8a, 0x80, 0, 0, 0, 0];
+const PONG_FRAME: [u8; 6] = [0x8a, 0x80, 0, 0, 0, 0];
 
 pub struct Idle {
     stream: TcpStream,
-    /// The start of a frame that has not fully arrived.
-    rest: Vec<u8>,
+    partial_frame: Vec<u8>,
 }
 
 impl Idle {
-    /// Opens a WebSocket at `path`.
     pub fn open(address: SocketAddr, path: &str, token: &str) -> anyhow::Result<Self> {
         let mut stream = TcpStream::connect_timeout(&address, http::Timeouts::DEFAULT.connect)?;
         stream.set_read_timeout(Some(http::Timeouts::DEFAULT.response))?;
@@ -28,15 +26,15 @@ impl Idle {
         );
         stream.write_all(request.as_bytes())?;
         let mut reader = BufReader::new(stream.try_clone()?);
-        let head = http::head(&mut reader)?;
+        let head = http::read_head(&mut reader)?;
         ensure!(head.starts_with("HTTP/1.1 101"), "the WebSocket upgrade failed: {head}");
         let rest = reader.buffer().to_vec();
         stream.set_nonblocking(true)?;
-        Ok(Self { stream, rest })
+        Ok(Self { stream, partial_frame: rest })
     }
 
     /// Reads the available data and replies to pings. Fails if the server has closed the socket.
-    pub fn attend(&mut self) -> anyhow::Result<()> {
+    pub fn reply_to_pings(&mut self) -> anyhow::Result<()> {
         self.receive(&mut [0; 4096], |_| {})
     }
 
@@ -47,24 +45,24 @@ impl Idle {
         Ok(self.stream.write_all(&[&header[..], text.as_bytes()].concat())?)
     }
 
-    /// Like [`Self::attend`], but calls `on_text` for each text frame.
+    /// Like [`Self::reply_to_pings`], but calls `on_text` for each text frame.
     pub fn receive(&mut self, buffer: &mut [u8], mut on_text: impl FnMut(&[u8])) -> anyhow::Result<()> {
         loop {
             match self.stream.read(buffer) {
                 Ok(0) => bail!("the node closed an idle socket"),
-                Ok(count) => self.rest.extend_from_slice(&buffer[..count]),
+                Ok(count) => self.partial_frame.extend_from_slice(&buffer[..count]),
                 Err(error) if error.kind() == ErrorKind::WouldBlock => break,
                 Err(error) => return Err(error).context("an idle socket failed"),
             }
         }
-        while let Some((kind, from, end)) = frame(&self.rest) {
+        while let Some((kind, from, end)) = parse_frame(&self.partial_frame) {
             match kind {
-                1 => on_text(&self.rest[from..end]),
-                9 => self.stream.write_all(&PONG)?,
+                1 => on_text(&self.partial_frame[from..end]),
+                9 => self.stream.write_all(&PONG_FRAME)?,
                 8 => bail!("the node sent a close frame to an idle socket"),
                 _ => {}
             }
-            self.rest.drain(..end);
+            self.partial_frame.drain(..end);
         }
         Ok(())
     }
@@ -72,7 +70,7 @@ impl Idle {
 
 /// Returns the first frame's opcode and the start and end offsets of its payload. Returns `None` if the frame
 /// is incomplete.
-fn frame(bytes: &[u8]) -> Option<(u8, usize, usize)> {
+fn parse_frame(bytes: &[u8]) -> Option<(u8, usize, usize)> {
     let first = *bytes.first()?;
     let second = *bytes.get(1)?;
     let (from, length) = match second & 0x7f {
@@ -85,7 +83,7 @@ fn frame(bytes: &[u8]) -> Option<(u8, usize, usize)> {
 
 /// Re-executes this program with a higher open file limit, if the current limit is too low for `count`
 /// sockets.
-pub fn need_files(count: usize) -> anyhow::Result<()> {
+pub fn ensure_file_limit(count: usize) -> anyhow::Result<()> {
     const AGAIN: &str = "HOLDFAST_BENCH_AGAIN";
     let limits = std::fs::read_to_string("/proc/self/limits")?;
     let line = limits

@@ -25,7 +25,7 @@ use crate::machine;
 use crate::report::Report;
 
 /// The value of `--binary`.
-static BINARY: OnceLock<PathBuf> = OnceLock::new();
+static BINARY_OVERRIDE: OnceLock<PathBuf> = OnceLock::new();
 
 /// Measure a node's throughput, latency and resource use on this machine.
 #[derive(Debug, clap::Args)]
@@ -78,27 +78,26 @@ enum What {
     Floor(floor::Args),
 }
 
-/// Builds the binary, runs the benchmark, and prints and saves its report.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     if let What::Peers(peers) = &args.what {
         peers.check_packages()?;
     }
     if let Some(binary) = &args.binary {
         let binary = existing_file(binary)?;
-        BINARY.get_or_init(|| binary);
+        BINARY_OVERRIDE.get_or_init(|| binary);
     } else if !args.no_build {
         step::run("build holdfast", &mut step::cargo(&["build", "--release", "--bin", "holdfast"]))?;
     }
     let report = measure(&args.what)?;
-    report.finish(&folder(), args.verbose)?;
-    if report.is_missed() {
+    report.finish(&bench_dir(), args.verbose)?;
+    if report.has_missed_bound() {
         std::process::exit(1);
     }
     Ok(())
 }
 
 fn measure(what: &What) -> anyhow::Result<Report> {
-    std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
+    std::fs::create_dir_all(bench_dir()).context("cannot write to the build directory")?;
     match what {
         What::Sends(args) => sends::run(args),
         What::Peers(args) => peers::run(args),
@@ -110,17 +109,14 @@ fn measure(what: &What) -> anyhow::Result<Report> {
     }
 }
 
-/// The directory for the benchmarks' files.
-fn folder() -> PathBuf {
-    step::target().join("bench")
+fn bench_dir() -> PathBuf {
+    step::target_dir().join("bench")
 }
 
-/// The binary under measurement.
-fn holdfast() -> PathBuf {
-    BINARY.get().cloned().unwrap_or_else(|| step::target().join("release").join("holdfast"))
+fn holdfast_binary() -> PathBuf {
+    BINARY_OVERRIDE.get().cloned().unwrap_or_else(|| step::target_dir().join("release").join("holdfast"))
 }
 
-/// The absolute path of a file that an argument names.
 fn existing_file(argument: &std::path::Path) -> anyhow::Result<PathBuf> {
     let path = std::path::absolute(argument)?;
     anyhow::ensure!(path.is_file(), "{} is not a file", argument.display());
@@ -128,7 +124,7 @@ fn existing_file(argument: &std::path::Path) -> anyhow::Result<PathBuf> {
 }
 
 /// Builds a helper program from `benches`, and returns the path of the executable.
-fn built(name: &str) -> anyhow::Result<PathBuf> {
+fn build_helper(name: &str) -> anyhow::Result<PathBuf> {
     eprintln!("--- build the program `{name}`");
     let mut build =
         step::cargo(&["build", "--release", "--bench", name, "--message-format", "json-render-diagnostics"]);

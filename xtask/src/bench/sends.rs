@@ -5,17 +5,17 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 
-use super::beside::round::{Cost, Round, Sample, Workload};
+use super::beside::round::{CpuCost, Round, Sample, Workload};
 use super::beside::{fsync, postgres};
 use super::server::{Center, Server};
-use super::{folder, machine};
-use crate::machine::cpu;
+use super::{bench_dir, machine};
+use crate::machine::cpu_secs;
 use crate::report::{Bound, Report, median};
 
 /// The number of agents who receive the messages.
 const AGENTS: u32 = 10;
 /// The node's own count of acknowledged sends.
-const SENDS: &str = "holdfast_sends_acknowledged_total";
+const SENDS_METRIC: &str = "holdfast_sends_acknowledged_total";
 
 /// Durable sends per second.
 #[derive(Debug, clap::Args)]
@@ -40,24 +40,24 @@ pub struct Args {
     no_postgres: bool,
 }
 
-/// Holdfast's results in one round.
-pub struct Measured {
+pub struct HoldfastRound {
     /// The figures that other systems have too.
     pub round: Round,
-    /// Latencies in milliseconds.
-    p999: f64,
+    p999_ms: f64,
     max: f64,
     /// Resident bytes when the sending ends.
-    memory: f64,
+    resident_bytes: f64,
 }
 
-/// Runs the benchmark.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("sends");
     machine::note_load(&mut report)?;
     let center = center("sends", args.sessions)?;
-    let workload =
-        Workload { clients: args.sessions, size: args.size, time: Duration::from_secs(args.seconds) };
+    let workload = Workload {
+        clients: args.sessions,
+        message_bytes: args.size,
+        duration: Duration::from_secs(args.seconds),
+    };
     let with_postgres = !args.no_postgres && postgres::is_installed();
     if !with_postgres {
         report.note("skipping PostgreSQL (apt package postgresql)");
@@ -66,40 +66,54 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut disk = Vec::new();
     let mut inserts = Vec::new();
     for number in 1..=args.rounds {
-        let server = Server::start(&folder().join("sends"), &center, true)?;
+        let server = Server::start(&bench_dir().join("sends"), &center, true)?;
         let node = measure(&server, workload, args.outstanding)?;
         server.stop()?;
-        let appends = fsync::rate(&folder(), Duration::from_secs(3))?;
-        let short = Workload { time: Duration::from_secs(5), ..workload };
-        let insert = with_postgres.then(|| postgres::round(short, &[])).transpose()?;
-        let Round { rate, p50, p99, cost } = node.round;
+        let appends = fsync::appends_per_sec(&bench_dir(), Duration::from_secs(3))?;
+        let short = Workload { duration: Duration::from_secs(5), ..workload };
+        let insert = with_postgres.then(|| postgres::run_round(short, &[])).transpose()?;
+        let Round { messages_per_sec: rate, p50_ms: p50, p99_ms: p99, cpu_cost: cost } = node.round;
         report.note(format!(
             "round {number}: {rate:.0} sends/s, p50 {p50:.2} p99 {p99:.2} p99.9 {:.2} ms, \
              {:.1} us CPU per send; disk {appends:.0}/s{}",
-            node.p999,
-            cost.server,
-            insert.map(|insert| format!("; PostgreSQL {:.0}/s", insert.rate)).unwrap_or_default()
+            node.p999_ms,
+            cost.server_us,
+            insert.map(|insert| format!("; PostgreSQL {:.0}/s", insert.messages_per_sec)).unwrap_or_default()
         ));
         disk.push(appends);
         inserts.extend(insert);
         rounds.push(node);
     }
-    let middle = |of: fn(&Measured) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
-    let rate = middle(|node| node.round.rate);
-    report.bounded("acknowledged sends", rate, "1/s", Bound::Least(10_000.0));
-    report.headline("send to acknowledgement, p50", middle(|node| node.round.p50), "ms");
-    report.bounded("send to acknowledgement, p99", middle(|node| node.round.p99), "ms", Bound::Most(20.0));
-    report.figure("send to acknowledgement, p99.9", middle(|node| node.p999), "ms");
+    let middle = |of: fn(&HoldfastRound) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
+    let rate = middle(|node| node.round.messages_per_sec);
+    report.bounded("acknowledged sends", rate, "1/s", Bound::AtLeast(10_000.0));
+    report.headline("send to acknowledgement, p50", middle(|node| node.round.p50_ms), "ms");
+    report.bounded(
+        "send to acknowledgement, p99",
+        middle(|node| node.round.p99_ms),
+        "ms",
+        Bound::AtMost(20.0),
+    );
+    report.figure("send to acknowledgement, p99.9", middle(|node| node.p999_ms), "ms");
     report.figure("send to acknowledgement, max", middle(|node| node.max), "ms");
-    report.figure("server CPU per send", middle(|node| node.round.cost.server), "us");
-    report.figure("client CPU per send", middle(|node| node.round.cost.client), "us");
-    report.figure("server CPU", middle(|node| node.round.cost.server * node.round.rate) / 1e4, "%");
-    report.figure("client CPU", middle(|node| node.round.cost.client * node.round.rate) / 1e4, "%");
-    report.figure("server memory at the end", middle(|node| node.memory) / 1e6, "MB");
+    report.figure("server CPU per send", middle(|node| node.round.cpu_cost.server_us), "us");
+    report.figure("client CPU per send", middle(|node| node.round.cpu_cost.client_us), "us");
+    report.figure(
+        "server CPU",
+        middle(|node| node.round.cpu_cost.server_us * node.round.messages_per_sec) / 1e4,
+        "%",
+    );
+    report.figure(
+        "client CPU",
+        middle(|node| node.round.cpu_cost.client_us * node.round.messages_per_sec) / 1e4,
+        "%",
+    );
+    report.figure("server memory at the end", middle(|node| node.resident_bytes) / 1e6, "MB");
     report.figure("raw disk: grouped appends with fdatasync", median(&disk), "1/s");
     report.figure("sends per grouped append", rate / median(&disk), "ratio");
     if !inserts.is_empty() {
-        let (rates, waits): (Vec<_>, Vec<_>) = inserts.iter().map(|insert| (insert.rate, insert.p50)).unzip();
+        let (rates, waits): (Vec<_>, Vec<_>) =
+            inserts.iter().map(|insert| (insert.messages_per_sec, insert.p50_ms)).unzip();
         report.figure("PostgreSQL: single inserts", median(&rates), "1/s");
         report.figure("PostgreSQL: latency, p50", median(&waits), "ms");
         report.figure("sends per PostgreSQL insert", rate / median(&rates), "ratio");
@@ -113,34 +127,49 @@ pub fn center(name: &str, sessions: u32) -> anyhow::Result<Center> {
 }
 
 /// Runs `holdfast load`, which also reads every transcript back and checks it.
-pub fn measure(server: &Server, workload: Workload, outstanding: u32) -> anyhow::Result<Measured> {
-    let Workload { clients, size, time } = workload;
-    let mut load = server.load(AGENTS);
+pub fn measure(server: &Server, workload: Workload, outstanding: u32) -> anyhow::Result<HoldfastRound> {
+    let Workload { clients, message_bytes: size, duration: time } = workload;
+    let mut load = server.load_command(AGENTS);
     load.args(["--synthetic", "--size", &size.to_string(), "--sessions", &clients.to_string()]);
     load.args(["--duration", &time.as_secs().to_string(), "--outstanding", &outstanding.to_string()]);
-    let log = folder().join("load.log");
+    let log = bench_dir().join("load.log");
     load.stdout(Stdio::piped()).stderr(std::fs::File::create(&log)?);
     let mut client = load.spawn().context("holdfast load cannot be run")?;
     let sample = || {
-        Ok(Sample { messages: server.metric(SENDS)?, server: cpu(server.pid())?, client: cpu(client.id())? })
+        Ok(Sample {
+            messages: server.metric(SENDS_METRIC)?,
+            server_cpu_secs: cpu_secs(server.pid())?,
+            client_cpu_secs: cpu_secs(client.id())?,
+        })
     };
-    let watched = Cost::watch(time, sample).and_then(|cost| Ok((cost, machine::memory(server.pid())?)));
+    let watched =
+        CpuCost::measure(time, sample).and_then(|cost| Ok((cost, machine::resident_bytes(server.pid())?)));
     if watched.is_err() {
         client.kill()?;
     }
-    let printed = outcome(client);
+    let printed = checked_output(client);
     let see_log = || format!("see {}", log.display());
     let (cost, memory) = watched.with_context(see_log)?;
     let printed = printed.with_context(see_log)?;
-    let rate = after(&printed, "acknowledged sends per second ")?;
+    let rate = number_after(&printed, "acknowledged sends per second ")?;
     let line =
         printed.lines().find(|line| line.starts_with("send to acknowledgement")).context("no latencies")?;
-    let round = Round { rate, p50: after(line, "p50 ")?, p99: after(line, "p99 ")?, cost };
-    Ok(Measured { round, p999: after(line, "p99.9 ")?, max: after(line, "max ")?, memory })
+    let round = Round {
+        messages_per_sec: rate,
+        p50_ms: number_after(line, "p50 ")?,
+        p99_ms: number_after(line, "p99 ")?,
+        cpu_cost: cost,
+    };
+    Ok(HoldfastRound {
+        round,
+        p999_ms: number_after(line, "p99.9 ")?,
+        max: number_after(line, "max ")?,
+        resident_bytes: memory,
+    })
 }
 
 /// The output of the load run. Fails unless its verdict is ok.
-pub fn outcome(client: Child) -> anyhow::Result<String> {
+pub fn checked_output(client: Child) -> anyhow::Result<String> {
     let output = client.wait_with_output()?;
     let stdout = String::from_utf8(output.stdout)?;
     let verdict = stdout.lines().last().unwrap_or_default().to_owned();
@@ -148,8 +177,7 @@ pub fn outcome(client: Child) -> anyhow::Result<String> {
     Ok(stdout)
 }
 
-/// Parses the number that follows `label` in `text`.
-pub fn after(text: &str, label: &str) -> anyhow::Result<f64> {
+pub fn number_after(text: &str, label: &str) -> anyhow::Result<f64> {
     let (_, rest) =
         text.split_once(label).with_context(|| format!("no {label:?} in the output of the load run"))?;
     let end = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());

@@ -14,14 +14,13 @@ use holdfast_testkit::node::{Listeners, Node};
 use holdfast_testkit::wait::now;
 use serde_json::Value;
 
-use super::{folder, holdfast};
+use super::{bench_dir, holdfast_binary};
 use crate::load::center;
 use crate::machine;
 
-/// How long a node may take to start or stop.
-const TIMEOUT: Duration = Duration::from_secs(120);
+const START_STOP_TIMEOUT: Duration = Duration::from_secs(120);
 /// An open file limit that is high enough for 20,000 connections.
-const FILES: u32 = 65_536;
+const OPEN_FILES_MAX: u32 = 65_536;
 
 /// A running node, which is killed on drop.
 pub struct Server {
@@ -30,34 +29,33 @@ pub struct Server {
     pub public: SocketAddr,
     pub staff: SocketAddr,
     pub ops: SocketAddr,
-    /// The time from process start until the node was ready.
-    pub started_in: Duration,
+    pub startup_time: Duration,
 }
 
 /// A configuration for benchmarks: a service for load tests, and an API key.
 pub struct Center {
     pub file: PathBuf,
     /// The API key of a supervisor.
-    pub key: String,
+    pub api_key: String,
 }
 
 impl Center {
     /// Writes a configuration with the given number of agents. Each agent takes up to `capacity`
     /// conversations at once.
     pub fn write(name: &str, agents: u32, capacity: u32) -> anyhow::Result<Self> {
-        let mut config = Config::with_agents("load", &center::hash(&holdfast())?);
-        let (key, key_hash) = key::generate(&holdfast())?;
+        let mut config = Config::with_agents("load", &center::password_hash(&holdfast_binary())?);
+        let (key, key_hash) = key::generate(&holdfast_binary())?;
         config.unit("Load").queue("load", "offer_timeout = '60s'\nlimit = 100000");
         config.table("service_defaults", "leave_message = false\nask_rating = false");
         config.service("default", "load", "");
         config.table("service.default.limits", "events_per_second = 1000000\nburst = 1000000");
         config.key("bench", &["supervisor", "admin"], &key_hash);
         for number in 1..=agents {
-            config.agent(&format!("{}{number}", center::PREFIX), "Agent", &["load"], capacity);
+            config.agent(&format!("{}{number}", center::AGENT_PREFIX), "Agent", &["load"], capacity);
         }
-        let file = folder().join(format!("{name}.toml"));
+        let file = bench_dir().join(format!("{name}.toml"));
         std::fs::write(&file, config.text()).with_context(|| format!("cannot write {}", file.display()))?;
-        Ok(Self { file, key })
+        Ok(Self { file, api_key: key })
     }
 }
 
@@ -73,12 +71,13 @@ impl Server {
         center: &Center,
         options: (bool, &[(&str, &str)]),
     ) -> anyhow::Result<Self> {
-        Self::start_binary((&holdfast(), data), center, options)
+        Self::start_binary(&holdfast_binary(), data, center, options)
     }
 
     /// Like [`Self::start_with`], with a given binary.
     pub fn start_binary(
-        (binary, data): (&Path, &Path),
+        binary: &Path,
+        data: &Path,
         center: &Center,
         (fresh, settings): (bool, &[(&str, &str)]),
     ) -> anyhow::Result<Self> {
@@ -86,7 +85,7 @@ impl Server {
             std::fs::remove_dir_all(data).with_context(|| format!("cannot remove {}", data.display()))?;
         }
         let arguments = ["--center".as_ref(), center.file.as_os_str()];
-        Self::launch_binary(binary, data, &arguments, settings, TIMEOUT, || {})
+        Self::launch_binary(binary, data, &arguments, settings, START_STOP_TIMEOUT, || {})
     }
 
     /// Starts a node with further arguments, and calls `waiting` repeatedly until the node is ready.
@@ -97,10 +96,9 @@ impl Server {
         timeout: Duration,
         waiting: impl FnMut(),
     ) -> anyhow::Result<Self> {
-        Self::launch_binary(&holdfast(), data, arguments, settings, timeout, waiting)
+        Self::launch_binary(&holdfast_binary(), data, arguments, settings, timeout, waiting)
     }
 
-    /// Like [`Self::launch`], with a given binary instead of the release build.
     pub fn launch_binary(
         binary: &Path,
         data: &Path,
@@ -111,7 +109,9 @@ impl Server {
     ) -> anyhow::Result<Self> {
         let mut command = Command::new("sh");
         // Raising the limit without unsafe code requires a shell.
-        command.args(["-c", &format!("ulimit -n {FILES} 2>/dev/null; exec \"$0\" \"$@\"")]).arg(binary);
+        command
+            .args(["-c", &format!("ulimit -n {OPEN_FILES_MAX} 2>/dev/null; exec \"$0\" \"$@\"")])
+            .arg(binary);
         command.args(["serve", "--log-level", "warn", "--data"]).arg(data).args(arguments);
         // If the open file limit is too low, the node reduces both connection limits proportionally.
         command.env("HOLDFAST_LISTEN__STAFF__CONNECTIONS", "500");
@@ -120,19 +120,17 @@ impl Server {
         let node = Node::start(command, data.with_extension("log"), timeout, waiting)?;
         let (Listeners { public, staff, ops, .. }, pid) =
             (node.listeners, node.pid().context("the node has no process")?);
-        Ok(Self { node, pid, public, staff, ops, started_in: began.elapsed() })
+        Ok(Self { node, pid, public, staff, ops, startup_time: began.elapsed() })
     }
 
     pub fn pid(&self) -> u32 {
         self.pid
     }
 
-    /// The URL of the public listener.
-    pub fn url(&self) -> String {
+    pub fn public_url(&self) -> String {
         format!("http://{}", self.public)
     }
 
-    /// Sends SIGKILL.
     pub fn kill(mut self) -> anyhow::Result<()> {
         self.node.kill()
     }
@@ -140,9 +138,9 @@ impl Server {
     /// Whether the node uses less than a tenth of a core while `observe` runs.
     pub fn is_idle_during(&self, observe: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<bool> {
         let began = now();
-        let before = machine::cpu(self.pid)?;
+        let before = machine::cpu_secs(self.pid)?;
         observe()?;
-        Ok(machine::cpu(self.pid)? - before < began.elapsed().as_secs_f64() / 10.0)
+        Ok(machine::cpu_secs(self.pid)? - before < began.elapsed().as_secs_f64() / 10.0)
     }
 
     /// Whether the node is still computing statistics for the conversations that were already in the store.
@@ -155,7 +153,7 @@ impl Server {
 
     /// Sends SIGTERM, and waits for a clean exit.
     pub fn stop(mut self) -> anyhow::Result<()> {
-        let status = self.node.stop(TIMEOUT)?;
+        let status = self.node.stop(START_STOP_TIMEOUT)?;
         anyhow::ensure!(status.success(), "the node did not shut down cleanly ({status})");
         Ok(())
     }
@@ -167,12 +165,17 @@ impl Server {
         Ok(line.with_context(|| format!("no metric {name}"))?.trim().parse()?)
     }
 
-    /// A `holdfast load` command that targets this node.
-    pub fn load(&self, agents: u32) -> Command {
-        let mut load = Command::new(holdfast());
+    pub fn load_command(&self, agents: u32) -> Command {
+        let mut load = Command::new(holdfast_binary());
         load.args(["load", "--url", &format!("http://{}", self.public)]);
-        load.args(["--staff-url", &format!("http://{}", self.staff), "--agents-prefix", center::PREFIX]);
-        load.args(["--agents-count", &agents.to_string(), "--history"]).arg(folder().join("history.jsonl"));
+        load.args([
+            "--staff-url",
+            &format!("http://{}", self.staff),
+            "--agents-prefix",
+            center::AGENT_PREFIX,
+        ]);
+        load.args(["--agents-count", &agents.to_string(), "--history"])
+            .arg(bench_dir().join("history.jsonl"));
         load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
         load
     }

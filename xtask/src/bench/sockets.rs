@@ -11,10 +11,10 @@ use holdfast_testkit::wait::{now, pause};
 use serde_json::json;
 
 use super::calls::in_parallel;
-use super::idle::{Idle, need_files};
+use super::idle::{Idle, ensure_file_limit};
 use super::server::{Center, Server};
-use super::{folder, machine};
-use crate::machine::settled_memory;
+use super::{bench_dir, machine};
+use crate::machine::settled_resident_bytes;
 use crate::report::{Bound, Report};
 
 /// Measure the cost of idle WebSockets.
@@ -32,14 +32,14 @@ pub struct Args {
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
-    need_files(args.count + args.silent)?;
+    ensure_file_limit(args.count + args.silent)?;
     let mut report = Report::new("sockets");
     machine::note_load(&mut report)?;
     let center = Center::write("sockets", 1, 1)?;
-    let server = Server::start(&folder().join("sockets"), &center, true)?;
-    let empty = settled_memory(server.pid())?;
+    let server = Server::start(&bench_dir().join("sockets"), &center, true)?;
+    let empty = settled_resident_bytes(server.pid())?;
     let sessions = in_parallel(args.count, || Client::new(server.public), |public, _| create(public))?;
-    let with_sessions = settled_memory(server.pid())?;
+    let with_sessions = settled_resident_bytes(server.pid())?;
     let mut sockets = Vec::with_capacity(args.count);
     for Customer { session, token } in &sessions {
         let path = format!("/v1/sessions/{session}/ws?from=0");
@@ -48,8 +48,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
             attend(&mut sockets)?;
         }
     }
-    watch(&mut sockets, args.seconds)?;
-    let with_sockets = settled_memory(server.pid())?;
+    reply_to_pings_for(&mut sockets, args.seconds)?;
+    let with_sockets = settled_resident_bytes(server.pid())?;
     let count = args.count as f64;
     report.figure("idle WebSockets", count, "");
     report.figure("memory of the idle node", empty / 1e6, "MB");
@@ -58,36 +58,36 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         "memory per idle WebSocket",
         (with_sockets - with_sessions) / count / 1024.0,
         "KiB",
-        Bound::Most(12.0),
+        Bound::AtMost(12.0),
     );
     report.figure("memory per session with its socket", (with_sockets - empty) / count / 1024.0, "KiB");
-    report.figure("CPU while idle", server_share(&server)? * 100.0, "%");
-    let alone = probe(&server)?;
+    report.figure("CPU while idle", idle_cores(&server)? * 100.0, "%");
+    let alone = send_p99_ms(&server)?;
     let silent =
         (0..args.silent).map(|_| TcpStream::connect(server.public)).collect::<Result<Vec<_>, _>>()?;
-    let among = probe(&server)?;
+    let among = send_p99_ms(&server)?;
     attend(&mut sockets)?;
     report.figure("additional silent connections", silent.len() as f64, "");
     report.figure(
         "memory per silent connection",
-        (settled_memory(server.pid())? - with_sockets) / 1024.0 / args.silent.max(1) as f64,
+        (settled_resident_bytes(server.pid())? - with_sockets) / 1024.0 / args.silent.max(1) as f64,
         "KiB",
     );
     report.figure("send latency with idle sockets, p99", alone, "ms");
-    report.bounded("send latency with idle and silent connections, p99", among, "ms", Bound::Most(100.0));
+    report.bounded("send latency with idle and silent connections, p99", among, "ms", Bound::AtMost(100.0));
     Ok(report)
 }
 
 fn create(public: &Client) -> anyhow::Result<Customer> {
-    Api::patient(public.clone(), "").create(&json!({"service": "default", "nick": "Idle"}), None)
+    Api::retrying_busy(public.clone(), "")
+        .create_session(&json!({"service": "default", "nick": "Idle"}), None)
 }
 
 fn attend(sockets: &mut [Idle]) -> anyhow::Result<()> {
-    sockets.iter_mut().try_for_each(Idle::attend)
+    sockets.iter_mut().try_for_each(Idle::reply_to_pings)
 }
 
-/// Replies to the server's pings for the given number of seconds.
-fn watch(sockets: &mut [Idle], seconds: u64) -> anyhow::Result<()> {
+fn reply_to_pings_for(sockets: &mut [Idle], seconds: u64) -> anyhow::Result<()> {
     let began = now();
     while began.elapsed() < Duration::from_secs(seconds) {
         attend(sockets)?;
@@ -97,15 +97,15 @@ fn watch(sockets: &mut [Idle], seconds: u64) -> anyhow::Result<()> {
 }
 
 /// The number of cores that the idle node uses, averaged over two seconds.
-fn server_share(server: &Server) -> anyhow::Result<f64> {
+fn idle_cores(server: &Server) -> anyhow::Result<f64> {
     let began = now();
-    let used = machine::cpu(server.pid())?;
+    let used = machine::cpu_secs(server.pid())?;
     pause(Duration::from_secs(2));
-    Ok((machine::cpu(server.pid())? - used) / began.elapsed().as_secs_f64())
+    Ok((machine::cpu_secs(server.pid())? - used) / began.elapsed().as_secs_f64())
 }
 
 /// The p99 latency of 200 sequential sends by one customer, in milliseconds.
-fn probe(server: &Server) -> anyhow::Result<f64> {
+fn send_p99_ms(server: &Server) -> anyhow::Result<f64> {
     let client = Client::new(server.public);
     let Customer { session, token } = create(&client)?;
     let mut latencies = Vec::new();
@@ -113,7 +113,7 @@ fn probe(server: &Server) -> anyhow::Result<f64> {
         let began = now();
         let body = format!("{{\"id\":\"p{number}\",\"text\":\"still there?\"}}");
         let path = format!("/v1/sessions/{session}/messages");
-        let response = client.send("POST", &path, (Some(&token), Some(&body)))?;
+        let response = client.send("POST", &path, Some(&token), Some(&body))?;
         ensure!(
             (200..300).contains(&response.status),
             "a send failed during the latency measurement: {} {}",

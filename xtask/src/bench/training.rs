@@ -6,7 +6,7 @@ use std::path::Path;
 use anyhow::{Context as _, ensure};
 use clap::Parser as _;
 
-use super::{BINARY, What, measure};
+use super::{BINARY_OVERRIDE, What, measure};
 
 /// Code that none of these runs is optimized for size.
 const BENCHMARKS: [&str; 3] = [
@@ -17,7 +17,7 @@ const BENCHMARKS: [&str; 3] = [
 
 /// Runs the benchmarks with an instrumented binary. Their speed limits do not apply to it.
 pub fn run(binary: &Path) -> anyhow::Result<()> {
-    ensure!(BINARY.get_or_init(|| binary.to_owned()) == binary, "another binary is being measured");
+    ensure!(BINARY_OVERRIDE.get_or_init(|| binary.to_owned()) == binary, "another binary is being measured");
     for benchmark in BENCHMARKS {
         eprintln!("--- bench {benchmark}");
         measure(&parse(benchmark)?).with_context(|| format!("bench {benchmark} failed"))?;

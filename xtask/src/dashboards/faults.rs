@@ -16,20 +16,17 @@ use holdfast_testkit::step;
 use holdfast_testkit::wait::{Wait, now, pause};
 
 use super::live::prometheus::Prometheus;
-use crate::cluster::Program;
-use crate::drill::play::{LoadProcess, People};
+use crate::cluster::BinaryChoice;
+use crate::drill::play::{LoadOptions, LoadProcess};
 use crate::drill::testbed;
 use crate::load::center;
 
-/// The last number of its Cassandra server's address.
-const FIRST: u8 = 186;
+const CASSANDRA_LAST_OCTET: u8 = 186;
 const WAIT: Wait = Wait::within(Duration::from_secs(480)).every(2_000);
-/// The time in which a total outage must page.
-const OUTAGE_SECONDS: u64 = 60;
-/// The time in which an alert must name a slow node.
-const SLOW_NODE_SECONDS: u64 = 120;
+const OUTAGE_ALERT_SECS_MAX: u64 = 60;
+const SLOW_NODE_ALERT_SECS_MAX: u64 = 120;
 /// The alerts of a healthy new cluster.
-const EXPECTED: [&str; 2] = ["HoldfastWatchdog", "HoldfastBackupMissing"];
+const EXPECTED_ALERTS: [&str; 2] = ["HoldfastWatchdog", "HoldfastBackupMissing"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 enum Fault {
@@ -54,41 +51,44 @@ pub struct Args {
     #[arg(default_value = "disk,edges,decision-log,learner,voter,slow-node,cassandra,outage")]
     fault: Vec<Fault>,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
 /// Starts four nodes, two edges, Cassandra and Prometheus, and injects each fault under a light load.
 pub fn run(args: &Args) -> Result<()> {
-    let binary = args.program.get()?;
-    let folder = std::path::absolute(step::target().join("alerts"))?;
+    let binary = args.program.path()?;
+    let folder = std::path::absolute(step::target_dir().join("alerts"))?;
     if folder.exists() {
         fs::remove_dir_all(&folder)?;
     }
     let log = folder.join("decisions");
     let file = folder.join("center.toml");
     fs::create_dir_all(&log)?;
-    let (_mount, disk) = small_disk(&folder.join("disk"))?;
-    let servers = Servers::ours(ClusterLayout { first: FIRST }, Settings::of(1, Version::V5_0))?;
-    let store = Store::at(servers.contact_points(), 1, "alerts");
-    store.prepare(&binary, true)?;
-    let people = People { sessions: 4, rate: 1.0, agents: 1, ..super::live::people() };
+    let (_mount, disk) = mount_small_disk(&folder.join("disk"))?;
+    let servers = Servers::start_guarded(
+        ClusterLayout { first_octet: CASSANDRA_LAST_OCTET },
+        Settings::with_nodes(1, Version::V5_0),
+    )?;
+    let store = Store::on_servers(servers.contact_points(), 1, "alerts");
+    store.apply_schema(&binary, true)?;
+    let people = LoadOptions { sessions: 4, rate: 1.0, agents: 1, ..super::live::people() };
     center::write(&binary, &file, (people.sessions, people.agents))?;
-    let mut plan = testbed::draw(folder.join("cluster"), (binary, store), 3)?;
+    let mut plan = testbed::plan_cluster(folder.join("cluster"), (binary, store), 3)?;
     plan.set_edges(2);
-    plan.variables.push(("HOLDFAST_DECISION_LOG__URL", log.display().to_string()));
-    let (mut guard, key) = testbed::settle(plan, &file)?;
+    plan.env_vars.push(("HOLDFAST_DECISION_LOG__URL", log.display().to_string()));
+    let (mut guard, key) = testbed::start_cluster(plan, &file)?;
     // With the key, the load would poll every node for its shards.
-    guard.0.plan.key = None;
-    let number = guard.0.plan.add()?.number;
+    guard.0.plan.admin_key = None;
+    let number = guard.0.plan.add_node()?.number;
     let cluster = &guard.0;
     let learner = guard.0.node(number)?;
-    fs::create_dir_all(learner.data())?;
-    std::os::unix::fs::symlink(&disk, learner.raft())?;
+    fs::create_dir_all(learner.data_dir())?;
+    std::os::unix::fs::symlink(&disk, learner.raft_dir())?;
     cluster.up()?;
     let slots = cluster.plan.nodes.iter().chain(&cluster.plan.edges);
     let targets: Vec<_> = slots.map(|slot| (slot.name(), slot.ops())).collect();
     let prometheus = Prometheus::start(&folder, &targets, 5)?;
-    let _load = LoadProcess::start(cluster, (&people, None), &folder.join("history.jsonl"))?;
+    let _load = LoadProcess::start(cluster, &people, None, &folder.join("history.jsonl"))?;
     let scene = Scene { cluster, servers: &servers, prometheus, key, log, filler: disk.join("filler") };
     eprintln!("--- watch the healthy cluster for {} minutes", args.healthy);
     pause(Duration::from_secs(args.healthy * 60));
@@ -96,14 +96,14 @@ pub fn run(args: &Args) -> Result<()> {
     println!("healthy: unexpected alerts: {fired:?}\n{}", scene.status()?.1);
     let mut is_ok = fired.is_empty();
     for fault in &args.fault {
-        is_ok &= scene.check(*fault)?;
+        is_ok &= scene.is_diagnosed(*fault)?;
     }
     ensure!(is_ok, "an alert was wrong; see above");
     Ok(())
 }
 
 /// Mounts a small file system without root, in a namespace that lasts as long as the child's input.
-fn small_disk(at: &Path) -> Result<(Child, PathBuf)> {
+fn mount_small_disk(at: &Path) -> Result<(Child, PathBuf)> {
     fs::create_dir_all(at)?;
     let script = r#"mount -t tmpfs -o size=64m tmpfs "$0" && mkdir -m 700 "$0/raft" && exec cat"#;
     let mut child =
@@ -128,14 +128,14 @@ struct Scene<'a> {
 impl Scene<'_> {
     /// The names in the result of a query, without the expected ones.
     fn alerts(&self, query: &str) -> Result<BTreeSet<String>> {
-        let found = WAIT.retry("Prometheus", || self.prometheus.ask("query", &[("query", query)]))?;
+        let found = WAIT.retry("Prometheus", || self.prometheus.call_api("query", &[("query", query)]))?;
         let names =
             found.as_array().into_iter().flatten().filter_map(|one| one["metric"]["alertname"].as_str());
-        Ok(names.filter(|name| !EXPECTED.contains(name)).map(str::to_owned).collect())
+        Ok(names.filter(|name| !EXPECTED_ALERTS.contains(name)).map(str::to_owned).collect())
     }
 
     /// Runs a command as an admin of the first node. Returns whether it succeeded, and its output.
-    fn holdfast(&self, arguments: &[&str]) -> Result<(bool, String)> {
+    fn run_as_admin(&self, arguments: &[&str]) -> Result<(bool, String)> {
         let mut command = Command::new(&self.cluster.plan.binary);
         command.args(arguments).env("HOLDFAST_KEY", &self.key).stderr(Stdio::inherit());
         command.env("HOLDFAST_OPS_URL", format!("http://{}", self.cluster.plan.slot(1)?.ops()));
@@ -144,11 +144,16 @@ impl Scene<'_> {
     }
 
     fn status(&self) -> Result<(bool, String)> {
-        self.holdfast(&["cluster", "status", "--prometheus", &format!("http://{}", self.prometheus.address)])
+        self.run_as_admin(&[
+            "cluster",
+            "status",
+            "--prometheus",
+            &format!("http://{}", self.prometheus.address),
+        ])
     }
 
     /// Whether the first alert and `cluster status` named the cause.
-    fn check(&self, fault: Fault) -> Result<bool> {
+    fn is_diagnosed(&self, fault: Fault) -> Result<bool> {
         eprintln!("--- fault: {fault:?}");
         let firing = || self.alerts("ALERTS{alertstate=\"firing\"}");
         let before = firing()?;
@@ -159,15 +164,15 @@ impl Scene<'_> {
         let seconds = began.elapsed().as_secs();
         let (is_served, status) = self.status()?;
         let is_reported = if fault == Fault::Outage {
-            !is_served && seconds <= OUTAGE_SECONDS
+            !is_served && seconds <= OUTAGE_ALERT_SECS_MAX
         } else {
             status.contains(alert) && status.contains(&detail) && is_served == (fault != Fault::Cassandra)
         };
-        let is_in_time = fault != Fault::SlowNode || seconds <= SLOW_NODE_SECONDS;
+        let is_in_time = fault != Fault::SlowNode || seconds <= SLOW_NODE_ALERT_SECS_MAX;
         let is_ok = is_reported && is_in_time && first.iter().all(|name| name == alert);
         self.repair(fault)?;
         WAIT.until("the alert to clear", || Ok((!firing()?.contains(alert)).then_some(())))?;
-        ready::wait(self.cluster)?;
+        ready::wait_until_settled(self.cluster)?;
         let word = if is_ok { "ok" } else { "WRONG" };
         println!("{status}{word}  {fault:?}: {first:?} after {seconds} s; the runbook's action cleared it");
         Ok(is_ok)
@@ -188,7 +193,7 @@ impl Scene<'_> {
             }
             Fault::SlowNode => {
                 let mut cluster = self.cluster.clone();
-                cluster.plan.key = Some(self.key.clone());
+                cluster.plan.admin_key = Some(self.key.clone());
                 let fault = serde_json::json!({ "slow_store": { "by_ms": 300 } });
                 testbed::inject(&cluster, 2, &fault, Duration::from_secs(60))?;
                 ("HoldfastNodeSlow", "n2 has given up its shards".to_owned())
@@ -209,8 +214,11 @@ impl Scene<'_> {
                 fs::rename(&self.log, self.log.with_extension("moved"))?;
                 fs::write(&self.log, "")?;
                 let file = self.log.with_extension("toml");
-                fs::write(&file, self.holdfast(&["export"])?.1 + "\n[unit.added]\ntitle = \"Added\"\n")?;
-                ensure!(self.holdfast(&["apply", &file.display().to_string()])?.0, "cannot apply a change");
+                fs::write(&file, self.run_as_admin(&["export"])?.1 + "\n[unit.added]\ntitle = \"Added\"\n")?;
+                ensure!(
+                    self.run_as_admin(&["apply", &file.display().to_string()])?.0,
+                    "cannot apply a change"
+                );
                 ("HoldfastDecisionLogBehind", "unwritten decisions".to_owned())
             }
             Fault::Disk => {
@@ -232,7 +240,7 @@ impl Scene<'_> {
             }
             Fault::Disk => {
                 fs::remove_file(&self.filler)?;
-                self.cluster.node(4)?.end()?;
+                self.cluster.node(4)?.terminate()?;
                 self.cluster.up().map(drop)
             }
         }

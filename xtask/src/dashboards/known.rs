@@ -9,38 +9,34 @@ use holdfast_testkit::step;
 use super::boards;
 use super::query::{Selector, selectors};
 
-/// The labels that Prometheus adds when it scrapes a target.
-const SCRAPED: [&str; 3] = ["namespace", "job", "instance"];
-/// The standard process metrics that our rules and dashboards use.
-const PROCESS: [&str; 4] =
+const SCRAPE_LABELS: [&str; 3] = ["namespace", "job", "instance"];
+const PROCESS_METRICS: [&str; 4] =
     ["process_cpu_seconds_total", "process_resident_memory_bytes", "process_open_fds", "process_max_fds"];
 
 /// The label names of each known series, keyed by the name of the series.
-pub struct Known(BTreeMap<String, BTreeSet<String>>);
+pub struct KnownMetrics(BTreeMap<String, BTreeSet<String>>);
 
-impl Known {
-    /// Reads the documented metrics and the names of the recording rules.
+impl KnownMetrics {
     pub fn read() -> anyhow::Result<Self> {
-        let page = std::fs::read_to_string(step::root().join("docs/reference/metrics.md"))
+        let page = std::fs::read_to_string(step::repo_root().join("docs/reference/metrics.md"))
             .context("docs/reference/metrics.md")?;
         let mut known: BTreeMap<_, _> =
-            page.lines().filter(|line| line.starts_with("| `holdfast_")).flat_map(series).collect();
+            page.lines().filter(|line| line.starts_with("| `holdfast_")).flat_map(series_of_row).collect();
         ensure!(!known.is_empty(), "cannot parse the table in docs/reference/metrics.md");
-        for (_, rules) in yaml()? {
+        for (_, rules) in rule_files()? {
             let records = rules.lines().filter_map(|line| line.trim().strip_prefix("- record: "));
             known.extend(records.map(|name| (name.to_owned(), words(["slo"]))));
         }
-        known.extend(PROCESS.map(|name| (name.to_owned(), BTreeSet::new())));
+        known.extend(PROCESS_METRICS.map(|name| (name.to_owned(), BTreeSet::new())));
         known.insert("ALERTS".to_owned(), words(["alertname", "alertstate"]));
         Ok(Self(known))
     }
 
-    /// Returns an error message if the selector uses an unknown metric or label.
-    pub fn misses(&self, selector: Selector<'_>) -> Option<String> {
+    pub fn selector_error(&self, selector: Selector<'_>) -> Option<String> {
         let Some(labels) = self.0.get(selector.name) else {
             return Some(format!("there is no {}", selector.name));
         };
-        let mut used = selector.labels().filter(|label| !SCRAPED.contains(label));
+        let mut used = selector.labels().filter(|label| !SCRAPE_LABELS.contains(label));
         used.find(|label| !labels.contains(*label))
             .map(|label| format!("{} has no label {label}", selector.name))
     }
@@ -50,8 +46,7 @@ fn words<'a>(words: impl IntoIterator<Item = &'a str>) -> BTreeSet<String> {
     words.into_iter().map(ToOwned::to_owned).collect()
 }
 
-/// The series that one row of the metrics table defines.
-fn series(line: &str) -> Vec<(String, BTreeSet<String>)> {
+fn series_of_row(line: &str) -> Vec<(String, BTreeSet<String>)> {
     let cells: Vec<&str> = line.split(" | ").collect();
     let [name, kind, labels, ..] = cells[..] else { return Vec::new() };
     let quoted = |cell: &str| words(cell.split('`').skip(1).step_by(2));
@@ -69,19 +64,18 @@ fn series(line: &str) -> Vec<(String, BTreeSet<String>)> {
 }
 
 /// The path and text of each rule file, excluding test files.
-pub fn yaml() -> anyhow::Result<Vec<(String, String)>> {
-    let files = super::promtool::yaml(false)?;
+pub fn rule_files() -> anyhow::Result<Vec<(String, String)>> {
+    let files = super::promtool::rule_files(false)?;
     files.into_iter().map(|file| Ok((file.display().to_string(), std::fs::read_to_string(&file)?))).collect()
 }
 
-/// Returns one message for each unknown metric or label in the rules and dashboards.
-pub fn wrong() -> anyhow::Result<Vec<String>> {
-    let known = Known::read()?;
+pub fn unknown_metric_errors() -> anyhow::Result<Vec<String>> {
+    let known = KnownMetrics::read()?;
     let misses = |place: &str, text: &str| -> Vec<String> {
-        let all = selectors(text).into_iter().filter_map(|one| known.misses(one));
+        let all = selectors(text).into_iter().filter_map(|one| known.selector_error(one));
         all.map(|misses| format!("{place}: {misses}")).collect()
     };
-    let mut wrong: Vec<_> = yaml()?.iter().flat_map(|(file, rules)| misses(file, rules)).collect();
+    let mut wrong: Vec<_> = rule_files()?.iter().flat_map(|(file, rules)| misses(file, rules)).collect();
     for board in boards::ALL {
         let queries = board.panels().flat_map(|panel| panel.queries);
         wrong.extend(queries.flat_map(|(query, _)| misses(board.name, query)));

@@ -17,7 +17,7 @@ use std::path::PathBuf;
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::step;
 
-pub use promtool::{PROMTOOL, rules as test_rules};
+pub use promtool::{PROMTOOL, check_rules as test_rules};
 
 /// Generate the Grafana dashboards and the Prometheus SLO rules, and test them on a real cluster.
 #[derive(Debug, clap::Args)]
@@ -50,30 +50,31 @@ enum Action {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     match &args.what {
         Action::Write => write(),
-        Action::Rules => promtool::rules(),
+        Action::Rules => promtool::check_rules(),
         Action::Live(args) => live::run(args),
         Action::Alerts(args) => faults::run(args),
     }
 }
 
-/// The directory of the Prometheus rules.
-fn rules() -> PathBuf {
-    step::root().join("helm/holdfast/rules")
+fn rules_dir() -> PathBuf {
+    step::repo_root().join("helm/holdfast/rules")
 }
 
 /// The path and content of every generated file.
-fn files() -> Vec<(PathBuf, String)> {
-    let folder = step::root().join("helm/holdfast/dashboards");
-    let boards = boards::ALL.iter().map(|board| (folder.join(board.file()), format!("{:#}\n", board.json())));
-    boards.chain([(rules().join("objectives.yaml"), slo::rules())]).collect()
+fn generated_files() -> Vec<(PathBuf, String)> {
+    let folder = step::repo_root().join("helm/holdfast/dashboards");
+    let boards = boards::ALL
+        .iter()
+        .map(|board| (folder.join(board.file()), format!("{:#}\n", board.to_grafana_json())));
+    boards.chain([(rules_dir().join("objectives.yaml"), slo::rule_file_text())]).collect()
 }
 
 fn write() -> anyhow::Result<()> {
-    for (file, text) in files() {
+    for (file, text) in generated_files() {
         std::fs::write(&file, text).with_context(|| format!("cannot write {}", file.display()))?;
         println!("{}", file.display());
     }
-    let wrong = known::wrong()?;
+    let wrong = known::unknown_metric_errors()?;
     ensure!(wrong.is_empty(), "{}", wrong.join("\n"));
     Ok(())
 }

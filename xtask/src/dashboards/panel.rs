@@ -4,24 +4,20 @@ use serde_json::{Value, json};
 
 use super::query;
 
-/// Width of a dashboard in Grafana's grid.
-const COLUMNS: usize = 24;
+const GRID_COLUMNS: usize = 24;
 /// The dashboard schema version of Grafana 11.
-const SCHEMA: u32 = 41;
-/// The variable by which panels refer to the selected data source.
-const SOURCE: &str = "${datasource}";
+const SCHEMA_VERSION: u32 = 41;
+const DATASOURCE_VARIABLE: &str = "${datasource}";
 /// A PromQL expression that has a result while Prometheus scrapes at least one node. Edges do not count.
-const ANY_NODE: &str = "(holdfast_ready unless max_over_time(holdfast_edge_nodes_heard[1d]) > 0)";
+const ANY_NODE_SCRAPED: &str = "(holdfast_ready unless max_over_time(holdfast_edge_nodes_heard[1d]) > 0)";
 
 #[derive(Debug, Clone, Copy)]
 pub struct Board {
     /// The short name that is used in the file name and the UID.
     pub name: &'static str,
     pub title: &'static str,
-    /// The description.
-    pub about: &'static str,
-    /// Whether the dashboard has a node selector.
-    pub by_node: bool,
+    pub description: &'static str,
+    pub has_node_selector: bool,
     /// The rows, ordered from symptoms to causes.
     pub rows: &'static [Row],
 }
@@ -34,92 +30,86 @@ pub struct Row {
     pub panels: &'static [Panel],
 }
 
-/// How a panel shows its queries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Shape {
-    /// One line per series.
+pub enum PanelKind {
     Lines,
-    /// Stacked areas.
     Stack,
     /// The current value, in large type.
     Number,
     /// A timeline of the periods in which a series was 1.
-    Times,
+    Timeline,
 }
 
 #[derive(Debug, Clone, Copy)]
 pub struct Panel {
     pub title: &'static str,
     /// The description: what the panel shows, and which values indicate a problem.
-    pub about: &'static str,
+    pub description: &'static str,
     /// A Grafana unit id.
     pub unit: &'static str,
-    pub shape: Shape,
+    pub shape: PanelKind,
     /// Pairs of query and legend. The labels that select a cluster are added later.
     pub queries: &'static [(&'static str, &'static str)],
-    /// Values at or above this threshold are shown in red.
-    pub red: Option<f64>,
+    pub red_from: Option<f64>,
     /// Values at or above this threshold are shown in green. Lower values are orange, except that 0 is red.
-    pub green: Option<f64>,
+    pub green_from: Option<f64>,
     /// Whether a `Number` panel keeps showing its value while no node is scraped.
     pub is_shown_in_outage: bool,
     /// Whether the panel shows all jobs of the namespace, not only the selected cluster's.
     pub shows_all_jobs: bool,
     /// Set if this panel has no data in a healthy cluster. The text gives the reason.
-    pub quiet: Option<&'static str>,
+    pub no_data_reason: Option<&'static str>,
 }
 
 type Queries = &'static [(&'static str, &'static str)];
 
 const fn panel(
-    shape: Shape,
+    shape: PanelKind,
     (title, unit): (&'static str, &'static str),
     about: &'static str,
     queries: Queries,
 ) -> Panel {
     Panel {
         title,
-        about,
+        description: about,
         unit,
         shape,
         queries,
-        red: None,
-        green: None,
+        red_from: None,
+        green_from: None,
         is_shown_in_outage: false,
         shows_all_jobs: false,
-        quiet: None,
+        no_data_reason: None,
     }
 }
 
 /// A line graph. `name` is the title and the unit.
 pub const fn lines(name: (&'static str, &'static str), about: &'static str, queries: Queries) -> Panel {
-    panel(Shape::Lines, name, about, queries)
+    panel(PanelKind::Lines, name, about, queries)
 }
 
-/// A stacked area graph.
 pub const fn stack(name: (&'static str, &'static str), about: &'static str, queries: Queries) -> Panel {
-    panel(Shape::Stack, name, about, queries)
+    panel(PanelKind::Stack, name, about, queries)
 }
 
 /// A panel that shows the current value.
 pub const fn number(name: (&'static str, &'static str), about: &'static str, queries: Queries) -> Panel {
-    panel(Shape::Number, name, about, queries)
+    panel(PanelKind::Number, name, about, queries)
 }
 
 /// A timeline of the periods in which each series was 1.
-pub const fn times(title: &'static str, about: &'static str, queries: Queries) -> Panel {
-    panel(Shape::Times, (title, "none"), about, queries)
+pub const fn timeline(title: &'static str, about: &'static str, queries: Queries) -> Panel {
+    panel(PanelKind::Timeline, (title, "none"), about, queries)
 }
 
 impl Panel {
-    /// Shows values of at least `value` in red.
     pub const fn red_from(self, value: f64) -> Self {
-        Self { red: Some(value), ..self }
+        Self { red_from: Some(value), ..self }
     }
 
     /// Shows values of at least `value` in green, lower values in orange, and 0 in red.
     pub const fn green_from(self, value: f64) -> Self {
-        Self { green: Some(value), ..self }
+        Self { green_from: Some(value), ..self }
     }
 
     /// Keeps a `Number` panel's value visible during an outage. Intended for panels that report the outage.
@@ -132,9 +122,8 @@ impl Panel {
         Self { shows_all_jobs: true, ..self }
     }
 
-    /// Marks a panel that has no data while the cluster is healthy.
-    pub const fn quiet(self, why: &'static str) -> Self {
-        Self { quiet: Some(why), ..self }
+    pub const fn empty_when_healthy(self, why: &'static str) -> Self {
+        Self { no_data_reason: Some(why), ..self }
     }
 
     /// Restricts `query` to the cluster that `labels` select. A query that uses a rate, a recording rule or
@@ -143,15 +132,15 @@ impl Panel {
     /// is set.
     pub fn expression(&self, query: &str, labels: &str) -> String {
         let labels = if self.shows_all_jobs { r#"namespace="$namespace""# } else { labels };
-        if self.shape == Shape::Number && !self.is_shown_in_outage {
-            return query::within(&format!("({query}) and on () {ANY_NODE}"), labels);
+        if self.shape == PanelKind::Number && !self.is_shown_in_outage {
+            return query::add_matchers(&format!("({query}) and on () {ANY_NODE_SCRAPED}"), labels);
         }
-        query::within(query, labels)
+        query::add_matchers(query, labels)
     }
 
     fn targets(&self, labels: &str) -> Vec<Value> {
         let letters = 'A'..='Z';
-        let kind = if self.shape == Shape::Number { "instant" } else { "range" };
+        let kind = if self.shape == PanelKind::Number { "instant" } else { "range" };
         let target = |(letter, (query, legend)): (char, &(&str, &str))| {
             json!({
                 "refId": letter, "datasource": source(), "editorMode": "code", kind: true,
@@ -164,18 +153,20 @@ impl Panel {
     /// The panel's color steps. Grafana shows "No data" in the color of the first step.
     fn thresholds(&self) -> Vec<Value> {
         let step = |color: &str, value: Option<f64>| json!({"color": color, "value": value});
-        let mut steps = match (self.shape, self.green) {
-            (_, Some(_)) => vec![step("red", None), step("orange", Some(1.0)), step("green", self.green)],
-            (Shape::Number, None) => vec![step("text", None), step("green", Some(0.0))],
-            (Shape::Lines | Shape::Stack | Shape::Times, None) => vec![step("green", None)],
+        let mut steps = match (self.shape, self.green_from) {
+            (_, Some(_)) => {
+                vec![step("red", None), step("orange", Some(1.0)), step("green", self.green_from)]
+            }
+            (PanelKind::Number, None) => vec![step("text", None), step("green", Some(0.0))],
+            (PanelKind::Lines | PanelKind::Stack | PanelKind::Timeline, None) => vec![step("green", None)],
         };
-        steps.extend(self.red.map(|red| step("red", Some(red))));
+        steps.extend(self.red_from.map(|red| step("red", Some(red))));
         steps
     }
 
     fn json(&self, labels: &str) -> Value {
         json!({
-            "type": self.kind(), "title": self.title, "description": self.about, "datasource": source(),
+            "type": self.kind(), "title": self.title, "description": self.description, "datasource": source(),
             "targets": self.targets(labels), "options": self.options(),
             "fieldConfig": {
                 "defaults": {
@@ -189,25 +180,25 @@ impl Panel {
 
     fn kind(&self) -> &'static str {
         match self.shape {
-            Shape::Lines | Shape::Stack => "timeseries",
-            Shape::Number => "stat",
-            Shape::Times => "state-timeline",
+            PanelKind::Lines | PanelKind::Stack => "timeseries",
+            PanelKind::Number => "stat",
+            PanelKind::Timeline => "state-timeline",
         }
     }
 
     fn custom(&self) -> Value {
         match self.shape {
-            Shape::Lines => json!({"lineWidth": 1, "fillOpacity": 8, "showPoints": "never"}),
-            Shape::Stack => {
+            PanelKind::Lines => json!({"lineWidth": 1, "fillOpacity": 8, "showPoints": "never"}),
+            PanelKind::Stack => {
                 json!({"lineWidth": 1, "fillOpacity": 40, "showPoints": "never", "stacking": {"mode": "normal"}})
             }
-            Shape::Number => json!({}),
-            Shape::Times => json!({"lineWidth": 0, "fillOpacity": 70}),
+            PanelKind::Number => json!({}),
+            PanelKind::Timeline => json!({"lineWidth": 0, "fillOpacity": 70}),
         }
     }
 
     fn mappings(&self) -> Value {
-        if self.shape != Shape::Times {
+        if self.shape != PanelKind::Timeline {
             return json!([]);
         }
         let word = |text: &str, color: &str| json!({"text": text, "color": color});
@@ -217,25 +208,26 @@ impl Panel {
     fn options(&self) -> Value {
         let legend = json!({"displayMode": "list", "placement": "bottom", "showLegend": true});
         match self.shape {
-            Shape::Lines | Shape::Stack => {
+            PanelKind::Lines | PanelKind::Stack => {
                 json!({"legend": legend, "tooltip": {"mode": "multi", "sort": "desc"}})
             }
-            Shape::Number => json!({
+            PanelKind::Number => json!({
                 "colorMode": "value", "graphMode": "none", "textMode": "auto",
                 "reduceOptions": {"calcs": ["last"], "fields": "", "values": false},
             }),
-            Shape::Times => json!({"showValue": "never", "rowHeight": 0.8, "legend": {"showLegend": false}}),
+            PanelKind::Timeline => {
+                json!({"showValue": "never", "rowHeight": 0.8, "legend": {"showLegend": false}})
+            }
         }
     }
 
-    /// The panel's height in Grafana grid rows.
     fn height(&self) -> usize {
-        if self.shape == Shape::Number { 4 } else { 8 }
+        if self.shape == PanelKind::Number { 4 } else { 8 }
     }
 }
 
 fn source() -> Value {
-    json!({"type": "prometheus", "uid": SOURCE})
+    json!({"type": "prometheus", "uid": DATASOURCE_VARIABLE})
 }
 
 impl Board {
@@ -248,16 +240,15 @@ impl Board {
     }
 
     /// The label matchers that apply the dashboard's variables. They are added to each PromQL selector.
-    pub fn labels(&self) -> &'static str {
-        if self.by_node {
+    pub fn label_matchers(&self) -> &'static str {
+        if self.has_node_selector {
             r#"namespace="$namespace", job="$job", instance=~"$instance""#
         } else {
             r#"namespace="$namespace", job="$job""#
         }
     }
 
-    /// The dashboard in Grafana's format.
-    pub fn json(&self) -> Value {
+    pub fn to_grafana_json(&self) -> Value {
         let (mut panels, mut id, mut y) = (Vec::new(), 0, 0);
         let mut place = |mut panel: Value, (x, y): (usize, usize), (w, h): (usize, usize)| {
             id += 1;
@@ -269,18 +260,22 @@ impl Board {
             place(
                 json!({"type": "row", "title": row.title, "collapsed": false, "panels": []}),
                 (0, y),
-                (COLUMNS, 1),
+                (GRID_COLUMNS, 1),
             );
             y += 1;
-            let left = |at: usize| at * COLUMNS / row.panels.len();
+            let left = |at: usize| at * GRID_COLUMNS / row.panels.len();
             for (at, panel) in row.panels.iter().enumerate() {
-                place(panel.json(self.labels()), (left(at), y), (left(at + 1) - left(at), panel.height()));
+                place(
+                    panel.json(self.label_matchers()),
+                    (left(at), y),
+                    (left(at + 1) - left(at), panel.height()),
+                );
             }
             y += row.panels.iter().map(Panel::height).max().unwrap_or(0);
         }
         json!({
             "uid": format!("holdfast-{}", self.name), "title": format!("Holdfast / {}", self.title),
-            "description": self.about, "tags": ["holdfast"], "schemaVersion": SCHEMA, "editable": false,
+            "description": self.description, "tags": ["holdfast"], "schemaVersion": SCHEMA_VERSION, "editable": false,
             "graphTooltip": 1, "refresh": "30s", "time": {"from": "now-3h", "to": "now"}, "timezone": "browser",
             "templating": {"list": self.variables()}, "links": [links()], "panels": panels,
         })
@@ -293,7 +288,7 @@ impl Board {
             variable("namespace", "Namespace", &of("namespace", "")),
             variable("job", "Cluster", &of("job", r#"{namespace="$namespace"}"#)),
         ];
-        if self.by_node {
+        if self.has_node_selector {
             let among = r#"{namespace="$namespace", job="$job"}"#;
             let mut nodes = variable("instance", "Node", &of("instance", among));
             nodes["multi"] = json!(true);

@@ -1,7 +1,6 @@
 //! Finds the selectors in PromQL text and adds label matchers to each selector. This module is not a full
 //! parser; `promtool` checks the syntax.
 
-/// A metric name with its label matchers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Selector<'a> {
     /// The metric name, including a suffix such as `_count`.
@@ -9,11 +8,10 @@ pub struct Selector<'a> {
     /// The text between the braces.
     pub matchers: &'a str,
     /// The offset in the query just after the name. If the selector has braces, they start here.
-    at: usize,
+    name_end: usize,
 }
 
 impl<'a> Selector<'a> {
-    /// The names of the labels.
     pub fn labels(self) -> impl Iterator<Item = &'a str> {
         // No label value in our queries contains a comma.
         let matchers = self.matchers.split(',').filter(|matcher| !matcher.trim().is_empty());
@@ -26,7 +24,6 @@ fn is_metric(word: &str) -> bool {
     word == "ALERTS" || ["holdfast_", "holdfast:", "process_"].iter().any(|begin| word.starts_with(begin))
 }
 
-/// All selectors of a query.
 pub fn selectors(query: &str) -> Vec<Selector<'_>> {
     let part = |c: char| c.is_ascii_alphanumeric() || c == '_' || c == ':';
     let mut found = Vec::new();
@@ -38,20 +35,19 @@ pub fn selectors(query: &str) -> Vec<Selector<'_>> {
         at = end;
         if is_metric(name) {
             let matchers = rest.strip_prefix('{').and_then(|rest| rest.split('}').next()).unwrap_or_default();
-            found.push(Selector { name, matchers, at: end });
+            found.push(Selector { name, matchers, name_end: end });
             at += matchers.len();
         }
     }
     found
 }
 
-/// Adds the matchers in `labels` to each selector of the query.
-pub fn within(query: &str, labels: &str) -> String {
+pub fn add_matchers(query: &str, labels: &str) -> String {
     let mut out = String::with_capacity(query.len() + 100);
     let mut from = 0;
     for selector in selectors(query) {
-        out.push_str(&query[from..selector.at]);
-        from = selector.at;
+        out.push_str(&query[from..selector.name_end]);
+        from = selector.name_end;
         if query[from..].starts_with('{') {
             out.push_str(&format!("{{{labels}, "));
             from += 1;
@@ -64,17 +60,17 @@ pub fn within(query: &str, labels: &str) -> String {
 }
 
 /// Grafana's `$__rate_interval` for a scrape interval of one second.
-const RATE: &str = "15s";
+const RATE_INTERVAL: &str = "15s";
 
 /// Replaces Grafana's variables, as if a user had selected a cluster and a time range. `job` names the
 /// cluster, and `seconds` is the length of the range.
-pub fn chosen(query: &str, job: &str, seconds: f64) -> String {
+pub fn substitute_variables(query: &str, job: &str, seconds: f64) -> String {
     let range = format!("{}s", seconds.ceil());
     let choices = [
         ("$namespace", ""),
         ("$job", job),
         ("$instance", ".*"),
-        ("$__rate_interval", RATE),
+        ("$__rate_interval", RATE_INTERVAL),
         ("$__range", &range),
     ];
     choices.iter().fold(query.to_owned(), |query, (name, value)| query.replace(name, value))
@@ -97,7 +93,7 @@ mod tests {
 
     #[test]
     fn labels_are_added_to_each_selector() {
-        let all = within(QUERY, "job=\"a\"");
+        let all = add_matchers(QUERY, "job=\"a\"");
         let expected = "sum by (kind) (rate(holdfast_a_total{job=\"a\", kind=~\"x|y\", le!=\"1\"}[5m])) / on (job) \
                       holdfast:b{job=\"a\"}";
         assert_eq!(all, expected);

@@ -13,14 +13,12 @@ struct Slo {
     summary: &'static str,
     /// The share of events that must be good.
     objective: f64,
-    /// The counter of all events.
-    all: &'static str,
-    /// The counter of good events.
-    good: &'static str,
+    total_counter: &'static str,
+    good_counter: &'static str,
     /// An alert fires only if the number of bad events exceeds this value, regardless of the error ratio.
     tolerated_errors: u32,
     /// Whether the on-call engineer is paged when errors use up the error budget very quickly.
-    pages: bool,
+    is_paging: bool,
 }
 
 /// All objectives. The queries match a histogram's `le` label in two forms, such as `1` and `1.0`, because
@@ -31,53 +29,53 @@ const ALL: [Slo; 4] = [
         alert: "HoldfastSendsNotAcknowledged",
         summary: "Sends are failing and clients have to retry them.",
         objective: 0.999,
-        all: r#"holdfast_send_seconds_count{drill="", outcome!="refused"}"#,
-        good: r#"holdfast_send_seconds_count{drill="", outcome="ok"}"#,
+        total_counter: r#"holdfast_send_seconds_count{drill="", outcome!="refused"}"#,
+        good_counter: r#"holdfast_send_seconds_count{drill="", outcome="ok"}"#,
         tolerated_errors: 20,
-        pages: true,
+        is_paging: true,
     },
     Slo {
         name: "latency",
         alert: "HoldfastSendsSlow",
         summary: "Acknowledgements take longer than half a second.",
         objective: 0.995,
-        all: r#"holdfast_send_seconds_count{drill="", outcome="ok"}"#,
-        good: r#"holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}"#,
+        total_counter: r#"holdfast_send_seconds_count{drill="", outcome="ok"}"#,
+        good_counter: r#"holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}"#,
         tolerated_errors: 20,
-        pages: true,
+        is_paging: true,
     },
     Slo {
         name: "takeover",
         alert: "HoldfastTakeoversSlow",
         summary: "Failovers take longer than one second.",
         objective: 0.95,
-        all: r#"holdfast_takeover_seconds_count{drill="", phase="read"}"#,
-        good: r#"holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}"#,
+        total_counter: r#"holdfast_takeover_seconds_count{drill="", phase="read"}"#,
+        good_counter: r#"holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}"#,
         tolerated_errors: 0,
         // A slow takeover is over before anyone could react.
-        pages: false,
+        is_paging: false,
     },
     Slo {
         name: "queue",
         alert: "HoldfastCustomersWaitLong",
         summary: "Customers wait more than a minute for an agent, or abandon the queue.",
         objective: 0.9,
-        all: r#"holdfast_queue_wait_seconds_count{queue!="drill"}"#,
-        good: r#"holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}"#,
+        total_counter: r#"holdfast_queue_wait_seconds_count{queue!="drill"}"#,
+        good_counter: r#"holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}"#,
         tolerated_errors: 5,
         // Long waits are a staffing problem that the on-call engineer cannot fix.
-        pages: false,
+        is_paging: false,
     },
 ];
 
 /// The burn-rate alerts. Each has a short window, a long window, a burn rate, and a flag that marks urgent
 /// alerts. At a rate of 1, the error budget lasts 30 days. A rate of 14.4 uses 2% of the budget in an hour, a
 /// rate of 6 uses 5% in six hours, a rate of 3 uses 10% in a day, and a rate of 1 uses 10% in three days.
-const BURNS: [(&str, &str, f64, bool); 4] =
+const BURN_RATE_ALERTS: [(&str, &str, f64, bool); 4] =
     [("5m", "1h", 14.4, true), ("30m", "6h", 6.0, true), ("2h", "1d", 3.0, false), ("6h", "3d", 1.0, false)];
 
-/// `QUICK` windows are evaluated at the default interval, and `SLOW` windows every two minutes.
-const QUICK: [&str; 5] = ["5m", "30m", "1h", "2h", "6h"];
+/// `QUICK_WINDOWS` windows are evaluated at the default interval, and `SLOW` windows every two minutes.
+const QUICK_WINDOWS: [&str; 5] = ["5m", "30m", "1h", "2h", "6h"];
 const SLOW: [&str; 3] = ["1d", "3d", "30d"];
 
 /// The number of samples per long window for measuring coverage. Coverage is the fraction of the window that
@@ -85,28 +83,26 @@ const SLOW: [&str; 3] = ["1d", "3d", "30d"];
 /// a new cluster does not count as a bad hour.
 const COVERAGE_SAMPLES: u32 = 60;
 
-/// Aggregates by cluster. A cluster is identified by its namespace and job.
-const BY: &str = "sum by (namespace, job)";
+const SUM_BY_CLUSTER: &str = "sum by (namespace, job)";
 
-/// The content of the rule file.
-pub fn rules() -> String {
+pub fn rule_file_text() -> String {
     let mut out = String::from(
         "# Service level objectives (SLOs) and error budget burn-rate alerts.\n# Generated from \
          xtask/src/dashboards/slo.rs by `cargo xtask dashboards write`.\ngroups:\n",
     );
-    for (group, windows, interval) in [("quick", &QUICK[..], None), ("slow", &SLOW[..], Some("2m"))] {
+    for (group, windows, interval) in [("quick", &QUICK_WINDOWS[..], None), ("slow", &SLOW[..], Some("2m"))] {
         let _ = writeln!(out, "  - name: holdfast-slo-{group}");
         if let Some(interval) = interval {
             let _ = writeln!(out, "    interval: {interval}");
         }
         out.push_str("    rules:\n");
         for slo in &ALL {
-            windows.iter().for_each(|window| slo.record(&mut out, window));
+            windows.iter().for_each(|window| slo.write_ratio_rules(&mut out, window));
         }
     }
     out.push_str("  - name: holdfast-slo-alerts\n    rules:\n");
     for slo in &ALL {
-        slo.budget(&mut out);
+        slo.write_budget_rules(&mut out);
         slo.alerts(&mut out);
     }
     out
@@ -124,30 +120,33 @@ impl Slo {
 
     /// Records the error ratio over a window. For an alert's long window, also records the error count and
     /// the coverage.
-    fn record(&self, out: &mut String, window: &str) {
-        let all = self.all;
-        let good = self.good;
-        let ratio = format!("1 - {BY} (rate({good}[{window}]))\n            / {BY} (rate({all}[{window}]))");
+    fn write_ratio_rules(&self, out: &mut String, window: &str) {
+        let all = self.total_counter;
+        let good = self.good_counter;
+        let ratio = format!(
+            "1 - {SUM_BY_CLUSTER} (rate({good}[{window}]))\n            / {SUM_BY_CLUSTER} (rate({all}[{window}]))"
+        );
         self.rule(out, &format!("holdfast:slo_errors:ratio_rate{window}"), &ratio);
-        if BURNS.iter().any(|(_, long, ..)| *long == window) {
-            let count =
-                format!("{BY} (increase({all}[{window}]))\n            - {BY} (increase({good}[{window}]))");
+        if BURN_RATE_ALERTS.iter().any(|(_, long, ..)| *long == window) {
+            let count = format!(
+                "{SUM_BY_CLUSTER} (increase({all}[{window}]))\n            - {SUM_BY_CLUSTER} (increase({good}[{window}]))"
+            );
             self.rule(out, &format!("holdfast:slo_errors:increase{window}"), &count);
         }
-        if self.pages && BURNS.iter().any(|(_, long, ..)| *long == window) {
+        if self.is_paging && BURN_RATE_ALERTS.iter().any(|(_, long, ..)| *long == window) {
             let known = format!(
                 "count_over_time(holdfast:slo_errors:ratio_rate5m{{slo=\"{}\"}}[{window}:{}s]) / {COVERAGE_SAMPLES}",
                 self.name,
-                seconds(window) / COVERAGE_SAMPLES
+                window_secs(window) / COVERAGE_SAMPLES
             );
             self.rule(out, &format!("holdfast:slo_known:ratio{window}"), &known);
         }
     }
 
     /// Records the burn rate and the remaining budget, for the dashboards.
-    fn budget(&self, out: &mut String) {
+    fn write_budget_rules(&self, out: &mut String) {
         let name = self.name;
-        let error_budget = short(self.error_budget());
+        let error_budget = format_rounded(self.error_budget());
         let of = |window: &str| {
             format!("holdfast:slo_errors:ratio_rate{window}{{slo=\"{name}\"}} / {error_budget}")
         };
@@ -156,20 +155,22 @@ impl Slo {
     }
 
     fn alerts(&self, out: &mut String) {
-        let (urgent, later): (Vec<_>, Vec<_>) = BURNS
+        let (urgent, later): (Vec<_>, Vec<_>) = BURN_RATE_ALERTS
             .iter()
             // Omit burn rates that would need an error ratio of 100% or more.
             .filter(|(_, _, factor, _)| factor * self.error_budget() < 1.0)
-            .partition(|(.., urgent)| *urgent && self.pages);
+            .partition(|(.., urgent)| *urgent && self.is_paging);
         for (severity, burns) in [("critical", urgent), ("warning", later)] {
             if burns.is_empty() {
                 continue;
             }
-            let conditions: Vec<String> =
-                burns.iter().map(|(short, long, factor, _)| self.burns(short, long, *factor)).collect();
+            let conditions: Vec<String> = burns
+                .iter()
+                .map(|(short, long, factor, _)| self.burn_condition(short, long, *factor))
+                .collect();
             let _ = writeln!(out, "      - alert: {}\n        expr: |-", self.alert);
             let _ = writeln!(out, "          {}", conditions.join("\n          or\n          "));
-            if self.pages {
+            if self.is_paging {
                 // Delay this alert, so that the alert for the root cause, such as a store outage, fires
                 // first.
                 out.push_str("        for: 1m\n");
@@ -188,12 +189,15 @@ impl Slo {
 
     /// The alert condition: the burn rate exceeds `factor` in both windows, and the error count exceeds
     /// `tolerated_errors`.
-    fn burns(&self, quick: &str, long: &str, factor: f64) -> String {
+    fn burn_condition(&self, quick: &str, long: &str, factor: f64) -> String {
         let name = self.name;
-        let bound = short(factor * self.error_budget());
+        let bound = format_rounded(factor * self.error_budget());
         let of = |record: &str| format!("holdfast:{record}{{slo=\"{name}\"}}");
-        let known =
-            if self.pages { format!(" * {}", of(&format!("slo_known:ratio{long}"))) } else { String::new() };
+        let known = if self.is_paging {
+            format!(" * {}", of(&format!("slo_known:ratio{long}")))
+        } else {
+            String::new()
+        };
         format!(
             "({} > {bound}\n            and {}{known} > {bound}\n            and {} > {})",
             of(&format!("slo_errors:ratio_rate{quick}")),
@@ -204,18 +208,17 @@ impl Slo {
     }
 }
 
-/// The length in seconds of a window such as `6h` or `3d`.
-fn seconds(window: &str) -> u32 {
+fn window_secs(window: &str) -> u32 {
     let (count, unit) = window.split_at(window.len() - 1);
     let unit = if unit == "d" { 86_400 } else { 3_600 };
     count.parse::<u32>().expect("a window must be a number of days or hours") * unit
 }
 
 /// Rounds to six decimals, to hide floating-point error.
-fn short(number: f64) -> String {
+fn format_rounded(number: f64) -> String {
     ((number * 1e6).round() / 1e6).to_string()
 }
 
 fn percent(share: f64) -> String {
-    format!("{}%", short(share * 100.0))
+    format!("{}%", format_rounded(share * 100.0))
 }

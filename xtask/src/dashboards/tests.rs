@@ -4,17 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
-use super::known::{Known, wrong, yaml};
-use super::query::{chosen, selectors};
-use super::{PROMTOOL, boards, files, rules, step};
+use super::known::{KnownMetrics, rule_files, unknown_metric_errors};
+use super::query::{selectors, substitute_variables};
+use super::{PROMTOOL, boards, generated_files, rules_dir, step};
 
 fn text(path: &str) -> String {
-    std::fs::read_to_string(step::root().join(path)).unwrap()
+    std::fs::read_to_string(step::repo_root().join(path)).unwrap()
 }
 
 /// The name and runbook URL of each alert.
 fn alerts() -> Vec<(String, String)> {
-    let all = yaml().unwrap().into_iter().map(|(_, text)| text).collect::<String>();
+    let all = rule_files().unwrap().into_iter().map(|(_, text)| text).collect::<String>();
     let of = |rule: &str| {
         let (name, rest) = rule.split_once('\n').unwrap();
         let url = rest.lines().find_map(|line| line.trim().strip_prefix("runbook_url: "));
@@ -25,7 +25,7 @@ fn alerts() -> Vec<(String, String)> {
 
 #[test]
 fn generated_files_are_up_to_date() {
-    for (file, text) in files() {
+    for (file, text) in generated_files() {
         let stored = std::fs::read_to_string(&file).unwrap_or_default();
         assert!(stored == text, "{} is out of date: run `cargo xtask dashboards write`", file.display());
     }
@@ -33,14 +33,14 @@ fn generated_files_are_up_to_date() {
 
 #[test]
 fn every_metric_of_rules_and_panels_exists() {
-    let wrong = wrong().unwrap();
+    let wrong = unknown_metric_errors().unwrap();
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
 #[test]
 fn an_unknown_metric_or_label_is_reported() {
-    let known = Known::read().unwrap();
-    let misses = |query: &str| selectors(query).into_iter().find_map(|one| known.misses(one));
+    let known = KnownMetrics::read().unwrap();
+    let misses = |query: &str| selectors(query).into_iter().find_map(|one| known.selector_error(one));
     assert_eq!(misses("rate(holdfast_send_seconds_count{outcome=\"ok\", job=\"a\"}[5m])"), None);
     assert!(misses("holdfast_send_seconds").is_some());
     assert!(misses("holdfast_send_seconds_count{reason=\"a\"}").is_some());
@@ -72,7 +72,7 @@ fn every_panel_has_a_description_and_a_unique_title() {
     for board in boards::ALL {
         let mut titles = BTreeSet::new();
         for panel in board.panels() {
-            let about = panel.about;
+            let about = panel.description;
             let title = panel.title;
             assert!(about.ends_with('.') && !panel.queries.is_empty(), "{}: {title}", board.name);
             assert!(titles.insert(title), "{}: two panels are called {title}", board.name);
@@ -89,7 +89,7 @@ fn color(panel: &Value, value: Option<f64>) -> &str {
 #[test]
 fn no_stat_panel_is_green_in_a_total_outage() {
     let mut checks = Vec::new();
-    for board in boards::ALL.iter().map(super::panel::Board::json) {
+    for board in boards::ALL.iter().map(super::panel::Board::to_grafana_json) {
         for panel in board["panels"].as_array().unwrap().iter().filter(|panel| panel["type"] == "stat") {
             let title = panel["title"].as_str().unwrap();
             let target = &panel["targets"][0];
@@ -106,7 +106,7 @@ fn no_stat_panel_is_green_in_a_total_outage() {
                 before.is_none() || (color(panel, before) == "green") == (title != "Nodes up"),
                 "{title}"
             );
-            let expr = chosen(target["expr"].as_str().unwrap(), "a", 600.0);
+            let expr = substitute_variables(target["expr"].as_str().unwrap(), "a", 600.0);
             let check = |time: &str, value: Option<f64>| {
                 let samples = Vec::from_iter(value.map(|value| json!({"labels": "{}", "value": value})));
                 json!({"expr": format!("sum({expr})"), "eval_time": time, "exp_samples": samples})
@@ -115,7 +115,7 @@ fn no_stat_panel_is_green_in_a_total_outage() {
             checks.push(check("2m", after));
         }
     }
-    if !step::installed(PROMTOOL) {
+    if !step::is_installed(PROMTOOL) {
         eprintln!("\n!!! SKIPPED: the queries, because promtool is missing\n");
         return;
     }
@@ -125,10 +125,9 @@ fn no_stat_panel_is_green_in_a_total_outage() {
         json!({"series": r#"holdfast:slo_errors:ratio_rate5m{job="a", slo="sends"}"#, "values": "0+0x20"}),
     ];
     let test = json!({"interval": "15s", "input_series": series, "promql_expr_test": checks});
-    let tests =
-        json!({"rule_files": [rules().join("alerts.yaml")], "evaluation_interval": "15s", "tests": [test]});
-    std::fs::create_dir_all(step::target()).unwrap();
-    let file = step::target().join("dashboards_test.yaml");
+    let tests = json!({"rule_files": [rules_dir().join("alerts.yaml")], "evaluation_interval": "15s", "tests": [test]});
+    std::fs::create_dir_all(step::target_dir()).unwrap();
+    let file = step::target_dir().join("dashboards_test.yaml");
     std::fs::write(&file, tests.to_string()).unwrap();
     let output = std::process::Command::new(PROMTOOL).args(["test", "rules"]).arg(file).output().unwrap();
     assert!(output.status.success(), "{output:?}");

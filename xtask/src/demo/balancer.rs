@@ -19,7 +19,6 @@ pub struct Backend {
 }
 
 impl Backend {
-    /// A node that is ready.
     pub fn new(slot: NodeSlot) -> Self {
         Self { slot, is_ready: AtomicBool::new(true) }
     }
@@ -30,10 +29,10 @@ impl Backend {
     }
 
     /// Checks its health until the process ends.
-    pub fn watch(&self) {
+    pub fn poll_health(&self) {
         let client = Client::with_timeouts(self.slot.ops(), Timeouts::seconds(1, 1));
         loop {
-            let response = client.send("GET", "/readyz", (None, None));
+            let response = client.send("GET", "/readyz", None, None);
             self.is_ready.store(response.is_ok_and(|response| response.status == 200), Relaxed);
             pause(CHECK_EVERY);
         }

@@ -9,7 +9,7 @@ use std::thread::scope;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use holdfast_testkit::cassandra::{Cluster as Servers, ClusterLayout, Guard, Settings, Version};
+use holdfast_testkit::cassandra::{Cluster as Servers, ClusterLayout, KillGuard, Settings, Version};
 use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::node::Node;
 use holdfast_testkit::cluster::plan::NodeSlot;
@@ -22,14 +22,13 @@ use serde_json::{Value, json};
 use super::balancer::{self, Backend};
 use crate::drill::testbed;
 
-/// The last number of its Cassandra server's address.
-const FIRST: u8 = 191;
+const CASSANDRA_LAST_OCTET: u8 = 191;
 /// The page's port, relative to the customers' port.
-const PAGE_OFFSET: u16 = 10;
+const PAGE_PORT_OFFSET: u16 = 10;
 const REQUEST_BYTES: u64 = 64 << 10;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// The page's files: their paths, media types and sources.
-const FILES: [(&str, &str, &str); 8] = [
+const PAGE_FILES: [(&str, &str, &str); 8] = [
     ("/", "text/html", "xtask/src/demo/page/index.html"),
     ("/demo.css", "text/css", "xtask/src/demo/page/demo.css"),
     ("/demo.js", "text/javascript", "xtask/src/demo/page/demo.js"),
@@ -48,19 +47,20 @@ pub fn run(binary: PathBuf, folder: &Path, port: u16) -> Result<()> {
             .with_context(|| format!("cannot listen on port {}; move the demo with --port", port + offset))
     };
     let listeners = [bind(0)?, bind(1)?, bind(2)?];
-    let page = bind(PAGE_OFFSET)?;
+    let page = bind(PAGE_PORT_OFFSET)?;
     let (store, _server) = store()?;
-    store.prepare(&binary, true)?;
-    let read = |file: &str| std::fs::read_to_string(step::root().join(file));
+    store.apply_schema(&binary, true)?;
+    let read = |file: &str| std::fs::read_to_string(step::repo_root().join(file));
     let center = folder.join("demo-cluster.toml");
     std::fs::create_dir_all(folder)?;
     std::fs::write(&center, [read("config/demo.toml")?, read("xtask/src/demo/page/center.toml")?].concat())?;
-    let (guard, key) = testbed::settle(testbed::draw(folder.to_owned(), (binary, store), 3)?, &center)?;
+    let (guard, key) =
+        testbed::start_cluster(testbed::plan_cluster(folder.to_owned(), (binary, store), 3)?, &center)?;
     let cluster = &guard.0;
     let backends: Vec<Backend> = cluster.plan.nodes.iter().copied().map(Backend::new).collect();
     let (starts, requested) = sync_channel(0);
-    let controls = &Controls { cluster, backends, port, starts };
-    println!("\n  Watch a failover       http://127.0.0.1:{}/\n", port + PAGE_OFFSET);
+    let controls = &ControlServer { cluster, backends, port, starts };
+    println!("\n  Watch a failover       http://127.0.0.1:{}/\n", port + PAGE_PORT_OFFSET);
     println!("  Chat as a customer     http://127.0.0.1:{port}/?service=support");
     println!("  Answer as an agent     http://127.0.0.1:{}/   ann, password holdfast-demo", port + 1);
     println!("  Operate the cluster    http://127.0.0.1:{}/cluster   key {key}", port + 2);
@@ -68,7 +68,7 @@ pub fn run(binary: PathBuf, folder: &Path, port: u16) -> Result<()> {
     let addresses: [fn(NodeSlot) -> SocketAddr; 3] = [NodeSlot::public, NodeSlot::staff, NodeSlot::ops];
     scope(|threads| {
         for backend in &controls.backends {
-            threads.spawn(move || backend.watch());
+            threads.spawn(move || backend.poll_health());
         }
         for (listener, address) in listeners.into_iter().zip(addresses) {
             threads.spawn(move || balancer::serve(&listener, &controls.backends, address));
@@ -86,27 +86,29 @@ pub fn run(binary: PathBuf, folder: &Path, port: u16) -> Result<()> {
     Ok(())
 }
 
-fn store() -> Result<(Store, Option<Guard>)> {
-    if let Some(store) = Store::named("demo") {
+fn store() -> Result<(Store, Option<KillGuard>)> {
+    if let Some(store) = Store::from_env("demo") {
         return Ok((store, None));
     }
     eprintln!("--- start Apache Cassandra");
-    let server = Servers::ours(ClusterLayout { first: FIRST }, Settings::of(1, Version::V5_0))?;
-    Ok((Store::at(server.contact_points(), 1, "demo"), Some(server)))
+    let server = Servers::start_guarded(
+        ClusterLayout { first_octet: CASSANDRA_LAST_OCTET },
+        Settings::with_nodes(1, Version::V5_0),
+    )?;
+    Ok((Store::on_servers(server.contact_points(), 1, "demo"), Some(server)))
 }
 
-/// The page's HTTP server.
-struct Controls<'a> {
+struct ControlServer<'a> {
     cluster: &'a Cluster,
     backends: Vec<Backend>,
     port: u16,
     starts: SyncSender<u8>,
 }
 
-impl Controls<'_> {
+impl ControlServer<'_> {
     fn serve(&self, mut stream: &TcpStream) -> Result<()> {
         stream.set_read_timeout(Some(REQUEST_TIMEOUT))?;
-        let head = http::head(&mut BufReader::new(stream.take(REQUEST_BYTES)))?;
+        let head = http::read_head(&mut BufReader::new(stream.take(REQUEST_BYTES)))?;
         let (status, (kind, body)) = match self.respond(&head) {
             Ok(content) => ("200 OK", content),
             Err(error) => ("400 Bad Request", ("text/plain", format!("{error:#}"))),
@@ -124,8 +126,8 @@ impl Controls<'_> {
         let mut words = head.split([' ', '?']);
         let method = words.next().unwrap_or_default();
         let path = words.next().unwrap_or_default();
-        if let Some((_, kind, file)) = FILES.iter().find(|file| file.0 == path) {
-            return Ok((*kind, std::fs::read_to_string(step::root().join(file))?));
+        if let Some((_, kind, file)) = PAGE_FILES.iter().find(|file| file.0 == path) {
+            return Ok((*kind, std::fs::read_to_string(step::repo_root().join(file))?));
         }
         let body = match (method, path) {
             ("GET", "/state") => self.state().to_string(),
@@ -145,7 +147,7 @@ impl Controls<'_> {
             let slot = backend.slot;
             let state = Node { plan, slot }.state();
             if report.is_none() && state == State::Running && backend.is_ready() {
-                let response = http::probe(slot.ops(), "/cluster.json", plan.key.as_deref()).ok();
+                let response = http::probe(slot.ops(), "/cluster.json", plan.admin_key.as_deref()).ok();
                 let response = response.filter(|response| response.status == 200);
                 report = response.and_then(|response| serde_json::from_str(&response.body).ok());
             }
@@ -160,7 +162,7 @@ impl Controls<'_> {
     fn sign_in(&self) -> Result<String> {
         let credentials = r#"{"agent":"ada","password":"holdfast-demo","device":"demo"}"#;
         let staff = http::Client::new((Ipv4Addr::LOCALHOST, self.port + 1).into());
-        let response = staff.send("POST", "/v1/sign-in", (None, Some(credentials)))?;
+        let response = staff.send("POST", "/v1/sign-in", None, Some(credentials))?;
         ensure!(response.status == 200, "cannot sign in: {}", response.body);
         Ok(response.body)
     }
@@ -171,10 +173,10 @@ impl Controls<'_> {
         let node = self.cluster.node(number.parse()?)?;
         match action {
             "kill" => node.kill(),
-            "freeze" => node.stop(),
+            "freeze" => node.pause(),
             "resume" => node.resume(),
             "restart" => {
-                node.end()?;
+                node.terminate()?;
                 Ok(self.starts.send(node.slot.number)?)
             }
             _ => bail!("expected kill, freeze, resume or restart"),

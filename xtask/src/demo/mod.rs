@@ -15,8 +15,7 @@ use holdfast_testkit::step;
 use crate::binaries::{self, Profile};
 use crate::providers::{self, Simulator};
 
-/// Instructions for trying the example flows.
-const FLOWS: &str = "
+const FLOW_INSTRUCTIONS: &str = "
   Bot, agents, survey and email       http://127.0.0.1:7080/?service=support
   Customer lookup in CRM              http://127.0.0.1:7080/?service=vip
   Asynchronous messaging              http://127.0.0.1:7080/?service=messages
@@ -27,11 +26,11 @@ Emails and CRM requests are printed here.
 
 /// The files from which `--channels` builds its configuration. The configuration also includes
 /// the simulator's TOML tables.
-const CHANNELS_CENTER: [&str; 2] = ["crates/sample-data/demo.toml", "config/demo-channels.toml"];
+const CHANNELS_CENTER_FILES: [&str; 2] = ["crates/sample-data/demo.toml", "config/demo-channels.toml"];
 /// Added to `--phone-port`. The mock mail server uses the ports between them.
 const SHOP_PORT_OFFSET: u16 = 4;
 /// A message template that is approved for the simulated WhatsApp account.
-const TEMPLATE: &str = r#"
+const WHATSAPP_TEMPLATE: &str = r#"
 [channel.whatsapp.template.follow-up]
 name = "follow_up"
 text = "Hello {{1}}, we have news about your request."
@@ -99,7 +98,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         None => binaries::build("holdfast", profile, &[])?,
     };
     if args.cluster {
-        let folder = args.data.clone().unwrap_or_else(|| step::target().join("demo-cluster"));
+        let folder = args.data.clone().unwrap_or_else(|| step::target_dir().join("demo-cluster"));
         return cluster::run(binary, &folder, args.port);
     }
     let name = match (args.flows, args.channels) {
@@ -107,7 +106,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         (false, true) => "demo-channels",
         (false, false) => "demo",
     };
-    let data = args.data.clone().unwrap_or_else(|| step::target().join(name));
+    let data = args.data.clone().unwrap_or_else(|| step::target_dir().join(name));
     if args.fresh && data.exists() {
         std::fs::remove_dir_all(&data).with_context(|| format!("{} cannot be removed", data.display()))?;
     }
@@ -121,10 +120,10 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         return run_with_channels(args, node, &providers::build(profile)?);
     }
     if args.flows {
-        let systems = Command::new("python3").arg(step::root().join("config/flows.example.py")).spawn();
+        let systems = Command::new("python3").arg(step::repo_root().join("config/flows.example.py")).spawn();
         systems.context("the bot of the example flows needs python3")?;
         node.args(["--center", "config/flows.example.toml"]);
-        println!("{FLOWS}");
+        println!("{FLOW_INSTRUCTIONS}");
     } else if args.empty {
         node.arg("--demo");
     } else {
@@ -132,14 +131,14 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         let has_store = std::fs::read_dir(&data).is_ok_and(|mut files| files.next().is_some());
         node.arg("--sample-tables").arg(start_mocks(args, !has_store)?);
     }
-    node.args(&args.serve).current_dir(step::root());
+    node.args(&args.serve).current_dir(step::repo_root());
     Err(node.exec()).context("the node cannot be started")
 }
 
 /// Starts the mock mail server and the mock shop. Returns the file with the tables of those that started.
 fn start_mocks(args: &Args, is_new: bool) -> anyhow::Result<PathBuf> {
     let port = args.phone_port;
-    let public = format!("http://{}", listener(args, "--public", 7080));
+    let public = format!("http://{}", listener_address(args, "--public", 7080));
     let mut mailbox = vec![port.to_string(), public.clone()];
     mailbox.extend(is_new.then(|| "--fill".to_owned()));
     let shop = vec![if port == 0 { 0 } else { port.saturating_add(SHOP_PORT_OFFSET) }.to_string()];
@@ -155,7 +154,7 @@ fn start_mocks(args: &Args, is_new: bool) -> anyhow::Result<PathBuf> {
     let mut tables = String::new();
     println!();
     for (name, script, arguments, link) in mocks {
-        match start_mock(&step::root().join(format!("config/demo-{name}/{script}")), &arguments) {
+        match start_mock(&step::repo_root().join(format!("config/demo-{name}/{script}")), &arguments) {
             Ok(own) => {
                 tables.push_str(&own);
                 println!("  {link}");
@@ -163,8 +162,8 @@ fn start_mocks(args: &Args, is_new: bool) -> anyhow::Result<PathBuf> {
             Err(error) => println!("  The demo has no {name}: {error:#}"),
         }
     }
-    let file = std::path::absolute(step::target().join("demo-mocks.toml"))?;
-    std::fs::create_dir_all(step::target())?;
+    let file = std::path::absolute(step::target_dir().join("demo-mocks.toml"))?;
+    std::fs::create_dir_all(step::target_dir())?;
     std::fs::write(&file, tables).with_context(|| format!("cannot write {}", file.display()))?;
     Ok(file)
 }
@@ -184,21 +183,22 @@ fn start_mock(script: &Path, arguments: &[String]) -> anyhow::Result<String> {
 fn run_with_channels(args: &Args, mut node: Command, simulator: &Path) -> anyhow::Result<()> {
     let simulator = Simulator::start(simulator, args.phone_port, 1)?;
     let mut center = String::new();
-    for name in CHANNELS_CENTER {
-        center.push_str(&std::fs::read_to_string(step::root().join(name))?);
+    for name in CHANNELS_CENTER_FILES {
+        center.push_str(&std::fs::read_to_string(step::repo_root().join(name))?);
     }
-    center.push_str(&simulator.text("config?service=orders", None)?);
-    let file = std::path::absolute(step::target().join("demo-channels.toml"))?;
-    std::fs::write(&file, center + TEMPLATE).with_context(|| format!("cannot write {}", file.display()))?;
-    let public = listener(args, "--public", 7080);
-    simulator.connect([public])?;
+    center.push_str(&simulator.request_text("config?service=orders", None)?);
+    let file = std::path::absolute(step::target_dir().join("demo-channels.toml"))?;
+    std::fs::write(&file, center + WHATSAPP_TEMPLATE)
+        .with_context(|| format!("cannot write {}", file.display()))?;
+    let public = listener_address(args, "--public", 7080);
+    simulator.set_webhook_targets([public])?;
     println!("\n  Write as a customer    http://{}/", simulator.address);
     println!("  Use the web chat       http://{public}/?service=care");
     println!(
         "  Answer as an agent     http://{}/   ann, password holdfast-demo\n",
-        listener(args, "--staff", 7081)
+        listener_address(args, "--staff", 7081)
     );
-    node.arg("--center").arg(file).args(&args.serve).current_dir(step::root());
+    node.arg("--center").arg(file).args(&args.serve).current_dir(step::repo_root());
     let status = node.status().context("the node cannot be started")?;
     ensure!(status.success(), "the node exited ({status})");
     Ok(())
@@ -206,7 +206,7 @@ fn run_with_channels(args: &Args, mut node: Command, simulator: &Path) -> anyhow
 
 /// The loopback address of a listener. The port comes from the option `flag` in the arguments for `holdfast
 /// serve`. Without that option, the port is `default`.
-fn listener(args: &Args, flag: &str, default: u16) -> SocketAddr {
+fn listener_address(args: &Args, flag: &str, default: u16) -> SocketAddr {
     let mut words = args.serve.iter().flat_map(|argument| argument.split('='));
     let given = words.find(|word| *word == flag).and_then(|_| words.next()?.parse::<SocketAddr>().ok());
     (Ipv4Addr::LOCALHOST, given.map_or(default, |address| address.port())).into()
@@ -228,7 +228,7 @@ mod tests {
             "config/demo-mailbox/tables.toml",
             "config/demo-shop/tables.toml",
         ] {
-            let text = std::fs::read_to_string(step::root().join(file)).expect(file);
+            let text = std::fs::read_to_string(step::repo_root().join(file)).expect(file);
             let headers = text.lines().filter(|line| line.starts_with('['));
             for header in headers.map(str::to_owned).collect::<BTreeSet<_>>() {
                 assert!(seen.insert(header.clone()), "{file} repeats {header}");

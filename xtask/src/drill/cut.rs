@@ -10,20 +10,16 @@ use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::{is_root, nft};
 use holdfast_testkit::cluster::plan::{NodeSlot, Plan};
 
-/// The port of Cassandra.
-const CQL: u16 = 9042;
-/// The nftables keywords for the source port and the destination port.
-const BOTH: [&str; 2] = ["sport", "dport"];
+const CQL_PORT: u16 = 9042;
+const PORT_KEYWORDS: [&str; 2] = ["sport", "dport"];
 
 /// The destination that a partition makes unreachable for a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum From {
-    /// The other nodes.
+pub enum CutTarget {
     Peers,
     /// The other nodes, in one direction only: the node can send packets to its peers, but receives no
     /// packets from them.
     PeersInbound,
-    /// Cassandra.
     Store,
     /// The clients of the node's public, staff and ops listeners.
     Clients,
@@ -31,17 +27,17 @@ pub enum From {
 
 /// A guard for the nftables rules that mark and block the nodes' packets. The guard's destructor removes the
 /// rules.
-pub struct Cuts {
+pub struct Partitioner {
     table: String,
     cleanup: Child,
 }
 
-impl Cuts {
+impl Partitioner {
     /// Installs the rules that mark each node's connections. Must be called before any node starts.
-    pub fn begin(plan: &Plan) -> anyhow::Result<Self> {
+    pub fn install(plan: &Plan) -> anyhow::Result<Self> {
         let table = format!("holdfast_drill_{}", plan.first_port());
         // Start the cleanup process first, so that no rule can be left behind.
-        let cleanup = cleanup(&table)?;
+        let cleanup = spawn_cleanup(&table)?;
         let cuts = Self { table, cleanup };
         nft::run(&cuts.marks(plan))?;
         Ok(cuts)
@@ -50,7 +46,7 @@ impl Cuts {
     fn marks(&self, plan: &Plan) -> String {
         let mut rules = String::new();
         for slot in plan.slots() {
-            let group = slot.group();
+            let group = slot.group_id();
             // Writing to a String does not fail.
             let _ = writeln!(rules, "    ct state new meta skgid {group} ct mark set {group}");
         }
@@ -59,12 +55,12 @@ impl Cuts {
     }
 
     /// Partitions a node, atomically replacing any previous partition.
-    pub fn cut(&self, plan: &Plan, node: u8, from: &[From]) -> anyhow::Result<()> {
+    pub fn cut(&self, plan: &Plan, node: u8, from: &[CutTarget]) -> anyhow::Result<()> {
         nft::run(&self.rules(plan, plan.slot(node)?, from, "drop"))
     }
 
     /// Like [`Self::cut`], but drops only a random share of the packets.
-    pub fn lose(&self, plan: &Plan, node: u8, from: &[From], percent: u8) -> anyhow::Result<()> {
+    pub fn drop_packets(&self, plan: &Plan, node: u8, from: &[CutTarget], percent: u8) -> anyhow::Result<()> {
         nft::run(&self.rules(
             plan,
             plan.slot(node)?,
@@ -73,7 +69,7 @@ impl Cuts {
         ))
     }
 
-    fn rules(&self, plan: &Plan, cut: NodeSlot, from: &[From], action: &str) -> String {
+    fn rules(&self, plan: &Plan, cut: NodeSlot, from: &[CutTarget], action: &str) -> String {
         let mut rules = String::new();
         let mut drop_packets = |what: &str, ways: &[&str], ports: &str| {
             for way in ways {
@@ -81,34 +77,33 @@ impl Cuts {
                 let _ = writeln!(rules, "    {what}tcp {way} {{ {ports} }} {action}");
             }
         };
-        let opened = format!("ct mark {} ", cut.group());
+        let opened = format!("ct mark {} ", cut.group_id());
         let others = plan.slots().filter(|slot| *slot != cut);
         let others = others.map(|slot| slot.peer().port().to_string()).collect::<Vec<_>>().join(", ");
         for from in from {
             match from {
-                From::Peers => {
-                    drop_packets("", &BOTH, &cut.peer().port().to_string());
-                    drop_packets(&opened, &BOTH, &others);
+                CutTarget::Peers => {
+                    drop_packets("", &PORT_KEYWORDS, &cut.peer().port().to_string());
+                    drop_packets(&opened, &PORT_KEYWORDS, &others);
                 }
-                From::PeersInbound => {
+                CutTarget::PeersInbound => {
                     drop_packets("", &["dport"], &cut.peer().port().to_string());
                     drop_packets(&opened, &["sport"], &others);
                 }
-                From::Store => drop_packets(&opened, &BOTH, &CQL.to_string()),
-                From::Clients => drop_packets("", &BOTH, &client_ports(cut)),
+                CutTarget::Store => drop_packets(&opened, &PORT_KEYWORDS, &CQL_PORT.to_string()),
+                CutTarget::Clients => drop_packets("", &PORT_KEYWORDS, &client_ports(cut)),
             }
         }
         let chain = format!("  chain in {{\n    type filter hook input priority 0;\n{rules}  }}\n");
         replace_table(&format!("{}_cut", self.table), &chain)
     }
 
-    /// Removes the partition.
     pub fn heal(&self) -> anyhow::Result<()> {
         nft::run(&replace_table(&format!("{}_cut", self.table), ""))
     }
 }
 
-impl Drop for Cuts {
+impl Drop for Partitioner {
     fn drop(&mut self) {
         // The cleanup process removes the rules when its standard input closes.
         drop(self.cleanup.stdin.take());
@@ -130,12 +125,12 @@ fn replace_table(table: &str, chain: &str) -> String {
 /// Starts the cleanup process, which removes both tables when its standard input closes. The input closes at
 /// the latest when this process exits. The cleanup process runs in a new Unix session, which Ctrl-C does not
 /// reach.
-fn cleanup(table: &str) -> anyhow::Result<Child> {
+fn spawn_cleanup(table: &str) -> anyhow::Result<Child> {
     let one = replace_table(table, "");
     let two = replace_table(&format!("{table}_cut"), "");
     let gone = format!("{one}delete table inet {table}\n{two}delete table inet {table}_cut\n");
     ensure!(is_root(), "network partitions need root");
-    let script = format!("cat > /dev/null; printf '%s' \"$RULES\" | {} -f -", nft::program()?);
+    let script = format!("cat > /dev/null; printf '%s' \"$RULES\" | {} -f -", nft::ensure_installed()?);
     let mut cleanup = Command::new("setsid");
     cleanup.args(["sh", "-c", &script]).env("RULES", gone).stdin(Stdio::piped());
     cleanup.spawn().context("cannot run setsid (package util-linux) to start the rule cleanup process")
@@ -146,30 +141,30 @@ mod tests {
     use super::*;
     use holdfast_testkit::cluster::store::Store;
 
-    fn rules(from: &[From]) -> Vec<String> {
-        let store = Store::at("127.0.0.1:9042".to_owned(), 1, "somewhere");
+    fn rules(from: &[CutTarget]) -> Vec<String> {
+        let store = Store::on_servers("127.0.0.1:9042".to_owned(), 1, "somewhere");
         let plan =
             Plan::allocate("a-folder".into(), ("holdfast".into(), store), 3).expect("expected free ports");
         let (table, cleanup) = ("t".to_owned(), Command::new("true").spawn().expect("`true` must start"));
-        let text = Cuts { table, cleanup }.rules(&plan, plan.nodes[1], from, "drop");
+        let text = Partitioner { table, cleanup }.rules(&plan, plan.nodes[1], from, "drop");
         let port =
             |text: &str, slot: NodeSlot, word: &str| text.replace(&slot.peer().port().to_string(), word);
         let text = plan.slots().fold(text, |text, slot| port(&text, slot, &slot.name()));
-        let text = text.replace(&plan.nodes[1].group().to_string(), "OWN");
+        let text = text.replace(&plan.nodes[1].group_id().to_string(), "OWN");
         text.lines().map(|line| line.trim().to_owned()).filter(|line| line.ends_with("drop")).collect()
     }
 
     #[test]
     fn partitions_drop_packets_of_incoming_and_outgoing_connections() {
-        let peers = rules(&[From::Peers]);
+        let peers = rules(&[CutTarget::Peers]);
         assert_eq!(peers[..2], ["tcp sport { n2 } drop", "tcp dport { n2 } drop"]);
         assert!(peers[2].starts_with("ct mark OWN tcp sport { n1, n3, n4"), "{peers:?}");
         assert!(peers[3].starts_with("ct mark OWN tcp dport { n1, n3, n4"), "{peers:?}");
-        let one_way = rules(&[From::PeersInbound]);
+        let one_way = rules(&[CutTarget::PeersInbound]);
         assert_eq!((one_way.len(), one_way[0].as_str()), (2, "tcp dport { n2 } drop"));
         assert!(one_way[1].starts_with("ct mark OWN tcp sport { n1, n3"), "{one_way:?}");
         let store = ["ct mark OWN tcp sport { 9042 } drop", "ct mark OWN tcp dport { 9042 } drop"];
-        assert_eq!(rules(&[From::Store]), store);
-        assert_eq!(rules(&[From::Clients, From::Store]).len(), 4);
+        assert_eq!(rules(&[CutTarget::Store]), store);
+        assert_eq!(rules(&[CutTarget::Clients, CutTarget::Store]).len(), 4);
     }
 }

@@ -28,10 +28,10 @@ use anyhow::Context as _;
 use clap::ValueEnum as _;
 use holdfast_testkit::step;
 
-use crate::cluster::Program;
+use crate::cluster::BinaryChoice;
 use crate::machine;
 use crate::report::{Bound, Report};
-use play::People;
+use play::LoadOptions;
 use report::{chart, figures, table};
 use scenario::Scenario;
 use testbed::{Results, Testbed};
@@ -134,9 +134,9 @@ pub struct Takeover {
     #[arg(long)]
     verbose: bool,
     #[command(flatten)]
-    people: People,
+    people: LoadOptions,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
 impl Takeover {
@@ -145,9 +145,8 @@ impl Takeover {
     }
 }
 
-/// The directory for the drills' files.
-fn folder() -> PathBuf {
-    step::target().join("drill")
+fn drill_dir() -> PathBuf {
+    step::target_dir().join("drill")
 }
 
 /// Runs the selected drill, and exits with status 1 if a figure violates its limit.
@@ -164,7 +163,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Upgrade(args) => upgrade::run(args)?,
         What::Shipped(args) => return crate::test::drill::run(args),
     };
-    if report.is_missed() {
+    if report.has_missed_bound() {
         std::process::exit(1);
     }
     Ok(())
@@ -180,33 +179,33 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
         }
         None => upgrades.then(|| args.program.next()).transpose()?,
     };
-    let binary = args.program.get()?;
-    std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
+    let binary = args.program.path()?;
+    std::fs::create_dir_all(drill_dir()).context("cannot write to the build directory")?;
     let mut report = Report::new("takeover");
     machine::note_load(&mut report)?;
     let mut all = Vec::new();
-    for testbed in Testbed::all(&args.scenarios()) {
+    for testbed in Testbed::group_by_setup(&args.scenarios()) {
         let scenarios: Vec<String> = testbed.scenarios.iter().map(|scenario| scenario.name()).collect();
         eprintln!("=== cluster setup \"{}\", for {}", testbed.setup.name(), scenarios.join(", "));
-        let results = testbed.play(args, &binary, next.as_deref());
+        let results = testbed.run(args, &binary, next.as_deref());
         let results = results.with_context(|| format!("in cluster setup {}", testbed.setup.name()))?;
         add_testbed(&mut report, &testbed, &results)?;
-        chart::write(&testbed.folder().join("takeover.svg"), &results)?;
+        chart::write(&testbed.output_dir().join("takeover.svg"), &results)?;
         all.push(results);
     }
     if args.verbose {
         print!("{}", table::text(all.iter().flat_map(|results| &results.analyses)));
     }
-    report.finish(&folder(), args.verbose)?;
+    report.finish(&drill_dir(), args.verbose)?;
     let rounds = table::json(all.iter().flat_map(|results| &results.analyses));
-    std::fs::write(folder().join("rounds.json"), format!("{rounds:#}\n"))?;
+    std::fs::write(drill_dir().join("rounds.json"), format!("{rounds:#}\n"))?;
     Ok(report)
 }
 
 /// Adds the results of one testbed (a cluster setup and its scenarios) to the report.
 fn add_testbed(report: &mut Report, testbed: &Testbed, results: &Results) -> anyhow::Result<()> {
     let setup = testbed.setup.name();
-    if let Some(error) = &results.broken {
+    if let Some(error) = &results.abort_error {
         report.note(format!("ABORTED: {setup}: {error:#}"));
     }
     results.slow_rounds.iter().for_each(|timeline| report.note(timeline));
@@ -214,14 +213,14 @@ fn add_testbed(report: &mut Report, testbed: &Testbed, results: &Results) -> any
     if let Some((is_ok, words)) = &results.verdict {
         report.note(format!("{setup}: {words}"));
         let is_ok = f64::from(u8::from(*is_ok));
-        report.bounded(format!("{setup}: load verdict is ok"), is_ok, "", Bound::Least(1.0));
+        report.bounded(format!("{setup}: load verdict is ok"), is_ok, "", Bound::AtLeast(1.0));
     }
     for scenario in &testbed.scenarios {
         let of = results.analyses.iter().filter(|analysis| analysis.round.scenario == *scenario);
         let of: Vec<_> = of.cloned().collect();
         figures::add_scenario(report, *scenario, &of, results.servers)?;
     }
-    let whole = f64::from(u8::from(results.broken.is_none()));
-    report.bounded(format!("{setup}: all rounds completed"), whole, "", Bound::Least(1.0));
+    let whole = f64::from(u8::from(results.abort_error.is_none()));
+    report.bounded(format!("{setup}: all rounds completed"), whole, "", Bound::AtLeast(1.0));
     Ok(())
 }

@@ -15,24 +15,23 @@ use crate::load::center;
 
 /// The `--duration` of the load run in seconds. The duration exceeds that of any drill, so that the run
 /// continues until the drill stops it with a signal.
-const DURATION: &str = "86400";
+const DURATION_SECS: &str = "86400";
 /// The timeout for the first acknowledgements. The same timeout limits how long the load run may go without
 /// progress while it reads the transcripts at the end.
-const TIMEOUT: Duration = Duration::from_secs(300);
+const PROGRESS_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// The name of the file for progress lines. The file is in the same directory as the history file.
-const PROGRESS: &str = "load.log";
+const PROGRESS_FILE: &str = "load.log";
 
-/// The number of output lines that are printed for a failed run.
 const PRINTED_LINES: usize = 80;
 
 /// The time that clients need to reconnect to their original nodes after [`LoadProcess::rebalance_clients`].
 /// Each client checks once a second whether it should reconnect.
-const RETURN_TIME: Duration = Duration::from_secs(3);
+const REBALANCE_TIME: Duration = Duration::from_secs(3);
 
 /// The options for the simulated customers and agents.
 #[derive(Debug, Clone, clap::Args)]
-pub struct People {
+pub struct LoadOptions {
     /// Concurrent sessions
     #[arg(long, default_value_t = 200, value_name = "N")]
     pub sessions: u32,
@@ -60,7 +59,7 @@ pub struct People {
 /// Returns a `holdfast load` command that runs until it receives a signal. The simulated clients connect
 /// through the load balancer if there is one, and otherwise directly to all nodes. The caller adds the
 /// options that select the conversations.
-pub fn load(cluster: &Cluster, one: Option<&Haproxy>) -> Command {
+pub fn load_command(cluster: &Cluster, one: Option<&Haproxy>) -> Command {
     let mut load = Command::new("setpriv");
     // Kill the load run when this process exits, for example after Ctrl-C.
     load.args(["--pdeathsig", "KILL"]).arg(&cluster.plan.binary).arg("load");
@@ -69,9 +68,9 @@ pub fn load(cluster: &Cluster, one: Option<&Haproxy>) -> Command {
     for (public, staff) in listeners {
         load.args(["--url", &format!("http://{public}"), "--staff-url", &format!("http://{staff}")]);
     }
-    load.args(["--duration", DURATION, "--agents-prefix", center::PREFIX]);
+    load.args(["--duration", DURATION_SECS, "--agents-prefix", center::AGENT_PREFIX]);
     load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
-    if let Some(key) = &cluster.plan.key {
+    if let Some(key) = &cluster.plan.admin_key {
         // These options let the run poll shard ownership, so that the run fails if a shard has two owners.
         let nodes = cluster.plan.nodes.iter();
         load.args(nodes.flat_map(|slot| ["--ops-url".to_owned(), format!("http://{}", slot.ops())]));
@@ -87,7 +86,7 @@ pub struct LoadProcess {
     history: PathBuf,
     ended: bool,
     /// The nodes to which clients first connect, in round-robin order.
-    pub homes: Vec<u8>,
+    pub home_nodes: Vec<u8>,
 }
 
 impl LoadProcess {
@@ -95,11 +94,12 @@ impl LoadProcess {
     /// if there is one, and otherwise directly to all nodes.
     pub fn start(
         cluster: &Cluster,
-        (people, one): (&People, Option<&Haproxy>),
+        people: &LoadOptions,
+        one: Option<&Haproxy>,
         history: &Path,
     ) -> anyhow::Result<Self> {
         eprintln!("--- {} sessions, {} sends/s", people.sessions, people.rate);
-        let mut load = load(cluster, one);
+        let mut load = load_command(cluster, one);
         load.args(["--synthetic", "--rate", &people.rate.to_string()]);
         load.args(["--sessions", &people.sessions.to_string(), "--transport", &people.transport]);
         load.args(["--agents-count", &people.agents.to_string()]);
@@ -112,50 +112,51 @@ impl LoadProcess {
                 "--talkers",
                 &talkers.to_string(),
                 "--patience",
-                DURATION,
+                DURATION_SECS,
                 "--ramp",
                 &ramp.to_string(),
             ]);
         }
-        let homes = if one.is_some() { Vec::new() } else { cluster.numbers() };
-        Self::of(load, homes, history)
+        let homes = if one.is_some() { Vec::new() } else { cluster.node_numbers() };
+        Self::spawn(load, homes, history)
     }
 
-    /// Starts a command that [`load`] returned. The caller must first add the options that select the
+    /// Starts a command that [`load_command`] returned. The caller must first add the options that select the
     /// conversations.
-    pub fn of(mut load: Command, homes: Vec<u8>, history: &Path) -> anyhow::Result<Self> {
+    pub fn spawn(mut load: Command, homes: Vec<u8>, history: &Path) -> anyhow::Result<Self> {
         let output_file = history.with_file_name("load.out");
-        let progress = history.with_file_name(PROGRESS);
+        let progress = history.with_file_name(PROGRESS_FILE);
         eprintln!("    progress: {}", progress.display());
         load.arg("--history").arg(history);
         load.stdin(Stdio::null()).stdout(File::create(&output_file)?).stderr(File::create(&progress)?);
         let process = load.spawn().context("cannot run setpriv (package util-linux)")?;
-        Ok(Self { process, output_file, history: history.to_owned(), ended: false, homes })
+        Ok(Self { process, output_file, history: history.to_owned(), ended: false, home_nodes: homes })
     }
 
-    /// Waits until the number of acknowledged messages reaches `least`.
-    pub fn acknowledges(&mut self, cluster: &Cluster, least: f64) -> anyhow::Result<()> {
+    pub fn wait_for_acks(&mut self, cluster: &Cluster, least: f64) -> anyhow::Result<()> {
         let began = now();
         let name = "holdfast_sends_acknowledged_total";
         let scrapes = || cluster.nodes().filter_map(|node| node.snapshot().ok());
         while scrapes().map(|snapshot| snapshot.sum(name, "")).sum::<f64>() < least {
-            self.alive()?;
-            ensure!(began.elapsed() < TIMEOUT, "fewer than {least} sends were acknowledged in {TIMEOUT:?}");
+            self.ensure_running()?;
+            ensure!(
+                began.elapsed() < PROGRESS_TIMEOUT,
+                "fewer than {least} sends were acknowledged in {PROGRESS_TIMEOUT:?}"
+            );
             pause(Duration::from_millis(200));
         }
         Ok(())
     }
 
-    /// Waits until the number of connections to the public listeners reaches `sessions`.
     pub fn wait_for_connections(&mut self, cluster: &Cluster, sessions: f64) -> anyhow::Result<()> {
         let began = now();
         let name = "holdfast_connections";
         let scrapes = || cluster.nodes().filter_map(|node| node.snapshot().ok());
         while scrapes().map(|snapshot| snapshot.sum(name, "\"public\"")).sum::<f64>() < sessions {
-            self.alive()?;
+            self.ensure_running()?;
             ensure!(
-                began.elapsed() < TIMEOUT,
-                "fewer than {sessions} customers connected within {TIMEOUT:?}"
+                began.elapsed() < PROGRESS_TIMEOUT,
+                "fewer than {sessions} customers connected within {PROGRESS_TIMEOUT:?}"
             );
             pause(Duration::from_millis(500));
         }
@@ -168,7 +169,7 @@ impl LoadProcess {
     /// `holdfast` binary is too old to report the count.
     pub fn second_connections(&mut self) -> anyhow::Result<Option<usize>> {
         let began = now();
-        let path = self.history.with_file_name(PROGRESS);
+        let path = self.history.with_file_name(PROGRESS_FILE);
         let known = std::fs::read_to_string(&path)?.rfind('\n').map_or(0, |end| end + 1);
         loop {
             self.wait(Duration::from_millis(200))?;
@@ -177,14 +178,16 @@ impl LoadProcess {
             if let Some(line) = lines.find(|line| line.contains(" reconnects") && line.ends_with('\n')) {
                 return Ok(parse_second_connections(line));
             }
-            ensure!(began.elapsed() < TIMEOUT, "the load run has shown no progress for {TIMEOUT:?}");
+            ensure!(
+                began.elapsed() < PROGRESS_TIMEOUT,
+                "the load run has shown no progress for {PROGRESS_TIMEOUT:?}"
+            );
         }
     }
 
-    /// Fails if the process has exited.
-    pub fn alive(&mut self) -> anyhow::Result<()> {
+    pub fn ensure_running(&mut self) -> anyhow::Result<()> {
         let Some(status) = self.process.try_wait()? else { return Ok(()) };
-        let error = last_line(&self.history.with_file_name(PROGRESS));
+        let error = last_line(&self.history.with_file_name(PROGRESS_FILE));
         let last_output = last_line(&self.output_file);
         bail!("the load run ended before the drill ({status}): {error}; its output ends with: {last_output}")
     }
@@ -193,7 +196,7 @@ impl LoadProcess {
     pub fn wait(&mut self, time: Duration) -> anyhow::Result<()> {
         let began = now();
         while began.elapsed() < time {
-            self.alive()?;
+            self.ensure_running()?;
             pause(Duration::from_millis(10).min(time.saturating_sub(began.elapsed())));
         }
         Ok(())
@@ -202,16 +205,16 @@ impl LoadProcess {
     /// Makes the clients reconnect to their original nodes. Otherwise, the clients would stay on the nodes
     /// that survived the last fault.
     pub fn rebalance_clients(&mut self) -> anyhow::Result<()> {
-        self.alive()?;
+        self.ensure_running()?;
         let asked = Command::new("kill").args(["-USR1", &self.process.id().to_string()]).status()?;
         ensure!(asked.success(), "the load run cannot be signalled");
-        self.wait(RETURN_TIME)
+        self.wait(REBALANCE_TIME)
     }
 
     /// Ends the load run. Returns whether all its checks passed, and its last line of output.
-    pub fn end(mut self) -> anyhow::Result<(bool, String)> {
+    pub fn finish(mut self) -> anyhow::Result<(bool, String)> {
         eprintln!("--- transcripts and verdict");
-        self.alive()?;
+        self.ensure_running()?;
         let asked = Command::new("kill").args(["-INT", &self.process.id().to_string()]).status()?;
         ensure!(asked.success(), "cannot signal the load run to stop");
         let mut last_progress = now();
@@ -230,7 +233,10 @@ impl LoadProcess {
             if written > length {
                 (last_progress, length) = (now(), written);
             }
-            ensure!(last_progress.elapsed() < TIMEOUT, "the load run has read no transcript for {TIMEOUT:?}");
+            ensure!(
+                last_progress.elapsed() < PROGRESS_TIMEOUT,
+                "the load run has read no transcript for {PROGRESS_TIMEOUT:?}"
+            );
             pause(Duration::from_millis(100));
         }
     }

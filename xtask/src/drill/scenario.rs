@@ -77,66 +77,61 @@ pub enum Scenario {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Setup {
     /// Clients that know the addresses of all nodes.
-    People,
-    /// Like `People`, with nodes that can be partitioned.
-    Cuts,
-    /// Idle clients.
-    Silence,
+    Direct,
+    /// Like `Direct`, with nodes that can be partitioned.
+    Partitionable,
+    IdleClients,
     /// Clients that know only the address of a load balancer.
-    Address,
+    Balanced,
     /// Many clients, few of which send messages.
     Crowd,
     /// Three Cassandra servers. A server and a node fail together, as in the outage of a zone.
     Zone,
-    /// Nodes whose Raft disks are wiped.
     Wiped,
-    /// Clients that send at the full rate.
-    Load,
-    /// Like `People`, with five nodes.
-    Five,
+    FullRate,
+    /// Like `Direct`, with five nodes.
+    FiveNodes,
 }
 
 impl Setup {
     /// The name of the setup's output directory.
     pub fn name(self) -> &'static str {
         match self {
-            Self::People => "people",
-            Self::Cuts => "cuts",
-            Self::Silence => "silence",
-            Self::Address => "address",
+            Self::Direct => "people",
+            Self::Partitionable => "cuts",
+            Self::IdleClients => "silence",
+            Self::Balanced => "address",
             Self::Crowd => "crowd",
             Self::Zone => "zone",
             Self::Wiped => "wiped",
-            Self::Load => "load",
-            Self::Five => "five",
+            Self::FullRate => "load",
+            Self::FiveNodes => "five",
         }
     }
 }
 
 impl Scenario {
-    /// The scenario's name on the command line.
     pub fn name(self) -> String {
         self.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
     }
 
     pub fn setup(self) -> Setup {
         match self {
-            Self::CutPeers | Self::CutStore | Self::PacketLoss => Setup::Cuts,
-            Self::Silent => Setup::Silence,
+            Self::CutPeers | Self::CutStore | Self::PacketLoss => Setup::Partitionable,
+            Self::Silent => Setup::IdleClients,
             Self::AddressOwner | Self::AddressEdge | Self::AddressEdgeStop | Self::AddressEdgeCut => {
-                Setup::Address
+                Setup::Balanced
             }
             Self::Crowd => Setup::Crowd,
             Self::ZoneKill | Self::ZoneStop | Self::SlowServer => Setup::Zone,
             Self::Wiped => Setup::Wiped,
-            Self::TwoInARow => Setup::Five,
-            Self::FullLoad => Setup::Load,
-            _ => Setup::People,
+            Self::TwoInARow => Setup::FiveNodes,
+            Self::FullLoad => Setup::FullRate,
+            _ => Setup::Direct,
         }
     }
 
-    /// Whether the fault hits the node that the clients are connected to.
-    pub fn is_edge(self) -> bool {
+    pub fn hits_connected_node(self) -> bool {
         matches!(self, Self::AddressEdge | Self::AddressEdgeStop | Self::AddressEdgeCut)
     }
 
@@ -146,8 +141,7 @@ impl Scenario {
         matches!(self, Self::Busy | Self::StoreHangs)
     }
 
-    /// The minimum number of nodes.
-    pub fn nodes(self) -> u8 {
+    pub fn nodes_min(self) -> u8 {
         match self {
             Self::TwoInARow => 5,
             Self::RestartAll | Self::Busy | Self::FullLoad => 1,
@@ -167,19 +161,19 @@ impl Scenario {
             | Self::CutStore
             | Self::AddressEdgeStop
             | Self::AddressEdgeCut
-            | Self::Crowd => window.max(STOPPED),
+            | Self::Crowd => window.max(OUTAGE_TIME),
             // Keep observing after the hang ends. When the store responds again, a node that reconnects late
             // could wrongly conclude that it alone is cut off from the store.
-            Self::StoreHangs => window.max(STOPPED * 2),
+            Self::StoreHangs => window.max(OUTAGE_TIME * 2),
             _ => window,
         }
     }
 }
 
 /// How long a node is stopped or cut off.
-pub const STOPPED: Duration = Duration::from_secs(10);
+pub const OUTAGE_TIME: Duration = Duration::from_secs(10);
 /// The interval between the two kills of `TwoInARow`.
-pub const BETWEEN: Duration = Duration::from_millis(50);
+pub const SECOND_KILL_DELAY: Duration = Duration::from_millis(50);
 
 #[cfg(test)]
 mod tests {

@@ -8,7 +8,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use anyhow::Context as _;
-use holdfast_testkit::http::head;
+use holdfast_testkit::http::read_head;
 use serde_json::Value;
 
 /// The longest wait for a request from a node, which may be frozen.
@@ -38,7 +38,7 @@ impl JsonServer {
     }
 
     /// The keys `url` and `secret` of a bot or webhook that it serves.
-    pub fn keys(&self) -> String {
+    pub fn toml_keys(&self) -> String {
         format!("url = \"http://{}\"\nsecret = \"whsec_{}\"\n", self.address, "drill123".repeat(4))
     }
 }
@@ -54,7 +54,7 @@ impl Drop for JsonServer {
 fn serve(mut stream: &TcpStream, respond: impl Fn(&Value) -> Value) -> anyhow::Result<()> {
     stream.set_read_timeout(Some(READ_TIMEOUT))?;
     let mut reader = BufReader::new(stream);
-    let head = head(&mut reader)?.to_ascii_lowercase();
+    let head = read_head(&mut reader)?.to_ascii_lowercase();
     let length = head.lines().find_map(|line| line.strip_prefix("content-length:"));
     let length = length.context("the request has no length")?.trim().parse()?;
     let body = respond(&serde_json::from_reader(reader.take(length))?).to_string();

@@ -113,10 +113,10 @@ pub fn is_running() -> bool {
 
 /// Returns a missing prerequisite for starting a cluster, if any. The Kubernetes programs count as missing if
 /// they would first have to be compiled.
-pub fn missing() -> Option<&'static str> {
+pub fn missing_requirement() -> Option<&'static str> {
     let near =
         || (!tools::are_available("kubernetes")).then_some("micromamba (or a prior `cargo xtask k8s build`)");
-    cluster::missing().or_else(near)
+    cluster::missing_requirement().or_else(near)
 }
 
 pub fn run(args: &Args) -> anyhow::Result<()> {
@@ -127,18 +127,18 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         }
         What::Up { nodes } => {
             cluster::up(*nodes)?;
-            println!("{}", cluster::shell());
+            println!("{}", cluster::shell_exports());
             Ok(())
         }
         What::Down => cluster::down(),
-        What::Status => cluster::status(),
+        What::Status => cluster::print_status(),
         What::Image(image) => {
-            println!("{}", image.make()?.display());
+            println!("{}", image.build()?.display());
             Ok(())
         }
         What::Load { archive } => match archive {
-            Some(archive) => cluster::load(archive),
-            None => cluster::load(&image::Image::default().make()?),
+            Some(archive) => cluster::import_image(archive),
+            None => cluster::import_image(&image::Image::default().build()?),
         },
         What::Cassandra(store) => {
             println!("{}", store.up()?);
@@ -147,18 +147,18 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Test(args) => test::run(args),
         What::CheckProduct(args) => test::product::run(args),
         What::Node(act) => apply_node_action(act),
-        What::Outside { command } => cluster::outside(command),
+        What::Outside { command } => cluster::exec_in_network(command),
     }
 }
 
 fn apply_node_action(act: &Break) -> anyhow::Result<()> {
-    let on = |which: &Which, act: fn(Node) -> anyhow::Result<()>| act(Node::found(which.node)?);
+    let on = |which: &Which, act: fn(Node) -> anyhow::Result<()>| act(Node::existing(which.node)?);
     match act {
-        Break::Kill(which) => on(which, Node::kill),
+        Break::Kill(which) => on(which, Node::power_off),
         Break::Freeze(which) => on(which, Node::freeze),
         Break::Thaw(which) => on(which, Node::thaw),
-        Break::Cut(which) => on(which, Node::cut),
-        Break::Heal(which) => on(which, Node::heal),
-        Break::Start(which) => on(which, Node::start),
+        Break::Cut(which) => on(which, Node::disconnect),
+        Break::Heal(which) => on(which, Node::reconnect),
+        Break::Start(which) => on(which, Node::power_on),
     }
 }

@@ -8,15 +8,14 @@ use std::process::{Command, Stdio};
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::config::Config;
 
-/// The password of all agents in a load test.
 pub const PASSWORD: &str = "holdfast-load";
 
 /// An agent's name is this prefix followed by a number. The numbers start at 1.
-pub const PREFIX: &str = "load-";
+pub const AGENT_PREFIX: &str = "load-";
 
 /// Writes the configuration for `sessions` concurrent sessions and `agents` agents.
 pub fn write(holdfast: &Path, file: &Path, (sessions, agents): (u32, u32)) -> anyhow::Result<()> {
-    let mut config = Config::with_agents("load", &hash(holdfast)?);
+    let mut config = Config::with_agents("load", &password_hash(holdfast)?);
     // A closed conversation still uses the agent's capacity until the agent has finished the wrap-up, so each
     // agent needs a little more capacity than `sessions / agents`.
     let capacity = sessions.div_ceil(agents.max(1)) + 5;
@@ -27,13 +26,12 @@ pub fn write(holdfast: &Path, file: &Path, (sessions, agents): (u32, u32)) -> an
     // minutes.
     config.table("service.default.timers", "idle_alert_after = \"24h\"");
     for number in 1..=agents {
-        config.agent(&format!("{PREFIX}{number}"), &format!("Agent {number}"), &["load"], capacity);
+        config.agent(&format!("{AGENT_PREFIX}{number}"), &format!("Agent {number}"), &["load"], capacity);
     }
     std::fs::write(file, config.text()).with_context(|| format!("cannot write {}", file.display()))
 }
 
-/// The hash of [`PASSWORD`].
-pub fn hash(holdfast: &Path) -> anyhow::Result<String> {
+pub fn password_hash(holdfast: &Path) -> anyhow::Result<String> {
     let mut child = Command::new(holdfast)
         .arg("hash-password")
         .stdin(Stdio::piped())

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::cluster::Program;
+use crate::cluster::BinaryChoice;
 
 /// Check the history of a load test: every message must appear once, in order and unchanged.
 #[derive(Debug, clap::Args)]
@@ -17,20 +17,20 @@ pub struct Args {
     #[arg(long, default_value_t = 1, value_name = "N")]
     expect: u64,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
 /// Builds `holdfast`, and replaces this process with `holdfast check`, so that the caller gets the check's
 /// exit code.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     use std::os::unix::process::CommandExt as _;
-    let history = args.history.clone().unwrap_or_else(super::history);
+    let history = args.history.clone().unwrap_or_else(super::history_file);
     anyhow::ensure!(
         history.exists(),
         "there is no history at {}; run `cargo xtask load` first",
         history.display()
     );
-    let mut check = std::process::Command::new(args.program.get()?);
+    let mut check = std::process::Command::new(args.program.path()?);
     check.arg("check").arg(history).args(["--expect", &args.expect.to_string()]);
     Err(check.exec().into())
 }

@@ -12,9 +12,9 @@ use holdfast_testkit::wait::{now, pause};
 /// The time before the first fault. During this time, agents sign in and conversations start.
 const WARM_UP: Duration = Duration::from_secs(20);
 /// The pause between faults, so that their effects do not overlap.
-const REST: Duration = Duration::from_secs(5);
+const PAUSE_BETWEEN_FAULTS: Duration = Duration::from_secs(5);
 /// The longest permitted time without an acknowledgement while Cassandra has a quorum, in milliseconds.
-const LONGEST_GAP: u64 = 1_500;
+const ACK_GAP_MS_MAX: u64 = 1_500;
 
 /// The fault to inject into the Cassandra servers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -33,7 +33,7 @@ pub enum Fault {
 
 impl Fault {
     /// The time limit for the recovery. The limits suit a two-core machine under load.
-    fn recovery_time(self) -> Duration {
+    fn recovery_timeout(self) -> Duration {
         Duration::from_secs(match self {
             Self::Pause | Self::Cut => 10,
             Self::Kill | Self::All => 60,
@@ -45,7 +45,7 @@ impl Fault {
 /// The fault injection options of a run.
 #[derive(Debug, Clone, clap::Args)]
 #[group(id = "disturbances")]
-pub struct Disturb {
+pub struct FaultOptions {
     /// Inject Cassandra faults; a quorum stays available, except with all-down
     #[arg(long, value_enum, value_delimiter = ',', value_name = "FAULT", requires = "store")]
     disturb: Vec<Fault>,
@@ -57,9 +57,8 @@ pub struct Disturb {
     hold: u64,
 }
 
-impl Disturb {
-    /// Whether no fault was requested.
-    pub fn is_none(&self) -> bool {
+impl FaultOptions {
+    pub fn has_no_faults(&self) -> bool {
         self.disturb.is_empty()
     }
 
@@ -78,13 +77,14 @@ impl Disturb {
     }
 
     /// Sets the duration of `holdfast load`, and the limits that it must check.
-    pub fn bound(&self, load: &mut Command, servers: u8) {
+    pub fn add_limits(&self, load: &mut Command, servers: u8) {
         let plan = self.plan(servers);
-        let each = |fault: Fault| Duration::from_secs(self.hold) + fault.recovery_time() + REST;
+        let each =
+            |fault: Fault| Duration::from_secs(self.hold) + fault.recovery_timeout() + PAUSE_BETWEEN_FAULTS;
         let seconds = (WARM_UP + plan.iter().map(|(fault, _)| each(*fault)).sum::<Duration>()).as_secs();
         load.args(["--duration", &seconds.to_string()]);
         if plan.iter().all(|(fault, _)| *fault != Fault::AllDown) {
-            load.args(["--longest-gap", &LONGEST_GAP.to_string(), "--no-refusals"]);
+            load.args(["--longest-gap", &ACK_GAP_MS_MAX.to_string(), "--no-refusals"]);
         }
     }
 
@@ -94,14 +94,13 @@ impl Disturb {
         injector.wait(WARM_UP, play)?;
         for (fault, node) in self.plan(cluster.settings.nodes) {
             injector.inject(fault, node, play).with_context(|| format!("{fault:?} of server {node}"))?;
-            injector.wait(REST, play)?;
+            injector.wait(PAUSE_BETWEEN_FAULTS, play)?;
         }
         injector.log("no more faults");
         Ok(())
     }
 }
 
-/// The state of a run with fault injection.
 struct Injector<'a> {
     began: Instant,
     cluster: &'a Cluster,
@@ -148,7 +147,7 @@ mod tests {
 
     #[test]
     fn each_fault_hits_each_server() {
-        let disturb = Disturb { disturb: vec![Fault::All], rounds: 3, hold: 1 };
+        let disturb = FaultOptions { disturb: vec![Fault::All], rounds: 3, hold: 1 };
         let mut plan: Vec<String> =
             disturb.plan(3).iter().map(|(fault, node)| format!("{fault:?} {node}")).collect();
         assert_eq!(plan[..4], ["Kill 1", "Pause 2", "Cut 3", "Kill 2"]);

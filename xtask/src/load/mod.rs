@@ -14,10 +14,9 @@ use anyhow::{Context as _, bail};
 use holdfast_testkit::node::Node;
 use holdfast_testkit::step;
 
-use crate::cluster::Program;
+use crate::cluster::BinaryChoice;
 use crate::corpus;
 
-/// The longest wait for the node to be ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Replay recorded conversations against a node, and verify what the simulated customers and agents received.
@@ -61,38 +60,36 @@ pub struct Args {
     #[arg(long, value_enum, conflicts_with = "url")]
     store: Option<store::Kind>,
     #[command(flatten)]
-    disturb: disturb::Disturb,
+    disturb: disturb::FaultOptions,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
     /// Extra arguments for `holdfast load`
     #[arg(last = true)]
     load: Vec<String>,
 }
 
-/// The directory for a run's files.
-fn folder() -> PathBuf {
-    step::target().join("load")
+fn output_dir() -> PathBuf {
+    step::target_dir().join("load")
 }
 
-/// The history of the last run.
-pub fn history() -> PathBuf {
-    folder().join("history.jsonl")
+pub fn history_file() -> PathBuf {
+    output_dir().join("history.jsonl")
 }
 
 /// Runs the load test, and exits with the exit code of `holdfast load`.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let holdfast = args.program.get()?;
-    std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
+    let holdfast = args.program.path()?;
+    std::fs::create_dir_all(output_dir()).context("cannot write to the build directory")?;
     let mut load = Command::new(&holdfast);
-    load.arg("load").arg("--history").arg(history());
+    load.arg("load").arg("--history").arg(history_file());
     load.args(["--sessions", &args.sessions.to_string(), "--expect", &args.expect.to_string()]);
     match (args.synthetic, args.corpus.as_str()) {
         (true, _) => load.arg("--synthetic"),
-        (false, "chitchat") => load.arg("--corpus").arg(corpus::ensure(&holdfast)?),
+        (false, "chitchat") => load.arg("--corpus").arg(corpus::ensure_corpus(&holdfast)?),
         (false, file) => load.arg("--corpus").arg(file),
     };
     // A run with faults is limited by its duration, so it has no default number of conversations.
-    let all = args.conversations.or_else(|| args.disturb.is_none().then_some(1_000));
+    let all = args.conversations.or_else(|| args.disturb.has_no_faults().then_some(1_000));
     if let Some(all) = all.filter(|_| !args.synthetic) {
         load.args(["--conversations", &all.to_string()]);
     }
@@ -105,9 +102,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     }
 }
 
-/// Starts a node with an empty data directory and enough agents.
 fn start_node(holdfast: &Path, store: &store::Store, args: &Args) -> anyhow::Result<Node> {
-    let [data, file, log] = ["data", "center.toml", "node.log"].map(|name| folder().join(name));
+    let [data, file, log] = ["data", "center.toml", "node.log"].map(|name| output_dir().join(name));
     if data.exists() {
         std::fs::remove_dir_all(&data).with_context(|| format!("cannot remove {}", data.display()))?;
     }
@@ -132,15 +128,15 @@ fn run_load(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<
     let node = start_node(holdfast, &store, args)?;
     load.args(["--url", &format!("http://{}", node.listeners.public)]);
     load.args(["--staff-url", &format!("http://{}", node.listeners.staff)]);
-    load.args(["--agents-prefix", center::PREFIX, "--agents-count", &args.agents.to_string()]);
+    load.args(["--agents-prefix", center::AGENT_PREFIX, "--agents-count", &args.agents.to_string()]);
     load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
-    if args.disturb.is_none() {
+    if args.disturb.has_no_faults() {
         eprintln!("--- run the load");
         return Ok(load.args(&args.load).status().context("holdfast load cannot be run")?.code());
     }
     let cluster =
         store.cluster.as_ref().context("--disturb needs Cassandra servers that this command starts")?;
-    args.disturb.bound(load, cluster.settings.nodes);
+    args.disturb.add_limits(load, cluster.settings.nodes);
     eprintln!("--- run the load with fault injection");
     let mut process = load.args(&args.load).spawn().context("holdfast load cannot be run")?;
     let disturbed = args.disturb.run(cluster, &mut process);

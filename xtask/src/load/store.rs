@@ -6,13 +6,11 @@ use std::process::Command;
 
 use anyhow::{Context as _, ensure};
 use clap::ValueEnum;
-use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Guard, Settings, Version, named};
+use holdfast_testkit::cassandra::{Cluster, ClusterLayout, KillGuard, Settings, Version, contact_points};
 
 /// The last octet of the first server's address. A manually started cluster uses other addresses.
-const FIRST: u8 = 151;
-/// The keyspace of a run.
+const CASSANDRA_LAST_OCTET: u8 = 151;
 const KEYSPACE: &str = "holdfast_load";
-/// The number of Cassandra servers.
 const SERVERS: u8 = 3;
 
 /// The store that the node uses.
@@ -27,7 +25,7 @@ pub enum Kind {
 /// The store of a run. Its servers are stopped on drop.
 pub struct Store {
     /// The Cassandra servers, if the run started any.
-    pub cluster: Option<Guard>,
+    pub cluster: Option<KillGuard>,
     settings: Vec<(&'static str, String)>,
 }
 
@@ -35,7 +33,7 @@ impl Store {
     /// Starts the servers if necessary, and applies the schema.
     pub fn start(kind: Kind, holdfast: &Path) -> anyhow::Result<Self> {
         let nothing = Self { cluster: None, settings: Vec::new() };
-        match (kind, named()) {
+        match (kind, contact_points()) {
             (Kind::Embedded, _) => Ok(nothing),
             (Kind::Cassandra, Some(points)) => {
                 eprintln!("--- using the existing Cassandra: {points}");
@@ -45,15 +43,17 @@ impl Store {
             }
             (Kind::Cassandra, None) => {
                 eprintln!("--- start {SERVERS} servers of Apache Cassandra");
-                let cluster =
-                    Cluster::ours(ClusterLayout { first: FIRST }, Settings::of(SERVERS, Version::V5_0))?;
+                let cluster = Cluster::start_guarded(
+                    ClusterLayout { first_octet: CASSANDRA_LAST_OCTET },
+                    Settings::with_nodes(SERVERS, Version::V5_0),
+                )?;
                 let points = cluster.contact_points();
                 Self::on(Some(cluster), points, "datacenter1".to_owned()).prepared(holdfast)
             }
         }
     }
 
-    fn on(cluster: Option<Guard>, points: String, datacenter: String) -> Self {
+    fn on(cluster: Option<KillGuard>, points: String, datacenter: String) -> Self {
         let settings = vec![
             ("HOLDFAST_STORE__KIND", "cassandra".to_owned()),
             ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", points),
@@ -74,7 +74,6 @@ impl Store {
         Ok(self)
     }
 
-    /// Adds the store's settings to a `serve` command.
     pub fn configure(&self, serve: &mut Command) {
         serve.envs(self.settings.clone());
     }

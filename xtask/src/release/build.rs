@@ -6,7 +6,7 @@ use std::process::Command;
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::step;
 
-use super::{Output, VERSION, debian, demo, optimize, stem, write};
+use super::{OutputDir, VERSION, debian, demo, optimize, stem, write};
 use crate::k8s::image::archive::{self, Entry};
 use crate::k8s::image::elf::{Architecture, Elf};
 use crate::k8s::image::program;
@@ -24,14 +24,13 @@ pub struct Args {
     #[arg(long, conflicts_with = "binary")]
     pgo: bool,
     #[command(flatten)]
-    output: Output,
+    output: OutputDir,
 }
 
-/// Builds, checks and packages the binary.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let binary = match &args.binary {
         Some(given) => std::path::absolute(given)?,
-        None if args.pgo => optimize::binary()?,
+        None if args.pgo => optimize::build_optimized()?,
         None => program::binary(&program::Args::default())?,
     };
     let Elf { architecture, is_static } = Elf::read(&binary)?;
@@ -49,7 +48,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let sbom = args.output.sbom(architecture);
     write_archive(&binary, &stem(architecture), &archive)?;
     let name = format!("localhost/holdfast:{VERSION}");
-    let image = program::make(&program::Args::of_binary(&binary, name, &args.output.image(architecture)))?;
+    let image =
+        program::build_image(&program::Args::from_binary(&binary, name, &args.output.image(architecture)))?;
     std::fs::rename(image.with_extension("cdx.json"), &sbom)
         .with_context(|| format!("cannot write {}", sbom.display()))?;
     for file in [archive, debian::build(&binary, &args.output)?, sbom, image] {
@@ -62,9 +62,15 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 fn write_archive(binary: &Path, directory: &str, archive: &Path) -> anyhow::Result<()> {
     let entries = [
         Entry::program(&format!("{directory}/holdfast"), binary),
-        Entry::file(&format!("{directory}/holdfast.service"), &step::root().join("deploy/holdfast.service")),
-        Entry::program(&format!("{directory}/holdfast-backup"), &step::root().join("deploy/holdfast-backup")),
-        Entry::file(&format!("{directory}/LICENSE"), &step::root().join("LICENSE")),
+        Entry::file(
+            &format!("{directory}/holdfast.service"),
+            &step::repo_root().join("deploy/holdfast.service"),
+        ),
+        Entry::program(
+            &format!("{directory}/holdfast-backup"),
+            &step::repo_root().join("deploy/holdfast-backup"),
+        ),
+        Entry::file(&format!("{directory}/LICENSE"), &step::repo_root().join("LICENSE")),
     ];
     let tar = archive.with_extension("");
     write(&tar, archive::layer(&entries)?)?;

@@ -2,21 +2,17 @@
 
 use anyhow::ensure;
 
-/// The changes of one version.
 pub struct Page<'a> {
-    /// Whether its heading marks it as unreleased.
     pub is_unreleased: bool,
     version: &'a str,
     body: &'a str,
 }
 
-/// The path of a version's page in the repository.
 pub fn path(version: &str) -> String {
     format!("changelog/{version}.md")
 }
 
-/// Parses the page of `version`.
-pub fn page<'a>(text: &'a str, version: &'a str) -> anyhow::Result<Page<'a>> {
+pub fn parse_page<'a>(text: &'a str, version: &'a str) -> anyhow::Result<Page<'a>> {
     let (heading, body) = text.split_once('\n').unwrap_or((text, ""));
     let is_titled = heading.split_whitespace().take(3).eq(["#", "Holdfast", version]);
     ensure!(is_titled, "{} must start with \"# Holdfast {version}\"", path(version));
@@ -27,7 +23,7 @@ pub fn page<'a>(text: &'a str, version: &'a str) -> anyhow::Result<Page<'a>> {
 impl Page<'_> {
     /// The text for a release page, which shows every line break and cannot resolve relative links. `files`
     /// is the URL of the repository's root directory at the release's tag.
-    pub fn notes(&self, files: &str) -> String {
+    pub fn release_notes(&self, files: &str) -> String {
         let mut parts = unwrap_lines(self.body).split("](").map(str::to_owned).collect::<Vec<_>>();
         for link in parts.iter_mut().skip(1) {
             if link.starts_with('#') {
@@ -74,12 +70,12 @@ mod tests {
                          [d](https://example.org/d).\n\n### Added\n- One\n  item.\n- Two.\n\n1. First\n2. Second\n\n\
                          ```\nrun this\nand this\n```\n";
         assert_eq!(
-            page(changelog, "1.0.0").unwrap().notes("https://example.com/v1"),
+            parse_page(changelog, "1.0.0").unwrap().release_notes("https://example.com/v1"),
             "See [a](https://example.com/v1/docs/a.md#b), [b](https://example.com/v1/changelog/0.9.0.md), \
              [c](https://example.com/v1/changelog/1.0.0.md#c) and \
              [d](https://example.org/d).\n\n### Added\n- One item.\n- Two.\n\n1. First\n2. Second\n\n\
              ```\nrun this\nand this\n```\n"
         );
-        assert!(page("# Holdfast 1.0.0\n\n", "1.0.0").is_err());
+        assert!(parse_page("# Holdfast 1.0.0\n\n", "1.0.0").is_err());
     }
 }

@@ -12,7 +12,7 @@ use holdfast_testkit::node::{Listeners, Node};
 use holdfast_testkit::wait::Wait;
 use serde_json::{Value, json};
 
-use super::{Scratch, VERSION};
+use super::{ScratchDir, VERSION};
 use crate::k8s::image::program::stdout_of;
 
 /// Longest wait for readiness and for an offer. A debug build generates the sample data slowly.
@@ -28,7 +28,7 @@ pub fn check(binary: &Path) -> anyhow::Result<()> {
         version.split_whitespace().take(2).eq(["holdfast", VERSION]),
         "the binary must be holdfast {VERSION}, but reports {version:?}"
     );
-    let directory = Scratch::new("demo")?;
+    let directory = ScratchDir::new("demo")?;
     let mut serve = Command::new(binary);
     serve.args(["serve", "--sample-data", "--log-format", "text", "--log-level", "warn"]);
     serve.env_clear().current_dir(&directory.0);
@@ -65,10 +65,10 @@ fn check_page(listener: SocketAddr, path: &str) -> anyhow::Result<()> {
 
 fn chat(public: SocketAddr, staff: SocketAddr) -> anyhow::Result<()> {
     let agent = Api::direct(staff, "").sign_in("ann", "holdfast-demo", Some("release-check"), None)?;
-    let post = |path: &str, body: &Value| Api::direct(staff, &agent).post_once(path, body, None);
+    let post = |path: &str, body: &Value| Api::direct(staff, &agent).post_idempotent(path, body, None);
     post("/v1/agents/me/state", &json!({"state": "ready"}))?;
     let request = json!({"service": "support", "nick": "Customer", "text": QUESTION});
-    let Customer { session, token } = Api::direct(public, "").create(&request, None)?;
+    let Customer { session, token } = Api::direct(public, "").create_session(&request, None)?;
     let offer = Wait::within(TIMEOUT).until("an offer", || {
         let state = Api::direct(staff, &agent).get("/v1/agents/me/events?from=0")?;
         Ok(items(&state["offers"]).iter().find(|offer| offer["session"] == session).cloned())

@@ -7,7 +7,7 @@ use std::process::Command;
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::step;
 
-use super::{Scratch, VERSION, demo, read, remove, write};
+use super::{ScratchDir, VERSION, demo, read, remove, write};
 
 /// The largest package that crates.io accepts.
 const PACKAGE_BYTES_MAX: u64 = 10_000_000;
@@ -26,7 +26,7 @@ pub struct Args {
 /// Installs from Git and from the packages, deletes all sources, and then runs the demo of each installed
 /// binary.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let scratch = Scratch::new("install")?;
+    let scratch = ScratchDir::new("install")?;
     let target = std::path::absolute(args.target_dir.clone().unwrap_or_else(|| scratch.0.join("target")))?;
     let sources = scratch.0.join("sources");
     // Cargo names its copies of a repository after the URL's last segment.
@@ -34,7 +34,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let clone = sources.join(&name);
     step::run(
         "clone the last commit",
-        Command::new("git").args(["clone", "--quiet"]).arg(step::root()).arg(&clone),
+        Command::new("git").args(["clone", "--quiet"]).arg(step::repo_root()).arg(&clone),
     )?;
     let package = unpack_packages(&clone, &sources.join("packages"))?;
     forget_own_crates(&target.join(if args.debug { "debug" } else { "release" }))?;

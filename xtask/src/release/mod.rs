@@ -60,19 +60,22 @@ enum Action {
         /// The binary to package
         binary: PathBuf,
         #[command(flatten)]
-        output: Output,
+        output: OutputDir,
     },
     /// Write the checksums and release notes, and push the multi-architecture image and the chart
     Publish(publish::Args),
 }
 
-/// Runs one step.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     match &args.action {
         Action::CheckTag { tag } => {
-            let chart = read(&step::root().join(CHART).join("Chart.yaml"))?;
-            let problems =
-                tag_problems(tag, VERSION, &chart, &read(&step::root().join(changelog::path(VERSION)))?)?;
+            let chart = read(&step::repo_root().join(CHART).join("Chart.yaml"))?;
+            let problems = tag_problems(
+                tag,
+                VERSION,
+                &chart,
+                &read(&step::repo_root().join(changelog::path(VERSION)))?,
+            )?;
             ensure!(problems.is_empty(), "{tag} cannot be released:\n  {}", problems.join("\n  "));
             println!("{tag} matches the crates, the chart and the changelog");
             Ok(())
@@ -98,7 +101,7 @@ fn tag_problems(tag: &str, version: &str, chart: &str, changelog: &str) -> anyho
     for key in ["version", "appVersion"].into_iter().filter(|key| chart[key] != version) {
         problems.push(format!("{key} in Chart.yaml must be {version}, but is {}", chart[key]));
     }
-    match changelog::page(changelog, version) {
+    match changelog::parse_page(changelog, version) {
         Ok(page) if page.is_unreleased => {
             problems.push(format!("the changelog still marks {version} as unreleased"));
         }
@@ -110,32 +113,31 @@ fn tag_problems(tag: &str, version: &str, chart: &str, changelog: &str) -> anyho
 
 /// The directory that `build` fills and `publish` reads.
 #[derive(Debug, clap::Args)]
-struct Output {
+struct OutputDir {
     /// Directory of the release files [default: dist in the build directory]
     #[arg(long, value_name = "DIR")]
     dist: Option<PathBuf>,
 }
 
-impl Output {
+impl OutputDir {
     fn root(&self) -> PathBuf {
-        self.dist.clone().unwrap_or_else(|| step::target().join("dist"))
+        self.dist.clone().unwrap_or_else(|| step::target_dir().join("dist"))
     }
 
-    /// The directory of the files that are attached to the release.
-    fn assets(&self) -> PathBuf {
+    fn assets_dir(&self) -> PathBuf {
         self.root().join("assets")
     }
 
     fn archive(&self, architecture: Architecture) -> PathBuf {
-        self.assets().join(format!("{}.tar.gz", stem(architecture)))
+        self.assets_dir().join(format!("{}.tar.gz", stem(architecture)))
     }
 
     fn package(&self, architecture: Architecture) -> PathBuf {
-        self.assets().join(format!("holdfast_{VERSION}_{}.deb", architecture.name()))
+        self.assets_dir().join(format!("holdfast_{VERSION}_{}.deb", architecture.name()))
     }
 
     fn sbom(&self, architecture: Architecture) -> PathBuf {
-        self.assets().join(format!("{}.cdx.json", stem(architecture)))
+        self.assets_dir().join(format!("{}.cdx.json", stem(architecture)))
     }
 
     fn image(&self, architecture: Architecture) -> PathBuf {
@@ -148,9 +150,9 @@ fn stem(architecture: Architecture) -> String {
 }
 
 /// A new directory outside the checkout, which is deleted when dropped.
-struct Scratch(PathBuf);
+struct ScratchDir(PathBuf);
 
-impl Scratch {
+impl ScratchDir {
     fn new(purpose: &str) -> anyhow::Result<Self> {
         let path = std::env::temp_dir().join(format!("holdfast-{purpose}-{}", std::process::id()));
         std::fs::create_dir(&path).with_context(|| format!("cannot create {}", path.display()))?;
@@ -158,7 +160,7 @@ impl Scratch {
     }
 }
 
-impl Drop for Scratch {
+impl Drop for ScratchDir {
     fn drop(&mut self) {
         if let Err(error) = remove(&self.0) {
             eprintln!("{error:#}");
@@ -189,7 +191,8 @@ mod tests {
 
     #[test]
     fn every_action_is_pinned_to_a_commit() {
-        for entry in std::fs::read_dir(holdfast_testkit::step::root().join(".github/workflows")).unwrap() {
+        for entry in std::fs::read_dir(holdfast_testkit::step::repo_root().join(".github/workflows")).unwrap()
+        {
             let text = std::fs::read_to_string(entry.unwrap().path()).unwrap();
             for action in text.lines().filter_map(|line| line.split_once("uses: ")?.1.split(' ').next()) {
                 let commit = action.rsplit('@').next().unwrap();

@@ -16,10 +16,9 @@ use crate::k8s::image::program::{self, stdout_of};
 const CARGO_PROFILE: &str = "published";
 const PROFDATA: &str = "llvm-profdata";
 
-/// Builds the optimized static binary.
-pub fn binary() -> anyhow::Result<PathBuf> {
+pub fn build_optimized() -> anyhow::Result<PathBuf> {
     let profdata = find_profdata()?;
-    let directory = std::path::absolute(step::target().join("pgo"))?;
+    let directory = std::path::absolute(step::target_dir().join("pgo"))?;
     let raw = directory.join("raw");
     let merged = directory.join("holdfast.profdata");
     if directory.exists() {

@@ -8,9 +8,9 @@ use anyhow::{Context as _, ensure};
 use holdfast_testkit::step;
 use serde_json::json;
 
-use super::registry::Layout;
-use super::{CHART, Output, Scratch, VERSION, changelog, read, write};
-use crate::k8s::image::archive::hash;
+use super::registry::OciLayout;
+use super::{CHART, OutputDir, ScratchDir, VERSION, changelog, read, write};
+use crate::k8s::image::archive::sha256_hex;
 use crate::k8s::image::elf::Architecture;
 
 /// The default image in the checkout's `values.yaml`.
@@ -30,7 +30,7 @@ pub struct Args {
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]
-    output: Output,
+    output: OutputDir,
 }
 
 /// Registries accept only lowercase names, while a GitHub account's name may have capitals.
@@ -62,22 +62,24 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         assets.extend(files);
     }
     for program in ["skopeo", "helm"] {
-        ensure!(step::installed(program), "{program} must be installed");
+        ensure!(step::is_installed(program), "{program} must be installed");
     }
     let repository = format!("{registry}/holdfast");
     let charts = format!("oci://{registry}/charts");
     let image = format!("{repository}:{VERSION}");
-    let scratch = Scratch::new("publish")?;
-    let chart = package_chart(&repository, &scratch.0, &output.assets())?;
+    let scratch = ScratchDir::new("publish")?;
+    let chart = package_chart(&repository, &scratch.0, &output.assets_dir())?;
     assets.push(chart.clone());
     // The release workflow packs the client library in a job without credentials.
     assets.extend(
-        Some(output.assets().join(format!("holdfast-client-{VERSION}.tgz"))).filter(|file| file.is_file()),
+        Some(output.assets_dir().join(format!("holdfast-client-{VERSION}.tgz")))
+            .filter(|file| file.is_file()),
     );
-    write(&output.assets().join("SHA256SUMS"), checksums(&assets)?)?;
+    write(&output.assets_dir().join("SHA256SUMS"), checksums(&assets)?)?;
 
-    let changelog = read(&step::root().join(changelog::path(VERSION)))?;
-    let changes = changelog::page(&changelog, VERSION)?.notes(&format!("{source}/blob/v{VERSION}"));
+    let changelog = read(&step::repo_root().join(changelog::path(VERSION)))?;
+    let changes =
+        changelog::parse_page(&changelog, VERSION)?.release_notes(&format!("{source}/blob/v{VERSION}"));
     let notes = format!(
         "{changes}\n## Installation\n\n\
          - Static Linux binaries and Debian packages are attached, with their SBOMs and `SHA256SUMS`.\n\
@@ -91,7 +93,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         "org.opencontainers.image.version": VERSION,
         "org.opencontainers.image.licenses": env!("CARGO_PKG_LICENSE"),
     });
-    let layout = Layout::assemble(output, &scratch.0.join("image"), &annotations)?;
+    let layout = OciLayout::assemble(output, &scratch.0.join("image"), &annotations)?;
     if args.dry_run {
         println!("wrote {}; pushed nothing", output.root().display());
         return Ok(());
@@ -106,7 +108,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 /// Packages a copy of the chart whose default image is `repository`.
 fn package_chart(repository: &str, scratch: &Path, assets: &Path) -> anyhow::Result<PathBuf> {
     let copy = scratch.join("chart");
-    step::run("copy the chart", Command::new("cp").arg("-RL").arg(step::root().join(CHART)).arg(&copy))?;
+    step::run("copy the chart", Command::new("cp").arg("-RL").arg(step::repo_root().join(CHART)).arg(&copy))?;
     let values = copy.join("values.yaml");
     write(&values, with_image(&read(&values)?, repository)?)?;
     step::run(
@@ -129,7 +131,12 @@ fn checksums(files: &[PathBuf]) -> anyhow::Result<String> {
     let mut text = String::new();
     for file in files {
         let bytes = std::fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
-        writeln!(text, "{}  {}", hash(&bytes), file.file_name().context("a file has no name")?.display())?;
+        writeln!(
+            text,
+            "{}  {}",
+            sha256_hex(&bytes),
+            file.file_name().context("a file has no name")?.display()
+        )?;
     }
     Ok(text)
 }
@@ -142,7 +149,7 @@ mod tests {
 
     #[test]
     fn the_published_chart_differs_only_in_its_default_image() {
-        let values = read(&step::root().join(CHART).join("values.yaml")).unwrap();
+        let values = read(&step::repo_root().join(CHART).join("values.yaml")).unwrap();
         let parse = |text: &str| serde_saphyr::from_str::<Value>(text).unwrap();
         let mut expected = parse(&values);
         expected["image"]["repository"] = "example.com:5000/chat/holdfast".into();

@@ -7,22 +7,20 @@ use anyhow::Context as _;
 use holdfast_testkit::step;
 use serde_json::{Value, json};
 
-use super::{Output, read, write};
-use crate::k8s::image::archive::hash;
+use super::{OutputDir, read, write};
+use crate::k8s::image::archive::sha256_hex;
 use crate::k8s::image::elf::Architecture;
 
 const INDEX_TYPE: &str = "application/vnd.oci.image.index.v1+json";
-/// The annotation that names an image within an OCI layout.
-const NAME: &str = "org.opencontainers.image.ref.name";
-/// The name of the multi-architecture image within the layout.
-const ALL: &str = "all";
+const REF_NAME_ANNOTATION: &str = "org.opencontainers.image.ref.name";
+const MULTI_ARCH_NAME: &str = "all";
 
 /// A directory in the OCI image layout that holds the multi-architecture image.
-pub struct Layout(PathBuf);
+pub struct OciLayout(PathBuf);
 
-impl Layout {
+impl OciLayout {
     /// Converts each architecture's image into `directory`, and adds the index over them.
-    pub fn assemble(output: &Output, directory: &Path, annotations: &Value) -> anyhow::Result<Self> {
+    pub fn assemble(output: &OutputDir, directory: &Path, annotations: &Value) -> anyhow::Result<Self> {
         let layout = Self(directory.to_owned());
         for architecture in Architecture::ALL {
             let source = format!("docker-archive:{}", output.image(architecture).display());
@@ -32,13 +30,13 @@ impl Layout {
         }
         let file = directory.join("index.json");
         let index = index(&serde_json::from_str(&read(&file)?)?, annotations)?.to_string();
-        let digest = hash(index.as_bytes());
+        let digest = sha256_hex(index.as_bytes());
         write(&directory.join("blobs/sha256").join(&digest), &index)?;
         let descriptor = json!({
             "mediaType": INDEX_TYPE,
             "digest": format!("sha256:{digest}"),
             "size": index.len(),
-            "annotations": {NAME: ALL},
+            "annotations": {REF_NAME_ANNOTATION: MULTI_ARCH_NAME},
         });
         write(&file, json!({"schemaVersion": 2, "manifests": [descriptor]}).to_string())?;
         Ok(layout)
@@ -48,7 +46,7 @@ impl Layout {
     pub fn push(&self, image: &str) -> anyhow::Result<()> {
         let mut push = Command::new("skopeo");
         push.args(["copy", "--all", "--preserve-digests", "--retry-times", "3"]);
-        push.args([self.reference(ALL), format!("docker://{image}")]);
+        push.args([self.reference(MULTI_ARCH_NAME), format!("docker://{image}")]);
         step::run(&format!("push {image}"), &mut push).map(drop)
     }
 
@@ -61,7 +59,7 @@ impl Layout {
 fn index(layout: &Value, annotations: &Value) -> anyhow::Result<Value> {
     let descriptor = |architecture: Architecture| {
         let mut images = layout["manifests"].as_array().into_iter().flatten();
-        let image = images.find(|image| image["annotations"][NAME] == architecture.name());
+        let image = images.find(|image| image["annotations"][REF_NAME_ANNOTATION] == architecture.name());
         let image = image.with_context(|| format!("the layout has no {} image", architecture.name()))?;
         Ok(json!({
             "mediaType": image["mediaType"],
@@ -82,7 +80,7 @@ mod tests {
 
     #[test]
     fn the_index_requires_and_labels_every_architecture() {
-        let image = |name: &str| json!({"digest": format!("sha256:{name}"), "annotations": {NAME: name}});
+        let image = |name: &str| json!({"digest": format!("sha256:{name}"), "annotations": {REF_NAME_ANNOTATION: name}});
         let both = index(&json!({"manifests": [image("arm64"), image("amd64")]}), &json!({})).unwrap();
         for (position, name) in ["amd64", "arm64"].into_iter().enumerate() {
             assert_eq!(both["manifests"][position]["digest"], format!("sha256:{name}"));

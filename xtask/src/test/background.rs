@@ -19,7 +19,10 @@ impl Background {
     /// Starts `command` at the lowest priority. Only the command's program and arguments are used.
     pub fn start(name: &'static str, command: &Command) -> anyhow::Result<Self> {
         let mut nice = Command::new("nice");
-        nice.args(["-n", "19"]).arg(command.get_program()).args(command.get_args()).current_dir(step::root());
+        nice.args(["-n", "19"])
+            .arg(command.get_program())
+            .args(command.get_args())
+            .current_dir(step::repo_root());
         let log = step::log_to(&mut nice, "background.log")?;
         eprintln!("--- {name}: in the background, writing to {}", log.display());
         let child = nice.spawn().with_context(|| format!("{name}: cannot run {nice:?}"))?;

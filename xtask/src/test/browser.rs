@@ -5,10 +5,9 @@ use std::process::Command;
 
 use holdfast_testkit::step;
 
-/// Why the browser tests cannot run on this machine.
-pub fn missing() -> Option<String> {
+pub fn skip_reason() -> Option<String> {
     let has_browser = std::env::var_os("CHROMIUM").is_some() || Path::new("/usr/bin/chromium").is_file();
-    super::web::missing()
+    super::web::skip_reason()
         .or_else(|| (!has_browser).then(|| "/usr/bin/chromium is missing, and CHROMIUM is not set".into()))
 }
 
@@ -22,7 +21,7 @@ pub fn install() -> anyhow::Result<()> {
 pub fn test(name: &str) -> anyhow::Result<()> {
     install()?;
     step::run(name, playwright().env("BRIEF_LOOKS", "1")).map(drop).map_err(|error| {
-        let failures = std::fs::read_to_string(step::root().join("target/browser/results/failures.txt"));
+        let failures = std::fs::read_to_string(step::repo_root().join("target/browser/results/failures.txt"));
         anyhow::anyhow!("{error:#}\n{}", failures.unwrap_or_default())
     })
 }
@@ -42,11 +41,13 @@ pub fn script(file: &str) -> Command {
 }
 
 fn binary() -> PathBuf {
-    step::root().join(step::target()).join("debug/holdfast")
+    step::repo_root().join(step::target_dir()).join("debug/holdfast")
 }
 
 fn command(program: &str) -> Command {
     let mut command = Command::new(program);
-    command.current_dir(step::root().join("tests/browser")).env_remove(holdfast_testkit::cassandra::VARIABLE);
+    command
+        .current_dir(step::repo_root().join("tests/browser"))
+        .env_remove(holdfast_testkit::cassandra::CONTACT_POINTS_VARIABLE);
     command
 }

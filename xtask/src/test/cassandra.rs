@@ -7,42 +7,42 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
-use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, missing, named};
+use holdfast_testkit::cassandra::{
+    CONTACT_POINTS_VARIABLE, Cluster, ClusterLayout, Settings, Version, contact_points, missing_prerequisite,
+};
 use holdfast_testkit::step;
 
 use super::browser;
 use super::summary::Summary;
 
-/// The time limit of the long-running tests.
-const LONG: Duration = Duration::from_secs(3600);
+const LONG_TEST_TIMEOUT: Duration = Duration::from_secs(3600);
 
 /// If this variable is 1, a missing prerequisite fails the tests instead of skipping them. CI sets the
 /// variable.
-const REQUIRED: &str = "HOLDFAST_REQUIRE_CASSANDRA";
+const REQUIRE_VARIABLE: &str = "HOLDFAST_REQUIRE_CASSANDRA";
 
 /// The last octet of the first server's address. Manually started clusters use other addresses.
-const FIRST: u8 = 101;
+const CASSANDRA_LAST_OCTET: u8 = 101;
 
 /// One cluster and the tests that run on it.
-struct On {
+struct ClusterSuite {
     name: &'static str,
     settings: Settings,
     /// Substrings of test names; an empty list selects all tests.
     tests: Vec<&'static str>,
     limit: Duration,
     /// The command-line option that enables this cluster. A filter for test names also enables the cluster.
-    needs: Needs,
+    required_option: RequiredOption,
 }
 
-/// Which option of `cargo xtask test` a cluster's tests need.
 #[derive(Clone, Copy)]
-enum Needs {
+enum RequiredOption {
     Nothing,
     Cluster,
     Long,
 }
 
-impl Needs {
+impl RequiredOption {
     /// Returns the name of the required option if the command line lacks that option.
     fn missing(self, extras: Extras) -> Option<&'static str> {
         match self {
@@ -55,15 +55,16 @@ impl Needs {
 
 /// Slow tests that run only with `--cluster`. Each test runs several Holdfast nodes on one Cassandra server
 /// for about a minute.
-const SLOW: [&str; 3] =
+const SLOW_TESTS: [&str; 3] =
     ["suites::backup::a_backup_under_traffic_", "suites::compose::the_nodes_", "suites::documents::"];
 
 /// The tests whose results may differ on an older Cassandra version.
-const OLDER: [&str; 4] = ["::contract", "suites::doctor::", "schema::steps_", "schema::statements_"];
+const OLD_VERSION_TESTS: [&str; 4] =
+    ["::contract", "suites::doctor::", "schema::steps_", "schema::statements_"];
 
 /// The tests that need several Cassandra servers. Most tests of network faults between Holdfast and Cassandra
 /// are not listed, because one server is enough for those tests.
-const SEVERAL: [&str; 9] = [
+const MULTI_SERVER_TESTS: [&str; 9] = [
     "faults::node::",
     "faults::pressure::one_frozen_",
     "rows::outage::",
@@ -76,39 +77,43 @@ const SEVERAL: [&str; 9] = [
 ];
 
 /// Single-server tests that `--long` repeats on three servers.
-const SEVERAL_AGAIN: [&str; 5] =
+const MULTI_SERVER_REPEATS: [&str; 5] =
     ["faults::pressure::", "::contract", "suites::doctor::", "suites::node::", "schema::two_runners_"];
 
-fn clusters(long: bool) -> [On; 4] {
-    let one = |version| Settings::of(1, version);
+fn clusters(long: bool) -> [ClusterSuite; 4] {
+    let one = |version| Settings::with_nodes(1, version);
     let minutes = |minutes: u64| Duration::from_secs(60 * minutes);
     [
-        On {
+        ClusterSuite {
             name: "on one Cassandra 5.0",
             settings: one(Version::V5_0),
             tests: Vec::new(),
-            needs: Needs::Nothing,
+            required_option: RequiredOption::Nothing,
             limit: minutes(20),
         },
-        On {
+        ClusterSuite {
             name: "on one Cassandra 4.1",
             settings: one(Version::V4_1),
-            tests: OLDER.into(),
-            needs: Needs::Long,
+            tests: OLD_VERSION_TESTS.into(),
+            required_option: RequiredOption::Long,
             limit: minutes(20),
         },
-        On {
+        ClusterSuite {
             name: "on one Cassandra 5.0 with TLS and passwords",
             settings: Settings { auth: true, tls: true, ..one(Version::V5_0) },
             tests: vec!["secured::"],
-            needs: Needs::Long,
+            required_option: RequiredOption::Long,
             limit: minutes(5),
         },
-        On {
+        ClusterSuite {
             name: "on three Cassandra 5.0",
-            settings: Settings::of(3, Version::V5_0),
-            tests: if long { [&SEVERAL[..], &SEVERAL_AGAIN].concat() } else { SEVERAL.into() },
-            needs: Needs::Cluster,
+            settings: Settings::with_nodes(3, Version::V5_0),
+            tests: if long {
+                [&MULTI_SERVER_TESTS[..], &MULTI_SERVER_REPEATS].concat()
+            } else {
+                MULTI_SERVER_TESTS.into()
+            },
+            required_option: RequiredOption::Cluster,
             limit: minutes(40),
         },
     ]
@@ -119,7 +124,7 @@ fn clusters(long: bool) -> [On; 4] {
 pub struct Extras {
     /// Whether to run the long tests, the tests on Cassandra 4.1, and the tests with TLS.
     pub long: bool,
-    /// Whether to run the tests on three servers and the tests in `SLOW`. This option also tests third-party
+    /// Whether to run the tests on three servers and the tests in `SLOW_TESTS`. This option also tests third-party
     /// clients and bots while Holdfast nodes are killed.
     pub cluster: bool,
 }
@@ -127,31 +132,31 @@ pub struct Extras {
 /// Returns the name of a missing prerequisite, such as Java, so that the caller can skip the Cassandra tests.
 /// Always returns `None` if an existing cluster is used or `HOLDFAST_REQUIRE_CASSANDRA` is 1.
 pub fn missing_if_optional() -> Option<&'static str> {
-    missing(Version::V5_0).filter(|_| named().is_none() && !is_required())
+    missing_prerequisite(Version::V5_0).filter(|_| contact_points().is_none() && !is_required())
 }
 
 /// Runs the tests on each cluster. A failure on one cluster does not stop the tests on the next cluster.
 pub fn run(filter: &[&str], extras: Extras, summary: &mut Summary) -> anyhow::Result<()> {
     let long = extras.long;
-    if let Some(points) = named() {
+    if let Some(points) = contact_points() {
         let mut tests = binary()?.command(filter)?;
-        tests.env(VARIABLE, points);
+        tests.env(CONTACT_POINTS_VARIABLE, points);
         let name = "on the existing Cassandra";
         return step::run_within(name, &mut tests, Duration::from_secs(3600)).map(drop);
     }
     let binary = binary()?;
     let mut failures = Vec::new();
     for on in clusters(long) {
-        if let Some(option) = on.needs.missing(extras).filter(|_| filter.is_empty()) {
+        if let Some(option) = on.required_option.missing(extras).filter(|_| filter.is_empty()) {
             eprintln!("--- {}: skipped; enable with {option}", on.name);
             continue;
         }
         let filter = intersect(&on.tests, filter);
-        if binary.list(&filter)? == 0 {
+        if binary.count_matching(&filter)? == 0 {
             continue;
         }
-        if let Some(missing) = missing(on.settings.version) {
-            ensure!(!is_required(), "{missing} is missing, and {REQUIRED} is set");
+        if let Some(missing) = missing_prerequisite(on.settings.version) {
+            ensure!(!is_required(), "{missing} is missing, and {REQUIRE_VARIABLE} is set");
             summary.skip(format!("tests {}: {missing} is missing", on.name));
             continue;
         }
@@ -164,7 +169,7 @@ pub fn run(filter: &[&str], extras: Extras, summary: &mut Summary) -> anyhow::Re
 }
 
 fn is_required() -> bool {
-    std::env::var(REQUIRED).is_ok_and(|value| value == "1")
+    std::env::var(REQUIRE_VARIABLE).is_ok_and(|value| value == "1")
 }
 
 /// The intersection of a cluster's tests and the user's filter. The test harness runs every test that matches
@@ -182,25 +187,28 @@ fn intersect<'a>(tests: &[&'a str], filter: &[&'a str]) -> Vec<&'a str> {
     }
 }
 
-impl On {
+impl ClusterSuite {
     fn run(
         &self,
-        binary: &Binary,
+        binary: &TestBinary,
         filter: &[&str],
         extras: Extras,
         summary: &mut Summary,
     ) -> anyhow::Result<()> {
         eprintln!("--- start the servers: {}", self.name);
-        let cluster = Cluster::ours(ClusterLayout { first: FIRST }, self.settings.clone())?;
+        let cluster = Cluster::start_guarded(
+            ClusterLayout { first_octet: CASSANDRA_LAST_OCTET },
+            self.settings.clone(),
+        )?;
         let mut tests = binary.command(filter)?;
-        tests.envs(cluster.variables()?);
+        tests.envs(cluster.env_vars()?);
         if self.settings.nodes > 1 {
             // Run serially, so that one test's fault does not affect another test. Skip the proxy's tests,
             // which need a single server.
             tests.args(["--test-threads=1", "--skip", "proxy::tests::"]);
         }
         if filter.is_empty() && !extras.cluster {
-            tests.args(SLOW.into_iter().flat_map(|name| ["--skip", name]));
+            tests.args(SLOW_TESTS.into_iter().flat_map(|name| ["--skip", name]));
         }
         let ran = step::run_within(self.name, &mut tests, self.limit);
         if ran.is_err() {
@@ -211,19 +219,14 @@ impl On {
         if is_plain && extras.long {
             // The long tests run only on this cluster, and one at a time.
             let mut long = binary.command(filter)?;
-            long.envs(cluster.variables()?).args([
-                "--ignored",
-                "--test-threads=1",
-                "--skip",
-                "record_tables",
-            ]);
-            step::run_within("the long tests", &mut long, LONG)?;
+            long.envs(cluster.env_vars()?).args(["--ignored", "--test-threads=1", "--skip", "record_tables"]);
+            step::run_within("the long tests", &mut long, LONG_TEST_TIMEOUT)?;
         }
         if is_plain && filter.is_empty() {
-            self.drills(&cluster)?;
+            self.run_drill(&cluster)?;
             if extras.cluster {
                 drop(cluster);
-                self.clients(summary)?;
+                self.test_clients(summary)?;
             } else {
                 eprintln!("--- backup, runbooks, clients and bots: skipped; enable with --cluster");
             }
@@ -234,36 +237,41 @@ impl On {
 
 /// The xtask arguments that run only the `kill` scenario of `holdfast drill`. `cargo xtask prove --short`
 /// runs the other scenarios too.
-const DRILLED: [&str; 4] = ["drill", "shipped", "--scenario=kill", "--window=3"];
+const KILL_DRILL_ARGUMENTS: [&str; 4] = ["drill", "shipped", "--scenario=kill", "--window=3"];
 
-impl On {
+impl ClusterSuite {
     /// Runs `holdfast drill` on debug builds. The drill must finish without losing a message. With debug
     /// builds, the measured pauses are not meaningful.
-    fn drills(&self, cluster: &Cluster) -> anyhow::Result<()> {
+    fn run_drill(&self, cluster: &Cluster) -> anyhow::Result<()> {
         let mut drills = Command::new(std::env::current_exe()?);
-        drills.args(DRILLED).args(["--most=60000", "--binary"]).arg(step::target().join("debug/holdfast"));
-        drills.envs(cluster.variables()?);
+        drills
+            .args(KILL_DRILL_ARGUMENTS)
+            .args(["--most=60000", "--binary"])
+            .arg(step::target_dir().join("debug/holdfast"));
+        drills.envs(cluster.env_vars()?);
         step::run_within("operator drills", &mut drills, self.limit).map(drop)
     }
 
     /// Tests third-party clients and bots behind a load balancer, while the three nodes are killed.
-    fn clients(&self, summary: &mut Summary) -> anyhow::Result<()> {
-        if let Some(reason) = super::web::missing() {
+    fn test_clients(&self, summary: &mut Summary) -> anyhow::Result<()> {
+        if let Some(reason) = super::web::skip_reason() {
             summary.skip(format!("clients and bots on a cluster: {reason}"));
             return Ok(());
         }
         browser::install()?;
         // Start a fresh Cassandra cluster for each group of tests, because every test leaves a keyspace
         // behind. Each keyspace takes 10 to 25 MB of the server's small heap.
-        let start = || Cluster::ours(ClusterLayout { first: FIRST }, self.settings.clone());
+        let start = || {
+            Cluster::start_guarded(ClusterLayout { first_octet: CASSANDRA_LAST_OCTET }, self.settings.clone())
+        };
         let cluster = start()?;
         let mut comet = browser::playwright();
-        comet.args(["genesys/comet.mjs", "accounts/", "flows/answers.mjs"]).envs(cluster.variables()?);
+        comet.args(["genesys/comet.mjs", "accounts/", "flows/answers.mjs"]).envs(cluster.env_vars()?);
         step::run_within("CometD clients and staff accounts", &mut comet, self.limit)?;
         drop(cluster);
         let cluster = start()?;
         for file in ["genesys/pollers.mjs", "flows/kills.mjs", "flows/contacts.mjs", "edge.mjs"] {
-            step::run_within(file, browser::script(file).envs(cluster.variables()?), self.limit)?;
+            step::run_within(file, browser::script(file).envs(cluster.env_vars()?), self.limit)?;
         }
         Ok(())
     }
@@ -271,9 +279,9 @@ impl On {
 
 /// The compiled test binary. xtask runs this binary directly. With `cargo test`, a timeout would kill only
 /// Cargo and leave the tests running.
-struct Binary(PathBuf);
+struct TestBinary(PathBuf);
 
-fn binary() -> anyhow::Result<Binary> {
+fn binary() -> anyhow::Result<TestBinary> {
     let mut build = step::cargo(&[
         "test",
         "--workspace",
@@ -292,19 +300,18 @@ fn binary() -> anyhow::Result<Binary> {
         path.filter(|_| target["kind"][0] == "test").map(PathBuf::from)
     };
     let mut found = messages.filter_map(|message| ours(&message));
-    found.next().map(Binary).context("cargo did not print the path of the Cassandra test binary")
+    found.next().map(TestBinary).context("cargo did not print the path of the Cassandra test binary")
 }
 
-impl Binary {
+impl TestBinary {
     fn command(&self, filter: &[&str]) -> anyhow::Result<Command> {
         let mut command = Command::new(&self.0);
-        command.args(filter).current_dir(step::root());
-        command.env("CARGO_TARGET_DIR", std::path::absolute(step::target())?);
+        command.args(filter).current_dir(step::repo_root());
+        command.env("CARGO_TARGET_DIR", std::path::absolute(step::target_dir())?);
         Ok(command)
     }
 
-    /// Returns the number of tests that match the filter.
-    fn list(&self, filter: &[&str]) -> anyhow::Result<usize> {
+    fn count_matching(&self, filter: &[&str]) -> anyhow::Result<usize> {
         let listed = self.command(filter)?.arg("--list").stdin(Stdio::null()).output()?;
         if !listed.status.success() {
             bail!("the tests on Cassandra cannot be listed");

@@ -14,21 +14,20 @@ use holdfast_testkit::process::State;
 use holdfast_testkit::step;
 use holdfast_testkit::wait::{Wait, pause};
 
-use crate::cluster::Program;
+use crate::cluster::BinaryChoice;
 use crate::drill::testbed;
 use crate::load::center::PASSWORD;
 
 /// The default scenarios: every scenario that a cluster of three nodes can survive.
-const ALL: &str = "noop,kill,kill-leader,freeze,cut-peers,cut-store,slow-store,full-store,clock,drain,rolling,\
+const DEFAULT_SCENARIOS: &str = "noop,kill,kill-leader,freeze,cut-peers,cut-store,slow-store,full-store,clock,drain,rolling,\
                    flood,custom,stuck,slow-disk,slow-node,stutter,flap";
-/// The interval at which dead nodes are restarted.
 const RESTART_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Run `holdfast drill` on a temporary cluster whose dead nodes are restarted.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Scenarios for `holdfast drill`
-    #[arg(long, value_delimiter = ',', default_value = ALL, value_name = "SCENARIO")]
+    #[arg(long, value_delimiter = ',', default_value = DEFAULT_SCENARIOS, value_name = "SCENARIO")]
     scenario: Vec<String>,
     /// Rounds per scenario
     #[arg(long, default_value_t = 1, value_name = "N")]
@@ -43,20 +42,19 @@ pub struct Args {
     #[arg(long, value_name = "MS")]
     most: Option<u32>,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
-/// Runs the drill, and returns an error if the drill fails.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let binary = args.program.get()?;
-    let home = step::target().join("drill/shipped");
+    let binary = args.program.path()?;
+    let home = step::target_dir().join("drill/shipped");
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
-    let (store, _servers) = testbed::store(1, Duration::ZERO)?;
-    store.prepare(&binary, true)?;
-    let plan = testbed::draw(home.join("cluster"), (binary.clone(), store), args.nodes)?;
+    let (store, _servers) = testbed::ensure_store(1, Duration::ZERO)?;
+    store.apply_schema(&binary, true)?;
+    let plan = testbed::plan_cluster(home.join("cluster"), (binary.clone(), store), args.nodes)?;
     let center = home.join("center.toml");
-    std::fs::write(&center, canaries(&binary)?)?;
-    let (guard, key) = testbed::settle(plan, &center)?;
+    std::fs::write(&center, canary_center(&binary)?)?;
+    let (guard, key) = testbed::start_cluster(plan, &center)?;
     let _supervisor = Supervisor::start(guard.0.clone());
     let slot = guard.0.plan.nodes.first().context("the cluster has no nodes")?;
     let mut drill = Command::new(&binary);
@@ -67,7 +65,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     drill.args(["--break", &format!("touch {}", broken.display())]);
     drill.args(["--mend", &format!("rm {}", broken.display())]).arg("--report").arg(&report);
     drill.args(args.most.map(|most| format!("--most={most}")));
-    fails_to_start(drill.env("HOLDFAST_KEY", key), &report)?;
+    check_failed_start(drill.env("HOLDFAST_KEY", key), &report)?;
     drill.env_remove("HOLDFAST_DRILL_PASSWORD");
     let status = drill.status().context("holdfast drill cannot be run")?;
     ensure!(!broken.exists(), "the custom scenario's fault was not repaired");
@@ -75,15 +73,15 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let page = std::fs::read_to_string(report.join("report.html"))?;
     ensure!(page.contains(guard.0.plan.store.keyspace()), "the report must name the keyspace");
     if args.scenario == ["kill"] {
-        is_counted(&guard.0, "holdfast_send_seconds_count", r#"drill="true",outcome="ok""#)?;
-        is_counted(&guard.0, "holdfast_takeover_seconds_count", r#"drill="true",phase="deposed""#)?;
+        wait_for_metric(&guard.0, "holdfast_send_seconds_count", r#"drill="true",outcome="ok""#)?;
+        wait_for_metric(&guard.0, "holdfast_takeover_seconds_count", r#"drill="true",phase="deposed""#)?;
     }
     Ok(())
 }
 
 /// Checks that a drill with a wrong password fails to start and does not overwrite the existing history file.
 /// The caller then runs a second drill. Its success proves that the failed drill left no lock behind.
-fn fails_to_start(drill: &mut Command, report: &Path) -> anyhow::Result<()> {
+fn check_failed_start(drill: &mut Command, report: &Path) -> anyhow::Result<()> {
     let history = report.join("history.jsonl");
     std::fs::create_dir_all(report)?;
     std::fs::write(&history, "earlier")?;
@@ -97,15 +95,14 @@ fn fails_to_start(drill: &mut Command, report: &Path) -> anyhow::Result<()> {
 /// Waits until a node reports a nonzero value for the metric `name` with these labels. Drill traffic must
 /// have the `drill` label, because the SLO rules use that label to exclude such traffic from the error
 /// budget.
-fn is_counted(cluster: &Cluster, name: &str, label: &str) -> anyhow::Result<()> {
+fn wait_for_metric(cluster: &Cluster, name: &str, label: &str) -> anyhow::Result<()> {
     Wait::within(Duration::from_secs(90)).until(name, || {
         let mut snapshots = cluster.nodes().filter_map(|node| node.snapshot().ok());
         Ok(snapshots.any(|snapshot| snapshot.sum(name, label) > 0.0).then_some(()))
     })
 }
 
-/// The contact center configuration for the drill's synthetic conversations (its canaries).
-pub fn canaries(binary: &Path) -> anyhow::Result<String> {
+pub fn canary_center(binary: &Path) -> anyhow::Result<String> {
     let printed =
         Command::new(binary).args(["drill", "--canaries"]).env("HOLDFAST_DRILL_PASSWORD", PASSWORD).output();
     let printed = printed.context("holdfast drill cannot be run")?;
@@ -135,7 +132,6 @@ impl Supervisor {
     }
 }
 
-/// Restarts every node that has exited.
 fn restart_dead_nodes(cluster: &Cluster) {
     for node in cluster.nodes().filter(|node| node.state() == State::Gone) {
         if let Err(error) = cluster.start(node.slot.number) {

@@ -9,7 +9,7 @@ use crate::k8s;
 /// The test's command. The test uses a debug build, so the limits on failover pauses are not checked. The
 /// message rate is half the default. The default rate would saturate two cores, and requests would then time
 /// out whenever a process starts.
-const TEST: &str = "xtask k8s test --debug --rate 25 --step upgrade,rollback,scale-up,scale-down,delete-pod,kill-leader,kill-edge,freeze,cut,\
+const TEST_COMMAND: &str = "xtask k8s test --debug --rate 25 --step upgrade,rollback,scale-up,scale-down,delete-pod,kill-leader,kill-edge,freeze,cut,\
                     power-off,drain,lose-first";
 
 /// Tests the chart on a cluster. Starts the cluster first if none is running.
@@ -18,7 +18,7 @@ pub fn test(summary: &mut Summary) -> anyhow::Result<()> {
         |name, arguments: &str| step::run(name, &mut step::cargo(&arguments.split(' ').collect::<Vec<_>>()));
     let was_running = k8s::is_running();
     let started = run("start Kubernetes", "xtask k8s up");
-    let tested = started.is_ok().then(|| run("on Kubernetes", TEST));
+    let tested = started.is_ok().then(|| run("on Kubernetes", TEST_COMMAND));
     if !was_running {
         // Stop the cluster even after a failed start, because a partly created cluster would block the next
         // start.
@@ -38,6 +38,6 @@ mod tests {
 
     #[test]
     fn the_test_command_parses() {
-        assert!(crate::Task::try_parse_from(super::TEST.split(' ')).is_ok());
+        assert!(crate::Task::try_parse_from(super::TEST_COMMAND.split(' ')).is_ok());
     }
 }

@@ -82,7 +82,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     if filter.is_empty() {
         build(args)?;
     }
-    let mut simulation = parts.contains(&Part::Simulation).then(|| rust::simulate(&filter)).transpose()?;
+    let mut simulation =
+        parts.contains(&Part::Simulation).then(|| rust::start_simulation(&filter)).transpose()?;
     for (number, part) in (1..).zip(&parts) {
         eprintln!("\n=== [{number}/{}] {}", parts.len(), part.name());
         summary.record(part.name(), |summary| run_part(*part, args, &filter, &mut simulation, summary));
@@ -110,7 +111,7 @@ fn plan(args: &Args, filter: &[&str], summary: &mut Summary) -> anyhow::Result<V
         if !filter.is_empty() && !part.is_needed_for(filter)? {
             continue;
         }
-        tools::install(part.programs())?;
+        tools::install(part.required_programs())?;
         match part.skip_reason() {
             Some(reason) => summary.skip(format!("{}: {reason}", part.name())),
             None => parts.push(part),
@@ -137,13 +138,13 @@ fn run_part(
 ) -> anyhow::Result<()> {
     let run = |mut command: Command| step::run(part.name(), &mut command).map(drop);
     match part {
-        Part::Rust => run(rust::general(filter)?).and_then(|()| quick::check()),
+        Part::Rust => run(rust::unit_and_other_tests(filter)?).and_then(|()| quick::check()),
         Part::Doctests => run(rust::cargo_test(&["--doc"])),
         Part::Pages => web::run_scripts(&["test"]),
         Part::Rules => dashboards::test_rules(),
         Part::EndToEnd => run(rust::end_to_end(filter)?),
-        Part::OpenApi => run(Command::new(step::root().join("tests/openapi/run.sh"))),
-        Part::Email => run(Command::new(step::root().join("tests/interop/email/run.sh"))),
+        Part::OpenApi => run(Command::new(step::repo_root().join("tests/openapi/run.sh"))),
+        Part::Email => run(Command::new(step::repo_root().join("tests/interop/email/run.sh"))),
         Part::Browser => browser::test(part.name()),
         Part::Chart => chart::test(filter).map(drop),
         Part::Kubernetes => kubernetes::test(summary),

@@ -66,7 +66,6 @@ impl Part {
         }
     }
 
-    /// Its name in the output.
     pub fn name(self) -> &'static str {
         match self {
             Self::Rust => "unit and library tests",
@@ -89,13 +88,12 @@ impl Part {
         match self {
             Self::Chart => rust::has_match(&["--test=chart"], filter),
             Self::Cassandra => rust::has_match(&["--test=cassandra"], filter),
-            Self::Simulation => rust::has_match(&rust::SIMULATION, filter),
+            Self::Simulation => rust::has_match(&rust::SIMULATION_TARGETS, filter),
             _ => Ok(true),
         }
     }
 
-    /// The programs to install for it, if they are missing.
-    pub fn programs(self) -> &'static [&'static str] {
+    pub fn required_programs(self) -> &'static [&'static str] {
         match self {
             Self::Rust => &[rust::NEXTEST],
             Self::EndToEnd => &["curl", "jq", "openssl", "python3"],
@@ -108,18 +106,17 @@ impl Part {
         }
     }
 
-    /// Why it cannot run on this machine.
     pub fn skip_reason(self) -> Option<String> {
         let is_missing = |name: &str| format!("{name} is missing");
         match self {
             Self::Rust | Self::Doctests | Self::EndToEnd | Self::Simulation => None,
-            Self::Pages => web::missing(),
-            Self::Rules => (!step::installed(PROMTOOL)).then(|| is_missing(PROMTOOL)),
+            Self::Pages => web::skip_reason(),
+            Self::Rules => (!step::is_installed(PROMTOOL)).then(|| is_missing(PROMTOOL)),
             Self::OpenApi => (!tools::has_python()).then(|| is_missing("Python 3.15 or later with pip")),
             Self::Email => missing_for_email().map(is_missing),
-            Self::Browser => browser::missing(),
-            Self::Chart => chart::missing().map(is_missing),
-            Self::Kubernetes => k8s::missing().map(is_missing),
+            Self::Browser => browser::skip_reason(),
+            Self::Chart => chart::missing_program().map(is_missing),
+            Self::Kubernetes => k8s::missing_requirement().map(is_missing),
             Self::Cassandra => cassandra::missing_if_optional().map(is_missing),
         }
     }

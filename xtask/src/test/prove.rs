@@ -28,7 +28,7 @@ pub struct Args {
 }
 
 /// The name and the Cargo arguments of each step.
-fn parts(args: &Args) -> Vec<(&'static str, String)> {
+fn steps(args: &Args) -> Vec<(&'static str, String)> {
     let model = ("protocol model", "test --release -p holdfast-sim --test model".to_owned());
     if args.short {
         return vec![
@@ -59,10 +59,9 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
     ]
 }
 
-/// Runs all steps, and returns an error if any step failed.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let mut results = Vec::new();
-    for (name, arguments) in parts(args) {
+    for (name, arguments) in steps(args) {
         let ran = step::run(name, &mut step::cargo(&arguments.split(' ').collect::<Vec<_>>()));
         results.push((name, arguments, ran));
     }
@@ -85,7 +84,7 @@ mod tests {
 
     #[test]
     fn every_xtask_step_parses() {
-        let parts = [false, true].map(|short| parts(&Args { minutes: 3, short }));
+        let parts = [false, true].map(|short| steps(&Args { minutes: 3, short }));
         for (name, arguments) in
             parts.iter().flatten().filter(|(_, arguments)| arguments.starts_with("xtask"))
         {

@@ -33,10 +33,10 @@ const UNIT: [&str; 2] = ["--lib", "--test=tidy"];
 const END_TO_END: [&str; 1] = ["--test=it"];
 
 /// Name prefixes of the end-to-end tests to run. Those of `crash` kill a node and check that nothing is lost.
-const INCLUDED: [&str; 3] = ["api::", "crash::kills::", "crash::disposition::"];
+const INCLUDED_PREFIXES: [&str; 3] = ["api::", "crash::kills::", "crash::disposition::"];
 
 /// Name prefixes of the tests to omit: those that take several seconds, or need another program.
-const OMITTED: &[&str] = &[
+const OMITTED_PREFIXES: &[&str] = &[
     "api::center::",
     "api::outbound::digests::",
     "center::tests::secrets::many_errors",
@@ -67,14 +67,17 @@ const OMITTED: &[&str] = &[
 /// Builds and runs the quick tests, and prints which tests only the full run covers.
 pub fn run() -> anyhow::Result<()> {
     step::run("build the tests", cargo_test(&UNIT).args(END_TO_END).arg("--no-run"))?;
-    let unit = rust::list(cargo_test(&UNIT), &[])?;
-    let end_to_end = rust::list(cargo_test(&END_TO_END), &[])?;
-    check_prefixes(&[OMITTED, &INCLUDED].concat(), &[unit.as_slice(), &end_to_end].concat())?;
+    let unit = rust::list_tests(cargo_test(&UNIT), &[])?;
+    let end_to_end = rust::list_tests(cargo_test(&END_TO_END), &[])?;
+    check_prefixes(
+        &[OMITTED_PREFIXES, &INCLUDED_PREFIXES].concat(),
+        &[unit.as_slice(), &end_to_end].concat(),
+    )?;
 
-    let is_quick = |name: &&String| !has_prefix(name, OMITTED);
+    let is_quick = |name: &&String| !has_prefix(name, OMITTED_PREFIXES);
     let slow: Vec<_> = unit.iter().filter(|name| !is_quick(name)).collect();
     let selected: Vec<_> =
-        end_to_end.iter().filter(|name| has_prefix(name, &INCLUDED)).filter(is_quick).collect();
+        end_to_end.iter().filter(|name| has_prefix(name, &INCLUDED_PREFIXES)).filter(is_quick).collect();
     let mut summary = Summary::default();
     summary.record("unit tests and tidy", |_| {
         let skips = slow.iter().flat_map(|name| ["--skip", name]);
@@ -124,8 +127,8 @@ fn check_prefixes(prefixes: &[&str], names: &[String]) -> anyhow::Result<()> {
 
 /// Checks the prefixes against the full run's build, so that CI notices a stale one.
 pub fn check() -> anyhow::Result<()> {
-    let names = rust::list(rust::cargo_test(&["--tests"]), &[])?;
-    check_prefixes(&[OMITTED, &INCLUDED].concat(), &names)
+    let names = rust::list_tests(rust::cargo_test(&["--tests"]), &[])?;
+    check_prefixes(&[OMITTED_PREFIXES, &INCLUDED_PREFIXES].concat(), &names)
 }
 
 #[cfg(test)]

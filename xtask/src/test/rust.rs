@@ -8,26 +8,25 @@ use serde_json::Value;
 
 use super::background::Background;
 
-/// The preferred test runner.
 pub const NEXTEST: &str = "cargo-nextest";
 
 /// The model checker and the simulation. The latter's tests share their results, so they need one process.
-pub const SIMULATION: [&str; 2] = ["--test=model", "--test=sim"];
+pub const SIMULATION_TARGETS: [&str; 2] = ["--test=model", "--test=sim"];
 
 /// The test targets that have a part of their own. Every other target runs with the unit tests.
-const SEPARATE: [&str; 5] = ["it", "cassandra", "chart", "model", "sim"];
+const SEPARATE_TARGETS: [&str; 5] = ["it", "cassandra", "chart", "model", "sim"];
 
 /// Always selects the whole workspace: for fewer packages, Cargo rebuilds libraries with other features.
 pub fn cargo_test(arguments: &[&str]) -> Command {
     step::cargo(&[&["test", "--workspace", "--no-fail-fast"], arguments].concat())
 }
 
-/// The unit tests, and every test target that is not in `SEPARATE`.
-pub fn general(filter: &[&str]) -> anyhow::Result<Command> {
+/// The unit tests, and every test target that is not in `SEPARATE_TARGETS`.
+pub fn unit_and_other_tests(filter: &[&str]) -> anyhow::Result<Command> {
     let mut command = runner(filter);
     if uses_nextest(filter) {
         // `--lib` and `--bins` would also compile the targets with `test = false`, which have no tests.
-        let separate = SEPARATE.map(|name| format!("binary(={name})")).join(" | ");
+        let separate = SEPARATE_TARGETS.map(|name| format!("binary(={name})")).join(" | ");
         command.args(["--tests", "--filterset", &format!("not (kind(test) & ({separate}))")]);
     } else {
         let metadata = stdout(&mut step::cargo(&["metadata", "--no-deps", "--format-version=1"]))?;
@@ -41,7 +40,8 @@ fn general_targets(metadata: &Value) -> anyhow::Result<Vec<String>> {
     let packages = metadata["packages"].as_array().context("cargo metadata lists no packages")?;
     let targets = packages.iter().filter_map(|package| package["targets"].as_array()).flatten();
     let tests = targets.filter(|target| target["kind"][0] == "test");
-    let names = tests.filter_map(|target| target["name"].as_str()).filter(|name| !SEPARATE.contains(name));
+    let names =
+        tests.filter_map(|target| target["name"].as_str()).filter(|name| !SEPARATE_TARGETS.contains(name));
     Ok(names.map(|name| format!("--test={name}")).collect())
 }
 
@@ -56,7 +56,7 @@ pub fn end_to_end(filter: &[&str]) -> anyhow::Result<Command> {
 
 /// cargo-nextest rejects most options of the standard harness, such as `--nocapture`.
 fn uses_nextest(filter: &[&str]) -> bool {
-    step::installed(NEXTEST) && !filter.iter().any(|word| word.starts_with('-'))
+    step::is_installed(NEXTEST) && !filter.iter().any(|word| word.starts_with('-'))
 }
 
 fn runner(filter: &[&str]) -> Command {
@@ -73,24 +73,23 @@ fn runner(filter: &[&str]) -> Command {
 
 /// Whether the debug build of these targets has a test that matches the filter.
 pub fn has_match(targets: &[&str], filter: &[&str]) -> anyhow::Result<bool> {
-    Ok(!list(cargo_test(targets), filter)?.is_empty())
+    Ok(!list_tests(cargo_test(targets), filter)?.is_empty())
 }
 
-/// The names of the tests that a `cargo test` command would run.
-pub fn list(mut cargo_test: Command, filter: &[&str]) -> anyhow::Result<Vec<String>> {
+pub fn list_tests(mut cargo_test: Command, filter: &[&str]) -> anyhow::Result<Vec<String>> {
     let list = stdout(cargo_test.args(["--quiet", "--", "--list"]).args(filter))?;
     Ok(list.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
 }
 
 /// Starts the model checker and the simulation. The debug build searches small bounds and runs a few seeds;
 /// `cargo xtask prove --short` does the rest. A test that is selected by name runs optimized, in full.
-pub fn simulate(filter: &[&str]) -> anyhow::Result<Background> {
+pub fn start_simulation(filter: &[&str]) -> anyhow::Result<Background> {
     let mut command = if filter.is_empty() {
         cargo_test(&[])
     } else {
         step::cargo(&["test", "--no-fail-fast", "--release", "-p", "holdfast-sim"])
     };
-    Background::start("model and simulation", command.args(SIMULATION).arg("--").args(filter))
+    Background::start("model and simulation", command.args(SIMULATION_TARGETS).arg("--").args(filter))
 }
 
 fn stdout(command: &mut Command) -> anyhow::Result<String> {

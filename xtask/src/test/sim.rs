@@ -35,7 +35,6 @@ pub struct Args {
     broken: Option<String>,
 }
 
-/// Builds the simulation, and runs the tests that the options select.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let (tests, settings) = args.tests();
     let mut cargo = step::cargo(&[

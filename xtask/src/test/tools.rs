@@ -11,8 +11,7 @@ use holdfast_testkit::step;
 use super::rust::NEXTEST;
 use crate::k8s::conda;
 
-/// Each program, and the packages that provide it.
-const PACKAGES: [(&str, &[&str]); 8] = [
+const PACKAGES_BY_PROGRAM: [(&str, &[&str]); 8] = [
     (NEXTEST, &["cargo-nextest>=0.9.100"]),
     ("npm", &["nodejs>=26,<27"]),
     ("python3", &["python=3.15", "pip"]),
@@ -28,7 +27,7 @@ const PACKAGES: [(&str, &[&str]); 8] = [
 pub fn extend_path() -> anyhow::Result<()> {
     let mut path: Vec<PathBuf> = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
     let root = root()?;
-    let folders = PACKAGES.map(|(program, _)| root.join(program).join("bin"));
+    let folders = PACKAGES_BY_PROGRAM.map(|(program, _)| root.join(program).join("bin"));
     if folders.iter().all(|folder| path.contains(folder)) {
         return Ok(());
     }
@@ -40,8 +39,8 @@ pub fn extend_path() -> anyhow::Result<()> {
 
 /// Installs those of the programs that are missing. After a failure, the tests that need one are skipped.
 pub fn install(programs: &[&str]) -> anyhow::Result<()> {
-    for (program, packages) in PACKAGES {
-        if !programs.contains(&program) || step::installed(program) {
+    for (program, packages) in PACKAGES_BY_PROGRAM {
+        if !programs.contains(&program) || step::is_installed(program) {
             continue;
         }
         if !conda::is_installed() {
@@ -63,7 +62,7 @@ pub fn install(programs: &[&str]) -> anyhow::Result<()> {
 
 fn root() -> std::io::Result<PathBuf> {
     std::path::absolute(
-        env::var_os("HOLDFAST_CACHE").map_or_else(step::target, PathBuf::from).join("test-tools"),
+        env::var_os("HOLDFAST_CACHE").map_or_else(step::target_dir, PathBuf::from).join("test-tools"),
     )
 }
 
@@ -77,7 +76,7 @@ pub fn has_python() -> bool {
 pub fn skipped_end_to_end() -> Vec<String> {
     let programs = ["curl", "jq", "openssl", "python3", "nginx", "psql", "systemd-analyze"].into_iter();
     let missing =
-        programs.filter(|name| !step::installed(name) && !Path::new("/usr/sbin").join(name).is_file());
+        programs.filter(|name| !step::is_installed(name) && !Path::new("/usr/sbin").join(name).is_file());
     let missing = missing.chain((!holdfast_testkit::cassandra::is_root()).then_some("root"));
     missing.map(|name| format!("end-to-end tests that need {name}")).collect()
 }

@@ -18,12 +18,11 @@ pub struct Args {
     check: bool,
 }
 
-/// The oldest supported Node.js version.
-const NODE: (u32, u32) = (26, 0);
+const NODE_JS_VERSION_MIN: (u32, u32) = (26, 0);
 
 /// Builds the pages. With `--check`, fails if the result differs from the committed `web/dist`.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    if let Some(missing) = missing() {
+    if let Some(missing) = skip_reason() {
         if args.check {
             eprintln!("\n!!! SKIPPED: the pages: {missing}; web/dist is not checked\n");
             return Ok(());
@@ -48,25 +47,29 @@ pub(super) fn run_scripts(scripts: &[&str]) -> anyhow::Result<()> {
 
 fn npm(arguments: &[&str]) -> Command {
     let mut command = Command::new("npm");
-    command.args(arguments).current_dir(step::root().join("web"));
+    command.args(arguments).current_dir(step::repo_root().join("web"));
     command
 }
 
-/// Returns the reason why this machine cannot build the pages, or `None` if Node.js and npm are usable.
-pub(super) fn missing() -> Option<String> {
-    if !step::installed("node") || !step::installed("npm") {
+pub(super) fn skip_reason() -> Option<String> {
+    if !step::is_installed("node") || !step::is_installed("npm") {
         return Some("node or npm is missing".to_owned());
     }
     let printed = Command::new("node").arg("--version").output().ok()?;
     let version = String::from_utf8_lossy(&printed.stdout).trim().trim_start_matches('v').to_owned();
     let mut parts = version.split('.').map_while(|part| part.parse().ok());
     let found = (parts.next()?, parts.next()?);
-    (found < NODE).then(|| format!("Node {version} is too old; {}.{} or later is required", NODE.0, NODE.1))
+    (found < NODE_JS_VERSION_MIN).then(|| {
+        format!(
+            "Node {version} is too old; {}.{} or later is required",
+            NODE_JS_VERSION_MIN.0, NODE_JS_VERSION_MIN.1
+        )
+    })
 }
 
 fn committed() -> anyhow::Result<()> {
     let mut git = Command::new("git");
-    let status = git.args(["status", "--porcelain", "web/dist"]).current_dir(step::root()).output();
+    let status = git.args(["status", "--porcelain", "web/dist"]).current_dir(step::repo_root()).output();
     let status = status.context("cannot run git")?;
     if !status.status.success() {
         bail!("git status failed: {}", String::from_utf8_lossy(&status.stderr).trim());

@@ -33,8 +33,7 @@ fn commands() -> Vec<(&'static str, Command)> {
     ]
 }
 
-/// A map with every field populated.
-fn map() -> Map {
+fn populated_map() -> Map {
     let mut log = Log::bootstrapped(3);
     let a = log.join("a");
     log.join("b");
@@ -53,5 +52,5 @@ fn commands_keep_their_stored_format() {
 
 #[test]
 fn the_map_keeps_its_stored_format() {
-    check(FILE, "map", &map());
+    check(FILE, "map", &populated_map());
 }

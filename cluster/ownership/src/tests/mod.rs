@@ -5,7 +5,7 @@ mod properties;
 mod scripts;
 
 use super::{
-    Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, Rejection, Shard, apply,
+    Addresses, Command, Incarnation, Join, Map, NodeName, Nonce, Outcome, Reason, Rejection, Shard, apply,
 };
 
 /// A map, and the log index of the last command applied to it.
@@ -18,11 +18,11 @@ struct Log {
 impl Log {
     fn bootstrapped(shards: u16) -> Self {
         let mut log = Self::default();
-        assert_eq!(log.put(&Command::Found { generation: 7, shards }), Ok(Answer::Done));
+        assert_eq!(log.put(&Command::Found { generation: 7, shards }), Ok(Outcome::Done));
         log
     }
 
-    fn put(&mut self, command: &Command) -> Result<Answer, Rejection> {
+    fn put(&mut self, command: &Command) -> Result<Outcome, Rejection> {
         self.index += 1;
         apply(&mut self.map, command, self.index)
     }
@@ -30,17 +30,17 @@ impl Log {
     fn join(&mut self, node: &str) -> Incarnation {
         let nonce = self.index + 1;
         match self.put(&join(node, u128::from(nonce))) {
-            Ok(Answer::Joined(incarnation)) => incarnation,
+            Ok(Outcome::Joined(incarnation)) => incarnation,
             other => panic!("{other:?}"),
         }
     }
 
-    fn evict(&mut self, incarnation: Incarnation) -> Result<Answer, Rejection> {
+    fn evict(&mut self, incarnation: Incarnation) -> Result<Outcome, Rejection> {
         self.put(&Command::Evict { incarnation, reason: Reason::Silent })
     }
 
-    fn release(&mut self, shard: Shard, to: Option<Incarnation>) -> Result<Answer, Rejection> {
-        let holding = self.map.holding(shard).unwrap();
+    fn release(&mut self, shard: Shard, to: Option<Incarnation>) -> Result<Outcome, Rejection> {
+        let holding = self.map.ownership(shard).unwrap();
         self.put(&Command::Release { shard, epoch: holding.epoch, by: holding.owner.unwrap(), to })
     }
 
@@ -49,17 +49,17 @@ impl Log {
         let mut moved = 0;
         loop {
             let owners: Vec<Incarnation> = self.map.incarnations().keys().copied().collect();
-            let next = owners.iter().find_map(|at| super::surplus(&self.map, *at).first().copied());
+            let next = owners.iter().find_map(|at| super::surplus_shards(&self.map, *at).first().copied());
             let Some((shard, to)) = next else { return moved };
-            assert!(matches!(self.release(shard, Some(to)), Ok(Answer::Released { .. })));
+            assert!(matches!(self.release(shard, Some(to)), Ok(Outcome::Released { .. })));
             moved += 1;
             assert!(moved <= 10 * usize::from(self.map.shard_count()), "rebalancing does not converge");
         }
     }
 
     /// The number of shards of each active incarnation, in join order.
-    fn loads(&self) -> Vec<usize> {
-        let up = self.map.incarnations().iter().filter(|(_, info)| info.state.owns());
+    fn shard_counts(&self) -> Vec<usize> {
+        let up = self.map.incarnations().iter().filter(|(_, info)| info.state.can_own_shards());
         up.map(|(at, _)| self.map.owned_by(*at).count()).collect()
     }
 }

@@ -3,7 +3,7 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use super::super::{Answer, Command, Epoch, Incarnation, Map, NodeName, Reason, Shard, State, apply};
+use super::super::{Command, Epoch, Incarnation, Map, NodeName, Outcome, Reason, Shard, State, apply};
 use super::{Log, join};
 
 const NODES: [&str; 4] = ["a", "b", "c", "d"];
@@ -33,10 +33,9 @@ fn command() -> impl Strategy<Value = Command> {
     ]
 }
 
-/// A valid release of the shard that `pick` selects.
 fn valid_release(map: &Map, pick: u64) -> Option<Command> {
     let shard = Shard(u16::try_from(pick % 8).unwrap());
-    let holding = map.holding(shard)?;
+    let holding = map.ownership(shard)?;
     Some(Command::Release { shard, epoch: holding.epoch, by: holding.owner?, to: None })
 }
 
@@ -46,7 +45,7 @@ fn script() -> impl Strategy<Value = Vec<(Command, Option<u64>)>> {
 }
 
 /// Runs a script on a bootstrapped map, passing each command to `see` with the map before and after it.
-fn run(script: &[(Command, Option<u64>)], mut see: impl FnMut(&Map, &Command, &Map)) -> Log {
+fn run_script(script: &[(Command, Option<u64>)], mut see: impl FnMut(&Map, &Command, &Map)) -> Log {
     let mut log = Log::bootstrapped(8);
     for (command, pick) in script {
         let command = pick.and_then(|pick| valid_release(&log.map, pick)).unwrap_or_else(|| command.clone());
@@ -65,7 +64,7 @@ fn spread_of(map: &Map) -> Option<(usize, usize)> {
 proptest! {
     #[test]
     fn a_change_of_owner_raises_the_epoch_and_nothing_lowers_it(script in script()) {
-        run(&script, |before, command, after| {
+        run_script(&script, |before, command, after| {
             for ((shard, was), (_, is)) in before.shards().zip(after.shards()) {
                 assert!(is.epoch >= was.epoch, "{command} lowered the epoch of {shard}");
                 assert!(is.owner == was.owner || is.epoch > was.epoch, "{command}: {shard} kept its epoch");
@@ -76,22 +75,22 @@ proptest! {
 
     #[test]
     fn every_owner_is_up_or_draining(script in script()) {
-        run(&script, |_, command, after| {
+        run_script(&script, |_, command, after| {
             for (shard, holding) in after.shards() {
                 let state = holding.owner.map(|owner| after.state(owner).unwrap());
-                assert!(state.is_none_or(State::owns), "after {command}, the owner of {shard} is {state:?}");
+                assert!(state.is_none_or(State::can_own_shards), "after {command}, the owner of {shard} is {state:?}");
             }
         });
     }
 
     #[test]
     fn a_shard_leaves_an_active_owner_only_by_its_release(script in script()) {
-        run(&script, |before, command, after| {
+        run_script(&script, |before, command, after| {
             for ((shard, was), (_, is)) in before.shards().zip(after.shards()) {
                 let Some(owner) = was.owner.filter(|_| was != is) else { continue };
                 let released = matches!(command, Command::Release { shard: of, epoch, by, .. }
                     if (*of, *epoch, *by) == (shard, was.epoch, owner));
-                let ended = !after.state(owner).unwrap().owns();
+                let ended = !after.state(owner).unwrap().can_own_shards();
                 assert!(released || ended, "{command} moved {shard} without a release or eviction");
             }
         });
@@ -100,7 +99,7 @@ proptest! {
     #[test]
     fn an_incarnation_never_moves_back_and_its_number_is_never_reused(script in script()) {
         let mut given = std::collections::BTreeSet::new();
-        run(&script, |before, command, after| {
+        run_script(&script, |before, command, after| {
             for at in 1..=before.newest.0 {
                 let (was, is) = (before.state(Incarnation(at)), after.state(Incarnation(at)));
                 assert!(is >= was, "{at} went from {was:?} to {is:?} by {command}");
@@ -123,36 +122,36 @@ proptest! {
 
     #[test]
     fn an_eviction_keeps_a_balanced_map_balanced(script in script(), pick in any::<usize>()) {
-        let mut log = run(&script, |_, _, _| ());
+        let mut log = run_script(&script, |_, _, _| ());
         log.join("a");
         log.rebalance();
         let incarnations: Vec<Incarnation> = log.map.in_state(State::Up).collect();
         log.evict(incarnations[pick % incarnations.len()]).unwrap();
         if let Some((least, most)) = spread_of(&log.map) {
-            prop_assert!(most - least <= 1, "{:?}", log.loads());
+            prop_assert!(most - least <= 1, "{:?}", log.shard_counts());
         }
     }
 
     #[test]
     fn releasing_the_surplus_balances_the_map_without_extra_moves(script in script()) {
-        let mut log = run(&script, |_, _, _| ());
+        let mut log = run_script(&script, |_, _, _| ());
         log.join("a");
         let share = 8 / log.map.in_state(State::Up).count();
         let over: usize = log.map.in_state(State::Up).map(|at| log.map.owned_by(at).count().saturating_sub(share)).sum();
         let leaving: usize = log.map.in_state(State::Draining).map(|at| log.map.owned_by(at).count()).sum();
         let moved = log.rebalance();
         let (least, most) = spread_of(&log.map).unwrap();
-        prop_assert!(most - least <= 1 && moved <= over + leaving, "{:?} after {moved}", log.loads());
+        prop_assert!(most - least <= 1 && moved <= over + leaving, "{:?} after {moved}", log.shard_counts());
     }
 
     #[test]
     fn the_same_commands_give_the_same_map(script in script()) {
-        prop_assert_eq!(run(&script, |_, _, _| ()).map, run(&script, |_, _, _| ()).map);
+        prop_assert_eq!(run_script(&script, |_, _, _| ()).map, run_script(&script, |_, _, _| ()).map);
     }
 
     #[test]
     fn commands_are_idempotent(script in script()) {
-        run(&script, |before, command, after| {
+        run_script(&script, |before, command, after| {
             let mut again = after.clone();
             let answer = apply(&mut again, command, before.newest.0.max(after.newest.0) + 1000);
             // `Forget` drops a node's nonces, so a retried join after it starts a new incarnation.
@@ -168,14 +167,14 @@ proptest! {
         for (command, _) in &script {
             let before = log.map.clone();
             let answer = log.put(command);
-            let unchanged = matches!(answer, Err(_) | Ok(Answer::Unchanged));
+            let unchanged = matches!(answer, Err(_) | Ok(Outcome::Unchanged));
             prop_assert!(!unchanged || log.map == before, "{command}: {answer:?}");
         }
     }
 
     #[test]
     fn the_map_round_trips(script in script()) {
-        let map = run(&script, |_, _, _| ()).map;
+        let map = run_script(&script, |_, _, _| ()).map;
         let bytes = postcard::to_vec(&map).unwrap();
         prop_assert_eq!(postcard::from_bytes::<Map>(&bytes).unwrap(), map);
     }

@@ -23,12 +23,13 @@ impl Receivers {
     }
 
     /// Starts reading a connection, and closes the same peer's previous one.
-    pub(super) fn begin(&mut self, mut connection: Connection) {
+    pub(super) fn start_reading(&mut self, mut connection: Connection) {
         while self.readers.try_join_next().is_some() {}
         self.by_name.retain(|_, reader| !reader.is_finished());
         let name = Arc::clone(&connection.peer().name);
-        let has_room = self.by_name.len() < limits::LISTENERS || self.by_name.contains_key(&name);
-        if !has_room || connection.rehome().is_err() {
+        let has_room =
+            self.by_name.len() < limits::INCOMING_CONNECTIONS_MAX || self.by_name.contains_key(&name);
+        if !has_room || connection.move_to_current_runtime().is_err() {
             return;
         }
         let reader = self.readers.spawn(read(connection, Arc::clone(&self.detector)));

@@ -23,7 +23,7 @@ use crate::link::{Connection, Dialer, LinkState, Peer, PeerId};
 use hearing::Receivers;
 use sending::Senders;
 use verdicts::DetectorTask;
-pub use verdicts::{DetectorFigures, Verdicts};
+pub use verdicts::{DetectorStats, Suspects};
 
 /// The failure detector of this node. Runs until it is stopped or dropped.
 pub struct Detector {
@@ -40,7 +40,7 @@ impl Detector {
     pub fn start(dialer: Dialer) -> io::Result<Self> {
         let detector = Arc::new(DetectorTask::new());
         let own = dialer.identity().id().name;
-        let (intake, arrivals) = mpsc::channel(limits::INTAKE);
+        let (intake, arrivals) = mpsc::channel(limits::QUEUED_CONNECTIONS_MAX);
         let (peers, wanted) = watch::channel(Arc::from([]));
         let stop = CancellationToken::new();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
@@ -57,7 +57,7 @@ impl Detector {
     pub fn watch_workers(&self) -> impl Future<Output = ()> + Send + use<> {
         let (detector, stop) = (Arc::clone(&self.detector), self.stop.clone());
         async move {
-            let mut pulses = interval(limits::PULSE_EVERY);
+            let mut pulses = interval(limits::WORKER_PULSE_INTERVAL);
             pulses.set_missed_tick_behavior(MissedTickBehavior::Delay);
             while stop.run_until_cancelled(pulses.tick()).await.is_some() {
                 detector.pulse();
@@ -67,15 +67,15 @@ impl Detector {
 
     /// The channel to which the peer port passes incoming heartbeat connections.
     #[must_use]
-    pub fn beats(&self) -> mpsc::Sender<Connection> {
+    pub fn connection_sender(&self) -> mpsc::Sender<Connection> {
         self.intake.clone()
     }
 
     /// Sets the incarnations that are monitored and receive heartbeats. This node itself is ignored, and so are
-    /// peers beyond [`limits::SUBJECTS`].
+    /// peers beyond [`limits::WATCHED_PEERS_MAX`].
     pub fn set_peers(&self, peers: &[Peer]) {
         let others = peers.iter().filter(|peer| peer.name != self.own);
-        let peers: Arc<[Peer]> = others.take(limits::SUBJECTS).cloned().collect();
+        let peers: Arc<[Peer]> = others.take(limits::WATCHED_PEERS_MAX).cloned().collect();
         let incarnations: Vec<PeerId> = peers.iter().map(Peer::id).collect();
         self.detector.watch(&incarnations);
         self.peers.send_replace(peers);
@@ -93,14 +93,14 @@ impl Detector {
     }
 
     /// Evaluates a change of a link immediately. May be called on any thread.
-    pub fn link(&self, peer: &PeerId, state: LinkState) {
+    pub fn on_link_change(&self, peer: &PeerId, state: LinkState) {
         self.detector.link(peer, state);
     }
 
     /// The current suspects. The caller is expected to propose the eviction of those that are still up in the
     /// map.
     #[must_use]
-    pub fn verdicts(&self) -> watch::Receiver<Verdicts> {
+    pub fn suspects(&self) -> watch::Receiver<Suspects> {
         self.detector.verdicts()
     }
 
@@ -112,7 +112,7 @@ impl Detector {
 
     /// The counters, and the longest gaps since the last call.
     #[must_use]
-    pub fn figures(&self) -> DetectorFigures {
+    pub fn stats(&self) -> DetectorStats {
         self.detector.figures()
     }
 
@@ -142,7 +142,6 @@ impl std::fmt::Debug for Detector {
     }
 }
 
-/// The thread's main loop.
 async fn run(
     dialer: Dialer,
     detector: Arc<DetectorTask>,
@@ -151,12 +150,12 @@ async fn run(
 ) {
     let mut hearing = Receivers::new(Arc::clone(&detector));
     let mut sending = Senders::new(dialer, Arc::clone(&detector));
-    let mut ticks = interval(limits::TICK);
+    let mut ticks = interval(limits::TICK_INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         tokio::select! {
             _at = ticks.tick() => detector.tick(),
-            Some(connection) = arrivals.recv() => hearing.begin(connection),
+            Some(connection) = arrivals.recv() => hearing.start_reading(connection),
             Ok(()) = wanted.changed() => {
                 let peers = Arc::clone(&wanted.borrow_and_update());
                 sending.set_peers(&peers);

@@ -42,22 +42,21 @@ impl Senders {
         });
         for to in wanted {
             if !self.by_peer.contains_key(&to) {
-                let sender = beat(self.dialer.clone(), to.clone(), Arc::clone(&self.detector));
+                let sender = run_sender(self.dialer.clone(), to.clone(), Arc::clone(&self.detector));
                 self.by_peer.insert(to, self.senders.spawn(sender));
             }
         }
     }
 }
 
-/// Sends heartbeats to one peer, reconnecting with backoff.
-async fn beat(dialer: Dialer, (name, addr): Destination, detector: Arc<DetectorTask>) {
-    let (first, last) = limits::RETRY;
+async fn run_sender(dialer: Dialer, (name, addr): Destination, detector: Arc<DetectorTask>) {
+    let (first, last) = limits::RECONNECT_BACKOFF_RANGE;
     let mut wait = first;
     loop {
         match dialer.dial(&addr, Addressee::Node(name.to_string()), ConnectionKind::Beats).await {
             Ok(connection) => {
                 let began = Instant::now();
-                send(Pipe::new(connection), &dialer, &detector).await;
+                send_heartbeats(Pipe::new(connection), &dialer, &detector).await;
                 if began.elapsed() > last {
                     wait = first;
                 }
@@ -72,8 +71,8 @@ async fn beat(dialer: Dialer, (name, addr): Destination, detector: Arc<DetectorT
 
 /// Sends heartbeats until the connection fails, but none before this node has an incarnation or while its
 /// workers are stuck.
-async fn send(mut pipe: Pipe, dialer: &Dialer, detector: &DetectorTask) {
-    let mut beats = interval(limits::BEAT_EVERY);
+async fn send_heartbeats(mut pipe: Pipe, dialer: &Dialer, detector: &DetectorTask) {
+    let mut beats = interval(limits::HEARTBEAT_INTERVAL);
     // Two heartbeats in quick succession would look like a retransmission.
     beats.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {

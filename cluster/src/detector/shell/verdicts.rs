@@ -1,4 +1,4 @@
-//! Passes heartbeats, link changes and ticks to [`Suspicion`] under a short lock, and publishes its findings.
+//! Passes heartbeats, link changes and ticks to [`DetectorState`] under a short lock, and publishes its findings.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -10,38 +10,28 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 
 use crate::detector::limits;
-use crate::detector::suspicion::{Finding, Reason, Suspicion};
+use crate::detector::suspicion::{DetectorState, Finding, SuspicionReason};
 use crate::link::{LinkState, PeerId};
 
 /// The maximum number of unreachable peers that are remembered so that their recovery can be logged.
-const REMEMBERED_OUTAGES: usize = 1_024;
+const UNREACHABLE_PEERS_MAX: usize = 1_024;
 
 /// The nodes that should be evicted, by incarnation.
-pub type Verdicts = Arc<BTreeMap<u64, (PeerId, Reason)>>;
+pub type Suspects = Arc<BTreeMap<u64, (PeerId, SuspicionReason)>>;
 
 /// The detector's statistics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct DetectorFigures {
-    /// Heartbeats sent.
+pub struct DetectorStats {
     pub beats_sent: u64,
-    /// Heartbeats received.
-    pub beats_heard: u64,
-    /// Suspicions caused by a closed port.
-    pub port_closed: u64,
-    /// Suspicions caused by an unreachable host.
-    pub unreachable: u64,
-    /// Suspicions caused by a heartbeat timeout.
-    pub silent: u64,
-    /// Suspicions of peers that never sent a heartbeat.
-    pub never_heard: u64,
-    /// Suspicions that were withdrawn.
-    pub withdrawn: u64,
-    /// The longest recent gap between the heartbeats of any peer.
+    pub beats_received: u64,
+    pub port_closed_suspicions: u64,
+    pub unreachable_suspicions: u64,
+    pub timeout_suspicions: u64,
+    pub no_heartbeat_suspicions: u64,
+    pub withdrawn_suspicions: u64,
     pub longest_gap: Duration,
-    /// The longest recent stall of this node's detector.
     pub longest_stall: Duration,
-    /// The longest current timeout of any peer.
-    pub suspect_after: Duration,
+    pub longest_timeout: Duration,
 }
 
 #[derive(Debug, Default)]
@@ -52,39 +42,39 @@ struct Counts {
     named: [AtomicU64; 4],
 }
 
-/// Drives [`Suspicion`] with the real clock.
+/// Drives [`DetectorState`] with the real clock.
 #[derive(Debug)]
 pub(super) struct DetectorTask {
     began: Instant,
-    suspicion: Mutex<Suspicion>,
-    verdicts: watch::Sender<Verdicts>,
+    suspicion: Mutex<DetectorState>,
+    verdicts: watch::Sender<Suspects>,
     counts: Counts,
     /// When the node's worker threads last ran a task; `None` unless they are watched.
-    last_pulse: Mutex<Option<Instant>>,
+    last_worker_pulse_at: Mutex<Option<Instant>>,
     /// The peers that were logged as unreachable. They are keyed by name, because a peer usually returns as a
     /// new incarnation.
-    unreachable: Mutex<BTreeSet<Arc<str>>>,
+    unreachable_peers: Mutex<BTreeSet<Arc<str>>>,
 }
 
 impl DetectorTask {
     pub(super) fn new() -> Self {
         Self {
             began: Instant::now(),
-            suspicion: Mutex::new(Suspicion::new()),
-            verdicts: watch::Sender::new(Verdicts::default()),
+            suspicion: Mutex::new(DetectorState::new()),
+            verdicts: watch::Sender::new(Suspects::default()),
             counts: Counts::default(),
-            last_pulse: Mutex::default(),
-            unreachable: Mutex::default(),
+            last_worker_pulse_at: Mutex::default(),
+            unreachable_peers: Mutex::default(),
         }
     }
 
-    pub(super) fn verdicts(&self) -> watch::Receiver<Verdicts> {
+    pub(super) fn verdicts(&self) -> watch::Receiver<Suspects> {
         self.verdicts.subscribe()
     }
 
     pub(super) fn watch(&self, peers: &[PeerId]) {
         let mut suspicion = self.suspicion.lock();
-        suspicion.watch(peers, self.began.elapsed());
+        suspicion.set_peers(peers, self.began.elapsed());
         self.publish(&suspicion);
     }
 
@@ -99,19 +89,19 @@ impl DetectorTask {
     pub(super) fn beat(&self, peer: &PeerId) {
         self.counts.heard.fetch_add(1, Ordering::Relaxed);
         let mut suspicion = self.suspicion.lock();
-        let found = suspicion.beat(peer, self.began.elapsed());
-        self.note(&suspicion, found);
+        let found = suspicion.on_heartbeat(peer, self.began.elapsed());
+        self.publish_findings(&suspicion, found);
         if !self.verdicts.borrow().contains_key(&peer.incarnation) {
             self.log_reachable(peer);
         }
     }
 
     pub(super) fn pulse(&self) {
-        *self.last_pulse.lock() = Some(Instant::now());
+        *self.last_worker_pulse_at.lock() = Some(Instant::now());
     }
 
     pub(super) fn are_workers_stuck(&self) -> bool {
-        self.last_pulse.lock().is_some_and(|pulse| pulse.elapsed() > limits::STUCK_AFTER)
+        self.last_worker_pulse_at.lock().is_some_and(|pulse| pulse.elapsed() > limits::WORKERS_STUCK_AFTER)
     }
 
     pub(super) fn sent(&self) {
@@ -120,44 +110,44 @@ impl DetectorTask {
 
     pub(super) fn link(&self, peer: &PeerId, state: LinkState) {
         let mut suspicion = self.suspicion.lock();
-        let found = suspicion.link(peer, state, self.began.elapsed());
-        self.note(&suspicion, found);
+        let found = suspicion.on_link_change(peer, state, self.began.elapsed());
+        self.publish_findings(&suspicion, found);
     }
 
     pub(super) fn tick(&self) {
         let mut suspicion = self.suspicion.lock();
         let found = suspicion.tick(self.began.elapsed());
-        self.note(&suspicion, found);
+        self.publish_findings(&suspicion, found);
     }
 
     pub(super) fn loss_percent(&self) -> u32 {
         self.suspicion.lock().loss_percent(self.began.elapsed())
     }
 
-    pub(super) fn figures(&self) -> DetectorFigures {
+    pub(super) fn figures(&self) -> DetectorStats {
         let (longest, suspect_after) = {
             let mut suspicion = self.suspicion.lock();
-            (suspicion.longest(), suspicion.suspect_after())
+            (suspicion.take_longest_gap_and_stall(), suspicion.longest_timeout())
         };
         let of = |count: &AtomicU64| count.load(Ordering::Relaxed);
         let [port_closed, unreachable, silent, never_heard] = self.counts.named.each_ref().map(of);
-        DetectorFigures {
+        DetectorStats {
             beats_sent: of(&self.counts.sent),
-            beats_heard: of(&self.counts.heard),
-            port_closed,
-            unreachable,
-            silent,
-            never_heard,
-            withdrawn: of(&self.counts.withdrawn),
+            beats_received: of(&self.counts.heard),
+            port_closed_suspicions: port_closed,
+            unreachable_suspicions: unreachable,
+            timeout_suspicions: silent,
+            no_heartbeat_suspicions: never_heard,
+            withdrawn_suspicions: of(&self.counts.withdrawn),
             longest_gap: longest.0,
             longest_stall: longest.1,
-            suspect_after,
+            longest_timeout: suspect_after,
         }
     }
 
     /// Counts, logs and publishes the findings. This happens under the lock, so that older verdicts never
     /// overwrite newer ones.
-    fn note(&self, suspicion: &Suspicion, findings: impl IntoIterator<Item = Finding>) {
+    fn publish_findings(&self, suspicion: &DetectorState, findings: impl IntoIterator<Item = Finding>) {
         let mut found = false;
         for finding in findings {
             found = true;
@@ -181,25 +171,25 @@ impl DetectorTask {
         }
     }
 
-    fn log_unreachable(&self, peer: &PeerId, reason: Reason) {
-        let mut unreachable = self.unreachable.lock();
+    fn log_unreachable(&self, peer: &PeerId, reason: SuspicionReason) {
+        let mut unreachable = self.unreachable_peers.lock();
         // Peers that never return must not accumulate.
-        if unreachable.len() >= REMEMBERED_OUTAGES {
+        if unreachable.len() >= UNREACHABLE_PEERS_MAX {
             unreachable.pop_first();
         }
         if unreachable.insert(peer.name.clone()) {
-            tracing::warn!(peer = %peer.name, node = %peer, why = reason.word(), "a peer is unreachable");
+            tracing::warn!(peer = %peer.name, node = %peer, why = reason.label(), "a peer is unreachable");
         }
     }
 
     fn log_reachable(&self, peer: &PeerId) {
-        if self.unreachable.lock().remove(&peer.name) {
+        if self.unreachable_peers.lock().remove(&peer.name) {
             tracing::info!(peer = %peer.name, node = %peer, "a peer is reachable again");
         }
     }
 
-    fn publish(&self, suspicion: &Suspicion) {
-        let verdicts = suspicion.verdicts();
+    fn publish(&self, suspicion: &DetectorState) {
+        let verdicts = suspicion.suspects();
         self.verdicts.send_if_modified(|published| {
             let changed = **published != verdicts;
             if changed {
@@ -210,11 +200,11 @@ impl DetectorTask {
     }
 }
 
-const fn place(reason: Reason) -> usize {
+const fn place(reason: SuspicionReason) -> usize {
     match reason {
-        Reason::PortClosed => 0,
-        Reason::Unreachable => 1,
-        Reason::Silent => 2,
-        Reason::NeverHeard => 3,
+        SuspicionReason::PortClosed => 0,
+        SuspicionReason::Unreachable => 1,
+        SuspicionReason::TimedOut => 2,
+        SuspicionReason::NoHeartbeat => 3,
     }
 }

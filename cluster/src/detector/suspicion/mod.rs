@@ -3,14 +3,14 @@
 //!
 //! A peer is suspected *immediately* if its link was up, and now its port is closed or its host unreachable.
 //!
-//! It is suspected *after a timeout* of [`limits::SUSPECT_AFTER`], or [`limits::GAPS`] times the p99 of its
+//! It is suspected *after a timeout* of [`limits::HEARTBEAT_TIMEOUT_MIN`], or [`limits::TIMEOUT_GAP_FACTOR`] times the p99 of its
 //! recent heartbeat gaps if that is longer. A suspicion is a *false alarm* if heartbeats resume within the
 //! longest possible timeout. Each false alarm doubles the peer's timeout, up to a limit. Time during which
 //! this node itself was stalled does not count.
 //!
 //! A token bucket limits how often timeouts cause a suspicion, so that an overload does not move all work to
 //! a few nodes. The outage of a whole zone costs one token. Neither history nor an empty bucket delays a
-//! suspicion beyond [`limits::SUSPECT_AT_MOST`].
+//! suspicion beyond [`limits::HEARTBEAT_TIMEOUT_MAX`].
 
 mod subject;
 #[cfg(test)]
@@ -25,8 +25,8 @@ use std::time::Duration;
 use super::limits;
 use crate::link::{LinkState, PeerId};
 
-use subject::Subject;
-use tokens::Tokens;
+use subject::WatchedPeer;
+use tokens::EvictionBudget;
 use zones::Zones;
 
 /// The minimum heartbeat timeout in round trips. It gives TCP time to retransmit several times.
@@ -37,26 +37,23 @@ pub type Moment = Duration;
 
 /// Why an incarnation should be evicted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Reason {
-    /// Its link was lost and its port is closed.
+pub enum SuspicionReason {
     PortClosed,
-    /// Its link was lost and its host is unreachable.
     Unreachable,
-    /// Its heartbeats timed out.
-    Silent,
+    TimedOut,
     /// It has sent no heartbeat since this node learned of it.
-    NeverHeard,
+    NoHeartbeat,
 }
 
-impl Reason {
+impl SuspicionReason {
     /// The label in logs and metrics.
     #[must_use]
-    pub const fn word(self) -> &'static str {
+    pub const fn label(self) -> &'static str {
         match self {
             Self::PortClosed => "port_closed",
             Self::Unreachable => "unreachable",
-            Self::Silent => "silent",
-            Self::NeverHeard => "never_heard",
+            Self::TimedOut => "silent",
+            Self::NoHeartbeat => "never_heard",
         }
     }
 }
@@ -64,21 +61,16 @@ impl Reason {
 /// What the detector found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// This incarnation should be evicted.
     Evict {
-        /// The suspect.
         peer: PeerId,
-        /// The evidence.
-        reason: Reason,
+        reason: SuspicionReason,
     },
     /// The peer is alive, and no longer needs to be evicted.
     Withdraw {
-        /// The former suspect.
         peer: PeerId,
     },
 }
 
-/// How many times a node was wrongly suspected, and when that last happened.
 #[derive(Clone, Copy, Debug)]
 struct FalseAlarms {
     times: u32,
@@ -87,25 +79,23 @@ struct FalseAlarms {
 
 /// The detector's state.
 #[derive(Debug, Default)]
-pub struct Suspicion {
-    subjects: BTreeMap<u64, Subject>,
+pub struct DetectorState {
+    subjects: BTreeMap<u64, WatchedPeer>,
     /// Suspects that are no longer watched, each with a deadline. A heartbeat that arrives by then means that
     /// the suspicion was a false alarm.
-    evicted: BTreeMap<u64, (Arc<str>, Moment)>,
-    /// Unwatched incarnations whose link is already up.
-    early: BTreeSet<u64>,
+    evicted_suspects: BTreeMap<u64, (Arc<str>, Moment)>,
+    unwatched_links_up: BTreeSet<u64>,
     false_alarms: BTreeMap<Arc<str>, FalseAlarms>,
-    tokens: Tokens,
+    tokens: EvictionBudget,
     zones: Zones,
     round_trip: Duration,
     last_active: Moment,
-    /// The total time for which this node was stalled.
     total_stall: Duration,
     longest_gap: Duration,
     longest_stall: Duration,
 }
 
-impl Suspicion {
+impl DetectorState {
     /// Creates a detector without peers.
     #[must_use]
     pub fn new() -> Self {
@@ -114,9 +104,9 @@ impl Suspicion {
 
     /// Replaces the watched peers by those that are up in the map, ignoring incarnation 0. The list is empty
     /// if this node itself is not up.
-    pub fn watch(&mut self, peers: &[PeerId], now: Moment) {
+    pub fn set_peers(&mut self, peers: &[PeerId], now: Moment) {
         let wanted = |incarnation: &u64| peers.iter().any(|peer| peer.incarnation == *incarnation);
-        let gone: Vec<Subject> =
+        let gone: Vec<WatchedPeer> =
             self.subjects.extract_if(.., |key, _| !wanted(key)).map(|(_, gone)| gone).collect();
         for subject in gone {
             if subject.is_linked() {
@@ -124,26 +114,28 @@ impl Suspicion {
                 // rejoins, but their links are not reported again.
                 self.linked(subject.peer.incarnation);
             }
-            match subject.suspected {
+            match subject.suspicion {
                 // An empty list means that this node itself was evicted. Its suspicion evicted no peer, so
                 // the token is refunded.
-                Some(_) if peers.is_empty() => self.tokens.refund(subject.token),
+                Some(_) if peers.is_empty() => self.tokens.refund(subject.eviction_token),
                 // A longer timeout would not have prevented this eviction, so it is not a false alarm even if
                 // the process restarts quickly.
-                Some(Reason::PortClosed) | None => {}
-                Some(Reason::Unreachable | Reason::Silent | Reason::NeverHeard) => {
-                    let until = subject.longest_wait_ends();
-                    self.evicted.insert(subject.peer.incarnation, (subject.peer.name, until));
+                Some(SuspicionReason::PortClosed) | None => {}
+                Some(
+                    SuspicionReason::Unreachable | SuspicionReason::TimedOut | SuspicionReason::NoHeartbeat,
+                ) => {
+                    let until = subject.latest_deadline();
+                    self.evicted_suspects.insert(subject.peer.incarnation, (subject.peer.name, until));
                 }
             }
         }
-        while self.evicted.len() > limits::REMEMBERED {
-            self.evicted.pop_first();
+        while self.evicted_suspects.len() > limits::HISTORY_ENTRIES_MAX {
+            self.evicted_suspects.pop_first();
         }
         let (since, min_timeout) = (self.running_time(now), self.min_timeout());
-        for peer in peers.iter().filter(|peer| peer.incarnation != 0).take(limits::SUBJECTS) {
-            let was_up = self.early.remove(&peer.incarnation);
-            let fresh = || Subject::new(peer.clone(), since, was_up, min_timeout);
+        for peer in peers.iter().filter(|peer| peer.incarnation != 0).take(limits::WATCHED_PEERS_MAX) {
+            let was_up = self.unwatched_links_up.remove(&peer.incarnation);
+            let fresh = || WatchedPeer::new(peer.clone(), since, was_up, min_timeout);
             self.subjects.entry(peer.incarnation).or_insert_with(fresh);
         }
     }
@@ -154,7 +146,8 @@ impl Suspicion {
     }
 
     fn min_timeout(&self) -> Duration {
-        (self.round_trip * TIMEOUT_ROUND_TRIPS).clamp(limits::SUSPECT_AFTER, limits::SUSPECT_AT_MOST)
+        (self.round_trip * TIMEOUT_ROUND_TRIPS)
+            .clamp(limits::HEARTBEAT_TIMEOUT_MIN, limits::HEARTBEAT_TIMEOUT_MAX)
     }
 
     /// Sets the zone of every node by name, including this one's.
@@ -163,23 +156,24 @@ impl Suspicion {
     }
 
     /// Records a heartbeat.
-    pub fn beat(&mut self, peer: &PeerId, now: Moment) -> Option<Finding> {
+    pub fn on_heartbeat(&mut self, peer: &PeerId, now: Moment) -> Option<Finding> {
         self.record_stall(now);
         let now = self.running_time(now);
         let Some(subject) = self.subjects.get_mut(&peer.incarnation) else {
             // The peer was evicted, but is alive.
-            let (name, _) = self.evicted.remove(&peer.incarnation).filter(|(_, until)| now <= *until)?;
+            let (name, _) =
+                self.evicted_suspects.remove(&peer.incarnation).filter(|(_, until)| now <= *until)?;
             self.record_false_alarm(name, now);
             return None;
         };
-        let is_false_alarm = subject.suspected.is_some() && now <= subject.longest_wait_ends();
+        let is_false_alarm = subject.suspicion.is_some() && now <= subject.latest_deadline();
         self.longest_gap = self.longest_gap.max(subject.record_beat(now));
-        if subject.is_late(now) {
+        if subject.may_be_stale_beat(now) {
             return None;
         }
-        subject.suspected.take()?;
+        subject.suspicion.take()?;
         let peer = subject.peer.clone();
-        self.tokens.refund(subject.token.take());
+        self.tokens.refund(subject.eviction_token.take());
         if is_false_alarm {
             self.record_false_alarm(Arc::clone(&peer.name), now);
         }
@@ -187,43 +181,44 @@ impl Suspicion {
     }
 
     /// Records a change of the link to a peer.
-    pub fn link(&mut self, peer: &PeerId, state: LinkState, now: Moment) -> Option<Finding> {
+    pub fn on_link_change(&mut self, peer: &PeerId, state: LinkState, now: Moment) -> Option<Finding> {
         let now = self.running_time(now);
         let Some(subject) = self.subjects.get_mut(&peer.incarnation) else {
             self.link_of_an_unwatched(peer.incarnation, state);
             return None;
         };
-        let reason = subject.link(state, now)?;
-        subject.suspected.is_none().then(|| subject.suspect(reason))
+        let reason = subject.on_link_change(state, now)?;
+        subject.suspicion.is_none().then(|| subject.mark_suspected(reason))
     }
 
     fn link_of_an_unwatched(&mut self, incarnation: u64, state: LinkState) {
         if state == LinkState::Connected {
             self.linked(incarnation);
         } else {
-            self.early.remove(&incarnation);
+            self.unwatched_links_up.remove(&incarnation);
         }
     }
 
     fn linked(&mut self, incarnation: u64) {
-        self.early.insert(incarnation);
-        while self.early.len() > limits::REMEMBERED {
-            self.early.pop_first();
+        self.unwatched_links_up.insert(incarnation);
+        while self.unwatched_links_up.len() > limits::HISTORY_ENTRIES_MAX {
+            self.unwatched_links_up.pop_first();
         }
     }
 
-    /// Checks all peers for timeouts; call it every [`limits::TICK`].
+    /// Checks all peers for timeouts; call it every [`limits::TICK_INTERVAL`].
     pub fn tick(&mut self, now: Moment) -> Vec<Finding> {
         self.record_stall(now);
         let now = self.running_time(now);
-        self.false_alarms.retain(|_, false_alarm| now.saturating_sub(false_alarm.last) < limits::WRONG_FOR);
+        self.false_alarms
+            .retain(|_, false_alarm| now.saturating_sub(false_alarm.last) < limits::FALSE_ALARM_TTL);
         self.tokens.refill(self.subjects.len(), now);
         let mut overdue = Vec::new();
-        for subject in self.subjects.values().filter(|subject| subject.suspected.is_none()) {
+        for subject in self.subjects.values().filter(|subject| subject.suspicion.is_none()) {
             let false_alarms =
                 self.false_alarms.get(&subject.peer.name).map_or(0, |false_alarm| false_alarm.times);
             self.longest_gap = self.longest_gap.max(subject.silence(now));
-            let Some(reason) = subject.suspicious(now, false_alarms) else { continue };
+            let Some(reason) = subject.timeout_reason(now, false_alarms) else { continue };
             overdue.push((subject.peer.incarnation, reason));
         }
         overdue
@@ -232,25 +227,30 @@ impl Suspicion {
             .collect()
     }
 
-    fn suspect_within_budget(&mut self, incarnation: u64, reason: Reason, now: Moment) -> Option<Finding> {
-        let is_covered = self.zones.is_covered(self.subjects.get(&incarnation)?, &self.subjects);
+    fn suspect_within_budget(
+        &mut self,
+        incarnation: u64,
+        reason: SuspicionReason,
+        now: Moment,
+    ) -> Option<Finding> {
+        let is_covered = self.zones.is_outage_charged(self.subjects.get(&incarnation)?, &self.subjects);
         let subject = self.subjects.get_mut(&incarnation)?;
-        if !is_covered && now.saturating_sub(subject.silent_since()) <= limits::SUSPECT_AT_MOST {
-            subject.token = Some(self.tokens.take()?);
+        if !is_covered && now.saturating_sub(subject.silent_since()) <= limits::HEARTBEAT_TIMEOUT_MAX {
+            subject.eviction_token = Some(self.tokens.take()?);
             self.zones.charge(subject, now);
         }
-        Some(subject.suspect(reason))
+        Some(subject.mark_suspected(reason))
     }
 
     /// The current suspects, by incarnation.
     #[must_use]
-    pub fn verdicts(&self) -> BTreeMap<u64, (PeerId, Reason)> {
-        let suspected = |subject: &Subject| Some((subject.peer.clone(), subject.suspected?));
+    pub fn suspects(&self) -> BTreeMap<u64, (PeerId, SuspicionReason)> {
+        let suspected = |subject: &WatchedPeer| Some((subject.peer.clone(), subject.suspicion?));
         self.subjects.iter().filter_map(|(key, subject)| Some((*key, suspected(subject)?))).collect()
     }
 
     /// The longest heartbeat gap and the longest stall of this node since the last call.
-    pub fn longest(&mut self) -> (Duration, Duration) {
+    pub fn take_longest_gap_and_stall(&mut self) -> (Duration, Duration) {
         (std::mem::take(&mut self.longest_gap), std::mem::take(&mut self.longest_stall))
     }
 
@@ -266,11 +266,10 @@ impl Suspicion {
 
     /// The longest current timeout of any peer.
     #[must_use]
-    pub fn suspect_after(&self) -> Duration {
+    pub fn longest_timeout(&self) -> Duration {
         let false_alarms =
             |name: &Arc<str>| self.false_alarms.get(name).map_or(0, |false_alarm| false_alarm.times);
-        let each =
-            self.subjects.values().map(|subject| subject.suspect_after(false_alarms(&subject.peer.name)));
+        let each = self.subjects.values().map(|subject| subject.timeout(false_alarms(&subject.peer.name)));
         each.max().unwrap_or(self.min_timeout())
     }
 
@@ -278,8 +277,8 @@ impl Suspicion {
     fn record_stall(&mut self, now: Moment) {
         let late = now.saturating_sub(self.last_active);
         self.last_active = self.last_active.max(now);
-        if late > limits::STALL {
-            let stall = late.saturating_sub(limits::TICK);
+        if late > limits::STALL_THRESHOLD {
+            let stall = late.saturating_sub(limits::TICK_INTERVAL);
             self.total_stall += stall;
             self.longest_stall = self.longest_stall.max(stall);
         }
@@ -292,8 +291,9 @@ impl Suspicion {
 
     fn record_false_alarm(&mut self, name: Arc<str>, now: Moment) {
         let false_alarm = self.false_alarms.entry(name).or_insert(FalseAlarms { times: 0, last: now });
-        *false_alarm = FalseAlarms { times: (false_alarm.times + 1).min(limits::WRONGS), last: now };
-        while self.false_alarms.len() > limits::REMEMBERED {
+        *false_alarm =
+            FalseAlarms { times: (false_alarm.times + 1).min(limits::TIMEOUT_DOUBLINGS_MAX), last: now };
+        while self.false_alarms.len() > limits::HISTORY_ENTRIES_MAX {
             self.false_alarms.pop_first();
         }
     }

@@ -3,42 +3,38 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use super::tokens::Token;
-use super::{Finding, Moment, Reason};
+use super::tokens::EvictionToken;
+use super::{Finding, Moment, SuspicionReason};
 use crate::detector::limits;
 use crate::link::{LinkState, PeerId};
 
-/// A watched incarnation.
 #[derive(Debug)]
-pub(super) struct Subject {
+pub(super) struct WatchedPeer {
     pub(super) peer: PeerId,
-    /// Why it is suspected, if it is.
-    pub(super) suspected: Option<Reason>,
-    /// The token that the current suspicion took from the eviction rate limiter, if any.
-    pub(super) token: Option<Token>,
+    pub(super) suspicion: Option<SuspicionReason>,
+    pub(super) eviction_token: Option<EvictionToken>,
     pub(super) losses: Losses,
     since: Moment,
     last_beat: Option<Moment>,
     gaps: Gaps,
     min_timeout: Duration,
-    /// Whether its link has ever been up.
-    was_up: bool,
+    was_link_up: bool,
     /// When a connection attempt found the peer's port closed or its host unreachable.
     failed_at: Option<Moment>,
 }
 
-impl Subject {
+impl WatchedPeer {
     pub(super) fn new(peer: PeerId, since: Moment, was_up: bool, min_timeout: Duration) -> Self {
         Self {
             peer,
-            suspected: None,
-            token: None,
+            suspicion: None,
+            eviction_token: None,
             losses: Losses::default(),
             since,
             last_beat: None,
             gaps: Gaps::default(),
             min_timeout,
-            was_up,
+            was_link_up: was_up,
             failed_at: None,
         }
     }
@@ -47,8 +43,8 @@ impl Subject {
     /// gap statistics, because it already counts as a false alarm.
     pub(super) fn record_beat(&mut self, now: Moment) -> Duration {
         let gap = self.last_beat.map_or(Duration::ZERO, |last_beat| now.saturating_sub(last_beat));
-        if self.last_beat.is_some() && self.suspected.is_none() {
-            self.gaps.note(gap);
+        if self.last_beat.is_some() && self.suspicion.is_none() {
+            self.gaps.record(gap);
             self.losses.record_gap(gap, now);
         }
         self.last_beat = Some(now);
@@ -58,19 +54,19 @@ impl Subject {
     /// Records a link change, and returns a reason if the change shows that the peer has failed. Before the
     /// first connection, a closed port does not count as a failure: the peer may be starting, or its address
     /// may be wrong.
-    pub(super) fn link(&mut self, state: LinkState, now: Moment) -> Option<Reason> {
+    pub(super) fn on_link_change(&mut self, state: LinkState, now: Moment) -> Option<SuspicionReason> {
         let reason = match state {
-            LinkState::Refused if self.was_up => Reason::PortClosed,
-            LinkState::Unreachable if self.was_up => Reason::Unreachable,
+            LinkState::PortClosed if self.was_link_up => SuspicionReason::PortClosed,
+            LinkState::Unreachable if self.was_link_up => SuspicionReason::Unreachable,
             LinkState::Connected => {
-                (self.was_up, self.failed_at) = (true, None);
+                (self.was_link_up, self.failed_at) = (true, None);
                 return None;
             }
-            LinkState::Refused
+            LinkState::PortClosed
             | LinkState::Unreachable
             | LinkState::Resetting
-            | LinkState::Silent
-            | LinkState::TurnedAway => return None,
+            | LinkState::TimedOut
+            | LinkState::HelloRejected => return None,
         };
         self.failed_at = Some(now);
         Some(reason)
@@ -78,12 +74,12 @@ impl Subject {
 
     /// Whether its link has been up, and has shown no failure since.
     pub(super) fn is_linked(&self) -> bool {
-        self.was_up && self.failed_at.is_none()
+        self.was_link_up && self.failed_at.is_none()
     }
 
     /// Whether a heartbeat that is read now may have been sent before the failure.
-    pub(super) fn is_late(&self, now: Moment) -> bool {
-        self.failed_at.is_some_and(|failed_at| now.saturating_sub(failed_at) < limits::LAST_BEATS)
+    pub(super) fn may_be_stale_beat(&self, now: Moment) -> bool {
+        self.failed_at.is_some_and(|failed_at| now.saturating_sub(failed_at) < limits::STALE_HEARTBEAT_WINDOW)
     }
 
     /// The time since the last heartbeat; zero before the first.
@@ -96,32 +92,31 @@ impl Subject {
         self.last_beat.unwrap_or(self.since)
     }
 
-    /// The timeout after this many false alarms.
-    pub(super) fn suspect_after(&self, false_alarms: u32) -> Duration {
-        let usual = (self.gaps.p99() * limits::GAPS).max(self.min_timeout);
-        (usual * 2_u32.pow(false_alarms.min(limits::WRONGS))).min(limits::SUSPECT_AT_MOST)
+    pub(super) fn timeout(&self, false_alarms: u32) -> Duration {
+        let usual = (self.gaps.p99() * limits::TIMEOUT_GAP_FACTOR).max(self.min_timeout);
+        (usual * 2_u32.pow(false_alarms.min(limits::TIMEOUT_DOUBLINGS_MAX)))
+            .min(limits::HEARTBEAT_TIMEOUT_MAX)
     }
 
     /// When the longest possible timeout would expire. A heartbeat that arrives by then shows that a longer
     /// timeout would have prevented the peer's eviction.
-    pub(super) fn longest_wait_ends(&self) -> Moment {
-        self.silent_since() + self.suspect_after(limits::WRONGS)
+    pub(super) fn latest_deadline(&self) -> Moment {
+        self.silent_since() + self.timeout(limits::TIMEOUT_DOUBLINGS_MAX)
     }
 
-    /// The reason to suspect it, if it has timed out.
-    pub(super) fn suspicious(&self, now: Moment, false_alarms: u32) -> Option<Reason> {
+    pub(super) fn timeout_reason(&self, now: Moment, false_alarms: u32) -> Option<SuspicionReason> {
         if self.last_beat.is_none() {
-            return (now.saturating_sub(self.since) > limits::FIRST_BEAT).then_some(Reason::NeverHeard);
+            return (now.saturating_sub(self.since) > limits::FIRST_HEARTBEAT_TIMEOUT)
+                .then_some(SuspicionReason::NoHeartbeat);
         }
         let silence = self.silence(now);
         // Most checks end here, without sorting the gaps.
-        let long = silence > self.min_timeout && silence > self.suspect_after(false_alarms);
-        long.then_some(Reason::Silent)
+        let long = silence > self.min_timeout && silence > self.timeout(false_alarms);
+        long.then_some(SuspicionReason::TimedOut)
     }
 
-    /// Marks it as suspected.
-    pub(super) fn suspect(&mut self, reason: Reason) -> Finding {
-        self.suspected = Some(reason);
+    pub(super) fn mark_suspected(&mut self, reason: SuspicionReason) -> Finding {
+        self.suspicion = Some(reason);
         Finding::Evict { peer: self.peer.clone(), reason }
     }
 }
@@ -130,9 +125,8 @@ impl Subject {
 pub(super) struct Gaps(VecDeque<Duration>);
 
 impl Gaps {
-    /// Adds a gap, dropping the oldest if the window is full.
-    pub(super) fn note(&mut self, gap: Duration) {
-        if self.0.len() == limits::GAPS_KEPT {
+    pub(super) fn record(&mut self, gap: Duration) {
+        if self.0.len() == limits::GAP_SAMPLES_MAX {
             self.0.pop_front();
         }
         self.0.push_back(gap);
@@ -149,11 +143,9 @@ impl Gaps {
 }
 
 /// The time of a hundred heartbeats.
-const WINDOW: Duration = limits::BEAT_EVERY.saturating_mul(100);
-/// A gap of this length lacks a heartbeat.
-const LONG_GAP: Duration = Duration::from_millis(90);
-/// Heartbeats this close together were delivered at once.
-const NO_GAP: Duration = Duration::from_millis(10);
+const LOSS_WINDOW: Duration = limits::HEARTBEAT_INTERVAL.saturating_mul(100);
+const MISSED_BEAT_GAP: Duration = Duration::from_millis(90);
+const SAME_DELIVERY_GAP: Duration = Duration::from_millis(10);
 
 /// The recent retransmissions of one peer's heartbeats. TCP delivers a retransmitted heartbeat together with
 /// the next one, whereas a sender that was merely late still pauses before its next one.
@@ -165,14 +157,14 @@ pub(super) struct Losses {
 
 impl Losses {
     pub(super) fn record_gap(&mut self, gap: Duration, now: Moment) {
-        if std::mem::replace(&mut self.last_gap, gap) >= LONG_GAP && gap < NO_GAP {
-            self.times.retain(|at| now < *at + WINDOW);
+        if std::mem::replace(&mut self.last_gap, gap) >= MISSED_BEAT_GAP && gap < SAME_DELIVERY_GAP {
+            self.times.retain(|at| now < *at + LOSS_WINDOW);
             self.times.push_back(now);
         }
     }
 
     pub(super) fn percent(&self, now: Moment) -> u32 {
-        self.times.iter().map(|at| u32::from(now < *at + WINDOW)).sum()
+        self.times.iter().map(|at| u32::from(now < *at + LOSS_WINDOW)).sum()
     }
 }
 
@@ -187,14 +179,14 @@ mod tests {
         let millis = Duration::from_millis;
         let mut gaps = Gaps::default();
         assert_eq!(gaps.p99(), Duration::ZERO);
-        gaps.note(millis(900));
-        gaps.note(millis(50));
+        gaps.record(millis(900));
+        gaps.record(millis(50));
         assert_eq!(gaps.p99(), millis(900));
-        (0..200).for_each(|_| gaps.note(millis(50)));
+        (0..200).for_each(|_| gaps.record(millis(50)));
         assert_eq!(gaps.p99(), millis(50), "one long gap in two hundred does not count");
-        (0..3).for_each(|_| gaps.note(millis(300)));
+        (0..3).for_each(|_| gaps.record(millis(300)));
         assert_eq!(gaps.p99(), millis(300));
-        (0..limits::GAPS_KEPT).for_each(|_| gaps.note(millis(40)));
+        (0..limits::GAP_SAMPLES_MAX).for_each(|_| gaps.record(millis(40)));
         assert_eq!(gaps.p99(), millis(40), "old gaps leave the window");
     }
 }

@@ -6,38 +6,36 @@ use crate::detector::limits;
 
 /// Permission to evict one node, or all nodes of one zone.
 #[derive(Debug)]
-pub(super) struct Token;
+pub(super) struct EvictionToken;
 
 /// The bucket, which starts full.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Tokens {
+pub(super) struct EvictionBudget {
     /// Tokens in use; decreases with time.
     used: f64,
     filled: Moment,
     capacity: usize,
 }
 
-impl Tokens {
+impl EvictionBudget {
     /// Refills the bucket for the elapsed time, and sizes it for this many peers.
     pub(super) fn refill(&mut self, peers: usize, now: Moment) {
         let passed = now.saturating_sub(self.filled);
         self.filled = now;
-        self.capacity = (peers / limits::SILENT_SHARE).max(limits::SILENT_AT_ONCE);
-        let share = passed.as_secs_f64() / limits::SILENT_PER.as_secs_f64();
+        self.capacity = (peers / limits::EVICTION_BUDGET_DIVISOR).max(limits::EVICTION_BUDGET_MIN);
+        let share = passed.as_secs_f64() / limits::EVICTION_REFILL_PERIOD.as_secs_f64();
         self.used = (self.used - share * self.capacity as f64).max(0.0);
     }
 
-    /// Takes a token, if one is available.
-    pub(super) fn take(&mut self) -> Option<Token> {
+    pub(super) fn take(&mut self) -> Option<EvictionToken> {
         let one_left = self.used + 1.0 <= self.capacity as f64;
         if one_left {
             self.used += 1.0;
         }
-        one_left.then_some(Token)
+        one_left.then_some(EvictionToken)
     }
 
-    /// Puts the token of a withdrawn suspicion back into the bucket, if the suspicion had taken one.
-    pub(super) fn refund(&mut self, token: Option<Token>) {
+    pub(super) fn refund(&mut self, token: Option<EvictionToken>) {
         if token.is_some() {
             self.used = (self.used - 1.0).max(0.0);
         }
@@ -52,25 +50,25 @@ mod tests {
 
     use super::*;
 
-    fn taken(tokens: &mut Tokens) -> usize {
+    fn taken(tokens: &mut EvictionBudget) -> usize {
         (0..100).filter_map(|_| tokens.take()).count()
     }
 
     #[test]
     fn an_empty_bucket_refills_within_its_period() {
-        let mut tokens = Tokens::default();
+        let mut tokens = EvictionBudget::default();
         tokens.refill(30, Duration::ZERO);
         assert_eq!(taken(&mut tokens), 10);
-        tokens.refill(30, limits::SILENT_PER / 2);
+        tokens.refill(30, limits::EVICTION_REFILL_PERIOD / 2);
         assert_eq!(taken(&mut tokens), 5);
-        tokens.refill(30, limits::SILENT_PER * 10);
+        tokens.refill(30, limits::EVICTION_REFILL_PERIOD * 10);
         assert_eq!(taken(&mut tokens), 10);
     }
 
     #[test]
     fn a_small_cluster_has_the_minimum_number_of_tokens() {
-        let mut tokens = Tokens::default();
+        let mut tokens = EvictionBudget::default();
         tokens.refill(2, Duration::ZERO);
-        assert_eq!(taken(&mut tokens), limits::SILENT_AT_ONCE);
+        assert_eq!(taken(&mut tokens), limits::EVICTION_BUDGET_MIN);
     }
 }

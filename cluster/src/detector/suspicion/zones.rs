@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::Moment;
-use super::subject::Subject;
+use super::subject::WatchedPeer;
 use crate::detector::limits;
 
 /// One token covers a whole zone only if all of its nodes had been silent for this long when the token was
 /// taken. The nodes' last heartbeats arrive at different times, so when the first node times out, the others
 /// have been silent for less time. This duration is therefore shorter than the heartbeat timeout.
-const OUTAGE_SILENCE: Duration = limits::BEAT_EVERY.saturating_mul(5);
+const OUTAGE_SILENCE: Duration = limits::HEARTBEAT_INTERVAL.saturating_mul(5);
 
 /// Tracks the zones of other nodes. This node's own zone is excluded: while this node runs, that zone has not
 /// failed completely.
@@ -30,19 +30,19 @@ impl Zones {
         self.by_node = by_node;
     }
 
-    fn of(&self, subject: &Subject) -> Option<&String> {
+    fn of(&self, subject: &WatchedPeer) -> Option<&String> {
         self.by_node.get(&*subject.peer.name)
     }
 
     /// Records that a token was taken for the subject.
-    pub(super) fn charge(&mut self, subject: &Subject, now: Moment) {
+    pub(super) fn charge(&mut self, subject: &WatchedPeer, now: Moment) {
         if let Some(zone) = self.of(subject).cloned() {
             self.charged_at.insert(zone, now);
         }
     }
 
     /// Whether the subject's whole zone is silent, and a token has been taken for this outage.
-    pub(super) fn is_covered(&self, subject: &Subject, all: &BTreeMap<u64, Subject>) -> bool {
+    pub(super) fn is_outage_charged(&self, subject: &WatchedPeer, all: &BTreeMap<u64, WatchedPeer>) -> bool {
         let Some(zone) = self.of(subject) else { return false };
         let Some(charged_at) = self.charged_at.get(zone) else { return false };
         let mut in_zone = all.values().filter(|other| self.of(other) == Some(zone));

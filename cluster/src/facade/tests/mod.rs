@@ -10,7 +10,7 @@ use std::time::Duration;
 use futures_util::FutureExt as _;
 
 use super::{Cluster, Config};
-use crate::ownership::{Addresses, Answer, Command, Incarnation, Join, NodeName, Nonce, Reason, State};
+use crate::ownership::{Addresses, Command, Incarnation, Join, NodeName, Nonce, Outcome, Reason, State};
 use crate::transport::Peer;
 use crate::transport::local::Network;
 
@@ -48,7 +48,7 @@ async fn begin(node: &Node, nonce: u128) -> Incarnation {
         nonce: Nonce(nonce),
     };
     match node.cluster.propose(Command::Join(join), WAIT).await.unwrap() {
-        Answer::Joined(incarnation) => incarnation,
+        Outcome::Joined(incarnation) => incarnation,
         other => panic!("{other:?}"),
     }
 }
@@ -80,12 +80,12 @@ async fn the_leader_leaves_an_abandoned_joint_configuration() {
     for learner in [&b, &c] {
         learner.cluster.join(&[at("a")], WAIT).await.unwrap();
     }
-    let all = [&a, &b, &c].map(|node| node.cluster.status().member);
+    let all = [&a, &b, &c].map(|node| node.cluster.status().member_id);
     // Dropping the request abandons the change after its first entry.
     assert_eq!(a.cluster.core.set_voters(all.into(), false).now_or_never(), None);
     let completed = async {
         let mut ticks = tokio::time::interval(Duration::from_millis(10));
-        while a.cluster.status().voters.len() < 3 || a.cluster.status().changing {
+        while a.cluster.status().voters.len() < 3 || a.cluster.status().is_changing_voters {
             ticks.tick().await;
         }
     };
@@ -106,7 +106,7 @@ async fn three_nodes_share_the_map_and_become_voters() {
     let second = begin(&b, 2).await;
     assert!(b.cluster.map().map.nodes().contains_key(&NodeName::from("b")));
     begin(&c, 3).await;
-    let mut changed = a.cluster.changed();
+    let mut changed = a.cluster.watch_applied();
     while a.cluster.status().voters.len() < 3 {
         tokio::time::timeout(WAIT, changed.changed()).await.unwrap().unwrap();
     }

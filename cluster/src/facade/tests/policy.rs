@@ -5,7 +5,9 @@ use std::time::Duration;
 
 use proptest::prelude::*;
 
-use super::super::policy::{Change, Facts, next, successor_at_stop, successor_of_substitute};
+use super::super::policy::{
+    LeaderView, VoterChange, next_change, successor_at_stop, successor_of_substitute,
+};
 use crate::Config;
 use crate::ownership::{Addresses, Command, Join, Map, NodeName, Nonce, Reason, apply};
 use crate::raft::Member;
@@ -29,27 +31,33 @@ impl Fixture {
             map,
             index: 1,
             lost: BTreeSet::new(),
-            config: Config { voters: wanted, ..Config::new("", "") },
+            config: Config { target_voters: wanted, ..Config::new("", "") },
         }
     }
 
     /// Adds a member that is up and in sync.
-    fn with(mut self, id: u64, name: &str, votes: bool, zone: &str) -> Self {
+    fn with_member(mut self, id: u64, name: &str, votes: bool, zone: &str) -> Self {
         self.index += 1;
         let (node, addresses, nonce) = (NodeName::from(name), Addresses::default(), Nonce(self.index.into()));
         let join = Join { node, addresses, zone: zone.to_owned(), level: 1, nonce };
         apply(&mut self.map, &Command::Join(join), self.index).unwrap();
         let peer = Peer { name: Some(NodeName::from(name)), address: name.to_owned() };
-        self.members.push(Member { id, peer, votes, lag: Some(0), silence: Some(Duration::ZERO) });
+        self.members.push(Member {
+            id,
+            peer,
+            is_voter: votes,
+            lag: Some(0),
+            last_ack_age: Some(Duration::ZERO),
+        });
         self
     }
 
     fn voter(self, id: u64, name: &str) -> Self {
-        self.with(id, name, true, "")
+        self.with_member(id, name, true, "")
     }
 
     fn learner(self, id: u64, name: &str) -> Self {
-        self.with(id, name, false, "")
+        self.with_member(id, name, false, "")
     }
 
     fn lost(mut self, id: u64) -> Self {
@@ -70,7 +78,7 @@ impl Fixture {
     }
 
     fn silent(mut self, id: u64) -> Self {
-        self.members.iter_mut().find(|member| member.id == id).unwrap().silence =
+        self.members.iter_mut().find(|member| member.id == id).unwrap().last_ack_age =
             Some(Duration::from_secs(1));
         self
     }
@@ -83,22 +91,22 @@ impl Fixture {
     }
 
     fn electorate(mut self, names: &[&str]) -> Self {
-        self.config.electorate = names.iter().map(|name| NodeName::from(*name)).collect();
+        self.config.preferred_voters = names.iter().map(|name| NodeName::from(*name)).collect();
         self
     }
 
-    fn facts(&self) -> Facts<'_> {
+    fn facts(&self) -> LeaderView<'_> {
         let Self { members, map, lost, config, .. } = self;
-        Facts { members, map, lost, config, me: 1 }
+        LeaderView { members, map, lost_voters: lost, config, leader_id: 1 }
     }
 
-    fn next(&self) -> Option<Change> {
-        next(&self.facts())
+    fn next(&self) -> Option<VoterChange> {
+        next_change(&self.facts())
     }
 }
 
-fn change(voters: &[u64], drop_others: bool) -> Option<Change> {
-    Some(Change { voters: voters.iter().copied().collect(), drop_others })
+fn change(voters: &[u64], drop_others: bool) -> Option<VoterChange> {
+    Some(VoterChange { voters: voters.iter().copied().collect(), removes_former_voters: drop_others })
 }
 
 #[test]
@@ -160,14 +168,14 @@ fn a_learner_that_is_down_or_behind_is_not_promoted() {
     let cluster = || Fixture::new(3).voter(1, "a").voter(2, "b").learner(3, "c");
     assert_eq!(cluster().next(), change(&[1, 2, 3], false));
     assert_eq!(cluster().down("c").next(), None);
-    assert_eq!(cluster().lag(3, Some(crate::limits::VOTER_LAG + 1)).next(), None);
+    assert_eq!(cluster().lag(3, Some(crate::limits::PROMOTION_LAG_MAX + 1)).next(), None);
     assert_eq!(cluster().lag(3, None).next(), None);
 }
 
 #[test]
 fn zones_without_a_voter_come_first() {
-    let cluster = Fixture::new(3).with(1, "a", true, "east").with(2, "b", true, "west");
-    let cluster = cluster.with(3, "c", false, "east").with(4, "d", false, "north");
+    let cluster = Fixture::new(3).with_member(1, "a", true, "east").with_member(2, "b", true, "west");
+    let cluster = cluster.with_member(3, "c", false, "east").with_member(4, "d", false, "north");
     assert_eq!(cluster.next(), change(&[1, 2, 4], false));
 }
 
@@ -198,48 +206,48 @@ fn a_substitute_transfers_leadership_to_a_preferred_voter() {
 }
 
 /// Members `n1`, `n2` and so on, voters first. Each character is a member's zone, or `-` for none.
-fn zoned(wanted: usize, voters: &str, learners: &str) -> Fixture {
+fn with_zones(wanted: usize, voters: &str, learners: &str) -> Fixture {
     let members = voters.chars().map(|zone| (zone, true)).chain(learners.chars().map(|zone| (zone, false)));
     members.zip(1..).fold(Fixture::new(wanted), |cluster, ((zone, votes), id)| {
-        cluster.with(id, &format!("n{id}"), votes, zone.to_string().trim_matches('-'))
+        cluster.with_member(id, &format!("n{id}"), votes, zone.to_string().trim_matches('-'))
     })
 }
 
 #[test]
 fn two_new_voters_come_from_different_zones() {
-    assert_eq!(zoned(3, "a", "bbc").next(), change(&[1, 2, 4], false));
-    assert_eq!(zoned(5, "abc", "aab").next(), change(&[1, 2, 3, 4, 6], false));
-    assert_eq!(zoned(3, "a", "bb").next(), change(&[1, 2, 3], false), "there is no third zone");
+    assert_eq!(with_zones(3, "a", "bbc").next(), change(&[1, 2, 4], false));
+    assert_eq!(with_zones(5, "abc", "aab").next(), change(&[1, 2, 3, 4, 6], false));
+    assert_eq!(with_zones(3, "a", "bb").next(), change(&[1, 2, 3], false), "there is no third zone");
 }
 
 #[test]
 fn a_replacement_keeps_the_spread() {
-    assert_eq!(zoned(3, "abc", "ac").lost(3).next(), change(&[1, 2, 5], false));
+    assert_eq!(with_zones(3, "abc", "ac").lost(3).next(), change(&[1, 2, 5], false));
     assert_eq!(
-        zoned(3, "abc", "").with(4, "m", false, "a").with(9, "n3", false, "c").next(),
+        with_zones(3, "abc", "").with_member(4, "m", false, "a").with_member(9, "n3", false, "c").next(),
         change(&[1, 2, 9], true)
     );
-    assert_eq!(zoned(3, "abc", "c").electorate(&["n1", "n4"]).next(), change(&[1, 2, 4], false));
+    assert_eq!(with_zones(3, "abc", "c").electorate(&["n1", "n4"]).next(), change(&[1, 2, 4], false));
 }
 
 #[test]
 fn rebalancing_waits_until_all_participants_respond() {
-    assert_eq!(zoned(3, "aab", "c").next(), change(&[1, 3, 4], false));
-    assert_eq!(zoned(3, "aab", "c").silent(3).next(), None);
-    assert_eq!(zoned(3, "aab", "c").silent(4).next(), None);
+    assert_eq!(with_zones(3, "aab", "c").next(), change(&[1, 3, 4], false));
+    assert_eq!(with_zones(3, "aab", "c").silent(3).next(), None);
+    assert_eq!(with_zones(3, "aab", "c").silent(4).next(), None);
 }
 
 #[test]
 fn rebalancing_respects_the_electorate_manual_voters_and_unknown_zones() {
-    assert_eq!(zoned(3, "aab", "c").electorate(&["n1", "n2", "n3"]).next(), None);
-    assert_eq!(zoned(3, "aabb", "c").next(), None);
-    assert_eq!(zoned(3, "aab", "-").next(), None);
-    assert_eq!(zoned(3, "---", "c").next(), None);
+    assert_eq!(with_zones(3, "aab", "c").electorate(&["n1", "n2", "n3"]).next(), None);
+    assert_eq!(with_zones(3, "aabb", "c").next(), None);
+    assert_eq!(with_zones(3, "aab", "-").next(), None);
+    assert_eq!(with_zones(3, "---", "c").next(), None);
 }
 
 #[test]
 fn a_stopping_leader_chooses_a_live_and_up_to_date_voter() {
-    let three = || zoned(3, "---", "-");
+    let three = || with_zones(3, "---", "-");
     let chosen = |cluster: Fixture| successor_at_stop(&cluster.facts()).map(ToString::to_string);
     assert_eq!(chosen(three()).unwrap(), "n2");
     assert_eq!(chosen(three().down("n2")).unwrap(), "n3");
@@ -252,23 +260,23 @@ fn a_stopping_leader_chooses_a_live_and_up_to_date_voter() {
 
 #[test]
 fn a_substitute_keeps_leading_while_no_preferred_voter_responds() {
-    let cluster = zoned(3, "---", "").electorate(&["n2"]).silent(2);
+    let cluster = with_zones(3, "---", "").electorate(&["n2"]).silent(2);
     assert_eq!(successor_of_substitute(&cluster.facts()), None);
 }
 
 proptest! {
     #[test]
     fn the_voters_converge_on_an_even_spread(voters in "[a-d]{1,3}", learners in "[a-d]{4,6}", five: bool) {
-        let mut cluster = zoned(if five { 5 } else { 3 }, &voters, &learners);
+        let mut cluster = with_zones(if five { 5 } else { 3 }, &voters, &learners);
         for _ in 0..6 {
             let Some(change) = cluster.next() else { break };
             prop_assert!(change.voters.contains(&1));
-            cluster.members.iter_mut().for_each(|member| member.votes = change.voters.contains(&member.id));
+            cluster.members.iter_mut().for_each(|member| member.is_voter = change.voters.contains(&member.id));
         }
         prop_assert_eq!(cluster.next(), None);
         let zones = voters.chars().chain(learners.chars()).zip(&cluster.members);
-        let (voters, learners): (Vec<_>, Vec<_>) = zones.partition(|(_, member)| member.votes);
-        prop_assert_eq!(voters.len(), cluster.config.voters);
+        let (voters, learners): (Vec<_>, Vec<_>) = zones.partition(|(_, member)| member.is_voter);
+        prop_assert_eq!(voters.len(), cluster.config.target_voters);
         let votes = |zone: char| voters.iter().filter(|(other, _)| *other == zone).count();
         let most = ('a'..='d').map(votes).max().unwrap();
         prop_assert!(learners.iter().all(|(zone, _)| votes(*zone) + 1 >= most));

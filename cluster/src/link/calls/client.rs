@@ -10,20 +10,20 @@ use tokio::time::timeout;
 use tokio_util::codec::{FramedRead, LengthDelimitedCodec};
 use tokio_util::sync::{CancellationToken, DropGuard};
 
-use super::frames::{Head, MessageEncoder, decode, next};
-use super::outbox::{Outbox, Unsent, write};
+use super::frames::{Head, MessageEncoder, decode, read_frame};
+use super::outbox::{EnqueueError, Outbox, write_frames};
 use super::pending::Pending;
 use super::streams::{Inbox, Subscription};
-use super::{CallError, NotSent, Unknown};
-use crate::link::counters::{LinkCounters, count};
+use super::{CallError, NotSent, UnknownOutcome};
+use crate::link::counters::{LinkCounters, increment};
 use crate::link::limits;
-use crate::link::tasks::Tasks;
-use crate::link::wire::{Connection, Reading};
+use crate::link::tasks::TaskGroup;
+use crate::link::wire::{Connection, IoReadHalf};
 use crate::link::words::{ConnectionKind, PeerId};
 
 /// One connection for calls. Cheap to clone; the connection closes when the last clone is dropped.
 #[derive(Clone, Debug)]
-pub struct Calls {
+pub struct CallClient {
     peer: PeerId,
     line: ClientState,
     open: CancellationToken,
@@ -42,47 +42,46 @@ pub(super) struct ClientState {
 impl ClientState {
     /// Abandons a call or stream, and cancels it at the peer if it is still pending.
     pub(super) fn abandon(&self, id: u64) {
-        let is_notified = !self.pending.forget(id)
-            || self.outbox.try_send(Head::Cancel { id }, Bytes::new()) != Err(Unsent::Full);
+        let is_notified = !self.pending.remove(id)
+            || self.outbox.try_send(Head::Cancel { id }, Bytes::new()) != Err(EnqueueError::Full);
         if !is_notified {
             self.pending.cancel_later(id);
         }
     }
 }
 
-/// A guard that cancels its call when it is dropped, unless the outcome has already arrived.
-struct Waiter<'a>(&'a ClientState, u64);
+struct CancelOnDrop<'a>(&'a ClientState, u64);
 
-impl Drop for Waiter<'_> {
+impl Drop for CancelOnDrop<'_> {
     fn drop(&mut self) {
         self.0.abandon(self.1);
     }
 }
 
 /// Fails all pending calls when the connection's task ends, even if it is aborted.
-struct End(Pending, CancellationToken);
+struct FailPendingOnDrop(Pending, CancellationToken);
 
-impl Drop for End {
+impl Drop for FailPendingOnDrop {
     fn drop(&mut self) {
         self.0.close();
         self.1.cancel();
     }
 }
 
-impl Calls {
+impl CallClient {
     /// Starts the connection's task on the current runtime.
     ///
     /// # Panics
     /// If the connection's kind is neither `Calls` nor `Edge`.
     pub fn start(connection: Connection, counters: &Arc<LinkCounters>) -> io::Result<Self> {
-        Self::start_among(connection, counters, &Tasks::default())
+        Self::start_in(connection, counters, &TaskGroup::default())
     }
 
     /// Like `start`, but the task stops with `tasks`.
-    pub(crate) fn start_among(
+    pub(crate) fn start_in(
         connection: Connection,
         counters: &Arc<LinkCounters>,
-        tasks: &Tasks,
+        tasks: &TaskGroup,
     ) -> io::Result<Self> {
         let is_for_calls = matches!(connection.lane, ConnectionKind::Calls | ConnectionKind::Edge);
         assert!(is_for_calls, "the connection's kind must be `Calls` or `Edge`");
@@ -92,12 +91,12 @@ impl Calls {
         let (reader, writer) = connection.split(MessageEncoder)?;
         let (open, closed) = (CancellationToken::new(), CancellationToken::new());
         let (running, stop) = (line.clone(), open.clone());
-        let end = End(running.pending.clone(), closed.clone());
+        let end = FailPendingOnDrop(running.pending.clone(), closed.clone());
         tasks.spawn(async move {
             let _end = end;
             tokio::select! {
-                _ended = read(reader, &running) => {}
-                _ended = write(waiting, writer, || running.pending.cancels()) => {}
+                _ended = read_responses(reader, &running) => {}
+                _ended = write_frames(waiting, writer, || running.pending.take_deferred_cancels()) => {}
                 () = stop.cancelled() => {}
             }
         });
@@ -121,14 +120,14 @@ impl Calls {
         self.closed.cancelled().await;
     }
 
-    /// Makes a call with the timeout `within`, capped at [`limits::CALL_WITHIN`]. Dropping the future cancels
+    /// Makes a call with the timeout `within`, capped at [`limits::CALL_TIMEOUT_MAX`]. Dropping the future cancels
     /// the peer's handler if it is still running.
     pub async fn call(&self, method: u16, body: Bytes, within: Duration) -> Result<Bytes, CallError> {
-        let outcome = self.ask(method, body, within.min(limits::CALL_WITHIN)).await;
+        let outcome = self.ask(method, body, within.min(limits::CALL_TIMEOUT_MAX)).await;
         let counters = &self.line.counters;
         match &outcome {
-            Err(CallError::NotSent(_)) => count(&counters.calls_not_sent),
-            Err(CallError::Unknown(_)) => count(&counters.calls_unknown),
+            Err(CallError::NotSent(_)) => increment(&counters.calls_not_sent),
+            Err(CallError::Unknown(_)) => increment(&counters.calls_unknown),
             Ok(_) | Err(CallError::Rejected(_)) => {}
         }
         outcome
@@ -136,26 +135,26 @@ impl Calls {
 
     async fn ask(&self, method: u16, body: Bytes, within: Duration) -> Result<Bytes, CallError> {
         fits(&body)?;
-        let (id, outcome) = self.line.pending.call()?;
+        let (id, outcome) = self.line.pending.register_call()?;
         let left_ms = u32::try_from(within.as_millis()).unwrap_or(u32::MAX);
         self.queue(id, Head::Call { id, method, left_ms }, body)?;
-        count(&self.line.counters.calls_sent);
-        let _waiter = Waiter(&self.line, id);
+        increment(&self.line.counters.calls_sent);
+        let _waiter = CancelOnDrop(&self.line, id);
         match timeout(within, outcome).await {
             Ok(Ok(outcome)) => outcome,
-            Ok(Err(_)) => Err(Unknown::LinkLost.into()),
-            Err(_) => Err(Unknown::Deadline.into()),
+            Ok(Err(_)) => Err(UnknownOutcome::LinkLost.into()),
+            Err(_) => Err(UnknownOutcome::Deadline.into()),
         }
     }
 
     /// Opens a stream from the peer. If the peer rejects it, the first `recv` reports that.
-    pub fn open(&self, method: u16, body: Bytes) -> Result<Subscription, NotSent> {
+    pub fn open_stream(&self, method: u16, body: Bytes) -> Result<Subscription, NotSent> {
         fits(&body)?;
         let (inbox, items) = Inbox::new();
-        let id = self.line.pending.stream(inbox)?;
-        let (items_credit, bytes) = (limits::STREAM_ITEMS, limits::STREAM_BYTES);
+        let id = self.line.pending.register_stream(inbox)?;
+        let (items_credit, bytes) = (limits::STREAM_WINDOW_ITEMS, limits::STREAM_WINDOW_BYTES);
         self.queue(id, Head::Open { id, method, items: items_credit, bytes }, body)?;
-        count(&self.line.counters.streams_opened);
+        increment(&self.line.counters.streams_opened);
         Ok(Subscription::new(id, items, self.clone()))
     }
 
@@ -165,26 +164,26 @@ impl Calls {
 
     fn queue(&self, id: u64, head: Head, body: Bytes) -> Result<(), NotSent> {
         self.line.outbox.try_send(head, body).map_err(|unsent| {
-            self.line.pending.forget(id);
+            self.line.pending.remove(id);
             match unsent {
-                Unsent::Full => NotSent::Busy,
-                Unsent::Gone => NotSent::NoLink,
+                EnqueueError::Full => NotSent::Busy,
+                EnqueueError::Closed => NotSent::NoLink,
             }
         })
     }
 }
 
 fn fits(body: &Bytes) -> Result<(), NotSent> {
-    if body.len() > limits::BODY_BYTES { Err(NotSent::TooLarge) } else { Ok(()) }
+    if body.len() > limits::BODY_BYTES_MAX { Err(NotSent::TooLarge) } else { Ok(()) }
 }
 
 /// Dispatches responses until the connection ends or the peer violates the protocol.
-async fn read(mut reader: FramedRead<Reading, LengthDelimitedCodec>, line: &ClientState) {
-    while let Some(frame) = next(&mut reader).await {
+async fn read_responses(mut reader: FramedRead<IoReadHalf, LengthDelimitedCodec>, line: &ClientState) {
+    while let Some(frame) = read_frame(&mut reader).await {
         let read = frame.ok().and_then(decode);
-        let understood = read.is_some_and(|(head, body)| line.pending.settle(head, body));
+        let understood = read.is_some_and(|(head, body)| line.pending.dispatch_response(head, body));
         if !understood {
-            return count(&line.counters.protocol_errors);
+            return increment(&line.counters.protocol_errors);
         }
     }
 }

@@ -23,8 +23,7 @@ impl Credit {
         Self { left: Mutex::new(Left { items: items.into(), bytes: bytes.into() }), more: Notify::new() }
     }
 
-    /// Restores the credit for items that the reader has consumed.
-    pub(super) fn give(&self, items: u32, bytes: u32) {
+    pub(super) fn grant(&self, items: u32, bytes: u32) {
         let mut left = self.left.lock();
         left.items = left.items.saturating_add(items.into());
         left.bytes = left.bytes.saturating_add(bytes.into());
@@ -61,9 +60,9 @@ mod tests {
         let credit = Credit::new(10, 100);
         assert!(credit.try_take(1000));
         assert!(!credit.try_take(1));
-        credit.give(1, 900);
+        credit.grant(1, 900);
         assert!(!credit.try_take(1), "no credit is available yet");
-        credit.give(0, 100);
+        credit.grant(0, 100);
         assert!(credit.try_take(1));
     }
 

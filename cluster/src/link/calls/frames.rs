@@ -11,8 +11,7 @@ use tokio_util::codec::{Encoder, FramedRead, LengthDelimitedCodec};
 
 use crate::link::limits;
 
-/// The maximum size of an encoded header.
-const HEAD_BYTES: usize = limits::FRAME_BYTES - limits::BODY_BYTES;
+const HEAD_BYTES_MAX: usize = limits::FRAME_BYTES_MAX - limits::BODY_BYTES_MAX;
 
 /// A frame's header. Each variant's comment names its sender: the dialer, which opened the connection, or the
 /// acceptor. The dialer assigns the `id` of each call or stream. Variants are encoded by position, so add new
@@ -43,7 +42,7 @@ pub(crate) enum Head {
 
 /// An outgoing frame. It counts against the outbox's byte limit until it is encoded.
 #[derive(Debug)]
-pub(super) struct Message {
+pub(super) struct OutgoingFrame {
     pub(super) head: Head,
     pub(super) body: Bytes,
     pub(super) _counted: Option<OwnedSemaphorePermit>,
@@ -53,11 +52,11 @@ pub(super) struct Message {
 #[derive(Debug)]
 pub(super) struct MessageEncoder;
 
-impl Encoder<Message> for MessageEncoder {
+impl Encoder<OutgoingFrame> for MessageEncoder {
     type Error = io::Error;
 
-    fn encode(&mut self, message: Message, out: &mut BytesMut) -> io::Result<()> {
-        let mut space = [0; HEAD_BYTES];
+    fn encode(&mut self, message: OutgoingFrame, out: &mut BytesMut) -> io::Result<()> {
+        let mut space = [0; HEAD_BYTES_MAX];
         let head = postcard::to_slice(&message.head, &mut space).map_err(io::Error::other)?;
         let length = u32::try_from(head.len() + message.body.len()).map_err(io::Error::other)?;
         out.reserve(4 + head.len() + message.body.len());
@@ -68,17 +67,16 @@ impl Encoder<Message> for MessageEncoder {
     }
 }
 
-/// A frame exceeded the size limit.
 #[derive(Debug)]
-pub(super) struct TooLong;
+pub(super) struct FrameTooLong;
 
 /// The next frame; `None` when the connection ended or broke.
-pub(super) async fn next<R: AsyncRead + Unpin>(
+pub(super) async fn read_frame<R: AsyncRead + Unpin>(
     reader: &mut FramedRead<R, LengthDelimitedCodec>,
-) -> Option<Result<BytesMut, TooLong>> {
+) -> Option<Result<BytesMut, FrameTooLong>> {
     match reader.next().await? {
         Ok(frame) => Some(Ok(frame)),
-        Err(error) => (error.kind() == io::ErrorKind::InvalidData).then_some(Err(TooLong)),
+        Err(error) => (error.kind() == io::ErrorKind::InvalidData).then_some(Err(FrameTooLong)),
     }
 }
 
@@ -100,10 +98,10 @@ mod tests {
     #[test]
     fn the_longest_head_and_the_largest_body_fit_into_a_frame() {
         let head = Head::Credit { id: u64::MAX, items: u32::MAX, bytes: u32::MAX };
-        let body = Bytes::from(vec![7; limits::BODY_BYTES]);
+        let body = Bytes::from(vec![7; limits::BODY_BYTES_MAX]);
         let mut wire = BytesMut::new();
-        MessageEncoder.encode(Message { head, body: body.clone(), _counted: None }, &mut wire).unwrap();
-        let mut codec = LengthDelimitedCodec::builder().max_frame_length(limits::FRAME_BYTES).new_codec();
+        MessageEncoder.encode(OutgoingFrame { head, body: body.clone(), _counted: None }, &mut wire).unwrap();
+        let mut codec = LengthDelimitedCodec::builder().max_frame_length(limits::FRAME_BYTES_MAX).new_codec();
         let frame = codec.decode(&mut wire).unwrap().unwrap();
         assert_eq!(decode(frame), Some((head, body)));
         assert!(wire.is_empty());

@@ -17,9 +17,9 @@ use futures_util::future::BoxFuture;
 
 use super::words::PeerId;
 
-pub use client::Calls;
-pub(crate) use server::{Host, serve};
-pub use streams::{Push, PushError, Pushed, Subscription};
+pub use client::CallClient;
+pub(crate) use server::{ServerState, serve};
+pub use streams::{PushError, StreamEvent, StreamSender, Subscription};
 
 /// Why a call was definitely not executed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -27,27 +27,26 @@ pub enum NotSent {
     /// There is no connection to this peer now.
     #[error("no link to the peer")]
     NoLink,
-    /// This node's limit on requests to the peer is reached.
     #[error("too much is in flight to the peer")]
     Busy,
     /// The peer's concurrency limit is reached.
     #[error("the peer is busy")]
     PeerBusy,
-    /// The body is larger than [`super::limits::BODY_BYTES`].
+    /// The body is larger than [`super::limits::BODY_BYTES_MAX`].
     #[error("the body is too large")]
     TooLarge,
 }
 
 /// Why a call's outcome is unknown. The peer may have executed it, or may still do so.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Unknown {
+pub enum UnknownOutcome {
     #[error("no response before the deadline")]
     Deadline,
     #[error("the link failed before the response")]
     LinkLost,
     /// The peer's handler panicked, or its response was too large.
     #[error("the peer failed while handling it")]
-    Failed,
+    HandlerFailed,
 }
 
 /// A rejection by the peer's handler.
@@ -63,13 +62,11 @@ pub struct CallRejection {
 /// Why a call did not succeed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CallError {
-    /// It was definitely not executed.
     #[error("not sent: {0}")]
     NotSent(#[from] NotSent),
     /// It may have been executed.
     #[error("outcome unknown: {0}")]
-    Unknown(#[from] Unknown),
-    /// The handler rejected it.
+    Unknown(#[from] UnknownOutcome),
     #[error(transparent)]
     Rejected(#[from] CallRejection),
 }
@@ -77,9 +74,8 @@ pub enum CallError {
 /// Serves calls and streams. Each runs in its own task, so concurrent calls are unordered. A call's future is
 /// dropped if the caller cancels it, its deadline passes or the link fails.
 pub trait Handler: Send + Sync + 'static {
-    /// Handles one call.
     fn call(&self, from: PeerId, method: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, CallRejection>>;
 
     /// Produces one stream's items, and returns its closing code.
-    fn stream(&self, from: PeerId, method: u16, body: Bytes, push: Push) -> BoxFuture<'_, u16>;
+    fn stream(&self, from: PeerId, method: u16, body: Bytes, push: StreamSender) -> BoxFuture<'_, u16>;
 }

@@ -9,63 +9,63 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 use tokio::time::timeout;
 use tokio_util::codec::FramedWrite;
 
-use super::frames::{Head, Message, MessageEncoder};
+use super::frames::{Head, MessageEncoder, OutgoingFrame};
 use crate::link::limits;
-use crate::link::wire::Writing;
+use crate::link::wire::IoWriteHalf;
 
-/// Frames per batch. Each batch must be written within [`limits::WRITE_WITHIN`].
-const BATCH: usize = 256;
+/// Frames per batch. Each batch must be written within [`limits::WRITE_TIMEOUT`].
+const FRAMES_PER_BATCH: usize = 256;
 
-/// Why a frame was not queued.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Unsent {
+pub(super) enum EnqueueError {
     Full,
-    /// The connection is gone.
-    Gone,
+    Closed,
 }
 
 /// The sending end of the queue.
 #[derive(Clone, Debug)]
 pub(super) struct Outbox {
-    frames: mpsc::Sender<Message>,
+    frames: mpsc::Sender<OutgoingFrame>,
     bytes: Arc<Semaphore>,
 }
 
 impl Outbox {
-    /// Creates the queue, and the receiver to pass to `write`.
-    pub(super) fn new() -> (Self, mpsc::Receiver<Message>) {
+    pub(super) fn new() -> (Self, mpsc::Receiver<OutgoingFrame>) {
         let (frames, waiting) = mpsc::channel(limits::OUTBOX_FRAMES);
         (Self { frames, bytes: Arc::new(Semaphore::new(limits::OUTBOX_BYTES)) }, waiting)
     }
 
     /// Queues a frame if there is room now.
-    pub(super) fn try_send(&self, head: Head, body: Bytes) -> Result<(), Unsent> {
-        let counted = match size(&body) {
+    pub(super) fn try_send(&self, head: Head, body: Bytes) -> Result<(), EnqueueError> {
+        let counted = match permits_for(&body) {
             0 => None,
             size => {
                 let counted = Arc::clone(&self.bytes).try_acquire_many_owned(size);
-                Some(counted.map_err(|_| Unsent::Full)?)
+                Some(counted.map_err(|_| EnqueueError::Full)?)
             }
         };
-        let sent = self.frames.try_send(Message { head, body, _counted: counted });
+        let sent = self.frames.try_send(OutgoingFrame { head, body, _counted: counted });
         sent.map_err(|error| match error {
-            mpsc::error::TrySendError::Full(_) => Unsent::Full,
-            mpsc::error::TrySendError::Closed(_) => Unsent::Gone,
+            mpsc::error::TrySendError::Full(_) => EnqueueError::Full,
+            mpsc::error::TrySendError::Closed(_) => EnqueueError::Closed,
         })
     }
 
     /// Queues a frame as soon as there is room. If the future is dropped early, nothing is queued.
-    pub(super) async fn send(&self, head: Head, body: Bytes) -> Result<(), Unsent> {
+    pub(super) async fn send(&self, head: Head, body: Bytes) -> Result<(), EnqueueError> {
         let counted = self.counted(&body).await?;
-        self.frames.send(Message { head, body, _counted: counted }).await.map_err(|_| Unsent::Gone)
+        self.frames
+            .send(OutgoingFrame { head, body, _counted: counted })
+            .await
+            .map_err(|_| EnqueueError::Closed)
     }
 
-    async fn counted(&self, body: &Bytes) -> Result<Option<OwnedSemaphorePermit>, Unsent> {
-        match size(body) {
+    async fn counted(&self, body: &Bytes) -> Result<Option<OwnedSemaphorePermit>, EnqueueError> {
+        match permits_for(body) {
             0 => Ok(None),
             size => {
                 let counted = Arc::clone(&self.bytes).acquire_many_owned(size).await;
-                counted.map(Some).map_err(|_| Unsent::Gone)
+                counted.map(Some).map_err(|_| EnqueueError::Closed)
             }
         }
     }
@@ -73,29 +73,29 @@ impl Outbox {
 
 /// The number of permits that a body needs. The outbox is larger than the largest body, so enough permits
 /// eventually become available.
-fn size(body: &Bytes) -> u32 {
+fn permits_for(body: &Bytes) -> u32 {
     u32::try_from(body.len()).unwrap_or(u32::MAX)
 }
 
 /// Writes queued frames until the connection fails or all senders are dropped. `more` supplies frames that
 /// were deferred because the queue was full.
-pub(super) async fn write(
-    mut waiting: mpsc::Receiver<Message>,
-    mut writer: FramedWrite<Writing, MessageEncoder>,
+pub(super) async fn write_frames(
+    mut waiting: mpsc::Receiver<OutgoingFrame>,
+    mut writer: FramedWrite<IoWriteHalf, MessageEncoder>,
     more: impl Fn() -> Vec<Head>,
 ) -> io::Result<()> {
-    let mut batch = Vec::with_capacity(BATCH);
-    while waiting.recv_many(&mut batch, BATCH).await > 0 {
-        let late = more().into_iter().map(|head| Message { head, body: Bytes::new(), _counted: None });
+    let mut batch = Vec::with_capacity(FRAMES_PER_BATCH);
+    while waiting.recv_many(&mut batch, FRAMES_PER_BATCH).await > 0 {
+        let late = more().into_iter().map(|head| OutgoingFrame { head, body: Bytes::new(), _counted: None });
         batch.extend(late);
-        timeout(limits::WRITE_WITHIN, flush(&mut writer, &mut batch)).await??;
+        timeout(limits::WRITE_TIMEOUT, flush(&mut writer, &mut batch)).await??;
     }
     Ok(())
 }
 
 async fn flush(
-    writer: &mut FramedWrite<Writing, MessageEncoder>,
-    batch: &mut Vec<Message>,
+    writer: &mut FramedWrite<IoWriteHalf, MessageEncoder>,
+    batch: &mut Vec<OutgoingFrame>,
 ) -> io::Result<()> {
     for message in batch.drain(..) {
         writer.feed(message).await?;

@@ -9,7 +9,7 @@ use tokio::sync::oneshot;
 
 use super::frames::Head;
 use super::streams::Inbox;
-use super::{CallError, CallRejection, NotSent, Unknown};
+use super::{CallError, CallRejection, NotSent, UnknownOutcome};
 use crate::link::limits;
 
 pub(super) type Outcome = Result<Bytes, CallError>;
@@ -20,7 +20,7 @@ struct Waiting {
     calls: HashMap<u64, oneshot::Sender<Outcome>>,
     streams: HashMap<u64, Inbox>,
     /// Cancellations that were deferred because the outbox was full.
-    cancels: Vec<u64>,
+    deferred_cancels: Vec<u64>,
     gone: bool,
 }
 
@@ -28,17 +28,15 @@ struct Waiting {
 pub(super) struct Pending(Arc<Mutex<Waiting>>);
 
 impl Pending {
-    /// Registers a call, and returns its id and the receiver of its outcome.
-    pub(super) fn call(&self) -> Result<(u64, oneshot::Receiver<Outcome>), NotSent> {
+    pub(super) fn register_call(&self) -> Result<(u64, oneshot::Receiver<Outcome>), NotSent> {
         let mut waiting = self.0.lock();
-        let id = waiting.next(|waiting| waiting.calls.len() < limits::CALLS_IN_FLIGHT)?;
+        let id = waiting.next(|waiting| waiting.calls.len() < limits::CALLS_IN_FLIGHT_MAX)?;
         let (to, outcome) = oneshot::channel();
         waiting.calls.insert(id, to);
         Ok((id, outcome))
     }
 
-    /// Registers a stream whose items go to `inbox`, and returns its id.
-    pub(super) fn stream(&self, inbox: Inbox) -> Result<u64, NotSent> {
+    pub(super) fn register_stream(&self, inbox: Inbox) -> Result<u64, NotSent> {
         let mut waiting = self.0.lock();
         let id = waiting.next(|waiting| waiting.streams.len() < limits::STREAMS_PER_PEER)?;
         waiting.streams.insert(id, inbox);
@@ -46,7 +44,7 @@ impl Pending {
     }
 
     /// Removes a call or stream. Returns true if it was pending, in which case the peer must be notified.
-    pub(super) fn forget(&self, id: u64) -> bool {
+    pub(super) fn remove(&self, id: u64) -> bool {
         let mut waiting = self.0.lock();
         waiting.calls.remove(&id).is_some() | waiting.streams.remove(&id).is_some()
     }
@@ -54,22 +52,21 @@ impl Pending {
     /// Defers a cancellation. The list is bounded, because each entry belongs to a request that was queued or
     /// in flight.
     pub(super) fn cancel_later(&self, id: u64) {
-        self.0.lock().cancels.push(id);
+        self.0.lock().deferred_cancels.push(id);
     }
 
-    /// Takes the deferred cancellations.
-    pub(super) fn cancels(&self) -> Vec<Head> {
-        let cancels = std::mem::take(&mut self.0.lock().cancels);
+    pub(super) fn take_deferred_cancels(&self) -> Vec<Head> {
+        let cancels = std::mem::take(&mut self.0.lock().deferred_cancels);
         cancels.into_iter().map(|id| Head::Cancel { id }).collect()
     }
 
     /// Dispatches a response frame, ignoring unknown ids. Returns false on a protocol violation.
-    pub(super) fn settle(&self, head: Head, body: Bytes) -> bool {
+    pub(super) fn dispatch_response(&self, head: Head, body: Bytes) -> bool {
         let mut waiting = self.0.lock();
         match head {
             Head::Reply { id } => waiting.answer(id, Ok(body)),
             Head::Rejected { id, code } => waiting.answer(id, Err(CallRejection { code, body }.into())),
-            Head::Failed { id } => waiting.fail(id, Unknown::Failed.into()),
+            Head::Failed { id } => waiting.fail(id, UnknownOutcome::HandlerFailed.into()),
             Head::Busy { id } => waiting.fail(id, NotSent::PeerBusy.into()),
             Head::Item { id } => return waiting.streams.get(&id).is_none_or(|inbox| inbox.put(body)),
             Head::End { id, code } => waiting.end(id, code),
@@ -85,7 +82,7 @@ impl Pending {
         let mut waiting = self.0.lock();
         waiting.gone = true;
         for (_, to) in waiting.calls.drain() {
-            let _ = to.send(Err(Unknown::LinkLost.into()));
+            let _ = to.send(Err(UnknownOutcome::LinkLost.into()));
         }
         waiting.streams.clear();
     }
@@ -109,7 +106,6 @@ impl Waiting {
         }
     }
 
-    /// Fails the call or stream with this id.
     fn fail(&mut self, id: u64, error: CallError) {
         if let Some(inbox) = self.streams.remove(&id) {
             inbox.fail(&error);

@@ -15,56 +15,54 @@ use tokio::time::timeout;
 use tokio_util::codec::{FramedRead, LengthDelimitedCodec};
 
 use super::credit::Credit;
-use super::frames::{Head, MessageEncoder, decode, next};
-use super::outbox::{Outbox, write};
-use super::streams::Push;
+use super::frames::{Head, MessageEncoder, decode, read_frame};
+use super::outbox::{Outbox, write_frames};
+use super::streams::StreamSender;
 use super::{CallRejection, Handler};
-use crate::link::counters::{LinkCounters, count};
+use crate::link::counters::{LinkCounters, increment};
 use crate::link::limits;
-use crate::link::tasks::Tasks;
-use crate::link::wire::{Connection, Reading};
+use crate::link::tasks::TaskGroup;
+use crate::link::wire::{Connection, IoReadHalf};
 use crate::link::words::PeerId;
 
 /// The maximum number of batches in which the streams of a failed link are aborted.
-const ABORT_BATCHES: usize = 16;
+const ABORT_BATCHES_MAX: usize = 16;
 const ABORT_BATCH_MIN: usize = 64;
 const ABORT_PAUSE: Duration = Duration::from_millis(60);
 
 /// The state that a port's connections share.
 #[derive(Clone)]
-pub(crate) struct Host {
+pub(crate) struct ServerState {
     pub(crate) handler: Arc<dyn Handler>,
     /// Limits concurrent calls across all peers.
-    pub(crate) permits: Arc<Semaphore>,
+    pub(crate) call_permits: Arc<Semaphore>,
     pub(crate) counters: Arc<LinkCounters>,
-    pub(crate) tasks: Tasks,
+    pub(crate) tasks: TaskGroup,
 }
 
-/// A running call or stream.
-struct Running {
+struct RunningHandler {
     task: AbortHandle,
     credit: Option<Arc<Credit>>,
 }
 
 /// A connection's running handlers, by request id.
-type Work = Mutex<HashMap<u64, Running>>;
+type RunningHandlers = Mutex<HashMap<u64, RunningHandler>>;
 
 /// One connection's state. Dropping it aborts the handlers.
-struct Serving<'a> {
-    host: &'a Host,
+struct ServedConnection<'a> {
+    host: &'a ServerState,
     from: PeerId,
     outbox: Outbox,
-    work: Arc<Work>,
+    work: Arc<RunningHandlers>,
     calls: Arc<Semaphore>,
     streams: Arc<Semaphore>,
 }
 
-/// Serves one connection until it ends.
-pub(crate) async fn serve(connection: Connection, host: &Host) {
+pub(crate) async fn serve(connection: Connection, host: &ServerState) {
     let from = connection.peer.clone();
     let Ok((reader, writer)) = connection.split(MessageEncoder) else { return };
     let (outbox, waiting) = Outbox::new();
-    let serving = Serving {
+    let serving = ServedConnection {
         host,
         from,
         outbox,
@@ -74,12 +72,12 @@ pub(crate) async fn serve(connection: Connection, host: &Host) {
     };
     tokio::select! {
         () = serving.read(reader) => {}
-        _ended = write(waiting, writer, Vec::new) => {}
+        _ended = write_frames(waiting, writer, Vec::new) => {}
     }
     serving.abort_gradually().await;
 }
 
-impl Drop for Serving<'_> {
+impl Drop for ServedConnection<'_> {
     fn drop(&mut self) {
         for (_, running) in self.work.lock().drain() {
             running.task.abort();
@@ -87,12 +85,12 @@ impl Drop for Serving<'_> {
     }
 }
 
-impl Serving<'_> {
+impl ServedConnection<'_> {
     /// Aborts all calls now, and the streams in batches. A failed peer can leave thousands of streams, and
     /// freeing them all at once would delay the takeover of its shards.
     #[expect(clippy::disallowed_methods, reason = "peer links always use the real clock")]
     async fn abort_gradually(&self) {
-        let batch = self.work.lock().len().div_ceil(ABORT_BATCHES).max(ABORT_BATCH_MIN);
+        let batch = self.work.lock().len().div_ceil(ABORT_BATCHES_MAX).max(ABORT_BATCH_MIN);
         self.work.lock().extract_if(|_, it| it.credit.is_none()).for_each(|(_, call)| call.task.abort());
         while self.work.lock().len() > batch {
             self.work.lock().extract_if(|_, _| true).take(batch).for_each(|(_, stream)| stream.task.abort());
@@ -100,30 +98,30 @@ impl Serving<'_> {
         }
     }
 
-    async fn read(&self, mut reader: FramedRead<Reading, LengthDelimitedCodec>) {
-        while let Some(frame) = next(&mut reader).await {
+    async fn read(&self, mut reader: FramedRead<IoReadHalf, LengthDelimitedCodec>) {
+        while let Some(frame) = read_frame(&mut reader).await {
             let understood = match frame.ok().and_then(decode) {
-                Some((head, body)) => self.take(head, body).await,
+                Some((head, body)) => self.dispatch_request(head, body).await,
                 None => false,
             };
             if !understood {
-                return count(&self.host.counters.protocol_errors);
+                return increment(&self.host.counters.protocol_errors);
             }
         }
     }
 
     /// Dispatches a request frame. Returns false on a protocol violation.
-    async fn take(&self, head: Head, body: Bytes) -> bool {
+    async fn dispatch_request(&self, head: Head, body: Bytes) -> bool {
         match head {
             Head::Call { id, .. } | Head::Open { id, .. } if self.work.lock().contains_key(&id) => {
                 return false;
             }
             Head::Call { id, method, left_ms } => {
-                let left = Duration::from_millis(left_ms.into()).min(limits::CALL_WITHIN);
-                self.begin(id, |this| this.call(id, method, body, left)).await;
+                let left = Duration::from_millis(left_ms.into()).min(limits::CALL_TIMEOUT_MAX);
+                self.start_handler(id, |this| this.call(id, method, body, left)).await;
             }
             Head::Open { id, method, items, bytes } => {
-                self.begin(id, |this| this.stream(id, method, body, Credit::new(items, bytes))).await;
+                self.start_handler(id, |this| this.stream(id, method, body, Credit::new(items, bytes))).await;
             }
             Head::Cancel { id } => self.cancel(id),
             Head::Credit { id, items, bytes } => self.give(id, items, bytes),
@@ -138,24 +136,24 @@ impl Serving<'_> {
     }
 
     /// Starts a handler, or responds with `Busy` if no permit is available.
-    async fn begin(&self, id: u64, start: impl FnOnce(&Self) -> Option<()>) {
+    async fn start_handler(&self, id: u64, start: impl FnOnce(&Self) -> Option<()>) {
         if start(self).is_none() {
-            count(&self.host.counters.calls_turned_away);
+            increment(&self.host.counters.calls_turned_away);
             // Waiting here applies backpressure to this connection only.
             let _ = self.outbox.send(Head::Busy { id }, Bytes::new()).await;
         }
     }
 
     fn call(&self, id: u64, method: u16, body: Bytes, left: Duration) -> Option<()> {
-        let permits = (permit(&self.calls)?, permit(&self.host.permits)?);
+        let permits = (permit(&self.calls)?, permit(&self.host.call_permits)?);
         let (host, from, outbox) = (self.host.clone(), self.from.clone(), self.outbox.clone());
-        self.run(id, None, async move {
+        self.spawn_handler(id, None, async move {
             let _permits = permits;
             let handled = AssertUnwindSafe(host.handler.call(from, method, body)).catch_unwind();
             let Ok(outcome) = timeout(left, handled).await else {
-                return count(&host.counters.calls_given_up);
+                return increment(&host.counters.calls_given_up);
             };
-            count(&host.counters.calls_handled);
+            increment(&host.counters.calls_handled);
             let (head, body) = response_frame(id, outcome);
             let _ = timeout(left, outbox.send(head, body)).await;
         });
@@ -166,9 +164,9 @@ impl Serving<'_> {
         let permit = permit(&self.streams)?;
         let (host, from, outbox) = (self.host.clone(), self.from.clone(), self.outbox.clone());
         let credit = Arc::new(credit);
-        let push = Push::new(id, Arc::clone(&credit), outbox.clone());
-        count(&host.counters.streams_served);
-        self.run(id, Some(credit), async move {
+        let push = StreamSender::new(id, Arc::clone(&credit), outbox.clone());
+        increment(&host.counters.streams_served);
+        self.spawn_handler(id, Some(credit), async move {
             let _permit = permit;
             let fed = AssertUnwindSafe(host.handler.stream(from, method, body, push)).catch_unwind().await;
             let head = fed.map_or(Head::Failed { id }, |code| Head::End { id, code });
@@ -178,27 +176,32 @@ impl Serving<'_> {
     }
 
     /// Spawns under the lock, so that the task cannot unregister itself before it is registered.
-    fn run(&self, id: u64, credit: Option<Arc<Credit>>, task: impl Future<Output = ()> + Send + 'static) {
+    fn spawn_handler(
+        &self,
+        id: u64,
+        credit: Option<Arc<Credit>>,
+        task: impl Future<Output = ()> + Send + 'static,
+    ) {
         let work = Arc::clone(&self.work);
         let mut running = self.work.lock();
-        let task = self.host.tasks.start(async move {
+        let task = self.host.tasks.spawn_abortable(async move {
             task.await;
             work.lock().remove(&id);
         });
-        running.insert(id, Running { task, credit });
+        running.insert(id, RunningHandler { task, credit });
     }
 
     fn cancel(&self, id: u64) {
         if let Some(running) = self.work.lock().remove(&id) {
             running.task.abort();
-            count(&self.host.counters.calls_given_up);
+            increment(&self.host.counters.calls_given_up);
         }
     }
 
     fn give(&self, id: u64, items: u32, bytes: u32) {
         let credit = self.work.lock().get(&id).and_then(|running| running.credit.clone());
         if let Some(credit) = credit {
-            credit.give(items, bytes);
+            credit.grant(items, bytes);
         }
     }
 }
@@ -217,5 +220,5 @@ fn response_frame(
         Ok(Err(CallRejection { code, body })) => (Head::Rejected { id, code }, body),
         Err(_) => (Head::Failed { id }, Bytes::new()),
     };
-    if body.len() > limits::BODY_BYTES { (Head::Failed { id }, Bytes::new()) } else { (head, body) }
+    if body.len() > limits::BODY_BYTES_MAX { (Head::Failed { id }, Bytes::new()) } else { (head, body) }
 }

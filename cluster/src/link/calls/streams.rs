@@ -9,7 +9,7 @@ use futures_util::Stream;
 use tokio::sync::mpsc;
 use tokio::sync::mpsc::error::TryRecvError;
 
-use super::client::Calls;
+use super::client::CallClient;
 use super::credit::Credit;
 use super::frames::Head;
 use super::outbox::Outbox;
@@ -18,8 +18,7 @@ use crate::link::limits;
 
 /// An item of a stream, or the reason why it ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Pushed {
-    /// The next item.
+pub enum StreamEvent {
     Item(Bytes),
     /// The producer finished with this code.
     End(u16),
@@ -32,41 +31,40 @@ pub enum Pushed {
 /// Passes a stream's items from the connection's task to the reader.
 #[derive(Debug)]
 pub(super) struct Inbox {
-    to: mpsc::Sender<Pushed>,
+    to: mpsc::Sender<StreamEvent>,
     held: Arc<AtomicUsize>,
 }
 
-/// The other end of an [`Inbox`].
 #[derive(Debug)]
-pub(super) struct Items {
-    from: mpsc::Receiver<Pushed>,
+pub(super) struct InboxReceiver {
+    from: mpsc::Receiver<StreamEvent>,
     held: Arc<AtomicUsize>,
 }
 
 impl Inbox {
     /// The channel holds a full window of items and the end marker.
-    pub(super) fn new() -> (Self, Items) {
-        let (to, from) = mpsc::channel(limits::STREAM_ITEMS as usize + 1);
+    pub(super) fn new() -> (Self, InboxReceiver) {
+        let (to, from) = mpsc::channel(limits::STREAM_WINDOW_ITEMS as usize + 1);
         let held = Arc::<AtomicUsize>::default();
-        (Self { to, held: Arc::clone(&held) }, Items { from, held })
+        (Self { to, held: Arc::clone(&held) }, InboxReceiver { from, held })
     }
 
     /// Queues an item. Returns false if the producer exceeded its credit.
     pub(super) fn put(&self, item: Bytes) -> bool {
         let before = self.held.fetch_add(item.len(), Ordering::Relaxed);
-        let room = self.to.capacity() > 1 && before < limits::STREAM_BYTES as usize;
+        let room = self.to.capacity() > 1 && before < limits::STREAM_WINDOW_BYTES as usize;
         // A closed channel is not a protocol violation: items can still arrive after the reader has canceled.
-        room && !matches!(self.to.try_send(Pushed::Item(item)), Err(mpsc::error::TrySendError::Full(_)))
+        room && !matches!(self.to.try_send(StreamEvent::Item(item)), Err(mpsc::error::TrySendError::Full(_)))
     }
 
     pub(super) fn end(self, code: u16) {
-        let _ = self.to.try_send(Pushed::End(code));
+        let _ = self.to.try_send(StreamEvent::End(code));
     }
 
     /// Reports that the stream was not started, or that its producer failed.
     pub(super) fn fail(self, error: &CallError) {
         let busy = matches!(error, CallError::NotSent(NotSent::PeerBusy));
-        let _ = self.to.try_send(if busy { Pushed::Busy } else { Pushed::Reset });
+        let _ = self.to.try_send(if busy { StreamEvent::Busy } else { StreamEvent::Reset });
     }
 }
 
@@ -74,28 +72,28 @@ impl Inbox {
 #[derive(Debug)]
 pub struct Subscription {
     id: u64,
-    items: Items,
-    calls: Calls,
+    items: InboxReceiver,
+    calls: CallClient,
     owed: (u32, u32),
-    ended: Option<Pushed>,
+    ended: Option<StreamEvent>,
 }
 
 impl Subscription {
-    pub(super) const fn new(id: u64, items: Items, calls: Calls) -> Self {
+    pub(super) const fn new(id: u64, items: InboxReceiver, calls: CallClient) -> Self {
         Self { id, items, calls, owed: (0, 0), ended: None }
     }
 
     /// Receives the next item. Once the stream has ended, every call returns the reason why it ended. Cancel
     /// safe.
-    pub async fn recv(&mut self) -> Pushed {
+    pub async fn recv(&mut self) -> StreamEvent {
         if let Some(end) = &self.ended {
             return end.clone();
         }
         self.return_credit().await;
         let pushed = match self.items.from.try_recv() {
             Ok(pushed) => pushed,
-            Err(TryRecvError::Empty) => self.items.from.recv().await.unwrap_or(Pushed::Reset),
-            Err(TryRecvError::Disconnected) => Pushed::Reset,
+            Err(TryRecvError::Empty) => self.items.from.recv().await.unwrap_or(StreamEvent::Reset),
+            Err(TryRecvError::Disconnected) => StreamEvent::Reset,
         };
         self.note(&pushed);
         pushed
@@ -105,7 +103,7 @@ impl Subscription {
     /// never wait for each other at the same time.
     async fn return_credit(&mut self) {
         let (items, bytes) = self.owed;
-        if items < limits::STREAM_ITEMS / 2 && bytes < limits::STREAM_BYTES / 2 {
+        if items < limits::STREAM_WINDOW_ITEMS / 2 && bytes < limits::STREAM_WINDOW_BYTES / 2 {
             return;
         }
         // If the link has failed, the inbox reports it.
@@ -113,14 +111,14 @@ impl Subscription {
         self.owed = (0, 0);
     }
 
-    fn note(&mut self, pushed: &Pushed) {
+    fn note(&mut self, pushed: &StreamEvent) {
         match pushed {
-            Pushed::Item(item) => {
+            StreamEvent::Item(item) => {
                 self.items.held.fetch_sub(item.len(), Ordering::Relaxed);
                 let size = u32::try_from(item.len()).unwrap_or(u32::MAX);
                 self.owed = (self.owed.0 + 1, self.owed.1.saturating_add(size));
             }
-            Pushed::End(_) | Pushed::Busy | Pushed::Reset => self.ended = Some(pushed.clone()),
+            StreamEvent::End(_) | StreamEvent::Busy | StreamEvent::Reset => self.ended = Some(pushed.clone()),
         }
     }
 
@@ -128,8 +126,8 @@ impl Subscription {
     pub fn into_stream(self) -> impl Stream<Item = Bytes> + Send {
         futures_util::stream::unfold(self, |mut this| async move {
             match this.recv().await {
-                Pushed::Item(item) => Some((item, this)),
-                Pushed::End(_) | Pushed::Busy | Pushed::Reset => None,
+                StreamEvent::Item(item) => Some((item, this)),
+                StreamEvent::End(_) | StreamEvent::Busy | StreamEvent::Reset => None,
             }
         })
     }
@@ -148,20 +146,20 @@ pub struct PushError;
 
 /// The producer's end of a stream.
 #[derive(Debug)]
-pub struct Push {
+pub struct StreamSender {
     id: u64,
     credit: Arc<Credit>,
     outbox: Outbox,
 }
 
-impl Push {
+impl StreamSender {
     pub(super) const fn new(id: u64, credit: Arc<Credit>, outbox: Outbox) -> Self {
         Self { id, credit, outbox }
     }
 
     /// Pushes one item as soon as the reader has room for it.
     pub async fn send(&mut self, item: Bytes) -> Result<(), PushError> {
-        if item.len() > limits::BODY_BYTES {
+        if item.len() > limits::BODY_BYTES_MAX {
             return Err(PushError);
         }
         self.credit.take(item.len()).await;

@@ -8,28 +8,27 @@ use futures_util::{SinkExt as _, StreamExt as _};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::time::timeout;
 
-use super::client::Calls;
-use super::frames::{Head, Message, MessageEncoder, decode};
-use super::outbox::{Outbox, Unsent};
+use super::client::CallClient;
+use super::frames::{Head, MessageEncoder, OutgoingFrame, decode};
+use super::outbox::{EnqueueError, Outbox};
 use super::pending::Pending;
 use super::*;
 use crate::link::counters::LinkCounters;
-use crate::link::hello::{Identity, receive};
+use crate::link::hello::{Identity, handshake_as_acceptor};
 use crate::link::limits;
-use crate::link::wire::{Connection, Socket, unauthenticated};
+use crate::link::wire::{Connection, Socket, unauthenticated_wire};
 use crate::link::{Addressee, ConnectionKind, Dialer, Port, Services};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
-/// A handler that never responds.
-struct Never;
+struct SilentHandler;
 
-impl Handler for Never {
+impl Handler for SilentHandler {
     fn call(&self, _from: PeerId, _method: u16, _body: Bytes) -> BoxFuture<'_, Result<Bytes, CallRejection>> {
         Box::pin(std::future::pending())
     }
 
-    fn stream(&self, _from: PeerId, _method: u16, _body: Bytes, _push: Push) -> BoxFuture<'_, u16> {
+    fn stream(&self, _from: PeerId, _method: u16, _body: Bytes, _push: StreamSender) -> BoxFuture<'_, u16> {
         Box::pin(std::future::pending())
     }
 }
@@ -44,7 +43,7 @@ fn dialer() -> Dialer {
 
 fn frame(head: Head, body: &'static [u8]) -> Bytes {
     let mut bytes = bytes::BytesMut::new();
-    let message = Message { head, body: Bytes::from_static(body), _counted: None };
+    let message = OutgoingFrame { head, body: Bytes::from_static(body), _counted: None };
     tokio_util::codec::Encoder::encode(&mut MessageEncoder, message, &mut bytes).unwrap();
     bytes.freeze().slice(4..)
 }
@@ -52,7 +51,7 @@ fn frame(head: Head, body: &'static [u8]) -> Bytes {
 /// A real port, and an authenticated connection for sending raw frames to it.
 async fn raw_dialer() -> (Arc<Port>, Arc<LinkCounters>, Connection) {
     let counters = Arc::<LinkCounters>::default();
-    let services = Services { calls: Some(Arc::new(Never)), ..Services::default() };
+    let services = Services { call_handler: Some(Arc::new(SilentHandler)), ..Services::default() };
     let port = Port::new(identity("b"), services, None, Arc::clone(&counters));
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let addr = listener.local_addr().unwrap().to_string();
@@ -62,22 +61,21 @@ async fn raw_dialer() -> (Arc<Port>, Arc<LinkCounters>, Connection) {
 }
 
 /// A real client, and the raw server end of its connection.
-async fn raw_acceptor() -> (Calls, Arc<LinkCounters>, Connection) {
+async fn raw_acceptor() -> (CallClient, Arc<LinkCounters>, Connection) {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let addr = listener.local_addr().unwrap().to_string();
     let accept = async {
         let (stream, _): (TcpStream, _) = listener.accept().await.unwrap();
         let io = tokio_util::either::Either::Left(Socket::new(stream).unwrap());
-        receive(unauthenticated(io), &identity("b"), |_| true).await.unwrap()
+        handshake_as_acceptor(unauthenticated_wire(io), &identity("b"), |_| true).await.unwrap()
     };
     let dialer = dialer();
     let (dialed, accepted) = tokio::join!(dialer.dial(&addr, Addressee::Any, ConnectionKind::Calls), accept);
-    let calls = Calls::start(dialed.unwrap(), dialer.counters()).unwrap();
+    let calls = CallClient::start(dialed.unwrap(), dialer.counters()).unwrap();
     (calls, Arc::clone(dialer.counters()), accepted)
 }
 
-/// Waits until the other side closes the connection.
-async fn closed(mut connection: Connection) {
+async fn wait_for_close(mut connection: Connection) {
     let all = async { while let Some(Ok(_)) = connection.wire.next().await {} };
     timeout(PATIENCE, all).await.expect("the other side should close the connection");
 }
@@ -98,7 +96,7 @@ async fn an_acceptor_disconnects_on_an_invalid_frame() {
         for frame in &frames {
             connection.wire.send(frame.clone()).await.unwrap();
         }
-        closed(connection).await;
+        wait_for_close(connection).await;
         assert_eq!(counters.figures().protocol_errors, 1, "{frames:?}");
     }
 }
@@ -107,10 +105,10 @@ async fn an_acceptor_disconnects_on_an_invalid_frame() {
 async fn a_frame_that_is_too_long_closes_the_connection_before_it_is_read() {
     let (_port, counters, mut connection) = raw_dialer().await;
     let codec = connection.wire.codec_mut();
-    codec.set_max_frame_length(limits::FRAME_BYTES + 1);
+    codec.set_max_frame_length(limits::FRAME_BYTES_MAX + 1);
     // The send may fail, because the peer disconnects in the middle of the frame.
-    let _ = connection.wire.send(Bytes::from(vec![0; limits::FRAME_BYTES + 1])).await;
-    closed(connection).await;
+    let _ = connection.wire.send(Bytes::from(vec![0; limits::FRAME_BYTES_MAX + 1])).await;
+    wait_for_close(connection).await;
     assert_eq!(counters.figures().protocol_errors, 1);
 }
 
@@ -138,7 +136,7 @@ async fn cancellations_and_credit_for_unknown_ids_are_ignored() {
         connection.wire.send(frame(most, b"")).await.unwrap();
     }
     connection.wire.send(frame(Head::Reply { id: 1 }, b"")).await.unwrap();
-    closed(connection).await;
+    wait_for_close(connection).await;
     assert_eq!(counters.figures().protocol_errors, 1, "only the last frame violates the protocol");
 }
 
@@ -151,28 +149,28 @@ async fn a_dialer_disconnects_on_an_invalid_frame() {
         connection.wire.send(frame(Head::Cancel { id: 1 }, b"")).await.unwrap();
     };
     let (outcome, ()) = tokio::join!(calls.call(1, Bytes::new(), PATIENCE), respond);
-    assert_eq!(outcome, Err(Unknown::LinkLost.into()));
+    assert_eq!(outcome, Err(UnknownOutcome::LinkLost.into()));
     assert_eq!(counters.figures().protocol_errors, 1);
-    closed(connection).await;
+    wait_for_close(connection).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_dialer_rejects_items_beyond_their_credit() {
     let (calls, counters, mut connection) = raw_acceptor().await;
-    let mut stream = calls.open(1, Bytes::new()).unwrap();
-    for _ in 0..=limits::STREAM_ITEMS {
+    let mut stream = calls.open_stream(1, Bytes::new()).unwrap();
+    for _ in 0..=limits::STREAM_WINDOW_ITEMS {
         connection.wire.send(frame(Head::Item { id: 1 }, b"x")).await.unwrap();
     }
-    closed(connection).await;
+    wait_for_close(connection).await;
     assert_eq!(counters.figures().protocol_errors, 1);
-    for _ in 0..limits::STREAM_ITEMS {
+    for _ in 0..limits::STREAM_WINDOW_ITEMS {
         assert_eq!(
             stream.recv().await,
-            Pushed::Item("x".into()),
+            StreamEvent::Item("x".into()),
             "items within the credit are still delivered"
         );
     }
-    assert_eq!(stream.recv().await, Pushed::Reset);
+    assert_eq!(stream.recv().await, StreamEvent::Reset);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -207,7 +205,7 @@ async fn only_abandoned_calls_are_canceled_and_only_once() {
     let (outcome, ()) = tokio::join!(calls.call(1, Bytes::new(), PATIENCE), answer);
     assert_eq!(outcome, Ok(Bytes::new()));
     let outcome = calls.call(1, Bytes::new(), Duration::from_millis(1)).await;
-    assert_eq!(outcome, Err(Unknown::Deadline.into()));
+    assert_eq!(outcome, Err(UnknownOutcome::Deadline.into()));
     let mut next = async || connection.wire.next().await.and_then(Result::ok).and_then(decode);
     assert!(matches!(next().await, Some((Head::Call { id: 2, .. }, _))));
     assert!(matches!(next().await, Some((Head::Cancel { id: 2 }, _))));
@@ -222,13 +220,13 @@ async fn an_outbox_is_bounded_in_frames_and_in_bytes() {
     let frames = (0..).take_while(|_| outbox.try_send(head, Bytes::new()) == Ok(())).count();
     assert_eq!(frames, limits::OUTBOX_FRAMES);
     while waiting.try_recv().is_ok() {}
-    let body = Bytes::from(vec![0; limits::BODY_BYTES]);
+    let body = Bytes::from(vec![0; limits::BODY_BYTES_MAX]);
     let bodies = (0..).take_while(|_| outbox.try_send(head, body.clone()) == Ok(())).count();
-    assert_eq!(bodies, limits::OUTBOX_BYTES / limits::BODY_BYTES);
-    assert_eq!(outbox.try_send(head, body.clone()), Err(Unsent::Full));
+    assert_eq!(bodies, limits::OUTBOX_BYTES / limits::BODY_BYTES_MAX);
+    assert_eq!(outbox.try_send(head, body.clone()), Err(EnqueueError::Full));
     assert_eq!(outbox.try_send(head, Bytes::new()), Ok(()), "a frame without a body still fits");
     drop(waiting);
-    assert_eq!(outbox.try_send(head, Bytes::new()), Err(Unsent::Gone));
+    assert_eq!(outbox.try_send(head, Bytes::new()), Err(EnqueueError::Closed));
 }
 
 #[test]
@@ -236,6 +234,6 @@ fn deferred_cancellations_are_returned_once() {
     let pending = Pending::default();
     pending.cancel_later(3);
     pending.cancel_later(4);
-    assert_eq!(pending.cancels(), [Head::Cancel { id: 3 }, Head::Cancel { id: 4 }]);
-    assert_eq!(pending.cancels(), []);
+    assert_eq!(pending.take_deferred_cancels(), [Head::Cancel { id: 3 }, Head::Cancel { id: 4 }]);
+    assert_eq!(pending.take_deferred_cancels(), []);
 }

@@ -26,7 +26,7 @@ pub(super) struct HelloBackoff(Mutex<HashMap<Key, BackoffEntry>>);
 
 impl HelloBackoff {
     /// The remaining backoff and the last error, or `None` if an attempt is allowed now.
-    pub(super) fn wait(
+    pub(super) fn remaining(
         &self,
         addr: &str,
         to: &Addressee,
@@ -41,27 +41,32 @@ impl HelloBackoff {
         wait(None).max(wait(Some(lane)))
     }
 
-    /// Records a rejection, and starts or extends the backoff.
-    pub(super) fn refused(&self, addr: &str, to: &Addressee, lane: ConnectionKind, why: &HelloError) {
+    pub(super) fn record_rejection(
+        &self,
+        addr: &str,
+        to: &Addressee,
+        lane: ConnectionKind,
+        why: &HelloError,
+    ) {
         let lane = matches!(why, HelloError::Rejected(HelloRejection::Lane)).then_some(lane);
         let mut held = self.0.lock();
-        if held.len() >= limits::HELD_BACK {
+        if held.len() >= limits::DIALER_TABLE_ENTRIES_MAX {
             let now = Instant::now();
             held.retain(|_, held| held.until > now);
         }
         // Addresses come from the map and the configuration, so a healthy cluster never reaches this limit.
-        if held.len() >= limits::HELD_BACK {
+        if held.len() >= limits::DIALER_TABLE_ENTRIES_MAX {
             return;
         }
         let entry = held.entry((addr.to_owned(), to.clone(), lane));
         let entry = entry.or_insert_with(|| BackoffEntry { times: 0, until: Instant::now(), why: "".into() });
         entry.times += 1;
         entry.why = why.to_string().into();
-        entry.until = Instant::now() + pause(why, entry.times);
+        entry.until = Instant::now() + backoff_delay(why, entry.times);
     }
 
     /// Clears the backoff, after a successful handshake in either direction.
-    pub(super) fn release(&self, addr: &str, to: &Addressee, lane: ConnectionKind) {
+    pub(super) fn clear(&self, addr: &str, to: &Addressee, lane: ConnectionKind) {
         let mut held = self.0.lock();
         if held.is_empty() {
             return;
@@ -74,18 +79,18 @@ impl HelloBackoff {
 
 /// The delay before the next attempt. It grows exponentially for errors that an operator must fix. Transient
 /// errors, such as a stale DNS record, always get the shortest delay.
-fn pause(why: &HelloError, times: u32) -> Duration {
+fn backoff_delay(why: &HelloError, times: u32) -> Duration {
     let lasting = match why {
-        HelloError::Secret | HelloError::Keyless | HelloError::Impostor => true,
+        HelloError::ProofRejected | HelloError::NoKey | HelloError::InvalidAcceptorProof => true,
         HelloError::Rejected(rejection) => {
             matches!(rejection, HelloRejection::Cluster | HelloRejection::Version)
         }
         // A renewed certificate should take effect quickly, because all traffic depends on it.
         HelloError::Tls(_) => false,
-        HelloError::Foreign | HelloError::Io(_) | HelloError::Late => false,
+        HelloError::WrongProtocol | HelloError::Io(_) | HelloError::TimedOut => false,
     };
     let factor = if lasting { 1_u32.checked_shl(times - 1).unwrap_or(u32::MAX) } else { 1 };
-    limits::REJECTED_BACKOFF_FIRST.saturating_mul(factor).min(limits::REJECTED_BACKOFF_MAX)
+    limits::REJECTED_BACKOFF_MIN.saturating_mul(factor).min(limits::REJECTED_BACKOFF_MAX)
 }
 
 #[cfg(test)]
@@ -101,44 +106,51 @@ mod tests {
     #[test]
     fn a_rejection_delays_all_connections_to_that_peer_only() {
         let held = HelloBackoff::default();
-        held.refused("x:1", &to("b"), ConnectionKind::Calls, &HelloError::Secret);
-        assert!(held.wait("x:1", &to("b"), ConnectionKind::Beats).is_some());
+        held.record_rejection("x:1", &to("b"), ConnectionKind::Calls, &HelloError::ProofRejected);
+        assert!(held.remaining("x:1", &to("b"), ConnectionKind::Beats).is_some());
         assert!(
-            held.wait("x:1", &to("b"), ConnectionKind::Calls).is_some_and(|(_, why)| why.contains("secret"))
+            held.remaining("x:1", &to("b"), ConnectionKind::Calls)
+                .is_some_and(|(_, why)| why.contains("secret"))
         );
-        assert_eq!(held.wait("x:2", &to("b"), ConnectionKind::Calls), None);
-        assert_eq!(held.wait("x:1", &to("c"), ConnectionKind::Calls), None);
-        held.release("x:1", &to("b"), ConnectionKind::Beats);
-        assert_eq!(held.wait("x:1", &to("b"), ConnectionKind::Calls), None);
+        assert_eq!(held.remaining("x:2", &to("b"), ConnectionKind::Calls), None);
+        assert_eq!(held.remaining("x:1", &to("c"), ConnectionKind::Calls), None);
+        held.clear("x:1", &to("b"), ConnectionKind::Beats);
+        assert_eq!(held.remaining("x:1", &to("b"), ConnectionKind::Calls), None);
     }
 
     #[test]
     fn an_unsupported_connection_kind_delays_only_that_kind() {
         let held = HelloBackoff::default();
-        held.refused("x:1", &to("b"), ConnectionKind::Beats, &HelloRejection::Lane.into());
-        assert!(held.wait("x:1", &to("b"), ConnectionKind::Beats).is_some());
-        assert_eq!(held.wait("x:1", &to("b"), ConnectionKind::Calls), None);
-        held.release("x:1", &to("b"), ConnectionKind::Calls);
+        held.record_rejection("x:1", &to("b"), ConnectionKind::Beats, &HelloRejection::Lane.into());
+        assert!(held.remaining("x:1", &to("b"), ConnectionKind::Beats).is_some());
+        assert_eq!(held.remaining("x:1", &to("b"), ConnectionKind::Calls), None);
+        held.clear("x:1", &to("b"), ConnectionKind::Calls);
         assert!(
-            held.wait("x:1", &to("b"), ConnectionKind::Beats).is_some(),
+            held.remaining("x:1", &to("b"), ConnectionKind::Beats).is_some(),
             "a successful connection of another kind does not clear the backoff"
         );
     }
 
     #[test]
     fn permanent_errors_back_off_exponentially_up_to_the_limit() {
-        let waits: Vec<u64> = (1..8).map(|times| pause(&HelloError::Secret, times).as_secs()).collect();
+        let waits: Vec<u64> =
+            (1..8).map(|times| backoff_delay(&HelloError::ProofRejected, times).as_secs()).collect();
         assert_eq!(waits, [1, 2, 4, 8, 10, 10, 10]);
-        assert_eq!(pause(&HelloError::Secret, u32::MAX), limits::REJECTED_BACKOFF_MAX);
-        assert_eq!(pause(&HelloRejection::Addressee.into(), 9), limits::REJECTED_BACKOFF_FIRST);
+        assert_eq!(backoff_delay(&HelloError::ProofRejected, u32::MAX), limits::REJECTED_BACKOFF_MAX);
+        assert_eq!(backoff_delay(&HelloRejection::Addressee.into(), 9), limits::REJECTED_BACKOFF_MIN);
     }
 
     #[test]
     fn the_backoff_table_is_bounded() {
         let held = HelloBackoff::default();
-        for number in 0..limits::HELD_BACK + 10 {
-            held.refused(&format!("x:{number}"), &to("b"), ConnectionKind::Calls, &HelloError::Secret);
+        for number in 0..limits::DIALER_TABLE_ENTRIES_MAX + 10 {
+            held.record_rejection(
+                &format!("x:{number}"),
+                &to("b"),
+                ConnectionKind::Calls,
+                &HelloError::ProofRejected,
+            );
         }
-        assert_eq!(held.0.lock().len(), limits::HELD_BACK);
+        assert_eq!(held.0.lock().len(), limits::DIALER_TABLE_ENTRIES_MAX);
     }
 }

@@ -17,11 +17,11 @@ use tokio::time::timeout;
 use tokio_rustls::TlsConnector;
 use tokio_util::either::Either;
 
-use crate::link::counters::{LinkCounters, count};
-use crate::link::hello::{HelloError, Identity, TlsFault, ask};
+use crate::link::counters::{LinkCounters, increment};
+use crate::link::hello::{HelloError, Identity, TlsFault, handshake_as_dialer};
 use crate::link::limits;
 use crate::link::pipe::Pipe;
-use crate::link::wire::{Connection, Io, Socket, unauthenticated};
+use crate::link::wire::{Connection, Io, Socket, unauthenticated_wire};
 use crate::link::words::{Addressee, ConnectionKind, PipeLane};
 
 use holdback::HelloBackoff;
@@ -30,26 +30,23 @@ use whereabouts::KnownAddresses;
 /// Why a connection attempt failed.
 #[derive(Debug, thiserror::Error)]
 pub enum DialError {
-    /// The host refused the connection, so the process is not running.
     #[error("the port is closed")]
     PortClosed,
     #[error("the host is unreachable")]
     Unreachable,
     /// The attempt timed out, or this node's network is down.
     #[error("no response: {0}")]
-    Silent(String),
+    TimedOut(String),
     /// No attempt was made, because a recent handshake with this peer was rejected.
     #[error("the last handshake was rejected ({why}); backing off for {} ms", .wait.as_millis())]
-    HeldBack {
+    BackingOff {
         /// The remaining backoff.
         wait: Duration,
         /// The last handshake's error.
         why: Arc<str>,
     },
-    /// The connection broke.
     #[error("connection failed: {0}")]
-    Failed(io::Error),
-    /// The handshake failed.
+    Io(io::Error),
     #[error(transparent)]
     Hello(#[from] HelloError),
 }
@@ -60,9 +57,9 @@ impl DialError {
             ErrorKind::ConnectionRefused => Self::PortClosed,
             ErrorKind::HostUnreachable => Self::Unreachable,
             ErrorKind::TimedOut | ErrorKind::NetworkUnreachable | ErrorKind::NetworkDown => {
-                Self::Silent(error.to_string())
+                Self::TimedOut(error.to_string())
             }
-            _ => Self::Failed(error),
+            _ => Self::Io(error),
         }
     }
 
@@ -71,8 +68,8 @@ impl DialError {
     pub const fn is_rejection(&self) -> bool {
         match self {
             Self::Hello(error) => error.is_rejection(),
-            Self::HeldBack { .. } => true,
-            Self::PortClosed | Self::Unreachable | Self::Silent(_) | Self::Failed(_) => false,
+            Self::BackingOff { .. } => true,
+            Self::PortClosed | Self::Unreachable | Self::TimedOut(_) | Self::Io(_) => false,
         }
     }
 }
@@ -109,10 +106,10 @@ impl DialerTls {
 
 /// Classifies a TLS handshake error. An invalid host name counts as a connection failure, not as a TLS
 /// rejection.
-fn failed(error: io::Error) -> DialError {
-    match TlsFault::of(&error) {
+fn classify_tls_error(error: io::Error) -> DialError {
+    match TlsFault::from_io_error(&error) {
         Some(fault) => HelloError::Tls(fault).into(),
-        None => DialError::Failed(error),
+        None => DialError::Io(error),
     }
 }
 
@@ -141,8 +138,8 @@ impl Dialer {
 
     /// Records that a node connected from `at`. That address is tried before its host name, which may be
     /// stale.
-    pub fn met(&self, name: &Arc<str>, at: IpAddr) {
-        self.known.met(name, at);
+    pub fn record_address(&self, name: &Arc<str>, at: IpAddr) {
+        self.known.record(name, at);
     }
 
     /// This node's identity.
@@ -164,16 +161,18 @@ impl Dialer {
         to: Addressee,
         lane: ConnectionKind,
     ) -> Result<Connection, DialError> {
-        if let Some((wait, why)) = self.held.wait(addr, &to, lane) {
-            return Err(DialError::HeldBack { wait, why });
+        if let Some((wait, why)) = self.held.remaining(addr, &to, lane) {
+            return Err(DialError::BackingOff { wait, why });
         }
         let dialed = self.find(addr, to.clone(), lane).await;
         match &dialed {
-            Ok(_) => self.held.release(addr, &to, lane),
-            Err(DialError::Hello(why)) if why.is_rejection() => self.held.refused(addr, &to, lane, why),
+            Ok(_) => self.held.clear(addr, &to, lane),
+            Err(DialError::Hello(why)) if why.is_rejection() => {
+                self.held.record_rejection(addr, &to, lane, why)
+            }
             Err(_) => {}
         }
-        count(match &dialed {
+        increment(match &dialed {
             Ok(_) => &self.counters.dialed,
             Err(error) if error.is_rejection() => &self.counters.hellos_refused,
             Err(_) => &self.counters.dials_failed,
@@ -183,50 +182,51 @@ impl Dialer {
 
     /// The remaining backoff after a rejected handshake with this peer.
     #[must_use]
-    pub fn held_back(&self, addr: &str, to: &Addressee, lane: ConnectionKind) -> Option<Duration> {
-        self.held.wait(addr, to, lane).map(|(wait, _)| wait)
+    pub fn remaining_backoff(&self, addr: &str, to: &Addressee, lane: ConnectionKind) -> Option<Duration> {
+        self.held.remaining(addr, to, lane).map(|(wait, _)| wait)
     }
 
     /// Clears the backoff, for example because the peer has connected to this node.
-    pub fn release(&self, addr: &str, to: &Addressee, lane: ConnectionKind) {
-        self.held.release(addr, to, lane);
+    pub fn clear_backoff(&self, addr: &str, to: &Addressee, lane: ConnectionKind) {
+        self.held.clear(addr, to, lane);
     }
 
     /// One attempt to open a pipe.
-    pub async fn pipe(&self, addr: &str, to: Addressee, lane: PipeLane) -> Result<Pipe, DialError> {
+    pub async fn open_pipe(&self, addr: &str, to: Addressee, lane: PipeLane) -> Result<Pipe, DialError> {
         Ok(Pipe::new(self.dial(addr, to, ConnectionKind::Pipe(lane)).await?))
     }
 
     async fn find(&self, addr: &str, to: Addressee, lane: ConnectionKind) -> Result<Connection, DialError> {
-        if let Some(known) = self.known.of(addr, &to) {
-            let found = self.attempt((addr, &known.to_string()), to.clone(), lane).await;
+        if let Some(known) = self.known.preferred(addr, &to) {
+            let found = self.attempt(addr, &known.to_string(), to.clone(), lane).await;
             if found.is_ok() {
                 return found;
             }
-            self.known.lost(&to);
+            self.known.remove(&to);
         }
-        self.attempt((addr, addr), to, lane).await
+        self.attempt(addr, addr, to, lane).await
     }
 
     /// Connects to `place`, and verifies the certificate against `addr`.
     async fn attempt(
         &self,
-        (addr, place): (&str, &str),
+        addr: &str,
+        place: &str,
         to: Addressee,
         lane: ConnectionKind,
     ) -> Result<Connection, DialError> {
-        let connected = timeout(limits::CONNECT_WITHIN, TcpStream::connect(place)).await;
-        let late = |_| DialError::Silent(format!("{} ms", limits::CONNECT_WITHIN.as_millis()));
+        let connected = timeout(limits::CONNECT_TIMEOUT, TcpStream::connect(place)).await;
+        let late = |_| DialError::TimedOut(format!("{} ms", limits::CONNECT_TIMEOUT.as_millis()));
         let stream = connected.map_err(late)?.map_err(DialError::from_connect)?;
-        let socket = Socket::new(stream).map_err(DialError::Failed)?;
+        let socket = Socket::new(stream).map_err(DialError::Io)?;
         let hello = async {
             let io = match &self.tls {
-                Some(tls) => tls.wrap(socket, addr).await.map_err(failed)?,
+                Some(tls) => tls.wrap(socket, addr).await.map_err(classify_tls_error)?,
                 None => Either::Left(socket),
             };
-            Ok(ask(unauthenticated(io), &self.identity, to, lane).await?)
+            Ok(handshake_as_dialer(unauthenticated_wire(io), &self.identity, to, lane).await?)
         };
-        timeout(limits::HELLO_WITHIN, hello).await.unwrap_or(Err(DialError::Hello(HelloError::Late)))
+        timeout(limits::HELLO_TIMEOUT, hello).await.unwrap_or(Err(DialError::Hello(HelloError::TimedOut)))
     }
 }
 

@@ -30,7 +30,7 @@ pub enum TlsFault {
 
 impl TlsFault {
     /// Extracts the TLS failure from an I/O error. Returns `None` for a plain connection error.
-    pub(crate) fn of(error: &io::Error) -> Option<Self> {
+    pub(crate) fn from_io_error(error: &io::Error) -> Option<Self> {
         let error = error.get_ref()?.downcast_ref::<Error>()?;
         Some(match error {
             Error::InvalidCertificate(why) => Self::of_certificate(why),

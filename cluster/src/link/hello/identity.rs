@@ -13,12 +13,11 @@ use crate::link::words::{ConnectionKind, PeerId};
 /// Why an identity cannot be used.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum IdentityError {
-    /// A name is empty or too long.
     #[error("a node or cluster name must have 1 to {} bytes", limits::NAME_BYTES)]
-    Name,
+    InvalidName,
     /// An empty secret would let any client authenticate.
     #[error("the cluster's secret is empty")]
-    Secret,
+    EmptySecret,
     #[error("the edge secret must differ from the cluster secret, or an edge could impersonate a node")]
     Shared,
 }
@@ -30,74 +29,75 @@ pub struct Identity {
     pub(crate) name: Arc<str>,
     incarnation: AtomicU64,
     /// The key for connections between nodes. An edge has none.
-    node: Option<Key>,
+    node_key: Option<Key>,
     /// The key for connections from edges, if this process makes or accepts them.
-    edge: Option<Key>,
+    edge_key: Option<Key>,
     /// Canceled once peers without TLS are rejected.
-    pub(crate) clear_text: CancellationToken,
+    pub(crate) clear_text_allowed: CancellationToken,
 }
 
 impl Identity {
     /// A node that has no incarnation yet, and serves no edges.
     pub fn new(cluster: &str, name: &str, secret: &[u8]) -> Result<Arc<Self>, IdentityError> {
-        Self::with(cluster, name, (Some(secret), None))
+        Self::with(cluster, name, Some(secret), None)
     }
 
     /// A node that has no incarnation yet, and accepts edges with a separate secret.
     pub fn with_edges(
         cluster: &str,
         name: &str,
-        (secret, edges): (&[u8], &[u8]),
+        secret: &[u8],
+        edges: &[u8],
     ) -> Result<Arc<Self>, IdentityError> {
         if secret == edges {
             return Err(IdentityError::Shared);
         }
-        Self::with(cluster, name, (Some(secret), Some(edges)))
+        Self::with(cluster, name, Some(secret), Some(edges))
     }
 
     /// An edge, which can open only edge connections and tunnels.
-    pub fn of_edge(cluster: &str, name: &str, secret: &[u8]) -> Result<Arc<Self>, IdentityError> {
-        Self::with(cluster, name, (None, Some(secret)))
+    pub fn for_edge(cluster: &str, name: &str, secret: &[u8]) -> Result<Arc<Self>, IdentityError> {
+        Self::with(cluster, name, None, Some(secret))
     }
 
     fn with(
         cluster: &str,
         name: &str,
-        (node, edge): (Option<&[u8]>, Option<&[u8]>),
+        node: Option<&[u8]>,
+        edge: Option<&[u8]>,
     ) -> Result<Arc<Self>, IdentityError> {
         let fits = |name: &str| (1..=limits::NAME_BYTES).contains(&name.len());
         if !fits(cluster) || !fits(name) {
-            return Err(IdentityError::Name);
+            return Err(IdentityError::InvalidName);
         }
         if node.into_iter().chain(edge).any(<[u8]>::is_empty) {
-            return Err(IdentityError::Secret);
+            return Err(IdentityError::EmptySecret);
         }
         Ok(Arc::new(Self {
             cluster: cluster.to_owned(),
             name: name.into(),
             incarnation: AtomicU64::new(0),
-            node: node.map(Key::derive),
-            edge: edge.map(Key::derive),
-            clear_text: CancellationToken::new(),
+            node_key: node.map(Key::derive),
+            edge_key: edge.map(Key::derive),
+            clear_text_allowed: CancellationToken::new(),
         }))
     }
 
     /// The key for a connection kind, or `None` if this process neither opens nor accepts it.
     pub(crate) fn key(&self, lane: ConnectionKind) -> Option<&Key> {
         match lane {
-            ConnectionKind::Edge | ConnectionKind::Tunnel => self.edge.as_ref(),
-            ConnectionKind::Calls | ConnectionKind::Beats | ConnectionKind::Pipe(_) => self.node.as_ref(),
+            ConnectionKind::Edge | ConnectionKind::Tunnel => self.edge_key.as_ref(),
+            ConnectionKind::Calls | ConnectionKind::Beats | ConnectionKind::Pipe(_) => self.node_key.as_ref(),
         }
     }
 
-    /// The connection kind that this process uses for its calls.
-    pub(crate) fn calls(&self) -> ConnectionKind {
-        if self.node.is_some() { ConnectionKind::Calls } else { ConnectionKind::Edge }
+    pub(crate) fn call_connection_kind(&self) -> ConnectionKind {
+        if self.node_key.is_some() { ConnectionKind::Calls } else { ConnectionKind::Edge }
     }
 
     /// Rejects peers that cannot encrypt from now on, and closes the connections that they opened.
     pub fn require_encryption(&self) {
-        self.clear_text.cancel();
+        self.clear_text_allowed.cancel();
     }
 
     /// Sets the incarnation that later handshakes and heartbeats carry.

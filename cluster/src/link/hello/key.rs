@@ -15,10 +15,9 @@ use tokio_rustls::{TlsAcceptor, TlsConnector};
 use tokio_util::either::Either;
 
 use super::{HelloError, Proof};
-use crate::link::wire::{Wire, unauthenticated};
+use crate::link::wire::{Wire, unauthenticated_wire};
 
-/// The name in the derived certificate.
-const NAME: &str = "peer.holdfast.invalid";
+const CERTIFICATE_NAME: &str = "peer.holdfast.invalid";
 /// No transcript begins with this text, so no proof reveals the TLS key.
 const TLS_KEY_LABEL: &[u8] = b"\0holdfast peer tls key";
 
@@ -43,19 +42,19 @@ impl Key {
     pub(super) async fn encrypt(&self, wire: Wire, proof: &Proof, side: Side) -> Result<Wire, HelloError> {
         let socket = match wire.into_inner() {
             Either::Left(socket) => socket,
-            tls @ Either::Right(_) => return Ok(unauthenticated(tls)),
+            tls @ Either::Right(_) => return Ok(unauthenticated_wire(tls)),
         };
         let tls = if side == Side::Client {
             let mut config = self.client.clone();
             config.alpn_protocols = vec![proof.to_vec()];
-            let name = ServerName::try_from(NAME).expect("the name is valid");
+            let name = ServerName::try_from(CERTIFICATE_NAME).expect("the name is valid");
             TlsConnector::from(Arc::new(config)).connect(name, socket).await?.into()
         } else {
             let mut config = self.server.clone();
             config.alpn_protocols = vec![proof.to_vec()];
             TlsAcceptor::from(Arc::new(config)).accept(socket).await?.into()
         };
-        Ok(unauthenticated(Either::Right(tls)))
+        Ok(unauthenticated_wire(Either::Right(tls)))
     }
 }
 
@@ -63,10 +62,10 @@ fn tls(seed: &[u8]) -> Result<(ClientConfig, ServerConfig), Box<dyn Error>> {
     let key = Ed25519KeyPair::from_seed_unchecked(seed)?.to_pkcs8v1()?;
     let key = PrivatePkcs8KeyDer::from(key.as_ref().to_vec());
     let signer = rcgen::KeyPair::from_pkcs8_der_and_sign_algo(&key, &rcgen::PKCS_ED25519)?;
-    let mut params = rcgen::CertificateParams::new([NAME.to_owned()])?;
+    let mut params = rcgen::CertificateParams::new([CERTIFICATE_NAME.to_owned()])?;
     // Other releases must derive the same issuer, whatever the library's default is.
     params.distinguished_name = rcgen::DistinguishedName::new();
-    params.distinguished_name.push(rcgen::DnType::CommonName, NAME);
+    params.distinguished_name.push(rcgen::DnType::CommonName, CERTIFICATE_NAME);
     let certificate = params.self_signed(&signer)?.der().clone();
     let mut roots = RootCertStore::empty();
     roots.add(certificate.clone())?;

@@ -5,7 +5,7 @@
 //! 1. acceptor → dialer: a [`Challenge`] with the supported versions and a nonce
 //! 2. dialer → acceptor: an [`Introduction`] with the cluster, both names, the connection kind, a nonce and a
 //!    proof
-//! 3. acceptor → dialer: an [`Answer`] with a verdict and a proof, or a bare authentication failure
+//! 3. acceptor → dialer: an [`HelloResponse`] with a verdict and a proof, or a bare authentication failure
 //!
 //! A proof is an HMAC-SHA256 of the sender's role and all messages so far. This prevents replay, reflection,
 //! redirection to another node or connection kind, version downgrades and changes to the verdict.
@@ -26,14 +26,13 @@ use self::key::Key;
 use super::limits;
 use super::words::{Addressee, ConnectionKind};
 
-pub(crate) use exchange::{ask, receive};
+pub(crate) use exchange::{handshake_as_acceptor, handshake_as_dialer};
 pub use fault::TlsFault;
 pub use identity::{Identity, IdentityError};
 
 /// The first bytes of a challenge, which identify the protocol.
 pub(crate) const MAGIC: [u8; 4] = *b"HFP2";
-/// The version of the protocol that follows the handshake.
-const VERSION: u8 = 2;
+const PROTOCOL_VERSION: u8 = 2;
 /// The version of release 0.6.0, which differs only in that it does not start TLS.
 const CLEAR_TEXT_VERSION: u8 = 1;
 
@@ -67,26 +66,21 @@ pub enum HelloRejection {
 /// Why a handshake failed.
 #[derive(Debug, thiserror::Error)]
 pub enum HelloError {
-    /// The connection broke.
     #[error("the connection failed during the handshake: {0}")]
     Io(std::io::Error),
-    /// It took longer than [`limits::HELLO_WITHIN`].
-    #[error("the handshake timed out after {} ms", limits::HELLO_WITHIN.as_millis())]
-    Late,
+    #[error("the handshake timed out after {} ms", limits::HELLO_TIMEOUT.as_millis())]
+    TimedOut,
     #[error(transparent)]
     Tls(#[from] TlsFault),
-    /// The other side does not speak this protocol.
     #[error("the other side is not a Holdfast peer")]
-    Foreign,
-    /// The acceptor rejected the dialer's proof.
+    WrongProtocol,
     #[error("the other node has a different secret")]
-    Secret,
+    ProofRejected,
     /// This process has no key for the connection kind.
     #[error("this process has no secret for this lane")]
-    Keyless,
-    /// The acceptor's proof was invalid.
+    NoKey,
     #[error("the other node failed to authenticate with the cluster secret")]
-    Impostor,
+    InvalidAcceptorProof,
     /// Authentication succeeded, but the acceptor rejected the connection.
     #[error(transparent)]
     Rejected(#[from] HelloRejection),
@@ -98,14 +92,19 @@ impl HelloError {
     pub const fn is_rejection(&self) -> bool {
         matches!(
             self,
-            Self::Foreign | Self::Tls(_) | Self::Secret | Self::Keyless | Self::Impostor | Self::Rejected(_)
+            Self::WrongProtocol
+                | Self::Tls(_)
+                | Self::ProofRejected
+                | Self::NoKey
+                | Self::InvalidAcceptorProof
+                | Self::Rejected(_)
         )
     }
 }
 
 impl From<std::io::Error> for HelloError {
     fn from(error: std::io::Error) -> Self {
-        TlsFault::of(&error).map_or(Self::Io(error), Self::Tls)
+        TlsFault::from_io_error(&error).map_or(Self::Io(error), Self::Tls)
     }
 }
 
@@ -120,14 +119,14 @@ pub(crate) struct Challenge {
 
 impl Challenge {
     fn fresh(oldest: u8) -> Self {
-        Self { magic: MAGIC, oldest, newest: VERSION, nonce: nonce() }
+        Self { magic: MAGIC, oldest, newest: PROTOCOL_VERSION, nonce: nonce() }
     }
 
     /// The newest version that both sides support. If there is none, returns this release's newest version,
     /// which the acceptor then rejects.
-    fn common(&self, oldest: u8) -> u8 {
-        let newest = self.newest.min(VERSION);
-        if newest >= self.oldest.max(oldest) { newest } else { VERSION }
+    fn common_version(&self, oldest: u8) -> u8 {
+        let newest = self.newest.min(PROTOCOL_VERSION);
+        if newest >= self.oldest.max(oldest) { newest } else { PROTOCOL_VERSION }
     }
 }
 
@@ -156,7 +155,6 @@ impl ConnectRequest {
         }
     }
 
-    /// Decides whether the acceptor allows this connection.
     fn validate(
         &self,
         identity: &Identity,
@@ -168,7 +166,7 @@ impl ConnectRequest {
             Addressee::Node(name) => **name == *identity.name,
         };
         match () {
-            () if !(oldest..=VERSION).contains(&self.version) => Err(HelloRejection::Version),
+            () if !(oldest..=PROTOCOL_VERSION).contains(&self.version) => Err(HelloRejection::Version),
             () if self.cluster != identity.cluster => Err(HelloRejection::Cluster),
             () if !to_me => Err(HelloRejection::Addressee),
             () if *self.from == *identity.name => Err(HelloRejection::Itself),
@@ -198,7 +196,7 @@ pub(crate) struct Verdict {
 
 /// The third message, from the acceptor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) enum Answer {
+pub(crate) enum HelloResponse {
     /// The dialer's proof was invalid.
     Stranger,
     /// The dialer is authenticated.
@@ -238,7 +236,7 @@ impl<'a> Transcript<'a> {
     }
 
     /// Verifies the proof in constant time.
-    fn is_proved_by(&self, key: &Key, proof: &Proof) -> bool {
+    fn verify(&self, key: &Key, proof: &Proof) -> bool {
         hmac::verify(&key.proofs, &self.bytes(), proof).is_ok()
     }
 }

@@ -40,9 +40,9 @@ fn a_proof_covers_every_field_of_both_messages() {
     let key = me.key(ConnectionKind::Calls).unwrap();
     let (challenge, request) = (Challenge::fresh(1), request("a", "b"));
     let proof = Transcript::of_dialer(&challenge, &request).prove(key);
-    assert!(Transcript::of_dialer(&challenge, &request).is_proved_by(key, &proof));
+    assert!(Transcript::of_dialer(&challenge, &request).verify(key, &proof));
     for (at, (challenge, request)) in variations(&challenge, &request).iter().enumerate() {
-        assert!(!Transcript::of_dialer(challenge, request).is_proved_by(key, &proof), "variation {at}");
+        assert!(!Transcript::of_dialer(challenge, request).verify(key, &proof), "variation {at}");
     }
 }
 
@@ -54,9 +54,9 @@ fn a_proof_depends_on_the_role_and_the_secret() {
     let verdict = Verdict { node: "b".to_owned(), incarnation: 7, rejection: None };
     let dialer = Transcript::of_dialer(&challenge, &request);
     let acceptor = Transcript::of_acceptor(&challenge, &request, &verdict);
-    assert!(!acceptor.is_proved_by(key, &dialer.prove(key)));
-    assert!(!dialer.is_proved_by(key, &acceptor.prove(key)));
-    assert!(!dialer.is_proved_by(identity("a", "t").key(ConnectionKind::Calls).unwrap(), &dialer.prove(key)));
+    assert!(!acceptor.verify(key, &dialer.prove(key)));
+    assert!(!dialer.verify(key, &acceptor.prove(key)));
+    assert!(!dialer.verify(identity("a", "t").key(ConnectionKind::Calls).unwrap(), &dialer.prove(key)));
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn a_verdict_cannot_be_changed() {
         verdict("c", 7, Some(HelloRejection::Lane)),
         verdict("b", 7, Some(HelloRejection::Cluster)),
     ] {
-        assert!(!Transcript::of_acceptor(&challenge, &request, &other).is_proved_by(key, &proof));
+        assert!(!Transcript::of_acceptor(&challenge, &request, &other).verify(key, &proof));
     }
 }
 
@@ -95,7 +95,7 @@ fn each_mismatch_has_its_own_rejection() {
     };
     assert_eq!(with(&|_| {}), Ok(()));
     assert_eq!(with(&|s| s.to = Addressee::Any), Ok(()));
-    assert_eq!(with(&|s| s.version = VERSION + 1), Err(HelloRejection::Version));
+    assert_eq!(with(&|s| s.version = PROTOCOL_VERSION + 1), Err(HelloRejection::Version));
     assert_eq!(with(&|s| s.cluster = "green".to_owned()), Err(HelloRejection::Cluster));
     assert_eq!(with(&|s| s.to = Addressee::Node("c".to_owned())), Err(HelloRejection::Addressee));
     assert_eq!(with(&|s| s.from = "b".to_owned()), Err(HelloRejection::Itself));
@@ -105,10 +105,10 @@ fn each_mismatch_has_its_own_rejection() {
 
 #[test]
 fn the_newest_common_version_is_chosen() {
-    let of = |oldest, newest| Challenge { oldest, newest, ..Challenge::fresh(1) }.common(1);
+    let of = |oldest, newest| Challenge { oldest, newest, ..Challenge::fresh(1) }.common_version(1);
     assert_eq!(of(1, 1), 1);
-    assert_eq!(of(1, 9), VERSION);
-    assert_eq!(of(9, 9), VERSION, "without a common version, the newest is offered");
+    assert_eq!(of(1, 9), PROTOCOL_VERSION);
+    assert_eq!(of(9, 9), PROTOCOL_VERSION, "without a common version, the newest is offered");
 }
 
 #[test]
@@ -123,34 +123,37 @@ fn the_longest_names_fit_into_a_handshake() {
 
 #[test]
 fn an_identity_requires_valid_names_and_a_secret() {
-    assert_eq!(Identity::new("", "a", b"s").unwrap_err(), IdentityError::Name);
+    assert_eq!(Identity::new("", "a", b"s").unwrap_err(), IdentityError::InvalidName);
     assert_eq!(
         Identity::new("c", &"n".repeat(limits::NAME_BYTES + 1), b"s").unwrap_err(),
-        IdentityError::Name
+        IdentityError::InvalidName
     );
-    assert_eq!(Identity::new("c", "a", b"").unwrap_err(), IdentityError::Secret);
+    assert_eq!(Identity::new("c", "a", b"").unwrap_err(), IdentityError::EmptySecret);
     let shown = format!("{:?}", identity("a", "hunter2"));
     assert!(!shown.contains("hunter2") && shown.contains("blue"), "{shown}");
 }
 
 #[test]
 fn an_edge_can_authenticate_only_edge_connections() {
-    let node = Identity::with_edges("blue", "b", (b"s", b"e")).unwrap();
-    let edge = Identity::of_edge("blue", "dmz", b"e").unwrap();
+    let node = Identity::with_edges("blue", "b", b"s", b"e").unwrap();
+    let edge = Identity::for_edge("blue", "dmz", b"e").unwrap();
     assert!(edge.key(ConnectionKind::Calls).is_none() && edge.key(ConnectionKind::Beats).is_none());
-    assert_eq!((edge.calls(), node.calls()), (ConnectionKind::Edge, ConnectionKind::Calls));
+    assert_eq!(
+        (edge.call_connection_kind(), node.call_connection_kind()),
+        (ConnectionKind::Edge, ConnectionKind::Calls)
+    );
     let challenge = Challenge::fresh(1);
     for lane in [ConnectionKind::Calls, ConnectionKind::Beats, ConnectionKind::Edge] {
         let request = ConnectRequest::new(&edge, 1, Addressee::Any, lane);
         let transcript = Transcript::of_dialer(&challenge, &request);
         let proof = transcript.prove(edge.key(ConnectionKind::Edge).unwrap());
         assert_eq!(
-            transcript.is_proved_by(node.key(lane).unwrap(), &proof),
+            transcript.verify(node.key(lane).unwrap(), &proof),
             lane == ConnectionKind::Edge,
             "{lane:?}"
         );
     }
-    assert_eq!(Identity::with_edges("blue", "b", (b"s", b"s")).unwrap_err(), IdentityError::Shared);
+    assert_eq!(Identity::with_edges("blue", "b", b"s", b"s").unwrap_err(), IdentityError::Shared);
     assert!(
         identity("b", "s").key(ConnectionKind::Edge).is_none(),
         "a node that serves no edges has no edge key"

@@ -17,9 +17,12 @@ impl Backoff {
     }
 
     /// Records a failure, and returns the delay before the next attempt.
-    pub(super) fn failed(&mut self) -> Duration {
+    pub(super) fn next_delay(&mut self) -> Duration {
         self.failures = self.failures.saturating_add(1);
-        jittered(doubled(limits::RETRY_FIRST, limits::RETRY_LAST, self.failures), random_byte())
+        jittered(
+            doubled(limits::RECONNECT_BACKOFF_MIN, limits::RECONNECT_BACKOFF_MAX, self.failures),
+            random_byte(),
+        )
     }
 }
 
@@ -47,11 +50,11 @@ mod tests {
 
     #[test]
     fn the_delay_doubles_up_to_the_limit() {
-        let wait = |times| doubled(limits::RETRY_FIRST, limits::RETRY_LAST, times);
-        assert_eq!(wait(1), limits::RETRY_FIRST);
-        assert_eq!(wait(3), limits::RETRY_FIRST * 4);
-        assert_eq!(wait(40), limits::RETRY_LAST);
-        assert_eq!(wait(u32::MAX), limits::RETRY_LAST);
+        let wait = |times| doubled(limits::RECONNECT_BACKOFF_MIN, limits::RECONNECT_BACKOFF_MAX, times);
+        assert_eq!(wait(1), limits::RECONNECT_BACKOFF_MIN);
+        assert_eq!(wait(3), limits::RECONNECT_BACKOFF_MIN * 4);
+        assert_eq!(wait(40), limits::RECONNECT_BACKOFF_MAX);
+        assert_eq!(wait(u32::MAX), limits::RECONNECT_BACKOFF_MAX);
     }
 
     #[test]
@@ -65,10 +68,10 @@ mod tests {
     fn the_backoff_is_bounded_and_can_be_reset() {
         let mut backoff = Backoff::default();
         for _ in 0..20 {
-            assert!(backoff.failed() <= limits::RETRY_LAST);
+            assert!(backoff.next_delay() <= limits::RECONNECT_BACKOFF_MAX);
         }
-        assert!(backoff.failed() >= limits::RETRY_LAST / 2);
+        assert!(backoff.next_delay() >= limits::RECONNECT_BACKOFF_MAX / 2);
         backoff.reset();
-        assert!(backoff.failed() <= limits::RETRY_FIRST);
+        assert!(backoff.next_delay() <= limits::RECONNECT_BACKOFF_MIN);
     }
 }

@@ -12,15 +12,14 @@ use tokio::time::{Instant, timeout};
 use super::ConnectError;
 use super::backoff::Backoff;
 use super::state::{LinkState, Observer};
-use crate::link::calls::Calls;
-use crate::link::counters::count;
+use crate::link::calls::CallClient;
+use crate::link::counters::increment;
 use crate::link::dial::{DialError, Dialer};
 use crate::link::limits;
 use crate::link::pipe::Pipe;
-use crate::link::tasks::Tasks;
+use crate::link::tasks::TaskGroup;
 use crate::link::words::{Addressee, ConnectionKind, Peer, PeerId, PipeLane};
 
-/// The link to one peer.
 pub(super) struct PeerLink {
     name: Arc<str>,
     addr: String,
@@ -28,24 +27,24 @@ pub(super) struct PeerLink {
     dialer: Dialer,
     observer: Observer,
     /// Held across a state change and its notification, so that the observer sees changes in order.
-    notifying: Mutex<()>,
-    calls: ArcSwapOption<Calls>,
+    notify_lock: Mutex<()>,
+    calls: ArcSwapOption<CallClient>,
     state: watch::Sender<LinkState>,
     nudged: Notify,
-    tasks: Tasks,
+    tasks: TaskGroup,
 }
 
 impl PeerLink {
-    pub(super) fn new(peer: &Peer, dialer: Dialer, observer: Observer, tasks: Tasks) -> Arc<Self> {
+    pub(super) fn new(peer: &Peer, dialer: Dialer, observer: Observer, tasks: TaskGroup) -> Arc<Self> {
         Arc::new(Self {
             name: Arc::clone(&peer.name),
             addr: peer.addr.clone(),
             incarnation: AtomicU64::new(peer.incarnation),
             dialer,
             observer,
-            notifying: Mutex::new(()),
+            notify_lock: Mutex::new(()),
             calls: ArcSwapOption::empty(),
-            state: watch::Sender::new(LinkState::Silent),
+            state: watch::Sender::new(LinkState::TimedOut),
             nudged: Notify::new(),
             tasks,
         })
@@ -64,13 +63,13 @@ impl PeerLink {
         *self.state.borrow()
     }
 
-    pub(super) fn calls(&self) -> Option<Arc<Calls>> {
+    pub(super) fn calls(&self) -> Option<Arc<CallClient>> {
         self.calls.load_full()
     }
 
     /// Switches to another incarnation at the same address, and reports the link's state for it.
     pub(super) fn update_incarnation(&self, incarnation: u64) {
-        let _notifying = self.notifying.lock();
+        let _notifying = self.notify_lock.lock();
         if self.incarnation.swap(incarnation, Ordering::AcqRel) != incarnation {
             (self.observer)(&self.id(), self.state());
         }
@@ -78,7 +77,7 @@ impl PeerLink {
 
     /// Closes the link permanently. Pending calls fail immediately, so that their senders can retry
     /// elsewhere.
-    pub(super) fn drop_link(&self) {
+    pub(super) fn close(&self) {
         self.tasks.cancel();
         if let Some(calls) = self.calls.swap(None) {
             calls.close();
@@ -88,30 +87,29 @@ impl PeerLink {
     pub(super) async fn connected(&self) -> bool {
         let mut state = self.state.subscribe();
         let up = state.wait_for(|state| *state == LinkState::Connected);
-        self.tasks.stopped_or(up).await.is_some()
+        self.tasks.until_canceled(up).await.is_some()
     }
 
     pub(super) async fn pipe(&self, lane: PipeLane) -> Result<Pipe, ConnectError> {
-        Ok(self.dialer.pipe(&self.addr, self.addressee(), lane).await?)
+        Ok(self.dialer.open_pipe(&self.addr, self.addressee(), lane).await?)
     }
 
     fn addressee(&self) -> Addressee {
         Addressee::Node(self.name.to_string())
     }
 
-    /// Nodes and edges use different connection kinds.
-    fn lane(&self) -> ConnectionKind {
-        self.dialer.identity().calls()
+    fn connection_kind(&self) -> ConnectionKind {
+        self.dialer.identity().call_connection_kind()
     }
 
     pub(super) fn nudge(&self) {
         if self.state() != LinkState::Connected {
-            self.dialer.release(&self.addr, &self.addressee(), self.lane());
+            self.dialer.clear_backoff(&self.addr, &self.addressee(), self.connection_kind());
             self.nudged.notify_waiters();
         }
     }
 
-    /// Starts the task that maintains the link until `drop_link`.
+    /// Starts the task that maintains the link until `close`.
     pub(super) fn start(self: &Arc<Self>) {
         let kept = Arc::clone(self);
         self.tasks.spawn(async move { kept.run().await });
@@ -120,59 +118,60 @@ impl PeerLink {
     async fn run(&self) {
         let mut backoff = Backoff::default();
         loop {
-            let wait = match self.dialer.dial(&self.addr, self.addressee(), self.lane()).await {
-                Ok(connection) => match Calls::start_among(connection, self.dialer.counters(), &self.tasks) {
+            let wait = match self.dialer.dial(&self.addr, self.addressee(), self.connection_kind()).await {
+                Ok(connection) => match CallClient::start_in(connection, self.dialer.counters(), &self.tasks)
+                {
                     Ok(calls) => self.share_until_lost(calls, &mut backoff).await,
-                    Err(_) => backoff.failed(),
+                    Err(_) => backoff.next_delay(),
                 },
                 Err(error) => self.record_failure(&error, &mut backoff),
             };
-            self.pause(wait).await;
+            self.wait_for_retry(wait).await;
         }
     }
 
     /// Waits until the backoff ends, or until the peer connects to this node (a *nudge*). A nudge that
     /// arrives outside this wait is discarded; otherwise, two nodes could trigger each other's reconnections
     /// forever.
-    async fn pause(&self, wait: Duration) {
+    async fn wait_for_retry(&self, wait: Duration) {
         let _ = timeout(wait, self.nudged.notified()).await;
     }
 
     /// Shares the connection with callers until it is lost. Returns the delay before the next attempt.
-    async fn share_until_lost(&self, calls: Calls, backoff: &mut Backoff) -> Duration {
+    async fn share_until_lost(&self, calls: CallClient, backoff: &mut Backoff) -> Duration {
         let began = Instant::now();
         self.calls.store(Some(Arc::new(calls.clone())));
         if self.tasks.are_stopped() {
-            // A concurrent `drop_link` may have run just before the connection was stored.
-            self.drop_link();
+            // A concurrent `close` may have run just before the connection was stored.
+            self.close();
         }
-        count(&self.dialer.counters().links_up);
+        increment(&self.dialer.counters().links_up);
         self.change(LinkState::Connected);
         calls.closed().await;
         self.calls.store(None);
-        count(&self.dialer.counters().links_lost);
+        increment(&self.dialer.counters().links_lost);
         self.change(LinkState::Resetting);
-        if began.elapsed() < limits::STEADY {
-            return backoff.failed();
+        if began.elapsed() < limits::STABLE_LINK_UPTIME {
+            return backoff.next_delay();
         }
         backoff.reset();
         Duration::ZERO
     }
 
     fn record_failure(&self, error: &DialError, backoff: &mut Backoff) -> Duration {
-        let is_new = self.state() != LinkState::of(error);
-        self.change(LinkState::of(error));
-        let held_back = self.dialer.held_back(&self.addr, &self.addressee(), self.lane());
+        let is_new = self.state() != LinkState::from_dial_error(error);
+        self.change(LinkState::from_dial_error(error));
+        let held_back = self.dialer.remaining_backoff(&self.addr, &self.addressee(), self.connection_kind());
         if is_new && held_back.is_some() {
             tracing::warn!(node = %self.name, address = %self.addr, %error, "the handshake with a peer failed");
         }
-        held_back.unwrap_or_default().max(backoff.failed())
+        held_back.unwrap_or_default().max(backoff.next_delay())
     }
 
     fn change(&self, state: LinkState) {
-        let _notifying = self.notifying.lock();
+        let _notifying = self.notify_lock.lock();
         if self.state.send_replace(state) != state {
-            tracing::info!(node = %self.name, address = %self.addr, phase = state.word(), "a peer link changed state");
+            tracing::info!(node = %self.name, address = %self.addr, phase = state.label(), "a peer link changed state");
             (self.observer)(&self.id(), state);
         }
     }

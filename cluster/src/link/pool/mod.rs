@@ -18,7 +18,7 @@ use super::calls::{CallError, NotSent, Subscription};
 use super::dial::{DialError, Dialer};
 use super::limits;
 use super::pipe::Pipe;
-use super::tasks::Tasks;
+use super::tasks::TaskGroup;
 use super::tunnel::{self, Tunnel};
 use super::words::{Addressee, ConnectionKind, Peer, PeerId, PipeLane};
 
@@ -28,10 +28,8 @@ pub use state::{LinkState, Observer};
 /// Why a pipe or tunnel could not be opened.
 #[derive(Debug, thiserror::Error)]
 pub enum ConnectError {
-    /// The peer was not passed to `set_peers`.
     #[error("no such peer")]
-    NoPeer,
-    /// The attempt failed.
+    UnknownPeer,
     #[error(transparent)]
     Dial(#[from] DialError),
 }
@@ -45,7 +43,7 @@ pub struct Links {
     kept: ArcSwap<PeerLinks>,
     changing: Mutex<()>,
     tunnel_hellos: Semaphore,
-    tasks: Tasks,
+    tasks: TaskGroup,
 }
 
 impl Links {
@@ -58,22 +56,22 @@ impl Links {
             observer,
             kept: ArcSwap::default(),
             changing: Mutex::new(()),
-            tunnel_hellos: Semaphore::new(limits::TUNNEL_HELLOS),
-            tasks: Tasks::default(),
+            tunnel_hellos: Semaphore::new(limits::CONCURRENT_TUNNEL_HELLOS),
+            tasks: TaskGroup::default(),
         })
     }
 
-    /// Replaces the set of peers, ignoring this node and any beyond [`limits::PEERS`]. A new incarnation at
+    /// Replaces the set of peers, ignoring this node and any beyond [`limits::PEERS_MAX`]. A new incarnation at
     /// the same address keeps its link. New links run on the current runtime.
     pub fn set_peers(&self, peers: &[Peer]) {
         let _changing = self.changing.lock();
         let old = self.kept.load_full();
         let own = &self.dialer.identity().name;
-        let wanted = peers.iter().filter(|peer| peer.name != *own).take(limits::PEERS);
+        let wanted = peers.iter().filter(|peer| peer.name != *own).take(limits::PEERS_MAX);
         let kept: PeerLinks = wanted.map(|peer| (Arc::clone(&peer.name), self.keep(&old, peer))).collect();
         for (name, former) in old.iter() {
             if !kept.get(name).is_some_and(|kept| Arc::ptr_eq(kept, former)) {
-                former.drop_link();
+                former.close();
             }
         }
         self.kept.store(Arc::new(kept));
@@ -99,43 +97,43 @@ impl Links {
     ) -> Result<Bytes, CallError> {
         let calls = self.kept(peer).and_then(|kept| kept.calls());
         let Some(calls) = calls else {
-            super::counters::count(&self.dialer.counters().calls_not_sent);
+            super::counters::increment(&self.dialer.counters().calls_not_sent);
             return Err(NotSent::NoLink.into());
         };
         calls.call(method, body, within).await
     }
 
     /// Opens a stream of items from a peer.
-    pub fn open(&self, peer: &str, method: u16, body: Bytes) -> Result<Subscription, NotSent> {
+    pub fn open_stream(&self, peer: &str, method: u16, body: Bytes) -> Result<Subscription, NotSent> {
         let calls = self.kept(peer).and_then(|kept| kept.calls());
-        calls.ok_or(NotSent::NoLink)?.open(method, body)
+        calls.ok_or(NotSent::NoLink)?.open_stream(method, body)
     }
 
     /// One attempt to open a pipe to a peer.
-    pub async fn connect(&self, peer: &str, lane: PipeLane) -> Result<Pipe, ConnectError> {
-        let kept = self.kept(peer).ok_or(ConnectError::NoPeer)?;
+    pub async fn open_pipe(&self, peer: &str, lane: PipeLane) -> Result<Pipe, ConnectError> {
+        let kept = self.kept(peer).ok_or(ConnectError::UnknownPeer)?;
         kept.pipe(lane).await
     }
 
     /// Makes one attempt to open a tunnel from this edge to a node.
-    pub async fn tunnel(&self, peer: &str) -> Result<Tunnel, ConnectError> {
+    pub async fn open_tunnel(&self, peer: &str) -> Result<Tunnel, ConnectError> {
         let _turn = self.tunnel_hellos.acquire().await;
-        let kept = self.kept(peer).ok_or(ConnectError::NoPeer)?;
+        let kept = self.kept(peer).ok_or(ConnectError::UnknownPeer)?;
         let to = Addressee::Node(peer.to_owned());
         let connection = self.dialer.dial(kept.addr(), to, ConnectionKind::Tunnel).await?;
-        Ok(tunnel::open(connection).map_err(DialError::Failed)?)
+        Ok(tunnel::open(connection).map_err(DialError::Io)?)
     }
 
     /// Reconnects to a peer without waiting for any backoff. Call it when that peer has connected to this
     /// node.
-    pub fn nudge(&self, peer: &str) {
+    pub fn reconnect_now(&self, peer: &str) {
         if let Some(kept) = self.kept(peer) {
             kept.nudge();
         }
     }
 
     /// Waits until the link to a peer is up. Returns false if the peer is unknown or is removed meanwhile.
-    pub async fn connected(&self, peer: &str) -> bool {
+    pub async fn wait_until_up(&self, peer: &str) -> bool {
         match self.kept(peer) {
             Some(kept) => kept.connected().await,
             None => false,

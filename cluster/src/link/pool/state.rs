@@ -12,40 +12,35 @@ pub enum LinkState {
     Connected,
     /// The connection was lost or an attempt was interrupted, and the cause is not known yet.
     Resetting,
-    /// The port is closed.
-    Refused,
-    /// The host is unreachable.
+    PortClosed,
     Unreachable,
-    /// There was no response in time.
-    Silent,
-    /// The handshake was rejected, for example by a different node or because of a different secret.
-    TurnedAway,
+    TimedOut,
+    HelloRejected,
 }
 
 impl LinkState {
     /// The label in logs and metrics.
     #[must_use]
-    pub const fn word(self) -> &'static str {
+    pub const fn label(self) -> &'static str {
         match self {
             Self::Connected => "connected",
             Self::Resetting => "resetting",
-            Self::Refused => "refused",
+            Self::PortClosed => "refused",
             Self::Unreachable => "unreachable",
-            Self::Silent => "silent",
-            Self::TurnedAway => "turned_away",
+            Self::TimedOut => "silent",
+            Self::HelloRejected => "turned_away",
         }
     }
 
-    /// The state after a failed attempt.
-    pub(super) fn of(error: &DialError) -> Self {
+    pub(super) fn from_dial_error(error: &DialError) -> Self {
         match error {
-            DialError::PortClosed => Self::Refused,
+            DialError::PortClosed => Self::PortClosed,
             DialError::Unreachable => Self::Unreachable,
-            DialError::Silent(_) => Self::Silent,
-            DialError::HeldBack { .. } => Self::TurnedAway,
-            DialError::Hello(error) if error.is_rejection() => Self::TurnedAway,
-            DialError::Hello(HelloError::Late) => Self::Silent,
-            DialError::Failed(_) | DialError::Hello(_) => Self::Resetting,
+            DialError::TimedOut(_) => Self::TimedOut,
+            DialError::BackingOff { .. } => Self::HelloRejected,
+            DialError::Hello(error) if error.is_rejection() => Self::HelloRejected,
+            DialError::Hello(HelloError::TimedOut) => Self::TimedOut,
+            DialError::Io(_) | DialError::Hello(_) => Self::Resetting,
         }
     }
 }

@@ -5,7 +5,7 @@ use std::io;
 use bytes::BytesMut;
 use tokio_util::codec::{Framed, FramedRead, FramedWrite, LengthDelimitedCodec};
 
-use super::{Io, Reading, Writing, rehome, split};
+use super::{Io, IoReadHalf, IoWriteHalf, move_to_current_runtime, split};
 use crate::link::limits;
 use crate::link::words::{ConnectionKind, PeerId};
 
@@ -13,13 +13,13 @@ use crate::link::words::{ConnectionKind, PeerId};
 pub(crate) type Wire = Framed<Io, LengthDelimitedCodec>;
 
 /// A codec with a four-byte big-endian length prefix and a maximum frame size.
-pub(crate) fn codec(most: usize) -> LengthDelimitedCodec {
+pub(crate) fn frame_codec(most: usize) -> LengthDelimitedCodec {
     LengthDelimitedCodec::builder().max_frame_length(most).new_codec()
 }
 
 /// Adds framing to a new stream, with the small size limit that applies before authentication.
-pub(crate) fn unauthenticated(io: Io) -> Wire {
-    Framed::with_capacity(io, codec(limits::HELLO_BYTES), limits::READ_BYTES)
+pub(crate) fn unauthenticated_wire(io: Io) -> Wire {
+    Framed::with_capacity(io, frame_codec(limits::HELLO_BYTES), limits::READ_BUFFER_BYTES)
 }
 
 pub(crate) fn is_encrypted(wire: &Wire) -> bool {
@@ -37,8 +37,8 @@ pub struct Connection {
 impl Connection {
     /// Raises the frame size limit, and keeps any bytes that were buffered after the handshake.
     pub(crate) fn new(mut wire: Wire, peer: PeerId, lane: ConnectionKind) -> Self {
-        wire.codec_mut().set_max_frame_length(limits::FRAME_BYTES);
-        wire.set_backpressure_boundary(limits::GATHER_BYTES);
+        wire.codec_mut().set_max_frame_length(limits::FRAME_BYTES_MAX);
+        wire.set_backpressure_boundary(limits::FLUSH_THRESHOLD_BYTES);
         Self { wire, peer, lane }
     }
 
@@ -48,22 +48,21 @@ impl Connection {
         &self.peer
     }
 
-    /// Moves the socket to the current runtime.
-    pub(crate) fn rehome(&mut self) -> io::Result<()> {
-        rehome(self.wire.get_mut())
+    pub(crate) fn move_to_current_runtime(&mut self) -> io::Result<()> {
+        move_to_current_runtime(self.wire.get_mut())
     }
 
     /// Splits the connection into a reader and a writer. `encoder` must write the length prefix itself.
     pub(crate) fn split<E>(
         self,
         encoder: E,
-    ) -> io::Result<(FramedRead<Reading, LengthDelimitedCodec>, FramedWrite<Writing, E>)> {
+    ) -> io::Result<(FramedRead<IoReadHalf, LengthDelimitedCodec>, FramedWrite<IoWriteHalf, E>)> {
         let parts = self.wire.into_parts();
         let (reading, writing) = split(parts.io)?;
-        let mut reader = FramedRead::with_capacity(reading, parts.codec, limits::READ_BYTES);
+        let mut reader = FramedRead::with_capacity(reading, parts.codec, limits::READ_BUFFER_BYTES);
         keep(reader.read_buffer_mut(), &parts.read_buf);
         let mut writer = FramedWrite::new(writing, encoder);
-        writer.set_backpressure_boundary(limits::GATHER_BYTES);
+        writer.set_backpressure_boundary(limits::FLUSH_THRESHOLD_BYTES);
         Ok((reader, writer))
     }
 }

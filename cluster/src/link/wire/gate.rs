@@ -15,7 +15,7 @@ use tokio::time::{Instant, Sleep};
 use crate::link::limits;
 
 /// The end of the partition, in milliseconds since [`BEGAN`]. It is global because a process runs one node.
-static CUT: AtomicU64 = AtomicU64::new(0);
+static PARTITION_END_MS: AtomicU64 = AtomicU64::new(0);
 static BEGAN: LazyLock<std::time::Instant> = LazyLock::new(now);
 
 #[expect(clippy::disallowed_methods, reason = "peer connections use the real clock")]
@@ -28,21 +28,20 @@ fn millis() -> u64 {
 }
 
 /// Isolates this process from all peers for the given time, replacing any earlier partition.
-pub fn cut_off(within: Duration) {
+pub fn isolate_for(within: Duration) {
     let within = u64::try_from(within.as_millis()).unwrap_or(u64::MAX);
     let until = if within == 0 { 0 } else { millis().saturating_add(within) };
-    CUT.store(until, Ordering::Relaxed);
+    PARTITION_END_MS.store(until, Ordering::Relaxed);
 }
 
-/// Blocks I/O during a simulated partition.
 #[derive(Debug, Default)]
-pub(super) struct DrillCut(Option<Pin<Box<Sleep>>>);
+pub(super) struct PartitionGate(Option<Pin<Box<Sleep>>>);
 
-impl DrillCut {
+impl PartitionGate {
     /// Ready unless a partition is active.
     pub(super) fn poll(&mut self, cx: &mut Context<'_>) -> Poll<()> {
         loop {
-            let until = CUT.load(Ordering::Relaxed);
+            let until = PARTITION_END_MS.load(Ordering::Relaxed);
             if until == 0 || millis() >= until {
                 self.0 = None;
                 return Poll::Ready(());
@@ -57,19 +56,19 @@ impl DrillCut {
 
 #[expect(clippy::disallowed_methods, reason = "peer connections use the real clock")]
 fn poll_delay() -> Sleep {
-    tokio::time::sleep_until(Instant::now() + limits::PARTITION_POLL)
+    tokio::time::sleep_until(Instant::now() + limits::PARTITION_POLL_INTERVAL)
 }
 
 /// One half of a connection, subject to simulated partitions.
 #[derive(Debug)]
 pub(crate) struct Gated<T> {
     io: T,
-    gate: DrillCut,
+    gate: PartitionGate,
 }
 
 impl<T> Gated<T> {
     pub(super) fn new(io: T) -> Self {
-        Self { io, gate: DrillCut::default() }
+        Self { io, gate: PartitionGate::default() }
     }
 }
 

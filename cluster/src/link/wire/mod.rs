@@ -18,23 +18,20 @@ use tokio_util::either::Either;
 
 use super::limits;
 
-use gate::{DrillCut, Gated};
+use gate::{Gated, PartitionGate};
 
 pub use connection::Connection;
-pub(crate) use connection::{Wire, is_encrypted, unauthenticated};
-pub use gate::cut_off;
+pub(crate) use connection::{Wire, is_encrypted, unauthenticated_wire};
+pub use gate::isolate_for;
 
-/// TCP, or TLS over TCP.
 pub(crate) type Io = Either<Socket, TlsStream<Socket>>;
-/// The reading half of [`Io`].
-pub(crate) type Reading = Either<Gated<OwnedReadHalf>, ReadHalf<TlsStream<Socket>>>;
-/// The writing half of [`Io`].
-pub(crate) type Writing = Either<Gated<OwnedWriteHalf>, WriteHalf<TlsStream<Socket>>>;
+pub(crate) type IoReadHalf = Either<Gated<OwnedReadHalf>, ReadHalf<TlsStream<Socket>>>;
+pub(crate) type IoWriteHalf = Either<Gated<OwnedWriteHalf>, WriteHalf<TlsStream<Socket>>>;
 
 /// A TCP stream that can move to another runtime, even when wrapped in TLS. The stream is `None` after a
 /// failed move.
 #[derive(Debug)]
-pub(crate) struct Socket(Option<TcpStream>, DrillCut);
+pub(crate) struct Socket(Option<TcpStream>, PartitionGate);
 
 impl Socket {
     /// Disables Nagle's algorithm, and enables keepalives and the user timeout to detect a dead peer.
@@ -42,12 +39,12 @@ impl Socket {
         stream.set_nodelay(true)?;
         let socket = SockRef::from(&stream);
         let probes = TcpKeepalive::new()
-            .with_time(limits::KEEP_ALIVE)
-            .with_interval(limits::KEEP_ALIVE)
+            .with_time(limits::KEEP_ALIVE_INTERVAL)
+            .with_interval(limits::KEEP_ALIVE_INTERVAL)
             .with_retries(limits::KEEP_ALIVE_PROBES);
         socket.set_tcp_keepalive(&probes)?;
-        set_user_timeout(&stream, limits::USER_TIMEOUT)?;
-        Ok(Self(Some(stream), DrillCut::default()))
+        set_user_timeout(&stream, limits::TCP_USER_TIMEOUT)?;
+        Ok(Self(Some(stream), PartitionGate::default()))
     }
 
     /// Waits for the first byte without consuming it. Returns 0 at the end of the stream.
@@ -68,30 +65,30 @@ impl Socket {
 
     fn rehome(&mut self) -> io::Result<()> {
         let stream = self.take()?.into_std()?;
-        *self = Self(Some(TcpStream::from_std(stream)?), DrillCut::default());
+        *self = Self(Some(TcpStream::from_std(stream)?), PartitionGate::default());
         Ok(())
     }
 }
 
 /// The first byte of a TLS handshake or alert. The length prefix of a peer handshake always starts with 0.
-const TLS: [u8; 2] = [22, 21];
+const TLS_FIRST_BYTES: [u8; 2] = [22, 21];
 /// A fatal TLS `handshake_failure` alert.
 const HANDSHAKE_FAILURE: [u8; 7] = [21, 3, 3, 0, 2, 2, 40];
 
 /// Whether the peer sends TLS on a plain connection. Waits for its first byte.
 pub(crate) async fn begins_with_tls(io: &Io) -> io::Result<bool> {
     match io {
-        Either::Left(socket) => Ok(TLS.contains(&socket.peek().await?)),
+        Either::Left(socket) => Ok(TLS_FIRST_BYTES.contains(&socket.peek().await?)),
         Either::Right(_) => Ok(false),
     }
 }
 
 /// Whether the peer starts a TLS handshake. If it is silent or sends anything else, it gets an alert, from
 /// which it learns that TLS is required.
-pub(crate) async fn wants_tls(socket: &mut Socket) -> io::Result<bool> {
-    let first = timeout(limits::FIRST_WORD_WITHIN, socket.peek()).await;
+pub(crate) async fn expect_tls(socket: &mut Socket) -> io::Result<bool> {
+    let first = timeout(limits::FIRST_BYTE_TIMEOUT, socket.peek()).await;
     if let Ok(first) = first
-        && TLS.contains(&first?)
+        && TLS_FIRST_BYTES.contains(&first?)
     {
         return Ok(true);
     }
@@ -100,8 +97,7 @@ pub(crate) async fn wants_tls(socket: &mut Socket) -> io::Result<bool> {
     Ok(false)
 }
 
-/// Moves the socket to the current runtime.
-pub(crate) fn rehome(io: &mut Io) -> io::Result<()> {
+pub(crate) fn move_to_current_runtime(io: &mut Io) -> io::Result<()> {
     match io {
         Either::Left(socket) => socket.rehome(),
         Either::Right(tls) => tls.get_mut().0.rehome(),
@@ -127,8 +123,7 @@ fn set_user_timeout(_: &TcpStream, _: Duration) -> io::Result<()> {
     Ok(())
 }
 
-/// Splits the stream into halves that can be used concurrently.
-pub(crate) fn split(io: Io) -> io::Result<(Reading, Writing)> {
+pub(crate) fn split(io: Io) -> io::Result<(IoReadHalf, IoWriteHalf)> {
     Ok(match io {
         Either::Left(mut socket) => {
             let (reading, writing) = socket.take()?.into_split();

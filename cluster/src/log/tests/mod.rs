@@ -7,13 +7,13 @@ mod threads;
 use std::path::{Path, PathBuf};
 
 use super::segments::Segments;
-use super::{Contents, Op, OpenError, recover};
+use super::{Op, OpenError, RecoveredLog, recover};
 
 /// The segment size. It is small, so that a test fills several segments.
-const SIZE: u64 = 1 << 12;
+const SEGMENT_BYTES: u64 = 1 << 12;
 
-fn open(dir: &Path) -> (Segments, Contents) {
-    recover::open(dir, SIZE).unwrap()
+fn open(dir: &Path) -> (Segments, RecoveredLog) {
+    recover::open(dir, SEGMENT_BYTES).unwrap()
 }
 
 fn put(index: u64) -> Op {
@@ -21,7 +21,7 @@ fn put(index: u64) -> Op {
 }
 
 /// The segments of a directory, oldest first.
-fn files(dir: &Path) -> Vec<PathBuf> {
+fn segment_files(dir: &Path) -> Vec<PathBuf> {
     let all = std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path());
     let mut found: Vec<PathBuf> = all.filter(|path| path.extension().is_some_and(|at| at == "wal")).collect();
     found.sort();
@@ -30,14 +30,14 @@ fn files(dir: &Path) -> Vec<PathBuf> {
 
 fn copy(from: &Path) -> tempfile::TempDir {
     let to = tempfile::tempdir().unwrap();
-    for path in files(from) {
+    for path in segment_files(from) {
         std::fs::copy(&path, to.path().join(path.file_name().unwrap())).unwrap();
     }
     to
 }
 
 fn rejection(dir: &Path) -> OpenError {
-    match recover::open(dir, SIZE) {
+    match recover::open(dir, SEGMENT_BYTES) {
         Err(error) => error,
         Ok(_) => panic!("opening the log should have failed"),
     }

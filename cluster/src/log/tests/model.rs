@@ -3,8 +3,8 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use super::super::{Contents, Op};
-use super::{files, open};
+use super::super::{Op, RecoveredLog};
+use super::{open, segment_files};
 
 /// A random step. Its argument is interpreted relative to the log's current indexes, so the step is valid in
 /// any state.
@@ -29,16 +29,15 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-fn first_of(model: &Contents) -> u64 {
-    model.purged.as_ref().map_or(1, |(upto, _)| upto + 1)
+fn first_of(model: &RecoveredLog) -> u64 {
+    model.last_purged.as_ref().map_or(1, |(upto, _)| upto + 1)
 }
 
-fn next_of(model: &Contents) -> u64 {
+fn next_of(model: &RecoveredLog) -> u64 {
     model.entries.keys().next_back().map_or(first_of(model), |last| last + 1)
 }
 
-/// Converts a step to log operations.
-fn ops(model: &Contents, step: &Step) -> Vec<Op> {
+fn to_ops(model: &RecoveredLog, step: &Step) -> Vec<Op> {
     let (first, next) = (first_of(model), next_of(model));
     let within = |at: u8| first + u64::from(at) % (next - first + 1);
     match step {
@@ -54,7 +53,7 @@ fn ops(model: &Contents, step: &Step) -> Vec<Op> {
     }
 }
 
-fn apply(model: &mut Contents, op: &Op) {
+fn apply(model: &mut RecoveredLog, op: &Op) {
     match op {
         Op::Put { index, body } => drop(model.entries.insert(*index, body.clone())),
         Op::Vote(body) => model.vote = Some(body.clone()),
@@ -62,7 +61,7 @@ fn apply(model: &mut Contents, op: &Op) {
         Op::Truncate { from } => model.entries.retain(|index, _| index < from),
         Op::Purge { upto, body } => {
             model.entries.retain(|index, _| index > upto);
-            model.purged = Some((*upto, body.clone()));
+            model.last_purged = Some((*upto, body.clone()));
         }
     }
 }
@@ -74,9 +73,9 @@ proptest! {
     fn the_log_matches_an_in_memory_model(steps in vec(step(), 1..80)) {
         let dir = tempfile::tempdir().unwrap();
         let (mut segments, _) = open(dir.path());
-        let mut model = Contents::default();
+        let mut model = RecoveredLog::default();
         for step in steps.iter().chain([&Step::Restart]) {
-            let ops = ops(&model, step);
+            let ops = to_ops(&model, step);
             if ops.is_empty() {
                 drop(segments);
                 let (opened, found) = open(dir.path());
@@ -98,7 +97,11 @@ fn purged_segments_are_deleted() {
         segments.commit(&[super::put(index)]).unwrap();
         if index % 50 == 0 {
             segments.commit(&[Op::Purge { upto: index - 10, body: vec![1] }]).unwrap();
-            assert!(files(dir.path()).len() <= 3, "{} segments at {index}", files(dir.path()).len());
+            assert!(
+                segment_files(dir.path()).len() <= 3,
+                "{} segments at {index}",
+                segment_files(dir.path()).len()
+            );
         }
     }
 }

@@ -7,7 +7,7 @@ use std::sync::mpsc::channel;
 use std::sync::{Arc, Barrier};
 use std::time::Duration;
 
-use super::super::{Lock, Op, Wal};
+use super::super::{DirLock, Op, Wal};
 use super::put;
 
 const WAIT: Duration = Duration::from_secs(10);
@@ -15,7 +15,7 @@ const WAIT: Duration = Duration::from_secs(10);
 #[test]
 fn writes_become_durable_in_submission_order() {
     let dir = tempfile::tempdir().unwrap();
-    let (wal, _) = Wal::open(Lock::take(dir.path()).unwrap()).unwrap();
+    let (wal, _) = Wal::open(DirLock::acquire(dir.path()).unwrap()).unwrap();
     let (sender, results) = channel();
     for index in 1..=500 {
         let sender = sender.clone();
@@ -25,15 +25,14 @@ fn writes_become_durable_in_submission_order() {
         assert_eq!(results.recv_timeout(WAIT).unwrap(), (index, true));
     }
     drop(wal);
-    let lock = retake(dir.path());
+    let lock = wait_for_lock(dir.path());
     assert_eq!(Wal::open(lock).unwrap().1.entries.len(), 500);
 }
 
-/// Locks the directory as soon as the writer thread has released it.
-fn retake(dir: &std::path::Path) -> Lock {
+fn wait_for_lock(dir: &std::path::Path) -> DirLock {
     let began = std::time::Instant::now();
     loop {
-        match Lock::take(dir) {
+        match DirLock::acquire(dir) {
             Ok(lock) => return lock,
             Err(error) => assert!(began.elapsed() < WAIT, "{error}"),
         }
@@ -42,7 +41,7 @@ fn retake(dir: &std::path::Path) -> Lock {
 }
 
 /// Writes a vote and waits until it is durable.
-fn write(wal: &Wal) {
+fn write_vote(wal: &Wal) {
     let (sender, results) = channel();
     wal.submit(vec![Op::Vote(vec![7; 200])], move |result| sender.send(result.is_ok()).unwrap());
     assert!(results.recv_timeout(WAIT).unwrap());
@@ -54,7 +53,7 @@ fn many_writers_share_a_sync() {
     const WRITERS: usize = 32;
     const EACH: usize = 40;
     let dir = tempfile::tempdir().unwrap();
-    let (wal, _) = Wal::open(Lock::take(dir.path()).unwrap()).unwrap();
+    let (wal, _) = Wal::open(DirLock::acquire(dir.path()).unwrap()).unwrap();
     let (wal, barrier) = (Arc::new(wal), Arc::new(Barrier::new(WRITERS)));
     let written = Arc::new(AtomicUsize::new(0));
     let began = std::time::Instant::now();
@@ -62,7 +61,7 @@ fn many_writers_share_a_sync() {
         for _ in 0..WRITERS {
             scope.spawn(|| {
                 barrier.wait();
-                (0..EACH).for_each(|_| write(&wal));
+                (0..EACH).for_each(|_| write_vote(&wal));
                 written.fetch_add(EACH, Ordering::Relaxed);
             });
         }
@@ -75,7 +74,7 @@ fn many_writers_share_a_sync() {
 #[test]
 fn every_write_after_a_failed_one_fails() {
     let dir = tempfile::tempdir().unwrap();
-    let (wal, _) = Wal::open(Lock::take(dir.path()).unwrap()).unwrap();
+    let (wal, _) = Wal::open(DirLock::acquire(dir.path()).unwrap()).unwrap();
     // The next segment cannot be created in a directory that is gone.
     std::fs::remove_dir_all(dir.path()).unwrap();
     let (sender, results) = channel();

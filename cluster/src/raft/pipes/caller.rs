@@ -16,12 +16,11 @@ use crate::transport::Pipe;
 /// Why a call got no response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CallError {
-    /// Nothing was sent.
     #[error("not sent: {0}")]
     NotSent(String),
     /// The request was at least partly sent, so the member may have executed it.
     #[error("lost: {0}")]
-    Lost(String),
+    OutcomeUnknown(String),
 }
 
 struct Call {
@@ -37,12 +36,12 @@ pub struct Caller {
 
 impl Caller {
     /// Starts a task that acquires a pipe at the first call. The task exits if it is disconnected and
-    /// receives no call for `CALLER_IDLE`.
+    /// receives no call for `CALLER_IDLE_TIMEOUT`.
     pub(super) fn start(net: &Arc<Net>, route: Route) -> Self {
-        let (calls, inbox) = mpsc::channel(limits::CALLS_WAITING);
+        let (calls, inbox) = mpsc::channel(limits::QUEUED_CALLS_MAX);
         let actor = Actor { net: net.clone(), route, pipe: None, next: 0, waiting: BTreeMap::new() };
         let running = net.stop.clone().run_until_cancelled_owned(actor.run(inbox));
-        net.tasks.spawn_on(running, &net.home);
+        net.tasks.spawn_on(running, &net.runtime);
         Self { calls }
     }
 
@@ -56,7 +55,7 @@ impl Caller {
         let (reply, replied) = oneshot::channel();
         let full = |_| CallError::NotSent("too many calls are queued for this member".to_owned());
         self.calls.try_send(Call { request, reply }).map_err(full)?;
-        replied.await.unwrap_or_else(|_| Err(CallError::Lost("this member is stopping".to_owned())))
+        replied.await.unwrap_or_else(|_| Err(CallError::OutcomeUnknown("this member is stopping".to_owned())))
     }
 }
 
@@ -90,7 +89,7 @@ impl Actor {
     async fn event(&mut self, inbox: &mut mpsc::Receiver<Call>) -> Event {
         let called = |call: Option<Call>| call.map_or(Event::Finished, Event::Call);
         let Some(pipe) = self.pipe.as_mut() else {
-            return timeout(limits::CALLER_IDLE, inbox.recv()).await.map_or(Event::Finished, called);
+            return timeout(limits::CALLER_IDLE_TIMEOUT, inbox.recv()).await.map_or(Event::Finished, called);
         };
         tokio::select! {
             call = inbox.recv() => called(call),
@@ -110,7 +109,7 @@ impl Actor {
             Err(reason) => return drop(call.reply.send(Err(CallError::NotSent(reason.0)))),
         };
         self.waiting.insert(self.next, call.reply);
-        match timeout(limits::SEND_WAIT, pipe.send(frame)).await {
+        match timeout(limits::SEND_TIMEOUT, pipe.send(frame)).await {
             Ok(Ok(())) => self.pipe = Some(pipe),
             Ok(Err(broken)) => self.disconnect(&broken.0),
             Err(_) => self.disconnect("the member is not accepting data"),
@@ -120,10 +119,10 @@ impl Actor {
     /// Limits the pending calls: drops those whose callers have stopped waiting, and disconnects if too many
     /// remain.
     fn prune_waiting(&mut self) {
-        if self.waiting.len() >= limits::CALLS_WAITING {
+        if self.waiting.len() >= limits::QUEUED_CALLS_MAX {
             self.waiting.retain(|_, reply| !reply.is_closed());
         }
-        if self.waiting.len() >= 2 * limits::CALLS_WAITING {
+        if self.waiting.len() >= 2 * limits::QUEUED_CALLS_MAX {
             self.disconnect("too many calls are unanswered");
         }
     }
@@ -150,7 +149,7 @@ impl Actor {
     fn disconnect(&mut self, reason: &str) {
         self.pipe = None;
         for (_, reply) in std::mem::take(&mut self.waiting) {
-            let _ = reply.send(Err(CallError::Lost(reason.to_owned())));
+            let _ = reply.send(Err(CallError::OutcomeUnknown(reason.to_owned())));
         }
     }
 }

@@ -23,11 +23,11 @@ use tokio_util::task::TaskTracker;
 
 use super::caller::{CallError, Caller};
 use super::spares::Spares;
-use super::stream::Appending;
+use super::stream::AppendStream;
 use super::wire::{Greeting, Purpose, Request, Response, SnapshotHead, decode, encode};
 use crate::limits;
 use crate::raft::types::{Snapshot, Types, Vote};
-use crate::transport::{Broken, Lane, Peer, Pipe, Transport};
+use crate::transport::{BrokenPipe, Lane, Peer, Pipe, Transport};
 
 /// The destination and use of a pipe.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -41,24 +41,19 @@ pub(super) struct Route {
 
 /// The state that all outgoing connections share.
 pub struct Net {
-    /// Opens pipes.
     pub transport: Arc<dyn Transport>,
-    /// The cluster that this member belongs to.
-    pub cluster: RwLock<Option<u128>>,
-    /// All tasks of the member.
+    pub cluster_id: RwLock<Option<u128>>,
     pub tasks: TaskTracker,
     /// The runtime on which those tasks run, even if they are spawned from another one.
-    pub home: Handle,
-    /// Cancels those tasks.
+    pub runtime: Handle,
     pub stop: CancellationToken,
-    /// Connections that are not in use yet.
     pub spares: Spares,
     callers: Mutex<BTreeMap<Route, Caller>>,
 }
 
 impl std::fmt::Debug for Net {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Net").field("cluster", &self.cluster).finish_non_exhaustive()
+        f.debug_struct("Net").field("cluster", &self.cluster_id).finish_non_exhaustive()
     }
 }
 
@@ -69,9 +64,9 @@ impl Net {
         let (cluster, callers) = (RwLock::new(cluster), Mutex::default());
         Arc::new(Self {
             transport,
-            cluster,
+            cluster_id: cluster,
             tasks,
-            home: Handle::current(),
+            runtime: Handle::current(),
             stop,
             spares: Spares::default(),
             callers,
@@ -82,7 +77,7 @@ impl Net {
     pub(super) async fn connect(&self, route: &Route) -> Result<Box<dyn Pipe>, String> {
         let &Route { to, ref peer, lane, purpose } = route;
         let mut pipe = self.transport.connect(peer, lane).await.map_err(|error| error.to_string())?;
-        let cluster = *self.cluster.read();
+        let cluster = *self.cluster_id.read();
         let greeting = encode(&Greeting { cluster, to, purpose }).map_err(|error| error.to_string())?;
         pipe.send(greeting).await.map_err(|error| error.to_string())?;
         Ok(pipe)
@@ -103,7 +98,14 @@ pub struct Factory(pub Arc<Net>);
 
 impl Factory {
     fn client(&self, target: u64, peer: &Peer, lane: Lane) -> Client {
-        Client { net: self.0.clone(), target, peer: peer.clone(), lane, pipe: Mutex::default(), owed: 0 }
+        Client {
+            net: self.0.clone(),
+            target,
+            peer: peer.clone(),
+            lane,
+            pipe: Mutex::default(),
+            abandoned_replies: 0,
+        }
     }
 }
 
@@ -134,16 +136,16 @@ pub struct Client {
     pipe: Mutex<Option<Box<dyn Pipe>>>,
     /// The number of replies still expected for streams that were dropped. They arrive before the next
     /// stream's replies.
-    pub(super) owed: usize,
+    pub(super) abandoned_replies: usize,
 }
 
 /// An error that openraft retries with backoff.
-pub fn unreachable(reason: impl ToString) -> RPCError<Types> {
+pub fn unreachable_error(reason: impl ToString) -> RPCError<Types> {
     RPCError::Unreachable(Unreachable::from_string(reason))
 }
 
 /// An error that openraft retries immediately.
-pub fn lost(reason: impl ToString) -> RPCError<Types> {
+pub fn network_error(reason: impl ToString) -> RPCError<Types> {
     RPCError::Network(NetworkError::from_string(reason))
 }
 
@@ -153,19 +155,18 @@ impl Client {
     }
 
     async fn ensure_pipe(&mut self) -> Result<(), RPCError<Types>> {
-        if self.owed > limits::REPLIES_OWED {
+        if self.abandoned_replies > limits::ABANDONED_REPLIES_MAX {
             *self.pipe() = None;
         }
         if self.pipe().is_some() {
             return Ok(());
         }
-        self.owed = 0;
-        let pipe = self.net.take_pipe(&self.route(Purpose::Appends)).await.map_err(unreachable)?;
+        self.abandoned_replies = 0;
+        let pipe = self.net.take_pipe(&self.route(Purpose::Appends)).await.map_err(unreachable_error)?;
         *self.pipe() = Some(pipe);
         Ok(())
     }
 
-    /// The pipe, if there is one.
     pub(super) fn pipe(&mut self) -> &mut Option<Box<dyn Pipe>> {
         self.pipe.get_mut()
     }
@@ -173,15 +174,15 @@ impl Client {
     async fn call(&self, request: Request) -> Result<Response, RPCError<Types>> {
         let caller = self.net.caller(Some(self.target), &self.peer, Lane::Heartbeat);
         caller.call(request).await.map_err(|error| match error {
-            CallError::NotSent(reason) => unreachable(reason),
-            CallError::Lost(reason) => lost(reason),
+            CallError::NotSent(reason) => unreachable_error(reason),
+            CallError::OutcomeUnknown(reason) => network_error(reason),
         })
     }
 
     async fn request_vote(&self, request: Request) -> Result<VoteResponse<Types>, RPCError<Types>> {
         match self.call(request).await? {
             Response::Vote(response) => Ok(response),
-            other => Err(lost(format!("{other:?} instead of a vote"))),
+            other => Err(network_error(format!("{other:?} instead of a vote"))),
         }
     }
 }
@@ -196,7 +197,7 @@ impl RaftNetworkV2<Types> for Client {
     ) -> Result<AppendResult<Types>, RPCError<Types>> {
         let input = stream::iter([rpc]);
         let mut replies = RaftNetworkV2::stream_append(self, input, option).await?;
-        replies.next().await.unwrap_or_else(|| Err(lost("no reply")))
+        replies.next().await.unwrap_or_else(|| Err(network_error("no reply")))
     }
 
     fn stream_append<'s, S>(
@@ -210,11 +211,11 @@ impl RaftNetworkV2<Types> for Client {
         Box::pin(async move {
             self.ensure_pipe().await?;
             let appending = if self.lane == Lane::Heartbeat {
-                Appending::heartbeat(self, input, &option)
+                AppendStream::for_heartbeat(self, input, &option)
             } else {
-                Appending::new(self, input)
+                AppendStream::new(self, input)
             };
-            let replies: BoxStream<'s, _> = Box::pin(stream::unfold(appending, Appending::next));
+            let replies: BoxStream<'s, _> = Box::pin(stream::unfold(appending, AppendStream::next));
             Ok(replies)
         })
     }
@@ -242,7 +243,7 @@ impl RaftNetworkV2<Types> for Client {
         cancel: impl Future<Output = ReplicationClosed> + OptionalSend + 'static,
         _option: RPCOption,
     ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
-        let sending = timeout(limits::SNAPSHOT_WAIT, self.send_snapshot(vote, snapshot));
+        let sending = timeout(limits::SNAPSHOT_TIMEOUT, self.send_snapshot(vote, snapshot));
         tokio::select! {
             closed = cancel => Err(StreamingError::Closed(closed)),
             sent = sending => match sent {
@@ -260,7 +261,7 @@ impl RaftNetworkV2<Types> for Client {
     ) -> Result<TransferLeaderResponse<Types>, RPCError<Types>> {
         match self.call(Request::Transfer(req)).await? {
             Response::Transfer => Ok(Ok(())),
-            other => Err(lost(format!("{other:?} instead of a transfer"))),
+            other => Err(network_error(format!("{other:?} instead of a transfer"))),
         }
     }
 }
@@ -268,11 +269,11 @@ impl RaftNetworkV2<Types> for Client {
 impl Client {
     async fn send_snapshot(&self, vote: Vote, snapshot: Snapshot) -> Result<SnapshotResponse<Types>, String> {
         let mut pipe = self.net.connect(&self.route(Purpose::Snapshot)).await?;
-        let describe = |broken: Broken| broken.to_string();
+        let describe = |broken: BrokenPipe| broken.to_string();
         let bytes = snapshot.snapshot.len() as u64;
         let head = encode(&SnapshotHead { vote, meta: snapshot.meta, bytes }).map_err(describe)?;
         pipe.send(head).await.map_err(describe)?;
-        for chunk in snapshot.snapshot.chunks(limits::SNAPSHOT_CHUNK) {
+        for chunk in snapshot.snapshot.chunks(limits::SNAPSHOT_CHUNK_BYTES) {
             pipe.send(Bytes::copy_from_slice(chunk)).await.map_err(describe)?;
         }
         let reply = pipe.recv().await.map_err(describe)?;

@@ -20,8 +20,7 @@ use super::wire::Purpose;
 use crate::limits;
 use crate::transport::{Lane, Peer, Pipe};
 
-/// How long a spare is kept after it was last requested.
-pub(super) const SPARE_IDLE: Duration = Duration::from_secs(5);
+pub(super) const SPARE_IDLE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The connections that a change of leader needs: for votes, heartbeats, entries and proposals.
 const FAILOVER_ROUTES: [(Lane, Purpose); 4] = [
@@ -53,9 +52,9 @@ impl Spares {
         slot.spare.clone()
     }
 
-    /// Closes the spares that have not been requested for `SPARE_IDLE`.
+    /// Closes the spares that have not been requested for `SPARE_IDLE_TIMEOUT`.
     pub fn close_idle(&self) {
-        self.0.lock().retain(|_, slot| slot.requested_at.elapsed() < SPARE_IDLE);
+        self.0.lock().retain(|_, slot| slot.requested_at.elapsed() < SPARE_IDLE_TIMEOUT);
     }
 
     /// Closes all spares.
@@ -87,7 +86,7 @@ impl Net {
             }
             Ok(spare.take().expect("a successful connection attempt should have stored its pipe"))
         };
-        timeout(limits::CONNECT_WAIT, taking).await.map_err(|_| timed_out(route))?
+        timeout(limits::CONNECT_TIMEOUT, taking).await.map_err(|_| timed_out(route))?
     }
 
     /// Starts opening a spare to `voter` on each route in `FAILOVER_ROUTES`. Skips routes that already have a
@@ -110,11 +109,11 @@ impl Net {
     ) -> JoinHandle<Result<LockedSpare, String>> {
         let net = self.clone();
         let connecting = async move {
-            let attempt = timeout(limits::CONNECT_WAIT, net.connect(&route));
+            let attempt = timeout(limits::CONNECT_TIMEOUT, net.connect(&route));
             let finished = net.stop.run_until_cancelled(attempt).await.ok_or("this member is stopping")?;
             *spare = Some(finished.map_err(|_| timed_out(&route))??);
             Ok(spare)
         };
-        self.tasks.spawn_on(connecting, &self.home)
+        self.tasks.spawn_on(connecting, &self.runtime)
     }
 }

@@ -15,32 +15,31 @@ use parking_lot::Mutex;
 use tokio::time::{sleep, timeout};
 
 use super::network::{Client, Factory, Net};
-use super::spares::SPARE_IDLE;
+use super::spares::SPARE_IDLE_TIMEOUT;
 use super::wire::{decode, encode};
 use crate::raft::types::{LogId, Types, Vote};
-use crate::transport::{BoxFuture, Broken, Lane, Peer, Pipe, Transport, Unreachable};
+use crate::transport::{BoxFuture, BrokenPipe, Lane, Peer, Pipe, Transport, Unreachable};
 
-/// A peer that records requests and sends the replies that the test provides.
 #[derive(Clone, Default)]
-struct Script(Arc<Mutex<State>>);
+struct ScriptedPeer(Arc<Mutex<State>>);
 
 #[derive(Default)]
 struct State {
     connected: usize,
     handshake: Duration,
     /// The commit index of each received request.
-    arrived: Vec<u64>,
+    received_commits: Vec<u64>,
     replies: VecDeque<StreamAppendResult<Types>>,
     /// Whether each request is acknowledged immediately, with its commit index.
-    echo: bool,
+    auto_ack: bool,
 }
 
 struct Scripted {
-    script: Script,
+    script: ScriptedPeer,
     check_and_dispatch: bool,
 }
 
-impl Transport for Script {
+impl Transport for ScriptedPeer {
     fn connect<'a>(&'a self, _: &'a Peer, _: Lane) -> BoxFuture<'a, Result<Box<dyn Pipe>, Unreachable>> {
         self.0.lock().connected += 1;
         let pipe: Box<dyn Pipe> = Box::new(Scripted { script: self.clone(), check_and_dispatch: false });
@@ -53,7 +52,7 @@ impl Transport for Script {
 }
 
 impl Pipe for Scripted {
-    fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), Broken>> {
+    fn send(&mut self, frame: Bytes) -> BoxFuture<'_, Result<(), BrokenPipe>> {
         Box::pin(async move {
             if !std::mem::replace(&mut self.check_and_dispatch, true) {
                 return Ok(());
@@ -61,15 +60,15 @@ impl Pipe for Scripted {
             let request: AppendEntriesRequest<Types> = decode(&frame)?;
             let index = request.leader_commit.map_or(0, |at| at.index);
             let mut state = self.script.0.lock();
-            state.arrived.push(index);
-            if state.echo {
+            state.received_commits.push(index);
+            if state.auto_ack {
                 state.replies.push_back(Ok(Some(id(index))));
             }
             Ok(())
         })
     }
 
-    fn recv(&mut self) -> BoxFuture<'_, Result<Bytes, Broken>> {
+    fn recv(&mut self) -> BoxFuture<'_, Result<Bytes, BrokenPipe>> {
         Box::pin(async move {
             let next = self.script.0.lock().replies.pop_front();
             match next {
@@ -94,7 +93,7 @@ fn request(index: u64) -> AppendEntriesRequest<Types> {
     }
 }
 
-async fn client(script: &Script) -> Client {
+async fn client(script: &ScriptedPeer) -> Client {
     let net = Net::new(Arc::new(script.clone()), Some(1));
     Factory(net).new_heartbeat_client(2, &Peer::default()).await
 }
@@ -105,8 +104,8 @@ fn option() -> RPCOption {
 
 #[tokio::test]
 async fn replies_arrive_in_order_and_streams_reuse_the_pipe() {
-    let script = Script::default();
-    script.0.lock().echo = true;
+    let script = ScriptedPeer::default();
+    script.0.lock().auto_ack = true;
     let mut client = client(&script).await;
     for round in 0..3 {
         let input = stream::iter((0..40).map(move |at| request(round * 40 + at)));
@@ -119,17 +118,17 @@ async fn replies_arrive_in_order_and_streams_reuse_the_pipe() {
 
 #[tokio::test]
 async fn requests_in_flight_are_bounded() {
-    let script = Script::default();
+    let script = ScriptedPeer::default();
     let mut client = client(&script).await;
     let input = stream::iter((0..100).map(request));
     let mut replies = RaftNetworkV2::stream_append(&mut client, input, option()).await.unwrap();
     assert!(futures_util::FutureExt::now_or_never(replies.next()).is_none());
-    assert_eq!(script.0.lock().arrived.len(), crate::limits::APPENDS_UNDER_WAY);
+    assert_eq!(script.0.lock().received_commits.len(), crate::limits::APPENDS_IN_FLIGHT_MAX);
 }
 
 #[tokio::test]
 async fn a_reply_to_a_dropped_stream_is_discarded() {
-    let script = Script::default();
+    let script = ScriptedPeer::default();
     let mut client = client(&script).await;
     let mut dropped =
         RaftNetworkV2::stream_append(&mut client, stream::iter([request(1)]), option()).await.unwrap();
@@ -144,9 +143,9 @@ async fn a_reply_to_a_dropped_stream_is_discarded() {
 
 #[tokio::test]
 async fn a_pipe_with_too_many_outstanding_replies_is_replaced() {
-    let script = Script::default();
+    let script = ScriptedPeer::default();
     let mut client = client(&script).await;
-    for at in 0..=crate::limits::REPLIES_OWED as u64 {
+    for at in 0..=crate::limits::ABANDONED_REPLIES_MAX as u64 {
         let input = stream::iter([request(at)]);
         let mut dropped = RaftNetworkV2::stream_append(&mut client, input, option()).await.unwrap();
         assert!(futures_util::FutureExt::now_or_never(dropped.next()).is_none());
@@ -158,7 +157,7 @@ async fn a_pipe_with_too_many_outstanding_replies_is_replaced() {
 
 #[tokio::test]
 async fn a_conflict_ends_the_stream_and_its_pipe() {
-    let script = Script::default();
+    let script = ScriptedPeer::default();
     script.0.lock().replies.push_back(Err(StreamAppendError::Conflict(id(7))));
     let mut client = client(&script).await;
     let input = stream::iter([request(1)]).chain(stream::pending());
@@ -171,8 +170,8 @@ async fn a_conflict_ends_the_stream_and_its_pipe() {
 
 #[tokio::test(start_paused = true)]
 async fn a_handshake_outlives_canceled_heartbeats() {
-    let state = State { handshake: Duration::from_millis(120), echo: true, ..State::default() };
-    let script = Script(Arc::new(Mutex::new(state)));
+    let state = State { handshake: Duration::from_millis(120), auto_ack: true, ..State::default() };
+    let script = ScriptedPeer(Arc::new(Mutex::new(state)));
     let mut client = client(&script).await;
     for index in 1..=3 {
         let heartbeat = RaftNetworkV2::append_entries(&mut client, request(index), option());
@@ -184,7 +183,7 @@ async fn a_handshake_outlives_canceled_heartbeats() {
 /// openraft sends no heartbeat while the previous one is waiting.
 #[tokio::test(start_paused = true)]
 async fn an_unanswered_heartbeat_ends_when_the_next_is_due() {
-    let script = Script::default();
+    let script = ScriptedPeer::default();
     let mut client = client(&script).await;
     for index in 1..=3 {
         let option = RPCOption::new(Duration::from_millis(50));
@@ -192,23 +191,23 @@ async fn an_unanswered_heartbeat_ends_when_the_next_is_due() {
         assert!(timeout(Duration::from_millis(55), heartbeat).await.unwrap().is_err());
     }
     let state = script.0.lock();
-    assert_eq!(state.arrived, [1, 2, 3]);
+    assert_eq!(state.received_commits, [1, 2, 3]);
     assert_eq!(state.connected, 1);
 }
 
 #[tokio::test(start_paused = true)]
 async fn spares_stay_open_only_while_they_are_requested() {
-    let script = Script::default();
+    let script = ScriptedPeer::default();
     let net = Net::new(Arc::new(script.clone()), Some(1));
     // Every open pipe holds a clone of the script.
     let without_pipes = Arc::strong_count(&script.0);
     for _ in 0..4 {
         net.prepare_failover(2, &Peer::default());
-        sleep(SPARE_IDLE / 2).await;
+        sleep(SPARE_IDLE_TIMEOUT / 2).await;
         net.spares.close_idle();
     }
     assert_eq!((script.0.lock().connected, Arc::strong_count(&script.0)), (4, without_pipes + 4));
-    sleep(SPARE_IDLE).await;
+    sleep(SPARE_IDLE_TIMEOUT).await;
     net.spares.close_idle();
     assert_eq!(Arc::strong_count(&script.0), without_pipes);
 }

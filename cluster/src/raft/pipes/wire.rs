@@ -7,12 +7,12 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::limits;
-use crate::ownership::{Answer, Command, NodeName, Rejection};
+use crate::ownership::{Command, NodeName, Outcome, Rejection};
 use crate::raft::types::{LogId, SnapshotMeta, Types, Vote};
-use crate::transport::{Broken, Peer};
+use crate::transport::{BrokenPipe, Peer};
 
 /// The wire format version. A frame with any other version closes the pipe.
-const VERSION: u8 = 1;
+const WIRE_VERSION: u8 = 1;
 
 /// The first frame of every pipe. Addresses can be reassigned, so the receiver disconnects if the greeting
 /// names a different member.
@@ -49,14 +49,14 @@ pub struct SnapshotHead {
 /// A request for a vote. openraft's own type names the leader that transfers its leadership, which releases up
 /// to 0.5.0 can neither send nor decode.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Candidacy {
+pub struct WireVoteRequest {
     pub vote: Vote,
     pub last_log_id: Option<LogId>,
     /// Whether the voter should ignore the lease of its leader.
     pub is_transfer: bool,
 }
 
-impl From<VoteRequest<Types>> for Candidacy {
+impl From<VoteRequest<Types>> for WireVoteRequest {
     fn from(VoteRequest { vote, last_log_id, leadership_transfer_from }: VoteRequest<Types>) -> Self {
         Self { vote, last_log_id, is_transfer: leadership_transfer_from.is_some() }
     }
@@ -65,8 +65,8 @@ impl From<VoteRequest<Types>> for Candidacy {
 /// A call.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Request {
-    Vote(Candidacy),
-    PreVote(Candidacy),
+    Vote(WireVoteRequest),
+    PreVote(WireVoteRequest),
     /// A leadership transfer.
     Transfer(TransferLeaderRequest<Types>),
     Ask(LeaderRequest),
@@ -106,7 +106,7 @@ pub enum LeaderReply {
     Proposed {
         /// Its log index.
         index: u64,
-        reply: Result<Answer, Rejection>,
+        reply: Result<Outcome, Rejection>,
     },
     /// The node is now a member.
     Admitted {
@@ -123,20 +123,22 @@ pub enum LeaderReply {
 }
 
 /// Encodes a frame, and checks its size.
-pub fn encode(value: &impl Serialize) -> Result<Bytes, Broken> {
-    let mut frame = vec![VERSION];
-    postcard::to_extend(value, &mut frame).map_err(|error| Broken(error.to_string()))?;
+pub fn encode(value: &impl Serialize) -> Result<Bytes, BrokenPipe> {
+    let mut frame = vec![WIRE_VERSION];
+    postcard::to_extend(value, &mut frame).map_err(|error| BrokenPipe(error.to_string()))?;
     if frame.len() > limits::FRAME_BYTES_MAX {
-        return Err(Broken(format!("a frame of {} bytes", frame.len())));
+        return Err(BrokenPipe(format!("a frame of {} bytes", frame.len())));
     }
     Ok(frame.into())
 }
 
 /// Decodes a frame, and checks its version.
-pub fn decode<T: DeserializeOwned>(frame: &[u8]) -> Result<T, Broken> {
+pub fn decode<T: DeserializeOwned>(frame: &[u8]) -> Result<T, BrokenPipe> {
     match frame.split_first() {
-        Some((&VERSION, body)) => postcard::from_bytes(body).map_err(|error| Broken(error.to_string())),
-        Some((version, _)) => Err(Broken(format!("a frame of version {version}"))),
-        None => Err(Broken("an empty frame".to_owned())),
+        Some((&WIRE_VERSION, body)) => {
+            postcard::from_bytes(body).map_err(|error| BrokenPipe(error.to_string()))
+        }
+        Some((version, _)) => Err(BrokenPipe(format!("a frame of version {version}"))),
+        None => Err(BrokenPipe("an empty frame".to_owned())),
     }
 }

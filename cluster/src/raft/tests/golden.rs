@@ -13,7 +13,7 @@ use serde::de::DeserializeOwned;
 
 use super::super::pipes::wire::{Greeting, Purpose, Request, Response, SnapshotHead, decode, encode};
 use super::super::types::{Entry, LogId, SnapshotMeta, StoredMembership, Types, Vote};
-use crate::golden::{check, line};
+use crate::golden::{check, check_bytes};
 use crate::log::{Op, frame_for_tests};
 use crate::ownership::{Command, NodeName};
 use crate::transport::Peer;
@@ -43,7 +43,7 @@ fn snapshot_meta() -> SnapshotMeta {
 
 /// Compares encodings, because not all messages implement `PartialEq`.
 fn check_frame<T: Serialize + DeserializeOwned>(name: &str, message: &T) {
-    let frame = line(PEERS, name, &encode(message).unwrap());
+    let frame = check_bytes(PEERS, name, &encode(message).unwrap());
     assert_eq!(encode(&decode::<T>(&frame).unwrap()).unwrap(), frame, "{name}");
 }
 
@@ -71,7 +71,7 @@ fn log_frames_keep_their_stored_format() {
         Op::Truncate { from: 13 },
         Op::Purge { upto: 11, body: vec![5] },
     ];
-    line(FILE, "frame", &frame_for_tests(9, &ops));
+    check_bytes(FILE, "frame", &frame_for_tests(9, &ops));
 }
 
 #[test]

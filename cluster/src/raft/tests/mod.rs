@@ -10,14 +10,14 @@ use tempfile::TempDir;
 use super::machine::Machine;
 use super::storage::Storage;
 use super::types::Types;
-use crate::log::{Lock, Wal};
+use crate::log::{DirLock, Wal};
 
 struct Builder;
 
 impl StoreBuilder<Types, Storage, Machine, TempDir> for Builder {
     async fn build(&self) -> Result<(TempDir, Storage, Machine), StorageError<Types>> {
         let dir = tempfile::tempdir().unwrap();
-        let (wal, found) = Wal::open(Lock::take(dir.path()).unwrap()).unwrap();
+        let (wal, found) = Wal::open(DirLock::acquire(dir.path()).unwrap()).unwrap();
         let storage = Storage::new(wal, &found).unwrap();
         let machine = Machine::new(dir.path(), std::sync::Arc::default());
         Ok((dir, storage, machine))

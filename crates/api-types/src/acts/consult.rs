@@ -35,7 +35,8 @@ impl ActBody for Consult {
         };
         let mode = self.mode.map_or(ConsultMode::Consult, Into::into);
         let note = self.note;
-        let act = target.map(|target| Act::Consult(event::Consult { target, mode, note, checked: false }));
+        let act = target
+            .map(|target| Act::Consult(event::Consult { target, mode, note, is_agent_available: false }));
         Write { id: self.id, after: None, act }
     }
 }

@@ -1,7 +1,7 @@
 //! The request fields that name a template, and the socket operations on one message.
 
 use holdfast_base::types::Seq;
-use holdfast_domain::session::content::{Rich, Template};
+use holdfast_domain::session::content::{RichPart, Template};
 use holdfast_domain::session::input::Act;
 use holdfast_text::email;
 use serde::Deserialize;
@@ -11,11 +11,11 @@ use super::{ActBody, Write};
 use crate::errors::Problem;
 
 /// Parses `template` and `values`. `has_content` is whether the request also has a text or other content.
-pub fn template(
+pub fn parse_template(
     key: Option<String>,
     values: Option<Vec<String>>,
     has_content: bool,
-) -> Result<Option<Box<Rich>>, Problem> {
+) -> Result<Option<Box<RichPart>>, Problem> {
     match key {
         None if values.is_some() => Err(Problem::malformed("values", "`values` requires `template`.")),
         None => Ok(None),
@@ -25,7 +25,7 @@ pub fn template(
         )),
         Some(key) => {
             let values = values.unwrap_or_default();
-            Ok(Some(Box::new(Rich::Template(Template { key, values, ..Template::default() }))))
+            Ok(Some(Box::new(RichPart::Template(Template { key, values, ..Template::default() }))))
         }
     }
 }
@@ -63,8 +63,8 @@ impl ActBody for Retract {
 }
 
 /// Parses one email address, which may be written as `Ann <ann@example.com>`.
-pub fn email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'a str, Problem> {
-    let address = email::unwrapped(typed);
+pub fn parse_email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'a str, Problem> {
+    let address = email::bare_address(typed);
     let has_domain = address.parse::<lettre::Address>().is_ok_and(|it| it.domain().contains('.'));
     // With several addresses, all but the last would be taken for its name.
     let is_single = typed.matches('@').count() == typed.matches(address).count();
@@ -76,9 +76,9 @@ pub fn email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'a str,
 }
 
 /// Parses `cc` into the list that a conversation stores.
-pub fn cc_list(typed: &[String]) -> Result<String, Problem> {
-    if typed.len() > holdfast_domain::session::email::CC_MAX {
+pub fn parse_cc(typed: &[String]) -> Result<String, Problem> {
+    if typed.len() > holdfast_domain::session::email::CC_ADDRESSES_MAX {
         return Err(Problem::malformed("cc", "`cc` must have at most 10 addresses."));
     }
-    Ok(typed.iter().map(|it| email_address("cc", it)).collect::<Result<Vec<_>, _>>()?.join(", "))
+    Ok(typed.iter().map(|it| parse_email_address("cc", it)).collect::<Result<Vec<_>, _>>()?.join(", "))
 }

@@ -15,12 +15,11 @@ use serde::de::DeserializeOwned;
 use utoipa::ToSchema;
 
 use crate::bodies;
-use crate::content::rich;
+use crate::content::parse_rich;
 use crate::errors::{Code, Problem};
 
 /// The request body of an act. One line in `edge::acts` gives it a route and a socket operation.
 pub trait ActBody: DeserializeOwned + ToSchema + Send + 'static {
-    /// Converts the body to its act.
     fn into_write(self) -> Write;
 }
 
@@ -37,17 +36,17 @@ pub struct Write {
 
 impl ActBody for bodies::Send {
     fn into_write(self) -> Write {
-        let act = audience(self.to, self.audience.as_deref()).and_then(|audience| {
+        let act = parse_audience(self.to, self.audience.as_deref()).and_then(|audience| {
             let reply_to = self.reply_to.map(Seq);
             let has_content = self.text.is_some() || self.content.is_some() || self.answer.is_some();
-            if let Some(rich) = messaging::template(self.template, self.values, has_content)? {
+            if let Some(rich) = messaging::parse_template(self.template, self.values, has_content)? {
                 return Ok(Act::Send { text: String::new(), rich: Some(rich), audience, reply_to });
             }
             // With structured content, the session reports the missing text as an empty one.
             if !has_content {
                 return Err(Problem::field(Code::MalformedJson, "text", "missing field `text`"));
             }
-            let rich = rich(self.content, self.answer)?;
+            let rich = parse_rich(self.content, self.answer)?;
             Ok(Act::Send { text: self.text.unwrap_or_default(), rich, audience, reply_to })
         });
         let act =
@@ -72,9 +71,9 @@ fn with_options(send: Act, is_guarded: bool, cc: Option<&[String]>) -> Result<Ac
         text,
         rich,
         reply_to,
-        cc: cc.map(messaging::cc_list).transpose()?,
+        cc: cc.map(messaging::parse_cc).transpose()?,
         email: None,
-        is_unguarded: !is_guarded,
+        ignores_collision: !is_guarded,
     })
 }
 
@@ -82,7 +81,7 @@ impl ActBody for bodies::Notice {
     fn into_write(mut self) -> Write {
         let id = self.id.take();
         let after = self.after;
-        let audience = audience(self.to, self.audience.as_deref());
+        let audience = parse_audience(self.to, self.audience.as_deref());
         Write {
             id,
             after,
@@ -97,7 +96,7 @@ fn notice(body: bodies::Notice) -> Result<Notice, Problem> {
         "custom" => {
             Ok(Notice::Custom { name: required("name", body.name)?, data: body.data.unwrap_or_default() })
         }
-        "file" if body.file.as_deref().is_some_and(FileId::is_claimed) => Err(Problem::malformed(
+        "file" if body.file.as_deref().is_some_and(FileId::has_upload_prefix) => Err(Problem::malformed(
             "file",
             "A notice cannot refer to a stored file; upload it with `POST /v1/sessions/{session}/files`.",
         )),
@@ -108,7 +107,7 @@ fn notice(body: bodies::Notice) -> Result<Notice, Problem> {
             mime: required("mime", body.mime)?,
             meta: None,
         }),
-        "nick" => Ok(Notice::Nick(required("nick", body.nick)?)),
+        "nick" => Ok(Notice::NickChanged(required("nick", body.nick)?)),
         "read" => Ok(Notice::Read(Seq(required("seq", body.seq)?))),
         _ => Err(Problem::malformed("kind", "`kind` must be one of url, custom, file, nick, read")),
     }
@@ -116,7 +115,11 @@ fn notice(body: bodies::Notice) -> Result<Notice, Problem> {
 
 impl ActBody for bodies::Data {
     fn into_write(self) -> Write {
-        Write { id: self.id, after: self.after, act: Ok(Act::Data { set: self.set, remove: self.remove }) }
+        Write {
+            id: self.id,
+            after: self.after,
+            act: Ok(Act::ChangeUserdata { set: self.set, remove: self.remove }),
+        }
     }
 }
 
@@ -158,7 +161,9 @@ impl ActBody for bodies::Conclude {
 impl ActBody for bodies::Transfer {
     fn into_write(self) -> Write {
         let target = match (self.agent, self.queue, self.step) {
-            (None, None, Some(step)) => Ok(Target::Step { step, returns: self.r#return.unwrap_or(true) }),
+            (None, None, Some(step)) => {
+                Ok(Target::Step { step, returns_to_agent: self.r#return.unwrap_or(true) })
+            }
             (_, _, None) if self.r#return.is_some() => {
                 Err(Problem::malformed("return", "`return` requires `step`."))
             }
@@ -184,7 +189,7 @@ impl ActBody for bodies::Note {
 
 impl ActBody for bodies::Seen {
     fn into_write(self) -> Write {
-        Write { id: self.id, after: self.after, act: Ok(Act::Seen) }
+        Write { id: self.id, after: self.after, act: Ok(Act::MarkSeen) }
     }
 }
 
@@ -195,7 +200,7 @@ impl ActBody for bodies::Disposition {
 }
 
 /// Parses the recipients: one party, a named group, or by default everyone.
-pub fn audience(to: Option<u32>, group: Option<&str>) -> Result<Audience, Problem> {
+pub fn parse_audience(to: Option<u32>, group: Option<&str>) -> Result<Audience, Problem> {
     match (to, group) {
         (Some(_), Some(_)) => Err(Problem::malformed("audience", "`to` and `audience` cannot be combined")),
         (Some(party), None) => Ok(Audience::Only(PartyId(party))),
@@ -209,7 +214,7 @@ pub fn audience(to: Option<u32>, group: Option<&str>) -> Result<Audience, Proble
 }
 
 /// Parses an idempotency ID: 1 to 64 visible ASCII characters.
-pub fn message_id(text: &str) -> Result<MessageId, Problem> {
+pub fn parse_message_id(text: &str) -> Result<MessageId, Problem> {
     if (1..=64).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_graphic()) {
         Ok(MessageId(text.to_owned()))
     } else {
@@ -218,13 +223,13 @@ pub fn message_id(text: &str) -> Result<MessageId, Problem> {
 }
 
 /// Parses a required reservation ID.
-pub fn reservation(text: Option<&str>) -> Result<ReservationId, Problem> {
+pub fn parse_reservation(text: Option<&str>) -> Result<ReservationId, Problem> {
     ReservationId::parse(required("reservation", text)?)
         .ok_or_else(|| Problem::malformed("reservation", "`reservation` must be 32 hexadecimal digits."))
 }
 
 /// Parses an agent's availability; `true` means ready.
-pub fn state(name: Option<&str>) -> Result<bool, Problem> {
+pub fn parse_is_ready(name: Option<&str>) -> Result<bool, Problem> {
     match name {
         Some("ready") => Ok(true),
         Some("not_ready") => Ok(false),

@@ -37,7 +37,7 @@ impl ActBody for Park {
         let workbin = self.workbin.as_deref().map(WorkbinId::parse);
         let on_due = self.on_due.map_or(OnDue::Route, Into::into);
         let note = self.note;
-        let act = due.map(|due| Act::Park(event::Park { workbin, due, on_due, note }));
+        let act = due.map(|due| Act::Park(event::Park { workbin, due_at: due, on_due, note }));
         Write { id: self.id, after: self.after, act }
     }
 }

@@ -20,7 +20,7 @@ pub struct Pull {
 
 impl ActBody for Pull {
     fn into_write(self) -> Write {
-        let pull = event::Pull { from: self.from.map(AgentId), ..event::Pull::default() };
+        let pull = event::Pull { expected_agent: self.from.map(AgentId), ..event::Pull::default() };
         Write { id: self.id, after: None, act: Ok(Act::Pull(pull)) }
     }
 }

@@ -24,6 +24,6 @@ pub struct Tags {
 impl ActBody for Tags {
     fn into_write(self) -> Write {
         let change = TagChange { of: TagScope::Conversation, add: self.add, remove: self.remove };
-        Write { id: self.id, after: None, act: Ok(Act::Tags(change)) }
+        Write { id: self.id, after: None, act: Ok(Act::ChangeTags(change)) }
     }
 }

@@ -19,9 +19,9 @@ pub fn unavailable(error: impl std::fmt::Display) -> Problem {
 impl From<FilesError> for Problem {
     fn from(error: FilesError) -> Self {
         match error {
-            FilesError::Gone => Code::FileGone.into(),
+            FilesError::NotFound => Code::FileGone.into(),
             FilesError::Full => Self::retry_after(Code::StoreFull, 5_000),
-            FilesError::Away(why) => {
+            FilesError::Unavailable(why) => {
                 tracing::warn!(error = %why, "a file store request failed");
                 Code::FileStoreUnavailable.into()
             }

@@ -17,11 +17,9 @@ use utoipa::ToSchema;
 pub struct ErrorSpec {
     /// The stable identifier that programs match on.
     pub code: &'static str,
-    /// The HTTP status.
     pub status: u16,
     /// A summary for developers.
     pub title: &'static str,
-    /// What the client should do.
     pub advice: &'static str,
     /// The default message for end users.
     pub detail: &'static str,

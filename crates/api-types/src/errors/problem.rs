@@ -16,15 +16,12 @@ use crate::Malformed;
 /// An error code with the details of one occurrence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// The kind of error.
     pub code: Code,
     /// The message for end users.
     pub detail: Cow<'static, str>,
-    /// The field's name in the request.
     pub field: Option<Cow<'static, str>>,
     /// The limit, in the field's unit.
     pub limit: Option<u64>,
-    /// Milliseconds to wait before a retry.
     pub retry_ms: Option<u32>,
     /// Line and column of a malformed body.
     pub position: Option<(u32, u32)>,
@@ -151,7 +148,7 @@ impl From<RequestError> for Problem {
             RequestError::Unknown => Code::Unknown.into(),
             RequestError::Busy { retry_ms } => Self::retry_after(Code::Busy, retry_ms),
             RequestError::Behind => Self::retry_after(Code::Busy, 100),
-            RequestError::Full => Self::retry_after(Code::StoreFull, 5_000),
+            RequestError::StoreFull => Self::retry_after(Code::StoreFull, 5_000),
             RequestError::Quarantined => Code::Quarantined.into(),
             RequestError::Closing => Code::Closing.into(),
         }
@@ -185,14 +182,14 @@ impl From<AgentRejection> for Problem {
 impl From<FileRejection> for Problem {
     fn from(rejection: FileRejection) -> Self {
         let (code, limit) = match rejection {
-            FileRejection::Off => (Code::FilesDisabled, None),
-            FileRejection::Type => (Code::FileType, None),
+            FileRejection::Disabled => (Code::FilesDisabled, None),
+            FileRejection::TypeNotAllowed => (Code::FileType, None),
             FileRejection::NoAgent => (Code::NoAgentYet, None),
             FileRejection::TooMany { limit } => (Code::TooManyFiles, Some(limit)),
             FileRejection::TooLarge { limit } => (Code::FileTooLarge, Some(limit)),
-            FileRejection::Together { limit } => (Code::FilesFull, Some(limit)),
+            FileRejection::TotalTooLarge { limit } => (Code::FilesFull, Some(limit)),
         };
-        Self { limit, detail: field_messages::file(rejection), ..code.into() }
+        Self { limit, detail: field_messages::file_rejected(rejection), ..code.into() }
     }
 }
 
@@ -217,9 +214,9 @@ impl From<Rejection> for Problem {
             Rejection::NoParty => Code::NoParty,
             Rejection::NoOffer => Code::OfferEnded,
             Rejection::NotAssigned => Code::NotAssigned,
-            Rejection::NoTarget => Code::NoTarget,
+            Rejection::UnknownTarget => Code::NoTarget,
             Rejection::NoDisposition => Code::NoDisposition,
-            Rejection::Stale { .. } => Code::Behind,
+            Rejection::StaleOwner { .. } => Code::Behind,
             Rejection::LevelTooLow { .. } => Code::LevelTooLow,
             Rejection::AlreadyAssigned => Code::AlreadyAssigned,
             Rejection::AlreadyInvited => Code::AlreadyInvited,
@@ -242,7 +239,7 @@ impl From<Rejection> for Problem {
             Rejection::AlreadySent => Code::AlreadySent,
             Rejection::NoIdentifier => Code::NoIdentifier,
             Rejection::Erased => Code::SessionErased,
-            Rejection::Rewound => Code::Rewound,
+            Rejection::LostInRestore => Code::Rewound,
             Rejection::InvitationUsed => Code::InvitationUsed,
             Rejection::NoAction => Code::NoAction,
             Rejection::InvalidArguments { problem } => {

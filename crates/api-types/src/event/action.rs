@@ -68,16 +68,16 @@ impl<'a> From<&'a ActionEvent> for ActionJson<'a> {
         let step = match &event.step {
             ActionStep::Proposed(proposal) => StepJson::Proposed {
                 arguments: &proposal.arguments,
-                bound: &proposal.bound,
+                bound: &proposal.bound_arguments,
                 effect: proposal.effect.into(),
                 needs_confirmation: proposal.needs_confirmation,
                 needs_approval: proposal.needs_approval,
-                is_repeat: proposal.is_repeat,
+                is_repeat: proposal.is_duplicate,
             },
             ActionStep::Confirmed => StepJson::Confirmed,
             ActionStep::Approved => StepJson::Approved,
             ActionStep::Started => StepJson::Started,
-            ActionStep::Ended { outcome, why, result, is_cut } => {
+            ActionStep::Ended { outcome, why, result, is_truncated: is_cut } => {
                 StepJson::Ended { outcome: (*outcome).into(), why: (*why).into(), result, is_cut: *is_cut }
             }
             ActionStep::Resolved { happened } => StepJson::Resolved { happened: *happened },

@@ -1,11 +1,11 @@
 //! The events of contacts, routing, consults, parking, tags and reply deadlines as JSON. All are for staff.
 
-use holdfast_base::types::routing::{Reasons, Requirements, Skills, Tier};
-use holdfast_base::types::{Previous, WorkbinId};
+use holdfast_base::types::routing::{MatchReasons, Requirements, Skills, Tier};
+use holdfast_base::types::{PreviousSession, WorkbinId};
 use holdfast_domain::session::event::{
-    Completing, ConsultAccepted, ConsultEnded, ConsultOfferEnded, ConsultOffered, ConsultRequested,
-    ConsultTarget, FollowUpResolved, Identified, InboxChanged, Linked, Parked, ReplyDeadlineMissed,
-    TagChange, Unparked,
+    CompletionStarted, ConsultAccepted, ConsultEnded, ConsultOfferEnded, ConsultOffered, ConsultRequested,
+    ConsultTarget, ContactIdentified, FollowUpResolved, InboxChanged, Parked, ReplyDeadlineMissed,
+    SessionLinked, TagChange, Unparked,
 };
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -23,8 +23,8 @@ pub struct PreviousJson<'a> {
     at: Moment,
 }
 
-impl<'a> From<&'a Previous> for PreviousJson<'a> {
-    fn from(previous: &'a Previous) -> Self {
+impl<'a> From<&'a PreviousSession> for PreviousJson<'a> {
+    fn from(previous: &'a PreviousSession) -> Self {
         Self { session: previous.session.to_string(), agent: &previous.agent.0, at: Moment(previous.at) }
     }
 }
@@ -65,7 +65,7 @@ impl<'a> From<&'a Requirements> for RequirementsJson<'a> {
         let prefer = request.prefer.as_ref();
         Self {
             weight: request.weight,
-            prefer: prefer.map(|it| PreferenceJson { agent: &it.agent.0, for_s: it.duration / 1_000 }),
+            prefer: prefer.map(|it| PreferenceJson { agent: &it.agent.0, for_s: it.duration_ms / 1_000 }),
             tiers: request.tiers.iter().map(TierJson::from).collect(),
         }
     }
@@ -73,7 +73,7 @@ impl<'a> From<&'a Requirements> for RequirementsJson<'a> {
 
 impl<'a> From<&'a Tier> for TierJson<'a> {
     fn from(tier: &'a Tier) -> Self {
-        Self { after_s: tier.after / 1_000, queue: &tier.queue, skills: &tier.skills }
+        Self { after_s: tier.opens_after_ms / 1_000, queue: &tier.queue, skills: &tier.min_skills }
     }
 }
 
@@ -94,9 +94,16 @@ pub struct ReasonsJson<'a> {
     levels: &'a Skills,
 }
 
-impl<'a> From<&'a Reasons> for ReasonsJson<'a> {
-    fn from(reasons: &'a Reasons) -> Self {
-        let Reasons { tier, ahead, eligible, idle, ref levels, .. } = *reasons;
+impl<'a> From<&'a MatchReasons> for ReasonsJson<'a> {
+    fn from(reasons: &'a MatchReasons) -> Self {
+        let MatchReasons {
+            tier,
+            sessions_ahead: ahead,
+            eligible_agents: eligible,
+            idle_ms: idle,
+            skill_levels: ref levels,
+            ..
+        } = *reasons;
         Self { tier, ahead, eligible, idle_s: idle / 1_000, levels }
     }
 }
@@ -109,8 +116,8 @@ pub(super) enum Invitee<'a> {
     Queue(&'a str),
 }
 
-impl<'a> From<&'a Identified> for EventKindJson<'a> {
-    fn from(event: &'a Identified) -> Self {
+impl<'a> From<&'a ContactIdentified> for EventKindJson<'a> {
+    fn from(event: &'a ContactIdentified) -> Self {
         Self::Identified {
             contact_id: event.contact_id.to_string(),
             verified: event.verified,
@@ -118,10 +125,10 @@ impl<'a> From<&'a Identified> for EventKindJson<'a> {
             previous: event
                 .previous
                 .as_ref()
-                .filter(|it| it.session != Previous::WITHHELD)
+                .filter(|it| it.session != PreviousSession::WITHHELD)
                 .map(PreviousJson::from),
             tags: &event.tags,
-            blocked: event.blocked,
+            blocked: event.is_blocked,
         }
     }
 }
@@ -194,7 +201,7 @@ impl<'a> From<&'a TagChange> for EventKindJson<'a> {
 
 impl<'a> From<&'a ReplyDeadlineMissed> for EventKindJson<'a> {
     fn from(event: &'a ReplyDeadlineMissed) -> Self {
-        let agent = event.agent.as_ref().map(|agent| agent.0.as_str());
+        let agent = event.assigned_agent.as_ref().map(|agent| agent.0.as_str());
         Self::ReplyDeadlineMissed { kind: event.kind.into(), agent }
     }
 }
@@ -207,18 +214,18 @@ impl<'a> From<&'a FollowUpResolved> for EventKindJson<'a> {
 
 impl<'a> From<&'a InboxChanged> for EventKindJson<'a> {
     fn from(event: &'a InboxChanged) -> Self {
-        Self::InboxChanged { why: event.why.into(), inbox: InboxState::after(event) }
+        Self::InboxChanged { why: event.why.into(), inbox: InboxState::after_change(event) }
     }
 }
 
-impl From<&Completing> for EventKindJson<'_> {
-    fn from(event: &Completing) -> Self {
+impl From<&CompletionStarted> for EventKindJson<'_> {
+    fn from(event: &CompletionStarted) -> Self {
         Self::Completing { closes_at: Moment(event.closes_at), outcome: event.outcome.into() }
     }
 }
 
-impl From<&Linked> for EventKindJson<'_> {
-    fn from(event: &Linked) -> Self {
+impl From<&SessionLinked> for EventKindJson<'_> {
+    fn from(event: &SessionLinked) -> Self {
         let waiting_since = event.waiting_since.map(Moment);
         Self::Linked { linked_session: event.session.to_string(), relation: event.kind.into(), waiting_since }
     }

@@ -1,6 +1,6 @@
 //! The envelope of an email as JSON. The HTML has a route of its own.
 
-use holdfast_domain::session::email::addresses;
+use holdfast_domain::session::email::split_addresses;
 use holdfast_domain::session::event::Envelope;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -36,13 +36,13 @@ impl<'a> From<&'a Envelope> for EnvelopeJson<'a> {
         Self {
             from: &envelope.from,
             from_name: &envelope.from_name,
-            to: addresses(&envelope.to).collect(),
-            cc: addresses(&envelope.cc).collect(),
-            bcc: addresses(&envelope.bcc).collect(),
+            to: split_addresses(&envelope.to).collect(),
+            cc: split_addresses(&envelope.cc).collect(),
+            bcc: split_addresses(&envelope.bcc).collect(),
             subject: &envelope.subject,
             signature: &envelope.signature,
-            quote: envelope.has_quote,
-            parts: envelope.parts,
+            quote: envelope.quotes_history,
+            parts: envelope.part_count,
             html: envelope.html.is_some(),
             html_omitted: envelope.html_omitted.map(Into::into),
         }

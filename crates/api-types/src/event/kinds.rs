@@ -1,7 +1,7 @@
 //! Maps each kind of event to its JSON.
 
 use holdfast_base::types::{AgentId, PartyId, ReservationId, Via};
-use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{
     AfterLeave, EventKind, LeaveReason, RuleApplied, SessionInit, StepState, Target,
 };
@@ -19,12 +19,12 @@ impl<'a> EventKindJson<'a> {
             EventKind::Joined(party) => Self::Joined { party: PartyJson::new(party, staff) },
             EventKind::Left { party, reason, then } => Self::left(*party, *reason, *then),
             EventKind::Away { party, .. } => Self::Away { party: party.0 },
-            EventKind::Back(party) => Self::Back { party: party.0 },
+            EventKind::Returned(party) => Self::Back { party: party.0 },
             EventKind::Message { text, rich, meta } => {
                 Self::message(text, rich.as_deref(), MessageMetaJson::new(meta.as_deref(), staff))
             }
             EventKind::Notice(notice) => Self::Notice(NoticeJson::new(notice, staff)),
-            EventKind::Data { set, removed } => Self::Data { set, removed },
+            EventKind::UserdataChanged { set, removed } => Self::Data { set, removed },
             EventKind::Step { step, state } => Self::flow(step, state),
             EventKind::Queued { queue, priority, since, requirements } => {
                 // A customer must not learn of a tag.
@@ -57,7 +57,7 @@ impl<'a> EventKindJson<'a> {
             EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
             EventKind::Closed { why, .. } => Self::Closed { why: (*why).into() },
             EventKind::Stopped { why } => Self::Stopped { why: (*why).into() },
-            EventKind::FileGone { file, why } => Self::FileGone { of: file.0, why: (*why).into() },
+            EventKind::FileDeleted { file, why } => Self::FileGone { of: file.0, why: (*why).into() },
             EventKind::Identified(it) => it.into(),
             EventKind::ConsultRequested(it) => it.into(),
             EventKind::ConsultOffered(it) => it.into(),
@@ -82,7 +82,7 @@ impl<'a> EventKindJson<'a> {
             EventKind::MessageRedacted(it) => it.into(),
             EventKind::OptOutChanged(it) => it.into(),
             EventKind::Superseded => Self::Superseded,
-            EventKind::Settled { .. } => Self::Settled,
+            EventKind::CommandAcknowledged { .. } => Self::Settled,
             EventKind::Unknown(_) => Self::Later,
         }
     }
@@ -93,7 +93,7 @@ impl<'a> EventKindJson<'a> {
     }
 
     fn rule_applied(it: &'a RuleApplied) -> Self {
-        Self::RuleApplied { rule: &it.rule, title: &it.title, skipped: &it.skipped }
+        Self::RuleApplied { rule: &it.rule, title: &it.title, skipped: &it.skipped_effects }
     }
 
     fn left(party: PartyId, reason: LeaveReason, then: AfterLeave) -> Self {
@@ -104,7 +104,7 @@ impl<'a> EventKindJson<'a> {
         let (to, r#return) = match target {
             Target::Agent(agent) => (TransferTarget::Agent(&agent.0), None),
             Target::Queue(queue) => (TransferTarget::Queue(queue), None),
-            Target::Step { step, returns } => (TransferTarget::Step(step), Some(*returns)),
+            Target::Step { step, returns_to_agent: returns } => (TransferTarget::Step(step), Some(*returns)),
         };
         Self::Transferred { to, r#return }
     }
@@ -120,11 +120,11 @@ impl<'a> EventKindJson<'a> {
         Self::Created {
             service: &init.service,
             unit: staff.then_some(init.unit.as_str()),
-            contact: staff.then_some(&init.contact),
-            identity: init.identity.as_deref().filter(|_| staff),
+            contact: staff.then_some(&init.contact_attributes),
+            identity: init.signed_subject.as_deref().filter(|_| staff),
             data: data.map(|(key, value)| (key.as_str(), value.as_str())).collect(),
             thread: reopened.map(|reopened| reopened.thread.to_string()),
-            reopens: reopened.map(|reopened| reopened.reopens.to_string()),
+            reopens: reopened.map(|reopened| reopened.predecessor.to_string()),
             forwarded_from: source.map(|session| session.to_string()),
             channel: init.channel.as_ref().map(|channel| channel.name.as_str()),
         }
@@ -132,20 +132,20 @@ impl<'a> EventKindJson<'a> {
 
     fn flow(step: &'a str, state: &'a StepState) -> Self {
         match state {
-            StepState::Begun | StepState::Entered(_) => {
+            StepState::BuiltInEntered | StepState::CustomEntered(_) => {
                 Self::Flow { step, state: FlowStepState::Begun, result: None }
             }
             StepState::Done(result) => Self::Flow { step, state: FlowStepState::Done, result: Some(result) },
         }
     }
 
-    fn message(text: &'a str, rich: Option<&'a Rich>, meta: MessageMetaJson<'a>) -> Self {
+    fn message(text: &'a str, rich: Option<&'a RichPart>, meta: MessageMetaJson<'a>) -> Self {
         let (content, answer, attributes, template) = match rich {
             None => (None, None, None, None),
-            Some(Rich::Content(content)) => (Some(content.into()), None, None, None),
-            Some(Rich::Answer(answer)) => (None, Some(answer.into()), None, None),
-            Some(Rich::Attributes(attributes)) => (None, None, Some(attributes), None),
-            Some(Rich::Template(template)) => (None, None, None, Some(template.into())),
+            Some(RichPart::Content(content)) => (Some(content.into()), None, None, None),
+            Some(RichPart::Answer(answer)) => (None, Some(answer.into()), None, None),
+            Some(RichPart::Attributes(attributes)) => (None, None, Some(attributes), None),
+            Some(RichPart::Template(template)) => (None, None, None, Some(template.into())),
         };
         Self::Message { text, content, answer, attributes, template, meta }
     }

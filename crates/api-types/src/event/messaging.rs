@@ -62,13 +62,16 @@ impl<'a> MessageMetaJson<'a> {
         let Some(meta) = meta else { return Self::default() };
         Self {
             reply_to: meta.reply_to.map(|seq| seq.0),
-            reply_to_id: meta.facts.get(MessageMeta::QUOTED_ID).map(String::as_str).filter(|_| staff),
-            sent_at: meta.sent_at.map(Moment),
-            external: meta.external,
+            reply_to_id: meta.facts.get(MessageMeta::QUOTED_ID_FACT).map(String::as_str).filter(|_| staff),
+            sent_at: meta.provider_sent_at.map(Moment),
+            external: meta.is_sent_externally,
             email: meta.is_email(),
-            cc: holdfast_domain::session::email::addresses(meta.cc.as_deref().unwrap_or_default()).collect(),
-            new_text: meta.new_chars().map(|new| TextRange { start: new.start as u32, end: new.end as u32 }),
-            attachment: meta.attachment.map(|seq| seq.0),
+            cc: holdfast_domain::session::email::split_addresses(meta.cc.as_deref().unwrap_or_default())
+                .collect(),
+            new_text: meta
+                .unfolded_chars()
+                .map(|new| TextRange { start: new.start as u32, end: new.end as u32 }),
+            attachment: meta.attachment_seq.map(|seq| seq.0),
             provider_id: meta.provider_id.as_deref().filter(|_| staff),
         }
     }
@@ -173,12 +176,12 @@ impl<'a> EventKindJson<'a> {
             target: event.target.0,
             of: event.seq.0,
             part: event.part,
-            more: event.more,
+            more: event.has_more_parts,
             outcome: event.outcome.into(),
             reason: event.reason.map(Into::into),
-            code: event.code.as_deref(),
+            code: event.error_code.as_deref(),
             provider_id: event.provider_id.as_deref().filter(|_| staff),
-            fallback: event.fallback,
+            fallback: event.used_fallback,
             possibly_duplicated: event.possibly_duplicated,
         })
     }
@@ -207,10 +210,10 @@ impl<'a> From<&'a DeliveryStatus> for EventKindJson<'a> {
         Self::DeliveryStatus(DeliveryStatusJson {
             target: event.target.0,
             of: event.seq.0,
-            up_to: event.up_to,
+            up_to: event.covers_earlier,
             status: event.status.into(),
             reason: event.reason.map(Into::into),
-            code: event.code.as_deref(),
+            code: event.error_code.as_deref(),
         })
     }
 }

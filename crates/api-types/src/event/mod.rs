@@ -72,7 +72,7 @@ pub(super) fn stored_text<S: serde::Serializer>(text: &str, to: S) -> Result<S::
 }
 
 /// Serializes a structure, such as a form's values, without the private links that release 0.4.0 stored in it.
-pub fn stored_texts<S: serde::Serializer>(value: &impl Serialize, to: S) -> Result<S::Ok, S::Error> {
+pub fn without_private_links<S: serde::Serializer>(value: &impl Serialize, to: S) -> Result<S::Ok, S::Error> {
     use serde_json::Value;
     fn hide(value: &mut Value) {
         match value {
@@ -106,7 +106,7 @@ enum EventKindJson<'a> {
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         identity: Option<&'a str>,
-        #[serde(serialize_with = "stored_texts")]
+        #[serde(serialize_with = "without_private_links")]
         data: BTreeMap<&'a str, &'a str>,
         /// Staff only: the first session of the thread, if this one continues another.
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -152,11 +152,11 @@ enum EventKindJson<'a> {
         content: Option<ContentJson>,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
-        #[serde(serialize_with = "stored_texts")]
+        #[serde(serialize_with = "without_private_links")]
         answer: Option<AnswerJson>,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
-        #[serde(serialize_with = "stored_texts")]
+        #[serde(serialize_with = "without_private_links")]
         attributes: Option<&'a BTreeMap<String, String>>,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
@@ -168,7 +168,7 @@ enum EventKindJson<'a> {
     Notice(#[schema(inline)] NoticeJson<'a>),
     /// Userdata changed.
     Data {
-        #[serde(serialize_with = "stored_texts")]
+        #[serde(serialize_with = "without_private_links")]
         set: &'a BTreeMap<String, String>,
         removed: &'a [String],
     },
@@ -462,8 +462,8 @@ impl<'a> EventJson<'a> {
             by_staff,
             by_integration,
             audience: event.audience.into(),
-            id: event.id.as_ref().map(|id| id.0.as_str()),
-            masked: (event.masked > 0).then_some(event.masked),
+            id: event.request_id.as_ref().map(|id| id.0.as_str()),
+            masked: (event.masked_count > 0).then_some(event.masked_count),
             envelope: event.what.envelope().filter(|_| staff).map(EnvelopeJson::from),
             kind: EventKindJson::new(&event.what, staff),
         }

@@ -51,10 +51,10 @@ impl<'a> NoticeJson<'a> {
             Notice::Custom { name, data } => Self::Custom { name, data },
             Notice::File { file, name, bytes, mime, meta } => {
                 let meta = MessageMetaJson::new(meta.as_deref(), staff);
-                let scanned = FileId::parse(file).map(|id| id.scanned);
+                let scanned = FileId::parse(file).map(|id| id.is_scanned);
                 Self::File { file, name, bytes: *bytes, mime, here: scanned.is_some(), scanned, meta }
             }
-            Notice::Nick(nick) => Self::Nick { nick },
+            Notice::NickChanged(nick) => Self::Nick { nick },
             Notice::Read(seq) => Self::Read { read: seq.0 },
         }
     }

@@ -7,9 +7,9 @@ use holdfast_domain::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::acts::{ActBody as _, audience, required, reservation};
+use crate::acts::{ActBody as _, parse_audience, parse_reservation, required};
 use crate::bodies;
-use crate::content::{AnswerJson, ContentJson, rich};
+use crate::content::{AnswerJson, ContentJson, parse_rich};
 use crate::errors::Problem;
 
 /// A string that is borrowed from the frame unless it has escapes. Serde borrows no `Cow` inside an `Option`.
@@ -120,9 +120,9 @@ impl Frame<'_> {
         match self.op {
             // Unlike the REST body, the frame rejects a missing text with 422.
             Op::Send => Ok(Act::Send {
-                audience: audience(self.to, self.audience.as_deref())?,
+                audience: parse_audience(self.to, self.audience.as_deref())?,
                 text: required("text", take(&mut self.text))?,
-                rich: rich(self.content.take().map(|it| *it), self.answer.take().map(|it| *it))?,
+                rich: parse_rich(self.content.take().map(|it| *it), self.answer.take().map(|it| *it))?,
                 reply_to: None,
             }),
             Op::Notice => self.take_notice()?.into_write().act,
@@ -134,8 +134,8 @@ impl Frame<'_> {
             }
             Op::Leave => bodies::Leave { id, after, then: take(&mut self.then) }.into_write().act,
             Op::Close => Ok(Act::Close),
-            Op::Accept => Ok(Act::Accept { reservation: reservation(self.reservation.as_deref())? }),
-            Op::Decline => Ok(Act::Decline { reservation: reservation(self.reservation.as_deref())? }),
+            Op::Accept => Ok(Act::Accept { reservation: parse_reservation(self.reservation.as_deref())? }),
+            Op::Decline => Ok(Act::Decline { reservation: parse_reservation(self.reservation.as_deref())? }),
             Op::Conclude => {
                 let disposition = take(&mut self.disposition);
                 let note = take(&mut self.note);

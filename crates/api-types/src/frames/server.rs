@@ -11,7 +11,7 @@ use crate::errors::ProblemJson;
 use crate::event::EventJson;
 use crate::event::center::ReasonsJson;
 use crate::responses::board::Board;
-use crate::responses::{Shown, Written};
+use crate::responses::{AsDisplay, Written};
 use crate::time::Moment;
 
 /// A frame on the customer WebSocket, identified by its one required field. Later releases add frames and
@@ -25,7 +25,7 @@ pub enum CustomerServerFrame<'a> {
         event: EventJson<'a>,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(value_type = String)]
-        session: Option<Shown<SessionId>>,
+        session: Option<AsDisplay<SessionId>>,
     },
     /// A write is stored.
     Ack { ack: Written<'a> },
@@ -36,7 +36,7 @@ pub enum CustomerServerFrame<'a> {
         typing: TypingIndicator<'a>,
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(value_type = String)]
-        session: Option<Shown<SessionId>>,
+        session: Option<AsDisplay<SessionId>>,
     },
     /// The response to `ping`.
     Pong { pong: bool },
@@ -113,7 +113,7 @@ pub struct RejectionJson<'a> {
     /// The session, on the staff socket.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String)]
-    pub session: Option<Shown<SessionId>>,
+    pub session: Option<AsDisplay<SessionId>>,
     #[serde(flatten)]
     pub problem: ProblemJson<'a>,
 }

@@ -2,31 +2,33 @@
 
 use std::borrow::Cow;
 
-use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::content::RichPart;
 use serde_json::{Value, json};
 
 use super::position;
 
 /// The name of the field that holds a message's type.
-pub const TYPE: &str = "messageType";
+pub const TYPE_FIELD: &str = "messageType";
 /// The name of the field that holds a message's attributes.
-pub const ATTRIBUTES: &str = "eventAttributes";
+pub const ATTRIBUTES_FIELD: &str = "eventAttributes";
 /// The default message type.
-pub const TEXT: &str = "text";
+pub const DEFAULT_TYPE: &str = "text";
 
 /// Returns the type and the attributes with which a message was sent.
-pub fn sent(rich: Option<&Rich>) -> (Cow<'static, str>, Option<Value>) {
+pub fn type_and_attributes(rich: Option<&RichPart>) -> (Cow<'static, str>, Option<Value>) {
     match rich {
-        Some(Rich::Attributes(kept)) => (
-            kept.get(TYPE).map_or(TEXT.into(), |kind| kind.clone().into()),
-            kept.get(ATTRIBUTES).and_then(|text| serde_json::from_str(text).ok()),
+        Some(RichPart::Attributes(kept)) => (
+            kept.get(TYPE_FIELD).map_or(DEFAULT_TYPE.into(), |kind| kind.clone().into()),
+            kept.get(ATTRIBUTES_FIELD).and_then(|text| serde_json::from_str(text).ok()),
         ),
-        Some(Rich::Answer(answer)) => (TEXT.into(), Some(relating_to(position::index(answer.to)))),
-        Some(Rich::Content(_) | Rich::Template(_)) | None => (TEXT.into(), None),
+        Some(RichPart::Answer(answer)) => {
+            (DEFAULT_TYPE.into(), Some(reply_attributes(position::of_event(answer.question_seq))))
+        }
+        Some(RichPart::Content(_) | RichPart::Template(_)) | None => (DEFAULT_TYPE.into(), None),
     }
 }
 
 /// Returns the attributes that mark a message as the answer to the event at transcript position `index`.
-pub fn relating_to(index: u64) -> Value {
+pub fn reply_attributes(index: u64) -> Value {
     json!({"general-properties": {"related-event-id": index.to_string()}})
 }

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{PartyId, Role, Seq, Time};
-use holdfast_domain::session::content::{Content, Item, Kind, Rich};
+use holdfast_domain::session::content::{Content, Item, RichKind, RichPart};
 use holdfast_domain::session::event::{Actor, CloseReason, Event, EventKind, Notice};
 use holdfast_shard_api::{EventPage, PartyInfo};
 use serde::Serialize;
@@ -15,7 +15,7 @@ use super::{attributes, position};
 
 /// The name of a custom notice that was sent through the GMS API. The notice's data is a JSON object with the
 /// fields `message` and `eventAttributes`.
-pub const CUSTOM: &str = "gms";
+pub const CUSTOM_NOTICE_NAME: &str = "gms";
 
 /// One entry of a transcript.
 #[derive(Clone, Debug, Serialize)]
@@ -52,29 +52,29 @@ pub struct VisibleParties(pub Vec<PartyInfo>);
 
 impl VisibleParties {
     /// Whether `party` has left or is unknown. Always false if the list of participants is empty.
-    pub fn lacks(&self, party: PartyId) -> bool {
+    pub fn is_absent(&self, party: PartyId) -> bool {
         !self.0.is_empty() && !self.0.iter().any(|voice| voice.party == party && voice.is_here)
     }
 
     /// A participant other than `reader` who is typing.
-    pub fn types(&self, reader: PartyId) -> Option<&PartyInfo> {
-        self.0.iter().find(|voice| voice.types && voice.party != reader)
+    pub fn typing_party(&self, reader: PartyId) -> Option<&PartyInfo> {
+        self.0.iter().find(|voice| voice.is_typing && voice.party != reader)
     }
 
     /// Updates the list when a participant joins, leaves or changes their nickname.
-    pub fn learn(&mut self, event: &Event) {
+    pub fn apply(&mut self, event: &Event) {
         match (&event.what, &event.by) {
             (EventKind::Joined(party), _) => {
                 let (party, role, nick) = (party.id, party.role, party.nick.clone());
                 self.0.retain(|voice| voice.party != party);
-                self.0.push(PartyInfo { party, role, nick, is_here: true, types: false });
+                self.0.push(PartyInfo { party, role, nick, is_here: true, is_typing: false });
             }
             (EventKind::Left { party, .. }, _) => self.change(*party, |voice| {
                 voice.is_here = false;
-                voice.types = false;
+                voice.is_typing = false;
             }),
-            (EventKind::Message { .. }, Actor::Party(party)) => self.types_now(*party, false),
-            (EventKind::Notice(Notice::Nick(nick)), Actor::Party(party)) => {
+            (EventKind::Message { .. }, Actor::Party(party)) => self.set_typing(*party, false),
+            (EventKind::Notice(Notice::NickChanged(nick)), Actor::Party(party)) => {
                 self.change(*party, |voice| voice.nick.clone_from(nick));
             }
             _ => {}
@@ -82,8 +82,8 @@ impl VisibleParties {
     }
 
     /// Records that a party started or stopped typing.
-    pub fn types_now(&mut self, party: PartyId, on: bool) {
-        self.change(party, |voice| voice.types = on);
+    pub fn set_typing(&mut self, party: PartyId, on: bool) {
+        self.change(party, |voice| voice.is_typing = on);
     }
 
     fn change(&mut self, party: PartyId, change: impl FnOnce(&mut PartyInfo)) {
@@ -94,7 +94,7 @@ impl VisibleParties {
 
     /// Returns the author of an entry, and whether the author is a bot. Of the parties that the list lacks, party 1
     /// is the customer and any other is an agent.
-    fn from(&self, by: &Actor) -> (From, bool) {
+    fn author(&self, by: &Actor) -> (From, bool) {
         let Actor::Party(party) = by else {
             return (From { nickname: "System".into(), participant_id: 0, kind: "External" }, false);
         };
@@ -118,7 +118,7 @@ impl VisibleParties {
         kind: &'static str,
         text: Option<String>,
     ) -> Message {
-        let (from, is_bot) = self.from(by);
+        let (from, is_bot) = self.author(by);
         let bot = || json!({"GCTI_SYSTEM": {"party-info": {"style": "BOT"}}});
         Message {
             index,
@@ -133,19 +133,19 @@ impl VisibleParties {
     }
 
     /// The event as a transcript entry; `None` if the event has no GMS type.
-    pub fn message(&self, event: &Event) -> Option<Message> {
-        let (kind, party, text) = entry(&event.what)?;
+    pub fn to_message(&self, event: &Event) -> Option<Message> {
+        let (kind, party, text) = entry_parts(&event.what)?;
         let party = party.map(Actor::Party);
         let by = party.as_ref().unwrap_or(&event.by);
         let mut message =
-            self.new_message(position::index(event.seq), event.at, by, kind, text.map(str::to_owned));
+            self.new_message(position::of_event(event.seq), event.at, by, kind, text.map(str::to_owned));
         match &event.what {
             EventKind::Message { text, rich, .. } => {
-                let (kind, sent) = attributes::sent(rich.as_deref());
+                let (kind, sent) = attributes::type_and_attributes(rich.as_deref());
                 message.message_type = Some(kind);
                 message.event_attributes = sent.or(message.event_attributes);
-                if let Some(Rich::Content(content)) = rich.as_deref() {
-                    message.structure(text, content);
+                if let Some(RichPart::Content(content)) = rich.as_deref() {
+                    message.add_quick_replies(text, content);
                 }
             }
             EventKind::Notice(Notice::File { name, bytes, .. }) => {
@@ -156,10 +156,12 @@ impl VisibleParties {
                     ("file-size", size),
                 ]);
             }
-            EventKind::FileGone { file, .. } => {
+            EventKind::FileDeleted { file, .. } => {
                 message.user_data = BTreeMap::from([("file-id", file.to_string())]);
             }
-            EventKind::Notice(Notice::Custom { name, data }) if name == CUSTOM => message.restore(data),
+            EventKind::Notice(Notice::Custom { name, data }) if name == CUSTOM_NOTICE_NAME => {
+                message.restore_custom_notice(data)
+            }
             _ => {}
         }
         Some(message)
@@ -167,34 +169,43 @@ impl VisibleParties {
 
     /// Builds the entry that reports the start or end of typing. The server does not record who stopped
     /// typing, so an entry for the end of typing names the agent or supervisor who joined last.
-    pub fn typing(&self, reader: PartyId, (index, began): (u64, bool), at: Time) -> Message {
+    pub fn typing_message(&self, reader: PartyId, (index, began): (u64, bool), at: Time) -> Message {
         let serves =
             |voice: &&PartyInfo| voice.is_here && matches!(voice.role, Role::Agent | Role::Supervisor);
-        let who = self.types(reader).or_else(|| self.0.iter().rev().find(serves)).map(|voice| voice.party);
+        let who =
+            self.typing_party(reader).or_else(|| self.0.iter().rev().find(serves)).map(|voice| voice.party);
         let kind = if began { "TypingStarted" } else { "TypingStopped" };
         self.new_message(index, at, &Actor::Party(who.unwrap_or(PartyId(0))), kind, None)
     }
 
     /// Builds the entry that reports the limits on file uploads to a client. This entry has no transcript
     /// position of its own, so it reuses the position of the last event.
-    pub fn file_limits(&self, last: Seq, at: Time, user_data: BTreeMap<&'static str, String>) -> Message {
+    pub fn file_limits_message(
+        &self,
+        last: Seq,
+        at: Time,
+        user_data: BTreeMap<&'static str, String>,
+    ) -> Message {
         let text = Some("file-client-cfg-get".into());
-        Message { user_data, ..self.new_message(position::index(last), at, &Actor::System, "Notice", text) }
+        Message {
+            user_data,
+            ..self.new_message(position::of_event(last), at, &Actor::System, "Notice", text)
+        }
     }
 }
 
 /// Returns the GMS type, the party and the text of an event's entry. The party is `None` if the entry is
 /// attributed to the event's author.
-fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str>)> {
+fn entry_parts(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str>)> {
     Some(match kind {
         EventKind::Joined(party) => ("ParticipantJoined", Some(party.id), None),
         EventKind::Left { party, .. } => ("ParticipantLeft", Some(*party), None),
         EventKind::Message { text, .. } => ("Message", None, Some(text)),
         EventKind::Notice(Notice::Url(url)) => ("PushUrl", None, Some(url)),
-        EventKind::Notice(Notice::Nick(_)) => ("NicknameUpdated", None, None),
+        EventKind::Notice(Notice::NickChanged(_)) => ("NicknameUpdated", None, None),
         EventKind::Notice(Notice::Custom { data, .. }) => ("CustomNotice", None, Some(data)),
         EventKind::Notice(Notice::File { .. }) => ("FileUploaded", None, None),
-        EventKind::FileGone { .. } => ("FileDeleted", None, None),
+        EventKind::FileDeleted { .. } => ("FileDeleted", None, None),
         // These two entries have no text, because the flow sends the text as a separate message.
         EventKind::IdleAlert { .. } => ("IdleAlert", None, Some("")),
         EventKind::Closed { why: CloseReason::Idle, .. } => ("IdleClose", None, Some("")),
@@ -205,8 +216,8 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
 impl Message {
     /// Adds quick replies in the format of GMS chat widgets. For other structured content, clients show the
     /// message's text.
-    fn structure(&mut self, text: &str, content: &Content) {
-        if content.kind != Kind::QuickReplies {
+    fn add_quick_replies(&mut self, text: &str, content: &Content) {
+        if content.kind != RichKind::QuickReplies {
             return;
         }
         let reply = |item: &Item| json!({"id": item.id, "type": "quick-reply", "action": "message", "text": item.title});
@@ -217,8 +228,7 @@ impl Message {
         attributes["structured-content"] = json!({"genesys-chat": {"content": shown.to_string()}});
     }
 
-    /// Restores the text and attributes of a custom notice that a GMS client sent.
-    fn restore(&mut self, data: &str) {
+    fn restore_custom_notice(&mut self, data: &str) {
         let Ok(Value::Object(mut sent)) = serde_json::from_str(data) else { return };
         self.text = sent.get("message").and_then(Value::as_str).map(str::to_owned);
         self.event_attributes = sent.remove("eventAttributes").or(self.event_attributes.take());
@@ -226,13 +236,13 @@ impl Message {
 }
 
 /// Converts a page of events to GMS entries. Also returns the position that the client should ask for next.
-pub fn shown(page: &EventPage, reader: PartyId, from: u64, now: Time) -> (Vec<Message>, u64) {
-    let cast = VisibleParties(page.voices.clone());
-    let mut messages: Vec<Message> = page.events.iter().filter_map(|event| cast.message(event)).collect();
-    if page.more {
-        return (messages, position::after(page.next));
+pub fn page_messages(page: &EventPage, reader: PartyId, from: u64, now: Time) -> (Vec<Message>, u64) {
+    let cast = VisibleParties(page.parties.clone());
+    let mut messages: Vec<Message> = page.events.iter().filter_map(|event| cast.to_message(event)).collect();
+    if page.has_more {
+        return (messages, position::next_after(page.next));
     }
-    let typing = position::typing(from, page.next, cast.types(reader).is_some());
-    messages.extend(typing.shown.map(|shown| cast.typing(reader, shown, now)));
-    (messages, typing.next)
+    let typing = position::typing_update(from, page.next, cast.typing_party(reader).is_some());
+    messages.extend(typing.entry.map(|shown| cast.typing_message(reader, shown, now)));
+    (messages, typing.next_position)
 }

@@ -10,12 +10,12 @@ use holdfast_shard_api::place;
 
 /// The default number of shards. [`alias`] uses this number even if the cluster has a different number of
 /// shards.
-const SHARDS: u16 = 256;
+const ALIAS_SHARDS: u16 = 256;
 
 /// The value of the field `alias`. Clients treat it as opaque and send it back unchanged.
 #[must_use]
 pub fn alias(session: SessionId) -> String {
-    place::shard_of_session(session, SHARDS).to_string()
+    place::shard_of_session(session, ALIAS_SHARDS).to_string()
 }
 
 /// Derives a customer's GMS user id from the session id and the party id.

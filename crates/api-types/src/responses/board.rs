@@ -6,7 +6,7 @@ use holdfast_base::types::SessionId;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::Shown;
+use super::AsDisplay;
 use crate::enums::{DeadlineKindJson, SessionState};
 use crate::time::Moment;
 
@@ -112,7 +112,7 @@ pub struct QueueRow<'a> {
 #[derive(Debug, Serialize, ToSchema)]
 pub struct WaitingRow<'a> {
     #[schema(value_type = String)]
-    pub session: Shown<SessionId>,
+    pub session: AsDisplay<SessionId>,
     #[schema(required)]
     pub queue: Option<&'a str>,
     pub service: &'a str,
@@ -170,7 +170,7 @@ pub enum AgentRowState {
 #[derive(Debug, Serialize, ToSchema)]
 pub struct OpenRow<'a> {
     #[schema(value_type = String)]
-    pub session: Shown<SessionId>,
+    pub session: AsDisplay<SessionId>,
     pub service: &'a str,
     /// The messaging channel; absent for a web chat.
     #[serde(skip_serializing_if = "Option::is_none")]

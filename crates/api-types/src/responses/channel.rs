@@ -1,6 +1,6 @@
 //! The response that describes a conversation's channel to staff.
 
-use holdfast_channel_adapters::{Capabilities, CardLimits, ChoiceLimits, FileRule, Unit};
+use holdfast_channel_adapters::{Capabilities, CardLimits, ChoiceLimits, FileRule, LengthUnit};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -141,13 +141,12 @@ struct ChannelCardLimits {
 
 impl<'a> From<&'a Capabilities> for ChannelCapabilities<'a> {
     fn from(capabilities: &'a Capabilities) -> Self {
-        let file = |rule: &'a FileRule| ChannelFileRule { types: &rule.types, max_bytes: rule.max_bytes };
-        let choices = |ChoiceLimits { min_items, max_items, title, multiple, .. }| ChannelChoiceLimits {
-            min_items,
-            max_items,
-            title,
-            multiple,
-        };
+        let file =
+            |rule: &'a FileRule| ChannelFileRule { types: &rule.media_types, max_bytes: rule.max_bytes };
+        let choices =
+            |ChoiceLimits { min_items, max_items, title_max: title, is_multi_select: multiple, .. }| {
+                ChannelChoiceLimits { min_items, max_items, title, multiple }
+            };
         let cards = |CardLimits { min_cards, max_cards, max_actions, .. }| ChannelCardLimits {
             min_cards,
             max_cards,
@@ -155,12 +154,12 @@ impl<'a> From<&'a Capabilities> for ChannelCapabilities<'a> {
         };
         Self {
             unit: match capabilities.unit {
-                Unit::Chars => TextUnit::Chars,
-                Unit::Utf16 => TextUnit::Utf16,
-                Unit::Bytes => TextUnit::Bytes,
+                LengthUnit::Chars => TextUnit::Chars,
+                LengthUnit::Utf16 => TextUnit::Utf16,
+                LengthUnit::Bytes => TextUnit::Bytes,
             },
-            text: capabilities.text,
-            files: capabilities.files.iter().map(file).collect(),
+            text: capabilities.text_max,
+            files: capabilities.file_rules.iter().map(file).collect(),
             quick_replies: capabilities.quick_replies.map(choices),
             list: capabilities.list.map(choices),
             time: capabilities.time.map(choices),

@@ -34,19 +34,19 @@ enum InboxStage {
 
 impl<'a> InboxState<'a> {
     /// The current state.
-    pub fn of(inbox: &'a Inbox) -> Self {
+    pub fn current(inbox: &'a Inbox) -> Self {
         Self {
-            state: if inbox.open.is_some() { InboxStage::Open } else { InboxStage::Snoozed },
+            state: if inbox.open_since.is_some() { InboxStage::Open } else { InboxStage::Snoozed },
             assignee: inbox.assignee.as_ref().map(|agent| agent.0.as_str()),
-            unread: inbox.unread.is_some(),
-            unattended: inbox.unattended.is_some(),
+            unread: inbox.last_unread.is_some(),
+            unattended: inbox.unattended_since.is_some(),
             waiting_since: inbox.wait.map(|wait| Moment(wait.since)),
             reply_due: inbox.wait.map(|wait| Moment(wait.due)),
         }
     }
 
     /// The state after an event.
-    pub fn after(changed: &'a InboxChanged) -> Self {
+    pub fn after_change(changed: &'a InboxChanged) -> Self {
         Self {
             state: if changed.is_open { InboxStage::Open } else { InboxStage::Snoozed },
             assignee: changed.assignee.as_ref().map(|agent| agent.0.as_str()),

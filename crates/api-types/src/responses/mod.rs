@@ -24,7 +24,7 @@ pub struct Written<'a> {
     /// The session, on sockets that carry several.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, value_type = Option<String>)]
-    pub session: Option<Shown<SessionId>>,
+    pub session: Option<AsDisplay<SessionId>>,
     /// Seq of its first event.
     pub seq: u64,
     /// That event's time.
@@ -46,12 +46,12 @@ impl<'a> Written<'a> {
     pub fn new(id: &'a MessageId, session: Option<SessionId>, receipt: &Receipt) -> Self {
         Self {
             id: &id.0,
-            session: session.map(Shown),
+            session: session.map(AsDisplay),
             seq: receipt.seq.0,
             at: Moment(receipt.at),
-            repeated: receipt.repeated,
-            party: receipt.party.map(|party| party.0),
-            masked: receipt.masked,
+            repeated: receipt.is_duplicate,
+            party: receipt.added_party.map(|party| party.0),
+            masked: receipt.masked_count,
         }
     }
 }
@@ -62,9 +62,9 @@ const fn is_zero(count: &u32) -> bool {
 
 /// Serializes a value as its `Display` text, without allocating.
 #[derive(Clone, Copy, Debug)]
-pub struct Shown<T>(pub T);
+pub struct AsDisplay<T>(pub T);
 
-impl<T: std::fmt::Display> Serialize for Shown<T> {
+impl<T: std::fmt::Display> Serialize for AsDisplay<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(&self.0)
     }

@@ -55,19 +55,19 @@ impl ReplyStatus {
     pub(super) fn new(outlook: &ReplyOutlook) -> Self {
         Self {
             deferred: outlook.deferred.map(|why| match why {
-                Deferral::Closed => DeferralReason::Closed,
+                Deferral::ServiceClosed => DeferralReason::Closed,
                 Deferral::Unstaffed => DeferralReason::Unstaffed,
-                Deferral::Full => DeferralReason::Full,
-                Deferral::Slow => DeferralReason::Slow,
-                Deferral::Reply => DeferralReason::Reply,
+                Deferral::QueueFull => DeferralReason::Full,
+                Deferral::SlowWait => DeferralReason::Slow,
+                Deferral::CustomerAway => DeferralReason::Reply,
             }),
             needs_message: outlook.needs_message,
-            asks_email: outlook.asks_email,
-            by_email: outlook.by_email,
+            asks_email: outlook.needs_email_address,
+            by_email: outlook.emails_unread,
             parked: outlook.is_parked,
             opens_at: None,
-            within_s: outlook.within.map(|millis| millis / 1_000),
-            leave_after_s: outlook.leave_after.map(|millis| millis / 1_000),
+            within_s: outlook.reply_within_ms.map(|millis| millis / 1_000),
+            leave_after_s: outlook.leave_after_ms.map(|millis| millis / 1_000),
         }
     }
 

@@ -1,7 +1,7 @@
 //! How a session was routed, and why it is still waiting.
 
 use holdfast_base::types::AgentId;
-use holdfast_base::types::routing::Cause;
+use holdfast_base::types::routing::NoOfferCause;
 use holdfast_domain::session::event::{Event, EventKind, OfferEnd};
 use holdfast_routing::WaitReport;
 use serde::Serialize;
@@ -122,19 +122,19 @@ enum SkipCause {
     HigherLoad,
 }
 
-impl From<Cause> for SkipCause {
-    fn from(cause: Cause) -> Self {
+impl From<NoOfferCause> for SkipCause {
+    fn from(cause: NoOfferCause) -> Self {
         match cause {
-            Cause::OtherUnit => Self::OtherUnit,
-            Cause::Participant => Self::Participant,
-            Cause::Skills => Self::Skills,
-            Cause::NotReady => Self::NotReady,
-            Cause::AtCapacity => Self::AtCapacity,
-            Cause::Paused => Self::Paused,
-            Cause::NotPreferred => Self::NotPreferred,
-            Cause::Declined => Self::Declined,
-            Cause::LowerLevels => Self::LowerLevels,
-            Cause::HigherLoad => Self::HigherLoad,
+            NoOfferCause::OtherUnit => Self::OtherUnit,
+            NoOfferCause::Participant => Self::Participant,
+            NoOfferCause::LacksSkills => Self::Skills,
+            NoOfferCause::NotReady => Self::NotReady,
+            NoOfferCause::AtCapacity => Self::AtCapacity,
+            NoOfferCause::Paused => Self::Paused,
+            NoOfferCause::NotPreferred => Self::NotPreferred,
+            NoOfferCause::Declined => Self::Declined,
+            NoOfferCause::LowerLevels => Self::LowerLevels,
+            NoOfferCause::HigherLoad => Self::HigherLoad,
         }
     }
 }
@@ -166,22 +166,23 @@ impl<'a> SessionRouting<'a> {
 
 impl<'a> RoutingWait<'a> {
     fn new(report: &'a WaitReport, names: VisibleNames<'_>) -> Self {
-        let excluded = report.excluded.iter();
+        let excluded = report.excluded_by_cause.iter();
         let excluded = excluded.map(|&(cause, agents)| ExcludedAgents { cause: cause.into(), agents });
         Self {
             queue: &report.queue,
             position: report.estimate.position,
             wait_s: report.estimate.wait_s,
             weight: report.weight,
-            prefer: report.prefer.as_ref().map(|prefer| ActivePreference {
+            prefer: report.preference.as_ref().map(|prefer| ActivePreference {
                 agent: names.show(&prefer.agent),
-                remaining_s: prefer.duration.div_ceil(1_000),
+                remaining_s: prefer.duration_ms.div_ceil(1_000),
             }),
             tiers: report.open_tiers.iter().map(TierJson::from).collect(),
             next_tier: (report.next_tier.as_ref())
                 .map(|(tier, remaining)| NextTier { tier: tier.into(), in_s: remaining.div_ceil(1_000) }),
-            signed_in: report.eligible + report.excluded.iter().map(|(_, agents)| agents).sum::<u32>(),
-            eligible: report.eligible,
+            signed_in: report.eligible_agents
+                + report.excluded_by_cause.iter().map(|(_, agents)| agents).sum::<u32>(),
+            eligible: report.eligible_agents,
             excluded: excluded.collect(),
         }
     }

@@ -28,13 +28,13 @@ struct SnippetPart {
 impl Snippet {
     /// The snippets of a conversation.
     #[must_use]
-    pub fn of_conversation(excerpts: Excerpts) -> Vec<Self> {
+    pub fn for_session(excerpts: Excerpts) -> Vec<Self> {
         excerpts.snippets.into_iter().map(|snippet| Self::new(Some(snippet.key), snippet.parts)).collect()
     }
 
     /// The snippets of a contact item.
     #[must_use]
-    pub fn of_item(excerpts: Excerpts) -> Vec<Self> {
+    pub fn for_item(excerpts: Excerpts) -> Vec<Self> {
         excerpts.snippets.into_iter().map(|snippet| Self::new(None, snippet.parts)).collect()
     }
 

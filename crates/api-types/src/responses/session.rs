@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 use super::inbox::InboxState;
 use super::reply::ReplyStatus;
 use super::search::Snippet;
-use crate::enums::{ConsultModeJson, OnDueJson, RecordStateJson, SessionState, session_state};
+use crate::enums::{ConsultModeJson, OnDueJson, RecordStateJson, SessionState, session_phase};
 use crate::event::{EventJson, PartyJson};
 use crate::frames::Resume;
 use crate::time::Moment;
@@ -38,7 +38,7 @@ impl<'a> PageJson<'a> {
     /// The page as staff or as a customer sees it.
     pub fn new(page: &'a EventPage, staff: bool, resume: Option<Resume>) -> Self {
         let events = page.events.iter().map(|event| EventJson::new(event, staff)).collect();
-        Self { events, next: page.next.0, more: page.more, state: page.phase.into(), resume }
+        Self { events, next: page.next.0, more: page.has_more, state: page.phase.into(), resume }
     }
 }
 
@@ -135,20 +135,20 @@ impl<'a> SessionStatus<'a> {
         let consult = |consult| ConsultStatus::new(consult, &summary.parties);
         Self {
             session: session.to_string(),
-            state: session_state(summary.head.state).into(),
+            state: session_phase(summary.head.state).into(),
             seq: summary.seq.0,
             service: &summary.head.service,
             parties: summary.parties.iter().map(|party| PartyJson::new(party, staff)).collect(),
             queue: QueueStatus { state, position: summary.position, wait_s: summary.wait_s },
             assigned: staffing.and_then(|staffing| staffing.assigned.as_ref()).map(|agent| agent.0.as_str()),
             consults: staffing.map(|staffing| staffing.consults.iter().map(consult).collect()),
-            asks: summary.asks,
+            asks: summary.awaits_answer,
             is_async: summary
-                .reply
+                .reply_outlook
                 .as_ref()
                 .is_some_and(|reply| reply.deferred.is_some() && !reply.needs_message),
             reopen: false,
-            reply: summary.reply.as_ref().map(ReplyStatus::new),
+            reply: summary.reply_outlook.as_ref().map(ReplyStatus::new),
             identity_hash: None,
             waiting_since: staffing.and_then(|staffing| staffing.waiting_since).map(Moment),
             can_snooze: staffing.is_some_and(|staffing| staffing.can_be_parked),
@@ -160,21 +160,21 @@ impl<'a> SessionStatus<'a> {
 impl SessionStatus<'_> {
     /// Adds what follows from the configuration of its service.
     #[must_use]
-    pub fn of_service(self, center: &Center) -> Self {
+    pub fn with_service(self, center: &Center) -> Self {
         let Some(service) = center.services.get(self.service) else { return self };
         Self {
             is_async: self.is_async || service.asynchronous.enabled,
-            reopen: service.asynchronous.reopens(),
+            reopen: service.asynchronous.allows_reopening(),
             ..self
         }
     }
 
     /// The same, with the time at which a service that is closed at `now` opens.
     #[must_use]
-    pub fn of_service_at(self, center: &Center, now: Time) -> Self {
+    pub fn with_service_at(self, center: &Center, now: Time) -> Self {
         let hours = center.services.get(self.service).and_then(|service| center.hours_of(service));
         let opens_at = hours.and_then(|hours| hours.next_open(now)).filter(|at| *at > now);
-        Self { reply: self.reply.map(|reply| reply.opening_at(opens_at)), ..self }.of_service(center)
+        Self { reply: self.reply.map(|reply| reply.opening_at(opens_at)), ..self }.with_service(center)
     }
 }
 
@@ -197,9 +197,9 @@ impl ParkedState {
         let workbin = parking.workbin.as_ref().map(ToString::to_string);
         Some(Self {
             workbin,
-            due: Moment(parking.due),
+            due: Moment(parking.due_at),
             on_due: parking.on_due.into(),
-            unread: parking.unread,
+            unread: parking.is_woken_by_customer,
         })
     }
 }
@@ -310,24 +310,24 @@ impl<'a> RecordHead<'a> {
             state: head.state.into(),
             service: &head.service,
             unit: &head.unit,
-            contact: &head.contact,
+            contact: &head.contact_attributes,
             contact_id: head.contact_id.unwrap_or_else(|| session.into()).to_string(),
             contact_verified: head.contact_verified,
             contact_stamp: None,
-            identity: head.identity.as_deref(),
+            identity: head.signed_subject.as_deref(),
             agents: head.agents.iter().map(|agent| agent.0.as_str()).collect(),
             last_agent: head.last_agent.as_ref().map(|agent| agent.0.as_str()),
             started: Moment(head.started),
-            ended: head.ended.map(Moment),
-            last_activity: Moment(head.last_at),
+            ended: head.closed_at.map(Moment),
+            last_activity: Moment(head.last_event_at),
             disposition: head.disposition.as_deref(),
             tags: &head.tags,
             missed_deadlines: head.missed_deadlines,
             messages: head.messages,
             queue: head.queue.as_deref(),
             parked: ParkedState::of(head),
-            inbox: head.inbox.as_deref().filter(|_| !head.is_with_bot()).map(InboxState::of),
-            mentions: head.mentions.iter().map(|it| it.agent.0.as_str()).collect(),
+            inbox: head.inbox.as_deref().filter(|_| !head.is_with_bot()).map(InboxState::current),
+            mentions: head.unseen_mentions.iter().map(|it| it.agent.0.as_str()).collect(),
             thread: head.thread.map(|thread| thread.to_string()),
             channel: head.channel.as_deref(),
             subject: head.excerpt.as_deref().and_then(|excerpt| excerpt.subject.as_deref()),
@@ -370,16 +370,16 @@ enum ConsultState {
 impl<'a> ConsultStatus<'a> {
     /// The status of a consult in a session that has these parties.
     pub fn new(consult: &'a OpenConsult, parties: &[Party]) -> Self {
-        let state = match (&consult.colleague, consult.active()) {
+        let state = match (&consult.colleague, consult.accepted_colleague()) {
             (None, _) => ConsultState::Waiting,
             (Some(_), None) => ConsultState::Offered,
             (Some(_), Some(_)) => ConsultState::Active,
         };
-        let party = consult.active().and_then(|colleague| {
+        let party = consult.accepted_colleague().and_then(|colleague| {
             parties.iter().find(|party| party.agent.as_ref() == Some(&colleague.agent))
         });
         Self {
-            consult: consult.seq.0,
+            consult: consult.request_seq.0,
             mode: consult.mode.into(),
             state,
             agent: consult.agent().map(|agent| agent.0.as_str()),
@@ -387,7 +387,7 @@ impl<'a> ConsultStatus<'a> {
                 ConsultTarget::Agent(_) => None,
                 ConsultTarget::Queue(queue) => Some(queue),
             },
-            from: consult.from.as_ref().map(|agent| agent.0.as_str()),
+            from: consult.inviter.as_ref().map(|agent| agent.0.as_str()),
             party: party.map(|party| party.id.0),
         }
     }

@@ -6,28 +6,28 @@ use std::sync::Arc;
 use axum::Json;
 use axum::extract::{FromRequest, Request};
 use axum::response::{IntoResponse, Response};
-use holdfast_api_types::acts::messaging::email_address;
+use holdfast_api_types::acts::messaging::parse_email_address;
 use holdfast_api_types::bodies::{Forward, StaffCreate};
-use holdfast_api_types::content::{ContentJson, rich};
+use holdfast_api_types::content::{ContentJson, parse_rich};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::responses::Written;
 use holdfast_api_types::time;
-use holdfast_base::limits::WIRE_BYTES;
+use holdfast_base::limits::REQUEST_BYTES_MAX;
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_config::center::messaging::Channel;
-use holdfast_domain::session::email::CC_MAX;
+use holdfast_domain::session::email::CC_ADDRESSES_MAX;
 use holdfast_domain::session::event::{self, AfterSending, Envelope, TagChange};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_text::normalize::lines;
+use holdfast_text::normalize::multiline;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use utoipa::ToSchema;
 
 use crate::http::json_limits::JsonLimits;
 use crate::http::{body, multipart};
-use crate::policy::files::announced;
 use crate::policy::files::email::EmailFiles;
-use crate::policy::{ApiState, Caller, Key, Permission};
+use crate::policy::files::with_upload_announced;
+use crate::policy::{ApiState, Caller, IdempotencyHeader, Permission};
 use crate::resource::Binary;
 
 /// One message with its files. The first part is `email` on an email channel, and otherwise `message`.
@@ -108,8 +108,7 @@ struct EmailSnooze {
     due: Option<String>,
 }
 
-/// The body of a route that takes JSON or a whole email.
-pub(crate) enum OrEmail<T> {
+pub(crate) enum JsonOrEmail<T> {
     Json(T),
     Email(Box<EmailRequest>),
 }
@@ -121,26 +120,24 @@ pub(crate) struct EmailRequest {
     files: EmailFiles,
 }
 
-/// The route on which an email arrived.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Route {
+pub(crate) enum EmailRoute {
     Reply,
     Start,
     Reopen,
 }
 
-/// A checked email.
-pub(crate) struct Outgoing {
+pub(crate) struct CheckedEmail {
     pub email: Box<event::WholeEmail>,
     pub files: EmailFiles,
 }
 
-impl<T: DeserializeOwned> FromRequest<Arc<ApiState>> for OrEmail<T> {
+impl<T: DeserializeOwned> FromRequest<Arc<ApiState>> for JsonOrEmail<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, state: &Arc<ApiState>) -> Result<Self, Problem> {
         let Some(boundary) = multipart::boundary(request.headers()) else {
-            return body::read_json(request, WIRE_BYTES).await.map(Self::Json);
+            return body::read_json(request, REQUEST_BYTES_MAX).await.map(Self::Json);
         };
         let (json, files) = Box::pin(EmailFiles::read(state.clone(), boundary, request.into_body())).await?;
         let fields = body::decode(json.as_bytes(), true, JsonLimits::DEFAULT)?;
@@ -149,21 +146,21 @@ impl<T: DeserializeOwned> FromRequest<Arc<ApiState>> for OrEmail<T> {
 }
 
 impl WholeEmail {
-    fn check_route(&self, route: Route, is_chat: bool) -> Result<(), Problem> {
+    fn check_route(&self, route: EmailRoute, is_chat: bool) -> Result<(), Problem> {
         let given = [
-            ("message", Route::Reply, is_chat),
-            ("add_tags", Route::Reply, self.add_tags.is_some()),
-            ("remove_tags", Route::Reply, self.remove_tags.is_some()),
-            ("queue", Route::Reply, self.queue.is_some()),
-            ("agent", Route::Reply, self.agent.is_some()),
-            ("bulk", Route::Reply, self.bulk.is_some()),
-            ("after", Route::Reply, self.after.is_some()),
-            ("unless_answered", Route::Reply, self.unless_answered.is_some()),
-            ("channel", Route::Start, self.channel.is_some()),
-            ("to", Route::Start, self.to.is_some()),
-            ("subject", Route::Start, self.subject.is_some()),
-            ("nick", Route::Start, self.nick.is_some()),
-            ("forward", Route::Start, self.forward.is_some()),
+            ("message", EmailRoute::Reply, is_chat),
+            ("add_tags", EmailRoute::Reply, self.add_tags.is_some()),
+            ("remove_tags", EmailRoute::Reply, self.remove_tags.is_some()),
+            ("queue", EmailRoute::Reply, self.queue.is_some()),
+            ("agent", EmailRoute::Reply, self.agent.is_some()),
+            ("bulk", EmailRoute::Reply, self.bulk.is_some()),
+            ("after", EmailRoute::Reply, self.after.is_some()),
+            ("unless_answered", EmailRoute::Reply, self.unless_answered.is_some()),
+            ("channel", EmailRoute::Start, self.channel.is_some()),
+            ("to", EmailRoute::Start, self.to.is_some()),
+            ("subject", EmailRoute::Start, self.subject.is_some()),
+            ("nick", EmailRoute::Start, self.nick.is_some()),
+            ("forward", EmailRoute::Start, self.forward.is_some()),
         ];
         let misplaced = given.into_iter().find(|(_, own, is_given)| *is_given && *own != route);
         misplaced.map_or(Ok(()), |(field, ..)| {
@@ -205,12 +202,17 @@ impl WholeEmail {
 
     fn envelope(&self) -> Result<Envelope, Problem> {
         let [cc, bcc] = [&self.cc, &self.bcc].map(|list| list.as_deref().unwrap_or_default());
-        if cc.len() + bcc.len() > CC_MAX {
+        if cc.len() + bcc.len() > CC_ADDRESSES_MAX {
             let field = if bcc.is_empty() { "cc" } else { "bcc" };
             return Err(Problem::malformed(field, "`cc` and `bcc` must have at most 10 addresses together."));
         }
         let has_quote = self.quote != Some(false);
-        Ok(Envelope { cc: list("cc", cc)?, bcc: list("bcc", bcc)?, has_quote, ..Envelope::default() })
+        Ok(Envelope {
+            cc: list("cc", cc)?,
+            bcc: list("bcc", bcc)?,
+            quotes_history: has_quote,
+            ..Envelope::default()
+        })
     }
 
     fn then(&mut self) -> Result<Option<AfterSending>, Problem> {
@@ -232,18 +234,18 @@ impl WholeEmail {
 }
 
 fn list(field: &'static str, typed: &[String]) -> Result<String, Problem> {
-    Ok(typed.iter().map(|it| email_address(field, it)).collect::<Result<Vec<_>, _>>()?.join(", "))
+    Ok(typed.iter().map(|it| parse_email_address(field, it)).collect::<Result<Vec<_>, _>>()?.join(", "))
 }
 
 impl EmailRequest {
     /// The normalized text; empty if it is blank.
     pub(crate) fn text(&self) -> String {
-        let text = lines(self.fields.text.as_deref().unwrap_or_default());
+        let text = multiline(self.fields.text.as_deref().unwrap_or_default());
         if text.trim().is_empty() { String::new() } else { text.into_owned() }
     }
 
     /// The body that starts the same conversation. Its `cc` includes the Bcc, which decides the thread too.
-    pub(crate) fn as_start(&self) -> StaffCreate {
+    pub(crate) fn to_create_body(&self) -> StaffCreate {
         let WholeEmail { channel, to, subject, nick, forward, cc, bcc, .. } = &self.fields;
         StaffCreate {
             service: None,
@@ -266,9 +268,9 @@ impl EmailRequest {
     pub(crate) async fn prepare(
         mut self,
         caller: &Caller,
-        route: Route,
+        route: EmailRoute,
         channel: Option<&str>,
-    ) -> Result<Outgoing, Problem> {
+    ) -> Result<CheckedEmail, Problem> {
         let center = self.state.center();
         let is_chat = self.files.is_chat;
         self.fields.check_route(route, is_chat)?;
@@ -296,11 +298,11 @@ impl EmailRequest {
             }
         }
         if let Some(response) = self.fields.response.as_deref() {
-            self.files.copied.push(caller.response_file(response).await?);
+            self.files.copied_files.push(caller.response_file(response).await?);
         }
-        self.files.pictures = holdfast_domain::session::email::pictures(&self.text());
+        self.files.inline_pictures = holdfast_domain::session::email::inline_file_numbers(&self.text());
         self.files.is_on_channel = channel.is_some();
-        Ok(Outgoing { email: Box::new(email), files: self.files })
+        Ok(CheckedEmail { email: Box::new(email), files: self.files })
     }
 
     /// Sends it in an open conversation.
@@ -308,27 +310,34 @@ impl EmailRequest {
         mut self,
         caller: Caller,
         session: SessionId,
-        key: Key,
+        key: IdempotencyHeader,
     ) -> Result<Response, Problem> {
         let (state, text) = (self.state.clone(), self.text());
         let (after, is_unguarded) = (self.fields.after.map(Seq), self.fields.unless_answered != Some(true));
-        let (rich, reply_to) = (rich(self.fields.content.take(), None)?, self.fields.reply_to.map(Seq));
-        let principal = caller.acting(Permission::Write)?;
-        let id = key.id(&state, None)?;
+        let (rich, reply_to) = (parse_rich(self.fields.content.take(), None)?, self.fields.reply_to.map(Seq));
+        let principal = caller.acting_principal(Permission::Write)?;
+        let id = key.message_id(&state, None)?;
         let summary = state.sessions().summary(principal.clone(), session).await?;
-        let Outgoing { mut email, files } =
-            self.prepare(&caller, Route::Reply, summary.head.channel.as_deref()).await?;
+        let CheckedEmail { mut email, files } =
+            self.prepare(&caller, EmailRoute::Reply, summary.head.channel.as_deref()).await?;
         let storing = files.store(&principal, session, &summary.head.service);
         let attached = if files.is_uploading() {
-            announced(&state, (&principal, session, &id), storing).await
+            with_upload_announced(&state, &principal, session, &id, storing).await
         } else {
             storing.await
         }?;
         email.files.clone_from(&attached.notices);
-        let act = Act::Reply { text, rich, reply_to, cc: None, is_unguarded, email: Some(email) };
-        let request = ActRequest { by: principal.by.clone(), id: id.clone(), after, act };
+        let act = Act::Reply {
+            text,
+            rich,
+            reply_to,
+            cc: None,
+            ignores_collision: is_unguarded,
+            email: Some(email),
+        };
+        let request = ActRequest { by: principal.by.clone(), id: id.clone(), known_seq: after, act };
         let result = state.sessions().perform(principal, session, request).await;
-        attached.settle(&result).await;
+        attached.keep_or_delete(&result).await;
         Ok(Json(Written::new(&id, None, &result?)).into_response())
     }
 }

@@ -18,23 +18,23 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_shard_api::{Principal, RequestError};
 
-use super::email::OrEmail;
+use super::email::JsonOrEmail;
 use super::lookup::resolve_target;
 use super::ops;
 use crate::http::Body;
-use crate::policy::{ApiState, Caller, Customer, Key, Party, Permission, Session};
+use crate::policy::{ApiState, Caller, Customer, IdempotencyHeader, PartyPath, Permission, SessionPath};
 use crate::resource::SharedState;
 
 type Result<T = Response> = std::result::Result<T, Problem>;
 
 /// A caller who may write to the session in the path: staff or an integration if `STAFF`, else its customer.
-pub struct Author<const STAFF: bool> {
+pub struct SessionWriter<const STAFF: bool> {
     principal: Principal,
     staff: Option<Caller>,
     session: SessionId,
 }
 
-impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for Author<STAFF> {
+impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for SessionWriter<STAFF> {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self> {
@@ -43,8 +43,8 @@ impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for Author<STAFF> {
             return Ok(Self { principal: customer.principal(), staff: None, session: customer.session });
         }
         let caller = Caller::from_request_parts(parts, state).await?;
-        let Session(session) = Session::from_request_parts(parts, state).await?;
-        let principal = caller.acting(Permission::Write)?;
+        let SessionPath(session) = SessionPath::from_request_parts(parts, state).await?;
+        let principal = caller.acting_principal(Permission::Write)?;
         Ok(Self { principal, staff: Some(caller), session })
     }
 }
@@ -56,16 +56,17 @@ impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for Author<STAFF> {
         (status = 503, description = "unknown: retry the request")))]
 pub async fn perform<const STAFF: bool, B: ActBody>(
     State(state): SharedState,
-    author: Author<STAFF>,
-    key: Key,
+    author: SessionWriter<STAFF>,
+    key: IdempotencyHeader,
     Body(body): Body<B>,
 ) -> Result {
     let Write { id, after, act } = body.into_write();
-    let id = key.id(&state, id.as_deref())?;
+    let id = key.message_id(&state, id.as_deref())?;
     // The error for an unknown target suggests names, which a customer must not see.
     let act = if STAFF { resolve_target(&state.center(), &author.principal, act?)? } else { act? };
-    let late = author.staff.zip(Correction::late(&act)).map(|(caller, late)| (caller, late, id.clone()));
-    match (ops::write(&state, author.principal, author.session, (id, after), act).await, late) {
+    let late =
+        author.staff.zip(Correction::from_late_act(&act)).map(|(caller, late)| (caller, late, id.clone()));
+    match (ops::submit_act(&state, author.principal, author.session, (id, after), act).await, late) {
         (Err(problem), Some((caller, late, id))) if problem.code == Code::SessionStopped => {
             let receipt = Box::pin(caller.amend(author.session, id.clone(), late)).await?;
             Ok(Json(Written::new(&id, None, &receipt)).into_response())
@@ -77,13 +78,13 @@ pub async fn perform<const STAFF: bool, B: ActBody>(
 /// Staff send a message as JSON, or a whole email as a form.
 pub(super) async fn staff_send(
     state: SharedState,
-    author: Author<true>,
-    key: Key,
-    body: OrEmail<bodies::Send>,
+    author: SessionWriter<true>,
+    key: IdempotencyHeader,
+    body: JsonOrEmail<bodies::Send>,
 ) -> Result {
     match body {
-        OrEmail::Json(body) => perform::<true, bodies::Send>(state, author, key, Body(body)).await,
-        OrEmail::Email(email) => {
+        JsonOrEmail::Json(body) => perform::<true, bodies::Send>(state, author, key, Body(body)).await,
+        JsonOrEmail::Email(email) => {
             let caller = author.staff.ok_or(Code::NotAllowed)?;
             Box::pin(email.reply(caller, author.session, key)).await
         }
@@ -95,7 +96,7 @@ pub(super) async fn staff_send(
     request_body = bodies::Typing, responses((status = 204)))]
 pub async fn customer_typing(
     State(state): SharedState,
-    author: Author<false>,
+    author: SessionWriter<false>,
     body: Body<bodies::Typing>,
 ) -> Result {
     typing(&state, author.principal, author.session, body.0).await
@@ -106,7 +107,7 @@ pub async fn customer_typing(
     request_body = bodies::Typing, responses((status = 204)))]
 pub async fn staff_typing(
     State(state): SharedState,
-    author: Author<true>,
+    author: SessionWriter<true>,
     body: Body<bodies::Typing>,
 ) -> Result {
     typing(&state, author.principal, author.session, body.0).await
@@ -114,7 +115,8 @@ pub async fn staff_typing(
 
 async fn typing(state: &ApiState, principal: Principal, session: SessionId, body: bodies::Typing) -> Result {
     let act = Act::Typing { on: body.on.unwrap_or(true), preview: body.preview };
-    let request = ActRequest { by: principal.by.clone(), id: MessageId("typing".into()), after: None, act };
+    let request =
+        ActRequest { by: principal.by.clone(), id: MessageId("typing".into()), known_seq: None, act };
     match state.sessions().ask(principal, session, request).await {
         // An indicator over the rate limit is dropped silently.
         Ok(_) | Err(RequestError::Rejected(Rejection::TooFast { .. })) => {
@@ -129,14 +131,15 @@ async fn typing(state: &ApiState, principal: Principal, session: SessionId, body
     request_body = bodies::Bare, params(("party" = u32, Path)), responses((status = 200, body = Written)))]
 pub async fn remove(
     State(state): SharedState,
-    author: Author<true>,
-    Party(party): Party,
-    key: Key,
+    author: SessionWriter<true>,
+    PartyPath(party): PartyPath,
+    key: IdempotencyHeader,
     Body(body): Body<bodies::Bare>,
 ) -> Result {
-    let id = key.id(&state, body.id.as_deref())?;
+    let id = key.message_id(&state, body.id.as_deref())?;
     let written =
-        ops::write(&state, author.principal, author.session, (id, None), Act::Remove { party }).await?;
+        ops::submit_act(&state, author.principal, author.session, (id, None), Act::RemoveParty { party })
+            .await?;
     if let Some(log) = state.decisions.get() {
         log.record(&Decision::PartyRemoved { session: author.session, party }).await;
     }
@@ -149,14 +152,14 @@ pub async fn remove(
     responses((status = 200, body = Written), (status = 404, description = "no_consult")))]
 pub async fn end_consult(
     State(state): SharedState,
-    author: Author<true>,
+    author: SessionWriter<true>,
     params: RawPathParams,
-    key: Key,
+    key: IdempotencyHeader,
 ) -> Result {
     let text = params.iter().find(|(name, _)| *name == "consult").map(|(_, text)| text);
     let consult = Seq(text.and_then(|text| text.parse().ok()).ok_or(Code::NoConsult)?);
-    let id = key.id(&state, None)?;
-    ops::write(&state, author.principal, author.session, (id, None), Act::EndConsult { consult }).await
+    let id = key.message_id(&state, None)?;
+    ops::submit_act(&state, author.principal, author.session, (id, None), Act::EndConsult { consult }).await
 }
 
 /// Send a failed message to the channel again
@@ -168,14 +171,14 @@ pub async fn end_consult(
         (status = 409, description = "not_failed, reply_window_closed or opted_out")))]
 pub async fn resend(
     State(state): SharedState,
-    author: Author<true>,
+    author: SessionWriter<true>,
     params: RawPathParams,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<bodies::Bare>,
 ) -> Result {
     let act = Act::Resend { seq: message_seq(&params)? };
-    let id = key.id(&state, body.id.as_deref())?;
-    ops::write(&state, author.principal, author.session, (id, None), act).await
+    let id = key.message_id(&state, body.id.as_deref())?;
+    ops::submit_act(&state, author.principal, author.session, (id, None), act).await
 }
 
 /// Retract one of your own messages
@@ -188,17 +191,16 @@ pub async fn resend(
         (status = 409, description = "already_sent"), (status = 410, description = "retract_expired")))]
 pub async fn retract(
     State(state): SharedState,
-    author: Author<true>,
+    author: SessionWriter<true>,
     params: RawPathParams,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<bodies::Bare>,
 ) -> Result {
     let act = Act::Retract { seq: message_seq(&params)? };
-    let id = key.id(&state, body.id.as_deref())?;
-    ops::write(&state, author.principal, author.session, (id, None), act).await
+    let id = key.message_id(&state, body.id.as_deref())?;
+    ops::submit_act(&state, author.principal, author.session, (id, None), act).await
 }
 
-/// The message in the path of a messaging act.
 fn message_seq(params: &RawPathParams) -> Result<Seq> {
     let text = params.iter().find(|(name, _)| *name == "seq").map(|(_, text)| text);
     Ok(Seq(text.and_then(|text| text.parse().ok()).ok_or(Code::NoMessage)?))
@@ -211,10 +213,10 @@ pub async fn accept(
     State(state): SharedState,
     caller: Caller,
     Path(reservation): Path<String>,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<bodies::Offer>,
 ) -> Result {
-    let reservation = acts::reservation(Some(&reservation))?;
+    let reservation = acts::parse_reservation(Some(&reservation))?;
     respond_to_offer(&state, caller, key, body, Act::Accept { reservation }).await
 }
 
@@ -225,25 +227,25 @@ pub async fn decline(
     State(state): SharedState,
     caller: Caller,
     Path(reservation): Path<String>,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<bodies::Offer>,
 ) -> Result {
-    let reservation = acts::reservation(Some(&reservation))?;
+    let reservation = acts::parse_reservation(Some(&reservation))?;
     respond_to_offer(&state, caller, key, body, Act::Decline { reservation }).await
 }
 
 async fn respond_to_offer(
     state: &Arc<ApiState>,
     caller: Caller,
-    key: Key,
+    key: IdempotencyHeader,
     body: bodies::Offer,
     act: Act,
 ) -> Result {
     caller.agent()?;
     let session = SessionId::parse(&body.session)
         .ok_or_else(|| Problem { field: Some("session".into()), ..Code::NoSession.into() })?;
-    let id = key.id(state, body.id.as_deref())?;
-    ops::write(state, caller.acting(Permission::Connect)?, session, (id, None), act).await
+    let id = key.message_id(state, body.id.as_deref())?;
+    ops::submit_act(state, caller.acting_principal(Permission::Connect)?, session, (id, None), act).await
 }
 
 /// Send the deferred response to a bot turn that was accepted with `202`
@@ -255,15 +257,22 @@ pub async fn turn(
     State(state): SharedState,
     Path(turn): Path<String>,
     caller: Caller,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<bodies::BotTurn>,
 ) -> Result {
-    let principal = caller.acting(Permission::Write)?;
+    let principal = caller.acting_principal(Permission::Write)?;
     let invalid = || Problem::malformed("turn", "`turn` must be the `webhook-id` of the original request.");
     let (session, party, seq) = parse_turn(&turn).ok_or_else(invalid)?;
-    let id = key.id(&state, None)?;
-    let (acts, done) = body.acts()?;
-    ops::write(&state, principal, session, (id, None), Act::Turn { party, seq, acts, done }).await
+    let id = key.message_id(&state, None)?;
+    let (acts, done) = body.into_acts()?;
+    ops::submit_act(
+        &state,
+        principal,
+        session,
+        (id, None),
+        Act::BotTurn { party, seq, acts, step_result: done },
+    )
+    .await
 }
 
 /// Parses `SESSION.PARTY.SEQ[.RESTORE]`.

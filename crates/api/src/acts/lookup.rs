@@ -2,11 +2,11 @@
 //! the nearest name in the caller's own units.
 
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_config::center::{Center, meant};
+use holdfast_config::center::{Center, find_by_typed_name};
 use holdfast_domain::session::event::{Consult, ConsultTarget, Pull, Target};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::Principal;
-use holdfast_text::normalize::hint;
+use holdfast_text::normalize::did_you_mean;
 
 /// Replaces the target of a transfer, consult or mention by its configured name.
 pub fn resolve_target(center: &Center, principal: &Principal, mut act: Act) -> Result<Act, Problem> {
@@ -29,12 +29,12 @@ pub fn resolve_target(center: &Center, principal: &Principal, mut act: Act) -> R
             *agent = found.ok_or_else(|| unknown_agent(center, &principal.units, &agent.0))?;
         }
         // An agent who is no longer configured may still have the conversation.
-        Act::Pull(Pull { from: Some(from), .. }) => {
+        Act::Pull(Pull { expected_agent: Some(from), .. }) => {
             *from = center.agent(&from.0).map_or_else(|| from.clone(), |(agent, _)| agent.clone());
         }
         Act::Transfer { target: Target::Queue(name) }
         | Act::Consult(Consult { target: ConsultTarget::Queue(name), .. }) => {
-            let found = meant(&center.queues, name).map(|(queue, _)| queue.clone());
+            let found = find_by_typed_name(&center.queues, name).map(|(queue, _)| queue.clone());
             *name = found.ok_or_else(|| {
                 let own = center.queues.iter().filter(|(_, queue)| principal.units.contains(&queue.unit));
                 unknown("queue", name, own.map(|(queue, _)| queue.as_str()))
@@ -52,7 +52,7 @@ pub(crate) fn unknown_agent(center: &Center, own: &[String], name: &str) -> Prob
 }
 
 fn unknown<'a>(field: &'static str, name: &str, known: impl Iterator<Item = &'a str>) -> Problem {
-    let hint = hint(name, known);
+    let hint = did_you_mean(name, known);
     let stop = if hint.is_empty() { "." } else { "" };
     let name: String = name.chars().take(64).collect();
     Problem::field(Code::NoTarget, field, format!("Unknown {field} `{name}`{hint}{stop}"))

@@ -106,7 +106,6 @@ type CheckedAct = Result<Act, Problem>;
 /// A line of [`ACTS`], with the functions that depend on its body type.
 #[derive(Debug)]
 pub struct ActRoute {
-    /// The operation ID, and the socket's `op`.
     pub op: &'static str,
     path: &'static str,
     doc: &'static str,

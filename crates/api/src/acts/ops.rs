@@ -10,11 +10,11 @@ use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::Principal;
 
-use crate::http::meter::Sent;
+use crate::http::meter::WriteTimer;
 use crate::policy::ApiState;
 
 /// Submits an act, and responds with its receipt once it is published.
-pub async fn write(
+pub async fn submit_act(
     state: &Arc<ApiState>,
     principal: Principal,
     session: SessionId,
@@ -22,10 +22,10 @@ pub async fn write(
     act: Act,
 ) -> Result<Response, Problem> {
     let (id, after) = id;
-    let request = ActRequest { by: principal.by.clone(), id: id.clone(), after: after.map(Seq), act };
-    let sent = Sent::begin(&state.runtime).with_id(&id);
+    let request = ActRequest { by: principal.by.clone(), id: id.clone(), known_seq: after.map(Seq), act };
+    let sent = WriteTimer::start(&state.runtime).with_id(&id);
     let result = state.sessions().perform(principal, session, request).await.map_err(Problem::from);
-    sent.answered(result.as_ref().err());
+    sent.finish(result.as_ref().err());
     let receipt = result?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }

@@ -11,7 +11,7 @@ use crate::policy::{ApiState, Permission, Rights};
 
 /// Every write to a session requires the role agent or supervisor.
 pub fn require_writer(principal: &Principal) -> Result<(), Problem> {
-    Rights::at_least(principal).require(Permission::Write)
+    Rights::minimal(principal).require(Permission::Write)
 }
 
 /// The act with which a staff member joins a session. Only a supervisor may join silently.
@@ -29,7 +29,7 @@ pub fn join_act(
         "supervisor" => (Role::Supervisor, Permission::Monitor),
         _ => return Err(Problem::malformed("as", "`as` must be one of agent, supervisor")),
     };
-    let audience = acts::audience(None, audience)?;
+    let audience = acts::parse_audience(None, audience)?;
     let silent = audience == Audience::Supervisors;
     let center = state.center();
     let known = center.agents.get(agent);
@@ -43,6 +43,6 @@ pub fn join_act(
         nick: nick.unwrap_or_else(|| agent.0.clone()),
         agent: Some(agent.clone()),
         audience,
-        holder: None,
+        invitation_holder: None,
     })
 }

@@ -13,7 +13,7 @@ use holdfast_encryption::cipher::NonceCipher;
 use holdfast_runtime::Runtime;
 
 /// Precedes the Base64 of the nonce and the ciphertext. An unencrypted secret has no colon.
-const PREFIX: &str = "aes:";
+const ENCRYPTED_PREFIX: &str = "aes:";
 
 /// The cipher of one account.
 pub struct SecretCipher<'a> {
@@ -30,22 +30,21 @@ impl<'a> SecretCipher<'a> {
 
     /// The stored form of a secret. It is unencrypted only if no key is configured.
     pub fn encrypt(&self, secret: &str) -> Result<String, Problem> {
-        let [Some(key), _] = self.keys() else { return Ok(secret.to_owned()) };
+        let [Some(key), _] = self.current_and_previous_key() else { return Ok(secret.to_owned()) };
         self.encrypt_with(key, secret).ok_or_else(|| self.unavailable())
     }
 
     /// The secret in Base32.
     pub fn decrypt(&self, stored: &str) -> Result<String, Problem> {
-        let Some(encoded) = stored.strip_prefix(PREFIX) else { return Ok(stored.to_owned()) };
-        self.keys()
+        let Some(encoded) = stored.strip_prefix(ENCRYPTED_PREFIX) else { return Ok(stored.to_owned()) };
+        self.current_and_previous_key()
             .into_iter()
             .flatten()
             .find_map(|key| self.open(key, encoded))
             .ok_or_else(|| self.unavailable())
     }
 
-    /// The current and the previous key.
-    fn keys(&self) -> [Option<&str>; 2] {
+    fn current_and_previous_key(&self) -> [Option<&str>; 2] {
         let Some(rules) = &self.center.accounts else { return [None, None] };
         [rules.encryption_key.as_deref(), rules.previous_encryption_key.as_deref()]
     }
@@ -62,7 +61,7 @@ impl<'a> SecretCipher<'a> {
 
     fn encrypt_with(&self, key: &str, secret: &str) -> Option<String> {
         let stored = self.account_key(key)?.encrypt(self.runtime.random(), secret.as_bytes());
-        Some(format!("{PREFIX}{}", STANDARD.encode(stored)))
+        Some(format!("{ENCRYPTED_PREFIX}{}", STANDARD.encode(stored)))
     }
 
     fn open(&self, key: &str, encoded: &str) -> Option<String> {

@@ -8,30 +8,28 @@ use std::net::IpAddr;
 
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::{
-    ATTEMPT_KEYS, FAILURES_OF_ADDRESS, FAILURES_OF_AGENT, FAILURES_OF_SOURCE, Failures,
+    AttemptRate, SIGN_IN_RATE_KEYS_MAX, SIGN_IN_RATE_PER_ACCOUNT, SIGN_IN_RATE_PER_ADDRESS,
+    SIGN_IN_RATE_PER_SOURCE,
 };
 use parking_lot::Mutex;
 
-use crate::http::address::network;
+use crate::http::address::rate_limit_address;
 
 /// What is known about a sign-in before its password is verified.
 #[derive(Clone, Copy, Debug)]
 pub struct SignInAttempt<'a> {
     /// The account name, as typed.
     pub agent: &'a str,
-    /// The device name, if the client sent one.
     pub device: Option<&'a str>,
-    /// The client's address.
     pub address: Option<IpAddr>,
 }
 
-/// A key under which failures are counted.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Scope {
+enum FailureKey {
     /// One account, from a device that has signed in to it before.
-    Device(String, String),
+    KnownDevice(String, String),
     /// One account, from unknown devices at one address.
-    Source(String, Option<IpAddr>),
+    AgentAtAddress(String, Option<IpAddr>),
     /// One account, from unknown devices at any address.
     Agent(String),
     /// All accounts, from unknown devices at one address.
@@ -40,94 +38,94 @@ enum Scope {
 
 /// The failed sign-ins that this node has counted.
 #[derive(Debug, Default)]
-pub struct Attempts {
+pub struct SignInLimiter {
     /// For each key, the monotonic time in nanoseconds at which its full allowance is restored.
-    restored_at: Mutex<BTreeMap<Scope, u64>>,
+    restored_at: Mutex<BTreeMap<FailureKey, u64>>,
     /// The time of the last successful sign-in, by account and device.
-    devices: Mutex<BTreeMap<(String, String), u64>>,
+    known_devices: Mutex<BTreeMap<(String, String), u64>>,
 }
 
 /// An attempt whose password is being verified. The attempt counts as a failure until the password is
 /// accepted.
 #[derive(Debug)]
-pub struct Attempt<'a> {
-    attempts: &'a Attempts,
+pub struct PendingAttempt<'a> {
+    attempts: &'a SignInLimiter,
     /// The key under which a failure is counted in advance, before the password is verified. Otherwise
     /// concurrent guesses could exceed the limit.
-    counted: Scope,
+    precounted_key: FailureKey,
     /// The keys under which a failure is counted only after verification. Counting in advance under these
     /// keys would make concurrent valid sign-ins block each other.
-    later: Vec<Scope>,
+    deferred_keys: Vec<FailureKey>,
 }
 
-impl Scope {
-    const fn allowance(&self) -> Failures {
+impl FailureKey {
+    const fn allowance(&self) -> AttemptRate {
         match self {
-            Self::Device(..) | Self::Source(..) => FAILURES_OF_SOURCE,
-            Self::Agent(_) => FAILURES_OF_AGENT,
-            Self::Address(_) => FAILURES_OF_ADDRESS,
+            Self::KnownDevice(..) | Self::AgentAtAddress(..) => SIGN_IN_RATE_PER_SOURCE,
+            Self::Agent(_) => SIGN_IN_RATE_PER_ACCOUNT,
+            Self::Address(_) => SIGN_IN_RATE_PER_ADDRESS,
         }
     }
 }
 
-impl Attempts {
+impl SignInLimiter {
     /// Admits an attempt, or returns an error that states how long the client must wait.
-    pub fn begin(&self, sign_in: SignInAttempt<'_>, now: u64) -> Result<Attempt<'_>, Problem> {
+    pub fn begin(&self, sign_in: SignInAttempt<'_>, now: u64) -> Result<PendingAttempt<'_>, Problem> {
         let (counted, later) = self.of(sign_in);
         let mut restored_at = self.restored_at.lock();
-        let wait = later.iter().chain([&counted]).map(|of| wait(&restored_at, of, now)).max().unwrap_or(0);
+        let wait =
+            later.iter().chain([&counted]).map(|of| wait_nanos(&restored_at, of, now)).max().unwrap_or(0);
         if wait > 0 {
             return Err(Problem::retry_after(Code::TooManyAttempts, wait.div_ceil(1_000_000)));
         }
         add(&mut restored_at, &counted, now);
-        Ok(Attempt { attempts: self, counted, later })
+        Ok(PendingAttempt { attempts: self, precounted_key: counted, deferred_keys: later })
     }
 
-    /// The number of tracked keys and devices.
     #[cfg(test)]
-    pub(super) fn remembered(&self) -> usize {
-        self.restored_at.lock().len() + self.devices.lock().len()
+    pub(super) fn tracked_count(&self) -> usize {
+        self.restored_at.lock().len() + self.known_devices.lock().len()
     }
 
-    fn of(&self, sign_in: SignInAttempt<'_>) -> (Scope, Vec<Scope>) {
+    fn of(&self, sign_in: SignInAttempt<'_>) -> (FailureKey, Vec<FailureKey>) {
         // Names are truncated, so that long ones cannot exhaust memory.
         let agent = truncate(sign_in.agent);
         if let Some(device) = sign_in.device.map(truncate) {
             let key = (agent.clone(), device);
-            if self.devices.lock().contains_key(&key) {
-                return (Scope::Device(key.0, key.1), Vec::new());
+            if self.known_devices.lock().contains_key(&key) {
+                return (FailureKey::KnownDevice(key.0, key.1), Vec::new());
             }
         }
-        let address = sign_in.address.map(network);
+        let address = sign_in.address.map(rate_limit_address);
         // A loopback client is a local proxy or tool, which may serve many users.
-        let of_address = address.filter(|address| !address.is_loopback()).map(Scope::Address);
-        let later = std::iter::once(Scope::Agent(agent.clone())).chain(of_address).collect();
-        (Scope::Source(agent, address), later)
+        let of_address = address.filter(|address| !address.is_loopback()).map(FailureKey::Address);
+        let later = std::iter::once(FailureKey::Agent(agent.clone())).chain(of_address).collect();
+        (FailureKey::AgentAtAddress(agent, address), later)
     }
 }
 
-impl Attempt<'_> {
+impl PendingAttempt<'_> {
     /// Records a correct password: removes the failure that was counted in advance, and remembers the device.
-    pub fn good(self, sign_in: SignInAttempt<'_>, now: u64) {
+    pub fn record_success(self, sign_in: SignInAttempt<'_>, now: u64) {
         if let Some(device) = sign_in.device {
-            let mut devices = self.attempts.devices.lock();
+            let mut devices = self.attempts.known_devices.lock();
             devices.insert((truncate(sign_in.agent), truncate(device)), now);
             evict(&mut devices, 0);
         }
-        self.untried();
+        self.cancel();
     }
 
     /// Records a wrong password.
-    pub fn wrong(self, now: u64) {
+    pub fn record_failure(self, now: u64) {
         let mut restored_at = self.attempts.restored_at.lock();
-        self.later.iter().for_each(|of| add(&mut restored_at, of, now));
+        self.deferred_keys.iter().for_each(|of| add(&mut restored_at, of, now));
     }
 
-    /// Records that the password was not checked: removes the failure that `Attempts::begin` counted in
+    /// Records that the password was not checked: removes the failure that `SignInLimiter::begin` counted in
     /// advance.
-    pub fn untried(self) {
-        if let Some(until) = self.attempts.restored_at.lock().get_mut(&self.counted) {
-            *until = until.saturating_sub(self.counted.allowance().each_ms * 1_000_000);
+    pub fn cancel(self) {
+        if let Some(until) = self.attempts.restored_at.lock().get_mut(&self.precounted_key) {
+            *until = until.saturating_sub(self.precounted_key.allowance().refill_ms * 1_000_000);
         }
     }
 }
@@ -137,28 +135,28 @@ fn truncate(name: &str) -> String {
 }
 
 /// Nanoseconds until one more failure is allowed.
-fn wait(restored_at: &BTreeMap<Scope, u64>, of: &Scope, now: u64) -> u64 {
-    let Failures { at_once, each_ms } = of.allowance();
+fn wait_nanos(restored_at: &BTreeMap<FailureKey, u64>, of: &FailureKey, now: u64) -> u64 {
+    let AttemptRate { burst: at_once, refill_ms: each_ms } = of.allowance();
     let most = now + (at_once - 1) * each_ms * 1_000_000;
     restored_at.get(of).map_or(0, |until| until.saturating_sub(most))
 }
 
-fn add(restored_at: &mut BTreeMap<Scope, u64>, of: &Scope, now: u64) {
+fn add(restored_at: &mut BTreeMap<FailureKey, u64>, of: &FailureKey, now: u64) {
     let until = restored_at.entry(of.clone()).or_insert(now);
-    *until = now.max(*until) + of.allowance().each_ms * 1_000_000;
+    *until = now.max(*until) + of.allowance().refill_ms * 1_000_000;
     evict(restored_at, now);
 }
 
 /// Shrinks the map if it exceeds its limit. Expired entries are removed first. If the map is still too large,
 /// the older half of the entries is removed too.
 fn evict<K: Ord>(known: &mut BTreeMap<K, u64>, expired_by: u64) {
-    if known.len() <= ATTEMPT_KEYS {
+    if known.len() <= SIGN_IN_RATE_KEYS_MAX {
         return;
     }
     known.retain(|_, at| *at > expired_by);
-    if known.len() > ATTEMPT_KEYS {
+    if known.len() > SIGN_IN_RATE_KEYS_MAX {
         let mut all: Vec<u64> = known.values().copied().collect();
-        let (_, middle, _) = all.select_nth_unstable(ATTEMPT_KEYS / 2);
+        let (_, middle, _) = all.select_nth_unstable(SIGN_IN_RATE_KEYS_MAX / 2);
         let middle = *middle;
         known.retain(|_, at| *at > middle);
     }

@@ -1,9 +1,9 @@
 //! The sign-in limits slow down password guessing without blocking legitimate users.
 
 use holdfast_api_types::errors::Code;
-use holdfast_base::limits::{ATTEMPT_KEYS, FAILURES_OF_AGENT};
+use holdfast_base::limits::{SIGN_IN_RATE_KEYS_MAX, SIGN_IN_RATE_PER_ACCOUNT};
 
-use super::attempts::{Attempts, SignInAttempt};
+use super::attempts::{SignInAttempt, SignInLimiter};
 
 const SECOND: u64 = 1_000_000_000;
 
@@ -12,18 +12,18 @@ fn sign_in<'a>(agent: &'a str, address: &str, device: Option<&'a str>) -> SignIn
 }
 
 /// Makes `count` concurrent wrong guesses, and returns how many were admitted.
-fn guess(attempts: &Attempts, sign_in: SignInAttempt<'_>, count: usize, now: u64) -> usize {
+fn admitted_guesses(attempts: &SignInLimiter, sign_in: SignInAttempt<'_>, count: usize, now: u64) -> usize {
     let begun: Vec<_> = (0..count).filter_map(|_| attempts.begin(sign_in, now).ok()).collect();
-    begun.into_iter().map(|attempt| attempt.wrong(now)).count()
+    begun.into_iter().map(|attempt| attempt.record_failure(now)).count()
 }
 
 #[test]
 fn only_ten_of_a_thousand_guesses_are_admitted_and_other_users_are_not_blocked() {
-    let attempts = Attempts::default();
+    let attempts = SignInLimiter::default();
     let now = 5 * SECOND;
     let desk = sign_in("ann", "192.0.2.1", Some("desk"));
-    attempts.begin(desk, now).unwrap().good(desk, now);
-    assert_eq!(guess(&attempts, sign_in("ann", "192.0.2.1", None), 1_000, now), 10);
+    attempts.begin(desk, now).unwrap().record_success(desk, now);
+    assert_eq!(admitted_guesses(&attempts, sign_in("ann", "192.0.2.1", None), 1_000, now), 10);
     let refused = attempts.begin(sign_in("ann", "192.0.2.1", None), now).unwrap_err();
     assert_eq!((refused.code, refused.retry_ms), (Code::TooManyAttempts, Some(3_000)));
     for free in [
@@ -32,20 +32,27 @@ fn only_ten_of_a_thousand_guesses_are_admitted_and_other_users_are_not_blocked()
         sign_in("ann", "2001:db8::1", Some("new")),
         desk,
     ] {
-        attempts.begin(free, now).unwrap_or_else(|_| panic!("{free:?} must be admitted")).good(free, now);
+        attempts
+            .begin(free, now)
+            .unwrap_or_else(|_| panic!("{free:?} must be admitted"))
+            .record_success(free, now);
     }
     // The allowance grows by one attempt every three seconds.
-    assert_eq!(guess(&attempts, sign_in("ann", "192.0.2.1", None), 100, now + 7 * SECOND), 2);
-    assert_eq!(guess(&attempts, desk, 100, now), 10, "a known device's guesses must be limited too");
+    assert_eq!(admitted_guesses(&attempts, sign_in("ann", "192.0.2.1", None), 100, now + 7 * SECOND), 2);
+    assert_eq!(
+        admitted_guesses(&attempts, desk, 100, now),
+        10,
+        "a known device's guesses must be limited too"
+    );
 }
 
 #[test]
 fn successful_sign_ins_are_not_limited() {
-    let attempts = Attempts::default();
+    let attempts = SignInLimiter::default();
     for _ in 0..1_000 {
         let ann = sign_in("ann", "192.0.2.1", None);
-        attempts.begin(ann, SECOND).unwrap().good(ann, SECOND);
-        attempts.begin(ann, SECOND).unwrap().untried();
+        attempts.begin(ann, SECOND).unwrap().record_success(ann, SECOND);
+        attempts.begin(ann, SECOND).unwrap().cancel();
     }
     // Many agents sign in at once, and no password has been verified yet.
     let names: Vec<String> = (0..5_000).map(|n| format!("agent{n}")).collect();
@@ -55,14 +62,15 @@ fn successful_sign_ins_are_not_limited() {
 
 #[test]
 fn distributed_guessing_and_password_spraying_are_limited() {
-    let attempts = Attempts::default();
+    let attempts = SignInLimiter::default();
     let spread = |n: usize| format!("198.51.{}.{}", n / 250, n % 250);
     let admitted: usize =
-        (0..100).map(|n| guess(&attempts, sign_in("ann", &spread(n), None), 10, SECOND)).sum();
-    assert_eq!(admitted as u64, FAILURES_OF_AGENT.at_once);
+        (0..100).map(|n| admitted_guesses(&attempts, sign_in("ann", &spread(n), None), 10, SECOND)).sum();
+    assert_eq!(admitted as u64, SIGN_IN_RATE_PER_ACCOUNT.burst);
     let names: Vec<String> = (0..1_000).map(|n| format!("agent{n}")).collect();
     let spray = |address| {
-        let each = names.iter().map(|name| guess(&attempts, sign_in(name, address, None), 1, SECOND));
+        let each =
+            names.iter().map(|name| admitted_guesses(&attempts, sign_in(name, address, None), 1, SECOND));
         each.sum::<usize>()
     };
     assert_eq!(spray("192.0.2.1"), 300);
@@ -71,14 +79,14 @@ fn distributed_guessing_and_password_spraying_are_limited() {
 
 #[test]
 fn the_number_of_tracked_keys_is_bounded() {
-    let attempts = Attempts::default();
-    for n in 0..3 * ATTEMPT_KEYS {
+    let attempts = SignInLimiter::default();
+    for n in 0..3 * SIGN_IN_RATE_KEYS_MAX {
         let name = format!("{n}{}", "x".repeat(1_000));
         attempts
             .begin(sign_in(&name, "127.0.0.1", Some(&name)), SECOND)
             .unwrap()
-            .good(sign_in(&name, "::1", Some(&name)), SECOND);
-        attempts.begin(sign_in(&name, "127.0.0.1", Some("other")), SECOND).unwrap().wrong(SECOND);
+            .record_success(sign_in(&name, "::1", Some(&name)), SECOND);
+        attempts.begin(sign_in(&name, "127.0.0.1", Some("other")), SECOND).unwrap().record_failure(SECOND);
     }
-    assert!(attempts.remembered() <= 2 * ATTEMPT_KEYS, "{}", attempts.remembered());
+    assert!(attempts.tracked_count() <= 2 * SIGN_IN_RATE_KEYS_MAX, "{}", attempts.tracked_count());
 }

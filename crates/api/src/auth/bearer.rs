@@ -5,7 +5,7 @@
 use axum::http::{HeaderMap, header};
 
 /// The WebSocket subprotocol that the server selects.
-pub const PROTOCOL: &str = "holdfast.v1";
+pub const SUBPROTOCOL: &str = "holdfast.v1";
 
 /// The token of a request.
 #[must_use]

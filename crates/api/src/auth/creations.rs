@@ -9,40 +9,39 @@ use std::time::Duration;
 use governor::clock::{Clock as _, DefaultClock};
 use governor::{DefaultDirectRateLimiter, DefaultKeyedRateLimiter, Quota, RateLimiter};
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::ATTEMPT_KEYS;
+use holdfast_base::limits::SIGN_IN_RATE_KEYS_MAX;
 
-use crate::http::address::network;
+use crate::http::address::rate_limit_address;
 
 /// Article searches and lists of earlier chats per minute, for one address.
 const LOOKUPS_PER_MINUTE: NonZeroU32 = NonZeroU32::new(120).expect("it is not zero");
 
 /// Session creations per minute; 0 means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Bounds {
+pub struct CreationsPerMinute {
     /// The limit for one address. Loopback addresses are exempt, because a local proxy or tool may serve many
     /// users.
     pub per_address: u32,
-    /// The limit for this node.
     pub per_node: u32,
 }
 
 /// The rate limiters for session creation.
-pub struct Creations {
+pub struct CreationLimiter {
     addresses: Option<DefaultKeyedRateLimiter<IpAddr>>,
     all: Option<DefaultDirectRateLimiter>,
     lookups: DefaultKeyedRateLimiter<IpAddr>,
 }
 
-impl std::fmt::Debug for Creations {
+impl std::fmt::Debug for CreationLimiter {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Creations")
     }
 }
 
-impl Creations {
+impl CreationLimiter {
     /// Creates rate limiters with these limits.
     #[must_use]
-    pub fn new(bounds: Bounds) -> Self {
+    pub fn new(bounds: CreationsPerMinute) -> Self {
         let quota = |count| NonZeroU32::new(count).map(Quota::per_minute);
         Self {
             addresses: quota(bounds.per_address).map(RateLimiter::keyed),
@@ -66,7 +65,7 @@ impl Creations {
     /// Counts one article search or list of earlier chats.
     pub fn count_lookup(&self, address: Option<IpAddr>) -> Result<(), Problem> {
         count_address(&self.lookups, address).map_err(|wait| {
-            crate::http::meter::shed("lookups");
+            crate::http::meter::count_shed("lookups");
             Problem::retry_after(Code::TooFast, wait.as_millis() as u64)
         })
     }
@@ -74,14 +73,16 @@ impl Creations {
 
 /// The error is the time until the next request is allowed.
 fn count_address(limiter: &DefaultKeyedRateLimiter<IpAddr>, address: Option<IpAddr>) -> Result<(), Duration> {
-    let Some(network) = address.map(network).filter(|address| !address.is_loopback()) else { return Ok(()) };
-    if limiter.len() > ATTEMPT_KEYS {
+    let Some(network) = address.map(rate_limit_address).filter(|address| !address.is_loopback()) else {
+        return Ok(());
+    };
+    if limiter.len() > SIGN_IN_RATE_KEYS_MAX {
         limiter.retain_recent();
     }
     limiter.check_key(&network).map_err(|denied| denied.wait_time_from(DefaultClock::default().now()))
 }
 
 fn reject(wait: Duration) -> Problem {
-    crate::http::meter::shed("creations");
+    crate::http::meter::count_shed("creations");
     Problem::retry_after(Code::TooManySessions, u64::try_from(wait.as_millis()).unwrap_or(60_000))
 }

@@ -4,9 +4,9 @@ use std::net::IpAddr;
 
 use holdfast_api_types::errors::{Code, Problem};
 
-use super::creations::{Bounds, Creations};
+use super::creations::{CreationLimiter, CreationsPerMinute};
 
-fn from(creations: &Creations, address: &str) -> Result<(), Code> {
+fn from(creations: &CreationLimiter, address: &str) -> Result<(), Code> {
     let address: IpAddr = address.parse().unwrap();
     creations.count(Some(address)).map_err(|problem: Problem| {
         assert!(problem.retry_ms.is_some_and(|wait| (1..=60_000).contains(&wait)), "{problem:?}");
@@ -16,7 +16,7 @@ fn from(creations: &Creations, address: &str) -> Result<(), Code> {
 
 #[test]
 fn one_address_cannot_use_up_the_quota_of_another() {
-    let creations = Creations::new(Bounds { per_address: 3, per_node: 0 });
+    let creations = CreationLimiter::new(CreationsPerMinute { per_address: 3, per_node: 0 });
     for _ in 0..3 {
         assert_eq!(from(&creations, "192.0.2.1"), Ok(()));
     }
@@ -31,7 +31,7 @@ fn one_address_cannot_use_up_the_quota_of_another() {
 
 #[test]
 fn addresses_of_one_ipv6_network_share_a_limit() {
-    let creations = Creations::new(Bounds { per_address: 1, per_node: 0 });
+    let creations = CreationLimiter::new(CreationsPerMinute { per_address: 1, per_node: 0 });
     assert_eq!(from(&creations, "2001:db8:0:1::1"), Ok(()));
     assert_eq!(from(&creations, "2001:db8:0:1:ffff::2"), Err(Code::TooManySessions));
     assert_eq!(from(&creations, "2001:db8:0:2::1"), Ok(()));
@@ -39,7 +39,7 @@ fn addresses_of_one_ipv6_network_share_a_limit() {
 
 #[test]
 fn loopback_is_subject_only_to_the_node_limit() {
-    let creations = Creations::new(Bounds { per_address: 1, per_node: 3 });
+    let creations = CreationLimiter::new(CreationsPerMinute { per_address: 1, per_node: 3 });
     for address in ["127.0.0.1", "::1", "127.0.0.1"] {
         assert_eq!(from(&creations, address), Ok(()), "{address}");
     }
@@ -48,6 +48,6 @@ fn loopback_is_subject_only_to_the_node_limit() {
 
 #[test]
 fn zero_means_unlimited() {
-    let creations = Creations::new(Bounds::default());
+    let creations = CreationLimiter::new(CreationsPerMinute::default());
     assert!((0..10_000).all(|_| from(&creations, "192.0.2.1").is_ok() && creations.count(None).is_ok()));
 }

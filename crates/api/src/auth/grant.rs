@@ -6,31 +6,26 @@ use super::renewal::Renewal;
 
 /// The credential that a staff request presented.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Holder {
-    /// A signed-in agent.
+pub enum StaffCredential {
     Agent {
         agent: AgentId,
-        /// The device of the sign-in.
         device: String,
         /// The sign-in that the token belongs to.
         renewal: Renewal,
     },
-    /// An API key.
-    Key {
-        /// Its name in the configuration.
+    ApiKey {
         name: String,
         /// A fingerprint of the key's hash, which invalidates the grant when the key is replaced.
-        mark: u64,
+        key_fingerprint: u64,
     },
 }
 
 /// A credential, and the rights that it had at admission.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grant {
-    /// The credential.
-    pub holder: Holder,
+    pub credential: StaffCredential,
     /// Fingerprint of the roles and units.
-    pub rights: u64,
+    pub rights_fingerprint: u64,
     /// When the token expires. `None` for API keys, and for sockets and links, which track their own expiry.
-    pub expires: Option<Time>,
+    pub expires_at: Option<Time>,
 }

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::IDENTITY_LEEWAY;
+use holdfast_base::limits::IDENTITY_LEEWAY_SECS;
 use holdfast_base::types::Time;
 use holdfast_config::center::Service;
 use holdfast_domain::contact::{limits, signed};
@@ -27,8 +27,11 @@ impl Claims {
     /// claim with an unexpected type or format is ignored, because a website may use the claim's name for
     /// something else.
     fn identifiers(&self) -> BTreeMap<String, String> {
-        let claims =
-            [("customer", signed::CUSTOMER), ("email", signed::EMAIL), ("phone_number", signed::PHONE)];
+        let claims = [
+            ("customer", signed::CUSTOMER_NUMBER_KEY),
+            ("email", signed::EMAIL_KEY),
+            ("phone_number", signed::PHONE_KEY),
+        ];
         let read = |(claim, key): (&str, &str)| {
             let flag = self.others.get(&format!("{claim}_verified"));
             let is_verified =
@@ -52,11 +55,11 @@ pub struct Identity {
 
 /// Verifies a signed identity, and returns only its subject.
 pub fn verify(service: &Service, jwt: &str, now: Time) -> Result<String, Problem> {
-    read(service, jwt, now).map(|identity| identity.subject)
+    verify_identity(service, jwt, now).map(|identity| identity.subject)
 }
 
 /// Verifies a signed identity, and returns its subject and identifiers.
-pub fn read(service: &Service, jwt: &str, now: Time) -> Result<Identity, Problem> {
+pub fn verify_identity(service: &Service, jwt: &str, now: Time) -> Result<Identity, Problem> {
     let reject = |detail: &'static str| Problem::field(Code::IdentityInvalid, "identity", detail);
     let key = service
         .identity_key
@@ -83,10 +86,10 @@ pub fn read(service: &Service, jwt: &str, now: Time) -> Result<Identity, Problem
         let detail = format!("the identity {what} {seconds:.0} seconds by this server's clock");
         Problem::field(Code::IdentityInvalid, "identity", detail)
     };
-    if now >= claims.exp + IDENTITY_LEEWAY {
+    if now >= claims.exp + IDENTITY_LEEWAY_SECS {
         return Err(by_clock("has been expired for", now - claims.exp));
     }
-    if let Some(nbf) = claims.nbf.filter(|nbf| *nbf > now + IDENTITY_LEEWAY) {
+    if let Some(nbf) = claims.nbf.filter(|nbf| *nbf > now + IDENTITY_LEEWAY_SECS) {
         return Err(by_clock("is not valid for another", nbf - now));
     }
     if claims.sub.is_empty() || claims.sub.len() > 256 {

@@ -10,7 +10,7 @@ use super::token::{Claim, Purpose, Signer};
 pub fn sign(secret: &[u8; 32], link: Link, expires: Time) -> String {
     let claim = match link {
         Link::Resume(session, party) => Claim::Resume { session, party },
-        Link::Emailed(session, party, address) => {
+        Link::ResumeAddress(session, party, address) => {
             Claim::Emailed { session, party, address, purpose: Purpose::Resume }
         }
         Link::UnsubscribeAddress(session, party, address) => {

@@ -6,8 +6,8 @@ use argon2::password_hash::{Error as HashError, PasswordHasher as _, PasswordVer
 use argon2::{Argon2, Params};
 use aws_lc_rs::digest::{SHA256, digest};
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::{PASSWORDS_AT_ONCE, PASSWORDS_WAITING};
-use holdfast_text::normalize::composed;
+use holdfast_base::limits::{CONCURRENT_PASSWORD_CHECKS, QUEUED_PASSWORD_CHECKS_MAX};
+use holdfast_text::normalize::to_nfc;
 use tokio::sync::Semaphore;
 
 /// A hash that matches no password. Its Argon2 parameters are those of `holdfast hash-password`.
@@ -15,7 +15,7 @@ const DUMMY_HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$
                       1QYpT5NC3VV7Zc0gn8TyV0FTm2Y3GbmNBUwjYXh7b5E";
 
 /// The shortest password that is accepted, in characters.
-pub const MIN_CHARS: usize = 8;
+pub const PASSWORD_CHARS_MIN: usize = 8;
 
 /// The Argon2 parameters for temporary passwords. One request may generate thousands of passwords, so hashing
 /// must be fast. A slow hash is unnecessary, because each password has 100 random bits.
@@ -32,15 +32,14 @@ const TEMPORARY_ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 pub struct TemporaryPassword {
     /// Four groups of five characters, such as `7k2mq-x9d4h-03bzr-tn6wf`.
     pub password: String,
-    /// Its Argon2id hash.
     pub hash: String,
 }
 
 /// Derives a temporary password from 128 secret random bits. The same bits give the same password and hash.
 /// The function takes only microseconds.
 #[must_use]
-pub fn temporary(random: u128) -> TemporaryPassword {
-    let password = readable(random);
+pub fn derive_temporary(random: u128) -> TemporaryPassword {
+    let password = format_in_groups(random);
     let salt = digest(&SHA256, &random.to_be_bytes());
     let hash =
         Argon2::from(TEMPORARY_PARAMS).hash_password_with_salt(password.as_bytes(), &salt.as_ref()[..16]);
@@ -51,7 +50,7 @@ pub fn temporary(random: u128) -> TemporaryPassword {
 }
 
 /// Formats 100 bits of `random` as four groups of five characters.
-pub(super) fn readable(random: u128) -> String {
+pub(super) fn format_in_groups(random: u128) -> String {
     let character = |index: usize| char::from(TEMPORARY_ALPHABET[(random >> (5 * index)) as usize % 32]);
     let groups: Vec<String> =
         (0..4).map(|group| (5 * group..5 * group + 5).map(character).collect()).collect();
@@ -60,7 +59,7 @@ pub(super) fn readable(random: u128) -> String {
 
 /// Hashes a password that a user chose, and returns the hash in PHC format. Blocks for about 50 ms.
 pub fn hash(password: &str) -> Result<String, HashError> {
-    Ok(Argon2::default().hash_password(composed(password).as_bytes())?.to_string())
+    Ok(Argon2::default().hash_password(to_nfc(password).as_bytes())?.to_string())
 }
 
 /// Verifies and hashes passwords, a few at a time.
@@ -73,8 +72,8 @@ pub struct Passwords {
 impl Default for Passwords {
     fn default() -> Self {
         Self {
-            running: Semaphore::new(PASSWORDS_AT_ONCE),
-            admitted: Semaphore::new(PASSWORDS_AT_ONCE + PASSWORDS_WAITING),
+            running: Semaphore::new(CONCURRENT_PASSWORD_CHECKS),
+            admitted: Semaphore::new(CONCURRENT_PASSWORD_CHECKS + QUEUED_PASSWORD_CHECKS_MAX),
         }
     }
 }
@@ -105,7 +104,7 @@ impl Passwords {
 
     async fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Result<T, Problem> {
         let Ok(_admitted) = self.admitted.try_acquire() else {
-            return Err(crate::http::meter::busy("sign_ins", 2_000));
+            return Err(crate::http::meter::reject_as_busy("sign_ins", 2_000));
         };
         let _running = self.running.acquire().await.map_err(|_| Problem::from(Code::Closing))?;
         blocking(work).await.ok_or_else(|| Code::Internal.into())
@@ -121,7 +120,7 @@ fn matches(hash: &str, password: &str) -> bool {
     let Ok(hash) = PasswordHash::new(hash) else { return false };
     let verify = |password: &str| Argon2::default().verify_password(password.as_bytes(), &hash).is_ok();
     // Keyboards produce accented characters in either composed or decomposed form.
-    let composed = composed(password);
+    let composed = to_nfc(password);
     verify(password) || (composed != password && verify(&composed))
 }
 

@@ -16,7 +16,12 @@ fn claims() -> Vec<Claim> {
     let session = SessionId([7; 16]);
     vec![
         Claim::Customer { session, party: PartyId(3) },
-        Claim::Staff { agent: AgentId("ann".into()), device: "desk".into(), password: 9, until: None },
+        Claim::Staff {
+            agent: AgentId("ann".into()),
+            device: "desk".into(),
+            sign_in_fingerprint: 9,
+            renewable_until: None,
+        },
         Claim::Invitation { session, nick: None },
         Claim::Invitation { session, nick: Some("Zoë 👋".into()) },
     ]
@@ -28,8 +33,8 @@ fn a_token_returns_its_claim_until_it_expires() {
     for claim in claims() {
         let token = signer.sign(&claim, LATER);
         assert!(token.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-' || b == b'_'));
-        assert_eq!(signer.open(&token, Time(1_999)), Ok((claim, LATER)));
-        assert_eq!(signer.open(&token, LATER), Err(Code::TokenExpired));
+        assert_eq!(signer.verify(&token, Time(1_999)), Ok((claim, LATER)));
+        assert_eq!(signer.verify(&token, LATER), Err(Code::TokenExpired));
     }
 }
 
@@ -37,34 +42,34 @@ fn a_token_returns_its_claim_until_it_expires() {
 fn a_modified_foreign_or_truncated_token_is_rejected() {
     let signer = Signer::new(&[1; 32]);
     let token = signer.sign(&claims()[0], LATER);
-    assert_eq!(Signer::new(&[2; 32]).open(&token, Time(0)), Err(Code::TokenInvalid));
+    assert_eq!(Signer::new(&[2; 32]).verify(&token, Time(0)), Err(Code::TokenInvalid));
     for at in 0..token.len() {
         let mut bytes = token.clone().into_bytes();
         bytes[at] = if bytes[at] == b'A' { b'B' } else { b'A' };
         assert_eq!(
-            signer.open(&String::from_utf8(bytes).unwrap(), Time(0)),
+            signer.verify(&String::from_utf8(bytes).unwrap(), Time(0)),
             Err(Code::TokenInvalid),
             "at {at}"
         );
-        assert_eq!(signer.open(&token[..at], Time(0)), Err(Code::TokenInvalid), "cut at {at}");
+        assert_eq!(signer.verify(&token[..at], Time(0)), Err(Code::TokenInvalid), "cut at {at}");
     }
-    assert_eq!(signer.open(&"A".repeat(100_000), Time(0)), Err(Code::TokenInvalid));
+    assert_eq!(signer.verify(&"A".repeat(100_000), Time(0)), Err(Code::TokenInvalid));
 }
 
 #[test]
 fn the_customer_key_neither_signs_nor_verifies_staff_tokens() {
     let node = Signer::new(&[1; 32]);
-    let edge = Signer::of_customers(&customers_key(&[1; 32]));
+    let edge = Signer::for_customers(&customers_key(&[1; 32]));
     for claim in claims() {
         let is_staff = matches!(claim, Claim::Staff { .. });
         let good = if is_staff { Err(Code::TokenInvalid) } else { Ok((claim.clone(), LATER)) };
-        assert_eq!(node.open(&edge.sign(&claim, LATER), Time(0)), good, "made by an edge: {claim:?}");
-        assert_eq!(edge.open(&node.sign(&claim, LATER), Time(0)), good, "shown to an edge: {claim:?}");
+        assert_eq!(node.verify(&edge.sign(&claim, LATER), Time(0)), good, "made by an edge: {claim:?}");
+        assert_eq!(edge.verify(&node.sign(&claim, LATER), Time(0)), good, "shown to an edge: {claim:?}");
     }
     let next = Signer::new(&[2; 32]);
-    edge.renew(&customers_key(&[2; 32]));
-    assert_eq!(edge.open(&next.sign(&claims()[0], LATER), Time(0)), Ok((claims()[0].clone(), LATER)));
-    assert_eq!(edge.open(&node.sign(&claims()[0], LATER), Time(0)), Err(Code::TokenInvalid));
+    edge.set_customer_key(&customers_key(&[2; 32]));
+    assert_eq!(edge.verify(&next.sign(&claims()[0], LATER), Time(0)), Ok((claims()[0].clone(), LATER)));
+    assert_eq!(edge.verify(&node.sign(&claims()[0], LATER), Time(0)), Err(Code::TokenInvalid));
 }
 
 #[test]

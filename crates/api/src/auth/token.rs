@@ -17,9 +17,9 @@ use holdfast_base::limits::TOKEN_BYTES;
 use holdfast_base::types::{AgentId, PartyId, SessionId, Time};
 use holdfast_mail::credentials::Credential;
 use holdfast_runtime::Runtime;
-use holdfast_store::status::{KeyRing, RETIRED_KEYS_KEPT, StatusCell, StoreStatus};
+use holdfast_store::status::{KeyRing, RETIRED_KEY_RETENTION_MS, StatusCell, StoreStatus};
 
-use super::grant::{Grant, Holder};
+use super::grant::{Grant, StaffCredential};
 use super::renewal::Renewal;
 
 const TAG_BYTES: usize = 32;
@@ -35,10 +35,10 @@ pub enum Claim {
         device: String,
         /// A fingerprint of the password or other sign-in method. The token becomes invalid when this
         /// fingerprint no longer matches.
-        password: u64,
+        sign_in_fingerprint: u64,
         /// The time until which the token can be renewed. Set only if the token's lifetime is shorter than a
         /// working day.
-        until: Option<Time>,
+        renewable_until: Option<Time>,
     },
     /// The right to join one session as its customer.
     Invitation {
@@ -71,21 +71,16 @@ pub enum Purpose {
 /// The file that a download link refers to.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SharedFile {
-    /// The conversation in which the file was shared.
     pub session: SessionId,
-    /// The key of the stored file.
     pub key: u128,
-    /// The file's size.
     pub bytes: u64,
-    /// The file's media type.
     pub mime: String,
-    /// The file's name.
     pub name: String,
     /// The grant of the staff member who requested the link. The link works only while this grant is valid.
     pub grant: Option<Box<Grant>>,
     /// Set if the agent requested access to `session` on the basis of another conversation of the same
     /// customer. This field names that other conversation. The link works only while the agent handles it.
-    pub through: Option<SessionId>,
+    pub through_session: Option<SessionId>,
 }
 
 impl Claim {
@@ -135,7 +130,7 @@ impl Signer {
     /// A signer that has only the customer key. The staff key is random, so this signer can neither verify
     /// nor issue the cluster's staff tokens.
     #[must_use]
-    pub fn of_customers(customers: &[u8; 32]) -> Self {
+    pub fn for_customers(customers: &[u8; 32]) -> Self {
         Self {
             customers: ArcSwap::from_pointee(key(customers)),
             staff: key(&random_secret()),
@@ -146,12 +141,12 @@ impl Signer {
     /// Makes the signer follow key rotations. By default, a signer uses only the keys derived from the
     /// cluster's secret.
     #[must_use]
-    pub fn rotating(self, status: StatusCell, runtime: Arc<dyn Runtime>) -> Self {
+    pub fn with_rotation(self, status: StatusCell, runtime: Arc<dyn Runtime>) -> Self {
         Self { rotation: Some((status, runtime)), ..self }
     }
 
     /// Replaces the customer key.
-    pub fn renew(&self, customers: &[u8; 32]) {
+    pub fn set_customer_key(&self, customers: &[u8; 32]) {
         self.customers.store(Arc::new(key(customers)));
     }
 
@@ -169,13 +164,13 @@ impl Signer {
         let rotated = self
             .rotation
             .as_ref()
-            .and_then(|(status, runtime)| ring(&status.get(), kind).signing(runtime.now()));
+            .and_then(|(status, runtime)| ring(&status.get(), kind).signing_secret(runtime.now()));
         self.with_secret(kind, rotated, run)
     }
 
     /// Whether `verify` succeeds with any key that is valid for this kind of token. Also tries the keys that
     /// expired within the last `grace` milliseconds.
-    fn any_key(&self, kind: Credential, grace: u64, verify: impl Fn(&hmac::Key) -> bool) -> bool {
+    fn verify_with_any_key(&self, kind: Credential, grace: u64, verify: impl Fn(&hmac::Key) -> bool) -> bool {
         let Some((status, runtime)) = &self.rotation else { return self.with_secret(kind, None, verify) };
         let now = Time(runtime.now().0.saturating_sub(grace));
         ring(&status.get(), kind).accepts(now, |rotated| self.with_secret(kind, rotated, &verify))
@@ -216,13 +211,13 @@ impl Signer {
     /// Whether [`Self::sign_detached`] produced `token` with a key that is still accepted.
     #[must_use]
     pub fn verify_detached(&self, token: &str, kind: Credential, parts: &[&str], expires: Time) -> bool {
-        self.any_key(Credential::Staff, 0, |key| {
+        self.verify_with_any_key(Credential::Staff, 0, |key| {
             verify_slices_are_equal(detached(key, kind, parts, expires).as_bytes(), token.as_bytes()).is_ok()
         })
     }
 
     /// Verifies a token's signature and expiry, and returns its claim and expiry time.
-    pub fn open(&self, token: &str, now: Time) -> Result<(Claim, Time), Code> {
+    pub fn verify(&self, token: &str, now: Time) -> Result<(Claim, Time), Code> {
         if token.len() > TOKEN_BYTES {
             return Err(Code::TokenInvalid);
         }
@@ -234,8 +229,8 @@ impl Signer {
         // link.
         let unsubscribes = kind == Credential::Unsubscribe
             || kind == Credential::Emailed && body.ends_with(&[Purpose::Unsubscribe as u8]);
-        let grace = if unsubscribes { RETIRED_KEYS_KEPT } else { 0 };
-        if !self.any_key(kind, grace, |key| hmac::verify(key, body, tag).is_ok()) {
+        let grace = if unsubscribes { RETIRED_KEY_RETENTION_MS } else { 0 };
+        if !self.verify_with_any_key(kind, grace, |key| hmac::verify(key, body, tag).is_ok()) {
             return Err(Code::TokenInvalid);
         }
         let (claim, expires) = read(kind, &body[1..]).ok_or(Code::TokenInvalid)?;
@@ -312,7 +307,7 @@ fn write(out: &mut Vec<u8>, claim: &Claim) {
             out.extend_from_slice(&party.0.to_be_bytes());
             out.extend_from_slice(&address.to_be_bytes());
         }
-        Claim::Staff { agent, device, password, until } => {
+        Claim::Staff { agent, device, sign_in_fingerprint: password, renewable_until: until } => {
             out.extend_from_slice(&password.to_be_bytes());
             text(out, &agent.0);
             text(out, device);
@@ -331,24 +326,24 @@ fn write(out: &mut Vec<u8>, claim: &Claim) {
             text(out, &file.mime);
             text(out, &file.name);
             file.grant.iter().for_each(|grant| write_grant(out, grant));
-            file.through.iter().for_each(|session| out.extend_from_slice(&session.0));
+            file.through_session.iter().for_each(|session| out.extend_from_slice(&session.0));
         }
     }
 }
 
 fn write_grant(out: &mut Vec<u8>, grant: &Grant) {
-    out.extend_from_slice(&grant.rights.to_be_bytes());
-    match &grant.holder {
-        Holder::Key { name, mark } => {
+    out.extend_from_slice(&grant.rights_fingerprint.to_be_bytes());
+    match &grant.credential {
+        StaffCredential::ApiKey { name, key_fingerprint: mark } => {
             out.extend_from_slice(&mark.to_be_bytes());
             text(out, name);
         }
-        Holder::Agent { agent, device, renewal } => {
-            out.extend_from_slice(&renewal.mark.to_be_bytes());
+        StaffCredential::Agent { agent, device, renewal } => {
+            out.extend_from_slice(&renewal.fingerprint.to_be_bytes());
             text(out, &agent.0);
             text(out, device);
-            out.extend_from_slice(&renewal.until.0.to_be_bytes());
-            out.push(u8::from(renewal.is_short));
+            out.extend_from_slice(&renewal.renewable_until.0.to_be_bytes());
+            out.push(u8::from(renewal.is_short_lived));
         }
     }
 }
@@ -358,15 +353,20 @@ fn read_grant(rest: &mut &[u8]) -> Option<Grant> {
     let mark = u64::from_be_bytes(take(rest)?);
     let name = take_text(rest)?;
     if rest.is_empty() {
-        return Some(Grant { holder: Holder::Key { name, mark }, rights, expires: None });
+        return Some(Grant {
+            credential: StaffCredential::ApiKey { name, key_fingerprint: mark },
+            rights_fingerprint: rights,
+            expires_at: None,
+        });
     }
     let device = take_text(rest)?;
     let until = Time(u64::from_be_bytes(take(rest)?));
-    let renewal = Renewal { mark, until, is_short: take::<1>(rest)? == [1] };
+    let renewal =
+        Renewal { fingerprint: mark, renewable_until: until, is_short_lived: take::<1>(rest)? == [1] };
     Some(Grant {
-        holder: Holder::Agent { agent: AgentId(name), device, renewal },
-        rights,
-        expires: Some(until),
+        credential: StaffCredential::Agent { agent: AgentId(name), device, renewal },
+        rights_fingerprint: rights,
+        expires_at: Some(until),
     })
 }
 
@@ -406,10 +406,14 @@ fn read(kind: Credential, mut rest: &[u8]) -> Option<(Claim, Time)> {
             address: u64::from_be_bytes(take(&mut rest)?),
         },
         Credential::Staff => Claim::Staff {
-            password: u64::from_be_bytes(take(&mut rest)?),
+            sign_in_fingerprint: u64::from_be_bytes(take(&mut rest)?),
             agent: AgentId(take_text(&mut rest)?),
             device: take_text(&mut rest)?,
-            until: if rest.is_empty() { None } else { Some(Time(u64::from_be_bytes(take(&mut rest)?))) },
+            renewable_until: if rest.is_empty() {
+                None
+            } else {
+                Some(Time(u64::from_be_bytes(take(&mut rest)?)))
+            },
         },
         Credential::Invitation => {
             let session = SessionId(take(&mut rest)?);
@@ -423,7 +427,7 @@ fn read(kind: Credential, mut rest: &[u8]) -> Option<(Claim, Time)> {
             mime: take_text(&mut rest)?,
             name: take_text(&mut rest)?,
             grant: if rest.is_empty() { None } else { Some(Box::new(read_grant(&mut rest)?)) },
-            through: if rest.is_empty() { None } else { Some(SessionId(take(&mut rest)?)) },
+            through_session: if rest.is_empty() { None } else { Some(SessionId(take(&mut rest)?)) },
         }),
         Credential::Account => return None,
     };

@@ -9,7 +9,7 @@ use ipnet::IpNet;
 /// The address that identifies a client in rate limits. An IPv6 address is reduced to its /64 prefix, because
 /// providers assign a whole /64 to one customer.
 #[must_use]
-pub fn network(address: IpAddr) -> IpAddr {
+pub fn rate_limit_address(address: IpAddr) -> IpAddr {
     match address.to_canonical() {
         IpAddr::V6(long) if !long.is_loopback() => {
             Ipv6Addr::from_bits(long.to_bits() & (u128::MAX << 64)).into()
@@ -20,9 +20,9 @@ pub fn network(address: IpAddr) -> IpAddr {
 
 /// The proxies that are trusted to report the client's address.
 #[derive(Clone, Debug, Default)]
-pub struct Proxies(Vec<IpNet>);
+pub struct TrustedProxies(Vec<IpNet>);
 
-impl Proxies {
+impl TrustedProxies {
     /// Trusts the proxies in these networks.
     #[must_use]
     pub const fn new(networks: Vec<IpNet>) -> Self {
@@ -36,15 +36,16 @@ impl Proxies {
     /// The client's address: the last hop that is not a trusted proxy. If `X-Forwarded-For` and `Forwarded`
     /// disagree, both headers are ignored. The client may have forged either header.
     #[must_use]
-    pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
+    pub fn client_address(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
         let peer = peer.to_canonical();
         if !self.is_trusted(peer) {
             return peer;
         }
         let plain = headers.get_all("x-forwarded-for").iter().filter_map(|line| line.to_str().ok());
-        let plain = self.last(peer, plain.flat_map(|line| line.split(',')).map(hop));
+        let plain = self.last_untrusted_hop(peer, plain.flat_map(|line| line.split(',')).map(parse_hop));
         let named = headers.get_all(header::FORWARDED).iter().filter_map(|line| line.to_str().ok());
-        let named = self.last(peer, named.flat_map(|line| line.split(',')).map(forwarded));
+        let named =
+            self.last_untrusted_hop(peer, named.flat_map(|line| line.split(',')).map(parse_forwarded));
         match (plain, named) {
             (Some(one), Some(other)) if one != other => peer,
             (one, other) => one.or(other).unwrap_or(peer),
@@ -52,7 +53,7 @@ impl Proxies {
     }
 
     /// The last untrusted hop; `None` if there are no hops. The search stops at a hop that cannot be parsed.
-    fn last(&self, peer: IpAddr, hops: impl Iterator<Item = Option<IpAddr>>) -> Option<IpAddr> {
+    fn last_untrusted_hop(&self, peer: IpAddr, hops: impl Iterator<Item = Option<IpAddr>>) -> Option<IpAddr> {
         let hops: Vec<Option<IpAddr>> = hops.collect();
         let mut nearest = None;
         for hop in hops.iter().rev() {
@@ -67,7 +68,7 @@ impl Proxies {
 }
 
 /// Parses a forwarded address, which may have a port and brackets.
-fn hop(text: &str) -> Option<IpAddr> {
+fn parse_hop(text: &str) -> Option<IpAddr> {
     let text = text.trim().trim_matches('"');
     let bare =
         text.strip_prefix('[').and_then(|rest| rest.split_once(']')).map_or(text, |(inside, _)| inside);
@@ -76,8 +77,8 @@ fn hop(text: &str) -> Option<IpAddr> {
 }
 
 /// Parses the `for` parameter of one element of the `Forwarded` header (RFC 7239).
-fn forwarded(element: &str) -> Option<IpAddr> {
+fn parse_forwarded(element: &str) -> Option<IpAddr> {
     let pairs = element.split(';').filter_map(|pair| pair.split_once('='));
     let (_, client) = pairs.into_iter().find(|(name, _)| name.trim().eq_ignore_ascii_case("for"))?;
-    hop(client)
+    parse_hop(client)
 }

@@ -4,8 +4,8 @@
 use axum::extract::{FromRequest, Request};
 use axum::http::{HeaderMap, header};
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::WIRE_BYTES;
-use holdfast_text::normalize::hint;
+use holdfast_base::limits::REQUEST_BYTES_MAX;
+use holdfast_text::normalize::did_you_mean;
 use serde::de::DeserializeOwned;
 
 use super::buffer;
@@ -19,7 +19,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Body<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, _: &S) -> Result<Self, Problem> {
-        read_json(request, WIRE_BYTES).await.map(Self)
+        read_json(request, REQUEST_BYTES_MAX).await.map(Self)
     }
 }
 
@@ -61,7 +61,7 @@ fn reject(path: &str, error: &serde_json::Error) -> Problem {
     let small = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
     let field = if path == "." { field_in_message(&error.to_string()) } else { Some(path.to_owned()) };
     Problem {
-        detail: describe(path, &error.to_string()).into(),
+        detail: error_message(path, &error.to_string()).into(),
         field: field.map(Into::into),
         position: Some((small(error.line()), small(error.column()))),
         ..Code::MalformedJson.into()
@@ -70,12 +70,12 @@ fn reject(path: &str, error: &serde_json::Error) -> Problem {
 
 /// The error message for the client's developer. The message names the field. For an unknown field, the
 /// message also suggests the closest known name.
-fn describe(path: &str, message: &str) -> String {
+fn error_message(path: &str, message: &str) -> String {
     let (message, place) = message.split_once(" at line ").unwrap_or((message, ""));
     let mut words = message.split('`').skip(1).step_by(2);
     if let Some(unknown) = words.next().filter(|_| message.starts_with("unknown ")) {
         let known: Vec<&str> = words.collect();
-        let hint = hint(unknown, known.iter().copied());
+        let hint = did_you_mean(unknown, known.iter().copied());
         let stop = if hint.is_empty() { "." } else { "" };
         return format!("`{unknown}` is unknown{hint}{stop} Expected one of: {}", known.join(", "));
     }

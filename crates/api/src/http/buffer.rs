@@ -4,7 +4,7 @@
 use axum::body::{Body, BodyDataStream, Bytes, HttpBody as _};
 use futures_util::{StreamExt as _, stream};
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::REPEAT_AFTER;
+use holdfast_base::limits::RESEND_INTERVAL_MS;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::meter;
@@ -14,14 +14,14 @@ use super::meter;
 pub const UNMETERED_BYTES: usize = 16 * 1024;
 
 /// The memory budget for all buffered request bodies, in bytes.
-pub static REQUESTS: Semaphore = Semaphore::const_new(64 << 20);
+pub static REQUEST_BODY_BUDGET: Semaphore = Semaphore::const_new(64 << 20);
 
 /// Reads a whole body. A body that declares a length above the limit is rejected without being read.
 ///
 /// # Errors
 /// The body is too large or incomplete, or the budget is exhausted.
 pub async fn read(body: Body, limit: usize) -> Result<Bytes, Problem> {
-    let whole = Reader::new(body).finish(limit, &REQUESTS).await?;
+    let whole = Reader::new(body).finish(limit, &REQUEST_BODY_BUDGET).await?;
     whole.ok_or_else(|| Problem::too_large("body", limit as u64))
 }
 
@@ -30,7 +30,7 @@ pub struct Reader {
     declared: Option<usize>,
     buffer: Buffer,
     /// Bytes that were received beyond the `size` that was passed to `fill`.
-    unread: Bytes,
+    surplus: Bytes,
     rest: BodyDataStream,
 }
 
@@ -52,7 +52,7 @@ impl Reader {
     #[must_use]
     pub fn new(body: Body) -> Self {
         let declared = body.size_hint().exact().map(|bytes| usize::try_from(bytes).unwrap_or(usize::MAX));
-        Self { declared, buffer: Buffer::default(), unread: Bytes::new(), rest: body.into_data_stream() }
+        Self { declared, buffer: Buffer::default(), surplus: Bytes::new(), rest: body.into_data_stream() }
     }
 
     /// Reads until `size` bytes are in memory, and returns whether the whole body has been read.
@@ -61,17 +61,17 @@ impl Reader {
     /// The body is incomplete, or the budget is exhausted.
     pub async fn fill(&mut self, size: usize, budget: &'static Semaphore) -> Result<bool, Problem> {
         loop {
-            while self.unread.is_empty() {
+            while self.surplus.is_empty() {
                 let Some(chunk) = self.rest.next().await else { return Ok(true) };
-                self.unread = chunk.map_err(|_| Code::BodyIncomplete)?;
+                self.surplus = chunk.map_err(|_| Code::BodyIncomplete)?;
             }
             let wanted = size.saturating_sub(self.buffer.data.len());
             if wanted == 0 {
                 return Ok(false);
             }
-            let mut chunk = std::mem::take(&mut self.unread);
+            let mut chunk = std::mem::take(&mut self.surplus);
             if chunk.len() > wanted {
-                self.unread = chunk.split_off(wanted);
+                self.surplus = chunk.split_off(wanted);
             }
             self.buffer.append(&chunk, size.min(self.declared.unwrap_or(size)), budget)?;
         }
@@ -104,7 +104,7 @@ impl Reader {
 
     /// Rebuilds the whole body: the buffered bytes come first, and the remainder is streamed.
     pub fn into_body(self) -> Body {
-        let beginning = [Bytes::from_owner(self.buffer), self.unread];
+        let beginning = [Bytes::from_owner(self.buffer), self.surplus];
         Body::from_stream(stream::iter(beginning.map(Ok)).chain(self.rest))
     }
 }
@@ -133,12 +133,12 @@ impl Buffer {
 /// # Errors
 /// The budget is exhausted.
 pub fn reserve(bytes: usize) -> Result<SemaphorePermit<'static>, Problem> {
-    acquire(&REQUESTS, bytes.saturating_sub(UNMETERED_BYTES))
+    acquire(&REQUEST_BODY_BUDGET, bytes.saturating_sub(UNMETERED_BYTES))
 }
 
 fn acquire(budget: &'static Semaphore, bytes: usize) -> Result<SemaphorePermit<'static>, Problem> {
     u32::try_from(bytes)
         .ok()
         .and_then(|bytes| budget.try_acquire_many(bytes).ok())
-        .ok_or_else(|| meter::busy("bodies", REPEAT_AFTER))
+        .ok_or_else(|| meter::reject_as_busy("bodies", RESEND_INTERVAL_MS))
 }

@@ -14,13 +14,13 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_runtime::Runtime;
 use tokio::sync::mpsc;
 
-use super::limiter::Turn;
+use super::limiter::LimiterPermit;
 
 /// A download is aborted if the client takes longer than this for one piece.
-const STALLED_AFTER: Duration = Duration::from_secs(60);
+const STALL_TIMEOUT: Duration = Duration::from_secs(60);
 const PIECE_BYTES: usize = 64 << 10;
 /// A response of up to this size is sent whole, and needs no turn while the client reads it.
-const WHOLE_BYTES: usize = 1 << 20;
+const UNSTREAMED_BYTES_MAX: usize = 1 << 20;
 
 /// The producing end of a download.
 pub struct BodySender {
@@ -59,14 +59,14 @@ impl BodySender {
         tokio::select! {
             biased;
             sent = self.pieces.send(piece) => sent.is_ok(),
-            () = self.runtime.sleep(STALLED_AFTER) => false,
+            () = self.runtime.sleep(STALL_TIMEOUT) => false,
         }
     }
 }
 
-impl Turn {
+impl LimiterPermit {
     /// Runs `produce` on another thread, no faster than the client reads. A failure within the first
-    /// [`WHOLE_BYTES`] is an ordinary error, and a later one aborts the body.
+    /// [`UNSTREAMED_BYTES_MAX`] is an ordinary error, and a later one aborts the body.
     pub async fn stream(
         self,
         runtime: &Arc<dyn Runtime>,
@@ -90,12 +90,12 @@ impl Turn {
 
     /// Keeps the turn until a large, complete response is sent. In one piece it would count against the budget
     /// for unread output, which would then disconnect clients that are reading.
-    pub(super) async fn deliver(
+    pub(super) async fn send_in_pieces(
         self,
         runtime: &Arc<dyn Runtime>,
         response: Response,
     ) -> Result<Response, Problem> {
-        if response.body().size_hint().exact().is_none_or(|bytes| bytes <= WHOLE_BYTES as u64) {
+        if response.body().size_hint().exact().is_none_or(|bytes| bytes <= UNSTREAMED_BYTES_MAX as u64) {
             return Ok(response);
         }
         let (mut parts, body) = response.into_parts();
@@ -120,7 +120,6 @@ impl Turn {
     }
 }
 
-/// The response with a body of JSON.
 pub(crate) fn json_response(body: Body) -> Response {
     ([(header::CONTENT_TYPE, "application/json")], body).into_response()
 }
@@ -146,7 +145,7 @@ pub struct BodyWriter {
     buffer: Vec<u8>,
     blocks: mpsc::Sender<Block>,
     /// The thread outlives a request whose client disconnects.
-    _turn: Turn,
+    _turn: LimiterPermit,
 }
 
 impl BodyWriter {
@@ -165,7 +164,7 @@ impl Write for BodyWriter {
 
     fn write_all(&mut self, bytes: &[u8]) -> io::Result<()> {
         self.buffer.extend_from_slice(bytes);
-        if self.buffer.len() > WHOLE_BYTES { self.send(Block::More) } else { Ok(()) }
+        if self.buffer.len() > UNSTREAMED_BYTES_MAX { self.send(Block::More) } else { Ok(()) }
     }
 
     fn flush(&mut self) -> io::Result<()> {

@@ -4,7 +4,7 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use holdfast_base::limits::{GOODBYE_APART, GOODBYE_SPREAD_MAX};
+use holdfast_base::limits::{GOODBYE_GAP_US, GOODBYE_SPREAD_MAX_MS};
 use holdfast_runtime::Runtime;
 use tokio_util::sync::{CancellationToken, WaitForCancellationFuture};
 use tokio_util::task::TaskTracker;
@@ -23,7 +23,7 @@ pub struct StaggeredClose {
 
 impl StaggeredClose {
     /// Tracks a connection until the token is dropped.
-    pub fn join(&self) -> TaskTrackerToken {
+    pub fn track(&self) -> TaskTrackerToken {
         self.open.token()
     }
 
@@ -46,7 +46,7 @@ impl StaggeredClose {
 
     /// Completes when it is a connection's turn to be notified. `random` selects the turn, so one connection
     /// must always pass the same value.
-    pub async fn turn(&self, runtime: &dyn Runtime, random: u128) {
+    pub async fn wait_for_turn(&self, runtime: &dyn Runtime, random: u128) {
         self.draining().await;
         runtime.sleep(self.until_turn(runtime, random)).await;
     }
@@ -56,15 +56,15 @@ impl StaggeredClose {
         let offset = random % u128::from(self.spread_us.load(Ordering::Acquire).max(1));
         let offset = u64::try_from(offset).unwrap_or(0).saturating_mul(1_000);
         let at = self.started_at.load(Ordering::Acquire).saturating_add(offset);
-        Duration::from_nanos(at.saturating_sub(runtime.monotonic()))
+        Duration::from_nanos(at.saturating_sub(runtime.monotonic_nanos()))
     }
 
     /// Starts the drain and waits until all connections have closed, at most `timeout_ms` after the last
     /// turn.
     pub async fn drain(&self, runtime: &dyn Runtime, timeout_ms: u64) {
-        let spread_us = self.count().saturating_mul(GOODBYE_APART).min(GOODBYE_SPREAD_MAX * 1_000);
+        let spread_us = self.count().saturating_mul(GOODBYE_GAP_US).min(GOODBYE_SPREAD_MAX_MS * 1_000);
         self.spread_us.store(spread_us, Ordering::Release);
-        self.started_at.store(runtime.monotonic(), Ordering::Release);
+        self.started_at.store(runtime.monotonic_nanos(), Ordering::Release);
         self.open.close();
         self.started.cancel();
         self.wait_closed(runtime, spread_us / 1_000 + timeout_ms).await;

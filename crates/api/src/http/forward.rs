@@ -2,7 +2,6 @@
 
 use axum::http::{HeaderMap, HeaderName, header};
 
-/// Headers that apply to one connection only.
 const HOP_BY_HOP: [HeaderName; 8] = [
     header::HOST,
     header::CONNECTION,
@@ -16,7 +15,7 @@ const HOP_BY_HOP: [HeaderName; 8] = [
 
 /// The headers to forward: all except the hop-by-hop ones.
 #[must_use]
-pub fn without_own(headers: &HeaderMap) -> HeaderMap {
+pub fn without_hop_by_hop(headers: &HeaderMap) -> HeaderMap {
     let kept = headers.iter().filter(|(name, _)| !HOP_BY_HOP.contains(name));
     kept.map(|(name, value)| (name.clone(), value.clone())).collect()
 }

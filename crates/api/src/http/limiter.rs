@@ -1,4 +1,4 @@
-//! Bounds the memory of exports, reports and previews. Each waits for a [`Turn`] before it loads its data, and
+//! Bounds the memory of exports, reports and previews. Each waits for a [`LimiterPermit`] before it loads its data, and
 //! keeps it while a large response is sent. Each kind has its own queue, so that a slow download delays neither
 //! a report page nor a change of the configuration.
 
@@ -15,27 +15,27 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 use super::meter;
 
 /// Requests that may wait in one queue. Further ones are rejected at once.
-const WAITING_MAX: usize = 256;
+const QUEUED_REQUESTS_MAX: usize = 256;
 /// How long a read waits for a turn. Many clients time out after 30 seconds, so it must be shorter.
-const READ_WAIT: Duration = Duration::from_secs(25);
+const READ_QUEUE_TIMEOUT: Duration = Duration::from_secs(25);
 const CHANGE_WAIT: Duration = Duration::from_secs(120);
 
 /// Reports, drill-downs and the figures of one record.
-pub static REPORTS: Limiter = Limiter::new("reports", 4, READ_WAIT);
+pub static REPORT_LIMITER: Limiter = Limiter::new("reports", 4, READ_QUEUE_TIMEOUT);
 /// Reports that are large enough to be streamed.
-pub static LARGE_REPORTS: Limiter = Limiter::new("large reports", 4, READ_WAIT);
+pub static LARGE_REPORT_LIMITER: Limiter = Limiter::new("large reports", 4, READ_QUEUE_TIMEOUT);
 /// Exports of statistics, of articles and of a person's data.
-pub static EXPORTS: Limiter = Limiter::new("exports", 2, READ_WAIT);
+pub static EXPORT_LIMITER: Limiter = Limiter::new("exports", 2, READ_QUEUE_TIMEOUT);
 /// Imports of articles and of small spreadsheets, and their previews.
-pub static IMPORTS: Limiter = Limiter::new("imports", 2, CHANGE_WAIT);
+pub static IMPORT_LIMITER: Limiter = Limiter::new("imports", 2, CHANGE_WAIT);
 /// Imports of large spreadsheets run one at a time, because the rows of one can take hundreds of megabytes.
-pub static LARGE_IMPORTS: Limiter = Limiter::new("large imports", 1, CHANGE_WAIT);
-static BACKTESTS: Limiter = Limiter::new("backtests", 2, READ_WAIT);
-static DOCUMENTS: Limiter = Limiter::new("large reads", 4, READ_WAIT);
+pub static LARGE_IMPORT_LIMITER: Limiter = Limiter::new("large imports", 1, CHANGE_WAIT);
+static BACKTESTS: Limiter = Limiter::new("backtests", 2, READ_QUEUE_TIMEOUT);
+static DOCUMENTS: Limiter = Limiter::new("large reads", 4, READ_QUEUE_TIMEOUT);
 static CONFIGURATION: Limiter = Limiter::new("configuration changes", 4, CHANGE_WAIT);
 
 /// The queue of a route that builds a whole response of up to a few megabytes. A handler with larger output
-/// takes its own turn, and calls [`Turn::stream`].
+/// takes its own turn, and calls [`LimiterPermit::stream`].
 fn limiter_of(request: &Request) -> Option<&'static Limiter> {
     match request.extensions().get::<MatchedPath>()?.as_str() {
         "/v1/config" if request.method().is_safe() => Some(&DOCUMENTS),
@@ -55,7 +55,9 @@ fn limiter_of(request: &Request) -> Option<&'static Limiter> {
         | "/v1/admin/flows/{name}/convert"
         | "/v1/admin/flows/{name}/trial"
         | "/v1/tags" => Some(&CONFIGURATION),
-        "/v1/admin/knowledge/import" | "/v1/knowledge/import" | "/v1/knowledge/restore" => Some(&IMPORTS),
+        "/v1/admin/knowledge/import" | "/v1/knowledge/import" | "/v1/knowledge/restore" => {
+            Some(&IMPORT_LIMITER)
+        }
         "/v1/admin/rules/backtest" => Some(&BACKTESTS),
         _ => None,
     }
@@ -63,14 +65,14 @@ fn limiter_of(request: &Request) -> Option<&'static Limiter> {
 
 /// Middleware that makes the routes in `limiter_of` wait for a turn before their body is parsed. The caller
 /// must be authorized before the body is read. Otherwise anyone could occupy a turn with a stalled upload.
-pub async fn take_turns(
+pub async fn limit_concurrency(
     State(runtime): State<Arc<dyn Runtime>>,
     request: Request,
     next: Next,
 ) -> Result<Response, Problem> {
     let Some(limiter) = limiter_of(&request) else { return Ok(next.run(request).await) };
     let turn = limiter.admit(&*runtime).await?;
-    turn.deliver(&runtime, next.run(request).await).await
+    turn.send_in_pieces(&runtime, next.run(request).await).await
 }
 
 /// Admits a fixed number of requests at a time, in order of arrival.
@@ -84,7 +86,7 @@ pub struct Limiter {
 
 /// The right to run, until the last clone is dropped.
 #[derive(Clone, Debug)]
-pub struct Turn {
+pub struct LimiterPermit {
     _permit: Arc<SemaphorePermit<'static>>,
 }
 
@@ -96,27 +98,27 @@ impl Limiter {
             what,
             wait,
             running: Semaphore::const_new(concurrent),
-            waiting: Semaphore::const_new(WAITING_MAX),
+            waiting: Semaphore::const_new(QUEUED_REQUESTS_MAX),
         }
     }
 
     /// Admits a request if that is possible without waiting.
-    pub fn try_admit(&'static self) -> Option<Turn> {
-        self.running.try_acquire().ok().map(|permit| Turn { _permit: Arc::new(permit) })
+    pub fn try_admit(&'static self) -> Option<LimiterPermit> {
+        self.running.try_acquire().ok().map(|permit| LimiterPermit { _permit: Arc::new(permit) })
     }
 
     /// Waits for a turn, or fails with `503 busy`.
-    pub async fn admit(&'static self, runtime: &dyn Runtime) -> Result<Turn, Problem> {
+    pub async fn admit(&'static self, runtime: &dyn Runtime) -> Result<LimiterPermit, Problem> {
         let _waiting = self.waiting.try_acquire().map_err(|_| self.busy())?;
         tokio::select! {
             biased;
-            Ok(permit) = self.running.acquire() => Ok(Turn { _permit: Arc::new(permit) }),
+            Ok(permit) = self.running.acquire() => Ok(LimiterPermit { _permit: Arc::new(permit) }),
             () = runtime.sleep(self.wait) => Err(self.busy()),
         }
     }
 
     fn busy(&self) -> Problem {
-        meter::shed("turns");
+        meter::count_shed("turns");
         let detail = format!("The server is busy with other {}. Please try again.", self.what);
         Problem { detail: detail.into(), ..Code::Busy.into() }
     }
@@ -131,11 +133,12 @@ mod tests {
 
     #[tokio::test]
     async fn requests_over_the_limit_wait_for_a_turn_and_a_full_queue_is_rejected() {
-        static LIMITER: Limiter = Limiter::new("tests", 1, READ_WAIT);
+        static LIMITER: Limiter = Limiter::new("tests", 1, READ_QUEUE_TIMEOUT);
         let limiter = &LIMITER;
         let runtime = SystemRuntime::start();
         let running = limiter.admit(&*runtime).await.unwrap();
-        let mut waiting: Vec<_> = (0..WAITING_MAX).map(|_| Box::pin(limiter.admit(&*runtime))).collect();
+        let mut waiting: Vec<_> =
+            (0..QUEUED_REQUESTS_MAX).map(|_| Box::pin(limiter.admit(&*runtime))).collect();
         assert!(waiting.iter_mut().all(|request| request.now_or_never().is_none()));
         assert_eq!(limiter.admit(&*runtime).await.unwrap_err().code, Code::Busy);
         drop(running);

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use holdfast_base::limits::MAILBOX_PLACES;
+use holdfast_base::limits::MAILBOX_CAPACITY;
 use holdfast_runtime::mpsc;
 use holdfast_shard_api::{Delivery, Mailbox, MailboxMeter};
 
@@ -20,7 +20,7 @@ impl Inbox {
     pub(crate) fn open() -> (Mailbox, Self) {
         let queued = Arc::new(unread::charge(0));
         let meter: Arc<dyn MailboxMeter> = queued.clone();
-        let (mailbox, receiver) = Mailbox::metered(MAILBOX_PLACES, Some(Arc::downgrade(&meter)));
+        let (mailbox, receiver) = Mailbox::metered(MAILBOX_CAPACITY, Some(Arc::downgrade(&meter)));
         (mailbox, Self { receiver, queued })
     }
 
@@ -38,7 +38,7 @@ impl Inbox {
 }
 
 impl MailboxMeter for Charge {
-    fn queued(&self, delivery: &Delivery) {
+    fn on_queued(&self, delivery: &Delivery) {
         self.add(bytes(delivery));
     }
 }
@@ -47,11 +47,11 @@ fn bytes(delivery: &Delivery) -> usize {
     match delivery {
         Delivery::Event { event, .. } => event_bytes(event),
         Delivery::Typing { preview, .. } => preview.as_deref().map_or(0, str::len),
-        Delivery::Original { original, .. } => original.text.len(),
-        Delivery::Answer { .. }
+        Delivery::Unmasked { original, .. } => original.text.len(),
+        Delivery::ActResult { .. }
         | Delivery::Ended { .. }
-        | Delivery::Agent(_)
-        | Delivery::Alert(_)
+        | Delivery::AgentEvent(_)
+        | Delivery::WorkbinAlert(_)
         | Delivery::AgentEnded => 0,
     }
 }

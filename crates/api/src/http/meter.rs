@@ -8,28 +8,28 @@ use holdfast_base::types::MessageId;
 use holdfast_runtime::Runtime;
 
 /// Records the duration and outcome of a request.
-pub fn request(surface: &'static str, outcome: &'static str, seconds: f64) {
-    holdfast_metrics::edge(surface, outcome, seconds);
+pub fn record_request(surface: &'static str, outcome: &'static str, seconds: f64) {
+    holdfast_metrics::record_request(surface, outcome, seconds);
 }
 
 /// Measures the latency of a client's write, and records the measurement when this value is dropped. A write
 /// without a response counts as having an unknown outcome. That happens when the client disconnects or the
 /// node stops.
-pub struct Sent {
+pub struct WriteTimer {
     runtime: Arc<dyn Runtime>,
     began: u64,
     outcome: &'static str,
     is_canary: bool,
 }
 
-impl Sent {
+impl WriteTimer {
     /// Starts the measurement.
     #[must_use]
-    pub fn begin(runtime: &Arc<dyn Runtime>) -> Self {
+    pub fn start(runtime: &Arc<dyn Runtime>) -> Self {
         Self {
             runtime: Arc::clone(runtime),
-            began: runtime.monotonic(),
-            outcome: outcome(503, None),
+            began: runtime.monotonic_nanos(),
+            outcome: outcome_label(503, None),
             is_canary: false,
         }
     }
@@ -41,44 +41,45 @@ impl Sent {
     }
 
     /// Records the response: a success, or this problem.
-    pub fn answered(mut self, problem: Option<&Problem>) {
-        self.outcome = problem.map_or("ok", |it| outcome(it.code.spec().status, Some(it.code)));
+    pub fn finish(mut self, problem: Option<&Problem>) {
+        self.outcome = problem.map_or("ok", |it| outcome_label(it.code.spec().status, Some(it.code)));
     }
 }
 
-impl Drop for Sent {
+impl Drop for WriteTimer {
     fn drop(&mut self) {
-        let took = Duration::from_nanos(self.runtime.monotonic().saturating_sub(self.began));
-        let record = if self.is_canary { holdfast_metrics::drill_sent } else { holdfast_metrics::sent };
+        let took = Duration::from_nanos(self.runtime.monotonic_nanos().saturating_sub(self.began));
+        let record =
+            if self.is_canary { holdfast_metrics::record_drill_act } else { holdfast_metrics::record_act };
         record(self.outcome, took.as_secs_f64());
     }
 }
 
-impl std::fmt::Debug for Sent {
+impl std::fmt::Debug for WriteTimer {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Sent").field("outcome", &self.outcome).finish_non_exhaustive()
     }
 }
 
 /// Counts a request or connection that the server dropped to limit its load.
-pub fn shed(reason: &'static str) {
-    holdfast_metrics::shed(reason);
+pub fn count_shed(reason: &'static str) {
+    holdfast_metrics::count_shed(reason);
 }
 
 /// Counts a request that exceeds a limit on concurrent work, and returns its error.
-pub fn busy(reason: &'static str, retry_ms: u64) -> Problem {
-    shed(reason);
+pub fn reject_as_busy(reason: &'static str, retry_ms: u64) -> Problem {
+    count_shed(reason);
     Problem::retry_after(Code::Busy, retry_ms)
 }
 
 /// Adjusts the number of open sockets.
-pub fn sockets(surface: &'static str, delta: i64) {
-    holdfast_metrics::sockets(surface, delta);
+pub fn adjust_open_sockets(surface: &'static str, delta: i64) {
+    holdfast_metrics::add_open_sockets(surface, delta);
 }
 
 /// The outcome label of a status. Statuses are grouped to keep the number of labels small.
 #[must_use]
-pub const fn outcome(status: u16, code: Option<Code>) -> &'static str {
+pub const fn outcome_label(status: u16, code: Option<Code>) -> &'static str {
     match status {
         _ if matches!(code, Some(Code::Busy)) => "busy",
         100..=399 => "ok",
@@ -90,19 +91,19 @@ pub const fn outcome(status: u16, code: Option<Code>) -> &'static str {
 
 /// A guard that counts a socket as open until the guard is dropped.
 #[derive(Debug)]
-pub struct Socket(&'static str);
+pub struct OpenSocketGuard(&'static str);
 
-impl Socket {
+impl OpenSocketGuard {
     /// Counts a newly opened socket.
     #[must_use]
     pub fn open(surface: &'static str) -> Self {
-        sockets(surface, 1);
+        adjust_open_sockets(surface, 1);
         Self(surface)
     }
 }
 
-impl Drop for Socket {
+impl Drop for OpenSocketGuard {
     fn drop(&mut self) {
-        sockets(self.0, -1);
+        adjust_open_sockets(self.0, -1);
     }
 }

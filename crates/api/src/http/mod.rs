@@ -25,6 +25,6 @@ pub mod unread;
 mod tests;
 
 pub use body::Body;
-pub use headers::{REQUEST_ID, wants_stream};
+pub use headers::{REQUEST_ID, accepts_sse};
 pub use params::Params;
 pub use surface::Surface;

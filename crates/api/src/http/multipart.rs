@@ -10,11 +10,10 @@ use axum::body::{Body, BodyDataStream, Bytes};
 use axum::http::{HeaderMap, header};
 use futures_util::{FutureExt as _, StreamExt as _, stream};
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::WIRE_BYTES;
+use holdfast_base::limits::REQUEST_BYTES_MAX;
 use multer::{Field, Multipart};
 use parking_lot::Mutex;
 
-/// Bytes that the parser is given at a time.
 const CHUNK_BYTES: usize = 64 * 1024;
 
 /// The boundary, if the body is a multipart form.
@@ -27,8 +26,7 @@ pub struct Parser {
     multipart: Multipart<'static>,
     input: Input,
     parts: usize,
-    /// The text fields that have been read so far.
-    pub fields: Vec<(String, String)>,
+    pub text_fields: Vec<(String, String)>,
 }
 
 /// A file part whose content has not been read yet.
@@ -48,7 +46,7 @@ struct Input {
     unread: Bytes,
     inbox: Arc<Mutex<Inbox>>,
     /// Bytes fed that were not file content.
-    overhead: usize,
+    overhead_bytes: usize,
 }
 
 #[derive(Default)]
@@ -61,8 +59,12 @@ impl Parser {
     /// Reads nothing yet.
     pub fn new(boundary: &str, body: Body) -> Self {
         let inbox = Arc::<Mutex<Inbox>>::default();
-        let input =
-            Input { body: body.into_data_stream(), unread: Bytes::new(), inbox: inbox.clone(), overhead: 0 };
+        let input = Input {
+            body: body.into_data_stream(),
+            unread: Bytes::new(),
+            inbox: inbox.clone(),
+            overhead_bytes: 0,
+        };
         let chunks = stream::poll_fn(move |_| {
             let mut inbox = inbox.lock();
             match inbox.chunk.take() {
@@ -72,14 +74,14 @@ impl Parser {
                 None => Poll::Pending,
             }
         });
-        Self { multipart: Multipart::new(chunks, boundary), input, parts: 0, fields: Vec::new() }
+        Self { multipart: Multipart::new(chunks, boundary), input, parts: 0, text_fields: Vec::new() }
     }
 
     /// Collects text fields up to the next file, or to the end of the form.
     pub async fn next_file(&mut self) -> Result<Option<FilePart>, Problem> {
         while let Some(part) = self.input.drive(self.multipart.next_field()).await? {
             self.parts += 1;
-            if self.parts > MAX_FIELDS {
+            if self.parts > FIELDS_MAX {
                 return Err(too_many_fields());
             }
             // Browsers send an empty name for a file input that was left empty.
@@ -87,7 +89,7 @@ impl Parser {
                 return Ok(Some(FilePart(part)));
             }
             let name = part.name().unwrap_or_default().to_owned();
-            self.fields.push((name, self.input.drive(part.text()).await?));
+            self.text_fields.push((name, self.input.drive(part.text()).await?));
         }
         Ok(None)
     }
@@ -102,12 +104,12 @@ impl Parser {
     }
 
     /// The next chunk of a file.
-    pub async fn chunk(&mut self, file: &mut FilePart) -> Result<Option<Bytes>, Problem> {
+    pub async fn next_chunk(&mut self, file: &mut FilePart) -> Result<Option<Bytes>, Problem> {
         self.input.content(file).await
     }
 
     /// Takes the unread rest of the request, unless it has ended.
-    pub fn take_rest(&mut self) -> Option<BodyDataStream> {
+    pub fn take_unread_body(&mut self) -> Option<BodyDataStream> {
         let has_ended = self.input.inbox.lock().has_ended;
         (!has_ended).then(|| std::mem::replace(&mut self.input.body, Body::empty().into_data_stream()))
     }
@@ -125,7 +127,7 @@ impl Parser {
 impl Input {
     async fn content(&mut self, file: &mut FilePart) -> Result<Option<Bytes>, Problem> {
         let chunk = self.drive(file.0.chunk()).await?;
-        self.overhead = self.overhead.saturating_sub(chunk.as_ref().map_or(0, Bytes::len));
+        self.overhead_bytes = self.overhead_bytes.saturating_sub(chunk.as_ref().map_or(0, Bytes::len));
         Ok(chunk)
     }
 
@@ -143,8 +145,8 @@ impl Input {
         if self.inbox.lock().has_ended {
             return Err(malformed());
         }
-        if self.overhead > WIRE_BYTES {
-            return Err(Problem::too_large("body", WIRE_BYTES as u64));
+        if self.overhead_bytes > REQUEST_BYTES_MAX {
+            return Err(Problem::too_large("body", REQUEST_BYTES_MAX as u64));
         }
         while self.unread.is_empty() {
             let Some(chunk) = self.body.next().await else {
@@ -154,7 +156,7 @@ impl Input {
             self.unread = chunk.map_err(|_| Code::BodyIncomplete)?;
         }
         let chunk = self.unread.split_to(self.unread.len().min(CHUNK_BYTES));
-        self.overhead += chunk.len();
+        self.overhead_bytes += chunk.len();
         self.inbox.lock().chunk = Some(chunk);
         Ok(())
     }
@@ -166,9 +168,9 @@ fn malformed() -> Problem {
 
 /// The maximum number of fields in one request. It is several times the number of userdata keys that a
 /// conversation can store.
-pub(crate) const MAX_FIELDS: usize = 500;
+pub(crate) const FIELDS_MAX: usize = 500;
 
 pub(crate) fn too_many_fields() -> Problem {
-    let detail = format!("The request has too many fields: the limit is {MAX_FIELDS}.");
-    Problem { limit: Some(MAX_FIELDS as u64), ..Problem::field(Code::TooLarge, "body", detail) }
+    let detail = format!("The request has too many fields: the limit is {FIELDS_MAX}.");
+    Problem { limit: Some(FIELDS_MAX as u64), ..Problem::field(Code::TooLarge, "body", detail) }
 }

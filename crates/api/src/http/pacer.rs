@@ -3,15 +3,15 @@
 
 use std::time::Duration;
 
-use holdfast_base::limits::{QUIET_EACH_US, QUIET_LONGEST};
+use holdfast_base::limits::{QUIET_RESUME_DELAY_MAX_MS, QUIET_RESUME_GAP_US};
 use parking_lot::Mutex;
 
 /// Subscriptions that resume without a delay. One shard's handover seldom has more.
-const BURST: u64 = 32;
+const UNDELAYED_BURST: u64 = 32;
 /// The shortest delay of the others, in which the takeover serves the waiting senders.
-const SHORTEST_US: u64 = 400_000;
+const DELAY_MIN_US: u64 = 400_000;
 /// Delays end on multiples of this, so that subscriptions share their writes to the new owner.
-const TICK_US: u64 = 20_000;
+const DELAY_STEP_US: u64 = 20_000;
 
 /// A leaky bucket: the monotonic microsecond at which it is empty.
 #[derive(Debug, Default)]
@@ -20,16 +20,16 @@ pub(crate) struct Pacer(Mutex<u64>);
 impl Pacer {
     /// The delay of one more subscription. It is random when the bucket is full.
     pub(crate) fn delay(&self, now_us: u64, random: u64) -> Duration {
-        let capacity = QUIET_LONGEST * 1_000 - SHORTEST_US;
+        let capacity = QUIET_RESUME_DELAY_MAX_MS * 1_000 - DELAY_MIN_US;
         let mut empty_at = self.0.lock();
         let backlog = empty_at.saturating_sub(now_us);
-        *empty_at = now_us + capacity.min(backlog + QUIET_EACH_US);
-        if backlog < BURST * QUIET_EACH_US {
+        *empty_at = now_us + capacity.min(backlog + QUIET_RESUME_GAP_US);
+        if backlog < UNDELAYED_BURST * QUIET_RESUME_GAP_US {
             return Duration::ZERO;
         }
         let delay =
-            SHORTEST_US + if backlog + QUIET_EACH_US < capacity { backlog } else { random % capacity };
-        Duration::from_micros(delay - (now_us + delay) % TICK_US)
+            DELAY_MIN_US + if backlog + QUIET_RESUME_GAP_US < capacity { backlog } else { random % capacity };
+        Duration::from_micros(delay - (now_us + delay) % DELAY_STEP_US)
     }
 }
 

@@ -28,7 +28,7 @@ pub fn page_bytes(page: &EventPage) -> usize {
 }
 
 /// Shortens a page to what the process can afford to hold for a client.
-pub fn fit(mut page: EventPage) -> EventPage {
+pub fn fit_to_budget(mut page: EventPage) -> EventPage {
     if page_bytes(&page) > SMALL_PAGE_BYTES {
         split_off(&mut page, if unread::is_under_pressure() { SMALL_PAGE_BYTES } else { PAGE_BYTES });
     }
@@ -43,7 +43,7 @@ pub fn split_off(page: &mut EventPage, limit: usize) -> Option<EventPage> {
         bytes > limit
     });
     let kept = Some(fitting?.max(1)).filter(|kept| *kept < page.events.len())?;
-    let rest = EventPage { events: page.events.split_off(kept), voices: page.voices.clone(), ..*page };
-    (page.next, page.more) = (page.events[kept - 1].seq, true);
+    let rest = EventPage { events: page.events.split_off(kept), parties: page.parties.clone(), ..*page };
+    (page.next, page.has_more) = (page.events[kept - 1].seq, true);
     Some(rest)
 }

@@ -13,24 +13,21 @@ use axum::response::Response;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::time;
 use holdfast_base::types::{Seq, Time};
-use holdfast_text::normalize::{distance, fold, hint};
+use holdfast_text::normalize::{did_you_mean, edit_distance, fold_name};
 use jiff::tz::TimeZone;
 use parking_lot::Mutex;
 
 /// The response header that lists the ignored parameters.
-pub const IGNORED: HeaderName = HeaderName::from_static("x-ignored-parameters");
+pub const IGNORED_HEADER: HeaderName = HeaderName::from_static("x-ignored-parameters");
 
 /// The values of a yes-or-no parameter.
-pub const FLAG: [(&str, bool); 4] = [("true", true), ("false", false), ("1", true), ("0", false)];
+pub const BOOL_VALUES: [(&str, bool); 4] = [("true", true), ("false", false), ("1", true), ("0", false)];
 
-/// Most parameters in one query.
-const PARAMETERS: usize = 256;
-/// Most names in the [`IGNORED`] header.
-const IGNORED_NAMES: usize = 16;
-/// The maximum number of characters of a parameter's name or value that a response echoes.
-const SHOWN_CHARS: usize = 64;
+const PARAMETERS_MAX: usize = 256;
+const IGNORED_NAMES_MAX: usize = 16;
+const ECHOED_CHARS_MAX: usize = 64;
 /// A known name with this suffix stands for every name with the same prefix.
-const ANY: &str = ".KEY";
+const WILDCARD_SUFFIX: &str = ".KEY";
 
 /// The parameters of each route, from its OpenAPI description.
 #[derive(Debug, Default)]
@@ -40,35 +37,34 @@ pub struct RouteParams(pub BTreeMap<String, Vec<String>>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParamValue {
     /// The value with `+` kept as a literal plus.
-    pub typed: String,
+    pub literal: String,
     /// The value with `+` decoded as a space, as in an HTML form.
-    pub form: String,
+    pub form_decoded: String,
 }
 
-/// The names that a request's handler ignored.
 #[derive(Clone, Debug, Default)]
-struct Ignored(Arc<Mutex<BTreeSet<String>>>);
+struct IgnoredNames(Arc<Mutex<BTreeSet<String>>>);
 
 /// The query parameters of a request.
 #[derive(Clone, Debug, Default)]
 pub struct Params {
     given: Vec<(String, ParamValue)>,
     /// The values that a later one of the same name replaced.
-    replaced: Vec<(String, ParamValue)>,
-    ignored: Ignored,
+    replaced_values: Vec<(String, ParamValue)>,
+    ignored: IgnoredNames,
 }
 
-/// Middleware that adds the [`IGNORED`] header.
+/// Middleware that adds the [`IGNORED_HEADER`] header.
 pub async fn report_ignored(mut request: Request, next: Next) -> Response {
     if request.uri().query().is_none() {
         return next.run(request).await;
     }
-    let ignored = Ignored::default();
+    let ignored = IgnoredNames::default();
     request.extensions_mut().insert(ignored.clone());
     let mut response = next.run(request).await;
     let names: Vec<String> = std::mem::take(&mut *ignored.0.lock()).into_iter().collect();
     if let Some(names) = HeaderValue::from_str(&names.join(", ")).ok().filter(|names| !names.is_empty()) {
-        response.headers_mut().insert(IGNORED, names);
+        response.headers_mut().insert(IGNORED_HEADER, names);
     }
     response
 }
@@ -80,11 +76,11 @@ impl<S: Send + Sync> FromRequestParts<S> for Params {
         let route = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
         let known = parts.extensions.get::<Arc<RouteParams>>().and_then(|known| known.0.get(route));
         let query = parts.uri.query().unwrap_or_default();
-        let ignored = parts.extensions.get::<Ignored>().cloned().unwrap_or_default();
+        let ignored = parts.extensions.get::<IgnoredNames>().cloned().unwrap_or_default();
         let params = Self { ignored, ..Self::default() }.with(query, known.map_or(&[], Vec::as_slice))?;
         // Reject invalid UTF-8 only in writes, which would store the garbled text. In a read, a garbled
         // filter just matches nothing.
-        let garbled = params.given.iter().find(|(_, given)| given.typed.contains('\u{fffd}'));
+        let garbled = params.given.iter().find(|(_, given)| given.literal.contains('\u{fffd}'));
         match garbled {
             Some((name, _))
                 if !parts.method.is_safe() && !query.to_ascii_uppercase().contains("%EF%BF%BD") =>
@@ -98,20 +94,20 @@ impl<S: Send + Sync> FromRequestParts<S> for Params {
 
 impl Params {
     /// Parses the query of a route that has these parameters.
-    pub fn read(query: &str, known: &[String]) -> Result<Self, Problem> {
+    pub fn parse(query: &str, known: &[String]) -> Result<Self, Problem> {
         Self::default().with(query, known)
     }
 
     fn with(mut self, query: &str, known: &[String]) -> Result<Self, Problem> {
-        if query.split('&').filter(|pair| !pair.is_empty()).count() > PARAMETERS {
-            return Err(reject("query", format!("a query may have at most {PARAMETERS} parameters")));
+        if query.split('&').filter(|pair| !pair.is_empty()).count() > PARAMETERS_MAX {
+            return Err(reject("query", format!("a query may have at most {PARAMETERS_MAX} parameters")));
         }
         let pluses = query.replace('+', "%2B");
         let typed = form_urlencoded::parse(pluses.as_bytes());
         for ((name, typed), (_, form)) in typed.zip(form_urlencoded::parse(query.as_bytes())) {
             if let Some(name) = resolve(known, &name) {
-                self.add(name, ParamValue { typed: typed.into_owned(), form: form.into_owned() });
-            } else if let Some(meant) = near_miss(known, &name).filter(|_| !typed.is_empty()) {
+                self.add(name, ParamValue { literal: typed.into_owned(), form_decoded: form.into_owned() });
+            } else if let Some(meant) = likely_intended(known, &name).filter(|_| !typed.is_empty()) {
                 let name = shown(&name);
                 let all = known.join(", ");
                 let detail = format!("unknown parameter `{name}`; did you mean `{meant}`? Expected: {all}");
@@ -127,51 +123,51 @@ impl Params {
     fn add(&mut self, name: String, given: ParamValue) {
         match self.given.iter().position(|(known, _)| *known == name) {
             None => self.given.push((name, given)),
-            Some(at) if given.typed.is_empty() || self.given[at].1 == given => {}
+            Some(at) if given.literal.is_empty() || self.given[at].1 == given => {}
             Some(at) => {
                 self.ignore(&name);
-                self.replaced.push((name, std::mem::replace(&mut self.given[at].1, given)));
+                self.replaced_values.push((name, std::mem::replace(&mut self.given[at].1, given)));
             }
         }
     }
 
-    /// Lists a parameter in the [`IGNORED`] header.
+    /// Lists a parameter in the [`IGNORED_HEADER`] header.
     pub fn ignore(&self, name: &str) {
         let mut names = self.ignored.0.lock();
-        if names.len() < IGNORED_NAMES && !name.is_empty() {
+        if names.len() < IGNORED_NAMES_MAX && !name.is_empty() {
             names.insert(form_urlencoded::byte_serialize(shown(name).as_bytes()).collect());
         }
     }
 
     /// A parameter's value, even if it is empty.
     #[must_use]
-    pub fn given(&self, name: &str) -> Option<&ParamValue> {
+    pub fn raw_value(&self, name: &str) -> Option<&ParamValue> {
         self.given.iter().find(|(known, _)| known == name).map(|(_, given)| given)
     }
 
     /// A parameter's text, with `+` kept as a literal plus; `None` if it is absent or empty.
     #[must_use]
     pub fn text(&self, name: &str) -> Option<&str> {
-        self.given(name).map(|given| given.typed.as_str()).filter(|text| !text.is_empty())
+        self.raw_value(name).map(|given| given.literal.as_str()).filter(|text| !text.is_empty())
     }
 
     /// Like [`Self::text`], with a plus as a space.
     #[must_use]
-    pub fn words(&self, name: &str) -> Option<&str> {
-        self.given(name).map(|given| given.form.as_str()).filter(|text| !text.is_empty())
+    pub fn form_text(&self, name: &str) -> Option<&str> {
+        self.raw_value(name).map(|given| given.form_decoded.as_str()).filter(|text| !text.is_empty())
     }
 
     /// The distinct, non-empty values of a parameter that may be repeated, sorted.
     #[must_use]
     pub fn all(&self, name: &str) -> Vec<&str> {
         self.ignored.0.lock().remove(name);
-        let named = self.replaced.iter().chain(&self.given).filter(|(known, _)| known == name);
-        let values: BTreeSet<&str> = named.map(|(_, given)| given.typed.as_str()).collect();
+        let named = self.replaced_values.iter().chain(&self.given).filter(|(known, _)| known == name);
+        let values: BTreeSet<&str> = named.map(|(_, given)| given.literal.as_str()).collect();
         values.into_iter().filter(|value| !value.is_empty()).collect()
     }
 
     /// All parameters whose names have this prefix, with the rest of the name. Empty values are included.
-    pub fn below(&self, prefix: &str) -> impl Iterator<Item = (&str, &ParamValue)> {
+    pub fn with_prefix(&self, prefix: &str) -> impl Iterator<Item = (&str, &ParamValue)> {
         self.given.iter().filter_map(move |(name, given)| Some((name.strip_prefix(prefix)?, given)))
     }
 
@@ -199,7 +195,7 @@ impl Params {
     pub fn time_in(&self, name: &str, zone: &TimeZone, is_end: bool) -> Result<Option<Time>, Problem> {
         let read = |text: &str| time::parse_in(text, zone, is_end);
         let Some(text) = self.text(name) else { return Ok(None) };
-        let time = read(text).or_else(|| self.words(name).and_then(read));
+        let time = read(text).or_else(|| self.form_text(name).and_then(read));
         time.map(Some).ok_or_else(|| {
             let examples = "2026-11-24, 2026-11-24T13:00:00Z or 2026-11-24T14:00:00+01:00";
             reject(name, format!("`{}` is not a time from 1970 on, such as {examples}", shown(text)))
@@ -207,17 +203,17 @@ impl Params {
     }
 
     /// The seq after which a reader continues; 0 when absent.
-    pub fn from(&self) -> Result<Seq, Problem> {
+    pub fn resume_seq(&self) -> Result<Seq, Problem> {
         Ok(Seq(self.number("from")?.unwrap_or(0)))
     }
 }
 
 /// The value that `allowed` gives for `word`, or an error that names the parameter.
 pub fn choice<T: Copy>(name: &str, word: &str, allowed: &[(&'static str, T)]) -> Result<T, Problem> {
-    let found = allowed.iter().find(|(known, _)| *known == fold(word));
+    let found = allowed.iter().find(|(known, _)| *known == fold_name(word));
     found.map(|(_, choice)| *choice).ok_or_else(|| {
         let words: Vec<_> = allowed.iter().map(|(known, _)| *known).collect();
-        let hint = hint(word, words.iter().copied());
+        let hint = did_you_mean(word, words.iter().copied());
         reject(name, format!("`{name}` must be one of {}, not `{}`{hint}", words.join(", "), shown(word)))
     })
 }
@@ -227,7 +223,7 @@ fn reject(name: &str, detail: String) -> Problem {
 }
 
 fn shown(text: &str) -> String {
-    text.chars().take(SHOWN_CHARS).collect()
+    text.chars().take(ECHOED_CHARS_MAX).collect()
 }
 
 /// The parameter with this name, in any case. A route that declares no parameters accepts every name.
@@ -235,10 +231,10 @@ fn resolve(known: &[String], name: &str) -> Option<String> {
     if known.is_empty() {
         return Some(name.to_owned());
     }
-    let folded = fold(name);
-    known.iter().find_map(|known| match known.strip_suffix(ANY) {
+    let folded = fold_name(name);
+    known.iter().find_map(|known| match known.strip_suffix(WILDCARD_SUFFIX) {
         Some(prefix) => {
-            let (_, key) = name.split_once('.').filter(|(start, _)| fold(start) == prefix)?;
+            let (_, key) = name.split_once('.').filter(|(start, _)| fold_name(start) == prefix)?;
             Some(format!("{prefix}.{key}"))
         }
         None => (*known == folded).then(|| known.clone()),
@@ -248,21 +244,21 @@ fn resolve(known: &[String], name: &str) -> Option<String> {
 /// The known parameter that `name` is probably a misspelling of. Short names such as `t`, `ts` and `v` never
 /// match, although they may be one edit away from `to`, because clients use them as cache busters and
 /// versions.
-fn near_miss<'a>(known: &'a [String], name: &str) -> Option<&'a str> {
-    if name.starts_with('_') || name.len() > SHOWN_CHARS {
+fn likely_intended<'a>(known: &'a [String], name: &str) -> Option<&'a str> {
+    if name.starts_with('_') || name.len() > ECHOED_CHARS_MAX {
         return None;
     }
-    let name = fold(name);
+    let name = fold_name(name);
     // `date` is one edit away from `data.KEY`, and was ignored before that filter existed.
     if name.starts_with("date") {
         return None;
     }
-    let is_near = |typed: &str, meant: &str| match distance(typed, meant) {
+    let is_near = |typed: &str, meant: &str| match edit_distance(typed, meant) {
         0 | 1 => typed.len().min(meant.len()) >= 3,
         2 => typed.len() >= 6 && typed.get(..1) == meant.get(..1),
         _ => false,
     };
-    known.iter().map(String::as_str).find(|known| match known.strip_suffix(ANY) {
+    known.iter().map(String::as_str).find(|known| match known.strip_suffix(WILDCARD_SUFFIX) {
         Some(prefix) => is_near(name.split(['.', '_', '-', '[', ':']).next().unwrap_or_default(), prefix),
         None => is_near(&name, known),
     })

@@ -6,16 +6,14 @@ use holdfast_api_types::frames::{CustomerServerFrame, StaffServerFrame};
 /// Frames that wait for the next flush.
 #[derive(Debug, Default)]
 pub struct FrameBuffer {
-    /// The serialized frames, in order.
     pub frames: Vec<Message>,
 }
 
-/// Most frames are smaller than this.
-const FRAME_BYTES: usize = 512;
+const TYPICAL_FRAME_BYTES: usize = 512;
 
 pub(crate) fn serialize(frame: &StaffServerFrame<'_>) -> Option<Utf8Bytes> {
     // Growing the buffer write by write would copy most frames several times.
-    let mut buffer = Vec::with_capacity(FRAME_BYTES);
+    let mut buffer = Vec::with_capacity(TYPICAL_FRAME_BYTES);
     serde_json::to_writer(&mut buffer, frame).ok()?;
     Utf8Bytes::try_from(buffer).ok()
 }

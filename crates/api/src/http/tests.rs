@@ -5,7 +5,7 @@ use holdfast_api_types::bodies::{Create, Send};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::Time;
 
-use super::address::Proxies;
+use super::address::TrustedProxies;
 use super::body::parse;
 use super::params::Params;
 
@@ -39,16 +39,16 @@ fn invalid_json_trailing_text_and_invalid_utf8_are_rejected() {
 #[test]
 fn an_invalid_parameter_is_named() {
     let params = read("from=x&to=yesterday").unwrap();
-    assert_eq!(params.from().unwrap_err().field.as_deref(), Some("from"));
+    assert_eq!(params.resume_seq().unwrap_err().field.as_deref(), Some("from"));
     let problem = params.time("to").unwrap_err();
     assert_eq!(problem.field.as_deref(), Some("to"));
     assert!(problem.detail.contains("`yesterday` is not a time"), "{}", problem.detail);
-    assert_eq!(Params::default().from().unwrap().0, 0);
+    assert_eq!(Params::default().resume_seq().unwrap().0, 0);
 }
 
 fn read(query: &str) -> Result<Params, Problem> {
     let known = ["from", "to", "agent", "service", "contact.KEY"];
-    Params::read(query, &known.map(ToOwned::to_owned))
+    Params::parse(query, &known.map(ToOwned::to_owned))
 }
 
 #[test]
@@ -60,9 +60,13 @@ fn a_value_has_one_decoding_that_keeps_a_plus_and_one_that_makes_it_a_space() {
         ("Contact.phone=z%C3%BCrich", "zürich", "zürich"),
     ] {
         let params = read(query).unwrap();
-        let given: Vec<_> = params.below("contact.").collect();
+        let given: Vec<_> = params.with_prefix("contact.").collect();
         assert_eq!(given.len(), 1, "{query}");
-        assert_eq!((given[0].0, &*given[0].1.typed, &*given[0].1.form), ("phone", typed, form), "{query}");
+        assert_eq!(
+            (given[0].0, &*given[0].1.literal, &*given[0].1.form_decoded),
+            ("phone", typed, form),
+            "{query}"
+        );
     }
 }
 
@@ -102,8 +106,7 @@ fn common_time_formats_are_accepted() {
     assert_eq!((to.since(from), noon.since(from)), (86_400_000, 43_200_000), "a date must span a whole day");
 }
 
-/// The client address for a request with this peer and these headers.
-fn from(peer: &str, headers: &[(&'static str, &'static str)]) -> String {
+fn client_address(peer: &str, headers: &[(&'static str, &'static str)]) -> String {
     let proxies = ["10.0.0.0/8", "2001:db8:1::/48", "127.0.0.1/32"].map(|network| network.parse().unwrap());
     let headers =
         headers.iter().map(|(name, value)| (HeaderName::from_static(name), HeaderValue::from_static(value)));
@@ -111,42 +114,52 @@ fn from(peer: &str, headers: &[(&'static str, &'static str)]) -> String {
     headers.for_each(|(name, value)| {
         given.append(name, value);
     });
-    Proxies::new(proxies.into()).client(peer.parse().unwrap(), &given).to_string()
+    TrustedProxies::new(proxies.into()).client_address(peer.parse().unwrap(), &given).to_string()
 }
 
 #[test]
 fn only_trusted_proxies_may_forward_a_client_address() {
     const PLAIN: &str = "x-forwarded-for";
-    assert_eq!(from("192.0.2.9", &[(PLAIN, "198.51.100.1")]), "192.0.2.9");
-    assert_eq!(from("10.0.0.1", &[]), "10.0.0.1");
-    assert_eq!(from("10.0.0.1", &[(PLAIN, "198.51.100.1")]), "198.51.100.1");
-    assert_eq!(from("::ffff:10.0.0.1", &[(PLAIN, "198.51.100.1")]), "198.51.100.1", "peer mapped to IPv6");
-    // Each proxy appends an address, so forged entries are on the left.
-    assert_eq!(from("10.0.0.1", &[(PLAIN, "127.0.0.1, 1.1.1.1,198.51.100.1, 10.0.0.7")]), "198.51.100.1");
-    assert_eq!(from("10.0.0.1", &[(PLAIN, "1.1.1.1"), (PLAIN, "198.51.100.1")]), "198.51.100.1");
+    assert_eq!(client_address("192.0.2.9", &[(PLAIN, "198.51.100.1")]), "192.0.2.9");
+    assert_eq!(client_address("10.0.0.1", &[]), "10.0.0.1");
+    assert_eq!(client_address("10.0.0.1", &[(PLAIN, "198.51.100.1")]), "198.51.100.1");
     assert_eq!(
-        from("10.0.0.1", &[(PLAIN, "10.0.0.8, 10.0.0.7")]),
+        client_address("::ffff:10.0.0.1", &[(PLAIN, "198.51.100.1")]),
+        "198.51.100.1",
+        "peer mapped to IPv6"
+    );
+    // Each proxy appends an address, so forged entries are on the left.
+    assert_eq!(
+        client_address("10.0.0.1", &[(PLAIN, "127.0.0.1, 1.1.1.1,198.51.100.1, 10.0.0.7")]),
+        "198.51.100.1"
+    );
+    assert_eq!(client_address("10.0.0.1", &[(PLAIN, "1.1.1.1"), (PLAIN, "198.51.100.1")]), "198.51.100.1");
+    assert_eq!(
+        client_address("10.0.0.1", &[(PLAIN, "10.0.0.8, 10.0.0.7")]),
         "10.0.0.8",
         "expected the first hop when all hops are trusted"
     );
-    assert_eq!(from("10.0.0.1", &[(PLAIN, "198.51.100.1:5123")]), "198.51.100.1");
-    assert_eq!(from("10.0.0.1", &[(PLAIN, "[2001:db8::7]:5123")]), "2001:db8::7");
+    assert_eq!(client_address("10.0.0.1", &[(PLAIN, "198.51.100.1:5123")]), "198.51.100.1");
+    assert_eq!(client_address("10.0.0.1", &[(PLAIN, "[2001:db8::7]:5123")]), "2001:db8::7");
     assert_eq!(
-        from("10.0.0.1", &[(PLAIN, "198.51.100.1, unknown")]),
+        client_address("10.0.0.1", &[(PLAIN, "198.51.100.1, unknown")]),
         "10.0.0.1",
         "the search must stop at an obfuscated hop"
     );
-    assert_eq!(from("10.0.0.1", &[(PLAIN, "198.51.100.1, unknown, 10.0.0.7")]), "10.0.0.7");
+    assert_eq!(client_address("10.0.0.1", &[(PLAIN, "198.51.100.1, unknown, 10.0.0.7")]), "10.0.0.7");
 }
 
 #[test]
 fn the_forwarded_header_is_read_and_conflicting_headers_are_ignored() {
     const NAMED: &str = "forwarded";
-    assert_eq!(from("10.0.0.1", &[(NAMED, "for=198.51.100.1;proto=https;by=10.0.0.1")]), "198.51.100.1");
+    assert_eq!(
+        client_address("10.0.0.1", &[(NAMED, "for=198.51.100.1;proto=https;by=10.0.0.1")]),
+        "198.51.100.1"
+    );
     let chain = "for=1.1.1.1, proto=https; For=\"[2001:db8::7]:4711\", for=10.0.0.7";
-    assert_eq!(from("2001:db8:1::5", &[(NAMED, chain)]), "2001:db8::7");
-    assert_eq!(from("10.0.0.1", &[(NAMED, "for=198.51.100.1, for=_hidden")]), "10.0.0.1");
-    let both = |other| from("10.0.0.1", &[("x-forwarded-for", "198.51.100.1"), (NAMED, other)]);
+    assert_eq!(client_address("2001:db8:1::5", &[(NAMED, chain)]), "2001:db8::7");
+    assert_eq!(client_address("10.0.0.1", &[(NAMED, "for=198.51.100.1, for=_hidden")]), "10.0.0.1");
+    let both = |other| client_address("10.0.0.1", &[("x-forwarded-for", "198.51.100.1"), (NAMED, other)]);
     assert_eq!(both("for=198.51.100.1"), "198.51.100.1");
     assert_eq!(both("for=203.0.113.5"), "10.0.0.1");
 }

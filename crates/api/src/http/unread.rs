@@ -44,9 +44,9 @@ pub fn charge(bytes: usize) -> Charge {
 }
 
 /// Records that the current task's client has taken some bytes.
-pub fn note_progress() {
+pub fn record_progress() {
     // A task without an account has no position in the ledger.
-    let _ = CURRENT.try_with(Account::note_progress);
+    let _ = CURRENT.try_with(Account::record_progress);
 }
 
 struct Ledger {
@@ -131,12 +131,12 @@ impl Account {
 
     /// Wraps `data`, so that it counts as unread until its last byte is written.
     #[must_use]
-    pub fn hold(&self, data: Bytes) -> Bytes {
+    pub fn charge_until_written(&self, data: Bytes) -> Bytes {
         Bytes::from_owner(Held { _charge: self.charge(data.len()), data })
     }
 
     /// Moves the account to the end of the eviction order.
-    pub fn note_progress(&self) {
+    pub fn record_progress(&self) {
         self.update(|bytes| bytes, true);
     }
 
@@ -168,7 +168,7 @@ impl Account {
         // Release both locks first, because a callback drops charges, which takes the locks again.
         drop((ledger, balance));
         for Self(victim) in victims {
-            meter::shed("unread");
+            meter::count_shed("unread");
             victim.evicted.cancel();
             victim.on_eviction.iter().for_each(|callback| callback());
         }

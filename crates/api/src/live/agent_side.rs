@@ -9,47 +9,46 @@ use holdfast_api_types::frames::{
     AgentState, Availability, ExternalWorkJson, OfferDetails, OfferOutcome, WorkbinAlertJson,
 };
 use holdfast_api_types::time::Moment;
-use holdfast_base::types::{AgentId, ConsultMode, Purpose, ReservationId, Role, Seq, SessionId, Time};
-use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Held, Stage, WorkbinAlert};
+use holdfast_base::types::{
+    AgentId, ConsultMode, ReservationId, ReservationPurpose, Role, Seq, SessionId, Time,
+};
+use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, HeldReservation, Stage, WorkbinAlert};
 use holdfast_domain::session::event::{Actor, Event, EventKind};
 use holdfast_shard_api::{AgentSummary, EventPage, Summary};
 
 /// The maximum number of alerts that a socket remembers in order to suppress duplicates.
-const ALERTS_MAX: usize = 256;
+const REMEMBERED_ALERTS_MAX: usize = 256;
 
 /// The agent's side of a staff socket.
 #[derive(Debug)]
-pub struct AgentSide {
+pub struct AgentFeed {
     pub agent: AgentId,
     pub device: String,
     /// The agent's state; `None` until the summary arrives.
     view: Option<AgentSummary>,
     /// The reservations that the client knew about when the feed was interrupted.
-    shown: BTreeMap<ReservationId, Held>,
+    known_reservations: BTreeMap<ReservationId, HeldReservation>,
     early: Vec<Arc<AgentEvent>>,
     /// The sessions that ended (`EventKind::Stopped`) while the socket was waiting for the agent's summary.
     /// That summary may still list them.
-    stopped: BTreeSet<SessionId>,
+    stopped_sessions: BTreeSet<SessionId>,
     /// The alerts that were sent to the client, ordered by the time at which they end.
-    alerts: BTreeSet<(Time, SessionId, Seq)>,
+    sent_alerts: BTreeSet<(Time, SessionId, Seq)>,
 }
 
 /// What the socket must do after an event of the agent's journal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Follows {
+pub enum FeedAction {
     /// Load the session's summary, and show the offer.
-    Offer(ReservationId, SessionId),
-    /// An offer is over.
+    ShowOffer(ReservationId, SessionId),
     OfferEnded(ReservationId, OfferOutcome),
     /// Subscribe to a session that the agent now serves.
     Watch(SessionId),
-    /// This device was signed out.
     SignedOut,
-    /// The agent's state changed.
-    State,
+    StateChanged,
 }
 
-impl AgentSide {
+impl AgentFeed {
     /// A feed that waits for its first summary.
     #[must_use]
     pub const fn new(agent: AgentId, device: String) -> Self {
@@ -57,59 +56,59 @@ impl AgentSide {
             agent,
             device,
             view: None,
-            shown: BTreeMap::new(),
+            known_reservations: BTreeMap::new(),
             early: Vec::new(),
-            stopped: BTreeSet::new(),
-            alerts: BTreeSet::new(),
+            stopped_sessions: BTreeSet::new(),
+            sent_alerts: BTreeSet::new(),
         }
     }
 
     /// Discards the view. Events are buffered until a new summary arrives.
-    pub fn again(&mut self) {
+    pub fn reset(&mut self) {
         if let Some(view) = self.view.take() {
-            self.shown = view.held;
+            self.known_reservations = view.held;
         }
     }
 
     /// Records that a session ended. The socket then does not resubscribe to that session when the agent's
     /// summary arrives.
-    pub fn stopped(&mut self, session: SessionId) {
+    pub fn record_stopped(&mut self, session: SessionId) {
         if self.view.is_none() {
-            self.stopped.insert(session);
+            self.stopped_sessions.insert(session);
         }
     }
 
     /// Applies the agent's summary, and then applies the events that were buffered while the summary was
     /// pending.
-    pub fn arrived(&mut self, summary: AgentSummary) -> Vec<Follows> {
-        let mut follows = vec![Follows::State];
-        let shown = std::mem::take(&mut self.shown);
-        let stopped = std::mem::take(&mut self.stopped);
+    pub fn apply_summary(&mut self, summary: AgentSummary) -> Vec<FeedAction> {
+        let mut follows = vec![FeedAction::StateChanged];
+        let shown = std::mem::take(&mut self.known_reservations);
+        let stopped = std::mem::take(&mut self.stopped_sessions);
         for (reservation, held) in &shown {
             if held.stage == Stage::Offered && !summary.held.contains_key(reservation) {
-                follows.push(Follows::OfferEnded(*reservation, OfferOutcome::Withdrawn));
+                follows.push(FeedAction::OfferEnded(*reservation, OfferOutcome::Withdrawn));
             }
         }
-        let is_changed = |(reservation, held): &(&ReservationId, &Held)| {
+        let is_changed = |(reservation, held): &(&ReservationId, &HeldReservation)| {
             shown.get(*reservation).is_none_or(|known| known.stage != held.stage)
         };
         for (reservation, held) in summary.held.iter().filter(is_changed) {
             match held.stage {
                 Stage::Engaged if stopped.contains(&held.session) => {}
-                Stage::Engaged => follows.push(Follows::Watch(held.session)),
-                Stage::Offered => follows.push(Follows::Offer(*reservation, held.session)),
+                Stage::Engaged => follows.push(FeedAction::Watch(held.session)),
+                Stage::Offered => follows.push(FeedAction::ShowOffer(*reservation, held.session)),
                 Stage::Reserved => {}
             }
         }
         self.view = Some(summary);
         for event in std::mem::take(&mut self.early) {
-            follows.extend(self.event(&event));
+            follows.extend(self.apply_event(&event));
         }
         follows
     }
 
     /// Applies an event of the agent's journal.
-    pub fn event(&mut self, event: &Arc<AgentEvent>) -> Vec<Follows> {
+    pub fn apply_event(&mut self, event: &Arc<AgentEvent>) -> Vec<FeedAction> {
         let Some(view) = &mut self.view else {
             self.early.push(Arc::clone(event));
             return Vec::new();
@@ -124,14 +123,14 @@ impl AgentSide {
 
     /// The frame for an alert, or `None` if the alert was already shown. Duplicates are normal, because a
     /// session resends its alert until the alert ends.
-    pub fn alert<'a>(&mut self, woken: &'a WorkbinAlert) -> Option<WorkbinAlertJson<'a>> {
+    pub fn new_alert_frame<'a>(&mut self, woken: &'a WorkbinAlert) -> Option<WorkbinAlertJson<'a>> {
         let WorkbinAlert { session, alert, nick } = woken;
-        if self.alerts.iter().any(|(_, known, seq)| (*known, *seq) == (*session, alert.seq)) {
+        if self.sent_alerts.iter().any(|(_, known, seq)| (*known, *seq) == (*session, alert.seq)) {
             return None;
         }
-        self.alerts.insert((alert.until, *session, alert.seq));
-        if self.alerts.len() > ALERTS_MAX {
-            self.alerts.pop_first();
+        self.sent_alerts.insert((alert.route_at, *session, alert.seq));
+        if self.sent_alerts.len() > REMEMBERED_ALERTS_MAX {
+            self.sent_alerts.pop_first();
         }
         let session = session.to_string();
         let workbin = format!("agent:{}", self.agent.0);
@@ -139,14 +138,14 @@ impl AgentSide {
             session,
             workbin,
             nick: nick.as_deref(),
-            until: Moment(alert.until),
+            until: Moment(alert.route_at),
             inbox: alert.inbox.map(Into::into),
         })
     }
 
     /// The reservation with this id, if the agent currently holds it.
     #[must_use]
-    pub fn held(&self, reservation: ReservationId) -> Option<&Held> {
+    pub fn held_reservation(&self, reservation: ReservationId) -> Option<&HeldReservation> {
         self.view.as_ref()?.held.get(&reservation)
     }
 
@@ -157,15 +156,17 @@ impl AgentSide {
     }
 }
 
-fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<Follows> {
+fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<FeedAction> {
     match &event.what {
-        AgentEventKind::Opened { held, work, .. } => (view.held, view.work) = (held.clone(), work.clone()),
+        AgentEventKind::Opened { held, work, .. } => {
+            (view.held, view.external_work) = (held.clone(), work.clone())
+        }
         AgentEventKind::Ended { held } => view.held.clone_from(held),
         AgentEventKind::BusySet { work, details } => {
-            view.work.insert(work.clone(), *details);
+            view.external_work.insert(work.clone(), *details);
         }
         AgentEventKind::BusyEnded { work, .. } => {
-            view.work.remove(work);
+            view.external_work.remove(work);
         }
         AgentEventKind::SignedIn { device, capacity, .. } => {
             view.capacity = *capacity;
@@ -179,7 +180,7 @@ fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<Follo
                 view.ready = false;
             }
             if gone == device {
-                return vec![Follows::SignedOut];
+                return vec![FeedAction::SignedOut];
             }
         }
         AgentEventKind::State { ready, reason, .. } => {
@@ -187,10 +188,10 @@ fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<Follo
             view.reason.clone_from(reason);
         }
         AgentEventKind::Reserved { reservation, session, queue, deadline, terms } => {
-            let held = Held {
+            let held = HeldReservation {
                 session: *session,
                 queue: queue.clone(),
-                deadline: *deadline,
+                offer_deadline: *deadline,
                 stage: Stage::Reserved,
                 terms: terms.clone(),
             };
@@ -198,14 +199,14 @@ fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<Follo
         }
         AgentEventKind::Offered { reservation } => {
             return stage(view, *reservation, Stage::Offered)
-                .map(|session| vec![Follows::Offer(*reservation, session), Follows::State])
+                .map(|session| vec![FeedAction::ShowOffer(*reservation, session), FeedAction::StateChanged])
                 .unwrap_or_default();
         }
-        AgentEventKind::Engaged { reservation } => return engaged(view, *reservation),
+        AgentEventKind::Engaged { reservation } => return mark_engaged(view, *reservation),
         AgentEventKind::Released { reservation, .. } => return released(view, *reservation, event),
         AgentEventKind::Unknown(_) => return Vec::new(),
     }
-    vec![Follows::State]
+    vec![FeedAction::StateChanged]
 }
 
 fn stage(view: &mut AgentSummary, reservation: ReservationId, stage: Stage) -> Option<SessionId> {
@@ -216,21 +217,25 @@ fn stage(view: &mut AgentSummary, reservation: ReservationId, stage: Stage) -> O
 
 /// Marks the reservation as engaged, and ends its offer. There is no offer if the agent pulled the
 /// conversation (took it on their own initiative).
-fn engaged(view: &mut AgentSummary, reservation: ReservationId) -> Vec<Follows> {
+fn mark_engaged(view: &mut AgentSummary, reservation: ReservationId) -> Vec<FeedAction> {
     let Some(session) = stage(view, reservation, Stage::Engaged) else { return Vec::new() };
-    let was_offered = view.held.get(&reservation).is_some_and(|held| held.terms.purpose != Purpose::Pull);
-    let ended = was_offered.then_some(Follows::OfferEnded(reservation, OfferOutcome::Accepted));
-    ended.into_iter().chain([Follows::Watch(session), Follows::State]).collect()
+    let was_offered =
+        view.held.get(&reservation).is_some_and(|held| held.terms.purpose != ReservationPurpose::Pull);
+    let ended = was_offered.then_some(FeedAction::OfferEnded(reservation, OfferOutcome::Accepted));
+    ended.into_iter().chain([FeedAction::Watch(session), FeedAction::StateChanged]).collect()
 }
 
-fn released(view: &mut AgentSummary, reservation: ReservationId, event: &AgentEvent) -> Vec<Follows> {
+fn released(view: &mut AgentSummary, reservation: ReservationId, event: &AgentEvent) -> Vec<FeedAction> {
     match view.held.remove(&reservation) {
         Some(held) if held.stage == Stage::Offered => {
-            let why =
-                if event.at >= held.deadline { OfferOutcome::TimedOut } else { OfferOutcome::Withdrawn };
-            vec![Follows::OfferEnded(reservation, why), Follows::State]
+            let why = if event.at >= held.offer_deadline {
+                OfferOutcome::TimedOut
+            } else {
+                OfferOutcome::Withdrawn
+            };
+            vec![FeedAction::OfferEnded(reservation, why), FeedAction::StateChanged]
         }
-        _ => vec![Follows::State],
+        _ => vec![FeedAction::StateChanged],
     }
 }
 
@@ -244,11 +249,11 @@ pub fn state(view: &AgentSummary) -> AgentState {
     };
     let reason = view.reason.clone();
     let busy = view.held.len();
-    let work = (view.work.iter())
+    let work = (view.external_work.iter())
         .map(|(work, details)| ExternalWorkJson {
             work: work.clone(),
             weight: details.weight,
-            until: Moment(details.until),
+            until: Moment(details.expires_at),
         })
         .collect();
     AgentState {
@@ -263,31 +268,28 @@ pub fn state(view: &AgentSummary) -> AgentState {
 }
 
 /// An offer shows at most this many characters of the customer's first message.
-const FIRST_CHARS: usize = 300;
+const PREVIEW_CHARS_MAX: usize = 300;
 
 /// The details of a session that are shown with an offer.
 #[derive(Debug)]
 pub struct OfferedSession {
     summary: Summary,
-    /// When the customer's wait began.
-    since: Option<Time>,
-    /// The customer's first message.
-    first: Option<String>,
-    /// The nickname with which the customer joined.
+    waiting_since: Option<Time>,
+    first_message: Option<String>,
     nick: Option<String>,
-    invitation: Option<Invited>,
+    invitation: Option<OfferCause>,
 }
 
 /// The invitation to a consultation or conference, or the transfer, that caused the offer.
 #[derive(Debug)]
-struct Invited {
+struct OfferCause {
     /// `None` for a transfer.
     mode: Option<ConsultMode>,
     from: Option<AgentId>,
     note: Option<String>,
 }
 
-impl Invited {
+impl OfferCause {
     fn new(request: &Event, summary: &Summary) -> Option<Self> {
         let EventKind::ConsultRequested(consult) = &request.what else { return None };
         let from = match &request.by {
@@ -301,7 +303,7 @@ impl Invited {
     }
 
     /// A transfer that nobody has accepted yet, with the note that its author wrote just before it.
-    fn of_transfer<'a>(events: impl DoubleEndedIterator<Item = &'a Arc<Event>>) -> Option<Self> {
+    fn from_transfer<'a>(events: impl DoubleEndedIterator<Item = &'a Arc<Event>>) -> Option<Self> {
         let mut earlier = events.rev().take_while(|event| !matches!(event.what, EventKind::Assigned { .. }));
         let transfer = earlier.find(|event| matches!(event.what, EventKind::Transferred(_)))?;
         let from = if let Actor::Staff(agent) = &transfer.by { Some(agent.clone()) } else { None };
@@ -312,7 +314,7 @@ impl Invited {
                     invited.from = invited.from.or_else(|| Some(agent.clone()))
                 }
                 EventKind::Note { text, .. } => {
-                    invited.note = Some(text.chars().take(FIRST_CHARS).collect());
+                    invited.note = Some(text.chars().take(PREVIEW_CHARS_MAX).collect());
                     break;
                 }
                 EventKind::Message { .. } => break,
@@ -329,8 +331,10 @@ impl OfferedSession {
     #[must_use]
     pub fn new(summary: Summary, pages: &[EventPage], request: Option<&Event>) -> Self {
         let events = || pages.iter().flat_map(|page| &page.events);
-        let invitation =
-            request.map_or_else(|| Invited::of_transfer(events()), |request| Invited::new(request, &summary));
+        let invitation = request.map_or_else(
+            || OfferCause::from_transfer(events()),
+            |request| OfferCause::new(request, &summary),
+        );
         let since = events().rev().find_map(|event| match &event.what {
             EventKind::Queued { since, .. } => Some(*since),
             _ => None,
@@ -350,10 +354,10 @@ impl OfferedSession {
         let nick = customer.map(|party| party.nick.clone());
         Self {
             summary,
-            since,
+            waiting_since: since,
             nick,
             invitation,
-            first: first.map(|text| text.chars().take(FIRST_CHARS).collect()),
+            first_message: first.map(|text| text.chars().take(PREVIEW_CHARS_MAX).collect()),
         }
     }
 }
@@ -361,14 +365,15 @@ impl OfferedSession {
 /// An offer as clients see it. If `about` is `None`, the offer has only the fields from the agent's journal,
 /// and no details of the session.
 #[must_use]
-pub fn offer<'a>(
+pub fn offer_json<'a>(
     reservation: ReservationId,
-    held: &'a Held,
+    held: &'a HeldReservation,
     about: Option<&OfferedSession>,
 ) -> OfferDetails<'a> {
     let invitation = about.and_then(|about| about.invitation.as_ref());
     // Even if the consult request could not be read, the offer must not look like an ordinary assignment.
-    let default_mode = matches!(held.terms.purpose, Purpose::Consult(_)).then_some(ConsultMode::Consult);
+    let default_mode =
+        matches!(held.terms.purpose, ReservationPurpose::Consult(_)).then_some(ConsultMode::Consult);
     let (summary, head) = about.map(|about| (&about.summary, &about.summary.head)).unzip();
     let customer =
         summary.and_then(|summary| summary.parties.iter().find(|party| party.role == Role::Customer));
@@ -376,16 +381,16 @@ pub fn offer<'a>(
         reservation: reservation.to_string(),
         session: held.session.to_string(),
         queue: held.queue.clone(),
-        deadline: Moment(held.deadline),
+        deadline: Moment(held.offer_deadline),
         service: head.map(|head| head.service.clone()),
         channel: head.and_then(|head| head.channel.clone()),
         nick: customer.map(|party| party.nick.clone()).or_else(|| about?.nick.clone()),
-        afterwards: head.is_some_and(|head| head.ended.is_some()),
+        afterwards: head.is_some_and(|head| head.closed_at.is_some()),
         summary: summary.and_then(|summary| summary.data.get("system.summary").cloned()),
-        since: about.and_then(|about| about.since).map(Moment),
-        first: about.and_then(|about| about.first.clone()),
+        since: about.and_then(|about| about.waiting_since).map(Moment),
+        first: about.and_then(|about| about.first_message.clone()),
         agents: head.iter().flat_map(|head| &head.agents).map(|agent| agent.0.clone()).collect(),
-        contact: head.map(|head| head.contact.clone()),
+        contact: head.map(|head| head.contact_attributes.clone()),
         weight: held.terms.weight,
         reasons: held.terms.reasons.as_deref().map(Into::into),
         mode: invitation.and_then(|invited| invited.mode).or(default_mode).map(Into::into),

@@ -14,91 +14,94 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
 use holdfast_audit::{Event, Outcome};
 use holdfast_base::limits::{
-    CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, PING_EVERY, SILENT_AFTER,
+    DELIVERIES_PER_FLUSH, GOODBYE_GRACE_MS, PING_INTERVAL_MS, SOCKET_CLOSE_TIMEOUT_MS,
+    SOCKET_IDLE_TIMEOUT_MS, SOCKET_REQUESTS_MAX, WAITING_FRAMES_MAX,
 };
 use holdfast_base::types::{AgentId, MessageId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::session::input::ActRequest;
 use holdfast_shard_api::{BoxFuture, Delivery, Mailbox, Principal};
 
-use super::agent_side::AgentSide;
-use super::follows::{Follows, all_joined};
+use super::agent_side::AgentFeed;
+use super::follows::{Follows, sessions_to_leave};
 use super::jobs::{self, FinishedJob, Jobs};
-use super::seldom::Seldom;
-use super::socket::{self, End};
+use super::seldom::PollOnWake;
+use super::socket::{self, CloseCause};
 use super::watches::Subscriptions;
 use crate::auth::grant::Grant;
 use crate::auth::renewal::Renewal;
 use crate::http::mailbox::Inbox;
-use crate::http::meter::{Sent, Socket as Counted};
+use crate::http::meter::{OpenSocketGuard as Counted, WriteTimer};
 use crate::http::render::FrameBuffer;
 use crate::policy::access::LapseReason;
-use crate::policy::audit::EVENTS_READ;
+use crate::policy::audit::EVENTS_READ_ACTION;
 use crate::policy::recipient::Recipient;
 use crate::policy::request::actor_name;
 use crate::policy::staff::issue_token;
 use crate::policy::{ApiState, BoardFeed, Caller, Roster};
 
-/// How long before its expiry a token is renewed, in milliseconds.
-const RENEWED_BEFORE: u64 = 900_000;
+const RENEW_BEFORE_EXPIRY_MS: u64 = 900_000;
 
 /// The authenticated client of a socket.
 #[derive(Debug)]
-pub struct Peer {
-    /// The caller's identity for the router.
+pub struct Client {
     pub principal: Principal,
     /// The only session that a customer may access; `None` for staff.
-    pub only: Option<SessionId>,
+    pub only_session: Option<SessionId>,
     /// The agent's state, if the client is a signed-in agent.
-    pub agent: Option<Box<AtWork>>,
+    pub agent: Option<Box<AgentSocket>>,
     /// The rights that a staff member had when they connected.
     pub grant: Option<Box<Grant>>,
     /// The email's recipient, if the customer connected through an emailed link.
     pub recipient: Option<Box<Recipient>>,
-    /// When the token expires.
-    pub expires: Option<Time>,
+    pub expires_at: Option<Time>,
 }
 
-impl Peer {
-    /// The caller's end of the staff socket.
-    pub(crate) fn of_staff(caller: &Caller, watches: usize) -> Result<Self, Problem> {
+impl Client {
+    pub(crate) fn for_staff(caller: &Caller, watches: usize) -> Result<Self, Problem> {
         let (principal, roster, board) = caller.socket_permit()?;
         let agent = caller.agent().ok().map(|(agent, device)| {
-            let side = AgentSide::new(agent.clone(), device.to_owned());
-            Box::new(AtWork {
-                side,
+            let side = AgentFeed::new(agent.clone(), device.to_owned());
+            Box::new(AgentSocket {
+                feed: side,
                 roster,
                 board,
-                watches,
+                announced_watches: watches,
                 follows: Follows::default(),
                 renewal: caller.renewal,
             })
         });
         let grant = Some(Box::new(caller.grant.clone().without_expiry()));
-        Ok(Self { principal, only: None, agent, grant, recipient: None, expires: caller.expires })
+        Ok(Self {
+            principal,
+            only_session: None,
+            agent,
+            grant,
+            recipient: None,
+            expires_at: caller.expires_at,
+        })
     }
 }
 
 /// The state of a signed-in agent's socket.
-pub struct AtWork {
-    /// The agent's own feed.
-    pub side: AgentSide,
+pub struct AgentSocket {
+    pub feed: AgentFeed,
     /// Reaches the agent's journal.
     pub(crate) roster: Roster,
     pub(crate) board: BoardFeed,
     /// The number of watches (subscriptions to conversations) that the client has announced but not yet
     /// started. The agent's feed is delayed until this number reaches zero. Otherwise the feed would
     /// subscribe to those conversations itself, and resend all of their events.
-    pub watches: usize,
+    pub announced_watches: usize,
     /// The client's subscriptions to the board and to other agents.
     pub follows: Follows,
     /// The sign-in details that are needed to renew the token.
     pub renewal: Option<Renewal>,
 }
 
-impl std::fmt::Debug for AtWork {
+impl std::fmt::Debug for AgentSocket {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        self.side.fmt(f)
+        self.feed.fmt(f)
     }
 }
 
@@ -109,23 +112,21 @@ pub struct PendingRequest {
     pub tag: u64,
     pub session: SessionId,
     pub id: MessageId,
-    /// Whether accepting an offer subscribes the socket to its session.
-    pub watch: bool,
+    pub watches_on_accept: bool,
     /// When a supervisor follows an agent, the server joins that agent's conversations on the supervisor's
     /// behalf. For such a join, this field names the agent, and the client gets no response.
-    pub follows: Option<AgentId>,
+    pub followed_agent: Option<AgentId>,
     /// A copy of the request for a retry. The session's owner may respond that the agent's capacity must be
     /// reserved first.
-    pub pending: Option<Box<ActRequest>>,
-    /// Measures the request's latency and outcome for the metrics.
-    pub sent: Sent,
+    pub retry_request: Option<Box<ActRequest>>,
+    pub timer: WriteTimer,
 }
 
 /// One WebSocket's state.
 #[derive(Debug)]
 pub struct Connection {
     pub(super) state: Arc<ApiState>,
-    pub(super) peer: Peer,
+    pub(super) peer: Client,
     pub(super) mailbox: Mailbox,
     pub(super) asked: VecDeque<PendingRequest>,
     pub(super) next_tag: u64,
@@ -133,21 +134,19 @@ pub struct Connection {
     pub(super) jobs: Jobs,
     /// Deferred frames from the client. Each frame waits until the server has sent the stored events of the
     /// frame's session, so that no response overtakes an older event.
-    pub(super) held: VecDeque<Utf8Bytes>,
+    pub(super) deferred_frames: VecDeque<Utf8Bytes>,
     pub(super) out: FrameBuffer,
     pub(super) malformed: u32,
     pub(super) leaving: ShutdownStage,
     /// The configuration under which the peer's grant was last checked.
-    granted_under: Weak<Center>,
+    grant_checked_under: Weak<Center>,
 }
 
-/// A socket's stage in the node's shutdown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum ShutdownStage {
-    /// The node is not shutting down.
-    No,
+    Running,
     /// The node is draining, and this client waits for its turn to be told to reconnect.
-    Soon,
+    Draining,
     /// The client was told to resume elsewhere, and is still served for a short time.
     GoodbyeSent,
     /// No more requests are read. The socket closes after the last response.
@@ -160,29 +159,28 @@ enum Turn {
     Frame(Option<Result<Message, axum::Error>>),
     Timer,
     /// The staff member's credential is no longer valid, or their rights have changed.
-    Lapsed(LapseReason),
+    GrantLapsed(LapseReason),
     Leaving,
     Stopping,
 }
 
-/// The event sources that rarely fire on a busy connection.
-struct RareTurns<'a> {
+struct RareEvents<'a> {
     leaving: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
     stopping: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
     timer: BoxFuture<()>,
     lapsed: BoxFuture<LapseReason>,
 }
 
-impl RareTurns<'_> {
+impl RareEvents<'_> {
     fn poll(&mut self, cx: &mut Context<'_>, leaving: ShutdownStage) -> Poll<Turn> {
-        if leaving == ShutdownStage::No && self.leaving.as_mut().poll(cx).is_ready() {
+        if leaving == ShutdownStage::Running && self.leaving.as_mut().poll(cx).is_ready() {
             Poll::Ready(Turn::Leaving)
         } else if leaving < ShutdownStage::Stopping && self.stopping.as_mut().poll(cx).is_ready() {
             Poll::Ready(Turn::Stopping)
         } else if self.timer.as_mut().poll(cx).is_ready() {
             Poll::Ready(Turn::Timer)
         } else {
-            self.lapsed.as_mut().poll(cx).map(Turn::Lapsed)
+            self.lapsed.as_mut().poll(cx).map(Turn::GrantLapsed)
         }
     }
 }
@@ -192,12 +190,12 @@ impl RareTurns<'_> {
 pub fn serve(
     mut socket: Box<WebSocket>,
     state: Arc<ApiState>,
-    peer: Peer,
+    peer: Client,
     first: Seq,
 ) -> impl Future<Output = ()> {
     let peer = Box::new(peer);
     async move {
-        let _counted = Counted::open(if peer.only.is_some() { "public" } else { "staff" });
+        let _counted = Counted::open(if peer.only_session.is_some() { "public" } else { "staff" });
         let (mailbox, mut inbox) = Inbox::open();
         let mut connection = Connection {
             state: Arc::clone(&state),
@@ -208,11 +206,11 @@ pub fn serve(
             next_tag: 1,
             watches: Subscriptions::default(),
             jobs: Jobs::new(),
-            held: VecDeque::new(),
+            deferred_frames: VecDeque::new(),
             out: FrameBuffer::default(),
             malformed: 0,
-            leaving: ShutdownStage::No,
-            granted_under: Weak::new(),
+            leaving: ShutdownStage::Running,
+            grant_checked_under: Weak::new(),
         };
         connection.begin(first);
         let end = connection.run(&mut socket, &mut inbox).await;
@@ -226,19 +224,19 @@ pub fn serve(
 
 impl Connection {
     fn begin(&mut self, first: Seq) {
-        if let Some(session) = self.peer.only {
+        if let Some(session) = self.peer.only_session {
             self.watch(session, first);
         }
-        if self.peer.agent.as_ref().is_some_and(|at| at.watches == 0) {
+        if self.peer.agent.as_ref().is_some_and(|at| at.announced_watches == 0) {
             self.attach_agent();
         }
     }
 
-    /// Subtracts `watches` from `AtWork::watches`, and starts the agent's feed once that count reaches zero.
-    pub(super) fn began(&mut self, watches: usize) {
-        let Some(at) = self.peer.agent.as_mut().filter(|at| at.watches > 0) else { return };
-        at.watches = at.watches.saturating_sub(watches);
-        if at.watches == 0 {
+    /// Subtracts `watches` from `AgentSocket::announced_watches`, and starts the agent's feed once that count reaches zero.
+    pub(super) fn record_watches_started(&mut self, watches: usize) {
+        let Some(at) = self.peer.agent.as_mut().filter(|at| at.announced_watches > 0) else { return };
+        at.announced_watches = at.announced_watches.saturating_sub(watches);
+        if at.announced_watches == 0 {
             self.attach_agent();
         }
     }
@@ -246,22 +244,26 @@ impl Connection {
     /// Subscribes to the agent's own journal, or subscribes again.
     pub(super) fn attach_agent(&mut self) {
         if let Some(at) = &mut self.peer.agent {
-            at.side.again();
+            at.feed.reset();
             jobs::attach_agent(&self.jobs, &self.state, at, self.mailbox.clone());
         }
     }
 
-    async fn run(&mut self, socket: &mut WebSocket, inbox: &mut Inbox) -> End {
+    async fn run(&mut self, socket: &mut WebSocket, inbox: &mut Inbox) -> CloseCause {
         let runtime = Arc::clone(&self.state.runtime);
         let state = Arc::clone(&self.state);
         let leaving = std::pin::pin!(state.streams.sockets.draining());
         let stopping = std::pin::pin!(state.streams.ended());
-        let mut last_frame_at = runtime.monotonic();
-        let mut rare =
-            RareTurns { leaving, stopping, timer: runtime.sleep(self.pause()), lapsed: self.lapsed() };
-        let seldom = Seldom::default();
+        let mut last_frame_at = runtime.monotonic_nanos();
+        let mut rare = RareEvents {
+            leaving,
+            stopping,
+            timer: runtime.sleep(self.until_next_tick()),
+            lapsed: self.grant_lapsed(),
+        };
+        let seldom = PollOnWake::default();
         loop {
-            let reading = self.reads();
+            let reading = self.should_read();
             let was = self.leaving;
             let turn = tokio::select! {
                 Some(delivery) = inbox.recv() => Turn::Delivery(delivery),
@@ -269,30 +271,32 @@ impl Connection {
                 frame = socket.next(), if reading => Turn::Frame(frame),
                 turn = std::future::poll_fn(|cx| seldom.poll(cx, |cx| rare.poll(cx, was))) => turn,
             };
-            if matches!(turn, Turn::Delivery(_)) && self.watches.are_several() && inbox.len() < FLUSH_EVERY {
+            if matches!(turn, Turn::Delivery(_))
+                && self.watches.has_several()
+                && inbox.len() < DELIVERIES_PER_FLUSH
+            {
                 // One commit to the store may contain events of several shards. Yield while the other shards
                 // publish their events, so that one socket write carries them all.
                 tokio::task::yield_now().await;
             }
             if matches!(turn, Turn::Frame(_)) || !reading {
-                last_frame_at = runtime.monotonic();
+                last_frame_at = runtime.monotonic_nanos();
             }
             let is_tick = matches!(turn, Turn::Timer);
             let silent =
-                if is_tick { runtime.monotonic().saturating_sub(last_frame_at) / 1_000_000 } else { 0 };
-            let result = self.take(turn, inbox, silent);
+                if is_tick { runtime.monotonic_nanos().saturating_sub(last_frame_at) / 1_000_000 } else { 0 };
+            let result = self.handle_turn(turn, inbox, silent);
             if self.leaving != was || is_tick {
-                rare.timer = runtime.sleep(self.pause());
+                rare.timer = runtime.sleep(self.until_next_tick());
             }
-            let written = self.write(socket).await;
+            let written = self.flush_frames(socket).await;
             if let Err(end) = written.and(result).and_then(|()| self.check_open()) {
                 return end;
             }
         }
     }
 
-    /// Completes when the staff member's credential becomes invalid or their rights change.
-    fn lapsed(&self) -> BoxFuture<LapseReason> {
+    fn grant_lapsed(&self) -> BoxFuture<LapseReason> {
         match self.peer.grant.clone() {
             Some(grant) => Box::pin(grant.lapsed(Arc::clone(&self.state))),
             None => Box::pin(std::future::pending()),
@@ -300,19 +304,19 @@ impl Connection {
     }
 
     /// Handles one turn. `silent` is the time since the client's last frame, in milliseconds.
-    fn take(&mut self, turn: Turn, inbox: &mut Inbox, silent: u64) -> Result<(), End> {
+    fn handle_turn(&mut self, turn: Turn, inbox: &mut Inbox, silent: u64) -> Result<(), CloseCause> {
         // `select!` picks randomly among ready branches, so another branch can win after the grant has
         // lapsed. Check the grant on every turn.
         let grant = self.peer.grant.as_ref();
-        let lapse = grant.and_then(|grant| grant.recheck(&self.state, &mut self.granted_under).err());
-        match lapse.map_or(turn, Turn::Lapsed) {
+        let lapse = grant.and_then(|grant| grant.recheck(&self.state, &mut self.grant_checked_under).err());
+        match lapse.map_or(turn, Turn::GrantLapsed) {
             Turn::Delivery(first) => self.drain(first, inbox),
             Turn::Done(done) => self.done(*done),
             Turn::Frame(frame) => self.message(frame),
-            Turn::Lapsed(LapseReason::Ended) => Err(End::Token),
+            Turn::GrantLapsed(LapseReason::CredentialInvalid) => Err(CloseCause::InvalidToken),
             // The client reconnects and gets its new rights.
-            Turn::Lapsed(LapseReason::Changed) => Err(End::Resume),
-            Turn::Leaving => self.leave(ShutdownStage::Soon),
+            Turn::GrantLapsed(LapseReason::RightsChanged) => Err(CloseCause::Reconnect),
+            Turn::Leaving => self.advance_shutdown(ShutdownStage::Draining),
             Turn::Stopping => self.stop(),
             Turn::Timer => self.tick(silent),
         }
@@ -320,40 +324,41 @@ impl Connection {
 
     /// Writes the rendered frames. [`Self::run`] calls this even after a turn that ends the connection,
     /// because the frames rendered so far are still correct and in order.
-    async fn write(&mut self, socket: &mut WebSocket) -> Result<(), End> {
+    async fn flush_frames(&mut self, socket: &mut WebSocket) -> Result<(), CloseCause> {
         if let Some(recipient) = self.peer.recipient.as_deref().filter(|_| !self.out.frames.is_empty()) {
             // Boxed to keep idle sockets small.
             let checked = Box::pin(recipient.check(&self.state)).await;
-            checked.map_err(|it| if it.code == Code::TokenExpired { End::Token } else { End::Resume })?;
+            checked.map_err(|it| {
+                if it.code == Code::TokenExpired { CloseCause::InvalidToken } else { CloseCause::Reconnect }
+            })?;
         }
         let written = socket::write(socket, &mut self.out.frames, &self.state).await;
         self.out.shrink();
         written
     }
 
-    /// Whether to read frames from the client now.
-    fn reads(&self) -> bool {
+    fn should_read(&self) -> bool {
         self.leaving < ShutdownStage::Stopping
-            && self.held.len() < HELD_FRAMES
-            && self.asked.len() < IN_FLIGHT
+            && self.deferred_frames.len() < WAITING_FRAMES_MAX
+            && self.asked.len() < SOCKET_REQUESTS_MAX
     }
 
-    fn check_open(&self) -> Result<(), End> {
-        if self.mailbox.overflowed() {
-            crate::http::meter::shed("slow_reader");
-            return Err(End::Resume);
+    fn check_open(&self) -> Result<(), CloseCause> {
+        if self.mailbox.has_overflowed() {
+            crate::http::meter::count_shed("slow_reader");
+            return Err(CloseCause::Reconnect);
         }
         let done = self.leaving == ShutdownStage::Stopping && self.asked.is_empty();
-        if done { Err(End::Resume) } else { Ok(()) }
+        if done { Err(CloseCause::Reconnect) } else { Ok(()) }
     }
 
-    fn drain(&mut self, first: Delivery, inbox: &mut Inbox) -> Result<(), End> {
+    fn drain(&mut self, first: Delivery, inbox: &mut Inbox) -> Result<(), CloseCause> {
         let mut next = Some(first);
         let mut count = 0;
         while let Some(delivery) = next.take() {
             self.deliver(delivery)?;
             count += 1;
-            if count < FLUSH_EVERY {
+            if count < DELIVERIES_PER_FLUSH {
                 next = inbox.try_recv().ok();
             }
         }
@@ -362,68 +367,68 @@ impl Connection {
 
     /// Starts closing the socket. The socket normally waits for its pending responses first. An isolated node
     /// gets no responses, so it closes the socket at once.
-    fn stop(&mut self) -> Result<(), End> {
+    fn stop(&mut self) -> Result<(), CloseCause> {
         let isolated = !self.state.streams.stopping.is_cancelled();
-        if isolated { Err(End::Resume) } else { self.leave(ShutdownStage::Stopping) }
+        if isolated { Err(CloseCause::Reconnect) } else { self.advance_shutdown(ShutdownStage::Stopping) }
     }
 
-    /// Advances to the next stage of the shutdown.
-    fn leave(&mut self, to: ShutdownStage) -> Result<(), End> {
+    fn advance_shutdown(&mut self, to: ShutdownStage) -> Result<(), CloseCause> {
         self.leaving = to;
         if to == ShutdownStage::GoodbyeSent {
-            self.out.push(CustomerServerFrame::Resume { resume: Resume { within_ms: GOODBYE_WITHIN } });
+            self.out.push(CustomerServerFrame::Resume { resume: Resume { within_ms: GOODBYE_GRACE_MS } });
         }
         Ok(())
     }
 
     /// The time until the next tick. During a shutdown, the next tick starts the next stage. Otherwise the
     /// tick is due at the next ping or at the token's expiry, whichever comes first.
-    fn pause(&self) -> Duration {
+    fn until_next_tick(&self) -> Duration {
         match self.leaving {
-            ShutdownStage::No => {}
-            ShutdownStage::Soon => {
+            ShutdownStage::Running => {}
+            ShutdownStage::Draining => {
                 let runtime = &*self.state.runtime;
                 return self.state.streams.sockets.until_turn(runtime, runtime.random());
             }
-            ShutdownStage::GoodbyeSent => return Duration::from_millis(GOODBYE_WITHIN),
-            ShutdownStage::Stopping => return Duration::from_millis(CLOSE_WITHIN),
+            ShutdownStage::GoodbyeSent => return Duration::from_millis(GOODBYE_GRACE_MS),
+            ShutdownStage::Stopping => return Duration::from_millis(SOCKET_CLOSE_TIMEOUT_MS),
         }
         let left =
-            self.peer.expires.map(|expires| expires.since(self.state.runtime.now_without_jumps()).max(1));
-        Duration::from_millis(left.unwrap_or(PING_EVERY).min(PING_EVERY))
+            self.peer.expires_at.map(|expires| expires.since(self.state.runtime.now_without_jumps()).max(1));
+        Duration::from_millis(left.unwrap_or(PING_INTERVAL_MS).min(PING_INTERVAL_MS))
     }
 
-    fn tick(&mut self, silent: u64) -> Result<(), End> {
+    fn tick(&mut self, silent: u64) -> Result<(), CloseCause> {
         match self.leaving {
-            ShutdownStage::No => {}
-            ShutdownStage::Soon => return self.leave(ShutdownStage::GoodbyeSent),
-            ShutdownStage::GoodbyeSent => return self.leave(ShutdownStage::Stopping),
-            ShutdownStage::Stopping => return Err(End::Resume),
+            ShutdownStage::Running => {}
+            ShutdownStage::Draining => return self.advance_shutdown(ShutdownStage::GoodbyeSent),
+            ShutdownStage::GoodbyeSent => return self.advance_shutdown(ShutdownStage::Stopping),
+            ShutdownStage::Stopping => return Err(CloseCause::Reconnect),
         }
-        if silent >= SILENT_AFTER - PING_EVERY / 2 {
-            return Err(End::Gone);
+        if silent >= SOCKET_IDLE_TIMEOUT_MS - PING_INTERVAL_MS / 2 {
+            return Err(CloseCause::ClientGone);
         }
-        self.renew();
-        if self.peer.expires.is_some_and(|expires| expires <= self.state.runtime.now_without_jumps()) {
-            return Err(End::Token);
+        self.renew_token_if_due();
+        if self.peer.expires_at.is_some_and(|expires| expires <= self.state.runtime.now_without_jumps()) {
+            return Err(CloseCause::InvalidToken);
         }
         self.out.frames.push(Message::Ping(bytes::Bytes::new()));
         // Stop waiting for watches that the client announced but never started.
-        self.began(usize::MAX);
+        self.record_watches_started(usize::MAX);
         Ok(())
     }
 
-    /// Sends the agent a new token if the current token is short-lived and about to expire.
-    fn renew(&mut self) {
-        let (Some(at), Some(expires)) = (&self.peer.agent, self.peer.expires) else { return };
-        let Some(renewal) = at.renewal.filter(|renewal| renewal.is_short && expires < renewal.until) else {
+    fn renew_token_if_due(&mut self) {
+        let (Some(at), Some(expires)) = (&self.peer.agent, self.peer.expires_at) else { return };
+        let Some(renewal) =
+            at.renewal.filter(|renewal| renewal.is_short_lived && expires < renewal.renewable_until)
+        else {
             return;
         };
-        if expires.since(self.state.runtime.now()) > RENEWED_BEFORE {
+        if expires.since(self.state.runtime.now()) > RENEW_BEFORE_EXPIRY_MS {
             return;
         }
-        if let Ok(next) = issue_token(&self.state, &at.side.agent, &at.side.device, renewal) {
-            self.peer.expires = Some(renewal.expires(self.state.runtime.now()));
+        if let Ok(next) = issue_token(&self.state, &at.feed.agent, &at.feed.device, renewal) {
+            self.peer.expires_at = Some(renewal.token_expiry(self.state.runtime.now()));
             let token = RenewedToken { token: next.token, expires_at: next.expires_at };
             self.out.push_staff(&StaffServerFrame::Token { token });
         }
@@ -435,10 +440,11 @@ impl Connection {
             if self.is_staff() {
                 // The audit outcome is `Requested` instead of `FinishedJob`, because the session's owner has
                 // not checked access yet.
-                let event = Event::new(actor_name(&self.peer.principal.by), EVENTS_READ).object(session);
+                let event =
+                    Event::new(actor_name(&self.peer.principal.by), EVENTS_READ_ACTION).object(session);
                 self.state.audit_hourly(&event, Outcome::Requested);
             }
-            if from > Seq(0) && self.watches.are_many() {
+            if from > Seq(0) && self.watches.has_many() {
                 return self.resume(session);
             }
             self.attach(session, from, 0);
@@ -452,13 +458,13 @@ impl Connection {
     }
 
     /// The session id to put in a frame; `None` on a customer's socket, which has only one session.
-    pub(super) fn named(&self, session: SessionId) -> Option<SessionId> {
-        if self.peer.only.is_some() { None } else { Some(session) }
+    pub(super) fn frame_session_id(&self, session: SessionId) -> Option<SessionId> {
+        if self.peer.only_session.is_some() { None } else { Some(session) }
     }
 
     /// Whether frames are rendered as staff see them.
     pub(super) const fn is_staff(&self) -> bool {
-        self.peer.only.is_none()
+        self.peer.only_session.is_none()
     }
 }
 
@@ -468,8 +474,8 @@ impl Drop for Connection {
             self.state.sessions().detach(session, &self.mailbox);
         }
         if let Some(at) = &self.peer.agent {
-            at.roster.detach_agent(&at.side.agent, &self.mailbox);
-            all_joined(at).into_iter().for_each(|session| self.leave_for(session));
+            at.roster.detach_agent(&at.feed.agent, &self.mailbox);
+            sessions_to_leave(at).into_iter().for_each(|session| self.leave_silently(session));
         }
     }
 }

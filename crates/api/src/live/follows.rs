@@ -16,63 +16,57 @@ use holdfast_domain::session::event::AfterLeave;
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_runtime::watch;
 use holdfast_shard_api::AgentSummary;
-use holdfast_shard_api::overview::Seen;
-use holdfast_text::normalize::fold;
+use holdfast_shard_api::overview::OverviewSnapshot;
+use holdfast_text::normalize::fold_name;
 
-use super::connection::{AtWork, Connection};
+use super::connection::{AgentSocket, Connection};
 use super::jobs;
 use crate::acts::join_act;
 use crate::policy::request::actor_name;
 use crate::policy::{Permission, Rights, board_frame, team_board_changed};
 
-/// The maximum number of agents that one socket may follow.
-const AGENTS: usize = 16;
+const FOLLOWED_AGENTS_MAX: usize = 16;
 
 /// The subscriptions of one socket.
 #[derive(Debug, Default)]
 pub struct Follows {
     /// The number of the latest subscription. Each result carries the number of its subscription, so that
     /// late results of a replaced subscription can be ignored.
-    number: u64,
-    board: Option<Board>,
-    agents: BTreeMap<AgentId, Followed>,
+    last_subscription: u64,
+    board: Option<BoardSubscription>,
+    agents: BTreeMap<AgentId, FollowedAgent>,
 }
 
-/// A subscription to the board.
 #[derive(Debug)]
-struct Board {
+struct BoardSubscription {
     number: u64,
     parts: Option<BTreeSet<BoardPart>>,
     /// The hash of the last board frame that was sent, so that an unchanged board is not resent.
-    shown: Option<u64>,
+    last_frame_hash: Option<u64>,
 }
 
-/// A followed agent and their conversations.
 #[derive(Debug)]
-struct Followed {
+struct FollowedAgent {
     number: u64,
-    sessions: BTreeMap<SessionId, Joined>,
+    sessions: BTreeMap<SessionId, JoinState>,
 }
 
 /// How the follower (the supervisor) takes part in a conversation of a followed agent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Joined {
-    /// The join request is pending.
-    Asked,
+enum JoinState {
+    Pending,
     /// The server joined on the follower's behalf, and leaves when the agent leaves or the subscription ends.
     Silently,
-    /// The follower was already watching the conversation.
-    Themselves,
-    /// The owner rejected the join.
+    AlreadyWatching,
     Rejected,
 }
 
 impl Follows {
     /// The conversations that the server has joined, or is joining, on the follower's behalf.
-    pub fn joined(&self) -> impl Iterator<Item = SessionId> + '_ {
+    pub fn joined_sessions(&self) -> impl Iterator<Item = SessionId> + '_ {
         let sessions = self.agents.values().flat_map(|followed| &followed.sessions);
         sessions
-            .filter(|(_, joined)| matches!(joined, Joined::Silently | Joined::Asked))
+            .filter(|(_, joined)| matches!(joined, JoinState::Silently | JoinState::Pending))
             .map(|(session, _)| *session)
     }
 }
@@ -89,24 +83,24 @@ fn what(frame: &Frame<'_>) -> Result<FollowTarget, Problem> {
         "board" => Ok(FollowTarget::Board),
         other => other
             .strip_prefix("agent:")
-            .map(|name| FollowTarget::Agent(AgentId(fold(name))))
+            .map(|name| FollowTarget::Agent(AgentId(fold_name(name))))
             .ok_or_else(wants),
     }
 }
 
 impl Connection {
-    /// Starts a subscription.
-    pub(super) fn follow_what(&mut self, frame: &Frame<'_>) -> Result<(), Problem> {
+    pub(super) fn follow_target(&mut self, frame: &Frame<'_>) -> Result<(), Problem> {
         let what = what(frame)?;
         let at = self.peer.agent.as_mut().ok_or(Code::NotAllowed)?;
-        at.follows.number += 1;
-        let number = at.follows.number;
+        at.follows.last_subscription += 1;
+        let number = at.follows.last_subscription;
         match what {
             FollowTarget::Board => {
                 let event = Event::new(actor_name(&self.peer.principal.by), "record_list").object("board");
                 self.state.audit_hourly(&event, Outcome::Done);
-                at.follows.board = Some(Board { number, parts: frame.parts.clone(), shown: None });
-                jobs::board(&self.jobs, number, at.board.overview(), true);
+                at.follows.board =
+                    Some(BoardSubscription { number, parts: frame.parts.clone(), last_frame_hash: None });
+                jobs::await_board(&self.jobs, number, at.board.overview(), true);
             }
             FollowTarget::Agent(agent) => {
                 let center = at.roster.center();
@@ -117,18 +111,18 @@ impl Connection {
                 if at.follows.agents.contains_key(&agent) {
                     return Ok(());
                 }
-                if at.follows.agents.len() >= AGENTS {
-                    return Err(Problem::too_many("followed agents", AGENTS));
+                if at.follows.agents.len() >= FOLLOWED_AGENTS_MAX {
+                    return Err(Problem::too_many("followed agents", FOLLOWED_AGENTS_MAX));
                 }
-                at.follows.agents.insert(agent.clone(), Followed { number, sessions: BTreeMap::new() });
-                jobs::followed(&self.jobs, &self.state, at, (number, agent), false);
+                at.follows.agents.insert(agent.clone(), FollowedAgent { number, sessions: BTreeMap::new() });
+                jobs::fetch_followed_agent(&self.jobs, &self.state, at, (number, agent), false);
             }
         }
         Ok(())
     }
 
     /// Ends a subscription, and leaves the conversations that the server joined for that subscription.
-    pub(super) fn unfollow_what(&mut self, frame: &Frame<'_>) -> Result<(), Problem> {
+    pub(super) fn unfollow_target(&mut self, frame: &Frame<'_>) -> Result<(), Problem> {
         let what = what(frame)?;
         let at = self.peer.agent.as_mut().ok_or(Code::NotAllowed)?;
         match what {
@@ -144,32 +138,36 @@ impl Connection {
     }
 
     /// Sends the board if it has changed, and waits for the next update.
-    pub(super) fn board_seen(&mut self, number: u64, seen: watch::Receiver<Seen>) {
+    pub(super) fn on_board_update(&mut self, number: u64, seen: watch::Receiver<OverviewSnapshot>) {
         let Some(at) = self.peer.agent.as_mut() else { return };
         let Some(board) = at.follows.board.as_mut().filter(|board| board.number == number) else { return };
         let now = seen.borrow().clone();
         if let Some((hash, text)) =
             board_frame(&self.state, &at.board, &now, &self.peer.principal, board.parts.as_ref())
-            && board.shown.replace(hash) != Some(hash)
+            && board.last_frame_hash.replace(hash) != Some(hash)
         {
-            let pause = self.state.boards.pause_after(text.len(), self.state.runtime.monotonic());
+            let pause = self.state.boards.delay_after_frame(text.len(), self.state.runtime.monotonic_nanos());
             self.out.frames.push(Message::Text(text));
             if let Some(pause) = pause {
-                return jobs::board_after(&self.jobs, number, seen, self.state.runtime.sleep(pause));
+                return jobs::await_board_after(&self.jobs, number, seen, self.state.runtime.sleep(pause));
             }
         }
         let changed = |shown| {
             team_board_changed(&self.state, &at.board, &self.peer.principal, board.parts.as_ref(), shown)
         };
-        match board.shown.and_then(changed) {
-            Some(changed) => jobs::board_after(&self.jobs, number, seen, changed),
-            None => jobs::board(&self.jobs, number, seen, false),
+        match board.last_frame_hash.and_then(changed) {
+            Some(changed) => jobs::await_board_after(&self.jobs, number, seen, changed),
+            None => jobs::await_board(&self.jobs, number, seen, false),
         }
     }
 
     /// Handles an update of a followed agent's state. Joins the agent's new conversations, and leaves the
     /// conversations that the agent no longer holds.
-    pub(super) fn agent_seen(&mut self, (number, agent): (u64, AgentId), summary: Option<AgentSummary>) {
+    pub(super) fn on_followed_agent_update(
+        &mut self,
+        (number, agent): (u64, AgentId),
+        summary: Option<AgentSummary>,
+    ) {
         let Some(at) = self.peer.agent.as_mut() else { return };
         let Some(followed) = at.follows.agents.get_mut(&agent).filter(|known| known.number == number) else {
             return;
@@ -188,14 +186,14 @@ impl Connection {
             });
             news.extend(has.into_iter().filter(|session| !followed.sessions.contains_key(session)));
         }
-        jobs::followed(&self.jobs, &self.state, at, (number, agent.clone()), true);
+        jobs::fetch_followed_agent(&self.jobs, &self.state, at, (number, agent.clone()), true);
         gone.into_iter().for_each(|(session, joined)| self.part(&agent, session, joined));
         news.into_iter().for_each(|session| self.join_for(&agent, session));
     }
 
     fn join_for(&mut self, agent: &AgentId, session: SessionId) {
-        if self.watches.holds(session) {
-            self.mark(agent, session, Joined::Themselves);
+        if self.watches.contains(session) {
+            self.mark(agent, session, JoinState::AlreadyWatching);
             return self.send_followed(agent, session, false);
         }
         // If the socket has reached its limit of watched conversations, the join is retried at the next poll
@@ -206,31 +204,30 @@ impl Connection {
         let Ok(act) = join_act(&self.peer.principal, &self.state, "supervisor", Some("supervisors")) else {
             return;
         };
-        self.mark(agent, session, Joined::Asked);
+        self.mark(agent, session, JoinState::Pending);
         let id = self.state.random_id();
         self.submit_as(session, &id, None, act, Some(agent.clone()));
     }
 
-    /// Handles the owner's response to a silent join.
-    pub(super) fn joined_for(&mut self, agent: &AgentId, session: SessionId, is_in: bool) {
+    pub(super) fn on_silent_join_result(&mut self, agent: &AgentId, session: SessionId, is_in: bool) {
         let followed = self.peer.agent.as_mut().and_then(|at| at.follows.agents.get_mut(agent));
         if followed.is_none_or(|followed| !followed.sessions.contains_key(&session)) {
             // The conversation is no longer followed.
-            return self.leave_for(session);
+            return self.leave_silently(session);
         }
-        self.mark(agent, session, if is_in { Joined::Silently } else { Joined::Rejected });
+        self.mark(agent, session, if is_in { JoinState::Silently } else { JoinState::Rejected });
         if is_in {
             self.send_followed(agent, session, false);
             self.watch(session, Seq(0));
         }
     }
 
-    fn part(&mut self, agent: &AgentId, session: SessionId, joined: Joined) {
+    fn part(&mut self, agent: &AgentId, session: SessionId, joined: JoinState) {
         match joined {
-            Joined::Asked | Joined::Rejected => {}
-            Joined::Themselves => self.send_followed(agent, session, true),
-            Joined::Silently => {
-                self.leave_for(session);
+            JoinState::Pending | JoinState::Rejected => {}
+            JoinState::AlreadyWatching => self.send_followed(agent, session, true),
+            JoinState::Silently => {
+                self.leave_silently(session);
                 if self.watches.end(session) {
                     self.state.sessions().detach(session, &self.mailbox);
                 }
@@ -239,7 +236,7 @@ impl Connection {
         }
     }
 
-    fn mark(&mut self, agent: &AgentId, session: SessionId, joined: Joined) {
+    fn mark(&mut self, agent: &AgentId, session: SessionId, joined: JoinState) {
         let followed = self.peer.agent.as_mut().and_then(|at| at.follows.agents.get_mut(agent));
         if let Some(followed) = followed {
             followed.sessions.insert(session, joined);
@@ -253,11 +250,11 @@ impl Connection {
 
     /// Leaves a silently joined conversation without waiting for the result. If the request fails, the owner
     /// removes the follower from the conversation after the absence timeout.
-    pub(super) fn leave_for(&self, session: SessionId) {
+    pub(super) fn leave_silently(&self, session: SessionId) {
         let state = Arc::clone(&self.state);
         let principal = self.peer.principal.clone();
         let act = Act::Leave { then: AfterLeave::Keep };
-        let request = ActRequest { by: principal.by.clone(), id: state.random_id(), after: None, act };
+        let request = ActRequest { by: principal.by.clone(), id: state.random_id(), known_seq: None, act };
         let left = state.sessions().ask(principal, session, request);
         state.runtime.spawn(Box::pin(async move {
             let _ = left.await;
@@ -266,6 +263,6 @@ impl Connection {
 }
 
 /// The conversations that the server must leave on the follower's behalf when the socket closes.
-pub(super) fn all_joined(at: &AtWork) -> Vec<SessionId> {
-    at.follows.joined().collect()
+pub(super) fn sessions_to_leave(at: &AgentSocket) -> Vec<SessionId> {
+    at.follows.joined_sessions().collect()
 }

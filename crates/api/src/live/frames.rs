@@ -5,61 +5,66 @@ use holdfast_api_types::acts;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::frames::{CustomerServerFrame, Frame, Op};
 use holdfast_audit::Event;
-use holdfast_base::limits::{MALFORMED_FRAMES, WATCHES};
+use holdfast_base::limits::{MALFORMED_FRAMES_MAX, SOCKET_WATCHES_MAX};
 use holdfast_base::types::{AgentId, MessageId, Seq, SessionId};
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_text::normalize::line;
+use holdfast_text::normalize::single_line;
 
 use super::connection::{Connection, PendingRequest};
 use super::jobs;
-use super::socket::End;
+use super::socket::CloseCause;
 use crate::acts::{ACTS, join_act, lookup, parse_frame, require_writer};
-use crate::http::meter::Sent;
+use crate::http::meter::WriteTimer;
 use crate::http::{Surface, body};
 use crate::policy::request::actor_name;
 
-/// The tag of requests whose response is discarded.
-const UNANSWERED: u64 = 0;
+const DISCARD_RESPONSE_TAG: u64 = 0;
 
 impl Connection {
-    pub(super) fn message(&mut self, message: Option<Result<Message, axum::Error>>) -> Result<(), End> {
+    pub(super) fn message(
+        &mut self,
+        message: Option<Result<Message, axum::Error>>,
+    ) -> Result<(), CloseCause> {
         match message {
             Some(Ok(Message::Text(text))) => self.text(text),
             Some(Ok(Message::Ping(_) | Message::Pong(_))) => Ok(()),
-            Some(Ok(Message::Binary(_))) => Err(End::Protocol),
+            Some(Ok(Message::Binary(_))) => Err(CloseCause::ProtocolViolation),
             // An oversized message ends the stream with an error.
-            Some(Err(_)) => Err(End::Protocol),
-            Some(Ok(Message::Close(_))) | None => Err(End::Gone),
+            Some(Err(_)) => Err(CloseCause::ProtocolViolation),
+            Some(Ok(Message::Close(_))) | None => Err(CloseCause::ClientGone),
         }
     }
 
-    /// Handles the held frames again.
-    pub(super) fn release(&mut self) -> Result<(), End> {
-        std::mem::take(&mut self.held).into_iter().try_for_each(|text| self.text(text))
+    pub(super) fn retry_deferred_frames(&mut self) -> Result<(), CloseCause> {
+        std::mem::take(&mut self.deferred_frames).into_iter().try_for_each(|text| self.text(text))
     }
 
     /// Holds a frame until its session has caught up. After a takeover sessions catch up one after another,
     /// and one with a waiting frame goes first.
-    fn hold(&mut self, session: SessionId, text: Utf8Bytes) {
+    fn defer_frame(&mut self, session: SessionId, text: Utf8Bytes) {
         if self.watches.mark_awaited(session) {
             self.resubscribe(session);
             jobs::prioritize(&self.jobs, &self.state, self.peer.principal.clone(), session);
         }
-        self.held.push_back(text);
+        self.deferred_frames.push_back(text);
     }
 
-    fn text(&mut self, text: Utf8Bytes) -> Result<(), End> {
+    fn text(&mut self, text: Utf8Bytes) -> Result<(), CloseCause> {
         let (mut frame, body_act) = match self.parse(&text) {
             Ok(parsed) => parsed,
             Err(problem) => {
                 self.malformed += 1;
                 self.reject(None, None, &problem);
-                return if self.malformed > MALFORMED_FRAMES { Err(End::Protocol) } else { Ok(()) };
+                return if self.malformed > MALFORMED_FRAMES_MAX {
+                    Err(CloseCause::ProtocolViolation)
+                } else {
+                    Ok(())
+                };
             }
         };
         // Any other frame ends the initial `watch` frames, however many were announced.
-        self.began(if frame.op == Op::Watch { 1 } else { usize::MAX });
+        self.record_watches_started(if frame.op == Op::Watch { 1 } else { usize::MAX });
         if frame.op == Op::Ping {
             self.out.push(CustomerServerFrame::Pong { pong: true });
             return Ok(());
@@ -73,12 +78,12 @@ impl Connection {
         };
         let session = self.session(&frame);
         if let Ok(Some(session)) = &session
-            && self.watches.catching(*session)
+            && self.watches.is_catching_up(*session)
             && !matches!(frame.op, Op::Watch | Op::Unwatch)
         {
             let session = *session;
             drop(frame);
-            self.hold(session, text);
+            self.defer_frame(session, text);
             return Ok(());
         }
         let result = session.and_then(|session| self.dispatch(&mut frame, body_act, &id, session));
@@ -105,7 +110,7 @@ impl Connection {
 
     fn id(&self, frame: &Frame<'_>) -> Result<MessageId, Problem> {
         match frame.id.as_deref() {
-            Some(id) => acts::message_id(id),
+            Some(id) => acts::parse_message_id(id),
             // Typing is not stored, so it needs no unique id.
             None if frame.op == Op::Typing => Ok(MessageId("typing".into())),
             None => Ok(self.state.random_id()),
@@ -114,11 +119,11 @@ impl Connection {
 
     fn session(&self, frame: &Frame<'_>) -> Result<Option<SessionId>, Problem> {
         let named = match frame.session.as_deref() {
-            None => return Ok(self.peer.only),
+            None => return Ok(self.peer.only_session),
             Some(text) => SessionId::parse(text)
                 .ok_or_else(|| Problem::malformed("session", "`session` must be a session ID."))?,
         };
-        match self.peer.only {
+        match self.peer.only_session {
             Some(only) if only != named => Err(Code::WrongSession.into()),
             _ => Ok(Some(named)),
         }
@@ -133,15 +138,17 @@ impl Connection {
     ) -> Result<(), Problem> {
         match frame.op {
             Op::State => return self.state(frame, id),
-            Op::Follow => return self.follow_what(frame),
-            Op::Unfollow => return self.unfollow_what(frame),
+            Op::Follow => return self.follow_target(frame),
+            Op::Unfollow => return self.unfollow_target(frame),
             _ => {}
         }
         let session = acts::required("session", session)?;
         match frame.op {
-            Op::Watch | Op::Unwatch if self.peer.only.is_some() => return Err(Code::NotAllowed.into()),
+            Op::Watch | Op::Unwatch if self.peer.only_session.is_some() => {
+                return Err(Code::NotAllowed.into());
+            }
             Op::Watch if self.watches.is_full() => {
-                return Err(Problem::too_many("watched conversations", WATCHES));
+                return Err(Problem::too_many("watched conversations", SOCKET_WATCHES_MAX));
             }
             Op::Watch => self.watch(session, Seq(frame.from.unwrap_or(0))),
             Op::Unwatch => {
@@ -180,8 +187,8 @@ impl Connection {
         if op == Op::Typing {
             // Typing is not acknowledged, so it is not tracked.
             let request =
-                ActRequest { by: self.peer.principal.by.clone(), id: id.0.clone(), after: None, act };
-            let reply = (self.mailbox.clone(), UNANSWERED);
+                ActRequest { by: self.peer.principal.by.clone(), id: id.0.clone(), known_seq: None, act };
+            let reply = (self.mailbox.clone(), DISCARD_RESPONSE_TAG);
             self.state.sessions().submit(self.peer.principal.clone(), session, request, reply);
             return;
         }
@@ -204,10 +211,19 @@ impl Connection {
         let tag = self.next_tag;
         self.next_tag += 1;
         let watch = matches!(act, Act::Accept { .. } | Act::Join { .. } | Act::Pull(_));
-        let sent = Sent::begin(&self.state.runtime).with_id(id);
-        let request = ActRequest { by: self.peer.principal.by.clone(), id: id.clone(), after, act };
+        let sent = WriteTimer::start(&self.state.runtime).with_id(id);
+        let request =
+            ActRequest { by: self.peer.principal.by.clone(), id: id.clone(), known_seq: after, act };
         let pending = request.act.may_need_capacity().then(|| Box::new(request.clone()));
-        self.asked.push_back(PendingRequest { tag, session, id: id.clone(), watch, follows, pending, sent });
+        self.asked.push_back(PendingRequest {
+            tag,
+            session,
+            id: id.clone(),
+            watches_on_accept: watch,
+            followed_agent: follows,
+            retry_request: pending,
+            timer: sent,
+        });
         self.state.sessions().submit(
             self.peer.principal.clone(),
             session,
@@ -220,10 +236,10 @@ impl Connection {
         let Some(at) = &self.peer.agent else {
             return Err(Code::NotAllowed.into());
         };
-        let ready = acts::state(frame.state.as_deref())?;
-        let reason = frame.reason.as_deref().map(|reason| line(reason).into_owned());
-        let act = AgentAct::State { ready, reason };
-        jobs::ask_agent(&self.jobs, at, id.clone(), act);
+        let ready = acts::parse_is_ready(frame.state.as_deref())?;
+        let reason = frame.reason.as_deref().map(|reason| single_line(reason).into_owned());
+        let act = AgentAct::SetReady { ready, reason };
+        jobs::send_agent_act(&self.jobs, at, id.clone(), act);
         Ok(())
     }
 }

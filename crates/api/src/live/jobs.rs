@@ -7,25 +7,24 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::stream::FuturesUnordered;
-use holdfast_base::limits::PAGE_EVENTS;
-use holdfast_base::types::{AgentId, MessageId, Purpose, ReservationId, Seq, SessionId, Time};
+use holdfast_base::limits::EVENTS_PER_PAGE;
+use holdfast_base::types::{AgentId, MessageId, ReservationId, ReservationPurpose, Seq, SessionId, Time};
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::event::CapacityDemand;
 use holdfast_domain::session::input::ActRequest;
 use holdfast_runtime::{oneshot, watch};
-use holdfast_shard_api::overview::Seen;
+use holdfast_shard_api::overview::OverviewSnapshot;
 use holdfast_shard_api::{AgentSummary, BoxFuture, EventPage, Mailbox, Principal, Receipt, RequestError};
 
 use super::agent_side::OfferedSession;
-use super::connection::AtWork;
+use super::connection::AgentSocket;
 use crate::http::paging;
 use crate::http::unread::Account;
 use crate::policy::{ApiState, admit_reader, client_page};
 
-/// The interval at which a followed agent's state is polled.
-const FOLLOW_EVERY: Duration = Duration::from_secs(1);
+const FOLLOW_POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The number of events to read when looking for the customer's first message.
-const BEGINNING: usize = 50;
+const FIRST_EVENTS_MAX: usize = 50;
 
 /// The jobs of one connection.
 pub type Jobs = FuturesUnordered<Pin<Box<dyn Future<Output = FinishedJob> + Send>>>;
@@ -33,28 +32,22 @@ pub type Jobs = FuturesUnordered<Pin<Box<dyn Future<Output = FinishedJob> + Send
 /// A finished job.
 #[derive(Debug)]
 pub enum FinishedJob {
-    /// The result of [`attach`].
     Attached(SessionId, Result<Seq, RequestError>),
-    /// A fetched page.
     Page(SessionId, Result<EventPage, RequestError>),
-    /// The delay has elapsed, and the session can be attached again.
-    Rested(SessionId),
-    /// The delay has elapsed, and the agent's own journal can be attached again.
-    AgentDue,
+    SessionAttachDue(SessionId),
+    AgentAttachDue,
     /// The request of [`prioritize`] has finished. Its result is not needed.
-    Hurried,
-    /// The result of [`meet_demand`], with the tag of the original request.
-    Completed(u64, Result<Receipt, RequestError>),
-    /// The details of an offer.
-    Offer(ReservationId, Option<Box<OfferedSession>>),
+    Prioritized,
+    /// The result of [`resolve_capacity`], with the tag of the original request.
+    CapacityResolved(u64, Result<Receipt, RequestError>),
+    OfferDetails(ReservationId, Option<Box<OfferedSession>>),
     /// The board subscription with this number may have an update.
-    Board(u64, watch::Receiver<Seen>),
+    Board(u64, watch::Receiver<OverviewSnapshot>),
     /// A followed agent's subscription number, id and state. The state is `None` if the read failed.
-    Followed((u64, AgentId), Option<AgentSummary>),
+    FollowedAgent((u64, AgentId), Option<AgentSummary>),
     /// The result of [`attach_agent`]: the summary of the agent's own journal.
-    Agent(Result<AgentSummary, RequestError>),
-    /// The result of a request to the agent's own journal.
-    AgentAsked(MessageId, Result<Receipt, RequestError>),
+    AgentAttached(Result<AgentSummary, RequestError>),
+    AgentResponse(MessageId, Result<Receipt, RequestError>),
 }
 
 /// Attaches to a session, with backoff after a failed attempt.
@@ -79,7 +72,7 @@ pub fn attach(
 }
 
 /// Fetches a page of events. The job starts only after the previous page has been written to the socket.
-pub fn page(jobs: &Jobs, api: &Arc<ApiState>, principal: Principal, session: SessionId, from: Seq) {
+pub fn fetch_page(jobs: &Jobs, api: &Arc<ApiState>, principal: Principal, session: SessionId, from: Seq) {
     let api = Arc::clone(api);
     jobs.push(Box::pin(async move {
         let state = Arc::clone(&api);
@@ -89,7 +82,9 @@ pub fn page(jobs: &Jobs, api: &Arc<ApiState>, principal: Principal, session: Ses
         // against that limit as soon as it is fetched. Jobs are not polled while a socket write blocks, so a
         // separate task fetches and counts the page.
         api.runtime.spawn(Box::pin(async move {
-            let page = client_page(&state, principal, session, from, PAGE_EVENTS).await.map(paging::fit);
+            let page = client_page(&state, principal, session, from, EVENTS_PER_PAGE)
+                .await
+                .map(paging::fit_to_budget);
             let charge = account.charge(page.as_ref().map_or(0, paging::page_bytes));
             drop(sender.send((page, charge)));
         }));
@@ -98,11 +93,11 @@ pub fn page(jobs: &Jobs, api: &Arc<ApiState>, principal: Principal, session: Ses
 }
 
 /// Delays the next attempt to attach to a session.
-pub fn delay(jobs: &Jobs, state: &Arc<ApiState>, session: SessionId, wait_for: Duration) {
+pub fn delay_attach(jobs: &Jobs, state: &Arc<ApiState>, session: SessionId, wait_for: Duration) {
     let over = state.runtime.sleep(wait_for);
     jobs.push(Box::pin(async move {
         over.await;
-        FinishedJob::Rested(session)
+        FinishedJob::SessionAttachDue(session)
     }));
 }
 
@@ -112,67 +107,68 @@ pub fn prioritize(jobs: &Jobs, state: &Arc<ApiState>, principal: Principal, sess
     let asked = state.sessions().summary(principal, session);
     jobs.push(Box::pin(async move {
         let _ = asked.await;
-        FinishedJob::Hurried
+        FinishedJob::Prioritized
     }));
 }
 
 /// Reserves or checks the agent's capacity, and then resends the request. Call this function when the
 /// session's owner has responded with `NeedsCapacity`.
-pub fn meet_demand(
+pub fn resolve_capacity(
     jobs: &Jobs,
     state: &ApiState,
     principal: Principal,
     (tag, session, request): (u64, SessionId, ActRequest),
     demand: CapacityDemand,
 ) {
-    let completed = state.sessions().complete(principal, session, request, demand);
-    jobs.push(Box::pin(async move { FinishedJob::Completed(tag, completed.await) }));
+    let completed = state.sessions().resolve_capacity(principal, session, request, demand);
+    jobs.push(Box::pin(async move { FinishedJob::CapacityResolved(tag, completed.await) }));
 }
 
 /// Fetches the details of an offer.
-pub fn offer(
+pub fn fetch_offer(
     jobs: &Jobs,
     state: &Arc<ApiState>,
     principal: Principal,
-    (session, purpose): (SessionId, Purpose),
+    session: SessionId,
+    purpose: ReservationPurpose,
     reservation: ReservationId,
 ) {
-    let about = about(Arc::clone(state), principal, session, purpose);
-    jobs.push(Box::pin(async move { FinishedJob::Offer(reservation, about.await.map(Box::new)) }));
+    let about = read_offered_session(Arc::clone(state), principal, session, purpose);
+    jobs.push(Box::pin(async move { FinishedJob::OfferDetails(reservation, about.await.map(Box::new)) }));
 }
 
 /// Reads the details that an offer shows: the session's state and its first events.
-pub async fn about(
+pub async fn read_offered_session(
     state: Arc<ApiState>,
     principal: Principal,
     session: SessionId,
-    purpose: Purpose,
+    purpose: ReservationPurpose,
 ) -> Option<OfferedSession> {
     let request = match purpose {
-        Purpose::Consult(seq) => {
+        ReservationPurpose::Consult(seq) => {
             state.sessions().page(principal.clone(), session, Seq(seq.0.saturating_sub(1)), 1).await.ok()
         }
-        Purpose::Offer | Purpose::Pull => None,
+        ReservationPurpose::Offer | ReservationPurpose::Pull => None,
     };
     let request = request.and_then(|page| page.events.into_iter().next());
-    let beginning = state.sessions().page(principal.clone(), session, Seq(0), BEGINNING);
+    let beginning = state.sessions().page(principal.clone(), session, Seq(0), FIRST_EVENTS_MAX);
     let summary = state.sessions().summary(principal.clone(), session).await.ok()?;
     let mut pages = Vec::from_iter(beginning.await.ok());
     // An offer for a previously parked conversation shows when the conversation was queued again, and the
     // customer's first message since parking. Those events may be beyond the first page, so read the latest
     // events too.
-    if let Some(read) = pages.first().filter(|page| page.more).map(|page| page.next) {
-        let from = read.max(Seq(summary.seq.0.saturating_sub(BEGINNING as u64)));
-        pages.extend(state.sessions().page(principal, session, from, BEGINNING).await.ok());
+    if let Some(read) = pages.first().filter(|page| page.has_more).map(|page| page.next) {
+        let from = read.max(Seq(summary.seq.0.saturating_sub(FIRST_EVENTS_MAX as u64)));
+        pages.extend(state.sessions().page(principal, session, from, FIRST_EVENTS_MAX).await.ok());
     }
     Some(OfferedSession::new(summary, &pages, request.as_deref()))
 }
 
 /// Waits for an update of the board. If `is_first` is set and the board already has a value, the job finishes
 /// immediately.
-pub fn board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, is_first: bool) {
+pub fn await_board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<OverviewSnapshot>, is_first: bool) {
     jobs.push(Box::pin(async move {
-        if !is_first || seen.borrow_and_update().at == Time(0) {
+        if !is_first || seen.borrow_and_update().collected_at == Time(0) {
             // `changed` cannot fail, because the watch channel's sender lives as long as the node.
             let _ = seen.changed().await;
         }
@@ -180,8 +176,12 @@ pub fn board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, is_first
     }));
 }
 
-/// Sleeps for `pause`, and then waits for an update of the board.
-pub(super) fn board_after(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, pause: BoxFuture<()>) {
+pub(super) fn await_board_after(
+    jobs: &Jobs,
+    number: u64,
+    mut seen: watch::Receiver<OverviewSnapshot>,
+    pause: BoxFuture<()>,
+) {
     jobs.push(Box::pin(async move {
         pause.await;
         let _ = seen.changed().await;
@@ -190,32 +190,38 @@ pub(super) fn board_after(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Se
 }
 
 /// Fetches a followed agent's state. If `again` is set, waits for the polling interval first.
-pub fn followed(jobs: &Jobs, state: &Arc<ApiState>, at: &AtWork, whom: (u64, AgentId), again: bool) {
+pub fn fetch_followed_agent(
+    jobs: &Jobs,
+    state: &Arc<ApiState>,
+    at: &AgentSocket,
+    whom: (u64, AgentId),
+    again: bool,
+) {
     let roster = at.roster.clone();
-    let pause = again.then(|| state.runtime.sleep(FOLLOW_EVERY));
+    let pause = again.then(|| state.runtime.sleep(FOLLOW_POLL_INTERVAL));
     jobs.push(Box::pin(async move {
         if let Some(pause) = pause {
             pause.await;
         }
-        let summary = roster.agent(whom.1.clone()).await.ok();
-        FinishedJob::Followed(whom, summary)
+        let summary = roster.agent_summary(whom.1.clone()).await.ok();
+        FinishedJob::FollowedAgent(whom, summary)
     }));
 }
 
 /// Sends a request to the agent's own journal.
-pub fn ask_agent(jobs: &Jobs, at: &AtWork, id: MessageId, act: AgentAct) {
-    let wait = at.roster.ask_agent(at.side.agent.clone(), id.clone(), act);
-    jobs.push(Box::pin(async move { FinishedJob::AgentAsked(id, wait.await) }));
+pub fn send_agent_act(jobs: &Jobs, at: &AgentSocket, id: MessageId, act: AgentAct) {
+    let wait = at.roster.act_as_agent(at.feed.agent.clone(), id.clone(), act);
+    jobs.push(Box::pin(async move { FinishedJob::AgentResponse(id, wait.await) }));
 }
 
 /// Attaches to the agent's own journal. A device that was signed out for inactivity is signed in again,
 /// because its token is still valid.
-pub fn attach_agent(jobs: &Jobs, state: &Arc<ApiState>, at: &AtWork, mailbox: Mailbox) {
+pub fn attach_agent(jobs: &Jobs, state: &Arc<ApiState>, at: &AgentSocket, mailbox: Mailbox) {
     let state = Arc::clone(state);
     let roster = at.roster.clone();
-    let agent = at.side.agent.clone();
-    let device = at.side.device.clone();
-    jobs.push(Box::pin(
-        async move { FinishedJob::Agent(roster.present(&state, agent, device, mailbox).await) },
-    ));
+    let agent = at.feed.agent.clone();
+    let device = at.feed.device.clone();
+    jobs.push(Box::pin(async move {
+        FinishedJob::AgentAttached(roster.sign_in_and_attach(&state, agent, device, mailbox).await)
+    }));
 }

@@ -9,7 +9,7 @@ use std::task::{Context, Poll, Wake, Waker};
 use futures_util::task::AtomicWaker;
 
 /// Polls a group of futures only after one of them has woken its waker.
-pub struct Seldom {
+pub struct PollOnWake {
     signal: Arc<Signal>,
     waker: Waker,
 }
@@ -26,14 +26,14 @@ impl Wake for Signal {
     }
 }
 
-impl Default for Seldom {
+impl Default for PollOnWake {
     fn default() -> Self {
         let signal = Arc::new(Signal { is_woken: AtomicBool::new(true), task: AtomicWaker::new() });
         Self { waker: Waker::from(Arc::clone(&signal)), signal }
     }
 }
 
-impl Seldom {
+impl PollOnWake {
     /// Calls `poll` only if its waker has fired or the previous call returned `Ready`. The caller may
     /// therefore replace a future that `poll` uses only after a `Ready` result; otherwise the new future may
     /// never be polled.
@@ -58,7 +58,7 @@ mod tests {
 
     #[test]
     fn a_future_is_polled_only_after_a_wake_up_or_a_result() {
-        let seldom = Seldom::default();
+        let seldom = PollOnWake::default();
         let (sender, mut receiver) = mpsc::channel(2);
         let mut polls = 0;
         let mut poll = || {

@@ -7,36 +7,34 @@ use axum::extract::ws::{CloseFrame, Message, Utf8Bytes, WebSocket, WebSocketUpgr
 use axum::response::Response;
 use futures_util::{FutureExt as _, SinkExt as _, StreamExt as _};
 use holdfast_base::limits::{
-    CLOSE_WITHIN, SOCKET_GATHER_BYTES, SOCKET_READ_BYTES, SOCKET_WRITE_BYTES, WIRE_BYTES, WRITE_WITHIN,
+    REQUEST_BYTES_MAX, SOCKET_CLOSE_TIMEOUT_MS, SOCKET_READ_BUFFER_BYTES, SOCKET_UNSENT_BYTES_MAX,
+    SOCKET_WRITE_BUFFER_BYTES, SOCKET_WRITE_TIMEOUT_MS,
 };
 
-use crate::auth::bearer::PROTOCOL;
+use crate::auth::bearer::SUBPROTOCOL;
 use crate::http::unread::Account;
 use crate::policy::ApiState;
 
 /// Why the server ends a socket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum CloseCause {
     /// The client should reconnect and resume after the last event that it received.
-    Resume,
+    Reconnect,
     /// The token is expired, invalid or revoked.
-    Token,
-    /// The session is over.
-    Over,
-    /// The client violated the protocol.
-    Protocol,
-    /// The client is gone already.
-    Gone,
+    InvalidToken,
+    SessionEnded,
+    ProtocolViolation,
+    ClientGone,
 }
 
-impl End {
+impl CloseCause {
     const fn frame(self) -> Option<(u16, &'static str)> {
         match self {
-            Self::Resume => Some((4000, "resume")),
-            Self::Token => Some((4001, "token expired or wrong")),
-            Self::Over => Some((4002, "session over")),
-            Self::Protocol => Some((4003, "protocol error")),
-            Self::Gone => None,
+            Self::Reconnect => Some((4000, "resume")),
+            Self::InvalidToken => Some((4001, "token expired or wrong")),
+            Self::SessionEnded => Some((4002, "session over")),
+            Self::ProtocolViolation => Some((4003, "protocol error")),
+            Self::ClientGone => None,
         }
     }
 }
@@ -51,22 +49,26 @@ pub fn accept<F: Future<Output = ()> + Send + 'static>(
     state: Arc<ApiState>,
     serve: impl FnOnce(WebSocket, Arc<ApiState>) -> F + Send + 'static,
 ) -> Response {
-    let open = state.streams.sockets.join();
+    let open = state.streams.sockets.track();
     upgrade
-        .protocols([PROTOCOL])
-        .read_buffer_size(SOCKET_READ_BYTES)
-        .write_buffer_size(SOCKET_GATHER_BYTES)
-        .max_write_buffer_size(SOCKET_WRITE_BYTES)
-        .max_message_size(WIRE_BYTES)
-        .max_frame_size(WIRE_BYTES)
+        .protocols([SUBPROTOCOL])
+        .read_buffer_size(SOCKET_READ_BUFFER_BYTES)
+        .write_buffer_size(SOCKET_WRITE_BUFFER_BYTES)
+        .max_write_buffer_size(SOCKET_UNSENT_BYTES_MAX)
+        .max_message_size(REQUEST_BYTES_MAX)
+        .max_frame_size(REQUEST_BYTES_MAX)
         .on_upgrade(move |socket| Account::default().scope(serve(socket, state)).map(move |()| drop(open)))
 }
 
 /// Writes all frames and flushes once. A client that does not read them in time is disconnected.
-pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, state: &ApiState) -> Result<(), End> {
+pub async fn write(
+    socket: &mut WebSocket,
+    frames: &mut Vec<Message>,
+    state: &ApiState,
+) -> Result<(), CloseCause> {
     let account = Account::current();
     if account.is_evicted() {
-        return Err(End::Resume);
+        return Err(CloseCause::Reconnect);
     }
     if frames.is_empty() {
         return Ok(());
@@ -81,23 +83,23 @@ pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, state: &Ap
     let mut all = std::pin::pin!(all);
     // The kernel usually accepts the whole write immediately, and then no timer is needed.
     if let Some(done) = all.as_mut().now_or_never() {
-        return done.map_err(|_| End::Gone);
+        return done.map_err(|_| CloseCause::ClientGone);
     }
     let _charge = account.charge(bytes);
     tokio::select! {
         // The client was evicted to free memory. A close frame would only queue behind the unread frames, so
         // do not send one. The future is boxed to keep idle sockets small.
-        () = Box::pin(account.evicted()) => Err(End::Gone),
-        done = all => done.map_err(|_| End::Gone),
-        () = state.runtime.sleep(Duration::from_millis(WRITE_WITHIN)) => {
-            crate::http::meter::shed("slow_reader");
-            Err(End::Resume)
+        () = Box::pin(account.evicted()) => Err(CloseCause::ClientGone),
+        done = all => done.map_err(|_| CloseCause::ClientGone),
+        () = state.runtime.sleep(Duration::from_millis(SOCKET_WRITE_TIMEOUT_MS)) => {
+            crate::http::meter::count_shed("slow_reader");
+            Err(CloseCause::Reconnect)
         }
     }
 }
 
 /// Sends the close frame, and briefly waits for the client's close frame, so that the close code is not lost.
-pub async fn close(socket: &mut WebSocket, end: End, state: &ApiState) {
+pub async fn close(socket: &mut WebSocket, end: CloseCause, state: &ApiState) {
     let Some((code, reason)) = end.frame() else {
         return;
     };
@@ -110,6 +112,6 @@ pub async fn close(socket: &mut WebSocket, end: End, state: &ApiState) {
     };
     tokio::select! {
         () = handshake => {}
-        () = state.runtime.sleep(Duration::from_millis(CLOSE_WITHIN)) => {}
+        () = state.runtime.sleep(Duration::from_millis(SOCKET_CLOSE_TIMEOUT_MS)) => {}
     }
 }

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use holdfast_api_types::frames::{CustomerServerFrame, OfferOutcome, Resume};
-use holdfast_base::limits::WATCHES;
+use holdfast_base::limits::SOCKET_WATCHES_MAX;
 use holdfast_base::types::{AgentId, ReservationId, Seq, SessionId, Time};
-use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseReason, Stage};
+use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, HeldReservation, ReleaseReason, Stage};
 use holdfast_shard_api::AgentSummary;
 
-use super::agent_side::{AgentSide, Follows};
+use super::agent_side::{AgentFeed, FeedAction};
 use super::watches::Subscriptions;
 use crate::http::render::FrameBuffer;
 
@@ -18,7 +18,7 @@ const SESSION: SessionId = SessionId([5; 16]);
 const RESERVATION: ReservationId = ReservationId(9);
 
 fn event(seq: u64, at: u64, what: AgentEventKind) -> Arc<AgentEvent> {
-    Arc::new(AgentEvent { seq: Seq(seq), at: Time(at), id: None, what })
+    Arc::new(AgentEvent { seq: Seq(seq), at: Time(at), request_id: None, what })
 }
 
 fn reserved(seq: u64) -> Arc<AgentEvent> {
@@ -32,7 +32,7 @@ fn reserved(seq: u64) -> Arc<AgentEvent> {
     event(seq, 1, what)
 }
 
-fn summary(seq: u64, held: BTreeMap<ReservationId, Held>) -> AgentSummary {
+fn summary(seq: u64, held: BTreeMap<ReservationId, HeldReservation>) -> AgentSummary {
     AgentSummary {
         seq: Seq(seq),
         devices: vec!["desk".into()],
@@ -40,37 +40,37 @@ fn summary(seq: u64, held: BTreeMap<ReservationId, Held>) -> AgentSummary {
         reason: None,
         capacity: 2,
         held,
-        work: BTreeMap::new(),
+        external_work: BTreeMap::new(),
     }
 }
 
-fn side() -> AgentSide {
-    AgentSide::new(AgentId("ann".into()), "desk".into())
+fn side() -> AgentFeed {
+    AgentFeed::new(AgentId("ann".into()), "desk".into())
 }
 
 #[test]
 fn an_offer_is_shown_once_whether_the_event_or_the_summary_comes_first() {
     let offered = event(4, 1, AgentEventKind::Offered { reservation: RESERVATION });
-    let shown = |follows: &[Follows]| {
-        follows.iter().filter(|step| **step == Follows::Offer(RESERVATION, SESSION)).count()
+    let shown = |follows: &[FeedAction]| {
+        follows.iter().filter(|step| **step == FeedAction::ShowOffer(RESERVATION, SESSION)).count()
     };
 
     let mut early = side();
-    assert!(early.event(&reserved(3)).is_empty() && early.event(&offered).is_empty());
-    let mut all = early.arrived(summary(2, BTreeMap::new()));
-    all.extend(early.event(&offered));
+    assert!(early.apply_event(&reserved(3)).is_empty() && early.apply_event(&offered).is_empty());
+    let mut all = early.apply_summary(summary(2, BTreeMap::new()));
+    all.extend(early.apply_event(&offered));
     assert_eq!(shown(&all), 1);
 
-    let held = Held {
+    let held = HeldReservation {
         session: SESSION,
         queue: "q".into(),
-        deadline: Time(100),
+        offer_deadline: Time(100),
         stage: Stage::Offered,
         terms: Default::default(),
     };
     let mut late = side();
-    assert!(late.event(&offered).is_empty());
-    let all = late.arrived(summary(4, [(RESERVATION, held)].into()));
+    assert!(late.apply_event(&offered).is_empty());
+    let all = late.apply_summary(summary(4, [(RESERVATION, held)].into()));
     assert_eq!(shown(&all), 1);
 }
 
@@ -78,47 +78,47 @@ fn an_offer_is_shown_once_whether_the_event_or_the_summary_comes_first() {
 /// the conversation stops.
 #[test]
 fn a_session_that_stopped_before_the_summary_arrived_is_not_watched_again() {
-    let held = Held {
+    let held = HeldReservation {
         session: SESSION,
         queue: "q".into(),
-        deadline: Time(100),
+        offer_deadline: Time(100),
         stage: Stage::Engaged,
         terms: Default::default(),
     };
     for stopped in [false, true] {
         let mut side = side();
         if stopped {
-            side.stopped(SESSION);
+            side.record_stopped(SESSION);
         }
-        let follows = side.arrived(summary(4, [(RESERVATION, held.clone())].into()));
-        assert_eq!(follows.contains(&Follows::Watch(SESSION)), !stopped);
+        let follows = side.apply_summary(summary(4, [(RESERVATION, held.clone())].into()));
+        assert_eq!(follows.contains(&FeedAction::Watch(SESSION)), !stopped);
     }
 }
 
 #[test]
 fn an_offer_ends_as_accepted_timed_out_or_withdrawn() {
-    let release = AgentEventKind::released(RESERVATION, ReleaseReason::Session);
+    let release = AgentEventKind::released(RESERVATION, ReleaseReason::BySession);
     for (last, why) in [
         (event(5, 50, AgentEventKind::Engaged { reservation: RESERVATION }), OfferOutcome::Accepted),
         (event(5, 100, release.clone()), OfferOutcome::TimedOut),
         (event(5, 99, release), OfferOutcome::Withdrawn),
     ] {
         let mut side = side();
-        side.arrived(summary(2, BTreeMap::new()));
-        side.event(&reserved(3));
-        side.event(&event(4, 1, AgentEventKind::Offered { reservation: RESERVATION }));
-        assert!(side.event(&last).contains(&Follows::OfferEnded(RESERVATION, why)), "{why:?}");
+        side.apply_summary(summary(2, BTreeMap::new()));
+        side.apply_event(&reserved(3));
+        side.apply_event(&event(4, 1, AgentEventKind::Offered { reservation: RESERVATION }));
+        assert!(side.apply_event(&last).contains(&FeedAction::OfferEnded(RESERVATION, why)), "{why:?}");
     }
 }
 
 #[test]
 fn a_new_agent_journal_starts_at_seq_one_and_keeps_the_reservations() {
     let mut side = side();
-    side.arrived(summary(40, BTreeMap::new()));
-    let held = Held {
+    side.apply_summary(summary(40, BTreeMap::new()));
+    let held = HeldReservation {
         session: SESSION,
         queue: "q".into(),
-        deadline: Time(100),
+        offer_deadline: Time(100),
         stage: Stage::Engaged,
         terms: Default::default(),
     };
@@ -127,18 +127,18 @@ fn a_new_agent_journal_starts_at_seq_one_and_keeps_the_reservations() {
         held: [(RESERVATION, held)].into(),
         work: BTreeMap::new(),
     };
-    side.event(&event(1, 1, opened));
-    assert!(side.held(RESERVATION).is_some());
+    side.apply_event(&event(1, 1, opened));
+    assert!(side.held_reservation(RESERVATION).is_some());
     assert_eq!(side.state().seq, 1);
 }
 
 #[test]
 fn only_a_sign_out_of_this_device_ends_the_feed() {
     let mut side = side();
-    side.arrived(summary(1, BTreeMap::new()));
+    side.apply_summary(summary(1, BTreeMap::new()));
     let out = |device: &str| AgentEventKind::SignedOut { device: device.into(), absent: false };
-    assert_eq!(side.event(&event(2, 1, out("phone"))), [Follows::State]);
-    assert_eq!(side.event(&event(3, 1, out("desk"))), [Follows::SignedOut]);
+    assert_eq!(side.apply_event(&event(2, 1, out("phone"))), [FeedAction::StateChanged]);
+    assert_eq!(side.apply_event(&event(3, 1, out("desk"))), [FeedAction::SignedOut]);
 }
 
 #[test]
@@ -146,16 +146,16 @@ fn a_watch_delivers_each_seq_once_and_watches_are_bounded() {
     let mut watches = Subscriptions::default();
     assert!(watches.begin(SESSION, Seq(4), 1));
     assert!(!watches.begin(SESSION, Seq(0), 1));
-    assert!(!watches.passes(SESSION, Seq(4), 1));
-    assert!(watches.passes(SESSION, Seq(6), 1));
-    assert!(!watches.passes(SESSION, Seq(6), 1));
-    assert!(!watches.passes(SessionId([6; 16]), Seq(1), 1));
+    assert!(!watches.advance(SESSION, Seq(4), 1));
+    assert!(watches.advance(SESSION, Seq(6), 1));
+    assert!(!watches.advance(SESSION, Seq(6), 1));
+    assert!(!watches.advance(SessionId([6; 16]), Seq(1), 1));
     assert!(
         watches.mark_awaited(SESSION)
             && !watches.mark_awaited(SESSION)
             && !watches.mark_awaited(SessionId([6; 16]))
     );
-    for n in 0..WATCHES {
+    for n in 0..SOCKET_WATCHES_MAX {
         let mut id = [0; 16];
         id[..8].copy_from_slice(&(n as u64).to_be_bytes());
         watches.begin(SessionId(id), Seq(0), 1);

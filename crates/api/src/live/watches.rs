@@ -2,29 +2,27 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::limits::WATCHES;
+use holdfast_base::limits::SOCKET_WATCHES_MAX;
 use holdfast_base::types::{Seq, SessionId};
 
 /// A reconnected client resumes this many watches immediately. Further watches may be delayed.
-const FEW_WATCHES: usize = 16;
+const UNDELAYED_WATCHES_MAX: usize = 16;
 
 /// How one session is streamed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Watch {
-    /// The last seq that was sent to the client.
-    pub last: Seq,
+    pub last_sent_seq: Seq,
     /// Whether the stream is not attached yet, so that responses could overtake older events.
-    pub catching: bool,
+    pub is_catching_up: bool,
     /// Whether a request is waiting for it to catch up.
-    pub hurried: bool,
+    pub is_awaited: bool,
     /// Whether its attach is delayed, so that active sessions resume first.
     pub is_delayed: bool,
     /// The monotonic time of its last event; 0 if it had none.
-    pub moved: u64,
-    /// Consecutive failed attaches.
-    pub tries: u8,
+    pub last_event_at: u64,
+    pub attach_failures: u8,
     /// Whether the session is over, so that the watch ends after the last page.
-    pub ending: bool,
+    pub is_ending: bool,
 }
 
 /// All sessions of a connection.
@@ -38,13 +36,13 @@ impl Subscriptions {
             return false;
         }
         let watch = Watch {
-            last: from,
-            catching: true,
-            hurried: false,
+            last_sent_seq: from,
+            is_catching_up: true,
+            is_awaited: false,
             is_delayed: false,
-            moved: now,
-            tries: 0,
-            ending: false,
+            last_event_at: now,
+            attach_failures: 0,
+            is_ending: false,
         };
         self.0.insert(session, watch);
         true
@@ -53,23 +51,23 @@ impl Subscriptions {
     /// Whether the socket has reached its limit of watched sessions.
     #[must_use]
     pub fn is_full(&self) -> bool {
-        self.0.len() >= WATCHES
+        self.0.len() >= SOCKET_WATCHES_MAX
     }
 
     /// Whether the socket watches more sessions than one person would work on at once.
-    pub(super) fn are_many(&self) -> bool {
-        self.0.len() > FEW_WATCHES
+    pub(super) fn has_many(&self) -> bool {
+        self.0.len() > UNDELAYED_WATCHES_MAX
     }
 
     /// Whether several sessions are watched.
     #[must_use]
-    pub fn are_several(&self) -> bool {
+    pub fn has_several(&self) -> bool {
         self.0.len() > 1
     }
 
     /// Whether a session is watched.
     #[must_use]
-    pub fn holds(&self, session: SessionId) -> bool {
+    pub fn contains(&self, session: SessionId) -> bool {
         self.0.contains_key(&session)
     }
 
@@ -80,21 +78,21 @@ impl Subscriptions {
 
     /// Whether a session is still catching up.
     #[must_use]
-    pub fn catching(&self, session: SessionId) -> bool {
-        self.0.get(&session).is_some_and(|watch| watch.catching)
+    pub fn is_catching_up(&self, session: SessionId) -> bool {
+        self.0.get(&session).is_some_and(|watch| watch.is_catching_up)
     }
 
     /// Marks that a request is waiting for the session to catch up; `false` if it was already marked.
     pub fn mark_awaited(&mut self, session: SessionId) -> bool {
-        self.0.get_mut(&session).is_some_and(|watch| !std::mem::replace(&mut watch.hurried, true))
+        self.0.get_mut(&session).is_some_and(|watch| !std::mem::replace(&mut watch.is_awaited, true))
     }
 
     /// Advances the watch to `seq`; `false` if the client already has the event or does not watch the
     /// session.
-    pub fn passes(&mut self, session: SessionId, seq: Seq, now: u64) -> bool {
+    pub fn advance(&mut self, session: SessionId, seq: Seq, now: u64) -> bool {
         match self.0.get_mut(&session) {
-            Some(watch) if seq > watch.last => {
-                (watch.last, watch.moved) = (seq, now);
+            Some(watch) if seq > watch.last_sent_seq => {
+                (watch.last_sent_seq, watch.last_event_at) = (seq, now);
                 true
             }
             _ => false,
@@ -102,7 +100,7 @@ impl Subscriptions {
     }
 
     /// Ends the delay of a session's attach, and returns whether it was delayed.
-    pub fn ends_delay(&mut self, session: SessionId) -> bool {
+    pub fn end_delay(&mut self, session: SessionId) -> bool {
         self.0.get_mut(&session).is_some_and(|watch| std::mem::take(&mut watch.is_delayed))
     }
 

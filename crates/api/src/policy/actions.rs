@@ -10,7 +10,7 @@ use super::{Caller, Permission};
 
 impl Caller {
     /// Submits a command, and audits it without its arguments.
-    pub async fn command_action(
+    pub async fn submit_action_command(
         &self,
         session: SessionId,
         id: MessageId,
@@ -28,11 +28,12 @@ impl Caller {
             ActionCommand::Report { .. } => return Err(Code::NotAllowed.into()),
         };
         let work = async {
-            let principal = self.acting(Permission::RunActions)?;
-            let request = ActRequest { by: principal.by.clone(), id, after: None, act: Act::Action(command) };
+            let principal = self.acting_principal(Permission::RunActions)?;
+            let request =
+                ActRequest { by: principal.by.clone(), id, known_seq: None, act: Act::Action(command) };
             Ok(self.state.sessions().ask(principal, session, request).await?)
         };
-        let event = self.event(action).object(session).detail(detail.unwrap_or_default());
+        let event = self.audit_event(action).object(session).detail(detail.unwrap_or_default());
         self.state.audit_change(event, work).await
     }
 }

@@ -30,7 +30,7 @@ impl Caller {
 impl ArticleEditor {
     /// Whether it is shared, or for one of the caller's units.
     pub fn may_read(&self, article: &Article) -> bool {
-        self.units.as_ref().is_none_or(|own| own.iter().any(|unit| article.is_for(unit)))
+        self.units.as_ref().is_none_or(|own| own.iter().any(|unit| article.is_for_unit(unit)))
     }
 
     /// Whether it belongs only to the caller's units.

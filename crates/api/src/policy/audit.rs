@@ -1,9 +1,9 @@
 //! How handlers record an action: each call writes a log line and a stored entry.
-//! A handler describes the action with [`crate::policy::Staff::event`].
+//! A handler describes the action with [`crate::policy::Staff::audit_event`].
 
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::errors::conversions::unavailable;
-use holdfast_audit::{Change, Class, Event, Outcome};
+use holdfast_audit::{Class, Event, Outcome, PendingChange};
 
 use super::ApiState;
 
@@ -11,11 +11,11 @@ impl ApiState {
     /// Records a read, a search or a sign-in. It never waits.
     pub fn audit_access(&self, event: &Event, allowed: bool) {
         self.audit_line(event, allowed);
-        self.audit_entry(Class::Access, event, Outcome::of(allowed));
+        self.audit_entry(Class::Access, event, Outcome::done_if(allowed));
     }
 
     /// Records a rejection that anonymous clients can cause. The stored entries are aggregated by minute.
-    pub fn audit_repeated(&self, event: &Event) {
+    pub fn audit_aggregated(&self, event: &Event) {
         self.audit_line(event, false);
         self.audit_log.get().inspect(|log| log.record_repeated(event));
     }
@@ -48,7 +48,7 @@ impl ApiState {
     /// detail from the result.
     pub async fn begin_change(&self, event: Event) -> Result<AuditedChange<'_>, Problem> {
         let stored = match self.audit_log.get() {
-            Some(log) => Some(log.begin(event.clone()).await.map_err(unavailable)?),
+            Some(log) => Some(log.begin_change(event.clone()).await.map_err(unavailable)?),
             None => None,
         };
         Ok(AuditedChange { state: self, event, stored })
@@ -66,7 +66,7 @@ impl ApiState {
 pub struct AuditedChange<'a> {
     state: &'a ApiState,
     event: Event,
-    stored: Option<Change>,
+    stored: Option<PendingChange>,
 }
 
 impl AuditedChange<'_> {
@@ -92,4 +92,4 @@ pub fn outcome<T>(result: &Result<T, Problem>) -> Outcome {
 }
 
 /// The action of reading a conversation's events, over HTTP or on the staff WebSocket.
-pub const EVENTS_READ: &str = "events_read";
+pub const EVENTS_READ_ACTION: &str = "events_read";

@@ -23,7 +23,7 @@ impl Caller {
     /// The block that applies to a conversation's customer.
     pub async fn block_of(&self, session: SessionId) -> Result<Option<Block>, Problem> {
         self.require_contact_features()?;
-        let summary = self.with_addresses(self.conversation(session).await?.summary).await?;
+        let summary = self.with_addresses(self.session_permit(session).await?.summary).await?;
         current_block(self, &summary.head).await
     }
 
@@ -31,7 +31,7 @@ impl Caller {
     /// the block that then applies.
     pub async fn set_block(&self, session: SessionId, length: Option<u64>) -> Result<Option<Block>, Problem> {
         self.require_contact_features()?;
-        let event = self.event(if length.is_some() { "customer_block" } else { "customer_unblock" });
+        let event = self.audit_event(if length.is_some() { "customer_block" } else { "customer_unblock" });
         let until = length.map(|length| self.state.runtime.now().plus(length));
         self.state.audit_change(event.object(session), change_block(self, session, until)).await
     }
@@ -48,11 +48,11 @@ async fn change_block(
         return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
     }
     if let Some(origin) = channel_origin(caller, &head).await? {
-        let block = until.map(|until| Block { until, by: caller.name() });
+        let block = until.map(|until| Block { until, blocked_by: caller.audit_name() });
         let addresses = [vec![origin.address], origin.aliases].concat();
         caller.router.set_block(&origin.name, &addresses, block).await?;
     } else {
-        let change = Change::Block { conversation: caller.router.contacts().conversation(&head), until };
+        let change = Change::Block { conversation: caller.router.contacts().session_facts(&head), until };
         caller.change_contact(request_id(caller), change).await.map_err(|problem| match problem.code {
             Code::NoContact => Code::NoIdentifier.into(),
             _ => problem,
@@ -75,12 +75,13 @@ async fn current_block(caller: &Caller, head: &Head) -> Result<Option<Block>, Pr
     let reader = caller.router.contacts();
     let Some(link) = reader.link(head.id).await.map_err(unavailable)? else { return Ok(None) };
     let contact = reader.contact(link.contact).await.map_err(unavailable)?;
-    let block = contact.as_ref().and_then(|contact| contact.block(&reader.conversation(head), &link, now));
-    Ok(block.map(|block| Block { until: block.until, by: block.by.clone() }))
+    let block =
+        contact.as_ref().and_then(|contact| contact.active_block(&reader.session_facts(head), &link, now));
+    Ok(block.map(|block| Block { until: block.until, blocked_by: block.placed_by.clone() }))
 }
 
 const fn system() -> Principal {
-    Principal::of(Actor::System)
+    Principal::from_actor(Actor::System)
 }
 
 /// The channel and address of a conversation, which only its first event holds; `None` for a web chat.
@@ -99,8 +100,8 @@ async fn channel_origin(caller: &Caller, head: &Head) -> Result<Option<ChannelOr
 async fn close(caller: &Caller, session: SessionId) -> Result<(), Problem> {
     let ask = |principal: Principal| {
         let request =
-            ActRequest { by: principal.by.clone(), id: request_id(caller), after: None, act: Act::Close };
-        caller.state.router.ask(principal, session, request)
+            ActRequest { by: principal.by.clone(), id: request_id(caller), known_seq: None, act: Act::Close };
+        caller.state.router.act(principal, session, request)
     };
     let mut result = ask(caller.principal.clone()).await;
     if matches!(result, Err(RequestError::Rejected(Rejection::NotInSession | Rejection::NotAllowed))) {

@@ -32,13 +32,13 @@ impl Backend {
 }
 
 /// Rejects an authenticated caller who lacks a permission. It grants no access to data.
-pub fn permits(state: &ApiState, staff: &Staff, permission: Permission) -> Result<(), Problem> {
+pub fn require_permission(state: &ApiState, staff: &Staff, permission: Permission) -> Result<(), Problem> {
     Rights::new(&state.center(), &staff.principal).require(permission)
 }
 
 /// Rejects an authenticated caller who is neither an admin nor a key with the role `maintenance`.
-pub fn permits_maintenance(state: &ApiState, staff: &Staff) -> Result<(), Problem> {
-    if staff.is_maintenance { Ok(()) } else { permits(state, staff, Permission::Administer) }
+pub fn require_maintenance(state: &ApiState, staff: &Staff) -> Result<(), Problem> {
+    if staff.is_maintenance { Ok(()) } else { require_permission(state, staff, Permission::Administer) }
 }
 
 /// An authenticated account or API key.
@@ -55,7 +55,7 @@ impl FromRequestParts<Arc<ApiState>> for Caller {
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
         let staff = Arc::new(Staff::from_request_parts(parts, state).await?);
         let caller = Self { state: state.clone(), router: Backend::of(parts)?, staff };
-        super::presence::note(&caller, parts);
+        super::presence::report_heartbeat(&caller, parts);
         Ok(caller)
     }
 }
@@ -75,7 +75,7 @@ impl Caller {
     }
 
     /// The identity with which the caller acts on sessions. Reading needs [`Self::conversation`].
-    pub fn acting(&self, permission: Permission) -> Result<Principal, Problem> {
+    pub fn acting_principal(&self, permission: Permission) -> Result<Principal, Problem> {
         let rights = self.rights();
         rights.require(permission)?;
         Ok(rights.principal(permission))
@@ -97,7 +97,7 @@ impl FromRequestParts<Arc<ApiState>> for AdminAccess {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
-        permits(state, &authenticate(parts, state).await?, Permission::Administer)?;
+        require_permission(state, &authenticate(parts, state).await?, Permission::Administer)?;
         Backend::of(parts).map(Self)
     }
 }
@@ -117,7 +117,7 @@ impl FromRequestParts<Arc<ApiState>> for MaintenanceAccess {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
-        permits_maintenance(state, &authenticate(parts, state).await?)?;
+        require_maintenance(state, &authenticate(parts, state).await?)?;
         Backend::of(parts).map(AdminAccess).map(Self)
     }
 }

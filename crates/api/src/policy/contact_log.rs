@@ -6,7 +6,7 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{ContactId, SessionId};
 use holdfast_decision_log::{ContactChange, Decision, report_loss};
 use holdfast_domain::contact::{
-    Change, ChangeRequest, Contact, ContactError, Edit, Identifier, SessionFacts, Written, limits,
+    Change, ChangeRequest, ChangeResult, Contact, ContactError, Edit, Identifier, SessionFacts, limits,
 };
 use holdfast_domain::session::RecordState;
 use holdfast_shard_api::StaffRouter;
@@ -68,7 +68,7 @@ impl ContactLog<'_> {
             Change::Block { conversation, until } => {
                 let is_verified = reader.link(conversation.session).await?.is_some_and(|link| link.verified);
                 let unit = conversation.unit.clone();
-                let visitor = self.visitor(conversation, is_verified);
+                let visitor = self.visitor_key(conversation, is_verified);
                 ContactChange::Blocked { unit, visitor, until: *until }
             }
             Change::Edit { .. }
@@ -90,7 +90,7 @@ impl ContactLog<'_> {
 
     /// A key that identifies the visitor behind a conversation. Two conversations of a contact have the same
     /// key if blocking through either has the same effect.
-    fn visitor(&self, conversation: &SessionFacts, is_verified: bool) -> String {
+    fn visitor_key(&self, conversation: &SessionFacts, is_verified: bool) -> String {
         match conversation.identifiers.iter().find(|one| one.verified) {
             _ if is_verified => "verified".to_owned(),
             Some(identity) => self.hash(identity, &identity.scope),
@@ -99,7 +99,7 @@ impl ContactLog<'_> {
     }
 
     /// Replays a logged change, skipping the parts that refer to data missing from the restored store.
-    pub async fn repeat(&self, id: ContactId, logged: &ContactChange) -> Result<(), Problem> {
+    pub async fn replay(&self, id: ContactId, logged: &ContactChange) -> Result<(), Problem> {
         let found = self.router.contacts().contact(id).await.map_err(unavailable)?;
         let change = match (logged, found) {
             (ContactChange::Linked { session }, found) => {
@@ -111,7 +111,7 @@ impl ContactLog<'_> {
                 let Some(head) = head.filter(|_| link.is_some_and(|it| it.reply_address.is_none())) else {
                     return Ok(());
                 };
-                Change::ReplyAddress { conversation: reader.conversation(&head), address: String::new() }
+                Change::ReplyAddress { conversation: reader.session_facts(&head), address: String::new() }
             }
             (_, None) => return Ok(()),
             (ContactChange::Removed { attributes, identifiers, tags }, Some(contact)) => {
@@ -135,28 +135,35 @@ impl ContactLog<'_> {
             }
             (ContactChange::Split { member }, Some(_)) => Change::Split { contact: id, member: *member },
             (ContactChange::Blocked { unit, visitor, until }, Some(contact)) => {
-                let Some(conversation) = self.visit(&contact, unit, visitor).await? else { return Ok(()) };
+                let Some(conversation) = self.find_visitor_session(&contact, unit, visitor).await? else {
+                    return Ok(());
+                };
                 Change::Block { conversation, until: *until }
             }
         };
-        self.send(change).await.map(drop)
+        self.apply(change).await.map(drop)
     }
 
     /// Finds any recent conversation of this visitor. The conversation that led to the block is usually
     /// missing, because it is newer than the backup.
-    async fn visit(
+    async fn find_visitor_session(
         &self,
         contact: &Contact,
         unit: &str,
         visitor: &str,
     ) -> Result<Option<SessionFacts>, Problem> {
         let (reader, units) = (self.router.contacts(), vec![unit.to_owned()]);
-        let query = HistoryQuery { units, limit: limits::HISTORY_PAGE, cursor: None, items: false };
+        let query = HistoryQuery {
+            units,
+            limit: limits::HISTORY_ENTRIES_PER_PAGE,
+            cursor: None,
+            include_items: false,
+        };
         let page = reader.history(contact, &query).await.map_err(unavailable)?;
         Ok(page.entries.into_iter().find_map(|entry| {
             let HistoryEntry::Conversation { head, verified } = entry else { return None };
-            let conversation = reader.conversation(&head);
-            (self.visitor(&conversation, verified) == visitor).then_some(conversation)
+            let conversation = reader.session_facts(&head);
+            (self.visitor_key(&conversation, verified) == visitor).then_some(conversation)
         }))
     }
 
@@ -168,7 +175,7 @@ impl ContactLog<'_> {
         let Some(head) = head.filter(|_| contact.is_some() || link.is_some()) else { return Ok(()) };
         let conversation =
             supplied_by(&*self.router.journals(), &reader, &head).await.map_err(|_| Code::Unknown)?;
-        let written = self.send(Change::Relink { conversation, contact, identifiers: Vec::new() }).await?;
+        let written = self.apply(Change::Relink { conversation, contact, identifiers: Vec::new() }).await?;
         match written.and_then(|written| written.link).filter(|_| head.state != RecordState::Closed) {
             Some(link) => notify_session(self.state, session, link).await,
             None => Ok(()),
@@ -177,7 +184,7 @@ impl ContactLog<'_> {
 
     /// Applies a change. Returns `None` if the store already has the change, or lacks a contact that it
     /// refers to.
-    async fn send(&self, change: Change) -> Result<Option<Written>, Problem> {
+    async fn apply(&self, change: Change) -> Result<Option<ChangeResult>, Problem> {
         use ContactError::{NoContact, NotMerged, SameContact, VersionConflict};
         let request = ChangeRequest { author: self.author.to_owned(), id: self.state.random_id(), change };
         match self.router.change_contact(request).await {

@@ -10,7 +10,7 @@ use bytes::Bytes;
 use holdfast_api_types::errors::conversions::unavailable;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::Outcome;
-use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_config::center::StaffRole;
 use holdfast_decision_log::Redaction;
@@ -25,14 +25,14 @@ use holdfast_routing::WaitReport;
 use holdfast_search::Excerpts;
 use holdfast_shard_api::background::erasure::Holds as _;
 use holdfast_shard_api::background::{Scan, SourceError};
-use holdfast_shard_api::contacts::erased;
-use holdfast_shard_api::messaging::replay::Replayed;
+use holdfast_shard_api::contacts::into_erased;
+use holdfast_shard_api::messaging::replay::ReplayProgress;
 use holdfast_shard_api::request::Request;
 use holdfast_shard_api::{Principal, RequestError, StaffRouter, Summary};
 use holdfast_statistics::aggregate::Breakdown;
 use holdfast_store::addresses::AddressFlags;
 
-use super::audit::{EVENTS_READ, outcome};
+use super::audit::{EVENTS_READ_ACTION, outcome};
 use super::contacts::errors::problem;
 use super::contacts::find_contact;
 use super::files::{self, Link};
@@ -43,11 +43,11 @@ use super::reports::record::compute;
 use super::stream::{self, Reader};
 use super::through::{related_summary, still_holds};
 use super::{ApiState, Caller, Permission, Reach, Rights, Staff};
-use crate::http::{Params, wants_stream};
+use crate::http::{Params, accepts_sse};
 
 /// What a caller reads of a conversation, which selects the audit entry.
 #[derive(Clone, Copy, Debug)]
-pub enum Read {
+pub enum ReadKind {
     /// Its state, or anything that is derived from it.
     Summary,
     Transcript,
@@ -88,12 +88,12 @@ async fn has_acted(
 ) -> Result<bool, RequestError> {
     let mut from = Seq(0);
     loop {
-        let page = state.router.page(principal.clone(), session, from, PAGE_EVENTS).await?;
+        let page = state.router.page(principal.clone(), session, from, EVENTS_PER_PAGE).await?;
         let is_found = page.events.iter().any(|event| {
             event.by == principal.by
                 || matches!(&event.what, EventKind::Created(init) if init.creator == principal.by)
         });
-        if is_found || !page.more || page.next <= from {
+        if is_found || !page.has_more || page.next <= from {
             return Ok(is_found);
         }
         from = page.next;
@@ -118,16 +118,16 @@ async fn own_reader(state: &ApiState, staff: &Staff, session: SessionId) -> Resu
 
 impl Caller {
     /// A conversation of the caller's own units.
-    pub async fn conversation(&self, session: SessionId) -> Result<SessionPermit, Problem> {
-        self.issue(session, Read::Summary, own_summary(&self.state, self, session).await)
+    pub async fn session_permit(&self, session: SessionId) -> Result<SessionPermit, Problem> {
+        self.issue(session, ReadKind::Summary, own_summary(&self.state, self, session).await)
     }
 
-    /// Like [`Self::conversation`], but also one in a customer's history, by `through` or a unit's `reads`.
-    pub async fn record(
+    /// Like [`Self::session_permit`], but also one in a customer's history, by `through` or a unit's `reads`.
+    pub async fn record_permit(
         &self,
         session: SessionId,
         through: Option<SessionId>,
-        read: Read,
+        read: ReadKind,
     ) -> Result<SessionPermit, Problem> {
         let found =
             match related_summary(&self.state, &*self.router, self, through, session).await.transpose() {
@@ -143,21 +143,21 @@ impl Caller {
         if !self.rights().is_bot() {
             return Ok(own);
         }
-        let system = Principal::of(Actor::System);
+        let system = Principal::from_actor(Actor::System);
         Ok(self.router.summary(system, own.head.id).await?)
     }
 
     fn issue(
         &self,
         session: SessionId,
-        read: Read,
+        read: ReadKind,
         found: Result<(Summary, Principal), Problem>,
     ) -> Result<SessionPermit, Problem> {
-        let event = |action| self.event(action).object(session);
+        let event = |action| self.audit_event(action).object(session);
         match read {
-            Read::Summary => self.state.audit_hourly(&event("record_read"), outcome(&found)),
-            Read::Transcript => self.state.audit_access(&event("transcript_read"), found.is_ok()),
-            Read::Matches => self.state.audit_access(&event("record_search"), found.is_ok()),
+            ReadKind::Summary => self.state.audit_hourly(&event("record_read"), outcome(&found)),
+            ReadKind::Transcript => self.state.audit_access(&event("transcript_read"), found.is_ok()),
+            ReadKind::Matches => self.state.audit_access(&event("record_search"), found.is_ok()),
         }
         found.map(|(summary, principal)| SessionPermit { caller: self.clone(), principal, summary })
     }
@@ -169,15 +169,15 @@ impl Caller {
         headers: &HeaderMap,
         params: &Params,
     ) -> Result<Response, Problem> {
-        let event = self.event(EVENTS_READ).object(session);
+        let event = self.audit_event(EVENTS_READ_ACTION).object(session);
         // The owner checks a stream after its response has begun, and a client may leave before a long poll ends.
-        let is_live = wants_stream(headers) || params.text("wait").is_some();
+        let is_live = accepts_sse(headers) || params.text("wait").is_some();
         if is_live {
             self.state.audit_hourly(&event, Outcome::Requested);
         }
         let response = async {
             let principal = own_reader(&self.state, self, session).await?;
-            let reader = Reader { principal, session, until: self.expires, staff: true };
+            let reader = Reader { principal, session, expires_at: self.expires_at, is_staff: true };
             stream::events(Arc::clone(&self.state), reader, headers, params).await
         };
         let response = response.await;
@@ -187,7 +187,7 @@ impl Caller {
         response
     }
 
-    /// A link to a file, under the rule of [`Self::record`]. It ends with the access by which it was obtained.
+    /// A link to a file, under the rule of [`Self::record_permit`]. It ends with the access by which it was obtained.
     pub async fn file_link(
         &self,
         session: SessionId,
@@ -199,12 +199,12 @@ impl Caller {
                 Some((_, principal)) => principal,
                 None => own_reader(&self.state, self, session).await?,
             };
-            let held = through.filter(|_| !self.rights().unit_wide(Permission::ReadHistory));
+            let held = through.filter(|_| !self.rights().is_unit_wide(Permission::ReadHistory));
             files::link(&self.state, principal, session, seq, Some(Box::new(self.grant.clone())), held).await
         };
         let link = link.await;
         self.state.audit_access(
-            &self.event("file_read").object(session).detail(format!("seq {seq}")),
+            &self.audit_event("file_read").object(session).detail(format!("seq {seq}")),
             link.is_ok(),
         );
         link
@@ -214,7 +214,7 @@ impl Caller {
     pub async fn admit_invitation(&self, session: SessionId) -> Result<(), Problem> {
         let result = async {
             let rights = self.rights();
-            let principal = self.acting(Permission::Invite)?;
+            let principal = self.acting_principal(Permission::Invite)?;
             let Summary { head, parties, .. } = self.router.summary(principal, session).await?;
             // An agent may read a conversation after leaving it, but must not add a customer to it.
             let is_present = rights
@@ -234,29 +234,30 @@ impl Caller {
             }
         };
         let result = result.await;
-        self.state.audit_access(&self.event("invite").object(session), result.is_ok());
+        self.state.audit_access(&self.audit_event("invite").object(session), result.is_ok());
         result
     }
 
     /// Posts a conversation's events to a webhook again, if `check` accepts the conversation.
-    pub async fn replay(
+    pub async fn replay_to_webhook(
         &self,
         name: String,
-        (session, from): (SessionId, Seq),
+        session: SessionId,
+        from: Seq,
         check: impl FnOnce(&Summary) -> Result<(), Problem>,
-    ) -> Result<Replayed, Problem> {
-        let summary = self.router.summary(self.acting(Permission::ReplayWebhook)?, session).await?;
+    ) -> Result<ReplayProgress, Problem> {
+        let summary = self.router.summary(self.acting_principal(Permission::ReplayWebhook)?, session).await?;
         check(&summary)?;
         Ok(Arc::clone(&self.router).replay_webhook(name, summary.head, from).await?)
     }
 
     /// A conversation in which the caller may redact. A rejection is audited here, and the change by the handler.
-    pub async fn redactable(&self, session: SessionId) -> Result<Redactable, Problem> {
+    pub async fn redact_permit(&self, session: SessionId) -> Result<RedactPermit, Problem> {
         let rejected =
-            |_: &Problem| self.state.audit_access(&self.event("message_redact").object(session), false);
-        let principal = self.acting(Permission::Redact).inspect_err(rejected)?;
+            |_: &Problem| self.state.audit_access(&self.audit_event("message_redact").object(session), false);
+        let principal = self.acting_principal(Permission::Redact).inspect_err(rejected)?;
         let head = Arc::new(self.router.summary(principal.clone(), session).await?.head);
-        Ok(Redactable { router: Arc::clone(&self.router), principal, head })
+        Ok(RedactPermit { router: Arc::clone(&self.router), principal, head })
     }
 }
 
@@ -271,13 +272,13 @@ impl SessionPermit {
         Reader {
             principal: self.principal.clone(),
             session: self.summary.head.id,
-            until: self.caller.expires,
-            staff: true,
+            expires_at: self.caller.expires_at,
+            is_staff: true,
         }
     }
 
     /// Sets the head's contact from its link, and returns the link's stamp.
-    pub async fn link(&mut self) -> Result<Option<u128>, Problem> {
+    pub async fn apply_contact_link(&mut self) -> Result<Option<u128>, Problem> {
         link_head(&*self.caller.router, &mut self.summary.head).await
     }
 
@@ -299,11 +300,15 @@ impl SessionPermit {
         let Summary { head, staffing, .. } = self.caller.with_addresses(self.summary.clone()).await?;
         let (name, state) =
             head.channel.as_deref().zip(staffing.channel.as_deref()).ok_or(Code::NoChannel)?;
-        Ok(self.caller.router.address_flags(name, &state.address).await?)
+        Ok(self.caller.router.address_flags(name, &state.reply_address).await?)
     }
 
     /// Its newest public messages, as a model may receive them.
-    pub async fn for_model(&self, masks: &ModelMasks, max_chars: usize) -> Result<Transcript, Problem> {
+    pub async fn transcript_for_model(
+        &self,
+        masks: &ModelMasks,
+        max_chars: usize,
+    ) -> Result<Transcript, Problem> {
         let scan = self.caller.router.journals().scan(self.summary.head.id).await;
         let scan = scan.map_err(|_| Code::Unknown)?.ok_or(Code::SessionErased)?;
         Ok(Transcript::read(&scan, masks, max_chars).await.map_err(|_| Code::Unknown)?)
@@ -319,10 +324,10 @@ impl SessionPermit {
     }
 
     /// Where a query matches the text that the caller may read.
-    pub async fn matches(&self, text: &TextQuery) -> Result<Option<Excerpts>, Problem> {
+    pub async fn excerpts(&self, text: &TextQuery) -> Result<Option<Excerpts>, Problem> {
         let router = &*self.caller.router;
         let session = self.summary.head.id;
-        let query = text.for_conversation(&router.contacts(), session).await?;
+        let query = text.for_session(&router.contacts(), session).await?;
         excerpts(router, &self.principal, session, &query).await
     }
 
@@ -334,16 +339,15 @@ impl SessionPermit {
 
 /// A conversation in which the caller may redact. Its text must not reach the response.
 #[derive(Clone)]
-pub struct Redactable {
+pub struct RedactPermit {
     router: Arc<dyn StaffRouter>,
     principal: Principal,
     head: Arc<Head>,
 }
 
-/// The pauses, in milliseconds, while an owner stores the head that lists show.
-const HEAD_PAUSES: [u64; 8] = [0, 5, 15, 40, 100, 300, 1_000, 3_000];
+const HEAD_POLL_DELAYS_MS: [u64; 8] = [0, 5, 15, 40, 100, 300, 1_000, 3_000];
 
-impl Redactable {
+impl RedactPermit {
     /// For removing what an earlier act has decided to remove; `None` if the store lacks the conversation.
     pub async fn internal(
         router: &Arc<dyn StaffRouter>,
@@ -371,7 +375,7 @@ impl Redactable {
         let Some(source) = Self::internal(router, session, Actor::System).await? else {
             return Ok(Vec::new());
         };
-        let related = source.related(state, Relation::COPIES).await?.into_iter();
+        let related = source.related(state, Relation::MAY_QUOTE).await?.into_iter();
         Ok(related.filter(|(relation, _)| *relation == Relation::Forward).map(|(_, it)| it).collect())
     }
 
@@ -382,12 +386,12 @@ impl Redactable {
 
     /// The id of its thread.
     pub fn thread(&self) -> SessionId {
-        self.head.first_of_thread()
+        self.head.thread_id()
     }
 
     /// Whether it cannot quote what was written at this time.
     pub fn ended_before(&self, at: Time) -> bool {
-        self.head.ended.is_some_and(|ended| ended < at)
+        self.head.closed_at.is_some_and(|ended| ended < at)
     }
 
     /// Its related conversations that are not erased. The owners of earlier ones check the caller's units,
@@ -408,41 +412,46 @@ impl Redactable {
     }
 
     /// Keeps later email in its thread from bringing these texts back.
-    pub async fn keep_out(&self, texts: &BTreeSet<String>) -> Result<(), Problem> {
+    pub async fn suppress_quotes(&self, texts: &BTreeSet<String>) -> Result<(), Problem> {
         if !self.router.center().has_mailbox() {
             return Ok(());
         }
         let prints = Fingerprints::new(&*self.router);
-        let all = texts.iter().filter_map(|text| prints.of(text)).collect();
+        let all = texts.iter().filter_map(|text| prints.compute(text)).collect();
         prints
-            .store_redacted((self.head.first_of_thread(), self.head.id), &all)
+            .store_redacted(self.head.thread_id(), self.head.id, &all)
             .await
             .map_err(|_| Code::Unknown.into())
     }
 
-    /// Its thread and what [`Self::keep_out`] stores for these texts, for the decision log.
-    pub fn kept_out(&self, texts: &BTreeSet<String>) -> (SessionId, Bytes) {
+    /// Its thread and what [`Self::suppress_quotes`] stores for these texts, for the decision log.
+    pub fn suppression_entry(&self, texts: &BTreeSet<String>) -> (SessionId, Bytes) {
         if !self.router.center().has_mailbox() {
-            return (self.head.first_of_thread(), Bytes::new());
+            return (self.head.thread_id(), Bytes::new());
         }
         let prints = Fingerprints::new(&*self.router);
-        let all = texts.iter().filter_map(|text| prints.of(text));
-        (self.head.first_of_thread(), all.flat_map(|it| it.to_bytes()).collect())
+        let all = texts.iter().filter_map(|text| prints.compute(text));
+        (self.head.thread_id(), all.flat_map(|it| it.to_bytes()).collect())
     }
 
-    /// Stores what [`Self::kept_out`] returned, even if a restored backup lacks the conversation.
-    pub async fn keep_out_logged(router: &Arc<dyn StaffRouter>, logged: &Redaction) -> Result<(), Problem> {
+    /// Stores what [`Self::suppression_entry`] returned, even if a restored backup lacks the conversation.
+    pub async fn replay_suppression(
+        router: &Arc<dyn StaffRouter>,
+        logged: &Redaction,
+    ) -> Result<(), Problem> {
         let Some(thread) = logged.thread else { return Ok(()) };
         let keys: Vec<_> =
             logged.fingerprints.chunks(Fingerprint::BYTES).map(Bytes::copy_from_slice).collect();
         let (prints, all) = (Fingerprints::new(&**router), Fingerprint::read_all(&keys));
-        prints.store_redacted((thread, logged.session), &all).await.map_err(|_| Code::Unknown.into())
+        prints.store_redacted(thread, logged.session, &all).await.map_err(|_| Code::Unknown.into())
     }
 
     /// Waits until the head that lists show reflects the redaction with this seq.
     pub async fn await_head(&self, state: &ApiState, seq: Seq) -> Result<(), Problem> {
-        let shown = |head: Head| (head.contact, head.excerpt, head.follow_up, head.parking, head.disposition);
-        for pause in HEAD_PAUSES {
+        let shown = |head: Head| {
+            (head.contact_attributes, head.excerpt, head.follow_up, head.parking, head.disposition)
+        };
+        for pause in HEAD_POLL_DELAYS_MS {
             state.runtime.sleep(Duration::from_millis(pause)).await;
             let (stored, _) =
                 self.router.contacts().stored_head_and_link(self.head.id).await.map_err(unavailable)?;
@@ -456,14 +465,14 @@ impl Redactable {
     }
 
     /// Waits until no node serves a list that it has read before.
-    pub async fn forget_lists(&self) {
-        self.router.journals().forget_lists().await;
+    pub async fn invalidate_lists(&self) {
+        self.router.journals().invalidate_lists().await;
     }
 
     /// Removes from the contact's profile a value that this conversation added.
     pub async fn redact_profile(&self, value: contact::SessionFacts) -> Result<(), Problem> {
         let response = self.router.send(Request::Contact(Box::new(ContactRequest::Redact(value)))).await?;
-        erased(response.into_contact()?).map(drop).map_err(problem)
+        into_erased(response.into_contact()?).map(drop).map_err(problem)
     }
 
     /// The identity for reading and redacting the conversation.

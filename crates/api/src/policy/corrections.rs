@@ -6,8 +6,10 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::contact::ChannelAddress;
-use holdfast_domain::session::email::{CC_MAX, REPLY_CC, addresses};
-use holdfast_domain::session::event::{Correction, LinkKind, Linked, Merge, TAGS_MAX, TagChange, Target};
+use holdfast_domain::session::email::{CC_ADDRESSES_MAX, REPLY_CC_KEY, split_addresses};
+use holdfast_domain::session::event::{
+    Correction, LinkKind, Merge, SessionLinked, TAGS_MAX, TagChange, Target,
+};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection};
 use holdfast_history::fingerprints::Fingerprints;
@@ -22,10 +24,9 @@ pub struct MergeRequest {
     pub id: MessageId,
     pub source: SessionId,
     pub target: SessionId,
-    /// The last event of the source that the caller has read.
-    pub after: Seq,
+    pub last_read_seq: Seq,
     /// The addresses that the caller confirms to be one person's.
-    pub confirmed: Vec<String>,
+    pub confirmed_addresses: Vec<String>,
 }
 
 impl Caller {
@@ -39,36 +40,38 @@ impl Caller {
         let detail = if matches!(late, Correction::LateNote { .. }) { "note" } else { "tags" };
         let work = async {
             // An API key reads the records in which it has acted, so writing must not open one.
-            self.conversation(session).await?;
+            self.session_permit(session).await?;
             self.correct(session, id, None, late).await
         };
-        self.state.audit_change(self.event("record_amend").object(session).detail(detail), work).await
+        self.state.audit_change(self.audit_event("record_amend").object(session).detail(detail), work).await
     }
 
     /// Merges two email conversations. The target takes over the wait before the source closes, so an
     /// interruption leaves both open.
     pub async fn merge(&self, request: &MergeRequest) -> Result<Receipt, Problem> {
-        let event =
-            self.event("record_merge").object(request.source).detail(format!("into {}", request.target));
+        let event = self
+            .audit_event("record_merge")
+            .object(request.source)
+            .detail(format!("into {}", request.target));
         self.state.audit_change(event, Box::pin(self.write_merge(request))).await
     }
 
     async fn write_merge(&self, request: &MergeRequest) -> Result<Receipt, Problem> {
-        let source = self.with_addresses(self.conversation(request.source).await?.summary).await?;
+        let source = self.with_addresses(self.session_permit(request.source).await?.summary).await?;
         let waiting_since = source.staffing.waiting_since;
         let close_source = |is_dry_run| {
             let merge = Correction::Merge(Merge { into: request.target, waiting_since, is_dry_run });
-            self.correct(request.source, request.id.clone(), Some(request.after), merge)
+            self.correct(request.source, request.id.clone(), Some(request.last_read_seq), merge)
         };
         let checked = close_source(true).await?;
-        if checked.repeated {
+        if checked.is_duplicate {
             return Ok(checked);
         }
-        let target = self.with_addresses(self.conversation(request.target).await?.summary).await?;
-        self.check_pair(&source, &target, &request.confirmed).await?;
+        let target = self.with_addresses(self.session_permit(request.target).await?.summary).await?;
+        self.check_mergeable(&source, &target, &request.confirmed_addresses).await?;
         self.share_redactions(&source.head, &target.head).await?;
         // A retry links again under a new id, because the target may have closed or the wait changed.
-        let link = Linked { session: request.source, kind: LinkKind::MergedFrom, waiting_since };
+        let link = SessionLinked { session: request.source, kind: LinkKind::MergedFrom, waiting_since };
         self.correct(request.target, self.state.random_id(), None, Correction::Link(link)).await?;
         self.carry_over(&source, &target).await?;
         close_source(false).await
@@ -83,13 +86,15 @@ impl Caller {
             .flatten()
             .filter(|it| is_unassigned && center.is_team_member(it, &target.head.unit));
         let assign = agent.map(|agent| Act::Transfer { target: Target::Agent(agent) });
-        let copy = merged_cc(source, target)
-            .map(|cc| Act::Data { set: BTreeMap::from([(REPLY_CC.to_owned(), cc)]), remove: Vec::new() });
-        let tags = merged_tags(&source.head, &target.head, &center).map(Act::Tags);
+        let copy = merged_cc(source, target).map(|cc| Act::ChangeUserdata {
+            set: BTreeMap::from([(REPLY_CC_KEY.to_owned(), cc)]),
+            remove: Vec::new(),
+        });
+        let tags = merged_tags(&source.head, &target.head, &center).map(Act::ChangeTags);
         for act in [copy, tags, assign].into_iter().flatten() {
-            let principal = self.acting(Permission::Write)?;
+            let principal = self.acting_principal(Permission::Write)?;
             let request =
-                ActRequest { by: principal.by.clone(), id: self.state.random_id(), after: None, act };
+                ActRequest { by: principal.by.clone(), id: self.state.random_id(), known_seq: None, act };
             self.state.sessions().ask(principal, target.head.id, request).await?;
         }
         Ok(())
@@ -99,17 +104,14 @@ impl Caller {
     async fn share_redactions(&self, source: &Head, target: &Head) -> Result<(), Problem> {
         let prints = Fingerprints::new(&*self.router);
         for (from, to) in [(source, target), (target, source)] {
-            let redacted = prints.redacted(from.first_of_thread()).await.map_err(|_| Code::Unknown)?;
-            prints
-                .store_redacted((to.first_of_thread(), to.id), &redacted)
-                .await
-                .map_err(|_| Code::Unknown)?;
+            let redacted = prints.read_redacted(from.thread_id()).await.map_err(|_| Code::Unknown)?;
+            prints.store_redacted(to.thread_id(), to.id, &redacted).await.map_err(|_| Code::Unknown)?;
         }
         Ok(())
     }
 
     /// Checks that both conversations are on one channel, and have one customer.
-    async fn check_pair(
+    async fn check_mergeable(
         &self,
         source: &Summary,
         target: &Summary,
@@ -123,8 +125,8 @@ impl Caller {
                 "`into` must be a conversation of the same channel and unit.",
             ));
         };
-        let addresses = [one.address.as_str(), other.address.as_str()];
-        if ChannelAddress::is_same_sender(&one.address, &other.address) {
+        let addresses = [one.reply_address.as_str(), other.reply_address.as_str()];
+        if ChannelAddress::is_same_sender(&one.reply_address, &other.reply_address) {
             return Ok(());
         }
         let router = &*self.router;
@@ -150,8 +152,9 @@ impl Caller {
         after: Option<Seq>,
         correction: Correction,
     ) -> Result<Receipt, Problem> {
-        let principal = self.acting(Permission::Write)?;
-        let request = ActRequest { by: principal.by.clone(), id, after, act: Act::Correct(correction) };
+        let principal = self.acting_principal(Permission::Write)?;
+        let request =
+            ActRequest { by: principal.by.clone(), id, known_seq: after, act: Act::Correct(correction) };
         match self.state.sessions().ask(principal, session, request).await {
             Err(RequestError::Rejected(Rejection::Closed | Rejection::Stopped)) => {
                 Err(Code::AlreadyClosed.into())
@@ -163,12 +166,12 @@ impl Caller {
 
 /// `None` if the source adds no address.
 fn merged_cc(source: &Summary, target: &Summary) -> Option<String> {
-    let [own, added] = [target, source].map(|it| it.data.get(REPLY_CC).map_or("", String::as_str));
+    let [own, added] = [target, source].map(|it| it.data.get(REPLY_CC_KEY).map_or("", String::as_str));
     let mut seen = BTreeSet::new();
     let mut is_new = |address: &&str| is_recipient(address) && seen.insert(address.to_lowercase());
-    let mut cc: Vec<_> = addresses(own).filter(&mut is_new).collect();
+    let mut cc: Vec<_> = split_addresses(own).filter(&mut is_new).collect();
     let known = cc.len();
-    cc.extend(addresses(added).filter(is_new).take(CC_MAX.saturating_sub(known)));
+    cc.extend(split_addresses(added).filter(is_new).take(CC_ADDRESSES_MAX.saturating_sub(known)));
     (cc.len() > known).then(|| cc.join(", "))
 }
 

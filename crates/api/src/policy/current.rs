@@ -7,9 +7,9 @@ use std::sync::Arc;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{PartyId, Role, Seq, SessionId};
 use holdfast_config::center::Service;
-use holdfast_domain::contact::{Contact, Policy};
+use holdfast_domain::contact::{Contact, IdentifierPolicy};
 use holdfast_domain::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
-use holdfast_domain::session::{Head, shortened};
+use holdfast_domain::session::{Head, one_line_excerpt};
 use holdfast_shard_api::{Principal, RequestError, Summary};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
@@ -17,22 +17,20 @@ use super::ApiState;
 use super::contacts::errors::unavailable;
 
 /// How many of a contact's newest conversations are checked.
-const CHECKED: usize = 10;
+const CHECKED_SESSIONS_MAX: usize = 10;
 /// How many earlier chats are listed, and among how many of the contact's conversations they are searched.
-const LISTED: usize = 10;
+const EARLIER_CHATS_MAX: usize = 10;
 const SEARCHED: usize = 50;
 /// How long a closed chat is offered for its unread reply, in milliseconds.
-const UNREAD_KEPT: u64 = 30 * 86_400_000;
+const UNREAD_REPLY_TTL_MS: u64 = 30 * 86_400_000;
 /// How many of its last events are searched for that reply.
-const TAIL: usize = 100;
+const TAIL_EVENTS_MAX: usize = 100;
 /// The party that a conversation's identity belongs to.
-const CREATOR: PartyId = PartyId(1);
+const CREATOR_PARTY: PartyId = PartyId(1);
 
-/// One of a customer's earlier chats.
 pub(crate) struct EarlierChat {
     pub head: Head,
-    /// Its last event.
-    pub seq: Seq,
+    pub last_seq: Seq,
     /// The start of the customer's first message.
     pub preview: Option<String>,
 }
@@ -46,20 +44,21 @@ impl ApiState {
         service: &Service,
         subject: &str,
     ) -> Result<Option<(SessionId, Seq)>, Problem> {
-        let mut candidates = self.chats_of(name, service, subject, CHECKED).await?;
+        let mut candidates = self.chats_of(name, service, subject, CHECKED_SESSIONS_MAX).await?;
         let newest = candidates.iter().map(|(head, _)| head.started).max();
         let now = self.runtime.now();
         candidates.retain(|(head, _)| {
-            head.ended.is_none_or(|ended| Some(head.started) == newest && now.since(ended) < UNREAD_KEPT)
+            head.closed_at
+                .is_none_or(|ended| Some(head.started) == newest && now.since(ended) < UNREAD_REPLY_TTL_MS)
         });
-        candidates.sort_by_key(|(head, _)| head.ended.is_some());
+        candidates.sort_by_key(|(head, _)| head.closed_at.is_some());
         for (head, contact) in candidates {
             let summary = match self.entry(&head, &contact).await? {
-                Entry::Allowed(summary) => summary,
-                Entry::Denied => continue,
-                Entry::Blocked => return Ok(None),
+                CreatorAccess::Allowed(summary) => summary,
+                CreatorAccess::Denied => continue,
+                CreatorAccess::Blocked => return Ok(None),
             };
-            if summary.head.ended.is_none() || ends_unread(&self.tail(&summary).await?) {
+            if summary.head.closed_at.is_none() || ends_unread(&self.tail(&summary).await?) {
                 return Ok(Some((head.id, summary.seq)));
             }
         }
@@ -77,21 +76,24 @@ impl ApiState {
         let mut candidates = self.chats_of(name, service, subject, SEARCHED).await?;
         candidates.retain(|(head, _)| only.is_none_or(|only| head.id == only));
         let mut chats = Vec::new();
-        for (head, contact) in candidates.into_iter().take(LISTED) {
+        for (head, contact) in candidates.into_iter().take(EARLIER_CHATS_MAX) {
             let summary = match self.entry(&head, &contact).await? {
-                Entry::Allowed(summary) => summary,
-                Entry::Denied => continue,
-                Entry::Blocked => return Ok(Vec::new()),
+                CreatorAccess::Allowed(summary) => summary,
+                CreatorAccess::Denied => continue,
+                CreatorAccess::Blocked => return Ok(Vec::new()),
             };
-            let start = self.sessions().page(creator(), head.id, Seq(0), TAIL).await?;
-            let tail = if start.more { self.tail(&summary).await? } else { Vec::new() };
+            let start = self.sessions().page(creator(), head.id, Seq(0), TAIL_EVENTS_MAX).await?;
+            let tail = if start.has_more { self.tail(&summary).await? } else { Vec::new() };
             let was_removed = start.events.iter().chain(&tail).any(|event| {
-                matches!(event.what, EventKind::Left { party: CREATOR, reason: LeaveReason::Removed, .. })
+                matches!(
+                    event.what,
+                    EventKind::Left { party: CREATOR_PARTY, reason: LeaveReason::Removed, .. }
+                )
             });
             if !was_removed {
-                let own = start.events.iter().filter(|event| event.by == Actor::Party(CREATOR));
-                let preview = own.filter_map(|event| event.what.main_text()).find_map(shortened);
-                chats.push(EarlierChat { head: summary.head, seq: summary.seq, preview });
+                let own = start.events.iter().filter(|event| event.by == Actor::Party(CREATOR_PARTY));
+                let preview = own.filter_map(|event| event.what.main_text()).find_map(one_line_excerpt);
+                chats.push(EarlierChat { head: summary.head, last_seq: summary.seq, preview });
             }
         }
         Ok(chats)
@@ -108,13 +110,15 @@ impl ApiState {
     ) -> Result<Vec<(Head, Arc<Contact>)>, Problem> {
         let reader = self.channels.get().ok_or(Code::Unknown)?.router().contacts();
         let identifiers =
-            Policy::new(&self.center(), Some(name)).identifiers(&BTreeMap::new(), Some(subject));
+            IdentifierPolicy::new(&self.center(), Some(name)).identifiers(&BTreeMap::new(), Some(subject));
         let query = HistoryQuery { units: vec![service.unit.clone()], limit, ..HistoryQuery::default() };
         let mut chats = Vec::new();
         for contact in reader.holders(&identifiers).await.map_err(unavailable)?.into_iter().map(Arc::new) {
             for entry in reader.history(&contact, &query).await.map_err(unavailable)?.entries {
                 let HistoryEntry::Conversation { head, .. } = entry else { continue };
-                if head.service == name && head.identity.as_deref() == Some(subject) && head.channel.is_none()
+                if head.service == name
+                    && head.signed_subject.as_deref() == Some(subject)
+                    && head.channel.is_none()
                 {
                     chats.push((*head, Arc::clone(&contact)));
                 }
@@ -124,33 +128,34 @@ impl ApiState {
         Ok(chats)
     }
 
-    async fn entry(&self, head: &Head, contact: &Contact) -> Result<Entry, Problem> {
+    async fn entry(&self, head: &Head, contact: &Contact) -> Result<CreatorAccess, Problem> {
         let reader = self.channels.get().ok_or(Code::Unknown)?.router().contacts();
-        let Some(link) = reader.link(head.id).await.map_err(unavailable)? else { return Ok(Entry::Denied) };
-        if contact.block(&reader.conversation(head), &link, self.runtime.now()).is_some() {
-            return Ok(Entry::Blocked);
+        let Some(link) = reader.link(head.id).await.map_err(unavailable)? else {
+            return Ok(CreatorAccess::Denied);
+        };
+        if contact.active_block(&reader.session_facts(head), &link, self.runtime.now()).is_some() {
+            return Ok(CreatorAccess::Blocked);
         }
         let summary = match self.sessions().summary(creator(), head.id).await {
-            Err(RequestError::Rejected(_)) => return Ok(Entry::Denied),
+            Err(RequestError::Rejected(_)) => return Ok(CreatorAccess::Denied),
             other => other?,
         };
         let is_party =
-            summary.parties.iter().any(|party| party.id == CREATOR && party.role == Role::Customer);
-        Ok(if is_party || summary.head.ended.is_some() {
-            Entry::Allowed(Box::new(summary))
+            summary.parties.iter().any(|party| party.id == CREATOR_PARTY && party.role == Role::Customer);
+        Ok(if is_party || summary.head.closed_at.is_some() {
+            CreatorAccess::Allowed(Box::new(summary))
         } else {
-            Entry::Denied
+            CreatorAccess::Denied
         })
     }
 
     async fn tail(&self, summary: &Summary) -> Result<Vec<Arc<Event>>, Problem> {
-        let from = Seq((summary.seq.0 + 1).saturating_sub(TAIL as u64));
-        Ok(self.sessions().page(creator(), summary.head.id, from, TAIL).await?.events)
+        let from = Seq((summary.seq.0 + 1).saturating_sub(TAIL_EVENTS_MAX as u64));
+        Ok(self.sessions().page(creator(), summary.head.id, from, TAIL_EVENTS_MAX).await?.events)
     }
 }
 
-/// Whether a chat's creator may enter it.
-enum Entry {
+enum CreatorAccess {
     Allowed(Box<Summary>),
     /// It was erased, or it continues without the customer.
     Denied,
@@ -158,7 +163,7 @@ enum Entry {
 }
 
 fn creator() -> Principal {
-    Principal::of(Actor::Party(CREATOR))
+    Principal::from_actor(Actor::Party(CREATOR_PARTY))
 }
 
 /// Whether staff or a timer closed the chat after a message that its customer has neither read nor answered.
@@ -166,11 +171,15 @@ fn ends_unread(events: &[Arc<Event>]) -> bool {
     let mut is_unread = false;
     let mut is_closed = false;
     for event in events {
-        let is_own = event.by == Actor::Party(CREATOR);
+        let is_own = event.by == Actor::Party(CREATOR_PARTY);
         match event.what {
             EventKind::Notice(Notice::Read(_)) => is_unread &= !is_own,
             _ if is_closed => {}
-            EventKind::Left { party: CREATOR, reason: LeaveReason::Own | LeaveReason::Removed, .. } => {
+            EventKind::Left {
+                party: CREATOR_PARTY,
+                reason: LeaveReason::Requested | LeaveReason::Removed,
+                ..
+            } => {
                 return false;
             }
             EventKind::Closed { .. } => {

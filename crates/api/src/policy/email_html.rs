@@ -6,7 +6,7 @@ use holdfast_domain::session::Rejection;
 use holdfast_mail::html::inflate;
 use holdfast_shard_api::RequestError;
 
-use super::{Caller, Read};
+use super::{Caller, ReadKind};
 
 impl Caller {
     /// The HTML of the email whose first event is `seq`.
@@ -16,10 +16,10 @@ impl Caller {
         seq: Seq,
         through: Option<SessionId>,
     ) -> Result<String, Problem> {
-        let principal = self.record(session, through, Read::Transcript).await?.reader().principal;
+        let principal = self.record_permit(session, through, ReadKind::Transcript).await?.reader().principal;
         let before = Seq(seq.0.checked_sub(1).ok_or(Code::NoMessage)?);
         let page = match self.state.sessions().page(principal, session, before, 1).await {
-            Err(RequestError::Rejected(Rejection::Stale { .. })) => return Err(Code::NoMessage.into()),
+            Err(RequestError::Rejected(Rejection::StaleOwner { .. })) => return Err(Code::NoMessage.into()),
             page => page?,
         };
         let event = page.events.first().filter(|event| event.seq == seq);

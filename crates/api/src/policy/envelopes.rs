@@ -9,8 +9,7 @@ use holdfast_files::FileCopy;
 use super::{Caller, files};
 
 impl Caller {
-    /// The channels of the caller's units that have a mailbox.
-    pub(crate) fn mailboxes(&self) -> Vec<String> {
+    pub(crate) fn mailbox_channels(&self) -> Vec<String> {
         let center = self.state.center();
         let is_own =
             |name: &String| center.services.get(name).is_some_and(|it| self.units().contains(&it.unit));
@@ -28,18 +27,18 @@ impl Caller {
         let mut account = account_security::read(&*rows, agent).await?;
         let center = self.state.center();
         // A signature that names no mailbox could sign one brand's email with another's name.
-        let general = account.signature.filter(|_| center.level < 7 || self.mailboxes() == [channel]);
-        let own = account.signatures.remove(channel).or(general);
+        let general = account.signature.filter(|_| center.level < 7 || self.mailbox_channels() == [channel]);
+        let own = account.mailbox_signatures.remove(channel).or(general);
         let name = center.agents.get(agent).map_or("", |known| known.nick.as_str());
         Ok(own.or_else(|| mailbox.signature_for(name)).unwrap_or_default())
     }
 
     /// The stored copy, name and size of the file of a standard response that the caller may use.
     pub(crate) async fn response_file(&self, response: &str) -> Result<(FileCopy, String, u64), Problem> {
-        let latest = self.state.responses.of(&self.router.responses());
-        let response = latest.1.get(response).filter(|response| response.is_for(self.units()));
+        let latest = self.state.responses.get_or_parse(&self.router.standard_responses());
+        let response = latest.1.get(response).filter(|response| response.is_usable_by(self.units()));
         let (name, stored) = response.and_then(|response| response.file.clone()).ok_or(Code::NoFile)?;
-        let is_stored = files::store(&self.state)?.has(stored.copy()).await?;
-        if is_stored { Ok((stored.copy(), name, stored.bytes)) } else { Err(Code::NoFile.into()) }
+        let is_stored = files::file_store(&self.state)?.exists(stored.file_copy()).await?;
+        if is_stored { Ok((stored.file_copy(), name, stored.size)) } else { Err(Code::NoFile.into()) }
     }
 }

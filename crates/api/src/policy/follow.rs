@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use holdfast_base::limits::{FLUSH_EVERY, PAGE_EVENTS};
+use holdfast_base::limits::{DELIVERIES_PER_FLUSH, EVENTS_PER_PAGE};
 use holdfast_base::types::{PartyId, Seq, SessionId};
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::rejection::Rejection;
@@ -17,20 +17,16 @@ use crate::http::paging;
 /// An update from a followed session.
 #[derive(Debug)]
 pub enum SessionUpdate {
-    /// Events in order.
     Events(Vec<Arc<Event>>),
-    /// A typing indicator.
     Typing {
         party: PartyId,
-        /// Whether typing started or stopped.
-        on: bool,
+        is_typing: bool,
         /// The unsent text, which only staff can see.
         preview: Option<Arc<str>>,
     },
-    /// The stream ended.
     Ended {
         /// Whether the client should reconnect; `false` if the session is over.
-        resume: bool,
+        should_resume: bool,
     },
 }
 
@@ -45,8 +41,7 @@ pub struct Follower {
     pending: Option<Delivery>,
     mailbox: Mailbox,
     inbox: Inbox,
-    /// Makes a shutdown wait for this follower.
-    _open: TaskTrackerToken,
+    _shutdown_guard: TaskTrackerToken,
 }
 
 impl Follower {
@@ -54,8 +49,18 @@ impl Follower {
     #[must_use]
     pub fn new(state: Arc<ApiState>, principal: Principal, session: SessionId, last: Seq) -> Self {
         let (mailbox, inbox) = Inbox::open();
-        let _open = state.streams.requests.join();
-        Self { state, principal, session, last, attached: false, pending: None, mailbox, inbox, _open }
+        let _open = state.streams.requests.track();
+        Self {
+            state,
+            principal,
+            session,
+            last,
+            attached: false,
+            pending: None,
+            mailbox,
+            inbox,
+            _shutdown_guard: _open,
+        }
     }
 
     /// Waits for the next update.
@@ -66,7 +71,7 @@ impl Follower {
                 let news = tokio::select! {
                     news = self.catch_up() => news?,
                     // This node is stopping or isolated, so no response will arrive.
-                    () = state.streams.ended() => Some(SessionUpdate::Ended { resume: true }),
+                    () = state.streams.ended() => Some(SessionUpdate::Ended { should_resume: true }),
                 };
                 if let Some(news) = news {
                     return Ok(news);
@@ -75,14 +80,14 @@ impl Follower {
             }
             let delivery = match self.pending.take() {
                 Some(delivery) => Some(delivery),
-                None if self.mailbox.overflowed() => None,
+                None if self.mailbox.has_overflowed() => None,
                 None => tokio::select! {
                     delivery = self.inbox.recv() => delivery,
                     () = self.state.streams.ended() => None,
                 },
             };
             let Some(delivery) = delivery else {
-                return Ok(SessionUpdate::Ended { resume: true });
+                return Ok(SessionUpdate::Ended { should_resume: true });
             };
             if matches!(delivery, Delivery::Ended { resume: true, .. }) && !self.state.streams.has_ended() {
                 // The owner has changed. Subscribe at the new owner.
@@ -112,14 +117,14 @@ impl Follower {
             ) => true,
             Err(error) => return Err(error),
         };
-        let page =
-            client_page(&self.state, self.principal.clone(), self.session, self.last, PAGE_EVENTS).await?;
-        let page = paging::fit(page);
+        let page = client_page(&self.state, self.principal.clone(), self.session, self.last, EVENTS_PER_PAGE)
+            .await?;
+        let page = paging::fit_to_budget(page);
         self.last = self.last.max(page.next);
         if !page.events.is_empty() {
             return Ok(Some(SessionUpdate::Events(page.events)));
         }
-        Ok((over && !page.more).then_some(SessionUpdate::Ended { resume: false }))
+        Ok((over && !page.has_more).then_some(SessionUpdate::Ended { should_resume: false }))
     }
 
     fn take(&mut self, delivery: Delivery) -> Option<SessionUpdate> {
@@ -128,7 +133,7 @@ impl Follower {
                 let mut events = Vec::new();
                 self.keep(event, &mut events);
                 let mut bytes = 0;
-                while events.len() < FLUSH_EVERY && self.pending.is_none() {
+                while events.len() < DELIVERIES_PER_FLUSH && self.pending.is_none() {
                     bytes += events.last().map_or(0, |event| paging::event_bytes(event));
                     if bytes >= paging::SMALL_PAGE_BYTES {
                         break;
@@ -143,13 +148,13 @@ impl Follower {
                 (!events.is_empty()).then_some(SessionUpdate::Events(events))
             }
             Delivery::Typing { party, agent, on, preview, .. } => {
-                agent.is_none().then_some(SessionUpdate::Typing { party, on, preview })
+                agent.is_none().then_some(SessionUpdate::Typing { party, is_typing: on, preview })
             }
-            Delivery::Ended { resume, .. } => Some(SessionUpdate::Ended { resume }),
-            Delivery::Answer { .. }
-            | Delivery::Original { .. }
-            | Delivery::Agent(_)
-            | Delivery::Alert(_)
+            Delivery::Ended { resume, .. } => Some(SessionUpdate::Ended { should_resume: resume }),
+            Delivery::ActResult { .. }
+            | Delivery::Unmasked { .. }
+            | Delivery::AgentEvent(_)
+            | Delivery::WorkbinAlert(_)
             | Delivery::AgentEnded => None,
         }
     }

@@ -9,7 +9,7 @@ use holdfast_base::types::{AgentId, MessageId, SessionId, Time};
 use holdfast_domain::session::event::{Actor, EventKind, FollowUpResolved};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, Session, WaitHistory};
-use holdfast_history::threads::following as thread_following;
+use holdfast_history::threads::next_in_thread as thread_following;
 use holdfast_shard_api::parking::{Paging, UnitList};
 use holdfast_shard_api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
 use holdfast_store::addresses::AddressFlags;
@@ -21,12 +21,12 @@ use super::initiator::Initiator;
 use super::{ApiState, Caller, Permission, Rights, Staff};
 
 /// The most later conversations of a thread that one request skips.
-const LATER_MAX: usize = 256;
+const SKIPPED_SESSIONS_MAX: usize = 256;
 /// How long `GET /v1/board` waits for the count.
 const COUNT_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// A conversation of the caller's units that is or was listed, or that the caller may reopen.
-pub struct ListedConversation<'a> {
+pub struct FollowUpPermit<'a> {
     caller: &'a Caller,
     summary: Summary,
 }
@@ -36,7 +36,7 @@ pub struct ThreadEnd {
     /// Its last conversation, which may be open.
     pub last: Summary,
     /// The id of the conversation that would continue it.
-    pub next: SessionId,
+    pub next_id: SessionId,
 }
 
 fn may_count(router: &dyn StaffRouter, principal: &Principal) -> bool {
@@ -61,7 +61,7 @@ pub(super) async fn listed_summary(
     session: SessionId,
 ) -> Result<Option<(Summary, Principal)>, Problem> {
     let rights = Rights::new(&state.center(), &caller.principal);
-    if !may_count(router, &caller.principal) || rights.unit_wide(Permission::ReadConversation) {
+    if !may_count(router, &caller.principal) || rights.is_unit_wide(Permission::ReadConversation) {
         return Ok(None);
     }
     let head = router.contacts().head(session).await.map_err(unavailable)?;
@@ -95,28 +95,28 @@ impl Caller {
     }
 
     /// A conversation that is or was listed. Any other does not exist for the caller.
-    pub async fn listed(&self, session: SessionId) -> Result<ListedConversation<'_>, Problem> {
+    pub async fn follow_up_permit(&self, session: SessionId) -> Result<FollowUpPermit<'_>, Problem> {
         let found = async {
             self.rights().require(Permission::FollowUp)?;
             let summary = self.router.summary(reader(self), session).await?;
             if summary.head.follow_up.is_none() { Err(Code::NoSession.into()) } else { Ok(summary) }
         };
         let found: Result<Summary, Problem> = found.await;
-        self.state.audit_hourly(&self.event("record_read").object(session), outcome(&found));
-        Ok(ListedConversation { caller: self, summary: self.with_corrected_address(found?).await? })
+        self.state.audit_hourly(&self.audit_event("record_read").object(session), outcome(&found));
+        Ok(FollowUpPermit { caller: self, summary: self.with_corrected_address(found?).await? })
     }
 
     /// A closed conversation that the caller served or supervises, whether or not it was listed.
-    pub async fn reopenable(&self, session: SessionId) -> Result<ListedConversation<'_>, Problem> {
-        let summary = self.conversation(session).await?.summary;
+    pub async fn reopen_permit(&self, session: SessionId) -> Result<FollowUpPermit<'_>, Problem> {
+        let summary = self.session_permit(session).await?.summary;
         if !self.rights().covers_record(Permission::Write, &summary.head) {
             return Err(Code::NotAllowed.into());
         }
         self.rights().require(Permission::FollowUp)?;
-        if summary.head.ended.is_none() {
+        if summary.head.closed_at.is_none() {
             return Err(Code::SessionOpen.into());
         }
-        Ok(ListedConversation { caller: self, summary: self.with_corrected_address(summary).await? })
+        Ok(FollowUpPermit { caller: self, summary: self.with_corrected_address(summary).await? })
     }
 
     /// A blocked customer gets no follow-up. The caller has checked the right to block.
@@ -132,14 +132,14 @@ impl Caller {
         // The act sets a state, so a client's retry needs no id of its own.
         let id = MessageId(format!("follow-up-{:032x}", self.state.runtime.random()));
         let act = Act::ResolveFollowUp(FollowUpResolved { replied_in, is_other_thread: false });
-        let request = ActRequest { by: self.principal.by.clone(), id, after: None, act };
-        self.router.ask(self.rights().principal(Permission::FollowUp), session, request).await?;
-        self.principal.units.iter().for_each(|unit| self.router.forget_follow_ups(unit));
+        let request = ActRequest { by: self.principal.by.clone(), id, known_seq: None, act };
+        self.router.act(self.rights().principal(Permission::FollowUp), session, request).await?;
+        self.principal.units.iter().for_each(|unit| self.router.invalidate_follow_ups(unit));
         Ok(())
     }
 }
 
-impl ListedConversation<'_> {
+impl FollowUpPermit<'_> {
     /// The conversation's state when access was checked.
     pub const fn summary(&self) -> &Summary {
         &self.summary
@@ -150,12 +150,12 @@ impl ListedConversation<'_> {
         let caller = self.caller;
         let session = self.summary.head.id;
         let work = async { Ok(caller.resolve(session, None).await?) };
-        caller.state.audit_change(caller.event("follow_up_dismiss").object(session), work).await
+        caller.state.audit_change(caller.audit_event("follow_up_dismiss").object(session), work).await
     }
 
     /// Takes it off the list after a reply in `reply`, which continues `last`. A web customer looks for the
     /// reply there, so that one is first.
-    pub async fn replied(&self, last: SessionId, reply: SessionId) -> Result<(), Problem> {
+    pub async fn mark_replied(&self, last: SessionId, reply: SessionId) -> Result<(), Problem> {
         let session = self.summary.head.id;
         if self.summary.head.channel.is_none() && last != session && last != reply {
             self.caller.resolve(last, Some(reply)).await?;
@@ -166,16 +166,18 @@ impl ListedConversation<'_> {
     /// Follows its thread to the end.
     pub async fn thread_end(&self) -> Result<ThreadEnd, Problem> {
         let router = &self.caller.router;
-        let mut end =
-            ThreadEnd { last: self.summary.clone(), next: self.next_in_thread(self.summary.head.id).await? };
-        for _ in 0..LATER_MAX {
-            match router.summary(reader(self.caller), end.next).await {
+        let mut end = ThreadEnd {
+            last: self.summary.clone(),
+            next_id: self.next_in_thread(self.summary.head.id).await?,
+        };
+        for _ in 0..SKIPPED_SESSIONS_MAX {
+            match router.summary(reader(self.caller), end.next_id).await {
                 Ok(summary) => end.last = summary,
                 Err(RequestError::Rejected(Rejection::Erased)) => {}
                 Err(RequestError::Rejected(Rejection::NoSession)) => return Ok(end),
                 Err(error) => return Err(error.into()),
             }
-            end.next = self.next_in_thread(end.next).await?;
+            end.next_id = self.next_in_thread(end.next_id).await?;
         }
         Err(Code::ReopenExpired.into())
     }
@@ -190,7 +192,7 @@ impl ListedConversation<'_> {
     }
 
     /// The start of the wait, if staff dismissed it. Only the journal tells that from an answer elsewhere.
-    pub async fn dismissed_wait(&self) -> Result<Option<Time>, Problem> {
+    pub async fn dismissed_wait_start(&self) -> Result<Option<Time>, Problem> {
         let head = &self.summary.head;
         let Some(entry) = head.follow_up.as_deref().filter(|entry| !entry.is_open) else { return Ok(None) };
         let scan = self.caller.router.journals().scan(head.id).await.map_err(|_| Code::Unknown)?;
@@ -202,7 +204,7 @@ impl ListedConversation<'_> {
             }
         });
         visits.await.map_err(|_| Code::Unknown)?;
-        Ok(is_dismissed.then_some(entry.since))
+        Ok(is_dismissed.then_some(entry.waiting_since))
     }
 
     /// The userdata that tells the next conversation's statistics what this one has counted.
@@ -224,7 +226,7 @@ impl ListedConversation<'_> {
 
     /// The agent who chose the customer of the thread, unless that customer has written since.
     pub async fn started_by(&self, end: &ThreadEnd) -> Result<Option<AgentId>, Problem> {
-        let initiator = Initiator::of(&self.caller.state, end.last.head.id).await?;
+        let initiator = Initiator::resolve(&self.caller.state, end.last.head.id).await?;
         Ok(self.caller.rights().account().and_then(|own| initiator.author(own)).cloned())
     }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use holdfast_api_types::bodies::{Forward, RelatedMessages};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::time::Moment;
-use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
 use holdfast_config::center::{FileRules, Service};
@@ -20,12 +20,12 @@ use holdfast_mail::{TokenKey, credentials};
 use holdfast_shard_api::Principal;
 
 use super::files::{self, NewFile};
-use super::{Caller, Permission, Read};
+use super::{Caller, Permission, ReadKind};
 
 const MESSAGES_MAX: usize = 100;
 
 /// The content of a forward that the caller may send.
-pub struct Forwarded {
+pub struct ForwardContent {
     caller: Caller,
     source: SessionId,
     /// The other forwards that it quotes.
@@ -37,7 +37,7 @@ pub struct Forwarded {
 }
 
 /// A message or file as the customer sees it now.
-struct Selected {
+struct SelectedMessage {
     session: SessionId,
     /// The role and the name of its sender.
     author: (Role, String),
@@ -61,13 +61,17 @@ impl Caller {
     }
 
     /// Reads a selection of an open conversation, for a new one in this service.
-    pub async fn forwarded(&self, asked: &Forward, service: &Service) -> Result<Forwarded, Problem> {
+    pub async fn forward_content(
+        &self,
+        asked: &Forward,
+        service: &Service,
+    ) -> Result<ForwardContent, Problem> {
         let source = SessionId::parse(&asked.session).ok_or(Code::NoSession)?;
         let count = asked.messages.len() + asked.related.iter().map(|it| it.messages.len()).sum::<usize>();
         if !(1..=MESSAGES_MAX).contains(&count) || asked.related.iter().any(|it| it.messages.is_empty()) {
             return Err(invalid());
         }
-        let conversation = self.record(source, None, Read::Transcript).await?;
+        let conversation = self.record_permit(source, None, ReadKind::Transcript).await?;
         let head = &conversation.summary().head;
         if head.unit != service.unit {
             return Err(Problem::field(
@@ -76,11 +80,11 @@ impl Caller {
                 "The channel must be in the conversation's unit.",
             ));
         }
-        if head.ended.is_some() {
+        if head.closed_at.is_some() {
             return Err(Code::SessionClosed.into());
         }
         self.require_right_to_change(source).await?;
-        let mut forwarded = Forwarded {
+        let mut forwarded = ForwardContent {
             caller: self.clone(),
             source,
             quoted_forwards: Vec::new(),
@@ -99,21 +103,21 @@ impl Caller {
     /// Only a conversation's owner knows who may change it. It checks an empty change like any other, and
     /// stores nothing.
     async fn require_right_to_change(&self, session: SessionId) -> Result<(), Problem> {
-        let principal = self.acting(Permission::Write)?;
-        let act = Act::Data { set: BTreeMap::new(), remove: Vec::new() };
-        let request = ActRequest { by: principal.by.clone(), id: self.state.random_id(), after: None, act };
-        self.router.ask(principal, session, request).await?;
+        let principal = self.acting_principal(Permission::Write)?;
+        let act = Act::ChangeUserdata { set: BTreeMap::new(), remove: Vec::new() };
+        let request =
+            ActRequest { by: principal.by.clone(), id: self.state.random_id(), known_seq: None, act };
+        self.router.act(principal, session, request).await?;
         Ok(())
     }
 }
 
-impl Forwarded {
+impl ForwardContent {
     /// The conversation that has the originals.
     pub const fn source(&self) -> SessionId {
         self.source
     }
 
-    /// The stored copy, name and size of each file.
     pub(crate) fn files(&self) -> Vec<(FileCopy, String, u64)> {
         self.files.clone()
     }
@@ -123,13 +127,13 @@ impl Forwarded {
         &mut self,
         own: &Head,
         asked: &[RelatedMessages],
-    ) -> Result<Vec<Selected>, Problem> {
+    ) -> Result<Vec<SelectedMessage>, Problem> {
         let (caller, mut selected) = (self.caller.clone(), Vec::new());
         if asked.is_empty() {
             return Ok(selected);
         }
         let mut related =
-            caller.state.privacy(&*caller.router).related(vec![own.clone()], Relation::COPIES).await?;
+            caller.state.privacy(&*caller.router).related(vec![own.clone()], Relation::MAY_QUOTE).await?;
         for RelatedMessages { session, messages } in asked {
             let session = SessionId::parse(session).ok_or_else(invalid)?;
             let found = related.iter().position(|it| it.head.id == session && it.head.unit == own.unit);
@@ -140,8 +144,8 @@ impl Forwarded {
                 }
                 self.quoted_forwards.push(session);
             }
-            let through = caller.conversation(session).await.is_err().then_some(self.source);
-            let conversation = caller.record(session, through, Read::Transcript).await?;
+            let through = caller.session_permit(session).await.is_err().then_some(self.source);
+            let conversation = caller.record_permit(session, through, ReadKind::Transcript).await?;
             selected.extend(self.select(conversation.reader().principal, session, messages).await?);
         }
         Ok(selected)
@@ -152,14 +156,14 @@ impl Forwarded {
         principal: Principal,
         session: SessionId,
         seqs: &[u64],
-    ) -> Result<Vec<Selected>, Problem> {
+    ) -> Result<Vec<SelectedMessage>, Problem> {
         let mut amendments = Amendments::default();
         let mut authors = BTreeMap::new();
         let mut from = Some(Seq(0));
         let mut selected: Vec<Arc<Event>> = Vec::new();
         while let Some(start) = from {
-            let page = self.caller.router.page(principal.clone(), session, start, PAGE_EVENTS).await?;
-            from = (page.more && page.next > start).then_some(page.next);
+            let page = self.caller.router.page(principal.clone(), session, start, EVENTS_PER_PAGE).await?;
+            from = (page.has_more && page.next > start).then_some(page.next);
             for event in page.events {
                 amendments.collect(&event);
                 if let EventKind::Joined(party) = &event.what {
@@ -176,18 +180,18 @@ impl Forwarded {
                 } else {
                     (Role::Agent, String::new())
                 };
-                Some(Selected { session, author, event: amendments.apply(event)?.into_owned() })
+                Some(SelectedMessage { session, author, event: amendments.apply(event)?.into_owned() })
             });
         Some(current.collect::<Vec<_>>()).filter(|all| all.len() == seqs.len()).ok_or_else(invalid)
     }
 
-    async fn add(&mut self, selected: Selected, service: &Service) -> Result<(), Problem> {
-        let Selected { session, author: (role, author), event } = selected;
+    async fn add(&mut self, selected: SelectedMessage, service: &Service) -> Result<(), Problem> {
+        let SelectedMessage { session, author: (role, author), event } = selected;
         if let EventKind::Notice(Notice::File { file, name, bytes, mime, .. }) = &event.what {
             let copy = FileCopy { session, key: FileId::parse(file).ok_or_else(invalid)?.key };
-            let rules = FileRules::of(service.files.as_ref(), true);
+            let rules = FileRules::with_defaults(service.files.as_ref(), true);
             rules.admit_type(mime).and_then(|()| rules.admit_size(*bytes))?;
-            if !files::store(&self.caller.state)?.is_available(copy).await? {
+            if !files::file_store(&self.caller.state)?.is_available(copy).await? {
                 return Err(Code::FileGone.into());
             }
             let name = without_credentials(name);
@@ -196,7 +200,7 @@ impl Forwarded {
         } else if let EventKind::Message { text, .. } | EventKind::Notice(Notice::Url(text)) = &event.what {
             // An email's folded quote may hold messages that were not selected.
             let new = if let EventKind::Message { .. } = event.what {
-                event.what.new_text()
+                event.what.unfolded_text()
             } else {
                 Some(text.as_str())
             };
@@ -204,8 +208,8 @@ impl Forwarded {
             // The text is stored as typed, so that redaction finds it. An earlier forward quotes a customer.
             let is_markdown = role != Role::Customer
                 && matches!(event.what, EventKind::Message { .. })
-                && forward::split(text).1.is_empty();
-            let mark = if is_markdown { forward::OURS } else { "" };
+                && forward::split_remark_and_quote(text).1.is_empty();
+            let mark = if is_markdown { forward::OUR_MESSAGE_MARK } else { "" };
             let day = format!("{mark}{:.10}", Moment(event.at).to_string());
             self.text +=
                 &forward::quote_message(&day, &without_credentials(&author), &without_credentials(text));
@@ -217,22 +221,22 @@ impl Forwarded {
 
     /// Stores the links that erasure follows. They must precede the copy.
     pub async fn link(&self, copy: SessionId) -> Result<(), Problem> {
-        let set = BTreeMap::from([(email::FORWARDED_TO.to_owned(), copy.to_string())]);
+        let set = BTreeMap::from([(email::FORWARDED_TO_KEY.to_owned(), copy.to_string())]);
         let id = MessageId(format!("forward {copy}"));
-        let act = Act::Data { set, remove: Vec::new() };
-        let principal = Principal::of(Actor::System);
+        let act = Act::ChangeUserdata { set, remove: Vec::new() };
+        let principal = Principal::from_actor(Actor::System);
         self.caller
             .router
-            .ask(
+            .act(
                 principal.clone(),
                 self.source,
-                ActRequest { by: Actor::System, id: id.clone(), after: None, act },
+                ActRequest { by: Actor::System, id: id.clone(), known_seq: None, act },
             )
             .await?;
         for session in &self.quoted_forwards {
             let act = Act::Correct(Correction::LinkCopy { copy });
-            let request = ActRequest { by: Actor::System, id: id.clone(), after: None, act };
-            self.caller.router.ask(principal.clone(), *session, request).await?;
+            let request = ActRequest { by: Actor::System, id: id.clone(), known_seq: None, act };
+            self.caller.router.act(principal.clone(), *session, request).await?;
         }
         Ok(())
     }
@@ -252,7 +256,7 @@ impl Forwarded {
             };
             // The file leaves the system, so it is cleaned whatever its type.
             let content =
-                files::text_for_staff(files::store(&self.caller.state)?.clone(), copy, (0, bytes), bytes);
+                files::text_for_staff(files::file_store(&self.caller.state)?.clone(), copy, 0, bytes, bytes);
             files::upload(&self.caller.state, file, 0, content).await?;
         }
         Ok(())

@@ -8,16 +8,16 @@ use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use holdfast_api_types::acts;
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::{CREATION_KEY_MAX, CREATION_KEY_MIN};
+use holdfast_base::limits::{CREATION_KEY_CHARS_MAX, CREATION_KEY_CHARS_MIN};
 use holdfast_base::types::{MessageId, SessionId};
 
 use super::ApiState;
 
 /// The `Idempotency-Key` of a request.
 #[derive(Clone, Debug)]
-pub struct Key(pub Option<String>);
+pub struct IdempotencyHeader(pub Option<String>);
 
-impl<S: Send + Sync> FromRequestParts<S> for Key {
+impl<S: Send + Sync> FromRequestParts<S> for IdempotencyHeader {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
@@ -25,7 +25,8 @@ impl<S: Send + Sync> FromRequestParts<S> for Key {
             return Ok(Self(None));
         };
         let text = value.to_str().unwrap_or_default();
-        let fits = (1..=CREATION_KEY_MAX).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_graphic());
+        let fits =
+            (1..=CREATION_KEY_CHARS_MAX).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_graphic());
         if !fits {
             let detail = "Idempotency-Key must be 1 to 128 printable ASCII characters without spaces.";
             return Err(Problem::field(Code::Malformed, "Idempotency-Key", detail));
@@ -34,14 +35,14 @@ impl<S: Send + Sync> FromRequestParts<S> for Key {
     }
 }
 
-impl Key {
+impl IdempotencyHeader {
     /// The message id of a write request. Prefers the id in the body, and then the `Idempotency-Key`. A
     /// request with neither gets a random id.
-    pub fn id(&self, state: &Arc<ApiState>, body: Option<&str>) -> Result<MessageId, Problem> {
+    pub fn message_id(&self, state: &Arc<ApiState>, body: Option<&str>) -> Result<MessageId, Problem> {
         match (body, &self.0) {
-            (Some(id), _) => acts::message_id(id),
-            (None, Some(key)) if key.len() <= 64 => acts::message_id(key),
-            (None, Some(key)) => Ok(hashed("k-", key)),
+            (Some(id), _) => acts::parse_message_id(id),
+            (None, Some(key)) if key.len() <= 64 => acts::parse_message_id(key),
+            (None, Some(key)) => Ok(hashed_message_id("k-", key)),
             (None, None) => Ok(state.random_id()),
         }
     }
@@ -50,7 +51,7 @@ impl Key {
     /// owner can reject a key that is reused with different content. The key also acts as a salt: without the
     /// key, a reader of the id cannot recover the content by hashing guesses.
     #[must_use]
-    pub fn create(&self, content: &impl serde::Serialize) -> MessageId {
+    pub fn creation_id(&self, content: &impl serde::Serialize) -> MessageId {
         match &self.0 {
             None => MessageId("create".into()),
             Some(key) => {
@@ -62,15 +63,15 @@ impl Key {
 
     /// The id of a new session. If the request has a key, the id is derived from that key (F12 in
     /// `docs/protocol.md`). A retry then finds the same session.
-    pub fn session(
+    pub fn session_id(
         &self,
         state: &ApiState,
         service: &str,
-        caller: &Caller<'_>,
+        caller: &Creator<'_>,
     ) -> Result<SessionId, Problem> {
         match &self.0 {
-            None => Ok(fresh(state)),
-            Some(key) if caller.is_anonymous() && key.len() < CREATION_KEY_MIN => {
+            None => Ok(new_session_id(state)),
+            Some(key) if caller.is_anonymous() && key.len() < CREATION_KEY_CHARS_MIN => {
                 Err(Problem { field: Some("Idempotency-Key".into()), ..Code::CreationKeyShort.into() })
             }
             Some(key) => Ok(SessionId(digest(&[service, &caller.text(), key]))),
@@ -81,8 +82,7 @@ impl Key {
 /// The caller who creates a session. A session id is derived from the caller as well as from the
 /// `Idempotency-Key`.
 #[derive(Clone, Copy, Debug)]
-pub enum Caller<'a> {
-    /// An unauthenticated client.
+pub enum Creator<'a> {
     Anonymous,
     /// The verified subject of an identity.
     Identity(&'a str),
@@ -90,7 +90,7 @@ pub enum Caller<'a> {
     Staff(&'a str),
 }
 
-impl Caller<'_> {
+impl Creator<'_> {
     /// Whether the caller is unauthenticated.
     #[must_use]
     pub const fn is_anonymous(&self) -> bool {
@@ -108,7 +108,7 @@ impl Caller<'_> {
 
 /// Hashes a text that is too long to be used as a message id directly.
 #[must_use]
-pub fn hashed(prefix: &str, text: &str) -> MessageId {
+pub fn hashed_message_id(prefix: &str, text: &str) -> MessageId {
     MessageId(format!("{prefix}{:032x}", u128::from_be_bytes(digest(&[text]))))
 }
 
@@ -126,7 +126,7 @@ fn digest(parts: &[&str]) -> [u8; 16] {
 
 /// Generates a UUIDv7 from the runtime's clock and random generator.
 #[must_use]
-pub fn fresh(state: &ApiState) -> SessionId {
+pub fn new_session_id(state: &ApiState) -> SessionId {
     let millis = state.runtime.now().0;
     let entropy = state.runtime.random().to_be_bytes();
     let mut random = [0; 10];
@@ -136,12 +136,12 @@ pub fn fresh(state: &ApiState) -> SessionId {
 
 #[cfg(test)]
 mod tests {
-    use super::hashed;
+    use super::hashed_message_id;
 
     #[test]
     fn long_keys_are_shortened_to_valid_ids() {
-        let one = hashed("k-", &"a".repeat(128));
+        let one = hashed_message_id("k-", &"a".repeat(128));
         assert!(one.0.len() <= 64);
-        assert_ne!(one, hashed("k-", &"b".repeat(128)));
+        assert_ne!(one, hashed_message_id("k-", &"b".repeat(128)));
     }
 }

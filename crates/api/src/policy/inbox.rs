@@ -9,7 +9,7 @@ use holdfast_base::types::{AgentId, Role, SessionId, Time, WorkbinId};
 use holdfast_domain::agent::event::Stage;
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_shard_api::overview::{SessionFilter, SessionOverview};
-use holdfast_shard_api::parking::{Paging, Selection, UnitList};
+use holdfast_shard_api::parking::{ListFilter, Paging, UnitList};
 use holdfast_shard_api::{RecordPage, RecordQuery};
 use holdfast_store::contacts::Hasher;
 
@@ -20,8 +20,7 @@ use super::inbox_counts::team_queues;
 use super::records::contact_links::records_of;
 use super::{Caller, Permission, cursors};
 
-/// The most workbins that one page merges.
-const WORKBINS_MAX: usize = 256;
+const WORKBINS_PER_PAGE_MAX: usize = 256;
 
 /// The most prioritized conversations with which a first page starts.
 const PRIORITIZED_MAX: usize = 200;
@@ -51,20 +50,19 @@ impl InboxRow {
     /// Its priority in the inbox or while it waits for an offer, and the tag that raises it.
     pub(crate) fn priority(&self) -> (i32, Option<&str>) {
         if let Some(inbox) = &self.head.inbox {
-            return inbox.urgency.as_ref().map_or((0, None), |it| (it.priority, it.tag.as_deref()));
+            return inbox.urgency.as_ref().map_or((0, None), |it| (it.priority, it.top_tag.as_deref()));
         }
-        let waiting = self.live.as_ref().filter(|line| line.waits.is_some());
+        let waiting = self.live.as_ref().filter(|line| line.waiting_since.is_some());
         waiting.map_or((0, None), |line| (line.priority, line.priority_tag.as_deref()))
     }
 
-    /// The customer's name.
-    pub(crate) fn name(&self) -> Option<&str> {
+    pub(crate) fn customer_name(&self) -> Option<&str> {
         let names = [
             self.live.as_ref().and_then(|line| line.nick.as_ref()),
-            self.head.parking.as_ref().filter(|it| it.is_paused()).map(|parking| &parking.nick),
-            self.head.follow_up.as_ref().filter(|_| self.is_readable).map(|listed| &listed.nick),
-            self.head.contact.get("name"),
-            self.head.excerpt.as_ref().map(|excerpt| &excerpt.nick),
+            self.head.parking.as_ref().filter(|it| it.is_paused()).map(|parking| &parking.customer_nick),
+            self.head.follow_up.as_ref().filter(|_| self.is_readable).map(|listed| &listed.customer_nick),
+            self.head.contact_attributes.get("name"),
+            self.head.excerpt.as_ref().map(|excerpt| &excerpt.customer_nick),
         ];
         names.into_iter().flatten().map(String::as_str).find(|name| !name.is_empty())
     }
@@ -91,22 +89,23 @@ impl Caller {
     pub async fn inbox_page_by_priority(
         &self,
         view: InboxView,
-        (agent, queue): (Option<AgentId>, Option<String>),
+        agent: Option<AgentId>,
+        queue: Option<String>,
         limit: usize,
     ) -> Result<InboxRows, Problem> {
         let first = Paging { limit, cursor: None };
-        let mut page = self.inbox_page(view, (agent.clone(), queue.clone()), first).await?;
+        let mut page = self.inbox_page(view, agent.clone(), queue.clone(), first).await?;
         if page.cursor.is_some() {
             let paging = Paging { limit: PRIORITIZED_MAX, cursor: None };
             let mut rows = match view {
                 InboxView::Mine => {
-                    self.work_of(agent.or_else(|| self.rights().account().cloned()), paging).await?
+                    self.agent_work_page(agent.or_else(|| self.rights().account().cloned()), paging).await?
                 }
-                InboxView::Waiting => self.waiting((queue, true), paging).await?,
+                InboxView::Waiting => self.waiting_page(queue, true, paging).await?,
                 InboxView::Unattended => {
-                    self.team_list(UnitList::Unattended, (agent, queue, true), paging).await?
+                    self.team_list(UnitList::Unattended, agent, queue, true, paging).await?
                 }
-                InboxView::Open => self.team_list(UnitList::Open, (agent, queue, true), paging).await?,
+                InboxView::Open => self.team_list(UnitList::Open, agent, queue, true, paging).await?,
                 InboxView::Parked | InboxView::FollowUp | InboxView::All => InboxRows::default(),
             }
             .rows;
@@ -122,12 +121,13 @@ impl Caller {
     pub async fn inbox_page(
         &self,
         view: InboxView,
-        (agent, queue): (Option<AgentId>, Option<String>),
+        agent: Option<AgentId>,
+        queue: Option<String>,
         paging: Paging,
     ) -> Result<InboxRows, Problem> {
         let rights = self.rights();
         rights.require(Permission::ListRecords)?;
-        let own = rights.limited_to(Permission::ListRecords)?.cloned();
+        let own = rights.limiting_agent(Permission::ListRecords)?.cloned();
         if own.is_some() && agent.is_some() && agent != own {
             return Err(Problem::field(Code::NotAllowed, "agent", "Agents can see only their own inbox."));
         }
@@ -136,12 +136,12 @@ impl Caller {
         let cursor = paging.cursor.map(|text| cursors::decrypt(&hasher, &text).ok_or_else(invalid_cursor));
         let paging = Paging { limit: paging.limit, cursor: cursor.transpose()? };
         let mut page = match view {
-            InboxView::Mine => self.work_of(agent.or_else(|| rights.account().cloned()), paging).await,
-            InboxView::Waiting => self.waiting((queue, false), paging).await,
-            InboxView::Unattended => {
-                self.team_list(UnitList::Unattended, (agent, queue, false), paging).await
+            InboxView::Mine => {
+                self.agent_work_page(agent.or_else(|| rights.account().cloned()), paging).await
             }
-            InboxView::Open => self.team_list(UnitList::Open, (agent, queue, false), paging).await,
+            InboxView::Waiting => self.waiting_page(queue, false, paging).await,
+            InboxView::Unattended => self.team_list(UnitList::Unattended, agent, queue, false, paging).await,
+            InboxView::Open => self.team_list(UnitList::Open, agent, queue, false, paging).await,
             InboxView::Parked => self.parked(agent, paging).await,
             InboxView::FollowUp => {
                 self.rights().require(Permission::FollowUp)?;
@@ -164,7 +164,7 @@ impl Caller {
     /// they are open to the whole team.
     pub async fn inbox_of_contact(&self, session: SessionId, limit: usize) -> Result<InboxRows, Problem> {
         self.rights().require(Permission::ListInbox)?;
-        self.conversation(session).await?;
+        self.session_permit(session).await?;
         self.audit_list("inbox");
         let contact = contact_id_of(&*self.router, session).await?;
         let states = vec![RecordState::New, RecordState::Open];
@@ -176,7 +176,7 @@ impl Caller {
 
     /// The current row of a conversation that the caller may read.
     pub async fn inbox_row(&self, session: SessionId) -> Result<InboxRow, Problem> {
-        let head = self.conversation(session).await?.summary.head;
+        let head = self.session_permit(session).await?.summary.head;
         // A row has the nickname of the lists, which is not masked.
         if self.rights().is_bot() {
             return Err(Code::NotAllowed.into());
@@ -188,18 +188,20 @@ impl Caller {
     async fn team_list(
         &self,
         list: UnitList,
-        (agent, queue, is_prioritized): (Option<AgentId>, Option<String>, bool),
+        agent: Option<AgentId>,
+        queue: Option<String>,
+        is_prioritized: bool,
         paging: Paging,
     ) -> Result<InboxRows, Problem> {
         self.rights().require(Permission::ListInbox)?;
         let center = self.state.center();
         let is_default = list == UnitList::Unattended && agent.is_none() && queue.is_none();
         let team = team_queues(&center, &self.principal).filter(|_| is_default).map(<[String]>::to_vec);
-        let selection = Selection {
+        let selection = ListFilter {
             units: self.principal.units.clone(),
             queue,
             agent,
-            team,
+            team_queues: team,
             reader: None,
             is_prioritized,
         };
@@ -207,14 +209,14 @@ impl Caller {
     }
 
     /// An agent's inbox work and workbin. The first page starts with all conversations that they hold.
-    async fn work_of(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
+    async fn agent_work_page(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
         let center = self.state.center();
         let Some(agent) = agent.filter(|agent| center.agents.contains_key(agent)) else {
             return Ok(InboxRows::default());
         };
         let mut held: Vec<SessionId> = Vec::new();
         if paging.cursor.is_none() {
-            let summary = self.router.agent(agent.clone()).await?;
+            let summary = self.router.agent_summary(agent.clone()).await?;
             held.extend(summary.held.values().filter(|it| it.stage == Stage::Engaged).map(|it| it.session));
         }
         // The cursor of a workbin in another unit would reveal the number of its conversations.
@@ -238,9 +240,10 @@ impl Caller {
     }
 
     /// An agent sees the queues from which they may pull.
-    async fn waiting(
+    async fn waiting_page(
         &self,
-        (queue, is_prioritized): (Option<String>, bool),
+        queue: Option<String>,
+        is_prioritized: bool,
         paging: Paging,
     ) -> Result<InboxRows, Problem> {
         let center = self.state.center();
@@ -249,11 +252,13 @@ impl Caller {
         let mut filter =
             SessionFilter { limit: paging.limit + 1, units, is_prioritized, ..SessionFilter::default() };
         (filter.after_time, filter.after_session) =
-            paging.cursor.as_deref().map(position).transpose()?.unzip();
+            paging.cursor.as_deref().map(parse_waiting_cursor).transpose()?.unzip();
         filter.queues.extend(queue);
-        if let Some(agent) = rights.limited_to(Permission::SeeAgents)? {
+        if let Some(agent) = rights.limiting_agent(Permission::SeeAgents)? {
             if filter.queues.is_empty() {
-                filter.queues.extend(center.agents.get(agent).iter().flat_map(|it| it.serves()).cloned());
+                filter
+                    .queues
+                    .extend(center.agents.get(agent).iter().flat_map(|it| it.served_queues()).cloned());
             }
             filter.queues.retain(|queue| center.allows_pull(agent, queue));
             if filter.queues.is_empty() {
@@ -264,37 +269,37 @@ impl Caller {
         let has_more = found.sessions.len() > paging.limit;
         found.sessions.truncate(paging.limit);
         let last = found.sessions.last().filter(|_| has_more);
-        let cursor = last.and_then(|line| Some(format!("{}.{}", line.waits?.0, line.id)));
+        let cursor = last.and_then(|line| Some(format!("{}.{}", line.waiting_since?.0, line.id)));
         let sessions: Vec<SessionId> = found.sessions.iter().map(|line| line.id).collect();
         let mut rows = Vec::new();
         for (id, mut head) in self.heads(sessions).await? {
             let is_readable = rights.covers_record(Permission::ReadConversation, &head);
             if !is_readable {
-                head.contact.clear();
+                head.contact_attributes.clear();
                 head.tags.clear();
                 (head.excerpt, head.language) = (None, None);
             }
             let live = found.sessions.iter().find(|line| line.id == id).cloned();
             rows.push(InboxRow { head, live, is_readable });
         }
-        Ok(InboxRows { rows, cursor, is_partial: !found.silent.is_empty() })
+        Ok(InboxRows { rows, cursor, is_partial: !found.silent_shards.is_empty() })
     }
 
     async fn parked(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
         let center = self.state.center();
         let rights = self.rights();
         let units = self.principal.units.clone();
-        let reader = rights.limited_to(Permission::OpenWorkbins)?.cloned();
+        let reader = rights.limiting_agent(Permission::OpenWorkbins)?.cloned();
         // A few workbins are cheaper to merge than the unit's list is to filter.
         let has_many = reader.is_none()
-            || center.workbins.len() >= WORKBINS_MAX
+            || center.workbins.len() >= WORKBINS_PER_PAGE_MAX
             || units.iter().any(|unit| center.unit_has_inbox(unit));
         if agent.is_none()
             && has_many
             && rights.may(Permission::ListInbox)
             && self.router.has_parked_lists().await?
         {
-            let selection = Selection { units, reader, ..Selection::default() };
+            let selection = ListFilter { units, reader, ..ListFilter::default() };
             return Ok(self.router.unit_list(UnitList::Parked, selection, paging).await?.into());
         }
         self.merged_workbins(agent.map(WorkbinId::Agent), paging).await
@@ -313,8 +318,8 @@ impl Caller {
         workbins.retain(|orphan| !open.contains(orphan));
         workbins.extend_from_slice(&open);
         workbins.retain(|workbin| only.as_ref().is_none_or(|only| only == workbin));
-        let is_partial = workbins.len() > WORKBINS_MAX;
-        workbins.truncate(WORKBINS_MAX);
+        let is_partial = workbins.len() > WORKBINS_PER_PAGE_MAX;
+        workbins.truncate(WORKBINS_PER_PAGE_MAX);
         let mut page = self.router.workbins(workbins, self.principal.units.clone(), paging).await?;
         // An agent who has moved to another unit keeps their workbin there to themselves.
         page.heads.retain(|(_, head)| {
@@ -352,27 +357,28 @@ impl Caller {
             row.live = found.sessions.iter().find(|line| line.id == row.head.id).cloned();
         }
         // A request to a node that does not respond would delay the whole page.
-        if found.silent.is_empty() {
+        if found.silent_shards.is_empty() {
             let reads: Vec<_> = page.rows.iter_mut().map(|row| self.fill_name(row)).collect();
             join_all(reads).await;
         }
-        InboxRows { is_partial: !found.silent.is_empty(), ..page }
+        InboxRows { is_partial: !found.silent_shards.is_empty(), ..page }
     }
 
     /// Only the journal has the nickname if the conversation is not in memory, or its customer has left.
     async fn fill_name(&self, row: &mut InboxRow) {
-        if row.head.state == RecordState::Closed || row.head.inbox.is_some() || row.name().is_some() {
+        if row.head.state == RecordState::Closed || row.head.inbox.is_some() || row.customer_name().is_some()
+        {
             return;
         }
         let Ok((summary, _)) = own_summary(&self.state, self, row.head.id).await else { return };
         let present = summary.parties.into_iter().find(|party| party.role == Role::Customer);
         let nick = present.map(|party| party.nick).or_else(|| Some(summary.recipient?.nick));
-        row.head.contact.extend(nick.map(|nick| ("name".to_owned(), nick)));
+        row.head.contact_attributes.extend(nick.map(|nick| ("name".to_owned(), nick)));
     }
 }
 
 /// The start of a wait and its conversation, from a cursor of [`InboxView::Waiting`].
-fn position(cursor: &str) -> Result<(Time, SessionId), Problem> {
+fn parse_waiting_cursor(cursor: &str) -> Result<(Time, SessionId), Problem> {
     let parsed =
         cursor.split_once('.').and_then(|(at, id)| Some((Time(at.parse().ok()?), SessionId::parse(id)?)));
     parsed.ok_or_else(invalid_cursor)

@@ -13,22 +13,21 @@ use utoipa::ToSchema;
 
 use super::{Caller, Permission, Rights};
 
-/// The highest count on the board.
-const UNATTENDED_MAX: u32 = 1_000;
+const UNATTENDED_COUNT_MAX: u32 = 1_000;
 
 /// The queues whose unattended conversations the caller sees by default; `None` for all.
 pub(super) fn team_queues<'a>(center: &'a Center, principal: &Principal) -> Option<&'a [String]> {
     let rights = Rights::new(center, principal);
-    let agent = rights.account().filter(|_| !rights.unit_wide(Permission::SeeAgents))?;
-    Some(center.agents.get(agent)?.serves())
+    let agent = rights.account().filter(|_| !rights.is_unit_wide(Permission::SeeAgents))?;
+    Some(center.agents.get(agent)?.served_queues())
 }
 
 fn team_count(center: &Center, principal: &Principal, counts: &[Arc<ListCounts>]) -> u32 {
     let Some(own) = team_queues(center, principal) else {
-        return counts.iter().flat_map(|counts| counts.teams.values()).sum();
+        return counts.iter().flat_map(|counts| counts.by_team.values()).sum();
     };
     let teams: BTreeSet<_> = own.iter().cloned().map(Some).chain([None]).collect();
-    counts.iter().flat_map(|counts| teams.iter().filter_map(move |team| counts.teams.get(team))).sum()
+    counts.iter().flat_map(|counts| teams.iter().filter_map(move |team| counts.by_team.get(team))).sum()
 }
 
 fn may_count(center: &Center, principal: &Principal) -> bool {
@@ -36,12 +35,12 @@ fn may_count(center: &Center, principal: &Principal) -> bool {
 }
 
 /// The unattended conversations of a caller's units, as they were last counted.
-pub(super) struct Unattended {
+pub(super) struct UnattendedCache {
     counts: Vec<Arc<ListCounts>>,
     has_inbox: bool,
 }
 
-impl Unattended {
+impl UnattendedCache {
     pub(super) fn latest(router: &dyn StaffRouter, principal: &Principal) -> Option<Self> {
         let center = Some(router.center()).filter(|center| may_count(center, principal))?;
         let counts: Vec<_> = principal
@@ -56,12 +55,12 @@ impl Unattended {
     /// The count for the board of anyone with the same roles and units.
     pub(super) fn count(&self, center: &Center, principal: &Principal) -> Option<u32> {
         let count = team_count(center, principal, &self.counts);
-        (count > 0 || self.has_inbox).then_some(count.min(UNATTENDED_MAX))
+        (count > 0 || self.has_inbox).then_some(count.min(UNATTENDED_COUNT_MAX))
     }
 }
 
 /// Adds up the units' counts of two lists, by key.
-fn side_by_side<K: Clone + Ord>(
+fn paired_counts<K: Clone + Ord>(
     lists: [&[Arc<ListCounts>]; 2],
     part: fn(&ListCounts) -> &BTreeMap<K, u32>,
 ) -> BTreeMap<K, [u32; 2]> {
@@ -88,14 +87,14 @@ impl Caller {
     /// The backlog of the caller's units.
     pub async fn inbox_counts(&self, by_agent: bool) -> Result<InboxCounts, Problem> {
         self.rights().require(Permission::ListInbox)?;
-        let own = self.rights().limited_to(Permission::SeeAgents)?;
+        let own = self.rights().limiting_agent(Permission::SeeAgents)?;
         let (open, unattended, parked) = tokio::try_join!(
             self.unit_counts(UnitList::Open),
             self.unit_counts(UnitList::Unattended),
             self.unit_counts(UnitList::Parked),
         )?;
-        let channels = side_by_side([&open[..], &unattended[..]], |counts| &counts.channels).into_iter();
-        let agents = by_agent.then(|| side_by_side([&open[..], &parked[..]], |counts| &counts.agents));
+        let channels = paired_counts([&open[..], &unattended[..]], |counts| &counts.channels).into_iter();
+        let agents = by_agent.then(|| paired_counts([&open[..], &parked[..]], |counts| &counts.agents));
         let agents = agents.into_iter().flatten().filter(|(agent, _)| own.is_none() || own == agent.as_ref());
         Ok(InboxCounts {
             open: open.iter().map(|counts| counts.total).sum(),

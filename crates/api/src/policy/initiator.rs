@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use holdfast_api_types::errors::Problem;
-use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{AgentId, Role, Seq, SessionId};
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, SessionInit};
@@ -15,14 +15,13 @@ use super::ApiState;
 use super::conversation::SessionPermit;
 
 /// The most conversations of a thread that one check reads.
-const CONVERSATIONS_MAX: usize = 32;
+const THREAD_SESSIONS_MAX: usize = 32;
 
 /// Who chose the customer of a conversation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Initiator {
     /// The customer has written, or a program started the thread.
     NoAgent,
-    /// The agent who started the thread.
     Agent(AgentId),
     /// The start of the thread cannot be read, so it may have been any agent.
     Unknown,
@@ -30,13 +29,13 @@ pub enum Initiator {
 
 impl Initiator {
     /// Follows reopenings and follow-up replies back to the customer's message or the start of the thread.
-    pub async fn of(state: &ApiState, session: SessionId) -> Result<Self, Problem> {
+    pub async fn resolve(state: &ApiState, session: SessionId) -> Result<Self, Problem> {
         let center = state.center();
         let mut current = session;
         let mut has_customer_returned = false;
-        for _ in 0..CONVERSATIONS_MAX {
+        for _ in 0..THREAD_SESSIONS_MAX {
             let first =
-                read(state, current, Seq(0), 1).await?.and_then(|page| page.events.into_iter().next());
+                read_page(state, current, Seq(0), 1).await?.and_then(|page| page.events.into_iter().next());
             let Some(EventKind::Created(init)) = first.as_ref().map(|event| &event.what) else { break };
             let starter = match &init.creator {
                 Actor::Integration(_) => return Ok(Self::NoAgent),
@@ -51,7 +50,7 @@ impl Initiator {
             if init.can_reply_confirm(&center) && has_customer_written(state, current).await? {
                 return Ok(Self::NoAgent);
             }
-            match (starter, earlier(init)) {
+            match (starter, deciding_session(init)) {
                 (Some(agent), _) => return Ok(Self::Agent(agent.clone())),
                 (None, Some(earlier)) => current = earlier,
                 (None, None) => return Ok(Self::NoAgent),
@@ -63,7 +62,7 @@ impl Initiator {
     }
 
     /// Whether the conversation may open its customer's history to this agent.
-    pub fn admits(&self, agent: &AgentId) -> bool {
+    pub fn allows_history_for(&self, agent: &AgentId) -> bool {
         match self {
             Self::NoAgent => true,
             Self::Agent(starter) => starter != agent,
@@ -84,8 +83,8 @@ impl Initiator {
 impl SessionPermit {
     /// Whether this rule keeps the customer's history from the caller.
     pub async fn hides_history(&self) -> Result<bool, Problem> {
-        let Some(agent) = self.caller.principal.plain_agent() else { return Ok(false) };
-        Ok(!Initiator::of(&self.caller.state, self.summary.head.id).await?.admits(agent))
+        let Some(agent) = self.caller.principal.non_supervisor_agent() else { return Ok(false) };
+        Ok(!Initiator::resolve(&self.caller.state, self.summary.head.id).await?.allows_history_for(agent))
     }
 }
 
@@ -99,7 +98,7 @@ pub async fn client_page(
     from: Seq,
     limit: usize,
 ) -> Result<EventPage, RequestError> {
-    let agent = principal.plain_agent().cloned();
+    let agent = principal.non_supervisor_agent().cloned();
     let mut page = state.sessions().page(principal, session, from, limit).await?;
     let Some(agent) = agent.filter(|_| page.events.iter().any(|event| event.shows_contact_data())) else {
         return Ok(page);
@@ -107,8 +106,8 @@ pub async fn client_page(
     if matches!(&page.events[0].what, EventKind::Created(init) if !init.may_have_initiator()) {
         return Ok(page);
     }
-    let initiator = Box::pin(Initiator::of(state, session)).await.map_err(|_| RequestError::Unknown)?;
-    if !initiator.admits(&agent) {
+    let initiator = Box::pin(Initiator::resolve(state, session)).await.map_err(|_| RequestError::Unknown)?;
+    if !initiator.allows_history_for(&agent) {
         for event in &mut page.events {
             if let Some(cleared) = event.without_contact_data() {
                 *event = Arc::new(cleared);
@@ -119,18 +118,18 @@ pub async fn client_page(
 }
 
 /// The conversation that decides for this one. Staff create only the first conversation of a web thread.
-fn earlier(init: &SessionInit) -> Option<SessionId> {
+fn deciding_session(init: &SessionInit) -> Option<SessionId> {
     match &init.reopened {
-        Some(reopened) if init.channel.is_some() => Some(reopened.reopens),
+        Some(reopened) if init.channel.is_some() => Some(reopened.predecessor),
         Some(reopened) => Some(reopened.thread),
-        None => SessionId::parse(init.data.get(email::CONTINUES)?),
+        None => SessionId::parse(init.data.get(email::CONTINUED_SESSION_KEY)?),
     }
 }
 
 async fn has_customer_written(state: &ApiState, session: SessionId) -> Result<bool, Problem> {
     let mut customer = None;
     let mut from = Seq(0);
-    while let Some(page) = read(state, session, from, PAGE_EVENTS).await? {
+    while let Some(page) = read_page(state, session, from, EVENTS_PER_PAGE).await? {
         for event in &page.events {
             if let EventKind::Joined(party) = &event.what
                 && party.role == Role::Customer
@@ -140,7 +139,7 @@ async fn has_customer_written(state: &ApiState, session: SessionId) -> Result<bo
                 return Ok(true);
             }
         }
-        if !page.more || page.next <= from {
+        if !page.has_more || page.next <= from {
             break;
         }
         from = page.next;
@@ -150,22 +149,22 @@ async fn has_customer_written(state: &ApiState, session: SessionId) -> Result<bo
 
 /// Whether it is a message or file, other than bulk or forged email.
 fn is_personal_content(event: &Event) -> bool {
-    let kind = event.what.meta().and_then(|meta| meta.facts.get(email::KIND));
+    let kind = event.what.meta().and_then(|meta| meta.facts.get(email::KIND_FACT));
     let is_content = matches!(
         event.what,
         EventKind::Message { .. } | EventKind::AttachmentPending(_) | EventKind::Notice(Notice::File { .. })
     );
-    is_content && kind.is_none_or(|kind| kind == email::PERSONAL)
+    is_content && kind.is_none_or(|kind| kind == email::KIND_PERSONAL)
 }
 
 /// `None` if the conversation is erased, missing or damaged.
-async fn read(
+async fn read_page(
     state: &ApiState,
     session: SessionId,
     from: Seq,
     limit: usize,
 ) -> Result<Option<EventPage>, Problem> {
-    let system = Principal::of(Actor::System);
+    let system = Principal::from_actor(Actor::System);
     match state.router.page(system, session, from, limit).await {
         Ok(page) => Ok(Some(page)),
         Err(RequestError::Rejected(_) | RequestError::Quarantined) => Ok(None),

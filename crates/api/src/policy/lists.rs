@@ -13,15 +13,15 @@ use holdfast_shard_api::parking::Paging;
 use holdfast_shard_api::{Principal, RecordPage};
 
 use super::boards::today;
-use super::boards::view::{View, recent_overview};
-use super::inbox_counts::Unattended;
+use super::boards::view::{CallerView, recent_overview};
+use super::inbox_counts::UnattendedCache;
 use super::initiator::Initiator;
 use super::{BoardFeed, Caller, Permission, Roster, SessionPermit, latest_follow_up_count, orphans};
 
 impl Caller {
     /// Records the read of a list that clients poll.
     pub(super) fn audit_list(&self, list: impl ToString) {
-        self.state.audit_hourly(&self.event("record_list").object(list), Outcome::Done);
+        self.state.audit_hourly(&self.audit_event("record_list").object(list), Outcome::Done);
     }
 
     /// The part of the live board that the caller may see.
@@ -30,15 +30,15 @@ impl Caller {
         let router = &*self.router;
         let (seen, today, ()) = tokio::join!(
             recent_overview(state, router),
-            today::recent(state, router, &self.principal),
+            today::fresh_figures(state, router, &self.principal),
             self.refresh_counts(),
         );
         self.audit_list("board");
         let center = router.center();
         let follow_ups = latest_follow_up_count(router, &self.principal);
-        let unattended =
-            Unattended::latest(router, &self.principal).and_then(|it| it.count(&center, &self.principal));
-        let view = View { center: &center, principal: &self.principal, parts: None };
+        let unattended = UnattendedCache::latest(router, &self.principal)
+            .and_then(|it| it.count(&center, &self.principal));
+        let view = CallerView { center: &center, principal: &self.principal, parts: None };
         let snapshot = state.boards.snapshot(router, &seen);
         let board = view.board(&seen, &snapshot.index, &router.queues(), today.as_deref());
         Json(Board { follow_ups, unattended, ..board }).into_response()
@@ -46,7 +46,7 @@ impl Caller {
 
     /// What the staff socket needs. It applies the policy to each frame.
     pub fn socket_permit(&self) -> Result<(Principal, Roster, BoardFeed), Problem> {
-        let principal = self.acting(Permission::Connect)?;
+        let principal = self.acting_principal(Permission::Connect)?;
         Ok((principal, Roster::new(&self.router), BoardFeed(Arc::clone(&self.router))))
     }
 
@@ -65,13 +65,13 @@ impl Caller {
 
     /// The removed workbins that hold conversations of the caller's units. They belong to everyone in the unit.
     pub async fn orphaned_workbins(&self) -> Result<Vec<WorkbinId>, Problem> {
-        let orphans = orphans::find(&self.state, &*self.router).await?;
+        let orphans = orphans::find_orphans(&self.state, &*self.router).await?;
         let open = orphans.iter().filter(|(_, units)| units.iter().any(|unit| self.may_open_group(unit)));
         Ok(open.map(|(workbin, _)| workbin.clone()).collect())
     }
 
     /// A page of a workbin that the caller may open.
-    pub async fn workbin(&self, workbin: WorkbinId, paging: Paging) -> Result<RecordPage, Problem> {
+    pub async fn workbin_page(&self, workbin: WorkbinId, paging: Paging) -> Result<RecordPage, Problem> {
         let center = self.state.center();
         let is_open = match &workbin {
             WorkbinId::Agent(id) => {
@@ -98,15 +98,15 @@ impl Caller {
 
 impl SessionPermit {
     /// A page of its thread.
-    pub async fn thread(&self, paging: Paging) -> Result<RecordPage, Problem> {
+    pub async fn thread_page(&self, paging: Paging) -> Result<RecordPage, Problem> {
         let head = &self.summary.head;
         let rights = self.caller.rights();
         let mut page = self.caller.router.thread(head.thread.unwrap_or(head.id), paging).await?;
         // A service may have moved to another unit between two conversations.
         page.heads.retain(|(_, head)| rights.covers(Permission::OpenWorkbins, &head.unit, true));
         // On a channel, an agent's message joins the thread of whichever address they enter.
-        if let Some(agent) = rights.account().filter(|_| !rights.unit_wide(Permission::OpenWorkbins))
-            && !Initiator::of(&self.caller.state, head.id).await?.admits(agent)
+        if let Some(agent) = rights.account().filter(|_| !rights.is_unit_wide(Permission::OpenWorkbins))
+            && !Initiator::resolve(&self.caller.state, head.id).await?.allows_history_for(agent)
         {
             page.heads.retain(|(id, other)| *id == head.id || other.agents.contains(agent));
         }

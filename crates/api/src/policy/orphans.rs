@@ -14,10 +14,10 @@ use super::ApiState;
 
 /// Nanoseconds for which a scan is used if the configuration does not change. Nothing can be parked in these
 /// workbins, so the result only lists too much.
-const SCAN_EVERY: u64 = 600 * 1_000_000_000;
+const SCAN_INTERVAL_NANOS: u64 = 600 * 1_000_000_000;
 const CONCURRENT_READS: usize = 8;
 /// The entries of a workbin from which its units are taken.
-const ENTRIES_READ: usize = 100;
+const SAMPLED_ENTRIES_MAX: usize = 100;
 
 /// Each orphaned workbin, with the units whose conversations are left in it.
 pub(crate) type Orphans = BTreeMap<WorkbinId, BTreeSet<String>>;
@@ -32,12 +32,15 @@ struct Scan {
     orphans: Arc<Orphans>,
 }
 
-/// The orphaned workbins of all units.
-pub(super) async fn find(state: &ApiState, router: &dyn StaffRouter) -> Result<Arc<Orphans>, RequestError> {
-    let mut last = state.orphans.0.lock().await;
+pub(super) async fn find_orphans(
+    state: &ApiState,
+    router: &dyn StaffRouter,
+) -> Result<Arc<Orphans>, RequestError> {
+    let mut last = state.orphan_workbins.0.lock().await;
     let center = state.center();
-    let now = state.runtime.monotonic();
-    let is_fresh = |scan: &&Scan| scan.version == center.version && now.saturating_sub(scan.at) < SCAN_EVERY;
+    let now = state.runtime.monotonic_nanos();
+    let is_fresh =
+        |scan: &&Scan| scan.version == center.version && now.saturating_sub(scan.at) < SCAN_INTERVAL_NANOS;
     if let Some(scan) = last.as_ref().filter(is_fresh) {
         return Ok(scan.orphans.clone());
     }
@@ -56,6 +59,7 @@ async fn left_in(
     router: &dyn StaffRouter,
 ) -> Result<(WorkbinId, BTreeSet<String>), RequestError> {
     let units = center.units.keys().filter(|unit| !center.has_workbin(&workbin, unit)).cloned().collect();
-    let page = router.workbin(workbin.clone(), units, Paging { limit: ENTRIES_READ, cursor: None }).await?;
+    let page =
+        router.workbin(workbin.clone(), units, Paging { limit: SAMPLED_ENTRIES_MAX, cursor: None }).await?;
     Ok((workbin, page.heads.into_iter().map(|(_, head)| head.unit).collect()))
 }

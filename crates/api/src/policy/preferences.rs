@@ -37,11 +37,11 @@ impl Caller {
         let rows = self.router.journals().rows();
         let Some(unit) = unit else { return ViewOwner::Agent(agent).update(&*rows, change).await? };
         let work = async { ViewOwner::Unit(unit).update(&*rows, change).await? };
-        self.state.audit_change(self.event("view_change").object(unit), work).await
+        self.state.audit_change(self.audit_event("view_change").object(unit), work).await
     }
 
     /// Reads or changes the caller's notification settings.
-    pub async fn notifications<T>(
+    pub async fn with_notification_settings<T>(
         &self,
         change: impl Fn(&mut NotificationSettings) -> T,
     ) -> Result<T, Problem> {

@@ -12,7 +12,7 @@ use parking_lot::Mutex;
 use super::Caller;
 
 /// Milliseconds in which a node reports each device at most once.
-const PERIOD: u64 = limits::AGENT_ABSENT_AFTER / 6;
+const REPORT_PERIOD_MS: u64 = limits::AGENT_ABSENT_AFTER_MS / 6;
 
 /// The current period, and the devices that were reported in it.
 #[derive(Default)]
@@ -29,7 +29,7 @@ impl Heartbeats {
 }
 
 /// Reports the device if the request is a desk's work. An open dashboard must not attract offers.
-pub(super) fn note(caller: &Caller, request: &Parts) {
+pub(super) fn report_heartbeat(caller: &Caller, request: &Parts) {
     let path = request.uri.path();
     let is_work = matches!(path, "/v1/agents/me" | "/v1/agents/me/state")
         || (request.method != Method::GET
@@ -38,7 +38,7 @@ pub(super) fn note(caller: &Caller, request: &Parts) {
     let agent = agent.clone();
     let device = device.to_owned();
     let state = &caller.state;
-    if !state.heartbeats.is_first(state.runtime.now().0 / PERIOD, (agent.clone(), device.clone())) {
+    if !state.heartbeats.is_first(state.runtime.now().0 / REPORT_PERIOD_MS, (agent.clone(), device.clone())) {
         return;
     }
     let router = caller.router.clone();

@@ -12,16 +12,15 @@ use super::ApiState;
 pub struct Recipient {
     pub(crate) session: SessionId,
     pub(crate) party: PartyId,
-    /// The hash of the address.
-    pub(crate) address: u64,
+    pub(crate) address_hash: u64,
 }
 
 impl Recipient {
     /// A stream calls this after it has got events and before it sends them, so none passes after a change.
     pub(crate) async fn check(self, state: &ApiState) -> Result<(), Problem> {
-        let principal = Principal::of(Actor::Party(self.party));
+        let principal = Principal::from_actor(Actor::Party(self.party));
         let summary = state.sessions().summary(principal, self.session).await?;
-        Ok(check_recipient(&summary, self.address)?)
+        Ok(check_recipient(&summary, self.address_hash)?)
     }
 }
 

@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_api_types::errors::Problem;
-use holdfast_base::limits::RECORDS_PAGE;
+use holdfast_base::limits::RECORDS_PER_PAGE;
 use holdfast_base::types::{MessageId, SessionId};
-use holdfast_domain::contact::provenance::{Source, Value};
-use holdfast_domain::contact::{Change, Contact, Edit, Identifier, IdentifierKind, Policy, limits};
+use holdfast_domain::contact::provenance::{LookupValue, ValueSource};
+use holdfast_domain::contact::{Change, Contact, Edit, Identifier, IdentifierKind, IdentifierPolicy, limits};
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_domain::session::{RecordState, Rejection, Session, WRONG_ADDRESS};
+use holdfast_domain::session::{REMOVED_EMAIL_KEY, RecordState, Rejection, Session};
 use holdfast_shard_api::parking::Paging;
 use holdfast_shard_api::{Principal, RequestError, Summary};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
@@ -28,11 +28,12 @@ fn emails(identifiers: &[Identifier]) -> Vec<String> {
 
 /// A contact's email addresses. An unverified address that only a customer typed may be a typo, so it is
 /// included only if it equals `current`.
-fn held_emails(contact: &Contact, current: &str) -> Vec<String> {
+fn contact_emails(contact: &Contact, current: &str) -> Vec<String> {
     let is_entered = |one: &Identifier| {
-        let is_source = |it: &Source| matches!(&it.value, Value::Identifier(held) if held.value == one.value);
+        let is_source =
+            |it: &ValueSource| matches!(&it.value, LookupValue::Identifier(held) if held.value == one.value);
         let mut sources = contact.profiles().iter().flat_map(|profile| &profile.sources);
-        sources.any(|source| source.conversation.is_none() && is_source(source))
+        sources.any(|source| source.session.is_none() && is_source(source))
     };
     let mut held = contact.usable_identifiers();
     held.retain(|one| one.verified || one.value == current || is_entered(one));
@@ -42,7 +43,7 @@ fn held_emails(contact: &Contact, current: &str) -> Vec<String> {
 /// The address that should replace `current`: the first that staff `stated`, or else the single `held`
 /// address that `current` is a misspelling of. Otherwise `current` is kept, because it may be the customer's
 /// second address.
-fn replacement(current: &str, stated: &[String], held: &[String]) -> Option<String> {
+fn replacement_address(current: &str, stated: &[String], held: &[String]) -> Option<String> {
     if stated.iter().chain(held).any(|address| address == current) {
         return None;
     }
@@ -53,14 +54,14 @@ fn replacement(current: &str, stated: &[String], held: &[String]) -> Option<Stri
 
 /// A web customer's address; empty if staff have removed it.
 fn typed_address(summary: &Summary) -> Option<String> {
-    let given = Session::reply_address(&summary.data, &summary.head.contact).map(str::to_lowercase);
-    let removed = summary.data.get(WRONG_ADDRESS).map(|_| String::new());
+    let given =
+        Session::reply_address(&summary.data, &summary.head.contact_attributes).map(str::to_lowercase);
+    let removed = summary.data.get(REMOVED_EMAIL_KEY).map(|_| String::new());
     given.or(removed).filter(|_| summary.head.channel.is_none())
 }
 
-/// A conversation that an edit concerns.
 #[derive(Clone, Copy)]
-struct Concerned {
+struct AffectedSession {
     session: SessionId,
     /// Whether the edit is known to be about this conversation's customer.
     is_certain: bool,
@@ -69,10 +70,15 @@ struct Concerned {
 }
 
 /// The new reply address after an edit: `None` if it is unchanged, and empty if no address is left.
-fn edited_address(current: &str, contact: &Contact, edit: &Edit, concerned: Concerned) -> Option<String> {
+fn edited_address(
+    current: &str,
+    contact: &Contact,
+    edit: &Edit,
+    concerned: AffectedSession,
+) -> Option<String> {
     let added = emails(&edit.add_identifiers);
     let removed = emails(&edit.remove_identifiers);
-    let mut held = held_emails(contact, current);
+    let mut held = contact_emails(contact, current);
     held.retain(|address| !removed.contains(address));
     held.extend_from_slice(&added);
     let is_removed = removed.iter().any(|it| it == current) && !added.iter().any(|it| it == current);
@@ -80,13 +86,13 @@ fn edited_address(current: &str, contact: &Contact, edit: &Edit, concerned: Conc
     if is_removed {
         // Staff may have added the right address, or merged its contact, before they removed the wrong one.
         let mut own = contact.usable_identifiers();
-        let is_added = |one: &Identifier| contact.typed_by(one) == Some(concerned.session);
+        let is_added = |one: &Identifier| contact.first_typist(one) == Some(concerned.session);
         let owns_contact = concerned.owns_contact
             || edit.remove_identifiers.iter().any(is_added) && contact.names().len() <= 1;
         own.retain(|one| !removed.contains(&one.value) && (owns_contact || is_added(one)));
         stated.extend(sole_email(&own));
     }
-    replacement(current, &stated, &held)
+    replacement_address(current, &stated, &held)
         .filter(|_| concerned.is_certain)
         .or_else(|| is_removed.then(String::new))
 }
@@ -99,7 +105,7 @@ fn sole_email(identifiers: &[Identifier]) -> Option<String> {
 impl Caller {
     /// Updates the reply address after staff link a conversation, either by `stated` identifiers or to
     /// `contact`.
-    pub(super) async fn redirect_after_link(
+    pub(super) async fn readdress_after_link(
         &self,
         id: &MessageId,
         summary: &Summary,
@@ -111,15 +117,15 @@ impl Caller {
         }
         let summary = self.with_corrected_address(summary.clone()).await?;
         let Some(current) = typed_address(&summary) else { return Ok(()) };
-        let held = contact.map(|contact| held_emails(contact, &current)).unwrap_or_default();
+        let held = contact.map(|contact| contact_emails(contact, &current)).unwrap_or_default();
         let mut stated = emails(stated);
         if let Some(address) = contact.and_then(|contact| sole_email(&contact.usable_identifiers()))
             && self.is_confirmed(&current).await?
         {
             stated.push(address);
         }
-        match replacement(&current, &stated, &held) {
-            Some(address) => self.redirect(id, &summary, address).await,
+        match replacement_address(&current, &stated, &held) {
+            Some(address) => self.readdress_thread(id, &summary, address).await,
             None => Ok(()),
         }
     }
@@ -127,16 +133,16 @@ impl Caller {
     /// Whether an address is known to belong to an existing contact. If so, it is not a second address of a
     /// different customer.
     async fn is_confirmed(&self, address: &str) -> Result<bool, Problem> {
-        let parsed = Policy::new(&self.state.center(), None).parse(IdentifierKind::Email, address);
+        let parsed = IdentifierPolicy::new(&self.state.center(), None).parse(IdentifierKind::Email, address);
         let Ok(identifier) = parsed else { return Ok(false) };
         let holders = self.router.contacts().holders(&[identifier]).await.map_err(unavailable)?;
         let visible = holders.iter().filter(|holder| holder.is_visible_in(&self.principal.units));
-        Ok(visible.flat_map(|holder| held_emails(holder, "")).any(|held| held == address))
+        Ok(visible.flat_map(|holder| contact_emails(holder, "")).any(|held| held == address))
     }
 
     /// Updates reply addresses after a contact edit has been stored. If this fails, the client's retry
     /// completes the update.
-    pub async fn redirect_after_edit(
+    pub async fn readdress_after_edit(
         &self,
         id: &MessageId,
         contact: &Contact,
@@ -145,11 +151,11 @@ impl Caller {
         let changed = [emails(&edit.add_identifiers), emails(&edit.remove_identifiers)].concat();
         // With `through`, the new address also moves the conversation out of another person's contact.
         let center = self.state.center();
-        let matters = edit.through.is_some() || center.mail.is_some() || center.has_mailbox();
+        let matters = edit.via_session.is_some() || center.mail.is_some() || center.has_mailbox();
         if changed.is_empty() || !matters {
             return Ok(());
         }
-        for concerned in self.edited_conversations(contact, edit).await? {
+        for concerned in self.affected_sessions(contact, edit).await? {
             let summary = match own_summary(&self.state, self, concerned.session).await {
                 Ok((summary, _)) => self.with_corrected_address(summary).await?,
                 // The caller may not read it, or it was erased.
@@ -158,7 +164,7 @@ impl Caller {
             };
             let current = typed_address(&summary);
             if let Some(address) = current.and_then(|it| edited_address(&it, contact, edit, concerned)) {
-                self.redirect(id, &summary, address).await?;
+                self.readdress_thread(id, &summary, address).await?;
             }
         }
         Ok(())
@@ -167,47 +173,57 @@ impl Caller {
     /// The conversation through which an edit is made, or else the contact's latest conversations. These
     /// could belong to two people who typed the same address, unless they form one thread or all have the
     /// same customer name.
-    async fn edited_conversations(&self, contact: &Contact, edit: &Edit) -> Result<Vec<Concerned>, Problem> {
+    async fn affected_sessions(
+        &self,
+        contact: &Contact,
+        edit: &Edit,
+    ) -> Result<Vec<AffectedSession>, Problem> {
         let reader = self.router.contacts();
-        if let Some(session) = edit.through {
+        if let Some(session) = edit.via_session {
             let link = reader.link(session).await.map_err(unavailable)?;
             let link = link.filter(|link| contact.profile(link.contact).is_some());
             return Ok(link
                 .iter()
-                .map(|it| Concerned { session, is_certain: true, owns_contact: it.verified })
+                .map(|it| AffectedSession { session, is_certain: true, owns_contact: it.verified })
                 .collect());
         }
         let query = HistoryQuery {
             units: self.principal.units.clone(),
-            limit: limits::RECENT,
+            limit: limits::RECENT_SESSIONS_MAX,
             cursor: None,
-            items: false,
+            include_items: false,
         };
         let mut found = Vec::new();
         let mut people = BTreeSet::new();
         for entry in reader.history(contact, &query).await.map_err(unavailable)?.entries {
             let HistoryEntry::Conversation { head, verified } = entry else { continue };
-            let name = reader.link(head.id).await.map_err(unavailable)?.and_then(|link| link.supplied?.name);
+            let name =
+                reader.link(head.id).await.map_err(unavailable)?.and_then(|link| link.supplied_values?.name);
             people.insert(name.map(|name| name.to_lowercase()).ok_or(head.thread.unwrap_or(head.id)));
             found.push((head.id, verified));
         }
         let concerned = |(session, verified): (SessionId, bool)| {
             let is_certain = verified || people.len() == 1;
-            Concerned { session, is_certain, owns_contact: is_certain }
+            AffectedSession { session, is_certain, owns_contact: is_certain }
         };
         Ok(found.into_iter().map(concerned).collect())
     }
 
     /// Changes the address in a conversation and in the others of its thread, which are the same customer's. The
     /// conversation itself is last, so that a retry still finds the old address.
-    async fn redirect(&self, id: &MessageId, summary: &Summary, address: String) -> Result<(), Problem> {
-        let Ok(principal) = self.acting(Permission::Write) else { return Ok(()) };
-        let system = || Principal::of(Actor::System);
+    async fn readdress_thread(
+        &self,
+        id: &MessageId,
+        summary: &Summary,
+        address: String,
+    ) -> Result<(), Problem> {
+        let Ok(principal) = self.acting_principal(Permission::Write) else { return Ok(()) };
+        let system = || Principal::from_actor(Actor::System);
         let own = &summary.head;
-        let paging = Paging { limit: RECORDS_PAGE, cursor: None };
+        let paging = Paging { limit: RECORDS_PER_PAGE, cursor: None };
         let mut others = self.router.thread(own.thread.unwrap_or(own.id), paging).await?.heads;
         others.retain(|(session, _)| *session != own.id);
-        for (session, _) in others.split_off(others.len().saturating_sub(limits::RECENT)) {
+        for (session, _) in others.split_off(others.len().saturating_sub(limits::RECENT_SESSIONS_MAX)) {
             let other = self.router.summary(system(), session).await?;
             if typed_address(&other) == typed_address(summary) {
                 self.set_address(system(), id, &other, address.clone()).await?;
@@ -229,11 +245,11 @@ impl Caller {
         let session = summary.head.id;
         if summary.head.state != RecordState::Closed {
             let mut set =
-                BTreeMap::from([(WRONG_ADDRESS.to_owned(), typed_address(summary).unwrap_or_default())]);
+                BTreeMap::from([(REMOVED_EMAIL_KEY.to_owned(), typed_address(summary).unwrap_or_default())]);
             set.extend((!address.is_empty()).then(|| (ADDRESS_KEY.to_owned(), address.clone())));
-            let act = Act::Data { set, remove: Vec::new() };
-            let request = ActRequest { by: principal.by.clone(), id: id.clone(), after: None, act };
-            match self.router.ask(principal, session, request).await {
+            let act = Act::ChangeUserdata { set, remove: Vec::new() };
+            let request = ActRequest { by: principal.by.clone(), id: id.clone(), known_seq: None, act };
+            match self.router.act(principal, session, request).await {
                 Ok(_) => return Ok(()),
                 Err(RequestError::Rejected(Rejection::Stopped)) => {}
                 // Do not fail the request: the contact change is already stored, and a retry would be
@@ -245,16 +261,16 @@ impl Caller {
                 Err(error) => return Err(error.into()),
             }
         }
-        let conversation = self.router.contacts().conversation(&summary.head);
+        let conversation = self.router.contacts().session_facts(&summary.head);
         self.change_contact(id, Change::ReplyAddress { conversation, address }).await.map(drop)
     }
 
     /// Applies any later address correction to `summary`. A stopped conversation's userdata cannot change, so
     /// the correction is stored in its contact link.
     pub(super) async fn with_corrected_address(&self, mut summary: Summary) -> Result<Summary, Problem> {
-        if summary.may_be_readdressed() {
+        if summary.may_have_reply_address() {
             let link = self.router.contacts().link(summary.head.id).await.map_err(unavailable)?;
-            link.and_then(|link| link.reply_address).into_iter().for_each(|it| summary.readdress(it));
+            link.and_then(|link| link.reply_address).into_iter().for_each(|it| summary.set_reply_address(it));
         }
         Ok(summary)
     }

@@ -21,11 +21,9 @@ use crate::http::{Params, REQUEST_ID};
 /// An authenticated customer of the session that the request path names.
 #[derive(Clone, Debug)]
 pub struct Customer {
-    /// The session id, which is the same in the path and in the token.
     pub session: SessionId,
     pub party: PartyId,
-    /// When the token expires.
-    pub expires: Time,
+    pub expires_at: Time,
     /// Whether the token came from a resume link, which opens only this conversation.
     pub is_resumed: bool,
     /// The email's recipient, if the resume link was sent by email.
@@ -36,12 +34,12 @@ impl Customer {
     /// The customer's identity for the router.
     #[must_use]
     pub const fn principal(&self) -> Principal {
-        Principal::of(Actor::Party(self.party))
+        Principal::from_actor(Actor::Party(self.party))
     }
 
     /// The customer's identity for subscribing to the session's events. The query parameter `background=true`
     /// marks a client that is not showing the conversation, such as a closed widget.
-    pub(crate) fn follower(&self, params: &Params) -> Result<Principal, Problem> {
+    pub(crate) fn follower_principal(&self, params: &Params) -> Result<Principal, Problem> {
         let is_background = params.choice("background", &[("true", true), ("false", false)])?;
         Ok(if is_background == Some(true) { Principal::in_background(self.party) } else { self.principal() })
     }
@@ -53,7 +51,7 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
         let path = session_of(parts, state).await?;
         let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
-        let (claim, expires) = state.signer.open(token, state.runtime.now_without_jumps())?;
+        let (claim, expires) = state.signer.verify(token, state.runtime.now_without_jumps())?;
         let is_resumed = matches!(claim, Claim::Resumed { .. } | Claim::Emailed { .. });
         let (Claim::Customer { session, party }
         | Claim::Resumed { session, party }
@@ -64,9 +62,9 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
         if session != path {
             return Err(Code::WrongSession.into());
         }
-        let mut customer = Self { session, party, expires, is_resumed, recipient: None };
+        let mut customer = Self { session, party, expires_at: expires, is_resumed, recipient: None };
         if let Claim::Emailed { address, .. } = claim {
-            let recipient = Recipient { session, party, address };
+            let recipient = Recipient { session, party, address_hash: address };
             recipient.check(state).await?;
             customer.recipient = Some(recipient);
         }
@@ -86,9 +84,9 @@ async fn path(parts: &mut Parts, state: &Arc<ApiState>, name: &str) -> Option<St
 
 /// The session id in the path, without any check of the caller.
 #[derive(Clone, Copy, Debug)]
-pub struct Session(pub SessionId);
+pub struct SessionPath(pub SessionId);
 
-impl FromRequestParts<Arc<ApiState>> for Session {
+impl FromRequestParts<Arc<ApiState>> for SessionPath {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
@@ -98,9 +96,9 @@ impl FromRequestParts<Arc<ApiState>> for Session {
 
 /// The party id in the request path.
 #[derive(Clone, Copy, Debug)]
-pub struct Party(pub PartyId);
+pub struct PartyPath(pub PartyId);
 
-impl FromRequestParts<Arc<ApiState>> for Party {
+impl FromRequestParts<Arc<ApiState>> for PartyPath {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
@@ -112,9 +110,9 @@ impl FromRequestParts<Arc<ApiState>> for Party {
 
 /// The sequence number of the event that the request path names.
 #[derive(Clone, Copy, Debug)]
-pub struct Event(pub Seq);
+pub struct SeqPath(pub Seq);
 
-impl FromRequestParts<Arc<ApiState>> for Event {
+impl FromRequestParts<Arc<ApiState>> for SeqPath {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
@@ -126,7 +124,6 @@ impl FromRequestParts<Arc<ApiState>> for Event {
 /// Where a request came from, for audit entries.
 #[derive(Clone, Debug, Default)]
 pub struct Origin {
-    /// The client's address.
     pub address: Option<IpAddr>,
     request_id: String,
 }
@@ -134,23 +131,27 @@ pub struct Origin {
 impl Origin {
     /// The origin of this request.
     #[must_use]
-    pub fn of(parts: &Parts, state: &ApiState) -> Self {
+    pub fn from_parts(parts: &Parts, state: &ApiState) -> Self {
         let request_id = parts.headers.get(REQUEST_ID).and_then(|id| id.to_str().ok()).unwrap_or_default();
-        Self { address: Address::of(parts, state).0, request_id: request_id.to_owned() }
+        Self { address: ClientAddress::from_parts(parts, state).0, request_id: request_id.to_owned() }
     }
 
     /// Creates an audit event for an action that this request performs.
     #[must_use]
-    pub fn event(&self, actor: impl Into<String>, action: &'static str) -> holdfast_audit::Event {
+    pub fn audit_event(&self, actor: impl Into<String>, action: &'static str) -> holdfast_audit::Event {
         let address = self.address;
         let request_id = self.request_id.clone();
-        holdfast_audit::Event { address, request_id, ..holdfast_audit::Event::new(actor, action) }
+        holdfast_audit::Event {
+            client_address: address,
+            request_id,
+            ..holdfast_audit::Event::new(actor, action)
+        }
     }
 
-    /// Like [`Self::event`], for an unauthenticated client.
+    /// Like [`Self::audit_event`], for an unauthenticated client.
     #[must_use]
-    pub fn anonymous(&self, action: &'static str) -> holdfast_audit::Event {
-        self.event("anonymous", action)
+    pub fn anonymous_audit_event(&self, action: &'static str) -> holdfast_audit::Event {
+        self.audit_event("anonymous", action)
     }
 }
 
@@ -158,7 +159,7 @@ impl FromRequestParts<Arc<ApiState>> for Origin {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Self::Rejection> {
-        Ok(Self::of(parts, state))
+        Ok(Self::from_parts(parts, state))
     }
 }
 
@@ -175,21 +176,21 @@ pub fn actor_name(actor: &Actor) -> String {
 
 /// The client's address, if the listener provides it.
 #[derive(Clone, Copy, Debug)]
-pub struct Address(pub Option<IpAddr>);
+pub struct ClientAddress(pub Option<IpAddr>);
 
-impl FromRequestParts<Arc<ApiState>> for Address {
+impl FromRequestParts<Arc<ApiState>> for ClientAddress {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Infallible> {
-        Ok(Self::of(parts, state))
+        Ok(Self::from_parts(parts, state))
     }
 }
 
-impl Address {
+impl ClientAddress {
     /// The address of this request's client.
     #[must_use]
-    pub fn of(parts: &Parts, state: &ApiState) -> Self {
+    pub fn from_parts(parts: &Parts, state: &ApiState) -> Self {
         let peer = parts.extensions.get::<ConnectInfo<SocketAddr>>().map(|ConnectInfo(peer)| peer.ip());
-        Self(peer.map(|peer| state.proxies.client(peer, &parts.headers)))
+        Self(peer.map(|peer| state.proxies.client_address(peer, &parts.headers)))
     }
 }

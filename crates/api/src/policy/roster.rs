@@ -7,16 +7,16 @@ use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use holdfast_api_types::errors::Problem;
 use holdfast_base::types::{AgentId, MessageId};
-use holdfast_config::center::{Center, Person};
+use holdfast_config::center::{Center, SsoUser};
 use holdfast_config_store::accounts::security::{self as account_security, AccountSecurity};
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_shard_api::access::{Access, Accounts};
 use holdfast_shard_api::{
-    AgentSummary, ApplyError, BoxFuture, Document, Mailbox, Receipt, RequestError, StaffRouter,
+    AgentSummary, ApplyError, BoxFuture, Mailbox, Receipt, RequestError, StaffRouter, VersionedText,
 };
 
-use super::boards::view::{Index, recent_overview};
+use super::boards::view::{OverviewIndex, recent_overview};
 use super::sessions::{Reply, forward};
 use super::{ApiState, Backend};
 
@@ -50,12 +50,12 @@ impl Roster {
         fn center() -> Arc<Center>;
         fn refresh_center() -> BoxFuture<()>;
         fn access() -> Option<&Access>;
-        fn agent(agent: AgentId) -> Reply<AgentSummary>;
-        fn ask_agent(agent: AgentId, id: MessageId, act: AgentAct) -> Reply<Receipt>;
+        fn agent_summary(agent: AgentId) -> Reply<AgentSummary>;
+        fn act_as_agent(agent: AgentId, id: MessageId, act: AgentAct) -> Reply<Receipt>;
         fn detach_agent(agent: &AgentId, to: &Mailbox);
-        fn is_person(agent: &AgentId) -> bool;
-        fn put_person(agent: AgentId, person: Person) -> Reply<()>;
-        fn responses() -> Arc<Document>;
+        fn is_sso_user(agent: &AgentId) -> bool;
+        fn put_sso_user(agent: AgentId, person: SsoUser) -> Reply<()>;
+        fn standard_responses() -> Arc<VersionedText>;
         fn responses_text(version: u64) -> Reply<Option<String>>;
         fn apply_responses(base: u64, text: String) -> BoxFuture<Result<u64, ApplyError>>;
     }
@@ -89,24 +89,24 @@ impl Roster {
         let act = AgentAct::SignIn {
             device: device.to_owned(),
             capacity: known.capacity,
-            queues: known.serves().to_vec(),
+            queues: known.served_queues().to_vec(),
         };
-        self.ask_agent(agent.clone(), state.random_id(), act).await
+        self.act_as_agent(agent.clone(), state.random_id(), act).await
     }
 
     /// Signs the device in if necessary, subscribes to the agent's journal, and returns the journal's summary.
-    pub async fn present(
+    pub async fn sign_in_and_attach(
         &self,
         state: &Arc<ApiState>,
         agent: AgentId,
         device: String,
         to: Mailbox,
     ) -> Result<AgentSummary, RequestError> {
-        if !self.agent(agent.clone()).await?.devices.contains(&device) {
+        if !self.agent_summary(agent.clone()).await?.devices.contains(&device) {
             self.sign_in(state, &agent, &device).await?;
         }
         self.0.attach_agent(agent.clone(), device, to).await?;
-        self.agent(agent).await
+        self.agent_summary(agent).await
     }
 
     /// Signs out an agent's devices, except the given one, so that they are no longer offered conversations.
@@ -117,9 +117,9 @@ impl Roster {
         except: Option<&str>,
     ) -> Result<(), RequestError> {
         let sign_out = async {
-            for device in self.agent(agent.clone()).await?.devices {
+            for device in self.agent_summary(agent.clone()).await?.devices {
                 if except != Some(device.as_str()) {
-                    self.ask_agent(agent.clone(), state.random_id(), AgentAct::SignOut { device }).await?;
+                    self.act_as_agent(agent.clone(), state.random_id(), AgentAct::SignOut { device }).await?;
                 }
             }
             Ok(())
@@ -131,7 +131,7 @@ impl Roster {
     }
 
     /// The states of the agents on all nodes.
-    pub(crate) async fn availability(&self, state: &ApiState) -> Arc<Index> {
+    pub(crate) async fn availability(&self, state: &ApiState) -> Arc<OverviewIndex> {
         let seen = recent_overview(state, &*self.0).await;
         Arc::clone(&state.boards.snapshot(&*self.0, &seen).index)
     }

@@ -46,7 +46,7 @@ impl ApiState {
 
 impl<'a> Sessions<'a> {
     forward! {
-        fn renewed(known: u64) -> BoxFuture<()>;
+        fn center_changed(known: u64) -> BoxFuture<()>;
         fn access() -> Option<&'a Access>;
         fn attach(principal: Principal, session: SessionId, from: Seq, to: Mailbox) -> Reply<Seq>;
         fn detach(session: SessionId, to: &Mailbox);
@@ -55,9 +55,9 @@ impl<'a> Sessions<'a> {
         fn summary(principal: Principal, session: SessionId) -> Reply<Summary>;
     }
 
-    /// See [`SessionRouter::ask`].
+    /// See [`SessionRouter::act`].
     pub fn ask(&self, principal: Principal, session: SessionId, request: ActRequest) -> Reply<Receipt> {
-        self.0.ask(principal, session, without_credentials(request))
+        self.0.act(principal, session, without_credentials(request))
     }
 
     /// See [`SessionRouter::submit`].
@@ -71,18 +71,18 @@ impl<'a> Sessions<'a> {
         self.0.submit(principal, session, without_credentials(request), reply);
     }
 
-    /// See [`capacity::ask`].
+    /// See [`capacity::perform_act`].
     pub async fn perform(
         self,
         principal: Principal,
         session: SessionId,
         request: ActRequest,
     ) -> Result<Receipt, RequestError> {
-        capacity::ask(&**self.0, principal, session, without_credentials(request)).await
+        capacity::perform_act(&**self.0, principal, session, without_credentials(request)).await
     }
 
-    /// See [`capacity::complete`].
-    pub fn complete(
+    /// See [`capacity::complete_act`].
+    pub fn resolve_capacity(
         self,
         principal: Principal,
         session: SessionId,
@@ -90,7 +90,7 @@ impl<'a> Sessions<'a> {
         demand: CapacityDemand,
     ) -> Reply<Receipt> {
         let router = Arc::clone(self.0);
-        Box::pin(async move { capacity::complete(&*router, principal, session, request, demand).await })
+        Box::pin(async move { capacity::complete_act(&*router, principal, session, request, demand).await })
     }
 
     /// Starts an unverified conversation from a customer's closed one.

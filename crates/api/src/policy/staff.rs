@@ -8,36 +8,34 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::responses::SignedIn;
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::{AgentId, Time};
-use holdfast_config_store::passwords::password_mark;
+use holdfast_config_store::passwords::password_fingerprint;
 use holdfast_domain::session::event::Actor;
 use holdfast_shard_api::Principal;
 
 use super::request::{Origin, actor_name};
 use super::{ApiState, Backend};
-use crate::auth::grant::{Grant, Holder};
+use crate::auth::grant::{Grant, StaffCredential};
 use crate::auth::renewal::Renewal;
 use crate::auth::token::Claim;
 use crate::auth::{bearer, keys};
 
 /// The only paths that an agent may request after signing in with a temporary password.
-const WITH_TEMPORARY_PASSWORD: [&str; 2] = ["/v1/agents/me/password", "/v1/sign-out"];
+const TEMPORARY_PASSWORD_PATHS: [&str; 2] = ["/v1/agents/me/password", "/v1/sign-out"];
 
 /// An agent, a supervisor or an integration.
 #[derive(Clone, Debug)]
 pub struct Staff {
-    /// The caller's identity for the router.
     pub(super) principal: Principal,
     /// Whether the caller is an API key with the role `maintenance`. Its principal has no roles.
     pub(super) is_maintenance: bool,
     /// The device of a signed-in agent; `None` for integrations.
     pub device: Option<String>,
     /// When the token expires; API keys do not expire.
-    pub expires: Option<Time>,
+    pub expires_at: Option<Time>,
     /// The sign-in details that are needed to renew the token; `None` for integrations.
     pub renewal: Option<Renewal>,
     /// The caller's rights at the time of authentication. Later checks compare them with the current rights.
     pub grant: Grant,
-    /// Where the request came from, for audit entries.
     pub origin: Origin,
 }
 
@@ -67,13 +65,13 @@ impl Staff {
 
     /// Creates an audit event for an action that this caller performs.
     #[must_use]
-    pub fn event(&self, action: &'static str) -> holdfast_audit::Event {
-        self.origin.event(self.name(), action)
+    pub fn audit_event(&self, action: &'static str) -> holdfast_audit::Event {
+        self.origin.audit_event(self.audit_name(), action)
     }
 
     /// The caller's name in the audit log.
     #[must_use]
-    pub fn name(&self) -> String {
+    pub fn audit_name(&self) -> String {
         actor_name(&self.principal.by)
     }
 }
@@ -92,7 +90,11 @@ impl FromRequestParts<Arc<ApiState>> for Staff {
 /// The staff member or integration that sent a request.
 pub async fn authenticate(parts: &Parts, state: &ApiState) -> Result<Staff, Code> {
     let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
-    let verify = if WITH_TEMPORARY_PASSWORD.contains(&parts.uri.path()) { identify } else { by_token };
+    let verify = if TEMPORARY_PASSWORD_PATHS.contains(&parts.uri.path()) {
+        authenticate_even_temporary
+    } else {
+        authenticate_token
+    };
     let mut found = verify(token, state);
     // A valid token can look expired if this node's configuration is stale. For example, another node may
     // just have changed the password, or created the account during the user's first single sign-on. Reload
@@ -109,24 +111,24 @@ pub async fn authenticate(parts: &Parts, state: &ApiState) -> Result<Staff, Code
     if found.is_maintenance && !parts.uri.path().starts_with("/v1/admin/") {
         return Err(Code::NotAllowed);
     }
-    Ok(Staff { origin: Origin::of(parts, state), ..found })
+    Ok(Staff { origin: Origin::from_parts(parts, state), ..found })
 }
 
 fn may_be_behind(token: &str, state: &ApiState) -> bool {
     let center = state.center();
-    let has_other_password = || match state.signer.open(token, state.runtime.now_without_jumps()) {
-        Ok((Claim::Staff { agent, password, .. }, _)) => center
+    let has_other_password = || match state.signer.verify(token, state.runtime.now_without_jumps()) {
+        Ok((Claim::Staff { agent, sign_in_fingerprint: password, .. }, _)) => center
             .agents
             .get(&agent)
-            .is_some_and(|known| password != password_mark(known.effective_password())),
+            .is_some_and(|known| password != password_fingerprint(known.effective_password_hash())),
         Ok(_) | Err(_) => false,
     };
     !center.sign_in.is_empty() || has_other_password()
 }
 
 /// Authenticates a staff token or an API key. The ops listener also calls this function.
-pub fn by_token(token: &str, state: &ApiState) -> Result<Staff, Code> {
-    let staff = identify(token, state)?;
+pub fn authenticate_token(token: &str, state: &ApiState) -> Result<Staff, Code> {
+    let staff = authenticate_even_temporary(token, state)?;
     if let (Actor::Staff(agent), Some(renewal)) = (&staff.principal.by, &staff.renewal)
         && state.center().agents.get(agent).is_some_and(|known| renewal.is_temporary(known))
     {
@@ -135,37 +137,43 @@ pub fn by_token(token: &str, state: &ApiState) -> Result<Staff, Code> {
     Ok(staff)
 }
 
-/// Like [`by_token`], but also accepts a sign-in with a temporary password.
-fn identify(token: &str, state: &ApiState) -> Result<Staff, Code> {
+fn authenticate_even_temporary(token: &str, state: &ApiState) -> Result<Staff, Code> {
     if token.starts_with(keys::PREFIX) {
         let center = state.center();
         let (name, key) = keys::find(&center, token).ok_or(Code::TokenInvalid)?;
-        let holder = Holder::Key { name: name.to_owned(), mark: password_mark(&key.hash) };
+        let holder = StaffCredential::ApiKey {
+            name: name.to_owned(),
+            key_fingerprint: password_fingerprint(&key.hash),
+        };
         let principal = holder.principal(state).ok_or(Code::TokenInvalid)?;
         let grant = Grant::new(holder, &principal, None);
         return Ok(Staff {
             principal,
             is_maintenance: key.is_maintenance,
             device: None,
-            expires: None,
+            expires_at: None,
             renewal: None,
             grant,
             origin: Origin::default(),
         });
     }
-    let (claim, expires) = state.signer.open(token, state.runtime.now_without_jumps())?;
-    let Claim::Staff { agent, device, password, until } = claim else {
+    let (claim, expires) = state.signer.verify(token, state.runtime.now_without_jumps())?;
+    let Claim::Staff { agent, device, sign_in_fingerprint: password, renewable_until: until } = claim else {
         return Err(Code::TokenInvalid);
     };
-    let renewal = Renewal { mark: password, until: until.unwrap_or(expires), is_short: until.is_some() };
-    let holder = Holder::Agent { agent, device: device.clone(), renewal };
+    let renewal = Renewal {
+        fingerprint: password,
+        renewable_until: until.unwrap_or(expires),
+        is_short_lived: until.is_some(),
+    };
+    let holder = StaffCredential::Agent { agent, device: device.clone(), renewal };
     let principal = holder.principal(state).ok_or(Code::TokenExpired)?;
     let grant = Grant::new(holder, &principal, Some(expires)).bound_to_team_reading(state);
     Ok(Staff {
         principal,
         is_maintenance: false,
         device: Some(device),
-        expires: Some(expires),
+        expires_at: Some(expires),
         renewal: Some(renewal),
         grant,
         origin: Origin::default(),
@@ -181,9 +189,9 @@ pub fn issue_token(
 ) -> Result<SignedIn, Problem> {
     let center = state.center();
     let now = state.runtime.now();
-    let known = center.agents.get(agent).filter(|known| renewal.counts(&center, known));
+    let known = center.agents.get(agent).filter(|known| renewal.is_valid(&center, known));
     let known = known.ok_or(Code::TokenExpired)?;
-    let expires = renewal.expires(now);
+    let expires = renewal.token_expiry(now);
     Ok(SignedIn {
         token: state.signer.sign(&renewal.claim(agent, device), expires),
         agent: agent.0.clone(),

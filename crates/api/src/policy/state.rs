@@ -8,7 +8,8 @@ use std::time::Duration;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::AuditLog;
 use holdfast_base::limits::{
-    CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER,
+    CUSTOMER_TOKEN_TTL_MS, GOODBYE_GRACE_MS, IN_TRANSIT_WAIT_MS, INVITATION_TTL_MS, QUIET_AFTER_MS,
+    SOCKET_CLOSE_TIMEOUT_MS,
 };
 use holdfast_base::types::{MessageId, PartyId, SessionId, Time};
 use holdfast_decision_log::DecisionLog;
@@ -26,60 +27,49 @@ use super::files::relay::FileRelay;
 use super::presence::Heartbeats;
 use super::search::Indexes;
 use super::{Boards, OrphanCache};
-use crate::auth::attempts::Attempts;
-use crate::auth::creations::{Bounds, Creations};
+use crate::auth::attempts::SignInLimiter;
+use crate::auth::creations::{CreationLimiter, CreationsPerMinute};
 use crate::auth::oidc::Providers;
 use crate::auth::password::Passwords;
 use crate::auth::token::{Claim, Signer};
-use crate::http::address::Proxies;
+use crate::http::address::TrustedProxies;
 use crate::http::drain::StaggeredClose;
 use crate::http::pacer::Pacer;
 use crate::responses::ResponsesCache;
 
-/// The lifetime of a customer's token in an asynchronous service, in milliseconds.
-const ASYNC_CUSTOMER_TOKEN: u64 = 30 * 24 * 3_600_000;
+const ASYNC_CUSTOMER_TOKEN_TTL_MS: u64 = 30 * 24 * 3_600_000;
 
 /// An audit log line: the actor, the action and its object. It never contains chat text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AuditLine {
     /// The actor: `agent:NAME`, `key:NAME` or `party:N`.
-    pub who: String,
+    pub actor: String,
     /// The action, such as `sign_in` or `transcript_read`.
-    pub what: &'static str,
+    pub action: &'static str,
     /// The object, such as a session or a device.
-    pub whom: String,
-    /// Whether the action was allowed.
-    pub allowed: bool,
+    pub object: String,
+    pub is_allowed: bool,
 }
 
 /// Where audit lines go.
-pub type Audit = Arc<dyn Fn(AuditLine) + Send + Sync>;
+pub type AuditSink = Arc<dyn Fn(AuditLine) + Send + Sync>;
 
 /// What all handlers share.
 pub struct ApiState {
     /// Handlers get only the part that [`Self::sessions`] exposes.
     pub(super) router: Arc<dyn SessionRouter>,
-    /// The clock and the random generator.
     pub runtime: Arc<dyn Runtime>,
-    /// Signs and verifies tokens.
     pub signer: Signer,
-    /// Verifies passwords.
     pub passwords: Passwords,
-    /// The company's identity providers.
-    pub providers: Providers,
-    /// Counts sign-in attempts.
-    pub attempts: Attempts,
-    /// Limits how fast anonymous clients can create sessions.
-    pub creations: Creations,
-    /// The trusted proxies.
-    pub proxies: Proxies,
-    /// The active standard responses.
+    pub identity_providers: Providers,
+    pub sign_in_limiter: SignInLimiter,
+    pub creation_limiter: CreationLimiter,
+    pub proxies: TrustedProxies,
     pub responses: ResponsesCache,
     /// The knowledge articles. Set only on a node, not on an edge.
     pub knowledge: OnceLock<Arc<Knowledge>>,
     /// Ends long-lived connections when the node stops.
     pub streams: Streams,
-    /// The file store, if there is one.
     pub files: Option<Files>,
     /// Relays file requests to the nodes. Set only on an edge.
     pub file_relay: OnceLock<Box<dyn FileRelay>>,
@@ -91,11 +81,10 @@ pub struct ApiState {
     /// The search indexes of this node and of its peers. An edge has no indexes.
     pub indexes: Indexes,
     /// The workbins that were removed from the configuration but still hold conversations.
-    pub orphans: OrphanCache,
+    pub orphan_workbins: OrphanCache,
     pub(crate) boards: Boards,
     /// The optional decision log, which records the actions that a restore must not undo. Set only on a node.
     pub decisions: OnceLock<DecisionLog>,
-    /// A cache of the legal holds that earlier requests have read from the store.
     pub(super) holds: HoldCache,
     pub(super) heartbeats: Heartbeats,
     /// The client for external systems. Set only on a node.
@@ -104,7 +93,7 @@ pub struct ApiState {
     pub audit_log: OnceLock<AuditLog>,
     /// Holds `routes::RouteState`, whose types this module must not import.
     pub(crate) route_state: OnceLock<Box<dyn Any + Send + Sync>>,
-    audit: Audit,
+    audit: AuditSink,
 }
 
 impl std::fmt::Debug for ApiState {
@@ -117,10 +106,11 @@ impl ApiState {
     /// Creates the state that all listeners of a process share.
     #[must_use]
     pub fn new(
-        (router, signer): (Arc<dyn SessionRouter>, Signer),
+        router: Arc<dyn SessionRouter>,
+        signer: Signer,
         runtime: Arc<dyn Runtime>,
-        audit: Audit,
-        (bounds, proxies): (Bounds, Proxies),
+        audit: AuditSink,
+        (bounds, proxies): (CreationsPerMinute, TrustedProxies),
         files: Option<Files>,
     ) -> Arc<Self> {
         Arc::new(Self {
@@ -129,9 +119,9 @@ impl ApiState {
             signer,
             passwords: Passwords::default(),
             heartbeats: Default::default(),
-            providers: Providers::default(),
-            attempts: Attempts::default(),
-            creations: Creations::new(bounds),
+            identity_providers: Providers::default(),
+            sign_in_limiter: SignInLimiter::default(),
+            creation_limiter: CreationLimiter::new(bounds),
             proxies,
             responses: ResponsesCache::default(),
             knowledge: OnceLock::new(),
@@ -142,7 +132,7 @@ impl ApiState {
             node_router: OnceLock::new(),
             today: TodayCache::default(),
             indexes: Indexes::default(),
-            orphans: OrphanCache::default(),
+            orphan_workbins: OrphanCache::default(),
             boards: Boards::default(),
             decisions: OnceLock::new(),
             holds: HoldCache::default(),
@@ -155,12 +145,12 @@ impl ApiState {
 
     /// Writes an audit line.
     pub fn audit(&self, who: String, what: &'static str, whom: String, allowed: bool) {
-        (self.audit)(AuditLine { who, what, whom, allowed });
+        (self.audit)(AuditLine { actor: who, action: what, object: whom, is_allowed: allowed });
     }
 
     /// Runs CPU-heavy or blocking work on another thread, so that chats are not delayed. The work continues
     /// after the client disconnects. Any concurrency permit must therefore be moved into the `work` closure.
-    pub async fn blocking<T: Send + 'static>(
+    pub async fn run_blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, Problem> {
@@ -178,14 +168,18 @@ impl ApiState {
     /// Issues a customer's token. Returns the token and its expiry.
     #[must_use]
     pub fn customer_token(&self, session: SessionId, party: PartyId, is_async: bool) -> (String, Time) {
-        let expires = self.runtime.now().plus(if is_async { ASYNC_CUSTOMER_TOKEN } else { CUSTOMER_TOKEN });
+        let expires = self.runtime.now().plus(if is_async {
+            ASYNC_CUSTOMER_TOKEN_TTL_MS
+        } else {
+            CUSTOMER_TOKEN_TTL_MS
+        });
         (self.signer.sign(&Claim::Customer { session, party }, expires), expires)
     }
 
     /// Issues a token that invites its holder to join the session. Returns the token and its expiry.
     #[must_use]
-    pub fn invitation(&self, session: SessionId, nick: Option<String>) -> (String, Time) {
-        let expires = self.runtime.now().plus(INVITATION);
+    pub fn invitation_token(&self, session: SessionId, nick: Option<String>) -> (String, Time) {
+        let expires = self.runtime.now().plus(INVITATION_TTL_MS);
         (self.signer.sign(&Claim::Invitation { session, nick }, expires), expires)
     }
 }
@@ -194,11 +188,9 @@ impl ApiState {
 #[derive(Debug, Default)]
 pub struct Streams {
     pacer: Pacer,
-    /// WebSockets.
     pub sockets: StaggeredClose,
     /// Server-sent events and long polls.
     pub requests: StaggeredClose,
-    /// Cancelled when the node stops.
     pub stopping: CancellationToken,
     /// Whether this node is isolated. If so, existing and new clients are sent to another node immediately.
     isolated: watch::Sender<bool>,
@@ -207,23 +199,23 @@ pub struct Streams {
 impl ApiState {
     /// Tells SSE and long-poll clients to resume elsewhere. Call this method while the listeners still accept
     /// connections. A client that has not yet received the instruction may open new connections to this node.
-    pub async fn part(&self) {
+    pub async fn drain_requests(&self) {
         let requests = &self.streams.requests;
         let some = requests.count() > 0;
-        requests.drain(&*self.runtime, GOODBYE_WITHIN).await;
+        requests.drain(&*self.runtime, GOODBYE_GRACE_MS).await;
         if some {
             // Wait for the requests that the clients sent before they were notified.
-            self.runtime.sleep(Duration::from_millis(ON_THE_WAY)).await;
+            self.runtime.sleep(Duration::from_millis(IN_TRANSIT_WAIT_MS)).await;
         }
     }
 
     /// Tells WebSocket clients one by one to resume on another node, and then ends all remaining streams with
     /// the same instruction. Waits briefly for the sockets to send their pending responses and close. Call
     /// this method before the shard workers stop.
-    pub async fn close(&self) {
-        self.streams.sockets.drain(&*self.runtime, GOODBYE_WITHIN + CLOSE_WITHIN).await;
+    pub async fn drain_sockets(&self) {
+        self.streams.sockets.drain(&*self.runtime, GOODBYE_GRACE_MS + SOCKET_CLOSE_TIMEOUT_MS).await;
         self.streams.stopping.cancel();
-        self.streams.sockets.wait_closed(&*self.runtime, CLOSE_WITHIN * 2).await;
+        self.streams.sockets.wait_closed(&*self.runtime, SOCKET_CLOSE_TIMEOUT_MS * 2).await;
     }
 
     /// Redirects clients to other nodes whenever this node is isolated.
@@ -243,8 +235,8 @@ impl ApiState {
     /// How long a subscription waits before it resumes after a failover. `moved` is the monotonic time of the
     /// subscription's last event, or 0 if there was no event. Active conversations do not wait.
     pub fn resubscribe_delay(&self, moved: u64) -> Duration {
-        let now = self.runtime.monotonic();
-        if moved > 0 && now.saturating_sub(moved) < QUIET_AFTER * 1_000_000 {
+        let now = self.runtime.monotonic_nanos();
+        if moved > 0 && now.saturating_sub(moved) < QUIET_AFTER_MS * 1_000_000 {
             return Duration::ZERO;
         }
         self.streams.pacer.delay(now / 1_000, self.runtime.random() as u64)

@@ -12,28 +12,27 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::event::EventJson;
 use holdfast_api_types::frames::{Resume, StreamEnd, StreamPayload, TypingIndicator};
 use holdfast_api_types::responses::session::PageJson;
-use holdfast_base::limits::{GOODBYE_WITHIN, PAGE_EVENTS, POLL_SECONDS};
+use holdfast_base::limits::{EVENTS_PER_PAGE, GOODBYE_GRACE_MS, LONG_POLL_MAX_SECS};
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_domain::session::Phase;
 use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_shard_api::{BoxFuture, EventPage, Principal, RequestError};
 
-use super::access::expiry;
+use super::access::wait_for_expiry;
 use super::follow::{Follower, SessionUpdate};
 use super::recipient::Recipient;
 use super::{ApiState, client_page};
 use crate::http::unread::{self, Charge};
-use crate::http::{Params, paging, wants_stream};
+use crate::http::{Params, accepts_sse, paging};
 
 /// A caller who reads a session's events.
 #[derive(Clone, Debug)]
 pub struct Reader {
     pub principal: Principal,
     pub session: SessionId,
-    /// When the reader's token expires.
-    pub until: Option<Time>,
+    pub expires_at: Option<Time>,
     /// Whether events include the fields for staff.
-    pub staff: bool,
+    pub is_staff: bool,
 }
 
 /// Events above `from`: a page, a long poll, or SSE, as the request asks.
@@ -54,18 +53,18 @@ pub(crate) async fn events_for(
     headers: &HeaderMap,
     params: &Params,
 ) -> Result<Response, Problem> {
-    if wants_stream(headers) {
-        let from = last_event_id(headers)?.map_or_else(|| params.from(), Ok)?;
+    if accepts_sse(headers) {
+        let from = last_event_id(headers)?.map_or_else(|| params.resume_seq(), Ok)?;
         return Ok(sse(state, reader, recipient, from, max_duration(headers)));
     }
-    let limit = params.number("limit")?.unwrap_or(PAGE_EVENTS).clamp(1, PAGE_EVENTS);
-    let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
-    let page = paging::fit(poll(&state, &reader, params.from()?, limit, wait).await?);
+    let limit = params.number("limit")?.unwrap_or(EVENTS_PER_PAGE).clamp(1, EVENTS_PER_PAGE);
+    let wait = params.number::<u64>("wait")?.unwrap_or(0).min(LONG_POLL_MAX_SECS);
+    let page = paging::fit_to_budget(poll(&state, &reader, params.resume_seq()?, limit, wait).await?);
     if let Some(recipient) = recipient {
         recipient.check(&state).await?;
     }
-    let resume = state.streams.requests.is_draining().then_some(Resume { within_ms: GOODBYE_WITHIN });
-    Ok(Json(PageJson::new(&page, reader.staff, resume)).into_response())
+    let resume = state.streams.requests.is_draining().then_some(Resume { within_ms: GOODBYE_GRACE_MS });
+    Ok(Json(PageJson::new(&page, reader.is_staff, resume)).into_response())
 }
 
 fn last_event_id(headers: &HeaderMap) -> Result<Option<Seq>, Problem> {
@@ -93,10 +92,10 @@ async fn poll(
 ) -> Result<EventPage, Problem> {
     let mut page = client_page(state, reader.principal.clone(), reader.session, from, limit).await?;
     // The widget continues from its last event instead of `next`, so it would never get past an empty page.
-    while page.events.is_empty() && page.more && limit == PAGE_EVENTS {
+    while page.events.is_empty() && page.has_more && limit == EVENTS_PER_PAGE {
         page = client_page(state, reader.principal.clone(), reader.session, page.next, limit).await?;
     }
-    if wait == 0 || !page.events.is_empty() || page.more || page.phase == Phase::Stopped {
+    if wait == 0 || !page.events.is_empty() || page.has_more || page.phase == Phase::Stopped {
         return Ok(page);
     }
     let runtime = &*state.runtime;
@@ -105,11 +104,11 @@ async fn poll(
     let mut follower = Follower::new(state.clone(), reader.principal.clone(), reader.session, page.next);
     let mut events = tokio::select! {
         events = next_events(&mut follower) => events?,
-        () = expiry(state, reader.until) => return Err(Code::TokenExpired.into()),
+        () = wait_for_expiry(state, reader.expires_at) => return Err(Code::TokenExpired.into()),
         () = runtime.sleep(Duration::from_secs(wait)) => Vec::new(),
-        () = state.streams.requests.turn(runtime, runtime.random()), if ends_on_drain => Vec::new(),
+        () = state.streams.requests.wait_for_turn(runtime, runtime.random()), if ends_on_drain => Vec::new(),
     };
-    page.more = events.len() > limit;
+    page.has_more = events.len() > limit;
     events.truncate(limit);
     page.next = events.last().map_or(page.next, |event| event.seq);
     page.phase = events.iter().fold(page.phase, |phase, event| match event.what {
@@ -143,7 +142,7 @@ fn sse(
     let turn = Some(state.runtime.random());
     let deadline =
         max_duration.map_or_else(|| Box::pin(std::future::pending()) as _, |wait| state.runtime.sleep(wait));
-    let events = frames((state, follower, turn, deadline), reader.until, recipient, reader.staff);
+    let events = frames((state, follower, turn, deadline), reader.expires_at, recipient, reader.is_staff);
     let alive = KeepAlive::new().interval(Duration::from_secs(15)).text("alive");
     let mut response = Sse::new(events).keep_alive(alive).into_response();
     // Proxies that buffer would hold events back.
@@ -153,15 +152,14 @@ fn sse(
 
 type Frame = Result<SseEvent, std::convert::Infallible>;
 
-/// A frame that waits for the earlier ones of its burst.
 type QueuedFrame = (SseEvent, Charge);
 
 /// The state of a stream: its events, its random drain turn (`None` once `resume` is sent), and its deadline.
-type Source = (Arc<ApiState>, Follower, Option<u128>, BoxFuture<()>);
+type StreamState = (Arc<ApiState>, Follower, Option<u128>, BoxFuture<()>);
 
 /// Each step yields a burst of frames; the last one yields `ended` or `refused`.
 fn frames(
-    source: Source,
+    source: StreamState,
     until: Option<Time>,
     recipient: Option<Recipient>,
     staff: bool,
@@ -171,11 +169,11 @@ fn frames(
         let (api, mut follower, turn, mut deadline) = state?;
         let news = tokio::select! {
             biased;
-            () = expiry(&api, until) => {
+            () = wait_for_expiry(&api, until) => {
                 return Some((vec![refused(&Code::TokenExpired.into())], None));
             }
-            () = api.streams.requests.turn(&*api.runtime, turn.unwrap_or(0)), if turn.is_some() => {
-                let resume = sse_event(&StreamPayload::Resume(Resume { within_ms: GOODBYE_WITHIN }));
+            () = api.streams.requests.wait_for_turn(&*api.runtime, turn.unwrap_or(0)), if turn.is_some() => {
+                let resume = sse_event(&StreamPayload::Resume(Resume { within_ms: GOODBYE_GRACE_MS }));
                 return Some((vec![resume], Some((api, follower, None, deadline))));
             }
             () = &mut deadline => return Some((vec![ended(true)], None)),
@@ -192,11 +190,11 @@ fn frames(
             Ok(SessionUpdate::Events(events)) => {
                 proceed(events.iter().map(|event| frame(event, staff)).collect(), follower)
             }
-            Ok(SessionUpdate::Typing { party, on, preview }) => {
+            Ok(SessionUpdate::Typing { party, is_typing: on, preview }) => {
                 let typing = TypingIndicator { party: party.0, agent: None, on, preview: preview.as_deref() };
                 proceed(vec![sse_event(&StreamPayload::Typing(typing))], follower)
             }
-            Ok(SessionUpdate::Ended { resume }) => Some((vec![ended(resume)], None)),
+            Ok(SessionUpdate::Ended { should_resume: resume }) => Some((vec![ended(resume)], None)),
             Err(error) => Some((vec![refused(&error.into())], None)),
         }
     })

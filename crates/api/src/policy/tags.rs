@@ -12,7 +12,7 @@ pub struct TagCreator {
     /// Stores the new version of the configuration.
     pub router: Arc<dyn StaffRouter>,
     /// The units of a new tag; empty for all.
-    pub units: Vec<String>,
+    pub new_tag_units: Vec<String>,
 }
 
 impl Caller {
@@ -25,6 +25,6 @@ impl Caller {
                 return Err(Code::NotAllowed.into());
             }
         };
-        Ok(TagCreator { router: self.router.clone(), units })
+        Ok(TagCreator { router: self.router.clone(), new_tag_units: units })
     }
 }

@@ -9,7 +9,7 @@
 //! agent started.
 
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::types::{ContactId, Purpose, SessionId};
+use holdfast_base::types::{ContactId, ReservationPurpose, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::agent::event::Stage;
 use holdfast_domain::contact::scope::readable_units;
@@ -32,13 +32,11 @@ pub struct RelatedAccess {
     /// The conversation that grants the permission.
     pub session: SessionId,
     /// The first conversation in the thread of `session`.
-    thread: SessionId,
+    thread_root: SessionId,
     /// The most reliable customer identifier among the attributes of `session`, as a key and a value.
     pub attribute: Option<(String, String)>,
-    /// The conversation's contact.
     pub contact: ContactId,
-    /// The caller's own units.
-    pub units: Vec<String>,
+    pub own_units: Vec<String>,
     /// The identity for reading the contact's conversations.
     pub principal: Principal,
 }
@@ -57,7 +55,7 @@ pub(super) async fn access_through(
 ) -> Result<Option<RelatedAccess>, Problem> {
     let Some(session) = through else { return Ok(None) };
     let held = held_summary(state, caller, session).await;
-    state.audit_access(&caller.event("history_read").object(session), held.is_ok());
+    state.audit_access(&caller.audit_event("history_read").object(session), held.is_ok());
     let head = held?.head;
     let center = state.center();
     let attribute = identifying_attribute(&center, &head);
@@ -66,10 +64,10 @@ pub(super) async fn access_through(
     let units = caller.principal.units.clone();
     Ok(Some(RelatedAccess {
         session,
-        thread,
+        thread_root: thread,
         attribute,
         contact,
-        units,
+        own_units: units,
         principal: history_reader(&center, caller),
     }))
 }
@@ -88,7 +86,7 @@ pub async fn held_summary(state: &ApiState, caller: &Staff, session: SessionId) 
     }
     let rights = Rights::new(&state.center(), &principal);
     let is_held =
-        !rights.unit_wide(Permission::ReadHistory) && is_routed_to(state, &principal, &summary).await?;
+        !rights.is_unit_wide(Permission::ReadHistory) && is_routed_to(state, &principal, &summary).await?;
     if !rights.covers(Permission::ReadHistory, &summary.head.unit, is_held) {
         let detail = "`through` must name a conversation that was routed to you and that you still hold.";
         return Err(Problem::field(Code::NotAllowed, "through", detail));
@@ -118,12 +116,12 @@ async fn is_routed_to(state: &ApiState, principal: &Principal, summary: &Summary
     let holds = status.held.values().filter(|held| held.session == session).any(|held| match held.stage {
         // An agent can pull a conversation (take it without an offer). The agent's capacity is then reserved
         // before the session agrees, so the reservation alone grants no access.
-        Stage::Reserved if held.terms.purpose == Purpose::Pull => is_present,
+        Stage::Reserved if held.terms.purpose == ReservationPurpose::Pull => is_present,
         Stage::Reserved | Stage::Offered => true,
         Stage::Engaged => is_present || summary.head.state == RecordState::Offline,
     });
     let is_assignee = summary.head.inbox.as_ref().is_some_and(|inbox| inbox.assignee.as_ref() == Some(agent));
-    Ok((holds || is_assignee) && Initiator::of(state, session).await?.admits(agent))
+    Ok((holds || is_assignee) && Initiator::resolve(state, session).await?.allows_history_for(agent))
 }
 
 /// Returns a record that the caller reads as part of a customer's history, together with the identity that
@@ -148,7 +146,8 @@ pub(super) async fn related_summary(
     let principal = history_reader(&state.center(), caller);
     let own = &caller.principal.units;
     let rights = Rights::new(&state.center(), &caller.principal);
-    if !rights.unit_wide(Permission::ReadHistory) || principal.units.iter().all(|unit| own.contains(unit)) {
+    if !rights.is_unit_wide(Permission::ReadHistory) || principal.units.iter().all(|unit| own.contains(unit))
+    {
         return Ok(None);
     }
     let summary = state.router.summary(principal.clone(), session).await?;
@@ -172,12 +171,15 @@ impl RelatedAccess {
 
     /// Whether a record belongs to the same customer, and is in a unit that the caller may read.
     async fn covers(&self, router: &dyn StaffRouter, head: &Head) -> Result<bool, Problem> {
-        let is_own_unit = self.units.contains(&head.unit);
-        if is_own_unit && head.thread.unwrap_or(head.id) == self.thread {
+        let is_own_unit = self.own_units.contains(&head.unit);
+        if is_own_unit && head.thread.unwrap_or(head.id) == self.thread_root {
             return Ok(true);
         }
         let has_attribute = is_own_unit
-            && self.attribute.as_ref().is_some_and(|(key, value)| head.contact.get(key) == Some(value));
+            && self
+                .attribute
+                .as_ref()
+                .is_some_and(|(key, value)| head.contact_attributes.get(key) == Some(value));
         let other = contact_id_of(router, head.id).await?;
         // Different contacts are different people, even if their conversations share an attribute.
         let are_linked = self.linked_contact().is_some() && other != ContactId::from(head.id);

@@ -76,7 +76,7 @@ fn edit_entry(all: &mut dyn TableLike, name: &str, old: &Wording, new: Option<&W
         set(entry, "units", list(&new.units));
     }
     if new.text != old.text {
-        set(entry, "text", (!new.text.is_empty()).then(|| texts(&new.text)));
+        set(entry, "text", (!new.text.is_empty()).then(|| text_item(&new.text)));
     }
     Some(())
 }
@@ -116,7 +116,7 @@ fn set(entry: &mut dyn TableLike, key: &str, item: Option<Item>) {
 
 /// Builds the TOML for a response's text: `text = …` if there is only a default text, and otherwise a line
 /// such as `text.en = …` for each language.
-fn texts(texts: &BTreeMap<String, String>) -> Item {
+fn text_item(texts: &BTreeMap<String, String>) -> Item {
     if let (1, Some(only)) = (texts.len(), texts.get("")) {
         return value(only);
     }

@@ -2,12 +2,12 @@
 //! ordinary requests, so that permissions and collision checks hold.
 
 use holdfast_base::types::AgentId;
-use holdfast_config::center::{Center, PARK_FOR_MAX};
+use holdfast_config::center::{Center, PARK_FOR_MAX_MS};
 use holdfast_domain::session::event::TAGS_MAX;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-const SNOOZE_HOURS_MAX: u64 = PARK_FOR_MAX / 3_600_000;
+const SNOOZE_HOURS_MAX: u64 = PARK_FOR_MAX_MS / 3_600_000;
 
 /// What a macro does to the conversation after its text is sent, in this order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -55,13 +55,12 @@ impl Effects {
         *self == Self::default()
     }
 
-    /// A copy, unless it is empty.
     pub(crate) fn non_empty(&self) -> Option<Self> {
         (!self.is_empty()).then(|| self.clone())
     }
 
     /// The keys of the tags, the queue and the agent that it needs and this configuration lacks.
-    pub(crate) fn missing(&self, center: &Center) -> Vec<String> {
+    pub(crate) fn missing_references(&self, center: &Center) -> Vec<String> {
         let tags = self.add_tags.iter().filter(|tag| !center.tags.contains_key(*tag));
         let queue = self.queue.iter().filter(|queue| !center.queues.contains_key(*queue));
         let is_gone =

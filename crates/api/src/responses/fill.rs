@@ -6,41 +6,41 @@ use holdfast_shard_api::Summary;
 
 /// What a response may know about a session.
 #[derive(Clone, Debug, Default)]
-pub struct Known {
+pub struct TemplateVars {
     context: Context,
     /// The customer's language; empty if it is unknown.
     pub language: String,
 }
 
-impl Known {
+impl TemplateVars {
     /// For a session, and the nickname of the agent who answers.
     #[must_use]
-    pub fn of(summary: &Summary, agent: &str) -> Self {
+    pub fn for_session(summary: &Summary, agent: &str) -> Self {
         let head = &summary.head;
         let customer = summary.parties.iter().find(|party| party.role == Role::Customer);
         // This is the server's name for a customer who gave none.
         let nick = customer.map(|party| party.nick.as_str()).filter(|nick| *nick != "Customer");
         let mut context = Context::default();
         context.put("nick", nick.unwrap_or_default());
-        let name = nick.or_else(|| head.contact.get("name").map(String::as_str));
+        let name = nick.or_else(|| head.contact_attributes.get("name").map(String::as_str));
         context.put("first_name", name.and_then(first_name).unwrap_or_default());
         context.put("agent", agent);
         context.put("service", head.service.as_str());
-        context.put("identity", head.identity.as_deref().unwrap_or_default());
-        context.put_all("contact", head.contact.clone());
+        context.put("identity", head.signed_subject.as_deref().unwrap_or_default());
+        context.put_map("contact", head.contact_attributes.clone());
         for space in ["customer", "staff", "system"] {
             let own = summary.data.iter().filter_map(|(key, value)| {
                 let (first, rest) = key.split_once('.')?;
                 (first == space).then(|| (rest.to_owned(), value.clone()))
             });
-            context.put_all(space, own);
+            context.put_map(space, own);
         }
         Self { context, language: summary.language().to_owned() }
     }
 
     /// For the first message of a conversation, whose customer is still unknown.
     #[must_use]
-    pub fn of_first_message(service: &str, agent: &str) -> Self {
+    pub fn for_first_message(service: &str, agent: &str) -> Self {
         let mut context = Context::default();
         let texts =
             [("nick", ""), ("first_name", ""), ("identity", ""), ("agent", agent), ("service", service)];
@@ -48,7 +48,7 @@ impl Known {
             context.put(name, text);
         }
         for space in ["contact", "customer", "staff", "system"] {
-            context.put_all(space, std::iter::empty::<(String, String)>());
+            context.put_map(space, std::iter::empty::<(String, String)>());
         }
         Self { context, language: String::new() }
     }

@@ -3,13 +3,12 @@
 use holdfast_api_types::content::ContentJson;
 use holdfast_config::center::flow::templates::{Budget, TemplateError};
 use holdfast_text::matching::search_key;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{Effects, Known, Response, Responses};
+use super::{Effects, Response, Responses, TemplateVars};
 
-/// A listing ends once its texts have this many bytes.
 const LISTING_BYTES_MAX: usize = 2 * 1024 * 1024;
 
 /// A response, ready to send.
@@ -49,16 +48,22 @@ pub struct Found {
 #[derive(Debug, Default)]
 pub struct Listing {
     /// Best match first.
-    pub found: Vec<Found>,
+    pub matches: Vec<Found>,
     /// The responses that failed to render. They are listed as written, so that the agent notices.
     pub failures: Vec<(String, TemplateError)>,
 }
 
 /// The responses that match a query; all of them if it is empty. Rendering shares one budget.
 #[must_use]
-pub fn find(responses: &Responses, units: &[String], query: &str, (known, most): (&Known, usize)) -> Listing {
-    let query = Query { literal: fold(query), key: search_key(query) };
-    let own = responses.iter().filter(|(_, response)| response.is_for(units));
+pub fn find(
+    responses: &Responses,
+    units: &[String],
+    query: &str,
+    known: &TemplateVars,
+    most: usize,
+) -> Listing {
+    let query = Query { literal: fold_name(query), normalized: search_key(query) };
+    let own = responses.iter().filter(|(_, response)| response.is_usable_by(units));
     let mut matches: Vec<_> = own
         .filter_map(|(name, response)| Some((query.rank(name, response, known)?, name, response)))
         .collect();
@@ -73,7 +78,7 @@ pub fn find(responses: &Responses, units: &[String], query: &str, (known, most):
             template.to_owned()
         });
         bytes += text.len();
-        listing.found.push(filled(name, response, template, text));
+        listing.matches.push(filled(name, response, template, text));
         if bytes >= LISTING_BYTES_MAX {
             break;
         }
@@ -85,32 +90,32 @@ struct Query {
     /// The query with its punctuation and emoji kept, because a shortcut may consist of those.
     literal: String,
     /// The query's words, normalized by [`search_key`].
-    key: String,
+    normalized: String,
 }
 
 impl Query {
     /// How well a response matches; smaller is better.
-    fn rank(&self, name: &str, response: &Response, known: &Known) -> Option<usize> {
+    fn rank(&self, name: &str, response: &Response, known: &TemplateVars) -> Option<usize> {
         let shortcut = response.shortcut.as_deref().unwrap_or_default();
         let category = response.category.as_deref().unwrap_or_default();
         let text = response.text.text([known.language.as_str()]);
         let by_key = |text: &str, fits: fn(&str, &str) -> bool| {
-            !self.key.is_empty() && fits(&search_key(text), &self.key)
+            !self.normalized.is_empty() && fits(&search_key(text), &self.normalized)
         };
         let starts: fn(&str, &str) -> bool = |text, key| text.starts_with(key);
         let word_starts: fn(&str, &str) -> bool = |text, key| format!(" {text}").contains(&format!(" {key}"));
         let contains: fn(&str, &str) -> bool = |text, key| text.contains(key);
         let tests: [&dyn Fn() -> bool; 7] = [
-            &|| !shortcut.is_empty() && fold(shortcut) == self.literal,
+            &|| !shortcut.is_empty() && fold_name(shortcut) == self.literal,
             &|| by_key(shortcut, |text, key| text == key),
             &|| {
                 !shortcut.is_empty()
-                    && (fold(shortcut).starts_with(&self.literal) || by_key(shortcut, starts))
+                    && (fold_name(shortcut).starts_with(&self.literal) || by_key(shortcut, starts))
             },
-            &|| fold(name).starts_with(&self.literal) || by_key(name, starts),
+            &|| fold_name(name).starts_with(&self.literal) || by_key(name, starts),
             &|| by_key(&format!("{name} {category}"), word_starts),
             &|| by_key(text, contains),
-            &|| self.key.is_empty() && fold(text).contains(&self.literal),
+            &|| self.normalized.is_empty() && fold_name(text).contains(&self.literal),
         ];
         tests.iter().position(|test| test())
     }

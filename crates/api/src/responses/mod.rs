@@ -18,15 +18,15 @@ use arc_swap::ArcSwap;
 pub(crate) use edit::set_effects;
 pub use edit::{Wording, edit, edit_all};
 pub use effects::{Effects, ResponseEnding};
-pub use fill::Known;
+pub use fill::TemplateVars;
 pub use find::{Found, Listing, find};
-use holdfast_config::center::Label;
+use holdfast_config::center::TranslatedText;
 use holdfast_config::center::flow::templates::TemplateError;
 use holdfast_domain::session::content::Content;
 use holdfast_files::library::LibraryId;
-use holdfast_shard_api::Document;
+use holdfast_shard_api::VersionedText;
 use parking_lot::Mutex;
-pub use read::{read, read_change, read_stored, with_files};
+pub use read::{read, read_change, read_stored, read_with_files};
 pub use scope::{visible_text, with_hidden};
 
 /// All standard responses, by name.
@@ -42,19 +42,18 @@ pub struct Response {
     /// The units that may use the response. An empty list allows all units.
     pub units: Vec<String>,
     /// The text template for each language. A response with effects may have none.
-    pub text: Label,
+    pub text: TranslatedText,
     /// Structured content that is shown with the text, by language.
     pub content: BTreeMap<String, Content>,
     /// The name and library id of the attached file.
     pub file: Option<(String, LibraryId)>,
-    /// What it does to the conversation.
     pub effects: Effects,
 }
 
 impl Response {
     /// Whether an agent of these units may use the response.
     #[must_use]
-    pub fn is_for(&self, units: &[String]) -> bool {
+    pub fn is_usable_by(&self, units: &[String]) -> bool {
         self.units.is_empty() || self.units.iter().any(|unit| units.contains(unit))
     }
 
@@ -80,13 +79,13 @@ pub struct ResponsesCache {
     parsed: ArcSwap<(u64, Responses)>,
     /// The responses whose rendering failure has been logged for this version. Each failure is logged only
     /// once, because the agent's desk lists responses on every keystroke.
-    logged: Mutex<BTreeSet<String>>,
+    logged_failures: Mutex<BTreeSet<String>>,
 }
 
 impl ResponsesCache {
     /// The parsed responses of a document. If parsing fails, the previous responses stay active. Parsing can
     /// fail for a document that a later release wrote.
-    pub fn of(&self, document: &Document) -> Arc<(u64, Responses)> {
+    pub fn get_or_parse(&self, document: &VersionedText) -> Arc<(u64, Responses)> {
         let known = self.parsed.load_full();
         if known.0 == document.version {
             return known;
@@ -101,14 +100,14 @@ impl ResponsesCache {
         });
         let new = Arc::new((document.version, responses));
         self.parsed.store(new.clone());
-        self.logged.lock().clear();
+        self.logged_failures.lock().clear();
         new
     }
 
     /// Counts a rendering failure. Logs the failure once per response and document version.
     pub fn report_failure(&self, name: &str, error: &TemplateError) {
         holdfast_metrics::shard().template_failures.with_label_values(&["response"]).inc();
-        if self.logged.lock().insert(name.to_owned()) {
+        if self.logged_failures.lock().insert(name.to_owned()) {
             tracing::warn!(template = format!("response.{name}"), %error, "a template failed");
         }
     }

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use holdfast_api_types::content::ContentJson;
 use holdfast_base::limits;
-use holdfast_config::center::flow::templates::{Budget, Variables, check_text};
-use holdfast_config::center::{Label, explain};
-use holdfast_domain::session::content::{Content, Rich};
+use holdfast_config::center::flow::templates::{Budget, TemplateKind, check_text};
+use holdfast_config::center::{TranslatedText, explain_errors};
+use holdfast_domain::session::content::{Content, RichPart};
 use holdfast_files::library::LibraryId;
 use serde::Deserialize;
 use toml::Spanned;
@@ -17,8 +17,8 @@ use super::{Effects, Response, ResponseEnding, Responses};
 /// The structure of the responses document.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct File {
-    /// Maps the path of each attached file to the file's id. [`with_files`] writes this table.
+struct ResponsesFile {
+    /// Maps the path of each attached file to the file's id. [`read_with_files`] writes this table.
     files: Option<Spanned<BTreeMap<String, String>>>,
     #[serde(default)]
     response: BTreeMap<String, Spanned<Entry>>,
@@ -88,7 +88,7 @@ fn stored_file(_: &str, stored: Option<LibraryId>) -> Result<LibraryId, String> 
 ///
 /// # Errors
 /// The same errors as [`read`].
-pub fn with_files(
+pub fn read_with_files(
     name: &str,
     text: &str,
     find: impl FnMut(&str, Option<LibraryId>) -> Result<LibraryId, String>,
@@ -126,7 +126,7 @@ fn read_with(
             // `line_of` scans the text, so call it only for errors. There are at most `PROBLEMS_MAX` errors.
             Err(why) => findings.push(format!("{name}:{}: response.{key}: {why}", line_of(text, start))),
         }
-        if findings.len() >= limits::PROBLEMS_MAX {
+        if findings.len() >= limits::CONFIG_PROBLEMS_MAX {
             return Err(findings);
         }
     }
@@ -148,7 +148,7 @@ fn read_with(
 fn check_templates(new: &Response, old: Option<&Response>, budget: &mut Budget) -> Result<(), String> {
     for (language, text) in &new.text.0 {
         if old.is_none_or(|old| old.text.0.get(language) != Some(text)) {
-            check_text(text, Variables::Response, budget)
+            check_text(text, TemplateKind::StandardResponse, budget)
                 .map_err(|error| format!("`text{}`: {error}", dotted(language)))?;
         }
     }
@@ -159,7 +159,7 @@ fn line_of(text: &str, offset: usize) -> usize {
     text.get(..offset).unwrap_or(text).matches('\n').count() + 1
 }
 
-fn parse(name: &str, text: &str) -> Result<File, Vec<String>> {
+fn parse(name: &str, text: &str) -> Result<ResponsesFile, Vec<String>> {
     if text.len() > limits::RESPONSES_BYTES {
         return Err(vec![format!("{name}: is larger than {} bytes", limits::RESPONSES_BYTES)]);
     }
@@ -167,8 +167,8 @@ fn parse(name: &str, text: &str) -> Result<File, Vec<String>> {
         .map_err(|(line, why)| vec![format!("{name}:{line}: {why}")])?;
     let (_, mut errors) = toml::de::DeTable::parse_recoverable(text);
     if !errors.is_empty() {
-        errors.truncate(limits::PROBLEMS_MAX);
-        return Err(explain(text, &errors)
+        errors.truncate(limits::CONFIG_PROBLEMS_MAX);
+        return Err(explain_errors(text, &errors)
             .iter()
             .map(|(line, why)| format!("{name}:{line}: {why}"))
             .collect());
@@ -205,16 +205,16 @@ fn response(entry: Entry, file: Option<(String, LibraryId)>) -> Result<Response,
         shortcut: entry.shortcut,
         category: entry.category,
         units: entry.units,
-        text: Label(text),
+        text: TranslatedText(text),
         file,
         effects,
-        content: entry.content.map(contents).transpose()?.unwrap_or_default(),
+        content: entry.content.map(parse_content).transpose()?.unwrap_or_default(),
     })
 }
 
 /// Parses a response's `content`, which is either a single `{ type = … }` table or one such table for each
 /// language.
-fn contents(table: toml::Table) -> Result<BTreeMap<String, Content>, String> {
+fn parse_content(table: toml::Table) -> Result<BTreeMap<String, Content>, String> {
     let each = if table.contains_key("type") {
         vec![(String::new(), toml::Value::Table(table))]
     } else {
@@ -224,10 +224,10 @@ fn contents(table: toml::Table) -> Result<BTreeMap<String, Content>, String> {
         let json: ContentJson = value
             .try_into()
             .map_err(|e: toml::de::Error| format!("`content{}`: {}", dotted(&language), e.message()))?;
-        let content = json.content().map_err(|problem| problem.detail.to_string())?;
-        let rich = Rich::Content(content);
+        let content = json.into_content().map_err(|problem| problem.detail.to_string())?;
+        let rich = RichPart::Content(content);
         rich.check().map_err(|rejection| rejection.to_string())?;
-        let Rich::Content(content) = rich else { return Err(String::new()) };
+        let RichPart::Content(content) = rich else { return Err(String::new()) };
         Ok((language.to_ascii_lowercase(), content))
     };
     each.into_iter().map(one).collect()

@@ -11,7 +11,7 @@ use super::Responses;
 #[must_use]
 pub fn visible_text(text: &str, responses: &Responses, units: &[String]) -> Option<String> {
     let mut document: DocumentMut = text.parse().ok()?;
-    let is_visible = |name: &str| responses.get(name).is_some_and(|response| response.is_for(units));
+    let is_visible = |name: &str| responses.get(name).is_some_and(|response| response.is_usable_by(units));
     match document.get_mut("response") {
         Some(Item::Table(all)) => all.retain(|name, _| is_visible(name)),
         Some(all) => all.as_inline_table_mut()?.retain(|name, _| is_visible(name)),
@@ -29,7 +29,7 @@ pub fn visible_text(text: &str, responses: &Responses, units: &[String]) -> Opti
 /// A supervisor's document with the responses of other units that it lacks, copied from `base`.
 #[must_use]
 pub fn with_hidden(text: &str, base: &str, responses: &Responses, units: &[String]) -> Option<String> {
-    let mut hidden = responses.iter().filter(|(_, response)| !response.is_for(units)).peekable();
+    let mut hidden = responses.iter().filter(|(_, response)| !response.is_usable_by(units)).peekable();
     if hidden.peek().is_none() {
         return Some(text.to_owned());
     }

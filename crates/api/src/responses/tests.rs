@@ -7,8 +7,8 @@ use super::*;
 
 const DEMO: &str = include_str!("../../../../config/demo-responses.toml");
 
-fn known(languages: &[&str]) -> Known {
-    let mut known = Known::default();
+fn known(languages: &[&str]) -> TemplateVars {
+    let mut known = TemplateVars::default();
     known.language = languages.concat();
     known
 }
@@ -17,7 +17,7 @@ fn known(languages: &[&str]) -> Known {
 fn responses_are_found_by_shortcut_name_category_and_text() {
     let responses = read("demo", DEMO).expect("the demo's responses are valid");
     let names = |typed: &str| {
-        let found = find(&responses, &[], typed, (&known(&["en"]), 20)).found;
+        let found = find(&responses, &[], typed, &known(&["en"]), 20).matches;
         found.into_iter().map(|found| found.name).collect::<Vec<_>>()
     };
     assert_eq!(names("ref").first().map(String::as_str), Some("refund"), "the shortcut");
@@ -32,7 +32,7 @@ fn responses_are_found_by_shortcut_name_category_and_text() {
 fn text_and_content_use_the_customers_language() {
     let responses = read("demo", DEMO).expect("the demo's responses are valid");
     let titles = |languages: &[&str]| {
-        let found = find(&responses, &[], "del", (&known(languages), 1)).found.remove(0);
+        let found = find(&responses, &[], "del", &known(languages), 1).matches.remove(0);
         let content = found.content.expect("a list");
         (found.text.lines().next().unwrap_or_default().to_owned(), content.items[0].title.clone())
     };
@@ -49,8 +49,9 @@ fn customer_input_is_never_evaluated_as_a_template() {
     let text = "[response.a]\ntext = \"Dear {{ nick or 'customer' }}, {{ customer.order }}{{ contact.none.at.all }}.\"\n";
     let responses = read("a", text).expect("a response");
     let mut summary = summary();
-    let written =
-        |summary: &Summary| find(&responses, &[], "", (&Known::of(summary, "Ann"), 1)).found.remove(0).text;
+    let written = |summary: &Summary| {
+        find(&responses, &[], "", &TemplateVars::for_session(summary, "Ann"), 1).matches.remove(0).text
+    };
     assert_eq!(written(&summary), r"Dear {{ 7 \* 7 }}, 4711.");
     summary.parties.clear();
     assert_eq!(written(&summary), "Dear customer, 4711.");
@@ -67,7 +68,10 @@ fn a_greeting_without_a_name_has_no_gap_and_no_address() {
         ("anna@example.com", "Hello, dear!"),
     ] {
         summary.parties[0].nick = nick.into();
-        assert_eq!(find(&responses, &[], "", (&Known::of(&summary, "Ann"), 1)).found[0].text, text);
+        assert_eq!(
+            find(&responses, &[], "", &TemplateVars::for_session(&summary, "Ann"), 1).matches[0].text,
+            text
+        );
     }
 }
 
@@ -76,7 +80,7 @@ fn a_response_of_an_earlier_release_keeps_an_address_as_the_name() {
     let responses = read("a", "response.a.text = 'You are {{ nick }}.'").expect("a response");
     let mut summary = summary();
     summary.parties[0].nick = "anna@example.com".into();
-    let found = find(&responses, &[], "", (&Known::of(&summary, "Ann"), 1)).found;
+    let found = find(&responses, &[], "", &TemplateVars::for_session(&summary, "Ann"), 1).matches;
     assert_eq!(found[0].text, "You are anna@example.com.");
 }
 
@@ -89,7 +93,7 @@ fn summary() -> Summary {
         nick: "{{ 7 * 7 }}".into(),
         agent: None,
         audience: Audience::All,
-        holder: None,
+        invitation_holder: None,
     };
     Summary {
         head: holdfast_domain::session::Session::new(SessionId([1; 16])).head(),
@@ -99,9 +103,9 @@ fn summary() -> Summary {
         position: None,
         wait_s: None,
         data: BTreeMap::from([("customer.order".to_owned(), "4711".to_owned())]),
-        files: holdfast_config::center::FilesSent::default(),
-        asks: false,
-        reply: None,
+        files_sent: holdfast_config::center::FilesSent::default(),
+        awaits_answer: false,
+        reply_outlook: None,
         recipient: None,
         address_hash: None,
         subject_hash: None,
@@ -135,7 +139,7 @@ fn errors_name_their_line() {
 fn responses_are_filtered_by_unit() {
     let text = "[response.a]\ntext = \"x\"\nunits = [\"shop\"]\n[response.b]\ntext = \"x\"\n";
     let responses = read("f", text).expect("two responses");
-    let count = |units: &[String]| find(&responses, units, "", (&Known::default(), 20)).found.len();
+    let count = |units: &[String]| find(&responses, units, "", &TemplateVars::default(), 20).matches.len();
     assert_eq!((count(&["shop".into()]), count(&["bank".into()])), (2, 1));
     assert!(
         responses["a"].is_within(&["shop".into(), "bank".into()])

@@ -10,15 +10,15 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::WIRE_BYTES;
+use holdfast_base::limits::REQUEST_BYTES_MAX;
 use tower_http::catch_panic::CatchPanicLayer;
 use tower_http::cors::{Any as AnyOrigin, CorsLayer};
 
-use crate::http::{REQUEST_ID, Surface, meter, wants_stream};
+use crate::http::{REQUEST_ID, Surface, accepts_sse, meter};
 use crate::policy::{ApiState, Streams};
 
 /// Puts the layers around a listener's routes.
-pub fn around(router: Router<Arc<ApiState>>, surface: Surface, state: Arc<ApiState>) -> Router {
+pub fn with_middleware(router: Router<Arc<ApiState>>, surface: Surface, state: Arc<ApiState>) -> Router {
     let router =
         guarded(router, &state).layer(middleware::from_fn_with_state((Arc::clone(&state), surface), observe));
     let router = if surface == Surface::Public { router.layer(cors()) } else { router };
@@ -27,7 +27,7 @@ pub fn around(router: Router<Arc<ApiState>>, surface: Surface, state: Arc<ApiSta
 
 /// Adds the middleware for routes that the ops listener forwards. That listener adds request ids and request
 /// metrics itself, so this function omits both.
-pub fn around_ops(router: Router<Arc<ApiState>>, state: Arc<ApiState>) -> Router {
+pub fn with_ops_middleware(router: Router<Arc<ApiState>>, state: Arc<ApiState>) -> Router {
     let secure = |mut response: Response| async move {
         add_security_headers(response.headers_mut());
         response
@@ -38,7 +38,7 @@ pub fn around_ops(router: Router<Arc<ApiState>>, state: Arc<ApiState>) -> Router
 fn guarded(router: Router<Arc<ApiState>>, state: &Arc<ApiState>) -> Router<Arc<ApiState>> {
     router
         .method_not_allowed_fallback(|| async { Problem::from(Code::WrongMethod) })
-        .layer(DefaultBodyLimit::max(WIRE_BYTES))
+        .layer(DefaultBodyLimit::max(REQUEST_BYTES_MAX))
         .layer(middleware::from_fn_with_state(Arc::clone(state), reject_if_isolated))
         .layer(CatchPanicLayer::custom(panicked))
 }
@@ -57,7 +57,7 @@ fn cors() -> CorsLayer {
             HeaderName::from_static("last-event-id"),
             REQUEST_ID,
         ])
-        .expose_headers([header::RETRY_AFTER, REQUEST_ID, crate::http::params::IGNORED])
+        .expose_headers([header::RETRY_AFTER, REQUEST_ID, crate::http::params::IGNORED_HEADER])
         .max_age(std::time::Duration::from_secs(86_400))
 }
 
@@ -91,7 +91,7 @@ async fn unless_isolated(streams: &Streams, answer: impl Future<Output = Respons
 fn is_stream(request: &Request) -> bool {
     let path = request.uri().path();
     let is_comet = !path.starts_with("/v1/") && path.contains("/cometd");
-    is_comet || path.ends_with("/ws") || (path.ends_with("/events") && wants_stream(request.headers()))
+    is_comet || path.ends_with("/ws") || (path.ends_with("/events") && accepts_sse(request.headers()))
 }
 
 async fn observe(
@@ -99,7 +99,7 @@ async fn observe(
     mut request: Request,
     next: Next,
 ) -> Response {
-    let began = state.runtime.monotonic();
+    let began = state.runtime.monotonic_nanos();
     let id = request_id(&state, &request);
     // Handlers and logs read the id from the request.
     request.headers_mut().insert(REQUEST_ID, id.clone());
@@ -110,11 +110,11 @@ async fn observe(
     let stream = is_stream(&request) || request.uri().path().contains("/files");
     let mut response = next.run(request).await;
     let status = response.status().as_u16();
-    let seconds = state.runtime.monotonic().saturating_sub(began) as f64 / 1e9;
+    let seconds = state.runtime.monotonic_nanos().saturating_sub(began) as f64 / 1e9;
     // The client determines how long a stream lasts, so streams are excluded from the listener's latency
     // metric.
-    let outcome = meter::outcome(status, response.extensions().get().copied());
-    meter::request(if stream { "stream" } else { surface.name() }, outcome, seconds);
+    let outcome = meter::outcome_label(status, response.extensions().get().copied());
+    meter::record_request(if stream { "stream" } else { surface.name() }, outcome, seconds);
     tracing::debug!(
         request_id = id.to_str().unwrap_or_default(),
         surface = surface.name(),

@@ -22,25 +22,24 @@ pub mod staff;
 
 use self::admin::config::Console;
 use self::gms::Clients;
-use self::staff::agents::colleagues::Directory;
+use self::staff::agents::colleagues::DirectoryCache;
 use self::staff::knowledge::AssistLimit;
 use crate::policy::ApiState;
 
 /// The state that only routes use. All listeners of a process share it.
 #[derive(Default)]
 pub struct RouteState {
-    /// This node's CometD clients.
-    pub comet: Clients,
+    pub comet_clients: Clients,
     /// The mode of the admin console, and its cache of parsed configuration versions.
     pub console: Console,
-    directory: Directory,
+    directory: DirectoryCache,
     assist_limit: AssistLimit,
 }
 
 impl RouteState {
     /// The instance that `state` holds, which is created on first use.
     #[must_use]
-    pub fn of(api: &ApiState) -> &Self {
+    pub fn get_or_init(api: &ApiState) -> &Self {
         let state = api.route_state.get_or_init(|| Box::new(Self::default()));
         state.downcast_ref().expect("only this function sets the field")
     }

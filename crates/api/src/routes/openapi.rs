@@ -21,10 +21,9 @@ use crate::http::params::{RouteParams, report_ignored};
 use crate::policy::ApiState;
 
 /// The name of this API's error schema in the ops listener's document, which has another `Problem`.
-const OPS_PROBLEM: &str = "AdminProblem";
+const OPS_PROBLEM_SCHEMA: &str = "AdminProblem";
 
-/// A listener's API routes and their document.
-pub(crate) fn api(surface: Surface) -> (Router<Arc<ApiState>>, OpenApi) {
+pub(crate) fn routes_and_document(surface: Surface) -> (Router<Arc<ApiState>>, OpenApi) {
     let (routes, about) = match surface {
         Surface::Public => (customer::routes(), "Endpoints for customers to start and use a chat session."),
         Surface::Staff => (staff::routes(), "Endpoints for agents, supervisors and integrations."),
@@ -40,11 +39,14 @@ pub(crate) fn api(surface: Surface) -> (Router<Arc<ApiState>>, OpenApi) {
 }
 
 /// A listener's API routes, plus their document at `/openapi.json` and the schema of structured messages.
-pub fn documented(surface: Surface) -> Router<Arc<ApiState>> {
-    let (router, document) = api(surface);
+pub fn routes_with_docs(surface: Surface) -> Router<Arc<ApiState>> {
+    let (router, document) = routes_and_document(surface);
     check_parameters(router, &document)
-        .route("/openapi.json", lazy_json(move || api(surface).1.to_json().unwrap_or_default()))
-        .route("/openapi-unique.json", lazy_json(move || with_unique_ids(api(surface).1)))
+        .route(
+            "/openapi.json",
+            lazy_json(move || routes_and_document(surface).1.to_json().unwrap_or_default()),
+        )
+        .route("/openapi-unique.json", lazy_json(move || with_unique_ids(routes_and_document(surface).1)))
         .route("/content.schema.json", lazy_json(|| content::schema().to_string()))
 }
 
@@ -81,10 +83,10 @@ pub(crate) fn admin_on_ops() -> Router<Arc<ApiState>> {
 
 /// The description of the admin routes that only the ops listener serves, to be merged into its document.
 #[must_use]
-pub fn ops_only() -> OpenApi {
+pub fn ops_only_document() -> OpenApi {
     let mut document = admin::ops_routes().into_openapi();
-    complete_all(&mut document, OPS_PROBLEM);
-    let mut schemas = vec![(OPS_PROBLEM.to_owned(), ProblemJson::schema())];
+    complete_all(&mut document, OPS_PROBLEM_SCHEMA);
+    let mut schemas = vec![(OPS_PROBLEM_SCHEMA.to_owned(), ProblemJson::schema())];
     ProblemJson::schemas(&mut schemas);
     document.components.get_or_insert_default().schemas.extend(schemas);
     document
@@ -123,12 +125,12 @@ where
 
 fn complete_all(document: &mut OpenApi, problem: &str) {
     for (path, item) in &mut document.paths.paths {
-        operations(item).for_each(|operation| complete(path, operation, problem));
+        operations(item).for_each(|operation| add_operation_defaults(path, operation, problem));
     }
 }
 
 /// Adds the defaults that [`crate::resource`] lists.
-fn complete(path: &str, operation: &mut Operation, problem: &str) {
+fn add_operation_defaults(path: &str, operation: &mut Operation, problem: &str) {
     let is_open = operation.security == Some(vec![SecurityRequirement::default()]);
     operation.security = (!is_open).then(|| vec![SecurityRequirement::new("bearer", [""; 0])]);
     for (index, name) in path.split(['{', '}']).skip(1).step_by(2).enumerate() {

@@ -6,8 +6,8 @@ use holdfast_api_types::enums::RecordStateJson;
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::Head;
-pub use holdfast_statistics::reports::table::csv::{MARK, SEPARATORS};
-use holdfast_statistics::reports::table::csv::{formulas, guard};
+pub use holdfast_statistics::reports::table::csv::{BYTE_ORDER_MARK, SEPARATORS};
+use holdfast_statistics::reports::table::csv::{escape_formulas, formula_starts};
 
 const COLUMNS: [&str; 13] = [
     "session",
@@ -47,22 +47,22 @@ fn cells(session: SessionId, head: &Head) -> Vec<String> {
         head.service.clone(),
         head.unit.clone(),
         Moment(head.started).to_string(),
-        head.ended.map(|time| Moment(time).to_string()).unwrap_or_default(),
-        Moment(head.last_at).to_string(),
+        head.closed_at.map(|time| Moment(time).to_string()).unwrap_or_default(),
+        Moment(head.last_event_at).to_string(),
         agents.join(" "),
         head.disposition.clone().unwrap_or_default(),
         head.messages.to_string(),
-        head.identity.clone().unwrap_or_default(),
+        head.signed_subject.clone().unwrap_or_default(),
     ]
-    .map(|cell| guard(&cell).into_owned());
+    .map(|cell| escape_formulas(&cell).into_owned());
     let contact_id = head.contact_id.unwrap_or_else(|| session.into());
-    cells.into_iter().chain([contact(head), contact_id.to_string()]).collect()
+    cells.into_iter().chain([contact_json(head), contact_id.to_string()]).collect()
 }
 
 /// The contact attributes as JSON. Characters that could start a formula are written as Unicode escapes.
-fn contact(head: &Head) -> String {
-    let mut json = serde_json::to_string(&head.contact).unwrap_or_default();
-    for (at, character) in formulas(&json).into_iter().rev() {
+fn contact_json(head: &Head) -> String {
+    let mut json = serde_json::to_string(&head.contact_attributes).unwrap_or_default();
+    for (at, character) in formula_starts(&json).into_iter().rev() {
         json.replace_range(at..at + character.len_utf8(), &format!("\\u{:04x}", u32::from(character)));
     }
     json

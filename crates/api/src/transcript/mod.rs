@@ -18,7 +18,7 @@ use futures_util::stream;
 use holdfast_api_types::enums::SessionState;
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::event::EventJson;
-use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::amendments::Amendments;
 use holdfast_domain::session::event::{Event, EventKind};
@@ -31,7 +31,7 @@ use crate::policy::stream::Reader;
 use crate::policy::{ApiState, client_page};
 
 /// The maximum number of retries per page once the response has begun, and the pause before each retry.
-const PAGE_RETRIES: usize = 5;
+const PAGE_RETRIES_MAX: usize = 5;
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
 
 /// The format of a transcript.
@@ -39,7 +39,6 @@ const RETRY_PAUSE: Duration = Duration::from_millis(500);
 pub enum Format {
     /// `{"session":…,"state":…,"events":[…]}`.
     Json,
-    /// `<chatTranscript>`.
     Xml,
 }
 
@@ -53,16 +52,17 @@ pub fn format(headers: &HeaderMap, params: &Params) -> Result<Format, Problem> {
 /// Responds with the whole transcript. The first page is fetched before the status is sent, so that a
 /// rejection gets a proper error response. A later failure aborts the body, so clients can tell that the
 /// transcript is incomplete.
-pub async fn answer(state: Arc<ApiState>, reader: Reader, format: Format) -> Result<Response, Problem> {
-    let first = client_page(&state, reader.principal.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
-    let first = paging::fit(first);
+pub async fn respond(state: Arc<ApiState>, reader: Reader, format: Format) -> Result<Response, Problem> {
+    let first =
+        client_page(&state, reader.principal.clone(), reader.session, Seq(0), EVENTS_PER_PAGE).await?;
+    let first = paging::fit_to_budget(first);
     let first_charge = unread::charge(paging::page_bytes(&first));
     let edits = unread::charge(0);
     let kind = match format {
         Format::Json => "application/json",
         Format::Xml => "application/xml; charset=utf-8",
     };
-    let writer = Writer::new(format, reader.session, reader.staff, &first);
+    let writer = Writer::new(format, reader.session, reader.is_staff, &first);
     let amendments = amendments(&state, &reader, &first, &edits).await?;
     let pages =
         Pages { state, reader, writer, amendments, _edits: edits, next: Step::Page(first, first_charge) };
@@ -83,14 +83,15 @@ async fn amendments(
         return Ok(amendments);
     }
     first.events.iter().for_each(|event| amendments.collect(event));
-    charge.add(amendments.bytes());
-    let mut next = first.more.then_some(first.next);
+    charge.add(amendments.text_bytes());
+    let mut next = first.has_more.then_some(first.next);
     while let Some(from) = next {
-        let page = state.sessions().page(reader.principal.clone(), reader.session, from, PAGE_EVENTS).await?;
-        charge.release(amendments.bytes());
+        let page =
+            state.sessions().page(reader.principal.clone(), reader.session, from, EVENTS_PER_PAGE).await?;
+        charge.release(amendments.text_bytes());
         page.events.iter().for_each(|event| amendments.collect(event));
-        charge.add(amendments.bytes());
-        next = page.more.then_some(page.next);
+        charge.add(amendments.text_bytes());
+        next = page.has_more.then_some(page.next);
     }
     Ok(amendments)
 }
@@ -115,8 +116,10 @@ struct Pages {
 async fn later_page(state: &ApiState, reader: &Reader, from: Seq) -> Result<EventPage, RequestError> {
     let mut retries = 0;
     loop {
-        match client_page(state, reader.principal.clone(), reader.session, from, PAGE_EVENTS).await {
-            Err(RequestError::Unknown | RequestError::Busy { .. }) if retries < PAGE_RETRIES => retries += 1,
+        match client_page(state, reader.principal.clone(), reader.session, from, EVENTS_PER_PAGE).await {
+            Err(RequestError::Unknown | RequestError::Busy { .. }) if retries < PAGE_RETRIES_MAX => {
+                retries += 1
+            }
             result => return result,
         }
         state.runtime.sleep(RETRY_PAUSE).await;
@@ -127,13 +130,13 @@ async fn step(mut pages: Pages) -> Result<Option<(Bytes, Pages)>, StreamError> {
     let page = match std::mem::replace(&mut pages.next, Step::Over) {
         Step::Over => return Ok(None),
         Step::Page(page, _charge) => page,
-        Step::Fetch(from) => paging::fit(later_page(&pages.state, &pages.reader, from).await?),
+        Step::Fetch(from) => paging::fit_to_budget(later_page(&pages.state, &pages.reader, from).await?),
     };
     let mut out = Vec::with_capacity(paging::page_bytes(&page) + page.events.len() * 256 + 256);
     for event in page.events.iter().filter_map(|event| pages.amendments.apply(event)) {
         pages.writer.event(&mut out, &event);
     }
-    if page.more {
+    if page.has_more {
         pages.next = Step::Fetch(page.next);
     } else {
         pages.writer.end(&mut out);
@@ -168,7 +171,7 @@ impl Writer {
 
     /// Writes one event.
     pub fn event(&mut self, out: &mut Vec<u8>, event: &Event) {
-        let first = self.start(out);
+        let first = self.start_once(out);
         match &mut self.form {
             Form::Json(..) => {
                 if !first {
@@ -183,7 +186,7 @@ impl Writer {
 
     /// Writes what follows the last event.
     pub fn end(&mut self, out: &mut Vec<u8>) {
-        self.start(out);
+        self.start_once(out);
         match &self.form {
             Form::Json(..) => out.extend_from_slice(b"]}"),
             Form::Xml(_) => out.extend_from_slice(b"</chatTranscript>\n"),
@@ -191,7 +194,7 @@ impl Writer {
     }
 
     /// On the first call, writes the start of the document and returns `true`. Later calls return `false`.
-    fn start(&mut self, out: &mut Vec<u8>) -> bool {
+    fn start_once(&mut self, out: &mut Vec<u8>) -> bool {
         if std::mem::replace(&mut self.started, true) {
             return false;
         }

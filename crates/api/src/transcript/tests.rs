@@ -23,13 +23,27 @@ const TEXTS: [&str; 6] = [
 fn event(seq: u64, by: u32, what: EventKind) -> Arc<Event> {
     let at = Time(1_795_525_200_000 + seq * 700);
     let by = Actor::Party(PartyId(by));
-    Arc::new(Event { seq: Seq(seq), at, by, audience: Audience::All, id: None, masked: 0, what })
+    Arc::new(Event {
+        seq: Seq(seq),
+        at,
+        by,
+        audience: Audience::All,
+        request_id: None,
+        masked_count: 0,
+        what,
+    })
 }
 
 fn write(format: Format, staff: bool, events: &[Arc<Event>]) -> String {
     let events_now = events.to_vec();
     let voices = Vec::new();
-    let first = EventPage { events: events_now, next: Seq(9), more: false, phase: Phase::Online, voices };
+    let first = EventPage {
+        events: events_now,
+        next: Seq(9),
+        has_more: false,
+        phase: Phase::Online,
+        parties: voices,
+    };
     let mut writer = Writer::new(format, SessionId([1; 16]), staff, &first);
     let mut out = Vec::new();
     for event in events {
@@ -40,7 +54,7 @@ fn write(format: Format, staff: bool, events: &[Arc<Event>]) -> String {
 }
 
 /// The text of each element called `name`, with line endings normalized as XML requires.
-fn texts(xml: &str, name: &str) -> Vec<String> {
+fn element_texts(xml: &str, name: &str) -> Vec<String> {
     let mut reader = quick_xml::Reader::from_str(xml);
     let mut out = Vec::new();
     let mut inside = None::<String>;
@@ -70,7 +84,7 @@ fn text_in_every_writing_system_round_trips_through_xml_and_json() {
     let all: Vec<&str> = TEXTS.into_iter().chain([large.as_str()]).collect();
     let events: Vec<_> =
         (1..).zip(&all).map(|(seq, text)| event(seq, 1, EventKind::message(*text))).collect();
-    assert_eq!(texts(&write(Format::Xml, false, &events), "msgText"), all);
+    assert_eq!(element_texts(&write(Format::Xml, false, &events), "msgText"), all);
     let json: serde_json::Value = serde_json::from_str(&write(Format::Json, false, &events)).unwrap();
     let back: Vec<_> =
         json["events"].as_array().unwrap().iter().map(|event| event["text"].as_str().unwrap()).collect();
@@ -84,13 +98,13 @@ fn agent() -> Party {
         nick: "Ann \"A\" <&>\n".into(),
         agent: Some(AgentId("ann@corp".into())),
         audience: Audience::All,
-        holder: None,
+        invitation_holder: None,
     }
 }
 
 #[test]
 fn the_xml_has_the_classic_shape() {
-    let left = EventKind::Left { party: PartyId(2), reason: LeaveReason::Own, then: AfterLeave::Close };
+    let left = EventKind::Left { party: PartyId(2), reason: LeaveReason::Requested, then: AfterLeave::Close };
     let custom = Notice::Custom { name: "n".into(), data: "k=v".into() };
     let events =
         [event(1, 2, EventKind::Joined(agent())), event(2, 2, EventKind::Notice(custom)), event(3, 2, left)];
@@ -120,7 +134,7 @@ fn a_customers_xml_has_no_sign_in_names() {
 #[test]
 fn characters_that_are_invalid_in_xml_are_replaced() {
     let xml = write(Format::Xml, false, &[event(1, 1, EventKind::message("a\u{ffff}b"))]);
-    assert_eq!(texts(&xml, "msgText"), ["a\u{fffd}b"]);
+    assert_eq!(element_texts(&xml, "msgText"), ["a\u{fffd}b"]);
 }
 
 #[test]
@@ -134,15 +148,15 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         id: SessionId([1; 16]),
         seq: Seq(9),
         state: RecordState::Closed,
-        config: 1,
+        config_version: 1,
         service: "support".into(),
         unit: "north".into(),
-        contact: BTreeMap::from([("name".into(), contact.into())]),
-        identity: Some(identity.into()),
+        contact_attributes: BTreeMap::from([("name".into(), contact.into())]),
+        signed_subject: Some(identity.into()),
         agents: vec![AgentId("ann".into()), AgentId("ben".into())],
         started: Time(0),
-        ended: None,
-        last_at: Time(1),
+        closed_at: None,
+        last_event_at: Time(1),
         disposition: Some(disposition.into()),
         messages: 3,
         queue: None,
@@ -156,12 +170,12 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         inbox: None,
         waiting_since: None,
         has_unknown_action: false,
-        mentions: Vec::new(),
+        unseen_mentions: Vec::new(),
         excerpt: None,
         language: None,
         undelivered: Vec::new(),
         channel: None,
-        email: None,
+        email_links: None,
         follow_up: None,
         erased: false,
     }

@@ -11,7 +11,7 @@ use std::io;
 use holdfast_api_types::content::{AnswerJson, ContentJson};
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::{Audience, PartyId, Role, SessionId, Time};
-use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{
     Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party, SessionInit,
 };
@@ -26,14 +26,14 @@ pub struct Xml {
     session: SessionId,
     started: Time,
     /// Userdata of the creation, for the first customer's element.
-    data: BTreeMap<String, String>,
+    initial_userdata: BTreeMap<String, String>,
 }
 
 impl Xml {
     /// A transcript of a session with this start time.
     #[must_use]
     pub fn new(session: SessionId, started: Option<Time>) -> Self {
-        Self { session, started: started.unwrap_or_default(), data: BTreeMap::new() }
+        Self { session, started: started.unwrap_or_default(), initial_userdata: BTreeMap::new() }
     }
 
     /// Writes the XML declaration and opens the root element.
@@ -62,23 +62,24 @@ impl Xml {
         let common = CommonAttributes::new(event, self.started);
         match &event.what {
             EventKind::Created(init) => {
-                self.data = visible(init, staff);
+                self.initial_userdata = visible(init, staff);
                 Ok(())
             }
             EventKind::Joined(party) => {
                 let is_customer = party.role == Role::Customer;
-                let data = if is_customer { std::mem::take(&mut self.data) } else { BTreeMap::new() };
+                let data =
+                    if is_customer { std::mem::take(&mut self.initial_userdata) } else { BTreeMap::new() };
                 new_party(xml, &common, party, (staff, &data))
             }
             EventKind::Message { text, rich, .. } => {
-                let message = common.open(xml, "message", common.by).write_inner_content(|xml| {
+                let message = common.open_element(xml, "message", common.by).write_inner_content(|xml| {
                     text_element(xml, "msgText", &[], text)?;
-                    items(xml, &structured(rich.as_deref()))
+                    items(xml, &rich_as_json(rich.as_deref()))
                 });
                 message.map(drop)
             }
             EventKind::Notice(notice) => self::notice(xml, &common, notice),
-            EventKind::FileGone { file, .. } => common.notice(
+            EventKind::FileDeleted { file, .. } => common.notice(
                 xml,
                 "SYS_COMMAND",
                 "file-deleted",
@@ -117,8 +118,7 @@ impl CommonAttributes {
         Self { by, shift: event.at.since(started) / 1_000, visibility, receiver, event: event.seq.0 }
     }
 
-    /// Starts an element that is about `user`.
-    fn open<'x, 'o>(
+    fn open_element<'x, 'o>(
         &self,
         xml: &'x mut Out<'o>,
         name: &'x str,
@@ -140,7 +140,7 @@ impl CommonAttributes {
         text: &str,
         data: &BTreeMap<String, String>,
     ) -> io::Result<()> {
-        let notice = self.open(xml, "notice", self.by).write_inner_content(|xml| {
+        let notice = self.open_element(xml, "notice", self.by).write_inner_content(|xml| {
             text_element(xml, "noticeText", &[("noticeType", kind)], text)?;
             items(xml, data)
         });
@@ -173,10 +173,10 @@ fn new_party(
     };
     // Customers do not see sign-in names.
     let person = party.agent.as_ref().filter(|_| staff).map_or("", |agent| agent.0.as_str());
-    common.open(xml, "newParty", Some(party.id)).write_inner_content(|xml| {
+    common.open_element(xml, "newParty", Some(party.id)).write_inner_content(|xml| {
         xml.create_element("userInfo")
             .with_attribute(("personId", person))
-            .with_attribute(("userNick", clean(&party.nick).as_ref()))
+            .with_attribute(("userNick", replace_invalid_chars(&party.nick).as_ref()))
             .with_attribute(("userType", user))
             .with_attribute(("protocolType", protocol))
             .with_attribute(("timeZoneOffset", "0"))
@@ -190,12 +190,12 @@ fn new_party(
 }
 
 /// The structured part of a message as JSON, because the format has no elements for it.
-fn structured(rich: Option<&Rich>) -> BTreeMap<String, String> {
+fn rich_as_json(rich: Option<&RichPart>) -> BTreeMap<String, String> {
     let json = match rich {
-        Some(Rich::Content(content)) => ("content", serde_json::to_string(&ContentJson::from(content))),
-        Some(Rich::Answer(answer)) => ("answer", serde_json::to_string(&AnswerJson::from(answer))),
-        Some(Rich::Attributes(attributes)) => return attributes.clone(),
-        Some(Rich::Template(template)) => return [("template".to_owned(), template.key.clone())].into(),
+        Some(RichPart::Content(content)) => ("content", serde_json::to_string(&ContentJson::from(content))),
+        Some(RichPart::Answer(answer)) => ("answer", serde_json::to_string(&AnswerJson::from(answer))),
+        Some(RichPart::Attributes(attributes)) => return attributes.clone(),
+        Some(RichPart::Template(template)) => return [("template".to_owned(), template.key.clone())].into(),
         None => return BTreeMap::new(),
     };
     BTreeMap::from([(json.0.to_owned(), json.1.unwrap_or_default())])
@@ -220,7 +220,7 @@ fn notice(xml: &mut Out<'_>, common: &CommonAttributes, notice: &Notice) -> io::
         Notice::Custom { name, data } => {
             ("USER_CUSTOM", data.as_str(), BTreeMap::from([("name".to_owned(), name.clone())]))
         }
-        Notice::Nick(nick) => ("USER_UPDATE_NICK", nick.as_str(), BTreeMap::new()),
+        Notice::NickChanged(nick) => ("USER_UPDATE_NICK", nick.as_str(), BTreeMap::new()),
         Notice::File { file, name, bytes, mime, .. } => {
             let data = [("file-id", file.clone()), ("file-name", name.clone()), ("mime-type", mime.clone())];
             let mut data: BTreeMap<_, _> =
@@ -241,18 +241,19 @@ fn party_left(
     why: (LeaveReason, AfterLeave),
 ) -> io::Result<()> {
     let (code, text) = match why {
-        (LeaveReason::Own, AfterLeave::Keep) => (None, "left by own wish"),
-        (LeaveReason::Own, AfterLeave::CloseIfNoAgent) => {
+        (LeaveReason::Requested, AfterLeave::Keep) => (None, "left by own wish"),
+        (LeaveReason::Requested, AfterLeave::CloseIfNoAgent) => {
             (Some("1"), "left with request to close if no agents")
         }
-        (LeaveReason::Own, AfterLeave::Close) => (Some("2"), "left with request to close forcedly"),
+        (LeaveReason::Requested, AfterLeave::Close) => (Some("2"), "left with request to close forcedly"),
         (LeaveReason::Absent, _) => (Some("3"), "left due to disconnect"),
         (LeaveReason::Removed | LeaveReason::Transferred, _) => (Some("4"), "removed by another participant"),
-        (LeaveReason::Closed, _) => (Some("5"), "removed by server: the chat is closed"),
+        (LeaveReason::ChatClosed, _) => (Some("5"), "removed by server: the chat is closed"),
         (LeaveReason::Idle, _) => (Some("7"), "removed due to inactivity"),
     };
     let asker = user_id(common.by.or(Some(party)));
-    let element = common.open(xml, "partyLeft", Some(party)).with_attribute(("askerId", asker.as_str()));
+    let element =
+        common.open_element(xml, "partyLeft", Some(party)).with_attribute(("askerId", asker.as_str()));
     element.write_inner_content(|xml| {
         let code = code.map(|code| [("code", code)]);
         text_element(xml, "reason", code.as_ref().map_or(&[], |code| code.as_slice()), text)
@@ -263,18 +264,18 @@ fn party_left(
 fn text_element(xml: &mut Out<'_>, name: &str, attributes: &[(&str, &str)], text: &str) -> io::Result<()> {
     let mut element = xml.create_element(name);
     for (key, value) in attributes {
-        element = element.with_attribute((*key, clean(value).as_ref()));
+        element = element.with_attribute((*key, replace_invalid_chars(value).as_ref()));
     }
     // The escape keeps a carriage return, which every parser would otherwise turn into a line feed.
-    element.write_text_content(BytesText::new(&clean(&holdfast_mail::credentials::without_stored_links(
-        text,
-    ))))?;
+    element.write_text_content(BytesText::new(&replace_invalid_chars(
+        &holdfast_mail::credentials::without_stored_links(text),
+    )))?;
     Ok(())
 }
 
 /// Replaces characters that XML 1.0 forbids. Inputs have no control characters, but may have U+FFFE or
 /// U+FFFF.
-fn clean(text: &str) -> Cow<'_, str> {
+fn replace_invalid_chars(text: &str) -> Cow<'_, str> {
     let held =
         |c: char| matches!(c, '\t' | '\n' | '\r') || (c >= ' ' && !matches!(c, '\u{fffe}' | '\u{ffff}'));
     if text.chars().all(held) {

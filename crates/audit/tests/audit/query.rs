@@ -2,21 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_audit::{Class, Cursor, Event, Filter, Outcome, SCANNED_PARTITIONS, SCANNED_ROWS, query};
+use holdfast_audit::{
+    Class, Cursor, Event, Filter, Outcome, SCANNED_PARTITIONS_MAX, SCANNED_ROWS_MAX, query,
+};
 use holdfast_base::types::Time;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 
-use crate::support::{DAY, HOUR, MARCH, Node, session};
+use crate::support::{DAY, HOUR, MARCH_1_MS, Node, session};
 
 const ACTORS: [&str; 3] = ["agent:ann", "agent:ben", "key:ann"];
 const ACTIONS: [&str; 2] = ["sign_in", "record_read"];
 
-/// Times near the ends of hours, days and months.
-fn time() -> impl Strategy<Value = u64> {
+fn boundary_times() -> impl Strategy<Value = u64> {
     let days = prop::sample::select(vec![0, 1, 30, 31, 61, 400]);
     (days, 0..3_u64, 0..3_u64)
-        .prop_map(|(days, hours, millis)| MARCH + days * DAY + hours * HOUR + millis - 1)
+        .prop_map(|(days, hours, millis)| MARCH_1_MS + days * DAY + hours * HOUR + millis - 1)
 }
 
 proptest! {
@@ -24,8 +25,8 @@ proptest! {
 
     #[test]
     fn the_pages_hold_exactly_the_matches_newest_first(
-        recorded in prop::collection::vec((time(), any::<bool>(), 0..3_usize, 0..2_usize, 0..3_u8), 0..60),
-        (from, to) in (prop::option::of(time()), prop::option::of(time())),
+        recorded in prop::collection::vec((boundary_times(), any::<bool>(), 0..3_usize, 0..2_usize, 0..3_u8), 0..60),
+        (from, to) in (prop::option::of(boundary_times()), prop::option::of(boundary_times())),
         (actor, action, object) in (prop::option::of(0..3_usize), prop::option::of(0..2_usize), prop::option::of(0..3_u8)),
         limit in 1..20_usize,
     ) {
@@ -45,7 +46,7 @@ proptest! {
                 node.log.record(if *is_change { Class::Change } else { Class::Access }, &event, Outcome::Done);
             }
             node.log.flush().await.unwrap();
-            node.find(&filter, limit).await
+            node.query_all(&filter, limit).await
         });
         let matches = recorded.iter().enumerate().filter(|(_, (at, _, who, what, whom))| {
             (from.unwrap_or(0)..to.unwrap_or(u64::MAX)).contains(at)
@@ -68,9 +69,9 @@ async fn names_match_without_prefix_or_case_and_ids_also_in_the_detail() {
         &Event::new("key:ops", "agent_sign_out").object("agent:ann"),
         Outcome::Done,
     );
-    node.tick().await;
+    node.wait_for_flush().await;
     let actions = async |filter: Filter| -> Vec<String> {
-        node.find(&filter, 10).await.into_iter().map(|entry| entry.action).collect()
+        node.query_all(&filter, 10).await.into_iter().map(|entry| entry.action).collect()
     };
     let object = |text: String| Filter { object: Some(text), ..Filter::default() };
     assert_eq!(actions(Filter { actor: Some("ANN".into()), ..Filter::default() }).await, ["contact_merge"]);
@@ -82,22 +83,22 @@ async fn names_match_without_prefix_or_case_and_ids_also_in_the_detail() {
 #[tokio::test(start_paused = true)]
 async fn one_page_scans_a_bounded_number_of_rows_and_partitions() {
     let rare = Filter { action: Some("rare".into()), ..Filter::default() };
-    for (entries, step) in [(SCANNED_ROWS as u64 + 10, 1), (3 * SCANNED_PARTITIONS as u64, HOUR)] {
+    for (entries, step) in [(SCANNED_ROWS_MAX as u64 + 10, 1), (3 * SCANNED_PARTITIONS_MAX as u64, HOUR)] {
         let node = Node::start();
         node.log.record(Class::Change, &Event::new("system", "rare"), Outcome::Done);
         for number in 1..=entries {
-            node.set_time(MARCH + number * step);
+            node.set_time(MARCH_1_MS + number * step);
             node.log.record(Class::Access, &Event::new("system", "common"), Outcome::Done);
         }
-        node.tick().await;
+        node.wait_for_flush().await;
         let first = query(&*node.store, &rare, None, 100).await.unwrap();
         assert!(first.entries.is_empty() && first.next.is_some());
         assert!(
             node.store.take_reads().iter().map(|slice| &slice.partition).collect::<BTreeSet<_>>().len()
-                <= SCANNED_PARTITIONS
+                <= SCANNED_PARTITIONS_MAX
         );
         assert_eq!(first.next, Cursor::parse(&first.next.unwrap().to_string()));
-        assert_eq!(node.find(&rare, 100).await.len(), 1);
+        assert_eq!(node.query_all(&rare, 100).await.len(), 1);
     }
 }
 
@@ -105,10 +106,10 @@ async fn one_page_scans_a_bounded_number_of_rows_and_partitions() {
 async fn extreme_bounds_and_cursors_are_harmless() {
     let node = Node::start();
     node.log.record(Class::Change, &Event::new("system", "one"), Outcome::Done);
-    node.tick().await;
+    node.wait_for_flush().await;
     let far = Some(Time(u64::MAX));
-    assert_eq!(node.find(&Filter { to: far, ..Filter::default() }, 10).await.len(), 1);
-    assert_eq!(node.find(&Filter { from: far, ..Filter::default() }, 10).await.len(), 0);
+    assert_eq!(node.query_all(&Filter { to: far, ..Filter::default() }, 10).await.len(), 1);
+    assert_eq!(node.query_all(&Filter { from: far, ..Filter::default() }, 10).await.len(), 0);
     for (digit, count) in [("f", 1), ("0", 0)] {
         let page =
             query(&*node.store, &Filter::default(), Cursor::parse(&digit.repeat(32)), 10).await.unwrap();

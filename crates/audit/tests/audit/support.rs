@@ -7,29 +7,29 @@ use std::time::Duration;
 use holdfast_audit::{AuditLog, Entry, Filter, query};
 use holdfast_base::types::{SessionId, Time};
 use holdfast_runtime::Runtime;
-use holdfast_runtime::paused::Clock;
-use holdfast_store::rows::doubles::{FaultyRows, Memory};
+use holdfast_runtime::paused::PausedClock;
+use holdfast_store::rows::doubles::{FaultyRows, MemoryRows};
 use holdfast_store::rows::{Mutation, Table};
 
 pub const HOUR: u64 = 3_600_000;
 pub const DAY: u64 = 24 * HOUR;
 /// 2026-03-01, 00:00 UTC.
-pub const MARCH: u64 = 1_772_323_200_000;
+pub const MARCH_1_MS: u64 = 1_772_323_200_000;
 
 pub fn session(number: u8) -> SessionId {
     SessionId([number; 16])
 }
 
 pub struct Node {
-    pub store: Arc<FaultyRows<Memory>>,
-    pub clock: Arc<Clock>,
+    pub store: Arc<FaultyRows<MemoryRows>>,
+    pub clock: Arc<PausedClock>,
     pub log: AuditLog,
 }
 
 impl Node {
     pub fn start() -> Self {
-        let store = Arc::new(FaultyRows::new(Arc::<Memory>::default()));
-        let clock = Clock::fixed(Time(MARCH));
+        let store = Arc::new(FaultyRows::new(Arc::<MemoryRows>::default()));
+        let clock = PausedClock::fixed(Time(MARCH_1_MS));
         let log = AuditLog::start(store.clone(), clock.clone(), "n1");
         Self { store, clock, log }
     }
@@ -42,13 +42,11 @@ impl Node {
         self.store.inner.table(Table::Audit).len()
     }
 
-    /// Lets the background task flush once.
-    pub async fn tick(&self) {
+    pub async fn wait_for_flush(&self) {
         self.clock.sleep(Duration::from_millis(1_100)).await;
     }
 
-    /// The stored entries of all pages.
-    pub async fn find(&self, filter: &Filter, limit: usize) -> Vec<Entry> {
+    pub async fn query_all(&self, filter: &Filter, limit: usize) -> Vec<Entry> {
         let mut entries = Vec::new();
         let mut cursor = None;
         loop {
@@ -64,7 +62,7 @@ impl Node {
     }
 
     pub async fn all(&self) -> Vec<Entry> {
-        self.find(&Filter::default(), 1_000).await
+        self.query_all(&Filter::default(), 1_000).await
     }
 }
 

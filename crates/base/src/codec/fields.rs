@@ -14,21 +14,19 @@ pub enum DecodeError {
     /// Not even a version byte.
     #[error("the row is empty")]
     Empty,
-    /// A version of a newer release.
     #[error("the row has version {0}, which this release cannot read")]
-    Version(u8),
+    NewerVersion(u8),
     /// A kind or code of a newer release.
     #[error("field {field} has the unknown value {value}")]
     Unknown { field: u64, value: u64 },
-    /// A required field is absent.
     #[error("field {0} is missing")]
-    Missing(u64),
+    MissingField(u64),
     /// A field has the wrong type or is out of range.
     #[error("field {0} is malformed")]
     Malformed(u64),
     /// Not a map with integer keys.
     #[error("the row is malformed")]
-    Row,
+    NotARow,
 }
 
 /// The result of decoding.
@@ -139,12 +137,12 @@ impl<'b, F> Fields<'b, F> {
         match bytes.split_first() {
             None => Err(DecodeError::Empty),
             Some((first, row)) if *first == version => Self::parse(row),
-            Some((first, _)) => Err(DecodeError::Version(*first)),
+            Some((first, _)) => Err(DecodeError::NewerVersion(*first)),
         }
     }
 
     fn parse(row: &'b [u8]) -> Decoded<Self> {
-        Self::parse_map(row).map_err(|_| DecodeError::Row)
+        Self::parse_map(row).map_err(|_| DecodeError::NotARow)
     }
 
     fn parse_map(row: &'b [u8]) -> Result<Self, decode::Error> {
@@ -167,7 +165,7 @@ impl<'b, F> Fields<'b, F> {
 
     fn raw(&self, key: u64) -> Decoded<&'b [u8]> {
         let found = self.fields.iter().find(|(field, _)| *field == key);
-        found.map(|(_, value)| *value).ok_or(DecodeError::Missing(key))
+        found.map(|(_, value)| *value).ok_or(DecodeError::MissingField(key))
     }
 
     /// Reads one required CBOR value.

@@ -7,9 +7,7 @@ use parking_lot::Mutex;
 
 use super::{Decoded, Field, Fields, Peer, Writer};
 
-/// Maximum number of distinct texts.
 pub(super) const TEXTS_MAX: usize = 1_024;
-/// Maximum bytes of one text.
 pub(super) const TEXT_BYTES_MAX: usize = 256;
 
 static INTERNER: Interner = Interner::new();

@@ -89,10 +89,8 @@ pub trait Field<F>: Sized {
     /// The number of consecutive keys that it may use.
     const WIDTH: u64 = 1;
 
-    /// Writes the value.
     fn put(&self, row: &mut Writer<'_, F>, key: u64);
 
-    /// Reads the value.
     fn get(row: &Fields<'_, F>, key: u64) -> Decoded<Self>;
 
     /// Reads the value if it is present. Override this if a value may be written without its first key.
@@ -111,10 +109,8 @@ pub trait Row<F>: Sized {
     /// Every key that it may use.
     const KEYS: Keys;
 
-    /// Writes the fields.
     fn write(&self, row: &mut Writer<'_, F>);
 
-    /// Reads the fields.
     fn read(row: &Fields<'_, F>) -> Decoded<Self>;
 
     /// The lowest storage level at which this value may be stored; 0 for any.
@@ -128,13 +124,11 @@ pub trait Kinds<F> {
     /// The number and name of every variant.
     const KINDS: &'static [(u64, &'static str)];
 
-    /// The number of this variant.
     fn kind(&self) -> u64;
 
     /// Writes this variant's fields without its kind.
     fn write_fields(&self, row: &mut Writer<'_, F>);
 
-    /// Whether a variant has this number.
     #[must_use]
     fn has_kind(kind: u64) -> bool {
         Self::KINDS.iter().any(|(known, _)| *known == kind)

@@ -60,7 +60,7 @@ fn variants_are_written_in_declaration_order_and_structs_in_key_order() {
 fn unknown_numbers_and_missing_fields_are_errors() {
     assert_eq!(decode(&[1, 0xbf, 1, 9, 0xff]), Err(DecodeError::Unknown { field: 1, value: 9 }));
     assert_eq!(decode(&[1, 0xbf, 1, 1, 5, 9, 0xff]), Err(DecodeError::Unknown { field: 5, value: 9 }));
-    assert_eq!(decode(&[1, 0xbf, 1, 2, 0xff]), Err(DecodeError::Missing(6)));
+    assert_eq!(decode(&[1, 0xbf, 1, 2, 0xff]), Err(DecodeError::MissingField(6)));
     assert_eq!(decode(&[1, 0xbf, 1, 2, 6, 0, 0xff]), Err(DecodeError::Malformed(6)));
 }
 

@@ -1,7 +1,7 @@
 //! Limits of masking.
 
 /// The owner keeps the unmasked text of this many messages per conversation in memory, for staff to view.
-pub const ORIGINALS: usize = 32;
+pub const UNMASKED_MESSAGES_MAX: usize = 32;
 /// Milliseconds for which staff can see the unmasked text.
 pub const UNMASKED_VISIBLE_MS: u64 = 900_000;
 /// Maximum bytes of a custom masking pattern.

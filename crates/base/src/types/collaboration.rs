@@ -19,8 +19,7 @@ pub enum Via {
     #[default]
     #[row(0)] Offer,
     #[row(1)] Pull,
-    /// By a warm transfer.
-    #[row(2)] Warm,
+    #[row(2)] WarmTransfer,
     /// As a conference participant, when the assigned agent left.
     #[row(3)] Promoted,
 }

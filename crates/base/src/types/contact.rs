@@ -47,7 +47,7 @@ impl<F> Field<F> for ContactId {
 
 /// The contact's newest earlier conversation that a human agent served in the same unit.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Previous {
+pub struct PreviousSession {
     #[row(1)]
     pub session: SessionId,
     #[row(2)]
@@ -56,18 +56,18 @@ pub struct Previous {
     pub at: Time,
 }
 
-impl Previous {
+impl PreviousSession {
     /// The `session` of a conversation that only routing may know of.
     pub const WITHHELD: SessionId = SessionId([0; 16]);
 }
 
 /// The part of a contact that one conversation's flow may see.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Disclosure {
+pub struct DisclosedContact {
     #[row(1)]
-    pub previous: Option<Previous>,
+    pub previous: Option<PreviousSession>,
     #[row(2)]
     pub tags: Vec<String>,
 }
 
-not_redacted!(ContactId, Previous);
+not_redacted!(ContactId, PreviousSession);

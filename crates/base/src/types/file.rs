@@ -4,36 +4,35 @@
 use std::fmt;
 
 /// Only an upload may create an id with this prefix.
-const PREFIX: &str = "here-";
+const UPLOAD_PREFIX: &str = "here-";
 
 /// The id of an uploaded file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FileId {
     /// Random for each upload, including a retry.
     pub key: u128,
-    /// SHA-256 of the bytes.
     pub sha256: [u8; 32],
     /// Whether a virus scanner checked the file and found nothing.
-    pub scanned: bool,
+    pub is_scanned: bool,
 }
 
 impl FileId {
     /// Whether a text has the prefix of such an id.
     #[must_use]
-    pub fn is_claimed(text: &str) -> bool {
-        text.trim_start().starts_with(PREFIX)
+    pub fn has_upload_prefix(text: &str) -> bool {
+        text.trim_start().starts_with(UPLOAD_PREFIX)
     }
 
     /// The SHA-256 in hexadecimal.
     #[must_use]
-    pub fn hash(&self) -> String {
+    pub fn sha256_hex(&self) -> String {
         hex::encode(self.sha256)
     }
 
     /// Parses the output of `Display`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let mut parts = text.strip_prefix(PREFIX)?.split('-');
+        let mut parts = text.strip_prefix(UPLOAD_PREFIX)?.split('-');
         let key = parts.next()?;
         let hash = parts.next()?;
         let scanned = parts.next()?;
@@ -50,14 +49,14 @@ impl FileId {
             "unscanned" => false,
             _ => return None,
         };
-        Some(Self { key: u128::from_str_radix(key, 16).ok()?, sha256, scanned })
+        Some(Self { key: u128::from_str_radix(key, 16).ok()?, sha256, is_scanned: scanned })
     }
 }
 
 impl fmt::Display for FileId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{PREFIX}{:032x}-{}", self.key, self.hash())?;
-        f.write_str(if self.scanned { "-scanned" } else { "-unscanned" })
+        write!(f, "{UPLOAD_PREFIX}{:032x}-{}", self.key, self.sha256_hex())?;
+        f.write_str(if self.is_scanned { "-scanned" } else { "-unscanned" })
     }
 }
 
@@ -68,14 +67,14 @@ mod tests {
     #[test]
     fn an_id_round_trips_and_malformed_ones_are_rejected() {
         for scanned in [true, false] {
-            let id = FileId { key: 7 << 100, sha256: [0xa9; 32], scanned };
+            let id = FileId { key: 7 << 100, sha256: [0xa9; 32], is_scanned: scanned };
             let text = id.to_string();
             assert_eq!(FileId::parse(&text), Some(id));
-            assert!(FileId::is_claimed(&text));
+            assert!(FileId::has_upload_prefix(&text));
             for wrong in [&text[1..], &text[..text.len() - 1], &format!("{text}-"), &text.to_uppercase()] {
                 assert_eq!(FileId::parse(wrong), None, "{wrong}");
             }
         }
-        assert!(!FileId::is_claimed("https://files.example.com/here-1"));
+        assert!(!FileId::has_upload_prefix("https://files.example.com/here-1"));
     }
 }

@@ -12,8 +12,8 @@ mod workbin;
 use std::fmt;
 
 pub use collaboration::{ConsultMode, Via};
-pub use contact::{ContactId, Disclosure, Previous};
-pub use reservation::{Alert, InboxAlert, Invitation, Purpose, Terms};
+pub use contact::{ContactId, DisclosedContact, PreviousSession};
+pub use reservation::{Alert, InboxAlert, Invitation, ReservationPurpose, ReservationTerms};
 pub use workbin::{WorkbinEntry, WorkbinId};
 
 use crate::codec::Row;
@@ -31,7 +31,7 @@ impl Time {
 
     /// This time shifted forward or back by `millis`, saturating.
     #[must_use]
-    pub const fn moved(self, millis: i64) -> Self {
+    pub const fn shifted(self, millis: i64) -> Self {
         Self(self.0.saturating_add_signed(millis))
     }
 
@@ -141,11 +141,9 @@ impl ReservationId {
 /// Who may see an event or a party. Promise P7 depends on this alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Audience {
-    /// Everyone in the session.
     All,
     /// Agents and supervisors (coaching, consult); flow, bots and system too.
     Staff,
-    /// Supervisors only.
     Supervisors,
     /// One party and its sender: a direct message.
     Only(PartyId),
@@ -162,7 +160,6 @@ pub enum Role {
     /// Monitors, coaches or takes over.
     #[row(2)] Supervisor,
     #[row(3)] Bot,
-    /// The service's flow.
     #[row(4)] Flow,
     /// Holdfast itself, or an integration.
     #[row(5)] System,
@@ -172,7 +169,6 @@ pub enum Role {
 /// `holdfast_shard_api::place`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum JournalId {
-    /// A conversation.
     Session(SessionId),
     /// An agent's working day, counted from 1. Each finished day is a separate record.
     Agent(AgentId, u32),

@@ -1,33 +1,33 @@
 //! What sessions, agents' journals and the matchmaker tell each other about a reservation of capacity.
 
-use super::routing::Reasons;
+use super::routing::MatchReasons;
 use super::{ReservationId, Seq, Time};
 use crate::codec::{Row, not_redacted};
 
 /// How much capacity a reservation takes, and why. The default is an offer of weight 1, which is the only
 /// kind below storage level 3.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Terms {
+pub struct ReservationTerms {
     /// Only a consult may have weight 0.
     #[row(1)]
     pub weight: u32,
     #[row(2, default)]
-    pub purpose: Purpose,
+    pub purpose: ReservationPurpose,
     /// Why the matchmaker chose the agent. Kept only while the offer is open.
     #[row(3)]
-    pub reasons: Option<Box<Reasons>>,
+    pub reasons: Option<Box<MatchReasons>>,
 }
 
-impl Default for Terms {
+impl Default for ReservationTerms {
     fn default() -> Self {
-        Self::new(1, Purpose::Offer)
+        Self::new(1, ReservationPurpose::Offer)
     }
 }
 
-impl Terms {
+impl ReservationTerms {
     /// Terms without reasons.
     #[must_use]
-    pub const fn new(weight: u32, purpose: Purpose) -> Self {
+    pub const fn new(weight: u32, purpose: ReservationPurpose) -> Self {
         Self { weight, purpose, reasons: None }
     }
 }
@@ -36,7 +36,7 @@ impl Terms {
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Row)]
 #[row(tag = 1)]
-pub enum Purpose {
+pub enum ReservationPurpose {
     /// The conversation itself, as routed by the matchmaker.
     #[default]
     #[row(1)] Offer,
@@ -55,14 +55,12 @@ pub struct Invitation {
     /// The conversation's queue, which the offer shows. The colleague need not serve it.
     #[peer(2)]
     pub queue: String,
-    /// When the offer expires.
     #[peer(3)]
     pub deadline: Time,
     #[peer(4)]
     pub weight: u32,
-    /// The event that requested the consult.
     #[peer(5)]
-    pub consult: Seq,
+    pub consult_seq: Seq,
 }
 
 /// A customer's message woke a conversation in an agent's personal workbin.
@@ -73,7 +71,7 @@ pub struct Alert {
     pub seq: Seq,
     /// When the conversation is routed, unless the agent resumes it.
     #[peer(2)]
-    pub until: Time,
+    pub route_at: Time,
     /// Set for an alert of the inbox, after which nothing is routed.
     #[peer(130)]
     pub inbox: Option<InboxAlert>,
@@ -87,4 +85,4 @@ pub enum InboxAlert {
     #[peer(1)] Mention,
 }
 
-not_redacted!(Terms, Alert);
+not_redacted!(ReservationTerms, Alert);

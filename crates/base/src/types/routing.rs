@@ -16,7 +16,7 @@ pub struct Requirements {
     #[row(1)]
     pub weight: u32,
     #[row(2)]
-    pub prefer: Option<Preference>,
+    pub prefer: Option<AgentPreference>,
     /// In the order in which they open. Empty means one tier: the request's queue, without skills.
     #[row(3)]
     pub tiers: Vec<Tier>,
@@ -43,12 +43,12 @@ impl Default for Requirements {
 
 /// An agent who alone is offered the conversation at first, regardless of skills.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Preference {
+pub struct AgentPreference {
     #[row(1)]
     pub agent: AgentId,
     /// Counted from the start of the wait.
     #[row(2)]
-    pub duration: u64,
+    pub duration_ms: u64,
 }
 
 /// The agents of one queue who have certain skill levels. A tier that has opened stays open.
@@ -56,25 +56,23 @@ pub struct Preference {
 pub struct Tier {
     /// When it opens, counted from the start of the wait.
     #[row(1)]
-    pub after: u64,
+    pub opens_after_ms: u64,
     #[row(2)]
     pub queue: String,
-    /// The minimum levels.
     #[row(3)]
-    pub skills: Skills,
+    pub min_skills: Skills,
 }
 
 /// Identifies a routing request: a conversation's own, or that of one of its consults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct RequestId {
+pub struct RoutingRequestId {
     pub session: SessionId,
-    /// The event that requested the consult.
-    pub consult: Option<Seq>,
+    pub consult_seq: Option<Seq>,
 }
 
-impl From<SessionId> for RequestId {
+impl From<SessionId> for RoutingRequestId {
     fn from(session: SessionId) -> Self {
-        Self { session, consult: None }
+        Self { session, consult_seq: None }
     }
 }
 
@@ -88,21 +86,21 @@ pub struct RoutingRequest {
     pub priority: i32,
     /// When the customer started waiting. Earlier is served first.
     #[peer(3)]
-    pub since: Time,
+    pub waiting_since: Time,
     /// Gets the first offer while signed in, and is waited for as long as an offer lasts.
     /// [`Requirements::prefer`] overrides it.
     #[peer(4)]
-    pub prefer: Option<AgentId>,
+    pub preferred_agent: Option<AgentId>,
     /// Agents who just declined or missed an offer. They are asked last but not excluded, or a lone agent
     /// would never be asked again.
     #[peer(5)]
-    pub avoid: Vec<AgentId>,
+    pub avoided_agents: Vec<AgentId>,
     /// Used only if the queue is not configured.
     #[peer(6)]
-    pub offer_timeout: u64,
+    pub offer_timeout_ms: u64,
     /// The event that requested a consult; `None` for the conversation's own request.
     #[peer(160)]
-    pub consult: Option<Seq>,
+    pub consult_seq: Option<Seq>,
     /// The unit that the agent must belong to; `None` for any.
     #[peer(161)]
     pub unit: Option<String>,
@@ -113,17 +111,17 @@ pub struct RoutingRequest {
     pub queued_at: Option<Time>,
     /// Agents who are never asked, such as those who are already in the conversation.
     #[peer(164)]
-    pub exclude: Vec<AgentId>,
+    pub excluded_agents: Vec<AgentId>,
     /// A left message or an email, which may wait overnight. It does not affect matching.
     #[peer(165)]
-    pub is_message: bool,
+    pub is_offline_message: bool,
 }
 
 impl RoutingRequest {
     /// Converts its times to a clock that is `millis` ahead.
-    pub fn shift(&mut self, millis: i64) {
-        self.since = self.since.moved(millis);
-        self.queued_at = self.queued_at.map(|at| at.moved(millis));
+    pub fn shift_times(&mut self, millis: i64) {
+        self.waiting_since = self.waiting_since.shifted(millis);
+        self.queued_at = self.queued_at.map(|at| at.shifted(millis));
     }
 }
 
@@ -133,7 +131,7 @@ pub struct Availability {
     pub queues: Vec<String>,
     pub ready: bool,
     /// Unreserved capacity; 0 while the agent is not ready or in a cooldown.
-    pub free: u32,
+    pub free_capacity: u32,
     /// How many more consults of weight 0 the agent may take.
     pub free_consults: u32,
     /// When the agent last became ready, or was assigned or finished work.
@@ -145,51 +143,47 @@ pub struct Availability {
 
 /// Why the matchmaker chose an agent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
-pub struct Reasons {
+pub struct MatchReasons {
     /// The first open tier that the agent met, counted from 1; 0 for the preferred agent.
     #[row(1)]
     pub tier: u32,
-    /// The number of conversations that were ahead in the queue.
     #[row(2)]
-    pub ahead: u32,
+    pub sessions_ahead: u32,
     /// The number of eligible agents, including the chosen one.
     #[row(3)]
-    pub eligible: u32,
+    pub eligible_agents: u32,
     /// How long ago the agent last became ready, or was assigned or finished work.
     #[row(4)]
-    pub idle: u64,
-    /// The agent's levels in the required skills.
+    pub idle_ms: u64,
     #[row(5)]
-    pub levels: Skills,
+    pub skill_levels: Skills,
     /// Who would have been chosen otherwise.
     #[row(6)]
     pub runner_up: Option<AgentId>,
     /// Up to 8 agents whose turn came earlier: those without work first, then by idle time.
     #[row(7)]
-    pub skipped: Vec<Skipped>,
+    pub skipped: Vec<SkippedCandidate>,
 }
 
 /// An agent who was not chosen.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Skipped {
+pub struct SkippedCandidate {
     #[row(1)]
     pub agent: AgentId,
     #[row(2)]
-    pub cause: Cause,
+    pub cause: NoOfferCause,
 }
 
 /// Why an agent is not offered a conversation. Of several causes, the first in this order is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
-pub enum Cause {
-    /// The agent does not belong to the conversation's unit.
+pub enum NoOfferCause {
     #[row(0)]
     OtherUnit,
     /// The agent is already in the conversation, or is a bot and cannot be consulted.
     #[row(1)]
     Participant,
-    /// A skill is missing, or its level is too low.
     #[row(2)]
-    Skills,
+    LacksSkills,
     #[row(3)]
     NotReady,
     /// The agent's free capacity is less than the weight.
@@ -214,7 +208,7 @@ pub enum Cause {
 
 /// A conversation's queue position and estimated wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub struct Estimate {
+pub struct WaitEstimate {
     /// Counted from 1.
     #[peer(1)]
     pub position: u32,
@@ -224,4 +218,4 @@ pub struct Estimate {
 }
 
 // They hold configured names only.
-not_redacted!(Requirements, Preference, Tier, Reasons);
+not_redacted!(Requirements, AgentPreference, Tier, MatchReasons);

@@ -1,25 +1,25 @@
 //! The names of the configuration entries that `holdfast drill` adds for its test conversations.
 
 /// A drill's unit, queue and service.
-pub const DRILL: &str = "drill";
+pub const DRILL_NAME: &str = "drill";
 /// Starts the names of the agents that a drill adds, and whose password it replaces.
-pub const DRILL_AGENT: &str = "holdfast-drill";
+pub const DRILL_AGENT_PREFIX: &str = "holdfast-drill";
 /// The continuous canary's unit, queue, flow and service. No account or key may have that unit.
-pub const CANARY: &str = "holdfast-canary";
+pub const CANARY_NAME: &str = "holdfast-canary";
 
 /// Whether a unit, queue or service of this name is for test conversations. Choices and defaults omit it.
 #[must_use]
-pub fn is_name(name: &str) -> bool {
-    name == DRILL || name == CANARY
+pub fn is_test_name(name: &str) -> bool {
+    name == DRILL_NAME || name == CANARY_NAME
 }
 
 /// Whether `holdfast drill` adds this entry when it is missing.
 #[must_use]
-pub fn is_entry(section: &str, name: &str) -> bool {
+pub fn is_drill_entry(section: &str, name: &str) -> bool {
     match section {
-        "unit" | "queue" | "service" => is_name(name),
-        "flow" => name == CANARY,
-        "agent" => matches!(name.strip_prefix(DRILL_AGENT), Some("-1" | "-2" | "-3" | "-4")),
+        "unit" | "queue" | "service" => is_test_name(name),
+        "flow" => name == CANARY_NAME,
+        "agent" => matches!(name.strip_prefix(DRILL_AGENT_PREFIX), Some("-1" | "-2" | "-3" | "-4")),
         _ => false,
     }
 }

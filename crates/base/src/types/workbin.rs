@@ -10,7 +10,6 @@ const PERSONAL: &str = "agent:";
 /// A workbin. Its text form is `agent:NAME` or the name of a group workbin.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum WorkbinId {
-    /// An agent's personal workbin.
     Agent(AgentId),
     /// A workbin of the configuration.
     Group(String),
@@ -58,7 +57,7 @@ pub struct WorkbinEntry {
     pub seq: Seq,
     /// Whether the customer has written since the conversation was parked.
     #[row(4)]
-    pub unread: bool,
+    pub is_unread: bool,
 }
 
 not_redacted!(WorkbinId, WorkbinEntry);

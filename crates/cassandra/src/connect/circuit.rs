@@ -7,12 +7,9 @@ use holdfast_base::limits;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Circuit {
     open: bool,
-    /// Consecutive failures.
-    faults: u32,
-    /// The time of the first of those failures.
-    since: u64,
-    /// The time of the last response.
-    last_response: u64,
+    consecutive_failures: u32,
+    first_failure_at: u64,
+    last_response_at: u64,
 }
 
 impl Circuit {
@@ -20,29 +17,28 @@ impl Circuit {
         self.open
     }
 
-    /// Milliseconds since the last response.
-    pub(crate) fn silent(&self, now: u64) -> u64 {
-        now.saturating_sub(self.last_response)
+    pub(crate) fn silence_ms(&self, now: u64) -> u64 {
+        now.saturating_sub(self.last_response_at)
     }
 
     /// Records a response, which shows that a quorum is available. Returns true if that closes the circuit.
-    pub(crate) fn answered(&mut self, now: u64) -> bool {
+    pub(crate) fn record_response(&mut self, now: u64) -> bool {
         let closes = self.open;
-        *self = Self { open: false, faults: 0, since: 0, last_response: now };
+        *self = Self { open: false, consecutive_failures: 0, first_failure_at: 0, last_response_at: now };
         closes
     }
 
     /// Records a failure that suggests a missing quorum. Returns true if that opens the circuit, which
     /// requires both enough failures and enough time: one dead server also causes a burst of failures, but
     /// successes soon follow.
-    pub(crate) fn failed(&mut self, now: u64) -> bool {
-        if self.faults == 0 {
-            self.since = now;
+    pub(crate) fn record_failure(&mut self, now: u64) -> bool {
+        if self.consecutive_failures == 0 {
+            self.first_failure_at = now;
         }
-        self.faults = self.faults.saturating_add(1);
+        self.consecutive_failures = self.consecutive_failures.saturating_add(1);
         let opens = !self.open
-            && self.faults >= limits::CASSANDRA_CIRCUIT_FAULTS
-            && now.saturating_sub(self.since) >= limits::CASSANDRA_CIRCUIT_MS;
+            && self.consecutive_failures >= limits::CASSANDRA_CIRCUIT_FAULTS
+            && now.saturating_sub(self.first_failure_at) >= limits::CASSANDRA_CIRCUIT_OPEN_AFTER_MS;
         self.open |= opens;
         opens
     }

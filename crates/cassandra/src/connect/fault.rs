@@ -21,7 +21,7 @@ fn of_attempt(error: &RequestAttemptError) -> Fault {
             DbError::WriteTimeout { .. } | DbError::ReadTimeout { .. } => Fault::Timeout,
             DbError::Unavailable { .. } | DbError::IsBootstrapping => Fault::Unavailable,
             DbError::Overloaded | DbError::RateLimitReached { .. } => Fault::Overloaded,
-            DbError::ReadFailure { .. } | DbError::WriteFailure { .. } => Fault::Failure,
+            DbError::ReadFailure { .. } | DbError::WriteFailure { .. } => Fault::ReplicaFailure,
             _ => Fault::Other,
         },
         _ => Fault::Other,

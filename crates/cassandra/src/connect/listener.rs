@@ -13,32 +13,31 @@ use tokio::time::Instant;
 
 use crate::stats::Stats;
 
-/// How many of the latest requests are remembered.
-const REQUESTS: usize = 4_096;
+const TRACKED_REQUESTS_MAX: usize = 4_096;
 /// The id of every attempt that is not speculative. A speculative attempt has the id of its request.
-const ORDINARY: AttemptId = AttemptId(REQUESTS);
+const NON_SPECULATIVE_ATTEMPT: AttemptId = AttemptId(TRACKED_REQUESTS_MAX);
 
 /// Counts speculative executions, and reports the servers that they overtake.
 #[derive(Debug)]
-pub struct Listener {
+pub struct SpeculationListener {
     stats: Arc<Stats>,
     started: AtomicUsize,
     /// The server of the ordinary attempt, by request id.
     first_servers: Box<[Mutex<Option<SocketAddr>>]>,
 }
 
-impl Listener {
+impl SpeculationListener {
     /// A listener that records in `stats`.
     #[must_use]
     pub fn new(stats: Arc<Stats>) -> Self {
-        let first_servers = (0..REQUESTS).map(|_| Mutex::default()).collect();
+        let first_servers = (0..TRACKED_REQUESTS_MAX).map(|_| Mutex::default()).collect();
         Self { stats, started: AtomicUsize::new(0), first_servers }
     }
 }
 
-impl HistoryListener for Listener {
+impl HistoryListener for SpeculationListener {
     fn log_request_start(&self) -> RequestId {
-        RequestId(self.started.fetch_add(1, Relaxed) % REQUESTS)
+        RequestId(self.started.fetch_add(1, Relaxed) % TRACKED_REQUESTS_MAX)
     }
 
     fn log_request_success(&self, _: RequestId) {}
@@ -46,7 +45,7 @@ impl HistoryListener for Listener {
     fn log_request_error(&self, _: RequestId, _: &RequestError) {}
 
     fn log_new_speculative_fiber(&self, _: RequestId) -> SpeculativeId {
-        self.stats.speculated.fetch_add(1, Relaxed);
+        self.stats.speculative_requests.fetch_add(1, Relaxed);
         SpeculativeId(0)
     }
 
@@ -60,7 +59,7 @@ impl HistoryListener for Listener {
             return AttemptId(request.0);
         }
         *self.first_servers[request.0].lock() = Some(server);
-        ORDINARY
+        NON_SPECULATIVE_ATTEMPT
     }
 
     fn log_attempt_success(&self, attempt: AttemptId) {

@@ -1,4 +1,4 @@
-//! Creates a driver session from [`Options`], in a single attempt. [`reconnect`] retries.
+//! Creates a driver session from [`InvalidOptions`], in a single attempt. [`reconnect`] retries.
 
 use std::num::NonZeroUsize;
 use std::sync::Arc;
@@ -28,9 +28,8 @@ pub(super) mod tls;
 /// Why a session could not be created.
 #[derive(Debug, thiserror::Error)]
 pub enum ConnectError {
-    /// The options are invalid.
     #[error("{0}")]
-    Options(String),
+    InvalidOptions(String),
     /// A TLS file is unreadable or invalid.
     #[error("{name}: {detail}")]
     Tls {
@@ -47,57 +46,53 @@ pub enum ConnectError {
         /// The driver's error.
         source: Box<NewSessionError>,
     },
-    /// The configured datacenter has no server.
     #[error("no Cassandra server is in datacenter `{wanted}`; the cluster has {found:?}")]
-    Datacenter {
+    EmptyDatacenter {
         /// The configured datacenter.
         wanted: String,
         /// The cluster's datacenters.
         found: Vec<String>,
     },
-    /// The schema does not match this release.
     #[error("{0}")]
-    Schema(String),
-    /// The session is open, but no quorum responds.
+    SchemaMismatch(String),
     #[error("connected, but no quorum responds: {0}")]
-    Silent(String),
+    NoQuorum(String),
 }
 
 /// The keepalive timeout of maintenance sessions. It leaves time to retry the request at another server.
-const UPKEEP_SILENCE: Duration = Duration::from_secs(10);
+const MAINTENANCE_KEEPALIVE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Opens a session for maintenance, such as schema changes, with a long timeout and no speculative execution.
 ///
 /// # Errors
 /// If the options are invalid, or no server responds.
-pub async fn upkeep(options: &Options) -> Result<Session, ConnectError> {
+pub async fn maintenance_session(options: &Options) -> Result<Session, ConnectError> {
     let options = Options {
-        request_timeout: Duration::from_millis(limits::CASSANDRA_UPKEEP_MS),
+        request_timeout: Duration::from_millis(limits::CASSANDRA_SCHEMA_CHANGE_MS),
         connections_per_node: 1,
         ..options.clone()
     };
     let stats = Arc::new(Stats::default());
-    let profile = profile(&options, &stats).speculative_execution_policy(None).build();
+    let profile = execution_profile(&options, &stats).speculative_execution_policy(None).build();
     // Use a long keepalive timeout to tolerate GC pauses, because there may be no other server to fail over
     // to.
-    session(&options, profile, UPKEEP_SILENCE).await
+    open_session(&options, profile, MAINTENANCE_KEEPALIVE_TIMEOUT).await
 }
 
-/// Opens the store's session, which records statistics.
-pub(super) async fn working(options: &Options, stats: &Arc<Stats>) -> Result<Session, ConnectError> {
+pub(super) async fn store_session(options: &Options, stats: &Arc<Stats>) -> Result<Session, ConnectError> {
     let silence = Duration::from_millis(limits::CASSANDRA_KEEPALIVE_MS);
-    session(options, profile(options, stats).build(), silence).await
+    open_session(options, execution_profile(options, stats).build(), silence).await
 }
 
 /// A connection is closed when a keepalive request gets no response within `silence`.
-async fn session(
+async fn open_session(
     options: &Options,
     profile: ExecutionProfile,
     silence: Duration,
 ) -> Result<Session, ConnectError> {
-    if !options.keyspace_is_plain() {
+    if !options.is_keyspace_unquoted() {
         let name = &options.keyspace;
-        return Err(ConnectError::Options(format!(
+        return Err(ConnectError::InvalidOptions(format!(
             "invalid keyspace name `{name}`: use at most 48 lowercase letters, digits and _, starting with \
              a letter"
         )));
@@ -107,7 +102,7 @@ async fn session(
         points: options.contact_points.join(", "),
         source: Box::new(source),
     })?;
-    has_datacenter(&session, &options.datacenter)?;
+    check_datacenter(&session, &options.datacenter)?;
     Ok(session)
 }
 
@@ -127,18 +122,19 @@ fn builder(options: &Options, profile: ExecutionProfile) -> Result<SessionBuilde
         builder = builder.user(&credentials.user, credentials.password.expose_secret());
     }
     if let Some(tls) = &options.tls {
-        builder = builder.tls_context(Some(tls::config(tls)?));
+        builder = builder.tls_context(Some(tls::client_config(tls)?));
     }
     Ok(builder)
 }
 
 /// The settings of every request. All use a quorum of the local datacenter.
-fn profile(
+fn execution_profile(
     options: &Options,
     stats: &Arc<Stats>,
 ) -> scylla::client::execution_profile::ExecutionProfileBuilder {
     let speculation = policy::Speculation::new(options.speculate_after, stats.clone());
-    let servers = slow_servers::SlowServersLast { policy: balancing(options, true), stats: stats.clone() };
+    let servers =
+        slow_servers::SlowServersLast { policy: balancing_policy(options, true), stats: stats.clone() };
     ExecutionProfile::builder()
         .consistency(Consistency::LocalQuorum)
         .serial_consistency(Some(SerialConsistency::LocalSerial))
@@ -150,7 +146,7 @@ fn profile(
 
 /// Prefers the replicas in the configured rack, then the other replicas, then the rest of the datacenter.
 /// Compare-and-set does not shuffle the replicas, which reduces Paxos contention.
-pub(super) fn balancing(options: &Options, shuffle: bool) -> Arc<dyn LoadBalancingPolicy> {
+pub(super) fn balancing_policy(options: &Options, shuffle: bool) -> Arc<dyn LoadBalancingPolicy> {
     let (builder, datacenter) = (DefaultPolicy::builder(), options.datacenter.clone());
     let builder = match options.rack.clone() {
         Some(rack) => builder.prefer_datacenter_and_rack(datacenter, rack),
@@ -160,7 +156,7 @@ pub(super) fn balancing(options: &Options, shuffle: bool) -> Arc<dyn LoadBalanci
 }
 
 /// Checks that the datacenter has a server. Otherwise the driver could not route any request.
-fn has_datacenter(session: &Session, wanted: &str) -> Result<(), ConnectError> {
+fn check_datacenter(session: &Session, wanted: &str) -> Result<(), ConnectError> {
     let state = session.get_cluster_state();
     let mut found: Vec<String> =
         state.get_nodes_info().iter().filter_map(|node| node.datacenter.clone()).collect();
@@ -169,5 +165,5 @@ fn has_datacenter(session: &Session, wanted: &str) -> Result<(), ConnectError> {
     if found.iter().any(|name| name == wanted) {
         return Ok(());
     }
-    Err(ConnectError::Datacenter { wanted: wanted.to_owned(), found })
+    Err(ConnectError::EmptyDatacenter { wanted: wanted.to_owned(), found })
 }

@@ -29,20 +29,19 @@ impl Retry {
 
 impl RetryPolicy for Retry {
     fn new_session(&self) -> Box<dyn RetrySession> {
-        Box::new(OneRequest { stats: self.stats.clone(), once: false })
+        Box::new(RetryState { stats: self.stats.clone(), has_retried: false })
     }
 }
 
-/// The retry state of one request.
-struct OneRequest {
+struct RetryState {
     stats: Arc<Stats>,
     /// Whether the single retry for an unavailable quorum or a read timeout has been used.
-    once: bool,
+    has_retried: bool,
 }
 
-impl RetrySession for OneRequest {
+impl RetrySession for RetryState {
     fn decide_should_retry(&mut self, info: RequestInfo<'_>) -> RetryDecision {
-        let decision = decide(info.error, info.is_idempotent, &mut self.once);
+        let decision = retry_decision(info.error, info.is_idempotent, &mut self.has_retried);
         if decision != RetryDecision::DontRetry {
             self.stats.retries.fetch_add(1, Relaxed);
         }
@@ -50,12 +49,16 @@ impl RetrySession for OneRequest {
     }
 
     fn reset(&mut self) {
-        self.once = false;
+        self.has_retried = false;
     }
 }
 
 /// Decides whether to retry. Retries are bounded, because a query plan lists each server once.
-pub(crate) fn decide(error: &RequestAttemptError, idempotent: bool, once: &mut bool) -> RetryDecision {
+pub(crate) fn retry_decision(
+    error: &RequestAttemptError,
+    idempotent: bool,
+    once: &mut bool,
+) -> RetryDecision {
     let next = RetryDecision::RetryNextTarget(None);
     match error {
         // Nothing was sent.

@@ -10,11 +10,11 @@ use holdfast_runtime::Backoff;
 use holdfast_store::rows::FenceKey;
 use scylla::observability::history::HistoryListener;
 
-use super::listener::Listener;
-use super::{ConnectError, working};
-use crate::statements::Prepared;
-use crate::stats::Kind;
-use crate::{Link, Shared, read};
+use super::listener::SpeculationListener;
+use super::{ConnectError, store_session};
+use crate::statements::PreparedStatements;
+use crate::stats::RequestKind;
+use crate::{PreparedSession, Shared, read};
 
 /// The fence that the liveness probe reads. It never exists, because generations start at 1.
 const PROBE_KEY: FenceKey = FenceKey { generation: 0, number: 0 };
@@ -24,7 +24,7 @@ pub(crate) async fn maintain_session(shared: Arc<Shared>) {
     let mut backoff =
         Backoff::from_millis(limits::CASSANDRA_RECONNECT_MS, limits::CASSANDRA_RECONNECT_MAX_MS);
     while !shared.closing.load(Acquire) {
-        if connected(&shared).await {
+        if try_connect(&shared).await {
             backoff.reset();
         } else {
             shared.runtime.sleep(backoff.next_delay()).await;
@@ -34,13 +34,13 @@ pub(crate) async fn maintain_session(shared: Arc<Shared>) {
             monitor(&shared, &link).await;
         }
     }
-    shared.opens.send_replace(false);
-    shared.stats.connected.store(false, Relaxed);
+    shared.is_available.send_replace(false);
+    shared.stats.is_connected.store(false, Relaxed);
     shared.link.store(None);
 }
 
 /// Makes one attempt to open a session and replace the current one.
-async fn connected(shared: &Arc<Shared>) -> bool {
+async fn try_connect(shared: &Arc<Shared>) -> bool {
     match establish(shared).await {
         Ok(link) => {
             shared.install(link);
@@ -50,7 +50,7 @@ async fn connected(shared: &Arc<Shared>) -> bool {
         Err(error) => {
             shared.stats.connect_failures.fetch_add(1, Relaxed);
             let error = error.to_string();
-            let last_error = shared.trouble.lock().replace(error.clone());
+            let last_error = shared.unavailable_reason.lock().replace(error.clone());
             // Warn only when the error changes.
             if last_error.as_deref() == Some(&error) {
                 tracing::debug!(error, "cannot connect to Cassandra; retrying with backoff");
@@ -62,35 +62,35 @@ async fn connected(shared: &Arc<Shared>) -> bool {
     }
 }
 
-async fn establish(shared: &Arc<Shared>) -> Result<Link, ConnectError> {
-    let session = Arc::new(working(&shared.options, &shared.stats).await?);
-    (shared.check)(session.clone()).await.map_err(ConnectError::Schema)?;
-    let listener: Arc<dyn HistoryListener> = Arc::new(Listener::new(shared.stats.clone()));
-    let prepared = Prepared::new(&session, &shared.options, &listener).await?;
-    let link = Link { session, prepared, listener };
+async fn establish(shared: &Arc<Shared>) -> Result<PreparedSession, ConnectError> {
+    let session = Arc::new(store_session(&shared.options, &shared.stats).await?);
+    (shared.check)(session.clone()).await.map_err(ConnectError::SchemaMismatch)?;
+    let listener: Arc<dyn HistoryListener> = Arc::new(SpeculationListener::new(shared.stats.clone()));
+    let prepared = PreparedStatements::new(&session, &shared.options, &listener).await?;
+    let link = PreparedSession { session, prepared, listener };
     // Installing the session closes the circuit breaker, so first verify that a quorum responds.
-    let fence_check = read::check_fence(shared, &link, PROBE_KEY, Kind::Pulse).await;
-    fence_check.map_err(|error| ConnectError::Silent(error.0))?;
+    let fence_check = read::check_fence(shared, &link, PROBE_KEY, RequestKind::Probe).await;
+    fence_check.map_err(|error| ConnectError::NoQuorum(error.0))?;
     Ok(link)
 }
 
 /// Probes an idle session. Returns when the store is closed, or has been unresponsive for so long that the
 /// servers' addresses may have changed.
-async fn monitor(shared: &Arc<Shared>, link: &Link) {
+async fn monitor(shared: &Arc<Shared>, link: &PreparedSession) {
     while !shared.closing.load(Acquire) {
-        shared.runtime.sleep(Duration::from_millis(limits::CASSANDRA_PULSE_MS)).await;
+        shared.runtime.sleep(Duration::from_millis(limits::CASSANDRA_IDLE_CHECK_MS)).await;
         let connections = link.session.get_metrics().get_total_connections();
         shared.stats.connections.store(i64::try_from(connections).unwrap_or(i64::MAX), Relaxed);
         let (open, silent) = {
             let circuit = shared.circuit.lock();
-            (circuit.is_open(), circuit.silent(shared.now()))
+            (circuit.is_open(), circuit.silence_ms(shared.now()))
         };
-        if silent < limits::CASSANDRA_SILENCE_MS {
+        if silent < limits::CASSANDRA_PROBE_AFTER_MS {
             continue;
         }
         // This updates the circuit breaker, like any other request.
-        let fence_state = read::check_fence(shared, link, PROBE_KEY, Kind::Pulse).await;
-        if fence_state.is_err() && open && silent > limits::CASSANDRA_RENEW_MS {
+        let fence_state = read::check_fence(shared, link, PROBE_KEY, RequestKind::Probe).await;
+        if fence_state.is_err() && open && silent > limits::CASSANDRA_REPLACE_SESSION_AFTER_MS {
             return;
         }
     }

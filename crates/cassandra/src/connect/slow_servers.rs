@@ -15,9 +15,9 @@ use tokio::time::Instant;
 use crate::stats::Stats;
 
 /// Requests that are overtaken this close together are one incident, such as a GC pause.
-const SAME_INCIDENT: Duration = Duration::from_millis(200);
+const INCIDENT_WINDOW: Duration = Duration::from_millis(200);
 /// This many incidents make a server slow, if each follows the last within [`FORGOTTEN_AFTER`].
-const INCIDENTS: u32 = 3;
+const INCIDENTS_UNTIL_SLOW: u32 = 3;
 const FORGOTTEN_AFTER: Duration = Duration::from_secs(3);
 const AVOIDED_FOR: Duration = Duration::from_secs(60);
 
@@ -29,7 +29,7 @@ struct Incidents {
 
 impl Incidents {
     fn is_slow(self, now: Instant) -> bool {
-        self.count >= INCIDENTS && now < self.last + AVOIDED_FOR
+        self.count >= INCIDENTS_UNTIL_SLOW && now < self.last + AVOIDED_FOR
     }
 }
 
@@ -38,12 +38,11 @@ impl Incidents {
 pub struct SlowServers(RwLock<BTreeMap<SocketAddr, Incidents>>);
 
 impl SlowServers {
-    /// Records that a speculative execution overtook a request to `server`.
     pub(crate) fn record_overtaken(&self, server: SocketAddr, now: Instant) {
         let mut servers = self.0.write();
         servers.retain(|_, incidents| incidents.is_slow(now) || now < incidents.last + FORGOTTEN_AFTER);
         let incidents = servers.entry(server).or_insert(Incidents { count: 1, last: now });
-        if now >= incidents.last + SAME_INCIDENT {
+        if now >= incidents.last + INCIDENT_WINDOW {
             *incidents = Incidents { count: incidents.count.saturating_add(1), last: now };
         }
     }

@@ -13,8 +13,7 @@ use rustls::{CertificateError, ClientConfig, DigitallySignedStruct, Error, RootC
 use super::ConnectError;
 use crate::options::Tls;
 
-/// The configuration of every connection.
-pub(crate) fn config(tls: &Tls) -> Result<Arc<ClientConfig>, ConnectError> {
+pub(crate) fn client_config(tls: &Tls) -> Result<Arc<ClientConfig>, ConnectError> {
     let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
     let mut roots = RootCertStore::empty();
     for certificate in certificates(&tls.ca)? {
@@ -27,8 +26,8 @@ pub(crate) fn config(tls: &Tls) -> Result<Arc<ClientConfig>, ConnectError> {
     let verifier = verifier.map_err(|e| bad(&tls.ca, &e))?;
     let builder = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
     let builder = builder.map_err(|e| bad(&tls.ca, &e))?;
-    let builder = if tls.any_name {
-        builder.dangerous().with_custom_certificate_verifier(Arc::new(AnyName(verifier)))
+    let builder = if tls.skip_host_name_check {
+        builder.dangerous().with_custom_certificate_verifier(Arc::new(AnyHostNameVerifier(verifier)))
     } else {
         builder.with_webpki_verifier(verifier)
     };
@@ -55,9 +54,9 @@ fn bad(path: &Path, detail: &dyn std::fmt::Display) -> ConnectError {
 /// Ignores a host name mismatch. The inner verifier checks the name last, so it reports a mismatch only if
 /// the certificate chain is valid.
 #[derive(Debug)]
-struct AnyName(Arc<WebPkiServerVerifier>);
+struct AnyHostNameVerifier(Arc<WebPkiServerVerifier>);
 
-impl ServerCertVerifier for AnyName {
+impl ServerCertVerifier for AnyHostNameVerifier {
     fn verify_server_cert(
         &self,
         end_entity: &CertificateDer<'_>,

@@ -7,14 +7,14 @@ use crate::schema::steps;
 
 /// The declared options of every table, by table name.
 #[must_use]
-pub fn tables() -> BTreeMap<String, TableOptions> {
-    parse(steps::WHOLE)
+pub fn declared_tables() -> BTreeMap<String, TableOptions> {
+    parse(steps::FULL_SCHEMA_CQL)
 }
 
 /// Parses the options of every `CREATE TABLE` statement in a CQL script.
 #[must_use]
 pub fn parse(text: &str) -> BTreeMap<String, TableOptions> {
-    steps::statements(text).iter().filter_map(|statement| parse_table(statement)).collect()
+    steps::split_statements(text).iter().filter_map(|statement| parse_table(statement)).collect()
 }
 
 fn parse_table(statement: &str) -> Option<(String, TableOptions)> {
@@ -29,8 +29,8 @@ fn parse_table(statement: &str) -> Option<(String, TableOptions)> {
         let Some((option, value)) = part.split_once('=') else { continue };
         let value = value.trim();
         match option.trim() {
-            "default_time_to_live" => options.ttl = value.parse().unwrap_or(0),
-            "gc_grace_seconds" => options.gc_grace = value.parse().unwrap_or(0),
+            "default_time_to_live" => options.ttl_secs = value.parse().unwrap_or(0),
+            "gc_grace_seconds" => options.gc_grace_secs = value.parse().unwrap_or(0),
             "read_repair" => options.read_repair = value.trim_matches('\'').to_owned(),
             "compaction" => options.compaction = compaction_class(value).unwrap_or(options.compaction),
             _ => {}

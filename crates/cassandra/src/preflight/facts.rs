@@ -27,15 +27,13 @@ pub struct Facts {
     pub schema: Option<SchemaStatus>,
     /// `None` if it does not exist.
     pub keyspace: Option<Keyspace>,
-    /// The existing tables, by name.
     pub tables: BTreeMap<String, TableOptions>,
     /// The cluster row; `None` if no node has started yet or it could not be read.
     pub cluster: Option<Cluster>,
     /// The fences of the newest fenced generation; `None` if there is none or they could not be read.
-    pub fences: Option<Fences>,
+    pub fences: Option<FenceRows>,
     /// Servers of all datacenters.
     pub servers: Vec<Server>,
-    /// The errors of failed quorum reads.
     pub read_errors: Vec<String>,
 }
 
@@ -43,9 +41,8 @@ pub struct Facts {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableOptions {
     /// `default_time_to_live` in seconds; 0 means no expiry.
-    pub ttl: u32,
-    /// `gc_grace_seconds`: how long tombstones are kept.
-    pub gc_grace: u32,
+    pub ttl_secs: u32,
+    pub gc_grace_secs: u32,
     /// `BLOCKING` or `NONE`.
     pub read_repair: String,
     /// The unqualified class name of the compaction strategy.
@@ -56,8 +53,8 @@ impl Default for TableOptions {
     /// Cassandra's defaults.
     fn default() -> Self {
         Self {
-            ttl: 0,
-            gc_grace: 864_000,
+            ttl_secs: 0,
+            gc_grace_secs: 864_000,
             read_repair: "BLOCKING".into(),
             compaction: "SizeTieredCompactionStrategy".into(),
         }
@@ -66,12 +63,10 @@ impl Default for TableOptions {
 
 /// The state of the rows that fence a whole generation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Fences {
+pub struct FenceRows {
     pub generation: u32,
-    /// Buckets whose fence row is missing.
-    pub missing: Vec<u64>,
-    /// The number of fence rows that have a TTL.
-    pub expiring: usize,
+    pub missing_buckets: Vec<u64>,
+    pub rows_with_ttl: usize,
 }
 
 /// One Cassandra server.
@@ -90,7 +85,7 @@ pub struct ServerInfo {
     /// The checked settings that this node's role may read.
     pub settings: BTreeMap<String, String>,
     /// How far its clock is ahead of this node's, accurate to about one round trip.
-    pub ahead_ms: i64,
+    pub clock_ahead_ms: i64,
 }
 
 impl Facts {
@@ -100,7 +95,7 @@ impl Facts {
     }
 
     /// The local servers that responded.
-    pub fn responding(&self) -> impl Iterator<Item = (&Server, &ServerInfo)> {
+    pub fn responding_servers(&self) -> impl Iterator<Item = (&Server, &ServerInfo)> {
         self.local_servers().filter_map(|server| Some((server, server.info.as_ref()?)))
     }
 

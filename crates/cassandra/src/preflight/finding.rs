@@ -42,8 +42,7 @@ pub struct Finding {
     pub severity: Severity,
     /// One sentence without a final period.
     pub message: String,
-    /// The path of the runbook page.
-    pub page: &'static str,
+    pub runbook_page: &'static str,
 }
 
 impl Finding {
@@ -68,20 +67,20 @@ impl Finding {
     /// A finding that is documented in the Cassandra runbook.
     #[must_use]
     pub fn new(code: &'static str, severity: Severity, message: impl Into<String>) -> Self {
-        Self { code, severity, message: message.into(), page: "docs/runbook/cassandra.md" }
+        Self { code, severity, message: message.into(), runbook_page: "docs/runbook/cassandra.md" }
     }
 
     /// Links to another runbook page.
     #[must_use]
     pub fn on_page(mut self, page: &'static str) -> Self {
-        self.page = page;
+        self.runbook_page = page;
         self
     }
 
     /// The runbook page and anchor for this finding.
     #[must_use]
-    pub fn runbook(&self) -> String {
-        format!("{}#{}", self.page, self.code)
+    pub fn runbook_link(&self) -> String {
+        format!("{}#{}", self.runbook_page, self.code)
     }
 }
 
@@ -89,7 +88,7 @@ impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:<6} {}: {}", self.severity.as_str(), self.code, self.message)?;
         if self.severity > Severity::Ok {
-            write!(f, " ({})", self.runbook())?;
+            write!(f, " ({})", self.runbook_link())?;
         }
         Ok(())
     }
@@ -97,6 +96,6 @@ impl fmt::Display for Finding {
 
 /// The highest severity; `Ok` for an empty list.
 #[must_use]
-pub fn worst(findings: &[Finding]) -> Severity {
+pub fn worst_severity(findings: &[Finding]) -> Severity {
     findings.iter().map(|finding| finding.severity).max().unwrap_or(Severity::Ok)
 }

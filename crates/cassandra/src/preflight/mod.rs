@@ -13,7 +13,7 @@ mod tests;
 use std::sync::Arc;
 
 pub use facts::{ClusterConfig, Facts};
-pub use finding::{Finding, Severity, worst};
+pub use finding::{Finding, Severity, worst_severity};
 use holdfast_encryption::rows::RowCipher;
 use holdfast_runtime::Runtime;
 use scylla::client::session::Session;
@@ -41,5 +41,5 @@ pub async fn check_commitlog(
     runtime: &Arc<dyn Runtime>,
     config: ClusterConfig,
 ) -> Finding {
-    checks::commitlog(&gather::servers_only(session, runtime, config).await)
+    checks::commitlog(&gather::gather_servers(session, runtime, config).await)
 }

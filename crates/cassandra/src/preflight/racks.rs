@@ -11,8 +11,7 @@ const CODE: &str = "racks";
 /// What this node's settings expect of the racks.
 #[derive(Clone, Debug)]
 pub struct Placement {
-    /// The preferred rack.
-    pub rack: Option<String>,
+    pub preferred_rack: Option<String>,
     /// Whether each rack is a site whose loss must be survived.
     pub has_sites: bool,
 }
@@ -33,7 +32,7 @@ impl Placement {
     fn evaluate(&self, racks: &BTreeSet<&str>, factor: u32) -> Finding {
         let names: Vec<&str> = racks.iter().copied().collect();
         let (all, any) = (names.join(", "), names.join(" or "));
-        if let Some(rack) = self.rack.as_deref().filter(|rack| !racks.contains(rack)) {
+        if let Some(rack) = self.preferred_rack.as_deref().filter(|rack| !racks.contains(rack)) {
             let message =
                 format!("no server is in this node's rack {rack}; set store.cassandra.rack to {any}");
             return Finding::warn(CODE, message);
@@ -77,9 +76,10 @@ mod tests {
             ("x y z", 3, Severity::Warn, "no server is in this node's rack a"),
         ] {
             let racks: BTreeSet<&str> = racks.split(' ').collect();
-            let finding = Placement { rack: Some("a".into()), has_sites: true }.evaluate(&racks, factor);
+            let finding =
+                Placement { preferred_rack: Some("a".into()), has_sites: true }.evaluate(&racks, factor);
             assert!(finding.severity == severity && finding.message.contains(text), "{finding}");
-            let single_site = Placement { rack: None, has_sites: false }.evaluate(&racks, factor);
+            let single_site = Placement { preferred_rack: None, has_sites: false }.evaluate(&racks, factor);
             assert_eq!(single_site.severity, Severity::Ok);
         }
     }

@@ -14,22 +14,22 @@ use holdfast_base::limits;
 use holdfast_runtime::oneshot;
 use holdfast_store::rows::{Page, Row, Slice, Table};
 
-use super::{Collector, fault};
-use crate::stats::Kind;
-use crate::{Link, Shared};
+use super::{RowCollector, fault};
+use crate::stats::RequestKind;
+use crate::{PreparedSession, Shared};
 
 /// The table and key range, which must be equal for reads to be combined.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Shape {
+pub(crate) struct ReadShape {
     table: Table,
     from: Bytes,
     to: Option<Bytes>,
 }
 
-impl Shape {
+impl ReadShape {
     /// Returns `None` unless this is a typical read of a takeover: a journal's `heads` partition or segment,
     /// the first row of a record, or the row that holds a list's start position.
-    pub(crate) fn of(slice: &Slice) -> Option<Self> {
+    pub(crate) fn if_combinable(slice: &Slice) -> Option<Self> {
         let is_common = match slice.table {
             Table::Heads | Table::Journal => slice.from.is_empty() && slice.to.is_none(),
             Table::Records => slice.limit == 1,
@@ -60,24 +60,27 @@ pub(crate) struct WaitingRead {
     answer: oneshot::Sender<Vec<Row>>,
 }
 
-/// The reads that share one request.
 #[derive(Debug)]
 pub(crate) struct CombinedRead {
-    pub shape: Shape,
+    pub shape: ReadShape,
     pub asked: Vec<WaitingRead>,
 }
 
 /// The queue of combinable reads. It has no lock, clock or I/O.
 #[derive(Debug, Default)]
-pub(crate) struct Waiting {
+pub(crate) struct ReadQueue {
     requests_in_flight: usize,
     by_shape: VecDeque<CombinedRead>,
 }
 
-impl Waiting {
-    /// Queues a read. `None` means that the caller sends it now, and must call [`Self::ended`] afterwards.
-    pub(crate) fn offer(&mut self, shape: Shape, partition: Bytes) -> Option<oneshot::Receiver<Vec<Row>>> {
-        if self.requests_in_flight < limits::CASSANDRA_OPENING_REQUESTS {
+impl ReadQueue {
+    /// Queues a read. `None` means that the caller sends it now, and must call [`Self::complete_request`] afterwards.
+    pub(crate) fn enqueue(
+        &mut self,
+        shape: ReadShape,
+        partition: Bytes,
+    ) -> Option<oneshot::Receiver<Vec<Row>>> {
+        if self.requests_in_flight < limits::CASSANDRA_CONCURRENT_JOURNAL_LOADS {
             self.requests_in_flight += 1;
             return None;
         }
@@ -85,7 +88,9 @@ impl Waiting {
         let asked = WaitingRead { partition, answer };
         let has_room = |combined_read: &&mut CombinedRead| {
             let is_new = combined_read.asked.iter().all(|other| other.partition != asked.partition);
-            combined_read.shape == shape && combined_read.asked.len() < limits::CASSANDRA_COMPANY && is_new
+            combined_read.shape == shape
+                && combined_read.asked.len() < limits::CASSANDRA_COMBINED_READ_PARTITIONS
+                && is_new
         };
         match self.by_shape.iter_mut().find(has_room) {
             Some(combined_read) => combined_read.asked.push(asked),
@@ -95,14 +100,13 @@ impl Waiting {
     }
 
     /// Records the end of a request, and returns the reads to send next.
-    pub(crate) fn ended(&mut self) -> Option<CombinedRead> {
+    pub(crate) fn complete_request(&mut self) -> Option<CombinedRead> {
         let next = self.by_shape.pop_front();
         self.requests_in_flight -= usize::from(next.is_none());
         next
     }
 }
 
-/// How a read is executed.
 pub(super) enum ReadPlan {
     /// In its own request, with a permit if it is combinable.
     Alone(Option<Permit>),
@@ -124,8 +128,8 @@ impl Drop for Permit {
 
 /// Decides how to read a slice, and queues it if it is to be combined.
 pub(super) fn plan_read(shared: &Arc<Shared>, slice: &Slice) -> ReadPlan {
-    let Some(shape) = Shape::of(slice) else { return ReadPlan::Alone(None) };
-    match shared.together.lock().offer(shape, slice.partition.clone()) {
+    let Some(shape) = ReadShape::if_combinable(slice) else { return ReadPlan::Alone(None) };
+    match shared.together.lock().enqueue(shape, slice.partition.clone()) {
         None => ReadPlan::Alone(Some(Permit(shared.clone()))),
         Some(answer) => ReadPlan::Combined(answer),
     }
@@ -135,14 +139,14 @@ pub(super) fn plan_read(shared: &Arc<Shared>, slice: &Slice) -> ReadPlan {
 /// its own request.
 pub(super) async fn await_combined(slice: &Slice, answer: oneshot::Receiver<Vec<Row>>) -> Option<Page> {
     let rows = answer.await.ok()?;
-    let mut collector = Collector::new(slice);
+    let mut collector = RowCollector::new(slice);
     rows.into_iter().for_each(|row| collector.take(row));
-    Some(Page { rows: collector.rows, more: collector.full })
+    Some(Page { rows: collector.rows, has_more: collector.is_full })
 }
 
 /// Sends the oldest waiting reads in a new task.
 fn send_next(shared: &Arc<Shared>) {
-    let Some(combined_read) = shared.together.lock().ended() else { return };
+    let Some(combined_read) = shared.together.lock().complete_request() else { return };
     let (runtime, shared) = (shared.runtime.clone(), shared.clone());
     runtime.spawn(Box::pin(async move {
         let turn = Permit(shared.clone());
@@ -159,36 +163,35 @@ pub(super) async fn with_permit<T>(turn: Permit, work: impl Future<Output = T>) 
     tokio::select! {
         biased;
         done = &mut work => return done,
-        () = turn.0.runtime.sleep(turn.0.stats.late_after()) => {}
+        () = turn.0.runtime.sleep(turn.0.stats.slow_threshold()) => {}
     }
     drop(turn);
     work.await
 }
 
-async fn ask(shared: &Shared, link: &Link, CombinedRead { shape, asked }: CombinedRead) {
+async fn ask(shared: &Shared, link: &PreparedSession, CombinedRead { shape, asked }: CombinedRead) {
     let statement = &link.prepared.of(shape.table).combined_read[usize::from(shape.to.is_some())];
     let partitions: Vec<&Bytes> = asked.iter().map(|asked| &asked.partition).collect();
-    shared.stats.sent(Kind::Read);
-    let began = shared.runtime.monotonic();
+    shared.stats.sent(RequestKind::Read);
+    let began = shared.runtime.monotonic_nanos();
     let answer = match &shape.to {
         None => link.session.execute_unpaged(statement, (partitions, &shape.from)).await,
         Some(to) => link.session.execute_unpaged(statement, (partitions, &shape.from, to)).await,
     };
-    shared.ended(Kind::Read, began, answer.as_ref().err().map(fault::of));
+    shared.record_completion(RequestKind::Read, began, answer.as_ref().err().map(fault::of));
     let rows = answer.ok().and_then(|answer| answer.into_rows_result().ok());
-    let Some(mut found) = rows.and_then(|rows| by_partition(rows.rows().ok()?)) else { return };
-    shared.stats.read_together.fetch_add(asked.len() as u64 - 1, Relaxed);
+    let Some(mut found) = rows.and_then(|rows| group_by_partition(rows.rows().ok()?)) else { return };
+    shared.stats.combined_reads.fetch_add(asked.len() as u64 - 1, Relaxed);
     for WaitingRead { partition, answer } in asked {
         let rows = found.remove(&partition).unwrap_or_default();
-        if rows.len() <= limits::CASSANDRA_COMPANY_ROWS {
+        if rows.len() <= limits::CASSANDRA_COMBINED_READ_ROWS {
             // The caller may have been canceled.
             let _ = answer.send(rows);
         }
     }
 }
 
-/// Groups rows by partition. Returns `None` if one cannot be decoded.
-fn by_partition<E>(
+fn group_by_partition<E>(
     rows: impl Iterator<Item = Result<(Bytes, Bytes, Bytes), E>>,
 ) -> Option<HashMap<Bytes, Vec<Row>>> {
     let mut found = HashMap::<Bytes, Vec<Row>>::new();

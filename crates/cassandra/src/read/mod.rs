@@ -16,8 +16,8 @@ use tokio::sync::SemaphorePermit;
 
 use self::combined::ReadPlan;
 use crate::connect::fault;
-use crate::stats::{Fault, Kind};
-use crate::{Link, Shared};
+use crate::stats::{Fault, RequestKind};
+use crate::{PreparedSession, Shared};
 
 pub(super) mod combined;
 pub(super) mod smaller;
@@ -32,8 +32,12 @@ enum Replicas {
 }
 
 /// Reads a slice, by itself or combined with similar reads.
-pub(super) async fn slice(shared: &Arc<Shared>, link: &Link, slice: Slice) -> Result<Page, ReadError> {
-    let _permit = permit(shared).await?;
+pub(super) async fn read_slice(
+    shared: &Arc<Shared>,
+    link: &PreparedSession,
+    slice: Slice,
+) -> Result<Page, ReadError> {
+    let _permit = acquire_permit(shared).await?;
     match combined::plan_read(shared, &slice) {
         ReadPlan::Alone(None) => read_paged(shared, link, slice, Replicas::Quorum).await,
         ReadPlan::Alone(Some(turn)) => {
@@ -47,66 +51,72 @@ pub(super) async fn slice(shared: &Arc<Shared>, link: &Link, slice: Slice) -> Re
 }
 
 /// Reads a slice from every replica. Read repair copies the rows to those that lack them.
-pub(super) async fn all_replicas(shared: &Shared, link: &Link, slice: Slice) -> Result<Page, ReadError> {
-    let _permit = permit(shared).await?;
+pub(super) async fn read_all_replicas(
+    shared: &Shared,
+    link: &PreparedSession,
+    slice: Slice,
+) -> Result<Page, ReadError> {
+    let _permit = acquire_permit(shared).await?;
     read_paged(shared, link, slice, Replicas::All).await
 }
 
 /// Reads a slice without Paxos.
-pub(super) async fn committed(shared: &Shared, link: &Link, slice: Slice) -> Result<Page, ReadError> {
-    let _permit = permit(shared).await?;
+pub(super) async fn read_committed(
+    shared: &Shared,
+    link: &PreparedSession,
+    slice: Slice,
+) -> Result<Page, ReadError> {
+    let _permit = acquire_permit(shared).await?;
     read_paged(shared, link, slice, Replicas::Committed).await
 }
 
 /// Waits briefly if the node is at its limit of concurrent reads. A few list or report queries at once are
 /// enough to reach that limit.
-async fn permit(shared: &Shared) -> Result<SemaphorePermit<'_>, ReadError> {
+async fn acquire_permit(shared: &Shared) -> Result<SemaphorePermit<'_>, ReadError> {
     if let Ok(permit) = shared.reading.try_acquire() {
         return Ok(permit);
     }
     let permit = tokio::select! {
         permit = shared.reading.acquire() => permit.ok(),
-        () = shared.runtime.sleep(Duration::from_millis(limits::CASSANDRA_PATIENCE_MS)) => None,
+        () = shared.runtime.sleep(Duration::from_millis(limits::CASSANDRA_SESSION_WAIT_MS)) => None,
     };
     permit.ok_or_else(|| ReadError("too many reads in flight".into()))
 }
 
-/// Reads a slice, page by page.
 async fn read_paged(
     shared: &Shared,
-    link: &Link,
+    link: &PreparedSession,
     slice: Slice,
     replicas: Replicas,
 ) -> Result<Page, ReadError> {
-    let mut collector = Collector::new(&slice);
+    let mut collector = RowCollector::new(&slice);
     // A stack of the ranges that remain to be read.
     let mut ranges = vec![(slice.from.clone(), slice.to.clone())];
     let mut halved = 0;
     while let Some((from, to)) = ranges.pop() {
-        if collector.full || to.as_ref().is_some_and(|to| *to <= from) {
+        if collector.is_full || to.as_ref().is_some_and(|to| *to <= from) {
             continue;
         }
         let range = Slice { from, to, ..slice.clone() };
         match read_range(shared, link, &range, replicas, &mut collector).await {
             Ok(()) => {}
-            Err(RangeError { fault: Fault::Failure, error }) => {
+            Err(RangeError { fault: Fault::ReplicaFailure, error }) => {
                 halved += 1;
-                let rest = collector.rest(&range);
-                let pieces = smaller::pieces(rest);
-                if pieces.len() < 2 || halved > limits::CASSANDRA_HALVES {
+                let rest = collector.unread_range(&range);
+                let pieces = smaller::split_range(rest);
+                if pieces.len() < 2 || halved > limits::CASSANDRA_READ_SPLITS_MAX {
                     return Err(ReadError(error));
                 }
-                shared.stats.halved.fetch_add(1, Relaxed);
+                shared.stats.split_ranges.fetch_add(1, Relaxed);
                 if slice.reverse { ranges.extend(pieces) } else { ranges.extend(pieces.into_iter().rev()) }
             }
             Err(failed) => return Err(ReadError(failed.error)),
         }
     }
     shared.stats.rows_read.fetch_add(collector.rows.len() as u64, Relaxed);
-    Ok(Page { rows: collector.rows, more: collector.full })
+    Ok(Page { rows: collector.rows, has_more: collector.is_full })
 }
 
-/// Why a range was not read.
 struct RangeError {
     fault: Fault,
     error: String,
@@ -114,15 +124,15 @@ struct RangeError {
 
 async fn read_range(
     shared: &Shared,
-    link: &Link,
+    link: &PreparedSession,
     range: &Slice,
     replicas: Replicas,
-    collector: &mut Collector,
+    collector: &mut RowCollector,
 ) -> Result<(), RangeError> {
     let statements = &link.prepared.of(range.table).slices;
     let statement = &statements[usize::from(range.to.is_some())][usize::from(range.reverse)];
     let mut state = PagingState::start();
-    while !collector.full {
+    while !collector.is_full {
         let mut statement = statement.clone();
         statement.set_page_size(collector.page_size());
         match replicas {
@@ -130,8 +140,8 @@ async fn read_range(
             Replicas::Committed => statement.set_consistency(Consistency::LocalQuorum),
             Replicas::All => statement.set_consistency(Consistency::All),
         }
-        shared.stats.sent(Kind::Read);
-        let began = shared.runtime.monotonic();
+        shared.stats.sent(RequestKind::Read);
+        let began = shared.runtime.monotonic_nanos();
         let response = match &range.to {
             None => {
                 let values = (&range.partition, &range.from);
@@ -144,9 +154,11 @@ async fn read_range(
         };
         let failed = response.as_ref().err().map(fault::of);
         match replicas {
-            Replicas::Quorum | Replicas::Committed => shared.ended(Kind::Read, began, failed),
+            Replicas::Quorum | Replicas::Committed => {
+                shared.record_completion(RequestKind::Read, began, failed)
+            }
             // One missing replica must not open the circuit breaker.
-            Replicas::All => shared.record(Kind::Read, began, failed),
+            Replicas::All => shared.record_metrics(RequestKind::Read, began, failed),
         }
         let (response, next) = response.map_err(|error| range_error(&error))?;
         let unreadable = |error: String| RangeError { fault: Fault::Other, error };
@@ -168,19 +180,17 @@ fn range_error(error: &ExecutionError) -> RangeError {
 }
 
 /// The rows that were read, up to the slice's limits.
-pub(super) struct Collector {
+pub(super) struct RowCollector {
     pub(super) rows: Vec<Row>,
     bytes: usize,
     max_rows: usize,
     max_bytes: usize,
-    /// The assumed row size in bytes, until one has been read.
-    estimate: usize,
+    row_bytes_estimate: usize,
     reverse: bool,
-    /// Whether a row exceeded the limits.
-    pub(super) full: bool,
+    pub(super) is_full: bool,
 }
 
-impl Collector {
+impl RowCollector {
     pub(super) fn new(slice: &Slice) -> Self {
         let estimate = match slice.table {
             // Most records have two rows: a small part 0 and one other part. This lower estimate makes the
@@ -204,17 +214,17 @@ impl Collector {
             rows: Vec::new(),
             bytes: 0,
             max_rows: slice.limit.min(limits::STORE_PAGE_ROWS),
-            max_bytes: slice.bytes,
-            estimate,
+            max_bytes: slice.bytes_max,
+            row_bytes_estimate: estimate,
             reverse: slice.reverse,
-            full: false,
+            is_full: false,
         }
     }
 
     /// The rows to request next, within the byte limits. One extra row shows whether more follow.
     pub(super) fn page_size(&self) -> i32 {
         let wanted = self.max_rows - self.rows.len() + 1;
-        let average = self.bytes.checked_div(self.rows.len()).unwrap_or(self.estimate).max(1);
+        let average = self.bytes.checked_div(self.rows.len()).unwrap_or(self.row_bytes_estimate).max(1);
         let bytes = self.max_bytes.saturating_sub(self.bytes).min(limits::CASSANDRA_PAGE_BYTES);
         let rows = wanted.min(bytes / average + 1).min(limits::CASSANDRA_PAGE_ROWS);
         i32::try_from(rows.max(2)).unwrap_or(i32::MAX)
@@ -224,22 +234,21 @@ impl Collector {
         let weight = row.clustering.len() + row.value.len();
         let too_many = self.rows.len() >= self.max_rows;
         let too_large = !self.rows.is_empty() && self.bytes.saturating_add(weight) > self.max_bytes;
-        if self.full || too_many || too_large {
-            self.full = true;
+        if self.is_full || too_many || too_large {
+            self.is_full = true;
             return;
         }
         self.bytes += weight;
         self.rows.push(row);
     }
 
-    /// The unread part of a range.
-    pub(super) fn rest(&self, range: &Slice) -> (Bytes, Option<Bytes>) {
+    pub(super) fn unread_range(&self, range: &Slice) -> (Bytes, Option<Bytes>) {
         let (from, to) = (range.from.clone(), range.to.clone());
         let Some(last) = self.rows.last().map(|row| &row.clustering) else { return (from, to) };
         if *last < from || to.as_ref().is_some_and(|to| last >= to) {
             return (from, to);
         }
-        if self.reverse { (from, Some(last.clone())) } else { (smaller::after(last), to) }
+        if self.reverse { (from, Some(last.clone())) } else { (smaller::next_key(last), to) }
     }
 }
 
@@ -247,15 +256,15 @@ impl Collector {
 /// exists. The liveness probe makes the same read, but passes a different `kind` for the metrics.
 pub(super) async fn check_fence(
     shared: &Shared,
-    link: &Link,
+    link: &PreparedSession,
     of: FenceKey,
-    kind: Kind,
+    kind: RequestKind,
 ) -> Result<FenceState, ReadError> {
     let values = (fences::partition(of), fences::clustering(0), fences::clustering(of.number));
     shared.stats.sent(kind);
-    let began = shared.runtime.monotonic();
+    let began = shared.runtime.monotonic_nanos();
     let response = link.session.execute_unpaged(&link.prepared.fence_check, values).await;
-    shared.ended(kind, began, response.as_ref().err().map(fault::of));
+    shared.record_completion(kind, began, response.as_ref().err().map(fault::of));
     let response = response.map_err(|e| ReadError(e.to_string()))?;
     let rows = response.into_rows_result().map_err(|e| ReadError(e.to_string()))?;
     Ok(if rows.rows_num() == 0 { FenceState::Clean } else { FenceState::Fenced })

@@ -2,8 +2,7 @@
 
 use bytes::Bytes;
 
-/// The smallest key after `key`.
-pub(crate) fn after(key: &[u8]) -> Bytes {
+pub(crate) fn next_key(key: &[u8]) -> Bytes {
     [key, &[0]].concat().into()
 }
 
@@ -13,19 +12,19 @@ pub(crate) type Range = (Bytes, Option<Bytes>);
 /// How many times a rejected range is halved in one split, which gives 16 pieces. A rejected read costs the
 /// server far more than an empty one. Compared with bisection, 16 pieces need only a quarter as many rejected
 /// reads to isolate the tombstones.
-const DEPTH: u32 = 4;
+const HALVINGS_PER_SPLIT: u32 = 4;
 
 /// Splits a range into up to 16 consecutive pieces.
-pub(crate) fn pieces(range: Range) -> Vec<Range> {
+pub(crate) fn split_range(range: Range) -> Vec<Range> {
     let mut pieces = vec![range];
-    for _ in 0..DEPTH {
+    for _ in 0..HALVINGS_PER_SPLIT {
         pieces = pieces.into_iter().flat_map(halve).collect();
     }
     pieces
 }
 
 fn halve((from, to): Range) -> Vec<Range> {
-    match middle(&from, to.as_deref()) {
+    match middle_key(&from, to.as_deref()) {
         None => vec![(from, to)],
         Some(middle) => vec![(from, Some(middle.clone())), (middle, to)],
     }
@@ -33,7 +32,7 @@ fn halve((from, to): Range) -> Vec<Range> {
 
 /// A key strictly between `from` and `to`, near their midpoint, or `None` if none is found. Keys are treated
 /// as base-256 fractions, and an open end as 1.
-pub(crate) fn middle(from: &[u8], to: Option<&[u8]>) -> Option<Bytes> {
+pub(crate) fn middle_key(from: &[u8], to: Option<&[u8]>) -> Option<Bytes> {
     // Two extra digits give enough precision for the mean to differ from both ends.
     let length = from.len().max(to.map_or(0, <[u8]>::len)) + 2;
     let digit = |key: &[u8], at: usize| u16::from(key.get(at).copied().unwrap_or(0));

@@ -12,8 +12,7 @@ use super::{SchemaError, with_context};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Keyspace {
     pub replication: Replication,
-    /// Whether its writes go through the commit log.
-    pub durable: bool,
+    pub durable_writes: bool,
 }
 
 /// Reads a keyspace's settings, or `None` if it does not exist.
@@ -26,8 +25,8 @@ pub async fn read(session: &Session, keyspace: &str) -> Result<Option<Keyspace>,
         found.maybe_first_row::<(BTreeMap<String, String>, Option<bool>)>(),
     )?;
     Ok(row.map(|(shown, durable)| Keyspace {
-        replication: Replication::of_keyspace(&shown),
-        durable: durable.unwrap_or(true),
+        replication: Replication::from_column(&shown),
+        durable_writes: durable.unwrap_or(true),
     }))
 }
 
@@ -36,7 +35,7 @@ pub async fn read(session: &Session, keyspace: &str) -> Result<Option<Keyspace>,
 /// # Errors
 /// The existing keyspace is unsuitable or differs from `wanted`, or there is none and no replication was
 /// given.
-pub fn decide(
+pub fn create_statement_if_missing(
     keyspace: &str,
     found: Option<&Keyspace>,
     wanted: Option<&Replication>,
@@ -45,17 +44,19 @@ pub fn decide(
         (None, None) => Err(SchemaError::NoKeyspace(keyspace.to_owned())),
         (None, Some(wanted)) => Ok(Some(format!(
             "CREATE KEYSPACE IF NOT EXISTS {keyspace} WITH replication = {} AND durable_writes = true",
-            wanted.cql()
+            wanted.to_cql()
         ))),
         (Some(Keyspace { replication: Replication::Other(class), .. }), _) => {
-            Err(SchemaError::Strategy { keyspace: keyspace.to_owned(), class: class.clone() })
+            Err(SchemaError::UnsupportedStrategy { keyspace: keyspace.to_owned(), class: class.clone() })
         }
-        (Some(found), Some(wanted)) if found.replication != *wanted => Err(SchemaError::Replication {
-            keyspace: keyspace.to_owned(),
-            found: found.replication.to_string(),
-            wanted: wanted.to_string(),
-        }),
-        (Some(found), _) if !found.durable => Err(SchemaError::NotDurable(keyspace.to_owned())),
+        (Some(found), Some(wanted)) if found.replication != *wanted => {
+            Err(SchemaError::ReplicationMismatch {
+                keyspace: keyspace.to_owned(),
+                found: found.replication.to_string(),
+                wanted: wanted.to_string(),
+            })
+        }
+        (Some(found), _) if !found.durable_writes => Err(SchemaError::NotDurable(keyspace.to_owned())),
         (Some(_), _) => Ok(None),
     }
 }

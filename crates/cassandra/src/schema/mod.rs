@@ -19,9 +19,8 @@ pub use status::SchemaStatus;
 /// Why the schema could not be read or applied.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SchemaError {
-    /// A request failed.
     #[error("Cassandra failed to {what}: {why}")]
-    Server {
+    RequestFailed {
         /// The operation.
         what: &'static str,
         /// The server's or driver's error.
@@ -38,35 +37,30 @@ pub enum SchemaError {
         "keyspace {keyspace} uses {class}, but must use NetworkTopologyStrategy. Create another keyspace, \
          or stop all nodes, alter this one and repair it"
     )]
-    Strategy {
+    UnsupportedStrategy {
         keyspace: String,
         /// Its strategy.
         class: String,
     },
-    /// The keyspace's replication differs from the requested one.
     #[error(
         "keyspace {keyspace} has replication {found}, not {wanted}, and this command never changes it: see \
          docs/runbook/cassandra.md#replication"
     )]
-    Replication { keyspace: String, found: String, wanted: String },
+    ReplicationMismatch { keyspace: String, found: String, wanted: String },
     /// The keyspace's writes bypass the commit log.
     #[error(
         "keyspace {0} has durable_writes = false, so acknowledged writes would not survive a restart: set \
          it to true"
     )]
     NotDurable(String),
-    /// This release cannot use the keyspace's schema.
     #[error("{0}")]
     Incompatible(SchemaStatus),
-    /// This run lost its lease to another.
     #[error("another schema run took over ({0}) and will apply the remaining steps")]
-    Lost(String),
-    /// This run timed out waiting for another's lease.
+    LeaseLost(String),
     #[error("another schema run is in progress ({0}); retry when it has finished")]
-    Busy(String),
-    /// A test has simulated a kill.
+    LeaseWaitTimeout(String),
     #[error("stopped after {0} statements")]
-    Stopped(usize),
+    SimulatedKill(usize),
 }
 
 /// Converts a driver error, adding the name of the operation.
@@ -74,7 +68,7 @@ pub(super) fn with_context<T, E: Display>(
     what: &'static str,
     result: Result<T, E>,
 ) -> Result<T, SchemaError> {
-    result.map_err(|error| SchemaError::Server { what, why: error.to_string() })
+    result.map_err(|error| SchemaError::RequestFailed { what, why: error.to_string() })
 }
 
 /// Compares a keyspace with this binary's steps. A missing keyspace lacks all of them.
@@ -82,6 +76,6 @@ pub(super) fn with_context<T, E: Display>(
 /// # Errors
 /// The server does not respond.
 pub async fn status(session: &Session, keyspace: &str) -> Result<SchemaStatus, SchemaError> {
-    let state = notes::StepsTable::of(session, keyspace).read().await?;
-    Ok(status::status_of(&state.notes, steps::STEPS))
+    let state = notes::StepsTable::for_keyspace(session, keyspace).read().await?;
+    Ok(status::status_of(&state.progress, steps::STEPS))
 }

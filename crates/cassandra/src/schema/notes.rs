@@ -14,26 +14,22 @@ use scylla::statement::{Consistency, SerialConsistency, Statement};
 use scylla::value::{CqlValue, Row};
 use uuid::Uuid;
 
-use super::status::{Note, Notes};
+use super::status::{ProgressByStep, StepProgress};
 use super::{SchemaError, steps, with_context};
 
 /// The exclusive right to run migrations, which expires unless it is renewed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lease {
-    /// The run's random id.
-    pub run: Uuid,
+    pub run_id: Uuid,
     /// The host and process, for messages.
     pub owner: String,
-    /// The time to live.
-    pub seconds: u32,
+    pub ttl_secs: u32,
 }
 
 /// A keyspace's recorded migration state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct State {
-    /// The progress of each step.
-    pub notes: Notes,
-    /// The current lease, if any.
+pub struct MigrationState {
+    pub progress: ProgressByStep,
     pub lease: Option<Lease>,
 }
 
@@ -66,15 +62,15 @@ const COLUMNS: &str =
 impl<'a> StepsTable<'a> {
     /// Must be called within a tokio runtime.
     #[must_use]
-    pub fn of(session: &'a Session, keyspace: &str) -> Self {
+    pub fn for_keyspace(session: &'a Session, keyspace: &str) -> Self {
         let table = format!("{keyspace}.schema_steps");
         Self { session, keyspace: keyspace.to_owned(), table, runtime: SystemRuntime::start() }
     }
 
     /// Creates the table if it does not exist.
-    pub async fn make(&self) -> Result<(), SchemaError> {
-        for statement in steps::statements(steps::NOTES) {
-            let named = steps::named(&statement, &self.keyspace);
+    pub async fn create_if_missing(&self) -> Result<(), SchemaError> {
+        for statement in steps::split_statements(steps::STEPS_TABLE_CQL) {
+            let named = steps::with_keyspace(&statement, &self.keyspace);
             with_context("create the schema_steps table", self.session.query_unpaged(named, ()).await)?;
         }
         with_context("agree on the schema", self.session.await_schema_agreement().await)?;
@@ -91,17 +87,17 @@ impl<'a> StepsTable<'a> {
     }
 
     /// Reads the state, which is empty if the table does not exist.
-    pub async fn read(&self) -> Result<State, SchemaError> {
+    pub async fn read(&self) -> Result<MigrationState, SchemaError> {
         if !self.exists().await? {
-            return Ok(State::default());
+            return Ok(MigrationState::default());
         }
         let mut query = Statement::new(format!("SELECT {COLUMNS} FROM {} WHERE id = 'steps'", self.table));
         query.set_consistency(Consistency::LocalSerial);
         query.set_is_idempotent(true);
-        let found = self.ask(query, ()).await;
+        let found = self.execute_with_retries(query, ()).await;
         let found = with_context("read the schema_steps table", found)?;
         let found = with_context("read the schema_steps table", found.into_rows_result())?;
-        let mut state = State::default();
+        let mut state = MigrationState::default();
         for row in with_context("read the schema_steps table", found.rows::<Read>())? {
             state.add(with_context("read the schema_steps table", row)?);
         }
@@ -109,31 +105,36 @@ impl<'a> StepsTable<'a> {
     }
 
     /// Acquires the lease. Returns false if it is already held.
-    pub async fn take(&self, lease: &Lease) -> Result<bool, SchemaError> {
-        let seconds = ttl(lease.seconds);
+    pub async fn acquire_lease(&self, lease: &Lease) -> Result<bool, SchemaError> {
+        let seconds = ttl(lease.ttl_secs);
         let query = format!(
             "UPDATE {} USING TTL ? SET run = ?, owner = ? WHERE id = 'steps' IF run = null",
             self.table
         );
-        self.decide(query, (seconds, lease.run, lease.owner.as_str())).await
+        self.run_transaction(query, (seconds, lease.run_id, lease.owner.as_str())).await
     }
 
     /// Renews the lease. Returns false if this run has lost it.
-    pub async fn keep(&self, lease: &Lease) -> Result<bool, SchemaError> {
-        let seconds = ttl(lease.seconds);
+    pub async fn renew_lease(&self, lease: &Lease) -> Result<bool, SchemaError> {
+        let seconds = ttl(lease.ttl_secs);
         let query =
             format!("UPDATE {} USING TTL ? SET run = ?, owner = ? WHERE id = 'steps' IF run = ?", self.table);
-        self.decide(query, (seconds, lease.run, lease.owner.as_str(), lease.run)).await
+        self.run_transaction(query, (seconds, lease.run_id, lease.owner.as_str(), lease.run_id)).await
     }
 
     /// Releases the lease.
-    pub async fn give_back(&self, lease: &Lease) -> Result<bool, SchemaError> {
+    pub async fn release_lease(&self, lease: &Lease) -> Result<bool, SchemaError> {
         let query = format!("DELETE run, owner FROM {} WHERE id = 'steps' IF run = ?", self.table);
-        self.decide(query, (lease.run,)).await
+        self.run_transaction(query, (lease.run_id,)).await
     }
 
     /// Records a step's progress. Returns false if this run has lost the lease.
-    pub async fn note(&self, lease: &Lease, step: u32, note: &Note) -> Result<bool, SchemaError> {
+    pub async fn record_progress(
+        &self,
+        lease: &Lease,
+        step: u32,
+        note: &StepProgress,
+    ) -> Result<bool, SchemaError> {
         let query = format!(
             "UPDATE {} SET name = ?, statements = ?, total = ?, digest = ?, needs = ?, release = ?, applied_by = ?, \
              applied_at = ? WHERE id = 'steps' AND step = ? IF run = ?",
@@ -141,26 +142,26 @@ impl<'a> StepsTable<'a> {
         );
         let values = (
             note.name.as_str(),
-            int(note.statements),
-            int(note.of),
+            int(note.applied_statements),
+            int(note.total_statements),
             note.digest.as_str(),
-            int(note.needs),
+            int(note.min_version),
             note.release.as_str(),
-            note.by.as_str(),
-            i64::try_from(note.at).unwrap_or(i64::MAX),
+            note.applied_by.as_str(),
+            i64::try_from(note.applied_at_ms).unwrap_or(i64::MAX),
             int(step),
-            lease.run,
+            lease.run_id,
         );
-        self.decide(query, values).await
+        self.run_transaction(query, values).await
     }
 
     /// Runs a lightweight transaction, and returns whether it was applied. Retries are safe, because each
     /// statement names this run.
-    async fn decide(&self, query: String, values: impl SerializeRow) -> Result<bool, SchemaError> {
+    async fn run_transaction(&self, query: String, values: impl SerializeRow) -> Result<bool, SchemaError> {
         let mut statement = Statement::new(query);
         statement.set_consistency(Consistency::LocalQuorum);
         statement.set_serial_consistency(Some(SerialConsistency::LocalSerial));
-        let found = self.ask(statement, values).await;
+        let found = self.execute_with_retries(statement, values).await;
         let found = with_context("write the schema_steps table", found)?;
         let found = with_context("write the schema_steps table", found.into_rows_result())?;
         // The first column is always `[applied]`; the others depend on the outcome.
@@ -168,44 +169,44 @@ impl<'a> StepsTable<'a> {
         Ok(matches!(row.columns.first(), Some(Some(CqlValue::Boolean(true)))))
     }
 
-    /// Retries errors for [`limits::SCHEMA_PROPAGATION`]. Even after schema agreement, a server may briefly
+    /// Retries errors for [`limits::SCHEMA_PROPAGATION_WAIT`]. Even after schema agreement, a server may briefly
     /// reject queries to a new table.
-    async fn ask(
+    async fn execute_with_retries(
         &self,
         statement: Statement,
         values: impl SerializeRow,
     ) -> Result<QueryResult, ExecutionError> {
-        let began = self.runtime.monotonic();
+        let began = self.runtime.monotonic_nanos();
         loop {
             let found = self.session.query_unpaged(statement.clone(), &values).await;
-            let spent = Duration::from_nanos(self.runtime.monotonic() - began);
-            if found.is_ok() || spent > limits::SCHEMA_PROPAGATION {
+            let spent = Duration::from_nanos(self.runtime.monotonic_nanos() - began);
+            if found.is_ok() || spent > limits::SCHEMA_PROPAGATION_WAIT {
                 return found;
             }
-            self.runtime.sleep(Duration::from_millis(limits::SCHEMA_PAUSE_MS)).await;
+            self.runtime.sleep(Duration::from_millis(limits::SCHEMA_LEASE_POLL_MS)).await;
         }
     }
 }
 
-impl State {
+impl MigrationState {
     fn add(&mut self, row: Read) {
         let (step, run, owner, seconds, name, statements, total, digest, needs, release, by, at) = row;
         if let Some(run) = run {
             let (owner, seconds) = (owner.unwrap_or_default(), count(seconds));
-            self.lease = Some(Lease { run, owner, seconds });
+            self.lease = Some(Lease { run_id: run, owner, ttl_secs: seconds });
         }
         let Some(step) = step else { return };
-        let note = Note {
+        let note = StepProgress {
             name: name.unwrap_or_default(),
-            statements: count(statements),
-            of: count(total),
+            applied_statements: count(statements),
+            total_statements: count(total),
             digest: digest.unwrap_or_default(),
-            needs: count(needs),
+            min_version: count(needs),
             release: release.unwrap_or_default(),
-            by: by.unwrap_or_default(),
-            at: at.and_then(|at| u64::try_from(at).ok()).unwrap_or(0),
+            applied_by: by.unwrap_or_default(),
+            applied_at_ms: at.and_then(|at| u64::try_from(at).ok()).unwrap_or(0),
         };
-        self.notes.insert(count(Some(step)), note);
+        self.progress.insert(count(Some(step)), note);
     }
 }
 

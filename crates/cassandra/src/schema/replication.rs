@@ -17,7 +17,7 @@ pub enum Replication {
 impl Replication {
     /// Parses the `replication` column of `system_schema.keyspaces`.
     #[must_use]
-    pub fn of_keyspace(shown: &BTreeMap<String, String>) -> Self {
+    pub fn from_column(shown: &BTreeMap<String, String>) -> Self {
         let class = shown.get("class").map_or("none", String::as_str);
         let class = class.rsplit('.').next().unwrap_or(class);
         if class != "NetworkTopologyStrategy" {
@@ -41,7 +41,7 @@ impl Replication {
 
     /// The replication map as a CQL literal.
     #[must_use]
-    pub fn cql(&self) -> String {
+    pub fn to_cql(&self) -> String {
         match self {
             Self::Network(factors) => {
                 let each = factors.iter().map(|(name, factor)| format!(", '{name}': {factor}"));
@@ -71,13 +71,14 @@ impl FromStr for Replication {
     fn from_str(text: &str) -> Result<Self, String> {
         let mut factors = BTreeMap::new();
         for part in text.split(',').map(str::trim) {
-            let (name, factor) = part.rsplit_once(':').ok_or_else(|| format!("{part:?} is not {SYNTAX}"))?;
+            let (name, factor) =
+                part.rsplit_once(':').ok_or_else(|| format!("{part:?} is not {SYNTAX_HINT}"))?;
             let plain = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
             let known = !name.is_empty() && name.chars().all(plain);
             let factor = factor.parse::<u32>().ok().filter(|factor| known && (1..=15).contains(factor));
-            let factor = factor.ok_or_else(|| format!("{part:?} is not {SYNTAX}"))?;
+            let factor = factor.ok_or_else(|| format!("{part:?} is not {SYNTAX_HINT}"))?;
             if name.eq_ignore_ascii_case("SimpleStrategy") {
-                return Err(format!("SimpleStrategy does not support datacenters; use {SYNTAX}"));
+                return Err(format!("SimpleStrategy does not support datacenters; use {SYNTAX_HINT}"));
             }
             if factors.insert(name.to_owned(), factor).is_some() {
                 return Err(format!("{name} is listed twice"));
@@ -87,5 +88,4 @@ impl FromStr for Replication {
     }
 }
 
-/// The expected syntax, for error messages.
-const SYNTAX: &str = "\"datacenter:replicas\", for example \"dc1:3\"";
+const SYNTAX_HINT: &str = "\"datacenter:replicas\", for example \"dc1:3\"";

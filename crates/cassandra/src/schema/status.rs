@@ -6,26 +6,23 @@ use super::steps::Step;
 
 /// The recorded progress of one step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Note {
+pub struct StepProgress {
     pub name: String,
-    /// Statements applied so far.
-    pub statements: u32,
-    /// Total number of statements.
-    pub of: u32,
+    pub applied_statements: u32,
+    pub total_statements: u32,
     /// Digest of the step's text.
     pub digest: String,
     /// The minimum schema version (a step number) that a node must support after this step is applied.
-    pub needs: u32,
+    pub min_version: u32,
     /// The release that applied it.
     pub release: String,
     /// The host and process that applied it.
-    pub by: String,
-    /// Milliseconds since the Unix epoch.
-    pub at: u64,
+    pub applied_by: String,
+    pub applied_at_ms: u64,
 }
 
 /// All notes, by step number.
-pub type Notes = BTreeMap<u32, Note>;
+pub type ProgressByStep = BTreeMap<u32, StepProgress>;
 
 /// The state of a keyspace's schema relative to this binary.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,23 +32,16 @@ pub enum SchemaStatus {
     /// Some steps are missing or incomplete.
     Missing { steps: Vec<u32> },
     /// A later release applied more steps, which this one is compatible with.
-    Newer {
-        /// The newest applied step.
-        step: u32,
-        /// The newest step that this binary knows.
-        known: u32,
-    },
+    Newer { applied_step: u32, known_step: u32 },
     /// A later release removed something that this one needs.
     TooNew {
-        /// The newest applied step.
-        step: u32,
+        applied_step: u32,
         /// The minimum schema version (a step number) that a node must support.
-        needs: u32,
-        /// The newest step that this binary knows.
-        known: u32,
+        min_version: u32,
+        known_step: u32,
     },
     /// An applied step differs from this binary's step of the same number.
-    Different {
+    StepMismatch {
         step: u32,
         /// The release that applied it.
         release: String,
@@ -74,15 +64,15 @@ impl std::fmt::Display for SchemaStatus {
                 let list: Vec<String> = steps.iter().map(ToString::to_string).collect();
                 write!(f, "the schema lacks step {}: run holdfast schema apply", list.join(", "))
             }
-            Self::Newer { step, known } => {
+            Self::Newer { applied_step: step, known_step: known } => {
                 write!(f, "the schema is newer (step {step}, this release supports {known}) but compatible")
             }
-            Self::TooNew { step, needs, known } => write!(
+            Self::TooNew { applied_step: step, min_version: needs, known_step: known } => write!(
                 f,
                 "the schema is too new (step {step} needs a release that supports step {needs}, this one \
                  supports {known}): run a newer release"
             ),
-            Self::Different { step, release } => write!(
+            Self::StepMismatch { step, release } => write!(
                 f,
                 "release {release} applied step {step} with different statements than this release has, so \
                  the two are incompatible; use another keyspace"
@@ -93,32 +83,34 @@ impl std::fmt::Display for SchemaStatus {
 
 /// The status of a keyspace with these notes.
 #[must_use]
-pub fn status_of(notes: &Notes, steps: &[Step]) -> SchemaStatus {
+pub fn status_of(notes: &ProgressByStep, steps: &[Step]) -> SchemaStatus {
     let known = steps.last().map_or(0, |step| step.number);
-    let done = |step: &Step| notes.get(&step.number).is_some_and(|note| note.statements >= note.of);
+    let done = |step: &Step| {
+        notes.get(&step.number).is_some_and(|note| note.applied_statements >= note.total_statements)
+    };
     for step in steps {
         if let Some(note) = notes.get(&step.number).filter(|note| note.digest != step.digest()) {
-            return SchemaStatus::Different { step: step.number, release: note.release.clone() };
+            return SchemaStatus::StepMismatch { step: step.number, release: note.release.clone() };
         }
     }
     let newest = notes.keys().next_back().copied().unwrap_or(0);
-    let needs = notes.range(known + 1..).map(|(_, note)| note.needs).max().unwrap_or(0);
+    let needs = notes.range(known + 1..).map(|(_, note)| note.min_version).max().unwrap_or(0);
     if needs > known {
-        return SchemaStatus::TooNew { step: newest, needs, known };
+        return SchemaStatus::TooNew { applied_step: newest, min_version: needs, known_step: known };
     }
     let steps: Vec<u32> = steps.iter().filter(|step| !done(step)).map(|step| step.number).collect();
     match (steps.is_empty(), newest > known) {
         (false, _) => SchemaStatus::Missing { steps },
-        (true, true) => SchemaStatus::Newer { step: newest, known },
+        (true, true) => SchemaStatus::Newer { applied_step: newest, known_step: known },
         (true, false) => SchemaStatus::Current { step: known },
     }
 }
 
 /// The step and index of the first statement that has not been applied.
 #[must_use]
-pub fn next_statement<'s>(notes: &Notes, steps: &'s [Step]) -> Option<(&'s Step, usize)> {
+pub fn next_statement<'s>(notes: &ProgressByStep, steps: &'s [Step]) -> Option<(&'s Step, usize)> {
     steps.iter().find_map(|step| {
-        let done = notes.get(&step.number).map_or(0, |note| note.statements as usize);
+        let done = notes.get(&step.number).map_or(0, |note| note.applied_statements as usize);
         (done < step.statements().len()).then_some((step, done))
     })
 }

@@ -5,14 +5,12 @@
 
 use xxhash_rust::xxh3::xxh3_64;
 
-/// The placeholder for the keyspace's name.
-const PLACEHOLDER: &str = "${keyspace}";
+const KEYSPACE_PLACEHOLDER: &str = "${keyspace}";
 
 /// The complete schema, as documentation. A test checks that the steps produce it.
-pub const WHOLE: &str = include_str!(concat!(env!("CQL_FOLDER"), "/schema.cql"));
+pub const FULL_SCHEMA_CQL: &str = include_str!(concat!(env!("CQL_FOLDER"), "/schema.cql"));
 
-/// The definition of the runner's own table.
-pub(super) const NOTES: &str = include_str!(concat!(env!("CQL_FOLDER"), "/runner.cql"));
+pub(super) const STEPS_TABLE_CQL: &str = include_str!(concat!(env!("CQL_FOLDER"), "/runner.cql"));
 
 /// One migration step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,8 +18,7 @@ pub struct Step {
     /// Counted from 1, without a gap.
     pub number: u32,
     pub name: &'static str,
-    /// The CQL script.
-    pub text: &'static str,
+    pub cql: &'static str,
 }
 
 /// Every step, in order.
@@ -29,12 +26,12 @@ pub const STEPS: &[Step] = &[
     Step {
         number: 1,
         name: "first_tables",
-        text: include_str!(concat!(env!("CQL_FOLDER"), "/steps/0001_first_tables.cql")),
+        cql: include_str!(concat!(env!("CQL_FOLDER"), "/steps/0001_first_tables.cql")),
     },
     Step {
         number: 2,
         name: "contacts_and_workbins",
-        text: include_str!(concat!(env!("CQL_FOLDER"), "/steps/0002_contacts_and_workbins.cql")),
+        cql: include_str!(concat!(env!("CQL_FOLDER"), "/steps/0002_contacts_and_workbins.cql")),
     },
     // A mock step of a later release, for upgrade and rollback tests.
     #[cfg(feature = "next")]
@@ -49,13 +46,13 @@ impl Step {
     /// Its statements, in order.
     #[must_use]
     pub fn statements(&self) -> Vec<String> {
-        statements(self.text)
+        split_statements(self.cql)
     }
 
     /// The minimum schema version (a step number) that a release must support after this step is applied.
     #[must_use]
-    pub fn needs(&self) -> u32 {
-        let header = self.text.lines().find_map(|line| line.strip_prefix("-- needs:"));
+    pub fn min_version(&self) -> u32 {
+        let header = self.cql.lines().find_map(|line| line.strip_prefix("-- needs:"));
         header.and_then(|number| number.trim().parse().ok()).unwrap_or(0)
     }
 
@@ -73,7 +70,7 @@ impl Step {
 
 /// Splits a CQL script at unquoted semicolons, and removes its comments.
 #[must_use]
-pub fn statements(text: &str) -> Vec<String> {
+pub fn split_statements(text: &str) -> Vec<String> {
     let mut found = vec![String::new()];
     for line in text.lines() {
         let mut quoted = false;
@@ -106,15 +103,15 @@ pub fn statements(text: &str) -> Vec<String> {
 
 /// Substitutes the keyspace's name in a statement.
 #[must_use]
-pub fn named(statement: &str, keyspace: &str) -> String {
-    statement.replace(PLACEHOLDER, keyspace)
+pub fn with_keyspace(statement: &str, keyspace: &str) -> String {
+    statement.replace(KEYSPACE_PLACEHOLDER, keyspace)
 }
 
 /// A short form for progress messages, such as `CREATE TABLE journal`.
 #[must_use]
 pub fn headline(statement: &str) -> String {
     let plain = statement
-        .replace(&format!("{PLACEHOLDER}."), "")
+        .replace(&format!("{KEYSPACE_PLACEHOLDER}."), "")
         .replace("IF NOT EXISTS ", "")
         .replace("IF EXISTS ", "");
     plain.split_whitespace().take(3).collect::<Vec<_>>().join(" ")

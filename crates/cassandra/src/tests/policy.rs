@@ -6,8 +6,8 @@ use scylla::errors::{BrokenConnectionErrorKind, DbError, RequestAttemptError, Wr
 use scylla::policies::retry::RetryDecision;
 use scylla::statement::Consistency;
 
-use crate::connect::policy::decide;
-use crate::stats::{Kind, Stats};
+use crate::connect::policy::retry_decision;
+use crate::stats::{RequestKind, Stats};
 
 const NEXT: RetryDecision = RetryDecision::RetryNextTarget(None);
 const NO_RETRY: RetryDecision = RetryDecision::DontRetry;
@@ -18,7 +18,7 @@ fn db(error: DbError) -> RequestAttemptError {
 
 fn twice(error: &RequestAttemptError, idempotent: bool) -> [RetryDecision; 2] {
     let mut once = false;
-    [decide(error, idempotent, &mut once), decide(error, idempotent, &mut once)]
+    [retry_decision(error, idempotent, &mut once), retry_decision(error, idempotent, &mut once)]
 }
 
 #[test]
@@ -55,8 +55,8 @@ fn a_burst_of_fast_responses_barely_moves_the_median() {
     let stats = Stats::default();
     let answers = |count: u32, millis: u64| {
         for _ in 0..count {
-            stats.sent(Kind::Write);
-            stats.ended(Kind::Write, Duration::from_millis(millis), None);
+            stats.sent(RequestKind::Write);
+            stats.record_end(RequestKind::Write, Duration::from_millis(millis), None);
         }
     };
     (0..200).for_each(|_| {

@@ -4,14 +4,12 @@ use bytes::Bytes;
 use holdfast_base::limits;
 use holdfast_store::rows::{Mutation, Table};
 
-/// A partition of a table.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Key {
+pub(crate) struct PartitionKey {
     pub table: Table,
     pub partition: Bytes,
 }
 
-/// A change within a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Change {
     Put { clustering: Bytes, value: Bytes, timestamp: i64 },
@@ -22,7 +20,7 @@ pub(crate) enum Change {
 /// Changes of one partition that are sent in one request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct PartitionWrites {
-    pub key: Key,
+    pub key: PartitionKey,
     pub changes: Vec<Change>,
     /// Bytes of keys and values.
     pub bytes: usize,
@@ -62,7 +60,7 @@ impl PartitionWrites {
 
 /// Splits a batch into single-partition groups that each fit in one request. An oversized row gets its own
 /// group. Most batches have one to three partitions, so a linear search is the fastest.
-pub(crate) fn split(mutations: Vec<Mutation>) -> Vec<PartitionWrites> {
+pub(crate) fn split_by_partition(mutations: Vec<Mutation>) -> Vec<PartitionWrites> {
     let mut groups: Vec<PartitionWrites> = Vec::with_capacity(1);
     for mutation in mutations {
         let (key, change, bytes) = place(mutation);
@@ -82,8 +80,7 @@ pub(crate) fn split(mutations: Vec<Mutation>) -> Vec<PartitionWrites> {
     groups
 }
 
-/// Bytes of keys and values of a batch.
-pub(crate) fn weigh(mutations: &[Mutation]) -> usize {
+pub(crate) fn batch_bytes(mutations: &[Mutation]) -> usize {
     let weigh = |mutation: &Mutation| match mutation {
         Mutation::Put { partition, clustering, value, .. } => {
             partition.len() + clustering.len() + value.len()
@@ -94,8 +91,8 @@ pub(crate) fn weigh(mutations: &[Mutation]) -> usize {
     mutations.iter().map(weigh).sum()
 }
 
-fn place(mutation: Mutation) -> (Key, Change, usize) {
-    let bytes = weigh(std::slice::from_ref(&mutation));
+fn place(mutation: Mutation) -> (PartitionKey, Change, usize) {
+    let bytes = batch_bytes(std::slice::from_ref(&mutation));
     let (table, partition, change) = match mutation {
         Mutation::Put { table, partition, clustering, value, timestamp } => {
             (table, partition, Change::Put { clustering, value, timestamp })
@@ -105,5 +102,5 @@ fn place(mutation: Mutation) -> (Key, Change, usize) {
         }
         Mutation::DeletePartition { table, partition } => (table, partition, Change::DeletePartition),
     };
-    (Key { table, partition }, change, bytes)
+    (PartitionKey { table, partition }, change, bytes)
 }

@@ -12,24 +12,22 @@ use scylla::serialize::row::{RowSerializationContext, SerializeRow};
 use scylla::serialize::writers::RowWriter;
 use scylla::statement::batch::{Batch, BatchStatement, BatchType};
 
-use super::group::{Change, Key};
+use super::group::{Change, PartitionKey};
 use super::queues::{Completion, WriteQueues, WriteRequest};
-use super::{Item, with_queues};
+use super::{PendingWrite, with_queues};
 use crate::connect::fault;
-use crate::stats::Kind;
-use crate::{Link, Shared};
+use crate::stats::RequestKind;
+use crate::{PreparedSession, Shared};
 
-/// A request that has left its queue.
 pub(crate) struct InFlight {
     shared: Arc<Shared>,
     /// `None` once it has completed.
     request: Option<WriteRequest>,
     /// Whether it is so slow that other queues no longer wait for it.
-    late: AtomicBool,
+    is_slow: AtomicBool,
 }
 
-/// Sends each request in a new task.
-pub(super) fn spawn(shared: &Arc<Shared>, requests: Vec<WriteRequest>) {
+pub(super) fn spawn_requests(shared: &Arc<Shared>, requests: Vec<WriteRequest>) {
     for request in requests {
         shared.runtime.spawn(Box::pin(InFlight::new(shared, request).run_chain()));
     }
@@ -37,7 +35,7 @@ pub(super) fn spawn(shared: &Arc<Shared>, requests: Vec<WriteRequest>) {
 
 impl InFlight {
     pub(super) fn new(shared: &Arc<Shared>, request: WriteRequest) -> Self {
-        Self { shared: shared.clone(), request: Some(request), late: AtomicBool::new(false) }
+        Self { shared: shared.clone(), request: Some(request), is_slow: AtomicBool::new(false) }
     }
 
     /// Sends the request. If its completion unblocks other requests, this task sends one of them too, which
@@ -46,8 +44,8 @@ impl InFlight {
         while self.request.is_some() {
             let result = self.run().await;
             let mut next = self.complete(&result);
-            (self.request, self.late) = (next.pop(), AtomicBool::new(false));
-            spawn(&self.shared, next);
+            (self.request, self.is_slow) = (next.pop(), AtomicBool::new(false));
+            spawn_requests(&self.shared, next);
         }
     }
 
@@ -55,7 +53,7 @@ impl InFlight {
     pub(super) async fn run_inline(mut self) -> Result<(), WriteError> {
         let result = self.run().await;
         let next = self.complete(&result);
-        spawn(&self.shared, next);
+        spawn_requests(&self.shared, next);
         result
     }
 
@@ -68,11 +66,11 @@ impl InFlight {
         tokio::select! {
             biased;
             result = &mut sending => return result,
-            () = self.shared.runtime.sleep(self.shared.stats.late_after()) => {}
+            () = self.shared.runtime.sleep(self.shared.stats.slow_threshold()) => {}
         }
         // A hung server must not delay the writes of other partitions.
-        self.late.store(true, Relaxed);
-        spawn(&self.shared, with_queues(&self.shared, WriteQueues::late));
+        self.is_slow.store(true, Relaxed);
+        spawn_requests(&self.shared, with_queues(&self.shared, WriteQueues::mark_slow));
         sending.await
     }
 
@@ -80,7 +78,7 @@ impl InFlight {
     fn complete(&mut self, result: &Result<(), WriteError>) -> Vec<WriteRequest> {
         let Some(request) = self.request.take() else { return Vec::new() };
         request.items.iter().filter_map(|item| item.ticket.as_ref()).for_each(|ticket| ticket.ended(result));
-        let completion = Completion { was_late: self.late.load(Relaxed), is_stored: result.is_ok() };
+        let completion = Completion { was_slow: self.is_slow.load(Relaxed), is_stored: result.is_ok() };
         with_queues(&self.shared, |queues| queues.complete(&request, completion))
     }
 }
@@ -91,29 +89,29 @@ impl Drop for InFlight {
         let next = self.complete(&Err(WriteError::Unknown("the request was canceled".into())));
         // Without a runtime the process is exiting, so no caller is waiting.
         if tokio::runtime::Handle::try_current().is_ok() {
-            spawn(&self.shared, next);
+            spawn_requests(&self.shared, next);
         }
     }
 }
 
-async fn send(shared: &Shared, link: &Link, request: &WriteRequest) -> Result<(), WriteError> {
+async fn send(shared: &Shared, link: &PreparedSession, request: &WriteRequest) -> Result<(), WriteError> {
     let stats = &shared.stats;
-    stats.sent(Kind::Write);
-    let began = shared.runtime.monotonic();
+    stats.sent(RequestKind::Write);
+    let began = shared.runtime.monotonic_nanos();
     let result = execute(link, request).await;
-    shared.ended(Kind::Write, began, result.as_ref().err().map(fault::of));
-    stats.rows.fetch_add(request.rows as u64, Relaxed);
-    stats.bytes.fetch_add(request.bytes as u64, Relaxed);
+    shared.record_completion(RequestKind::Write, began, result.as_ref().err().map(fault::of));
+    stats.rows_written.fetch_add(request.rows as u64, Relaxed);
+    stats.bytes_written.fetch_add(request.bytes as u64, Relaxed);
     if request.rows > 1 {
-        stats.batches.fetch_add(1, Relaxed);
-        stats.merged.fetch_add(request.items.len() as u64 - 1, Relaxed);
+        stats.multi_row_requests.fetch_add(1, Relaxed);
+        stats.merged_groups.fetch_add(request.items.len() as u64 - 1, Relaxed);
     }
     result.map_err(|error| WriteError::Unknown(error.to_string()))
 }
 
 /// Sends a single row as a prepared statement, and several as an unlogged batch, which the server applies as
 /// one mutation per partition.
-async fn execute(link: &Link, request: &WriteRequest) -> Result<(), ExecutionError> {
+async fn execute(link: &PreparedSession, request: &WriteRequest) -> Result<(), ExecutionError> {
     let statement = |Values { key, change }: &Values<'_>| {
         let statements = link.prepared.of(key.table);
         match change {
@@ -135,7 +133,7 @@ async fn execute(link: &Link, request: &WriteRequest) -> Result<(), ExecutionErr
     Ok(())
 }
 
-fn values(item: &Item) -> impl Iterator<Item = Values<'_>> {
+fn values(item: &PendingWrite) -> impl Iterator<Item = Values<'_>> {
     let key = &item.group.key;
     item.group.changes.iter().map(move |change| Values { key, change })
 }
@@ -143,7 +141,7 @@ fn values(item: &Item) -> impl Iterator<Item = Values<'_>> {
 /// The bind values of one statement, in placeholder order. They are serialized directly from the borrowed
 /// row.
 struct Values<'a> {
-    key: &'a Key,
+    key: &'a PartitionKey,
     change: &'a Change,
 }
 

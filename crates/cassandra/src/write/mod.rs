@@ -26,7 +26,7 @@ const BACKGROUND_WAIT: Duration = Duration::from_millis(50);
 /// A group of writes that is queued or in flight. `ticket` is `None` if the caller's own task sends the
 /// request.
 #[derive(Debug)]
-pub(super) struct Item {
+pub(super) struct PendingWrite {
     pub group: PartitionWrites,
     pub ticket: Option<Arc<Ticket>>,
 }
@@ -60,47 +60,45 @@ impl Ticket {
     }
 }
 
-/// A batch whose result is pending.
-enum Submitted {
+enum SubmittedBatch {
     /// Its caller sends it, which costs neither a task nor a channel.
     Inline(InFlight),
     /// Other tasks send it.
     Queued(oneshot::Receiver<Result<(), WriteError>>),
 }
 
-/// Writes a batch.
-pub(super) async fn batch(shared: &Arc<Shared>, mutations: Vec<Mutation>) -> Result<(), WriteError> {
+pub(super) async fn write_batch(shared: &Arc<Shared>, mutations: Vec<Mutation>) -> Result<(), WriteError> {
     if mutations.is_empty() {
         return Ok(());
     }
-    let groups = group::split(mutations);
+    let groups = group::split_by_partition(mutations);
     let is_urgent = groups.iter().all(PartitionWrites::is_urgent);
     let result = match submit(shared, groups) {
-        Submitted::Inline(write) => return write.run_inline().await,
-        Submitted::Queued(result) if is_urgent => result.await,
-        Submitted::Queued(mut result) => loop {
+        SubmittedBatch::Inline(write) => return write.run_inline().await,
+        SubmittedBatch::Queued(result) if is_urgent => result.await,
+        SubmittedBatch::Queued(mut result) => loop {
             tokio::select! {
                 biased;
                 result = &mut result => break result,
                 () = shared.runtime.sleep(BACKGROUND_WAIT) => {}
             }
-            in_flight::spawn(shared, with_queues(shared, queues::WriteQueues::flush));
+            in_flight::spawn_requests(shared, with_queues(shared, queues::WriteQueues::flush));
         },
     };
     result.unwrap_or_else(|_| Err(WriteError::Unknown("the request was canceled".into())))
 }
 
-fn submit(shared: &Arc<Shared>, mut groups: Vec<PartitionWrites>) -> Submitted {
+fn submit(shared: &Arc<Shared>, mut groups: Vec<PartitionWrites>) -> SubmittedBatch {
     if groups.len() == 1 {
-        match with_queues(shared, |queues| queues.try_alone(groups.remove(0))) {
-            Ok(request) => return Submitted::Inline(InFlight::new(shared, request)),
+        match with_queues(shared, |queues| queues.try_send_alone(groups.remove(0))) {
+            Ok(request) => return SubmittedBatch::Inline(InFlight::new(shared, request)),
             Err(group) => groups.push(group),
         }
     }
     let (ticket, result) = Ticket::new(groups.len());
-    let items = groups.into_iter().map(|group| Item { group, ticket: Some(ticket.clone()) });
-    in_flight::spawn(shared, with_queues(shared, |queues| queues.push(items)));
-    Submitted::Queued(result)
+    let items = groups.into_iter().map(|group| PendingWrite { group, ticket: Some(ticket.clone()) });
+    in_flight::spawn_requests(shared, with_queues(shared, |queues| queues.push(items)));
+    SubmittedBatch::Queued(result)
 }
 
 /// Changes the queues, updates the gauge of waiting writes, and starts the pause timer if `write_pace` is
@@ -108,8 +106,8 @@ fn submit(shared: &Arc<Shared>, mut groups: Vec<PartitionWrites>) -> Submitted {
 fn with_queues<T>(shared: &Arc<Shared>, change: impl FnOnce(&mut queues::WriteQueues) -> T) -> T {
     let mut queues = shared.queues.lock();
     let result = change(&mut queues);
-    let waiting = i64::try_from(queues.waiting()).unwrap_or(i64::MAX);
-    shared.stats.queued.store(waiting, std::sync::atomic::Ordering::Relaxed);
+    let waiting = i64::try_from(queues.waiting_count()).unwrap_or(i64::MAX);
+    shared.stats.queued_groups.store(waiting, std::sync::atomic::Ordering::Relaxed);
     let pauses = !shared.options.write_pace.is_zero() && queues.pause();
     drop(queues);
     // Without a runtime the process is exiting.
@@ -123,6 +121,6 @@ fn resume_later(shared: &Arc<Shared>) {
     let (pause, paused) = (shared.runtime.sleep(shared.options.write_pace), shared.clone());
     shared.runtime.spawn(Box::pin(async move {
         pause.await;
-        in_flight::spawn(&paused, with_queues(&paused, queues::WriteQueues::resume));
+        in_flight::spawn_requests(&paused, with_queues(&paused, queues::WriteQueues::resume));
     }));
 }

@@ -15,13 +15,13 @@ use std::collections::{HashMap, HashSet, VecDeque};
 
 use holdfast_base::limits;
 
-use super::Item;
-use super::group::{Key, PartitionWrites};
+use super::PendingWrite;
+use super::group::{PartitionKey, PartitionWrites};
 
 /// The items of one request. Those of the same partition are adjacent.
 #[derive(Debug, Default)]
 pub(crate) struct WriteRequest {
-    pub items: Vec<Item>,
+    pub items: Vec<PendingWrite>,
     pub partitions: usize,
     pub rows: usize,
     pub bytes: usize,
@@ -30,31 +30,28 @@ pub(crate) struct WriteRequest {
 /// The queues of all partitions that have writes waiting or in flight.
 #[derive(Debug)]
 pub(crate) struct WriteQueues {
-    queues: HashMap<Key, Queue>,
-    ready: VecDeque<Key>,
-    /// The number of requests in flight, excluding slow ones that were reported to [`Self::late`].
+    queues: HashMap<PartitionKey, Queue>,
+    ready: VecDeque<PartitionKey>,
+    /// The number of requests in flight, excluding slow ones that were reported to [`Self::mark_slow`].
     in_flight: usize,
     waiting: usize,
     /// Partitions whose last request failed. Such a partition shares no request with others until one of its
     /// writes succeeds. Otherwise, a row that the server always rejects could block the other partitions.
-    failed: HashSet<Key>,
-    bounds: Bounds,
+    failed_partitions: HashSet<PartitionKey>,
+    bounds: InFlightLimits,
     /// Whether a request was made since the last [`Self::pause`].
     has_sent: bool,
     is_paused: bool,
 }
 
-/// How a request completed.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Completion {
-    /// Whether [`WriteQueues::late`] was called for it.
-    pub was_late: bool,
+    pub was_slow: bool,
     pub is_stored: bool,
 }
 
-/// The limits on requests in flight.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Bounds {
+pub(crate) struct InFlightLimits {
     pub per_partition: usize,
     /// The limit across all partitions. A request that is full is sent even beyond this limit.
     pub total: usize,
@@ -63,24 +60,30 @@ pub(crate) struct Bounds {
 #[derive(Debug, Default)]
 struct Queue {
     in_flight: usize,
-    waiting: VecDeque<Item>,
-    /// The size of the waiting items.
-    bytes: usize,
+    waiting: VecDeque<PendingWrite>,
+    waiting_bytes: usize,
     is_ready: bool,
 }
 
 impl WriteQueues {
-    pub(crate) fn new(bounds: Bounds) -> Self {
+    pub(crate) fn new(bounds: InFlightLimits) -> Self {
         let (queues, ready, failed) = (HashMap::new(), VecDeque::new(), HashSet::new());
-        Self { queues, ready, in_flight: 0, waiting: 0, failed, bounds, has_sent: false, is_paused: false }
+        Self {
+            queues,
+            ready,
+            in_flight: 0,
+            waiting: 0,
+            failed_partitions: failed,
+            bounds,
+            has_sent: false,
+            is_paused: false,
+        }
     }
 
-    /// The number of items that have not been sent.
-    pub(crate) fn waiting(&self) -> usize {
+    pub(crate) fn waiting_count(&self) -> usize {
         self.waiting
     }
 
-    /// Whether nothing is waiting or in flight.
     #[cfg(test)]
     pub(crate) fn is_idle(&self) -> bool {
         self.queues.is_empty() && self.ready.is_empty() && self.in_flight == 0
@@ -88,7 +91,7 @@ impl WriteQueues {
 
     /// If the group can be sent immediately in its own request, returns that request. Otherwise, gives the
     /// group back to the caller.
-    pub(crate) fn try_alone(&mut self, group: PartitionWrites) -> Result<WriteRequest, PartitionWrites> {
+    pub(crate) fn try_send_alone(&mut self, group: PartitionWrites) -> Result<WriteRequest, PartitionWrites> {
         let has_room = |queue: &Queue| queue.in_flight < self.bounds.per_partition;
         if !self.ready.is_empty()
             || !self.may_send_group(&group)
@@ -100,17 +103,17 @@ impl WriteQueues {
         self.in_flight += 1;
         self.has_sent = true;
         let (rows, bytes) = (group.changes.len(), group.bytes);
-        Ok(WriteRequest { items: vec![Item { group, ticket: None }], partitions: 1, rows, bytes })
+        Ok(WriteRequest { items: vec![PendingWrite { group, ticket: None }], partitions: 1, rows, bytes })
     }
 
     /// Queues the items of one batch, and returns the requests to send.
-    pub(crate) fn push(&mut self, items: impl IntoIterator<Item = Item>) -> Vec<WriteRequest> {
+    pub(crate) fn push(&mut self, items: impl IntoIterator<Item = PendingWrite>) -> Vec<WriteRequest> {
         for item in items {
             let queue = self.queues.entry(item.group.key.clone()).or_default();
             if queue.in_flight < self.bounds.per_partition && !std::mem::replace(&mut queue.is_ready, true) {
                 self.ready.push_back(item.group.key.clone());
             }
-            queue.bytes += item.group.bytes;
+            queue.waiting_bytes += item.group.bytes;
             queue.waiting.push_back(item);
             self.waiting += 1;
         }
@@ -119,12 +122,12 @@ impl WriteQueues {
 
     /// Records the end of a request, and returns the requests to send.
     pub(crate) fn complete(&mut self, request: &WriteRequest, how: Completion) -> Vec<WriteRequest> {
-        self.in_flight -= usize::from(!how.was_late);
-        for key in request.keys() {
+        self.in_flight -= usize::from(!how.was_slow);
+        for key in request.partition_keys() {
             if how.is_stored {
-                self.failed.remove(key);
-            } else if self.failed.len() < limits::CASSANDRA_APART {
-                self.failed.insert(key.clone());
+                self.failed_partitions.remove(key);
+            } else if self.failed_partitions.len() < limits::CASSANDRA_ISOLATED_PARTITIONS_MAX {
+                self.failed_partitions.insert(key.clone());
             }
             self.release(key);
         }
@@ -132,7 +135,7 @@ impl WriteQueues {
     }
 
     /// Stops counting a slow request toward the total, and returns the requests to send.
-    pub(crate) fn late(&mut self) -> Vec<WriteRequest> {
+    pub(crate) fn mark_slow(&mut self) -> Vec<WriteRequest> {
         self.in_flight -= 1;
         self.take_due()
     }
@@ -154,7 +157,7 @@ impl WriteQueues {
         self.take_due()
     }
 
-    fn release(&mut self, key: &Key) {
+    fn release(&mut self, key: &PartitionKey) {
         let queue = self.queues.get_mut(key).expect("a queue exists while it has a request in flight");
         queue.in_flight -= 1;
         if queue.waiting.is_empty() {
@@ -183,9 +186,10 @@ impl WriteQueues {
         let queues = || self.ready.iter().filter_map(|key| self.queues.get(key));
         // Check the number of ready queues first, so that the other conditions iterate over a bounded number
         // of queues.
-        self.ready.len() >= limits::CASSANDRA_TOGETHER_LANES
-            || queues().map(|queue| queue.bytes).sum::<usize>() >= limits::CASSANDRA_TOGETHER_BYTES
-            || self.ready.iter().any(|key| self.failed.contains(key))
+        self.ready.len() >= limits::CASSANDRA_COMBINED_WRITE_PARTITIONS
+            || queues().map(|queue| queue.waiting_bytes).sum::<usize>()
+                >= limits::CASSANDRA_COMBINED_WRITE_BYTES
+            || self.ready.iter().any(|key| self.failed_partitions.contains(key))
             || (self.may_send(true)
                 && queues().flat_map(|queue| &queue.waiting).any(|item| self.may_send_group(&item.group)))
     }
@@ -194,9 +198,9 @@ impl WriteQueues {
     fn take_request(&mut self) -> WriteRequest {
         let mut request = WriteRequest::default();
         while let Some(key) = self.ready.pop_front() {
-            let has_failed = self.failed.contains(&key);
+            let has_failed = self.failed_partitions.contains(&key);
             let queue = self.queues.get_mut(&key).expect("a ready queue exists");
-            let taken = if has_failed && request.partitions > 0 { 0 } else { request.pack(queue) };
+            let taken = if has_failed && request.partitions > 0 { 0 } else { request.fill_from(queue) };
             self.waiting -= taken;
             queue.in_flight += usize::from(taken > 0);
             queue.is_ready = !queue.waiting.is_empty() && queue.in_flight < self.bounds.per_partition;
@@ -217,18 +221,17 @@ impl WriteQueues {
 }
 
 impl WriteRequest {
-    /// Its partitions, each once.
-    fn keys(&self) -> impl Iterator<Item = &Key> {
+    fn partition_keys(&self) -> impl Iterator<Item = &PartitionKey> {
         self.items.chunk_by(|a, b| a.group.key == b.group.key).map(|items| &items[0].group.key)
     }
 
     /// Takes the first items of a queue while they fit, and returns their number. An empty request takes at
     /// least one.
-    fn pack(&mut self, queue: &mut Queue) -> usize {
+    fn fill_from(&mut self, queue: &mut Queue) -> usize {
         let (max_rows, max_bytes) = match self.partitions {
             0 => (limits::CASSANDRA_BATCH_ROWS, limits::CASSANDRA_BATCH_BYTES),
-            limits::CASSANDRA_TOGETHER_LANES.. => return 0,
-            _ => (limits::CASSANDRA_TOGETHER_ROWS, limits::CASSANDRA_TOGETHER_BYTES),
+            limits::CASSANDRA_COMBINED_WRITE_PARTITIONS.. => return 0,
+            _ => (limits::CASSANDRA_COMBINED_WRITE_ROWS, limits::CASSANDRA_COMBINED_WRITE_BYTES),
         };
         let before = self.items.len();
         while let Some(first) = queue.waiting.front() {
@@ -236,7 +239,7 @@ impl WriteRequest {
             if !self.items.is_empty() && (rows > max_rows || bytes > max_bytes) {
                 break;
             }
-            queue.bytes -= first.group.bytes;
+            queue.waiting_bytes -= first.group.bytes;
             (self.rows, self.bytes) = (rows, bytes);
             self.items.extend(queue.waiting.pop_front());
         }

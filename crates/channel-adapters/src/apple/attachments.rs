@@ -5,7 +5,7 @@ use base64::engine::general_purpose::STANDARD;
 use http::Method;
 use serde_json::{Value, json};
 
-use super::{Gateway, accepted, interactive};
+use super::{Gateway, interactive, require_success};
 use crate::json::Lenient as _;
 use crate::signature::{from_hex, hex};
 use crate::{
@@ -14,17 +14,15 @@ use crate::{
 };
 
 /// The largest interactive reply after decompression.
-const REPLY_BYTES: usize = 16 << 20;
+const REPLY_BYTES_MAX: usize = 16 << 20;
 
-/// The state of an upload.
-pub(super) enum Upload {
+pub(super) enum UploadState {
     Next(Request),
     /// The entry for a message's `attachments`.
     Done(Value),
 }
 
-/// The number of requests that an upload takes.
-pub(super) const UPLOAD_STEPS: usize = 2;
+pub(super) const REQUESTS_PER_UPLOAD: usize = 2;
 
 pub(super) fn pre_upload(gateway: &Gateway<'_>, size: u64) -> Request {
     // Apple documents `size`, and existing clients send `MMCS-Size`.
@@ -38,22 +36,22 @@ pub(super) fn upload(
     file: &OutgoingFile,
     key: [u8; 32],
     responses: &[Response],
-) -> Result<Upload, Reason> {
+) -> Result<UploadState, Reason> {
     Ok(match responses {
-        [] => Upload::Next(pre_upload(gateway, file.size)),
+        [] => UploadState::Next(pre_upload(gateway, file.size)),
         [slot] => {
-            let request = Request::post(field(slot, "upload-url")?);
-            Upload::Next(request.file("application/octet-stream", file, Some(FileCipher { key })))
+            let request = Request::post(response_field(slot, "upload-url")?);
+            UploadState::Next(request.file("application/octet-stream", file, Some(FileCipher { key })))
         }
         [slot, stored, ..] => {
-            let checksum = stored.json()["singleFile"]["fileChecksum"].string();
-            Upload::Done(json!({
+            let checksum = stored.json()["singleFile"]["fileChecksum"].non_blank();
+            UploadState::Done(json!({
                 "name": file.name,
                 "mimeType": file.mime,
                 "size": file.size,
                 "signature-base64": checksum.ok_or_else(|| storage_error(stored))?,
-                "url": field(slot, "mmcs-url")?,
-                "owner": field(slot, "mmcs-owner")?,
+                "url": response_field(slot, "mmcs-url")?,
+                "owner": response_field(slot, "mmcs-owner")?,
                 "key": format!("00{}", hex(&key)),
             }))
         }
@@ -70,7 +68,7 @@ pub(super) fn download(
     match responses {
         [] => Ok(Step::Request(pre_download(gateway, &reference)?)),
         [located] => {
-            let request = Request::get(field(located, "download-url")?);
+            let request = Request::get(response_field(located, "download-url")?);
             Ok(Step::Download(Download { cipher, ..Download::new(request, media) }))
         }
         [.., failed] => Err(storage_error(failed)),
@@ -78,7 +76,7 @@ pub(super) fn download(
 }
 
 /// Fetches and decodes a large interactive reply. If that cannot succeed, the reply's title stands for it.
-pub(super) fn resolve(
+pub(super) fn fetch_large_reply(
     gateway: &Gateway<'_>,
     event: &InboundEvent,
     responses: &[Response],
@@ -88,14 +86,14 @@ pub(super) fn resolve(
     let reference: Value = serde_json::from_str(locator).unwrap_or_default();
     let step = match responses {
         [] => pre_download(gateway, &reference).map(Step::Request),
-        [located] => field(located, "download-url").map(|url| Step::Request(Request::get(url))),
+        [located] => response_field(located, "download-url").map(|url| Step::Request(Request::get(url))),
         [_, encrypted] => decode_payload(gateway, &reference, encrypted).map(Step::Request),
-        [.., decoded] => accepted(decoded).map(|()| {
+        [.., decoded] => require_success(decoded).map(|()| {
             let decoded = decoded.json();
-            done(interactive::reply(decoded.get("interactiveData").unwrap_or(&decoded)))
+            done(interactive::parse_reply(decoded.get("interactiveData").unwrap_or(&decoded)))
         }),
     };
-    match (step, reference["title"].string()) {
+    match (step, reference["title"].non_blank()) {
         (Err(reason), _) if reason.class.is_temporary() => Err(reason),
         (Err(_), Some(title)) => Ok(done(InboundKind::Message(InboundMessage::text(title)))),
         (Err(_), None) => Ok(done(InboundKind::Unsupported { kind: "interactive".to_owned() })),
@@ -103,16 +101,16 @@ pub(super) fn resolve(
     }
 }
 
-/// A field of a successful response of the gateway.
-pub(super) fn field(response: &Response, name: &str) -> Result<String, Reason> {
-    accepted(response)?;
-    response.json()[name].string().ok_or_else(|| Reason::from_status(response))
+pub(super) fn response_field(response: &Response, name: &str) -> Result<String, Reason> {
+    require_success(response)?;
+    response.json()[name].non_blank().ok_or_else(|| Reason::from_status(response))
 }
 
 fn pre_download(gateway: &Gateway<'_>, reference: &Value) -> Result<Request, Reason> {
     let from_digits = || Some(STANDARD.encode(from_hex(reference["signature"].as_str()?)?));
-    let signature = reference["signature-base64"].string().or_else(from_digits).ok_or_else(incomplete)?;
-    let (url, owner) = reference["url"].string().zip(reference["owner"].string()).ok_or_else(incomplete)?;
+    let signature = reference["signature-base64"].non_blank().or_else(from_digits).ok_or_else(incomplete)?;
+    let (url, owner) =
+        reference["url"].non_blank().zip(reference["owner"].non_blank()).ok_or_else(incomplete)?;
     let request = gateway.request(Method::GET, "preDownload");
     Ok(request.header("url", url).header("owner", owner).header("signature", signature))
 }
@@ -123,8 +121,8 @@ fn decode_payload(gateway: &Gateway<'_>, reference: &Value, encrypted: &Response
     }
     let mut bytes = encrypted.body.to_vec();
     cipher(reference)?.apply(0, &mut bytes).map_err(|_| incomplete())?;
-    let payload = gunzip(&bytes.into(), REPLY_BYTES).map_err(|_| incomplete())?;
-    let bid = reference["bid"].as_str().unwrap_or(interactive::BID);
+    let payload = gunzip(&bytes.into(), REPLY_BYTES_MAX).map_err(|_| incomplete())?;
+    let bid = reference["bid"].as_str().unwrap_or(interactive::EXTENSION_BUNDLE_ID);
     Ok(gateway
         .request(Method::POST, "decodePayload")
         .header("bid", bid)
@@ -144,9 +142,8 @@ fn incomplete() -> Reason {
 /// Storage URLs carry their own authorization and expire in seconds, so a new attempt gets a valid one.
 fn storage_error(response: &Response) -> Reason {
     match response.status.as_u16() {
-        status @ (401 | 403 | 410) => {
-            Reason::new(ErrorClass::Transient, "Apple's storage link expired.").code(format!("HTTP {status}"))
-        }
+        status @ (401 | 403 | 410) => Reason::new(ErrorClass::Transient, "Apple's storage link expired.")
+            .with_code(format!("HTTP {status}")),
         _ => Reason::from_status(response),
     }
 }

@@ -7,12 +7,11 @@ use super::interactive;
 use crate::json::{self, Lenient as _};
 use crate::render::readable;
 use crate::{
-    Address, EntryPoint, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef, Profile,
-    RawRequest,
+    Address, EntryPoint, IgnoreReason, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef,
+    Profile, RawRequest,
 };
 
-/// Marks the position of an attachment in a message's body.
-pub(super) const ATTACHMENT_MARK: char = '\u{FFFC}';
+pub(super) const ATTACHMENT_PLACEHOLDER: char = '\u{FFFC}';
 
 /// The capabilities that decide how content is sent.
 const CAPABILITIES: [&str; 4] = ["QUICK", "LIST", "TIME", "FORM"];
@@ -20,25 +19,27 @@ const CAPABILITIES: [&str; 4] = ["QUICK", "LIST", "TIME", "FORM"];
 pub(super) fn event(request: &RawRequest, body_limit: usize) -> InboundEvent {
     let body = request.decoded_body(body_limit).map(|body| json::parse(&body)).unwrap_or_default();
     let field = |name: &str, header: &str| {
-        body[name].string().or_else(|| request.header(header).filter(|it| !it.is_empty()).map(str::to_owned))
+        body[name]
+            .non_blank()
+            .or_else(|| request.header(header).filter(|it| !it.is_empty()).map(str::to_owned))
     };
     let account = field("destinationId", "destination-id").unwrap_or_default();
     let account = account.trim_start_matches("urn:biz:").to_owned();
     let (true, Some(provider_id), Some(customer)) =
         (body.is_object(), field("id", "id"), field("sourceId", "source-id"))
     else {
-        return InboundEvent::ignored(&account, Ignored::Malformed);
+        return InboundEvent::ignored(&account, IgnoreReason::Malformed);
     };
     let locale = body["locale"].text().split('@').next().filter(|locale| !locale.is_empty());
     let profile = Profile {
         locale: locale.map(|it| it.replace('_', "-")),
-        device: device(request),
+        device: device_capabilities(request),
         entry: EntryPoint {
-            intent: body["intent"].string(),
-            group: body["group"].string(),
+            intent: body["intent"].non_blank(),
+            group: body["group"].non_blank(),
             ..EntryPoint::default()
         }
-        .if_any(),
+        .non_empty(),
         ..Profile::default()
     };
     let addresses = vec![Address::user(customer)];
@@ -46,7 +47,7 @@ pub(super) fn event(request: &RawRequest, body_limit: usize) -> InboundEvent {
 }
 
 /// The known capabilities of the device, in upper case and separated by commas.
-fn device(request: &RawRequest) -> Option<String> {
+fn device_capabilities(request: &RawRequest) -> Option<String> {
     let list = request.header("capability-list").or_else(|| request.header("capabilities"))?;
     let list = percent_decode_str(list).decode_utf8_lossy();
     let is_listed = |known: &&str| list.split(',').any(|name| name.trim().eq_ignore_ascii_case(known));
@@ -62,13 +63,13 @@ fn kind(body: &Value) -> InboundKind {
         "interactive" if body["interactiveDataRef"].is_object() => {
             return InboundKind::Deferred { locator: body["interactiveDataRef"].to_string() };
         }
-        "interactive" => return interactive::reply(&body["interactiveData"]),
+        "interactive" => return interactive::parse_reply(&body["interactiveData"]),
         _ => {}
     }
-    let mut text = body["body"].text().replace(ATTACHMENT_MARK, "");
+    let mut text = body["body"].text().replace(ATTACHMENT_PLACEHOLDER, "");
     let link = &body["richLinkData"];
     if !text.contains(link["url"].text()) {
-        text = readable::lines([&text, link["title"].text(), link["url"].text()]);
+        text = readable::join_lines([&text, link["title"].text(), link["url"].text()]);
     }
     let files: Vec<MediaRef> = body["attachments"].list().iter().map(attachment).collect();
     if text.trim().is_empty() && files.is_empty() {
@@ -79,8 +80,8 @@ fn kind(body: &Value) -> InboundKind {
 
 fn attachment(file: &Value) -> MediaRef {
     let mime = file["mimeType"].as_str().unwrap_or(file["mime-type"].text());
-    let media = MediaRef::typed(file.to_string(), mime);
+    let media = MediaRef::from_media_type(file.to_string(), mime);
     // Messages records voice notes in the Core Audio Format.
     let kind = if file["name"].text().ends_with(".caf") { MediaKind::Voice } else { media.kind };
-    MediaRef { kind, name: file["name"].string(), size: file["size"].number(), ..media }
+    MediaRef { kind, name: file["name"].non_blank(), size: file["size"].number(), ..media }
 }

@@ -6,21 +6,21 @@ use super::TITLE_MAX;
 use crate::json::Lenient as _;
 use crate::render::text::truncate;
 use crate::render::{payload, readable};
-use crate::{Answer, Content, ContentKind, FieldInput, InboundKind, InboundMessage, Item, Time, Unit};
+use crate::{Answer, Content, ContentKind, FieldInput, InboundKind, InboundMessage, Item, LengthUnit, Time};
 
 /// The Messages extension that displays Apple's own interactive messages.
-pub(super) const BID: &str = "com.apple.messages.MSMessageExtensionBalloonPlugin:0000000000:\
+pub(super) const EXTENSION_BUNDLE_ID: &str = "com.apple.messages.MSMessageExtensionBalloonPlugin:0000000000:\
                               com.apple.icloud.apps.messages.business.extension";
 
 /// The longest identifier of a form page, which is the id of its field.
-const PAGE_ID_CHARS: usize = 19;
+const PAGE_ID_CHARS_MAX: usize = 19;
 /// Without it, Apple limits a field to 30 characters.
-const INPUT_CHARS: usize = 300;
+const INPUT_CHARS_MAX: usize = 300;
 /// Apple requires a duration.
 const SLOT_MINUTES_DEFAULT: u32 = 30;
 
 /// The body of a message with content; `None` if Apple cannot display it.
-pub(super) fn message(seq: u64, text: &str, content: &Content) -> Option<Value> {
+pub(super) fn message_body(seq: u64, text: &str, content: &Content) -> Option<Value> {
     let items = &content.items;
     items.first()?;
     let title = if text.is_empty() {
@@ -28,7 +28,7 @@ pub(super) fn message(seq: u64, text: &str, content: &Content) -> Option<Value> 
     } else {
         text.to_owned()
     };
-    let title = truncate(&title, TITLE_MAX, Unit::Chars);
+    let title = truncate(&title, TITLE_MAX, LengthUnit::Chars);
     let (name, feature) = match content.kind {
         ContentKind::QuickReplies => {
             let choice = |item: &Item| json!({"identifier": item.id, "title": item.title});
@@ -49,12 +49,13 @@ pub(super) fn message(seq: u64, text: &str, content: &Content) -> Option<Value> 
     let data = json!({
         "version": "1.0",
         "mspVersion": "1.0",
-        "requestIdentifier": payload::form(seq),
+        "requestIdentifier": payload::encode_form(seq),
         name: feature,
     });
-    let mut interactive = json!({"bid": BID, "data": data});
+    let mut interactive = json!({"bid": EXTENSION_BUNDLE_ID, "data": data});
     if content.kind != ContentKind::QuickReplies {
-        interactive["receivedMessage"] = json!({"title": title, "subtitle": content.button, "style": "icon"});
+        interactive["receivedMessage"] =
+            json!({"title": title, "subtitle": content.button_label, "style": "icon"});
         interactive["replyMessage"] = json!({"title": title, "style": "icon"});
     }
     if content.kind == ContentKind::Form {
@@ -77,7 +78,7 @@ fn sections(content: &Content) -> Value {
         json!({
             "order": order,
             "title": items.first().and_then(|item| item.section.as_deref()).unwrap_or_default(),
-            "multipleSelection": content.multiple,
+            "multipleSelection": content.is_multi_select,
             "items": items.iter().enumerate().map(row).collect::<Value>(),
         })
     };
@@ -86,9 +87,9 @@ fn sections(content: &Content) -> Value {
 
 /// Without a time zone offset, the device shows the slot in its own zone.
 fn slot(item: &Item) -> Option<Value> {
-    let Time(milliseconds) = item.at?;
+    let Time(milliseconds) = item.starts_at?;
     let start = jiff::Timestamp::from_millisecond(milliseconds.try_into().ok()?).ok()?;
-    let seconds = u64::from(item.minutes.unwrap_or(SLOT_MINUTES_DEFAULT)) * 60;
+    let seconds = u64::from(item.duration_minutes.unwrap_or(SLOT_MINUTES_DEFAULT)) * 60;
     let start = start.strftime("%Y-%m-%dT%H:%M+0000").to_string();
     Some(json!({"identifier": item.id, "startTime": start, "duration": seconds}))
 }
@@ -96,14 +97,14 @@ fn slot(item: &Item) -> Option<Value> {
 /// One page per field.
 fn form(text: &str, content: &Content) -> Option<Value> {
     let fields = &content.items;
-    if fields.iter().any(|field| field.id.chars().count() > PAGE_ID_CHARS) {
+    if fields.iter().any(|field| field.id.chars().count() > PAGE_ID_CHARS_MAX) {
         return None;
     }
     let pages = fields.iter().enumerate().map(|(index, field)| page(field, fields.get(index + 1)));
     let data = json!({
         "startPageIdentifier": fields.first()?.id,
         "showSummary": true,
-        "splash": {"splashtext": text, "buttonTitle": content.button.as_deref().unwrap_or("OK")},
+        "splash": {"splashtext": text, "buttonTitle": content.button_label.as_deref().unwrap_or("OK")},
         "pages": pages.collect::<Value>(),
     });
     Some(json!({"template": "messageForms", "version": "1.2", "data": data}))
@@ -115,7 +116,7 @@ fn page(field: &Item, next: Option<&Item>) -> Value {
         let options = json!({
             "required": field.required,
             "keyboardType": keyboard,
-            "maximumCharacterCount": INPUT_CHARS,
+            "maximumCharacterCount": INPUT_CHARS_MAX,
         });
         json!({"type": "input", "options": options})
     };
@@ -152,8 +153,7 @@ fn page(field: &Item, next: Option<&Item>) -> Value {
     page
 }
 
-/// The customer's reply, from an `interactiveData` object.
-pub(super) fn reply(interactive: &Value) -> InboundKind {
+pub(super) fn parse_reply(interactive: &Value) -> InboundKind {
     let data = &interactive["data"];
     let mut message = if data["dynamic"].is_object() { form_reply(data) } else { choice_reply(data) };
     if message.text.is_empty() {
@@ -177,7 +177,7 @@ fn choice_reply(data: &Value) -> InboundMessage {
     let chosen: Vec<&Value> =
         by_id.or_else(by_index).into_iter().chain(listed).chain(data["event"]["timeslots"].list()).collect();
     let titles =
-        chosen.iter().filter_map(|item| item["title"].string().or_else(|| item["startTime"].string()));
+        chosen.iter().filter_map(|item| item["title"].non_blank().or_else(|| item["startTime"].non_blank()));
     let answers = chosen.iter().filter_map(|item| payload::decode(item["identifier"].text()));
     let answer = answers.reduce(|mut answer, next| {
         answer.picked.extend(next.picked);
@@ -193,16 +193,16 @@ fn form_reply(data: &Value) -> InboundMessage {
         let entries = page["items"]
             .list()
             .iter()
-            .filter_map(|it| it["value"].string().or_else(|| it["title"].string()));
+            .filter_map(|it| it["value"].non_blank().or_else(|| it["title"].non_blank()));
         let value = entries.collect::<Vec<_>>().join(", ");
         let id = page["pageIdentifier"].text();
         if !value.is_empty() {
-            let label = page["title"].string().or_else(|| page["subtitle"].string());
+            let label = page["title"].non_blank().or_else(|| page["subtitle"].non_blank());
             lines.push(format!("{}: {value}", label.as_deref().unwrap_or(id)));
             values.push((id.to_owned(), value));
         }
     }
     let question = payload::decode_form(data["requestIdentifier"].text()).filter(|_| !values.is_empty());
     let answer = question.map(|question| Answer { question, picked: Vec::new(), values });
-    InboundMessage { answer, ..InboundMessage::text(readable::lines(lines)) }
+    InboundMessage { answer, ..InboundMessage::text(readable::join_lines(lines)) }
 }

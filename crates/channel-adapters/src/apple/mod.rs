@@ -8,8 +8,8 @@ mod token;
 
 use crate::{
     Capabilities, ChannelAdapter, CheckReport, ChoiceLimits, Context, ConversationInfo, ErrorClass, FileRule,
-    Finding, Forward, InboundBatch, InvalidSignature, Job, Outcome, Provider, RawRequest, Reason, Request,
-    Response, Secret, Setup, Step, Unit,
+    Finding, Forward, InboundBatch, InvalidSignature, Job, LengthUnit, Outcome, ProviderProfile, RawRequest,
+    Reason, Request, Response, Secret, Setup, Step,
 };
 
 /// The default of `api_url`.
@@ -36,10 +36,10 @@ impl ChannelAdapter for Apple {
         &self.business_id
     }
 
-    fn provider(&self) -> Provider {
-        Provider {
+    fn provider(&self) -> ProviderProfile {
+        ProviderProfile {
             media_hosts: &["*.icloud-content.com", "*.icloud.com", "*.apple.com"],
-            ..Provider::default()
+            ..ProviderProfile::default()
         }
     }
 
@@ -55,7 +55,7 @@ impl ChannelAdapter for Apple {
 
     fn parse_webhook(&self, cx: &Context, request: &RawRequest) -> Result<InboundBatch, InvalidSignature> {
         token::verify(self, cx.now, request)?;
-        let events = vec![inbound::event(request, self.provider().body_limit)];
+        let events = vec![inbound::event(request, self.provider().body_bytes_max)];
         Ok(InboundBatch { response: Response::default(), events })
     }
 
@@ -64,21 +64,25 @@ impl ChannelAdapter for Apple {
         let has = |name: &str| device.split(',').any(|capability| capability == name);
         let picker = ChoiceLimits::new(100, TITLE_MAX, TITLE_MAX);
         Capabilities {
-            files: vec![FileRule::new(&["*"], FILE_BYTES, TEXT_MAX)],
+            file_rules: vec![FileRule::new(&["*"], FILE_BYTES, TEXT_MAX)],
             // Quick replies do not display a text of their own.
             quick_replies: has("QUICK").then_some(ChoiceLimits {
                 min_items: 2,
                 max_items: 5,
-                text: 0,
+                text_max: 0,
                 ..picker
             }),
             // A rich link requires the bytes of an image.
             link: None,
-            list: has("LIST").then_some(ChoiceLimits { description: TITLE_MAX, multiple: true, ..picker }),
+            list: has("LIST").then_some(ChoiceLimits {
+                description_max: TITLE_MAX,
+                is_multi_select: true,
+                ..picker
+            }),
             time: has("TIME").then_some(picker),
             forms: has("FORM"),
             typing: true,
-            ..Capabilities::text_only(TEXT_MAX, Unit::Chars)
+            ..Capabilities::text_only(TEXT_MAX, LengthUnit::Chars)
         }
     }
 
@@ -87,10 +91,10 @@ impl ChannelAdapter for Apple {
             Job::Send(delivery) => send::message(&gateway, cx, delivery, responses),
             Job::Typing { to, on, .. } if responses.is_empty() => Ok(send::typing(&gateway, cx, to, *on)),
             Job::Download(media) => attachments::download(&gateway, media, responses),
-            Job::Resolve(event) => attachments::resolve(&gateway, event, responses),
+            Job::Resolve(event) => attachments::fetch_large_reply(&gateway, event, responses),
             Job::Check => check(&gateway, responses),
             Job::Register => Ok(Step::unsupported("registering the webhook")),
-            Job::Forward(forward) => Ok(forward.step(responses, Forward::unchanged)),
+            Job::Forward(forward) => Ok(forward.step(responses, Forward::unchanged_request)),
             Job::Typing { .. } | Job::FetchToken => Ok(Step::Done(Outcome::Finished)),
         };
         let gateway = token::issue(self, cx.now).map(|token| Gateway { account: self, token });
@@ -118,18 +122,17 @@ fn check(gateway: &Gateway<'_>, responses: &[Response]) -> Result<Step, Reason> 
     let Some(response) = responses.first() else {
         return Ok(Step::Request(attachments::pre_upload(gateway, 1)));
     };
-    attachments::field(response, "upload-url")?;
+    attachments::response_field(response, "upload-url")?;
     let findings = vec![Finding::passed("Apple accepted the credentials.")];
     Ok(Step::Done(Outcome::Checked(CheckReport { findings, templates: Vec::new() })))
 }
 
-/// Fails unless a request to the gateway succeeded.
-fn accepted(response: &Response) -> Result<(), Reason> {
+fn require_success(response: &Response) -> Result<(), Reason> {
     match response.status.as_u16() {
         200..=299 => Ok(()),
         status @ (401 | 403) => Err(Reason::new(ErrorClass::AuthExpired, "Apple rejected the credentials.")
-            .code(format!("HTTP {status}"))
-            .fix("Check `msp_id`, `secret`, and that the business is linked to your platform.")),
+            .with_code(format!("HTTP {status}"))
+            .with_fix("Check `msp_id`, `secret`, and that the business is linked to your platform.")),
         _ => Err(Reason::from_status(response)),
     }
 }

@@ -4,9 +4,9 @@ use aws_lc_rs::digest;
 use http::Method;
 use serde_json::{Value, json};
 
-use super::attachments::{self, UPLOAD_STEPS, Upload};
-use super::inbound::ATTACHMENT_MARK;
-use super::{Gateway, accepted, interactive};
+use super::attachments::{self, REQUESTS_PER_UPLOAD, UploadState};
+use super::inbound::ATTACHMENT_PLACEHOLDER;
+use super::{Gateway, interactive, require_success};
 use crate::json::without_nulls;
 use crate::render::readable;
 use crate::signature::{hex, hmac_sha256};
@@ -19,41 +19,42 @@ pub(super) fn message(
     responses: &[Response],
 ) -> Result<Step, Reason> {
     // Every retry has the same id, so that Apple can recognize it.
-    let id = uuid(delivery.correlation.as_bytes());
-    let plain = |text: &str| json!({"type": "text", "body": text.replace(ATTACHMENT_MARK, "")});
+    let id = uuid_from_seed(delivery.correlation_id.as_bytes());
+    let plain = |text: &str| json!({"type": "text", "body": text.replace(ATTACHMENT_PLACEHOLDER, "")});
     let (body, earlier) = match &delivery.part.body {
         PartBody::Text(text) | PartBody::Template { text, .. } => (plain(text), 0),
-        PartBody::Image { url, caption } => (plain(&readable::lines([caption, url])), 0),
+        PartBody::Image { url, caption } => (plain(&readable::join_lines([caption, url])), 0),
         PartBody::Content { text, content } => {
-            (interactive::message(delivery.part.seq, text, content).unwrap_or_else(|| plain(text)), 0)
+            (interactive::message_body(delivery.part.seq, text, content).unwrap_or_else(|| plain(text)), 0)
         }
         PartBody::File { file, caption } => {
             match attachments::upload(gateway, file, file_key(cx), responses)? {
-                Upload::Next(request) => return Ok(Step::Request(request)),
-                Upload::Done(attachment) => {
-                    let text = format!("{ATTACHMENT_MARK}{}", caption.replace(ATTACHMENT_MARK, ""));
-                    (json!({"type": "text", "body": text, "attachments": [attachment]}), UPLOAD_STEPS)
+                UploadState::Next(request) => return Ok(Step::Request(request)),
+                UploadState::Done(attachment) => {
+                    let text =
+                        format!("{ATTACHMENT_PLACEHOLDER}{}", caption.replace(ATTACHMENT_PLACEHOLDER, ""));
+                    (json!({"type": "text", "body": text, "attachments": [attachment]}), REQUESTS_PER_UPLOAD)
                 }
             }
         }
     };
     let Some(response) = responses.get(earlier) else {
         let request = post(gateway, &id, &delivery.to, body);
-        let request = if delivery.human { request } else { request.header("auto-reply", "true") };
+        let request = if delivery.is_from_human { request } else { request.header("auto-reply", "true") };
         return Ok(Step::Request(request.delivering()));
     };
     let (class, text) = match response.status.as_u16() {
         400 => (ErrorClass::ContentRejected, "Apple rejected the message."),
         404 => (ErrorClass::RecipientUnreachable, "Apple does not know the customer."),
         410 => (ErrorClass::OptedOut, "The customer has left the conversation."),
-        _ => return accepted(response).map(|()| Step::sent(Some(id))),
+        _ => return require_success(response).map(|()| Step::sent(Some(id))),
     };
-    Err(Reason::new(class, text).code(format!("HTTP {}", response.status.as_u16())))
+    Err(Reason::new(class, text).with_code(format!("HTTP {}", response.status.as_u16())))
 }
 
 pub(super) fn typing(gateway: &Gateway<'_>, cx: &Context, to: &Address, on: bool) -> Step {
     let body = json!({"type": if on { "typing_start" } else { "typing_end" }});
-    Step::Request(post(gateway, &uuid(&cx.random), to, body))
+    Step::Request(post(gateway, &uuid_from_seed(&cx.random), to, body))
 }
 
 fn post(gateway: &Gateway<'_>, id: &str, to: &Address, mut body: Value) -> Request {
@@ -71,8 +72,7 @@ fn file_key(cx: &Context) -> [u8; 32] {
     key
 }
 
-/// A UUID in the form of version 4, derived from `seed`.
-fn uuid(seed: &[u8]) -> String {
+fn uuid_from_seed(seed: &[u8]) -> String {
     let mut bytes = [0; 16];
     bytes.copy_from_slice(&digest::digest(&digest::SHA256, seed).as_ref()[..16]);
     bytes[6] = (bytes[6] & 0x0F) | 0x40;

@@ -32,7 +32,7 @@ pub(super) fn issue(account: &Apple, now: Time) -> Result<String, Reason> {
     };
     account.secrets.first().and_then(key).and_then(sign).ok_or_else(|| {
         Reason::new(ErrorClass::AuthExpired, "The channel's secret is not Base64.")
-            .fix("Set `secret` exactly as Apple issued it.")
+            .with_fix("Set `secret` exactly as Apple issued it.")
     })
 }
 

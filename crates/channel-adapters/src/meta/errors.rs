@@ -23,9 +23,9 @@ pub(super) fn classify(error: &Value) -> Option<Reason> {
         } else {
             Reason::new(Unexpected, text)
         };
-        reason.fix("Look up the code in Meta's list of error codes.")
+        reason.with_fix("Look up the code in Meta's list of error codes.")
     });
-    Some(reason.code(subcode.map_or_else(|| code.to_string(), |subcode| format!("{code}/{subcode}"))))
+    Some(reason.with_code(subcode.map_or_else(|| code.to_string(), |subcode| format!("{code}/{subcode}"))))
 }
 
 fn by_subcode(subcode: u64) -> Option<Reason> {
@@ -35,13 +35,13 @@ fn by_subcode(subcode: u64) -> Option<Reason> {
             Reason::new(RecipientUnreachable, "The customer cannot receive messages from this account.")
         }
         1_893_063 => Reason::new(ConfigError, "Meta has restricted this page from sending messages.")
-            .fix("Read the notice in the page's support inbox."),
+            .with_fix("Read the notice in the page's support inbox."),
         2_018_276 => Reason::new(ConfigError, "The app is not approved for the Human Agent feature.")
-            .fix("Request the feature in App Review, or set `human_agent = false`."),
+            .with_fix("Request the feature in App Review, or set `human_agent = false`."),
         2_018_300 | 2_534_037 => Reason::new(ConfigError, "Another app controls this conversation.")
-            .fix("Make this app the default in the account's conversation routing settings."),
+            .with_fix("Make this app the default in the account's conversation routing settings."),
         2_534_041 => Reason::new(ConfigError, "The Instagram account does not allow access to its messages.")
-            .fix("Allow access to messages in the Instagram app's settings for connected tools."),
+            .with_fix("Allow access to messages in the Instagram app's settings for connected tools."),
         2_018_047 | 2_018_109 | 2_018_008 => Reason::new(ContentRejected, "Meta rejected the file."),
         _ => return None,
     })
@@ -50,18 +50,17 @@ fn by_subcode(subcode: u64) -> Option<Reason> {
 fn general(code: u64) -> Option<Reason> {
     Some(match code {
         0 | 102 | 190 => Reason::new(AuthExpired, "Meta rejected the access token.")
-            .fix("Generate a new token and put it into the channel's `token`."),
+            .with_fix("Generate a new token and put it into the channel's `token`."),
         1 | 131_000 => Reason::ambiguous("Meta reported an unknown error."),
         2 | 1200 => Reason::new(Transient, "Meta is temporarily unavailable."),
         4 | 17 | 32 | 613 | 80_001..=80_008 => Reason::new(RateLimited, "Meta's rate limit was reached."),
         3 | 10 | 200..=299 => Reason::new(ConfigError, "The token lacks a permission.")
-            .fix("Generate a token with the messaging permissions, and give it access to this account."),
-        33 => {
-            Reason::new(ConfigError, "The business phone number was deleted.").fix("Check `phone_number_id`.")
-        }
+            .with_fix("Generate a token with the messaging permissions, and give it access to this account."),
+        33 => Reason::new(ConfigError, "The business phone number was deleted.")
+            .with_fix("Check `phone_number_id`."),
         100 => Reason::new(ContentRejected, "Meta rejected a parameter of the request."),
         368 => Reason::new(ConfigError, "Meta has blocked the account for a policy violation.")
-            .fix("Read the notice in Meta's Business Support Home."),
+            .with_fix("Read the notice in Meta's Business Support Home."),
         551 => Reason::new(RecipientUnreachable, "The customer cannot receive messages from this account."),
         _ => return None,
     })
@@ -110,5 +109,5 @@ fn whatsapp_account(code: u64) -> Option<Reason> {
         }
         _ => return None,
     };
-    Some(Reason::new(ConfigError, text).fix(fix))
+    Some(Reason::new(ConfigError, text).with_fix(fix))
 }

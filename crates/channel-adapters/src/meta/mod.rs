@@ -8,26 +8,25 @@ use http::Method;
 use serde_json::Value;
 
 use crate::json::{self, Lenient};
-use crate::signature::{equal, from_hex, hex, hmac_sha1, hmac_sha256};
+use crate::signature::{constant_time_eq, from_hex, hex, hmac_sha1, hmac_sha256};
 use crate::{
-    ErrorClass, Finding, Forward, Ignored, InboundBatch, InboundEvent, InvalidSignature, Outcome, RawRequest,
-    Reason, Request, Response, Secret, Step,
+    ErrorClass, Finding, Forward, IgnoreReason, InboundBatch, InboundEvent, InvalidSignature, Outcome,
+    RawRequest, Reason, Request, Response, Secret, Step,
 };
 
 const SIGNATURE: &str = "x-hub-signature-256";
 const LEGACY_SIGNATURE: &str = "x-hub-signature";
 
 /// The token that Meta presents when it verifies the webhook URL. It does not reveal the secret.
-fn verify_token(app_secret: &Secret) -> String {
+fn verification_token(app_secret: &Secret) -> String {
     hex(&hmac_sha256(app_secret.expose().as_bytes(), b"holdfast verify token")[..16])
 }
 
-/// The secret that signed the body.
-fn signer<'a>(app_secrets: &'a [Secret], request: &RawRequest) -> Option<&'a Secret> {
+fn signing_secret<'a>(app_secrets: &'a [Secret], request: &RawRequest) -> Option<&'a Secret> {
     let signature = from_hex(request.header(SIGNATURE)?.strip_prefix("sha256=")?)?;
     app_secrets
         .iter()
-        .find(|secret| equal(&hmac_sha256(secret.expose().as_bytes(), &request.body), &signature))
+        .find(|secret| constant_time_eq(&hmac_sha256(secret.expose().as_bytes(), &request.body), &signature))
 }
 
 /// Answers the URL challenge, or verifies a post and reads its entries if it is about `object`.
@@ -41,19 +40,21 @@ fn parse_webhook(
         let response = challenge(app_secrets, request).ok_or(InvalidSignature)?;
         return Ok(InboundBatch { response, events: Vec::new() });
     }
-    signer(app_secrets, request).ok_or(InvalidSignature)?;
+    signing_secret(app_secrets, request).ok_or(InvalidSignature)?;
     let body = json::parse(&request.body);
     let events = match body["object"].as_str() {
         Some(name) if name == object => body["entry"].list().iter().flat_map(read_entry).collect(),
-        Some(_) => vec![InboundEvent::ignored("", Ignored::Notice)],
-        None => vec![InboundEvent::ignored("", Ignored::Malformed)],
+        Some(_) => vec![InboundEvent::ignored("", IgnoreReason::Notice)],
+        None => vec![InboundEvent::ignored("", IgnoreReason::Malformed)],
     };
     Ok(InboundBatch { response: Response::default(), events })
 }
 
 fn challenge(app_secrets: &[Secret], request: &RawRequest) -> Option<Response> {
     let token = request.parameter("hub.verify_token")?;
-    let is_ours = app_secrets.iter().any(|secret| equal(verify_token(secret).as_bytes(), token.as_bytes()));
+    let is_ours = app_secrets
+        .iter()
+        .any(|secret| constant_time_eq(verification_token(secret).as_bytes(), token.as_bytes()));
     let challenge = request.parameter("hub.challenge")?;
     (is_ours && request.parameter("hub.mode")? == "subscribe")
         .then(|| Response::ok("text/plain; charset=utf-8", challenge))
@@ -61,14 +62,19 @@ fn challenge(app_secrets: &[Secret], request: &RawRequest) -> Option<Response> {
 
 /// The request for the upstream. In a mixed batch, `prune` removes what is served here from an entry and
 /// returns whether anything is left; the rest is signed with the secret that signed the original.
-fn forward(app_secrets: &[Secret], forward: &Forward, prune: impl Fn(&mut Value) -> bool) -> Request {
-    let mut request = forward.unchanged();
-    let Some(secret) = signer(app_secrets, &forward.request).filter(|_| !forward.served_here.is_empty())
+fn upstream_request(
+    app_secrets: &[Secret],
+    forward: &Forward,
+    prune: impl Fn(&mut Value) -> bool,
+) -> Request {
+    let mut request = forward.unchanged_request();
+    let Some(secret) =
+        signing_secret(app_secrets, &forward.request).filter(|_| !forward.served_here.is_empty())
     else {
         return request;
     };
     let mut body = json::parse(&forward.request.body);
-    retain(&mut body, "entry", prune);
+    retain_in_array(&mut body, "entry", prune);
     let key = secret.expose().as_bytes();
     let body = body.to_string();
     request
@@ -81,7 +87,7 @@ fn forward(app_secrets: &[Secret], forward: &Forward, prune: impl Fn(&mut Value)
 }
 
 /// Filters the array under `key` and removes it if that empties it. Returns whether it was removed.
-fn retain(object: &mut Value, key: &str, keep: impl FnMut(&mut Value) -> bool) -> bool {
+fn retain_in_array(object: &mut Value, key: &str, keep: impl FnMut(&mut Value) -> bool) -> bool {
     let Some(array) = object.get_mut(key).and_then(Value::as_array_mut).filter(|it| !it.is_empty()) else {
         return false;
     };
@@ -93,16 +99,14 @@ fn is_served_here(forward: &Forward, event: &InboundEvent) -> bool {
     event.known_addresses().any(|address| forward.served_here.contains(address))
 }
 
-/// Data that came back with a receipt or echo, if it is our correlation id and not another system's.
-fn correlation(data: &Value) -> Option<String> {
+fn own_correlation_id(data: &Value) -> Option<String> {
     let pieces: Vec<&str> = data.text().split('.').collect();
     let is_number = |text: &str| text.parse::<u64>().is_ok();
     (matches!(pieces.len(), 3 | 4) && pieces[1..].iter().copied().all(is_number))
         .then(|| data.text().to_owned())
 }
 
-/// The body of a successful response.
-fn result(response: &Response) -> Result<Value, Reason> {
+fn success_body(response: &Response) -> Result<Value, Reason> {
     let body = response.json();
     if response.status.is_success() && body.is_object() && body["error"].is_null() {
         return Ok(body);
@@ -118,27 +122,29 @@ fn result(response: &Response) -> Result<Value, Reason> {
     })
 }
 
-/// The id at this JSON pointer of a successful response.
-fn result_id(response: &Response, pointer: &str) -> Result<String, Reason> {
-    result(response)?.pointer(pointer).and_then(Value::string).ok_or_else(|| Reason::from_status(response))
+fn id_in_response(response: &Response, pointer: &str) -> Result<String, Reason> {
+    success_body(response)?
+        .pointer(pointer)
+        .and_then(Value::non_blank)
+        .ok_or_else(|| Reason::from_status(response))
 }
 
 /// A job of one request that has no result.
 fn single_request(responses: &[Response], request: impl FnOnce() -> Request) -> Result<Step, Reason> {
     match responses.first() {
         None => Ok(Step::Request(request())),
-        Some(response) => result(response).map(|_| Step::Done(Outcome::Finished)),
+        Some(response) => success_body(response).map(|_| Step::Done(Outcome::Finished)),
     }
 }
 
 /// Gives a failed lookup of an id the right fix: Meta reports an unknown id as an invalid parameter.
-fn wrong_id(reason: Reason, key: &str) -> Reason {
+fn with_wrong_id_fix(reason: Reason, key: &str) -> Reason {
     if !matches!(reason.class, ErrorClass::ContentRejected | ErrorClass::Unexpected) {
         return reason;
     }
     let text = format!("Meta does not know this `{key}`, or the token has no access to it.");
     let fix = format!("Copy `{key}` again, and give the token access to that account.");
-    Reason { code: reason.code, ..Reason::new(ErrorClass::ConfigError, text).fix(fix) }
+    Reason { code: reason.code, ..Reason::new(ErrorClass::ConfigError, text).with_fix(fix) }
 }
 
 fn failed_finding(reason: &Reason) -> Finding {
@@ -153,7 +159,7 @@ fn secret_proof(app_secrets: &[Secret], token: &Secret) -> String {
 
 /// Interprets the response to a request with [`secret_proof`].
 fn secret_finding(response: &Response) -> Finding {
-    match result(response) {
+    match success_body(response) {
         Ok(_) => Finding::passed("The app secret belongs to the token's app."),
         Err(reason) if reason.class.is_temporary() => failed_finding(&reason),
         Err(_) => Finding::failed(

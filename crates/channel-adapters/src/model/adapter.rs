@@ -14,10 +14,8 @@ pub trait ChannelAdapter: Send + Sync {
     /// [`account`]: super::InboundEvent::account
     fn account(&self) -> &str;
 
-    /// The provider's deadlines, limits and defaults.
-    fn provider(&self) -> Provider;
+    fn provider(&self) -> ProviderProfile;
 
-    /// What the operator must enter at the provider.
     fn setup(&self, cx: &Context) -> Setup;
 
     /// Verifies, then parses. Also answers the provider's URL challenge. Authentic content never causes an
@@ -27,7 +25,6 @@ pub trait ChannelAdapter: Send + Sync {
     /// The request is not from the provider.
     fn parse_webhook(&self, cx: &Context, request: &RawRequest) -> Result<InboundBatch, InvalidSignature>;
 
-    /// Content kinds, file types and length limits for this conversation.
     fn capabilities(&self, cx: &Context, conversation: &ConversationInfo) -> Capabilities;
 
     /// The next step of a job, given the responses to the earlier steps of this attempt. The server handles
@@ -82,7 +79,7 @@ pub struct Context {
     pub now: Time,
     /// The channel's public URL, `{messaging.public_url}/channels/{name}`, without a query.
     pub webhook_url: String,
-    /// The result of [`Job::FetchToken`], if the provider has a [`Provider::renewable_token`].
+    /// The result of [`Job::FetchToken`], if the provider has a [`ProviderProfile::has_renewable_token`].
     pub token: Option<Secret>,
     /// Secure random bytes: new for each attempt, and the same for all of its steps.
     pub random: [u8; 32],
@@ -100,39 +97,38 @@ pub struct ConversationInfo {
 
 /// How the server must treat a provider.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Provider {
+pub struct ProviderProfile {
     /// How long the provider waits for the response to a webhook.
     pub response_deadline: Duration,
     /// The largest webhook body in bytes, also after decompression.
-    pub body_limit: usize,
+    pub body_bytes_max: usize,
     /// The default of `media_hosts`; `*.example.com` matches every subdomain. Every request of a job, except
     /// a forwarded one, must go to one of the channel's media hosts or to the origin of its API URL.
     pub media_hosts: &'static [&'static str],
     /// Whether the other jobs need the result of [`Job::FetchToken`] in [`Context::token`].
-    pub renewable_token: bool,
+    pub has_renewable_token: bool,
     /// The sustained rate to one address, if the provider limits it.
     pub address_rate: Option<AddressRate>,
     /// Whether the provider reports delivery or reading. Otherwise "sent" is final.
-    pub receipts: bool,
+    pub has_receipts: bool,
     /// Whether an event of an account without a channel belongs to the channel that received the request.
-    pub keeps_other_accounts: bool,
+    pub accepts_unknown_accounts: bool,
     /// Whether webhooks lack the customer's name, which [`Job::Resolve`] then looks up for a message.
-    pub profile_lookup: bool,
-    /// How formatted text is written.
+    pub needs_profile_lookup: bool,
     pub markup: Markup,
 }
 
-impl Default for Provider {
+impl Default for ProviderProfile {
     fn default() -> Self {
         Self {
             response_deadline: Duration::from_secs(10),
-            body_limit: 3 << 20,
+            body_bytes_max: 3 << 20,
             media_hosts: &[],
-            renewable_token: false,
+            has_renewable_token: false,
             address_rate: None,
-            receipts: false,
-            keeps_other_accounts: false,
-            profile_lookup: false,
+            has_receipts: false,
+            accepts_unknown_accounts: false,
+            needs_profile_lookup: false,
             markup: Markup::Plain,
         }
     }
@@ -150,8 +146,7 @@ pub enum Markup {
 /// A token bucket for one address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AddressRate {
-    /// The time in which one token is added.
-    pub interval: Duration,
+    pub refill_interval: Duration,
     pub burst: u32,
 }
 
@@ -161,8 +156,7 @@ pub struct Setup {
     /// The URL exactly as it must be entered.
     pub webhook_url: String,
     pub verify_token: Option<String>,
-    /// The webhook fields or event types to subscribe to.
-    pub fields: Vec<&'static str>,
+    pub webhook_fields: Vec<&'static str>,
     /// Where to enter them, in a sentence or two.
     pub instructions: String,
 }

@@ -5,7 +5,7 @@ use serde::Serialize;
 /// What kind of id an address is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Scheme {
+pub enum AddressScheme {
     /// A phone number, with or without a plus sign, or a short code.
     Phone,
     /// The provider's id of the customer, such as WhatsApp's business-scoped id or a Telegram chat id.
@@ -14,7 +14,7 @@ pub enum Scheme {
     Parent,
 }
 
-impl Scheme {
+impl AddressScheme {
     /// Its name in stored data, the API and metrics.
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -29,7 +29,7 @@ impl Scheme {
 /// Identifies a customer on one channel.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Address {
-    pub scheme: Scheme,
+    pub scheme: AddressScheme,
     /// Exactly as the provider wrote it.
     pub value: String,
 }
@@ -37,12 +37,12 @@ pub struct Address {
 impl Address {
     /// A phone number or short code.
     pub fn phone(value: impl Into<String>) -> Self {
-        Self { scheme: Scheme::Phone, value: value.into() }
+        Self { scheme: AddressScheme::Phone, value: value.into() }
     }
 
     /// A provider's id of a customer.
     pub fn user(value: impl Into<String>) -> Self {
-        Self { scheme: Scheme::User, value: value.into() }
+        Self { scheme: AddressScheme::User, value: value.into() }
     }
 
     /// The stored form, `SCHEME:VALUE`.
@@ -55,8 +55,9 @@ impl Address {
     #[must_use]
     pub fn decode(text: &str) -> Option<Self> {
         let (name, value) = text.split_once(':')?;
-        let scheme =
-            [Scheme::Phone, Scheme::User, Scheme::Parent].into_iter().find(|it| it.name() == name)?;
+        let scheme = [AddressScheme::Phone, AddressScheme::User, AddressScheme::Parent]
+            .into_iter()
+            .find(|it| it.name() == name)?;
         Some(Self { scheme, value: value.to_owned() })
     }
 }

@@ -1,17 +1,16 @@
-//! What a channel can carry. All lengths are in the channel's [`Unit`].
+//! What a channel can carry. All lengths are in the channel's [`LengthUnit`].
 
 /// The content that a channel displays natively. Everything else falls back to text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Capabilities {
-    pub unit: Unit,
+    pub unit: LengthUnit,
     /// The unit of titles and descriptions, if it differs.
-    pub label_unit: Option<Unit>,
-    /// The longest text message.
-    pub text: usize,
+    pub label_unit: Option<LengthUnit>,
+    pub text_max: usize,
     /// The first rule that matches a file's type and size applies.
-    pub files: Vec<FileRule>,
+    pub file_rules: Vec<FileRule>,
     /// The longest caption of an image sent by URL; `None` if the provider does not fetch images.
-    pub image_urls: Option<usize>,
+    pub url_image_caption_max: Option<usize>,
     /// The extensions of image formats that the provider accepts in a request and then fails to deliver.
     pub undeliverable_images: &'static [&'static str],
     pub quick_replies: Option<ChoiceLimits>,
@@ -25,19 +24,19 @@ pub struct Capabilities {
     pub quotes: bool,
     pub typing: bool,
     /// The longest button payload in bytes; at least 32.
-    pub payload_bytes: usize,
+    pub payload_bytes_max: usize,
 }
 
 impl Capabilities {
     /// A channel that carries only text.
     #[must_use]
-    pub const fn text_only(text: usize, unit: Unit) -> Self {
+    pub const fn text_only(text: usize, unit: LengthUnit) -> Self {
         Self {
             unit,
             label_unit: None,
-            text,
-            files: Vec::new(),
-            image_urls: None,
+            text_max: text,
+            file_rules: Vec::new(),
+            url_image_caption_max: None,
             undeliverable_images: &[],
             quick_replies: None,
             list: None,
@@ -48,7 +47,7 @@ impl Capabilities {
             templates: false,
             quotes: false,
             typing: false,
-            payload_bytes: 200,
+            payload_bytes_max: 200,
         }
     }
 
@@ -64,19 +63,19 @@ impl Capabilities {
     /// The rule under which the channel carries this file.
     #[must_use]
     pub fn file_rule(&self, mime: &str, size: u64) -> Option<&FileRule> {
-        self.files.iter().find(|rule| rule.accepts(mime, size))
+        self.file_rules.iter().find(|rule| rule.accepts(mime, size))
     }
 }
 
 /// How a provider measures text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unit {
+pub enum LengthUnit {
     Chars,
     Utf16,
     Bytes,
 }
 
-impl Unit {
+impl LengthUnit {
     /// The length of the text in this unit.
     #[must_use]
     pub fn length(self, text: &str) -> usize {
@@ -92,17 +91,21 @@ impl Unit {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileRule {
     /// Media types, such as `image/png`, `image/*` or `*`.
-    pub types: Vec<String>,
+    pub media_types: Vec<String>,
     pub max_bytes: u64,
     /// The longest caption; 0 if text must be a separate message.
-    pub caption: usize,
+    pub caption_max: usize,
 }
 
 impl FileRule {
     /// A rule for these media types.
     #[must_use]
     pub fn new(types: &[&str], max_bytes: u64, caption: usize) -> Self {
-        Self { types: types.iter().map(|&name| name.to_owned()).collect(), max_bytes, caption }
+        Self {
+            media_types: types.iter().map(|&name| name.to_owned()).collect(),
+            max_bytes,
+            caption_max: caption,
+        }
     }
 
     /// Whether it covers a file of this type and size.
@@ -113,7 +116,7 @@ impl FileRule {
             Some(prefix) => mime.starts_with(prefix),
             None => mime == pattern,
         };
-        size <= self.max_bytes && self.types.iter().any(matches)
+        size <= self.max_bytes && self.media_types.iter().any(matches)
     }
 }
 
@@ -123,20 +126,25 @@ pub struct ChoiceLimits {
     pub min_items: usize,
     pub max_items: usize,
     /// The longest text above the choices; 0 if text must be a separate message.
-    pub text: usize,
-    /// The longest title of a choice or section.
-    pub title: usize,
+    pub text_max: usize,
+    pub title_max: usize,
     /// The longest description of a choice; 0 if there are none.
-    pub description: usize,
-    /// Whether the customer can choose several.
-    pub multiple: bool,
+    pub description_max: usize,
+    pub is_multi_select: bool,
 }
 
 impl ChoiceLimits {
     /// Single choice among 1 to `max_items`, without descriptions.
     #[must_use]
     pub const fn new(max_items: usize, text: usize, title: usize) -> Self {
-        Self { min_items: 1, max_items, text, title, description: 0, multiple: false }
+        Self {
+            min_items: 1,
+            max_items,
+            text_max: text,
+            title_max: title,
+            description_max: 0,
+            is_multi_select: false,
+        }
     }
 }
 
@@ -146,7 +154,7 @@ pub struct CardLimits {
     pub min_cards: usize,
     pub max_cards: usize,
     /// The longest text above the cards; 0 if text must be a separate message.
-    pub text: usize,
+    pub text_max: usize,
     pub title: usize,
     pub description: usize,
     pub max_actions: usize,

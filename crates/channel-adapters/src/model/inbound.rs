@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Address, Reason, Response, Scheme, Time};
+use super::{Address, AddressScheme, Reason, Response, Time};
 
 /// The content of one webhook request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub struct InboundEvent {
 impl InboundEvent {
     /// An event that is only counted.
     #[must_use]
-    pub fn ignored(account: &str, why: Ignored) -> Self {
+    pub fn ignored(account: &str, why: IgnoreReason) -> Self {
         Self {
             account: account.to_owned(),
             addresses: Vec::new(),
@@ -44,7 +44,10 @@ impl InboundEvent {
     /// Where replies go: the phone number if the event has one, and otherwise the primary id.
     #[must_use]
     pub fn reply_address(&self) -> Option<&Address> {
-        self.addresses.iter().find(|address| address.scheme == Scheme::Phone).or(self.addresses.first())
+        self.addresses
+            .iter()
+            .find(|address| address.scheme == AddressScheme::Phone)
+            .or(self.addresses.first())
     }
 
     /// Every address under which the customer's thread may be known, current ones first.
@@ -89,7 +92,7 @@ pub struct EntryPoint {
 
 impl EntryPoint {
     /// The value for [`Profile::entry`]; `None` if no field is set.
-    pub(crate) fn if_any(self) -> Option<Box<Self>> {
+    pub(crate) fn non_empty(self) -> Option<Box<Self>> {
         (self != Self::default()).then(|| Box::new(self))
     }
 }
@@ -134,13 +137,13 @@ pub enum InboundKind {
         locator: String,
     },
     /// Counted and not stored.
-    Ignored(Ignored),
+    Ignored(IgnoreReason),
 }
 
 /// Why an event is not stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Ignored {
+pub enum IgnoreReason {
     /// A notice about the account, or an event that has no meaning for a conversation.
     Notice,
     /// A group chat or a broadcast channel.
@@ -172,7 +175,7 @@ impl InboundMessage {
 pub struct Answer {
     /// The `seq` of the question.
     pub question: u64,
-    pub picked: Vec<Pick>,
+    pub picked: Vec<ChosenItem>,
     /// The id and value of each form field.
     pub values: Vec<(String, String)>,
 }
@@ -180,7 +183,7 @@ pub struct Answer {
 /// A chosen item.
 #[derive(Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Pick {
+pub enum ChosenItem {
     Id(String),
     /// The index among the question's choices, from 0, where the id is too long for a button payload.
     Position(usize),
@@ -239,7 +242,7 @@ pub struct MediaRef {
 impl MediaRef {
     /// A file whose kind follows from the media type that the provider claims, which may be empty.
     #[must_use]
-    pub fn typed(locator: String, content_type: &str) -> Self {
+    pub fn from_media_type(locator: String, content_type: &str) -> Self {
         let mime = content_type.split(';').next().unwrap_or_default().trim().to_ascii_lowercase();
         let kind = match mime.split('/').next() {
             Some("image") => MediaKind::Image,
@@ -264,5 +267,5 @@ pub enum MediaKind {
     File,
 }
 
-redacted_debug!(InboundEvent, Profile, EntryPoint, InboundKind, InboundMessage, Answer, Pick, Echo);
+redacted_debug!(InboundEvent, Profile, EntryPoint, InboundKind, InboundMessage, Answer, ChosenItem, Echo);
 redacted_debug!(Receipt, ReceiptTarget, MediaRef);

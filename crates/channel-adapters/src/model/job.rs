@@ -34,11 +34,9 @@ pub struct Delivery {
     pub to: Address,
     pub part: Part,
     /// `SESSION.SEQ.PART`, the same in every retry.
-    pub correlation: String,
-    /// When the message was stored.
+    pub correlation_id: String,
     pub written_at: Time,
-    /// Whether a person wrote the message, and not a flow, bot or API client.
-    pub human: bool,
+    pub is_from_human: bool,
     pub conversation: ConversationInfo,
 }
 
@@ -46,8 +44,7 @@ pub struct Delivery {
 #[derive(Clone, PartialEq, Eq)]
 pub struct Forward {
     pub request: RawRequest,
-    /// The other system's webhook URL.
-    pub upstream: String,
+    pub upstream_url: String,
     /// The addresses in the request that are served here. The adapter removes their events and signs the rest
     /// again. If it is empty, the body is forwarded unchanged.
     pub served_here: Vec<Address>,
@@ -56,7 +53,7 @@ pub struct Forward {
 impl Forward {
     /// The request with its query, body and end-to-end headers unchanged.
     #[must_use]
-    pub fn unchanged(&self) -> Request {
+    pub fn unchanged_request(&self) -> Request {
         const PER_HOP: [&str; 11] = [
             "host",
             "connection",
@@ -71,9 +68,9 @@ impl Forward {
             "proxy-authorization",
         ];
         let RawRequest { method, query, headers, body } = &self.request;
-        let separator = if self.upstream.contains('?') { "&" } else { "?" };
+        let separator = if self.upstream_url.contains('?') { "&" } else { "?" };
         let separator = if query.is_empty() { "" } else { separator };
-        let mut request = Request::new(method.clone(), format!("{}{separator}{query}", self.upstream));
+        let mut request = Request::new(method.clone(), format!("{}{separator}{query}", self.upstream_url));
         request.headers = headers
             .iter()
             .filter(|(name, _)| !PER_HOP.contains(&name.as_str()))
@@ -115,7 +112,7 @@ impl Step {
     /// Ends a send.
     #[must_use]
     pub const fn sent(provider_id: Option<String>) -> Self {
-        Self::Done(Outcome::Sent { provider_id, await_receipt: None })
+        Self::Done(Outcome::Sent { provider_id, receipt_wait: None })
     }
 }
 
@@ -130,16 +127,15 @@ impl From<Reason> for Step {
 #[derive(Clone, PartialEq, Eq)]
 pub struct Download {
     pub request: Request,
-    /// Decrypts the bytes.
     pub cipher: Option<FileCipher>,
     /// A response is the file if its status is 2xx and its `Content-Type` starts with none of these.
-    pub error_types: &'static [&'static str],
+    pub error_media_types: &'static [&'static str],
     /// The best known name, media type and size, which replace those of the job.
     pub name: Option<String>,
     pub mime: Option<String>,
     pub size: Option<u64>,
     /// Whether the provider's API named the URL, and its host can be any public address, without TLS.
-    pub is_unlisted: bool,
+    pub allows_any_host: bool,
 }
 
 impl Download {
@@ -148,7 +144,15 @@ impl Download {
     pub fn new(request: Request, media: &MediaRef) -> Self {
         let name = media.name.clone();
         let mime = media.mime.clone();
-        Self { request, cipher: None, error_types: &[], name, mime, size: media.size, is_unlisted: false }
+        Self {
+            request,
+            cipher: None,
+            error_media_types: &[],
+            name,
+            mime,
+            size: media.size,
+            allows_any_host: false,
+        }
     }
 }
 
@@ -159,7 +163,7 @@ pub enum Outcome {
         /// The id that receipts, quotes and reactions will name.
         provider_id: Option<String>,
         /// The next message could overtake this one: wait this long for a receipt before sending it.
-        await_receipt: Option<Duration>,
+        receipt_wait: Option<Duration>,
     },
     /// The job has no result, or there was nothing to do.
     Finished,
@@ -208,9 +212,9 @@ pub struct ApprovedTemplate {
     /// The body, with `{{1}}`, `{{2}}` and so on.
     pub text: String,
     /// The provider's names of those placeholders, if it does not number them.
-    pub parameters: Vec<String>,
+    pub parameter_names: Vec<String>,
     /// `image`, `video` or `document`, if its header needs a file.
-    pub header: Option<String>,
+    pub header_kind: Option<String>,
 }
 
 redacted_debug!(Delivery, Forward, Download, Outcome);

@@ -37,7 +37,7 @@ pub struct Template {
     /// The values of `{{1}}`, `{{2}}` and so on.
     pub values: Vec<String>,
     /// The provider's names of the values, if it does not number them.
-    pub parameters: Vec<String>,
+    pub parameter_names: Vec<String>,
     /// The kind and URL of the file in its header.
     pub header: Option<(String, String)>,
 }
@@ -46,10 +46,8 @@ pub struct Template {
 #[derive(Clone, PartialEq, Eq)]
 pub struct Content {
     pub kind: ContentKind,
-    /// The label of the button that opens or submits it.
-    pub button: Option<String>,
-    /// Whether several items may be chosen.
-    pub multiple: bool,
+    pub button_label: Option<String>,
+    pub is_multi_select: bool,
     pub items: Vec<Item>,
 }
 
@@ -71,21 +69,19 @@ pub struct Item {
     pub id: String,
     pub title: String,
     pub text: Option<String>,
-    /// The URL of an image.
-    pub image: Option<String>,
+    pub image_url: Option<String>,
     pub section: Option<String>,
     /// The target of a link or media item.
     pub url: Option<String>,
     /// The start of a time slot.
-    pub at: Option<Time>,
+    pub starts_at: Option<Time>,
     /// The length of a time slot.
-    pub minutes: Option<u32>,
+    pub duration_minutes: Option<u32>,
     /// The type of a form field; text if absent.
     pub input: Option<FieldInput>,
     pub required: bool,
     /// The options of a form field.
     pub choices: Vec<String>,
-    /// The buttons of a card.
     pub actions: Vec<Action>,
 }
 
@@ -111,7 +107,6 @@ pub enum FieldInput {
 /// One provider message, within the channel's capabilities.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Part {
-    /// The `seq` of the stored message.
     pub seq: u64,
     pub body: PartBody,
     /// The provider's id of the quoted message; only on the first part.
@@ -151,15 +146,12 @@ pub enum PartBody {
 /// How a message was changed to fit a channel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fallback {
-    /// Choices became a numbered menu.
     NumberedMenu,
     /// Choices became another kind of buttons.
     OtherButtons,
-    /// Cards became one message each.
     CardSequence,
     /// A link or media item became text with its URL.
     TextLink,
-    /// A file became a signed link.
     FileLink,
     /// A form or template became its text.
     PlainText,

@@ -79,13 +79,13 @@ impl Reason {
 
     /// Adds the provider's error code.
     #[must_use]
-    pub fn code(self, code: impl ToString) -> Self {
+    pub fn with_code(self, code: impl ToString) -> Self {
         Self { code: Some(code.to_string()), ..self }
     }
 
     /// Adds what the operator can do.
     #[must_use]
-    pub fn fix(self, fix: impl Into<String>) -> Self {
+    pub fn with_fix(self, fix: impl Into<String>) -> Self {
         Self { fix: Some(fix.into()), ..self }
     }
 
@@ -101,17 +101,17 @@ impl Reason {
         let reason = match status {
             429 => Self::new(ErrorClass::RateLimited, "The provider's rate limit was reached."),
             401 => Self::new(ErrorClass::AuthExpired, "The provider rejected the credentials.")
-                .fix("Replace the channel's credentials."),
+                .with_fix("Replace the channel's credentials."),
             403 => Self::new(ErrorClass::ConfigError, "The provider denied access.")
-                .fix("Check the account's permissions at the provider."),
+                .with_fix("Check the account's permissions at the provider."),
             413 | 415 => Self::new(ErrorClass::ContentRejected, "The provider rejected the size or type."),
             500 => Self::ambiguous("The provider reported an internal error."),
             408 | 501..=599 => Self::new(ErrorClass::Transient, "The provider is temporarily unavailable."),
             200..=299 => Self::new(ErrorClass::Unexpected, "The provider's response could not be read.")
-                .fix("Check the channel's `api_url`."),
+                .with_fix("Check the channel's `api_url`."),
             _ => Self::new(ErrorClass::Unexpected, "The provider rejected the request."),
         };
-        Self { retry_after: response.retry_after(), ..reason.code(format!("HTTP {status}")) }
+        Self { retry_after: response.retry_after(), ..reason.with_code(format!("HTTP {status}")) }
     }
 }
 

@@ -109,7 +109,7 @@ pub struct Request {
     pub body: Body,
     /// Whether this request delivers the message, so that a timeout leaves the outcome unknown. After any
     /// other request, such as an upload, the job is simply retried.
-    pub delivers: bool,
+    pub is_delivery: bool,
 }
 
 /// The body of a request.
@@ -126,7 +126,6 @@ pub struct FileBody {
     pub prefix: Bytes,
     pub file: OutgoingFile,
     pub suffix: Bytes,
-    /// Encrypts the file's bytes.
     pub cipher: Option<FileCipher>,
 }
 
@@ -165,7 +164,7 @@ impl FileCipher {
 impl Request {
     /// A request without headers or body.
     pub fn new(method: Method, url: impl Into<String>) -> Self {
-        Self { method, url: url.into(), headers: Vec::new(), body: Body::Empty, delivers: false }
+        Self { method, url: url.into(), headers: Vec::new(), body: Body::Empty, is_delivery: false }
     }
 
     /// A GET request.
@@ -207,7 +206,7 @@ impl Request {
     /// Marks it as the request that delivers the message.
     #[must_use]
     pub fn delivering(self) -> Self {
-        Self { delivers: true, ..self }
+        Self { is_delivery: true, ..self }
     }
 
     /// Sets the body and its type.

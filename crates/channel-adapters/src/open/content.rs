@@ -6,7 +6,7 @@ use crate::render::payload;
 use crate::{Content, ContentKind, FieldInput, Item, Part, PartBody, Time};
 
 /// The fields `type`, `text` and `content`. Absent values are `null`.
-pub(super) fn message(part: &Part) -> Value {
+pub(super) fn message_fields(part: &Part) -> Value {
     let attachment = |text: &str, attachment: Value| {
         json!({
             "type": "Text",
@@ -39,8 +39,7 @@ pub(super) fn message(part: &Part) -> Value {
     }
 }
 
-/// RFC 3339 in UTC.
-pub(super) fn timestamp(time: Time) -> Option<String> {
+pub(super) fn rfc3339(time: Time) -> Option<String> {
     Some(jiff::Timestamp::from_millisecond(time.0.try_into().ok()?).ok()?.to_string())
 }
 
@@ -51,15 +50,14 @@ fn structured(seq: u64, content: &Content) -> Value {
         (ContentKind::QuickReplies, _) => each(quick_reply),
         (ContentKind::List, _) => only("ListPicker", "listPicker", list(content)),
         (ContentKind::Cards | ContentKind::Link | ContentKind::Media, [item]) => {
-            only("Card", "card", card(item, content.button.as_deref()))
+            only("Card", "card", card(item, content.button_label.as_deref()))
         }
         (ContentKind::Cards | ContentKind::Link | ContentKind::Media, _) => {
             only("Carousel", "carousel", json!({"cards": each(|item| card(item, None))}))
         }
         (ContentKind::Time, _) => only("DatePicker", "datePicker", json!({"availableTimes": each(slot)})),
         (ContentKind::Form, _) => {
-            let form =
-                json!({"payload": payload::form(seq), "button": content.button, "fields": each(field)});
+            let form = json!({"payload": payload::encode_form(seq), "button": content.button_label, "fields": each(field)});
             only("Form", "form", form)
         }
     }
@@ -76,18 +74,18 @@ fn list(content: &Content) -> Value {
             "payload": item.id,
             "title": item.title,
             "subtitle": item.text,
-            "imageUrl": item.image,
+            "imageUrl": item.image_url,
         })
     };
     let section = |items: &[Item]| {
         json!({
             "title": items.first().map(|item| &item.section),
-            "multipleSelection": content.multiple,
+            "multipleSelection": content.is_multi_select,
             "items": items.iter().map(row).collect::<Value>(),
         })
     };
     let sections: Value = content.items.chunk_by(|a, b| a.section == b.section).map(section).collect();
-    json!({"button": content.button, "sections": sections})
+    json!({"button": content.button_label, "sections": sections})
 }
 
 /// A card. The item's own URL becomes a link labeled `button`.
@@ -99,15 +97,15 @@ fn card(item: &Item, button: Option<&str>) -> Value {
     });
     let own = item.url.as_deref().map(|url| link(button.unwrap_or(&item.title), url));
     let actions: Value = buttons.chain(own).collect();
-    json!({"title": item.title, "description": item.text, "image": item.image, "actions": actions})
+    json!({"title": item.title, "description": item.text, "image": item.image_url, "actions": actions})
 }
 
 fn slot(item: &Item) -> Value {
     json!({
         "payload": item.id,
         "title": item.title,
-        "dateTime": item.at.and_then(timestamp),
-        "duration": item.minutes.map(|minutes| u64::from(minutes) * 60),
+        "dateTime": item.starts_at.and_then(rfc3339),
+        "duration": item.duration_minutes.map(|minutes| u64::from(minutes) * 60),
     })
 }
 

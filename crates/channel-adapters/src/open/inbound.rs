@@ -5,12 +5,11 @@ use serde_json::Value;
 use crate::json::Lenient as _;
 use crate::render::{payload, readable};
 use crate::{
-    Address, Answer, BodyError, Echo, ErrorClass, Ignored, InboundEvent, InboundKind, InboundMessage,
+    Address, Answer, BodyError, Echo, ErrorClass, IgnoreReason, InboundEvent, InboundKind, InboundMessage,
     MediaKind, MediaRef, Profile, Reason, Receipt, ReceiptStatus, ReceiptTarget, Time,
 };
 
-/// The longest address or message id, in bytes.
-const ID_MAX: usize = 256;
+const ID_BYTES_MAX: usize = 256;
 
 /// Why a body is rejected. The text goes to the partner.
 #[derive(Debug, thiserror::Error)]
@@ -19,7 +18,7 @@ pub(super) enum InvalidBody {
     Compression(#[from] BodyError),
     #[error("the body must be a JSON object or an array of objects")]
     Syntax,
-    #[error("`{0}` must be a string of 1 to {ID_MAX} bytes")]
+    #[error("`{0}` must be a string of 1 to {ID_BYTES_MAX} bytes")]
     Id(&'static str),
     #[error("`{0}` must be {1}")]
     Field(&'static str, &'static str),
@@ -29,20 +28,19 @@ pub(super) enum InvalidBody {
 
 type Parsed<T> = Result<T, InvalidBody>;
 
-/// The events of all objects, or the first error.
-pub(super) fn events(objects: &[Value]) -> Parsed<Vec<InboundEvent>> {
+pub(super) fn parse_events(objects: &[Value]) -> Parsed<Vec<InboundEvent>> {
     let mut events = Vec::new();
     for object in objects {
         let template = InboundEvent {
-            addresses: vec![customer(object)?],
+            addresses: vec![customer_address(object)?],
             sent_at: time(&object["channel"]["time"])?,
             profile: profile(object),
-            ..InboundEvent::ignored("", Ignored::Notice)
+            ..InboundEvent::ignored("", IgnoreReason::Notice)
         };
         let kinds = match object["type"].text() {
             "Receipt" => vec![receipt(object)?],
             "Event" => notices(object)?,
-            "" | "Text" | "Structured" => message(object)?,
+            "" | "Text" | "Structured" => parse_message(object)?,
             kind => vec![(message_id(object)?, InboundKind::Unsupported { kind: kind.to_owned() })],
         };
         let event = |(provider_id, kind)| InboundEvent { provider_id, kind, ..template.clone() };
@@ -51,8 +49,7 @@ pub(super) fn events(objects: &[Value]) -> Parsed<Vec<InboundEvent>> {
     Ok(events)
 }
 
-/// The customer whom an object concerns.
-pub(super) fn customer(object: &Value) -> Parsed<Address> {
+pub(super) fn customer_address(object: &Value) -> Parsed<Address> {
     if !object.is_object() {
         return Err(InvalidBody::Syntax);
     }
@@ -67,7 +64,7 @@ fn is_outbound(object: &Value) -> bool {
 }
 
 fn id(value: &Value, field: &'static str) -> Parsed<String> {
-    value.string().filter(|id| id.len() <= ID_MAX).ok_or(InvalidBody::Id(field))
+    value.non_blank().filter(|id| id.len() <= ID_BYTES_MAX).ok_or(InvalidBody::Id(field))
 }
 
 fn message_id(object: &Value) -> Parsed<String> {
@@ -89,22 +86,24 @@ fn profile(object: &Value) -> Profile {
     }
     let from = &object["channel"]["from"];
     let full_name = format!("{} {}", from["firstName"].text(), from["lastName"].text()).trim().to_owned();
-    let name = from["nickname"].string().or((!full_name.is_empty()).then_some(full_name));
+    let name = from["nickname"].non_blank().or((!full_name.is_empty()).then_some(full_name));
     Profile { name, ..Profile::default() }
 }
 
 /// A message and its reactions, each with its provider id.
-fn message(object: &Value) -> Parsed<Vec<(String, InboundKind)>> {
+fn parse_message(object: &Value) -> Parsed<Vec<(String, InboundKind)>> {
     let id = message_id(object)?;
     if !(object["text"].is_string() || object["text"].is_null()) {
         return Err(InvalidBody::Field("text", "a string"));
     }
-    let mut draft = Draft::default();
+    let mut draft = ParsedContent::default();
     object["content"].list().iter().try_for_each(|item| draft.add(item))?;
-    let Draft { mut message, choices, lines, others } = draft;
-    let text = object["text"].string().unwrap_or_else(|| choices.join(", "));
-    message.text = if lines.is_empty() { text } else { readable::lines([text, readable::lines(lines)]) };
-    message.reply_to = object["replyTo"].string();
+    let ParsedContent { mut message, chosen_titles: choices, text_lines: lines, separate_events: others } =
+        draft;
+    let text = object["text"].non_blank().unwrap_or_else(|| choices.join(", "));
+    message.text =
+        if lines.is_empty() { text } else { readable::join_lines([text, readable::join_lines(lines)]) };
+    message.reply_to = object["replyTo"].non_blank();
     let is_empty = message.text.trim().is_empty() && message.files.is_empty();
     if is_empty && others.is_empty() {
         return Err(InvalidBody::Empty);
@@ -120,38 +119,35 @@ fn message(object: &Value) -> Parsed<Vec<(String, InboundKind)>> {
     Ok((!is_empty).then(|| (id.clone(), main)).into_iter().chain(others).collect())
 }
 
-/// What the items of `content` add up to.
 #[derive(Default)]
-struct Draft {
+struct ParsedContent {
     message: InboundMessage,
-    /// The titles of the chosen buttons.
-    choices: Vec<String>,
+    chosen_titles: Vec<String>,
     /// Locations and form values as text.
-    lines: Vec<String>,
-    /// Items that are events of their own.
-    others: Vec<InboundKind>,
+    text_lines: Vec<String>,
+    separate_events: Vec<InboundKind>,
 }
 
-impl Draft {
+impl ParsedContent {
     fn add(&mut self, item: &Value) -> Parsed<()> {
         match item["contentType"].text() {
             "Attachment" => self.message.files.push(attachment(&item["attachment"])?),
             "ButtonResponse" => self.choose(&item["buttonResponse"])?,
             "FormResponse" => self.fill(&item["formResponse"])?,
-            "Location" => self.lines.push(location(&item["location"])?),
-            "Reaction" => self.others.push(InboundKind::Reaction {
+            "Location" => self.text_lines.push(location(&item["location"])?),
+            "Reaction" => self.separate_events.push(InboundKind::Reaction {
                 target: id(&item["reaction"]["messageId"], "reaction.messageId")?,
-                emoji: item["reaction"]["emoji"].string(),
+                emoji: item["reaction"]["emoji"].non_blank(),
             }),
             "" => return Err(InvalidBody::Field("contentType", "the name of a content type")),
-            kind => self.others.push(InboundKind::Unsupported { kind: kind.to_owned() }),
+            kind => self.separate_events.push(InboundKind::Unsupported { kind: kind.to_owned() }),
         }
         Ok(())
     }
 
     fn choose(&mut self, button: &Value) -> Parsed<()> {
-        let title = button["text"].string();
-        self.choices.push(title.ok_or(InvalidBody::Field("buttonResponse.text", "the chosen title"))?);
+        let title = button["text"].non_blank();
+        self.chosen_titles.push(title.ok_or(InvalidBody::Field("buttonResponse.text", "the chosen title"))?);
         match (&mut self.message.answer, payload::decode(button["payload"].text())) {
             (Some(answer), Some(next)) if answer.question == next.question => {
                 answer.picked.extend(next.picked)
@@ -166,8 +162,8 @@ impl Draft {
         let mut values = Vec::new();
         for field in form["fields"].list() {
             let id = id(&field["id"], "formResponse.fields.id")?;
-            let Some(value) = field["value"].string() else { continue };
-            self.lines.push(format!("{}: {value}", field["title"].as_str().unwrap_or(&id)));
+            let Some(value) = field["value"].non_blank() else { continue };
+            self.text_lines.push(format!("{}: {value}", field["title"].as_str().unwrap_or(&id)));
             values.push((id, value));
         }
         let question = payload::decode_form(form["payload"].text());
@@ -181,7 +177,7 @@ fn attachment(file: &Value) -> Parsed<MediaRef> {
     if !url::Url::parse(&locator).is_ok_and(|url| matches!(url.scheme(), "http" | "https")) {
         return Err(InvalidBody::Field("attachment.url", "an HTTP or HTTPS URL"));
     }
-    let media = MediaRef::typed(locator, file["mime"].text());
+    let media = MediaRef::from_media_type(locator, file["mime"].text());
     let kind = match file["mediaType"].text() {
         "Image" => MediaKind::Image,
         "Video" => MediaKind::Video,
@@ -190,7 +186,12 @@ fn attachment(file: &Value) -> Parsed<MediaRef> {
         "Sticker" => MediaKind::Sticker,
         _ => media.kind,
     };
-    Ok(MediaRef { kind, name: file["filename"].string(), size: file["contentSizeBytes"].number(), ..media })
+    Ok(MediaRef {
+        kind,
+        name: file["filename"].non_blank(),
+        size: file["contentSizeBytes"].number(),
+        ..media
+    })
 }
 
 fn location(place: &Value) -> Parsed<String> {
@@ -228,7 +229,7 @@ fn failure(code: &str) -> Reason {
         // An unknown code is the partner's free text, which could hold personal data.
         _ => return Reason::new(ErrorClass::Unexpected, "The middleware could not deliver the message."),
     };
-    Reason::new(class, text).code(code)
+    Reason::new(class, text).with_code(code)
 }
 
 fn notices(object: &Value) -> Parsed<Vec<(String, InboundKind)>> {
@@ -240,7 +241,7 @@ fn notices(object: &Value) -> Parsed<Vec<(String, InboundKind)>> {
             "Edit" => InboundKind::Edit {
                 target: id(&event["edit"]["messageId"], "edit.messageId")?,
                 text: event["edit"]["text"]
-                    .string()
+                    .non_blank()
                     .ok_or(InvalidBody::Field("edit.text", "the new text"))?,
             },
             "Delete" => {
@@ -248,7 +249,7 @@ fn notices(object: &Value) -> Parsed<Vec<(String, InboundKind)>> {
             }
             "OptOut" => InboundKind::OptOut,
             "OptIn" => InboundKind::OptIn,
-            _ => return Ok((String::new(), InboundKind::Ignored(Ignored::Notice))),
+            _ => return Ok((String::new(), InboundKind::Ignored(IgnoreReason::Notice))),
         };
         Ok((format!("{}:event:{index}", message_id(object)?), kind))
     };

@@ -12,29 +12,26 @@ use crate::json::{Lenient as _, without_nulls};
 use crate::signature::hex;
 use crate::{
     Address, Body, Capabilities, CardLimits, CardShape, ChannelAdapter, CheckReport, ChoiceLimits, Context,
-    ConversationInfo, Delivery, Download, ErrorClass, FileRule, Finding, Forward, Ignored, InboundBatch,
-    InboundEvent, InvalidSignature, Job, Outcome, Provider, RawRequest, Reason, Request, Response, Secret,
-    Setup, Step, Time, Unit,
+    ConversationInfo, Delivery, Download, ErrorClass, FileRule, Finding, Forward, IgnoreReason, InboundBatch,
+    InboundEvent, InvalidSignature, Job, LengthUnit, Outcome, ProviderProfile, RawRequest, Reason, Request,
+    Response, Secret, Setup, Step, Time,
 };
 
-pub use signing::Signature;
+pub use signing::SignatureScheme;
 
 /// More items than any stored content has.
 const ITEMS_MAX: usize = 1_000;
 
 /// A partner system.
 #[derive(Clone, Debug)]
-pub struct Open {
-    /// The channel's name, which outbound bodies carry.
-    pub name: String,
-    /// Where outbound messages are posted.
-    pub url: Secret,
-    pub signature: Signature,
+pub struct OpenChannel {
+    pub channel_name: String,
+    pub outbound_url: Secret,
+    pub signature: SignatureScheme,
     /// The current secret first.
     pub secrets: Vec<Secret>,
     pub content: Vec<NativeContent>,
-    /// In characters.
-    pub max_length: usize,
+    pub text_chars_max: usize,
     pub receipts: bool,
 }
 
@@ -51,13 +48,17 @@ pub enum NativeContent {
     Typing,
 }
 
-impl ChannelAdapter for Open {
+impl ChannelAdapter for OpenChannel {
     fn account(&self) -> &str {
-        &self.name
+        &self.channel_name
     }
 
-    fn provider(&self) -> Provider {
-        Provider { receipts: self.receipts, markup: crate::Markup::Markdown, ..Provider::default() }
+    fn provider(&self) -> ProviderProfile {
+        ProviderProfile {
+            has_receipts: self.receipts,
+            markup: crate::Markup::Markdown,
+            ..ProviderProfile::default()
+        }
     }
 
     fn setup(&self, cx: &Context) -> Setup {
@@ -68,7 +69,7 @@ impl ChannelAdapter for Open {
 
     fn parse_webhook(&self, cx: &Context, request: &RawRequest) -> Result<InboundBatch, InvalidSignature> {
         self.signature.verify(&self.secrets, cx.now, request)?;
-        let events = self.objects(request).and_then(|objects| inbound::events(&objects));
+        let events = self.body_objects(request).and_then(|objects| inbound::parse_events(&objects));
         Ok(match events {
             Ok(events) => InboundBatch { response: Response::default(), events },
             // Unlike a provider, the partner can correct its request, and a 200 would promise storage.
@@ -77,7 +78,7 @@ impl ChannelAdapter for Open {
                 let response = Response::ok("application/json", body.to_string());
                 InboundBatch {
                     response: Response { status: StatusCode::BAD_REQUEST, ..response },
-                    events: vec![InboundEvent::ignored("", Ignored::Malformed)],
+                    events: vec![InboundEvent::ignored("", IgnoreReason::Malformed)],
                 }
             }
         })
@@ -85,13 +86,13 @@ impl ChannelAdapter for Open {
 
     fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
         let has = |content| self.content.contains(&content);
-        let length = self.max_length;
+        let length = self.text_chars_max;
         let single = ChoiceLimits::new(ITEMS_MAX, length, length);
-        let described = ChoiceLimits { description: length, ..single };
+        let described = ChoiceLimits { description_max: length, ..single };
         let cards = CardLimits {
             min_cards: 1,
             max_cards: ITEMS_MAX,
-            text: length,
+            text_max: length,
             title: length,
             description: length,
             max_actions: ITEMS_MAX,
@@ -99,17 +100,19 @@ impl ChannelAdapter for Open {
             shape: CardShape::Any,
         };
         Capabilities {
-            files: Vec::from_iter(has(NativeContent::Files).then(|| FileRule::new(&["*"], u64::MAX, length))),
-            image_urls: has(NativeContent::Files).then_some(length),
+            file_rules: Vec::from_iter(
+                has(NativeContent::Files).then(|| FileRule::new(&["*"], u64::MAX, length)),
+            ),
+            url_image_caption_max: has(NativeContent::Files).then_some(length),
             quick_replies: has(NativeContent::QuickReplies).then_some(single),
-            list: has(NativeContent::List).then_some(ChoiceLimits { multiple: true, ..described }),
+            list: has(NativeContent::List).then_some(ChoiceLimits { is_multi_select: true, ..described }),
             time: has(NativeContent::Time).then_some(single),
             cards: has(NativeContent::Cards).then_some(cards),
             link: has(NativeContent::Link).then_some(described),
             forms: has(NativeContent::Form),
             quotes: true,
             typing: has(NativeContent::Typing),
-            ..Capabilities::text_only(length, Unit::Chars)
+            ..Capabilities::text_only(length, LengthUnit::Chars)
         }
     }
 
@@ -118,7 +121,7 @@ impl ChannelAdapter for Open {
             (Job::Forward(forward), _) => forward.step(responses, |forward| self.forwarded(cx, forward)),
             (Job::Send(delivery), None) => Step::Request(self.message(cx, delivery)),
             (Job::Send(delivery), Some(response)) if is_accepted(response) => Step::sent(
-                response.json()["messageId"].string().or_else(|| Some(delivery.correlation.clone())),
+                response.json()["messageId"].non_blank().or_else(|| Some(delivery.correlation_id.clone())),
             ),
             (Job::Download(media), None) => {
                 Step::Download(Download::new(Request::get(&media.locator), media))
@@ -142,10 +145,10 @@ impl ChannelAdapter for Open {
     }
 }
 
-impl Open {
+impl OpenChannel {
     /// The objects of a verified body.
-    fn objects(&self, request: &RawRequest) -> Result<Vec<Value>, inbound::InvalidBody> {
-        let body = request.decoded_body(self.provider().body_limit)?;
+    fn body_objects(&self, request: &RawRequest) -> Result<Vec<Value>, inbound::InvalidBody> {
+        let body = request.decoded_body(self.provider().body_bytes_max)?;
         Ok(match crate::json::parse(&body) {
             Value::Array(objects) => objects,
             object => vec![object],
@@ -153,8 +156,9 @@ impl Open {
     }
 
     fn message(&self, cx: &Context, delivery: &Delivery) -> Request {
-        let Delivery { to, part, correlation, written_at, human, .. } = delivery;
-        let mut body = content::message(part);
+        let Delivery { to, part, correlation_id: correlation, written_at, is_from_human: human, .. } =
+            delivery;
+        let mut body = content::message_fields(part);
         body["originatingEntity"] = json!(if *human { "Human" } else { "Bot" });
         body["replyTo"] = json!(part.reply_to);
         body["channel"] = self.envelope(correlation, *written_at, Some(to));
@@ -170,13 +174,13 @@ impl Open {
     fn envelope(&self, id: &str, time: Time, to: Option<&Address>) -> Value {
         let party = |id: &str| json!({"id": id, "idType": "Opaque"});
         json!({
-            "id": self.name,
+            "id": self.channel_name,
             "platform": "Open",
             "type": "Private",
             "messageId": id,
-            "time": content::timestamp(time),
+            "time": content::rfc3339(time),
             "to": to.map(|to| party(&to.value)),
-            "from": party(&self.name),
+            "from": party(&self.channel_name),
         })
     }
 
@@ -184,16 +188,18 @@ impl Open {
         body["id"] = json!(id);
         body["direction"] = json!("Outbound");
         let body = without_nulls(body).to_string();
-        let mut request = Request::post(self.url.expose());
+        let mut request = Request::post(self.outbound_url.expose());
         request.headers = self.signature.headers(&self.secrets, id, cx.now, body.as_bytes());
         request.bytes("application/json", body)
     }
 
     fn forwarded(&self, cx: &Context, forward: &Forward) -> Request {
-        let mut request = forward.unchanged();
-        let Ok(mut objects) = self.objects(&forward.request) else { return request };
+        let mut request = forward.unchanged_request();
+        let Ok(mut objects) = self.body_objects(&forward.request) else { return request };
         let count = objects.len();
-        objects.retain(|object| !inbound::customer(object).is_ok_and(|it| forward.served_here.contains(&it)));
+        objects.retain(|object| {
+            !inbound::customer_address(object).is_ok_and(|it| forward.served_here.contains(&it))
+        });
         if objects.len() < count {
             let body = Value::Array(objects).to_string();
             let id =
@@ -216,12 +222,12 @@ fn reason(response: &Response) -> Reason {
     let status = response.status.as_u16();
     let reason = match status {
         401 | 403 => Reason::new(ErrorClass::AuthExpired, "The middleware rejected the signature.")
-            .fix("Give the middleware the channel's `secret` and `signature`, and check both clocks."),
+            .with_fix("Give the middleware the channel's `secret` and `signature`, and check both clocks."),
         410 => Reason::new(ErrorClass::RecipientUnreachable, "The customer can no longer be reached."),
         400 | 422 => Reason::new(ErrorClass::ContentRejected, "The middleware rejected the message."),
         300..=399 | 404 | 405 => Reason::new(ErrorClass::ConfigError, "The middleware is not at this URL.")
-            .fix("Correct the channel's `url`. Redirects are not followed."),
+            .with_fix("Correct the channel's `url`. Redirects are not followed."),
         _ => return Reason::from_status(response),
     };
-    reason.code(format!("HTTP {status}"))
+    reason.with_code(format!("HTTP {status}"))
 }

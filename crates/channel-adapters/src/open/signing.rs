@@ -3,12 +3,12 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
-use crate::signature::{equal, from_base64, from_hex, hex, hmac_sha1, hmac_sha256, is_recent};
+use crate::signature::{constant_time_eq, from_base64, from_hex, hex, hmac_sha1, hmac_sha256, is_recent};
 use crate::{InvalidSignature, RawRequest, Secret, Time};
 
 /// How requests are signed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Signature {
+pub enum SignatureScheme {
     /// Standard Webhooks.
     Standard,
     /// `X-Hub-Signature-256`.
@@ -17,7 +17,7 @@ pub enum Signature {
     Nexus,
 }
 
-impl Signature {
+impl SignatureScheme {
     pub(super) fn verify(
         self,
         secrets: &[Secret],
@@ -41,7 +41,7 @@ impl Signature {
             }
         };
         let mut expected = secrets.iter().map(|secret| self.tag(secret, &stamp, &request.body));
-        let is_valid = expected.any(|expected| tags.iter().any(|tag| equal(tag, &expected)));
+        let is_valid = expected.any(|expected| tags.iter().any(|tag| constant_time_eq(tag, &expected)));
         is_valid.then_some(()).ok_or(InvalidSignature)
     }
 

@@ -4,10 +4,10 @@
 use jsonwebtoken::{Algorithm, EncodingKey, Header};
 use serde_json::json;
 
-use super::{Credential, Invalid, Notification, Outcome, Request, TTL_SECONDS};
+use super::{Credential, InvalidInput, Notification, Outcome, Request, TTL_SECONDS};
 
 /// Apple rejects a token that is over an hour old, and one that changes more often than every 20 minutes.
-const RENEW_SECONDS: u64 = 40 * 60;
+const TOKEN_RENEW_SECS: u64 = 40 * 60;
 
 /// An app and the key that may notify it.
 #[derive(Clone, Copy)]
@@ -26,13 +26,16 @@ impl App<'_> {
     ///
     /// # Errors
     /// The private key is invalid.
-    pub fn credential(&self, now: u64) -> Result<Credential, Invalid> {
+    pub fn credential(&self, now: u64) -> Result<Credential, InvalidInput> {
         let mut header = Header::new(Algorithm::ES256);
         header.kid = Some(self.key_id.to_owned());
         let token = EncodingKey::from_ec_pem(self.private_key.as_bytes())
             .and_then(|key| jsonwebtoken::encode(&header, &json!({ "iss": self.team_id, "iat": now }), &key))
-            .map_err(|_| Invalid { field: "private_key", expected: "must be the content of a .p8 file" })?;
-        Ok(Credential { authorization: format!("bearer {token}"), renew_at: now + RENEW_SECONDS })
+            .map_err(|_| InvalidInput {
+                field: "private_key",
+                expected: "must be the content of a .p8 file",
+            })?;
+        Ok(Credential { authorization: format!("bearer {token}"), renew_at_secs: now + TOKEN_RENEW_SECS })
     }
 
     /// The request for one notification to the device with this token.
@@ -45,9 +48,9 @@ impl App<'_> {
         token: &str,
         notification: &Notification<'_>,
         now: u64,
-    ) -> Result<Request, Invalid> {
+    ) -> Result<Request, InvalidInput> {
         check_token(token)?;
-        let mut payload = notification.data();
+        let mut payload = notification.app_data();
         payload["aps"] = json!({
             "alert": { "title": notification.title(), "body": notification.body() },
             "sound": "default",
@@ -60,7 +63,7 @@ impl App<'_> {
             .header("apns-priority", "10")
             .header("apns-expiration", now + TTL_SECONDS)
             .header("apns-collapse-id", notification.session);
-        super::finish(super::authorize(builder, credential)?, payload.to_string().into(), "api_url")
+        super::build_request(super::authorize(builder, credential)?, payload.to_string().into(), "api_url")
     }
 }
 
@@ -68,10 +71,10 @@ impl App<'_> {
 ///
 /// # Errors
 /// It is not hexadecimal, or has an impossible length.
-pub fn check_token(token: &str) -> Result<(), Invalid> {
+pub fn check_token(token: &str) -> Result<(), InvalidInput> {
     let is_valid = (16..=400).contains(&token.len()) && token.bytes().all(|byte| byte.is_ascii_hexdigit());
     let expected = "must be an APNs device token of 16 to 400 hexadecimal digits";
-    if is_valid { Ok(()) } else { Err(Invalid { field: "token", expected }) }
+    if is_valid { Ok(()) } else { Err(InvalidInput { field: "token", expected }) }
 }
 
 /// Classifies a response. `BadDeviceToken` does not remove the device: Apple also sends it when the server is
@@ -79,7 +82,7 @@ pub fn check_token(token: &str) -> Result<(), Invalid> {
 #[must_use]
 pub fn classify(status: u16, body: &[u8]) -> Outcome {
     match (status, super::error_code(body).as_deref()) {
-        (403, Some("ExpiredProviderToken")) => Outcome::Expired,
+        (403, Some("ExpiredProviderToken")) => Outcome::CredentialExpired,
         (400, Some("IdleTimeout")) => Outcome::Retry,
         _ => super::classify_status(status),
     }

@@ -2,14 +2,14 @@
 
 use serde_json::{Value, json};
 
-use super::{Invalid, Notification, Outcome, Request};
+use super::{InvalidInput, Notification, Outcome, Request};
 
 /// The request for one notification. `message` is its text, as in GMS; the other fields are additions.
 ///
 /// # Errors
 /// The URL is invalid.
-pub fn request(url: &str, device: &str, notification: &Notification<'_>) -> Result<Request, Invalid> {
-    let mut body = notification.data();
+pub fn request(url: &str, device: &str, notification: &Notification<'_>) -> Result<Request, InvalidInput> {
+    let mut body = notification.app_data();
     body["deviceId"] = device.into();
     body["message"] = notification.body().into();
     post(url, &body)
@@ -19,12 +19,12 @@ pub fn request(url: &str, device: &str, notification: &Notification<'_>) -> Resu
 ///
 /// # Errors
 /// The URL is invalid.
-pub fn payload_request(url: &str, device: &str, message: &Value) -> Result<Request, Invalid> {
+pub fn payload_request(url: &str, device: &str, message: &Value) -> Result<Request, InvalidInput> {
     post(url, &json!({ "deviceId": device, "message": message }))
 }
 
-fn post(url: &str, body: &Value) -> Result<Request, Invalid> {
-    super::finish(super::post(url, "application/json"), body.to_string().into(), "url")
+fn post(url: &str, body: &Value) -> Result<Request, InvalidInput> {
+    super::build_request(super::post(url, "application/json"), body.to_string().into(), "url")
 }
 
 /// Classifies a response.

@@ -4,7 +4,7 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::google::Signer;
-use super::{Credential, Invalid, Notification, Outcome, Request, TTL_SECONDS};
+use super::{Credential, InvalidInput, Notification, Outcome, Request, TTL_SECONDS};
 
 const SCOPE: &str = "https://www.googleapis.com/auth/firebase.messaging";
 const GRANT_TYPE: &str = "urn:ietf:params:oauth:grant-type:jwt-bearer";
@@ -30,30 +30,30 @@ impl Account {
     ///
     /// # Errors
     /// It is not JSON, or lacks a field.
-    pub fn from_json(json: &str) -> Result<Self, Invalid> {
-        serde_json::from_str(json).map_err(|_| Invalid {
+    pub fn from_json(json: &str) -> Result<Self, InvalidInput> {
+        serde_json::from_str(json).map_err(|_| InvalidInput {
             field: "account",
             expected: "must be a service account's JSON key, with project_id, client_email, private_key_id, \
                        private_key and token_uri",
         })
     }
 
-    /// The request for an access token; [`credential`] reads the response.
+    /// The request for an access token; [`parse_credential`] reads the response.
     ///
     /// # Errors
     /// The account's key or token URL is invalid.
-    pub fn token_request(&self, now: u64) -> Result<Request, Invalid> {
+    pub fn token_request(&self, now: u64) -> Result<Request, InvalidInput> {
         let signer = Signer {
             client_email: &self.client_email,
             private_key_id: &self.private_key_id,
             private_key: &self.private_key,
         };
-        let assertion = signer.sign(&self.token_uri, ("scope", SCOPE), now)?;
+        let assertion = signer.sign(&self.token_uri, "scope", SCOPE, now)?;
         let body = form_urlencoded::Serializer::new(String::new())
             .extend_pairs([("grant_type", GRANT_TYPE), ("assertion", assertion.as_str())])
             .finish();
         let builder = super::post(&self.token_uri, "application/x-www-form-urlencoded");
-        super::finish(builder, body.into(), "token_uri")
+        super::build_request(builder, body.into(), "token_uri")
     }
 
     /// The request for one notification to the device with this registration token.
@@ -66,8 +66,8 @@ impl Account {
         credential: &Credential,
         token: &str,
         notification: &Notification<'_>,
-    ) -> Result<Request, Invalid> {
-        let Notification { session, service, seq, unread, .. } = *notification;
+    ) -> Result<Request, InvalidInput> {
+        let Notification { session, service, last_unread_seq: seq, unread, .. } = *notification;
         let message = json!({
             "token": token,
             "notification": { "title": notification.title(), "body": notification.body() },
@@ -87,7 +87,7 @@ impl Account {
         });
         let url = format!("{}/v1/projects/{}/messages:send", api_url.trim_end_matches('/'), self.project_id);
         let builder = super::authorize(super::post(&url, "application/json"), credential)?;
-        super::finish(builder, json!({ "message": message }).to_string().into(), "api_url")
+        super::build_request(builder, json!({ "message": message }).to_string().into(), "api_url")
     }
 }
 
@@ -95,15 +95,15 @@ impl Account {
 ///
 /// # Errors
 /// [`Outcome::Retry`] if the token endpoint is unavailable, and otherwise [`Outcome::Unauthorized`].
-pub fn credential(status: u16, body: &[u8], now: u64) -> Result<Credential, Outcome> {
+pub fn parse_credential(status: u16, body: &[u8], now: u64) -> Result<Credential, Outcome> {
     match super::classify_status(status) {
         Outcome::Sent => {
             let token: TokenResponse = serde_json::from_slice(body).map_err(|_| Outcome::Retry)?;
             let authorization = format!("Bearer {}", token.access_token);
-            Ok(Credential { authorization, renew_at: now.saturating_add(token.expires_in / 4 * 3) })
+            Ok(Credential { authorization, renew_at_secs: now.saturating_add(token.expires_in / 4 * 3) })
         }
         Outcome::Retry => Err(Outcome::Retry),
-        Outcome::Gone | Outcome::Expired | Outcome::Unauthorized | Outcome::Rejected => {
+        Outcome::DeviceGone | Outcome::CredentialExpired | Outcome::Unauthorized | Outcome::Rejected => {
             Err(Outcome::Unauthorized)
         }
     }
@@ -114,10 +114,10 @@ pub fn credential(status: u16, body: &[u8], now: u64) -> Result<Credential, Outc
 #[must_use]
 pub fn classify(status: u16, body: &[u8]) -> Outcome {
     match (status, super::error_code(body).as_deref()) {
-        (400..=499, Some("UNREGISTERED")) => Outcome::Gone,
+        (400..=499, Some("UNREGISTERED")) => Outcome::DeviceGone,
         // The token belongs to another project, or the project's APNs key is invalid.
         (400..=499, Some("SENDER_ID_MISMATCH" | "THIRD_PARTY_AUTH_ERROR")) => Outcome::Rejected,
-        (401, _) => Outcome::Expired,
+        (401, _) => Outcome::CredentialExpired,
         _ => super::classify_status(status),
     }
 }

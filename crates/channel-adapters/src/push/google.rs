@@ -3,10 +3,10 @@
 use jsonwebtoken::{Algorithm, EncodingKey, Header};
 use serde_json::Value;
 
-use super::Invalid;
+use super::InvalidInput;
 
 /// The token lifetime that Google requires.
-const TOKEN_SECONDS: u64 = 3_600;
+const TOKEN_TTL_SECS: u64 = 3_600;
 
 /// The signing identity of a service account.
 #[derive(Clone, Copy)]
@@ -21,14 +21,14 @@ impl Signer<'_> {
     ///
     /// # Errors
     /// The private key is invalid.
-    pub fn sign(&self, audience: &str, (claim, value): (&str, &str), now: u64) -> Result<String, Invalid> {
+    pub fn sign(&self, audience: &str, claim: &str, value: &str, now: u64) -> Result<String, InvalidInput> {
         let mut header = Header::new(Algorithm::RS256);
         header.kid = Some(self.private_key_id.to_owned());
         let claims: Value = serde_json::json!({
-            "iss": self.client_email, "aud": audience, "iat": now, "exp": now + TOKEN_SECONDS, claim: value,
+            "iss": self.client_email, "aud": audience, "iat": now, "exp": now + TOKEN_TTL_SECS, claim: value,
         });
         EncodingKey::from_rsa_pem(self.private_key.as_bytes())
             .and_then(|key| jsonwebtoken::encode(&header, &claims, &key))
-            .map_err(|_| Invalid { field: "private_key", expected: "is not a valid RSA key in PEM" })
+            .map_err(|_| InvalidInput { field: "private_key", expected: "is not a valid RSA key in PEM" })
     }
 }

@@ -16,10 +16,9 @@ use unicode_segmentation::UnicodeSegmentation;
 const TTL_SECONDS: u64 = 24 * 3_600;
 /// With these limits, a payload stays below the 4 KiB that every service allows, even if JSON escapes every
 /// byte.
-const TITLE_BYTES: usize = 128;
+const TITLE_BYTES_MAX: usize = 128;
 const BODY_BYTES: usize = 800;
-/// The longest error code that is kept from a response.
-const ERROR_CODE_BYTES: usize = 48;
+const ERROR_CODE_BYTES_MAX: usize = 48;
 
 /// A request to a push service.
 pub type Request = http::Request<Vec<u8>>;
@@ -29,8 +28,7 @@ pub type Request = http::Request<Vec<u8>>;
 pub struct Notification<'a> {
     pub session: &'a str,
     pub service: &'a str,
-    /// The latest unread message.
-    pub seq: u64,
+    pub last_unread_seq: u64,
     pub unread: usize,
     pub title: &'a str,
     pub body: &'a str,
@@ -41,20 +39,17 @@ pub struct Notification<'a> {
 pub struct Credential {
     pub authorization: String,
     /// When to replace it, in seconds since 1970. This is well before it expires.
-    pub renew_at: u64,
+    pub renew_at_secs: u64,
 }
 
 /// What a push service's response means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
     Sent,
-    /// The device is no longer registered.
-    Gone,
-    /// The credential has expired, and a new one may work.
-    Expired,
+    DeviceGone,
+    CredentialExpired,
     /// The service rejects the account. The device stays registered, because the operator can fix that.
     Unauthorized,
-    /// A later attempt may succeed.
     Retry,
     /// The service will never accept this notification.
     Rejected,
@@ -63,7 +58,7 @@ pub enum Outcome {
 /// Why a request cannot be built. It never contains a key or an address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("`{field}` {expected}")]
-pub struct Invalid {
+pub struct InvalidInput {
     /// The configuration key, or the field of the registration.
     pub field: &'static str,
     pub expected: &'static str,
@@ -71,21 +66,21 @@ pub struct Invalid {
 
 impl Notification<'_> {
     fn title(&self) -> String {
-        shorten(self.title, TITLE_BYTES)
+        truncate_to_line(self.title, TITLE_BYTES_MAX)
     }
 
     fn body(&self) -> String {
-        shorten(self.body, BODY_BYTES)
+        truncate_to_line(self.body, BODY_BYTES)
     }
 
     /// What an app needs to open the conversation.
-    fn data(&self) -> Value {
-        json!({ "session": self.session, "service": self.service, "seq": self.seq, "unread": self.unread })
+    fn app_data(&self) -> Value {
+        json!({ "session": self.session, "service": self.service, "seq": self.last_unread_seq, "unread": self.unread })
     }
 }
 
 /// One line of at most `limit` bytes, cut between characters as people see them.
-fn shorten(text: &str, limit: usize) -> String {
+fn truncate_to_line(text: &str, limit: usize) -> String {
     const ELLIPSIS: &str = "…";
     let words = text.split(|c: char| c.is_whitespace() || c.is_control()).filter(|word| !word.is_empty());
     let line = words.collect::<Vec<_>>().join(" ");
@@ -101,7 +96,7 @@ fn shorten(text: &str, limit: usize) -> String {
 const fn classify_status(status: u16) -> Outcome {
     match status {
         200..=299 => Outcome::Sent,
-        410 => Outcome::Gone,
+        410 => Outcome::DeviceGone,
         401 | 403 => Outcome::Unauthorized,
         408 | 425 | 429 | 500.. => Outcome::Retry,
         _ => Outcome::Rejected,
@@ -117,31 +112,35 @@ pub fn error_code(body: &[u8]) -> Option<String> {
     let others = [&json["error"]["status"], &json["reason"], &json["error"]];
     let code = details.map(|detail| &detail["errorCode"]).chain(others).find_map(Value::as_str)?;
     let is_identifier = code.bytes().all(|byte| byte.is_ascii_alphabetic() || byte == b'_');
-    (is_identifier && code.len() <= ERROR_CODE_BYTES).then(|| code.to_owned())
+    (is_identifier && code.len() <= ERROR_CODE_BYTES_MAX).then(|| code.to_owned())
 }
 
 fn post(url: &str, content_type: &'static str) -> request::Builder {
     http::Request::post(url).header(CONTENT_TYPE, content_type)
 }
 
-fn authorize(builder: request::Builder, credential: &Credential) -> Result<request::Builder, Invalid> {
-    let invalid = Invalid { field: "authorization", expected: "must be a valid header value" };
+fn authorize(builder: request::Builder, credential: &Credential) -> Result<request::Builder, InvalidInput> {
+    let invalid = InvalidInput { field: "authorization", expected: "must be a valid header value" };
     let mut value = HeaderValue::from_str(&credential.authorization).map_err(|_| invalid)?;
     value.set_sensitive(true);
     Ok(builder.header(AUTHORIZATION, value))
 }
 
 /// `url_field` names the source of the URL.
-fn finish(builder: request::Builder, body: Vec<u8>, url_field: &'static str) -> Result<Request, Invalid> {
-    builder.body(body).map_err(|_| Invalid { field: url_field, expected: "must be a valid URL" })
+fn build_request(
+    builder: request::Builder,
+    body: Vec<u8>,
+    url_field: &'static str,
+) -> Result<Request, InvalidInput> {
+    builder.body(body).map_err(|_| InvalidInput { field: url_field, expected: "must be a valid URL" })
 }
 
 /// Checks the token of a device for FCM or a custom gateway.
 ///
 /// # Errors
 /// It is empty, too long, or not printable ASCII.
-pub fn check_token(token: &str) -> Result<(), Invalid> {
+pub fn check_token(token: &str) -> Result<(), InvalidInput> {
     let is_valid = (1..=1_024).contains(&token.len()) && token.bytes().all(|byte| byte.is_ascii_graphic());
     let expected = "must be 1 to 1024 printable ASCII characters";
-    if is_valid { Ok(()) } else { Err(Invalid { field: "token", expected }) }
+    if is_valid { Ok(()) } else { Err(InvalidInput { field: "token", expected }) }
 }

@@ -9,7 +9,7 @@ use serde_json::json;
 use url::{Host, Url};
 use web_push_native::p256::{PublicKey, SecretKey};
 
-use super::{Credential, Invalid, Notification, Outcome, Request, TTL_SECONDS};
+use super::{Credential, InvalidInput, Notification, Outcome, Request, TTL_SECONDS};
 
 const TOKEN_SECONDS: u64 = 12 * 3_600;
 const ENDPOINT_BYTES: usize = 2_048;
@@ -17,8 +17,8 @@ const ENDPOINT_BYTES: usize = 2_048;
 /// that length. The field is not part of the encryption, so it can be overwritten.
 const RECORD_SIZE: u32 = 4_096;
 const RECORD_SIZE_FIELD: std::ops::Range<usize> = 16..20;
-const INVALID_KEY: Invalid =
-    Invalid { field: "private_key", expected: "must be a P-256 key in PKCS #8 PEM (BEGIN PRIVATE KEY)" };
+const INVALID_KEY: InvalidInput =
+    InvalidInput { field: "private_key", expected: "must be a P-256 key in PKCS #8 PEM (BEGIN PRIVATE KEY)" };
 
 /// The key with which this server identifies itself to push services.
 pub struct VapidKey {
@@ -31,7 +31,7 @@ impl VapidKey {
     ///
     /// # Errors
     /// It is not a P-256 key in PKCS #8 PEM.
-    pub fn from_pem(pem: &str) -> Result<Self, Invalid> {
+    pub fn from_pem(pem: &str) -> Result<Self, InvalidInput> {
         let private = EncodingKey::from_ec_pem(pem.as_bytes()).map_err(|_| INVALID_KEY)?;
         let pair = EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, private.as_bytes())
             .map_err(|_| INVALID_KEY)?;
@@ -42,7 +42,7 @@ impl VapidKey {
     ///
     /// # Errors
     /// The derived number is outside the curve's range, as for one secret in four billion.
-    pub fn derive(secret: &[u8]) -> Result<Self, Invalid> {
+    pub fn derive(secret: &[u8]) -> Result<Self, InvalidInput> {
         let seed = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, secret), b"holdfast vapid key");
         let public =
             SecretKey::from_slice(seed.as_ref()).map_err(|_| INVALID_KEY)?.public_key().to_sec1_bytes();
@@ -63,12 +63,12 @@ impl VapidKey {
     ///
     /// # Errors
     /// The key cannot sign.
-    pub fn credential(&self, origin: &str, subject: &str, now: u64) -> Result<Credential, Invalid> {
+    pub fn credential(&self, origin: &str, subject: &str, now: u64) -> Result<Credential, InvalidInput> {
         let claims = json!({ "aud": origin, "sub": subject, "exp": now + TOKEN_SECONDS });
         let token = jsonwebtoken::encode(&Header::new(Algorithm::ES256), &claims, &self.private)
             .map_err(|_| INVALID_KEY)?;
         let authorization = format!("vapid t={token},k={}", self.public);
-        Ok(Credential { authorization, renew_at: now + TOKEN_SECONDS / 2 })
+        Ok(Credential { authorization, renew_at_secs: now + TOKEN_SECONDS / 2 })
     }
 }
 
@@ -85,8 +85,8 @@ impl Subscription {
     ///
     /// # Errors
     /// A field is malformed, or the endpoint is not on one of the hosts.
-    pub fn new(endpoint: &str, p256dh: &str, auth: &str, hosts: &[String]) -> Result<Self, Invalid> {
-        let invalid = |field, expected| Invalid { field, expected };
+    pub fn new(endpoint: &str, p256dh: &str, auth: &str, hosts: &[String]) -> Result<Self, InvalidInput> {
+        let invalid = |field, expected| InvalidInput { field, expected };
         let endpoint = Url::parse(endpoint)
             .ok()
             .filter(is_acceptable)
@@ -94,10 +94,10 @@ impl Subscription {
         if !hosts.iter().any(|pattern| matches_host(&endpoint, pattern)) {
             return Err(invalid("endpoint", "must be on a push service that this server allows"));
         }
-        let key = decode(p256dh)
+        let key = decode_any_base64(p256dh)
             .and_then(|bytes| PublicKey::from_sec1_bytes(&bytes).ok())
             .ok_or(invalid("keys.p256dh", "must be a P-256 public key in base64url"))?;
-        let auth = decode(auth)
+        let auth = decode_any_base64(auth)
             .and_then(|bytes| bytes.try_into().ok())
             .ok_or(invalid("keys.auth", "must be 16 bytes in base64url"))?;
         Ok(Self { endpoint, key, auth })
@@ -107,7 +107,7 @@ impl Subscription {
     ///
     /// # Errors
     /// As for [`Self::new`]; `hosts` may have changed since the registration.
-    pub fn from_address(address: &str, hosts: &[String]) -> Result<Self, Invalid> {
+    pub fn from_address(address: &str, hosts: &[String]) -> Result<Self, InvalidInput> {
         let mut parts = address.splitn(3, ' ');
         let [p256dh, auth, endpoint] = [(); 3].map(|()| parts.next().unwrap_or_default());
         Self::new(endpoint, p256dh, auth, hosts)
@@ -151,7 +151,7 @@ fn matches_host(url: &Url, pattern: &str) -> bool {
 }
 
 /// Browsers give base64url without padding, but many pages encode the keys themselves with `btoa`.
-fn decode(text: &str) -> Option<Vec<u8>> {
+fn decode_any_base64(text: &str) -> Option<Vec<u8>> {
     URL_SAFE_NO_PAD.decode(text.trim_end_matches('=').replace('+', "-").replace('/', "_")).ok()
 }
 
@@ -164,21 +164,21 @@ pub fn request(
     credential: &Credential,
     notification: &Notification<'_>,
     url: &str,
-) -> Result<Request, Invalid> {
-    let mut payload = notification.data();
+) -> Result<Request, InvalidInput> {
+    let mut payload = notification.app_data();
     payload["title"] = notification.title().into();
     payload["body"] = notification.body().into();
     payload["url"] = url.into();
     let mut body =
         web_push_native::encrypt(payload.to_string().into(), &subscription.key, &subscription.auth)
-            .map_err(|_| Invalid { field: "keys", expected: "must be usable for encryption" })?;
+            .map_err(|_| InvalidInput { field: "keys", expected: "must be usable for encryption" })?;
     body[RECORD_SIZE_FIELD].copy_from_slice(&RECORD_SIZE.to_be_bytes());
     let builder = super::post(subscription.endpoint.as_str(), "application/octet-stream")
         .header("content-encoding", "aes128gcm")
         .header("ttl", TTL_SECONDS)
         .header("urgency", "high")
         .header("topic", topic(notification.session));
-    super::finish(super::authorize(builder, credential)?, body, "endpoint")
+    super::build_request(super::authorize(builder, credential)?, body, "endpoint")
 }
 
 /// A newer notification replaces an undelivered one with the same topic. The push service can read it, so it
@@ -192,7 +192,7 @@ fn topic(session: &str) -> String {
 #[must_use]
 pub const fn classify(status: u16) -> Outcome {
     match status {
-        404 => Outcome::Gone,
+        404 => Outcome::DeviceGone,
         _ => super::classify_status(status),
     }
 }

@@ -3,14 +3,13 @@
 use std::collections::BTreeSet;
 
 use super::parts::Parts;
-use super::readable::lines;
+use super::readable::join_lines;
 use super::{choices, payload};
 use crate::{Action, CardLimits, CardShape, Content, ContentKind, Fallback, Item, PartBody};
 
-/// Adds the cards below `text`.
-pub(super) fn add(parts: &mut Parts<'_>, text: &str, content: &Content) -> Option<Fallback> {
+pub(super) fn add_cards(parts: &mut Parts<'_>, text: &str, content: &Content) -> Option<Fallback> {
     let Some(limits) = parts.capabilities.cards.filter(|limits| fit(parts, &content.items, limits)) else {
-        parts.text(text);
+        parts.add_paragraph(text);
         let mut position = 0;
         for card in &content.items {
             position += add_card(parts, card, position);
@@ -20,10 +19,14 @@ pub(super) fn add(parts: &mut Parts<'_>, text: &str, content: &Content) -> Optio
     let mut content = content.clone();
     let answers = content.items.iter_mut().flat_map(|card| &mut card.actions).filter(|it| it.url.is_none());
     for (position, action) in answers.enumerate() {
-        action.id = payload::encode(parts.seq, &action.id, position, parts.capabilities.payload_bytes);
+        action.id = payload::encode(parts.seq, &action.id, position, parts.capabilities.payload_bytes_max);
     }
-    let titles = lines(content.items.iter().map(|card| &card.title));
-    parts.content(if text.is_empty() && limits.text > 0 { &titles } else { text }, limits.text, content);
+    let titles = join_lines(content.items.iter().map(|card| &card.title));
+    parts.add_content(
+        if text.is_empty() && limits.text_max > 0 { &titles } else { text },
+        limits.text_max,
+        content,
+    );
     None
 }
 
@@ -31,7 +34,7 @@ fn fit(parts: &Parts<'_>, cards: &[Item], limits: &CardLimits) -> bool {
     let card_fits = |card: &Item| {
         parts.label_fits(&card.title, limits.title)
             && parts.label_fits(card.text.as_deref().unwrap_or_default(), limits.description)
-            && card.image.iter().all(|url| parts.capabilities.accepts_image(url))
+            && card.image_url.iter().all(|url| parts.capabilities.accepts_image(url))
             && card.actions.len() <= limits.max_actions
             && card.actions.iter().all(|action| parts.label_fits(&action.title, limits.action_title))
     };
@@ -55,11 +58,11 @@ fn are_uniform(parts: &Parts<'_>, cards: &[Item], limits: &CardLimits) -> bool {
         count > 0 && card.actions.len() == count && titles.len() == count
     };
     let body_fits = |card: &Item| {
-        let body = lines([&card.title, card.text.as_deref().unwrap_or_default()]);
+        let body = join_lines([&card.title, card.text.as_deref().unwrap_or_default()]);
         // WhatsApp allows two line breaks in a card.
         parts.label_fits(&body, limits.description) && body.lines().count() <= 3
     };
-    cards.iter().all(|card| card.image.is_some() && body_fits(card))
+    cards.iter().all(|card| card.image_url.is_some() && body_fits(card))
         && (cards.iter().all(has_one_link) || cards.iter().all(has_answers))
 }
 
@@ -69,14 +72,14 @@ fn add_card(parts: &mut Parts<'_>, card: &Item, first: usize) -> usize {
     let answers: Vec<Item> = card.actions.iter().filter(|it| it.url.is_none()).map(answer).collect();
     let count = answers.len();
     let image = card
-        .image
+        .image_url
         .as_ref()
         .filter(|url| parts.capabilities.accepts_image(url))
-        .zip(parts.capabilities.image_urls);
+        .zip(parts.capabilities.url_image_caption_max);
 
     let mut text = vec![card.title.clone()];
     text.extend(card.text.clone());
-    text.extend(card.image.clone().filter(|_| image.is_none()));
+    text.extend(card.image_url.clone().filter(|_| image.is_none()));
     text.extend(card.actions.iter().filter_map(|it| Some(format!("{}: {}", it.title, it.url.as_ref()?))));
 
     // Where a channel has only quick replies, the next card would make them disappear.
@@ -84,17 +87,24 @@ fn add_card(parts: &mut Parts<'_>, card: &Item, first: usize) -> usize {
         if let Some((url, _)) = image {
             parts.push(PartBody::Image { url: url.clone(), caption: String::new() });
         }
-        let content =
-            Content { kind: ContentKind::QuickReplies, button: None, multiple: false, items: answers };
-        choices::add(parts, &lines(text), &content, first);
+        let content = Content {
+            kind: ContentKind::QuickReplies,
+            button_label: None,
+            is_multi_select: false,
+            items: answers,
+        };
+        choices::add_choices(parts, &join_lines(text), &content, first);
         return count;
     }
-    text.push(choices::menu(&answers, first));
+    text.push(choices::numbered_menu(&answers, first));
     match image {
         Some((url, limit)) => {
-            parts.captioned(&lines(text), limit, |caption| PartBody::Image { url: url.clone(), caption });
+            parts.add_captioned(&join_lines(text), limit, |caption| PartBody::Image {
+                url: url.clone(),
+                caption,
+            });
         }
-        None => parts.text(&lines(text)),
+        None => parts.add_paragraph(&join_lines(text)),
     }
     count
 }

@@ -4,25 +4,24 @@ use std::collections::BTreeSet;
 
 use super::parts::Parts;
 use super::payload;
-use super::readable::lines;
-use super::text::{collapse, truncate};
+use super::readable::join_lines;
+use super::text::{collapse_whitespace, truncate};
 use crate::{ChoiceLimits, Content, ContentKind, Fallback, Item};
 
 /// The text without the trailing lines that only repeat the items' titles, numbered or not.
-pub(super) fn introduction<'a>(text: &'a str, content: &Content) -> &'a str {
+pub(super) fn without_item_lines<'a>(text: &'a str, content: &Content) -> &'a str {
     let titles: BTreeSet<String> =
         content.items.iter().map(|item| item.title.trim().to_lowercase()).collect();
     let names_item = |line: &str| {
         let line = line.trim().to_lowercase();
-        line.is_empty() || titles.contains(&line) || titles.contains(without_marker(&line))
+        line.is_empty() || titles.contains(&line) || titles.contains(without_list_marker(&line))
     };
     let listed: usize =
         text.split_inclusive('\n').rev().take_while(|line| names_item(line)).map(str::len).sum();
     text[..text.len() - listed].trim()
 }
 
-/// Removes a leading number or bullet.
-fn without_marker(line: &str) -> &str {
+fn without_list_marker(line: &str) -> &str {
     let digits_removed = line.trim_start_matches(|c: char| c.is_ascii_digit());
     let rest = if digits_removed.len() < line.len() {
         Some(digits_removed)
@@ -33,24 +32,29 @@ fn without_marker(line: &str) -> &str {
 }
 
 /// Adds the choices below `text`. `first` is the position of the first among the question's choices.
-pub(super) fn add(parts: &mut Parts<'_>, text: &str, content: &Content, first: usize) -> Option<Fallback> {
-    let with_menu = || lines([text, &menu(&content.items, first)]);
-    let candidates = candidates(parts, content);
+pub(super) fn add_choices(
+    parts: &mut Parts<'_>,
+    text: &str,
+    content: &Content,
+    first: usize,
+) -> Option<Fallback> {
+    let with_menu = || join_lines([text, &numbered_menu(&content.items, first)]);
+    let candidates = fitting_button_kinds(parts, content);
     let complete = candidates.iter().find(|(_, limits)| shows_everything(parts, &content.items, limits));
     let Some(&(kind, limits)) = complete.or(candidates.first()) else {
-        parts.text(&with_menu());
+        parts.add_paragraph(&with_menu());
         return Some(Fallback::NumberedMenu);
     };
     // What the buttons cannot show is listed above them.
-    let needs_menu = complete.is_none() || (text.is_empty() && limits.text > 0);
+    let needs_menu = complete.is_none() || (text.is_empty() && limits.text_max > 0);
     let text = if needs_menu { with_menu() } else { text.to_owned() };
     let items = buttons(parts, &content.items, &limits, first);
-    parts.content(&text, limits.text, Content { kind, items, ..content.clone() });
+    parts.add_content(&text, limits.text_max, Content { kind, items, ..content.clone() });
     (kind != content.kind).then_some(Fallback::OtherButtons)
 }
 
 /// The kinds of buttons that can hold these choices, the most similar first.
-fn candidates(parts: &Parts<'_>, content: &Content) -> Vec<(ContentKind, ChoiceLimits)> {
+fn fitting_button_kinds(parts: &Parts<'_>, content: &Content) -> Vec<(ContentKind, ChoiceLimits)> {
     let quick_replies = (ContentKind::QuickReplies, parts.capabilities.quick_replies);
     let list = (ContentKind::List, parts.capabilities.list);
     let kinds = match content.kind {
@@ -60,40 +64,42 @@ fn candidates(parts: &Parts<'_>, content: &Content) -> Vec<(ContentKind, ChoiceL
     };
     let holds = |limits: &ChoiceLimits| {
         (limits.min_items..=limits.max_items).contains(&content.items.len())
-            && (limits.multiple || !content.multiple)
+            && (limits.is_multi_select || !content.is_multi_select)
     };
     kinds.into_iter().filter_map(|(kind, limits)| Some((kind, limits.filter(holds)?))).collect()
 }
 
 fn shows_everything(parts: &Parts<'_>, items: &[Item], limits: &ChoiceLimits) -> bool {
-    let section_limit = if limits.description == 0 { 0 } else { limits.title };
+    let section_limit = if limits.description_max == 0 { 0 } else { limits.title_max };
     let fits = |label: &Option<String>, limit| parts.label_fits(label.as_deref().unwrap_or_default(), limit);
-    shows_titles(parts, items, limits)
-        && items.iter().all(|item| fits(&item.text, limits.description) && fits(&item.section, section_limit))
+    can_show_titles(parts, items, limits)
+        && items
+            .iter()
+            .all(|item| fits(&item.text, limits.description_max) && fits(&item.section, section_limit))
 }
 
 /// Whether every title fits and is unique. WhatsApp rejects buttons with the same title.
-fn shows_titles(parts: &Parts<'_>, items: &[Item], limits: &ChoiceLimits) -> bool {
-    let titles: BTreeSet<String> = items.iter().map(|item| collapse(&item.title)).collect();
-    let has_descriptions = limits.description > 0;
+fn can_show_titles(parts: &Parts<'_>, items: &[Item], limits: &ChoiceLimits) -> bool {
+    let titles: BTreeSet<String> = items.iter().map(|item| collapse_whitespace(&item.title)).collect();
+    let has_descriptions = limits.description_max > 0;
     (titles.len() == items.len() || has_descriptions)
-        && titles.iter().all(|title| parts.label_fits(title, limits.title))
+        && titles.iter().all(|title| parts.label_fits(title, limits.title_max))
 }
 
 /// The items with payloads as their ids, cut to the limits. Cut titles get their numbers from the menu.
 fn buttons(parts: &Parts<'_>, items: &[Item], limits: &ChoiceLimits, first: usize) -> Vec<Item> {
-    let numbered = !shows_titles(parts, items, limits);
+    let numbered = !can_show_titles(parts, items, limits);
     let cut = |label: &str, limit| truncate(label, limit, parts.label_unit());
     let detail = |label: &Option<String>, limit| {
-        label.as_deref().filter(|_| limits.description > 0).map(|label| cut(label, limit))
+        label.as_deref().filter(|_| limits.description_max > 0).map(|label| cut(label, limit))
     };
     let button = |(item, position): (&Item, usize)| {
         let number = if numbered { format!("{}. ", position + 1) } else { String::new() };
         Item {
-            id: payload::encode(parts.seq, &item.id, position, parts.capabilities.payload_bytes),
-            title: cut(&(number + &collapse(&item.title)), limits.title),
-            text: detail(&item.text, limits.description),
-            section: detail(&item.section, limits.title),
+            id: payload::encode(parts.seq, &item.id, position, parts.capabilities.payload_bytes_max),
+            title: cut(&(number + &collapse_whitespace(&item.title)), limits.title_max),
+            text: detail(&item.text, limits.description_max),
+            section: detail(&item.section, limits.title_max),
             ..item.clone()
         }
     };
@@ -101,7 +107,7 @@ fn buttons(parts: &Parts<'_>, items: &[Item], limits: &ChoiceLimits, first: usiz
 }
 
 /// One line per choice, under the headings of their sections. It adds only GSM-7 characters.
-pub(super) fn menu(items: &[Item], first: usize) -> String {
+pub(super) fn numbered_menu(items: &[Item], first: usize) -> String {
     let mut menu = Vec::new();
     let mut section = None;
     for (item, number) in items.iter().zip(first + 1..) {
@@ -115,5 +121,5 @@ pub(super) fn menu(items: &[Item], first: usize) -> String {
             None => format!("{number}. {}", item.title),
         });
     }
-    lines(menu)
+    join_lines(menu)
 }

@@ -3,7 +3,7 @@
 
 use std::fmt::Write as _;
 
-use super::markdown::{JOINER, edits};
+use super::markdown::{WORD_JOINER, marker_edits};
 use crate::Markup;
 
 /// A message with its formatting, links and lists.
@@ -12,7 +12,7 @@ pub fn from_markdown(text: &str) -> String {
     let mut html = String::new();
     let mut copied = 0;
     let mut is_in_link = false;
-    for (range, replacement) in edits(text, Markup::Plain, true) {
+    for (range, replacement) in marker_edits(text, Markup::Plain, true) {
         let Some(between) = text.get(copied..range.start) else { continue };
         html += &if is_in_link { escape(between) } else { with_links(between) };
         is_in_link = replacement.starts_with("<a ") || is_in_link && !replacement.starts_with("</a>");
@@ -20,7 +20,7 @@ pub fn from_markdown(text: &str) -> String {
         copied = range.end;
     }
     html += &with_links(text.get(copied..).unwrap_or_default());
-    with_lines(&html).replace(JOINER, "")
+    convert_lines(&html).replace(WORD_JOINER, "")
 }
 
 /// Text without formatting, such as a signature.
@@ -36,7 +36,7 @@ pub fn escape(text: &str) -> String {
 }
 
 /// `None` unless the scheme is safe.
-pub(super) fn link_start(url: &str) -> Option<String> {
+pub(super) fn anchor_start_tag(url: &str) -> Option<String> {
     let is_safe = ["https://", "http://", "mailto:"].iter().any(|scheme| url.starts_with(scheme));
     is_safe.then(|| format!("<a href=\"{}\">", escape(url)))
 }
@@ -46,14 +46,14 @@ fn with_links(text: &str) -> String {
         let has_opening = word.contains('(');
         let ends = |c: char| ".,;:!?\"'>".contains(c) || c == ')' && !has_opening;
         let (url, rest) = word.split_at(word.trim_end().trim_end_matches(ends).len());
-        link_start(url)
+        anchor_start_tag(url)
             .map_or_else(|| escape(word), |start| format!("{start}{}</a>{}", escape(url), escape(rest)))
     };
     text.split_inclusive(char::is_whitespace).map(link).collect()
 }
 
 /// Keeps line breaks and indentation, and turns runs of list items into lists.
-fn with_lines(text: &str) -> String {
+fn convert_lines(text: &str) -> String {
     let mut html = String::new();
     let mut list = None;
     let mut is_code = false;

@@ -10,15 +10,15 @@ use super::html;
 use crate::Markup;
 
 /// As on the desk, a message with more markup characters is not formatted. This bounds the parsing time.
-const MARKUP_MAX: usize = 1_000;
+const MARKUP_CHARS_MAX: usize = 1_000;
 /// No emphasis marker is this long, so such a run of stars is a masked value.
-const MASK_RUN: usize = 4;
+const MASK_STARS_MIN: usize = 4;
 /// Replaces the bytes that the parser must take for letters.
-const LETTER: u8 = b'x';
+const PLACEHOLDER_BYTE: u8 = b'x';
 
 /// The word joiner, with which the email editor separates a marker from what would change its meaning. It ends
 /// a word, and is not sent.
-pub(super) const JOINER: char = '\u{2060}';
+pub(super) const WORD_JOINER: char = '\u{2060}';
 
 /// A range of the text and its replacement.
 type Edit = (Range<usize>, String);
@@ -28,25 +28,32 @@ type Edit = (Range<usize>, String);
 pub fn convert(text: &str, markup: Markup) -> String {
     let mut converted = String::new();
     let mut copied = 0;
-    for (range, replacement) in edits(text, markup, false) {
+    for (range, replacement) in marker_edits(text, markup, false) {
         if let Some(between) = text.get(copied..range.start) {
             converted.extend([between, &replacement]);
             copied = range.end;
         }
     }
     converted.push_str(text.get(copied..).unwrap_or_default());
-    converted.retain(|c| c != JOINER);
+    converted.retain(|c| c != WORD_JOINER);
     if converted.trim().is_empty() { text.to_owned() } else { converted }
 }
 
 /// The replacements of the markers, in order. With `is_html`, they are HTML.
-pub(super) fn edits(text: &str, markup: Markup, is_html: bool) -> Vec<Edit> {
-    if markup == Markup::Markdown || text.matches(['*', '_', '`', '[']).count() > MARKUP_MAX {
+pub(super) fn marker_edits(text: &str, markup: Markup, is_html: bool) -> Vec<Edit> {
+    if markup == Markup::Markdown || text.matches(['*', '_', '`', '[']).count() > MARKUP_CHARS_MAX {
         return Vec::new();
     }
-    let source = protect(text);
-    let mut converter =
-        Converter { text, markup, is_html, edits: Vec::new(), open: Vec::new(), end: 0, bold: 0 };
+    let source = hide_false_markup(text);
+    let mut converter = Converter {
+        text,
+        markup,
+        is_html,
+        edits: Vec::new(),
+        open_elements: Vec::new(),
+        content_end: 0,
+        bold_depth: 0,
+    };
     Parser::new(&source).into_offset_iter().for_each(|(event, range)| converter.visit(&event, range));
     converter.edits.sort_by_key(|(range, _)| (range.start, range.end));
     converter.edits
@@ -58,32 +65,31 @@ struct Converter<'a> {
     is_html: bool,
     edits: Vec<Edit>,
     /// The open elements, each with the start of its content if it has any yet.
-    open: Vec<(Tag<'a>, Option<usize>)>,
-    /// The end of the latest content.
-    end: usize,
+    open_elements: Vec<(Tag<'a>, Option<usize>)>,
+    content_end: usize,
     /// The number of open bold elements. WhatsApp cannot nest them.
-    bold: usize,
+    bold_depth: usize,
 }
 
 impl<'a> Converter<'a> {
     fn visit(&mut self, event: &Event<'a>, range: Range<usize>) {
         let is_escaped = matches!(event, Event::Text(_))
-            && range.start > self.end
+            && range.start > self.content_end
             && self.text[..range.start].ends_with('\\');
         if !matches!(event, Event::End(_))
-            && let Some((_, content)) = self.open.last_mut()
+            && let Some((_, content)) = self.open_elements.last_mut()
         {
             content.get_or_insert(range.start - usize::from(is_escaped));
         }
         match event {
             Event::Start(tag) => {
-                self.bold += usize::from(is_bold(tag.to_end()));
-                return self.open.push((tag.clone(), None));
+                self.bold_depth += usize::from(is_bold(tag.to_end()));
+                return self.open_elements.push((tag.clone(), None));
             }
             Event::End(end) => {
-                self.bold -= usize::from(is_bold(*end));
-                if let Some((tag, content)) = self.open.pop() {
-                    self.close(&tag, range.clone(), content.map(|start| start..self.end));
+                self.bold_depth -= usize::from(is_bold(*end));
+                if let Some((tag, content)) = self.open_elements.pop() {
+                    self.close_element(&tag, range.clone(), content.map(|start| start..self.content_end));
                 }
             }
             Event::Code(_) if self.markup == Markup::Plain => {
@@ -101,11 +107,11 @@ impl<'a> Converter<'a> {
             }
             _ => {}
         }
-        self.end = range.end;
+        self.content_end = range.end;
     }
 
     /// Replaces what surrounds the content of an element.
-    fn close(&mut self, tag: &Tag<'_>, whole: Range<usize>, content: Option<Range<usize>>) {
+    fn close_element(&mut self, tag: &Tag<'_>, whole: Range<usize>, content: Option<Range<usize>>) {
         let source = self.text[whole.clone()].trim_end();
         let whole = whole.start..whole.start + source.len();
         let content = match (content, tag) {
@@ -125,7 +131,9 @@ impl<'a> Converter<'a> {
             // "# 4711" is a number.
             Tag::Heading { level: HeadingLevel::H1, .. } if starts_with_number(label) => return,
             Tag::Heading { .. } if !source.starts_with('#') => return,
-            Tag::Strong | Tag::Heading { .. } => marker(if self.bold == 0 { "*" } else { "" }, "strong"),
+            Tag::Strong | Tag::Heading { .. } => {
+                marker(if self.bold_depth == 0 { "*" } else { "" }, "strong")
+            }
             Tag::Emphasis => marker("_", "em"),
             // One word after the fence names a language. More than that is content.
             Tag::CodeBlock(CodeBlockKind::Fenced(info)) if !info.contains(' ') => {
@@ -135,9 +143,10 @@ impl<'a> Converter<'a> {
             }
             Tag::Link { link_type: LinkType::Inline, .. }
             | Tag::Image { link_type: LinkType::Inline, .. } => {
-                let Some((url, title)) = target(&self.text[content.end..whole.end]) else { return };
+                let Some((url, title)) = link_target(&self.text[content.end..whole.end]) else { return };
                 let title = if title.is_empty() { String::new() } else { format!(" ({title})") };
-                if let Some(start) = html::link_start(url).filter(|_| self.is_html && !label.is_empty()) {
+                if let Some(start) = html::anchor_start_tag(url).filter(|_| self.is_html && !label.is_empty())
+                {
                     let end = format!("</a>{}", html::escape(&title));
                     return self
                         .edits
@@ -166,7 +175,7 @@ fn starts_with_number(text: &str) -> bool {
 }
 
 /// The URL and title in the end of a link, `](URL "TITLE")`. The parser has seen them only in protected form.
-fn target(end: &str) -> Option<(&str, &str)> {
+fn link_target(end: &str) -> Option<(&str, &str)> {
     let inside = end.split_once("](")?.1.strip_suffix(')')?.trim();
     let (url, title) = match inside.strip_prefix('<') {
         Some(bracketed) => bracketed.split_once('>')?,
@@ -176,13 +185,13 @@ fn target(end: &str) -> Option<(&str, &str)> {
 }
 
 /// The text with letters in place of the characters that look like markup but are content. Offsets are kept.
-fn protect(text: &str) -> String {
+fn hide_false_markup(text: &str) -> String {
     let mut bytes = text.as_bytes().to_vec();
     let mut hide = |range: Range<usize>, signs: &[u8]| {
-        bytes[range].iter_mut().filter(|byte| signs.contains(byte)).for_each(|byte| *byte = LETTER);
+        bytes[range].iter_mut().filter(|byte| signs.contains(byte)).for_each(|byte| *byte = PLACEHOLDER_BYTE);
     };
     let mut start = 0;
-    for word in text.split_inclusive(|c: char| c.is_whitespace() || c == JOINER) {
+    for word in text.split_inclusive(|c: char| c.is_whitespace() || c == WORD_JOINER) {
         // A marker that closes after a URL is not part of it.
         let end = word.trim_end().trim_end_matches(['*', '_', '.', ',', '!', '?', ':', ';']).len();
         if let Some(url) = word.find("://").or_else(|| word.find("www.")).filter(|url| *url < end) {
@@ -201,7 +210,7 @@ fn protect(text: &str) -> String {
         hide(at..at + 1, b"<");
     }
     for range in literal_stars(text) {
-        bytes[range].fill(LETTER);
+        bytes[range].fill(PLACEHOLDER_BYTE);
     }
     String::from_utf8(bytes).unwrap_or_else(|_| text.to_owned())
 }
@@ -232,7 +241,7 @@ fn literal_stars(text: &str) -> Vec<Range<usize>> {
             let is_product = run.len() == 1
                 && before.is_some_and(|c| c.is_ascii_alphanumeric())
                 && after.is_some_and(|c| c.is_ascii_alphanumeric());
-            if run.len() >= MASK_RUN || is_product || chain.len() > 1 && !may_close && !may_open {
+            if run.len() >= MASK_STARS_MIN || is_product || chain.len() > 1 && !may_close && !may_open {
                 literal.push(run.clone());
             } else if run.len() == 2 {
                 let punctuation =

@@ -1,37 +1,33 @@
 //! Collects the parts of one message, joining neighboring text so that it needs few requests.
 
 use super::text::chunks;
-use crate::{Capabilities, Content, PartBody, Unit};
+use crate::{Capabilities, Content, LengthUnit, PartBody};
 
 pub(super) struct Parts<'a> {
     pub(super) capabilities: &'a Capabilities,
-    /// The `seq` of the message.
     pub(super) seq: u64,
     bodies: Vec<PartBody>,
-    /// Text that is not in a part yet.
-    pending: String,
+    pending_text: String,
 }
 
 impl<'a> Parts<'a> {
     pub(super) const fn new(seq: u64, capabilities: &'a Capabilities) -> Self {
-        Self { capabilities, seq, bodies: Vec::new(), pending: String::new() }
+        Self { capabilities, seq, bodies: Vec::new(), pending_text: String::new() }
     }
 
-    pub(super) fn label_unit(&self) -> Unit {
+    pub(super) fn label_unit(&self) -> LengthUnit {
         self.capabilities.label_unit.unwrap_or(self.capabilities.unit)
     }
 
-    /// Whether a title or description is within a limit.
     pub(super) fn label_fits(&self, label: &str, limit: usize) -> bool {
         self.label_unit().length(label) <= limit
     }
 
-    /// Adds a paragraph.
-    pub(super) fn text(&mut self, text: &str) {
-        if !self.pending.is_empty() && !text.trim().is_empty() {
-            self.pending.push_str("\n\n");
+    pub(super) fn add_paragraph(&mut self, text: &str) {
+        if !self.pending_text.is_empty() && !text.trim().is_empty() {
+            self.pending_text.push_str("\n\n");
         }
-        self.pending.push_str(text.trim());
+        self.pending_text.push_str(text.trim());
     }
 
     pub(super) fn push(&mut self, body: PartBody) {
@@ -40,20 +36,20 @@ impl<'a> Parts<'a> {
     }
 
     /// Adds a file or image with `text` as its caption, or followed by `text` if that is too long.
-    pub(super) fn captioned(&mut self, text: &str, limit: usize, body: impl FnOnce(String) -> PartBody) {
+    pub(super) fn add_captioned(&mut self, text: &str, limit: usize, body: impl FnOnce(String) -> PartBody) {
         let text = text.trim();
         let (caption, rest) =
             if self.capabilities.unit.length(text) <= limit { (text, "") } else { ("", text) };
         self.push(body(caption.to_owned()));
-        self.text(rest);
+        self.add_paragraph(rest);
     }
 
     /// Adds native content with the end of `text`, up to `limit`. The rest of the text precedes it.
-    pub(super) fn content(&mut self, text: &str, limit: usize, content: Content) {
+    pub(super) fn add_content(&mut self, text: &str, limit: usize, content: Content) {
         let text = text.trim();
         let tail = if limit == 0 { None } else { chunks(text, limit, self.capabilities.unit).pop() };
         let tail = tail.unwrap_or_default();
-        self.text(text.strip_suffix(&tail).unwrap_or(text));
+        self.add_paragraph(text.strip_suffix(&tail).unwrap_or(text));
         self.push(PartBody::Content { text: tail, content });
     }
 
@@ -63,8 +59,11 @@ impl<'a> Parts<'a> {
     }
 
     fn flush(&mut self) {
-        let pieces =
-            chunks(&std::mem::take(&mut self.pending), self.capabilities.text, self.capabilities.unit);
+        let pieces = chunks(
+            &std::mem::take(&mut self.pending_text),
+            self.capabilities.text_max,
+            self.capabilities.unit,
+        );
         self.bodies.extend(pieces.into_iter().map(PartBody::Text));
     }
 }

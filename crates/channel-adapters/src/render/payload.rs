@@ -1,7 +1,7 @@
 //! Button payloads, which name our question and the chosen item: `hf:SEQ:ID`, or `hf:SEQ#POSITION` where the
 //! id does not fit.
 
-use crate::{Answer, Pick};
+use crate::{Answer, ChosenItem};
 
 /// The payload of the choice with this id, at this index among the question's choices.
 #[must_use]
@@ -21,19 +21,19 @@ pub fn decode(payload: &str) -> Option<Answer> {
     let rest = payload.strip_prefix("hf:")?;
     let (question, item) = rest.split_at(rest.find([':', '#'])?);
     let pick = match item.split_at(1) {
-        (":", id) => Pick::Id(id.to_owned()),
-        (_, position) => Pick::Position(position.parse().ok()?),
+        (":", id) => ChosenItem::Id(id.to_owned()),
+        (_, position) => ChosenItem::Position(position.parse().ok()?),
     };
     Some(Answer { question: question.parse().ok()?, picked: vec![pick], values: Vec::new() })
 }
 
 /// The payload that names a whole question, such as a form: `hf:SEQ`.
 #[must_use]
-pub fn form(question: u64) -> String {
+pub fn encode_form(question: u64) -> String {
     format!("hf:{question}")
 }
 
-/// The question that the result of [`form`] names.
+/// The question that the result of [`encode_form`] names.
 #[must_use]
 pub fn decode_form(payload: &str) -> Option<u64> {
     payload.strip_prefix("hf:")?.parse().ok()

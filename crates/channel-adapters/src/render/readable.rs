@@ -1,7 +1,7 @@
 //! Locations, contact cards and orders as text that agents, bots and transcripts can read.
 
 /// Joins the lines that are not blank.
-pub fn lines<T: AsRef<str>>(lines: impl IntoIterator<Item = T>) -> String {
+pub fn join_lines<T: AsRef<str>>(lines: impl IntoIterator<Item = T>) -> String {
     let lines: Vec<T> = lines.into_iter().collect();
     let kept: Vec<&str> = lines.iter().map(|line| line.as_ref().trim()).filter(|it| !it.is_empty()).collect();
     kept.join("\n")
@@ -15,7 +15,7 @@ pub fn location(latitude: f64, longitude: f64, details: &[&str]) -> String {
     let latitude = round(latitude);
     let longitude = round(longitude);
     let link = format!("https://www.openstreetmap.org/?mlat={latitude}&mlon={longitude}");
-    match lines(details) {
+    match join_lines(details) {
         details if details.is_empty() => format!("Location: {link}"),
         details => format!("Location: {details}\n{link}"),
     }
@@ -24,7 +24,7 @@ pub fn location(latitude: f64, longitude: f64, details: &[&str]) -> String {
 /// A contact card. `details` are its company, phone numbers, email addresses and so on.
 #[must_use]
 pub fn contact(name: &str, details: &[String]) -> String {
-    lines([format!("Contact: {name}"), lines(details)])
+    join_lines([format!("Contact: {name}"), join_lines(details)])
 }
 
 /// One product of an order.
@@ -32,17 +32,18 @@ pub struct OrderLine {
     pub product: String,
     pub quantity: String,
     /// The price of one unit with its currency; may be empty.
-    pub price: String,
+    pub unit_price: String,
 }
 
 /// An order from a catalog, with the customer's note.
 #[must_use]
 pub fn order(products: &[OrderLine], note: &str) -> String {
-    let products = products.iter().map(|OrderLine { product, quantity, price }| match price.trim() {
-        "" => format!("{quantity} x {product}"),
-        price => format!("{quantity} x {product} at {price}"),
-    });
-    lines(["Order:", &lines(products), note])
+    let products =
+        products.iter().map(|OrderLine { product, quantity, unit_price: price }| match price.trim() {
+            "" => format!("{quantity} x {product}"),
+            price => format!("{quantity} x {product} at {price}"),
+        });
+    join_lines(["Order:", &join_lines(products), note])
 }
 
 /// The placeholder for content that has no text form.

@@ -1,8 +1,8 @@
 //! Splits a message into parts that a channel can carry, and replaces what it cannot display.
 
 use super::parts::Parts;
-use super::readable::lines;
-use super::text::{collapse, truncate};
+use super::readable::join_lines;
+use super::text::{collapse_whitespace, truncate};
 use super::{cards, choices};
 use crate::{
     Capabilities, Content, ContentKind, Fallback, Item, Outgoing, OutgoingFile, Part, PartBody, Template,
@@ -19,7 +19,7 @@ pub fn split(message: &Outgoing, capabilities: &Capabilities) -> Vec<Part> {
         (None, Some(file), _) => add_file(&mut parts, text, file),
         (None, None, Some(content)) => add_content(&mut parts, text, content),
         (None, None, None) => {
-            parts.text(text);
+            parts.add_paragraph(text);
             None
         }
     };
@@ -30,11 +30,11 @@ pub fn split(message: &Outgoing, capabilities: &Capabilities) -> Vec<Part> {
 
 fn add_template(parts: &mut Parts<'_>, text: &str, template: &Template) -> Option<Fallback> {
     if !parts.capabilities.templates {
-        parts.text(text);
+        parts.add_paragraph(text);
         return Some(Fallback::PlainText);
     }
     // WhatsApp rejects line breaks, tabs and long runs of spaces in values.
-    let values = template.values.iter().map(|value| collapse(value)).collect();
+    let values = template.values.iter().map(|value| collapse_whitespace(value)).collect();
     parts.push(PartBody::Template {
         template: Template { values, ..template.clone() },
         text: text.to_owned(),
@@ -44,27 +44,29 @@ fn add_template(parts: &mut Parts<'_>, text: &str, template: &Template) -> Optio
 
 fn add_file(parts: &mut Parts<'_>, text: &str, file: &OutgoingFile) -> Option<Fallback> {
     let Some(rule) = parts.capabilities.file_rule(&file.mime, file.size) else {
-        parts.text(&with_missing(text, &[&file.name, &file.url]));
+        parts.add_paragraph(&with_missing_lines(text, &[&file.name, &file.url]));
         return Some(Fallback::FileLink);
     };
-    parts.captioned(text, rule.caption, |caption| PartBody::File { file: file.clone(), caption });
+    parts.add_captioned(text, rule.caption_max, |caption| PartBody::File { file: file.clone(), caption });
     None
 }
 
 fn add_content(parts: &mut Parts<'_>, text: &str, content: &Content) -> Option<Fallback> {
     match (content.kind, content.items.first()) {
         (ContentKind::QuickReplies | ContentKind::List | ContentKind::Time, Some(_)) => {
-            choices::add(parts, choices::introduction(text, content), content, 0)
+            choices::add_choices(parts, choices::without_item_lines(text, content), content, 0)
         }
-        (ContentKind::Cards, Some(_)) => cards::add(parts, choices::introduction(text, content), content),
+        (ContentKind::Cards, Some(_)) => {
+            cards::add_cards(parts, choices::without_item_lines(text, content), content)
+        }
         (ContentKind::Link, Some(item)) => add_link(parts, text, content, item),
         (ContentKind::Media, Some(item)) => add_media(parts, text, item),
         (ContentKind::Form, Some(_)) if parts.capabilities.forms => {
-            parts.content(text, parts.capabilities.text, content.clone());
+            parts.add_content(text, parts.capabilities.text_max, content.clone());
             None
         }
         (ContentKind::Form, Some(_)) | (_, None) => {
-            parts.text(text);
+            parts.add_paragraph(text);
             Some(Fallback::PlainText)
         }
     }
@@ -76,46 +78,49 @@ fn add_link(parts: &mut Parts<'_>, text: &str, content: &Content, item: &Item) -
     };
     let mut link = item.clone();
     let mut moved = Vec::new();
-    if !parts.label_fits(&item.title, limits.title) {
-        link.title =
-            truncate(content.button.as_ref().unwrap_or(&item.title), limits.title, parts.label_unit());
+    if !parts.label_fits(&item.title, limits.title_max) {
+        link.title = truncate(
+            content.button_label.as_ref().unwrap_or(&item.title),
+            limits.title_max,
+            parts.label_unit(),
+        );
         moved.push(item.title.as_str());
     }
-    if let Some(description) = item.text.as_deref().filter(|it| !parts.label_fits(it, limits.description)) {
+    if let Some(description) = item.text.as_deref().filter(|it| !parts.label_fits(it, limits.description_max))
+    {
         link.text = None;
         moved.push(description);
     }
-    let text = with_missing(text, &moved);
-    let text = if text.is_empty() && limits.text > 0 { &item.title } else { &text };
-    parts.content(text, limits.text, Content { items: vec![link], ..content.clone() });
+    let text = with_missing_lines(text, &moved);
+    let text = if text.is_empty() && limits.text_max > 0 { &item.title } else { &text };
+    parts.add_content(text, limits.text_max, Content { items: vec![link], ..content.clone() });
     None
 }
 
 fn add_media(parts: &mut Parts<'_>, text: &str, item: &Item) -> Option<Fallback> {
     let (Some(limit), Some(url)) = (
-        parts.capabilities.image_urls,
-        item.url.as_ref().filter(|it| is_image(it) && parts.capabilities.accepts_image(it)),
+        parts.capabilities.url_image_caption_max,
+        item.url.as_ref().filter(|it| is_common_image_url(it) && parts.capabilities.accepts_image(it)),
     ) else {
         return add_text_link(parts, text, item);
     };
-    let text = with_missing(text, &[&item.title, item.text.as_deref().unwrap_or_default()]);
-    parts.captioned(&text, limit, |caption| PartBody::Image { url: url.clone(), caption });
+    let text = with_missing_lines(text, &[&item.title, item.text.as_deref().unwrap_or_default()]);
+    parts.add_captioned(&text, limit, |caption| PartBody::Image { url: url.clone(), caption });
     None
 }
 
 fn add_text_link(parts: &mut Parts<'_>, text: &str, item: &Item) -> Option<Fallback> {
     let [description, url] = [&item.text, &item.url].map(|it| it.as_deref().unwrap_or_default());
-    parts.text(&with_missing(text, &[&item.title, description, url]));
+    parts.add_paragraph(&with_missing_lines(text, &[&item.title, description, url]));
     Some(Fallback::TextLink)
 }
 
 /// Whether a URL names an image in a format that every provider accepts.
-fn is_image(url: &str) -> bool {
+fn is_common_image_url(url: &str) -> bool {
     let path = url.split(['?', '#']).next().unwrap_or(url).to_ascii_lowercase();
     [".jpg", ".jpeg", ".png"].iter().any(|extension| path.ends_with(extension))
 }
 
-/// The text, followed by those lines that it does not contain yet.
-fn with_missing(text: &str, more: &[&str]) -> String {
-    lines(std::iter::once(text).chain(more.iter().copied().filter(|line| !text.contains(line))))
+fn with_missing_lines(text: &str, more: &[&str]) -> String {
+    join_lines(std::iter::once(text).chain(more.iter().copied().filter(|line| !text.contains(line))))
 }

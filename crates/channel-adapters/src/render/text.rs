@@ -2,17 +2,17 @@
 
 use unicode_segmentation::UnicodeSegmentation;
 
-use crate::Unit;
+use crate::LengthUnit;
 
 /// Splits text into pieces of at most `limit`, at a line break or space where possible. Only the white space
 /// around a cut is dropped. Blank text has no pieces.
 #[must_use]
-pub fn chunks(text: &str, limit: usize, unit: Unit) -> Vec<String> {
+pub fn chunks(text: &str, limit: usize, unit: LengthUnit) -> Vec<String> {
     let mut pieces = Vec::new();
     let mut rest = text.trim();
     while !rest.is_empty() {
         let end = prefix_end(rest, limit, unit);
-        let (piece, after) = rest.split_at(if end == rest.len() { end } else { natural_end(rest, end) });
+        let (piece, after) = rest.split_at(if end == rest.len() { end } else { break_before(rest, end) });
         pieces.push(piece.trim_end().to_owned());
         rest = after.trim_start();
     }
@@ -21,7 +21,7 @@ pub fn chunks(text: &str, limit: usize, unit: Unit) -> Vec<String> {
 
 /// Shortens text to `limit`, ending it with an ellipsis if anything was cut.
 #[must_use]
-pub fn truncate(text: &str, limit: usize, unit: Unit) -> String {
+pub fn truncate(text: &str, limit: usize, unit: LengthUnit) -> String {
     if unit.length(text) <= limit {
         return text.to_owned();
     }
@@ -31,12 +31,12 @@ pub fn truncate(text: &str, limit: usize, unit: Unit) -> String {
 
 /// Replaces every run of white space with one space.
 #[must_use]
-pub fn collapse(text: &str) -> String {
+pub fn collapse_whitespace(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// The end of the longest prefix within `limit`: whole graphemes if one fits, and at least one character.
-fn prefix_end(text: &str, limit: usize, unit: Unit) -> usize {
+fn prefix_end(text: &str, limit: usize, unit: LengthUnit) -> usize {
     let fitting = |pieces: &mut dyn Iterator<Item = &str>| -> usize {
         let mut used = 0;
         let fits = |piece: &&str| {
@@ -53,7 +53,7 @@ fn prefix_end(text: &str, limit: usize, unit: Unit) -> usize {
 
 /// Moves a cut back to a line break in the second half of the piece, or else to the last space, which keeps
 /// words and links whole.
-fn natural_end(text: &str, end: usize) -> usize {
+fn break_before(text: &str, end: usize) -> usize {
     let piece = &text[..end];
     if text[end..].starts_with('\n') {
         return end;

@@ -8,7 +8,7 @@ const ESCAPE: u8 = 0x1B;
 
 /// The default alphabet by septet. The entry of [`ESCAPE`] is not a character of the alphabet.
 #[rustfmt::skip]
-const BASIC: [char; 128] = [
+const DEFAULT_ALPHABET: [char; 128] = [
     '@', '£', '$', '¥', 'è', 'é', 'ù', 'ì', 'ò', 'Ç', '\n', 'Ø', 'ø', '\r', 'Å', 'å',
     'Δ', '_', 'Φ', 'Γ', 'Λ', 'Ω', 'Π', 'Ψ', 'Σ', 'Θ', 'Ξ', '\u{1B}', 'Æ', 'æ', 'ß', 'É',
     ' ', '!', '"', '#', '¤', '%', '&', '\'', '(', ')', '*', '+', ',', '-', '.', '/',
@@ -35,12 +35,12 @@ pub enum Encoding {
 impl Encoding {
     /// GSM-7 if it can represent every character of the text.
     #[must_use]
-    pub fn of(text: &str) -> Self {
+    pub fn for_text(text: &str) -> Self {
         if first_non_gsm7(text).is_none() { Self::Gsm7 } else { Self::Ucs2 }
     }
 
     /// The length of a text in septets or UTF-16 code units.
-    pub(super) fn units(self, text: &str) -> usize {
+    pub(super) fn unit_count(self, text: &str) -> usize {
         match self {
             Self::Gsm7 => text.chars().map(|c| if extension(c).is_some() { 2 } else { 1 }).sum(),
             Self::Ucs2 => text.encode_utf16().count(),
@@ -77,7 +77,9 @@ pub fn encode_gsm7(text: &str) -> Option<Vec<u8>> {
 /// character, and an escape without one as a space. A byte above 127 becomes U+FFFD.
 #[must_use]
 pub fn decode_gsm7(septets: &[u8]) -> String {
-    let plain = |septet: u8| BASIC.get(usize::from(septet)).copied().unwrap_or(char::REPLACEMENT_CHARACTER);
+    let plain = |septet: u8| {
+        DEFAULT_ALPHABET.get(usize::from(septet)).copied().unwrap_or(char::REPLACEMENT_CHARACTER)
+    };
     let mut septets = septets.iter().copied();
     let mut text = String::new();
     while let Some(septet) = septets.next() {
@@ -108,7 +110,10 @@ pub fn decode_ucs2(bytes: &[u8]) -> String {
 }
 
 fn basic(c: char) -> Option<u8> {
-    (0..).zip(BASIC).find(|&(septet, known)| known == c && septet != ESCAPE).map(|(septet, _)| septet)
+    (0..)
+        .zip(DEFAULT_ALPHABET)
+        .find(|&(septet, known)| known == c && septet != ESCAPE)
+        .map(|(septet, _)| septet)
 }
 
 fn extension(c: char) -> Option<u8> {

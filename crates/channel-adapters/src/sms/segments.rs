@@ -6,29 +6,29 @@ use super::Encoding;
 
 /// The units that fit into a single segment, and into each segment of a message with the six-byte
 /// concatenation header.
-const fn capacity(encoding: Encoding) -> (usize, usize) {
+const fn segment_capacities(encoding: Encoding) -> (usize, usize) {
     match encoding {
         Encoding::Gsm7 => (160, 153),
         Encoding::Ucs2 => (70, 67),
     }
 }
 
-/// Splits a text into segments, all of which use [`Encoding::of`] the whole text. An escape sequence or a
+/// Splits a text into segments, all of which use [`Encoding::for_text`] the whole text. An escape sequence or a
 /// surrogate pair is never split, and a grapheme only if it is longer than a segment.
 #[must_use]
 pub fn segments(text: &str) -> Vec<&str> {
-    segments_in(text, Encoding::of(text))
+    segments_in(text, Encoding::for_text(text))
 }
 
 /// Like [`segments`], in an encoding that the caller has chosen.
 #[must_use]
 pub fn segments_in(text: &str, encoding: Encoding) -> Vec<&str> {
-    let (single, concatenated) = capacity(encoding);
-    if encoding.units(text) <= single {
+    let (single, concatenated) = segment_capacities(encoding);
+    if encoding.unit_count(text) <= single {
         return vec![text];
     }
     let pieces = text.graphemes(true).flat_map(|grapheme| {
-        let is_oversized = encoding.units(grapheme) > concatenated;
+        let is_oversized = encoding.unit_count(grapheme) > concatenated;
         grapheme.split_inclusive(move |_: char| is_oversized)
     });
     let mut segments = Vec::new();
@@ -36,7 +36,7 @@ pub fn segments_in(text: &str, encoding: Encoding) -> Vec<&str> {
     let mut end = 0;
     let mut used = 0;
     for piece in pieces {
-        let units = encoding.units(piece);
+        let units = encoding.unit_count(piece);
         if used + units > concatenated {
             segments.push(&text[start..end]);
             (start, used) = (end, 0);

@@ -2,31 +2,30 @@
 
 use serde_json::{Value, json};
 
-use super::{Telegram, UPDATES, result};
+use super::{Telegram, UPDATE_KINDS, call_result};
 use crate::json::Lenient;
 use crate::{CheckReport, Context, ErrorClass, Finding, Outcome, Reason, Response, Step};
 
 const REGISTER: &str = "Run `holdfast channel try NAME --register`.";
-/// How long a failed webhook request is reported, in seconds.
-const RECENT: u64 = 600;
+const RECENT_ERROR_SECS: u64 = 600;
 
 impl Telegram {
     pub(super) fn check(&self, cx: &Context, responses: &[Response]) -> Result<Step, Reason> {
         let call = |name| Ok(Step::Request(self.method(name).json(&json!({}))));
         let Some(me) = responses.first() else { return call("getMe") };
-        let bot = Finding::passed(format!("The token belongs to @{}.", result(me)?["username"].text()));
+        let bot = Finding::passed(format!("The token belongs to @{}.", call_result(me)?["username"].text()));
         let Some(info) = responses.get(1) else { return call("getWebhookInfo") };
-        let findings = vec![bot, webhook(cx, &result(info)?)];
+        let findings = vec![bot, webhook_finding(cx, &call_result(info)?)];
         Ok(Step::Done(Outcome::Checked(CheckReport { findings, templates: Vec::new() })))
     }
 
     pub(super) fn register(&self, cx: &Context, responses: &[Response]) -> Result<Step, Reason> {
-        let parameters =
-            json!({"url": cx.webhook_url, "secret_token": self.webhook_secret(), "allowed_updates": UPDATES});
-        self.call("setWebhook", &parameters, responses).map_err(|reason| match reason.class {
+        let parameters = json!({"url": cx.webhook_url, "secret_token": self.webhook_secret(), "allowed_updates": UPDATE_KINDS});
+        self.single_call("setWebhook", &parameters, responses).map_err(|reason| match reason.class {
             ErrorClass::ContentRejected => {
-                Reason::new(ErrorClass::ConfigError, "Telegram rejected the webhook URL.")
-                    .fix("Set `messaging.public_url` to a public https:// URL on port 443, 80, 88 or 8443.")
+                Reason::new(ErrorClass::ConfigError, "Telegram rejected the webhook URL.").with_fix(
+                    "Set `messaging.public_url` to a public https:// URL on port 443, 80, 88 or 8443.",
+                )
             }
             _ => reason,
         })
@@ -34,10 +33,11 @@ impl Telegram {
 }
 
 /// Another system's URL is not repeated, because it often contains the token.
-fn webhook(cx: &Context, info: &Value) -> Finding {
+fn webhook_finding(cx: &Context, info: &Value) -> Finding {
     let url = info["url"].text();
-    let failed_recently =
-        info["last_error_date"].number().is_some_and(|at| cx.now.seconds().saturating_sub(at) < RECENT);
+    let failed_recently = info["last_error_date"]
+        .number()
+        .is_some_and(|at| cx.now.seconds().saturating_sub(at) < RECENT_ERROR_SECS);
     let receives = |name: &&str| info["allowed_updates"].list().iter().any(|allowed| allowed == name);
     if url.is_empty() {
         Finding::failed("The bot has no webhook.", REGISTER)
@@ -46,7 +46,7 @@ fn webhook(cx: &Context, info: &Value) -> Finding {
             "The bot's webhook is another URL.",
             format!("{REGISTER} That URL then gets no more updates."),
         )
-    } else if !UPDATES.iter().all(receives) {
+    } else if !UPDATE_KINDS.iter().all(receives) {
         Finding::failed("The webhook does not receive every kind of update.", REGISTER)
     } else if failed_recently && info["pending_update_count"].number() > Some(0) {
         Finding::failed(

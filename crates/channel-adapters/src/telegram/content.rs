@@ -3,11 +3,11 @@
 use serde_json::Value;
 
 use crate::json::{Lenient, media_type};
-use crate::render::readable::{self, lines};
+use crate::render::readable::{self, join_lines};
 use crate::{InboundMessage, MediaKind, MediaRef};
 
 /// The fields that hold one file. An animation is also listed as a document, so it comes first.
-const FILES: [(&str, MediaKind); 8] = [
+const FILE_FIELDS: [(&str, MediaKind); 8] = [
     ("animation", MediaKind::Video),
     ("video", MediaKind::Video),
     ("video_note", MediaKind::Video),
@@ -18,26 +18,25 @@ const FILES: [(&str, MediaKind); 8] = [
     ("document", MediaKind::File),
 ];
 
-/// The objects in a message that are not its content.
-const ENVELOPE: &str = "chat from sender_chat sender_business_bot via_bot forward_origin forward_from \
+const NON_CONTENT_FIELDS: &str = "chat from sender_chat sender_business_bot via_bot forward_origin forward_from \
     forward_from_chat reply_to_message reply_to_story external_reply quote link_preview_options reply_markup \
     direct_messages_topic suggested_post_info receiver_user guest_bot_caller_user guest_bot_caller_chat";
 
 /// How the names of service messages start. Telegram writes them, not the customer.
-const SERVICE: &str = "new_chat_ left_chat_ chat_owner_ chat_background_ pinned_ message_auto_delete_ \
+const SERVICE_MESSAGE_PREFIXES: &str = "new_chat_ left_chat_ chat_owner_ chat_background_ pinned_ message_auto_delete_ \
     write_access_ proximity_ boost_ forum_ general_forum_ video_chat_ giveaway_created giveaway_completed \
     checklist_tasks_ poll_option_ suggested_post_ paid_message direct_message_ managed_bot_ community_ \
     refunded_payment connected_website delete_chat_ group_chat_ supergroup_chat_ channel_chat_ migrate_";
 
 /// The message; `None` if it has no content that can be shown.
-pub(super) fn read(body: &Value) -> Option<InboundMessage> {
+pub(super) fn parse_message(body: &Value) -> Option<InboundMessage> {
     let sticker = &body["sticker"];
     // Browsers cannot display animated stickers.
-    if let Some(emoji) = sticker["emoji"].string().filter(|_| sticker["is_animated"] == true) {
+    if let Some(emoji) = sticker["emoji"].non_blank().filter(|_| sticker["is_animated"] == true) {
         return Some(InboundMessage::text(emoji));
     }
     let mut files: Vec<MediaRef> = file(body).into_iter().collect();
-    let text = written(body).or_else(|| described(body)).or_else(|| {
+    let text = text_with_links(body).or_else(|| describe_non_text(body)).or_else(|| {
         let blocks = body["rich_message"]["blocks"].list();
         Some(rich_blocks(blocks, &mut files)).filter(|text| !text.is_empty())
     });
@@ -45,10 +44,11 @@ pub(super) fn read(body: &Value) -> Option<InboundMessage> {
         .then(|| InboundMessage { files, ..InboundMessage::text(text.unwrap_or_default()) })
 }
 
-/// The name of content that [`read`] does not know; `None` for a service message.
+/// The name of content that [`parse_message`] does not know; `None` for a service message.
 pub(super) fn kind_name(body: &Value) -> Option<String> {
-    let mut names = body.as_object()?.keys().filter(|name| ENVELOPE.split(' ').all(|known| known != *name));
-    if names.clone().any(|name| SERVICE.split(' ').any(|prefix| name.starts_with(prefix))) {
+    let mut names =
+        body.as_object()?.keys().filter(|name| NON_CONTENT_FIELDS.split(' ').all(|known| known != *name));
+    if names.clone().any(|name| SERVICE_MESSAGE_PREFIXES.split(' ').any(|prefix| name.starts_with(prefix))) {
         return None;
     }
     // Content that the Bot API cannot represent arrives as a message without any.
@@ -61,8 +61,8 @@ pub(super) fn full_name(person: &Value) -> String {
 }
 
 /// The text or caption, followed by the targets of links that show other words.
-fn written(body: &Value) -> Option<String> {
-    let text = body["text"].string().or_else(|| body["caption"].string())?;
+fn text_with_links(body: &Value) -> Option<String> {
+    let text = body["text"].non_blank().or_else(|| body["caption"].non_blank())?;
     let entities = body["entities"].list().iter().chain(body["caption_entities"].list());
     let hidden = entities.filter_map(|entity| entity["url"].as_str()).filter(|url| !text.contains(url));
     Some(std::iter::once(text.as_str()).chain(hidden).collect::<Vec<_>>().join("\n"))
@@ -73,23 +73,23 @@ fn file(body: &Value) -> Option<MediaRef> {
         size["width"].number().unwrap_or(0).saturating_mul(size["height"].number().unwrap_or(0))
     };
     let photo = body["photo"].list().iter().max_by_key(area).map(|size| (size, MediaKind::Image));
-    let other = || FILES.iter().map(|&(key, kind)| (&body[key], kind)).find(|(file, _)| file.is_object());
+    let other =
+        || FILE_FIELDS.iter().map(|&(key, kind)| (&body[key], kind)).find(|(file, _)| file.is_object());
     let voice_block = || body.get("voice_note").map(|file| (file, MediaKind::Voice));
     let (file, kind) = photo.or_else(other).or_else(voice_block)?;
     Some(MediaRef {
-        locator: file["file_id"].string()?,
+        locator: file["file_id"].non_blank()?,
         kind,
-        name: file["file_name"].string(),
+        name: file["file_name"].non_blank(),
         mime: media_type(&file["mime_type"]).or_else(|| photo.map(|_| "image/jpeg".to_owned())),
         size: file["file_size"].number(),
     })
 }
 
-/// Content without text of its own.
-fn described(body: &Value) -> Option<String> {
+fn describe_non_text(body: &Value) -> Option<String> {
     let listed = |label: &str, title: &Value, items: &Value| {
         let items = items.list().iter().map(|item| format!("- {}", item["text"].text()));
-        lines([format!("{label}: {}", title.text()), lines(items)])
+        join_lines([format!("{label}: {}", title.text()), join_lines(items)])
     };
     let key = ["venue", "location", "contact", "dice", "poll", "checklist"]
         .into_iter()
@@ -99,9 +99,9 @@ fn described(body: &Value) -> Option<String> {
         "venue" => location(&content["location"], &[content["title"].text(), content["address"].text()]),
         "location" => location(content, &[]),
         "contact" => {
-            Some(readable::contact(&full_name(content), content["phone_number"].string().as_slice()))
+            Some(readable::contact(&full_name(content), content["phone_number"].non_blank().as_slice()))
         }
-        "dice" => Some(format!("{} {}", content["emoji"].text(), content["value"].string()?)),
+        "dice" => Some(format!("{} {}", content["emoji"].text(), content["value"].non_blank()?)),
         "poll" => Some(listed("Poll", &content["question"], &content["options"])),
         _ => Some(listed("Checklist", &content["title"], &content["tasks"])),
     }
@@ -116,28 +116,27 @@ fn rich_blocks(blocks: &[Value], files: &mut Vec<MediaRef>) -> String {
     let mut text = Vec::new();
     for block in blocks {
         files.extend(file(block));
-        text.extend([inline(&block["summary"]), inline(block)]);
+        text.extend([plain_text(&block["summary"]), plain_text(block)]);
         text.extend(location(&block["location"], &[]));
-        let row = |row: &Value| row.list().iter().map(inline).collect::<Vec<_>>().join(" | ");
+        let row = |row: &Value| row.list().iter().map(plain_text).collect::<Vec<_>>().join(" | ");
         text.extend(block["cells"].list().iter().map(row));
         for item in block["items"].list() {
             text.push(format!("{} {}", item["label"].text(), rich_blocks(item["blocks"].list(), files)));
         }
         text.push(rich_blocks(block["blocks"].list(), files));
-        text.extend([inline(&block["caption"]), inline(&block["credit"])]);
+        text.extend([plain_text(&block["caption"]), plain_text(&block["credit"])]);
     }
-    lines(text)
+    join_lines(text)
 }
 
-/// Formatted text without its formatting.
-fn inline(text: &Value) -> String {
+fn plain_text(text: &Value) -> String {
     match text {
         Value::String(text) => text.clone(),
-        Value::Array(pieces) => pieces.iter().map(inline).collect(),
+        Value::Array(pieces) => pieces.iter().map(plain_text).collect(),
         Value::Object(span) => {
             let words = ["text", "expression", "alternative_text"].into_iter().find_map(|key| span.get(key));
-            let words = words.map(inline).unwrap_or_default();
-            match text["url"].string() {
+            let words = words.map(plain_text).unwrap_or_default();
+            match text["url"].non_blank() {
                 Some(url) if url != words => format!("{words} ({url})"),
                 _ => words,
             }

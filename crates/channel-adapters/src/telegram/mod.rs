@@ -10,18 +10,18 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use crate::json::{self, Lenient};
-use crate::signature::{equal, hex, hmac_sha256};
+use crate::signature::{constant_time_eq, hex, hmac_sha256};
 use crate::{
     AddressRate, Capabilities, ChannelAdapter, ChoiceLimits, Context, ConversationInfo, ErrorClass, FileRule,
-    Forward, InboundBatch, InvalidSignature, Job, Outcome, Provider, RawRequest, Reason, Request, Response,
-    Secret, Setup, Step, Unit,
+    Forward, InboundBatch, InvalidSignature, Job, LengthUnit, Outcome, ProviderProfile, RawRequest, Reason,
+    Request, Response, Secret, Setup, Step,
 };
 
 /// The default of `api_url`.
 pub const API_URL: &str = "https://api.telegram.org";
 
 /// The kinds of updates that concern conversations. Telegram sends reactions only on request.
-const UPDATES: [&str; 5] =
+const UPDATE_KINDS: [&str; 5] =
     ["message", "edited_message", "callback_query", "message_reaction", "my_chat_member"];
 const TEXT_MAX: usize = 4096;
 const CAPTION_MAX: usize = 1024;
@@ -45,10 +45,10 @@ impl Telegram {
     }
 
     /// A job of one call that has no result.
-    fn call(&self, name: &str, parameters: &Value, responses: &[Response]) -> Result<Step, Reason> {
+    fn single_call(&self, name: &str, parameters: &Value, responses: &[Response]) -> Result<Step, Reason> {
         match responses.first() {
             None => Ok(Step::Request(self.method(name).json(parameters))),
-            Some(response) => result(response).map(|_| Step::Done(Outcome::Finished)),
+            Some(response) => call_result(response).map(|_| Step::Done(Outcome::Finished)),
         }
     }
 }
@@ -59,11 +59,11 @@ impl ChannelAdapter for Telegram {
         self.token.expose().split_once(':').map_or("", |(id, _)| id)
     }
 
-    fn provider(&self) -> Provider {
-        Provider {
+    fn provider(&self) -> ProviderProfile {
+        ProviderProfile {
             media_hosts: &["api.telegram.org"],
-            address_rate: Some(AddressRate { interval: Duration::from_secs(1), burst: 3 }),
-            ..Provider::default()
+            address_rate: Some(AddressRate { refill_interval: Duration::from_secs(1), burst: 3 }),
+            ..ProviderProfile::default()
         }
     }
 
@@ -71,7 +71,7 @@ impl ChannelAdapter for Telegram {
         Setup {
             webhook_url: cx.webhook_url.clone(),
             verify_token: Some(self.webhook_secret()),
-            fields: UPDATES.to_vec(),
+            webhook_fields: UPDATE_KINDS.to_vec(),
             instructions: "Run this command with --register, which calls setWebhook with these values."
                 .to_owned(),
         }
@@ -79,14 +79,14 @@ impl ChannelAdapter for Telegram {
 
     fn parse_webhook(&self, _: &Context, request: &RawRequest) -> Result<InboundBatch, InvalidSignature> {
         let secret = request.header("x-telegram-bot-api-secret-token").ok_or(InvalidSignature)?;
-        if !equal(secret.as_bytes(), self.webhook_secret().as_bytes()) {
+        if !constant_time_eq(secret.as_bytes(), self.webhook_secret().as_bytes()) {
             return Err(InvalidSignature);
         }
         let update = json::parse(&request.body);
         // A tapped button shows a spinner until its query is answered.
         let answer = |id| json!({"method": "answerCallbackQuery", "callback_query_id": id}).to_string();
         let response =
-            update["callback_query"]["id"].string().map(|id| Response::ok("application/json", answer(id)));
+            update["callback_query"]["id"].non_blank().map(|id| Response::ok("application/json", answer(id)));
         Ok(InboundBatch {
             response: response.unwrap_or_default(),
             events: vec![inbound::read(self.account(), &update)],
@@ -96,15 +96,15 @@ impl ChannelAdapter for Telegram {
     fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
         let keyboard = Some(ChoiceLimits::new(100, TEXT_MAX, 64));
         Capabilities {
-            files: vec![FileRule::new(&["*"], 50_000_000, CAPTION_MAX)],
-            image_urls: Some(CAPTION_MAX),
+            file_rules: vec![FileRule::new(&["*"], 50_000_000, CAPTION_MAX)],
+            url_image_caption_max: Some(CAPTION_MAX),
             quick_replies: keyboard,
             list: keyboard,
             link: keyboard,
             quotes: true,
             typing: true,
-            payload_bytes: 64,
-            ..Capabilities::text_only(TEXT_MAX, Unit::Utf16)
+            payload_bytes_max: 64,
+            ..Capabilities::text_only(TEXT_MAX, LengthUnit::Utf16)
         }
     }
 
@@ -114,7 +114,7 @@ impl ChannelAdapter for Telegram {
             Job::Download(media) => self.download(media, responses),
             // The indicator ends by itself after five seconds.
             Job::Typing { on: false, .. } => Ok(Step::Done(Outcome::Finished)),
-            Job::Typing { to, .. } => self.call(
+            Job::Typing { to, .. } => self.single_call(
                 "sendChatAction",
                 &json!({"chat_id": outbound::chat_id(to), "action": "typing"}),
                 responses,
@@ -122,7 +122,7 @@ impl ChannelAdapter for Telegram {
             Job::Check => self.check(cx, responses),
             Job::Register => self.register(cx, responses),
             // A request has one update, so it is never split.
-            Job::Forward(forward) => Ok(forward.step(responses, Forward::unchanged)),
+            Job::Forward(forward) => Ok(forward.step(responses, Forward::unchanged_request)),
             Job::Resolve(_) => Ok(Step::unsupported("deferred content")),
             Job::FetchToken => Ok(Step::unsupported("renewable tokens")),
         };
@@ -131,7 +131,7 @@ impl ChannelAdapter for Telegram {
 }
 
 /// The result of a successful call. Telegram has few error codes, so its descriptions must be read too.
-fn result(response: &Response) -> Result<Value, Reason> {
+fn call_result(response: &Response) -> Result<Value, Reason> {
     let mut body = response.json();
     if response.status.is_success() && body["ok"] == true {
         return Ok(body["result"].take());
@@ -141,7 +141,7 @@ fn result(response: &Response) -> Result<Value, Reason> {
     let reason = match code {
         429 => Reason::new(ErrorClass::RateLimited, "Telegram's rate limit was reached."),
         401 | 404 => Reason::new(ErrorClass::AuthExpired, "Telegram rejected the bot token.")
-            .fix("Copy the token from BotFather into the channel's `token`."),
+            .with_fix("Copy the token from BotFather into the channel's `token`."),
         403 if says("blocked") => Reason::new(ErrorClass::OptedOut, "The customer has blocked the bot."),
         400 | 403 if code == 403 || says("chat not found") => {
             Reason::new(ErrorClass::RecipientUnreachable, "The bot cannot write to this customer.")
@@ -156,7 +156,7 @@ fn result(response: &Response) -> Result<Value, Reason> {
         _ => Reason::from_status(response),
     };
     let retry_after = body["parameters"]["retry_after"].number().map(Duration::from_secs);
-    Err(Reason { retry_after: retry_after.or_else(|| response.retry_after()), ..reason.code(code) })
+    Err(Reason { retry_after: retry_after.or_else(|| response.retry_after()), ..reason.with_code(code) })
 }
 
 /// The provider id of a message. Telegram's own ids are unique only within a chat.

@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::{Telegram, message_id, result};
+use super::{Telegram, call_result, message_id};
 use crate::json::Lenient;
-use crate::render::readable::lines;
+use crate::render::readable::join_lines;
 use crate::{
     Address, Content, ContentKind, Context, Delivery, Download, ErrorClass, Item, MediaRef, OutgoingFile,
     PartBody, Reason, Request, Response, Step,
@@ -28,7 +28,7 @@ impl Telegram {
             PartBody::Image { .. } => true,
             PartBody::Text(_) | PartBody::Content { .. } | PartBody::Template { .. } => false,
         };
-        match result(response) {
+        match call_result(response) {
             Ok(sent) => Ok(Step::sent(message_id(&delivery.to.value, &sent["message_id"]))),
             // For example, a photo with extreme dimensions, or an image URL that Telegram cannot fetch.
             Err(reason)
@@ -55,7 +55,9 @@ impl Telegram {
                 parameters["text"] = json!(text);
                 parameters["reply_markup"] = keyboard(content);
             }
-            PartBody::Image { url, caption } if plain => parameters["text"] = json!(lines([caption, url])),
+            PartBody::Image { url, caption } if plain => {
+                parameters["text"] = json!(join_lines([caption, url]))
+            }
             PartBody::Image { url, caption } => {
                 method = "sendPhoto";
                 parameters["photo"] = json!(url);
@@ -96,8 +98,8 @@ impl Telegram {
         match responses {
             [] => Ok(Step::Request(self.method("getFile").json(&json!({"file_id": media.locator})))),
             [lookup] => {
-                let found = result(lookup)?;
-                let path = found["file_path"].string().ok_or_else(|| Reason::from_status(lookup))?;
+                let found = call_result(lookup)?;
+                let path = found["file_path"].non_blank().ok_or_else(|| Reason::from_status(lookup))?;
                 let request =
                     Request::get(format!("{}/file/bot{}/{path}", self.api_url, self.token.expose()));
                 let stored_name =
@@ -110,7 +112,7 @@ impl Telegram {
             }
             // The path expires, and the next attempt gets a new one.
             [.., failed] => Err(Reason::new(ErrorClass::Transient, "Telegram did not return the file.")
-                .code(format!("HTTP {}", failed.status.as_u16()))),
+                .with_code(format!("HTTP {}", failed.status.as_u16()))),
         }
     }
 }

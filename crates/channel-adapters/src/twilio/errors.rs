@@ -9,36 +9,35 @@ use crate::ErrorClass::{
 use crate::json::Lenient as _;
 use crate::{Reason, Response};
 
-/// The reason for an error response of the API.
-pub(super) fn of_response(response: &Response) -> Reason {
+pub(super) fn from_response(response: &Response) -> Reason {
     let by_status = Reason::from_status(response);
     match response.json()["code"].number() {
         Some(code) => {
-            Reason { retry_after: by_status.retry_after, ..known(code).unwrap_or(by_status) }.code(code)
+            Reason { retry_after: by_status.retry_after, ..known(code).unwrap_or(by_status) }.with_code(code)
         }
         None => by_status,
     }
 }
 
 /// The reason for a failed download. A file can be missing for a moment after its webhook.
-pub(super) fn of_download(response: &Response) -> Reason {
+pub(super) fn from_download(response: &Response) -> Reason {
     if response.status == StatusCode::NOT_FOUND {
-        return Reason::new(Transient, "Twilio does not have the file.").code("HTTP 404");
+        return Reason::new(Transient, "Twilio does not have the file.").with_code("HTTP 404");
     }
-    of_response(response)
+    from_response(response)
 }
 
 /// The reason for a message that Twilio accepted and could not deliver.
-pub(super) fn of_delivery(code: Option<u64>) -> Reason {
+pub(super) fn from_delivery(code: Option<u64>) -> Reason {
     let unknown = || Reason::new(Unexpected, "The carrier did not deliver the message.");
-    code.map_or_else(unknown, |code| known(code).unwrap_or_else(unknown).code(code))
+    code.map_or_else(unknown, |code| known(code).unwrap_or_else(unknown).with_code(code))
 }
 
 fn known(code: u64) -> Option<Reason> {
     let reason = Reason::new;
     Some(match code {
         20003 => reason(AuthExpired, "Twilio rejected the credentials.")
-            .fix("Check `account_sid` and `auth_token`, or the API key, and the account's balance."),
+            .with_fix("Check `account_sid` and `auth_token`, or the API key, and the account's balance."),
         20429 | 14107 | 21611 | 30001 | 30022 | 63018 => {
             reason(RateLimited, "Twilio's rate limit was reached.")
         }
@@ -53,22 +52,22 @@ fn known(code: u64) -> Option<Reason> {
         30007 => reason(ContentRejected, "The carrier filtered the message."),
         11200 | 12300 | 21620 | 21623 | 30011 => {
             reason(ContentRejected, "The file could not be sent as MMS.")
-                .fix("Check that Twilio can reach `messaging.public_url`, or remove `mms = true`.")
+                .with_fix("Check that Twilio can reach `messaging.public_url`, or remove `mms = true`.")
         }
         20404 => reason(ConfigError, "Twilio does not know the account or the Messaging Service.")
-            .fix("Check `account_sid` and `messaging_service_sid`."),
+            .with_fix("Check `account_sid` and `messaging_service_sid`."),
         20005 | 30002 => reason(ConfigError, "The Twilio account is suspended.")
-            .fix("Reactivate it in the Twilio Console."),
+            .with_fix("Reactivate it in the Twilio Console."),
         21212 | 21606 | 21659 | 21660 => reason(ConfigError, "The sender cannot send SMS for this account.")
-            .fix("Set `from` to one of the account's SMS numbers."),
+            .with_fix("Set `from` to one of the account's SMS numbers."),
         21408 => reason(ConfigError, "The account may not send to this country.")
-            .fix("Enable the country under Geo permissions in the Twilio Console."),
+            .with_fix("Enable the country under Geo permissions in the Twilio Console."),
         21608 => reason(ConfigError, "A trial account can send only to verified numbers.")
-            .fix("Verify the number or upgrade the account."),
+            .with_fix("Verify the number or upgrade the account."),
         21609 => reason(ConfigError, "Twilio rejected the status callback URL.")
-            .fix("Set `messaging.public_url` to a public address."),
+            .with_fix("Set `messaging.public_url` to a public address."),
         30032 | 30034 => reason(ConfigError, "The sender is not registered with the carriers.")
-            .fix("Complete the A2P 10DLC registration or the toll-free verification."),
+            .with_fix("Complete the A2P 10DLC registration or the toll-free verification."),
         _ => return None,
     })
 }

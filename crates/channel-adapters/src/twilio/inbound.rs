@@ -5,18 +5,17 @@ use std::collections::BTreeMap;
 
 use http::Method;
 
-use super::{CORRELATION, account, errors};
+use super::{CORRELATION_PARAMETER, bare_number, errors};
 use crate::render::readable;
 use crate::sms::{self, Keyword};
 use crate::{
-    Address, EntryPoint, Ignored, InboundEvent, InboundKind, InboundMessage, MediaRef, Profile, RawRequest,
-    Receipt, ReceiptStatus, ReceiptTarget,
+    Address, EntryPoint, IgnoreReason, InboundEvent, InboundKind, InboundMessage, MediaRef, Profile,
+    RawRequest, Receipt, ReceiptStatus, ReceiptTarget,
 };
 
-/// The parameters of a webhook.
-struct Fields<'a>(BTreeMap<Cow<'a, str>, Cow<'a, str>>);
+struct WebhookFields<'a>(BTreeMap<Cow<'a, str>, Cow<'a, str>>);
 
-impl Fields<'_> {
+impl WebhookFields<'_> {
     /// The value of a parameter, unless it is absent or empty.
     fn get(&self, name: &str) -> Option<&str> {
         self.0.get(name).map(|value| &**value).filter(|value| !value.is_empty())
@@ -31,21 +30,21 @@ impl Fields<'_> {
 /// a Messaging Service share one webhook. A status callback has the URL of its own channel.
 pub(super) fn events(request: &RawRequest) -> Vec<InboundEvent> {
     let form = if request.method == Method::GET { request.query.as_bytes() } else { &request.body[..] };
-    let fields = Fields(form_urlencoded::parse(form).collect());
+    let fields = WebhookFields(form_urlencoded::parse(form).collect());
     let ignored = |why| vec![InboundEvent::ignored("", why)];
     let Some(sid) = fields.get("MessageSid").or(fields.get("SmsMessageSid")).or(fields.get("SmsSid")) else {
-        return ignored(Ignored::Notice);
+        return ignored(IgnoreReason::Notice);
     };
     let events = match fields.get("MessageStatus").or(fields.get("SmsStatus")) {
         None | Some("received" | "receiving") if fields.get("OtherRecipients0").is_some() => {
-            Some(ignored(Ignored::Group))
+            Some(ignored(IgnoreReason::Group))
         }
         None | Some("received" | "receiving") => message(sid, &fields),
         Some(status) => {
-            receipt(sid, status, &fields, request.parameter(CORRELATION)).map(|event| vec![event])
+            receipt(sid, status, &fields, request.parameter(CORRELATION_PARAMETER)).map(|event| vec![event])
         }
     };
-    events.unwrap_or_else(|| ignored(Ignored::Malformed))
+    events.unwrap_or_else(|| ignored(IgnoreReason::Malformed))
 }
 
 fn event(customer: &str, provider_id: String, kind: InboundKind) -> InboundEvent {
@@ -56,11 +55,11 @@ fn event(customer: &str, provider_id: String, kind: InboundKind) -> InboundEvent
     InboundEvent { account, addresses: vec![address], provider_id, sent_at: None, profile, kind }
 }
 
-fn message(sid: &str, fields: &Fields<'_>) -> Option<Vec<InboundEvent>> {
+fn message(sid: &str, fields: &WebhookFields<'_>) -> Option<Vec<InboundEvent>> {
     let from = fields.get("From")?;
     let file = |index: usize| {
         let url = fields.get(&format!("MediaUrl{index}"))?;
-        Some(MediaRef::typed(url.to_owned(), fields.text(&format!("MediaContentType{index}"))))
+        Some(MediaRef::from_media_type(url.to_owned(), fields.text(&format!("MediaContentType{index}"))))
     };
     let message = InboundMessage {
         text: text(fields),
@@ -85,13 +84,13 @@ fn message(sid: &str, fields: &Fields<'_>) -> Option<Vec<InboundEvent>> {
     let events = consent.into_iter().chain([InboundEvent { profile, ..event(from, sid.to_owned(), kind) }]);
     Some(
         events
-            .map(|event| InboundEvent { account: account(fields.text("To")).to_owned(), ..event })
+            .map(|event| InboundEvent { account: bare_number(fields.text("To")).to_owned(), ..event })
             .collect(),
     )
 }
 
 /// The advertisement that a message on WhatsApp refers to.
-fn entry_point(fields: &Fields<'_>) -> Option<Box<EntryPoint>> {
+fn entry_point(fields: &WebhookFields<'_>) -> Option<Box<EntryPoint>> {
     let field = |name| fields.get(name).map(str::to_owned);
     let entry = EntryPoint {
         kind: field("ReferralSourceType"),
@@ -101,32 +100,37 @@ fn entry_point(fields: &Fields<'_>) -> Option<Box<EntryPoint>> {
         url: field("ReferralSourceUrl"),
         ..EntryPoint::default()
     };
-    entry.if_any()
+    entry.non_empty()
 }
 
-fn text(fields: &Fields<'_>) -> String {
+fn text(fields: &WebhookFields<'_>) -> String {
     let body = fields.get("Body").or(fields.get("ButtonText")).unwrap_or_default();
     let degrees = |name: &str| fields.get(name)?.parse::<f64>().ok().filter(|degrees| degrees.is_finite());
     match degrees("Latitude").zip(degrees("Longitude")) {
         Some((latitude, longitude)) => {
             let place =
                 readable::location(latitude, longitude, &[fields.text("Label"), fields.text("Address")]);
-            readable::lines([body, &place])
+            readable::join_lines([body, &place])
         }
         None => body.to_owned(),
     }
 }
 
-fn receipt(sid: &str, name: &str, fields: &Fields<'_>, correlation: Option<String>) -> Option<InboundEvent> {
+fn receipt(
+    sid: &str,
+    name: &str,
+    fields: &WebhookFields<'_>,
+    correlation: Option<String>,
+) -> Option<InboundEvent> {
     let status = match name {
         _ if fields.text("EventType") == "READ" => ReceiptStatus::Read,
         "accepted" | "scheduled" | "queued" | "sending" | "sent" => ReceiptStatus::Sent,
         "delivered" | "partially_delivered" => ReceiptStatus::Delivered,
         "read" => ReceiptStatus::Read,
         "failed" | "undelivered" | "canceled" => {
-            ReceiptStatus::Failed(errors::of_delivery(fields.text("ErrorCode").parse().ok()))
+            ReceiptStatus::Failed(errors::from_delivery(fields.text("ErrorCode").parse().ok()))
         }
-        _ => return Some(InboundEvent::ignored("", Ignored::Notice)),
+        _ => return Some(InboundEvent::ignored("", IgnoreReason::Notice)),
     };
     let receipt = Receipt { target: ReceiptTarget::Message(sid.to_owned()), status, correlation };
     Some(event(fields.get("To")?, format!("{sid}:{name}"), InboundKind::Receipt(receipt)))

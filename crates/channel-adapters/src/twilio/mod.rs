@@ -13,8 +13,8 @@ use serde_json::Value;
 use crate::json::Lenient as _;
 use crate::{
     Capabilities, ChannelAdapter, CheckReport, Context, ConversationInfo, Delivery, Download, FileRule,
-    Finding, Forward, InboundBatch, InvalidSignature, Job, MediaRef, Outcome, PartBody, Provider, RawRequest,
-    Reason, Request, Response, Secret, Setup, Step, Unit, sms,
+    Finding, Forward, InboundBatch, InvalidSignature, Job, LengthUnit, MediaRef, Outcome, PartBody,
+    ProviderProfile, RawRequest, Reason, Request, Response, Secret, Setup, Step, sms,
 };
 
 /// The default of `api_url`.
@@ -22,11 +22,10 @@ pub const API_URL: &str = "https://api.twilio.com";
 
 /// Twilio retries a webhook only if its URL ends in this fragment.
 const RETRY_FRAGMENT: &str = "#rc=5&rp=all";
-/// The query parameter of the status callback that holds our correlation id.
-const CORRELATION: &str = "c";
+const CORRELATION_PARAMETER: &str = "c";
 const TEXT_MAX: usize = 1_600;
 /// Twilio resizes these images for the carrier. It does not resize other files.
-const IMAGE_TYPES: [&str; 3] = ["image/jpeg", "image/png", "image/gif"];
+const RESIZED_IMAGE_TYPES: [&str; 3] = ["image/jpeg", "image/png", "image/gif"];
 const IMAGE_BYTES: u64 = 5_000_000 - 10_000;
 const FILE_TYPES: [&str; 6] =
     ["application/pdf", "audio/mpeg", "audio/mp4", "audio/amr", "video/mp4", "text/vcard"];
@@ -55,16 +54,16 @@ pub struct ApiKey {
 
 impl ChannelAdapter for Twilio {
     fn account(&self) -> &str {
-        account(&self.from)
+        bare_number(&self.from)
     }
 
-    fn provider(&self) -> Provider {
-        Provider {
+    fn provider(&self) -> ProviderProfile {
+        ProviderProfile {
             response_deadline: Duration::from_secs(15),
             media_hosts: &["api.twilio.com", "*.twiliocdn.com", "s3-external-1.amazonaws.com"],
-            receipts: true,
-            keeps_other_accounts: true,
-            ..Provider::default()
+            has_receipts: true,
+            accepts_unknown_accounts: true,
+            ..ProviderProfile::default()
         }
     }
 
@@ -83,13 +82,13 @@ impl ChannelAdapter for Twilio {
     }
 
     fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
-        let mut capabilities = Capabilities::text_only(TEXT_MAX, Unit::Utf16);
+        let mut capabilities = Capabilities::text_only(TEXT_MAX, LengthUnit::Utf16);
         if self.mms {
-            capabilities.files = vec![
-                FileRule::new(&IMAGE_TYPES, IMAGE_BYTES, TEXT_MAX),
+            capabilities.file_rules = vec![
+                FileRule::new(&RESIZED_IMAGE_TYPES, IMAGE_BYTES, TEXT_MAX),
                 FileRule::new(&FILE_TYPES, FILE_BYTES, TEXT_MAX),
             ];
-            capabilities.image_urls = Some(TEXT_MAX);
+            capabilities.url_image_caption_max = Some(TEXT_MAX);
             capabilities.undeliverable_images = &["webp", "svg", "avif", "jxl", "ico"];
         }
         capabilities
@@ -97,7 +96,7 @@ impl ChannelAdapter for Twilio {
 
     fn next_step(&self, cx: &Context, job: &Job, responses: &[Response]) -> Step {
         match (job, responses.first()) {
-            (Job::Forward(forward), _) => forward.step(responses, |forward| self.forwarded(forward)),
+            (Job::Forward(forward), _) => forward.step(responses, |forward| self.upstream_request(forward)),
             (Job::Typing { .. } | Job::FetchToken, _) => Step::Done(Outcome::Finished),
             (Job::Register, _) => Step::unsupported("registering the webhook"),
             (Job::Resolve(_), _) => Step::unsupported("deferred content"),
@@ -108,8 +107,8 @@ impl ChannelAdapter for Twilio {
                 let url = self.resource(&format!("IncomingPhoneNumbers.json?PhoneNumber={query}"));
                 Step::Request(self.authorized(Request::get(url)))
             }
-            (Job::Download(_), Some(response)) => errors::of_download(response).into(),
-            (_, Some(response)) if !response.status.is_success() => errors::of_response(response).into(),
+            (Job::Download(_), Some(response)) => errors::from_download(response).into(),
+            (_, Some(response)) if !response.status.is_success() => errors::from_response(response).into(),
             (Job::Send(_), Some(response)) => sent(response),
             (Job::Check, Some(response)) => match response.json()["incoming_phone_numbers"].as_array() {
                 Some(numbers) => {
@@ -153,8 +152,9 @@ impl Twilio {
             Some((channel, _)) => format!("{channel}:{}", self.from),
             None => self.from.clone(),
         };
-        let correlation: String = form_urlencoded::byte_serialize(delivery.correlation.as_bytes()).collect();
-        let callback = format!("{}?{CORRELATION}={correlation}{RETRY_FRAGMENT}", cx.webhook_url);
+        let correlation: String =
+            form_urlencoded::byte_serialize(delivery.correlation_id.as_bytes()).collect();
+        let callback = format!("{}?{CORRELATION_PARAMETER}={correlation}{RETRY_FRAGMENT}", cx.webhook_url);
         let text = sms::normalize(text);
         let mut fields = vec![
             ("To", to),
@@ -178,9 +178,9 @@ impl Twilio {
     }
 
     /// The signature covers the URL, so it is computed again for the upstream's.
-    fn forwarded(&self, forward: &Forward) -> Request {
-        let upstream = forward.upstream.split('#').next().unwrap_or_default().to_owned();
-        let mut request = Forward { upstream, ..forward.clone() }.unchanged();
+    fn upstream_request(&self, forward: &Forward) -> Request {
+        let upstream = forward.upstream_url.split('#').next().unwrap_or_default().to_owned();
+        let mut request = Forward { upstream_url: upstream, ..forward.clone() }.unchanged_request();
         let signature = signing::sign(self.auth_token(), &request.url, &forward.request);
         request.headers.retain(|(name, _)| name != signing::HEADER);
         request.header(signing::HEADER, signature)
@@ -216,7 +216,7 @@ impl Twilio {
 }
 
 /// A number without its plus sign and without a prefix such as `whatsapp:`.
-fn account(number: &str) -> &str {
+fn bare_number(number: &str) -> &str {
     number.rsplit([':', '+']).next().unwrap_or(number)
 }
 
@@ -226,8 +226,8 @@ fn webhook_url(cx: &Context) -> String {
 
 fn sent(response: &Response) -> Step {
     let message = response.json();
-    match (message["status"].text(), message["sid"].string()) {
-        ("failed" | "undelivered", _) => errors::of_delivery(message["error_code"].number()).into(),
+    match (message["status"].text(), message["sid"].non_blank()) {
+        ("failed" | "undelivered", _) => errors::from_delivery(message["error_code"].number()).into(),
         (_, Some(sid)) => Step::sent(Some(sid)),
         (_, None) => Reason::from_status(response).into(),
     }

@@ -16,27 +16,26 @@ use crate::{
     MediaRef, Outcome, OutgoingFile, PartBody, Reason, Request, Response, Secret, Step,
 };
 
-/// A file format that WeChat carries.
-pub(super) struct Format {
+pub(super) struct FileFormat {
     pub(super) mime: &'static str,
     pub(super) max_bytes: u64,
     /// The media and message type.
     kind: &'static str,
     /// WeChat recognizes the format by the file name's extension.
-    name: &'static str,
+    file_name: &'static str,
 }
 
-pub(super) const FORMATS: [Format; 6] = [
-    Format { mime: "image/jpeg", max_bytes: 10 << 20, kind: "image", name: "image.jpg" },
-    Format { mime: "image/png", max_bytes: 10 << 20, kind: "image", name: "image.png" },
-    Format { mime: "image/gif", max_bytes: 10 << 20, kind: "image", name: "image.gif" },
-    Format { mime: "audio/mpeg", max_bytes: 2 << 20, kind: "voice", name: "voice.mp3" },
-    Format { mime: "audio/amr", max_bytes: 2 << 20, kind: "voice", name: "voice.amr" },
-    Format { mime: "video/mp4", max_bytes: 10 << 20, kind: "video", name: "video.mp4" },
+pub(super) const FORMATS: [FileFormat; 6] = [
+    FileFormat { mime: "image/jpeg", max_bytes: 10 << 20, kind: "image", file_name: "image.jpg" },
+    FileFormat { mime: "image/png", max_bytes: 10 << 20, kind: "image", file_name: "image.png" },
+    FileFormat { mime: "image/gif", max_bytes: 10 << 20, kind: "image", file_name: "image.gif" },
+    FileFormat { mime: "audio/mpeg", max_bytes: 2 << 20, kind: "voice", file_name: "voice.mp3" },
+    FileFormat { mime: "audio/amr", max_bytes: 2 << 20, kind: "voice", file_name: "voice.amr" },
+    FileFormat { mime: "video/mp4", max_bytes: 10 << 20, kind: "video", file_name: "video.mp4" },
 ];
 
 /// WeChat sends errors and video links with status 200 and one of these types.
-const JSON_TYPES: &[&str] = &["application/json", "text/plain"];
+const JSON_MEDIA_TYPES: &[&str] = &["application/json", "text/plain"];
 
 /// Fetches a stable token, which does not invalidate the tokens that other nodes hold.
 pub(super) fn fetch_token(account: &WeChat, responses: &[Response]) -> Result<Step, Reason> {
@@ -51,8 +50,8 @@ pub(super) fn fetch_token(account: &WeChat, responses: &[Response]) -> Result<St
             Request::post(format!("{}/cgi-bin/stable_token", account.api_url)).json(&body),
         ));
     };
-    let body = result(response)?;
-    let issued = body["access_token"].string().zip(body["expires_in"].number());
+    let body = success_body(response)?;
+    let issued = body["access_token"].non_blank().zip(body["expires_in"].number());
     let (token, seconds) = issued.ok_or_else(|| Reason::from_status(response))?;
     Ok(Step::Done(Outcome::Token { token: Secret(token), expires_in: Duration::from_secs(seconds) }))
 }
@@ -86,19 +85,22 @@ impl<'a> Client<'a> {
         let plain = |text: &str| ("text", json!({"content": text}));
         let ((kind, payload), response) = match &delivery.part.body {
             PartBody::Text(text) | PartBody::Template { text, .. } => (plain(text), responses.first()),
-            PartBody::Image { url, caption } => (plain(&readable::lines([caption, url])), responses.first()),
-            PartBody::Content { text, content } => (structured(text, content), responses.first()),
+            PartBody::Image { url, caption } => {
+                (plain(&readable::join_lines([caption, url])), responses.first())
+            }
+            PartBody::Content { text, content } => (structured_payload(text, content), responses.first()),
             PartBody::File { file, .. } => {
                 let format = FORMATS.iter().find(|format| file.mime.starts_with(format.mime));
                 let Some(format) = format else { return Ok(Step::unsupported("this file type")) };
                 let Some(uploaded) = responses.first() else { return Ok(self.upload(file, format)) };
-                let id =
-                    result(uploaded)?["media_id"].string().ok_or_else(|| Reason::from_status(uploaded))?;
+                let id = success_body(uploaded)?["media_id"]
+                    .non_blank()
+                    .ok_or_else(|| Reason::from_status(uploaded))?;
                 ((format.kind, json!({"media_id": id})), responses.get(1))
             }
         };
         if let Some(response) = response {
-            return result(response).map(|_| Step::sent(None));
+            return success_body(response).map(|_| Step::sent(None));
         }
         let body = without_nulls(json!({"touser": delivery.to.value, "msgtype": kind, kind: payload}));
         Ok(Step::Request(Request::post(self.url("message/custom/send", &[])).json(&body).delivering()))
@@ -107,19 +109,21 @@ impl<'a> Client<'a> {
     pub(super) fn download(&self, media: &MediaRef, responses: &[Response]) -> Result<Step, Reason> {
         let url = match responses {
             [] => self.url("media/get", &[("media_id", &media.locator)]),
-            [first] => result(first)?["video_url"].string().ok_or_else(|| Reason::from_status(first))?,
+            [first] => {
+                success_body(first)?["video_url"].non_blank().ok_or_else(|| Reason::from_status(first))?
+            }
             [.., last] => return Err(Reason::from_status(last)),
         };
         Ok(Step::Download(Download {
-            error_types: JSON_TYPES,
-            is_unlisted: !responses.is_empty(),
+            error_media_types: JSON_MEDIA_TYPES,
+            allows_any_host: !responses.is_empty(),
             ..Download::new(Request::get(url), media)
         }))
     }
 
     /// WeChat rejects indicators that are redundant or late, which does not matter.
-    pub(super) fn typing(&self, to: &Address, on: bool, responses: &[Response]) -> Step {
-        match responses.first().map(result) {
+    pub(super) fn send_typing(&self, to: &Address, on: bool, responses: &[Response]) -> Step {
+        match responses.first().map(success_body) {
             None => {
                 let body = json!({"touser": to.value, "command": if on { "Typing" } else { "CancelTyping" }});
                 Step::Request(Request::post(self.url("message/custom/typing", &[])).json(&body))
@@ -129,8 +133,8 @@ impl<'a> Client<'a> {
         }
     }
 
-    fn upload(&self, file: &OutgoingFile, format: &Format) -> Step {
-        let file = OutgoingFile { name: format.name.to_owned(), ..file.clone() };
+    fn upload(&self, file: &OutgoingFile, format: &FileFormat) -> Step {
+        let file = OutgoingFile { name: format.file_name.to_owned(), ..file.clone() };
         let request = Request::post(self.url("media/upload", &[("type", format.kind)]));
         Step::Request(request.multipart(self.random, &[], "media", &file))
     }
@@ -143,11 +147,11 @@ impl<'a> Client<'a> {
 }
 
 /// The message type and payload of one article or a menu.
-fn structured(text: &str, content: &Content) -> (&'static str, Value) {
+fn structured_payload(text: &str, content: &Content) -> (&'static str, Value) {
     if content.kind == ContentKind::Cards {
         let article = |card: &Item| {
             let url = card.actions.iter().find_map(|action| action.url.as_ref());
-            json!({"title": card.title, "description": card.text, "url": url, "picurl": card.image})
+            json!({"title": card.title, "description": card.text, "url": url, "picurl": card.image_url})
         };
         return ("news", json!({"articles": content.items.iter().map(article).collect::<Value>()}));
     }
@@ -156,13 +160,12 @@ fn structured(text: &str, content: &Content) -> (&'static str, Value) {
     ("msgmenu", json!({"head_content": text, "list": list, "tail_content": ""}))
 }
 
-/// The body of a successful response.
-fn result(response: &Response) -> Result<Value, Reason> {
+fn success_body(response: &Response) -> Result<Value, Reason> {
     let body = response.json();
     match body["errcode"].as_i64() {
         None | Some(0) if response.status.is_success() && body.is_object() => Ok(body),
         None | Some(0) => Err(Reason::from_status(response)),
-        Some(code) => Err(Reason { retry_after: response.retry_after(), ..classify(code).code(code) }),
+        Some(code) => Err(Reason { retry_after: response.retry_after(), ..classify(code).with_code(code) }),
     }
 }
 
@@ -172,16 +175,17 @@ fn classify(code: i64) -> Reason {
         -1 => Reason::ambiguous("WeChat is busy, or cannot process the request."),
         45009 | 45011 => reason(RateLimited, "WeChat's rate limit was reached."),
         40001 | 40013 | 40014 | 40125 | 41001 | 42001 => {
-            reason(AuthExpired, "WeChat rejected the credentials.").fix("Check `app_id` and `app_secret`.")
+            reason(AuthExpired, "WeChat rejected the credentials.")
+                .with_fix("Check `app_id` and `app_secret`.")
         }
         45015 => reason(WindowClosed, "The reply window is closed."),
         45047 => reason(QuotaExceeded, "WeChat accepts no more messages until the customer writes again."),
         43004 => reason(OptedOut, "The customer does not follow the account."),
         40003 | 43019 | 50002 => reason(RecipientUnreachable, "The customer is unknown or restricted."),
         40164 | 89503 => reason(ConfigError, "WeChat does not allow this node's IP address.")
-            .fix("Add the public address of every node to the account's IP allowlist."),
+            .with_fix("Add the public address of every node to the account's IP allowlist."),
         48001 | 48004 => reason(ConfigError, "The account may not use the customer service API.")
-            .fix("Use a verified account, and check its API permissions."),
+            .with_fix("Use a verified account, and check its API permissions."),
         40007 => reason(ContentRejected, "WeChat no longer has the file."),
         45001..=45008 => reason(ContentRejected, "The message or file is too large for WeChat."),
         40000..=40999 | 44001..=44004 => reason(ContentRejected, "WeChat rejected the content."),

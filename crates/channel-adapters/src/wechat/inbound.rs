@@ -3,20 +3,22 @@
 use super::xml::Fields;
 use crate::render::{payload, readable};
 use crate::{
-    Address, EntryPoint, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef, Profile,
-    Time,
+    Address, EntryPoint, IgnoreReason, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef,
+    Profile, Time,
 };
 
 pub(super) fn event(document: &[u8]) -> InboundEvent {
-    let Some(fields) = Fields::parse(document) else { return InboundEvent::ignored("", Ignored::Malformed) };
+    let Some(fields) = Fields::parse(document) else {
+        return InboundEvent::ignored("", IgnoreReason::Malformed);
+    };
     let account = fields.text("ToUserName");
     let (Some(customer), Some(name)) = (fields.get("FromUserName"), fields.get("MsgType")) else {
-        return InboundEvent::ignored(account, Ignored::Malformed);
+        return InboundEvent::ignored(account, IgnoreReason::Malformed);
     };
     let name = name.to_ascii_lowercase();
     let time = fields.text("CreateTime");
     let kind = match name.as_str() {
-        "event" => notice(&fields),
+        "event" => parse_event(&fields),
         // Connected hardware reports these.
         "device_event" | "device_text" | "device_status" => None,
         name => Some(match message(name, &fields) {
@@ -24,7 +26,7 @@ pub(super) fn event(document: &[u8]) -> InboundEvent {
             None => InboundKind::Unsupported { kind: name.to_owned() },
         }),
     };
-    let Some(kind) = kind else { return InboundEvent::ignored(account, Ignored::Notice) };
+    let Some(kind) = kind else { return InboundEvent::ignored(account, IgnoreReason::Notice) };
     let provider_id = match fields.get("MsgId") {
         Some(id) => id.to_owned(),
         None => [name.as_str(), fields.text("Event"), customer, time, fields.text("EventKey")].join(":"),
@@ -47,12 +49,12 @@ fn entry_point(fields: &Fields) -> Option<Box<EntryPoint>> {
         reference: Some(scene.to_owned()),
         ..EntryPoint::default()
     }
-    .if_any()
+    .non_empty()
 }
 
 /// `None` for an event that has no meaning for a conversation, such as the location that WeChat reports every
 /// few seconds, or a menu entry that opens a page or is followed by a message.
-fn notice(fields: &Fields) -> Option<InboundKind> {
+fn parse_event(fields: &Fields) -> Option<InboundKind> {
     match fields.text("Event").to_ascii_lowercase().as_str() {
         "subscribe" => Some(InboundKind::OptIn),
         "scan" => Some(InboundKind::Profile),
@@ -87,7 +89,7 @@ fn message(name: &str, fields: &Fields) -> Option<InboundMessage> {
         "link" => {
             let mut lines = ["Title", "Description", "Url"].map(|name| fields.text(name)).to_vec();
             lines.dedup();
-            text(readable::lines(lines))
+            text(readable::join_lines(lines))
         }
         "miniprogrampage" => text(format!("Mini program: {}", fields.get("Title")?)),
         _ => None,

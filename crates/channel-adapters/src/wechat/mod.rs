@@ -11,16 +11,16 @@ use http::Method;
 
 use crate::{
     Capabilities, CardLimits, CardShape, ChannelAdapter, ChoiceLimits, Context, ConversationInfo, FileRule,
-    Forward, InboundBatch, InvalidSignature, Job, Provider, RawRequest, Response, Secret, Setup, Step, Unit,
+    Forward, InboundBatch, InvalidSignature, Job, LengthUnit, ProviderProfile, RawRequest, Response, Secret,
+    Setup, Step,
 };
 
 /// The default of `api_url`.
 pub const API_URL: &str = "https://api.weixin.qq.com";
 
-/// In bytes, as all of WeChat's limits.
-const TEXT_MAX: usize = 2_000;
+const TEXT_BYTES_MAX: usize = 2_000;
 /// The text and all choices of a menu must together fit into one text message.
-const MENU: ChoiceLimits = ChoiceLimits::new(10, 1_000, 96);
+const MENU_LIMITS: ChoiceLimits = ChoiceLimits::new(10, 1_000, 96);
 const ARTICLE_TITLE: usize = 128;
 const ARTICLE_DESCRIPTION: usize = 512;
 
@@ -32,8 +32,7 @@ pub struct WeChat {
     /// The original ID, which starts with `gh_`.
     pub account_id: String,
     pub app_secret: Secret,
-    /// Signs webhooks.
-    pub token: Secret,
+    pub signing_token: Secret,
     /// The EncodingAESKeys, the current one first.
     pub aes_keys: Vec<Secret>,
 }
@@ -43,12 +42,12 @@ impl ChannelAdapter for WeChat {
         &self.account_id
     }
 
-    fn provider(&self) -> Provider {
-        Provider {
+    fn provider(&self) -> ProviderProfile {
+        ProviderProfile {
             response_deadline: Duration::from_secs(5),
             media_hosts: &["*.qq.com", "*.qpic.cn"],
-            renewable_token: true,
-            ..Provider::default()
+            has_renewable_token: true,
+            ..ProviderProfile::default()
         }
     }
 
@@ -64,10 +63,10 @@ impl ChannelAdapter for WeChat {
 
     fn parse_webhook(&self, cx: &Context, request: &RawRequest) -> Result<InboundBatch, InvalidSignature> {
         if request.method == Method::GET {
-            let echo = envelope::challenge(self, cx.now, request)?;
+            let echo = envelope::challenge_response(self, cx.now, request)?;
             return Ok(InboundBatch { response: Response::ok("text/plain", echo), events: Vec::new() });
         }
-        let message = envelope::open(self, cx.now, request)?;
+        let message = envelope::verify_and_decrypt(self, cx.now, request)?;
         // After any other response, WeChat shows the customer an error.
         Ok(InboundBatch {
             response: Response::ok("text/plain", "success"),
@@ -76,11 +75,11 @@ impl ChannelAdapter for WeChat {
     }
 
     fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
-        let rule = |format: &api::Format| FileRule::new(&[format.mime], format.max_bytes, 0);
+        let rule = |format: &api::FileFormat| FileRule::new(&[format.mime], format.max_bytes, 0);
         let article = CardLimits {
             min_cards: 1,
             max_cards: 1,
-            text: 0,
+            text_max: 0,
             title: ARTICLE_TITLE,
             description: ARTICLE_DESCRIPTION,
             max_actions: 1,
@@ -88,12 +87,12 @@ impl ChannelAdapter for WeChat {
             shape: CardShape::LinkOnly,
         };
         Capabilities {
-            files: api::FORMATS.iter().map(rule).collect(),
-            quick_replies: Some(MENU),
+            file_rules: api::FORMATS.iter().map(rule).collect(),
+            quick_replies: Some(MENU_LIMITS),
             cards: Some(article),
             typing: true,
-            payload_bytes: 64,
-            ..Capabilities::text_only(TEXT_MAX, Unit::Bytes)
+            payload_bytes_max: 64,
+            ..Capabilities::text_only(TEXT_BYTES_MAX, LengthUnit::Bytes)
         }
     }
 
@@ -102,11 +101,11 @@ impl ChannelAdapter for WeChat {
         let step = match job {
             Job::Send(delivery) => client().and_then(|client| client.send(delivery, responses)),
             Job::Download(media) => client().and_then(|client| client.download(media, responses)),
-            Job::Typing { to, on, .. } => client().map(|client| client.typing(to, *on, responses)),
+            Job::Typing { to, on, .. } => client().map(|client| client.send_typing(to, *on, responses)),
             Job::FetchToken => api::fetch_token(self, responses),
             Job::Check => api::check(self, responses),
             Job::Register => Ok(Step::unsupported("registering the webhook")),
-            Job::Forward(forward) => Ok(forward.step(responses, Forward::unchanged)),
+            Job::Forward(forward) => Ok(forward.step(responses, Forward::unchanged_request)),
             Job::Resolve(_) => Ok(Step::unsupported("deferred content")),
         };
         step.unwrap_or_else(Step::from)

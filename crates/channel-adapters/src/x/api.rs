@@ -14,9 +14,8 @@ use crate::{
 };
 
 /// The hosts that serve the private images of direct messages. Videos are public.
-const PRIVATE_MEDIA: [&str; 2] = ["https://ton.twitter.com", "https://ton.x.com"];
-/// The header prefixes of the limits for 15 minutes and for a day.
-const RATE_LIMITS: [&str; 3] = ["x-rate-limit", "x-user-limit-24hour", "x-app-limit-24hour"];
+const PRIVATE_MEDIA_ORIGINS: [&str; 2] = ["https://ton.twitter.com", "https://ton.x.com"];
+const RATE_LIMIT_HEADER_PREFIXES: [&str; 3] = ["x-rate-limit", "x-user-limit-24hour", "x-app-limit-24hour"];
 const PERMISSION_FIX: &str =
     "Give the app the permission \"Read and write and Direct message\", then generate a new access token.";
 
@@ -34,7 +33,7 @@ impl Client<'_> {
                 (json!({"text": text}), self.responses.first())
             }
             PartBody::Image { url, caption } => {
-                (json!({"text": readable::lines([caption, url])}), self.responses.first())
+                (json!({"text": readable::join_lines([caption, url])}), self.responses.first())
             }
             PartBody::File { file, caption } => {
                 let Some(uploaded) = self.responses.first() else {
@@ -42,7 +41,7 @@ impl Client<'_> {
                     let request = Request::post(self.url("media/upload"));
                     return Ok(self.step(request.multipart(&self.cx.random, &fields, "media", file)));
                 };
-                let mut body = json!({"attachments": [{"media_id": self.field(uploaded, "id")?}]});
+                let mut body = json!({"attachments": [{"media_id": self.id_in_response(uploaded, "id")?}]});
                 if !caption.is_empty() {
                     body["text"] = json!(caption);
                 }
@@ -57,9 +56,11 @@ impl Client<'_> {
         let status = response.status.as_u16();
         if matches!(status, 403 | 404) && !is_app_problem(&response.json()) {
             let text = "The customer does not accept direct messages from this account.";
-            return Err(Reason::new(ErrorClass::RecipientUnreachable, text).code(format!("HTTP {status}")));
+            return Err(
+                Reason::new(ErrorClass::RecipientUnreachable, text).with_code(format!("HTTP {status}"))
+            );
         }
-        Ok(Step::sent(Some(self.field(response, "dm_event_id")?)))
+        Ok(Step::sent(Some(self.id_in_response(response, "dm_event_id")?)))
     }
 
     pub(super) fn download(&self, media: &MediaRef) -> Step {
@@ -67,7 +68,7 @@ impl Client<'_> {
             return self.reason(response).into();
         }
         let request = Request::get(&media.locator);
-        let mut origins = PRIVATE_MEDIA.into_iter().chain([self.account.api_url.as_str()]);
+        let mut origins = PRIVATE_MEDIA_ORIGINS.into_iter().chain([self.account.api_url.as_str()]);
         let is_private = origins.any(|origin| request.has_origin_of(origin));
         Step::Download(Download::new(if is_private { self.signed(request) } else { request }, media))
     }
@@ -76,7 +77,7 @@ impl Client<'_> {
         let Some(response) = self.responses.first() else {
             return Ok(self.step(Request::get(self.url("users/me"))));
         };
-        let id = self.field(response, "id")?;
+        let id = self.id_in_response(response, "id")?;
         let mut findings = vec![Finding::passed("X accepted the credentials.")];
         if id != self.account.user_id {
             let fix = format!("Set `user_id` to \"{id}\", or use the access token of the intended account.");
@@ -111,9 +112,8 @@ impl Client<'_> {
         }
     }
 
-    /// An id in the `data` of a successful response.
-    fn field(&self, response: &Response, name: &str) -> Result<String, Reason> {
-        let id = response.json()["data"][name].string();
+    fn id_in_response(&self, response: &Response, name: &str) -> Result<String, Reason> {
+        let id = response.json()["data"][name].non_blank();
         id.filter(|_| response.status.is_success()).ok_or_else(|| self.reason(response))
     }
 
@@ -121,25 +121,29 @@ impl Client<'_> {
         let by_status = Reason::from_status(response);
         let reason = match response.status.as_u16() {
             400 => Reason::new(ErrorClass::ContentRejected, "X rejected the content."),
-            401 => Reason::new(ErrorClass::AuthExpired, "X rejected the credentials.").fix(
+            401 => Reason::new(ErrorClass::AuthExpired, "X rejected the credentials.").with_fix(
                 "Check `consumer_key`, `consumer_secret`, `token`, `token_secret` and the node's clock.",
             ),
             402 => Reason::new(ErrorClass::ConfigError, "The developer account has no credits left.")
-                .fix("Add credits in the X Developer Console."),
-            403 => Reason::new(ErrorClass::ConfigError, "X denied access.").fix(PERMISSION_FIX),
+                .with_fix("Add credits in the X Developer Console."),
+            403 => Reason::new(ErrorClass::ConfigError, "X denied access.").with_fix(PERMISSION_FIX),
             429 => {
-                return Reason { retry_after: self.reset(response).or(by_status.retry_after), ..by_status };
+                return Reason {
+                    retry_after: self.time_until_reset(response).or(by_status.retry_after),
+                    ..by_status
+                };
             }
             _ => return by_status,
         };
         Reason { code: by_status.code, ..reason }
     }
 
-    /// The time until every exhausted limit is reset.
-    fn reset(&self, response: &Response) -> Option<Duration> {
+    fn time_until_reset(&self, response: &Response) -> Option<Duration> {
         let number =
             |limit: &str, name: &str| response.header(&format!("{limit}-{name}"))?.parse::<u64>().ok();
-        let exhausted = RATE_LIMITS.into_iter().filter(|limit| number(limit, "remaining").unwrap_or(0) == 0);
+        let exhausted = RATE_LIMIT_HEADER_PREFIXES
+            .into_iter()
+            .filter(|limit| number(limit, "remaining").unwrap_or(0) == 0);
         let reset = exhausted.filter_map(|limit| number(limit, "reset")).max()?;
         Some(Duration::from_secs(reset.saturating_sub(self.cx.now.seconds()).max(1)))
     }

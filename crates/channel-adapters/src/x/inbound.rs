@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::json::{self, Lenient as _};
 use crate::render::{payload, readable};
 use crate::{
-    Address, Echo, EntryPoint, Ignored, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef,
+    Address, Echo, EntryPoint, IgnoreReason, InboundEvent, InboundKind, InboundMessage, MediaKind, MediaRef,
     Profile, Receipt, ReceiptStatus, ReceiptTarget, Time,
 };
 
@@ -23,26 +23,31 @@ struct Activity<'a> {
 /// The events of a verified body. `user_id` is the account if the body names none.
 pub(super) fn events(body: &[u8], user_id: &str) -> Vec<InboundEvent> {
     let body @ Value::Object(_) = json::parse(body) else {
-        return vec![InboundEvent::ignored("", Ignored::Malformed)];
+        return vec![InboundEvent::ignored("", IgnoreReason::Malformed)];
     };
     let activity = Activity::new(&body, user_id);
     let entries = |list: &str| activity.payload[list].list().iter();
     let mut events: Vec<Option<InboundEvent>> = Vec::new();
     events.extend(entries(MESSAGES).map(|entry| activity.message(entry)));
-    events
-        .extend(entries(TYPING).map(|entry| activity.signal(entry, "typing", |_| InboundKind::Typing(true))));
-    events.extend(entries(READS).map(|entry| activity.signal(entry, "read", read)));
+    events.extend(
+        entries(TYPING)
+            .map(|entry| activity.typing_or_read_event(entry, "typing", |_| InboundKind::Typing(true))),
+    );
+    events.extend(entries(READS).map(|entry| activity.typing_or_read_event(entry, "read", read)));
     if body["data"]["event_type"] == "chat.received" {
-        events.push(activity.encrypted(&body["data"]["event_uuid"]));
+        events.push(activity.encrypted_message(&body["data"]["event_uuid"]));
     }
     if events.is_empty() {
-        return vec![activity.ignored(Ignored::Notice)];
+        return vec![activity.ignored(IgnoreReason::Notice)];
     }
-    events.into_iter().map(|event| event.unwrap_or_else(|| activity.ignored(Ignored::Malformed))).collect()
+    events
+        .into_iter()
+        .map(|event| event.unwrap_or_else(|| activity.ignored(IgnoreReason::Malformed)))
+        .collect()
 }
 
 /// The body without the events and profiles of these customers; `None` if it has none of them.
-pub(super) fn without(body: &[u8], user_id: &str, customers: &[Address]) -> Option<String> {
+pub(super) fn body_without_customers(body: &[u8], user_id: &str, customers: &[Address]) -> Option<String> {
     let original = json::parse(body);
     let activity = Activity::new(&original, user_id);
     let is_listed = |id: &str| customers.iter().any(|customer| customer.value == id);
@@ -50,7 +55,7 @@ pub(super) fn without(body: &[u8], user_id: &str, customers: &[Address]) -> Opti
     let payload = body.pointer_mut(if original.pointer(PAYLOAD).is_some() { PAYLOAD } else { "" })?;
     for list in [MESSAGES, TYPING, READS] {
         if let Some(Value::Array(entries)) = payload.get_mut(list) {
-            entries.retain(|entry| !activity.customer(entry).is_some_and(|(id, _)| is_listed(&id)));
+            entries.retain(|entry| !activity.other_party(entry).is_some_and(|(id, _)| is_listed(&id)));
         }
     }
     if let Some(Value::Object(users)) = payload.get_mut("users") {
@@ -61,21 +66,22 @@ pub(super) fn without(body: &[u8], user_id: &str, customers: &[Address]) -> Opti
 
 impl<'a> Activity<'a> {
     fn new(body: &'a Value, user_id: &str) -> Self {
-        let account = body["for_user_id"].string().or_else(|| body["data"]["filter"]["user_id"].string());
+        let account =
+            body["for_user_id"].non_blank().or_else(|| body["data"]["filter"]["user_id"].non_blank());
         let payload = body.pointer(PAYLOAD).unwrap_or(body);
         Self { account: account.unwrap_or_else(|| user_id.to_owned()), payload }
     }
 
-    fn ignored(&self, why: Ignored) -> InboundEvent {
+    fn ignored(&self, why: IgnoreReason) -> InboundEvent {
         InboundEvent::ignored(&self.account, why)
     }
 
     /// The other party of an entry, and whether that party sent it.
-    fn customer(&self, entry: &Value) -> Option<(String, bool)> {
+    fn other_party(&self, entry: &Value) -> Option<(String, bool)> {
         let entry = entry.get("message_create").unwrap_or(entry);
-        let sender = entry["sender_id"].string()?;
+        let sender = entry["sender_id"].non_blank()?;
         if sender == self.account {
-            Some((entry["target"]["recipient_id"].string()?, false))
+            Some((entry["target"]["recipient_id"].non_blank()?, false))
         } else {
             Some((sender, true))
         }
@@ -90,19 +96,19 @@ impl<'a> Activity<'a> {
     ) -> InboundEvent {
         let user = &self.payload["users"][&customer];
         let user = user.get("data").unwrap_or(user);
-        let username = user["username"].string().or_else(|| user["screen_name"].string());
-        let profile = Profile { name: user["name"].string(), username, ..Profile::default() };
+        let username = user["username"].non_blank().or_else(|| user["screen_name"].non_blank());
+        let profile = Profile { name: user["name"].non_blank(), username, ..Profile::default() };
         let (account, addresses) = (self.account.clone(), vec![Address::user(customer)]);
         InboundEvent { account, addresses, provider_id, sent_at: time, profile, kind }
     }
 
     fn message(&self, entry: &Value) -> Option<InboundEvent> {
         if !entry["message_create"].is_object() {
-            return Some(self.ignored(Ignored::Notice));
+            return Some(self.ignored(IgnoreReason::Notice));
         }
-        let (customer, is_inbound) = self.customer(entry)?;
+        let (customer, is_inbound) = self.other_party(entry)?;
         let data = &entry["message_create"]["message_data"];
-        let message = content(data);
+        let message = parse_message(data);
         let is_empty = message.text.is_empty() && message.files.is_empty();
         let kind = match (is_inbound, is_empty) {
             (true, false) => InboundKind::Message(message),
@@ -112,43 +118,54 @@ impl<'a> Activity<'a> {
             (false, false) if customer != self.account => {
                 InboundKind::Echo(Echo { message, correlation: None })
             }
-            (false, _) => return Some(self.ignored(Ignored::Notice)),
+            (false, _) => return Some(self.ignored(IgnoreReason::Notice)),
         };
-        let mut event =
-            self.event(customer, entry["id"].string()?, entry["created_timestamp"].number().map(Time), kind);
+        let mut event = self.event(
+            customer,
+            entry["id"].non_blank()?,
+            entry["created_timestamp"].number().map(Time),
+            kind,
+        );
         event.profile.entry =
-            entry["initiated_via"]["tweet_id"].string().filter(|_| is_inbound).and_then(post);
+            entry["initiated_via"]["tweet_id"].non_blank().filter(|_| is_inbound).and_then(post_entry_point);
         Some(event)
     }
 
     /// A typing or read event, which has no id. Those of the account itself are ignored.
-    fn signal(&self, entry: &Value, name: &str, kind: fn(Time) -> InboundKind) -> Option<InboundEvent> {
-        let (customer, true) = self.customer(entry)? else { return Some(self.ignored(Ignored::Notice)) };
+    fn typing_or_read_event(
+        &self,
+        entry: &Value,
+        name: &str,
+        kind: fn(Time) -> InboundKind,
+    ) -> Option<InboundEvent> {
+        let (customer, true) = self.other_party(entry)? else {
+            return Some(self.ignored(IgnoreReason::Notice));
+        };
         let time = Time(entry["created_timestamp"].number()?);
         let provider_id = format!("{name}:{customer}:{}", time.0);
         Some(self.event(customer, provider_id, Some(time), kind(time)))
     }
 
     /// A message of X Chat, which only the participants' devices can decrypt.
-    fn encrypted(&self, event_id: &Value) -> Option<InboundEvent> {
+    fn encrypted_message(&self, event_id: &Value) -> Option<InboundEvent> {
         let chat = self.payload;
         if chat["conversation_id"].text().starts_with('g') {
-            return Some(self.ignored(Ignored::Group));
+            return Some(self.ignored(IgnoreReason::Group));
         }
-        let sender = chat["sender_id"].string()?;
+        let sender = chat["sender_id"].non_blank()?;
         if sender == self.account {
-            return Some(self.ignored(Ignored::Notice));
+            return Some(self.ignored(IgnoreReason::Notice));
         }
         let kind = InboundKind::Unsupported { kind: "encrypted".to_owned() };
-        let id = chat["id"].string().or_else(|| event_id.string())?;
+        let id = chat["id"].non_blank().or_else(|| event_id.non_blank())?;
         Some(self.event(sender, id, chat["created_at_msec"].number().map(Time), kind))
     }
 }
 
 /// The post whose message button the customer pressed.
-fn post(id: String) -> Option<Box<EntryPoint>> {
+fn post_entry_point(id: String) -> Option<Box<EntryPoint>> {
     let url = Some(format!("https://x.com/i/status/{id}"));
-    EntryPoint { kind: Some("post".to_owned()), id: Some(id), url, ..EntryPoint::default() }.if_any()
+    EntryPoint { kind: Some("post".to_owned()), id: Some(id), url, ..EntryPoint::default() }.non_empty()
 }
 
 fn read(time: Time) -> InboundKind {
@@ -157,17 +174,17 @@ fn read(time: Time) -> InboundKind {
 }
 
 /// Restores the text as it was typed: X escapes it, shortens its links, and appends a link to its attachment.
-fn content(data: &Value) -> InboundMessage {
+fn parse_message(data: &Value) -> InboundMessage {
     let attachment = &data["attachment"];
     let file = media(&attachment["media"]);
     let escaped = data["text"].text();
     let mut text = escaped.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
-    if let (Some(_), Some(link)) = (&file, attachment["media"]["url"].string()) {
+    if let (Some(_), Some(link)) = (&file, attachment["media"]["url"].non_blank()) {
         text = text.replace(&link, "");
     }
     let links = data["entities"]["urls"].list().iter();
     let mut links: Vec<(String, String)> =
-        links.filter_map(|link| link["url"].string().zip(link["expanded_url"].string())).collect();
+        links.filter_map(|link| link["url"].non_blank().zip(link["expanded_url"].non_blank())).collect();
     links.sort_unstable();
     links.dedup();
     // In reverse order, a link comes before any other that is its prefix.
@@ -175,7 +192,7 @@ fn content(data: &Value) -> InboundMessage {
         text = text.replace(short, expanded);
     }
     InboundMessage {
-        text: readable::lines([text, location(&attachment["location"]).unwrap_or_default()]),
+        text: readable::join_lines([text, location(&attachment["location"]).unwrap_or_default()]),
         files: file.into_iter().collect(),
         reply_to: None,
         answer: payload::decode(data["quick_reply_response"]["metadata"].text()),
@@ -187,14 +204,14 @@ fn media(media: &Value) -> Option<MediaRef> {
     let variants = media["video_info"]["variants"].list().iter();
     let videos = variants.filter(|variant| variant["content_type"] == "video/mp4");
     if let Some(best) = videos.max_by_key(|variant| variant["bitrate"].number()) {
-        let video = MediaRef::typed(best["url"].string()?, "video/mp4");
+        let video = MediaRef::from_media_type(best["url"].non_blank()?, "video/mp4");
         return Some(if media["audio_only"] == true {
             MediaRef { kind: MediaKind::Voice, ..video }
         } else {
             video
         });
     }
-    let locator = media["media_url_https"].string().or_else(|| media["media_url"].string())?;
+    let locator = media["media_url_https"].non_blank().or_else(|| media["media_url"].non_blank())?;
     Some(MediaRef { locator, kind: MediaKind::Image, ..MediaRef::default() })
 }
 

@@ -9,10 +9,11 @@ use base64::engine::general_purpose::STANDARD;
 use http::Method;
 use serde_json::json;
 
-use crate::signature::{equal, hmac_sha256};
+use crate::signature::{constant_time_eq, hmac_sha256};
 use crate::{
     Body, Capabilities, ChannelAdapter, Context, ConversationInfo, FileRule, Forward, InboundBatch,
-    InvalidSignature, Job, Outcome, Provider, RawRequest, Request, Response, Secret, Setup, Step, Unit,
+    InvalidSignature, Job, LengthUnit, Outcome, ProviderProfile, RawRequest, Request, Response, Secret,
+    Setup, Step,
 };
 
 /// The default of `api_url`.
@@ -42,12 +43,12 @@ impl ChannelAdapter for X {
         &self.user_id
     }
 
-    fn provider(&self) -> Provider {
-        Provider {
+    fn provider(&self) -> ProviderProfile {
+        ProviderProfile {
             media_hosts: &["ton.twitter.com", "ton.x.com", "*.twimg.com"],
             // X reports only reads, and not for every account.
-            receipts: false,
-            ..Provider::default()
+            has_receipts: false,
+            ..ProviderProfile::default()
         }
     }
 
@@ -57,17 +58,18 @@ impl ChannelAdapter for X {
         Setup {
             webhook_url: cx.webhook_url.clone(),
             verify_token: None,
-            fields: vec!["dm.received", "dm.sent", "dm.read", "dm.indicate_typing", "chat.received"],
+            webhook_fields: vec!["dm.received", "dm.sent", "dm.read", "dm.indicate_typing", "chat.received"],
             instructions: instructions.to_owned(),
         }
     }
 
     fn parse_webhook(&self, _: &Context, request: &RawRequest) -> Result<InboundBatch, InvalidSignature> {
         if request.method == Method::GET {
-            return self.challenge(request);
+            return self.challenge_response(request);
         }
         let given = request.header(SIGNATURE_HEADER).ok_or(InvalidSignature)?.as_bytes();
-        let matches = |secret: &Secret| equal(signature(secret.expose(), &request.body).as_bytes(), given);
+        let matches =
+            |secret: &Secret| constant_time_eq(signature(secret.expose(), &request.body).as_bytes(), given);
         if !self.consumer_secrets.iter().any(matches) {
             return Err(InvalidSignature);
         }
@@ -79,7 +81,7 @@ impl ChannelAdapter for X {
 
     fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
         let files = vec![FileRule::new(&IMAGE_TYPES, IMAGE_BYTES, TEXT_MAX)];
-        Capabilities { files, ..Capabilities::text_only(TEXT_MAX, Unit::Utf16) }
+        Capabilities { file_rules: files, ..Capabilities::text_only(TEXT_MAX, LengthUnit::Utf16) }
     }
 
     fn next_step(&self, cx: &Context, job: &Job, responses: &[Response]) -> Step {
@@ -104,7 +106,7 @@ impl X {
 
     /// Anyone can ask for the signature of a token, and it is computed like that of a webhook. Only tokens
     /// that cannot be a JSON object are signed, or the challenge would sign forged events.
-    fn challenge(&self, request: &RawRequest) -> Result<InboundBatch, InvalidSignature> {
+    fn challenge_response(&self, request: &RawRequest) -> Result<InboundBatch, InvalidSignature> {
         // A plus sign that is not percent-encoded is decoded as a space.
         let token = request.parameter("crc_token").unwrap_or_default().replace(' ', "+");
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"+/=-_.".contains(&byte);
@@ -116,8 +118,10 @@ impl X {
     }
 
     fn forwarded(&self, forward: &Forward) -> Request {
-        let mut request = forward.unchanged();
-        if let Some(body) = inbound::without(&forward.request.body, &self.user_id, &forward.served_here) {
+        let mut request = forward.unchanged_request();
+        if let Some(body) =
+            inbound::body_without_customers(&forward.request.body, &self.user_id, &forward.served_here)
+        {
             request.headers.retain(|(name, _)| name != SIGNATURE_HEADER);
             request = request.header(SIGNATURE_HEADER, signature(self.consumer_secret(), body.as_bytes()));
             request.body = Body::Bytes(body.into());

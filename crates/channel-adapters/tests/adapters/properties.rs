@@ -4,8 +4,8 @@ use holdfast_channel_adapters::messenger::Network;
 use holdfast_channel_adapters::render::text::chunks;
 use holdfast_channel_adapters::render::{payload, split};
 use holdfast_channel_adapters::{
-    Action, Address, Capabilities, ChannelAdapter, Content, ContentKind, ConversationInfo, FileCipher,
-    Forward, Item, Job, Outgoing, PartBody, Pick, Step, Unit,
+    Action, Address, Capabilities, ChannelAdapter, ChosenItem, Content, ContentKind, ConversationInfo,
+    FileCipher, Forward, Item, Job, LengthUnit, Outgoing, PartBody, Step,
 };
 use proptest::collection::vec;
 use proptest::option;
@@ -43,7 +43,7 @@ fn item() -> impl Strategy<Value = Item> {
                 title,
                 text,
                 section,
-                image,
+                image_url: image,
                 actions,
                 url: Some("https://e.example/u.png".into()),
                 ..Item::default()
@@ -71,8 +71,7 @@ fn visible(text: &str) -> String {
     text.split_whitespace().collect()
 }
 
-/// Every text of the content that the customer must see.
-fn texts(content: &Content) -> Vec<&str> {
+fn visible_texts(content: &Content) -> Vec<&str> {
     let is_choice = matches!(content.kind, ContentKind::QuickReplies | ContentKind::List | ContentKind::Time);
     let mut texts = Vec::new();
     for item in &content.items {
@@ -91,13 +90,17 @@ fn assert_within_limits(body: &PartBody, capabilities: &Capabilities) {
     let length = |text: &str| capabilities.unit.length(text);
     let label = |text: &str| capabilities.label_unit.unwrap_or(capabilities.unit).length(text);
     let (text, content) = match body {
-        PartBody::Text(text) => return assert!((1..=capabilities.text).contains(&length(text))),
-        PartBody::Image { caption, .. } => return assert!(Some(length(caption)) <= capabilities.image_urls),
+        PartBody::Text(text) => return assert!((1..=capabilities.text_max).contains(&length(text))),
+        PartBody::Image { caption, .. } => {
+            return assert!(Some(length(caption)) <= capabilities.url_image_caption_max);
+        }
         PartBody::Content { text, content } => (text, content),
         PartBody::File { .. } | PartBody::Template { .. } => panic!("the message has neither"),
     };
     let (text_limit, items, title, description) = match (content.kind, capabilities.cards) {
-        (ContentKind::Cards, Some(it)) => (it.text, it.min_cards..=it.max_cards, it.title, it.description),
+        (ContentKind::Cards, Some(it)) => {
+            (it.text_max, it.min_cards..=it.max_cards, it.title, it.description)
+        }
         (kind, _) => {
             let limits = match kind {
                 ContentKind::QuickReplies => capabilities.quick_replies,
@@ -108,9 +111,9 @@ fn assert_within_limits(body: &PartBody, capabilities: &Capabilities) {
             let it = limits.expect("a kind that the channel has");
             assert!(
                 kind == ContentKind::Link
-                    || content.items.iter().all(|it| it.id.len() <= capabilities.payload_bytes)
+                    || content.items.iter().all(|it| it.id.len() <= capabilities.payload_bytes_max)
             );
-            (it.text, it.min_items..=it.max_items, it.title, it.description)
+            (it.text_max, it.min_items..=it.max_items, it.title_max, it.description_max)
         }
     };
     assert!(length(text) <= text_limit && text.is_empty() == (text_limit == 0));
@@ -153,7 +156,7 @@ proptest! {
     fn chunks_keep_all_text_within_the_limit(
         text in words("", 60),
         limit in 4..40_usize,
-        unit in select(vec![Unit::Chars, Unit::Utf16, Unit::Bytes]),
+        unit in select(vec![LengthUnit::Chars, LengthUnit::Utf16, LengthUnit::Bytes]),
     ) {
         let pieces = chunks(&text, limit, unit);
         prop_assert_eq!(visible(&pieces.concat()), visible(&text));
@@ -163,7 +166,7 @@ proptest! {
     #[test]
     fn parts_keep_all_text_within_the_limits(message in message()) {
         let real = adapters().map(|adapter| adapter.capabilities(&context(), &ConversationInfo::default()));
-        for capabilities in real.into_iter().chain([Capabilities::text_only(160, Unit::Bytes)]) {
+        for capabilities in real.into_iter().chain([Capabilities::text_only(160, LengthUnit::Bytes)]) {
             let (mut running, mut labels) = (String::new(), String::new());
             for part in split(&message, &capabilities) {
                 assert_within_limits(&part.body, &capabilities);
@@ -171,11 +174,11 @@ proptest! {
                     running += text;
                 }
                 if let PartBody::Content { content, .. } = &part.body {
-                    labels += &texts(content).concat();
+                    labels += &visible_texts(content).concat();
                 }
             }
             let shown = visible(&(running + &labels));
-            for text in texts(message.content.as_ref().unwrap()).into_iter().chain([message.text.as_str()]) {
+            for text in visible_texts(message.content.as_ref().unwrap()).into_iter().chain([message.text.as_str()]) {
                 prop_assert!(shown.contains(&visible(text)), "{:?} is lost", text);
             }
         }
@@ -186,7 +189,7 @@ proptest! {
         for adapter in adapters() {
             for delivery in deliveries(adapter.as_ref(), &Address::user("5"), &message) {
                 let step = adapter.next_step(&context(), &Job::Send(Box::new(delivery)), &[]);
-                prop_assert!(matches!(step, Step::Request(request) if request.delivers));
+                prop_assert!(matches!(step, Step::Request(request) if request.is_delivery));
             }
         }
     }
@@ -196,7 +199,7 @@ proptest! {
         let encoded = payload::encode(question, &id, position, 64);
         let answer = payload::decode(&encoded).unwrap();
         prop_assert!(encoded.len() <= 64 && answer.question == question);
-        prop_assert!(answer.picked == [Pick::Id(id)] || answer.picked == [Pick::Position(position)]);
+        prop_assert!(answer.picked == [ChosenItem::Id(id)] || answer.picked == [ChosenItem::Position(position)]);
     }
 
     #[test]
@@ -219,9 +222,9 @@ proptest! {
         }
         for body in &bodies {
             for adapter in &adapters()[..2] {
-                let request = signed(body.as_bytes());
+                let request = meta_webhook(body.as_bytes());
                 let served_here = events(adapter.as_ref(), &request).into_iter().flat_map(|it| it.addresses).collect();
-                let job = Job::Forward(Box::new(Forward { request, upstream: API.into(), served_here }));
+                let job = Job::Forward(Box::new(Forward { request, upstream_url: API.into(), served_here }));
                 prop_assert!(matches!(adapter.next_step(&context(), &job, &[]), Step::Request(_)));
             }
         }
@@ -229,7 +232,7 @@ proptest! {
             let mut message = json!({"message_id": 1, "chat": {"id": 5, "type": "private"}});
             message.as_object_mut().unwrap().extend(item.as_object().cloned().unwrap_or_default());
             let update = json!({"update_id": 1, "message": message, "callback_query": item});
-            prop_assert_eq!(events(&telegram(), &with_secret(update.to_string().as_bytes())).len(), 1);
+            prop_assert_eq!(events(&telegram(), &telegram_webhook(update.to_string().as_bytes())).len(), 1);
         }
     }
 }

@@ -14,8 +14,14 @@ use web_push_native::p256::SecretKey;
 
 const NOW: u64 = 1_800_000_000;
 const AUTH: [u8; 16] = [9; 16];
-const NOTIFICATION: Notification<'static> =
-    Notification { session: "s1", service: "help", seq: 12, unread: 2, title: "Help", body: "Hello\nthere" };
+const NOTIFICATION: Notification<'static> = Notification {
+    session: "s1",
+    service: "help",
+    last_unread_seq: 12,
+    unread: 2,
+    title: "Help",
+    body: "Hello\nthere",
+};
 
 fn pem(der: &[u8]) -> String {
     format!("-----BEGIN PRIVATE KEY-----\n{}\n-----END PRIVATE KEY-----\n", STANDARD.encode(der))
@@ -28,7 +34,11 @@ fn ec_key() -> (String, Vec<u8>) {
 }
 
 /// The header and claims of a token whose signature is valid.
-fn verified(token: &str, algorithm: &'static dyn signature::VerificationAlgorithm, key: &[u8]) -> [Value; 2] {
+fn verified_jwt(
+    token: &str,
+    algorithm: &'static dyn signature::VerificationAlgorithm,
+    key: &[u8],
+) -> [Value; 2] {
     let decode = |text: &str| URL_SAFE_NO_PAD.decode(text).expect("base64url");
     let (signed, tag) = token.rsplit_once('.').expect("a signature");
     UnparsedPublicKey::new(algorithm, key)
@@ -42,14 +52,14 @@ fn browser_key() -> SecretKey {
     SecretKey::from_slice(&[7; 32]).expect("a scalar")
 }
 
-fn subscribe(endpoint: &str) -> Result<Subscription, push::Invalid> {
+fn subscribe(endpoint: &str) -> Result<Subscription, push::InvalidInput> {
     let hosts = ["push.example.com", "*.Notify.example.net", "127.0.0.1:8000"].map(String::from);
     let key = URL_SAFE_NO_PAD.encode(browser_key().public_key().to_sec1_bytes());
     Subscription::new(endpoint, &key, &STANDARD.encode(AUTH), &hosts)
 }
 
 fn bearer() -> Credential {
-    Credential { authorization: "Bearer t".into(), renew_at: 0 }
+    Credential { authorization: "Bearer t".into(), renew_at_secs: 0 }
 }
 
 fn header<'a>(request: &'a Request, name: &str) -> &'a str {
@@ -85,7 +95,7 @@ fn a_browser_decrypts_a_web_push_and_the_service_verifies_its_token() {
     assert_eq!(decrypted(&request), expected);
     let (token, sent_key) = header(&request, "authorization")["vapid t=".len()..].split_once(",k=").unwrap();
     assert_eq!(sent_key, key.public_key());
-    let [_, claims] = verified(token, &signature::ECDSA_P256_SHA256_FIXED, &public);
+    let [_, claims] = verified_jwt(token, &signature::ECDSA_P256_SHA256_FIXED, &public);
     let expected =
         json!({ "aud": "https://push.example.com", "sub": "mailto:ops@example.com", "exp": NOW + 43_200 });
     assert_eq!(claims, expected);
@@ -150,7 +160,7 @@ fn fcm_exchanges_a_signed_token_and_sends_strings_as_data() {
     let form: Vec<_> = form_urlencoded::parse(request.body()).collect();
     assert_eq!(form[0].1, "urn:ietf:params:oauth:grant-type:jwt-bearer");
     let [head, claims] =
-        verified(&form[1].1, &signature::RSA_PKCS1_2048_8192_SHA256, pair.public_key().as_ref());
+        verified_jwt(&form[1].1, &signature::RSA_PKCS1_2048_8192_SHA256, pair.public_key().as_ref());
     assert_eq!(head["kid"], "k1");
     let expected = json!({
         "iss": "push@example.com", "aud": "https://oauth.example.com/token", "iat": NOW, "exp": NOW + 3_600,
@@ -158,8 +168,9 @@ fn fcm_exchanges_a_signed_token_and_sends_strings_as_data() {
     });
     assert_eq!(claims, expected);
 
-    let credential = fcm::credential(200, br#"{"access_token":"ya29","expires_in":3600}"#, NOW).unwrap();
-    assert_eq!(credential.renew_at, NOW + 2_700);
+    let credential =
+        fcm::parse_credential(200, br#"{"access_token":"ya29","expires_in":3600}"#, NOW).unwrap();
+    assert_eq!(credential.renew_at_secs, NOW + 2_700);
     let request = account.request("https://fcm.example.com/", &credential, "device", &NOTIFICATION).unwrap();
     assert_eq!(request.uri(), "https://fcm.example.com/v1/projects/shop/messages:send");
     assert_eq!(header(&request, "authorization"), "Bearer ya29");
@@ -167,8 +178,11 @@ fn fcm_exchanges_a_signed_token_and_sends_strings_as_data() {
     assert_eq!(message["token"], "device");
     assert_eq!(message["notification"], json!({ "title": "Help", "body": "Hello there" }));
     assert_eq!(message["data"], json!({ "session": "s1", "service": "help", "seq": "12", "unread": "2" }));
-    assert_eq!(fcm::credential(400, br#"{"error":"invalid_grant"}"#, NOW).err(), Some(Outcome::Unauthorized));
-    assert_eq!(fcm::credential(503, b"", NOW).err(), Some(Outcome::Retry));
+    assert_eq!(
+        fcm::parse_credential(400, br#"{"error":"invalid_grant"}"#, NOW).err(),
+        Some(Outcome::Unauthorized)
+    );
+    assert_eq!(fcm::parse_credential(503, b"", NOW).err(), Some(Outcome::Retry));
 }
 
 #[test]
@@ -186,7 +200,7 @@ fn apns_gets_an_alert_with_a_provider_token() {
     let headers = ["apns-topic", "apns-push-type", "apns-collapse-id"].map(|name| header(&request, name));
     assert_eq!(headers, ["com.example.shop", "alert", "s1"]);
     let token = &header(&request, "authorization")["bearer ".len()..];
-    let [head, claims] = verified(token, &signature::ECDSA_P256_SHA256_FIXED, &public);
+    let [head, claims] = verified_jwt(token, &signature::ECDSA_P256_SHA256_FIXED, &public);
     assert_eq!((&head["kid"], claims), (&json!("KEY"), json!({ "iss": "TEAM", "iat": NOW })));
     let payload = body(&request);
     assert_eq!(payload["aps"]["alert"], json!({ "title": "Help", "body": "Hello there" }));
@@ -204,18 +218,18 @@ fn a_custom_gateway_gets_the_gms_form() {
 
 #[test]
 fn only_an_unregistered_device_is_gone() {
-    use Outcome::{Expired, Gone, Rejected, Retry, Sent, Unauthorized};
+    use Outcome::{CredentialExpired, DeviceGone, Rejected, Retry, Sent, Unauthorized};
     let statuses = [201, 400, 403, 404, 410, 413, 429, 503];
     assert_eq!(
         statuses.map(web::classify),
-        [Sent, Rejected, Unauthorized, Gone, Gone, Rejected, Retry, Retry]
+        [Sent, Rejected, Unauthorized, DeviceGone, DeviceGone, Rejected, Retry, Retry]
     );
-    assert_eq!([200, 404, 410, 500].map(custom::classify), [Sent, Rejected, Gone, Retry]);
+    assert_eq!([200, 404, 410, 500].map(custom::classify), [Sent, Rejected, DeviceGone, Retry]);
     for (status, code, outcome) in [
-        (404, Some("UNREGISTERED"), Gone),
+        (404, Some("UNREGISTERED"), DeviceGone),
         (404, None, Rejected),
         (400, Some("INVALID_ARGUMENT"), Rejected),
-        (401, None, Expired),
+        (401, None, CredentialExpired),
         (401, Some("THIRD_PARTY_AUTH_ERROR"), Rejected),
         (403, Some("SENDER_ID_MISMATCH"), Rejected),
         (403, None, Unauthorized),
@@ -225,9 +239,9 @@ fn only_an_unregistered_device_is_gone() {
         assert_eq!(fcm::classify(status, error.to_string().as_bytes()), outcome, "{status} {code:?}");
     }
     for (status, reason, outcome) in [
-        (410, "Unregistered", Gone),
+        (410, "Unregistered", DeviceGone),
         (400, "BadDeviceToken", Rejected),
-        (403, "ExpiredProviderToken", Expired),
+        (403, "ExpiredProviderToken", CredentialExpired),
         (403, "InvalidProviderToken", Unauthorized),
         (429, "TooManyRequests", Retry),
     ] {

@@ -3,11 +3,11 @@
 
 use std::path::PathBuf;
 
-use holdfast_channel_adapters::{Ignored, InboundEvent, InboundKind};
+use holdfast_channel_adapters::{IgnoreReason, InboundEvent, InboundKind};
 use serde_json::Value;
 
 /// Parses every file of one kind, prints its events and checks what must hold for all of them.
-pub fn each_sample(kind: &str, mut parse: impl FnMut(&str, &[u8]) -> Vec<InboundEvent>) {
+pub fn check_samples(kind: &str, mut parse: impl FnMut(&str, &[u8]) -> Vec<InboundEvent>) {
     let Some(root) = std::env::var_os("HOLDFAST_CHANNEL_SAMPLES") else {
         eprintln!("SKIPPED: the {kind} samples, because HOLDFAST_CHANNEL_SAMPLES is not set");
         return;
@@ -22,8 +22,8 @@ pub fn each_sample(kind: &str, mut parse: impl FnMut(&str, &[u8]) -> Vec<Inbound
         let events = parse(&name, &std::fs::read(&file).expect("a readable file"));
         assert!(!events.is_empty(), "{name} has no events");
         for event in events {
-            println!("{kind}/{name}: {}", compact(&event));
-            assert!(event.kind != InboundKind::Ignored(Ignored::Malformed), "{name} cannot be read");
+            println!("{kind}/{name}: {}", compact_json(&event));
+            assert!(event.kind != InboundKind::Ignored(IgnoreReason::Malformed), "{name} cannot be read");
             let is_complete = !event.addresses.is_empty() && !event.provider_id.is_empty();
             assert!(is_complete || matches!(event.kind, InboundKind::Ignored(_)), "{name} lacks an id");
         }
@@ -31,7 +31,7 @@ pub fn each_sample(kind: &str, mut parse: impl FnMut(&str, &[u8]) -> Vec<Inbound
 }
 
 /// A value as JSON without its absent and empty fields.
-pub fn compact(value: &impl serde::Serialize) -> Value {
+pub fn compact_json(value: &impl serde::Serialize) -> Value {
     fn strip(value: Value) -> Value {
         let is_empty = |it: &Value| it.is_null() || it == "" || it.as_array().is_some_and(Vec::is_empty);
         match value {

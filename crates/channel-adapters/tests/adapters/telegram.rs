@@ -9,7 +9,7 @@ use holdfast_channel_adapters::{
 use serde_json::{Value, json};
 
 use crate::meta::fixtures::*;
-use crate::samples::{compact, each_sample};
+use crate::samples::{check_samples, compact_json};
 
 fn update(name: &str, mut body: Value) -> InboundEvent {
     let defaults = json!({"message_id": 8, "date": 1_750_000_000, "chat": {"id": 5, "type": "private"},
@@ -17,7 +17,7 @@ fn update(name: &str, mut body: Value) -> InboundEvent {
     for (key, value) in defaults.as_object().expect("an object") {
         body.as_object_mut().expect("an object").entry(key).or_insert(value.clone());
     }
-    only(events(&telegram(), &with_secret(json!({"update_id": 1, name: body}).to_string().as_bytes())))
+    only(events(&telegram(), &telegram_webhook(json!({"update_id": 1, name: body}).to_string().as_bytes())))
 }
 
 fn chat() -> Address {
@@ -32,8 +32,7 @@ fn error(code: u16, description: &str) -> Response {
     response(code, &json!({"ok": false, "error_code": code, "description": description}))
 }
 
-/// The method and parameters of a call.
-fn call(request: &Request) -> (&str, Value) {
+fn method_and_params(request: &Request) -> (&str, Value) {
     let method = request.url.strip_prefix(&format!("{API}/bot300:key/")).expect("the bot's URL");
     println!("oracle {}", json!({"method": method, "body": body(request)}));
     (method, body(request))
@@ -62,7 +61,7 @@ fn message_ids_include_the_chat() {
         "sent_at": 1_750_000_000_000_u64, "profile": {"name": "A B", "username": "ab", "locale": "pt-br"},
         "kind": {"message": {"text": "hi", "reply_to": "5:3"}},
     });
-    assert_eq!(compact(&event), expected);
+    assert_eq!(compact_json(&event), expected);
 }
 
 #[test]
@@ -110,7 +109,7 @@ fn content_becomes_files_or_text() {
             json!({"text": "a b (https://example.com)\n1. c\nd | e"}),
         ),
     ] {
-        assert_eq!(compact(&update("message", body).kind), json!({"message": message}));
+        assert_eq!(compact_json(&update("message", body).kind), json!({"message": message}));
     }
 }
 
@@ -147,7 +146,7 @@ fn other_updates_are_read_or_ignored() {
         ("channel_post", json!({"text": "hi"}), ignored("group")),
     ] {
         let event = update(name, body);
-        assert_eq!(compact(&event.kind), kind);
+        assert_eq!(compact_json(&event.kind), kind);
         assert_ne!(event.provider_id, "5:8");
     }
 }
@@ -155,8 +154,8 @@ fn other_updates_are_read_or_ignored() {
 #[test]
 fn a_tap_is_answered_in_the_response_and_names_its_button() {
     let question = content(ContentKind::QuickReplies, "Pick", items(&["Yes", &"Long".repeat(16)]));
-    let request = first_request(&telegram(), &send(&telegram(), &chat(), &question));
-    let markup = call(&request).1["reply_markup"].clone();
+    let request = first_request(&telegram(), &send_job(&telegram(), &chat(), &question));
+    let markup = method_and_params(&request).1["reply_markup"].clone();
     for (row, title, pick) in
         [(0, "Yes".to_owned(), json!({"id": "yes"})), (1, "Long".repeat(16), json!({"position": 1}))]
     {
@@ -164,36 +163,36 @@ fn a_tap_is_answered_in_the_response_and_names_its_button() {
         let data = &markup["inline_keyboard"][row][0]["callback_data"];
         let update = json!({"update_id": 1, "callback_query": {"id": "77", "from": {"id": 5}, "message": message, "data": data}});
         let batch =
-            telegram().parse_webhook(&context(), &with_secret(update.to_string().as_bytes())).unwrap();
+            telegram().parse_webhook(&context(), &telegram_webhook(update.to_string().as_bytes())).unwrap();
         assert_eq!(
             batch.response.json(),
             json!({"method": "answerCallbackQuery", "callback_query_id": "77"})
         );
         println!("oracle {}", json!({"method": "answerCallbackQuery", "body": batch.response.json()}));
         let expected = json!({"text": title, "reply_to": "5:3", "answer": {"question": 7, "picked": [pick]}});
-        assert_eq!(compact(&only(batch.events).kind), json!({"message": expected}));
+        assert_eq!(compact_json(&only(batch.events).kind), json!({"message": expected}));
     }
 }
 
 #[test]
 fn text_links_and_typing_are_sent() {
-    let job = send(&telegram(), &chat(), &Outgoing { reply_to: Some("5:3".into()), ..text("*hi*") });
+    let job = send_job(&telegram(), &chat(), &Outgoing { reply_to: Some("5:3".into()), ..text("*hi*") });
     let (requests, step) = run(&telegram(), &job, &[ok(&json!({"message_id": 9}))]);
     let quote = json!({"message_id": 3, "allow_sending_without_reply": true});
     assert_eq!(
-        call(&requests[0]),
+        method_and_params(&requests[0]),
         ("sendMessage", json!({"chat_id": 5, "text": "*hi*", "reply_parameters": quote}))
     );
     assert_eq!(step, Step::sent(Some("5:9".into())));
 
-    let request = first_request(&telegram(), &send(&telegram(), &chat(), &link()));
+    let request = first_request(&telegram(), &send_job(&telegram(), &chat(), &link()));
     assert_eq!(
-        call(&request).1["reply_markup"]["inline_keyboard"],
+        method_and_params(&request).1["reply_markup"]["inline_keyboard"],
         json!([[{"text": "View", "url": "https://example.com/o"}]])
     );
     let typing = Job::Typing { to: chat(), on: true, conversation: ConversationInfo::default() };
     assert_eq!(
-        call(&first_request(&telegram(), &typing)),
+        method_and_params(&first_request(&telegram(), &typing)),
         ("sendChatAction", json!({"chat_id": 5, "action": "typing"}))
     );
 }
@@ -207,13 +206,14 @@ fn files_use_the_method_for_their_type() {
         ("audio/ogg", 9, "sendVoice", "voice"),
         ("audio/mpeg", 9, "sendAudio", "audio"),
     ] {
-        let request = first_request(&telegram(), &send(&telegram(), &chat(), &file("f", mime, size, "Look")));
-        assert!(request.url.ends_with(method) && request.delivers);
-        assert!(multipart(&request).contains(&format!("name=\"{field}\"; filename=\"f\"")));
+        let request =
+            first_request(&telegram(), &send_job(&telegram(), &chat(), &file("f", mime, size, "Look")));
+        assert!(request.url.ends_with(method) && request.is_delivery);
+        assert!(multipart_text(&request).contains(&format!("name=\"{field}\"; filename=\"f\"")));
         let content_type = "multipart/form-data; boundary=B";
         println!(
             "oracle {}",
-            json!({"method": method, "multipart": multipart(&request), "type": content_type})
+            json!({"method": method, "multipart": multipart_text(&request), "type": content_type})
         );
     }
 }
@@ -222,21 +222,21 @@ fn files_use_the_method_for_their_type() {
 fn a_rejected_photo_is_sent_in_a_plain_form() {
     let responses = [error(400, "Bad Request: PHOTO_INVALID_DIMENSIONS"), ok(&json!({"message_id": 9}))];
     let (requests, step) =
-        run(&telegram(), &send(&telegram(), &chat(), &file("f", "image/png", 9, "")), &responses);
+        run(&telegram(), &send_job(&telegram(), &chat(), &file("f", "image/png", 9, "")), &responses);
     assert!(requests[1].url.ends_with("sendDocument"));
     assert_eq!(step, Step::sent(Some("5:9".into())));
 
-    let image = deliveries(&telegram(), &chat(), &cards(true)).remove(1);
+    let image = deliveries(&telegram(), &chat(), &two_cards(true)).remove(1);
     let (requests, _) = run(&telegram(), &Job::Send(Box::new(image)), &responses);
-    assert_eq!(call(&requests[0]).1["photo"], "https://example.com/Basic.png");
-    assert!(call(&requests[1]).1["text"].as_str().unwrap().ends_with("Basic.png"));
+    assert_eq!(method_and_params(&requests[0]).1["photo"], "https://example.com/Basic.png");
+    assert!(method_and_params(&requests[1]).1["text"].as_str().unwrap().ends_with("Basic.png"));
 }
 
 #[test]
 fn a_download_looks_up_its_path_first() {
     let job = Job::Download(MediaRef { locator: "v".into(), ..MediaRef::default() });
     let (requests, step) = run(&telegram(), &job, &[ok(&json!({"file_path": "voice/file_1.oga"}))]);
-    assert_eq!(call(&requests[0]), ("getFile", json!({"file_id": "v"})));
+    assert_eq!(method_and_params(&requests[0]), ("getFile", json!({"file_id": "v"})));
     let Step::Download(download) = step else { panic!("no download") };
     assert_eq!(download.request.url, format!("{API}/file/bot300:key/voice/file_1.oga"));
     assert_eq!(download.name.as_deref(), Some("file_1.oga"));
@@ -245,7 +245,7 @@ fn a_download_looks_up_its_path_first() {
 
 #[test]
 fn errors_are_classified() {
-    let job = send(&telegram(), &chat(), &text("hi"));
+    let job = send_job(&telegram(), &chat(), &text("hi"));
     let reason = |response| failure(run(&telegram(), &job, &[response]).1).1;
     for (code, description, class) in [
         (401, "Unauthorized", ErrorClass::AuthExpired),
@@ -265,7 +265,7 @@ fn errors_are_classified() {
 #[test]
 fn the_check_passes_once_the_webhook_is_registered() {
     let request = first_request(&telegram(), &Job::Register);
-    let (method, registered) = call(&request);
+    let (method, registered) = method_and_params(&request);
     assert_eq!(
         (method, registered["secret_token"].as_str()),
         ("setWebhook", telegram().setup(&context()).verify_token.as_deref())
@@ -290,5 +290,5 @@ fn the_check_passes_once_the_webhook_is_registered() {
 
 #[test]
 fn samples() {
-    each_sample("telegram", |_, body| events(&telegram(), &with_secret(body)));
+    check_samples("telegram", |_, body| events(&telegram(), &telegram_webhook(body)));
 }

@@ -3,32 +3,32 @@
 use serde_json::{Map, Value};
 use toml_edit::{Array, InlineTable, RawString};
 
-use crate::schema::Node;
-use crate::values::{self, child_path, of_value, pair_elements, write, write_key};
+use crate::schema::SchemaNode;
+use crate::values::{self, child_path, pair_elements, to_toml, value_to_json, write_key};
 
 /// The text of `new`, in the layout of `old`.
-pub fn rewrite(old: &toml_edit::Value, new: &Value, node: Node) -> String {
+pub fn rewrite(old: &toml_edit::Value, new: &Value, node: SchemaNode) -> String {
     match (old, new) {
-        _ if of_value(old) == *new => old.clone().decorated("", "").to_string(),
+        _ if value_to_json(old) == *new => old.clone().decorated("", "").to_string(),
         (toml_edit::Value::Array(old), Value::Array(new)) if !old.is_empty() || has_lines(old.trailing()) => {
             rewrite_array(old, new, node)
         }
         (toml_edit::Value::InlineTable(old), Value::Object(_)) => rewrite_table(old, new, node),
-        _ => write(new, node),
+        _ => to_toml(new, node),
     }
 }
 
-fn rewrite_array(old: &Array, new: &[Value], node: Node) -> String {
+fn rewrite_array(old: &Array, new: &[Value], node: SchemaNode) -> String {
     let elements: Vec<_> = old.iter().collect();
     let around = elements.iter().map(|value| (value.decor().prefix(), value.decor().suffix()));
-    let pairs = pair_elements(&elements.iter().copied().map(of_value).collect::<Vec<_>>(), new);
+    let pairs = pair_elements(&elements.iter().copied().map(value_to_json).collect::<Vec<_>>(), new);
     let texts = pairs.into_iter().zip(new).map(|(index, value)| {
-        (index, index.map_or_else(|| write(value, node), |index| rewrite(elements[index], value, node)))
+        (index, index.map_or_else(|| to_toml(value, node), |index| rewrite(elements[index], value, node)))
     });
-    Layout::new(around, old.trailing()).write(("[", "", "]"), texts.collect())
+    Layout::new(around, old.trailing()).write("[", "", "]", texts.collect())
 }
 
-fn rewrite_table(old: &InlineTable, new: &Value, node: Node) -> String {
+fn rewrite_table(old: &InlineTable, new: &Value, node: SchemaNode) -> String {
     let pairs = old.get_values();
     let paths: Vec<Vec<String>> =
         pairs.iter().map(|(keys, _)| keys.iter().map(|key| key.get().to_owned()).collect()).collect();
@@ -42,30 +42,30 @@ fn rewrite_table(old: &InlineTable, new: &Value, node: Node) -> String {
     sorted.sort();
     let mut added = Vec::new();
     if let Some(table) = new.as_object() {
-        find_added(&sorted, (&[], node), table, &mut added);
+        collect_added(&sorted, (&[], node), table, &mut added);
     }
     texts.extend(added.into_iter().map(|text| (None, text)));
     let around = pairs
         .iter()
         .map(|(keys, value)| (keys.last().and_then(|key| key.leaf_decor().prefix()), value.decor().suffix()));
-    Layout::new(around, old.trailing()).write(("{", " ", "}"), texts)
+    Layout::new(around, old.trailing()).write("{", " ", "}", texts)
 }
 
 /// Writes the values of `table` that none of the sorted paths `old` covers.
-fn find_added(
+fn collect_added(
     old: &[Vec<String>],
-    at: (&[String], Node),
+    at: (&[String], SchemaNode),
     table: &Map<String, Value>,
     added: &mut Vec<String>,
 ) {
-    for (key, value) in at.1.ordered(table) {
+    for (key, value) in at.1.ordered_keys(table) {
         let path = child_path(at.0, key);
         let node = at.1.child(key);
         let Err(next) = old.binary_search(&path) else { continue };
         let is_dotted = old.get(next).is_some_and(|old| old.starts_with(&path));
         match value.as_object().filter(|table| is_dotted && !table.is_empty()) {
-            Some(table) => find_added(old, (&path, node), table, added),
-            None => added.push(format!("{} = {}", write_key(&path), write(value, node))),
+            Some(table) => collect_added(old, (&path, node), table, added),
+            None => added.push(format!("{} = {}", write_key(&path), to_toml(value, node))),
         }
     }
 }
@@ -92,30 +92,32 @@ impl Layout {
     }
 
     /// The part of a space that ends the previous line, and the rest.
-    fn parts(&self, index: usize) -> Option<(&str, &str)> {
+    fn split_space(&self, index: usize) -> Option<(&str, &str)> {
         self.0.get(index)?.split_once('\n')
     }
 
     /// `elements` have the index of the old element whose comments they keep.
     fn write(
         &self,
-        (open, padding, close): (&str, &str, &str),
+        open: &str,
+        padding: &str,
+        close: &str,
         elements: Vec<(Option<usize>, String)>,
     ) -> String {
         let last = self.0.len() - 1;
-        if (0..=last).all(|index| self.parts(index).is_none()) {
+        if (0..=last).all(|index| self.split_space(index).is_none()) {
             let texts: Vec<_> = elements.into_iter().map(|(_, text)| text).collect();
             let padding = if texts.is_empty() { "" } else { padding };
             return [open, padding, &texts.join(", "), padding, close].concat();
         }
-        let first_line = (0..last).find_map(|index| self.parts(index));
+        let first_line = (0..last).find_map(|index| self.split_space(index));
         let indent = first_line.and_then(|(_, rest)| rest.rsplit('\n').next()).unwrap_or("  ");
-        let comment = |index: usize| self.parts(index).map_or("", |(comment, _)| comment);
+        let comment = |index: usize| self.split_space(index).map_or("", |(comment, _)| comment);
         let mut text = [open, comment(0), "\n"].concat();
         for (index, element) in elements {
-            let above = index.and_then(|index| self.parts(index)).map_or(indent, |(_, rest)| rest);
+            let above = index.and_then(|index| self.split_space(index)).map_or(indent, |(_, rest)| rest);
             text.extend([above, &element, ",", index.map_or("", |index| comment(index + 1)), "\n"]);
         }
-        text + self.parts(last).map_or("", |(_, rest)| rest) + close
+        text + self.split_space(last).map_or("", |(_, rest)| rest) + close
     }
 }

@@ -10,9 +10,9 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value};
 
-use self::split::{Block, Statement, split};
-use crate::schema::{Node, is_entry};
-use crate::values::{child_path, pair_elements, write, write_key};
+use self::split::{Block, Statement, split_blocks};
+use crate::schema::{SchemaNode, is_entry};
+use crate::values::{child_path, pair_elements, to_toml, write_key};
 
 /// The order in the text: the position of an original element, then the order of those added after it.
 type Rank = (usize, usize);
@@ -23,10 +23,9 @@ type Path = Vec<String>;
 #[derive(Default)]
 pub struct Document {
     blocks: Vec<Block>,
-    /// The comments after the last block.
-    end: String,
+    trailing_comments: String,
     /// The blocks of each path. Only an array of tables has several.
-    headers: BTreeMap<Path, Vec<usize>>,
+    blocks_by_path: BTreeMap<Path, Vec<usize>>,
     /// The block and position of the statement for each path.
     statements: BTreeMap<Path, (usize, usize)>,
     /// The position of each section's last block.
@@ -34,8 +33,10 @@ pub struct Document {
     additions: usize,
 }
 
-/// The entries whose paths start with `prefix`.
-fn below<'a, T>(map: &'a BTreeMap<Path, T>, prefix: &'a [String]) -> impl Iterator<Item = (&'a Path, &'a T)> {
+fn entries_below<'a, T>(
+    map: &'a BTreeMap<Path, T>,
+    prefix: &'a [String],
+) -> impl Iterator<Item = (&'a Path, &'a T)> {
     map.range(prefix.to_vec()..).take_while(move |(path, _)| path.starts_with(prefix))
 }
 
@@ -43,8 +44,8 @@ impl Document {
     /// `text` must be valid TOML.
     pub fn parse(text: &str) -> Self {
         let is_complete = text.is_empty() || text.ends_with('\n');
-        let (blocks, end) = if is_complete { split(text) } else { split(&format!("{text}\n")) };
-        Self { end, ..Self::of(blocks) }
+        let (blocks, end) = if is_complete { split_blocks(text) } else { split_blocks(&format!("{text}\n")) };
+        Self { trailing_comments: end, ..Self::of(blocks) }
     }
 
     fn of(blocks: Vec<Block>) -> Self {
@@ -57,7 +58,7 @@ impl Document {
 
     fn push(&mut self, block: Block) -> usize {
         let id = self.blocks.len();
-        self.headers.entry(block.path.clone()).or_default().push(id);
+        self.blocks_by_path.entry(block.path.clone()).or_default().push(id);
         for (position, statement) in block.statements.iter().enumerate() {
             if !statement.key.is_empty() {
                 self.statements.insert([&block.path[..], &statement.key[..]].concat(), (id, position));
@@ -77,29 +78,30 @@ impl Document {
     }
 
     /// The text with all changes.
-    pub fn write(mut self) -> String {
+    pub fn into_text(mut self) -> String {
         self.blocks.sort_by_key(|block| block.rank);
         let mut text = String::new();
         for block in &self.blocks {
-            text.push_str(if text.is_empty() && block.rank.1 > 0 { "" } else { &block.gap });
+            text.push_str(if text.is_empty() && block.rank.1 > 0 { "" } else { &block.gap_above });
             block.write(&mut text);
         }
-        text + &self.end
+        text + &self.trailing_comments
     }
 
     /// The text of the tables at and below a path, if it has a header of its own.
-    pub fn tables(&self, path: &[String]) -> Option<String> {
-        self.headers.get(path)?;
+    pub fn tables_text(&self, path: &[String]) -> Option<String> {
+        self.blocks_by_path.get(path)?;
         let mut text = String::new();
         for id in self.blocks_below(path) {
-            text.push_str(if text.is_empty() { "" } else { &self.blocks[id].gap });
+            text.push_str(if text.is_empty() { "" } else { &self.blocks[id].gap_above });
             self.blocks[id].write(&mut text);
         }
         Some(text)
     }
 
     fn blocks_below(&self, path: &[String]) -> Vec<usize> {
-        let mut ids: Vec<usize> = below(&self.headers, path).flat_map(|(_, ids)| ids).copied().collect();
+        let mut ids: Vec<usize> =
+            entries_below(&self.blocks_by_path, path).flat_map(|(_, ids)| ids).copied().collect();
         ids.sort_by_key(|id| self.blocks[*id].rank);
         ids
     }
@@ -111,10 +113,10 @@ impl Document {
             return false;
         }
         let first = self.blocks_below(path).first().map(|id| &mut self.blocks[*id]);
-        let place = first.map(|block| (block.rank, std::mem::take(&mut block.gap)));
+        let place = first.map(|block| (block.rank, std::mem::take(&mut block.gap_above)));
         self.remove(path);
         let (rank, gap) = place.unwrap_or_else(|| (self.rank_after(self.section_end(path)), "\n".to_owned()));
-        self.push(Block { rank, gap, path: path.to_vec(), header: text, ..Block::default() });
+        self.push(Block { rank, gap_above: gap, path: path.to_vec(), header: text, ..Block::default() });
         true
     }
 
@@ -125,8 +127,8 @@ impl Document {
         }
         if let Some(&(block, position)) = self.statements.get(path) {
             let text = &mut self.blocks[block].statements[position].value;
-            let node = Node::at(path);
-            *text = text.parse().map_or_else(|_| write(new, node), |old| inline::rewrite(&old, new, node));
+            let node = SchemaNode::at(path);
+            *text = text.parse().map_or_else(|_| to_toml(new, node), |old| inline::rewrite(&old, new, node));
             return;
         }
         match (old, new) {
@@ -142,7 +144,7 @@ impl Document {
     }
 
     fn assign_keys(&mut self, path: &[String], old: &Map<String, Value>, new: &Map<String, Value>) {
-        for (key, value) in Node::at(path).ordered(new) {
+        for (key, value) in SchemaNode::at(path).ordered_keys(new) {
             match old.get(key) {
                 Some(old) if old == value => {}
                 Some(old) => self.assign(&child_path(path, key), old, value),
@@ -154,7 +156,7 @@ impl Document {
         }
         // A table without a header would vanish with its last key.
         let is_named_section = path.len() == 1 && !is_entry(path);
-        if new.is_empty() && !is_named_section && !self.headers.contains_key(path) {
+        if new.is_empty() && !is_named_section && !self.blocks_by_path.contains_key(path) {
             self.insert(path, &Value::Object(Map::new()));
         }
     }
@@ -168,8 +170,8 @@ impl Document {
     /// those that blank lines set apart from it.
     pub fn assign_steps(&mut self, path: &[String], steps: (&[Value], &[Value]), pairs: Vec<Option<usize>>) {
         let mut orphaned = String::new();
-        for (index, id) in self.headers.get(path).into_iter().flatten().enumerate() {
-            let gap = &mut self.blocks[*id].gap;
+        for (index, id) in self.blocks_by_path.get(path).into_iter().flatten().enumerate() {
+            let gap = &mut self.blocks[*id].gap_above;
             if pairs.contains(&Some(index)) {
                 // The first step has no blank line above it, and may be moved.
                 let blank = if index == 0 && gap.is_empty() { "\n" } else { "" };
@@ -178,10 +180,10 @@ impl Document {
                 orphaned.extend([gap.trim_end(), "\n"]);
             }
         }
-        self.end.insert_str(0, &orphaned);
+        self.trailing_comments.insert_str(0, &orphaned);
         self.assign_paired(path, steps, pairs);
         if let Some(&first) = self.blocks_below(path).first() {
-            let gap = std::mem::take(&mut self.blocks[first].gap);
+            let gap = std::mem::take(&mut self.blocks[first].gap_above);
             self.blocks[first].header.insert_str(0, gap.trim_start());
         }
     }
@@ -224,11 +226,12 @@ impl Document {
             self.blocks[id].rank = block.rank;
             block
         };
-        let ids: Vec<usize> = below(&self.headers, path).flat_map(|(_, ids)| ids).copied().collect();
+        let ids: Vec<usize> =
+            entries_below(&self.blocks_by_path, path).flat_map(|(_, ids)| ids).copied().collect();
         let mut blocks: Vec<Block> = ids.into_iter().map(take).collect();
         blocks.sort_by_key(|block| block.rank);
         for block in &blocks {
-            self.headers.remove(&block.path);
+            self.blocks_by_path.remove(&block.path);
             for statement in &block.statements {
                 self.statements.remove(&[&block.path[..], &statement.key[..]].concat());
             }
@@ -238,23 +241,28 @@ impl Document {
 
     /// Removes a table with its comments, or a statement without the comments above it.
     fn remove(&mut self, path: &[String]) {
-        for Block { rank, gap, .. } in self.take_blocks(path) {
+        for Block { rank, gap_above: gap, .. } in self.take_blocks(path) {
             if gap.contains('#') {
-                self.blocks.push(Block { rank, gap: format!("{}\n", gap.trim_end()), ..Block::default() });
+                self.blocks.push(Block {
+                    rank,
+                    gap_above: format!("{}\n", gap.trim_end()),
+                    ..Block::default()
+                });
             }
         }
-        let found: Vec<_> = below(&self.statements, path).map(|(path, at)| (path.clone(), *at)).collect();
+        let found: Vec<_> =
+            entries_below(&self.statements, path).map(|(path, at)| (path.clone(), *at)).collect();
         for (path, (block, position)) in found {
             self.statements.remove(&path);
             let statement = &mut self.blocks[block].statements[position];
-            let lead = std::mem::take(&mut statement.lead);
-            *statement = Statement { rank: statement.rank, lead, ..Statement::default() };
+            let lead = std::mem::take(&mut statement.lines_above);
+            *statement = Statement { rank: statement.rank, lines_above: lead, ..Statement::default() };
         }
     }
 
     /// Adds a value at a path that has none, and is not inside an inline table.
     pub fn insert(&mut self, path: &[String], value: &Value) {
-        let node = Node::at(path);
+        let node = SchemaNode::at(path);
         match value {
             Value::Array(steps) if is_entry(path) && !steps.is_empty() => self.assign_items(path, &[], steps),
             Value::Object(table)
@@ -263,11 +271,11 @@ impl Document {
                 if is_entry(path) {
                     self.add_header(path, self.section_end(path));
                 }
-                for (key, value) in node.ordered(table) {
+                for (key, value) in node.ordered_keys(table) {
                     self.insert(&child_path(path, key), value);
                 }
             }
-            _ => self.add_statement(path, write(value, node)),
+            _ => self.add_statement(path, to_toml(value, node)),
         }
     }
 
@@ -284,11 +292,12 @@ impl Document {
     /// new header if other headers imply its table, which dotted keys must not extend.
     fn add_statement(&mut self, path: &[String], value: String) {
         let prefixes = || (0..path.len()).rev().map(|length| &path[..length]);
-        let nearest = prefixes().find_map(|prefix| self.headers.get(prefix)?.last().copied()).unwrap_or(0);
+        let nearest =
+            prefixes().find_map(|prefix| self.blocks_by_path.get(prefix)?.last().copied()).unwrap_or(0);
         let depth = self.blocks[nearest].path.len();
         let mut relative = (nearest, None);
         for prefix in prefixes().take_while(|prefix| prefix.len() > depth) {
-            let dotted = below(&self.statements, prefix).filter(|(_, (block, _))| *block == nearest);
+            let dotted = entries_below(&self.statements, prefix).filter(|(_, (block, _))| *block == nearest);
             let last = dotted.map(|(_, (_, at))| self.blocks[nearest].statements[*at].rank.0).max();
             if last.is_some() {
                 relative.1 = last;
@@ -300,19 +309,29 @@ impl Document {
             }
         }
         let (id, after) = relative;
-        let last = self.blocks[id].statements.iter().rev().find(|statement| !statement.head.is_empty());
-        let indent = last.map_or("", |last| &last.head[..last.head.len() - last.head.trim_start().len()]);
+        let last =
+            self.blocks[id].statements.iter().rev().find(|statement| !statement.before_value.is_empty());
+        let indent = last.map_or("", |last| {
+            &last.before_value[..last.before_value.len() - last.before_value.trim_start().len()]
+        });
         let key = path[self.blocks[id].path.len()..].to_vec();
         let head = format!("{indent}{} = ", write_key(&key));
         let rank = self.rank_after(after.unwrap_or(usize::MAX));
         let statements = &mut self.blocks[id].statements;
         self.statements.insert(path.to_vec(), (id, statements.len()));
-        statements.push(Statement { rank, key, head, value, tail: "\n".to_owned(), ..Statement::default() });
+        statements.push(Statement {
+            rank,
+            key,
+            before_value: head,
+            value,
+            after_value: "\n".to_owned(),
+            ..Statement::default()
+        });
     }
 }
 
 fn header(path: &[String], is_item: bool) -> Block {
     let key = write_key(path);
     let header = if is_item { format!("[[{key}]]\n") } else { format!("[{key}]\n") };
-    Block { path: path.to_vec(), gap: "\n".to_owned(), header, ..Block::default() }
+    Block { path: path.to_vec(), gap_above: "\n".to_owned(), header, ..Block::default() }
 }

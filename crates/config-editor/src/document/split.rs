@@ -12,12 +12,11 @@ pub struct Block {
     pub rank: Rank,
     pub path: Vec<String>,
     /// Blank lines above it, and comments that blank lines separate from any table.
-    pub gap: String,
+    pub gap_above: String,
     /// The header's line, with the comments directly above it.
     pub header: String,
     pub statements: Vec<Statement>,
-    /// The comments directly below its last line.
-    pub trail: String,
+    pub comments_below: String,
 }
 
 /// `key = value`. Only `lead` remains of a removed one.
@@ -27,12 +26,10 @@ pub struct Statement {
     /// Relative to the block.
     pub key: Vec<String>,
     /// Comments and blank lines above it.
-    pub lead: String,
-    /// From the start of the line to the value.
-    pub head: String,
+    pub lines_above: String,
+    pub before_value: String,
     pub value: String,
-    /// The rest of the line.
-    pub tail: String,
+    pub after_value: String,
 }
 
 impl Block {
@@ -41,10 +38,10 @@ impl Block {
         let mut statements: Vec<_> = self.statements.iter().collect();
         statements.sort_by_key(|statement| statement.rank);
         text.push_str(&self.header);
-        for Statement { lead, head, value, tail, .. } in statements {
+        for Statement { lines_above: lead, before_value: head, value, after_value: tail, .. } in statements {
             text.extend([lead, head, value, tail].map(String::as_str));
         }
-        text.push_str(&self.trail);
+        text.push_str(&self.comments_below);
     }
 }
 
@@ -91,7 +88,7 @@ fn logical_lines(text: &str) -> Vec<Line> {
 }
 
 /// The blocks of a text that ends with a line feed, and the comments after the last one.
-pub fn split(text: &str) -> (Vec<Block>, String) {
+pub fn split_blocks(text: &str) -> (Vec<Block>, String) {
     let mut blocks = Vec::new();
     let mut block = Block::default();
     let mut between = Vec::new();
@@ -105,10 +102,10 @@ pub fn split(text: &str) -> (Vec<Block>, String) {
             block.statements.push(Statement {
                 rank: (block.statements.len() + 1, 0),
                 key: read_key(text[line.start..equals].trim()).unwrap_or_default(),
-                lead: between.concat(),
-                head: text[line.start..value_start].to_owned(),
+                lines_above: between.concat(),
+                before_value: text[line.start..value_start].to_owned(),
                 value: text[value_start..content_end].to_owned(),
-                tail: text[content_end..line.end].to_owned(),
+                after_value: text[content_end..line.end].to_owned(),
             });
         } else {
             // The comment that opens a file describes the file.
@@ -121,7 +118,7 @@ pub fn split(text: &str) -> (Vec<Block>, String) {
                 rank: (blocks.len() + 1, 0),
                 path: read_key(header.trim_start_matches('[').trim_end_matches(']').trim())
                     .unwrap_or_default(),
-                gap: close(&mut block, rest),
+                gap_above: attach_comments_below(&mut block, rest),
                 header: above.concat() + whole,
                 ..Block::default()
             };
@@ -129,15 +126,15 @@ pub fn split(text: &str) -> (Vec<Block>, String) {
         }
         between.clear();
     }
-    let end = close(&mut block, &between);
+    let end = attach_comments_below(&mut block, &between);
     blocks.push(block);
     (blocks, end)
 }
 
 /// Gives a block the comments directly below it, and returns the other lines.
-fn close(block: &mut Block, lines: &[&str]) -> String {
+fn attach_comments_below(block: &mut Block, lines: &[&str]) -> String {
     let (trail, rest) = lines.split_at(lines.iter().position(is_blank).unwrap_or(lines.len()));
-    block.trail = trail.concat();
+    block.comments_below = trail.concat();
     rest.concat()
 }
 

@@ -5,11 +5,10 @@ use std::ops::Range;
 use toml_parser::Source;
 use toml_parser::lexer::TokenKind;
 
-use super::{HIDDEN, Scrubber, is_reference};
-use crate::schema::{is_secret_name, names_credential};
+use super::{HIDDEN_MARKER, Scrubber, is_reference};
+use crate::schema::{is_credential_name, is_secret_name};
 
-/// How a value that spans several lines starts and ends.
-const DELIMITERS: [(&str, &str); 4] =
+const MULTILINE_DELIMITERS: [(&str, &str); 4] =
     [("\"\"\"", "\"\"\""), ("'''", "'''"), (PEM_START, "-----END"), ("[", "]")];
 const PEM_START: &str = "-----BEGIN";
 
@@ -35,7 +34,7 @@ pub fn redact_comments(text: &str, scrubber: &Scrubber) -> Vec<(Range<usize>, St
 fn redact(comment: &str, awaited: &mut Option<&'static str>) -> String {
     if let Some(end) = *awaited {
         *awaited = Some(end).filter(|end| !comment.contains(end));
-        return format!("# {HIDDEN}");
+        return format!("# {HIDDEN_MARKER}");
     }
     let Some(start) = [secret_start(comment), comment.find(PEM_START)].into_iter().flatten().min() else {
         return comment.to_owned();
@@ -43,8 +42,8 @@ fn redact(comment: &str, awaited: &mut Option<&'static str>) -> String {
     let (shown, secret) = comment.split_at(start);
     let is_open =
         |(open, close): &(&str, &str)| secret.split_once(open).is_some_and(|(_, rest)| !rest.contains(close));
-    *awaited = DELIMITERS.into_iter().find(is_open).map(|(_, close)| close);
-    format!("{} {HIDDEN}", shown.trim_end())
+    *awaited = MULTILINE_DELIMITERS.into_iter().find(is_open).map(|(_, close)| close);
+    format!("{} {HIDDEN_MARKER}", shown.trim_end())
 }
 
 /// The offset after the first `=` or `:` that follows the name of a secret and precedes a literal value.
@@ -52,7 +51,7 @@ fn secret_start(comment: &str) -> Option<usize> {
     comment.match_indices(['=', ':']).find_map(|(at, sign)| {
         let before = comment[..at].trim_end().trim_end_matches(['"', '\'']);
         let name = before.rsplit(|c: char| !c.is_ascii_alphanumeric() && !"_-".contains(c)).next()?;
-        let is_secret = names_credential(name) || sign == "=" && is_secret_name(name);
+        let is_secret = is_credential_name(name) || sign == "=" && is_secret_name(name);
         let value = comment[at + 1..].trim_start();
         let quoted = value.strip_prefix(['"', '\'']).and_then(|rest| rest.split(['"', '\'']).next());
         (is_secret && !value.is_empty() && !quoted.is_some_and(is_reference)).then_some(at + 1)

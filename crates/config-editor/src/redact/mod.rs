@@ -10,29 +10,29 @@ use serde_json::Value;
 
 pub use self::comments::redact_comments;
 pub use self::scrub::Scrubber;
-use crate::schema::Node;
+use crate::schema::SchemaNode;
 use crate::values::identity;
 
 /// Replaces a credential inside a text.
-pub const HIDDEN: &str = "(hidden)";
+pub const HIDDEN_MARKER: &str = "(hidden)";
 /// The start of every placeholder for a whole value.
-pub const PLACEHOLDER: &str = "(hidden";
+pub const PLACEHOLDER_PREFIX: &str = "(hidden";
 
 fn is_reference(text: &str) -> bool {
     text.strip_prefix("file:").is_some_and(is_secret_file_name)
 }
 
 /// Whether a string at this position is a secret as a whole.
-pub fn is_literal_secret(text: &str, node: Node) -> bool {
+pub fn is_literal_secret(text: &str, node: SchemaNode) -> bool {
     match node {
-        Node::Secret => !text.is_empty() && !is_reference(text),
-        Node::SentCredential => !text.is_empty() && !text.contains("{{"),
-        Node::Declared(_) | Node::Sent | Node::Undeclared => false,
+        SchemaNode::Secret => !text.is_empty() && !is_reference(text),
+        SchemaNode::WebhookCredential => !text.is_empty() && !text.contains("{{"),
+        SchemaNode::Declared(_) | SchemaNode::WebhookValues | SchemaNode::Undeclared => false,
     }
 }
 
 /// A URL without its user, password and query: the scheme and host, and the path.
-pub fn address(url: &str) -> Option<(String, &str)> {
+pub fn origin_and_path(url: &str) -> Option<(String, &str)> {
     let (scheme, rest) = url.split_once("://")?;
     let (authority, tail) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
     let host = authority.rsplit('@').next()?;
@@ -45,30 +45,28 @@ pub fn address(url: &str) -> Option<(String, &str)> {
 /// What replaces a secret. `mark` tells it from others. A URL keeps only its host, because some services put
 /// the credential in the path.
 pub fn placeholder(secret: &str, mark: &str) -> String {
-    let host = address(secret).map(|(host, _)| format!(" {host}")).unwrap_or_default();
-    format!("{PLACEHOLDER}{mark}){host}")
+    let host = origin_and_path(secret).map(|(host, _)| format!(" {host}")).unwrap_or_default();
+    format!("{PLACEHOLDER_PREFIX}{mark}){host}")
 }
 
 /// A value as pages see it.
-pub fn visible(value: &Value, node: Node, scrubber: &Scrubber) -> Value {
-    visible_at(value, (node, 0), scrubber)
+pub fn redacted_value(value: &Value, node: SchemaNode, scrubber: &Scrubber) -> Value {
+    visible_at(value, node, 0, scrubber)
 }
 
-fn visible_at(value: &Value, (node, index): (Node, usize), scrubber: &Scrubber) -> Value {
+fn visible_at(value: &Value, node: SchemaNode, index: usize, scrubber: &Scrubber) -> Value {
     match value {
         Value::String(text) if is_literal_secret(text, node) => {
             placeholder(text, &if index == 0 { String::new() } else { format!(" {}", index + 1) }).into()
         }
         Value::String(text) => scrubber.scrub(text).into(),
-        Value::Array(values) => values
-            .iter()
-            .enumerate()
-            .map(|(index, value)| visible_at(value, (node, index), scrubber))
-            .collect(),
+        Value::Array(values) => {
+            values.iter().enumerate().map(|(index, value)| visible_at(value, node, index, scrubber)).collect()
+        }
         Value::Object(table) => Value::Object(
             table
                 .iter()
-                .map(|(key, value)| (key.clone(), visible(value, node.child(key), scrubber)))
+                .map(|(key, value)| (key.clone(), redacted_value(value, node.child(key), scrubber)))
                 .collect(),
         ),
         Value::Null | Value::Bool(_) | Value::Number(_) => value.clone(),
@@ -77,8 +75,13 @@ fn visible_at(value: &Value, (node, index): (Node, usize), scrubber: &Scrubber) 
 
 /// Replaces the placeholders in `new` with the values that they stand for in `stored`, which is the value at
 /// the same position. Returns false if one stands for none.
-pub fn restore(new: &mut Value, stored: Option<&Value>, node: Node, scrubber: &Scrubber) -> bool {
-    let shown = stored.map(|stored| visible(stored, node, scrubber));
+pub fn restore_secrets(
+    new: &mut Value,
+    stored: Option<&Value>,
+    node: SchemaNode,
+    scrubber: &Scrubber,
+) -> bool {
+    let shown = stored.map(|stored| redacted_value(stored, node, scrubber));
     restore_from(new, stored.zip(shown.as_ref()).into_iter().collect())
 }
 
@@ -94,7 +97,7 @@ fn restore_from(new: &mut Value, candidates: Vec<(&Value, &Value)>) -> bool {
         candidates.sort_by_key(|(stored, _)| (identity(stored) != Some(id), stored.get("call") != webhook));
     }
     match new {
-        Value::String(text) if text.starts_with(PLACEHOLDER) || text.contains(HIDDEN) => {
+        Value::String(text) if text.starts_with(PLACEHOLDER_PREFIX) || text.contains(HIDDEN_MARKER) => {
             let found = candidates.iter().find(|(_, shown)| shown.as_str() == Some(text.as_str()));
             found.map(|(stored, _)| *new = (*stored).clone()).is_some()
         }

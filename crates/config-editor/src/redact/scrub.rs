@@ -3,18 +3,16 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
-use super::HIDDEN;
-use crate::schema::names_credential;
+use super::HIDDEN_MARKER;
+use crate::schema::is_credential_name;
 
 /// Shorter secrets are not searched for in other text, where they would match ordinary words.
-const KNOWN_BYTES_MIN: usize = 6;
-/// The start of a password hash.
-const HASH_PREFIX: &str = "$argon2";
+const KNOWN_SECRET_BYTES_MIN: usize = 6;
+const PASSWORD_HASH_PREFIX: &str = "$argon2";
 /// What precedes a credential, and whether it belongs to it.
-const PREFIXES: [(&str, bool); 5] =
-    [(HASH_PREFIX, true), ("whsec_", true), ("hk_", true), ("Bearer ", false), ("Basic ", false)];
-/// The shortest credential after one of the [`PREFIXES`], in bytes.
-const PREFIXED_BYTES_MIN: usize = 16;
+const CREDENTIAL_PREFIXES: [(&str, bool); 5] =
+    [(PASSWORD_HASH_PREFIX, true), ("whsec_", true), ("hk_", true), ("Bearer ", false), ("Basic ", false)];
+const PREFIXED_SECRET_BYTES_MIN: usize = 16;
 
 /// The secrets of one or more versions.
 #[derive(Default)]
@@ -25,10 +23,12 @@ pub struct Scrubber {
 impl Scrubber {
     /// Password hashes are left out, because there may be thousands and their form gives them away.
     pub fn new<'a>(secrets: impl Iterator<Item = &'a str>) -> Self {
-        let lines =
-            secrets.filter(|secret| !secret.starts_with(HASH_PREFIX)).flat_map(str::lines).map(str::trim);
+        let lines = secrets
+            .filter(|secret| !secret.starts_with(PASSWORD_HASH_PREFIX))
+            .flat_map(str::lines)
+            .map(str::trim);
         let mut known: Vec<_> =
-            lines.filter(|line| line.len() >= KNOWN_BYTES_MIN).map(str::to_owned).collect();
+            lines.filter(|line| line.len() >= KNOWN_SECRET_BYTES_MIN).map(str::to_owned).collect();
         known.sort_unstable();
         known.dedup();
         Self { known }
@@ -41,7 +41,7 @@ impl Scrubber {
         {
             found.extend(text.match_indices(secret.as_str()).map(|(at, _)| at..at + secret.len()));
         }
-        if text.len() >= PREFIXED_BYTES_MIN {
+        if text.len() >= PREFIXED_SECRET_BYTES_MIN {
             find_prefixed(text, &mut found);
             find_in_urls(text, &mut found);
         }
@@ -53,7 +53,7 @@ impl Scrubber {
         let mut copied = 0;
         for Range { start, end } in found {
             if start >= copied {
-                scrubbed.extend([&text[copied..start], HIDDEN]);
+                scrubbed.extend([&text[copied..start], HIDDEN_MARKER]);
             }
             copied = copied.max(end);
         }
@@ -61,8 +61,7 @@ impl Scrubber {
     }
 }
 
-/// The word that starts at an offset.
-fn word(text: &str, start: usize) -> &str {
+fn word_at(text: &str, start: usize) -> &str {
     text[start..].split(|c: char| c.is_whitespace() || "\"'`\\<>".contains(c)).next().unwrap_or_default()
 }
 
@@ -72,16 +71,16 @@ fn words_after(text: &str, prefix: &str, mut found: impl FnMut(usize, &str)) {
     let mut from = 0;
     while let Some(at) = text[from..].find(prefix) {
         let start = from + at + prefix.len();
-        let word = word(text, start);
+        let word = word_at(text, start);
         found(start, word);
         from = start + word.len();
     }
 }
 
 fn find_prefixed(text: &str, found: &mut Vec<Range<usize>>) {
-    for (prefix, is_part) in PREFIXES {
+    for (prefix, is_part) in CREDENTIAL_PREFIXES {
         words_after(text, prefix, |start, word| {
-            if word.len() >= PREFIXED_BYTES_MIN && word.is_ascii() && !word.contains("{{") {
+            if word.len() >= PREFIXED_SECRET_BYTES_MIN && word.is_ascii() && !word.contains("{{") {
                 found.push(start - if is_part { prefix.len() } else { 0 }..start + word.len());
             }
         });
@@ -97,7 +96,7 @@ fn find_in_urls(text: &str, found: &mut Vec<Range<usize>>) {
         let mut offset = start + address.len() + 1;
         for pair in query.split('&') {
             let (name, value) = pair.split_once('=').unwrap_or_default();
-            let is_credential = names_credential(name) || ["key", "sig", "signature"].contains(&name);
+            let is_credential = is_credential_name(name) || ["key", "sig", "signature"].contains(&name);
             if is_credential && !value.is_empty() && !value.starts_with('{') {
                 found.push(offset + name.len() + 1..offset + pair.len());
             }

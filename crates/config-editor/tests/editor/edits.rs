@@ -3,11 +3,11 @@
 use holdfast_config_editor::{Caller, LineKind};
 use serde_json::json;
 
-use crate::{HASH, accepted, agent, center, edit, parse, proposal, review, tail};
+use crate::{HASH, accepted, added_text, agent, edit, parse, proposal, review, snapshot_with};
 
 #[test]
 fn only_the_edited_values_change() {
-    let base = center(
+    let base = snapshot_with(
         r#"# The shop.
 [service.shop]   # busy
   timers.leave_after = '5m'   # short
@@ -43,7 +43,7 @@ title = "Old"
         ]),
     );
     assert_eq!(
-        tail(&edited),
+        added_text(&edited),
         r#"# The shop.
 [service.shop]   # busy
   timers.leave_after = "6m"   # short
@@ -78,11 +78,11 @@ fn reordered_tables_of_a_list_keep_their_comments() {
     let service = "[service.s]\nunit = \"u\"\nqueue = \"q\"\n";
     let email = "\n# Mail.\n[[service.s.fields]]\nname = \"email\"\n";
     let order = "\n# Order.\n[[service.s.fields]]\nname = \"order\"\n";
-    let base = center(&format!("{service}{email}{order}"));
+    let base = snapshot_with(&format!("{service}{email}{order}"));
     let fields = json!([{ "name": "order", "required": true }, { "name": "city" }, { "name": "email" }]);
     let edited = edit(&base, json!([{ "section": "service", "name": "s", "set": { "fields": fields } }]));
     assert_eq!(
-        tail(&edited),
+        added_text(&edited),
         format!("{service}{order}required = true\n\n[[service.s.fields]]\nname = \"city\"\n{email}")
     );
 }
@@ -111,7 +111,7 @@ fn the_example_files_survive_an_edit_and_its_reversal() {
 fn a_report_has_the_changes_in_words_and_by_line() {
     let edits =
         json!([{ "section": "unit", "name": "u", "set": { "title": "V" } }, { "section": "privacy" }]);
-    let report = review(&center(""), &proposal(edits)).report;
+    let report = review(&snapshot_with(""), &proposal(edits)).report;
     let texts: Vec<_> = report.changes.changes.iter().map(|change| change.text.as_str()).collect();
     assert_eq!(texts, ["Change title of unit u from \"U\" to \"V\"", "Add privacy"]);
     let lines =
@@ -130,7 +130,7 @@ fn a_report_has_the_changes_in_words_and_by_line() {
 
 #[test]
 fn an_error_names_its_edit_and_key() {
-    let base = center(&agent("a.b@example.com", "\"agent\"", HASH));
+    let base = snapshot_with(&agent("a.b@example.com", "\"agent\"", HASH));
     let cases = [
         (
             json!({ "section": "agent", "name": "a.b@example.com", "set": { "capacity": -1 } }),
@@ -156,13 +156,13 @@ fn an_error_names_its_edit_and_key() {
         let outcome = review(&base, &proposal(json!([{ "section": "privacy" }, wrong])));
         let error = outcome.report.errors.first().unwrap_or_else(|| panic!("{wrong} was accepted"));
         assert_eq!((error.edit, error.key.as_deref()), (Some(1), key), "{error:?}");
-        assert!(error.message.contains(message) && outcome.result.is_none(), "{error:?}");
+        assert!(error.message.contains(message) && outcome.new_version.is_none(), "{error:?}");
     }
 }
 
 #[test]
 fn only_new_warnings_are_reported() {
-    let base = center("[service.s]\nunit = \"u\"\nqueue = \"q\"\n");
+    let base = snapshot_with("[service.s]\nunit = \"u\"\nqueue = \"q\"\n");
     let keep =
         review(&base, &proposal(json!([{ "section": "service", "name": "s", "set": { "keep": "30d" } }])));
     let [warning] = &keep.report.warnings[..] else { panic!("{:?}", keep.report.warnings) };
@@ -172,9 +172,9 @@ fn only_new_warnings_are_reported() {
 
 #[test]
 fn admins_are_warned_when_they_remove_their_own_access() {
-    let base = center(&agent("sue", "\"admin\"", HASH));
+    let base = snapshot_with(&agent("sue", "\"admin\"", HASH));
     let sue = Caller::Agent(holdfast_base::types::AgentId("sue".into()));
-    let key = Caller::Key("ops".into());
+    let key = Caller::ApiKey("ops".into());
     for (edit, expected) in [
         (json!({ "section": "agent", "name": "sue", "set": { "nick": "S" } }), [false, false]),
         (json!({ "section": "agent", "name": "sue", "set": { "roles": ["agent"] } }), [true, false]),
@@ -195,7 +195,7 @@ fn five_thousand_agents_are_paged_searched_and_edited() {
         let set = json!({ "nick": nick(n), "units": ["u"], "roles": ["agent"], "password_hash": HASH });
         json!({ "section": "agent", "name": name(n), "create": true, "set": set })
     };
-    let outcome = review(&center(""), &proposal((0..5_000).rev().map(create).collect()));
+    let outcome = review(&snapshot_with(""), &proposal((0..5_000).rev().map(create).collect()));
     assert_eq!((outcome.report.changes.change_count, outcome.report.changes.changes.len()), (5_000, 1_000));
     assert!(outcome.report.diff.truncated);
     let large = accepted(outcome);
@@ -222,7 +222,7 @@ fn five_thousand_agents_are_paged_searched_and_edited() {
 fn only_a_shorter_retention_delay_gets_a_warning() {
     for (delay, expected) in [("0s", 1), ("1d", 0), ("2d", 0)] {
         let edits = json!([{ "section": "privacy", "set": { "retention_delay": delay } }]);
-        let report = review(&center(""), &proposal(edits)).report;
+        let report = review(&snapshot_with(""), &proposal(edits)).report;
         let found = report.warnings.iter().filter(|warning| warning.path == "privacy.retention_delay");
         assert_eq!((report.errors.len(), found.count()), (0, expected), "{delay}");
     }

@@ -3,7 +3,7 @@
 use holdfast_config_editor::BranchKind::{Below, Closed, Next, Result, Skipped};
 use serde_json::{Value, json};
 
-use crate::{accepted, center, edit, proposal, review, tail};
+use crate::{accepted, added_text, edit, proposal, review, snapshot_with};
 
 const FLOW: &str = r#"# Asks first.
 [[flow.main]]
@@ -33,7 +33,7 @@ fn replace(toml: &str) -> Value {
 
 #[test]
 fn the_text_of_a_flow_goes_out_and_comes_back() {
-    let base = center(&format!("{FLOW}\n[tag.vip]\n"));
+    let base = snapshot_with(&format!("{FLOW}\n[tag.vip]\n"));
     assert_eq!(base.entry("flow", "main").expect("a flow").toml, FLOW);
     assert_eq!(edit(&base, replace(FLOW)).text(), base.text());
 
@@ -42,7 +42,7 @@ fn the_text_of_a_flow_goes_out_and_comes_back() {
     assert_eq!(outcome.report.changes.changes[0].text, "Change step bye of flow main");
     let edited = accepted(outcome);
     let stored = format!("# New.\n#\n{}#\n# End.\n", FLOW.replace("Bye", "Goodbye"));
-    assert_eq!(tail(&edited), format!("{stored}\n[tag.vip]\n"));
+    assert_eq!(added_text(&edited), format!("{stored}\n[tag.vip]\n"));
     assert_eq!(edited.entry("flow", "main").expect("a flow").toml, stored);
 }
 
@@ -54,18 +54,18 @@ fn an_inline_flow_is_shown_and_edited_as_tables() {
         format!("flow.main = {steps}\n"),
         format!("flow = {{ main = {steps} }}\n"),
     ] {
-        let base = crate::parse(&format!("{written}{}", center("").text()));
+        let base = crate::parse(&format!("{written}{}", snapshot_with("").text()));
         assert_eq!(
             base.entry("flow", "main").expect("a flow").toml,
             "[[flow.main]]\nstep = \"bye\"\nclose = \"Bye\"\n"
         );
-        assert_eq!(edit(&base, replace(FLOW)).center().flows, center(FLOW).center().flows);
+        assert_eq!(edit(&base, replace(FLOW)).center().flows, snapshot_with(FLOW).center().flows);
     }
 }
 
 #[test]
 fn a_changed_comment_conflicts_with_another_edit_of_the_flow() {
-    let base = center(FLOW);
+    let base = snapshot_with(FLOW);
     let commented = edit(&base, replace(&FLOW.replace("Asks first", "Asks once")));
     let mine = proposal(replace(&FLOW.replace("Bye", "Goodbye")));
     assert_eq!(mine.conflicts(&base, &commented)[0].text, "Change flow main");
@@ -75,7 +75,7 @@ fn a_changed_comment_conflicts_with_another_edit_of_the_flow() {
 #[test]
 fn the_graph_has_every_branch() {
     let create = json!([{ "section": "flow", "name": "main", "create": true, "toml": FLOW }]);
-    let graph = &review(&center(""), &proposal(create)).report.graphs["main"];
+    let graph = &review(&snapshot_with(""), &proposal(create)).report.graphs["main"];
     let steps: Vec<_> = graph.steps.iter().map(|step| (step.action, step.after_chat)).collect();
     assert_eq!(steps, [("ask", false), ("queue", false), ("close", false), ("say", true)]);
     let branches: Vec<_> = graph
@@ -96,7 +96,7 @@ fn the_graph_has_every_branch() {
 
 #[test]
 fn an_error_has_its_line_in_the_flow() {
-    let base = center(FLOW);
+    let base = snapshot_with(FLOW);
     for (text, line, message) in [
         (format!("\n\n{}", FLOW.replace("queue = \"q\"", "queue = \"x\"")), Some(12), "no queue `x`"),
         (FLOW.replace("Nothing = \"bye\"", "Nothing = \"nope\""), Some(6), "no step `nope`"),
@@ -120,7 +120,7 @@ fn hidden_credentials_of_a_flow_are_kept() {
             "[[flow.main]]\nstep = \"{name}\"\ncall = \"w\"\n# token = \"{name}-old-1\"\nsend = {{ Authorization = \"{name}-key-2\" }}\n"
         )
     };
-    let base = center(&format!("{webhook}{}\n{}", step("first"), step("second")));
+    let base = snapshot_with(&format!("{webhook}{}\n{}", step("first"), step("second")));
     let shown = base.entry("flow", "main").expect("a flow").toml;
     assert!(!shown.contains("-old-1") && !shown.contains("-key-2"), "{shown}");
     let edited = edit(&base, replace(&shown.replace(" }", ", id = \"1\" }")));

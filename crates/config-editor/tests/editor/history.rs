@@ -8,7 +8,7 @@ use holdfast_config::center::{Source, parse};
 use holdfast_config_editor::{Overwrite, Proposal};
 use serde_json::{Value, json};
 
-use crate::{HASH, accepted, agent, center, edit, proposal, review};
+use crate::{HASH, accepted, agent, edit, proposal, review, snapshot_with};
 
 #[test]
 fn a_version_row_is_small_and_stops_a_release_that_reads_it_as_a_configuration() {
@@ -16,25 +16,27 @@ fn a_version_row_is_small_and_stops_a_release_that_reads_it_as_a_configuration()
         author: format!("agent:{}", "a".repeat(128)),
         source: VersionSource::Rollback,
         note: "“quoted” \"note\" \\ ".repeat(18),
-        request: text_hash("request"),
+        request_digest: text_hash("request"),
         ..Provenance::default()
     };
     let row =
         VersionRow { level: 3, text_hash: text_hash("text"), time: Time(1_800_000_000_000), provenance };
-    let stored = row.write();
+    let stored = row.to_stored();
     assert!(stored.len() <= 1_024, "{}", stored.len());
-    assert_eq!(VersionRow::read(stored.as_bytes()), Some(row));
+    assert_eq!(VersionRow::from_stored(stored.as_bytes()), Some(row));
     let errors =
         parse(&[Source { name: "configuration", text: &stored }]).expect_err("it is no configuration");
     assert_eq!(errors[0].key, "needs-a-later-release-of-holdfast");
-    assert_eq!(VersionRow::read(b"needs-a-later-release-of-holdfast = 3\n[privacy]\n"), None);
-    assert_eq!(VersionRow::read(stored.replacen("= 3", "= 99", 1).as_bytes()), None);
+    assert_eq!(VersionRow::from_stored(b"needs-a-later-release-of-holdfast = 3\n[privacy]\n"), None);
+    assert_eq!(VersionRow::from_stored(stored.replacen("= 3", "= 99", 1).as_bytes()), None);
 }
 
 #[test]
 fn only_edits_of_the_same_key_conflict() {
-    let base =
-        center(&format!("{}[service.s]\nunit = \"u\"\nqueue = \"q\"\n", agent("ann", "\"agent\"", HASH)));
+    let base = snapshot_with(&format!(
+        "{}[service.s]\nunit = \"u\"\nqueue = \"q\"\n",
+        agent("ann", "\"agent\"", HASH)
+    ));
     let service = |change: &str, value: Value| json!({ "section": "service", "name": "s", change: value });
     let theirs = json!([service("set", json!({ "timers.leave_after": "5m" })), { "section": "agent", "name": "ann", "delete": true }]);
     let current = edit(&base, theirs);
@@ -73,7 +75,10 @@ fn a_rollback_keeps_current_secrets_and_restores_no_access() {
         webhook("moved", "wrong.example.com/", "b"),
         webhook("rotated", "example.com/?token=new", "b"),
     ];
-    let outcome = review(&center(&current.concat()), &Proposal::Rollback(Arc::new(center(&old.concat()))));
+    let outcome = review(
+        &snapshot_with(&current.concat()),
+        &Proposal::Rollback(Arc::new(snapshot_with(&old.concat()))),
+    );
     let paths = outcome.report.warnings.iter().map(|warning| warning.path.as_str());
     assert_eq!(
         paths.filter(|path| path.starts_with("agent")).collect::<Vec<_>>(),
@@ -81,18 +86,22 @@ fn a_rollback_keeps_current_secrets_and_restores_no_access() {
     );
     let expected =
         [old[0].clone(), current[0].clone(), webhook("moved", "right.example.com/", "b"), current[2].clone()];
-    assert_eq!(accepted(outcome).text(), center(&expected.concat()).text());
+    assert_eq!(accepted(outcome).text(), snapshot_with(&expected.concat()).text());
 }
 
 #[test]
 fn overwritten_changes_are_found_and_reapplied() {
-    let start = center("[tag.a]\n[tag.b]\n[tag.c]\n");
+    let start = snapshot_with("[tag.a]\n[tag.b]\n[tag.c]\n");
     let title = |name: &str| json!({ "section": "tag", "name": name, "set": { "title": "T" } });
     let flow = json!({ "section": "flow", "name": "f", "create": true, "toml": "# Mine.\n[[flow.f]]\nstep = \"s\"\nclose = \"Bye\"" });
     let console = edit(&start, json!([title("a"), title("b"), title("c"), flow]));
-    let file = Arc::new(center("[tag.a]\n[tag.b]\ntitle = 'T'\n[tag.new]\n"));
-    let overwrite = Overwrite { start: Arc::new(start), console: Arc::new(console), file: file.clone() };
-    let lost: Vec<_> = overwrite.lost().changes.into_iter().map(|change| change.name).collect();
+    let file = Arc::new(snapshot_with("[tag.a]\n[tag.b]\ntitle = 'T'\n[tag.new]\n"));
+    let overwrite = Overwrite {
+        before_console: Arc::new(start),
+        last_console: Arc::new(console),
+        applied_file: file.clone(),
+    };
+    let lost: Vec<_> = overwrite.lost_changes().changes.into_iter().map(|change| change.name).collect();
     assert_eq!(lost, ["f", "a", "c"]);
 
     let outcome = review(&file, &Proposal::Reapply(overwrite));
@@ -129,7 +138,7 @@ fn neither_a_rollback_nor_an_undo_restores_any_kind_of_access() {
         (channel("['file:new', 'file:leaked']"), channel("'file:new'")),
         (channel("'file:leaked'"), service.to_owned()),
     ] {
-        let [old, current] = [old, current].map(|text| Arc::new(center(&text)));
+        let [old, current] = [old, current].map(|text| Arc::new(snapshot_with(&text)));
         for proposal in [Proposal::Rollback(old.clone()), Proposal::Undo([old, current.clone()])] {
             let result = accepted(review(&current, &proposal));
             assert_eq!(result.center(), current.center(), "{}", result.text());

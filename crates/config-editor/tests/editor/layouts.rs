@@ -1,6 +1,6 @@
 //! Edits give the same values, and keep comments, however the tables are written.
 
-use holdfast_config::center::quoted;
+use holdfast_config::center::toml_key;
 use proptest::prelude::*;
 use serde_json::{Map, Value, json};
 
@@ -55,7 +55,7 @@ fn inline(value: &Value) -> String {
     match value {
         Value::Object(table) => {
             let pairs: Vec<_> =
-                table.iter().map(|(key, value)| format!("{} = {}", quoted(key), inline(value))).collect();
+                table.iter().map(|(key, value)| format!("{} = {}", toml_key(key), inline(value))).collect();
             format!("{{ {} }}", pairs.join(", "))
         }
         Value::Array(values) => format!("[{}]", values.iter().map(inline).collect::<Vec<_>>().join(", ")),
@@ -65,15 +65,15 @@ fn inline(value: &Value) -> String {
 
 impl<I: Iterator<Item = u8>> Writer<I> {
     /// The statements of a table, and the tables with headers below it. Paths end with a dot.
-    fn table(&mut self, table: &Map<String, Value>, (path, dotted): (&str, &str)) -> (String, String) {
+    fn table(&mut self, table: &Map<String, Value>, path: &str, dotted: &str) -> (String, String) {
         let mut statements = String::new();
         let mut tables = String::new();
         for (key, value) in table {
-            let full = format!("{path}{}", quoted(key));
-            let key = format!("{dotted}{}", quoted(key));
+            let full = format!("{path}{}", toml_key(key));
+            let key = format!("{dotted}{}", toml_key(key));
             match (value, self.choices.next().unwrap_or_default() % 5) {
                 (Value::Object(below), choice @ 0..=2) => {
-                    let (own, nested) = self.table(below, (&format!("{full}."), ""));
+                    let (own, nested) = self.table(below, &format!("{full}."), "");
                     let is_implied = own.is_empty() && !nested.is_empty() && choice > 0;
                     tables += &if is_implied {
                         nested
@@ -82,13 +82,13 @@ impl<I: Iterator<Item = u8>> Writer<I> {
                     };
                 }
                 (Value::Object(below), 3) if !below.is_empty() => {
-                    let (own, nested) = self.table(below, (&format!("{full}."), &format!("{key}.")));
+                    let (own, nested) = self.table(below, &format!("{full}."), &format!("{key}."));
                     statements += &own;
                     tables += &nested;
                 }
                 (Value::Array(items), 0..=2) if items[0].is_object() => {
                     for item in items.iter().filter_map(Value::as_object) {
-                        let (own, nested) = self.table(item, (&format!("{full}."), ""));
+                        let (own, nested) = self.table(item, &format!("{full}."), "");
                         tables += &format!("\n[[{full}]]\n{own}{nested}");
                     }
                 }
@@ -101,7 +101,7 @@ impl<I: Iterator<Item = u8>> Writer<I> {
 
 fn write(choices: Vec<u8>) -> String {
     let (statements, tables) =
-        Writer { choices: choices.into_iter() }.table(model().as_object().expect("a table"), ("", ""));
+        Writer { choices: choices.into_iter() }.table(model().as_object().expect("a table"), "", "");
     statements + &tables
 }
 

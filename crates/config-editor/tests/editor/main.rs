@@ -12,7 +12,7 @@ use serde_json::Value;
 const HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHQ$aGFzaGhhc2g";
 
 /// A unit, a queue and an admin key, followed by `more`.
-fn center(more: &str) -> Snapshot {
+fn snapshot_with(more: &str) -> Snapshot {
     let key = "a1".repeat(32);
     parse(&format!(
         "[unit.u]\ntitle = \"U\"\n\n[queue.q]\nunit = \"u\"\n\n[key.ops]\nkey_sha256 = \"{key}\"\nroles = [\"admin\"]\n\n{more}"
@@ -35,11 +35,11 @@ fn proposal(edits: Value) -> Proposal {
 }
 
 fn review(base: &Snapshot, proposal: &Proposal) -> Review {
-    proposal.review(base, &Caller::Key("ops".to_owned()))
+    proposal.review(base, &Caller::ApiKey("ops".to_owned()))
 }
 
 #[track_caller]
-fn accepted(Review { report, result }: Review) -> Snapshot {
+fn accepted(Review { report, new_version: result }: Review) -> Snapshot {
     result.unwrap_or_else(|| panic!("{:#?}\n{:#?}", report.errors, report.diff))
 }
 
@@ -49,6 +49,6 @@ fn edit(base: &Snapshot, edits: Value) -> Snapshot {
 }
 
 /// The text after that of `center("")`.
-fn tail(snapshot: &Snapshot) -> &str {
-    snapshot.text().strip_prefix(center("").text()).expect("the start is unchanged")
+fn added_text(snapshot: &Snapshot) -> &str {
+    snapshot.text().strip_prefix(snapshot_with("").text()).expect("the start is unchanged")
 }

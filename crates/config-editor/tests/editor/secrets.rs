@@ -7,7 +7,7 @@ use holdfast_config_editor::{Proposal, Snapshot};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use crate::{center, edit, proposal, review};
+use crate::{edit, proposal, review, snapshot_with};
 
 /// The path of every secret key of the schema, with `x` for names.
 fn secret_paths(table: &TableInfo, path: &[&'static str]) -> Vec<Vec<&'static str>> {
@@ -15,9 +15,9 @@ fn secret_paths(table: &TableInfo, path: &[&'static str]) -> Vec<Vec<&'static st
     for key in table.keys.iter().chain(table.variants.iter().flat_map(|variant| &variant.keys)) {
         let mut path = [path, &[key.name]].concat();
         if let Some(table) = key.shape.table() {
-            path.extend(matches!(key.shape, Shape::Named(..)).then_some("x"));
+            path.extend(matches!(key.shape, Shape::NamedTables(..)).then_some("x"));
             paths.extend(secret_paths(table, &path));
-        } else if key.hidden || format!("{:?}", key.shape).contains("Secret(") {
+        } else if key.is_hidden || format!("{:?}", key.shape).contains("Secret(") {
             paths.push(path);
         }
     }
@@ -25,7 +25,7 @@ fn secret_paths(table: &TableInfo, path: &[&'static str]) -> Vec<Vec<&'static st
 }
 
 /// Everything that a page can get about a version, and about the way to it.
-fn shown(old: &Snapshot, new: Snapshot) -> String {
+fn all_visible_text(old: &Snapshot, new: Snapshot) -> String {
     let mut shown =
         vec![json!([old.changes_to(&new), old.diff_to(&new), new.changes_to(old), new.diff_to(old)])];
     for section in new.sections() {
@@ -74,7 +74,7 @@ smtp = <smtps://user:CANARY@mail.example.com>
 "#;
 
 /// Writes each `<text>` in one of the ways in which TOML writes a string.
-fn stored(canary: &str, styles: &[u8]) -> Snapshot {
+fn snapshot_with_canary(canary: &str, styles: &[u8]) -> Snapshot {
     let text = STORED.replace("CANARY", canary);
     let mut styles = styles.iter().cycle();
     let parts = text.split(['<', '>']).enumerate().map(|(index, part)| {
@@ -86,7 +86,7 @@ fn stored(canary: &str, styles: &[u8]) -> Snapshot {
             Some(_) => format!("\"\"\"\\\n  {}\\\n\"\"\"", part.replace('@', "\\u0040")),
         }
     });
-    center(&parts.collect::<String>())
+    snapshot_with(&parts.collect::<String>())
 }
 
 proptest! {
@@ -97,8 +97,8 @@ proptest! {
         canaries in prop::array::uniform2("[a-zA-Z0-9]{16}"),
         styles in prop::collection::vec(0..4_u8, 23),
     ) {
-        let [old, new] = canaries.each_ref().map(|canary| stored(canary, &styles));
-        let shown = shown(&center(""), stored(&canaries[1], &styles)) + &shown(&old, new);
+        let [old, new] = canaries.each_ref().map(|canary| snapshot_with_canary(canary, &styles));
+        let shown = all_visible_text(&snapshot_with(""), snapshot_with_canary(&canaries[1], &styles)) + &all_visible_text(&old, new);
         prop_assert!(canaries.iter().all(|canary| !shown.contains(canary)), "{}", shown);
         prop_assert!(shown.contains("(hidden, new)"), "a diff must show that a secret changed");
     }
@@ -112,7 +112,7 @@ proptest! {
         for path in &paths {
             let (name, key) = if path[1] == "x" { ("x", path[2..].join(".")) } else { ("", path[1..].join(".")) };
             let edit = json!({ "section": path[0], "name": name, "create": true, "set": { &key: value[form] } });
-            let report = review(&center(""), &proposal(json!([edit]))).report;
+            let report = review(&snapshot_with(""), &proposal(json!([edit]))).report;
             prop_assert!(!report.diff.hunks.is_empty() && !json!(report).to_string().contains(&canary), "{:?}", report);
             comments += &[
                 format!("# {key} = \"{canary}\"\n"),
@@ -121,14 +121,14 @@ proptest! {
                 format!("## x = {{ a = 1, \"{key}\" = '{canary}' }}\n"),
             ][form];
         }
-        let shown = shown(&center(""), center(&format!("[tag.t]\n{comments}# The end stays visible.\n")));
+        let shown = all_visible_text(&snapshot_with(""), snapshot_with(&format!("[tag.t]\n{comments}# The end stays visible.\n")));
         prop_assert!(!shown.contains(&canary) && shown.contains("The end stays visible."), "{}", shown);
     }
 }
 
 #[test]
 fn placeholders_that_come_back_keep_their_secrets() {
-    let base = stored("0123456789abcdef", &[0]);
+    let base = snapshot_with_canary("0123456789abcdef", &[0]);
     let unchanged = base.sections().into_iter().flat_map(|section| {
         let entries = base.search(section.name, "", None, 100).expect("a section").entries.into_iter();
         entries.map(move |entry| json!({ "section": section.name, "name": entry.name, "set": entry.values }))

@@ -2,37 +2,40 @@
 //! while the account points back to it. Read at sign-in and never cached.
 
 use holdfast_base::types::AgentId;
-use holdfast_config::center::sign_in::Binding;
+use holdfast_config::center::sign_in::IdentityBinding;
 use holdfast_domain::stored::access::{decode_binding, encode_binding};
 use holdfast_shard_api::RequestError;
 use holdfast_store::rows::Rows;
 
-use super::{Cell, unreadable};
+use super::{ConfigRow, unreadable_error};
 
-fn account_cell(agent: &AgentId) -> Cell {
-    Cell::single(format!("account\0{}", agent.0))
+fn account_cell(agent: &AgentId) -> ConfigRow {
+    ConfigRow::single(format!("account\0{}", agent.0))
 }
 
-fn index_cell(binding: &Binding) -> Cell {
-    Cell::single(format!("subject\0{}\0{}", binding.issuer, binding.subject))
+fn index_cell(binding: &IdentityBinding) -> ConfigRow {
+    ConfigRow::single(format!("subject\0{}\0{}", binding.issuer, binding.subject))
 }
 
 /// The identity that an account is bound to.
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn get(rows: &dyn Rows, agent: &AgentId) -> Result<Option<Binding>, RequestError> {
-    let stored = account_cell(agent).read(rows).await.map_err(unreadable)?;
-    stored.map_or(Ok(None), |bytes| decode_binding(&bytes).map_err(unreadable))
+pub async fn get(rows: &dyn Rows, agent: &AgentId) -> Result<Option<IdentityBinding>, RequestError> {
+    let stored = account_cell(agent).read(rows).await.map_err(unreadable_error)?;
+    stored.map_or(Ok(None), |bytes| decode_binding(&bytes).map_err(unreadable_error))
 }
 
 /// The account that an identity was bound to last.
 ///
 /// # Errors
 /// The store does not respond.
-pub async fn account(rows: &dyn Rows, binding: &Binding) -> Result<Option<AgentId>, RequestError> {
-    let Some(name) = index_cell(binding).read(rows).await.map_err(unreadable)? else { return Ok(None) };
-    let agent = AgentId(std::str::from_utf8(&name).map_err(unreadable)?.to_owned());
+pub async fn bound_account(
+    rows: &dyn Rows,
+    binding: &IdentityBinding,
+) -> Result<Option<AgentId>, RequestError> {
+    let Some(name) = index_cell(binding).read(rows).await.map_err(unreadable_error)? else { return Ok(None) };
+    let agent = AgentId(std::str::from_utf8(&name).map_err(unreadable_error)?.to_owned());
     Ok((get(rows, &agent).await?.as_ref() == Some(binding)).then_some(agent))
 }
 
@@ -43,12 +46,12 @@ pub async fn account(rows: &dyn Rows, binding: &Binding) -> Result<Option<AgentI
 pub async fn replace(
     rows: &dyn Rows,
     agent: &AgentId,
-    old: Option<&Binding>,
-    new: Option<&Binding>,
+    old: Option<&IdentityBinding>,
+    new: Option<&IdentityBinding>,
 ) -> Result<bool, RequestError> {
     let cell = account_cell(agent);
-    let stored = cell.read(rows).await.map_err(unreadable)?;
-    let current = stored.as_deref().map_or(Ok(None), decode_binding).map_err(unreadable)?;
+    let stored = cell.read(rows).await.map_err(unreadable_error)?;
+    let current = stored.as_deref().map_or(Ok(None), decode_binding).map_err(unreadable_error)?;
     if current.as_ref() == old && old != new {
         cell.swap(rows, stored, encode_binding(new)).await?;
     }
@@ -56,7 +59,7 @@ pub async fn replace(
         return Ok(false);
     }
     if let Some(index) = new.map(index_cell) {
-        let stored = index.read(rows).await.map_err(unreadable)?;
+        let stored = index.read(rows).await.map_err(unreadable_error)?;
         index.swap(rows, stored, agent.0.clone().into_bytes()).await?;
     }
     Ok(true)

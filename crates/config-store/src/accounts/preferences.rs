@@ -11,10 +11,10 @@ use holdfast_store::rows::{ReadError, Rows, Table};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
-use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
+use super::{CONTENTION_ERROR, ConfigRow, SWAP_ATTEMPTS_MAX, unreadable_error};
 
 /// The partition with each agent's [`NotificationSettings`], so that the digests read them all at once.
-pub const NOTIFICATIONS: &[u8] = b"notifications";
+pub const NOTIFICATIONS_PARTITION: &[u8] = b"notifications";
 const VERSION: u8 = 1;
 const DAY_MINUTES: u32 = 24 * 60;
 
@@ -23,16 +23,16 @@ const DAY_MINUTES: u32 = 24 * 60;
 pub struct QuietTimes {
     /// An IANA time zone.
     #[store(1)]
-    pub zone: String,
+    pub time_zone: String,
     /// The daily start, in minutes after midnight.
     #[store(2)]
-    pub from: u32,
+    pub from_minute: u32,
     /// The daily end. If it equals the start, only whole days are quiet.
     #[store(3)]
-    pub until: u32,
+    pub until_minute: u32,
     /// A bit for each day that is quiet throughout, from 1 (Monday) to 7.
     #[store(4)]
-    pub days: u32,
+    pub quiet_days_mask: u32,
 }
 
 impl QuietTimes {
@@ -40,15 +40,15 @@ impl QuietTimes {
     #[must_use]
     pub fn includes(&self, now: Time) -> bool {
         let (Ok(zone), Ok(at)) =
-            (TimeZone::get(&self.zone), Timestamp::from_millisecond(now.0.cast_signed()))
+            (TimeZone::get(&self.time_zone), Timestamp::from_millisecond(now.0.cast_signed()))
         else {
             return false;
         };
         let local = zone.to_datetime(at);
         let minute = u32::from(local.hour().unsigned_abs()) * 60 + u32::from(local.minute().unsigned_abs());
-        let since_start = |minute: u32| (minute + DAY_MINUTES - self.from) % DAY_MINUTES;
+        let since_start = |minute: u32| (minute + DAY_MINUTES - self.from_minute) % DAY_MINUTES;
         let day = local.weekday().to_monday_one_offset().unsigned_abs();
-        self.days & (1 << day) != 0 || since_start(minute) < since_start(self.until)
+        self.quiet_days_mask & (1 << day) != 0 || since_start(minute) < since_start(self.until_minute)
     }
 }
 
@@ -57,13 +57,12 @@ impl QuietTimes {
 pub struct PushDevice {
     /// The device of its sign-in.
     #[store(1)]
-    pub name: String,
-    /// Its Web Push subscription.
+    pub device_name: String,
     #[store(2)]
-    pub address: String,
+    pub subscription: String,
     /// The fingerprint of the agent's password, so that a new password or a reused name ends it.
     #[store(3)]
-    pub password: u64,
+    pub password_fingerprint: u64,
 }
 
 /// How one agent is notified.
@@ -99,8 +98,8 @@ pub enum ViewOwner<'a> {
 }
 
 impl ViewOwner<'_> {
-    fn cell(self) -> Cell {
-        Cell::single(match self {
+    fn cell(self) -> ConfigRow {
+        ConfigRow::single(match self {
             Self::Agent(agent) => format!("views\0agent\0{}", agent.0),
             Self::Unit(unit) => format!("views\0unit\0{unit}"),
         })
@@ -121,8 +120,8 @@ impl ViewOwner<'_> {
     }
 }
 
-fn notifications_cell(agent: &AgentId) -> Cell {
-    Cell { partition: Bytes::from_static(NOTIFICATIONS), key: agent.0.clone().into() }
+fn notifications_cell(agent: &AgentId) -> ConfigRow {
+    ConfigRow { partition: Bytes::from_static(NOTIFICATIONS_PARTITION), key: agent.0.clone().into() }
 }
 
 /// Changes an agent's settings atomically. `change` may run several times.
@@ -147,7 +146,7 @@ pub async fn unsubscribe(
 pub async fn all_notifications(
     rows: &dyn Rows,
 ) -> Result<BTreeMap<AgentId, NotificationSettings>, ReadError> {
-    let partition = Bytes::from_static(NOTIFICATIONS);
+    let partition = Bytes::from_static(NOTIFICATIONS_PARTITION);
     let found =
         reading::all_pages(|slice| rows.read_committed(slice), Table::Config, partition, Bytes::new());
     let entries = found.await?.into_iter().filter_map(|row| {
@@ -163,20 +162,21 @@ fn decode<R: Row<Store>>(bytes: &[u8]) -> Decoded<R> {
 /// Needs no Paxos. After a stale read, the compare-and-set fails and commits the current value.
 async fn read<R: Row<Store> + Default>(
     rows: &dyn Rows,
-    cell: &Cell,
+    cell: &ConfigRow,
 ) -> Result<(Option<Bytes>, R), RequestError> {
-    let stored = rows.read_committed(cell.slice()).await.map_err(unreadable)?.rows.pop().map(|row| row.value);
-    let row = stored.as_deref().map(decode::<R>).transpose().map_err(unreadable)?;
+    let stored =
+        rows.read_committed(cell.slice()).await.map_err(unreadable_error)?.rows.pop().map(|row| row.value);
+    let row = stored.as_deref().map(decode::<R>).transpose().map_err(unreadable_error)?;
     Ok((stored, row.unwrap_or_default()))
 }
 
 /// An unchanged row is not written.
 async fn update<R: Row<Store> + Default + Clone + PartialEq, T>(
     rows: &dyn Rows,
-    cell: &Cell,
+    cell: &ConfigRow,
     change: impl Fn(&mut R) -> T,
 ) -> Result<T, RequestError> {
-    for _ in 0..ATTEMPTS {
+    for _ in 0..SWAP_ATTEMPTS_MAX {
         let (stored, old) = read::<R>(rows, cell).await?;
         let mut new = old.clone();
         let result = change(&mut new);
@@ -186,5 +186,5 @@ async fn update<R: Row<Store> + Default + Clone + PartialEq, T>(
             return Ok(result);
         }
     }
-    Err(CONTENDED)
+    Err(CONTENTION_ERROR)
 }

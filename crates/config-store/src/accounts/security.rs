@@ -10,11 +10,10 @@ use holdfast_config::center::Center;
 use holdfast_shard_api::RequestError;
 use holdfast_store::rows::Rows;
 
-use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
-use crate::passwords::password_mark;
+use super::{CONTENTION_ERROR, ConfigRow, SWAP_ATTEMPTS_MAX, unreadable_error};
+use crate::passwords::password_fingerprint;
 
 const VERSION: u8 = 1;
-/// Rows that a configuration change updates at once.
 const CONCURRENT_UPDATES: usize = 32;
 
 /// The row of one account. It has no `Debug`, because it holds a secret.
@@ -22,37 +21,35 @@ const CONCURRENT_UPDATES: usize = 32;
 pub struct AccountSecurity {
     /// When the second factor or its recovery codes last changed; 0 if never.
     #[store(1)]
-    pub changed_at: Time,
+    pub factor_changed_at: Time,
     /// The authenticator app's secret, in Base32 or encrypted, if the account has a second factor.
     #[store(2)]
-    pub secret: Option<String>,
-    /// The time step of the last accepted code.
+    pub totp_secret: Option<String>,
     #[store(3)]
-    pub last_step: u64,
+    pub last_totp_step: u64,
     /// The SHA-256 of each unused recovery code.
     #[store(4)]
-    pub recovery_codes: Vec<String>,
+    pub recovery_code_hashes: Vec<String>,
     /// When the wrong codes so far stop counting against the rate limit.
     #[store(5)]
-    pub guesses_until: Time,
+    pub guess_limit_clears_at: Time,
     /// The same for password reset emails.
     #[store(6)]
-    pub emails_until: Time,
+    pub email_limit_clears_at: Time,
     /// Part of the key of each invitation and reset link. Raising it ends them all.
     #[store(7)]
     pub link_generation: u64,
-    /// The preferred language of pages and emails.
     #[store(8)]
     pub language: Option<String>,
     /// While the agent is removed: the fingerprint of the password hash that was last configured.
     #[store(9)]
-    pub removed_with: Option<u64>,
+    pub removed_password_fingerprint: Option<u64>,
     /// The Markdown below the agent's whole emails, while their units have only one mailbox.
     #[store(10)]
     pub signature: Option<String>,
     /// The same for one mailbox, by channel.
     #[store(11, level = 7)]
-    pub signatures: BTreeMap<String, String>,
+    pub mailbox_signatures: BTreeMap<String, String>,
 }
 
 impl AccountSecurity {
@@ -73,29 +70,30 @@ impl AccountSecurity {
     /// whether anything changed.
     pub fn merge(&mut self, exported: &Self) -> bool {
         let old = self.clone();
-        if exported.changed_at > old.changed_at {
+        if exported.factor_changed_at > old.factor_changed_at {
             *self = Self { link_generation: old.link_generation, ..exported.clone() };
         }
         self.language = old.language.clone().or_else(|| exported.language.clone());
         self.signature = old.signature.clone().or_else(|| exported.signature.clone());
-        self.signatures = exported.signatures.clone().into_iter().chain(old.signatures.clone()).collect();
+        self.mailbox_signatures =
+            exported.mailbox_signatures.clone().into_iter().chain(old.mailbox_signatures.clone()).collect();
         *self != old
     }
 
     /// Advances `changed_at`, even if this node's clock is behind.
     pub fn touch(&mut self, now: Time) {
-        self.changed_at = now.max(self.changed_at.plus(1));
+        self.factor_changed_at = now.max(self.factor_changed_at.plus(1));
     }
 
     fn follow(&mut self, change: NameChange, now: Time) {
         match change {
             NameChange::Removed(_) if *self == Self::default() => {}
-            NameChange::Removed(mark) => self.removed_with = Some(mark),
+            NameChange::Removed(mark) => self.removed_password_fingerprint = Some(mark),
             NameChange::Added(mark) => {
-                if self.removed_with.take().is_some_and(|old| old != mark) {
-                    let changed_at = self.changed_at;
+                if self.removed_password_fingerprint.take().is_some_and(|old| old != mark) {
+                    let changed_at = self.factor_changed_at;
                     let link_generation = self.link_generation;
-                    *self = Self { changed_at, link_generation, ..Self::default() };
+                    *self = Self { factor_changed_at: changed_at, link_generation, ..Self::default() };
                     self.touch(now);
                 }
             }
@@ -110,8 +108,8 @@ enum NameChange {
     Added(u64),
 }
 
-fn cell(agent: &AgentId) -> Cell {
-    Cell::single(format!("security\0{}", agent.0))
+fn cell(agent: &AgentId) -> ConfigRow {
+    ConfigRow::single(format!("security\0{}", agent.0))
 }
 
 /// An account's row, or the default if it has none.
@@ -133,9 +131,9 @@ pub async fn update<T>(
     change: impl Fn(&mut AccountSecurity) -> T,
 ) -> Result<T, RequestError> {
     let cell = cell(agent);
-    for _ in 0..ATTEMPTS {
-        let stored = cell.read(rows).await.map_err(unreadable)?;
-        let old = stored.as_deref().map(AccountSecurity::from_bytes).transpose().map_err(unreadable)?;
+    for _ in 0..SWAP_ATTEMPTS_MAX {
+        let stored = cell.read(rows).await.map_err(unreadable_error)?;
+        let old = stored.as_deref().map(AccountSecurity::from_bytes).transpose().map_err(unreadable_error)?;
         let old = old.unwrap_or_default();
         let mut new = old.clone();
         let result = change(&mut new);
@@ -143,7 +141,7 @@ pub async fn update<T>(
             return Ok(result);
         }
     }
-    Err(CONTENDED)
+    Err(CONTENTION_ERROR)
 }
 
 /// Merges an exported row into the stored one, and returns whether that changed.
@@ -160,7 +158,7 @@ pub async fn restore(
 
 /// Ends the links of each account that `new` removes, disables, or gives another address or way to sign in.
 /// Otherwise they would work again when that is reversed.
-pub(crate) async fn end_links(rows: &dyn Rows, old: &Center, new: &Center) -> Result<(), RequestError> {
+pub(crate) async fn revoke_links(rows: &dyn Rows, old: &Center, new: &Center) -> Result<(), RequestError> {
     let state = |center: &Center, name: &AgentId| {
         center.agents.get(name).map(|agent| (center.takes_password(agent), agent.email.clone()))
     };
@@ -188,7 +186,8 @@ pub(crate) async fn end_links(rows: &dyn Rows, old: &Center, new: &Center) -> Re
 /// Call it after `new` is stored, so that an interruption can only leave a second factor in place.
 pub(crate) async fn reset_reused_names(
     rows: &dyn Rows,
-    (old, new): (&Center, &Center),
+    old: &Center,
+    new: &Center,
     now: Time,
 ) -> Result<(), RequestError> {
     if old.version == 0 {
@@ -217,6 +216,6 @@ fn missing_agents(
         .agents
         .iter()
         .filter(|(name, agent)| !agent.password.is_empty() && !other.agents.contains_key(*name))
-        .map(|(name, agent)| (name.clone(), change(password_mark(&agent.password))))
+        .map(|(name, agent)| (name.clone(), change(password_fingerprint(&agent.password))))
         .collect()
 }

@@ -8,8 +8,7 @@ use super::sections::service::Service;
 use crate::center::IdentifyBy;
 use crate::center::messaging::ChannelKind;
 
-/// Parts of userdata names that suggest a rating.
-const RATING_NAMES: [&str; 6] = ["rating", "stars", "score", "csat", "nps", "satisf"];
+const RATING_NAME_HINTS: [&str; 6] = ["rating", "stars", "score", "csat", "nps", "satisf"];
 
 const NO_MAIL: &str = "customers are not asked for an email address, and see the reply only in the chat; to email it, add [mail]";
 
@@ -146,5 +145,5 @@ fn questions(flow: &Flow) -> impl Iterator<Item = (&str, &Ask)> {
 
 fn rating_key(ask: &Ask) -> Option<&String> {
     let is_scale = ask.choices.len() >= 5 && ask.choices.iter().all(|choice| choice.parse::<u8>().is_ok());
-    ask.save.as_ref().filter(|key| is_scale || RATING_NAMES.iter().any(|name| key.contains(name)))
+    ask.save.as_ref().filter(|key| is_scale || RATING_NAME_HINTS.iter().any(|name| key.contains(name)))
 }

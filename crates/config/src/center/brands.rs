@@ -7,14 +7,16 @@ use super::sections::integrations::Mail;
 use super::sections::service::Service;
 
 /// The titles of a service that only holds channels.
-const CHANNEL_TITLES: [&str; 5] = ["messaging", "messages", "email", "e-mail", "mail"];
+const GENERIC_SERVICE_TITLES: [&str; 5] = ["messaging", "messages", "email", "e-mail", "mail"];
 
 fn brand(service: &Service) -> Option<&str> {
-    service.title.as_deref().filter(|title| !CHANNEL_TITLES.iter().any(|it| it.eq_ignore_ascii_case(title)))
+    service
+        .title
+        .as_deref()
+        .filter(|title| !GENERIC_SERVICE_TITLES.iter().any(|it| it.eq_ignore_ascii_case(title)))
 }
 
-/// A mailbox that a service could use.
-struct Candidate<'a> {
+struct MailboxCandidate<'a> {
     name: &'a str,
     is_mail_sender: bool,
     /// Whether it is another brand's, and the service does not name it.
@@ -80,7 +82,7 @@ impl Center {
         self.candidates(service).find(|it| it.is_foreign && it.is_mail_sender).map(|it| it.name)
     }
 
-    fn candidates<'a>(&'a self, service: &Service) -> impl Iterator<Item = Candidate<'a>> {
+    fn candidates<'a>(&'a self, service: &Service) -> impl Iterator<Item = MailboxCandidate<'a>> {
         self.configured_channels().filter_map(move |(name, channel)| {
             let (address, owner) = (channel.mailbox()?.address(), self.services.get(&channel.service)?);
             let is_named = service.asynchronous.email_channel.as_ref() == Some(name);
@@ -89,31 +91,30 @@ impl Center {
             // The previous release sends everything through `[mail]`.
             let is_allowed = is_named || is_mail_sender && !self.has_defaults();
             rank.contains(&true).then(|| {
-                let is_foreign = !is_allowed && !self.is_one_brand(service, owner);
-                Candidate { name, is_mail_sender, is_foreign, rank }
+                let is_foreign = !is_allowed && !self.is_same_brand(service, owner);
+                MailboxCandidate { name, is_mail_sender, is_foreign, rank }
             })
         })
     }
 
     /// A service without a brand has its unit's title, or the only brand there is.
-    fn is_one_brand(&self, one: &Service, other: &Service) -> bool {
+    fn is_same_brand(&self, one: &Service, other: &Service) -> bool {
         let of_unit = |service: &Service| self.units.get(&service.unit).map(|unit| unit.title.as_str());
         brand(one).or_else(|| of_unit(one)) == brand(other).or_else(|| of_unit(other))
-            || !self.has_brands(&[&one.unit, &other.unit])
+            || !self.has_several_brands(&[&one.unit, &other.unit])
     }
 
     fn is_among_brands(&self, service: &Service) -> bool {
-        self.has_defaults() && self.has_brands(&[&service.unit])
+        self.has_defaults() && self.has_several_brands(&[&service.unit])
     }
 
-    /// Whether these units have several brands.
-    fn has_brands(&self, units: &[&String]) -> bool {
+    fn has_several_brands(&self, units: &[&String]) -> bool {
         let mut brands = self.services.values().filter(|it| units.contains(&&it.unit)).filter_map(brand);
         brands.next().is_some_and(|first| brands.any(|it| it != first))
     }
 
     fn is_mail_sender(&self, address: &str) -> bool {
-        let sender = self.mail.as_ref().map(|mail| holdfast_text::email::unwrapped(&mail.from));
+        let sender = self.mail.as_ref().map(|mail| holdfast_text::email::bare_address(&mail.from));
         sender.is_some_and(|sender| sender.eq_ignore_ascii_case(address))
     }
 }

@@ -1,7 +1,7 @@
 //! Rules that span several tables, checked after the last file is read.
 
-use holdfast_base::types::synthetic::CANARY;
-use holdfast_text::normalize::hint;
+use holdfast_base::types::synthetic::CANARY_NAME;
+use holdfast_text::normalize::did_you_mean;
 
 use super::reader::{Findings, Problem, SourceLocation};
 use super::sections::Center;
@@ -9,10 +9,8 @@ use super::sections::crm_link::LINKS_PER_UNIT_MAX;
 use super::sections::service::Service;
 use super::sections::tag::TAGS_MAX;
 
-/// Event webhooks that one conversation may have.
 const WEBHOOKS_PER_SERVICE_MAX: usize = 4;
 
-/// The errors in how the tables fit together.
 pub(super) fn check(center: &Center, findings: &Findings) -> Vec<Problem> {
     let mut problems = Vec::new();
     for (name, at) in findings.references.tables("service") {
@@ -73,7 +71,8 @@ fn warn_of_kept_contacts(center: &Center, findings: &Findings) -> Option<Problem
         return None;
     }
     let expires = |name: &String| center.services.get(name).is_some_and(|service| service.keep.is_some());
-    let (_, at) = findings.references.tables("service").find(|(name, _)| *name != CANARY && expires(name))?;
+    let (_, at) =
+        findings.references.tables("service").find(|(name, _)| *name != CANARY_NAME && expires(name))?;
     Some(SourceLocation { key: format!("{}.keep", at.key), ..at.clone() }.problem(
         "deletes conversations, but their customers' contact profiles are kept forever; set `contacts_keep` \
          in [privacy]",
@@ -103,7 +102,7 @@ fn check_step_templates(center: &Center, findings: &Findings) -> Vec<Problem> {
         let named = steps.filter_map(|step| Some((&step.name, step.template.as_ref()?)));
         problems.extend(named.filter(|(_, own)| !templates().any(|known| known == *own)).map(
             |(step, own)| {
-                let hint = hint(own, templates().map(String::as_str));
+                let hint = did_you_mean(own, templates().map(String::as_str));
                 at.problem(format!("step `{step}`: no channel has the template `{own}`{hint}"))
             },
         ));
@@ -139,7 +138,7 @@ fn check_webhooks(center: &Center, service: &str) -> Option<String> {
 fn check_weight(center: &Center, service: &Service) -> Option<String> {
     let weight = service.weight?;
     let queue = &service.queue;
-    let agents = center.agents.values().map(|agent| (agent.serves(), agent.capacity));
+    let agents = center.agents.values().map(|agent| (agent.served_queues(), agent.capacity));
     let groups = center.sign_in.values().flat_map(|provider| provider.group.values());
     let all = agents.chain(groups.map(|group| (group.queues.as_slice(), group.capacity)));
     let largest = all.filter(|(queues, _)| queues.contains(queue)).map(|(_, capacity)| capacity).max()?;
@@ -155,12 +154,12 @@ fn check_wake_step(center: &Center, service: &Service) -> Option<String> {
     let Some(name) = &service.flow else { return Some("requires the key `flow`".to_owned()) };
     let flow = center.flows.get(name)?;
     match flow.find(step) {
-        Some(index) if flow.is_after(index) => {
+        Some(index) if flow.is_after_chat(index) => {
             Some(format!("`{step}` runs after the chat; name an earlier step"))
         }
         Some(_) => None,
         None => {
-            let hint = hint(step, flow.steps.iter().map(|step| step.name.as_str()));
+            let hint = did_you_mean(step, flow.steps.iter().map(|step| step.name.as_str()));
             Some(format!("there is no step `{step}` in flow `{name}`{hint}"))
         }
     }

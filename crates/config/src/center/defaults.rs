@@ -15,7 +15,7 @@ use super::sections::service::Service;
 use super::sections::service::features::{FeatureKeys, Features};
 
 /// The comment beside each key that [`pin_defaults`] adds.
-pub const PINNED: &str = " # as before the upgrade";
+pub const PINNED_COMMENT: &str = " # as before the upgrade";
 const MISSED_MAX: u32 = 3;
 
 impl Center {
@@ -53,7 +53,7 @@ impl Center {
             let default = Survey::default();
             own.key != default.key || own.scores != default.scores
         };
-        let steps = self.flow_of(service).map_or(&[][..], |(_, flow)| flow.after_chat());
+        let steps = self.flow_of(service).map_or(&[][..], |(_, flow)| flow.steps_after_chat());
         steps.iter().any(|step| matches!(step.verb, StepAction::Ask(_)))
             || service.survey.as_ref().is_some_and(is_custom)
     }
@@ -85,7 +85,7 @@ impl Center {
 
     /// The missed offers after which an agent is not ready, in a queue without its own limit. 0 means never.
     #[must_use]
-    pub fn missed_max(&self) -> u32 {
+    pub fn missed_offers_max(&self) -> u32 {
         let default = if self.has_defaults() { MISSED_MAX } else { 0 };
         self.routing.as_ref().and_then(|routing| routing.missed_max).unwrap_or(default)
     }
@@ -120,7 +120,7 @@ pub fn pin_defaults(text: &str) -> String {
 
 fn pin(table: &mut Item, key: &str, value: Value) {
     match table {
-        Item::Table(table) => _ = table.entry(key).or_insert(value.decorated(" ", PINNED).into()),
+        Item::Table(table) => _ = table.entry(key).or_insert(value.decorated(" ", PINNED_COMMENT).into()),
         Item::Value(Value::InlineTable(table)) => _ = table.entry(key).or_insert(value),
         Item::None | Item::Value(_) | Item::ArrayOfTables(_) => {}
     }

@@ -12,25 +12,19 @@ use super::sections::Center;
 pub struct Change {
     /// The table or key, such as `queue.shop` or `queue.shop.limit`.
     pub path: String,
-    /// The kind of change.
-    pub how: Difference,
+    pub kind: Difference,
 }
 
 /// A kind of change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Difference {
-    /// A table exists only in the new configuration.
     Added,
-    /// A table exists only in the old configuration.
     Removed,
     /// A key has another value. Values are TOML, and `None` if the key is not set.
     Changed {
-        /// The old value.
         from: Option<String>,
-        /// The new value.
         to: Option<String>,
     },
-    /// A hash or secret has changed.
     SecretChanged,
 }
 
@@ -38,7 +32,7 @@ impl Change {
     /// What the operator should know before applying it.
     #[must_use]
     pub fn warning(&self) -> Option<String> {
-        let name = self.path.strip_prefix("channel.").filter(|_| self.how == Difference::Removed)?;
+        let name = self.path.strip_prefix("channel.").filter(|_| self.kind == Difference::Removed)?;
         Some(format!(
             "removing or renaming the channel `{name}` fails its pending messages and disconnects its \
              conversations, opt-outs and blocks; to change only what staff see, set `title`"
@@ -49,7 +43,7 @@ impl Change {
 impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let path = &self.path;
-        match &self.how {
+        match &self.kind {
             Difference::Added => write!(f, "+ {path}"),
             Difference::Removed => write!(f, "- {path}"),
             Difference::SecretChanged => write!(f, "~ {path}: changed (not shown)"),
@@ -73,8 +67,8 @@ pub fn diff(old: &Center, new: &Center) -> Vec<Change> {
             (Some(old), Some(new)) => {
                 changes.extend(changed_keys(&path(old.section), &old.values, &new.values))
             }
-            (None, Some(new)) => changes.push(Change { path: path(new.section), how: Difference::Added }),
-            (Some(old), None) => changes.push(Change { path: path(old.section), how: Difference::Removed }),
+            (None, Some(new)) => changes.push(Change { path: path(new.section), kind: Difference::Added }),
+            (Some(old), None) => changes.push(Change { path: path(old.section), kind: Difference::Removed }),
             (None, None) => {}
         }
     }
@@ -83,7 +77,7 @@ pub fn diff(old: &Center, new: &Center) -> Vec<Change> {
 
 /// The changes from `active` to `new` that touch what was changed between `start` and `active`.
 #[must_use]
-pub fn discarded(start: &Center, active: &Center, new: &Center) -> Vec<Change> {
+pub fn discarded_changes(start: &Center, active: &Center, new: &Center) -> Vec<Change> {
     fn with_tables(path: &str) -> impl Iterator<Item = &str> {
         path.match_indices('.').map(|(at, _)| &path[..at]).chain([path])
     }
@@ -102,7 +96,7 @@ fn changed_keys(path: &str, old: &Values, new: &Values) -> Vec<Change> {
     let changes = old.iter().chain(added).filter_map(|(key, _)| {
         let from = find(old, key);
         let to = find(new, key);
-        (from != to).then(|| Change { path: format!("{path}.{key}"), how: difference(from, to) })
+        (from != to).then(|| Change { path: format!("{path}.{key}"), kind: difference(from, to) })
     });
     changes.collect()
 }
@@ -112,7 +106,7 @@ fn find<'a>(values: &'a Values, key: &str) -> Option<&'a Toml> {
 }
 
 fn difference(from: Option<&Toml>, to: Option<&Toml>) -> Difference {
-    if from.into_iter().chain(to).any(|value| value.hidden) {
+    if from.into_iter().chain(to).any(|value| value.is_hidden) {
         return Difference::SecretChanged;
     }
     Difference::Changed { from: from.map(|value| value.text.clone()), to: to.map(|value| value.text.clone()) }

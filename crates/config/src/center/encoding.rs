@@ -5,8 +5,8 @@ use holdfast_base::codec::{DecodeError, Decoded, Keys, Peer, Row, nested};
 
 use super::messaging::PublicPush;
 use super::{
-    Appearance, FIELD_KINDS, FieldKind, FileRejection, FormField, Gms, Hours, Label, Repeats, Side,
-    StaffRole, Upstream,
+    Appearance, DuplicatePolicy, FIELD_KINDS, FieldKind, FileRejection, FormField, Gms, Hours, Side,
+    StaffRole, TranslatedText, Upstream,
 };
 
 type Fields<'b> = holdfast_base::codec::Fields<'b, Peer>;
@@ -27,7 +27,7 @@ impl Row<Peer> for Appearance {
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
-        let headline = Some(Label(row.get(3)?)).filter(|label| !label.0.is_empty());
+        let headline = Some(TranslatedText(row.get(3)?)).filter(|label| !label.0.is_empty());
         let side = if row.get(4)? { Side::Start } else { Side::End };
         Ok(Self { logo: row.get(1)?, accent: row.get(2)?, headline, side })
     }
@@ -38,12 +38,12 @@ impl Row<Peer> for PublicPush {
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(1, &self.services);
-        row.put(2, &self.hosts);
+        row.put(2, &self.web_push_hosts);
         row.put(3, &self.vapid_key);
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
-        Ok(Self { services: row.get(1)?, hosts: row.get(2)?, vapid_key: row.get(3)? })
+        Ok(Self { services: row.get(1)?, web_push_hosts: row.get(2)?, vapid_key: row.get(3)? })
     }
 }
 
@@ -67,11 +67,11 @@ impl Row<Peer> for Gms {
         row.put(1, &self.prefix);
         row.put(2, &self.services);
         row.put(3, &self.later);
-        row.put(4, &(self.repeats == Repeats::Trust));
+        row.put(4, &(self.repeats == DuplicatePolicy::KeepAsNew));
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
-        let repeats = if row.get(4)? { Repeats::Trust } else { Repeats::Guess };
+        let repeats = if row.get(4)? { DuplicatePolicy::KeepAsNew } else { DuplicatePolicy::TreatAsRetry };
         Ok(Self { prefix: row.get(1)?, services: row.get(2)?, later: row.get(3)?, repeats })
     }
 }
@@ -111,7 +111,7 @@ impl Row<Peer> for FormField {
         let name: String = row.get_or_default(3)?;
         let kind =
             FIELD_KINDS.iter().find(|(known, _)| *known == name).map_or(FieldKind::Text, |(_, kind)| *kind);
-        let label = Label(row.get(2)?);
+        let label = TranslatedText(row.get(2)?);
         let required = row.get(4)?;
         let choices = row.get(5)?;
         Ok(Self { name: row.get(1)?, label, kind, required, choices })
@@ -147,11 +147,11 @@ impl Row<Peer> for FileRejection {
 
     fn write(&self, row: &mut Writer<'_>) {
         let (reason, limit) = match *self {
-            Self::Off => (1, None),
+            Self::Disabled => (1, None),
             Self::TooMany { limit } => (2, Some(limit)),
             Self::TooLarge { limit } => (3, Some(limit)),
-            Self::Together { limit } => (4, Some(limit)),
-            Self::Type => (5, None),
+            Self::TotalTooLarge { limit } => (4, Some(limit)),
+            Self::TypeNotAllowed => (5, None),
             Self::NoAgent => (6, None),
         };
         row.u64(7, reason);
@@ -160,11 +160,11 @@ impl Row<Peer> for FileRejection {
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
         Ok(match row.get(7)? {
-            1 => Self::Off,
+            1 => Self::Disabled,
             2 => Self::TooMany { limit: row.get(3)? },
             3 => Self::TooLarge { limit: row.get(3)? },
-            4 => Self::Together { limit: row.get(3)? },
-            5 => Self::Type,
+            4 => Self::TotalTooLarge { limit: row.get(3)? },
+            5 => Self::TypeNotAllowed,
             6 => Self::NoAgent,
             value => return Err(DecodeError::Unknown { field: 7, value }),
         })

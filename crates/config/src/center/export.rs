@@ -4,10 +4,9 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use super::reader::{Keys, Section as _, Toml, Written, quoted};
+use super::reader::{ExportedValue, Keys, Section as _, Toml, toml_key};
 use super::sections::Center;
 
-/// The first line of an export.
 const HEADER: &str = "# Holdfast export. Passwords and API keys are hashed. Other secrets are plain text or file: references.\n";
 
 /// The configuration as one file. The text is deterministic, and parses to the same configuration apart from
@@ -27,7 +26,7 @@ pub fn export(center: &Center) -> String {
     }
     for (name, flow) in &center.flows {
         for step in &flow.steps {
-            write_table(&format!("[flow.{}]", quoted(name)), &flatten(step.keys()).0);
+            write_table(&format!("[flow.{}]", toml_key(name)), &flatten(step.keys()).0);
         }
     }
     text
@@ -47,8 +46,7 @@ pub(super) struct Entry {
 /// Identifies an entry, and sorts in the order of an export.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct EntryId {
-    /// The position of its section in [`Center`].
-    position: usize,
+    section_index: usize,
     is_nested: bool,
     /// The path below the section; empty for a single table such as `[mail]`.
     pub(super) name: String,
@@ -58,19 +56,22 @@ pub(super) fn entries(center: &Center) -> BTreeMap<EntryId, Entry> {
     let mut entries = BTreeMap::new();
     for (position, (section, written)) in center.keys().into_iter().enumerate() {
         let tables = match written {
-            Some(Written::Tables(tables)) => tables,
-            Some(Written::Table(keys)) => vec![(String::new(), keys)],
-            Some(Written::Value(_)) => unreachable!("every top-level key is a table"),
+            Some(ExportedValue::Tables(tables)) => tables,
+            Some(ExportedValue::Table(keys)) => vec![(String::new(), keys)],
+            Some(ExportedValue::Value(_)) => unreachable!("every top-level key is a table"),
             None => continue,
         };
         let mut pending: Vec<_> = tables.into_iter().map(|(name, keys)| (false, name, keys)).collect();
         while let Some((is_nested, name, keys)) = pending.pop() {
-            let path = if is_nested || name.is_empty() { name.clone() } else { quoted(&name) };
+            let path = if is_nested || name.is_empty() { name.clone() } else { toml_key(&name) };
             let (values, nested) = flatten(keys);
             let below = |tail: String| if path.is_empty() { tail } else { format!("{path}.{tail}") };
             pending.extend(nested.into_iter().map(|(tail, keys)| (true, below(tail), keys)));
             let header = if path.is_empty() { section.to_owned() } else { format!("{section}.{path}") };
-            entries.insert(EntryId { position, is_nested, name }, Entry { section, header, values });
+            entries.insert(
+                EntryId { section_index: position, is_nested, name },
+                Entry { section, header, values },
+            );
         }
     }
     entries
@@ -83,11 +84,12 @@ fn flatten(keys: Keys) -> (Values, Vec<(String, Keys)>) {
     for (key, written) in keys {
         match written {
             None => {}
-            Some(Written::Tables(named)) => {
-                tables
-                    .extend(named.into_iter().map(|(name, keys)| (format!("{key}.{}", quoted(&name)), keys)));
+            Some(ExportedValue::Tables(named)) => {
+                tables.extend(
+                    named.into_iter().map(|(name, keys)| (format!("{key}.{}", toml_key(&name)), keys)),
+                );
             }
-            Some(Written::Table(nested)) if nested.iter().any(|(_, value)| value.is_some()) => {
+            Some(ExportedValue::Table(nested)) if nested.iter().any(|(_, value)| value.is_some()) => {
                 let (nested, named) = flatten(nested);
                 values
                     .extend(nested.into_iter().map(|(tail, value)| (format!("{key}.{tail}").into(), value)));

@@ -7,7 +7,7 @@ use super::reader::{SecretVisitor, Section as _};
 use super::sections::Center;
 use super::sections::staff::accounts::SecondFactorRule;
 use super::sections::staff::roles::StaffRole;
-use super::sections::staff::sign_in::{EmailVerified, Passwords, SignIn};
+use super::sections::staff::sign_in::{EmailVerification, PasswordAccess, SignIn};
 use super::values::Secret;
 use super::version::text_hash;
 
@@ -19,24 +19,24 @@ const OUTBOUND_SECRETS: [&str; 7] =
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Grant {
     /// The path of its table, such as `agent` and `ann`.
-    pub table: Vec<String>,
+    pub table_path: Vec<String>,
     /// The key that holds it; empty if it is the table itself.
     pub key: String,
     /// Tells the grants of one key apart. It is never a secret.
-    value: String,
+    discriminator: String,
 }
 
 impl Grant {
     /// The full key, such as `agent.ann.roles`.
     #[must_use]
     pub fn path(&self) -> String {
-        format!("{}.{}", self.table.join("."), self.key).trim_end_matches('.').to_owned()
+        format!("{}.{}", self.table_path.join("."), self.key).trim_end_matches('.').to_owned()
     }
 
     /// Whether its table has a purpose without it.
     #[must_use]
     pub fn is_separable(&self) -> bool {
-        ["service", "unit", "accounts"].contains(&self.table[0].as_str())
+        ["service", "unit", "accounts"].contains(&self.table_path[0].as_str())
     }
 }
 
@@ -46,9 +46,9 @@ struct Grants(BTreeSet<Grant>);
 impl Grants {
     fn add<T: ToString>(&mut self, table: &[&str], key: &str, values: impl IntoIterator<Item = T>) {
         self.0.extend(values.into_iter().map(|value| Grant {
-            table: table.iter().map(|part| (*part).to_owned()).collect(),
+            table_path: table.iter().map(|part| (*part).to_owned()).collect(),
             key: key.to_owned(),
-            value: value.to_string(),
+            discriminator: value.to_string(),
         }));
     }
 
@@ -89,11 +89,11 @@ impl Grants {
     fn add_provider(&mut self, name: &str, provider: &SignIn) {
         let table = ["sign_in", name];
         self.add(&table, "issuer", [&provider.issuer]);
-        self.add(&table, "passwords", (provider.passwords == Passwords::All).then_some(""));
+        self.add(&table, "passwords", (provider.passwords == PasswordAccess::All).then_some(""));
         let trusted = match provider.email_verified {
-            EmailVerified::Required => [].as_slice(),
-            EmailVerified::IfPresent => &["unknown"],
-            EmailVerified::Ignored => &["unknown", "unverified"],
+            EmailVerification::Required => [].as_slice(),
+            EmailVerification::IfPresent => &["unknown"],
+            EmailVerification::Ignored => &["unknown", "unverified"],
         };
         self.add(&table, "email_verified", trusted);
         for (title, group) in &provider.group {
@@ -103,7 +103,7 @@ impl Grants {
 
     /// The secrets with which a caller can speak for any customer.
     fn add_customer_secrets(&mut self, center: &Center) {
-        let digest = |secret: &Secret| text_hash(secret.file().unwrap_or(secret));
+        let digest = |secret: &Secret| text_hash(secret.file_name().unwrap_or(secret));
         for (name, service) in &center.services {
             self.add(&["service", name], "identity_key", service.identity_key.as_ref().map(digest));
         }
@@ -138,7 +138,11 @@ impl Center {
             grants.add(&["agent", &name.0], "", (agent.disabled && has_groups).then_some("absent"));
         }
         for (name, provider) in other.sign_in.iter().filter(|_| self.sign_in.is_empty()) {
-            grants.add(&["sign_in", name], "", (provider.passwords == Passwords::Admins).then_some("absent"));
+            grants.add(
+                &["sign_in", name],
+                "",
+                (provider.passwords == PasswordAccess::Admins).then_some("absent"),
+            );
         }
         grants.0
     }

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use holdfast_base::types::{AgentId, synthetic};
 use holdfast_text::masking::{self, Masks};
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 
 use super::sections::Center;
 use super::sections::contacts::Contacts;
@@ -18,14 +18,13 @@ use super::sections::routing::hours::Hours;
 use super::sections::service::Service;
 use super::sections::staff::agent::Agent;
 use super::sections::staff::roles::StaffRole;
-use super::sections::staff::sign_in::{Passwords, Person};
+use super::sections::staff::sign_in::{PasswordAccess, SsoUser};
 
-/// The default of a service's `bot_masks`.
-const BOT_MASKS: [&str; 2] = ["email", "phone"];
+const DEFAULT_BOT_MASKS: [&str; 2] = ["email", "phone"];
 
 /// Finds a name that a user typed: exactly, or else ignoring case and surrounding whitespace.
-pub fn meant<'a, T>(all: &'a BTreeMap<String, T>, typed: &str) -> Option<(&'a String, &'a T)> {
-    all.get_key_value(typed).or_else(|| all.get_key_value(&fold(typed)))
+pub fn find_by_typed_name<'a, T>(all: &'a BTreeMap<String, T>, typed: &str) -> Option<(&'a String, &'a T)> {
+    all.get_key_value(typed).or_else(|| all.get_key_value(&fold_name(typed)))
 }
 
 impl Center {
@@ -43,7 +42,7 @@ impl Center {
         ];
         PublicPush {
             services: services.iter().filter(|(_, is_set)| *is_set).map(|(name, _)| (*name).into()).collect(),
-            hosts: web.as_ref().map(|web| web.hosts.clone()).unwrap_or_default(),
+            web_push_hosts: web.as_ref().map(|web| web.hosts.clone()).unwrap_or_default(),
             vapid_key: web.as_ref().and_then(|web| derive(&web.key)),
         }
     }
@@ -112,11 +111,11 @@ impl Center {
     /// A configured or built-in flow, with its name.
     #[must_use]
     pub fn flow(&self, name: &str) -> Option<(&str, &Flow)> {
-        if name == survey::NAME {
-            return Some((survey::NAME, survey::flow()));
+        if name == survey::FLOW_NAME {
+            return Some((survey::FLOW_NAME, survey::flow()));
         }
-        if name == answers::NAME {
-            return Some((answers::NAME, answers::flow()));
+        if name == answers::FLOW_NAME {
+            return Some((answers::FLOW_NAME, answers::flow()));
         }
         self.flows.get_key_value(name).map(|(name, flow)| (name.as_str(), flow))
     }
@@ -129,14 +128,14 @@ impl Center {
 
     /// The service's custom flow, unless the built-in flow runs the chat because it has only steps after it.
     pub fn chat_flow_of(&self, service: &Service) -> Option<(&str, &Flow)> {
-        self.flow_of(service).filter(|(_, flow)| !flow.is_after(0))
+        self.flow_of(service).filter(|(_, flow)| !flow.is_after_chat(0))
     }
 
     /// A configured bot, or the default one of the service's `answer_bot`.
     #[must_use]
     pub fn bot(&self, name: &str, service: &Service) -> Option<&Bot> {
         match self.bots.get(name) {
-            None if service.answer_bot && name == answers::BOT => Some(answers::bot()),
+            None if service.answer_bot && name == answers::BOT_NAME => Some(answers::bot()),
             configured => configured,
         }
     }
@@ -187,22 +186,25 @@ impl Center {
     #[must_use]
     pub fn allows_pull(&self, agent: &AgentId, queue: &str) -> bool {
         self.queues.get(queue).is_some_and(|queue| queue.pull)
-            && self.agents.get(agent).is_some_and(|known| known.serves().iter().any(|own| own == queue))
+            && self
+                .agents
+                .get(agent)
+                .is_some_and(|known| known.served_queues().iter().any(|own| own == queue))
     }
 
     /// The names of the units, without those of test conversations.
     #[must_use]
     pub fn real_units(&self) -> Vec<String> {
-        self.units.keys().filter(|unit| !synthetic::is_name(unit)).cloned().collect()
+        self.units.keys().filter(|unit| !synthetic::is_test_name(unit)).cloned().collect()
     }
 
     /// Whether a drill has added this agent, who can see only its test conversations.
     #[must_use]
     pub fn is_drill_agent(&self, name: &str) -> bool {
-        synthetic::is_entry("agent", name)
-            && self.units.get(synthetic::DRILL).is_some_and(|unit| unit.reads.is_empty())
+        synthetic::is_drill_entry("agent", name)
+            && self.units.get(synthetic::DRILL_NAME).is_some_and(|unit| unit.reads.is_empty())
             && self.agents.get(&AgentId(name.to_owned())).is_some_and(|agent| {
-                agent.roles == [super::StaffRole::Agent] && agent.units == [synthetic::DRILL]
+                agent.roles == [super::StaffRole::Agent] && agent.units == [synthetic::DRILL_NAME]
             })
     }
 
@@ -233,20 +235,20 @@ impl Center {
         queue.filter(|_| exists && assignee.is_none_or(is_in_unit))
     }
 
-    /// Finds an agent by a name that a user typed, as [`meant`] does.
+    /// Finds an agent by a name that a user typed, as [`find_by_typed_name`] does.
     #[must_use]
     pub fn agent(&self, typed: &str) -> Option<(&AgentId, &Agent)> {
         let exactly = self.agents.get_key_value(&AgentId(typed.to_owned()));
-        exactly.or_else(|| self.agents.get_key_value(&AgentId(fold(typed))))
+        exactly.or_else(|| self.agents.get_key_value(&AgentId(fold_name(typed))))
     }
 
     /// Adds the agents who are known only through single sign-on. An `[agent.NAME]` table takes precedence.
     #[must_use]
-    pub fn with_people(&self, people: &BTreeMap<AgentId, Person>) -> Self {
+    pub fn with_people(&self, people: &BTreeMap<AgentId, SsoUser>) -> Self {
         let mut center = self.clone();
         for (name, person) in people {
             if !center.agents.contains_key(name)
-                && let Some(agent) = person.agent(self)
+                && let Some(agent) = person.to_agent(self)
             {
                 center.agents.insert(name.clone(), agent);
             }
@@ -257,7 +259,7 @@ impl Center {
     /// Whether this agent may sign in with a password.
     #[must_use]
     pub fn takes_password(&self, agent: &Agent) -> bool {
-        let only_admins = self.sign_in.values().any(|provider| provider.passwords == Passwords::Admins);
+        let only_admins = self.sign_in.values().any(|provider| provider.passwords == PasswordAccess::Admins);
         !agent.password.is_empty()
             && !agent.disabled
             && (!only_admins || agent.is_bot || agent.roles.contains(&StaffRole::Admin))
@@ -266,13 +268,13 @@ impl Center {
     /// The masks that a service applies before storage.
     #[must_use]
     pub fn masks_of(&self, service: &Service) -> Masks {
-        Masks::new(names(service.masks.as_deref(), &masking::DEFAULT), |name| self.masks.get(name))
+        Masks::new(names(service.masks.as_deref(), &masking::DEFAULT_RULES), |name| self.masks.get(name))
     }
 
     /// The additional masks for what a service sends to bots.
     #[must_use]
     pub fn bot_masks_of(&self, service: &Service) -> Masks {
-        Masks::new(names(service.bot_masks.as_deref(), &BOT_MASKS), |name| self.masks.get(name))
+        Masks::new(names(service.bot_masks.as_deref(), &DEFAULT_BOT_MASKS), |name| self.masks.get(name))
     }
 
     /// The `[contacts]` table, or its defaults.
@@ -288,10 +290,9 @@ impl Center {
         self.queues.get(queue).map_or(service.deadlines, |queue| queue.deadlines.or(service.deadlines))
     }
 
-    /// Whether any service uses this mask.
     pub(super) fn uses_mask(&self, name: &str) -> bool {
         self.services.values().any(|service| {
-            names(service.masks.as_deref(), &masking::DEFAULT).contains(&name)
+            names(service.masks.as_deref(), &masking::DEFAULT_RULES).contains(&name)
                 || names(service.bot_masks.as_deref(), &[]).contains(&name)
         })
     }
@@ -301,10 +302,10 @@ fn names<'a>(configured: Option<&'a [String]>, default: &[&'a str]) -> Vec<&'a s
     configured.map_or_else(|| default.to_vec(), |names| names.iter().map(String::as_str).collect())
 }
 
-impl Person {
+impl SsoUser {
     /// The agent that this person's groups amount to; `None` if none of them is configured.
     #[must_use]
-    pub fn agent(&self, center: &Center) -> Option<Agent> {
-        center.sign_in.get(&self.way)?.agent(self)
+    pub fn to_agent(&self, center: &Center) -> Option<Agent> {
+        center.sign_in.get(&self.provider)?.agent_for(self)
     }
 }

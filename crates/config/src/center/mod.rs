@@ -37,29 +37,30 @@ mod values;
 pub mod version;
 
 pub use catalog::keys;
-pub use defaults::{PINNED, pin_defaults};
-pub use diff::{Change, Difference, diff, discarded};
+pub use defaults::{PINNED_COMMENT, pin_defaults};
+pub use diff::{Change, Difference, diff, discarded_changes};
 pub use export::export;
 pub use grants::Grant;
-pub use lookup::meant;
-pub use parse::{Parsed, Source, parse, read};
+pub use lookup::find_by_typed_name;
+pub use parse::{ParsedConfig, Source, parse, read};
 pub use reader::{
-    FormGroup, KeyInfo, Origin, Placement, Problem, Shape, TableInfo, VariantInfo, built_in, quoted,
+    FormGroup, FormPlacement, KeyInfo, Origin, Problem, Shape, TableInfo, VariantInfo, built_in_names,
+    toml_key,
 };
 pub use sections::contacts::{Contacts, IdentifyBy};
 pub use sections::crm_link::CrmLink;
-pub use sections::integrations::gms::{Gms, Repeats, Upstream};
-pub use sections::privacy::RETENTION_DELAY;
+pub use sections::integrations::gms::{DuplicatePolicy, Gms, Upstream};
+pub use sections::privacy::RETENTION_DELAY_DEFAULT_MS;
 pub use sections::reports::{Reports, SURVEY_SCORES_MAX, Survey};
 pub use sections::routing::Routing;
-pub use sections::routing::deadlines::{OnMissed, ReplyDeadlines};
+pub use sections::routing::deadlines::{OnMissedDeadline, ReplyDeadlines};
 pub use sections::routing::hours::Hours;
 pub use sections::routing::queue::{Overflow, Queue};
 pub use sections::routing::skill::{SKILL_LEVEL_MAX, Skill, SkillLevels};
 pub use sections::routing::workbin::Workbin;
-pub use sections::rule::{Assignment, RULES_PER_SERVICE_MAX, Rule, Rules, SenderKind, Trigger};
+pub use sections::rule::{AssigneeCondition, RULES_PER_SERVICE_MAX, Rule, Rules, SenderKind, Trigger};
 pub use sections::service::appearance::{Appearance, Side};
-pub use sections::service::asynchronous::{Asynchronous, PARK_FOR_MAX};
+pub use sections::service::asynchronous::{Asynchronous, PARK_FOR_MAX_MS};
 pub use sections::service::features::{FeatureKeys, Features};
 pub use sections::service::files::{FileRejection, FileRules, Files, FilesSent, Scan};
 pub use sections::service::form::{FIELD_KINDS, FieldKind, FormField};
@@ -70,11 +71,11 @@ pub use sections::staff::accounts::{AccountRules, SecondFactorRule};
 pub use sections::staff::agent::Agent;
 pub use sections::staff::api_key::ApiKey;
 pub use sections::staff::roles::StaffRole;
-pub use sections::staff::sign_in::{self, Group, Passwords, Person, SignIn};
+pub use sections::staff::sign_in::{self, Group, PasswordAccess, SignIn, SsoUser};
 pub use sections::staff::unit::{Monitoring, Unit};
 pub use sections::tag::Tag;
 pub use sections::{Center, flow, integrations, messaging};
 pub use values::{
-    AGENT_NAME, Label, Secret, SecretFiles, check_nesting, explain, is_secret_file_name, read_duration,
-    read_size, write_duration, write_size,
+    AGENT_NAME_RULE, Secret, SecretFiles, TranslatedText, check_nesting, explain_errors, format_duration_ms,
+    format_size, is_secret_file_name, parse_duration_ms, parse_size,
 };

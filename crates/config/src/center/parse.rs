@@ -9,32 +9,31 @@ use toml::de::{DeTable, DeValue};
 use super::consistency;
 use super::reader::{File, Findings, Input, Origin, Problem, Section as _, Table};
 use super::sections::{Center, flow};
-use super::values::{check_nesting, explain};
+use super::values::{check_nesting, explain_errors};
 
 /// One file.
 #[derive(Clone, Copy)]
 pub struct Source<'a> {
     /// Its name in errors and warnings.
     pub name: &'a str,
-    /// Its text.
     pub text: &'a str,
 }
 
 /// A valid configuration.
 #[derive(Clone, Default)]
-pub struct Parsed {
+pub struct ParsedConfig {
     /// Its value, as version 0.
     pub center: Center,
     /// The text of each file with lenient values in their canonical form, which earlier releases require.
     pub texts: Vec<String>,
-    /// What works but should be changed, at most [`limits::PROBLEMS_MAX`].
+    /// What works but should be changed, at most [`limits::CONFIG_PROBLEMS_MAX`].
     pub warnings: Vec<Problem>,
     /// The highest level above the floor that a key requires, and the first such key.
-    pub(super) newest_key: Option<(u32, String)>,
+    pub(super) highest_level_key: Option<(u32, String)>,
 }
 
 /// The texts may hold literal secrets.
-impl fmt::Debug for Parsed {
+impl fmt::Debug for ParsedConfig {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Parsed")
             .field("center", &self.center)
@@ -46,7 +45,7 @@ impl fmt::Debug for Parsed {
 /// Reads all files as one new configuration, version 0.
 ///
 /// # Errors
-/// All errors, in the order of the files and lines, at most [`limits::PROBLEMS_MAX`].
+/// All errors, in the order of the files and lines, at most [`limits::CONFIG_PROBLEMS_MAX`].
 pub fn parse(sources: &[Source<'_>]) -> Result<Center, Vec<Problem>> {
     read(sources, Origin::New).map(|parsed| parsed.center)
 }
@@ -55,7 +54,7 @@ pub fn parse(sources: &[Source<'_>]) -> Result<Center, Vec<Problem>> {
 ///
 /// # Errors
 /// As [`parse`].
-pub fn read(sources: &[Source<'_>], origin: Origin) -> Result<Parsed, Vec<Problem>> {
+pub fn read(sources: &[Source<'_>], origin: Origin) -> Result<ParsedConfig, Vec<Problem>> {
     let mut center = Center::default();
     let mut findings = Findings::new(origin);
     let mut texts = Vec::new();
@@ -78,26 +77,30 @@ pub fn read(sources: &[Source<'_>], origin: Origin) -> Result<Parsed, Vec<Proble
     }
     center.mark_messaging_apps();
     check_across_files(&center, &mut findings);
-    let Findings { mut errors, mut warnings, newest_key, .. } = findings;
+    let Findings { mut errors, mut warnings, highest_level_key: newest_key, .. } = findings;
     if errors.is_empty() {
-        warnings.truncate(limits::PROBLEMS_MAX);
-        return Ok(Parsed { center, texts, warnings, newest_key });
+        warnings.truncate(limits::CONFIG_PROBLEMS_MAX);
+        return Ok(ParsedConfig { center, texts, warnings, highest_level_key: newest_key });
     }
     let order: BTreeMap<_, _> =
         sources.iter().enumerate().map(|(index, source)| (source.name, index)).collect();
     errors.sort_by_key(|error| (order.get(error.file.as_str()).copied(), error.line));
-    errors.truncate(limits::PROBLEMS_MAX);
+    errors.truncate(limits::CONFIG_PROBLEMS_MAX);
     Err(errors)
 }
 
 /// The root table, or the syntax errors with their lines.
 fn parse_toml(text: &str) -> Result<DeValue<'_>, Vec<(usize, String)>> {
-    if text.len() > limits::CONFIG_FILE_MAX {
-        return Err(vec![(1, format!("the file is larger than {} bytes", limits::CONFIG_FILE_MAX))]);
+    if text.len() > limits::CONFIG_FILE_BYTES_MAX {
+        return Err(vec![(1, format!("the file is larger than {} bytes", limits::CONFIG_FILE_BYTES_MAX))]);
     }
     check_nesting(text).map_err(|error| vec![error])?;
     let (table, errors) = DeTable::parse_recoverable(text);
-    if errors.is_empty() { Ok(DeValue::Table(table.into_inner())) } else { Err(explain(text, &errors)) }
+    if errors.is_empty() {
+        Ok(DeValue::Table(table.into_inner()))
+    } else {
+        Err(explain_errors(text, &errors))
+    }
 }
 
 fn check_across_files(center: &Center, findings: &mut Findings) {

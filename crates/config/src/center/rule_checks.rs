@@ -1,7 +1,7 @@
 //! Checks rules against the services in which they run.
 
 use holdfast_base::types::AgentId;
-use holdfast_text::normalize::hint;
+use holdfast_text::normalize::did_you_mean;
 
 use super::reader::{Findings, SourceLocation};
 use super::sections::Center;
@@ -13,7 +13,6 @@ use super::sections::staff::roles::StaffRole;
 /// A key of a rule, what is wrong with it, and whether that is an error.
 type Finding = (&'static str, String, bool);
 
-/// Adds the errors and warnings.
 pub(super) fn check(center: &Center, findings: &mut Findings) {
     let tables: Vec<(String, SourceLocation)> =
         findings.references.tables("rule").map(|(name, at)| (name.clone(), at.clone())).collect();
@@ -44,17 +43,17 @@ fn check_rule(center: &Center, rule: &Rule) -> Vec<Finding> {
     let mut found = Vec::new();
     for (key, tags) in [("add_tags", &rule.add_tags), ("remove_tags", &rule.remove_tags)] {
         for (name, tag) in tags.iter().filter_map(|name| center.tags.get_key_value(name)) {
-            found.extend(check_units(center, rule, (key, name), |unit| tag.is_for(unit)));
+            found.extend(check_units(center, rule, key, name, |unit| tag.is_for(unit)));
         }
     }
     if let Some((name, queue)) = rule.queue.as_ref().and_then(|name| center.queues.get_key_value(name)) {
-        found.extend(check_units(center, rule, ("queue", name), |unit| queue.unit == unit));
+        found.extend(check_units(center, rule, "queue", name, |unit| queue.unit == unit));
     }
     for (key, agents) in [("mention", &rule.mention), ("assign", &rule.assign)] {
         found.extend(agents.iter().filter_map(|agent| check_agent(center, rule, key, agent)));
     }
     let routes_chats = !rule.languages.is_empty() && rule.queue.is_some();
-    if rule.trigger != Trigger::Message || rule.inbox_effects() > usize::from(routes_chats) {
+    if rule.trigger != Trigger::Message || rule.inbox_effect_count() > usize::from(routes_chats) {
         found.extend(warn_of_inbox(center, rule).map(|message| ("when", message, false)));
     }
     found
@@ -67,7 +66,7 @@ fn covered<'a>(center: &'a Center, rule: &'a Rule) -> impl Iterator<Item = (&'a 
 /// A disabled agent is only a warning, so that an account can be locked at once.
 fn check_agent(center: &Center, rule: &Rule, key: &'static str, name: &AgentId) -> Option<Finding> {
     let Some(agent) = center.agents.get(name) else {
-        let hint = hint(&name.0, center.agents.keys().map(|known| known.0.as_str()));
+        let hint = did_you_mean(&name.0, center.agents.keys().map(|known| known.0.as_str()));
         let may_sign_in = center.sign_in.values().any(|provider| !provider.group.is_empty());
         return Some(if may_sign_in {
             (
@@ -82,16 +81,17 @@ fn check_agent(center: &Center, rule: &Rule, key: &'static str, name: &AgentId) 
     if agent.is_bot || agent.roles.iter().all(|role| *role == StaffRole::Admin) {
         return Some((key, format!("`{}` must be a person with the role agent or supervisor", name.0), true));
     }
-    check_units(center, rule, (key, &name.0), |unit| agent.units.iter().any(|own| own == unit)).or_else(
-        || agent.disabled.then(|| (key, format!("`{}` is disabled, so the rule skips them", name.0), false)),
-    )
+    check_units(center, rule, key, &name.0, |unit| agent.units.iter().any(|own| own == unit)).or_else(|| {
+        agent.disabled.then(|| (key, format!("`{}` is disabled, so the rule skips them", name.0), false))
+    })
 }
 
 /// A rule without `services` must still pass when another unit gets a service, so that is only a warning.
 fn check_units(
     center: &Center,
     rule: &Rule,
-    (key, name): (&'static str, &String),
+    key: &'static str,
+    name: &String,
     fits: impl Fn(&str) -> bool,
 ) -> Option<Finding> {
     let (service, Service { unit, .. }) = covered(center, rule).find(|(_, service)| !fits(&service.unit))?;
@@ -108,15 +108,15 @@ fn warn_of_inbox(center: &Center, rule: &Rule) -> Option<String> {
     }
     let talks_first = |service: &Service| {
         center.flow_of(service).is_some_and(|(_, flow)| {
-            let during_chat = &flow.steps[..flow.steps.len() - flow.after_chat().len()];
+            let during_chat = &flow.steps[..flow.steps.len() - flow.steps_after_chat().len()];
             during_chat.iter().any(|step| matches!(step.verb, StepAction::Bot(_) | StepAction::Ask(_)))
         })
     };
     let (name, _) = covered(center, rule).find(|(_, service)| has_inbox(service) && talks_first(service))?;
     let is_continued = center.rules.all().iter().any(|(_, other)| {
-        other.trigger == Trigger::Entered
+        other.trigger == Trigger::EnteredInbox
             && other.has_tags.iter().any(|tag| rule.add_tags.contains(tag))
-            && other.inbox_effects() >= rule.inbox_effects()
+            && other.inbox_effect_count() >= rule.inbox_effect_count()
     });
     (rule.trigger == Trigger::Message && !is_continued).then(|| {
         format!(

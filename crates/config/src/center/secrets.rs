@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::reader::{SecretVisitor, Section as _};
-use super::sections::{Center, Suspended};
-use super::values::{REFERENCE, Secret, SecretFiles};
+use super::sections::{Center, SuspendedTables};
+use super::values::{FILE_PREFIX, Secret, SecretFiles};
 
 impl Center {
     /// The names of all referenced files.
     pub fn secret_files(&mut self) -> BTreeSet<String> {
         let mut names = BTreeSet::new();
         self.retain_secrets(|_, secret| {
-            names.extend(secret.file().map(str::to_owned));
+            names.extend(secret.file_name().map(str::to_owned));
             true
         });
         names
@@ -21,7 +21,8 @@ impl Center {
     /// on such a key is disabled.
     pub fn resolve_secrets(&mut self, files: &SecretFiles) -> BTreeMap<String, String> {
         let mut errors = BTreeMap::new();
-        let mut suspended = Suspended { channels: self.channels.clone(), webhooks: self.webhooks.clone() };
+        let mut suspended =
+            SuspendedTables { channels: self.channels.clone(), webhooks: self.webhooks.clone() };
         self.retain_secrets(|key, secret| {
             secret.resolve(files).map_err(|why| errors.insert(key.to_owned(), why)).is_ok()
         });
@@ -35,8 +36,8 @@ impl Center {
     /// one.
     pub fn treat_references_as_literals(&mut self) {
         self.retain_secrets(|_, secret| {
-            if let Some(name) = secret.file() {
-                *secret = format!("{REFERENCE}{name}").into();
+            if let Some(name) = secret.file_name() {
+                *secret = format!("{FILE_PREFIX}{name}").into();
             }
             true
         });

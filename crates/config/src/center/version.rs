@@ -9,10 +9,10 @@ use holdfast_base::types::Time;
 use sha2::{Digest as _, Sha256};
 
 use super::level;
-use super::reader::string;
+use super::reader::toml_string;
 
 /// The first key after the level line. No configuration can start with it.
-const TEXT_KEY: &str = "text-sha256";
+const TEXT_HASH_KEY: &str = "text-sha256";
 
 /// What stored a version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -24,7 +24,6 @@ pub enum VersionSource {
     Apply,
     /// Edits of single keys.
     Console,
-    /// A spreadsheet import.
     Import,
     /// A rollback in the console, or the undoing of one version.
     Rollback,
@@ -64,23 +63,22 @@ impl VersionSource {
 
 /// What a whole text may do that is otherwise rejected. Each level includes those before it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Force {
-    /// Nothing.
+pub enum ForceLevel {
     #[default]
     Nothing,
     /// Discard changes that were made elsewhere.
-    Changes,
+    DiscardChanges,
     /// Restore access that was revoked.
     All,
 }
 
-impl Force {
+impl ForceLevel {
     /// Its name in the API.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Nothing => "nothing",
-            Self::Changes => "changes",
+            Self::DiscardChanges => "changes",
             Self::All => "all",
         }
     }
@@ -94,9 +92,9 @@ pub struct Provenance {
     pub source: VersionSource,
     pub note: String,
     /// A digest of the request and its idempotency key, by which a retry recognizes its version.
-    pub request: String,
+    pub request_digest: String,
     /// It is not stored.
-    pub force: Force,
+    pub force: ForceLevel,
 }
 
 /// The content of a version row.
@@ -119,7 +117,7 @@ pub struct VersionInfo {
 
 /// One version of a text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Document {
+pub struct VersionedText {
     /// Counts up from 1; 0 is the empty one.
     pub version: u64,
     pub text: Arc<str>,
@@ -134,13 +132,13 @@ pub fn text_hash(text: &str) -> String {
 impl VersionRow {
     /// The stored form.
     #[must_use]
-    pub fn write(&self) -> String {
-        let Provenance { author, source, note, request, force: _ } = &self.provenance;
-        let mut text = level::line(self.level);
-        let _ = writeln!(text, "{TEXT_KEY} = {}\ntime = {}", string(&self.text_hash), self.time.0);
+    pub fn to_stored(&self) -> String {
+        let Provenance { author, source, note, request_digest: request, force: _ } = &self.provenance;
+        let mut text = level::level_line(self.level);
+        let _ = writeln!(text, "{TEXT_HASH_KEY} = {}\ntime = {}", toml_string(&self.text_hash), self.time.0);
         let keys = [("source", source.name()), ("author", author), ("note", note), ("request", request)];
         for (key, value) in keys.into_iter().filter(|(_, value)| !value.is_empty()) {
-            let _ = writeln!(text, "{key} = {}", string(value));
+            let _ = writeln!(text, "{key} = {}", toml_string(value));
         }
         text
     }
@@ -148,21 +146,21 @@ impl VersionRow {
     /// `None` for a row that holds a full text, or is of a level that this release does not understand.
     /// Unknown keys are ignored, and an unknown source counts as [`VersionSource::Apply`].
     #[must_use]
-    pub fn read(stored: &[u8]) -> Option<Self> {
-        let (rest, level) = level::split(std::str::from_utf8(stored).ok()?)?;
-        let table: toml::Table = rest.starts_with(TEXT_KEY).then(|| rest.parse().ok())??;
+    pub fn from_stored(stored: &[u8]) -> Option<Self> {
+        let (rest, level) = level::strip_level_line(std::str::from_utf8(stored).ok()?)?;
+        let table: toml::Table = rest.starts_with(TEXT_HASH_KEY).then(|| rest.parse().ok())??;
         let text = |key: &str| table.get(key).and_then(toml::Value::as_str).unwrap_or_default().to_owned();
         let source = VersionSource::ALL.into_iter().find(|source| source.name() == text("source"));
         Some(Self {
             level,
-            text_hash: table.get(TEXT_KEY)?.as_str()?.to_owned(),
+            text_hash: table.get(TEXT_HASH_KEY)?.as_str()?.to_owned(),
             time: Time(table.get("time")?.as_integer()?.try_into().ok()?),
             provenance: Provenance {
                 author: text("author"),
                 source: source.unwrap_or_default(),
                 note: text("note"),
-                request: text("request"),
-                force: Force::Nothing,
+                request_digest: text("request"),
+                force: ForceLevel::Nothing,
             },
         })
     }

@@ -5,11 +5,18 @@ use super::*;
 fn world(
     service: &Service,
     queue: &Queue,
-    change: impl FnOnce(&mut World<'_>),
-    check: impl FnOnce(&World<'_>),
+    change: impl FnOnce(&mut Environment<'_>),
+    check: impl FnOnce(&Environment<'_>),
 ) {
-    let mut world =
-        World { service, queue, open: true, staffed: true, waiting: 0, gone: false, takes_messages: false };
+    let mut world = Environment {
+        service,
+        queue,
+        is_service_open: true,
+        is_staffed: true,
+        others_waiting: 0,
+        is_queue_removed: false,
+        takes_messages: false,
+    };
     change(&mut world);
     check(&world);
 }
@@ -33,21 +40,21 @@ fn parts() -> (Service, Queue) {
 }
 
 const HERE: Facts = Facts {
-    online: true,
-    customer: true,
-    queued: false,
-    offered: false,
+    is_chat_open: true,
+    has_customer: true,
+    is_queued: false,
+    has_open_offer: false,
     was_notified: false,
-    resumed: false,
-    served: false,
-    assigned: false,
-    settled: true,
-    deferred: false,
-    needs_message: false,
+    was_queued: false,
+    has_visible_agent: false,
+    is_assigned: false,
+    can_stop: true,
+    is_reply_promised: false,
+    awaits_message: false,
 };
 
-fn at(step: &str, begun: bool, has_sent: bool) -> Option<At<'_>> {
-    Some(At { step, begun, has_sent })
+fn at(step: &str, begun: bool, has_sent: bool) -> Option<Position<'_>> {
+    Some(Position { step, is_in_step: begun, has_sent_message: has_sent })
 }
 
 #[test]
@@ -58,16 +65,16 @@ fn greets_once_and_queues() {
         &queue,
         |_| {},
         |world| {
-            assert_eq!(next(None, HERE, world), Some(Command::Begin("greet")));
+            assert_eq!(next(None, HERE, world), Some(Command::EnterStep("greet")));
             assert_eq!(
                 next(at("greet", true, false), HERE, world),
-                Some(Command::Say(ServiceText::Greeting))
+                Some(Command::SendText(ServiceText::Greeting))
             );
-            assert_eq!(next(at("greet", true, true), HERE, world), Some(Command::Done("greeted")));
-            assert_eq!(next(at("greet", false, false), HERE, world), Some(Command::Begin("queue")));
+            assert_eq!(next(at("greet", true, true), HERE, world), Some(Command::LeaveStep("greeted")));
+            assert_eq!(next(at("greet", false, false), HERE, world), Some(Command::EnterStep("queue")));
             let enter = Command::Queue { queue: "support", priority: 3 };
             assert_eq!(next(at("queue", true, false), HERE, world), Some(enter));
-            assert_eq!(next(at("queue", true, false), Facts { queued: true, ..HERE }, world), None);
+            assert_eq!(next(at("queue", true, false), Facts { is_queued: true, ..HERE }, world), None);
         },
     );
 }
@@ -80,7 +87,7 @@ fn waits_for_a_customer() {
         &queue,
         |_| {},
         |world| {
-            assert_eq!(next(None, Facts { customer: false, ..HERE }, world), None);
+            assert_eq!(next(None, Facts { has_customer: false, ..HERE }, world), None);
         },
     );
 }
@@ -91,11 +98,11 @@ fn outside_opening_hours_it_sends_a_notice_and_closes() {
     world(
         &service,
         &queue,
-        |world| world.open = false,
+        |world| world.is_service_open = false,
         |world| {
             let closed = ServiceText::Closed;
-            assert_eq!(next(at("greet", true, false), HERE, world), Some(Command::Say(closed)));
-            assert_eq!(next(at("greet", true, true), HERE, world), Some(Command::Close));
+            assert_eq!(next(at("greet", true, false), HERE, world), Some(Command::SendText(closed)));
+            assert_eq!(next(at("greet", true, true), HERE, world), Some(Command::CloseChat));
         },
     );
 }
@@ -106,12 +113,15 @@ fn a_full_queue_rejects_only_customers_who_were_not_queued_before() {
     world(
         &service,
         &queue,
-        |world| world.waiting = 2,
+        |world| world.others_waiting = 2,
         |world| {
-            assert_eq!(next(at("queue", true, false), HERE, world), Some(Command::Say(ServiceText::Full)));
-            assert_eq!(next(at("queue", true, true), HERE, world), Some(Command::Close));
-            let back = Facts { resumed: true, ..HERE };
-            let again = Some(Command::Say(ServiceText::Again));
+            assert_eq!(
+                next(at("queue", true, false), HERE, world),
+                Some(Command::SendText(ServiceText::Full))
+            );
+            assert_eq!(next(at("queue", true, true), HERE, world), Some(Command::CloseChat));
+            let back = Facts { was_queued: true, ..HERE };
+            let again = Some(Command::SendText(ServiceText::Again));
             assert_eq!(next(at("queue", true, false), back, world), again);
             assert!(matches!(next(at("queue", true, true), back, world), Some(Command::Queue { .. })));
         },
@@ -124,9 +134,12 @@ fn an_unstaffed_queue_sends_a_notice_and_still_queues() {
     world(
         &service,
         &queue,
-        |world| world.staffed = false,
+        |world| world.is_staffed = false,
         |world| {
-            assert_eq!(next(at("queue", true, false), HERE, world), Some(Command::Say(ServiceText::Nobody)));
+            assert_eq!(
+                next(at("queue", true, false), HERE, world),
+                Some(Command::SendText(ServiceText::Nobody))
+            );
             assert!(matches!(next(at("queue", true, true), HERE, world), Some(Command::Queue { .. })));
         },
     );
@@ -140,9 +153,12 @@ fn queues_again_when_the_agent_is_gone() {
         &queue,
         |_| {},
         |world| {
-            assert_eq!(next(at("agent", true, false), Facts { served: true, ..HERE }, world), None);
-            assert_eq!(next(at("agent", true, false), HERE, world), Some(Command::Done("again")));
-            assert_eq!(next(at("agent", false, false), HERE, world), Some(Command::Begin("queue")));
+            assert_eq!(
+                next(at("agent", true, false), Facts { has_visible_agent: true, ..HERE }, world),
+                None
+            );
+            assert_eq!(next(at("agent", true, false), HERE, world), Some(Command::LeaveStep("again")));
+            assert_eq!(next(at("agent", false, false), HERE, world), Some(Command::EnterStep("queue")));
         },
     );
 }
@@ -155,17 +171,17 @@ fn stops_after_wrap_up_is_done_and_confirmed() {
         &queue,
         |_| {},
         |world| {
-            let over = Facts { online: false, customer: false, ..HERE };
-            let wrapping = Facts { assigned: true, ..over };
-            assert_eq!(next(at("agent", true, false), wrapping, world), Some(Command::Done("closed")));
+            let over = Facts { is_chat_open: false, has_customer: false, ..HERE };
+            let wrapping = Facts { is_assigned: true, ..over };
+            assert_eq!(next(at("agent", true, false), wrapping, world), Some(Command::LeaveStep("closed")));
             assert_eq!(
                 next(at("agent", false, false), wrapping, world),
-                Some(Command::Begin("post-process"))
+                Some(Command::EnterStep("post-process"))
             );
             assert_eq!(next(at("post-process", true, false), wrapping, world), None);
-            assert_eq!(next(at("post-process", true, false), over, world), Some(Command::Done("done")));
-            assert_eq!(next(at("post-process", false, false), over, world), Some(Command::Begin("stop")));
-            assert_eq!(next(at("stop", true, false), Facts { settled: false, ..over }, world), None);
+            assert_eq!(next(at("post-process", true, false), over, world), Some(Command::LeaveStep("done")));
+            assert_eq!(next(at("post-process", false, false), over, world), Some(Command::EnterStep("stop")));
+            assert_eq!(next(at("stop", true, false), Facts { can_stop: false, ..over }, world), None);
             assert_eq!(next(at("stop", true, false), over, world), Some(Command::Stop));
         },
     );
@@ -180,9 +196,12 @@ fn leaves_a_step_of_a_later_release_when_the_chat_is_over() {
         |_| {},
         |world| {
             assert_eq!(next(at("survey", true, false), HERE, world), None);
-            let over = Facts { online: false, ..HERE };
-            assert_eq!(next(at("survey", true, false), over, world), Some(Command::Done("closed")));
-            assert_eq!(next(at("survey", false, false), over, world), Some(Command::Begin("post-process")));
+            let over = Facts { is_chat_open: false, ..HERE };
+            assert_eq!(next(at("survey", true, false), over, world), Some(Command::LeaveStep("closed")));
+            assert_eq!(
+                next(at("survey", false, false), over, world),
+                Some(Command::EnterStep("post-process"))
+            );
         },
     );
 }

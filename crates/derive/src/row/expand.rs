@@ -6,37 +6,34 @@ use quote::quote;
 use super::model::{Field, Format, Model, Shape};
 
 /// The trait implementations for one model.
-pub fn impls(model: &Model) -> TokenStream {
+pub fn trait_impls(model: &Model) -> TokenStream {
     let format = match model.format {
         Format::Store => quote!(crate::codec::Store),
         Format::Peer => quote!(crate::codec::Peer),
     };
-    let generator = Generator { model, format };
+    let generator = Generator { model, format_type: format };
     let kinds = model.is_enum.then(|| generator.kinds());
-    let main = if model.is_code() { generator.code() } else { generator.row() };
+    let main = if model.is_numeric_enum() { generator.code() } else { generator.row() };
     quote!(#kinds #main)
 }
 
 struct Generator<'a> {
     model: &'a Model,
-    /// The path of the format's marker type.
-    format: TokenStream,
+    format_type: TokenStream,
 }
 
-/// The fields that are written and read.
-fn encoded(shape: &Shape) -> impl Iterator<Item = &Field> {
-    shape.fields.iter().filter(|field| field.options.skip.is_none())
+fn encoded_fields(shape: &Shape) -> impl Iterator<Item = &Field> {
+    shape.fields.iter().filter(|field| field.options.skipped_value.is_none())
 }
 
-/// Whether the field is written and read without its type's `Field` implementation.
-const fn is_hand_written(field: &Field) -> bool {
+const fn has_custom_codec(field: &Field) -> bool {
     field.options.put.is_some() && field.options.get.is_some()
 }
 
 impl Generator<'_> {
     fn code(&self) -> TokenStream {
         let ident = &self.model.ident;
-        let format = &self.format;
+        let format = &self.format_type;
         let read = self.read_variant(&quote!(key));
         let level = self.level();
         quote! {
@@ -54,7 +51,7 @@ impl Generator<'_> {
 
     fn row(&self) -> TokenStream {
         let ident = &self.model.ident;
-        let format = &self.format;
+        let format = &self.format_type;
         let (write, read) = if let Some(tag) = self.model.options.tag {
             let write = quote! {
                 row.u64(#tag, crate::codec::Kinds::<#format>::kind(self));
@@ -65,7 +62,7 @@ impl Generator<'_> {
             let values = self.model.shapes.iter().map(Self::read);
             (self.write_fields(), quote!(#(#values)*))
         };
-        let keys = self.keys();
+        let keys = self.unique_keys_assertion();
         let level = self.level();
         quote! {
             impl crate::codec::Row<#format> for #ident {
@@ -86,7 +83,7 @@ impl Generator<'_> {
 
     fn kinds(&self) -> TokenStream {
         let ident = &self.model.ident;
-        let format = &self.format;
+        let format = &self.format_type;
         let shapes = &self.model.shapes;
         let numbers: Vec<_> = shapes.iter().map(|shape| shape.options.number).collect();
         let names = shapes.iter().map(|shape| shape.ident.to_string());
@@ -106,18 +103,19 @@ impl Generator<'_> {
     }
 
     /// A `match self` with every encoded field bound.
-    fn for_each_shape(&self, body: impl Fn(&Shape) -> TokenStream) -> TokenStream {
+    fn match_shapes(&self, body: impl Fn(&Shape) -> TokenStream) -> TokenStream {
         let arms = self.model.shapes.iter().map(|shape| {
             let path = &shape.path;
             let body = body(shape);
-            let bindings = encoded(shape).map(|Field { member, binding, .. }| quote!(#member: #binding));
+            let bindings =
+                encoded_fields(shape).map(|Field { member, binding, .. }| quote!(#member: #binding));
             quote!(#path { #(#bindings,)* .. } => { #body })
         });
         quote!(match self { #(#arms)* })
     }
 
     fn write_fields(&self) -> TokenStream {
-        self.for_each_shape(|shape| encoded(shape).map(Self::write_field).collect())
+        self.match_shapes(|shape| encoded_fields(shape).map(Self::write_field).collect())
     }
 
     fn write_field(field: &Field) -> TokenStream {
@@ -125,7 +123,7 @@ impl Generator<'_> {
         let key = options.number;
         match &options.put {
             Some(put) => quote!(#put(#binding, row, #key);),
-            None if options.flatten && field.optional().is_some() => {
+            None if options.flatten && field.option_inner_type().is_some() => {
                 quote!(if let Some(value) = #binding { row.flatten(value); })
             }
             None if options.flatten => quote!(row.flatten(#binding);),
@@ -137,11 +135,12 @@ impl Generator<'_> {
     }
 
     fn read_variant(&self, tag: &TokenStream) -> TokenStream {
-        let arms = self.model.shapes.iter().filter(|shape| shape.options.skip.is_none()).map(|shape| {
-            let number = shape.options.number;
-            let value = Self::read(shape);
-            quote!(#number => #value,)
-        });
+        let arms =
+            self.model.shapes.iter().filter(|shape| shape.options.skipped_value.is_none()).map(|shape| {
+                let number = shape.options.number;
+                let value = Self::read(shape);
+                quote!(#number => #value,)
+            });
         quote! {
             match row.get::<u64>(#tag)? {
                 #(#arms)*
@@ -154,10 +153,10 @@ impl Generator<'_> {
         let fields = shape.fields.iter().map(|field| {
             let Field { member, options, .. } = field;
             let key = options.number;
-            let value = match (&options.skip, &options.get) {
+            let value = match (&options.skipped_value, &options.get) {
                 (Some(value), _) => quote!(#value),
                 (None, Some(get)) => quote!(#get(row, #key)?),
-                (None, None) if options.flatten && field.optional().is_some() => {
+                (None, None) if options.flatten && field.option_inner_type().is_some() => {
                     quote!(if row.has(#key) { Some(row.flatten()?) } else { None })
                 }
                 (None, None) if options.flatten => quote!(row.flatten()?),
@@ -173,7 +172,7 @@ impl Generator<'_> {
     }
 
     fn level(&self) -> TokenStream {
-        let format = &self.format;
+        let format = &self.format_type;
         let of_field = |field: &Field| {
             let binding = &field.binding;
             let of_value = quote!(crate::codec::Field::<#format>::level(#binding));
@@ -181,35 +180,34 @@ impl Generator<'_> {
                 Some(level) => {
                     quote!(if crate::codec::is_default(#binding) { 0 } else { #of_value.max(#level) })
                 }
-                None if field.options.flatten && field.optional().is_some() => {
+                None if field.options.flatten && field.option_inner_type().is_some() => {
                     quote!(#binding.as_ref().map_or(0, crate::codec::Row::<#format>::level))
                 }
                 None if field.options.flatten => quote!(crate::codec::Row::<#format>::level(#binding)),
-                None if is_hand_written(field) => quote!(0),
+                None if has_custom_codec(field) => quote!(0),
                 None => of_value,
             }
         };
-        let body = self.for_each_shape(|shape| {
+        let body = self.match_shapes(|shape| {
             let level = shape.options.level.unwrap_or(0);
-            let fields = encoded(shape).map(of_field);
+            let fields = encoded_fields(shape).map(of_field);
             quote!(#level #(.max(#fields))*)
         });
         quote!(fn level(&self) -> u32 { #body })
     }
 
-    /// A constant expression that panics if two fields of one struct or variant share a key.
-    fn keys(&self) -> TokenStream {
-        let format = &self.format;
+    fn unique_keys_assertion(&self) -> TokenStream {
+        let format = &self.format_type;
         let fixed = self.model.options.reserved.iter().chain(&self.model.options.tag);
         let fixed = quote!(crate::codec::Keys::of(&[#(#fixed),*]));
         let shapes = self.model.shapes.iter().map(|shape| {
-            let fields = encoded(shape).map(|field| {
+            let fields = encoded_fields(shape).map(|field| {
                 let Field { member, ty, options, .. } = field;
                 let key = options.number;
                 let keys = if options.flatten {
-                    let ty = field.optional().unwrap_or_else(|| quote!(#ty));
+                    let ty = field.option_inner_type().unwrap_or_else(|| quote!(#ty));
                     quote!(<#ty as crate::codec::Row<#format>>::KEYS)
-                } else if is_hand_written(field) {
+                } else if has_custom_codec(field) {
                     quote!(crate::codec::Keys::range(#key, 1))
                 } else {
                     quote!(crate::codec::Keys::range(#key, <#ty as crate::codec::Field<#format>>::WIDTH))

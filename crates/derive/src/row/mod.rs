@@ -23,6 +23,6 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
     };
     // An enum without fields holds no text, so its ordinary `Debug` output is safe.
     let ident = &input.ident;
-    let redact = first.is_code().then(|| quote::quote!(crate::codec::not_redacted!(#ident);));
-    Ok(models.iter().map(expand::impls).chain(redact).collect())
+    let redact = first.is_numeric_enum().then(|| quote::quote!(crate::codec::not_redacted!(#ident);));
+    Ok(models.iter().map(expand::trait_impls).chain(redact).collect())
 }

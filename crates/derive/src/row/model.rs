@@ -28,8 +28,7 @@ pub struct Options {
     pub level: Option<u32>,
     pub tag: Option<u64>,
     pub reserved: Vec<u64>,
-    /// The value that a skipped field gets.
-    pub skip: Option<Expr>,
+    pub skipped_value: Option<Expr>,
     pub default: bool,
     pub flatten: bool,
     pub put: Option<Path>,
@@ -129,8 +128,8 @@ impl Options {
                 let list = Punctuated::<LitInt, Token![,]>::parse_terminated(&list)?;
                 self.reserved = list.into_iter().map(number).collect::<Result<_>>()?;
             }
-            ("skip", true) => self.skip = Some(input.parse()?),
-            ("skip", false) => self.skip = Some(syn::parse_quote!(Default::default())),
+            ("skip", true) => self.skipped_value = Some(input.parse()?),
+            ("skip", false) => self.skipped_value = Some(syn::parse_quote!(Default::default())),
             ("default", false) => self.default = true,
             ("flatten", false) => self.flatten = true,
             ("put", true) => self.put = Some(input.parse()?),
@@ -146,22 +145,22 @@ impl Field {
         let options = Options::parse(&field.attrs, format, FIELD_OPTIONS)?;
         let has_default = options.default || options.level.is_some();
         let has_function = options.put.is_some() || options.get.is_some();
-        let modes = [has_default, has_function, options.flatten, options.skip.is_some()];
+        let modes = [has_default, has_function, options.flatten, options.skipped_value.is_some()];
         if modes.into_iter().filter(|is_set| *is_set).count() > 1 {
             let message = "expected only one of `default`/`level`, `put`/`get`, `flatten` and `skip`";
             return Err(Error::new_spanned(field, message));
         }
         let binding = format_ident!("field_{}", member, span = Span::call_site());
         let parsed = Self { member, binding, ty: field.ty.clone(), options };
-        let is_inline = parsed.options.flatten && !in_struct && parsed.optional().is_none();
-        if parsed.options.number.is_none() && parsed.options.skip.is_none() && !is_inline {
+        let is_inline = parsed.options.flatten && !in_struct && parsed.option_inner_type().is_none();
+        if parsed.options.number.is_none() && parsed.options.skipped_value.is_none() && !is_inline {
             return Err(format.missing_number(field));
         }
         Ok(parsed)
     }
 
     /// `T`, if the type is written as `Option<T>`.
-    pub fn optional(&self) -> Option<TokenStream> {
+    pub fn option_inner_type(&self) -> Option<TokenStream> {
         let Type::Path(path) = &self.ty else { return None };
         let last = path.path.segments.last().filter(|last| last.ident == "Option")?;
         let syn::PathArguments::AngleBracketed(arguments) = &last.arguments else { return None };
@@ -194,7 +193,7 @@ impl Model {
     }
 
     /// Whether it is an enum that is written as a single number.
-    pub const fn is_code(&self) -> bool {
+    pub const fn is_numeric_enum(&self) -> bool {
         self.is_enum && self.options.tag.is_none()
     }
 
@@ -208,11 +207,11 @@ impl Model {
                 format!("kind {number} is already used by `{}`", other.ident),
             ));
         }
-        if self.is_code() && !variant.fields.is_empty() {
+        if self.is_numeric_enum() && !variant.fields.is_empty() {
             let message = format!("an enum with fields needs `#[{}(tag = 1)]`", self.format.attribute());
             return Err(Error::new_spanned(ident, message));
         }
-        let fields = if options.skip.is_some() { Vec::new() } else { self.fields(&variant.fields)? };
+        let fields = if options.skipped_value.is_some() { Vec::new() } else { self.fields(&variant.fields)? };
         self.shapes.push(Shape { path: quote!(Self::#ident), ident, fields, options });
         Ok(())
     }

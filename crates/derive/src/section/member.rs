@@ -8,7 +8,7 @@ use syn::{Attribute, Error, Expr, ExprLit, Ident, Lit, Result, Token, Type};
 
 /// The bodies of the generated functions, or one member's part of them.
 #[derive(Default)]
-pub struct Code {
+pub struct FnBodies {
     pub default: TokenStream,
     pub read: TokenStream,
     pub write: TokenStream,
@@ -20,12 +20,12 @@ pub struct Code {
 pub enum Member {
     Skip,
     Flatten,
-    Key(Box<Key>),
+    Key(Box<KeyArgs>),
 }
 
 /// The arguments of `#[key(…)]`.
 #[derive(Default)]
-pub struct Key {
+pub struct KeyArgs {
     name: TokenStream,
     doc: String,
     format: TokenStream,
@@ -35,7 +35,7 @@ pub struct Key {
     also: Option<TokenStream>,
     pub read_last: bool,
     /// Calls of the builder methods of `reader::Key`. The compiler reports an unknown one.
-    flags: TokenStream,
+    builder_calls: TokenStream,
 }
 
 impl Member {
@@ -54,18 +54,18 @@ impl Member {
             _ => {}
         }
         let name = key_name(ident).to_token_stream();
-        let doc = summary(ident, attributes)?;
-        let mut key = Key { name, doc, format, ..Key::default() };
+        let doc = doc_summary(ident, attributes)?;
+        let mut key = KeyArgs { name, doc, format, ..KeyArgs::default() };
         arguments.try_for_each(|argument| key.set(&argument))?;
         Ok(Some(Self::Key(Box::new(key))))
     }
 
     /// `place` is the expression for the member's value.
-    pub fn code(&self, ty: &Type, place: &TokenStream) -> Code {
+    pub fn code(&self, ty: &Type, place: &TokenStream) -> FnBodies {
         let default = quote!(Default::default());
         match self {
-            Self::Skip => Code { default, ..Code::default() },
-            Self::Flatten => Code {
+            Self::Skip => FnBodies { default, ..FnBodies::default() },
+            Self::Flatten => FnBodies {
                 default,
                 read: quote!(reader::Section::read(&mut #place, table);),
                 write: quote!(reader::Section::write(&#place, keys);),
@@ -77,12 +77,12 @@ impl Member {
     }
 }
 
-impl Key {
+impl KeyArgs {
     fn set(&mut self, argument: &Expr) -> Result<()> {
         let Expr::Assign(assignment) = argument else {
             match argument.to_token_stream().to_string().as_str() {
                 "read_last" => self.read_last = true,
-                _ => self.flags.extend(quote!(.#argument())),
+                _ => self.builder_calls.extend(quote!(.#argument())),
             }
             return Ok(());
         };
@@ -95,15 +95,15 @@ impl Key {
             ("default", _) => self.default = Some(quote!(#value)),
             ("fallback", _) => {
                 self.fallback = Some(quote!(#value));
-                self.flags.extend(quote!(.computed_default()));
+                self.builder_calls.extend(quote!(.computed_default()));
             }
             ("when", _) => {
                 self.when = Some(quote!(#value));
-                self.flags.extend(quote!(.conditional()));
+                self.builder_calls.extend(quote!(.conditional()));
             }
-            ("group", _) => self.flags.extend(quote!(.group(reader::FormGroup::#value))),
-            ("order", _) => self.flags.extend(quote!(.order(#value))),
-            ("level", _) => self.flags.extend(quote!(.level(#value))),
+            ("group", _) => self.builder_calls.extend(quote!(.group(reader::FormGroup::#value))),
+            ("order", _) => self.builder_calls.extend(quote!(.order(#value))),
+            ("level", _) => self.builder_calls.extend(quote!(.level(#value))),
             ("also", _) => self.also = Some(quote!(self.#value)),
             _ => {
                 return Err(Error::new_spanned(
@@ -115,8 +115,8 @@ impl Key {
         Ok(())
     }
 
-    fn code(&self, ty: &Type, place: &TokenStream) -> Code {
-        let Self { name, doc, format, flags, .. } = self;
+    fn code(&self, ty: &Type, place: &TokenStream) -> FnBodies {
+        let Self { name, doc, format, builder_calls: flags, .. } = self;
         let default = self.default.clone().unwrap_or_else(|| quote!(Default::default()));
         let ty = if self.also.is_some() { quote!((#ty, bool)) } else { quote!(#ty) };
         let key = quote!(reader::Key::<_, #ty>::new(#name, #doc, #format, || #default)#flags);
@@ -125,7 +125,7 @@ impl Key {
             let read =
                 quote!({ let mut both = #default; #key.read(table, &mut both); (#place, #also) = both; });
             let write = quote!(#key.write(&(#place.clone(), #also), keys););
-            return Code { default, read, write, describe, ..Code::default() };
+            return FnBodies { default, read, write, describe, ..FnBodies::default() };
         }
         let mut read = match &self.fallback {
             Some(fallback) => quote!(if !#key.read(table, &mut #place) { #place = #fallback; }),
@@ -135,7 +135,7 @@ impl Key {
             read = quote!(if #condition { #read });
         }
         let visit_secrets = quote!(usable &= #key.visit_secrets(&mut #place, visitor););
-        Code { default, read, write: quote!(#key.write(&#place, keys);), describe, visit_secrets }
+        FnBodies { default, read, write: quote!(#key.write(&#place, keys);), describe, visit_secrets }
     }
 }
 
@@ -152,7 +152,7 @@ pub fn key_name(ident: &Ident) -> String {
 }
 
 /// The first paragraph of the doc comment, which users read.
-pub fn summary(ident: &Ident, attributes: &[Attribute]) -> Result<String> {
+pub fn doc_summary(ident: &Ident, attributes: &[Attribute]) -> Result<String> {
     let docs = attributes.iter().filter(|attribute| attribute.path().is_ident("doc"));
     let lines = docs.filter_map(|attribute| match &attribute.meta.require_name_value().ok()?.value {
         Expr::Lit(ExprLit { lit: Lit::Str(line), .. }) => Some(line.value().trim().to_owned()),

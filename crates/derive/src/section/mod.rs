@@ -8,26 +8,24 @@ use proc_macro2::TokenStream;
 use quote::quote;
 use syn::{Data, DataEnum, DataStruct, DeriveInput, Error, Expr, Result};
 
-use self::member::{Code, Member, summary};
+use self::member::{FnBodies, Member, doc_summary};
 
-/// The arguments of `#[section(…)]`.
 #[derive(Default)]
-struct Options {
+struct SectionArgs {
     validate: bool,
-    /// The tag has no default.
-    required: bool,
+    is_tag_required: bool,
     tag: Option<Expr>,
     select: Option<Expr>,
 }
 
-impl Options {
+impl SectionArgs {
     fn parse(input: &DeriveInput) -> Result<Self> {
         let mut options = Self::default();
         for attribute in input.attrs.iter().filter(|attribute| attribute.path().is_ident("section")) {
             attribute.parse_nested_meta(|meta| {
                 match meta.path.require_ident()?.to_string().as_str() {
                     "validate" => options.validate = true,
-                    "required" => options.required = true,
+                    "required" => options.is_tag_required = true,
                     "tag" => options.tag = Some(meta.value()?.parse()?),
                     "select" => options.select = Some(meta.value()?.parse()?),
                     _ => return Err(meta.error("expected `validate`, `required`, `tag` or `select`")),
@@ -41,10 +39,10 @@ impl Options {
 
 /// Generates both implementations.
 pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
-    let options = Options::parse(input)?;
-    let Code { default, read, write, describe, visit_secrets } = match &input.data {
+    let options = SectionArgs::parse(input)?;
+    let FnBodies { default, read, write, describe, visit_secrets } = match &input.data {
         Data::Struct(data) => of_struct(data)?,
-        Data::Enum(data) => of_enum(input, data, &options)?,
+        Data::Enum(data) => enum_bodies(input, data, &options)?,
         Data::Union(_) => return Err(Error::new_spanned(input, "a section is a struct or an enum")),
     };
     let name = &input.ident;
@@ -71,15 +69,15 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
     })
 }
 
-fn of_struct(data: &DataStruct) -> Result<Code> {
-    let mut all = Code::default();
+fn of_struct(data: &DataStruct) -> Result<FnBodies> {
+    let mut all = FnBodies::default();
     let mut read_last = TokenStream::new();
     for field in &data.fields {
         let ident = field.ident.as_ref().ok_or_else(|| Error::new_spanned(field, "a key needs a name"))?;
         let member = Member::parse(ident, &field.attrs)?.ok_or_else(|| {
             Error::new_spanned(ident, "expected `#[key(FORMAT, …)]`, `#[key(flatten)]` or `#[key(skip)]`")
         })?;
-        let Code { default, read, write, describe, visit_secrets } =
+        let FnBodies { default, read, write, describe, visit_secrets } =
             member.code(&field.ty, &quote!(self.#ident));
         all.default.extend(quote!(#ident: #default,));
         let is_last = matches!(&member, Member::Key(key) if key.read_last);
@@ -90,7 +88,7 @@ fn of_struct(data: &DataStruct) -> Result<Code> {
     }
     all.read.extend(read_last);
     let defaults = all.default;
-    Ok(Code { default: quote!(Self { #defaults }), ..all })
+    Ok(FnBodies { default: quote!(Self { #defaults }), ..all })
 }
 
 /// An expression that reads the tag. Without a valid required one, the other keys cannot be judged.
@@ -105,25 +103,25 @@ fn read_tag(tag: &TokenStream, default: Option<&String>, required: bool) -> Toke
 }
 
 /// The first variant is the default, unless the tag is required.
-fn of_enum(input: &DeriveInput, data: &DataEnum, options: &Options) -> Result<Code> {
+fn enum_bodies(input: &DeriveInput, data: &DataEnum, options: &SectionArgs) -> Result<FnBodies> {
     let names: Vec<String> = data.variants.iter().map(|variant| member::key_name(&variant.ident)).collect();
     let first = names.first();
-    let doc = summary(&input.ident, &input.attrs)?;
-    let required = options.required.then(|| quote!(.required()));
+    let doc = doc_summary(&input.ident, &input.attrs)?;
+    let required = options.is_tag_required.then(|| quote!(.required()));
     let tag = options.tag.as_ref().map(|tag| {
         quote!(reader::Key::<_, &str>::new(#tag, #doc, reader::Choice(&[#((#names, #names)),*]), || #first) #required)
     });
-    let mut arms = Code::default();
+    let mut arms = FnBodies::default();
     let mut defaults = Vec::new();
     for (variant, name) in data.variants.iter().zip(&names) {
         let ident = &variant.ident;
-        let doc = summary(&variant.ident, &variant.attrs)?;
+        let doc = doc_summary(&variant.ident, &variant.attrs)?;
         let member = Member::parse(ident, &variant.attrs)?.unwrap_or(Member::Flatten);
         let code = variant.fields.iter().next().map(|field| member.code(&field.ty, &quote!((*value))));
         let pattern = if code.is_some() { quote!(Self::#ident(value)) } else { quote!(Self::#ident) };
-        let arguments = code.as_ref().map(|Code { default, .. }| quote!((#default)));
+        let arguments = code.as_ref().map(|FnBodies { default, .. }| quote!((#default)));
         defaults.push(quote!(Self::#ident #arguments));
-        let Code { read, write, describe, visit_secrets, .. } = code.unwrap_or_default();
+        let FnBodies { read, write, describe, visit_secrets, .. } = code.unwrap_or_default();
         let write_tag = tag.as_ref().map(|tag| quote!(#tag.write(&#name, keys);));
         arms.read.extend(quote!(#pattern => { #read }));
         arms.write.extend(quote!(#pattern => { #write_tag #write }));
@@ -132,8 +130,8 @@ fn of_enum(input: &DeriveInput, data: &DataEnum, options: &Options) -> Result<Co
     }
     let (select, describe_tag) = match (&tag, &options.select) {
         (Some(tag), None) => (
-            read_tag(tag, first, options.required),
-            quote!(#tag.describe(info); info.tag = info.keys.last().map(|key| key.name);),
+            read_tag(tag, first, options.is_tag_required),
+            quote!(#tag.describe(info); info.variant_key = info.keys.last().map(|key| key.name);),
         ),
         (None, Some(select)) => (quote!(#select(table)), quote!()),
         _ => {
@@ -143,8 +141,8 @@ fn of_enum(input: &DeriveInput, data: &DataEnum, options: &Options) -> Result<Co
             ));
         }
     };
-    let Code { read, write, describe, visit_secrets, .. } = arms;
-    Ok(Code {
+    let FnBodies { read, write, describe, visit_secrets, .. } = arms;
+    Ok(FnBodies {
         default: defaults.first().cloned().unwrap_or_default(),
         read: quote! {
             table.variant = #select;

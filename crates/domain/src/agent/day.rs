@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, VecDeque};
 
 use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
 use holdfast_base::limits;
-use holdfast_base::types::{AgentId, Purpose, ReservationId, Seq, Time};
+use holdfast_base::types::{AgentId, ReservationId, ReservationPurpose, Seq, Time};
 
-use super::event::{AgentEvent, AgentEventKind, ExternalWork, Held, ReleaseReason, Stage};
+use super::event::{AgentEvent, AgentEventKind, ExternalWork, HeldReservation, ReleaseReason, Stage};
 use super::load::Load;
 
 /// An agent's working day, derived from events. State that a takeover may lose is in `DevicePresence`.
@@ -23,7 +23,7 @@ pub struct SavedAgentDay {
     pub agent: AgentId,
     /// The number of this working day, counted from 1.
     #[store(2)]
-    pub run: u32,
+    pub day_number: u32,
     /// The last applied event.
     #[store(3)]
     pub seq: Seq,
@@ -31,10 +31,8 @@ pub struct SavedAgentDay {
     pub last_at: Time,
     #[store(5)]
     pub opened_at: Time,
-    /// Signed-in devices by name.
     #[store(6)]
     pub devices: BTreeMap<String, Device>,
-    /// Whether the agent accepts offers.
     #[store(7)]
     pub ready: bool,
     #[store(8)]
@@ -51,23 +49,21 @@ pub struct SavedAgentDay {
     pub idle_since: Time,
     /// Reservations that use capacity.
     #[store(12)]
-    pub held: BTreeMap<ReservationId, Reservation>,
-    /// Recently ended reservations, oldest first, at most `limits::AGENT_PAST_MAX`.
+    pub reservations: BTreeMap<ReservationId, Reservation>,
+    /// Recently ended reservations, oldest first, at most `limits::AGENT_PAST_RESERVATIONS_MAX`.
     #[store(13)]
-    pub past: VecDeque<(ReservationId, Past)>,
+    pub past_reservations: VecDeque<(ReservationId, PastReservation)>,
     /// The last device signed out, so assignments are transferred. A lost connection does not set this.
     #[store(15)]
-    pub left: bool,
+    pub has_signed_out: bool,
     /// Set when the day has ended: the reservations that carry over.
-    #[store(14, put = put_ended, get = get_ended)]
-    pub ended: Option<BTreeMap<ReservationId, Held>>,
-    /// External work by name.
+    #[store(14, put = put_carried_reservations, get = get_ended)]
+    pub carried_reservations: Option<BTreeMap<ReservationId, HeldReservation>>,
     #[store(180)]
-    pub work: BTreeMap<String, ExternalWork>,
+    pub external_work: BTreeMap<String, ExternalWork>,
     /// Offers that were missed since the agent last accepted one or became ready.
     #[store(181, default)]
-    pub missed: u32,
-    /// The end of the latest cooldown.
+    pub missed_offers: u32,
     #[store(182)]
     pub cooldown_until: Option<Time>,
 }
@@ -75,7 +71,7 @@ pub struct SavedAgentDay {
 /// What a day inherits from the previous one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CarriedOver {
-    pub held: BTreeMap<ReservationId, Held>,
+    pub held: BTreeMap<ReservationId, HeldReservation>,
     pub work: BTreeMap<String, ExternalWork>,
 }
 
@@ -102,29 +98,32 @@ pub struct Device {
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Reservation {
     #[store(2, flatten)]
-    pub held: Held,
-    /// The event that set its current stage.
+    pub held: HeldReservation,
     #[store(6)]
-    pub by: Seq,
+    pub stage_seq: Seq,
 }
 
 /// An ended reservation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Past {
+pub enum PastReservation {
     /// The session released it permanently.
-    Over,
+    Released,
     /// The session denied it, but may still engage it after receiving a duplicate of the request.
-    Denied(Held),
+    Denied(HeldReservation),
 }
 
 /// Wraps the map in a row, to distinguish an empty map from `None`.
-fn put_ended(ended: &Option<BTreeMap<ReservationId, Held>>, row: &mut Writer<'_, Store>, key: u64) {
+fn put_carried_reservations(
+    ended: &Option<BTreeMap<ReservationId, HeldReservation>>,
+    row: &mut Writer<'_, Store>,
+    key: u64,
+) {
     if let Some(held) = ended {
         row.nested(key, |row| row.put(1, held));
     }
 }
 
-fn get_ended(row: &Fields<'_, Store>, key: u64) -> Decoded<Option<BTreeMap<ReservationId, Held>>> {
+fn get_ended(row: &Fields<'_, Store>, key: u64) -> Decoded<Option<BTreeMap<ReservationId, HeldReservation>>> {
     row.has(key).then(|| row.nested(key)?.get(1)).transpose()
 }
 
@@ -135,7 +134,7 @@ impl AgentDay {
         Self {
             all: SavedAgentDay {
                 agent,
-                run,
+                day_number: run,
                 seq: Seq(0),
                 last_at: Time(0),
                 opened_at: Time(0),
@@ -145,12 +144,12 @@ impl AgentDay {
                 capacity: 0,
                 queues: Vec::new(),
                 idle_since: Time(0),
-                held: BTreeMap::new(),
-                past: VecDeque::new(),
-                left: false,
-                ended: None,
-                work: BTreeMap::new(),
-                missed: 0,
+                reservations: BTreeMap::new(),
+                past_reservations: VecDeque::new(),
+                has_signed_out: false,
+                carried_reservations: None,
+                external_work: BTreeMap::new(),
+                missed_offers: 0,
                 cooldown_until: None,
             },
         }
@@ -158,19 +157,19 @@ impl AgentDay {
 
     /// The checkpoint of this state.
     #[must_use]
-    pub fn save(&self) -> SavedAgentDay {
+    pub fn to_checkpoint(&self) -> SavedAgentDay {
         self.all.clone()
     }
 
     /// The checkpoint of this state, by reference.
     #[must_use]
-    pub const fn saved(&self) -> &SavedAgentDay {
+    pub const fn as_checkpoint(&self) -> &SavedAgentDay {
         &self.all
     }
 
     /// The state of a checkpoint.
     #[must_use]
-    pub const fn open(saved: SavedAgentDay) -> Self {
+    pub const fn from_checkpoint(saved: SavedAgentDay) -> Self {
         Self { all: saved }
     }
 
@@ -182,7 +181,7 @@ impl AgentDay {
 
     /// The time of the last event.
     #[must_use]
-    pub const fn last_at(&self) -> Time {
+    pub const fn last_event_at(&self) -> Time {
         self.all.last_at
     }
 
@@ -194,38 +193,39 @@ impl AgentDay {
 
     /// The number of this working day, counted from 1.
     #[must_use]
-    pub const fn run(&self) -> u32 {
-        self.all.run
+    pub const fn day_number(&self) -> u32 {
+        self.all.day_number
     }
 
     /// The reservations that carry over, if the day has ended.
     #[must_use]
-    pub const fn ended(&self) -> Option<&BTreeMap<ReservationId, Held>> {
-        self.all.ended.as_ref()
+    pub const fn carried_reservations(&self) -> Option<&BTreeMap<ReservationId, HeldReservation>> {
+        self.all.carried_reservations.as_ref()
     }
 
     /// The state that the next day inherits. It is empty until this day has ended.
     #[must_use]
     pub fn carried_over(&self) -> CarriedOver {
-        let carried = |held: &BTreeMap<_, _>| CarriedOver { held: held.clone(), work: self.all.work.clone() };
-        self.ended().map(carried).unwrap_or_default()
+        let carried =
+            |held: &BTreeMap<_, _>| CarriedOver { held: held.clone(), work: self.all.external_work.clone() };
+        self.carried_reservations().map(carried).unwrap_or_default()
     }
 
     /// Whether the day has begun and is not over.
     #[must_use]
     pub const fn is_open(&self) -> bool {
-        self.all.seq.0 > 0 && self.all.ended.is_none()
+        self.all.seq.0 > 0 && self.all.carried_reservations.is_none()
     }
 
     /// Signed-in devices by name.
     #[must_use]
-    pub const fn signed_in(&self) -> &BTreeMap<String, Device> {
+    pub const fn devices(&self) -> &BTreeMap<String, Device> {
         &self.all.devices
     }
 
     /// Whether the agent is ready, and the reason.
     #[must_use]
-    pub fn state(&self) -> (bool, Option<&str>) {
+    pub fn readiness(&self) -> (bool, Option<&str>) {
         (self.all.ready, self.all.reason.as_deref())
     }
 
@@ -243,25 +243,25 @@ impl AgentDay {
 
     /// Reservations that take capacity now.
     #[must_use]
-    pub const fn held(&self) -> &BTreeMap<ReservationId, Reservation> {
-        &self.all.held
+    pub const fn reservations(&self) -> &BTreeMap<ReservationId, Reservation> {
+        &self.all.reservations
     }
 
     /// External work by name.
     #[must_use]
-    pub const fn work(&self) -> &BTreeMap<String, ExternalWork> {
-        &self.all.work
+    pub const fn external_work(&self) -> &BTreeMap<String, ExternalWork> {
+        &self.all.external_work
     }
 
     /// The weights of all reservations and external work.
     #[must_use]
     pub fn load(&self) -> Load {
-        Load::of(self.all.held.values().map(|known| &known.held), &self.all.work)
+        Load::compute(self.all.reservations.values().map(|known| &known.held), &self.all.external_work)
     }
 
     /// Unreserved capacity; 0 while no device is signed in.
     #[must_use]
-    pub fn free(&self) -> u32 {
+    pub fn free_capacity(&self) -> u32 {
         if self.all.devices.is_empty() || !self.is_open() {
             return 0;
         }
@@ -276,7 +276,7 @@ impl AgentDay {
         match &event.what {
             AgentEventKind::Opened { agent, held, work } => {
                 day.begin(agent, held, event);
-                day.work.clone_from(work);
+                day.external_work.clone_from(work);
             }
             AgentEventKind::SignedIn { device, capacity, queues } => {
                 day.sign_in(device, Device { since: event.at, capacity: *capacity, queues: queues.clone() });
@@ -285,7 +285,7 @@ impl AgentDay {
             AgentEventKind::State { ready, reason, .. } => {
                 if *ready && !day.ready {
                     day.idle_since = event.at;
-                    day.missed = 0;
+                    day.missed_offers = 0;
                 }
                 day.ready = *ready;
                 day.reason.clone_from(reason);
@@ -294,37 +294,49 @@ impl AgentDay {
                 let session = *session;
                 let queue = queue.clone();
                 let deadline = *deadline;
-                let held = Held { session, queue, deadline, stage: Stage::Reserved, terms: terms.clone() };
-                day.held.insert(*reservation, Reservation { held, by: event.seq });
+                let held = HeldReservation {
+                    session,
+                    queue,
+                    offer_deadline: deadline,
+                    stage: Stage::Reserved,
+                    terms: terms.clone(),
+                };
+                day.reservations.insert(*reservation, Reservation { held, stage_seq: event.seq });
             }
             AgentEventKind::Offered { reservation } => day.advance(*reservation, Stage::Offered),
             AgentEventKind::Engaged { reservation } => day.engage(*reservation),
-            AgentEventKind::Released { reservation, why, missed, cooldown_until } => {
+            AgentEventKind::Released { reservation, why, is_offer_missed: missed, cooldown_until } => {
                 day.release(*reservation, *why);
-                day.missed = day.missed.saturating_add(u32::from(*missed));
+                day.missed_offers = day.missed_offers.saturating_add(u32::from(*missed));
                 day.cooldown_until = day.cooldown_until.max(*cooldown_until);
             }
             AgentEventKind::BusySet { work, details } => {
-                day.work.insert(work.clone(), *details);
+                day.external_work.insert(work.clone(), *details);
             }
             AgentEventKind::BusyEnded { work, .. } => {
-                day.work.remove(work);
+                day.external_work.remove(work);
                 day.idle_since = event.at;
             }
-            AgentEventKind::Ended { held } => day.ended = Some(held.clone()),
+            AgentEventKind::Ended { held } => day.carried_reservations = Some(held.clone()),
             AgentEventKind::Unknown(_) => {}
         }
     }
 }
 
 impl SavedAgentDay {
-    fn begin(&mut self, agent: &AgentId, held: &BTreeMap<ReservationId, Held>, event: &AgentEvent) {
+    fn begin(
+        &mut self,
+        agent: &AgentId,
+        held: &BTreeMap<ReservationId, HeldReservation>,
+        event: &AgentEvent,
+    ) {
         self.agent = agent.clone();
         self.opened_at = event.at;
         self.idle_since = event.at;
-        let carry =
-            |(id, held): (&ReservationId, &Held)| (*id, Reservation { held: held.clone(), by: event.seq });
-        self.held = held.iter().map(carry).collect();
+        let carry = |(id, held): (&ReservationId, &HeldReservation)| {
+            (*id, Reservation { held: held.clone(), stage_seq: event.seq })
+        };
+        self.reservations = held.iter().map(carry).collect();
     }
 
     fn sign_in(&mut self, device: &str, with: Device) {
@@ -334,7 +346,7 @@ impl SavedAgentDay {
         self.capacity = with.capacity;
         self.queues.clone_from(&with.queues);
         self.devices.insert(device.to_owned(), with);
-        self.left = false;
+        self.has_signed_out = false;
     }
 
     /// An agent without a signed-in device is not ready.
@@ -343,50 +355,51 @@ impl SavedAgentDay {
         if self.devices.is_empty() {
             self.ready = false;
             self.reason = None;
-            self.left |= !is_absent;
+            self.has_signed_out |= !is_absent;
         }
     }
 
     fn advance(&mut self, id: ReservationId, stage: Stage) {
-        if let Some(found) = self.held.get_mut(&id) {
+        if let Some(found) = self.reservations.get_mut(&id) {
             found.held.stage = stage;
-            found.by = self.seq;
-        } else if let Some(at) = self.past.iter().position(|(past, _)| *past == id) {
+            found.stage_seq = self.seq;
+        } else if let Some(at) = self.past_reservations.iter().position(|(past, _)| *past == id) {
             // The session denied the reservation and then engaged it. Its later message wins.
-            if let Some((_, Past::Denied(held))) = self.past.remove(at) {
-                self.held.insert(id, Reservation { held: Held { stage, ..held }, by: self.seq });
+            if let Some((_, PastReservation::Denied(held))) = self.past_reservations.remove(at) {
+                self.reservations
+                    .insert(id, Reservation { held: HeldReservation { stage, ..held }, stage_seq: self.seq });
             }
         }
     }
 
     fn engage(&mut self, id: ReservationId) {
         self.advance(id, Stage::Engaged);
-        let Some(found) = self.held.get_mut(&id) else { return };
+        let Some(found) = self.reservations.get_mut(&id) else { return };
         found.held.terms.reasons = None;
         if found.held.terms.weight > 0 {
             self.idle_since = self.last_at;
         }
-        if found.held.terms.purpose == Purpose::Offer {
-            self.missed = 0;
+        if found.held.terms.purpose == ReservationPurpose::Offer {
+            self.missed_offers = 0;
         }
     }
 
     fn release(&mut self, id: ReservationId, why: ReleaseReason) {
-        let held = self.held.remove(&id).map(|found| found.held.without_reasons());
+        let held = self.reservations.remove(&id).map(|found| found.held.without_reasons());
         if held.as_ref().is_some_and(|held| held.stage == Stage::Engaged && held.terms.weight > 0) {
             self.idle_since = self.last_at;
         }
         let past = match (why, held) {
-            (ReleaseReason::Denied, Some(held)) => Past::Denied(held),
-            (ReleaseReason::Denied, None) | (ReleaseReason::Session, _) => Past::Over,
+            (ReleaseReason::Denied, Some(held)) => PastReservation::Denied(held),
+            (ReleaseReason::Denied, None) | (ReleaseReason::BySession, _) => PastReservation::Released,
         };
-        if let Some(known) = self.past.iter_mut().find(|(known, _)| *known == id) {
+        if let Some(known) = self.past_reservations.iter_mut().find(|(known, _)| *known == id) {
             known.1 = past;
             return;
         }
-        self.past.push_back((id, past));
-        if self.past.len() > limits::AGENT_PAST_MAX {
-            self.past.pop_front();
+        self.past_reservations.push_back((id, past));
+        if self.past_reservations.len() > limits::AGENT_PAST_RESERVATIONS_MAX {
+            self.past_reservations.pop_front();
         }
     }
 }

@@ -5,11 +5,11 @@ use holdfast_base::limits;
 use holdfast_base::types::{Alert, MessageId, ReservationId, Seq, Time};
 use holdfast_config::center::Center;
 
-use super::day::{AgentDay, CarriedOver, Past};
-use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput, Held, ReleaseReason, Stage};
+use super::day::{AgentDay, CarriedOver, PastReservation};
+use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput, HeldReservation, ReleaseReason, Stage};
 use super::presence::DevicePresence;
 use super::rejection::AgentRejection;
-use super::reserve::Source;
+use super::reserve::Requester;
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
 
@@ -26,7 +26,7 @@ pub struct AgentDecision {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AgentDraft {
     /// The request's id. Only the request's first event carries the id.
-    pub id: Option<MessageId>,
+    pub request_id: Option<MessageId>,
     pub what: AgentEventKind,
 }
 
@@ -37,8 +37,7 @@ pub enum AgentReceipt {
     Done,
     /// Tells the matchmaker that the reservation is held.
     Reserved,
-    /// The response for the session that sent the command.
-    Answer(FromAgent),
+    SessionResponse(FromAgent),
 }
 
 pub(super) type Decided = Result<(Vec<AgentEventKind>, AgentReceipt), AgentRejection>;
@@ -54,7 +53,7 @@ impl AgentDay {
     /// The events that start the next day after `self` has ended: `Opened`, a `SignedIn` for each device that
     /// is still signed in, and the agent's `State`.
     #[must_use]
-    pub fn next_day(&self) -> Vec<AgentEventKind> {
+    pub fn next_day_events(&self) -> Vec<AgentEventKind> {
         let mut what = vec![self.open_event(self.carried_over())];
         let again = |(device, with): (&String, &super::day::Device)| AgentEventKind::SignedIn {
             device: device.clone(),
@@ -70,7 +69,7 @@ impl AgentDay {
             what.push(AgentEventKind::State {
                 ready: self.all.ready,
                 reason: self.all.reason.clone(),
-                by: None,
+                changed_by: None,
             });
         }
         what
@@ -92,20 +91,20 @@ impl AgentDay {
         center: &Center,
         now: Time,
     ) -> Result<AgentDecision, AgentRejection> {
-        let now = now.max(self.last_at());
+        let now = now.max(self.last_event_at());
         let id = match input {
             AgentInput::Request { id, .. } => Some(id.clone()),
             AgentInput::Reserve { .. }
-            | AgentInput::Command { .. }
+            | AgentInput::SessionCommand { .. }
             | AgentInput::Invite { .. }
             | AgentInput::Alert(_)
-            | AgentInput::Reply { .. }
+            | AgentInput::SessionReply { .. }
             | AgentInput::Clock => None,
         };
         let (mut what, receipt) = self.answer(presence, input, center, now)?;
         self.end_if_over(&mut what, now);
         let mut id = id;
-        let drafts = what.into_iter().map(|what| AgentDraft { id: id.take(), what }).collect();
+        let drafts = what.into_iter().map(|what| AgentDraft { request_id: id.take(), what }).collect();
         Ok(AgentDecision { drafts, receipt })
     }
 
@@ -116,22 +115,22 @@ impl AgentDay {
         center: &Center,
         now: Time,
     ) -> Decided {
-        if self.all.ended.is_some() && *input != AgentInput::Clock {
+        if self.all.carried_reservations.is_some() && *input != AgentInput::Clock {
             return Err(AgentRejection::Ended);
         }
         match input {
-            AgentInput::Command { reservation, command, missed } => {
+            AgentInput::SessionCommand { reservation, command, missed } => {
                 Ok(self.handle_command(*reservation, *command, *missed, center, now))
             }
             AgentInput::Invite { session, invitation } => self.invite(*session, invitation, now),
-            AgentInput::Alert(woken) => Ok((Vec::new(), self.alert(woken.alert))),
+            AgentInput::Alert(woken) => Ok((Vec::new(), self.handle_alert(woken.alert))),
             AgentInput::Clock => Ok((self.clock(presence, now), AgentReceipt::Done)),
             // `EndBusy` succeeds even if the external work that it names does not exist. So it also succeeds
             // before the day has been opened, when there is no such work.
             AgentInput::Request { act: AgentAct::EndBusy { .. }, .. } if self.all.seq == Seq(0) => {
                 Ok((Vec::new(), AgentReceipt::Done))
             }
-            AgentInput::Request { .. } | AgentInput::Reserve { .. } | AgentInput::Reply { .. }
+            AgentInput::Request { .. } | AgentInput::Reserve { .. } | AgentInput::SessionReply { .. }
                 if self.all.seq == Seq(0) =>
             {
                 Err(AgentRejection::NotOpen)
@@ -141,10 +140,16 @@ impl AgentDay {
                 let session = *session;
                 let queue = queue.clone();
                 let deadline = *deadline;
-                let held = Held { session, queue, deadline, stage: Stage::Reserved, terms: terms.clone() };
-                self.reserve((*reservation, held), Source::Matchmaker, now)
+                let held = HeldReservation {
+                    session,
+                    queue,
+                    offer_deadline: deadline,
+                    stage: Stage::Reserved,
+                    terms: terms.clone(),
+                };
+                self.reserve(*reservation, held, Requester::Matchmaker, now)
             }
-            AgentInput::Reply { reservation, answer } => {
+            AgentInput::SessionReply { reservation, answer } => {
                 Ok((self.on_session_reply(*reservation, *answer), AgentReceipt::Done))
             }
         }
@@ -155,7 +160,7 @@ impl AgentDay {
             AgentAct::SignIn { device, capacity, queues } => {
                 check_name("device", device)?;
                 self.check_sign_in(device, *capacity, queues)?;
-                presence.seen(device, now);
+                presence.on_request(device, now);
                 let known = self.all.devices.get(device);
                 let same = known.is_some_and(|with| {
                     (with.capacity, &with.queues) == (*capacity, queues)
@@ -169,7 +174,7 @@ impl AgentDay {
                 let known = self.all.devices.contains_key(device);
                 known.then(|| AgentEventKind::SignedOut { device: device.clone(), absent: false })
             }
-            AgentAct::State { ready, reason } => self.set_state(*ready, reason.as_deref(), None)?,
+            AgentAct::SetReady { ready, reason } => self.set_state(*ready, reason.as_deref(), None)?,
             AgentAct::ForceState { ready, reason, by } => {
                 self.set_state(*ready, reason.as_deref(), Some(by.clone()))?
             }
@@ -192,8 +197,8 @@ impl AgentDay {
         if self.all.devices.is_empty() {
             return Err(AgentRejection::NotSignedIn);
         }
-        let changed = || AgentEventKind::State { ready, reason: reason.map(str::to_owned), by };
-        Ok((self.state() != (ready, reason)).then(changed))
+        let changed = || AgentEventKind::State { ready, reason: reason.map(str::to_owned), changed_by: by };
+        Ok((self.readiness() != (ready, reason)).then(changed))
     }
 
     fn check_sign_in(&self, device: &str, capacity: u32, queues: &[String]) -> Result<(), AgentRejection> {
@@ -223,32 +228,34 @@ impl AgentDay {
         center: &Center,
         now: Time,
     ) -> (Vec<AgentEventKind>, AgentReceipt) {
-        let done = AgentReceipt::Answer(FromAgent::Done { reservation: id, command });
-        let active = self.all.held.get(&id).map(|known| &known.held);
+        let done = AgentReceipt::SessionResponse(FromAgent::CommandDone { reservation: id, command });
+        let active = self.all.reservations.get(&id).map(|known| &known.held);
         let engage = || vec![AgentEventKind::Engaged { reservation: id }];
-        let fits = |held: &Held| {
+        let fits = |held: &HeldReservation| {
             !self.all.devices.is_empty() && self.load().admit_held(self.all.capacity, held).is_ok()
         };
         match (command, active, self.past(id)) {
             (ReservationCommand::Engage, Some(held), _) if held.stage == Stage::Engaged => (Vec::new(), done),
             (ReservationCommand::Engage, Some(_), _) => (engage(), done),
-            (ReservationCommand::Engage, None, Some(Past::Denied(held))) if fits(held) => (engage(), done),
+            (ReservationCommand::Engage, None, Some(PastReservation::Denied(held))) if fits(held) => {
+                (engage(), done)
+            }
             (ReservationCommand::Engage, None, Some(_) | None) => {
                 let agent = self.all.agent.clone();
-                (Vec::new(), AgentReceipt::Answer(FromAgent::GaveUp { reservation: id, agent }))
+                (Vec::new(), AgentReceipt::SessionResponse(FromAgent::GaveUp { reservation: id, agent }))
             }
             (ReservationCommand::Release, Some(held), _)
-            | (ReservationCommand::Release, None, Some(Past::Denied(held))) => {
-                (self.release((id, held), missed, center, now), done)
+            | (ReservationCommand::Release, None, Some(PastReservation::Denied(held))) => {
+                (self.release(id, held, missed, center, now), done)
             }
-            (ReservationCommand::Release, None, Some(Past::Over) | None) => (Vec::new(), done),
+            (ReservationCommand::Release, None, Some(PastReservation::Released) | None) => (Vec::new(), done),
         }
     }
 
     /// Handles an alert without adding an event. The worker passes the alert to the agent's connections.
-    fn alert(&self, alert: Alert) -> AgentReceipt {
+    fn handle_alert(&self, alert: Alert) -> AgentReceipt {
         if self.all.devices.is_empty() {
-            return AgentReceipt::Answer(FromAgent::Absent {
+            return AgentReceipt::SessionResponse(FromAgent::Absent {
                 agent: self.all.agent.clone(),
                 alert: alert.seq,
             });
@@ -260,7 +267,7 @@ impl AgentDay {
     /// acknowledgement and frees no capacity. To give up a reservation, the session sends a separate release
     /// command.
     fn on_session_reply(&self, id: ReservationId, answer: ReservationReply) -> Vec<AgentEventKind> {
-        let Some(known) = self.all.held.get(&id) else { return Vec::new() };
+        let Some(known) = self.all.reservations.get(&id) else { return Vec::new() };
         match (answer, known.held.stage) {
             (ReservationReply::Held, Stage::Reserved) => vec![AgentEventKind::Offered { reservation: id }],
             (ReservationReply::Denied, Stage::Reserved | Stage::Offered) | (ReservationReply::NotHeld, _) => {
@@ -268,12 +275,12 @@ impl AgentDay {
             }
             (ReservationReply::Held, Stage::Offered | Stage::Engaged)
             | (ReservationReply::Denied, Stage::Engaged)
-            | (ReservationReply::Noted, _) => Vec::new(),
+            | (ReservationReply::Acknowledged, _) => Vec::new(),
         }
     }
 
     fn clock(&self, presence: &mut DevicePresence, now: Time) -> Vec<AgentEventKind> {
-        presence.tidy(self);
+        presence.drop_unused_devices(self);
         if !self.is_open() {
             return Vec::new();
         }
@@ -306,34 +313,38 @@ impl AgentDay {
         }
         let after = self.after(what, now);
         if due || after.is_empty() {
-            let held =
-                after.all.held.into_iter().map(|(id, known)| (id, known.held.without_reasons())).collect();
+            let held = after
+                .all
+                .reservations
+                .into_iter()
+                .map(|(id, known)| (id, known.held.without_reasons()))
+                .collect();
             what.push(AgentEventKind::Ended { held });
         }
     }
 
     /// Whether no device is signed in and the agent has no reservations or external work.
     pub(super) fn is_empty(&self) -> bool {
-        self.all.devices.is_empty() && self.all.held.is_empty() && self.all.work.is_empty()
+        self.all.devices.is_empty() && self.all.reservations.is_empty() && self.all.external_work.is_empty()
     }
 
     fn after(&self, what: &[AgentEventKind], now: Time) -> Self {
         let mut day = self.clone();
         for what in what {
-            let event = AgentEvent { seq: day.seq().next(), at: now, id: None, what: what.clone() };
+            let event = AgentEvent { seq: day.seq().next(), at: now, request_id: None, what: what.clone() };
             day.apply(&event);
         }
         day
     }
 
-    pub(super) fn past(&self, id: ReservationId) -> Option<&Past> {
-        self.all.past.iter().rev().find(|(past, _)| *past == id).map(|(_, past)| past)
+    pub(super) fn past(&self, id: ReservationId) -> Option<&PastReservation> {
+        self.all.past_reservations.iter().rev().find(|(past, _)| *past == id).map(|(_, past)| past)
     }
 }
 
 pub(super) fn check_name(field: &'static str, text: &str) -> Result<(), AgentRejection> {
     let length = text.chars().count();
-    if length == 0 || length > limits::AGENT_NAME_MAX || text.chars().any(char::is_control) {
+    if length == 0 || length > limits::AGENT_LABEL_CHARS_MAX || text.chars().any(char::is_control) {
         return Err(AgentRejection::Malformed { field, wants: "must be one line of 1 to 64 characters" });
     }
     Ok(())

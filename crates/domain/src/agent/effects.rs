@@ -4,7 +4,7 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::routing::Availability;
-use holdfast_base::types::{Purpose, ReservationId, Seq, SessionId, Time};
+use holdfast_base::types::{ReservationId, ReservationPurpose, Seq, SessionId, Time};
 
 use super::day::{AgentDay, Reservation};
 use super::event::Stage;
@@ -15,7 +15,7 @@ use crate::session::input::FromAgent;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PendingAgentEffect {
     /// The event that must be published first.
-    pub after: Seq,
+    pub after_seq: Seq,
     pub want: AgentEffect,
 }
 
@@ -24,47 +24,52 @@ pub struct PendingAgentEffect {
 pub enum AgentEffect {
     /// Tell the matchmaker that the agent is signed in. While the agent is not ready, `free` is 0, so the
     /// matchmaker proposes no customers. The agent's queues still count as staffed.
-    Announce(Availability),
-    /// Tell the matchmaker that the agent is signed out.
-    Gone,
+    AnnounceSignedIn(Availability),
+    AnnounceSignedOut,
     /// Send a message to a session until the session responds.
-    Notify { session: SessionId, message: FromAgent },
+    NotifySession {
+        session: SessionId,
+        message: FromAgent,
+    },
     /// After the agent has accepted an offer, occasionally ask the session whether the reservation is still
     /// needed. Otherwise a lost session could hold the agent's capacity forever. Nothing waits for the
     /// response.
-    Check { session: SessionId, message: FromAgent },
+    CheckReservation {
+        session: SessionId,
+        message: FromAgent,
+    },
     /// Archive the `AgentDay` that has ended, and remove its journal. If the agent still has a reservation or
     /// a signed-in device, start the journal of the next day.
     ArchiveDay,
 }
 
 impl AgentDay {
-    /// All pending effects at `now`: the messages to sessions, and then one `Announce` or `Gone`. A day that
-    /// has ended returns `ArchiveDay` instead. If no device is signed in, `Gone` precedes `ArchiveDay`.
+    /// All pending effects at `now`: the messages to sessions, and then one `AnnounceSignedIn` or `AnnounceSignedOut`. A day that
+    /// has ended returns `ArchiveDay` instead. If no device is signed in, `AnnounceSignedOut` precedes `ArchiveDay`.
     #[must_use]
     pub fn effects(&self, now: Time) -> Vec<PendingAgentEffect> {
         if self.seq() == Seq(0) {
             return Vec::new();
         }
         let after = self.seq();
-        if self.ended().is_some() {
-            let gone = self.signed_in().is_empty().then_some(AgentEffect::Gone);
+        if self.carried_reservations().is_some() {
+            let gone = self.devices().is_empty().then_some(AgentEffect::AnnounceSignedOut);
             let wants = gone.into_iter().chain([AgentEffect::ArchiveDay]);
-            return wants.map(|want| PendingAgentEffect { after, want }).collect();
+            return wants.map(|want| PendingAgentEffect { after_seq: after, want }).collect();
         }
-        let now = now.max(self.last_at());
-        let displaced = self.displaced();
+        let now = now.max(self.last_event_at());
+        let displaced = self.displaced_offers();
         let notification = |(id, known): (&ReservationId, &Reservation)| {
             self.notification(*id, known, displaced.contains(id), now)
         };
-        let mut effects: Vec<_> = self.held().iter().filter_map(notification).collect();
-        effects.push(PendingAgentEffect { after, want: self.announce(now) });
+        let mut effects: Vec<_> = self.reservations().iter().filter_map(notification).collect();
+        effects.push(PendingAgentEffect { after_seq: after, want: self.announce(now) });
         effects
     }
 
     fn announce(&self, now: Time) -> AgentEffect {
-        if self.signed_in().is_empty() {
-            return AgentEffect::Gone;
+        if self.devices().is_empty() {
+            return AgentEffect::AnnounceSignedOut;
         }
         let ready = self.all.ready;
         let load = self.load();
@@ -73,13 +78,13 @@ impl AgentDay {
         // the time of the last event, so that this agent ranks last. If the agent declines or misses the
         // offer, the earlier `idle_since` applies again.
         let is_open = |known: &Reservation| known.held.stage != Stage::Engaged && known.held.terms.weight > 0;
-        let has_offer = self.held().values().any(is_open);
-        AgentEffect::Announce(Availability {
+        let has_offer = self.reservations().values().any(is_open);
+        AgentEffect::AnnounceSignedIn(Availability {
             queues: self.all.queues.clone(),
             ready,
-            free: if takes_offers { self.all.capacity.saturating_sub(load.total()) } else { 0 },
-            free_consults: if ready { load.free_consults() } else { 0 },
-            idle_since: if has_offer { self.last_at() } else { self.all.idle_since },
+            free_capacity: if takes_offers { self.all.capacity.saturating_sub(load.total()) } else { 0 },
+            free_consults: if ready { load.weightless_consults_left() } else { 0 },
+            idle_since: if has_offer { self.last_event_at() } else { self.all.idle_since },
             load: load.total(),
             capacity: self.all.capacity,
         })
@@ -98,34 +103,36 @@ impl AgentDay {
         let held = &known.held;
         let agent = self.all.agent.clone();
         let queue = held.queue.clone();
-        let deadline = held.deadline;
-        let overdue = deadline.plus(limits::AGENT_HOLDS_GRACE) <= now;
-        let lost_queue = held.terms.purpose == Purpose::Offer && !self.all.queues.contains(&queue);
-        let is_dropped = self.signed_in().is_empty() || lost_queue || is_displaced;
+        let deadline = held.offer_deadline;
+        let overdue = deadline.plus(limits::RESERVATION_GRACE_MS) <= now;
+        let lost_queue = held.terms.purpose == ReservationPurpose::Offer && !self.all.queues.contains(&queue);
+        let is_dropped = self.devices().is_empty() || lost_queue || is_displaced;
         let message = match held.stage {
-            Stage::Engaged if self.all.left => {
-                let message = FromAgent::Left { reservation, agent };
+            Stage::Engaged if self.all.has_signed_out => {
+                let message = FromAgent::SignedOut { reservation, agent };
                 return Some(PendingAgentEffect {
-                    after: self.seq(),
-                    want: AgentEffect::Notify { session: held.session, message },
+                    after_seq: self.seq(),
+                    want: AgentEffect::NotifySession { session: held.session, message },
                 });
             }
             Stage::Engaged if overdue => {
-                let message = FromAgent::Holds { reservation, agent };
-                let want = AgentEffect::Check { session: held.session, message };
-                return Some(PendingAgentEffect { after: known.by, want });
+                let message = FromAgent::CheckHeld { reservation, agent };
+                let want = AgentEffect::CheckReservation { session: held.session, message };
+                return Some(PendingAgentEffect { after_seq: known.stage_seq, want });
             }
             Stage::Engaged => return None,
-            Stage::Reserved | Stage::Offered if overdue => FromAgent::Holds { reservation, agent },
-            Stage::Reserved | Stage::Offered if held.terms.purpose == Purpose::Pull => return None,
+            Stage::Reserved | Stage::Offered if overdue => FromAgent::CheckHeld { reservation, agent },
+            Stage::Reserved | Stage::Offered if held.terms.purpose == ReservationPurpose::Pull => {
+                return None;
+            }
             // The reservation was dropped because of an event, such as a sign-out. That event must be
             // published before the session is notified.
             Stage::Reserved | Stage::Offered if is_dropped => {
-                let want = AgentEffect::Notify {
+                let want = AgentEffect::NotifySession {
                     session: held.session,
                     message: FromAgent::GaveUp { reservation, agent },
                 };
-                return Some(PendingAgentEffect { after: self.seq(), want });
+                return Some(PendingAgentEffect { after_seq: self.seq(), want });
             }
             Stage::Reserved => {
                 FromAgent::Reserved { reservation, agent, queue, deadline, terms: held.terms.clone() }
@@ -133,8 +140,8 @@ impl AgentDay {
             Stage::Offered => return None,
         };
         Some(PendingAgentEffect {
-            after: known.by,
-            want: AgentEffect::Notify { session: held.session, message },
+            after_seq: known.stage_seq,
+            want: AgentEffect::NotifySession { session: held.session, message },
         })
     }
 
@@ -145,21 +152,23 @@ impl AgentDay {
         if !self.is_open() {
             return None;
         }
-        let absent = self.signed_in().keys().filter_map(|device| presence.absent_at(device));
+        let absent = self.devices().keys().filter_map(|device| presence.absent_at(device));
         // Wake up when a reservation becomes overdue. A reservation that is already overdue needs no wake-up,
         // because `effects` already returns a message for it.
-        let overdue = self.held().values().map(|known| known.held.deadline.plus(limits::AGENT_HOLDS_GRACE));
+        let overdue = self
+            .reservations()
+            .values()
+            .map(|known| known.held.offer_deadline.plus(limits::RESERVATION_GRACE_MS));
         let upcoming = overdue.chain(self.all.cooldown_until).filter(|at| *at > now);
-        let expiries = self.work().values().map(|work| work.until);
+        let expiries = self.external_work().values().map(|work| work.expires_at);
         absent.chain(upcoming).chain(expiries).chain([self.ends_at()]).min()
     }
 
-    /// The time by which the day must end.
     pub(super) fn ends_at(&self) -> Time {
         self.all.opened_at.plus(if self.is_empty() {
-            limits::AGENT_ABSENT_AFTER
+            limits::AGENT_ABSENT_AFTER_MS
         } else {
-            limits::AGENT_DAY_MAX
+            limits::AGENT_DAY_MAX_MS
         })
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{
-    AgentId, Alert, Invitation, MessageId, ReservationId, Seq, SessionId, Terms, Time,
+    AgentId, Alert, Invitation, MessageId, ReservationId, ReservationTerms, Seq, SessionId, Time,
 };
 
 use crate::session::event::{ReservationCommand, UnknownEvent};
@@ -20,7 +20,7 @@ pub struct AgentEvent {
     /// The later of the owner's clock and the previous event's time.
     pub at: Time,
     /// The id of the request that caused it; set only on the request's first event.
-    pub id: Option<MessageId>,
+    pub request_id: Option<MessageId>,
     pub what: AgentEventKind,
 }
 
@@ -33,7 +33,7 @@ pub enum AgentEventKind {
     #[store(1)]
     Opened {
         #[store(10)] agent: AgentId,
-        #[store(11)] #[show] held: BTreeMap<ReservationId, Held>,
+        #[store(11)] #[show] held: BTreeMap<ReservationId, HeldReservation>,
         #[store(180, default)] work: BTreeMap<String, ExternalWork>,
     },
     /// A device signed in, with the agent's configured capacity and queues.
@@ -52,7 +52,7 @@ pub enum AgentEventKind {
         #[store(16)] ready: bool,
         #[store(17)] reason: Option<String>,
         /// Who changed it, if not the agent: `system`, `agent:NAME` or `key:NAME`.
-        #[store(181, default)] #[show] by: Option<String>,
+        #[store(181, default)] #[show] changed_by: Option<String>,
     },
     /// Capacity was reserved for a session until the offer's deadline.
     #[store(5)]
@@ -61,26 +61,23 @@ pub enum AgentEventKind {
         #[store(19)] session: SessionId,
         #[store(20)] #[show] queue: String,
         #[store(21)] deadline: Time,
-        #[store(182, default)] terms: Terms,
+        #[store(182, default)] terms: ReservationTerms,
     },
     /// The session confirmed the reservation and made the offer.
     #[store(6)]
     Offered { #[store(18)] reservation: ReservationId },
-    /// The offer was accepted.
     #[store(7)]
     Engaged { #[store(18)] reservation: ReservationId },
     #[store(8)]
     Released {
         #[store(18)] reservation: ReservationId,
         #[store(22)] why: ReleaseReason,
-        /// The agent let the offer time out.
-        #[store(183, default)] missed: bool,
-        /// The agent gets no offers before this time.
+        #[store(183, default)] is_offer_missed: bool,
         #[store(184, default)] cooldown_until: Option<Time>,
     },
     /// The working day ended. The journal is archived, and the next one starts with `held`.
     #[store(9)]
-    Ended { #[store(11)] #[show] held: BTreeMap<ReservationId, Held> },
+    Ended { #[store(11)] #[show] held: BTreeMap<ReservationId, HeldReservation> },
     /// External work began or was renewed.
     #[store(180)]
     BusySet { #[store(185)] work: String, #[store(186)] #[show] details: ExternalWork },
@@ -96,28 +93,27 @@ impl AgentEventKind {
     /// A release without a missed offer or a cooldown.
     #[must_use]
     pub const fn released(reservation: ReservationId, why: ReleaseReason) -> Self {
-        Self::Released { reservation, why, missed: false, cooldown_until: None }
+        Self::Released { reservation, why, is_offer_missed: false, cooldown_until: None }
     }
 }
 
 /// A reservation in an agent's journal. Key 1 holds its id, and checkpoints add key 6.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Held {
+pub struct HeldReservation {
     #[row(2)]
     pub session: SessionId,
     #[row(3)]
     pub queue: String,
-    /// When the offer expires.
     #[row(4)]
-    pub deadline: Time,
+    pub offer_deadline: Time,
     #[row(5)]
     pub stage: Stage,
     #[store(180, default)]
     #[peer(180, default)]
-    pub terms: Terms,
+    pub terms: ReservationTerms,
 }
 
-impl Held {
+impl HeldReservation {
     /// The reservation without its reasons, which only an open offer needs.
     #[must_use]
     pub fn without_reasons(mut self) -> Self {
@@ -131,9 +127,8 @@ impl Held {
 pub struct ExternalWork {
     #[row(2)]
     pub weight: u32,
-    /// When it expires, unless it is renewed.
     #[row(3)]
-    pub until: Time,
+    pub expires_at: Time,
 }
 
 /// A request to reserve capacity for a pull or a warm transfer. The agent only has to be signed in.
@@ -141,9 +136,8 @@ pub struct ExternalWork {
 pub struct Pull {
     #[peer(1)]
     pub session: SessionId,
-    /// The id of the client's request.
     #[peer(2)]
-    pub request: MessageId,
+    pub request_id: MessageId,
     /// The conversation's current or last queue.
     #[peer(3)]
     pub queue: String,
@@ -151,7 +145,7 @@ pub struct Pull {
     pub weight: u32,
     /// The number of conversations of this weight by which the agent may exceed their capacity.
     #[peer(5)]
-    pub allowance: u32,
+    pub overload_allowance: u32,
 }
 
 /// An alert for an agent's connections. It is never stored.
@@ -161,7 +155,6 @@ pub struct WorkbinAlert {
     pub session: SessionId,
     #[peer(2)]
     pub alert: Alert,
-    /// The customer's nickname.
     #[peer(3)]
     pub nick: Option<String>,
 }
@@ -181,9 +174,7 @@ pub enum Stage {
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum ReleaseReason {
-    /// The session released it.
-    #[store(0)] Session,
-    /// The session denied it.
+    #[store(0)] BySession,
     #[store(1)] Denied,
 }
 
@@ -191,17 +182,35 @@ pub enum ReleaseReason {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AgentInput {
     /// A request from the agent or an admin.
-    Request { id: MessageId, act: AgentAct },
+    Request {
+        id: MessageId,
+        act: AgentAct,
+    },
     /// The matchmaker's proposal. It is rejected if the agent is not ready or has no capacity.
-    Reserve { reservation: ReservationId, session: SessionId, queue: String, deadline: Time, terms: Terms },
+    Reserve {
+        reservation: ReservationId,
+        session: SessionId,
+        queue: String,
+        deadline: Time,
+        terms: ReservationTerms,
+    },
     /// A session's command. `missed` marks the release of an offer that timed out.
-    Command { reservation: ReservationId, command: ReservationCommand, missed: bool },
+    SessionCommand {
+        reservation: ReservationId,
+        command: ReservationCommand,
+        missed: bool,
+    },
     /// A session invites this agent by name. A rejection is answered with `GaveUp`.
-    Invite { session: SessionId, invitation: Invitation },
+    Invite {
+        session: SessionId,
+        invitation: Invitation,
+    },
     /// A session alerts this agent. It is answered with `Absent` if no device is signed in.
     Alert(WorkbinAlert),
-    /// A session's reply.
-    Reply { reservation: ReservationId, answer: ReservationReply },
+    SessionReply {
+        reservation: ReservationId,
+        answer: ReservationReply,
+    },
     /// The wake-up that `next_wake` requested, or an earlier one.
     Clock,
 }
@@ -216,9 +225,8 @@ pub enum AgentAct {
     SignIn { #[peer(2)] device: String, #[peer(3)] capacity: u32, #[peer(4)] #[show] queues: Vec<String> },
     #[peer(2)]
     SignOut { #[peer(2)] device: String },
-    /// Sets whether the agent is ready for offers.
     #[peer(3)]
-    State { #[peer(5)] ready: bool, #[peer(6)] reason: Option<String> },
+    SetReady { #[peer(5)] ready: bool, #[peer(6)] reason: Option<String> },
     /// A supervisor or an API key sets the state; `by` is its name in the audit log.
     #[peer(180)]
     ForceState { #[peer(5)] ready: bool, #[peer(6)] reason: Option<String>, #[peer(180)] #[show] by: String },

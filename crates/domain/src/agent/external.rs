@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use holdfast_base::limits;
-use holdfast_base::types::{Purpose, ReservationId, Time};
+use holdfast_base::types::{ReservationId, ReservationPurpose, Time};
 
 use super::day::AgentDay;
 use super::decide::check_name;
@@ -14,7 +14,7 @@ use super::rejection::AgentRejection;
 /// The most entries of external work per agent.
 pub const EXTERNAL_WORK_MAX: usize = 16;
 /// The longest time for which external work is set or renewed, in milliseconds.
-pub const EXTERNAL_TTL_MAX: u64 = 3_600_000;
+pub const EXTERNAL_TTL_MS_MAX: u64 = 3_600_000;
 
 impl AgentDay {
     /// The work is already happening, so it is recorded even above the agent's capacity.
@@ -29,40 +29,41 @@ impl AgentDay {
         if weight.is_some_and(|weight| !(1..=limits::AGENT_CAPACITY_MAX).contains(&weight)) {
             return Err(AgentRejection::Malformed { field: "weight", wants: "must be from 1 to 1000" });
         }
-        if !(1..=EXTERNAL_TTL_MAX).contains(&ttl) {
+        if !(1..=EXTERNAL_TTL_MS_MAX).contains(&ttl) {
             return Err(AgentRejection::Malformed { field: "ttl_s", wants: "must be from 1 to 3600" });
         }
         if self.all.devices.is_empty() {
             return Err(AgentRejection::NotSignedIn);
         }
-        if self.all.work.len() >= EXTERNAL_WORK_MAX && !self.all.work.contains_key(work) {
+        if self.all.external_work.len() >= EXTERNAL_WORK_MAX && !self.all.external_work.contains_key(work) {
             return Err(AgentRejection::TooMuchWork { limit: EXTERNAL_WORK_MAX });
         }
         let details =
-            ExternalWork { weight: weight.unwrap_or(self.all.capacity.max(1)), until: now.plus(ttl) };
+            ExternalWork { weight: weight.unwrap_or(self.all.capacity.max(1)), expires_at: now.plus(ttl) };
         Ok(AgentEventKind::BusySet { work: work.to_owned(), details })
     }
 
     pub(super) fn end_busy(&self, work: &str) -> Option<AgentEventKind> {
         let ended = || AgentEventKind::BusyEnded { work: work.to_owned(), expired: false };
-        self.all.work.contains_key(work).then(ended)
+        self.all.external_work.contains_key(work).then(ended)
     }
 
     pub(super) fn expire_busy(&self, now: Time) -> impl Iterator<Item = AgentEventKind> {
-        let due = self.all.work.iter().filter(move |(_, details)| details.until <= now);
+        let due = self.all.external_work.iter().filter(move |(_, details)| details.expires_at <= now);
         due.map(|(work, _)| AgentEventKind::BusyEnded { work: work.clone(), expired: true })
     }
 
     /// The open offers that no longer fit beside the external work. Those with the earliest deadline stay.
-    pub(super) fn displaced(&self) -> BTreeSet<ReservationId> {
-        if self.all.work.is_empty() {
+    pub(super) fn displaced_offers(&self) -> BTreeSet<ReservationId> {
+        if self.all.external_work.is_empty() {
             return BTreeSet::new();
         }
-        let (mut open, taken): (Vec<_>, Vec<_>) = (self.all.held.iter())
-            .map(|(id, known)| (*id, &known.held))
-            .partition(|(_, held)| held.stage != Stage::Engaged && held.terms.purpose != Purpose::Pull);
-        open.sort_by_key(|(_, held)| held.deadline);
-        let mut load = Load::of(taken.into_iter().map(|(_, held)| held), &self.all.work);
+        let (mut open, taken): (Vec<_>, Vec<_>) =
+            (self.all.reservations.iter()).map(|(id, known)| (*id, &known.held)).partition(|(_, held)| {
+                held.stage != Stage::Engaged && held.terms.purpose != ReservationPurpose::Pull
+            });
+        open.sort_by_key(|(_, held)| held.offer_deadline);
+        let mut load = Load::compute(taken.into_iter().map(|(_, held)| held), &self.all.external_work);
         let mut displaced = BTreeSet::new();
         for (id, held) in open {
             if load.admit_held(self.all.capacity, held).is_ok() {

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::types::{Purpose, SessionId};
+use holdfast_base::types::{ReservationPurpose, SessionId};
 
-use super::event::{ExternalWork, Held};
+use super::event::{ExternalWork, HeldReservation};
 use super::rejection::AgentRejection;
 
 /// The most consults of weight 0 that an agent may have at once.
-pub const FREE_CONSULTS_MAX: u32 = 4;
+pub const WEIGHTLESS_CONSULTS_MAX: u32 = 4;
 
 /// The weights of an agent's reservations and external work.
 ///
@@ -32,17 +32,22 @@ impl SessionLoad {
         self.offers.max(self.others)
     }
 
-    fn with(self, weight: u32, purpose: Purpose) -> Self {
+    fn with(self, weight: u32, purpose: ReservationPurpose) -> Self {
         match purpose {
-            Purpose::Offer => Self { offers: self.offers.saturating_add(weight), ..self },
-            Purpose::Consult(_) | Purpose::Pull => Self { others: self.others.max(weight), ..self },
+            ReservationPurpose::Offer => Self { offers: self.offers.saturating_add(weight), ..self },
+            ReservationPurpose::Consult(_) | ReservationPurpose::Pull => {
+                Self { others: self.others.max(weight), ..self }
+            }
         }
     }
 }
 
 impl Load {
     /// The load of these reservations and this external work.
-    pub fn of<'a>(held: impl IntoIterator<Item = &'a Held>, work: &BTreeMap<String, ExternalWork>) -> Self {
+    pub fn compute<'a>(
+        held: impl IntoIterator<Item = &'a HeldReservation>,
+        work: &BTreeMap<String, ExternalWork>,
+    ) -> Self {
         let total = work.values().fold(0_u32, |sum, work| sum.saturating_add(work.weight));
         let mut load = Self { total, ..Self::default() };
         held.into_iter().for_each(|held| load.add(held));
@@ -57,11 +62,11 @@ impl Load {
 
     /// How many more consults of weight 0 are allowed.
     #[must_use]
-    pub const fn free_consults(&self) -> u32 {
-        FREE_CONSULTS_MAX.saturating_sub(self.weightless)
+    pub const fn weightless_consults_left(&self) -> u32 {
+        WEIGHTLESS_CONSULTS_MAX.saturating_sub(self.weightless)
     }
 
-    pub(super) fn add(&mut self, held: &Held) {
+    pub(super) fn add(&mut self, held: &HeldReservation) {
         let weight = held.terms.weight;
         let purpose = held.terms.purpose;
         self.total = self.total_with(held.session, weight, purpose);
@@ -70,7 +75,7 @@ impl Load {
         *known = known.with(weight, purpose);
     }
 
-    fn total_with(&self, session: SessionId, weight: u32, purpose: Purpose) -> u32 {
+    fn total_with(&self, session: SessionId, weight: u32, purpose: ReservationPurpose) -> u32 {
         let known = self.sessions.get(&session).copied().unwrap_or_default();
         self.total.saturating_add(known.with(weight, purpose).weight() - known.weight())
     }
@@ -80,23 +85,23 @@ impl Load {
     ///
     /// # Errors
     /// [`AgentRejection::AtCapacity`] if it does not fit.
-    pub fn admit(
+    pub fn check_fits(
         &self,
         capacity: u32,
         session: SessionId,
         weight: u32,
-        purpose: Purpose,
+        purpose: ReservationPurpose,
     ) -> Result<(), AgentRejection> {
         let total = self.total_with(session, weight, purpose);
         let fits = match purpose {
-            _ if weight == 0 => self.free_consults() > 0,
-            Purpose::Offer => total <= capacity,
-            Purpose::Consult(_) | Purpose::Pull => total <= capacity.max(self.total),
+            _ if weight == 0 => self.weightless_consults_left() > 0,
+            ReservationPurpose::Offer => total <= capacity,
+            ReservationPurpose::Consult(_) | ReservationPurpose::Pull => total <= capacity.max(self.total),
         };
         if fits { Ok(()) } else { Err(AgentRejection::AtCapacity) }
     }
 
-    pub(super) fn admit_held(&self, capacity: u32, held: &Held) -> Result<(), AgentRejection> {
-        self.admit(capacity, held.session, held.terms.weight, held.terms.purpose)
+    pub(super) fn admit_held(&self, capacity: u32, held: &HeldReservation) -> Result<(), AgentRejection> {
+        self.check_fits(capacity, held.session, held.terms.weight, held.terms.purpose)
     }
 }

@@ -56,12 +56,12 @@ mod reserve;
 #[cfg(test)]
 mod tests;
 
-pub use day::{AgentDay, CarriedOver, Device, Past, Reservation, SavedAgentDay};
+pub use day::{AgentDay, CarriedOver, Device, PastReservation, Reservation, SavedAgentDay};
 pub use decide::{AgentDecision, AgentDraft, AgentReceipt};
 pub use effects::{AgentEffect, PendingAgentEffect};
-pub use external::{EXTERNAL_TTL_MAX, EXTERNAL_WORK_MAX};
-pub use load::{FREE_CONSULTS_MAX, Load};
+pub use external::{EXTERNAL_TTL_MS_MAX, EXTERNAL_WORK_MAX};
+pub use load::{Load, WEIGHTLESS_CONSULTS_MAX};
 pub use presence::DevicePresence;
 pub use rejection::AgentRejection;
-pub use release::NO_ANSWER;
-pub use reserve::PULL_TIMEOUT;
+pub use release::NO_ANSWER_REASON;
+pub use reserve::PULL_TIMEOUT_MS;

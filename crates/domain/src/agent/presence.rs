@@ -8,14 +8,14 @@ use holdfast_base::types::Time;
 
 use super::day::AgentDay;
 
-/// The presence of an agent's devices. After a takeover, each device again has the full `AGENT_ABSENT_AFTER`
+/// The presence of an agent's devices. After a takeover, each device again has the full `AGENT_ABSENT_AFTER_MS`
 /// to reconnect.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DevicePresence {
     devices: BTreeMap<String, Seen>,
     /// The time at which the presence was created. This time counts as the last activity of any device that
     /// is not in `devices`.
-    opened: Time,
+    created_at: Time,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -28,30 +28,30 @@ impl DevicePresence {
     /// Creates the presence for a `day` that was just started or loaded. Every signed-in device counts as
     /// last seen at `now`.
     #[must_use]
-    pub fn opened(now: Time, day: &AgentDay) -> Self {
+    pub fn for_day(now: Time, day: &AgentDay) -> Self {
         let seen = Seen { streams: 0, last: now };
-        Self { devices: day.signed_in().keys().map(|device| (device.clone(), seen)).collect(), opened: now }
+        Self { devices: day.devices().keys().map(|device| (device.clone(), seen)).collect(), created_at: now }
     }
 
     /// Records that this device has opened a stream.
-    pub fn connected(&mut self, device: &str, now: Time) {
+    pub fn on_connected(&mut self, device: &str, now: Time) {
         let seen = self.at(device, now);
         seen.streams = seen.streams.saturating_add(1);
     }
 
     /// Records that one of this device's streams has ended.
-    pub fn gone(&mut self, device: &str, now: Time) {
+    pub fn on_disconnected(&mut self, device: &str, now: Time) {
         let seen = self.at(device, now);
         seen.streams = seen.streams.saturating_sub(1);
     }
 
     /// Records a request from this device.
-    pub fn seen(&mut self, device: &str, now: Time) {
+    pub fn on_request(&mut self, device: &str, now: Time) {
         self.at(device, now);
     }
 
     fn at(&mut self, device: &str, now: Time) -> &mut Seen {
-        if !self.devices.contains_key(device) && self.devices.len() >= limits::AGENT_SEEN_MAX {
+        if !self.devices.contains_key(device) && self.devices.len() >= limits::AGENT_TRACKED_DEVICES_MAX {
             // Bound the number of entries for devices that never signed in. Dropping the oldest entry is
             // safe, because a takeover drops all entries anyway.
             self.forget_oldest();
@@ -69,12 +69,12 @@ impl DevicePresence {
 
     /// When this device will count as absent, or `None` while it has a stream.
     pub(super) fn absent_at(&self, device: &str) -> Option<Time> {
-        let seen = self.devices.get(device).copied().unwrap_or(Seen { streams: 0, last: self.opened });
-        (seen.streams == 0).then(|| seen.last.plus(limits::AGENT_ABSENT_AFTER))
+        let seen = self.devices.get(device).copied().unwrap_or(Seen { streams: 0, last: self.created_at });
+        (seen.streams == 0).then(|| seen.last.plus(limits::AGENT_ABSENT_AFTER_MS))
     }
 
     /// Drops the devices that are neither signed in nor connected.
-    pub(super) fn tidy(&mut self, day: &AgentDay) {
-        self.devices.retain(|device, seen| seen.streams > 0 || day.signed_in().contains_key(device));
+    pub(super) fn drop_unused_devices(&mut self, day: &AgentDay) {
+        self.devices.retain(|device, seen| seen.streams > 0 || day.devices().contains_key(device));
     }
 }

@@ -1,47 +1,57 @@
 //! What follows when a session releases a reservation: a cooldown after a conversation, or the state
 //! `not_ready` after too many missed offers.
 
-use holdfast_base::types::{Purpose, ReservationId, Time};
+use holdfast_base::types::{ReservationId, ReservationPurpose, Time};
 use holdfast_config::center::Center;
 
 use super::day::AgentDay;
-use super::event::{AgentEventKind, Held, ReleaseReason, Stage};
+use super::event::{AgentEventKind, HeldReservation, ReleaseReason, Stage};
 
 /// The reason of the state `not_ready` after too many missed offers.
-pub const NO_ANSWER: &str = "no_answer";
+pub const NO_ANSWER_REASON: &str = "no_answer";
 
 impl AgentDay {
     /// `timed_out` means that the agent neither accepted nor declined the offer.
     pub(super) fn release(
         &self,
-        (id, held): (ReservationId, &Held),
+        id: ReservationId,
+        held: &HeldReservation,
         timed_out: bool,
         center: &Center,
         now: Time,
     ) -> Vec<AgentEventKind> {
         let queue = center.queues.get(&held.queue);
         let (pause, own_max) = queue.map_or((0, 0), |queue| (queue.cooldown, queue.missed_max));
-        let default_max = center.missed_max();
+        let default_max = center.missed_offers_max();
         let missed_max = if own_max > 0 { own_max } else { default_max };
         let is_bot = center.agents.get(&self.all.agent).is_some_and(|agent| agent.is_bot);
-        let missed = timed_out && queue.is_some() && held.terms.purpose == Purpose::Offer && !is_bot;
-        let cooldown_until = (pause > 0 && self.is_conclusion(id, held)).then(|| now.plus(pause));
-        let released =
-            AgentEventKind::Released { reservation: id, why: ReleaseReason::Session, missed, cooldown_until };
+        let missed =
+            timed_out && queue.is_some() && held.terms.purpose == ReservationPurpose::Offer && !is_bot;
+        let cooldown_until = (pause > 0 && self.ends_weighted_work(id, held)).then(|| now.plus(pause));
+        let released = AgentEventKind::Released {
+            reservation: id,
+            why: ReleaseReason::BySession,
+            is_offer_missed: missed,
+            cooldown_until,
+        };
         let is_away =
-            missed && self.all.ready && (1..=self.all.missed.saturating_add(1)).contains(&missed_max);
+            missed && self.all.ready && (1..=self.all.missed_offers.saturating_add(1)).contains(&missed_max);
         let not_ready = || AgentEventKind::State {
             ready: false,
-            reason: Some(NO_ANSWER.to_owned()),
-            by: Some("system".to_owned()),
+            reason: Some(NO_ANSWER_REASON.to_owned()),
+            changed_by: Some("system".to_owned()),
         };
         [released].into_iter().chain(is_away.then(not_ready)).collect()
     }
 
     /// Whether the release ends work that took capacity. A consult that a transfer replaces does not.
-    fn is_conclusion(&self, id: ReservationId, held: &Held) -> bool {
-        let is_replaced = held.terms.purpose != Purpose::Offer
-            && self.all.held.iter().any(|(other, known)| *other != id && known.held.session == held.session);
+    fn ends_weighted_work(&self, id: ReservationId, held: &HeldReservation) -> bool {
+        let is_replaced = held.terms.purpose != ReservationPurpose::Offer
+            && self
+                .all
+                .reservations
+                .iter()
+                .any(|(other, known)| *other != id && known.held.session == held.session);
         held.stage == Stage::Engaged && held.terms.weight > 0 && !is_replaced
     }
 

@@ -2,38 +2,45 @@
 //! the only place where capacity is granted (promise P9). A known reservation id gets its original result.
 
 use holdfast_base::limits;
-use holdfast_base::types::{AgentId, Invitation, Purpose, ReservationId, SessionId, Terms, Time};
+use holdfast_base::types::{
+    AgentId, Invitation, ReservationId, ReservationPurpose, ReservationTerms, SessionId, Time,
+};
 
 use super::day::AgentDay;
 use super::decide::{AgentReceipt, Decided};
-use super::event::{AgentEventKind, Held, Pull, Stage};
+use super::event::{AgentEventKind, HeldReservation, Pull, Stage};
 use super::rejection::AgentRejection;
 use crate::session::input::FromAgent;
 
 /// How long a pull's reservation waits for the session to assign the conversation, in milliseconds.
-pub const PULL_TIMEOUT: u64 = 10_000;
+pub const PULL_TIMEOUT_MS: u64 = 10_000;
 
-/// Who asks for a reservation.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Source {
+pub(super) enum Requester {
     /// The agent must be ready and serve the queue.
     Matchmaker,
     /// The agent was named and only has to be signed in. They may exceed their capacity by `extra`.
-    Named { extra: u32 },
+    ByName { extra: u32 },
 }
 
 impl Pull {
     /// The id of this pull's reservation, which is the same in every retry.
     #[must_use]
-    pub fn reservation(&self, agent: &AgentId) -> ReservationId {
-        let name = format!("pull\0{}\0{}\0{}", agent.0, self.session, self.request.0);
+    pub fn reservation_id(&self, agent: &AgentId) -> ReservationId {
+        let name = format!("pull\0{}\0{}\0{}", agent.0, self.session, self.request_id.0);
         ReservationId(xxhash_rust::xxh3::xxh3_128(name.as_bytes()))
     }
 }
 
 impl AgentDay {
-    pub(super) fn reserve(&self, (id, new): (ReservationId, Held), source: Source, now: Time) -> Decided {
-        if let Some(known) = self.all.held.get(&id) {
+    pub(super) fn reserve(
+        &self,
+        id: ReservationId,
+        new: HeldReservation,
+        source: Requester,
+        now: Time,
+    ) -> Decided {
+        if let Some(known) = self.all.reservations.get(&id) {
             let same = known.held.session == new.session;
             return if same {
                 Ok((Vec::new(), AgentReceipt::Reserved))
@@ -45,38 +52,43 @@ impl AgentDay {
             return Err(AgentRejection::Over);
         }
         self.check_reservation(&new, source, now)?;
-        let Held { session, queue, deadline, terms, .. } = new;
+        let HeldReservation { session, queue, offer_deadline: deadline, terms, .. } = new;
         let reserved = AgentEventKind::Reserved { reservation: id, session, queue, deadline, terms };
         Ok((vec![reserved], AgentReceipt::Reserved))
     }
 
-    fn check_reservation(&self, new: &Held, source: Source, now: Time) -> Result<(), AgentRejection> {
-        if new.deadline <= now || new.deadline.since(now) > limits::OFFER_TIMEOUT_MAX {
+    fn check_reservation(
+        &self,
+        new: &HeldReservation,
+        source: Requester,
+        now: Time,
+    ) -> Result<(), AgentRejection> {
+        if new.offer_deadline <= now || new.offer_deadline.since(now) > limits::OFFER_TIMEOUT_MAX_MS {
             return Err(AgentRejection::BadDeadline);
         }
         if self.all.devices.is_empty() {
             return Err(AgentRejection::NotSignedIn);
         }
         let extra = match source {
-            Source::Named { extra } => extra,
-            Source::Matchmaker if !self.all.ready || !self.all.queues.contains(&new.queue) => {
+            Requester::ByName { extra } => extra,
+            Requester::Matchmaker if !self.all.ready || !self.all.queues.contains(&new.queue) => {
                 return Err(AgentRejection::NotReady);
             }
-            Source::Matchmaker if new.terms.weight > 0 && self.is_cooling_down(now) => {
+            Requester::Matchmaker if new.terms.weight > 0 && self.is_cooling_down(now) => {
                 return Err(AgentRejection::NotReady);
             }
-            Source::Matchmaker => 0,
+            Requester::Matchmaker => 0,
         };
         self.load().admit_held(self.all.capacity.saturating_add(extra), new)?;
-        if source == Source::Matchmaker && self.is_asked_already(new) {
+        if source == Requester::Matchmaker && self.is_duplicate_proposal(new) {
             return Err(AgentRejection::Conflict);
         }
         Ok(())
     }
 
     /// An evicted matchmaker and its successor may both propose the same request.
-    fn is_asked_already(&self, new: &Held) -> bool {
-        self.all.held.values().map(|known| &known.held).any(|held| {
+    fn is_duplicate_proposal(&self, new: &HeldReservation) -> bool {
+        self.all.reservations.values().map(|known| &known.held).any(|held| {
             (held.session, held.terms.purpose) == (new.session, new.terms.purpose)
                 && held.stage != Stage::Engaged
         })
@@ -84,27 +96,33 @@ impl AgentDay {
 
     /// The session learns of the reservation through [`AgentDay::effects`], and of a rejection at once.
     pub(super) fn invite(&self, session: SessionId, invitation: &Invitation, now: Time) -> Decided {
-        let Invitation { reservation, ref queue, deadline, weight, consult } = *invitation;
-        let terms = Terms::new(weight, Purpose::Consult(consult));
-        let held = Held { session, queue: queue.clone(), deadline, stage: Stage::Reserved, terms };
-        match self.reserve((reservation, held), Source::Named { extra: 0 }, now) {
+        let Invitation { reservation, ref queue, deadline, weight, consult_seq: consult } = *invitation;
+        let terms = ReservationTerms::new(weight, ReservationPurpose::Consult(consult));
+        let held = HeldReservation {
+            session,
+            queue: queue.clone(),
+            offer_deadline: deadline,
+            stage: Stage::Reserved,
+            terms,
+        };
+        match self.reserve(reservation, held, Requester::ByName { extra: 0 }, now) {
             Ok((events, _)) => Ok((events, AgentReceipt::Done)),
             Err(_) => {
                 let rejected = FromAgent::GaveUp { reservation, agent: self.all.agent.clone() };
-                Ok((Vec::new(), AgentReceipt::Answer(rejected)))
+                Ok((Vec::new(), AgentReceipt::SessionResponse(rejected)))
             }
         }
     }
 
     pub(super) fn pull(&self, pull: &Pull, now: Time) -> Decided {
-        let held = Held {
+        let held = HeldReservation {
             session: pull.session,
             queue: pull.queue.clone(),
-            deadline: now.plus(PULL_TIMEOUT),
+            offer_deadline: now.plus(PULL_TIMEOUT_MS),
             stage: Stage::Reserved,
-            terms: Terms::new(pull.weight, Purpose::Pull),
+            terms: ReservationTerms::new(pull.weight, ReservationPurpose::Pull),
         };
-        let source = Source::Named { extra: pull.allowance.saturating_mul(pull.weight) };
-        self.reserve((pull.reservation(&self.all.agent), held), source, now)
+        let source = Requester::ByName { extra: pull.overload_allowance.saturating_mul(pull.weight) };
+        self.reserve(pull.reservation_id(&self.all.agent), held, source, now)
     }
 }

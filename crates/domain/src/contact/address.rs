@@ -7,14 +7,14 @@ use holdfast_text::phone;
 use super::{Identifier, IdentifierKind, limits};
 
 /// Precedes the email address of a sender who is not authenticated, which gives them a separate thread.
-const UNVERIFIED: &str = "unverified:";
+const UNVERIFIED_PREFIX: &str = "unverified:";
 /// `service=NAME:` precedes the email address in a thread of another service than the channel's.
-const SERVICE: &str = "service=";
-/// Starts the name in [`SERVICE`] for the thread of a single email. No service has such a name, so the
+const SERVICE_PREFIX: &str = "service=";
+/// Starts the name in [`SERVICE_PREFIX`] for the thread of a single email. No service has such a name, so the
 /// channel's applies.
-const SINGLE: char = '~';
-/// Follows [`SINGLE`] if the email has been authenticated for the shared address.
-const AUTHENTIC: char = '!';
+const SINGLE_EMAIL_MARK: char = '~';
+/// Follows [`SINGLE_EMAIL_MARK`] if the email has been authenticated for the shared address.
+const AUTHENTICATED_MARK: char = '!';
 
 /// A normalized address. A phone number has a `+`, and an email address is in lower case. Anything else is
 /// kept as the provider wrote it.
@@ -67,34 +67,35 @@ impl ChannelAddress {
 
     /// The other form of a Brazilian, Mexican or Argentine number.
     #[must_use]
-    pub fn alternative(&self) -> Option<Self> {
-        let key = self.is_phone.then(|| phone::alternative(&self.key))??;
+    pub fn alternative_number(&self) -> Option<Self> {
+        let key = self.is_phone.then(|| phone::alternative_form(&self.key))??;
         Some(Self { key, is_phone: true, is_email: false })
     }
 
     /// The address of an email sender's verified or unverified thread.
     #[must_use]
-    pub fn of_email(email: &str, is_verified: bool) -> String {
-        if is_verified { email.to_owned() } else { format!("{UNVERIFIED}{email}") }
+    pub fn email_thread(email: &str, is_verified: bool) -> String {
+        if is_verified { email.to_owned() } else { format!("{UNVERIFIED_PREFIX}{email}") }
     }
 
-    /// What replaces the email address in [`Self::of_email`] for the threads of this service.
+    /// What replaces the email address in [`Self::email_thread`] for the threads of this service.
     #[must_use]
-    pub fn in_service(email: &str, service: &str) -> String {
-        format!("{SERVICE}{service}:{email}")
+    pub fn service_scoped_email(email: &str, service: &str) -> String {
+        format!("{SERVICE_PREFIX}{service}:{email}")
     }
 
     /// The same for a thread that no other email joins, because strangers share the address.
     #[must_use]
-    pub fn of_single_email(email: &str, id: &str, is_authentic: bool) -> String {
-        let marks: String = [SINGLE].into_iter().chain(is_authentic.then_some(AUTHENTIC)).collect();
-        Self::in_service(email, &format!("{marks}{}", id.to_ascii_lowercase()))
+    pub fn single_email_thread(email: &str, id: &str, is_authentic: bool) -> String {
+        let marks: String =
+            [SINGLE_EMAIL_MARK].into_iter().chain(is_authentic.then_some(AUTHENTICATED_MARK)).collect();
+        Self::service_scoped_email(email, &format!("{marks}{}", id.to_ascii_lowercase()))
     }
 
     /// The shared address and whether it was authenticated, if this is the thread of a single email.
     pub fn shared_sender(address: &str) -> Option<(&str, bool)> {
         let (name, email) = split_service(split_verified(address).0)?;
-        Some((email, name.strip_prefix(SINGLE)?.starts_with(AUTHENTIC)))
+        Some((email, name.strip_prefix(SINGLE_EMAIL_MARK)?.starts_with(AUTHENTICATED_MARK)))
     }
 
     /// The email address of a thread, and whether it is verified.
@@ -125,7 +126,7 @@ impl ChannelAddress {
     pub fn other_thread(&self) -> Option<Self> {
         let (email, is_verified) = split_verified(&self.key);
         self.is_email.then(|| Self {
-            key: Self::of_email(email, !is_verified),
+            key: Self::email_thread(email, !is_verified),
             is_phone: false,
             is_email: true,
         })
@@ -146,12 +147,12 @@ impl ChannelAddress {
 }
 
 fn split_verified(address: &str) -> (&str, bool) {
-    address.strip_prefix(UNVERIFIED).map_or((address, true), |rest| (rest, false))
+    address.strip_prefix(UNVERIFIED_PREFIX).map_or((address, true), |rest| (rest, false))
 }
 
 /// A sender cannot supply the prefix, because an email address with a colon is not accepted.
 fn split_service(address: &str) -> Option<(&str, &str)> {
-    address.strip_prefix(SERVICE)?.rsplit_once(':')
+    address.strip_prefix(SERVICE_PREFIX)?.rsplit_once(':')
 }
 
 #[cfg(test)]
@@ -172,7 +173,7 @@ mod tests {
         ] {
             let address = ChannelAddress::new(kind, address).unwrap();
             assert_eq!((address.key(), address.is_phone()), (key, key.starts_with('+')));
-            assert_eq!(address.alternative().as_ref().map(ChannelAddress::key), alternative, "{key}");
+            assert_eq!(address.alternative_number().as_ref().map(ChannelAddress::key), alternative, "{key}");
         }
         for invalid in ["", "a\nb", &"x".repeat(321)] {
             assert_eq!(ChannelAddress::new(ChannelKind::Open, invalid), None);

@@ -18,18 +18,27 @@ pub struct AttributeSource {
     pub conversation: SessionId,
     /// The contact's own value, which returns when the conversation leaves.
     #[store(3)]
-    pub replaced: Option<String>,
+    pub replaced_value: Option<String>,
 }
 
 impl Profile {
     /// Records that these attributes were set through a conversation. `before` is the profile without them.
-    pub fn attribute_to(&mut self, conversation: SessionId, set: &BTreeMap<String, String>, before: &Self) {
+    pub fn record_attribute_source(
+        &mut self,
+        conversation: SessionId,
+        set: &BTreeMap<String, String>,
+        before: &Self,
+    ) {
         for (key, value) in set {
             let earlier = before.attribute_sources.iter().find(|source| source.key == *key);
             let replaced =
-                earlier.map_or_else(|| before.attributes.get(key).cloned(), |it| it.replaced.clone());
+                earlier.map_or_else(|| before.attributes.get(key).cloned(), |it| it.replaced_value.clone());
             if replaced.as_ref() != Some(value) {
-                self.attribute_sources.push(AttributeSource { key: key.clone(), conversation, replaced });
+                self.attribute_sources.push(AttributeSource {
+                    key: key.clone(),
+                    conversation,
+                    replaced_value: replaced,
+                });
             }
         }
     }
@@ -38,7 +47,7 @@ impl Profile {
     pub(super) fn take_attributes(&mut self, conversation: SessionId) -> BTreeMap<String, String> {
         let sources = self.attribute_sources.extract_if(.., |source| source.conversation == conversation);
         let mut taken = BTreeMap::new();
-        for AttributeSource { key, replaced, .. } in sources.collect::<Vec<_>>() {
+        for AttributeSource { key, replaced_value: replaced, .. } in sources.collect::<Vec<_>>() {
             taken.extend(self.attributes.get(&key).map(|value| (key.clone(), value.clone())));
             edit::remove_attributes(self, std::slice::from_ref(&key));
             edit::set_attributes(self, &replaced.map(|value| (key, value)).into_iter().collect());
@@ -56,7 +65,7 @@ impl Profile {
             let before = self.clone();
             let set = [(key, value)].into();
             edit::set_attributes(self, &set);
-            self.attribute_to(conversation, &set, &before);
+            self.record_attribute_source(conversation, &set, &before);
             if check_attributes("set", &self.attributes).is_err() {
                 *self = before;
             }
@@ -66,9 +75,9 @@ impl Profile {
 
 impl Contact {
     /// Removes the copies that make a member's attributes win while it is merged.
-    pub fn forget_choices(&mut self, taken: &BTreeMap<String, String>) {
+    pub fn remove_merge_choices(&mut self, taken: &BTreeMap<String, String>) {
         for member in self.profiles_mut().iter_mut().flat_map(|profile| &mut profile.members) {
-            member.values.retain(|key, value| taken.get(key) != Some(value));
+            member.chosen_attributes.retain(|key, value| taken.get(key) != Some(value));
         }
     }
 }

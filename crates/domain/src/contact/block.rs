@@ -16,10 +16,9 @@ pub struct ContactBlock {
     /// Who placed it, such as `agent:ann`.
     #[store(3)]
     #[show]
-    pub by: String,
-    /// Whether it was placed through a verified link.
+    pub placed_by: String,
     #[store(4)]
-    pub verified: bool,
+    pub via_verified_link: bool,
     /// For an unverified link: the visitor's signed identity, if any.
     #[store(5)]
     pub identity: Option<Identifier>,
@@ -36,18 +35,19 @@ impl ContactBlock {
     fn applies(&self, conversation: &SessionFacts, link: &Link) -> bool {
         let is_same_visitor =
             || signed_identity(conversation).is_none_or(|identity| self.identity.as_ref() == Some(identity));
-        self.unit == conversation.unit && (self.verified || !link.verified && is_same_visitor())
+        self.unit == conversation.unit && (self.via_verified_link || !link.verified && is_same_visitor())
     }
 
     fn is_replaced_by(&self, new: &Self) -> bool {
-        (&self.unit, self.verified, &self.identity) == (&new.unit, new.verified, &new.identity)
+        (&self.unit, self.via_verified_link, &self.identity)
+            == (&new.unit, new.via_verified_link, &new.identity)
     }
 }
 
 impl Contact {
     /// The longest block that applies to one of its conversations.
     #[must_use]
-    pub fn block(&self, conversation: &SessionFacts, link: &Link, now: Time) -> Option<&ContactBlock> {
+    pub fn active_block(&self, conversation: &SessionFacts, link: &Link, now: Time) -> Option<&ContactBlock> {
         let all = self.profiles().iter().flat_map(|profile| &profile.blocks);
         all.filter(|block| block.until > now && block.applies(conversation, link))
             .max_by_key(|block| block.until)
@@ -66,19 +66,20 @@ impl Contact {
         &mut self,
         conversation: &SessionFacts,
         link: &Link,
-        (until, by): (Time, &str),
+        until: Time,
+        by: &str,
         now: Time,
     ) {
         let identity = signed_identity(conversation).filter(|_| !link.verified).cloned();
         let unit = conversation.unit.clone();
         let by = by.to_owned();
-        let new = ContactBlock { unit, until, by, verified: link.verified, identity };
+        let new = ContactBlock { unit, until, placed_by: by, via_verified_link: link.verified, identity };
         for profile in self.profiles_mut() {
             profile.blocks.retain(|old| old.until > now && !old.is_replaced_by(&new));
         }
-        self.update(link.contact, |profile| {
+        self.update_profile(link.contact, |profile| {
             profile.blocks.sort_by_key(|block| std::cmp::Reverse(block.until));
-            profile.blocks.truncate(2 * limits::UNITS - 1);
+            profile.blocks.truncate(2 * limits::UNITS_MAX - 1);
             profile.blocks.push(new);
         });
     }

@@ -5,22 +5,18 @@ use std::collections::BTreeSet;
 
 use holdfast_text::phone;
 
-use super::provenance::Supplied;
+use super::provenance::SuppliedValues;
 use super::{Contact, Identifier, IdentifierKind, is_placeholder, names};
 
-/// Sequences that people type part of as a dummy value in a form.
-const RUNS: [&str; 7] =
+const DUMMY_SEQUENCES: [&str; 7] =
     ["01234567890123456789", "09876543210", "abcdefgh", "asdfgh", "qwerty", "qwertz", "testing"];
-/// The length of the shortest run or repetition.
-const PATTERN_CHARS: usize = 3;
-/// A customer number of at most this length is short.
-const SHORT_CHARS: usize = 4;
+const PATTERN_CHARS_MIN: usize = 3;
+const SHORT_NUMBER_CHARS_MAX: usize = 4;
 /// A customer number with at most this many distinct characters, such as `112233`, also counts as short.
-const SHORT_ALPHABET: usize = 3;
+const SHORT_DISTINCT_CHARS_MAX: usize = 3;
 
-/// How likely two people are to type the same number.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Shape {
+enum Guessability {
     /// `12345`, `999`
     Pattern,
     /// `4711`, `abc123`, `forgot`
@@ -28,9 +24,8 @@ enum Shape {
     Distinctive,
 }
 
-/// How a request compares with a contact.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Evidence {
+enum MatchEvidence {
     Agrees,
     Unknown,
     Differs,
@@ -44,35 +39,34 @@ pub enum StatedBy {
     Staff,
 }
 
-/// Whether letters and digits are a run or one repeated character.
-pub(super) fn is_pattern(text: &str) -> bool {
-    text.chars().count() >= PATTERN_CHARS
-        && (text.chars().min() == text.chars().max() || RUNS.iter().any(|run| run.contains(text)))
+pub(super) fn is_run_or_repetition(text: &str) -> bool {
+    text.chars().count() >= PATTERN_CHARS_MIN
+        && (text.chars().min() == text.chars().max() || DUMMY_SEQUENCES.iter().any(|run| run.contains(text)))
 }
 
 impl Identifier {
     /// How easy this identifier is to make up. `None` for an identifier that is not a number, or a phone
     /// number that looks real.
-    fn shape(&self) -> Option<Shape> {
+    fn guessability(&self) -> Option<Guessability> {
         match self.kind {
             IdentifierKind::Identity | IdentifierKind::Channel | IdentifierKind::Email => None,
             IdentifierKind::Phone => {
                 // The first check avoids parsing most numbers.
-                let end = self.value.get(self.value.len().saturating_sub(PATTERN_CHARS)..)?;
-                (is_pattern(end) && is_pattern(phone::without_country_code(&self.value)?))
-                    .then_some(Shape::Pattern)
+                let end = self.value.get(self.value.len().saturating_sub(PATTERN_CHARS_MIN)..)?;
+                (is_run_or_repetition(end) && is_run_or_repetition(phone::without_country_code(&self.value)?))
+                    .then_some(Guessability::Pattern)
             }
-            IdentifierKind::Customer => {
+            IdentifierKind::CustomerNumber => {
                 let text: String = self.value.chars().filter(|c| c.is_alphanumeric()).collect();
                 let digits: String = text.chars().filter(|c| c.is_numeric()).collect();
                 let is_short = digits.is_empty()
-                    || is_pattern(&digits)
-                    || text.chars().count() <= SHORT_CHARS
-                    || text.chars().collect::<BTreeSet<_>>().len() <= SHORT_ALPHABET;
-                Some(match (is_pattern(&text), is_short) {
-                    (true, _) => Shape::Pattern,
-                    (false, true) => Shape::Short,
-                    (false, false) => Shape::Distinctive,
+                    || is_run_or_repetition(&digits)
+                    || text.chars().count() <= SHORT_NUMBER_CHARS_MAX
+                    || text.chars().collect::<BTreeSet<_>>().len() <= SHORT_DISTINCT_CHARS_MAX;
+                Some(match (is_run_or_repetition(&text), is_short) {
+                    (true, _) => Guessability::Pattern,
+                    (false, true) => Guessability::Short,
+                    (false, false) => Guessability::Distinctive,
                 })
             }
         }
@@ -80,61 +74,78 @@ impl Identifier {
 
     /// Whether this is an unverified number that many people might type.
     pub fn is_guessable(&self) -> bool {
-        !self.verified && matches!(self.shape(), Some(Shape::Pattern | Shape::Short))
+        !self.verified && matches!(self.guessability(), Some(Guessability::Pattern | Guessability::Short))
     }
 
     pub(super) fn is_pattern(&self) -> bool {
-        self.shape() == Some(Shape::Pattern)
+        self.guessability() == Some(Guessability::Pattern)
     }
 }
 
 /// Whether a contact, which is one of the `candidates`, probably shares a number with a request only by chance.
-pub fn is_stranger(contact: &Contact, candidates: &[&Contact], request: &Supplied, by: StatedBy) -> bool {
-    let is_chance = |(number, shape): (&Identifier, Shape)| {
+pub fn is_coincidental_match(
+    contact: &Contact,
+    candidates: &[&Contact],
+    request: &SuppliedValues,
+    by: StatedBy,
+) -> bool {
+    let is_chance = |(number, shape): (&Identifier, Guessability)| {
         let address = compare_addresses(contact, number, request);
-        let is_confirmed = contact.confirmed_identifiers().into_iter().any(|held| number.finds(held));
-        if address == Evidence::Agrees || is_confirmed && (number.verified || by == StatedBy::Staff) {
+        let is_confirmed =
+            contact.confirmed_identifiers().into_iter().any(|held| number.matches_stored(held));
+        if address == MatchEvidence::Agrees || is_confirmed && (number.verified || by == StatedBy::Staff) {
             return false;
         }
-        let rivals = || candidates.iter().filter(|other| other.id() != contact.id() && other.holds(number));
+        let rivals =
+            || candidates.iter().filter(|other| other.id() != contact.id() && other.has_identifier(number));
         let name = compare_names(contact, request);
-        let conflicts = address == Evidence::Differs;
-        if conflicts && rivals().any(|other| compare_addresses(other, number, request) == Evidence::Agrees) {
+        let conflicts = address == MatchEvidence::Differs;
+        if conflicts
+            && rivals().any(|other| compare_addresses(other, number, request) == MatchEvidence::Agrees)
+        {
             return true;
         }
         match (is_confirmed, shape) {
-            (true, Shape::Short | Shape::Distinctive) => false,
-            (true, Shape::Pattern) | (false, Shape::Distinctive) => conflicts && name == Evidence::Differs,
-            (false, Shape::Short) if rivals().next().is_none() => conflicts || name == Evidence::Differs,
-            (false, Shape::Short | Shape::Pattern) => conflicts || name != Evidence::Agrees,
+            (true, Guessability::Short | Guessability::Distinctive) => false,
+            (true, Guessability::Pattern) | (false, Guessability::Distinctive) => {
+                conflicts && name == MatchEvidence::Differs
+            }
+            (false, Guessability::Short) if rivals().next().is_none() => {
+                conflicts || name == MatchEvidence::Differs
+            }
+            (false, Guessability::Short | Guessability::Pattern) => {
+                conflicts || name != MatchEvidence::Agrees
+            }
         }
     };
-    let shared = request.identifiers.iter().filter(|one| contact.holds(one));
-    let mut numbers = shared.filter_map(|one| Some((one, one.shape()?))).peekable();
+    let shared = request.identifiers.iter().filter(|one| contact.has_identifier(one));
+    let mut numbers = shared.filter_map(|one| Some((one, one.guessability()?))).peekable();
     numbers.peek().is_some() && numbers.all(is_chance)
 }
 
 /// Compares the request's identifiers other than `number` with the contact's. A verified identifier that both
 /// share means agreement. Otherwise the strongest kind of identifier that both have decides.
-fn compare_addresses(contact: &Contact, number: &Identifier, request: &Supplied) -> Evidence {
+fn compare_addresses(contact: &Contact, number: &Identifier, request: &SuppliedValues) -> MatchEvidence {
     let others = || request.identifiers.iter().filter(|one| !one.is_same(number) && !one.is_guessable());
     let strongest = others().find(|one| contact.held().any(|held| held.is_comparable(one)));
-    let Some(strongest) = strongest else { return Evidence::Unknown };
-    let agrees = others().any(|one| (one.verified || one.is_comparable(strongest)) && contact.holds(one));
-    if agrees { Evidence::Agrees } else { Evidence::Differs }
+    let Some(strongest) = strongest else { return MatchEvidence::Unknown };
+    let agrees =
+        others().any(|one| (one.verified || one.is_comparable(strongest)) && contact.has_identifier(one));
+    if agrees { MatchEvidence::Agrees } else { MatchEvidence::Differs }
 }
 
 /// `Ida` agrees with `Ida Lee`, and differs from a name with which it shares no word.
-fn compare_names(contact: &Contact, request: &Supplied) -> Evidence {
+fn compare_names(contact: &Contact, request: &SuppliedValues) -> MatchEvidence {
     let mut known = contact.names();
     known.retain(|held| !is_placeholder(held));
     let name = request.name.as_deref().filter(|name| !known.is_empty() && !is_placeholder(name));
-    let Some(name) = name else { return Evidence::Unknown };
+    let Some(name) = name else { return MatchEvidence::Unknown };
     if known.iter().any(|held| names::matches(held, name) || names::matches(name, held)) {
-        Evidence::Agrees
-    } else if names::words(name).iter().any(|word| known.iter().any(|held| names::matches(held, word))) {
-        Evidence::Unknown
+        MatchEvidence::Agrees
+    } else if names::folded_words(name).iter().any(|word| known.iter().any(|held| names::matches(held, word)))
+    {
+        MatchEvidence::Unknown
     } else {
-        Evidence::Differs
+        MatchEvidence::Differs
     }
 }

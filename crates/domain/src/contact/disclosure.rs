@@ -5,11 +5,11 @@ use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{ContactId, SessionId};
 
 use super::matching::Match;
-use super::provenance::Visit;
-use super::{Contact, ContactTags, Identifier, IdentifierKind, Profile, limits};
+use super::provenance::LinkedSession;
+use super::{Contact, ContactTagChange, Identifier, IdentifierKind, Profile, limits};
 
 /// Sources of one tag that have the same readers. With two, the tag survives the departure of one.
-const EQUAL_SOURCES: usize = 2;
+const EQUAL_SOURCES_MAX: usize = 2;
 
 /// One reason why a profile has a tag. A tag without any belongs to the contact.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
@@ -19,59 +19,72 @@ pub struct TagSource {
     pub tag: String,
     /// The conversation whose flow or agent set it.
     #[store(2)]
-    pub conversation: Option<SessionId>,
+    pub session: Option<SessionId>,
     /// Whether flows with a verified link see it.
     #[store(3)]
     pub verified: bool,
     /// The flows of the customer who proves this identifier see it too.
     #[store(4)]
-    pub proof: Option<Identifier>,
+    pub visible_to_identifier: Option<Identifier>,
     /// For a tag that was set outside any conversation: an unverified one that it may describe.
     #[store(5)]
-    pub doubt: Option<SessionId>,
+    pub doubted_session: Option<SessionId>,
 }
 
 impl TagSource {
     /// A tag that was set in a conversation.
-    pub fn of_visit(tag: &str, visit: &Visit) -> Self {
+    pub fn for_session(tag: &str, visit: &LinkedSession) -> Self {
         let conversation = Some(visit.session);
-        let proof = visit.supplied.proofs().next().cloned();
-        Self { tag: tag.to_owned(), conversation, verified: visit.verified, proof, doubt: None }
+        let proof = visit.supplied.proven_identifiers().next().cloned();
+        Self {
+            tag: tag.to_owned(),
+            session: conversation,
+            verified: visit.verified,
+            visible_to_identifier: proof,
+            doubted_session: None,
+        }
     }
 
-    /// A tag that was set outside any conversation; see [`Contact::doubt`].
-    pub fn of_contact(tag: &str, doubt: Option<SessionId>) -> Self {
-        Self { tag: tag.to_owned(), conversation: None, verified: doubt.is_none(), proof: None, doubt }
+    /// A tag that was set outside any conversation; see [`Contact::doubted_session`].
+    pub fn for_contact(tag: &str, doubt: Option<SessionId>) -> Self {
+        Self {
+            tag: tag.to_owned(),
+            session: None,
+            verified: doubt.is_none(),
+            visible_to_identifier: None,
+            doubted_session: doubt,
+        }
     }
 
-    fn reaches(&self, visit: &Visit) -> bool {
+    fn reaches(&self, visit: &LinkedSession) -> bool {
         self.verified && visit.verified
-            || self.proof.as_ref().is_some_and(|proof| visit.supplied.proves(proof))
+            || self.visible_to_identifier.as_ref().is_some_and(|proof| visit.supplied.has_proven(proof))
     }
 
     fn has_same_readers(&self, other: &Self) -> bool {
-        (&self.tag, self.verified, &self.proof) == (&other.tag, other.verified, &other.proof)
-            && self.conversation.is_some() == other.conversation.is_some()
+        (&self.tag, self.verified, &self.visible_to_identifier)
+            == (&other.tag, other.verified, &other.visible_to_identifier)
+            && self.session.is_some() == other.session.is_some()
     }
 }
 
 impl Profile {
     /// Whether proving this identifier gives a verified link. An entered one does not if another proof created
     /// the profile, because the import may have matched an address that its creator only typed.
-    fn is_opened_by(&self, identifier: &Identifier) -> bool {
+    fn is_verifiable_by(&self, identifier: &Identifier) -> bool {
         let has_owner = self.origin.as_ref().is_some_and(|origin| origin.verified);
-        let mut matching = self.identifiers.iter().filter(|held| identifier.finds(held));
-        matching.any(|held| held.verified || !has_owner && self.is_entered(held))
+        let mut matching = self.identifiers.iter().filter(|held| identifier.matches_stored(held));
+        matching.any(|held| held.verified || !has_owner && self.is_staff_entered(held))
     }
 
     /// Whether one of these identifiers is proven and opens the profile, which has no other verified subject.
-    pub fn admits(&self, identifiers: &[Identifier]) -> bool {
+    pub fn accepts_as_verified(&self, identifiers: &[Identifier]) -> bool {
         let proofs = || identifiers.iter().filter(|identifier| identifier.verified);
         let is_other_subject = |proof: &Identifier| {
             let has_subject = self.identifiers.iter().any(|held| held.verified && held.is_comparable(proof));
-            proof.kind == IdentifierKind::Identity && has_subject && !self.is_opened_by(proof)
+            proof.kind == IdentifierKind::Identity && has_subject && !self.is_verifiable_by(proof)
         };
-        proofs().any(|proof| self.is_opened_by(proof)) && !proofs().any(is_other_subject)
+        proofs().any(|proof| self.is_verifiable_by(proof)) && !proofs().any(is_other_subject)
     }
 
     /// All sources of tags, including the implied one of each tag that has none.
@@ -79,7 +92,7 @@ impl Profile {
         let implied =
             self.tags.iter().filter(|tag| self.tag_sources.iter().all(|source| source.tag != **tag));
         let stored = self.tag_sources.iter().filter(|source| self.tags.contains(&source.tag));
-        stored.cloned().chain(implied.map(|tag| TagSource::of_contact(tag, None))).collect()
+        stored.cloned().chain(implied.map(|tag| TagSource::for_contact(tag, None))).collect()
     }
 
     /// Adds a tag, or a further source of it, if there is room.
@@ -87,12 +100,12 @@ impl Profile {
         let mut sources = self.all_tag_sources();
         if self.tags.contains(&source.tag) {
             let equal = sources.iter().filter(|known| known.has_same_readers(&source)).count();
-            let is_full =
-                sources.len() >= limits::TAG_SOURCES && source != TagSource::of_contact(&source.tag, None);
-            if sources.contains(&source) || equal >= EQUAL_SOURCES || is_full {
+            let is_full = sources.len() >= limits::TAG_SOURCES_MAX
+                && source != TagSource::for_contact(&source.tag, None);
+            if sources.contains(&source) || equal >= EQUAL_SOURCES_MAX || is_full {
                 return;
             }
-        } else if self.tags.len() < limits::TAGS {
+        } else if self.tags.len() < limits::TAGS_MAX {
             self.tags.push(source.tag.clone());
         } else {
             return;
@@ -113,9 +126,9 @@ impl Profile {
 }
 
 /// The only candidate that one of the proven identifiers opens.
-pub fn opened<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Option<Match<'a>> {
+pub fn select_verified<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Option<Match<'a>> {
     let mut found = candidates.iter().filter_map(|contact| {
-        let profile = contact.profiles().iter().find(|profile| profile.admits(identifiers))?;
+        let profile = contact.profiles().iter().find(|profile| profile.accepts_as_verified(identifiers))?;
         Some(Match { contact, profile: profile.id, verified: true })
     });
     found.next().filter(|_| found.next().is_none())
@@ -123,7 +136,7 @@ pub fn opened<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Opti
 
 impl Contact {
     /// The tags that a conversation's flow may see, sorted.
-    pub fn tags_for(&self, visit: &Visit) -> Vec<String> {
+    pub fn tags_for(&self, visit: &LinkedSession) -> Vec<String> {
         let sources: Vec<TagSource> = self.profiles().iter().flat_map(Profile::all_tag_sources).collect();
         let mut tags = self.tags();
         tags.retain(|tag| sources.iter().any(|source| source.tag == *tag && source.reaches(visit)));
@@ -137,9 +150,10 @@ impl Contact {
 
     /// The first unverified conversation that shares only typed identifiers with the contact. Either customer
     /// may have typed the other's address, so staff who tag the contact may mean either.
-    pub fn doubt(&self, visits: &[Visit]) -> Option<SessionId> {
-        let is_certain = |one: &Identifier| self.profiles().iter().any(|profile| profile.is_opened_by(one));
-        let is_doubtful = |visit: &&Visit| {
+    pub fn doubted_session(&self, visits: &[LinkedSession]) -> Option<SessionId> {
+        let is_certain =
+            |one: &Identifier| self.profiles().iter().any(|profile| profile.is_verifiable_by(one));
+        let is_doubtful = |visit: &&LinkedSession| {
             let identifiers = &visit.supplied.identifiers;
             // Only staff bring a conversation without identifiers into a contact.
             !visit.verified && !identifiers.is_empty() && !identifiers.iter().any(is_certain)
@@ -148,36 +162,36 @@ impl Contact {
     }
 
     /// Whether a tag is withheld because of this conversation.
-    pub fn doubts(&self, session: SessionId) -> bool {
+    pub fn withholds_tags_for(&self, session: SessionId) -> bool {
         let mut sources = self.profiles().iter().flat_map(|profile| &profile.tag_sources);
-        sources.any(|source| source.doubt == Some(session))
+        sources.any(|source| source.doubted_session == Some(session))
     }
 
     /// Releases the tags that were withheld because of a conversation that staff have confirmed.
     pub fn confirm_tags(&mut self, session: SessionId, next_doubt: Option<SessionId>) {
         for source in self.profiles_mut().iter_mut().flat_map(|profile| &mut profile.tag_sources) {
-            if source.doubt == Some(session) {
-                *source = TagSource::of_contact(&source.tag, next_doubt);
+            if source.doubted_session == Some(session) {
+                *source = TagSource::for_contact(&source.tag, next_doubt);
             }
-            source.verified |= source.conversation == Some(session);
+            source.verified |= source.session == Some(session);
         }
     }
 
     /// Adds a tag to one profile, unless the contact has no room for it.
     pub fn add_tag(&mut self, profile: ContactId, source: TagSource) {
         let held = self.tags();
-        if held.contains(&source.tag) || held.len() < limits::TAGS {
-            self.update(profile, |profile| profile.add_tag(source));
+        if held.contains(&source.tag) || held.len() < limits::TAGS_MAX {
+            self.update_profile(profile, |profile| profile.add_tag(source));
         }
     }
 
     /// Applies the change of a flow, which removes only what it may see.
-    pub fn change_tags_for(&mut self, profile: ContactId, visit: &Visit, change: &ContactTags) {
+    pub fn change_tags_for(&mut self, profile: ContactId, visit: &LinkedSession, change: &ContactTagChange) {
         let before = self.tags();
         for profile in self.profiles_mut() {
             profile.take_tags(|source| change.remove.contains(&source.tag) && source.reaches(visit));
         }
-        change.add.iter().for_each(|tag| self.add_tag(profile, TagSource::of_visit(tag, visit)));
+        change.add.iter().for_each(|tag| self.add_tag(profile, TagSource::for_session(tag, visit)));
         if self.tags() != before {
             self.survivor_mut().version += 1;
         }

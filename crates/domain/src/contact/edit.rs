@@ -7,8 +7,8 @@ use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::ContactId;
 use holdfast_config::center::Center;
 
-use super::coincidence::{StatedBy, is_stranger};
-use super::provenance::Supplied;
+use super::coincidence::{StatedBy, is_coincidental_match};
+use super::provenance::SuppliedValues;
 use super::validate::{check_attributes, check_size, too_large};
 use super::{
     Contact, ContactError, Edit, Identifier, IdentifierKind, NAME_ATTRIBUTE, Profile, limits, matching,
@@ -16,12 +16,12 @@ use super::{
 };
 
 /// The contact after an edit that was made from `version`.
-pub fn apply(contact: &Contact, version: u64, edit: &Edit) -> Result<Contact, ContactError> {
-    apply_to(contact, contact.id(), version, edit)
+pub fn apply_edit(contact: &Contact, version: u64, edit: &Edit) -> Result<Contact, ContactError> {
+    apply_edit_to(contact, contact.id(), version, edit)
 }
 
-/// Like [`apply`], but one profile gets the attributes and identifiers, and takes them along in a split.
-pub fn apply_to(
+/// Like [`apply_edit`], but one profile gets the attributes and identifiers, and takes them along in a split.
+pub fn apply_edit_to(
     contact: &Contact,
     target: ContactId,
     version: u64,
@@ -32,28 +32,28 @@ pub fn apply_to(
     }
     let mut edited = contact.clone();
     edited.profiles_mut().iter_mut().for_each(|profile| remove(profile, edit));
-    edited.update(target, |profile| set_attributes(profile, &edit.set));
+    edited.update_profile(target, |profile| set_attributes(profile, &edit.set));
     for identifier in &edit.add_identifiers {
         if !edited.held().any(|held| held.is_same(identifier)) {
             let added = Identifier { verified: false, ..identifier.clone() };
-            edited.update(target, |profile| profile.identifiers.push(added));
+            edited.update_profile(target, |profile| profile.identifiers.push(added));
         }
     }
     let profile = edited.profile(target).ok_or(ContactError::NoContact)?;
     check_attributes("set", &profile.attributes)?;
-    if profile.identifiers.len() > limits::IDENTIFIERS {
-        return Err(too_large("add_identifiers", limits::IDENTIFIERS));
+    if profile.identifiers.len() > limits::IDENTIFIERS_MAX {
+        return Err(too_large("add_identifiers", limits::IDENTIFIERS_MAX));
     }
-    prefer_member(&mut edited, target, &edit.set)?;
+    prefer_member_attributes(&mut edited, target, &edit.set)?;
     if !add_tags(&mut edited, &edit.add_tags) {
-        return Err(too_large("add_tags", limits::TAGS));
+        return Err(too_large("add_tags", limits::TAGS_MAX));
     }
     edited.survivor_mut().version += 1;
     Ok(edited)
 }
 
 /// Lets a member's new attributes win while it is merged, as if staff had chosen them in the merge.
-fn prefer_member(
+fn prefer_member_attributes(
     contact: &mut Contact,
     member: ContactId,
     attributes: &BTreeMap<String, String>,
@@ -63,26 +63,26 @@ fn prefer_member(
     let merged = std::iter::successors(Some(member), parent).find(|id| parent(id) == Some(survivor));
     let Some(merged) = merged else { return Ok(()) };
     for entry in &mut contact.survivor_mut().members {
-        entry.values.retain(|key, _| !attributes.contains_key(key));
+        entry.chosen_attributes.retain(|key, _| !attributes.contains_key(key));
         if entry.contact == merged {
-            entry.values.extend(attributes.clone());
+            entry.chosen_attributes.extend(attributes.clone());
         }
     }
-    let chosen = contact.survivor().members.iter().flat_map(|entry| &entry.values);
+    let chosen = contact.survivor().members.iter().flat_map(|entry| &entry.chosen_attributes);
     check_size("set", chosen.map(|(key, value)| key.len() + value.len()).sum(), 2 * limits::ATTRIBUTE_BYTES)
 }
 
 /// Sets attributes, which replace the values chosen in merges. The attribute `name` becomes the first name.
 pub fn set_attributes(profile: &mut Profile, attributes: &BTreeMap<String, String>) {
     for member in &mut profile.members {
-        member.values.retain(|key, _| !attributes.contains_key(key));
+        member.chosen_attributes.retain(|key, _| !attributes.contains_key(key));
     }
     if let Some(name) = attributes.get(NAME_ATTRIBUTE) {
         remove_staff_name(profile);
-        if let Some(name) = names::stored(name) {
-            profile.names.retain(|known| names::words(known) != names::words(&name));
+        if let Some(name) = names::stored_form(name) {
+            profile.names.retain(|known| names::folded_words(known) != names::folded_words(&name));
             profile.names.insert(0, name);
-            profile.names.truncate(limits::NAMES);
+            profile.names.truncate(limits::NAMES_MAX);
         }
     }
     profile.attributes.extend(attributes.clone());
@@ -91,7 +91,7 @@ pub fn set_attributes(profile: &mut Profile, attributes: &BTreeMap<String, Strin
 
 fn remove_staff_name(profile: &mut Profile) {
     if let Some(name) = profile.attributes.get(NAME_ATTRIBUTE) {
-        profile.names.retain(|known| names::words(known) != names::words(name));
+        profile.names.retain(|known| names::folded_words(known) != names::folded_words(name));
     }
 }
 
@@ -102,7 +102,7 @@ pub(super) fn remove_attributes(profile: &mut Profile, keys: &[String]) {
     profile.attributes.retain(|key, _| !keys.contains(key));
     profile.attribute_sources.retain(|source| !keys.contains(&source.key));
     for member in &mut profile.members {
-        member.values.retain(|key, _| !keys.contains(key));
+        member.chosen_attributes.retain(|key, _| !keys.contains(key));
     }
 }
 
@@ -126,7 +126,7 @@ fn add_tags(contact: &mut Contact, tags: &[String]) -> bool {
         if held.contains(tag) {
             continue;
         }
-        if held.len() >= limits::TAGS {
+        if held.len() >= limits::TAGS_MAX {
             return false;
         }
         contact.survivor_mut().tags.push(tag.clone());
@@ -168,7 +168,7 @@ impl ContactRow {
         let is_own = |contact: &&Contact| contact.is_visible_in(std::slice::from_ref(&self.unit));
         let readable = scope::readable_units(center, std::slice::from_ref(&self.unit));
         let is_shareable = |contact: &&Contact| {
-            (!center.separates_units() || contact.is_visible_in(&readable)) && self.is_known_as(contact)
+            (!center.separates_units() || contact.is_visible_in(&readable)) && self.is_same_person(contact)
         };
         match self.find_among(candidates.iter().filter(is_own))? {
             Some(own) => Ok(Some(own)),
@@ -182,11 +182,11 @@ impl ContactRow {
     ) -> Result<Option<&'a Contact>, ContactError> {
         let candidates: Vec<&Contact> = candidates.collect();
         let name = self.attributes.get(NAME_ATTRIBUTE).cloned();
-        let row = Supplied { identifiers: self.identifiers.clone(), name };
+        let row = SuppliedValues { identifiers: self.identifiers.clone(), name };
         let mut found = candidates.iter().copied().filter(|contact| {
             self.matched_profile(contact).is_some()
-                && !contact.may_be_anothers(&self.identifiers)
-                && !is_stranger(contact, &candidates, &row, StatedBy::Staff)
+                && !contact.has_only_other_confirmed(&self.identifiers)
+                && !is_coincidental_match(contact, &candidates, &row, StatedBy::Staff)
         });
         match (found.next(), found.next()) {
             (first, None) => Ok(first),
@@ -200,49 +200,51 @@ impl ContactRow {
 
     /// Whether another unit's contact is certainly the row's person. Each unit may have its own series of customer
     /// numbers, so an equal one counts only if the row contradicts neither the name nor an address.
-    fn is_known_as(&self, contact: &Contact) -> bool {
+    fn is_same_person(&self, contact: &Contact) -> bool {
         let confirmed = contact.confirmed_identifiers();
-        let is_confirmed = |one: &&Identifier| confirmed.iter().any(|held| one.finds(held));
-        let differs =
-            |one: &Identifier| contact.held().any(|held| held.is_comparable(one)) && !contact.holds(one);
+        let is_confirmed = |one: &&Identifier| confirmed.iter().any(|held| one.matches_stored(held));
+        let differs = |one: &Identifier| {
+            contact.held().any(|held| held.is_comparable(one)) && !contact.has_identifier(one)
+        };
         let known = contact.names();
         let is_other_name = |name: &String| {
-            !known.is_empty() && known.iter().all(|held| names::words(held) != names::words(name))
+            !known.is_empty()
+                && known.iter().all(|held| names::folded_words(held) != names::folded_words(name))
         };
         let is_contradicted = self.identifiers.iter().any(differs)
             || self.attributes.get(NAME_ATTRIBUTE).is_some_and(is_other_name);
         self.identifiers
             .iter()
             .filter(is_confirmed)
-            .any(|one| one.kind != IdentifierKind::Customer || !is_contradicted)
+            .any(|one| one.kind != IdentifierKind::CustomerNumber || !is_contradicted)
     }
 
     /// A new contact with the row's values.
-    pub fn create(&self, id: ContactId) -> Result<Contact, ContactError> {
-        if self.identifiers.len() > limits::IDENTIFIERS {
-            return Err(too_large("identifiers", limits::IDENTIFIERS));
+    pub fn create_contact(&self, id: ContactId) -> Result<Contact, ContactError> {
+        if self.identifiers.len() > limits::IDENTIFIERS_MAX {
+            return Err(too_large("identifiers", limits::IDENTIFIERS_MAX));
         }
         check_attributes("attributes", &self.attributes)?;
         let mut profile = Profile { origin: self.identifiers.first().cloned(), ..Profile::new(id) };
         set_attributes(&mut profile, &self.attributes);
         profile.add_unit(&self.unit);
         let mut contact = Contact::single(profile);
-        matching::absorb(&mut contact, id, &self.identifiers, false);
+        matching::add_identifiers(&mut contact, id, &self.identifiers, false);
         Ok(contact)
     }
 
     /// The contact with the row's values, or `None` if it has all of them already.
-    pub fn update(&self, contact: &Contact) -> Result<Option<Contact>, ContactError> {
+    pub fn updated_contact(&self, contact: &Contact) -> Result<Option<Contact>, ContactError> {
         let held = contact.attributes();
         let mut set = self.attributes.clone();
         set.retain(|key, value| held.get(key) != Some(value));
         let is_visible = contact.is_visible_in(std::slice::from_ref(&self.unit));
-        if is_visible && set.is_empty() && self.identifiers.iter().all(|one| contact.holds(one)) {
+        if is_visible && set.is_empty() && self.identifiers.iter().all(|one| contact.has_identifier(one)) {
             return Ok(None);
         }
         let change = Edit { set, add_identifiers: self.identifiers.clone(), ..Edit::default() };
         let target = self.matched_profile(contact).unwrap_or(contact.id());
-        let mut updated = apply_to(contact, target, contact.version(), &change)?;
+        let mut updated = apply_edit_to(contact, target, contact.version(), &change)?;
         updated.survivor_mut().add_unit(&self.unit);
         Ok(Some(updated))
     }

@@ -2,7 +2,7 @@
 
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_config::center::IdentifyBy;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use holdfast_text::{number, phone};
 
 use super::limits;
@@ -15,8 +15,7 @@ pub enum IdentifierKind {
     #[row(0)] Identity,
     /// The customer's address at a messaging provider.
     #[row(1)] Channel,
-    /// A customer number.
-    #[row(2)] Customer,
+    #[row(2)] CustomerNumber,
     #[row(3)] Email,
     #[row(4)] Phone,
 }
@@ -24,9 +23,9 @@ pub enum IdentifierKind {
 impl IdentifierKind {
     /// The kind of identifier that a conversation's attribute holds.
     #[must_use]
-    pub fn of_attribute(key: &str) -> Option<Self> {
+    pub fn for_attribute(key: &str) -> Option<Self> {
         match key {
-            "customer" => Some(Self::Customer),
+            "customer" => Some(Self::CustomerNumber),
             "email" | "mail" => Some(Self::Email),
             "phone" => Some(Self::Phone),
             _ => None,
@@ -39,7 +38,7 @@ impl IdentifierKind {
         match self {
             Self::Identity => "identity",
             Self::Channel => "channel",
-            Self::Customer => "customer",
+            Self::CustomerNumber => "customer",
             Self::Email => "email",
             Self::Phone => "phone",
         }
@@ -51,7 +50,7 @@ impl From<IdentifyBy> for IdentifierKind {
         match kind {
             IdentifyBy::Identity => Self::Identity,
             IdentifyBy::Channel => Self::Channel,
-            IdentifyBy::Customer => Self::Customer,
+            IdentifyBy::CustomerNumber => Self::CustomerNumber,
             IdentifyBy::Email => Self::Email,
             IdentifyBy::Phone => Self::Phone,
         }
@@ -130,12 +129,12 @@ impl Identifier {
         }
         let value = match kind {
             IdentifierKind::Identity | IdentifierKind::Channel => typed.to_owned(),
-            IdentifierKind::Customer => fold(typed),
+            IdentifierKind::CustomerNumber => fold_name(typed),
             IdentifierKind::Email => {
-                Some(fold(typed)).filter(|text| is_email(text)).ok_or(InvalidIdentifier::Email)?
+                Some(fold_name(typed)).filter(|text| is_email(text)).ok_or(InvalidIdentifier::Email)?
             }
             IdentifierKind::Phone => {
-                phone::read(&fold(typed), phone_region).ok_or(InvalidIdentifier::Phone)?.0
+                phone::most_likely_e164(&fold_name(typed), phone_region).ok_or(InvalidIdentifier::Phone)?.0
             }
         };
         if !fits(&value) || value.contains(char::is_control) {
@@ -162,9 +161,9 @@ impl Identifier {
 
     /// The other form in which a provider's phone number is also looked up.
     #[must_use]
-    pub fn alternative(&self) -> Option<Self> {
+    pub fn alternative_number(&self) -> Option<Self> {
         let is_from_provider = self.kind == IdentifierKind::Phone && self.verified;
-        let value = is_from_provider.then(|| phone::alternative(&self.value))??;
+        let value = is_from_provider.then(|| phone::alternative_form(&self.value))??;
         Some(Self { value, ..self.clone() })
     }
 
@@ -173,10 +172,11 @@ impl Identifier {
     pub fn other_forms(&self) -> Vec<Self> {
         let values = match self.kind {
             IdentifierKind::Identity | IdentifierKind::Channel | IdentifierKind::Email => Vec::new(),
-            IdentifierKind::Customer => number::formats(&self.value),
-            IdentifierKind::Phone => {
-                phone::alternative(&self.value).into_iter().chain(phone::misread(&self.value)).collect()
-            }
+            IdentifierKind::CustomerNumber => number::formats(&self.value),
+            IdentifierKind::Phone => phone::alternative_form(&self.value)
+                .into_iter()
+                .chain(phone::legacy_misreadings(&self.value))
+                .collect(),
         };
         let others = values.into_iter().filter(|value| *value != self.value);
         others.map(|value| Self { value, ..self.clone() }).collect()
@@ -184,7 +184,7 @@ impl Identifier {
 
     /// Whether a lookup of this identifier finds a profile that holds `held`.
     #[must_use]
-    pub fn finds(&self, held: &Self) -> bool {
+    pub fn matches_stored(&self, held: &Self) -> bool {
         // People write Argentina's 9 to tell a mobile number from a fixed line. Only providers mix them up.
         let is_exact = self.value.starts_with("+54") && !self.verified && !held.verified;
         self.is_same(held)

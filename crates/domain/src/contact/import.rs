@@ -5,16 +5,13 @@ use holdfast_base::codec::{Decoded, Field, Fields, Peer, Row, Store, Writer};
 use holdfast_base::types::{SessionId, Time};
 
 use super::validate::{check_attributes, check_item, check_size, too_large};
-use super::{Applied, ContactError, EntryId, Item, Link, NewItem, Note, Profile, limits};
+use super::{AppliedRequest, ContactError, EntryId, ExternalItem, Link, NewItem, Note, Profile, limits};
 
 /// The request id under which a row remembers its stamp in the other store. All other ids are hashes.
-const IMPORT: u128 = 1;
-/// The most bytes of a profile or a note in the stored form.
-const ROW_BYTES: usize = 256 << 10;
-/// The most bytes of a link in the stored form.
-const LINK_BYTES: usize = 16 << 10;
-/// The most years with history.
-const YEARS: usize = 256;
+const IMPORT_REQUEST_ID: u128 = 1;
+const ROW_BYTES_MAX: usize = 256 << 10;
+const LINK_BYTES_MAX: usize = 16 << 10;
+const HISTORY_YEARS_MAX: usize = 256;
 /// The highest version, which leaves room to count on.
 const VERSION_MAX: u64 = 1 << 52;
 
@@ -26,7 +23,7 @@ pub enum ContactImport {
     #[store(1)]
     Profile(#[store(2)] Box<ProfileImport>),
     #[store(2)]
-    Item(#[store(3)] Box<Item>),
+    Item(#[store(3)] Box<ExternalItem>),
     /// Links an imported conversation as it was linked in the other store.
     #[store(3)]
     Link { #[store(4)] session: SessionId, #[store(5)] link: Link },
@@ -40,20 +37,18 @@ pub enum ContactImport {
 pub struct ProfileImport {
     #[store(1)]
     pub profile: Profile,
-    /// The time of its last change.
     #[store(2)]
-    pub changed: Time,
+    pub changed_at: Time,
     #[store(3)]
     pub notes: Vec<Note>,
-    /// Whether no further notes follow.
     #[store(4)]
-    pub is_last: bool,
+    pub is_last_batch: bool,
     /// The notes that this store has and the other one has deleted.
     #[store(5)]
-    pub deleted: Vec<DeletedNote>,
+    pub deleted_notes: Vec<DeletedNote>,
 }
 
-/// An entry of [`ProfileImport::deleted`].
+/// An entry of [`ProfileImport::deleted_notes`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub struct DeletedNote {
     #[store(1)]
@@ -63,7 +58,7 @@ pub struct DeletedNote {
 /// The result of a [`ContactImport`].
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum ContactImported {
+pub enum ContactImportOutcome {
     #[peer(1)] Added,
     #[peer(2)] Updated,
     /// This store has the same copy or a later one.
@@ -88,10 +83,10 @@ impl ContactImport {
                 })
             }
             Self::Item(item) => {
-                let Item { unit, kind, at, title, text, url, .. } = (**item).clone();
+                let ExternalItem { unit, kind, at, title, text, url, .. } = (**item).clone();
                 check_item(&NewItem { unit, kind, at: Some(at), title, text, url }, now)
             }
-            Self::Link { link, .. } => check_size("link", encode(link).len(), LINK_BYTES),
+            Self::Link { link, .. } => check_size("link", encode(link).len(), LINK_BYTES_MAX),
             Self::Identify(_) => Ok(()),
         }
     }
@@ -100,30 +95,34 @@ impl ContactImport {
 impl ProfileImport {
     /// What the import does with the stored profile.
     #[must_use]
-    pub fn outcome(&self, stored: Option<&Profile>) -> ContactImported {
-        let Some(stored) = stored else { return ContactImported::Added };
+    pub fn outcome(&self, stored: Option<&Profile>) -> ContactImportOutcome {
+        let Some(stored) = stored else { return ContactImportOutcome::Added };
         if stored.erased {
-            return ContactImported::Erased;
+            return ContactImportOutcome::Erased;
         }
-        let Some(stamp) = source_stamp(&stored.requests) else { return ContactImported::Conflict };
+        let Some(stamp) = source_stamp(&stored.recent_requests) else {
+            return ContactImportOutcome::Conflict;
+        };
         // Deleting a note leaves the stamp as it is.
         let is_newer =
-            self.profile.stamp > stamp || (self.profile.stamp == stamp && !self.deleted.is_empty());
-        match (is_newer, is_untouched(&stored.requests)) {
-            (true, true) => ContactImported::Updated,
-            (true, false) if self.profile.stamp > stamp => ContactImported::Conflict,
-            (true | false, _) => ContactImported::Unchanged,
+            self.profile.stamp > stamp || (self.profile.stamp == stamp && !self.deleted_notes.is_empty());
+        match (is_newer, is_untouched(&stored.recent_requests)) {
+            (true, true) => ContactImportOutcome::Updated,
+            (true, false) if self.profile.stamp > stamp => ContactImportOutcome::Conflict,
+            (true | false, _) => ContactImportOutcome::Unchanged,
         }
     }
 
     /// The profile to store. Until it `is_complete`, the next import counts as newer and repeats the notes.
     #[must_use]
-    pub fn profile_over(&self, stored: Option<&Profile>, is_complete: bool) -> Profile {
+    pub fn merged_with(&self, stored: Option<&Profile>, is_complete: bool) -> Profile {
         let stamp = self.profile.stamp.saturating_sub(u64::from(!is_complete));
-        let mut profile = Profile { stamp: 0, requests: vec![mark(stamp)], ..self.profile.clone() };
+        let mut profile = Profile { stamp: 0, recent_requests: vec![mark(stamp)], ..self.profile.clone() };
         if let Some(stored) = stored {
             stored.units.iter().for_each(|unit| profile.add_unit(unit));
-            profile.years.extend(stored.years.iter().filter(|year| !self.profile.years.contains(year)));
+            profile.history_years.extend(
+                stored.history_years.iter().filter(|year| !self.profile.history_years.contains(year)),
+            );
         }
         profile
     }
@@ -132,13 +131,13 @@ impl ProfileImport {
 impl Profile {
     /// Whether this profile has all the content of one from another store. It may have more history.
     #[must_use]
-    pub fn covers(&self, other: &Self) -> bool {
+    pub fn has_all_content_of(&self, other: &Self) -> bool {
         let content = |profile: &Self| Self {
             stamp: 0,
-            requests: Vec::new(),
+            recent_requests: Vec::new(),
             units: Vec::new(),
-            years: Vec::new(),
-            merged_with: Vec::new(),
+            history_years: Vec::new(),
+            merged_ids_hint: Vec::new(),
             sources: Vec::new(),
             tag_sources: Vec::new(),
             attribute_sources: Vec::new(),
@@ -150,48 +149,48 @@ impl Profile {
         content(self) == content(other)
             && (has_no_sources || (&self.sources, &self.tag_sources) == (&other.sources, &other.tag_sources))
             && other.units.iter().all(|unit| self.units.contains(unit))
-            && other.years.iter().all(|year| self.years.contains(year))
+            && other.history_years.iter().all(|year| self.history_years.contains(year))
     }
 }
 
 impl Link {
     /// Whether this link from another store differs from the stored one, and is to replace it.
     #[must_use]
-    pub fn replaces(&self, stored: &Self) -> bool {
+    pub fn should_replace(&self, stored: &Self) -> bool {
         (self.contact, self.verified) != (stored.contact, stored.verified)
-            && is_untouched(&stored.requests)
-            && source_stamp(&stored.requests).is_none_or(|stamp| self.stamp > stamp)
+            && is_untouched(&stored.recent_requests)
+            && source_stamp(&stored.recent_requests).is_none_or(|stamp| self.stamp > stamp)
     }
 
     /// The link to store instead of `stored`.
-    pub fn imported(&self, stored: Option<&Self>, decided: u128) -> Self {
+    pub fn merged_with(&self, stored: Option<&Self>, decided: u128) -> Self {
         let stamp = stored.map_or(0, |stored| stored.stamp);
-        Self { decided, stamp, requests: vec![mark(self.stamp)], ..self.clone() }
+        Self { decision_position: decided, stamp, recent_requests: vec![mark(self.stamp)], ..self.clone() }
     }
 }
 
-const fn mark(stamp: u64) -> Applied {
-    Applied { id: IMPORT, content: stamp, decision: None }
+const fn mark(stamp: u64) -> AppliedRequest {
+    AppliedRequest { id: IMPORT_REQUEST_ID, content_hash: stamp, decision: None }
 }
 
-fn source_stamp(requests: &[Applied]) -> Option<u64> {
-    requests.iter().find(|request| request.id == IMPORT).map(|request| request.content)
+fn source_stamp(requests: &[AppliedRequest]) -> Option<u64> {
+    requests.iter().find(|request| request.id == IMPORT_REQUEST_ID).map(|request| request.content_hash)
 }
 
-fn is_untouched(requests: &[Applied]) -> bool {
-    requests.iter().all(|request| request.id == IMPORT)
+fn is_untouched(requests: &[AppliedRequest]) -> bool {
+    requests.iter().all(|request| request.id == IMPORT_REQUEST_ID)
 }
 
 fn check_profile(profile: &Profile) -> Result<(), ContactError> {
-    check_size("identifiers", profile.identifiers.len(), limits::IDENTIFIERS)?;
-    check_size("names", profile.names.len(), limits::NAMES)?;
-    check_size("members", profile.members.len(), limits::MEMBERS)?;
-    check_size("years", profile.years.len(), YEARS)?;
+    check_size("identifiers", profile.identifiers.len(), limits::IDENTIFIERS_MAX)?;
+    check_size("names", profile.names.len(), limits::NAMES_MAX)?;
+    check_size("members", profile.members.len(), limits::MERGED_MEMBERS_MAX)?;
+    check_size("years", profile.history_years.len(), HISTORY_YEARS_MAX)?;
     check_attributes("attributes", &profile.attributes)?;
     if profile.version > VERSION_MAX {
         return Err(too_large("version", usize::try_from(VERSION_MAX).unwrap_or(usize::MAX)));
     }
-    check_size("profile", encode(profile).len(), ROW_BYTES)
+    check_size("profile", encode(profile).len(), ROW_BYTES_MAX)
 }
 
 fn encode(value: &impl Row<Store>) -> Vec<u8> {

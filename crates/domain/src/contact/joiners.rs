@@ -2,30 +2,38 @@
 
 use holdfast_base::types::SessionId;
 
-use super::provenance::{Supplied, Visit};
+use super::provenance::{LinkedSession, SuppliedValues};
 use super::{Contact, Identifier, names};
 
-fn shares(supplied: &Supplied, identifiers: &[Identifier]) -> bool {
-    supplied.identifiers.iter().any(|one| identifiers.iter().any(|other| one.finds(other)))
+fn shares(supplied: &SuppliedValues, identifiers: &[Identifier]) -> bool {
+    supplied.identifiers.iter().any(|one| identifiers.iter().any(|other| one.matches_stored(other)))
 }
 
-fn has_same_name(one: &Supplied, other: &Supplied) -> bool {
-    one.name.as_ref().zip(other.name.as_ref()).is_some_and(|(a, b)| names::words(a) == names::words(b))
+fn has_same_name(one: &SuppliedValues, other: &SuppliedValues) -> bool {
+    one.name
+        .as_ref()
+        .zip(other.name.as_ref())
+        .is_some_and(|(a, b)| names::folded_words(a) == names::folded_words(b))
 }
 
 impl Contact {
     /// The conversation that first typed an identifier which nobody has confirmed.
     #[must_use]
-    pub fn typed_by(&self, identifier: &Identifier) -> Option<SessionId> {
-        if self.confirmed_identifiers().into_iter().any(|held| identifier.finds(held)) {
+    pub fn first_typist(&self, identifier: &Identifier) -> Option<SessionId> {
+        if self.confirmed_identifiers().into_iter().any(|held| identifier.matches_stored(held)) {
             return None;
         }
-        self.profiles().iter().find_map(|profile| profile.supplier(identifier))
+        self.profiles().iter().find_map(|profile| profile.source_session(identifier))
     }
 
     /// The `visits` that joined through the identifier that `typist` added, or through each other. Those that
     /// depend on another come first, so that an interrupted move finds the rest again.
-    pub fn joiners(&self, mistyped: &Identifier, typist: &Visit, visits: &[Visit]) -> Vec<SessionId> {
+    pub fn sessions_joined_through(
+        &self,
+        mistyped: &Identifier,
+        typist: &LinkedSession,
+        visits: &[LinkedSession],
+    ) -> Vec<SessionId> {
         // The contact belongs to the identifier's owner, so the typist's conversation is the one that leaves.
         if !typist.verified && self.profiles().iter().any(|profile| profile.is_origin(mistyped)) {
             return Vec::new();
@@ -33,16 +41,16 @@ impl Contact {
         let verified = visits.iter().filter(|visit| visit.verified).chain([typist]);
         let own = verified.flat_map(|visit| &visit.supplied.identifiers).chain(self.confirmed_identifiers());
         let own: Vec<Identifier> = own.filter(|one| !one.is_same(mistyped)).cloned().collect();
-        let may_be_anothers = |visit: &&Visit| {
+        let may_be_anothers = |visit: &&LinkedSession| {
             !visit.verified
                 && !shares(&visit.supplied, &own)
                 && !has_same_name(&visit.supplied, &typist.supplied)
         };
-        let mut others: Vec<&Visit> = visits.iter().filter(may_be_anothers).collect();
+        let mut others: Vec<&LinkedSession> = visits.iter().filter(may_be_anothers).collect();
         let (mut reached, mut joiners) = (vec![mistyped.clone()], Vec::new());
         while let Some(index) = others.iter().position(|visit| shares(&visit.supplied, &reached)) {
             let visit = others.remove(index);
-            let new = visit.supplied.clone().without(&Supplied::unnamed(&reached));
+            let new = visit.supplied.clone().without(&SuppliedValues::from_identifiers(&reached));
             reached.extend(new.identifiers);
             joiners.push(visit.session);
         }

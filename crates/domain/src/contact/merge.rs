@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::ContactId;
 
 use super::validate::too_large;
-use super::{Applied, Contact, ContactError, Member, Profile, limits};
+use super::{AppliedRequest, Contact, ContactError, Member, Profile, limits};
 
 /// The profiles that merge `source` into `survivor`, in the order of writing. The last one completes the
 /// merge, and remembers the request.
@@ -14,19 +14,19 @@ pub fn merge(
     survivor: &Contact,
     source: &Contact,
     values: &BTreeMap<String, String>,
-    request: Applied,
+    request: AppliedRequest,
 ) -> Result<Vec<Profile>, ContactError> {
     if survivor.id() == source.id() {
         return Err(ContactError::SameContact);
     }
-    if survivor.members().len() + source.profiles().len() > limits::MEMBERS {
-        return Err(too_large("members", limits::MEMBERS));
+    if survivor.members().len() + source.profiles().len() > limits::MERGED_MEMBERS_MAX {
+        return Err(too_large("members", limits::MERGED_MEMBERS_MAX));
     }
     let mut parent = survivor.survivor().clone();
     // Entries of merges that were never completed would otherwise accumulate.
     parent.members.retain(|member| survivor.profile(member.contact).is_some());
-    parent.members.push(Member { contact: source.id(), values: values.clone() });
-    let chosen = parent.members.iter().flat_map(|member| &member.values);
+    parent.members.push(Member { contact: source.id(), chosen_attributes: values.clone() });
+    let chosen = parent.members.iter().flat_map(|member| &member.chosen_attributes);
     if chosen.map(|(key, value)| key.len() + value.len()).sum::<usize>() > limits::ATTRIBUTE_BYTES {
         return Err(too_large("values", limits::ATTRIBUTE_BYTES));
     }
@@ -35,12 +35,12 @@ pub fn merge(
     parent.version = parent.version.max(source.version()) + 1;
     let mut member = source.survivor().clone();
     member.merged_into = Some(parent.id);
-    member.remember(request);
+    member.remember_request(request);
     Ok(vec![parent, member])
 }
 
 /// Those of these profiles whose `merged_with` is outdated, with its current value.
-pub fn with_new_hints(profiles: &BTreeMap<ContactId, Profile>) -> Vec<Profile> {
+pub fn with_updated_merge_hints(profiles: &BTreeMap<ContactId, Profile>) -> Vec<Profile> {
     let parent = |id: &ContactId| {
         let named = profiles.get(&profiles.get(id)?.merged_into?)?;
         named.has_member(*id).then_some(named.id)
@@ -54,14 +54,19 @@ pub fn with_new_hints(profiles: &BTreeMap<ContactId, Profile>) -> Vec<Profile> {
         if merged_with.len() == 1 {
             merged_with.clear();
         }
-        (merged_with != profile.merged_with).then(|| Profile { merged_with, ..profile.clone() })
+        (merged_with != profile.merged_ids_hint)
+            .then(|| Profile { merged_ids_hint: merged_with, ..profile.clone() })
     });
     updated.collect()
 }
 
 /// The profiles that split `member` from the contact, in the order of writing. The second one ends the merge,
 /// and remembers the request.
-pub fn split(contact: &Contact, member: ContactId, request: Applied) -> Result<Vec<Profile>, ContactError> {
+pub fn split(
+    contact: &Contact,
+    member: ContactId,
+    request: AppliedRequest,
+) -> Result<Vec<Profile>, ContactError> {
     let merged = contact.members().iter().find(|profile| profile.id == member);
     let mut leaving = merged.ok_or(ContactError::NotMerged)?.clone();
     let mut remaining = contact.clone();
@@ -71,6 +76,6 @@ pub fn split(contact: &Contact, member: ContactId, request: Applied) -> Result<V
     let mut parent = parent.ok_or(ContactError::NotMerged)?.clone();
     parent.members.retain(|listed| listed.contact != member);
     leaving.version = survivor.version;
-    leaving.remember(request);
+    leaving.remember_request(request);
     Ok(vec![survivor, leaving, parent])
 }

@@ -53,12 +53,12 @@ pub use block::ContactBlock;
 pub use edit::ContactRow;
 pub use identifier::{Identifier, IdentifierKind, InvalidIdentifier};
 pub use placeholder::{SharedNumbers, is_placeholder};
-pub use policy::{Policy, search_identifiers};
-pub use profile::{Applied, Decision, EntryId, Item, Link, Member, Note, Profile, Year};
-pub use reading::{Doubt, Reading};
+pub use policy::{IdentifierPolicy, search_identifiers};
+pub use profile::{AppliedRequest, EntryId, ExternalItem, Link, MatchDecision, Member, Note, Profile, Year};
+pub use reading::{ParseWarning, ParsedIdentifier};
 pub use request::{
-    Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactTags, Edit,
-    Identification, Identify, NewItem, Outcome, SessionFacts, Written,
+    Change, ChangeRequest, ChangeResult, ContactErasure, ContactError, ContactRequest, ContactTagChange,
+    DirectoryResponse, Edit, ErasureResult, Identification, IdentifyRequest, NewItem, SessionFacts,
 };
 pub use search::Probe;
 pub use search::{KeyKind, SearchKey, SearchTerm};

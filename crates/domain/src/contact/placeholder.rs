@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use holdfast_text::phone;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{Identifier, IdentifierKind, limits};
 
 /// Compared without case, spaces and punctuation, so `na` stands for `N/A`, `n.a.` and `#N/A`.
-const WORDS: &str = "n na nan nil no none null undefined unknown empty blank missing false tbd tba guest \
+const PLACEHOLDER_WORDS: &str = "n na nan nil no none null undefined unknown empty blank missing false tbd tba guest \
     anonymous nothing notavailable notapplicable notknown notprovided notset notsure nonumber dontknow \
     idontknow idk donthaveone idonthaveone objectobject \
     ka nv kein keine keiner keineangabe keineahnung nein ohne leer unbekannt nichtvorhanden weißnicht gast \
@@ -17,13 +17,12 @@ const WORDS: &str = "n na nan nil no none null undefined unknown empty blank mis
     nessuno sconosciuto nvt geen onbekend brak yok нет 无 無 没有 なし 不明 없음";
 
 /// Local parts that belong to nobody at any domain. `na` and `nan` are also given names.
-const MAILBOXES: [&str; 8] =
+const PLACEHOLDER_MAILBOXES: [&str; 8] =
     ["none", "null", "undefined", "unknown", "noemail", "nomail", "noreply", "donotreply"];
 
 /// The email addresses with which one customer number is probably a placeholder.
-const SHARED_FROM: usize = 3;
-/// The customer numbers that [`SharedNumbers`] tracks.
-const TRACKED_MAX: usize = 1_000_000;
+const SHARED_NUMBER_EMAILS_MIN: usize = 3;
+const TRACKED_NUMBERS_MAX: usize = 1_000_000;
 
 /// Whether a value of any kind only says that there is none: `n/a`, `(null)`, `-`, `?`, `0` or `xxx`.
 #[must_use]
@@ -31,10 +30,10 @@ pub fn is_placeholder(typed: &str) -> bool {
     if typed.len() > limits::IDENTIFIER_BYTES {
         return false;
     }
-    let folded = fold(typed);
+    let folded = fold_name(typed);
     if let Some((local, domain)) = folded.split_once('@').filter(|(local, _)| !local.is_empty()) {
         let name = domain.split_once('.').map_or(domain, |(name, _)| name);
-        return MAILBOXES.contains(&bare(local).as_str())
+        return PLACEHOLDER_MAILBOXES.contains(&bare(local).as_str())
             || (is_filler(local) && (is_filler(name) || name == "email"));
     }
     folded == "-1" || is_filler(&folded)
@@ -43,7 +42,7 @@ pub fn is_placeholder(typed: &str) -> bool {
 fn is_filler(folded: &str) -> bool {
     let bare = bare(folded);
     ['0', 'x'].into_iter().any(|filler| bare.chars().all(|c| c == filler))
-        || WORDS.split(' ').any(|word| word == bare)
+        || PLACEHOLDER_WORDS.split(' ').any(|word| word == bare)
 }
 
 fn bare(text: &str) -> String {
@@ -54,8 +53,8 @@ impl Identifier {
     pub(super) fn is_placeholder(&self) -> bool {
         match self.kind {
             IdentifierKind::Identity | IdentifierKind::Channel => false,
-            IdentifierKind::Customer | IdentifierKind::Email => is_placeholder(&self.value),
-            IdentifierKind::Phone => phone::is_filler(&self.value),
+            IdentifierKind::CustomerNumber | IdentifierKind::Email => is_placeholder(&self.value),
+            IdentifierKind::Phone => phone::is_placeholder(&self.value),
         }
     }
 }
@@ -69,19 +68,19 @@ impl SharedNumbers {
     pub fn add(&mut self, customer: &str, email: &str) -> bool {
         let customer = xxh3_64(customer.as_bytes());
         let email = xxh3_64(email.as_bytes());
-        if self.0.len() >= TRACKED_MAX && !self.0.contains_key(&customer) {
+        if self.0.len() >= TRACKED_NUMBERS_MAX && !self.0.contains_key(&customer) {
             return false;
         }
         let emails = self.0.entry(customer).or_default();
-        let is_new = emails.len() < SHARED_FROM && !emails.contains(&email);
+        let is_new = emails.len() < SHARED_NUMBER_EMAILS_MIN && !emails.contains(&email);
         emails.extend(is_new.then_some(email));
-        is_new && emails.len() == SHARED_FROM
+        is_new && emails.len() == SHARED_NUMBER_EMAILS_MIN
     }
 
     /// Whether the identifiers of one profile show the same pattern.
     #[must_use]
-    pub fn is_among(identifiers: &[Identifier]) -> bool {
+    pub fn has_shared_number(identifiers: &[Identifier]) -> bool {
         let count = |kind| identifiers.iter().filter(|identifier| identifier.kind == kind).count();
-        count(IdentifierKind::Customer) > 0 && count(IdentifierKind::Email) >= SHARED_FROM
+        count(IdentifierKind::CustomerNumber) > 0 && count(IdentifierKind::Email) >= SHARED_NUMBER_EMAILS_MIN
     }
 }

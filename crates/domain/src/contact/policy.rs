@@ -4,27 +4,26 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{SessionId, Time};
 use holdfast_config::center::{Center, Contacts};
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use holdfast_text::phone;
 
-use super::coincidence::is_pattern;
+use super::coincidence::is_run_or_repetition;
 use super::{
-    ChannelAddress, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading, SessionFacts,
-    limits,
+    ChannelAddress, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, ParsedIdentifier,
+    SessionFacts, limits,
 };
 
-/// The digits of the shortest phone number without an area code.
-const LOCAL_DIGITS: usize = 6;
+const LOCAL_PHONE_DIGITS_MIN: usize = 6;
 
 /// The rules of `[contacts]` as they apply to one service, or to values that staff enter.
-pub struct Policy<'a> {
+pub struct IdentifierPolicy<'a> {
     center: &'a Center,
     rules: &'a Contacts,
     realm: &'a str,
     phone_region: Option<&'a str>,
 }
 
-impl<'a> Policy<'a> {
+impl<'a> IdentifierPolicy<'a> {
     /// The policy of a service. Without one, only the settings of `[contacts]` apply.
     #[must_use]
     pub fn new(center: &'a Center, service: Option<&'a str>) -> Self {
@@ -61,7 +60,7 @@ impl<'a> Policy<'a> {
                 .filter(|subject| !self.rules.ignore.iter().any(|ignored| ignored == subject))
                 .map(|subject| Identifier::identity(self.realm, subject)),
             IdentifierKind::Channel => None,
-            IdentifierKind::Customer => attribute(kind, "customer"),
+            IdentifierKind::CustomerNumber => attribute(kind, "customer"),
             IdentifierKind::Email => attribute(kind, "email").or_else(|| attribute(kind, "mail")),
             IdentifierKind::Phone => attribute(kind, "phone"),
         };
@@ -95,16 +94,18 @@ impl<'a> Policy<'a> {
 
     /// What the directory needs to know of a conversation.
     #[must_use]
-    pub fn conversation(
+    pub fn session_facts(
         &self,
-        (session, unit, started): (SessionId, &str, Time),
+        session: SessionId,
+        unit: &str,
+        started: Time,
         attributes: &BTreeMap<String, String>,
         identity: Option<&str>,
     ) -> SessionFacts {
         SessionFacts {
             session,
             unit: unit.to_owned(),
-            started,
+            started_at: started,
             identifiers: self.identifiers(attributes, identity),
             name: attributes.get(NAME_ATTRIBUTE).cloned(),
         }
@@ -116,21 +117,25 @@ impl<'a> Policy<'a> {
         Ok(self.reading(kind, typed)?.identifier)
     }
 
-    /// Like [`Self::parse`], for a value from a file; see [`Reading::of`].
-    pub fn read(&self, kind: IdentifierKind, typed: &str) -> Result<Reading, InvalidIdentifier> {
+    /// Like [`Self::parse`], for a value from a file; see [`ParsedIdentifier::parse_imported`].
+    pub fn parse_imported(
+        &self,
+        kind: IdentifierKind,
+        typed: &str,
+    ) -> Result<ParsedIdentifier, InvalidIdentifier> {
         let reading = self.reading(kind, typed)?;
         self.require_used(kind)?;
-        Ok(reading.repaired())
+        Ok(reading.with_repaired_format())
     }
 
     /// Whether two conversations that share this attribute value belong to one customer. That also holds for a
     /// national phone number of an unknown region, and for a kind that `identify` does not list.
     #[must_use]
-    pub fn identifies(&self, key: &str, value: &str) -> bool {
-        let Some(kind) = IdentifierKind::of_attribute(key) else { return false };
+    pub fn is_identifying(&self, key: &str, value: &str) -> bool {
+        let Some(kind) = IdentifierKind::for_attribute(key) else { return false };
         let reading = self.reading(kind, value);
         let digits: String = value.chars().filter(|c| c.is_numeric()).collect();
-        let is_number = || digits.chars().count() >= LOCAL_DIGITS && !is_pattern(&digits);
+        let is_number = || digits.chars().count() >= LOCAL_PHONE_DIGITS_MIN && !is_run_or_repetition(&digits);
         reading.is_ok() || (reading == Err(InvalidIdentifier::Phone) && is_number())
     }
 
@@ -141,19 +146,19 @@ impl<'a> Policy<'a> {
         if self.kinds().any(|used| used == kind) { Ok(()) } else { Err(InvalidIdentifier::Unused) }
     }
 
-    fn reading(&self, kind: IdentifierKind, typed: &str) -> Result<Reading, InvalidIdentifier> {
+    fn reading(&self, kind: IdentifierKind, typed: &str) -> Result<ParsedIdentifier, InvalidIdentifier> {
         if typed.len() > limits::IDENTIFIER_BYTES {
             return Err(InvalidIdentifier::Length);
         }
         if self.is_masked(typed) {
             return Err(InvalidIdentifier::Masked);
         }
-        let reading = Reading::as_written(kind, typed, self.phone_region);
+        let reading = ParsedIdentifier::parse_as_written(kind, typed, self.phone_region);
         let is_ignored = match &reading {
             Ok(reading) => self.is_ignored(&reading.identifier),
             Err(_) => {
-                let folded = fold(typed);
-                self.rules.ignore.iter().any(|ignored| fold(ignored) == folded)
+                let folded = fold_name(typed);
+                self.rules.ignore.iter().any(|ignored| fold_name(ignored) == folded)
             }
         };
         if is_ignored { Err(InvalidIdentifier::Ignored) } else { reading }
@@ -202,11 +207,11 @@ impl<'a> Policy<'a> {
             IdentifierKind::Phone => {
                 !ignored.contains(char::is_alphabetic)
                     && Identifier::normalize(identifier.kind, ignored, self.phone_region)
-                        .is_ok_and(|ignored| identifier.finds(&ignored))
+                        .is_ok_and(|ignored| identifier.matches_stored(&ignored))
             }
             IdentifierKind::Identity | IdentifierKind::Channel => *ignored == identifier.value,
-            IdentifierKind::Customer | IdentifierKind::Email => {
-                identifier.finds(&Identifier::unverified(identifier.kind, fold(ignored)))
+            IdentifierKind::CustomerNumber | IdentifierKind::Email => {
+                identifier.matches_stored(&Identifier::unverified(identifier.kind, fold_name(ignored)))
             }
         })
     }
@@ -221,15 +226,16 @@ pub fn search_identifiers(center: &Center, kind: Option<IdentifierKind>, typed: 
     if typed.len() > limits::IDENTIFIER_BYTES {
         return identifiers;
     }
-    let texts = [IdentifierKind::Customer, IdentifierKind::Email].into_iter().flat_map(|kind| {
-        let read = Reading::as_written(kind, typed, None).map(|reading| reading.identifier);
+    let texts = [IdentifierKind::CustomerNumber, IdentifierKind::Email].into_iter().flat_map(|kind| {
+        let read = ParsedIdentifier::parse_as_written(kind, typed, None).map(|reading| reading.identifier);
         // An address is often pasted with the punctuation around it.
         let trimmed = Identifier::normalize(kind, typed.trim_matches(|c: char| !c.is_alphanumeric()), None);
         let trimmed = trimmed.ok().filter(|_| kind == IdentifierKind::Email);
         read.into_iter().chain(Identifier::normalize(kind, typed, None)).chain(trimmed)
     });
-    let folded = fold(typed);
-    let numbers = center.phone_regions().into_iter().flat_map(|region| phone::readings(&folded, region));
+    let folded = fold_name(typed);
+    let numbers =
+        center.phone_regions().into_iter().flat_map(|region| phone::possible_numbers(&folded, region));
     for identifier in texts.chain(numbers.map(|number| Identifier::unverified(IdentifierKind::Phone, number)))
     {
         if kind.is_none_or(|kind| kind == identifier.kind) && !identifiers.contains(&identifier) {

@@ -8,8 +8,8 @@ use holdfast_base::types::{ContactId, SessionId, Time};
 
 use super::attribute_sources::AttributeSource;
 use super::disclosure::TagSource;
-use super::provenance::{Source, Supplied, Visit};
-use super::replaced::Replaced;
+use super::provenance::{LinkedSession, SuppliedValues, ValueSource};
+use super::replaced::ReplacedIdentifier;
 use super::{ContactBlock, Identifier, SessionFacts, limits, names};
 
 /// The id of a note or an item, derived from the request that added it.
@@ -17,7 +17,7 @@ use super::{ContactBlock, Identifier, SessionFacts, limits, names};
 pub struct EntryId(pub u128);
 
 newtypes!(EntryId);
-not_redacted!(EntryId, Applied, Year);
+not_redacted!(EntryId, AppliedRequest, Year);
 
 impl EntryId {
     /// Parses 32 hexadecimal digits, the form that clients see.
@@ -36,29 +36,28 @@ impl fmt::Display for EntryId {
 
 /// A request that changed a row, so that its retry is recognized.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub struct Applied {
+pub struct AppliedRequest {
     /// A hash of the author and the request's id.
     #[store(1)]
     pub id: u128,
-    /// A hash of the request's content.
     #[store(2)]
-    pub content: u64,
+    pub content_hash: u64,
     /// Set if the request selected this profile by identifiers.
     #[store(3)]
-    pub decision: Option<Decision>,
+    pub decision: Option<MatchDecision>,
 }
 
-impl Applied {
+impl AppliedRequest {
     /// Whether staff or an integration made it. The requests of a conversation have no content.
     pub(super) const fn is_by_staff(&self) -> bool {
-        self.content != 0
+        self.content_hash != 0
     }
 }
 
 /// How a profile was selected. A retry completes this decision instead of making another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub struct Decision {
-    /// Its position in the order of decisions; see [`Link::decided`].
+pub struct MatchDecision {
+    /// Its position in the order of decisions; see [`Link::decision_position`].
     #[store(1)]
     pub position: u128,
     #[store(2)]
@@ -77,7 +76,7 @@ pub struct Year {
 impl Year {
     /// The year of a time, at most 9999.
     #[must_use]
-    pub fn of(at: Time) -> Self {
+    pub fn containing(at: Time) -> Self {
         let at = i64::try_from(at.0).ok().and_then(|millis| jiff::Timestamp::from_millisecond(millis).ok());
         let year = at.map_or(9999, |at| at.to_zoned_datetime(jiff::tz::TimeZone::UTC).year());
         Self { number: year.unsigned_abs() }
@@ -89,9 +88,8 @@ impl Year {
 pub struct Member {
     #[store(1)]
     pub contact: ContactId,
-    /// The attribute values that staff chose in the merge.
     #[store(2)]
-    pub values: BTreeMap<String, String>,
+    pub chosen_attributes: BTreeMap<String, String>,
 }
 
 /// What is stored about one contact, without the contacts that were merged into it.
@@ -122,9 +120,8 @@ pub struct Profile {
     #[store(9)]
     #[show]
     pub units: Vec<String>,
-    /// The years with history.
     #[store(10)]
-    pub years: Vec<Year>,
+    pub history_years: Vec<Year>,
     /// An entry counts only if that contact's `merged_into` agrees.
     #[store(11)]
     pub members: Vec<Member>,
@@ -133,22 +130,22 @@ pub struct Profile {
     pub merged_into: Option<ContactId>,
     /// The latest requests that changed it, oldest first.
     #[store(13)]
-    pub requests: Vec<Applied>,
+    pub recent_requests: Vec<AppliedRequest>,
     #[store(14)]
     pub blocks: Vec<ContactBlock>,
     /// Where its identifiers and names came from.
     #[store(15, default)]
-    pub sources: Vec<Source>,
+    pub sources: Vec<ValueSource>,
     #[store(16, default)]
     pub tag_sources: Vec<TagSource>,
     #[store(165, default)]
     pub attribute_sources: Vec<AttributeSource>,
     #[store(166, default)]
-    pub replaced: Vec<Replaced>,
+    pub replaced: Vec<ReplacedIdentifier>,
     /// The other profiles of a contact that has three or more. It is only a hint, with which a reader fetches
     /// them all at once.
     #[store(180, default)]
-    pub merged_with: Vec<ContactId>,
+    pub merged_ids_hint: Vec<ContactId>,
     /// Whether the contact was erased. The row then only reserves its id.
     #[store(244)]
     pub erased: bool,
@@ -168,11 +165,11 @@ impl Profile {
             attributes: BTreeMap::new(),
             tags: Vec::new(),
             units: Vec::new(),
-            years: Vec::new(),
+            history_years: Vec::new(),
             members: Vec::new(),
             merged_into: None,
-            merged_with: Vec::new(),
-            requests: Vec::new(),
+            merged_ids_hint: Vec::new(),
+            recent_requests: Vec::new(),
             blocks: Vec::new(),
             sources: Vec::new(),
             tag_sources: Vec::new(),
@@ -184,12 +181,12 @@ impl Profile {
 
     /// The profile of a conversation that is its own contact.
     #[must_use]
-    pub fn of_conversation(conversation: &SessionFacts) -> Self {
+    pub fn for_session(conversation: &SessionFacts) -> Self {
         let mut profile = Self::new(conversation.session.into());
         let unverified = |identifier: &Identifier| Identifier { verified: false, ..identifier.clone() };
         profile.identifiers = conversation.identifiers.iter().map(unverified).collect();
         profile.add_name(conversation.name.as_deref());
-        profile.add_history(&conversation.unit, conversation.started);
+        profile.add_history(&conversation.unit, conversation.started_at);
         profile
     }
 
@@ -201,9 +198,9 @@ impl Profile {
 
     /// Adds a name, unless the profile has it already or has no room.
     pub fn add_name(&mut self, name: Option<&str>) {
-        if let Some(name) = name.and_then(names::stored)
-            && self.names.len() < limits::NAMES
-            && !self.names.iter().any(|known| names::words(known) == names::words(&name))
+        if let Some(name) = name.and_then(names::stored_form)
+            && self.names.len() < limits::NAMES_MAX
+            && !self.names.iter().any(|known| names::folded_words(known) == names::folded_words(&name))
         {
             self.names.push(name);
         }
@@ -211,7 +208,7 @@ impl Profile {
 
     /// Makes the contact visible in a unit.
     pub fn add_unit(&mut self, unit: &str) {
-        if self.units.len() < limits::UNITS && !self.units.iter().any(|known| known == unit) {
+        if self.units.len() < limits::UNITS_MAX && !self.units.iter().any(|known| known == unit) {
             self.units.push(unit.to_owned());
         }
     }
@@ -224,30 +221,32 @@ impl Profile {
 
     /// Like [`Self::add_history`], for a unit that may only read the contact.
     pub fn add_year(&mut self, at: Time) {
-        let year = Year::of(at);
-        if !self.years.contains(&year) {
-            self.years.push(year);
+        let year = Year::containing(at);
+        if !self.history_years.contains(&year) {
+            self.history_years.push(year);
         }
     }
 
     /// The request with this id, if it is among the latest that changed the profile.
     #[must_use]
-    pub fn applied(&self, id: u128) -> Option<&Applied> {
-        self.requests.iter().find(|request| request.id == id)
+    pub fn applied_request(&self, id: u128) -> Option<&AppliedRequest> {
+        self.recent_requests.iter().find(|request| request.id == id)
     }
 
     /// The request that created the profile, while the profile remembers it.
-    pub(super) fn creation(&self) -> Option<&Applied> {
-        self.requests.first().filter(|request| request.decision.is_some_and(|decision| decision.created))
+    pub(super) fn creating_request(&self) -> Option<&AppliedRequest> {
+        self.recent_requests
+            .first()
+            .filter(|request| request.decision.is_some_and(|decision| decision.created))
     }
 
     /// Records a request, and forgets the oldest one beyond the limit.
-    pub fn remember(&mut self, request: Applied) {
-        remember(&mut self.requests, request, limits::PROFILE_REQUESTS);
+    pub fn remember_request(&mut self, request: AppliedRequest) {
+        remember(&mut self.recent_requests, request, limits::PROFILE_REQUEST_IDS_MAX);
     }
 }
 
-fn remember(requests: &mut Vec<Applied>, request: Applied, limit: usize) {
+fn remember(requests: &mut Vec<AppliedRequest>, request: AppliedRequest, limit: usize) {
     requests.retain(|known| known.id != request.id);
     requests.push(request);
     requests.drain(..requests.len().saturating_sub(limit));
@@ -265,25 +264,24 @@ pub struct Link {
     /// share an identifier or a contact were made in this order.
     #[store(3)]
     #[show]
-    pub decided: u128,
-    /// The stamp of the last write.
+    pub decision_position: u128,
     #[store(4)]
     pub stamp: u64,
     /// The latest requests by which staff set the link.
     #[store(5)]
-    pub requests: Vec<Applied>,
+    pub recent_requests: Vec<AppliedRequest>,
     /// The values that the conversation supplied; `None` if it was linked below level 4.
     #[store(6, default)]
-    pub supplied: Option<Supplied>,
+    pub supplied_values: Option<SuppliedValues>,
     /// The profile from which the conversation was first moved.
     #[store(7, default)]
-    pub first: Option<ContactId>,
+    pub original_contact: Option<ContactId>,
     /// The email address that staff gave the conversation after it had stopped; empty if they removed its address.
     #[store(8, default)]
     pub reply_address: Option<String>,
     /// Whether a person chose the contact, here or in the conversation that this one continues.
     #[store(9, default)]
-    pub is_chosen: bool,
+    pub is_manually_chosen: bool,
 }
 
 impl Link {
@@ -293,25 +291,26 @@ impl Link {
         Self {
             contact,
             verified,
-            decided,
+            decision_position: decided,
             stamp: 0,
-            requests: Vec::new(),
-            supplied: None,
-            first: None,
+            recent_requests: Vec::new(),
+            supplied_values: None,
+            original_contact: None,
             reply_address: None,
-            is_chosen: false,
+            is_manually_chosen: false,
         }
     }
 
     /// Its conversation, with the values that it had when it was linked, if those are known.
-    pub fn visit(&self, conversation: &SessionFacts) -> Visit {
-        let supplied = self.supplied.clone().unwrap_or_else(|| Supplied::by(conversation));
-        Visit { session: conversation.session, verified: self.verified, supplied }
+    pub fn visit(&self, conversation: &SessionFacts) -> LinkedSession {
+        let supplied =
+            self.supplied_values.clone().unwrap_or_else(|| SuppliedValues::from_session(conversation));
+        LinkedSession { session: conversation.session, verified: self.verified, supplied }
     }
 
     /// Records a request, and forgets the oldest one beyond the limit.
-    pub fn remember(&mut self, request: Applied) {
-        remember(&mut self.requests, request, limits::LINK_REQUESTS);
+    pub fn remember_request(&mut self, request: AppliedRequest) {
+        remember(&mut self.recent_requests, request, limits::LINK_REQUEST_IDS_MAX);
     }
 }
 
@@ -333,12 +332,12 @@ pub struct Note {
     pub text: String,
     /// The unverified conversation through which it was written, and with which it leaves.
     #[store(165, default)]
-    pub conversation: Option<SessionId>,
+    pub session: Option<SessionId>,
 }
 
 /// An interaction in another system, such as a call or an order.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
-pub struct Item {
+pub struct ExternalItem {
     #[store(1)]
     pub id: EntryId,
     /// The profile that was selected, which may since have been merged into another.
@@ -359,5 +358,5 @@ pub struct Item {
     pub url: Option<String>,
     /// A hash of the request's content, to recognize a reused id.
     #[store(9)]
-    pub content: u64,
+    pub content_hash: u64,
 }

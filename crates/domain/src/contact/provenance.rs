@@ -5,24 +5,24 @@
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::SessionId;
 
-use super::coincidence::{StatedBy, is_stranger};
+use super::coincidence::{StatedBy, is_coincidental_match};
 use super::{Contact, Identifier, NAME_ATTRIBUTE, Profile, SessionFacts, limits, names};
 
 /// A value by which a contact is found.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 #[store(tag = 1)]
-pub enum Value {
+pub enum LookupValue {
     #[store(1)]
     Identifier(#[store(2)] Identifier),
     #[store(2)]
     Name(#[store(3)] String),
 }
 
-impl Value {
+impl LookupValue {
     pub(super) fn is_same(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Identifier(one), Self::Identifier(other)) => one.is_same(other),
-            (Self::Name(one), Self::Name(other)) => names::words(one) == names::words(other),
+            (Self::Name(one), Self::Name(other)) => names::folded_words(one) == names::folded_words(other),
             (Self::Identifier(_) | Self::Name(_), _) => false,
         }
     }
@@ -30,114 +30,115 @@ impl Value {
 
 /// The source of one value.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
-pub struct Source {
+pub struct ValueSource {
     #[store(1)]
-    pub value: Value,
+    pub value: LookupValue,
     /// `None` if staff, an integration or an import entered the value.
     #[store(2)]
-    pub conversation: Option<SessionId>,
-    /// Whether a conversation that was erased on request supplied the value too.
+    pub session: Option<SessionId>,
     #[store(170, default)]
-    pub is_shared: bool,
+    pub is_shared_with_erased: bool,
 }
 
 /// The values that one conversation supplied.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
-pub struct Supplied {
+pub struct SuppliedValues {
     #[store(1)]
     pub identifiers: Vec<Identifier>,
     #[store(2)]
     pub name: Option<String>,
 }
 
-impl Supplied {
+impl SuppliedValues {
     /// The values of a conversation that a profile can hold.
     #[must_use]
-    pub fn by(conversation: &SessionFacts) -> Self {
+    pub fn from_session(conversation: &SessionFacts) -> Self {
         Self {
-            identifiers: conversation.identifiers.iter().take(limits::IDENTIFIERS).cloned().collect(),
-            name: conversation.name.as_deref().and_then(names::stored),
+            identifiers: conversation.identifiers.iter().take(limits::IDENTIFIERS_MAX).cloned().collect(),
+            name: conversation.name.as_deref().and_then(names::stored_form),
         }
     }
 
     /// These identifiers, without a name.
-    pub fn unnamed(identifiers: &[Identifier]) -> Self {
+    pub fn from_identifiers(identifiers: &[Identifier]) -> Self {
         Self { identifiers: identifiers.to_vec(), name: None }
     }
 
     /// The identifiers that were signed, or that a channel supplied.
-    pub fn proofs(&self) -> impl Iterator<Item = &Identifier> {
+    pub fn proven_identifiers(&self) -> impl Iterator<Item = &Identifier> {
         self.identifiers.iter().filter(|identifier| identifier.verified)
     }
 
     /// Whether the customer has proven this identifier.
     #[must_use]
-    pub fn proves(&self, identifier: &Identifier) -> bool {
-        self.proofs().any(|proof| proof.finds(identifier))
+    pub fn has_proven(&self, identifier: &Identifier) -> bool {
+        self.proven_identifiers().any(|proof| proof.matches_stored(identifier))
     }
 
-    pub(super) fn values(&self) -> Vec<Value> {
+    pub(super) fn values(&self) -> Vec<LookupValue> {
         values(&self.identifiers, self.name.as_slice())
     }
 
-    pub(super) fn has(&self, value: &Value) -> bool {
+    pub(super) fn has(&self, value: &LookupValue) -> bool {
         self.values().iter().any(|own| own.is_same(value))
     }
 
     /// These values, except for the `removed` ones.
     pub fn without(mut self, removed: &Self) -> Self {
-        self.identifiers.retain(|own| !removed.has(&Value::Identifier(own.clone())));
-        self.name.take_if(|own| removed.has(&Value::Name(own.clone())));
+        self.identifiers.retain(|own| !removed.has(&LookupValue::Identifier(own.clone())));
+        self.name.take_if(|own| removed.has(&LookupValue::Name(own.clone())));
         self
     }
 }
 
 /// A conversation that is linked to a profile.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Visit {
+pub struct LinkedSession {
     pub session: SessionId,
-    /// Whether its link is verified.
     pub verified: bool,
-    pub supplied: Supplied,
+    pub supplied: SuppliedValues,
 }
 
-fn values(identifiers: &[Identifier], names: &[String]) -> Vec<Value> {
-    let identifiers = identifiers.iter().cloned().map(Value::Identifier);
-    identifiers.chain(names.iter().cloned().map(Value::Name)).collect()
+fn values(identifiers: &[Identifier], names: &[String]) -> Vec<LookupValue> {
+    let identifiers = identifiers.iter().cloned().map(LookupValue::Identifier);
+    identifiers.chain(names.iter().cloned().map(LookupValue::Name)).collect()
 }
 
 impl Profile {
-    pub(super) fn values(&self) -> Vec<Value> {
+    pub(super) fn values(&self) -> Vec<LookupValue> {
         values(&self.identifiers, &self.names)
     }
 
-    pub(super) fn source(&self, value: &Value) -> Option<&Source> {
+    pub(super) fn source(&self, value: &LookupValue) -> Option<&ValueSource> {
         self.sources.iter().find(|source| source.value.is_same(value))
     }
 
-    /// The conversation that is the source of an identifier.
-    pub(super) fn supplier(&self, identifier: &Identifier) -> Option<SessionId> {
-        self.source(&Value::Identifier(identifier.clone()))?.conversation
+    pub(super) fn source_session(&self, identifier: &Identifier) -> Option<SessionId> {
+        self.source(&LookupValue::Identifier(identifier.clone()))?.session
     }
 
-    pub(super) fn set_source(&mut self, value: Value, conversation: Option<SessionId>) {
+    pub(super) fn set_source(&mut self, value: LookupValue, conversation: Option<SessionId>) {
         match self.sources.iter_mut().find(|source| source.value.is_same(&value)) {
-            Some(source) => source.conversation = conversation,
-            None => self.sources.push(Source { value, conversation, is_shared: false }),
+            Some(source) => source.session = conversation,
+            None => {
+                self.sources.push(ValueSource { value, session: conversation, is_shared_with_erased: false })
+            }
         }
     }
 
-    pub(super) fn is_staff_name(&self, value: &Value) -> bool {
-        self.attributes.get(NAME_ATTRIBUTE).is_some_and(|name| value.is_same(&Value::Name(name.clone())))
+    pub(super) fn is_staff_name(&self, value: &LookupValue) -> bool {
+        self.attributes
+            .get(NAME_ATTRIBUTE)
+            .is_some_and(|name| value.is_same(&LookupValue::Name(name.clone())))
     }
 
     /// Whether staff, an integration or an import entered an identifier that the profile holds.
-    pub(super) fn is_entered(&self, held: &Identifier) -> bool {
-        if let Some(source) = self.source(&Value::Identifier(held.clone())) {
-            return source.conversation.is_none();
+    pub(super) fn is_staff_entered(&self, held: &Identifier) -> bool {
+        if let Some(source) = self.source(&LookupValue::Identifier(held.clone())) {
+            return source.session.is_none();
         }
-        let was_created_by_staff = self.creation().is_some_and(|request| request.is_by_staff());
-        let is_untouched = self.requests.iter().all(|request| request.is_by_staff());
+        let was_created_by_staff = self.creating_request().is_some_and(|request| request.is_by_staff());
+        let is_untouched = self.recent_requests.iter().all(|request| request.is_by_staff());
         was_created_by_staff && held.scope.is_empty() && (is_untouched || self.is_origin(held))
     }
 
@@ -145,17 +146,17 @@ impl Profile {
     fn is_confirmed(&self, held: &Identifier) -> bool {
         // Without sources, an import or a lookup may have added any identifier.
         let was_imported = !self.attributes.is_empty()
-            || self.requests.iter().any(|request| request.is_by_staff() && request.decision.is_some());
+            || self.recent_requests.iter().any(|request| request.is_by_staff() && request.decision.is_some());
         held.verified
-            || self.is_entered(held)
-            || was_imported && self.source(&Value::Identifier(held.clone())).is_none()
+            || self.is_staff_entered(held)
+            || was_imported && self.source(&LookupValue::Identifier(held.clone())).is_none()
     }
 
     /// Whether a conversation created the profile, and this is its first identifier of that kind.
     fn is_original(&self, identifier: &Identifier) -> bool {
         let first = self.identifiers.iter().find(|held| held.is_comparable(identifier));
-        self.creation().is_none_or(|request| !request.is_by_staff())
-            && first.is_some_and(|held| identifier.finds(held))
+        self.creating_request().is_none_or(|request| !request.is_by_staff())
+            && first.is_some_and(|held| identifier.matches_stored(held))
     }
 
     pub(super) fn is_origin(&self, identifier: &Identifier) -> bool {
@@ -164,11 +165,11 @@ impl Profile {
 
     /// Adds a conversation's values as far as there is room, and records it as the source of the new ones.
     /// Only a verified link makes an identifier verified.
-    pub fn contribute(&mut self, visit: &Visit) {
+    pub fn add_session_values(&mut self, visit: &LinkedSession) {
         let known = self.values();
         for identifier in &visit.supplied.identifiers {
             let verified = visit.verified && identifier.verified;
-            let has_room = self.identifiers.len() < limits::IDENTIFIERS;
+            let has_room = self.identifiers.len() < limits::IDENTIFIERS_MAX;
             match self.identifiers.iter_mut().find(|held| held.is_same(identifier)) {
                 Some(held) => held.verified |= verified,
                 None if has_room => self.identifiers.push(Identifier { verified, ..identifier.clone() }),
@@ -184,9 +185,9 @@ impl Profile {
     }
 
     /// Records what the requests of the stored profile show, because later requests displace them.
-    pub fn adopt_sources(&mut self, stored: &Self) {
-        for held in stored.identifiers.iter().filter(|held| stored.is_entered(held)) {
-            let value = Value::Identifier(held.clone());
+    pub fn infer_sources_from(&mut self, stored: &Self) {
+        for held in stored.identifiers.iter().filter(|held| stored.is_staff_entered(held)) {
+            let value = LookupValue::Identifier(held.clone());
             if self.source(&value).is_none() && self.identifiers.iter().any(|kept| kept.is_same(held)) {
                 self.set_source(value, None);
             }
@@ -205,20 +206,20 @@ impl Contact {
     /// The typed identifiers that a linked conversation adds to those that are `known` from it. If the contact
     /// has only other values of that kind from elsewhere, the link may be wrong, and adding the identifier would
     /// lead its owner's later conversations here too.
-    pub fn late_identifiers(&self, conversation: &SessionFacts, known: &Supplied) -> Vec<Identifier> {
+    pub fn late_identifiers(&self, conversation: &SessionFacts, known: &SuppliedValues) -> Vec<Identifier> {
         if !self.is_visible_in(std::slice::from_ref(&conversation.unit)) {
             return Vec::new();
         }
         let has_rival = |late: &Identifier| {
             self.profiles().iter().any(|profile| {
                 let mut same_kind = profile.identifiers.iter().filter(|held| held.is_comparable(late));
-                same_kind.any(|held| profile.supplier(held) != Some(conversation.session))
+                same_kind.any(|held| profile.source_session(held) != Some(conversation.session))
             })
         };
         let typed = conversation.identifiers.iter().filter(|it| !it.verified);
         let new = typed.filter(|it| !known.identifiers.iter().any(|old| old.is_same(it)));
-        let room = limits::IDENTIFIERS.saturating_sub(known.identifiers.len());
-        new.filter(|it| self.holds(it) || !has_rival(it)).take(room).cloned().collect()
+        let room = limits::IDENTIFIERS_MAX.saturating_sub(known.identifiers.len());
+        new.filter(|it| self.has_identifier(it) || !has_rival(it)).take(room).cloned().collect()
     }
 
     /// The identifiers that are verified, or that staff, an integration or an import entered.
@@ -228,9 +229,10 @@ impl Contact {
     }
 
     /// Whether it has confirmed identifiers, but none of these. Their owner may have typed anyone's address.
-    pub(super) fn may_be_anothers(&self, identifiers: &[Identifier]) -> bool {
+    pub(super) fn has_only_other_confirmed(&self, identifiers: &[Identifier]) -> bool {
         let confirmed = self.confirmed_identifiers();
-        !confirmed.is_empty() && !confirmed.iter().any(|held| identifiers.iter().any(|one| one.finds(held)))
+        !confirmed.is_empty()
+            && !confirmed.iter().any(|held| identifiers.iter().any(|one| one.matches_stored(held)))
     }
 
     /// Whether a lookup by staff may select the contact, which adds the identifiers that it lacks. What was
@@ -239,12 +241,17 @@ impl Contact {
     pub fn accepts_lookup(&self, identifiers: &[Identifier]) -> bool {
         let is_original = |one: &Identifier| self.profiles().iter().any(|profile| profile.is_original(one));
         let typed_values_suffice = !self.has_verified_identifier() && identifiers.iter().all(is_original);
-        (typed_values_suffice || !self.may_be_anothers(identifiers))
-            && !is_stranger(self, &[], &Supplied::unnamed(identifiers), StatedBy::Staff)
+        (typed_values_suffice || !self.has_only_other_confirmed(identifiers))
+            && !is_coincidental_match(
+                self,
+                &[],
+                &SuppliedValues::from_identifiers(identifiers),
+                StatedBy::Staff,
+            )
     }
 
     /// Whether the contact was only typed, and would show nothing new to someone who has these values.
-    pub(super) fn has_only(&self, supplied: &Supplied) -> bool {
+    pub(super) fn reveals_nothing_beyond(&self, supplied: &SuppliedValues) -> bool {
         self.confirmed_identifiers().is_empty()
             && self.attributes().is_empty()
             && self.tags().is_empty()
@@ -252,11 +259,11 @@ impl Contact {
     }
 
     /// Records that staff or an import entered these identifiers, so that no conversation takes them along.
-    pub fn enter(&mut self, identifiers: &[Identifier]) {
+    pub fn mark_staff_entered(&mut self, identifiers: &[Identifier]) {
         for profile in self.profiles_mut() {
             for held in profile.identifiers.clone() {
                 if identifiers.iter().any(|entered| entered.is_same(&held)) {
-                    profile.set_source(Value::Identifier(held), None);
+                    profile.set_source(LookupValue::Identifier(held), None);
                 }
             }
         }
@@ -268,18 +275,23 @@ impl Contact {
         let is_new = |one: &Identifier| before.is_none_or(|old| !old.held().any(|held| held.is_same(one)));
         // A lookup of a number that a stranger typed does not make it the contact's own.
         let names_contact = known.iter().any(|profile| {
-            let mut own =
-                profile.identifiers.iter().filter(|held| profile.is_entered(held)).chain(&profile.origin);
-            own.any(|held| identifiers.iter().any(|one| one.finds(held)))
+            let mut own = profile
+                .identifiers
+                .iter()
+                .filter(|held| profile.is_staff_entered(held))
+                .chain(&profile.origin);
+            own.any(|held| identifiers.iter().any(|one| one.matches_stored(held)))
         });
         let entered = identifiers.iter().filter(|one| !one.verified && (names_contact || is_new(one)));
-        self.enter(&entered.cloned().collect::<Vec<_>>());
+        self.mark_staff_entered(&entered.cloned().collect::<Vec<_>>());
         // A provider reported a further address, which belongs with the known one.
         for profile in known {
-            let Some(session) = identifiers.iter().find_map(|one| profile.supplier(one)) else { continue };
+            let Some(session) = identifiers.iter().find_map(|one| profile.source_session(one)) else {
+                continue;
+            };
             for address in identifiers.iter().filter(|one| one.verified && is_new(one)) {
-                let value = Value::Identifier(address.clone());
-                self.update(profile.id, |profile| profile.set_source(value, Some(session)));
+                let value = LookupValue::Identifier(address.clone());
+                self.update_profile(profile.id, |profile| profile.set_source(value, Some(session)));
             }
         }
     }

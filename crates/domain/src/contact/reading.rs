@@ -1,7 +1,7 @@
 //! The one reader of customer numbers, email addresses and phone numbers. It needs no configuration;
 //! [`super::Policy`] adds the rules that do.
 
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use holdfast_text::phone::{self, Guess};
 use holdfast_text::{email, number};
 
@@ -9,15 +9,14 @@ use super::{Identifier, IdentifierKind, InvalidIdentifier, is_placeholder, limit
 
 /// What a written value identifies.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reading {
+pub struct ParsedIdentifier {
     pub identifier: Identifier,
-    /// Imports report it as a warning.
-    pub doubt: Option<Doubt>,
+    pub warning: Option<ParseWarning>,
 }
 
 /// Why a reading may not be what was meant. The messages complete a sentence that begins with the field's name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
-pub enum Doubt {
+pub enum ParseWarning {
     #[error("has thousands separators, which a spreadsheet may have added; they are ignored")]
     Grouped,
     #[error("has decimal places, which a spreadsheet may have added; they are ignored")]
@@ -28,7 +27,7 @@ pub enum Doubt {
     MaybeInternational,
 }
 
-impl Doubt {
+impl ParseWarning {
     /// Its name in the API.
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -41,18 +40,18 @@ impl Doubt {
     }
 }
 
-impl Reading {
+impl ParsedIdentifier {
     /// Reads a value from a file, and undoes a spreadsheet's number formatting.
-    pub fn of(
+    pub fn parse_imported(
         kind: IdentifierKind,
         typed: &str,
         phone_region: Option<&str>,
     ) -> Result<Self, InvalidIdentifier> {
-        Self::as_written(kind, typed, phone_region).map(Self::repaired)
+        Self::parse_as_written(kind, typed, phone_region).map(Self::with_repaired_format)
     }
 
-    /// Like [`Self::of`], but a customer number keeps its format. Lookups ignore the difference.
-    pub(super) fn as_written(
+    /// Like [`Self::parse_imported`], but a customer number keeps its format. Lookups ignore the difference.
+    pub(super) fn parse_as_written(
         kind: IdentifierKind,
         typed: &str,
         phone_region: Option<&str>,
@@ -60,7 +59,7 @@ impl Reading {
         if typed.len() > limits::IDENTIFIER_BYTES {
             return Err(InvalidIdentifier::Length);
         }
-        let folded = fold(typed);
+        let folded = fold_name(typed);
         if is_placeholder(&folded) {
             return Err(InvalidIdentifier::Placeholder);
         }
@@ -69,14 +68,14 @@ impl Reading {
         }
         let reading = match kind {
             IdentifierKind::Identity | IdentifierKind::Channel => return Err(InvalidIdentifier::NotTyped),
-            IdentifierKind::Customer => {
-                let decimal = number::without_zero_fraction(&folded).map(|_| Doubt::Decimal);
-                let doubt = decimal.or_else(|| number::ungrouped(&folded).map(|_| Doubt::Grouped));
-                Self { identifier: Identifier::normalize(kind, typed, None)?, doubt }
+            IdentifierKind::CustomerNumber => {
+                let decimal = number::without_zero_fraction(&folded).map(|_| ParseWarning::Decimal);
+                let doubt = decimal.or_else(|| number::ungrouped(&folded).map(|_| ParseWarning::Grouped));
+                Self { identifier: Identifier::normalize(kind, typed, None)?, warning: doubt }
             }
             IdentifierKind::Email => Self {
-                identifier: Identifier::normalize(kind, email::unwrapped(&folded), None)?,
-                doubt: None,
+                identifier: Identifier::normalize(kind, email::bare_address(&folded), None)?,
+                warning: None,
             },
             IdentifierKind::Phone => Self::phone(&folded, phone_region).ok_or(InvalidIdentifier::Phone)?,
         };
@@ -87,20 +86,20 @@ impl Reading {
         let is_remark = |text: &str| text.ends_with(')') && !text.contains(char::is_numeric);
         let remark = folded.rsplit_once('(').filter(|(_, rest)| is_remark(rest));
         let folded = remark.map_or(folded, |(number, _)| number.trim_end());
-        let (value, guess) = phone::read(folded, region)?;
+        let (value, guess) = phone::most_likely_e164(folded, region)?;
         let doubt = match guess {
-            Some(Guess::International) => Some(Doubt::MissingPlus),
-            Some(Guess::National) => Some(Doubt::MaybeInternational),
-            None => number::without_zero_fraction(folded).map(|_| Doubt::Decimal),
+            Some(Guess::International) => Some(ParseWarning::MissingPlus),
+            Some(Guess::National) => Some(ParseWarning::MaybeInternational),
+            None => number::without_zero_fraction(folded).map(|_| ParseWarning::Decimal),
         };
-        Some(Self { identifier: Identifier::unverified(IdentifierKind::Phone, value), doubt })
+        Some(Self { identifier: Identifier::unverified(IdentifierKind::Phone, value), warning: doubt })
     }
 
     /// A format that lookups do not try, such as `20'577`, is kept: a contact may be stored under it.
-    pub(super) fn repaired(mut self) -> Self {
+    pub(super) fn with_repaired_format(mut self) -> Self {
         let Identifier { kind, value, .. } = &mut self.identifier;
-        if *kind == IdentifierKind::Customer
-            && (self.doubt == Some(Doubt::Decimal) || number::formats(value).contains(value))
+        if *kind == IdentifierKind::CustomerNumber
+            && (self.warning == Some(ParseWarning::Decimal) || number::formats(value).contains(value))
             && let Some(digits) = number::digits(value)
         {
             *value = digits;

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::interned::get_field_name;
 use holdfast_base::codec::{Redacted, Row, not_redacted};
-use holdfast_base::types::{ContactId, Disclosure, MessageId, Previous, Seq, SessionId, Time};
+use holdfast_base::types::{ContactId, DisclosedContact, MessageId, PreviousSession, Seq, SessionId, Time};
 
-use super::import::{ContactImport, ContactImported};
+use super::import::{ContactImport, ContactImportOutcome};
 use super::{Contact, ContactRow, EntryId, Identifier};
 
-/// What the directory needs to know of a conversation; see [`super::Policy::conversation`].
+/// What the directory needs to know of a conversation; see [`super::Policy::session_facts`].
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct SessionFacts {
     #[peer(1)]
@@ -18,9 +18,8 @@ pub struct SessionFacts {
     #[peer(2)]
     #[show]
     pub unit: String,
-    /// The `started` of its head.
     #[peer(3)]
-    pub started: Time,
+    pub started_at: Time,
     /// Strongest first.
     #[peer(4)]
     pub identifiers: Vec<Identifier>,
@@ -32,14 +31,14 @@ pub struct SessionFacts {
 /// Asks for a conversation's contact, and links the conversation if it has no link yet. A conversation
 /// without identifiers remains its own contact, and nothing is stored.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Identify {
+pub struct IdentifyRequest {
     #[peer(1)]
     pub conversation: SessionFacts,
     /// The conversation that this one reopens. If that one has a link, this one gets the same.
     #[peer(2)]
-    pub inherits: Option<SessionId>,
+    pub reopened_session: Option<SessionId>,
     #[peer(3)]
-    pub tags: Option<ContactTags>,
+    pub tags: Option<ContactTagChange>,
     /// The staff member or API key that created the conversation, as in [`ChangeRequest::author`].
     #[peer(4)]
     pub author: Option<String>,
@@ -48,7 +47,7 @@ pub struct Identify {
 /// A flow's or bot's change to the contact's tags. It is applied once, and only for a verified customer.
 /// Tags beyond the limit are dropped.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct ContactTags {
+pub struct ContactTagChange {
     /// The latest event that the change includes; it identifies the change.
     #[peer(1)]
     pub seq: Seq,
@@ -58,7 +57,7 @@ pub struct ContactTags {
     pub remove: Vec<String>,
 }
 
-/// The result of [`Identify`].
+/// The result of [`IdentifyRequest`].
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Identification {
     /// The survivor, if the linked contact was merged into another.
@@ -67,21 +66,19 @@ pub struct Identification {
     #[peer(2)]
     pub verified: bool,
     #[peer(3)]
-    pub previous: Option<Previous>,
+    pub previous: Option<PreviousSession>,
     #[peer(4)]
     pub tags: Vec<String>,
     /// The stamp of the link row, which grows whenever the row is written; 0 without a link.
     #[peer(5)]
     pub stamp: u64,
-    /// Whether a block applies to the conversation.
     #[peer(6)]
-    pub blocked: bool,
+    pub is_blocked: bool,
     /// What the flow sees. Without it, a flow sees everything through a verified link, and otherwise nothing.
     #[peer(7)]
-    pub disclosure: Option<Box<Disclosure>>,
-    /// Whether a person chose the contact.
+    pub disclosure: Option<Box<DisclosedContact>>,
     #[peer(8, default)]
-    pub is_chosen: bool,
+    pub is_manually_chosen: bool,
     /// The contact's language, if the customer is verified or recognized.
     #[peer(9)]
     pub language: Option<String>,
@@ -90,16 +87,16 @@ pub struct Identification {
 impl Identification {
     /// Hides the previous conversation and the tags from those who read the conversation's events. Routing keeps
     /// the previous agent, and the flow keeps its view.
-    pub fn withhold(&mut self) {
+    pub fn hide_contact_data(&mut self) {
         let tags = std::mem::take(&mut self.tags);
         if self.verified {
-            let all = || Box::new(Disclosure { previous: self.previous.clone(), tags });
+            let all = || Box::new(DisclosedContact { previous: self.previous.clone(), tags });
             let part = self.disclosure.take().unwrap_or_else(all);
             self.previous.clone_from(&part.previous);
             self.disclosure = Some(part);
         }
         if let Some(previous) = &mut self.previous {
-            previous.session = Previous::WITHHELD;
+            previous.session = PreviousSession::WITHHELD;
         }
     }
 }
@@ -120,9 +117,8 @@ pub struct Edit {
     pub add_tags: Vec<String>,
     #[peer(6)]
     pub remove_tags: Vec<String>,
-    /// The conversation in which staff made the change.
     #[peer(7)]
-    pub through: Option<SessionId>,
+    pub via_session: Option<SessionId>,
 }
 
 /// An item to add to a contact's history.
@@ -218,29 +214,33 @@ pub struct ChangeRequest {
 
 /// The result of a [`Change`].
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Written {
+pub struct ChangeResult {
     /// The contact that was changed, found or created; the survivor if it was merged.
     #[peer(1)]
     pub contact: ContactId,
-    /// Its version after the change.
     #[peer(2)]
     pub version: u64,
     /// Whether this request, or its first attempt, created the contact.
     #[peer(3)]
-    pub created: bool,
-    /// The note or item that was added.
+    pub was_created: bool,
     #[peer(4)]
-    pub entry: Option<EntryId>,
-    /// After a [`Change::Relink`], what [`Identify`] now returns for the conversation.
+    pub added_entry: Option<EntryId>,
+    /// After a [`Change::Relink`], what [`IdentifyRequest`] now returns for the conversation.
     #[peer(5)]
     pub link: Option<Identification>,
 }
 
-impl Written {
+impl ChangeResult {
     /// The result of a change to an existing contact.
     #[must_use]
-    pub fn of(contact: &Contact) -> Self {
-        Self { contact: contact.id(), version: contact.version(), created: false, entry: None, link: None }
+    pub fn for_existing(contact: &Contact) -> Self {
+        Self {
+            contact: contact.id(),
+            version: contact.version(),
+            was_created: false,
+            added_entry: None,
+            link: None,
+        }
     }
 }
 
@@ -251,7 +251,7 @@ pub struct ContactErasure {
     pub contact: ContactId,
     /// The held conversations, which keep their link. Any other remaining one gets another contact.
     #[peer(2)]
-    pub keep: Vec<SessionId>,
+    pub held_sessions: Vec<SessionId>,
     /// For retention: nothing is erased if a member has a conversation, or has changed at or after this time.
     #[peer(3)]
     pub unused_since: Option<Time>,
@@ -263,10 +263,10 @@ pub struct ContactErasure {
 
 /// The result of a [`ContactErasure`]. A retry counts only the notes and items that were left.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
-pub struct ContactErased {
+pub struct ErasureResult {
     /// The profiles that are now empty; none if the contact has no profile or is still in use.
     #[peer(1)]
-    pub profiles: Vec<ContactId>,
+    pub emptied_profiles: Vec<ContactId>,
     #[peer(2)]
     pub notes: u64,
     #[peer(3)]
@@ -314,12 +314,11 @@ pub enum ContactError {
 #[peer(tag = 1)]
 pub enum ContactRequest {
     #[peer(1)]
-    Identify(#[peer(2)] Identify),
+    Identify(#[peer(2)] IdentifyRequest),
     #[peer(251)]
     Import(#[peer(251)] ContactImport),
     #[peer(2)]
     Change(#[peer(3)] ChangeRequest),
-    /// Deletes the link of an erased conversation.
     #[peer(244)]
     Unlink(#[peer(244)] SessionId),
     #[peer(245)]
@@ -335,17 +334,17 @@ pub enum ContactRequest {
 /// The directory's response, as it is sent between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 #[peer(tag = 1)]
-pub enum Outcome {
+pub enum DirectoryResponse {
     #[peer(1)]
     Identified(#[peer(2)] Identification),
     #[peer(251)]
-    Imported(#[peer(251)] ContactImported),
+    Imported(#[peer(251)] ContactImportOutcome),
     #[peer(2)]
-    Written(#[peer(3)] Written),
+    Written(#[peer(3)] ChangeResult),
     #[peer(3)]
     Rejected(#[peer(4)] ContactError),
     #[peer(244)]
-    Erased(#[peer(244)] ContactErased),
+    Erased(#[peer(244)] ErasureResult),
 }
 
-not_redacted!(Identify, Identification);
+not_redacted!(IdentifyRequest, Identification);

@@ -5,25 +5,28 @@ use std::collections::BTreeMap;
 
 use holdfast_config::center::Center;
 
-use super::{Identifier, IdentifierKind, Policy};
+use super::{Identifier, IdentifierKind, IdentifierPolicy};
 
 /// The userdata key of a signed customer number.
-pub const CUSTOMER: &str = "signed.customer";
+pub const CUSTOMER_NUMBER_KEY: &str = "signed.customer";
 /// The userdata key of a signed email address.
-pub const EMAIL: &str = "signed.email";
+pub const EMAIL_KEY: &str = "signed.email";
 /// The userdata key of a signed phone number.
-pub const PHONE: &str = "signed.phone";
+pub const PHONE_KEY: &str = "signed.phone";
 
 /// Starts the message id of a creation with such keys. An edge of an earlier release forwards any key that a
 /// client sends, but never derives such an id.
-pub const ID_PREFIX: &str = "signed-";
+pub const MESSAGE_ID_PREFIX: &str = "signed-";
 
-const KEYS: [(&str, IdentifierKind); 3] =
-    [(CUSTOMER, IdentifierKind::Customer), (EMAIL, IdentifierKind::Email), (PHONE, IdentifierKind::Phone)];
+const KEYS: [(&str, IdentifierKind); 3] = [
+    (CUSTOMER_NUMBER_KEY, IdentifierKind::CustomerNumber),
+    (EMAIL_KEY, IdentifierKind::Email),
+    (PHONE_KEY, IdentifierKind::Phone),
+];
 
 /// Whether a userdata key holds a signed identifier.
 #[must_use]
-pub fn is_key(key: &str) -> bool {
+pub fn is_signed_key(key: &str) -> bool {
     KEYS.iter().any(|(known, _)| *known == key)
 }
 
@@ -41,7 +44,7 @@ pub fn is_untrusted_key(key: &str) -> bool {
 
 /// The signed identifiers in this userdata, whether they are trusted or not.
 #[must_use]
-pub fn claims(policy: &Policy<'_>, data: &BTreeMap<String, String>) -> Vec<Identifier> {
+pub fn signed_identifiers(policy: &IdentifierPolicy<'_>, data: &BTreeMap<String, String>) -> Vec<Identifier> {
     let read = |(key, kind): (&str, IdentifierKind)| {
         let value = data.get(key).or_else(|| data.get(&untrusted_key(key)))?;
         Identifier::normalize(kind, value, policy.phone_region()).ok()
@@ -50,7 +53,12 @@ pub fn claims(policy: &Policy<'_>, data: &BTreeMap<String, String>) -> Vec<Ident
 }
 
 /// Replaces typed identifiers with the signed ones of the same kind, and keeps the strongest first.
-pub fn add(center: &Center, policy: &Policy<'_>, data: &BTreeMap<String, String>, all: &mut Vec<Identifier>) {
+pub fn replace_typed_with_signed(
+    center: &Center,
+    policy: &IdentifierPolicy<'_>,
+    data: &BTreeMap<String, String>,
+    all: &mut Vec<Identifier>,
+) {
     for (key, kind) in KEYS {
         if let Some(identifier) = data.get(key).and_then(|value| policy.parse(kind, value).ok()) {
             all.retain(|typed| typed.kind != kind);

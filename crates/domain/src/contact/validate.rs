@@ -6,8 +6,7 @@ use holdfast_base::types::Time;
 
 use super::{Change, ContactError, ContactRow, Edit, Identifier, NewItem, limits};
 
-/// Milliseconds by which an item's time may be ahead of the directory's clock.
-const ITEM_AHEAD: u64 = 24 * 3_600_000;
+const ITEM_TIME_AHEAD_MS_MAX: u64 = 24 * 3_600_000;
 
 impl Change {
     /// Checks sizes and forms.
@@ -65,7 +64,7 @@ fn is_key(key: &str) -> bool {
 }
 
 fn check_identifiers(identifiers: &[Identifier]) -> Result<(), ContactError> {
-    check_size("identifiers", identifiers.len(), limits::IDENTIFIERS)
+    check_size("identifiers", identifiers.len(), limits::IDENTIFIERS_MAX)
 }
 
 pub(super) fn check_attributes(
@@ -75,18 +74,18 @@ pub(super) fn check_attributes(
     if !attributes.keys().all(|key| is_key(key)) {
         return Err(malformed(field, "must have names of 1 to 64 characters without control characters"));
     }
-    check_size(field, attributes.len(), limits::ATTRIBUTES)?;
+    check_size(field, attributes.len(), limits::ATTRIBUTES_MAX)?;
     let bytes = attributes.iter().map(|(key, value)| key.len() + value.len()).sum();
     check_size(field, bytes, limits::ATTRIBUTE_BYTES)
 }
 
 fn check_edit(edit: &Edit) -> Result<(), ContactError> {
     check_attributes("set", &edit.set)?;
-    check_size("remove", edit.remove.len(), limits::ATTRIBUTES)?;
-    check_size("add_identifiers", edit.add_identifiers.len(), limits::IDENTIFIERS)?;
-    check_size("remove_identifiers", edit.remove_identifiers.len(), limits::IDENTIFIERS)?;
-    check_size("add_tags", edit.add_tags.len(), limits::TAGS)?;
-    check_size("remove_tags", edit.remove_tags.len(), limits::TAGS)?;
+    check_size("remove", edit.remove.len(), limits::ATTRIBUTES_MAX)?;
+    check_size("add_identifiers", edit.add_identifiers.len(), limits::IDENTIFIERS_MAX)?;
+    check_size("remove_identifiers", edit.remove_identifiers.len(), limits::IDENTIFIERS_MAX)?;
+    check_size("add_tags", edit.add_tags.len(), limits::TAGS_MAX)?;
+    check_size("remove_tags", edit.remove_tags.len(), limits::TAGS_MAX)?;
     if edit.add_tags.iter().all(|tag| is_key(tag)) {
         Ok(())
     } else {
@@ -106,7 +105,7 @@ pub(super) fn check_item(item: &NewItem, now: Time) -> Result<(), ContactError> 
     if !item.url.iter().all(is_web_url) {
         return Err(malformed("url", "must be an HTTP or HTTPS URL"));
     }
-    if item.at.is_some_and(|at| at > now.plus(ITEM_AHEAD)) {
+    if item.at.is_some_and(|at| at > now.plus(ITEM_TIME_AHEAD_MS_MAX)) {
         return Err(malformed("at", "must not be more than a day in the future"));
     }
     let bytes = item.title.len() + item.text.iter().chain(&item.url).map(String::len).sum::<usize>();

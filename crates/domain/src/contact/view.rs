@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::ContactId;
 
-use super::{Applied, Identifier, Profile, Year, limits, names};
+use super::{AppliedRequest, Identifier, Profile, Year, limits, names};
 
 /// A surviving profile and its members. Every merge among them is confirmed by both rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,13 +21,13 @@ impl Contact {
     }
 
     /// Adds a profile as a member if both it and the profile that it names agree on the merge.
-    pub fn admit(&mut self, profile: Profile) {
+    pub fn add_confirmed_member(&mut self, profile: Profile) {
         let parent = profile.merged_into.and_then(|id| self.profile(id));
         // Late writes of an evicted directory can exceed the limit of a merge, so readers allow twice as
         // many.
         if parent.is_some_and(|parent| parent.has_member(profile.id))
             && self.profile(profile.id).is_none()
-            && self.profiles.len() <= 2 * limits::MEMBERS
+            && self.profiles.len() <= 2 * limits::MERGED_MEMBERS_MAX
         {
             self.profiles.push(profile);
         }
@@ -70,7 +70,7 @@ impl Contact {
     }
 
     /// Changes the survivor or member with this id.
-    pub fn update(&mut self, id: ContactId, change: impl FnOnce(&mut Profile)) {
+    pub fn update_profile(&mut self, id: ContactId, change: impl FnOnce(&mut Profile)) {
         if let Some(profile) = self.profiles.iter_mut().find(|profile| profile.id == id) {
             change(profile);
         }
@@ -100,7 +100,7 @@ impl Contact {
     pub fn names(&self) -> Vec<String> {
         let mut seen = BTreeSet::new();
         let all = self.profiles.iter().flat_map(|profile| &profile.names);
-        all.filter(|name| seen.insert(names::words(name))).cloned().collect()
+        all.filter(|name| seen.insert(names::folded_words(name))).cloned().collect()
     }
 
     /// The attributes that staff set. A value chosen in a merge wins over the survivor's, and the survivor's
@@ -112,7 +112,7 @@ impl Contact {
             attributes.extend(profile.attributes.clone());
             for member in &profile.members {
                 if self.profile(member.contact).is_some_and(|merged| merged.merged_into == Some(profile.id)) {
-                    attributes.extend(member.values.clone());
+                    attributes.extend(member.chosen_attributes.clone());
                 }
             }
         }
@@ -134,20 +134,20 @@ impl Contact {
 
     /// The years in which any profile has history.
     #[must_use]
-    pub fn years(&self) -> BTreeSet<Year> {
-        self.profiles.iter().flat_map(|profile| profile.years.iter().copied()).collect()
+    pub fn history_years(&self) -> BTreeSet<Year> {
+        self.profiles.iter().flat_map(|profile| profile.history_years.iter().copied()).collect()
     }
 
     /// The profile that remembers a request, and what it remembers.
     #[must_use]
-    pub fn applied(&self, id: u128) -> Option<(&Profile, &Applied)> {
-        self.profiles.iter().find_map(|profile| Some((profile, profile.applied(id)?)))
+    pub fn applied_request(&self, id: u128) -> Option<(&Profile, &AppliedRequest)> {
+        self.profiles.iter().find_map(|profile| Some((profile, profile.applied_request(id)?)))
     }
 
     /// Whether a lookup of the identifier finds this contact.
     #[must_use]
-    pub fn holds(&self, identifier: &Identifier) -> bool {
-        self.held().any(|held| identifier.finds(held))
+    pub fn has_identifier(&self, identifier: &Identifier) -> bool {
+        self.held().any(|held| identifier.matches_stored(held))
     }
 
     pub(super) fn profiles_mut(&mut self) -> &mut [Profile] {

@@ -6,21 +6,21 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{ContactId, SessionId};
 
 use super::disclosure::TagSource;
-use super::provenance::{Supplied, Value, Visit};
+use super::provenance::{LinkedSession, LookupValue, SuppliedValues};
 use super::{Contact, ContactBlock, Identifier, Profile, limits};
 
 /// A conversation that leaves a profile.
 #[derive(Clone, Debug)]
-pub struct Departure {
-    pub visit: Visit,
+pub struct DepartingSession {
+    pub visit: LinkedSession,
     /// The id of the request that identified the conversation. Set only if the conversation's values were
     /// stored without a source.
-    pub untracked: Option<u128>,
+    pub untracked_request_id: Option<u128>,
 }
 
 /// The values that were removed from a profile together with a conversation.
 #[derive(Clone, Default)]
-pub struct Withdrawn {
+pub struct WithdrawnValues {
     pub attributes: BTreeMap<String, String>,
     identifiers: Vec<Identifier>,
     replaced: Vec<Identifier>,
@@ -28,31 +28,38 @@ pub struct Withdrawn {
     blocks: Vec<ContactBlock>,
 }
 
-impl Withdrawn {
+impl WithdrawnValues {
     /// Omits the identifiers that a member of the previous contact still holds.
-    pub fn leave_with(&mut self, previous: &Contact) {
-        self.identifiers.retain(|identifier| !previous.holds(identifier));
+    pub fn omit_still_held_by(&mut self, previous: &Contact) {
+        self.identifiers.retain(|identifier| !previous.has_identifier(identifier));
     }
 }
 
 impl Profile {
     /// Whether the profile has values that depend on this conversation, unless another one supplies them too.
-    pub fn depends_on(&self, departure: &Departure) -> bool {
+    pub fn depends_on(&self, departure: &DepartingSession) -> bool {
         self.values().iter().any(|value| self.is_from(value, departure))
             || self.replaced.iter().any(|it| it.conversation == departure.visit.session)
-            || self.identifiers.iter().any(|held| self.is_only_proven(held, &departure.visit))
+            || self.identifiers.iter().any(|held| self.is_verified_only_by(held, &departure.visit))
     }
 
     /// Whether `held` was originally typed by a customer, and may be verified only because this conversation
     /// verified it.
-    fn is_only_proven(&self, held: &Identifier, visit: &Visit) -> bool {
-        held.verified && held.scope.is_empty() && self.supplier(held).is_some() && visit.supplied.proves(held)
+    fn is_verified_only_by(&self, held: &Identifier, visit: &LinkedSession) -> bool {
+        held.verified
+            && held.scope.is_empty()
+            && self.source_session(held).is_some()
+            && visit.supplied.has_proven(held)
     }
 
-    pub(super) fn is_from(&self, value: &Value, Departure { visit, untracked }: &Departure) -> bool {
+    pub(super) fn is_from(
+        &self,
+        value: &LookupValue,
+        DepartingSession { visit, untracked_request_id: untracked }: &DepartingSession,
+    ) -> bool {
         match (self.source(value), untracked) {
             _ if self.is_staff_name(value) => false,
-            (Some(source), _) => source.conversation == Some(visit.session),
+            (Some(source), _) => source.session == Some(visit.session),
             (None, Some(request)) => visit.supplied.has(value) && self.may_have_added(value, visit, *request),
             (None, None) => false,
         }
@@ -61,68 +68,83 @@ impl Profile {
     /// Whether this conversation may have added a value that has no recorded source. Values are stored in
     /// order of arrival. Unless the conversation created the profile, it added neither the earliest name nor
     /// its own earliest stored identifier, which is the one that matched it to the profile.
-    fn may_have_added(&self, value: &Value, visit: &Visit, request: u128) -> bool {
+    fn may_have_added(&self, value: &LookupValue, visit: &LinkedSession, request: u128) -> bool {
         if self.was_created_by(visit.session, request) {
             return true;
         }
         match value {
-            Value::Name(name) => {
-                self.names.first() != Some(name) || self.creation().is_some_and(|first| first.is_by_staff())
+            LookupValue::Name(name) => {
+                self.names.first() != Some(name)
+                    || self.creating_request().is_some_and(|first| first.is_by_staff())
             }
             // The profile remembers every request that has changed it.
-            Value::Identifier(_) if self.creation().is_some() && self.applied(request).is_none() => false,
-            Value::Identifier(identifier) => {
-                let is_supplied =
-                    |held: &&Identifier| visit.supplied.identifiers.iter().any(|one| one.finds(held));
-                !self.is_entered(identifier) && self.identifiers.iter().find(is_supplied) != Some(identifier)
+            LookupValue::Identifier(_)
+                if self.creating_request().is_some() && self.applied_request(request).is_none() =>
+            {
+                false
+            }
+            LookupValue::Identifier(identifier) => {
+                let is_supplied = |held: &&Identifier| {
+                    visit.supplied.identifiers.iter().any(|one| one.matches_stored(held))
+                };
+                !self.is_staff_entered(identifier)
+                    && self.identifiers.iter().find(is_supplied) != Some(identifier)
             }
         }
     }
 
     fn was_created_by(&self, session: SessionId, request: u128) -> bool {
-        self.id == ContactId::from(session) || self.creation().is_some_and(|creation| creation.id == request)
+        self.id == ContactId::from(session)
+            || self.creating_request().is_some_and(|creation| creation.id == request)
     }
 
     /// Removes what a conversation added. A value that one of the `remaining` conversations also supplied stays,
     /// and gets the first of them as its source.
-    pub fn withdraw(&mut self, departure: &Departure, remaining: &[Visit]) -> Withdrawn {
+    pub fn withdraw(&mut self, departure: &DepartingSession, remaining: &[LinkedSession]) -> WithdrawnValues {
         self.restore_removals(departure.visit.session, |_| true);
         let attributes = self.take_attributes(departure.visit.session);
         let mut added = self.values();
         added.retain(|value| self.is_from(value, departure));
-        let identifiers = self.release(added, remaining);
+        let identifiers = self.remove_unsupplied(added, remaining);
         let mut kept = self.identifiers.clone();
-        for held in kept.iter_mut().filter(|held| self.is_only_proven(held, &departure.visit)) {
-            held.verified = remaining.iter().any(|visit| visit.verified && visit.supplied.proves(held));
+        for held in kept.iter_mut().filter(|held| self.is_verified_only_by(held, &departure.visit)) {
+            held.verified = remaining.iter().any(|visit| visit.verified && visit.supplied.has_proven(held));
         }
         self.identifiers = kept;
         let has_left = |block: &mut ContactBlock| {
             block.identity.as_ref().is_some_and(|blocked| identifiers.iter().any(|one| one.is_same(blocked)))
         };
         let blocks = self.blocks.extract_if(.., has_left).collect();
-        let tags = self.take_tags(|source| source.conversation == Some(departure.visit.session));
+        let tags = self.take_tags(|source| source.session == Some(departure.visit.session));
         self.prune_sources();
         let replaced = self.take_replaced(departure.visit.session, |_| true);
-        Withdrawn { attributes, identifiers, replaced, tags, blocks }
+        WithdrawnValues { attributes, identifiers, replaced, tags, blocks }
     }
 
     /// Like [`Self::withdraw`], for only the `redacted` values of a conversation that stays.
-    pub fn redact(&mut self, redacted: &Supplied, departure: &Departure, remaining: &[Visit]) {
+    pub fn redact(
+        &mut self,
+        redacted: &SuppliedValues,
+        departure: &DepartingSession,
+        remaining: &[LinkedSession],
+    ) {
         self.restore_removals(departure.visit.session, |value| redacted.has(value));
         let mut added = self.values();
         added.retain(|value| redacted.has(value) && self.is_from(value, departure));
-        self.release(added, remaining);
-        self.take_replaced(departure.visit.session, |one| redacted.has(&Value::Identifier(one.clone())));
+        self.remove_unsupplied(added, remaining);
+        self.take_replaced(departure.visit.session, |one| {
+            redacted.has(&LookupValue::Identifier(one.clone()))
+        });
     }
 
     /// Removes the values that no remaining conversation supplied, and returns the identifiers among them.
-    fn release(&mut self, added: Vec<Value>, remaining: &[Visit]) -> Vec<Identifier> {
+    fn remove_unsupplied(&mut self, added: Vec<LookupValue>, remaining: &[LinkedSession]) -> Vec<Identifier> {
         let mut identifiers = Vec::new();
         for value in added {
             match (remaining.iter().find(|visit| visit.supplied.has(&value)), value) {
                 (Some(heir), value) => self.set_source(value, Some(heir.session)),
-                (None, Value::Name(name)) => self.names.retain(|held| *held != name),
-                (None, Value::Identifier(removed)) => {
+                (None, LookupValue::Name(name)) => self.names.retain(|held| *held != name),
+                (None, LookupValue::Identifier(removed)) => {
                     self.identifiers.retain(|held| *held != removed);
                     self.origin.take_if(|origin| origin.is_same(&removed));
                     identifiers.push(removed);
@@ -135,32 +157,33 @@ impl Profile {
     /// Adds a conversation's values to this profile when staff link the conversation to it. If the profile
     /// has only different identifiers of the same kind, an identifier that the customer typed may be a typo,
     /// so it is recorded as replaced instead of being added.
-    pub fn receive(&mut self, visit: &Visit, mut withdrawn: Withdrawn) {
-        let as_supplied = |moved: Identifier| Identifier { verified: visit.supplied.proves(&moved), ..moved };
-        let is_supplied = |one: &Identifier| visit.supplied.has(&Value::Identifier(one.clone()));
+    pub fn add_relinked_values(&mut self, visit: &LinkedSession, mut withdrawn: WithdrawnValues) {
+        let as_supplied =
+            |moved: Identifier| Identifier { verified: visit.supplied.has_proven(&moved), ..moved };
+        let is_supplied = |one: &Identifier| visit.supplied.has(&LookupValue::Identifier(one.clone()));
         withdrawn.identifiers.extend(withdrawn.replaced.extract_if(.., |one| is_supplied(one)));
         let is_replaced = |one: &Identifier| {
             !one.verified
                 && is_supplied(one)
                 && self.identifiers.iter().any(|held| held.is_comparable(one))
-                && !self.identifiers.iter().any(|held| one.finds(held))
+                && !self.identifiers.iter().any(|held| one.matches_stored(held))
         };
         let (replaced, identifiers): (Vec<_>, Vec<_>) =
             withdrawn.identifiers.drain(..).map(as_supplied).partition(is_replaced);
         withdrawn.replaced.extend(replaced);
-        let supplied = Supplied { identifiers, name: visit.supplied.name.clone() };
-        self.contribute(&Visit { session: visit.session, verified: true, supplied });
+        let supplied = SuppliedValues { identifiers, name: visit.supplied.name.clone() };
+        self.add_session_values(&LinkedSession { session: visit.session, verified: true, supplied });
         self.add_replaced(visit.session, &withdrawn.replaced);
         for source in std::mem::take(&mut withdrawn.tags) {
             self.add_tag(TagSource { verified: true, ..source });
         }
         self.receive_attributes(visit.session, std::mem::take(&mut withdrawn.attributes));
-        self.receive_blocks(withdrawn);
+        self.add_withdrawn_blocks(withdrawn);
     }
 
-    /// Like [`Self::receive`], for a conversation that matched this profile after its identifiers were
+    /// Like [`Self::add_relinked_values`], for a conversation that matched this profile after its identifiers were
     /// corrected.
-    pub fn receive_corrected(&mut self, session: SessionId, mut withdrawn: Withdrawn) {
+    pub fn add_corrected_values(&mut self, session: SessionId, mut withdrawn: WithdrawnValues) {
         self.add_replaced(session, &withdrawn.replaced);
         for source in std::mem::take(&mut withdrawn.tags) {
             self.add_tag(source);
@@ -168,13 +191,13 @@ impl Profile {
         // Anyone can type this contact's address, so the conversation must not overwrite existing attributes.
         withdrawn.attributes.retain(|key, _| !self.attributes.contains_key(key));
         self.receive_attributes(session, std::mem::take(&mut withdrawn.attributes));
-        self.receive_blocks(withdrawn);
+        self.add_withdrawn_blocks(withdrawn);
     }
 
     /// Adds only the blocks, which concern the conversation's unit alone.
-    pub fn receive_blocks(&mut self, withdrawn: Withdrawn) {
+    pub fn add_withdrawn_blocks(&mut self, withdrawn: WithdrawnValues) {
         for block in withdrawn.blocks {
-            if !self.blocks.contains(&block) && self.blocks.len() < 2 * limits::UNITS {
+            if !self.blocks.contains(&block) && self.blocks.len() < 2 * limits::UNITS_MAX {
                 self.blocks.push(block);
             }
         }
@@ -183,14 +206,15 @@ impl Profile {
     /// Restores one identifier of a conversation that has left, so that staff can still find the profile.
     pub fn keep_findable(&mut self, identifier: &Identifier, session: SessionId) {
         self.identifiers.push(identifier.clone());
-        self.set_source(Value::Identifier(identifier.clone()), Some(session));
+        self.set_source(LookupValue::Identifier(identifier.clone()), Some(session));
     }
 
     /// Whether this profile, which has no conversations left, describes only the customer of the removed
     /// conversation `session`.
-    pub fn is_left_over(&self, session: SessionId, request: u128) -> bool {
-        let was_looked_up = self.requests.iter().any(|known| known.is_by_staff() && known.decision.is_some());
+    pub fn describes_only(&self, session: SessionId, request: u128) -> bool {
+        let was_looked_up =
+            self.recent_requests.iter().any(|known| known.is_by_staff() && known.decision.is_some());
         let is_own = self.was_created_by(session, request) && !was_looked_up;
-        is_own || self.identifiers.iter().all(|held| self.supplier(held) == Some(session))
+        is_own || self.identifiers.iter().all(|held| self.source_session(held) == Some(session))
     }
 }

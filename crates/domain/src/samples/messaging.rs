@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::*;
 
-use crate::session::content::{Answer, Rich, Template};
+use crate::session::content::{Answer, RichPart, Template};
 use crate::session::event::*;
 use crate::session::input::Act;
 
@@ -17,13 +17,17 @@ pub(crate) fn map(key: &str, value: &str) -> BTreeMap<String, String> {
 }
 
 pub(crate) fn session_init() -> SessionInit {
-    let history =
-        SendHistory { last_inbound: Some(Time(42)), sent: 2, automatic_since: Time(40), automatic: 3 };
+    let history = SendHistory {
+        last_inbound_at: Some(Time(42)),
+        sent_since_inbound: 2,
+        automatic_since: Time(40),
+        automatic: 3,
+    };
     let channel = ChannelOrigin {
         name: "wa".into(),
         address: ADDRESS.into(),
-        position: 4,
-        history,
+        thread_position: 4,
+        send_history: history,
         ..ChannelOrigin::default()
     };
     SessionInit { channel: Some(Box::new(channel)), ..super::session_init() }
@@ -39,11 +43,11 @@ pub(crate) fn media() -> MediaRef {
     }
 }
 
-pub(crate) fn template() -> Option<Box<Rich>> {
+pub(crate) fn template() -> Option<Box<RichPart>> {
     let key = "follow-up".into();
     let name = "follow_up".into();
     let language = "en".into();
-    Some(Box::new(Rich::Template(Template { key, values: vec!["Kim".into()], name, language })))
+    Some(Box::new(RichPart::Template(Template { key, values: vec!["Kim".into()], name, language })))
 }
 
 pub(crate) fn device() -> DeliveryTarget {
@@ -58,9 +62,9 @@ pub(crate) fn device() -> DeliveryTarget {
 pub(crate) fn sent() -> DeliveryRecorded {
     DeliveryRecorded {
         part: 1,
-        more: true,
+        has_more_parts: true,
         provider_id: Some("wamid.2".into()),
-        fallback: true,
+        used_fallback: true,
         possibly_duplicated: true,
         ..DeliveryRecorded::new(TARGET, SEQ, DeliveryOutcome::Sent)
     }
@@ -76,15 +80,15 @@ fn channel_events() -> Vec<(&'static str, ChannelEventKind)> {
     let message =
         || ChannelMessage { text: text(), files: vec![media()], reply_to: Some(of()), envelope: None };
     let correlation = Some(Correlation { seq: SEQ, part: 1 });
-    let answer = Answer { to: SEQ, picked: vec!["y".into()], values: Vec::new() };
+    let answer = Answer { question_seq: SEQ, picked_ids: vec!["y".into()], field_values: Vec::new() };
     let receipt = ChannelReceipt {
         status: ReceiptStatus::Failed,
         of: Some(of()),
         correlation,
         watermark: Some(Time(42)),
-        reason: Some(DeliveryReason::Unreachable),
-        code: Some("131026".into()),
-        retries: 0,
+        reason: Some(UndeliveredReason::Unreachable),
+        error_code: Some("131026".into()),
+        retries_max: 0,
     };
     vec![
         ("channel-message", ChannelEventKind::Message(message())),
@@ -96,21 +100,21 @@ fn channel_events() -> Vec<(&'static str, ChannelEventKind)> {
         ("channel-receipt", ChannelEventKind::Receipt(receipt)),
         ("channel-typing", ChannelEventKind::Typing { on: true }),
         ("channel-consent", ChannelEventKind::Consent),
-        ("channel-look-up", ChannelEventKind::LookUp),
-        ("channel-probe", ChannelEventKind::Probe),
+        ("channel-look-up", ChannelEventKind::FindDuplicate),
+        ("channel-probe", ChannelEventKind::CheckOpen),
         ("channel-supersede", ChannelEventKind::Supersede),
     ]
 }
 
 fn receive(kind: ChannelEventKind) -> Act {
     Act::ReceiveChannelEvent(Box::new(ChannelEvent {
-        address: ADDRESS.into(),
+        reply_address: ADDRESS.into(),
         provider_id: "wamid.1".into(),
-        sent_at: Some(Time(42)),
+        provider_sent_at: Some(Time(42)),
         nick: Some("Kim".into()),
         facts: map("capabilities", "LIST"),
         init: matches!(kind, ChannelEventKind::Message(_)).then(|| Box::new(session_init())),
-        search_all: true,
+        searches_stored_events: true,
         opted_out: matches!(kind, ChannelEventKind::Consent),
         ..ChannelEvent::new("wa", kind)
     }))
@@ -119,19 +123,20 @@ fn receive(kind: ChannelEventKind) -> Act {
 /// One act of each kind, by the name of its golden line.
 pub fn acts() -> Vec<(&'static str, Act)> {
     let id = Some(TARGET);
-    let why = TargetRemoval::Requested;
+    let why = TargetRemoval::CustomerRequest;
     let removal = RemoveDeliveryTarget { kind: TargetKind::Push, id, device: Some("phone".into()), why };
     let file = "f1".into();
     let name = "a.pdf".into();
     let mime = "application/pdf".into();
-    let stored = AttachmentStored { attachment: SEQ, file, name, bytes: 9, mime };
-    let failed = AttachmentFailed { attachment: SEQ, why: AttachmentFailure::Infected, largest: None };
+    let stored = AttachmentStored { attachment: SEQ, file_id: file, name, bytes: 9, mime };
+    let failed =
+        AttachmentFailed { attachment: SEQ, why: AttachmentFailure::Infected, exceeded_limit_bytes: None };
     let reservation = Some(PullReservation { id: ReservationId(7), deadline: Time(99) });
     let init = Box::new(session_init());
     let nick = "Kim".into();
     let start = StartOnChannel {
         init,
-        nick,
+        customer_nick: nick,
         text: "x".into(),
         rich: template(),
         reservation,

@@ -14,9 +14,9 @@ pub fn session_init() -> SessionInit {
     SessionInit {
         service: "chat".into(),
         unit: "main".into(),
-        config: 7,
-        contact: BTreeMap::new(),
-        identity: None,
+        config_version: 7,
+        contact_attributes: BTreeMap::new(),
+        signed_subject: None,
         creator: Actor::System,
         data: BTreeMap::new(),
         reopened: None,
@@ -30,19 +30,19 @@ pub(crate) fn eve() -> AgentId {
 }
 
 /// A verified returning customer.
-pub fn identified() -> Identified {
-    let previous = Some(Previous { session: SessionId([6; 16]), agent: eve(), at: Time(42) });
+pub fn identified() -> ContactIdentified {
+    let previous = Some(PreviousSession { session: SessionId([6; 16]), agent: eve(), at: Time(42) });
     let (contact_id, tags) = (ContactId([5; 16]), vec!["pro".into()]);
-    Identified {
+    ContactIdentified {
         contact_id,
         verified: true,
         previous,
         tags,
-        covers: Seq(2),
+        covered_seq: Seq(2),
         stamp: 77,
-        blocked: false,
+        is_blocked: false,
         disclosure: None,
-        is_chosen: false,
+        is_manually_chosen: false,
         language: None,
     }
 }

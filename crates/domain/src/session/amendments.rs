@@ -9,7 +9,7 @@ use holdfast_base::types::Seq;
 use crate::session::event::{Event, EventKind};
 
 /// Edited text that is held for one transcript. Further edits appear only as their own events.
-const TEXT_BYTES: usize = 16 << 20;
+const EDITED_TEXT_BYTES_MAX: usize = 16 << 20;
 
 /// The final state of each changed message.
 #[derive(Debug, Default)]
@@ -24,7 +24,7 @@ impl Amendments {
     /// Takes note of the next event.
     pub fn collect(&mut self, event: &Event) {
         match &event.what {
-            EventKind::MessageEdited(edit) if self.bytes + edit.text.len() <= TEXT_BYTES => {
+            EventKind::MessageEdited(edit) if self.bytes + edit.text.len() <= EDITED_TEXT_BYTES_MAX => {
                 let replaced = self.edited.insert(edit.seq, edit.text.clone());
                 self.bytes = self.bytes + edit.text.len() - replaced.map_or(0, |text| text.len());
             }
@@ -36,7 +36,7 @@ impl Amendments {
 
     /// The bytes of edited text that it holds.
     #[must_use]
-    pub const fn bytes(&self) -> usize {
+    pub const fn text_bytes(&self) -> usize {
         self.bytes
     }
 
@@ -49,7 +49,7 @@ impl Amendments {
     /// The event as the transcript shows it; `None` if it holds unsent text.
     pub fn apply<'e>(&self, event: &'e Event) -> Option<Cow<'e, Event>> {
         let edited = if let EventKind::MessageEdited(edit) = &event.what { Some(edit.seq) } else { None };
-        let attachment = event.what.meta().and_then(|meta| meta.attachment);
+        let attachment = event.what.meta().and_then(|meta| meta.attachment_seq);
         if [Some(event.seq), edited, attachment].iter().flatten().any(|seq| self.unsent.contains(seq)) {
             return None;
         }

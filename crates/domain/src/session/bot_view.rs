@@ -15,8 +15,8 @@ fn is_for_bots(key: &str) -> bool {
 }
 
 /// Whether a bot sees this event for staff. A new kind of event is hidden until it is listed here.
-pub(super) fn is_routing(event: &EventKind) -> bool {
-    matches!(event, EventKind::Data { set, removed } if set.keys().chain(removed).any(|key| is_for_bots(key)))
+pub(super) fn is_visible_to_bot(event: &EventKind) -> bool {
+    matches!(event, EventKind::UserdataChanged { set, removed } if set.keys().chain(removed).any(|key| is_for_bots(key)))
         || matches!(
             event,
             EventKind::Created(_)
@@ -36,8 +36,9 @@ pub(super) fn is_routing(event: &EventKind) -> bool {
 
 /// A provider's ids and facts may contain addresses.
 fn strip_meta(meta: &mut MessageMeta) {
-    (meta.provider_id, meta.address, meta.cc) = (None, None, None);
-    meta.facts.retain(|fact, _| email::RANGES.iter().any(|(lines, chars)| fact == lines || fact == chars));
+    (meta.provider_id, meta.reply_address, meta.cc) = (None, None, None);
+    meta.facts
+        .retain(|fact, _| email::RANGE_FACTS.iter().any(|(lines, chars)| fact == lines || fact == chars));
 }
 
 fn strip(event: &mut EventKind, is_own: bool) {
@@ -51,15 +52,15 @@ fn strip(event: &mut EventKind, is_own: bool) {
     }
     match event {
         EventKind::Created(init) => {
-            init.contact.clear();
+            init.contact_attributes.clear();
             init.data.retain(|key, _| is_for_bots(key));
-            init.identity = None;
+            init.signed_subject = None;
             if let Some(origin) = &mut init.channel {
                 origin.address.clear();
                 origin.aliases.clear();
             }
         }
-        EventKind::Data { set, removed } => {
+        EventKind::UserdataChanged { set, removed } => {
             set.retain(|key, _| is_for_bots(key));
             removed.retain(|key| is_for_bots(key));
         }
@@ -76,7 +77,7 @@ fn strip(event: &mut EventKind, is_own: bool) {
         }
         EventKind::Action(action) => {
             if let ActionStep::Proposed(proposal) = &mut action.step {
-                proposal.bound.clear();
+                proposal.bound_arguments.clear();
             }
         }
         _ => {}
@@ -84,7 +85,7 @@ fn strip(event: &mut EventKind, is_own: bool) {
 }
 
 fn hide(masks: &Masks, text: &mut String) {
-    if let Cow::Owned(shown) = masks.hide(text).text {
+    if let Cow::Owned(shown) = masks.mask(text).text {
         *text = shown;
     }
 }
@@ -92,12 +93,12 @@ fn hide(masks: &Masks, text: &mut String) {
 impl Reader {
     /// A visible event, as this reader gets it.
     #[must_use]
-    pub fn shown(&self, event: &Arc<Event>) -> Arc<Event> {
+    pub fn filtered_event(&self, event: &Arc<Event>) -> Arc<Event> {
         let Some(masks) = &self.bot_masks else { return Arc::clone(event) };
         let mut shown = Event::clone(event);
         strip(&mut shown.what, self.wrote(&event.by));
         shown.mask(masks);
-        Arc::new(Event { masked: event.masked, ..shown })
+        Arc::new(Event { masked_count: event.masked_count, ..shown })
     }
 
     /// Masks a nickname for a bot. On a channel it may be the customer's address.
@@ -109,10 +110,10 @@ impl Reader {
     pub fn hide_state(&self, head: &mut Head, data: &mut BTreeMap<String, String>) {
         let Some(masks) = &self.bot_masks else { return };
         data.retain(|key, _| is_for_bots(key));
-        head.contact.clear();
-        (head.identity, head.excerpt) = (None, None);
-        let nicks = head.parking.iter_mut().map(|parking| &mut parking.nick);
-        let nicks = nicks.chain(head.follow_up.iter_mut().map(|entry| &mut entry.nick));
+        head.contact_attributes.clear();
+        (head.signed_subject, head.excerpt) = (None, None);
+        let nicks = head.parking.iter_mut().map(|parking| &mut parking.customer_nick);
+        let nicks = nicks.chain(head.follow_up.iter_mut().map(|entry| &mut entry.customer_nick));
         data.values_mut().chain(nicks).for_each(|text| hide(masks, text));
     }
 }

@@ -13,7 +13,7 @@ use crate::session::Rejection;
 
 /// The structured part of a message.
 #[derive(Clone, Redacted, PartialEq, Eq)]
-pub enum Rich {
+pub enum RichPart {
     Content(Content),
     Answer(Answer),
     /// Opaque attributes that a client of another API attached and expects back, named by its adapter.
@@ -45,13 +45,11 @@ pub struct Template {
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct Content {
     #[row(1)]
-    pub kind: Kind,
-    /// The label of the button that opens or submits it.
+    pub kind: RichKind,
     #[row(2, put = put_non_empty)]
-    pub button: Option<String>,
-    /// Whether several items may be chosen.
+    pub button_label: Option<String>,
     #[row(3)]
-    pub multiple: bool,
+    pub is_multi_select: bool,
     #[row(4)]
     pub items: Vec<Item>,
 }
@@ -59,15 +57,14 @@ pub struct Content {
 /// The kinds of content.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum Kind {
+pub enum RichKind {
     #[row(1)] QuickReplies,
     /// Choices, optionally in sections.
     #[row(2)] List,
     /// Cards with an image and actions.
     #[row(3)] Cards,
     #[row(4)] Form,
-    /// Time slots to choose from.
-    #[row(5)] Time,
+    #[row(5)] TimeSlots,
     #[row(6)] Link,
     /// An image, a video or another file.
     #[row(7)] Media,
@@ -83,10 +80,8 @@ pub struct Item {
     pub title: String,
     #[row(3, put = put_non_empty)]
     pub text: Option<String>,
-    /// The URL of an image.
     #[row(4, put = put_non_empty)]
-    pub image: Option<String>,
-    /// Its section in a list.
+    pub image_url: Option<String>,
     #[row(5, put = put_non_empty)]
     pub section: Option<String>,
     /// The target of a link or media item.
@@ -95,28 +90,24 @@ pub struct Item {
     /// The event that shared the displayed file.
     #[row(7)]
     pub file: Option<Seq>,
-    /// The start of a time slot.
     #[row(8)]
-    pub at: Option<Time>,
-    /// The length of a time slot.
+    pub slot_start: Option<Time>,
     #[row(9, get = get_if_known)]
-    pub minutes: Option<u32>,
+    pub slot_minutes: Option<u32>,
     /// The type of a form field; text if absent or unknown.
     #[row(10, get = get_if_known)]
     pub input: Option<FieldInput>,
     #[row(11)]
     pub required: bool,
-    /// The options of a form field.
     #[row(12)]
     pub choices: Vec<String>,
-    /// The buttons of a card.
     #[row(13)]
-    pub actions: Vec<Action>,
+    pub buttons: Vec<CardButton>,
 }
 
 /// A button of a card, which sends an answer or opens a page.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
-pub struct Action {
+pub struct CardButton {
     /// Identifies it in an answer.
     #[row(1, default)]
     pub id: String,
@@ -142,15 +133,13 @@ pub enum FieldInput {
 /// An answer to a message with content.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub struct Answer {
-    /// The event of the question.
     #[row(1)]
-    pub to: Seq,
-    /// The ids of the chosen items.
+    pub question_seq: Seq,
     #[row(2)]
-    pub picked: Vec<String>,
+    pub picked_ids: Vec<String>,
     /// The id and value of each form field.
     #[row(3)]
-    pub values: Vec<(String, String)>,
+    pub field_values: Vec<(String, String)>,
 }
 
 /// The latest question of a conversation. It is part of the state, so that any owner can interpret an answer.
@@ -161,9 +150,8 @@ pub struct Question {
     /// The id and title of each choice, in order; empty for a form.
     #[store(2)]
     pub choices: Vec<(String, String)>,
-    /// Whether several may be chosen.
     #[store(3)]
-    pub multiple: bool,
+    pub is_multi_select: bool,
     /// The id of each form field, and whether it is required.
     #[store(4)]
     pub fields: Vec<(String, bool)>,
@@ -181,7 +169,7 @@ fn get_if_known<F, T: Field<F>>(row: &Fields<'_, F>, key: u64) -> Decoded<Option
     Ok(row.get::<Option<u64>>(key)?.and_then(|_| row.get(key).ok()))
 }
 
-impl Rich {
+impl RichPart {
     /// The answer, if it is one.
     #[must_use]
     pub const fn answer(&self) -> Option<&Answer> {
@@ -189,14 +177,14 @@ impl Rich {
     }
 
     /// Calls `each` with every text that a user may have written.
-    pub fn texts(&mut self, mut each: impl FnMut(&mut String)) {
+    pub fn for_each_text(&mut self, mut each: impl FnMut(&mut String)) {
         match self {
             Self::Content(content) => content.texts(&mut each),
             Self::Attributes(attributes) => attributes.values_mut().for_each(each),
             Self::Template(template) => template.values.iter_mut().for_each(each),
             Self::Answer(answer) => {
-                answer.picked.iter_mut().for_each(&mut each);
-                answer.values.iter_mut().for_each(|(id, value)| {
+                answer.picked_ids.iter_mut().for_each(&mut each);
+                answer.field_values.iter_mut().for_each(|(id, value)| {
                     each(id);
                     each(value);
                 });
@@ -212,7 +200,7 @@ impl Rich {
         let field = if matches!(self, Self::Answer(_)) { "answer" } else { "content" };
         let mut bytes = 0;
         let mut hidden = false;
-        self.clone().texts(|text| {
+        self.clone().for_each_text(|text| {
             bytes += text.len();
             hidden |= text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t'));
         });
@@ -224,11 +212,13 @@ impl Rich {
         }
         match self {
             Self::Content(content) => content.check(),
-            Self::Answer(answer) if answer.picked.is_empty() && answer.values.is_empty() => {
+            Self::Answer(answer) if answer.picked_ids.is_empty() && answer.field_values.is_empty() => {
                 Err(Rejection::Malformed { field, wants: "must have `picked` or `values`" })
             }
-            Self::Answer(answer) if answer.picked.len().max(answer.values.len()) > limits::CONTENT_ITEMS => {
-                Err(Rejection::TooLarge { field, limit: limits::CONTENT_ITEMS as u64 })
+            Self::Answer(answer)
+                if answer.picked_ids.len().max(answer.field_values.len()) > limits::CONTENT_ITEMS_MAX =>
+            {
+                Err(Rejection::TooLarge { field, limit: limits::CONTENT_ITEMS_MAX as u64 })
             }
             Self::Answer(_) | Self::Attributes(_) | Self::Template(_) => Ok(()),
         }
@@ -238,7 +228,7 @@ impl Rich {
 impl Template {
     /// A value with each run of white space as one space, because WhatsApp rejects line breaks and tabs.
     #[must_use]
-    pub fn collapse(value: &str) -> String {
+    pub fn collapse_whitespace(value: &str) -> String {
         value.split_whitespace().collect::<Vec<_>>().join(" ")
     }
 }
@@ -247,17 +237,17 @@ impl Content {
     /// Quick replies from ids and titles.
     pub fn quick_replies(choices: impl IntoIterator<Item = (String, String)>) -> Self {
         let items = choices.into_iter().map(|(id, title)| Item { id, title, ..Item::default() }).collect();
-        Self { kind: Kind::QuickReplies, button: None, multiple: false, items }
+        Self { kind: RichKind::QuickReplies, button_label: None, is_multi_select: false, items }
     }
 
     fn texts(&mut self, each: &mut impl FnMut(&mut String)) {
-        self.button.iter_mut().for_each(&mut *each);
+        self.button_label.iter_mut().for_each(&mut *each);
         for item in &mut self.items {
             each(&mut item.id);
             each(&mut item.title);
-            let more = [&mut item.text, &mut item.image, &mut item.section, &mut item.url];
+            let more = [&mut item.text, &mut item.image_url, &mut item.section, &mut item.url];
             more.into_iter().flatten().chain(&mut item.choices).for_each(&mut *each);
-            for action in &mut item.actions {
+            for action in &mut item.buttons {
                 each(&mut action.id);
                 each(&mut action.title);
                 action.url.iter_mut().for_each(&mut *each);
@@ -267,9 +257,9 @@ impl Content {
 
     fn check(&self) -> Result<(), Rejection> {
         let most = match self.kind {
-            Kind::Cards => limits::CONTENT_CARDS,
-            Kind::Link | Kind::Media => 1,
-            _ => limits::CONTENT_ITEMS,
+            RichKind::Cards => limits::CONTENT_CARDS_MAX,
+            RichKind::Link | RichKind::Media => 1,
+            _ => limits::CONTENT_ITEMS_MAX,
         };
         if self.items.is_empty() {
             return Err(wrong("has no `items`"));
@@ -278,7 +268,7 @@ impl Content {
             return Err(Rejection::TooLarge { field: "content", limit: most as u64 });
         }
         self.items.iter().try_for_each(|item| item.check(self.kind))?;
-        let actions = self.items.iter().flat_map(|item| &item.actions).map(|action| &action.id);
+        let actions = self.items.iter().flat_map(|item| &item.buttons).map(|action| &action.id);
         let mut ids: Vec<_> =
             self.items.iter().map(|item| &item.id).chain(actions).filter(|id| !id.is_empty()).collect();
         ids.sort_unstable();
@@ -291,57 +281,59 @@ impl Content {
     /// The question that it asks; `None` if it cannot be answered.
     #[must_use]
     pub fn question(&self, seq: Seq) -> Option<Question> {
-        let mut question = Question { seq, multiple: self.multiple, ..Question::default() };
+        let mut question = Question { seq, is_multi_select: self.is_multi_select, ..Question::default() };
         match self.kind {
-            Kind::QuickReplies | Kind::List | Kind::Time => {
+            RichKind::QuickReplies | RichKind::List | RichKind::TimeSlots => {
                 question.choices =
                     self.items.iter().map(|item| (item.id.clone(), item.title.clone())).collect();
             }
-            Kind::Cards => {
+            RichKind::Cards => {
                 let answers =
-                    self.items.iter().flat_map(|item| &item.actions).filter(|action| action.url.is_none());
+                    self.items.iter().flat_map(|item| &item.buttons).filter(|action| action.url.is_none());
                 question.choices = answers.map(|action| (action.id.clone(), action.title.clone())).collect();
             }
-            Kind::Form => {
+            RichKind::Form => {
                 question.fields = self.items.iter().map(|item| (item.id.clone(), item.required)).collect();
             }
-            Kind::Link | Kind::Media => {}
+            RichKind::Link | RichKind::Media => {}
         }
         (!question.choices.is_empty() || !question.fields.is_empty()).then_some(question)
     }
 }
 
 impl Item {
-    fn check(&self, kind: Kind) -> Result<(), Rejection> {
+    fn check(&self, kind: RichKind) -> Result<(), Rejection> {
         let long = |id: &String| id.chars().count() > limits::CONTENT_ID_CHARS;
-        if long(&self.id) || self.actions.iter().any(|action| long(&action.id)) {
+        if long(&self.id) || self.buttons.iter().any(|action| long(&action.id)) {
             return Err(wrong("has an `id` of more than 64 characters"));
         }
-        let is_answered = !matches!(kind, Kind::Link | Kind::Media | Kind::Cards);
+        let is_answered = !matches!(kind, RichKind::Link | RichKind::Media | RichKind::Cards);
         if is_answered && self.id.is_empty() {
             return Err(wrong("has an item without `id`"));
         }
-        if self.title.trim().is_empty() && kind != Kind::Media {
+        if self.title.trim().is_empty() && kind != RichKind::Media {
             return Err(wrong("has an item without `title`"));
         }
-        let pages = self.actions.iter().filter_map(|action| action.url.as_ref());
-        if !pages.chain(&self.url).chain(&self.image).all(|url| is_page(url)) {
+        let pages = self.buttons.iter().filter_map(|action| action.url.as_ref());
+        if !pages.chain(&self.url).chain(&self.image_url).all(|url| is_page(url)) {
             return Err(wrong("has an address that does not begin with https://"));
         }
         match kind {
-            Kind::Link if self.url.is_none() => Err(wrong("is a link without `url`")),
-            Kind::Media if self.url.is_none() && self.file.is_none() => {
+            RichKind::Link if self.url.is_none() => Err(wrong("is a link without `url`")),
+            RichKind::Media if self.url.is_none() && self.file.is_none() => {
                 Err(wrong("is a media item without `url` or `file`"))
             }
-            Kind::Time if self.at.is_none() => Err(wrong("has a time without `at`")),
-            Kind::Form if self.input == Some(FieldInput::Choice) && self.choices.is_empty() => {
+            RichKind::TimeSlots if self.slot_start.is_none() => Err(wrong("has a time without `at`")),
+            RichKind::Form if self.input == Some(FieldInput::Choice) && self.choices.is_empty() => {
                 Err(wrong("has a choice field without `choices`"))
             }
-            _ if self.actions.len() > limits::CARD_ACTIONS => Err(wrong("has a card with over 5 `actions`")),
-            _ if self.actions.iter().any(|action| action.title.trim().is_empty()) => {
+            _ if self.buttons.len() > limits::CARD_ACTIONS_MAX => {
+                Err(wrong("has a card with over 5 `actions`"))
+            }
+            _ if self.buttons.iter().any(|action| action.title.trim().is_empty()) => {
                 Err(wrong("has an action without `title`"))
             }
-            _ if self.actions.iter().any(|action| action.id.is_empty() && action.url.is_none()) => {
+            _ if self.buttons.iter().any(|action| action.id.is_empty() && action.url.is_none()) => {
                 Err(wrong("has an action with neither `id` nor `url`"))
             }
             _ => Ok(()),
@@ -364,17 +356,18 @@ impl Question {
     /// # Errors
     /// The first mismatch found.
     pub fn check(&self, answer: &Answer) -> Result<(), Rejection> {
-        if answer.to != self.seq {
+        if answer.question_seq != self.seq {
             return Ok(());
         }
         let known = |id: &String| self.choices.iter().any(|(choice, _)| choice == id);
         let filled =
-            |id: &String| answer.values.iter().any(|(field, value)| field == id && !value.is_empty());
-        let wants = if !answer.picked.iter().all(known) {
+            |id: &String| answer.field_values.iter().any(|(field, value)| field == id && !value.is_empty());
+        let wants = if !answer.picked_ids.iter().all(known) {
             "picks something that the question does not offer"
-        } else if !self.multiple && answer.picked.len() > 1 {
+        } else if !self.is_multi_select && answer.picked_ids.len() > 1 {
             "picks several options, but only one is allowed"
-        } else if !answer.values.iter().all(|(id, _)| self.fields.iter().any(|(field, _)| field == id)) {
+        } else if !answer.field_values.iter().all(|(id, _)| self.fields.iter().any(|(field, _)| field == id))
+        {
             "fills in a field that the form does not have"
         } else if !self.fields.iter().all(|(id, required)| !required || filled(id)) {
             "omits a required field"
@@ -386,7 +379,7 @@ impl Question {
 
     /// Interprets typed text as a choice, by its title or its position in the list.
     #[must_use]
-    pub fn understand(&self, text: &str) -> Option<Answer> {
+    pub fn parse_answer(&self, text: &str) -> Option<Answer> {
         let titles: Vec<&str> = self.choices.iter().map(|(_, title)| title.as_str()).collect();
         // A title that is a number takes precedence over a position in the list.
         let at = match match_choice(text, &titles) {
@@ -400,6 +393,6 @@ impl Question {
             }
         };
         let (id, _) = self.choices.get(at)?;
-        Some(Answer { to: self.seq, picked: vec![id.clone()], values: Vec::new() })
+        Some(Answer { question_seq: self.seq, picked_ids: vec![id.clone()], field_values: Vec::new() })
     }
 }

@@ -10,84 +10,83 @@ use holdfast_config::center::FileRules;
 use holdfast_text::salutation;
 
 use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, HtmlOmitted, MediaRef, MessageMeta};
-pub use crate::session::state::messaging::email::AUTOMATIC_EMAILS;
+pub use crate::session::state::messaging::email::AUTOMATIC_EMAIL_RATE_MAX;
 
-/// The fact that every email has: [`PERSONAL`], [`UNATTENDED`] or [`AUTOMATIC_REPLY`].
-pub const KIND: &str = "email.kind";
+/// The fact that every email has: [`KIND_PERSONAL`], [`KIND_UNATTENDED`] or [`KIND_AUTOMATIC_REPLY`].
+pub const KIND_FACT: &str = "email.kind";
 /// An ordinary email.
-pub const PERSONAL: &str = "personal";
+pub const KIND_PERSONAL: &str = "personal";
 /// Bulk or forged mail, which is never answered automatically.
-pub const UNATTENDED: &str = "unattended";
+pub const KIND_UNATTENDED: &str = "unattended";
 /// It becomes a note in an open conversation.
-pub const AUTOMATIC_REPLY: &str = "automatic_reply";
+pub const KIND_AUTOMATIC_REPLY: &str = "automatic_reply";
 /// The fact of a newsletter or a no-reply notice.
-pub const MACHINE: &str = "email.machine";
+pub const MACHINE_MAIL_FACT: &str = "email.machine";
 /// The fact with the email's `Message-ID`; empty if it has none.
-pub const MESSAGE_ID: &str = "email.id";
+pub const MESSAGE_ID_FACT: &str = "email.id";
 /// The fact with the ids of its `References`, separated by spaces.
-pub const REFERENCES: &str = "email.references";
+pub const REFERENCES_FACT: &str = "email.references";
 /// The fact of an act with the lines that are not folded.
-pub const NEW_LINES: &str = "email.new_lines";
+pub const UNFOLDED_LINES_FACT: &str = "email.new_lines";
 /// The same in an event, in characters of its masked text. Redaction replaces line breaks too.
-const NEW_CHARS: &str = "email.new";
+const UNFOLDED_CHARS_FACT: &str = "email.new";
 /// The fact of an act with the new lines above a signature that is not folded.
-pub const MAIN_LINES: &str = "email.main_lines";
+pub const MAIN_LINES_FACT: &str = "email.main_lines";
 const MAIN_CHARS: &str = "email.main";
 /// The facts with a range of the text: in an act, and in an event.
-pub(super) const RANGES: [(&str, &str); 2] = [(NEW_LINES, NEW_CHARS), (MAIN_LINES, MAIN_CHARS)];
-/// What stands in place of the quote of an erased conversation.
-const QUOTE_REMOVED: &str = "[Quote of an erased conversation removed]";
+pub(super) const RANGE_FACTS: [(&str, &str); 2] =
+    [(UNFOLDED_LINES_FACT, UNFOLDED_CHARS_FACT), (MAIN_LINES_FACT, MAIN_CHARS)];
+const QUOTE_REMOVED_TEXT: &str = "[Quote of an erased conversation removed]";
 /// The detail of an attached email that was read and has no files.
-pub const CONTAINER: &str = "email.container";
+pub const CONTAINER_DETAIL: &str = "email.container";
 /// The fact with the web conversation whose resume email it answers. That one is asked first.
-pub const WEB_SESSION: &str = "email.session";
+pub const WEB_SESSION_FACT: &str = "email.session";
 /// The fact that allows that conversation to take it. Otherwise it only recognizes a duplicate.
-pub const RESUMES: &str = "email.resumes";
-/// The fact that marks a [`download_probe`].
-pub(super) const DOWNLOADS: &str = "email.downloads";
+pub const MAY_RESUME_FACT: &str = "email.resumes";
+pub(super) const DOWNLOAD_PROBE_FACT: &str = "email.downloads";
 /// The detail of a file with its channel, which a web conversation does not know.
-pub const CHANNEL: &str = "email.channel";
+pub const CHANNEL_DETAIL: &str = "email.channel";
 /// The detail of a received file with the SHA-256 of its content, as in the id of an uploaded one.
-pub const SHA256: &str = "email.sha256";
+pub const SHA256_DETAIL: &str = "email.sha256";
 /// The detail of an inline picture with the hash of its content.
-pub const PICTURE: &str = "email.picture";
+pub const PICTURE_HASH_DETAIL: &str = "email.picture";
 /// The detail of a file that probably belongs to the sender's signature, and the same fact of its notice. Flows
 /// and bots do not react to it.
-pub const SIGNATURE_FILE: &str = "email.signature_file";
+pub const SIGNATURE_FILE_DETAIL: &str = "email.signature_file";
 /// The detail of the channel target with `send_delay`, so that retries keep their content if that key changes.
-pub(super) const SEND_DELAY: &str = "email.send_delay";
+pub(super) const SEND_DELAY_DETAIL: &str = "email.send_delay";
 /// The userdata with the latest email's subject.
-pub const SUBJECT: &str = "customer.subject";
+pub const SUBJECT_KEY: &str = "customer.subject";
 /// The userdata with its other recipients.
-pub const CC: &str = "system.cc";
+pub const CC_KEY: &str = "system.cc";
 /// The userdata with those of our addresses to which it was written.
-pub const WRITTEN_TO: &str = "system.written_to";
+pub const WRITTEN_TO_KEY: &str = "system.written_to";
 /// The userdata with the addresses that sent it on the customer's behalf, such as a marketplace's.
-pub const SENT_BY: &str = "system.sent_by";
+pub const SENT_BY_KEY: &str = "system.sent_by";
 /// The userdata with the Cc addresses of an agent's next message.
-pub const REPLY_CC: &str = "staff.email_cc";
+pub const REPLY_CC_KEY: &str = "staff.email_cc";
 /// The userdata with the person who wrote the latest email, unless that is the customer or staff.
-pub const ASKED_BY: &str = "system.asked_by";
+pub const ASKED_BY_KEY: &str = "system.asked_by";
 /// The fact of an email whose verified sender was in the Cc of the email that it answers. Its value is that
 /// email's conversation and Unix time in milliseconds, separated by a space.
-pub const WAS_COPIED: &str = "email.was_copied";
+pub const WAS_IN_CC_FACT: &str = "email.was_copied";
 /// The userdata that is set if a mail filter has marked the latest email as spam.
-pub const SPAM_SUSPECTED: &str = "system.spam_suspected";
+pub const SPAM_SUSPECTED_KEY: &str = "system.spam_suspected";
 /// The fact of an email from another of our mailboxes, with the conversation that sent it. It is not stored.
-pub const SOURCE: &str = "email.source";
+pub const SOURCE_SESSION_FACT: &str = "email.source";
 /// The userdata with the latest conversation that forwards this one's messages.
-pub const FORWARDED_TO: &str = "system.forwarded_to";
+pub const FORWARDED_TO_KEY: &str = "system.forwarded_to";
 /// The userdata with the ended chat whose link started this one.
-pub const CONTINUES: &str = "system.continues";
+pub const CONTINUED_SESSION_KEY: &str = "system.continues";
 /// The userdata with that chat's agent, and the same fact of an email that answers an ended chat.
-pub const PREVIOUS_AGENT: &str = "system.previous_agent";
+pub const PREVIOUS_AGENT_KEY: &str = "system.previous_agent";
 /// The userdata of a reopened conversation with the agent who started its thread, if the customer has not
 /// written since. It is set on any channel and in a web chat.
-pub const STARTED_BY: &str = "system.started_by";
+pub const STARTED_BY_KEY: &str = "system.started_by";
 /// The id of the only creation in which a customer has these two keys. A client's id has no space.
-pub const CONTINUE_ID: &str = "continue chat";
+pub const CONTINUE_REQUEST_ID: &str = "continue chat";
 /// The id of a customer's message with the score from a rating page.
-pub const RATING_ID: &str = "page rating";
+pub const RATING_MESSAGE_ID: &str = "page rating";
 /// The same if a comment follows.
 pub const RATING_BEFORE_COMMENT_ID: &str = "page rating before comment";
 /// The id of that comment.
@@ -95,33 +94,33 @@ pub const RATING_COMMENT_ID: &str = "page comment";
 /// The id of a message that stores nothing, and is rejected if a score would be.
 pub const RATING_CHECK_ID: &str = "page check";
 pub(super) const RATING_IDS: [&str; 4] =
-    [RATING_ID, RATING_BEFORE_COMMENT_ID, RATING_COMMENT_ID, RATING_CHECK_ID];
+    [RATING_MESSAGE_ID, RATING_BEFORE_COMMENT_ID, RATING_COMMENT_ID, RATING_CHECK_ID];
 /// The fact of a received email with its topic. It is not stored with the message.
-pub const TOPIC: &str = "email.topic";
+pub const TOPIC_FACT: &str = "email.topic";
 /// The fact of an email that may answer one in another person's thread: the conversation that a reply token
 /// names, or empty. It is not stored.
-pub const PARENT: &str = "email.parent";
+pub const PARENT_SESSION_FACT: &str = "email.parent";
 /// The fact with the conversation of an email's reply token, for any sender. It is not stored.
-pub const CITES: &str = "email.cites";
+pub const CITED_SESSION_FACT: &str = "email.cites";
 /// The fact of a reply with the conversation and position of our email that it answers, separated by a space;
 /// empty if it answers no email of ours. It is not stored.
-pub const ANSWERS: &str = "email.answers";
+pub const ANSWERED_EMAIL_FACT: &str = "email.answers";
 /// The fact of a note with the conversation that its email was meant for. Such a note needs an answer.
-pub const MEANT_FOR: &str = "email.meant_for";
+pub const INTENDED_SESSION_FACT: &str = "email.meant_for";
 /// The fact of an email that belongs in its parent's thread or nowhere: [`OWN_COPY`] or empty.
-pub const NO_CUSTOMER: &str = "email.no_customer";
+pub const NO_CUSTOMER_FACT: &str = "email.no_customer";
 /// It was sent from our own address in a mail program.
 pub const OWN_COPY: &str = "own_copy";
-/// The [`KIND`] of another person's email, which becomes a note.
-pub const NOTE: &str = "note";
+/// The [`KIND_FACT`] of another person's email, which becomes a note.
+pub const KIND_NOTE: &str = "note";
 /// The detail of a file of such an email.
-pub(super) const STAFF_FILE: &str = "email.staff_file";
+pub(super) const STAFF_FILE_DETAIL: &str = "email.staff_file";
 /// The Cc addresses of one message.
-pub const CC_MAX: usize = 10;
+pub const CC_ADDRESSES_MAX: usize = 10;
 /// The forwards of one conversation.
 pub const FORWARDS_MAX: usize = 32;
 /// Bytes of text and files in one outgoing email. In Base64 they stay below the common limit of 25 MB.
-pub const CONTENT_BYTES: u32 = 15 << 20;
+pub const CONTENT_BYTES_MAX: u32 = 15 << 20;
 
 /// How a conversation is related to email threads.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
@@ -141,35 +140,35 @@ pub struct EmailLinks {
 }
 
 /// The entries of a list that is separated by commas.
-pub fn addresses(list: &str) -> impl Iterator<Item = &str> {
+pub fn split_addresses(list: &str) -> impl Iterator<Item = &str> {
     list.split(',').map(str::trim).filter(|address| !address.is_empty())
 }
 
 /// The files that a whole email's text displays with `![name](file:N)`, counted from 1.
 #[must_use]
-pub fn pictures(text: &str) -> Vec<usize> {
+pub fn inline_file_numbers(text: &str) -> Vec<usize> {
     text.split("](file:").skip(1).filter_map(|rest| rest.split_once(')')?.0.parse().ok()).collect()
 }
 
 /// Whether this userdata names a conversation, so that masking must leave it intact.
-pub(super) fn is_link(key: &str, value: &str) -> bool {
-    [FORWARDED_TO, CONTINUES].contains(&key) && SessionId::parse(value).is_some()
+pub(super) fn is_session_link(key: &str, value: &str) -> bool {
+    [FORWARDED_TO_KEY, CONTINUED_SESSION_KEY].contains(&key) && SessionId::parse(value).is_some()
 }
 
 pub(super) fn is_continuation_key(key: &str) -> bool {
-    [CONTINUES, PREVIOUS_AGENT].contains(&key)
+    [CONTINUED_SESSION_KEY, PREVIOUS_AGENT_KEY].contains(&key)
 }
 
-/// An event that a conversation rejects with `Redirect::Sending` while it has pending attachments.
+/// An event that a conversation rejects with `Redirect::SendInFlight` while it has pending attachments.
 #[must_use]
 pub fn download_probe(channel: &str) -> ChannelEvent {
-    let facts = BTreeMap::from([(DOWNLOADS.to_owned(), String::new())]);
-    ChannelEvent { facts, ..ChannelEvent::new(channel, ChannelEventKind::Probe) }
+    let facts = BTreeMap::from([(DOWNLOAD_PROBE_FACT.to_owned(), String::new())]);
+    ChannelEvent { facts, ..ChannelEvent::new(channel, ChannelEventKind::CheckOpen) }
 }
 
 /// A range as the value of a fact.
 #[must_use]
-pub fn write_range(range: &Range<usize>) -> String {
+pub fn format_range(range: &Range<usize>) -> String {
     format!("{}-{}", range.start, range.end)
 }
 
@@ -178,45 +177,46 @@ fn read_range(value: &str) -> Option<Range<usize>> {
     Some(start.parse::<usize>().ok()?..end.parse::<usize>().ok()?).filter(|range| range.start <= range.end)
 }
 
-/// With `inbox`, the default types also admit a [`CONTAINER`], which its sender cannot convert.
+/// With `inbox`, the default types also admit a [`CONTAINER_DETAIL`], which its sender cannot convert.
 #[must_use]
 pub fn file_rules(mut rules: FileRules, file: &MediaRef) -> FileRules {
-    if file.details.contains_key(CONTAINER) && rules.admits_documents() {
+    if file.details.contains_key(CONTAINER_DETAIL) && rules.admits_documents() {
         rules.types.extend(["text/html", "application/octet-stream"].map(String::from));
     }
     rules
 }
 
 pub(super) fn is_signature_file(file: &MediaRef) -> bool {
-    file.details.contains_key(SIGNATURE_FILE)
+    file.details.contains_key(SIGNATURE_FILE_DETAIL)
 }
 
 impl ChannelEvent {
     /// Whether the email is an automatic reply.
     pub fn is_automatic_reply(&self) -> bool {
-        self.facts.get(KIND).is_some_and(|kind| kind == AUTOMATIC_REPLY)
+        self.facts.get(KIND_FACT).is_some_and(|kind| kind == KIND_AUTOMATIC_REPLY)
     }
 
     /// Whether the email becomes a note.
     pub fn is_note(&self) -> bool {
-        self.facts.get(KIND).is_some_and(|kind| kind == NOTE)
+        self.facts.get(KIND_FACT).is_some_and(|kind| kind == KIND_NOTE)
     }
 
     /// Replaces what is folded in an email that answers an erased conversation, because it quotes that one.
     pub fn remove_quote(&mut self) {
         let ChannelEventKind::Message(message) = &mut self.kind else { return };
-        let Some(new) = self.facts.get(NEW_LINES).and_then(|it| read_range(it)) else { return };
+        let Some(new) = self.facts.get(UNFOLDED_LINES_FACT).and_then(|it| read_range(it)) else { return };
         let kept: Vec<_> = message.text.split('\n').take(new.end).skip(new.start).collect();
-        self.facts.insert(NEW_LINES.to_owned(), write_range(&(0..kept.len())));
-        self.facts.retain(|fact, _| fact != MAIN_LINES || new.start == 0);
-        message.text = [kept, vec![QUOTE_REMOVED]].concat().join("\n");
+        self.facts.insert(UNFOLDED_LINES_FACT.to_owned(), format_range(&(0..kept.len())));
+        self.facts.retain(|fact, _| fact != MAIN_LINES_FACT || new.start == 0);
+        message.text = [kept, vec![QUOTE_REMOVED_TEXT]].concat().join("\n");
         message.envelope.iter_mut().for_each(|envelope| envelope.omit_html(HtmlOmitted::Redacted));
     }
 
     /// Whether it is an email that is no reply, or has another subject than the conversation with this userdata.
-    pub(super) fn starts_topic(&self, data: &BTreeMap<String, String>) -> bool {
-        let Some(references) = self.facts.get(REFERENCES) else { return false };
-        let [subject, known] = [&self.data, data].map(|data| data.get(SUBJECT).map_or("", String::as_str));
+    pub(super) fn starts_new_topic(&self, data: &BTreeMap<String, String>) -> bool {
+        let Some(references) = self.facts.get(REFERENCES_FACT) else { return false };
+        let [subject, known] =
+            [&self.data, data].map(|data| data.get(SUBJECT_KEY).map_or("", String::as_str));
         // Mail servers add prefixes such as "[External]".
         references.is_empty() || !subject.ends_with(known)
     }
@@ -224,14 +224,13 @@ impl ChannelEvent {
     /// What a flow reads of its text, as [`EventKind::main_text`].
     pub(super) fn main_text<'a>(&self, text: &'a str) -> &'a str {
         let new = self
-            .bytes_of(MAIN_LINES, text)
-            .or_else(|| self.bytes_of(NEW_LINES, text))
+            .fact_byte_range(MAIN_LINES_FACT, text)
+            .or_else(|| self.fact_byte_range(UNFOLDED_LINES_FACT, text))
             .map_or(text, |new| &text[new]);
-        if self.facts.contains_key(KIND) { salutation::strip(new) } else { new }
+        if self.facts.contains_key(KIND_FACT) { salutation::strip(new) } else { new }
     }
 
-    /// The bytes of its text in the lines that a fact names.
-    pub(super) fn bytes_of(&self, fact: &str, text: &str) -> Option<Range<usize>> {
+    pub(super) fn fact_byte_range(&self, fact: &str, text: &str) -> Option<Range<usize>> {
         let lines = read_range(self.facts.get(fact)?)?;
         let offset = |line: usize| -> usize { text.split_inclusive('\n').take(line).map(str::len).sum() };
         let start = offset(lines.start);
@@ -244,25 +243,25 @@ impl MessageMeta {
     /// Whether it arrived by email.
     #[must_use]
     pub fn is_email(&self) -> bool {
-        self.facts.contains_key(KIND)
+        self.facts.contains_key(KIND_FACT)
     }
 
     /// The characters of an email's text that are not folded; `None` if all are shown.
     #[must_use]
-    pub fn new_chars(&self) -> Option<Range<usize>> {
-        read_range(self.facts.get(NEW_CHARS)?)
+    pub fn unfolded_chars(&self) -> Option<Range<usize>> {
+        read_range(self.facts.get(UNFOLDED_CHARS_FACT)?)
     }
 }
 
 impl EventKind {
     /// The text of a message without an email's quotes and signature; `None` if nothing remains.
     #[must_use]
-    pub fn new_text(&self) -> Option<&str> {
-        self.text_in(&[NEW_CHARS])
+    pub fn unfolded_text(&self) -> Option<&str> {
+        self.text_in_fact_range(&[UNFOLDED_CHARS_FACT])
     }
 
     /// The part of a message that the first of these facts names, or else all of it.
-    fn text_in(&self, facts: &[&str]) -> Option<&str> {
+    fn text_in_fact_range(&self, facts: &[&str]) -> Option<&str> {
         let Self::Message { text, meta, .. } = self else { return None };
         let Some(chars) = facts.iter().find_map(|fact| read_range(meta.as_deref()?.facts.get(*fact)?)) else {
             return Some(text);
@@ -271,10 +270,10 @@ impl EventKind {
         Some(&text[offset(chars.start)..offset(chars.end)]).filter(|new| !new.is_empty())
     }
 
-    /// [`Self::new_text`] without an email's salutation, sign-off and signature.
+    /// [`Self::unfolded_text`] without an email's salutation, sign-off and signature.
     #[must_use]
     pub fn main_text(&self) -> Option<&str> {
-        let new = self.text_in(&[MAIN_CHARS, NEW_CHARS])?;
+        let new = self.text_in_fact_range(&[MAIN_CHARS, UNFOLDED_CHARS_FACT])?;
         Some(if self.meta().is_some_and(|meta| meta.is_email()) { salutation::strip(new) } else { new })
     }
 }

@@ -3,7 +3,7 @@
 
 use holdfast_base::codec::{DecodeError, Decoded, Field, Keys, Peer, Row, nested};
 
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
 use crate::session::event::{Actor, Target};
 use crate::session::input::BotAct;
 
@@ -30,7 +30,7 @@ impl Field<Peer> for Actor {
             Some(0) => row.get(key).map(Self::Party),
             Some(1) => row.get(key + 1).map(Self::Staff),
             Some(_) => row.get(key + 2).map(Self::Integration),
-            None => row.get::<bool>(key + 3)?.then_some(Self::System).ok_or(DecodeError::Missing(key)),
+            None => row.get::<bool>(key + 3)?.then_some(Self::System).ok_or(DecodeError::MissingField(key)),
         }
     }
 }
@@ -42,7 +42,7 @@ impl Row<Peer> for Target {
         match self {
             Self::Agent(agent) => row.put(1, agent),
             Self::Queue(queue) => row.put(2, queue),
-            Self::Step { step, returns } => {
+            Self::Step { step, returns_to_agent: returns } => {
                 row.put(3, step);
                 row.put(4, returns);
             }
@@ -51,7 +51,7 @@ impl Row<Peer> for Target {
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
         if let Some(step) = row.get(3)? {
-            return Ok(Self::Step { step, returns: row.get(4)? });
+            return Ok(Self::Step { step, returns_to_agent: row.get(4)? });
         }
         if row.has(2) { row.get(2).map(Self::Queue) } else { row.get(1).map(Self::Agent) }
     }
@@ -63,13 +63,13 @@ impl Row<Peer> for BotAct {
 
     fn write(&self, row: &mut Writer<'_>) {
         match self {
-            Self::Say(text) => row.put(10, text),
-            Self::Show(text, rich) => {
+            Self::SendText(text) => row.put(10, text),
+            Self::SendContent(text, rich) => {
                 row.put(10, text);
                 row.put(28, rich);
             }
-            Self::Set(set) => row.put(20, set),
-            Self::Tags(change) => row.put(65, change),
+            Self::SetUserdata(set) => row.put(20, set),
+            Self::ChangeTags(change) => row.put(65, change),
             Self::Propose(proposal) => row.put(181, proposal),
         }
     }
@@ -79,12 +79,12 @@ impl Row<Peer> for BotAct {
             return Ok(Self::Propose(proposal));
         }
         if let Some(change) = row.get(65)? {
-            return Ok(Self::Tags(change));
+            return Ok(Self::ChangeTags(change));
         }
-        Ok(match (row.get(10)?, row.get::<Option<Box<Rich>>>(28)?) {
-            (Some(text), None) => Self::Say(text),
-            (Some(text), Some(rich)) => Self::Show(text, rich),
-            (None, _) => Self::Set(row.get(20)?),
+        Ok(match (row.get(10)?, row.get::<Option<Box<RichPart>>>(28)?) {
+            (Some(text), None) => Self::SendText(text),
+            (Some(text), Some(rich)) => Self::SendContent(text, rich),
+            (None, _) => Self::SetUserdata(row.get(20)?),
         })
     }
 }

@@ -10,9 +10,9 @@ use holdfast_base::types::file::FileId;
 use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Seq, Time, Via};
 use holdfast_config::center::integrations::parse_arguments;
 use holdfast_text::masking::Masks;
-use holdfast_text::normalize::{fold, line, lines};
+use holdfast_text::normalize::{fold_name, multiline, single_line};
 
-use crate::session::content::{Rich, Template};
+use crate::session::content::{RichPart, Template};
 use crate::session::event::{
     ActionCommand, ActionEnd, ActionEvent, ActionStep, Actor, Consult, Correction, Event, EventKind,
     LinkKind, Notice, OfferEnd, SessionInit, StartOnChannel, TagChange, WholeEmail,
@@ -27,45 +27,42 @@ pub struct Receipt {
     /// The act's first event, or the latest event if it changed nothing.
     #[peer(1)]
     pub seq: Seq,
-    /// The time of that event.
     #[peer(2)]
     pub at: Time,
-    /// Whether the request was a duplicate.
     #[peer(3)]
-    pub repeated: bool,
+    pub is_duplicate: bool,
     /// The party that a join or create added.
     #[peer(4)]
-    pub party: Option<PartyId>,
-    /// The number of masked values.
+    pub added_party: Option<PartyId>,
     #[peer(5, default)]
-    pub masked: u32,
+    pub masked_count: u32,
 }
 
 /// The events after an input's first one that are read to count its masked values.
-pub const LATER_EVENTS: usize = 32;
+pub const LATER_EVENTS_MAX: usize = 32;
 
 /// The result for a request whose id `event` has. `later` are the events after it, and `masks` all that may
 /// have been applied to it.
 ///
 /// # Errors
-/// As [`answer`].
-pub fn result(
+/// As [`original_receipt`].
+pub fn retry_result(
     request: &ActRequest,
     event: &Event,
     later: impl Iterator<Item = Arc<Event>>,
     masks: &[Masks],
 ) -> Result<Receipt, Rejection> {
-    let receipt = answer(request, event)?;
-    if differs_under(request, event, masks) {
+    let receipt = original_receipt(request, event)?;
+    if differs_under_masks(request, event, masks) {
         return Err(reused(request));
     }
-    Ok(with_masked_of(receipt, later))
+    Ok(with_later_masked_count(receipt, later))
 }
 
 /// Whether the event has masked text that none of these masks makes of the request.
 #[must_use]
-pub fn differs_under(request: &ActRequest, event: &Event, masks: &[Masks]) -> bool {
-    event.masked > 0 && !request.could_become(&event.what, masks)
+pub fn differs_under_masks(request: &ActRequest, event: &Event, masks: &[Masks]) -> bool {
+    event.masked_count > 0 && !request.matches_when_masked(&event.what, masks)
 }
 
 const fn reused(request: &ActRequest) -> Rejection {
@@ -76,9 +73,10 @@ const fn reused(request: &ActRequest) -> Rejection {
 ///
 /// # Errors
 /// [`Rejection::IdReused`] or, for a create, [`Rejection::AlreadyCreated`].
-pub fn answer(request: &ActRequest, event: &Event) -> Result<Receipt, Rejection> {
-    if let (Act::Join { holder: Some(_), .. }, EventKind::Joined(_)) = (&request.act, &event.what) {
-        if !is_holder(request, event) {
+pub fn original_receipt(request: &ActRequest, event: &Event) -> Result<Receipt, Rejection> {
+    if let (Act::Join { invitation_holder: Some(_), .. }, EventKind::Joined(_)) = (&request.act, &event.what)
+    {
+        if !is_invitation_holder(request, event) {
             return Err(Rejection::InvitationUsed);
         }
     } else if !is_same_act(&request.act, event) {
@@ -91,31 +89,44 @@ pub fn answer(request: &ActRequest, event: &Event) -> Result<Receipt, Rejection>
     } else {
         by_customer.then_some(PartyId(1))
     };
-    Ok(Receipt { seq: event.seq, at: event.at, repeated: true, party, masked: event.masked })
+    Ok(Receipt {
+        seq: event.seq,
+        at: event.at,
+        is_duplicate: true,
+        added_party: party,
+        masked_count: event.masked_count,
+    })
 }
 
 /// Adds what was masked in the other events of the same input. Only the first event of an input has an id.
 #[must_use]
-pub fn with_masked_of(receipt: Receipt, later: impl Iterator<Item = Arc<Event>>) -> Receipt {
-    let same_input = later.take_while(|event| event.id.is_none() && event.at == receipt.at);
-    Receipt { masked: receipt.masked + same_input.map(|event| event.masked).sum::<u32>(), ..receipt }
+pub fn with_later_masked_count(receipt: Receipt, later: impl Iterator<Item = Arc<Event>>) -> Receipt {
+    let same_input = later.take_while(|event| event.request_id.is_none() && event.at == receipt.at);
+    Receipt {
+        masked_count: receipt.masked_count + same_input.map(|event| event.masked_count).sum::<u32>(),
+        ..receipt
+    }
 }
 
 /// Whether the request comes from the client that first used the invitation. The first release stored no
 /// holder, so then the nickname must match.
-fn is_holder(request: &ActRequest, event: &Event) -> bool {
-    let (Act::Join { holder, nick, .. }, EventKind::Joined(party)) = (&request.act, &event.what) else {
+fn is_invitation_holder(request: &ActRequest, event: &Event) -> bool {
+    let (Act::Join { invitation_holder: holder, nick, .. }, EventKind::Joined(party)) =
+        (&request.act, &event.what)
+    else {
         return false;
     };
-    event.id == *holder || party.holder == *holder || (party.holder.is_none() && same_line(nick, &party.nick))
+    event.request_id == *holder
+        || party.invitation_holder == *holder
+        || (party.invitation_holder.is_none() && same_line(nick, &party.nick))
 }
 
 fn same_text(a: &str, b: &str) -> bool {
-    a == b || lines(a) == lines(b)
+    a == b || multiline(a) == multiline(b)
 }
 
 fn same_line(a: &str, b: &str) -> bool {
-    a == b || line(a) == line(b)
+    a == b || single_line(a) == single_line(b)
 }
 
 fn same_values(a: &BTreeMap<String, String>, b: &BTreeMap<String, String>) -> bool {
@@ -128,7 +139,7 @@ fn same_notice(a: &Notice, b: &Notice) -> bool {
         notice.normalize();
         // Release 0.2.0 stored the data with normalized line breaks.
         if let Notice::Custom { data, .. } = &mut notice {
-            *data = lines(data).into_owned();
+            *data = multiline(data).into_owned();
         }
         // The conversation adds the Cc addresses.
         if let Notice::File { meta, .. } = &mut notice {
@@ -138,7 +149,7 @@ fn same_notice(a: &Notice, b: &Notice) -> bool {
         if let Notice::File { file, .. } = &mut notice
             && let Some(id) = FileId::parse(file)
         {
-            *file = FileId { key: 0, scanned: false, ..id }.to_string();
+            *file = FileId { key: 0, is_scanned: false, ..id }.to_string();
         }
         notice
     };
@@ -152,34 +163,36 @@ fn same_redaction(redaction: &crate::session::event::MessageRedacted, kind: &Eve
 fn is_same_act(act: &Act, event: &Event) -> bool {
     match act.email() {
         // The first event depends on which steps changed something.
-        _ if act.has_only_steps() => !matches!(event.what, EventKind::Message { .. } | EventKind::Notice(_)),
-        Some((text, email)) if !email.is_chat => same_email(text, email, event),
+        _ if act.is_contentless_reply() => {
+            !matches!(event.what, EventKind::Message { .. } | EventKind::Notice(_))
+        }
+        Some((text, email)) if !email.is_chat => is_same_email(text, email, event),
         Some(("", email)) => starts_with_first_file(email, event),
-        _ => same_content(act, event),
+        _ => is_same_content(act, event),
     }
 }
 
 fn starts_with_first_file(email: &WholeEmail, event: &Event) -> bool {
     let EventKind::Notice(first) = &event.what else { return false };
-    event.masked > 0 || email.files.first().is_none_or(|file| same_notice(file, first))
+    event.masked_count > 0 || email.files.first().is_none_or(|file| same_notice(file, first))
 }
 
 /// A request that only searches for the conversation of an earlier attempt has no files.
-fn same_email(text: &str, email: &WholeEmail, event: &Event) -> bool {
+fn is_same_email(text: &str, email: &WholeEmail, event: &Event) -> bool {
     let Some(stored) = event.what.envelope() else { return false };
     let parts = usize::from(!text.is_empty()) + email.files.len();
     let has_same_start = match &event.what {
         EventKind::Notice(_) => text.is_empty() && starts_with_first_file(email, event),
         _ => same_message(text, None, event),
     };
-    has_same_start && (email.files.is_empty() || stored.parts as usize == parts)
+    has_same_start && (email.files.is_empty() || stored.part_count as usize == parts)
 }
 
 /// Whether `event` can be the first event of `act`. If something in the event was masked, the original text
 /// is unknown, so texts are not compared.
-fn same_content(act: &Act, event: &Event) -> bool {
+fn is_same_content(act: &Act, event: &Event) -> bool {
     use EventKind as Kind;
-    let (kind, masked) = (&event.what, event.masked > 0);
+    let (kind, masked) = (&event.what, event.masked_count > 0);
     match act {
         Act::Create { init, .. } => matches!(kind, Kind::Created(stored) if same_init(init, stored, masked)),
         // Nicknames of staff come from the configuration, which may have changed.
@@ -197,14 +210,14 @@ fn same_content(act: &Act, event: &Event) -> bool {
             let Kind::Notice(stored) = kind else { return false };
             if masked { discriminant(notice) == discriminant(stored) } else { same_notice(notice, stored) }
         }
-        Act::Data { set, remove } => same_data(set, remove, kind, masked),
+        Act::ChangeUserdata { set, remove } => same_data(set, remove, kind, masked),
         Act::Reply { text, rich, reply_to, .. } => same_reply(text, rich.as_deref(), *reply_to, event),
         Act::Note { text } => same_note(text, &[], event),
         Act::Mention { text, agents } => same_note(text, agents, event),
         Act::Assign { agent, .. } => assigns(agent, kind),
-        Act::Seen => matches!(kind, Kind::Seen(_)),
+        Act::MarkSeen => matches!(kind, Kind::Seen(_)),
         Act::Disposition { code } => {
-            matches!(kind, Kind::Disposition { code: stored } if masked || fold(code) == fold(stored))
+            matches!(kind, Kind::Disposition { code: stored } if masked || fold_name(code) == fold_name(stored))
         }
         // The first event of these two acts varies, and later events carry the rest of their content.
         // What is masked in a bot's summary is counted in its `Concluded`.
@@ -213,19 +226,21 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::Transfer { target } => {
             !masked
                 && (matches!(kind, Kind::Transferred(stored) if target == stored)
-                    || matches!(kind, Kind::Assigned { via: Via::Warm, .. })
+                    || matches!(kind, Kind::Assigned { via: Via::WarmTransfer, .. })
                     || starts_handover(kind))
         }
         Act::Accept { reservation } => !masked && accepts(*reservation, kind),
         Act::Decline { reservation } => !masked && declines(*reservation, kind),
-        Act::RemoveFile { file } => !masked && matches!(kind, Kind::FileGone { file: it, .. } if file == it),
-        Act::Remove { party } => !masked && matches!(kind, Kind::Left { party: it, .. } if party == it),
+        Act::RemoveFile { file } => {
+            !masked && matches!(kind, Kind::FileDeleted { file: it, .. } if file == it)
+        }
+        Act::RemoveParty { party } => !masked && matches!(kind, Kind::Left { party: it, .. } if party == it),
         Act::Leave { .. } => !masked && matches!(kind, Kind::Left { .. }),
         Act::Close => !masked && matches!(kind, Kind::Closed { .. }),
         // A late response changed nothing, and all events of a timely one came from that response.
-        Act::Answer { .. } | Act::Turn { .. } | Act::Action(ActionCommand::Report { .. }) => true,
+        Act::StepResponse { .. } | Act::BotTurn { .. } | Act::Action(ActionCommand::Report { .. }) => true,
         // Never stored.
-        Act::Typing { .. } | Act::Upload { .. } => false,
+        Act::Typing { .. } | Act::UploadStatus { .. } => false,
         Act::Identified(_) => matches!(kind, Kind::Identified(_)),
         Act::Consult(consult) => same_consult(consult, kind, masked),
         Act::EndConsult { consult } => ends_consult(*consult, kind),
@@ -235,7 +250,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
                 || starts_handover(kind)
         }
         Act::Park(_) => matches!(kind, Kind::Note { .. } | Kind::Parked(_)) || starts_handover(kind),
-        Act::Tags(change) => matches!(kind, Kind::TagsChanged(stored) if is_part_of(stored, change)),
+        Act::ChangeTags(change) => matches!(kind, Kind::TagsChanged(stored) if is_part_of(stored, change)),
         // An added device may first replace an older one.
         Act::AddDeliveryTarget(_) => {
             matches!(kind, Kind::DeliveryTargetAdded(_) | Kind::DeliveryTargetRemoved(_))
@@ -247,7 +262,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::ResolveFollowUp(resolved) => *kind == Kind::FollowUpResolved(*resolved),
         // It has no content.
         Act::StopForErasure => true,
-        Act::StartOnChannel(start) => same_start(start, event),
+        Act::StartOnChannel(start) => is_same_start(start, event),
         Act::Correct(correction) => same_correction(correction, event),
         Act::Action(command) => matches!(kind, Kind::Action(stored) if same_action(command, stored, masked)),
         // The node derives these ids itself, and a provider may change the content of a redelivery.
@@ -272,7 +287,7 @@ fn same_action(command: &ActionCommand, stored: &ActionEvent, masked: bool) -> b
         }
         ActionCommand::Approve { proposal } => (proposal, stored.step == ActionStep::Approved),
         ActionCommand::Decline { proposal } => {
-            (proposal, matches!(stored.step, ActionStep::Ended { why: ActionEnd::Staff, .. }))
+            (proposal, matches!(stored.step, ActionStep::Ended { why: ActionEnd::StaffDeclined, .. }))
         }
         ActionCommand::Resolve { proposal, happened } => {
             (proposal, stored.step == ActionStep::Resolved { happened: *happened })
@@ -286,7 +301,7 @@ fn same_correction(correction: &Correction, event: &Event) -> bool {
     let kind = &event.what;
     match correction {
         Correction::Complete { .. } => {
-            concludes(kind, event.masked > 0)
+            concludes(kind, event.masked_count > 0)
                 || starts_handover(kind)
                 || matches!(kind, EventKind::Completing(_) | EventKind::FollowUpResolved(_))
         }
@@ -298,7 +313,7 @@ fn same_correction(correction: &Correction, event: &Event) -> bool {
             matches!(kind, EventKind::Linked(link) if link.kind == LinkKind::Reopens)
         }
         Correction::Link(link) => matches!(kind, EventKind::Linked(stored) if stored.kind == link.kind),
-        Correction::LinkCopy { .. } => matches!(kind, EventKind::Data { .. }),
+        Correction::LinkCopy { .. } => matches!(kind, EventKind::UserdataChanged { .. }),
         Correction::Merge(merge) => {
             matches!(kind, EventKind::Linked(link) if link.kind == LinkKind::MergedInto && link.session == merge.into)
         }
@@ -312,28 +327,28 @@ const fn concludes(kind: &EventKind, masked: bool) -> bool {
 
 fn same_note(text: &str, agents: &[AgentId], event: &Event) -> bool {
     matches!(&event.what, EventKind::Note { text: stored, mentions, .. }
-        if mentions == agents && (event.masked > 0 || same_text(text, stored)))
+        if mentions == agents && (event.masked_count > 0 || same_text(text, stored)))
 }
 
-fn same_reply(text: &str, rich: Option<&Rich>, reply_to: Option<Seq>, event: &Event) -> bool {
+fn same_reply(text: &str, rich: Option<&RichPart>, reply_to: Option<Seq>, event: &Event) -> bool {
     same_message(text, rich, event) && event.what.meta().and_then(|meta| meta.reply_to) == reply_to
 }
 
 /// What was masked in a template's values is counted in `Created`, so only the keys are compared.
-fn same_start(start: &StartOnChannel, event: &Event) -> bool {
-    if let Some(Rich::Template(asked)) = start.rich.as_deref() {
-        let key = Rich::Template(Template { key: asked.key.clone(), ..Template::default() });
+fn is_same_start(start: &StartOnChannel, event: &Event) -> bool {
+    if let Some(RichPart::Template(asked)) = start.rich.as_deref() {
+        let key = RichPart::Template(Template { key: asked.key.clone(), ..Template::default() });
         return same_message("", Some(&key), event);
     }
     same_message(&start.text, start.rich.as_deref(), event)
 }
 
-fn same_message(text: &str, rich: Option<&Rich>, event: &Event) -> bool {
+fn same_message(text: &str, rich: Option<&RichPart>, event: &Event) -> bool {
     let EventKind::Message { text: stored, rich: stored_rich, .. } = &event.what else { return false };
     match (rich, stored_rich.as_deref()) {
-        _ if event.masked > 0 => true,
+        _ if event.masked_count > 0 => true,
         // The session wrote the text, and replaced empty values by their defaults.
-        (Some(Rich::Template(asked)), Some(Rich::Template(stored))) => {
+        (Some(RichPart::Template(asked)), Some(RichPart::Template(stored))) => {
             let same = |(a, b): (&String, &String)| {
                 a.trim().is_empty() || a.split_whitespace().eq(b.split_whitespace())
             };
@@ -357,9 +372,9 @@ const fn starts_handover(kind: &EventKind) -> bool {
 }
 
 fn same_data(set: &BTreeMap<String, String>, remove: &[String], kind: &EventKind, masked: bool) -> bool {
-    let EventKind::Data { set: stored, removed } = kind else { return false };
+    let EventKind::UserdataChanged { set: stored, removed } = kind else { return false };
     if masked {
-        return same_masked_keys(set, stored);
+        return has_same_masked_keys(set, stored);
     }
     stored.iter().all(|(key, value)| set.get(key).is_some_and(|own| same_text(own, value)))
         && removed.iter().all(|key| remove.contains(key))
@@ -396,13 +411,15 @@ fn is_part_of(stored: &TagChange, change: &TagChange) -> bool {
 fn same_init(init: &SessionInit, stored: &SessionInit, masked: bool) -> bool {
     let data = super::reference::requested_data(init, stored);
     init.service == stored.service
-        && init.identity == stored.identity
+        && init.signed_subject == stored.signed_subject
         && init.creator == stored.creator
-        && (masked || same_values(&init.contact, &stored.contact) && same_values(&init.data, &data))
+        && (masked
+            || same_values(&init.contact_attributes, &stored.contact_attributes)
+                && same_values(&init.data, &data))
 }
 
 /// A masked key is stored under another name, in the same namespace.
-fn same_masked_keys(set: &BTreeMap<String, String>, stored: &BTreeMap<String, String>) -> bool {
+fn has_same_masked_keys(set: &BTreeMap<String, String>, stored: &BTreeMap<String, String>) -> bool {
     let renamed = |key: &String| {
         let mut unmatched = set.keys().filter(|typed| !stored.contains_key(*typed));
         unmatched.any(|typed| typed.split('.').next() == key.split('.').next())
@@ -419,36 +436,46 @@ mod tests {
 
     fn event(what: EventKind) -> Event {
         let id = Some(MessageId("invited-1".into()));
-        Event { seq: Seq(3), at: Time(9), by: Actor::System, audience: Audience::All, id, masked: 0, what }
+        Event {
+            seq: Seq(3),
+            at: Time(9),
+            by: Actor::System,
+            audience: Audience::All,
+            request_id: id,
+            masked_count: 0,
+            what,
+        }
     }
 
     fn request(act: Act) -> ActRequest {
-        ActRequest { by: Actor::System, id: MessageId("invited-1".into()), after: None, act }
+        ActRequest { by: Actor::System, id: MessageId("invited-1".into()), known_seq: None, act }
     }
 
     #[test]
     fn a_retry_matches_text_that_the_first_release_stored_unnormalized() {
         let stored = event(EventKind::message("Rue 12\r\nLyon"));
         for (text, same) in [("Rue 12\r\nLyon", true), ("Rue 12\nLyon", true), ("Rue 12 Lyon", false)] {
-            let send = request(Act::say(text, Audience::All).normalized());
-            assert_eq!(answer(&send, &stored).is_ok(), same, "{text:?}");
+            let send = request(Act::message(text, Audience::All).normalized());
+            assert_eq!(original_receipt(&send, &stored).is_ok(), same, "{text:?}");
         }
         let stored = event(EventKind::Disposition { code: "R\u{fc}ckruf".into() });
-        assert!(answer(&request(Act::Disposition { code: "ru\u{308}ckruf ".into() }), &stored).is_ok());
+        assert!(
+            original_receipt(&request(Act::Disposition { code: "ru\u{308}ckruf ".into() }), &stored).is_ok()
+        );
     }
 
     #[test]
     fn a_retry_matches_its_masked_event() {
-        let stored = |masked| Event { masked, ..event(EventKind::message("************1111")) };
-        let send = request(Act::say("4111111111111111", Audience::All));
-        assert!(answer(&send, &stored(1)).is_ok());
+        let stored = |masked| Event { masked_count: masked, ..event(EventKind::message("************1111")) };
+        let send = request(Act::message("4111111111111111", Audience::All));
+        assert!(original_receipt(&send, &stored(1)).is_ok());
         assert_eq!(
-            answer(&send, &stored(0)),
+            original_receipt(&send, &stored(0)),
             Err(Rejection::IdReused),
             "the asterisks were typed, not masked"
         );
         assert_eq!(
-            answer(&request(Act::Note { text: "4111111111111111".into() }), &stored(1)),
+            original_receipt(&request(Act::Note { text: "4111111111111111".into() }), &stored(1)),
             Err(Rejection::IdReused)
         );
     }
@@ -465,22 +492,25 @@ mod tests {
                 nick: "Kim".into(),
                 agent: None,
                 audience,
-                holder,
+                invitation_holder: holder,
             }))
         };
         let join = |holder: &str, nick: &str| {
             let role = Role::Customer;
             let audience = Audience::All;
             let holder = Some(MessageId(holder.into()));
-            request(Act::Join { role, nick: nick.into(), agent: None, audience, holder })
+            request(Act::Join { role, nick: nick.into(), agent: None, audience, invitation_holder: holder })
         };
         assert_eq!(
-            answer(&join("kim", "Kimberley"), &joined(Some("kim"))).map(|got| got.party),
+            original_receipt(&join("kim", "Kimberley"), &joined(Some("kim"))).map(|got| got.added_party),
             Ok(Some(PartyId(1)))
         );
-        assert_eq!(answer(&join("lou", "Kim"), &joined(Some("kim"))), Err(Rejection::InvitationUsed));
+        assert_eq!(
+            original_receipt(&join("lou", "Kim"), &joined(Some("kim"))),
+            Err(Rejection::InvitationUsed)
+        );
         // A node of the first release wrote it.
-        assert!(answer(&join("kim", "Kim"), &joined(None)).is_ok());
-        assert_eq!(answer(&join("lou", "Lou"), &joined(None)), Err(Rejection::InvitationUsed));
+        assert!(original_receipt(&join("kim", "Kim"), &joined(None)).is_ok());
+        assert_eq!(original_receipt(&join("lou", "Lou"), &joined(None)), Err(Rejection::InvitationUsed));
     }
 }

@@ -4,14 +4,16 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Redacted, Row};
-use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Terms, Time};
+use holdfast_base::types::{
+    AgentId, Audience, MessageId, PartyId, ReservationId, ReservationTerms, Role, Seq, Time,
+};
 
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
 use crate::session::event::{
     ActionCommand, Actor, AfterLeave, AttachmentFailed, AttachmentStored, BotProposal, ChannelEvent, Consult,
-    Correction, DeliveryRecorded, DeliveryTarget, Event, FollowUpResolved, Identified, MessageRedacted,
-    Notice, Park, Pull, RemoveDeliveryTarget, ReservationCommand, SessionInit, StartOnChannel, TagChange,
-    Target, WholeEmail,
+    ContactIdentified, Correction, DeliveryRecorded, DeliveryTarget, Event, FollowUpResolved,
+    MessageRedacted, Notice, Park, Pull, RemoveDeliveryTarget, ReservationCommand, SessionInit,
+    StartOnChannel, TagChange, Target, WholeEmail,
 };
 
 /// An input of the session's state machine.
@@ -34,7 +36,7 @@ pub struct ActRequest {
     pub id: MessageId,
     /// The last event that the sender knew at the first attempt (protocol rule 9).
     #[peer(6)]
-    pub after: Option<Seq>,
+    pub known_seq: Option<Seq>,
     #[peer(7, flatten)]
     pub act: Act,
 }
@@ -49,9 +51,8 @@ pub enum Act {
     Create {
         #[peer(13)] init: Box<SessionInit>,
         /// The nickname of a customer who joins at once.
-        #[peer(14)] customer: Option<String>,
-        /// The customer's first message.
-        #[peer(10)] text: Option<String>,
+        #[peer(14)] customer_nick: Option<String>,
+        #[peer(10)] first_message: Option<String>,
     },
     #[peer(2)]
     Join {
@@ -63,15 +64,14 @@ pub enum Act {
         #[peer(11)] audience: Audience,
         /// For an invited customer: identifies the client that uses the invitation. The request then has the
         /// invitation's id, and this is the id that the first release gave the same request.
-        #[peer(27)] holder: Option<MessageId>,
+        #[peer(27)] invitation_holder: Option<MessageId>,
     },
     /// Sends a message. The text of a template is empty, and the session fills it in.
     #[peer(3)]
     Send {
         #[peer(10)] text: String,
-        #[peer(28)] rich: Option<Box<Rich>>,
+        #[peer(28)] rich: Option<Box<RichPart>>,
         #[peer(11)] audience: Audience,
-        /// The message that it quotes.
         #[peer(70)] reply_to: Option<Seq>,
     },
     #[peer(4)]
@@ -79,21 +79,16 @@ pub enum Act {
     /// A typing indicator, which is never stored. Only staff see the preview.
     #[peer(5)]
     Typing { #[peer(19)] on: bool, #[peer(10)] preview: Option<String> },
-    /// Changes userdata.
     #[peer(6)]
-    Data { #[peer(20)] set: BTreeMap<String, String>, #[peer(21)] remove: Vec<String> },
+    ChangeUserdata { #[peer(20)] set: BTreeMap<String, String>, #[peer(21)] remove: Vec<String> },
     #[peer(7)]
     Leave { #[peer(22)] then: AfterLeave },
-    /// Removes another party.
     #[peer(8)]
-    Remove { #[peer(23)] party: PartyId },
-    /// Ends the chat.
+    RemoveParty { #[peer(23)] party: PartyId },
     #[peer(9)]
     Close,
-    /// Accepts an offer.
     #[peer(10)]
     Accept { #[peer(24)] reservation: ReservationId },
-    /// Declines an offer.
     #[peer(11)]
     Decline { #[peer(24)] reservation: ReservationId },
     /// Ends the sender's assignment, and closes the chat if no other agent is in it.
@@ -101,10 +96,8 @@ pub enum Act {
     Conclude { #[peer(25)] disposition: Option<String>, #[peer(10)] note: Option<String> },
     #[peer(13)]
     Transfer { #[peer(26)] target: Target },
-    /// Adds a staff note.
     #[peer(14)]
     Note { #[peer(10)] text: String },
-    /// Sets one of the service's disposition codes.
     #[peer(15)]
     Disposition { #[peer(25)] code: String },
     /// Deletes the content of the file that event `file` shared.
@@ -112,26 +105,24 @@ pub enum Act {
     RemoveFile { #[peer(32)] file: Seq },
     /// An external system's response to a flow step. A late response has no effect.
     #[peer(25)]
-    Answer {
-        /// The event that entered the step.
-        #[peer(50)] seq: Seq,
+    StepResponse {
+        #[peer(50)] step_seq: Seq,
         /// `ok`, `refused` or `timeout`.
         #[peer(51)] result: String,
-        /// Userdata from the response.
-        #[peer(20)] keep: BTreeMap<String, String>,
+        #[peer(20)] userdata: BTreeMap<String, String>,
     },
     /// A bot's response to event `seq`. A late response has no effect.
     #[peer(26)]
-    Turn {
+    BotTurn {
         #[peer(23)] party: PartyId,
         #[peer(50)] seq: Seq,
         /// Ends the bot's step with this result.
-        #[peer(51)] done: Option<String>,
+        #[peer(51)] step_result: Option<String>,
         #[peer(52)] acts: Vec<BotAct>,
     },
     /// The contact directory's result.
     #[peer(60)]
-    Identified(#[peer(60)] Box<Identified>),
+    Identified(#[peer(60)] Box<ContactIdentified>),
     /// Invites a colleague to a consult or conference.
     #[peer(61)]
     Consult(#[peer(61)] Consult),
@@ -142,18 +133,15 @@ pub enum Act {
     Pull(#[peer(63)] Pull),
     #[peer(64)]
     Park(#[peer(64)] Park),
-    /// Adds and removes tags.
     #[peer(65)]
-    Tags(#[peer(65)] TagChange),
+    ChangeTags(#[peer(65)] TagChange),
     /// Adds a target, or updates the address of the same one.
     #[peer(70)]
     AddDeliveryTarget(#[peer(71)] Box<DeliveryTarget>),
     #[peer(71)]
     RemoveDeliveryTarget(#[peer(72)] RemoveDeliveryTarget),
-    /// The worker's report of a delivery attempt.
     #[peer(72)]
     RecordDelivery(#[peer(73)] DeliveryRecorded),
-    /// Sends the failed message `seq` to the channel again.
     #[peer(73)]
     Resend { #[peer(74)] seq: Seq },
     /// May be the first input of a session.
@@ -163,7 +151,6 @@ pub enum Act {
     AttachmentStored(#[peer(76)] Box<AttachmentStored>),
     #[peer(76)]
     AttachmentFailed(#[peer(77)] AttachmentFailed),
-    /// Retracts the sender's message `seq`.
     #[peer(77)]
     Retract { #[peer(74)] seq: Seq },
     /// The first input of a session that staff start on a channel.
@@ -176,12 +163,12 @@ pub enum Act {
     #[peer(130)]
     Reply {
         #[peer(10)] text: String,
-        #[peer(28)] rich: Option<Box<Rich>>,
+        #[peer(28)] rich: Option<Box<RichPart>>,
         #[peer(70)] reply_to: Option<Seq>,
         /// The further recipients of an email, separated by commas.
         #[peer(140)] cc: Option<String>,
         /// Whether it is sent even if a colleague has replied since `after`.
-        #[peer(141)] is_unguarded: bool,
+        #[peer(141)] ignores_collision: bool,
         /// Replaces `cc`, and in an email also `rich` and `reply_to`.
         #[peer(170)] email: Option<Box<WholeEmail>>,
     },
@@ -197,7 +184,7 @@ pub enum Act {
     },
     /// Clears the sender's unread mark and mention, up to `after`.
     #[peer(133)]
-    Seen,
+    MarkSeen,
     /// Sends a notice to the customer, unless a colleague has replied since `after`.
     #[peer(134)]
     GuardedNotice { #[peer(18)] notice: Notice },
@@ -207,12 +194,11 @@ pub enum Act {
     Assign { #[peer(135)] agent: AgentId, #[peer(136)] listed: Seq },
     /// The file for this message is on its way, or no longer is. It causes no event.
     #[peer(210)]
-    Upload { #[peer(210)] message: MessageId, #[peer(211)] is_running: bool },
+    UploadStatus { #[peer(210)] message: MessageId, #[peer(211)] is_running: bool },
     #[peer(160)]
     Correct(#[peer(160)] Correction),
     #[peer(180)]
     Action(#[peer(180)] ActionCommand),
-    /// Ends the conversation at once, because it is about to be erased.
     #[peer(244)]
     StopForErasure,
     /// Removes text from an event. The state holds no transcript, so the sending node has read that event with
@@ -224,14 +210,12 @@ pub enum Act {
 /// One action in a bot's turn.
 #[derive(Clone, Redacted, PartialEq, Eq)]
 pub enum BotAct {
-    /// Sends a text.
-    Say(String),
+    SendText(String),
     /// Sends structured content with its fallback text.
-    Show(String, Box<Rich>),
+    SendContent(String, Box<RichPart>),
     /// Sets userdata; an empty value removes the key.
-    Set(BTreeMap<String, String>),
-    /// Adds and removes tags.
-    Tags(TagChange),
+    SetUserdata(BTreeMap<String, String>),
+    ChangeTags(TagChange),
     /// Proposes an action, after the other acts of the turn. Only the first proposal counts.
     Propose(Box<BotProposal>),
 }
@@ -239,7 +223,7 @@ pub enum BotAct {
 impl Act {
     /// A plain text message.
     #[must_use]
-    pub fn say(text: impl Into<String>, audience: Audience) -> Self {
+    pub fn message(text: impl Into<String>, audience: Audience) -> Self {
         Self::Send { text: text.into(), rich: None, audience, reply_to: None }
     }
 
@@ -272,14 +256,15 @@ impl Act {
 impl ActRequest {
     /// The ids under which this request may already be stored.
     pub fn ids(&self) -> impl Iterator<Item = &MessageId> + Clone {
-        let former = if let Act::Join { holder, .. } = &self.act { holder.as_ref() } else { None };
+        let former =
+            if let Act::Join { invitation_holder: holder, .. } = &self.act { holder.as_ref() } else { None };
         std::iter::once(&self.id).chain(former)
     }
 
     /// Whether the event has one of these ids.
     #[must_use]
-    pub fn is_of(&self, event: &Event) -> bool {
-        self.ids().any(|id| event.id.as_ref() == Some(id))
+    pub fn has_id_of(&self, event: &Event) -> bool {
+        self.ids().any(|id| event.request_id.as_ref() == Some(id))
     }
 }
 
@@ -295,7 +280,7 @@ pub enum FromAgent {
         #[peer(3)] agent: AgentId,
         #[peer(4)] queue: String,
         #[peer(5)] deadline: Time,
-        #[peer(180, default)] terms: Terms,
+        #[peer(180, default)] terms: ReservationTerms,
     },
     /// The agent gave up the reservation or is gone.
     #[peer(2)]
@@ -303,13 +288,13 @@ pub enum FromAgent {
     /// Asks whether the session still uses the reservation. It is sent only after the deadline, when a
     /// session that does not use it never will.
     #[peer(3)]
-    Holds { #[peer(2)] reservation: ReservationId, #[peer(3)] agent: AgentId },
+    CheckHeld { #[peer(2)] reservation: ReservationId, #[peer(3)] agent: AgentId },
     /// The agent signed out or was signed out by an admin, so another agent must take over.
     #[peer(5)]
-    Left { #[peer(2)] reservation: ReservationId, #[peer(3)] agent: AgentId },
+    SignedOut { #[peer(2)] reservation: ReservationId, #[peer(3)] agent: AgentId },
     /// The agent's journal has executed and published a command.
     #[peer(4)]
-    Done { #[peer(2)] reservation: ReservationId, #[peer(6)] command: ReservationCommand },
+    CommandDone { #[peer(2)] reservation: ReservationId, #[peer(6)] command: ReservationCommand },
     /// The agent is signed out, and did not get the alert for this event. It needs no reply.
     #[peer(180)]
     Absent { #[peer(3)] agent: AgentId, #[peer(181)] alert: Seq },
@@ -322,9 +307,9 @@ impl FromAgent {
         match self {
             Self::Reserved { reservation, .. }
             | Self::GaveUp { reservation, .. }
-            | Self::Holds { reservation, .. }
-            | Self::Left { reservation, .. }
-            | Self::Done { reservation, .. } => Some(*reservation),
+            | Self::CheckHeld { reservation, .. }
+            | Self::SignedOut { reservation, .. }
+            | Self::CommandDone { reservation, .. } => Some(*reservation),
             Self::Absent { .. } => None,
         }
     }
@@ -338,8 +323,7 @@ pub enum ReservationReply {
     #[peer(0)] Held,
     /// The session does not want it.
     #[peer(1)] Denied,
-    /// In reply to `Holds` and `Left`: it is neither offered nor in use, and never will be.
+    /// In reply to `CheckHeld` and `SignedOut`: it is neither offered nor in use, and never will be.
     #[peer(2)] NotHeld,
-    /// The message was received.
-    #[peer(3)] Noted,
+    #[peer(3)] Acknowledged,
 }

@@ -5,29 +5,29 @@ use std::collections::BTreeMap;
 use crate::session::Session;
 
 /// The userdata with the language that the chat page or an agent chose.
-pub const CHOSEN: &str = "customer.language";
-/// The userdata that equals [`CHOSEN`] while nobody has chosen that, as with the browser's language.
-pub const GUESS: &str = "customer.language_guess";
+pub const CHOSEN_KEY: &str = "customer.language";
+/// The userdata that equals [`CHOSEN_KEY`] while nobody has chosen that, as with the browser's language.
+pub const GUESS_KEY: &str = "customer.language_guess";
 /// The contact attribute with the language.
-pub const ATTRIBUTE: &str = "language";
+pub const CONTACT_ATTRIBUTE: &str = "language";
 /// The userdata with the linked contact's language, the thread's, or the detected one.
-pub const FOUND: &str = "system.language";
+pub const DETECTED_KEY: &str = "system.language";
 /// The userdata with the language of the sender's app. It is only a guess, so detection continues.
-pub const LOCALE: &str = "system.locale";
+pub const LOCALE_KEY: &str = "system.locale";
 
 type Values = BTreeMap<String, String>;
 
 /// The language of a conversation with this userdata and these contact attributes; empty if it is unknown.
 #[must_use]
-pub fn of<'a>(data: &'a Values, contact: &'a Values) -> &'a str {
-    given(data, CHOSEN)
+pub fn resolve<'a>(data: &'a Values, contact: &'a Values) -> &'a str {
+    given(data, CHOSEN_KEY)
         .or_else(|| inferred(data, contact))
-        .or_else(|| data.get(LOCALE))
+        .or_else(|| data.get(LOCALE_KEY))
         .map_or("", String::as_str)
 }
 
 fn inferred<'a>(data: &'a Values, contact: &'a Values) -> Option<&'a String> {
-    given(contact, ATTRIBUTE).or_else(|| given(data, FOUND))
+    given(contact, CONTACT_ATTRIBUTE).or_else(|| given(data, DETECTED_KEY))
 }
 
 fn given<'a>(values: &'a Values, key: &str) -> Option<&'a String> {
@@ -38,17 +38,17 @@ impl Session {
     /// The customer's language; empty if it is unknown.
     #[must_use]
     pub fn language(&self) -> &str {
-        self.init.as_ref().map_or("", |init| of(&self.data, &init.contact))
+        self.init.as_ref().map_or("", |init| resolve(&self.data, &init.contact_attributes))
     }
 
     /// The same without the guess from the sender's app or browser.
     pub(crate) fn known_language(&self) -> Option<&String> {
-        let chosen = given(&self.data, CHOSEN).filter(|_| self.guessed_language().is_none());
-        chosen.or_else(|| inferred(&self.data, &self.init.as_ref()?.contact))
+        let chosen = given(&self.data, CHOSEN_KEY).filter(|_| self.guessed_language().is_none());
+        chosen.or_else(|| inferred(&self.data, &self.init.as_ref()?.contact_attributes))
     }
 
-    /// The value of [`CHOSEN`], if it is only a guess.
+    /// The value of [`CHOSEN_KEY`], if it is only a guess.
     pub(crate) fn guessed_language(&self) -> Option<&String> {
-        given(&self.data, GUESS).filter(|guess| self.data.get(CHOSEN) == Some(*guess))
+        given(&self.data, GUESS_KEY).filter(|guess| self.data.get(CHOSEN_KEY) == Some(*guess))
     }
 }

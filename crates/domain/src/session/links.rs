@@ -7,16 +7,15 @@ use holdfast_base::types::Role;
 use super::event::{Actor, Event, EventKind};
 use super::input::{Act, ActRequest, BotAct};
 
-/// What separates a Markdown link's label from its target.
-const LABEL_END: &str = "](";
+const LINK_LABEL_END: &str = "](";
 
 impl Act {
     /// Whether it is a message or a bot's turn with a labeled link.
     #[must_use]
     pub fn has_labeled_link(&self) -> bool {
-        let has_link = |act: &BotAct| matches!(act, BotAct::Say(text) | BotAct::Show(text, _) if text.contains(LABEL_END));
-        matches!(self, Self::Send { text, .. } | Self::Reply { text, .. } if text.contains(LABEL_END))
-            || matches!(self, Self::Turn { acts, .. } if acts.iter().any(has_link))
+        let has_link = |act: &BotAct| matches!(act, BotAct::SendText(text) | BotAct::SendContent(text, _) if text.contains(LINK_LABEL_END));
+        matches!(self, Self::Send { text, .. } | Self::Reply { text, .. } if text.contains(LINK_LABEL_END))
+            || matches!(self, Self::BotTurn { acts, .. } if acts.iter().any(has_link))
     }
 }
 
@@ -36,7 +35,7 @@ impl LinkCheck {
     }
 
     /// Removes the labels of the links that these events supply.
-    pub fn read(&mut self, events: &[Arc<Event>]) {
+    pub fn strip_supplied_labels(&mut self, events: &[Arc<Event>]) {
         let mut supplied = Vec::new();
         for event in events {
             let mut is_customers = self.customers.contains(&event.by);
@@ -46,7 +45,7 @@ impl LinkCheck {
                 self.customers.push(Actor::Party(party.id));
                 is_customers = true;
             }
-            self.has_passed_original |= !is_customers && event.id.as_ref() == Some(&self.request.id);
+            self.has_passed_original |= !is_customers && event.request_id.as_ref() == Some(&self.request.id);
             if !self.has_passed_original {
                 let fields = event.what.text_fields().into_iter();
                 let own = fields.filter(|(name, _)| is_customers || name.starts_with("data.customer."));
@@ -55,9 +54,9 @@ impl LinkCheck {
         }
         if let Act::Send { text, .. } | Act::Reply { text, .. } = &mut self.request.act {
             unlabel(text, &supplied);
-        } else if let Act::Turn { acts, .. } = &mut self.request.act {
+        } else if let Act::BotTurn { acts, .. } = &mut self.request.act {
             for act in acts {
-                if let BotAct::Say(text) | BotAct::Show(text, _) = act {
+                if let BotAct::SendText(text) | BotAct::SendContent(text, _) = act {
                     unlabel(text, &supplied);
                 }
             }
@@ -66,7 +65,7 @@ impl LinkCheck {
 }
 
 fn unlabel(text: &mut String, supplied: &[String]) {
-    for (at, _) in text.clone().rmatch_indices(LABEL_END) {
+    for (at, _) in text.clone().rmatch_indices(LINK_LABEL_END) {
         let rest = text[at + 2..].trim_start_matches([' ', '<']);
         let target = rest.split([' ', '\n', '>', ')']).next().unwrap_or_default();
         if target.contains(':') && supplied.iter().any(|text| text.contains(target)) {

@@ -13,8 +13,7 @@ pub const KEY: &str = "system.knowledge";
 /// What became of a question. A later record for the same question replaces the outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// Titles were offered.
-    Offered,
+    TitlesOffered,
     /// A generated answer was sent.
     Answered,
     /// Titles were offered, because the model failed or its reply did not pass the checks.
@@ -23,20 +22,19 @@ pub enum Outcome {
     Helpful,
     /// No article reached the threshold.
     NotFound,
-    /// The model handed over.
-    Declined,
+    HandedOver,
     /// The customer rejected the titles or the answer.
     Rejected,
 }
 
 impl Outcome {
     const ALL: [Self; 7] = [
-        Self::Offered,
+        Self::TitlesOffered,
         Self::Answered,
         Self::Fallback,
         Self::Helpful,
         Self::NotFound,
-        Self::Declined,
+        Self::HandedOver,
         Self::Rejected,
     ];
 
@@ -44,12 +42,12 @@ impl Outcome {
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Offered => "offered",
+            Self::TitlesOffered => "offered",
             Self::Answered => "answered",
             Self::Fallback => "fallback",
             Self::Helpful => "helpful",
             Self::NotFound => "not_found",
-            Self::Declined => "declined",
+            Self::HandedOver => "declined",
             Self::Rejected => "rejected",
         }
     }
@@ -57,23 +55,21 @@ impl Outcome {
     /// Whether the articles lack an answer.
     #[must_use]
     pub const fn is_unanswered(self) -> bool {
-        matches!(self, Self::NotFound | Self::Declined | Self::Rejected)
+        matches!(self, Self::NotFound | Self::HandedOver | Self::Rejected)
     }
 }
 
 /// One record.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Lookup {
+pub struct KnowledgeLookup {
     pub outcome: Outcome,
-    /// The customer's message.
-    pub question: Seq,
-    /// The version of the articles.
-    pub version: u64,
+    pub question_seq: Seq,
+    pub articles_version: u64,
     /// Ids and scores from 0 to 100, best first. The record of a customer's verdict has none.
     pub articles: Vec<(String, u32)>,
 }
 
-impl Lookup {
+impl KnowledgeLookup {
     /// Reads the value of [`KEY`].
     #[must_use]
     pub fn parse(value: &str) -> Option<Self> {
@@ -85,20 +81,20 @@ impl Lookup {
         let pairs = parts.filter_map(|part| part.split_once('='));
         let articles =
             pairs.filter_map(|(id, score)| Some((id.to_owned(), score.parse::<u32>().ok()?))).collect();
-        Some(Self { outcome, question, version, articles })
+        Some(Self { outcome, question_seq: question, articles_version: version, articles })
     }
 
     /// The record that an event holds.
     #[must_use]
-    pub fn of(event: &Event) -> Option<Self> {
-        let EventKind::Data { set, .. } = &event.what else { return None };
+    pub fn from_event(event: &Event) -> Option<Self> {
+        let EventKind::UserdataChanged { set, .. } = &event.what else { return None };
         Self::parse(set.get(KEY).filter(|_| event.by == Actor::System)?)
     }
 }
 
-impl fmt::Display for Lookup {
+impl fmt::Display for KnowledgeLookup {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{};seq={};version={}", self.outcome.name(), self.question.0, self.version)?;
+        write!(f, "{};seq={};version={}", self.outcome.name(), self.question_seq.0, self.articles_version)?;
         self.articles.iter().try_for_each(|(id, score)| write!(f, ";{id}={score}"))
     }
 }

@@ -61,27 +61,31 @@ mod view;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod waiting;
 
-pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
+pub use decide::outcome::{
+    Decision, DecisionContext, Draft, QueueLookup, ReceiptDetail, TemplateFailure, TypingSignal,
+};
 pub use decide::presence::LastSeen;
-pub use decide::presence::{Presence, UPLOAD_REPORT_EVERY};
-pub use decide::routing::request::{queue_tiers, requirements};
+pub use decide::presence::{Presence, UPLOAD_REPORT_INTERVAL_MS};
+pub use decide::routing::request::{default_requirements, queue_tiers};
 pub use effects::{ActionRequest, Effect, OutboundId, PendingEffect, outbound};
 pub use follow_up::{FollowUp, FollowUpReason, Recipient};
 pub use rejection::Rejection;
 pub use sanitize::mask::MaskedParts;
 pub use state::action::{ActionStage, OpenAction};
 pub use state::consult::{Colleague, OpenConsult};
-pub use state::deferral::{DEFERRED, Deferral, ReplyOutlook};
-pub use state::inbox::{Inbox, Mark, Mentioned, SPAM};
+pub use state::deferral::{DEFERRAL_KEY, Deferral, ReplyOutlook};
+pub use state::inbox::{EventMark, Inbox, SPAM_KEY, UnseenMention};
 pub use state::messaging::attachments::PendingAttachment;
 pub use state::messaging::delivery::{NextSend, TargetState, Undelivered};
-pub use state::messaging::notify::{PUSH_RECIPIENT, PUSH_WHILE_PRESENT, WRONG_ADDRESS, address_hash};
+pub use state::messaging::notify::{
+    PUSH_RECIPIENT_DETAIL, PUSH_WHILE_PRESENT_DETAIL, REMOVED_EMAIL_KEY, address_hash,
+};
 pub use state::park::{ParkStage, Parking};
 pub(crate) use state::{
-    BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Present, QueueEntry, SharedFile,
-    Work,
+    AcceptedOffer, BotState, ChatEnd, CustomStep, FlowState, IdleTimes, Offer, PastParty, PendingCommand,
+    PresentParty, QueueEntry, SharedFile,
 };
-pub use state::{Excerpt, Head, Phase, Preview, RecordState, Session, shortened};
-pub use view::{Level, Reader};
-pub use waiting::history::{PersonsAnswer, WaitHistory};
-pub use waiting::return_wait;
+pub use state::{Excerpt, Head, Phase, Preview, RecordState, Session, one_line_excerpt};
+pub use view::{Reader, ViewLevel};
+pub use waiting::history::{PersonAnswer, WaitHistory};
+pub use waiting::return_wait_act;

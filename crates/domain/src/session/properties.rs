@@ -1,7 +1,7 @@
 //! What other modules need to know about each kind of act and event. The matches are exhaustive, so a new
 //! kind does not compile until it has a row here.
 
-use holdfast_config::center::flow::steps::OTHER;
+use holdfast_config::center::flow::steps::OTHER_RESULT;
 
 use crate::session::event::{
     ActionCommand, ActionOutcome, ActionStep, Correction, DeliveryOutcome, EventKind, Notice, ReceiptStatus,
@@ -39,13 +39,13 @@ pub struct EventProperties {
     /// alone do not require that.
     pub changes_head: bool,
     /// The texts of an act that the event stores. Their masked values are counted in this event.
-    pub(crate) text: Option<TextField>,
+    pub(crate) text_field: Option<TextField>,
 }
 
 impl Act {
     /// Whether it may change a conversation that has stopped, even an archived one.
     pub fn may_follow_stop(&self) -> bool {
-        matches!(self, Self::Redact { .. } | Self::ResolveFollowUp(_) | Self::Seen)
+        matches!(self, Self::Redact { .. } | Self::ResolveFollowUp(_) | Self::MarkSeen)
             || matches!(self, Self::Action(ActionCommand::Resolve { .. }))
             || matches!(self, Self::Notice { notice: Notice::Read(_), .. })
             || matches!(self, Self::Correct(Correction::LateNote { .. } | Correction::LateTags(_)))
@@ -63,7 +63,9 @@ impl Act {
                 (AfterClose::Rejected, Some(RateBucket::Events))
             }
             Self::Action(ActionCommand::Run { .. }) => (AfterClose::Rejected, Some(RateBucket::Events)),
-            Self::Data { .. } | Self::Tags(_) => (AfterClose::Allowed, Some(RateBucket::Events)),
+            Self::ChangeUserdata { .. } | Self::ChangeTags(_) => {
+                (AfterClose::Allowed, Some(RateBucket::Events))
+            }
             Self::Accept { .. } | Self::Decline { .. } | Self::Pull(_) => (AfterClose::DuringFollowUp, None),
             Self::Note { .. }
             | Self::Disposition { .. }
@@ -74,11 +76,11 @@ impl Act {
                 Correction::Complete { .. } | Correction::LateNote { .. } | Correction::LateTags(_),
             )
             | Self::Correct(Correction::LinkCopy { .. })
-            | Self::Seen
-            | Self::Upload { .. }
+            | Self::MarkSeen
+            | Self::UploadStatus { .. }
             | Self::Action(_)
-            | Self::Answer { .. }
-            | Self::Turn { .. }
+            | Self::StepResponse { .. }
+            | Self::BotTurn { .. }
             | Self::Identified(_)
             | Self::RemoveDeliveryTarget(_)
             | Self::RecordDelivery(_)
@@ -92,7 +94,7 @@ impl Act {
             Self::Create { .. }
             | Self::Join { .. }
             | Self::Leave { .. }
-            | Self::Remove { .. }
+            | Self::RemoveParty { .. }
             | Self::Close
             | Self::Consult(_)
             | Self::EndConsult { .. }
@@ -135,7 +137,9 @@ impl EventKind {
             | Self::RuleApplied(_)
             | Self::ReplyDeadlineMissed(_) => (true, None),
             // A question in place of a survey answer lists the conversation for a follow-up.
-            Self::Step { state, .. } => (matches!(state, StepState::Done(result) if result == OTHER), None),
+            Self::Step { state, .. } => {
+                (matches!(state, StepState::Done(result) if result == OTHER_RESULT), None)
+            }
             // An unknown outcome lists a closed conversation, until it is resolved.
             Self::Action(action) => {
                 let is_unknown =
@@ -151,8 +155,8 @@ impl EventKind {
             }
             Self::Message { .. } | Self::MessageEdited(_) => (false, Some(TextField::Message)),
             Self::Notice(_) | Self::AttachmentPending(_) => (false, Some(TextField::Notice)),
-            Self::Data { set, removed } => (
-                set.contains_key(super::email::FORWARDED_TO)
+            Self::UserdataChanged { set, removed } => (
+                set.contains_key(super::email::FORWARDED_TO_KEY)
                     || set.keys().chain(removed).any(|key| LANGUAGE_KEYS.contains(&key.as_str())),
                 Some(TextField::Userdata.for_keys(set.keys().map(String::as_str))),
             ),
@@ -160,14 +164,14 @@ impl EventKind {
             Self::ConsultRequested(_) => (false, Some(TextField::Note)),
             Self::Left { .. }
             | Self::Away { .. }
-            | Self::Back(_)
+            | Self::Returned(_)
             | Self::Offered { .. }
             | Self::OfferEnded { .. }
             | Self::Concluded { .. }
             | Self::Transferred(_)
             | Self::IdleAlert { .. }
-            | Self::FileGone { .. }
-            | Self::Settled { .. }
+            | Self::FileDeleted { .. }
+            | Self::CommandAcknowledged { .. }
             | Self::ConsultOffered(_)
             | Self::ConsultOfferEnded(_)
             | Self::ConsultAccepted(_)
@@ -181,6 +185,6 @@ impl EventKind {
             | Self::OptOutChanged(_)
             | Self::Unknown(_) => (false, None),
         };
-        EventProperties { changes_head, text }
+        EventProperties { changes_head, text_field: text }
     }
 }

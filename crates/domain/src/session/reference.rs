@@ -23,7 +23,7 @@ pub(crate) fn requested_data(retry: &SessionInit, stored: &SessionInit) -> BTree
 
 /// The reference of the thread that starts with this conversation, such as `7K3M-92QD`. It starts with a digit,
 /// so that it is never a word.
-pub(crate) fn of(thread: SessionId) -> String {
+pub(crate) fn for_thread(thread: SessionId) -> String {
     let mut hash = xxh3_64(&thread.0);
     let mut next = |radix: u64| {
         let digit = ALPHABET[(hash % radix) as usize];

@@ -53,10 +53,9 @@ pub enum Rejection {
     #[error("the caller has no assignment in this session")]
     #[peer(13)]
     NotAssigned,
-    /// The transfer's target is not configured.
     #[error("there is no such queue or agent")]
     #[peer(14)]
-    NoTarget,
+    UnknownTarget,
     #[error("the service has no such disposition")]
     #[peer(15)]
     NoDisposition,
@@ -66,11 +65,10 @@ pub enum Rejection {
     /// The owner knows fewer events than the sender does.
     #[error("this owner knows only up to {known}")]
     #[peer(17)]
-    Stale { #[peer(6)] known: Seq },
-    /// The caller has seen events that were lost when a backup was restored.
+    StaleOwner { #[peer(6)] known: Seq },
     #[error("this session was restored to an earlier state: it ends before what the caller knows")]
     #[peer(18)]
-    Rewound,
+    LostInRestore,
     #[error(transparent)]
     #[peer(24)]
     File(#[peer(flatten)] #[from] FileRejection),

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use holdfast_base::types::{Audience, SessionId, Time};
 use holdfast_config::center::templates::{Budget, Context, TemplateError, first_name};
-use holdfast_config::center::{Assignment, Center, Rule, SenderKind, Trigger};
+use holdfast_config::center::{AssigneeCondition, Center, Rule, SenderKind, Trigger};
 use holdfast_text::language;
 use holdfast_text::masking::Masks;
 
@@ -17,16 +17,16 @@ use crate::session::{DecisionContext, Phase, Session, email};
 impl Session {
     /// What an event triggers in this state. A conversation that staff bring into the inbox is theirs already.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events trigger only as a customer's message")]
-    pub(super) fn trigger_of(&self, by: &Actor, audience: Audience, what: &EventKind) -> Option<Trigger> {
+    pub(super) fn event_trigger(&self, by: &Actor, audience: Audience, what: &EventKind) -> Option<Trigger> {
         let trigger = match what {
             EventKind::InboxChanged(changed) if *by == Actor::System => match changed.why {
-                InboxReason::Entered => Trigger::Entered,
+                InboxReason::Entered => Trigger::EnteredInbox,
                 InboxReason::Unattended => Trigger::Unattended,
                 _ => return None,
             },
             EventKind::ReplyDeadlineMissed(_) if self.inbox().is_some() => Trigger::Overdue,
             EventKind::Reaction(_) => return None,
-            _ if audience == Audience::All && self.is_customer_writing(by, what) => Trigger::Message,
+            _ if audience == Audience::All && self.is_customer_request(by, what) => Trigger::Message,
             _ => return None,
         };
         (self.phase == Phase::Online).then_some(trigger)
@@ -34,25 +34,25 @@ impl Session {
 
     /// The positions of the rules whose trigger and `words` fit an event.
     pub(super) fn candidate_rules(&self, center: &Center, trigger: Trigger, what: &EventKind) -> Vec<usize> {
-        let subject = self.data.get(email::SUBJECT).map(String::as_str);
+        let subject = self.data.get(email::SUBJECT_KEY).map(String::as_str);
         let is_email = what.meta().is_some_and(|meta| meta.is_email());
         let texts = what.main_text().map(|text| if is_email { around_signature(text) } else { [text, ""] });
         center.rules.candidates(trigger, texts.into_iter().flatten().chain(subject))
     }
 
     /// Whether a rule's conditions hold, apart from `words` and `if`.
-    pub(super) fn fits_rule(&self, rule: &Rule) -> bool {
+    pub(super) fn meets_basic_conditions(&self, rule: &Rule) -> bool {
         let has_any = |tags: &[String]| tags.iter().any(|tag| self.tags.names.contains(tag));
         let origin = self.channel();
         let sender = origin.filter(|_| self.is_on_email()).map(|it| ChannelAddress::split_email(&it.address));
         let is_verified = match sender {
             Some((_, is_verified)) => is_verified,
-            None => self.init.as_ref().is_some_and(|init| init.identity.is_some()),
+            None => self.init.as_ref().is_some_and(|init| init.signed_subject.is_some()),
         };
-        let relays = self.data.get(email::SENT_BY).map_or("", String::as_str);
+        let relays = self.data.get(email::SENT_BY_KEY).map_or("", String::as_str);
         let is_from = |pattern: &String| {
             sender.is_some_and(|(address, _)| {
-                email::addresses(relays).chain([address]).any(|it| is_sent_from(it, pattern))
+                email::split_addresses(relays).chain([address]).any(|it| is_sent_from(it, pattern))
             })
         };
         let is_assigned = self.inbox_assignee().is_some();
@@ -64,7 +64,8 @@ impl Session {
                 || rule.languages.iter().any(|it| language::matches(self.language(), it)))
             && (rule.has_tags.is_empty() || has_any(&rule.has_tags))
             && !has_any(&rule.lacks_tags)
-            && rule.assignment != if is_assigned { Assignment::Unassigned } else { Assignment::Assigned }
+            && rule.assignment
+                != if is_assigned { AssigneeCondition::Unassigned } else { AssigneeCondition::Assigned }
             && rule.sender != if self.is_machine_mail() { SenderKind::Person } else { SenderKind::Machine }
     }
 
@@ -77,8 +78,8 @@ impl Session {
         budget: &mut Budget,
     ) -> Result<bool, TemplateError> {
         match &rule.condition {
-            _ if !self.fits_rule(rule) => Ok(false),
-            Some(condition) => self.rule_context(rules, now).holds_within(condition, budget),
+            _ if !self.meets_basic_conditions(rule) => Ok(false),
+            Some(condition) => self.rule_context(rules, now).evaluate_within(condition, budget),
             None => Ok(true),
         }
     }
@@ -90,7 +91,7 @@ impl Session {
         context.put("assignee", self.inbox_assignee().map_or("", |agent| agent.0.as_str()));
         context.put("bulk", self.is_machine_mail());
         let nick = Some(self.customer_nick()).filter(|nick| !matches!(*nick, "" | DEFAULT_NICK));
-        let name = nick.or_else(|| self.init.as_ref()?.contact.get("name").map(String::as_str));
+        let name = nick.or_else(|| self.init.as_ref()?.contact_attributes.get("name").map(String::as_str));
         context.put("nick", nick.unwrap_or_default());
         context.put("first_name", name.and_then(first_name).unwrap_or_default());
         context
@@ -128,29 +129,29 @@ pub struct RuleReplay {
     session: Session,
     matched: Vec<usize>,
     /// The candidates that wait for the contact.
-    deferred: BTreeSet<usize>,
+    deferred_rules: BTreeSet<usize>,
 }
 
 impl RuleReplay {
     /// Starts before the first event.
     #[must_use]
     pub fn new(id: SessionId) -> Self {
-        Self { session: Session::new(id), matched: Vec::new(), deferred: BTreeSet::new() }
+        Self { session: Session::new(id), matched: Vec::new(), deferred_rules: BTreeSet::new() }
     }
 
     /// The positions of the rules that have matched so far, including disabled ones.
     #[must_use]
-    pub fn matched(&self) -> &[usize] {
+    pub fn matched_rules(&self) -> &[usize] {
         &self.matched
     }
 
     /// Takes the next event. No rule matches in a service that `center` lacks.
     pub fn apply(&mut self, center: &Center, event: &Event) {
         self.session.apply(event);
-        let positions = match self.session.trigger_of(&event.by, event.audience, &event.what) {
+        let positions = match self.session.event_trigger(&event.by, event.audience, &event.what) {
             Some(trigger) => self.session.candidate_rules(center, trigger, &event.what),
             None if matches!(event.what, EventKind::Identified(_)) => {
-                std::mem::take(&mut self.deferred).into_iter().collect()
+                std::mem::take(&mut self.deferred_rules).into_iter().collect()
             }
             None => return,
         };
@@ -159,12 +160,12 @@ impl RuleReplay {
         let masks = Masks::default();
         let rules = DecisionContext {
             service,
-            queue,
-            open: true,
-            closed_at: Time(0),
+            service_queue: queue,
+            is_service_open: true,
+            hours_ended_at: Time(0),
             restored_at: None,
-            staffed: true,
-            waiting: 0,
+            is_staffed: true,
+            others_waiting: 0,
             center,
             queues: &(),
             masks: &masks,
@@ -174,7 +175,7 @@ impl RuleReplay {
         for position in positions {
             let (_, rule) = &center.rules.all()[position];
             if self.session.pending_link().is_some() && (position >= first || rules.reads_contact(rule)) {
-                self.deferred.insert(position);
+                self.deferred_rules.insert(position);
                 continue;
             }
             if self.session.matches_rule(rule, &rules, event.at, &mut budget) != Ok(true) {

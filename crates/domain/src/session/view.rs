@@ -8,16 +8,14 @@ use holdfast_text::masking::Masks;
 
 use crate::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
 use crate::session::state::messaging::moderation::Retraction;
-use crate::session::{Ephemeral, Phase, Rejection, Session, bot_view};
+use crate::session::{Phase, Rejection, Session, TypingSignal, bot_view};
 
 /// How much a reader may see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Level {
-    /// A customer's view.
+pub enum ViewLevel {
     Customer,
     /// The view of agents, bots and integrations.
     Staff,
-    /// A supervisor's view.
     Supervisor,
 }
 
@@ -26,11 +24,11 @@ pub enum Level {
 pub struct Reader {
     who: Actor,
     parties: Vec<PartyId>,
-    level: Level,
+    level: ViewLevel,
     until: Option<Seq>,
     /// The retracted messages that are hidden from this reader. Empty unless the reader has the customer's
     /// view.
-    withheld: Vec<Retraction>,
+    hidden_retractions: Vec<Retraction>,
     /// Set for a bot account.
     pub(super) bot_masks: Option<Box<Masks>>,
 }
@@ -39,14 +37,14 @@ impl Reader {
     /// The reader of an event webhook. If `for_staff` is true, the webhook sees the same events as an API
     /// key. Otherwise the webhook sees the events that are visible to all customers.
     #[must_use]
-    pub const fn of_webhook(for_staff: bool) -> Self {
-        let level = if for_staff { Level::Staff } else { Level::Customer };
+    pub const fn for_webhook(for_staff: bool) -> Self {
+        let level = if for_staff { ViewLevel::Staff } else { ViewLevel::Customer };
         Self {
             who: Actor::Integration(String::new()),
             parties: Vec::new(),
             level,
             until: None,
-            withheld: Vec::new(),
+            hidden_retractions: Vec::new(),
             bot_masks: None,
         }
     }
@@ -55,14 +53,14 @@ impl Reader {
     /// it must not hide a message yet. Otherwise the reader could permanently miss a valid message.
     #[must_use]
     pub fn as_of(mut self, published: Seq) -> Self {
-        self.withheld.retain(|retraction| retraction.by <= published);
+        self.hidden_retractions.retain(|retraction| retraction.retraction_seq <= published);
         self
     }
 
     /// Whether this reader may see the event.
     #[must_use]
     pub fn may_see(&self, event: &Event) -> bool {
-        let is_withheld = self.withheld.iter().any(|retraction| retraction.message == event.seq);
+        let is_withheld = self.hidden_retractions.iter().any(|retraction| retraction.message == event.seq);
         let is_own_receipt =
             || matches!(event.what, EventKind::Notice(Notice::Read(_))) && self.wrote(&event.by);
         if is_withheld || self.until.is_some_and(|until| event.seq > until && !is_own_receipt()) {
@@ -74,12 +72,12 @@ impl Reader {
             _ if self.who == Actor::System => true,
             Audience::Nobody => false,
             audience if self.admits(audience) => true,
-            Audience::Staff if self.is_bot() && bot_view::is_routing(&event.what) => true,
+            Audience::Staff if self.is_bot() && bot_view::is_visible_to_bot(&event.what) => true,
             // Authors always see their own direct messages. Staff also see any other event that they wrote,
             // even if the event's audience excludes them.
             Audience::Only(_) => self.wrote(&event.by),
             Audience::All | Audience::Staff | Audience::Supervisors => {
-                self.level >= Level::Staff && self.wrote(&event.by)
+                self.level >= ViewLevel::Staff && self.wrote(&event.by)
             }
         }
     }
@@ -88,22 +86,22 @@ impl Reader {
     /// The caller must then close the reader's live stream. A reader that is built after the event needs no
     /// such check, because `until` already marks the end of the access.
     #[must_use]
-    pub fn ends_with(&self, event: &Event) -> bool {
+    pub fn loses_access_at(&self, event: &Event) -> bool {
         let EventKind::Left { party, reason, .. } = event.what else { return false };
-        let chat_ended = matches!(reason, LeaveReason::Closed | LeaveReason::Idle);
-        !chat_ended && self.level == Level::Customer && self.parties.contains(&party)
+        let chat_ended = matches!(reason, LeaveReason::ChatClosed | LeaveReason::Idle);
+        !chat_ended && self.level == ViewLevel::Customer && self.parties.contains(&party)
     }
 
     /// Whether the reader's access ended at or before the seq `published`. After that point, the reader sees
     /// only its own read receipts.
     #[must_use]
-    pub fn is_over(&self, published: Seq) -> bool {
+    pub fn has_lost_access(&self, published: Seq) -> bool {
         self.until.is_some_and(|until| until <= published)
     }
 
     /// Whether the reader sees this typing indicator. Readers do not see their own typing.
     #[must_use]
-    pub fn may_see_typing(&self, ephemeral: &Ephemeral) -> bool {
+    pub fn may_see_typing(&self, ephemeral: &TypingSignal) -> bool {
         let is_own = matches!(&self.who, Actor::Staff(agent) if Some(agent) == ephemeral.agent.as_ref());
         self.admits(ephemeral.audience) && !is_own && !self.parties.contains(&ephemeral.party)
     }
@@ -122,7 +120,7 @@ impl Reader {
 
     /// How much this reader may see.
     #[must_use]
-    pub const fn level(&self) -> Level {
+    pub const fn level(&self) -> ViewLevel {
         self.level
     }
 
@@ -131,8 +129,8 @@ impl Reader {
     pub fn admits(&self, audience: Audience) -> bool {
         match audience {
             Audience::All => true,
-            Audience::Staff => self.level >= Level::Staff && !self.is_bot(),
-            Audience::Supervisors => self.level >= Level::Supervisor,
+            Audience::Staff => self.level >= ViewLevel::Staff && !self.is_bot(),
+            Audience::Supervisors => self.level >= ViewLevel::Supervisor,
             Audience::Only(party) => self.parties.contains(&party),
             Audience::Nobody => false,
         }
@@ -160,23 +158,23 @@ impl Session {
         let (parties, level) = match who {
             Actor::Party(party) => (vec![*party], self.level_of(*party).ok_or(Rejection::NotInSession)?),
             Actor::Staff(agent) => self.staff_reader(agent, supervisor)?,
-            Actor::Integration(_) if supervisor => (Vec::new(), Level::Supervisor),
-            Actor::Integration(_) => (Vec::new(), Level::Staff),
-            Actor::System => (Vec::new(), Level::Supervisor),
+            Actor::Integration(_) if supervisor => (Vec::new(), ViewLevel::Supervisor),
+            Actor::Integration(_) => (Vec::new(), ViewLevel::Staff),
+            Actor::System => (Vec::new(), ViewLevel::Supervisor),
         };
         let until = match who {
-            Actor::Party(party) if level == Level::Customer => {
-                self.past.iter().find(|gone| gone.id == *party)
+            Actor::Party(party) if level == ViewLevel::Customer => {
+                self.past_parties.iter().find(|gone| gone.id == *party)
             }
             Actor::Party(_) | Actor::Staff(_) | Actor::Integration(_) | Actor::System => None,
         };
-        let until = until.and_then(|gone| gone.until);
+        let until = until.and_then(|gone| gone.readable_until);
         Ok(Reader {
             who: who.clone(),
             parties,
             level,
             until,
-            withheld: self.withheld_from(level),
+            hidden_retractions: self.withheld_from(level),
             bot_masks: None,
         })
     }
@@ -188,16 +186,28 @@ impl Session {
     ///
     /// # Errors
     /// As for [`Self::reader`].
-    pub fn reader_in(&self, center: &Center, who: &Actor, supervisor: bool) -> Result<Reader, Rejection> {
+    pub fn reader_with_center(
+        &self,
+        center: &Center,
+        who: &Actor,
+        supervisor: bool,
+    ) -> Result<Reader, Rejection> {
         let reader = self.reader(who, supervisor).or_else(|rejection| {
             let parties = Vec::new();
-            let level = Level::Staff;
+            let level = ViewLevel::Staff;
             let withheld = Vec::new();
             let is_admitted = matches!(who, Actor::Staff(agent)
                 if self.is_orphaned(center) || self.is_inbox_member(center, agent)
                     || center.has_team_reading() && center.is_team_member(agent, self.unit()));
             is_admitted
-                .then(|| Reader { who: who.clone(), parties, level, until: None, withheld, bot_masks: None })
+                .then(|| Reader {
+                    who: who.clone(),
+                    parties,
+                    level,
+                    until: None,
+                    hidden_retractions: withheld,
+                    bot_masks: None,
+                })
                 .ok_or(rejection)
         })?;
         let is_bot =
@@ -213,56 +223,61 @@ impl Session {
     /// messages.
     #[must_use]
     pub fn webhook_reader(&self, for_staff: bool) -> Reader {
-        let reader = Reader::of_webhook(for_staff);
-        Reader { withheld: self.withheld_from(reader.level), ..reader }
+        let reader = Reader::for_webhook(for_staff);
+        Reader { hidden_retractions: self.withheld_from(reader.level), ..reader }
     }
 
-    fn withheld_from(&self, level: Level) -> Vec<Retraction> {
-        if level == Level::Customer { self.messaging.moderation.retractions.clone() } else { Vec::new() }
+    fn withheld_from(&self, level: ViewLevel) -> Vec<Retraction> {
+        if level == ViewLevel::Customer { self.messaging.moderation.retractions.clone() } else { Vec::new() }
     }
 
     /// Whether a present or past party is staff, a bot or the flow.
     #[must_use]
-    pub fn is_of_staff(&self, party: PartyId) -> bool {
-        self.level_of(party).is_some_and(|level| level > Level::Customer)
+    pub fn is_staff_party(&self, party: PartyId) -> bool {
+        self.level_of(party).is_some_and(|level| level > ViewLevel::Customer)
     }
 
-    fn staff_reader(&self, agent: &AgentId, supervisor: bool) -> Result<(Vec<PartyId>, Level), Rejection> {
-        let mut stays = self.stays_of(agent);
+    fn staff_reader(
+        &self,
+        agent: &AgentId,
+        supervisor: bool,
+    ) -> Result<(Vec<PartyId>, ViewLevel), Rejection> {
+        let mut stays = self.parties_of(agent);
         // An earlier join as a supervisor grants access only while the agent still has the supervisor role.
         stays.retain(|(_, role)| supervisor || *role != Role::Supervisor);
         let line = &self.line;
         let concerned = !stays.is_empty()
             || self.tally.agents.contains(agent)
-            || self.inbox.guests.contains(agent)
-            || self.paused().is_some_and(|parking| parking.is_open_to(agent))
+            || self.inbox.mentioned_agents.contains(agent)
+            || self.paused_parking().is_some_and(|parking| parking.is_open_to(agent))
             || line.work.as_ref().is_some_and(|work| work.agent == *agent)
             || line.offer.as_ref().is_some_and(|offer| offer.agent == *agent)
             || self.colleagues().any(|colleague| colleague.agent == *agent);
         if !concerned && !supervisor {
             return Err(Rejection::NotInSession);
         }
-        let level = if supervisor { Level::Supervisor } else { Level::Staff };
+        let level = if supervisor { ViewLevel::Supervisor } else { ViewLevel::Staff };
         Ok((stays.into_iter().map(|(party, _)| party).collect(), level))
     }
 
     /// The agent's present and past parties. An agent becomes a new party each time they join.
-    pub(super) fn stays_of(&self, agent: &AgentId) -> Vec<(PartyId, Role)> {
+    pub(super) fn parties_of(&self, agent: &AgentId) -> Vec<(PartyId, Role)> {
         let here = self.present.iter().map(|here| (&here.party.agent, here.party.id, here.party.role));
-        let gone = self.past.iter().map(|gone| (&gone.agent, gone.id, gone.role));
+        let gone = self.past_parties.iter().map(|gone| (&gone.agent, gone.id, gone.role));
         here.chain(gone)
             .filter(|(who, ..)| who.as_ref() == Some(agent))
             .map(|(_, id, role)| (id, role))
             .collect()
     }
 
-    fn level_of(&self, party: PartyId) -> Option<Level> {
+    fn level_of(&self, party: PartyId) -> Option<ViewLevel> {
         let here = self.find(party).map(|here| here.party.role);
-        let role = here.or_else(|| self.past.iter().find(|gone| gone.id == party).map(|gone| gone.role))?;
+        let role =
+            here.or_else(|| self.past_parties.iter().find(|gone| gone.id == party).map(|gone| gone.role))?;
         Some(match role {
-            Role::Customer => Level::Customer,
-            Role::Agent | Role::Bot | Role::Flow => Level::Staff,
-            Role::Supervisor | Role::System => Level::Supervisor,
+            Role::Customer => ViewLevel::Customer,
+            Role::Agent | Role::Bot | Role::Flow => ViewLevel::Staff,
+            Role::Supervisor | Role::System => ViewLevel::Supervisor,
         })
     }
 }

@@ -12,7 +12,7 @@ use holdfast_base::types::{Seq, Time};
 use crate::session::input::Act;
 
 /// The userdata key with which the system starts a wait, or passes one on to an open conversation. It is not kept.
-pub(super) const RETURNED_WAIT: &str = "system.returned_wait";
+pub(super) const RETURNED_WAIT_KEY: &str = "system.returned_wait";
 /// The requests and answers that are remembered. Beyond that, the oldest answer is final.
 const TURNS_MAX: usize = 64;
 
@@ -23,22 +23,17 @@ pub(super) enum TurnKind {
     #[store(0)] Request,
     /// The customer was passed on to an agent.
     #[store(1)] Handover,
-    /// A person asked the customer to wait.
-    #[store(2)] Promise,
-    /// A person answered.
-    #[store(3)] Answer,
-    /// A bot that is signed in as an agent answered.
-    #[store(4)] AccountAnswer,
-    /// A flow's bot answered.
-    #[store(5)] BotAnswer,
-    /// An API key answered.
-    #[store(6)] KeyAnswer,
+    #[store(2)] AskedToWait,
+    #[store(3)] PersonAnswer,
+    #[store(4)] BotAccountAnswer,
+    #[store(5)] FlowBotAnswer,
+    #[store(6)] ApiKeyAnswer,
 }
 
 /// Why a message of ours does not stand.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub(super) enum Loss {
+pub(super) enum LossReason {
     /// It was canceled, retracted or skipped, or turned out not to be an answer.
     #[store(0)] Withdrawn,
     /// It failed, bounced or was never seen. It may still arrive.
@@ -55,7 +50,7 @@ struct Turn {
     #[store(3)]
     at: Time,
     #[store(4)]
-    loss: Option<Loss>,
+    loss: Option<LossReason>,
     /// For a request: only an agent's answer counts.
     #[store(5)]
     needs_agent: bool,
@@ -69,13 +64,12 @@ struct Turn {
 
 /// Which unconfirmed answers of programs count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Trust {
+pub(super) enum AnswerTrust {
     All,
     Keys,
     None,
 }
 
-/// A customer's wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Wait {
     pub since: Time,
@@ -91,21 +85,17 @@ pub(crate) struct Waits {
     pub(super) is_tracked: bool,
     #[store(2)]
     turns: VecDeque<Turn>,
-    /// The answers up to here are no longer remembered.
     #[store(3, default)]
-    pub(super) forgotten: Seq,
-    /// Whether the customer has ever asked for anything.
+    pub(super) forgotten_up_to: Seq,
     #[store(4)]
     pub(super) has_request: bool,
-    /// The time of the customer's latest message.
     #[store(5)]
-    pub(super) written_at: Option<Time>,
+    pub(super) customer_wrote_at: Option<Time>,
     /// The earliest start of a live chat's deadline. `None` before its queue entry.
     #[store(6)]
-    pub(super) counts_from: Option<Time>,
-    /// The start of the deadline that was last reported as missed.
+    pub(super) deadline_counts_from: Option<Time>,
     #[store(7)]
-    pub(super) missed_from: Option<Time>,
+    pub(super) missed_deadline_start: Option<Time>,
     #[store(10)]
     pub(super) has_closed_waiting: bool,
     /// Whether the fold also decides after the close, as it does from level 6 on.
@@ -114,47 +104,47 @@ pub(crate) struct Waits {
 }
 
 /// The act with which the system moves a wait from an earlier conversation of the thread into the open one.
-pub fn return_wait(since: Time) -> Act {
-    Act::Data { set: returned(since), remove: Vec::new() }
+pub fn return_wait_act(since: Time) -> Act {
+    Act::ChangeUserdata { set: returned_wait_data(since), remove: Vec::new() }
 }
 
-/// The userdata that starts a wait.
-pub(super) fn returned(since: Time) -> BTreeMap<String, String> {
-    BTreeMap::from([(RETURNED_WAIT.to_owned(), since.0.to_string())])
+pub(super) fn returned_wait_data(since: Time) -> BTreeMap<String, String> {
+    BTreeMap::from([(RETURNED_WAIT_KEY.to_owned(), since.0.to_string())])
 }
 
-/// The start of the wait, if this userdata is that of [`return_wait`]. Masking must leave it intact.
-pub(super) fn returned_wait(key: &str, value: &str) -> Option<Time> {
+/// The start of the wait, if this userdata is that of [`return_wait_act`]. Masking must leave it intact.
+pub(super) fn parse_returned_wait(key: &str, value: &str) -> Option<Time> {
     // Milliseconds have 13 digits until the year 2286.
-    (key == RETURNED_WAIT && value.len() <= 13).then(|| value.parse().ok().map(Time))?
+    (key == RETURNED_WAIT_KEY && value.len() <= 13).then(|| value.parse().ok().map(Time))?
 }
 
 impl Turn {
     const fn is_request(&self) -> bool {
-        matches!(self.kind, TurnKind::Request | TurnKind::Handover | TurnKind::Promise)
+        matches!(self.kind, TurnKind::Request | TurnKind::Handover | TurnKind::AskedToWait)
     }
 
     const fn is_by_person(&self) -> bool {
-        matches!(self.kind, TurnKind::Promise | TurnKind::Answer)
+        matches!(self.kind, TurnKind::AskedToWait | TurnKind::PersonAnswer)
     }
 
     const fn is_by_program(&self) -> bool {
-        matches!(self.kind, TurnKind::AccountAnswer | TurnKind::BotAnswer | TurnKind::KeyAnswer)
+        matches!(self.kind, TurnKind::BotAccountAnswer | TurnKind::FlowBotAnswer | TurnKind::ApiKeyAnswer)
     }
 
     /// Whether it is an answer that counts, provided that it stands.
-    fn is_answer(&self, trust: Trust) -> bool {
-        let is_trusted = trust == Trust::All || trust == Trust::Keys && self.kind == TurnKind::KeyAnswer;
-        self.kind == TurnKind::Answer || self.is_by_program() && (self.is_confirmed || is_trusted)
+    fn is_answer(&self, trust: AnswerTrust) -> bool {
+        let is_trusted =
+            trust == AnswerTrust::All || trust == AnswerTrust::Keys && self.kind == TurnKind::ApiKeyAnswer;
+        self.kind == TurnKind::PersonAnswer || self.is_by_program() && (self.is_confirmed || is_trusted)
     }
 }
 
 impl Waits {
     /// The positions of the requests that no standing answer follows, newest first, each with whether an
     /// undelivered answer follows it.
-    fn open(&self, trust: Trust) -> impl Iterator<Item = (usize, bool)> {
+    fn open_requests(&self, trust: AnswerTrust) -> impl Iterator<Item = (usize, bool)> {
         let ends_all = move |turn: &Turn| {
-            let is_agents = matches!(turn.kind, TurnKind::Answer | TurnKind::AccountAnswer);
+            let is_agents = matches!(turn.kind, TurnKind::PersonAnswer | TurnKind::BotAccountAnswer);
             is_agents && turn.loss.is_none() && turn.is_answer(trust)
         };
         let mut has_bot_answer = false;
@@ -163,19 +153,19 @@ impl Waits {
         latest.filter_map(move |(position, turn)| {
             if turn.is_answer(trust) {
                 has_bot_answer |= turn.loss.is_none();
-                has_undelivered |= turn.loss == Some(Loss::Undelivered);
+                has_undelivered |= turn.loss == Some(LossReason::Undelivered);
             }
             let is_open = turn.is_request() && turn.loss.is_none() && (turn.needs_agent || !has_bot_answer);
             is_open.then_some((position, has_undelivered))
         })
     }
 
-    pub(super) fn wait(&self, trust: Trust) -> Option<Wait> {
-        let waits = self.open(trust).map(|(position, has_undelivered)| Wait {
+    pub(super) fn wait(&self, trust: AnswerTrust) -> Option<Wait> {
+        let waits = self.open_requests(trust).map(|(position, has_undelivered)| Wait {
             since: self.turns[position].at,
             is_unanswered: !has_undelivered,
         });
-        waits.reduce(Wait::with)
+        waits.reduce(Wait::merged_with)
     }
 
     /// The oldest request that no standing message of a person follows. Deadlines count from it.
@@ -190,34 +180,34 @@ impl Waits {
     }
 
     /// Whether any answer was written and not withdrawn.
-    pub(super) fn has_answer(&self, trust: Trust) -> bool {
-        self.forgotten > Seq(0)
-            || self.turns.iter().any(|turn| turn.is_answer(trust) && turn.loss != Some(Loss::Withdrawn))
+    pub(super) fn has_answer(&self, trust: AnswerTrust) -> bool {
+        self.forgotten_up_to > Seq(0)
+            || self.turns.iter().any(|turn| turn.is_answer(trust) && turn.loss != Some(LossReason::Withdrawn))
     }
 
     /// Whether a person's answer was written and not withdrawn.
-    pub(super) fn has_persons_answer(&self) -> bool {
-        self.turns.iter().any(|turn| turn.kind == TurnKind::Answer && turn.loss != Some(Loss::Withdrawn))
+    pub(super) fn has_person_answer(&self) -> bool {
+        self.turns
+            .iter()
+            .any(|turn| turn.kind == TurnKind::PersonAnswer && turn.loss != Some(LossReason::Withdrawn))
     }
 
-    /// Whether a person has asked the customer to wait.
-    pub(super) fn has_promise(&self) -> bool {
-        self.turns.iter().any(|turn| turn.kind == TurnKind::Promise)
+    pub(super) fn was_asked_to_wait(&self) -> bool {
+        self.turns.iter().any(|turn| turn.kind == TurnKind::AskedToWait)
     }
 
     /// Whether the conversation has neither a request, even an inherited one, nor an answer.
     pub(super) fn is_unused(&self) -> bool {
-        self.turns.is_empty() && self.forgotten == Seq(0)
+        self.turns.is_empty() && self.forgotten_up_to == Seq(0)
     }
 
     /// Whether something was written, and all of it was taken back.
     pub(super) fn is_withdrawn(&self) -> bool {
         !self.turns.is_empty()
-            && self.forgotten == Seq(0)
-            && self.turns.iter().all(|turn| turn.loss == Some(Loss::Withdrawn))
+            && self.forgotten_up_to == Seq(0)
+            && self.turns.iter().all(|turn| turn.loss == Some(LossReason::Withdrawn))
     }
 
-    /// Whether any request is remembered, answered or not.
     pub(super) fn remembers_request(&self) -> bool {
         self.turns.iter().any(Turn::is_request)
     }
@@ -227,7 +217,7 @@ impl Waits {
             self.forget_oldest();
         }
         self.has_request |= kind == TurnKind::Request;
-        let needs_agent = matches!(kind, TurnKind::Handover | TurnKind::Promise);
+        let needs_agent = matches!(kind, TurnKind::Handover | TurnKind::AskedToWait);
         self.turns.push_back(Turn {
             kind,
             seq,
@@ -245,40 +235,43 @@ impl Waits {
 
     /// Whether machine mail has arrived, and nobody else has asked, answered or promised anything.
     pub(super) fn has_only_machine_mail(&self) -> bool {
-        self.forgotten == Seq(0) && !self.turns.is_empty() && self.turns.iter().all(|turn| turn.is_machine)
+        self.forgotten_up_to == Seq(0)
+            && !self.turns.is_empty()
+            && self.turns.iter().all(|turn| turn.is_machine)
     }
 
     /// Adds a request that has no message, and that only an agent can answer.
-    pub(super) fn demand_agent(&mut self, at: Time) {
+    pub(super) fn add_agent_request(&mut self, at: Time) {
         self.push(TurnKind::Request, Seq(0), at);
         self.turns.back_mut().into_iter().for_each(|turn| turn.needs_agent = true);
     }
 
     /// Adds a request of an earlier conversation, whose answer was lost. If a later answer follows it, a new wait
     /// starts instead, so that staff learn of the loss. So does one that is returned as of now.
-    pub(super) fn inherit(&mut self, since: Time, now: Time) {
+    pub(super) fn inherit_request(&mut self, since: Time, now: Time) {
         if since >= now {
-            return self.demand_agent(now);
+            return self.add_agent_request(now);
         }
-        if self.forgotten == Seq(0) {
-            self.demand_agent(since);
+        if self.forgotten_up_to == Seq(0) {
+            self.add_agent_request(since);
             self.turns.rotate_right(1);
         }
-        if self.wait(Trust::All).is_none() {
-            self.demand_agent(now);
+        if self.wait(AnswerTrust::All).is_none() {
+            self.add_agent_request(now);
         }
     }
 
     /// Makes the oldest standing answer of a person final. Without one, the oldest request takes the place of the
     /// turn that follows it.
     fn forget_oldest(&mut self) {
-        let answer = self.turns.iter().position(|turn| turn.kind == TurnKind::Answer && turn.loss.is_none());
+        let answer =
+            self.turns.iter().position(|turn| turn.kind == TurnKind::PersonAnswer && turn.loss.is_none());
         if let Some(position) = answer {
-            self.forgotten = self.turns[position].seq;
+            self.forgotten_up_to = self.turns[position].seq;
             self.turns.drain(..=position);
             return;
         }
-        let open = self.open(Trust::None).last().map_or(0, |(position, _)| position);
+        let open = self.open_requests(AnswerTrust::None).last().map_or(0, |(position, _)| position);
         if open > 0 {
             self.turns.pop_front();
         } else if let (Some(next), Some(first)) = (self.turns.remove(1), self.turns.front_mut()) {
@@ -290,7 +283,7 @@ impl Waits {
 
     /// From now on, only an agent can end the wait. One starts if none runs.
     pub(super) fn hand_over(&mut self, at: Time) {
-        let open: Vec<_> = self.open(Trust::All).collect();
+        let open: Vec<_> = self.open_requests(AnswerTrust::All).collect();
         open.iter().for_each(|(position, _)| self.turns[*position].needs_agent = true);
         if open.is_empty() || self.silent_since().is_none() {
             self.push(TurnKind::Handover, Seq(0), at);
@@ -310,24 +303,24 @@ impl Waits {
     }
 
     /// Returns whether the message is remembered.
-    pub(super) fn lose(&mut self, seq: Seq, loss: Loss) -> bool {
+    pub(super) fn mark_lost(&mut self, seq: Seq, loss: LossReason) -> bool {
         let own = self.turns.iter_mut().find(|it| it.seq == seq && (it.is_by_person() || it.is_by_program()));
-        own.map(|turn| turn.loss = turn.loss.filter(|it| *it == Loss::Withdrawn).or(Some(loss))).is_some()
+        own.map(|turn| turn.loss = turn.loss.filter(|it| *it == LossReason::Withdrawn).or(Some(loss)))
+            .is_some()
     }
 
-    /// Like [`Self::lose`], but an answer that is no longer remembered starts a new wait.
-    pub(super) fn lose_or_restart(&mut self, seq: Seq, loss: Loss, now: Time) {
-        if !self.lose(seq, loss) && seq <= self.forgotten && self.has_request {
-            self.demand_agent(now);
-            self.push(TurnKind::Answer, seq, now);
-            self.lose(seq, loss);
+    /// Like [`Self::mark_lost`], but an answer that is no longer remembered starts a new wait.
+    pub(super) fn mark_lost_or_restart(&mut self, seq: Seq, loss: LossReason, now: Time) {
+        if !self.mark_lost(seq, loss) && seq <= self.forgotten_up_to && self.has_request {
+            self.add_agent_request(now);
+            self.push(TurnKind::PersonAnswer, seq, now);
+            self.mark_lost(seq, loss);
         }
     }
 
-    /// The undelivered messages stand again, unless they are `still_lost`.
-    pub(super) fn restore(&mut self, still_lost: impl Fn(Seq) -> bool) {
+    pub(super) fn restore_undelivered(&mut self, still_lost: impl Fn(Seq) -> bool) {
         for turn in &mut self.turns {
-            turn.loss.take_if(|loss| *loss == Loss::Undelivered && !still_lost(turn.seq));
+            turn.loss.take_if(|loss| *loss == LossReason::Undelivered && !still_lost(turn.seq));
         }
     }
 
@@ -338,35 +331,35 @@ impl Waits {
 
     /// The customer has not seen the answers to their latest request.
     pub(super) fn lose_latest_answers(&mut self) {
-        self.latest_answers().for_each(|turn| turn.loss = turn.loss.or(Some(Loss::Undelivered)));
+        self.latest_answers().for_each(|turn| turn.loss = turn.loss.or(Some(LossReason::Undelivered)));
     }
 
     /// What a program wrote since the latest request has turned out not to answer it.
-    pub(super) fn reject_program(&mut self) {
+    pub(super) fn reject_program_answers(&mut self) {
         let answers = self.latest_answers().filter(|turn| turn.is_by_program());
-        answers.for_each(|turn| turn.loss = Some(Loss::Withdrawn));
+        answers.for_each(|turn| turn.loss = Some(LossReason::Withdrawn));
     }
 
     /// A program has answered the latest request, whether or not one of its messages read like an answer.
-    pub(super) fn accept_program(&mut self, kind: TurnKind, seq: Seq, at: Time) {
-        if !self.latest_answers().any(|turn| turn.is_by_program() && turn.loss != Some(Loss::Withdrawn)) {
+    pub(super) fn accept_program_answer(&mut self, kind: TurnKind, seq: Seq, at: Time) {
+        if !self.latest_answers().any(|turn| turn.is_by_program() && turn.loss != Some(LossReason::Withdrawn))
+        {
             self.push(kind, seq, at);
         }
     }
 
-    /// Confirms the programs' answers to the latest request.
-    pub(super) fn confirm(&mut self) {
+    pub(super) fn confirm_program_answers(&mut self) {
         self.latest_answers().for_each(|turn| turn.is_confirmed = turn.is_by_program());
     }
 
     /// An API key has closed the conversation, and so vouches for its answers.
-    pub(super) fn confirm_keys(&mut self) {
-        self.turns.iter_mut().for_each(|turn| turn.is_confirmed |= turn.kind == TurnKind::KeyAnswer);
+    pub(super) fn confirm_api_key_answers(&mut self) {
+        self.turns.iter_mut().for_each(|turn| turn.is_confirmed |= turn.kind == TurnKind::ApiKeyAnswer);
     }
 
     /// The thread's next conversation has taken the wait over. Answered requests stay, since their answer may fail.
-    pub(super) fn pass_on(&mut self) {
-        let open: Vec<_> = self.open(Trust::None).collect();
+    pub(super) fn transfer_to_next(&mut self) {
+        let open: Vec<_> = self.open_requests(AnswerTrust::None).collect();
         for (position, _) in open {
             self.turns.remove(position);
         }
@@ -374,13 +367,12 @@ impl Waits {
 
     /// Staff have dismissed the wait, or another thread has taken it over.
     pub(super) fn dismiss(&mut self) {
-        (self.turns, self.forgotten) = (VecDeque::new(), Seq(0));
+        (self.turns, self.forgotten_up_to) = (VecDeque::new(), Seq(0));
     }
 }
 
 impl Wait {
-    /// The wait of a customer who has both.
-    pub(super) fn with(self, other: Self) -> Self {
+    pub(super) fn merged_with(self, other: Self) -> Self {
         Self { since: self.since.min(other.since), is_unanswered: self.is_unanswered || other.is_unanswered }
     }
 }

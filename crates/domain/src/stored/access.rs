@@ -2,8 +2,8 @@
 
 use holdfast_base::codec::Decoded;
 use holdfast_base::types::AgentId;
-use holdfast_config::center::Person;
-use holdfast_config::center::sign_in::{Binding, Revocation};
+use holdfast_config::center::SsoUser;
+use holdfast_config::center::sign_in::{IdentityBinding, Revocation};
 
 use super::{encode, parse};
 
@@ -27,7 +27,7 @@ pub fn decode_revocations(bytes: &[u8]) -> Decoded<Vec<Revocation>> {
 
 /// Encodes a binding; a removed one is a row without fields.
 #[must_use]
-pub fn encode_binding(binding: Option<&Binding>) -> Vec<u8> {
+pub fn encode_binding(binding: Option<&IdentityBinding>) -> Vec<u8> {
     encode(|row| {
         if let Some(binding) = binding {
             row.put(1, &binding.issuer);
@@ -37,25 +37,25 @@ pub fn encode_binding(binding: Option<&Binding>) -> Vec<u8> {
 }
 
 /// Decodes a binding.
-pub fn decode_binding(bytes: &[u8]) -> Decoded<Option<Binding>> {
+pub fn decode_binding(bytes: &[u8]) -> Decoded<Option<IdentityBinding>> {
     let row = parse(bytes)?;
     let Some(issuer) = row.get(1)? else { return Ok(None) };
-    Ok(Some(Binding { issuer, subject: row.get(2)? }))
+    Ok(Some(IdentityBinding { issuer, subject: row.get(2)? }))
 }
 
 /// Encodes a single sign-on user.
 #[must_use]
-pub fn encode_person(agent: &AgentId, person: &Person) -> Vec<u8> {
+pub fn encode_person(agent: &AgentId, person: &SsoUser) -> Vec<u8> {
     encode(|row| {
         row.put(1, agent);
         row.put(2, &person.nick);
-        row.put(3, &person.way);
+        row.put(3, &person.provider);
         row.put(4, &person.groups);
     })
 }
 
 /// Decodes a single sign-on user.
-pub fn decode_person(bytes: &[u8]) -> Decoded<(AgentId, Person)> {
+pub fn decode_person(bytes: &[u8]) -> Decoded<(AgentId, SsoUser)> {
     let row = parse(bytes)?;
-    Ok((row.get(1)?, Person { nick: row.get(2)?, way: row.get(3)?, groups: row.get(4)? }))
+    Ok((row.get(1)?, SsoUser { nick: row.get(2)?, provider: row.get(3)?, groups: row.get(4)? }))
 }

@@ -3,9 +3,9 @@
 use holdfast_base::codec::{Decoded, Field, Kinds, Store};
 use holdfast_base::types::Seq;
 
-use super::{Fields, KIND, UNKNOWN, VERSION, Writer, parse};
+use super::{Fields, KIND_KEY, UNKNOWN_KIND, VERSION, Writer, parse};
 use crate::agent::event::{AgentEvent, AgentEventKind};
-use crate::agent::{AgentDay, Past};
+use crate::agent::{AgentDay, PastReservation};
 use crate::session::event::UnknownEvent;
 
 /// Appends an event to `out`. Its `seq` is stored in the row's key.
@@ -14,9 +14,9 @@ pub fn encode_agent_event(event: &AgentEvent, out: &mut Vec<u8>) {
         return out.extend_from_slice(row);
     }
     Writer::row(VERSION, out, |row| {
-        row.u64(KIND, event.what.kind());
+        row.u64(KIND_KEY, event.what.kind());
         row.put(2, &event.at);
-        row.put(3, &event.id);
+        row.put(3, &event.request_id);
         event.what.write_fields(row);
     });
 }
@@ -30,25 +30,25 @@ pub fn decode_agent_event(seq: Seq, bytes: &[u8]) -> Decoded<AgentEvent> {
     let row = parse(bytes)?;
     let at = row.get(2)?;
     let id = row.get(3)?;
-    let kind = row.get(KIND)?;
-    let is_known = kind != UNKNOWN && AgentEventKind::has_kind(kind);
+    let kind = row.get(KIND_KEY)?;
+    let is_known = kind != UNKNOWN_KIND && AgentEventKind::has_kind(kind);
     let what = if is_known { row.flatten()? } else { AgentEventKind::Unknown(UnknownEvent(bytes.to_vec())) };
-    Ok(AgentEvent { seq, at, id, what })
+    Ok(AgentEvent { seq, at, request_id: id, what })
 }
 
 /// Appends a checkpoint to `out`.
 pub fn encode_agent(day: &AgentDay, out: &mut Vec<u8>) {
-    Writer::row(VERSION, out, |row| row.flatten(day.saved()));
+    Writer::row(VERSION, out, |row| row.flatten(day.as_checkpoint()));
 }
 
 /// Decodes a checkpoint.
 pub fn decode_agent(bytes: &[u8]) -> Decoded<AgentDay> {
-    parse(bytes)?.flatten().map(AgentDay::open)
+    parse(bytes)?.flatten().map(AgentDay::from_checkpoint)
 }
 
 /// Encodes a past reservation as a list entry. Its fields follow the reservation's id and use fixed keys. A
 /// denied reservation is written in full, with a flag. For any other reservation, only the id is written.
-impl Field<Store> for Past {
+impl Field<Store> for PastReservation {
     /// Reserves keys 2 to 180, the range that `Held` uses.
     const WIDTH: u64 = 179;
 
@@ -60,6 +60,6 @@ impl Field<Store> for Past {
     }
 
     fn get(row: &Fields<'_>, _: u64) -> Decoded<Self> {
-        Ok(if row.get(6)? { Self::Denied(row.flatten()?) } else { Self::Over })
+        Ok(if row.get(6)? { Self::Denied(row.flatten()?) } else { Self::Released })
     }
 }

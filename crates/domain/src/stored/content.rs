@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{DecodeError, Decoded, Field, Fields, Writer};
 
-use crate::session::content::{Answer, Content, Kind, Rich, Template};
+use crate::session::content::{Answer, Content, RichKind, RichPart, Template};
 
 /// Each variant has its own key: content, answer, attributes and template, in that order.
-impl<F> Field<F> for Rich
+impl<F> Field<F> for RichPart
 where
     Content: Field<F>,
-    Kind: Field<F>,
+    RichKind: Field<F>,
     Answer: Field<F>,
     Template: Field<F>,
     BTreeMap<String, String>: Field<F>,
@@ -27,13 +27,13 @@ where
     }
 
     fn get(row: &Fields<'_, F>, key: u64) -> Decoded<Self> {
-        Self::get_optional(row, key)?.ok_or(DecodeError::Missing(key))
+        Self::get_optional(row, key)?.ok_or(DecodeError::MissingField(key))
     }
 
     /// Content of an unknown kind is dropped, because the message's plain text can be shown instead.
     fn get_optional(row: &Fields<'_, F>, key: u64) -> Decoded<Option<Self>> {
         if row.has(key) {
-            return match row.nested(key)?.get::<Kind>(1) {
+            return match row.nested(key)?.get::<RichKind>(1) {
                 Err(DecodeError::Unknown { .. }) => Ok(None),
                 Ok(_) | Err(_) => row.get(key).map(Self::Content).map(Some),
             };

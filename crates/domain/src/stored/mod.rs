@@ -19,11 +19,10 @@ type Writer<'a> = holdfast_base::codec::Writer<'a, Store>;
 
 const VERSION: u8 = 1;
 
-/// The key of an event's kind.
-const KIND: u64 = 1;
+const KIND_KEY: u64 = 1;
 /// The kind number of `Unknown` events. No release stores it, so the Cargo feature `next` can use it to
 /// simulate a future release's events.
-const UNKNOWN: u64 = 0;
+const UNKNOWN_KIND: u64 = 0;
 
 fn encode(fill: impl FnOnce(&mut Writer<'_>)) -> Vec<u8> {
     let mut out = Vec::with_capacity(256);

@@ -3,12 +3,12 @@
 use holdfast_base::codec::{Decoded, Field, Keys, Kinds, Row, Store};
 use holdfast_base::types::{Seq, SessionId};
 
-use super::{Fields, KIND, UNKNOWN, VERSION, Writer, encode, parse};
-use crate::session::event::{Actor, Entered, Event, EventKind, Notice, StepState, Target, UnknownEvent};
+use super::{Fields, KIND_KEY, UNKNOWN_KIND, VERSION, Writer, encode, parse};
+use crate::session::event::{Actor, Event, EventKind, Notice, StepEntry, StepState, Target, UnknownEvent};
 use crate::session::{Head, IdleTimes, Session};
 
 /// The kind number of [`EventKind::Notice`]. The field `NOTICE_KIND` says which type of notice it is.
-const NOTICE: u64 = 7;
+const NOTICE_EVENT_KIND: u64 = 7;
 const NOTICE_KIND: u64 = 15;
 
 /// Appends an event to `out`. Its `seq` is stored in the row's key.
@@ -19,12 +19,12 @@ pub fn encode_event(event: &Event, out: &mut Vec<u8>) {
         return out.extend_from_slice(row);
     }
     Writer::row(VERSION, out, |row| {
-        row.u64(KIND, event.what.kind());
+        row.u64(KIND_KEY, event.what.kind());
         row.put(2, &event.at);
         row.put(3, &event.by);
         row.put(6, &event.audience);
-        row.put(8, &event.id);
-        row.put(35, &(event.masked > 0).then_some(event.masked));
+        row.put(8, &event.request_id);
+        row.put(35, &(event.masked_count > 0).then_some(event.masked_count));
         event.what.write_fields(row);
     });
 }
@@ -41,16 +41,16 @@ pub fn decode_event(seq: Seq, bytes: &[u8]) -> Decoded<Event> {
         at: row.get(2)?,
         by: row.get(3)?,
         audience: row.get(6)?,
-        id: row.get(8)?,
-        masked: row.get_or_default(35)?,
+        request_id: row.get(8)?,
+        masked_count: row.get_or_default(35)?,
         what: if is_known(&row)? { row.flatten()? } else { EventKind::Unknown(UnknownEvent(bytes.to_vec())) },
     })
 }
 
 fn is_known(row: &Fields<'_>) -> Decoded<bool> {
-    Ok(match row.get(KIND)? {
-        UNKNOWN => false,
-        NOTICE => <Notice as Kinds<Store>>::has_kind(row.get(NOTICE_KIND)?),
+    Ok(match row.get(KIND_KEY)? {
+        UNKNOWN_KIND => false,
+        NOTICE_EVENT_KIND => <Notice as Kinds<Store>>::has_kind(row.get(NOTICE_KIND)?),
         kind => EventKind::has_kind(kind),
     })
 }
@@ -59,12 +59,12 @@ fn is_known(row: &Fields<'_>) -> Decoded<bool> {
 pub fn encode_session(session: &Session, out: &mut Vec<u8>) {
     Writer::row(VERSION, out, |row| {
         row.flatten(session);
-        row.put(30, &session.idle.alert_after);
-        row.put(31, &session.idle.close_after);
+        row.put(30, &session.idle_times.alert_after);
+        row.put(31, &session.idle_times.close_after);
         if let Some(flow) = &session.flow {
-            row.put(32, &flow.own);
+            row.put(32, &flow.custom_step);
         }
-        row.put(33, &session.idle.alerted_twice);
+        row.put(33, &session.idle_times.has_alerted_twice);
     });
 }
 
@@ -72,12 +72,12 @@ pub fn encode_session(session: &Session, out: &mut Vec<u8>) {
 pub fn decode_session(bytes: &[u8]) -> Decoded<Session> {
     let row = parse(bytes)?;
     let mut session: Session = row.flatten()?;
-    session.idle =
-        IdleTimes { alert_after: row.get(30)?, close_after: row.get(31)?, alerted_twice: row.get(33)? };
+    session.idle_times =
+        IdleTimes { alert_after: row.get(30)?, close_after: row.get(31)?, has_alerted_twice: row.get(33)? };
     if let Some(flow) = &mut session.flow {
-        flow.own = row.get(32)?;
+        flow.custom_step = row.get(32)?;
     }
-    session.restore_waits();
+    session.migrate_legacy_waits();
     Ok(session)
 }
 
@@ -118,12 +118,12 @@ impl Field<Store> for Actor {
 
 /// The variant follows from the keys that are present: a result, a flow, or neither.
 impl Row<Store> for StepState {
-    const KEYS: Keys = Keys::of(&[25]).disjoint_union(Entered::KEYS, "key 25 holds a step's result");
+    const KEYS: Keys = Keys::of(&[25]).disjoint_union(StepEntry::KEYS, "key 25 holds a step's result");
 
     fn write(&self, row: &mut Writer<'_>) {
         match self {
-            Self::Begun => {}
-            Self::Entered(entered) => entered.write(row),
+            Self::BuiltInEntered => {}
+            Self::CustomEntered(entered) => entered.write(row),
             Self::Done(result) => row.put(25, result),
         }
     }
@@ -131,8 +131,8 @@ impl Row<Store> for StepState {
     fn read(row: &Fields<'_>) -> Decoded<Self> {
         Ok(match (row.get(25)?, row.get::<Option<String>>(50)?) {
             (Some(result), _) => Self::Done(result),
-            (None, Some(_)) => Self::Entered(Box::new(row.flatten()?)),
-            (None, None) => Self::Begun,
+            (None, Some(_)) => Self::CustomEntered(Box::new(row.flatten()?)),
+            (None, None) => Self::BuiltInEntered,
         })
     }
 }
@@ -144,7 +144,7 @@ impl Row<Store> for Target {
         match self {
             Self::Agent(agent) => row.put(30, agent),
             Self::Queue(queue) => row.put(26, queue),
-            Self::Step { step, returns } => {
+            Self::Step { step, returns_to_agent: returns } => {
                 row.put(24, step);
                 row.put(64, returns);
             }
@@ -153,7 +153,7 @@ impl Row<Store> for Target {
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
         if let Some(step) = row.get(24)? {
-            return Ok(Self::Step { step, returns: row.get(64)? });
+            return Ok(Self::Step { step, returns_to_agent: row.get(64)? });
         }
         if row.has(30) { row.get(30).map(Self::Agent) } else { row.get(26).map(Self::Queue) }
     }

@@ -5,10 +5,10 @@ mod probe;
 use crate::evaluate::{Evaluator, Finding};
 use crate::impact::{Fault, Group, Impact, Victims, pooled_baseline};
 use crate::limits::Suite;
-use probe::{BASELINE, HEARTBEAT_TIMEOUT_MS, HOMES, OWNERS, Run, WINDOWS, describe};
+use probe::{BASELINE_WINDOW, HEARTBEAT_TIMEOUT_MS, HOMES, Run, SHARD_OWNERS, WINDOWS, describe_limits};
 
 /// Lines of `verdicts.txt` whose limits were tightened since, with their present verdicts.
-const TIGHTENED: [&str; 10] = [
+const TIGHTENED_VERDICTS: [&str; 10] = [
     "takeover kill-follower owned=50 client=50 other=any reconnected=50 all=50 fails: no-ack",
     "takeover kill-leader owned=50 client=50 other=50 reconnected=50 all=50 fails: other-failure no-ack",
     "takeover stop owned=600 client=600 other=any reconnected=any all=600 fails: no-ack no-rejoin no-victim",
@@ -28,22 +28,22 @@ const TIGHTENED: [&str; 10] = [
 
 fn impacts(run: &Run) -> [Impact; 2] {
     let fault = |window, evictions, rejoined| Fault {
-        baseline: BASELINE,
+        baseline: BASELINE_WINDOW,
         window,
-        victims: Victims::new(&run.victims, &OWNERS, &HOMES),
+        victims: Victims::new(&run.victims, &SHARD_OWNERS, &HOMES),
         heartbeat_timeout_ms: HEARTBEAT_TIMEOUT_MS,
         evictions,
-        rejoined,
+        has_rejoined: rejoined,
         second_connections: None,
     };
     [fault(WINDOWS[0], 0, true), fault(WINDOWS[1], run.evictions, run.rejoined)]
-        .map(|fault| Impact::of(fault, &run.history))
+        .map(|fault| Impact::measure(fault, &run.history))
 }
 
 fn evaluator(name: &str) -> Evaluator {
     match name {
         "operator" => Evaluator::new(Suite::Operator),
-        "operator-most-200" => Evaluator { pause_limit: Some(200.0), ..Evaluator::new(Suite::Operator) },
+        "operator-most-200" => Evaluator { pause_limit_ms: Some(200.0), ..Evaluator::new(Suite::Operator) },
         "takeover" => Evaluator { adds_baseline: false, ..Evaluator::new(Suite::Takeover) },
         "takeover-3-servers" => Evaluator::new(Suite::Takeover),
         "kubernetes" => Evaluator::new(Suite::Kubernetes),
@@ -53,7 +53,7 @@ fn evaluator(name: &str) -> Evaluator {
 
 fn passes(evaluator: &Evaluator, scenario: &str, rounds: &[Impact]) -> bool {
     let rounds: Vec<_> = rounds.iter().collect();
-    evaluator.evaluate(scenario, &rounds).unwrap().iter().all(Finding::holds)
+    evaluator.evaluate(scenario, &rounds).unwrap().iter().all(Finding::is_met)
 }
 
 #[test]
@@ -66,8 +66,8 @@ fn every_scenario_has_the_recorded_verdicts() {
         let key = format!("{name} {scenario} ");
         // A Kubernetes step has only one round.
         let first = usize::from(evaluator.suite == Suite::Kubernetes);
-        let found = describe(&|run| passes(&evaluator, scenario, &impacts(run)[first..]));
-        let expected = TIGHTENED.into_iter().find(|line| line.starts_with(&key)).unwrap_or(recorded);
+        let found = describe_limits(&|run| passes(&evaluator, scenario, &impacts(run)[first..]));
+        let expected = TIGHTENED_VERDICTS.into_iter().find(|line| line.starts_with(&key)).unwrap_or(recorded);
         assert_eq!(key + &found, expected);
     }
 }
@@ -98,7 +98,7 @@ fn a_slow_cluster_allows_one_second_connection_per_client() {
 fn the_operator_findings_keep_their_released_wording() {
     let [first, second] = impacts(&Run::new(|_, session| u64::from(session) * 20));
     let findings = Evaluator::new(Suite::Operator).evaluate("drain", &[&first, &second]).unwrap();
-    let finding = |what: &str, found, most, unit| Finding { what: what.to_owned(), found, most, unit };
+    let finding = |what: &str, found, most, unit| Finding { label: what.to_owned(), found, most, unit };
     let expected = [
         finding("drain: p99 pause of 4 affected conversations", 40.0, 57.0, "ms"),
         finding("drain: p99 pause of 4 unaffected conversations", 80.0, 57.0, "ms"),
@@ -111,8 +111,9 @@ fn the_operator_findings_keep_their_released_wording() {
 #[test]
 fn behind_a_load_balancer_only_ownership_counts() {
     let run = Run::new(|_, session| u64::from(session));
-    let fault = Fault { window: WINDOWS[0], victims: Victims::new(&[2], &OWNERS, &[]), ..Fault::default() };
-    assert_eq!(Impact::of(fault, &run.history).pauses(Group::Affected).collect::<Vec<_>>(), [1.0]);
+    let fault =
+        Fault { window: WINDOWS[0], victims: Victims::new(&[2], &SHARD_OWNERS, &[]), ..Fault::default() };
+    assert_eq!(Impact::measure(fault, &run.history).pauses(Group::Affected).collect::<Vec<_>>(), [1.0]);
 }
 
 #[test]

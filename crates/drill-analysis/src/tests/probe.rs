@@ -3,21 +3,20 @@
 
 use std::fmt::Write as _;
 
-use crate::history::{Failure, History};
-use crate::window::{Message, Span};
+use crate::history::{FailedRequest, History};
+use crate::window::{MessageTiming, Span};
 
 const SECOND: u64 = 1_000_000;
 /// The window before both rounds, in which every pause is [`BASELINE_MS`].
-pub const BASELINE: Span = Span { from: 0, to: 10 * SECOND };
+pub const BASELINE_WINDOW: Span = Span { from: 0, to: 10 * SECOND };
 const BASELINE_MS: u64 = 7;
 pub const WINDOWS: [Span; 2] =
     [Span { from: 10 * SECOND, to: 40 * SECOND }, Span { from: 100 * SECOND, to: 130 * SECOND }];
 pub const HEARTBEAT_TIMEOUT_MS: f64 = 400.0;
 /// The owners of shards 0 and 1, and the nodes that clients are assigned to in turn.
-pub const OWNERS: [Option<u8>; 2] = [Some(2), Some(1)];
+pub const SHARD_OWNERS: [Option<u8>; 2] = [Some(2), Some(1)];
 pub const HOMES: [u8; 3] = [1, 2, 3];
-/// A pause that passes at this length has no limit.
-const LONGEST_MS: u64 = 20_000;
+const UNLIMITED_PAUSE_MS: u64 = 20_000;
 
 /// Node 2 owns session 1. The client of session 2 is connected to it, and reconnects. Session 3 is
 /// unaffected, and so is session 4, which reconnects anyway.
@@ -34,23 +33,30 @@ pub struct Run {
 impl Run {
     /// `pause_ms` is given the round's index and the session.
     pub fn new(pause_ms: impl Fn(usize, u32) -> u64) -> Self {
-        let message = |session, scheduled, pause_ms: u64| Message {
+        let message = |session, scheduled, pause_ms: u64| MessageTiming {
             session,
-            scheduled,
-            first_sent: scheduled,
+            scheduled_at: scheduled,
+            first_sent_at: scheduled,
             acknowledged: Some(scheduled + pause_ms * 1_000),
         };
-        let mut history = History { shards: [(1, 0), (2, 1), (3, 1), (4, 1)].into(), ..History::default() };
-        history.messages.extend((1..=4).map(|session| message(session, SECOND, BASELINE_MS)));
+        let mut history =
+            History { session_shards: [(1, 0), (2, 1), (3, 1), (4, 1)].into(), ..History::default() };
+        history.customer_messages.extend((1..=4).map(|session| message(session, SECOND, BASELINE_MS)));
         for (round, Span { from, .. }) in WINDOWS.into_iter().enumerate() {
-            history.messages.extend((1..=4).map(|session| message(session, from, pause_ms(round, session))));
+            history
+                .customer_messages
+                .extend((1..=4).map(|session| message(session, from, pause_ms(round, session))));
             history.reconnections.extend([(4, from + 1_000), (2, from + 1_000)]);
         }
         Self { history, victims: vec![2], evictions: 0, rejoined: true }
     }
 
     fn fail_request(&mut self, session: u32) {
-        self.history.failures.push(Failure { session, at: WINDOWS[1].from, reason: "moved".to_owned() });
+        self.history.failures.push(FailedRequest {
+            session,
+            at: WINDOWS[1].from,
+            reason: "moved".to_owned(),
+        });
     }
 }
 
@@ -60,7 +66,7 @@ const INCIDENTS: [Incident; 9] = [
     ("owned-failure", |run| run.fail_request(1)),
     ("other-failure", |run| run.fail_request(3)),
     // The last round's message of session 3.
-    ("no-ack", |run| run.history.messages[10].acknowledged = None),
+    ("no-ack", |run| run.history.customer_messages[10].acknowledged = None),
     ("eviction", |run| run.evictions = 1),
     ("no-rejoin", |run| run.rejoined = false),
     ("no-reconnect", |run| run.history.reconnections.truncate(3)),
@@ -70,13 +76,13 @@ const INCIDENTS: [Incident; 9] = [
 ];
 
 /// For example `owned=500 client=500 other=any reconnected=any all=100 fails: no-ack`.
-pub fn describe(passes: &dyn Fn(&Run) -> bool) -> String {
+pub fn describe_limits(passes: &dyn Fn(&Run) -> bool) -> String {
     let mut text = String::new();
     for (name, slow) in SESSIONS {
         let run = |ms| Run::new(|round, session| if (round, session) == (1, slow) { ms } else { 1 });
-        write!(text, "{name}={} ", longest(&|ms| passes(&run(ms)))).unwrap();
+        write!(text, "{name}={} ", longest_passing_pause(&|ms| passes(&run(ms)))).unwrap();
     }
-    write!(text, "all={} fails:", longest(&|ms| passes(&Run::new(|_, _| ms)))).unwrap();
+    write!(text, "all={} fails:", longest_passing_pause(&|ms| passes(&Run::new(|_, _| ms)))).unwrap();
     for (name, incident) in INCIDENTS {
         let mut run = Run::new(|_, _| 1);
         incident(&mut run);
@@ -87,13 +93,12 @@ pub fn describe(passes: &dyn Fn(&Run) -> bool) -> String {
     text
 }
 
-/// The longest pause that passes, by bisection.
-fn longest(passes: &dyn Fn(u64) -> bool) -> String {
-    if passes(LONGEST_MS) {
+fn longest_passing_pause(passes: &dyn Fn(u64) -> bool) -> String {
+    if passes(UNLIMITED_PAUSE_MS) {
         return "any".to_owned();
     }
     let mut passing = 0;
-    let mut failing = LONGEST_MS;
+    let mut failing = UNLIMITED_PAUSE_MS;
     while failing - passing > 1 {
         let middle = passing.midpoint(failing);
         if passes(middle) {

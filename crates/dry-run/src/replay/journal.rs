@@ -5,7 +5,7 @@ use holdfast_base::types::routing::Availability;
 use holdfast_base::types::{AgentId, MessageId, Seq, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
-use holdfast_domain::agent::{AgentDay, AgentEffect, CarriedOver, DevicePresence, EXTERNAL_TTL_MAX};
+use holdfast_domain::agent::{AgentDay, AgentEffect, CarriedOver, DevicePresence, EXTERNAL_TTL_MS_MAX};
 
 use super::Shift;
 
@@ -20,7 +20,7 @@ pub(super) struct Journal {
 impl Journal {
     pub(super) fn new(agent: AgentId) -> Self {
         let mut presence = DevicePresence::default();
-        presence.connected(DEVICE, Time(0));
+        presence.on_connected(DEVICE, Time(0));
         Self { day: AgentDay::new(agent, 1), presence }
     }
 
@@ -29,21 +29,20 @@ impl Journal {
     }
 
     /// Whether the journal accepted the input.
-    pub(super) fn input(&mut self, input: &AgentInput, center: &Center, now: Time) -> bool {
+    pub(super) fn try_apply(&mut self, input: &AgentInput, center: &Center, now: Time) -> bool {
         let Ok(decision) = self.day.decide(&mut self.presence, input, center, now) else { return false };
         decision.drafts.into_iter().for_each(|draft| self.append(draft.what, now));
-        if self.day.ended().is_some() {
-            let next = AgentDay::new(self.agent().clone(), self.day.run().saturating_add(1));
+        if self.day.carried_reservations().is_some() {
+            let next = AgentDay::new(self.agent().clone(), self.day.day_number().saturating_add(1));
             let ended = std::mem::replace(&mut self.day, next);
-            if !ended.signed_in().is_empty() || !ended.carried_over().is_empty() {
-                ended.next_day().into_iter().for_each(|what| self.append(what, now));
+            if !ended.devices().is_empty() || !ended.carried_over().is_empty() {
+                ended.next_day_events().into_iter().for_each(|what| self.append(what, now));
             }
         }
         true
     }
 
-    /// Sends the acts that bring the agent into this state.
-    pub(super) fn change(&mut self, shift: &Shift, center: &Center, now: Time) {
+    pub(super) fn apply_shift(&mut self, shift: &Shift, center: &Center, now: Time) {
         let device = DEVICE.to_owned();
         let work = "external".to_owned();
         let mut acts = Vec::new();
@@ -52,26 +51,26 @@ impl Journal {
                 self.append(self.day.open_event(CarriedOver::default()), now);
             }
             acts.push(AgentAct::SignIn { device, capacity: shift.capacity, queues: shift.queues.clone() });
-            acts.push(AgentAct::State { ready: shift.ready, reason: None });
+            acts.push(AgentAct::SetReady { ready: shift.ready, reason: None });
         } else {
             acts.push(AgentAct::SignOut { device });
         }
         acts.push(match shift.external.min(limits::AGENT_CAPACITY_MAX) {
             0 => AgentAct::EndBusy { work },
-            weight => AgentAct::SetBusy { work, weight: Some(weight), ttl: EXTERNAL_TTL_MAX },
+            weight => AgentAct::SetBusy { work, weight: Some(weight), ttl: EXTERNAL_TTL_MS_MAX },
         });
         for act in acts {
-            self.input(&AgentInput::Request { id: MessageId(DEVICE.to_owned()), act }, center, now);
+            self.try_apply(&AgentInput::Request { id: MessageId(DEVICE.to_owned()), act }, center, now);
         }
     }
 
     /// What the journal announces to the matchmaker; `None` while the agent is signed out.
     pub(super) fn availability(&self, now: Time) -> Option<Availability> {
         self.day.effects(now).into_iter().find_map(|effect| match effect.want {
-            AgentEffect::Announce(available) => Some(available),
-            AgentEffect::Gone
-            | AgentEffect::Notify { .. }
-            | AgentEffect::Check { .. }
+            AgentEffect::AnnounceSignedIn(available) => Some(available),
+            AgentEffect::AnnounceSignedOut
+            | AgentEffect::NotifySession { .. }
+            | AgentEffect::CheckReservation { .. }
             | AgentEffect::ArchiveDay => None,
         })
     }
@@ -81,6 +80,6 @@ impl Journal {
     }
 
     fn append(&mut self, what: AgentEventKind, at: Time) {
-        self.day.apply(&AgentEvent { seq: self.day.seq().next(), at, id: None, what });
+        self.day.apply(&AgentEvent { seq: self.day.seq().next(), at, request_id: None, what });
     }
 }

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 /// The longest period of recorded traffic in one replay.
-pub const PERIOD_MAX: u64 = 31 * 86_400_000;
+pub const PERIOD_MS_MAX: u64 = 31 * 86_400_000;
 /// The most waits in one replay.
 pub const WAITS_MAX: usize = 2_000_000;
 
@@ -42,7 +42,7 @@ pub struct Wait {
 /// How a wait ended.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub struct Outcome {
-    pub ending: Ending,
+    pub ending: OutcomeKind,
     pub wait: u64,
     /// Who answered, if that is known.
     pub answer: Option<Answer>,
@@ -51,7 +51,7 @@ pub struct Outcome {
 /// The kinds of [`Outcome`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Ending {
+pub enum OutcomeKind {
     Answered,
     /// The customer left the queue without an agent, for any reason.
     Abandoned,
@@ -59,7 +59,7 @@ pub enum Ending {
     Waiting,
 }
 
-impl Ending {
+impl OutcomeKind {
     /// The name in CSV files.
     #[must_use]
     pub const fn name(self) -> &'static str {

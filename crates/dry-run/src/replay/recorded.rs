@@ -9,7 +9,7 @@ use holdfast_domain::agent::event::{AgentEvent, AgentEventKind};
 use holdfast_domain::session::Head;
 use holdfast_domain::session::event::{Event, EventKind};
 
-use super::{Answer, Ending, Outcome, Shift, Wait};
+use super::{Answer, Outcome, OutcomeKind, Shift, Wait};
 
 /// Collects the waits of one session from its events.
 #[derive(Debug)]
@@ -20,15 +20,22 @@ pub struct SessionWaits<'a> {
     waits: Vec<Wait>,
     is_waiting: bool,
     weight: u32,
-    /// The wait that each open assignment answered.
-    assigned: BTreeMap<ReservationId, usize>,
+    wait_by_assignment: BTreeMap<ReservationId, usize>,
 }
 
 impl<'a> SessionWaits<'a> {
     /// Waits and assignments that have not ended count until `now`.
     #[must_use]
     pub const fn new(head: &'a Head, center: &'a Center, now: Time) -> Self {
-        Self { head, center, now, waits: Vec::new(), is_waiting: false, weight: 1, assigned: BTreeMap::new() }
+        Self {
+            head,
+            center,
+            now,
+            waits: Vec::new(),
+            is_waiting: false,
+            weight: 1,
+            wait_by_assignment: BTreeMap::new(),
+        }
     }
 
     /// Adds the session's next event.
@@ -71,13 +78,12 @@ impl<'a> SessionWaits<'a> {
             priority: Some(priority).filter(|priority| configured != Some(*priority)),
             arrives: at.0,
             since: since.0,
-            actual: Some(Outcome { ending: Ending::Waiting, wait: self.now.since(at), answer: None }),
+            actual: Some(Outcome { ending: OutcomeKind::Waiting, wait: self.now.since(at), answer: None }),
             ..Wait::default()
         });
     }
 
-    /// Ends the current wait, if there is one.
-    fn end(&mut self, at: Time, ending: Ending, answer: Option<Answer>) -> Option<&mut Wait> {
+    fn end_wait(&mut self, at: Time, ending: OutcomeKind, answer: Option<Answer>) -> Option<&mut Wait> {
         let was_waiting = std::mem::take(&mut self.is_waiting);
         let wait = self.waits.last_mut().filter(|_| was_waiting)?;
         wait.actual = Some(Outcome { ending, wait: at.since(Time(wait.arrives)), answer });
@@ -85,7 +91,7 @@ impl<'a> SessionWaits<'a> {
     }
 
     fn abandon(&mut self, at: Time) {
-        if let Some(wait) = self.end(at, Ending::Abandoned, None) {
+        if let Some(wait) = self.end_wait(at, OutcomeKind::Abandoned, None) {
             wait.patience = Some(at.since(Time(wait.arrives)));
         }
     }
@@ -93,14 +99,15 @@ impl<'a> SessionWaits<'a> {
     fn answer(&mut self, at: Time, reservation: ReservationId, agent: &AgentId) {
         let handle = self.now.since(at);
         let answer = Answer { agent: agent.0.clone(), weight: self.weight, handle };
-        if let Some(wait) = self.end(at, Ending::Answered, Some(answer)) {
+        if let Some(wait) = self.end_wait(at, OutcomeKind::Answered, Some(answer)) {
             wait.handle = Some(handle);
-            self.assigned.insert(reservation, self.waits.len() - 1);
+            self.wait_by_assignment.insert(reservation, self.waits.len() - 1);
         }
     }
 
     fn conclude(&mut self, at: Time, reservation: ReservationId) {
-        let Some(wait) = self.assigned.remove(&reservation).and_then(|index| self.waits.get_mut(index))
+        let Some(wait) =
+            self.wait_by_assignment.remove(&reservation).and_then(|index| self.waits.get_mut(index))
         else {
             return;
         };
@@ -123,11 +130,11 @@ pub fn shifts(agent: &AgentId, events: &[AgentEvent]) -> Vec<Shift> {
         day.apply(event);
         shifts.push(Shift {
             at: event.at.0,
-            signed_in: !day.signed_in().is_empty(),
-            ready: day.state().0,
+            signed_in: !day.devices().is_empty(),
+            ready: day.readiness().0,
             capacity: day.capacity(),
             queues: day.queues().to_vec(),
-            external: day.work().values().map(|work| work.weight).sum(),
+            external: day.external_work().values().map(|work| work.weight).sum(),
         });
     }
     shifts

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use super::{Ending, Outcome, Roster, Wait};
+use super::{Outcome, OutcomeKind, Roster, Wait};
 
 const HEADER: [&str; 10] = [
     "Queue",
@@ -20,50 +20,49 @@ const HEADER: [&str; 10] = [
 
 /// A finished replay.
 #[derive(Debug)]
-pub struct Report<'a> {
+pub struct ReplayReport<'a> {
     pub waits: &'a [Wait],
     /// The simulated outcome of each wait.
     pub outcomes: &'a [Outcome],
     /// The agents as they were recorded; empty if that is unknown.
-    pub recorded: &'a [Roster],
-    /// The agents as they were simulated.
-    pub simulated: &'a [Roster],
+    pub recorded_rosters: &'a [Roster],
+    pub simulated_rosters: &'a [Roster],
     /// The start and end of the period over which occupancy is measured.
     pub period: (u64, u64),
 }
 
 /// An agent's capacity and its use during the period, in weight times milliseconds.
 #[derive(Default)]
-struct Usage<'a> {
+struct CapacityUsage<'a> {
     queues: BTreeSet<&'a str>,
     available: u128,
     used: u128,
 }
 
 /// The actual or the simulated results.
-struct Side<'a> {
+struct ResultSet<'a> {
     name: &'static str,
     outcomes: BTreeMap<&'a str, Vec<&'a Outcome>>,
-    agents: BTreeMap<&'a str, Usage<'a>>,
+    agents: BTreeMap<&'a str, CapacityUsage<'a>>,
 }
 
-impl<'a> Report<'a> {
+impl<'a> ReplayReport<'a> {
     /// The actual and simulated figures of each queue.
     #[must_use]
     pub fn table(&self) -> String {
         let actual = self.waits.iter().filter_map(|wait| Some((wait, wait.actual.as_ref()?)));
-        let actual = self.side("actual", actual, self.recorded);
-        let simulated = self.side("simulated", self.waits.iter().zip(self.outcomes), self.simulated);
+        let actual = self.side("actual", actual, self.recorded_rosters);
+        let simulated = self.side("simulated", self.waits.iter().zip(self.outcomes), self.simulated_rosters);
         let mut rows = vec![HEADER.map(str::to_owned)];
         for queue in simulated.outcomes.keys() {
             rows.extend([&actual, &simulated].into_iter().filter_map(|side| side.row(queue)));
         }
-        align(&rows)
+        align_columns(&rows)
     }
 
     /// How many customers have their actual outcome and wait in the simulation, and of how many that is known.
     #[must_use]
-    pub fn agreement(&self) -> (usize, usize) {
+    pub fn matching_outcomes(&self) -> (usize, usize) {
         let pairs = || {
             self.waits.iter().zip(self.outcomes).filter_map(|(wait, new)| Some((wait.actual.as_ref()?, new)))
         };
@@ -107,9 +106,9 @@ impl<'a> Report<'a> {
         name: &'static str,
         results: impl Iterator<Item = (&'a Wait, &'a Outcome)>,
         rosters: &'a [Roster],
-    ) -> Side<'a> {
+    ) -> ResultSet<'a> {
         let agents = rosters.iter().map(|roster| (roster.agent.as_str(), self.capacity(roster))).collect();
-        let mut side = Side { name, outcomes: BTreeMap::new(), agents };
+        let mut side = ResultSet { name, outcomes: BTreeMap::new(), agents };
         for (wait, outcome) in results {
             side.outcomes.entry(&wait.queue).or_default().push(outcome);
             if let Some(answer) = &outcome.answer
@@ -123,8 +122,8 @@ impl<'a> Report<'a> {
         side
     }
 
-    fn capacity(&self, roster: &'a Roster) -> Usage<'a> {
-        let mut usage = Usage::default();
+    fn capacity(&self, roster: &'a Roster) -> CapacityUsage<'a> {
+        let mut usage = CapacityUsage::default();
         let ends = roster.shifts.iter().skip(1).map(|next| next.at).chain([u64::MAX]);
         for (shift, end) in roster.shifts.iter().zip(ends).filter(|(shift, _)| shift.signed_in) {
             usage.available += self.overlap(shift.at, end) * u128::from(shift.capacity);
@@ -138,24 +137,24 @@ impl<'a> Report<'a> {
     }
 }
 
-impl Side<'_> {
+impl ResultSet<'_> {
     fn row(&self, queue: &str) -> Option<[String; 10]> {
         let outcomes = self.outcomes.get(queue)?;
         let count = |ending| outcomes.iter().filter(|outcome| outcome.ending == ending).count();
-        let ended = outcomes.iter().filter(|outcome| outcome.ending != Ending::Waiting);
+        let ended = outcomes.iter().filter(|outcome| outcome.ending != OutcomeKind::Waiting);
         let mut waits: Vec<u64> = ended.map(|outcome| outcome.wait).collect();
         waits.sort_unstable();
         let mean = waits.iter().sum::<u64>().checked_div(waits.len() as u64);
         let p90 = waits.get((waits.len() * 9).div_ceil(10).saturating_sub(1)).copied();
         let staff = || self.agents.values().filter(|usage| usage.queues.contains(queue));
-        let abandoned = count(Ending::Abandoned);
+        let abandoned = count(OutcomeKind::Abandoned);
         Some([
             queue.to_owned(),
             self.name.to_owned(),
             outcomes.len().to_string(),
-            count(Ending::Answered).to_string(),
+            count(OutcomeKind::Answered).to_string(),
             format!("{abandoned} ({})", percent(abandoned as u128, outcomes.len() as u128)),
-            count(Ending::Waiting).to_string(),
+            count(OutcomeKind::Waiting).to_string(),
             seconds(mean),
             seconds(p90),
             seconds(waits.last().copied()),
@@ -175,7 +174,7 @@ fn seconds(millis: Option<u64>) -> String {
 }
 
 /// The first two columns are aligned left, and the figures right.
-fn align(rows: &[[String; 10]]) -> String {
+fn align_columns(rows: &[[String; 10]]) -> String {
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     let mut table = String::new();
     for row in rows {

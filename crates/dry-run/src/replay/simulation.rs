@@ -4,21 +4,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use holdfast_base::types::routing::{Preference, RoutingRequest};
-use holdfast_base::types::{AgentId, Purpose, ReservationId, SessionId, Terms, Time};
+use holdfast_base::types::routing::{AgentPreference, RoutingRequest};
+use holdfast_base::types::{AgentId, ReservationId, ReservationPurpose, ReservationTerms, SessionId, Time};
 use holdfast_config::center::{Agent, Center, Service, StaffRole, level};
 use holdfast_domain::agent::event::AgentInput;
+use holdfast_domain::session::default_requirements;
 use holdfast_domain::session::event::ReservationCommand;
-use holdfast_domain::session::requirements;
 use holdfast_routing::{Matchmaker, Proposal};
 
 use super::journal::Journal;
-use super::{Answer, Ending, Outcome, Roster, Wait};
+use super::{Answer, Outcome, OutcomeKind, Roster, Wait};
 
 /// Customers still count as waiting if nobody arrives, leaves or is concluded for this long.
-const STALLED_AFTER: u64 = 2 * 86_400_000;
+const STALLED_AFTER_MS: u64 = 2 * 86_400_000;
 /// The handle time of an unanswered customer if nobody at all was answered.
-pub const DEFAULT_HANDLE: u64 = 300_000;
+pub const DEFAULT_HANDLE_MS: u64 = 300_000;
 
 /// Steps at the same time run in this order, so a customer is answered rather than lost in a tie.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -33,7 +33,7 @@ enum Step {
 
 /// The agents as they are simulated. One who is in `center` gets its capacity and queues. Any other keeps
 /// the recorded ones, and is added to `center` as a member of all units.
-pub fn staff(center: &mut Center, recorded: &[Roster]) -> Vec<Roster> {
+pub fn simulated_rosters(center: &mut Center, recorded: &[Roster]) -> Vec<Roster> {
     let mut rosters = recorded.to_vec();
     let units: Vec<String> = center.units.keys().cloned().collect();
     for roster in &mut rosters {
@@ -44,7 +44,7 @@ pub fn staff(center: &mut Center, recorded: &[Roster]) -> Vec<Roster> {
             continue;
         };
         for shift in &mut roster.shifts {
-            (shift.capacity, shift.queues) = (agent.capacity, agent.serves().to_vec());
+            (shift.capacity, shift.queues) = (agent.capacity, agent.served_queues().to_vec());
         }
     }
     rosters
@@ -56,17 +56,20 @@ pub fn run(center: &Center, waits: &[Wait], rosters: &[Roster], progress: &dyn F
     let mut simulation = Simulation::new(center, waits, rosters);
     let mut open = waits.len();
     while let Some((at, step)) = simulation.steps.pop_first() {
-        if simulation.open == 0 || at > simulation.active_until.plus(STALLED_AFTER) {
+        if simulation.open_waits == 0 || at > simulation.active_until.plus(STALLED_AFTER_MS) {
             break;
         }
         simulation.now = at;
         simulation.step(step);
-        (simulation.open..open).for_each(|_| progress());
-        open = simulation.open;
+        (simulation.open_waits..open).for_each(|_| progress());
+        open = simulation.open_waits;
     }
     let end = simulation.active_until;
-    let waiting =
-        |wait: &Wait| Outcome { ending: Ending::Waiting, wait: end.since(Time(wait.arrives)), answer: None };
+    let waiting = |wait: &Wait| Outcome {
+        ending: OutcomeKind::Waiting,
+        wait: end.since(Time(wait.arrives)),
+        answer: None,
+    };
     simulation
         .outcomes
         .into_iter()
@@ -77,7 +80,6 @@ pub fn run(center: &Center, waits: &[Wait], rosters: &[Roster], progress: &dyn F
 
 struct Simulation<'a> {
     center: Arc<Center>,
-    /// For customers whose service is unknown.
     default_service: Service,
     waits: &'a [Wait],
     rosters: &'a [Roster],
@@ -85,11 +87,10 @@ struct Simulation<'a> {
     journals: Vec<Journal>,
     agents: BTreeMap<AgentId, usize>,
     /// The median handle time by queue, and of all queues under `None`.
-    medians: BTreeMap<Option<&'a str>, u64>,
+    median_handle_times: BTreeMap<Option<&'a str>, u64>,
     steps: BTreeSet<(Time, Step)>,
     outcomes: Vec<Option<Outcome>>,
-    /// The number of waits without an outcome.
-    open: usize,
+    open_waits: usize,
     reservations: u128,
     now: Time,
     /// The last arrival, abandonment or conclusion that is known.
@@ -117,10 +118,10 @@ impl<'a> Simulation<'a> {
             rosters,
             journals: names().map(Journal::new).collect(),
             agents: names().zip(0..).collect(),
-            medians: medians(waits),
+            median_handle_times: medians(waits),
             steps: arrivals.chain(changes).collect(),
             outcomes: vec![None; waits.len()],
-            open: waits.len(),
+            open_waits: waits.len(),
             reservations: 0,
             now: Time(0),
             active_until: Time(waits.iter().map(|wait| wait.arrives).max().unwrap_or(0)),
@@ -133,15 +134,15 @@ impl<'a> Simulation<'a> {
                 self.command(agent, reservation, ReservationCommand::Release)
             }
             Step::Wake { agent } => {
-                self.journals[agent].input(&AgentInput::Clock, &self.center, self.now);
+                self.journals[agent].try_apply(&AgentInput::Clock, &self.center, self.now);
                 self.announce(agent);
             }
             Step::Change { agent, shift } => {
-                self.journals[agent].change(&self.rosters[agent].shifts[shift], &self.center, self.now);
+                self.journals[agent].apply_shift(&self.rosters[agent].shifts[shift], &self.center, self.now);
                 self.announce(agent);
             }
             Step::Arrive { wait } => self.arrive(wait),
-            Step::Abandon { wait } => self.end(wait, Ending::Abandoned, None),
+            Step::Abandon { wait } => self.end(wait, OutcomeKind::Abandoned, None),
             Step::Match => return self.match_all(),
         }
         self.steps.insert((self.now, Step::Match));
@@ -151,21 +152,23 @@ impl<'a> Simulation<'a> {
         let wait = &self.waits[index];
         let queue = self.center.queues.get(&wait.queue);
         let service = self.center.services.get(&wait.service);
-        let mut required = requirements(&self.center, service.unwrap_or(&self.default_service), &wait.queue);
+        let mut required =
+            default_requirements(&self.center, service.unwrap_or(&self.default_service), &wait.queue);
         let prefer = wait.prefer.clone().zip(queue.and_then(|queue| queue.prefer_for));
-        required.prefer = prefer.map(|(agent, duration)| Preference { agent: AgentId(agent), duration });
+        required.prefer =
+            prefer.map(|(agent, duration)| AgentPreference { agent: AgentId(agent), duration_ms: duration });
         let request = RoutingRequest {
             queue: wait.queue.clone(),
             priority: wait.priority.or(queue.map(|queue| queue.priority)).unwrap_or(0),
-            since: Time(wait.since),
+            waiting_since: Time(wait.since),
             // Offers are accepted at once, so any valid timeout will do for a queue that was removed.
-            offer_timeout: 1_000,
+            offer_timeout_ms: 1_000,
             unit: service.map(|service| service.unit.clone()),
             requirements: required,
             queued_at: Some(self.now),
             ..RoutingRequest::default()
         };
-        self.matchmaker.register(session(index), request, self.now);
+        self.matchmaker.register(session_id(index), request, self.now);
         if let Some(patience) = wait.patience {
             self.steps.insert((self.now.plus(patience), Step::Abandon { wait: index }));
         }
@@ -177,7 +180,7 @@ impl<'a> Simulation<'a> {
                 self.reservations += 1;
                 ReservationId(self.reservations)
             };
-            let proposals = self.matchmaker.matches(self.now, &mut draw);
+            let proposals = self.matchmaker.make_matches(self.now, &mut draw);
             if proposals.is_empty() {
                 break;
             }
@@ -190,38 +193,43 @@ impl<'a> Simulation<'a> {
 
     fn assign(&mut self, proposal: Proposal) {
         let Proposal { reservation, session, agent: name, queue, deadline, weight, .. } = proposal;
-        let terms = Terms::new(weight, Purpose::Offer);
+        let terms = ReservationTerms::new(weight, ReservationPurpose::Offer);
         let reserve = AgentInput::Reserve { reservation, session, queue, deadline, terms };
         let agent = self.agents.get(&name).copied();
-        let Some(agent) = agent.filter(|agent| self.journals[*agent].input(&reserve, &self.center, self.now))
+        let Some(agent) =
+            agent.filter(|agent| self.journals[*agent].try_apply(&reserve, &self.center, self.now))
         else {
-            return self.matchmaker.denied(reservation, self.now);
+            return self.matchmaker.on_denied(reservation, self.now);
         };
-        self.matchmaker.reserved(reservation);
+        self.matchmaker.on_reserved(reservation);
         let index = index_of(session);
         let wait = &self.waits[index];
-        let median =
-            || self.medians.get(&Some(wait.queue.as_str())).or_else(|| self.medians.get(&None)).copied();
-        let handle = wait.handle.or_else(median).unwrap_or(DEFAULT_HANDLE);
-        self.end(index, Ending::Answered, Some(Answer { agent: name.0, weight, handle }));
+        let median = || {
+            self.median_handle_times
+                .get(&Some(wait.queue.as_str()))
+                .or_else(|| self.median_handle_times.get(&None))
+                .copied()
+        };
+        let handle = wait.handle.or_else(median).unwrap_or(DEFAULT_HANDLE_MS);
+        self.end(index, OutcomeKind::Answered, Some(Answer { agent: name.0, weight, handle }));
         self.command(agent, reservation, ReservationCommand::Engage);
         self.steps.insert((self.now.plus(handle), Step::Conclude { agent, reservation }));
         self.active_until = self.active_until.max(self.now.plus(handle));
     }
 
-    fn end(&mut self, index: usize, ending: Ending, answer: Option<Answer>) {
+    fn end(&mut self, index: usize, ending: OutcomeKind, answer: Option<Answer>) {
         if self.outcomes[index].is_none() {
-            self.matchmaker.withdraw(session(index).into(), self.now);
+            self.matchmaker.withdraw(session_id(index).into(), self.now);
             let wait = self.now.since(Time(self.waits[index].arrives));
             self.outcomes[index] = Some(Outcome { ending, wait, answer });
-            self.open -= 1;
+            self.open_waits -= 1;
             self.active_until = self.active_until.max(self.now);
         }
     }
 
     fn command(&mut self, agent: usize, reservation: ReservationId, command: ReservationCommand) {
-        let input = AgentInput::Command { reservation, command, missed: false };
-        self.journals[agent].input(&input, &self.center, self.now);
+        let input = AgentInput::SessionCommand { reservation, command, missed: false };
+        self.journals[agent].try_apply(&input, &self.center, self.now);
         self.announce(agent);
     }
 
@@ -229,7 +237,7 @@ impl<'a> Simulation<'a> {
         let journal = &self.journals[agent];
         match journal.availability(self.now) {
             Some(available) => self.matchmaker.announce(journal.agent(), available),
-            None => self.matchmaker.gone(journal.agent()),
+            None => self.matchmaker.on_signed_out(journal.agent()),
         }
         if let Some(at) = journal.next_wake(self.now) {
             self.steps.insert((at.max(self.now.plus(1)), Step::Wake { agent }));
@@ -238,7 +246,7 @@ impl<'a> Simulation<'a> {
 }
 
 /// Ids sort like the waits, so customers who arrive at the same time are served in the input's order.
-fn session(index: usize) -> SessionId {
+fn session_id(index: usize) -> SessionId {
     SessionId((index as u128).to_be_bytes())
 }
 

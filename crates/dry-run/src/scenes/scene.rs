@@ -11,8 +11,7 @@
 
 use std::fmt::Write as _;
 
-/// Represents a line break within one line of a scene.
-const BREAK: &str = " ⏎ ";
+const LINE_BREAK_MARKER: &str = " ⏎ ";
 
 /// One line of a scene.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,27 +19,24 @@ pub struct Line {
     /// The line number in the file, starting at 1.
     pub number: usize,
     /// Milliseconds since the start of the scene, if the line has a time.
-    pub at: Option<u64>,
-    pub what: What,
+    pub at_ms: Option<u64>,
+    pub what: LineContent,
 }
 
 /// The content of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum LineContent {
     /// An action. An empty action only advances the clock.
-    Given(String),
-    /// Expected output.
-    Seen(String),
+    Action(String),
+    Output(String),
 }
 
 /// One scene.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scene {
     pub title: String,
-    /// The `key=value` pairs of the `begin` line.
-    pub begin: Vec<(String, String)>,
-    /// The line number of the title.
-    pub number: usize,
+    pub begin_pairs: Vec<(String, String)>,
+    pub title_line_number: usize,
     /// The lines after `begin`.
     pub lines: Vec<Line>,
     /// The comment lines above the scene's title, verbatim.
@@ -49,8 +45,8 @@ pub struct Scene {
 
 impl Scene {
     /// The value of `key` in the scene's `begin` line.
-    pub fn with(&self, key: &str) -> Option<&str> {
-        self.begin.iter().find(|(name, _)| name == key).map(|(_, value)| value.as_str())
+    pub fn begin_value(&self, key: &str) -> Option<&str> {
+        self.begin_pairs.iter().find(|(name, _)| name == key).map(|(_, value)| value.as_str())
     }
 }
 
@@ -69,12 +65,14 @@ pub fn read(text: &str) -> Result<Vec<Scene>, String> {
         } else if let Some(title) = after_keyword(plain, "scene") {
             let title = title.trim().to_owned();
             let comments = std::mem::take(&mut comments);
-            scenes.push(Scene { title, comments, number, ..Scene::default() });
+            scenes.push(Scene { title, comments, title_line_number: number, ..Scene::default() });
         } else if !plain.is_empty() {
             let scene =
                 scenes.last_mut().ok_or_else(|| format!("{number}: expected `scene  TITLE` first"))?;
             match after_keyword(plain, "begin") {
-                Some(begin) => scene.begin = pairs(begin).map_err(|why| format!("{number}: {why}"))?,
+                Some(begin) => {
+                    scene.begin_pairs = parse_pairs(begin).map_err(|why| format!("{number}: {why}"))?
+                }
                 None => scene.lines.push(one(number, plain).map_err(|why| format!("{number}: {why}"))?),
             }
         }
@@ -85,13 +83,12 @@ pub fn read(text: &str) -> Result<Vec<Scene>, String> {
     Ok(scenes)
 }
 
-/// Returns the text after `keyword`, if the line starts with that keyword followed by any whitespace.
 fn after_keyword<'a>(line: &'a str, keyword: &str) -> Option<&'a str> {
     line.strip_prefix(keyword).filter(|rest| rest.starts_with(char::is_whitespace))
 }
 
 /// Parses `key=value` pairs. A value with spaces must be in double quotes.
-pub fn pairs(text: &str) -> Result<Vec<(String, String)>, String> {
+pub fn parse_pairs(text: &str) -> Result<Vec<(String, String)>, String> {
     let mut pairs = Vec::new();
     let mut rest = text.trim();
     while !rest.is_empty() {
@@ -111,24 +108,24 @@ pub fn pairs(text: &str) -> Result<Vec<(String, String)>, String> {
 
 fn one(number: usize, text: &str) -> Result<Line, String> {
     let (first, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
-    let (at, rest) = match time(first) {
+    let (at, rest) = match parse_time(first) {
         Some(at) => (Some(at), rest.trim()),
         None => (None, text),
     };
     let what = match rest.strip_prefix('>') {
-        Some(seen) => What::Seen(seen.trim().to_owned()),
-        None if at.is_some() => What::Given(rest.to_owned()),
+        Some(seen) => LineContent::Output(seen.trim().to_owned()),
+        None if at.is_some() => LineContent::Action(rest.to_owned()),
         None => {
             return Err(
                 "expected a time such as 0:05 before an action, or `>` before an expected event".into()
             );
         }
     };
-    Ok(Line { number, at, what })
+    Ok(Line { number, at_ms: at, what })
 }
 
 /// Parses `m:ss` or `h:mm:ss` into milliseconds.
-pub fn time(text: &str) -> Option<u64> {
+pub fn parse_time(text: &str) -> Option<u64> {
     let parts: Option<Vec<u64>> =
         text.split(':').map(|part| part.parse::<u32>().ok().map(u64::from)).collect();
     let parts = parts.filter(|parts| (2..=3).contains(&parts.len()))?;
@@ -136,7 +133,7 @@ pub fn time(text: &str) -> Option<u64> {
 }
 
 /// Formats milliseconds as `m:ss` or `h:mm:ss`.
-pub fn stamp(millis: u64) -> String {
+pub fn format_time(millis: u64) -> String {
     let seconds = millis / 1_000;
     match seconds / 3_600 {
         0 => format!("{}:{:02}", seconds / 60, seconds % 60),
@@ -145,13 +142,13 @@ pub fn stamp(millis: u64) -> String {
 }
 
 /// Puts a text on one line, replacing its line breaks with a marker.
-pub fn flat(text: &str) -> String {
-    text.trim().replace('\n', BREAK)
+pub fn escape_breaks(text: &str) -> String {
+    text.trim().replace('\n', LINE_BREAK_MARKER)
 }
 
-/// Restores the line breaks that [`flat`] replaced.
-pub fn unfold(text: &str) -> String {
-    text.replace(BREAK, "\n")
+/// Restores the line breaks that [`escape_breaks`] replaced.
+pub fn unescape_breaks(text: &str) -> String {
+    text.replace(LINE_BREAK_MARKER, "\n")
 }
 
 /// Formats scenes as a file.
@@ -162,7 +159,7 @@ pub fn write(scenes: &[Scene]) -> String {
             text.push('\n');
         }
         scene.comments.iter().for_each(|comment| text.extend([comment, "\n"]));
-        let begin = scene.begin.iter().map(|(key, value)| match value.contains(char::is_whitespace) {
+        let begin = scene.begin_pairs.iter().map(|(key, value)| match value.contains(char::is_whitespace) {
             true => format!("{key}=\"{value}\""),
             false => format!("{key}={value}"),
         });
@@ -170,13 +167,13 @@ pub fn write(scenes: &[Scene]) -> String {
         let _ = writeln!(text, "scene  {}\nbegin  {begin}", scene.title);
         let mut before = 0;
         for line in &scene.lines {
-            let at = line.at.filter(|at| matches!(line.what, What::Given(_)) || *at != before);
-            before = line.at.unwrap_or(before);
+            let at = line.at_ms.filter(|at| matches!(line.what, LineContent::Action(_)) || *at != before);
+            before = line.at_ms.unwrap_or(before);
             let (sign, what) = match &line.what {
-                What::Given(what) => (' ', what),
-                What::Seen(what) => ('>', what),
+                LineContent::Action(what) => (' ', what),
+                LineContent::Output(what) => ('>', what),
             };
-            let line = format!("{:<6} {sign} {what}", at.map(stamp).unwrap_or_default());
+            let line = format!("{:<6} {sign} {what}", at.map(format_time).unwrap_or_default());
             let _ = writeln!(text, "{}", line.trim_end());
         }
     }
@@ -192,7 +189,7 @@ mod tests {
         let text = "# Night\nscene  Who comes at night\nbegin  service=support at=2026-12-24T23:10 customer=\"Cora B\"\n       > Service: Hello\n0:20     Cora: hi\n1:20   > closed flow\n";
         let scenes = read(text).expect("the text must parse");
         assert_eq!(write(&scenes), text);
-        assert_eq!(scenes[0].with("customer"), Some("Cora B"));
+        assert_eq!(scenes[0].begin_value("customer"), Some("Cora B"));
         assert_eq!(read("begin  a=b"), Err("1: expected `scene  TITLE` first".to_owned()));
     }
 
@@ -200,7 +197,10 @@ mod tests {
     fn any_space_separates_words_and_an_ambiguous_file_is_rejected() {
         let scenes =
             read("scene\u{a0}A\nbegin\tservice=support\u{a0}customer=Cora\n").expect("the text must parse");
-        assert_eq!((scenes[0].with("service"), scenes[0].with("customer")), (Some("support"), Some("Cora")));
+        assert_eq!(
+            (scenes[0].begin_value("service"), scenes[0].begin_value("customer")),
+            (Some("support"), Some("Cora"))
+        );
         assert!(read("scene A\nbegin customer=Cora B service=support\n").is_err());
         assert!(read("# nothing\n").is_err());
     }

@@ -1,7 +1,7 @@
 //! Compound files: the container of Office 97-2003 documents, of password-protected newer ones, and of
 //! installers. The directory that tells them apart can be anywhere in the file. Never follows sector chains.
 
-use super::{DOC, PPT, XLS, office_zip};
+use super::{DOC, PPT, XLS, office_zip_type};
 
 /// How a compound file begins.
 pub const SIGNATURE: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
@@ -9,33 +9,32 @@ pub const SIGNATURE: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
 /// Size and alignment of a directory entry.
 const ENTRY_BYTES: usize = 128;
 /// A compound file that is not an Office document.
-const OTHER: &str = "application/x-ole-storage";
+const GENERIC_MEDIA_TYPE: &str = "application/x-ole-storage";
 /// A password-protected Office Open XML document, of any application.
-const ENCRYPTED: &str = "EncryptedPackage";
+const ENCRYPTED_STREAM: &str = "EncryptedPackage";
 
-/// The stream that each kind of document has.
-const STREAMS: [(&str, &str); 5] = [
+const TYPES_BY_STREAM: [(&str, &str); 5] = [
     ("WordDocument", DOC),
     ("Workbook", XLS),
     ("Book", XLS),
     ("PowerPoint Document", PPT),
-    (ENCRYPTED, ENCRYPTED),
+    (ENCRYPTED_STREAM, ENCRYPTED_STREAM),
 ];
 
 /// Class IDs of root entries, by their first field.
-const CLASSES: [(u32, &str); 4] =
+const TYPES_BY_CLASS_ID: [(u32, &str); 4] =
     [(0x0002_0906, DOC), (0x0002_0810, XLS), (0x0002_0820, XLS), (0x6481_8d10, PPT)];
 
 /// Finds directory entries in a file as it arrives.
 #[derive(Default)]
-pub struct Directory {
+pub struct DirectoryScanner {
     partial: Vec<u8>,
     root: Option<&'static str>,
     /// Several if the document has others embedded in it.
     streams: Vec<&'static str>,
 }
 
-impl Directory {
+impl DirectoryScanner {
     /// Inspects the next bytes.
     pub fn push(&mut self, mut bytes: &[u8]) {
         while !bytes.is_empty() {
@@ -60,12 +59,14 @@ impl Directory {
         };
         match entry[66] {
             ROOT if self.root.is_none() && is_named("Root Entry") => {
-                let class = CLASSES.iter().find(|(class, _)| entry[80..].starts_with(&class.to_le_bytes()));
+                let class =
+                    TYPES_BY_CLASS_ID.iter().find(|(class, _)| entry[80..].starts_with(&class.to_le_bytes()));
                 self.root = class.map(|(_, mime)| *mime);
             }
             STREAM => {
-                let found =
-                    STREAMS.iter().find(|(name, mime)| is_named(name) && !self.streams.contains(mime));
+                let found = TYPES_BY_STREAM
+                    .iter()
+                    .find(|(name, mime)| is_named(name) && !self.streams.contains(mime));
                 self.streams.extend(found.map(|(_, mime)| *mime));
             }
             _ => {}
@@ -75,8 +76,8 @@ impl Directory {
     /// The media type, once the whole file has been inspected.
     pub fn media_type(&self, extension: &str) -> &'static str {
         match self.root.or(self.streams.first().copied()) {
-            Some(ENCRYPTED) => office_zip(extension).unwrap_or(OTHER),
-            found => found.unwrap_or(OTHER),
+            Some(ENCRYPTED_STREAM) => office_zip_type(extension).unwrap_or(GENERIC_MEDIA_TYPE),
+            found => found.unwrap_or(GENERIC_MEDIA_TYPE),
         }
     }
 }

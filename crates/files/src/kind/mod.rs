@@ -4,17 +4,16 @@
 mod compound;
 mod text;
 
-use holdfast_base::limits::FILE_HEAD;
+use holdfast_base::limits::FILE_SNIFF_BYTES;
 
 /// Image types that a browser may display inline, because they cannot contain scripts.
-const SHOWN: [&str; 4] = ["image/png", "image/jpeg", "image/gif", "image/webp"];
+const INLINE_IMAGE_TYPES: [&str; 4] = ["image/png", "image/jpeg", "image/gif", "image/webp"];
 
-/// Audio types that a browser may play inline.
-const PLAYABLE: [&str; 7] =
+const INLINE_AUDIO_TYPES: [&str; 7] =
     ["audio/ogg", "audio/mpeg", "audio/mp4", "audio/aac", "audio/x-wav", "audio/x-flac", "audio/webm"];
 
 /// The type of a file that is not recognized.
-pub const UNKNOWN: &str = "application/octet-stream";
+pub const UNKNOWN_TYPE: &str = "application/octet-stream";
 const DOC: &str = "application/msword";
 const XLS: &str = "application/vnd.ms-excel";
 const PPT: &str = "application/vnd.ms-powerpoint";
@@ -26,13 +25,13 @@ const PPTX: &str = "application/vnd.openxmlformats-officedocument.presentationml
 #[derive(Default)]
 pub struct Detector {
     head: Vec<u8>,
-    directory: compound::Directory,
+    directory: compound::DirectoryScanner,
 }
 
 impl Detector {
     /// Inspects the next bytes.
     pub fn push(&mut self, bytes: &[u8]) {
-        self.head.extend_from_slice(&bytes[..bytes.len().min(FILE_HEAD - self.head.len())]);
+        self.head.extend_from_slice(&bytes[..bytes.len().min(FILE_SNIFF_BYTES - self.head.len())]);
         if self.head.iter().zip(compound::SIGNATURE).all(|(byte, expected)| byte == expected) {
             self.directory.push(bytes);
         }
@@ -41,7 +40,7 @@ impl Detector {
     /// Whether further bytes cannot change the result.
     #[must_use]
     pub fn has_enough(&self) -> bool {
-        self.head.len() >= FILE_HEAD && !self.head.starts_with(compound::SIGNATURE)
+        self.head.len() >= FILE_SNIFF_BYTES && !self.head.starts_with(compound::SIGNATURE)
     }
 
     /// Whether the file is text, apart from pictures and documents whose numbers are coordinates.
@@ -63,22 +62,22 @@ impl Detector {
         let detected = by_magic.unwrap_or_else(|| text::media_type(head, &extension));
         let better = match (detected, extension.as_str()) {
             ("application/zip", _) => {
-                match office_zip(&extension).or_else(|| misnamed_office_zip(head, &extension)) {
+                match office_zip_type(&extension).or_else(|| misnamed_office_zip_type(head, &extension)) {
                     // Under another name, such as `.jar`, opening it may run its content.
-                    None if !matches!(extension.as_str(), "zip" | "") => return vec![UNKNOWN],
+                    None if !matches!(extension.as_str(), "zip" | "") => return vec![UNKNOWN_TYPE],
                     office => office,
                 }
             }
             // Word and WordPad save RTF under this name, and business software exports tables as HTML or XML.
             ("application/rtf", "doc") => return vec![detected, DOC],
             ("text/html" | "text/xml", "xls") if is_spreadsheet(head) => return vec![detected, XLS],
-            (UNKNOWN | "text/plain" | "text/html", "pdf") if contains(head, b"%PDF-") => {
+            (UNKNOWN_TYPE | "text/plain" | "text/html", "pdf") if contains(head, b"%PDF-") => {
                 Some("application/pdf")
             }
-            (UNKNOWN | "text/x-shellscript", _) => {
-                text::plain(head, &extension).or_else(|| recorded_media_type(head))
+            (UNKNOWN_TYPE | "text/x-shellscript", _) => {
+                text::plain_text_type(head, &extension).or_else(|| recorded_media_type(head))
             }
-            _ => text::plain(head, &extension),
+            _ => text::plain_text_type(head, &extension),
         };
         better.into_iter().chain([detected]).collect()
     }
@@ -86,13 +85,13 @@ impl Detector {
 
 /// Whether a browser may display this type inline.
 #[must_use]
-pub fn is_shown(mime: &str) -> bool {
-    SHOWN.contains(&mime)
+pub fn is_inline_image(mime: &str) -> bool {
+    INLINE_IMAGE_TYPES.contains(&mime)
 }
 
 /// The `Content-Type` of a stored file. Browsers know Ogg Opus and M4A only by the names of their containers.
 #[must_use]
-pub fn served_as(mime: &str) -> &str {
+pub fn content_type(mime: &str) -> &str {
     match mime {
         "audio/opus" => "audio/ogg",
         "audio/m4a" => "audio/mp4",
@@ -103,7 +102,7 @@ pub fn served_as(mime: &str) -> &str {
 /// Whether this is an audio type that a browser may play inline.
 #[must_use]
 pub fn is_playable(mime: &str) -> bool {
-    PLAYABLE.contains(&served_as(mime))
+    INLINE_AUDIO_TYPES.contains(&content_type(mime))
 }
 
 fn extension(name: &str) -> String {
@@ -121,7 +120,7 @@ fn is_spreadsheet(head: &[u8]) -> bool {
 
 /// Detects an OOXML document (DOCX, XLSX or PPTX) that has a legacy extension such as `.doc`, or no
 /// extension.
-fn misnamed_office_zip(head: &[u8], extension: &str) -> Option<&'static str> {
+fn misnamed_office_zip_type(head: &[u8], extension: &str) -> Option<&'static str> {
     let parts = [(&b"word/"[..], DOCX), (b"xl/", XLSX), (b"ppt/", PPTX)];
     let is_package = contains(head, b"_rels/") && ["", "doc", "xls", "ppt"].contains(&extension);
     parts.into_iter().find(|(folder, _)| is_package && contains(head, folder)).map(|(_, mime)| mime)
@@ -129,7 +128,7 @@ fn misnamed_office_zip(head: &[u8], extension: &str) -> Option<&'static str> {
 
 /// The Office type of a ZIP archive, by its extension. The ZIP entry that identifies the format can be
 /// anywhere in the archive, so the beginning of the file is not enough.
-fn office_zip(extension: &str) -> Option<&'static str> {
+fn office_zip_type(extension: &str) -> Option<&'static str> {
     Some(match extension {
         "docx" | "dotx" => DOCX,
         "xlsx" | "xltx" => XLSX,
@@ -141,7 +140,6 @@ fn office_zip(extension: &str) -> Option<&'static str> {
     })
 }
 
-/// Magic numbers at the start of a file.
 const SIGNATURES: [(&[u8], &str); 14] = [
     (b"II*\0", "image/tiff"),
     (b"MM\0*", "image/tiff"),
@@ -163,11 +161,11 @@ const SIGNATURES: [(&[u8], &str); 14] = [
 /// The media type, if it is one of these formats.
 pub fn recorded_media_type(head: &[u8]) -> Option<&'static str> {
     let known = SIGNATURES.iter().find(|(signature, _)| head.starts_with(signature));
-    known.map(|(_, mime)| *mime).or_else(|| by_brand(head)).or_else(|| transport_stream(head))
+    known.map(|(_, mime)| *mime).or_else(|| type_by_brand(head)).or_else(|| transport_stream_type(head))
 }
 
 /// ISO base media files name their format in the first box.
-fn by_brand(head: &[u8]) -> Option<&'static str> {
+fn type_by_brand(head: &[u8]) -> Option<&'static str> {
     let brand = head.strip_prefix(b"\0\0")?.get(2..)?.strip_prefix(b"ftyp")?.first_chunk::<4>()?;
     Some(match brand {
         [b'h', b'e', ..] | b"mif1" | b"mif2" | b"msf1" => "image/heif",
@@ -180,7 +178,7 @@ fn by_brand(head: &[u8]) -> Option<&'static str> {
 }
 
 /// Packets of 188 bytes that start with `G`. Camcorders put a four-byte timestamp before each.
-fn transport_stream(head: &[u8]) -> Option<&'static str> {
+fn transport_stream_type(head: &[u8]) -> Option<&'static str> {
     let has_packets =
         |(first, size): (usize, usize)| (0..5).all(|n| head.get(first + n * size) == Some(&b'G'));
     (head.contains(&0) && [(0, 188), (4, 192)].into_iter().any(has_packets)).then_some("video/mp2t")
@@ -203,15 +201,15 @@ mod tests {
                 "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
             ),
             (b"PK\x03\x04\x14\0\x06\0", "all.zip", "application/zip"),
-            (b"PK\x03\x04\x14\0\x06\0", "invoice.jar", UNKNOWN),
+            (b"PK\x03\x04\x14\0\x06\0", "invoice.jar", UNKNOWN_TYPE),
             (b"Dear Sir,\n", "letter", "text/plain"),
             (b"a;b\n1;2\n", "List.CSV", "text/csv"),
             ("Gr\u{fc}\u{df}e".as_bytes(), "x.txt", "text/plain"),
             (b"Gr\xfc\xdfe", "x.txt", "text/plain"),
             (b"<!DOCTYPE html><p>", "x.txt", "text/html"),
             (b"<svg onload='x()'>", "x.png", "image/svg+xml"),
-            (b"del *.*", "run.bat", UNKNOWN),
-            (b"\0\x01\x02\x03", "x.png", UNKNOWN),
+            (b"del *.*", "run.bat", UNKNOWN_TYPE),
+            (b"\0\x01\x02\x03", "x.png", UNKNOWN_TYPE),
         ] {
             let mut detector = Detector::default();
             detector.push(head);

@@ -1,9 +1,8 @@
 //! Recognizes text in UTF-8, UTF-16 and legacy encodings.
 
-use super::UNKNOWN;
+use super::UNKNOWN_TYPE;
 
-/// Text formats that can be distinguished only by their file extension.
-const FORMATS: [(&str, &str); 8] = [
+const TYPES_BY_EXTENSION: [(&str, &str); 8] = [
     ("csv", "text/csv"),
     ("tsv", "text/tab-separated-values"),
     ("json", "application/json"),
@@ -14,40 +13,38 @@ const FORMATS: [(&str, &str); 8] = [
     ("svg", "image/svg+xml"),
 ];
 
-/// Extensions of text files that are executed when opened.
-const SCRIPTS: [&str; 12] =
+const SCRIPT_EXTENSIONS: [&str; 12] =
     ["bat", "cmd", "com", "hta", "js", "jse", "lnk", "ps1", "reg", "url", "vbs", "wsf"];
 
-/// Extensions of plain text and tables.
-const PLAIN: [&str; 4] = ["txt", "log", "csv", "tsv"];
+const PLAIN_EXTENSIONS: [&str; 4] = ["txt", "log", "csv", "tsv"];
 
 /// The media type of a file whose extension and content both indicate plain text. This ignores any magic
 /// number that the first characters resemble: a table may start with `MZ-100` or `BMW`, and a log may quote
 /// HTML.
-pub fn plain(head: &[u8], extension: &str) -> Option<&'static str> {
-    if !PLAIN.contains(&extension) {
+pub fn plain_text_type(head: &[u8], extension: &str) -> Option<&'static str> {
+    if !PLAIN_EXTENSIONS.contains(&extension) {
         return None;
     }
-    let start = start(head);
+    let start = ascii_prefix(head);
     let is_document = start.starts_with("%pdf-") || (start.starts_with('<') && markup(&start).is_some());
     (!is_document && (is_text(head) || is_nearly_text(head) || is_utf16(head))).then(|| format(extension))
 }
 
 /// The type of a file that has no magic number.
 pub fn media_type(head: &[u8], extension: &str) -> &'static str {
-    if !is_text(head) || SCRIPTS.contains(&extension) {
-        return UNKNOWN;
+    if !is_text(head) || SCRIPT_EXTENSIONS.contains(&extension) {
+        return UNKNOWN_TYPE;
     }
     markup(&String::from_utf8_lossy(&head[..head.len().min(1_024)]).to_ascii_lowercase())
         .unwrap_or_else(|| format(extension))
 }
 
 fn format(extension: &str) -> &'static str {
-    FORMATS.iter().find(|(known, _)| *known == extension).map_or("text/plain", |(_, mime)| mime)
+    TYPES_BY_EXTENSION.iter().find(|(known, _)| *known == extension).map_or("text/plain", |(_, mime)| mime)
 }
 
 /// The first printable ASCII characters, in lower case. Byte order marks and the zeros of UTF-16 drop out.
-fn start(head: &[u8]) -> String {
+fn ascii_prefix(head: &[u8]) -> String {
     let printable = head.iter().take(1_024).filter(|byte| matches!(byte, b' '..=b'~'));
     printable.skip_while(|byte| **byte == b' ').map(|byte| char::from(byte.to_ascii_lowercase())).collect()
 }

@@ -10,16 +10,14 @@ use holdfast_shard_api::backlog::{UnitBacklog, WaitPlace, WaitingCustomer};
 use holdfast_shard_api::parking::UnitList;
 use holdfast_store::rows::ReadError;
 
-use super::{COUNT_AGE, ListReader};
-use crate::list_rows::{List, Wanted};
+use super::{COUNT_CACHE_MS, ListReader};
+use crate::list_rows::{List, RowQuery};
 
-/// The most heads that are read for one list.
-const HEADS_MAX: usize = 10_000;
-/// The most heads that are in memory at once.
-const HEADS_AT_ONCE: usize = 512;
+const HEADS_PER_LIST_MAX: usize = 10_000;
+const HEADS_IN_MEMORY_MAX: usize = 512;
 /// Milliseconds that each head adds to the time for which the result is shared. However many callers there
 /// are, a node then reads at most 100 heads a second for a unit.
-const AGE_PER_HEAD: u64 = 10;
+const CACHE_MS_PER_HEAD: u64 = 10;
 
 impl ListReader {
     /// The waiting customers of a unit.
@@ -27,8 +25,8 @@ impl ListReader {
     /// # Errors
     /// The store does not respond.
     pub async fn backlog(&self, unit: &str) -> Result<Arc<UnitBacklog>, ReadError> {
-        let heads = self.shared.backlog_heads.lock().get(unit).copied().unwrap_or(0);
-        let age = (self.runtime.monotonic(), COUNT_AGE + AGE_PER_HEAD * heads);
+        let heads = self.shared.backlog_head_counts.lock().get(unit).copied().unwrap_or(0);
+        let age = (self.runtime.monotonic_nanos(), COUNT_CACHE_MS + CACHE_MS_PER_HEAD * heads);
         self.shared.backlogs.get(unit.to_owned(), age, self.read_backlog(unit)).await
     }
 
@@ -42,26 +40,28 @@ impl ListReader {
         let mut heads = 0;
         let mut is_partial = false;
         for (place, list) in lists {
-            let keys = self.by_day(&list, Wanted::first(self.start(&list), HEADS_MAX)).await?.keys();
+            let keys =
+                self.by_day(&list, RowQuery::first(self.start(&list), HEADS_PER_LIST_MAX)).await?.keys();
             heads += keys.len() as u64;
-            is_partial |= keys.len() >= HEADS_MAX;
-            for chunk in keys.chunks(HEADS_AT_ONCE) {
+            is_partial |= keys.len() >= HEADS_PER_LIST_MAX;
+            for chunk in keys.chunks(HEADS_IN_MEMORY_MAX) {
                 let found = self.verify(&list, chunk.to_vec()).await?.into_iter();
-                found.filter_map(|(_, head)| head).for_each(|head| add(&mut threads, head, place));
+                found.filter_map(|(_, head)| head).for_each(|head| add_to_thread(&mut threads, head, place));
             }
         }
-        self.shared.backlog_heads.lock().insert(unit.to_owned(), heads);
+        self.shared.backlog_head_counts.lock().insert(unit.to_owned(), heads);
         Ok(Arc::new(UnitBacklog { customers: threads.into_values().collect(), is_partial }))
     }
 }
 
 /// A follow-up stays listed while its thread continues, so a thread keeps its first place and its oldest
 /// wait.
-fn add(threads: &mut BTreeMap<SessionId, WaitingCustomer>, head: Head, place: WaitPlace) {
+fn add_to_thread(threads: &mut BTreeMap<SessionId, WaitingCustomer>, head: Head, place: WaitPlace) {
     // The other party of a forward is not a customer.
-    let Some(since) = head.listed_wait().filter(|_| head.forwarded_from().is_none()) else { return };
+    let Some(since) = head.listed_waiting_since().filter(|_| head.forwarded_from().is_none()) else { return };
     let assignee = head.inbox.as_ref().and_then(|inbox| inbox.assignee.as_ref());
-    let agent = assignee.or_else(|| head.parking.as_ref()?.agent()).filter(|_| place != WaitPlace::FollowUp);
+    let agent =
+        assignee.or_else(|| head.parking.as_ref()?.workbin_agent()).filter(|_| place != WaitPlace::FollowUp);
     let customer = WaitingCustomer {
         session: head.id,
         since,
@@ -92,9 +92,13 @@ mod tests {
         };
         let links = EmailLinks { forwarded_from: Some(first), ..EmailLinks::default() };
         let mut threads = BTreeMap::new();
-        add(&mut threads, Head { thread: Some(first), ..head(2, 20) }, WaitPlace::Inbox);
-        add(&mut threads, Head { email: Some(Box::new(links)), ..head(3, 5) }, WaitPlace::Inbox);
-        add(&mut threads, head(1, 10), WaitPlace::FollowUp);
+        add_to_thread(&mut threads, Head { thread: Some(first), ..head(2, 20) }, WaitPlace::Inbox);
+        add_to_thread(
+            &mut threads,
+            Head { email_links: Some(Box::new(links)), ..head(3, 5) },
+            WaitPlace::Inbox,
+        );
+        add_to_thread(&mut threads, head(1, 10), WaitPlace::FollowUp);
         let found: Vec<_> = threads.values().map(|customer| (customer.place, customer.since)).collect();
         assert_eq!(found, [(WaitPlace::Inbox, Time(10))]);
     }

@@ -4,12 +4,12 @@
 use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
-use holdfast_base::limits::RECORDS_PAGE;
+use holdfast_base::limits::RECORDS_PER_PAGE;
 use holdfast_base::types::WorkbinId;
 use holdfast_store::reading::PartitionRows;
 use holdfast_store::rows::{Batch, Mutation, ReadError, Table};
 
-use super::{Hint, ListReader};
+use super::{HintRow, ListReader};
 use crate::list_rows::{List, put};
 
 const MARKERS: &str = "parked\0copied";
@@ -17,34 +17,35 @@ const MARKERS: &str = "parked\0copied";
 impl ListReader {
     /// Whether the units' lists have all parked conversations.
     pub async fn has_parked_lists(&self) -> Result<bool, ReadError> {
-        if !self.shared.is_copied.load(Relaxed) && self.has_pass(0).await? {
-            self.shared.is_copied.store(true, Relaxed);
+        if !self.shared.are_workbins_copied.load(Relaxed) && self.is_pass_done(0).await? {
+            self.shared.are_workbins_copied.store(true, Relaxed);
         }
-        Ok(self.shared.is_copied.load(Relaxed))
+        Ok(self.shared.are_workbins_copied.load(Relaxed))
     }
 
     /// Whether this pass has completed.
-    pub async fn has_pass(&self, pass: u8) -> Result<bool, ReadError> {
+    pub async fn is_pass_done(&self, pass: u8) -> Result<bool, ReadError> {
         let mut markers = PartitionRows::new(&*self.rows, Table::Workbins, MARKERS.into(), vec![pass].into());
         Ok(markers.next().await?.is_some())
     }
 
     /// Records that it has.
-    pub async fn mark_pass(&self, pass: u8) -> Result<(), ReadError> {
+    pub async fn mark_pass_done(&self, pass: u8) -> Result<(), ReadError> {
         self.store(vec![put(MARKERS.into(), vec![pass].into(), Bytes::from_static(&[1]))]).await
     }
 
     /// Copies one workbin. If an owner removes an entry meanwhile, the copy is only an outdated row.
-    pub async fn copy(&self, workbin: WorkbinId) -> Result<(), ReadError> {
+    pub async fn copy_workbin(&self, workbin: WorkbinId) -> Result<(), ReadError> {
         let list = List::Workbin(workbin);
         let mut after = None;
         loop {
-            let keys = self.keys(&list, self.resume(&list, after), RECORDS_PAGE).await?;
-            after = keys.get(RECORDS_PAGE - 1).copied();
+            let keys = self.keys(&list, self.resume(&list, after), RECORDS_PER_PAGE).await?;
+            after = keys.get(RECORDS_PER_PAGE - 1).copied();
             let found = self.verify(&list, keys).await?;
-            let hints: Vec<Hint> = found.iter().flat_map(|(_, head)| head).flat_map(Hint::of).collect();
+            let hints: Vec<HintRow> =
+                found.iter().flat_map(|(_, head)| head).flat_map(HintRow::for_head).collect();
             if !hints.is_empty() {
-                self.store(Hint::writes((&[], false), &hints, self.runtime.now())).await?;
+                self.store(HintRow::writes(&[], false, &hints, self.runtime.now())).await?;
             }
             if after.is_none() {
                 return Ok(());

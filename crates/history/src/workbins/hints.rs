@@ -2,22 +2,22 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, Seq, Time};
-use holdfast_domain::session::{Head, Mark};
+use holdfast_domain::session::{EventMark, Head};
 use holdfast_shard_api::parking::UnitList;
 use holdfast_store::rows::Mutation;
 
-use crate::list_rows::{Key, List};
+use crate::list_rows::{List, RowKey};
 
 /// A row of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Hint {
+pub struct HintRow {
     pub(super) list: List,
-    pub(super) key: Key,
+    pub(super) key: RowKey,
     pub(super) label: Bytes,
 }
 
 /// A row's value, by which a list is filtered and counted without its heads.
-pub(super) struct Label<'a> {
+pub(super) struct RowLabel<'a> {
     pub is_inbox: bool,
     /// Only for an open conversation.
     pub queue: Option<&'a str>,
@@ -27,7 +27,7 @@ pub(super) struct Label<'a> {
     pub priority: i32,
 }
 
-impl<'a> Label<'a> {
+impl<'a> RowLabel<'a> {
     fn bytes(&self) -> Bytes {
         let agent = self.agent.as_ref().map(|agent| agent.0.as_str());
         let fields = [self.is_inbox.then_some("inbox"), self.queue, self.channel, agent];
@@ -46,39 +46,39 @@ impl<'a> Label<'a> {
     }
 }
 
-impl Hint {
+impl HintRow {
     /// The rows of a head.
     #[must_use]
-    pub fn of(head: &Head) -> Vec<Self> {
+    pub fn for_head(head: &Head) -> Vec<Self> {
         let inbox = head.inbox.as_deref();
         let parking = head.parking.as_deref();
-        let open = inbox.and_then(|inbox| inbox.open);
-        let parked = parking.filter(|it| open.is_none() && (inbox.is_some() || it.entry().is_some()));
+        let open = inbox.and_then(|inbox| inbox.open_since);
+        let parked = parking.filter(|it| open.is_none() && (inbox.is_some() || it.workbin_entry().is_some()));
         let assignee = inbox.and_then(|inbox| inbox.assignee.as_ref());
-        let label = Label {
+        let label = RowLabel {
             is_inbox: inbox.is_some(),
             // A bot's queue has no team, so the whole unit sees what is with the bot.
             queue: open.and(head.queue.as_deref()).filter(|_| !head.is_with_bot()),
             channel: head.channel.as_deref(),
-            agent: assignee.or_else(|| parked?.agent()).cloned(),
+            agent: assignee.or_else(|| parked?.workbin_agent()).cloned(),
             priority: head.priority(),
         };
         // A new assignee, queue or priority changes the value, and so needs a new key. The position stays.
-        let assigned = inbox.map(|inbox| inbox.assigned);
-        let labeled = inbox.map_or(Seq(0), |inbox| inbox.assigned.seq.max(inbox.ranked));
+        let assigned = inbox.map(|inbox| inbox.last_assignment);
+        let labeled = inbox.map_or(Seq(0), |inbox| inbox.last_assignment.seq.max(inbox.priority_changed_seq));
         let shared = [
             (UnitList::Open, open),
-            (UnitList::Unattended, inbox.and_then(|inbox| inbox.unattended)),
-            (UnitList::Parked, parked.map(|parking| Mark { at: parking.due, seq: parking.seq })),
+            (UnitList::Unattended, inbox.and_then(|inbox| inbox.unattended_since)),
+            (UnitList::Parked, parked.map(|parking| EventMark { at: parking.due_at, seq: parking.seq })),
         ];
         let shared = shared.into_iter().filter_map(|(list, mark)| {
-            let key = Key { at: mark?.at, session: head.id, seq: mark?.seq.max(labeled) };
+            let key = RowKey { at: mark?.at, session: head.id, seq: mark?.seq.max(labeled) };
             Some(Self { list: List::Unit(list, head.unit.clone()), key, label: label.bytes() })
         });
-        let mentioned = head.mentions.iter().map(|mention| (&mention.agent, mention.mark));
+        let mentioned = head.unseen_mentions.iter().map(|mention| (&mention.agent, mention.mark));
         let personal = mentioned.chain(open.and(assignee).zip(assigned)).map(|(agent, mark)| Self {
             list: List::Mine(agent.clone()),
-            key: Key { at: mark.at, session: head.id, seq: mark.seq },
+            key: RowKey { at: mark.at, session: head.id, seq: mark.seq },
             label: Bytes::from_static(&[1]),
         });
         shared.chain(personal).collect()
@@ -92,7 +92,7 @@ impl Hint {
     /// The writes that replace the rows `before` by the `current` ones. Unchanged rows are written again unless
     /// they `are_stored`.
     #[must_use]
-    pub fn writes((before, are_stored): (&[Self], bool), current: &[Self], now: Time) -> Vec<Mutation> {
+    pub fn writes(before: &[Self], are_stored: bool, current: &[Self], now: Time) -> Vec<Mutation> {
         let is_among =
             |hint: &Self, all: &[Self]| all.iter().any(|it| it.key == hint.key && it.list == hint.list);
         let added = current.iter().filter(|hint| !are_stored || !is_among(hint, before));

@@ -18,68 +18,67 @@ use holdfast_base::types::{SessionId, Time, WorkbinEntry};
 use holdfast_domain::session::{FollowUp, Head, Rejection};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::backlog::UnitBacklog;
-use holdfast_shard_api::parking::{FOLLOW_UPS_COUNTED, ListCounts, Paging, Selection, UnitList};
+use holdfast_shard_api::parking::{COUNTED_FOLLOW_UPS_MAX, ListCounts, ListFilter, Paging, UnitList};
 use holdfast_shard_api::{RecordPage, RequestError};
 use holdfast_store::contacts::ContactReader;
 use holdfast_store::rows::{Mutation, ReadError, Rows};
 use parking_lot::Mutex;
 
-pub use self::hints::Hint;
-pub use self::open_rows::{Checked, OpenRow, OpenRows, Placement};
-use crate::list_rows::{Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
+pub use self::hints::HintRow;
+pub use self::open_rows::{CheckedRow, OpenRow, OpenRows, Placement};
+use crate::list_rows::{List, ListedRows, PartitionCache, RowKey, RowQuery, delete_outdated, lowest_keys};
 use crate::recent_reads::RecentReads;
 
 /// A workbin is read from this many milliseconds in the past. Older entries have woken, and only their
 /// tombstones remain.
-const LOOK_BACK: u64 = 2 * 3_600_000;
-/// The number of heads that are read at once.
-const CONCURRENT_HEADS: usize = 64;
+const LOOK_BACK_MS: u64 = 2 * 3_600_000;
+const CONCURRENT_HEAD_READS: usize = 64;
 /// Milliseconds for which a first page is shared.
-pub const PAGE_AGE: u64 = 1_000;
-/// The same for a count.
-const COUNT_AGE: u64 = 5_000;
-/// The same for the finding that a workbin has no rows from before level 4.
-const UNDATED_AGE: u64 = 60_000;
+pub const PAGE_CACHE_MS: u64 = 1_000;
+const COUNT_CACHE_MS: u64 = 5_000;
+const NO_UNDATED_ROWS_CACHE_MS: u64 = 60_000;
 
-/// The rejection of a cursor that no page returned.
 pub(super) const BAD_CURSOR: Rejection = Rejection::Malformed {
     field: "cursor",
     wants: "is invalid: use the value returned with the previous page",
 };
 
 /// Rows in order, each with its head if that agrees.
-type Found = Vec<(Key, Option<Head>)>;
+type RowsWithHeads = Vec<(RowKey, Option<Head>)>;
 
-fn workbin_row(session: SessionId, entry: &WorkbinEntry) -> (List, Key) {
-    (List::Workbin(entry.workbin.clone()), Key { at: entry.due, session, seq: entry.seq })
+fn workbin_row(session: SessionId, entry: &WorkbinEntry) -> (List, RowKey) {
+    (List::Workbin(entry.workbin.clone()), RowKey { at: entry.due, session, seq: entry.seq })
 }
 
-fn follow_up_row(head: &Head, entry: &FollowUp) -> (List, Key) {
-    (List::FollowUps(head.unit.clone()), Key { at: entry.since, session: head.id, seq: entry.seq })
+fn follow_up_row(head: &Head, entry: &FollowUp) -> (List, RowKey) {
+    (
+        List::FollowUps(head.unit.clone()),
+        RowKey { at: entry.waiting_since, session: head.id, seq: entry.listed_seq },
+    )
 }
 
 /// The key after which a page starts, and its size.
-fn bounds(paging: &Paging) -> Result<(Option<Key>, usize), Rejection> {
-    let cursor = paging.cursor.as_deref().map(|cursor| Key::from_cursor(cursor).ok_or(BAD_CURSOR));
-    Ok((cursor.transpose()?, paging.limit.clamp(1, limits::RECORDS_PAGE)))
+fn page_bounds(paging: &Paging) -> Result<(Option<RowKey>, usize), Rejection> {
+    let cursor = paging.cursor.as_deref().map(|cursor| RowKey::from_cursor(cursor).ok_or(BAD_CURSOR));
+    Ok((cursor.transpose()?, paging.limit.clamp(1, limits::RECORDS_PER_PAGE)))
 }
 
 /// A head's keys in a list. An assignee who is also mentioned has two.
-fn keys_in(list: &List, head: &Head) -> Vec<Key> {
-    let rows = Hint::of(head).into_iter().map(|hint| (hint.list, hint.key)).chain(row_of(head));
+fn keys_in(list: &List, head: &Head) -> Vec<RowKey> {
+    let rows = HintRow::for_head(head).into_iter().map(|hint| (hint.list, hint.key)).chain(row_of(head));
     rows.filter(|(other, _)| other == list).map(|(_, key)| key).collect()
 }
 
 /// The row that a head needs in a workbin or follow-up list.
-fn row_of(head: &Head) -> Option<(List, Key)> {
-    let parked = head.parking.as_ref().and_then(|parking| parking.entry());
+fn row_of(head: &Head) -> Option<(List, RowKey)> {
+    let parked = head.parking.as_ref().and_then(|parking| parking.workbin_entry());
     let follow_up = || head.open_follow_up().map(|entry| follow_up_row(head, entry));
     parked.map(|entry| workbin_row(head.id, &entry)).or_else(follow_up)
 }
 
 /// The writes that store a session's current entry, and delete the one that it replaces.
 #[must_use]
-pub fn rows(
+pub fn workbin_rows(
     session: SessionId,
     (before, current): (Option<&WorkbinEntry>, Option<&WorkbinEntry>),
     now: Time,
@@ -102,7 +101,8 @@ pub fn follow_up_rows(head: &Head, now: Time) -> Vec<Mutation> {
 #[must_use]
 pub fn erase_rows(head: &Head) -> Vec<Mutation> {
     let follow_up = || head.follow_up.as_ref().map(|entry| follow_up_row(head, entry));
-    let mut deletes: Vec<_> = Hint::of(head).iter().map(|hint| hint.list.delete(hint.key, true)).collect();
+    let mut deletes: Vec<_> =
+        HintRow::for_head(head).iter().map(|hint| hint.list.delete(hint.key, true)).collect();
     if let Some((list, key)) = row_of(head).or_else(follow_up) {
         deletes.extend([list.delete(key, false), list.delete(key, true)]);
     }
@@ -112,47 +112,45 @@ pub fn erase_rows(head: &Head) -> Vec<Mutation> {
 
 /// What the readers on one node share.
 #[derive(Default)]
-pub struct SharedLists {
+pub struct ListCache {
     /// By list and number of rows.
-    first_pages: RecentReads<(List, usize), Arc<Found>>,
+    first_pages: RecentReads<(List, usize), Arc<RowsWithHeads>>,
     has_undated: RecentReads<List, bool>,
     counts: RecentReads<List, u32>,
-    /// The latest count of each unit's follow-ups.
-    latest_counts: Mutex<BTreeMap<String, u32>>,
-    unit_pages: RecentReads<(UnitList, Selection, usize), RecordPage>,
+    latest_follow_up_counts: Mutex<BTreeMap<String, u32>>,
+    unit_pages: RecentReads<(UnitList, ListFilter, usize), RecordPage>,
     /// By list, and whether it is unused.
     unit_counts: RecentReads<(List, bool), Arc<ListCounts>>,
     latest_unit_counts: Mutex<BTreeMap<List, Arc<ListCounts>>>,
     /// By unit.
     backlogs: RecentReads<String, Arc<UnitBacklog>>,
     /// The number of heads that each unit's latest backlog took.
-    backlog_heads: Mutex<BTreeMap<String, u64>>,
+    backlog_head_counts: Mutex<BTreeMap<String, u64>>,
     partitions: PartitionCache,
-    /// Whether the workbins are known to have been copied.
-    is_copied: AtomicBool,
+    are_workbins_copied: AtomicBool,
 }
 
-impl SharedLists {
+impl ListCache {
     /// The counts of a unit's list as they were read last.
     pub fn latest_unit_counts(&self, list: UnitList, unit: &str) -> Option<Arc<ListCounts>> {
         self.latest_unit_counts.lock().get(&List::Unit(list, unit.to_owned())).cloned()
     }
 
     /// Makes the next reader of this list go to the store.
-    pub fn forget(&self, outdated: &List) {
-        self.first_pages.forget(|(list, _)| list == outdated);
-        self.counts.forget(|list| list == outdated);
+    pub fn invalidate(&self, outdated: &List) {
+        self.first_pages.invalidate(|(list, _)| list == outdated);
+        self.counts.invalidate(|list| list == outdated);
     }
 
     /// Makes the next reader of any page go to the store.
-    pub fn forget_pages(&self) {
-        self.first_pages.forget(|_| true);
-        self.unit_pages.forget(|_| true);
+    pub fn invalidate_pages(&self) {
+        self.first_pages.invalidate(|_| true);
+        self.unit_pages.invalidate(|_| true);
     }
 
     /// The sum of the units' counts as they were read last; `None` until all have been read.
-    pub fn latest_count(&self, units: &[String]) -> Option<u32> {
-        let counts = self.latest_counts.lock();
+    pub fn latest_follow_up_count(&self, units: &[String]) -> Option<u32> {
+        let counts = self.latest_follow_up_counts.lock();
         units.iter().map(|unit| counts.get(unit).copied()).sum()
     }
 }
@@ -162,7 +160,7 @@ pub struct ListReader {
     pub rows: Arc<dyn Rows>,
     pub heads: ContactReader,
     pub runtime: Arc<dyn Runtime>,
-    pub shared: Arc<SharedLists>,
+    pub shared: Arc<ListCache>,
 }
 
 impl ListReader {
@@ -176,7 +174,7 @@ impl ListReader {
         units: &[String],
         paging: &Paging,
     ) -> Result<RecordPage, RequestError> {
-        let (mut after, limit) = bounds(paging)?;
+        let (mut after, limit) = page_bounds(paging)?;
         let mut page = RecordPage::default();
         let mut examined = 0;
         loop {
@@ -216,23 +214,23 @@ impl ListReader {
         units: &[String],
         paging: &Paging,
     ) -> Result<RecordPage, RequestError> {
-        let (after, limit) = bounds(paging)?;
+        let (after, limit) = page_bounds(paging)?;
         let reads: Vec<_> =
             lists.iter().map(|list| self.keys(list, self.resume(list, after), limit + 1)).collect();
         let listed = try_join_all(reads).await.map_err(|_| RequestError::Unknown)?;
         let listed = lists.iter().cloned().zip(listed).collect();
-        self.merge(listed, units, limit, None).await.map_err(|_| RequestError::Unknown)
+        self.merge_into_page(listed, units, limit, None).await.map_err(|_| RequestError::Unknown)
     }
 
     /// The page of the first `limit` keys, up to where a read `stopped`.
-    async fn merge(
+    async fn merge_into_page(
         &self,
-        listed: Vec<(List, Vec<Key>)>,
+        listed: Vec<(List, Vec<RowKey>)>,
         units: &[String],
         limit: usize,
-        stopped: Option<Key>,
+        stopped: Option<RowKey>,
     ) -> Result<RecordPage, ReadError> {
-        let merged = first(listed.iter().flat_map(|(_, keys)| keys).copied().collect(), limit + 1);
+        let merged = lowest_keys(listed.iter().flat_map(|(_, keys)| keys).copied().collect(), limit + 1);
         let last = (merged.len() > limit).then(|| merged[limit - 1]).into_iter().chain(stopped).min();
         let mut reads = Vec::new();
         for (list, keys) in &listed {
@@ -241,7 +239,7 @@ impl ListReader {
         }
         let verified = try_join_all(reads).await?;
         let mine = listed.iter().map(|(list, _)| list).find(|list| matches!(list, List::Mine(_)));
-        let mut found = Found::new();
+        let mut found = RowsWithHeads::new();
         for ((list, _), mut rows) in listed.iter().zip(verified) {
             // Beside an agent's list, their workbin adds neither snoozed conversations nor duplicates.
             if let Some(mine) = mine.filter(|mine| *mine != list) {
@@ -253,28 +251,31 @@ impl ListReader {
         }
         found.sort_by_key(|(key, _)| *key);
         let heads = found.into_iter().filter_map(|(_, head)| head).filter(|head| units.contains(&head.unit));
-        Ok(RecordPage { heads: heads.map(|head| (head.id, head)).collect(), cursor: last.map(Key::cursor) })
+        Ok(RecordPage {
+            heads: heads.map(|head| (head.id, head)).collect(),
+            cursor: last.map(RowKey::cursor),
+        })
     }
 
-    /// The number of rows in a unit's follow-up list, up to [`FOLLOW_UPS_COUNTED`]. It reads no heads.
+    /// The number of rows in a unit's follow-up list, up to [`COUNTED_FOLLOW_UPS_MAX`]. It reads no heads.
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn count(&self, unit: &str) -> Result<u32, ReadError> {
+    pub async fn count_follow_ups(&self, unit: &str) -> Result<u32, ReadError> {
         let list = List::FollowUps(unit.to_owned());
         let read = async {
-            let keys = self.keys(&list, self.start(&list), FOLLOW_UPS_COUNTED as usize).await?;
-            let count = u32::try_from(keys.len()).unwrap_or(FOLLOW_UPS_COUNTED);
-            self.shared.latest_counts.lock().insert(unit.to_owned(), count);
+            let keys = self.keys(&list, self.start(&list), COUNTED_FOLLOW_UPS_MAX as usize).await?;
+            let count = u32::try_from(keys.len()).unwrap_or(COUNTED_FOLLOW_UPS_MAX);
+            self.shared.latest_follow_up_counts.lock().insert(unit.to_owned(), count);
             Ok(count)
         };
-        self.shared.counts.get(list.clone(), (self.runtime.monotonic(), COUNT_AGE), read).await
+        self.shared.counts.get(list.clone(), (self.runtime.monotonic_nanos(), COUNT_CACHE_MS), read).await
     }
 
-    fn start(&self, list: &List) -> Key {
-        Key::first_at(match list {
+    fn start(&self, list: &List) -> RowKey {
+        RowKey::first_at(match list {
             List::Workbin(_) | List::Unit(UnitList::Parked, _) => {
-                Time(self.runtime.now().0.saturating_sub(LOOK_BACK))
+                Time(self.runtime.now().0.saturating_sub(LOOK_BACK_MS))
             }
             List::FollowUps(_) | List::Mine(_) | List::Unit(UnitList::Open | UnitList::Unattended, _) => {
                 Time(0)
@@ -282,42 +283,45 @@ impl ListReader {
         })
     }
 
-    fn resume(&self, list: &List, after: Option<Key>) -> Key {
+    fn resume(&self, list: &List, after: Option<RowKey>) -> RowKey {
         after.map_or(self.start(list), |after| after.successor().max(self.start(list)))
     }
 
     async fn rows_after(
         &self,
         list: &List,
-        after: Option<Key>,
+        after: Option<RowKey>,
         limit: usize,
-    ) -> Result<Arc<Found>, ReadError> {
+    ) -> Result<Arc<RowsWithHeads>, ReadError> {
         let from = self.resume(list, after);
         let read = async { self.verify(list, self.keys(list, from, limit).await?).await.map(Arc::new) };
         if after.is_some() || list.is_personal() {
             return read.await;
         }
-        self.shared.first_pages.get((list.clone(), limit), (self.runtime.monotonic(), PAGE_AGE), read).await
+        self.shared
+            .first_pages
+            .get((list.clone(), limit), (self.runtime.monotonic_nanos(), PAGE_CACHE_MS), read)
+            .await
     }
 
-    async fn keys(&self, list: &List, from: Key, limit: usize) -> Result<Vec<Key>, ReadError> {
+    async fn keys(&self, list: &List, from: RowKey, limit: usize) -> Result<Vec<RowKey>, ReadError> {
         let rows = &*self.rows;
         if list.is_personal() {
             return list.read_undated(rows, from, limit).await;
         }
-        let by_day = self.by_day(list, Wanted::first(from, limit));
+        let by_day = self.by_day(list, RowQuery::first(from, limit));
         let (dated, undated) = try_join(by_day, self.undated_keys(list, from, limit)).await?;
-        Ok(first([dated.keys(), undated].concat(), limit))
+        Ok(lowest_keys([dated.keys(), undated].concat(), limit))
     }
 
-    async fn by_day(&self, list: &List, wanted: Wanted<'_>) -> Result<Listed, ReadError> {
-        list.read_by_day(&*self.rows, wanted, (self.runtime.now(), &self.shared.partitions)).await
+    async fn by_day(&self, list: &List, wanted: RowQuery<'_>) -> Result<ListedRows, ReadError> {
+        list.read_by_day(&*self.rows, wanted, self.runtime.now(), &self.shared.partitions).await
     }
 
     /// The rows of a group workbin from before level 4.
-    async fn undated_keys(&self, list: &List, from: Key, limit: usize) -> Result<Vec<Key>, ReadError> {
+    async fn undated_keys(&self, list: &List, from: RowKey, limit: usize) -> Result<Vec<RowKey>, ReadError> {
         let rows = &*self.rows;
-        let age = (self.runtime.monotonic(), UNDATED_AGE);
+        let age = (self.runtime.monotonic_nanos(), NO_UNDATED_ROWS_CACHE_MS);
         let probe = async { Ok(!list.read_undated(rows, self.start(list), 1).await?.is_empty()) };
         if matches!(list, List::Workbin(_)) && self.shared.has_undated.get(list.clone(), age, probe).await? {
             return list.read_undated(rows, from, limit).await;
@@ -325,9 +329,9 @@ impl ListReader {
         Ok(Vec::new())
     }
 
-    async fn verify(&self, list: &List, keys: Vec<Key>) -> Result<Found, ReadError> {
+    async fn verify(&self, list: &List, keys: Vec<RowKey>) -> Result<RowsWithHeads, ReadError> {
         let reads: Vec<_> = keys.iter().map(|key| self.heads.stored_head_and_link(key.session)).collect();
-        let stored: Vec<_> = stream::iter(reads).buffered(CONCURRENT_HEADS).try_collect().await?;
+        let stored: Vec<_> = stream::iter(reads).buffered(CONCURRENT_HEAD_READS).try_collect().await?;
         let mut found = Vec::new();
         let mut deletes = Vec::new();
         for (key, (head, _)) in keys.into_iter().zip(stored) {

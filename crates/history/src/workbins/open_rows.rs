@@ -9,11 +9,11 @@ use holdfast_shard_api::parking::UnitList;
 use holdfast_store::rows::ReadError;
 
 use super::ListReader;
-use super::hints::Label;
-use crate::list_rows::{Key, List, Wanted};
+use super::hints::RowLabel;
+use crate::list_rows::{List, RowKey, RowQuery};
 
 /// The most rows of one unit that are read, oldest first.
-const ROWS_MAX: usize = 200_000;
+const UNIT_ROWS_MAX: usize = 200_000;
 
 /// Who has an open conversation. Rows with the same value share it.
 #[derive(Debug, PartialEq, Eq)]
@@ -27,30 +27,29 @@ pub struct Placement {
 /// A row of a unit's open list. Its head may disagree.
 #[derive(Clone, Debug)]
 pub struct OpenRow {
-    pub key: Key,
+    pub key: RowKey,
     pub placement: Arc<Placement>,
 }
 
 /// What only the head of an inbox conversation tells.
-pub struct Checked {
+pub struct CheckedRow {
     pub session: SessionId,
     pub service: String,
-    /// Whether it waits for staff.
-    pub is_waiting: bool,
+    pub waits_for_staff: bool,
 }
 
 /// The rows of a unit's open list, as they are stored.
-pub struct OpenRows(Vec<(Key, Bytes)>);
+pub struct OpenRows(Vec<(RowKey, Bytes)>);
 
 impl OpenRows {
     /// The latest row of each conversation, ordered by id.
     #[must_use]
-    pub fn latest(self) -> Vec<OpenRow> {
+    pub fn latest_per_session(self) -> Vec<OpenRow> {
         let mut placements = BTreeMap::<Bytes, Arc<Placement>>::new();
         let mut rows = Vec::with_capacity(self.0.len());
         for (key, value) in self.0 {
             let placement = placements.entry(value).or_insert_with_key(|value| {
-                let Label { queue, agent, priority, .. } = Label::parse(value);
+                let RowLabel { queue, agent, priority, .. } = RowLabel::parse(value);
                 Arc::new(Placement { queue: queue.map(str::to_owned), assignee: agent, priority })
             });
             rows.push(OpenRow { key, placement: placement.clone() });
@@ -68,19 +67,23 @@ impl ListReader {
     /// The store does not respond.
     pub async fn open_rows(&self, unit: &str) -> Result<OpenRows, ReadError> {
         let list = List::Unit(UnitList::Open, unit.to_owned());
-        Ok(OpenRows(self.by_day(&list, Wanted::first(self.start(&list), ROWS_MAX)).await?.rows))
+        Ok(OpenRows(self.by_day(&list, RowQuery::first(self.start(&list), UNIT_ROWS_MAX)).await?.rows))
     }
 
     /// The conversations of these rows that no bot has. It reads their heads, and deletes outdated rows.
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn check_open(&self, unit: &str, keys: Vec<Key>) -> Result<Vec<Checked>, ReadError> {
+    pub async fn check_open(&self, unit: &str, keys: Vec<RowKey>) -> Result<Vec<CheckedRow>, ReadError> {
         let found = self.verify(&List::Unit(UnitList::Open, unit.to_owned()), keys).await?;
         let checked = found.into_iter().filter_map(|(key, head)| {
             let head = head.filter(|head| !head.is_with_bot())?;
             let is_waiting = head.inbox.as_ref()?.wait.is_some();
-            Some(Checked { session: key.session, service: head.service.clone(), is_waiting })
+            Some(CheckedRow {
+                session: key.session,
+                service: head.service.clone(),
+                waits_for_staff: is_waiting,
+            })
         });
         Ok(checked.collect())
     }

@@ -6,39 +6,38 @@ use holdfast_base::types::{JournalId, Seq, WorkbinId};
 use holdfast_config::center::Center;
 use holdfast_domain::session::{FollowUpReason, ParkStage, Parking, Session};
 use holdfast_domain::stored::encode_head;
-use holdfast_runtime::paused::Clock;
+use holdfast_runtime::paused::PausedClock;
 use holdfast_store::contacts::Hasher;
 use holdfast_store::journal::record::put_head;
 use holdfast_store::rows::Batch;
-use holdfast_store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::rows::doubles::{FaultyRows, MemoryRows};
 
 use super::*;
 
 const DAY: u64 = 86_400_000;
 
 /// A store that counts its reads, and a paused clock.
-struct World {
-    store: Arc<FaultyRows<Memory>>,
-    clock: Arc<Clock>,
+struct Fixture {
+    store: Arc<FaultyRows<MemoryRows>>,
+    clock: Arc<PausedClock>,
 }
 
-fn world() -> (World, ListReader) {
-    let store = Arc::new(FaultyRows::new(Arc::new(Memory::default())));
-    let world = World { store: store.clone(), clock: Clock::starting(Time(0)) };
+fn world() -> (Fixture, ListReader) {
+    let store = Arc::new(FaultyRows::new(Arc::new(MemoryRows::default())));
+    let world = Fixture { store: store.clone(), clock: PausedClock::starting_at(Time(0)) };
     let heads = ContactReader::new(store.clone(), Arc::new(Center::default()), Hasher::new(&[7; 32]));
     let reader = ListReader { rows: store, heads, runtime: world.clock.clone(), shared: Arc::default() };
     (world, reader)
 }
 
-impl World {
+impl Fixture {
     async fn put(&self, head: &Head, mut mutations: Vec<Mutation>) {
         let stamp = head.seq.0.cast_signed() + 1;
         mutations.push(put_head(&JournalId::Session(head.id), encode_head(head), stamp));
         self.store.write(Batch { mutations }).await.unwrap();
     }
 
-    /// Lets time pass, and returns the number of reads since the last call.
-    async fn pass(&self, millis: u64) -> usize {
+    async fn advance_and_count_reads(&self, millis: u64) -> usize {
         tokio::time::advance(Duration::from_millis(millis)).await;
         self.store.take_reads().len()
     }
@@ -56,11 +55,11 @@ fn listed(number: u8, unit: &str, since: u64, is_open: bool) -> Head {
     let entry = FollowUp {
         is_open,
         reason: FollowUpReason::Unanswered,
-        since: Time(since),
-        seq: Seq(1),
-        nick: String::new(),
+        waiting_since: Time(since),
+        listed_seq: Seq(1),
+        customer_nick: String::new(),
         customer: None,
-        previous: None,
+        predecessor: None,
         replied_in: None,
     };
     let seq = Seq(if is_open { 1 } else { 2 });
@@ -89,17 +88,17 @@ async fn the_old_and_new_partitions_of_a_group_are_listed_as_one_by_due_time() {
         let parking = Parking {
             stage: ParkStage::Parked,
             workbin: Some(group()),
-            due: Time(u64::from(number) * DAY / 7),
+            due_at: Time(u64::from(number) * DAY / 7),
             on_due: Default::default(),
             seq: Seq(1),
-            nick: String::new(),
-            unread: false,
+            customer_nick: String::new(),
+            is_woken_by_customer: false,
             alert_until: None,
         };
-        let entry = parking.entry();
+        let entry = parking.workbin_entry();
         let head = Head { parking: Some(Box::new(parking)), ..Session::new(session(number)).head() };
         // An entry from before level 4 may also have been written again since.
-        let dated = rows(head.id, (None, entry.as_ref()), Time(0));
+        let dated = workbin_rows(head.id, (None, entry.as_ref()), Time(0));
         let (list, key) = super::workbin_row(head.id, entry.as_ref().unwrap());
         let Mutation::Delete { partition, clustering, .. } = list.delete(key, false) else { unreachable!() };
         let undated = vec![crate::list_rows::put(partition, clustering, vec![1].into())];
@@ -115,7 +114,7 @@ async fn any_number_of_desks_cost_one_read_a_second_for_an_empty_list() {
         let (world, reader) = world();
         for expected in [first, 1, 1] {
             futures_util::future::join_all((0..100).map(|_| all(&reader, std::slice::from_ref(&list)))).await;
-            assert_eq!(world.pass(PAGE_AGE).await, expected);
+            assert_eq!(world.advance_and_count_reads(PAGE_CACHE_MS).await, expected);
         }
     }
 }
@@ -129,11 +128,11 @@ async fn follow_ups_never_age_out_and_resolved_days_are_not_read_again() {
     };
     for number in 0..20 {
         world.put(&head(number, true), follow_up_rows(&head(number, true), world.clock.now())).await;
-        world.pass(DAY).await;
+        world.advance_and_count_reads(DAY).await;
     }
-    world.pass(3_000 * DAY).await;
+    world.advance_and_count_reads(3_000 * DAY).await;
     assert_eq!(all(&reader, &lists).await, (0..20).map(session).collect::<Vec<_>>());
-    assert_eq!(reader.count("a").await, Ok(10));
+    assert_eq!(reader.count_follow_ups("a").await, Ok(10));
     for number in 1..20 {
         // One delete is lost.
         let deletes =
@@ -141,15 +140,15 @@ async fn follow_ups_never_age_out_and_resolved_days_are_not_read_again() {
         world.put(&head(number, false), deletes.collect()).await;
     }
     for _ in 0..3 {
-        world.pass(COUNT_AGE).await;
+        world.advance_and_count_reads(COUNT_CACHE_MS).await;
         assert_eq!(all(&reader, &lists).await, [session(0)]);
     }
-    assert_eq!(world.pass(0).await, 4, "two indexes, one day and one head");
+    assert_eq!(world.advance_and_count_reads(0).await, 4, "two indexes, one day and one head");
     // An import writes into a day whose pointer was deleted.
     let late = listed(99, "a", 2 * DAY, true);
     world.put(&late, follow_up_rows(&late, world.clock.now())).await;
-    world.pass(COUNT_AGE).await;
+    world.advance_and_count_reads(COUNT_CACHE_MS).await;
     assert_eq!(all(&reader, &lists).await, [session(0), session(99)]);
     world.store.write(Batch { mutations: erase_rows(&late) }).await.unwrap();
-    assert_eq!(reader.count("a").await, Ok(1));
+    assert_eq!(reader.count_follow_ups("a").await, Ok(1));
 }

@@ -9,23 +9,21 @@ use futures_util::future::try_join_all;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_base::types::{SessionId, WorkbinId};
 use holdfast_config::center::Center;
-use holdfast_shard_api::parking::{ListCounts, Paging, Selection, UnitList};
+use holdfast_shard_api::parking::{ListCounts, ListFilter, Paging, UnitList};
 use holdfast_shard_api::{RecordPage, RequestError};
 use holdfast_store::rows::ReadError;
 
-use super::hints::{Hint, Label};
-use super::{CONCURRENT_HEADS, COUNT_AGE, ListReader, PAGE_AGE, bounds};
-use crate::list_rows::{Filter, Key, List, Wanted};
+use super::hints::{HintRow, RowLabel};
+use super::{CONCURRENT_HEAD_READS, COUNT_CACHE_MS, ListReader, PAGE_CACHE_MS, page_bounds};
+use crate::list_rows::{Filter, List, RowKey, RowQuery};
 
-/// The most rows of one list that are counted.
-const ROWS_COUNTED: usize = 25_000;
-/// Milliseconds that each counted row adds to the time for which the count is shared.
-const AGE_PER_ROW: u64 = 2;
+const COUNTED_ROWS_MAX: usize = 25_000;
+const CACHE_MS_PER_ROW: u64 = 2;
 /// Milliseconds for which a unit without the inbox is known to have no conversations left in it.
-const UNUSED_AGE: u64 = 600_000;
+const UNUSED_CACHE_MS: u64 = 600_000;
 
-fn is_selected(selection: &Selection, center: &Center, unit: &str, value: &[u8]) -> bool {
-    let Label { is_inbox, queue, agent, .. } = Label::parse(value);
+fn is_selected(selection: &ListFilter, center: &Center, unit: &str, value: &[u8]) -> bool {
+    let RowLabel { is_inbox, queue, agent, .. } = RowLabel::parse(value);
     let is_in_team = |queues: &Vec<String>| {
         center.team_queue(unit, queue, agent.as_ref()).is_none_or(|it| queues.iter().any(|own| own == it))
     };
@@ -36,7 +34,7 @@ fn is_selected(selection: &Selection, center: &Center, unit: &str, value: &[u8])
     !is_private
         && (selection.queue.is_none() || selection.queue.as_deref() == queue)
         && (selection.agent.is_none() || selection.agent == agent)
-        && selection.team.as_ref().is_none_or(is_in_team)
+        && selection.team_queues.as_ref().is_none_or(is_in_team)
 }
 
 impl ListReader {
@@ -47,23 +45,24 @@ impl ListReader {
     pub async fn unit_page(
         &self,
         center: &Center,
-        (list, selection): (UnitList, &Selection),
+        list: UnitList,
+        selection: &ListFilter,
         paging: &Paging,
     ) -> Result<RecordPage, RequestError> {
-        let (after, limit) = bounds(paging)?;
+        let (after, limit) = page_bounds(paging)?;
         let read = async {
             if selection.is_prioritized {
-                return self.prioritized(center, (list, selection), limit).await;
+                return self.prioritized(center, list, selection, limit).await;
             }
             let mut reads = Vec::new();
             for unit in &selection.units {
-                reads.push(self.selected(center, list, unit, selection, after, limit + 1));
+                reads.push(self.selected_keys(center, list, unit, selection, after, limit + 1));
             }
             let (listed, stops): (Vec<_>, Vec<_>) = try_join_all(reads).await?.into_iter().unzip();
             let stopped = stops.into_iter().flatten().min();
-            let mut page = self.merge(listed, &selection.units, limit, stopped).await?;
+            let mut page = self.merge_into_page(listed, &selection.units, limit, stopped).await?;
             page.heads.retain(|(_, head)| {
-                let hint = Hint::of(head).into_iter().find(|hint| !hint.list.is_personal());
+                let hint = HintRow::for_head(head).into_iter().find(|hint| !hint.list.is_personal());
                 hint.is_some_and(|hint| is_selected(selection, center, &head.unit, &hint.label))
             });
             Ok::<_, ReadError>(page)
@@ -71,7 +70,7 @@ impl ListReader {
         let page = if after.is_some() || list == UnitList::Parked {
             read.await
         } else {
-            let age = (self.runtime.monotonic(), PAGE_AGE);
+            let age = (self.runtime.monotonic_nanos(), PAGE_CACHE_MS);
             self.shared.unit_pages.get((list, selection.clone(), limit), age, read).await
         };
         page.map_err(|_| RequestError::Unknown)
@@ -81,7 +80,8 @@ impl ListReader {
     async fn prioritized(
         &self,
         center: &Center,
-        (list, selection): (UnitList, &Selection),
+        list: UnitList,
+        selection: &ListFilter,
         limit: usize,
     ) -> Result<RecordPage, ReadError> {
         let counts =
@@ -92,15 +92,15 @@ impl ListReader {
                 counts.prioritized.iter().filter(|(_, value)| is_selected(selection, center, unit, value));
             found.extend(rows.take(limit));
         }
-        found.sort_by_cached_key(|(_, value)| Reverse(Label::parse(value).priority));
+        found.sort_by_cached_key(|(_, value)| Reverse(RowLabel::parse(value).priority));
         let sessions: BTreeSet<SessionId> = found.iter().take(limit).map(|(session, _)| *session).collect();
         let reads: Vec<_> =
             sessions.into_iter().map(|session| self.heads.stored_head_and_link(session)).collect();
-        let stored: Vec<_> = stream::iter(reads).buffered(CONCURRENT_HEADS).try_collect().await?;
+        let stored: Vec<_> = stream::iter(reads).buffered(CONCURRENT_HEAD_READS).try_collect().await?;
         let mut heads = Vec::new();
         for head in stored.into_iter().filter_map(|(head, _)| head) {
             let wanted = List::Unit(list, head.unit.clone());
-            if let Some(hint) = Hint::of(&head).into_iter().find(|hint| hint.list == wanted)
+            if let Some(hint) = HintRow::for_head(&head).into_iter().find(|hint| hint.list == wanted)
                 && head.priority() > 0
                 && selection.units.contains(&head.unit)
                 && is_selected(selection, center, &head.unit, &hint.label)
@@ -113,22 +113,23 @@ impl ListReader {
     }
 
     /// The selected keys of one unit's list, and where the read stopped.
-    async fn selected(
+    async fn selected_keys(
         &self,
         center: &Center,
         list: UnitList,
         unit: &str,
-        selection: &Selection,
-        after: Option<Key>,
+        selection: &ListFilter,
+        after: Option<RowKey>,
         limit: usize,
-    ) -> Result<((List, Vec<Key>), Option<Key>), ReadError> {
+    ) -> Result<((List, Vec<RowKey>), Option<RowKey>), ReadError> {
         let list = List::Unit(list, unit.to_owned());
         let matches: Filter<'_> = &|value: &[u8]| is_selected(selection, center, unit, value);
-        let is_filtered = *selection != Selection { units: selection.units.clone(), ..Selection::default() };
+        let is_filtered =
+            *selection != ListFilter { units: selection.units.clone(), ..ListFilter::default() };
         let from = self.resume(&list, after);
         let filter = is_filtered.then_some(matches);
-        let listed = self.by_day(&list, Wanted { from, limit, filter, is_bounded: true }).await?;
-        Ok(((list, listed.keys()), listed.stopped))
+        let listed = self.by_day(&list, RowQuery { from, limit, filter, is_bounded: true }).await?;
+        Ok(((list, listed.keys()), listed.stopped_at))
     }
 
     /// The counts of a unit's list. It reads no heads.
@@ -145,30 +146,33 @@ impl ListReader {
         let latest = self.shared.latest_unit_counts(kind, unit);
         let total = latest.as_ref().map_or(0, |counts| u64::from(counts.total));
         let is_unused = total == 0 && kind != UnitList::Parked && !center.unit_has_inbox(unit);
-        let age = if is_unused { UNUSED_AGE } else { COUNT_AGE + AGE_PER_ROW * total };
+        let age = if is_unused { UNUSED_CACHE_MS } else { COUNT_CACHE_MS + CACHE_MS_PER_ROW * total };
         let read = async {
-            let listed = self.by_day(&list, Wanted::first(self.start(&list), ROWS_COUNTED)).await?;
+            let listed = self.by_day(&list, RowQuery::first(self.start(&list), COUNTED_ROWS_MAX)).await?;
             let counts = Arc::new(count(center, unit, listed.rows));
             if latest.as_ref() != Some(&counts) {
                 // Desks reload the list when its count changes.
-                self.shared.unit_pages.forget(|(other, ..)| *other == kind);
+                self.shared.unit_pages.invalidate(|(other, ..)| *other == kind);
             }
             self.shared.latest_unit_counts.lock().insert(list.clone(), counts.clone());
             Ok(counts)
         };
-        self.shared.unit_counts.get((list.clone(), is_unused), (self.runtime.monotonic(), age), read).await
+        self.shared
+            .unit_counts
+            .get((list.clone(), is_unused), (self.runtime.monotonic_nanos(), age), read)
+            .await
     }
 }
 
-fn count(center: &Center, unit: &str, rows: Vec<(Key, Bytes)>) -> ListCounts {
-    let mut counts = ListCounts { is_partial: rows.len() >= ROWS_COUNTED, ..ListCounts::default() };
-    let mut by_label = BTreeMap::<Bytes, Vec<Key>>::new();
+fn count(center: &Center, unit: &str, rows: Vec<(RowKey, Bytes)>) -> ListCounts {
+    let mut counts = ListCounts { is_partial: rows.len() >= COUNTED_ROWS_MAX, ..ListCounts::default() };
+    let mut by_label = BTreeMap::<Bytes, Vec<RowKey>>::new();
     for (key, label) in rows {
         by_label.entry(label).or_default().push(key);
     }
     let mut prioritized = Vec::new();
     for (label, keys) in by_label {
-        let Label { queue, channel, agent, priority, .. } = Label::parse(&label);
+        let RowLabel { queue, channel, agent, priority, .. } = RowLabel::parse(&label);
         let count = u32::try_from(keys.len()).unwrap_or(u32::MAX);
         if priority > 0 {
             // A copy, so that it does not keep the store's response in memory.
@@ -177,7 +181,7 @@ fn count(center: &Center, unit: &str, rows: Vec<(Key, Bytes)>) -> ListCounts {
         }
         let team = center.team_queue(unit, queue, agent.as_ref());
         counts.total += count;
-        *counts.teams.entry(team.map(str::to_owned)).or_default() += count;
+        *counts.by_team.entry(team.map(str::to_owned)).or_default() += count;
         *counts.channels.entry(channel.map(str::to_owned)).or_default() += count;
         *counts.agents.entry(agent).or_default() += count;
     }

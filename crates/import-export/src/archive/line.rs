@@ -10,8 +10,7 @@ use sha2::{Digest as _, Sha256};
 use super::hex;
 use crate::entry::{Entry, Kind};
 
-/// The most bytes of a line.
-pub(super) const LINE_BYTES: usize = 4 << 20;
+pub(super) const LINE_BYTES_MAX: usize = 4 << 20;
 /// The bytes of data in one line, and the bytes of readable content after which a line is full.
 pub(super) const PART_BYTES: usize = 1 << 20;
 
@@ -22,7 +21,7 @@ pub(super) type Checksum = [u8; 32];
 
 /// What an import reads of a line.
 #[derive(Deserialize)]
-struct Fields<'a> {
+struct LineFields<'a> {
     kind: Kind,
     id: String,
     part: u32,
@@ -31,19 +30,18 @@ struct Fields<'a> {
     data: Cow<'a, str>,
 }
 
-/// The position of a line within its entry.
 #[derive(Clone, Copy)]
-pub(super) struct Part {
+pub(super) struct PartPosition {
     /// Counted from 1.
     pub number: u32,
     pub is_last: bool,
 }
 
 /// The line for `data`, with its line ending. `content` holds JSON values, separated by commas.
-pub(super) fn format(entry: &Entry, part: Part, content: &str, data: &[u8]) -> (String, Checksum) {
+pub(super) fn format(entry: &Entry, part: PartPosition, content: &str, data: &[u8]) -> (String, Checksum) {
     let kind = serde_json::json!(entry.kind);
     let id = serde_json::json!(entry.id);
-    let Part { number, is_last } = part;
+    let PartPosition { number, is_last } = part;
     let mut line = format!(
         r#"{{"kind":{kind},"id":{id},"part":{number},"last":{is_last},"content":[{content}],"data":""#
     );
@@ -55,7 +53,7 @@ pub(super) fn format(entry: &Entry, part: Part, content: &str, data: &[u8]) -> (
 }
 
 /// Parses a line without its ending. The entry has only this part's data.
-pub(super) fn parse(line: &[u8]) -> Result<(Entry, Part, Checksum), String> {
+pub(super) fn parse(line: &[u8]) -> Result<(Entry, PartPosition, Checksum), String> {
     let split = line.strip_suffix(b"\"}").and_then(|rest| rest.split_last_chunk::<CHECKSUM_DIGITS>());
     let split = split.and_then(|(rest, stated)| Some((rest.strip_suffix(CHECKSUM_KEY.as_bytes())?, stated)));
     let (covered, stated) =
@@ -64,8 +62,8 @@ pub(super) fn parse(line: &[u8]) -> Result<(Entry, Part, Checksum), String> {
     if hex(&checksum).as_bytes() != stated {
         return Err("the line does not match its checksum; it was damaged, edited or re-encoded".to_owned());
     }
-    let Fields { kind, id, part, last, data } =
+    let LineFields { kind, id, part, last, data } =
         serde_json::from_slice(line).map_err(|error| format!("the line is not an entry: {error}"))?;
     let data = STANDARD.decode(&*data).map_err(|_| "the line's data must be Base64")?;
-    Ok((Entry { kind, id, data }, Part { number: part, is_last: last }, checksum))
+    Ok((Entry { kind, id, data }, PartPosition { number: part, is_last: last }, checksum))
 }

@@ -13,19 +13,16 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
-use super::{ArchiveError, cannot};
+use super::{ArchiveError, io_context};
 use crate::entry::Section;
 
 /// The version of the format that this release writes, and the highest that it reads.
-const FORMAT: u32 = 1;
-/// The most bytes of a manifest.
-const MANIFEST_BYTES: u64 = 4 << 20;
+const FORMAT_VERSION: u32 = 1;
+const MANIFEST_BYTES_MAX: u64 = 4 << 20;
 
 pub(super) const MANIFEST: &str = "manifest.json";
-/// The manifest of an archive that is still being written.
-pub(super) const UNFINISHED: &str = "manifest.json.partial";
-/// The directory of uploaded files.
-pub(super) const FILES: &str = "files";
+pub(super) const PARTIAL_MANIFEST: &str = "manifest.json.partial";
+pub(super) const UPLOADS_DIR: &str = "files";
 
 /// Selects conversations. An export with a filter holds nothing else.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -56,12 +53,12 @@ pub struct Manifest {
     pub format: u32,
     pub origin: Origin,
     /// In the order of import.
-    pub files: Vec<Listed>,
+    pub files: Vec<ListedFile>,
 }
 
 /// A finished JSON Lines file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Listed {
+pub struct ListedFile {
     pub name: FileName,
     pub entries: u64,
     /// The SHA-256 of the checksums of its lines, so it does not depend on line endings.
@@ -70,12 +67,12 @@ pub struct Listed {
 
 impl Manifest {
     pub(super) const fn new(origin: Origin) -> Self {
-        Self { format: FORMAT, origin, files: Vec::new() }
+        Self { format: FORMAT_VERSION, origin, files: Vec::new() }
     }
 
     /// The number of entries in all files.
     #[must_use]
-    pub fn entries(&self) -> u64 {
+    pub fn entry_count(&self) -> u64 {
         self.files.iter().fold(0, |sum, file| sum.saturating_add(file.entries))
     }
 
@@ -86,15 +83,17 @@ impl Manifest {
             format: u32,
         }
         let mut bytes = Vec::new();
-        match File::open(path).and_then(|file| file.take(MANIFEST_BYTES).read_to_end(&mut bytes)) {
+        match File::open(path).and_then(|file| file.take(MANIFEST_BYTES_MAX).read_to_end(&mut bytes)) {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
-            read => read.map_err(cannot("read", path))?,
+            read => read.map_err(io_context("read", path))?,
         };
         let invalid = |why: String| ArchiveError::Manifest { path: path.to_owned(), why };
-        let text = encoding::text(&bytes).map_err(|error| invalid(error.to_string()))?;
+        let text = encoding::decode(&bytes).map_err(|error| invalid(error.to_string()))?;
         let Version { format } = serde_json::from_str(&text).map_err(|error| invalid(error.to_string()))?;
-        if format != FORMAT {
-            return Err(invalid(format!("it has format {format}, and this release reads format {FORMAT}")));
+        if format != FORMAT_VERSION {
+            return Err(invalid(format!(
+                "it has format {format}, and this release reads format {FORMAT_VERSION}"
+            )));
         }
         let mut manifest: Self = serde_json::from_str(&text).map_err(|error| invalid(error.to_string()))?;
         manifest.files.sort_by_key(|file| file.name);
@@ -113,27 +112,24 @@ pub struct FileName {
 impl FileName {
     /// The file of an entry of this section and time.
     #[must_use]
-    pub fn of(section: Section, at: Time) -> Self {
+    pub fn for_entry(section: Section, at: Time) -> Self {
         let at = Timestamp::from_millisecond(at.0.cast_signed()).unwrap_or(Timestamp::UNIX_EPOCH);
         let month = at.to_zoned_datetime(TimeZone::UTC).date().first_of_month();
         Self { section, month: (section == Section::Conversations).then_some(month) }
     }
 
-    /// The start of its month.
-    pub(crate) fn start(self) -> Option<Time> {
+    pub(crate) fn month_start(self) -> Option<Time> {
         let start = self.month?.to_zoned_datetime(TimeZone::UTC).ok()?.timestamp();
         u64::try_from(start.as_millisecond()).ok().map(Time)
     }
 
-    /// The directory with the uploaded files of its conversations.
-    pub(super) fn uploads(self, archive: &Path) -> PathBuf {
+    pub(super) fn uploads_dir(self, archive: &Path) -> PathBuf {
         let month = self.month.map(|month| month.strftime("%Y-%m").to_string());
-        archive.join(FILES).join(month.unwrap_or_default())
+        archive.join(UPLOADS_DIR).join(month.unwrap_or_default())
     }
 
-    /// The path of one uploaded file.
-    pub(crate) fn upload(self, archive: &Path, file: FileId) -> PathBuf {
-        self.uploads(archive).join(format!("{:032x}", file.key))
+    pub(crate) fn upload_path(self, archive: &Path, file: FileId) -> PathBuf {
+        self.uploads_dir(archive).join(format!("{:032x}", file.key))
     }
 }
 

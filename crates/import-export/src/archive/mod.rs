@@ -11,13 +11,13 @@ mod writer;
 use std::io;
 use std::path::{Path, PathBuf};
 
-pub use manifest::{FileName, Filter, Listed, Manifest, Origin};
+pub use manifest::{FileName, Filter, ListedFile, Manifest, Origin};
 pub use readable::Render;
-pub use reader::{Archive, Damage, Entries, Located, read_conversations};
+pub use reader::{Archive, Damage, Entries, LocatedEntry, read_conversations};
 pub(crate) use reader::{read_line, trim_line};
 pub use writer::ArchiveWriter;
 
-use crate::conversation::Invalid;
+use crate::conversation::InvalidJournal;
 
 /// Why an archive was not read or written.
 #[derive(Debug, thiserror::Error)]
@@ -26,7 +26,7 @@ pub enum ArchiveError {
     Io { action: &'static str, path: PathBuf, cause: io::Error },
     /// The conversation was not written. The writer remains usable.
     #[error(transparent)]
-    Invalid(#[from] Invalid),
+    Invalid(#[from] InvalidJournal),
     #[error("{} is not an archive, because it has no manifest.json", .0.display())]
     NoManifest(PathBuf),
     #[error("the archive in {} is incomplete; finish it with `records export --resume`", .0.display())]
@@ -39,12 +39,10 @@ pub enum ArchiveError {
     Damaged(#[from] Damage),
 }
 
-/// Adds the action and the path to an I/O error.
-pub(crate) fn cannot(action: &'static str, path: &Path) -> impl FnOnce(io::Error) -> ArchiveError {
+pub(crate) fn io_context(action: &'static str, path: &Path) -> impl FnOnce(io::Error) -> ArchiveError {
     move |cause| ArchiveError::Io { action, path: path.to_owned(), cause }
 }
 
-/// Lowercase hexadecimal digits.
 pub(crate) fn hex(bytes: &[u8]) -> String {
     hex::encode(bytes)
 }

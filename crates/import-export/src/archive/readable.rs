@@ -1,7 +1,7 @@
 //! The readable copy of an entry's data, for people and other programs. An import ignores it.
 
 use holdfast_base::types::Time;
-use holdfast_domain::contact::{Item, Note, Profile};
+use holdfast_domain::contact::{ExternalItem, Note, Profile};
 use holdfast_domain::session::event::Event;
 use holdfast_domain::stored::decode_event;
 use serde_json::{Value, json};
@@ -22,7 +22,7 @@ pub(super) fn with_content<T>(
     let values: Vec<Value> = match entry.kind {
         Kind::Conversation => {
             if let Some((render, body)) = render.zip(entry.body::<JournalBody>().ok()) {
-                let events = decode_all(&body.events, body.first(), decode_event);
+                let events = decode_all(&body.events, body.first_seq(), decode_event);
                 return write(&mut events.filter_map(|event| render(&event.ok()?).ok()));
             }
             Vec::new()
@@ -51,7 +51,7 @@ fn contact(body: &ContactBody) -> Vec<Value> {
     std::iter::once(profile).chain(notes).collect()
 }
 
-fn item(Item { contact, unit, kind, at, title, text, url, .. }: &Item) -> Value {
+fn item(ExternalItem { contact, unit, kind, at, title, text, url, .. }: &ExternalItem) -> Value {
     json!({
         "type": "item", "contact": contact.to_string(), "unit": unit, "kind": kind, "at": moment(*at),
         "title": title, "text": text, "url": url,

@@ -7,15 +7,15 @@ use std::path::{Path, PathBuf};
 
 use sha2::{Digest as _, Sha256};
 
-use super::line::{self, LINE_BYTES, Part};
-use super::manifest::{FileName, Listed, MANIFEST, Manifest, UNFINISHED};
+use super::line::{self, LINE_BYTES_MAX, PartPosition};
+use super::manifest::{FileName, ListedFile, MANIFEST, Manifest, PARTIAL_MANIFEST};
 use super::{ArchiveError, hex};
-use crate::conversation::{ImportedRecord, Invalid};
-use crate::entry::{ENTRY_BYTES, Entry, Kind};
+use crate::conversation::{ImportedRecord, InvalidJournal};
+use crate::entry::{ENTRY_BYTES_MAX, Entry, Kind};
 
 const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 /// Some Windows tools append it to a file.
-const END_OF_FILE: &[u8] = b"\x1a";
+const DOS_EOF_MARK: &[u8] = b"\x1a";
 
 /// A complete archive.
 pub struct Archive {
@@ -33,7 +33,7 @@ pub struct Damage {
 }
 
 /// An entry and its first line.
-pub struct Located {
+pub struct LocatedEntry {
     pub line: u64,
     pub entry: Entry,
 }
@@ -44,19 +44,19 @@ impl Archive {
         let directory = directory.to_owned();
         match Manifest::read(&directory.join(MANIFEST))? {
             Some(manifest) => Ok(Self { directory, manifest }),
-            None if directory.join(UNFINISHED).exists() => Err(ArchiveError::Incomplete(directory)),
+            None if directory.join(PARTIAL_MANIFEST).exists() => Err(ArchiveError::Incomplete(directory)),
             None => Err(ArchiveError::NoManifest(directory)),
         }
     }
 
     /// The entries of one of its files.
     #[must_use]
-    pub fn entries(&self, listed: &Listed) -> Entries {
+    pub fn entries(&self, listed: &ListedFile) -> Entries {
         let mut entries = Entries {
             listed: listed.clone(),
             input: None,
             line: 0,
-            started: None,
+            partial_entry: None,
             ready: VecDeque::new(),
             complete: 0,
             damaged: 0,
@@ -78,7 +78,7 @@ pub fn read_conversations(directory: &Path) -> Result<Vec<ImportedRecord>, Archi
     for located in archive.manifest.files.iter().flat_map(|file| archive.entries(file)) {
         let entry = located?.entry;
         if entry.kind == Kind::Conversation {
-            let read = ImportedRecord::decode(&entry.body().map_err(Invalid::from)?)?;
+            let read = ImportedRecord::decode(&entry.body().map_err(InvalidJournal::from)?)?;
             let continues = entry.piece().is_some_and(|piece| piece.number > 1);
             match conversations.last_mut().filter(|last| continues && last.id == read.id) {
                 Some(last) => last.events.extend(read.events),
@@ -99,13 +99,13 @@ fn open(path: &Path) -> io::Result<BufReader<File>> {
 
 /// The entries of a file, and its damage, in the order of the lines.
 pub struct Entries {
-    listed: Listed,
+    listed: ListedFile,
     /// `None` after the end.
     input: Option<BufReader<File>>,
     line: u64,
     /// An entry that lacks further parts, and the number of its latest part.
-    started: Option<(Located, u32)>,
-    ready: VecDeque<Result<Located, Damage>>,
+    partial_entry: Option<(LocatedEntry, u32)>,
+    ready: VecDeque<Result<LocatedEntry, Damage>>,
     complete: u64,
     damaged: u64,
     /// Whether the remaining parts of a damaged entry may follow.
@@ -114,11 +114,11 @@ pub struct Entries {
 }
 
 impl Iterator for Entries {
-    type Item = Result<Located, Damage>;
+    type Item = Result<LocatedEntry, Damage>;
 
     fn next(&mut self) -> Option<Self::Item> {
         while self.ready.is_empty() {
-            match read_line(self.input.as_mut()?, LINE_BYTES) {
+            match read_line(self.input.as_mut()?, LINE_BYTES_MAX) {
                 Ok(Some(line)) => self.accept(&line),
                 Ok(None) => self.end(),
                 Err(error) => {
@@ -134,8 +134,8 @@ impl Iterator for Entries {
 impl Entries {
     fn accept(&mut self, line: &[u8]) {
         self.line += 1;
-        if line.len() > LINE_BYTES {
-            return self.skip(format!("the line is longer than {} MiB", LINE_BYTES >> 20));
+        if line.len() > LINE_BYTES_MAX {
+            return self.skip_damaged(format!("the line is longer than {} MiB", LINE_BYTES_MAX >> 20));
         }
         let line = trim_line(line);
         if line.is_empty() {
@@ -146,45 +146,48 @@ impl Entries {
                 self.checksum.update(checksum);
                 self.assemble(entry, part);
             }
-            Err(why) => self.skip(why),
+            Err(why) => self.skip_damaged(why),
         }
     }
 
-    fn assemble(&mut self, entry: Entry, part: Part) {
-        let continues = |(first, latest): &mut (Located, u32)| {
+    fn assemble(&mut self, entry: Entry, part: PartPosition) {
+        let continues = |(first, latest): &mut (LocatedEntry, u32)| {
             (first.entry.kind, &first.entry.id, latest.checked_add(1))
                 == (entry.kind, &entry.id, Some(part.number))
         };
-        let located = if let Some((mut located, _)) = self.started.take_if(continues) {
+        let located = if let Some((mut located, _)) = self.partial_entry.take_if(continues) {
             located.entry.data.extend(entry.data);
             located
         } else if part.number == 1 {
             self.abandon_started();
-            Located { line: self.line, entry }
+            LocatedEntry { line: self.line, entry }
         } else if self.is_skipping {
             return;
         } else {
-            return self.skip(format!("the line before this part of {} is missing", entry.id.escape_debug()));
+            return self.skip_damaged(format!(
+                "the line before this part of {} is missing",
+                entry.id.escape_debug()
+            ));
         };
         self.is_skipping = false;
-        if located.entry.data.len() > ENTRY_BYTES {
-            self.skip(format!("the entry is larger than {} MiB", ENTRY_BYTES >> 20));
+        if located.entry.data.len() > ENTRY_BYTES_MAX {
+            self.skip_damaged(format!("the entry is larger than {} MiB", ENTRY_BYTES_MAX >> 20));
         } else if part.is_last {
             self.complete += 1;
             self.ready.push_back(Ok(located));
         } else {
-            self.started = Some((located, part.number));
+            self.partial_entry = Some((located, part.number));
         }
     }
 
     /// Reports the current line, and drops the entry that it may belong to.
-    fn skip(&mut self, why: String) {
-        (self.started, self.is_skipping) = (None, true);
+    fn skip_damaged(&mut self, why: String) {
+        (self.partial_entry, self.is_skipping) = (None, true);
         self.report(Some(self.line), why);
     }
 
     fn abandon_started(&mut self) {
-        if let Some((Located { line, entry }, _)) = self.started.take() {
+        if let Some((LocatedEntry { line, entry }, _)) = self.partial_entry.take() {
             self.report(Some(line), format!("the last part of {} is missing", entry.id.escape_debug()));
         }
     }
@@ -210,7 +213,7 @@ impl Entries {
 /// A line without the spaces and marks that editors add.
 pub(crate) fn trim_line(line: &[u8]) -> &[u8] {
     let line = line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line);
-    line.strip_suffix(END_OF_FILE).unwrap_or(line).trim_ascii()
+    line.strip_suffix(DOS_EOF_MARK).unwrap_or(line).trim_ascii()
 }
 
 /// The next line without its ending, which is LF, CRLF or CR. Of an overlong line it keeps only enough to show

@@ -9,17 +9,15 @@ use std::path::{Path, PathBuf};
 use holdfast_base::types::Time;
 use sha2::{Digest as _, Sha256};
 
-use super::line::{self, PART_BYTES, Part};
-use super::manifest::{FILES, FileName, Listed, MANIFEST, Manifest, Origin, UNFINISHED};
+use super::line::{self, PART_BYTES, PartPosition};
+use super::manifest::{FileName, ListedFile, MANIFEST, Manifest, Origin, PARTIAL_MANIFEST, UPLOADS_DIR};
 use super::readable::{Render, with_content};
-use super::{ArchiveError, cannot, hex};
+use super::{ArchiveError, hex, io_context};
 use crate::conversation::ImportedRecord;
 use crate::entry::{Entry, Section};
 
-/// The most files that are open at once.
-const OPEN_FILES: usize = 32;
-/// The extension of a file that is not complete.
-const PARTIAL: &str = "partial";
+const OPEN_FILES_MAX: usize = 32;
+const PARTIAL_EXTENSION: &str = "partial";
 
 /// Writes entries in any order, with constant memory.
 pub struct ArchiveWriter {
@@ -61,23 +59,22 @@ impl ArchiveWriter {
             .recursive(true)
             .mode(0o700)
             .create(directory)
-            .map_err(cannot("create", directory))?;
+            .map_err(io_context("create", directory))?;
         let unfinished = BTreeMap::new();
         let open = BTreeMap::new();
         let writer = Self { directory: directory.to_owned(), manifest, unfinished, open, render: None };
         writer.save_manifest()?;
-        writer.remove_unlisted().map_err(cannot("clear", directory))?;
+        writer.remove_unlisted().map_err(io_context("clear", directory))?;
         Ok(writer)
     }
 
     /// Adds a readable copy of the events to each conversation.
     #[must_use]
-    pub fn rendering(self, render: Render) -> Self {
+    pub fn with_renderer(self, render: Render) -> Self {
         Self { render: Some(render), ..self }
     }
 
-    /// The finished files.
-    pub(crate) fn finished(&self) -> &[Listed] {
+    pub(crate) fn finished_files(&self) -> &[ListedFile] {
         &self.manifest.files
     }
 
@@ -85,7 +82,7 @@ impl ArchiveWriter {
     pub fn add(&mut self, conversation: &ImportedRecord) -> Result<(), ArchiveError> {
         let entry = conversation.to_entry(Vec::new())?;
         let started = conversation.events.first().map_or(Time(0), |created| created.at);
-        self.append(FileName::of(Section::Conversations, started), &entry)
+        self.append(FileName::for_entry(Section::Conversations, started), &entry)
     }
 
     /// Adds an entry to an unfinished file.
@@ -94,7 +91,7 @@ impl ArchiveWriter {
         let render = self.render;
         let (file, totals) = self.file(name)?;
         let written = with_content(entry, render, |content| write_entry(file, totals, entry, content));
-        written.map_err(cannot("write", &path))
+        written.map_err(io_context("write", &path))
     }
 
     /// Completes a file, which may be empty.
@@ -103,10 +100,10 @@ impl ArchiveWriter {
         let path = self.directory.join(name.to_string());
         let (file, _) = self.file(name)?;
         let stored = file.flush().and_then(|()| file.get_ref().sync_all());
-        stored.and_then(|()| fs::rename(&partial, &path)).map_err(cannot("write", &path))?;
+        stored.and_then(|()| fs::rename(&partial, &path)).map_err(io_context("write", &path))?;
         self.open.remove(&name);
         let Totals { entries, checksum } = self.unfinished.remove(&name).unwrap_or_default();
-        self.manifest.files.push(Listed { name, entries, checksum: hex(&checksum.finalize()) });
+        self.manifest.files.push(ListedFile { name, entries, checksum: hex(&checksum.finalize()) });
         self.manifest.files.sort_by_key(|file| file.name);
         self.save_manifest()
     }
@@ -117,36 +114,36 @@ impl ArchiveWriter {
             self.finish_file(name)?;
         }
         let path = self.directory.join(MANIFEST);
-        let renamed = fs::rename(self.directory.join(UNFINISHED), &path);
-        renamed.and_then(|()| File::open(&self.directory)?.sync_all()).map_err(cannot("write", &path))?;
+        let renamed = fs::rename(self.directory.join(PARTIAL_MANIFEST), &path);
+        renamed.and_then(|()| File::open(&self.directory)?.sync_all()).map_err(io_context("write", &path))?;
         Ok(self.manifest)
     }
 
     fn partial(&self, name: FileName) -> PathBuf {
-        self.directory.join(format!("{name}.{PARTIAL}"))
+        self.directory.join(format!("{name}.{PARTIAL_EXTENSION}"))
     }
 
     fn file(&mut self, name: FileName) -> Result<(&mut BufWriter<File>, &mut Totals), ArchiveError> {
         let path = self.partial(name);
-        if self.open.len() >= OPEN_FILES && !self.open.contains_key(&name) {
+        if self.open.len() >= OPEN_FILES_MAX && !self.open.contains_key(&name) {
             self.open
                 .values_mut()
                 .try_for_each(BufWriter::flush)
-                .map_err(cannot("write", &self.directory))?;
+                .map_err(io_context("write", &self.directory))?;
             self.open.clear();
         }
         let file = match self.open.remove(&name) {
             Some(file) => file,
             None => {
                 let file = File::options().create(true).append(true).open(&path);
-                BufWriter::new(file.map_err(cannot("write", &path))?)
+                BufWriter::new(file.map_err(io_context("write", &path))?)
             }
         };
         Ok((self.open.entry(name).or_insert(file), self.unfinished.entry(name).or_default()))
     }
 
     fn save_manifest(&self) -> Result<(), ArchiveError> {
-        let path = self.directory.join(UNFINISHED);
+        let path = self.directory.join(PARTIAL_MANIFEST);
         let next = path.with_added_extension("new");
         let save = || {
             let mut file = File::create(&next)?;
@@ -154,7 +151,7 @@ impl ArchiveWriter {
             file.sync_all()?;
             fs::rename(&next, &path)
         };
-        save().map_err(cannot("write", &path))
+        save().map_err(io_context("write", &path))
     }
 
     /// Removes what an earlier run wrote and the manifest does not list. It may hold data that was erased since.
@@ -163,17 +160,18 @@ impl ArchiveWriter {
         for found in fs::read_dir(&self.directory)? {
             let found = found?;
             let text = found.file_name().to_string_lossy().into_owned();
-            let stem = text.strip_suffix(PARTIAL).and_then(|stem| stem.strip_suffix('.')).unwrap_or(&text);
+            let stem =
+                text.strip_suffix(PARTIAL_EXTENSION).and_then(|stem| stem.strip_suffix('.')).unwrap_or(&text);
             let is_ours = FileName::try_from(stem.to_owned()).is_ok() || text == MANIFEST;
             if is_ours && listed().all(|name| name.to_string() != text) {
                 fs::remove_file(found.path())?;
             }
         }
-        let uploads = self.directory.join(FILES);
+        let uploads = self.directory.join(UPLOADS_DIR);
         for month in if uploads.is_dir() { Some(fs::read_dir(uploads)?) } else { None }.into_iter().flatten()
         {
             let path = month?.path();
-            if path.is_dir() && listed().all(|name| name.uploads(&self.directory) != path) {
+            if path.is_dir() && listed().all(|name| name.uploads_dir(&self.directory) != path) {
                 fs::remove_dir_all(path)?;
             }
         }
@@ -183,7 +181,7 @@ impl ArchiveWriter {
 
 /// The manifest of the archive in a directory; `None` if the directory is missing or empty.
 fn earlier_manifest(directory: &Path, origin: &Origin) -> Result<Option<Manifest>, ArchiveError> {
-    let manifest = match Manifest::read(&directory.join(UNFINISHED))? {
+    let manifest = match Manifest::read(&directory.join(PARTIAL_MANIFEST))? {
         Some(manifest) => Some(manifest),
         None => Manifest::read(&directory.join(MANIFEST))?,
     };
@@ -214,7 +212,7 @@ fn write_entry(
         }
         let chunk = data.next().unwrap_or_default();
         let is_last = data.peek().is_none() && content.peek().is_none();
-        let (line, checksum) = line::format(entry, Part { number, is_last }, &values, chunk);
+        let (line, checksum) = line::format(entry, PartPosition { number, is_last }, &values, chunk);
         file.write_all(line.as_bytes())?;
         totals.checksum.update(checksum);
         if is_last {

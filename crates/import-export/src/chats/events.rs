@@ -12,7 +12,7 @@ use holdfast_domain::session::event::{
     Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Notice, Party, Reopened,
 };
 use holdfast_spreadsheet::shorten;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use serde_json::Value;
 
 use super::format::{Chat, Sender};
@@ -20,14 +20,14 @@ use super::messages::{File, Message};
 use super::{Settings, Summary, session_id};
 use crate::convert::hashed_id;
 use crate::convert::journal::{Journal, split_text};
-use crate::convert::userdata::{Items, attribute, drop_secrets};
+use crate::convert::userdata::{Items, clean_attribute, drop_secrets};
 use crate::entry::Entry;
-use crate::{ImportedRecord, Invalid};
+use crate::{ImportedRecord, InvalidJournal};
 
 /// Milliseconds without a message after which agents have left, and a customer who has a reply starts a new part.
-const SILENCE: u64 = 86_400_000;
+const SILENCE_MS: u64 = 86_400_000;
 /// A longer gap always starts a new part.
-const GAP_MAX: u64 = 30 * SILENCE;
+const GAP_MS_MAX: u64 = 30 * SILENCE_MS;
 const CUSTOMER: PartyId = PartyId(1);
 
 /// A conversation that is ready for the archive.
@@ -35,18 +35,16 @@ pub(super) struct Part {
     pub conversation: ImportedRecord,
     pub entry: Entry,
     pub started: Time,
-    /// The files to copy.
-    pub files: Vec<(FileId, PathBuf)>,
+    pub files_to_copy: Vec<(FileId, PathBuf)>,
 }
 
 struct Builder<'a> {
     settings: &'a Settings,
     journal: Journal<'a>,
     id: SessionId,
-    /// The customer's nickname.
-    nick: &'a str,
+    customer_nick: &'a str,
     /// The visible parties other than the customer, with their authors' ids or names; at most one of each role.
-    others: Vec<(Party, String)>,
+    other_parties: Vec<(Party, String)>,
     files: Vec<(FileId, PathBuf)>,
 }
 
@@ -55,11 +53,11 @@ pub(super) fn parts(
     messages: &[Message<'_>],
     settings: &Settings,
     summary: &mut Summary,
-) -> Result<Vec<Part>, Invalid> {
+) -> Result<Vec<Part>, InvalidJournal> {
     let contact = contact(chat, settings, summary);
-    let data = userdata(chat, settings, summary);
-    let service = chat.service.as_deref().map(fold).filter(|service| !service.is_empty());
-    let service = service.as_ref().unwrap_or(&settings.service);
+    let data = userdata_groups(chat, settings, summary);
+    let service = chat.service.as_deref().map(fold_name).filter(|service| !service.is_empty());
+    let service = service.as_ref().unwrap_or(&settings.default_service);
     let id_of = |part| session_id(&settings.source, &chat.id.to_string(), part);
     let mut parts = Vec::new();
     for (messages, number) in split(messages).zip(1..) {
@@ -73,17 +71,24 @@ pub(super) fn parts(
         let named = messages.iter().filter(|message| message.from == Sender::Customer).find_map(author_name);
         let nick = contact.get(NAME_ATTRIBUTE).map(String::as_str).or(named).unwrap_or("Customer");
         journal.join(Role::Customer, Audience::All, nick, None);
-        let mut builder = Builder { settings, journal, id, nick, others: Vec::new(), files: Vec::new() };
-        for burst in messages.chunk_by(|earlier, later| later.at.since(earlier.at) < SILENCE) {
+        let mut builder = Builder {
+            settings,
+            journal,
+            id,
+            customer_nick: nick,
+            other_parties: Vec::new(),
+            files: Vec::new(),
+        };
+        for burst in messages.chunk_by(|earlier, later| later.at.since(earlier.at) < SILENCE_MS) {
             // Waiting for days is not handle time.
             builder.dismiss(|_| true);
             burst.iter().for_each(|message| builder.add(message));
         }
         // It must count once, and not move to another part later.
         builder.add_outcome(chat.rating.filter(|_| number == 1), chat.disposition.as_deref());
-        let conversation = builder.journal.finish(CloseReason::Asked);
+        let conversation = builder.journal.finish(CloseReason::Requested);
         let entry = conversation.to_entry(builder.files.iter().map(|(id, _)| id.to_string()).collect())?;
-        parts.push(Part { conversation, entry, started: first.at, files: builder.files });
+        parts.push(Part { conversation, entry, started: first.at, files_to_copy: builder.files });
     }
     Ok(parts)
 }
@@ -93,7 +98,8 @@ fn split<'a, 'b>(messages: &'a [Message<'b>]) -> impl Iterator<Item = &'a [Messa
     messages.chunk_by(move |earlier, later| {
         has_reply |= matches!(earlier.from, Sender::Agent | Sender::Bot) && !earlier.is_internal;
         let gap = later.at.since(earlier.at);
-        let continues = gap <= GAP_MAX && !(later.from == Sender::Customer && has_reply && gap >= SILENCE);
+        let continues =
+            gap <= GAP_MS_MAX && !(later.from == Sender::Customer && has_reply && gap >= SILENCE_MS);
         has_reply &= continues;
         continues
     })
@@ -105,26 +111,33 @@ fn contact(chat: &Chat, settings: &Settings, summary: &mut Summary) -> Items {
         (NAME_ATTRIBUTE, None, customer.name.clone()),
         ("email", Some(IdentifierKind::Email), customer.email.clone()),
         ("phone", Some(IdentifierKind::Phone), customer.phone.clone()),
-        ("customer", Some(IdentifierKind::Customer), customer.customer.as_ref().map(ToString::to_string)),
+        (
+            "customer",
+            Some(IdentifierKind::CustomerNumber),
+            customer.customer.as_ref().map(ToString::to_string),
+        ),
     ];
     let usable = given.into_iter().filter_map(|(key, kind, value)| {
-        Some((key.to_owned(), attribute(kind, value?.trim(), summary).filter(|value| !value.is_empty())?))
+        Some((
+            key.to_owned(),
+            clean_attribute(kind, value?.trim(), summary).filter(|value| !value.is_empty())?,
+        ))
     });
     let mut contact = usable.collect();
-    drop_secrets(&mut contact, &settings.drop_data, summary);
+    drop_secrets(&mut contact, &settings.dropped_key_parts, summary);
     contact
 }
 
 /// Groups of userdata. If a conversation's limits are reached, the earlier ones are kept.
-fn userdata(chat: &Chat, settings: &Settings, summary: &mut Summary) -> [Items; 3] {
+fn userdata_groups(chat: &Chat, settings: &Settings, summary: &mut Summary) -> [Items; 3] {
     let origin = [("source".to_owned(), settings.source.clone()), ("id".to_owned(), chat.id.to_string())];
     let given = [("subject", chat.subject.clone()), ("tags", chat.tags.as_ref().map(|tags| tags.join(", ")))];
     let given = given.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?)));
     let mut labels = given.collect();
     let mut data = Items::new();
     chat.data.iter().flatten().for_each(|(key, value)| flatten(key.clone(), value, &mut data));
-    drop_secrets(&mut labels, &settings.drop_data, summary);
-    drop_secrets(&mut data, &settings.drop_data, summary);
+    drop_secrets(&mut labels, &settings.dropped_key_parts, summary);
+    drop_secrets(&mut data, &settings.dropped_key_parts, summary);
     let below = |prefix: &str, items: Items| -> Items {
         let present = items.into_iter().filter(|(_, value)| !value.is_empty());
         present.map(|(key, value)| (format!("{prefix}{key}"), value)).collect()
@@ -134,7 +147,7 @@ fn userdata(chat: &Chat, settings: &Settings, summary: &mut Summary) -> [Items; 
 
 fn flatten(key: String, value: &Value, items: &mut Items) {
     // An overlong key is dropped later, and must not be copied for each value below it.
-    let fits = key.len() <= limits::DATA_KEY_BYTES;
+    let fits = key.len() <= limits::USERDATA_KEY_BYTES;
     match value {
         Value::Object(fields) if fits => {
             fields.iter().for_each(|(name, value)| flatten(format!("{key}.{name}"), value, items));
@@ -151,7 +164,7 @@ fn author_name<'a>(message: &Message<'a>) -> Option<&'a str> {
 }
 
 /// Masking reads each piece of a long text by itself, so a piece must not end within a card or account number.
-fn before_number(text: &str) -> usize {
+fn split_before_number(text: &str) -> usize {
     match text.trim_end_matches(|c: char| !c.is_alphabetic() || c.is_uppercase()) {
         "" => text.len(),
         kept => kept.len(),
@@ -160,10 +173,10 @@ fn before_number(text: &str) -> usize {
 
 impl Builder<'_> {
     fn add(&mut self, message: &Message<'_>) {
-        self.journal.advance(message.at);
+        self.journal.advance_to(message.at);
         let audience = if message.is_internal { Audience::Staff } else { Audience::All };
         let by = self.sender(message, audience);
-        for text in split_text(&message.text, before_number) {
+        for text in split_text(&message.text, split_before_number) {
             let what = if message.is_internal { EventKind::note(text) } else { EventKind::message(text) };
             self.journal.push(by.clone(), audience, what);
         }
@@ -176,18 +189,22 @@ impl Builder<'_> {
         let name = author_name(message);
         let (role, unnamed) = match message.from {
             Sender::System => return Actor::System,
-            Sender::Customer if name.is_none_or(|name| name == self.nick) => return Actor::Party(CUSTOMER),
+            Sender::Customer if name.is_none_or(|name| name == self.customer_nick) => {
+                return Actor::Party(CUSTOMER);
+            }
             Sender::Customer => (Role::Customer, "Customer"),
             Sender::Agent => (Role::Agent, "Agent"),
             Sender::Bot => (Role::Bot, "Bot"),
         };
         let id = message.author.and_then(|author| author.id.as_ref()).map(ToString::to_string);
         let key = id.as_deref().or(name).unwrap_or_default();
-        if let Some((party, _)) = self.others.iter().find(|(party, known)| party.role == role && known == key)
+        if let Some((party, _)) =
+            self.other_parties.iter().find(|(party, known)| party.role == role && known == key)
         {
             return Actor::Party(party.id);
         }
-        let agent = self.settings.agents.get(key).filter(|_| role == Role::Agent && id.is_some());
+        let agent =
+            self.settings.agents_by_author_id.get(key).filter(|_| role == Role::Agent && id.is_some());
         if role == Role::Agent && agent.is_none() && id.is_some() {
             let name = name.map(|name| format!(" ({})", shorten(name))).unwrap_or_default();
             self.journal.summary.unmapped_agents.insert(shorten(key) + &name);
@@ -195,13 +212,13 @@ impl Builder<'_> {
         self.dismiss(|party| party.role == role && audience == Audience::All);
         let nick = name.or(agent.map(|agent| agent.0.as_str())).unwrap_or(unnamed);
         let party = self.journal.join(role, audience, nick, agent.cloned());
-        self.others.push((party.clone(), key.to_owned()));
+        self.other_parties.push((party.clone(), key.to_owned()));
         Actor::Party(party.id)
     }
 
     fn dismiss(&mut self, leaves: impl Fn(&Party) -> bool) {
-        for (party, _) in self.others.extract_if(.., |(party, _)| leaves(party)) {
-            self.journal.leave(party.id, Actor::Party(party.id), LeaveReason::Own, AfterLeave::Keep);
+        for (party, _) in self.other_parties.extract_if(.., |(party, _)| leaves(party)) {
+            self.journal.leave(party.id, Actor::Party(party.id), LeaveReason::Requested, AfterLeave::Keep);
         }
     }
 
@@ -209,21 +226,21 @@ impl Builder<'_> {
         let copy = file.content.as_ref().map(|content| {
             let key = hashed_id(&[b"file", &self.id.0, self.files.len().to_string().as_bytes()]);
             (
-                FileId { key: u128::from_be_bytes(key), sha256: content.sha256, scanned: false },
+                FileId { key: u128::from_be_bytes(key), sha256: content.sha256, is_scanned: false },
                 content.path.clone(),
             )
         });
         let notice = Notice::File {
             file: copy.as_ref().map_or_else(|| "import".to_owned(), |(id, _)| id.to_string()),
-            name: self.journal.name(file.name, limits::NAME_CHARS),
+            name: self.journal.one_line_name(file.name, limits::NAME_CHARS),
             bytes: file.bytes,
-            mime: self.journal.name(file.mime, limits::NAME_CHARS),
+            mime: self.journal.one_line_name(file.mime, limits::NAME_CHARS),
             meta: None,
         };
         let shared = self.journal.push(by, audience, EventKind::Notice(notice));
         match copy {
             Some(copy) => self.files.push(copy),
-            None => self.journal.omit_content(shared, audience),
+            None => self.journal.mark_file_deleted(shared, audience),
         }
     }
 
@@ -234,10 +251,10 @@ impl Builder<'_> {
             self.journal.push(
                 Actor::Party(CUSTOMER),
                 Audience::All,
-                EventKind::Data { set, removed: Vec::new() },
+                EventKind::UserdataChanged { set, removed: Vec::new() },
             );
         }
-        let code = self.journal.name(disposition.unwrap_or_default(), limits::NAME_CHARS);
+        let code = self.journal.one_line_name(disposition.unwrap_or_default(), limits::NAME_CHARS);
         if !code.is_empty() {
             self.journal.push(Actor::System, Audience::Staff, EventKind::Disposition { code });
         }

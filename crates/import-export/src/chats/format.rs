@@ -9,10 +9,10 @@ use serde_json::{Value, json};
 use utoipa::{PartialSchema as _, ToSchema};
 
 use super::{ChatError, invalid};
-use crate::conversation::NAME_BYTES;
+use crate::conversation::NAME_BYTES_MAX;
 
 /// The bytes that are shown of each end of an error's text, which may quote the input.
-const SHOWN_BYTES: usize = 150;
+const ERROR_EXCERPT_BYTES: usize = 150;
 
 /// One finished conversation, on one line of a JSON Lines file. Null means the same as an absent field.
 #[derive(Deserialize, ToSchema)]
@@ -146,8 +146,8 @@ impl Chat {
         let chat: Self = serde_path_to_error::deserialize(line).map_err(|error| {
             invalid(abridge(error.path().to_string().trim_matches('.')), abridge(&error.inner().to_string()))
         })?;
-        if !(1..=NAME_BYTES).contains(&chat.id.to_string().len()) {
-            return Err(invalid("id", format!("must have 1 to {NAME_BYTES} bytes")));
+        if !(1..=NAME_BYTES_MAX).contains(&chat.id.to_string().len()) {
+            return Err(invalid("id", format!("must have 1 to {NAME_BYTES_MAX} bytes")));
         }
         if chat.rating.is_some_and(|rating| !(1..=5).contains(&rating)) {
             return Err(invalid("rating", "must be from 1 to 5"));
@@ -172,8 +172,8 @@ fn remove_nulls(value: &mut Value) {
 }
 
 fn abridge(text: &str) -> String {
-    let start = text.floor_char_boundary(SHOWN_BYTES);
-    let end = text.floor_char_boundary(text.len().saturating_sub(SHOWN_BYTES));
+    let start = text.floor_char_boundary(ERROR_EXCERPT_BYTES);
+    let end = text.floor_char_boundary(text.len().saturating_sub(ERROR_EXCERPT_BYTES));
     if start < end { format!("{}…{}", &text[..start], &text[end..]) } else { text.to_owned() }
 }
 

@@ -6,13 +6,13 @@ use std::path::{Component, Path, PathBuf};
 
 use holdfast_base::types::Time;
 use holdfast_mail::html::{PlainText, to_text};
-use holdfast_text::normalize::lines;
+use holdfast_text::normalize::multiline;
 use jiff::Timestamp;
 use sha2::{Digest as _, Sha256};
 
 use super::format::{self, At, Author, Chat, Sender};
 use super::{ChatError, Dropped, Report, Settings, invalid};
-use crate::conversation::PLAUSIBLE;
+use crate::conversation::PLAUSIBLE_TIMES;
 
 const UNKNOWN_TYPE: &str = "application/octet-stream";
 const OUTSIDE: &str = "must be relative, and must not leave the directory of --files";
@@ -54,9 +54,9 @@ pub(super) fn read<'a>(
         if message.from == Sender::Agent && message.internal.is_none() {
             return Err(invalid(field("internal"), "must be true or false in an agent's message"));
         }
-        let PlainText { text, is_cut, mut images } =
-            text(message).map_err(|problem| invalid(field("html"), problem))?;
-        report.cut_texts += u64::from(is_cut);
+        let PlainText { text, is_truncated: is_cut, mut images } =
+            plain_text(message).map_err(|problem| invalid(field("html"), problem))?;
+        report.truncated_texts += u64::from(is_cut);
         let mut files = Vec::new();
         for (index, given) in message.files.iter().flatten().enumerate() {
             let failed = |error| invalid(field(&format!("files[{index}].path")), error);
@@ -85,7 +85,7 @@ pub(super) fn read<'a>(
 
 fn time(at: &At) -> Result<Time, &'static str> {
     let milliseconds = match at {
-        At::Seconds(seconds) if PLAUSIBLE.contains(&Time(*seconds as u64)) => {
+        At::Seconds(seconds) if PLAUSIBLE_TIMES.contains(&Time(*seconds as u64)) => {
             return Err("must be in Unix seconds, not milliseconds");
         }
         At::Seconds(seconds) => (seconds * 1_000.0).round() as i64,
@@ -93,19 +93,19 @@ fn time(at: &At) -> Result<Time, &'static str> {
             |_| "must be RFC 3339 with an offset, such as 2024-05-01T09:30:00Z, or Unix seconds as a number",
         )?,
     };
-    let time = u64::try_from(milliseconds).ok().map(Time).filter(|time| PLAUSIBLE.contains(time));
+    let time = u64::try_from(milliseconds).ok().map(Time).filter(|time| PLAUSIBLE_TIMES.contains(time));
     time.ok_or("must be between the years 1995 and 2200")
 }
 
 /// Empty if it has only whitespace.
-fn text(message: &format::Message) -> Result<PlainText, String> {
-    let text = lines(message.text.as_deref().unwrap_or_default());
+fn plain_text(message: &format::Message) -> Result<PlainText, String> {
+    let text = multiline(message.text.as_deref().unwrap_or_default());
     let has_text = !text.trim().is_empty();
     match message.html.as_deref().filter(|html| !html.is_empty()) {
         Some(_) if has_text => Err("must be absent if the message has `text`".to_owned()),
         Some(html) => {
             let plain = to_text(html).map_err(|error| error.to_string())?;
-            Ok(PlainText { text: lines(&plain.text).trim().to_owned(), ..plain })
+            Ok(PlainText { text: multiline(&plain.text).trim().to_owned(), ..plain })
         }
         None if has_text => Ok(PlainText { text: text.into_owned(), ..PlainText::default() }),
         None => Ok(PlainText::default()),
@@ -124,7 +124,7 @@ fn file<'a>(given: &'a format::File, settings: &Settings, report: &mut Report) -
     if !stays_below(path) {
         return Err(io::Error::other(OUTSIDE));
     }
-    let Some(directory) = &settings.files else { return Ok(deleted) };
+    let Some(directory) = &settings.files_dir else { return Ok(deleted) };
     let Some(path) = locate(directory, path)? else {
         report.missing_files += 1;
         return Ok(deleted);

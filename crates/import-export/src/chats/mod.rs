@@ -24,13 +24,12 @@ use holdfast_spreadsheet::shorten;
 use self::events::Part;
 use self::format::Chat;
 pub use self::format::schema;
-use crate::Invalid;
-use crate::archive::{ArchiveError, ArchiveWriter, FileName, Origin, Render, cannot};
+use crate::InvalidJournal;
+use crate::archive::{ArchiveError, ArchiveWriter, FileName, Origin, Render, io_context};
 pub use crate::convert::{ConvertError, Dropped, Summary};
 use crate::convert::{hashed_id, input_error, tables};
 use crate::entry::Section;
 
-/// The most kinds of unmapped content that a report names.
 const UNMAPPED_KINDS_MAX: usize = 100;
 
 /// How conversations are converted.
@@ -38,14 +37,11 @@ const UNMAPPED_KINDS_MAX: usize = 100;
 pub struct Settings {
     /// The other system's name, which is part of each conversation's id.
     pub source: String,
-    /// The service of the conversations that name none.
-    pub service: String,
-    /// Sign-in names by `author.id`.
-    pub agents: BTreeMap<String, AgentId>,
+    pub default_service: String,
+    pub agents_by_author_id: BTreeMap<String, AgentId>,
     /// Userdata is dropped if its key contains `token` or one of these, in any case.
-    pub drop_data: Vec<String>,
-    /// The directory of attached files.
-    pub files: Option<PathBuf>,
+    pub dropped_key_parts: Vec<String>,
+    pub files_dir: Option<PathBuf>,
     /// The media type of an attached file, from its name and its content.
     pub detect_type: fn(&str, &Path) -> io::Result<&'static str>,
     /// Adds a readable copy of the events to the archive.
@@ -60,12 +56,12 @@ pub struct Report {
     /// The conversations in the archive: one for each part of a line.
     pub parts: u64,
     /// Lines with `skip`, which have neither failed nor been converted.
-    pub skipped: u64,
+    pub skipped_lines: u64,
     pub copied_files: u64,
     /// Files with a `path` that are missing or empty.
     pub missing_files: u64,
     /// HTML messages whose text was too long.
-    pub cut_texts: u64,
+    pub truncated_texts: u64,
     /// How often each kind of content was not mapped, and the id of the first conversation with it.
     pub unmapped: BTreeMap<String, (u64, String)>,
 }
@@ -99,7 +95,7 @@ pub enum ChatError {
     #[error("`id`: must be unique, but an earlier line has the same")]
     Duplicate,
     #[error(transparent)]
-    Invalid(#[from] Invalid),
+    Invalid(#[from] InvalidJournal),
 }
 
 fn invalid(field: impl ToString, problem: impl ToString) -> ChatError {
@@ -135,25 +131,25 @@ pub fn convert(
     let resolve = |path: &Path| {
         fs::read_dir(path).and_then(|_| path.canonicalize()).map_err(|error| input_error(path, error))
     };
-    let files = settings.files.as_deref().map(resolve).transpose()?;
+    let files = settings.files_dir.as_deref().map(resolve).transpose()?;
     let mut conversion = Conversion {
-        settings: Settings { files, ..settings.clone() },
+        settings: Settings { files_dir: files, ..settings.clone() },
         out,
         writer: None,
-        seen: HashSet::new(),
+        converted_ids: HashSet::new(),
         shared: SharedNumbers::default(),
         report: Report::default(),
     };
-    for (place, chat) in inputs.iter().flat_map(|path| source::chats(path)) {
+    for (place, chat) in inputs.iter().flat_map(|path| source::read_chats(path)) {
         let mut details = Report::default();
-        match chat.and_then(|chat| conversion.parts(&chat, &mut details)) {
+        match chat.and_then(|chat| conversion.checked_parts(&chat, &mut details)) {
             Ok(parts) => {
                 conversion.write(parts, details)?;
                 observe(&place, None);
             }
             Err(error) => {
                 let is_skipped = matches!(error, ChatError::Skipped { .. });
-                conversion.report.skipped += u64::from(is_skipped);
+                conversion.report.skipped_lines += u64::from(is_skipped);
                 conversion.report.summary.failed += u64::from(!is_skipped);
                 observe(&place, Some(&error));
             }
@@ -170,21 +166,21 @@ struct Conversion<'a> {
     /// Created for the first valid line.
     writer: Option<ArchiveWriter>,
     /// The first part of each converted line.
-    seen: HashSet<SessionId>,
+    converted_ids: HashSet<SessionId>,
     shared: SharedNumbers,
     report: Report,
 }
 
 impl Conversion<'_> {
     /// Checks all parts before any is written, so that a line is converted completely or not at all.
-    fn parts(&mut self, chat: &Chat, details: &mut Report) -> Result<Vec<Part>, ChatError> {
+    fn checked_parts(&mut self, chat: &Chat, details: &mut Report) -> Result<Vec<Part>, ChatError> {
         let first = session_id(&self.settings.source, &chat.id.to_string(), 1);
-        if self.seen.contains(&first) {
+        if self.converted_ids.contains(&first) {
             return Err(ChatError::Duplicate);
         }
         let messages = messages::read(chat, &self.settings, details)?;
         let parts = events::parts(chat, &messages, &self.settings, &mut details.summary)?;
-        self.seen.insert(first);
+        self.converted_ids.insert(first);
         let counts = &mut self.report.unmapped;
         for kind in chat.unmapped.iter().flatten().map(|kind| shorten(kind)) {
             let is_named = counts.len() < UNMAPPED_KINDS_MAX || counts.contains_key(&kind);
@@ -199,16 +195,16 @@ impl Conversion<'_> {
             Some(writer) => writer,
             empty @ None => {
                 let writer = ArchiveWriter::create(self.out, Origin::Converted)?;
-                empty.insert(self.settings.render.into_iter().fold(writer, ArchiveWriter::rendering))
+                empty.insert(self.settings.render.into_iter().fold(writer, ArchiveWriter::with_renderer))
             }
         };
         let report = &mut self.report;
-        for Part { conversation, entry, started, files } in parts {
-            let name = FileName::of(Section::Conversations, started);
+        for Part { conversation, entry, started, files_to_copy: files } in parts {
+            let name = FileName::for_entry(Section::Conversations, started);
             for (id, from) in files {
-                let to = name.upload(self.out, id);
+                let to = name.upload_path(self.out, id);
                 let directory = to.parent().map_or(Ok(()), fs::create_dir_all);
-                directory.and_then(|()| fs::copy(from, &to)).map_err(cannot("write", &to))?;
+                directory.and_then(|()| fs::copy(from, &to)).map_err(io_context("write", &to))?;
                 report.copied_files += 1;
             }
             writer.append(name, &entry)?;
@@ -218,7 +214,7 @@ impl Conversion<'_> {
         report.summary.converted += 1;
         report.summary.add(details.summary);
         report.missing_files += details.missing_files;
-        report.cut_texts += details.cut_texts;
+        report.truncated_texts += details.truncated_texts;
         Ok(())
     }
 }

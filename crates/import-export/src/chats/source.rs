@@ -34,7 +34,7 @@ pub(super) fn is_stdin(path: &Path) -> bool {
 }
 
 /// Each line's place and conversation, or one error for the whole file.
-pub(super) fn chats(path: &Path) -> Box<dyn Iterator<Item = (String, Result<Chat, ChatError>)>> {
+pub(super) fn read_chats(path: &Path) -> Box<dyn Iterator<Item = (String, Result<Chat, ChatError>)>> {
     let name = if is_stdin(path) { "standard input".to_owned() } else { path.display().to_string() };
     match open(path).map_err(ChatError::Io).and_then(probe) {
         Ok(lines) => Box::new(lines.map(move |line| (format!("{name}, line {}", line.number), line.chat))),
@@ -103,7 +103,7 @@ fn parse(line: &[u8]) -> Result<Value, ChatError> {
     if line.len() > LINE_BYTES {
         return Err(ChatError::TooLarge);
     }
-    let text = encoding::text(trim_line(line)).map_err(|error| ChatError::Encoding(error.problem))?;
+    let text = encoding::decode(trim_line(line)).map_err(|error| ChatError::Encoding(error.problem))?;
     serde_json::from_str(&text).map_err(|error| {
         let problem = error.to_string().split(" at line ").next().unwrap_or_default().to_owned();
         ChatError::Json { column: error.column(), problem }

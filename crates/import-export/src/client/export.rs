@@ -10,7 +10,7 @@ use holdfast_base::types::{JournalId, Time};
 
 use super::{Node, Observer, TransferError};
 use crate::api::{ExportPage, Exported};
-use crate::archive::{ArchiveWriter, FileName, Filter, cannot};
+use crate::archive::{ArchiveWriter, FileName, Filter, io_context};
 use crate::body::JournalBody;
 use crate::entry::{Entry, Kind, Section};
 
@@ -20,7 +20,7 @@ pub struct ExportReport {
     pub entries: BTreeMap<Kind, u64>,
     pub files: u64,
     /// Conversations and working days that have not ended.
-    pub open: BTreeMap<Section, u64>,
+    pub open_counts: BTreeMap<Section, u64>,
     pub problems: u64,
 }
 
@@ -29,30 +29,35 @@ struct Export<'a, N> {
     observer: &'a dyn Observer,
     directory: &'a Path,
     writer: ArchiveWriter,
-    /// The file that is being written.
-    current: Option<FileName>,
+    current_file: Option<FileName>,
     report: ExportReport,
 }
 
 /// Exports what `writer` has not finished, and completes the archive in `directory`.
 pub async fn export(
     node: &impl Node,
-    (writer, directory): (ArchiveWriter, &Path),
+    writer: ArchiveWriter,
+    directory: &Path,
     filter: &Filter,
     observer: &dyn Observer,
 ) -> Result<ExportReport, TransferError> {
     let mut export =
-        Export { node, observer, directory, writer, current: None, report: ExportReport::default() };
+        Export { node, observer, directory, writer, current_file: None, report: ExportReport::default() };
     let is_whole = *filter == Filter::default();
     for section in Section::ALL.into_iter().rev() {
         let oldest =
-            export.writer.finished().iter().map(|file| file.name).find(|name| name.section == section);
+            export.writer.finished_files().iter().map(|file| file.name).find(|name| name.section == section);
         if section == Section::Conversations {
-            let to = oldest.and_then(FileName::start).map(|start| start.0).into_iter().chain(filter.to).min();
-            export.section(section, &Filter { to, ..filter.clone() }, is_whole).await?;
+            let to = oldest
+                .and_then(FileName::month_start)
+                .map(|start| start.0)
+                .into_iter()
+                .chain(filter.to)
+                .min();
+            export.export_section(section, &Filter { to, ..filter.clone() }, is_whole).await?;
         } else if oldest.is_none() && is_whole {
-            export.current = Some(FileName::of(section, Time(0)));
-            export.section(section, filter, is_whole).await?;
+            export.current_file = Some(FileName::for_entry(section, Time(0)));
+            export.export_section(section, filter, is_whole).await?;
         }
     }
     export.writer.finish()?;
@@ -61,18 +66,18 @@ pub async fn export(
 
 impl<N: Node> Export<'_, N> {
     /// `remaining` selects what is not finished. Only a whole export has the markers of erased conversations.
-    async fn section(
+    async fn export_section(
         &mut self,
         section: Section,
         remaining: &Filter,
         is_whole: bool,
     ) -> Result<(), TransferError> {
         let node = self.node;
-        let mut next = Some(node.page(section, remaining, None).await?);
+        let mut next = Some(node.export_page(section, remaining, None).await?);
         while let Some(mut page) = next {
             let cursor = page.cursor.take();
             let following = OptionFuture::from(
-                cursor.as_deref().map(|cursor| node.page(section, remaining, Some(cursor))),
+                cursor.as_deref().map(|cursor| node.export_page(section, remaining, Some(cursor))),
             );
             page.entries.retain(|exported| exported.entry.kind != Kind::Erased || is_whole);
             let (following, written) = join(following, self.write(section, page)).await;
@@ -83,11 +88,11 @@ impl<N: Node> Export<'_, N> {
     }
 
     async fn write(&mut self, section: Section, page: ExportPage) -> Result<(), TransferError> {
-        *self.report.open.entry(section).or_default() += page.open;
+        *self.report.open_counts.entry(section).or_default() += page.open;
         self.report.problems += page.problems.len() as u64;
-        page.problems.iter().for_each(|problem| self.observer.problem(problem));
+        page.problems.iter().for_each(|problem| self.observer.report_problem(problem));
         for Exported { mut entry, started } in page.entries {
-            let name = FileName::of(section, Time(started));
+            let name = FileName::for_entry(section, Time(started));
             self.switch_to(Some(name))?;
             if entry.kind == Kind::Conversation {
                 self.download_files(name, &mut entry).await?;
@@ -102,7 +107,8 @@ impl<N: Node> Export<'_, N> {
 
     /// Finishes the current file unless it is this one.
     fn switch_to(&mut self, next: Option<FileName>) -> Result<(), TransferError> {
-        if let Some(finished) = std::mem::replace(&mut self.current, next).filter(|name| Some(*name) != next)
+        if let Some(finished) =
+            std::mem::replace(&mut self.current_file, next).filter(|name| Some(*name) != next)
         {
             self.writer.finish_file(finished)?;
         }
@@ -112,20 +118,21 @@ impl<N: Node> Export<'_, N> {
     /// A file that has been deleted in the meantime is removed from the entry's list.
     async fn download_files(&mut self, name: FileName, entry: &mut Entry) -> Result<(), TransferError> {
         let Ok(mut body) = entry.body::<JournalBody>() else { return Ok(()) };
-        let (JournalId::Session(session), listed) = (body.id.clone(), std::mem::take(&mut body.files)) else {
+        let (JournalId::Session(session), listed) = (body.id.clone(), std::mem::take(&mut body.file_ids))
+        else {
             return Ok(());
         };
         for file in listed.iter().filter_map(|file| FileId::parse(file)) {
-            let path = name.upload(self.directory, file);
+            let path = name.upload_path(self.directory, file);
             if let Some(parent) = path.parent() {
-                std::fs::create_dir_all(parent).map_err(cannot("create", parent))?;
+                std::fs::create_dir_all(parent).map_err(io_context("create", parent))?;
             }
             if self.node.download((session, file), &path).await? {
-                body.files.push(file.to_string());
+                body.file_ids.push(file.to_string());
                 self.report.files += 1;
             }
         }
-        if body.files != listed {
+        if body.file_ids != listed {
             *entry = Entry::new(Kind::Conversation, session, &body);
         }
         Ok(())
@@ -136,13 +143,13 @@ impl fmt::Display for ExportReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "Conversations: {}", self.entries.get(&Kind::Conversation).unwrap_or(&0))?;
         for (kind, count) in self.entries.iter().filter(|(kind, _)| **kind != Kind::Conversation) {
-            writeln!(f, "{}: {count}", kind.names().1)?;
+            writeln!(f, "{}: {count}", kind.singular_and_plural().1)?;
         }
         writeln!(f, "Files: {}", self.files)?;
         for (section, what) in
             [(Section::Conversations, "conversations"), (Section::AgentDays, "working days")]
         {
-            if let Some(open @ 1..) = self.open.get(&section) {
+            if let Some(open @ 1..) = self.open_counts.get(&section) {
                 writeln!(f, "Open {what}, which are not exported: {open}")?;
             }
         }

@@ -11,21 +11,17 @@ use holdfast_domain::session::event::EventKind;
 
 use super::{Node, Observer, TransferError};
 use crate::ImportedRecord;
-use crate::api::{BATCH_ENTRIES, Batch, EXPIRED, EntryResult, Outcome};
-use crate::archive::{Archive, Entries, FileName, Listed, Located, Origin};
+use crate::api::{BATCH_ENTRIES_MAX, Batch, EntryResult, FILE_EXPIRED_DETAIL, Outcome};
+use crate::archive::{Archive, Entries, FileName, ListedFile, LocatedEntry, Origin};
 use crate::body::JournalBody;
 use crate::entry::{Entry, Kind, Section};
 
-/// The bytes of data after which a batch is sent.
-const BATCH_BYTES: usize = 1 << 20;
-/// Batches in flight.
+const BATCH_FLUSH_BYTES: usize = 1 << 20;
 const CONCURRENT_BATCHES: usize = 3;
 /// Entries that are named for one cause. Further ones are only counted.
-const NAMED_PER_CAUSE: u64 = 20;
-/// The causes that are remembered for this.
-const CAUSES: usize = 1_000;
-/// The userdata in which the converters store a conversation's id in the other system.
-const SOURCE_IDS: [&str; 2] = ["import.id", "ucs.session_id"];
+const NAMED_PER_CAUSE_MAX: u64 = 20;
+const TRACKED_CAUSES_MAX: usize = 1_000;
+const SOURCE_ID_KEYS: [&str; 2] = ["import.id", "ucs.session_id"];
 const CONFLICT_REMEDY: &str = "\
 A conversation in conflict keeps its stored copy. If --agents, --files or --drop-data differ from its first \
 import, convert with the earlier options. If it has changed in the other system, give it a new id in the \
@@ -62,25 +58,24 @@ pub struct ImportReport {
 }
 
 /// An entry's result, with the problems of its files.
-struct Done {
+struct EntryOutcome {
     line: u64,
     kind: Kind,
     id: String,
     result: EntryResult,
     file_problems: Vec<String>,
     /// The conversation, if it comes from another system.
-    converted: Option<ImportedRecord>,
-    /// Whether further pieces of its conversation must follow.
-    continues: bool,
+    converted_record: Option<ImportedRecord>,
+    has_more_pieces: bool,
 }
 
 /// Combines the results of a conversation's pieces, so that it is reported once.
 #[derive(Default)]
-struct Pieces(Option<Done>);
+struct PieceCombiner(Option<EntryOutcome>);
 
-impl Pieces {
+impl PieceCombiner {
     /// Takes the next result, and returns those that are complete.
-    fn add(&mut self, mut done: Done) -> [Option<Done>; 2] {
+    fn add(&mut self, mut done: EntryOutcome) -> [Option<EntryOutcome>; 2] {
         if let Some(earlier) = self.0.take_if(|earlier| earlier.id == done.id && earlier.kind == done.kind) {
             done.result.masked |= earlier.result.masked;
             let has_failed = matches!(earlier.result.outcome, Outcome::Conflict | Outcome::Rejected);
@@ -91,14 +86,15 @@ impl Pieces {
         }
         let unfinished = self.finish();
         self.0 = Some(done);
-        [unfinished, self.0.take_if(|done| !done.continues)]
+        [unfinished, self.0.take_if(|done| !done.has_more_pieces)]
     }
 
     /// The conversation that still lacks pieces, if there is one.
-    fn finish(&mut self) -> Option<Done> {
-        self.0
-            .take()
-            .map(|done| Done { result: Outcome::Rejected.because("its last piece is missing"), ..done })
+    fn finish(&mut self) -> Option<EntryOutcome> {
+        self.0.take().map(|done| EntryOutcome {
+            result: Outcome::Rejected.because("its last piece is missing"),
+            ..done
+        })
     }
 }
 
@@ -134,21 +130,21 @@ pub async fn import(
     for file in &archive.manifest.files {
         Import { node, archive, observer, purpose }.file(file, &mut report).await?;
     }
-    for (cause, count) in report.causes.iter().filter(|(_, count)| **count > NAMED_PER_CAUSE) {
-        observer.problem(&format!("{} more: {cause}", count - NAMED_PER_CAUSE));
+    for (cause, count) in report.causes.iter().filter(|(_, count)| **count > NAMED_PER_CAUSE_MAX) {
+        observer.report_problem(&format!("{} more: {cause}", count - NAMED_PER_CAUSE_MAX));
     }
     Ok(report)
 }
 
 impl<N: Node> Import<'_, N> {
-    async fn file(&self, file: &Listed, report: &mut ImportReport) -> Result<(), TransferError> {
+    async fn file(&self, file: &ListedFile, report: &mut ImportReport) -> Result<(), TransferError> {
         let is_ordered = matches!(
             file.name.section,
             Section::Holds | Section::Accounts | Section::AgentDays | Section::Erasures
         );
         let mut entries = self.archive.entries(file);
         let mut running = FuturesOrdered::new();
-        let mut pieces = Pieces::default();
+        let mut pieces = PieceCombiner::default();
         loop {
             let (batch, bytes) = self.next_batch(&mut entries, report);
             let is_last = batch.is_empty();
@@ -157,7 +153,7 @@ impl<N: Node> Import<'_, N> {
                 running.push_back(self.send(file.name, batch));
             }
             // Nothing more is read while a very large entry is in memory.
-            let is_alone = is_last || is_ordered || has_piece || bytes > 4 * BATCH_BYTES;
+            let is_alone = is_last || is_ordered || has_piece || bytes > 4 * BATCH_FLUSH_BYTES;
             while running.len() >= if is_alone { 1 } else { CONCURRENT_BATCHES } {
                 let done = running.next().await.transpose()?.unwrap_or_default();
                 self.observer.advance(&file.name.to_string(), done.len() as u64);
@@ -171,10 +167,10 @@ impl<N: Node> Import<'_, N> {
         }
     }
 
-    fn next_batch(&self, entries: &mut Entries, report: &mut ImportReport) -> (Vec<Located>, usize) {
+    fn next_batch(&self, entries: &mut Entries, report: &mut ImportReport) -> (Vec<LocatedEntry>, usize) {
         let mut batch = Vec::new();
         let mut bytes = 0;
-        while batch.len() < BATCH_ENTRIES && bytes < BATCH_BYTES {
+        while batch.len() < BATCH_ENTRIES_MAX && bytes < BATCH_FLUSH_BYTES {
             match entries.next() {
                 Some(Ok(located)) => {
                     bytes += located.entry.data.len() + located.entry.id.len();
@@ -182,7 +178,7 @@ impl<N: Node> Import<'_, N> {
                 }
                 Some(Err(damage)) => {
                     (report.damaged, report.problems) = (report.damaged + 1, report.problems + 1);
-                    self.observer.problem(&damage.to_string());
+                    self.observer.report_problem(&damage.to_string());
                 }
                 None => break,
             }
@@ -190,9 +186,13 @@ impl<N: Node> Import<'_, N> {
         (batch, bytes)
     }
 
-    async fn send(&self, name: FileName, batch: Vec<Located>) -> Result<Vec<Done>, TransferError> {
+    async fn send(
+        &self,
+        name: FileName,
+        batch: Vec<LocatedEntry>,
+    ) -> Result<Vec<EntryOutcome>, TransferError> {
         let (lines, entries): (Vec<_>, _) =
-            batch.into_iter().map(|Located { line, entry }| (line, entry)).unzip();
+            batch.into_iter().map(|LocatedEntry { line, entry }| (line, entry)).unzip();
         let batch = Batch { entries };
         let results = self.node.import(&batch).await?;
         if results.len() != lines.len() {
@@ -211,14 +211,14 @@ impl<N: Node> Import<'_, N> {
                 file_problems.extend(problem.map(|problem| shown + &problem));
             }
             let continues = entry.piece().is_some_and(|piece| !piece.is_last);
-            done.push(Done {
+            done.push(EntryOutcome {
                 line,
                 kind: entry.kind,
                 id: entry.id,
                 result,
                 file_problems,
-                converted,
-                continues,
+                converted_record: converted,
+                has_more_pieces: continues,
             });
         }
         Ok(done)
@@ -242,7 +242,7 @@ impl<N: Node> Import<'_, N> {
         let Some((session, file)) = SessionId::parse(session).zip(FileId::parse(file)) else {
             return Ok(Some("the id of the conversation or of a file is invalid".to_owned()));
         };
-        let path = name.upload(&self.archive.directory, file);
+        let path = name.upload_path(&self.archive.directory, file);
         let problem = match self.purpose {
             Purpose::Compare => Some("the node lacks this file".to_owned()),
             Purpose::Import | Purpose::DryRun if !path.is_file() => {
@@ -258,17 +258,18 @@ impl<N: Node> Import<'_, N> {
 impl ImportReport {
     /// The number of entries that the node has examined.
     #[must_use]
-    pub fn entries(&self) -> u64 {
+    pub fn entry_count(&self) -> u64 {
         self.outcomes.values().sum()
     }
 
-    fn add(&mut self, file: FileName, done: Done, observer: &dyn Observer) {
-        let Done { line, kind, id, result, file_problems, converted, .. } = done;
+    fn add(&mut self, file: FileName, done: EntryOutcome, observer: &dyn Observer) {
+        let EntryOutcome { line, kind, id, result, file_problems, converted_record: converted, .. } = done;
         let events = || converted.iter().flat_map(|it| &it.events).map(|event| &event.what);
         if result.outcome == Outcome::Added {
             self.deleted_files +=
-                events().filter(|what| matches!(what, EventKind::FileGone { .. })).count() as u64;
-            self.expired_files += result.detail.lines().filter(|line| line.ends_with(EXPIRED)).count() as u64;
+                events().filter(|what| matches!(what, EventKind::FileDeleted { .. })).count() as u64;
+            self.expired_files +=
+                result.detail.lines().filter(|line| line.ends_with(FILE_EXPIRED_DETAIL)).count() as u64;
         }
         *self.outcomes.entry((kind, result.outcome)).or_default() += 1;
         self.files += (result.missing_files.len() - file_problems.len()) as u64;
@@ -285,18 +286,21 @@ impl ImportReport {
         };
         for cause in cause.into_iter().chain(file_problems) {
             self.problems += 1;
-            if self.causes.len() < CAUSES {
+            if self.causes.len() < TRACKED_CAUSES_MAX {
                 self.causes.entry(cause.clone()).or_default();
             }
             let count = self.causes.get_mut(&cause).map_or(1, |count| {
                 *count += 1;
                 *count
             });
-            if count <= NAMED_PER_CAUSE {
+            if count <= NAMED_PER_CAUSE_MAX {
                 let id: String = id.escape_debug().take(80).collect();
                 let source = events().next().and_then(source_id);
                 let source = source.map(|id| format!(" ({id:?} in the source)")).unwrap_or_default();
-                observer.problem(&format!("{file}, line {line}: {} {id}{source}: {cause}", kind.names().0));
+                observer.report_problem(&format!(
+                    "{file}, line {line}: {} {id}{source}: {cause}",
+                    kind.singular_and_plural().0
+                ));
             }
         }
     }
@@ -320,7 +324,7 @@ impl ImportReport {
 
 fn source_id(first: &EventKind) -> Option<&String> {
     let EventKind::Created(init) = first else { return None };
-    SOURCE_IDS.iter().find_map(|key| init.data.get(*key))
+    SOURCE_ID_KEYS.iter().find_map(|key| init.data.get(*key))
 }
 
 impl fmt::Display for ImportReport {
@@ -330,7 +334,7 @@ impl fmt::Display for ImportReport {
             lines.entry(*kind).or_default().push(format!("{count} {}", self.label(*outcome)));
         }
         for (kind, counts) in lines {
-            writeln!(f, "{}: {}", kind.names().1, counts.join(", "))?;
+            writeln!(f, "{}: {}", kind.singular_and_plural().1, counts.join(", "))?;
         }
         if self.files > 0 {
             writeln!(f, "Files: {} {}", self.files, self.label(Outcome::Added))?;

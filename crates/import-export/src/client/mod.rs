@@ -26,8 +26,7 @@ pub enum TransferError {
 
 /// The routes of a node, within one run. An implementation retries failures that may be temporary.
 pub trait Node {
-    /// One page of a section.
-    fn page(
+    fn export_page(
         &self,
         section: Section,
         filter: &Filter,
@@ -57,6 +56,5 @@ pub trait Observer {
     /// This many more entries of a file are done.
     fn advance(&self, file: &str, entries: u64);
 
-    /// One line for the user.
-    fn problem(&self, line: &str);
+    fn report_problem(&self, line: &str);
 }

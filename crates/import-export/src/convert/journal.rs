@@ -11,7 +11,7 @@ use holdfast_domain::session::event::{
     Actor, AfterLeave, CloseReason, ConcludeReason, DeletionReason, Event, EventKind, LeaveReason, Party,
     Reopened, ReservationCommand, SessionInit, StopReason,
 };
-use holdfast_text::normalize::line;
+use holdfast_text::normalize::single_line;
 
 use super::userdata::{Items, Userdata};
 use super::{Dropped, Summary};
@@ -49,14 +49,14 @@ impl<'a> Journal<'a> {
     }
 
     /// Sets the time of the next events. It never goes back.
-    pub fn advance(&mut self, to: Time) {
+    pub fn advance_to(&mut self, to: Time) {
         self.now = self.now.max(to);
     }
 
     /// Appends an event at the current time.
     pub fn push(&mut self, by: Actor, audience: Audience, what: EventKind) -> Seq {
         let seq = Seq(self.events.len() as u64 + 1);
-        self.events.push(Event { seq, at: self.now, by, audience, id: None, masked: 0, what });
+        self.events.push(Event { seq, at: self.now, by, audience, request_id: None, masked_count: 0, what });
         seq
     }
 
@@ -77,9 +77,9 @@ impl<'a> Journal<'a> {
         let init = SessionInit {
             service: service.to_owned(),
             unit: String::new(),
-            config: 0,
-            contact,
-            identity: None,
+            config_version: 0,
+            contact_attributes: contact,
+            signed_subject: None,
             creator: creator.clone(),
             data,
             reopened: reopened.map(Box::new),
@@ -90,8 +90,8 @@ impl<'a> Journal<'a> {
     }
 
     /// One line of at most `chars` characters.
-    pub fn name(&mut self, text: &str, chars: usize) -> String {
-        let text = line(text.trim());
+    pub fn one_line_name(&mut self, text: &str, chars: usize) -> String {
+        let text = single_line(text.trim());
         if text.chars().count() > chars {
             self.summary.count(Dropped::ExcessText);
         }
@@ -106,8 +106,8 @@ impl<'a> Journal<'a> {
     /// Adds a new party, and assigns the conversation to it if [`Self::assign`] allows that.
     pub fn join(&mut self, role: Role, audience: Audience, nick: &str, agent: Option<AgentId>) -> Party {
         self.joined += 1;
-        let nick = self.name(nick, limits::NICK_CHARS);
-        let party = Party { id: PartyId(self.joined), role, nick, agent, audience, holder: None };
+        let nick = self.one_line_name(nick, limits::NICK_CHARS);
+        let party = Party { id: PartyId(self.joined), role, nick, agent, audience, invitation_holder: None };
         self.assign(&party);
         self.push(Actor::Party(party.id), audience, EventKind::Joined(party.clone()));
         self.present.insert(party.id, audience);
@@ -129,9 +129,9 @@ impl<'a> Journal<'a> {
     }
 
     /// Shows the file that an event shares as deleted.
-    pub fn omit_content(&mut self, file: Seq, audience: Audience) {
+    pub fn mark_file_deleted(&mut self, file: Seq, audience: Audience) {
         self.summary.count(Dropped::FileContent);
-        self.push(Actor::System, audience, EventKind::FileGone { file, why: DeletionReason::Rule });
+        self.push(Actor::System, audience, EventKind::FileDeleted { file, why: DeletionReason::Retention });
     }
 
     /// Removes a party, and ends its assignment.
@@ -143,7 +143,7 @@ impl<'a> Journal<'a> {
         };
         let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::Done };
         self.push(Actor::Staff(agent), Audience::Staff, concluded);
-        let settled = EventKind::Settled { reservation, command: ReservationCommand::Release };
+        let settled = EventKind::CommandAcknowledged { reservation, command: ReservationCommand::Release };
         self.push(Actor::System, Audience::Nobody, settled);
     }
 
@@ -151,7 +151,7 @@ impl<'a> Journal<'a> {
     pub fn finish(mut self, why: CloseReason) -> ImportedRecord {
         self.push(Actor::System, Audience::All, EventKind::Closed { why, verdict: None });
         while let Some(party) = self.present.keys().next().copied() {
-            self.leave(party, Actor::System, LeaveReason::Closed, AfterLeave::Keep);
+            self.leave(party, Actor::System, LeaveReason::ChatClosed, AfterLeave::Keep);
         }
         self.push(Actor::System, Audience::Staff, EventKind::Stopped { why: StopReason::Done });
         ImportedRecord { id: self.id, events: self.events }

@@ -14,9 +14,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use holdfast_domain::contact::{Doubt, IdentifierKind, SharedNumbers};
+use holdfast_domain::contact::{IdentifierKind, ParseWarning, SharedNumbers};
 use holdfast_domain::session::event::EventKind;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use sha2::{Digest as _, Sha256};
 
 use crate::ImportedRecord;
@@ -76,7 +76,7 @@ pub struct Summary {
     /// The first of the source's agents who have no sign-in name.
     pub unmapped_agents: BTreeSet<String>,
     /// Identifiers that a spreadsheet seems to have changed.
-    pub doubts: BTreeMap<(IdentifierKind, Doubt), u64>,
+    pub doubtful_identifiers: BTreeMap<(IdentifierKind, ParseWarning), u64>,
     /// The first of the customer numbers that occur with many email addresses.
     pub shared_numbers: BTreeSet<String>,
 }
@@ -88,8 +88,9 @@ impl Summary {
 
     pub(crate) fn check_number(&mut self, conversation: &ImportedRecord, shared: &mut SharedNumbers) {
         if let Some(EventKind::Created(init)) = conversation.events.first().map(|event| &event.what)
-            && let Some((number, email)) = init.contact.get("customer").zip(init.contact.get("email"))
-            && shared.add(&fold(number), &fold(email))
+            && let Some((number, email)) =
+                init.contact_attributes.get("customer").zip(init.contact_attributes.get("email"))
+            && shared.add(&fold_name(number), &fold_name(email))
             && self.shared_numbers.len() < UNMAPPED_MAX
         {
             self.shared_numbers.insert(holdfast_spreadsheet::shorten(number));
@@ -98,7 +99,10 @@ impl Summary {
 
     pub(crate) fn add(&mut self, other: Self) {
         other.dropped.into_iter().for_each(|(what, count)| *self.dropped.entry(what).or_default() += count);
-        other.doubts.into_iter().for_each(|(what, count)| *self.doubts.entry(what).or_default() += count);
+        other
+            .doubtful_identifiers
+            .into_iter()
+            .for_each(|(what, count)| *self.doubtful_identifiers.entry(what).or_default() += count);
         let room = UNMAPPED_MAX.saturating_sub(self.unmapped_agents.len());
         let new: Vec<String> =
             other.unmapped_agents.difference(&self.unmapped_agents).take(room).cloned().collect();

@@ -6,15 +6,15 @@ use std::io::{self, Read, Seek as _};
 use std::path::Path;
 
 use holdfast_base::types::AgentId;
-use holdfast_config::center::AGENT_NAME;
+use holdfast_config::center::AGENT_NAME_RULE;
 use holdfast_spreadsheet::{
-    BYTES_MAX, Encoding, ROWS_MAX, Reader, SheetError, Worksheet, clean, header_key, is_workbook, shorten,
+    Encoding, FILE_BYTES_MAX, ROWS_MAX, Reader, SheetError, Worksheet, clean, header_key, is_workbook,
+    shorten,
 };
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 
 use super::{ConvertError, input_error};
 
-/// Headers, as `header_key` writes them.
 const NAME_HEADERS: &[&str] = &["name", "username", "signinname", "agent", "benutzername"];
 
 pub(crate) type Rows = Reader<Box<dyn Read>>;
@@ -47,14 +47,14 @@ fn open_rows(
 ) -> Result<Rows, SheetError> {
     let mut file = File::open(path)?;
     let mut start = Vec::new();
-    (&file).take(BYTES_MAX as u64 + 1).read_to_end(&mut start)?;
+    (&file).take(FILE_BYTES_MAX as u64 + 1).read_to_end(&mut start)?;
     if !is_workbook(&start) {
-        let encoding = Encoding::detect(start.as_slice().chain(&file), chosen, Encoding::WESTERN)?;
+        let encoding = Encoding::detect(start.as_slice().chain(&file), chosen, Encoding::DEFAULT_COUNTRY)?;
         file.rewind()?;
         return Rows::new(Box::new(file), encoding, score);
     }
-    if start.len() > BYTES_MAX {
-        return Err(SheetError::TooLarge(BYTES_MAX));
+    if start.len() > FILE_BYTES_MAX {
+        return Err(SheetError::TooLarge(FILE_BYTES_MAX));
     }
     let csv = Worksheet::read(&start, None, &score)?.into_complete_csv()?;
     Rows::new(Box::new(io::Cursor::new(csv)), Encoding::UTF_8, score)
@@ -73,12 +73,12 @@ pub(crate) fn read_agents(
         let invalid = |problem: String| input_error(path, format!("row {}: {problem}", record.row));
         let [person, name] =
             columns.map(|index| record.cells.get(index).map(|cell| clean(cell)).unwrap_or_default());
-        let name = AgentId(fold(&name));
+        let name = AgentId(fold_name(&name));
         if name.0.is_empty() {
             continue;
         }
-        if !AGENT_NAME.allows(&name.0) {
-            return Err(invalid(format!("`name` {}", AGENT_NAME.explain(&shorten(&name.0)))));
+        if !AGENT_NAME_RULE.allows(&name.0) {
+            return Err(invalid(format!("`name` {}", AGENT_NAME_RULE.error_message(&shorten(&name.0)))));
         }
         if person.is_empty() || holdfast_spreadsheet::is_scientific(&person) {
             return Err(invalid(format!("`{id_title}` must not be empty or in scientific notation")));

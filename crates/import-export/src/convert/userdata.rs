@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_domain::contact::{IdentifierKind, InvalidIdentifier, Reading};
-use holdfast_text::normalize::{line, lines};
+use holdfast_domain::contact::{IdentifierKind, InvalidIdentifier, ParsedIdentifier};
+use holdfast_text::normalize::{multiline, single_line};
 
 use super::{Dropped, Summary};
 
@@ -13,7 +13,7 @@ pub(crate) type Items = BTreeMap<String, String>;
 
 /// The maximum size of one contact attribute in bytes. It keeps the total size of a contact's attributes
 /// within [`limits::CONTACT_BYTES`].
-const ATTRIBUTE_BYTES: usize = limits::CONTACT_BYTES / 8;
+const ATTRIBUTE_BYTES_MAX: usize = limits::CONTACT_BYTES / 8;
 
 /// Removes the items that may be credentials: those whose key contains the word "token" or one of the
 /// operator's `drop_data` strings.
@@ -31,24 +31,28 @@ pub(crate) fn drop_secrets(items: &mut Items, drop_data: &[String], summary: &mu
 
 /// Returns the cleaned value of a contact attribute. Returns `None` for a value that is too long, and for an
 /// unusable identifier such as a placeholder.
-pub(crate) fn attribute(kind: Option<IdentifierKind>, value: &str, summary: &mut Summary) -> Option<String> {
-    let value = line(value).into_owned();
-    if value.len() > ATTRIBUTE_BYTES {
+pub(crate) fn clean_attribute(
+    kind: Option<IdentifierKind>,
+    value: &str,
+    summary: &mut Summary,
+) -> Option<String> {
+    let value = single_line(value).into_owned();
+    if value.len() > ATTRIBUTE_BYTES_MAX {
         summary.count(Dropped::ExcessData);
         return None;
     }
     match kind.filter(|_| !value.is_empty()) {
-        Some(kind) => identifier(kind, value, summary),
+        Some(kind) => clean_identifier(kind, value, summary),
         None => Some(value),
     }
 }
 
 /// Checks an identifier, and repairs it if necessary. Normalization is left to the node that imports the
 /// archive, because only that node knows the default region for phone numbers.
-fn identifier(kind: IdentifierKind, value: String, summary: &mut Summary) -> Option<String> {
-    let dropped = match Reading::of(kind, &value, None) {
-        Ok(Reading { identifier, doubt: Some(doubt) }) => {
-            *summary.doubts.entry((kind, doubt)).or_default() += 1;
+fn clean_identifier(kind: IdentifierKind, value: String, summary: &mut Summary) -> Option<String> {
+    let dropped = match ParsedIdentifier::parse_imported(kind, &value, None) {
+        Ok(ParsedIdentifier { identifier, warning: Some(doubt) }) => {
+            *summary.doubtful_identifiers.entry((kind, doubt)).or_default() += 1;
             return Some(if kind == IdentifierKind::Phone { value } else { identifier.value });
         }
         Err(InvalidIdentifier::Placeholder) => Dropped::Placeholder,
@@ -59,7 +63,6 @@ fn identifier(kind: IdentifierKind, value: String, summary: &mut Summary) -> Opt
     None
 }
 
-/// The userdata that a conversation has accumulated up to the current event.
 #[derive(Default)]
 pub(crate) struct Userdata {
     values: Items,
@@ -72,16 +75,16 @@ impl Userdata {
     pub(crate) fn set(&mut self, items: Items, summary: &mut Summary) -> Items {
         let mut changed = Items::new();
         for (key, value) in items {
-            let key = line(&key);
-            let value = lines(&value).into_owned();
+            let key = single_line(&key);
+            let value = multiline(&value).into_owned();
             // Customers can read any key that starts with `customer.`. The extra prefix `ucs.` keeps the
             // imported item private.
             let key = if key.starts_with("customer.") { format!("ucs.{key}") } else { key.into_owned() };
             let old = self.values.get(&key);
             let bytes = self.bytes + key.len() + value.len() - old.map_or(0, |old| key.len() + old.len());
-            let has_room =
-                bytes <= limits::DATA_BYTES && (old.is_some() || self.values.len() < limits::DATA_KEYS);
-            if !has_room || !(1..=limits::DATA_KEY_BYTES).contains(&key.len()) {
+            let has_room = bytes <= limits::USERDATA_BYTES
+                && (old.is_some() || self.values.len() < limits::USERDATA_KEYS_MAX);
+            if !has_room || !(1..=limits::USERDATA_KEY_BYTES).contains(&key.len()) {
                 summary.count(Dropped::ExcessData);
             } else if old != Some(&value) {
                 self.bytes = bytes;

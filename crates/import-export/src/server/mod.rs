@@ -22,21 +22,18 @@ use holdfast_shard_api::background::{JournalSource, SourceError};
 use holdfast_shard_api::{BoxFuture, RequestError, StaffRouter};
 use holdfast_store::addresses::{AddressBook, AddressError};
 use holdfast_store::contacts::Hasher;
-use holdfast_store::reading::{Proof, proof};
+use holdfast_store::reading::{EndProof, end_proof};
 use holdfast_store::rows::{ReadError, Rows, WriteError, WriteRejection};
 pub use import::Options;
 
 use crate::ImportedRecord;
 
-/// The entries of one request that are read or imported at once.
 const CONCURRENT_ENTRIES: usize = 32;
 
 /// A node's file store.
 pub trait FileStore: Send + Sync {
-    /// Whether it has the copy with this key.
-    fn has(&self, session: SessionId, key: u128) -> BoxFuture<Result<bool, RecordsError>>;
+    fn exists(&self, session: SessionId, key: u128) -> BoxFuture<Result<bool, RecordsError>>;
 
-    /// The most bytes of a file that it stores.
     fn max_file_size(&self) -> u64;
 }
 
@@ -59,11 +56,11 @@ pub enum RecordsError {
 pub struct NamedFile {
     pub bytes: u64,
     /// When it is to be deleted, or was removed from the conversation.
-    pub expires: Option<Time>,
+    pub expires_at: Option<Time>,
 }
 
 /// Exports and imports through one node. It is cheap to create.
-pub struct Records {
+pub struct RecordsService {
     router: Arc<dyn StaffRouter>,
     source: Arc<dyn JournalSource>,
     rows: Arc<dyn Rows>,
@@ -72,7 +69,7 @@ pub struct Records {
     files: Option<Box<dyn FileStore>>,
 }
 
-impl Records {
+impl RecordsService {
     /// The caller checks the role.
     #[must_use]
     pub fn new(router: Arc<dyn StaffRouter>, files: Option<Box<dyn FileStore>>) -> Self {
@@ -94,8 +91,8 @@ impl Records {
 
     async fn outline(&self, session: SessionId) -> Result<Option<ImportedRecord>, RecordsError> {
         let journal = JournalId::Session(session);
-        let Some(Proof::Record(head)) = proof(&*self.rows, &journal).await? else { return Ok(None) };
-        Ok(stored::outline(&*self.rows, session, head.parts).await?)
+        let Some(EndProof::Record(head)) = end_proof(&*self.rows, &journal).await? else { return Ok(None) };
+        Ok(stored::read_outline(&*self.rows, session, head.part_count).await?)
     }
 
     fn named_file(&self, conversation: &ImportedRecord, id: FileId) -> Option<NamedFile> {
@@ -104,10 +101,10 @@ impl Records {
         let keep = |service: &str| center.services.get(service)?.files.as_ref()?.keep;
         let expiries = conversation.events.iter().filter_map(|event| match &event.what {
             EventKind::Created(init) => Some(shared.at.plus(keep(&init.service)?)),
-            EventKind::FileGone { file, .. } if *file == shared.seq => Some(event.at),
+            EventKind::FileDeleted { file, .. } if *file == shared.seq => Some(event.at),
             _ => None,
         });
-        Some(NamedFile { bytes, expires: expiries.min() })
+        Some(NamedFile { bytes, expires_at: expiries.min() })
     }
 
     fn now(&self) -> Time {
@@ -120,7 +117,7 @@ impl Records {
 
     async fn has_file(&self, session: SessionId, file: FileId) -> Result<bool, RecordsError> {
         match &self.files {
-            Some(files) => files.has(session, file.key).await,
+            Some(files) => files.exists(session, file.key).await,
             None => Ok(false),
         }
     }
@@ -148,7 +145,7 @@ unavailable!(ReadError, SourceError, AddressError, PrivacyError, holdfast_audit:
 
 impl From<RequestError> for RecordsError {
     fn from(error: RequestError) -> Self {
-        if error == RequestError::Full { Self::Full } else { Self::Unavailable(error.to_string()) }
+        if error == RequestError::StoreFull { Self::Full } else { Self::Unavailable(error.to_string()) }
     }
 }
 

@@ -3,13 +3,12 @@
 
 use holdfast_base::types::Time;
 
-use super::{Records, RecordsError};
+use super::{RecordsError, RecordsService};
 use crate::api::{Action, RecordsRun};
 
-/// Milliseconds for which a token is valid.
-const VALID_FOR: u64 = 7 * 86_400_000;
+const TOKEN_LIFETIME_MS: u64 = 7 * 86_400_000;
 
-impl Records {
+impl RecordsService {
     /// Starts a run. The caller records it before it responds.
     pub async fn start_run(&self, actor: &str, action: Action) -> Result<RecordsRun, RecordsError> {
         // Until then, earlier conversations lack the links and contacts that the archive should have.
@@ -30,7 +29,7 @@ impl Records {
         let digest = |token: &str| self.hasher.hash("records token", &[token.as_bytes()]);
         let is_signed = |action: &Action| digest(&self.token(actor, *action, started)) == digest(token);
         let action = [Action::Export, Action::Import, Action::Compare].into_iter().find(is_signed);
-        action.filter(|_| self.now().since(started) < VALID_FOR)
+        action.filter(|_| self.now().since(started) < TOKEN_LIFETIME_MS)
     }
 
     fn token(&self, actor: &str, action: Action, started: Time) -> String {

@@ -10,33 +10,34 @@ use holdfast_store::rows::{ReadError, Row, Rows, Slice, Table};
 
 use crate::ImportedRecord;
 use crate::body::{JournalBody, Piece, StoredEvent};
-use crate::entry::ENTRY_BYTES;
+use crate::entry::ENTRY_BYTES_MAX;
 
-/// What the store holds under a journal's id.
-pub(super) enum Stored {
+pub(super) enum StoredRecord {
     /// No record. The journal may be open, or an import may have been interrupted.
     Nothing,
     Erased(Marker),
     Record(Vec<StoredEvent>),
-    /// A record that is larger than was asked for.
-    Large,
-    /// It is damaged.
-    Unreadable(String),
+    TooLarge,
+    Damaged(String),
 }
 
-pub(super) async fn read(rows: &dyn Rows, id: &JournalId) -> Result<Stored, ReadError> {
-    read_up_to(rows, id, ENTRY_BYTES).await
+pub(super) async fn read(rows: &dyn Rows, id: &JournalId) -> Result<StoredRecord, ReadError> {
+    read_up_to(rows, id, ENTRY_BYTES_MAX).await
 }
 
-pub(super) async fn read_up_to(rows: &dyn Rows, id: &JournalId, limit: usize) -> Result<Stored, ReadError> {
-    let damaged = |error: Unreadable| Stored::Unreadable(error.to_string());
+pub(super) async fn read_up_to(
+    rows: &dyn Rows,
+    id: &JournalId,
+    limit: usize,
+) -> Result<StoredRecord, ReadError> {
+    let damaged = |error: Unreadable| StoredRecord::Damaged(error.to_string());
     let mut found = PartitionRows::new(rows, Table::Records, keys::journal(id).into(), Bytes::new());
     let head = match found.next().await? {
         Some(first) if first.clustering.is_empty() => {
-            return Ok(Marker::read(&first.value).map_or_else(damaged, Stored::Erased));
+            return Ok(Marker::read(&first.value).map_or_else(damaged, StoredRecord::Erased));
         }
         Some(first) if first.clustering == part_key(0) => RecordHead::read(&first.value),
-        Some(_) | None => return Ok(Stored::Nothing),
+        Some(_) | None => return Ok(StoredRecord::Nothing),
     };
     let head = match head {
         Ok(head) => head,
@@ -44,20 +45,19 @@ pub(super) async fn read_up_to(rows: &dyn Rows, id: &JournalId, limit: usize) ->
     };
     let mut parts = Vec::new();
     let mut bytes = 0;
-    while parts.len() < head.parts as usize
+    while parts.len() < head.part_count as usize
         && let Some(part) = found.next().await?
     {
         bytes += part.value.len();
         if bytes > limit {
-            return Ok(Stored::Large);
+            return Ok(StoredRecord::TooLarge);
         }
         parts.push(part);
     }
     Ok(parse(&head, parts).unwrap_or_else(damaged))
 }
 
-/// One part of a conversation's record.
-pub(super) struct Part {
+pub(super) struct RecordPart {
     pub value: Bytes,
     /// As a piece that is not the last.
     pub body: JournalBody,
@@ -69,24 +69,24 @@ pub(super) async fn part(
     rows: &dyn Rows,
     session: SessionId,
     number: u32,
-) -> Result<Option<Part>, ReadError> {
+) -> Result<Option<RecordPart>, ReadError> {
     let id = JournalId::Session(session);
     let partition = keys::journal(&id).into();
     let from = part_key(number);
     let to = number.checked_add(1).map(part_key);
     let slice =
-        Slice { table: Table::Records, partition, from, to, limit: 1, bytes: usize::MAX, reverse: false };
+        Slice { table: Table::Records, partition, from, to, limit: 1, bytes_max: usize::MAX, reverse: false };
     Ok(rows.read(slice).await?.rows.pop().and_then(|Row { value, .. }| {
         let events = read_part(&value).ok()?;
         let piece = Some(Piece { number, first: events.first()?.0, is_last: false });
         let events = events.into_iter().map(|(_, body)| body.into()).collect();
         let body = JournalBody { piece, ..JournalBody::new(id, events) };
-        Some(Part { value, decoded: ImportedRecord::decode(&body).ok()?, body })
+        Some(RecordPart { value, decoded: ImportedRecord::decode(&body).ok()?, body })
     }))
 }
 
 /// The [outline](ImportedRecord::extend_outline) of a record; `None` if a part is missing or damaged.
-pub(super) async fn outline(
+pub(super) async fn read_outline(
     rows: &dyn Rows,
     id: SessionId,
     parts: u32,
@@ -99,7 +99,7 @@ pub(super) async fn outline(
     Ok(Some(outline))
 }
 
-fn parse(head: &RecordHead, parts: Vec<Row>) -> Result<Stored, Unreadable> {
+fn parse(head: &RecordHead, parts: Vec<Row>) -> Result<StoredRecord, Unreadable> {
     let mut events = Vec::new();
     for part in parts {
         for (seq, body) in read_part(&part.value)? {
@@ -108,8 +108,8 @@ fn parse(head: &RecordHead, parts: Vec<Row>) -> Result<Stored, Unreadable> {
             }
         }
     }
-    if events.len() as u64 == head.last.0 {
-        Ok(Stored::Record(events))
+    if events.len() as u64 == head.last_seq.0 {
+        Ok(StoredRecord::Record(events))
     } else {
         Err(Unreadable::new("record", format!("event {} is missing", events.len() + 1)))
     }

@@ -3,7 +3,7 @@
 use holdfast_domain::contact::{IdentifierKind, NAME_ATTRIBUTE};
 
 use super::Summary;
-use crate::convert::userdata::{Items, attribute};
+use crate::convert::userdata::{Items, clean_attribute};
 
 pub(super) const EMAIL: &str = "EmailAddress";
 pub(super) const PHONE: &str = "PhoneNumber";
@@ -11,9 +11,8 @@ pub(super) const FIRST_NAME: &str = "FirstName";
 pub(super) const LAST_NAME: &str = "LastName";
 pub(super) const CUSTOMER_NUMBER: &str = "CustomerNumber";
 
-/// Takes the contact attributes out of a customer's items.
-pub(super) fn take_contact(items: &mut Items, summary: &mut Summary) -> Items {
-    let mut take = |key: &str| attribute(identifier_kind(key), &items.remove(key)?, summary);
+pub(super) fn take_contact_attributes(items: &mut Items, summary: &mut Summary) -> Items {
+    let mut take = |key: &str| clean_attribute(identifier_kind(key), &items.remove(key)?, summary);
     let name = [take(FIRST_NAME), take(LAST_NAME)].into_iter().flatten().collect::<Vec<_>>().join(" ");
     let attributes = [
         ("customer", take(CUSTOMER_NUMBER)),
@@ -25,10 +24,9 @@ pub(super) fn take_contact(items: &mut Items, summary: &mut Summary) -> Items {
     present.filter(|(_, value)| !value.is_empty()).collect()
 }
 
-/// The kind of identifier that a userdata key holds.
 pub(super) fn identifier_kind(key: &str) -> Option<IdentifierKind> {
     match key {
-        CUSTOMER_NUMBER => Some(IdentifierKind::Customer),
+        CUSTOMER_NUMBER => Some(IdentifierKind::CustomerNumber),
         EMAIL => Some(IdentifierKind::Email),
         PHONE => Some(IdentifierKind::Phone),
         _ => None,

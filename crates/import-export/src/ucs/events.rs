@@ -8,29 +8,27 @@ use holdfast_domain::contact::is_placeholder;
 use holdfast_domain::session::event::{
     Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Notice, Party,
 };
-use holdfast_text::normalize::lines;
+use holdfast_text::normalize::multiline;
 
-use super::contact::{identifier_kind, take_contact};
+use super::contact::{identifier_kind, take_contact_attributes};
 use super::xml::{Body, Entry, Transcript};
 use super::{Dropped, Settings, Summary, session_id};
 use crate::ImportedRecord;
 use crate::convert::journal::{Journal, split_text};
 use crate::convert::userdata::{Items, drop_secrets};
 
-/// The userdata key that holds the conversation's original Genesys session id.
-const SESSION_KEY: &str = "ucs.session_id";
+const GENESYS_SESSION_KEY: &str = "ucs.session_id";
 
 struct Builder<'a> {
     settings: &'a Settings,
     journal: Journal<'a>,
-    /// Maps each Genesys `userId` to that user's latest party.
-    users: BTreeMap<String, Party>,
+    party_by_user_id: BTreeMap<String, Party>,
     close: CloseReason,
 }
 
 /// Converts one transcript. `columns` are the contact columns of a CSV row. If a column and an item of the
 /// customer's userdata have the same key, the column wins.
-pub(super) fn conversation(
+pub(super) fn to_record(
     transcript: Transcript,
     columns: Items,
     settings: &Settings,
@@ -49,11 +47,12 @@ pub(super) fn conversation(
         }
     }
     let journal = Journal::new(session_id(&session), started, summary);
-    let mut builder = Builder { settings, journal, users: BTreeMap::new(), close: CloseReason::Empty };
+    let mut builder =
+        Builder { settings, journal, party_by_user_id: BTreeMap::new(), close: CloseReason::NoPartiesLeft };
     builder.create(session, creator, items);
     for entry in entries {
         let offset = u64::try_from(entry.seconds).unwrap_or(0).saturating_mul(1_000);
-        builder.journal.advance(Time(started.0.saturating_add(offset)));
+        builder.journal.advance_to(Time(started.0.saturating_add(offset)));
         builder.add(entry);
     }
     builder.journal.finish(builder.close)
@@ -73,7 +72,7 @@ fn role(user_type: &str, is_bot: bool) -> Role {
 }
 
 /// Maps a Genesys visibility to an audience. An unknown visibility maps to the narrowest audience.
-fn visibility(name: &str) -> Audience {
+fn audience_of(name: &str) -> Audience {
     match name.to_ascii_uppercase().as_str() {
         "ALL" => Audience::All,
         "INT" => Audience::Staff,
@@ -83,26 +82,26 @@ fn visibility(name: &str) -> Audience {
 
 impl Builder<'_> {
     fn create(&mut self, session: String, creator: Actor, mut items: Items) {
-        drop_secrets(&mut items, &self.settings.drop_data, self.journal.summary);
-        let contact = take_contact(&mut items, self.journal.summary);
-        items.remove(SESSION_KEY);
-        let mut data = self.journal.set_data([(SESSION_KEY.to_owned(), session)].into());
+        drop_secrets(&mut items, &self.settings.dropped_key_parts, self.journal.summary);
+        let contact = take_contact_attributes(&mut items, self.journal.summary);
+        items.remove(GENESYS_SESSION_KEY);
+        let mut data = self.journal.set_data([(GENESYS_SESSION_KEY.to_owned(), session)].into());
         data.extend(self.journal.set_data(items));
         self.journal.create(&self.settings.service, creator, contact, data, None);
     }
 
     fn add(&mut self, entry: Entry) {
-        let sender = self.users.get(&entry.user).cloned();
+        let sender = self.party_by_user_id.get(&entry.user).cloned();
         let audience = self.audience(&entry, sender.as_ref());
         let Entry { user, mut data, body, .. } = entry;
         match body {
             Body::Party { person, nick, user_type, is_bot } => {
                 data.remove("GCTI_Chat_PartyStyle");
-                self.join(user, (role(&user_type, is_bot), audience), &person, &nick);
+                self.join(user, role(&user_type, is_bot), audience, &person, &nick);
             }
             Body::Message(text) => self.message(sender.as_ref(), audience, &text),
             Body::Notice { notice_type, text } => {
-                let notice = self.notice(&notice_type, &text, &mut data);
+                let notice = self.convert_notice(&notice_type, &text, &mut data);
                 notice.into_iter().for_each(|notice| self.push_notice(sender.as_ref(), audience, notice));
             }
             Body::Left { code, asker } => self.leave(sender.as_ref(), code, asker.as_deref()),
@@ -111,18 +110,22 @@ impl Builder<'_> {
         if !matches!(audience, Audience::All | Audience::Staff) {
             return data.keys().for_each(|_| self.journal.summary.count(Dropped::HiddenData));
         }
-        drop_secrets(&mut data, &self.settings.drop_data, self.journal.summary);
+        drop_secrets(&mut data, &self.settings.dropped_key_parts, self.journal.summary);
         let set = self.journal.set_data(data);
         if !set.is_empty() {
-            self.journal.push(Actor::System, Audience::Staff, EventKind::Data { set, removed: Vec::new() });
+            self.journal.push(
+                Actor::System,
+                Audience::Staff,
+                EventKind::UserdataChanged { set, removed: Vec::new() },
+            );
         }
     }
 
     fn audience(&self, entry: &Entry, sender: Option<&Party>) -> Audience {
         let own = sender.map_or(Audience::All, |party| party.audience);
-        let visible = entry.visibility.as_deref().map_or(own, visibility);
+        let visible = entry.visibility.as_deref().map_or(own, audience_of);
         let is_content = matches!(entry.body, Body::Message(_) | Body::Notice { .. });
-        match entry.receiver.as_ref().filter(|_| is_content).map(|user| self.users.get(user)) {
+        match entry.receiver.as_ref().filter(|_| is_content).map(|user| self.party_by_user_id.get(user)) {
             None => visible,
             Some(Some(receiver)) if receiver.role == Role::Customer && visible != Audience::All => visible,
             Some(Some(receiver)) => Audience::Only(receiver.id),
@@ -137,16 +140,16 @@ impl Builder<'_> {
         sender.map_or(Actor::System, |party| Actor::Party(party.id))
     }
 
-    fn join(&mut self, user: String, (role, audience): (Role, Audience), person: &str, nick: &str) {
-        if self.users.get(&user).is_some_and(|party| self.journal.is_present(party)) {
+    fn join(&mut self, user: String, role: Role, audience: Audience, person: &str, nick: &str) {
+        if self.party_by_user_id.get(&user).is_some_and(|party| self.journal.is_present(party)) {
             return self.journal.summary.count(Dropped::UnknownElement);
         }
         let is_staff = matches!(role, Role::Agent | Role::Supervisor);
-        let agent = self.settings.agents.get(person).filter(|_| is_staff).cloned();
+        let agent = self.settings.agents_by_person_id.get(person).filter(|_| is_staff).cloned();
         if is_staff && agent.is_none() && !person.is_empty() {
             self.journal.summary.unmapped_agents.insert(holdfast_spreadsheet::shorten(person));
         }
-        self.users.insert(user, self.journal.join(role, audience, nick, agent));
+        self.party_by_user_id.insert(user, self.journal.join(role, audience, nick, agent));
     }
 
     fn message(&mut self, sender: Option<&Party>, audience: Audience, text: &str) {
@@ -161,7 +164,7 @@ impl Builder<'_> {
             self.journal.assign(party);
         }
         let by = self.actor(sender);
-        let text = lines(text);
+        let text = multiline(text);
         for part in split_text(&text, str::len) {
             self.journal.push(by.clone(), audience, EventKind::message(part));
         }
@@ -169,7 +172,7 @@ impl Builder<'_> {
 
     /// Converts a Genesys notice, and removes the notice's own items from `data`. Returns `None` for a typing
     /// notice.
-    fn notice(&mut self, notice_type: &str, text: &str, data: &mut Items) -> Option<Notice> {
+    fn convert_notice(&mut self, notice_type: &str, text: &str, data: &mut Items) -> Option<Notice> {
         let kind = notice_type.to_ascii_uppercase();
         let word = text.trim();
         let is_url = ["https://", "http://"].iter().any(|scheme| word.starts_with(scheme))
@@ -183,25 +186,26 @@ impl Builder<'_> {
             }
             "USER_PUSHED_URL" if is_url => Notice::Url(word.to_owned()),
             "USER_UPDATE_NICK" if !word.is_empty() => {
-                Notice::Nick(self.journal.name(word, limits::NICK_CHARS))
+                Notice::NickChanged(self.journal.one_line_name(word, limits::NICK_CHARS))
             }
             "SYS_COMMAND" if word == "file-uploaded" => {
                 let file = std::mem::take(data);
                 let item = |key: &str, default| file.get(key).map_or(default, String::as_str);
                 Notice::File {
                     file: "ucs".to_owned(),
-                    name: self.journal.name(item("file-name", "file"), limits::NAME_CHARS),
+                    name: self.journal.one_line_name(item("file-name", "file"), limits::NAME_CHARS),
                     bytes: item("file-size", "").parse().unwrap_or(0),
                     mime: self
                         .journal
-                        .name(item("mime-type", "application/octet-stream"), limits::NAME_CHARS),
+                        .one_line_name(item("mime-type", "application/octet-stream"), limits::NAME_CHARS),
                     meta: None,
                 }
             }
             _ => {
-                let name =
-                    self.journal.name(if kind.is_empty() { "NOTICE" } else { &kind }, limits::NICK_CHARS);
-                let mut data = lines(text).into_owned();
+                let name = self
+                    .journal
+                    .one_line_name(if kind.is_empty() { "NOTICE" } else { &kind }, limits::NICK_CHARS);
+                let mut data = multiline(text).into_owned();
                 let kept = data.floor_char_boundary(limits::TEXT_BYTES - name.len());
                 if kept < data.len() {
                     self.journal.summary.count(Dropped::ExcessText);
@@ -217,7 +221,7 @@ impl Builder<'_> {
         let is_file = matches!(notice, Notice::File { .. });
         let file = self.journal.push(by, audience, EventKind::Notice(notice));
         if is_file {
-            self.journal.omit_content(file, audience);
+            self.journal.mark_file_deleted(file, audience);
         }
     }
 
@@ -226,13 +230,13 @@ impl Builder<'_> {
             return self.journal.summary.count(Dropped::UnknownElement);
         };
         let (reason, then) = match code {
-            Some(1) => (LeaveReason::Own, AfterLeave::CloseIfNoAgent),
-            Some(2) => (LeaveReason::Own, AfterLeave::Close),
+            Some(1) => (LeaveReason::Requested, AfterLeave::CloseIfNoAgent),
+            Some(2) => (LeaveReason::Requested, AfterLeave::Close),
             Some(3 | 6 | 8) => (LeaveReason::Absent, AfterLeave::Keep),
             Some(4) => (LeaveReason::Removed, AfterLeave::Keep),
-            Some(5) => (LeaveReason::Closed, AfterLeave::Keep),
+            Some(5) => (LeaveReason::ChatClosed, AfterLeave::Keep),
             Some(7) => (LeaveReason::Idle, AfterLeave::Keep),
-            Some(_) | None => (LeaveReason::Own, AfterLeave::Keep),
+            Some(_) | None => (LeaveReason::Requested, AfterLeave::Keep),
         };
         if reason == LeaveReason::Idle {
             self.close = CloseReason::Idle;
@@ -240,9 +244,13 @@ impl Builder<'_> {
             self.close = CloseReason::AfterLeave;
         }
         let by = match reason {
-            LeaveReason::Own => Some(party.id),
-            LeaveReason::Removed => asker.and_then(|user| self.users.get(user)).map(|asker| asker.id),
-            LeaveReason::Absent | LeaveReason::Closed | LeaveReason::Idle | LeaveReason::Transferred => None,
+            LeaveReason::Requested => Some(party.id),
+            LeaveReason::Removed => {
+                asker.and_then(|user| self.party_by_user_id.get(user)).map(|asker| asker.id)
+            }
+            LeaveReason::Absent | LeaveReason::ChatClosed | LeaveReason::Idle | LeaveReason::Transferred => {
+                None
+            }
         };
         self.journal.leave(party.id, by.map_or(Actor::System, Actor::Party), reason, then);
     }

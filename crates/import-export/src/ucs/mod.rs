@@ -20,21 +20,19 @@ use holdfast_domain::contact::SharedNumbers;
 use holdfast_spreadsheet::{Encoding, SheetError};
 
 pub use self::source::read_agents;
-use self::source::{Found, Source};
+use self::source::{Source, SourceTranscript};
 use crate::archive::{ArchiveError, ArchiveWriter, Origin, Render};
 use crate::convert::hashed_id;
 pub use crate::convert::{ConvertError, Dropped, Summary};
-use crate::{ImportedRecord, Invalid};
+use crate::{ImportedRecord, InvalidJournal};
 
 /// How transcripts are converted.
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
-    /// The service that the conversations belong to.
     pub service: String,
-    /// Maps each Genesys `personId` to an agent's sign-in name.
-    pub agents: BTreeMap<String, AgentId>,
+    pub agents_by_person_id: BTreeMap<String, AgentId>,
     /// A userdata item is dropped if its key contains "token" or one of these strings, ignoring case.
-    pub drop_data: Vec<String>,
+    pub dropped_key_parts: Vec<String>,
     /// The encoding of a CSV file. It also applies to XML files that do not declare an encoding.
     pub encoding: Option<Encoding>,
     /// Adds a readable copy of the events to the archive.
@@ -48,7 +46,7 @@ pub enum TranscriptError {
     Io(#[from] std::io::Error),
     #[error("it is empty")]
     Empty,
-    #[error("it is larger than {} MiB", xml::BYTES_MAX >> 20)]
+    #[error("it is larger than {} MiB", xml::TRANSCRIPT_BYTES_MAX >> 20)]
     TooLarge,
     #[error("line {line} is not valid {encoding}; name the right encoding with --encoding")]
     Encoding { encoding: String, line: usize },
@@ -73,7 +71,7 @@ pub enum TranscriptError {
     #[error(transparent)]
     Sheet(#[from] SheetError),
     #[error(transparent)]
-    Invalid(#[from] Invalid),
+    Invalid(#[from] InvalidJournal),
 }
 
 /// Returns the id of the conversation with this Genesys `sessionId`. The same `sessionId` always gives the
@@ -89,14 +87,20 @@ pub fn convert_transcript(
     file: &[u8],
     settings: &Settings,
 ) -> Result<(ImportedRecord, Summary), TranscriptError> {
-    convert_found(Found { xml: xml::decode(file, settings.encoding)?, contact: BTreeMap::new() }, settings)
+    convert_found(
+        SourceTranscript { xml: xml::decode(file, settings.encoding)?, contact: BTreeMap::new() },
+        settings,
+    )
 }
 
-fn convert_found(found: Found, settings: &Settings) -> Result<(ImportedRecord, Summary), TranscriptError> {
+fn convert_found(
+    found: SourceTranscript,
+    settings: &Settings,
+) -> Result<(ImportedRecord, Summary), TranscriptError> {
     let mut summary = Summary::default();
     found.xml.matches(char::REPLACEMENT_CHARACTER).for_each(|_| summary.count(Dropped::Characters));
     let transcript = xml::parse(&found.xml, &mut summary)?;
-    let conversation = events::conversation(transcript, found.contact, settings, &mut summary);
+    let conversation = events::to_record(transcript, found.contact, settings, &mut summary);
     Ok((conversation, summary))
 }
 
@@ -117,7 +121,7 @@ pub fn convert(
     })?;
     let mut writer = ArchiveWriter::create(out, Origin::Converted)?;
     if let Some(render) = settings.render {
-        writer = writer.rendering(render);
+        writer = writer.with_renderer(render);
     }
     let mut summary = Summary::default();
     let mut seen = HashSet::new();
@@ -142,7 +146,7 @@ pub fn convert(
     }
     summary
         .dropped
-        .extend(Some((Dropped::OtherFile, transcripts.other_files())).filter(|(_, count)| *count > 0));
+        .extend(Some((Dropped::OtherFile, transcripts.ignored_file_count())).filter(|(_, count)| *count > 0));
     writer.finish()?;
     Ok(summary)
 }

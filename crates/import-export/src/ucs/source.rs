@@ -26,7 +26,7 @@ const CONTACT_HEADERS: [(&[&str], &str); 5] = [
 ];
 
 /// A transcript, and the contact columns of its row.
-pub(super) struct Found {
+pub(super) struct SourceTranscript {
     pub xml: String,
     pub contact: BTreeMap<String, String>,
 }
@@ -34,7 +34,7 @@ pub(super) struct Found {
 pub(super) enum Source {
     Files {
         /// Files and folders, the next one last.
-        pending: Vec<PathBuf>,
+        pending_paths: Vec<PathBuf>,
         encoding: Option<Encoding>,
         others: u64,
     },
@@ -60,9 +60,9 @@ impl Source {
     pub(super) fn open(path: &Path, encoding: Option<Encoding>) -> Result<Self, ConvertError> {
         let is_folder = fs::metadata(path).map_err(|error| input_error(path, error))?.is_dir();
         if is_folder || is_xml(path) {
-            let pending = if is_folder { list(path) } else { Ok(vec![path.to_owned()]) };
+            let pending = if is_folder { visible_entries(path) } else { Ok(vec![path.to_owned()]) };
             return Ok(Self::Files {
-                pending: pending.map_err(|error| input_error(path, error))?,
+                pending_paths: pending.map_err(|error| input_error(path, error))?,
                 encoding,
                 others: 0,
             });
@@ -71,8 +71,7 @@ impl Source {
         Ok(Self::Table(Box::new(Table { name: path.display().to_string(), rows, transcript })))
     }
 
-    /// The files that were ignored so far.
-    pub(super) const fn other_files(&self) -> u64 {
+    pub(super) const fn ignored_file_count(&self) -> u64 {
         match self {
             Self::Files { others, .. } => *others,
             Self::Table(_) => 0,
@@ -82,18 +81,18 @@ impl Source {
 
 impl Iterator for Source {
     /// A transcript's place, and the transcript.
-    type Item = (String, Result<Found, TranscriptError>);
+    type Item = (String, Result<SourceTranscript, TranscriptError>);
 
     fn next(&mut self) -> Option<Self::Item> {
         let (pending, encoding, others) = match self {
-            Self::Files { pending, encoding, others } => (pending, *encoding, others),
+            Self::Files { pending_paths: pending, encoding, others } => (pending, *encoding, others),
             Self::Table(table) => return table.next(),
         };
         loop {
             let path = pending.pop()?;
             // Links to folders are not followed, because they can form a cycle.
             if fs::symlink_metadata(&path).is_ok_and(|found| found.is_dir()) {
-                match list(&path) {
+                match visible_entries(&path) {
                     Ok(entries) => pending.extend(entries),
                     Err(error) => return Some((path.display().to_string(), Err(error.into()))),
                 }
@@ -107,31 +106,32 @@ impl Iterator for Source {
 }
 
 /// A folder's entries without the hidden ones, in descending order.
-fn list(folder: &Path) -> io::Result<Vec<PathBuf>> {
+fn visible_entries(folder: &Path) -> io::Result<Vec<PathBuf>> {
     let mut paths = fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
     paths.retain(|path| path.file_name().is_some_and(|name| !name.as_encoded_bytes().starts_with(b".")));
     paths.sort_by(|a, b| b.cmp(a));
     Ok(paths)
 }
 
-fn read_file(path: &Path, encoding: Option<Encoding>) -> Result<Found, TranscriptError> {
+fn read_file(path: &Path, encoding: Option<Encoding>) -> Result<SourceTranscript, TranscriptError> {
     let mut bytes = Vec::new();
-    File::open(path)?.take(xml::BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
-    Ok(Found { xml: xml::decode(&bytes, encoding)?, contact: BTreeMap::new() })
+    File::open(path)?.take(xml::TRANSCRIPT_BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
+    Ok(SourceTranscript { xml: xml::decode(&bytes, encoding)?, contact: BTreeMap::new() })
 }
 
 impl Table {
-    fn next(&mut self) -> Option<(String, Result<Found, TranscriptError>)> {
+    fn next(&mut self) -> Option<(String, Result<SourceTranscript, TranscriptError>)> {
         Some(match self.rows.next()? {
-            Ok(record) => {
-                (format!("{}, row {} (line {})", self.name, record.row, record.line), self.found(record))
-            }
+            Ok(record) => (
+                format!("{}, row {} (line {})", self.name, record.row, record.line),
+                self.transcript_of(record),
+            ),
             Err(error) => (format!("{}, all remaining rows", self.name), Err(error.into())),
         })
     }
 
     /// The cell is text already, so the encoding that its XML declares does not apply.
-    fn found(&self, mut record: Record) -> Result<Found, TranscriptError> {
+    fn transcript_of(&self, mut record: Record) -> Result<SourceTranscript, TranscriptError> {
         let titles = &self.rows.header().cells;
         if record.has_stray_quote || record.cells.len() > titles.len() {
             return Err(TranscriptError::Quoting);
@@ -141,6 +141,6 @@ impl Table {
             let value = clean(record.cells.get(column(titles, headers)?)?);
             (!matches!(value.as_str(), "" | "NULL" | "\\N")).then(|| ((*key).to_owned(), value))
         };
-        Ok(Found { xml, contact: CONTACT_HEADERS.iter().filter_map(value).collect() })
+        Ok(SourceTranscript { xml, contact: CONTACT_HEADERS.iter().filter_map(value).collect() })
     }
 }

@@ -9,8 +9,7 @@ use roxmltree::{Document, Node};
 use super::{Dropped, Summary, TranscriptError};
 use crate::convert::userdata::Items;
 
-/// The largest transcript.
-pub(super) const BYTES_MAX: usize = 16 << 20;
+pub(super) const TRANSCRIPT_BYTES_MAX: usize = 16 << 20;
 /// The deepest nesting. The parser recurses for each level.
 pub(super) const DEPTH_MAX: usize = 32;
 /// The most elements and texts, which bounds the parser's memory.
@@ -18,9 +17,9 @@ const NODES_MAX: u32 = 500_000;
 /// Attributes of one element. The search for duplicates among them takes quadratic time.
 const ATTRIBUTES_MAX: u32 = 1_000;
 /// Characters of a nested key that are kept. One that is this long is beyond the limit of userdata anyway.
-const KEY_CHARS: usize = 256;
+const KEY_CHARS_MAX: usize = 256;
 /// The characters that a spreadsheet keeps of a cell.
-const CELL_CHARS: std::ops::RangeInclusive<usize> = 32_700..=32_767;
+const TRUNCATED_CELL_CHARS: std::ops::RangeInclusive<usize> = 32_700..=32_767;
 
 pub(super) struct Transcript {
     pub session: String,
@@ -47,12 +46,12 @@ pub(super) enum Body {
 
 /// The text of a file: by its byte order mark, else its declaration, else `default`, else as UTF-8.
 pub(super) fn decode(file: &[u8], default: Option<Encoding>) -> Result<String, TranscriptError> {
-    if file.len() > BYTES_MAX {
+    if file.len() > TRANSCRIPT_BYTES_MAX {
         return Err(TranscriptError::TooLarge);
     }
     // A declaration that is readable as ASCII was not saved as UTF-16, whatever it says.
     let named = declared(file).filter(|name| !name.to_ascii_lowercase().starts_with("utf-16"));
-    let encoding = Encoding::marked(file).map(Ok).or_else(|| named.map(Encoding::named)).transpose()?;
+    let encoding = Encoding::from_bom(file).map(Ok).or_else(|| named.map(Encoding::named)).transpose()?;
     let encoding = encoding.or(default).unwrap_or(Encoding::UTF_8);
     let mut text = String::new();
     encoding.decode(file).read_to_string(&mut text)?;
@@ -104,7 +103,7 @@ fn document(text: &str) -> Result<Document<'_>, TranscriptError> {
     if text.is_empty() || text == "NULL" {
         return Err(TranscriptError::Empty);
     }
-    if text.len() > BYTES_MAX {
+    if text.len() > TRANSCRIPT_BYTES_MAX {
         return Err(TranscriptError::TooLarge);
     }
     if is_too_deep(text) {
@@ -117,7 +116,7 @@ fn document(text: &str) -> Result<Document<'_>, TranscriptError> {
     };
     Document::parse_with_options(text, options).map_err(|error| match error {
         roxmltree::Error::DtdDetected => TranscriptError::Dtd,
-        _ if CELL_CHARS.contains(&text.encode_utf16().count()) => TranscriptError::Truncated,
+        _ if TRUNCATED_CELL_CHARS.contains(&text.encode_utf16().count()) => TranscriptError::Truncated,
         error => TranscriptError::Xml(error.to_string().chars().take(200).collect()),
     })
 }
@@ -129,7 +128,7 @@ pub(super) fn parse(text: &str, summary: &mut Summary) -> Result<Transcript, Tra
         return Err(TranscriptError::Root(shorten(root.tag_name().name())));
     }
     let session = attribute(root, "sessionId").ok_or_else(|| invalid(root, "sessionId", "present"))?;
-    let started = attribute(root, "startAt").and_then(|text| time(&text));
+    let started = attribute(root, "startAt").and_then(|text| parse_time(&text));
     let started = started.ok_or_else(|| invalid(root, "startAt", "a time such as 2018-01-15T11:55:00Z"))?;
     let mut entries = Vec::new();
     let mut position = 0;
@@ -145,7 +144,7 @@ pub(super) fn parse(text: &str, summary: &mut Summary) -> Result<Transcript, Tra
             seconds: number(node, "timeShift")?.unwrap_or(0),
             visibility: attribute(node, "visibility"),
             receiver: attribute(node, "receiverId"),
-            data: items(node, "userData"),
+            data: list_items(node, "userData"),
             body,
         };
         entries.push((position, entry));
@@ -157,12 +156,12 @@ pub(super) fn parse(text: &str, summary: &mut Summary) -> Result<Transcript, Tra
 fn body(node: Node<'_, '_>, summary: &mut Summary) -> Result<Option<Body>, TranscriptError> {
     let of_child = |name, key| child(node, name).and_then(|child| attribute(child, key));
     let text_of = |name| child(node, name).map(text).unwrap_or_default();
-    let mut attributes = items(node, "eventAttributes");
+    let mut attributes = list_items(node, "eventAttributes");
     let style = attributes.remove("GCTI_SYSTEM.party-info.style");
     attributes.keys().for_each(|_| summary.count(Dropped::EventAttributes));
     Ok(Some(match node.tag_name().name() {
         "newParty" => {
-            let style = style.or_else(|| items(node, "userData").remove("GCTI_Chat_PartyStyle"));
+            let style = style.or_else(|| list_items(node, "userData").remove("GCTI_Chat_PartyStyle"));
             let user_type = of_child("userInfo", "userType");
             Body::Party {
                 person: of_child("userInfo", "personId").unwrap_or_default(),
@@ -185,7 +184,7 @@ fn body(node: Node<'_, '_>, summary: &mut Summary) -> Result<Option<Body>, Trans
 }
 
 /// A time without an offset is in UTC.
-fn time(text: &str) -> Option<Time> {
+fn parse_time(text: &str) -> Option<Time> {
     let in_utc =
         || text.parse::<jiff::civil::DateTime>().and_then(|time| jiff::tz::Offset::UTC.to_timestamp(time));
     let instant = text.parse::<jiff::Timestamp>().or_else(|_| in_utc()).ok()?;
@@ -216,7 +215,7 @@ fn text(node: Node<'_, '_>) -> String {
 }
 
 /// The items of a list, without the empty ones.
-fn items(node: Node<'_, '_>, list: &str) -> Items {
+fn list_items(node: Node<'_, '_>, list: &str) -> Items {
     let mut items = Items::new();
     child(node, list).into_iter().for_each(|list| flatten(list, "", &mut items));
     items
@@ -226,7 +225,8 @@ fn flatten(list: Node<'_, '_>, prefix: &str, items: &mut Items) {
     for item in list.children().filter(Node::is_element) {
         let name = item.attribute("key").unwrap_or_default().trim();
         let dot = if prefix.is_empty() || name.is_empty() { "" } else { "." };
-        let key: String = [prefix, dot, name].iter().flat_map(|part| part.chars()).take(KEY_CHARS).collect();
+        let key: String =
+            [prefix, dot, name].iter().flat_map(|part| part.chars()).take(KEY_CHARS_MAX).collect();
         if item.children().any(|child| child.is_element()) {
             flatten(item, &key, items);
         } else {

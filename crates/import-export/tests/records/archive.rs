@@ -9,7 +9,7 @@ use holdfast_import_export::archive::{
     Archive, ArchiveError, ArchiveWriter, FileName, Filter, Origin, read_conversations,
 };
 use holdfast_import_export::entry::{Entry, Kind, Section};
-use holdfast_import_export::{ImportedRecord, Invalid};
+use holdfast_import_export::{ImportedRecord, InvalidJournal};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use tempfile::TempDir;
@@ -22,9 +22,9 @@ fn conversation(number: u8, at: Time, texts: &[String]) -> ImportedRecord {
     let created = EventKind::Created(SessionInit {
         service: "support".into(),
         unit: "demo".into(),
-        config: 0,
-        contact: Default::default(),
-        identity: None,
+        config_version: 0,
+        contact_attributes: Default::default(),
+        signed_subject: None,
         creator: Actor::System,
         data: Default::default(),
         reopened: None,
@@ -38,8 +38,8 @@ fn conversation(number: u8, at: Time, texts: &[String]) -> ImportedRecord {
         at,
         by: Actor::System,
         audience: Audience::All,
-        id: None,
-        masked: 0,
+        request_id: None,
+        masked_count: 0,
         what,
     };
     ImportedRecord { id: SessionId([number; 16]), events: kinds.zip(1..).map(event).collect() }
@@ -54,17 +54,17 @@ fn render(event: &Event) -> serde_json::Result<String> {
 }
 
 /// The archive, and the file of March.
-fn write(conversations: &[ImportedRecord]) -> (TempDir, PathBuf) {
+fn write_archive(conversations: &[ImportedRecord]) -> (TempDir, PathBuf) {
     let directory = tempfile::tempdir().unwrap();
-    let mut writer = ArchiveWriter::create(directory.path(), Origin::Converted).unwrap().rendering(render);
+    let mut writer =
+        ArchiveWriter::create(directory.path(), Origin::Converted).unwrap().with_renderer(render);
     conversations.iter().for_each(|conversation| writer.add(conversation).unwrap());
     writer.finish().unwrap();
     let file = directory.path().join("conversations-2026-03.jsonl");
     (directory, file)
 }
 
-/// The first bytes of the ids that are read, and the damage.
-fn read(directory: &Path) -> (Vec<u8>, Vec<String>) {
+fn read_ids_and_damage(directory: &Path) -> (Vec<u8>, Vec<String>) {
     let archive = Archive::open(directory).unwrap();
     let mut ids = Vec::new();
     let mut damage = Vec::new();
@@ -87,7 +87,7 @@ fn edit_lines(file: &Path, edit: impl FnOnce(&mut Vec<String>)) {
 fn conversations_of_many_months_are_read_as_they_were_written() {
     let spread = |number: u8| conversation(number, Time(MARCH.0 - MONTH * u64::from(number % 40)), &[]);
     let written: Vec<_> = (0..80).map(spread).collect();
-    let (directory, _) = write(&written);
+    let (directory, _) = write_archive(&written);
     let mut read = read_conversations(directory.path()).unwrap();
     read.sort_by_key(|conversation| conversation.id);
     assert_eq!(read, written);
@@ -106,16 +106,16 @@ fn an_archive_that_windows_tools_have_copied_is_read() {
         |text| format!("{}\n\n", text.replace('\n', " \n")),
     ];
     for change in changes {
-        let (directory, file) = write(&written);
+        let (directory, file) = write_archive(&written);
         for path in [file, directory.path().join("manifest.json")] {
             fs::write(&path, change(&fs::read_to_string(&path).unwrap())).unwrap();
         }
         assert_eq!(read_conversations(directory.path()).unwrap(), written);
     }
-    let (directory, file) = write(&written);
+    let (directory, file) = write_archive(&written);
     let text = format!("\u{feff}{}", fs::read_to_string(&file).unwrap());
     fs::write(&file, text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>()).unwrap();
-    assert!(read(directory.path()).1[0].contains("UTF-16"));
+    assert!(read_ids_and_damage(directory.path()).1[0].contains("UTF-16"));
 }
 
 #[test]
@@ -135,26 +135,26 @@ fn damage_is_named_by_file_and_line() {
         (Vec::clear, &[], "FILE: the file has 0 entries"),
     ];
     for (edit, ids, message) in cases {
-        let (directory, file) = write(&[small(1), small(2), small(3)]);
+        let (directory, file) = write_archive(&[small(1), small(2), small(3)]);
         edit_lines(&file, edit);
-        let (read, damage) = read(directory.path());
+        let (read, damage) = read_ids_and_damage(directory.path());
         assert!(read == ids && damage.len() == 1 && damage[0].starts_with(message), "{read:?} {damage:?}");
     }
-    let (directory, file) = write(&[small(1)]);
+    let (directory, file) = write_archive(&[small(1)]);
     fs::remove_file(file).unwrap();
-    assert!(read(directory.path()).1[0].starts_with("FILE: the file cannot be read"));
+    assert!(read_ids_and_damage(directory.path()).1[0].starts_with("FILE: the file cannot be read"));
 }
 
 #[test]
 fn a_large_conversation_takes_several_lines_and_is_lost_only_as_a_whole() {
     let written = [small(1), conversation(2, MARCH, &vec!["x".repeat(32_000); 34]), small(3)];
-    let (directory, file) = write(&written);
+    let (directory, file) = write_archive(&written);
     assert_eq!(read_conversations(directory.path()).unwrap(), written);
     let original = fs::read(&file).unwrap();
     for (line, message) in [(1, "line 2: the line before"), (2, "line 2: the last part")] {
         fs::write(&file, &original).unwrap();
         edit_lines(&file, |lines| drop(lines.remove(line)));
-        let (ids, damage) = read(directory.path());
+        let (ids, damage) = read_ids_and_damage(directory.path());
         assert!(ids == [1, 3] && damage.len() == 1 && damage[0].contains(message), "{ids:?} {damage:?}");
     }
 }
@@ -166,7 +166,7 @@ fn a_manifest_of_another_format_or_with_a_foreign_file_is_rejected() {
         ("conversations-2026-03", "../conversations-2026-03", "is not the name of an archive file"),
         ("{", "", "manifest.json is invalid"),
     ] {
-        let (directory, _) = write(&[small(1)]);
+        let (directory, _) = write_archive(&[small(1)]);
         let path = directory.path().join("manifest.json");
         fs::write(&path, fs::read_to_string(&path).unwrap().replacen(old, new, 1)).unwrap();
         let error = Archive::open(directory.path()).err().unwrap().to_string();
@@ -176,15 +176,15 @@ fn a_manifest_of_another_format_or_with_a_foreign_file_is_rejected() {
 
 #[test]
 fn a_writer_replaces_only_an_archive_of_the_same_origin() {
-    let (directory, file) = write(&[small(1)]);
+    let (directory, file) = write_archive(&[small(1)]);
     let other = Origin::Exported { store: "other".into(), filter: Filter::default() };
     assert!(matches!(ArchiveWriter::create(directory.path(), other), Err(ArchiveError::Occupied(_))));
     let mut writer = ArchiveWriter::create(directory.path(), Origin::Converted).unwrap();
     assert!(!file.exists());
     assert!(matches!(Archive::open(directory.path()), Err(ArchiveError::Incomplete(_))));
     let entry = Entry { kind: Kind::Audit, id: "1".into(), data: Vec::new() };
-    writer.append(FileName::of(Section::Audit, MARCH), &entry).unwrap();
-    assert_eq!(writer.finish().unwrap().entries(), 1);
+    writer.append(FileName::for_entry(Section::Audit, MARCH), &entry).unwrap();
+    assert_eq!(writer.finish().unwrap().entry_count(), 1);
 
     let documents = tempfile::tempdir().unwrap();
     fs::write(documents.path().join("letter.txt"), "Dear Kim").unwrap();
@@ -196,14 +196,17 @@ fn a_writer_replaces_only_an_archive_of_the_same_origin() {
 
 #[test]
 fn a_conversation_that_no_node_would_import_is_not_written() {
-    type Case = (fn(&mut Vec<Event>), Invalid);
+    type Case = (fn(&mut Vec<Event>), InvalidJournal);
     let cases: [Case; 6] = [
-        (Vec::clear, Invalid::Unfinished),
-        (|events| drop(events.pop()), Invalid::Unfinished),
-        (|events| drop(events.remove(1)), Invalid::Order(Seq(3))),
-        (|events| events[1].what = events[0].what.clone(), Invalid::Beginning),
-        (|events| events[0].at = Time(0), Invalid::Time(Seq(1))),
-        (|events| events[1].what = EventKind::message("x".repeat(100_000)), Invalid::LargeEvent(Seq(2))),
+        (Vec::clear, InvalidJournal::Unfinished),
+        (|events| drop(events.pop()), InvalidJournal::Unfinished),
+        (|events| drop(events.remove(1)), InvalidJournal::Order(Seq(3))),
+        (|events| events[1].what = events[0].what.clone(), InvalidJournal::Beginning),
+        (|events| events[0].at = Time(0), InvalidJournal::Time(Seq(1))),
+        (
+            |events| events[1].what = EventKind::message("x".repeat(100_000)),
+            InvalidJournal::LargeEvent(Seq(2)),
+        ),
     ];
     let directory = tempfile::tempdir().unwrap();
     let mut writer = ArchiveWriter::create(directory.path(), Origin::Converted).unwrap();
@@ -215,12 +218,12 @@ fn a_conversation_that_no_node_would_import_is_not_written() {
             "{expected}"
         );
     }
-    assert_eq!(writer.finish().unwrap().entries(), 0);
+    assert_eq!(writer.finish().unwrap().entry_count(), 0);
 }
 
 #[test]
 fn a_changed_byte_is_noticed_and_costs_at_most_two_entries() {
-    let (directory, file) = write(&[small(1), small(2), small(3), small(4)]);
+    let (directory, file) = write_archive(&[small(1), small(2), small(3), small(4)]);
     let original = fs::read(&file).unwrap();
     let config =
         ProptestConfig { rng_seed: RngSeed::Fixed(48), failure_persistence: None, ..Default::default() };
@@ -230,7 +233,7 @@ fn a_changed_byte_is_noticed_and_costs_at_most_two_entries() {
         let mut bytes = original.clone();
         bytes[at] = byte;
         fs::write(&file, bytes).unwrap();
-        let (ids, damage) = read(directory.path());
+        let (ids, damage) = read_ids_and_damage(directory.path());
         prop_assert!(!damage.is_empty() && (2..4).contains(&ids.len()), "{:?} {:?}", ids, damage);
     });
 }

@@ -19,7 +19,7 @@ struct FailingNode {
 }
 
 impl Node for FailingNode {
-    async fn page(
+    async fn export_page(
         &self,
         section: Section,
         filter: &Filter,
@@ -62,7 +62,7 @@ impl Node for FailingNode {
 impl Observer for FailingNode {
     fn advance(&self, _: &str, _: u64) {}
 
-    fn problem(&self, line: &str) {
+    fn report_problem(&self, line: &str) {
         panic!("{line}");
     }
 }
@@ -72,8 +72,7 @@ fn resume(directory: &Path, requests: usize) -> Option<u64> {
     let origin = Origin::Exported { store: "one".into(), filter: Filter::default() };
     let node = FailingNode { requests_left: requests.into() };
     let writer = ArchiveWriter::resume(directory, origin);
-    let report =
-        export(&node, (writer.unwrap(), directory), &Filter::default(), &node).now_or_never().unwrap();
+    let report = export(&node, writer.unwrap(), directory, &Filter::default(), &node).now_or_never().unwrap();
     report.ok().map(|report| report.entries.values().sum())
 }
 

@@ -24,10 +24,10 @@ use crate::{Failure, HTTP_CONCURRENCY, Outbound, Shared};
 const WRITE_CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A receiver's definite response, with the result's text.
-pub enum Reply {
+pub enum ActionReply {
     Ok(String),
     /// The receiver did nothing.
-    Refused(String),
+    Rejected(String),
     /// The receiver reported an error, which may have followed its effect.
     Failed(String),
 }
@@ -39,7 +39,6 @@ pub(super) struct Attempt<'a> {
     pub(super) id: &'a str,
     /// They include the bound arguments.
     pub(super) arguments: &'a Value,
-    /// The body of the `action.call` request.
     body: &'a Value,
     name: &'a str,
     action: &'a Action,
@@ -47,7 +46,7 @@ pub(super) struct Attempt<'a> {
     /// Whether any attempt so far may have arrived.
     may_have_arrived: AtomicBool,
     /// On the monotonic clock. A write that is sent later would have too little time for its response.
-    send_by: Duration,
+    send_deadline: Duration,
 }
 
 /// Each write gets a new connection: a pooled one that the receiver has just closed would make the outcome
@@ -87,7 +86,7 @@ impl Attempt<'_> {
 
     fn may_send(&self) -> bool {
         self.action.effect.may_resend()
-            || (!self.may_have_arrived.load(SeqCst) && self.shared.clock() <= self.send_by)
+            || (!self.may_have_arrived.load(SeqCst) && self.shared.monotonic_now() <= self.send_deadline)
     }
 
     /// Whether an HTTP status says that the receiver did nothing, and ends the action.
@@ -98,8 +97,7 @@ impl Attempt<'_> {
         }
     }
 
-    /// Makes one attempt.
-    async fn call(&self) -> Result<Reply, Failure> {
+    async fn call_once(&self) -> Result<ActionReply, Failure> {
         let webhook = self.action.webhook.as_ref().and_then(|name| self.center.webhooks.get(name));
         match (webhook, self.action.mcp.as_ref().and_then(|name| self.center.mcp.get(name))) {
             (Some(webhook), _) => webhook::call(self, webhook).await,
@@ -110,10 +108,10 @@ impl Attempt<'_> {
         }
     }
 
-    /// Like [`Self::call`], and whether an earlier attempt may have arrived.
-    async fn call_again(&self) -> Result<(Reply, bool), Failure> {
+    /// Like [`Self::call_once`], and whether an earlier attempt may have arrived.
+    async fn call_with_retry_flag(&self) -> Result<(ActionReply, bool), Failure> {
         let is_repeat = self.may_have_arrived.load(SeqCst);
-        Ok((self.call().await?, is_repeat))
+        Ok((self.call_once().await?, is_repeat))
     }
 }
 
@@ -124,7 +122,7 @@ pub(super) async fn run(shared: &Shared, call: &ActionCall) -> (CallOutcome, Str
     let not_sent = if *may_have_arrived { CallOutcome::MaybeSent } else { CallOutcome::NotSent };
     let Ok(arguments) = serde_json::from_str(&request.arguments) else { return (not_sent, String::new()) };
     let body = request_body(id, name, action, (&session.to_string(), service), arguments);
-    let (started, within) = (shared.clock(), Duration::from_millis(request.within));
+    let (started, within) = (shared.monotonic_now(), Duration::from_millis(request.timeout_ms));
     let attempt = Attempt {
         shared,
         id,
@@ -134,7 +132,7 @@ pub(super) async fn run(shared: &Shared, call: &ActionCall) -> (CallOutcome, Str
         action,
         center,
         may_have_arrived: AtomicBool::new(*may_have_arrived),
-        send_by: started + within * 3 / 4,
+        send_deadline: started + within * 3 / 4,
     };
     let receiver = action.webhook.clone().or_else(|| Some(format!("mcp:{}", action.mcp.as_ref()?)));
     let receiver = receiver.unwrap_or_default();
@@ -144,15 +142,19 @@ pub(super) async fn run(shared: &Shared, call: &ActionCall) -> (CallOutcome, Str
     let attempt_max =
         if action.effect.may_resend() { Duration::from_millis(action.within / 2) } else { within };
     let (outcome, result) = match retries
-        .retry_while(attempt_max, || attempt.may_send(), || attempt.call_again())
+        .retry_while(attempt_max, || attempt.may_send(), || attempt.call_with_retry_flag())
         .await
     {
-        Ok((Reply::Ok(result), _)) => (CallOutcome::Ok, result),
+        Ok((ActionReply::Ok(result), _)) => (CallOutcome::Ok, result),
         // A rejection may be due to the earlier attempt's success.
-        Ok((Reply::Refused(result), true) | (Reply::Failed(result), _)) if action.effect.is_write() => {
+        Ok((ActionReply::Rejected(result), true) | (ActionReply::Failed(result), _))
+            if action.effect.is_write() =>
+        {
             (CallOutcome::MaybeSent, result)
         }
-        Ok((Reply::Refused(result) | Reply::Failed(result), _)) => (CallOutcome::Refused, result),
+        Ok((ActionReply::Rejected(result) | ActionReply::Failed(result), _)) => {
+            (CallOutcome::Rejected, result)
+        }
         Err(failure) => {
             retries.record_health(Err(&failure));
             tracing::warn!(outside = receiver, %session, status = failure.status(), error = %failure, "an action's request failed");
@@ -164,17 +166,23 @@ pub(super) async fn run(shared: &Shared, call: &ActionCall) -> (CallOutcome, Str
     };
     let label = match outcome {
         CallOutcome::Ok => "ok",
-        CallOutcome::Refused | CallOutcome::Withheld => "refused",
+        CallOutcome::Rejected | CallOutcome::Withheld => "refused",
         CallOutcome::NotSent | CallOutcome::MaybeSent => "timeout",
     };
-    let histogram = holdfast_metrics::shard().outside_seconds.with_label_values(&[receiver.as_str(), label]);
-    histogram.observe(shared.clock().saturating_sub(started).as_secs_f64());
+    let histogram =
+        holdfast_metrics::shard().external_request_seconds.with_label_values(&[receiver.as_str(), label]);
+    histogram.observe(shared.monotonic_now().saturating_sub(started).as_secs_f64());
     (outcome, result)
 }
 
 impl Outbound {
     /// Makes one attempt of a `read` with a [`request_body`]. The caller bounds its duration.
-    pub async fn test_action(&self, center: &Center, name: &str, body: &Value) -> Result<Reply, Failure> {
+    pub async fn test_action(
+        &self,
+        center: &Center,
+        name: &str,
+        body: &Value,
+    ) -> Result<ActionReply, Failure> {
         let action = center.actions.get(name).filter(|action| !action.effect.is_write());
         let attempt = Attempt {
             shared: &self.0,
@@ -185,8 +193,8 @@ impl Outbound {
             action: action.ok_or_else(|| Failure::invalid_request("only a `read` can be tested"))?,
             center,
             may_have_arrived: AtomicBool::new(false),
-            send_by: Duration::MAX,
+            send_deadline: Duration::MAX,
         };
-        attempt.call().await
+        attempt.call_once().await
     }
 }

@@ -5,30 +5,29 @@ use std::sync::Arc;
 
 use holdfast_config::center::integrations::Lex;
 use holdfast_domain::session::input::BotAct;
-use holdfast_domain::session::outbound::{TranscriptEntry, Turn};
-use holdfast_shard_api::outbound::Answer;
+use holdfast_domain::session::outbound::{TranscriptEntry, TurnRequest};
+use holdfast_shard_api::outbound::OutboundResult;
 use object_store::RetryConfig;
 use object_store::aws::{AmazonS3Builder, AwsAuthorizer, AwsCredential, AwsCredentialProvider};
 use object_store::client::HttpRequest;
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 
-use super::buttons::{self, items};
-use super::{BotAdapter, attachments, non_empty, utterance};
+use super::buttons::{self, array_items};
+use super::{BotAdapter, attachments, non_empty_answer, utterance};
 use crate::http::{self, Post, Response};
-use crate::{Context, Failure};
+use crate::{Failure, RequestContext};
 
-/// The longest input that Lex accepts, in characters.
-const TEXT_CHARS: usize = 1_024;
+const INPUT_CHARS_MAX: usize = 1_024;
 
 pub(super) struct Adapter<'a> {
     pub(super) lex: &'a Lex,
-    pub(super) turn: &'a Turn,
+    pub(super) turn: &'a TurnRequest,
     pub(super) message: &'a TranscriptEntry,
 }
 
 impl BotAdapter for Adapter<'_> {
-    async fn request(&self, context: &Context<'_>) -> Result<Post, Failure> {
+    async fn build_request(&self, context: &RequestContext<'_>) -> Result<Post, Failure> {
         let lex = self.lex;
         let credential = match &lex.credentials {
             None => context.shared.aws_credentials.get(&lex.region).await?,
@@ -38,17 +37,17 @@ impl BotAdapter for Adapter<'_> {
                 token: key.session_token.as_deref().map(str::to_owned),
             }),
         };
-        let mut body = json!({ "text": utterance(self.message, TEXT_CHARS) });
+        let mut body = json!({ "text": utterance(self.message, INPUT_CHARS_MAX) });
         if let Some(attachments) = attachments(self.turn, self.message) {
             body["requestAttributes"] = json!({ "attachments": attachments.to_string() });
         }
         let path = format!("/sessions/{}/text", context.request.session);
         let post = Post::json(http::endpoint(&self.turn.bot.url, &path)?, &body);
-        sign(post, &credential, &lex.region)
+        sign_v4(post, &credential, &lex.region)
             .ok_or_else(|| Failure::invalid_request("cannot sign the request with these AWS credentials"))
     }
 
-    fn answer(&self, response: &Response) -> Result<Answer, Failure> {
+    fn parse_answer(&self, response: &Response) -> Result<OutboundResult, Failure> {
         parse(response.body()?, &self.lex.ends)
     }
 }
@@ -84,8 +83,7 @@ impl EnvironmentCredentials {
     }
 }
 
-/// Adds the headers of Signature Version 4.
-fn sign(mut post: Post, credential: &AwsCredential, region: &str) -> Option<Post> {
+fn sign_v4(mut post: Post, credential: &AwsCredential, region: &str) -> Option<Post> {
     // The signer panics on a value that cannot be part of a header.
     let mut in_headers = credential.token.iter().chain([&credential.key_id]);
     if in_headers.any(|value| !value.bytes().all(|byte| byte.is_ascii_graphic())) {
@@ -103,11 +101,11 @@ fn sign(mut post: Post, credential: &AwsCredential, region: &str) -> Option<Post
 ///
 /// # Errors
 /// The body is invalid or has no message.
-pub fn parse(body: &[u8], ends: &BTreeMap<String, String>) -> Result<Answer, Failure> {
+pub fn parse(body: &[u8], ends: &BTreeMap<String, String>) -> Result<OutboundResult, Failure> {
     let json = http::parse_json(body)?;
     let state =
         json.get("sessionState").ok_or_else(|| Failure::invalid_response("`sessionState` is missing"))?;
-    non_empty(items(&json["messages"]).filter_map(act).collect(), result(state, ends))
+    non_empty_answer(array_items(&json["messages"]).filter_map(act).collect(), step_result(state, ends))
 }
 
 fn act(one: &Value) -> Option<BotAct> {
@@ -118,11 +116,11 @@ fn act(one: &Value) -> Option<BotAct> {
         // SSML and custom payloads are meant for other clients.
         _ => return None,
     };
-    buttons::message(&lines, &card["buttons"], "text", "value")
+    buttons::message_with_buttons(&lines, &card["buttons"], "text", "value")
 }
 
 /// The step's result, if it ends. `Close` ends one intent, not the conversation.
-fn result<'a>(state: &Value, ends: &'a BTreeMap<String, String>) -> Option<&'a str> {
+fn step_result<'a>(state: &Value, ends: &'a BTreeMap<String, String>) -> Option<&'a str> {
     if state["dialogAction"]["type"] != "Close" {
         return None;
     }

@@ -1,7 +1,7 @@
 //! The tools of an `llm` bot in the OpenAI wire format: how they are offered, how a call is read, and how
 //! earlier calls return to the model with their results.
 
-use holdfast_api_types::bot_turn::proposal;
+use holdfast_api_types::bot_turn::truncated_proposal;
 use holdfast_base::types::{Role, Seq};
 use holdfast_config::center::integrations::{Action, schema};
 use holdfast_domain::session::event::{ActionEnd, ActionOutcome, BotProposal};
@@ -9,11 +9,10 @@ use holdfast_domain::session::outbound::{EndedAction, TranscriptEntry};
 use serde_json::{Value, json};
 
 use crate::model::chat::{Part, ToolCall};
-use crate::model::extra::Extra;
+use crate::model::extra::ExtraFields;
 use crate::transcript;
 
-/// Follows a result that is incomplete.
-const CUT: &str = "\n[The rest is omitted.]";
+const TRUNCATION_MARK: &str = "\n[The rest is omitted.]";
 
 pub(super) fn declare(name: &str, description: &str, parameters: &Value) -> Value {
     json!({ "type": "function", "function": { "name": name, "description": description, "parameters": parameters } })
@@ -35,8 +34,12 @@ pub(super) fn first_call(response: &Value) -> Option<BotProposal> {
         Value::String(text) => text.clone(),
         other => other.to_string(),
     };
-    let extra = Extra::encode(message);
-    Some(proposal(call["function"]["name"].as_str().unwrap_or_default().to_owned(), arguments, extra))
+    let extra = ExtraFields::encode(message);
+    Some(truncated_proposal(
+        call["function"]["name"].as_str().unwrap_or_default().to_owned(),
+        arguments,
+        extra,
+    ))
 }
 
 /// Some servers turn a string of digits into a number, however often the model corrects itself.
@@ -59,7 +62,7 @@ pub(super) fn call_id(prefix: char, number: u64) -> String {
 
 /// The conversation up to the customer's last entry or the last result, as much of the newest as fits into
 /// `max_chars`. That entry and the calls after it are always included; their older results are cut first.
-pub(super) fn history(entries: &[TranscriptEntry], max_chars: usize) -> Vec<Part> {
+pub(super) fn recent_history(entries: &[TranscriptEntry], max_chars: usize) -> Vec<Part> {
     let mut entries = in_order_of_proposals(entries);
     let is_customers = |entry: &&TranscriptEntry| entry.role == Role::Customer;
     entries.truncate(
@@ -98,9 +101,10 @@ pub(super) fn history(entries: &[TranscriptEntry], max_chars: usize) -> Vec<Part
 fn in_order_of_proposals(entries: &[TranscriptEntry]) -> Vec<&TranscriptEntry> {
     let mut ordered: Vec<&TranscriptEntry> = Vec::new();
     for entry in entries {
-        let proposal = entry.action().map_or(Seq(u64::MAX), |action| action.proposal);
+        let proposal = entry.action().map_or(Seq(u64::MAX), |action| action.proposal_seq);
         let at = ordered.partition_point(|earlier| earlier.seq < proposal);
-        let was_answered = entry.action().is_some_and(|it| it.was_asked && it.why != ActionEnd::OtherMessage);
+        let was_answered =
+            entry.action().is_some_and(|it| it.needed_confirmation && it.why != ActionEnd::OtherMessage);
         let count = |role: Role| ordered[at..].iter().filter(|it| it.role == role).count();
         // A question may have been repeated.
         if was_answered && count(Role::Customer) == count(Role::Bot).max(1) {
@@ -113,15 +117,15 @@ fn in_order_of_proposals(entries: &[TranscriptEntry]) -> Vec<&TranscriptEntry> {
 
 fn call_of(action: &EndedAction, max_chars: usize) -> ToolCall {
     let mut result: String = action.result.chars().take(max_chars).collect();
-    if action.is_cut || result.len() < action.result.len() {
-        result.push_str(CUT);
+    if action.is_truncated || result.len() < action.result.len() {
+        result.push_str(TRUNCATION_MARK);
     }
     let verdict = match (action.outcome, action.why) {
         (ActionOutcome::Ok, _) if result.is_empty() => "Done.",
         (ActionOutcome::Ok, _) => "",
-        (ActionOutcome::Refused, ActionEnd::Invalid) => "Not done, because the call is invalid:",
-        (ActionOutcome::Refused, ActionEnd::Response) => "Not done. The system refused:",
-        (ActionOutcome::Refused, _) => "Not done, because the system is unavailable.",
+        (ActionOutcome::Rejected, ActionEnd::InvalidProposal) => "Not done, because the call is invalid:",
+        (ActionOutcome::Rejected, ActionEnd::Responded) => "Not done. The system refused:",
+        (ActionOutcome::Rejected, _) => "Not done, because the system is unavailable.",
         (ActionOutcome::Declined, ActionEnd::OtherMessage) => {
             "Not done, because the customer did not confirm."
         }
@@ -130,7 +134,7 @@ fn call_of(action: &EndedAction, max_chars: usize) -> ToolCall {
         (ActionOutcome::Unknown, _) => "It is not known whether this was done. Do not repeat it.",
     };
     let space = if verdict.is_empty() || result.is_empty() { "" } else { " " };
-    let (name, arguments, extra) = (action.name.clone(), action.arguments.clone(), action.extra.clone());
-    let id = call_id('a', action.proposal.0);
+    let (name, arguments, extra) = (action.name.clone(), action.arguments.clone(), action.model_data.clone());
+    let id = call_id('a', action.proposal_seq.0);
     ToolCall { id, name, arguments, extra, result: format!("{verdict}{space}{result}") }
 }

@@ -5,31 +5,31 @@ use holdfast_api_types::content::{AnswerJson, ContentJson};
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::Role;
 use holdfast_config::center::integrations::SigningSecrets;
-use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::ActionEnd;
-use holdfast_domain::session::outbound::{EndedAction, EntryKind, TranscriptEntry, Turn};
-use holdfast_shard_api::outbound::{Answer, Request};
+use holdfast_domain::session::outbound::{EndedAction, EntryKind, TranscriptEntry, TurnRequest};
+use holdfast_shard_api::outbound::{OutboundResult, Request};
 use serde_json::{Value, json};
 
 use super::{BotAdapter, entry_json};
 use crate::http::{self, Post, Response};
-use crate::{Context, Failure, signature};
+use crate::{Failure, RequestContext, signature};
 
 pub(super) struct Adapter<'a> {
     pub(super) secrets: &'a SigningSecrets,
-    pub(super) turn: &'a Turn,
+    pub(super) turn: &'a TurnRequest,
 }
 
 impl BotAdapter for Adapter<'_> {
-    async fn request(&self, context: &Context<'_>) -> Result<Post, Failure> {
+    async fn build_request(&self, context: &RequestContext<'_>) -> Result<Post, Failure> {
         let post = Post::json(http::parse_url(&self.turn.bot.url)?, &body(context.request, self.turn));
         signature::sign(context, post, self.secrets)
     }
 
-    fn answer(&self, response: &Response) -> Result<Answer, Failure> {
+    fn parse_answer(&self, response: &Response) -> Result<OutboundResult, Failure> {
         match response.status {
-            202 => Ok(Answer::Later),
-            204 => Ok(Answer::Turn(Vec::new(), None)),
+            202 => Ok(OutboundResult::BotDeferred),
+            204 => Ok(OutboundResult::BotTurn(Vec::new(), None)),
             _ => parse(response.body()?),
         }
     }
@@ -39,13 +39,13 @@ impl BotAdapter for Adapter<'_> {
 ///
 /// # Errors
 /// The body is not a turn.
-pub fn parse(body: &[u8]) -> Result<Answer, Failure> {
+pub fn parse(body: &[u8]) -> Result<OutboundResult, Failure> {
     let turn: BotTurn = serde_json::from_slice(body).map_err(|error| Failure::invalid_json(&error))?;
-    let (acts, done) = turn.acts().map_err(|error| Failure::invalid_response(error.detail))?;
-    Ok(Answer::Turn(acts, done))
+    let (acts, done) = turn.into_acts().map_err(|error| Failure::invalid_response(error.detail))?;
+    Ok(OutboundResult::BotTurn(acts, done))
 }
 
-fn body(request: &Request, turn: &Turn) -> Value {
+fn body(request: &Request, turn: &TurnRequest) -> Value {
     let (earlier, message) = match turn.transcript.split_last() {
         Some((last, earlier)) if last.seq == turn.seq => (earlier, Some(last)),
         _ => (turn.transcript.as_slice(), None),
@@ -57,7 +57,7 @@ fn body(request: &Request, turn: &Turn) -> Value {
             "type": "message", "text": message.text,
         });
         match &message.kind {
-            EntryKind::Message(rich) => add_structure(&mut event, rich.as_deref()),
+            EntryKind::Message(rich) => add_rich_fields(&mut event, rich.as_deref()),
             EntryKind::File { .. } => event["file"] = entry_json(message)["file"].take(),
             EntryKind::Url => {}
             EntryKind::Action(action) => event = result_event(message, action, earlier),
@@ -70,12 +70,12 @@ fn body(request: &Request, turn: &Turn) -> Value {
     };
     let mut body = json!({
         "type": kind,
-        "bot": turn.name,
+        "bot": turn.bot_name,
         "session": request.session.to_string(),
         "party": turn.party.0,
         "service": request.service,
-        "nick": turn.nick,
-        "waiting": turn.waiting,
+        "nick": turn.customer_nick,
+        "waiting": turn.queued_turns,
         "event": event,
         "data": turn.data,
         "transcript": earlier.iter().map(entry_json).collect::<Vec<_>>(),
@@ -105,18 +105,17 @@ fn result_event(entry: &TranscriptEntry, action: &EndedAction, earlier: &[Transc
 
 pub(super) fn action_json(action: &EndedAction) -> Value {
     json!({
-        "name": action.name, "proposal": action.proposal.0,
+        "name": action.name, "proposal": action.proposal_seq.0,
         "arguments": serde_json::from_str(&action.arguments).unwrap_or_else(|_| json!({})),
         "outcome": action.outcome.name(), "why": action.why.name(),
-        "result": action.result, "is_cut": action.is_cut,
+        "result": action.result, "is_cut": action.is_truncated,
     })
 }
 
-/// Adds `content` or `answer` to the JSON object of a message.
-pub(super) fn add_structure(message: &mut Value, rich: Option<&Rich>) {
+pub(super) fn add_rich_fields(message: &mut Value, rich: Option<&RichPart>) {
     match rich {
-        Some(Rich::Content(content)) => message["content"] = json!(ContentJson::from(content)),
-        Some(Rich::Answer(answer)) => message["answer"] = json!(AnswerJson::from(answer)),
-        Some(Rich::Attributes(_) | Rich::Template(_)) | None => {}
+        Some(RichPart::Content(content)) => message["content"] = json!(ContentJson::from(content)),
+        Some(RichPart::Answer(answer)) => message["answer"] = json!(AnswerJson::from(answer)),
+        Some(RichPart::Attributes(_) | RichPart::Template(_)) | None => {}
     }
 }

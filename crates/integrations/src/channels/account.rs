@@ -3,40 +3,36 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use holdfast_channel_adapters::{AddressRate, ChannelAdapter, Provider, Secret};
+use holdfast_channel_adapters::{AddressRate, ChannelAdapter, ProviderProfile, Secret};
 use holdfast_config::center::messaging::Channel;
 use parking_lot::Mutex;
 
-use super::adapters::{self, Built};
+use super::adapters::{self, BuiltAdapter};
 use super::hosts::AllowedHosts;
-use super::mailbox::Downloads;
+use super::mailbox::DownloadState;
 
 /// Addresses whose rate is tracked. Further ones are limited only by the provider.
-const TRACKED_ADDRESSES: usize = 50_000;
+const TRACKED_ADDRESSES_MAX: usize = 50_000;
 /// How often addresses with a full bucket are forgotten.
 const PRUNE_INTERVAL: Duration = Duration::from_secs(60);
 
 /// A channel whose secrets are resolved.
 pub struct Account {
-    /// The name of its table.
     pub name: String,
-    /// Its configuration.
     pub config: Channel,
-    /// The provider's protocol.
     pub adapter: Box<dyn ChannelAdapter>,
     /// The provider's deadlines and limits.
-    pub provider: Provider,
+    pub provider: ProviderProfile,
     pub(super) public_url: String,
     pub(super) hosts: AllowedHosts,
     /// Locked while a token is fetched, so that a node fetches it once.
-    pub(super) token: tokio::sync::Mutex<Option<Token>>,
+    pub(super) token: tokio::sync::Mutex<Option<AccessToken>>,
     /// Locked while an attachment is fetched from the mailbox.
-    pub(super) downloads: tokio::sync::Mutex<Downloads>,
+    pub(super) downloads: tokio::sync::Mutex<DownloadState>,
     buckets: Mutex<AddressBuckets>,
 }
 
-/// A renewable access token.
-pub(super) struct Token {
+pub(super) struct AccessToken {
     pub(super) secret: Secret,
     /// By the monotonic clock.
     pub(super) renew_at: Duration,
@@ -44,7 +40,7 @@ pub(super) struct Token {
 
 impl Account {
     pub(super) fn new(name: &str, config: &Channel, public_url: &str) -> Self {
-        let Built { adapter, api_url } = adapters::build(name, config);
+        let BuiltAdapter { adapter, api_url } = adapters::build(name, config);
         let provider = adapter.provider();
         Self {
             name: name.to_owned(),
@@ -64,7 +60,7 @@ impl Account {
     }
 
     /// Takes one message from the address's bucket, or returns how long to wait for it.
-    pub(super) fn admit(&self, address: &str, now: Duration) -> Result<(), Duration> {
+    pub(super) fn take_rate_token(&self, address: &str, now: Duration) -> Result<(), Duration> {
         self.provider.address_rate.map_or(Ok(()), |rate| self.buckets.lock().take(address, rate, now))
     }
 }
@@ -83,12 +79,12 @@ impl AddressBuckets {
             self.prune_at = now + PRUNE_INTERVAL;
         }
         let known = self.full_at.get(address).copied();
-        let full_at = known.map_or(now, |full_at| full_at.max(now)) + rate.interval;
-        let wait = full_at.saturating_sub(now + rate.interval * rate.burst.max(1));
+        let full_at = known.map_or(now, |full_at| full_at.max(now)) + rate.refill_interval;
+        let wait = full_at.saturating_sub(now + rate.refill_interval * rate.burst.max(1));
         if !wait.is_zero() {
             return Err(wait);
         }
-        if known.is_some() || self.full_at.len() < TRACKED_ADDRESSES {
+        if known.is_some() || self.full_at.len() < TRACKED_ADDRESSES_MAX {
             self.full_at.insert(address.to_owned(), full_at);
         }
         Ok(())
@@ -103,7 +99,7 @@ mod tests {
     fn an_address_gets_its_burst_and_then_one_message_per_interval() {
         let seconds = Duration::from_secs;
         let mut buckets = AddressBuckets::default();
-        let rate = AddressRate { interval: seconds(6), burst: 2 };
+        let rate = AddressRate { refill_interval: seconds(6), burst: 2 };
         let mut take = |address, now| buckets.take(address, rate, seconds(now));
         assert_eq!([take("a", 0), take("a", 0), take("a", 1)], [Ok(()), Ok(()), Err(seconds(5))]);
         assert_eq!([take("b", 1), take("a", 6), take("a", 6)], [Ok(()), Ok(()), Err(seconds(6))]);

@@ -18,15 +18,13 @@ use serde::{Deserialize, Serialize};
 use super::Channels;
 use crate::delivery::RECEIPT_ERROR_HOLD;
 
-/// A node writes each row of a channel at most once in this time, in milliseconds.
-const WRITE_INTERVAL: u64 = 1_000;
-/// How long before `token_expires` a token counts as expiring, in milliseconds.
-const EXPIRY_NOTICE: u64 = 14 * 24 * 3_600_000;
+const WRITE_INTERVAL_MS: u64 = 1_000;
+const EXPIRY_WARNING_MS: u64 = 14 * 24 * 3_600_000;
 
 /// What a row reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Topic {
+pub enum ActivityTopic {
     /// A customer's message was stored.
     Received,
     /// The provider accepted a message.
@@ -40,10 +38,10 @@ pub enum Topic {
 }
 
 /// The key of a row. A fault is an error of the whole channel. It has its own row, because the next error of a
-/// single recipient replaces [`Topic::Failed`].
+/// single recipient replaces [`ActivityTopic::Failed`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-enum Key {
+enum ActivityKey {
     ResponseFault,
     ReceiptFault,
     /// A receipt reported a delivery.
@@ -52,22 +50,21 @@ enum Key {
     /// A mailbox was read for the first time, or after a fault.
     MailboxRead,
     #[serde(untagged)]
-    Topic(Topic),
+    Topic(ActivityTopic),
 }
 
-impl Key {
+impl ActivityKey {
     /// Whether a later row with the key `success` ends this error.
     const fn is_ended_by(self, success: Self) -> bool {
         matches!(
             (self, success),
-            (Self::ResponseFault | Self::Topic(Topic::Failed), Self::Topic(Topic::Sent))
+            (Self::ResponseFault | Self::Topic(ActivityTopic::Failed), Self::Topic(ActivityTopic::Sent))
                 | (Self::ReceiptFault, Self::Delivered)
                 | (Self::MailboxFault, Self::MailboxRead)
         )
     }
 }
 
-/// How the provider reported an error.
 #[derive(Clone, Copy)]
 pub(super) enum ErrorSource {
     Response,
@@ -76,12 +73,12 @@ pub(super) enum ErrorSource {
 
 /// What is wrong with a channel as a whole.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Fault {
+pub enum ChannelFault {
     Outage,
     Credentials,
 }
 
-impl Fault {
+impl ChannelFault {
     fn of(error: &Activity) -> Option<Self> {
         let is_any = |classes: [ErrorClass; 2]| classes.iter().any(|class| class.name() == error.class);
         if is_any([ErrorClass::AuthExpired, ErrorClass::ConfigError]) {
@@ -93,23 +90,23 @@ impl Fault {
 }
 
 /// The rows of one channel.
-pub struct LatestActivity(BTreeMap<Key, Activity>);
+pub struct LatestActivity(BTreeMap<ActivityKey, Activity>);
 
 impl LatestActivity {
     /// The latest activity on a topic.
-    pub fn get(&self, topic: Topic) -> Option<&Activity> {
-        self.0.get(&Key::Topic(topic))
+    pub fn get(&self, topic: ActivityTopic) -> Option<&Activity> {
+        self.0.get(&ActivityKey::Topic(topic))
     }
 
     /// The most serious fault that has not ended, with its error.
-    pub fn fault(&self) -> Option<(Fault, &Activity)> {
-        let sent_at = self.get(Topic::Sent).map_or(0, |sent| sent.at);
-        let has_ended = |key: Key, error: &Activity| {
+    pub fn fault(&self) -> Option<(ChannelFault, &Activity)> {
+        let sent_at = self.get(ActivityTopic::Sent).map_or(0, |sent| sent.at);
+        let has_ended = |key: ActivityKey, error: &Activity| {
             self.0.iter().any(|(other, success)| key.is_ended_by(*other) && success.at > error.at)
                 || Duration::from_millis(sent_at.saturating_sub(error.at)) >= RECEIPT_ERROR_HOLD
         };
         let open = self.0.iter().filter(|(key, error)| !has_ended(**key, error));
-        let faults = open.filter_map(|(_, error)| Some((Fault::of(error)?, error)));
+        let faults = open.filter_map(|(_, error)| Some((ChannelFault::of(error)?, error)));
         faults.max_by_key(|(fault, error)| (*fault, error.at))
     }
 }
@@ -141,51 +138,54 @@ impl Activity {
 pub(super) struct ActivityLog {
     pub(super) rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
-    /// When this node last wrote each row.
-    written: Mutex<HashMap<String, BTreeMap<Key, Time>>>,
+    written_at: Mutex<HashMap<String, BTreeMap<ActivityKey, Time>>>,
 }
 
 impl ActivityLog {
     pub(super) fn new(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
-        Self { rows, runtime, written: Mutex::default() }
+        Self { rows, runtime, written_at: Mutex::default() }
     }
 
-    pub(super) fn note(&self, channel: &str, topic: Topic) {
-        self.write_if_due(channel, Key::Topic(topic), Activity::default());
+    pub(super) fn note(&self, channel: &str, topic: ActivityTopic) {
+        self.write_if_due(channel, ActivityKey::Topic(topic), Activity::default());
     }
 
     pub(super) fn note_delivery(&self, channel: &str) {
-        self.write_if_due(channel, Key::Delivered, Activity::default());
+        self.write_if_due(channel, ActivityKey::Delivered, Activity::default());
     }
 
     pub(super) fn note_error(&self, channel: &str, reason: &Reason, source: ErrorSource) {
         let error = Activity::of(reason);
-        if Fault::of(&error).is_some() {
+        if ChannelFault::of(&error).is_some() {
             let key = match source {
-                ErrorSource::Response => Key::ResponseFault,
-                ErrorSource::Receipt => Key::ReceiptFault,
+                ErrorSource::Response => ActivityKey::ResponseFault,
+                ErrorSource::Receipt => ActivityKey::ReceiptFault,
             };
             self.write_if_due(channel, key, error.clone());
         }
-        self.write_if_due(channel, Key::Topic(Topic::Failed), error);
+        self.write_if_due(channel, ActivityKey::Topic(ActivityTopic::Failed), error);
     }
 
     pub(super) fn note_mailbox(&self, channel: &str, fault: Option<&Reason>) {
-        let key = if fault.is_some() { Key::MailboxFault } else { Key::MailboxRead };
+        let key = if fault.is_some() { ActivityKey::MailboxFault } else { ActivityKey::MailboxRead };
         self.write_if_due(channel, key, fault.map(Activity::of).unwrap_or_default());
     }
 
     pub(super) fn note_test(&self, channel: &str, phrase: &str, session: SessionId) {
         let text = phrase.trim().to_ascii_lowercase();
         let session = Some(session.to_string());
-        self.write(channel, Key::Topic(Topic::Test), Activity { text, session, ..Activity::default() });
+        self.write(
+            channel,
+            ActivityKey::Topic(ActivityTopic::Test),
+            Activity { text, session, ..Activity::default() },
+        );
     }
 
-    fn write_if_due(&self, channel: &str, key: Key, activity: Activity) {
+    fn write_if_due(&self, channel: &str, key: ActivityKey, activity: Activity) {
         let now = self.runtime.now();
-        let mut written = self.written.lock();
+        let mut written = self.written_at.lock();
         let times = written.entry(channel.to_owned()).or_default();
-        if times.get(&key).is_some_and(|last| now.0.abs_diff(last.0) < WRITE_INTERVAL) {
+        if times.get(&key).is_some_and(|last| now.0.abs_diff(last.0) < WRITE_INTERVAL_MS) {
             return;
         }
         // The order of errors and successes decides the status, so a change between them is always written.
@@ -195,7 +195,7 @@ impl ActivityLog {
         self.write(channel, key, activity);
     }
 
-    fn write(&self, channel: &str, key: Key, activity: Activity) {
+    fn write(&self, channel: &str, key: ActivityKey, activity: Activity) {
         let at = self.runtime.now().0;
         let put = Mutation::Put {
             table: Table::RecordIndex,
@@ -212,22 +212,22 @@ impl ActivityLog {
 impl Channels {
     /// Records that a webhook request had no valid signature.
     pub fn note_bad_signature(&self, channel: &str) {
-        self.activity.note(channel, Topic::BadSignature);
+        self.activity.note(channel, ActivityTopic::BadSignature);
     }
 
     /// The latest activity of a channel on all nodes.
     ///
     /// # Errors
     /// The store is unavailable.
-    pub async fn activity(&self, channel: &str) -> Result<BTreeMap<Topic, Activity>, ReadError> {
+    pub async fn activity(&self, channel: &str) -> Result<BTreeMap<ActivityTopic, Activity>, ReadError> {
         let rows = self.latest_activity(channel).await?.0.into_iter();
         let topics = rows.filter_map(|(key, activity)| match key {
-            Key::Topic(topic) => Some((topic, activity)),
-            Key::ResponseFault
-            | Key::ReceiptFault
-            | Key::Delivered
-            | Key::MailboxFault
-            | Key::MailboxRead => None,
+            ActivityKey::Topic(topic) => Some((topic, activity)),
+            ActivityKey::ResponseFault
+            | ActivityKey::ReceiptFault
+            | ActivityKey::Delivered
+            | ActivityKey::MailboxFault
+            | ActivityKey::MailboxRead => None,
         });
         Ok(topics.collect())
     }
@@ -240,7 +240,7 @@ impl Channels {
             from: Bytes::new(),
             to: None,
             limit: 100,
-            bytes: holdfast_base::limits::STORE_PAGE_BYTES,
+            bytes_max: holdfast_base::limits::STORE_PAGE_BYTES,
             reverse: false,
         };
         let rows = self.activity.rows.read(slice).await?.rows.into_iter();
@@ -268,11 +268,15 @@ pub fn is_test_phrase(text: &str) -> bool {
 /// Whether a channel's token expires soon, or has expired.
 #[must_use]
 pub fn is_expiring(channel: &Channel, now: Time) -> bool {
-    channel.token_expiry().is_some_and(|expiry| now.plus(EXPIRY_NOTICE) >= expiry)
+    channel.token_expiry().is_some_and(|expiry| now.plus(EXPIRY_WARNING_MS) >= expiry)
 }
 
 pub(super) fn report_disconnected(name: &str, is_disconnected: bool) {
-    let gauge = holdfast_metrics::messaging().failing.with_label_values(&["channel", name, "disconnected"]);
+    let gauge = holdfast_metrics::messaging().failing_destinations.with_label_values(&[
+        "channel",
+        name,
+        "disconnected",
+    ]);
     gauge.set(i64::from(is_disconnected));
 }
 
@@ -289,7 +293,10 @@ pub(super) fn report_expiry(channels: Weak<Channels>) {
         for name in reported.iter() {
             let is_due = center.configured_channel(name).is_some_and(|channel| is_expiring(channel, now));
             let labels = ["channel", name.as_str(), "credentials_expiring"];
-            holdfast_metrics::messaging().failing.with_label_values(&labels).set(i64::from(is_due));
+            holdfast_metrics::messaging()
+                .failing_destinations
+                .with_label_values(&labels)
+                .set(i64::from(is_due));
         }
     });
 }

@@ -14,27 +14,24 @@ use holdfast_runtime::oneshot;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::outbound::Download;
 
-use super::jobs::Finished;
+use super::jobs::AttemptOutput;
 use super::transport::Chunks;
-use super::{Channels, JobError, NoAccount, system};
+use super::{AccountError, Channels, JobError, system};
 use crate::Shared;
 
-/// Downloads that a node runs at once.
-pub(super) const NODE_DOWNLOADS: usize = 16;
-/// The waits between the five attempts, in seconds.
-const BACKOFF: [u64; 4] = [1, 5, 30, 120];
+pub(super) const CONCURRENT_DOWNLOADS: usize = 16;
+const BACKOFF_SECS: [u64; 4] = [1, 5, 30, 120];
 /// Retries for an email attachment. A file in a mailbox does not expire, so after these retries the
 /// attachment stays pending, and the conversation's owner starts the download again.
 const EMAIL_RETRIES: usize = 3;
-/// The time limit of one attempt.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(600);
 /// The key in `MediaRef::details` that holds the provider's media kind, such as `voice`.
-const KIND_DETAIL: &str = "kind";
+const MEDIA_KIND_KEY: &str = "kind";
 
 /// The API layer's handling of files, which channels share with uploads.
 pub trait FileHost: Send + Sync + 'static {
     /// The path of a signed link to a file with this name, media type and size; `None` while the node stops.
-    fn link(&self, copy: FileCopy, file: (&str, &str, u64), expires: Time) -> Option<String>;
+    fn signed_link(&self, copy: FileCopy, file: (&str, &str, u64), expires: Time) -> Option<String>;
 
     /// Applies the service's file rules and the scanner, stores the file, and completes the attachment.
     fn import(&self, download: &Download, file: IncomingFile) -> BoxFuture<Result<(), ImportError>>;
@@ -42,13 +39,10 @@ pub trait FileHost: Send + Sync + 'static {
 
 /// A provider's file whose content has not been read.
 pub struct IncomingFile {
-    /// The name that the sender gave it.
     pub name: Option<String>,
     /// The media kind, such as `voice`. It is used to name a file that has no name.
     pub kind: String,
-    /// Its declared size.
-    pub size: Option<u64>,
-    /// Its content.
+    pub declared_size: Option<u64>,
     pub chunks: Chunks,
 }
 
@@ -59,16 +53,14 @@ pub enum ImportError {
     Rejected(AttachmentFailure),
     /// The file is larger than this many bytes.
     TooLarge(u64),
-    /// It cannot be downloaded.
-    Failed(String),
-    /// A later attempt may succeed.
+    DownloadFailed(String),
     Temporary(String),
 }
 
 impl From<JobError> for ImportError {
     fn from(error: JobError) -> Self {
         let cause = error.reason.to_string();
-        if error.is_temporary { Self::Temporary(cause) } else { Self::Failed(cause) }
+        if error.is_temporary { Self::Temporary(cause) } else { Self::DownloadFailed(cause) }
     }
 }
 
@@ -88,14 +80,15 @@ pub(crate) fn spawn_download(shared: Arc<Shared>, download: Download) -> BoxFutu
 impl Channels {
     /// Returns when the conversation has received the result, or could not be reached.
     async fn fetch_attachment(&self, download: &Download) {
-        let is_email = download.media.details.contains_key(email::CHANNEL);
-        let mut backoff = BACKOFF.into_iter().take(if is_email { EMAIL_RETRIES } else { BACKOFF.len() });
+        let is_email = download.media.details.contains_key(email::CHANNEL_DETAIL);
+        let mut backoff =
+            BACKOFF_SECS.into_iter().take(if is_email { EMAIL_RETRIES } else { BACKOFF_SECS.len() });
         let (why, largest) = loop {
             let cause = match self.import(download).await {
                 Ok(()) => return,
                 Err(ImportError::Rejected(why)) => break (why, None),
                 Err(ImportError::TooLarge(limit)) => break (AttachmentFailure::TooLarge, Some(limit)),
-                Err(ImportError::Failed(cause)) => cause,
+                Err(ImportError::DownloadFailed(cause)) => cause,
                 Err(ImportError::Temporary(cause)) => match backoff.next() {
                     Some(seconds) => {
                         self.runtime.sleep(Duration::from_secs(seconds)).await;
@@ -118,18 +111,22 @@ impl Channels {
             break (AttachmentFailure::Unavailable, None);
         };
         let id = MessageId(format!("attachment-{:032x}", self.runtime.random()));
-        let act = Act::AttachmentFailed(AttachmentFailed { attachment: download.attachment, why, largest });
-        let request = ActRequest { by: Actor::System, id, after: None, act };
+        let act = Act::AttachmentFailed(AttachmentFailed {
+            attachment: download.attachment,
+            why,
+            exceeded_limit_bytes: largest,
+        });
+        let request = ActRequest { by: Actor::System, id, known_seq: None, act };
         // A failure can be ignored: the attachment stays pending, so the conversation's owner restarts the
         // download.
-        let _ = self.router.ask(system(), download.session, request).await;
+        let _ = self.router.act(system(), download.session, request).await;
     }
 
     async fn import(&self, download: &Download) -> Result<(), ImportError> {
         let account =
             self.account(&self.router.center(), &download.channel).map_err(|error| match error {
-                NoAccount::NotConfigured => ImportError::Failed(error.to_string()),
-                NoAccount::Suspended => ImportError::Temporary(error.to_string()),
+                AccountError::NotConfigured => ImportError::DownloadFailed(error.to_string()),
+                AccountError::SecretsUnreadable => ImportError::Temporary(error.to_string()),
             })?;
         let timed_out = || Err(ImportError::Temporary("the download timed out".to_owned()));
         if let Some(mailbox) = account.config.mailbox() {
@@ -148,29 +145,28 @@ impl Channels {
         let _permit = self.downloads.acquire().await;
         let attempt = async {
             let job = Job::Download(provider_media(&download.media));
-            let Finished::File(file) = self.attempt(&account, &job).await? else {
+            let AttemptOutput::File(file) = self.attempt_job(&account, &job).await? else {
                 return Err(JobError::unexpected().into());
             };
-            let kind = download.media.details.get(KIND_DETAIL).map_or("file", String::as_str).to_owned();
+            let kind = download.media.details.get(MEDIA_KIND_KEY).map_or("file", String::as_str).to_owned();
             let name = file.name.or_else(|| download.media.name.clone());
             self.file_host
-                .import(download, IncomingFile { name, kind, size: file.size, chunks: file.chunks })
+                .import(download, IncomingFile { name, kind, declared_size: file.size, chunks: file.chunks })
                 .await
         };
         self.timeout(ATTEMPT_TIMEOUT, attempt).await.unwrap_or_else(timed_out)
     }
 }
 
-/// The form in which a conversation stores a provider's file.
 pub(super) fn stored_media(media: holdfast_channel_adapters::MediaRef) -> MediaRef {
     let kind = serde_json::to_value(media.kind).ok().and_then(|kind| Some(kind.as_str()?.to_owned()));
-    let details: BTreeMap<_, _> = kind.map(|kind| (KIND_DETAIL.to_owned(), kind)).into_iter().collect();
+    let details: BTreeMap<_, _> = kind.map(|kind| (MEDIA_KIND_KEY.to_owned(), kind)).into_iter().collect();
     MediaRef { location: media.locator, details, name: media.name, mime: media.mime, bytes: media.size }
 }
 
 fn provider_media(media: &MediaRef) -> holdfast_channel_adapters::MediaRef {
     let kind =
-        media.details.get(KIND_DETAIL).and_then(|kind| serde_json::from_value(kind.as_str().into()).ok());
+        media.details.get(MEDIA_KIND_KEY).and_then(|kind| serde_json::from_value(kind.as_str().into()).ok());
     holdfast_channel_adapters::MediaRef {
         locator: media.location.clone(),
         kind: kind.unwrap_or(MediaKind::File),

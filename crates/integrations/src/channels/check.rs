@@ -11,8 +11,8 @@ const JOB_TIMEOUT: Duration = Duration::from_secs(12);
 
 impl Channels {
     /// Registers the channel's webhook at the provider.
-    pub async fn register(&self, account: &Account) -> Finding {
-        match self.report(account, Job::Register, "Registering").await {
+    pub async fn register_webhook(&self, account: &Account) -> Finding {
+        match self.run_check_job(account, Job::Register, "Registering").await {
             Ok(_) => Finding::passed("The channel is registered at the provider."),
             Err((failed, _)) => failed,
         }
@@ -20,13 +20,14 @@ impl Channels {
 
     /// Checks the credentials, without a message to a customer. If the check itself fails, the report's first finding
     /// says why, and the class of the error is returned too.
-    pub async fn check(&self, account: &Account) -> (CheckReport, Option<ErrorClass>) {
-        let (mut report, class) = match self.report(account, Job::Check, "Checking the credentials").await {
-            Ok(report) => (report, None),
-            Err((failed, class)) => {
-                (CheckReport { findings: vec![failed], templates: Vec::new() }, Some(class))
-            }
-        };
+    pub async fn check_credentials(&self, account: &Account) -> (CheckReport, Option<ErrorClass>) {
+        let (mut report, class) =
+            match self.run_check_job(account, Job::Check, "Checking the credentials").await {
+                Ok(report) => (report, None),
+                Err((failed, class)) => {
+                    (CheckReport { findings: vec![failed], templates: Vec::new() }, Some(class))
+                }
+            };
         let expires = account.config.token_expires.as_ref();
         if let Some(day) = expires.filter(|_| is_expiring(&account.config, self.runtime.now())) {
             let fix = "Renew it, and update `token_expires`.";
@@ -36,7 +37,7 @@ impl Channels {
     }
 
     /// A job's report, or the failed step.
-    async fn report(
+    async fn run_check_job(
         &self,
         account: &Account,
         job: Job,
@@ -46,7 +47,7 @@ impl Channels {
             Job::Register => "Enter the webhook URL at the provider yourself, as shown below.",
             _ => "Compare the channel's IDs, credentials and `api_url` with those that the provider shows.",
         };
-        match self.timeout(JOB_TIMEOUT, self.run(account, &job)).await {
+        match self.timeout(JOB_TIMEOUT, self.run_job(account, &job)).await {
             Some(Ok(Outcome::Checked(report))) => Ok(report),
             Some(Ok(_)) => Ok(CheckReport::default()),
             Some(Err(error)) => {

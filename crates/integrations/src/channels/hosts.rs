@@ -21,13 +21,12 @@ static PROXY_HOSTS: LazyLock<Vec<String>> = LazyLock::new(|| {
 pub struct AllowedHosts {
     api: Option<Url>,
     media: Vec<String>,
-    /// Whether the operator listed `media`.
-    is_configured: bool,
+    has_configured_hosts: bool,
 }
 
 /// How far an allowed host is trusted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trust {
+pub enum HostTrust {
     /// The operator named exactly this host, so it may be private and need not use TLS.
     Configured,
     /// It must resolve to a public address.
@@ -36,7 +35,7 @@ pub enum Trust {
 
 /// Why a URL is not requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Forbidden {
+pub enum ForbiddenUrl {
     #[error("The URL is not a plain HTTP or HTTPS URL.")]
     Invalid,
     #[error("The URL's host is not in the channel's `media_hosts`.")]
@@ -53,34 +52,34 @@ impl AllowedHosts {
     pub fn new(api_url: &str, configured: Option<&[String]>, defaults: &[&str]) -> Self {
         let defaults = || defaults.iter().map(|&host| host.to_owned()).collect();
         let media = configured.map_or_else(defaults, <[String]>::to_vec);
-        Self { api: Url::parse(api_url).ok(), media, is_configured: configured.is_some() }
+        Self { api: Url::parse(api_url).ok(), media, has_configured_hosts: configured.is_some() }
     }
 
     /// Checks a URL before it is requested. [`PublicResolver`] checks the addresses of a name.
     ///
     /// # Errors
     /// It must not be requested.
-    pub fn check(&self, url: &Url) -> Result<Trust, Forbidden> {
+    pub fn check(&self, url: &Url) -> Result<HostTrust, ForbiddenUrl> {
         if self.api.as_ref().is_some_and(|api| api.origin() == url.origin()) {
-            return Ok(Trust::Configured);
+            return Ok(HostTrust::Configured);
         }
         let is_plain = matches!(url.scheme(), "http" | "https") && url.username().is_empty();
         let host =
-            url.host_str().filter(|_| is_plain && url.password().is_none()).ok_or(Forbidden::Invalid)?;
+            url.host_str().filter(|_| is_plain && url.password().is_none()).ok_or(ForbiddenUrl::Invalid)?;
         // An entry without a port stands for the scheme's default port.
         let with_port = url.port_or_known_default().map(|port| format!("{host}:{port}"));
         let names: Vec<&str> =
             with_port.as_deref().into_iter().chain(url.port().is_none().then_some(host)).collect();
         let is_exact = self.media.iter().any(|entry| names.contains(&entry.as_str()));
         let mut suffixes = self.media.iter().filter_map(|entry| entry.strip_prefix('*'));
-        if is_exact && self.is_configured {
-            Ok(Trust::Configured)
+        if is_exact && self.has_configured_hosts {
+            Ok(HostTrust::Configured)
         } else if !is_exact && !suffixes.any(|suffix| names.iter().any(|name| name.ends_with(suffix))) {
-            Err(Forbidden::Host)
+            Err(ForbiddenUrl::Host)
         } else if url.scheme() != "https" {
-            Err(Forbidden::Unencrypted)
+            Err(ForbiddenUrl::Unencrypted)
         } else {
-            public_only(host)
+            reject_private_ip(host)
         }
     }
 
@@ -89,10 +88,10 @@ impl AllowedHosts {
     ///
     /// # Errors
     /// It must not be requested.
-    pub fn check_unlisted(&self, url: &Url) -> Result<Trust, Forbidden> {
+    pub fn check_unlisted(&self, url: &Url) -> Result<HostTrust, ForbiddenUrl> {
         match self.check(url) {
-            Err(Forbidden::Host | Forbidden::Unencrypted) if !self.is_configured => {
-                public_only(url.host_str().unwrap_or_default())
+            Err(ForbiddenUrl::Host | ForbiddenUrl::Unencrypted) if !self.has_configured_hosts => {
+                reject_private_ip(url.host_str().unwrap_or_default())
             }
             checked => checked,
         }
@@ -100,9 +99,9 @@ impl AllowedHosts {
 }
 
 /// Rejects a private IP address. [`PublicResolver`] checks a name.
-fn public_only(host: &str) -> Result<Trust, Forbidden> {
+fn reject_private_ip(host: &str) -> Result<HostTrust, ForbiddenUrl> {
     let is_private = host.trim_matches(['[', ']']).parse().is_ok_and(|address| !is_public(address));
-    if is_private { Err(Forbidden::Private) } else { Ok(Trust::PublicOnly) }
+    if is_private { Err(ForbiddenUrl::Private) } else { Ok(HostTrust::PublicOnly) }
 }
 
 /// Resolves names to public addresses only. The client connects to the addresses that were checked, so a
@@ -117,7 +116,7 @@ impl Resolve for PublicResolver {
             let usable: Vec<SocketAddr> =
                 found.filter(|address| is_proxy || is_public(address.ip())).collect();
             if usable.is_empty() {
-                return Err(Forbidden::Private.into());
+                return Err(ForbiddenUrl::Private.into());
             }
             Ok(Box::new(usable.into_iter()) as Addrs)
         })

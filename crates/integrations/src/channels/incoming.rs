@@ -4,25 +4,25 @@ use std::collections::BTreeMap;
 use std::sync::Weak;
 
 use holdfast_base::types::{Seq, SessionId, Time};
-use holdfast_channel_adapters::{ErrorClass, Job, Outcome, Pick, ReceiptTarget};
+use holdfast_channel_adapters::{ChosenItem, ErrorClass, Job, Outcome, ReceiptTarget};
 use holdfast_domain::session::content::Answer;
 use holdfast_domain::session::event::ReceiptStatus;
 use holdfast_mail::credentials;
 use holdfast_shard_api::RequestError;
-use holdfast_shard_api::messaging::delivery::{self, AMBIGUOUS_ATTEMPTS, Sent};
+use holdfast_shard_api::messaging::delivery::{self, AMBIGUOUS_ATTEMPTS_MAX, Sent};
 use holdfast_shard_api::messaging::inbound::{
     Acknowledged, CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
 };
 
-use super::activity::{ErrorSource, Topic, is_test_phrase};
-use super::send::{delivery_reason, outcome};
+use super::activity::{ActivityTopic, ErrorSource, is_test_phrase};
+use super::send::{delivery_reason, error_outcome};
 use super::{Account, Channels, attachments, profiles};
 use crate::delivery::observe_receipt;
 
 /// The fact that holds what the customer's device can display.
 pub(super) const DEVICE_FACT: &str = "device";
 /// How often a message is sent again after temporary errors in its receipts. Each request may be billed.
-const RECEIPT_RETRIES: u32 = 8;
+const RECEIPT_RETRIES_MAX: u32 = 8;
 
 impl Channels {
     /// Stores one event of a provider, and returns its conversation. The caller submits the events of one
@@ -36,9 +36,12 @@ impl Channels {
         event: holdfast_channel_adapters::InboundEvent,
     ) -> Result<Option<SessionId>, RequestError> {
         let count = |outcome| {
-            holdfast_metrics::messaging().inbound.with_label_values(&[account.name.as_str(), outcome]).inc()
+            holdfast_metrics::messaging()
+                .inbound_events
+                .with_label_values(&[account.name.as_str(), outcome])
+                .inc()
         };
-        let mut event = self.resolve(account, event).await.inspect_err(|_| count("failed"))?;
+        let mut event = self.fetch_expiring_content(account, event).await.inspect_err(|_| count("failed"))?;
         if let holdfast_channel_adapters::InboundKind::Receipt(holdfast_channel_adapters::Receipt {
             correlation: id,
             ..
@@ -52,8 +55,8 @@ impl Channels {
             let restored = self.router.journals().status().get().restored_at;
             id.take_if(|id| id.split('.').nth(3).and_then(|at| at.parse().ok()).map(Time) != restored);
         }
-        let sender = account.provider.profile_lookup.then(|| event.clone());
-        let failure = failure(&event);
+        let sender = account.provider.needs_profile_lookup.then(|| event.clone());
+        let failure = receipt_error(&event);
         let Some(event) = convert(event).map(without_credentials) else {
             count("ignored");
             return Ok(None);
@@ -69,14 +72,14 @@ impl Channels {
         let address = failure.as_ref().and_then(|_| event.addresses.first().cloned());
         let acknowledged = self.router.receive(&account.name, event).await?;
         if let (Some(reason), Acknowledged::Stored(_)) = (failure, acknowledged) {
-            self.note_failure(account, address.as_deref(), &reason, ErrorSource::Receipt).await;
-            self.report_receipt(account, &outcome(reason.into(), false));
+            self.handle_failure(account, address.as_deref(), &reason, ErrorSource::Receipt).await;
+            self.report_receipt(account, &error_outcome(reason.into(), false));
         } else if is_delivery && !matches!(acknowledged, Acknowledged::Duplicate(_)) {
             self.activity.note_delivery(&account.name);
             self.report_receipt(account, &delivery::Outcome::Sent(Sent::default()));
         }
         if let (true, Acknowledged::Stored(Some(session))) = (is_message, acknowledged) {
-            self.activity.note(&account.name, Topic::Received);
+            self.activity.note(&account.name, ActivityTopic::Received);
             sender.into_iter().for_each(|event| self.look_up_profile(account, session, event));
             test_phrase.iter().for_each(|phrase| self.activity.note_test(&account.name, phrase, session));
         }
@@ -93,8 +96,7 @@ impl Channels {
         }
     }
 
-    /// Fetches content whose URL expires within seconds.
-    async fn resolve(
+    async fn fetch_expiring_content(
         &self,
         account: &Account,
         event: holdfast_channel_adapters::InboundEvent,
@@ -102,7 +104,7 @@ impl Channels {
         if !matches!(event.kind, holdfast_channel_adapters::InboundKind::Deferred { .. }) {
             return Ok(event);
         }
-        match self.run(account, &Job::Resolve(Box::new(event.clone()))).await {
+        match self.run_job(account, &Job::Resolve(Box::new(event.clone()))).await {
             Ok(Outcome::Resolved(resolved)) => Ok(*resolved),
             Ok(_) => Ok(event),
             Err(error) => {
@@ -122,7 +124,7 @@ pub fn has_our_correlation(event: &holdfast_channel_adapters::InboundEvent) -> b
         holdfast_channel_adapters::InboundKind::Echo(echo) => echo.correlation.as_deref(),
         _ => None,
     };
-    id.and_then(correlation).is_some()
+    id.and_then(parse_correlation).is_some()
 }
 
 /// An echo keeps its links, because it is compared with what was sent.
@@ -137,7 +139,12 @@ fn without_credentials(mut event: InboundEvent) -> InboundEvent {
                 .for_each(credentials::remove);
         }
         InboundKind::Choice { text, answer } => {
-            answer.values.iter_mut().map(|(_, value)| value).chain([text]).for_each(credentials::remove);
+            answer
+                .field_values
+                .iter_mut()
+                .map(|(_, value)| value)
+                .chain([text])
+                .for_each(credentials::remove);
         }
         InboundKind::Edit { text, .. } => credentials::remove(text),
         InboundKind::Echo { .. }
@@ -154,8 +161,9 @@ fn without_credentials(mut event: InboundEvent) -> InboundEvent {
     event
 }
 
-/// The error that a receipt reports.
-fn failure(event: &holdfast_channel_adapters::InboundEvent) -> Option<holdfast_channel_adapters::Reason> {
+fn receipt_error(
+    event: &holdfast_channel_adapters::InboundEvent,
+) -> Option<holdfast_channel_adapters::Reason> {
     match &event.kind {
         holdfast_channel_adapters::InboundKind::Receipt(holdfast_channel_adapters::Receipt {
             status: holdfast_channel_adapters::ReceiptStatus::Failed(reason),
@@ -169,14 +177,14 @@ fn failure(event: &holdfast_channel_adapters::InboundEvent) -> Option<holdfast_c
 pub(super) fn convert(event: holdfast_channel_adapters::InboundEvent) -> Option<InboundEvent> {
     let addresses = event.addresses.iter().map(|address| address.value.clone()).collect();
     let holdfast_channel_adapters::InboundEvent { provider_id, sent_at, profile, kind, .. } = event;
-    let mut data = profile.entry.map(|entry| profiles::userdata(*entry)).unwrap_or_default();
-    data.extend(locale(profile.locale.as_deref()));
+    let mut data = profile.entry.map(|entry| profiles::entry_point_userdata(*entry)).unwrap_or_default();
+    data.extend(locale_userdata(profile.locale.as_deref()));
     Some(InboundEvent {
         addresses,
         provider_id,
         sent_at: sent_at.map(|at| Time(at.0)),
         nick: profile.name.or(profile.username),
-        facts: profile
+        reply_facts: profile
             .device
             .map(|device| (DEVICE_FACT.to_owned(), device))
             .into_iter()
@@ -187,9 +195,9 @@ pub(super) fn convert(event: holdfast_channel_adapters::InboundEvent) -> Option<
 }
 
 /// The userdata for the language that the sender's app reports, if that is one valid code.
-pub(super) fn locale(reported: Option<&str>) -> Option<(String, String)> {
-    let tag = holdfast_text::language::tag(reported?)?;
-    Some((holdfast_domain::session::language::LOCALE.to_owned(), tag))
+pub(super) fn locale_userdata(reported: Option<&str>) -> Option<(String, String)> {
+    let tag = holdfast_text::language::normalize_tag(reported?)?;
+    Some((holdfast_domain::session::language::LOCALE_KEY.to_owned(), tag))
 }
 
 fn convert_kind(kind: holdfast_channel_adapters::InboundKind) -> Option<InboundKind> {
@@ -203,7 +211,7 @@ fn convert_kind(kind: holdfast_channel_adapters::InboundKind) -> Option<InboundK
         }) if files.is_empty() => InboundKind::Choice { text, answer: answer(chosen) },
         Reported::Message(content) => InboundKind::Message(message(content)),
         Reported::Echo(echo) => InboundKind::Echo {
-            correlation: echo.correlation.as_deref().and_then(correlation),
+            correlation: echo.correlation.as_deref().and_then(parse_correlation),
             message: message(echo.message),
         },
         Reported::Receipt(reported) => InboundKind::Receipt(receipt(reported)),
@@ -231,10 +239,10 @@ fn message(message: holdfast_channel_adapters::InboundMessage) -> InboundMessage
 
 fn answer(answer: holdfast_channel_adapters::Answer) -> Answer {
     let picked = answer.picked.into_iter().map(|pick| match pick {
-        Pick::Id(id) => id,
-        Pick::Position(position) => format!("#{position}"),
+        ChosenItem::Id(id) => id,
+        ChosenItem::Position(position) => format!("#{position}"),
     });
-    Answer { to: Seq(answer.question), picked: picked.collect(), values: answer.values }
+    Answer { question_seq: Seq(answer.question), picked_ids: picked.collect(), field_values: answer.values }
 }
 
 fn receipt(receipt: holdfast_channel_adapters::Receipt) -> InboundReceipt {
@@ -251,20 +259,20 @@ fn receipt(receipt: holdfast_channel_adapters::Receipt) -> InboundReceipt {
     InboundReceipt {
         status,
         target,
-        correlation: receipt.correlation.as_deref().and_then(correlation),
-        watermark,
+        correlation: receipt.correlation.as_deref().and_then(parse_correlation),
+        covers_until: watermark,
         reason: failure.as_ref().map(|failure| delivery_reason(failure.class)),
-        retries: match &failure {
-            Some(failure) if failure.is_ambiguous => AMBIGUOUS_ATTEMPTS - 1,
-            Some(failure) if failure.class.is_temporary() => RECEIPT_RETRIES,
+        retries_max: match &failure {
+            Some(failure) if failure.is_ambiguous => AMBIGUOUS_ATTEMPTS_MAX - 1,
+            Some(failure) if failure.class.is_temporary() => RECEIPT_RETRIES_MAX,
             Some(_) | None => 0,
         },
-        code: failure.and_then(|failure| failure.code),
+        error_code: failure.and_then(|failure| failure.code),
     }
 }
 
 /// Reads `SESSION.SEQ.PART[.RESTORE]`. Another application that shares the account may use the same field.
-fn correlation(id: &str) -> Option<CorrelationId> {
+fn parse_correlation(id: &str) -> Option<CorrelationId> {
     let (session, rest) = id.split_once('.')?;
     let (seq, rest) = rest.split_once('.')?;
     let part = rest.split_once('.').map_or(rest, |(part, _)| part);

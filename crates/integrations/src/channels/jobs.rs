@@ -10,27 +10,23 @@ use holdfast_config::center::messaging::ChannelKind;
 use reqwest::Url;
 use reqwest::header::{CONTENT_TYPE, LOCATION};
 
-use super::account::Token;
-use super::hosts::{Forbidden, Trust};
-use super::transport::{Chunks, interrupted, may_have_delivered, with_cipher};
+use super::account::AccessToken;
+use super::hosts::{ForbiddenUrl, HostTrust};
+use super::transport::{Chunks, interrupted_error, may_have_delivered, with_cipher};
 use super::{Account, Channels};
 
-/// Requests of one attempt.
-const STEPS_MAX: usize = 256;
-/// Redirects of one download.
+const ATTEMPT_REQUESTS_MAX: usize = 256;
 const REDIRECTS_MAX: usize = 3;
 /// A token is renewed this long before it expires, or after half its lifetime if that is later.
-const TOKEN_MARGIN: Duration = Duration::from_secs(120);
+const TOKEN_RENEWAL_MARGIN: Duration = Duration::from_secs(120);
 
 /// How long a node uses a token that another one renews.
-const RENEWED_TOKEN_CACHE: Duration = Duration::from_secs(3_600);
+const RENEWED_TOKEN_TTL: Duration = Duration::from_secs(3_600);
 
 /// Why an attempt failed. It is safe to log.
 #[derive(Clone, Debug)]
 pub struct JobError {
-    /// The class, the provider's code and a description.
     pub reason: Reason,
-    /// Whether a later attempt may succeed.
     pub is_temporary: bool,
 }
 
@@ -60,14 +56,13 @@ impl From<Reason> for JobError {
     }
 }
 
-impl From<Forbidden> for JobError {
-    fn from(forbidden: Forbidden) -> Self {
+impl From<ForbiddenUrl> for JobError {
+    fn from(forbidden: ForbiddenUrl) -> Self {
         Self::permanent(ErrorClass::ContentRejected, forbidden.to_string())
     }
 }
 
-/// The end of a successful attempt.
-pub(super) enum Finished {
+pub(super) enum AttemptOutput {
     Done(Outcome),
     File(OpenFile),
 }
@@ -82,7 +77,7 @@ pub(super) struct OpenFile {
 impl Channels {
     /// The context of one webhook request or attempt, without an access token.
     #[must_use]
-    pub fn context(&self, account: &Account) -> Context {
+    pub fn adapter_context(&self, account: &Account) -> Context {
         let mut random = [0; 32];
         for half in random.chunks_mut(16) {
             half.copy_from_slice(&self.runtime.random().to_le_bytes());
@@ -95,28 +90,28 @@ impl Channels {
     ///
     /// # Errors
     /// The provider could not be reached, or rejected a request.
-    pub async fn run(&self, account: &Account, job: &Job) -> Result<Outcome, JobError> {
+    pub async fn run_job(&self, account: &Account, job: &Job) -> Result<Outcome, JobError> {
         if account.config.kind() == ChannelKind::Smpp && matches!(job, Job::Check) {
             return self.check_bind(account).await;
         }
         if let (Some(mailbox), Job::Check) = (account.config.mailbox(), job) {
             return self.check_mailbox(mailbox).await.map(Outcome::Checked).map_err(JobError::from);
         }
-        match self.attempt(account, job).await? {
-            Finished::Done(outcome) => Ok(outcome),
-            Finished::File(_) => Err(JobError::unexpected()),
+        match self.attempt_job(account, job).await? {
+            AttemptOutput::Done(outcome) => Ok(outcome),
+            AttemptOutput::File(_) => Err(JobError::unexpected()),
         }
     }
 
     /// If the provider rejects a renewable token, the job runs once more with a new one.
-    pub(super) async fn attempt(&self, account: &Account, job: &Job) -> Result<Finished, JobError> {
-        if !account.provider.renewable_token || matches!(job, Job::Forward(_)) {
+    pub(super) async fn attempt_job(&self, account: &Account, job: &Job) -> Result<AttemptOutput, JobError> {
+        if !account.provider.has_renewable_token || matches!(job, Job::Forward(_)) {
             return self.steps(account, job, None).await;
         }
-        let token = self.token(account, None).await?;
+        let token = self.access_token(account, None).await?;
         match self.steps(account, job, Some(token.clone())).await {
             Err(error) if error.reason.class == ErrorClass::AuthExpired => {
-                let renewed = self.token(account, Some(&token)).await?;
+                let renewed = self.access_token(account, Some(&token)).await?;
                 self.steps(account, job, Some(renewed)).await
             }
             finished => finished,
@@ -124,14 +119,17 @@ impl Channels {
     }
 
     /// The current token, unless it is the rejected one.
-    async fn token(&self, account: &Account, rejected: Option<&Secret>) -> Result<Secret, JobError> {
+    async fn access_token(&self, account: &Account, rejected: Option<&Secret>) -> Result<Secret, JobError> {
         let mut cached = account.token.lock().await;
-        cached.take_if(|token| self.clock() >= token.renew_at || Some(&token.secret) == rejected);
+        cached.take_if(|token| self.monotonic_now() >= token.renew_at || Some(&token.secret) == rejected);
         if let Some(token) = &*cached {
             return Ok(token.secret.clone());
         }
         if let Some(token) = self.renewed_token(&account.config).await {
-            *cached = Some(Token { secret: token.clone(), renew_at: self.clock() + RENEWED_TOKEN_CACHE });
+            *cached = Some(AccessToken {
+                secret: token.clone(),
+                renew_at: self.monotonic_now() + RENEWED_TOKEN_TTL,
+            });
             return Ok(token);
         }
         // Messages wait while the operator repairs the credentials.
@@ -140,11 +138,14 @@ impl Channels {
             reason: Reason { is_ambiguous: false, ..error.reason },
             is_temporary: true,
         })?;
-        let Finished::Done(Outcome::Token { token, expires_in }) = fetched else {
+        let AttemptOutput::Done(Outcome::Token { token, expires_in }) = fetched else {
             return Err(JobError::unexpected());
         };
-        let lifetime = expires_in.saturating_sub(TOKEN_MARGIN).max(expires_in / 2);
-        *cached = Some(Token { secret: token.clone(), renew_at: self.clock().saturating_add(lifetime) });
+        let lifetime = expires_in.saturating_sub(TOKEN_RENEWAL_MARGIN).max(expires_in / 2);
+        *cached = Some(AccessToken {
+            secret: token.clone(),
+            renew_at: self.monotonic_now().saturating_add(lifetime),
+        });
         Ok(token)
     }
 
@@ -153,26 +154,27 @@ impl Channels {
         account: &Account,
         job: &Job,
         token: Option<Secret>,
-    ) -> Result<Finished, JobError> {
-        let context = Context { token, ..self.context(account) };
+    ) -> Result<AttemptOutput, JobError> {
+        let context = Context { token, ..self.adapter_context(account) };
         let mut responses = Vec::new();
         let mut may_be_sent = false;
-        while responses.len() <= STEPS_MAX {
+        while responses.len() <= ATTEMPT_REQUESTS_MAX {
             let response = match account.adapter.next_step(&context, job, &responses) {
                 Step::Request(request) => {
-                    let url = Url::parse(&request.url).map_err(|_| Forbidden::Invalid)?;
+                    let url = Url::parse(&request.url).map_err(|_| ForbiddenUrl::Invalid)?;
                     let is_upstream = matches!(job, Job::Forward(_));
-                    let trust = if is_upstream { Trust::Configured } else { account.hosts.check(&url)? };
-                    let response = self.exchange(&request, url, trust).await?;
+                    let trust =
+                        if is_upstream { HostTrust::Configured } else { account.hosts.check(&url)? };
+                    let response = self.send_and_read(&request, url, trust).await?;
                     may_be_sent =
                         response.status.is_server_error() && may_have_delivered(&request, response.status);
                     response
                 }
                 Step::Download(download) => match self.download(account, download).await? {
-                    Ok(file) => return Ok(Finished::File(file)),
+                    Ok(file) => return Ok(AttemptOutput::File(file)),
                     Err(response) => response,
                 },
-                Step::Done(outcome) => return Ok(Finished::Done(outcome)),
+                Step::Done(outcome) => return Ok(AttemptOutput::Done(outcome)),
                 Step::Retry(reason) => return Err(JobError::temporary(account, reason, may_be_sent)),
                 Step::Fail(reason) => return Err(JobError { reason, is_temporary: false }),
             };
@@ -187,15 +189,23 @@ impl Channels {
         account: &Account,
         download: Download,
     ) -> Result<Result<OpenFile, Response>, JobError> {
-        let Download { mut request, cipher, error_types, name, size, is_unlisted, .. } = download;
-        let mut url = Url::parse(&request.url).map_err(|_| Forbidden::Invalid)?;
+        let Download {
+            mut request,
+            cipher,
+            error_media_types: error_types,
+            name,
+            size,
+            allows_any_host: is_unlisted,
+            ..
+        } = download;
+        let mut url = Url::parse(&request.url).map_err(|_| ForbiddenUrl::Invalid)?;
         for _ in 0..=REDIRECTS_MAX {
             let trust =
                 if is_unlisted { account.hosts.check_unlisted(&url) } else { account.hosts.check(&url) };
-            let response = self.open(&request, url.clone(), trust?).await?;
+            let response = self.send_request(&request, url.clone(), trust?).await?;
             let header = |name| response.headers().get(name).and_then(|value| value.to_str().ok());
             if let Some(location) = header(LOCATION).filter(|_| response.status().is_redirection()) {
-                let next = url.join(location).map_err(|_| Forbidden::Invalid)?;
+                let next = url.join(location).map_err(|_| ForbiddenUrl::Invalid)?;
                 // Any of the adapter's headers may be a credential.
                 if next.origin() != url.origin() {
                     request = holdfast_channel_adapters::Request::get(next.as_str());
@@ -207,7 +217,11 @@ impl Channels {
             if !response.status().is_success()
                 || error_types.iter().any(|error| content_type.starts_with(error))
             {
-                return self.read(response).await.map(Err).map_err(|cause| interrupted(false, cause));
+                return self
+                    .read_response(response)
+                    .await
+                    .map(Err)
+                    .map_err(|cause| interrupted_error(false, cause));
             }
             let size = response.content_length().or(size);
             return Ok(Ok(OpenFile { name, size, chunks: with_cipher(chunks(response), cipher) }));

@@ -46,12 +46,14 @@ use tokio::sync::Semaphore;
 
 pub use self::account::Account;
 use self::activity::ActivityLog;
-pub use self::activity::{Activity, Fault, LatestActivity, Topic, is_expiring, is_test_phrase};
+pub use self::activity::{
+    Activity, ActivityTopic, ChannelFault, LatestActivity, is_expiring, is_test_phrase,
+};
 pub(super) use self::attachments::spawn_download;
 pub use self::attachments::{FileHost, ImportError, IncomingFile};
 pub use self::incoming::has_our_correlation;
 pub use self::jobs::JobError;
-pub use self::mailbox::Unread;
+pub use self::mailbox::ReviewEmail;
 
 /// The channels of a node.
 pub struct Channels {
@@ -66,29 +68,25 @@ pub struct Channels {
     lookups: profiles::Lookups,
     cc_deferrals: mailbox::CcDeferrals,
     /// For background tasks.
-    own: Weak<Self>,
+    weak_self: Weak<Self>,
     /// Holds the health of destinations, which errors in receipts also affect.
     outbound: OnceLock<Weak<crate::Shared>>,
 }
 
 /// Why a channel cannot be used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum NoAccount {
-    /// The configuration has no such channel.
+pub enum AccountError {
     #[error("the channel is not configured")]
     NotConfigured,
-    /// It is configured, but this node cannot read its secrets.
     #[error("this node cannot read the channel's secret files")]
-    Suspended,
+    SecretsUnreadable,
 }
 
 /// What a channel can do in one conversation.
 #[derive(Clone, Debug)]
 pub struct ChannelTraits {
-    /// The content that it displays natively.
     pub capabilities: Capabilities,
-    /// Whether the provider reports delivery or reading.
-    pub receipts: bool,
+    pub has_receipts: bool,
 }
 
 impl Channels {
@@ -96,18 +94,19 @@ impl Channels {
     #[must_use]
     pub fn new(
         runtime: Arc<dyn Runtime>,
-        (router, rows): (Arc<dyn StaffRouter>, Arc<dyn Rows>),
+        router: Arc<dyn StaffRouter>,
+        rows: Arc<dyn Rows>,
         files: Option<Files>,
         file_host: Box<dyn FileHost>,
     ) -> Arc<Self> {
         let channels = Arc::new_cyclic(|own| Self {
-            own: own.clone(),
+            weak_self: own.clone(),
             lookups: profiles::Lookups::default(),
             binds: smpp::Binds::new(rows.clone()),
             activity: ActivityLog::new(rows, runtime.clone()),
             accounts: Mutex::default(),
             cc_deferrals: mailbox::CcDeferrals::default(),
-            downloads: Semaphore::new(attachments::NODE_DOWNLOADS),
+            downloads: Semaphore::new(attachments::CONCURRENT_DOWNLOADS),
             outbound: OnceLock::new(),
             runtime,
             router,
@@ -132,13 +131,13 @@ impl Channels {
     ///
     /// # Errors
     /// The channel cannot be used on this node.
-    pub fn account(&self, center: &Center, name: &str) -> Result<Arc<Account>, NoAccount> {
+    pub fn account(&self, center: &Center, name: &str) -> Result<Arc<Account>, AccountError> {
         let mut accounts = self.accounts.lock();
         let Some(channel) = center.channels.get(name) else {
             accounts.remove(name);
             return Err(center
                 .configured_channel(name)
-                .map_or(NoAccount::NotConfigured, |_| NoAccount::Suspended));
+                .map_or(AccountError::NotConfigured, |_| AccountError::SecretsUnreadable));
         };
         let public_url = center.public_url().unwrap_or_default();
         if let Some(known) = accounts.get(name).filter(|known| known.is_current(channel, public_url)) {
@@ -154,14 +153,19 @@ impl Channels {
     ///
     /// # Errors
     /// There is none that can be used on this node.
-    pub fn sibling(&self, center: &Center, of: &Account, id: &str) -> Result<Arc<Account>, NoAccount> {
+    pub fn sibling_account(
+        &self,
+        center: &Center,
+        of: &Account,
+        id: &str,
+    ) -> Result<Arc<Account>, AccountError> {
         let mut same_kind =
             center.configured_channels().filter(|(_, other)| other.kind() == of.config.kind());
         let found = same_kind.find(|(name, other)| match self.account(center, name) {
             Ok(account) => account.adapter.account() == id,
             Err(_) => adapters::build(name, other).adapter.account() == id,
         });
-        self.account(center, found.ok_or(NoAccount::NotConfigured)?.0)
+        self.account(center, found.ok_or(AccountError::NotConfigured)?.0)
     }
 
     /// What a channel can do for the customer whose latest message had these facts.
@@ -169,18 +173,17 @@ impl Channels {
     pub fn traits(&self, name: &str, facts: &BTreeMap<String, String>) -> Option<ChannelTraits> {
         let account = self.account(&self.router.center(), name).ok()?;
         let conversation = outgoing::conversation_info(facts, None, None);
-        let capabilities = account.adapter.capabilities(&self.context(&account), &conversation);
-        Some(ChannelTraits { capabilities, receipts: account.provider.receipts })
+        let capabilities = account.adapter.capabilities(&self.adapter_context(&account), &conversation);
+        Some(ChannelTraits { capabilities, has_receipts: account.provider.has_receipts })
     }
 
-    /// The monotonic clock.
-    fn clock(&self) -> Duration {
-        Duration::from_nanos(self.runtime.monotonic())
+    fn monotonic_now(&self) -> Duration {
+        Duration::from_nanos(self.runtime.monotonic_nanos())
     }
 
     /// Waits until a restored store is released. Reading a mailbox or an SMPP bind consumes messages, which a
     /// rehearsal or an abandoned restore would take with it.
-    async fn restore_released(&self) {
+    async fn await_restore_release(&self) {
         const CHECK_EVERY: Duration = Duration::from_millis(100);
         let status = self.router.journals().status();
         while status.get().is_held() {
@@ -218,5 +221,5 @@ impl ChannelsSlot {
 }
 
 const fn system() -> Principal {
-    Principal::of(Actor::System)
+    Principal::from_actor(Actor::System)
 }

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::limits::CHANNEL_FILE_LINK;
+use holdfast_base::limits::CHANNEL_FILE_LINK_TTL_MS;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, Seq, SessionId, Time};
 use holdfast_channel_adapters::render::markdown;
 use holdfast_channel_adapters::{ContentKind, ConversationInfo, Outgoing, OutgoingFile};
-use holdfast_config::center::messaging::Header;
-use holdfast_domain::session::content::{Content, FieldInput, Item, Kind, Rich, Template};
-use holdfast_domain::session::event::{DeliveryReason, Event, EventKind, Notice};
+use holdfast_config::center::messaging::TemplateHeaderKind;
+use holdfast_domain::session::content::{Content, FieldInput, Item, RichKind, RichPart, Template};
+use holdfast_domain::session::event::{Event, EventKind, Notice, UndeliveredReason};
 use holdfast_domain::session::{Session, forward};
 use holdfast_files::FileCopy;
-use holdfast_files::kind::served_as;
+use holdfast_files::kind::content_type;
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messaging::delivery::{Outcome, OutgoingMessage};
 
@@ -20,34 +20,34 @@ use super::incoming::DEVICE_FACT;
 use super::{Account, Channels, system};
 
 /// A message that is sent late gets a later link, in steps of this many milliseconds.
-const LINK_RENEWAL: u64 = 24 * 3_600_000;
+const LINK_RENEWAL_STEP_MS: u64 = 24 * 3_600_000;
 
 impl Channels {
     /// The message to send, or else the outcome of the attempt.
-    pub(super) async fn outgoing(
+    pub(super) async fn build_outgoing(
         &self,
         account: &Account,
         message: &OutgoingMessage,
     ) -> Result<Outgoing, Outcome> {
-        let session = message.conversation.id();
+        let session = message.session.id();
         let event = &*message.event;
         let reply_to = message.quoted_provider_id.clone();
         let mut outgoing = Outgoing { seq: event.seq.0, reply_to, ..Outgoing::default() };
         match &event.what {
             EventKind::Message { text, rich, .. } => {
-                let (own, quoted) = own_and_quoted(&message.conversation, text);
+                let (own, quoted) = split_quote(&message.session, text);
                 outgoing.text = markdown::convert(own, account.provider.markup) + quoted;
                 match rich.as_deref() {
-                    Some(Rich::Content(shown)) => {
+                    Some(RichPart::Content(shown)) => {
                         outgoing.file = self.displayed_file(account, session, shown).await?;
                         outgoing.content = Some(content(shown));
                     }
-                    Some(Rich::Template(template)) => {
+                    Some(RichPart::Template(template)) => {
                         // The provider has approved the text as it is.
                         outgoing.text.clone_from(text);
                         outgoing.template = Some(approved(account, template));
                     }
-                    Some(Rich::Answer(_) | Rich::Attributes(_)) | None => {}
+                    Some(RichPart::Answer(_) | RichPart::Attributes(_)) | None => {}
                 }
             }
             EventKind::Notice(Notice::Url(url)) => outgoing.text.clone_from(url),
@@ -58,7 +58,7 @@ impl Channels {
             }
             _ => {
                 let file = self.stored_file(account, session, event).await?;
-                outgoing.file = Some(file.ok_or(Outcome::Skipped(DeliveryReason::Cancelled))?);
+                outgoing.file = Some(file.ok_or(Outcome::Skipped(UndeliveredReason::Cancelled))?);
             }
         }
         Ok(outgoing)
@@ -71,12 +71,12 @@ impl Channels {
         session: SessionId,
         content: &Content,
     ) -> Result<Option<OutgoingFile>, Outcome> {
-        let item = content.items.first().filter(|_| content.kind == Kind::Media);
+        let item = content.items.first().filter(|_| content.kind == RichKind::Media);
         let Some(seq) = item.and_then(|item| item.file).filter(|seq| seq.0 > 0) else { return Ok(None) };
         let page = match self.router.page(system(), session, Seq(seq.0 - 1), 1).await {
             Ok(page) => page,
             Err(RequestError::Rejected(_)) => return Ok(None),
-            Err(_) => return Err(Outcome::retry(DeliveryReason::Unavailable)),
+            Err(_) => return Err(Outcome::retry(UndeliveredReason::Unavailable)),
         };
         match page.events.first().filter(|event| event.seq == seq && event.audience == Audience::All) {
             Some(event) => self.stored_file(account, session, event).await,
@@ -95,7 +95,7 @@ impl Channels {
             return Ok(None);
         };
         let Some(id) = FileId::parse(file) else { return Ok(None) };
-        let unavailable = || Outcome::retry(DeliveryReason::Unavailable);
+        let unavailable = || Outcome::retry(UndeliveredReason::Unavailable);
         let copy = FileCopy { session, key: id.key };
         if !self
             .files
@@ -109,12 +109,12 @@ impl Channels {
         }
         // Consecutive attempts must make the same link, because each SMPP segment carries a piece of it.
         let age = self.runtime.now().since(event.at);
-        let expires = event.at.plus(age - age % LINK_RENEWAL + CHANNEL_FILE_LINK);
-        let path = self.file_host.link(copy, (name, mime, *bytes), expires).ok_or_else(unavailable)?;
+        let expires = event.at.plus(age - age % LINK_RENEWAL_STEP_MS + CHANNEL_FILE_LINK_TTL_MS);
+        let path = self.file_host.signed_link(copy, (name, mime, *bytes), expires).ok_or_else(unavailable)?;
         Ok(Some(OutgoingFile {
             id: format!("{session}/{:032x}", id.key),
             name: name.clone(),
-            mime: served_as(mime).to_owned(),
+            mime: content_type(mime).to_owned(),
             size: *bytes,
             url: format!("{}{path}", account.public_url),
         }))
@@ -122,12 +122,12 @@ impl Channels {
 }
 
 /// The part of a message that is Markdown, and the part that a forward quotes, which is sent as typed.
-pub(super) fn own_and_quoted<'a>(conversation: &Session, text: &'a str) -> (&'a str, &'a str) {
-    if conversation.is_forward() { forward::split(text) } else { (text, "") }
+pub(super) fn split_quote<'a>(conversation: &Session, text: &'a str) -> (&'a str, &'a str) {
+    if conversation.is_forward() { forward::split_remark_and_quote(text) } else { (text, "") }
 }
 
 /// The copy that [`OutgoingFile::id`] names.
-pub(super) fn file_copy(id: &str) -> Option<FileCopy> {
+pub(super) fn parse_file_copy(id: &str) -> Option<FileCopy> {
     let (session, key) = id.split_once('/')?;
     Some(FileCopy { session: SessionId::parse(session)?, key: u128::from_str_radix(key, 16).ok()? })
 }
@@ -149,9 +149,9 @@ fn approved(account: &Account, sent: &Template) -> holdfast_channel_adapters::Te
     let configured = account.config.templates.get(&sent.key);
     let header = configured.and_then(|template| {
         let kind = match template.header? {
-            Header::Image => "image",
-            Header::Video => "video",
-            Header::Document => "document",
+            TemplateHeaderKind::Image => "image",
+            TemplateHeaderKind::Video => "video",
+            TemplateHeaderKind::Document => "document",
         };
         Some((kind.to_owned(), template.header_url.clone()?))
     });
@@ -159,26 +159,26 @@ fn approved(account: &Account, sent: &Template) -> holdfast_channel_adapters::Te
         name: sent.name.clone(),
         language: sent.language.clone(),
         values: sent.values.clone(),
-        parameters: configured.map(|template| template.parameters.clone()).unwrap_or_default(),
+        parameter_names: configured.map(|template| template.parameters.clone()).unwrap_or_default(),
         header,
     }
 }
 
 pub(super) fn content(content: &Content) -> holdfast_channel_adapters::Content {
     let kind = match content.kind {
-        Kind::QuickReplies => ContentKind::QuickReplies,
-        Kind::List => ContentKind::List,
-        Kind::Cards => ContentKind::Cards,
-        Kind::Form => ContentKind::Form,
-        Kind::Time => ContentKind::Time,
-        Kind::Link => ContentKind::Link,
-        Kind::Media => ContentKind::Media,
+        RichKind::QuickReplies => ContentKind::QuickReplies,
+        RichKind::List => ContentKind::List,
+        RichKind::Cards => ContentKind::Cards,
+        RichKind::Form => ContentKind::Form,
+        RichKind::TimeSlots => ContentKind::Time,
+        RichKind::Link => ContentKind::Link,
+        RichKind::Media => ContentKind::Media,
     };
     let items = content.items.iter().cloned().map(item).collect();
     holdfast_channel_adapters::Content {
         kind,
-        button: content.button.clone(),
-        multiple: content.multiple,
+        button_label: content.button_label.clone(),
+        is_multi_select: content.is_multi_select,
         items,
     }
 }
@@ -188,16 +188,16 @@ fn item(item: Item) -> holdfast_channel_adapters::Item {
         id,
         title,
         text,
-        image,
+        image_url: image,
         section,
         url,
         file: _,
-        at,
-        minutes,
+        slot_start: at,
+        slot_minutes: minutes,
         input,
         required,
         choices,
-        actions,
+        buttons: actions,
     } = item;
     let input = input.map(|input| match input {
         FieldInput::Text => holdfast_channel_adapters::FieldInput::Text,
@@ -216,11 +216,11 @@ fn item(item: Item) -> holdfast_channel_adapters::Item {
         id,
         title,
         text,
-        image,
+        image_url: image,
         section,
         url,
-        at,
-        minutes,
+        starts_at: at,
+        duration_minutes: minutes,
         input,
         required,
         choices,

@@ -11,26 +11,25 @@ use tokio::sync::Semaphore;
 
 use super::{Account, Channels, incoming};
 
-/// Lookups that a node runs at once.
-const RUNNING_MAX: usize = 8;
+const CONCURRENT_LOOKUPS: usize = 8;
 /// Lookups that run or wait. A further one is left to the conversation's next message.
-const PENDING_MAX: usize = 1_000;
+const PENDING_LOOKUPS_MAX: usize = 1_000;
 /// Conversations that a node remembers as looked up, before it forgets them all.
-const KNOWN_MAX: usize = 50_000;
+const KNOWN_SESSIONS_MAX: usize = 50_000;
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub(super) struct Lookups {
     /// The conversations whose lookup is pending or final.
-    known: Mutex<HashSet<SessionId>>,
+    known_sessions: Mutex<HashSet<SessionId>>,
     pending: Semaphore,
     running: Semaphore,
 }
 
 impl Default for Lookups {
     fn default() -> Self {
-        let pending = Semaphore::new(PENDING_MAX);
-        let running = Semaphore::new(RUNNING_MAX);
-        Self { known: Mutex::default(), pending, running }
+        let pending = Semaphore::new(PENDING_LOOKUPS_MAX);
+        let running = Semaphore::new(CONCURRENT_LOOKUPS);
+        Self { known_sessions: Mutex::default(), pending, running }
     }
 }
 
@@ -38,16 +37,16 @@ impl Channels {
     /// Names the sender of a stored message in the background, once for each conversation. After a temporary
     /// error, the next message tries again.
     pub(super) fn look_up_profile(&self, account: &Account, session: SessionId, message: InboundEvent) {
-        let mut known = self.lookups.known.lock();
-        if known.len() >= KNOWN_MAX {
+        let mut known = self.lookups.known_sessions.lock();
+        if known.len() >= KNOWN_SESSIONS_MAX {
             known.clear();
         }
-        let Some(channels) = self.own.upgrade().filter(|_| known.insert(session)) else { return };
+        let Some(channels) = self.weak_self.upgrade().filter(|_| known.insert(session)) else { return };
         drop(known);
         let name = account.name.clone();
         self.runtime.spawn(Box::pin(async move {
             if channels.store_profile(&name, message).await.is_none() {
-                channels.lookups.known.lock().remove(&session);
+                channels.lookups.known_sessions.lock().remove(&session);
             }
         }));
     }
@@ -58,7 +57,7 @@ impl Channels {
         let _running = self.lookups.running.acquire().await.ok()?;
         let account = self.account(&self.router.center(), name).ok()?;
         let job = Job::Resolve(Box::new(message));
-        match self.timeout(LOOKUP_TIMEOUT, self.run(&account, &job)).await? {
+        match self.timeout(LOOKUP_TIMEOUT, self.run_job(&account, &job)).await? {
             Ok(Outcome::Resolved(profile)) => {
                 self.router.receive(name, incoming::convert(*profile)?).await.ok().map(drop)
             }
@@ -72,7 +71,7 @@ impl Channels {
 }
 
 /// The userdata of an entry point. It has every key, so that it replaces an earlier one completely.
-pub(super) fn userdata(entry: EntryPoint) -> BTreeMap<String, String> {
+pub(super) fn entry_point_userdata(entry: EntryPoint) -> BTreeMap<String, String> {
     let EntryPoint { kind, id, reference, title, text, url, intent, group } = entry;
     let values = [
         ("system.referral_type", kind),

@@ -9,10 +9,10 @@ use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{Lease, MaintenanceJob};
 
 use super::Channels;
-use super::jobs::Finished;
+use super::jobs::AttemptOutput;
 
 /// Instagram renews only a token that is a day old.
-const RENEW_EVERY: Duration = Duration::from_secs(25 * 3_600);
+const RENEWAL_INTERVAL: Duration = Duration::from_secs(25 * 3_600);
 
 struct Renewal(Weak<Channels>);
 
@@ -22,12 +22,12 @@ impl MaintenanceJob for Renewal {
         let channels = self.0.upgrade();
         Box::pin(async move {
             let Some(channels) = channels else { return };
-            channels.restore_released().await;
+            channels.await_restore_release().await;
             loop {
                 for name in channels.router.center().channels.keys() {
                     channels.renew(name).await;
                 }
-                channels.runtime.sleep(RENEW_EVERY).await;
+                channels.runtime.sleep(RENEWAL_INTERVAL).await;
             }
         })
     }
@@ -40,7 +40,7 @@ fn configured_token(channel: &Channel) -> Option<&str> {
 impl Channels {
     /// The job that renews the tokens.
     pub fn renewal_job(&self) -> Arc<dyn MaintenanceJob> {
-        Arc::new(Renewal(self.own.clone()))
+        Arc::new(Renewal(self.weak_self.clone()))
     }
 
     /// The latest token of a channel, if this job renews it.
@@ -53,7 +53,7 @@ impl Channels {
         let Ok(account) = self.account(&self.router.center(), name) else { return };
         let Some(configured) = configured_token(&account.config) else { return };
         match self.steps(&account, &Job::FetchToken, self.renewed_token(&account.config).await).await {
-            Ok(Finished::Done(Outcome::Token { token, .. })) => {
+            Ok(AttemptOutput::Done(Outcome::Token { token, .. })) => {
                 self.save_refresh_token(configured, token.expose()).await;
                 *account.token.lock().await = None;
             }

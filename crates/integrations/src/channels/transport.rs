@@ -16,9 +16,9 @@ use parking_lot::Mutex;
 use reqwest::header::{CONTENT_LENGTH, HeaderMap, HeaderName, HeaderValue};
 use reqwest::{StatusCode, Url};
 
-use super::hosts::{Forbidden, PublicResolver, Trust};
+use super::hosts::{ForbiddenUrl, HostTrust, PublicResolver};
 use super::{Channels, JobError, outgoing};
-use crate::http_client::{LazyClient, describe};
+use crate::http_client::{LazyClient, describe_error};
 
 /// Time to connect. It is shorter than [`RESPONSE_TIMEOUT`], so that an unreachable provider is never taken
 /// for one that may have received the request.
@@ -27,36 +27,34 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(20);
 /// An upload gets one more second for this many bytes.
 const UPLOAD_BYTES_PER_SECOND: u64 = 128 << 10;
-/// The largest response that is read into memory, in bytes.
-const RESPONSE_BYTES: usize = 4 << 20;
+const RESPONSE_BYTES_MAX: usize = 4 << 20;
 
 static CLIENT: LazyClient = LazyClient::new(|builder| builder.connect_timeout(CONNECT_TIMEOUT));
 static PUBLIC_CLIENT: LazyClient =
     LazyClient::new(|builder| builder.connect_timeout(CONNECT_TIMEOUT).dns_resolver(PublicResolver));
 
 impl Channels {
-    /// Sends a request and reads the whole response.
-    pub(super) async fn exchange(
+    pub(super) async fn send_and_read(
         &self,
         request: &Request,
         url: Url,
-        trust: Trust,
+        trust: HostTrust,
     ) -> Result<Response, JobError> {
-        let response = self.open(request, url, trust).await?;
+        let response = self.send_request(request, url, trust).await?;
         let may_be_delivered = may_have_delivered(request, response.status());
-        self.read(response).await.map_err(|cause| interrupted(may_be_delivered, cause))
+        self.read_response(response).await.map_err(|cause| interrupted_error(may_be_delivered, cause))
     }
 
     /// Sends a request and waits for the response's headers.
-    pub(super) async fn open(
+    pub(super) async fn send_request(
         &self,
         request: &Request,
         url: Url,
-        trust: Trust,
+        trust: HostTrust,
     ) -> Result<reqwest::Response, JobError> {
         let client = match trust {
-            Trust::Configured => CLIENT.get(),
-            Trust::PublicOnly => PUBLIC_CLIENT.get(),
+            HostTrust::Configured => CLIENT.get(),
+            HostTrust::PublicOnly => PUBLIC_CLIENT.get(),
         };
         let client =
             client.map_err(|error| JobError::permanent(ErrorClass::ConfigError, error.to_string()))?;
@@ -73,24 +71,26 @@ impl Channels {
             }
         };
         let sent = self.timeout(limit, builder.send()).await;
-        let may_be_delivered = request.delivers && is_complete.load(Ordering::Relaxed);
+        let may_be_delivered = request.is_delivery && is_complete.load(Ordering::Relaxed);
         match sent {
             Some(Ok(response)) => Ok(response),
-            Some(Err(error)) if is_forbidden(&error) => Err(Forbidden::Private.into()),
-            Some(Err(error)) => Err(interrupted(may_be_delivered && !error.is_connect(), describe(error))),
-            None => Err(interrupted(may_be_delivered, "timed out".to_owned())),
+            Some(Err(error)) if is_forbidden(&error) => Err(ForbiddenUrl::Private.into()),
+            Some(Err(error)) => {
+                Err(interrupted_error(may_be_delivered && !error.is_connect(), describe_error(error)))
+            }
+            None => Err(interrupted_error(may_be_delivered, "timed out".to_owned())),
         }
     }
 
     /// Reads a response of bounded size. The error is its cause.
-    pub(super) async fn read(&self, mut response: reqwest::Response) -> Result<Response, String> {
+    pub(super) async fn read_response(&self, mut response: reqwest::Response) -> Result<Response, String> {
         let status = response.status();
         let headers = std::mem::take(response.headers_mut());
         let reading = async {
             let mut body = Vec::new();
-            while let Some(chunk) = response.chunk().await.map_err(describe)? {
-                if body.len() + chunk.len() > RESPONSE_BYTES {
-                    return Err(format!("the response exceeds {RESPONSE_BYTES} bytes"));
+            while let Some(chunk) = response.chunk().await.map_err(describe_error)? {
+                if body.len() + chunk.len() > RESPONSE_BYTES_MAX {
+                    return Err(format!("the response exceeds {RESPONSE_BYTES_MAX} bytes"));
                 }
                 body.extend_from_slice(&chunk);
             }
@@ -100,16 +100,16 @@ impl Channels {
         Ok(Response { status, headers, body: body.into() })
     }
 
-    fn upload(&self, body: &FileBody, is_complete: Arc<AtomicBool>) -> Result<Upload, JobError> {
+    fn upload(&self, body: &FileBody, is_complete: Arc<AtomicBool>) -> Result<TrackedBody, JobError> {
         let missing =
             || JobError::permanent(ErrorClass::ContentRejected, "The file is not in the file store.");
         let (files, copy) =
-            self.files.as_ref().zip(outgoing::file_copy(&body.file.id)).ok_or_else(missing)?;
-        let content = files.read(copy, (0, body.file.size)).map(|chunk| chunk.map_err(io::Error::other));
+            self.files.as_ref().zip(outgoing::parse_file_copy(&body.file.id)).ok_or_else(missing)?;
+        let content = files.read(copy, 0, body.file.size).map(|chunk| chunk.map_err(io::Error::other));
         let chunks = stream::iter([Ok(body.prefix.clone())])
             .chain(with_cipher(content.boxed(), body.cipher.clone()))
             .chain(stream::iter([Ok(body.suffix.clone())]));
-        Ok(Upload { chunks: Mutex::new(chunks.boxed()), remaining: body.length(), is_complete })
+        Ok(TrackedBody { chunks: Mutex::new(chunks.boxed()), remaining: body.length(), is_complete })
     }
 }
 
@@ -117,7 +117,7 @@ impl Channels {
 /// response, and an internal error can follow the work.
 pub(super) fn may_have_delivered(request: &Request, status: StatusCode) -> bool {
     // 520 and 524 are Cloudflare's forms of 502 and 504.
-    request.delivers && matches!(status.as_u16(), 200..=299 | 500 | 502 | 504 | 520 | 524)
+    request.is_delivery && matches!(status.as_u16(), 200..=299 | 500 | 502 | 504 | 520 | 524)
 }
 
 /// The bytes of a file, as they arrive.
@@ -155,26 +155,26 @@ fn headers(request: &Request) -> Result<HeaderMap, JobError> {
 
 fn is_forbidden(error: &reqwest::Error) -> bool {
     let first: &(dyn std::error::Error + 'static) = error;
-    std::iter::successors(Some(first), |error| error.source()).any(|error| error.is::<Forbidden>())
+    std::iter::successors(Some(first), |error| error.source()).any(|error| error.is::<ForbiddenUrl>())
 }
 
-/// An exchange that ended without a complete response.
-pub(super) fn interrupted(may_be_delivered: bool, cause: String) -> JobError {
+pub(super) fn interrupted_error(may_be_delivered: bool, cause: String) -> JobError {
     let class = if may_be_delivered { ErrorClass::UnknownOutcome } else { ErrorClass::Transient };
-    let reason = Reason::new(class, format!("No response from the provider: {cause}."))
-        .fix("Check `api_url`, and that the node can reach the provider through your firewall or proxy.");
+    let reason = Reason::new(class, format!("No response from the provider: {cause}.")).with_fix(
+        "Check `api_url`, and that the node can reach the provider through your firewall or proxy.",
+    );
     JobError { reason, is_temporary: true }
 }
 
 /// A request body that records whether all of it was handed to the connection.
-struct Upload {
+struct TrackedBody {
     /// The lock only makes the body `Sync`.
     chunks: Mutex<Chunks>,
     remaining: u64,
     is_complete: Arc<AtomicBool>,
 }
 
-impl http_body::Body for Upload {
+impl http_body::Body for TrackedBody {
     type Data = Bytes;
     type Error = io::Error;
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use holdfast_domain::session::event::{DeliveryReason, TargetKind};
+use holdfast_domain::session::event::{TargetKind, UndeliveredReason};
 use holdfast_shard_api::messaging::delivery::{Deferral, Outcome};
 use parking_lot::Mutex;
 use tokio::sync::{Semaphore, SemaphorePermit};
@@ -14,7 +14,7 @@ use crate::health::{HealthLog, Kind};
 
 /// Attempts that may wait for a permit. Further ones are deferred at once, so that a destination that hangs
 /// keeps a bounded number of sessions in memory.
-const WAITING_MAX: usize = 512;
+const WAITING_ATTEMPTS_MAX: usize = 512;
 /// A failing destination is logged at most once per this interval.
 const WARNING_INTERVAL: Duration = Duration::from_secs(300);
 
@@ -45,20 +45,19 @@ impl Destination {
             bucket: TokenBucket::default(),
             breaker: CircuitBreaker::default(),
             permits: Semaphore::new(concurrency),
-            waiting: Semaphore::new(WAITING_MAX),
+            waiting: Semaphore::new(WAITING_ATTEMPTS_MAX),
             health: Mutex::default(),
         }
     }
 
-    /// The outcome of an attempt while the circuit breaker is open.
-    pub(super) fn open_circuit(&self, now: Duration) -> Option<Outcome> {
+    pub(super) fn outcome_if_circuit_open(&self, now: Duration) -> Option<Outcome> {
         self.breaker
             .is_open(now)
             .then_some(Outcome::Deferred { cause: Deferral::CircuitOpen, wait: COOLDOWN })
     }
 
     /// `None` if too many attempts are waiting already.
-    pub(super) async fn permit(&self) -> Option<SemaphorePermit<'_>> {
+    pub(super) async fn acquire_permit(&self) -> Option<SemaphorePermit<'_>> {
         let _waiting = self.waiting.try_acquire().ok()?;
         self.permits.acquire().await.ok()
     }
@@ -67,14 +66,14 @@ impl Destination {
     pub(super) fn observe(&self, outcome: &Outcome, now: Duration, log: &HealthLog) {
         if matches!(outcome, Outcome::Sent(_) | Outcome::Gone) {
             self.on_success(now, log);
-        } else if let Some((reason, code)) = failure(outcome) {
+        } else if let Some((reason, code)) = destination_failure(outcome) {
             self.on_failure(reason, code, now, log);
         }
     }
 
     /// The same for a receipt, in which `Sent` means delivered.
     pub(super) fn observe_receipt(&self, outcome: &Outcome, now: Duration, log: &HealthLog) {
-        if let Some((reason, code)) = failure(outcome) {
+        if let Some((reason, code)) = destination_failure(outcome) {
             self.health.lock().receipt_failed_at = Some(now);
             self.on_failure(reason, code, now, log);
         } else if matches!(outcome, Outcome::Sent(_)) && self.health.lock().receipt_failed_at.take().is_some()
@@ -97,7 +96,7 @@ impl Destination {
         }
     }
 
-    fn on_failure(&self, reason: DeliveryReason, code: Option<&str>, now: Duration, log: &HealthLog) {
+    fn on_failure(&self, reason: UndeliveredReason, code: Option<&str>, now: Duration, log: &HealthLog) {
         let (kind, name) = Kind::of_target(self.kind, &self.name);
         let error = format!("{reason:?} {}", code.unwrap_or_default());
         log.record(kind, name, Err(error.trim_end().to_owned()));
@@ -106,8 +105,10 @@ impl Destination {
             log.record_circuit_opened(kind, name);
         }
         let mut health = self.health.lock();
-        let alerts =
-            [(has_opened, "circuit_open"), (reason == DeliveryReason::Credentials, "credentials_rejected")];
+        let alerts = [
+            (has_opened, "circuit_open"),
+            (reason == UndeliveredReason::BadCredentials, "credentials_rejected"),
+        ];
         for (_, alert) in alerts.into_iter().filter(|(applies, _)| *applies) {
             health.is_failing = true;
             self.set_failing(alert, 1);
@@ -124,19 +125,19 @@ impl Destination {
 
     fn set_failing(&self, reason: &str, value: i64) {
         holdfast_metrics::messaging()
-            .failing
+            .failing_destinations
             .with_label_values(&[self.kind.label(), &self.name, reason])
             .set(value);
     }
 }
 
 /// The reason and code of an outcome that is a failure of the destination as a whole.
-fn failure(outcome: &Outcome) -> Option<(DeliveryReason, Option<&str>)> {
+fn destination_failure(outcome: &Outcome) -> Option<(UndeliveredReason, Option<&str>)> {
     let cause = match outcome {
-        Outcome::Retry { cause, .. } => (cause.reason != DeliveryReason::RateLimited).then_some(cause),
-        Outcome::Failed(cause) => (cause.reason == DeliveryReason::Credentials).then_some(cause),
+        Outcome::Retry { cause, .. } => (cause.reason != UndeliveredReason::RateLimited).then_some(cause),
+        Outcome::Failed(cause) => (cause.reason == UndeliveredReason::BadCredentials).then_some(cause),
         Outcome::Ambiguous { cause, .. } => Some(cause),
-        Outcome::Unknown => return Some((DeliveryReason::Timeout, None)),
+        Outcome::Unknown => return Some((UndeliveredReason::Timeout, None)),
         Outcome::Sent(_)
         | Outcome::Gone
         | Outcome::Deferred { .. }

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_config::center::Center;
-use holdfast_domain::session::event::{DeliveryReason, TargetKind};
+use holdfast_domain::session::event::{TargetKind, UndeliveredReason};
 use holdfast_shard_api::messaging::delivery::{Attempt, Deferral, Outcome, Payload, TypingIndicator};
 use parking_lot::Mutex;
 
@@ -18,14 +18,13 @@ use self::destination::Destination;
 use crate::Shared;
 
 /// Concurrent requests to one channel, webhook or push service.
-const CONCURRENCY: usize = 256;
+const REQUESTS_IN_FLIGHT_MAX: usize = 256;
 /// How long an attempt waits for a token, and then for a permit. Meanwhile its session stays in memory.
 const WAIT_MAX: Duration = Duration::from_secs(1);
 /// For this long after an error in a receipt, only a delivery shows that a channel works, because the provider
 /// also accepted the failed message. Later an accepted message suffices, since some routes report no deliveries.
 pub(super) const RECEIPT_ERROR_HOLD: Duration = Duration::from_secs(3_600);
 
-/// The state of the configured destinations on this node.
 #[derive(Default)]
 pub(super) struct Destinations(Mutex<HashMap<(TargetKind, String, usize), Arc<Destination>>>);
 
@@ -35,7 +34,7 @@ impl Destinations {
         let smtp = services.find_map(|service| center.web_mail(service));
         let channel = center.configured_channel(name).filter(|_| kind == TargetKind::Channel);
         let smtp = smtp.or_else(|| Some(&channel?.mailbox()?.mail));
-        let concurrency = smtp.map_or(CONCURRENCY, |mail| mail.connections as usize);
+        let concurrency = smtp.map_or(REQUESTS_IN_FLIGHT_MAX, |mail| mail.connections as usize);
         let create = || Arc::new(Destination::new(kind, name, concurrency));
         self.0.lock().entry((kind, name.to_owned(), concurrency)).or_insert_with(create).clone()
     }
@@ -49,18 +48,18 @@ fn request_interval(center: &Center, name: &str, live_nodes: u32) -> Option<Dura
 
 pub(super) async fn deliver(shared: &Shared, attempt: &Attempt) -> Outcome {
     let kind = attempt.payload.kind();
-    let destination = shared.deliveries.get(kind, &attempt.name, &attempt.center);
-    let interval = request_interval(&attempt.center, &attempt.name, attempt.live_nodes);
+    let destination = shared.deliveries.get(kind, &attempt.target_name, &attempt.center);
+    let interval = request_interval(&attempt.center, &attempt.target_name, attempt.live_nodes);
     let interval = interval.filter(|_| kind == TargetKind::Channel);
-    if let Some(open) = destination.open_circuit(shared.clock()) {
+    if let Some(open) = destination.outcome_if_circuit_open(shared.monotonic_now()) {
         return open;
     }
-    match interval.map(|interval| destination.bucket.take(shared.clock(), interval, WAIT_MAX)) {
+    match interval.map(|interval| destination.bucket.take(shared.monotonic_now(), interval, WAIT_MAX)) {
         Some(Err(wait)) => return Outcome::Deferred { cause: Deferral::Busy, wait },
         Some(Ok(wait)) if !wait.is_zero() => shared.runtime.sleep(wait).await,
         Some(Ok(_)) | None => {}
     }
-    let Some(Some(_permit)) = shared.timeout(WAIT_MAX, destination.permit()).await else {
+    let Some(Some(_permit)) = shared.timeout(WAIT_MAX, destination.acquire_permit()).await else {
         return Outcome::Deferred { cause: Deferral::Busy, wait: WAIT_MAX };
     };
     let outcome = match &attempt.payload {
@@ -73,11 +72,11 @@ pub(super) async fn deliver(shared: &Shared, attempt: &Attempt) -> Outcome {
         Payload::Email(notification) => crate::email::resume::send(shared, attempt, notification).await,
     };
     if let (Outcome::Retry { cause, .. }, Some(interval)) = (&outcome, interval)
-        && cause.reason == DeliveryReason::RateLimited
+        && cause.reason == UndeliveredReason::RateLimited
     {
-        destination.bucket.empty(shared.clock(), interval);
+        destination.bucket.empty(shared.monotonic_now(), interval);
     }
-    destination.observe(&outcome, shared.clock(), &shared.health);
+    destination.observe(&outcome, shared.monotonic_now(), &shared.health);
     outcome
 }
 
@@ -85,22 +84,22 @@ pub(super) async fn deliver(shared: &Shared, attempt: &Attempt) -> Outcome {
 pub(super) fn observe_receipt(shared: &Shared, center: &Center, name: &str, outcome: &Outcome) {
     shared.deliveries.get(TargetKind::Channel, name, center).observe_receipt(
         outcome,
-        shared.clock(),
+        shared.monotonic_now(),
         &shared.health,
     );
 }
 
 /// Sends a typing indicator, unless it would have to wait or could delay a message.
-pub(super) async fn typing(shared: &Shared, indicator: TypingIndicator) {
-    let destination = shared.deliveries.get(TargetKind::Channel, &indicator.name, &indicator.center);
-    let Some(interval) = request_interval(&indicator.center, &indicator.name, indicator.live_nodes) else {
+pub(super) async fn send_typing(shared: &Shared, indicator: TypingIndicator) {
+    let destination = shared.deliveries.get(TargetKind::Channel, &indicator.channel, &indicator.center);
+    let Some(interval) = request_interval(&indicator.center, &indicator.channel, indicator.live_nodes) else {
         return;
     };
-    let now = shared.clock();
-    if destination.open_circuit(now).is_some() || !destination.bucket.take_spare(now, interval) {
+    let now = shared.monotonic_now();
+    if destination.outcome_if_circuit_open(now).is_some() || !destination.bucket.take_spare(now, interval) {
         return;
     }
     if let Some(channels) = shared.channels.get().await {
-        channels.typing(&indicator).await;
+        channels.send_typing(&indicator).await;
     }
 }

@@ -5,14 +5,13 @@ use std::time::Duration;
 
 use holdfast_api_types::event::EventJson;
 use holdfast_api_types::time::Moment;
-use holdfast_domain::session::event::DeliveryReason;
-use holdfast_shard_api::messaging::delivery::{Attempt, Cause, Outcome, Sent, WebhookEvent};
+use holdfast_domain::session::event::UndeliveredReason;
+use holdfast_shard_api::messaging::delivery::{Attempt, FailureCause, Outcome, Sent, WebhookEvent};
 use serde::Serialize;
 
 use crate::http::{self, Post};
 use crate::{Failure, Shared, signature};
 
-/// How long a consumer may take to respond.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 
 #[derive(Serialize)]
@@ -35,16 +34,16 @@ pub(super) async fn post(shared: &Shared, attempt: &Attempt, event: &WebhookEven
     let Err(failure) = sent.unwrap_or(Err(Failure::NoResponse)) else {
         return Outcome::Sent(Sent::default());
     };
-    tracing::debug!(outside = attempt.name, session = %attempt.session, error = %failure, "a webhook did not accept an event");
+    tracing::debug!(outside = attempt.target_name, session = %attempt.session, error = %failure, "a webhook did not accept an event");
     let reason = match failure.status() {
         Some(410) => return Outcome::Gone,
-        Some(429) => DeliveryReason::RateLimited,
-        Some(401 | 403) => DeliveryReason::Credentials,
-        None if failure == Failure::NoResponse => DeliveryReason::Timeout,
-        Some(_) | None => DeliveryReason::Unavailable,
+        Some(429) => UndeliveredReason::RateLimited,
+        Some(401 | 403) => UndeliveredReason::BadCredentials,
+        None if failure == Failure::NoResponse => UndeliveredReason::Timeout,
+        Some(_) | None => UndeliveredReason::Unavailable,
     };
     let code = failure.status().map(|status| status.to_string());
-    Outcome::Retry { cause: Cause { reason, code }, after: failure.retry_after() }
+    Outcome::Retry { cause: FailureCause { reason, code }, after: failure.retry_after() }
 }
 
 async fn send(
@@ -53,7 +52,7 @@ async fn send(
     WebhookEvent { event, for_staff }: &WebhookEvent,
 ) -> Result<(), Failure> {
     let unreadable = || Failure::invalid_request("this node cannot read the webhook's secrets");
-    let webhook = attempt.center.webhooks.get(&attempt.name).ok_or_else(unreadable)?;
+    let webhook = attempt.center.webhooks.get(&attempt.target_name).ok_or_else(unreadable)?;
     let session = attempt.session.to_string();
     let id = shared.unique_id(&format!("{session}.{}", event.seq), event.at);
     let envelope = Envelope {
@@ -67,5 +66,7 @@ async fn send(
     };
     let body = serde_json::to_string(&envelope).map_err(|error| Failure::invalid_json(&error))?;
     let post = Post::new(http::parse_url(&webhook.url)?, "application/json", body);
-    http::send(shared, signature::sign_as(&id, shared.runtime.now(), post, &webhook.secrets)?).await.map(drop)
+    http::send(shared, signature::sign_with_id(&id, shared.runtime.now(), post, &webhook.secrets)?)
+        .await
+        .map(drop)
 }

@@ -8,17 +8,15 @@ use holdfast_domain::session::{Head, RecordState};
 
 const MINUTE: u64 = 60_000;
 /// How long staff who are signed in have to notice work by themselves.
-const GRACE: u64 = 5 * MINUTE;
-/// The least time between two digests to one recipient.
-const INTERVAL: u64 = 15 * MINUTE;
+const NOTICE_GRACE_MS: u64 = 5 * MINUTE;
+const DIGEST_INTERVAL_MS: u64 = 15 * MINUTE;
 /// Both of these for push notifications.
-const PUSH_AFTER: u64 = 30_000;
-/// The pause after a temporary failure.
-const RETRY_AFTER: u64 = 2 * MINUTE;
+const PUSH_DELAY_MS: u64 = 30_000;
+const RETRY_DELAY_MS: u64 = 2 * MINUTE;
 /// Older work is not new, even if no digest has reported it. Quiet hours last less than a week.
-pub(super) const AGE_MAX: u64 = 8 * 24 * 60 * MINUTE;
+pub(super) const WORK_AGE_MS_MAX: u64 = 8 * 24 * 60 * MINUTE;
 /// The most conversations that are tracked. Beyond that, the older half of the period is forgotten.
-const TRACKED: usize = 100_000;
+const TRACKED_SESSIONS_MAX: usize = 100_000;
 
 /// Who gets a digest.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,27 +30,27 @@ pub enum Recipient {
 
 /// Why a conversation needs attention, and whose.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Reason {
+pub enum AttentionReason {
     Unread(AgentId),
     Mention(AgentId),
     Unattended { queue: Option<String>, assignee: Option<AgentId> },
 }
 
 /// A unit and a reason.
-pub type Topic = (String, Reason);
+pub type Topic = (String, AttentionReason);
 
 struct Item {
     session: SessionId,
     topic: Topic,
     at: Time,
     /// Numbers items as they are noticed, which is not the order of their times.
-    number: u64,
+    sequence_number: u64,
 }
 
 #[derive(Clone, Copy, Default)]
 struct Progress {
     /// The items up to this number are reported, or do not concern the recipient.
-    covered: u64,
+    covered_up_to: u64,
     not_before: Time,
 }
 
@@ -60,8 +58,7 @@ struct Progress {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Digest {
     pub to: Recipient,
-    /// Numbers of conversations.
-    pub counts: BTreeMap<Topic, usize>,
+    pub session_counts: BTreeMap<Topic, usize>,
     /// Whether it is due even if the staff whom it concerns are signed in.
     pub is_overdue: bool,
 }
@@ -70,62 +67,63 @@ impl Digest {
     /// Whether it tells an agent of unattended work.
     pub(super) fn has_team_work(&self) -> bool {
         self.to.agent().is_some()
-            && self.counts.keys().any(|(_, why)| matches!(why, Reason::Unattended { .. }))
+            && self.session_counts.keys().any(|(_, why)| matches!(why, AttentionReason::Unattended { .. }))
     }
 
     /// Omits the unattended work of queues in which only others are Available, and returns whether anything
     /// remains. `available` lists each queue's agents in order.
-    pub(super) fn leave_to_shift(
+    pub(super) fn omit_work_of_others(
         &mut self,
         center: &Center,
         available: &BTreeMap<String, Vec<AgentId>>,
     ) -> bool {
         let Some(agent) = self.to.agent() else { return true };
-        self.counts.retain(|(unit, reason), _| {
-            let Reason::Unattended { queue, assignee } = reason else { return true };
+        self.session_counts.retain(|(unit, reason), _| {
+            let AttentionReason::Unattended { queue, assignee } = reason else { return true };
             let team =
                 center.team_queue(unit, queue.as_deref(), assignee.as_ref()).and_then(|it| available.get(it));
             assignee.as_ref() == Some(agent) || team.is_none_or(|team| team.binary_search(agent).is_ok())
         });
-        !self.counts.is_empty()
+        !self.session_counts.is_empty()
     }
 }
 
 /// Recent work that nobody has dealt with.
 #[derive(Default)]
-pub struct Pending {
+pub struct PendingWork {
     /// Earlier work is ignored.
     since: Time,
     items: BTreeMap<SessionId, Vec<Item>>,
     noticed: u64,
     recipients: BTreeMap<Recipient, Progress>,
-    /// The agents who have devices.
-    subscribers: Vec<AgentId>,
+    push_subscribers: Vec<AgentId>,
     /// The conversations in the latest digests for devices.
-    pushed: BTreeMap<AgentId, Vec<(SessionId, Reason)>>,
+    pushed_sessions: BTreeMap<AgentId, Vec<(SessionId, AttentionReason)>>,
 }
 
 /// What a conversation needs, and since when.
-pub(super) fn reasons(head: &Head, is_staffed: impl Fn(&str) -> bool) -> Vec<(Reason, Time)> {
-    let mut all: Vec<_> =
-        head.mentions.iter().map(|it| (Reason::Mention(it.agent.clone()), it.mark.at)).collect();
-    let unattended = |assignee| Reason::Unattended { queue: head.queue.clone(), assignee };
+pub(super) fn reasons(head: &Head, is_staffed: impl Fn(&str) -> bool) -> Vec<(AttentionReason, Time)> {
+    let mut all: Vec<_> = head
+        .unseen_mentions
+        .iter()
+        .map(|it| (AttentionReason::Mention(it.agent.clone()), it.mark.at))
+        .collect();
+    let unattended = |assignee| AttentionReason::Unattended { queue: head.queue.clone(), assignee };
     if let Some(inbox) = head.inbox.as_ref().filter(|_| !head.is_with_bot()) {
-        let unread = inbox.assignee.clone().zip(inbox.unread).filter(|_| inbox.open.is_some());
-        all.extend(unread.map(|(agent, mark)| (Reason::Unread(agent), mark.at)));
-        all.extend(inbox.unattended.map(|mark| (unattended(inbox.assignee.clone()), mark.at)));
+        let unread = inbox.assignee.clone().zip(inbox.last_unread).filter(|_| inbox.open_since.is_some());
+        all.extend(unread.map(|(agent, mark)| (AttentionReason::Unread(agent), mark.at)));
+        all.extend(inbox.unattended_since.map(|mark| (unattended(inbox.assignee.clone()), mark.at)));
     } else if head.state == RecordState::New
         && head.parking.is_none()
         && head.queue.as_deref().is_some_and(|queue| !is_staffed(queue))
     {
         // A left message stays in its queue while the page is open, and in a service without an inbox.
-        all.push((unattended(None), head.last_at));
+        all.push((unattended(None), head.last_event_at));
     }
     all
 }
 
 impl Recipient {
-    /// Everyone who gets digests.
     pub(super) fn all(center: &Center) -> Vec<Self> {
         let rules = center.accounts.as_ref();
         let agents = center.agents.iter().filter(|(name, agent)| {
@@ -146,7 +144,7 @@ impl Recipient {
 
     /// This time, or the shorter one of push notifications.
     const fn delay(&self, of_digests: u64) -> u64 {
-        if matches!(self, Self::Devices(_)) { PUSH_AFTER } else { of_digests }
+        if matches!(self, Self::Devices(_)) { PUSH_DELAY_MS } else { of_digests }
     }
 
     fn is_away(&self, center: &Center, now: Time) -> bool {
@@ -164,7 +162,6 @@ impl Recipient {
         url.filter(|url| !url.is_empty())
     }
 
-    /// The audiences that it belongs to.
     fn audiences<'a>(&'a self, center: &'a Center) -> Vec<Audience<'a>> {
         let Some(name) = self.agent() else { return vec![Audience::Webhooks] };
         let Some(account) = center.agents.get(name) else { return Vec::new() };
@@ -174,7 +171,9 @@ impl Recipient {
         let mut all = Vec::new();
         for unit in &account.units {
             all.extend([Audience::Agent(unit, name), Audience::Team(unit, None)]);
-            all.extend(account.serves().iter().map(|queue| Audience::Team(unit, Some(queue.as_str()))));
+            all.extend(
+                account.served_queues().iter().map(|queue| Audience::Team(unit, Some(queue.as_str()))),
+            );
             all.extend(account.roles.contains(&StaffRole::Supervisor).then_some(Audience::Supervisors(unit)));
         }
         all
@@ -191,18 +190,19 @@ enum Audience<'a> {
     Supervisors(&'a str),
 }
 
-/// The topics that concern each audience.
-fn by_audience<'a>(
+fn topics_by_audience<'a>(
     center: &Center,
     topics: impl Iterator<Item = &'a Topic>,
 ) -> BTreeMap<Audience<'a>, Vec<&'a Topic>> {
-    let served: BTreeSet<&String> = center.agents.values().flat_map(Agent::serves).collect();
+    let served: BTreeSet<&String> = center.agents.values().flat_map(Agent::served_queues).collect();
     let mut index = BTreeMap::<Audience<'a>, Vec<&'a Topic>>::new();
     for topic in topics {
         let (unit, mut audiences) = (topic.0.as_str(), vec![Audience::Webhooks]);
         match &topic.1 {
-            Reason::Unread(agent) | Reason::Mention(agent) => audiences.push(Audience::Agent(unit, agent)),
-            Reason::Unattended { queue, assignee } => {
+            AttentionReason::Unread(agent) | AttentionReason::Mention(agent) => {
+                audiences.push(Audience::Agent(unit, agent))
+            }
+            AttentionReason::Unattended { queue, assignee } => {
                 let is_served = queue.as_ref().is_some_and(|queue| served.contains(queue));
                 audiences
                     .push(Audience::Team(unit, center.team_queue(unit, queue.as_deref(), assignee.as_ref())));
@@ -215,7 +215,7 @@ fn by_audience<'a>(
     index
 }
 
-impl Pending {
+impl PendingWork {
     /// Tracks the work that arises at this time or later.
     #[must_use]
     pub fn new(since: Time) -> Self {
@@ -223,16 +223,16 @@ impl Pending {
     }
 
     /// Replaces what a conversation needs. Staying unattended is no news, but a further message is.
-    pub fn update(&mut self, session: SessionId, unit: &str, reasons: Vec<(Reason, Time)>) {
+    pub fn update(&mut self, session: SessionId, unit: &str, reasons: Vec<(AttentionReason, Time)>) {
         let known = self.items.remove(&session).unwrap_or_default();
         let mut items = Vec::new();
         for (reason, at) in reasons.into_iter().filter(|(_, at)| *at >= self.since) {
-            let is_lasting = matches!(reason, Reason::Unattended { .. });
+            let is_lasting = matches!(reason, AttentionReason::Unattended { .. });
             let topic = (unit.to_owned(), reason);
             let same = known.iter().find(|item| item.topic == topic && (is_lasting || item.at == at));
             self.noticed += u64::from(same.is_none());
-            let (at, number) = same.map_or((at, self.noticed), |item| (item.at, item.number));
-            items.push(Item { session, topic, at, number });
+            let (at, number) = same.map_or((at, self.noticed), |item| (item.at, item.sequence_number));
+            items.push(Item { session, topic, at, sequence_number: number });
         }
         if !items.is_empty() {
             self.items.insert(session, items);
@@ -241,51 +241,53 @@ impl Pending {
 
     /// Sets the agents whose devices get push notifications.
     pub fn set_subscribers(&mut self, agents: Vec<AgentId>) {
-        self.subscribers = agents;
+        self.push_subscribers = agents;
     }
 
     /// The conversations in the latest digest for an agent's devices, each with one of its reasons.
     #[must_use]
-    pub fn conversations_of(&self, agent: &AgentId) -> &[(SessionId, Reason)] {
-        self.pushed.get(agent).map_or(&[], Vec::as_slice)
+    pub fn pushed_sessions_of(&self, agent: &AgentId) -> &[(SessionId, AttentionReason)] {
+        self.pushed_sessions.get(agent).map_or(&[], Vec::as_slice)
     }
 
-    /// The digests that may be sent now. One is returned again until [`Self::sent`] is called.
-    pub fn digests(&mut self, center: &Center, now: Time) -> Vec<Digest> {
+    /// The digests that may be sent now. One is returned again until [`Self::record_sent`] is called.
+    pub fn due_digests(&mut self, center: &Center, now: Time) -> Vec<Digest> {
         self.expire(now);
         let known = std::mem::take(&mut self.recipients);
         let resume = |to: Recipient| (to.clone(), known.get(&to).copied().unwrap_or_default());
-        let devices = self.subscribers.iter().cloned().map(Recipient::Devices);
+        let devices = self.push_subscribers.iter().cloned().map(Recipient::Devices);
         let present = Recipient::all(center).into_iter().chain(devices).filter(|to| !to.is_away(center, now));
         self.recipients = present.map(resume).collect();
         let covered = self.covered();
         let mut topics = BTreeMap::<&Topic, Vec<&Item>>::new();
-        for item in self.items.values().flatten().filter(|item| item.number > covered) {
+        for item in self.items.values().flatten().filter(|item| item.sequence_number > covered) {
             topics.entry(&item.topic).or_default().push(item);
         }
-        topics.values_mut().for_each(|items| items.sort_unstable_by_key(|item| item.number));
-        let index = by_audience(center, topics.keys().copied());
-        self.pushed.clear();
+        topics.values_mut().for_each(|items| items.sort_unstable_by_key(|item| item.sequence_number));
+        let index = topics_by_audience(center, topics.keys().copied());
+        self.pushed_sessions.clear();
         let mut digests = Vec::new();
         for (to, progress) in self.recipients.iter_mut().filter(|(_, it)| it.not_before <= now) {
-            let mut digest = Digest { to: to.clone(), counts: BTreeMap::new(), is_overdue: false };
+            let mut digest = Digest { to: to.clone(), session_counts: BTreeMap::new(), is_overdue: false };
             let audiences = to.audiences(center);
             for topic in audiences.iter().filter_map(|audience| index.get(audience)).flatten() {
                 let items = &topics[topic];
-                let new = &items[items.partition_point(|item| item.number <= progress.covered)..];
+                let new =
+                    &items[items.partition_point(|item| item.sequence_number <= progress.covered_up_to)..];
                 if !new.is_empty() {
-                    digest.counts.insert((*topic).clone(), new.len());
-                    digest.is_overdue |= new.iter().any(|item| now.since(item.at) >= to.delay(GRACE));
+                    digest.session_counts.insert((*topic).clone(), new.len());
+                    digest.is_overdue |=
+                        new.iter().any(|item| now.since(item.at) >= to.delay(NOTICE_GRACE_MS));
                 }
                 if let Recipient::Devices(agent) = to {
-                    let work = self.pushed.entry(agent.clone()).or_default();
+                    let work = self.pushed_sessions.entry(agent.clone()).or_default();
                     work.extend(new.iter().map(|item| (item.session, topic.1.clone())));
                     work.sort();
                     work.dedup_by_key(|(session, _)| *session);
                 }
             }
-            if digest.counts.is_empty() {
-                progress.covered = self.noticed;
+            if digest.session_counts.is_empty() {
+                progress.covered_up_to = self.noticed;
             } else {
                 digests.push(digest);
             }
@@ -294,28 +296,30 @@ impl Pending {
     }
 
     /// Records the outcome of a digest, before the next [`Self::update`].
-    pub fn sent(&mut self, to: &Recipient, needs_retry: bool, now: Time) {
+    pub fn record_sent(&mut self, to: &Recipient, needs_retry: bool, now: Time) {
         let Some(progress) = self.recipients.get_mut(to) else { return };
         if needs_retry {
-            progress.not_before = now.plus(RETRY_AFTER);
+            progress.not_before = now.plus(RETRY_DELAY_MS);
         } else {
-            *progress = Progress { covered: self.noticed, not_before: now.plus(to.delay(INTERVAL)) };
+            *progress =
+                Progress { covered_up_to: self.noticed, not_before: now.plus(to.delay(DIGEST_INTERVAL_MS)) };
         }
     }
 
     /// The time of the oldest work that a digest may still have to report.
     #[must_use]
-    pub fn oldest(&self) -> Option<Time> {
+    pub fn oldest_unreported_at(&self) -> Option<Time> {
         let covered = self.covered();
-        self.items.values().flatten().filter(|item| item.number > covered).map(|item| item.at).min()
+        self.items.values().flatten().filter(|item| item.sequence_number > covered).map(|item| item.at).min()
     }
 
     fn covered(&self) -> u64 {
-        self.recipients.values().map(|progress| progress.covered).min().unwrap_or(0)
+        self.recipients.values().map(|progress| progress.covered_up_to).min().unwrap_or(0)
     }
 
     fn expire(&mut self, now: Time) {
-        let kept = if self.items.len() > TRACKED { now.since(self.since) / 2 } else { AGE_MAX };
+        let kept =
+            if self.items.len() > TRACKED_SESSIONS_MAX { now.since(self.since) / 2 } else { WORK_AGE_MS_MAX };
         self.since = self.since.max(Time(now.0.saturating_sub(kept)));
         self.items.retain(|_, items| items.iter().any(|item| item.at >= self.since));
     }

@@ -6,13 +6,13 @@ use holdfast_base::types::AgentId;
 use holdfast_config::center::Center;
 use serde_json::{Value, json};
 
-use super::{Digest, Reason, Recipient};
+use super::{AttentionReason, Digest, Recipient};
 
 /// The most lines of counts. Teams rejects a message above 28 KB.
-const LINES: usize = 30;
+const COUNT_LINES_MAX: usize = 30;
 
 /// The subject, the three reasons, and the label of a link.
-const ENGLISH: [&str; 5] = [
+const ENGLISH_TEXTS: [&str; 5] = [
     "New work in your Holdfast inbox",
     "Waiting for the team",
     "Unread conversations",
@@ -36,33 +36,36 @@ pub(super) struct Text {
 
 impl Text {
     pub(super) fn new(digest: &Digest, center: &Center, language: Option<&str>) -> Self {
-        let [subject, team, unread, mentions, open] = if language == Some("de") { GERMAN } else { ENGLISH };
+        let [subject, team, unread, mentions, open] =
+            if language == Some("de") { GERMAN } else { ENGLISH_TEXTS };
         let is_email = matches!(digest.to, Recipient::Agent(_));
         let nick =
             |agent: &AgentId| center.agents.get(agent).filter(|_| !is_email).map(|it| it.nick.as_str());
         let title = |queue: &String| center.queues.get(queue).and_then(|it| it.title.as_deref());
         // A line without a queue would read as the total of the others, so it becomes the total.
-        let is_total =
-            digest.counts.keys().any(|(_, it)| matches!(it, Reason::Unattended { queue: None, .. }));
+        let is_total = digest
+            .session_counts
+            .keys()
+            .any(|(_, it)| matches!(it, AttentionReason::Unattended { queue: None, .. }));
         let mut counts = BTreeMap::<(bool, &str, Option<&str>), usize>::new();
-        for ((_, reason), count) in &digest.counts {
+        for ((_, reason), count) in &digest.session_counts {
             let key = match reason {
-                Reason::Unattended { .. } if is_total => (false, team, None),
-                Reason::Unattended { queue, .. } => {
+                AttentionReason::Unattended { .. } if is_total => (false, team, None),
+                AttentionReason::Unattended { queue, .. } => {
                     (false, team, queue.as_ref().and_then(title).or(queue.as_deref()))
                 }
-                Reason::Unread(agent) => (true, unread, nick(agent)),
-                Reason::Mention(agent) => (true, mentions, nick(agent)),
+                AttentionReason::Unread(agent) => (true, unread, nick(agent)),
+                AttentionReason::Mention(agent) => (true, mentions, nick(agent)),
             };
             *counts.entry(key).or_default() += count;
         }
         let is_own = is_email && counts.keys().any(|(is_personal, ..)| *is_personal);
         let view = if is_own { "mine" } else { "team" };
-        let lines = counts.iter().take(LINES).map(|((_, label, name), count)| match name {
+        let lines = counts.iter().take(COUNT_LINES_MAX).map(|((_, label, name), count)| match name {
             Some(name) => format!("{label} ({name}): {count}"),
             None => format!("{label}: {count}"),
         });
-        let lines = lines.chain((counts.len() > LINES).then(|| "…".to_owned())).collect();
+        let lines = lines.chain((counts.len() > COUNT_LINES_MAX).then(|| "…".to_owned())).collect();
         Self { subject, lines, link: center.staff_url().map(|url| (open, format!("{url}/?view={view}"))) }
     }
 
@@ -72,13 +75,13 @@ impl Text {
     }
 
     /// The escapes keep a name such as `<!channel>` from being a command.
-    pub(super) fn slack(&self) -> Value {
+    pub(super) fn to_slack(&self) -> Value {
         let text = format!("{}\n{}", self.subject, self.plain());
         json!({ "text": text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;") })
     }
 
     /// An Adaptive Card. Its text runs are not read as Markdown.
-    pub(super) fn teams(&self) -> Value {
+    pub(super) fn to_teams(&self) -> Value {
         let block =
             |text: &str| json!({ "type": "RichTextBlock", "inlines": [{ "type": "TextRun", "text": text }] });
         let title = json!({ "type": "TextBlock", "text": self.subject, "weight": "Bolder", "wrap": true });
@@ -102,10 +105,13 @@ mod tests {
     #[test]
     fn work_without_a_queue_makes_one_total() {
         let topic = |queue: Option<&str>| {
-            ("shop".to_owned(), Reason::Unattended { queue: queue.map(str::to_owned), assignee: None })
+            (
+                "shop".to_owned(),
+                AttentionReason::Unattended { queue: queue.map(str::to_owned), assignee: None },
+            )
         };
         let counts = BTreeMap::from([(topic(None), 1), (topic(Some("support")), 2)]);
-        let digest = Digest { to: Recipient::Slack, counts, is_overdue: false };
+        let digest = Digest { to: Recipient::Slack, session_counts: counts, is_overdue: false };
         assert_eq!(Text::new(&digest, &Center::default(), None).plain(), "Waiting for the team: 3");
     }
 }

@@ -4,24 +4,23 @@ use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_channel_adapters::{ErrorClass, OutgoingFile, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_config::center::{Center, Service};
-use holdfast_domain::session::content::Rich;
-use holdfast_mail::{REMOVED_ID, ReplyToken, ServiceHash, Thread};
+use holdfast_domain::session::content::RichPart;
+use holdfast_mail::{REMOVED_MESSAGE_ID, ReplyToken, ServiceHash, Thread};
 use lettre::message::header::{ContentTransferEncoding, ContentType};
 use lettre::message::{Attachment, Body, Message, MultiPart, SinglePart};
 
 use super::server::{Auth, Server};
-use super::{ATTEMPT_MAX, AUTH, Progress, exchange, message, sender, smtp, template};
+use super::{AttemptProgress, SMTP_EXCHANGE_TIMEOUT, STAGE_AUTH, exchange, message, sender, smtp, template};
 use crate::{Failure, Shared};
 
 /// A longer subject without spaces could exceed the length of a line.
-const SUBJECT_CHARS: usize = 500;
+const SUBJECT_CHARS_MAX: usize = 500;
 
-/// An email to a customer.
 #[derive(Clone, Default)]
-pub(crate) struct Reply {
+pub(crate) struct ReplyEmail {
     pub to: String,
     pub token: String,
-    pub parent: Parent,
+    pub parent: ParentEmail,
     /// All further recipients.
     pub cc: Vec<String>,
     /// Those of them who appear in no header.
@@ -31,15 +30,18 @@ pub(crate) struct Reply {
     pub by_agent: bool,
 }
 
-impl Reply {
+impl ReplyEmail {
     /// Adds the file at this position of a whole email: inside the HTML if that displays it, or else attached.
     pub(crate) fn add_file(&mut self, position: usize, file: OutgoingFile, content: Vec<u8>) -> Option<()> {
         let id = format!("file-{position}@holdfast");
         let source = format!("src=\"cid:{id}\"");
-        if self.body.html.iter().any(|paragraph| paragraph.contains(&source)) {
+        if self.body.html_paragraphs.iter().any(|paragraph| paragraph.contains(&source)) {
             let sized = format!("{source}{}", template::width_attribute(&content));
-            self.body.html.iter_mut().for_each(|paragraph| *paragraph = paragraph.replace(&source, &sized));
-            self.body.inline.push(file_part(
+            self.body
+                .html_paragraphs
+                .iter_mut()
+                .for_each(|paragraph| *paragraph = paragraph.replace(&source, &sized));
+            self.body.inline_pictures.push(file_part(
                 Attachment::new_inline_with_name(id, file.name),
                 &file.mime,
                 content,
@@ -59,7 +61,7 @@ fn file_part(attachment: Attachment, mime: &str, content: Vec<u8>) -> Option<Sin
 
 /// The email that it answers. Any of the values may be empty.
 #[derive(Clone, Default)]
-pub(crate) struct Parent {
+pub(crate) struct ParentEmail {
     pub subject: String,
     pub message_id: String,
     /// Separated by spaces.
@@ -68,8 +70,7 @@ pub(crate) struct Parent {
     pub is_missing: bool,
 }
 
-/// The reply token of the email for an event.
-pub(crate) fn token(
+pub(crate) fn reply_token(
     thread: Thread,
     service: Option<&str>,
     session: SessionId,
@@ -77,7 +78,14 @@ pub(crate) fn token(
     at: Time,
 ) -> ReplyToken {
     let [seq, issued] = [seq.0, at.0 / 1_000].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
-    ReplyToken { thread, session: session.0, seq, issued, service: service.map(ServiceHash::of), topic: None }
+    ReplyToken {
+        thread,
+        session: session.0,
+        seq,
+        issued_unix_secs: issued,
+        service: service.map(ServiceHash::from_name),
+        topic: None,
+    }
 }
 
 /// The template of a service's emails, which name the mailbox's sender.
@@ -91,8 +99,8 @@ pub(crate) fn brand(
 }
 
 /// A question whose choices are consecutive numbers, without a line for each. `None` for any other message.
-pub(crate) fn rating_sentence(text: &str, rich: Option<&Rich>) -> Option<String> {
-    let Some(Rich::Content(content)) = rich else { return None };
+pub(crate) fn rating_sentence(text: &str, rich: Option<&RichPart>) -> Option<String> {
+    let Some(RichPart::Content(content)) = rich else { return None };
     let numbers =
         content.items.iter().map(|item| item.title.parse::<u8>().ok().filter(|_| item.text.is_none()));
     let numbers: Vec<u8> = numbers.collect::<Option<_>>()?;
@@ -142,8 +150,8 @@ pub(crate) fn needs_test_email(mailbox: &Mailbox) -> bool {
 pub(crate) async fn send(
     shared: &Shared,
     mailbox: &Mailbox,
-    mut reply: Reply,
-    progress: &mut Progress,
+    mut reply: ReplyEmail,
+    progress: &mut AttemptProgress,
 ) -> Result<(), Reason> {
     progress.skipped_cc.extend(reply.cc.extract_if(.., |it| it.parse::<lettre::Address>().is_err()));
     if reply.to.is_ascii() && reply.cc.iter().any(|it| !it.is_ascii()) {
@@ -158,71 +166,75 @@ pub(crate) async fn send(
 
 /// Only connects and signs in.
 pub(crate) async fn check(shared: &Shared, mailbox: &Mailbox) -> Result<(), Reason> {
-    attempt(shared, mailbox, None, &mut Progress::default()).await
+    attempt(shared, mailbox, None, &mut AttemptProgress::default()).await
 }
 
 async fn attempt(
     shared: &Shared,
     mailbox: &Mailbox,
-    reply: Option<Reply>,
-    progress: &mut Progress,
+    reply: Option<ReplyEmail>,
+    progress: &mut AttemptProgress,
 ) -> Result<(), Reason> {
-    let server = server(mailbox).map_err(reason)?;
+    let server = server(mailbox).map_err(classify_failure)?;
     let needs_utf8 = reply.as_ref().is_some_and(|reply| !reply.to.is_ascii());
-    let unsendable = |failure| Reason { class: ErrorClass::ContentRejected, fix: None, ..reason(failure) };
+    let unsendable =
+        |failure| Reason { class: ErrorClass::ContentRejected, fix: None, ..classify_failure(failure) };
     let message = reply.map(|reply| build(mailbox, reply)).transpose().map_err(unsendable)?;
-    let result = shared.timeout(ATTEMPT_MAX, exchange(shared, &server, message.as_ref(), progress)).await;
+    let result =
+        shared.timeout(SMTP_EXCHANGE_TIMEOUT, exchange(shared, &server, message.as_ref(), progress)).await;
     result.unwrap_or(Err(Failure::NoResponse)).map_err(|failure| {
         if progress.may_be_sent && failure.status().is_none() {
             Reason::new(ErrorClass::UnknownOutcome, "The SMTP server did not confirm the email.")
         } else if needs_utf8 && matches!(failure, Failure::InvalidRequest(_)) {
             unsendable(failure)
         } else {
-            reason(failure)
+            classify_failure(failure)
         }
     })
 }
 
-/// Classifies a failure of the SMTP server or the token endpoint.
-pub(crate) fn reason(failure: Failure) -> Reason {
+pub(crate) fn classify_failure(failure: Failure) -> Reason {
     let of = |class| Reason::new(class, format!("{failure}."));
     let reason = match &failure {
-        Failure::Token(_) if failure.is_transient() => {
-            of(ErrorClass::Transient).fix("Check `oauth_token_url`.")
+        Failure::NoOAuthToken(_) if failure.is_transient() => {
+            of(ErrorClass::Transient).with_fix("Check `oauth_token_url`.")
         }
         // The class of account faults that alert at once and are retried.
-        Failure::Smtp { stage: smtp::QUOTA, .. } => of(ErrorClass::AuthExpired)
-            .fix("Wait until the sending quota resets or have it raised, and delete sent copies if the mailbox is full."),
-        Failure::Smtp { stage: smtp::SENDER, .. } => of(ErrorClass::AuthExpired)
-            .fix("Allow the login to send as `from`. At Microsoft 365, grant it SendAs with Add-RecipientPermission."),
+        Failure::Smtp { stage: smtp::STAGE_QUOTA, .. } => of(ErrorClass::AuthExpired)
+            .with_fix("Wait until the sending quota resets or have it raised, and delete sent copies if the mailbox is full."),
+        Failure::Smtp { stage: smtp::STAGE_DENIED_SENDER, .. } => of(ErrorClass::AuthExpired)
+            .with_fix("Allow the login to send as `from`. At Microsoft 365, grant it SendAs with Add-RecipientPermission."),
         Failure::Smtp { stage: smtp::RESTRICTED, .. } => of(ErrorClass::AuthExpired)
-            .fix("Have the provider unblock the account. Microsoft 365 lists it under Restricted entities."),
+            .with_fix("Have the provider unblock the account. Microsoft 365 lists it under Restricted entities."),
         _ if failure.is_transient() => {
-            of(ErrorClass::Transient).fix("Check `smtp`, the firewall and the server's certificate.")
+            of(ErrorClass::Transient).with_fix("Check `smtp`, the firewall and the server's certificate.")
         }
-        Failure::Token(_) => of(ErrorClass::AuthExpired)
-            .fix("Check `oauth_client_id`, `oauth_client_secret` and `oauth_refresh_token`."),
-        Failure::Smtp { stage: AUTH, .. } | Failure::Smtp { status: 530, .. } => {
-            of(ErrorClass::AuthExpired).fix("Check the credentials, and that the account may use SMTP.")
+        Failure::NoOAuthToken(_) => of(ErrorClass::AuthExpired)
+            .with_fix("Check `oauth_client_id`, `oauth_client_secret` and `oauth_refresh_token`."),
+        Failure::Smtp { stage: STAGE_AUTH, .. } | Failure::Smtp { status: 530, .. } => {
+            of(ErrorClass::AuthExpired).with_fix("Check the credentials, and that the account may use SMTP.")
         }
         _ if smtp::is_bounce(&failure) => of(ErrorClass::RecipientUnreachable),
         Failure::Smtp { .. } => of(ErrorClass::ContentRejected),
-        _ => of(ErrorClass::ConfigError).fix("Check `smtp` and `from`."),
+        _ => of(ErrorClass::ConfigError).with_fix("Check `smtp` and `from`."),
     };
     Reason { code: failure.status().map(|status| status.to_string()), ..reason }
 }
 
-fn build(mailbox: &Mailbox, reply: Reply) -> Result<Message, Failure> {
+fn build(mailbox: &Mailbox, reply: ReplyEmail) -> Result<Message, Failure> {
     let from = sender(&mailbox.mail)?;
     let parent = &reply.parent;
     let ids = |list: &str| -> Vec<String> {
-        list.split_whitespace().filter(|id| *id != REMOVED_ID).map(|id| format!("<{id}>")).collect()
+        list.split_whitespace().filter(|id| *id != REMOVED_MESSAGE_ID).map(|id| format!("<{id}>")).collect()
     };
     // Mail programs take the last reference for the parent.
-    let references =
-        [ids(&parent.references), vec![message::reference(&reply.token, &from)], ids(&parent.message_id)];
+    let references = [
+        ids(&parent.references),
+        vec![message::token_reference(&reply.token, &from)],
+        ids(&parent.message_id),
+    ];
     // The recipient would decode an encoded word in the subject's text.
-    let subject: String = parent.subject.replace("=?", "= ?").chars().take(SUBJECT_CHARS).collect();
+    let subject: String = parent.subject.replace("=?", "= ?").chars().take(SUBJECT_CHARS_MAX).collect();
     let prefix = if parent.is_missing { "" } else { "Re: " };
     let mut builder = message::addressed(&reply.token, from, &reply.to, &format!("{prefix}{subject}"))?
         .references(references.concat().join(" "));
@@ -239,7 +251,7 @@ fn build(mailbox: &Mailbox, reply: Reply) -> Result<Message, Failure> {
         builder = if is_hidden { builder.bcc(recipient) } else { builder.cc(recipient) };
     }
     if !reply.by_agent {
-        builder = builder.raw_header(message::automatic("auto-replied"));
+        builder = builder.raw_header(message::auto_submitted_header("auto-replied"));
     }
     let invalid = || Failure::invalid_request("cannot build the email");
     let mut parts = reply.body.alternatives();

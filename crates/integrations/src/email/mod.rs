@@ -13,27 +13,29 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use holdfast_config::center::integrations::Mail;
-use holdfast_domain::session::outbound::Email;
-use holdfast_shard_api::outbound::Answer;
+use holdfast_domain::session::outbound::TranscriptEmail;
+use holdfast_shard_api::outbound::OutboundResult;
 use lettre::message::{Mailbox, Message};
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 
 pub(super) use self::server::Auth;
 use self::server::Server;
-pub use self::server::ascii_address;
+pub use self::server::punycode_address;
 use self::smtp::Login;
-pub(super) use self::smtp::{AUTH, Progress, is_bad_address};
-use crate::{Context, Failure, Shared};
+pub(super) use self::smtp::{AttemptProgress, STAGE_AUTH, is_bad_address_code};
+use crate::{Failure, RequestContext, Shared};
 
-/// Time for one whole SMTP exchange.
-const ATTEMPT_MAX: Duration = Duration::from_secs(120);
+const SMTP_EXCHANGE_TIMEOUT: Duration = Duration::from_secs(120);
 
-pub(super) async fn send(context: &Context<'_>, email: &Email) -> Result<Answer, Failure> {
-    let from = sender(&email.by)?;
-    let server = Server::new(&email.by, &from.email)?;
+pub(super) async fn send(
+    context: &RequestContext<'_>,
+    email: &TranscriptEmail,
+) -> Result<OutboundResult, Failure> {
+    let from = sender(&email.smtp)?;
+    let server = Server::new(&email.smtp, &from.email)?;
     let message = message::build(&context.request.id, from, email)?;
-    context.retry(ATTEMPT_MAX, || attempt(context.shared, &server, Some(&message))).await?;
-    Ok(Answer::Done(BTreeMap::new()))
+    context.retry(SMTP_EXCHANGE_TIMEOUT, || attempt(context.shared, &server, Some(&message))).await?;
+    Ok(OutboundResult::Done(BTreeMap::new()))
 }
 
 /// Connects and signs in, and sends nothing.
@@ -46,14 +48,14 @@ fn sender(mail: &Mail) -> Result<Mailbox, Failure> {
 }
 
 async fn attempt(shared: &Shared, server: &Server, message: Option<&Message>) -> Result<(), Failure> {
-    exchange(shared, server, message, &mut Progress::default()).await
+    exchange(shared, server, message, &mut AttemptProgress::default()).await
 }
 
 async fn exchange(
     shared: &Shared,
     server: &Server,
     message: Option<&Message>,
-    progress: &mut Progress,
+    progress: &mut AttemptProgress,
 ) -> Result<(), Failure> {
     let login = |mechanisms: &'static [Mechanism], user: &str, secret: &str| {
         Some(Login { mechanisms, credentials: Credentials::new(user.to_owned(), secret.to_owned()) })
@@ -74,7 +76,7 @@ async fn exchange(
             let token = shared.smtp_token.get(shared, grant).await?;
             let login = login(&[Mechanism::Xoauth2], user, &token.value);
             let outcome = smtp::deliver(shared, server, login, message, progress).await;
-            if let Err(failure @ Failure::Smtp { stage: smtp::AUTH, .. }) = &outcome {
+            if let Err(failure @ Failure::Smtp { stage: smtp::STAGE_AUTH, .. }) = &outcome {
                 shared.smtp_token.clear(grant);
                 if token.was_cached {
                     // It may have been revoked, and a new one may work.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_api_types::bot_turn::plain;
+use holdfast_api_types::bot_turn::userdata_value;
 use holdfast_config::center::Secret;
 use holdfast_config::center::integrations::OAuthClient;
 use parking_lot::Mutex;
@@ -12,10 +12,8 @@ use serde_json::Value;
 use crate::http::{self, Post};
 use crate::{Failure, Shared};
 
-/// A token is renewed this long before it expires.
 const RENEWAL_MARGIN: Duration = Duration::from_secs(120);
-/// Accounts whose tokens are kept.
-const ACCOUNTS_MAX: usize = 256;
+const CACHED_ACCOUNTS_MAX: usize = 256;
 
 /// What obtains the tokens of one account.
 #[derive(Clone, PartialEq, Eq)]
@@ -43,12 +41,12 @@ pub(crate) struct Token {
 impl TokenCache {
     pub(crate) async fn get(&self, shared: &Shared, grant: &Grant) -> Result<Token, Failure> {
         let mut cache = self.slot(grant).lock_owned().await;
-        let now = shared.clock();
+        let now = shared.monotonic_now();
         if let Some(cached) = cache.as_ref().filter(|cached| now < cached.renew_at) {
             return Ok(Token { value: cached.value.clone(), was_cached: true });
         }
         let (value, lifetime) =
-            fetch(shared, grant).await.map_err(|cause| Failure::Token(Box::new(cause)))?;
+            fetch_token(shared, grant).await.map_err(|cause| Failure::NoOAuthToken(Box::new(cause)))?;
         let renew_at = now.saturating_add(lifetime.saturating_sub(RENEWAL_MARGIN));
         *cache = Some(Cached { value: value.clone(), renew_at });
         Ok(Token { value, was_cached: false })
@@ -64,7 +62,7 @@ impl TokenCache {
             return slot.clone();
         }
         slots.insert(0, (grant.clone(), Slot::default()));
-        slots.truncate(ACCOUNTS_MAX);
+        slots.truncate(CACHED_ACCOUNTS_MAX);
         slots[0].1.clone()
     }
 }
@@ -83,7 +81,7 @@ fn form(client: &OAuthClient, refresh_token: Option<&str>) -> String {
 }
 
 /// A token and its lifetime. Without `expires_in`, it is used once.
-async fn fetch(shared: &Shared, grant: &Grant) -> Result<(String, Duration), Failure> {
+async fn fetch_token(shared: &Shared, grant: &Grant) -> Result<(String, Duration), Failure> {
     let json = match grant.refresh_token.as_deref() {
         Some(configured) => refresh(shared, &grant.client, configured).await?,
         None => request(shared, &grant.client, None).await?,
@@ -92,7 +90,7 @@ async fn fetch(shared: &Shared, grant: &Grant) -> Result<(String, Duration), Fai
         .as_str()
         .ok_or_else(|| Failure::invalid_response("`access_token` is missing"))?;
     // Some endpoints send the number as a string.
-    let seconds = plain(&json["expires_in"]).parse().unwrap_or(0);
+    let seconds = userdata_value(&json["expires_in"]).parse().unwrap_or(0);
     Ok((token.to_owned(), Duration::from_secs(seconds)))
 }
 

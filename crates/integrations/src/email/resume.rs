@@ -5,23 +5,22 @@ use holdfast_base::types::{Role, Seq, Time};
 use holdfast_config::center::flow::steps::StepAction;
 use holdfast_config::center::flow::survey;
 use holdfast_config::center::{Center, Service, ServiceText, messaging};
-use holdfast_domain::session::event::{DeliveryReason, Event, EventKind, StepState};
-use holdfast_domain::session::outbound::{Email, EntryKind, TranscriptEntry};
+use holdfast_domain::session::event::{Event, EventKind, StepState, UndeliveredReason};
+use holdfast_domain::session::outbound::{EntryKind, TranscriptEmail, TranscriptEntry};
 use holdfast_mail::Thread;
-use holdfast_shard_api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
+use holdfast_shard_api::messaging::delivery::{Attempt, FailureCause, Notification, Outcome, Sent};
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message};
 
 use super::server::Server;
 use super::template::{self, Body, Brand};
-use super::{ATTEMPT_MAX, ascii_address, channel, message};
+use super::{SMTP_EXCHANGE_TIMEOUT, channel, message, punycode_address};
 use crate::channels::Channels;
 use crate::link::Link;
 use crate::push::{page_path, resume_path, unread};
 use crate::{Failure, Shared, transcript};
 
-/// How long an unsubscribe link works, in milliseconds.
-const UNSUBSCRIBE_LINK: u64 = 365 * 24 * 3_600_000;
+const UNSUBSCRIBE_LINK_TTL_MS: u64 = 365 * 24 * 3_600_000;
 
 /// The absolute URLs in an email.
 struct Links {
@@ -34,39 +33,39 @@ pub(crate) async fn send(shared: &Shared, attempt: &Attempt, notification: &Noti
     let center = &attempt.center;
     let service = center.services.get(&attempt.service);
     let Some((service, mail)) = service.and_then(|service| Some((service, center.web_mail(service)?))) else {
-        return Outcome::failed(DeliveryReason::Unconfigured);
+        return Outcome::failed(UndeliveredReason::Unconfigured);
     };
     if center.lacks_resume_links(service) {
-        return Outcome::failed(DeliveryReason::Unconfigured);
+        return Outcome::failed(UndeliveredReason::Unconfigured);
     }
-    let transcript = entries(center, service, notification);
+    let transcript = entries_to_send(center, service, notification);
     let (Some(first), Some(last)) = (transcript.first(), transcript.last()) else {
-        return Outcome::Skipped(DeliveryReason::Cancelled);
+        return Outcome::Skipped(UndeliveredReason::Cancelled);
     };
     let Some(channels) = shared.channels.get().await else {
-        return Outcome::retry(DeliveryReason::Unavailable);
+        return Outcome::retry(UndeliveredReason::Unavailable);
     };
     let (reply_to, token) = reply_path(&channels, center, service, notification, last.at).unzip();
     let id = token.unwrap_or_else(|| {
         shared.unique_id(&format!("{}.{}-{}", attempt.session, first.seq, last.seq), last.at)
     });
-    let (first_seq, language) = (first.seq, notification.conversation.language());
-    let email = Email {
-        by: mail.clone(),
+    let (first_seq, language) = (first.seq, notification.session.language());
+    let email = TranscriptEmail {
+        smtp: mail.clone(),
         to: notification.target.address.clone(),
         subject: subject(center, service, language),
-        text: String::new(),
+        intro: String::new(),
         transcript,
     };
     let links = center.public_url().map(|base| Links::new(shared, base, attempt, notification));
     let mut body = Body::new(brand(center, service, language));
-    push_entries(&mut body, (shared, center.as_ref(), reply_to), notification, &email.transcript);
+    push_entries(&mut body, shared, center.as_ref(), reply_to, notification, &email.transcript);
     links.iter().for_each(|links| body.push_resume_link(&links.resume));
-    body.push_reference(&notification.conversation);
+    body.push_reference(&notification.session);
     // Without an agent's decision, the customer's words could be spam for an address that is not theirs.
     if email.transcript.iter().any(|entry| matches!(entry.role, Role::Agent | Role::Supervisor)) {
-        let Ok(history) = channels.history(attempt.session, first_seq, &[]).await else {
-            return Outcome::retry(DeliveryReason::Unavailable);
+        let Ok(history) = channels.quoted_history(attempt.session, first_seq, &[]).await else {
+            return Outcome::retry(UndeliveredReason::Unavailable);
         };
         body.push_quote(&history);
     }
@@ -97,20 +96,24 @@ fn subject(center: &Center, service: &Service, language: &str) -> String {
 /// Adds the messages as a person would write them, each agent's followed by their name.
 fn push_entries(
     body: &mut Body,
-    (shared, center, mailbox): (&Shared, &Center, Option<&messaging::Mailbox>),
+    shared: &Shared,
+    center: &Center,
+    mailbox: Option<&messaging::Mailbox>,
     notification: &Notification,
     entries: &[TranscriptEntry],
 ) {
-    let conversation = &notification.conversation;
+    let conversation = &notification.session;
     for run in entries.chunk_by(|one, next| one.party == next.party) {
         for entry in run {
             body.push_markdown(&entry_text(entry));
             if conversation.asks_rating_in(&[entry.seq]) {
-                let rater =
-                    (unread::customer(notification), notification.target.recipient(conversation.id()));
-                let url = template::rating_url(shared, (center, &notification.secret), conversation, rater);
+                let rater = (
+                    unread::notified_customer(notification),
+                    notification.target.recipient_hash(conversation.id()),
+                );
+                let url = template::rating_url(shared, center, &notification.secret, conversation, rater);
                 // A reply cannot rate a web conversation.
-                url.iter().for_each(|url| body.push_scores(Some(url.as_str())));
+                url.iter().for_each(|url| body.push_score_links(Some(url.as_str())));
             }
         }
         let Some(author) = run.first().filter(|it| it.role != Role::Flow && !it.nick.is_empty()) else {
@@ -141,13 +144,14 @@ fn reply_path<'a>(
 ) -> Option<(&'a messaging::Mailbox, String)> {
     let name = center.web_mailbox(service)?;
     let configured = center.configured_channel(name)?;
-    let conversation = &notification.conversation;
+    let conversation = &notification.session;
     let mailbox = configured.mailbox()?;
     // A late reply quotes this email, so it must not reach another unit.
     let is_other_unit = center.services.get(&configured.service)?.unit != service.unit;
     let own = is_other_unit.then(|| conversation.service());
-    let mut token = channel::token(Thread::Web, own, conversation.id(), notification.pending_seq, written);
-    let recipient = ascii_address(&notification.target.address);
+    let mut token =
+        channel::reply_token(Thread::Web, own, conversation.id(), notification.pending_seq, written);
+    let recipient = punycode_address(&notification.target.address);
     let key = channels.reply_key(name);
     // All resume emails have the same subject, but late replies to different chats are different requests.
     token.topic = Some(key.topic(&conversation.id().to_string()));
@@ -155,10 +159,11 @@ fn reply_path<'a>(
 }
 
 /// The messages of the next email; empty if none is needed.
-fn entries(center: &Center, service: &Service, notification: &Notification) -> Vec<TranscriptEntry> {
+fn entries_to_send(center: &Center, service: &Service, notification: &Notification) -> Vec<TranscriptEntry> {
     let mut entries = unread::entries(notification);
-    entries.retain(|entry| entry.role != Role::Flow || !is_chat_text(center, service, notification, entry));
-    let emailed = notification.conversation.last_emailed();
+    entries
+        .retain(|entry| entry.role != Role::Flow || !is_live_chat_only(center, service, notification, entry));
+    let emailed = notification.session.last_emailed_seq();
     // The survey is answered through a link, which the email with the reply already has.
     let is_survey =
         |entry: &TranscriptEntry| entry.role == Role::Flow && is_in_survey(notification, entry.seq);
@@ -176,7 +181,7 @@ fn entries(center: &Center, service: &Service, notification: &Notification) -> V
 
 /// Whether a flow's message makes sense only in a live chat: the idle alert, and the texts
 /// about agents, the queue and the form.
-fn is_chat_text(
+fn is_live_chat_only(
     center: &Center,
     service: &Service,
     notification: &Notification,
@@ -184,7 +189,7 @@ fn is_chat_text(
 ) -> bool {
     use ServiceText::{Again, AskEmail, Closing, EmailSaved, LeaveMessage, Nobody, Unavailable};
     let is_alert = |event: &Event| event.at == entry.at && matches!(event.what, EventKind::IdleAlert { .. });
-    let language = notification.conversation.language();
+    let language = notification.session.language();
     let texts = [Again, AskEmail, Closing, EmailSaved, LeaveMessage, Nobody, Unavailable];
     let steps = center.flow_of(service).into_iter().flat_map(|(_, flow)| &flow.steps);
     let announcements = steps.filter_map(|step| match &step.verb {
@@ -193,11 +198,11 @@ fn is_chat_text(
     });
     let mut sources = texts.into_iter().map(|which| service.localized(which, language)).chain(announcements);
     notification.events.iter().any(|event| is_alert(event))
-        || sources.any(|source| starts_like(&entry.text, source))
+        || sources.any(|source| starts_with_template(&entry.text, source))
 }
 
 /// Whether a text starts with a template, whose placeholders may stand for anything.
-fn starts_like(text: &str, source: &str) -> bool {
+fn starts_with_template(text: &str, source: &str) -> bool {
     let mut pieces = source.trim().split("{{").map(|piece| piece.rsplit("}}").next().unwrap_or_default());
     let rest = pieces.next().and_then(|first| text.trim_start().strip_prefix(first));
     let rest = rest.and_then(|rest| pieces.try_fold(rest, |rest, piece| Some(rest.split_once(piece)?.1)));
@@ -219,15 +224,16 @@ fn is_in_survey(notification: &Notification, seq: Seq) -> bool {
 impl Links {
     fn new(shared: &Shared, base: &str, attempt: &Attempt, notification: &Notification) -> Self {
         let session = attempt.session;
-        let party = unread::customer(notification);
-        let link = match notification.target.recipient(attempt.session) {
+        let party = unread::notified_customer(notification);
+        let link = match notification.target.recipient_hash(attempt.session) {
             Some(address) => Link::UnsubscribeAddress(session, party, address),
             None => Link::Unsubscribe(session, party),
         };
-        let token = (shared.sign)(&notification.secret, link, shared.runtime.now().plus(UNSUBSCRIBE_LINK));
+        let token =
+            (shared.sign)(&notification.secret, link, shared.runtime.now().plus(UNSUBSCRIBE_LINK_TTL_MS));
         Self {
             resume: format!("{base}/{}", resume_path(shared, attempt, notification)),
-            unsubscribe_page: format!("{base}/{}&unsubscribe={token}", page_path(&notification.conversation)),
+            unsubscribe_page: format!("{base}/{}&unsubscribe={token}", page_path(&notification.session)),
             one_click: format!("{base}/v1/sessions/{}/unsubscribe?token={token}", attempt.session),
         }
     }
@@ -236,22 +242,22 @@ impl Links {
 /// The end of the email, with the links to resume and to unsubscribe.
 async fn deliver(
     shared: &Shared,
-    email: &Email,
+    email: &TranscriptEmail,
     reply_to: Option<&messaging::Mailbox>,
     id: &str,
     links: Option<&Links>,
     body: Body,
 ) -> Result<(), Failure> {
-    let from: Mailbox = super::sender(&email.by)?;
-    let own = reply_to.filter(|mailbox| mailbox.mail == email.by);
-    let server = own.map_or_else(|| Server::new(&email.by, &from.email), channel::server)?;
+    let from: Mailbox = super::sender(&email.smtp)?;
+    let own = reply_to.filter(|mailbox| mailbox.mail == email.smtp);
+    let server = own.map_or_else(|| Server::new(&email.smtp, &from.email), channel::server)?;
     let header = |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
     let mut headers = message::addressed(id, from.clone(), &email.to, &email.subject)?
-        .raw_header(message::automatic("auto-generated"));
+        .raw_header(message::auto_submitted_header("auto-generated"));
     if let Some(mailbox) = reply_to {
         headers = headers
             .reply_to(message::with_ascii_domain(super::sender(&mailbox.mail)?))
-            .references(message::reference(id, &from));
+            .references(message::token_reference(id, &from));
     }
     if let Some(Links { one_click, .. }) = links {
         headers = headers
@@ -262,18 +268,18 @@ async fn deliver(
     let message: Message =
         built.map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))?;
     let sending = super::attempt(shared, &server, Some(&message));
-    shared.timeout(ATTEMPT_MAX, sending).await.unwrap_or(Err(Failure::NoResponse))
+    shared.timeout(SMTP_EXCHANGE_TIMEOUT, sending).await.unwrap_or(Err(Failure::NoResponse))
 }
 
 fn outcome(failure: &Failure) -> Outcome {
-    let cause = |reason| Cause { reason, code: failure.status().map(|status| status.to_string()) };
+    let cause = |reason| FailureCause { reason, code: failure.status().map(|status| status.to_string()) };
     let retry = |reason| Outcome::Retry { cause: cause(reason), after: failure.retry_after() };
     match failure {
-        _ if failure.is_transient() => retry(DeliveryReason::Unavailable),
-        Failure::Smtp { stage: super::smtp::AUTH, .. } | Failure::Token(_) => {
-            retry(DeliveryReason::Credentials)
+        _ if failure.is_transient() => retry(UndeliveredReason::Unavailable),
+        Failure::Smtp { stage: super::smtp::STAGE_AUTH, .. } | Failure::NoOAuthToken(_) => {
+            retry(UndeliveredReason::BadCredentials)
         }
-        _ if super::smtp::is_bounce(failure) => Outcome::Failed(cause(DeliveryReason::Unreachable)),
-        _ => Outcome::Failed(cause(DeliveryReason::Rejected)),
+        _ if super::smtp::is_bounce(failure) => Outcome::Failed(cause(UndeliveredReason::Unreachable)),
+        _ => Outcome::Failed(cause(UndeliveredReason::Rejected)),
     }
 }

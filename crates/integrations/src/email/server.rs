@@ -13,8 +13,7 @@ pub(super) struct Server {
     pub(super) host: String,
     pub(super) port: u16,
     pub(super) tls: Tls,
-    /// The name sent with `EHLO`.
-    pub(super) client_name: ClientId,
+    pub(super) ehlo_name: ClientId,
     pub(super) auth: Auth,
 }
 
@@ -22,8 +21,7 @@ pub(super) struct Server {
 pub(super) enum Tls {
     /// TLS from the first byte.
     Implicit,
-    /// STARTTLS is required; without it, nothing is sent.
-    Required,
+    StartTlsRequired,
     /// STARTTLS if the server offers it.
     Opportunistic,
     /// Like `Opportunistic`, but unencrypted if the handshake fails: internal relays often have a self-signed
@@ -64,35 +62,34 @@ impl Server {
             ("smtp", None) => (Tls::BestEffort, 25),
             ("smtp", Some("none")) => (Tls::Off, 25),
             ("smtp", Some("opportunistic")) => (Tls::Opportunistic, 587),
-            ("smtp", Some("required")) => (Tls::Required, 587),
+            ("smtp", Some("required")) => (Tls::StartTlsRequired, 587),
             _ => return Err(invalid()),
         };
         let has_credentials = !matches!(auth, Auth::None);
         let may_be_unencrypted = matches!(tls, Tls::BestEffort | Tls::Opportunistic);
         let client_name = match url.path().trim_matches('/') {
-            "" => ascii_domain(sender.domain()),
+            "" => punycode_domain(sender.domain()),
             name => name.to_owned(),
         };
         Ok(Self {
             host: url.host_str().ok_or_else(invalid)?.trim_matches(['[', ']']).to_owned(),
             port: url.port().unwrap_or(default_port),
-            tls: if has_credentials && may_be_unencrypted { Tls::Required } else { tls },
-            client_name: ClientId::Domain(client_name),
+            tls: if has_credentials && may_be_unencrypted { Tls::StartTlsRequired } else { tls },
+            ehlo_name: ClientId::Domain(client_name),
             auth,
         })
     }
 }
 
-/// The Punycode form of an internationalized domain.
-pub(super) fn ascii_domain(domain: &str) -> String {
+pub(super) fn punycode_domain(domain: &str) -> String {
     let url = Url::parse(&format!("http://{domain}")).ok();
     url.as_ref().and_then(Url::domain).unwrap_or(domain).to_owned()
 }
 
 /// Converts the domain of an email address to Punycode.
-pub fn ascii_address(address: &str) -> String {
+pub fn punycode_address(address: &str) -> String {
     match address.rsplit_once('@') {
-        Some((local, domain)) if !domain.is_ascii() => format!("{local}@{}", ascii_domain(domain)),
+        Some((local, domain)) if !domain.is_ascii() => format!("{local}@{}", punycode_domain(domain)),
         Some(_) | None => address.to_owned(),
     }
 }

@@ -16,12 +16,11 @@ use utoipa::ToSchema;
 use crate::circuit_breaker::COOLDOWN;
 
 /// The name of the only mail server.
-pub const MAIL: &str = "mail";
+pub const MAIL_SERVER_NAME: &str = "mail";
 
 /// The most integrations that are tracked. Beyond that all are forgotten, which drops the removed ones.
-const TRACKED: usize = 2_000;
-/// Characters of an error's description.
-const ERROR_CHARS: usize = 300;
+const TRACKED_INTEGRATIONS_MAX: usize = 2_000;
+const ERROR_CHARS_MAX: usize = 300;
 
 /// The kind of an integration, named like its table in the configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
@@ -44,7 +43,7 @@ impl Kind {
             TargetKind::Channel => (Self::Channel, name),
             TargetKind::Webhook => (Self::Webhook, name),
             TargetKind::Push => (Self::Push, name),
-            TargetKind::Email => (Self::Mail, MAIL),
+            TargetKind::Email => (Self::Mail, MAIL_SERVER_NAME),
         }
     }
 }
@@ -82,7 +81,7 @@ impl HealthLog {
             health.is_failing = result.is_err();
             match result {
                 Ok(()) => health.last_success = Some(now),
-                Err(error) => health.last_error = Some((now, error.chars().take(ERROR_CHARS).collect())),
+                Err(error) => health.last_error = Some((now, error.chars().take(ERROR_CHARS_MAX).collect())),
             }
         });
     }
@@ -107,7 +106,7 @@ impl HealthLog {
         let now = self.runtime.now().0;
         let (all, revision) = &mut *self.state.lock();
         let of_kind = all.entry(kind).or_default();
-        if of_kind.len() >= TRACKED && !of_kind.contains_key(name) {
+        if of_kind.len() >= TRACKED_INTEGRATIONS_MAX && !of_kind.contains_key(name) {
             of_kind.clear();
         }
         change(of_kind.entry(name.to_owned()).or_default(), now);

@@ -9,7 +9,7 @@ use holdfast_base::types::{PartyId, Role, Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_config::center::integrations::{Bot, BotProtocol, Mail, Webhook};
 use holdfast_config::center::messaging::Push;
-use holdfast_domain::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry, Turn};
+use holdfast_domain::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry, TurnRequest};
 use holdfast_shard_api::outbound::Request;
 use serde::Serialize;
 use serde_json::json;
@@ -18,15 +18,13 @@ use utoipa::ToSchema;
 use super::Kind;
 use crate::http::{self, Post};
 use crate::retry::Destination;
-use crate::{Context, Failure, Outbound, bots, email, push, signature};
+use crate::{Failure, Outbound, RequestContext, bots, email, push, signature};
 
-/// How long a bot may take to respond.
 const BOT_TIMEOUT: Duration = Duration::from_secs(15);
 /// The service and the customer's message in a bot's test turn.
-const SERVICE: &str = "holdfast-test";
+const TEST_SERVICE: &str = "holdfast-test";
 const MESSAGE: &str = "Hello";
-/// How much of a model's reply is shown.
-const REPLY_CHARS: usize = 300;
+const SHOWN_REPLY_CHARS: usize = 300;
 
 /// The step at which a test failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
@@ -60,7 +58,7 @@ impl TestFailure {
 
     /// Includes the server's own message, which can only quote the test's request.
     #[must_use]
-    pub fn of_model(failure: Failure) -> Self {
+    pub fn from_model_failure(failure: Failure) -> Self {
         let reason = match &failure {
             Failure::Http { reason, .. } if !reason.is_empty() => format!(": {}", &***reason),
             _ => String::new(),
@@ -74,8 +72,8 @@ impl From<Failure> for TestFailure {
     fn from(failure: Failure) -> Self {
         let stage = match &failure {
             Failure::InvalidRequest(_) => Stage::Configuration,
-            Failure::Token(_) | Failure::Http { status: 401 | 403, .. } => Stage::Authentication,
-            Failure::Smtp { stage: email::AUTH, .. } => Stage::Authentication,
+            Failure::NoOAuthToken(_) | Failure::Http { status: 401 | 403, .. } => Stage::Authentication,
+            Failure::Smtp { stage: email::STAGE_AUTH, .. } => Stage::Authentication,
             Failure::Http { .. } => Stage::Request,
             Failure::Smtp { .. }
             | Failure::NotConnected(_)
@@ -115,13 +113,13 @@ impl Outbound {
         let actions =
             bot.actions.iter().filter_map(|name| Some((name.clone(), center.actions.get(name)?.clone())));
         let actions = actions.collect();
-        let turn = Turn {
-            name: name.to_owned(),
+        let turn = TurnRequest {
+            bot_name: name.to_owned(),
             bot,
             party,
             seq,
-            nick,
-            waiting: 0,
+            customer_nick: nick,
+            queued_turns: 0,
             data,
             transcript,
             actions,
@@ -130,20 +128,23 @@ impl Outbound {
         let request = Request {
             id: self.test_id(),
             session: SessionId(runtime.random().to_be_bytes()),
-            service: SERVICE.to_owned(),
-            within: BOT_TIMEOUT,
-            what: OutboundRequest::Turn(turn.clone().into()),
+            service: TEST_SERVICE.to_owned(),
+            timeout: BOT_TIMEOUT,
+            what: OutboundRequest::BotTurn(turn.clone().into()),
         };
         let destination = Destination::for_test(Kind::Bot, name);
-        let context = Context { shared: &self.0, destination: &destination, request: &request };
+        let context = RequestContext { shared: &self.0, destination: &destination, request: &request };
         match &turn.bot.protocol {
             BotProtocol::Llm(llm) if llm.search_articles || !turn.actions.is_empty() => {
-                let reply =
-                    bots::llm::test_tools(&context, llm, &turn).await.map_err(TestFailure::of_model)?;
-                let reply: String = reply.chars().take(REPLY_CHARS).collect();
+                let reply = bots::llm::test_tools(&context, llm, &turn)
+                    .await
+                    .map_err(TestFailure::from_model_failure)?;
+                let reply: String = reply.chars().take(SHOWN_REPLY_CHARS).collect();
                 return Ok(format!("The model called a tool, received its result, and replied: {reply}"));
             }
-            BotProtocol::Llm(_) => bots::take_turn(&context, &turn).await.map_err(TestFailure::of_model)?,
+            BotProtocol::Llm(_) => {
+                bots::take_turn(&context, &turn).await.map_err(TestFailure::from_model_failure)?
+            }
             _ => bots::take_turn(&context, &turn).await?,
         };
         Ok("The bot responded to a test message.".to_owned())
@@ -154,7 +155,7 @@ impl Outbound {
         let now = self.0.runtime.now();
         let body = json!({ "type": "webhook.test", "timestamp": Moment(now), "data": { "webhook": name } });
         let post = Post::json(http::parse_url(&webhook.url)?, &body);
-        http::send(&self.0, signature::sign_as(&self.test_id(), now, post, &webhook.secrets)?).await?;
+        http::send(&self.0, signature::sign_with_id(&self.test_id(), now, post, &webhook.secrets)?).await?;
         Ok("The webhook accepted a signed test event.")
     }
 

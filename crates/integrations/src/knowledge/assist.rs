@@ -8,12 +8,12 @@ use holdfast_domain::session::event::{Actor, EventKind};
 use holdfast_domain::session::outbound::{EntryKind, TranscriptEntry};
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::Scope;
-use holdfast_knowledge::placeholders::Protected;
+use holdfast_knowledge::placeholders::TextWithPlaceholders;
 use holdfast_shard_api::background::{Scan, SourceError};
 use holdfast_text::masking::{Masks, is_json};
 
 use super::Error;
-use super::search::{Library, Search, generate};
+use super::search::{Library, SearchOptions, generate};
 use crate::model::{Client, Feature, chat};
 use crate::{Failure, bots};
 
@@ -25,26 +25,25 @@ pub struct ModelMasks {
 
 impl ModelMasks {
     /// Compiles the rules.
-    pub fn of(center: &Center, service: &Service) -> Self {
+    pub fn for_service(center: &Center, service: &Service) -> Self {
         Self { stored: center.masks_of(service), bots: center.bot_masks_of(service) }
     }
 
     /// The text as a model may receive it.
-    pub fn hide(&self, text: &str) -> String {
-        self.bots.hide(&self.stored.hide(text).text).text.into_owned()
+    pub fn apply(&self, text: &str) -> String {
+        self.bots.mask(&self.stored.mask(text).text).text.into_owned()
     }
 
-    fn protect(&self, text: &str) -> Protected {
-        let text = if is_json(text) { self.hide(text) } else { self.stored.hide(text).text.into_owned() };
-        Protected::new(&text, self.bots.matches(&text))
+    fn protect(&self, text: &str) -> TextWithPlaceholders {
+        let text = if is_json(text) { self.apply(text) } else { self.stored.mask(text).text.into_owned() };
+        TextWithPlaceholders::new(&text, self.bots.matches(&text))
     }
 }
 
 /// The newest public messages of a conversation, masked.
 pub struct Transcript {
     entries: Vec<TranscriptEntry>,
-    /// Whether earlier text was dropped.
-    pub is_cut: bool,
+    pub is_truncated: bool,
 }
 
 impl Transcript {
@@ -61,13 +60,15 @@ impl Transcript {
             }
             let is_public = event.audience == Audience::All && !amendments.is_retracted(event.seq);
             let Some(event) = amendments.apply(event).filter(|_| is_public) else { return };
-            let (EventKind::Message { rich, .. }, Some(text)) = (&event.what, event.what.new_text()) else {
+            let (EventKind::Message { rich, .. }, Some(text)) = (&event.what, event.what.unfolded_text())
+            else {
                 return;
             };
             let party = if let Actor::Party(party) = event.by { Some(party) } else { None };
             let role = party.and_then(|party| roles.get(&party).copied()).unwrap_or(Role::System);
             // Of the structured part, only the fact that a button was pressed is kept.
-            let pressed = rich.clone().filter(|rich| rich.answer().is_some_and(|it| it.values.is_empty()));
+            let pressed =
+                rich.clone().filter(|rich| rich.answer().is_some_and(|it| it.field_values.is_empty()));
             let seq = event.seq;
             let at = event.at;
             let kind = EntryKind::Message(pressed);
@@ -88,9 +89,9 @@ impl Transcript {
         });
         reading.await?;
         for entry in &mut entries {
-            entry.text = masks.hide(&entry.text).chars().take(max_chars).collect();
+            entry.text = masks.apply(&entry.text).chars().take(max_chars).collect();
         }
-        Ok(Self { entries: entries.into(), is_cut })
+        Ok(Self { entries: entries.into(), is_truncated: is_cut })
     }
 
     /// An answer to the customer's latest question; `None` if no article reaches the threshold.
@@ -104,8 +105,10 @@ impl Transcript {
             return Ok(None);
         };
         let previous = previous.map(|entry| entry.text.as_str());
-        let found = library.look_up(&Search::new(Feature::Search, scope), &question.text, previous).await?;
-        if !found.passes() {
+        let found = library
+            .look_up(&SearchOptions::new(Feature::AgentSearch, scope), &question.text, previous)
+            .await?;
+        if !found.reaches_threshold() {
             return Ok(None);
         }
         let end = self.entries.partition_point(|entry| entry.seq <= question.seq);

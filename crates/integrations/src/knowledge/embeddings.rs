@@ -7,7 +7,7 @@ use std::sync::{Arc, Weak};
 use holdfast_config::center::Center;
 use holdfast_knowledge::Hash;
 use holdfast_knowledge::catalog::Catalog;
-use holdfast_knowledge::vectors::{self, Input, Vector, Vectors};
+use holdfast_knowledge::vectors::{self, EmbeddingInput, Vector, Vectors};
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use serde::{Deserialize, Serialize};
@@ -17,12 +17,12 @@ use crate::model::{Client, Feature};
 use crate::{Failure, Outbound};
 
 /// Texts in one request. With 4,096 dimensions, the response stays below the HTTP client's limit.
-pub const BATCH: usize = 8;
+pub const TEXTS_PER_REQUEST: usize = 8;
 
 /// The stored result of a pass.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Pass {
+pub struct EmbeddingPass {
     model: Option<Hash>,
     /// The last version of the articles that was completed with this model, or 0.
     pub version: u64,
@@ -32,19 +32,21 @@ pub struct Pass {
     pub error: Option<String>,
 }
 
-/// The last pass that a node has loaded.
 #[derive(Default)]
-pub(super) struct Embedded {
-    /// The version of its record.
-    record: u64,
-    pass: Pass,
+pub(super) struct LoadedPass {
+    record_version: u64,
+    pass: EmbeddingPass,
     vectors: Arc<Vectors>,
 }
 
-impl Embedded {
-    fn pass(&self, center: &Center) -> Pass {
+impl LoadedPass {
+    fn pass(&self, center: &Center) -> EmbeddingPass {
         let model = model_hash(center);
-        if self.pass.model == model { self.pass.clone() } else { Pass { model, ..Pass::default() } }
+        if self.pass.model == model {
+            self.pass.clone()
+        } else {
+            EmbeddingPass { model, ..EmbeddingPass::default() }
+        }
     }
 
     /// `None` until the configured model's first pass is complete.
@@ -81,13 +83,13 @@ impl Embedder {
     /// `None` if no embedding model is configured.
     pub fn new(outbound: &Outbound, center: &Center) -> Option<Self> {
         let settings = center.knowledge.as_ref()?;
-        let client = outbound.model(center, settings.embeddings.as_ref(), Feature::Indexing)?;
+        let client = outbound.model_client(center, settings.embeddings.as_ref(), Feature::Indexing)?;
         Some(Self { client, prefix: settings.passage_prefix.clone() })
     }
 
     /// The vectors of the inputs that the model accepts. llama.cpp responds 500 to a whole batch if one input is
     /// too long, so a failing batch is split. A short text then tells a rejected input from a failing server.
-    pub async fn batch(&self, inputs: &[Input]) -> Result<Vec<(Hash, Vector)>, Failure> {
+    pub async fn embed_batch(&self, inputs: &[EmbeddingInput]) -> Result<Vec<(Hash, Vector)>, Failure> {
         match self.request(inputs).await {
             Err(failure) if may_be_too_long(&failure) => {}
             result => return result,
@@ -105,7 +107,7 @@ impl Embedder {
         Ok(accepted)
     }
 
-    async fn request(&self, inputs: &[Input]) -> Result<Vec<(Hash, Vector)>, Failure> {
+    async fn request(&self, inputs: &[EmbeddingInput]) -> Result<Vec<(Hash, Vector)>, Failure> {
         let texts: Vec<String> = inputs.iter().map(|input| prefixed(&self.prefix, &input.text)).collect();
         let vectors = self.client.embed(&texts).await?;
         Ok(inputs.iter().map(|input| input.hash).zip(vectors).collect())
@@ -118,25 +120,28 @@ fn may_be_too_long(failure: &Failure) -> bool {
 
 impl Knowledge {
     /// The last pass of the configured embedding model, if there is such a model.
-    pub fn pass(&self) -> Option<Pass> {
+    pub fn last_pass(&self) -> Option<EmbeddingPass> {
         let center = self.center();
         is_configured(&center).then(|| self.state().embedded.pass(&center))
     }
 
     /// Loads the vectors of a pass that this node has not seen.
-    pub(super) async fn load_vectors(&self) -> Result<Arc<Embedded>, Error> {
+    pub(super) async fn load_vectors(&self) -> Result<Arc<LoadedPass>, Error> {
         let _turn = self.loading_vectors.lock().await;
         let rows = self.source.rows();
         let known = self.state().embedded;
-        let Some(record) = store::PASSES.newer(&*rows, known.record).await? else { return Ok(known) };
-        let pass: Pass = store::decode(record.text.as_bytes())?;
+        let Some(record) = store::PASSES.newer_than(&*rows, known.record_version).await? else {
+            return Ok(known);
+        };
+        let pass: EmbeddingPass = store::decode(record.text.as_bytes())?;
         let mut vectors = Vectors::default();
         if let Some(model) = pass.model.filter(|_| pass.version > 0) {
-            let catalog = self.latest().await?;
+            let catalog = self.latest_catalog().await?;
             let (inputs, found) = self.stored_vectors(model, catalog.clone()).await?;
             vectors = Vectors::new(&catalog, &inputs, found);
         }
-        let embedded = Arc::new(Embedded { record: record.version, pass, vectors: Arc::new(vectors) });
+        let embedded =
+            Arc::new(LoadedPass { record_version: record.version, pass, vectors: Arc::new(vectors) });
         self.state.lock().embedded = embedded.clone();
         Ok(embedded)
     }
@@ -146,8 +151,8 @@ impl Knowledge {
         &self,
         model: Hash,
         catalog: Arc<Catalog>,
-    ) -> Result<(Vec<Input>, HashMap<Hash, Vector>), Error> {
-        let inputs = blocking(&self.outbound, move || vectors::inputs(&catalog)).await?;
+    ) -> Result<(Vec<EmbeddingInput>, HashMap<Hash, Vector>), Error> {
+        let inputs = blocking(&self.outbound, move || vectors::embedding_inputs(&catalog)).await?;
         let known = self.state().embedded;
         let mut found = HashMap::new();
         let mut missing = HashSet::new();
@@ -157,13 +162,12 @@ impl Knowledge {
                 None => missing.extend([input.hash]),
             }
         }
-        let stored = store::vectors(&*self.source.rows(), model, missing).await?;
+        let stored = store::read_vectors(&*self.source.rows(), model, missing).await?;
         found.extend(stored);
         Ok((inputs, found))
     }
 
-    /// Runs a pass if the articles or the model have changed since the last one.
-    async fn embed(&self, lease: &dyn Lease) -> Result<(), Error> {
+    async fn embed_if_changed(&self, lease: &dyn Lease) -> Result<(), Error> {
         let center = self.center();
         let catalog = self.state().catalog;
         let Some((embedder, model)) = Embedder::new(&self.outbound, &center).zip(model_hash(&center)) else {
@@ -179,13 +183,13 @@ impl Knowledge {
             return Ok(());
         }
         let (pass, result) = match self.embed_missing(&embedder, model, catalog).await {
-            Ok(rejected) => (Pass { version, rejected, error: None, ..last }, Ok(())),
-            Err(error) => (Pass { error: Some(error.to_string()), ..last }, Err(error)),
+            Ok(rejected) => (EmbeddingPass { version, rejected, error: None, ..last }, Ok(())),
+            Err(error) => (EmbeddingPass { error: Some(error.to_string()), ..last }, Err(error)),
         };
         if pass != known.pass {
             let text = serde_json::to_string(&pass).map_err(|_| Error::Damaged)?;
             lease.confirm().await;
-            store::PASSES.commit(&*self.source.rows(), known.record + 1, text).await?;
+            store::PASSES.commit(&*self.source.rows(), known.record_version + 1, text).await?;
             self.load_vectors().await?;
         }
         result
@@ -200,22 +204,22 @@ impl Knowledge {
     ) -> Result<BTreeSet<String>, Error> {
         let (mut inputs, found) = self.stored_vectors(model, catalog).await?;
         let rows = self.source.rows();
-        let bytes_each = vectors::BYTES_MAX / inputs.len().max(1);
+        let bytes_each = vectors::MEMORY_BYTES_MAX / inputs.len().max(1);
         inputs.retain(|input| !found.contains_key(&input.hash));
-        let mut size = found.into_values().next().map(|it| it.bytes());
+        let mut size = found.into_values().next().map(|it| it.size_bytes());
         let mut rejected = BTreeSet::new();
-        for batch in inputs.chunks(BATCH) {
+        for batch in inputs.chunks(TEXTS_PER_REQUEST) {
             if size > Some(bytes_each) {
                 break;
             }
-            let embedded = embedder.batch(batch).await?;
-            if embedded.iter().any(|(_, it)| *size.get_or_insert(it.bytes()) != it.bytes()) {
+            let embedded = embedder.embed_batch(batch).await?;
+            if embedded.iter().any(|(_, it)| *size.get_or_insert(it.size_bytes()) != it.size_bytes()) {
                 let why = "the vectors' size has changed; give another model another `model` name";
                 return Err(Failure::invalid_response(why).into());
             }
             store::put_vectors(&*rows, model, &embedded).await?;
             let missing = batch.iter().filter(|input| embedded.iter().all(|(hash, _)| *hash != input.hash));
-            rejected.extend(missing.map(|input| input.article.clone()));
+            rejected.extend(missing.map(|input| input.article_id.clone()));
         }
         if size > Some(bytes_each) { Err(Error::TooManyVectors) } else { Ok(rejected) }
     }
@@ -229,7 +233,7 @@ impl MaintenanceJob for EmbeddingJob {
         let knowledge = self.0.clone();
         Box::pin(async move {
             while let Some(knowledge) = knowledge.upgrade() {
-                let result = knowledge.embed(&*lease).await;
+                let result = knowledge.embed_if_changed(&*lease).await;
                 let runtime = knowledge.source.runtime();
                 drop(knowledge);
                 runtime.sleep(pause_after(result)).await;

@@ -22,15 +22,15 @@ use holdfast_store::revisions::Watch;
 use holdfast_store::rows::{ReadError, Table, WriteError};
 use parking_lot::Mutex;
 
-use self::embeddings::Embedded;
+use self::embeddings::LoadedPass;
 use self::search::Library;
 pub use self::store::drop_lost_articles;
 use crate::{Failure, Outbound};
 
 /// How often a node checks for changes that another node made.
-const CHECK_EVERY: Duration = Duration::from_secs(1);
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// The pause after a failed check or embedding pass.
-const RETRY_AFTER: Duration = Duration::from_secs(10);
+const RETRY_DELAY: Duration = Duration::from_secs(10);
 
 /// Why the knowledge base cannot be read, changed or embedded.
 #[derive(Debug, thiserror::Error)]
@@ -59,7 +59,7 @@ pub struct Knowledge {
     source: Arc<dyn JournalSource>,
     state: Mutex<State>,
     /// Each makes concurrent callers wait for the first, instead of repeating its work.
-    loading: tokio::sync::Mutex<()>,
+    load_lock: tokio::sync::Mutex<()>,
     indexing: tokio::sync::Mutex<()>,
     loading_vectors: tokio::sync::Mutex<()>,
 }
@@ -69,12 +69,12 @@ struct State {
     catalog: Arc<Catalog>,
     /// It may be of an earlier version than `catalog`.
     index: Option<Arc<Index>>,
-    embedded: Arc<Embedded>,
+    embedded: Arc<LoadedPass>,
 }
 
 /// What a background task keeps up to date. Loading vectors must not delay the hiding of an article.
 #[derive(Clone, Copy)]
-enum Part {
+enum RefreshTarget {
     Articles,
     Vectors,
 }
@@ -87,12 +87,12 @@ impl Knowledge {
             outbound: outbound.clone(),
             source,
             state: Mutex::default(),
-            loading: tokio::sync::Mutex::default(),
+            load_lock: tokio::sync::Mutex::default(),
             indexing: tokio::sync::Mutex::default(),
             loading_vectors: tokio::sync::Mutex::default(),
         });
         outbound.0.knowledge.send_replace(Arc::downgrade(&knowledge));
-        for part in [Part::Articles, Part::Vectors] {
+        for part in [RefreshTarget::Articles, RefreshTarget::Vectors] {
             runtime.spawn(Box::pin(follow(Arc::downgrade(&knowledge), runtime.clone(), part)));
         }
         knowledge
@@ -108,12 +108,14 @@ impl Knowledge {
     }
 
     /// The newest version in the store.
-    pub async fn latest(&self) -> Result<Arc<Catalog>, Error> {
-        let _turn = self.loading.lock().await;
+    pub async fn latest_catalog(&self) -> Result<Arc<Catalog>, Error> {
+        let _turn = self.load_lock.lock().await;
         let rows = self.source.rows();
         let known = self.state().catalog;
-        let Some(version) = store::VERSIONS.newer(&*rows, known.version).await? else { return Ok(known) };
-        let catalog = Arc::new(store::catalog(&*rows, &version, &known).await?);
+        let Some(version) = store::VERSIONS.newer_than(&*rows, known.version).await? else {
+            return Ok(known);
+        };
+        let catalog = Arc::new(store::read_catalog(&*rows, &version, &known).await?);
         self.activate(catalog.clone());
         Ok(catalog)
     }
@@ -126,11 +128,11 @@ impl Knowledge {
     }
 
     /// One version.
-    pub async fn version(&self, version: u64) -> Result<Option<Catalog>, Error> {
+    pub async fn catalog_at(&self, version: u64) -> Result<Option<Catalog>, Error> {
         let rows = self.source.rows();
         let known = self.state().catalog;
         let Some(version) = store::VERSIONS.version(&*rows, version).await? else { return Ok(None) };
-        store::catalog(&*rows, &version, &known).await.map(Some)
+        store::read_catalog(&*rows, &version, &known).await.map(Some)
     }
 
     /// The author and time of an existing version.
@@ -166,7 +168,7 @@ impl Knowledge {
         let index = match self.state().index {
             Some(index) => index,
             None => {
-                self.latest().await?;
+                self.latest_catalog().await?;
                 self.index().await?
             }
         };
@@ -181,19 +183,22 @@ impl Knowledge {
     }
 
     /// An unused part is dropped together with its watch, so that it is loaded again when it is next used.
-    async fn check(&self, part: Part, watch: &mut Option<Watch>) -> Result<(), Error> {
+    async fn refresh(&self, part: RefreshTarget, watch: &mut Option<Watch>) -> Result<(), Error> {
         let center = self.center();
         let new_watch = |of: Documents| self.source.watch(Table::Config, &[of.0.as_bytes()]);
         match part {
-            Part::Articles if is_used(&center) => {
-                watch.get_or_insert_with(|| new_watch(store::VERSIONS)).refresh(self.latest()).await?;
+            RefreshTarget::Articles if is_used(&center) => {
+                watch
+                    .get_or_insert_with(|| new_watch(store::VERSIONS))
+                    .refresh(self.latest_catalog())
+                    .await?;
                 self.index().await?;
             }
-            Part::Vectors if embeddings::is_configured(&center) => {
+            RefreshTarget::Vectors if embeddings::is_configured(&center) => {
                 watch.get_or_insert_with(|| new_watch(store::PASSES)).refresh(self.load_vectors()).await?;
             }
-            Part::Articles => (self.state.lock().index, *watch) = (None, None),
-            Part::Vectors => (self.state.lock().embedded, *watch) = (Arc::default(), None),
+            RefreshTarget::Articles => (self.state.lock().index, *watch) = (None, None),
+            RefreshTarget::Vectors => (self.state.lock().embedded, *watch) = (Arc::default(), None),
         }
         Ok(())
     }
@@ -208,7 +213,7 @@ pub async fn store_version(
 ) -> Result<(), Error> {
     let rows = source.rows();
     let time = source.runtime().now().0;
-    if let Some(why) = rows.admits() {
+    if let Some(why) = rows.input_rejection() {
         return Err(WriteError::Rejected(why).into());
     }
     store::put_articles(&*rows, base, next).await?;
@@ -227,19 +232,19 @@ fn is_used(center: &Center) -> bool {
             .any(|bot| matches!(&bot.protocol, BotProtocol::Llm(llm) if llm.search_articles))
 }
 
-async fn follow(knowledge: Weak<Knowledge>, runtime: Arc<dyn Runtime>, part: Part) {
+async fn follow(knowledge: Weak<Knowledge>, runtime: Arc<dyn Runtime>, part: RefreshTarget) {
     let mut watch = None;
     while let Some(knowledge) = knowledge.upgrade() {
-        let result = knowledge.check(part, &mut watch).await;
+        let result = knowledge.refresh(part, &mut watch).await;
         drop(knowledge);
         runtime.sleep(pause_after(result)).await;
     }
 }
 
 fn pause_after(result: Result<(), Error>) -> Duration {
-    let Err(error) = result else { return CHECK_EVERY };
+    let Err(error) = result else { return CHECK_INTERVAL };
     tracing::warn!(%error, "cannot update the knowledge base; retrying");
-    RETRY_AFTER
+    RETRY_DELAY
 }
 
 async fn blocking<T: Send + 'static>(

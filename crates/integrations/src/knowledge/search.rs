@@ -17,13 +17,11 @@ use crate::model::chat::History;
 use crate::model::{Client, Feature, markers};
 use crate::{Failure, Outbound};
 
-/// The articles that are offered for a question.
-const OFFERED: usize = 3;
-/// How long a search waits for its question's embedding.
-const EMBEDDING_WITHIN: Duration = Duration::from_secs(2);
+const OFFERED_ARTICLES_MAX: usize = 3;
+const EMBEDDING_TIMEOUT: Duration = Duration::from_secs(2);
 /// The maximum bytes of a question that are embedded. A token has at least one byte, so the input fits a
 /// model with a limit of 512 tokens.
-const EMBEDDED_BYTES: usize = 500;
+const EMBEDDED_BYTES_MAX: usize = 500;
 
 /// A consistent view of the articles and the configuration.
 #[derive(Clone)]
@@ -32,40 +30,37 @@ pub struct Library {
     pub center: Arc<Center>,
     pub catalog: Arc<Catalog>,
     pub index: Arc<Index>,
-    /// The article embeddings from the configured model.
     pub vectors: Option<Arc<Vectors>>,
 }
 
 /// The options of a search.
 #[derive(Clone)]
-pub struct Search {
+pub struct SearchOptions {
     pub feature: Feature,
     pub scope: Scope,
     pub limit: usize,
-    /// How long to wait for the embedding model.
-    pub within: Duration,
+    pub embedding_timeout: Duration,
 }
 
-impl Search {
+impl SearchOptions {
     /// The default options.
     pub const fn new(feature: Feature, scope: Scope) -> Self {
-        Self { feature, scope, limit: OFFERED, within: EMBEDDING_WITHIN }
+        Self { feature, scope, limit: OFFERED_ARTICLES_MAX, embedding_timeout: EMBEDDING_TIMEOUT }
     }
 }
 
 /// The result of a search.
-pub struct Found {
+pub struct SearchResult {
     pub hits: Vec<Hit>,
     /// The score threshold of the search method that was used.
     pub threshold: u32,
-    /// Why the question has no embedding.
-    pub failure: Option<Failure>,
+    pub embedding_failure: Option<Failure>,
 }
 
-impl Found {
+impl SearchResult {
     /// Whether the best article reaches the threshold.
-    pub fn passes(&self) -> bool {
-        index::passes(&self.hits, self.threshold)
+    pub fn reaches_threshold(&self) -> bool {
+        index::reaches_threshold(&self.hits, self.threshold)
     }
 
     /// The articles whose titles the bot shows, which may be below the threshold.
@@ -76,7 +71,7 @@ impl Found {
 
 impl Library {
     /// Searches for a masked text. If no embedding of the text is available, the search uses keywords only.
-    pub async fn find(&self, search: &Search, text: &str) -> Result<Found, Error> {
+    pub async fn find(&self, search: &SearchOptions, text: &str) -> Result<SearchResult, Error> {
         let default = KnowledgeSettings::default();
         let settings = self.center.knowledge.as_ref().unwrap_or(&default);
         let (vector, failure) = match self.embedding(settings, search, text).await {
@@ -89,7 +84,8 @@ impl Library {
             None => ("keywords", settings.keyword_threshold),
         };
         holdfast_metrics::knowledge().article_searches.with_label_values(&[method]).inc();
-        let (library, Search { scope, limit, .. }, text) = (self.clone(), search.clone(), text.to_owned());
+        let (library, SearchOptions { scope, limit, .. }, text) =
+            (self.clone(), search.clone(), text.to_owned());
         let rank = move || {
             let embedding = vector.as_ref().zip(library.vectors.as_deref());
             library.index.search(&Query {
@@ -101,39 +97,41 @@ impl Library {
             })
         };
         let hits = blocking(&self.outbound, rank).await??;
-        Ok(Found { hits, threshold, failure })
+        Ok(SearchResult { hits, threshold, embedding_failure: failure })
     }
 
     /// Searches for a question. If the best result is below the threshold, searches again with the customer's
     /// previous message appended.
     pub async fn look_up(
         &self,
-        search: &Search,
+        search: &SearchOptions,
         question: &str,
         previous: Option<&str>,
-    ) -> Result<Found, Error> {
+    ) -> Result<SearchResult, Error> {
         let alone = self.find(search, question).await?;
-        let Some(previous) = previous.filter(|_| !alone.passes()) else { return Ok(alone) };
+        let Some(previous) = previous.filter(|_| !alone.reaches_threshold()) else { return Ok(alone) };
         // A model that has just failed is not waited for again.
-        let library =
-            Self { vectors: self.vectors.clone().filter(|_| alone.failure.is_none()), ..self.clone() };
+        let library = Self {
+            vectors: self.vectors.clone().filter(|_| alone.embedding_failure.is_none()),
+            ..self.clone()
+        };
         let both = format!("{question}\n{previous}");
         let together = library.find(search, &both).await?;
-        Ok(if together.passes() { together } else { alone })
+        Ok(if together.reaches_threshold() { together } else { alone })
     }
 
     async fn embedding(
         &self,
         settings: &KnowledgeSettings,
-        search: &Search,
+        search: &SearchOptions,
         text: &str,
     ) -> Result<Option<Vector>, Failure> {
-        let client = self.outbound.model(&self.center, settings.embeddings.as_ref(), search.feature);
+        let client = self.outbound.model_client(&self.center, settings.embeddings.as_ref(), search.feature);
         let Some((mut client, vectors)) = client.zip(self.vectors.as_ref()) else { return Ok(None) };
-        client.within = search.within;
+        client.timeout = search.embedding_timeout;
         let mut input = prefixed(&settings.query_prefix, text);
-        input.truncate(input.floor_char_boundary(EMBEDDED_BYTES));
-        let vector = client.embed(&[input]).await?.pop().filter(|vector| vectors.fit(vector));
+        input.truncate(input.floor_char_boundary(EMBEDDED_BYTES_MAX));
+        let vector = client.embed(&[input]).await?.pop().filter(|vector| vectors.match_dimensions(vector));
         vector
             .map(Some)
             .ok_or_else(|| Failure::invalid_response("the embedding differs in size from the articles'"))
@@ -147,7 +145,7 @@ pub async fn generate(client: &Client, hits: &[Hit], history: History) -> Result
         Err(Failure::EmptyResponse(_)) => return Ok(Generated::Rejected(Rejection::Length)),
         result => result?,
     };
-    Ok(match markers::take(&reply) {
+    Ok(match markers::extract(&reply) {
         (_, Some("solved")) => Generated::Solved,
         (_, Some(_)) => Generated::Declined,
         (text, None) => evidence.check(&text).map_or_else(Generated::Rejected, Generated::Reply),

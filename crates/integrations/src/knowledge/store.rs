@@ -9,7 +9,7 @@ use holdfast_config_store::documents::Documents;
 use holdfast_knowledge::Hash;
 use holdfast_knowledge::catalog::{Catalog, Entry, Manifest};
 use holdfast_knowledge::vectors::Vector;
-use holdfast_shard_api::Document;
+use holdfast_shard_api::VersionedText;
 use holdfast_store::reading::PartitionRows;
 use holdfast_store::rows::{Batch, Mutation, Rows, Slice, Table};
 use serde::de::DeserializeOwned;
@@ -20,10 +20,9 @@ use super::Error;
 pub const VERSIONS: Documents = Documents("knowledge");
 /// Each version is the result of an embedding pass.
 pub const PASSES: Documents = Documents("knowledge-vectors");
-/// Rows that are read or written at the same time.
-const CONCURRENCY: usize = 32;
+const CONCURRENT_ROWS: usize = 32;
 /// From this many missing vectors on, a model's partitions are read whole.
-const SCAN_FROM: usize = 256;
+const FULL_SCAN_THRESHOLD: usize = 256;
 /// The partitions of one model's vectors.
 const VECTOR_PARTITIONS: u8 = 64;
 
@@ -48,7 +47,7 @@ pub fn decode<T: DeserializeOwned>(json: &[u8]) -> Result<T, Error> {
 
 async fn read(rows: &dyn Rows, keys: Vec<Key>) -> Result<Vec<Option<Bytes>>, Error> {
     let mut values = Vec::new();
-    for chunk in keys.chunks(CONCURRENCY) {
+    for chunk in keys.chunks(CONCURRENT_ROWS) {
         let mut reads = Vec::new();
         for (partition, from) in chunk.iter().cloned() {
             let table = Table::Config;
@@ -59,7 +58,7 @@ async fn read(rows: &dyn Rows, keys: Vec<Key>) -> Result<Vec<Option<Bytes>>, Err
                 from,
                 to,
                 limit: 1,
-                bytes: usize::MAX,
+                bytes_max: usize::MAX,
                 reverse: false,
             }));
         }
@@ -70,7 +69,7 @@ async fn read(rows: &dyn Rows, keys: Vec<Key>) -> Result<Vec<Option<Bytes>>, Err
 }
 
 async fn write(rows: &dyn Rows, all: Vec<(Key, Bytes)>) -> Result<(), Error> {
-    for chunk in all.chunks(CONCURRENCY) {
+    for chunk in all.chunks(CONCURRENT_ROWS) {
         let mut writes = Vec::new();
         for ((partition, clustering), value) in chunk.iter().cloned() {
             let put = Mutation::Put { table: Table::Config, partition, clustering, value, timestamp: 1 };
@@ -82,16 +81,20 @@ async fn write(rows: &dyn Rows, all: Vec<(Key, Bytes)>) -> Result<(), Error> {
 }
 
 /// The articles of a version. Those that `known` has are not read again.
-pub async fn catalog(rows: &dyn Rows, version: &Document, known: &Catalog) -> Result<Catalog, Error> {
+pub async fn read_catalog(
+    rows: &dyn Rows,
+    version: &VersionedText,
+    known: &Catalog,
+) -> Result<Catalog, Error> {
     let manifest: Manifest = decode(version.text.as_bytes())?;
     let mut missing: HashSet<Hash> = manifest.articles.into_iter().collect();
     let mut entries: Vec<_> = known.entries().filter(|entry| missing.remove(&entry.hash)).cloned().collect();
     let missing = Vec::from_iter(missing);
-    for hashes in missing.chunks(CONCURRENCY) {
+    for hashes in missing.chunks(CONCURRENT_ROWS) {
         let keys = hashes.iter().copied().map(article_key).collect();
         let values = read(rows, keys).await?;
         for (hash, value) in hashes.iter().zip(values) {
-            entries.push(Entry::stored(*hash, decode(&value.ok_or(Error::Damaged)?)?));
+            entries.push(Entry::from_stored(*hash, decode(&value.ok_or(Error::Damaged)?)?));
         }
     }
     Ok(Catalog::new(version.version, entries))
@@ -101,7 +104,7 @@ pub async fn catalog(rows: &dyn Rows, version: &Document, known: &Catalog) -> Re
 pub async fn put_articles(rows: &dyn Rows, base: &Catalog, next: &Catalog) -> Result<(), Error> {
     let stored: HashSet<Hash> = base.entries().map(|entry| entry.hash).collect();
     let new: Vec<_> = next.entries().filter(|entry| !stored.contains(&entry.hash)).cloned().collect();
-    for entries in new.chunks(CONCURRENCY) {
+    for entries in new.chunks(CONCURRENT_ROWS) {
         let all =
             entries.iter().map(|it| (article_key(it.hash), Bytes::from(it.article.to_json()))).collect();
         write(rows, all).await?;
@@ -110,12 +113,12 @@ pub async fn put_articles(rows: &dyn Rows, base: &Catalog, next: &Catalog) -> Re
 }
 
 /// Those of the wanted vectors that are stored.
-pub async fn vectors(
+pub async fn read_vectors(
     rows: &dyn Rows,
     model: Hash,
     wanted: HashSet<Hash>,
 ) -> Result<HashMap<Hash, Vector>, Error> {
-    if wanted.len() < SCAN_FROM {
+    if wanted.len() < FULL_SCAN_THRESHOLD {
         let keys = wanted.iter().map(|text| vector_key(model, *text)).collect();
         let values = read(rows, keys).await?;
         let pairs = wanted.iter().zip(values);
@@ -143,7 +146,7 @@ pub async fn put_vectors(rows: &dyn Rows, model: Hash, vectors: &[(Hash, Vector)
 /// After a restore from an incomplete decision log, the newest version may list articles that are not stored,
 /// and could then be neither read nor replaced. Commits a version without them, and returns their number.
 pub async fn drop_lost_articles(rows: &dyn Rows, now: u64) -> Result<usize, Error> {
-    let Some(newest) = VERSIONS.newer(rows, 0).await? else { return Ok(0) };
+    let Some(newest) = VERSIONS.newer_than(rows, 0).await? else { return Ok(0) };
     let mut manifest: Manifest = decode(newest.text.as_bytes())?;
     let listed = std::mem::take(&mut manifest.articles);
     let stored = read(rows, listed.iter().copied().map(article_key).collect()).await?;

@@ -7,23 +7,22 @@ use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use holdfast_api_types::bot_turn::plain;
+use holdfast_api_types::bot_turn::userdata_value;
 use holdfast_config::center::integrations::McpServer;
 use reqwest::Url;
 use reqwest::header::LOCATION;
 use serde_json::{Value, json};
 
-use self::response::{Message, read};
+use self::response::{RpcResponse, read};
 use crate::http::{self, Post};
 use crate::{Failure, Outbound, Shared};
 
-/// The revision in which each request stands alone.
-const STATELESS: &str = "2026-07-28";
+const STATELESS_REVISION: &str = "2026-07-28";
 /// The revisions that begin with `initialize`, newest first. They call tools in the same way.
-const WITH_HANDSHAKE: [&str; 3] = ["2025-11-25", "2025-06-18", "2025-03-26"];
+const HANDSHAKE_REVISIONS: [&str; 3] = ["2025-11-25", "2025-06-18", "2025-03-26"];
 const SESSION_HEADER: &str = "mcp-session-id";
 /// The key in `_meta` of the id by which a server can deduplicate a call.
-const ACTION_ID: &str = "holdfast/action-id";
+const ACTION_ID_KEY: &str = "holdfast/action-id";
 const REDIRECTS_MAX: usize = 3;
 const LIST_PAGES_MAX: usize = 100;
 const LIST_TIMEOUT: Duration = Duration::from_secs(30);
@@ -38,19 +37,26 @@ pub(super) struct Connection<'a> {
     /// `None` during `initialize`.
     revision: Option<&'static str>,
     session: Option<String>,
-    /// The JSON-RPC id of the latest request.
-    pub(super) last_id: u64,
+    pub(super) last_request_id: u64,
 }
 
 impl<'a> Connection<'a> {
     /// Asks for the newer revision, and falls back to the handshake.
     pub(super) async fn open(shared: &'a Shared, server: &'a McpServer) -> Result<Self, Failure> {
         let url = http::parse_url(&server.url)?;
-        let mut this = Self { shared, server, url, revision: Some(STATELESS), session: None, last_id: 0 };
+        let mut this = Self {
+            shared,
+            server,
+            url,
+            revision: Some(STATELESS_REVISION),
+            session: None,
+            last_request_id: 0,
+        };
         match this.ask("server/discover", json!({})).await {
             Ok(found)
-                if found["supportedVersions"].as_array().is_some_and(|it| it.contains(&json!(STATELESS))) => {
-            }
+                if found["supportedVersions"]
+                    .as_array()
+                    .is_some_and(|it| it.contains(&json!(STATELESS_REVISION))) => {}
             // Older servers reject an unknown method in many ways.
             Ok(_)
             | Err(Failure::InvalidResponse(_) | Failure::Http { status: 400..=428 | 500 | 501, .. }) => {
@@ -63,13 +69,15 @@ impl<'a> Connection<'a> {
 
     async fn initialize(&mut self) -> Result<(), Failure> {
         self.revision = None;
-        let offer =
-            json!({ "protocolVersion": WITH_HANDSHAKE[0], "capabilities": {}, "clientInfo": client_info() });
+        let offer = json!({ "protocolVersion": HANDSHAKE_REVISIONS[0], "capabilities": {}, "clientInfo": client_info() });
         let chosen = self.ask("initialize", offer).await?;
-        self.revision = WITH_HANDSHAKE.into_iter().find(|revision| chosen["protocolVersion"] == *revision);
+        self.revision =
+            HANDSHAKE_REVISIONS.into_iter().find(|revision| chosen["protocolVersion"] == *revision);
         if self.revision.is_none() {
-            let known = WITH_HANDSHAKE.join(", ");
-            return Err(Failure::InvalidResponse(format!("the MCP revision must be {STATELESS}, {known}")));
+            let known = HANDSHAKE_REVISIONS.join(", ");
+            return Err(Failure::InvalidResponse(format!(
+                "the MCP revision must be {STATELESS_REVISION}, {known}"
+            )));
         }
         let ready = self.post(&json!({ "jsonrpc": "2.0", "method": "notifications/initialized" }))?;
         http::send(self.shared, ready).await.map(drop)
@@ -78,16 +86,16 @@ impl<'a> Connection<'a> {
     /// Sends a request that changes nothing, and returns its result.
     async fn ask(&mut self, method: &str, params: Value) -> Result<Value, Failure> {
         let mut post = self.request(method, params)?;
-        let mut response = http::start(self.shared, &post).await?;
+        let mut response = http::send_for_head(self.shared, &post).await?;
         for _ in 0..REDIRECTS_MAX {
             let location = response.headers().get(LOCATION).filter(|_| response.status().is_redirection());
             let Some(target) = location.and_then(|it| self.url.join(it.to_str().ok()?).ok()) else { break };
-            self.follow(&target)?;
+            self.follow_redirect(&target)?;
             post.url = self.url.clone();
-            response = http::start(self.shared, &post).await?;
+            response = http::send_for_head(self.shared, &post).await?;
         }
         if !response.status().is_success() {
-            return Err(http::failure(
+            return Err(http::status_failure(
                 self.shared,
                 &post,
                 response.status().as_u16(),
@@ -99,16 +107,16 @@ impl<'a> Connection<'a> {
             let session = response.headers().get(SESSION_HEADER).and_then(|value| value.to_str().ok());
             self.session = session.map(str::to_owned);
         }
-        match read(&mut response, self.last_id).await? {
-            Message::Result(result) => Ok(result),
-            Message::Error { code, .. } => {
+        match read(&mut response, self.last_request_id).await? {
+            RpcResponse::Result(result) => Ok(result),
+            RpcResponse::Error { code, .. } => {
                 Err(Failure::InvalidResponse(format!("MCP error {code} for {method}")))
             }
         }
     }
 
     /// Sends all further requests to `target`. Another origin must get neither the key nor the arguments.
-    fn follow(&mut self, target: &Url) -> Result<(), Failure> {
+    fn follow_redirect(&mut self, target: &Url) -> Result<(), Failure> {
         if target.origin() != self.url.origin() {
             return Err(Failure::InvalidRequest(format!(
                 "the server redirects to another origin, {}; set `url` to its final address, which may end with /",
@@ -130,25 +138,26 @@ impl<'a> Connection<'a> {
         arguments: &Value,
         id: &str,
     ) -> Result<Post, Failure> {
-        let params = json!({ "name": tool, "arguments": arguments, "_meta": { ACTION_ID: id } });
+        let params = json!({ "name": tool, "arguments": arguments, "_meta": { ACTION_ID_KEY: id } });
         let post = self.request("tools/call", params)?;
-        if self.revision != Some(STATELESS) {
+        if self.revision != Some(STATELESS_REVISION) {
             return Ok(post);
         }
         add_argument_headers(post.header("mcp-name", &encode_header(tool))?, schema, arguments)
     }
 
     fn request(&mut self, method: &str, mut params: Value) -> Result<Post, Failure> {
-        self.last_id += 1;
-        let is_stateless = self.revision == Some(STATELESS);
+        self.last_request_id += 1;
+        let is_stateless = self.revision == Some(STATELESS_REVISION);
         if is_stateless {
             let meta = &mut params["_meta"];
-            meta["io.modelcontextprotocol/protocolVersion"] = json!(STATELESS);
+            meta["io.modelcontextprotocol/protocolVersion"] = json!(STATELESS_REVISION);
             meta["io.modelcontextprotocol/clientCapabilities"] = json!({});
             meta["io.modelcontextprotocol/clientInfo"] = client_info();
         }
-        let post =
-            self.post(&json!({ "jsonrpc": "2.0", "id": self.last_id, "method": method, "params": params }))?;
+        let post = self.post(
+            &json!({ "jsonrpc": "2.0", "id": self.last_request_id, "method": method, "params": params }),
+        )?;
         if is_stateless { post.header("mcp-method", method) } else { Ok(post) }
     }
 
@@ -218,7 +227,7 @@ fn add_argument_headers(mut post: Post, schema: &Value, value: &Value) -> Result
     if let Some(name) = schema["x-mcp-header"].as_str()
         && matches!(value, Value::String(_) | Value::Number(_) | Value::Bool(_))
     {
-        return post.header(&format!("mcp-param-{name}"), &encode_header(&plain(value)));
+        return post.header(&format!("mcp-param-{name}"), &encode_header(&userdata_value(value)));
     }
     for (name, property) in schema["properties"].as_object().into_iter().flatten() {
         post = add_argument_headers(post, property, &value[name])?;

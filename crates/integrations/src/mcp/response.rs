@@ -4,7 +4,7 @@ use reqwest::header::CONTENT_TYPE;
 use serde_json::Value;
 
 use crate::Failure;
-use crate::http::{self, RESPONSE_BYTES};
+use crate::http::{self, RESPONSE_BYTES_MAX};
 
 /// The errors that a retry would repeat: those of JSON-RPC for an invalid request, and those of MCP for wrong
 /// headers, a missing capability, an unknown revision and a sign-in.
@@ -12,7 +12,7 @@ const PERMANENT_ERRORS: [i64; 8] = [-32700, -32600, -32601, -32602, -32020, -320
 
 /// A JSON-RPC response.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum RpcResponse {
     Result(Value),
     /// The error for a request that the server did not read has no id.
     Error {
@@ -22,7 +22,7 @@ pub enum Message {
     },
 }
 
-impl Message {
+impl RpcResponse {
     /// `None` for a notification, a request of the server, or the response to another request.
     fn parse(json: &[u8], id: u64) -> Option<Self> {
         let mut message: Value = serde_json::from_slice(json).ok()?;
@@ -92,14 +92,14 @@ pub struct EventStream {
 
 impl EventStream {
     /// Takes the next bytes, and returns the response to request `id` once its event is complete.
-    pub fn push(&mut self, bytes: &[u8], id: u64) -> Option<Message> {
+    pub fn push(&mut self, bytes: &[u8], id: u64) -> Option<RpcResponse> {
         for &byte in bytes {
             let is_end_of_pair =
                 std::mem::replace(&mut self.follows_carriage_return, byte == b'\r') && byte == b'\n';
             match byte {
                 _ if is_end_of_pair => {}
                 b'\r' | b'\n' if self.line.is_empty() => {
-                    if let Some(message) = Message::parse(&std::mem::take(&mut self.data), id) {
+                    if let Some(message) = RpcResponse::parse(&std::mem::take(&mut self.data), id) {
                         return Some(message);
                     }
                 }
@@ -116,18 +116,18 @@ impl EventStream {
 }
 
 /// Reads up to the response to request `id`. A server may keep its stream open after that.
-pub(crate) async fn read(response: &mut reqwest::Response, id: u64) -> Result<Message, Failure> {
-    let too_large = || Failure::InvalidResponse(format!("the body exceeds {RESPONSE_BYTES} bytes"));
+pub(crate) async fn read(response: &mut reqwest::Response, id: u64) -> Result<RpcResponse, Failure> {
+    let too_large = || Failure::InvalidResponse(format!("the body exceeds {RESPONSE_BYTES_MAX} bytes"));
     let content_type = response.headers().get(CONTENT_TYPE);
     if !content_type.is_some_and(|value| value.as_bytes().starts_with(b"text/event-stream")) {
         let body = http::read_body(response).await.map_err(http::network_failure)?.ok_or_else(too_large)?;
-        return Message::parse(&body, id)
+        return RpcResponse::parse(&body, id)
             .ok_or_else(|| Failure::invalid_response("expected a JSON-RPC response"));
     }
     let (mut stream, mut bytes) = (EventStream::default(), 0);
     while let Some(chunk) = response.chunk().await.map_err(http::network_failure)? {
         bytes += chunk.len();
-        if bytes > RESPONSE_BYTES {
+        if bytes > RESPONSE_BYTES_MAX {
             return Err(too_large());
         }
         if let Some(message) = stream.push(&chunk, id) {
@@ -152,14 +152,14 @@ mod tests {
             for size in 1..=events.len() {
                 let mut stream = EventStream::default();
                 let found = events.as_bytes().chunks(size).find_map(|chunk| stream.push(chunk, 7));
-                assert_eq!(found, Some(Message::Result(json!({ "a": "ü" }))));
+                assert_eq!(found, Some(RpcResponse::Result(json!({ "a": "ü" }))));
             }
         }
     }
 
     #[test]
     fn a_result_is_its_text_and_what_only_its_structure_has() {
-        let of = |result: Value| Message::Result(result).tool_result(true).ok();
+        let of = |result: Value| RpcResponse::Result(result).tool_result(true).ok();
         let text =
             json!([{ "type": "text", "text": "a" }, { "type": "image" }, { "type": "text", "text": "b" }]);
         assert_eq!(of(json!({ "content": text })), Some((true, "a\nb".to_owned())));
@@ -175,7 +175,7 @@ mod tests {
         assert!(of(json!({ "resultType": "input_required" })).is_some_and(|(is_ok, _)| !is_ok));
         assert_eq!([of(json!({})), of(json!({ "resultType": "task", "content": [] }))], [None, None]);
         let error =
-            |code| Message::Error { code, text: "no".to_owned(), has_id: true }.tool_result(true).ok();
+            |code| RpcResponse::Error { code, text: "no".to_owned(), has_id: true }.tool_result(true).ok();
         assert_eq!([error(-32602), error(-32603)], [Some((false, "no".to_owned())), None]);
     }
 }

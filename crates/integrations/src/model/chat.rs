@@ -6,19 +6,18 @@ use holdfast_base::types::Role;
 use holdfast_domain::session::outbound::TranscriptEntry;
 use serde_json::{Value, json};
 
-use super::extra::Extra;
+use super::extra::ExtraFields;
 use super::reasoning;
 use crate::{Failure, transcript};
 
 /// The endpoint, below a model's `url`.
-pub const PATH: &str = "/chat/completions";
+pub const COMPLETIONS_PATH: &str = "/chat/completions";
 const REASONING: &str = "reasoning_content";
 
 /// Roles and texts, oldest first.
 pub type History = Vec<(&'static str, String)>;
 
-/// Adds the fields of a model's `request` key to a body.
-pub(crate) fn with_fields(mut body: Value, fields: &BTreeMap<String, String>) -> Value {
+pub(crate) fn with_request_fields(mut body: Value, fields: &BTreeMap<String, String>) -> Value {
     for (name, text) in fields {
         body[name] = serde_json::from_str(text).unwrap_or_else(|_| json!(text));
     }
@@ -40,7 +39,7 @@ pub(crate) struct ToolCall {
     pub(crate) id: String,
     pub(crate) name: String,
     pub(crate) arguments: String,
-    /// An encoded [`Extra`].
+    /// An encoded [`ExtraFields`].
     pub(crate) extra: String,
     pub(crate) result: String,
 }
@@ -57,7 +56,7 @@ impl Part {
 impl ToolCall {
     /// The call, with the text that the model wrote before it, and the result.
     fn messages(&self, text: &Value, ids: &mut BTreeSet<String>) -> [Value; 2] {
-        let Extra { mut message, mut call, mut function } = Extra::decode(&self.extra);
+        let ExtraFields { mut message, mut call, mut function } = ExtraFields::decode(&self.extra);
         let own_id = call
             .get("id")
             .and_then(Value::as_str)
@@ -141,7 +140,7 @@ pub fn recent_history(entries: &[TranscriptEntry], max_chars: usize) -> History 
 }
 
 /// The text of a response, without reasoning.
-pub fn completion(json: &Value) -> Result<String, Failure> {
+pub fn completion_text(json: &Value) -> Result<String, Failure> {
     let choice = &json["choices"][0];
     match choice["finish_reason"].as_str() {
         Some("length") => return Err(Failure::EmptyResponse("the model reached its token limit")),

@@ -4,10 +4,9 @@
 use holdfast_text::matching::search_key;
 
 /// The names of the markers, which are also the step's results. If a reply has both, the first wins.
-const RESULTS: [&str; 2] = ["agent", "solved"];
+const MARKER_NAMES: [&str; 2] = ["agent", "solved"];
 const OPENING: [char; 4] = ['[', '［', '【', '〔'];
 const CLOSING: [char; 4] = [']', '］', '】', '〕'];
-/// Characters that may enclose a marker.
 const ENCLOSURES: [(char, char); 9] = [
     ('*', '*'),
     ('_', '_'),
@@ -24,11 +23,11 @@ const NAME_BYTES_MAX: usize = 32;
 const MARKERS_PER_LINE_MAX: usize = 4;
 
 /// The reply without its markers, and the result that they ask for.
-pub fn take(reply: &str) -> (String, Option<&'static str>) {
+pub fn extract(reply: &str) -> (String, Option<&'static str>) {
     let mut found = Vec::new();
     let mut lines = Vec::new();
     let mut reply = reply.trim();
-    if let Some((rest, result)) = leading(reply) {
+    if let Some((rest, result)) = leading_marker(reply) {
         found.push(result);
         reply = rest;
     }
@@ -43,13 +42,13 @@ pub fn take(reply: &str) -> (String, Option<&'static str>) {
         lines.extend((!rest.is_empty()).then(|| rest.to_owned()));
     }
     lines.reverse();
-    (lines.join("\n"), RESULTS.into_iter().find(|result| found.contains(result)))
+    (lines.join("\n"), MARKER_NAMES.into_iter().find(|result| found.contains(result)))
 }
 
 /// A marker that stands alone before the first sentence: `[agent] One moment.`
-fn leading(reply: &str) -> Option<(&str, &'static str)> {
+fn leading_marker(reply: &str) -> Option<(&str, &'static str)> {
     let (first, rest) = reply.split_once(' ')?;
-    let (before, result) = trailing(first)?;
+    let (before, result) = trailing_marker(first)?;
     (before.is_empty() && rest.starts_with(char::is_uppercase)).then_some((rest, result))
 }
 
@@ -57,7 +56,7 @@ fn without_trailing(line: &str) -> (String, Vec<&'static str>) {
     let mut rest = line.to_owned();
     let mut results = Vec::new();
     while results.len() < MARKERS_PER_LINE_MAX
-        && let Some((before, result)) = trailing(&rest)
+        && let Some((before, result)) = trailing_marker(&rest)
     {
         rest = before;
         results.push(result);
@@ -66,14 +65,14 @@ fn without_trailing(line: &str) -> (String, Vec<&'static str>) {
 }
 
 /// The text before a marker that only punctuation follows, and the marker's result.
-fn trailing(line: &str) -> Option<(String, &'static str)> {
+fn trailing_marker(line: &str) -> Option<(String, &'static str)> {
     let (marked, tail) = line.rsplit_once(CLOSING)?;
     if tail.starts_with('(') || tail.contains(|c: char| c.is_alphanumeric() || "?？؟".contains(c)) {
         return None;
     }
     let (before, name) = marked.rsplit_once(OPENING).filter(|(_, name)| name.len() <= NAME_BYTES_MAX)?;
     let name = search_key(name);
-    let result = RESULTS.into_iter().find(|result| *result == name)?;
+    let result = MARKER_NAMES.into_iter().find(|result| *result == name)?;
     let before = before.trim_end_matches(|c: char| c == '\\' || OPENING.contains(&c));
     let opening: Vec<char> =
         ENCLOSURES.iter().filter(|(_, close)| tail.contains(*close)).map(|(open, _)| *open).collect();

@@ -17,22 +17,21 @@ use holdfast_knowledge::vectors::Vector;
 use serde_json::{Value, json};
 
 use self::chat::History;
-use self::server::Server;
+use self::server::ModelServer;
 use crate::health::Kind;
 use crate::retry::{Call, Destination};
 use crate::{Failure, HTTP_CONCURRENCY, Outbound};
 
-/// Concurrent requests of one assist feature to one model.
 const ASSIST_CONCURRENCY: usize = 16;
 
 /// What a request is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Feature {
     /// The embedding of a question to the bot.
-    Lookup,
+    BotLookup,
     Answer,
     /// The embedding of an agent's search.
-    Search,
+    AgentSearch,
     Draft,
     Summary,
     Translation,
@@ -44,9 +43,9 @@ impl Feature {
     /// more retries would only delay.
     const fn spec(self) -> (&'static str, usize, u32) {
         match self {
-            Self::Lookup => ("lookup", HTTP_CONCURRENCY, 1),
+            Self::BotLookup => ("lookup", HTTP_CONCURRENCY, 1),
             Self::Answer => ("answer", HTTP_CONCURRENCY, 2),
-            Self::Search => ("search", ASSIST_CONCURRENCY, 1),
+            Self::AgentSearch => ("search", ASSIST_CONCURRENCY, 1),
             Self::Draft => ("draft", ASSIST_CONCURRENCY, 2),
             Self::Summary => ("summary", ASSIST_CONCURRENCY, 2),
             Self::Translation => ("translation", ASSIST_CONCURRENCY, 2),
@@ -62,24 +61,24 @@ pub struct Client {
     destination: Arc<Destination>,
     label: &'static str,
     pub model: Model,
-    /// The deadline of each request.
-    pub within: Duration,
+    pub timeout: Duration,
 }
 
 impl Outbound {
     /// A client for a model of this configuration; `None` without a name, or if its secrets are unreadable.
-    pub fn model(&self, center: &Center, name: Option<&String>, feature: Feature) -> Option<Client> {
+    pub fn model_client(&self, center: &Center, name: Option<&String>, feature: Feature) -> Option<Client> {
         let (name, model) = center.models.get_key_value(name?)?;
         let (label, concurrency, attempts) = feature.spec();
-        let create = || Arc::new(Destination::new(Kind::Model, name, concurrency).with_attempts(attempts));
+        let create =
+            || Arc::new(Destination::new(Kind::Model, name, concurrency).with_attempts_max(attempts));
         let destination = self.0.models.lock().entry((feature, name.clone())).or_insert_with(create).clone();
         let within = Duration::from_millis(model.answer_within);
-        Some(Client { outbound: self.clone(), destination, label, model: model.clone(), within })
+        Some(Client { outbound: self.clone(), destination, label, model: model.clone(), timeout: within })
     }
 
     /// Makes one request of the kind for which a model is configured, past its circuit breakers.
     pub async fn test_model(&self, center: &Center, name: &str) -> Result<&'static str, Failure> {
-        let client = self.model(center, Some(&name.to_owned()), Feature::Indexing);
+        let client = self.model_client(center, Some(&name.to_owned()), Feature::Indexing);
         let client =
             client.ok_or_else(|| Failure::invalid_request("this node cannot read the secret files"))?;
         let destination = Arc::new(Destination::for_test(Kind::Model, name));
@@ -97,11 +96,11 @@ impl Client {
     /// The model's reply, without its reasoning.
     pub async fn complete(&self, system: String, history: History) -> Result<String, Failure> {
         let body = json!({ "model": self.model.model, "messages": chat::messages(system, history) });
-        let parse = |json: &Value| match chat::completion(json)?.trim() {
+        let parse = |json: &Value| match chat::completion_text(json)?.trim() {
             "" => Err(Failure::EmptyResponse("the completion has no text")),
             text => Ok(text.to_owned()),
         };
-        self.request(chat::PATH, body, parse).await
+        self.request(chat::COMPLETIONS_PATH, body, parse).await
     }
 
     /// One vector for each text.
@@ -119,13 +118,13 @@ impl Client {
         body: Value,
         parse: impl Fn(&Value) -> Result<T, Failure> + Send + Sync,
     ) -> Result<T, Failure> {
-        let body = chat::with_fields(body, &self.model.request);
-        let call = Call { shared: &self.outbound.0, destination: &self.destination, within: self.within };
+        let body = chat::with_request_fields(body, &self.model.request);
+        let call = Call { shared: &self.outbound.0, destination: &self.destination, within: self.timeout };
         let attempt = || async {
             let json = self.attempt(path, &body).await?;
             parse(&json)
         };
-        let result = call.behind_breaker(attempt).await;
+        let result = call.retry_with_breaker(attempt).await;
         if let Err(failure) = &result {
             call.record_health(Err(failure));
             tracing::warn!(
@@ -142,9 +141,12 @@ impl Client {
 
     async fn attempt(&self, path: &str, body: &Value) -> Result<Value, Failure> {
         let Model { url, key, key_header, .. } = &self.model;
-        let server = Server { shared: &self.outbound.0, url, key, key_header: key_header.as_deref() };
-        let json =
-            if path == chat::PATH { server.complete(body).await? } else { server.send(path, body).await? };
+        let server = ModelServer { shared: &self.outbound.0, url, key, key_header: key_header.as_deref() };
+        let json = if path == chat::COMPLETIONS_PATH {
+            server.complete(body).await?
+        } else {
+            server.send(path, body).await?
+        };
         for (kind, field) in [("input", "prompt_tokens"), ("output", "completion_tokens")] {
             let tokens = json["usage"][field].as_u64().unwrap_or_default();
             holdfast_metrics::knowledge().model_tokens.with_label_values(&[self.label, kind]).inc_by(tokens);

@@ -24,10 +24,10 @@ const DELIMITERS: [(&str, &str); 19] = [
 ];
 
 /// Tokens that end the model's turn. Whatever follows is an invented continuation of the conversation.
-const TURN_ENDS: [&str; 5] =
+const END_OF_TURN_TOKENS: [&str; 5] =
     ["<|im_end|>", "<|eot_id|>", "<|endoftext|>", "<end_of_turn>", "<｜end▁of▁sentence｜>"];
 /// Tags around the answer itself, in lowercase.
-const WRAPPERS: [&str; 12] = [
+const ANSWER_TAGS: [&str; 12] = [
     "<answer>",
     "</answer>",
     "<response>",
@@ -41,15 +41,14 @@ const WRAPPERS: [&str; 12] = [
     "<start_of_turn>model",
     "<|start_header_id|>assistant<|end_header_id|>",
 ];
-/// Length of a control token's name.
-const TOKEN_BYTES_MAX: usize = 40;
+const CONTROL_TOKEN_BYTES_MAX: usize = 40;
 
 /// The text outside all reasoning blocks. A chat template may supply the opening delimiter, and a token limit
 /// may cut off the closing one, so either alone is enough.
 pub(super) fn strip(text: &str) -> String {
     let text =
         DELIMITERS.iter().fold(text.to_owned(), |text, (open, close)| strip_blocks(&text, open, close));
-    let end = TURN_ENDS.into_iter().filter_map(|token| text.find(token)).min().unwrap_or(text.len());
+    let end = END_OF_TURN_TOKENS.into_iter().filter_map(|token| text.find(token)).min().unwrap_or(text.len());
     let mut parts = text[..end].split('<');
     let mut visible = parts.next().unwrap_or_default().to_owned();
     // The position of each `<`, and the end of the last tag that was removed.
@@ -70,10 +69,10 @@ fn tag_length(text: &str) -> usize {
     let token = || {
         let name = text.strip_prefix("<|")?;
         let is_name = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
-        let length = name.bytes().take(TOKEN_BYTES_MAX).take_while(is_name).count();
+        let length = name.bytes().take(CONTROL_TOKEN_BYTES_MAX).take_while(is_name).count();
         (length > 0 && name[length..].starts_with("|>")).then_some(length + "<||>".len())
     };
-    WRAPPERS.into_iter().find(is_start).map(str::len).or_else(token).unwrap_or(0)
+    ANSWER_TAGS.into_iter().find(is_start).map(str::len).or_else(token).unwrap_or(0)
 }
 
 fn strip_blocks(text: &str, open: &str, close: &str) -> String {

@@ -3,13 +3,11 @@
 
 use serde_json::{Value, json};
 
-/// The endpoint, below a model's `url`.
-pub(super) const PATH: &str = "/responses";
+pub(super) const RESPONSES_PATH: &str = "/responses";
 /// The field of a translated message with its output items, of which the last is its call.
-pub(super) const ITEMS: &str = "responses_output";
+pub(super) const OUTPUT_ITEMS_FIELD: &str = "responses_output";
 
-/// Translates the body of a chat completions request.
-pub(super) fn request(chat: &Value) -> Value {
+pub(super) fn translate_request(chat: &Value) -> Value {
     let mut body = json!({ "store": false, "include": ["reasoning.encrypted_content"] });
     let mut fields = chat.as_object().cloned().unwrap_or_default();
     let nested = [("reasoning_effort", "reasoning", "effort"), ("verbosity", "text", "verbosity")]
@@ -17,7 +15,7 @@ pub(super) fn request(chat: &Value) -> Value {
     for (name, value) in fields {
         match name.as_str() {
             "messages" => body["input"] = list(&value).flat_map(input_items).collect(),
-            "tools" => body["tools"] = list(&value).map(tool).collect(),
+            "tools" => body["tools"] = list(&value).map(translate_tool).collect(),
             "max_tokens" | "max_completion_tokens" => body["max_output_tokens"] = value,
             name => body[name] = value,
         }
@@ -35,7 +33,7 @@ fn list(value: &Value) -> impl Iterator<Item = &Value> {
 }
 
 /// In strict mode, which is this API's default, every optional argument would become required.
-fn tool(chat: &Value) -> Value {
+fn translate_tool(chat: &Value) -> Value {
     let [name, description, parameters] =
         ["name", "description", "parameters"].map(|it| &chat["function"][it]);
     json!({ "type": "function", "name": name, "description": description, "parameters": parameters, "strict": false })
@@ -48,7 +46,7 @@ fn input_items(message: &Value) -> Vec<Value> {
             json!({ "type": "function_call_output", "call_id": message["tool_call_id"], "output": content }),
         ];
     }
-    let mut items: Vec<Value> = list(&message[ITEMS]).cloned().collect();
+    let mut items: Vec<Value> = list(&message[OUTPUT_ITEMS_FIELD]).cloned().collect();
     if content.is_string() && !items.iter().any(|item| item["type"] == "message") {
         items.insert(0, json!({ "type": "message", "role": message["role"], "content": content }));
     }
@@ -80,7 +78,7 @@ pub(crate) fn as_chat_completion(response: Value) -> Value {
         let [id, name, arguments] = ["call_id", "name", "arguments"].map(|field| call.remove(field));
         message["tool_calls"] = json!([{ "id": id, "function": { "name": name, "arguments": arguments } }]);
         items.push(call.into());
-        message[ITEMS] = items.into();
+        message[OUTPUT_ITEMS_FIELD] = items.into();
     }
     let finish_reason = match (response["status"].as_str(), response["incomplete_details"]["reason"].as_str())
     {

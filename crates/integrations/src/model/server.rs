@@ -6,30 +6,31 @@ use super::{chat, responses};
 use crate::http::{self, Post};
 use crate::{Failure, Shared};
 
-/// The server of an `llm` bot or a `[model.NAME]`.
-pub(crate) struct Server<'a> {
+pub(crate) struct ModelServer<'a> {
     pub(crate) shared: &'a Shared,
     pub(crate) url: &'a str,
     pub(crate) key: &'a str,
     pub(crate) key_header: Option<&'a str>,
 }
 
-impl Server<'_> {
+impl ModelServer<'_> {
     /// Takes and returns the format of chat completions. It uses the Responses API if the URL names that, or
     /// if the server's error does.
     pub(crate) async fn complete(&self, body: &Value) -> Result<Value, Failure> {
         let respond = || async {
-            self.send(responses::PATH, &responses::request(body)).await.map(responses::as_chat_completion)
+            self.send(responses::RESPONSES_PATH, &responses::translate_request(body))
+                .await
+                .map(responses::as_chat_completion)
         };
-        if http::parse_url(self.url)?.path().trim_end_matches('/').ends_with(responses::PATH) {
+        if http::parse_url(self.url)?.path().trim_end_matches('/').ends_with(responses::RESPONSES_PATH) {
             return respond().await;
         }
         let mut plain = body.clone();
         for message in plain["messages"].as_array_mut().into_iter().flatten().filter_map(Value::as_object_mut)
         {
-            message.remove(responses::ITEMS);
+            message.remove(responses::OUTPUT_ITEMS_FIELD);
         }
-        match self.send(chat::PATH, &plain).await {
+        match self.send(chat::COMPLETIONS_PATH, &plain).await {
             Err(failure) if names_responses_api(&failure) => {
                 respond().await.map_err(|second| if second.status() == Some(404) { failure } else { second })
             }
@@ -37,10 +38,9 @@ impl Server<'_> {
         }
     }
 
-    /// Posts with the API key, if there is one.
     pub(super) async fn send(&self, path: &str, body: &Value) -> Result<Value, Failure> {
         let mut base = http::parse_url(self.url)?;
-        let root = base.path().trim_end_matches('/').trim_end_matches(chat::PATH).to_owned();
+        let root = base.path().trim_end_matches('/').trim_end_matches(chat::COMPLETIONS_PATH).to_owned();
         base.set_path(&root);
         // An Azure OpenAI deployment URL is recognized by its `api-version` parameter.
         let is_azure = base.query_pairs().any(|(name, _)| name == "api-version");
@@ -60,5 +60,5 @@ impl Server<'_> {
 /// OpenAI accepts some models, and tools with others, only there.
 fn names_responses_api(failure: &Failure) -> bool {
     let Failure::Http { status: 400 | 404, reason, .. } = failure else { return false };
-    reason.contains(responses::PATH) || reason.to_lowercase().contains("responses api")
+    reason.contains(responses::RESPONSES_PATH) || reason.to_lowercase().contains("responses api")
 }

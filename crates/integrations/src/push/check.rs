@@ -1,7 +1,7 @@
 //! Tests the credentials of a push service without notifying any device.
 
 use holdfast_channel_adapters::push::web::VapidKey;
-use holdfast_channel_adapters::push::{self, Invalid, Notification, apns, custom, fcm};
+use holdfast_channel_adapters::push::{self, InvalidInput, Notification, apns, custom, fcm};
 use holdfast_config::center::messaging::{Apns, CustomPush, Fcm, Push};
 
 use super::exchange::{self, Response};
@@ -10,12 +10,12 @@ use crate::Shared;
 use crate::health::{Stage, TestFailure};
 
 /// A device token that has the form of Apple's, and that no device has.
-const NO_DEVICE: &str = "0000000000000000000000000000000000000000000000000000000000000000";
+const DUMMY_DEVICE_TOKEN: &str = "0000000000000000000000000000000000000000000000000000000000000000";
 
 const NOTIFICATION: Notification<'static> = Notification {
     session: "00000000-0000-0000-0000-000000000000",
     service: "holdfast-test",
-    seq: 1,
+    last_unread_seq: 1,
     unread: 1,
     title: "Holdfast",
     body: "Test",
@@ -41,7 +41,8 @@ pub(crate) async fn check(shared: &Shared, name: &str, settings: &Push, id: &str
 async fn check_fcm(shared: &Shared, settings: &Fcm, now: u64) -> Checked {
     let account = fcm::Account::from_json(&settings.account).map_err(misconfigured)?;
     let response = send(shared, account.token_request(now).map_err(misconfigured)?).await?;
-    fcm::credential(response.status, &response.body, now).map_err(|class| rejected(&response, class))?;
+    fcm::parse_credential(response.status, &response.body, now)
+        .map_err(|class| rejected(&response, class))?;
     Ok("The service account was given an access token.")
 }
 
@@ -51,11 +52,11 @@ async fn check_apns(shared: &Shared, settings: &Apns, now: u64) -> Checked {
     let source = (app.private_key, app.key_id, app.team_id);
     let fresh = app.credential(now).map_err(misconfigured)?;
     let cached = shared.push_credentials.apns.get(source, now, None, async { Ok(fresh.clone()) }).await;
-    let request = app.request(&cached.unwrap_or(fresh), NO_DEVICE, &NOTIFICATION, now);
+    let request = app.request(&cached.unwrap_or(fresh), DUMMY_DEVICE_TOKEN, &NOTIFICATION, now);
     let response = send(shared, request.map_err(misconfigured)?).await?;
     let is_unknown_device = push::error_code(&response.body).as_deref() == Some("BadDeviceToken");
     match apns::classify(response.status, &response.body) {
-        push::Outcome::Sent | push::Outcome::Gone => {}
+        push::Outcome::Sent | push::Outcome::DeviceGone => {}
         push::Outcome::Rejected if is_unknown_device => {}
         class => return Err(rejected(&response, class)),
     }
@@ -78,14 +79,14 @@ async fn send(shared: &Shared, request: push::Request) -> Result<Response, TestF
     exchange::send(shared, request).await.map_err(unreachable)
 }
 
-fn misconfigured(error: Invalid) -> TestFailure {
+fn misconfigured(error: InvalidInput) -> TestFailure {
     TestFailure::new(Stage::Configuration, error)
 }
 
 fn rejected(response: &Response, class: push::Outcome) -> TestFailure {
     let stage = match class {
-        push::Outcome::Expired | push::Outcome::Unauthorized => Stage::Authentication,
-        push::Outcome::Sent | push::Outcome::Gone | push::Outcome::Retry | push::Outcome::Rejected => {
+        push::Outcome::CredentialExpired | push::Outcome::Unauthorized => Stage::Authentication,
+        push::Outcome::Sent | push::Outcome::DeviceGone | push::Outcome::Retry | push::Outcome::Rejected => {
             Stage::Request
         }
     };

@@ -8,21 +8,21 @@ use holdfast_shard_api::messaging::delivery::Outcome;
 use tokio::sync::Mutex;
 
 /// Web Push has one token per origin, and customers choose among the subdomains of an allowed host.
-const ENTRIES_MAX: usize = 1_024;
+const CACHED_TOKENS_MAX: usize = 1_024;
 
 /// A node's tokens, with one cache per service so that a slow token endpoint delays no other service.
 #[derive(Default)]
 pub(crate) struct Credentials {
-    pub(super) web: Cache,
-    pub(super) fcm: Cache,
-    pub(super) apns: Cache,
+    pub(super) web: TokenCache,
+    pub(super) fcm: TokenCache,
+    pub(super) apns: TokenCache,
 }
 
 /// Tokens by the hash of everything that they were made from, so a changed configuration gets new ones.
 #[derive(Default)]
-pub(super) struct Cache(Mutex<HashMap<u64, Credential>>);
+pub(super) struct TokenCache(Mutex<HashMap<u64, Credential>>);
 
-impl Cache {
+impl TokenCache {
     /// The cached token, unless it is due for renewal or is the one that the service `rejected`. Concurrent
     /// senders wait for a single run of `create`.
     pub(super) async fn get(
@@ -37,13 +37,13 @@ impl Cache {
         let key = hasher.finish();
         let mut entries = self.0.lock().await;
         let is_usable = |cached: &&Credential| {
-            now < cached.renew_at && rejected.is_none_or(|old| old.authorization != cached.authorization)
+            now < cached.renew_at_secs && rejected.is_none_or(|old| old.authorization != cached.authorization)
         };
         if let Some(cached) = entries.get(&key).filter(is_usable) {
             return Ok(cached.clone());
         }
         let credential = create.await?;
-        if entries.len() >= ENTRIES_MAX {
+        if entries.len() >= CACHED_TOKENS_MAX {
             entries.clear();
         }
         entries.insert(key, credential.clone());

@@ -5,7 +5,7 @@ use holdfast_api_types::gms::{self, position};
 use holdfast_channel_adapters::push::custom;
 use holdfast_config::center::messaging::CustomPush;
 use holdfast_domain::session::Phase;
-use holdfast_domain::session::event::DeliveryReason;
+use holdfast_domain::session::event::UndeliveredReason;
 use holdfast_shard_api::PartyInfo;
 use holdfast_shard_api::messaging::delivery::{Notification, Outcome, Sent};
 use serde_json::json;
@@ -15,15 +15,15 @@ use super::{Delivery, unread};
 
 impl Delivery<'_> {
     /// Posts the first event that has not been sent. The worker asks again for the next one.
-    pub(super) async fn gms_event(self, settings: &CustomPush) -> Result<Outcome, Outcome> {
-        let Notification { conversation, events, target, sent_seq, .. } = self.notification;
+    pub(super) async fn post_gms_event(self, settings: &CustomPush) -> Result<Outcome, Outcome> {
+        let Notification { session: conversation, events, target, sent_seq, .. } = self.notification;
         let session = self.attempt.session;
-        let party = unread::customer(self.notification);
+        let party = unread::notified_customer(self.notification);
         let cast = self.cast();
-        let removed = unread::removed(self.notification);
+        let removed = unread::removed_seqs(self.notification);
         let unsent = events.iter().filter(|event| event.seq > *sent_seq && !removed.contains(&event.seq));
-        let mut messages = unsent.filter_map(|event| Some((event.seq, cast.message(event)?)));
-        let (seq, message) = messages.next().ok_or(Outcome::Skipped(DeliveryReason::Cancelled))?;
+        let mut messages = unsent.filter_map(|event| Some((event.seq, cast.to_message(event)?)));
+        let (seq, message) = messages.next().ok_or(Outcome::Skipped(UndeliveredReason::Cancelled))?;
         let is_last = messages.next().is_none();
         let body = json!({
             "statusCode": 0,
@@ -31,13 +31,13 @@ impl Delivery<'_> {
             "userId": gms::user_id(session, party),
             "alias": gms::alias(session),
             "chatEnded": is_last && conversation.phase() != Phase::Online,
-            "nextPosition": position::after(seq),
+            "nextPosition": position::next_after(seq),
             "messages": [message],
         });
         let request =
             custom::payload_request(&settings.url, &target.address, &body).map_err(misconfigured)?;
         Ok(match self.post_custom(settings, seq, request).await? {
-            Outcome::Sent(sent) if !is_last => Outcome::Sent(Sent { up_to: Some(seq), ..sent }),
+            Outcome::Sent(sent) if !is_last => Outcome::Sent(Sent { covered_seq: Some(seq), ..sent }),
             outcome => outcome,
         })
     }
@@ -48,7 +48,7 @@ impl Delivery<'_> {
             role: author.role,
             nick: author.nick.clone(),
             is_here: true,
-            types: false,
+            is_typing: false,
         });
         VisibleParties(voices.collect())
     }

@@ -16,7 +16,7 @@ use holdfast_channel_adapters::push::web::VapidKey;
 use holdfast_channel_adapters::push::{self};
 use holdfast_config::center::messaging::{Push, PushContent};
 use holdfast_domain::session::Session;
-use holdfast_domain::session::event::{DeliveryReason, TargetKind};
+use holdfast_domain::session::event::{TargetKind, UndeliveredReason};
 use holdfast_shard_api::messaging::delivery::{Attempt, Notification, Outcome};
 
 pub(super) use self::check::check;
@@ -25,34 +25,33 @@ use crate::Shared;
 use crate::link::Link;
 
 /// Time for one attempt, including a request for an access token.
-const ATTEMPT_MAX: Duration = Duration::from_secs(15);
-/// How long a resume link works, in milliseconds.
-const RESUME_LINK: u64 = 7 * 24 * 3_600_000;
-/// The customer who started a conversation.
-const CREATOR: PartyId = PartyId(1);
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(15);
+const RESUME_LINK_TTL_MS: u64 = 7 * 24 * 3_600_000;
+const CREATOR_PARTY: PartyId = PartyId(1);
 
 /// The public key that belongs to a private VAPID key, if that is valid.
 #[must_use]
-pub fn vapid_key(private: &str) -> Option<String> {
+pub fn vapid_public_key(private: &str) -> Option<String> {
     VapidKey::from_pem(private).ok().map(|key| key.public_key().to_owned())
 }
 
 /// The chat page's address relative to the public URL, with a token that opens the conversation.
 pub(super) fn resume_path(shared: &Shared, attempt: &Attempt, notification: &Notification) -> String {
     let session = attempt.session;
-    let party = unread::customer(notification);
+    let party = unread::notified_customer(notification);
     let target = &notification.target;
-    let link = match target.recipient(session) {
-        Some(address) => Link::Emailed(session, party, address),
+    let link = match target.recipient_hash(session) {
+        Some(address) => Link::ResumeAddress(session, party, address),
         None => Link::Resume(session, party),
     };
-    let sign = |link| (shared.sign)(&notification.secret, link, shared.runtime.now().plus(RESUME_LINK));
+    let sign =
+        |link| (shared.sign)(&notification.secret, link, shared.runtime.now().plus(RESUME_LINK_TTL_MS));
     // The email quotes that conversation. Its token works only if the customer gave the same address there.
-    let previous = notification.conversation.replied_to().filter(|_| target.kind == TargetKind::Email);
-    let previous =
-        previous.and_then(|id| Some((id, sign(Link::Emailed(id, CREATOR, target.recipient(id)?)))));
+    let previous = notification.session.replied_session().filter(|_| target.kind == TargetKind::Email);
+    let previous = previous
+        .and_then(|id| Some((id, sign(Link::ResumeAddress(id, CREATOR_PARTY, target.recipient_hash(id)?)))));
     let previous = previous.map(|(id, token)| format!("&reopens={id}&previous={token}")).unwrap_or_default();
-    format!("{}{previous}&resume={}", page_path(&notification.conversation), sign(link))
+    format!("{}{previous}&resume={}", page_path(&notification.session), sign(link))
 }
 
 /// Tokens follow in the fragment, which stays out of access logs.
@@ -69,11 +68,11 @@ pub(super) fn page_path(conversation: &Session) -> String {
 }
 
 pub(super) async fn send(shared: &Shared, attempt: &Attempt, notification: &Notification) -> Outcome {
-    let Some(push) = &attempt.center.push else { return Outcome::failed(DeliveryReason::Unconfigured) };
+    let Some(push) = &attempt.center.push else { return Outcome::failed(UndeliveredReason::Unconfigured) };
     let delivery = Delivery { shared, attempt, notification };
-    match shared.timeout(ATTEMPT_MAX, delivery.send(push)).await {
+    match shared.timeout(ATTEMPT_TIMEOUT, delivery.send(push)).await {
         Some(Ok(outcome) | Err(outcome)) => outcome,
-        None => Outcome::retry(DeliveryReason::Timeout),
+        None => Outcome::retry(UndeliveredReason::Timeout),
     }
 }
 
@@ -98,31 +97,31 @@ struct Content<'a> {
 impl Content<'_> {
     fn get(&self) -> push::Notification<'_> {
         let Self { session, service, title, body, seq, unread } = self;
-        push::Notification { session, service, title, body, seq: *seq, unread: *unread }
+        push::Notification { session, service, title, body, last_unread_seq: *seq, unread: *unread }
     }
 }
 
 impl<'a> Delivery<'a> {
     async fn send(self, push: &Push) -> Result<Outcome, Outcome> {
         let is_payload = self.notification.target.is_payload_push();
-        match (self.attempt.name.as_str(), push) {
+        match (self.attempt.target_name.as_str(), push) {
             ("web", Push { web: Some(web), .. }) => self.web(web).await,
             ("fcm", Push { fcm: Some(fcm), .. }) => self.fcm(fcm).await,
             ("apns", Push { apns: Some(apns), .. }) => self.apns(apns).await,
-            ("custom", Push { custom: Some(custom), .. }) if is_payload => self.gms_event(custom).await,
+            ("custom", Push { custom: Some(custom), .. }) if is_payload => self.post_gms_event(custom).await,
             ("custom", Push { custom: Some(custom), .. }) => self.custom(custom).await,
-            _ => Err(Outcome::failed(DeliveryReason::Unconfigured)),
+            _ => Err(Outcome::failed(UndeliveredReason::Unconfigured)),
         }
     }
 
     fn content(self, settings: &PushContent) -> Result<Content<'a>, Outcome> {
         let Self { attempt, notification, .. } = self;
         let unread = unread::entries(notification);
-        let latest = unread.last().ok_or(Outcome::Skipped(DeliveryReason::Cancelled))?;
+        let latest = unread.last().ok_or(Outcome::Skipped(UndeliveredReason::Cancelled))?;
         let body = if settings.text {
             crate::transcript::plain_text(latest)
         } else {
-            settings.message.text([notification.conversation.language()]).to_owned()
+            settings.message.text([notification.session.language()]).to_owned()
         };
         let title =
             attempt.center.services.get(&attempt.service).and_then(|service| service.title.as_deref());
@@ -136,8 +135,7 @@ impl<'a> Delivery<'a> {
         })
     }
 
-    /// Seconds since 1970.
-    fn now(self) -> u64 {
+    fn unix_secs(self) -> u64 {
         self.shared.runtime.now().0 / 1_000
     }
 }

@@ -2,9 +2,9 @@
 
 use holdfast_base::types::Seq;
 use holdfast_channel_adapters::push::web::{Subscription, VapidKey};
-use holdfast_channel_adapters::push::{self, Credential, Invalid, apns, custom, fcm, web};
+use holdfast_channel_adapters::push::{self, Credential, InvalidInput, apns, custom, fcm, web};
 use holdfast_config::center::messaging::{Apns, CustomPush, Fcm, WebPush};
-use holdfast_domain::session::event::DeliveryReason;
+use holdfast_domain::session::event::UndeliveredReason;
 use holdfast_shard_api::messaging::delivery::Outcome;
 use reqwest::header::HeaderValue;
 
@@ -21,10 +21,10 @@ impl Delivery<'_> {
         let content = self.content(&settings.content)?;
         // The hosts may have changed since the registration, and an edge's check is not trusted.
         let subscription = Subscription::from_address(&self.notification.target.address, &settings.hosts)
-            .map_err(|_| Outcome::failed(DeliveryReason::Unreachable))?;
+            .map_err(|_| Outcome::failed(UndeliveredReason::Unreachable))?;
         let key: &str = &settings.key;
         let origin = subscription.origin();
-        let now = self.now();
+        let now = self.unix_secs();
         let create = async {
             let key = VapidKey::from_pem(key).map_err(misconfigured)?;
             key.credential(&origin, &settings.subject, now).map_err(misconfigured)
@@ -33,7 +33,7 @@ impl Delivery<'_> {
         let credential = self.shared.push_credentials.web.get(source, now, None, create).await?;
         let url = resume_path(self.shared, self.attempt, self.notification);
         let request = web::request(&subscription, &credential, &content.get(), &url)
-            .map_err(|_| Outcome::failed(DeliveryReason::Unreachable))?;
+            .map_err(|_| Outcome::failed(UndeliveredReason::Unreachable))?;
         let response = exchange::send(self.shared, request).await?;
         Ok(response.outcome(match web::classify(response.status) {
             // Any customer can cause this with a subscription for another key, so it must not raise an alert.
@@ -45,7 +45,7 @@ impl Delivery<'_> {
     pub(super) async fn fcm(self, settings: &Fcm) -> Result<Outcome, Outcome> {
         let content = self.content(&settings.content)?;
         let file: &str = &settings.account;
-        let now = self.now();
+        let now = self.unix_secs();
         let account = fcm::Account::from_json(file).map_err(misconfigured)?;
         let url = settings.api_url.as_deref().unwrap_or(FCM_URL);
         let token = &self.notification.target.address;
@@ -57,23 +57,24 @@ impl Delivery<'_> {
             let request = account.request(url, &credential, token, &content.get()).map_err(misconfigured)?;
             let response = exchange::send(self.shared, request).await?;
             let class = fcm::classify(response.status, &response.body);
-            if class != push::Outcome::Expired || rejected.replace(credential).is_some() {
+            if class != push::Outcome::CredentialExpired || rejected.replace(credential).is_some() {
                 return Ok(response.outcome(class));
             }
         }
     }
 
     async fn fcm_credential(self, account: &fcm::Account) -> Result<Credential, Outcome> {
-        let request = account.token_request(self.now()).map_err(misconfigured)?;
+        let request = account.token_request(self.unix_secs()).map_err(misconfigured)?;
         let response = exchange::send(self.shared, request).await?;
-        fcm::credential(response.status, &response.body, self.now()).map_err(|class| response.outcome(class))
+        fcm::parse_credential(response.status, &response.body, self.unix_secs())
+            .map_err(|class| response.outcome(class))
     }
 
     pub(super) async fn apns(self, settings: &Apns) -> Result<Outcome, Outcome> {
         let content = self.content(&settings.content)?;
         let token = &self.notification.target.address;
-        let now = self.now();
-        apns::check_token(token).map_err(|_| Outcome::failed(DeliveryReason::Unreachable))?;
+        let now = self.unix_secs();
+        apns::check_token(token).map_err(|_| Outcome::failed(UndeliveredReason::Unreachable))?;
         let app = apns_app(settings);
         let source = (app.private_key, app.key_id, app.team_id);
         let mut rejected = None;
@@ -84,7 +85,7 @@ impl Delivery<'_> {
             let request = app.request(&credential, token, &content.get(), now).map_err(misconfigured)?;
             let response = exchange::send(self.shared, request).await?;
             let class = apns::classify(response.status, &response.body);
-            if class != push::Outcome::Expired || rejected.replace(credential).is_some() {
+            if class != push::Outcome::CredentialExpired || rejected.replace(credential).is_some() {
                 return Ok(response.outcome(class));
             }
         }
@@ -106,7 +107,7 @@ impl Delivery<'_> {
         let id = format!("{}.{seq}.{}", self.attempt.session, self.notification.target_id.0);
         let event = self.notification.events.iter().rfind(|event| event.seq <= seq);
         let id = self.shared.unique_id(&id, event.map(|event| event.at).unwrap_or_default());
-        sign_custom(settings, &id, self.now(), &mut request).map_err(misconfigured)?;
+        sign_custom(settings, &id, self.unix_secs(), &mut request).map_err(misconfigured)?;
         let response = exchange::send(self.shared, request).await?;
         Ok(response.outcome(custom::classify(response.status)))
     }
@@ -129,9 +130,9 @@ pub(super) fn sign_custom(
     id: &str,
     now: u64,
     request: &mut push::Request,
-) -> Result<(), Invalid> {
+) -> Result<(), InvalidInput> {
     let Some(secret) = &settings.secret else { return Ok(()) };
-    let invalid = Invalid { field: "secret", expected: "must be a signing secret" };
+    let invalid = InvalidInput { field: "secret", expected: "must be a signing secret" };
     let signed = format!("{id}.{now}.{}", String::from_utf8_lossy(request.body()));
     let signature = signature::signature(secret, &signed).map_err(|_| invalid)?;
     let headers = [

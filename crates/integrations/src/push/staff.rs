@@ -4,29 +4,29 @@
 use holdfast_channel_adapters::push::web::{self, Subscription, VapidKey};
 use holdfast_channel_adapters::push::{self, Notification};
 use holdfast_config::center::Center;
-use holdfast_config::center::messaging::BROWSER_SERVICES;
-use holdfast_domain::session::event::DeliveryReason;
+use holdfast_config::center::messaging::BROWSER_PUSH_HOSTS;
+use holdfast_domain::session::event::UndeliveredReason;
 use holdfast_shard_api::messaging::delivery::Outcome;
 
-use super::ATTEMPT_MAX;
+use super::ATTEMPT_TIMEOUT;
 use super::exchange::{self, misconfigured};
 use crate::Shared;
 
 /// Push services require a contact, even if none is configured.
-const NO_CONTACT: &str = "mailto:holdfast@example.com";
+const FALLBACK_CONTACT: &str = "mailto:holdfast@example.com";
 
 /// The hosts to which notifications may be sent, or `None` if staff get none.
 #[must_use]
-pub fn hosts(center: &Center) -> Option<Vec<String>> {
+pub fn allowed_hosts(center: &Center) -> Option<Vec<String>> {
     center.accounts.as_ref().filter(|rules| rules.staff_push)?;
     let web = center.push.as_ref().and_then(|push| push.web.as_ref());
-    Some(web.map_or_else(|| BROWSER_SERVICES.map(String::from).to_vec(), |web| web.hosts.clone()))
+    Some(web.map_or_else(|| BROWSER_PUSH_HOSTS.map(String::from).to_vec(), |web| web.hosts.clone()))
 }
 
 /// Apple rejects a subject on an internal domain, which the staff's URL often has.
-fn subject(center: &Center) -> &str {
+fn vapid_subject(center: &Center) -> &str {
     let configured = center.push.as_ref().and_then(|push| Some(push.web.as_ref()?.subject.as_str()));
-    configured.or(center.public_url().filter(|url| url.starts_with("https:"))).unwrap_or(NO_CONTACT)
+    configured.or(center.public_url().filter(|url| url.starts_with("https:"))).unwrap_or(FALLBACK_CONTACT)
 }
 
 /// Makes one attempt. A tap on the notification opens `url`.
@@ -34,12 +34,13 @@ pub(crate) async fn send(
     shared: &Shared,
     (center, secret): (&Center, [u8; 32]),
     address: &str,
-    (notification, url): (&Notification<'_>, &str),
+    notification: &Notification<'_>,
+    url: &str,
 ) -> Result<push::Outcome, Outcome> {
-    let unreachable = |_| Outcome::failed(DeliveryReason::Unreachable);
-    let subscription =
-        Subscription::from_address(address, &hosts(center).unwrap_or_default()).map_err(unreachable)?;
-    let subject = subject(center);
+    let unreachable = |_| Outcome::failed(UndeliveredReason::Unreachable);
+    let subscription = Subscription::from_address(address, &allowed_hosts(center).unwrap_or_default())
+        .map_err(unreachable)?;
+    let subject = vapid_subject(center);
     let origin = subscription.origin();
     let now = shared.runtime.now().0 / 1_000;
     let create = async {
@@ -47,10 +48,10 @@ pub(crate) async fn send(
     };
     let credential = shared.push_credentials.web.get((secret, &origin, subject), now, None, create).await?;
     let request = web::request(&subscription, &credential, notification, url).map_err(unreachable)?;
-    let response = shared.timeout(ATTEMPT_MAX, exchange::send(shared, request)).await;
-    let response = response.ok_or_else(|| Outcome::retry(DeliveryReason::Timeout))??;
+    let response = shared.timeout(ATTEMPT_TIMEOUT, exchange::send(shared, request)).await;
+    let response = response.ok_or_else(|| Outcome::retry(UndeliveredReason::Timeout))??;
     let outcome = web::classify(response.status);
-    if !matches!(outcome, push::Outcome::Sent | push::Outcome::Gone) {
+    if !matches!(outcome, push::Outcome::Sent | push::Outcome::DeviceGone) {
         let error = push::error_code(&response.body).unwrap_or_default();
         tracing::warn!(status = response.status, error, "the push service rejected a request for staff");
     }
@@ -67,9 +68,11 @@ mod tests {
     fn the_subject_is_never_the_staffs_url() {
         let staff = "[unit.shop]\ntitle = 'Shop'\n[accounts]\nstaff_url = 'https://desk.shop.local'\n";
         let public = format!("{staff}[messaging]\npublic_url = 'https://chat.shop.example'");
-        for (text, expected) in [(staff, NO_CONTACT), (&public, "https://chat.shop.example")] {
+        for (text, expected) in [(staff, FALLBACK_CONTACT), (&public, "https://chat.shop.example")] {
             assert_eq!(
-                subject(&parse(&[Source { name: "center.toml", text }]).expect("a valid configuration")),
+                vapid_subject(
+                    &parse(&[Source { name: "center.toml", text }]).expect("a valid configuration")
+                ),
                 expected
             );
         }

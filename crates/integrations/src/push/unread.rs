@@ -1,35 +1,36 @@
 //! The messages that a push notification or a resume email is about.
 
 use holdfast_base::types::{PartyId, Role, Seq};
-use holdfast_domain::session::WRONG_ADDRESS;
+use holdfast_domain::session::REMOVED_EMAIL_KEY;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, TargetKind};
 use holdfast_domain::session::outbound::{EntryKind, TranscriptEntry};
 use holdfast_shard_api::messaging::delivery::Notification;
 
 /// The customer who is notified. The session gives every push and email target a party.
-pub(crate) fn customer(notification: &Notification) -> PartyId {
+pub(crate) fn notified_customer(notification: &Notification) -> PartyId {
     notification.target.party.unwrap_or(PartyId(0))
 }
 
 /// All unread messages, files and URLs from others, without those that were retracted or deleted. It is empty
 /// if earlier notifications covered all of them.
 pub(crate) fn entries(notification: &Notification) -> Vec<TranscriptEntry> {
-    let Notification { events, sent_seq, conversation, target, .. } = notification;
+    let Notification { events, sent_seq, session: conversation, target, .. } = notification;
     // What went to a wrong address does not count.
-    let is_corrected = target.kind == TargetKind::Email && conversation.data().contains_key(WRONG_ADDRESS);
-    let covered = if is_corrected { conversation.last_emailed() } else { *sent_seq };
-    let removed = removed(notification);
-    let own = Actor::Party(customer(notification));
+    let is_corrected =
+        target.kind == TargetKind::Email && conversation.data().contains_key(REMOVED_EMAIL_KEY);
+    let covered = if is_corrected { conversation.last_emailed_seq() } else { *sent_seq };
+    let removed = removed_seqs(notification);
+    let own = Actor::Party(notified_customer(notification));
     let unread = events.iter().filter(|event| event.by != own && !removed.contains(&event.seq));
     let entries: Vec<_> = unread.filter_map(|event| entry(notification, event)).collect();
     if entries.last().is_some_and(|latest| latest.seq > covered) { entries } else { Vec::new() }
 }
 
 /// The messages that were retracted, and the files that were deleted.
-pub(super) fn removed(notification: &Notification) -> Vec<Seq> {
+pub(super) fn removed_seqs(notification: &Notification) -> Vec<Seq> {
     let removes = |event: &Event| match &event.what {
         EventKind::MessageDeleted(deleted) => Some(deleted.seq),
-        EventKind::FileGone { file, .. } => Some(*file),
+        EventKind::FileDeleted { file, .. } => Some(*file),
         _ => None,
     };
     notification.events.iter().filter_map(|event| removes(event)).collect()

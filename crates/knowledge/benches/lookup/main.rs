@@ -55,11 +55,11 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut is_within_limits = true;
     for count in [500, 5_000] {
         let articles = (0..count).map(|number| random.article(number)).collect();
-        let catalog = Arc::new(Catalog::default().with(articles, |_| false)?);
+        let catalog = Arc::new(Catalog::default().next_version(articles, |_| false)?);
         let started = Instant::now();
         let index = Index::build(catalog.clone())?;
         let built = started.elapsed();
-        let inputs = vectors::inputs(&catalog);
+        let inputs = vectors::embedding_inputs(&catalog);
         let vectors =
             Vectors::new(&catalog, &inputs, inputs.iter().map(|it| (it.hash, random.vector())).collect());
         println!("{count} articles, {} passages: indexed in {built:.2?}", inputs.len());
@@ -69,7 +69,8 @@ fn main() -> Result<(), Box<dyn Error>> {
                 let text = random.text(20);
                 let vector = random.vector();
                 let started = Instant::now();
-                let embedding = Some(&vector).zip(vectors.filter(|vectors| vectors.fit(&vector)));
+                let embedding =
+                    Some(&vector).zip(vectors.filter(|vectors| vectors.match_dimensions(&vector)));
                 let query =
                     Query { text: &text, scope: &Scope::default(), latest: &catalog, embedding, limit: 3 };
                 assert_eq!(index.search(&query)?.len(), 3);

@@ -3,7 +3,7 @@
 use holdfast_spreadsheet::{header_key, shorten};
 use serde_json::Value;
 
-use super::words::{is_label, is_tag};
+use super::words::{is_internal_label, is_internal_tag};
 use crate::html::is_listed;
 
 const YES: &str = "true yes y 1 x on ja wahr oui vrai si";
@@ -43,7 +43,7 @@ pub(crate) enum Purpose {
     Published,
     Status,
     /// Its name is a label, but it may hold a text, as `Internal notes` does.
-    Labelled,
+    LabelOrText,
     Other,
 }
 
@@ -77,7 +77,7 @@ const NAMES: [(Purpose, &str); 9] = [
 
 impl Purpose {
     /// A nested field is named by its path, with dots.
-    pub(crate) fn of(name: &str) -> Self {
+    pub(crate) fn from_name(name: &str) -> Self {
         Self::Other.nested(name)
     }
 
@@ -95,7 +95,7 @@ impl Purpose {
             Some((purpose, _)) => *purpose,
             None if key.starts_with("usersegment") || key == "audienceids" => Self::Segment,
             None if parts.iter().any(|part| key.contains(part)) => Self::Audience,
-            None if is_tag(name) => Self::Labelled,
+            None if is_internal_tag(name) => Self::LabelOrText,
             None => self,
         }
     }
@@ -107,7 +107,7 @@ impl Purpose {
         let key = if self == Self::Other { String::new() } else { header_key(value) };
         let is = |list| is_listed(list, &key);
         match self {
-            Self::Internal | Self::Hidden | Self::Labelled if is(YES) => Verdict::Internal,
+            Self::Internal | Self::Hidden | Self::LabelOrText if is(YES) => Verdict::Internal,
             Self::Public | Self::Shown if is(NO) => Verdict::Internal,
             Self::Internal if is(NO) => Verdict::Public,
             Self::Public if is(YES) => Verdict::Public,
@@ -121,9 +121,9 @@ impl Purpose {
             // Site generators put a date there.
             Self::Published if key.matches(char::is_numeric).count() >= 4 => Verdict::Silent,
             Self::Status if is(PUBLISHED) || is(EVERYONE) => Verdict::Silent,
-            Self::Audience | Self::Status if is_tag(value) => Verdict::Internal,
-            Self::Labelled | Self::Other if has_tag(value) => Verdict::Suspect,
-            Self::Labelled | Self::Other | Self::Unrelated => Verdict::Silent,
+            Self::Audience | Self::Status if is_internal_tag(value) => Verdict::Internal,
+            Self::LabelOrText | Self::Other if has_tag(value) => Verdict::Suspect,
+            Self::LabelOrText | Self::Other | Self::Unrelated => Verdict::Silent,
             _ => Verdict::Unknown,
         }
     }
@@ -131,30 +131,30 @@ impl Purpose {
 
 fn has_tag(value: &str) -> bool {
     /// A longer value is prose, not a list of tags or a path of categories.
-    const LIST_BYTES: usize = 300;
-    value.len() <= LIST_BYTES
-        && (value.split([',', ';', '|', '\n']).any(is_tag)
-            || value.split(['/', '>', ':', '(', '#']).any(is_label))
+    const TAG_LIST_BYTES_MAX: usize = 300;
+    value.len() <= TAG_LIST_BYTES_MAX
+        && (value.split([',', ';', '|', '\n']).any(is_internal_tag)
+            || value.split(['/', '>', ':', '(', '#']).any(is_internal_label))
 }
 
 /// The most restrictive of an article's fields.
 #[derive(Clone, Default)]
-pub(crate) struct Fields {
+pub(crate) struct AudienceFields {
     pub verdict: Verdict,
     /// Its name and value, for a warning.
-    pub shown: String,
+    pub warning_text: String,
 }
 
-impl Fields {
+impl AudienceFields {
     pub(crate) fn add(&mut self, name: &str, value: &str) {
-        self.add_as(Purpose::of(name), name, value);
+        self.add_as(Purpose::from_name(name), name, value);
     }
 
     pub(crate) fn add_as(&mut self, purpose: Purpose, name: &str, value: &str) {
         let verdict = purpose.verdict(value);
         if verdict > self.verdict {
             let value = if header_key(name).ends_with("password") { "…" } else { value.trim() };
-            *self = Self { verdict, shown: format!("{}: {}", shorten(name.trim()), shorten(value)) };
+            *self = Self { verdict, warning_text: format!("{}: {}", shorten(name.trim()), shorten(value)) };
         }
     }
 
@@ -177,10 +177,12 @@ impl Fields {
 
     /// Adds an attribute of an element or a component. It can restrict an article, but not publish it.
     pub(crate) fn add_attribute(&mut self, name: &str, value: &str) {
-        let purpose = Purpose::of(name.trim_start_matches("data-"));
+        let purpose = Purpose::from_name(name.trim_start_matches("data-"));
         match purpose {
             _ if name.starts_with("class") => value.split(' ').for_each(|it| self.add_as(purpose, name, it)),
-            Purpose::Internal | Purpose::Labelled if value.is_empty() => self.add_as(purpose, name, "true"),
+            Purpose::Internal | Purpose::LabelOrText if value.is_empty() => {
+                self.add_as(purpose, name, "true")
+            }
             Purpose::Internal | Purpose::Public | Purpose::Audience
                 if purpose.verdict(value) > Verdict::Public =>
             {

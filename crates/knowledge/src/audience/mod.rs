@@ -5,12 +5,12 @@ pub(crate) mod words;
 
 use holdfast_spreadsheet::shorten;
 
-pub(crate) use self::fields::{Fields, Purpose, Verdict};
+pub(crate) use self::fields::{AudienceFields, Purpose, Verdict};
 use crate::Article;
 use crate::markup::{self, Dialect};
 
 /// The lines in which metadata without a front matter's fences is looked for.
-const HEAD_LINES: usize = 12;
+const METADATA_LINES_MAX: usize = 12;
 
 /// What staff should check in an article.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -33,8 +33,8 @@ pub enum Concern {
 
 /// What a file says about an article, besides its title and text.
 #[derive(Clone, Default)]
-pub(crate) struct Evidence {
-    pub fields: Fields,
+pub(crate) struct AudienceEvidence {
+    pub fields: AudienceFields,
     /// Further titles: of the web page, of the worksheet, or above the table.
     pub captions: Vec<String>,
     /// From the conversion of its markup.
@@ -42,8 +42,13 @@ pub(crate) struct Evidence {
 }
 
 /// Sets the audience of a valid, imported article.
-pub(crate) fn decide(article: &mut Article, is_path_internal: bool, evidence: Evidence) -> Option<Concern> {
-    let Evidence { fields: Fields { verdict, shown }, captions, concern } = evidence;
+pub(crate) fn decide_audience(
+    article: &mut Article,
+    is_path_internal: bool,
+    evidence: AudienceEvidence,
+) -> Option<Concern> {
+    let AudienceEvidence { fields: AudienceFields { verdict, warning_text: shown }, captions, concern } =
+        evidence;
     if verdict >= Verdict::Internal || is_path_internal {
         article.internal = true;
         return None;
@@ -51,25 +56,25 @@ pub(crate) fn decide(article: &mut Article, is_path_internal: bool, evidence: Ev
     let doubt = match verdict {
         Verdict::Unknown => Some(Concern::UnknownValue(shown)),
         Verdict::Suspect => Some(Concern::Marked(shown)),
-        Verdict::Silent if !words::is_marked(&article.title) => {
-            wording(article, &captions).map(Concern::Wording)
+        Verdict::Silent if !words::is_marked_internal(&article.title) => {
+            suspect_wording(article, &captions).map(Concern::Wording)
         }
         Verdict::Silent | Verdict::Public | Verdict::Internal | Verdict::Draft => None,
     };
     let concern = doubt.or(concern);
     article.internal = concern.as_ref().is_some_and(|it| !matches!(it, Concern::Removed(_)));
-    article.screen().or(concern)
+    article.enforce_public_rules().or(concern)
 }
 
 /// A title or line that may be a mark, but may also be about something internal.
-fn wording(article: &Article, captions: &[String]) -> Option<String> {
+fn suspect_wording(article: &Article, captions: &[String]) -> Option<String> {
     let is_mark = |(number, line): &(usize, &str)| {
-        let start = &line[..line.ceil_char_boundary(words::LABEL_BYTES + 1)];
+        let start = &line[..line.ceil_char_boundary(words::LABEL_BYTES_MAX + 1)];
         let first = || words::segments(start).next()?.split(['.', ',']).next();
-        let field = start.split_once([':', '=']).filter(|_| *number < HEAD_LINES);
-        line.starts_with('#') && words::is_marked(line)
-            || !line.starts_with(['-', ' ']) && first().is_some_and(words::is_label)
-            || field.is_some_and(|(name, value)| Purpose::of(name).verdict(value) >= Verdict::Internal)
+        let field = start.split_once([':', '=']).filter(|_| *number < METADATA_LINES_MAX);
+        line.starts_with('#') && words::is_marked_internal(line)
+            || !line.starts_with(['-', ' ']) && first().is_some_and(words::is_internal_label)
+            || field.is_some_and(|(name, value)| Purpose::from_name(name).verdict(value) >= Verdict::Internal)
     };
     let title = captions.iter().chain([&article.title]).find(|title| words::may_be_marked(title));
     let line = || article.text.lines().filter(|line| !line.is_empty()).enumerate().find(is_mark);
@@ -80,7 +85,7 @@ impl Article {
     /// Enforces what holds for every public article, whether imported, typed or stored by an earlier release: its
     /// title is not marked as internal, and it has neither HTML nor markup that only a site generator would
     /// use. It removes the markup or makes the article internal. A second call changes nothing.
-    pub fn screen(&mut self) -> Option<Concern> {
+    pub fn enforce_public_rules(&mut self) -> Option<Concern> {
         if self.internal {
             return None;
         }
@@ -91,23 +96,26 @@ impl Article {
     }
 
     fn try_publish(&mut self) -> Result<Option<Concern>, Concern> {
-        if words::is_marked(&self.title) {
+        if words::is_marked_internal(&self.title) {
             return Err(Concern::Marked(shorten(&self.title)));
         }
         let title = markup::plain(&self.title, Dialect::Text)?;
         let text = markup::plain(&self.text, Dialect::Text)?;
         // A title is not Markdown.
-        let plain_title = if title.removed.is_some() { title.text.replace("**", "") } else { title.text };
-        let Some(removed) = text.lost.or(text.removed).or(title.removed) else { return Ok(None) };
+        let plain_title =
+            if title.first_removed.is_some() { title.text.replace("**", "") } else { title.text };
+        let Some(removed) = text.first_lost.or(text.first_removed).or(title.first_removed) else {
+            return Ok(None);
+        };
         let cleaned = Self { title: plain_title, text: text.text, ..self.clone() }
             .validated()
             .map_err(|_| Concern::OnlyMarkup)?;
-        if words::is_marked(&cleaned.title) {
+        if words::is_marked_internal(&cleaned.title) {
             return Err(Concern::Marked(shorten(&cleaned.title)));
         }
         // Removing markup can join the pieces of other markup.
         for part in [&cleaned.title, &cleaned.text] {
-            if let Some(left) = markup::plain(part, Dialect::Text)?.removed {
+            if let Some(left) = markup::plain(part, Dialect::Text)?.first_removed {
                 return Err(Concern::UnknownMarkup(left));
             }
         }

@@ -5,7 +5,7 @@ use crate::html::is_listed;
 const INTERNAL: &str = "internal intern interne interno interna interner internes confidential confidentiel \
     confidencial vertraulich riservato vertrouwelijk wewnętrzne внутреннее 内部 社内 社外秘";
 /// These are also subjects of articles, so they need one of [`ONLY`].
-const STAFF: &str = "staff agent agents employee employees team support mitarbeiter agenten";
+const STAFF_WORDS: &str = "staff agent agents employee employees team support mitarbeiter agenten";
 const ONLY: &str = "only nur solo uniquement";
 const FILLERS: &str = "for is use note notes article articles doc docs document kb faq content info information \
     company strictly für zur notiz hinweis gebrauch uso usage nota";
@@ -18,8 +18,7 @@ const PHRASES: [&str; 7] = [
     "non public",
     "nicht öffentlich",
 ];
-/// A longer text is not a label.
-pub(super) const LABEL_BYTES: usize = 60;
+pub(super) const LABEL_BYTES_MAX: usize = 60;
 
 /// The words of a text or of a name in camel case, in lower case.
 pub(crate) fn words(text: &str) -> Vec<String> {
@@ -41,18 +40,20 @@ fn is_internal(word: &str) -> bool {
 }
 
 /// Whether the whole text says "internal", as `For staff use only` does and `Internal server error` does not.
-pub(crate) fn is_label(text: &str) -> bool {
-    let words = if text.len() > LABEL_BYTES { Vec::new() } else { words(text) };
+pub(crate) fn is_internal_label(text: &str) -> bool {
+    let words = if text.len() > LABEL_BYTES_MAX { Vec::new() } else { words(text) };
     let has = |list| words.iter().any(|word| is_listed(list, word));
-    let is_known = |word: &String| [INTERNAL, STAFF, ONLY, FILLERS].iter().any(|list| is_listed(list, word));
-    words.iter().all(is_known) && (has(INTERNAL) || has(STAFF) && has(ONLY))
+    let is_known =
+        |word: &String| [INTERNAL, STAFF_WORDS, ONLY, FILLERS].iter().any(|list| is_listed(list, word));
+    words.iter().all(is_known) && (has(INTERNAL) || has(STAFF_WORDS) && has(ONLY))
         || PHRASES.contains(&words.join(" ").as_str())
 }
 
 /// A label, or a word that is one only as a whole name or value, because `private-customers` is a subject.
-pub(crate) fn is_tag(text: &str) -> bool {
+pub(crate) fn is_internal_tag(text: &str) -> bool {
     let word = text.trim_matches(|c: char| !c.is_alphabetic());
-    ["private", "staff", "restricted"].iter().any(|tag| word.eq_ignore_ascii_case(tag)) || is_label(text)
+    ["private", "staff", "restricted"].iter().any(|tag| word.eq_ignore_ascii_case(tag))
+        || is_internal_label(text)
 }
 
 /// The parts of a title or a line between its punctuation.
@@ -62,27 +63,30 @@ pub(super) fn segments(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Whether a label is set apart in a title, by punctuation or by capitals.
-pub(crate) fn is_marked(title: &str) -> bool {
+pub(crate) fn is_marked_internal(title: &str) -> bool {
     let mut bracketed = title.split(['(', '[']).skip(1).filter_map(|rest| rest.split([')', ']', ',']).next());
     let capitals = title.split_whitespace().take_while(|word| !word.contains(char::is_lowercase));
-    segments(title).count() > 1 && segments(title).any(is_label)
-        || bracketed.any(is_tag)
-        || is_tag(&capitals.collect::<Vec<_>>().join(" "))
+    segments(title).count() > 1 && segments(title).any(is_internal_label)
+        || bracketed.any(is_internal_tag)
+        || is_internal_tag(&capitals.collect::<Vec<_>>().join(" "))
 }
 
 /// The word must be last or in capitals, so that `internal-server-error` stays public.
 pub(super) fn may_be_marked(name: &str) -> bool {
     let mut capitals = split(name).filter(|word| !word.contains(char::is_lowercase));
     let is_last = || match &words(name)[..] {
-        [.., who, only] if only == "only" => is_label(&format!("{who} {only}")),
+        [.., who, only] if only == "only" => is_internal_label(&format!("{who} {only}")),
         all => all.last().is_some_and(|word| is_internal(word)),
     };
-    is_marked(name) || is_label(name) || capitals.any(is_internal) || !name.contains('?') && is_last()
+    is_marked_internal(name)
+        || is_internal_label(name)
+        || capitals.any(is_internal)
+        || !name.contains('?') && is_last()
 }
 
 pub(crate) fn is_internal_path(path: &str) -> bool {
     let (folders, file) = path.rsplit_once('/').unwrap_or(("", path));
-    path.split('/').any(|name| is_tag(name) || is_marked(name))
+    path.split('/').any(|name| is_internal_tag(name) || is_marked_internal(name))
         || split(folders).any(is_internal)
         || may_be_marked(file)
 }

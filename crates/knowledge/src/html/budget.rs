@@ -10,48 +10,50 @@ use html5ever::tendril::{StrTendril, TendrilSink as _};
 use html5ever::tree_builder::{ElementFlags, NodeOrText, QuirksMode, Tracer, TreeSink};
 use html5ever::{Attribute, ParseOpts, Parser, QualName, local_name, ns, parse_document, parse_fragment};
 
-use super::{BYTES_MAX, DEPTH_MAX, HtmlError, is_listed};
+use super::{DEPTH_MAX, HTML_BYTES_MAX, HtmlError, is_listed};
 
 /// A step is a visit of an open element, or a byte of an attribute.
 const STEPS_MAX: usize = 4_000_000;
 const NODE_STEPS: usize = 96;
 const ATTRIBUTE_STEPS: usize = 16;
 /// For a tag, a line or a character reference.
-const PIECE_STEPS: usize = 16;
+const STEPS_PER_PIECE: usize = 16;
 /// The parser compares the name of each attribute with all earlier ones in its tag.
 const COMPARISONS_PER_STEP: usize = 8;
 /// The parser compares the attributes of each of these with those of all unclosed ones.
-const FORMATTING: &str = "a b big code em font i nobr s small strike strong tt u";
+const FORMATTING_TAGS: &str = "a b big code em font i nobr s small strike strong tt u";
 
 /// The work that parsing has taken. Documents that share a budget are limited as a whole.
 #[derive(Clone, Copy, Default)]
-pub struct Budget(usize);
+pub struct ParseBudget(usize);
 
-impl Budget {
-    /// Pays for parsing a whole document.
-    pub(super) fn admit_document(&mut self, html: &str) -> Result<(), HtmlError> {
-        self.admit(html, parse_document(Meter::default(), ParseOpts::default()))
+impl ParseBudget {
+    pub(super) fn charge_document(&mut self, html: &str) -> Result<(), HtmlError> {
+        self.admit(html, parse_document(MeteringSink::default(), ParseOpts::default()))
     }
 
     /// Pays for parsing the content of a `div`, as `ammonia` does. The same HTML can cost less as a document.
-    pub fn admit_fragment(&mut self, html: &str) -> Result<(), HtmlError> {
+    pub fn charge_fragment(&mut self, html: &str) -> Result<(), HtmlError> {
         let parent = QualName::new(None, ns!(html), local_name!("div"));
-        self.admit(html, parse_fragment(Meter::default(), ParseOpts::default(), parent, Vec::new(), false))
+        self.admit(
+            html,
+            parse_fragment(MeteringSink::default(), ParseOpts::default(), parent, Vec::new(), false),
+        )
     }
 
-    fn admit(&mut self, html: &str, mut parser: Parser<Meter>) -> Result<(), HtmlError> {
-        if html.len() > BYTES_MAX {
+    fn admit(&mut self, html: &str, mut parser: Parser<MeteringSink>) -> Result<(), HtmlError> {
+        if html.len() > HTML_BYTES_MAX {
             return Err(HtmlError::TooLarge);
         }
         let mut tags = OpenTags::default();
         // No piece may start with a byte order mark, which the parser would drop.
         for piece in html.as_bytes().chunk_by(|_, next| !matches!(next, b'<' | b'&' | b'\n' | b'\r' | 0)) {
-            self.spend(PIECE_STEPS + tags.comparisons(piece) / COMPARISONS_PER_STEP)?;
+            self.spend(STEPS_PER_PIECE + tags.count_comparisons(piece) / COMPARISONS_PER_STEP)?;
             parser.process(String::from_utf8_lossy(piece).as_ref().into());
             let builder = &parser.tokenizer.sink;
-            if builder.sink.formatting.borrow().is_some() {
+            if builder.sink.last_formatting.borrow().is_some() {
                 builder.trace_handles(&builder.sink);
-                builder.sink.formatting.take();
+                builder.sink.last_formatting.take();
             }
             self.spend(builder.sink.steps.take())?;
             if builder.sink.is_too_deep.get() {
@@ -67,9 +69,8 @@ impl Budget {
     }
 }
 
-/// The states of the tokenizer within a tag.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum InTag {
+enum TagState {
     Start,
     TagName,
     BeforeName,
@@ -83,16 +84,16 @@ enum InTag {
 /// The tokenizer reveals nothing until a tag ends, so this follows every `<` that may have started one. It
 /// holds the attributes so far of at most one tag per state.
 #[derive(Default)]
-struct OpenTags(Vec<(InTag, usize)>);
+struct OpenTags(Vec<(TagState, usize)>);
 
 impl OpenTags {
     /// Only the first byte of a piece can be `<`.
-    fn comparisons(&mut self, piece: &[u8]) -> usize {
+    fn count_comparisons(&mut self, piece: &[u8]) -> usize {
         let mut comparisons = 0;
         self.0.retain_mut(|(state, attributes)| {
             for &byte in piece {
-                let Some(next) = state.after(byte) else { return false };
-                if next == InTag::Name && *state != InTag::Name {
+                let Some(next) = state.after_byte(byte) else { return false };
+                if next == TagState::Name && *state != TagState::Name {
                     comparisons += *attributes;
                     *attributes += 1;
                 }
@@ -103,17 +104,17 @@ impl OpenTags {
         self.0.sort_by_key(|&(state, attributes)| (state, usize::MAX - attributes));
         self.0.dedup_by_key(|(state, _)| *state);
         if let Some(tag) = piece.strip_prefix(b"<") {
-            let mut started = Self(vec![(InTag::Start, 0)]);
-            comparisons += started.comparisons(tag);
+            let mut started = Self(vec![(TagState::Start, 0)]);
+            comparisons += started.count_comparisons(tag);
             self.0.append(&mut started.0);
         }
         comparisons
     }
 }
 
-impl InTag {
+impl TagState {
     /// `None` at the end of the tag.
-    const fn after(self, byte: u8) -> Option<Self> {
+    const fn after_byte(self, byte: u8) -> Option<Self> {
         Some(match (self, byte) {
             (Self::Start, b'/') => Self::Start,
             (Self::Start, b'a'..=b'z' | b'A'..=b'Z') => Self::TagName,
@@ -137,8 +138,7 @@ impl InTag {
 
 struct Element {
     name: QualName,
-    /// Whether it is MathML that may contain HTML.
-    has_html: bool,
+    is_html_in_mathml: bool,
     attributes: Cell<usize>,
     depth: Cell<usize>,
 }
@@ -146,26 +146,26 @@ struct Element {
 type Handle = Rc<Element>;
 
 fn element(name: QualName, has_html: bool, attributes: usize) -> Handle {
-    Rc::new(Element { name, has_html, attributes: attributes.into(), depth: 0.into() })
+    Rc::new(Element { name, is_html_in_mathml: has_html, attributes: attributes.into(), depth: 0.into() })
 }
 
 /// Receives the parser's changes to the tree.
-struct Meter {
+struct MeteringSink {
     document: Handle,
     steps: Cell<usize>,
     is_too_deep: Cell<bool>,
     /// The last formatting element that the current piece has created.
-    formatting: RefCell<Option<Handle>>,
+    last_formatting: RefCell<Option<Handle>>,
 }
 
-impl Default for Meter {
+impl Default for MeteringSink {
     fn default() -> Self {
         let document = element(QualName::new(None, ns!(), local_name!("")), false, 0);
-        Self { document, steps: 0.into(), is_too_deep: false.into(), formatting: None.into() }
+        Self { document, steps: 0.into(), is_too_deep: false.into(), last_formatting: None.into() }
     }
 }
 
-impl Meter {
+impl MeteringSink {
     fn count(&self, steps: usize) {
         self.steps.set(self.steps.get() + steps);
     }
@@ -178,11 +178,11 @@ impl Meter {
     }
 }
 
-impl Tracer for Meter {
+impl Tracer for MeteringSink {
     type Handle = Handle;
 
     fn trace_handle(&self, unclosed: &Handle) {
-        let compared = match &*self.formatting.borrow() {
+        let compared = match &*self.last_formatting.borrow() {
             Some(new) if new.name == unclosed.name && !Rc::ptr_eq(new, unclosed) => {
                 1 + new.attributes.get() + unclosed.attributes.get()
             }
@@ -192,7 +192,7 @@ impl Tracer for Meter {
     }
 }
 
-impl TreeSink for Meter {
+impl TreeSink for MeteringSink {
     type Handle = Handle;
     type Output = ();
     type ElemName<'a> = &'a QualName;
@@ -201,8 +201,8 @@ impl TreeSink for Meter {
         let steps = attributes.iter().map(|it| ATTRIBUTE_STEPS + it.name.local.len() + it.value.len());
         self.count(NODE_STEPS + name.local.len() + steps.sum::<usize>());
         let created = element(name, flags.mathml_annotation_xml_integration_point, attributes.len());
-        if is_listed(FORMATTING, &created.name.local) {
-            self.formatting.replace(Some(created.clone()));
+        if is_listed(FORMATTING_TAGS, &created.name.local) {
+            self.last_formatting.replace(Some(created.clone()));
         }
         created
     }
@@ -252,11 +252,11 @@ impl TreeSink for Meter {
     }
 
     fn is_mathml_annotation_xml_integration_point(&self, target: &Handle) -> bool {
-        target.has_html
+        target.is_html_in_mathml
     }
 
     fn parse_error(&self, _: Cow<'static, str>) {
-        self.count(PIECE_STEPS);
+        self.count(STEPS_PER_PIECE);
     }
 
     fn finish(self) {}

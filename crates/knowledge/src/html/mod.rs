@@ -9,19 +9,18 @@ use htmd::options::{BulletListMarker, Options};
 use htmd::{Element, HtmlToMarkdown};
 use url::Url;
 
-pub use self::budget::Budget;
-use crate::audience::{Evidence, Fields};
+pub use self::budget::ParseBudget;
+use crate::audience::{AudienceEvidence, AudienceFields};
 use crate::hidden::{HiddenElements, VisibleHtml};
 use crate::{Concern, tables};
 
 /// The largest document.
-pub const BYTES_MAX: usize = 2 << 20;
-/// The deepest nesting of elements.
+pub const HTML_BYTES_MAX: usize = 2 << 20;
 const DEPTH_MAX: usize = 128;
 /// The Markdown that the converter may build from one document.
 const MARKDOWN_BYTES_MAX: usize = 8 << 20;
 /// A longer URL is not copied into every relative link.
-const BASE_BYTES_MAX: usize = 2_048;
+const BASE_URL_BYTES_MAX: usize = 2_048;
 
 pub(crate) const VOID: &str = "area base br col embed hr img input link meta param source track wbr";
 const NEVER_TEXT: &str = "head script style noscript template svg img iframe object audio video canvas \
@@ -31,7 +30,7 @@ const NAVIGATION: [&str; 5] = ["nav", "aside", "footer", "select", "dialog"];
 /// Why a document is not converted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum HtmlError {
-    #[error("the HTML is larger than {} MiB", BYTES_MAX >> 20)]
+    #[error("the HTML is larger than {} MiB", HTML_BYTES_MAX >> 20)]
     TooLarge,
     #[error("the HTML is nested more than {DEPTH_MAX} levels deep")]
     TooDeep,
@@ -43,12 +42,12 @@ pub enum HtmlError {
 
 /// Parses a document, if `htmd` can convert it quickly and within a thread's stack.
 pub fn parse(html: &str) -> Result<Tree, HtmlError> {
-    parse_within(html, &mut Budget::default())
+    parse_within(html, &mut ParseBudget::default())
 }
 
 /// Parses one of several documents that share a budget.
-pub fn parse_within(html: &str, budget: &mut Budget) -> Result<Tree, HtmlError> {
-    budget.admit_document(html)?;
+pub fn parse_within(html: &str, budget: &mut ParseBudget) -> Result<Tree, HtmlError> {
+    budget.charge_document(html)?;
     let tree = HtmlToMarkdown::new().html_to_tree(html).map_err(|_| HtmlError::Invalid)?;
     if is_deeper(&tree.root(), DEPTH_MAX) { Err(HtmlError::TooDeep) } else { Ok(tree) }
 }
@@ -61,7 +60,6 @@ pub(crate) fn is_listed(list: &str, name: &str) -> bool {
     list.split(' ').any(|listed| listed == name)
 }
 
-/// The content of a web page.
 pub(crate) struct Page {
     pub title: Option<String>,
     pub language: Option<String>,
@@ -72,16 +70,20 @@ pub(crate) struct Page {
 }
 
 /// Converts the page's `main` or only `article`, or else its body, without navigation.
-pub(crate) fn page(html: &str, base: Option<&Url>, fields: &mut Fields) -> Result<Page, HtmlError> {
+pub(crate) fn convert_page(
+    html: &str,
+    base: Option<&Url>,
+    fields: &mut AudienceFields,
+) -> Result<Page, HtmlError> {
     let tree = parse(html)?;
     let root = tree.root();
-    add_fields(&root, fields);
+    add_audience_fields(&root, fields);
     let first = |tag: &str| root.find(|node| node.tag_name() == Some(tag));
     let only_article = first("article")
         .filter(|article| root.find(|node| node.tag_name() == Some("article") && node != article).is_none());
     let canonical = root.find(|node| node.attr("rel").is_some_and(|rel| rel == "canonical"));
     let canonical_url = canonical.and_then(|link| Some(link.attr("href")?.to_string()));
-    let own = canonical_url.and_then(|url| resolve(&url, base));
+    let own = canonical_url.and_then(|url| resolve_link(&url, base));
     let base = own.as_ref().or(base);
     let hidden = HiddenElements::of(&root);
     let mut concern = None;
@@ -101,15 +103,19 @@ pub(crate) fn page(html: &str, base: Option<&Url>, fields: &mut Fields) -> Resul
 }
 
 /// Converts the body of an article.
-pub(crate) fn fragment(html: &str, base: Option<&Url>, evidence: &mut Evidence) -> Result<String, HtmlError> {
+pub(crate) fn convert_fragment(
+    html: &str,
+    base: Option<&Url>,
+    evidence: &mut AudienceEvidence,
+) -> Result<String, HtmlError> {
     let tree = parse(html)?;
     let root = tree.root();
-    add_fields(&root, &mut evidence.fields);
+    add_audience_fields(&root, &mut evidence.fields);
     convert_visible(&root, &HiddenElements::of(&root), &[], base, &mut evidence.concern)
 }
 
 /// Collects what `meta` elements and attributes say about the audience.
-fn add_fields(node: &Node<'_>, fields: &mut Fields) {
+fn add_audience_fields(node: &Node<'_>, fields: &mut AudienceFields) {
     match node.tag_name() {
         // An internal link is one within the site.
         Some("a" | "nav" | "footer" | "svg") => return,
@@ -122,18 +128,17 @@ fn add_fields(node: &Node<'_>, fields: &mut Fields) {
         }
         _ => node.attrs().iter().for_each(|(name, value)| fields.add_attribute(name, value)),
     }
-    node.children().iter().for_each(|child| add_fields(&child, fields));
+    node.children().iter().for_each(|child| add_audience_fields(&child, fields));
 }
 
 /// An absolute URL that a chat may link to.
-pub(crate) fn resolve(target: &str, base: Option<&Url>) -> Option<Url> {
-    let base = base.filter(|base| base.as_str().len() <= BASE_BYTES_MAX);
+pub(crate) fn resolve_link(target: &str, base: Option<&Url>) -> Option<Url> {
+    let base = base.filter(|base| base.as_str().len() <= BASE_URL_BYTES_MAX);
     let url = Url::options().base_url(base).parse(target).ok()?;
     matches!(url.scheme(), "http" | "https" | "mailto" | "tel").then_some(url)
 }
 
-/// A URL as the destination of a Markdown link.
-pub(crate) fn destination(url: &str) -> String {
+pub(crate) fn link_destination(url: &str) -> String {
     url.replace('(', "%28").replace(')', "%29").replace(' ', "%20")
 }
 
@@ -148,17 +153,20 @@ fn convert_visible(
     let skipped: Vec<&str> = skip_tags.iter().copied().chain(NEVER_TEXT.split(' ')).collect();
     let mut visible = VisibleHtml::default();
     hidden.write_visible(node, &skipped, &mut visible);
-    let Some(tag) = visible.first_hidden else { return convert(node, skipped, base) };
+    let Some(tag) = visible.first_hidden_tag else { return convert(node, skipped, base) };
     *concern = Some(Concern::Removed(shorten(&tag)));
     convert(&parse(&visible.html)?.root(), skipped, base)
 }
 
 /// Estimates the Markdown that the converter builds, if each line is indented by `indent`.
-fn markdown_bytes(node: &Node<'_>, indent: usize) -> usize {
+fn estimate_markdown_bytes(node: &Node<'_>, indent: usize) -> usize {
     let tag = node.tag_name();
     let indent = indent + if matches!(tag, Some("li" | "blockquote")) { 16 } else { 0 };
-    let inner =
-        node.children().iter().map(|child| markdown_bytes(&child, indent)).fold(0, usize::saturating_add);
+    let inner = node
+        .children()
+        .iter()
+        .map(|child| estimate_markdown_bytes(&child, indent))
+        .fold(0, usize::saturating_add);
     inner.saturating_add(match tag {
         // Every row gets as many cells as the longest.
         Some("table") => {
@@ -175,7 +183,7 @@ fn markdown_bytes(node: &Node<'_>, indent: usize) -> usize {
 }
 
 fn convert(node: &Node<'_>, skipped: Vec<&str>, base: Option<&Url>) -> Result<String, HtmlError> {
-    if markdown_bytes(node, 0) > MARKDOWN_BYTES_MAX {
+    if estimate_markdown_bytes(node, 0) > MARKDOWN_BYTES_MAX {
         return Err(HtmlError::TooComplex);
     }
     let base = base.cloned();
@@ -183,10 +191,10 @@ fn convert(node: &Node<'_>, skipped: Vec<&str>, base: Option<&Url>) -> Result<St
         let text = handlers.walk_children_content(element.node, element.context);
         let target = element.node.attr("href").filter(|href| !href.starts_with('#'));
         let label = text.trim();
-        Some(HandlerResult::from(match target.and_then(|href| resolve(&href, base.as_ref())) {
+        Some(HandlerResult::from(match target.and_then(|href| resolve_link(&href, base.as_ref())) {
             Some(url) if !label.is_empty() => text.replacen(
                 label,
-                &format!("[{}]({})", label.replace('\n', " "), destination(url.as_str())),
+                &format!("[{}]({})", label.replace('\n', " "), link_destination(url.as_str())),
                 1,
             ),
             _ => text,

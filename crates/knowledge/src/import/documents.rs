@@ -6,25 +6,24 @@ use url::Url;
 
 use super::front_matter::FrontMatter;
 use super::records::{Record, decode};
-use super::{COLUMNS, Candidate, Cause, article_of};
-use crate::audience::{Evidence, Fields};
+use super::{COLUMNS, Candidate, SkipReason, article_of};
+use crate::audience::{AudienceEvidence, AudienceFields};
 use crate::markup::{self, Dialect};
 use crate::{Article, Concern, html, tables};
 
 /// The largest Markdown file: an article of 64 KiB in UTF-16, and its front matter.
-const MARKDOWN_BYTES: usize = 256 << 10;
-/// A page declares its encoding within these bytes.
-const HEAD_BYTES: usize = 2_048;
+const MARKDOWN_BYTES_MAX: usize = 256 << 10;
+const ENCODING_PRESCAN_BYTES: usize = 2_048;
 
 /// `cascade` receives the fields that the file sets for its whole folder.
-pub(super) fn markdown(
+pub(super) fn read_markdown(
     path: &str,
     bytes: &[u8],
     location: Option<&Url>,
-    cascade: &mut Fields,
-) -> Result<Candidate, Cause> {
-    if bytes.len() > MARKDOWN_BYTES {
-        return Err(Cause::Malformed("the text is larger than 64 KiB; split the article".to_owned()));
+    cascade: &mut AudienceFields,
+) -> Result<Candidate, SkipReason> {
+    if bytes.len() > MARKDOWN_BYTES_MAX {
+        return Err(SkipReason::Malformed("the text is larger than 64 KiB; split the article".to_owned()));
     }
     let text = decode(bytes, None)?;
     let (head, source) = FrontMatter::read(text.trim_start()).inspect_err(|_| {
@@ -34,15 +33,16 @@ pub(super) fn markdown(
         }
     })?;
     *cascade = head.cascade;
-    let mut evidence = Evidence::unless_draft(head.fields)?;
+    let mut evidence = AudienceEvidence::unless_draft(head.fields)?;
     let mut article = article_of(&Record::new(&head.values, COLUMNS))?;
-    let url = article.url.take().filter(|url| !url.is_empty()).and_then(|url| html::resolve(&url, location));
+    let url =
+        article.url.take().filter(|url| !url.is_empty()).and_then(|url| html::resolve_link(&url, location));
     let dialect = if path.to_ascii_lowercase().ends_with(".mdx") { Dialect::Mdx } else { Dialect::Markdown };
     article.title = without_markup(&article.title, Dialect::Markdown, &mut evidence).trim().to_owned();
     let body = &without_markup(source, dialect, &mut evidence);
     let (heading, rest) = split_title(body);
     let has_own_title = !article.title.is_empty() && heading.as_ref() != Some(&article.title);
-    article.text = for_chat(if has_own_title { body } else { &rest }, location.or(url.as_ref()));
+    article.text = adapt_for_chat(if has_own_title { body } else { &rest }, location.or(url.as_ref()));
     if article.text.trim().is_empty() && body != source {
         (article.text, evidence.concern) = (source.to_owned(), Some(Concern::OnlyMarkup));
     }
@@ -56,10 +56,10 @@ pub(super) fn markdown(
 }
 
 /// Markup that is not understood is kept, so that staff see what it encloses.
-fn without_markup(source: &str, dialect: Dialect, evidence: &mut Evidence) -> String {
+fn without_markup(source: &str, dialect: Dialect, evidence: &mut AudienceEvidence) -> String {
     match markup::plain(source, dialect) {
         Ok(plain) => {
-            evidence.concern = evidence.concern.take().or(plain.lost.map(Concern::Removed));
+            evidence.concern = evidence.concern.take().or(plain.first_lost.map(Concern::Removed));
             plain.text
         }
         Err(concern) => {
@@ -69,14 +69,14 @@ fn without_markup(source: &str, dialect: Dialect, evidence: &mut Evidence) -> St
     }
 }
 
-pub(super) fn html(path: &str, bytes: &[u8], location: Option<&Url>) -> Result<Candidate, Cause> {
+pub(super) fn html(path: &str, bytes: &[u8], location: Option<&Url>) -> Result<Candidate, SkipReason> {
     let text = decode(bytes, declared_encoding(bytes))?;
     let (FrontMatter { mut fields, .. }, source) = FrontMatter::read(text.trim_start())?;
-    let mut page = html::page(source, location, &mut fields)?;
-    let mut evidence = Evidence {
+    let mut page = html::convert_page(source, location, &mut fields)?;
+    let mut evidence = AudienceEvidence {
         captions: Vec::from_iter(page.title.clone()),
         concern: page.concern.take(),
-        ..Evidence::unless_draft(fields)?
+        ..AudienceEvidence::unless_draft(fields)?
     };
     // A page with front matter is a template.
     if source != text.trim_start() {
@@ -87,7 +87,7 @@ pub(super) fn html(path: &str, bytes: &[u8], location: Option<&Url>) -> Result<C
         id: stem(path).to_owned(),
         title: heading.or(page.title).unwrap_or_else(|| title_of(path)),
         text,
-        language: page.language.as_deref().and_then(holdfast_text::language::tag),
+        language: page.language.as_deref().and_then(holdfast_text::language::normalize_tag),
         url: page.canonical_url.or_else(|| location.map(Url::to_string)),
         ..Article::default()
     };
@@ -95,7 +95,8 @@ pub(super) fn html(path: &str, bytes: &[u8], location: Option<&Url>) -> Result<C
 }
 
 fn declared_encoding(bytes: &[u8]) -> Option<Encoding> {
-    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(HEAD_BYTES)]).to_ascii_lowercase();
+    let head =
+        String::from_utf8_lossy(&bytes[..bytes.len().min(ENCODING_PRESCAN_BYTES)]).to_ascii_lowercase();
     let value = head.split_once("charset=")?.1.trim_start_matches(['"', '\'']);
     let name = value.split(['"', '\'', ' ', '/', '>', ';']).next().filter(|name| !name.starts_with("utf"))?;
     Encoding::named(name).ok()
@@ -129,7 +130,7 @@ fn split_title(markdown: &str) -> (Option<String>, String) {
 }
 
 /// Resolves relative links, and turns tables into lists.
-fn for_chat(markdown: &str, base: Option<&Url>) -> String {
+fn adapt_for_chat(markdown: &str, base: Option<&Url>) -> String {
     let mut edits = Vec::new();
     for (event, range) in Parser::new(markdown).into_offset_iter() {
         let source = &markdown[range.clone()];
@@ -137,9 +138,9 @@ fn for_chat(markdown: &str, base: Option<&Url>) -> String {
             Tag::Link { link_type: LinkType::Inline, dest_url, .. } | Tag::Image { dest_url, .. },
         ) = event
         {
-            let url = html::resolve(&dest_url, base).filter(|_| Url::parse(&dest_url).is_err());
+            let url = html::resolve_link(&dest_url, base).filter(|_| Url::parse(&dest_url).is_err());
             edits.extend(source.rfind("](").zip(url).map(|(at, url)| {
-                (range.start + at..range.end, format!("]({})", html::destination(url.as_str())))
+                (range.start + at..range.end, format!("]({})", html::link_destination(url.as_str())))
             }));
         }
     }

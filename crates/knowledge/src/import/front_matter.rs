@@ -2,26 +2,27 @@
 
 use serde_json::Value;
 
-use super::Cause;
-use crate::audience::Fields;
+use super::SkipReason;
+use crate::audience::AudienceFields;
 
 pub(super) struct FrontMatter {
     pub values: Value,
     /// At any depth.
-    pub fields: Fields,
+    pub fields: AudienceFields,
     /// Those under Hugo's `cascade`.
-    pub cascade: Fields,
+    pub cascade: AudienceFields,
 }
 
 impl FrontMatter {
     /// Also returns the text that follows it.
-    pub(super) fn read(text: &str) -> Result<(Self, &str), Cause> {
+    pub(super) fn read(text: &str) -> Result<(Self, &str), SkipReason> {
         let (mut values, yaml, rest) = parse(text)?;
         // GitBook sets `visible` for each part of the layout.
         if let Some(layout) = values.get_mut("layout").filter(|layout| layout.is_object()) {
             layout.take();
         }
-        let [mut fields, cascade] = [&values, &values["cascade"]].map(|it| Fields::default().with_json(it));
+        let [mut fields, cascade] =
+            [&values, &values["cascade"]].map(|it| AudienceFields::default().with_json(it));
         // YAML finds no value in `tags: #internal` or `visibility: !staff`, but the author meant one.
         let written = yaml.lines().filter(|line| !line.starts_with([' ', '\t', '#']));
         for (name, value) in written.filter_map(|line| line.split_once(':')) {
@@ -34,7 +35,7 @@ impl FrontMatter {
 }
 
 /// The values, their source if it is YAML, and the text that follows.
-fn parse(text: &str) -> Result<(Value, &str, &str), Cause> {
+fn parse(text: &str) -> Result<(Value, &str, &str), SkipReason> {
     let (first, rest) = text.split_once('\n').unwrap_or_default();
     let (fence, is_toml) = match first.trim_end() {
         "---" | "---yaml" | "---json" | "---js" => ("---", false),
@@ -52,7 +53,7 @@ fn parse(text: &str) -> Result<(Value, &str, &str), Cause> {
     let (head, rest) = rest.split_at(lines.map(str::len).sum());
     let rest = rest
         .strip_prefix(fence)
-        .ok_or_else(|| Cause::Malformed(format!("the front matter has no closing `{fence}`")))?;
+        .ok_or_else(|| SkipReason::Malformed(format!("the front matter has no closing `{fence}`")))?;
     let values = if is_toml {
         toml::from_str(head).map_err(|error| error.message().to_owned())
     } else {
@@ -65,10 +66,11 @@ fn parse(text: &str) -> Result<(Value, &str, &str), Cause> {
         };
         serde_saphyr::from_str_with_options(head, options).map_err(|error| error.to_string())
     };
-    let values = values.map_err(|error| Cause::Malformed(format!("the front matter is invalid: {error}")))?;
+    let values =
+        values.map_err(|error| SkipReason::Malformed(format!("the front matter is invalid: {error}")))?;
     // `visibility:staff` is valid YAML, but only a text. Ignoring it would publish the article.
     if !matches!(values, Value::Object(_) | Value::Null) {
-        return Err(Cause::Malformed("the front matter has no fields; write `name: value`".to_owned()));
+        return Err(SkipReason::Malformed("the front matter has no fields; write `name: value`".to_owned()));
     }
     Ok((values, if is_toml { "" } else { head }, rest.split_once('\n').unwrap_or_default().1))
 }

@@ -3,23 +3,23 @@
 use serde_json::Value;
 use url::Url;
 
-use super::{Candidate, Cause};
-use crate::audience::{Evidence, Fields, Verdict};
+use super::{Candidate, SkipReason};
+use crate::audience::{AudienceEvidence, AudienceFields, Verdict};
 use crate::{Article, html};
 
 /// The article and its translations; `None` if the entry is from neither API.
-pub(super) fn articles(entry: &Value, base: Option<&Url>) -> Option<Vec<Result<Candidate, Cause>>> {
+pub(super) fn articles(entry: &Value, base: Option<&Url>) -> Option<Vec<Result<Candidate, SkipReason>>> {
     let id = entry["id"].as_str().map_or_else(|| entry["id"].to_string(), str::to_owned);
     let is_zendesk =
         entry["id"].is_number() && entry.get("body").is_some() && entry.get("html_url").is_some();
     if is_zendesk {
         let language = entry["locale"].as_str();
         let id = format!("zendesk{id}-{}", language.unwrap_or_default());
-        return Some(vec![article(id, language, entry, Fields::default(), base)]);
+        return Some(vec![article(id, language, entry, AudienceFields::default(), base)]);
     }
     if entry["type"] == "internal_article" {
         // Without a prefix, it replaces the public copy that 0.4.0 made of it.
-        let internal = Fields { verdict: Verdict::Internal, ..Fields::default() };
+        let internal = AudienceFields { verdict: Verdict::Internal, ..AudienceFields::default() };
         return Some(vec![article(id, entry["locale"].as_str(), entry, internal, base)]);
     }
     if entry["type"] != "article" || entry.get("body").is_none() {
@@ -33,7 +33,8 @@ pub(super) fn articles(entry: &Value, base: Option<&Url>) -> Option<Vec<Result<C
         std::iter::once((default, entry)).chain(others.map(|(language, it)| (Some(language.as_str()), it)));
     // A translation has its own state, but shares the article's restrictions.
     let shared = entry.as_object()?.iter().filter(|(name, _)| *name != "state");
-    let shared = Fields::default().with_json(&shared.map(|(name, value)| (name, value.clone())).collect());
+    let shared =
+        AudienceFields::default().with_json(&shared.map(|(name, value)| (name, value.clone())).collect());
     let id = |language: Option<&str>| format!("{id}-{}", language.unwrap_or_default());
     Some(
         all.map(|(language, content)| article(id(language), language, content, shared.clone(), base))
@@ -45,16 +46,19 @@ fn article(
     id: String,
     language: Option<&str>,
     content: &Value,
-    shared: Fields,
+    shared: AudienceFields,
     base: Option<&Url>,
-) -> Result<Candidate, Cause> {
-    let mut evidence = Evidence::unless_draft(shared.with_json(content))?;
-    let url =
-        content.get("html_url").unwrap_or(&content["url"]).as_str().and_then(|url| html::resolve(url, base));
+) -> Result<Candidate, SkipReason> {
+    let mut evidence = AudienceEvidence::unless_draft(shared.with_json(content))?;
+    let url = content
+        .get("html_url")
+        .unwrap_or(&content["url"])
+        .as_str()
+        .and_then(|url| html::resolve_link(url, base));
     let article = Article {
         id,
         title: content["title"].as_str().unwrap_or_default().to_owned(),
-        text: html::fragment(
+        text: html::convert_fragment(
             content["body"].as_str().unwrap_or_default(),
             url.as_ref().or(base),
             &mut evidence,

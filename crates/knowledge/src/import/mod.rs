@@ -15,13 +15,13 @@ use url::Url;
 use self::pages::Pages;
 pub use self::pages::PruneLimit;
 use self::records::{Columns, Record};
-use crate::audience::{self, Evidence, Fields, Verdict, words};
+use crate::audience::{self, AudienceEvidence, AudienceFields, Verdict, words};
 use crate::catalog::ARTICLES_MAX;
 use crate::html::{self, HtmlError};
 use crate::{Article, ArticleError, Concern};
 
 /// The largest file, and the most article text of one import.
-pub const BYTES_MAX: usize = 24 << 20;
+pub const IMPORT_BYTES_MAX: usize = 24 << 20;
 /// Unreadable files and rows after which an import stops.
 const PROBLEMS_MAX: usize = 1_000;
 
@@ -39,14 +39,14 @@ const COLUMNS: &Columns = &[
 
 /// Why a file or one of its entries is skipped.
 #[derive(Debug, thiserror::Error)]
-pub enum Cause {
+pub enum SkipReason {
     #[error("it is a draft or archived")]
     Draft,
     #[error("this kind of file is not imported; use .md, .txt, .html, .csv, .xlsx, .json or .jsonl")]
     OtherFormat,
     #[error("the file has no entries")]
     Empty,
-    #[error("the file is larger than {} MiB", BYTES_MAX >> 20)]
+    #[error("the file is larger than {} MiB", IMPORT_BYTES_MAX >> 20)]
     TooLarge,
     #[error("it is not UTF-8 or UTF-16 text; save it as UTF-8")]
     Encoding,
@@ -74,14 +74,14 @@ pub enum Cause {
 pub struct Skipped {
     /// The file, and the row or entry in it.
     pub source_name: String,
-    pub cause: Cause,
+    pub cause: SkipReason,
 }
 
 impl Skipped {
     /// Whether it may be an article that should have been imported.
     #[must_use]
     pub const fn is_error(&self) -> bool {
-        !matches!(self.cause, Cause::Draft | Cause::OtherFormat)
+        !matches!(self.cause, SkipReason::Draft | SkipReason::OtherFormat)
     }
 }
 
@@ -95,12 +95,12 @@ pub struct Warning {
 }
 
 /// An article whose audience is not decided yet. Every format yields these.
-type Candidate = (Article, Evidence);
+type Candidate = (Article, AudienceEvidence);
 
-impl Evidence {
-    fn unless_draft(fields: Fields) -> Result<Self, Cause> {
+impl AudienceEvidence {
+    fn unless_draft(fields: AudienceFields) -> Result<Self, SkipReason> {
         if fields.verdict == Verdict::Draft {
-            Err(Cause::Draft)
+            Err(SkipReason::Draft)
         } else {
             Ok(Self { fields, ..Self::default() })
         }
@@ -112,7 +112,7 @@ impl Evidence {
 pub enum ImportError {
     #[error("the base URL must start with https:// or http://")]
     BaseUrl,
-    #[error("the files hold more than {ARTICLES_MAX} articles or {} MiB of text", BYTES_MAX >> 20)]
+    #[error("the files hold more than {ARTICLES_MAX} articles or {} MiB of text", IMPORT_BYTES_MAX >> 20)]
     TooLarge,
     #[error("no articles were found{}", list(.0))]
     Empty(Vec<Skipped>),
@@ -144,15 +144,13 @@ pub struct Importer {
     /// The name of the folder whose files are being added.
     folder: String,
     imported: Imported,
-    /// Where each id was found.
-    sources: BTreeMap<String, String>,
+    source_by_id: BTreeMap<String, String>,
     bytes: usize,
     problems: usize,
     pages: Pages,
-    /// Signs that the files are only a part of an export.
-    gaps: Vec<Skipped>,
+    partial_export_signs: Vec<Skipped>,
     /// The folders that an index page restricts, each with the field that does.
-    cascades: BTreeMap<String, String>,
+    restricted_folders: BTreeMap<String, String>,
     warnings: Vec<Warning>,
 }
 
@@ -198,14 +196,14 @@ impl Importer {
         if [".part", ".crdownload", ".download"].iter().any(|ending| path.ends_with(ending)) {
             self.add_gap(path, "it is an unfinished download; complete or delete it");
         }
-        let format = format_of(path).ok_or(Cause::OtherFormat);
+        let format = format_of(path).ok_or(SkipReason::OtherFormat);
         if let Err(cause) = format.and_then(|format| self.add_file(path, format, &read()?)) {
             self.skip(path.to_owned(), cause);
         }
     }
 
     /// Notes something that cannot be imported, such as an unreadable folder.
-    pub fn skip(&mut self, source_name: String, cause: Cause) {
+    pub fn skip(&mut self, source_name: String, cause: SkipReason) {
         let skipped = Skipped { source_name, cause };
         self.problems += usize::from(skipped.is_error());
         self.imported.skipped.push(skipped);
@@ -220,9 +218,9 @@ impl Importer {
     /// The result, and what staff should check. `prunes` says that articles which it lacks will be removed.
     pub fn finish(mut self, prunes: bool) -> Result<(Imported, Vec<Warning>), ImportError> {
         for Skipped { source_name, cause } in
-            std::mem::take(&mut self.gaps).into_iter().chain(self.pages.gaps())
+            std::mem::take(&mut self.partial_export_signs).into_iter().chain(self.pages.gaps())
         {
-            if prunes || matches!(cause, Cause::MissingPages { .. }) {
+            if prunes || matches!(cause, SkipReason::MissingPages { .. }) {
                 self.skip(source_name, cause);
             } else {
                 self.warnings.push(Warning { source_name, message: cause.to_string() });
@@ -245,15 +243,16 @@ impl Importer {
     }
 
     fn add_gap(&mut self, path: &str, why: &str) {
-        self.gaps.push(Skipped { source_name: path.to_owned(), cause: Cause::Malformed(why.to_owned()) });
+        self.partial_export_signs
+            .push(Skipped { source_name: path.to_owned(), cause: SkipReason::Malformed(why.to_owned()) });
     }
 
     /// An index page may be added after the other files of its folder.
     fn apply_cascades(&mut self) {
         for article in self.imported.articles.iter_mut().filter(|article| !article.internal) {
-            let source = &self.sources[&article.id];
+            let source = &self.source_by_id[&article.id];
             let mut folders = source.match_indices('/').map(|(at, _)| &source[..at]).chain([""]);
-            if let Some(field) = folders.find_map(|folder| self.cascades.get(folder)) {
+            if let Some(field) = folders.find_map(|folder| self.restricted_folders.get(folder)) {
                 article.internal = true;
                 let message = Concern::Marked(format!("cascade: {field}")).to_string();
                 self.warnings.push(Warning { source_name: source.clone(), message });
@@ -262,40 +261,43 @@ impl Importer {
     }
 
     const fn is_full(&self) -> bool {
-        self.imported.articles.len() > ARTICLES_MAX || self.bytes > BYTES_MAX || self.problems > PROBLEMS_MAX
+        self.imported.articles.len() > ARTICLES_MAX
+            || self.bytes > IMPORT_BYTES_MAX
+            || self.problems > PROBLEMS_MAX
     }
 
-    fn add_file(&mut self, path: &str, format: Format, bytes: &[u8]) -> Result<(), Cause> {
-        if bytes.len() > BYTES_MAX {
-            return Err(Cause::TooLarge);
+    fn add_file(&mut self, path: &str, format: Format, bytes: &[u8]) -> Result<(), SkipReason> {
+        if bytes.len() > IMPORT_BYTES_MAX {
+            return Err(SkipReason::TooLarge);
         }
         let name = format!("{}/{}", self.folder, documents::stem(path));
         if words::is_draft_path(&name) {
-            return Err(Cause::Draft);
+            return Err(SkipReason::Draft);
         }
         let location = self.base.as_ref().and_then(|base| base.join(&format!("./{path}")).ok());
-        let mut cascade = Fields::default();
+        let mut cascade = AudienceFields::default();
         let candidate = match format {
-            Format::Markdown => documents::markdown(path, bytes, location.as_ref(), &mut cascade),
+            Format::Markdown => documents::read_markdown(path, bytes, location.as_ref(), &mut cascade),
             Format::Html => documents::html(path, bytes, location.as_ref()),
             Format::Records => return self.add_records(path, &name, bytes),
         };
         if cascade.verdict > Verdict::Public {
-            self.cascades.insert(path.rsplit_once('/').unwrap_or_default().0.to_owned(), cascade.shown);
+            self.restricted_folders
+                .insert(path.rsplit_once('/').unwrap_or_default().0.to_owned(), cascade.warning_text);
         }
         self.accept(path.to_owned(), words::is_internal_path(&name), candidate);
         Ok(())
     }
 
-    fn add_records(&mut self, path: &str, name: &str, bytes: &[u8]) -> Result<(), Cause> {
+    fn add_records(&mut self, path: &str, name: &str, bytes: &[u8]) -> Result<(), SkipReason> {
         let mut file = records::read(path, bytes, COLUMNS, 2)?;
         if let Some(page) = file.page.take() {
             self.pages.add(path, page);
         }
-        if let Some(why) = file.partial {
+        if let Some(why) = file.partial_reason {
             self.add_gap(path, why);
         }
-        if let Some(encoding) = file.guessed.map(Encoding::name) {
+        if let Some(encoding) = file.guessed_encoding.map(Encoding::name) {
             let message =
                 format!("it was read as {encoding}; if accents are wrong, save it as \"CSV UTF-8\"");
             self.warnings.push(Warning { source_name: path.to_owned(), message });
@@ -305,8 +307,8 @@ impl Importer {
             if self.is_full() {
                 break;
             }
-            let candidates = match (entry, file.not_data.remove(&place)) {
-                (_, Some((NotData::Rule | NotData::Total, why))) => vec![Err(Cause::Malformed(why))],
+            let candidates = match (entry, file.non_data_entries.remove(&place)) {
+                (_, Some((NotData::Divider | NotData::Total, why))) => vec![Err(SkipReason::Malformed(why))],
                 (Err(cause), _) => vec![Err(cause)],
                 (Ok(entry), _) => help_centers::articles(&entry, self.base.as_ref())
                     .unwrap_or_else(|| vec![self.article(&entry, &file)]),
@@ -318,8 +320,8 @@ impl Importer {
         Ok(())
     }
 
-    fn article(&self, entry: &Value, file: &records::File) -> Result<Candidate, Cause> {
-        let mut evidence = Evidence::unless_draft(Fields::default().with_json(entry))?;
+    fn article(&self, entry: &Value, file: &records::ParsedFile) -> Result<Candidate, SkipReason> {
+        let mut evidence = AudienceEvidence::unless_draft(AudienceFields::default().with_json(entry))?;
         evidence.captions.clone_from(&file.captions);
         let mut article = article_of(&Record::new(entry, COLUMNS))?;
         if article.id.is_empty() {
@@ -327,30 +329,30 @@ impl Importer {
         }
         // Help centers put HTML into their spreadsheets.
         if file.is_table && article.text.starts_with('<') && article.text.contains("</") {
-            article.text = html::fragment(&article.text, self.base.as_ref(), &mut evidence)?;
+            article.text = html::convert_fragment(&article.text, self.base.as_ref(), &mut evidence)?;
         }
         Ok((article, evidence))
     }
 
-    fn accept(&mut self, source: String, is_path_internal: bool, candidate: Result<Candidate, Cause>) {
+    fn accept(&mut self, source: String, is_path_internal: bool, candidate: Result<Candidate, SkipReason>) {
         let checked = candidate.and_then(|(mut article, evidence)| {
             if article.units.is_empty() {
                 article.units.clone_from(&self.units);
             }
             let article = article.validated()?;
-            match self.sources.get(&article.id) {
-                Some(by) => Err(Cause::Duplicate { id: article.id, by: by.clone() }),
+            match self.source_by_id.get(&article.id) {
+                Some(by) => Err(SkipReason::Duplicate { id: article.id, by: by.clone() }),
                 None => Ok((article, evidence)),
             }
         });
         match checked {
             Ok((mut article, evidence)) => {
-                let concern = audience::decide(&mut article, is_path_internal, evidence);
+                let concern = audience::decide_audience(&mut article, is_path_internal, evidence);
                 self.warnings.extend(
                     concern.map(|it| Warning { source_name: source.clone(), message: it.to_string() }),
                 );
                 self.bytes += article.text.len();
-                self.sources.insert(article.id.clone(), source);
+                self.source_by_id.insert(article.id.clone(), source);
                 self.imported.articles.push(article);
             }
             Err(cause) => self.skip(source, cause),
@@ -358,7 +360,7 @@ impl Importer {
     }
 }
 
-fn article_of(record: &Record) -> Result<Article, Cause> {
+fn article_of(record: &Record) -> Result<Article, SkipReason> {
     Ok(Article {
         id: record.text("id")?,
         title: record.text("title")?,

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_spreadsheet::header_key;
 use serde_json::Value;
 
-use super::{Cause, Skipped};
+use super::{SkipReason, Skipped};
 use crate::html::is_listed;
 
 const MORE: &str = "hasmore hasnext hasnextpage";
@@ -14,7 +14,7 @@ const NEXT: &str =
 const PREVIOUS: &str = "prev previous previouspage prevpage prevpageurl haspreviouspage offset";
 
 /// What a response says about its place in the list.
-pub(crate) struct Page {
+pub(crate) struct PageInfo {
     total: Option<usize>,
     number: Option<usize>,
     count: Option<usize>,
@@ -26,9 +26,9 @@ pub(crate) struct Page {
     entries: Vec<crate::Hash>,
 }
 
-impl Page {
+impl PageInfo {
     /// `envelope` is the response without its entries. `None` if it says nothing about pages.
-    pub(super) fn of(envelope: &Value, entries: &[Value]) -> Option<Self> {
+    pub(super) fn from_envelope(envelope: &Value, entries: &[Value]) -> Option<Self> {
         let top = envelope.as_object()?;
         let members = top.iter().chain(top.values().filter_map(Value::as_object).flatten());
         let members: Vec<_> = members.map(|(name, value)| (header_key(name), value)).collect();
@@ -58,15 +58,15 @@ impl Page {
 
 /// The pages of one import with their paths. The totals that they state tell several lists apart.
 #[derive(Default)]
-pub(super) struct Pages(BTreeMap<Option<usize>, Vec<(String, Page)>>);
+pub(super) struct Pages(BTreeMap<Option<usize>, Vec<(String, PageInfo)>>);
 
 impl Pages {
-    pub(super) fn add(&mut self, path: &str, page: Page) {
+    pub(super) fn add(&mut self, path: &str, page: PageInfo) {
         self.0.entry(page.total).or_default().push((path.to_owned(), page));
     }
 
     pub(super) fn gaps(&self) -> Vec<Skipped> {
-        let skipped = |list: &Vec<(String, Page)>| {
+        let skipped = |list: &Vec<(String, PageInfo)>| {
             Some(Skipped { cause: gap(list)?, source_name: list.last()?.0.clone() })
         };
         self.0.values().filter_map(skipped).collect()
@@ -87,18 +87,18 @@ pub struct PruneLimit(usize);
 
 impl PruneLimit {
     /// Rejects a number of removals that a missing page would explain.
-    pub fn check(self, removed: usize) -> Result<(), Cause> {
+    pub fn check(self, removed: usize) -> Result<(), SkipReason> {
         let why = "so many articles would be removed that a page seems to be missing; save every page, or delete those articles first";
-        if removed > self.0 { Err(Cause::Malformed(why.to_owned())) } else { Ok(()) }
+        if removed > self.0 { Err(SkipReason::Malformed(why.to_owned())) } else { Ok(()) }
     }
 }
 
-fn gap(list: &[(String, Page)]) -> Option<Cause> {
+fn gap(list: &[(String, PageInfo)]) -> Option<SkipReason> {
     let pages = || list.iter().map(|(_, page)| page);
-    let count = |holds: fn(&Page) -> bool| pages().filter(|page| holds(page)).count();
+    let count = |holds: fn(&PageInfo) -> bool| pages().filter(|page| holds(page)).count();
     let found = pages().flat_map(|page| &page.entries).collect::<BTreeSet<_>>().len();
     if let Some(expected) = pages().next()?.total.filter(|total| found < *total) {
-        return Some(Cause::MissingPages { expected, found });
+        return Some(SkipReason::MissingPages { expected, found });
     }
     let numbers: BTreeSet<_> = pages().filter_map(|page| page.number).collect();
     let expected = pages().filter_map(|page| page.count.max(page.number)).max().unwrap_or(0);
@@ -109,6 +109,8 @@ fn gap(list: &[(String, Page)]) -> Option<Cause> {
     let is_unbalanced = starts > 0 && count(|it| it.has_previous) > 0 && starts != ends;
     let is_partial = count(|it| !it.has_next) == 0 || count(|it| it.may_be_first) == 0 || is_unbalanced;
     (is_partial || present < expected).then(|| {
-        Cause::Malformed("the export has more pages than these files; save its other pages too".to_owned())
+        SkipReason::Malformed(
+            "the export has more pages than these files; save its other pages too".to_owned(),
+        )
     })
 }

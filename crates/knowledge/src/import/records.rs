@@ -6,14 +6,13 @@ use std::io::{BufRead as _, BufReader};
 use holdfast_spreadsheet::{Encoding, NotData, Reader, Worksheet, clean, header_key, is_workbook, shorten};
 use serde_json::Value;
 
-use super::Cause;
-use super::pages::Page;
+use super::SkipReason;
+use super::pages::PageInfo;
 use crate::audience::{Purpose, Verdict};
 
-/// The most entries of one file.
-const ENTRIES_MAX: usize = 20_000;
+const FILE_ENTRIES_MAX: usize = 20_000;
 /// The most values in a JSON file. Each takes far more memory than its two bytes in the file.
-const VALUES_MAX: usize = 1_000_000;
+const JSON_VALUES_MAX: usize = 1_000_000;
 const OBJECTS_MAX: usize = 100_000;
 
 /// The lines above a table's header that are read as its titles.
@@ -24,54 +23,60 @@ const SHEETS_MAX: usize = 8;
 /// For each field its name, followed by its other names.
 pub(crate) type Columns = [&'static str];
 
-/// The content of a file.
 #[derive(Default)]
-pub(crate) struct File {
+pub(crate) struct ParsedFile {
     /// Objects, each with its place in the file.
-    pub entries: Vec<(String, Result<Value, Cause>)>,
+    pub entries: Vec<(String, Result<Value, SkipReason>)>,
     pub is_table: bool,
     /// The code page of a table that is not Unicode.
-    pub guessed: Option<Encoding>,
+    pub guessed_encoding: Option<Encoding>,
     /// Set if the file is one page of an API's list.
-    pub page: Option<Page>,
+    pub page: Option<PageInfo>,
     /// Why else the entries are only a part of their source.
-    pub partial: Option<&'static str>,
+    pub partial_reason: Option<&'static str>,
     /// The name of the worksheet, and the lines above the header.
     pub captions: Vec<String>,
     /// The entries that look like no data, by their place, with a message.
-    pub not_data: BTreeMap<String, (NotData, String)>,
+    pub non_data_entries: BTreeMap<String, (NotData, String)>,
 }
 
 /// Reads a file. A table must have the first `required` columns.
-pub(crate) fn read(path: &str, bytes: &[u8], columns: &Columns, required: usize) -> Result<File, Cause> {
+pub(crate) fn read(
+    path: &str,
+    bytes: &[u8],
+    columns: &Columns,
+    required: usize,
+) -> Result<ParsedFile, SkipReason> {
     let is_json = path.rsplit('.').next().is_some_and(|ending| ending.to_ascii_lowercase().contains("json"));
     let file = if is_json { json(&decode(bytes, None)?)? } else { table(bytes, columns, required)? };
     match file.entries.len() {
-        0 if file.page.is_none() => Err(Cause::Empty),
-        0..=ENTRIES_MAX => Ok(file),
-        _ => Err(Cause::Malformed(format!("the file has more than {ENTRIES_MAX} entries"))),
+        0 if file.page.is_none() => Err(SkipReason::Empty),
+        0..=FILE_ENTRIES_MAX => Ok(file),
+        _ => Err(SkipReason::Malformed(format!("the file has more than {FILE_ENTRIES_MAX} entries"))),
     }
 }
 
 /// Text by its byte order mark, else as UTF-8, else in the `declared` encoding. It never guesses.
-pub(crate) fn decode(bytes: &[u8], declared: Option<Encoding>) -> Result<String, Cause> {
-    let text = match (Encoding::marked(bytes), std::str::from_utf8(bytes)) {
+pub(crate) fn decode(bytes: &[u8], declared: Option<Encoding>) -> Result<String, SkipReason> {
+    let text = match (Encoding::from_bom(bytes), std::str::from_utf8(bytes)) {
         (None, Ok(text)) => text.to_owned(),
-        (marked, _) => std::io::read_to_string(marked.or(declared).ok_or(Cause::Encoding)?.decode(bytes))?,
+        (marked, _) => {
+            std::io::read_to_string(marked.or(declared).ok_or(SkipReason::Encoding)?.decode(bytes))?
+        }
     };
     let text = text.trim_start_matches('\u{feff}').trim_end_matches(['\0', '\u{1a}']);
     if text.contains('\0') {
-        Err(Cause::Encoding)
+        Err(SkipReason::Encoding)
     } else {
         Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
     }
 }
 
-fn json(text: &str) -> Result<File, Cause> {
-    if text.matches(',').count() > VALUES_MAX || text.matches(['{', '[']).count() > OBJECTS_MAX {
-        return Err(Cause::Malformed("the file has too many JSON values; split it".to_owned()));
+fn json(text: &str) -> Result<ParsedFile, SkipReason> {
+    if text.matches(',').count() > JSON_VALUES_MAX || text.matches(['{', '[']).count() > OBJECTS_MAX {
+        return Err(SkipReason::Malformed("the file has too many JSON values; split it".to_owned()));
     }
-    let mut file = File::default();
+    let mut file = ParsedFile::default();
     let is_object = |line: &str| line.starts_with('{') && line.trim_end().ends_with('}');
     match serde_json::from_str::<Value>(text) {
         Ok(mut whole) => {
@@ -81,15 +86,16 @@ fn json(text: &str) -> Result<File, Cause> {
             };
             let key = ["articles", "data", "article"].into_iter().find(is_wrapper);
             if key == Some("article") || key.is_some() && whole.get("end_time").is_some() {
-                file.partial = Some("it holds one article or recent changes; save the list of all articles");
+                file.partial_reason =
+                    Some("it holds one article or recent changes; save the list of all articles");
             }
             let content = match key {
                 Some(key) => whole[key].take(),
                 None => whole.take(),
             };
             let list = if let Value::Array(list) = content { list } else { vec![content] };
-            file.page = Page::of(&whole, &list);
-            let numbered = list.into_iter().zip(1..=ENTRIES_MAX + 1);
+            file.page = PageInfo::from_envelope(&whole, &list);
+            let numbered = list.into_iter().zip(1..=FILE_ENTRIES_MAX + 1);
             file.entries.extend(numbered.map(|(entry, number)| (format!("entry {number}"), Ok(entry))));
         }
         Err(error) if !text.trim().is_empty() && !text.trim_start().lines().any(is_object) => {
@@ -97,8 +103,8 @@ fn json(text: &str) -> Result<File, Cause> {
         }
         Err(_) => {
             let lines =
-                text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty()).take(ENTRIES_MAX + 1);
-            let parse = |line| serde_json::from_str(line).map_err(Cause::from);
+                text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty()).take(FILE_ENTRIES_MAX + 1);
+            let parse = |line| serde_json::from_str(line).map_err(SkipReason::from);
             file.entries.extend(lines.map(|(line, number)| (format!("line {number}"), parse(line))));
         }
     }
@@ -106,64 +112,69 @@ fn json(text: &str) -> Result<File, Cause> {
 }
 
 fn score(titles: &[String], columns: &Columns) -> usize {
-    titles.iter().filter(|title| field(title, columns).is_some()).count()
+    titles.iter().filter(|title| field_for_title(title, columns).is_some()).count()
 }
 
-fn workbook(bytes: &[u8], columns: &Columns, required: usize) -> Result<File, Cause> {
+fn workbook(bytes: &[u8], columns: &Columns, required: usize) -> Result<ParsedFile, SkipReason> {
     let sheet = |name: Option<&str>| Worksheet::read(bytes, name, |titles| score(titles, columns));
     let rows = |csv: String| table(format!("\u{feff}sep=,\n{csv}").as_bytes(), columns, required);
     let best = sheet(None)?;
     let has_entries =
         |name: &str| sheet(Some(name)).is_ok_and(|it| rows(it.csv).is_ok_and(|it| !it.entries.is_empty()));
-    let mut others = best.names.iter().filter(|name| **name != best.name).enumerate();
+    let mut others = best.sheet_names.iter().filter(|name| **name != best.name).enumerate();
     let has_more = others.any(|(at, name)| at >= SHEETS_MAX || has_entries(name));
     let name = shorten(&best.name);
     let mut file = rows(best.into_complete_csv()?)?;
-    file.partial = has_more.then_some("only one of its sheets was read; save each sheet as a separate file");
+    file.partial_reason =
+        has_more.then_some("only one of its sheets was read; save each sheet as a separate file");
     file.captions.push(name);
     Ok(file)
 }
 
-fn table(bytes: &[u8], columns: &Columns, required: usize) -> Result<File, Cause> {
+fn table(bytes: &[u8], columns: &Columns, required: usize) -> Result<ParsedFile, SkipReason> {
     if is_workbook(bytes) {
         return workbook(bytes, columns, required);
     }
-    let encoding = Encoding::detect(bytes, None, Encoding::WESTERN)?;
+    let encoding = Encoding::detect(bytes, None, Encoding::DEFAULT_COUNTRY)?;
     let mut reader = Reader::new(bytes, encoding, |titles| score(titles, columns))?;
     let header = reader.header().cells.clone();
-    if let Some(missing) =
-        columns[..required].iter().find(|it| header.iter().all(|title| field(title, &[it]).is_none()))
+    if let Some(missing) = columns[..required]
+        .iter()
+        .find(|it| header.iter().all(|title| field_for_title(title, &[it]).is_none()))
     {
-        return Err(Cause::Malformed(format!("the header has no column `{}`", name(missing))));
+        return Err(SkipReason::Malformed(format!("the header has no column `{}`", name(missing))));
     }
-    let is_known: Vec<bool> = header.iter().map(|title| field(title, columns).is_some()).collect();
-    let purpose =
-        |(title, is_known): (&String, &bool)| if *is_known { Purpose::Unrelated } else { Purpose::of(title) };
+    let is_known: Vec<bool> = header.iter().map(|title| field_for_title(title, columns).is_some()).collect();
+    let purpose = |(title, is_known): (&String, &bool)| {
+        if *is_known { Purpose::Unrelated } else { Purpose::from_name(title) }
+    };
     let purposes: Vec<_> = header.iter().zip(&is_known).map(purpose).collect();
     let above = CAPTIONS_MAX.min((reader.header().line as usize).saturating_sub(1));
     let lines = BufReader::new(encoding.decode(bytes)).lines().map_while(Result::ok).take(above);
     let captions = lines.map(|line| shorten(line.split('\r').next().unwrap_or_default())).collect();
     let guessed = (!encoding.is_unicode()).then_some(encoding);
-    let mut file = File { is_table: true, guessed, captions, ..File::default() };
-    while file.entries.len() <= ENTRIES_MAX
+    let mut file =
+        ParsedFile { is_table: true, guessed_encoding: guessed, captions, ..ParsedFile::default() };
+    while file.entries.len() <= FILE_ENTRIES_MAX
         && let Some(record) = reader.next().transpose()?
     {
         let place = format!("row {}", record.row);
         // Separators after a lone text show that it is a row whose other cells are empty.
         let is_row = |kind, text: &str| {
-            reader.width() > 1 && (kind == NotData::Note || !text.is_ascii() || text.contains(['?', '!']))
+            reader.last_row_width() > 1
+                && (kind == NotData::Note || !text.is_ascii() || text.contains(['?', '!']))
         };
         if let Some((kind, text)) =
-            NotData::of(&record.cells, header.len(), true).filter(|(kind, text)| !is_row(*kind, text))
+            NotData::classify(&record.cells, header.len(), true).filter(|(kind, text)| !is_row(*kind, text))
         {
-            file.not_data.insert(place.clone(), (kind, NotData::message(&shorten(text))));
+            file.non_data_entries.insert(place.clone(), (kind, NotData::message(&shorten(text))));
         }
         let entry = if record.has_stray_quote || record.cells.len() > header.len() {
-            Err(Cause::Malformed(
+            Err(SkipReason::Malformed(
                 "the cells do not fit the header; check the row's quotation marks".to_owned(),
             ))
         } else if record.cells.iter().any(|cell| cell.contains('\u{fffd}')) {
-            Err(Cause::Encoding)
+            Err(SkipReason::Encoding)
         } else {
             let cells = header.iter().zip(&record.cells).zip(&is_known).filter(|(_, is_known)| **is_known);
             // Of the other cells, only the one that decides the audience is kept, which bounds the memory.
@@ -183,7 +194,7 @@ fn name(column: &'static str) -> &'static str {
 }
 
 /// The field that a title names, and the position of that name among the field's.
-fn field(title: &str, columns: &Columns) -> Option<(&'static str, usize)> {
+fn field_for_title(title: &str, columns: &Columns) -> Option<(&'static str, usize)> {
     let key = header_key(title.split('(').next().unwrap_or(title));
     columns.iter().find_map(|column| Some((name(column), column.split(' ').position(|known| known == key)?)))
 }
@@ -196,7 +207,7 @@ impl Record {
     pub(crate) fn new(entry: &Value, columns: &Columns) -> Self {
         let all = entry.as_object().into_iter().flatten();
         let mut known: Vec<_> =
-            all.filter_map(|(title, value)| Some((field(title, columns)?, value))).collect();
+            all.filter_map(|(title, value)| Some((field_for_title(title, columns)?, value))).collect();
         known.sort_by_key(|((_, position), _)| std::cmp::Reverse(*position));
         Self(known.into_iter().map(|((name, _), value)| (name, value.clone())).collect())
     }
@@ -206,11 +217,11 @@ impl Record {
     }
 
     /// Empty if the field is absent.
-    pub(crate) fn text(&self, name: &str) -> Result<String, Cause> {
+    pub(crate) fn text(&self, name: &str) -> Result<String, SkipReason> {
         scalar(name, self.0.get(name).unwrap_or(&Value::Null))
     }
 
-    pub(crate) fn list(&self, name: &str, separators: &[char]) -> Result<Vec<String>, Cause> {
+    pub(crate) fn list(&self, name: &str, separators: &[char]) -> Result<Vec<String>, SkipReason> {
         let items: Vec<String> = match self.0.get(name) {
             Some(Value::Array(items)) => {
                 items.iter().map(|item| scalar(name, item)).collect::<Result<_, _>>()?
@@ -221,11 +232,11 @@ impl Record {
     }
 }
 
-fn scalar(name: &str, value: &Value) -> Result<String, Cause> {
+fn scalar(name: &str, value: &Value) -> Result<String, SkipReason> {
     match value {
         Value::Null => Ok(String::new()),
         Value::String(text) => Ok(text.trim().to_owned()),
         Value::Bool(_) | Value::Number(_) => Ok(value.to_string()),
-        Value::Array(_) | Value::Object(_) => Err(Cause::Malformed(format!("`{name}` must be a text"))),
+        Value::Array(_) | Value::Object(_) => Err(SkipReason::Malformed(format!("`{name}` must be a text"))),
     }
 }

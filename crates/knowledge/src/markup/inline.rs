@@ -3,7 +3,7 @@
 use super::{Action, Dialect, Scanner, Token, pattern, tags};
 
 /// The delimiters of comments, and what each proves about a text.
-const COMMENTS: [(&str, &str, Dialect); 12] = [
+const COMMENT_DELIMITERS: [(&str, &str, Dialect); 12] = [
     ("<!--", "-->", Dialect::Text),
     ("{{/*", "*/}}", Dialect::Site),
     ("{{- /*", "*/ -}}", Dialect::Site),
@@ -36,9 +36,9 @@ impl Scanner<'_> {
         let is_file = self.dialect > Dialect::Text;
         match rest.as_bytes() {
             [b'\\', next, ..] if next.is_ascii_punctuation() => Some((2, Action::Keep)),
-            [b'`', ..] => Some((self.code_span(rest), Action::Keep)),
+            [b'`', ..] => Some((self.code_span_length(rest), Action::Keep)),
             [b'{', ..]
-                if self.is_raw
+                if self.in_raw_block
                     && !rest
                         .get(2..)
                         .is_some_and(|it| it.trim_start_matches(['-', ' ']).starts_with("endraw")) =>
@@ -48,18 +48,18 @@ impl Scanner<'_> {
             [b'{', ..] if ATTRIBUTES.is_match(rest) => {
                 let list = ATTRIBUTES.find(rest)?.as_str();
                 let action = if is_file { Action::Remove } else { Action::Keep };
-                Some((list.len(), if tags::restricts(list) { Action::Reject } else { action }))
+                Some((list.len(), if tags::restricts_readers(list) { Action::Reject } else { action }))
             }
             [b'{', ..] => {
                 self.comment(rest).or_else(|| self.shortcode(rest)).or_else(|| self.expression(rest))
             }
             [b'<', b'%' | b'?', ..] if is_file => self.comment(rest).or(Some((2, Action::Reject))),
             [b'<', b'!' | b'?', next, ..] if next.is_ascii_alphabetic() || *next == b'[' => {
-                Some(self.declaration(rest))
+                Some(self.scan_declaration(rest))
             }
             [b'<', ..] => self.comment(rest).or_else(|| self.element(rest)),
             [b'%', b'%', ..] => self.percent_comment(rest),
-            [b'!', b'[', b'[', ..] if is_file => Some((WIKI_LINK.find(rest)?.end(), Action::Lose)),
+            [b'!', b'[', b'[', ..] if is_file => Some((WIKI_LINK.find(rest)?.end(), Action::RemoveAsLost)),
             [b'[', b'[', ..] if is_file => {
                 let (link, [target]) = WIKI_LINK.captures(rest)?.extract();
                 let label = target.rsplit('|').next()?.replace('#', " ");
@@ -75,19 +75,23 @@ impl Scanner<'_> {
     }
 
     /// The length of a code span within one line, or else of its backticks.
-    fn code_span(&self, rest: &str) -> usize {
+    fn code_span_length(&self, rest: &str) -> usize {
         let ticks = &rest[..rest.len() - rest.trim_start_matches('`').len()];
-        self.span(rest, ticks, ticks).filter(|length| !rest[..*length].contains('\n')).unwrap_or(ticks.len())
+        self.span_length(rest, ticks, ticks)
+            .filter(|length| !rest[..*length].contains('\n'))
+            .unwrap_or(ticks.len())
     }
 
     fn comment(&mut self, rest: &str) -> Token {
         if rest.starts_with("{::comment}") {
-            let length =
-                self.span(rest, "{::", "{:/").and_then(|at| Some(at + self.span(&rest[at..], "", "}")?));
+            let length = self
+                .span_length(rest, "{::", "{:/")
+                .and_then(|at| Some(at + self.span_length(&rest[at..], "", "}")?));
             return Some(length.map_or((rest.len(), Action::Reject), |length| (length, Action::Remove)));
         }
-        let (open, close, dialect) = COMMENTS.into_iter().find(|(open, ..)| rest.starts_with(open))?;
-        let Some(length) = self.span(rest, open, close) else {
+        let (open, close, dialect) =
+            COMMENT_DELIMITERS.into_iter().find(|(open, ..)| rest.starts_with(open))?;
+        let Some(length) = self.span_length(rest, open, close) else {
             return (self.dialect > Dialect::Text || open == "<!--").then_some((rest.len(), Action::Reject));
         };
         self.detect(dialect);
@@ -98,7 +102,7 @@ impl Scanner<'_> {
     fn percent_comment(&mut self, rest: &str) -> Token {
         let follows_digit =
             self.source[..self.source.len() - rest.len()].ends_with(|c: char| c.is_ascii_digit());
-        match self.span(rest, "%%", "%%") {
+        match self.span_length(rest, "%%", "%%") {
             Some(length)
                 if self.dialect == Dialect::Text && !rest[..length].contains(char::is_whitespace) =>
             {
@@ -132,8 +136,8 @@ impl Scanner<'_> {
             _ if is_comment => Action::Remove,
             Some(literal) => Action::Replace(literal[1].to_owned()),
             // The end of a condition or a loop in Go templates and Handlebars.
-            None if is_double && (inner.starts_with('/') || tags::name(inner) == "end") => Action::Reject,
-            None => Action::Lose,
+            None if is_double && (inner.starts_with('/') || tags::tag_name(inner) == "end") => Action::Reject,
+            None => Action::RemoveAsLost,
         };
         Some((code.len(), action))
     }

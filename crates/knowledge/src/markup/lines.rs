@@ -19,7 +19,7 @@ pattern!(INCLUSION = r"^(-+8<-+|<<< [@.])");
 
 impl Scanner<'_> {
     /// `rest` starts after a line's indentation.
-    pub(super) fn line(&mut self, rest: &str) -> Token {
+    pub(super) fn scan_line_start(&mut self, rest: &str) -> Token {
         let line = rest.lines().next()?.trim_end();
         let at = self.source.len() - rest.len();
         let code = self.indented_code.get(self.indented_code.partition_point(|code| code.end <= at));
@@ -31,7 +31,7 @@ impl Scanner<'_> {
         {
             return Some((line.len(), Action::Remove));
         }
-        if let Some(length) = self.fence(rest, line) {
+        if let Some(length) = self.fenced_block_length(rest, line) {
             if !line.ends_with("`mdx-code-block") && !ADMONITION.is_match(line) {
                 return Some((length, Action::Keep));
             }
@@ -39,23 +39,22 @@ impl Scanner<'_> {
             return self.admonition(line).or(Some((line.len(), Action::Remove)));
         }
         match line.as_bytes().first()? {
-            b'i' | b'e' if STATEMENT.is_match(rest) => self.statement(rest, line),
+            b'i' | b'e' if STATEMENT.is_match(rest) => self.scan_mdx_statement(rest, line),
             b'[' if COMMENT.is_match(rest) => Some((COMMENT.find(rest)?.end(), Action::Remove)),
             b'[' | b':' | b'/' | b'*' if self.dialect > Dialect::Text && LAYOUT.is_match(line) => {
                 Some((line.len(), Action::Remove))
             }
-            b'-' | b'<' if INCLUSION.is_match(line) => Some((line.len(), Action::Lose)),
+            b'-' | b'<' if INCLUSION.is_match(line) => Some((line.len(), Action::RemoveAsLost)),
             b'=' => {
                 let label = TAB.captures(line)?.get(1)?.as_str();
-                Some((line.len(), self.block("tab", "", label)))
+                Some((line.len(), self.start_component("tab", "", label)))
             }
             b':' | b'!' | b'?' | b'/' | b'>' => self.admonition(line),
             _ => None,
         }
     }
 
-    /// The length of a fenced block, if it is closed.
-    fn fence(&self, rest: &str, line: &str) -> Option<usize> {
+    fn fenced_block_length(&self, rest: &str, line: &str) -> Option<usize> {
         let start = line.trim_start_matches(|c: char| c.is_ascii_digit() || ">-*. ".contains(c));
         let mark = start.chars().next().filter(|mark| matches!(mark, '`' | '~'))?;
         let (fence, info) = start.split_at(start.len() - start.trim_start_matches(mark).len());
@@ -70,11 +69,11 @@ impl Scanner<'_> {
             (at > 0 && text.starts_with(fence) && text.chars().all(|c| c == mark))
                 .then(|| at + line.trim_end().len())
         });
-        self.count(rest, end)
+        self.charge_search(rest, end)
     }
 
     /// Outside a site's files, only the import of a component is taken for MDX; others are examples.
-    fn statement(&mut self, rest: &str, line: &str) -> Token {
+    fn scan_mdx_statement(&mut self, rest: &str, line: &str) -> Token {
         let is_component =
             ["@theme", "@site", "@docusaurus", "/components", ".md"].iter().any(|it| line.contains(it));
         if self.dialect == Dialect::Text && !is_component {
@@ -84,7 +83,7 @@ impl Scanner<'_> {
         let is_import = line.starts_with("import");
         let length = self.code_length(rest, if is_import && rest.contains('\n') { "\n" } else { "\n\n" });
         Some(match length.map(|length| rest[..length].trim_end()) {
-            Some(code) if is_import || !tags::restricts(&code.replace(": ", "=")) => {
+            Some(code) if is_import || !tags::restricts_readers(&code.replace(": ", "=")) => {
                 (code.len(), Action::Remove)
             }
             _ => (line.len(), Action::Reject),
@@ -104,6 +103,6 @@ impl Scanner<'_> {
         }
         let (label, attributes) = more.split_once('{').unwrap_or((more, ""));
         let label = if is_quoted { label.split('"').nth(1).unwrap_or(label) } else { label };
-        Some((line.len(), self.block(name, attributes, label.trim_matches([' ', '[', ']', '|']))))
+        Some((line.len(), self.start_component(name, attributes, label.trim_matches([' ', '[', ']', '|']))))
     }
 }

@@ -18,7 +18,7 @@ use crate::Concern;
 
 /// All searches for closing delimiters together may scan at most this multiple of the source's length. The
 /// limit keeps the running time linear.
-const SEARCHES_MAX: usize = 32;
+const SEARCH_FACTOR_MAX: usize = 32;
 
 /// The kind of source text. Each variant treats more syntax as markup than the previous variant. For example,
 /// `{name}` is an expression only in MDX.
@@ -26,30 +26,26 @@ const SEARCHES_MAX: usize = 32;
 pub(crate) enum Dialect {
     /// The value of a field, or text that a user typed.
     Text,
-    /// A Markdown file.
     Markdown,
     /// A file that contains the markup of a site generator.
     Site,
     Mdx,
 }
 
-/// A text whose markup has been removed.
 #[derive(Default)]
-pub(crate) struct Plain {
+pub(crate) struct StrippedText {
     pub text: String,
-    /// The first piece of markup that was removed or replaced, if any.
-    pub removed: Option<String>,
+    pub first_removed: Option<String>,
     /// The first variable or include directive that was removed. The site generator would replace the
     /// variable or directive with content. That content is missing from `text`.
-    pub lost: Option<String>,
+    pub first_lost: Option<String>,
 }
 
 enum Action {
     Keep,
     Remove,
     Replace(String),
-    /// Remove the token, and record it in [`Plain::lost`].
-    Lose,
+    RemoveAsLost,
     Reject,
 }
 
@@ -61,7 +57,7 @@ struct Scanner<'a> {
     dialect: Dialect,
     /// The lowercase names of all end tags in the source. For example, `<Tab>` is a component if the source
     /// has a matching end tag, and otherwise the name of a keyboard key.
-    closed: BTreeSet<String>,
+    end_tag_names: BTreeSet<String>,
     /// The number of HTML blocks that are still open. Within such a block, indentation does not mark code.
     open_blocks: usize,
     indented_code: Vec<Range<usize>>,
@@ -72,24 +68,27 @@ struct Scanner<'a> {
     /// `Some` while the scanner is inside a fenced block whose content is not code. The value is the number
     /// of source bytes that remain after the block.
     fence_end: Option<usize>,
-    /// Whether the scanner is inside a Liquid `raw` block.
-    is_raw: bool,
+    in_raw_block: bool,
     /// The link target of the enclosing `<a>` element, if any.
-    link: Option<String>,
+    link_target: Option<String>,
 }
 
-pub(crate) fn plain(source: &str, dialect: Dialect) -> Result<Plain, Concern> {
+pub(crate) fn plain(source: &str, dialect: Dialect) -> Result<StrippedText, Concern> {
     let mut scanner = Scanner {
         source,
         dialect,
-        closed: source.split("</").skip(1).map(|tag| tags::name(tag).to_ascii_lowercase()).collect(),
+        end_tag_names: source
+            .split("</")
+            .skip(1)
+            .map(|tag| tags::tag_name(tag).to_ascii_lowercase())
+            .collect(),
         open_blocks: 0,
         indented_code: if dialect < Dialect::Site { indented_code(source) } else { Vec::new() },
         searched: Cell::new(0),
         margin: Some(0),
         fence_end: None,
-        is_raw: false,
-        link: None,
+        in_raw_block: false,
+        link_target: None,
     };
     let result = scanner.run()?;
     if scanner.dialect > dialect { plain(source, scanner.dialect) } else { Ok(result) }
@@ -106,8 +105,8 @@ fn indent(line: &str) -> usize {
 }
 
 impl Scanner<'_> {
-    fn run(&mut self) -> Result<Plain, Concern> {
-        let mut plain = Plain::default();
+    fn run(&mut self) -> Result<StrippedText, Concern> {
+        let mut plain = StrippedText::default();
         let mut rest = self.source;
         while !rest.is_empty() {
             let start = plain.text.len();
@@ -118,7 +117,7 @@ impl Scanner<'_> {
                 plain.text += &rest[margin..depth];
             }
             rest = &rest[depth..];
-            if let Some(token) = self.line(rest) {
+            if let Some(token) = self.scan_line_start(rest) {
                 rest = self.apply(rest, token, &mut plain)?;
             }
             while !rest.is_empty() && !rest.starts_with('\n') {
@@ -133,7 +132,7 @@ impl Scanner<'_> {
                 plain.text.push('\n');
             }
         }
-        if plain.removed.is_none() {
+        if plain.first_removed.is_none() {
             self.source.clone_into(&mut plain.text);
         }
         Ok(plain)
@@ -144,12 +143,12 @@ impl Scanner<'_> {
         &self,
         rest: &'r str,
         (length, action): (usize, Action),
-        plain: &mut Plain,
+        plain: &mut StrippedText,
     ) -> Result<&'r str, Concern> {
         let (token, after) = rest.split_at(length);
         let shown = || shorten(token).replace('`', "'");
         match action {
-            _ if self.searched.get() > SEARCHES_MAX * self.source.len() => {
+            _ if self.searched.get() > SEARCH_FACTOR_MAX * self.source.len() => {
                 return Err(Concern::UnknownMarkup(shown()));
             }
             Action::Reject => return Err(Concern::UnknownMarkup(shown())),
@@ -161,10 +160,10 @@ impl Scanner<'_> {
                 return Ok(after);
             }
             Action::Replace(text) => plain.text += &text,
-            Action::Lose if plain.lost.is_none() => plain.lost = Some(shown()),
-            Action::Lose | Action::Remove => {}
+            Action::RemoveAsLost if plain.first_lost.is_none() => plain.first_lost = Some(shown()),
+            Action::RemoveAsLost | Action::Remove => {}
         }
-        plain.removed.get_or_insert_with(shown);
+        plain.first_removed.get_or_insert_with(shown);
         Ok(after)
     }
 
@@ -172,18 +171,18 @@ impl Scanner<'_> {
         self.dialect = self.dialect.max(dialect);
     }
 
-    /// Counts a search of `text` toward the [`SEARCHES_MAX`] limit, and returns `found`, the result of that
+    /// Counts a search of `text` toward the [`SEARCH_FACTOR_MAX`] limit, and returns `found`, the result of that
     /// search.
-    fn count(&self, text: &str, found: Option<usize>) -> Option<usize> {
+    fn charge_search(&self, text: &str, found: Option<usize>) -> Option<usize> {
         self.searched.set(self.searched.get() + found.unwrap_or(text.len()));
         found
     }
 
     /// The length of the span from `open` up to and including the next `close`. `None` if `text` does not
     /// start with `open` or contains no `close` after `open`.
-    fn span(&self, text: &str, open: &str, close: &str) -> Option<usize> {
+    fn span_length(&self, text: &str, open: &str, close: &str) -> Option<usize> {
         let inner = text.strip_prefix(open)?;
-        self.count(text, inner.find(close).map(|at| open.len() + at + close.len()))
+        self.charge_search(text, inner.find(close).map(|at| open.len() + at + close.len()))
     }
 
     /// The length of the program code up to and including the first `end` that is outside brackets, strings
@@ -201,7 +200,7 @@ impl Scanner<'_> {
                 (Some(_), [b'\\', ..]) => at += 1,
                 (Some(_), _) => {}
                 _ if depth == 0 && rest.starts_with(end.as_bytes()) => {
-                    return self.count(code, Some(at + end.len()));
+                    return self.charge_search(code, Some(at + end.len()));
                 }
                 (_, [b'"' | b'\'' | b'`', ..]) if !last.is_ascii_alphanumeric() => close = Some(&rest[..1]),
                 (_, [b'/', b'*', ..]) => close = Some(b"*/"),
@@ -211,7 +210,7 @@ impl Scanner<'_> {
             }
             at += 1;
         }
-        self.count(code, (end == "\n\n" && depth == 0 && close.is_none()).then_some(at))
+        self.charge_search(code, (end == "\n\n" && depth == 0 && close.is_none()).then_some(at))
     }
 }
 

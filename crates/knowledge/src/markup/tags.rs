@@ -1,25 +1,23 @@
 //! Named markup: attributes, layout components, Hugo shortcodes, and Liquid, Jinja and GitBook tags.
 
 use super::{Action, Dialect, Scanner, Token, pattern};
-use crate::audience::words::{is_label, is_marked, is_tag, words};
-use crate::audience::{Fields, Verdict};
+use crate::audience::words::{is_internal_label, is_internal_tag, is_marked_internal, words};
+use crate::audience::{AudienceFields, Verdict};
 use crate::hidden;
-use crate::html::{destination, is_listed};
+use crate::html::{is_listed, link_destination};
 
 /// A component whose name has only these words shows its content to every reader.
-const LAYOUT: &str = "abstract accordion admonition alert aside attention badge banner block blockquote box bug \
+const LAYOUT_WORDS: &str = "abstract accordion admonition alert aside attention badge banner block blockquote box bug \
     button callout caption card cards caution center check code col collapse collapsible column columns container \
     content danger details embed error example expand expandable failure faq figure file frame grid group heading \
     help highlight hint icon important info item lead link list markdown note notice pageinfo pane panel pre \
     question quote raw rawhtml ref row section seealso step stepper steps success summary tab table tabpane tabs \
     text tip title tldr tooltip v warn warning";
-/// The content of these is never shown.
-pub(super) const UNSHOWN: &str = "comment comments capture macro todo script style head svg";
+pub(super) const HIDDEN_CONTENT_TAGS: &str = "comment comments capture macro todo script style head svg";
 
 pattern!(ATTRIBUTE = r#"(?:([A-Za-z:@][A-Za-z0-9:_-]*) *= *\{?)?("[^"]*"|'[^']*'|[^\s"'{},]+)"#);
 
-/// The name at the start of a tag.
-pub(super) fn name(tag: &str) -> &str {
+pub(super) fn tag_name(tag: &str) -> &str {
     tag.split(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c)).next().unwrap_or_default()
 }
 
@@ -37,34 +35,38 @@ pub(super) fn attribute<'a>(text: &'a str, names: &[&str]) -> Option<&'a str> {
         .map(|(_, value)| value)
 }
 
-/// Whether attributes hide their element from some readers.
-pub(super) fn restricts(text: &str) -> bool {
-    let mut fields = Fields::default();
+pub(super) fn restricts_readers(text: &str) -> bool {
+    let mut fields = AudienceFields::default();
     let is_conditional = attributes(text).any(|(name, value)| {
         fields.add_attribute(name, value);
         is_listed("if v-if v-show when", name)
-            || (name.is_empty() || is_listed("type style kind variant value role for", name)) && is_tag(value)
+            || (name.is_empty() || is_listed("type style kind variant value role for", name))
+                && is_internal_tag(value)
     });
-    is_conditional || fields.verdict > Verdict::Public || hides(text)
+    is_conditional || fields.verdict > Verdict::Public || hides_from_all(text)
 }
 
-/// Whether attributes hide their element from all readers.
-pub(super) fn hides(text: &str) -> bool {
-    attributes(text).any(|(name, value)| hidden::hides(name, value)) || hidden::is_hiding_style(text)
+pub(super) fn hides_from_all(text: &str) -> bool {
+    attributes(text).any(|(name, value)| hidden::is_hiding_attribute(name, value))
+        || hidden::is_hiding_style(text)
 }
 
 pub(super) fn is_layout(name: &str) -> bool {
-    words(name).iter().all(|word| is_listed(LAYOUT, word))
+    words(name).iter().all(|word| is_listed(LAYOUT_WORDS, word))
 }
 
 impl Scanner<'_> {
     /// The start of a component, which leaves its label.
-    pub(super) fn block(&mut self, name: &str, attributes: &str, label: &str) -> Action {
+    pub(super) fn start_component(&mut self, name: &str, attributes: &str, label: &str) -> Action {
         self.detect(Dialect::Site);
         self.margin = None;
         let label = attribute(attributes, &["title", "label", "header", "summary", "text", "tabName"])
             .unwrap_or(label);
-        if !is_layout(name) || restricts(attributes) || is_marked(label) || is_label(label) {
+        if !is_layout(name)
+            || restricts_readers(attributes)
+            || is_marked_internal(label)
+            || is_internal_label(label)
+        {
             Action::Reject
         } else if let Some(url) =
             attribute(attributes, &["url", "href"]).filter(|url| url.starts_with("http"))
@@ -72,7 +74,7 @@ impl Scanner<'_> {
             Action::Replace(format!(
                 "[{}]({}) ",
                 if label.is_empty() { url } else { label },
-                destination(url)
+                link_destination(url)
             ))
         } else if label.is_empty() {
             Action::Remove
@@ -82,26 +84,27 @@ impl Scanner<'_> {
     }
 
     /// Removes everything through the end tag that matches the tag at the start.
-    pub(super) fn unshown(&self, rest: &str, tag: &str, open: &str, close: &str) -> (usize, Action) {
+    pub(super) fn skip_element(&self, rest: &str, tag: &str, open: &str, close: &str) -> (usize, Action) {
         let mut depth = 0;
         let end = rest.match_indices(open).map(|(at, _)| at).find(|at| {
-            let (found, is_end, _) = parts(&rest[at + open.len()..]);
+            let (found, is_end, _) = split_tag(&rest[at + open.len()..]);
             depth += i32::from(found.eq_ignore_ascii_case(tag)) * if is_end { -1 } else { 1 };
             depth == 0
         });
-        let length = end.and_then(|at| Some(at + self.span(&rest[at..], open, close)?));
+        let length = end.and_then(|at| Some(at + self.span_length(&rest[at..], open, close)?));
         length.map_or((rest.len(), Action::Reject), |length| (length, Action::Remove))
     }
 
     pub(super) fn shortcode(&mut self, rest: &str) -> Token {
         let pairs = [("{{<", ">}}"), ("{{%", "%}}"), ("{%", "%}")];
         let (open, close) = pairs.into_iter().find(|(open, _)| rest.starts_with(open))?;
-        let Some(length) = self.span(rest, open, close) else {
+        let Some(length) = self.span_length(rest, open, close) else {
             return (self.dialect > Dialect::Text).then_some((rest.len(), Action::Reject));
         };
-        let (name, is_end, more) = parts(&rest[open.len()..length - close.len()]);
-        let is_unshown = is_listed(UNSHOWN, name);
-        let is_restricted = is_tag(name) || name == "if" && words(more).iter().any(|word| is_tag(word));
+        let (name, is_end, more) = split_tag(&rest[open.len()..length - close.len()]);
+        let is_unshown = is_listed(HIDDEN_CONTENT_TAGS, name);
+        let is_restricted =
+            is_internal_tag(name) || name == "if" && words(more).iter().any(|word| is_internal_tag(word));
         // A typed text may explain a template language.
         let is_certain = open != "{%" || is_unshown || is_restricted || is_layout(name) || name == "include";
         if self.dialect == Dialect::Text && !is_certain {
@@ -112,30 +115,30 @@ impl Scanner<'_> {
         let action = match name {
             _ if is_restricted => Action::Reject,
             _ if is_unshown && !is_end && !more.trim_end().ends_with('/') => {
-                return Some(self.unshown(rest, name, open, close));
+                return Some(self.skip_element(rest, name, open, close));
             }
             "" if is_end => Action::Reject,
             "" | "assign" | "set" => Action::Remove,
             "raw" => {
-                self.is_raw = !is_end;
+                self.in_raw_block = !is_end;
                 Action::Remove
             }
-            "ref" | "relref" | "link" | "post_url" if !is_end => Action::Replace(destination(first)),
+            "ref" | "relref" | "link" | "post_url" if !is_end => Action::Replace(link_destination(first)),
             "highlight" => Action::Replace("```".to_owned()),
-            "tab" | "details" | "expand" => self.block(name, more, first),
-            _ if is_end || is_layout(name) => self.block(name, more, ""),
+            "tab" | "details" | "expand" => self.start_component(name, more, first),
+            _ if is_end || is_layout(name) => self.start_component(name, more, ""),
             "if" | "unless" => Action::Reject,
-            _ => Action::Lose,
+            _ => Action::RemoveAsLost,
         };
         Some((length, action))
     }
 }
 
 /// A tag's name, whether it is an end tag, and its arguments.
-fn parts(tag: &str) -> (&str, bool, &str) {
+fn split_tag(tag: &str) -> (&str, bool, &str) {
     let tag = tag.trim_start_matches(['-', ' ', '\t', '\n']);
     let ended = tag.strip_prefix('/').or_else(|| tag.strip_prefix("end")).map(str::trim_start);
     let tag = ended.unwrap_or(tag);
-    let name = name(tag).trim_end_matches('-');
+    let name = tag_name(tag).trim_end_matches('-');
     (name, ended.is_some(), &tag[name.len()..])
 }

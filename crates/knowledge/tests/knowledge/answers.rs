@@ -2,7 +2,7 @@
 
 use holdfast_knowledge::answer::{Evidence, Rejection};
 use holdfast_knowledge::index::Scope;
-use holdfast_knowledge::placeholders::Protected;
+use holdfast_knowledge::placeholders::TextWithPlaceholders;
 use serde_json::json;
 
 use crate::{catalog, find};
@@ -48,7 +48,7 @@ fn links_and_numbers_must_be_in_a_cited_passage() {
 
 #[test]
 fn a_translation_must_keep_each_placeholder_once() {
-    let protected = Protected::new("Call 555 or 666, not {{1}}", vec![5..8, 12..15]);
+    let protected = TextWithPlaceholders::new("Call 555 or 666, not {{1}}", vec![5..8, 12..15]);
     assert_eq!(protected.text, "Call {{1}} or {{2}}, not {{3}}");
     assert_eq!(protected.restore("{{3}} {{ 2 }} {{1}}").unwrap(), "{{1}} 666 555");
     for lossy in ["{{1}} {{2}}", "{{1}} {{1}} {{2}} {{3}}", "{{1}} {{2}} {{3}} {{4}}"] {

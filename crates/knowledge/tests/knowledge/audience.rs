@@ -3,10 +3,9 @@
 use holdfast_knowledge::eval;
 use serde_json::{Value, json};
 
-use crate::{importer, one, read};
+use crate::{import_one, importer, read};
 
-/// The same field in each format.
-fn formats(name: &str, value: &str) -> Vec<(&'static str, String)> {
+fn field_in_each_format(name: &str, value: &str) -> Vec<(&'static str, String)> {
     let zendesk = json!({"id": 1, "html_url": "https://z.example/1", "title": "A", "body": "B", name: value});
     vec![
         ("a.csv", format!("title,text,{name},{name}\nA,B,{value},")),
@@ -31,7 +30,7 @@ fn a_value_that_yaml_does_not_see_still_restricts() {
         ("{internal:true}", true),
         ("tags:\nvisibility: \"\"\n# internal: true", false),
     ] {
-        assert_eq!(one("a.md", &format!("---\n{head}\n---\nB")).0.internal, is_internal, "{head}");
+        assert_eq!(import_one("a.md", &format!("---\n{head}\n---\nB")).0.internal, is_internal, "{head}");
     }
 }
 
@@ -57,8 +56,8 @@ fn a_field_means_the_same_in_every_format() {
         ("author", "Staff", false, false),
         ("category", "Internal storage", false, false),
     ] {
-        for (path, text) in formats(name, value) {
-            let (article, warning) = one(path, &text);
+        for (path, text) in field_in_each_format(name, value) {
+            let (article, warning) = import_one(path, &text);
             assert_eq!(
                 (article.internal, warning.contains(value)),
                 (is_internal, warns),
@@ -80,12 +79,12 @@ fn a_title_is_marked_like_a_file_name() {
             ("a.md", format!("# {title}\nB")),
             ("a.html", format!("<title>{title}</title><h1>A</h1>B")),
         ] {
-            let (article, warning) = one(path, &text);
+            let (article, warning) = import_one(path, &text);
             let expected = marked.contains(&title);
             assert_eq!((article.internal, !warning.is_empty()), (expected, expected), "{text}");
         }
     }
-    assert!(!one("a.csv", "title,text,internal\nErreur interne,B,no").0.internal);
+    assert!(!import_one("a.csv", "title,text,internal\nErreur interne,B,no").0.internal);
 }
 
 #[test]
@@ -100,7 +99,7 @@ fn any_restriction_wins() {
         ("a.html", "---\n---\nA {% if b %}C{% endif %}"),
         ("Agents only/a.md", "B"),
     ] {
-        assert!(one(path, text).0.internal, "{text}");
+        assert!(import_one(path, text).0.internal, "{text}");
     }
     let index = b"---\ncascade:\n  params:\n    private: true\n---\nB";
     let all = read(&[("a/1.md", b"B"), ("a/_index.md", index), ("ab/1.md", b"B")]).articles;
@@ -156,7 +155,7 @@ fn only_a_complete_export_prunes() {
 #[test]
 fn rows_that_are_not_questions_are_named() {
     let file = b"```csv\nquestion,articles\nReturns?,a\nHow are you,\n???,\n---,\nTotal,3\n```\nGood luck";
-    let (questions, warnings) = eval::questions("q.csv", file).unwrap();
+    let (questions, warnings) = eval::read_questions("q.csv", file).unwrap();
     let questions: Vec<_> = questions.into_iter().map(|it| it.question).collect();
     assert_eq!(questions, ["Returns?", "How are you", "???", "Good luck"]);
     let rows: Vec<_> = warnings.into_iter().map(|it| it.source_name).collect();

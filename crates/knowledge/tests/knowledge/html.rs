@@ -3,8 +3,8 @@
 use holdfast_knowledge::Article;
 use serde_json::json;
 
-use crate::markup::stored;
-use crate::one;
+use crate::import_one;
+use crate::markup::as_loaded;
 
 /// The text from a Markdown file, a spreadsheet, JSON and the store.
 fn in_every_format(html: &str) -> [Article; 4] {
@@ -12,7 +12,12 @@ fn in_every_format(html: &str) -> [Article; 4] {
     let row = format!("title,text\nA,\"{}\"", text.replace('"', "\"\""));
     let record = json!({"title": "A", "text": text}).to_string();
     let file = format!("---\ntitle: A\n---\n{text}");
-    [one("a.md", &file).0, one("a.csv", &row).0, one("a.jsonl", &record).0, stored("A", &text)]
+    [
+        import_one("a.md", &file).0,
+        import_one("a.csv", &row).0,
+        import_one("a.jsonl", &record).0,
+        as_loaded("A", &text),
+    ]
 }
 
 fn words(text: &str) -> String {
@@ -79,13 +84,13 @@ fn code_and_placeholders_are_kept() {
             assert_eq!((article.text, article.internal), (format!("Start\n\n{text}"), false));
         }
     }
-    assert!(stored("A", "<p>A</p>\n\n    <b>B</b>").text.ends_with("\n\n    <b>B</b>"));
+    assert!(as_loaded("A", "<p>A</p>\n\n    <b>B</b>").text.ends_with("\n\n    <b>B</b>"));
 }
 
 #[test]
 fn a_title_loses_its_html() {
-    assert_eq!(stored("<b>Returns</b> <!-- SECRET -->", "A").title, "Returns");
-    assert!(stored("Returns <span hidden>SECRET</span>", "A").internal);
+    assert_eq!(as_loaded("<b>Returns</b> <!-- SECRET -->", "A").title, "Returns");
+    assert!(as_loaded("Returns <span hidden>SECRET</span>", "A").internal);
 }
 
 #[test]
@@ -103,7 +108,7 @@ fn a_page_or_an_exported_body_loses_its_hidden_elements_with_a_warning() {
             ("a.csv", format!("title,text\nA,\"{html}\"")),
             ("a.json", zendesk.to_string()),
         ] {
-            let (article, warning) = one(path, &text);
+            let (article, warning) = import_one(path, &text);
             assert_eq!((words(&article.text).as_str(), article.internal), ("A \\<b> B", false), "{text}");
             assert!(warning.contains("was removed"), "{text}: {warning}");
         }

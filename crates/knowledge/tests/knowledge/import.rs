@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use crate::{importer, read};
 
 /// The articles of a file, and what was skipped.
-fn imported(path: &str, bytes: impl AsRef<[u8]>) -> (Value, String) {
+fn import_file(path: &str, bytes: impl AsRef<[u8]>) -> (Value, String) {
     let all = read(&[("first.md", b"Text"), (path, bytes.as_ref())]);
     (json!(all.articles[1..]), all.skipped.iter().map(|skipped| format!("{skipped}\n")).collect())
 }
@@ -24,7 +24,7 @@ fn markdown_has_front_matter_and_relative_links() {
          visibility = \"staff\"\n+++\n# Returns: *what's* new\n",
     ] {
         let file = format!("{head}<!-- ask legal -->\n\nSee [costs](../costs).");
-        assert_eq!(imported("Orders/My returns.MD", file), (expected.clone(), String::new()));
+        assert_eq!(import_file("Orders/My returns.MD", file), (expected.clone(), String::new()));
     }
 }
 
@@ -37,7 +37,7 @@ fn a_page_loses_its_navigation_scripts_and_unsafe_links() {
         "id": "r", "title": "Rückgabe", "language": "de", "url": "https://help.example/docs/r.html",
         "text": "Siehe [AGB](https://help.example/docs/agb.html) und hier.",
     }]);
-    assert_eq!(imported("r.html", page).0, expected);
+    assert_eq!(import_file("r.html", page).0, expected);
 }
 
 #[test]
@@ -49,13 +49,13 @@ fn html_is_bounded_but_sloppy_markup_passes() {
         assert_eq!(check(&nested.repeat(20_000)), Err(HtmlError::TooDeep), "{nested}");
     }
     assert_eq!(check(&format!("<p {}>", "a ".repeat(20_000))), Err(HtmlError::TooComplex));
-    assert_eq!(check(&" ".repeat(html::BYTES_MAX + 1)), Err(HtmlError::TooLarge));
+    assert_eq!(check(&" ".repeat(html::HTML_BYTES_MAX + 1)), Err(HtmlError::TooLarge));
     for sloppy in
         ["<p>a<br>", "<ul><li>a<li>b</ul>", "<table><tr><td><font>a<td>b</table>", "<svg><path/></svg>"]
     {
         assert_eq!(check(&sloppy.repeat(300)), Ok(()), "{sloppy}");
     }
-    assert_eq!(imported("deep.html", format!("<h1>Deep</h1>{}a", "<ul><li>".repeat(62))).1, "");
+    assert_eq!(import_file("deep.html", format!("<h1>Deep</h1>{}a", "<ul><li>".repeat(62))).1, "");
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn what_the_parser_and_the_converter_build_is_bounded() {
         "<table><thead></thead><caption>".repeat(40),
         format!("{}<pre>{}", "<ul><li>".repeat(60), "a\n".repeat(20_000)),
     ] {
-        let skipped = imported("a.html", format!("<h1>A</h1>{body}")).1;
+        let skipped = import_file("a.html", format!("<h1>A</h1>{body}")).1;
         assert!(skipped.contains("too many elements"), "{skipped}");
     }
 }
@@ -86,7 +86,7 @@ fn help_center_pages_keep_restrictions_and_translations() {
                "body": "<p><a href='/b'>B</a></p>", "locale": "en-us", "draft": draft, "user_segment_id": segment})
     };
     let page = json!({"count": 4, "articles": [zendesk(1, false, None), zendesk(2, false, Some(7)), zendesk(3, true, None)]});
-    let (articles, skipped) = imported("z.json", page.to_string());
+    let (articles, skipped) = import_file("z.json", page.to_string());
     let public = json!({"id": "zendesk1-en-us", "title": "A", "text": "[B](https://z.example/b)", "language": "en-us",
                         "url": "https://z.example/hc/1"});
     assert_eq!((&articles[0], &articles[1]["internal"], &articles[2]), (&public, &json!(true), &Value::Null));
@@ -102,13 +102,13 @@ fn help_center_pages_keep_restrictions_and_translations() {
         "translated_content": {"type": "t", "en": content("published"), "de": content("published"), "fr": content("draft")},
     }]});
     let article = |language| json!({"id": format!("intercom9-{language}"), "title": "T", "text": "B", "language": language});
-    assert_eq!(imported("i.json", page.to_string()).0, json!([article("en"), article("de")]));
+    assert_eq!(import_file("i.json", page.to_string()).0, json!([article("en"), article("de")]));
 }
 
 #[test]
 fn an_english_spreadsheet_keeps_its_pound_signs() {
     let file = b"title;text\r\nDelivery;It costs \xa34.95, and is free on orders over \xa350.\r\n";
-    assert_eq!(imported("faq.csv", file).0[0]["text"], "It costs £4.95, and is free on orders over £50.");
+    assert_eq!(import_file("faq.csv", file).0[0]["text"], "It costs £4.95, and is free on orders over £50.");
     let (_, warnings) = importer(&[("faq.csv", file)]).finish(false).unwrap();
     assert!(warnings[0].message.contains("read as windows-1252"), "{warnings:?}");
 }
@@ -118,7 +118,7 @@ fn a_spreadsheet_is_read_as_excel_saves_it() {
     let file =
         b"Unsere FAQ;;\r\n\r\nFrage;Antwort;Intern\r\nGr\xf6\xdfe?;\"<p>S; <b>M</b></p>\";WAHR\r\n;;\r\n";
     let expected = json!([{"id": "größe", "title": "Größe?", "text": "S; **M**", "internal": true}]);
-    assert_eq!(imported("faq.csv", file), (expected, String::new()));
+    assert_eq!(import_file("faq.csv", file), (expected, String::new()));
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn whatever_is_skipped_is_named_with_its_cause() {
         ("a.jsonl", b"{}\n{\"title\":", "a.jsonl, line 2: invalid JSON"),
     ];
     for (path, bytes, cause) in cases {
-        let (articles, skipped) = imported(path, bytes);
+        let (articles, skipped) = import_file(path, bytes);
         assert!(articles == json!([]) && skipped.contains(cause), "{cause}: {skipped}");
     }
 }
@@ -155,7 +155,7 @@ fn names_and_columns_mark_what_customers_must_not_read() {
     ] {
         assert_eq!(read(&[(path, text.as_bytes())]).articles[0].internal, is_internal, "{path}");
     }
-    assert!(imported("_drafts/sale.md", "Text").1.contains("it is a draft"));
+    assert!(import_file("_drafts/sale.md", "Text").1.contains("it is a draft"));
 }
 
 #[test]
@@ -171,6 +171,6 @@ fn comments_are_removed_and_tables_become_lists() {
         ),
         ("a.html", table, "- To: France; Price: 9 €"),
     ] {
-        assert_eq!(imported(path, text).0[0]["text"], expected);
+        assert_eq!(import_file(path, text).0[0]["text"], expected);
     }
 }

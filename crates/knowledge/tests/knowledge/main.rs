@@ -22,7 +22,7 @@ fn importer(files: &[(&str, &[u8])]) -> Importer {
 }
 
 /// The article of a file, and its warnings.
-fn one(path: &str, text: &str) -> (Article, String) {
+fn import_one(path: &str, text: &str) -> (Article, String) {
     let (mut all, warnings) = importer(&[(path, text.as_bytes())]).finish(false).expect(text);
     (all.articles.remove(0), warnings.iter().map(ToString::to_string).collect())
 }
@@ -33,7 +33,7 @@ fn read(files: &[(&str, &[u8])]) -> Imported {
 
 fn catalog(json: &str) -> Arc<Catalog> {
     let articles = read(&[("articles.json", json.as_bytes())]).articles;
-    Arc::new(Catalog::default().with(articles, |_| false).expect("few articles"))
+    Arc::new(Catalog::default().next_version(articles, |_| false).expect("few articles"))
 }
 
 fn find(catalog: &Arc<Catalog>, scope: &Scope, text: &str) -> Vec<Hit> {

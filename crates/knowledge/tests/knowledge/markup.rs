@@ -5,7 +5,7 @@ use holdfast_knowledge::{Article, Hash};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use crate::one;
+use crate::import_one;
 
 const SOURCES: [(&str, &str); 14] = [
     (
@@ -50,25 +50,29 @@ const SOURCES: [(&str, &str); 14] = [
     ("It`s A.\n{/* `SECRET` */}", "It`s A."),
 ];
 
-/// The article as a node loads it from the store.
-pub(crate) fn stored(title: &str, text: &str) -> Article {
+pub(crate) fn as_loaded(title: &str, text: &str) -> Article {
     let article = Article { id: "a".into(), title: title.into(), text: text.into(), ..Article::default() };
-    Entry::stored(Hash::of(&[]), article).article.clone()
+    Entry::from_stored(Hash::of(&[]), article).article.clone()
 }
 
 #[test]
 fn customers_get_only_the_words_of_imported_and_stored_articles() {
     for (source, expected) in SOURCES {
         let row = format!("title,text\nA,\"{{/**/}}\n{}\"", source.replace('"', "\"\""));
-        for article in
-            [one("a.md", source).0, one("a.mdx", source).0, one("a.csv", &row).0, stored("A", source)]
-        {
+        for article in [
+            import_one("a.md", source).0,
+            import_one("a.mdx", source).0,
+            import_one("a.csv", &row).0,
+            as_loaded("A", source),
+        ] {
             let lines: Vec<_> = article.text.lines().map(str::trim_end).filter(|it| !it.is_empty()).collect();
             assert_eq!((lines.join("\n").as_str(), article.internal), (expected, false), "{source}");
         }
     }
-    assert!(stored("Refunds (internal)", "A").internal && !stored("Confidential information", "A").internal);
-    assert!(one("a.md", "Call {{ site.phone }}.").1.contains("`{{ site.phone }}` was removed"));
+    assert!(
+        as_loaded("Refunds (internal)", "A").internal && !as_loaded("Confidential information", "A").internal
+    );
+    assert!(import_one("a.md", "Call {{ site.phone }}.").1.contains("`{{ site.phone }}` was removed"));
 }
 
 #[test]
@@ -90,7 +94,7 @@ fn markup_that_may_hide_text_makes_an_article_internal() {
         &"{% a SECRET ".repeat(5_000),
         &"<a SECRET ".repeat(500),
     ] {
-        let (article, warning) = one("a.md", source);
+        let (article, warning) = import_one("a.md", source);
         assert!(
             article.internal && article.text == source.trim() && warning.contains("internal"),
             "{source}"
@@ -106,11 +110,11 @@ fn prose_and_code_are_kept() {
         "!!! Important: keep it\n\n\n[a]: #b",
         "Use `{{ a }}`:\n\n~~~\n{% if a %}\n~~~\n\n    <A>{/* b */}</A>",
     ] {
-        let (article, warning) = one("a.md", text);
+        let (article, warning) = import_one("a.md", text);
         assert_eq!((article.text.as_str(), warning.as_str()), (text, ""));
     }
     let typed = "{{ 7 * 7 }} {% if a %}%%name%%{% endif %} <Enter> {# of items}";
-    assert!(stored("A", typed).text == typed && !stored("A", typed).internal);
+    assert!(as_loaded("A", typed).text == typed && !as_loaded("A", typed).internal);
 }
 
 proptest! {
@@ -124,7 +128,7 @@ proptest! {
         for (index, from, length, between) in cuts {
             source.extend(SOURCES[index].0.chars().skip(from).take(length).chain(between.chars()));
         }
-        let article = one("a.md", &format!("# A\n{source}")).0;
-        prop_assert_eq!(one("a.jsonl", &article.to_json()).0, article);
+        let article = import_one("a.md", &format!("# A\n{source}")).0;
+        prop_assert_eq!(import_one("a.jsonl", &article.to_json()).0, article);
     }
 }

@@ -2,9 +2,9 @@
 
 use holdfast_knowledge::Article;
 use holdfast_knowledge::catalog::{Catalog, LimitError, Manifest};
-use holdfast_knowledge::eval::{Report, Trial, questions};
+use holdfast_knowledge::eval::{Report, Trial, read_questions};
 use holdfast_knowledge::index::{Hit, Index, Query, Scope};
-use holdfast_knowledge::vectors::{Vector, inputs};
+use holdfast_knowledge::vectors::{Vector, embedding_inputs};
 use proptest::prelude::*;
 use serde_json::json;
 
@@ -34,7 +34,7 @@ fn the_scope_applies_before_the_limit_and_a_stale_index_hides_what_is_gone() {
         assert_eq!(ids(&find(&all, &scope(language), text)), expected, "{text}");
     }
     let hidden = Article { internal: true, ..all.get("de").unwrap().clone() };
-    let latest = all.with(vec![hidden], |article| article.id == "zh").unwrap();
+    let latest = all.next_version(vec![hidden], |article| article.id == "zh").unwrap();
     let query = Query { text: "login", scope: &scope(""), latest: &latest, embedding: None, limit: 3 };
     assert_eq!(ids(&Index::build(all).unwrap().search(&query).unwrap()), "");
     assert_eq!(ids(&find(&Catalog::default().into(), &scope(""), "login")), "");
@@ -77,7 +77,7 @@ fn the_demo_answers_its_questions_and_the_report_names_each_miss() {
     let all = catalog(include_str!("../../../../config/demo-articles.jsonl"));
     let file = "question,articles,phrases\nHow do I return an item?,returns,30 days\nforgot password,password,2 hours\n\
                 What does shipping cost?,shipping\nTell me a joke about zebras,\nzebra,returns\n";
-    let trials = questions("q.csv", file.as_bytes()).unwrap().0.into_iter().map(|question| Trial {
+    let trials = read_questions("q.csv", file.as_bytes()).unwrap().0.into_iter().map(|question| Trial {
         hits: find(&all, &Scope::default(), &question.question),
         question,
         generated: None,
@@ -92,7 +92,7 @@ fn the_demo_answers_its_questions_and_the_report_names_each_miss() {
 fn a_version_is_bounded() {
     let article =
         |id: usize| Article { id: id.to_string(), questions: vec![String::new(); 200], ..Article::default() };
-    let error = Catalog::default().with((0..101).map(article).collect(), |_| false).unwrap_err();
+    let error = Catalog::default().next_version((0..101).map(article).collect(), |_| false).unwrap_err();
     assert_eq!(error, LimitError::Passages(20_200));
 }
 
@@ -105,7 +105,7 @@ fn the_stored_forms_match_the_golden_file() {
         entry.article.to_json(),
         serde_json::to_string(&Manifest { time: 1, author: "key:ci".into(), articles: vec![entry.hash] })
             .unwrap(),
-        format!("{} {:02x?}", inputs(&all)[0].hash, Vector::new(&[0.0, 2.0]).unwrap().to_bytes()),
+        format!("{} {:02x?}", embedding_inputs(&all)[0].hash, Vector::new(&[0.0, 2.0]).unwrap().to_bytes()),
     ];
     assert_eq!(written, golden[..3]);
 }

@@ -13,10 +13,10 @@ fn article(title: &str, text: &str) -> Article {
     Article { id: title.into(), title: title.into(), text: text.into(), ..Article::default() }
 }
 
-/// A search of these articles.
-fn collection(articles: impl IntoIterator<Item = Article>) -> impl Fn(&str) -> Vec<Hit> {
-    let all =
-        Arc::new(Catalog::default().with(articles.into_iter().collect(), |_| false).expect("few articles"));
+fn search_over(articles: impl IntoIterator<Item = Article>) -> impl Fn(&str) -> Vec<Hit> {
+    let all = Arc::new(
+        Catalog::default().next_version(articles.into_iter().collect(), |_| false).expect("few articles"),
+    );
     let index = Index::build(all.clone()).expect("an index");
     move |text: &str| {
         let query = Query { text, scope: &Scope::default(), latest: &all, embedding: None, limit: 3 };
@@ -40,7 +40,7 @@ fn a_sentence_finds_its_subject_and_filler_finds_nothing() {
         ("如何换货", "上周买的外套太小了，想换货，订单号88213", "如何做红烧肉？"),
         ("パスワードについて", "パスワードを忘れてしまいました", "パスタについて教えてください"),
     ] {
-        let find = collection([article(title, "30"), article("Vouchers", "50")]);
+        let find = search_over([article(title, "30"), article("Vouchers", "50")]);
         for (text, expected) in [(related, Some(title)), (unrelated, None)] {
             let hits = find(text);
             let first = offered(&hits, THRESHOLD).first().map(|hit| hit.article().title.as_str());
@@ -51,7 +51,8 @@ fn a_sentence_finds_its_subject_and_filler_finds_nothing() {
 
 #[test]
 fn a_reference_does_not_change_the_score() {
-    let find = collection([article("Refunds", "Within 30 days."), article("Tracking an order", "By email.")]);
+    let find =
+        search_over([article("Refunds", "Within 30 days."), article("Tracking an order", "By email.")]);
     let score = |more: &str| find(&format!("Refund my tent {more}"))[0].percent();
     for reference in ["#48213", "order number AB-30-9917", "٤٨٢١٣", "mia@example.org", "https://a.example/b"]
     {
@@ -65,7 +66,7 @@ fn most_questions_on_small_collections_are_handled_as_labelled() {
     for block in include_str!("sentences.txt").split("\n# ").skip(1) {
         let (covered, unrelated) = block.trim().split_once("\n! ").unwrap();
         let rows: Vec<Vec<_>> = covered.lines().skip(1).map(|line| line.split(" | ").collect()).collect();
-        let find = collection(rows.iter().map(|row| article(row[0], row[1])));
+        let find = search_over(rows.iter().map(|row| article(row[0], row[1])));
         let labelled =
             rows.iter().flat_map(|row| row[2..].iter().map(|text| (*text, vec![row[0].to_owned()])));
         for (text, articles) in labelled.chain(unrelated.split(" | ").map(|text| (text, Vec::new()))) {

@@ -6,8 +6,8 @@ use std::process::ExitCode;
 use anyhow::Result;
 use clap::Args;
 
-use super::search::Searched;
-use super::{Expect, Report};
+use super::search::SearchResult;
+use super::{Report, RunThresholds};
 
 /// Checks a history that `holdfast load` wrote. The last line and the exit code give the verdict.
 ///
@@ -30,7 +30,7 @@ pub struct CheckArgs {
     pub search: Vec<PathBuf>,
     /// The thresholds that the run must meet
     #[command(flatten)]
-    pub expect: Expect,
+    pub expect: RunThresholds,
 }
 
 impl CheckArgs {
@@ -40,9 +40,9 @@ impl CheckArgs {
     /// The file cannot be read, or is not a valid history.
     pub fn run(&self) -> Result<ExitCode> {
         if !self.search.is_empty() {
-            let searched = Searched::at(&self.search)?;
+            let searched = SearchResult::search(&self.search)?;
             searched.print();
-            if !searched.found.is_empty() {
+            if !searched.files_with_canaries.is_empty() {
                 return Ok(ExitCode::FAILURE);
             }
         }

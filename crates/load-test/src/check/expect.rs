@@ -2,7 +2,7 @@
 
 /// Bounds of a run.
 #[derive(clap::Args, Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Expect {
+pub struct RunThresholds {
     /// Fail unless at least this many messages were acknowledged
     #[arg(long = "expect", default_value_t = 1, value_name = "N")]
     pub acknowledged: u64,
@@ -17,7 +17,7 @@ pub struct Expect {
     pub no_refusals: bool,
 }
 
-impl From<u64> for Expect {
+impl From<u64> for RunThresholds {
     fn from(acknowledged: u64) -> Self {
         Self { acknowledged, longest_gap: None, latest: None, no_refusals: false }
     }

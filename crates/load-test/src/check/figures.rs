@@ -12,20 +12,18 @@ use crate::history::Micros;
 /// A run's performance. Latencies are in microseconds from the intended send time.
 #[derive(Debug)]
 pub struct Figures {
-    /// Until the acknowledgement.
-    pub ack: Histogram<u64>,
-    /// Until the other side receives the message.
-    pub screen: Histogram<u64>,
+    pub ack_latency: Histogram<u64>,
+    pub delivery_latency: Histogram<u64>,
     /// Each session's longest wait for an acknowledgement.
-    pub pause: Histogram<u64>,
+    pub session_pauses: Histogram<u64>,
     /// Acknowledged messages per second between the first send and the last acknowledgement.
     pub sends_per_second: f64,
     /// Sessions with at least one message.
     pub sessions: u64,
     /// The longest time without any acknowledgement.
-    pub silence: Silence,
+    pub longest_silence: Silence,
     /// The number of temporary and permanent rejections, by error code.
-    pub refusals: BTreeMap<Box<str>, u64>,
+    pub rejections: BTreeMap<Box<str>, u64>,
 }
 
 impl Figures {
@@ -36,10 +34,10 @@ impl Figures {
         let mut pause = histogram();
         let (mut first, mut last, mut count) = (Micros::MAX, 0, 0_u64);
         for message in &run.messages {
-            let Some((_, at)) = message.acked else { continue };
+            let Some((_, at)) = message.first_ack else { continue };
             let wait = at.saturating_sub(message.intended);
             ack.saturating_record(wait);
-            if let Some(shown) = message.shown {
+            if let Some(shown) = message.delivered_at {
                 screen.saturating_record(shown.saturating_sub(message.intended));
             }
             let most = longest.entry(message.session).or_default();
@@ -52,15 +50,23 @@ impl Figures {
         let seconds = last.saturating_sub(first).max(1) as f64 / 1e6;
         let sends_per_second = count as f64 / seconds;
         let sessions = longest.len() as u64;
-        let silence = Silence::of(run);
-        let refusals = run.refusals.clone();
-        Self { ack, screen, pause, sends_per_second, sessions, silence, refusals }
+        let silence = Silence::measure(run);
+        let refusals = run.rejections.clone();
+        Self {
+            ack_latency: ack,
+            delivery_latency: screen,
+            session_pauses: pause,
+            sends_per_second,
+            sessions,
+            longest_silence: silence,
+            rejections: refusals,
+        }
     }
 
     /// The 99th percentile of the sessions' longest waits, rounded up to milliseconds.
     #[must_use]
     pub fn pause_p99_ms(&self) -> u64 {
-        self.pause.value_at_quantile(0.99).div_ceil(1_000)
+        self.session_pauses.value_at_quantile(0.99).div_ceil(1_000)
     }
 }
 
@@ -75,14 +81,14 @@ impl fmt::Display for Figures {
             "sessions {}, acknowledged sends per second {:.0}",
             self.sessions, self.sends_per_second
         )?;
-        line(f, "send to acknowledgement", &self.ack)?;
+        line(f, "send to acknowledgement", &self.ack_latency)?;
         writeln!(f)?;
-        line(f, "send to delivery", &self.screen)?;
-        let ms = self.silence.ms();
-        let began = self.silence.began as f64 / 1e6;
+        line(f, "send to delivery", &self.delivery_latency)?;
+        let ms = self.longest_silence.ms();
+        let began = self.longest_silence.began_at as f64 / 1e6;
         write!(f, "\nlongest gap between acknowledgements, ms: {ms}, starting at second {began:.1}")?;
-        write!(f, "\nrefusals:{}", if self.refusals.is_empty() { " none" } else { "" })?;
-        self.refusals.iter().try_for_each(|(code, count)| write!(f, " {code} {count}"))
+        write!(f, "\nrefusals:{}", if self.rejections.is_empty() { " none" } else { "" })?;
+        self.rejections.iter().try_for_each(|(code, count)| write!(f, " {code} {count}"))
     }
 }
 

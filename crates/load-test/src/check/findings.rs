@@ -16,18 +16,14 @@ pub enum Kind {
     /// Different from what was sent.
     Changed,
     /// Delivered but not stored, or stored although it was rejected.
-    Ghost,
-    /// Neither acknowledged nor rejected.
-    Unknown,
+    Phantom,
+    UnknownOutcome,
     /// Acknowledged, but never delivered live to the other side.
     Undelivered,
     /// A staff-only message reached a customer, or a sensitive value was not masked.
     Exposed,
-    /// An agent exceeded their capacity.
-    Overloaded,
-    /// A timer fired too late.
-    Late,
-    /// A shard with two owners in one epoch.
+    OverCapacity,
+    LateTimer,
     TwoOwners,
 }
 
@@ -36,12 +32,12 @@ const KINDS: [(Kind, &str); 11] = [
     (Kind::Duplicated, "duplicated"),
     (Kind::Reordered, "reordered"),
     (Kind::Changed, "changed"),
-    (Kind::Ghost, "ghost"),
-    (Kind::Unknown, "unknown"),
+    (Kind::Phantom, "ghost"),
+    (Kind::UnknownOutcome, "unknown"),
     (Kind::Undelivered, "undelivered"),
     (Kind::Exposed, "exposed"),
-    (Kind::Overloaded, "overloaded"),
-    (Kind::Late, "late"),
+    (Kind::OverCapacity, "overloaded"),
+    (Kind::LateTimer, "late"),
     (Kind::TwoOwners, "two owners"),
 ];
 
@@ -49,13 +45,12 @@ const KINDS: [(Kind, &str); 11] = [
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     pub kind: Kind,
-    /// Which message or event, and what is wrong with it.
-    pub what: String,
+    pub description: String,
 }
 
 impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", KINDS[self.kind as usize].1, self.what)
+        write!(f, "{}: {}", KINDS[self.kind as usize].1, self.description)
     }
 }
 
@@ -72,7 +67,7 @@ impl Findings {
         let count = &mut self.counts[kind as usize];
         *count += 1;
         if *count <= CHECK_FINDINGS_SHOWN_MAX as u64 {
-            self.shown.push(Finding { kind, what: what() });
+            self.shown.push(Finding { kind, description: what() });
         }
     }
 
@@ -84,11 +79,11 @@ impl Findings {
 
     /// The examples, sorted by kind. If examples of a kind were omitted, a final entry gives their number.
     #[must_use]
-    pub fn into_shown(mut self) -> Vec<Finding> {
+    pub fn into_examples(mut self) -> Vec<Finding> {
         for (kind, _) in KINDS {
             let more = self.counts[kind as usize].saturating_sub(CHECK_FINDINGS_SHOWN_MAX as u64);
             if more > 0 {
-                self.shown.push(Finding { kind, what: format!("and {more} more") });
+                self.shown.push(Finding { kind, description: format!("and {more} more") });
             }
         }
         self.shown.sort_by_key(|finding| finding.kind);

@@ -3,20 +3,19 @@
 use std::collections::{HashMap, HashSet};
 
 use super::model::{
-    AssignedPeriod, Attempt, Content, MESSAGE, Message, MessageIndex, Named, Presence, Reply, Run, Seen,
-    Session, Step,
+    AssignedPeriod, Attempt, EventContent, MESSAGE_EVENT_TYPE, Message, MessageIndex, MessageRef, Presence,
+    ReceivedEvent, Reply, Run, SenderStep, Session,
 };
-use crate::history::{Answer, Event, Line, Outcome, Send, digest};
+use crate::history::{Event, Line, Outcome, Response, Send, digest};
 use crate::load::CANARIES;
 
-/// Interns strings as numbers from 0.
 #[derive(Debug, Default)]
-struct Names {
+struct Interner {
     numbers: HashMap<Box<str>, u32>,
     texts: Vec<Box<str>>,
 }
 
-impl Names {
+impl Interner {
     fn number(&mut self, text: &str) -> u32 {
         if let Some(&number) = self.numbers.get(text) {
             return number;
@@ -28,38 +27,43 @@ impl Names {
     }
 }
 
-/// The model while it is being built.
 #[derive(Debug)]
-pub(super) struct Gather {
+pub(super) struct RunBuilder {
     run: Run,
     /// Message by session and id.
-    ids: HashMap<u32, HashMap<Box<str>, MessageIndex>>,
+    message_by_id: HashMap<u32, HashMap<Box<str>, MessageIndex>>,
     /// Attempts without a response so far, by message and attempt number.
-    open: HashMap<(MessageIndex, u32), u32>,
-    /// Messages whose last response was an unknown outcome.
-    unknown: HashSet<MessageIndex>,
+    open_attempts: HashMap<(MessageIndex, u32), u32>,
+    unknown_outcomes: HashSet<MessageIndex>,
     /// Each actor's index in `Session::present`.
-    places: HashMap<(u32, u32), usize>,
+    presence_indexes: HashMap<(u32, u32), usize>,
     /// Message ids that appeared in an event before the line that records their send. This can happen because
     /// the lines of different actors are not ordered.
-    names: Names,
-    /// Event types.
-    kinds: Names,
+    early_ids: Interner,
+    event_types: Interner,
 }
 
-impl Default for Gather {
+impl Default for RunBuilder {
     fn default() -> Self {
-        let mut kinds = Names::default();
+        let mut kinds = Interner::default();
         let message = kinds.number("message");
-        debug_assert_eq!(message, MESSAGE, "the type `message` must be interned first");
+        debug_assert_eq!(message, MESSAGE_EVENT_TYPE, "the type `message` must be interned first");
         let (run, ids, open, unknown) = Default::default();
-        Self { run, ids, open, unknown, places: HashMap::new(), names: Names::default(), kinds }
+        Self {
+            run,
+            message_by_id: ids,
+            open_attempts: open,
+            unknown_outcomes: unknown,
+            presence_indexes: HashMap::new(),
+            early_ids: Interner::default(),
+            event_types: kinds,
+        }
     }
 }
 
-impl Gather {
+impl RunBuilder {
     /// Adds one line.
-    pub fn line(&mut self, line: &Line<'_>) -> Result<(), String> {
+    pub fn add_line(&mut self, line: &Line<'_>) -> Result<(), String> {
         match line {
             Line::Header(_) => return Err("a second header".into()),
             Line::Actor(actor) => {
@@ -71,21 +75,21 @@ impl Gather {
             Line::Send(send) => self.send(send)?,
             Line::Answer(answer) => self.answer(answer)?,
             Line::Listen(listen) => {
-                self.presence(listen.a, listen.s).listens.push((listen.c, listen.from));
+                self.presence(listen.a, listen.s).connections.push((listen.c, listen.from));
             }
             Line::Event(event) => {
                 let seen = self.seen(event)?;
-                self.run.ended = self.run.ended.max(event.t);
+                self.run.ended_at = self.run.ended_at.max(event.t);
                 self.presence(event.a, event.s).live.push(seen);
             }
             Line::Kept(event) => {
                 let seen = self.seen(event)?;
                 let view = &mut self.presence(event.a, event.s).view;
-                view.due.extend(event.d.map(|due| (index(view.events.len()), due)));
+                view.timer_deadlines.extend(event.d.map(|due| (index(view.events.len()), due)));
                 view.events.push(seen);
             }
             Line::Transcript(transcript) => {
-                self.presence(transcript.a, transcript.s).view.whole = Some(transcript.count);
+                self.presence(transcript.a, transcript.s).view.reported_count = Some(transcript.count);
             }
             Line::Assignment(held) => {
                 let assigned_periods = AssignedPeriod {
@@ -108,7 +112,7 @@ impl Gather {
 
     fn presence(&mut self, actor: u32, session: u32) -> &mut Presence {
         let session_entry = self.run.sessions.entry(session).or_default();
-        let place = *self.places.entry((session, actor)).or_insert_with(|| {
+        let place = *self.presence_indexes.entry((session, actor)).or_insert_with(|| {
             session_entry.present.push((actor, Presence::default()));
             session_entry.present.len() - 1
         });
@@ -119,14 +123,14 @@ impl Gather {
         if send.x.as_ref().is_some_and(|text| digest(text) != send.h) {
             return Err(format!("the digest of message {} does not match its text", send.m));
         }
-        let known = self.ids.get(&send.s).and_then(|ids| ids.get(send.m.as_ref())).copied();
+        let known = self.message_by_id.get(&send.s).and_then(|ids| ids.get(send.m.as_ref())).copied();
         let message = known.unwrap_or_else(|| self.new_message(send));
         let entry = &mut self.run.messages[message as usize];
         if entry.actor != send.a || entry.digest != send.h {
             return Err(format!("message id {} was used for two messages", send.m));
         }
-        entry.retried |= send.n > 1 && self.unknown.remove(&message);
-        entry.retried |= self.open.contains_key(&(message, send.n.wrapping_sub(1)));
+        entry.was_retried |= send.n > 1 && self.unknown_outcomes.remove(&message);
+        entry.was_retried |= self.open_attempts.contains_key(&(message, send.n.wrapping_sub(1)));
         let attempt = index(self.run.attempts.len());
         self.run.attempts.push(Attempt {
             message,
@@ -135,86 +139,86 @@ impl Gather {
             reply: Reply::None,
             replied_at: 0,
         });
-        self.open.insert((message, send.n), attempt);
-        self.presence(send.a, send.s).steps.push(Step::Begun(attempt));
+        self.open_attempts.insert((message, send.n), attempt);
+        self.presence(send.a, send.s).steps.push(SenderStep::Sent(attempt));
         Ok(())
     }
 
     fn new_message(&mut self, send: &Send<'_>) -> MessageIndex {
         let message = index(self.run.messages.len());
-        self.ids.entry(send.s).or_default().insert(send.m.as_ref().into(), message);
+        self.message_by_id.entry(send.s).or_default().insert(send.m.as_ref().into(), message);
         self.run.messages.push(Message {
             actor: send.a,
             session: send.s,
             id: send.m.as_ref().into(),
             digest: send.h,
-            masked: send.k,
+            masked_digest: send.k,
             intended: send.i,
             begun: send.b,
-            retried: false,
-            acked: None,
+            was_retried: false,
+            first_ack: None,
             refused: false,
             staff_only: send.v,
-            shown: None,
+            delivered_at: None,
         });
         message
     }
 
-    fn answer(&mut self, answer: &Answer<'_>) -> Result<(), String> {
-        let message = self.ids.get(&answer.s).and_then(|ids| ids.get(answer.m.as_ref())).copied();
-        let open = message.and_then(|m| self.open.remove(&(m, answer.n)));
+    fn answer(&mut self, answer: &Response<'_>) -> Result<(), String> {
+        let message = self.message_by_id.get(&answer.s).and_then(|ids| ids.get(answer.m.as_ref())).copied();
+        let open = message.and_then(|m| self.open_attempts.remove(&(m, answer.n)));
         let attempt =
             open.ok_or_else(|| format!("a response to an attempt at {} that never started", answer.m))?;
         let entry = &mut self.run.attempts[attempt as usize];
         entry.replied_at = answer.e;
-        self.run.ended = self.run.ended.max(answer.e);
+        self.run.ended_at = self.run.ended_at.max(answer.e);
         entry.reply = match answer.r {
             Outcome::Ack(seq) => Reply::Ack(seq),
-            Outcome::Refused(_) => Reply::Refused,
-            Outcome::Again(_) => Reply::Again,
+            Outcome::Refused(_) => Reply::Rejected,
+            Outcome::Again(_) => Reply::Retry,
         };
         if matches!(&answer.r, Outcome::Again(code) if code == "unknown") {
-            self.unknown.insert(entry.message);
+            self.unknown_outcomes.insert(entry.message);
         }
         if let Outcome::Refused(code) | Outcome::Again(code) = &answer.r {
-            *self.run.refusals.entry(code.as_ref().into()).or_default() += 1;
+            *self.run.rejections.entry(code.as_ref().into()).or_default() += 1;
         }
-        self.presence(answer.a, answer.s).steps.push(Step::Answered(attempt));
+        self.presence(answer.a, answer.s).steps.push(SenderStep::Answered(attempt));
         Ok(())
     }
 
-    fn seen(&mut self, event: &Event<'_>) -> Result<Seen, String> {
+    fn seen(&mut self, event: &Event<'_>) -> Result<ReceivedEvent, String> {
         if event.x.as_ref().is_some_and(|text| digest(text) != event.h) {
             return Err(format!("the digest of event {} does not match its text", event.q));
         }
         if event.x.as_ref().is_some_and(|text| CANARIES.iter().any(|canary| text.contains(canary.as_str()))) {
-            self.run.unmasked.push((event.s, event.q));
+            self.run.unmasked_events.push((event.s, event.q));
         }
         let message = match &event.m {
-            None => Named::None,
+            None => MessageRef::None,
             Some(id) => self.named(event.s, id),
         };
-        let kind = self.kinds.number(&event.y);
-        let content = Content { kind, by: event.by, message, digest: event.h };
-        Ok(Seen { seq: event.q, at: event.t, connection: event.c, staff_only: event.v, content })
+        let kind = self.event_types.number(&event.y);
+        let content = EventContent { kind, by: event.by, message, digest: event.h };
+        Ok(ReceivedEvent { seq: event.q, at: event.t, connection: event.c, staff_only: event.v, content })
     }
 
-    fn named(&mut self, session: u32, id: &str) -> Named {
-        if let Some(&message) = self.ids.get(&session).and_then(|ids| ids.get(id)) {
-            return Named::Typed(message);
+    fn named(&mut self, session: u32, id: &str) -> MessageRef {
+        if let Some(&message) = self.message_by_id.get(&session).and_then(|ids| ids.get(id)) {
+            return MessageRef::Own(message);
         }
-        Named::Foreign(self.names.number(id))
+        MessageRef::Foreign(self.early_ids.number(id))
     }
 
     /// Resolves the remaining message ids, and returns the model.
     pub fn finish(mut self) -> Run {
-        let ids = &self.ids;
-        let names = &self.names;
+        let ids = &self.message_by_id;
+        let names = &self.early_ids;
         for (number, session) in &mut self.run.sessions {
             let Some(ids) = ids.get(number) else { continue };
             resolve(session, |name| ids.get(&names.texts[name as usize]).copied());
         }
-        self.run.kinds = self.kinds.texts;
+        self.run.event_types = self.event_types.texts;
         self.run
     }
 }
@@ -222,9 +226,9 @@ impl Gather {
 fn resolve(session: &mut Session, typed: impl Fn(u32) -> Option<MessageIndex>) {
     for (_, presence) in &mut session.present {
         for seen in presence.live.iter_mut().chain(&mut presence.view.events) {
-            let Named::Foreign(name) = seen.content.message else { continue };
+            let MessageRef::Foreign(name) = seen.content.message else { continue };
             if let Some(message) = typed(name) {
-                seen.content.message = Named::Typed(message);
+                seen.content.message = MessageRef::Own(message);
             }
         }
     }

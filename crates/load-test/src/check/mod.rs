@@ -37,7 +37,7 @@ use std::io::Read;
 use std::path::Path;
 
 pub use args::CheckArgs;
-pub use expect::Expect;
+pub use expect::RunThresholds;
 pub use figures::Figures;
 pub use findings::{Finding, Findings, Kind};
 pub use shrink::shrink;
@@ -49,9 +49,7 @@ use super::history::{ReadError, read};
 /// The result of a check.
 #[derive(Debug)]
 pub struct Report {
-    /// The counts, and whether the run passed.
     pub verdict: Verdict,
-    /// Latencies and rates of the run.
     pub figures: Figures,
     /// A bounded number of examples of each kind of violation.
     pub findings: Vec<Finding>,
@@ -61,7 +59,7 @@ pub struct Report {
 ///
 /// # Errors
 /// The file cannot be read, or is not a valid history.
-pub fn check_file(path: &Path, expect: impl Into<Expect>) -> Result<Report, ReadError> {
+pub fn check_file(path: &Path, expect: impl Into<RunThresholds>) -> Result<Report, ReadError> {
     check(std::fs::File::open(path)?, expect)
 }
 
@@ -69,16 +67,16 @@ pub fn check_file(path: &Path, expect: impl Into<Expect>) -> Result<Report, Read
 ///
 /// # Errors
 /// As for [`check_file`].
-pub fn check(input: impl Read, expect: impl Into<Expect>) -> Result<Report, ReadError> {
-    let mut gathered = gather::Gather::default();
-    read(input, |line| gathered.line(&line))?;
+pub fn check(input: impl Read, expect: impl Into<RunThresholds>) -> Result<Report, ReadError> {
+    let mut gathered = gather::RunBuilder::default();
+    read(input, |line| gathered.add_line(&line))?;
     let mut run = gathered.finish();
     let mut findings = Findings::default();
     let expect = expect.into();
-    rules::check(&mut run, &expect, &mut findings);
+    rules::check_all(&mut run, &expect, &mut findings);
     let figures = Figures::of(&run);
     let verdict = Verdict::of(&run, &findings, &figures, expect);
-    Ok(Report { verdict, figures, findings: findings.into_shown() })
+    Ok(Report { verdict, figures, findings: findings.into_examples() })
 }
 
 impl Report {
@@ -93,7 +91,7 @@ impl Report {
     /// Prints the figures, the missed thresholds and the verdict.
     fn print_outcome(&self) {
         println!("{}", self.figures);
-        for missed in self.verdict.missed() {
+        for missed in self.verdict.missed_thresholds() {
             println!("{missed}");
         }
         println!("{}", self.verdict);

@@ -7,8 +7,7 @@ use crate::history::{Digest, Micros, Side};
 /// Index into [`Run::messages`].
 pub(super) type MessageIndex = u32;
 
-/// The interned event type `message`.
-pub(super) const MESSAGE: u32 = 0;
+pub(super) const MESSAGE_EVENT_TYPE: u32 = 0;
 
 /// The response to an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,12 +16,11 @@ pub(super) enum Reply {
     /// Stored at this seq.
     Ack(u64),
     /// A permanent rejection.
-    Refused,
+    Rejected,
     /// A temporary rejection or an unknown outcome.
-    Again,
+    Retry,
 }
 
-/// One attempt to send a message.
 #[derive(Debug)]
 pub(super) struct Attempt {
     pub message: MessageIndex,
@@ -32,7 +30,6 @@ pub(super) struct Attempt {
     pub replied_at: Micros,
 }
 
-/// A message that a client sent.
 #[derive(Debug)]
 pub(super) struct Message {
     pub actor: u32,
@@ -40,80 +37,76 @@ pub(super) struct Message {
     pub id: Box<str>,
     pub digest: Digest,
     /// The digest of the masked text, if masking changes it.
-    pub masked: Option<Digest>,
+    pub masked_digest: Option<Digest>,
     pub intended: Micros,
     pub begun: Micros,
     /// Whether it was retried after an unknown outcome.
-    pub retried: bool,
+    pub was_retried: bool,
     /// Seq of the first acknowledgement, and when it came.
-    pub acked: Option<(u64, Micros)>,
+    pub first_ack: Option<(u64, Micros)>,
     pub refused: bool,
-    /// For the staff only.
     pub staff_only: bool,
     /// When the other side first saw it live.
-    pub shown: Option<Micros>,
+    pub delivered_at: Option<Micros>,
 }
 
 /// An event that a client received, live or in a transcript.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Seen {
+pub(super) struct ReceivedEvent {
     pub seq: u64,
     pub at: Micros,
     pub connection: u32,
     /// Whether the server marked it as staff-only.
     pub staff_only: bool,
-    pub content: Content,
+    pub content: EventContent,
 }
 
 /// The fields that must be equal for all readers of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Content {
-    /// The interned event type, such as [`MESSAGE`].
+pub(super) struct EventContent {
+    /// The interned event type, such as [`MESSAGE_EVENT_TYPE`].
     pub kind: u32,
     pub by: u32,
-    pub message: Named,
+    pub message: MessageRef,
     pub digest: Digest,
 }
 
-/// The message that an event names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Named {
+pub(super) enum MessageRef {
     None,
     /// An interned id that no client of this run sent.
     Foreign(u32),
-    /// A message of this run.
-    Typed(MessageIndex),
+    Own(MessageIndex),
 }
 
 /// A request or response in one sender's sequence.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Step {
+pub(super) enum SenderStep {
     /// The index of the attempt that was started.
-    Begun(u32),
+    Sent(u32),
     /// Index of the attempt that was answered.
     Answered(u32),
 }
 
 /// A transcript read back by one actor.
 #[derive(Debug, Default)]
-pub(super) struct View {
-    pub events: Vec<Seen>,
+pub(super) struct TranscriptView {
+    pub events: Vec<ReceivedEvent>,
     /// The number of events that the reader reported, or `None` if it did not finish.
-    pub whole: Option<u64>,
-    /// The index of each seq in `events`.
-    pub places: HashMap<u64, u32>,
+    pub reported_count: Option<u64>,
+    pub index_by_seq: HashMap<u64, u32>,
     /// The events that start a timer: their indexes and deadlines.
-    pub due: Vec<(u32, Micros)>,
+    pub timer_deadlines: Vec<(u32, Micros)>,
 }
 
 /// What one actor did and saw in one session.
 #[derive(Debug, Default)]
 pub(super) struct Presence {
-    pub steps: Vec<Step>,
-    pub live: Vec<Seen>,
+    pub steps: Vec<SenderStep>,
+    pub live: Vec<ReceivedEvent>,
     /// Each connection, with the seq that it resumed from.
-    pub listens: Vec<(u32, u64)>,
-    pub view: View,
+    pub connections: Vec<(u32, u64)>,
+    pub view: TranscriptView,
 }
 
 /// The id that the server gave a session, and its actors in order of appearance.
@@ -123,17 +116,14 @@ pub(super) struct Session {
     pub present: Vec<(u32, Presence)>,
 }
 
-/// A period in which a conversation was assigned to an agent.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct AssignedPeriod {
     pub session: u32,
     pub from: Micros,
     pub until: Micros,
-    /// The agent's capacity.
     pub agent_capacity: u32,
 }
 
-/// A whole run.
 #[derive(Debug, Default)]
 pub(super) struct Run {
     pub actors: HashMap<u32, (Box<str>, Side)>,
@@ -141,22 +131,20 @@ pub(super) struct Run {
     pub messages: Vec<Message>,
     pub attempts: Vec<Attempt>,
     /// The number of temporary and permanent rejections, by error code.
-    pub refusals: BTreeMap<Box<str>, u64>,
-    /// Each agent's assignments.
+    pub rejections: BTreeMap<Box<str>, u64>,
     pub assigned_periods: HashMap<u32, Vec<AssignedPeriod>>,
     /// The observed owners of each shard and epoch. More than one is a violation.
     pub owners: BTreeMap<(u32, u64), Vec<Box<str>>>,
     /// The session and seq of each event with an unmasked sensitive value.
-    pub unmasked: Vec<(u32, u64)>,
+    pub unmasked_events: Vec<(u32, u64)>,
     /// Event type names, indexed by their interned number.
-    pub kinds: Vec<Box<str>>,
-    /// The latest time in the history.
-    pub ended: Micros,
+    pub event_types: Vec<Box<str>>,
+    pub ended_at: Micros,
 }
 
 impl Run {
     /// Name of an actor, for findings.
-    pub fn name(&self, actor: u32) -> &str {
+    pub fn actor_name(&self, actor: u32) -> &str {
         self.actors.get(&actor).map_or("somebody", |(name, _)| name)
     }
 
@@ -166,8 +154,8 @@ impl Run {
     }
 
     /// Identifies a message in a finding, without its text.
-    pub fn place(&self, message: &Message) -> String {
+    pub fn describe_message(&self, message: &Message) -> String {
         let session = self.sessions.get(&message.session).map_or("?", |s| &s.id);
-        format!("session {session} message {} of {}", message.id, self.name(message.actor))
+        format!("session {session} message {} of {}", message.id, self.actor_name(message.actor))
     }
 }

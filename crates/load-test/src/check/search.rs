@@ -6,23 +6,20 @@ use std::path::{Path, PathBuf};
 
 use crate::load::CANARIES;
 
-/// Bytes that are read at once.
-const CHUNK: usize = 16 << 20;
+const CHUNK_BYTES: usize = 16 << 20;
 /// The overlap between chunks, which exceeds the longest canary.
-const OVERLAP: usize = 256;
+const OVERLAP_BYTES: usize = 256;
 
-/// The result of a search.
 #[derive(Debug, Default)]
-pub(super) struct Searched {
+pub(super) struct SearchResult {
     files: u64,
     bytes: u64,
-    /// Files with canaries.
-    pub found: Vec<PathBuf>,
+    pub files_with_canaries: Vec<PathBuf>,
 }
 
-impl Searched {
+impl SearchResult {
     /// Searches these files and directories recursively.
-    pub fn at(places: &[PathBuf]) -> io::Result<Self> {
+    pub fn search(places: &[PathBuf]) -> io::Result<Self> {
         let mut searched = Self::default();
         places.iter().try_for_each(|place| searched.scan(place))?;
         Ok(searched)
@@ -36,7 +33,7 @@ impl Searched {
             return entries.iter().try_for_each(|entry| self.scan(&entry.path()));
         }
         if kind.is_file() && self.has_canary(std::fs::File::open(place)?)? {
-            self.found.push(place.to_owned());
+            self.files_with_canaries.push(place.to_owned());
         }
         self.files += u64::from(kind.is_file());
         Ok(())
@@ -45,7 +42,7 @@ impl Searched {
     fn has_canary(&mut self, mut file: impl Read) -> io::Result<bool> {
         let mut bytes = Vec::new();
         loop {
-            let read = file.by_ref().take(CHUNK as u64).read_to_end(&mut bytes)?;
+            let read = file.by_ref().take(CHUNK_BYTES as u64).read_to_end(&mut bytes)?;
             self.bytes += read as u64;
             let text = String::from_utf8_lossy(&bytes);
             if CANARIES.iter().any(|canary| text.contains(canary.as_str())) {
@@ -54,16 +51,20 @@ impl Searched {
             if read == 0 {
                 return Ok(false);
             }
-            bytes.drain(..bytes.len().saturating_sub(OVERLAP));
+            bytes.drain(..bytes.len().saturating_sub(OVERLAP_BYTES));
         }
     }
 
     /// Prints the matching files and a summary.
     pub fn print(&self) {
-        for file in &self.found {
+        for file in &self.files_with_canaries {
             println!("stored: {} contains a value that should have been masked", file.display());
         }
         let mebibytes = self.bytes >> 20;
-        println!("searched {} files, {mebibytes} MiB: {} with a canary", self.files, self.found.len());
+        println!(
+            "searched {} files, {mebibytes} MiB: {} with a canary",
+            self.files,
+            self.files_with_canaries.len()
+        );
     }
 }

@@ -3,15 +3,14 @@
 
 use std::path::Path;
 
-use super::{Expect, Finding, Kind, check};
-use crate::history::{Line, ReadError, memory, read_file};
-use holdfast_base::limits::CHECK_SHRINK;
+use super::{Finding, Kind, RunThresholds, check};
+use crate::history::{Line, ReadError, read_file, to_history_bytes};
+use holdfast_base::limits::CHECK_SHRINK_LIMITS;
 
-/// An encoded history line.
-struct Kept {
+struct EncodedLine {
     bytes: Vec<u8>,
     /// The actor and session, if the line holds a transcript's event or its event count.
-    of: Option<(u32, u32)>,
+    transcript_key: Option<(u32, u32)>,
     counts: bool,
 }
 
@@ -19,29 +18,33 @@ struct Kept {
 ///
 /// # Errors
 /// As for [`check`].
-pub fn shrink(path: &Path, expect: Expect, finding: &Finding) -> Result<Option<Vec<String>>, ReadError> {
-    let session = session(path, finding)?;
+pub fn shrink(
+    path: &Path,
+    expect: RunThresholds,
+    finding: &Finding,
+) -> Result<Option<Vec<String>>, ReadError> {
+    let session = session_in_finding(path, finding)?;
     let mut lines = Vec::new();
     read_file(path, |line| {
-        if lines.len() <= CHECK_SHRINK.0 && concerns(&line, finding.kind, session) {
+        if lines.len() <= CHECK_SHRINK_LIMITS.0 && concerns(&line, finding.kind, session) {
             lines.push(keep(line));
         }
         Ok(())
     })?;
-    if lines.len() > CHECK_SHRINK.0 || !shows(&lines.iter().collect::<Vec<_>>(), expect, finding) {
+    if lines.len() > CHECK_SHRINK_LIMITS.0 || !reproduces(&lines.iter().collect::<Vec<_>>(), expect, finding)
+    {
         return Ok(None);
     }
-    let few = without(&lines, |rest| shows(rest, expect, finding));
+    let few = minimize(&lines, |rest| reproduces(rest, expect, finding));
     let text = |bytes: Vec<u8>| String::from_utf8_lossy(&bytes).trim_end().to_owned();
-    Ok(Some(few.iter().map(|line| text(written(line, &few))).collect()))
+    Ok(Some(few.iter().map(|line| text(adjusted_bytes(line, &few))).collect()))
 }
 
-/// The number of the session that the finding names, if it names one.
-fn session(path: &Path, finding: &Finding) -> Result<Option<u32>, ReadError> {
+fn session_in_finding(path: &Path, finding: &Finding) -> Result<Option<u32>, ReadError> {
     let mut found = None;
     read_file(path, |line| {
         if let Line::Session(session) = line
-            && finding.what.contains(&*session.id)
+            && finding.description.contains(&*session.id)
         {
             found = Some(session.s);
         }
@@ -54,14 +57,13 @@ fn concerns(line: &Line<'_>, kind: Kind, session: Option<u32>) -> bool {
     match (line, kind) {
         (Line::Actor(_), _) => true,
         (Line::Owner(_), _) => kind == Kind::TwoOwners,
-        (Line::Assignment(_) | Line::Session(_), Kind::Overloaded) => true,
-        (_, Kind::Overloaded) => false,
-        _ => of(line).is_some_and(|(_, s)| Some(s) == session),
+        (Line::Assignment(_) | Line::Session(_), Kind::OverCapacity) => true,
+        (_, Kind::OverCapacity) => false,
+        _ => actor_and_session(line).is_some_and(|(_, s)| Some(s) == session),
     }
 }
 
-/// Actor and session of a line that has them.
-fn of(line: &Line<'_>) -> Option<(u32, u32)> {
+fn actor_and_session(line: &Line<'_>) -> Option<(u32, u32)> {
     Some(match line {
         Line::Session(session) => (0, session.s),
         Line::Send(send) => (send.a, send.s),
@@ -74,10 +76,10 @@ fn of(line: &Line<'_>) -> Option<(u32, u32)> {
     })
 }
 
-fn keep(line: Line<'_>) -> Kept {
+fn keep(line: Line<'_>) -> EncodedLine {
     let counts = matches!(line, Line::Transcript(_));
     let counted = matches!(line, Line::Kept(_));
-    let of = of(&line).filter(|_| counts || counted);
+    let of = actor_and_session(&line).filter(|_| counts || counted);
     let line = match line {
         Line::Send(send) => Line::Send(crate::history::Send { x: None, ..send }),
         Line::Event(event) => Line::Event(crate::history::Event { x: None, ..event }),
@@ -86,41 +88,42 @@ fn keep(line: Line<'_>) -> Kept {
     };
     let mut bytes = serde_json::to_vec(&line).expect("a parsed line is serializable");
     bytes.push(b'\n');
-    Kept { bytes, of, counts }
+    EncodedLine { bytes, transcript_key: of, counts }
 }
 
 /// A line's bytes, with a transcript's count adjusted to its remaining events.
-fn written(line: &Kept, all: &[&Kept]) -> Vec<u8> {
-    let Some((a, s)) = line.of.filter(|_| line.counts) else { return line.bytes.clone() };
-    let count = all.iter().filter(|other| !other.counts && other.of == line.of).count() as u64;
+fn adjusted_bytes(line: &EncodedLine, all: &[&EncodedLine]) -> Vec<u8> {
+    let Some((a, s)) = line.transcript_key.filter(|_| line.counts) else { return line.bytes.clone() };
+    let count =
+        all.iter().filter(|other| !other.counts && other.transcript_key == line.transcript_key).count()
+            as u64;
     let line = Line::Transcript(crate::history::Transcript { a, s, count });
     let mut bytes = serde_json::to_vec(&line).expect("a transcript line is serializable");
     bytes.push(b'\n');
     bytes
 }
 
-/// Whether these lines alone produce the finding.
-fn shows(lines: &[&Kept], expect: Expect, finding: &Finding) -> bool {
-    let mut history = memory(&[]);
-    lines.iter().for_each(|line| history.extend(written(line, lines)));
+fn reproduces(lines: &[&EncodedLine], expect: RunThresholds, finding: &Finding) -> bool {
+    let mut history = to_history_bytes(&[]);
+    lines.iter().for_each(|line| history.extend(adjusted_bytes(line, lines)));
     check(&history[..], expect).is_ok_and(|report| report.findings.contains(finding))
 }
 
 /// Delta debugging: removes halves, then quarters and so on, as long as `shows` holds.
-fn without(lines: &[Kept], shows: impl Fn(&[&Kept]) -> bool) -> Vec<&Kept> {
-    let mut left: Vec<&Kept> = lines.iter().collect();
+fn minimize(lines: &[EncodedLine], shows: impl Fn(&[&EncodedLine]) -> bool) -> Vec<&EncodedLine> {
+    let mut left: Vec<&EncodedLine> = lines.iter().collect();
     let mut size = left.len().div_ceil(2);
     let mut tries = 0;
     loop {
         let mut at = 0;
         let before = left.len();
-        while at < left.len() && tries < CHECK_SHRINK.1 {
+        while at < left.len() && tries < CHECK_SHRINK_LIMITS.1 {
             let end = (at + size).min(left.len());
-            let rest: Vec<&Kept> = left[..at].iter().chain(&left[end..]).copied().collect();
+            let rest: Vec<&EncodedLine> = left[..at].iter().chain(&left[end..]).copied().collect();
             tries += 1;
             if shows(&rest) { left = rest } else { at = end }
         }
-        if size == 1 && left.len() == before || tries >= CHECK_SHRINK.1 {
+        if size == 1 && left.len() == before || tries >= CHECK_SHRINK_LIMITS.1 {
             return left;
         }
         size = size.div_ceil(2).max(1);

@@ -8,7 +8,7 @@ use crate::history::Micros;
 pub struct Silence {
     pub length: Micros,
     /// When the period began, relative to the start of the run.
-    pub began: Micros,
+    pub began_at: Micros,
 }
 
 impl Silence {
@@ -19,15 +19,15 @@ impl Silence {
     }
 
     /// Ignores messages that were never acknowledged, which other checks report.
-    pub(super) fn of(run: &Run) -> Self {
-        let acked = run.messages.iter().filter_map(|message| Some((message.begun, message.acked?.1)));
+    pub(super) fn measure(run: &Run) -> Self {
+        let acked = run.messages.iter().filter_map(|message| Some((message.begun, message.first_ack?.1)));
         let steps = acked.flat_map(|(begun, acked)| [(acked, true), (begun, false)]);
         let mut steps: Vec<(Micros, bool)> = steps.collect();
         steps.sort_unstable();
         let (mut longest, mut since, mut waiting) = (Self::default(), 0, 0_u64);
         for (at, is_ack) in steps {
             if is_ack {
-                let silence = Self { length: at - since, began: since };
+                let silence = Self { length: at - since, began_at: since };
                 longest = if silence.length > longest.length { silence } else { longest };
                 waiting = waiting.saturating_sub(1);
                 since = at;

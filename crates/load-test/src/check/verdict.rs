@@ -3,7 +3,7 @@
 use std::fmt;
 use std::process::ExitCode;
 
-use super::expect::Expect;
+use super::expect::RunThresholds;
 use super::figures::Figures;
 use super::findings::{Findings, Kind};
 use super::model::Run;
@@ -12,72 +12,60 @@ use super::model::Run;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
     /// Messages that were sent at least once.
-    pub typed: u64,
-    /// Messages that were acknowledged.
+    pub sent: u64,
     pub acknowledged: u64,
     /// Acknowledged messages that the other side received live.
     pub delivered: u64,
     /// Permanently rejected and never acknowledged.
-    pub refused: u64,
+    pub rejected_messages: u64,
     /// Retried after an unknown outcome.
     pub retried: u64,
-    /// See [`Kind::Lost`].
     pub lost: u64,
-    /// See [`Kind::Duplicated`].
     pub duplicated: u64,
-    /// See [`Kind::Reordered`].
     pub reordered: u64,
-    /// See [`Kind::Changed`].
     pub changed: u64,
-    /// See [`Kind::Ghost`].
-    pub ghosts: u64,
-    /// Neither acknowledged nor rejected.
-    pub unknown: u64,
-    /// See [`Kind::Exposed`].
+    pub phantoms: u64,
+    pub unknown_outcomes: u64,
     pub exposed: u64,
-    /// See [`Kind::Overloaded`].
-    pub overloaded: u64,
-    /// See [`Kind::Late`].
-    pub late: u64,
-    /// See [`Kind::TwoOwners`].
+    pub over_capacity: u64,
+    pub late_timers: u64,
     pub two_owners: u64,
     /// The p99 of the sessions' pauses. A session's pause is its longest wait for an acknowledgement.
     pub pause_p99_ms: u64,
     /// The longest time without an acknowledgement while a message was pending.
-    pub gap_ms: u64,
+    pub longest_silence_ms: u64,
     /// Temporary and permanent rejections of sends.
-    pub refusals: u64,
-    /// The run's thresholds.
-    pub expect: Expect,
+    pub rejections: u64,
+    pub thresholds: RunThresholds,
 }
 
 impl Verdict {
-    pub(super) fn of(run: &Run, findings: &Findings, figures: &Figures, expect: Expect) -> Self {
+    pub(super) fn of(run: &Run, findings: &Findings, figures: &Figures, expect: RunThresholds) -> Self {
         let mut verdict = Self {
             lost: findings.count(Kind::Lost),
             duplicated: findings.count(Kind::Duplicated),
             reordered: findings.count(Kind::Reordered),
             changed: findings.count(Kind::Changed),
-            ghosts: findings.count(Kind::Ghost),
-            unknown: findings.count(Kind::Unknown),
+            phantoms: findings.count(Kind::Phantom),
+            unknown_outcomes: findings.count(Kind::UnknownOutcome),
             exposed: findings.count(Kind::Exposed),
-            overloaded: findings.count(Kind::Overloaded),
-            late: findings.count(Kind::Late),
+            over_capacity: findings.count(Kind::OverCapacity),
+            late_timers: findings.count(Kind::LateTimer),
             two_owners: findings.count(Kind::TwoOwners),
             pause_p99_ms: figures.pause_p99_ms(),
-            gap_ms: figures.silence.ms(),
-            refusals: figures.refusals.values().sum(),
-            expect,
+            longest_silence_ms: figures.longest_silence.ms(),
+            rejections: figures.rejections.values().sum(),
+            thresholds: expect,
             ..Self::default()
         };
         for message in &run.messages {
-            verdict.typed += 1;
-            verdict.acknowledged += u64::from(message.acked.is_some());
+            verdict.sent += 1;
+            verdict.acknowledged += u64::from(message.first_ack.is_some());
             // A staff-only message is not meant to reach the other side.
-            let delivered = message.shown.is_some() || message.staff_only;
-            verdict.delivered += u64::from(message.acked.is_some() && delivered);
-            verdict.refused += u64::from(message.acked.is_none() && message.refused);
-            verdict.retried += u64::from(message.retried);
+            let delivered = message.delivered_at.is_some() || message.staff_only;
+            verdict.delivered += u64::from(message.first_ack.is_some() && delivered);
+            verdict.rejected_messages += u64::from(message.first_ack.is_none() && message.refused);
+            verdict.retried += u64::from(message.was_retried);
         }
         verdict
     }
@@ -85,30 +73,37 @@ impl Verdict {
     /// Whether all guarantees held and all thresholds were met.
     #[must_use]
     pub fn is_ok(&self) -> bool {
-        let messages =
-            self.lost + self.duplicated + self.reordered + self.changed + self.ghosts + self.unknown;
-        let broken = messages + self.exposed + self.overloaded + self.late + self.two_owners;
-        self.typed == self.acknowledged + self.refused
+        let messages = self.lost
+            + self.duplicated
+            + self.reordered
+            + self.changed
+            + self.phantoms
+            + self.unknown_outcomes;
+        let broken = messages + self.exposed + self.over_capacity + self.late_timers + self.two_owners;
+        self.sent == self.acknowledged + self.rejected_messages
             && self.delivered == self.acknowledged
             && broken == 0
-            && self.missed().is_empty()
+            && self.missed_thresholds().is_empty()
     }
 
     /// A description of each missed threshold.
     #[must_use]
-    pub fn missed(&self) -> Vec<String> {
+    pub fn missed_thresholds(&self) -> Vec<String> {
         let mut missed = Vec::new();
-        let expect = &self.expect;
+        let expect = &self.thresholds;
         if self.acknowledged < expect.acknowledged {
             let some = self.acknowledged;
             let all = expect.acknowledged;
             missed.push(format!("only {some} messages were acknowledged, {all} were expected"));
         }
-        if let Some(most) = expect.longest_gap.filter(|most| self.gap_ms > *most) {
-            missed.push(format!("nothing was acknowledged for {} ms; the limit is {most}", self.gap_ms));
+        if let Some(most) = expect.longest_gap.filter(|most| self.longest_silence_ms > *most) {
+            missed.push(format!(
+                "nothing was acknowledged for {} ms; the limit is {most}",
+                self.longest_silence_ms
+            ));
         }
-        if expect.no_refusals && self.refusals > 0 {
-            missed.push(format!("{} sends were rejected; none are allowed", self.refusals));
+        if expect.no_refusals && self.rejections > 0 {
+            missed.push(format!("{} sends were rejected; none are allowed", self.rejections));
         }
         missed
     }
@@ -123,20 +118,20 @@ impl fmt::Display for Verdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "verdict: {}", if self.is_ok() { "ok" } else { "BROKEN" })?;
         let counts = [
-            ("typed", self.typed),
+            ("typed", self.sent),
             ("acknowledged", self.acknowledged),
             ("delivered", self.delivered),
-            ("refused", self.refused),
+            ("refused", self.rejected_messages),
             ("retried", self.retried),
             ("lost", self.lost),
             ("duplicated", self.duplicated),
             ("reordered", self.reordered),
             ("changed", self.changed),
-            ("ghosts", self.ghosts),
-            ("unknown", self.unknown),
+            ("ghosts", self.phantoms),
+            ("unknown", self.unknown_outcomes),
             ("exposed", self.exposed),
-            ("overloaded", self.overloaded),
-            ("late", self.late),
+            ("overloaded", self.over_capacity),
+            ("late", self.late_timers),
             ("two_owners", self.two_owners),
             ("pause_p99_ms", self.pause_p99_ms),
         ];

@@ -40,7 +40,7 @@ impl CorpusArgs {
         }
         super::write(output, &conversations)?;
         let turns: usize = conversations.iter().map(|conversation| conversation.turns.len()).sum();
-        let mutual = conversations.iter().filter(|conversation| conversation.is_mutual()).count();
+        let mutual = conversations.iter().filter(|conversation| conversation.is_two_sided()).count();
         println!(
             "{}: {} conversations ({mutual} in which both sides speak), {turns} turns",
             output.display(),

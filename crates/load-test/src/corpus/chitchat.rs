@@ -41,7 +41,7 @@ pub fn convert(input: impl Read) -> Result<Vec<Conversation>> {
     let mut conversations: Vec<_> =
         talks.into_iter().map(|(id, talk)| Conversation { id, turns: turns(talk) }).collect();
     conversations.retain(|conversation| !conversation.turns.is_empty());
-    conversations.sort_by_key(|conversation| !conversation.is_mutual());
+    conversations.sort_by_key(|conversation| !conversation.is_two_sided());
     Ok(conversations)
 }
 

@@ -29,10 +29,10 @@ use super::history::Side;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Turn {
     /// The sender.
-    #[serde(deserialize_with = "reading::side")]
+    #[serde(deserialize_with = "reading::parse_side")]
     pub side: Side,
     /// Milliseconds since the start of the conversation.
-    #[serde(deserialize_with = "reading::at")]
+    #[serde(deserialize_with = "reading::parse_millis")]
     pub at_ms: u64,
     pub text: String,
 }
@@ -49,7 +49,7 @@ pub struct Conversation {
 impl Conversation {
     /// Whether both sides send a message.
     #[must_use]
-    pub fn is_mutual(&self) -> bool {
+    pub fn is_two_sided(&self) -> bool {
         let says = |side| self.turns.iter().any(|turn| turn.side == side);
         says(Side::Customer) && says(Side::Agent)
     }
@@ -63,8 +63,8 @@ pub fn read(path: &Path, most: usize) -> Result<Vec<Conversation>> {
     let bytes = std::fs::read(path).with_context(|| {
         format!("cannot open the corpus {}; `cargo xtask corpus` generates the standard one", path.display())
     })?;
-    let text = encoding::text(&bytes).with_context(|| path.display().to_string())?;
-    let conversations = reading::conversations(&text, most.min(CORPUS_CONVERSATIONS_MAX));
+    let text = encoding::decode(&bytes).with_context(|| path.display().to_string())?;
+    let conversations = reading::parse_conversations(&text, most.min(CORPUS_CONVERSATIONS_MAX));
     let conversations = conversations.map_err(|error| anyhow!("{} {error:#}", path.display()))?;
     ensure!(!conversations.is_empty(), "the corpus {} contains no conversations", path.display());
     Ok(conversations)

@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 use anyhow::{Context, Result, bail, ensure};
-use holdfast_text::normalize::{fold, hint};
+use holdfast_text::normalize::{did_you_mean, fold_name};
 use serde::{Deserialize, Deserializer, de};
 
 use super::{Conversation, Turn};
@@ -14,7 +14,7 @@ use crate::history::Side;
 ///
 /// # Errors
 /// The text is invalid. The error names the line.
-pub(super) fn conversations(text: &str, most: usize) -> Result<Vec<Conversation>> {
+pub(super) fn parse_conversations(text: &str, most: usize) -> Result<Vec<Conversation>> {
     match text.trim_start().chars().next() {
         Some('[') => {
             let all: Vec<Conversation> =
@@ -66,7 +66,7 @@ fn table(text: &str, most: usize) -> Result<Vec<Conversation>> {
         .delimiter(separator.unwrap_or(b','))
         .flexible(true)
         .from_reader(text.as_bytes());
-    let names: Vec<String> = reader.headers()?.iter().map(fold).collect();
+    let names: Vec<String> = reader.headers()?.iter().map(fold_name).collect();
     let place = |(_, called): &(&str, &[&str])| names.iter().position(|name| called.contains(&name.as_str()));
     let [Some(id), Some(side), Some(text_column), at] = COLUMNS.each_ref().map(place) else {
         bail!(
@@ -96,11 +96,11 @@ fn table(text: &str, most: usize) -> Result<Vec<Conversation>> {
 }
 
 fn side_of(word: &str) -> Result<Side> {
-    match fold(word).as_str() {
+    match fold_name(word).as_str() {
         "customer" => Ok(Side::Customer),
         "agent" => Ok(Side::Agent),
         other => {
-            let hint = hint(other, ["customer", "agent"].into_iter());
+            let hint = did_you_mean(other, ["customer", "agent"].into_iter());
             bail!("invalid side `{word}`: expected customer or agent{}", hint.trim_end_matches('?'))
         }
     }
@@ -114,13 +114,13 @@ fn millis(text: &str) -> Result<u64> {
 }
 
 /// Parses the sender of a message, `customer` or `agent`, ignoring case.
-pub(super) fn side<'de, D: Deserializer<'de>>(input: D) -> Result<Side, D::Error> {
+pub(super) fn parse_side<'de, D: Deserializer<'de>>(input: D) -> Result<Side, D::Error> {
     side_of(&Cow::<str>::deserialize(input)?).map_err(de::Error::custom)
 }
 
 /// Parses a number of milliseconds. Spreadsheets and scripts may write the number as a string or with a
 /// fraction.
-pub(super) fn at<'de, D: Deserializer<'de>>(input: D) -> Result<u64, D::Error> {
+pub(super) fn parse_millis<'de, D: Deserializer<'de>>(input: D) -> Result<u64, D::Error> {
     #[derive(Deserialize)]
     #[serde(untagged)]
     enum Written {

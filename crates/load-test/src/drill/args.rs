@@ -150,7 +150,7 @@ impl DrillArgs {
     pub(super) fn custom(&self) -> Result<Commands> {
         let commands = self.breaks.clone().zip(self.mends.clone());
         let (breaks, mends) = commands.context("custom needs --break and --mend")?;
-        Ok(Commands { breaks, mends })
+        Ok(Commands { inject: breaks, repair: mends })
     }
 
     pub(super) fn window(&self) -> Duration {

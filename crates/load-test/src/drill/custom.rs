@@ -14,23 +14,21 @@ use crate::clock::Clock;
 /// The operator's shell commands.
 #[derive(Clone, Debug)]
 pub struct Commands {
-    /// Injects the fault.
-    pub breaks: String,
-    /// Repairs the fault.
-    pub mends: String,
+    pub inject: String,
+    pub repair: String,
 }
 
 /// Injects the fault, and schedules the repair to run after the duration `lasts`.
-pub fn play(commands: &Commands, lasts: Duration) -> Result<()> {
+pub fn inject_and_schedule_repair(commands: &Commands, lasts: Duration) -> Result<()> {
     let mut repairer = Command::new("/proc/self/exe")
-        .args(["mend", &lasts.as_millis().to_string(), &commands.mends])
+        .args(["mend", &lasts.as_millis().to_string(), &commands.repair])
         // Use a separate process group, so that Ctrl-C stops the drill but not the repair.
         .process_group(0)
         .stdin(Stdio::piped())
         .spawn()
         .context("cannot start the watchdog process that would run --mend")?;
     let pipe = repairer.stdin.take();
-    let broken = Command::new("sh").args(["-c", &commands.breaks]).status();
+    let broken = Command::new("sh").args(["-c", &commands.inject]).status();
     let broken = broken.context("--break needs a shell")?;
     if !broken.success() {
         drop(pipe);

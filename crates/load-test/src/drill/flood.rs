@@ -8,11 +8,12 @@ use tokio::net::TcpStream;
 use tokio::time::timeout;
 
 use crate::clock::Clock;
-use holdfast_base::limits::{DRILL_ANSWER_WAIT, DRILL_FLOOD};
+use holdfast_base::limits::{DRILL_FLOOD_CONNECTIONS, DRILL_REQUEST_TIMEOUT};
 
 /// Opens the connections and returns. A background task closes the connections after the duration `lasts`.
 pub async fn open(address: &str, lasts: Duration) -> Result<()> {
-    let all = (0..DRILL_FLOOD).map(|_| timeout(DRILL_ANSWER_WAIT, TcpStream::connect(address)));
+    let all =
+        (0..DRILL_FLOOD_CONNECTIONS).map(|_| timeout(DRILL_REQUEST_TIMEOUT, TcpStream::connect(address)));
     let open: Vec<TcpStream> = join_all(all).await.into_iter().flatten().flatten().collect();
     ensure!(!open.is_empty(), "cannot connect to {address}");
     eprintln!("    {} connections are open", open.len());

@@ -3,63 +3,60 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use holdfast_base::limits::{DRILL_GUARD_LEAST, DRILL_GUARD_SECONDS};
+use holdfast_base::limits::{DRILL_GUARD_SENDS_MIN, DRILL_GUARD_WINDOW_SECS};
 
-/// The metric that counts sends by outcome.
-const SENT: &str = "holdfast_send_seconds_count{";
-/// The outcomes that count as failures.
-const BAD: [&str; 3] = ["outcome=\"busy\"", "outcome=\"failed\"", "outcome=\"unknown\""];
+const SENDS_METRIC: &str = "holdfast_send_seconds_count{";
+const FAILED_OUTCOMES: [&str; 3] = ["outcome=\"busy\"", "outcome=\"failed\"", "outcome=\"unknown\""];
 
-/// The total number of sends, and the number that failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-struct Count {
+struct SendCounts {
     all: f64,
     bad: f64,
 }
 
 /// A sliding window of send counts, with one sample per second.
 #[derive(Debug, Default)]
-pub struct Guard {
+pub struct FailureWindow {
     /// Each node's counters in the previous sample.
-    before: BTreeMap<String, Count>,
-    /// How much the counters increased in each recent sample.
-    recent: VecDeque<Count>,
+    previous_counts: BTreeMap<String, SendCounts>,
+    recent_deltas: VecDeque<SendCounts>,
 }
 
-impl Guard {
+impl FailureWindow {
     /// Adds a sample with the metrics of all responding nodes. Call this method once a second.
     pub fn record(&mut self, metrics: &[(String, String)]) {
-        let mut new = Count::default();
+        let mut new = SendCounts::default();
         for (node, text) in metrics {
             let now = count(text);
-            let before = self.before.insert(node.clone(), now).unwrap_or(now);
+            let before = self.previous_counts.insert(node.clone(), now).unwrap_or(now);
             // A counter that has decreased belongs to a restarted node, which counts from 0 again.
             let since = |now: f64, before: f64| if now < before { now } else { now - before };
             new.all += since(now.all, before.all);
             new.bad += since(now.bad, before.bad);
         }
-        self.recent.push_back(new);
-        if self.recent.len() > DRILL_GUARD_SECONDS {
-            self.recent.pop_front();
+        self.recent_deltas.push_back(new);
+        if self.recent_deltas.len() > DRILL_GUARD_WINDOW_SECS {
+            self.recent_deltas.pop_front();
         }
     }
 
     /// The fraction of the window's sends that failed; `None` while there is too little data.
     #[must_use]
     pub fn failure_rate(&self) -> Option<f64> {
-        let sum = |part: fn(&Count) -> f64| self.recent.iter().map(part).sum::<f64>();
+        let sum = |part: fn(&SendCounts) -> f64| self.recent_deltas.iter().map(part).sum::<f64>();
         let all = sum(|count| count.all);
         let bad = sum(|count| count.bad);
-        (self.recent.len() == DRILL_GUARD_SECONDS && all >= DRILL_GUARD_LEAST).then(|| bad / all)
+        (self.recent_deltas.len() == DRILL_GUARD_WINDOW_SECS && all >= DRILL_GUARD_SENDS_MIN)
+            .then(|| bad / all)
     }
 }
 
-fn count(metrics: &str) -> Count {
-    let mut count = Count::default();
-    for line in metrics.lines().filter(|line| line.starts_with(SENT)) {
+fn count(metrics: &str) -> SendCounts {
+    let mut count = SendCounts::default();
+    for line in metrics.lines().filter(|line| line.starts_with(SENDS_METRIC)) {
         let value = line.rsplit(' ').next().and_then(|value| value.parse::<f64>().ok()).unwrap_or(0.0);
         count.all += value;
-        if BAD.iter().any(|outcome| line.contains(outcome)) {
+        if FAILED_OUTCOMES.iter().any(|outcome| line.contains(outcome)) {
             count.bad += value;
         }
     }
@@ -80,7 +77,7 @@ mod tests {
 
     #[test]
     fn the_failure_rate_covers_the_recent_window() {
-        let mut guard = Guard::default();
+        let mut guard = FailureWindow::default();
         for second in 0..10 {
             assert_eq!(guard.failure_rate(), None);
             guard.record(&metrics(1_000 + 90 * second, 10 * second));
@@ -93,7 +90,7 @@ mod tests {
 
     #[test]
     fn there_is_no_failure_rate_with_too_few_sends() {
-        let mut guard = Guard::default();
+        let mut guard = FailureWindow::default();
         (0..20).for_each(|second| guard.record(&metrics(second, second)));
         assert_eq!(guard.failure_rate(), None);
     }

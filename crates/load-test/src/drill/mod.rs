@@ -27,47 +27,43 @@ use anyhow::{Context as _, Result, ensure};
 pub use args::DrillArgs;
 pub use client::ClientDrillArgs;
 pub use custom::repair;
-use holdfast_base::limits::DRILL_HOLD_EVERY;
+use holdfast_base::limits::DRILL_LOCK_RENEW_INTERVAL;
 use holdfast_drill_analysis::history::History;
 use holdfast_drill_analysis::window::Span;
 use nodes::status::{DrillStatus, Status};
 use nodes::{Nodes, margin};
 pub use report::is_scenario;
-use report::{Load, Measured, Report, Subject, files};
+use report::{Load, MeasuredRound, Report, TestedCluster, files};
 use round::{Round, now};
 use scenario::Scenario;
 use tokio::signal::unix::{SignalKind, signal};
 
 use crate::clock::{Clock, random};
-use crate::load::Playing;
+use crate::load::RunHandle;
 
-/// The exit code of a drill that did not start.
-const NOT_STARTED: u8 = 3;
+const EXIT_NOT_STARTED: u8 = 3;
 /// How long the drill may spend verifying the canaries' messages after SIGTERM or Ctrl-C. Kubernetes kills a
 /// pod 30 seconds after SIGTERM.
 const SIGNAL_GRACE: Duration = Duration::from_secs(20);
 
-/// A running drill.
 struct Drill<'a> {
     args: &'a DrillArgs,
     nodes: &'a Nodes,
-    canaries: &'a Playing,
+    canaries: &'a RunHandle,
 }
 
 /// A drill whose canaries are running.
 struct Prepared {
     nodes: Nodes,
-    canaries: Playing,
-    subject: Subject,
+    canaries: RunHandle,
+    subject: TestedCluster,
     folder: PathBuf,
 }
 
-/// The result of the preparation.
-enum Begun {
+enum Preparation {
     /// The canaries are running.
-    Yes(Box<Prepared>),
-    /// The drill does not run. Holds the exit code.
-    No(u8),
+    Ready(Box<Prepared>),
+    Exit(u8),
 }
 
 impl DrillArgs {
@@ -81,68 +77,73 @@ impl DrillArgs {
         };
         let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {
             Ok(runtime) => runtime,
-            Err(error) => return failed(NOT_STARTED)(error.into()),
+            Err(error) => return failed(EXIT_NOT_STARTED)(error.into()),
         };
         // An error only means that a crypto provider is already installed.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
         runtime.block_on(async {
             if self.watch || self.set_up {
-                return self.canary().await.map_or_else(failed(NOT_STARTED), |()| ExitCode::SUCCESS);
+                return self
+                    .run_canary_command()
+                    .await
+                    .map_or_else(failed(EXIT_NOT_STARTED), |()| ExitCode::SUCCESS);
             }
             match self.begin().await {
-                Ok(Begun::Yes(prepared)) => {
-                    self.play(*prepared).await.unwrap_or_else(failed(report::BROKEN_OFF))
+                Ok(Preparation::Ready(prepared)) => {
+                    self.play(*prepared).await.unwrap_or_else(failed(report::EXIT_ABORTED))
                 }
-                Ok(Begun::No(code)) => ExitCode::from(code),
-                Err(error) => failed(NOT_STARTED)(error),
+                Ok(Preparation::Exit(code)) => ExitCode::from(code),
+                Err(error) => failed(EXIT_NOT_STARTED)(error),
             }
         })
     }
 
     /// Runs the continuous canary, or adds or prints its configuration.
-    async fn canary(&self) -> Result<()> {
+    async fn run_canary_command(&self) -> Result<()> {
         if self.watch {
             return watch::run(self).await;
         }
         if self.plan {
-            watch::tables().iter().for_each(|table| print!("{}", table.toml()));
+            watch::canary_tables().iter().for_each(|table| print!("{}", table.toml()));
             return Ok(());
         }
-        set_up::add(self, &watch::tables()).await
+        set_up::add_missing_tables(self, &watch::canary_tables()).await
     }
 
-    async fn begin(&self) -> Result<Begun> {
+    async fn begin(&self) -> Result<Preparation> {
         let drill = format!("{:08x}", random() as u32);
-        let (nodes, status) = Nodes::find(&self.ops, self.key()?, drill).await?;
+        let (nodes, status) = Nodes::discover(&self.ops, self.key()?, drill).await?;
         let drill_statuses = nodes.drill_statuses().await?;
         let is_clear = self.print_plan(&status, &drill_statuses);
-        if self.plan || !is_clear || !self.is_confirmed()? {
-            return Ok(Begun::No(if self.plan && is_clear { 0 } else { NOT_STARTED }));
+        if self.plan || !is_clear || !self.confirm()? {
+            return Ok(Preparation::Exit(if self.plan && is_clear { 0 } else { EXIT_NOT_STARTED }));
         }
         let listeners =
             if self.urls.is_empty() { nodes.urls() } else { (self.urls.clone(), self.staff_urls.clone()) };
-        nodes.hold().await?;
+        nodes.lock().await?;
         let started = async {
-            let subject = Subject::gather(self, &nodes, &listeners).await?;
-            let folder = files::prepare(&self.report, self.keep, timestamp()?).context("--report")?;
+            let subject = TestedCluster::gather(self, &nodes, &listeners).await?;
+            let folder = files::prepare_dir(&self.report, self.keep, timestamp()?).context("--report")?;
             eprintln!("--- starting canary conversations");
-            let history = folder.join(files::HISTORY);
-            let agents = canaries::agents(self, &nodes).await?;
-            let canaries = files::replace(&history, canaries::start(agents, listeners, &history)).await?;
+            let history = folder.join(files::HISTORY_FILE);
+            let agents = canaries::prepare_agents(self, &nodes).await?;
+            let canaries =
+                files::replace_history(&history, canaries::start(agents, listeners, &history)).await?;
             anyhow::Ok((subject, folder, canaries))
         }
         .await;
         if started.is_err() {
-            nodes.heal().await;
+            nodes.end_faults_and_unlock().await;
         }
         let (subject, folder, canaries) = started?;
-        Ok(Begun::Yes(Box::new(Prepared { nodes, canaries, subject, folder })))
+        Ok(Preparation::Ready(Box::new(Prepared { nodes, canaries, subject, folder })))
     }
 
     async fn play(&self, Prepared { nodes, canaries, subject, folder }: Prepared) -> Result<ExitCode> {
         let began = timestamp()?.to_string();
         let scenarios = self.scenarios.clone();
-        let mut report = Report { began, subject, scenarios, most: self.most, ..Report::default() };
+        let mut report =
+            Report { began_at: began, subject, scenarios, pause_limit_ms: self.most, ..Report::default() };
         let mut terminate = signal(SignalKind::terminate())?;
         let mut interrupt = signal(SignalKind::interrupt())?;
         let mut signalled = async || {
@@ -154,7 +155,7 @@ impl DrillArgs {
         let mut rounds = Vec::new();
         let mut patience = self.patience().max(SIGNAL_GRACE);
         let drill = Drill { args: self, nodes: &nodes, canaries: &canaries };
-        report.broken = tokio::select! {
+        report.abort_reason = tokio::select! {
             done = drill.scenarios(&mut rounds) => done.err().map(|error| format!("{error:#}")),
             why = signalled() => {
                 patience = SIGNAL_GRACE;
@@ -163,24 +164,24 @@ impl DrillArgs {
             // This future never completes.
             () = renew_lock(&nodes) => None,
         };
-        nodes.heal().await;
+        nodes.end_faults_and_unlock().await;
         eprintln!("--- verifying transcripts");
-        canaries.end();
+        canaries.stop_sending();
         let checked = tokio::select! {
             checked = canaries.report() => checked.map_err(|error| format!("{error:#}")),
             why = signalled() => Err(why),
-            () = Clock::sleep(patience), if report.broken.is_some() => Err("timed out".to_owned()),
+            () = Clock::sleep(patience), if report.abort_reason.is_some() => Err("timed out".to_owned()),
         };
-        let file = folder.join(files::HISTORY);
+        let file = folder.join(files::HISTORY_FILE);
         let history = match checked {
             Ok(checked) => {
                 checked.findings.iter().for_each(|finding| println!("{finding}"));
                 report.verdict = Some(checked.verdict);
-                report.checksum = Some(files::sha256(&file)?);
+                report.history_sha256 = Some(files::sha256(&file)?);
                 History::read(&file)?
             }
             Err(why) => {
-                report.broken.get_or_insert(why);
+                report.abort_reason.get_or_insert(why);
                 // The history is incomplete, so nothing is measured.
                 History::default()
             }
@@ -189,14 +190,15 @@ impl DrillArgs {
         // unknown, because the URL may belong to a load balancer.
         let homes = nodes.endpoints.iter().filter(|_| self.urls.is_empty());
         let homes: Vec<_> = homes.map(|node| node.name.clone()).collect();
-        report.rounds = rounds.into_iter().map(|round| Measured::of(round, &history, &homes)).collect();
-        report.load = Load::of(&history);
+        report.rounds =
+            rounds.into_iter().map(|round| MeasuredRound::measure(round, &history, &homes)).collect();
+        report.load = Load::measure(&history);
         report.ended = timestamp()?.to_string();
         report.evaluate()?;
         report.print(self.verbose);
         report.write(&folder, &history)?;
         eprintln!("full report: {}", folder.join("report.html").display());
-        report.record(&nodes, self.rounds).await;
+        report.submit_verdicts(&nodes, self.rounds).await;
         Ok(report.exit_code())
     }
 
@@ -210,14 +212,14 @@ impl DrillArgs {
             println!(
                 "{:<12} {}{}",
                 scenario.name(),
-                scenario.words(),
+                scenario.description(),
                 if victims.is_empty() { String::new() } else { format!(": currently {victims}") }
             );
-            for why in margin::refusals(*scenario, status, drill_statuses) {
+            for why in margin::blockers(*scenario, status, drill_statuses) {
                 is_clear = false;
                 println!("{:<12} BLOCKED: {why}", "");
             }
-            let alone = margin::skipped_nodes(*scenario, drill_statuses);
+            let alone = margin::unmanaged_nodes(*scenario, drill_statuses);
             if !alone.is_empty() {
                 println!(
                     "{:<12} no supervisor detected; be ready to restart manually: {}",
@@ -230,7 +232,7 @@ impl DrillArgs {
     }
 
     /// Asks for confirmation, unless `--yes` was given.
-    fn is_confirmed(&self) -> Result<bool> {
+    fn confirm(&self) -> Result<bool> {
         if self.yes {
             return Ok(true);
         }
@@ -250,8 +252,8 @@ fn timestamp() -> Result<jiff::Timestamp> {
 async fn renew_lock(nodes: &Nodes) {
     loop {
         // If a node does not respond, the next renewal tries to lock that node again.
-        let _ = nodes.hold().await;
-        Clock::sleep(DRILL_HOLD_EVERY).await;
+        let _ = nodes.lock().await;
+        Clock::sleep(DRILL_LOCK_RENEW_INTERVAL).await;
     }
 }
 
@@ -266,10 +268,10 @@ impl Drill<'_> {
     async fn scenario(&self, scenario: Scenario, rounds: &mut Vec<Round>) -> Result<()> {
         eprintln!("--- {}: measuring the baseline", scenario.name());
         let from = now();
-        self.watch(self.args.window()).await?;
+        self.sleep_watching_failures(self.args.window()).await?;
         let quiet = Span { from, to: now() };
         for number in 1..=self.args.rounds {
-            let round = self.round((scenario, number), quiet).await;
+            let round = self.run_round(scenario, number, quiet).await;
             rounds.push(round.with_context(|| format!("{}, round {number}", scenario.name()))?);
         }
         Ok(())

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use futures_util::future::join_all;
-use holdfast_base::limits::{DRILL_LASTS, DRILL_MS};
+use holdfast_base::limits::{DRILL_FAULT_DURATION, DRILL_FAULT_MAX_MS};
 use holdfast_drill_analysis::window::{Span, UnixMicros};
 
-use super::guard::Guard;
+use super::guard::FailureWindow;
 use super::nodes::status::Status;
 use super::nodes::{Nodes, margin};
 use super::scenario::{Scenario, TargetNodes};
@@ -20,24 +20,19 @@ pub struct Round {
     pub scenario: Scenario,
     /// The round's number within its scenario, starting at 1.
     pub number: u32,
-    /// The target nodes.
     pub victims: Vec<String>,
     /// The baseline window: a fault-free period before the scenario's first round.
-    pub quiet: Span,
-    /// The measurement window that starts with the fault.
-    pub fault: Span,
-    /// The last time at which the cluster was not fully healthy.
-    pub settled: UnixMicros,
+    pub baseline_window: Span,
+    pub fault_window: Span,
+    pub last_unhealthy_at: UnixMicros,
     /// The owner of each shard before the fault.
     pub owners: Vec<Option<String>>,
-    /// The heartbeat timeout after which a node is suspected, in milliseconds.
-    pub suspected: f64,
+    pub heartbeat_timeout_ms: f64,
     /// For each takeover phase, the milliseconds from the fault until the slowest node completed that phase.
-    pub steps: Vec<(String, f64)>,
+    pub takeover_phases: Vec<(String, f64)>,
 }
 
-/// How often the cluster's health is checked.
-const CHECKS_PER_SECOND: u64 = 5;
+const HEALTH_CHECKS_PER_SECOND: u64 = 5;
 
 /// The current time, in Unix microseconds.
 pub fn now() -> UnixMicros {
@@ -47,12 +42,12 @@ pub fn now() -> UnixMicros {
 /// The error when the percentage of failed sends exceeds `--abort-above`. Holds that percentage.
 #[derive(Debug, thiserror::Error)]
 #[error("aborted: {0:.0} % of recent sends failed; all faults were repaired")]
-pub struct Suffering(f64);
+pub struct TooManyFailures(f64);
 
 impl Drill<'_> {
     /// Sleeps for the duration `time`. Returns an error early if too many sends fail.
-    pub async fn watch(&self, time: Duration) -> Result<()> {
-        let mut guard = Guard::default();
+    pub async fn sleep_watching_failures(&self, time: Duration) -> Result<()> {
+        let mut guard = FailureWindow::default();
         let clock = Clock::start();
         while Duration::from_micros(clock.micros()) < time {
             self.check_failures(&mut guard).await?;
@@ -62,81 +57,93 @@ impl Drill<'_> {
     }
 
     /// Returns an error if too many sends fail or the canaries have stopped. Call this method once a second.
-    async fn check_failures(&self, guard: &mut Guard) -> Result<()> {
+    async fn check_failures(&self, guard: &mut FailureWindow) -> Result<()> {
         guard.record(&self.nodes.metrics().await);
         let most = self.args.abort_above / 100.0;
         if let Some(share) = guard.failure_rate().filter(|share| *share > most) {
-            bail!(Suffering(share * 100.0));
+            bail!(TooManyFailures(share * 100.0));
         }
-        ensure!(self.canaries.acknowledged().is_some(), "the canaries stopped");
+        ensure!(self.canaries.acked_messages().is_some(), "the canaries stopped");
         Ok(())
     }
 
     /// Runs one round.
-    pub async fn round(&self, (scenario, number): (Scenario, u32), quiet: Span) -> Result<Round> {
+    pub async fn run_round(&self, scenario: Scenario, number: u32, quiet: Span) -> Result<Round> {
         let status = self.healthy_status().await.context("the cluster has not fully recovered")?;
         // Lock the nodes again, because a restarted node has lost the drill's lock.
-        self.nodes.hold().await?;
+        self.nodes.lock().await?;
         let victims = margin::victims(scenario, &status);
-        let suspected = suspected(&self.nodes.metrics().await);
+        let suspected = heartbeat_timeout_ms(&self.nodes.metrics().await);
         let from = now();
-        eprintln!("--- {}, round {number}: {}", scenario.name(), describe(&victims));
+        eprintln!("--- {}, round {number}: {}", scenario.name(), describe_victims(&victims));
         self.inject_fault(scenario, &victims).await?;
-        let mut window = scenario.lasts().max(self.args.window());
+        let mut window = scenario.fault_duration().max(self.args.window());
         if scenario == Scenario::Flap {
-            self.recovered(scenario, window).await?;
+            self.await_recovery(scenario, window).await?;
             self.inject_fault(Scenario::Freeze, &victims).await?;
-            window = Scenario::Freeze.lasts().max(self.args.window());
+            window = Scenario::Freeze.fault_duration().max(self.args.window());
         } else if scenario == Scenario::SlowDisk {
             // Only a change of ownership writes to the Raft log.
             self.inject_fault(Scenario::Drain, &victims).await?;
         }
         let to = now() + u64::try_from(window.as_micros())?;
-        let settled = self.recovered(scenario, window).await?;
-        let steps = steps(self.nodes, &victims, from).await;
-        self.canaries.call_home();
+        let settled = self.await_recovery(scenario, window).await?;
+        let steps = takeover_phases(self.nodes, &victims, from).await;
+        self.canaries.rebalance();
         let fault = Span { from, to };
         let owners = status.owners();
-        Ok(Round { scenario, number, victims, quiet, fault, settled, owners, suspected, steps })
+        Ok(Round {
+            scenario,
+            number,
+            victims,
+            baseline_window: quiet,
+            fault_window: fault,
+            last_unhealthy_at: settled,
+            owners,
+            heartbeat_timeout_ms: suspected,
+            takeover_phases: steps,
+        })
     }
 
     async fn inject_fault(&self, scenario: Scenario, victims: &[String]) -> Result<()> {
-        if scenario.target_nodes() == TargetNodes::Each {
-            return self.each(scenario, victims).await;
+        if scenario.target_nodes() == TargetNodes::EachInTurn {
+            return self.inject_in_turn(scenario, victims).await;
         }
         match (scenario, scenario.fault()) {
             (_, Some(fault)) => {
                 // Inject concurrently, so that the nodes fail at the same time.
-                let lasts = scenario.lasts();
+                let lasts = scenario.fault_duration();
                 let all = victims.iter().map(|victim| self.nodes.inject(victim, &fault, lasts));
                 join_all(all).await.into_iter().collect()
             }
             (Scenario::Flood, None) => {
                 let at = self.nodes.endpoints.iter().find(|node| victims.contains(&node.name));
-                flood::open(&at.context("no listener to flood")?.public, DRILL_LASTS).await
+                flood::open(&at.context("no listener to flood")?.public, DRILL_FAULT_DURATION).await
             }
-            (Scenario::Custom, None) => custom::play(&self.args.custom()?, DRILL_LASTS),
+            (Scenario::Custom, None) => {
+                custom::inject_and_schedule_repair(&self.args.custom()?, DRILL_FAULT_DURATION)
+            }
             _ => Ok(()),
         }
     }
 
     /// Injects the fault into each node in turn, and waits for the cluster to recover after each node.
-    async fn each(&self, scenario: Scenario, victims: &[String]) -> Result<()> {
+    async fn inject_in_turn(&self, scenario: Scenario, victims: &[String]) -> Result<()> {
         let fault = scenario.fault().context("nothing to do")?;
         for victim in victims {
             eprintln!("    {victim}");
-            self.nodes.inject(victim, &fault, scenario.lasts()).await?;
-            self.gone(victim).await?;
-            self.recovered(scenario, Duration::ZERO).await?;
+            self.nodes.inject(victim, &fault, scenario.fault_duration()).await?;
+            self.await_stopped(victim).await?;
+            self.await_recovery(scenario, Duration::ZERO).await?;
         }
         Ok(())
     }
 
     /// Waits until a stopping node no longer responds. Without this wait, the next health check could pass
     /// before the node has begun to stop.
-    async fn gone(&self, victim: &str) -> Result<()> {
+    async fn await_stopped(&self, victim: &str) -> Result<()> {
         let clock = Clock::start();
-        while Duration::from_micros(clock.micros()) < Duration::from_millis(DRILL_MS) {
+        while Duration::from_micros(clock.micros()) < Duration::from_millis(DRILL_FAULT_MAX_MS) {
             let answers = self.nodes.statuses().await;
             if answers.iter().all(|status| status.node != victim) {
                 return Ok(());
@@ -149,16 +156,16 @@ impl Drill<'_> {
     /// The cluster's status, if every node responds and reports full health.
     async fn healthy_status(&self) -> Result<Status> {
         let mut statuses = self.nodes.statuses().await;
-        let missing = missing(self.nodes, &statuses);
+        let missing = health_problems(self.nodes, &statuses);
         ensure!(missing.is_empty(), missing.join(", "));
         statuses.pop().context("no node responds")
     }
 
     /// Waits until `window` has passed and the cluster has fully recovered. Returns the last time at which
     /// the cluster was not healthy.
-    async fn recovered(&self, scenario: Scenario, window: Duration) -> Result<UnixMicros> {
+    async fn await_recovery(&self, scenario: Scenario, window: Duration) -> Result<UnixMicros> {
         let clock = Clock::start();
-        let mut guard = Guard::default();
+        let mut guard = FailureWindow::default();
         let mut missed = now();
         for check in 0_u64.. {
             let healthy_status = self.healthy_status().await;
@@ -171,32 +178,31 @@ impl Drill<'_> {
                 }
                 Err(_) => missed = now(),
             }
-            if check % CHECKS_PER_SECOND == 0 && !scenario.refuses() {
+            if check % HEALTH_CHECKS_PER_SECOND == 0 && !scenario.expects_failed_sends() {
                 self.check_failures(&mut guard).await?;
             }
-            Clock::sleep(Duration::from_secs(1) / u32::try_from(CHECKS_PER_SECOND)?).await;
+            Clock::sleep(Duration::from_secs(1) / u32::try_from(HEALTH_CHECKS_PER_SECOND)?).await;
         }
         Ok(missed)
     }
 }
 
-/// The target nodes, for the progress output.
-fn describe(victims: &[String]) -> String {
+fn describe_victims(victims: &[String]) -> String {
     if victims.is_empty() { "no target node".to_owned() } else { victims.join(", ") }
 }
 
 /// The health problems that any node reports, and the nodes that did not respond.
-fn missing(nodes: &Nodes, statuses: &[Status]) -> Vec<String> {
+fn health_problems(nodes: &Nodes, statuses: &[Status]) -> Vec<String> {
     let silent = nodes.endpoints.iter().filter(|node| statuses.iter().all(|status| status.node != node.name));
     let silent = silent.map(|node| format!("no response from {}", node.name));
-    let mut all: Vec<String> = silent.chain(statuses.iter().flat_map(Status::missing)).collect();
+    let mut all: Vec<String> = silent.chain(statuses.iter().flat_map(Status::health_problems)).collect();
     all.sort_unstable();
     all.dedup();
     all
 }
 
 /// The longest heartbeat timeout of any node, in milliseconds.
-fn suspected(metrics: &[(String, String)]) -> f64 {
+fn heartbeat_timeout_ms(metrics: &[(String, String)]) -> f64 {
     let lines = metrics.iter().flat_map(|(_, text)| text.lines());
     let values =
         lines.filter_map(|line| line.strip_prefix("holdfast_suspect_after_milliseconds ")?.parse().ok());
@@ -205,7 +211,7 @@ fn suspected(metrics: &[(String, String)]) -> f64 {
 
 /// Returns the phases in which the surviving nodes took over the target nodes' shards. Each phase has its
 /// latest completion time on any node, in milliseconds after `from`.
-async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(String, f64)> {
+async fn takeover_phases(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(String, f64)> {
     let mut steps: Vec<(String, f64)> = Vec::new();
     let mut done = |name: &str, ms: f64| match steps.iter_mut().find(|(step, _)| step == name) {
         Some((_, last)) => *last = last.max(ms),
@@ -237,7 +243,7 @@ mod tests {
     #[test]
     fn the_longest_heartbeat_timeout_is_used() {
         let line = |ms: u32| (String::new(), format!("x 1\nholdfast_suspect_after_milliseconds {ms}\n"));
-        assert!((suspected(&[line(500), line(700)]) - 700.0).abs() < 1e-9);
-        assert!(suspected(&[]).abs() < 1e-9);
+        assert!((heartbeat_timeout_ms(&[line(500), line(700)]) - 700.0).abs() < 1e-9);
+        assert!(heartbeat_timeout_ms(&[]).abs() < 1e-9);
     }
 }

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use clap::ValueEnum;
-use holdfast_base::limits::DRILL_LASTS;
+use holdfast_base::limits::DRILL_FAULT_DURATION;
 use serde_json::{Value, json};
 
 /// A fault or a maintenance operation that a drill can run.
@@ -60,15 +60,11 @@ pub enum TargetNodes {
     Leader,
     /// The two nodes with the most shards, excluding the leader if possible.
     TwoOwners,
-    /// All nodes at once.
-    All,
-    /// All nodes in turn.
-    Each,
+    AllAtOnce,
+    EachInTurn,
 }
 
-/// The added store latency, in milliseconds.
 const STORE_DELAY_MS: u64 = 50;
-/// The clock offset, in milliseconds.
 const CLOCK_AHEAD_MS: i64 = 30_000;
 
 impl Scenario {
@@ -80,7 +76,7 @@ impl Scenario {
 
     /// The scenario's one-line description.
     #[must_use]
-    pub fn words(self) -> String {
+    pub fn description(self) -> String {
         let value = self.to_possible_value();
         value.and_then(|value| value.get_help().map(ToString::to_string)).unwrap_or_default()
     }
@@ -92,8 +88,8 @@ impl Scenario {
             Self::Noop | Self::Custom => TargetNodes::Nobody,
             Self::KillLeader | Self::SlowDisk => TargetNodes::Leader,
             Self::KillTwo => TargetNodes::TwoOwners,
-            Self::SlowStore | Self::FullStore => TargetNodes::All,
-            Self::Rolling => TargetNodes::Each,
+            Self::SlowStore | Self::FullStore => TargetNodes::AllAtOnce,
+            Self::Rolling => TargetNodes::EachInTurn,
             Self::Kill
             | Self::Freeze
             | Self::Flap
@@ -133,17 +129,17 @@ impl Scenario {
     /// How long the fault lasts. The duration is zero for a scenario that ends a process: such a node stays
     /// down until it is restarted.
     #[must_use]
-    pub fn lasts(self) -> Duration {
+    pub fn fault_duration(self) -> Duration {
         match self {
             Self::Noop | Self::Kill | Self::KillLeader | Self::KillTwo | Self::Rolling => Duration::ZERO,
-            Self::Flap | Self::Stutter | Self::SlowNode => DRILL_LASTS * 3,
-            _ => DRILL_LASTS,
+            Self::Flap | Self::Stutter | Self::SlowNode => DRILL_FAULT_DURATION * 3,
+            _ => DRILL_FAULT_DURATION,
         }
     }
 
     /// How many nodes are unavailable at the same time.
     #[must_use]
-    pub fn loses(self) -> usize {
+    pub fn unavailable_nodes(self) -> usize {
         match self {
             Self::Kill
             | Self::KillLeader
@@ -170,7 +166,7 @@ impl Scenario {
 
     /// Whether sends are expected to fail during the fault. If so, failed sends do not abort the drill.
     #[must_use]
-    pub fn refuses(self) -> bool {
+    pub fn expects_failed_sends(self) -> bool {
         self == Self::FullStore
     }
 }
@@ -191,7 +187,7 @@ mod tests {
     #[test]
     fn every_scenario_has_a_description_and_a_target() {
         for scenario in Scenario::value_variants() {
-            assert!(!scenario.words().is_empty(), "{}", scenario.name());
+            assert!(!scenario.description().is_empty(), "{}", scenario.name());
             assert_eq!(
                 scenario.fault().is_some(),
                 scenario.target_nodes() != TargetNodes::Nobody && *scenario != Scenario::Flood

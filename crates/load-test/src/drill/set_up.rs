@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use holdfast_base::types::synthetic::{CANARY, DRILL};
+use holdfast_base::types::synthetic::{CANARY_NAME, DRILL_NAME};
 use reqwest::{RequestBuilder, StatusCode};
 use secrecy::{ExposeSecret as _, SecretString};
 use serde_json::{Value, json};
@@ -18,8 +18,7 @@ const RETRY_AFTER: Duration = Duration::from_millis(300);
 /// The node hashes passwords and estimates retention before it responds.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// An entry of the configuration.
-pub(super) struct Table {
+pub(super) struct ConfigTable {
     section: &'static str,
     name: String,
     /// Values by TOML key; for a flow, a list of such steps.
@@ -28,7 +27,7 @@ pub(super) struct Table {
     password: Option<String>,
 }
 
-impl Table {
+impl ConfigTable {
     pub(super) fn new(section: &'static str, name: &str, keys: Value) -> Self {
         Self { section, name: name.to_owned(), keys, password: None }
     }
@@ -71,7 +70,7 @@ impl Table {
 /// The failures after which the configuration is read again.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
-struct Temporary(String);
+struct TemporaryFailure(String);
 
 struct Editor {
     http: reqwest::Client,
@@ -80,7 +79,7 @@ struct Editor {
 }
 
 /// Adds those of `tables` that are missing, in one version.
-pub(super) async fn add(args: &DrillArgs, tables: &[Table]) -> Result<()> {
+pub(super) async fn add_missing_tables(args: &DrillArgs, tables: &[ConfigTable]) -> Result<()> {
     let editor = Editor {
         http: reqwest::Client::builder().timeout(RESPONSE_TIMEOUT).build()?,
         url: format!("{}/v1/admin/config", args.ops.trim_end_matches('/')),
@@ -88,7 +87,7 @@ pub(super) async fn add(args: &DrillArgs, tables: &[Table]) -> Result<()> {
     };
     let mut added = editor.add(tables).await;
     for _ in 1..ATTEMPTS {
-        if !added.as_ref().is_err_and(anyhow::Error::is::<Temporary>) {
+        if !added.as_ref().is_err_and(anyhow::Error::is::<TemporaryFailure>) {
             break;
         }
         Clock::sleep(RETRY_AFTER).await;
@@ -98,17 +97,17 @@ pub(super) async fn add(args: &DrillArgs, tables: &[Table]) -> Result<()> {
 }
 
 impl Editor {
-    async fn add(&self, tables: &[Table]) -> Result<()> {
+    async fn add(&self, tables: &[ConfigTable]) -> Result<()> {
         let overview = self.send(self.http.get(&self.url)).await?;
         let version = overview.and_then(|overview| overview["version"].as_u64());
         let version = version.with_context(|| format!("{} has no configuration version", self.url))?;
         let mut edits = Vec::new();
         for table in tables {
-            let Table { section, name, keys, .. } = table;
+            let ConfigTable { section, name, keys, .. } = table;
             let stored = self.send(self.http.get(format!("{}/{section}/{name}", self.url))).await?;
             ensure!(
                 stored.as_ref().is_none_or(|stored| stored["values"]["unit"] == keys["unit"]),
-                "{section}.{name} belongs to another unit; the names `{DRILL}` and `{CANARY}` are for tests"
+                "{section}.{name} belongs to another unit; the names `{DRILL_NAME}` and `{CANARY_NAME}` are for tests"
             );
             edits.extend(table.edit(stored.is_some()));
         }
@@ -131,7 +130,7 @@ impl Editor {
             StatusCode::NOT_FOUND => Ok(None),
             StatusCode::PRECONDITION_FAILED
             | StatusCode::TOO_MANY_REQUESTS
-            | StatusCode::SERVICE_UNAVAILABLE => Err(Temporary(problem).into()),
+            | StatusCode::SERVICE_UNAVAILABLE => Err(TemporaryFailure(problem).into()),
             _ if body["code"] == "config_read_only" => bail!(
                 "admin.console is read-only; add the output of `holdfast drill --set-up --plan` for the \
                  continuous canary, or of `holdfast drill --canaries` for drills, to your own files"

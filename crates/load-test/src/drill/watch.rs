@@ -7,7 +7,7 @@ use anyhow::{Context as _, Result, anyhow};
 use axum::Router;
 use axum::routing::get;
 use holdfast_base::types::MessageId;
-use holdfast_base::types::synthetic::CANARY;
+use holdfast_base::types::synthetic::CANARY_NAME;
 use holdfast_metrics::Canary;
 use reqwest::{RequestBuilder, StatusCode};
 use serde_json::{Value, json};
@@ -15,29 +15,29 @@ use tokio::net::TcpListener;
 use tokio::signal::unix::{SignalKind, signal};
 
 use super::args::DrillArgs;
-use super::set_up::Table;
+use super::set_up::ConfigTable;
 use crate::clock::{Clock, random};
 
 /// The customer's messages. Each is a choice of a question, so the conversation needs no follow-up.
-const ANSWERS: [&str; 2] = ["one", "two"];
+const CUSTOMER_ANSWERS: [&str; 2] = ["one", "two"];
 const RETRY_AFTER: Duration = Duration::from_millis(500);
 /// A hanging request leaves time for this many attempts, which a load balancer may send to other nodes.
-const HANGS_PER_CONVERSATION: u32 = 3;
+const ATTEMPTS_PER_SESSION: u32 = 3;
 
 /// The canary's configuration. The flow also ends a conversation that the canary has abandoned.
-pub(super) fn tables() -> Vec<Table> {
-    let ask = |step: &str| json!({"step": step, "ask": "Still there?", "choices": ANSWERS, "within": "1m"});
-    let steps = ANSWERS.into_iter().map(ask);
+pub(super) fn canary_tables() -> Vec<ConfigTable> {
+    let ask = |step: &str| json!({"step": step, "ask": "Still there?", "choices": CUSTOMER_ANSWERS, "within": "1m"});
+    let steps = CUSTOMER_ANSWERS.into_iter().map(ask);
     let end = [json!({"step": "hold", "wait": "1m"}), json!({"step": "end", "close": "Goodbye."})];
     let service = json!({
-        "unit": CANARY, "queue": CANARY, "flow": CANARY, "keep": "1h",
+        "unit": CANARY_NAME, "queue": CANARY_NAME, "flow": CANARY_NAME, "keep": "1h",
         "leave_message": false, "ask_rating": false, "inbox": false,
     });
     vec![
-        Table::new("unit", CANARY, json!({"title": "Continuous canary"})),
-        Table::new("queue", CANARY, json!({"unit": CANARY})),
-        Table::new("flow", CANARY, steps.chain(end).collect()),
-        Table::new("service", CANARY, service),
+        ConfigTable::new("unit", CANARY_NAME, json!({"title": "Continuous canary"})),
+        ConfigTable::new("queue", CANARY_NAME, json!({"unit": CANARY_NAME})),
+        ConfigTable::new("flow", CANARY_NAME, steps.chain(end).collect()),
+        ConfigTable::new("service", CANARY_NAME, service),
     ]
 }
 
@@ -70,9 +70,9 @@ async fn watch(args: &DrillArgs, http: &reqwest::Client, metrics: &Canary) {
             eprintln!("holdfast: {url}: {failure}");
         }
         match outcome {
-            Ok(()) => metrics.succeeded(conversation.elapsed()),
-            Err(Failure::NotSetUp) => metrics.not_set_up(),
-            Err(_) => metrics.failed(),
+            Ok(()) => metrics.record_success(conversation.elapsed()),
+            Err(Failure::NotSetUp) => metrics.record_missing_service(),
+            Err(_) => metrics.record_failure(),
         }
         next.await;
     }
@@ -81,7 +81,7 @@ async fn watch(args: &DrillArgs, http: &reqwest::Client, metrics: &Canary) {
 #[derive(Debug, thiserror::Error)]
 enum Failure {
     /// A node has responded, so the address works.
-    #[error("the service `{}` is missing; run `holdfast drill --set-up`", CANARY)]
+    #[error("the service `{}` is missing; run `holdfast drill --set-up`", CANARY_NAME)]
     NotSetUp,
     #[error("no final response: {0:#}")]
     Unavailable(anyhow::Error),
@@ -106,7 +106,7 @@ impl Conversation<'_> {
 
     async fn hold(&self, url: &str) -> Result<(), Failure> {
         let key = format!("{:032x}", random());
-        let customer = json!({"service": CANARY, "nick": "Canary"});
+        let customer = json!({"service": CANARY_NAME, "nick": "Canary"});
         let create = || self.http.post(format!("{url}/v1/sessions")).header("idempotency-key", &key);
         let created = self.send(|| create().json(&customer)).await?;
         let (session, token) =
@@ -116,7 +116,7 @@ impl Conversation<'_> {
             |act: &str, body: &Value| self.http.post(format!("{url}/{act}")).bearer_auth(token).json(body);
         let id = |name: &str| format!("{name}{}", MessageId::CANARY_SUFFIX);
         let mut acknowledged = Vec::new();
-        for text in ANSWERS {
+        for text in CUSTOMER_ANSWERS {
             let message = json!({"id": id(text), "text": text});
             let receipt = self.send(|| post("messages", &message)).await?;
             acknowledged.push(json!([receipt["seq"], text]));
@@ -134,7 +134,7 @@ impl Conversation<'_> {
     async fn send(&self, request: impl Fn() -> RequestBuilder) -> Result<Value, Failure> {
         let left = || self.limit.saturating_sub(self.elapsed());
         loop {
-            match attempt(request().timeout(left().min(self.limit / HANGS_PER_CONVERSATION))).await {
+            match attempt(request().timeout(left().min(self.limit / ATTEMPTS_PER_SESSION))).await {
                 Err(Failure::Unavailable(_)) if left() > 2 * RETRY_AFTER => Clock::sleep(RETRY_AFTER).await,
                 outcome => return outcome,
             }

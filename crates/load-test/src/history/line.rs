@@ -7,7 +7,7 @@ use serde::de::{self, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// The version of the format that this build writes, and the newest that it reads.
-pub const VERSION: u32 = 2;
+pub const FORMAT_VERSION: u32 = 2;
 
 /// Microseconds since the run began.
 pub type Micros = u64;
@@ -25,9 +25,9 @@ pub enum Line<'a> {
     /// One attempt to send a message.
     Send(#[serde(borrow)] Send<'a>),
     /// The response to one attempt.
-    Answer(#[serde(borrow)] Answer<'a>),
+    Answer(#[serde(borrow)] Response<'a>),
     /// The start of an event stream.
-    Listen(Listen),
+    Listen(StreamStart),
     /// An event delivered live.
     Event(#[serde(borrow)] Event<'a>),
     /// An event of a final transcript. `c` is 0, and `t` is the server's timestamp, or 0 in older histories.
@@ -44,7 +44,7 @@ pub enum Line<'a> {
 /// The first line of a history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Header<'a> {
-    /// Version of the format, [`VERSION`].
+    /// Version of the format, [`FORMAT_VERSION`].
     pub version: u32,
     /// The program that wrote it.
     #[serde(borrow)]
@@ -128,7 +128,7 @@ pub enum Outcome<'a> {
 
 /// The response to one attempt, if it got one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Answer<'a> {
+pub struct Response<'a> {
     /// Actor.
     pub a: u32,
     /// Session.
@@ -147,7 +147,7 @@ pub struct Answer<'a> {
 
 /// The start of a session's event stream on a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Listen {
+pub struct StreamStart {
     /// Actor.
     pub a: u32,
     /// Session.

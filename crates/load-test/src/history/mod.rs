@@ -13,8 +13,8 @@ mod writer;
 mod history_tests;
 
 pub use line::{
-    Actor, Answer, Assignment, Digest, Event, Header, Line, Listen, Micros, Outcome, Owner, Send, Session,
-    Side, Transcript, VERSION, digest,
+    Actor, Assignment, Digest, Event, FORMAT_VERSION, Header, Line, Micros, Outcome, Owner, Response, Send,
+    Session, Side, StreamStart, Transcript, digest,
 };
 pub use reader::{ReadError, read, read_file};
-pub use writer::{ActorLog, HistoryWriter, memory};
+pub use writer::{ActorLog, HistoryWriter, to_history_bytes};

@@ -3,24 +3,22 @@
 use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
 
-use super::line::{Line, VERSION};
+use super::line::{FORMAT_VERSION, Line};
 use holdfast_base::limits::HISTORY_LINE_BYTES_MAX;
 
 /// Why a history cannot be read.
 #[derive(Debug, thiserror::Error)]
 pub enum ReadError {
-    /// The file cannot be opened or read.
     #[error("cannot read the history: {0}")]
     Io(#[from] std::io::Error),
-    /// The first line is not a header.
     #[error("line 1 is not a history header; was this file written by `holdfast load`?")]
     NoHeader,
-    /// A later release wrote it.
-    #[error("the history has version {0}, this build reads up to {VERSION}: use the release that wrote it")]
-    Version(u32),
-    /// A line is malformed.
+    #[error(
+        "the history has version {0}, this build reads up to {FORMAT_VERSION}: use the release that wrote it"
+    )]
+    NewerVersion(u32),
     #[error("line {line}: {why}")]
-    Line {
+    MalformedLine {
         /// Number of the line, from 1.
         line: u64,
         /// What is wrong.
@@ -48,11 +46,11 @@ pub fn read(input: impl Read, mut each: impl FnMut(Line<'_>) -> Result<(), Strin
         number += 1;
         let parsed = serde_json::from_slice(&buffer);
         match parsed {
-            Ok(Line::Header(header)) if number == 1 && header.version <= VERSION => {}
-            Ok(Line::Header(header)) if number == 1 => return Err(ReadError::Version(header.version)),
+            Ok(Line::Header(header)) if number == 1 && header.version <= FORMAT_VERSION => {}
+            Ok(Line::Header(header)) if number == 1 => return Err(ReadError::NewerVersion(header.version)),
             _ if number == 1 => return Err(ReadError::NoHeader),
-            Ok(line) => each(line).map_err(|why| ReadError::Line { line: number, why })?,
-            Err(error) => return Err(ReadError::Line { line: number, why: error.to_string() }),
+            Ok(line) => each(line).map_err(|why| ReadError::MalformedLine { line: number, why })?,
+            Err(error) => return Err(ReadError::MalformedLine { line: number, why: error.to_string() }),
         }
     }
     if number == 0 { Err(ReadError::NoHeader) } else { Ok(()) }
@@ -66,7 +64,7 @@ fn next_line(input: &mut impl BufRead, buffer: &mut Vec<u8>, number: u64) -> Res
     }
     if buffer.last() != Some(&b'\n') {
         let why = "incomplete line: the history was truncated while being written".into();
-        return Err(ReadError::Line { line: number, why });
+        return Err(ReadError::MalformedLine { line: number, why });
     }
     Ok(true)
 }

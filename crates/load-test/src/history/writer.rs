@@ -10,7 +10,7 @@ use std::thread::JoinHandle;
 
 use anyhow::{Context, Result};
 
-use super::line::{Actor, Header, Line, Side, VERSION};
+use super::line::{Actor, FORMAT_VERSION, Header, Line, Side};
 use holdfast_base::limits::{HISTORY_ACTOR_BUFFER_BYTES, HISTORY_BUFFERS_IN_FLIGHT};
 
 /// The writer of one history; hands out the logs of actors.
@@ -41,7 +41,7 @@ impl HistoryWriter {
     fn write_header(&self, began_unix_ms: u64) {
         let tool = concat!("holdfast ", env!("CARGO_PKG_VERSION")).into();
         let mut bytes = Vec::new();
-        push(&mut bytes, &Line::Header(Header { version: VERSION, tool, began_unix_ms }));
+        push(&mut bytes, &Line::Header(Header { version: FORMAT_VERSION, tool, began_unix_ms }));
         if let Some(chunks) = &self.chunks {
             // A write that fails ends the thread; `finish` reports it.
             let _ = chunks.send(bytes);
@@ -50,7 +50,7 @@ impl HistoryWriter {
 
     /// Registers an actor, and returns its log.
     #[must_use]
-    pub fn actor(&self, name: &str, side: Side) -> ActorLog {
+    pub fn register_actor(&self, name: &str, side: Side) -> ActorLog {
         let number = self.actors.fetch_add(1, Ordering::Relaxed);
         let mut log = ActorLog { number, buffer: Vec::new(), chunks: self.chunks.clone() };
         log.write(&Line::Actor(Actor { a: number, name: name.into(), side }));
@@ -98,13 +98,13 @@ impl ActorLog {
         push(&mut self.buffer, line);
         if self.buffer.len() >= HISTORY_ACTOR_BUFFER_BYTES {
             let capacity = self.buffer.capacity().min(2 * HISTORY_ACTOR_BUFFER_BYTES);
-            self.hand_over();
+            self.flush();
             self.buffer.reserve(capacity);
         }
     }
 
     /// Passes the buffer to the writer thread. Blocks if that is far behind, which bounds memory.
-    pub fn hand_over(&mut self) {
+    pub fn flush(&mut self) {
         let chunk = std::mem::take(&mut self.buffer);
         if chunk.is_empty() {
             return;
@@ -118,7 +118,7 @@ impl ActorLog {
 
 impl Drop for ActorLog {
     fn drop(&mut self) {
-        self.hand_over();
+        self.flush();
     }
 }
 
@@ -129,10 +129,10 @@ fn push(buffer: &mut Vec<u8>, line: &Line<'_>) {
 
 /// The lines as the bytes of a history, header included; for tests and for histories made by other tools.
 #[must_use]
-pub fn memory(lines: &[Line<'_>]) -> Vec<u8> {
+pub fn to_history_bytes(lines: &[Line<'_>]) -> Vec<u8> {
     let mut bytes = Vec::new();
     let tool = "memory".into();
-    push(&mut bytes, &Line::Header(Header { version: VERSION, tool, began_unix_ms: 0 }));
+    push(&mut bytes, &Line::Header(Header { version: FORMAT_VERSION, tool, began_unix_ms: 0 }));
     for line in lines {
         push(&mut bytes, line);
     }

@@ -9,7 +9,7 @@ use clap::{Args, ValueEnum};
 use holdfast_text::encoding;
 
 use super::options::{Content, Credential, Options, Pace, Transport};
-use crate::check::Expect;
+use crate::check::RunThresholds;
 use crate::corpus;
 
 /// Plays conversations as real customers and agents through the public API, and judges what they saw.
@@ -114,7 +114,7 @@ pub struct LoadArgs {
     pub history: PathBuf,
     /// Thresholds that the run must meet to pass
     #[command(flatten)]
-    pub expect: Expect,
+    pub expect: RunThresholds,
 }
 
 /// Names of the paces.
@@ -168,19 +168,19 @@ impl LoadArgs {
             service: self.service.clone(),
             disposition: self.disposition.clone(),
             transfer_every: self.transfer_every,
-            strew: self.strew,
-            hesitation: Duration::try_from_secs_f64(self.hesitation).context("--hesitation")?,
+            plants_canaries: self.strew,
+            agent_delay_max: Duration::try_from_secs_f64(self.hesitation).context("--hesitation")?,
             transport: self.transport,
             pace: self.pace()?,
             content,
-            sessions: self.sessions,
-            conversations: self.conversations.unwrap_or(all),
+            concurrent_sessions: self.sessions,
+            total_sessions: self.conversations.unwrap_or(all),
             duration,
-            ramp: Duration::try_from_secs_f64(self.ramp).context("--ramp")?,
-            patience: Duration::try_from_secs_f64(self.patience).context("--patience")?,
-            history: self.history.clone(),
-            expect: self.expect,
-            progress: true,
+            ramp_up: Duration::try_from_secs_f64(self.ramp).context("--ramp")?,
+            stall_timeout: Duration::try_from_secs_f64(self.patience).context("--patience")?,
+            history_path: self.history.clone(),
+            thresholds: self.expect,
+            shows_progress: true,
         })
     }
 
@@ -196,7 +196,11 @@ impl LoadArgs {
         ensure!((1..=64).contains(&self.outstanding), "--outstanding must be 1 to 64");
         let talkers = self.talkers.unwrap_or(usize::MAX);
         ensure!(talkers > 0, "--talkers must be at least 1");
-        let content = Content::Synthetic { size: self.size, outstanding: self.outstanding, talkers };
+        let content = Content::Synthetic {
+            text_bytes: self.size,
+            sends_in_flight: self.outstanding,
+            active_sessions: talkers,
+        };
         Ok((content, self.sessions))
     }
 
@@ -213,7 +217,7 @@ impl LoadArgs {
     fn agents(&self) -> Result<Vec<Credential>> {
         if let Some(path) = &self.agents {
             let cannot = || format!("cannot read the agents in {}", path.display());
-            let text = encoding::text(&std::fs::read(path).with_context(cannot)?).with_context(cannot)?;
+            let text = encoding::decode(&std::fs::read(path).with_context(cannot)?).with_context(cannot)?;
             let agents: Vec<_> = text.lines().filter_map(credential).collect();
             ensure!(!agents.is_empty(), "{} has no line with a name and a password", path.display());
             return Ok(agents);

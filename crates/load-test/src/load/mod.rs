@@ -36,16 +36,15 @@ pub use strew::CANARIES;
 use super::check::{Report, check_file};
 use super::clock::Clock;
 use super::history::ActorLog;
-use holdfast_base::limits::{LOAD_END_WAIT, LOAD_GLANCE};
-use holdfast_base::types::synthetic::DRILL;
+use holdfast_base::limits::{LOAD_END_TIMEOUT, LOAD_POLL_INTERVAL};
+use holdfast_base::types::synthetic::DRILL_NAME;
 use run::{Counts, Run};
 
 /// The limit on concurrent sign-ins. It is low because password hashing is expensive for the server.
-const SIGN_INS_AT_ONCE: usize = 2;
+const CONCURRENT_SIGN_INS: usize = 2;
 /// Short enough that an aborted drill still gets its verdict.
-const DISMISS_WITHIN: Duration = Duration::from_secs(5);
-/// Exit code of a run that was interrupted twice.
-const INTERRUPTED: i32 = 130;
+const DISMISS_TIMEOUT: Duration = Duration::from_secs(5);
+const INTERRUPTED_EXIT_CODE: i32 = 130;
 
 /// Runs the load and checks its history.
 ///
@@ -56,7 +55,7 @@ pub async fn run(options: Options) -> Result<Report> {
 }
 
 /// A run in progress. Dropping it aborts the run.
-pub struct Playing {
+pub struct RunHandle {
     run: Weak<Run>,
     played: JoinSet<Result<Report>>,
 }
@@ -65,36 +64,36 @@ pub struct Playing {
 ///
 /// # Errors
 /// The history cannot be written.
-pub fn start(options: Options) -> Result<Playing> {
+pub fn start(options: Options) -> Result<RunHandle> {
     let run = Arc::new(Run::new(options)?);
     let seen = Arc::downgrade(&run);
     let mut played = JoinSet::new();
     played.spawn(async move {
-        let history = run.options.history.clone();
-        let expect = run.options.expect;
+        let history = run.options.history_path.clone();
+        let expect = run.options.thresholds;
         let played = play(&run).await;
-        finish(run).await?;
+        close_history(run).await?;
         played?;
         Ok(check_file(&history, expect)?)
     });
-    Ok(Playing { run: seen, played })
+    Ok(RunHandle { run: seen, played })
 }
 
-impl Playing {
+impl RunHandle {
     /// The number of acknowledged messages, or `None` once the clients have finished.
     #[must_use]
-    pub fn acknowledged(&self) -> Option<u64> {
+    pub fn acked_messages(&self) -> Option<u64> {
         self.run.upgrade().map(|run| run.counts.acked.load(Ordering::Relaxed))
     }
 
     /// Tells each client to reconnect to its original node. This rebalances them after failovers.
-    pub fn call_home(&self) {
-        self.run.upgrade().iter().for_each(|run| run.call_home());
+    pub fn rebalance(&self) {
+        self.run.upgrade().iter().for_each(|run| run.rebalance());
     }
 
     /// Stops sending new messages. Pending ones are still completed and checked.
-    pub fn end(&self) {
-        self.run.upgrade().iter().for_each(|run| run.end());
+    pub fn stop_sending(&self) {
+        self.run.upgrade().iter().for_each(|run| run.stop_sending());
     }
 
     /// Waits for the end of the run, and returns its report.
@@ -107,79 +106,79 @@ impl Playing {
 }
 
 /// Closes the history once all clients have dropped the run.
-async fn finish(mut run: Arc<Run>) -> Result<()> {
-    let deadline = run.now() + part::micros(LOAD_END_WAIT);
+async fn close_history(mut run: Arc<Run>) -> Result<()> {
+    let deadline = run.now() + part::micros(LOAD_END_TIMEOUT);
     loop {
         run = match Arc::try_unwrap(run) {
             Ok(run) => return run.into_history().finish(),
             Err(run) => run,
         };
         ensure!(run.now() < deadline, "a client is still running");
-        Clock::sleep(LOAD_GLANCE).await;
+        Clock::sleep(LOAD_POLL_INTERVAL).await;
     }
 }
 
 async fn play(run: &Arc<Run>) -> Result<()> {
     let mut helpers = JoinSet::new();
-    if run.options.progress {
+    if run.options.shows_progress {
         helpers.spawn(progress::show(Arc::clone(run)));
-        helpers.spawn(interrupted(Arc::clone(run)));
-        helpers.spawn(called_home(Arc::clone(run)));
+        helpers.spawn(handle_interrupts(Arc::clone(run)));
+        helpers.spawn(rebalance_on_signal(Arc::clone(run)));
     }
     if !run.options.ops_urls.is_empty() {
-        helpers.spawn(link::owners::watch(Arc::clone(run)));
+        helpers.spawn(link::owners::record_owners(Arc::clone(run)));
     }
-    let played = stage(run).await;
+    let played = run_clients(run).await;
     helpers.shutdown().await;
-    if run.options.progress {
-        println!("{}", progress::second_connections(&run.counts));
+    if run.options.shows_progress {
+        println!("{}", progress::second_connections_line(&run.counts));
     }
     played
 }
 
 /// The first Ctrl-C stops new messages, and the second exits.
-async fn interrupted(run: Arc<Run>) {
+async fn handle_interrupts(run: Arc<Run>) {
     while tokio::signal::ctrl_c().await.is_ok() {
-        if run.is_late() {
-            std::process::exit(INTERRUPTED);
+        if run.is_past_deadline() {
+            std::process::exit(INTERRUPTED_EXIT_CODE);
         }
         eprintln!("stopping; checking the messages sent so far");
-        run.end();
+        run.stop_sending();
     }
 }
 
 /// Tells clients to reconnect to their original nodes on SIGUSR1.
-async fn called_home(run: Arc<Run>) {
+async fn rebalance_on_signal(run: Arc<Run>) {
     let Ok(mut calls) = signal(SignalKind::user_defined1()) else { return };
     while calls.recv().await.is_some() {
-        run.call_home();
+        run.rebalance();
     }
 }
 
 /// Starts the agents, runs the customers, stops the agents and reads the transcripts.
-async fn stage(run: &Arc<Run>) -> Result<()> {
+async fn run_clients(run: &Arc<Run>) -> Result<()> {
     let sign_in = |index: usize| {
         let run = Arc::clone(run);
         async move { run.sign_in(&run.options.agents[index], index).await }
     };
     let tokens: Vec<String> = stream::iter(0..run.options.agents.len())
         .map(sign_in)
-        .buffered(SIGN_INS_AT_ONCE)
+        .buffered(CONCURRENT_SIGN_INS)
         .try_collect()
         .await?;
     let mut agents = JoinSet::new();
     for (index, token) in tokens.into_iter().enumerate() {
-        let desk = agent::Desk::new(run, index, token);
-        agents.spawn(async move { Ok((index, desk.work().await?)) });
+        let desk = agent::AgentClient::new(run, index, token);
+        agents.spawn(async move { Ok((index, desk.run().await?)) });
     }
-    let played = customers(run).await;
+    let played = run_customers(run).await;
     if played.is_ok() {
-        conclusions(run).await;
+        await_wrap_ups(run).await;
     }
-    run.over.cancel();
+    run.stop_agents.cancel();
     let desks: Vec<Result<(usize, (ActorLog, String))>> = agents.join_all().await;
     played?;
-    readback::customers(run).await;
+    readback::read_customer_transcripts(run).await;
     let mut views = Vec::new();
     for desk in desks {
         let (index, (log, token)) = desk?;
@@ -190,11 +189,11 @@ async fn stage(run: &Arc<Run>) -> Result<()> {
 }
 
 async fn read_desk(run: &Arc<Run>, index: usize, mut log: ActorLog, token: String) {
-    readback::agent(run, index, &mut log, &token).await;
-    if run.options.service == DRILL {
+    readback::read_agent_transcripts(run, index, &mut log, &token).await;
+    if run.options.service == DRILL_NAME {
         tokio::select! {
             () = dismiss_follow_ups(run, index, &token) => {}
-            () = Clock::sleep(DISMISS_WITHIN) => eprintln!("some canary conversations may still need a follow-up"),
+            () = Clock::sleep(DISMISS_TIMEOUT) => eprintln!("some canary conversations may still need a follow-up"),
         }
     }
 }
@@ -206,19 +205,18 @@ async fn dismiss_follow_ups(run: &Run, index: usize, token: &str) {
             run.http.post(format!("{base}/v1/follow-ups/{}/dismiss", opened.id)).bearer_auth(token)
         };
         // A rejection means that it is not listed.
-        let _ = run.until_answered(&run.options.staff_urls, index, dismiss).await;
+        let _ = run.retry_until_final(&run.options.staff_urls, index, dismiss).await;
     }
 }
 
-/// Runs all conversations, with the configured number in parallel.
-async fn customers(run: &Arc<Run>) -> Result<()> {
+async fn run_customers(run: &Arc<Run>) -> Result<()> {
     let next = Arc::new(AtomicUsize::new(0));
-    let count = run.options.sessions.min(run.options.conversations);
+    let count = run.options.concurrent_sessions.min(run.options.total_sessions);
     let mut seats = JoinSet::new();
     for seat in 0..count {
         let run = Arc::clone(run);
         let next = Arc::clone(&next);
-        let delay = run.options.ramp.mul_f64(seat as f64 / count as f64);
+        let delay = run.options.ramp_up.mul_f64(seat as f64 / count as f64);
         seats.spawn(async move { seat_taken(&run, &next, delay).await });
     }
     let mut played = Ok(());
@@ -235,25 +233,24 @@ async fn seat_taken(run: &Arc<Run>, next: &AtomicUsize, delay: Duration) -> Resu
     }
     loop {
         let number = next.fetch_add(1, Ordering::Relaxed);
-        if number >= run.talks.len() || run.is_late() {
-            run.pacer.seat_empty();
+        if number >= run.sessions.len() || run.is_past_deadline() {
+            run.pacer.wind_down();
             return Ok(());
         }
-        Counts::add(&run.counts.begun);
-        customer::converse(run, number).await?;
+        Counts::increment(&run.counts.begun);
+        customer::run_customer(run, number).await?;
     }
 }
 
-/// Waits, with a timeout, until the agents have wrapped up their conversations.
-async fn conclusions(run: &Arc<Run>) {
-    let deadline = run.now() + part::micros(LOAD_END_WAIT);
-    let played = |talk: &run::Talk| talk.agent.load(Ordering::Relaxed) > 0;
-    let done = || run.talks.iter().filter(|t| played(t)).all(|t| t.concluded.load(Ordering::Acquire));
+async fn await_wrap_ups(run: &Arc<Run>) {
+    let deadline = run.now() + part::micros(LOAD_END_TIMEOUT);
+    let played = |talk: &run::SessionState| talk.agent.load(Ordering::Relaxed) > 0;
+    let done = || run.sessions.iter().filter(|t| played(t)).all(|t| t.is_wrapped_up.load(Ordering::Acquire));
     while !done() && run.now() < deadline {
-        Clock::sleep(LOAD_GLANCE).await;
+        Clock::sleep(LOAD_POLL_INTERVAL).await;
     }
-    let open = run.talks.iter().filter(|t| played(t) && !t.concluded.load(Ordering::Acquire)).count();
+    let open = run.sessions.iter().filter(|t| played(t) && !t.is_wrapped_up.load(Ordering::Acquire)).count();
     if open > 0 {
-        eprintln!("{open} conversations did not finish within {LOAD_END_WAIT:?}");
+        eprintln!("{open} conversations did not finish within {LOAD_END_TIMEOUT:?}");
     }
 }

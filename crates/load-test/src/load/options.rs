@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use crate::check::Expect;
+use crate::check::RunThresholds;
 use crate::corpus::Conversation;
 
 /// How customers reach the server; agents always use a WebSocket.
@@ -20,8 +20,7 @@ pub enum Transport {
 }
 
 impl Transport {
-    /// The transport of the customer with this number.
-    pub(super) const fn of(self, number: usize) -> Self {
+    pub(super) const fn for_customer(self, number: usize) -> Self {
         match (self, number % 3) {
             (Self::Mixed, 0) => Self::Ws,
             (Self::Mixed, 1) => Self::Sse,
@@ -49,12 +48,11 @@ pub enum Content {
     Corpus(Vec<Conversation>),
     /// Fixed-size texts from customers only, for measuring throughput.
     Synthetic {
-        /// Bytes of each text.
-        size: usize,
+        text_bytes: usize,
         /// Sends in flight per customer.
-        outstanding: usize,
+        sends_in_flight: usize,
         /// The number of conversations whose customers send. The others are idle.
-        talkers: usize,
+        active_sessions: usize,
     },
 }
 
@@ -91,27 +89,19 @@ pub struct Options {
     /// Every nth conversation is transferred; 0 for none.
     pub transfer_every: usize,
     /// Whether to insert sensitive values that the server must mask.
-    pub strew: bool,
+    pub plants_canaries: bool,
     /// The maximum delay before an agent accepts an offer or wraps up.
-    pub hesitation: Duration,
-    /// How customers reach the server.
+    pub agent_delay_max: Duration,
     pub transport: Transport,
     pub pace: Pace,
     pub content: Content,
-    /// Concurrent sessions.
-    pub sessions: usize,
-    /// Total sessions.
-    pub conversations: usize,
+    pub concurrent_sessions: usize,
+    pub total_sessions: usize,
     /// The time after which no new session or message is started.
     pub duration: Option<Duration>,
-    /// The ramp-up time.
-    pub ramp: Duration,
-    /// The time without progress after which a conversation is abandoned.
-    pub patience: Duration,
-    /// The history file to write.
-    pub history: PathBuf,
-    /// The thresholds that the run must meet.
-    pub expect: Expect,
-    /// Whether to show progress on the terminal.
-    pub progress: bool,
+    pub ramp_up: Duration,
+    pub stall_timeout: Duration,
+    pub history_path: PathBuf,
+    pub thresholds: RunThresholds,
+    pub shows_progress: bool,
 }

@@ -7,48 +7,46 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use super::link::wire::{Ack, Event, Refused, Say};
+use super::link::wire::{Ack, Event, OutgoingMessage, Refused};
 use super::options::Content;
-use super::run::{Counts, Run, Talk};
+use super::run::{Counts, Run, SessionState};
 use super::strew;
 use crate::history::{
-    ActorLog, Answer, Digest, Event as Seen, Line, Listen, Micros, Outcome, Send, Side, digest,
+    ActorLog, Digest, Event as Seen, Line, Micros, Outcome, Response, Send, Side, StreamStart, digest,
 };
 use holdfast_base::limits::{
-    LOAD_ANSWER_WAIT, LOAD_LEISURE, LOAD_QUIET, LOAD_RECONNECT_WAIT, LOAD_REPEAT_WAIT,
+    LOAD_IDLE_AFTER, LOAD_IDLE_RECONNECT_DELAY_MAX, LOAD_RECONNECT_WAIT, LOAD_RESPONSE_TIMEOUT,
+    LOAD_RETRY_DELAY,
 };
 use holdfast_base::types::MessageId;
-use holdfast_base::types::synthetic::DRILL;
+use holdfast_base::types::synthetic::DRILL_NAME;
 
 /// The minimum delay before an idle client reconnects, which gives the takeover time to finish. The web
 /// clients also wait.
-const IDLE_DELAY_MIN: Duration = Duration::from_millis(500);
+const IDLE_RECONNECT_DELAY_MIN: Duration = Duration::from_millis(500);
 
-/// The progress of the customer or the agent through one conversation.
-pub(super) struct Part {
+pub(super) struct SideProgress {
     run: Arc<Run>,
     number: usize,
     side: Side,
     /// The number that identifies the session in the history file.
     session: u32,
     /// Whether this side may send, which requires an agent to have joined.
-    pub open: bool,
+    pub may_send: bool,
     began: Micros,
     /// The number of turns started. `settled` counts those with a final response.
-    next: u32,
+    started_turns: u32,
     settled: u32,
-    /// The number of the other side's turns received.
-    seen: u32,
+    received_turns: u32,
     /// The highest seq received, from which a stream resumes.
     pub last_seq: u64,
     /// The highest seq seen in either an event or an acknowledgement.
-    known: u64,
+    known_seq: u64,
     /// The turns without a final response, oldest first.
     pending: VecDeque<Pending>,
     /// The intended send time of the next turn, set once the turns that it depends on have arrived.
-    planned: Option<Micros>,
-    /// The time of the last progress.
-    pub moved: Micros,
+    next_send_at: Option<Micros>,
+    pub progressed_at: Micros,
     depth: usize,
     keeps_texts: bool,
 }
@@ -68,48 +66,44 @@ enum State {
     Waiting(Micros),
 }
 
-/// What a side does next.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Due {
-    /// Send this text frame or body.
-    Say(String),
-    /// Wait until this time.
-    At(Micros),
-    /// Wait for a frame.
-    Nothing,
+pub(super) enum NextAction {
+    Send(String),
+    WaitUntil(Micros),
+    WaitForFrame,
 }
 
 /// The connection details that determine a send's format.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Carrier<'a> {
+pub(super) struct SendChannel<'a> {
     /// The WebSocket's number, or 0 for HTTP requests.
     pub connection: u32,
     /// The session's id, if the socket carries several sessions.
     pub session: Option<&'a str>,
 }
 
-impl Part {
+impl SideProgress {
     /// Starts at the beginning of the script.
     pub fn new(run: &Arc<Run>, number: usize, side: Side, session: u32) -> Self {
         let (depth, keeps_texts) = match run.options.content {
             Content::Corpus(_) => (1, true),
-            Content::Synthetic { outstanding, .. } => (outstanding, false),
+            Content::Synthetic { sends_in_flight: outstanding, .. } => (outstanding, false),
         };
         Self {
             run: Arc::clone(run),
             number,
             side,
             session,
-            open: false,
+            may_send: false,
             began: 0,
-            next: 0,
+            started_turns: 0,
             settled: 0,
-            seen: 0,
+            received_turns: 0,
             last_seq: 0,
-            known: 0,
+            known_seq: 0,
             pending: VecDeque::new(),
-            planned: None,
-            moved: run.now(),
+            next_send_at: None,
+            progressed_at: run.now(),
             depth,
             keeps_texts,
         }
@@ -122,12 +116,12 @@ impl Part {
 
     /// Resumes the script after `sent` turns have been sent and `seen` turns received.
     pub fn resume_script(&mut self, (sent, seen): (u32, u32)) {
-        (self.next, self.settled, self.seen) = (sent, sent, seen);
+        (self.started_turns, self.settled, self.received_turns) = (sent, sent, seen);
     }
 
     /// The numbers of started and received turns.
     pub fn script_position(&self) -> (u32, u32) {
-        (self.next, self.seen)
+        (self.started_turns, self.received_turns)
     }
 
     /// Whether at least one turn is complete, and none is pending.
@@ -136,47 +130,47 @@ impl Part {
     }
 
     /// The conversation's shared state.
-    pub fn talk(&self) -> &Talk {
-        &self.run.talks[self.number]
+    pub fn session_state(&self) -> &SessionState {
+        &self.run.sessions[self.number]
     }
 
     /// Allows this side to send.
-    pub fn open(&mut self) {
-        if !self.open {
-            self.open = true;
+    pub fn allow_sending(&mut self) {
+        if !self.may_send {
+            self.may_send = true;
             self.began = self.run.now();
         }
     }
 
     /// Whether all turns are sent and received, or the conversation was abandoned.
     pub fn is_finished(&self) -> bool {
-        let talk = self.talk();
+        let talk = self.session_state();
         let sent = talk.total(self.side).is_some_and(|total| self.settled >= total);
-        let seen = talk.total(other(self.side)).is_some_and(|total| self.seen >= total);
-        (sent && seen) || talk.is_broken()
+        let seen = talk.total(other(self.side)).is_some_and(|total| self.received_turns >= total);
+        (sent && seen) || talk.is_abandoned()
     }
 
     /// Whether a response has timed out, so that the connection counts as lost.
     pub fn is_overdue(&self, now: Micros) -> bool {
-        let wait = micros(LOAD_ANSWER_WAIT);
+        let wait = micros(LOAD_RESPONSE_TIMEOUT);
         self.pending.front().is_some_and(|p| matches!(p.state, State::Sent(at) if now > at + wait))
     }
 
     /// When the oldest attempt in flight was sent.
-    pub fn waits_since(&self) -> Option<Micros> {
+    pub fn in_flight_since(&self) -> Option<Micros> {
         self.pending.iter().find_map(|p| if let State::Sent(at) = p.state { Some(at) } else { None })
     }
 
     /// Records that a stream starts after seq `from`.
-    pub fn listen(&mut self, log: &mut ActorLog, connection: u32, from: u64) {
+    pub fn log_stream_start(&mut self, log: &mut ActorLog, connection: u32, from: u64) {
         let a = log.number();
         let s = self.session;
         let b = self.run.now();
-        log.write(&Line::Listen(Listen { a, s, c: connection, from, b }));
+        log.write(&Line::Listen(StreamStart { a, s, c: connection, from, b }));
     }
 
     /// Schedules retries of the sends that a lost connection had in flight.
-    pub fn disconnected(&mut self) {
+    pub fn on_disconnected(&mut self) {
         for pending in &mut self.pending {
             if matches!(pending.state, State::Sent(_)) {
                 pending.state = State::Waiting(0);
@@ -191,46 +185,52 @@ impl Part {
             return Duration::ZERO;
         }
         let now = self.run.now();
-        let (shortest, longest) = if self.is_quiet(now) {
-            (IDLE_DELAY_MIN, LOAD_LEISURE)
+        let (shortest, longest) = if self.is_stalled(now) {
+            (IDLE_RECONNECT_DELAY_MIN, LOAD_IDLE_RECONNECT_DELAY_MAX)
         } else {
             (Duration::ZERO, LOAD_RECONNECT_WAIT)
         };
-        let next = self.planned.map_or(longest, |at| Duration::from_micros(at.saturating_sub(now)));
+        let next = self.next_send_at.map_or(longest, |at| Duration::from_micros(at.saturating_sub(now)));
         (shortest + self.run.random_up_to(longest.saturating_sub(shortest))).min(next)
     }
 
     /// Whether nothing has happened in the conversation for a long time.
-    pub fn is_quiet(&self, now: Micros) -> bool {
-        now >= self.moved + micros(LOAD_QUIET)
+    pub fn is_stalled(&self, now: Micros) -> bool {
+        now >= self.progressed_at + micros(LOAD_IDLE_AFTER)
     }
 
     /// The next action. Retries go first, oldest first, so that messages stay in order.
-    pub fn due(&mut self, log: &mut ActorLog, carrier: Carrier<'_>) -> Due {
+    pub fn next_action(&mut self, log: &mut ActorLog, carrier: SendChannel<'_>) -> NextAction {
         let now = self.run.now();
         let waiting = self.pending.iter().position(|p| matches!(p.state, State::Waiting(_)));
         if let Some(place) = waiting {
             return match self.pending[place].state {
-                State::Waiting(at) if at > now => Due::At(at),
-                _ => Due::Say(self.say(log, carrier, place)),
+                State::Waiting(at) if at > now => NextAction::WaitUntil(at),
+                _ => NextAction::Send(self.say(log, carrier, place)),
             };
         }
-        match self.plan(now) {
-            Some(at) if at > now => Due::At(self.run.deadline().map_or(at, |deadline| at.min(deadline))),
+        match self.plan_next_send(now) {
+            Some(at) if at > now => {
+                NextAction::WaitUntil(self.run.deadline().map_or(at, |deadline| at.min(deadline)))
+            }
             Some(intended) => {
-                self.planned = None;
+                self.next_send_at = None;
                 self.pending.push_back(Pending {
-                    turn: self.next,
-                    after: self.known,
+                    turn: self.started_turns,
+                    after: self.known_seq,
                     intended,
                     attempts: 0,
                     state: State::Waiting(0),
                 });
-                self.next += 1;
-                Due::Say(self.say(log, carrier, self.pending.len() - 1))
+                self.started_turns += 1;
+                NextAction::Send(self.say(log, carrier, self.pending.len() - 1))
             }
             // Also wake at the run's deadline.
-            None => self.run.deadline().filter(|at| *at > now).map_or(Due::Nothing, Due::At),
+            None => self
+                .run
+                .deadline()
+                .filter(|at| *at > now)
+                .map_or(NextAction::WaitForFrame, NextAction::WaitUntil),
         }
     }
 
@@ -238,58 +238,61 @@ impl Part {
     /// agent's turns. An agent who has accepted the offer does not truncate until after joining; otherwise,
     /// the customer would leave before the agent has received all messages.
     fn truncate_script(&mut self) {
-        if !self.open && self.side == Side::Agent {
+        if !self.may_send && self.side == Side::Agent {
             return;
         }
-        let talk = &self.run.talks[self.number];
-        if talk.total(self.side).is_none_or(|total| self.next < total) {
-            self.planned = None;
-            talk.set_total(self.side, self.next);
+        let talk = &self.run.sessions[self.number];
+        if talk.total(self.side).is_none_or(|total| self.started_turns < total) {
+            self.next_send_at = None;
+            talk.set_total(self.side, self.started_turns);
         }
-        if !self.open && self.side == Side::Customer {
+        if !self.may_send && self.side == Side::Customer {
             talk.set_total(Side::Agent, 0);
         }
     }
 
     /// The intended send time of the next turn, or `None` if no turn can be scheduled now.
-    fn plan(&mut self, now: Micros) -> Option<Micros> {
-        if self.run.is_late() {
+    fn plan_next_send(&mut self, now: Micros) -> Option<Micros> {
+        if self.run.is_past_deadline() {
             self.truncate_script();
             return None;
         }
-        if !self.open || self.pending.len() >= self.depth || self.talk().is_broken() {
+        if !self.may_send || self.pending.len() >= self.depth || self.session_state().is_abandoned() {
             return None;
         }
-        if self.planned.is_some() {
-            return self.planned;
+        if self.next_send_at.is_some() {
+            return self.next_send_at;
         }
         let run = &*self.run;
-        let talk = &run.talks[self.number];
-        if talk.total(self.side).is_some_and(|total| self.next >= total) {
+        let talk = &run.sessions[self.number];
+        if talk.total(self.side).is_some_and(|total| self.started_turns >= total) {
             return None;
         }
-        let cue = talk.script.cue(self.side, self.next).filter(|cue| cue.needs <= self.seen)?;
-        let intended = run.pacer.intended(&cue, self.began, now);
-        talk.planned.fetch_max(intended, Ordering::Relaxed);
-        self.planned = Some(intended);
-        self.planned
+        let cue = talk
+            .script
+            .turn_condition(self.side, self.started_turns)
+            .filter(|cue| cue.needed_peer_turns <= self.received_turns)?;
+        let intended = run.pacer.intended_send_time(&cue, self.began, now);
+        talk.last_planned_at.fetch_max(intended, Ordering::Relaxed);
+        self.next_send_at = Some(intended);
+        self.next_send_at
     }
 
-    fn say(&mut self, log: &mut ActorLog, carrier: Carrier<'_>, place: usize) -> String {
+    fn say(&mut self, log: &mut ActorLog, carrier: SendChannel<'_>, place: usize) -> String {
         let run = &*self.run;
         let now = run.now();
         let pending = &mut self.pending[place];
         pending.attempts += 1;
         pending.state = State::Sent(now);
         if pending.attempts > 1 {
-            Counts::add(&run.counts.repeated);
+            Counts::increment(&run.counts.repeated);
         }
-        let mut text = run.talks[self.number].script.text(self.side, pending.turn);
+        let mut text = run.sessions[self.number].script.text(self.side, pending.turn);
         // About every third message of a customer gets a sensitive test value that the server must mask, at
         // positions that vary between conversations.
         let place = self.number + 7 * pending.turn as usize;
-        if run.options.strew && matches!(self.side, Side::Customer) && place.is_multiple_of(3) {
-            text = strew::among(&text, place / 3).into();
+        if run.options.plants_canaries && matches!(self.side, Side::Customer) && place.is_multiple_of(3) {
+            text = strew::insert_canary(&text, place / 3).into();
         }
         let id = message_id(run, self.side, pending.turn);
         log.write(&Line::Send(Send {
@@ -301,36 +304,36 @@ impl Part {
             i: pending.intended,
             b: now,
             h: digest(&text),
-            k: if self.keeps_texts { masked(run, &text) } else { None },
+            k: if self.keeps_texts { masked_digest(run, &text) } else { None },
             x: (pending.attempts == 1).then(|| text.as_ref().into()),
             v: false,
         }));
         let op = (carrier.connection != 0).then_some("send");
         let session = carrier.session;
         let after = pending.after;
-        Say { op, session, id: &id, text: &text, after, audience: None }.json()
+        OutgoingMessage { op, session, id: &id, text: &text, after, audience: None }.json()
     }
 
     /// Handles an acknowledgement, and returns whether it was for one of this side's turns.
-    pub fn acked(&mut self, log: &mut ActorLog, ack: &Ack<'_>) -> bool {
+    pub fn handle_ack(&mut self, log: &mut ActorLog, ack: &Ack<'_>) -> bool {
         let Some(place) = self.place(&ack.id.0) else { return false };
         self.answer(log, place, Outcome::Ack(ack.seq));
         self.pending.remove(place);
         self.settled += 1;
-        self.known = self.known.max(ack.seq);
-        Counts::add(&self.run.counts.acked);
+        self.known_seq = self.known_seq.max(ack.seq);
+        Counts::increment(&self.run.counts.acked);
         true
     }
 
     /// Handles a rejection, and returns whether it was for one of this side's turns.
-    pub fn refused(&mut self, log: &mut ActorLog, refused: &Refused<'_>) -> bool {
+    pub fn handle_rejection(&mut self, log: &mut ActorLog, refused: &Refused<'_>) -> bool {
         let Some(place) = refused.id.as_ref().and_then(|id| self.place(&id.0)) else { return false };
         let code = refused.code().to_owned();
-        self.run.counts.refused("a message", &code);
+        self.run.counts.record_rejection("a message", &code);
         if refused.is_retryable() {
             self.answer(log, place, Outcome::Again(code.into()));
-            let asked = Duration::from_millis(refused.retry_ms).min(LOAD_ANSWER_WAIT);
-            let wait = micros(if asked.is_zero() { self.run.jitter(LOAD_REPEAT_WAIT) } else { asked });
+            let asked = Duration::from_millis(refused.retry_ms).min(LOAD_RESPONSE_TIMEOUT);
+            let wait = micros(if asked.is_zero() { self.run.jitter(LOAD_RETRY_DELAY) } else { asked });
             self.pending[place].state = State::Waiting(self.run.now() + wait);
             return true;
         }
@@ -338,19 +341,19 @@ impl Part {
         self.pending.remove(place);
         self.settled += 1;
         // The rest of the script depends on this message, so abandon the conversation.
-        self.talk().broken.store(true, Ordering::Relaxed);
+        self.session_state().is_abandoned.store(true, Ordering::Relaxed);
         true
     }
 
     fn answer(&mut self, log: &mut ActorLog, place: usize, outcome: Outcome<'_>) {
-        self.moved = self.run.now();
+        self.progressed_at = self.run.now();
         let pending = &self.pending[place];
-        log.write(&Line::Answer(Answer {
+        log.write(&Line::Answer(Response {
             a: log.number(),
             s: self.session,
             m: message_id(&self.run, self.side, pending.turn).into(),
             n: pending.attempts,
-            e: self.moved,
+            e: self.progressed_at,
             r: outcome,
         }));
     }
@@ -361,29 +364,28 @@ impl Part {
     }
 
     /// Records a live event.
-    pub fn shown(&mut self, log: &mut ActorLog, event: &Event<'_>, connection: u32) {
-        self.moved = self.run.now();
-        let line = seen(event, log.number(), self.session, self.keeps_texts);
-        log.write(&Line::Event(Seen { c: connection, t: self.moved, ..line }));
+    pub fn record_event(&mut self, log: &mut ActorLog, event: &Event<'_>, connection: u32) {
+        self.progressed_at = self.run.now();
+        let line = history_event(event, log.number(), self.session, self.keeps_texts);
+        log.write(&Line::Event(Seen { c: connection, t: self.progressed_at, ..line }));
         self.last_seq = self.last_seq.max(event.seq);
-        self.known = self.known.max(event.seq);
+        self.known_seq = self.known_seq.max(event.seq);
         let theirs = event.id.as_ref().and_then(|id| turn_of(other(self.side), &id.0));
         // Use the turn's number, so that an event replayed after a reconnect or transfer is not counted
         // twice.
         if let Some(turn) = theirs.filter(|_| event.kind.0 == "message") {
-            self.seen = self.seen.max(turn + 1);
+            self.received_turns = self.received_turns.max(turn + 1);
         }
     }
 }
 
 /// The digest of the masked text, if masking changes it.
-pub(super) fn masked(run: &Run, text: &str) -> Option<Digest> {
-    let shown = run.masks.hide(text);
-    (!shown.hits.is_empty()).then(|| digest(&shown.text))
+pub(super) fn masked_digest(run: &Run, text: &str) -> Option<Digest> {
+    let shown = run.expected_masks.mask(text);
+    (!shown.matched_rules.is_empty()).then(|| digest(&shown.text))
 }
 
-/// Converts an event to its form in the history file.
-pub(super) fn seen<'a>(event: &'a Event<'_>, actor: u32, session: u32, keep_text: bool) -> Seen<'a> {
+pub(super) fn history_event<'a>(event: &'a Event<'_>, actor: u32, session: u32, keep_text: bool) -> Seen<'a> {
     Seen {
         a: actor,
         s: session,
@@ -419,7 +421,7 @@ fn message_id(run: &Run, side: Side, turn: u32) -> String {
     id.push(prefix(side));
     // Writing to a String does not fail.
     let _ = write!(id, "{turn}");
-    if run.options.service == DRILL {
+    if run.options.service == DRILL_NAME {
         id.push_str(MessageId::CANARY_SUFFIX);
     }
     id

@@ -8,24 +8,25 @@ use super::options::{Content, Pace};
 use super::part::micros;
 use crate::corpus::{Conversation, Turn};
 use crate::history::{Micros, Side};
-use holdfast_base::limits::LOAD_SLOT_LATE;
+use holdfast_base::limits::LOAD_SEND_OVERDUE_MAX;
 
-/// The messages of one conversation.
 #[derive(Debug)]
 pub(super) enum Script {
     /// A recorded conversation, with the indexes of each side's turns.
-    Recorded { turns: Vec<Turn>, places: [Vec<u32>; 2] },
+    Recorded {
+        turns: Vec<Turn>,
+        places: [Vec<u32>; 2],
+    },
     /// The customer sends texts of `size` bytes until the run ends.
-    Synthetic { size: usize },
-    /// Neither side sends anything.
+    Synthetic {
+        size: usize,
+    },
     Silent,
 }
 
-/// The conditions for sending a turn.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Cue {
-    /// Turns of the other side that must be seen first.
-    pub needs: u32,
+pub(super) struct TurnCondition {
+    pub needed_peer_turns: u32,
     /// The turn's recorded time, in milliseconds from the start of the conversation.
     pub at_ms: u64,
 }
@@ -35,8 +36,8 @@ impl Script {
     pub fn new(content: &Content, number: usize) -> Self {
         match content {
             Content::Corpus(conversations) => Self::recorded(&conversations[number % conversations.len()]),
-            Content::Synthetic { talkers, .. } if number >= *talkers => Self::Silent,
-            Content::Synthetic { size, .. } => Self::Synthetic { size: *size },
+            Content::Synthetic { active_sessions: talkers, .. } if number >= *talkers => Self::Silent,
+            Content::Synthetic { text_bytes: size, .. } => Self::Synthetic { size: *size },
         }
     }
 
@@ -49,21 +50,23 @@ impl Script {
     }
 
     /// The `k`-th turn of a side, from 0; `None` after its last.
-    pub fn cue(&self, side: Side, k: u32) -> Option<Cue> {
+    pub fn turn_condition(&self, side: Side, k: u32) -> Option<TurnCondition> {
         match self {
             Self::Recorded { turns, places } => {
                 let place = *places[side as usize].get(k as usize)?;
                 let turn = &turns[place as usize];
                 // `place` turns precede this one. `k` of them are from this side, and the rest are from the
                 // other.
-                Some(Cue { needs: place - k, at_ms: turn.at_ms })
+                Some(TurnCondition { needed_peer_turns: place - k, at_ms: turn.at_ms })
             }
-            Self::Synthetic { .. } if side == Side::Customer => Some(Cue { needs: 0, at_ms: 0 }),
+            Self::Synthetic { .. } if side == Side::Customer => {
+                Some(TurnCondition { needed_peer_turns: 0, at_ms: 0 })
+            }
             Self::Synthetic { .. } | Self::Silent => None,
         }
     }
 
-    /// The text of a turn that has a [`Self::cue`].
+    /// The text of a turn that has a [`Self::turn_condition`].
     pub fn text(&self, side: Side, k: u32) -> Cow<'_, str> {
         match self {
             Self::Recorded { turns, places } => {
@@ -80,7 +83,7 @@ impl Script {
     }
 
     /// The number of a side's turns, or `None` if it continues until the deadline.
-    pub fn total(&self, side: Side) -> Option<u32> {
+    pub fn turn_count(&self, side: Side) -> Option<u32> {
         match self {
             Self::Recorded { places, .. } => u32::try_from(places[side as usize].len()).ok(),
             Self::Synthetic { .. } | Self::Silent => (side == Side::Agent).then_some(0),
@@ -94,24 +97,28 @@ pub(super) struct Pacer {
     pace: Pace,
     began: OnceLock<Micros>,
     slots: AtomicU64,
-    /// Set once the number of concurrent sessions starts to fall.
-    emptying: AtomicBool,
+    is_winding_down: AtomicBool,
 }
 
 impl Pacer {
     /// A pacer whose schedule starts with the first turn.
     pub fn new(pace: Pace) -> Self {
-        Self { pace, began: OnceLock::new(), slots: AtomicU64::new(0), emptying: AtomicBool::new(false) }
+        Self {
+            pace,
+            began: OnceLock::new(),
+            slots: AtomicU64::new(0),
+            is_winding_down: AtomicBool::new(false),
+        }
     }
 
     /// The intended send time of a turn that became ready to send at `now`, in a conversation that started at
     /// `began`.
     ///
     /// At a fixed rate (open loop), each turn takes the next time slot, even one in the past, so queuing
-    /// counts as latency. Slots older than [`LOAD_SLOT_LATE`] are skipped, because they indicate a shortage
+    /// counts as latency. Slots older than [`LOAD_SEND_OVERDUE_MAX`] are skipped, because they indicate a shortage
     /// of ready senders rather than a slow server. Such a shortage occurs when senders wait for the other
     /// side's turns, or when few conversations remain.
-    pub fn intended(&self, cue: &Cue, began: Micros, now: Micros) -> Micros {
+    pub fn intended_send_time(&self, cue: &TurnCondition, began: Micros, now: Micros) -> Micros {
         match self.pace {
             Pace::Fast => now,
             Pace::Recorded(speed) => now.max(began + (cue.at_ms as f64 * 1e3 / speed) as Micros),
@@ -120,17 +127,17 @@ impl Pacer {
     }
 
     /// Records that the run is winding down, so that missed slots no longer count as latency.
-    pub fn seat_empty(&self) {
-        self.emptying.store(true, Ordering::Relaxed);
+    pub fn wind_down(&self) {
+        self.is_winding_down.store(true, Ordering::Relaxed);
     }
 
     fn slot(&self, rate: f64, now: Micros) -> Micros {
         let began = *self.began.get_or_init(|| now);
-        let oldest = now.saturating_sub(micros(LOAD_SLOT_LATE));
+        let oldest = now.saturating_sub(micros(LOAD_SEND_OVERDUE_MAX));
         let first = (oldest.saturating_sub(began) as f64 * rate / 1e6).ceil() as u64;
         self.slots.fetch_max(first, Ordering::Relaxed);
         let slot = self.slots.fetch_add(1, Ordering::Relaxed);
         let slot = began + (slot as f64 * 1e6 / rate) as Micros;
-        if self.emptying.load(Ordering::Relaxed) { slot.max(now) } else { slot }
+        if self.is_winding_down.load(Ordering::Relaxed) { slot.max(now) } else { slot }
     }
 }

@@ -14,7 +14,7 @@ use crate::clock::Clock;
 pub(super) async fn show(run: Arc<Run>) {
     let terminal = std::io::stderr().is_terminal();
     let every = if terminal { Duration::from_millis(200) } else { Duration::from_secs(10) };
-    let bar = ProgressBar::new(run.talks.len() as u64);
+    let bar = ProgressBar::new(run.sessions.len() as u64);
     if let Ok(style) = ProgressStyle::with_template("{bar:30} {pos}/{len} conversations  {msg}") {
         bar.set_style(style);
     }
@@ -30,13 +30,13 @@ pub(super) async fn show(run: Arc<Run>) {
             bar.set_position(done);
             bar.set_message(line);
         } else {
-            eprintln!("{done}/{} conversations  {line}", run.talks.len());
+            eprintln!("{done}/{} conversations  {line}", run.sessions.len());
         }
     }
 }
 
 /// The summary line for second connections. A client opens one when its first connection is unresponsive.
-pub(super) fn second_connections(counts: &Counts) -> String {
+pub(super) fn second_connections_line(counts: &Counts) -> String {
     let opened = &counts.second_opened;
     let used = &counts.second_used;
     format!(
@@ -51,7 +51,8 @@ fn line(run: &Run, acked: u64, rate: f64) -> String {
     let repeated = counts.repeated.load(Ordering::Relaxed);
     let again = counts.reconnected.load(Ordering::Relaxed);
     let opened = counts.second_opened.load(Ordering::Relaxed);
-    let refusal = counts.refusal.lock().clone().map(|r| format!(", last error: {r}")).unwrap_or_default();
+    let refusal =
+        counts.last_rejection.lock().clone().map(|r| format!(", last error: {r}")).unwrap_or_default();
     format!(
         "{acked} acknowledged, {rate:.0}/s, {repeated} retried, {again} reconnects, {opened} second \
          connections{refusal}"

@@ -5,49 +5,48 @@ use std::sync::Arc;
 use futures_util::{StreamExt, stream};
 
 use super::link::wire;
-use super::part::seen;
-use super::run::{Opened, Run};
+use super::part::history_event;
+use super::run::{Run, ServerSession};
 use crate::history::{ActorLog, Event, Line, Transcript};
-use holdfast_base::limits::LOAD_READ_BACK_AT_ONCE;
+use holdfast_base::limits::LOAD_CONCURRENT_READ_BACKS;
 
-/// Reads the customers' transcripts concurrently.
-pub(super) async fn customers(run: &Arc<Run>) {
-    stream::iter(&run.talks)
-        .for_each_concurrent(LOAD_READ_BACK_AT_ONCE, |talk| async {
-            let log = talk.log.lock().take();
+pub(super) async fn read_customer_transcripts(run: &Arc<Run>) {
+    stream::iter(&run.sessions)
+        .for_each_concurrent(LOAD_CONCURRENT_READ_BACKS, |talk| async {
+            let log = talk.customer_log.lock().take();
             let (Some(mut log), Some(opened)) = (log, talk.session.get()) else { return };
             let path = [format!("/v1/sessions/{}/transcript", opened.id)];
-            let text = run.transcript(&run.options.urls, &path, &opened.token).await;
+            let text = run.fetch_transcript(&run.options.urls, &path, &opened.token).await;
             keep(run, &mut log, opened, text);
         })
         .await;
 }
 
 /// Reads the transcripts of the sessions that this agent handled last.
-pub(super) async fn agent(run: &Arc<Run>, index: usize, log: &mut ActorLog, token: &str) {
+pub(super) async fn read_agent_transcripts(run: &Arc<Run>, index: usize, log: &mut ActorLog, token: &str) {
     for opened in run.sessions_of(index) {
         // An archived session is available only as a record.
         let paths = [
             format!("/v1/sessions/{}/transcript", opened.id),
             format!("/v1/records/{}/transcript", opened.id),
         ];
-        let text = run.transcript(&run.options.staff_urls, &paths, token).await;
+        let text = run.fetch_transcript(&run.options.staff_urls, &paths, token).await;
         keep(run, log, opened, text);
     }
 }
 
-fn keep(run: &Run, log: &mut ActorLog, opened: &Opened, text: Option<String>) {
+fn keep(run: &Run, log: &mut ActorLog, opened: &ServerSession, text: Option<String>) {
     let Some(text) = text else { return };
     let Ok(transcript) = serde_json::from_str::<wire::Transcript<'_>>(&text) else {
-        return run.counts.refused("a transcript", "cannot be parsed");
+        return run.counts.record_rejection("a transcript", "cannot be parsed");
     };
     let a = log.number();
     let s = opened.number;
     for event in &transcript.events {
-        let t = event.at.as_ref().map_or(0, |at| run.moment(&at.0));
-        let d = event.due().map(|at| run.moment(at));
-        log.write(&Line::Kept(Event { t, d, ..seen(event, a, s, true) }));
+        let t = event.at.as_ref().map_or(0, |at| run.run_time_of(&at.0));
+        let d = event.timer_deadline().map(|at| run.run_time_of(at));
+        log.write(&Line::Kept(Event { t, d, ..history_event(event, a, s, true) }));
     }
     log.write(&Line::Transcript(Transcript { a, s, count: transcript.events.len() as u64 }));
-    log.hand_over();
+    log.flush();
 }

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
-use holdfast_text::masking::{DEFAULT, Masks};
+use holdfast_text::masking::{DEFAULT_RULES, Masks};
 use parking_lot::Mutex;
 use tokio_util::sync::CancellationToken;
 
@@ -15,32 +15,26 @@ use super::strew;
 use crate::clock::{Clock, random};
 use crate::history::{ActorLog, HistoryWriter, Micros, Side};
 
-/// The shared state of a run.
 pub(super) struct Run {
     pub options: Options,
     pub http: reqwest::Client,
     pub history: HistoryWriter,
     pub pacer: Pacer,
     pub counts: Counts,
-    /// The masks that the service is expected to apply.
-    pub masks: Masks,
+    pub expected_masks: Masks,
     /// Distinguishes this run's customers from those of others on the same server.
     pub name: String,
     /// The secret part of this run's creation keys. The keys must be unguessable, because a client that knows
     /// one can obtain the session's token.
     pub secret: String,
     /// All conversations, by number.
-    pub talks: Vec<Talk>,
-    /// Canceled when the agents must stop.
-    pub over: CancellationToken,
+    pub sessions: Vec<SessionState>,
+    pub stop_agents: CancellationToken,
     clock: Clock,
-    /// When the run began, milliseconds since 1970 UTC.
     began_unix_ms: u64,
     connections: AtomicU32,
-    /// When an early end was requested.
     end_requested_at: OnceLock<Micros>,
-    /// How many times clients were told to return to their first nodes.
-    calls_home: AtomicU32,
+    rebalances: AtomicU32,
 }
 
 /// Counters for the progress display.
@@ -53,51 +47,45 @@ pub(super) struct Counts {
     pub reconnected: AtomicU64,
     /// Second connections that clients began to open because their first was silent.
     pub second_opened: AtomicU64,
-    /// The number of second connections that replaced a client's first connection.
     pub second_used: AtomicU64,
-    /// The latest rejection, for display.
-    pub refusal: Mutex<Option<String>>,
+    pub last_rejection: Mutex<Option<String>>,
 }
 
 impl Counts {
     /// Increments a counter.
-    pub fn add(counter: &AtomicU64) {
+    pub fn increment(counter: &AtomicU64) {
         counter.fetch_add(1, Ordering::Relaxed);
     }
 
     /// Records the latest rejection.
-    pub fn refused(&self, what: &str, code: &str) {
-        *self.refusal.lock() = Some(format!("{what}: {code}"));
+    pub fn record_rejection(&self, what: &str, code: &str) {
+        *self.last_rejection.lock() = Some(format!("{what}: {code}"));
     }
 }
 
 /// A conversation's script, and the state that its two clients share.
 #[derive(Debug)]
-pub(super) struct Talk {
+pub(super) struct SessionState {
     pub script: Script,
     /// Each side's total number of messages, once known.
-    totals: [AtomicU32; 2],
-    /// Whether it was abandoned, after a rejection or a timeout.
-    pub broken: AtomicBool,
+    message_totals: [AtomicU32; 2],
+    pub is_abandoned: AtomicBool,
     /// The latest planned send time. Inactivity before it is not a stall.
-    pub planned: AtomicU64,
+    pub last_planned_at: AtomicU64,
     /// How many turns the first agent had sent and received when it transferred the conversation.
-    pub handed: OnceLock<(u32, u32)>,
-    /// The customer has left.
-    pub left: AtomicBool,
-    /// The agent has wrapped up.
-    pub concluded: AtomicBool,
+    pub turns_at_transfer: OnceLock<(u32, u32)>,
+    pub has_customer_left: AtomicBool,
+    pub is_wrapped_up: AtomicBool,
     /// Its agent's index plus 1, or 0 if it has none.
     pub agent: AtomicU32,
     /// Set once by the customer.
-    pub session: OnceLock<Opened>,
+    pub session: OnceLock<ServerSession>,
     /// The customer's log, kept after the customer leaves so that the final transcript can be added to it.
-    pub log: Mutex<Option<ActorLog>>,
+    pub customer_log: Mutex<Option<ActorLog>>,
 }
 
-/// A session at the server.
 #[derive(Debug)]
-pub(super) struct Opened {
+pub(super) struct ServerSession {
     pub id: String,
     pub token: String,
     /// The number that identifies the session in the history file.
@@ -106,38 +94,38 @@ pub(super) struct Opened {
 
 const OPEN_END: u32 = u32::MAX;
 
-impl Talk {
+impl SessionState {
     fn new(content: &Content, number: usize) -> Self {
         let script = Script::new(content, number);
-        let total = |side| AtomicU32::new(script.total(side).unwrap_or(OPEN_END));
+        let total = |side| AtomicU32::new(script.turn_count(side).unwrap_or(OPEN_END));
         Self {
-            totals: [total(Side::Customer), total(Side::Agent)],
+            message_totals: [total(Side::Customer), total(Side::Agent)],
             script,
-            broken: AtomicBool::new(false),
-            planned: AtomicU64::new(0),
-            handed: OnceLock::new(),
-            left: AtomicBool::new(false),
-            concluded: AtomicBool::new(false),
+            is_abandoned: AtomicBool::new(false),
+            last_planned_at: AtomicU64::new(0),
+            turns_at_transfer: OnceLock::new(),
+            has_customer_left: AtomicBool::new(false),
+            is_wrapped_up: AtomicBool::new(false),
             agent: AtomicU32::new(0),
             session: OnceLock::new(),
-            log: Mutex::new(None),
+            customer_log: Mutex::new(None),
         }
     }
 
     /// A side's total number of messages, or `None` if that is not known yet.
     pub fn total(&self, side: Side) -> Option<u32> {
-        let total = self.totals[side as usize].load(Ordering::Acquire);
+        let total = self.message_totals[side as usize].load(Ordering::Acquire);
         (total != OPEN_END).then_some(total)
     }
 
     /// Sets a side's final number of messages.
     pub fn set_total(&self, side: Side, total: u32) {
-        self.totals[side as usize].store(total, Ordering::Release);
+        self.message_totals[side as usize].store(total, Ordering::Release);
     }
 
     /// Whether one of its clients gave up.
-    pub fn is_broken(&self) -> bool {
-        self.broken.load(Ordering::Relaxed)
+    pub fn is_abandoned(&self) -> bool {
+        self.is_abandoned.load(Ordering::Relaxed)
     }
 }
 
@@ -147,8 +135,8 @@ impl Run {
         // An already installed provider works equally well.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
         let http = reqwest::Client::builder()
-            .connect_timeout(holdfast_base::limits::LOAD_CONNECT_WAIT)
-            .timeout(holdfast_base::limits::LOAD_ANSWER_WAIT)
+            .connect_timeout(holdfast_base::limits::LOAD_CONNECT_TIMEOUT)
+            .timeout(holdfast_base::limits::LOAD_RESPONSE_TIMEOUT)
             .tcp_nodelay(true)
             .build()
             .context("cannot create an HTTP client")?;
@@ -156,23 +144,23 @@ impl Run {
         let clock = Clock::start();
         let began_unix_ms = Clock::unix_millis();
         Ok(Self {
-            history: HistoryWriter::create(&options.history, began_unix_ms)?,
+            history: HistoryWriter::create(&options.history_path, began_unix_ms)?,
             began_unix_ms,
             pacer: Pacer::new(options.pace),
             counts: Counts::default(),
-            masks: if options.strew {
-                Masks::new(strew::MASKS, |_| None)
+            expected_masks: if options.plants_canaries {
+                Masks::new(strew::REQUIRED_MASKS, |_| None)
             } else {
-                Masks::new(DEFAULT, |_| None)
+                Masks::new(DEFAULT_RULES, |_| None)
             },
             secret: format!("{:032x}", random()),
             name: format!("load-{:08x}", random() as u32),
-            talks: (0..options.conversations).map(|n| Talk::new(&options.content, n)).collect(),
-            over: CancellationToken::new(),
+            sessions: (0..options.total_sessions).map(|n| SessionState::new(&options.content, n)).collect(),
+            stop_agents: CancellationToken::new(),
             clock,
             connections: AtomicU32::new(0),
             end_requested_at: OnceLock::new(),
-            calls_home: AtomicU32::new(0),
+            rebalances: AtomicU32::new(0),
             options,
             http,
         })
@@ -189,24 +177,24 @@ impl Run {
     }
 
     /// Converts a server timestamp to this run's clock. Returns 0 if it is invalid or precedes the run.
-    pub fn moment(&self, stamp: &str) -> Micros {
+    pub fn run_time_of(&self, stamp: &str) -> Micros {
         let at = stamp.parse::<jiff::Timestamp>().map_or(0, jiff::Timestamp::as_millisecond);
         u64::try_from(at).unwrap_or(0).saturating_sub(self.began_unix_ms).saturating_mul(1_000)
     }
 
     /// A random delay before an agent accepts an offer or wraps up.
-    pub fn hesitation(&self) -> Micros {
+    pub fn random_agent_delay(&self) -> Micros {
         let part = (random() as u32) as f64 / f64::from(u32::MAX);
-        super::part::micros(self.options.hesitation.mul_f64(part))
+        super::part::micros(self.options.agent_delay_max.mul_f64(part))
     }
 
     /// A number for a new connection, from 1.
-    pub fn connection(&self) -> u32 {
+    pub fn next_connection(&self) -> u32 {
         self.connections.fetch_add(1, Ordering::Relaxed) + 1
     }
 
     /// Sleeps for `base` with jitter, so that the clients of a lost node do not all reconnect at once.
-    pub async fn pause(&self, base: Duration) {
+    pub async fn sleep_with_jitter(&self, base: Duration) {
         Clock::sleep(self.jitter(base)).await;
     }
 
@@ -232,43 +220,43 @@ impl Run {
     }
 
     /// Moves the deadline to now. Pending messages are still completed and checked.
-    pub fn end(&self) {
+    pub fn stop_sending(&self) {
         // Only the first request counts.
         let _ = self.end_requested_at.set(self.now());
     }
 
     /// Whether the deadline has passed.
-    pub fn is_late(&self) -> bool {
+    pub fn is_past_deadline(&self) -> bool {
         self.deadline().is_some_and(|deadline| self.now() >= deadline)
     }
 
     /// Tells clients to return to their first nodes, each as soon as it has no pending request.
-    pub fn call_home(&self) {
-        self.calls_home.fetch_add(1, Ordering::Relaxed);
+    pub fn rebalance(&self) {
+        self.rebalances.fetch_add(1, Ordering::Relaxed);
     }
 
-    /// The number of `call_home` calls so far.
-    pub fn calls_home(&self) -> u32 {
-        self.calls_home.load(Ordering::Relaxed)
+    /// The number of `rebalance` calls so far.
+    pub fn rebalances(&self) -> u32 {
+        self.rebalances.load(Ordering::Relaxed)
     }
 
     /// The sessions that the agent with this index handled last.
-    pub fn sessions_of(&self, index: usize) -> Vec<&Opened> {
+    pub fn sessions_of(&self, index: usize) -> Vec<&ServerSession> {
         let agent = u32::try_from(index).unwrap_or(u32::MAX).saturating_add(1);
-        let talks = self.talks.iter().filter(|talk| talk.agent.load(Ordering::Relaxed) == agent);
+        let talks = self.sessions.iter().filter(|talk| talk.agent.load(Ordering::Relaxed) == agent);
         talks.filter_map(|talk| talk.session.get()).collect()
     }
 
     /// The nickname of the customer of conversation `number`.
     pub fn nick(&self, number: usize) -> String {
         let nick = format!("{}-{number}", self.name);
-        if self.options.strew { format!("{nick} with {}", strew::canary(number)) } else { nick }
+        if self.options.plants_canaries { format!("{nick} with {}", strew::canary(number)) } else { nick }
     }
 
     /// The conversation that a nickname names, if it is one of this run's.
-    pub fn number(&self, nick: &str) -> Option<usize> {
+    pub fn number_of_nick(&self, nick: &str) -> Option<usize> {
         let number = nick.strip_prefix(&self.name)?.strip_prefix('-')?;
         let number = number.split(' ').next()?.parse().ok()?;
-        (number < self.talks.len()).then_some(number)
+        (number < self.sessions.len()).then_some(number)
     }
 }

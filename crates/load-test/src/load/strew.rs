@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::run::Run;
 
 /// The masks that the service must enable.
-pub const MASKS: [&str; 3] = ["card", "iban", "email"];
+pub const REQUIRED_MASKS: [&str; 3] = ["card", "iban", "email"];
 
 /// The digit zero in the Latin, Arabic, Devanagari, Bengali, Thai and full-width forms.
 const ZEROS: [char; 6] = ['0', '\u{660}', '\u{966}', '\u{9e6}', '\u{e50}', '\u{ff10}'];
@@ -30,8 +30,8 @@ pub static CANARIES: LazyLock<Vec<String>> = LazyLock::new(|| {
         text.chars().map(|c| digit(c).unwrap_or(c)).collect()
     };
     let of_script = |(at, zero): (usize, &char)| {
-        let card = card(at as u64);
-        let account = account(at as u64);
+        let card = visa_number(at as u64);
+        let account = german_iban(at as u64);
         // For every second writing system, the numbers are written in groups of four characters.
         let written = |text: String| if at % 2 == 1 { grouped(&text) } else { text };
         [in_script(&written(card), *zero), in_script(&written(account), *zero), ADDRESSES[at].to_owned()]
@@ -39,8 +39,7 @@ pub static CANARIES: LazyLock<Vec<String>> = LazyLock::new(|| {
     ZEROS.iter().enumerate().flat_map(of_script).collect()
 });
 
-/// A Visa number with its check digit.
-fn card(number: u64) -> String {
+fn visa_number(number: u64) -> String {
     let begins = format!("{:015}", 492_910_000_370_015 + number * 1_117);
     let sum: u32 = begins.chars().rev().enumerate().fold(0, |sum, (at, digit)| {
         let value = digit.to_digit(10).unwrap_or(0) * if at % 2 == 0 { 2 } else { 1 };
@@ -49,8 +48,7 @@ fn card(number: u64) -> String {
     format!("{begins}{}", (10 - sum % 10) % 10)
 }
 
-/// A German IBAN with valid check digits.
-fn account(number: u64) -> String {
+fn german_iban(number: u64) -> String {
     let bank = 370_400_440_532_013_000_u128 + u128::from(number) * 7;
     // The IBAN checksum is computed with `DE00` appended, and its letters converted to numbers (131400).
     let check = 98 - (bank * 1_000_000 + 131_400) % 97;
@@ -62,13 +60,11 @@ fn grouped(text: &str) -> String {
     letters.chunks(4).map(String::from_iter).collect::<Vec<_>>().join(" ")
 }
 
-/// Selects a canary by number.
 pub(super) fn canary(number: usize) -> &'static str {
     &CANARIES[number % CANARIES.len()]
 }
 
-/// Inserts a canary between two words of a text.
-pub(super) fn among(text: &str, number: usize) -> String {
+pub(super) fn insert_canary(text: &str, number: usize) -> String {
     let spaces: Vec<usize> = text.match_indices(' ').map(|(at, _)| at).collect();
     let at = spaces.get(number % spaces.len().max(1)).copied().unwrap_or(text.len());
     format!("{} {}{}", &text[..at], canary(number), &text[at..])
@@ -76,7 +72,7 @@ pub(super) fn among(text: &str, number: usize) -> String {
 
 impl Run {
     /// Sends a canary through each of a customer's text inputs other than messages.
-    pub(super) async fn strew(self: &Arc<Self>, number: usize, session: &str, token: &str) {
+    pub(super) async fn plant_canaries(self: &Arc<Self>, number: usize, session: &str, token: &str) {
         let say = |at: usize| format!("it is {}", canary(number + at));
         let url = format!("https://shop.example.com/?card={}", canary(0));
         let requests: [(&str, Value); 5] = [
@@ -94,10 +90,12 @@ impl Run {
                 let request = self.http.post(format!("{base}/v1/sessions/{session}/{route}"));
                 request.bearer_auth(token).json(&body)
             };
-            match self.until_answered(&self.options.urls, number, ask).await {
+            match self.retry_until_final(&self.options.urls, number, ask).await {
                 Ok(answer) if answer.status < 300 => {}
-                Ok(answer) => self.counts.refused("a canary", &format!("{route}: {}", answer.describe())),
-                Err(_) => self.counts.refused("a canary", route),
+                Ok(answer) => {
+                    self.counts.record_rejection("a canary", &format!("{route}: {}", answer.describe()))
+                }
+                Err(_) => self.counts.record_rejection("a canary", route),
             }
         }
     }
@@ -111,12 +109,12 @@ mod tests {
 
     #[test]
     fn every_canary_is_masked() {
-        let masks = Masks::new(MASKS, |_| None);
+        let masks = Masks::new(REQUIRED_MASKS, |_| None);
         assert_eq!(CANARIES.len(), 18);
         for (at, canary) in CANARIES.iter().enumerate() {
-            let text = among("can you look at this", at);
-            let hidden = masks.hide(&text);
-            assert!(text.contains(canary) && hidden.hits.len() == 1, "{text}: {hidden:?}");
+            let text = insert_canary("can you look at this", at);
+            let hidden = masks.mask(&text);
+            assert!(text.contains(canary) && hidden.matched_rules.len() == 1, "{text}: {hidden:?}");
             assert!(!hidden.text.contains(canary.as_str()));
         }
     }

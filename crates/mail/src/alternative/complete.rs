@@ -4,12 +4,12 @@
 use super::{MARKUP, WordCounts, without_line_marks};
 
 /// Bytes of letters from which a line is searched for anywhere below, and not only nearby.
-const DISTINCT_BYTES: usize = 12;
+const DISTINCT_LINE_BYTES_MIN: usize = 12;
 const NEARBY_BYTES: usize = 200;
 /// Bytes that are searched for each byte of the formatted version, so that the time is linear.
 const SEARCH_FACTOR: usize = 256;
 /// A longer link counts clicks, and may differ between the versions.
-const TRACKED_BYTES: usize = 100;
+const UNTRACKED_LINK_BYTES_MAX: usize = 100;
 
 // How plain versions mark a picture.
 pattern!(PICTURE = r"\[(image|cid:|https?:)|\u{fffc}");
@@ -19,7 +19,7 @@ struct Plain<'a> {
     /// Its letters and digits outside of markup, in lower case.
     letters: String,
     /// For each length of `letters`, the length of the text that has them.
-    ends: Vec<usize>,
+    letter_ends: Vec<usize>,
     /// In lower case, and without what wrapping adds to a link.
     unwrapped: String,
     has_pictures: bool,
@@ -33,7 +33,7 @@ struct Line<'a> {
     whole: &'a str,
     content: &'a str,
     /// Where it is among the letters of the plain version, or else belongs.
-    at: usize,
+    letter_offset: usize,
     is_found: bool,
 }
 
@@ -43,14 +43,14 @@ pub(crate) fn complete(plain: &str, formatted: &str) -> String {
     // A line may be there in another order, as the cells of a table are.
     let mut unmatched = WordCounts::of(plain);
     for line in lines.iter().filter(|line| line.is_found) {
-        unmatched.take(&MARKUP.replace_all(line.content, " "));
+        unmatched.remove_words(&MARKUP.replace_all(line.content, " "));
     }
     let mut additions = Vec::new();
     let mut line_end = 0;
     for line in lines {
         let items = known.missing_items(&line);
-        let is_known = line.is_found || unmatched.take(&MARKUP.replace_all(line.content, " "));
-        let offset = known.ends[line.at];
+        let is_known = line.is_found || unmatched.remove_words(&MARKUP.replace_all(line.content, " "));
+        let offset = known.letter_ends[line.letter_offset];
         if offset > line_end {
             line_end = plain[offset..].find('\n').map_or(plain.len(), |length| offset + length);
         }
@@ -80,7 +80,15 @@ impl<'a> Plain<'a> {
             ends.resize(letters.len() + 1, end);
         }
         let unwrapped = text.to_lowercase().replace(|c: char| c.is_whitespace() || c == '>', "");
-        Self { text, letters, ends, unwrapped, has_pictures: PICTURE.is_match(text), cursor: 0, search_bytes }
+        Self {
+            text,
+            letters,
+            letter_ends: ends,
+            unwrapped,
+            has_pictures: PICTURE.is_match(text),
+            cursor: 0,
+            search_bytes,
+        }
     }
 
     fn locate<'l>(&mut self, whole: &'l str) -> Line<'l> {
@@ -88,22 +96,23 @@ impl<'a> Plain<'a> {
         let wanted: String = letters_of(content).map(|(_, letter)| letter).collect();
         let rest = &self.letters[self.cursor..];
         let mut found = rest[..rest.floor_char_boundary(wanted.len() + NEARBY_BYTES)].find(&wanted);
-        if wanted.len() < DISTINCT_BYTES {
+        if wanted.len() < DISTINCT_LINE_BYTES_MIN {
             // A short line may be a part of any word.
-            found = found.filter(|at| !wanted.is_empty() && self.is_whole(self.cursor + at, wanted.len()));
+            found =
+                found.filter(|at| !wanted.is_empty() && self.is_whole_match(self.cursor + at, wanted.len()));
         } else if found.is_none() && self.search_bytes >= rest.len() {
             self.search_bytes -= rest.len();
             found = rest.find(&wanted);
         }
         let at = self.cursor + found.unwrap_or(0);
         self.cursor = at + found.map_or(0, |_| wanted.len());
-        Line { whole, content, at, is_found: found.is_some() }
+        Line { whole, content, letter_offset: at, is_found: found.is_some() }
     }
 
     /// Whether these letters end a word, and follow the previous line or end a line themselves.
-    fn is_whole(&self, at: usize, length: usize) -> bool {
-        let end = self.ends[at + length];
-        let next = self.ends.get(at + length + 1);
+    fn is_whole_match(&self, at: usize, length: usize) -> bool {
+        let end = self.letter_ends[at + length];
+        let next = self.letter_ends.get(at + length + 1);
         let gap = &self.text[end..next.copied().unwrap_or(self.text.len())];
         let ends_line = next.is_none() || gap.contains('\n');
         !gap.starts_with(char::is_alphanumeric) && (at == self.cursor || ends_line)
@@ -112,7 +121,7 @@ impl<'a> Plain<'a> {
     /// The links and pictures of a line that the text lacks, each with the offset at which it belongs.
     fn missing_items<'l>(&mut self, line: &Line<'l>) -> Vec<(usize, &'l str)> {
         let mut items = Vec::new();
-        let mut at = line.at;
+        let mut at = line.letter_offset;
         let mut read = 0;
         let is_quoted = line.whole.starts_with('>');
         for item in MARKUP.find_iter(line.content) {
@@ -120,10 +129,10 @@ impl<'a> Plain<'a> {
                 at += letters_of(&line.content[read..item.start()]).map(|(_, c)| c.len_utf8()).sum::<usize>();
             }
             read = item.end();
-            let offset = self.ends[at.min(self.letters.len())];
+            let offset = self.letter_ends[at.min(self.letters.len())];
             let item = item.as_str();
             let is_missing = if item.starts_with('[') {
-                !self.has_pictures && !is_quoted && !self.has(item.trim_start_matches("[image:"))
+                !self.has_pictures && !is_quoted && !self.contains(item.trim_start_matches("[image:"))
             } else {
                 self.lacks_link(item, offset)
             };
@@ -141,13 +150,13 @@ impl<'a> Plain<'a> {
         };
         let rest = &self.text[offset..];
         let host = target.split('/').next().unwrap_or(target);
-        let has_variant =
-            target.len() > TRACKED_BYTES && rest[..rest.floor_char_boundary(TRACKED_BYTES)].contains(host);
-        !has_variant && !self.has(target)
+        let has_variant = target.len() > UNTRACKED_LINK_BYTES_MAX
+            && rest[..rest.floor_char_boundary(UNTRACKED_LINK_BYTES_MAX)].contains(host);
+        !has_variant && !self.contains(target)
     }
 
     /// Beyond the limit of searches, everything counts as missing.
-    fn has(&mut self, text: &str) -> bool {
+    fn contains(&mut self, text: &str) -> bool {
         let Some(left) = self.search_bytes.checked_sub(self.unwrapped.len()) else { return false };
         self.search_bytes = left;
         self.unwrapped.contains(&text.trim_end_matches(']').to_lowercase().replace(' ', ""))

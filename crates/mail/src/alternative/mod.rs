@@ -8,9 +8,9 @@ pub(crate) use self::complete::complete;
 use self::complete::letters_of;
 
 /// A longer text says more than that the email needs HTML.
-const PLACEHOLDER_BYTES: usize = 400;
+const PLACEHOLDER_BYTES_MAX: usize = 400;
 /// Letters by which a line is recognized in the other version.
-const START_LETTERS: usize = 8;
+const LINE_PREFIX_LETTERS: usize = 8;
 
 // Link targets and picture names, in which equal versions differ.
 pattern!(MARKUP = r"https?://[^ \t\n]+|<[^ <>\n]+>|\[(image|cid)(:[^\]\n]*)?\]");
@@ -28,7 +28,7 @@ pub(crate) fn choose(plain: &str, formatted: &str) -> String {
     let has_plain = shared == plain_words.len();
     // Emphasis marks can split the words of the plain version.
     let says_more = 2 * shared < formatted_words.len() && !letters(plain).eq(letters(formatted));
-    let is_short = plain.len() <= PLACEHOLDER_BYTES;
+    let is_short = plain.len() <= PLACEHOLDER_BYTES_MAX;
     let is_preview = is_short
         && shared < formatted_words.len()
         && plain.trim_end().ends_with(['…', '.'])
@@ -59,8 +59,8 @@ pub(crate) fn adds_to(known: &str, other: &str) -> bool {
 }
 
 /// Whether two versions of a line start with the same words. Either may be wrapped.
-pub(crate) fn same_start(one: &str, other: &str) -> bool {
-    let start = |line| letters(without_line_marks(line)).take(START_LETTERS);
+pub(crate) fn has_same_start(one: &str, other: &str) -> bool {
+    let start = |line| letters(without_line_marks(line)).take(LINE_PREFIX_LETTERS);
     start(one).next().is_some() && start(one).zip(start(other)).all(|(one, other)| one == other)
 }
 
@@ -68,27 +68,25 @@ fn letters(text: &str) -> impl Iterator<Item = char> {
     letters_of(text).map(|(_, letter)| letter)
 }
 
-/// Without the marks of a quote and a list item.
 fn without_line_marks(line: &str) -> &str {
     &line[LINE_MARKS.find(line).map_or(0, |found| found.end())..]
 }
 
 fn words(text: &str) -> BTreeSet<String> {
-    split(&MARKUP.replace_all(text, " ").to_lowercase()).map(str::to_owned).collect()
+    split_words(&MARKUP.replace_all(text, " ").to_lowercase()).map(str::to_owned).collect()
 }
 
 /// Scripts without spaces are wrapped anywhere, so each of their characters counts as a word.
-fn split(text: &str) -> impl Iterator<Item = &str> {
+fn split_words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_alphanumeric()).flat_map(|run| run.split_inclusive(|c: char| c >= '\u{e00}'))
 }
 
-/// How often each word occurs in a text.
 pub(crate) struct WordCounts(BTreeMap<String, usize>);
 
 impl WordCounts {
     fn of(text: &str) -> Self {
         let mut counts = BTreeMap::new();
-        for word in split(&text.to_lowercase()) {
+        for word in split_words(&text.to_lowercase()) {
             *counts.entry(word.to_owned()).or_default() += 1;
         }
         Self(counts)
@@ -105,9 +103,9 @@ impl WordCounts {
     }
 
     /// Removes the words of a text, and returns whether it had them all.
-    pub(crate) fn take(&mut self, text: &str) -> bool {
+    pub(crate) fn remove_words(&mut self, text: &str) -> bool {
         let mut has_all = true;
-        for word in split(&text.to_lowercase()) {
+        for word in split_words(&text.to_lowercase()) {
             match self.0.get_mut(word) {
                 Some(1) => _ = self.0.remove(word),
                 Some(count) => *count -= 1,

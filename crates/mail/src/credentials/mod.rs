@@ -9,7 +9,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 /// What replaces a credential in received text.
-pub const REMOVED: &str = "[removed]";
+pub const REMOVED_MARK: &str = "[removed]";
 /// The start of an API key.
 pub const API_KEY_PREFIX: &str = "hk_";
 /// The start of the `Message-ID` of an invitation or a password reset.
@@ -17,10 +17,9 @@ pub const ACCOUNT_EMAIL_PREFIX: &str = "account.";
 pub(crate) const REPLY_PREFIX: &str = "hf.";
 /// The credentials that start with a fixed text, in which `#` is a digit, and the characters that follow it. The
 /// last one is the account link of release 0.4.0, which old emails still quote.
-const PREFIXED: [(&str, usize); 3] =
+const PREFIXED_CREDENTIALS: [(&str, usize); 3] =
     [(REPLY_PREFIX, 56), (API_KEY_PREFIX, 64), ("expires=#############&key=", 32)];
-/// No signed token is shorter.
-const SIGNED_BYTES_MIN: usize = 54;
+const SIGNED_TOKEN_BYTES_MIN: usize = 54;
 
 macro_rules! signed {
     ($($(#[$doc:meta])* $name:ident = $letter:literal, $bytes:literal;)+) => {
@@ -46,7 +45,7 @@ macro_rules! signed {
 
         const _: () = {$(
             let kind = Credential::$name;
-            assert!((kind as u8).is_ascii_lowercase() && kind.min_bytes() >= SIGNED_BYTES_MIN);
+            assert!((kind as u8).is_ascii_lowercase() && kind.min_bytes() >= SIGNED_TOKEN_BYTES_MIN);
         )+};
     };
 }
@@ -84,16 +83,16 @@ impl Credential {
     }
 }
 
-/// Replaces each credential with [`REMOVED`], whether it is wrapped, percent-encoded or within Base64.
+/// Replaces each credential with [`REMOVED_MARK`], whether it is wrapped, percent-encoded or within Base64.
 pub fn remove(text: &mut String) {
-    if text.len() < SIGNED_BYTES_MIN {
+    if text.len() < SIGNED_TOKEN_BYTES_MIN {
         return;
     }
     for find in [scan::find_plain, scan::find_encoded] {
         let mut kept = String::new();
         let mut at = 0;
         while let Some(found) = find(text.as_bytes(), at) {
-            kept.extend([&text[at..found.start], REMOVED]);
+            kept.extend([&text[at..found.start], REMOVED_MARK]);
             at = found.end;
         }
         if at > 0 {

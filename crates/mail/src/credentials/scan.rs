@@ -7,30 +7,29 @@ use std::sync::LazyLock;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
-use super::{Credential, PREFIXED, SIGNED_BYTES_MIN};
+use super::{Credential, PREFIXED_CREDENTIALS, SIGNED_TOKEN_BYTES_MIN};
 
 /// The first characters of a signed token: a lowercase letter and the high bytes of a time from 2004 to 2074.
-const SIGNED_START: [&str; 6] = ["YZabcde", "AQgw", "A", "A", "A", "QRSTUVWXYZabcdefghijklmnopqrstuv"];
+const SIGNED_TOKEN_START: [&str; 6] = ["YZabcde", "AQgw", "A", "A", "A", "QRSTUVWXYZabcdefghijklmnopqrstuv"];
 /// Bytes that a mail program may insert between two characters: a line break with quote marks, or a break hint.
-const GAP_BYTES: usize = 64;
+const GAP_BYTES_MAX: usize = 64;
 /// Characters of the shortest wrapped line. Most words of prose are shorter.
 const LINE_CHARS_MIN: usize = 16;
-/// How often a URL may be encoded within another.
-const NESTING_MAX: usize = 8;
+const URL_NESTING_MAX: usize = 8;
 /// After this many Base64 characters, a match is a chance pattern in an encoded picture or font.
-const BLOB_CHARS: usize = 64;
+const BLOB_CHARS_MIN: usize = 64;
 
 /// The bytes with which a credential can start, also when it is percent-encoded.
-static MAY_START: LazyLock<[bool; 256]> = LazyLock::new(|| bytes_at(0, |byte| byte == b'%'));
+static FIRST_BYTE_TABLE: LazyLock<[bool; 256]> = LazyLock::new(|| byte_table_at(0, |byte| byte == b'%'));
 /// The bytes that can follow the first character: the second one, or the start of an escape or a gap.
-static MAY_FOLLOW: LazyLock<[bool; 256]> =
-    LazyLock::new(|| bytes_at(1, |byte| !byte.is_ascii_alphanumeric()));
+static SECOND_BYTE_TABLE: LazyLock<[bool; 256]> =
+    LazyLock::new(|| byte_table_at(1, |byte| !byte.is_ascii_alphanumeric()));
 
 /// A table of the characters that credentials have at this position, and of the `others`.
-fn bytes_at(position: usize, others: fn(u8) -> bool) -> [bool; 256] {
+fn byte_table_at(position: usize, others: fn(u8) -> bool) -> [bool; 256] {
     let mut table = std::array::from_fn(|byte| others(byte as u8));
-    let prefixes = PREFIXED.map(|(prefix, _)| prefix.as_bytes()[position]);
-    SIGNED_START[position].bytes().chain(prefixes).for_each(|byte| table[usize::from(byte)] = true);
+    let prefixes = PREFIXED_CREDENTIALS.map(|(prefix, _)| prefix.as_bytes()[position]);
+    SIGNED_TOKEN_START[position].bytes().chain(prefixes).for_each(|byte| table[usize::from(byte)] = true);
     table
 }
 
@@ -39,22 +38,23 @@ struct Cursor<'a> {
     bytes: &'a [u8],
     at: usize,
     /// Characters that must follow before another space is taken for a former line break.
-    until_space: usize,
+    chars_until_space: usize,
 }
 
-/// The first credential at or after `from`.
 pub(super) fn find_plain(bytes: &[u8], from: usize) -> Option<Range<usize>> {
-    let (may_start, may_follow) = (&*MAY_START, &*MAY_FOLLOW);
+    let (may_start, may_follow) = (&*FIRST_BYTE_TABLE, &*SECOND_BYTE_TABLE);
     let is_possible = |(pair, _): &(&[u8], usize)| {
         may_start[usize::from(pair[0])] && (may_follow[usize::from(pair[1])] || pair[0] == b'%')
     };
     bytes.get(from..)?.windows(2).zip(from..).filter(is_possible).find_map(|(_, start)| {
-        decoded(bytes, start).filter(|(byte, _)| may_start[usize::from(*byte)])?;
-        let cursor = || Cursor { bytes, at: start, until_space: 0 };
-        let prefixed = || PREFIXED.iter().find_map(|(prefix, length)| cursor().prefixed(prefix, *length));
-        let mut end = cursor().signed().filter(|_| !ends_in_blob(&bytes[from..start])).or_else(prefixed)?;
+        percent_decoded_at(bytes, start).filter(|(byte, _)| may_start[usize::from(*byte)])?;
+        let cursor = || Cursor { bytes, at: start, chars_until_space: 0 };
+        let prefixed =
+            || PREFIXED_CREDENTIALS.iter().find_map(|(prefix, length)| cursor().prefixed(prefix, *length));
+        let mut end =
+            cursor().signed_token_end().filter(|_| !ends_in_blob(&bytes[from..start])).or_else(prefixed)?;
         // A token with further fields continues up to a line break.
-        while let Some((_, next)) = decoded(bytes, end).filter(|(byte, _)| is_token_char(*byte)) {
+        while let Some((_, next)) = percent_decoded_at(bytes, end).filter(|(byte, _)| is_token_char(*byte)) {
             end = next;
         }
         Some(start..end)
@@ -66,8 +66,8 @@ pub(super) fn find_encoded(bytes: &[u8], from: usize) -> Option<Range<usize>> {
     let is_base64 = |byte| is_token_char(byte) || matches!(byte, b'+' | b'/');
     let mut start = from;
     let mut run = Vec::with_capacity(256);
-    while let Some((first, next)) = decoded(bytes, start) {
-        let mut cursor = Cursor { bytes, at: start, until_space: LINE_CHARS_MIN };
+    while let Some((first, next)) = percent_decoded_at(bytes, start) {
+        let mut cursor = Cursor { bytes, at: start, chars_until_space: LINE_CHARS_MIN };
         run.clear();
         if is_base64(first) {
             while let Some(byte) = cursor.take(is_base64) {
@@ -75,7 +75,7 @@ pub(super) fn find_encoded(bytes: &[u8], from: usize) -> Option<Range<usize>> {
                 run.extend_from_slice(cursor.take_unbroken(is_base64));
             }
         }
-        if run.len() > encoded_length(SIGNED_BYTES_MIN) && encodes_credential(&mut run) {
+        if run.len() > encoded_length(SIGNED_TOKEN_BYTES_MIN) && encodes_credential(&mut run) {
             return Some(start..cursor.at);
         }
         start = cursor.at.max(next);
@@ -102,14 +102,15 @@ fn encodes_credential(run: &mut Vec<u8>) -> bool {
 
 impl Cursor<'_> {
     /// Where the signed token ends that starts here. A later release may have kinds that this one lacks.
-    fn signed(mut self) -> Option<usize> {
-        let mut start = [0; SIGNED_START.len()];
-        for (byte, allowed) in start.iter_mut().zip(SIGNED_START) {
+    fn signed_token_end(mut self) -> Option<usize> {
+        let mut start = [0; SIGNED_TOKEN_START.len()];
+        for (byte, allowed) in start.iter_mut().zip(SIGNED_TOKEN_START) {
             *byte = self.take(|byte| allowed.as_bytes().contains(&byte))?;
         }
         let kind = Credential::from_byte(*URL_SAFE_NO_PAD.decode(&start[..4]).ok()?.first()?);
-        let length = encoded_length(kind.map_or(SIGNED_BYTES_MIN, Credential::min_bytes));
-        (start.len() + self.skip(length - start.len()) >= encoded_length(SIGNED_BYTES_MIN)).then_some(self.at)
+        let length = encoded_length(kind.map_or(SIGNED_TOKEN_BYTES_MIN, Credential::min_bytes));
+        (start.len() + self.skip(length - start.len()) >= encoded_length(SIGNED_TOKEN_BYTES_MIN))
+            .then_some(self.at)
     }
 
     fn prefixed(mut self, prefix: &str, length: usize) -> Option<usize> {
@@ -128,7 +129,7 @@ impl Cursor<'_> {
     fn take_unbroken(&mut self, is_expected: impl Fn(u8) -> bool) -> &[u8] {
         let rest = &self.bytes[self.at..];
         let count = rest.iter().take_while(|byte| is_expected(**byte)).count();
-        (self.at, self.until_space) = (self.at + count, self.until_space.saturating_sub(count));
+        (self.at, self.chars_until_space) = (self.at + count, self.chars_until_space.saturating_sub(count));
         &rest[..count]
     }
 
@@ -138,7 +139,8 @@ impl Cursor<'_> {
         let mut has_break = false;
         let mut is_visible = false;
         let byte = loop {
-            let (byte, next) = decoded(self.bytes, at).filter(|_| at - self.at <= GAP_BYTES)?;
+            let (byte, next) =
+                percent_decoded_at(self.bytes, at).filter(|_| at - self.at <= GAP_BYTES_MAX)?;
             at = next;
             match byte {
                 _ if is_expected(byte) => break byte,
@@ -148,27 +150,27 @@ impl Cursor<'_> {
                 // Soft line breaks of quoted-printable and of Sendmail.
                 b'=' | b'!' if matches!(self.bytes.get(at), Some(b'\r' | b'\n')) => {}
                 b':' | b'#' | b'*' if has_break => {}
-                b'?' => at += encoded_word_joint(&self.bytes[at..])?,
+                b'?' => at += encoded_word_joint_len(&self.bytes[at..])?,
                 0 | 0x80.. => {}
                 _ => return None,
             }
         };
         if is_visible && !has_break {
-            self.until_space = (self.until_space == 0).then_some(LINE_CHARS_MIN)?;
+            self.chars_until_space = (self.chars_until_space == 0).then_some(LINE_CHARS_MIN)?;
         }
-        (self.at, self.until_space) = (at, self.until_space.saturating_sub(1));
+        (self.at, self.chars_until_space) = (at, self.chars_until_space.saturating_sub(1));
         Some(byte)
     }
 }
 
 /// The length of `= =?utf-8?q?`, which follows the `?` between two encoded words in the source of a header.
-fn encoded_word_joint(bytes: &[u8]) -> Option<usize> {
-    let joint = bytes.starts_with(b"=").then_some(bytes)?.iter().take(GAP_BYTES);
+fn encoded_word_joint_len(bytes: &[u8]) -> Option<usize> {
+    let joint = bytes.starts_with(b"=").then_some(bytes)?.iter().take(GAP_BYTES_MAX);
     joint.zip(1..).filter(|(byte, _)| **byte == b'?').nth(2).map(|(_, length)| length)
 }
 
 /// The byte at this offset without percent-encoding, and the next offset.
-fn decoded(bytes: &[u8], at: usize) -> Option<(u8, usize)> {
+fn percent_decoded_at(bytes: &[u8], at: usize) -> Option<(u8, usize)> {
     let mut byte = *bytes.get(at)?;
     let mut next = at + 1;
     // Encoded words escape a token's punctuation in the same way.
@@ -178,12 +180,13 @@ fn decoded(bytes: &[u8], at: usize) -> Option<(u8, usize)> {
     // A line can be wrapped within an escape.
     let digit = |from: usize| {
         let is_wrapped = matches!(bytes.get(from), Some(b'\r' | b'\n'));
-        let gap = bytes[from..].iter().take(GAP_BYTES).take_while(|it| is_wrapped && b"\r\n> ".contains(it));
+        let gap =
+            bytes[from..].iter().take(GAP_BYTES_MAX).take_while(|it| is_wrapped && b"\r\n> ".contains(it));
         let at = from + gap.count();
         Some((char::from(*bytes.get(at)?).to_digit(16)?, at + 1))
     };
     while byte == b'%'
-        && next - at < 2 * NESTING_MAX
+        && next - at < 2 * URL_NESTING_MAX
         && let Some((high, middle)) = digit(next)
         && let Some((low, end)) = digit(middle)
     {
@@ -193,8 +196,8 @@ fn decoded(bytes: &[u8], at: usize) -> Option<(u8, usize)> {
 }
 
 fn ends_in_blob(before: &[u8]) -> bool {
-    let last = before.iter().rev().take(2 * BLOB_CHARS).filter(|byte| !b"\r\n".contains(byte));
-    last.take_while(|byte| byte.is_ascii_alphanumeric() || b"+/".contains(byte)).count() >= BLOB_CHARS
+    let last = before.iter().rev().take(2 * BLOB_CHARS_MIN).filter(|byte| !b"\r\n".contains(byte));
+    last.take_while(|byte| byte.is_ascii_alphanumeric() || b"+/".contains(byte)).count() >= BLOB_CHARS_MIN
 }
 
 const fn is_token_char(byte: u8) -> bool {

@@ -4,24 +4,23 @@ use std::ops::Range;
 
 use htmd::node::Node;
 
-use crate::quotes::{FROM_LABELS, HtmlQuote, SUBJECT_LABELS, has_label, header_block, is_prose};
+use crate::quotes::{FROM_LABELS, HtmlQuote, SUBJECT_LABELS, has_label, header_block_len, is_prose};
 
-/// Blocks of headers that are examined in one email.
-const CANDIDATES_MAX: usize = 16;
+const HEADER_BLOCKS_MAX: usize = 16;
 /// Ids, classes and names of containers whose text gets no `>`, because their content can be edited.
-const CONTAINERS: [&str; 6] =
+const UNMARKED_CONTAINERS: [&str; 6] =
     ["quote", "ik_mail_quote", "isReplyContent", "origbody", "reply139content", "ntes-pcmail-quote"];
 /// The block of headers in Outlook on the web and on phones. One `div` with the email follows it.
-const WEB_HEADERS: &str = "divRplyFwdMsg";
+const OUTLOOK_WEB_HEADERS_ID: &str = "divRplyFwdMsg";
 /// Other elements that start with the headers of the previous email, in Outlook and GMX.
-const HEADERS: [&str; 4] = [
+const HEADER_BLOCK_NAMES: [&str; 4] = [
     "OutlookMessageHeader",
     "mail-editor-reference-message-container",
     "OLK_SRC_BODY_SECTION",
     "sub-body-container",
 ];
 /// The attribution in Gmail, Thunderbird, Roundcube and Yahoo.
-const ATTRIBUTIONS: [&str; 4] = ["gmail_attr", "moz-cite-prefix", "reply-intro", "yahoo-quoted-begin"];
+const ATTRIBUTION_NAMES: [&str; 4] = ["gmail_attr", "moz-cite-prefix", "reply-intro", "yahoo-quoted-begin"];
 const ATTRIBUTION_BYTES: usize = 300;
 
 // The line above the headers in Outlook and Windows Mail.
@@ -33,18 +32,17 @@ pattern!(
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Marker {
-    /// It encloses a quote.
     Container,
     /// A quote starts at it.
     Headers,
     /// Any line above an element. A quote starts at it only if the headers are in a known language.
-    Rule,
+    HorizontalRule,
     /// It encloses the line that introduces a [`Self::Container`].
     Attribution,
-    /// It encloses the text below [`WEB_HEADERS`].
+    /// It encloses the text below [`OUTLOOK_WEB_HEADERS_ID`].
     Body,
     /// Somebody may have typed it into a quote.
-    Edit,
+    PossibleEdit,
 }
 
 impl Marker {
@@ -53,10 +51,10 @@ impl Marker {
         let attribute = |name| super::attribute(node, name);
         let names = ["id", "class", "name"].map(attribute);
         let is = |value: &str| names.iter().any(|name| name == value);
-        if super::is_quote(node) || tag == "div" && CONTAINERS.into_iter().any(is) {
+        if super::is_quote(node) || tag == "div" && UNMARKED_CONTAINERS.into_iter().any(is) {
             Some(Self::Container)
-        } else if is(WEB_HEADERS)
-            || HEADERS.into_iter().any(is)
+        } else if is(OUTLOOK_WEB_HEADERS_ID)
+            || HEADER_BLOCK_NAMES.into_iter().any(is)
             || tag == "hr" && (is("stopSpelling") || is("zwchr") || attribute("tabindex") == "-1")
             || tag == "div" && BORDER.is_match(&attribute("style").replace(['\r', '\n'], " "))
         {
@@ -64,13 +62,14 @@ impl Marker {
         } else if is("elementToProof")
             || ["style", "color"].into_iter().any(|name| ANSWER_COLOR.is_match(&attribute(name)))
         {
-            Some(Self::Edit)
+            Some(Self::PossibleEdit)
         } else if tag == "div" && follows_web_headers(node) {
             Some(Self::Body)
-        } else if ATTRIBUTIONS.into_iter().any(is) {
+        } else if ATTRIBUTION_NAMES.into_iter().any(is) {
             Some(Self::Attribution)
         } else {
-            (matches!(tag, "div" | "hr") && attribute("style").contains("border-top")).then_some(Self::Rule)
+            (matches!(tag, "div" | "hr") && attribute("style").contains("border-top"))
+                .then_some(Self::HorizontalRule)
         }
     }
 }
@@ -78,7 +77,7 @@ impl Marker {
 fn follows_web_headers(node: &Node<'_>) -> bool {
     let mut earlier = std::iter::successors(node.prev_sibling(), Node::prev_sibling);
     let element = earlier.find(|it| it.tag_name().is_some_and(|tag| !matches!(tag, "style" | "meta")));
-    element.is_some_and(|it| super::attribute(&it, "id") == WEB_HEADERS)
+    element.is_some_and(|it| super::attribute(&it, "id") == OUTLOOK_WEB_HEADERS_ID)
 }
 
 /// The previous email, given the bytes of `text` that each marker covers.
@@ -96,14 +95,15 @@ pub(super) fn find(text: &str, mut markers: Vec<(Marker, Range<usize>)>) -> Opti
             // Apple Mail puts the attribution into a container of its own.
             let above = quote.filter(|above| !has_text(&text[above.end..bytes.start]));
             quote = Some(above.map_or(bytes.start, |above| above.start)..bytes.end);
-        } else if *marker == Marker::Attribution && introduces(text, bytes, &markers[at..]) {
+        } else if *marker == Marker::Attribution && introduces_quote(text, bytes, &markers[at..]) {
             quote = Some(bytes.clone());
-        } else if matches!(marker, Marker::Headers | Marker::Rule) && candidates < CANDIDATES_MAX {
+        } else if matches!(marker, Marker::Headers | Marker::HorizontalRule) && candidates < HEADER_BLOCKS_MAX
+        {
             candidates += 1;
             let lines: Vec<&str> = text[bytes.start..].lines().skip_while(|it| !has_text(it)).collect();
             let has = |length: usize, labels: &str| lines[..length].iter().any(|it| has_label(it, labels));
             let is_known = |length: usize| has(length, FROM_LABELS) && has(length, SUBJECT_LABELS);
-            if header_block(&lines).is_some_and(|length| *marker == Marker::Headers || is_known(length)) {
+            if header_block_len(&lines).is_some_and(|length| *marker == Marker::Headers || is_known(length)) {
                 quote = below_headers(text, bytes.start, &markers[at..]);
                 break;
             }
@@ -118,7 +118,7 @@ pub(super) fn find(text: &str, mut markers: Vec<(Marker, Range<usize>)>) -> Opti
 }
 
 /// Whether these bytes are one dated line directly above a quote. Thunderbird lets people type into its element.
-fn introduces(text: &str, bytes: &Range<usize>, markers: &[(Marker, Range<usize>)]) -> bool {
+fn introduces_quote(text: &str, bytes: &Range<usize>, markers: &[(Marker, Range<usize>)]) -> bool {
     let line = text[bytes.clone()].trim();
     let is_below = |(marker, next): &(Marker, Range<usize>)| {
         *marker == Marker::Container && text.get(bytes.end..next.start).is_some_and(|gap| !has_text(gap))
@@ -127,7 +127,7 @@ fn introduces(text: &str, bytes: &Range<usize>, markers: &[(Marker, Range<usize>
         && line.ends_with([':', '：'])
         && line.contains(char::is_numeric)
         && !line.contains(['\n', '?', '!'])
-        && markers.iter().take(CANDIDATES_MAX).any(is_below)
+        && markers.iter().take(HEADER_BLOCKS_MAX).any(is_below)
         && !is_prose(line)
 }
 
@@ -137,7 +137,8 @@ fn below_headers(text: &str, start: usize, markers: &[(Marker, Range<usize>)]) -
     let of_kind = |kind| markers.iter().filter(move |(marker, _)| *marker == kind).map(|(_, bytes)| bytes);
     let older = of_kind(Marker::Headers).find(|bytes| bytes.start > first_word);
     let older = older.map_or(text.len(), |bytes| bytes.start);
-    let is_edited = of_kind(Marker::Edit).any(|bytes| bytes.start < older && has_text(&text[bytes.clone()]));
+    let is_edited =
+        of_kind(Marker::PossibleEdit).any(|bytes| bytes.start < older && has_text(&text[bytes.clone()]));
     let body = of_kind(Marker::Body).find(|bytes| bytes.start <= older);
     (!is_edited).then(|| start..body.map_or(text.len(), |bytes| bytes.end))
 }

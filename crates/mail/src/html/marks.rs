@@ -4,8 +4,7 @@ use htmd::node::Node;
 
 pub(super) const CROSSED_OUT: &str = "[crossed out: ";
 pub(super) const PICTURE: &str = "[image]";
-/// Characters of a picture's description.
-const DESCRIPTION_CHARS: usize = 200;
+const ALT_TEXT_CHARS_MAX: usize = 200;
 
 // Tracking pixels and spacers.
 pattern!(
@@ -31,7 +30,7 @@ pub(super) fn placeholder(node: &Node<'_>) -> Option<String> {
 fn picture(node: &Node<'_>) -> Option<String> {
     let attribute = |name| super::attribute(node, name);
     let description: String =
-        attribute("alt").chars().filter(|c| !"[]".contains(*c)).take(DESCRIPTION_CHARS).collect();
+        attribute("alt").chars().filter(|c| !"[]".contains(*c)).take(ALT_TEXT_CHARS_MAX).collect();
     let is_pixel =
         ["width", "height"].into_iter().any(|name| matches!(attribute(name).as_str(), "0" | "1" | "1px"))
             || INVISIBLE.is_match(&attribute("style"));
@@ -56,7 +55,7 @@ pub(super) fn is_inline(node: &Node<'_>) -> bool {
 }
 
 /// The target of a link that leads somewhere, unless its text shows it.
-pub(super) fn hidden_target<'a>(href: &'a str, text: &str) -> Option<&'a str> {
+pub(super) fn hidden_link_target<'a>(href: &'a str, text: &str) -> Option<&'a str> {
     let href = href.trim();
     let (scheme, rest) = href.split_once(':')?;
     let digits = |text: &str| text.matches(char::is_numeric).count();

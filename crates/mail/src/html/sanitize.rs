@@ -12,7 +12,7 @@ use aws_lc_rs::digest::{SHA256, digest};
 use flate2::Compression;
 use flate2::read::DeflateDecoder;
 use flate2::write::DeflateEncoder;
-use holdfast_knowledge::html::{Budget, parse_within};
+use holdfast_knowledge::html::{ParseBudget, parse_within};
 use htmd::node::Tree;
 
 use super::{HIDDEN, Writer, convert};
@@ -20,9 +20,9 @@ use crate::mime::Part;
 use crate::{Body, alternative, credentials};
 
 /// The largest sanitized HTML, and the largest probe.
-const HTML_BYTES: usize = 256 << 10;
+const HTML_BYTES_MAX: usize = 256 << 10;
 /// The styles that are filtered. The parser can repeat one in every paragraph.
-const STYLE_BYTES: usize = 4 * HTML_BYTES;
+const STYLE_BYTES_MAX: usize = 4 * HTML_BYTES_MAX;
 const ATTRIBUTES: &str =
     "style dir align valign bgcolor color face size border cellpadding cellspacing colspan rowspan width";
 const PROPERTIES: &str = "color background background-color font font-family font-size font-style font-weight \
@@ -48,24 +48,23 @@ pub(crate) struct Source {
     pub(crate) markup: String,
     pub(crate) has_html: bool,
     /// The SHA-256 of each picture in hex, by its `Content-ID`.
-    pictures: BTreeMap<String, String>,
+    picture_hashes: BTreeMap<String, String>,
 }
 
 /// The HTML of an email, without anything that runs, hides content or grants access.
 pub struct SanitizedHtml {
-    /// See [`inflate`].
     pub deflated: Vec<u8>,
     /// Every way to read it. The HTML must not be stored if a mask matches this.
-    pub probe: String,
+    pub mask_probe: String,
 }
 
 /// Why only the text of an HTML email can be shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Withheld {
+pub enum WithholdReason {
     TooLarge,
     Credential,
     /// The email concerns an account, whose link may be unrecognizable.
-    Account,
+    ConcernsAccount,
     /// The text has content that the HTML lacks.
     Incomplete,
 }
@@ -84,18 +83,18 @@ impl Source {
     pub(crate) fn add_picture(&mut self, part: &Part<'_>, content: &[u8]) {
         let id = part.head.value("Content-ID");
         if !id.is_empty() {
-            self.pictures
+            self.picture_hashes
                 .insert(id.trim_matches(['<', '>']).to_owned(), hex::encode(digest(&SHA256, content)));
         }
     }
 
     /// The markup with only formatting, tables, links and pictures. An attached picture is `cid:` and its hash.
     /// `None` if it is too large.
-    fn clean(&self, budget: &mut Budget) -> Option<String> {
-        budget.admit_fragment(&self.markup).ok()?;
+    fn clean(&self, budget: &mut ParseBudget) -> Option<String> {
+        budget.charge_fragment(&self.markup).ok()?;
         let styles = Arc::new(AtomicUsize::new(0));
         let counted = styles.clone();
-        let pictures = self.pictures.clone();
+        let pictures = self.picture_hashes.clone();
         let own_attributes =
             [("a", "href"), ("img", "src alt height"), ("ol", "start type"), ("li", "value")];
         let html = Builder::default()
@@ -114,11 +113,11 @@ impl Source {
             .attribute_filter(move |_, name, value| {
                 let before =
                     counted.fetch_add(if name == "style" { value.len() } else { 0 }, Ordering::Relaxed);
-                if before > STYLE_BYTES { None } else { attribute(name, value, &pictures) }
+                if before > STYLE_BYTES_MAX { None } else { attribute(name, value, &pictures) }
             })
             .clean(&self.markup)
             .to_string();
-        (html.len() <= HTML_BYTES && styles.load(Ordering::Relaxed) <= STYLE_BYTES).then_some(html)
+        (html.len() <= HTML_BYTES_MAX && styles.load(Ordering::Relaxed) <= STYLE_BYTES_MAX).then_some(html)
     }
 }
 
@@ -130,13 +129,13 @@ fn attribute<'a>(name: &str, value: &'a str, pictures: &BTreeMap<String, String>
             pictures.get(&id.replace("%40", "@")).map(|hash| format!("cid:{hash}").into())
         }
         ("href", Some(_)) => None,
-        ("style", _) => Some(value.split(';').filter_map(declaration).collect::<String>().into()),
+        ("style", _) => Some(value.split(';').filter_map(safe_declaration).collect::<String>().into()),
         _ => Some(value.into()),
     }
 }
 
 /// The sanitizer knows only lower-case properties.
-fn declaration(css: &str) -> Option<String> {
+fn safe_declaration(css: &str) -> Option<String> {
     let (property, value) = css.split_once(':')?;
     let is_safe = !UNSAFE_STYLE.is_match(&COLOR_FUNCTION.replace_all(&css.to_ascii_lowercase(), ""));
     is_safe.then(|| format!("{}:{value};", property.to_ascii_lowercase()))
@@ -146,7 +145,7 @@ impl Body {
     /// Sets [`Self::html`], if the email has any. `mask` returns the masked form of a text that needs one.
     pub fn sanitize_html(&mut self, mask: impl Fn(&str) -> Option<String>) {
         if let Some(source) = self.html_source.take() {
-            let text = self.own().collect::<Vec<_>>().join("\n");
+            let text = self.sender_lines().collect::<Vec<_>>().join("\n");
             self.html = Some(source.and_then(|source| sanitize(&source, &text, mask)));
         }
     }
@@ -156,33 +155,35 @@ fn sanitize(
     source: &Source,
     text: &str,
     mask: impl Fn(&str) -> Option<String>,
-) -> Result<SanitizedHtml, Withheld> {
+) -> Result<SanitizedHtml, WithholdReason> {
     let read = |html: &str, mut budget| {
-        let tree = (html.len() <= HTML_BYTES).then(|| parse_within(html, &mut budget).ok());
-        let tree = tree.flatten().ok_or(Withheld::TooLarge)?;
-        let probe = Some(probe(&tree)).filter(|probe| probe.len() <= HTML_BYTES).ok_or(Withheld::TooLarge)?;
+        let tree = (html.len() <= HTML_BYTES_MAX).then(|| parse_within(html, &mut budget).ok());
+        let tree = tree.flatten().ok_or(WithholdReason::TooLarge)?;
+        let probe = Some(mask_probe(&tree))
+            .filter(|probe| probe.len() <= HTML_BYTES_MAX)
+            .ok_or(WithholdReason::TooLarge)?;
         Ok((tree, probe))
     };
-    let mut budget = Budget::default();
-    let mut html = source.clean(&mut budget).ok_or(Withheld::TooLarge)?;
+    let mut budget = ParseBudget::default();
+    let mut html = source.clean(&mut budget).ok_or(WithholdReason::TooLarge)?;
     let (tree, mut probe) = read(&html, budget)?;
     if credentials::occur_in(&probe) {
-        return Err(Withheld::Credential);
+        return Err(WithholdReason::Credential);
     }
     let shown = convert(&tree, Writer { is_email: true, ..Writer::default() }).text;
     let lacks_checkbox = text.contains("[x] ") && !shown.contains("[x] ");
     if lacks_checkbox
-        || alternative::adds_to(&format!("{shown} {} [embedded content]", credentials::REMOVED), text)
+        || alternative::adds_to(&format!("{shown} {} [embedded content]", credentials::REMOVED_MARK), text)
     {
-        return Err(Withheld::Incomplete);
+        return Err(WithholdReason::Incomplete);
     }
     if mask(text).is_some() {
         html = with_masked_text(&html, mask);
-        probe = read(&html, Budget::default())?.1;
+        probe = read(&html, ParseBudget::default())?.1;
     }
     let mut encoder = DeflateEncoder::new(Vec::new(), Compression::default());
     let deflated = encoder.write_all(html.as_bytes()).and_then(|()| encoder.finish());
-    Ok(SanitizedHtml { deflated: deflated.map_err(|_| Withheld::TooLarge)?, probe })
+    Ok(SanitizedHtml { deflated: deflated.map_err(|_| WithholdReason::TooLarge)?, mask_probe: probe })
 }
 
 fn with_masked_text(html: &str, mask: impl Fn(&str) -> Option<String>) -> String {
@@ -198,7 +199,7 @@ fn with_masked_text(html: &str, mask: impl Fn(&str) -> Option<String>) -> String
 }
 
 /// Its text, its text nodes without separators, and its attribute values.
-fn probe(tree: &Tree) -> String {
+fn mask_probe(tree: &Tree) -> String {
     let (mut joined, mut values) = (String::new(), BTreeSet::new());
     let mut stack = vec![tree.root()];
     while let Some(node) = stack.pop() {
@@ -220,6 +221,6 @@ fn probe(tree: &Tree) -> String {
 #[must_use]
 pub fn inflate(deflated: &[u8]) -> Option<String> {
     let mut html = String::new();
-    DeflateDecoder::new(deflated).take(HTML_BYTES as u64).read_to_string(&mut html).ok()?;
+    DeflateDecoder::new(deflated).take(HTML_BYTES_MAX as u64).read_to_string(&mut html).ok()?;
     Some(html)
 }

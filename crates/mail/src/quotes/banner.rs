@@ -3,13 +3,11 @@
 use super::signature::PERSONAL;
 use super::{is_bare_rule, is_blank};
 
-/// Lines at the start of an email that are examined.
-const LINES_MAX: usize = 30;
+const EXAMINED_LINES_MAX: usize = 30;
 const BANNER_BYTES: usize = 600;
-/// A line of another length was not wrapped.
-const WRAPPED_CHARS: std::ops::Range<usize> = 55..82;
+const WRAPPED_LINE_CHARS: std::ops::Range<usize> = 55..82;
 /// Proofpoint encloses its banner in this word with `Start` and `End`.
-const PROOFPOINT: &str = "ZjQcmQRYFpfptBanner";
+const PROOFPOINT_MARKER: &str = "ZjQcmQRYFpfptBanner";
 
 // These read lower case.
 pattern!(SENTENCE_END = r"[.!:]+(\s+|$)|[\]*|]+| [-–] ");
@@ -48,23 +46,22 @@ pattern!(
 enum Line {
     /// Such as "Caution:".
     Heading,
-    /// It says that the email comes from outside.
-    Warning,
+    ExternalWarning,
     /// It says what not to do.
     Advice,
     Other,
 }
 
 /// The number of lines above the sender's text; 0 if there is no banner, or nothing else.
-pub(super) fn length(lines: &[&str]) -> usize {
-    let head = &lines[..lines.len().min(LINES_MAX)];
+pub(super) fn line_count(lines: &[&str]) -> usize {
+    let head = &lines[..lines.len().min(EXAMINED_LINES_MAX)];
     let is_gap = |line: &str| is_blank(line) || is_bare_rule(line);
-    let mut end = enclosed_length(lines).unwrap_or(0);
+    let mut end = proofpoint_line_count(lines).unwrap_or(0);
     let mut at = end;
     while at < head.len() {
-        let count = wrapped_length(&head[at..]);
+        let count = wrapped_line_count(&head[at..]);
         match classify(&head[at..at + count].join(" ")) {
-            Line::Warning => end = at + count,
+            Line::ExternalWarning => end = at + count,
             Line::Advice if end > 0 && at <= end + 1 => end = at + count,
             Line::Heading => {}
             Line::Advice | Line::Other if is_gap(head[at]) => {}
@@ -75,18 +72,21 @@ pub(super) fn length(lines: &[&str]) -> usize {
     if end == 0 { 0 } else { (end..lines.len()).find(|at| !is_gap(lines[*at])).unwrap_or(0) }
 }
 
-/// Whether a paragraph starts like a banner.
-pub(super) fn opens(lines: &[&str]) -> bool {
+pub(super) fn starts_banner(lines: &[&str]) -> bool {
     let text = lines.join(" ").to_lowercase();
     FIRST_CONTACT.is_match(&text)
         || sentences(&text).next().is_some_and(|first| SOURCE.is_match(&first))
-        || classify(&lines.join(" ")) == Line::Warning
+        || classify(&lines.join(" ")) == Line::ExternalWarning
 }
 
 /// Above its banner, Proofpoint repeats the start of the text for the previews of mail programs.
-fn enclosed_length(lines: &[&str]) -> Option<usize> {
-    let find =
-        |mark| lines.iter().take(LINES_MAX).position(|it| it.trim().strip_prefix(PROOFPOINT) == Some(mark));
+fn proofpoint_line_count(lines: &[&str]) -> Option<usize> {
+    let find = |mark| {
+        lines
+            .iter()
+            .take(EXAMINED_LINES_MAX)
+            .position(|it| it.trim().strip_prefix(PROOFPOINT_MARKER) == Some(mark))
+    };
     let start = find("Start")?;
     let end = find("End")?;
     let letters = |lines: &[&str]| lines.concat().replace(|c: char| !c.is_alphanumeric(), "");
@@ -94,7 +94,7 @@ fn enclosed_length(lines: &[&str]) -> Option<usize> {
 }
 
 /// The number of lines that were one before wrapping.
-fn wrapped_length(lines: &[&str]) -> usize {
+fn wrapped_line_count(lines: &[&str]) -> usize {
     let bracket = lines.iter().take(4).take_while(|it| !is_blank(it)).position(|it| it.contains(']'));
     if let Some(last) = bracket.filter(|_| lines[0].starts_with('[')) {
         return last + 1;
@@ -103,7 +103,7 @@ fn wrapped_length(lines: &[&str]) -> usize {
         let line = pair[0].trim_end();
         let next = pair[1].trim();
         let last_word = line.rsplit(' ').next().unwrap_or_default();
-        WRAPPED_CHARS.contains(&line.chars().count())
+        WRAPPED_LINE_CHARS.contains(&line.chars().count())
             && !line.ends_with(['.', '!', '>', '*'])
             && !next.is_empty()
             && (next.starts_with(|c: char| c.is_lowercase() || c == '<') || last_word.len() < 5)
@@ -126,7 +126,7 @@ fn classify(line: &str) -> Line {
     let text = line.trim().to_lowercase();
     let all: Vec<String> = sentences(&text).collect();
     if FIRST_CONTACT.is_match(&text) && (text.starts_with('[') || all.len() <= 2 && !text.contains("? ")) {
-        return Line::Warning;
+        return Line::ExternalWarning;
     }
     // The single word "External" may be an answer.
     let is_decorated = text.contains([' ', '[', '*', '<']) || line.trim() == "EXTERNAL";
@@ -135,10 +135,10 @@ fn classify(line: &str) -> Line {
     match all.first() {
         None => Line::Heading,
         Some(_) if may_be_own || !all.iter().all(|it| warns(it) || TOPIC.is_match(it)) => Line::Other,
-        Some(first) if SOURCE.is_match(first) => Line::Warning,
+        Some(first) if SOURCE.is_match(first) => Line::ExternalWarning,
         // The sender's own words may follow a tag on its line.
         Some(first) if warns(first) && all.get(1).is_none_or(|it| warns(it) || ADVICE.is_match(it)) => {
-            Line::Warning
+            Line::ExternalWarning
         }
         Some(first) if ADVICE.is_match(first) => Line::Advice,
         Some(_) => Line::Other,

@@ -3,13 +3,12 @@
 
 use std::ops::Range;
 
-use super::signature::{DEVICE, is_detail, is_footer, is_sender, is_sign_off};
+use super::signature::{DEVICE, is_contact_detail, is_footer, is_sender_name, is_sign_off};
 use super::{MARK, has_label, introductions, is_blank, is_greeting, is_quoted, is_sentence};
 use crate::Headers;
-use crate::credentials::REMOVED;
+use crate::credentials::REMOVED_MARK;
 
-/// A line of another length was not wrapped.
-const WRAPPED_BYTES: Range<usize> = 60..82;
+const WRAPPED_LINE_BYTES: Range<usize> = 60..82;
 
 // These read lower case.
 pattern!(
@@ -74,7 +73,7 @@ fn has_inline_answer(quote: &[&str], author: &str, headers: &Headers) -> bool {
     let is_answer = |text: &str| {
         !text.contains(['?', '？'])
             && !is_sign_off(text)
-            && !is_author(text, author)
+            && !is_author_line(text, author)
             && !ASKER.is_match(&lower(text))
     };
     let is_tagged = |line: &str| {
@@ -83,11 +82,11 @@ fn has_inline_answer(quote: &[&str], author: &str, headers: &Headers) -> bool {
                 let tag = tag.rsplit('[').next().unwrap_or(tag);
                 let name = headers.from.as_ref().and_then(|it| it.name.as_deref()).unwrap_or_default();
                 !rest.is_empty()
-                    && (is_sender(tag, headers)
+                    && (is_sender_name(tag, headers)
                         || tag.len() > 1 && name.matches(char::is_uppercase).collect::<String>() == tag)
             })
     };
-    let parts = parts(quote);
+    let parts = text_blocks(quote);
     let own = parts.iter().filter(|part| !is_quoted(part[0]));
     let texts: Vec<String> = own.clone().map(|part| part.join(" ").trim().to_owned()).collect();
     own.flat_map(|part| part.iter()).skip(1).any(|line| is_tagged(line))
@@ -104,7 +103,7 @@ fn has_inline_answer(quote: &[&str], author: &str, headers: &Headers) -> bool {
 }
 
 /// Whether a flow may act on these lines although the email may continue below.
-pub(crate) fn is_choice(text: &str, lines: &Range<usize>) -> bool {
+pub(crate) fn is_actionable(text: &str, lines: &Range<usize>) -> bool {
     let first = text.split('\n').take(lines.end).skip(lines.start);
     first
         .filter(|line| !is_blank(line) && !is_greeting(line))
@@ -113,7 +112,7 @@ pub(crate) fn is_choice(text: &str, lines: &Range<usize>) -> bool {
 }
 
 /// The paragraphs without footers, divided where a line was ended on purpose.
-fn parts<'a>(quote: &'a [&'a str]) -> Vec<&'a [&'a str]> {
+fn text_blocks<'a>(quote: &'a [&'a str]) -> Vec<&'a [&'a str]> {
     let paragraphs = quote.split(|line| is_blank(line)).filter(|it| !it.is_empty() && !is_footer(it));
     let parts = paragraphs.flat_map(|it| it.split_inclusive(|line| ends_thought(line)));
     parts.filter(|part| part.iter().any(|line| is_content(line))).collect()
@@ -121,12 +120,12 @@ fn parts<'a>(quote: &'a [&'a str]) -> Vec<&'a [&'a str]> {
 
 /// `None` if the quote has no visible ending. `head` names its author in lower case.
 fn continues_after_ending(quote: &[&str], head: &str) -> Option<bool> {
-    let mut parts = parts(quote);
+    let mut parts = text_blocks(quote);
     // Without a name, it may be either person's.
     parts.pop_if(|part| part.iter().all(|line| is_sign_off(line)));
     let Some(&last) = parts.last() else { return Some(false) };
     if parts.len() == 1 {
-        return (is_one_thought(quote, last) || is_ending(last, head)).then_some(false);
+        return (has_no_earlier_ending(quote, last) || has_visible_ending(last, head)).then_some(false);
     }
     if let Some(at) = parts.iter().skip(1).position(|part| part.iter().any(|line| is_sign_off(line))) {
         let closing = parts[at + 1];
@@ -135,30 +134,32 @@ fn continues_after_ending(quote: &[&str], head: &str) -> Option<bool> {
         let mut below_name = closing.iter().skip_while(|line| !is_sign_off(line)).skip(2);
         return Some(
             below_name.any(|line| {
-                !is_detail(line) && !is_quoted(line) && !line.contains([':', '@']) && is_content(line)
-            }) || rest.iter().any(|part| is_sentence(part.join(" ").trim()) && !is_ending(part, head))
-                || rest.iter().skip(name).any(|part| !is_ending(part, head)),
+                !is_contact_detail(line) && !is_quoted(line) && !line.contains([':', '@']) && is_content(line)
+            }) || rest
+                .iter()
+                .any(|part| is_sentence(part.join(" ").trim()) && !has_visible_ending(part, head))
+                || rest.iter().skip(name).any(|part| !has_visible_ending(part, head)),
         );
     }
-    is_ending(last, head).then_some(false)
+    has_visible_ending(last, head).then_some(false)
 }
 
 /// Whether nothing before the last line of a quote's only part can be the end of an email.
-fn is_one_thought(quote: &[&str], part: &[&str]) -> bool {
+fn has_no_earlier_ending(quote: &[&str], part: &[&str]) -> bool {
     let last = quote.iter().rposition(|line| Some(line) == part.last()).unwrap_or(0);
     let before = &quote[..last];
-    let is_signed = matches!(part, [.., above, name] if is_sign_off(above) && is_detail(name));
+    let is_signed = matches!(part, [.., above, name] if is_sign_off(above) && is_contact_detail(name));
     let is_open = |line: &str| {
         !line.contains(char::is_alphanumeric)
             || line.trim_end().ends_with([',', ':'])
             || is_greeting(line) && line.trim().contains(' ')
-            || WRAPPED_BYTES.contains(&line.len()) && !line.trim_end().ends_with(['.', '!'])
+            || WRAPPED_LINE_BYTES.contains(&line.len()) && !line.trim_end().ends_with(['.', '!'])
     };
     is_signed || before.iter().all(|line| is_open(line))
 }
 
 /// Whether a line has the name or the initials of the quoted author, and is no sentence.
-fn is_author(line: &str, head: &str) -> bool {
+fn is_author_line(line: &str, head: &str) -> bool {
     let names = || {
         head.split(|c: char| !c.is_alphabetic()).filter(|it| {
             it.len() > 2 && !matches!(*it, "from" | "original" | "message" | "wrote" | "mailto" | "com")
@@ -168,27 +169,27 @@ fn is_author(line: &str, head: &str) -> bool {
     let words: Vec<_> = text.split(|c: char| !c.is_alphabetic()).filter(|it| !it.is_empty()).collect();
     let has_initials = matches!(words[..], [word] if word.len() == 2 && text.len() < 5 && !matches!(word, "no" | "ok" | "ja") && word.chars().all(|c| names().any(|it| it.starts_with(c))));
     has_initials
-        || (words.len() == 1 || is_detail(line))
+        || (words.len() == 1 || is_contact_detail(line))
             && words.iter().any(|word| word.len() > 2 && names().any(|it| it.starts_with(word)))
 }
 
 /// Whether it ends with the quoted author's name, contact details, one of our links, or a marked quote.
-fn is_ending(part: &[&str], head: &str) -> bool {
+fn has_visible_ending(part: &[&str], head: &str) -> bool {
     let has_link = part.iter().any(|line| line.contains("www.") || line.contains("://"));
     part.last().is_some_and(|line| {
         is_quoted(line)
-            || line.contains(REMOVED)
+            || line.contains(REMOVED_MARK)
             || OFFER.is_match(&lower(line))
-            || line.rsplit(". ").next().is_some_and(|it| is_author(it, head))
-    }) || part.iter().all(|line| is_detail(line)) && has_link
-        || part.iter().rev().take_while(|line| is_detail(line)).any(|line| is_author(line, head))
+            || line.rsplit(". ").next().is_some_and(|it| is_author_line(it, head))
+    }) || part.iter().all(|line| is_contact_detail(line)) && has_link
+        || part.iter().rev().take_while(|line| is_contact_detail(line)).any(|line| is_author_line(line, head))
 }
 
 fn ends_thought(line: &str) -> bool {
     let line = line.trim_end();
     is_quoted(line)
         || line.ends_with(['?', '？', '。'])
-        || !WRAPPED_BYTES.contains(&line.len()) && line.ends_with(['.', '!']) && !is_detail(line)
+        || !WRAPPED_LINE_BYTES.contains(&line.len()) && line.ends_with(['.', '!']) && !is_contact_detail(line)
 }
 
 fn is_content(line: &str) -> bool {

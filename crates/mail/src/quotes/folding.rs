@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::ending::may_hide_answer;
 use super::known::unmarked_head;
-use super::{HtmlQuote, banner, is_choice, main_lines, new_lines};
+use super::{HtmlQuote, banner, is_actionable, main_lines, new_lines};
 use crate::{Body, Headers};
 
 /// What is known about a text besides its words.
@@ -20,8 +20,8 @@ impl Body {
     pub(crate) fn fold(&mut self, structure: &Structure<'_>, headers: &Headers) {
         let all: Vec<&str> = self.text.split('\n').collect();
         let end = all.len() - structure.remark_lines;
-        self.own_lines = banner::length(&all[..end])..end;
-        let lines = &all[self.own_lines.clone()];
+        self.sender_lines = banner::line_count(&all[..end])..end;
+        let lines = &all[self.sender_lines.clone()];
         let text = lines.join("\n");
         if structure.has_appendix {
             return self.set_folding(None, main_lines(&text, None, headers));
@@ -31,9 +31,9 @@ impl Body {
         // Staff then see everything. A flow still reads a choice above the quote, but thanks could end the
         // conversation unseen.
         if let Some(above) = new.take_if(|new| may_hide_answer(&text, new, headers)) {
-            main = Some(main.unwrap_or(above)).filter(|main| is_choice(&text, main));
+            main = Some(main.unwrap_or(above)).filter(|main| is_actionable(&text, main));
         }
-        self.unmarked_head = unmarked_head(&text, headers);
+        self.unmarked_quote_head = unmarked_head(&text, headers);
         if let Some(quote) = structure.html_quote.and_then(|quote| quote.locate(lines, headers))
             && new.as_ref().is_none_or(|new| new.contains(&quote.head.start))
         {
@@ -41,7 +41,7 @@ impl Body {
                 (main, new) = (main_lines(&text, Some(outside.clone()), headers), Some(outside));
             }
             if !quote.head.is_empty() {
-                self.unmarked_head.get_or_insert(quote.head);
+                self.unmarked_quote_head.get_or_insert(quote.head);
             }
         }
         self.set_folding(new, main);
@@ -53,13 +53,13 @@ impl Body {
     }
 
     /// The lines without a server's banner and our remarks.
-    pub(crate) fn own(&self) -> impl Iterator<Item = &str> {
-        self.text.split('\n').take(self.own_lines.end).skip(self.own_lines.start)
+    pub(crate) fn sender_lines(&self) -> impl Iterator<Item = &str> {
+        self.text.split('\n').take(self.sender_lines.end).skip(self.sender_lines.start)
     }
 
-    /// Takes ranges of [`Self::own`]. A banner is always folded, and a remark never.
+    /// Takes ranges of [`Self::sender_lines`]. A banner is always folded, and a remark never.
     pub(super) fn set_folding(&mut self, new: Option<Range<usize>>, main: Option<Range<usize>>) {
-        let own = self.own_lines.clone();
+        let own = self.sender_lines.clone();
         let total = self.text.split('\n').count();
         let [new, main] = [new, main].map(|range| range.map(|it| own.start + it.start..own.start + it.end));
         let below_banner = (own.start > 0).then_some(own.start..total);

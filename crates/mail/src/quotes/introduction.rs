@@ -1,17 +1,15 @@
 //! Recognizes the lines with which a mail program introduces the previous email.
 
 use super::{
-    BLOCK_LINES, FROM_LABELS, MARK, SUBJECT_LABELS, ends_with_colon, has_label, is_blank, is_direction_mark,
-    is_quoted, is_rule, label,
+    BLOCK_LINES_MAX, FROM_LABELS, MARK, SUBJECT_LABELS, ends_with_colon, has_label, is_blank,
+    is_direction_mark, is_quoted, is_rule, label,
 };
 use crate::Headers;
 
 /// Bytes and lines of an attribution such as "On Monday, Ann wrote:".
-const ATTRIBUTION: (usize, usize) = (300, 4);
-/// A line that a mail program has wrapped has at least this many bytes.
-const WRAPPED_BYTES: usize = 20;
-/// The least width at which a mail program wraps lines, in bytes.
-const WIDTH_MIN: usize = 60;
+const ATTRIBUTION_SIZE_MAX: (usize, usize) = (300, 4);
+const WRAPPED_LINE_BYTES_MIN: usize = 20;
+const WRAP_WIDTH_BYTES_MIN: usize = 60;
 
 pattern!(TIME = r"[0-9]\u{200e}?[:.h]\u{200e}?[0-5][0-9]");
 pattern!(DATE = r"(19|20)[0-9]{2}|[0-9][./-]([0-9]{1,2}|[A-Za-z]{3})[./-][0-9]");
@@ -58,7 +56,7 @@ pattern!(
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Introduction {
     /// Such as "Ann wrote:". It counts only above quote marks.
-    Name,
+    NameOnly,
     Attribution,
     Separator,
     Headers,
@@ -70,7 +68,8 @@ pub(super) fn read(lines: &[&str]) -> Option<(Introduction, usize)> {
         return Some((Introduction::Attribution, 1));
     }
     let first = lines.first().filter(|line| !is_blank(line) && !is_quoted(line))?;
-    if first.len() <= ATTRIBUTION.0 && SEPARATOR.is_match(&first.replace('\u{a0}', " ").to_lowercase())
+    if first.len() <= ATTRIBUTION_SIZE_MAX.0
+        && SEPARATOR.is_match(&first.replace('\u{a0}', " ").to_lowercase())
         || JOINED_HEADERS.is_match(first) && DATE.is_match(first) && !super::FORWARD.is_match(first)
     {
         return Some((Introduction::Separator, 1));
@@ -78,33 +77,34 @@ pub(super) fn read(lines: &[&str]) -> Option<(Introduction, usize)> {
     if let Some(count) = notes_lines(lines) {
         return Some((Introduction::Attribution, count));
     }
-    header_lines(lines).map(|count| (Introduction::Headers, count)).or_else(|| {
-        (1..=lines.len().min(ATTRIBUTION.1)).find_map(|count| Some((attribution(&lines[..count])?, count)))
+    header_line_count(lines).map(|count| (Introduction::Headers, count)).or_else(|| {
+        (1..=lines.len().min(ATTRIBUTION_SIZE_MAX.1))
+            .find_map(|count| Some((attribution(&lines[..count])?, count)))
     })
 }
 
 /// An attribution in the sender's own words, which counts only as the first line of an email.
-pub(super) fn opening(lines: &[&str]) -> Option<(Introduction, usize)> {
+pub(super) fn first_line_attribution(lines: &[&str]) -> Option<(Introduction, usize)> {
     let first = lines.first()?.trim();
     let is_dated = DATE.is_match(first) && (OPENING.is_match(first) || first.contains("'s message"));
     let words =
         first.split(' ').filter(|word| word.len() > 2 && word.chars().all(char::is_lowercase)).count();
     let is_attribution =
         ends_with_colon(first) && words <= 2 && (is_dated || WROTE.is_match(first)) && !PROSE.is_match(first);
-    (!is_quoted(first) && (is_attribution || SAID.is_match(first))).then_some((Introduction::Name, 1))
+    (!is_quoted(first) && (is_attribution || SAID.is_match(first))).then_some((Introduction::NameOnly, 1))
 }
 
 /// The length of an attribution with the empty lines below it, if quote marks follow. Those are evidence too,
 /// so it may be in any language, be wrapped anywhere, and lack a time.
-pub(super) fn above_marks(lines: &[&str], headers: &Headers) -> Option<usize> {
+pub(super) fn lines_above_marks(lines: &[&str], headers: &Headers) -> Option<usize> {
     let is_own = |line: &&&str| !is_blank(line) && !is_quoted(line);
-    let count = lines.iter().take(ATTRIBUTION.1 + 1).take_while(is_own).count();
-    if !headers.is_reply() || !(1..=ATTRIBUTION.1).contains(&count) {
+    let count = lines.iter().take(ATTRIBUTION_SIZE_MAX.1 + 1).take_while(is_own).count();
+    if !headers.is_reply() || !(1..=ATTRIBUTION_SIZE_MAX.1).contains(&count) {
         return None;
     }
     let length = count + lines[count..].iter().take_while(|line| is_blank(line)).count();
     let mut text = lines[..count].join(" ");
-    let below = lines.get(length).filter(|line| is_quoted(line) && text.len() <= ATTRIBUTION.0)?;
+    let below = lines.get(length).filter(|line| is_quoted(line) && text.len() <= ATTRIBUTION_SIZE_MAX.0)?;
     text.retain(|c| !is_direction_mark(c));
     let address = BRACKETED.captures(&text).map(|found| found[1].to_owned());
     // The `>` of a wrapped address looks like a quote mark.
@@ -117,14 +117,14 @@ pub(super) fn above_marks(lines: &[&str], headers: &Headers) -> Option<usize> {
     let has_time = ANY_TIME.is_match(&undated);
     let has_year = ANY_YEAR.is_match(&undated);
     let has_verb = WROTE.is_match(&text);
-    let words = plain_words(&WROTE.replace(&text, ""));
+    let words = plain_word_count(&WROTE.replace(&text, ""));
     let is_attribution = match address {
         _ if !ends_with_colon(&text) || is_prose(&text) || super::FORWARD.is_match(&text) => false,
         Some(_) if has_year && (has_time || has_verb || is_recipient) => words <= 6,
         Some(_) => (is_recipient || has_verb) && words <= 2,
         None => has_verb && (has_year || has_time || OPENING.is_match(&text)) && words <= 4,
     };
-    (is_attribution && is_one_line(&lines[..count])).then_some(length)
+    (is_attribution && is_one_wrapped_line(&lines[..count])).then_some(length)
 }
 
 /// Whether a possible attribution has words of the sender.
@@ -134,12 +134,12 @@ pub(crate) fn is_prose(line: &str) -> bool {
 }
 
 /// Whether these lines are one wrapped attribution, and the first is not the sender's.
-fn is_one_line(lines: &[&str]) -> bool {
+fn is_one_wrapped_line(lines: &[&str]) -> bool {
     let [first, rest @ ..] = lines else { return false };
     let is_wrapped = |pair: &[&str]| {
         let line = pair[0].trim_end();
         let next = pair[1].trim_start();
-        line.len() + next.split(' ').next().map_or(0, str::len) >= WIDTH_MIN
+        line.len() + next.split(' ').next().map_or(0, str::len) >= WRAP_WIDTH_BYTES_MIN
             || line.ends_with(['<', '>'])
             || next.starts_with('<')
     };
@@ -151,7 +151,8 @@ fn is_one_line(lines: &[&str]) -> bool {
     let starts_it = BRACKETED.is_match(first)
         || first.trim_end().ends_with('<')
         || rest.starts_with('<')
-        || is_dated && (ANY_TIME.is_match(first) && plain_words(first) <= 3 || plain_words(first) <= 1);
+        || is_dated
+            && (ANY_TIME.is_match(first) && plain_word_count(first) <= 3 || plain_word_count(first) <= 1);
     // An attribution has one date and one address.
     let has_second = is_dated && ANY_YEAR.is_match(&BRACKETED.replace_all(&rest, ""))
         || first.contains('@') && rest.contains('@') && !rest.contains("mailto:");
@@ -159,15 +160,15 @@ fn is_one_line(lines: &[&str]) -> bool {
 }
 
 /// The words that are neither names nor particles.
-fn plain_words(text: &str) -> usize {
+fn plain_word_count(text: &str) -> usize {
     text.split([' ', ':'])
         .filter(|word| word.chars().count() > 2 && word.chars().all(char::is_lowercase))
         .count()
 }
 
 /// The length of a block of headers in any language. Only a marker in the HTML makes that enough evidence.
-pub(crate) fn header_block(lines: &[&str]) -> Option<usize> {
-    let filled = lines.iter().enumerate().filter(|(_, line)| !is_blank(line)).take(BLOCK_LINES);
+pub(crate) fn header_block_len(lines: &[&str]) -> Option<usize> {
+    let filled = lines.iter().enumerate().filter(|(_, line)| !is_blank(line)).take(BLOCK_LINES_MAX);
     let mut block: Vec<(usize, &&str)> = Vec::new();
     for (at, line) in filled {
         // Recipients wrap. Below an empty line, only a paragraph for each header continues the block.
@@ -189,11 +190,11 @@ fn notes_lines(lines: &[&str]) -> Option<usize> {
     };
     let date = 1 + usize::from(lines.get(1)?.trim_start().starts_with("Sent by:"));
     let is_below_name = NOTES_DATE.find(lines.get(date)?).is_some_and(|it| it.start() == 0)
-        && super::signature::is_detail(lines[0]);
+        && super::signature::is_contact_detail(lines[0]);
     if !is_below_name && !NOTES_DATE.is_match(lines[0]) || PROSE.is_match(lines[0]) {
         return None;
     }
-    Some(find(find(1, 6, "to an")?, 2 * BLOCK_LINES, SUBJECT_LABELS)? + 1)
+    Some(find(find(1, 6, "to an")?, 2 * BLOCK_LINES_MAX, SUBJECT_LABELS)? + 1)
 }
 
 fn attribution(lines: &[&str]) -> Option<Introduction> {
@@ -203,11 +204,13 @@ fn attribution(lines: &[&str]) -> Option<Introduction> {
         || is_rule(last)
         || last.starts_with("20") && last.contains(" GMT")
         || last.trim_end_matches('.').ends_with("wrote");
-    if !is_closed && !last.ends_with('>') || lines.iter().map(|it| it.len()).sum::<usize>() > ATTRIBUTION.0 {
+    if !is_closed && !last.ends_with('>')
+        || lines.iter().map(|it| it.len()).sum::<usize>() > ATTRIBUTION_SIZE_MAX.0
+    {
         return None;
     }
     let opens = |line: &str| OPENING.is_match(line) && DATE.is_match(line);
-    let may_be_wrapped = first.len() >= WRAPPED_BYTES
+    let may_be_wrapped = first.len() >= WRAPPED_LINE_BYTES_MIN
         && (opens(first) && !first.ends_with(['.', '!', '?'])
             || first.ends_with('<')
             || first.contains("> "))
@@ -227,17 +230,17 @@ fn attribution(lines: &[&str]) -> Option<Introduction> {
     match [has_verb, has_address, has_date].into_iter().filter(|it| *it).count() {
         _ if words > 6 => None,
         // Gmail once wrote only a date and a sender. A wrapped attribution starts with a word.
-        2.. if !is_closed => (first.starts_with("20") && words <= 2).then_some(Introduction::Name),
+        2.. if !is_closed => (first.starts_with("20") && words <= 2).then_some(Introduction::NameOnly),
         2.. if has_verb || TIME.is_match(&text) || words == 0 => Some(Introduction::Attribution),
         1.. if is_closed && words <= 1 && (has_verb || has_address || TIME.is_match(&text)) => {
-            Some(Introduction::Name)
+            Some(Introduction::NameOnly)
         }
         _ => None,
     }
 }
 
 /// Values may be wrapped, and HTML may have a paragraph for each header.
-fn header_lines(lines: &[&str]) -> Option<usize> {
+fn header_line_count(lines: &[&str]) -> Option<usize> {
     if !has_label(lines[0], FROM_LABELS)
         && !has_label(lines[0], "date subject to sent gesendet datum betreff")
     {
@@ -249,7 +252,7 @@ fn header_lines(lines: &[&str]) -> Option<usize> {
     } else {
         1
     };
-    let candidates = lines.iter().step_by(step).take(BLOCK_LINES);
+    let candidates = lines.iter().step_by(step).take(BLOCK_LINES_MAX);
     let block: Vec<_> = candidates
         .take_while(|line| !is_blank(line) && !is_quoted(line) && (step == 1 || label(line).is_some()))
         .collect();

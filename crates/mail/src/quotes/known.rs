@@ -5,21 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use super::ending::{FILE, unmarked_heads};
-use super::signature::{DEVICE, PERSONAL, is_card, is_footer};
+use super::signature::{DEVICE, PERSONAL, is_contact_card, is_footer};
 use super::{
-    ANSWER_BYTES, FORWARD_SUBJECT, announces_forward, banner, is_bare_rule, is_blank, is_choice, is_greeting,
-    main_lines, new_lines,
+    ANSWER_BYTES_MAX, FORWARD_SUBJECT, announces_forward, banner, is_actionable, is_bare_rule, is_blank,
+    is_greeting, main_lines, new_lines,
 };
 use crate::{Body, Headers};
 
 /// The least and the most bytes at either end of a known text by which it is recognized.
-const EXCERPT: (usize, usize) = (8, 20);
-/// Partial matches that are continued.
-const MATCHES_MAX: usize = 64;
+const EXCERPT_BYTES_RANGE: (usize, usize) = (8, 20);
+const PARTIAL_MATCHES_MAX: usize = 64;
 /// Lines of a marked quote that are searched for answers.
 const MARKED_LINES_MAX: usize = 500;
-/// Paragraphs of a quote that may be notices.
-const PARAGRAPHS_MAX: usize = 200;
+const NOTICE_PARAGRAPHS_MAX: usize = 200;
 
 // List numbers, the times of a transcript, and link targets.
 pattern!(
@@ -32,19 +30,19 @@ pattern!(PLACEHOLDER = r"\[(image|cid)[^\]]*\]|\[[0-9]+\]");
 pattern!(LINK = r"https?://[^ ]+|\[removed\]");
 
 /// The lines of a quote, reduced to what wrapping and formatting preserve.
-struct Quote<'a> {
+struct NormalizedQuote<'a> {
     lines: &'a [&'a str],
     text: String,
     /// Where each line starts in `text`, and where the last one ends.
-    offsets: Vec<usize>,
+    line_offsets: Vec<usize>,
     known: Vec<String>,
 }
 
 impl Body {
-    /// Whether [`Self::compare_quote`] has anything to compare.
+    /// Whether [`Self::fold_known_quote`] has anything to compare.
     #[must_use]
     pub fn has_quote(&self) -> bool {
-        self.unmarked_head.is_some() || !self.marked_lines().is_empty()
+        self.unmarked_quote_head.is_some() || !self.marked_lines().is_empty()
     }
 
     /// The folded lines with a single `>`, without it.
@@ -59,22 +57,23 @@ impl Body {
 
     /// Whether a marked quote repeats a known text, and has a line below or within it that no known text has.
     fn has_marked_answer(&self, known: &[String], headers: &Headers) -> bool {
-        let words = |line: &str| reduce(&PLACEHOLDER.replace_all(line, "")).replace('🔗', "");
+        let words = |line: &str| normalize(&PLACEHOLDER.replace_all(line, "")).replace('🔗', "");
         let known: Vec<String> = known.iter().flat_map(|it| it.lines()).map(words).collect();
         let all = known.concat();
         let lines = self.marked_lines();
-        let quote = Quote::new(&lines[..lines.len().min(MARKED_LINES_MAX)], &[]);
+        let quote = NormalizedQuote::new(&lines[..lines.len().min(MARKED_LINES_MAX)], &[]);
         let (mut start, mut is_ours) = (0, false);
         for paragraph in quote.lines.split(|line| is_blank(line)) {
             let part = start..start + paragraph.len();
             start = part.end + 1;
-            for line in without_link_rests(paragraph).map(words).filter(|line| !line.is_empty()) {
+            for line in without_link_tails(paragraph).map(words).filter(|line| !line.is_empty()) {
                 // A short word is somewhere in any text, unless it ends a wrapped line.
-                let is_distinct = line.len() >= EXCERPT.0 || !line.contains(char::is_alphabetic);
+                let is_distinct = line.len() >= EXCERPT_BYTES_RANGE.0 || !line.contains(char::is_alphabetic);
                 if is_distinct && all.contains(&line) || known.iter().any(|it| it.ends_with(&line)) {
-                    is_ours |= line.len() >= EXCERPT.0;
+                    is_ours |= line.len() >= EXCERPT_BYTES_RANGE.0;
                 } else if known.iter().any(|it| it.ends_with('?') && line.starts_with(it))
-                    || (is_ours || known.iter().any(|it| it.len() >= EXCERPT.1 && line.contains(it)))
+                    || (is_ours
+                        || known.iter().any(|it| it.len() >= EXCERPT_BYTES_RANGE.1 && line.contains(it)))
                         && !quote.is_notice(part.clone(), headers)
                 {
                     return true;
@@ -86,15 +85,15 @@ impl Body {
 
     /// Folds an unmarked quote that only repeats `known` texts, in their order, and shows any quote that
     /// adds to them. A quote of anything else is left as it is.
-    pub fn compare_quote(&mut self, known: &[String], headers: &Headers) {
+    pub fn fold_known_quote(&mut self, known: &[String], headers: &Headers) {
         if self.has_marked_answer(known, headers) {
             return self.unfold();
         }
-        let Some(head) = self.unmarked_head.clone() else { return };
-        let lines: Vec<&str> = self.own().collect();
+        let Some(head) = self.unmarked_quote_head.clone() else { return };
+        let lines: Vec<&str> = self.sender_lines().collect();
         let text = lines.join("\n");
-        let quote = Quote::new(lines.get(head.end..).unwrap_or_default(), known);
-        let matched = quote.known_lines(|part| quote.is_notice(part, headers));
+        let quote = NormalizedQuote::new(lines.get(head.end..).unwrap_or_default(), known);
+        let matched = quote.known_line_count(|part| quote.is_notice(part, headers));
         let has_known_start = quote.known.iter().any(|known| quote.text.starts_with(known));
         if matched == 0 && !has_known_start && !quote.has_excerpt(&quote.text) {
             return;
@@ -113,9 +112,9 @@ impl Body {
         {
             let (new, main) = if matched == 0 { (None, None) } else { fold(head.end + matched..lines.len()) };
             (new.clone().filter(|_| above.is_empty()), main.or(new))
-        } else if quote.known_lines(may_be_notice) == quote.lines.len() {
+        } else if quote.known_line_count(may_be_notice) == quote.lines.len() {
             let (new, main) = fold(above);
-            (None, main.or(new).filter(|main| is_choice(&text, main)))
+            (None, main.or(new).filter(|main| is_actionable(&text, main)))
         } else {
             (None, None)
         };
@@ -141,7 +140,7 @@ pub(crate) fn unmarked_head(text: &str, headers: &Headers) -> Option<Range<usize
 }
 
 /// The lines without the first word of those that continue a wrapped link.
-fn without_link_rests<'a>(lines: &'a [&'a str]) -> impl Iterator<Item = &'a str> {
+fn without_link_tails<'a>(lines: &'a [&'a str]) -> impl Iterator<Item = &'a str> {
     let mut is_in_link = false;
     lines.iter().map(move |&line| {
         let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
@@ -153,51 +152,52 @@ fn without_link_rests<'a>(lines: &'a [&'a str]) -> impl Iterator<Item = &'a str>
 }
 
 /// Letters, digits, question marks and emoji, in lower case.
-fn reduce(line: &str) -> String {
+fn normalize(line: &str) -> String {
     let mut text = LINK.replace_all(&FORMATTING.replace_all(line.trim(), ""), "🔗").to_lowercase();
     text.retain(|c| c.is_alphanumeric() || matches!(c, '?' | '\u{2600}'..='\u{2bff}' | '\u{1f000}'..));
     text
 }
 
-impl<'a> Quote<'a> {
+impl<'a> NormalizedQuote<'a> {
     fn new(lines: &'a [&'a str], known: &[String]) -> Self {
         let (mut text, mut offsets) = (String::new(), vec![0]);
         for line in lines {
-            text.push_str(&reduce(line));
+            text.push_str(&normalize(line));
             offsets.push(text.len());
         }
-        let mut known: Vec<String> = known.iter().map(|it| it.lines().map(reduce).collect()).collect();
+        let mut known: Vec<String> = known.iter().map(|it| it.lines().map(normalize).collect()).collect();
         known.retain(|it| !it.is_empty());
         known.dedup();
-        Self { lines, text, offsets, known }
+        Self { lines, text, line_offsets: offsets, known }
     }
 
     /// The number of leading lines that consist of at least one known text, and of paragraphs to skip.
-    fn known_lines(&self, skips: impl Fn(Range<usize>) -> bool) -> usize {
+    fn known_line_count(&self, skips: impl Fn(Range<usize>) -> bool) -> usize {
         let mut skipped = BTreeMap::new();
         let mut start = 0;
-        for paragraph in self.lines.split(|line| is_blank(line)).take(PARAGRAPHS_MAX) {
+        for paragraph in self.lines.split(|line| is_blank(line)).take(NOTICE_PARAGRAPHS_MAX) {
             let end = start + paragraph.len();
-            if self.offsets[start] < self.offsets[end] && skips(start..end) {
-                skipped.insert(self.offsets[start], self.offsets[end]);
+            if self.line_offsets[start] < self.line_offsets[end] && skips(start..end) {
+                skipped.insert(self.line_offsets[start], self.line_offsets[end]);
             }
             start = end + 1;
         }
         let onward = |from| std::iter::successors(Some(from), |at| skipped.get(at).copied());
         let mut ends = BTreeSet::new();
         for known in &self.known {
-            let starts = onward(0).chain(ends.iter().rev().take(MATCHES_MAX).copied());
+            let starts = onward(0).chain(ends.iter().rev().take(PARTIAL_MATCHES_MAX).copied());
             let found: Vec<usize> = starts.filter(|at| self.text[*at..].starts_with(known)).collect();
             ends.extend(found.into_iter().flat_map(|at| onward(at + known.len())));
         }
-        self.offsets.iter().rposition(|at| ends.contains(at)).unwrap_or(0)
+        self.line_offsets.iter().rposition(|at| ends.contains(at)).unwrap_or(0)
     }
 
     /// Whether a reduced text has the start or the end of a known one.
     fn has_excerpt(&self, text: &str) -> bool {
-        self.known.iter().filter(|known| known.len() >= EXCERPT.0).any(|known| {
-            let end = known.floor_char_boundary(known.len().saturating_sub(EXCERPT.1));
-            text.contains(&known[..known.floor_char_boundary(EXCERPT.1)]) || text.contains(&known[end..])
+        self.known.iter().filter(|known| known.len() >= EXCERPT_BYTES_RANGE.0).any(|known| {
+            let end = known.floor_char_boundary(known.len().saturating_sub(EXCERPT_BYTES_RANGE.1));
+            text.contains(&known[..known.floor_char_boundary(EXCERPT_BYTES_RANGE.1)])
+                || text.contains(&known[end..])
         })
     }
 
@@ -205,20 +205,20 @@ impl<'a> Quote<'a> {
     fn is_notice(&self, part: Range<usize>, headers: &Headers) -> bool {
         let lines = &self.lines[part.clone()];
         let is_added = is_footer(lines)
-            || part.start == 0 && banner::opens(lines)
-            || lines[0].trim_end() == "--" && is_card(&lines[1..], headers)
+            || part.start == 0 && banner::starts_banner(lines)
+            || lines[0].trim_end() == "--" && is_contact_card(&lines[1..], headers)
             || lines.iter().all(|line| DEVICE.is_match(line) || FILE.is_match(line));
-        is_added && !self.has_excerpt(&self.text[self.offsets[part.start]..self.offsets[part.end]])
+        is_added && !self.has_excerpt(&self.text[self.line_offsets[part.start]..self.line_offsets[part.end]])
     }
 
     /// A server's unrecognized notice is shown, but must not keep its users from answering a menu.
     fn may_be_notice(&self, part: Range<usize>, headers: &Headers) -> bool {
         let lines = &self.lines[part.clone()];
         let text = format!("{} ", lines.join(" ").to_lowercase());
-        (part.start == 0 || text.len() > ANSWER_BYTES)
+        (part.start == 0 || text.len() > ANSWER_BYTES_MAX)
             && !PERSONAL.is_match(&text)
-            && !self.has_excerpt(&reduce(&text))
-            || is_card(lines, headers)
+            && !self.has_excerpt(&normalize(&text))
+            || is_contact_card(lines, headers)
             || self.is_notice(part, headers)
     }
 }

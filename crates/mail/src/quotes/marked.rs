@@ -3,10 +3,10 @@
 use std::ops::Range;
 
 use super::ending::{shows_answer, unmarked_heads};
-use super::introduction::header_block;
+use super::introduction::header_block_len;
 use super::{has_answer, introductions, is_blank, is_quoted, new_lines, points_below};
 use crate::Headers;
-use crate::alternative::{WordCounts, same_start};
+use crate::alternative::{WordCounts, has_same_start};
 
 // A forward has threading headers too, so an unknown prefix may be that of a forward.
 pattern!(PREFIX = r"^(?:\[[^\]]*\] ?)*([^ :：0-9]{1,12}) ?[:：]");
@@ -37,16 +37,16 @@ impl HtmlQuote {
         }
         let [mut above, mut below] = [&self.above, &self.below].map(|text| WordCounts::of_content(text));
         let start = lines.iter().position(|line| {
-            let is_start = above.is_empty() && same_start(line, &self.first_line);
-            above.take(line);
+            let is_start = above.is_empty() && has_same_start(line, &self.first_line);
+            above.remove_words(line);
             is_start
         })?;
         let end = (start + 1..=lines.len()).rfind(|end| {
-            below.take(lines.get(*end).copied().unwrap_or_default());
+            below.remove_words(lines.get(*end).copied().unwrap_or_default());
             below.is_empty()
         })?;
         let quote = &lines[start..end];
-        let length = Some(introductions(quote, 0).1).filter(|it| *it > 0).or_else(|| header_block(quote));
+        let length = Some(introductions(quote, 0).1).filter(|it| *it > 0).or_else(|| header_block_len(quote));
         let is_unmarked = quote.iter().any(|line| !is_blank(line) && !is_quoted(line));
         is_unmarked.then(|| MarkedQuote { head: start..start + length.unwrap_or(0), end })
     }

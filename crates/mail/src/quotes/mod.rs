@@ -12,22 +12,21 @@ use std::ops::Range;
 
 use holdfast_text::tokens::salutation::opens_salutation;
 
-use self::ending::is_choice;
+use self::ending::is_actionable;
 pub(crate) use self::folding::Structure;
 use self::introduction::Introduction;
-pub(crate) use self::introduction::{header_block, is_prose};
+pub(crate) use self::introduction::{header_block_len, is_prose};
 pub(crate) use self::marked::HtmlQuote;
 use self::signature::DEVICE;
 use crate::Headers;
 
 /// Lines of a signature, and of a quoted block of headers.
-pub(crate) const BLOCK_LINES: usize = 10;
+pub(crate) const BLOCK_LINES_MAX: usize = 10;
 /// Lines of an unmarked quote that are searched for text of the sender.
-const SEARCHED_LINES: usize = 200;
+const SEARCHED_LINES_MAX: usize = 200;
 /// A longer paragraph below a signature is a footer.
-const ANSWER_BYTES: usize = 200;
-/// Unmarked quotes that are examined in one email.
-const CANDIDATES_MAX: usize = 8;
+const ANSWER_BYTES_MAX: usize = 200;
+const UNMARKED_QUOTES_MAX: usize = 8;
 pub(crate) const FROM_LABELS: &str =
     "from von de da van från fra od от від lähettäjä kimden feladó από 发件人 寄件者 差出人 보낸사람";
 pub(crate) const SUBJECT_LABELS: &str = "subject betreff objet asunto assunto oggetto onderwerp ämne emne temat předmět тема aihe konu tárgy θέμα 主题 主旨 件名 제목";
@@ -92,12 +91,13 @@ pub(crate) fn new_lines(text: &str, headers: &Headers) -> Option<Range<usize>> {
 pub(crate) fn main_lines(text: &str, new: Option<Range<usize>>, headers: &Headers) -> Option<Range<usize>> {
     let Range { start, end } = new.unwrap_or(0..usize::MAX);
     let lines: Vec<&str> = text.split('\n').take(end).skip(start).collect();
-    Some(start..start + signature::start(&lines, headers)?)
+    Some(start..start + signature::find_start(&lines, headers)?)
 }
 
 fn is_greeting(line: &str) -> bool {
     let (first, names) = line.trim().split_once(' ').unwrap_or_default();
-    GREETING.is_match(&line.trim().to_lowercase()) || opens_salutation(first) && signature::is_detail(names)
+    GREETING.is_match(&line.trim().to_lowercase())
+        || opens_salutation(first) && signature::is_contact_detail(names)
 }
 
 fn is_blank(line: &str) -> bool {
@@ -135,7 +135,6 @@ pub(crate) fn has_label(line: &str, names: &str) -> bool {
     label(line).is_some_and(|it| names.split(' ').any(|name| name == it))
 }
 
-/// Whether it is a line such as "Begin forwarded message:".
 pub(crate) fn announces_forward(line: &str) -> bool {
     line.trim_end().ends_with(['-', ':', '：']) && FORWARD.is_match(line)
 }
@@ -145,8 +144,8 @@ fn fold_quotes(lines: &[&str], headers: &Headers) -> Vec<bool> {
     let (mut is_folded, mut candidates) = (Vec::new(), 0);
     while is_folded.len() < lines.len() {
         let start = is_folded.len();
-        let (kinds, body) = match introduction::above_marks(&lines[start..], headers) {
-            Some(length) => (vec![Introduction::Name], start + length),
+        let (kinds, body) = match introduction::lines_above_marks(&lines[start..], headers) {
+            Some(length) => (vec![Introduction::NameOnly], start + length),
             None => introductions(lines, start),
         };
         let end = quote_end(lines, body, !kinds.is_empty() || start == 0);
@@ -170,8 +169,8 @@ fn fold_quotes(lines: &[&str], headers: &Headers) -> Vec<bool> {
             continue;
         }
         if headers.is_reply()
-            && candidates < CANDIDATES_MAX
-            && kinds.iter().any(|it| *it != Introduction::Name)
+            && candidates < UNMARKED_QUOTES_MAX
+            && kinds.iter().any(|it| *it != Introduction::NameOnly)
         {
             candidates += 1;
             let is_bare = kinds == [Introduction::Headers] && !above().is_some_and(|line| is_rule(line));
@@ -189,8 +188,8 @@ fn fold_quotes(lines: &[&str], headers: &Headers) -> Vec<bool> {
 /// The introductions that follow each other from this line on, and where the text after them starts.
 fn introductions(lines: &[&str], mut at: usize) -> (Vec<Introduction>, usize) {
     let mut kinds = Vec::new();
-    while let Some((kind, length)) =
-        introduction::read(&lines[at..]).or_else(|| introduction::opening(lines).filter(|_| at == 0))
+    while let Some((kind, length)) = introduction::read(&lines[at..])
+        .or_else(|| introduction::first_line_attribution(lines).filter(|_| at == 0))
     {
         // An attribution below headers is part of their email.
         if kinds.contains(&Introduction::Headers) && kind != Introduction::Headers {
@@ -256,7 +255,7 @@ fn points_below(above: &[&str], is_folded: &[bool], is_bare: bool) -> bool {
 
 /// Whether the sender seems to continue below the unmarked quote whose text starts at `body`.
 fn has_answer(lines: &[&str], body: usize, is_bare: bool, headers: &Headers) -> bool {
-    let limit = lines.len().min(body + SEARCHED_LINES);
+    let limit = lines.len().min(body + SEARCHED_LINES_MAX);
     let end = (body..limit).find(|at| introduction::read(&lines[*at..]).is_some()).unwrap_or(limit);
     let head = lines[..body].join(" ").to_lowercase();
     let text = &lines[body..end];
@@ -277,7 +276,7 @@ fn has_answer(lines: &[&str], body: usize, is_bare: bool, headers: &Headers) -> 
                 .take(2)
                 .any(|it| it.contains(['?', '？']) && !it.contains("://")))
         || paragraphs.iter().skip(usize::from(!is_bare)).rev().take(2).any(|it| ANSWER.is_match(it))
-        || last_lines.any(|line| !is_quoted(line) && signature::is_sender(line, headers))
+        || last_lines.any(|line| !is_quoted(line) && signature::is_sender_name(line, headers))
 }
 
 /// Roundcube lists the targets of all links at the end. They are part of the quote if no other line has one.
@@ -301,12 +300,13 @@ fn fold_signatures(lines: &[&str], headers: &Headers, is_folded: &mut [bool]) {
     (1..lines.len()).filter(|at| DEVICE.is_match(lines[*at])).for_each(|at| is_folded[at] = true);
     let first_quote = lines.iter().position(|line| is_quoted(line)).unwrap_or(lines.len());
     for start in (0..lines.len()).filter(|at| lines[*at].trim_end() == "--") {
-        let length = is_folded[start..].iter().take(BLOCK_LINES + 1).take_while(|it| !**it).count();
+        let length = is_folded[start..].iter().take(BLOCK_LINES_MAX + 1).take_while(|it| !**it).count();
         let signature = start..start + length;
         let is_delimited = lines[start] != "--"
             || start > first_quote
-            || length > 1 && signature::is_card(&lines[start + 1..signature.end], headers);
-        if is_delimited && length <= BLOCK_LINES && !signature::continues(&lines[signature.clone()]) {
+            || length > 1 && signature::is_contact_card(&lines[start + 1..signature.end], headers);
+        if is_delimited && length <= BLOCK_LINES_MAX && !signature::has_text_below(&lines[signature.clone()])
+        {
             is_folded[signature].fill(true);
         }
     }
@@ -314,7 +314,7 @@ fn fold_signatures(lines: &[&str], headers: &Headers, is_folded: &mut [bool]) {
 
 fn is_sentence(paragraph: &str) -> bool {
     paragraph.ends_with(['.', '!', '?'])
-        && paragraph.len() <= ANSWER_BYTES
+        && paragraph.len() <= ANSWER_BYTES_MAX
         && paragraph.split(' ').count() > 2
         && !signature::is_footer(&[paragraph])
 }

@@ -2,13 +2,11 @@
 
 use holdfast_text::tokens::salutation;
 
-use super::{ANSWER, BLOCK_LINES, REQUEST, ends_with_colon, is_blank};
+use super::{ANSWER, BLOCK_LINES_MAX, REQUEST, ends_with_colon, is_blank};
 use crate::Headers;
 
-/// Lines of a signature with its footers.
-const LINES_MAX: usize = 60;
-/// Lowercase words of titles and contact details.
-const LABELS: &str = "for the des du et für tel fax phone mobile mob cell office direct email e-mail web ext image \
+const SIGNATURE_LINES_MAX: usize = 60;
+const CONTACT_DETAIL_WORDS: &str = "for the des du et für tel fax phone mobile mob cell office direct email e-mail web ext image \
     logo she/her he/him they/them manager director";
 
 pattern!(
@@ -45,8 +43,8 @@ pattern!(
 );
 
 /// The first line of the signature or footer with which the lines end. Some text precedes it.
-pub(super) fn start(lines: &[&str], headers: &Headers) -> Option<usize> {
-    let from = trailer(lines, headers).max(1);
+pub(super) fn find_start(lines: &[&str], headers: &Headers) -> Option<usize> {
+    let from = trailer_start(lines, headers).max(1);
     (from..lines.len())
         .filter(|at| !is_blank(lines[*at]))
         .find(|at| {
@@ -61,7 +59,7 @@ pub(super) fn start(lines: &[&str], headers: &Headers) -> Option<usize> {
                 ends_with_colon(it) || *it == lines[0] && it.ends_with(',') && !it.contains("hank")
             });
             !is_announced
-                && (is_sender(line, headers)
+                && (is_sender_name(line, headers)
                     || PICTURES.is_match(line)
                     || is_blank(lines[at - 1]) && (is_card || is_footer(rest)))
         })
@@ -79,47 +77,47 @@ pub(super) fn is_trailer(lines: &[&str], headers: &Headers) -> bool {
     let Some(first) = lines.iter().position(|line| line.contains(char::is_alphanumeric)) else {
         return false;
     };
-    if has_addition(&lines[first..]) {
+    if has_postscript(&lines[first..]) {
         return false;
     }
     if lines.iter().all(|line| is_blank(line) || PICTURES.is_match(line)) {
         return true;
     }
-    let end = (first..lines.len().min(LINES_MAX))
+    let end = (first..lines.len().min(SIGNATURE_LINES_MAX))
         .find(|at| is_blank(lines[at.saturating_sub(1)]) && is_footer(&lines[*at..]))
         .unwrap_or(lines.len());
     let signature = &lines[first..end];
     let is_delimited = lines[..first].iter().any(|line| line.trim_end() == "--")
-        && signature.len() <= 2 * BLOCK_LINES
-        && !continues(signature)
+        && signature.len() <= 2 * BLOCK_LINES_MAX
+        && !has_text_below(signature)
         && !signature
             .iter()
             .map(|it| it.to_lowercase())
             .any(|it| ANSWER.is_match(&it) || REQUEST.is_match(&it));
-    let start = trailer(lines, headers);
+    let start = trailer_start(lines, headers);
     is_delimited && start <= end
         || start <= first
             && (is_footer(&lines[first..])
                 || is_footer(&lines[lines.iter().take_while(|it| is_blank(it)).count()..])
-                || is_sender(lines[first], headers) && lines.iter().any(|it| CONTACT.is_match(it)))
+                || is_sender_name(lines[first], headers) && lines.iter().any(|it| CONTACT.is_match(it)))
 }
 
 /// Whether the sender continues below the signature with which the lines start.
-pub(super) fn continues(lines: &[&str]) -> bool {
+pub(super) fn has_text_below(lines: &[&str]) -> bool {
     lines.split(|it| is_blank(it)).skip(1).any(|it| super::is_sentence(&it.join(" ")))
         || lines.iter().any(|it| AFTERTHOUGHT.is_match(it))
-        || has_addition(lines)
+        || has_postscript(lines)
         || ends_with_remark(lines)
 }
 
 /// Whether a line of prose directly follows a signature that has none.
 fn ends_with_remark(lines: &[&str]) -> bool {
     let end = lines.iter().rposition(|line| !is_blank(line)).unwrap_or(0);
-    end > 1 && lines[..end].iter().all(|line| is_detail(line)) && has_addition(&["", lines[end]])
+    end > 1 && lines[..end].iter().all(|line| is_contact_detail(line)) && has_postscript(&["", lines[end]])
 }
 
 /// Whether a short remark or a number follows the end of a signature or a footer.
-fn has_addition(lines: &[&str]) -> bool {
+fn has_postscript(lines: &[&str]) -> bool {
     let end = lines.iter().rposition(|line| !is_blank(line)).map_or(0, |at| at + 1);
     let [.., above, last] = lines[..end] else { return false };
     let has_ended =
@@ -127,25 +125,29 @@ fn has_addition(lines: &[&str]) -> bool {
     has_ended
         && last.len() < 60
         && last.starts_with(char::is_alphanumeric)
-        && (!is_detail(last) || !last.contains(char::is_alphabetic))
+        && (!is_contact_detail(last) || !last.contains(char::is_alphabetic))
         && !CONTACT.is_match(last)
         && !FOOTER.is_match(&last.to_lowercase())
         && !is_sign_off(last)
 }
 
 /// Whether the lines below two hyphens are a name with contact details, perhaps after a short sign-off.
-pub(super) fn is_card(lines: &[&str], headers: &Headers) -> bool {
+pub(super) fn is_contact_card(lines: &[&str], headers: &Headers) -> bool {
     let has_sign_off = lines.first().is_some_and(|it| is_sign_off(it));
-    trailer(lines, headers) <= usize::from(has_sign_off)
-        && lines.iter().any(|it| is_sender(it, headers) || FULL_NAME.is_match(it.trim()))
+    trailer_start(lines, headers) <= usize::from(has_sign_off)
+        && lines.iter().any(|it| is_sender_name(it, headers) || FULL_NAME.is_match(it.trim()))
         && lines.iter().any(|it| CONTACT.is_match(it))
 }
 
 /// Where the last lines start that have no sentence of the sender.
-fn trailer(lines: &[&str], headers: &Headers) -> usize {
+fn trailer_start(lines: &[&str], headers: &Headers) -> usize {
     let mut start = lines.len();
-    for paragraph in lines[start.saturating_sub(LINES_MAX)..].rsplit(|line| is_blank(line)) {
-        let details = paragraph.iter().rev().take_while(|it| is_detail(it) || is_sender(it, headers)).count();
+    for paragraph in lines[start.saturating_sub(SIGNATURE_LINES_MAX)..].rsplit(|line| is_blank(line)) {
+        let details = paragraph
+            .iter()
+            .rev()
+            .take_while(|it| is_contact_detail(it) || is_sender_name(it, headers))
+            .count();
         if details < paragraph.len() && !is_footer(paragraph) {
             return start - details;
         }
@@ -157,7 +159,7 @@ fn trailer(lines: &[&str], headers: &Headers) -> usize {
 /// Whether the first paragraph is a notice that software has added.
 pub(super) fn is_footer(lines: &[&str]) -> bool {
     let paragraph = lines.split(|line| is_blank(line)).next().unwrap_or_default();
-    if has_addition(paragraph) {
+    if has_postscript(paragraph) {
         return false;
     }
     let text = format!("{} ", paragraph.join(" ").to_lowercase());
@@ -166,7 +168,7 @@ pub(super) fn is_footer(lines: &[&str]) -> bool {
         paragraph.iter().find(|line| line.contains(char::is_alphanumeric)).copied().unwrap_or_default();
     let may_open = first.len() >= 60
         || first.ends_with("mailing list")
-        || is_detail(first)
+        || is_contact_detail(first)
         || FOOTER.is_match(&first.to_lowercase());
     BANNER.is_match(&text) && !ANSWER.is_match(&text) && (text.contains("://") || !PERSONAL.is_match(&text))
         || may_open
@@ -174,7 +176,6 @@ pub(super) fn is_footer(lines: &[&str]) -> bool {
             && !PERSONAL.is_match(&text)
 }
 
-/// Whether a line closes a message, as "With kind regards," does.
 pub(super) fn is_sign_off(line: &str) -> bool {
     let line = line.trim().trim_end_matches([',', '.', '!']).to_lowercase();
     let line = line.trim_start_matches("with ");
@@ -184,15 +185,14 @@ pub(super) fn is_sign_off(line: &str) -> bool {
         || line.ends_with(" regards") && line.split(' ').count() <= 4
 }
 
-/// Whether a line has only names, numbers and addresses.
-pub(super) fn is_detail(line: &str) -> bool {
+pub(super) fn is_contact_detail(line: &str) -> bool {
     let words = || line.split_whitespace().map(|word| word.trim_matches(|c: char| !c.is_alphanumeric()));
     let is_name = |word: &str| {
         word.len() < 2
-            || salutation::is_name(word)
+            || salutation::is_name_part(word)
             || word.starts_with(char::is_numeric)
             || word.is_ascii() && word.contains(':')
-            || LABELS.split(' ').any(|it| it == word)
+            || CONTACT_DETAIL_WORDS.split(' ').any(|it| it == word)
     };
     let shouted = words().filter(|word| word.len() > 2 && word.chars().all(char::is_uppercase)).count();
     let lower = format!("{} ", line.to_lowercase());
@@ -203,7 +203,7 @@ pub(super) fn is_detail(line: &str) -> bool {
 }
 
 /// Whether a line starts with the sender's name, or a part of it, and continues at most with a title.
-pub(super) fn is_sender(line: &str, headers: &Headers) -> bool {
+pub(super) fn is_sender_name(line: &str, headers: &Headers) -> bool {
     let Some(from) = &headers.from else { return false };
     let words = |text: &str| -> Vec<String> {
         let all = text[..text.floor_char_boundary(200)].split(|c: char| !c.is_alphabetic());
@@ -218,5 +218,5 @@ pub(super) fn is_sender(line: &str, headers: &Headers) -> bool {
     matches > 0
         && !name.contains(|c: char| c.is_numeric() || c == '@')
         && (matches == found.len() || known.contains(&found[0]) && FULL_NAME.is_match(name.trim()))
-        && is_detail(title)
+        && is_contact_detail(title)
 }

@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 use super::{Budget, Container};
-use crate::body::{SIGNATURES, is_attached};
+use crate::body::{SIGNATURE_MIME_TYPES, is_attached};
 use crate::mime::Part;
 
 /// The files within an attached email, a `.msg`, a `winmail.dat` or signed S/MIME, on all levels.
@@ -22,9 +22,8 @@ pub struct PackedFile {
     pub content: Vec<u8>,
 }
 
-/// What a part is to the reader of its container.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Role {
+pub(crate) enum PartRole {
     /// Text, a signature, or a container that has nothing but its parts.
     Structure,
     File,
@@ -33,11 +32,11 @@ pub(crate) enum Role {
 }
 
 /// Receives each part's role, file name and decoded content.
-pub(crate) type Visitor<'v> = dyn FnMut(Role, &str, Cow<'_, [u8]>) + 'v;
+pub(crate) type Visitor<'v> = dyn FnMut(PartRole, &str, Cow<'_, [u8]>) + 'v;
 
 impl Contents {
     /// The bytes at the start of a file that [`Self::is_container`] needs.
-    pub const START_BYTES: usize = 256;
+    pub const SNIFF_BYTES: usize = 256;
 
     /// Whether a file with this name and these first bytes is a container.
     #[must_use]
@@ -52,12 +51,12 @@ impl Contents {
         let Some(container) = Container::of_file(name, content) else { return contents };
         let own =
             container.walk(content, Some(name), 0, &mut Budget::default(), &mut |role, name, content| {
-                contents.has_unread_part |= role == Role::Unread;
-                if role != Role::Structure && !content.is_empty() {
+                contents.has_unread_part |= role == PartRole::Unread;
+                if role != PartRole::Structure && !content.is_empty() {
                     contents.files.push(PackedFile { name: name.to_owned(), content: content.into_owned() });
                 }
             });
-        contents.has_unread_part |= own == Role::Unread;
+        contents.has_unread_part |= own == PartRole::Unread;
         contents
     }
 }
@@ -71,12 +70,12 @@ impl Container {
         depth: usize,
         budget: &mut Budget,
         visit: &mut Visitor<'_>,
-    ) -> Role {
-        let unread = if self == Self::Email { Role::Unread } else { Role::File };
+    ) -> PartRole {
+        let unread = if self == Self::Email { PartRole::Unread } else { PartRole::File };
         let Some(unpacked) = self.open(content, name, depth, budget) else { return unread };
         let Some(root) = budget.parse(&unpacked.entity) else { return unread };
         walk_parts(&root, depth + 1, budget, visit);
-        if self == Self::Email || unpacked.is_complete { Role::Structure } else { Role::File }
+        if self == Self::Email || unpacked.is_complete { PartRole::Structure } else { PartRole::File }
     }
 }
 
@@ -85,14 +84,16 @@ pub(crate) fn walk_parts(root: &Part<'_>, depth: usize, budget: &mut Budget, vis
     for part in root.leaves() {
         let name = part.head.file_name();
         let Ok(content) = part.encoding().decode(part.content) else {
-            visit(Role::Unread, "", Cow::Borrowed(&[]));
+            visit(PartRole::Unread, "", Cow::Borrowed(&[]));
             continue;
         };
         let role = match Container::of(part, &content) {
-            _ if is_signature(part) => Role::Structure,
+            _ if is_signature(part) => PartRole::Structure,
             Some(container) => container.walk(&content, name, depth, budget, visit),
-            None if part.mime.starts_with("text/") && name.is_none() && !is_attached(part) => Role::Structure,
-            None => Role::File,
+            None if part.mime.starts_with("text/") && name.is_none() && !is_attached(part) => {
+                PartRole::Structure
+            }
+            None => PartRole::File,
         };
         visit(role, name.unwrap_or_default(), content);
     }
@@ -101,6 +102,6 @@ pub(crate) fn walk_parts(root: &Part<'_>, depth: usize, budget: &mut Budget, vis
 /// A mail program opens a file by its name, whatever its declared type is.
 fn is_signature(part: &Part<'_>) -> bool {
     let name = part.head.file_name().map(str::to_ascii_lowercase);
-    SIGNATURES.contains(&part.mime.as_str())
+    SIGNATURE_MIME_TYPES.contains(&part.mime.as_str())
         && name.is_none_or(|name| [".p7s", ".asc", ".sig"].iter().any(|ending| name.ends_with(ending)))
 }

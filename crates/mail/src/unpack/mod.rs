@@ -10,17 +10,15 @@ mod tnef;
 use std::borrow::Cow;
 
 pub use self::contents::{Contents, PackedFile};
-pub(crate) use self::contents::{Role, walk_parts};
-use crate::EMAIL_BYTES;
+pub(crate) use self::contents::{PartRole, walk_parts};
+use crate::EMAIL_BYTES_MAX;
 use crate::mime::{self, Part};
 
-/// Containers within each other.
-const DEPTH_MAX: usize = 4;
+const NESTING_MAX: usize = 4;
 /// Bytes and parts that are unpacked from one email, on all levels together.
-const BYTES_MAX: usize = 2 * EMAIL_BYTES;
+const UNPACKED_BYTES_MAX: usize = 2 * EMAIL_BYTES_MAX;
 const PARTS_MAX: usize = 1_000;
-/// The start of a compound file, such as an email that Outlook has saved.
-const COMPOUND: &[u8] = b"\xd0\xcf\x11\xe0";
+const COMPOUND_FILE_MAGIC: &[u8] = b"\xd0\xcf\x11\xe0";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Container {
@@ -29,8 +27,7 @@ pub(crate) enum Container {
     Tnef,
     /// Signed or encrypted S/MIME.
     Smime,
-    /// Outlook's `.msg`.
-    Saved,
+    OutlookMsg,
 }
 
 /// What has been unpacked and parsed of one email.
@@ -38,9 +35,9 @@ pub(crate) enum Container {
 pub(crate) struct Budget {
     bytes: usize,
     parts: usize,
-    pub(crate) html: holdfast_knowledge::html::Budget,
+    pub(crate) html: holdfast_knowledge::html::ParseBudget,
     /// For HTML files, which must not make the text unreadable.
-    pub(crate) html_files: holdfast_knowledge::html::Budget,
+    pub(crate) html_files: holdfast_knowledge::html::ParseBudget,
 }
 
 pub(crate) struct Unpacked<'a> {
@@ -60,13 +57,17 @@ impl Container {
         // Windows drops dots and spaces at the end of a name.
         let name = name.trim_end_matches(['.', ' ']).to_ascii_lowercase();
         let is_email = name.ends_with(".eml");
-        let is_saved = name.ends_with(".msg") && content.starts_with(COMPOUND);
+        let is_saved = name.ends_with(".msg") && content.starts_with(COMPOUND_FILE_MAGIC);
         Self::detect(content).or_else(|| (is_email || is_saved).then(|| Self::of_unnamed(content)))
     }
 
     /// For content that is known to be a container.
     pub(crate) fn of_unnamed(content: &[u8]) -> Self {
-        Self::detect(content).unwrap_or(if content.starts_with(COMPOUND) { Self::Saved } else { Self::Email })
+        Self::detect(content).unwrap_or(if content.starts_with(COMPOUND_FILE_MAGIC) {
+            Self::OutlookMsg
+        } else {
+            Self::Email
+        })
     }
 
     fn detect(content: &[u8]) -> Option<Self> {
@@ -83,7 +84,7 @@ impl Container {
             Self::Email => ("message", ".eml"),
             Self::Tnef => ("winmail", ".dat"),
             Self::Smime => ("smime", ".p7m"),
-            Self::Saved => ("message", ".msg"),
+            Self::OutlookMsg => ("message", ".msg"),
         };
         let name = crate::headers::line(given.unwrap_or(stem));
         if name.to_ascii_lowercase().ends_with(extension) { name } else { name + extension }
@@ -98,14 +99,14 @@ impl Container {
         budget: &mut Budget,
     ) -> Option<Unpacked<'a>> {
         budget.bytes += content.len();
-        if depth >= DEPTH_MAX || budget.bytes > BYTES_MAX || budget.parts > PARTS_MAX {
+        if depth >= NESTING_MAX || budget.bytes > UNPACKED_BYTES_MAX || budget.parts > PARTS_MAX {
             return None;
         }
         match self {
             Self::Email => eml::unpack(content),
             Self::Tnef => tnef::unpack(content, &mut budget.bytes),
             Self::Smime => signed::unpack(content, name),
-            Self::Saved => saved::unpack(content, &mut budget.bytes),
+            Self::OutlookMsg => saved::unpack(content, &mut budget.bytes),
         }
     }
 }
@@ -118,7 +119,6 @@ impl Budget {
     }
 }
 
-/// The header section of an unpacked file.
 fn file_head(mime: &str, name: &str, is_inline: bool) -> String {
     let name: String =
         name[..name.floor_char_boundary(512)].bytes().map(|byte| format!("%{byte:02X}")).collect();

@@ -3,11 +3,10 @@
 use encoding_rs::{Encoding, WINDOWS_1252};
 
 /// Compressed bytes, which expand at most eightfold.
-const COMPRESSED_BYTES: usize = 1 << 20;
+const COMPRESSED_BYTES_MAX: usize = 1 << 20;
 const HEADER_BYTES: usize = 16;
 const GROUPS_MAX: usize = 256;
-/// Groups that are not text.
-const HIDDEN: [&str; 7] = ["fonttbl", "colortbl", "stylesheet", "info", "pict", "object", "fldinst"];
+const NON_TEXT_GROUPS: [&str; 7] = ["fonttbl", "colortbl", "stylesheet", "info", "pict", "object", "fldinst"];
 
 pattern!(TOKEN = r"\\[a-zA-Z]+(-?[0-9]+)? ?|\\'[0-9a-fA-F]{2}|\\(?s:.)|[{}]|[^\\{}\r\n]+");
 
@@ -15,19 +14,18 @@ pattern!(TOKEN = r"\\[a-zA-Z]+(-?[0-9]+)? ?|\\'[0-9a-fA-F]{2}|\\(?s:.)|[{}]|[^\\
 struct Group {
     is_hidden: bool,
     /// Characters that follow a Unicode escape for older readers.
-    substitutes: usize,
+    fallback_chars: usize,
 }
 
 struct Text {
     units: Vec<u16>,
-    /// What has yet to be decoded.
-    bytes: Vec<u8>,
+    undecoded: Vec<u8>,
     encoding: &'static Encoding,
     skipped: usize,
 }
 
 pub(super) fn read(compressed: &[u8], spent: &mut usize) -> Option<String> {
-    let length = compressed.len().checked_sub(HEADER_BYTES).filter(|it| *it <= COMPRESSED_BYTES)?;
+    let length = compressed.len().checked_sub(HEADER_BYTES).filter(|it| *it <= COMPRESSED_BYTES_MAX)?;
     // The library trusts the declared size.
     let size = u32::from_le_bytes(*compressed[4..].first_chunk()?) as usize;
     if size > if compressed[8..].starts_with(b"LZFu") { 9 * length } else { length } {
@@ -35,8 +33,8 @@ pub(super) fn read(compressed: &[u8], spent: &mut usize) -> Option<String> {
     }
     let rtf = compressed_rtf::decompress_rtf(compressed).ok()?;
     *spent += rtf.len();
-    let mut text = Text { units: Vec::new(), bytes: Vec::new(), encoding: WINDOWS_1252, skipped: 0 };
-    let mut group = Group { is_hidden: false, substitutes: 1 };
+    let mut text = Text { units: Vec::new(), undecoded: Vec::new(), encoding: WINDOWS_1252, skipped: 0 };
+    let mut group = Group { is_hidden: false, fallback_chars: 1 };
     let mut outer = Vec::new();
     for token in TOKEN.find_iter(&rtf).map(|it| it.as_str()) {
         match (token, token.strip_prefix('\\')) {
@@ -63,11 +61,11 @@ impl Text {
         let number = control[word.len()..].parse::<i32>().unwrap_or(0) as u16;
         match word {
             "ansicpg" => self.encoding = codepage::to_encoding_no_replacement(number).unwrap_or(WINDOWS_1252),
-            "uc" => group.substitutes = number.into(),
+            "uc" => group.fallback_chars = number.into(),
             "u" => {
                 self.write("");
                 self.units.push(number);
-                self.skipped = group.substitutes;
+                self.skipped = group.fallback_chars;
             }
             "par" | "line" | "row" | "\n" | "\r" => self.write("\n"),
             "tab" | "cell" => self.write("\t"),
@@ -76,17 +74,17 @@ impl Text {
             "lquote" | "rquote" => self.write("'"),
             "ldblquote" | "rdblquote" => self.write("\""),
             "\\" | "{" | "}" => self.push(word.as_bytes()[0]),
-            _ => group.is_hidden = word == "*" || HIDDEN.contains(&word),
+            _ => group.is_hidden = word == "*" || NON_TEXT_GROUPS.contains(&word),
         }
     }
 
     fn push(&mut self, byte: u8) {
-        self.bytes.extend((self.skipped == 0).then_some(byte));
+        self.undecoded.extend((self.skipped == 0).then_some(byte));
         self.skipped = self.skipped.saturating_sub(1);
     }
 
     fn write(&mut self, text: &str) {
-        let bytes = std::mem::take(&mut self.bytes);
+        let bytes = std::mem::take(&mut self.undecoded);
         self.units.extend(self.encoding.decode(&bytes).0.encode_utf16().chain(text.encode_utf16()));
     }
 }

@@ -4,16 +4,16 @@
 use encoding_rs::UTF_16LE;
 
 use super::tnef::Message;
-use super::{DEPTH_MAX, Unpacked};
+use super::{NESTING_MAX, Unpacked};
 use crate::digest;
 
 const ENTRY_BYTES: usize = 128;
 const ENTRIES_MAX: usize = 50_000;
 /// A shorter stream is stored in small sectors, within the stream of the root entry.
-const SMALL_STREAM: usize = 4_096;
+const SMALL_STREAM_CUTOFF_BYTES: usize = 4_096;
 const SMALL_SECTOR: usize = 64;
 /// This and higher numbers mean that no sector or entry follows.
-const NONE: usize = 0xffff_fffa;
+const END_MARKER_MIN: usize = 0xffff_fffa;
 const EMBEDDED_EMAIL: usize = 0x3701_000d;
 
 struct Sectors<'a> {
@@ -57,15 +57,17 @@ pub(super) fn unpack(content: &[u8], spent: &mut usize) -> Option<Unpacked<'stat
 
 impl<'a> Reader<'a> {
     fn email(&mut self, entry: &[u8], depth: usize) -> Option<Vec<u8>> {
-        let children =
-            self.children(entry).filter(|_| depth < DEPTH_MAX && *self.spent <= super::BYTES_MAX)?;
+        let children = self
+            .children(entry)
+            .filter(|_| depth < NESTING_MAX && *self.spent <= super::UNPACKED_BYTES_MAX)?;
         let own = self.properties(&children, depth).filter(|it| !it.is_empty())?;
         let mut files = Vec::new();
         for (_, file) in children.iter().filter(|(name, _)| name.starts_with("__attach")) {
             let children = self.children(file)?;
             files.push(self.properties(&children, depth)?);
         }
-        let unpacked = Message::of(&own, &files)?.write(&format!("{depth}{}", self.boundary), self.spent);
+        let unpacked =
+            Message::from_properties(&own, &files)?.write(&format!("{depth}{}", self.boundary), self.spent);
         unpacked.is_complete.then(|| unpacked.entity.into_owned())
     }
 
@@ -79,7 +81,8 @@ impl<'a> Reader<'a> {
                 properties.push((0x3701_0102, self.email(entry, depth + 1)?));
                 properties.push((0x370e_001e, b"message/rfc822".to_vec()));
             } else if let Some(tag) = tag.filter(|_| length > 0) {
-                let sectors = if length < SMALL_STREAM { &mut self.small } else { &mut self.large };
+                let sectors =
+                    if length < SMALL_STREAM_CUTOFF_BYTES { &mut self.small } else { &mut self.large };
                 let mut value = sectors.read(number(entry, 116)?).filter(|it| it.len() >= length)?;
                 value.truncate(length);
                 properties.push((tag, value));
@@ -92,7 +95,7 @@ impl<'a> Reader<'a> {
     fn children(&mut self, parent: &[u8]) -> Option<Vec<(String, &'a [u8])>> {
         let (mut pending, mut found) = (vec![number(parent, 76)?], Vec::new());
         while let Some(id) = pending.pop() {
-            if id < NONE {
+            if id < END_MARKER_MIN {
                 let entry = self.entries.get_mut(id)?.take()?;
                 pending.extend([number(entry, 68)?, number(entry, 72)?]);
                 found.push((UTF_16LE.decode(&entry[..64]).0.split('\0').next()?.to_owned(), entry));
@@ -106,7 +109,7 @@ impl<'a> Reader<'a> {
 impl Sectors<'_> {
     fn read(&mut self, mut id: usize) -> Option<Vec<u8>> {
         let mut stream = Vec::new();
-        while id < NONE {
+        while id < END_MARKER_MIN {
             stream.extend_from_slice(self.bytes.chunks(self.size).nth(id)?);
             id = self.next.get_mut(id)?.take()?;
         }

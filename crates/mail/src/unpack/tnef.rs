@@ -63,7 +63,10 @@ pub(super) fn unpack(content: &[u8], spent: &mut usize) -> Option<Unpacked<'stat
 
 impl<'a> Message<'a> {
     /// From the tagged properties of an email, and of each of its files.
-    pub(super) fn of(own: &'a [(usize, Vec<u8>)], files: &'a [Vec<(usize, Vec<u8>)>]) -> Option<Self> {
+    pub(super) fn from_properties(
+        own: &'a [(usize, Vec<u8>)],
+        files: &'a [Vec<(usize, Vec<u8>)>],
+    ) -> Option<Self> {
         let mut message = Self::default();
         for (name, ids) in HEADERS {
             if let Some((tag, value)) = own.iter().rfind(|(tag, _)| ids.contains(&(tag >> 16))) {

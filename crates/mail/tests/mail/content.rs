@@ -2,7 +2,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use holdfast_mail::{EMAIL_BYTES, Email, FileLocation, Unreadable};
+use holdfast_mail::{EMAIL_BYTES_MAX, Email, FileLocation, Unreadable};
 use proptest::prelude::*;
 
 use crate::{body, email};
@@ -130,7 +130,7 @@ fn an_email_beyond_the_limits_is_unreadable_but_keeps_its_sender() {
         (email(&format!("X: {}\n", "x".repeat(300_000)), "x"), Unreadable::TooComplex),
         (email(MIXED, "no boundary"), Unreadable::Malformed),
         (email("Content-Transfer-Encoding: base64\n", "!?"), Unreadable::Malformed),
-        (Email::read(b"From: ann@example.com\n\nx", EMAIL_BYTES + 1), Unreadable::TooLarge),
+        (Email::read(b"From: ann@example.com\n\nx", EMAIL_BYTES_MAX + 1), Unreadable::TooLarge),
     ] {
         assert_eq!(read.body.err(), Some(expected));
         assert_eq!(read.headers.from.unwrap().address, "ann@example.com");

@@ -75,7 +75,10 @@ fn no_header_or_file_keeps_a_credential() {
     for token in tokens() {
         let headers =
             email(&format!("Subject: {}\nReferences: <{token}@b>\n", wrapped(&token, 40, "\n ")), "").headers;
-        assert_eq!([&headers.subject, &headers.references[0]], ["[removed]", holdfast_mail::REMOVED_ID]);
+        assert_eq!(
+            [&headers.subject, &headers.references[0]],
+            ["[removed]", holdfast_mail::REMOVED_MESSAGE_ID]
+        );
         let unused = format!(
             "Content-Type: multipart/alternative; boundary=b\n\n--b\n\nHi\n--b\nContent-Type: text/html\n\n{token}"
         );

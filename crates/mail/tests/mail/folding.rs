@@ -1,12 +1,12 @@
 //! Quotes that only the HTML marks, attributions in any language, and the banners of mail servers.
 
-use crate::{alternatives, body, email, main_text};
+use crate::{body, email, main_text, plain_and_html};
 
 const REPLY: &str = "To: help@shop.example\nSubject: Re: Order\n";
 const HEADERS: &str = "From: Shop <help@shop.example>\nSent: 4 January 2027 10:15\nTo: Ann\nSubject: Order";
 const GREEK: &str = "Αποστολέας: Shop\nΣτάλθηκε: 4 Ιανουαρίου 2027 10:15\nΠρος: Ann\nΤίτλος: Order";
 /// It has no visible ending.
-const OLD: &str = "The lamp has shipped.\n\nIt should arrive this week.";
+const PREVIOUS_TEXT: &str = "The lamp has shipped.\n\nIt should arrive this week.";
 const CAUTION: &str = "CAUTION: This email originated from outside of the organization. Do not click links or open \
                        attachments unless you recognize the sender and know the content is safe.";
 
@@ -15,7 +15,7 @@ fn html(text: &str) -> String {
 }
 
 /// How mail programs mark a quote that has no `>` in their plain version.
-fn marked(headers: &str, old: &str) -> [String; 5] {
+fn marked_quotes(headers: &str, old: &str) -> [String; 5] {
     let (headers, old) = (html(headers), html(old));
     [
         format!("<hr tabindex=-1><div id=divRplyFwdMsg>{headers}<div>&nbsp;</div></div><div>{old}</div>"),
@@ -31,11 +31,11 @@ fn marked(headers: &str, old: &str) -> [String; 5] {
 #[test]
 fn a_quote_that_the_html_marks_is_folded_in_any_language() {
     for headers in [HEADERS, GREEK] {
-        let plain = format!("Thanks\n\n{headers}\n\n{OLD}");
+        let plain = format!("Thanks\n\n{headers}\n\n{PREVIOUS_TEXT}");
         assert_eq!(body(REPLY, &plain).new_lines, None);
-        for quote in marked(headers, OLD) {
+        for quote in marked_quotes(headers, PREVIOUS_TEXT) {
             let page = format!("<p>Thanks</p>{quote}");
-            assert_eq!(alternatives(REPLY, &plain, &page).new_text(), "Thanks", "{page}");
+            assert_eq!(plain_and_html(REPLY, &plain, &page).new_text(), "Thanks", "{page}");
             assert_eq!(
                 body(&format!("{REPLY}Content-Type: text/html\n"), &page).new_text(),
                 "Thanks",
@@ -49,7 +49,7 @@ fn a_quote_that_the_html_marks_is_folded_in_any_language() {
 fn an_attribution_or_a_rule_in_the_html_marks_a_quote_unless_it_is_the_senders() {
     let read =
         |page: String| body(&format!("{REPLY}Content-Type: text/html\n"), format!("<p>Thanks</p>{page}"));
-    let old = html(OLD);
+    let old = html(PREVIOUS_TEXT);
     let cited = |line: &str| format!("<div class=moz-cite-prefix>{line}</div><blockquote>{old}</blockquote>");
     let ruled = |head: &str| format!("<div style='border-top:solid windowtext'>{}</div><p>{old}", html(head));
     let contained = format!("<span id=OLK_SRC_BODY_SECTION><p>{}<p>{old}</span>", html(GREEK));
@@ -69,15 +69,15 @@ fn an_attribution_or_a_rule_in_the_html_marks_a_quote_unless_it_is_the_senders()
 fn a_marked_quote_is_shown_when_in_doubt() {
     let forward = "References: <a@b>\nSubject: ΠΡΘ: Order\n";
     for (headers, above, old) in [
-        (forward, "Look", OLD),
-        ("Subject: Order\n", "Look", OLD),
-        (REPLY, "My answers are below", OLD),
-        (REPLY, "The carrier says:", OLD),
+        (forward, "Look", PREVIOUS_TEXT),
+        ("Subject: Order\n", "Look", PREVIOUS_TEXT),
+        (REPLY, "My answers are below", PREVIOUS_TEXT),
+        (REPLY, "The carrier says:", PREVIOUS_TEXT),
         (REPLY, "Thanks", "Which color?\n\nBlue"),
         (REPLY, "Thanks", "It has shipped.\n\nPlease cancel it."),
     ] {
-        for quote in &marked(GREEK, old)[..4] {
-            let read = alternatives(
+        for quote in &marked_quotes(GREEK, old)[..4] {
+            let read = plain_and_html(
                 headers,
                 &format!("{above}\n\n{GREEK}\n\n{old}"),
                 &format!("<p>{above}</p>{quote}"),
@@ -85,21 +85,21 @@ fn a_marked_quote_is_shown_when_in_doubt() {
             assert_eq!(read.new_lines, None, "{above} {quote}");
         }
     }
-    let [web, desktop, ..] = marked(HEADERS, OLD);
-    let plain = format!("Thanks\n\n{HEADERS}\n\n{OLD}\n\ntoo late");
+    let [web, desktop, ..] = marked_quotes(HEADERS, PREVIOUS_TEXT);
+    let plain = format!("Thanks\n\n{HEADERS}\n\n{PREVIOUS_TEXT}\n\ntoo late");
     for page in [format!("{web}<div>too late</div>"), format!("{desktop}<p style='color:red'>too late")] {
         assert!(
-            alternatives(REPLY, &plain, &format!("<p>Thanks</p>{page}")).new_text().ends_with("too late")
+            plain_and_html(REPLY, &plain, &format!("<p>Thanks</p>{page}")).new_text().ends_with("too late")
         );
     }
 }
 
 #[test]
 fn a_marked_quote_in_any_language_is_compared_with_what_was_sent() {
-    let page = format!("<p>Thanks</p>{}", marked(GREEK, &format!("{OLD} too late"))[1]);
+    let page = format!("<p>Thanks</p>{}", marked_quotes(GREEK, &format!("{PREVIOUS_TEXT} too late"))[1]);
     let read = email(&format!("{REPLY}Content-Type: text/html\n"), page);
     let mut body = read.body.unwrap();
-    body.compare_quote(&[OLD.to_owned()], &read.headers);
+    body.fold_known_quote(&[PREVIOUS_TEXT.to_owned()], &read.headers);
     assert_eq!(body.new_lines, None);
 }
 
@@ -187,9 +187,9 @@ fn words_that_resemble_a_banner_are_shown() {
 
 #[test]
 fn a_known_quote_is_compared_below_a_banner() {
-    let read = email(REPLY, format!("{CAUTION}\n\n2\n\n{HEADERS}\n\n{OLD}"));
+    let read = email(REPLY, format!("{CAUTION}\n\n2\n\n{HEADERS}\n\n{PREVIOUS_TEXT}"));
     let mut body = read.body.unwrap();
-    body.compare_quote(&[OLD.to_owned()], &read.headers);
+    body.fold_known_quote(&[PREVIOUS_TEXT.to_owned()], &read.headers);
     assert_eq!(body.new_text(), "2");
 }
 

@@ -2,13 +2,13 @@
 
 use holdfast_mail::Body;
 use holdfast_mail::credentials::Credential;
-use holdfast_mail::html::{Withheld, inflate};
+use holdfast_mail::html::{WithholdReason, inflate};
 
-use crate::{alternatives, body};
+use crate::{body, plain_and_html};
 
 const HTML: &str = "Content-Type: text/html\n";
 
-fn sanitized(mut body: Body) -> Result<String, Withheld> {
+fn sanitized(mut body: Body) -> Result<String, WithholdReason> {
     body.sanitize_html(|_| None);
     body.html.expect("an email with HTML").map(|html| inflate(&html.deflated).expect("valid bytes"))
 }
@@ -46,7 +46,7 @@ fn an_attached_picture_is_named_by_its_hash_and_all_text_parts_are_shown() {
         html.contains(&format!("<img src=\"cid:{hash}\"><img>")) && html.contains("A &lt;footer"),
         "{html}"
     );
-    assert_eq!(sanitized(alternatives("", "Hello *Ann*", "Hello <b>Ann</b>")).unwrap(), "Hello <b>Ann</b>");
+    assert_eq!(sanitized(plain_and_html("", "Hello *Ann*", "Hello <b>Ann</b>")).unwrap(), "Hello <b>Ann</b>");
 }
 
 #[test]
@@ -55,13 +55,16 @@ fn html_is_withheld_with_its_reason() {
     let link = sanitized(body(HTML, format!("Please <a href=\"https://example.com/#{token}\">continue</a>")));
     assert!(link.is_ok_and(|html| html.contains("continue") && !html.contains("href")));
     for (body, why) in [
-        (body(HTML, format!("Open {token}")), Withheld::Credential),
-        (body(&format!("{HTML}In-Reply-To: <account.{:032}@example.com>\n", 1), "Hello"), Withheld::Account),
-        (alternatives("", "Hello, cancel my order", "Hello"), Withheld::Incomplete),
-        (body(HTML, "<input type=checkbox checked> Refund"), Withheld::Incomplete),
+        (body(HTML, format!("Open {token}")), WithholdReason::Credential),
+        (
+            body(&format!("{HTML}In-Reply-To: <account.{:032}@example.com>\n", 1), "Hello"),
+            WithholdReason::ConcernsAccount,
+        ),
+        (plain_and_html("", "Hello, cancel my order", "Hello"), WithholdReason::Incomplete),
+        (body(HTML, "<input type=checkbox checked> Refund"), WithholdReason::Incomplete),
         (
             body(HTML, format!("<a href=https://example.com/{}>Hi</a>", "/".repeat(256 << 10))),
-            Withheld::TooLarge,
+            WithholdReason::TooLarge,
         ),
     ] {
         assert_eq!(sanitized(body), Err(why));
@@ -71,10 +74,10 @@ fn html_is_withheld_with_its_reason() {
 #[test]
 fn html_that_is_harmless_only_as_a_document_is_withheld() {
     let unclosed = format!("<p><b title='{}'>{}", "x".repeat(60_000), "<p>a".repeat(20_000));
-    let mut body = crate::alternatives("", "Hello", &format!("<frameset>{unclosed}"));
+    let mut body = crate::plain_and_html("", "Hello", &format!("<frameset>{unclosed}"));
     body.sanitize_html(|_| None);
     assert_eq!(body.text, "Hello");
-    assert!(matches!(body.html, Some(Err(holdfast_mail::html::Withheld::TooLarge))));
+    assert!(matches!(body.html, Some(Err(holdfast_mail::html::WithholdReason::TooLarge))));
 }
 
 #[test]

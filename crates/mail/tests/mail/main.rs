@@ -21,8 +21,7 @@ fn body(headers: &str, content: impl AsRef<[u8]>) -> Body {
     email(headers, content).body.expect("a readable email")
 }
 
-/// An email with a plain and an HTML version.
-fn alternatives(headers: &str, plain: &str, html: &str) -> Body {
+fn plain_and_html(headers: &str, plain: &str, html: &str) -> Body {
     let parts = format!("--b\n\n{plain}\n--b\nContent-Type: text/html\n\n{html}\n--b--");
     body(&format!("{headers}Content-Type: multipart/alternative; boundary=b\n"), parts)
 }

@@ -4,7 +4,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use proptest::prelude::*;
 
-use crate::{alternatives, body, main_text};
+use crate::{body, main_text, plain_and_html};
 
 const MIXED: &str = "Content-Type: multipart/mixed; boundary=b\n";
 const HTML: &str = "Content-Type: text/html\n";
@@ -23,7 +23,7 @@ fn the_plain_version_gains_what_only_the_html_has() {
         ("Lamp and bulb", "Lamp and <s>bulb</s>".into(), "Lamp and [crossed out: bulb]"),
         ("Gr??e aus K?ln", "Grüße aus Köln".into(), "Grüße aus Köln"),
     ] {
-        assert_eq!(alternatives("", plain, &html).text, expected);
+        assert_eq!(plain_and_html("", plain, &html).text, expected);
     }
 }
 
@@ -38,7 +38,7 @@ fn equal_versions_stay_as_the_plain_one() {
         ("Hi\n[image: Our logo]", "Hi<br><img alt='Our logo' src='https://a.example/logo'>"),
         ("Hi", "Hi<img src='https://a.example/pixel' width=1 height=1><img src='cid:1'>"),
     ] {
-        assert_eq!(alternatives("", plain, html).text, plain);
+        assert_eq!(plain_and_html("", plain, html).text, plain);
     }
 }
 
@@ -46,7 +46,7 @@ fn equal_versions_stay_as_the_plain_one() {
 fn an_addition_does_not_split_a_wrapped_credential() {
     let (start, end) = ("hk_0123456789abcdef0123456789abcdef", "0123456789abcdef0123456789abcdef");
     let plain = format!("Here is the key for you {start}\n{end}");
-    let text = alternatives("", &plain, "Here is the key for you<br>Thanks").text;
+    let text = plain_and_html("", &plain, "Here is the key for you<br>Thanks").text;
     assert!(text.contains("Thanks") && !text.contains("0123"), "{text}");
 }
 
@@ -77,10 +77,10 @@ fn marks_and_remarks_do_not_hide_a_choice_from_a_flow() {
     for (read, mark) in [
         (body(HTML, "2<img src='https://a.example/logo'>"), "[image]"),
         (
-            alternatives("", "2", "2<p><a href='https://a.example'><img alt='our shop' src=x></a>"),
+            plain_and_html("", "2", "2<p><a href='https://a.example'><img alt='our shop' src=x></a>"),
             "a.example",
         ),
-        (alternatives("", "2", &"<div>".repeat(1_000)), "could not be read"),
+        (plain_and_html("", "2", &"<div>".repeat(1_000)), "could not be read"),
         (body(MIXED, empty_file), "[Empty file: a.png]"),
         (body("", format!("2{}3", " ".repeat(3 << 20))), "too long"),
     ] {
@@ -164,7 +164,7 @@ proptest! {
         ]), 0..16),
     ) {
         let html = html.concat();
-        let text = alternatives("Subject: Re: Order\n", &plain.concat(), &html).text.to_lowercase();
+        let text = plain_and_html("Subject: Re: Order\n", &plain.concat(), &html).text.to_lowercase();
         for word in ["red", "größe", "blue", "中", "https://a.example/1"] {
             prop_assert!(!html.to_lowercase().contains(word) || text.contains(word), "{word}: {text}");
         }

@@ -132,7 +132,7 @@ const SENT: &str =
 fn compared(text: &str) -> Body {
     let email = email(REPLY, text);
     let mut body = email.body.expect("a valid email");
-    body.compare_quote(&["Yes", SENT, "Bob", SENT, NOTICE].map(String::from), &email.headers);
+    body.fold_known_quote(&["Yes", SENT, "Bob", SENT, NOTICE].map(String::from), &email.headers);
     body
 }
 

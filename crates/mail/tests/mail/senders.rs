@@ -101,7 +101,7 @@ fn a_token_is_valid_only_unchanged_and_for_its_channel_and_recipient() {
         thread: Thread::Unverified,
         session: [1; 16],
         seq: 9,
-        issued: 1_800_000_000,
+        issued_unix_secs: 1_800_000_000,
         service: None,
         topic: None,
     };
@@ -110,18 +110,24 @@ fn a_token_is_valid_only_unchanged_and_for_its_channel_and_recipient() {
         signed, "hf.AQEBAQEBAQEBAQEBAQEBAQEAAAAJa0nSAL_lcIw9cCoeH0UUgmgqw73o",
         "sent tokens must stay valid"
     );
-    let routed = ReplyToken { service: Some(ServiceHash::of("billing")), ..token };
+    let routed = ReplyToken { service: Some(ServiceHash::from_name("billing")), ..token };
     let header = format!("In-Reply-To: <{}@shop.example>\n", key.sign(&routed, "ann@example.com"));
-    assert_eq!(key.latest(&email(&header, "").tokens, Some("ann@example.com")), Some(routed));
+    assert_eq!(
+        key.latest_authentic(&email(&header, "").token_candidates, Some("ann@example.com")),
+        Some(routed)
+    );
     let older = key.sign(&ReplyToken { seq: 3, ..token }, "ann@example.com");
-    let found =
-        email(&format!("References: <{signed}.ref@shop.example> <{older}@shop.example>\n"), "").tokens;
-    assert_eq!(key.latest(&found, Some("ann@example.com")), Some(token));
-    assert_eq!(key.latest(&found, Some("bob@example.com")), None);
-    assert_eq!(TokenKey::new(&[7; 32], "other").latest(&found, None), None);
-    assert_eq!(key.latest(&[signed.replace("hf.AQ", "hf.AA")], None), None);
-    assert!(email("", &signed).tokens.is_empty());
-    assert_eq!(key.latest(&email("X-Failed-Recipients: a@b\n", &signed).tokens, None), Some(token));
+    let found = email(&format!("References: <{signed}.ref@shop.example> <{older}@shop.example>\n"), "")
+        .token_candidates;
+    assert_eq!(key.latest_authentic(&found, Some("ann@example.com")), Some(token));
+    assert_eq!(key.latest_authentic(&found, Some("bob@example.com")), None);
+    assert_eq!(TokenKey::new(&[7; 32], "other").latest_authentic(&found, None), None);
+    assert_eq!(key.latest_authentic(&[signed.replace("hf.AQ", "hf.AA")], None), None);
+    assert!(email("", &signed).token_candidates.is_empty());
+    assert_eq!(
+        key.latest_authentic(&email("X-Failed-Recipients: a@b\n", &signed).token_candidates, None),
+        Some(token)
+    );
 }
 
 #[test]
@@ -131,13 +137,16 @@ fn an_answer_in_the_same_second_is_later_than_the_resume_email() {
         thread: Thread::Web,
         session: [1; 16],
         seq: 14,
-        issued: 100,
+        issued_unix_secs: 100,
         service: None,
         topic: None,
     };
     let answer = ReplyToken { thread: Thread::Verified, session: [2; 16], seq: 12, ..resume };
     for tokens in [[resume, answer], [answer, resume]] {
-        assert_eq!(key.latest(&tokens.map(|token| key.sign(&token, "ann@example.com")), None), Some(answer));
+        assert_eq!(
+            key.latest_authentic(&tokens.map(|token| key.sign(&token, "ann@example.com")), None),
+            Some(answer)
+        );
     }
 }
 
@@ -170,7 +179,7 @@ fn only_wording_can_be_ignored() {
         assert_eq!(email.kind, Kind::Bulk, "{headers}");
         email.ignore_wording();
         assert_eq!(
-            (email.headers.relay.is_post, email.kind),
+            (email.headers.relay.is_group_post, email.kind),
             (expected == Kind::Message, expected),
             "{headers}"
         );

@@ -16,7 +16,7 @@ fn attached(mime: &str, content: &[u8]) -> String {
 }
 
 /// The text, and each file's name and content as a download finds it.
-fn read(raw: &str) -> (String, Vec<(String, Vec<u8>)>) {
+fn text_and_files(raw: &str) -> (String, Vec<(String, Vec<u8>)>) {
     let body = Email::read(raw.as_bytes(), 0).body.expect("a readable email");
     let files = body.files.into_iter().map(|file| {
         let content = file.location.decode(raw[file.location.range.clone()].as_bytes());
@@ -54,7 +54,7 @@ fn smime(kind: u8, content: &[u8]) -> Vec<u8> {
 }
 
 /// A compound file. Its sectors are two allocation tables, two of directory entries, and the small streams.
-fn saved(file: &[u8]) -> Vec<u8> {
+fn outlook_msg(file: &[u8]) -> Vec<u8> {
     const END: u32 = u32::MAX - 1;
     let mut content = vec![0; 6 * 512];
     let mut put = |at: usize, bytes: &[u8]| content[at..at + bytes.len()].copy_from_slice(bytes);
@@ -83,9 +83,10 @@ fn saved(file: &[u8]) -> Vec<u8> {
 
 #[test]
 fn a_saved_outlook_email_yields_its_text_and_files() {
-    let (text, files) = read(&attached("application/octet-stream; name=a.msg", &saved(b"PK")));
+    let (text, files) =
+        text_and_files(&attached("application/octet-stream; name=a.msg", &outlook_msg(b"PK")));
     assert!(text.ends_with("Subject: Parcel\n\nLost"), "{text}");
-    assert_eq!(files, [("a.msg".to_owned(), saved(b"PK")), ("a.zip".to_owned(), b"PK".to_vec())]);
+    assert_eq!(files, [("a.msg".to_owned(), outlook_msg(b"PK")), ("a.zip".to_owned(), b"PK".to_vec())]);
 }
 
 #[test]
@@ -101,13 +102,13 @@ fn containers_within_each_other_yield_their_text_and_files() {
     let tnef = attached("application/octet-stream", &winmail(RTF, b"crack\r\n"));
     let file = ("Schäden.txt".to_owned(), b"crack\r\n".to_vec());
     let signed = attached("application/pkcs7-mime", &smime(2, tnef.as_bytes()));
-    assert_eq!(read(&signed), ("Да €\na\tb".to_owned(), vec![file.clone()]));
+    assert_eq!(text_and_files(&signed), ("Да €\na\tb".to_owned(), vec![file.clone()]));
     let inner =
         [b"Subject: Parcel\nContent-Type: application/ms-tnef\n\n".to_vec(), winmail(RTF, &file.1)].concat();
-    let (text, files) = read(&attached("message/rfc822; name=page.html", &inner));
+    let (text, files) = text_and_files(&attached("message/rfc822; name=page.html", &inner));
     assert!(text.ends_with("Subject: Parcel\n\nДа €\na\tb"), "{text}");
     assert_eq!(files, [("page.html.eml".to_owned(), inner), file]);
-    let (_, files) = read(&attached("application/pkcs7-mime; name=a.pdf.p7m", &smime(2, b"%PDF-")));
+    let (_, files) = text_and_files(&attached("application/pkcs7-mime; name=a.pdf.p7m", &smime(2, b"%PDF-")));
     assert_eq!(files[1], ("a.pdf".to_owned(), b"%PDF-".to_vec()));
 }
 
@@ -118,7 +119,7 @@ fn what_cannot_be_unpacked_is_kept_as_a_file() {
         ("application/ms-tnef", "winmail.dat", winmail(RTF, b"x")[..40].to_vec()),
         ("message/rfc822", "message.eml", b"Content-Type: message/rfc822\n\n".repeat(500)),
     ] {
-        let (_, files) = read(&attached(mime, &content));
+        let (_, files) = text_and_files(&attached(mime, &content));
         assert!(files.len() <= 5 && files[0] == (name.to_owned(), content), "{name}");
     }
 }
@@ -132,7 +133,9 @@ fn no_unpacked_text_or_file_keeps_a_credential() {
         smime(2, attached("text/plain; name=key.txt", key.as_bytes()).as_bytes()),
     ] {
         let direct = attached("application/octet-stream", &content);
-        for (text, files) in [read(&attached("message/rfc822", direct.as_bytes())), read(&direct)] {
+        for (text, files) in
+            [text_and_files(&attached("message/rfc822", direct.as_bytes())), text_and_files(&direct)]
+        {
             assert!(files.is_empty() && text.contains("[removed]") && !text.contains("hk_"), "{text}");
         }
     }
@@ -152,7 +155,7 @@ fn a_saved_email_is_read_in_any_encoding_and_with_any_line_ends() {
             let unencoded = format!("Content-Type: message/rfc822\n\n{text}");
             let encoded = [text.clone().into_bytes(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)]
                 .map(|content| attached("application/octet-stream; name=a.eml", &content));
-            for (shown, files) in encoded.iter().chain([&unencoded]).map(|raw| read(raw)) {
+            for (shown, files) in encoded.iter().chain([&unencoded]).map(|raw| text_and_files(raw)) {
                 assert!(shown.ends_with("From: jo@example.com\n\nGrüße"), "{text:?}: {shown}");
                 assert_eq!(files[1..], [("a.png".to_owned(), b"photo".to_vec())], "{text:?}");
             }
@@ -163,7 +166,10 @@ fn a_saved_email_is_read_in_any_encoding_and_with_any_line_ends() {
 #[test]
 fn an_attached_email_that_cannot_be_read_leaves_a_notice() {
     for content in [&b"\xff\xfe\0\0F\0\0\0"[..], b"Content-Type: multipart/mixed\n\nText", b"\x1f\x8b\x08"] {
-        assert!(read(&attached("message/rfc822", content)).0.ends_with("could not be read."), "{content:?}");
+        assert!(
+            text_and_files(&attached("message/rfc822", content)).0.ends_with("could not be read."),
+            "{content:?}"
+        );
     }
 }
 
@@ -178,7 +184,11 @@ fn the_contents_of_a_container_omit_no_file() {
         (attached("application/pkcs7-signature; name=a.exe", b"MZ"), vec!["a.exe"], false),
         (attached("application/octet-stream; name=a.exe", key.as_bytes()), vec!["a.exe"], false),
         (attached("application/ms-tnef", &winmail(RTF, b"x")), vec!["Schäden.txt"], false),
-        (attached("application/octet-stream; name=a.msg", &saved(b"PK")), vec!["a.zip", "a.msg"], false),
+        (
+            attached("application/octet-stream; name=a.msg", &outlook_msg(b"PK")),
+            vec!["a.zip", "a.msg"],
+            false,
+        ),
         (format!("Content-Type: multipart/mixed\n\n{program}"), vec![], true),
         ("Content-Type: message/rfc822\n\n".repeat(4) + &program, vec![""], true),
     ] {
@@ -227,12 +237,12 @@ proptest! {
         edits in prop::collection::vec((1..600_usize, prop_oneof![0..8_u32, any::<u32>()]), 0..24),
         length in 0..12_000_usize,
     ) {
-        let mut content = saved(b"x");
+        let mut content = outlook_msg(b"x");
         for (at, number) in edits {
             content[4 * at..4 * at + 4].copy_from_slice(&number.to_le_bytes());
         }
         content.truncate(length);
-        read(&attached("application/octet-stream; name=a.msg", &content));
+        text_and_files(&attached("application/octet-stream; name=a.msg", &content));
     }
 
     #[test]
@@ -247,6 +257,6 @@ proptest! {
             *at.get_mut(&mut content) = byte;
         }
         content.truncate(cut.map_or(usize::MAX, |at| at.index(content.len())));
-        read(&attached("application/octet-stream", &content));
+        text_and_files(&attached("application/octet-stream", &content));
     }
 }

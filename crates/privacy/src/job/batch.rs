@@ -10,28 +10,26 @@ use holdfast_domain::contact::ContactErasure;
 use holdfast_domain::session::Rejection;
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::background::supplied::supplied_by;
-use holdfast_store::erasure::ERASED;
+use holdfast_store::erasure::ERASURE_TIMESTAMP;
 use holdfast_store::reading;
 use holdfast_store::rows::{Batch, Mutation, Table, WriteError};
 use tokio::sync::MutexGuard;
 
 use super::Job;
 use crate::hold_list::ActiveHolds;
-use crate::holds::Coverage;
-use crate::rows::{BatchEntry, Cause, State, Subject};
+use crate::holds::HoldCoverage;
+use crate::rows::{BatchEntry, ErasureCause, State, Subject};
 use crate::{PrivacyError, Result, concurrently, try_concurrently};
 
-/// The most subjects that are committed at once.
-pub(super) const BATCH: usize = 50;
+pub(super) const BATCH_SUBJECTS_MAX: usize = 50;
 /// The most committed entries, including those that have failed.
-const COMMITTED_MAX: usize = 100;
-/// The time per subject: 50 a second.
-const PACE: Duration = Duration::from_millis(20);
+const COMMITTED_ENTRIES_MAX: usize = 100;
+const DELAY_PER_SUBJECT: Duration = Duration::from_millis(20);
 /// Attempts to commit while holds keep changing.
-const COMMIT_ATTEMPTS: usize = 8;
+const COMMIT_ATTEMPTS_MAX: usize = 8;
 
 /// The right to erase. Requests and retention take turns.
-pub(super) struct Turn<'a> {
+pub(super) struct ErasePermit<'a> {
     job: &'a Job,
     next_batch: MutexGuard<'a, Duration>,
     /// Set while a restore repeats a complete erasure. Any hold on its data was placed after the data was gone.
@@ -40,29 +38,30 @@ pub(super) struct Turn<'a> {
 
 impl Job {
     /// Waits for the turn and for the pace, so that the caller can decide just before it commits.
-    pub(super) async fn turn(&self) -> Turn<'_> {
-        let turn = Turn { job: self, next_batch: self.next_batch.lock().await, ignores_holds: false };
+    pub(super) async fn erase_permit(&self) -> ErasePermit<'_> {
+        let turn =
+            ErasePermit { job: self, next_batch: self.next_batch_at.lock().await, ignores_holds: false };
         turn.keep_pace().await;
         turn
     }
 }
 
-impl Turn<'_> {
+impl ErasePermit<'_> {
     async fn keep_pace(&self) {
-        self.job.sleep(self.next_batch.saturating_sub(self.job.clock())).await;
+        self.job.sleep(self.next_batch.saturating_sub(self.job.uptime())).await;
     }
 
     /// The holds that apply, for a caller that has just read the `state` row.
-    pub async fn coverage(&self, state: &State) -> Result<Coverage<'_>> {
+    pub async fn coverage(&self, state: &State) -> Result<HoldCoverage<'_>> {
         let privacy = &self.job.privacy;
         let holds =
-            if self.ignores_holds { ActiveHolds::default() } else { privacy.holds_after(state).await? };
-        Ok(Coverage::new(privacy, holds))
+            if self.ignores_holds { ActiveHolds::default() } else { privacy.active_holds_for(state).await? };
+        Ok(HoldCoverage::new(privacy, holds))
     }
 
-    /// Erases at most [`BATCH`] subjects, except those that a hold covers. Returns the number of those.
-    pub async fn erase(&mut self, subjects: &[Subject], cause: Cause) -> Result<u64> {
-        if matches!(cause, Cause::Request) {
+    /// Erases at most [`BATCH_SUBJECTS_MAX`] subjects, except those that a hold covers. Returns the number of those.
+    pub async fn erase(&mut self, subjects: &[Subject], cause: ErasureCause) -> Result<u64> {
+        if matches!(cause, ErasureCause::Request) {
             self.job.wait_for_snapshots().await;
         }
         self.keep_pace().await;
@@ -78,13 +77,15 @@ impl Turn<'_> {
     }
 
     /// The entries are stored only if the holds are still those against which they were checked.
-    async fn commit(&self, subjects: &[Subject], cause: Cause) -> Result<Vec<BatchEntry>> {
+    async fn commit(&self, subjects: &[Subject], cause: ErasureCause) -> Result<Vec<BatchEntry>> {
         let privacy = &self.job.privacy;
-        for _ in 0..COMMIT_ATTEMPTS {
+        for _ in 0..COMMIT_ATTEMPTS_MAX {
             let seen = privacy.state().await?;
             let coverage = self.coverage(&seen).await?;
-            let checks =
-                subjects.iter().map(|subject| self.admit(&seen, &coverage, subject, cause)).collect();
+            let checks = subjects
+                .iter()
+                .map(|subject| self.entry_unless_held(&seen, &coverage, subject, cause))
+                .collect();
             let entries: Vec<BatchEntry> = try_concurrently(checks).await?.into_iter().flatten().collect();
             if entries.is_empty() {
                 return Ok(entries);
@@ -100,26 +101,28 @@ impl Turn<'_> {
     }
 
     /// `None` if a hold covers the subject. A hold cannot bring back what is committed or erased.
-    async fn admit(
+    async fn entry_unless_held(
         &self,
         state: &State,
-        coverage: &Coverage<'_>,
+        coverage: &HoldCoverage<'_>,
         subject: &Subject,
-        cause: Cause,
+        cause: ErasureCause,
     ) -> Result<Option<BatchEntry>> {
         let privacy = &self.job.privacy;
         if let Some(entry) = state.batch.iter().find(|entry| entry.subject == *subject) {
             return Ok(Some(entry.clone()));
         }
         let is_erased = match subject {
-            Subject::Conversation { session } => privacy.marker(*session).await?.is_some(),
+            Subject::Conversation { session } => privacy.erasure_marker(*session).await?.is_some(),
             Subject::Contact { contact, .. } => {
                 privacy.contacts().profile(*contact).await?.is_some_and(|profile| profile.erased)
             }
             Subject::AgentDay { .. } => false,
         };
-        let entry =
-            BatchEntry { subject: subject.clone(), cause: if is_erased { Cause::Repair } else { cause } };
+        let entry = BatchEntry {
+            subject: subject.clone(),
+            cause: if is_erased { ErasureCause::Repair } else { cause },
+        };
         let is_held = !is_erased && coverage.covers(subject).await?;
         Ok((!is_held).then_some(entry))
     }
@@ -130,8 +133,8 @@ impl Turn<'_> {
             return Ok(());
         }
         let job = self.job;
-        *self.next_batch = job.clock() + PACE * entries.len() as u32;
-        let stops = concurrently(entries.iter().map(|entry| job.prepare(entry)).collect()).await;
+        *self.next_batch = job.uptime() + DELAY_PER_SUBJECT * entries.len() as u32;
+        let stops = concurrently(entries.iter().map(|entry| job.prepare_erasure(entry)).collect()).await;
         let stopped = entries.iter().zip(&stops).filter(|(_, stop)| stop.is_ok());
         let journals: Vec<JournalId> = stopped.filter_map(|(entry, _)| entry.subject.journal()).collect();
         let counted = job.ports.finalize_statistics(journals).await;
@@ -145,7 +148,7 @@ impl Turn<'_> {
             entries.iter().zip(&results).filter_map(|(entry, result)| Some((entry, *result.as_ref().ok()?)));
         let done: Vec<(&BatchEntry, bool)> = done.collect();
         let remove = |state: &mut State| {
-            done.iter().for_each(|(entry, was_erased)| state.complete(entry, *was_erased));
+            done.iter().for_each(|(entry, was_erased)| state.complete_entry(entry, *was_erased));
             Ok(())
         };
         job.privacy.update_state(remove).await?;
@@ -157,23 +160,23 @@ impl Turn<'_> {
 impl Job {
     /// Ends a conversation. On request, its values also leave its profile; for retention, profiles have their own
     /// period.
-    async fn prepare(&self, entry: &BatchEntry) -> Result<()> {
+    async fn prepare_erasure(&self, entry: &BatchEntry) -> Result<()> {
         self.stop(&entry.subject).await?;
         if let Subject::Conversation { session } = entry.subject {
-            self.store_trace(session).await?;
+            self.store_email_trace(session).await?;
         }
         if let Subject::Conversation { session } = entry.subject
-            && entry.cause == Cause::Retention
+            && entry.cause == ErasureCause::Retention
         {
             self.privacy.keep_links(session).await?;
         }
         let source = &*self.privacy.source;
         let reader = self.privacy.contacts();
         if let Subject::Conversation { session } = entry.subject
-            && entry.cause == Cause::Request
+            && entry.cause == ErasureCause::Request
             && let (Some(head), Some(_)) = reader.head_and_link(session).await?
         {
-            let withdrawn = self.eraser.withdraw(supplied_by(source, &reader, &head).await?).await;
+            let withdrawn = self.eraser.withdraw_values(supplied_by(source, &reader, &head).await?).await;
             withdrawn.map_err(|error| failure(format!("updating the contact of {session}"), error))?;
         }
         Ok(())
@@ -194,16 +197,17 @@ impl Job {
     /// Whether the conversation began after a restored backup, or its import was interrupted.
     async fn has_no_events(&self, session: SessionId) -> Result<bool> {
         let source = &self.privacy.source;
-        let has_record = reading::proof(&*source.rows(), &JournalId::Session(session)).await?.is_some();
+        let has_record = reading::end_proof(&*source.rows(), &JournalId::Session(session)).await?.is_some();
         Ok(!has_record && matches!(source.scan(session).await, Ok(None)))
     }
 
     /// An owner retries a rejected write forever, and its caller sees only a timeout. A delete of a row that never
     /// exists reveals whether the store rejects the timestamp of erasures, and with which error.
-    async fn cause(&self, error: impl Display) -> String {
+    async fn diagnose_error(&self, error: impl Display) -> String {
         let partition = Bytes::from_static(b"erasure probe");
         let clustering = Bytes::new();
-        let probe = Mutation::Delete { table: Table::Audit, partition, clustering, timestamp: ERASED };
+        let probe =
+            Mutation::Delete { table: Table::Audit, partition, clustering, timestamp: ERASURE_TIMESTAMP };
         match self.privacy.source.rows().write(Batch { mutations: vec![probe] }).await {
             Err(WriteError::Unknown(cause)) => format!("the store does not accept the write: {cause}"),
             Ok(()) | Err(WriteError::Rejected(_)) => error.to_string(),
@@ -217,7 +221,7 @@ impl Job {
             Subject::Conversation { session } => match self.eraser.erase(JournalId::Session(session)).await {
                 Ok(_) => Ok(true),
                 Err(error) => {
-                    Err(failure(format!("erasing conversation {session}"), self.cause(error).await))
+                    Err(failure(format!("erasing conversation {session}"), self.diagnose_error(error).await))
                 }
             },
             Subject::AgentDay { agent, run } => match self.eraser.erase(JournalId::Agent(agent, run)).await {
@@ -226,10 +230,12 @@ impl Job {
                 Err(error) => Err(failure("erasing an agent's day", error)),
             },
             Subject::Contact { contact, keep, unused_since, excluded_before } => {
-                let erasure = ContactErasure { contact, keep, unused_since, excluded_before };
+                let erasure = ContactErasure { contact, held_sessions: keep, unused_since, excluded_before };
                 match self.eraser.erase_contact(erasure).await {
-                    Ok(erased) => Ok(!erased.profiles.is_empty()),
-                    Err(error) => Err(failure(format!("erasing contact {contact}"), self.cause(error).await)),
+                    Ok(erased) => Ok(!erased.emptied_profiles.is_empty()),
+                    Err(error) => {
+                        Err(failure(format!("erasing contact {contact}"), self.diagnose_error(error).await))
+                    }
                 }
             }
         }
@@ -241,7 +247,7 @@ impl State {
     fn commit(&mut self, seen: &Self, entries: &[BatchEntry]) -> Result<()> {
         if self.holds == seen.holds && self.hold_changes == seen.hold_changes {
             let new: Vec<_> = entries.iter().filter(|entry| !self.batch.contains(entry)).cloned().collect();
-            if self.batch.len() + new.len() > COMMITTED_MAX {
+            if self.batch.len() + new.len() > COMMITTED_ENTRIES_MAX {
                 return Err(PrivacyError::Unavailable("earlier erasures keep failing; see the log".into()));
             }
             self.batch.extend(new);
@@ -250,10 +256,12 @@ impl State {
     }
 
     /// Removes a finished entry, and counts it for the pass.
-    fn complete(&mut self, entry: &BatchEntry, was_erased: bool) {
+    fn complete_entry(&mut self, entry: &BatchEntry, was_erased: bool) {
         let Some(position) = self.batch.iter().position(|known| known == entry) else { return };
         self.batch.remove(position);
-        if let Some(pass) = self.pass.as_mut().filter(|_| was_erased && entry.cause == Cause::Retention) {
+        if let Some(pass) =
+            self.pass.as_mut().filter(|_| was_erased && entry.cause == ErasureCause::Retention)
+        {
             match entry.subject {
                 Subject::Conversation { .. } => pass.conversations += 1,
                 Subject::Contact { .. } => pass.contacts += 1,
@@ -265,9 +273,9 @@ impl State {
 
 fn count(entry: &BatchEntry) {
     let why = match entry.cause {
-        Cause::Request => "request",
-        Cause::Retention => "retention",
-        Cause::Repair => return,
+        ErasureCause::Request => "request",
+        ErasureCause::Retention => "retention",
+        ErasureCause::Repair => return,
     };
     let kind = match entry.subject {
         Subject::Conversation { .. } => "conversation",

@@ -29,23 +29,21 @@ use holdfast_shard_api::background::erasure::Eraser;
 use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use tokio::sync::Mutex;
 
-pub use self::originals::Originals;
+pub use self::originals::EmailSelector;
 use crate::api::{Erasure, RetentionPass};
 use crate::{Privacy, PrivacyError};
 
-/// The interval of polling for work.
-const TICK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The longest pause after a failure. The first is one tick.
-const RETRY_MAX: Duration = Duration::from_secs(60);
+const RETRY_DELAY_MAX: Duration = Duration::from_secs(60);
 /// How often the job waits for the search indexers before it goes on without the slow ones.
-const PURGE_ATTEMPTS: usize = 3;
+const PURGE_ATTEMPTS_MAX: usize = 3;
 
 /// Work of the job that belongs in the audit log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum JobEvent {
     /// A request got a certificate.
     Certified(Box<Erasure>),
-    /// A retention pass has finished.
     PassFinished(RetentionPass),
 }
 
@@ -54,18 +52,15 @@ pub trait JobPorts: Send + Sync + 'static {
     /// Stores the final statistics of journals. Returns those for which that is done or can never be done.
     fn finalize_statistics(&self, journals: Vec<JournalId>) -> BoxFuture<BTreeSet<JournalId>>;
 
-    /// Deletes emails from their mailboxes.
-    fn delete_originals(&self, originals: Originals) -> BoxFuture<Result<(), String>>;
+    fn delete_emails(&self, originals: EmailSelector) -> BoxFuture<Result<(), String>>;
 
     /// Removes erased rows from the files of an embedded store. Its certificates also wait for the index.
     fn overwrite_erased(&self, _is_index_purged: bool) -> BoxFuture<Result<(), String>> {
         Box::pin(std::future::ready(Ok(())))
     }
 
-    /// Stores an audit entry.
     fn audit(&self, event: JobEvent) -> BoxFuture<Result<(), String>>;
 
-    /// Deletes audit entries that are older than `before`.
     fn expire_audit(&self, before: Time) -> BoxFuture<Result<(), String>>;
 }
 
@@ -89,7 +84,7 @@ impl MaintenanceJob for PrivacyJob {
         let privacy = self.privacy.clone();
         let eraser = self.eraser.clone();
         let ports = self.ports.clone();
-        let job = Job { privacy, eraser, ports, lease, next_batch: Mutex::default() };
+        let job = Job { privacy, eraser, ports, lease, next_batch_at: Mutex::default() };
         Box::pin(async move {
             join(job.run_requests(), job.run_retention()).await;
         })
@@ -102,8 +97,8 @@ struct Job {
     eraser: Arc<dyn Eraser>,
     ports: Arc<dyn JobPorts>,
     lease: Arc<dyn Lease>,
-    /// When the next batch may begin, by [`Self::clock`]. The lock is the right to erase.
-    next_batch: Mutex<Duration>,
+    /// When the next batch may begin, by [`Self::uptime`]. The lock is the right to erase.
+    next_batch_at: Mutex<Duration>,
 }
 
 impl Drop for Job {
@@ -116,9 +111,8 @@ impl Drop for Job {
 }
 
 impl Job {
-    /// The time since the process started.
-    fn clock(&self) -> Duration {
-        Duration::from_nanos(self.privacy.source.runtime().monotonic())
+    fn uptime(&self) -> Duration {
+        Duration::from_nanos(self.privacy.source.runtime().monotonic_nanos())
     }
 
     async fn sleep(&self, duration: Duration) {
@@ -128,8 +122,8 @@ impl Job {
     /// Has the search indexers drop erased text, and returns the nodes that have not finished.
     async fn purge_search(&self) -> Vec<String> {
         let mut pending = Vec::new();
-        for _ in 0..PURGE_ATTEMPTS {
-            pending = self.eraser.purge_search().await.pending;
+        for _ in 0..PURGE_ATTEMPTS_MAX {
+            pending = self.eraser.purge_search().await.pending_nodes;
             if pending.is_empty() {
                 break;
             }
@@ -138,7 +132,7 @@ impl Job {
     }
 }
 
-/// When failed work is tried again, by [`Job::clock`].
+/// When failed work is tried again, by [`Job::uptime`].
 #[derive(Clone, Copy, Default)]
 struct Retry {
     at: Duration,
@@ -149,8 +143,8 @@ struct Retry {
 impl Retry {
     /// Doubles the pause. Only a failure that has lasted for about a minute is logged.
     fn after_failure(self, now: Duration, what: &str, error: &PrivacyError) -> Self {
-        let pause = Backoff::new(TICK, RETRY_MAX).delay(self.failures);
-        if pause == RETRY_MAX {
+        let pause = Backoff::new(POLL_INTERVAL, RETRY_DELAY_MAX).delay(self.failures);
+        if pause == RETRY_DELAY_MAX {
             tracing::warn!(%error, "{what} is delayed; retrying");
         }
         Self { at: now + pause, pause, failures: self.failures.saturating_add(1) }

@@ -11,47 +11,46 @@ use holdfast_domain::session::event::{DeliveryTarget, Event, EventKind, TargetKi
 use holdfast_shard_api::background::SourceError;
 use holdfast_store::addresses::{event_id, is_channel_id, message_id};
 use holdfast_store::contacts::Hasher;
-use holdfast_store::status::Phase;
+use holdfast_store::status::RestorePhase;
 
 use super::Job;
 use crate::rows::EmailTrace;
 use crate::{DAY, PrivacyError, Result, try_concurrently};
 
 /// How long after a conversation's last event a bounce or a duplicate may arrive.
-const ARRIVES_WITHIN: u64 = 8 * DAY;
+const LATE_ARRIVAL_WINDOW_MS: u64 = 8 * DAY;
 
 /// What identifies the emails of some erased conversations.
-pub struct Originals {
+pub struct EmailSelector {
     /// The email channels that may have them.
     pub mailboxes: BTreeSet<String>,
     pub sessions: BTreeSet<SessionId>,
-    /// When they arrived.
-    pub period: Range<Time>,
+    pub arrival_period: Range<Time>,
     /// Set if the customers' emails that no conversation has are deleted too: those up to this time.
-    pub strays_until: Option<Time>,
+    pub unlinked_emails_until: Option<Time>,
     hashes: BTreeSet<u128>,
     hasher: Hasher,
 }
 
-impl Originals {
+impl EmailSelector {
     /// Whether one of the conversations had the email with this id, as a message or as an unsupported one.
     #[must_use]
     pub fn has_email(&self, channel: &str, id: &str) -> bool {
         let forms: [&[&str]; 2] = [&[channel, id], &[channel, "unsupported", id, "", "", "", ""]];
-        forms.iter().any(|parts| self.has_clue(&event_id(&self.hasher, parts).0))
+        forms.iter().any(|parts| self.has_identifier(&event_id(&self.hasher, parts).0))
     }
 
     /// Whether one of their emails had this sender, `Message-ID` or time of arrival in milliseconds.
     #[must_use]
-    pub fn has_clue(&self, clue: &str) -> bool {
+    pub fn has_identifier(&self, clue: &str) -> bool {
         self.hashes.contains(&hash(&self.hasher, clue))
     }
 
-    /// Whether an email of this thread address is one of those that [`Self::strays_until`] means.
+    /// Whether an email of this thread address is one of those that [`Self::unlinked_emails_until`] means.
     #[must_use]
     pub fn has_sender(&self, channel: &str, address: &str, arrived: Time) -> bool {
-        self.strays_until.is_some_and(|until| arrived <= until)
-            && self.has_clue(&format!("{channel} {address}"))
+        self.unlinked_emails_until.is_some_and(|until| arrived <= until)
+            && self.has_identifier(&format!("{channel} {address}"))
     }
 }
 
@@ -63,7 +62,7 @@ impl EmailTrace {
     /// The recipient of a forward is no customer.
     fn add(&mut self, hasher: &Hasher, event: &Event, is_forward: bool) {
         let mut add = |clue: &str| self.hashes.push(hash(hasher, clue));
-        event.id.iter().filter(|id| is_channel_id(id)).for_each(|id| add(&id.0));
+        event.request_id.iter().filter(|id| is_channel_id(id)).for_each(|id| add(&id.0));
         event.what.envelope().iter().for_each(|envelope| add(&envelope.from));
         if let EventKind::DeliveryTargetAdded(added) = &event.what
             && matches!(added.target.kind, TargetKind::Channel | TargetKind::Email)
@@ -72,7 +71,7 @@ impl EmailTrace {
             add(ChannelAddress::split_email(address).0);
             // A verified sender also stands for the unverified email in their name.
             for is_verified in [true, false].into_iter().filter(|_| !is_forward) {
-                add(&format!("{name} {}", ChannelAddress::of_email(address, is_verified)));
+                add(&format!("{name} {}", ChannelAddress::email_thread(address, is_verified)));
             }
         }
         let Some(meta) = event.what.meta().filter(|meta| meta.is_email()) else { return };
@@ -80,8 +79,8 @@ impl EmailTrace {
         if let Some((channel, id)) = self.channel.as_ref().zip(meta.provider_id.as_ref()) {
             add(&message_id(hasher, channel, id).0);
         }
-        meta.facts.get(email::MESSAGE_ID).iter().for_each(|id| add(id));
-        let arrived = meta.sent_at.unwrap_or(event.at);
+        meta.facts.get(email::MESSAGE_ID_FACT).iter().for_each(|id| add(id));
+        let arrived = meta.provider_sent_at.unwrap_or(event.at);
         add(&arrived.0.to_string());
         self.from = self.from.min(arrived);
     }
@@ -89,9 +88,9 @@ impl EmailTrace {
 
 impl Job {
     /// Must precede the conversation's erasure, and follow its commit, after which no hold can cover it.
-    pub(super) async fn store_trace(&self, session: SessionId) -> Result<()> {
+    pub(super) async fn store_email_trace(&self, session: SessionId) -> Result<()> {
         let privacy = &self.privacy;
-        if privacy.mailboxes_of(None).is_empty() || privacy.marker(session).await?.is_some() {
+        if privacy.mailboxes_of(None).is_empty() || privacy.erasure_marker(session).await?.is_some() {
             return Ok(());
         }
         let head = privacy.contacts().head(session).await?;
@@ -99,8 +98,12 @@ impl Job {
             return Ok(());
         };
         let (hasher, is_forward) = (Hasher::new(&privacy.secret), head.forwarded_from().is_some());
-        let mut trace =
-            EmailTrace { channel: head.channel, from: head.started, until: head.last_at, hashes: Vec::new() };
+        let mut trace = EmailTrace {
+            channel: head.channel,
+            from: head.started,
+            until: head.last_event_at,
+            hashes: Vec::new(),
+        };
         let read = async {
             let Some(scan) = privacy.source.scan(session).await? else { return Ok(()) };
             scan.for_each(|event| trace.add(&hasher, event, is_forward)).await
@@ -110,11 +113,15 @@ impl Job {
             Ok(()) | Err(SourceError::Unreadable(_)) => {}
             Err(error) => return Err(error.into()),
         }
-        if trace.hashes.is_empty() { Ok(()) } else { privacy.insert(EmailTrace::key(session), &trace).await }
+        if trace.hashes.is_empty() {
+            Ok(())
+        } else {
+            privacy.insert_if_absent(EmailTrace::key(session), &trace).await
+        }
     }
 
     /// Deletes the emails of those conversations that have a trace, and then empties the traces.
-    pub(super) async fn delete_originals(
+    pub(super) async fn delete_emails(
         &self,
         sessions: &[SessionId],
         strays_until: Option<Time>,
@@ -125,30 +132,31 @@ impl Job {
         }
         let reads =
             sessions.iter().map(|session| privacy.read::<EmailTrace>(EmailTrace::key(*session))).collect();
-        let mut originals = Originals {
+        let mut originals = EmailSelector {
             mailboxes: BTreeSet::new(),
             sessions: BTreeSet::new(),
-            period: Time(u64::MAX)..Time(0),
-            strays_until,
+            arrival_period: Time(u64::MAX)..Time(0),
+            unlinked_emails_until: strays_until,
             hashes: BTreeSet::new(),
             hasher: Hasher::new(&privacy.secret),
         };
         for (trace, session) in try_concurrently(reads).await?.into_iter().zip(sessions) {
             let Some(trace) = trace.filter(|trace| !trace.hashes.is_empty()) else { continue };
-            let Range { start, end } = originals.period;
-            originals.period = start.min(trace.from)..end.max(trace.until.plus(ARRIVES_WITHIN));
+            let Range { start, end } = originals.arrival_period;
+            originals.arrival_period =
+                start.min(trace.from)..end.max(trace.until.plus(LATE_ARRIVAL_WINDOW_MS));
             originals.mailboxes.extend(privacy.mailboxes_of(trace.channel.as_deref()));
             originals.sessions.insert(*session);
             originals.hashes.extend(trace.hashes);
         }
         let traced = originals.sessions.clone();
         // A restored store may be a rehearsal, whose mailbox belongs to the live one.
-        if !traced.is_empty() && privacy.source.status().get().phase != Phase::Normal {
+        if !traced.is_empty() && privacy.source.status().get().phase != RestorePhase::Normal {
             return Err(PrivacyError::Unavailable(
                 "deleting emails waits for `holdfast store release`".into(),
             ));
         }
-        self.ports.delete_originals(originals).await.map_err(PrivacyError::Unavailable)?;
+        self.ports.delete_emails(originals).await.map_err(PrivacyError::Unavailable)?;
         let empty = |session| privacy.update(EmailTrace::key(session), |_| Ok(Some(EmailTrace::default())));
         try_concurrently(traced.into_iter().map(empty).collect()).await.map(drop)
     }

@@ -6,28 +6,26 @@ use holdfast_domain::stored::decode_agent;
 use holdfast_history::records::next_month as next_record_month;
 use holdfast_history::related::Relation;
 use holdfast_store::contacts::HistoryQuery;
-use holdfast_store::reading::{self, Proof};
+use holdfast_store::reading::{self, EndProof};
 
 use super::Job;
-use super::batch::BATCH;
+use super::batch::BATCH_SUBJECTS_MAX;
 use crate::hold_list::ActiveHolds;
-use crate::holds::Coverage;
-use crate::retention::lists::{MonthList, months};
-use crate::rows::{Cause, FinishedMonth, Rule, Scope, Subject};
+use crate::holds::HoldCoverage;
+use crate::retention::lists::{MonthList, month_starts};
+use crate::rows::{ErasureCause, FinishedMonth, Rule, Scope, Subject};
 use crate::{CONCURRENCY, DAY, Privacy, PrivacyError, Result, concurrently};
 
-/// List rows per read.
-const PAGE: usize = 500;
+const ROWS_PER_PAGE: usize = 500;
 /// How long a month with held conversations is skipped if no hold is released. A split of contacts can also
 /// end a hold's coverage.
-const HELD_MONTH_SKIPPED: u64 = 30 * DAY;
+const HELD_MONTH_SKIP_MS: u64 = 30 * DAY;
 /// Below this level the upgrade can be rolled back, which would not bring deleted emails back.
 const MAILBOX_RETENTION_LEVEL: u32 = 7;
-/// The most failures of one pass that are logged.
-const LOGGED_FAILURES: u64 = 10;
+const LOGGED_FAILURES_MAX: u64 = 10;
 
 /// Something to erase if its last activity is before the cutoff.
-type Expired = (Subject, Time);
+type ExpiryCandidate = (Subject, Time);
 
 /// What retention does with a conversation or a contact.
 enum Verdict {
@@ -36,22 +34,21 @@ enum Verdict {
     /// It is in use or not old enough.
     Kept,
     Held,
-    Expired(Expired),
+    Expired(ExpiryCandidate),
 }
 
-/// One pass.
-pub(super) struct Walk<'a> {
+pub(super) struct PassRun<'a> {
     job: &'a Job,
     pub held: u64,
     pub failed: u64,
     /// Counts what was not erased for a reason other than a hold or a failure.
-    kept: u64,
+    kept_count: u64,
 }
 
-impl<'a> Walk<'a> {
+impl<'a> PassRun<'a> {
     /// A pass that has found nothing yet.
     pub const fn new(job: &'a Job) -> Self {
-        Self { job, held: 0, failed: 0, kept: 0 }
+        Self { job, held: 0, failed: 0, kept_count: 0 }
     }
 
     /// Applies one rule. A failure is counted and logged, so that it does not keep the other rules from
@@ -77,31 +74,31 @@ impl<'a> Walk<'a> {
 
     fn fail(&mut self, error: &PrivacyError) {
         self.failed += 1;
-        if self.failed <= LOGGED_FAILURES {
+        if self.failed <= LOGGED_FAILURES_MAX {
             tracing::warn!(%error, "retention skipped some data; the next pass retries it");
         }
     }
 
     /// Counts the verdicts, and erases what has expired. Agents' days stop at a failure, which would leave a
     /// gap.
-    async fn apply(&mut self, scope: &Scope, verdicts: Vec<Result<Verdict>>) -> Result<()> {
+    async fn apply_verdicts(&mut self, scope: &Scope, verdicts: Vec<Result<Verdict>>) -> Result<()> {
         let mut expired = Vec::new();
         for verdict in verdicts {
             match verdict {
                 Ok(Verdict::Gone) => {}
-                Ok(Verdict::Kept) => self.kept += 1,
+                Ok(Verdict::Kept) => self.kept_count += 1,
                 Ok(Verdict::Held) => self.held += 1,
                 Ok(Verdict::Expired(found)) => expired.push(found),
                 Err(error) => self.fail(&error),
             }
         }
-        for batch in expired.chunks(BATCH) {
-            let mut turn = self.job.turn().await;
+        for batch in expired.chunks(BATCH_SUBJECTS_MAX) {
+            let mut turn = self.job.erase_permit().await;
             let cutoff = self.job.current_cutoff(scope).await?;
             let still_expired = batch.iter().filter(|(_, last)| cutoff.is_some_and(|cutoff| *last < cutoff));
             let subjects: Vec<Subject> = still_expired.map(|(subject, _)| subject.clone()).collect();
-            self.kept += (batch.len() - subjects.len()) as u64;
-            match turn.erase(&subjects, Cause::Retention).await {
+            self.kept_count += (batch.len() - subjects.len()) as u64;
+            match turn.erase(&subjects, ErasureCause::Retention).await {
                 Ok(held) => self.held += held,
                 Err(error) if *scope == Scope::AgentDays => return Err(error),
                 Err(error) => self.fail(&error),
@@ -119,20 +116,21 @@ impl<'a> Walk<'a> {
         let job = self.job;
         let privacy = &self.job.privacy;
         let rule = privacy.read::<Rule>(scope.key()).await?;
-        let releases = privacy.state().await?.releases;
-        let (Rule { imports, finished, .. }, read_at) = (rule.unwrap_or_default(), privacy.now());
+        let releases = privacy.state().await?.release_count;
+        let (Rule { import_count: imports, finished, .. }, read_at) =
+            (rule.unwrap_or_default(), privacy.now());
         let is_valid = |month: &FinishedMonth| {
-            let is_recent = read_at.0.abs_diff(month.read_at.0) < HELD_MONTH_SKIPPED;
+            let is_recent = read_at.0.abs_diff(month.read_at.0) < HELD_MONTH_SKIP_MS;
             month.held_at_release.is_none_or(|seen| seen == releases && is_recent)
         };
         let mut finished: Vec<FinishedMonth> = finished.into_iter().filter(is_valid).collect();
-        for start in months(cutoff) {
+        for start in month_starts(cutoff) {
             if finished.iter().any(|month| month.start == start) {
                 continue;
             }
-            let before = (self.held, self.kept + self.failed);
+            let before = (self.held, self.kept_count + self.failed);
             let mut has_rows = false;
-            let mut list = MonthList::new(service, start, (None, cutoff), PAGE);
+            let mut list = MonthList::new(service, start, (None, cutoff), ROWS_PER_PAGE);
             while let Some(page) = list.next(&*privacy.source.rows()).await? {
                 if page.is_empty() {
                     continue;
@@ -140,27 +138,27 @@ impl<'a> Walk<'a> {
                 if !self.may_continue(scope).await? {
                     return Ok(());
                 }
-                let coverage = Coverage::new(privacy, privacy.active_holds().await?);
+                let coverage = HoldCoverage::new(privacy, privacy.active_holds().await?);
                 let judge =
                     |session: &SessionId| job.decide_conversation(&coverage, *session, service, cutoff);
                 let verdicts = concurrently(page.iter().map(judge).collect()).await;
-                self.apply(scope, verdicts).await?;
+                self.apply_verdicts(scope, verdicts).await?;
                 if privacy.source.center().level >= MAILBOX_RETENTION_LEVEL {
                     // After a failure the month is not finished, so the next pass finds the traces again.
-                    job.delete_originals(&page, None).await.unwrap_or_else(|error| self.fail(&error));
+                    job.delete_emails(&page, None).await.unwrap_or_else(|error| self.fail(&error));
                 }
                 has_rows = true;
             }
             // A list row is written a moment after its conversation began.
-            if self.kept + self.failed == before.1 && next_record_month(start).plus(DAY) <= cutoff {
+            if self.kept_count + self.failed == before.1 && next_record_month(start).plus(DAY) <= cutoff {
                 let held_at_release = (self.held > before.0).then_some(releases);
                 finished.push(FinishedMonth { start, held_at_release, read_at });
             }
             if has_rows {
-                job.store_months(scope, imports, &finished).await?;
+                job.store_finished_months(scope, imports, &finished).await?;
             }
         }
-        job.store_months(scope, imports, &finished).await
+        job.store_finished_months(scope, imports, &finished).await
     }
 
     async fn contacts(&mut self, cutoff: Time) -> Result<()> {
@@ -178,31 +176,33 @@ impl<'a> Walk<'a> {
                 let (contacts, next) = match page {
                     Ok(page) => page,
                     Err(error) => {
-                        self.contact_page(&found, cutoff).await?;
+                        self.expire_contact_page(&found, cutoff).await?;
                         return Err(error.into());
                     }
                 };
                 // A batch takes several Paxos rounds, and a bucket often has only one expired contact.
                 found.extend(contacts);
-                if found.len() >= BATCH && !self.contact_page(&std::mem::take(&mut found), cutoff).await? {
+                if found.len() >= BATCH_SUBJECTS_MAX
+                    && !self.expire_contact_page(&std::mem::take(&mut found), cutoff).await?
+                {
                     return Ok(());
                 }
                 unread.extend(next.map(|after| (bucket, Some(after))));
             }
         }
         if !found.is_empty() {
-            self.contact_page(&found, cutoff).await?;
+            self.expire_contact_page(&found, cutoff).await?;
         }
         Ok(())
     }
 
     /// Returns whether the rule still deletes.
-    async fn contact_page(&mut self, contacts: &[ContactId], cutoff: Time) -> Result<bool> {
+    async fn expire_contact_page(&mut self, contacts: &[ContactId], cutoff: Time) -> Result<bool> {
         let job = self.job;
         let holds = self.job.privacy.active_holds().await?;
         let judge = |contact: &ContactId| job.decide_contact(&holds, *contact, cutoff);
         let verdicts = concurrently(contacts.iter().map(judge).collect()).await;
-        self.apply(&Scope::Contacts, verdicts).await?;
+        self.apply_verdicts(&Scope::Contacts, verdicts).await?;
         self.may_continue(&Scope::Contacts).await
     }
 
@@ -214,20 +214,25 @@ impl<'a> Walk<'a> {
                 Ok(days) => verdicts.extend(days.into_iter().map(|day| Ok(Verdict::Expired(day)))),
                 Err(error) => self.fail(&error),
             }
-            if verdicts.len() >= BATCH {
-                self.apply(&Scope::AgentDays, std::mem::take(&mut verdicts)).await?;
+            if verdicts.len() >= BATCH_SUBJECTS_MAX {
+                self.apply_verdicts(&Scope::AgentDays, std::mem::take(&mut verdicts)).await?;
             }
         }
-        self.apply(&Scope::AgentDays, verdicts).await
+        self.apply_verdicts(&Scope::AgentDays, verdicts).await
     }
 }
 
 impl Job {
     /// An import since `imports` was read may have added conversations to these months.
-    async fn store_months(&self, scope: &Scope, imports: u64, finished: &[FinishedMonth]) -> Result<()> {
+    async fn store_finished_months(
+        &self,
+        scope: &Scope,
+        imports: u64,
+        finished: &[FinishedMonth],
+    ) -> Result<()> {
         let store = |rule: Option<Rule>| {
             Ok(rule
-                .filter(|rule| rule.imports == imports)
+                .filter(|rule| rule.import_count == imports)
                 .map(|rule| Rule { finished: finished.to_vec(), ..rule }))
         };
         self.privacy.update(scope.key(), store).await.map(drop)
@@ -235,7 +240,7 @@ impl Job {
 
     async fn decide_conversation(
         &self,
-        coverage: &Coverage<'_>,
+        coverage: &HoldCoverage<'_>,
         id: SessionId,
         service: &str,
         cutoff: Time,
@@ -245,12 +250,12 @@ impl Job {
         if head.service != service {
             return Ok(Verdict::Gone);
         }
-        let last = head.last_at.max(head.ended.unwrap_or_default());
+        let last = head.last_event_at.max(head.closed_at.unwrap_or_default());
         if head.state != RecordState::Closed || last >= cutoff {
             return Ok(Verdict::Kept);
         }
         // Without a record, it either still has deliveries to make or is the rest of an interrupted import.
-        if reading::proof(&*privacy.source.rows(), &JournalId::Session(id)).await?.is_none()
+        if reading::end_proof(&*privacy.source.rows(), &JournalId::Session(id)).await?.is_none()
             && privacy.source.scan(id).await?.is_some()
         {
             return Ok(Verdict::Kept);
@@ -271,8 +276,9 @@ impl Job {
             return Ok(Verdict::Gone);
         };
         let units = contact.profiles().iter().flat_map(|profile| profile.units.clone()).collect();
-        let history =
-            reader.history(&contact, &HistoryQuery { units, limit: 1, cursor: None, items: false }).await?;
+        let history = reader
+            .history(&contact, &HistoryQuery { units, limit: 1, cursor: None, include_items: false })
+            .await?;
         if !history.entries.is_empty() {
             return Ok(Verdict::Kept);
         }
@@ -281,7 +287,7 @@ impl Job {
         if privacy.related(sources, &[Relation::Forward]).await?.iter().any(|it| !it.head.erased) {
             return Ok(Verdict::Kept);
         }
-        if Coverage::new(privacy, holds.clone()).covers_contact(id).await? {
+        if HoldCoverage::new(privacy, holds.clone()).covers_contact(id).await? {
             return Ok(Verdict::Held);
         }
         let subject = Subject::Contact {
@@ -290,7 +296,7 @@ impl Job {
             unused_since: Some(cutoff),
             excluded_before: None,
         };
-        Ok(Verdict::Expired((subject, cutoff.moved(-1))))
+        Ok(Verdict::Expired((subject, cutoff.shifted(-1))))
     }
 }
 
@@ -308,17 +314,17 @@ impl Privacy {
         let mut proof = self.day_proof(agent, run).await?;
         while let Some(current) = proof {
             proof = self.day_proof(agent, run + 1).await?;
-            if let Proof::Record(record) = current {
+            if let EndProof::Record(record) = current {
                 let day = decode_agent(&record.state).map_err(|error| {
                     PrivacyError::Unavailable(format!(
                         "day {run} of agent {} cannot be decoded: {error}",
                         agent.0
                     ))
                 })?;
-                if proof.is_none() || days.len() >= limit || day.last_at() >= cutoff {
+                if proof.is_none() || days.len() >= limit || day.last_event_at() >= cutoff {
                     break;
                 }
-                days.push((Subject::AgentDay { agent: agent.clone(), run }, day.last_at()));
+                days.push((Subject::AgentDay { agent: agent.clone(), run }, day.last_event_at()));
             }
             run += 1;
         }
@@ -328,12 +334,12 @@ impl Privacy {
     /// Days are committed oldest first and without gaps, so the markers are searched by doubling and halving.
     async fn first_unerased_day(&self, agent: &AgentId) -> Result<u32> {
         let is_erased = move |run: u32| async move {
-            self.day_proof(agent, run).await.map(|proof| matches!(proof, Some(Proof::Erased(_))))
+            self.day_proof(agent, run).await.map(|proof| matches!(proof, Some(EndProof::Erased(_))))
         };
         reading::first_failing_run(1, is_erased).await
     }
 
-    async fn day_proof(&self, agent: &AgentId, run: u32) -> Result<Option<Proof>> {
-        Ok(reading::proof(&*self.source.rows(), &JournalId::Agent(agent.clone(), run)).await?)
+    async fn day_proof(&self, agent: &AgentId, run: u32) -> Result<Option<EndProof>> {
+        Ok(reading::end_proof(&*self.source.rows(), &JournalId::Agent(agent.clone(), run)).await?)
     }
 }

@@ -8,40 +8,38 @@ use holdfast_domain::contact::EntryId;
 use holdfast_store::revisions::Watch;
 use holdfast_store::rows::WriteRejection;
 
-use super::request::Checked;
-use super::{Job, Retry, TICK};
-use crate::requests::OPEN_MAX;
-use crate::rows::{OpenRequest, Place, RECHECKS, Request, State, Status, after};
+use super::request::CheckedRequest;
+use super::{Job, POLL_INTERVAL, Retry};
+use crate::requests::OPEN_REQUESTS_MAX;
+use crate::rows::{ListPosition, OpenRequest, RECHECKS_PARTITION, Request, State, Status, key_after};
 use crate::{PrivacyError, Result};
 
 /// The most requests that share one purge of the search indexes and one rewrite of the store.
-const ROUND: usize = 20;
+const ROUND_REQUESTS_MAX: usize = 20;
 /// How long the job leaves a reserved entry to the node that writes its request.
-const RESERVED_FOR: Duration = Duration::from_secs(10);
+const RESERVATION_GRACE: Duration = Duration::from_secs(10);
 /// After this time, a reserved entry without a request is removed.
-const ABANDONED_AFTER: Duration = Duration::from_secs(3_600);
+const RESERVATION_TIMEOUT: Duration = Duration::from_secs(3_600);
 /// The interval of running a partial request although no hold was released, because a split of contacts can
 /// also end a hold's coverage.
-const PARTIAL_EVERY: Duration = Duration::from_secs(86_400);
-/// The interval of looking for due rechecks.
-const RECHECKS_EVERY: Duration = Duration::from_secs(60);
-/// The most characters of a stored error.
-const ERROR_CHARS: usize = 400;
+const PARTIAL_RERUN_INTERVAL: Duration = Duration::from_secs(86_400);
+const RECHECK_SCAN_INTERVAL: Duration = Duration::from_secs(60);
+const ERROR_CHARS_MAX: usize = 400;
 
-/// What the job remembers about an entry. Times are those of [`Job::clock`].
-struct Seen {
+/// What the job remembers about an entry. Times are those of [`Job::uptime`].
+struct TrackedEntry {
     entry: OpenRequest,
     since: Duration,
     /// Set after a failure.
     retry: Option<Retry>,
 }
 
-impl Seen {
+impl TrackedEntry {
     fn is_due(&self, releases: u64, now: Duration) -> bool {
         match (self.retry, self.entry.stopped_at_release) {
             (Some(retry), _) => now >= retry.at,
-            (None, Some(stopped_at)) => stopped_at != releases || now >= self.since + PARTIAL_EVERY,
-            (None, None) => !self.entry.is_reserved || now >= self.since + RESERVED_FOR,
+            (None, Some(stopped_at)) => stopped_at != releases || now >= self.since + PARTIAL_RERUN_INTERVAL,
+            (None, None) => !self.entry.is_reserved || now >= self.since + RESERVATION_GRACE,
         }
     }
 
@@ -53,7 +51,7 @@ impl Seen {
 
 #[derive(Default)]
 struct Queue {
-    seen: BTreeMap<EntryId, Seen>,
+    seen: BTreeMap<EntryId, TrackedEntry>,
     batch_retry: Retry,
     next_rechecks: Duration,
     watch: Watch,
@@ -63,73 +61,76 @@ struct Queue {
 
 impl Queue {
     /// Takes over the entries of the row, and returns those to run now.
-    fn follow(&mut self, now: Duration) -> Vec<OpenRequest> {
+    fn sync_due_requests(&mut self, now: Duration) -> Vec<OpenRequest> {
         let state = &self.state;
         let mut known = std::mem::take(&mut self.seen);
         for entry in &state.requests {
             let same = known.remove(&entry.id).filter(|seen| seen.entry == *entry);
-            self.seen.insert(entry.id, same.unwrap_or(Seen { entry: *entry, since: now, retry: None }));
+            self.seen
+                .insert(entry.id, same.unwrap_or(TrackedEntry { entry: *entry, since: now, retry: None }));
         }
-        let count = |counts: fn(&Seen) -> bool| self.seen.values().filter(|seen| counts(seen)).count() as i64;
-        holdfast_metrics::privacy().erasures_open.set(count(Seen::is_running));
+        let count =
+            |counts: fn(&TrackedEntry) -> bool| self.seen.values().filter(|seen| counts(seen)).count() as i64;
+        holdfast_metrics::privacy().erasures_open.set(count(TrackedEntry::is_running));
         holdfast_metrics::privacy().erasures_failing.set(count(|seen| seen.retry.is_some()));
         holdfast_metrics::privacy().erasures_held.set(count(|seen| !seen.is_running()));
-        let mut due: Vec<&Seen> =
-            self.seen.values().filter(|seen| seen.is_due(state.releases, now)).collect();
+        let mut due: Vec<&TrackedEntry> =
+            self.seen.values().filter(|seen| seen.is_due(state.release_count, now)).collect();
         due.sort_by_key(|seen| seen.retry.map_or(seen.since, |retry| retry.at));
-        due.into_iter().take(ROUND).map(|seen| seen.entry).collect()
+        due.into_iter().take(ROUND_REQUESTS_MAX).map(|seen| seen.entry).collect()
     }
 }
 
 impl Job {
-    /// Runs requests as they arrive.
     pub(super) async fn run_requests(&self) {
         let mut queue = Queue { watch: self.privacy.watch(), ..Queue::default() };
         let mut retry = Retry::default();
         loop {
-            retry = match self.round(&mut queue).await {
-                Ok(ROUND) => continue,
+            retry = match self.run_round(&mut queue).await {
+                Ok(ROUND_REQUESTS_MAX) => continue,
                 Ok(_) => Retry::default(),
-                Err(error) => retry.after_failure(self.clock(), "erasure", &error),
+                Err(error) => retry.after_failure(self.uptime(), "erasure", &error),
             };
-            self.sleep(retry.pause.max(TICK)).await;
+            self.sleep(retry.pause.max(POLL_INTERVAL)).await;
         }
     }
 
     /// Runs the requests that are due, and returns their number. Retention waits while they erase.
-    async fn round(&self, queue: &mut Queue) -> Result<usize> {
-        if self.clock() >= queue.next_rechecks {
+    async fn run_round(&self, queue: &mut Queue) -> Result<usize> {
+        if self.uptime() >= queue.next_rechecks {
             let has_more = self.open_rechecks().await?;
-            queue.next_rechecks = self.clock() + if has_more { TICK } else { RECHECKS_EVERY };
+            queue.next_rechecks =
+                self.uptime() + if has_more { POLL_INTERVAL } else { RECHECK_SCAN_INTERVAL };
         }
         let changed = queue.watch.refresh(self.privacy.state()).await?;
         if let Some(state) = changed {
             queue.state = state;
         }
-        let due = queue.follow(self.clock());
-        let has_leftovers = !queue.state.batch.is_empty() && self.clock() >= queue.batch_retry.at;
+        let due = queue.sync_due_requests(self.uptime());
+        let has_leftovers = !queue.state.batch.is_empty() && self.uptime() >= queue.batch_retry.at;
         if due.is_empty() && !has_leftovers {
             return Ok(0);
         }
-        let mut turn = self.turn().await;
+        let mut turn = self.erase_permit().await;
         let mut results = Vec::new();
         if has_leftovers {
             queue.batch_retry = match turn.resume().await {
                 Ok(()) => Retry::default(),
-                Err(error) => queue.batch_retry.after_failure(self.clock(), "erasure", &error),
+                Err(error) => queue.batch_retry.after_failure(self.uptime(), "erasure", &error),
             };
         }
         for entry in &due {
             results.push(self.run_request(&mut turn, entry.id).await);
         }
         drop(turn);
-        let needs_purge = results.iter().flatten().any(Checked::needs_certificate);
+        let needs_purge = results.iter().flatten().any(CheckedRequest::needs_certificate);
         if needs_purge {
-            self.privacy.source.forget_lists().await;
+            self.privacy.source.invalidate_lists().await;
         }
         let search_pending = if needs_purge { self.purge_search().await } else { Vec::new() };
         if needs_purge && let Err(cause) = self.ports.overwrite_erased(search_pending.is_empty()).await {
-            let waiting = results.iter_mut().filter(|it| it.as_ref().is_ok_and(Checked::needs_certificate));
+            let waiting =
+                results.iter_mut().filter(|it| it.as_ref().is_ok_and(CheckedRequest::needs_certificate));
             waiting.for_each(|result| *result = Err(PrivacyError::Unavailable(cause.clone())));
         }
         for (entry, checked) in due.iter().zip(results) {
@@ -138,13 +139,13 @@ impl Job {
                 Err(error) => Err(error),
             };
             if let Ok(status) = result {
-                let stopped_at_release = Some(queue.state.releases);
+                let stopped_at_release = Some(queue.state.release_count);
                 let stopped =
                     OpenRequest { is_reserved: false, is_recheck: false, stopped_at_release, ..*entry };
                 self.replace_entry(entry, (status != Status::Complete).then_some(stopped)).await?;
             }
             if let Some(seen) = queue.seen.get_mut(&entry.id) {
-                self.note_result(seen, result.map(drop)).await;
+                self.record_result(seen, result.map(drop)).await;
             }
         }
         Ok(due.len())
@@ -163,8 +164,8 @@ impl Job {
     }
 
     /// A write that fails here is repeated after the next attempt.
-    async fn note_result(&self, seen: &mut Seen, result: Result<()>) {
-        let now = self.clock();
+    async fn record_result(&self, seen: &mut TrackedEntry, result: Result<()>) {
+        let now = self.uptime();
         let Err(error) = result else {
             (seen.since, seen.retry) = (now, None);
             return;
@@ -172,12 +173,12 @@ impl Job {
         let what = format!("erasure request {}", seen.entry.id);
         seen.retry = Some(seen.retry.unwrap_or_default().after_failure(now, &what, &error));
         self.lease.confirm().await;
-        let noted = if error == PrivacyError::NoErasure && now >= seen.since + ABANDONED_AFTER {
+        let noted = if error == PrivacyError::NoErasure && now >= seen.since + RESERVATION_TIMEOUT {
             self.replace_entry(&seen.entry, None).await
         } else {
-            let is_full = self.privacy.source.rows().admits() == Some(WriteRejection::Full);
+            let is_full = self.privacy.source.rows().input_rejection() == Some(WriteRejection::Full);
             let cause = if is_full { "the store is full; " } else { "" };
-            let text: String = format!("{cause}{error}").chars().take(ERROR_CHARS).collect();
+            let text: String = format!("{cause}{error}").chars().take(ERROR_CHARS_MAX).collect();
             let note = |request: &mut Request| {
                 // A successor may have completed the request since, and nothing would clear the error.
                 if request.status != Status::Complete || request.needs_audit || seen.entry.is_recheck {
@@ -194,17 +195,25 @@ impl Job {
     /// Opens the requests whose recheck is due, and returns whether there were any.
     async fn open_rechecks(&self) -> Result<bool> {
         let privacy = &self.privacy;
-        let last = privacy.state().await?.rechecked;
-        let page =
-            privacy.page(RECHECKS, last.map_or(Bytes::new(), |last| after(&last.to_bytes())), ROUND).await?;
-        let places = page.rows.iter().filter_map(|row| Place::from_bytes(&row.clustering));
-        let due: Vec<Place> = places.take_while(|place| place.order <= privacy.now().0).collect();
+        let last = privacy.state().await?.last_recheck;
+        let page = privacy
+            .read_page(
+                RECHECKS_PARTITION,
+                last.map_or(Bytes::new(), |last| key_after(&last.to_bytes())),
+                ROUND_REQUESTS_MAX,
+            )
+            .await?;
+        let places = page.rows.iter().filter_map(|row| ListPosition::from_bytes(&row.clustering));
+        let due: Vec<ListPosition> = places.take_while(|place| place.order <= privacy.now().0).collect();
         let open = |state: &mut State| {
             // Half of the entries are left for new requests.
-            if state.rechecked == last && state.requests.len() < OPEN_MAX / 2 + state.partial_requests() {
+            if state.last_recheck == last
+                && state.requests.len() < OPEN_REQUESTS_MAX / 2 + state.partial_requests()
+            {
                 for place in &due {
-                    state.open(OpenRequest { is_recheck: true, ..privacy.open_request(place.id) });
-                    state.rechecked = Some(*place);
+                    state
+                        .upsert_request(OpenRequest { is_recheck: true, ..privacy.new_open_entry(place.id) });
+                    state.last_recheck = Some(*place);
                 }
             }
             Ok(())

@@ -3,15 +3,15 @@
 use holdfast_base::types::Time;
 use holdfast_store::revisions::Watch;
 
-use super::pass::Walk;
-use super::{Job, JobEvent, Retry, TICK};
+use super::pass::PassRun;
+use super::{Job, JobEvent, POLL_INTERVAL, Retry};
 use crate::retention::cutoff;
 use crate::retention::rules::{self, Rules};
 use crate::rows::{Pass, Rule, Scope, State};
 use crate::{PrivacyError, Result};
 
 /// What the loop remembers between ticks. A pass reads the rows again before every batch.
-struct Polled {
+struct PollState {
     watch: Watch,
     state: State,
     /// `None` if they must be read again.
@@ -25,17 +25,17 @@ impl Job {
     pub(super) async fn run_retention(&self) {
         let mut retry = Retry::default();
         let watch = self.privacy.watch();
-        let mut polled = Polled { watch, state: State::default(), rules: None, idle_version: None };
+        let mut polled = PollState { watch, state: State::default(), rules: None, idle_version: None };
         loop {
             retry = match self.retention_tick(&mut polled).await {
                 Ok(()) => Retry::default(),
-                Err(error) => retry.after_failure(self.clock(), "retention", &error),
+                Err(error) => retry.after_failure(self.uptime(), "retention", &error),
             };
-            self.sleep(retry.pause.max(TICK)).await;
+            self.sleep(retry.pause.max(POLL_INTERVAL)).await;
         }
     }
 
-    async fn retention_tick(&self, polled: &mut Polled) -> Result<()> {
+    async fn retention_tick(&self, polled: &mut PollState) -> Result<()> {
         if self.privacy.source.status().get().is_held() {
             return Ok(());
         }
@@ -57,11 +57,14 @@ impl Job {
             None => self.privacy.rules().await?,
         };
         polled.rules = Some(stored.clone());
-        let (state, rules) = self.follow_rules(polled.state.clone(), stored).await?;
-        if state.is_pass_due(self.privacy.now(), self.clock(), rules.values().any(|rule| rule.keep.is_some()))
-            && self.backup_age().is_none()
+        let (state, rules) = self.sync_rules(polled.state.clone(), stored).await?;
+        if state.is_pass_due(
+            self.privacy.now(),
+            self.uptime(),
+            rules.values().any(|rule| rule.keep_ms.is_some()),
+        ) && self.backup_age_ms().is_none()
         {
-            return self.pass(state.pass_requests, rules).await;
+            return self.run_pass(state.pass_requests, rules).await;
         }
         let is_idle = !rules::has_periods(&center) && !rules.values().any(Rule::is_set);
         polled.idle_version = is_idle.then_some(center.version);
@@ -69,29 +72,28 @@ impl Job {
     }
 
     /// The milliseconds since a backup's pause began, while it lasts.
-    pub(super) fn backup_age(&self) -> Option<u64> {
+    pub(super) fn backup_age_ms(&self) -> Option<u64> {
         let now = self.privacy.now();
         self.privacy.source.status().get().active_pause(now).map(|pause| now.0.abs_diff(pause.from.0))
     }
 
     /// Gives a backup that has just begun the time to take its snapshots.
     pub(super) async fn wait_for_snapshots(&self) {
-        /// Milliseconds.
-        const LONGEST_WAIT: u64 = 300_000;
-        while self.backup_age().is_some_and(|age| age < LONGEST_WAIT) {
-            self.sleep(TICK).await;
+        const WAIT_MS_MAX: u64 = 300_000;
+        while self.backup_age_ms().is_some_and(|age| age < WAIT_MS_MAX) {
+            self.sleep(POLL_INTERVAL).await;
         }
     }
 
     /// Brings the stored rules and the trusted time up to date.
-    async fn follow_rules(&self, mut state: State, stored: Rules) -> Result<(State, Rules)> {
+    async fn sync_rules(&self, mut state: State, stored: Rules) -> Result<(State, Rules)> {
         let privacy = &self.privacy;
         let center = privacy.source.center();
         let now = privacy.now();
         let mut rules = rules::with_configured(stored, &center);
         let is_paused = state.is_paused(now);
         for (scope, rule) in &mut rules {
-            let next = rule.following(scope, &center, now, is_paused);
+            let next = rule.updated_for(scope, &center, now, is_paused);
             if next == *rule {
                 continue;
             }
@@ -101,7 +103,7 @@ impl Job {
                 state = privacy.state().await?;
             }
             let follow = |stored: Option<Rule>| {
-                Ok(Some(stored.unwrap_or_default().following(scope, &center, now, is_paused)))
+                Ok(Some(stored.unwrap_or_default().updated_for(scope, &center, now, is_paused)))
             };
             *rule = privacy.update(scope.key(), follow).await?.unwrap_or_default();
         }
@@ -128,34 +130,37 @@ impl Job {
     pub(super) async fn current_cutoff(&self, scope: &Scope) -> Result<Option<Time>> {
         let state = self.privacy.state().await?;
         let stored = self.privacy.rules().await?;
-        let (state, rules) = self.follow_rules(state, stored).await?;
+        let (state, rules) = self.sync_rules(state, stored).await?;
         let center = self.privacy.source.center();
         let now = self.privacy.now();
-        let rule = rules.get(scope).filter(|rule| rule.config <= center.version && !state.is_paused(now));
-        let rule = rule.filter(|_| self.backup_age().is_none());
+        let rule =
+            rules.get(scope).filter(|rule| rule.config_version <= center.version && !state.is_paused(now));
+        let rule = rule.filter(|_| self.backup_age_ms().is_none());
         // The configuration may have changed during the reads. This cannot make the rule stricter.
-        let keep = rule.and_then(|rule| rule.following(scope, &center, now, true).keep);
+        let keep = rule.and_then(|rule| rule.updated_for(scope, &center, now, true).keep_ms);
         Ok(keep.map(|keep| cutoff(now, keep)))
     }
 
     /// A pass that was interrupted starts again at the first unfinished month, and keeps its counts.
-    async fn pass(&self, request: u64, rules: Rules) -> Result<()> {
+    async fn run_pass(&self, request: u64, rules: Rules) -> Result<()> {
         let privacy = &self.privacy;
         let started = self.privacy.now();
         let start = |state: &mut State| {
-            let served = state.pass.map_or(0, |pass| pass.request);
+            let served = state.pass.map_or(0, |pass| pass.last_served_request);
             let unfinished = state.pass.filter(|pass| pass.finished.is_none());
-            state.pass = Some(unfinished.unwrap_or(Pass { request: served, started, ..Pass::default() }));
+            state.pass =
+                Some(unfinished.unwrap_or(Pass { last_served_request: served, started, ..Pass::default() }));
             Ok(())
         };
         privacy.update_state(start).await?;
-        let mut walk = Walk::new(self);
-        for (scope, _) in rules.iter().filter(|(_, rule)| rule.keep.is_some()) {
+        let mut walk = PassRun::new(self);
+        for (scope, _) in rules.iter().filter(|(_, rule)| rule.keep_ms.is_some()) {
             walk.expire(scope).await;
         }
         let state = privacy.state().await?;
         let now = privacy.now();
-        let Some(pass) = state.pass.filter(|_| !state.is_paused(now) && self.backup_age().is_none()) else {
+        let Some(pass) = state.pass.filter(|_| !state.is_paused(now) && self.backup_age_ms().is_none())
+        else {
             return Ok(());
         };
         if pass.conversations > 0 || pass.contacts > 0 {
@@ -164,7 +169,7 @@ impl Job {
         let held = walk.held;
         let failed = walk.failed;
         let finished = Some(privacy.now());
-        let conclude = |pass: Pass| Pass { request, finished, held, failed, ..pass };
+        let conclude = |pass: Pass| Pass { last_served_request: request, finished, held, failed, ..pass };
         self.lease.confirm().await;
         self.ports
             .audit(JobEvent::PassFinished(conclude(pass).into()))

@@ -7,26 +7,29 @@ use bytes::Bytes;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_domain::contact::EntryId;
 use holdfast_store::rows::WriteRejection;
-pub use transfer::{Restore, Restored};
+pub use transfer::{RestoreMode, Restored};
 
 use crate::api::{Erasure, ErasureCertificate, ErasurePage, ErasureStatus, NewErasure};
-use crate::rows::{OpenRequest, Place, REQUESTS, Request, RequestTarget, SessionList, State, Status, after};
+use crate::rows::{
+    ListPosition, OpenRequest, REQUESTS_PARTITION, Request, RequestTarget, SessionList, State, Status,
+    key_after,
+};
 use crate::{Privacy, PrivacyError, Requester, Result, text, try_concurrently};
 
 /// The most requests that are running or partial.
-pub(crate) const OPEN_MAX: usize = 1_000;
-/// The most conversations of one request.
-pub(crate) const CONVERSATIONS_MAX: usize = 10_000;
-/// Requests per page.
-const PAGE: usize = 50;
+pub(crate) const OPEN_REQUESTS_MAX: usize = 1_000;
+pub(crate) const REQUEST_SESSIONS_MAX: usize = 10_000;
+const REQUESTS_PER_PAGE: usize = 50;
 /// Milliseconds after which a running request names a full store.
-const DELAYED_AFTER: u64 = 3_000;
+const FULL_STORE_NOTICE_MS: u64 = 3_000;
 
 impl RequestTarget {
     fn parse(contact: Option<&str>, session: Option<&str>) -> Result<Self> {
         match (contact, session) {
-            (Some(contact), None) => Ok(Self::Contact { contact: text::contact("contact_id", contact)? }),
-            (None, Some(session)) => Ok(Self::Session { session: text::session("session", session)? }),
+            (Some(contact), None) => {
+                Ok(Self::Contact { contact: text::parse_contact("contact_id", contact)? })
+            }
+            (None, Some(session)) => Ok(Self::Session { session: text::parse_session("session", session)? }),
             _ => Err(PrivacyError::invalid("contact_id", "or `session` is required, but not both")),
         }
     }
@@ -41,15 +44,15 @@ impl Request {
             reference: String::new(),
             requested_by: String::new(),
             requested_at,
-            content: 0,
+            body_hash: 0,
             contacts: Vec::new(),
-            digest: text::list_digest(sessions),
+            session_list_digest: text::list_digest(sessions),
             conversations: sessions.len() as u64,
             excluded: 0,
             integrations: Vec::new(),
             status: Status::Running,
             erased: 0,
-            held: 0,
+            held_count: 0,
             is_contact_held: false,
             are_contacts_erased: false,
             needs_certificate: false,
@@ -74,7 +77,7 @@ impl From<&Request> for Erasure {
             session,
             reference: request.reference.clone(),
             requested_by: request.requested_by.clone(),
-            requested_at: text::timestamp(request.requested_at),
+            requested_at: text::format_time(request.requested_at),
             status: match request.status {
                 Status::Running => ErasureStatus::Running,
                 Status::Partial => ErasureStatus::Partial,
@@ -82,12 +85,12 @@ impl From<&Request> for Erasure {
             },
             conversations: request.conversations,
             erased: request.erased,
-            held: request.held,
+            held: request.held_count,
             excluded: request.excluded,
             contact_held: request.is_contact_held,
             certificates: request.certificates.len() as u64,
-            finished_at: request.finished_at.map(text::timestamp),
-            rechecked_at: request.rechecked_at.map(text::timestamp),
+            finished_at: request.finished_at.map(text::format_time),
+            rechecked_at: request.rechecked_at.map(text::format_time),
             last_error: request.last_error.clone(),
         }
     }
@@ -97,18 +100,18 @@ impl Privacy {
     /// Accepts a request, which fixes its list of conversations. A retry returns the same request.
     pub async fn request_erasure(&self, requester: Requester<'_>, new: &NewErasure) -> Result<Erasure> {
         let target = RequestTarget::parse(new.contact_id.as_deref(), new.session.as_deref())?;
-        let reference = text::label("reference", new.reference.as_deref().unwrap_or_default())?;
+        let reference = text::parse_label("reference", new.reference.as_deref().unwrap_or_default())?;
         let problem = "is required; send the `count` of the preview (`?dry_run=true`)";
         let confirmed =
             new.confirmed_count.ok_or_else(|| PrivacyError::invalid("confirmed_count", problem))?;
-        let excluded = text::sessions("exclude", &new.exclude)?;
+        let excluded = text::parse_sessions("exclude", &new.exclude)?;
         let id = text::derive_id("erasure", requester);
         let content = content(target, &reference, &excluded);
         let stored = match self.read::<Request>(Request::key(id)).await? {
             Some(stored) => stored,
             None => {
                 let selection = self.select(target, &excluded).await?;
-                let sessions = selection.included();
+                let sessions = selection.included_sessions();
                 if sessions.len() as u64 != confirmed {
                     return Err(PrivacyError::CountChanged { confirmed, count: sessions.len() as u64 });
                 }
@@ -118,8 +121,8 @@ impl Privacy {
                 let request = Request {
                     reference,
                     requested_by: requester.name.to_owned(),
-                    content,
-                    excluded: selection.excluded(),
+                    body_hash: content,
+                    excluded: selection.excluded_count(),
                     integrations: self.integrations(&selection).await?,
                     contacts: selection.contacts,
                     ..Request::new(id, target, &sessions, self.now())
@@ -127,7 +130,7 @@ impl Privacy {
                 self.store_request(request, sessions).await?
             }
         };
-        if stored.content != content {
+        if stored.body_hash != content {
             return Err(PrivacyError::KeyReused);
         }
         self.ensure_open(&stored).await?;
@@ -139,21 +142,24 @@ impl Privacy {
     /// [`Self::ensure_open`].
     async fn store_request(&self, request: Request, sessions: Vec<SessionId>) -> Result<Request> {
         self.reserve(request.id).await?;
-        self.insert(request.list_key(), &SessionList { sessions }).await?;
-        self.insert_key((REQUESTS, request.place().to_bytes())).await?;
-        self.insert(Request::key(request.id), &request).await?;
+        self.insert_if_absent(request.list_key(), &SessionList { sessions }).await?;
+        self.insert_key((REQUESTS_PARTITION, request.list_position().to_bytes())).await?;
+        self.insert_if_absent(Request::key(request.id), &request).await?;
         self.read(Request::key(request.id)).await?.ok_or_else(|| {
             PrivacyError::Unavailable("the erasure request was written but cannot be read yet".into())
         })
     }
 
     async fn reserve(&self, id: EntryId) -> Result<()> {
-        let entry = OpenRequest { is_reserved: true, ..self.open_request(id) };
+        let entry = OpenRequest { is_reserved: true, ..self.new_open_entry(id) };
         let reserve = |state: &mut State| {
-            if state.requests.len() >= OPEN_MAX && state.requests.iter().all(|open| open.id != id) {
-                return Err(PrivacyError::TooMany { what: "open erasure requests", limit: OPEN_MAX });
+            if state.requests.len() >= OPEN_REQUESTS_MAX && state.requests.iter().all(|open| open.id != id) {
+                return Err(PrivacyError::TooMany {
+                    what: "open erasure requests",
+                    limit: OPEN_REQUESTS_MAX,
+                });
             }
-            state.open(entry);
+            state.upsert_request(entry);
             Ok(())
         };
         self.update_state(reserve).await.map(drop)
@@ -162,11 +168,11 @@ impl Privacy {
     /// Has the job start on a running request at once. It may exceed the limit, which applies to
     /// reservations.
     async fn ensure_open(&self, request: &Request) -> Result<()> {
-        let entry = self.open_request(request.id);
+        let entry = self.new_open_entry(request.id);
         let open = |state: &mut State| {
             let listed = state.requests.iter().find(|open| open.id == entry.id);
             if listed.map_or(request.status == Status::Running, |open| open.is_reserved) {
-                state.open(entry);
+                state.upsert_request(entry);
             }
             Ok(())
         };
@@ -174,12 +180,11 @@ impl Privacy {
     }
 
     /// An entry with a new ticket.
-    pub(crate) fn open_request(&self, id: EntryId) -> OpenRequest {
+    pub(crate) fn new_open_entry(&self, id: EntryId) -> OpenRequest {
         let ticket = self.source.runtime().random() as u64;
-        OpenRequest { id, ticket, is_reserved: false, is_recheck: false, stopped_at_release: None }
+        OpenRequest { id, nonce: ticket, is_reserved: false, is_recheck: false, stopped_at_release: None }
     }
 
-    /// Changes a stored request, and returns it.
     pub(crate) async fn update_request(&self, id: EntryId, change: impl Fn(&mut Request)) -> Result<Request> {
         let change = move |mut stored: Option<Request>| {
             stored.iter_mut().for_each(&change);
@@ -188,11 +193,11 @@ impl Privacy {
         self.update(Request::key(id), change).await?.ok_or(PrivacyError::NoErasure)
     }
 
-    /// The conversations of a request.
     pub(crate) async fn sessions_of(&self, request: &Request) -> Result<Vec<SessionId>> {
         let list = self.read::<SessionList>(request.list_key()).await?;
-        let sessions =
-            list.map(|list| list.sessions).filter(|list| text::list_digest(list) == request.digest);
+        let sessions = list
+            .map(|list| list.sessions)
+            .filter(|list| text::list_digest(list) == request.session_list_digest);
         sessions.ok_or_else(|| {
             PrivacyError::Unavailable(format!(
                 "the list of erasure request {} is missing or damaged",
@@ -202,7 +207,7 @@ impl Privacy {
     }
 
     async fn request(&self, id: &str) -> Result<Request> {
-        let id = text::id(id).map_err(|_| PrivacyError::NoErasure)?;
+        let id = text::parse_id(id).map_err(|_| PrivacyError::NoErasure)?;
         self.read(Request::key(id)).await?.ok_or(PrivacyError::NoErasure)
     }
 
@@ -216,8 +221,8 @@ impl Privacy {
     fn progress(&self, request: &Request) -> Erasure {
         let mut erasure = Erasure::from(request);
         if request.status == Status::Running
-            && self.now().since(request.requested_at) >= DELAYED_AFTER
-            && self.source.rows().admits() == Some(WriteRejection::Full)
+            && self.now().since(request.requested_at) >= FULL_STORE_NOTICE_MS
+            && self.source.rows().input_rejection() == Some(WriteRejection::Full)
         {
             erasure.last_error.get_or_insert_with(|| "the store is full; free disk space".to_owned());
         }
@@ -232,29 +237,33 @@ impl Privacy {
 
     /// One page of requests, newest first.
     pub async fn erasures(&self, cursor: Option<&str>) -> Result<ErasurePage> {
-        let (requests, cursor) = self.requests(cursor, PAGE).await?;
+        let (requests, cursor) = self.requests(cursor, REQUESTS_PER_PAGE).await?;
         Ok(ErasurePage { erasures: requests.iter().map(|request| self.progress(request)).collect(), cursor })
     }
 
     /// Entries that an interrupted or repeated call left in the list are skipped.
     async fn requests(&self, cursor: Option<&str>, limit: usize) -> Result<(Vec<Request>, Option<String>)> {
         let invalid = || PrivacyError::invalid("cursor", "must be the `cursor` of the previous page");
-        let last = cursor.map(|cursor| Place::from_cursor(cursor).ok_or_else(invalid)).transpose()?;
-        let page =
-            self.page(REQUESTS, last.map_or(Bytes::new(), |last| after(&last.to_bytes())), limit).await?;
-        let places: Vec<Place> =
-            page.rows.iter().filter_map(|row| Place::from_bytes(&row.clustering)).collect();
+        let last = cursor.map(|cursor| ListPosition::from_cursor(cursor).ok_or_else(invalid)).transpose()?;
+        let page = self
+            .read_page(
+                REQUESTS_PARTITION,
+                last.map_or(Bytes::new(), |last| key_after(&last.to_bytes())),
+                limit,
+            )
+            .await?;
+        let places: Vec<ListPosition> =
+            page.rows.iter().filter_map(|row| ListPosition::from_bytes(&row.clustering)).collect();
         let reads = places.iter().map(|place| self.read::<Request>(Request::key(place.id))).collect();
         let found = try_concurrently(reads).await?.into_iter().zip(&places);
         let requests =
-            found.filter_map(|(request, place)| request.filter(|request| request.place() == *place));
-        Ok((requests.collect(), places.last().filter(|_| page.more).map(|last| last.to_cursor())))
+            found.filter_map(|(request, place)| request.filter(|request| request.list_position() == *place));
+        Ok((requests.collect(), places.last().filter(|_| page.has_more).map(|last| last.to_cursor())))
     }
 }
 
 impl State {
-    /// Adds the entry, or replaces the one with its id.
-    pub(crate) fn open(&mut self, entry: OpenRequest) {
+    pub(crate) fn upsert_request(&mut self, entry: OpenRequest) {
         match self.requests.iter_mut().find(|open| open.id == entry.id) {
             Some(open) => *open = entry,
             None => self.requests.push(entry),

@@ -8,24 +8,23 @@ use holdfast_config::center::flow::answers;
 use holdfast_config::center::flow::steps::StepAction;
 use holdfast_config::center::integrations::BotProtocol;
 use holdfast_config::center::{Center, Service};
-use holdfast_domain::contact::provenance::Supplied;
+use holdfast_domain::contact::provenance::SuppliedValues;
 use holdfast_domain::contact::{Contact, limits};
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_history::related::{Relation, Relative};
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 
-use super::{CONVERSATIONS_MAX, RequestTarget};
+use super::{REQUEST_SESSIONS_MAX, RequestTarget};
 use crate::api::{ErasureCandidate, ErasurePreview, NewErasure};
-use crate::holds::Coverage;
+use crate::holds::HoldCoverage;
 use crate::{Privacy, PrivacyError, Result, text, try_concurrently};
 
 /// The most integrations that a certificate names.
 pub(super) const INTEGRATIONS_MAX: usize = 100;
 
-/// The most abandoned profiles that a request covers.
-pub(super) const ABANDONED_MAX: usize = 1_000;
+pub(super) const ABANDONED_PROFILES_MAX: usize = 1_000;
 
-const TOO_LARGE: PrivacyError = PrivacyError::TooLarge { limit: CONVERSATIONS_MAX };
+const TOO_LARGE: PrivacyError = PrivacyError::TooLarge { limit: REQUEST_SESSIONS_MAX };
 
 struct Candidate {
     head: Head,
@@ -41,18 +40,17 @@ pub(super) struct Selection {
     candidates: Candidates,
     /// The candidates that forward another one.
     forwards: BTreeSet<SessionId>,
-    /// The other contacts that have a conversation in one of the threads.
-    in_threads: BTreeSet<ContactId>,
+    other_thread_contacts: BTreeSet<ContactId>,
 }
 
 impl Selection {
     /// The conversations that are not excluded, sorted.
-    pub fn included(&self) -> Vec<SessionId> {
+    pub fn included_sessions(&self) -> Vec<SessionId> {
         self.heads().map(|head| head.id).collect()
     }
 
     /// The number of excluded conversations.
-    pub fn excluded(&self) -> u64 {
+    pub fn excluded_count(&self) -> u64 {
         (self.candidates.len() - self.heads().count()) as u64
     }
 
@@ -87,19 +85,19 @@ impl Privacy {
 
     async fn select_requested(&self, new: &NewErasure) -> Result<Selection> {
         let target = RequestTarget::parse(new.contact_id.as_deref(), new.session.as_deref())?;
-        self.select(target, &text::sessions("exclude", &new.exclude)?).await
+        self.select(target, &text::parse_sessions("exclude", &new.exclude)?).await
     }
 
     async fn describe(&self, selection: &Selection) -> Result<ErasurePreview> {
-        let duplicates = self.duplicates(selection).await?;
+        let duplicates = self.duplicate_contacts(selection).await?;
         let holds = self.active_holds().await?;
-        let coverage = Coverage::new(self, holds);
+        let coverage = HoldCoverage::new(self, holds);
         let mut candidates: Vec<&Candidate> = selection.candidates.values().collect();
         candidates.sort_by_key(|candidate| Reverse(candidate.head.started));
         let checks = candidates.iter().map(|candidate| coverage.covers_session(candidate.head.id)).collect();
         let held = try_concurrently(checks).await?;
         let supplied =
-            try_concurrently(candidates.iter().map(|it| self.supplied(&it.head)).collect()).await?;
+            try_concurrently(candidates.iter().map(|it| self.supplied_values(&it.head)).collect()).await?;
         let contact_held = match selection.contacts.first() {
             Some(contact) => coverage.covers_contact(*contact).await?,
             None => false,
@@ -110,9 +108,9 @@ impl Privacy {
                 session: head.id.to_string(),
                 service: head.service.clone(),
                 unit: head.unit.clone(),
-                started: text::timestamp(head.started),
+                started: text::format_time(head.started),
                 verified: *is_verified,
-                open: head.ended.is_none() && head.state != RecordState::Closed,
+                open: head.closed_at.is_none() && head.state != RecordState::Closed,
                 held,
                 excluded: *is_excluded,
                 forward: selection.forwards.contains(&head.id),
@@ -131,11 +129,11 @@ impl Privacy {
     }
 
     /// A link from before level 4 does not record the values, so the head's attributes stand in.
-    async fn supplied(&self, head: &Head) -> Result<Vec<String>> {
+    async fn supplied_values(&self, head: &Head) -> Result<Vec<String>> {
         let reader = self.contacts();
-        let recorded = reader.link(head.id).await?.and_then(|link| link.supplied);
-        let Supplied { identifiers, name } =
-            recorded.unwrap_or_else(|| Supplied::by(&reader.conversation(head)));
+        let recorded = reader.link(head.id).await?.and_then(|link| link.supplied_values);
+        let SuppliedValues { identifiers, name } =
+            recorded.unwrap_or_else(|| SuppliedValues::from_session(&reader.session_facts(head)));
         Ok(name.into_iter().chain(identifiers.into_iter().map(|identifier| identifier.value)).collect())
     }
 
@@ -143,7 +141,7 @@ impl Privacy {
     /// erased.
     pub(super) async fn select(&self, target: RequestTarget, excluded: &[SessionId]) -> Result<Selection> {
         let (contacts, mut candidates) = match target {
-            RequestTarget::Session { session } => (Vec::new(), self.thread(session).await?),
+            RequestTarget::Session { session } => (Vec::new(), self.thread_candidates(session).await?),
             RequestTarget::Contact { contact } => {
                 self.require_backfill().await?;
                 let contact = self.contacts().contact(contact).await?.ok_or(PrivacyError::NoContact)?;
@@ -161,7 +159,7 @@ impl Privacy {
                 || PrivacyError::invalid("exclude", format!("names {session}, which is not in the preview"));
             candidates.get_mut(session).ok_or_else(problem)?.is_excluded = true;
         }
-        let mut selection = Selection { contacts, candidates, forwards, in_threads };
+        let mut selection = Selection { contacts, candidates, forwards, other_thread_contacts: in_threads };
         if !selection.contacts.is_empty() {
             self.add_abandoned_profiles(&mut selection).await?;
         }
@@ -180,7 +178,7 @@ impl Privacy {
             forwards.extend((relation == Relation::Forward).then_some(head.id));
             found.entry(head.id).or_insert(Candidate { head, is_verified: false, is_excluded: false });
         }
-        if found.len() > CONVERSATIONS_MAX { Err(TOO_LARGE) } else { Ok(forwards) }
+        if found.len() > REQUEST_SESSIONS_MAX { Err(TOO_LARGE) } else { Ok(forwards) }
     }
 
     /// Adds the profiles that the conversations had before staff moved them, and that nobody else uses.
@@ -193,14 +191,19 @@ impl Privacy {
             );
         }
         let abandoned: BTreeSet<ContactId> = try_concurrently(reads).await?.into_iter().flatten().collect();
-        selection.contacts.extend(abandoned.into_iter().take(ABANDONED_MAX));
+        selection.contacts.extend(abandoned.into_iter().take(ABANDONED_PROFILES_MAX));
         Ok(())
     }
 
     async fn history(&self, contact: &Contact) -> Result<Candidates> {
         let mut units: Vec<String> = self.source.center().units.keys().cloned().collect();
         units.extend(contact.profiles().iter().flat_map(|profile| profile.units.clone()));
-        let mut query = HistoryQuery { units, limit: limits::HISTORY_PAGE, cursor: None, items: false };
+        let mut query = HistoryQuery {
+            units,
+            limit: limits::HISTORY_ENTRIES_PER_PAGE,
+            cursor: None,
+            include_items: false,
+        };
         let reader = self.contacts();
         let mut found = Candidates::new();
         loop {
@@ -211,7 +214,7 @@ impl Privacy {
                 }
                 HistoryEntry::Item(_) => None,
             }));
-            if found.len() > CONVERSATIONS_MAX {
+            if found.len() > REQUEST_SESSIONS_MAX {
                 return Err(TOO_LARGE);
             }
             query.cursor = page.cursor;
@@ -226,12 +229,12 @@ impl Privacy {
     }
 
     /// The conversations of a thread that are not erased yet, and its stubs.
-    async fn thread(&self, session: SessionId) -> Result<Candidates> {
+    async fn thread_candidates(&self, session: SessionId) -> Result<Candidates> {
         let mut found = Candidates::new();
         let named = self.require_head(session).await?;
-        let others = self.related(vec![named.clone()], Relation::THREAD).await?;
+        let others = self.related(vec![named.clone()], Relation::SAME_THREAD).await?;
         for head in others.into_iter().map(|it| it.head).chain([named]) {
-            if head.erased || self.marker(head.id).await?.is_none() {
+            if head.erased || self.erasure_marker(head.id).await?.is_none() {
                 let link = self.contacts().link(head.id).await?;
                 let is_verified = link.is_some_and(|link| link.verified);
                 found.insert(head.id, Candidate { head, is_verified, is_excluded: false });
@@ -244,7 +247,7 @@ impl Privacy {
     /// another person. Returns the contacts that any of them is linked to.
     async fn complete_threads(&self, found: &mut Candidates) -> Result<BTreeSet<ContactId>> {
         let roots = found.values().map(|candidate| candidate.head.clone()).collect();
-        let members = self.related_as(roots, Relation::THREAD, false).await?;
+        let members = self.related_via_owners(roots, Relation::SAME_THREAD, false).await?;
         let reader = self.contacts();
         let mut others = BTreeSet::new();
         for Relative { head, .. } in members {
@@ -263,13 +266,13 @@ impl Privacy {
                 found.insert(head.id, Candidate { head, is_verified: false, is_excluded: false });
             }
         }
-        if found.len() > CONVERSATIONS_MAX { Err(TOO_LARGE) } else { Ok(others) }
+        if found.len() > REQUEST_SESSIONS_MAX { Err(TOO_LARGE) } else { Ok(others) }
     }
 
     /// The contacts outside the selection that share an identifier or a thread with it.
-    async fn duplicates(&self, selection: &Selection) -> Result<Vec<String>> {
+    async fn duplicate_contacts(&self, selection: &Selection) -> Result<Vec<String>> {
         let reader = self.contacts();
-        let mut found = selection.in_threads.clone();
+        let mut found = selection.other_thread_contacts.clone();
         if let Some(id) = selection.contacts.first()
             && let Some(contact) = reader.contact(*id).await?
         {
@@ -283,7 +286,7 @@ impl Privacy {
         let channels = selection.heads().filter_map(|head| head.channel.as_ref());
         let mut names: BTreeSet<String> = channels.map(|channel| format!("channel.{channel}")).collect();
         let services: BTreeSet<(u64, &String)> =
-            selection.heads().map(|head| (head.config, &head.service)).collect();
+            selection.heads().map(|head| (head.config_version, &head.service)).collect();
         for (version, service) in services {
             names.extend(integrations_of(&self.source.center(), service));
             if let Some(center) = self.source.center_version(version).await? {
@@ -331,7 +334,7 @@ fn integrations_of(center: &Center, service: &str) -> Vec<String> {
 fn models_of(center: &Center, service: &Service, integrations: &[String]) -> Vec<String> {
     let of_flow = integrations.iter().filter_map(|name| name.strip_prefix("bot."));
     let mut models = Vec::from_iter(service.assist.then_some(service.assist_model.as_ref()));
-    for name in of_flow.chain(service.answer_bot.then_some(answers::BOT)) {
+    for name in of_flow.chain(service.answer_bot.then_some(answers::BOT_NAME)) {
         let protocol = center.bot(name, service).map(|bot| &bot.protocol);
         if let Some(BotProtocol::Knowledge(bot)) = protocol {
             models.push(bot.answer_model.as_ref().or(service.answer_model.as_ref()));

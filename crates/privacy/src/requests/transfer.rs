@@ -4,23 +4,22 @@ use holdfast_base::types::{ContactId, SessionId};
 use holdfast_domain::contact::{EntryId, limits};
 
 use super::preview::INTEGRATIONS_MAX;
-use super::{CONVERSATIONS_MAX, Request, RequestTarget, Status};
+use super::{REQUEST_SESSIONS_MAX, Request, RequestTarget, Status};
 use crate::api::{ExportedErasure, LegalHold, PrivacyRecord, PrivacyRecords};
 use crate::certificate::{CERTIFICATE_BYTES, CERTIFICATES_MAX, append};
 use crate::rows::{Hold, HoldTarget};
 use crate::{Privacy, PrivacyError, Result, text};
 
 /// Requests per page. One has at most about 500 KB.
-const PAGE: usize = 20;
+const REQUESTS_PER_PAGE: usize = 20;
 
 /// The requester and the reference of the requests that an import creates.
-const IMPORT: &str = "records import";
+const IMPORT_REQUESTER: &str = "records import";
 
 /// What [`Privacy::restore`] does with a request that the store already has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Restore {
-    /// Nothing.
-    Move,
+pub enum RestoreMode {
+    SkipExisting,
     /// Runs it again.
     Replay,
 }
@@ -51,13 +50,13 @@ impl Privacy {
             .iter()
             .map(|hold| PrivacyRecord { hold: Some(LegalHold::from(&**hold)), erasure: None })
             .collect();
-        let (requests, cursor) = self.requests(cursor, PAGE).await?;
+        let (requests, cursor) = self.requests(cursor, REQUESTS_PER_PAGE).await?;
         for request in requests {
             let erasure = ExportedErasure {
                 request: (&request).into(),
                 contacts: request.contacts.iter().map(ContactId::to_string).collect(),
                 sessions: self.sessions_of(&request).await?.iter().map(SessionId::to_string).collect(),
-                sessions_sha256: request.digest,
+                sessions_sha256: request.session_list_digest,
                 integrations: request.integrations,
                 certificates: request.certificates,
             };
@@ -72,13 +71,13 @@ impl Privacy {
             Parsed::Hold(hold) => self.active_holds().await?.iter().any(|known| **known == hold),
             Parsed::Request(request, _) => {
                 let stored = self.read::<Request>(Request::key(request.id)).await?;
-                stored.is_some_and(|stored| stored.digest == request.digest)
+                stored.is_some_and(|stored| stored.session_list_digest == request.session_list_digest)
             }
         })
     }
 
     /// Stores an exported hold or request. The caller must restore all holds before the first request.
-    pub async fn restore(&self, record: &PrivacyRecord, mode: Restore) -> Result<Restored> {
+    pub async fn restore(&self, record: &PrivacyRecord, mode: RestoreMode) -> Result<Restored> {
         match parse(record)? {
             Parsed::Hold(hold) => self.restore_hold(&hold).await,
             Parsed::Request(request, sessions) => self.restore_request(*request, sessions, mode).await,
@@ -89,12 +88,16 @@ impl Privacy {
     pub async fn erase_imported(&self, mut sessions: Vec<SessionId>) -> Result<()> {
         sessions.sort_unstable();
         sessions.dedup();
-        for sessions in sessions.chunks(CONVERSATIONS_MAX) {
+        for sessions in sessions.chunks(REQUEST_SESSIONS_MAX) {
             let id = EntryId(text::hash(&[b"import", text::list_digest(sessions).as_bytes()]));
             let request =
                 Request::new(id, RequestTarget::Session { session: sessions[0] }, sessions, self.now());
-            let request = Request { reference: IMPORT.into(), requested_by: IMPORT.into(), ..request };
-            self.restore_request(request, sessions.to_vec(), Restore::Move).await?;
+            let request = Request {
+                reference: IMPORT_REQUESTER.into(),
+                requested_by: IMPORT_REQUESTER.into(),
+                ..request
+            };
+            self.restore_request(request, sessions.to_vec(), RestoreMode::SkipExisting).await?;
         }
         Ok(())
     }
@@ -135,22 +138,23 @@ impl Privacy {
         &self,
         request: Request,
         sessions: Vec<SessionId>,
-        mode: Restore,
+        mode: RestoreMode,
     ) -> Result<Restored> {
         let (stored, restored) = match (self.read::<Request>(Request::key(request.id)).await?, mode) {
-            (None, Restore::Move | Restore::Replay) => {
+            (None, RestoreMode::SkipExisting | RestoreMode::Replay) => {
                 (self.store_request(request, sessions).await?, Restored::Added)
             }
             (Some(stored), _)
-                if (&stored.digest, &stored.contacts) != (&request.digest, &request.contacts) =>
+                if (&stored.session_list_digest, &stored.contacts)
+                    != (&request.session_list_digest, &request.contacts) =>
             {
                 return Err(PrivacyError::invalid(
                     "sessions",
                     "differs from the stored request with this id",
                 ));
             }
-            (Some(stored), Restore::Move) => (stored, Restored::Unchanged),
-            (Some(_), Restore::Replay) => {
+            (Some(stored), RestoreMode::SkipExisting) => (stored, Restored::Unchanged),
+            (Some(_), RestoreMode::Replay) => {
                 (self.reopen(request.id, &request.certificates).await?, Restored::Repeated)
             }
         };
@@ -176,15 +180,15 @@ fn parse(record: &PrivacyRecord) -> Result<Parsed> {
 
 fn parse_hold(hold: &LegalHold) -> Result<Hold> {
     Ok(Hold {
-        id: text::id(&hold.id)?,
+        id: text::parse_id(&hold.id)?,
         target: HoldTarget::parse(
             hold.session.as_deref(),
             hold.contact_id.as_deref(),
             hold.service.as_deref(),
         )?,
-        reference: text::label("reference", &hold.reference)?,
-        placed_by: text::label("placed_by", &hold.placed_by)?,
-        placed_at: text::time("placed_at", &hold.placed_at)?,
+        reference: text::parse_label("reference", &hold.reference)?,
+        placed_by: text::parse_label("placed_by", &hold.placed_by)?,
+        placed_at: text::parse_time("placed_at", &hold.placed_at)?,
         thread: None,
     })
 }
@@ -193,8 +197,8 @@ fn parse_erasure(exported: &ExportedErasure) -> Result<Parsed> {
     let ExportedErasure { request, contacts, sessions, sessions_sha256, integrations, certificates } =
         exported;
     for (field, count, limit) in [
-        ("sessions", sessions.len(), CONVERSATIONS_MAX),
-        ("contacts", contacts.len(), limits::MEMBERS + 1 + super::preview::ABANDONED_MAX),
+        ("sessions", sessions.len(), REQUEST_SESSIONS_MAX),
+        ("contacts", contacts.len(), limits::MERGED_MEMBERS_MAX + 1 + super::preview::ABANDONED_PROFILES_MAX),
         ("integrations", integrations.len(), INTEGRATIONS_MAX),
         ("certificates", certificates.len(), CERTIFICATES_MAX),
     ] {
@@ -208,25 +212,29 @@ fn parse_erasure(exported: &ExportedErasure) -> Result<Parsed> {
             format!("may have {CERTIFICATE_BYTES} bytes each"),
         ));
     }
-    let sessions = text::sessions("sessions", sessions)?;
+    let sessions = text::parse_sessions("sessions", sessions)?;
     let target = RequestTarget::parse(request.contact_id.as_deref(), request.session.as_deref())?;
-    let requested_at = text::time("requested_at", &request.requested_at)?;
+    let requested_at = text::parse_time("requested_at", &request.requested_at)?;
     let parsed = Request {
-        reference: text::label("reference", &request.reference)?,
-        requested_by: text::label("requested_by", &request.requested_by)?,
-        contacts: contacts.iter().map(|id| text::contact("contacts", id)).collect::<Result<_>>()?,
+        reference: text::parse_label("reference", &request.reference)?,
+        requested_by: text::parse_label("requested_by", &request.requested_by)?,
+        contacts: contacts.iter().map(|id| text::parse_contact("contacts", id)).collect::<Result<_>>()?,
         excluded: request.excluded,
         integrations: integrations
             .iter()
-            .map(|name| text::label("integrations", name))
+            .map(|name| text::parse_label("integrations", name))
             .collect::<Result<_>>()?,
-        held: request.held,
+        held_count: request.held,
         is_contact_held: request.contact_held,
         certificates: certificates.clone(),
-        finished_at: request.finished_at.as_deref().map(|at| text::time("finished_at", at)).transpose()?,
-        ..Request::new(text::id(&request.id)?, target, &sessions, requested_at)
+        finished_at: request
+            .finished_at
+            .as_deref()
+            .map(|at| text::parse_time("finished_at", at))
+            .transpose()?,
+        ..Request::new(text::parse_id(&request.id)?, target, &sessions, requested_at)
     };
-    if parsed.digest != *sessions_sha256 {
+    if parsed.session_list_digest != *sessions_sha256 {
         return Err(PrivacyError::invalid(
             "sessions",
             "does not match `sessions_sha256`; the export is damaged",

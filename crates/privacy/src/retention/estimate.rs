@@ -1,27 +1,26 @@
 //! Estimates what new or shorter periods would delete, with a bounded number of reads.
 
-use holdfast_audit::{Filter, SCANNED_ROWS};
+use holdfast_audit::{Filter, SCANNED_ROWS_MAX};
 use holdfast_base::limits::STORE_PAGE_ROWS;
 use holdfast_base::types::Time;
-use holdfast_config::center::{Center, write_duration};
+use holdfast_config::center::{Center, format_duration_ms};
 
-use super::lists::{MonthList, months};
+use super::lists::{MonthList, month_starts};
 use super::{cutoff, kind_and_service, rules};
 use crate::api::RetentionEstimate;
 use crate::rows::{Rule, Scope};
 use crate::{CONCURRENCY, Privacy, Result, concurrently, text, try_concurrently};
 
 /// The most conversations of one service that are counted.
-const CONVERSATIONS_MAX: u64 = 100_000;
+const COUNTED_SESSIONS_MAX: u64 = 100_000;
 /// The most pages of them that are read. A page of a busy list takes several reads.
 const PAGES_MAX: usize = 250;
-/// The most agents whose days are read.
-const AGENTS_MAX: usize = 200;
+const SAMPLED_AGENTS_MAX: usize = 200;
 /// The most days that are counted. Each agent gets an equal share.
 const AGENT_DAYS_MAX: usize = 2_000;
 
 /// A count, and whether counting stopped early.
-type Count = (u64, bool);
+type CappedCount = (u64, bool);
 
 impl Privacy {
     /// For each period that is new or shorter in `new`: how much existing data it would delete.
@@ -34,7 +33,7 @@ impl Privacy {
             let Some(keep) = rules::period(new, &scope).filter(|keep| previous != Some(*keep)) else {
                 continue;
             };
-            let in_effect = self.read::<Rule>(scope.key()).await?.and_then(|rule| rule.keep);
+            let in_effect = self.read::<Rule>(scope.key()).await?.and_then(|rule| rule.keep_ms);
             if in_effect.is_some_and(|in_effect| in_effect <= keep) {
                 continue;
             }
@@ -47,19 +46,19 @@ impl Privacy {
                 Scope::Audit => self.count_audit_entries(before).await?,
             };
             let (kind, service) = kind_and_service(scope);
-            let keep = write_duration(keep);
-            let effective_at = text::timestamp(now.plus(rules::delay(new)));
+            let keep = format_duration_ms(keep);
+            let effective_at = text::format_time(now.plus(rules::retention_delay_ms(new)));
             estimates.push(RetentionEstimate { kind, service, keep, count, capped, effective_at });
         }
         Ok(estimates)
     }
 
-    async fn count_conversations(&self, service: &str, range: (Option<Time>, Time)) -> Result<Count> {
+    async fn count_conversations(&self, service: &str, range: (Option<Time>, Time)) -> Result<CappedCount> {
         let rows = self.source.rows();
         let mut count = 0;
         let mut pages = 0;
         let list_of = |month| MonthList::new(service, month, range, STORE_PAGE_ROWS);
-        let mut lists: Vec<MonthList> = months(range.1).into_iter().rev().map(list_of).collect();
+        let mut lists: Vec<MonthList> = month_starts(range.1).into_iter().rev().map(list_of).collect();
         // Most months are empty, and each would otherwise cost a round trip.
         for lists in lists.chunks_mut(CONCURRENCY) {
             loop {
@@ -70,8 +69,8 @@ impl Privacy {
                 }
                 count += found.iter().map(|page| page.len() as u64).sum::<u64>();
                 pages += found.iter().filter(|page| !page.is_empty()).count();
-                if count >= CONVERSATIONS_MAX || pages >= PAGES_MAX {
-                    return Ok((count.min(CONVERSATIONS_MAX), true));
+                if count >= COUNTED_SESSIONS_MAX || pages >= PAGES_MAX {
+                    return Ok((count.min(COUNTED_SESSIONS_MAX), true));
                 }
             }
         }
@@ -79,7 +78,7 @@ impl Privacy {
     }
 
     /// Reads one page of each bucket, and also counts contacts that have conversations.
-    async fn count_contacts(&self, before: Time) -> Result<Count> {
+    async fn count_contacts(&self, before: Time) -> Result<CappedCount> {
         let reader = self.contacts();
         let mut count = 0;
         let mut capped = false;
@@ -92,21 +91,24 @@ impl Privacy {
         Ok((count, capped))
     }
 
-    async fn count_agent_days(&self, before: Time) -> Result<Count> {
+    async fn count_agent_days(&self, before: Time) -> Result<CappedCount> {
         let agents = self.source.agents().await?;
-        let share = AGENT_DAYS_MAX / agents.len().clamp(1, AGENTS_MAX);
-        let reads: Vec<_> =
-            agents.iter().take(AGENTS_MAX).map(|agent| self.expired_days(agent, before, share)).collect();
+        let share = AGENT_DAYS_MAX / agents.len().clamp(1, SAMPLED_AGENTS_MAX);
+        let reads: Vec<_> = agents
+            .iter()
+            .take(SAMPLED_AGENTS_MAX)
+            .map(|agent| self.expired_days(agent, before, share))
+            .collect();
         let found = try_concurrently(reads).await?;
-        let capped = agents.len() > AGENTS_MAX || found.iter().any(|days| days.len() >= share);
+        let capped = agents.len() > SAMPLED_AGENTS_MAX || found.iter().any(|days| days.len() >= share);
         Ok((found.iter().map(|days| days.len() as u64).sum(), capped))
     }
 
     /// Reads one page of the audit log.
-    async fn count_audit_entries(&self, before: Time) -> Result<Count> {
+    async fn count_audit_entries(&self, before: Time) -> Result<CappedCount> {
         let rows = self.source.rows();
         let filter = Filter { to: Some(before), ..Filter::default() };
-        let page = holdfast_audit::query(&*rows, &filter, None, SCANNED_ROWS).await?;
+        let page = holdfast_audit::query(&*rows, &filter, None, SCANNED_ROWS_MAX).await?;
         Ok((page.entries.len() as u64, page.next.is_some()))
     }
 }

@@ -2,7 +2,9 @@
 
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_history::records::{FIRST_RECORD, month as record_month, next_month as next_record_month};
+use holdfast_history::records::{
+    FIRST_INDEX_MONTH, month_key as record_month, next_month as next_record_month,
+};
 use holdfast_store::journal::record::{index_partition, parse_index_key};
 use holdfast_store::monthly;
 use holdfast_store::rows::{Rows, Slice, Table};
@@ -12,9 +14,9 @@ use crate::rows::slice;
 
 /// The start of each month that lists conversations up to `newest`, oldest first. The first month also lists
 /// all older ones.
-pub fn months(newest: Time) -> Vec<Time> {
+pub fn month_starts(newest: Time) -> Vec<Time> {
     let next = |start: &Time| Some(next_record_month(*start)).filter(|next| *next <= newest);
-    std::iter::successors(Some(FIRST_RECORD), next).collect()
+    std::iter::successors(Some(FIRST_INDEX_MONTH), next).collect()
 }
 
 /// The unread part of one month's list.
@@ -32,7 +34,7 @@ impl MonthList {
     pub async fn next(&mut self, rows: &dyn Rows) -> Result<Option<Vec<SessionId>>> {
         let Some(slice) = self.0.clone() else { return Ok(None) };
         let page = monthly::read(rows, slice.clone()).await?;
-        self.0 = page.next.map(|from| Slice { from, ..slice });
+        self.0 = page.next_key.map(|from| Slice { from, ..slice });
         let sessions = page.rows.iter().filter_map(|row| match parse_index_key(&row.clustering) {
             Ok((_, JournalId::Session(session))) => Some(session),
             Ok((_, JournalId::Agent(..))) | Err(_) => None,

@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_config::center::{Center, RETENTION_DELAY};
+use holdfast_config::center::{Center, RETENTION_DELAY_DEFAULT_MS};
 
-use crate::rows::{Pending, Rule, Scope, State};
+use crate::rows::{PendingPeriod, Rule, Scope, State};
 use crate::{DAY, HOUR};
 
 /// How far the clock may be ahead of the last trusted time before retention pauses.
-const CLOCK_JUMP: u64 = 7 * DAY;
+const CLOCK_JUMP_MS_MAX: u64 = 7 * DAY;
 
 /// A new process runs only requested passes for this long. Its store may be a restored backup, which lacks
 /// newer holds until the operator has replayed them.
@@ -19,38 +19,36 @@ const STARTUP_GRACE: Duration = Duration::from_secs(3_600);
 /// Rules by what they apply to.
 pub type Rules = BTreeMap<Scope, Rule>;
 
-/// What a configuration says about a scope.
-enum Configured {
+enum ConfiguredPeriod {
     Period(u64),
     Forever,
-    /// The service was removed.
-    Absent,
+    ServiceRemoved,
 }
 
-fn configured(center: &Center, scope: &Scope) -> Configured {
+fn configured(center: &Center, scope: &Scope) -> ConfiguredPeriod {
     let privacy = center.privacy.as_ref();
     let keep = match scope {
         Scope::Service(name) => match center.services.get(name) {
             Some(service) => service.keep,
-            None => return Configured::Absent,
+            None => return ConfiguredPeriod::ServiceRemoved,
         },
         Scope::Contacts => privacy.and_then(|privacy| privacy.contacts_keep),
         Scope::AgentDays => privacy.and_then(|privacy| privacy.agent_days_keep),
         Scope::Audit => privacy.and_then(|privacy| privacy.audit_keep),
     };
-    keep.map_or(Configured::Forever, Configured::Period)
+    keep.map_or(ConfiguredPeriod::Forever, ConfiguredPeriod::Period)
 }
 
 /// The configuration's `retention_delay`.
-pub fn delay(center: &Center) -> u64 {
-    center.privacy.as_ref().map_or(RETENTION_DELAY, |privacy| privacy.retention_delay)
+pub fn retention_delay_ms(center: &Center) -> u64 {
+    center.privacy.as_ref().map_or(RETENTION_DELAY_DEFAULT_MS, |privacy| privacy.retention_delay)
 }
 
 /// The period that the configuration sets for a scope.
 pub fn period(center: &Center, scope: &Scope) -> Option<u64> {
     match configured(center, scope) {
-        Configured::Period(keep) => Some(keep),
-        Configured::Forever | Configured::Absent => None,
+        ConfiguredPeriod::Period(keep) => Some(keep),
+        ConfiguredPeriod::Forever | ConfiguredPeriod::ServiceRemoved => None,
     }
 }
 
@@ -79,43 +77,48 @@ pub fn with_configured(mut stored: Rules, center: &Center) -> Rules {
 impl Rule {
     /// The rule under this configuration. A longer period applies at once; a new or shorter one waits, and
     /// also while the clock is not trusted. A configuration older than the rule changes nothing.
-    pub fn following(&self, scope: &Scope, center: &Center, now: Time, is_paused: bool) -> Self {
+    pub fn updated_for(&self, scope: &Scope, center: &Center, now: Time, is_paused: bool) -> Self {
         let (keep, pending) = match configured(center, scope) {
-            _ if center.version < self.config => return self.clone(),
-            Configured::Absent => (self.keep, None),
-            Configured::Forever => (None, None),
-            Configured::Period(keep) if self.keep.is_some_and(|current| keep >= current) => {
+            _ if center.version < self.config_version => return self.clone(),
+            ConfiguredPeriod::ServiceRemoved => (self.keep_ms, None),
+            ConfiguredPeriod::Forever => (None, None),
+            ConfiguredPeriod::Period(keep) if self.keep_ms.is_some_and(|current| keep >= current) => {
                 (Some(keep), None)
             }
-            Configured::Period(keep) => {
+            ConfiguredPeriod::Period(keep) => {
                 let known = self.pending.filter(|pending| pending.keep == keep);
-                let since = known.map_or(now, |pending| pending.since);
-                if !is_paused && now >= since.plus(delay(center)) {
+                let since = known.map_or(now, |pending| pending.first_seen_at);
+                if !is_paused && now >= since.plus(retention_delay_ms(center)) {
                     (Some(keep), None)
                 } else {
-                    (self.keep, Some(Pending { keep, since }))
+                    (self.keep_ms, Some(PendingPeriod { keep, first_seen_at: since }))
                 }
             }
         };
-        let is_same = (keep, pending) == (self.keep, self.pending);
-        Self { keep, pending, config: if is_same { self.config } else { center.version }, ..self.clone() }
+        let is_same = (keep, pending) == (self.keep_ms, self.pending);
+        Self {
+            keep_ms: keep,
+            pending,
+            config_version: if is_same { self.config_version } else { center.version },
+            ..self.clone()
+        }
     }
 
     /// Whether it deletes now or will delete.
     pub const fn is_set(&self) -> bool {
-        self.keep.is_some() || self.pending.is_some()
+        self.keep_ms.is_some() || self.pending.is_some()
     }
 
     /// Whether it deletes more than `earlier` did.
     pub fn is_stricter_than(&self, earlier: &Self) -> bool {
-        self.keep.is_some_and(|keep| earlier.keep.is_none_or(|earlier| keep < earlier))
+        self.keep_ms.is_some_and(|keep| earlier.keep_ms.is_none_or(|earlier| keep < earlier))
     }
 }
 
 impl State {
     /// Whether the clock has jumped ahead, or no node has run for a week.
     pub fn is_paused(&self, now: Time) -> bool {
-        self.trusted_time.is_some_and(|trusted| now.since(trusted) > CLOCK_JUMP)
+        self.trusted_time.is_some_and(|trusted| now.since(trusted) > CLOCK_JUMP_MS_MAX)
     }
 
     /// The trusted time that should be stored now. It follows the clock hourly, unless retention is paused.
@@ -127,7 +130,7 @@ impl State {
 
     /// Whether a requested pass has not finished.
     pub fn is_pass_requested(&self) -> bool {
-        self.pass.map_or(self.pass_requests > 0, |pass| pass.request < self.pass_requests)
+        self.pass.map_or(self.pass_requests > 0, |pass| pass.last_served_request < self.pass_requests)
     }
 
     /// Whether a pass should start or continue, in a process that has run for `uptime`.

@@ -26,10 +26,10 @@ use holdfast_base::limits;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_domain::contact::EntryId;
 use holdfast_store::revisions::Watch;
-use holdfast_store::rows::{self, Slice, Swap, Table, WriteError};
-pub use request::{Place, Request, RequestTarget, SessionList, Status};
-pub use rule::{FinishedMonth, Pending, Rule, Scope};
-pub use state::{BatchEntry, Cause, Hold, HoldChange, HoldTarget, OpenRequest, Pass, State, Subject};
+use holdfast_store::rows::{self, Slice, SwapOutcome, Table, WriteError};
+pub use request::{ListPosition, Request, RequestTarget, SessionList, Status};
+pub use rule::{FinishedMonth, PendingPeriod, Rule, Scope};
+pub use state::{BatchEntry, ErasureCause, Hold, HoldChange, HoldTarget, OpenRequest, Pass, State, Subject};
 
 use crate::{Privacy, PrivacyError, Result};
 
@@ -37,19 +37,19 @@ const VERSION: u8 = 1;
 
 const STATE: Bytes = Bytes::from_static(b"state");
 /// The placements and releases of holds.
-pub const HOLDS: Bytes = Bytes::from_static(b"holds");
+pub const HOLDS_PARTITION: Bytes = Bytes::from_static(b"holds");
 /// The list of all requests, newest first.
-pub const REQUESTS: Bytes = Bytes::from_static(b"requests");
+pub const REQUESTS_PARTITION: Bytes = Bytes::from_static(b"requests");
 /// The requests whose final check is to be repeated, by due time.
-pub const RECHECKS: Bytes = Bytes::from_static(b"rechecks");
+pub const RECHECKS_PARTITION: Bytes = Bytes::from_static(b"rechecks");
 /// The retention rules.
-pub const RULES: Bytes = Bytes::from_static(b"retention");
+pub const RULES_PARTITION: Bytes = Bytes::from_static(b"retention");
 
 /// Attempts of one change while other writers win, and the longest pause between them in milliseconds.
-pub const ATTEMPTS: u64 = 24;
+pub const UPDATE_ATTEMPTS_MAX: u64 = 24;
 const PAUSE_MAX: u64 = 200;
 /// The pauses, in milliseconds, before each retry of a compare-and-set whose outcome is unknown.
-const RESEND_PAUSES: [u64; 3] = [50, 200, 800];
+const RESEND_BACKOFF_MS: [u64; 3] = [50, 200, 800];
 
 /// A partition and a clustering key.
 pub type Key = (Bytes, Bytes);
@@ -57,7 +57,7 @@ pub type Key = (Bytes, Bytes);
 /// Whether a partition has holds or erasure requests, which a restore must not lose.
 #[must_use]
 pub fn has_decisions(partition: &[u8]) -> bool {
-    HOLDS == partition || REQUESTS == partition || request_of(partition).is_some()
+    HOLDS_PARTITION == partition || REQUESTS_PARTITION == partition || request_of(partition).is_some()
 }
 
 /// The erasure request that must run again if a backup lacks this row. A recheck that found nothing does not
@@ -75,7 +75,7 @@ fn request_of(partition: &[u8]) -> Option<EntryId> {
 
 /// The value of a row whose key says everything.
 #[derive(Row)]
-struct Listed {
+struct EmptyValue {
     #[store(1)]
     is_listed: bool,
 }
@@ -126,7 +126,7 @@ pub fn decode<T: Row<Store>>(value: &[u8]) -> Result<T> {
 ///
 /// # Panics
 /// If a value changes when it is stored and read again.
-pub fn fuzzed(bytes: &[u8]) {
+pub fn fuzz_rows(bytes: &[u8]) {
     fn check<T: Row<Store> + PartialEq>(bytes: &[u8]) {
         if let Ok(value) = decode::<T>(bytes) {
             assert!(decode::<T>(&encode(&value)).is_ok_and(|again| again == value));
@@ -159,18 +159,17 @@ fn get_sessions(row: &Fields<'_, Store>, key: u64) -> Decoded<Vec<SessionId>> {
 }
 
 /// The smallest clustering key after this one.
-pub fn after(key: &[u8]) -> Bytes {
+pub fn key_after(key: &[u8]) -> Bytes {
     [key, &[0]].concat().into()
 }
 
 impl Privacy {
-    /// Reads a row.
     pub(crate) async fn read<T: Row<Store>>(&self, key: Key) -> Result<Option<T>> {
         self.read_bytes(key).await?.map(|value| decode(&value)).transpose()
     }
 
     async fn read_bytes(&self, (partition, clustering): Key) -> Result<Option<Bytes>> {
-        let to = Some(after(&clustering));
+        let to = Some(key_after(&clustering));
         let slice = Slice { to, ..slice(Table::Privacy, partition, clustering, 1) };
         Ok(self.source.rows().read(slice).await?.rows.pop().map(|row| row.value))
     }
@@ -185,18 +184,18 @@ impl Privacy {
     ) -> Result<Option<T>> {
         let runtime = self.source.runtime();
         let mut stored = self.read_bytes(key.clone()).await?;
-        for attempt in 1..=ATTEMPTS {
+        for attempt in 1..=UPDATE_ATTEMPTS_MAX {
             let current = || stored.as_deref().map(decode).transpose();
             let Some(changed) = change(current()?)? else { return current() };
             let value = encode(&changed);
             if stored.as_ref() == Some(&value) {
                 return Ok(Some(changed));
             }
-            match self.swap(&key, stored, value).await? {
-                Swap::Won => return Ok(Some(changed)),
-                Swap::Lost(found) if attempt == 1 => stored = found,
-                Swap::Lost(_) => {
-                    let pause = runtime.random() % u128::from(PAUSE_MAX * attempt / ATTEMPTS);
+            match self.compare_and_set(&key, stored, value).await? {
+                SwapOutcome::Won => return Ok(Some(changed)),
+                SwapOutcome::Lost(found) if attempt == 1 => stored = found,
+                SwapOutcome::Lost(_) => {
+                    let pause = runtime.random() % u128::from(PAUSE_MAX * attempt / UPDATE_ATTEMPTS_MAX);
                     runtime.sleep(Duration::from_millis(pause as u64)).await;
                     stored = self.read_bytes(key.clone()).await?;
                 }
@@ -207,47 +206,44 @@ impl Privacy {
 
     /// A compare-and-set that resolves an unknown outcome by sending the same write again. A read could not
     /// resolve it, because the write may still take effect afterwards.
-    async fn swap(&self, key: &Key, expected: Option<Bytes>, value: Bytes) -> Result<Swap> {
+    async fn compare_and_set(&self, key: &Key, expected: Option<Bytes>, value: Bytes) -> Result<SwapOutcome> {
         let rows = self.source.rows();
         let runtime = self.source.runtime();
         let send = || rows.compare_and_set(Table::Privacy, key.clone(), expected.clone(), value.clone());
         let mut result = send().await;
-        for pause in RESEND_PAUSES {
+        for pause in RESEND_BACKOFF_MS {
             // The decision log resolves its rows by a later read, which a quick further change would defeat.
             if !matches!(result, Err(WriteError::Unknown(_))) || has_decisions(&key.0) {
                 break;
             }
             runtime.sleep(Duration::from_millis(pause)).await;
             result = match send().await {
-                Ok(Swap::Lost(Some(found))) if found == value => Ok(Swap::Won),
+                Ok(SwapOutcome::Lost(Some(found))) if found == value => Ok(SwapOutcome::Won),
                 other => other,
             };
         }
         Ok(result?)
     }
 
-    /// Writes a row unless it exists.
-    pub(crate) async fn insert(&self, key: Key, value: &impl Row<Store>) -> Result<()> {
+    pub(crate) async fn insert_if_absent(&self, key: Key, value: &impl Row<Store>) -> Result<()> {
         let write = self.source.rows().compare_and_set(Table::Privacy, key, None, encode(value));
         Ok(write.await.map(drop)?)
     }
 
-    /// Adds a key to a list such as [`REQUESTS`].
+    /// Adds a key to a list such as [`REQUESTS_PARTITION`].
     pub(crate) async fn insert_key(&self, key: Key) -> Result<()> {
-        self.insert(key, &Listed { is_listed: true }).await
+        self.insert_if_absent(key, &EmptyValue { is_listed: true }).await
     }
 
-    /// Reads some rows of a partition.
-    pub(crate) async fn page(&self, partition: Bytes, from: Bytes, limit: usize) -> Result<rows::Page> {
+    pub(crate) async fn read_page(&self, partition: Bytes, from: Bytes, limit: usize) -> Result<rows::Page> {
         Ok(self.source.rows().read(slice(Table::Privacy, partition, from, limit)).await?)
     }
 
     /// Watches the `state` row and the retention rules.
     pub(crate) fn watch(&self) -> Watch {
-        self.source.watch(Table::Privacy, &[&STATE[..], &RULES[..]])
+        self.source.watch(Table::Privacy, &[&STATE[..], &RULES_PARTITION[..]])
     }
 
-    /// Reads the `state` row.
     pub(crate) async fn state(&self) -> Result<State> {
         Ok(self.read((STATE, Bytes::new())).await?.unwrap_or_default())
     }
@@ -267,5 +263,5 @@ impl Privacy {
 
 /// At most `limit` rows from a clustering key on.
 pub fn slice(table: Table, partition: Bytes, from: Bytes, limit: usize) -> Slice {
-    Slice { table, partition, from, to: None, limit, bytes: limits::PAGE_BYTES, reverse: false }
+    Slice { table, partition, from, to: None, limit, bytes_max: limits::PAGE_BYTES, reverse: false }
 }

@@ -40,13 +40,13 @@ pub struct Request {
     pub requested_at: Time,
     /// A hash of the request's body, to recognize a reused idempotency key.
     #[store(6)]
-    pub content: u128,
+    pub body_hash: u128,
     /// The contacts that the preview showed.
     #[store(7, put = put_contacts, get = get_contacts)]
     pub contacts: Vec<ContactId>,
     /// The SHA-256 of its [`SessionList`], and the key of that row.
     #[store(8)]
-    pub digest: String,
+    pub session_list_digest: String,
     #[store(9)]
     pub conversations: u64,
     #[store(10)]
@@ -60,7 +60,7 @@ pub struct Request {
     pub erased: u64,
     /// As the latest certificate states.
     #[store(14)]
-    pub held: u64,
+    pub held_count: u64,
     /// As the latest certificate states.
     #[store(15)]
     pub is_contact_held: bool,
@@ -100,12 +100,12 @@ impl Request {
 
     /// The key of its list. Concurrent attempts with one idempotency key cannot overwrite each other's list.
     pub fn list_key(&self) -> Key {
-        (Self::key(self.id).0, Bytes::copy_from_slice(self.digest.as_bytes()))
+        (Self::key(self.id).0, Bytes::copy_from_slice(self.session_list_digest.as_bytes()))
     }
 
     /// Its place in the list of all requests.
-    pub const fn place(&self) -> Place {
-        Place { order: u64::MAX - self.requested_at.0, id: self.id }
+    pub const fn list_position(&self) -> ListPosition {
+        ListPosition { order: u64::MAX - self.requested_at.0, id: self.id }
     }
 }
 
@@ -118,14 +118,14 @@ pub struct SessionList {
 
 /// A clustering key of `requests` or `rechecks`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub struct Place {
+pub struct ListPosition {
     #[store(1)]
     pub order: u64,
     #[store(2)]
     pub id: EntryId,
 }
 
-impl Place {
+impl ListPosition {
     /// The clustering key.
     pub fn to_bytes(self) -> Bytes {
         [&self.order.to_be_bytes()[..], &self.id.0.to_be_bytes()].concat().into()

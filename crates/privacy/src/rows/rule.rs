@@ -4,7 +4,7 @@ use bytes::Bytes;
 use holdfast_base::codec::Row;
 use holdfast_base::types::Time;
 
-use super::{Key, RULES};
+use super::{Key, RULES_PARTITION};
 
 /// The data that a rule applies to. A pass takes them in this order, so a contact expires in the same pass as
 /// its last conversation.
@@ -25,7 +25,7 @@ impl Scope {
             Self::AgentDays => Bytes::from_static(b"agent_days"),
             Self::Audit => Bytes::from_static(b"audit"),
         };
-        (RULES, name)
+        (RULES_PARTITION, name)
     }
 
     /// Reverses [`Self::key`]; `None` for a scope of a later release.
@@ -44,27 +44,26 @@ impl Scope {
 pub struct Rule {
     /// The period in effect; `None` keeps the data forever.
     #[store(1)]
-    pub keep: Option<u64>,
+    pub keep_ms: Option<u64>,
     #[store(2)]
-    pub pending: Option<Pending>,
+    pub pending: Option<PendingPeriod>,
     /// The configuration version that last changed the periods.
     #[store(3)]
-    pub config: u64,
+    pub config_version: u64,
     /// Counts imports into the service, so that a pass notices one that overlaps it.
     #[store(4)]
-    pub imports: u64,
+    pub import_count: u64,
     #[store(5)]
     pub finished: Vec<FinishedMonth>,
 }
 
 /// A new or shorter period that waits for `retention_delay`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub struct Pending {
+pub struct PendingPeriod {
     #[store(1)]
     pub keep: u64,
-    /// When the job first saw it.
     #[store(2)]
-    pub since: Time,
+    pub first_seen_at: Time,
 }
 
 /// A month of a service in which every conversation is erased or held.

@@ -4,7 +4,7 @@ use holdfast_base::codec::Row;
 use holdfast_base::types::{AgentId, ContactId, JournalId, SessionId, Time};
 use holdfast_domain::contact::EntryId;
 
-use super::{Place, get_sessions, put_sessions};
+use super::{ListPosition, get_sessions, put_sessions};
 
 /// Everything that the job polls.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
@@ -14,7 +14,7 @@ pub struct State {
     pub holds: Vec<Hold>,
     /// Counts released holds, so that the job notices a release.
     #[store(2, default)]
-    pub releases: u64,
+    pub release_count: u64,
     /// What is being erased. No hold covered an entry when it was added, and none stops it afterward.
     #[store(3)]
     pub batch: Vec<BatchEntry>,
@@ -23,17 +23,15 @@ pub struct State {
     pub requests: Vec<OpenRequest>,
     /// The last row of `rechecks` that was moved to `requests`.
     #[store(5)]
-    pub rechecked: Option<Place>,
+    pub last_recheck: Option<ListPosition>,
     /// A recent time at which the clock was trusted; `None` while there is no retention rule.
     #[store(6)]
     pub trusted_time: Option<Time>,
-    /// Counts the requests for a retention pass.
     #[store(7, default)]
     pub pass_requests: u64,
     /// The running pass, or else the last one.
     #[store(8)]
     pub pass: Option<Pass>,
-    /// Grows after each [`HoldChange`].
     #[store(9, default)]
     pub hold_changes: u64,
 }
@@ -108,7 +106,7 @@ impl Subject {
 /// Why a subject is erased.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum Cause {
+pub enum ErasureCause {
     #[store(1)] Request,
     #[store(2)] Retention,
     /// It was erased before, and rows have remained or returned.
@@ -121,7 +119,7 @@ pub struct BatchEntry {
     #[store(1)]
     pub subject: Subject,
     #[store(2)]
-    pub cause: Cause,
+    pub cause: ErasureCause,
 }
 
 /// A request that the job has to work on, now or after a hold is released.
@@ -132,14 +130,14 @@ pub struct OpenRequest {
     /// A random number that changes whenever the request is opened again. The job closes only what it has
     /// read.
     #[store(2)]
-    pub ticket: u64,
+    pub nonce: u64,
     /// Whether the request's rows may not be written yet.
     #[store(3)]
     pub is_reserved: bool,
     /// Whether the run repeats the final check.
     #[store(4)]
     pub is_recheck: bool,
-    /// For a request that holds have stopped: [`State::releases`] when its last run began.
+    /// For a request that holds have stopped: [`State::release_count`] when its last run began.
     #[store(5)]
     pub stopped_at_release: Option<u64>,
 }
@@ -149,7 +147,7 @@ pub struct OpenRequest {
 pub struct Pass {
     /// The value of [`State::pass_requests`] that the last finished pass has served.
     #[store(1)]
-    pub request: u64,
+    pub last_served_request: u64,
     #[store(2)]
     pub started: Time,
     #[store(3)]

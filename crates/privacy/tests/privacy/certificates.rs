@@ -11,7 +11,7 @@ use super::world::{World, of_session};
 #[tokio::test(start_paused = true)]
 async fn only_an_unaltered_certificate_verifies_and_only_with_its_key() {
     let world = World::new().await;
-    let id = world.request(of_session(world.chat("support", "ada").await)).await;
+    let id = world.request_erasure(of_session(world.archived_chat("support", "ada").await)).await;
     let _job = world.start_job();
     world.reaches(&id, ErasureStatus::Complete).await;
     let response = world.privacy.certificate(&id).await.unwrap();

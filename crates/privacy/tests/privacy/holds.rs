@@ -8,7 +8,9 @@ use holdfast_shard_api::background::erasure::Holds;
 use holdfast_store::contacts::{Backfill, rows};
 use holdfast_store::rows::Table;
 
-use super::world::{World, by, center, contact_hold, of_contact, of_session, service_hold, session_hold};
+use super::world::{
+    World, by, center_toml, contact_hold, of_contact, of_session, service_hold, session_hold,
+};
 
 async fn held(world: &World, sessions: [SessionId; 4]) -> Vec<bool> {
     let checks = sessions.map(|session| world.privacy.is_held(session));
@@ -18,11 +20,11 @@ async fn held(world: &World, sessions: [SessionId; 4]) -> Vec<bool> {
 #[tokio::test(start_paused = true)]
 async fn a_hold_covers_a_conversation_a_service_or_all_merged_contacts() {
     let world = World::new().await;
-    let ada = world.chat("support", "ada").await;
-    let bob = world.chat("support", "bob").await;
+    let ada = world.archived_chat("support", "ada").await;
+    let bob = world.archived_chat("support", "bob").await;
     let cy = world.open_chat("sales", "cy").await;
     let placed = world.hold(contact_hold(world.contact_of(ada).await)).await;
-    let all = [ada, bob, cy, world.chat("sales", "ada").await];
+    let all = [ada, bob, cy, world.archived_chat("sales", "ada").await];
     assert_eq!(held(&world, all).await, [true, false, false, true]);
     world.merge(world.contact_of(bob).await, world.contact_of(ada).await).await;
     assert_eq!(held(&world, all).await, [true, true, false, true]);
@@ -39,10 +41,10 @@ async fn a_hold_covers_a_conversation_a_service_or_all_merged_contacts() {
 #[tokio::test(start_paused = true)]
 async fn a_retry_places_one_hold_and_a_mistyped_target_none() {
     let world = World::new().await;
-    let session = world.chat("support", "ada").await;
+    let session = world.archived_chat("support", "ada").await;
     let place = async |key, hold: NewLegalHold| world.privacy.place_hold(by(key), &hold).await;
     let first = place("1", session_hold(session)).await.unwrap();
-    world.wait(1).await;
+    world.wait_secs(1).await;
     assert_eq!(place("1", session_hold(session)).await.as_ref(), Ok(&first));
     assert_eq!(place("1", service_hold("sales")).await, Err(PrivacyError::KeyReused));
 
@@ -65,12 +67,12 @@ async fn a_retry_places_one_hold_and_a_mistyped_target_none() {
 #[tokio::test(start_paused = true)]
 async fn a_hold_says_when_it_comes_too_late() {
     let world = World::new().await;
-    let session = world.chat("support", "ada").await;
-    let other = world.chat("support", "bob").await;
-    world.ports.stuck.lock().insert(JournalId::Session(session));
-    let id = world.request(of_session(session)).await;
+    let session = world.archived_chat("support", "ada").await;
+    let other = world.archived_chat("support", "bob").await;
+    world.ports.stuck_journals.lock().insert(JournalId::Session(session));
+    let id = world.request_erasure(of_session(session)).await;
     let _job = world.start_job();
-    world.clock.until("a failure", async || world.erasure(&id).await.last_error.is_some()).await;
+    world.clock.wait_until("a failure", async || world.erasure(&id).await.last_error.is_some()).await;
     for hold in
         [session_hold(session), contact_hold(world.contact_of(session).await), service_hold("support")]
     {
@@ -78,7 +80,7 @@ async fn a_hold_says_when_it_comes_too_late() {
     }
     assert!(world.hold(session_hold(other)).await.already_erasing.is_empty());
 
-    world.ports.stuck.lock().clear();
+    world.ports.stuck_journals.lock().clear();
     world.reaches(&id, ErasureStatus::Complete).await;
     let late = world.privacy.place_hold(by("late"), &session_hold(session)).await;
     assert_eq!(late, Err(PrivacyError::SessionErased));
@@ -88,26 +90,26 @@ async fn a_hold_says_when_it_comes_too_late() {
 #[tokio::test(start_paused = true)]
 async fn nothing_is_erased_while_the_holds_cannot_be_read() {
     let world = World::new().await;
-    let sessions = [world.chat("sales", "ada").await, world.chat("support", "bob").await];
-    world.request(of_session(sessions[0])).await;
-    world.configure(center("keep = '1s'", "retention_delay = '0s'")).await;
+    let sessions = [world.archived_chat("sales", "ada").await, world.archived_chat("support", "bob").await];
+    world.request_erasure(of_session(sessions[0])).await;
+    world.configure(center_toml("keep = '1s'", "retention_delay = '0s'")).await;
     let key = (Bytes::from_static(b"state"), Bytes::new());
     let intact = world.store.table(Table::Privacy).remove(&key).map(|(_, value)| value);
     world.store.damage(Table::Privacy, &key, Some(Bytes::from_static(b"\x01junk")));
     let _job = world.start_job();
-    world.wait(30).await;
-    assert_eq!(world.erased(sessions).await, [false; 2]);
+    world.wait_secs(30).await;
+    assert_eq!(world.are_erased(sessions).await, [false; 2]);
     assert!(world.privacy.is_held(sessions[0]).await.is_err());
 
     world.store.damage(Table::Privacy, &key, intact);
-    world.clock.until("both erasures", async || world.erased(sessions).await == [true; 2]).await;
+    world.clock.wait_until("both erasures", async || world.are_erased(sessions).await == [true; 2]).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_unlinked_conversation_is_kept_while_it_may_belong_to_a_held_contact() {
     let world = World::new().await;
-    let held = world.chat("sales", "ada").await;
-    let unlinked = world.chat("support", "bob").await;
+    let held = world.archived_chat("sales", "ada").await;
+    let unlinked = world.archived_chat("support", "bob").await;
     let contact = world.contact_of(held).await;
     world.hold(contact_hold(contact)).await;
     let partition = holdfast_store::journal::keys::journal(&JournalId::Session(unlinked));
@@ -117,18 +119,18 @@ async fn an_unlinked_conversation_is_kept_while_it_may_belong_to_a_held_contact(
     world.store.apply(rows::put_backfill(&running));
     assert_eq!(world.privacy.preview(&of_contact(contact)).await, Err(PrivacyError::BackfillRunning));
 
-    world.configure(center("keep = '1s'", "retention_delay = '0s'")).await;
-    world.wait(2).await;
+    world.configure(center_toml("keep = '1s'", "retention_delay = '0s'")).await;
+    world.wait_secs(2).await;
     let _job = world.start_job();
-    assert_eq!((world.finished_pass().await.failed, world.erased([unlinked]).await), (1, [false]));
+    assert_eq!((world.finished_pass().await.failed, world.are_erased([unlinked]).await), (1, [false]));
     world.store.apply(rows::put_backfill(&Backfill { stamp: running.stamp + 1, ..finished }));
-    assert_eq!((world.run_pass().await.failed, world.erased([unlinked]).await), (0, [true]));
+    assert_eq!((world.run_pass().await.failed, world.are_erased([unlinked]).await), (0, [true]));
 }
 
 #[tokio::test(start_paused = true)]
 async fn more_than_a_thousand_holds_apply_on_every_node() {
     let world = World::new().await;
-    let ada = world.chat("support", "ada").await;
+    let ada = world.archived_chat("support", "ada").await;
     let other_node = holdfast_privacy::Privacy::new(world.router.journals(), &world.router.secret());
     for number in 0..1_000 {
         other_node.place_hold(by(&number.to_string()), &service_hold("sales")).await.unwrap();

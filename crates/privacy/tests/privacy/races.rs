@@ -16,14 +16,14 @@ use holdfast_privacy::{JobEvent, Privacy, PrivacyError};
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::background::{Journal, JournalSource, SourceError, SourceResult};
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, SwapOutcome, Table, WriteError,
     WriteRejection,
 };
 use parking_lot::Mutex;
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 
-use super::world::{World, by, center, contact_hold, of_contact, service_hold, session_hold};
+use super::world::{World, by, center_toml, contact_hold, of_contact, service_hold, session_hold};
 
 const SEEDS: u8 = 50;
 
@@ -35,26 +35,29 @@ const SUCCESS: u64 = 2;
 /// A node's view of the store: every call takes a while, and one in 40 fails, before or after it takes
 /// effect.
 #[derive(Clone)]
-struct Flaky {
+struct FlakyStore {
     source: Arc<dyn JournalSource>,
     random: Arc<Mutex<TestRng>>,
     /// If set, compare-and-set calls cycle through these outcomes, and reads succeed.
-    script: Option<Arc<Mutex<Vec<u64>>>>,
+    scripted_outcomes: Option<Arc<Mutex<Vec<u64>>>>,
 }
 
 fn scripted(world: &World, outcomes: &[u64]) -> Privacy {
     let random = Arc::new(Mutex::new(TestRng::from_seed(RngAlgorithm::ChaCha, &[0; 32])));
     let script = Some(Arc::new(Mutex::new(outcomes.to_vec())));
-    Privacy::new(Arc::new(Flaky { source: world.router.journals(), random, script }), &world.router.secret())
+    Privacy::new(
+        Arc::new(FlakyStore { source: world.router.journals(), random, scripted_outcomes: script }),
+        &world.router.secret(),
+    )
 }
 
-impl Flaky {
+impl FlakyStore {
     fn read_outcome(&self) -> u64 {
-        if self.script.is_some() { SUCCESS } else { self.below(80) }
+        if self.scripted_outcomes.is_some() { SUCCESS } else { self.below(80) }
     }
 
     fn swap_outcome(&self) -> u64 {
-        let Some(script) = &self.script else { return self.below(80) };
+        let Some(script) = &self.scripted_outcomes else { return self.below(80) };
         let mut script = script.lock();
         let outcome = script[0];
         script.rotate_left(1);
@@ -88,8 +91,8 @@ impl Flaky {
     }
 }
 
-impl Rows for Flaky {
-    fn admits(&self) -> Option<WriteRejection> {
+impl Rows for FlakyStore {
+    fn input_rejection(&self) -> Option<WriteRejection> {
         None
     }
 
@@ -119,14 +122,14 @@ impl Rows for Flaky {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         self.call(self.swap_outcome(), WriteError::Unknown("lost".into()), move |rows| {
             rows.compare_and_set(table, key, expected, value)
         })
     }
 }
 
-impl JournalSource for Flaky {
+impl JournalSource for FlakyStore {
     fn rows(&self) -> Arc<dyn Rows> {
         Arc::new(self.clone())
     }
@@ -147,8 +150,8 @@ impl JournalSource for Flaky {
         self.source.agents()
     }
 
-    fn conversation(&self, id: SessionId) -> SourceResult<Journal<Event>> {
-        self.source.conversation(id)
+    fn session_journal(&self, id: SessionId) -> SourceResult<Journal<Event>> {
+        self.source.session_journal(id)
     }
 
     fn agent_day(&self, agent: AgentId, run: u32) -> SourceResult<Journal<AgentEvent>> {
@@ -168,16 +171,17 @@ async fn retry<T>(call: impl AsyncFn() -> Result<T, PrivacyError>) -> Result<T, 
 
 /// How often a hold protected a conversation, and how often it came during its erasure.
 #[derive(Default)]
-struct Races {
+struct RaceCounts {
     won: usize,
     lost: usize,
 }
 
 /// Places a hold at a random moment, and returns the conversations that it promises to protect.
-async fn race(
-    (world, flaky): (&World, &Flaky),
+async fn place_racing_hold(
+    world: &World,
+    flaky: &FlakyStore,
     (hold, covered): (NewLegalHold, Vec<SessionId>),
-    races: &Mutex<Races>,
+    races: &Mutex<RaceCounts>,
 ) -> Vec<SessionId> {
     let privacy = Privacy::new(Arc::new(flaky.clone()), &world.router.secret());
     let mut protected = Vec::new();
@@ -189,7 +193,7 @@ async fn race(
     for session in covered {
         if placed.already_erasing.contains(&session.to_string()) {
             races.lock().lost += 1;
-        } else if world.erased([session]).await == [false] {
+        } else if world.are_erased([session]).await == [false] {
             races.lock().won += 1;
             protected.push(session);
         }
@@ -197,14 +201,14 @@ async fn race(
     protected
 }
 
-async fn run(seed: u8, races: &Mutex<Races>) {
+async fn run(seed: u8, races: &Mutex<RaceCounts>) {
     let world = World::new().await;
     let random = Arc::new(Mutex::new(TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32])));
-    let flaky = Flaky { source: world.router.journals(), random, script: None };
+    let flaky = FlakyStore { source: world.router.journals(), random, scripted_outcomes: None };
     let privacy = Privacy::new(Arc::new(flaky.clone()), &world.router.secret());
-    let requested = [world.chat("sales", "ada").await, world.open_chat("sales", "ada").await];
-    let expired = [world.chat("support", "bob").await, world.chat("support", "cy").await];
-    let untouched = world.chat("sales", "di").await;
+    let requested = [world.archived_chat("sales", "ada").await, world.open_chat("sales", "ada").await];
+    let expired = [world.archived_chat("support", "bob").await, world.archived_chat("support", "cy").await];
+    let untouched = world.archived_chat("sales", "di").await;
     let ada = world.contact_of(requested[0]).await;
     let holds = [
         (session_hold(requested[1]), vec![requested[1]]),
@@ -214,8 +218,8 @@ async fn run(seed: u8, races: &Mutex<Races>) {
     ];
     let new = NewErasure { confirmed_count: Some(2), ..of_contact(ada) };
     let id = retry(async || privacy.request_erasure(by("key"), &new).await).await.unwrap().id;
-    world.configure(center("keep = '1s'", "retention_delay = '0s'")).await;
-    world.wait(2).await;
+    world.configure(center_toml("keep = '1s'", "retention_delay = '0s'")).await;
+    world.wait_secs(2).await;
 
     let failovers = async {
         let mut evicted = Vec::new();
@@ -227,17 +231,19 @@ async fn run(seed: u8, races: &Mutex<Races>) {
         }
         evicted
     };
-    let racing =
-        holds.into_iter().filter(|_| flaky.below(2) == 0).map(|hold| race((&world, &flaky), hold, races));
+    let racing = holds
+        .into_iter()
+        .filter(|_| flaky.below(2) == 0)
+        .map(|hold| place_racing_hold(&world, &flaky, hold, races));
     let (_evicted, protected) = join(failovers, futures_util::future::join_all(racing)).await;
     let _job = world.start_job();
     world.run_pass().await;
     world
         .clock
-        .until("the request", async || world.erasure(&id).await.status != ErasureStatus::Running)
+        .wait_until("the request", async || world.erasure(&id).await.status != ErasureStatus::Running)
         .await;
     for session in protected.concat() {
-        assert_eq!(world.erased([session]).await, [false], "seed {seed}: a held conversation was erased");
+        assert_eq!(world.are_erased([session]).await, [false], "seed {seed}: a held conversation was erased");
     }
 
     for hold in world.privacy.holds().await.unwrap().holds {
@@ -245,14 +251,17 @@ async fn run(seed: u8, races: &Mutex<Races>) {
     }
     world.run_pass().await;
     let erasure = world.reaches(&id, ErasureStatus::Complete).await;
-    world.wait(2).await;
-    assert_eq!((erasure.erased, world.statement(&id).await.conversations), (2, 2), "seed {seed}");
+    world.wait_secs(2).await;
+    assert_eq!((erasure.erased, world.certificate_payload(&id).await.conversations), (2, 2), "seed {seed}");
     assert_eq!(world.privacy.erasures(None).await.unwrap().erasures.len(), 1, "seed {seed}");
     let events = world.ports.events.lock().clone();
     let certified = JobEvent::Certified(Box::new(erasure));
     assert!(events.contains(&certified), "seed {seed}: {certified:?} is not among {events:?}");
-    assert!(!["ada@", "secret of bob", "secret of cy"].iter().any(|text| world.stores(text)), "seed {seed}");
-    assert_eq!(world.erased([untouched]).await, [false], "seed {seed}");
+    assert!(
+        !["ada@", "secret of bob", "secret of cy"].iter().any(|text| world.contains_text(text)),
+        "seed {seed}"
+    );
+    assert_eq!(world.are_erased([untouched]).await, [false], "seed {seed}");
     let all = [requested, expired].concat().into_iter().map(JournalId::Session).collect();
     assert_eq!(*world.ports.finalized.lock(), all, "seed {seed}");
     world.stop().await;
@@ -260,11 +269,11 @@ async fn run(seed: u8, races: &Mutex<Races>) {
 
 #[tokio::test(start_paused = true)]
 async fn a_hold_wins_or_says_that_it_lost_and_a_successor_finishes_the_rest() {
-    let races = Mutex::<Races>::default();
+    let races = Mutex::<RaceCounts>::default();
     for seed in 0..SEEDS {
         run(seed, &races).await;
     }
-    let Races { won, lost } = races.into_inner();
+    let RaceCounts { won, lost } = races.into_inner();
     assert!(won >= 5 && lost >= 5, "the holds won {won} and lost {lost} races");
 }
 
@@ -272,12 +281,12 @@ async fn a_hold_wins_or_says_that_it_lost_and_a_successor_finishes_the_rest() {
 async fn a_pass_skips_nothing_when_writes_time_out() {
     for fault in [REQUEST_LOST, RESPONSE_LOST] {
         let world = World::new().await;
-        let session = world.chat("support", "ada").await;
-        world.wait(2).await;
-        world.configure(center("keep = '1s'", "retention_delay = '0s'")).await;
+        let session = world.archived_chat("support", "ada").await;
+        world.wait_secs(2).await;
+        world.configure(center_toml("keep = '1s'", "retention_delay = '0s'")).await;
         let _job = world.start_job_with(scripted(&world, &[fault, SUCCESS]));
         let pass = world.finished_pass().await;
-        assert_eq!((pass.conversations, pass.failed, world.erased([session]).await), (1, 0, [true]));
+        assert_eq!((pass.conversations, pass.failed, world.are_erased([session]).await), (1, 0, [true]));
     }
 }
 
@@ -291,7 +300,7 @@ async fn a_write_that_keeps_timing_out_fails() {
 #[tokio::test(start_paused = true)]
 async fn a_pass_does_not_take_a_round_trip_for_each_contact_bucket() {
     let world = World::new().await;
-    world.configure(center("", "retention_delay = '0s'\ncontacts_keep = '1m'")).await;
+    world.configure(center_toml("", "retention_delay = '0s'\ncontacts_keep = '1m'")).await;
     let job = world.start_job();
     world.finished_pass().await;
     drop(job);

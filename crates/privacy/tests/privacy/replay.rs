@@ -3,7 +3,7 @@
 use holdfast_privacy::api::ErasureStatus::{Complete, Partial};
 use holdfast_privacy::api::PrivacyRecord;
 use holdfast_privacy::export_file::{self, FileError};
-use holdfast_privacy::{Restore, Restored};
+use holdfast_privacy::{RestoreMode, Restored};
 
 use super::world::{World, of_contact, of_session, session_hold};
 
@@ -13,7 +13,7 @@ async fn export(world: &World) -> String {
     export_file::write(&page.records).unwrap()
 }
 
-async fn restore(world: &World, records: &[PrivacyRecord], mode: Restore) -> Vec<Restored> {
+async fn restore(world: &World, records: &[PrivacyRecord], mode: RestoreMode) -> Vec<Restored> {
     let mut outcomes = Vec::new();
     for record in records {
         outcomes.push(world.privacy.restore(record, mode).await.unwrap());
@@ -25,14 +25,14 @@ async fn restore(world: &World, records: &[PrivacyRecord], mode: Restore) -> Vec
 #[tokio::test(start_paused = true)]
 async fn a_replay_restores_holds_and_erases_what_the_backup_brought_back() {
     let world = World::new().await;
-    let erased = world.chat("support", "ada").await;
-    let held = world.chat("support", "ada").await;
-    let other = world.chat("support", "bob").await;
+    let erased = world.archived_chat("support", "ada").await;
+    let held = world.archived_chat("support", "ada").await;
+    let other = world.archived_chat("support", "bob").await;
     let contact = world.contact_of(erased).await;
     let backup = world.store.copy();
-    let newer = world.chat("support", "ada").await;
+    let newer = world.archived_chat("support", "ada").await;
     world.hold(session_hold(held)).await;
-    let id = world.request(of_contact(contact)).await;
+    let id = world.request_erasure(of_contact(contact)).await;
     let job = world.start_job();
     world.reaches(&id, Partial).await;
     let records = export_file::read(&export(&world).await).unwrap();
@@ -44,27 +44,30 @@ async fn a_replay_restores_holds_and_erases_what_the_backup_brought_back() {
     let world = World::on(clock, backup).await;
     let _job = world.start_job();
     assert!(world.has_contact(contact).await && !world.privacy.contains(&records[1]).await.unwrap());
-    assert_eq!(restore(&world, &records, Restore::Replay).await, [Restored::Added; 2]);
+    assert_eq!(restore(&world, &records, RestoreMode::Replay).await, [Restored::Added; 2]);
     let replayed = world.reaches(&id, Partial).await;
-    assert_eq!(world.erased([erased, newer, held, other]).await, [true, true, false, false]);
+    assert_eq!(world.are_erased([erased, newer, held, other]).await, [true, true, false, false]);
     assert!(!world.has_contact(contact).await);
     assert_eq!(world.privacy.certificate(&id).await.unwrap().earlier, [original]);
 
     let mut conflicting = records[0].clone();
     conflicting.hold.as_mut().unwrap().session = Some(other.to_string());
-    assert!(world.privacy.restore(&conflicting, Restore::Replay).await.is_err());
-    assert_eq!(restore(&world, &records, Restore::Move).await, [Restored::Unchanged; 2]);
-    assert_eq!(restore(&world, &records, Restore::Replay).await, [Restored::Unchanged, Restored::Repeated]);
+    assert!(world.privacy.restore(&conflicting, RestoreMode::Replay).await.is_err());
+    assert_eq!(restore(&world, &records, RestoreMode::SkipExisting).await, [Restored::Unchanged; 2]);
+    assert_eq!(
+        restore(&world, &records, RestoreMode::Replay).await,
+        [Restored::Unchanged, Restored::Repeated]
+    );
     assert_eq!(world.reaches(&id, Partial).await, replayed);
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_export_is_read_only_if_it_is_whole() {
     let world = World::new().await;
-    let session = world.chat("support", "ada").await;
-    let held = world.chat("support", "bob").await;
+    let session = world.archived_chat("support", "ada").await;
+    let held = world.archived_chat("support", "bob").await;
     world.hold(session_hold(held)).await;
-    let id = world.request(of_session(session)).await;
+    let id = world.request_erasure(of_session(session)).await;
     let _job = world.start_job();
     world.reaches(&id, Complete).await;
     let text = export(&world).await;

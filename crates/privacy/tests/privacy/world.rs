@@ -14,26 +14,26 @@ use holdfast_domain::contact::{Change, ChangeRequest};
 use holdfast_domain::session::event::{Actor, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_privacy::api::{Erasure, ErasureStatus, NewErasure, NewLegalHold, PlacedHold, RetentionPass};
-use holdfast_privacy::certificate::{self, Statement};
-use holdfast_privacy::{JobEvent, JobPorts, Originals, Privacy, PrivacyJob, Requester};
+use holdfast_privacy::certificate::{self, CertificatePayload};
+use holdfast_privacy::{EmailSelector, JobEvent, JobPorts, Privacy, PrivacyJob, Requester};
 use holdfast_runtime::Runtime;
-use holdfast_runtime::paused::Clock;
+use holdfast_runtime::paused::PausedClock;
 use holdfast_shard::{Shards, start};
 use holdfast_shard_api::background::erasure::{ErasurePorts, FileDeleter, IndexPurger};
 use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::{BoxFuture, Principal, StaffRouter};
-use holdfast_store::reading::{self, Proof};
+use holdfast_store::reading::{self, EndProof};
 use holdfast_store::rows::Table;
-use holdfast_store::rows::doubles::Memory;
+use holdfast_store::rows::doubles::MemoryRows;
 use parking_lot::Mutex;
 
 /// 2026-03-04 at 12:00 UTC.
-pub const START: Time = Time(1_772_625_600_000);
+pub const START_TIME: Time = Time(1_772_625_600_000);
 pub const HOUR: u64 = 3_600_000;
 pub const DAY: u64 = 24 * HOUR;
 
 /// A configuration with further keys for the service `support` and for `[privacy]`.
-pub fn center(support: &str, privacy: &str) -> String {
+pub fn center_toml(support: &str, privacy: &str) -> String {
     let hash = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA";
     let service = "unit = 'demo'\nqueue = 'support'\ntimers = { absent_after = '1d', leave_after = '2d' }";
     format!(
@@ -45,26 +45,26 @@ pub fn center(support: &str, privacy: &str) -> String {
 
 /// The statistics, the audit log, the file store and the search index.
 #[derive(Default)]
-pub struct Ports {
+pub struct FakePorts {
     /// Journals whose statistics cannot be stored.
-    pub stuck: Mutex<BTreeSet<JournalId>>,
+    pub stuck_journals: Mutex<BTreeSet<JournalId>>,
     pub finalized: Mutex<BTreeSet<JournalId>>,
     pub events: Mutex<Vec<JobEvent>>,
     pub audit_cutoff: Mutex<Option<Time>>,
     pub purges: AtomicUsize,
     /// The job finalizes statistics once for each batch.
-    pub batches: AtomicUsize,
+    pub batch_count: AtomicUsize,
 }
 
-impl JobPorts for Ports {
+impl JobPorts for FakePorts {
     fn finalize_statistics(&self, journals: Vec<JournalId>) -> BoxFuture<BTreeSet<JournalId>> {
-        self.batches.fetch_add(1, SeqCst);
-        let done = &BTreeSet::from_iter(journals) - &self.stuck.lock();
+        self.batch_count.fetch_add(1, SeqCst);
+        let done = &BTreeSet::from_iter(journals) - &self.stuck_journals.lock();
         self.finalized.lock().extend(done.clone());
         Box::pin(ready(done))
     }
 
-    fn delete_originals(&self, _: Originals) -> BoxFuture<Result<(), String>> {
+    fn delete_emails(&self, _: EmailSelector) -> BoxFuture<Result<(), String>> {
         Box::pin(ready(Ok(())))
     }
 
@@ -79,13 +79,13 @@ impl JobPorts for Ports {
     }
 }
 
-impl FileDeleter for Ports {
+impl FileDeleter for FakePorts {
     fn delete(&self, _: SessionId, _: u128) -> BoxFuture<bool> {
         Box::pin(ready(true))
     }
 }
 
-impl IndexPurger for Ports {
+impl IndexPurger for FakePorts {
     fn purge(&self) -> BoxFuture<()> {
         self.purges.fetch_add(1, SeqCst);
         Box::pin(ready(()))
@@ -108,50 +108,50 @@ impl Lease for TestLease {
 }
 
 /// A running job, which ends when this is dropped.
-pub struct Running(Arc<TestLease>, AbortHandle);
+pub struct RunningJob(Arc<TestLease>, AbortHandle);
 
-impl Running {
+impl RunningJob {
     /// The job goes on as on an evicted node.
     pub fn fence(&self) {
         self.0.is_fenced.store(true, SeqCst);
     }
 }
 
-impl Drop for Running {
+impl Drop for RunningJob {
     fn drop(&mut self) {
         self.1.abort();
     }
 }
 
 pub struct World {
-    pub clock: Arc<Clock>,
-    pub store: Arc<Memory>,
+    pub clock: Arc<PausedClock>,
+    pub store: Arc<MemoryRows>,
     pub router: Arc<dyn StaffRouter>,
     pub privacy: Privacy,
-    pub ports: Arc<Ports>,
+    pub ports: Arc<FakePorts>,
     shards: Shards,
 }
 
 impl World {
     pub async fn new() -> Self {
-        Self::on(Clock::starting(START), Arc::default()).await
+        Self::on(PausedClock::starting_at(START_TIME), Arc::default()).await
     }
 
-    pub async fn on(clock: Arc<Clock>, store: Arc<Memory>) -> Self {
+    pub async fn on(clock: Arc<PausedClock>, store: Arc<MemoryRows>) -> Self {
         let shards = start(clock.clone(), store.clone(), 1).await.unwrap();
-        let ports = Arc::<Ports>::default();
+        let ports = Arc::<FakePorts>::default();
         let router: Arc<dyn StaffRouter> = shards.router.clone();
-        router.support_erasure(ErasurePorts {
-            node: "one".into(),
+        router.set_erasure_ports(ErasurePorts {
+            node_name: "one".into(),
             files: ports.clone(),
             index: ports.clone(),
         });
         if router.center().version == 0 {
-            router.apply_center(0, center("", "")).await.unwrap();
+            router.apply_center(0, center_toml("", "")).await.unwrap();
         }
         let is_linked =
             async || router.contacts().backfill().await.unwrap().is_some_and(|row| row.is_finished);
-        clock.until("the contact backfill", is_linked).await;
+        clock.wait_until("the contact backfill", is_linked).await;
         let privacy = Privacy::new(router.journals(), &router.secret());
         Self { clock, store, router, privacy, ports, shards }
     }
@@ -160,24 +160,23 @@ impl World {
         self.shards.stop(Duration::from_secs(5)).await;
     }
 
-    pub fn start_job(&self) -> Running {
+    pub fn start_job(&self) -> RunningJob {
         self.start_job_with(self.privacy.clone())
     }
 
-    pub fn start_job_with(&self, privacy: Privacy) -> Running {
+    pub fn start_job_with(&self, privacy: Privacy) -> RunningJob {
         let job = PrivacyJob::new(privacy, self.router.eraser(), self.ports.clone());
         let lease = Arc::<TestLease>::default();
         let (task, abort) = abortable(job.run(lease.clone()));
         self.clock.spawn(Box::pin(task.map(drop)));
-        Running(lease, abort)
+        RunningJob(lease, abort)
     }
 
     pub async fn configure(&self, text: String) {
         self.router.apply_center(self.router.center().version, text).await.unwrap();
     }
 
-    /// Lets simulated seconds pass.
-    pub async fn wait(&self, seconds: u64) {
+    pub async fn wait_secs(&self, seconds: u64) {
         self.clock.sleep(Duration::from_secs(seconds)).await;
     }
 
@@ -194,7 +193,7 @@ impl World {
             is_in_background: false,
         };
         self.router
-            .ask(who, session, ActRequest { by, id: MessageId(self.unique()), after: None, act })
+            .act(who, session, ActRequest { by, id: MessageId(self.unique()), known_seq: None, act })
             .await
             .unwrap();
     }
@@ -210,9 +209,9 @@ impl World {
         let init = SessionInit {
             service: service.into(),
             unit: "demo".into(),
-            config: self.router.center().version,
-            contact: [("email".to_owned(), format!("{name}@example.com"))].into(),
-            identity: None,
+            config_version: self.router.center().version,
+            contact_attributes: [("email".to_owned(), format!("{name}@example.com"))].into(),
+            signed_subject: None,
             creator: Actor::Party(PartyId(1)),
             data: Default::default(),
             reopened: None,
@@ -220,43 +219,45 @@ impl World {
             has_excerpt: false,
         };
         let text = Some(format!("secret of {name}"));
-        self.act(session, Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text }).await;
+        self.act(
+            session,
+            Act::Create { init: Box::new(init), customer_nick: Some("Cleo".into()), first_message: text },
+        )
+        .await;
         let is_linked = async || self.router.contacts().head_and_link(session).await.unwrap();
-        self.clock.until("the link", async || matches!(is_linked().await, (Some(_), Some(_)))).await;
+        self.clock.wait_until("the link", async || matches!(is_linked().await, (Some(_), Some(_)))).await;
     }
 
-    /// An archived conversation.
-    pub async fn chat(&self, service: &str, name: &str) -> SessionId {
+    pub async fn archived_chat(&self, service: &str, name: &str) -> SessionId {
         let session = self.open_chat(service, name).await;
         self.act(session, Act::Close).await;
         self.clock
-            .until("the record", async || self.proof(JournalId::Session(session)).await.is_some())
+            .wait_until("the record", async || self.proof(JournalId::Session(session)).await.is_some())
             .await;
         session
     }
 
-    pub async fn proof(&self, journal: JournalId) -> Option<Proof> {
-        reading::proof(&*self.store, &journal).await.unwrap()
+    pub async fn proof(&self, journal: JournalId) -> Option<EndProof> {
+        reading::end_proof(&*self.store, &journal).await.unwrap()
     }
 
     /// Whether each conversation has a marker.
-    pub async fn erased<const N: usize>(&self, sessions: [SessionId; N]) -> [bool; N] {
+    pub async fn are_erased<const N: usize>(&self, sessions: [SessionId; N]) -> [bool; N] {
         let mut erased = [false; N];
         for (is_erased, session) in erased.iter_mut().zip(sessions) {
-            *is_erased = matches!(self.proof(JournalId::Session(session)).await, Some(Proof::Erased(_)));
+            *is_erased = matches!(self.proof(JournalId::Session(session)).await, Some(EndProof::Erased(_)));
         }
         erased
     }
 
-    /// Whether any row contains the text.
-    pub fn stores(&self, text: &str) -> bool {
+    pub fn contains_text(&self, text: &str) -> bool {
         let contains = |bytes: &[u8]| bytes.windows(text.len()).any(|window| window == text.as_bytes());
         let mut rows = Table::ALL.into_iter().flat_map(|table| self.store.table(table));
         rows.any(|((partition, _), (_, value))| contains(&partition) || contains(&value))
     }
 
     pub async fn contact_of(&self, session: SessionId) -> ContactId {
-        self.router.contacts().contact_of(session).await.unwrap().unwrap().contact
+        self.router.contacts().resolved_link(session).await.unwrap().unwrap().contact
     }
 
     pub async fn has_contact(&self, contact: ContactId) -> bool {
@@ -277,7 +278,7 @@ impl World {
     }
 
     /// Confirms the preview's count, and returns the request's id.
-    pub async fn request(&self, new: NewErasure) -> String {
+    pub async fn request_erasure(&self, new: NewErasure) -> String {
         let confirmed_count = Some(self.privacy.preview(&new).await.unwrap().count);
         self.privacy
             .request_erasure(by(&self.unique()), &NewErasure { confirmed_count, ..new })
@@ -302,16 +303,17 @@ impl World {
         }
     }
 
-    /// The verified statement of the latest certificate.
-    pub async fn statement(&self, id: &str) -> Statement {
+    pub async fn certificate_payload(&self, id: &str) -> CertificatePayload {
         let signed = self.privacy.certificate(id).await.unwrap().certificate;
         certificate::verify(&signed, &self.privacy.public_key().pem).unwrap()
     }
 
     /// Waits until no pass is requested, and returns the last one.
     pub async fn finished_pass(&self) -> RetentionPass {
-        self.clock.until("the pass", async || !self.privacy.retention().await.unwrap().pass_requested).await;
-        self.privacy.retention().await.unwrap().pass.unwrap()
+        self.clock
+            .wait_until("the pass", async || !self.privacy.retention_status().await.unwrap().pass_requested)
+            .await;
+        self.privacy.retention_status().await.unwrap().pass.unwrap()
     }
 
     pub async fn run_pass(&self) -> RetentionPass {
@@ -321,7 +323,7 @@ impl World {
 }
 
 pub const fn by(key: &str) -> Requester<'_> {
-    Requester { name: "agent:sue", key }
+    Requester { name: "agent:sue", idempotency_key: key }
 }
 
 pub fn session_hold(session: SessionId) -> NewLegalHold {

@@ -7,10 +7,12 @@ use bytes::Bytes;
 use flate2::write::GzEncoder;
 use serde_json::{Value, json};
 
-use super::{Event, Input, Provider, Reply, Submission, ok, show_typing, stored};
-use crate::http::{Failure, Request, authorize, list, optional, require, respond, scalar, text};
-use crate::webhook::Signed;
-use crate::world::{Thread, World, now};
+use super::{ApiReply, Input, InputMeta, Provider, Submission, ok, show_typing, stored};
+use crate::http::{
+    Failure, Request, array_at, authorize, optional_text, require, required_text, respond, scalar_text,
+};
+use crate::webhook::SignedWebhook;
+use crate::world::{Thread, World, now_ms};
 use crate::{Choice, File, Kind, Message, Webhook, crypto};
 
 const MSP: &str = "5a000000-0000-4000-8000-000000000001";
@@ -19,15 +21,14 @@ const SECRET: &[u8] = b"simulated-apple-messages-secret!";
 const BID: &str = "com.apple.messages.MSMessageExtensionBalloonPlugin:0000000000:\
                    com.apple.icloud.apps.messages.business.extension";
 const OWNER: &str = "simulated-owner";
-/// Marks the place of an attachment in the text.
-const PLACEHOLDER: char = '\u{fffc}';
+const ATTACHMENT_PLACEHOLDER: char = '\u{fffc}';
 /// Apple documents no limit for texts.
-const TEXT: usize = 100_000;
+const TEXT_CHARS_MAX: usize = 100_000;
 
 pub(super) struct Apple;
 
 impl Provider for Apple {
-    fn settings(&self, api_url: &str) -> String {
+    fn settings_toml(&self, api_url: &str) -> String {
         let secret = crypto::base64(SECRET);
         format!(
             "api_url = \"{api_url}\"\nmsp_id = \"{MSP}\"\nbusiness_id = \"{BUSINESS}\"\nsecret = \"{secret}\"\n"
@@ -42,7 +43,7 @@ impl Provider for Apple {
         format!("{:08x}-0000-4000-8000-{:012x}", serial >> 48, serial & 0xffff_ffff_ffff)
     }
 
-    fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
+    fn inbound_webhook(&self, event: &InputMeta<'_>, input: &Input<'_>) -> Option<String> {
         let mut message = match input {
             Input::Text { text, .. } => json!({"type": "text", "body": text}),
             Input::File { file, caption, .. } => {
@@ -51,13 +52,13 @@ impl Provider for Apple {
                     "url": format!("{}/mmcs/{}", event.api_url, file.id), "signature": crypto::hex(&file.id),
                     "key": format!("00{}", crypto::hex(crypto::sha256(&file.id))),
                 });
-                json!({"type": "text", "body": format!("{PLACEHOLDER}{caption}"), "attachments": [attachment]})
+                json!({"type": "text", "body": format!("{ATTACHMENT_PLACEHOLDER}{caption}"), "attachments": [attachment]})
             }
             Input::Reaction { message, emoji } => {
                 json!({"type": "text", "body": format!("Reacted {emoji} to “{}”", message.text)})
             }
             Input::Tap { message, choice } => {
-                json!({"type": "interactive", "interactiveData": {"bid": BID, "data": answer(message, choice)}})
+                json!({"type": "interactive", "interactiveData": {"bid": BID, "data": choice_reply(message, choice)}})
             }
             Input::Typing => json!({"type": "typing_start"}),
             Input::Unknown => json!({"type": "hologram"}),
@@ -71,15 +72,15 @@ impl Provider for Apple {
         Some(message.to_string())
     }
 
-    fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
-        let parts = [json!({"alg": "HS256", "typ": "JWT"}), json!({"aud": MSP, "iat": now() / 1_000})];
+    fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
+        let parts = [json!({"alg": "HS256", "typ": "JWT"}), json!({"aud": MSP, "iat": now_ms() / 1_000})];
         let signed = parts.map(|part| crypto::base64url(part.to_string())).join(".");
         let signature = crypto::base64url(crypto::hmac_sha256(&webhook.key(SECRET), &signed));
         let message: Value = serde_json::from_str(&webhook.body).unwrap_or_default();
-        let mut request = webhook.json_with("authorization", format!("Bearer {signed}.{signature}"));
+        let mut request = webhook.json_with_header("authorization", format!("Bearer {signed}.{signature}"));
         request.headers.extend([
-            ("id", webhook.id.clone()),
-            ("source-id", scalar(&message["sourceId"])),
+            ("id", webhook.message_id.clone()),
+            ("source-id", scalar_text(&message["sourceId"])),
             ("destination-id", BUSINESS.to_owned()),
             ("capability-list", "AUTH2,FORM,LIST,QUICK,TIME".to_owned()),
             ("device-agent", "iPhone OS".to_owned()),
@@ -87,10 +88,10 @@ impl Provider for Apple {
         ]);
         let mut gzip = GzEncoder::new(Vec::new(), flate2::Compression::fast());
         let body = gzip.write_all(&request.body).and_then(|()| gzip.finish()).expect("memory is writable");
-        Signed { body, ..request }
+        SignedWebhook { body, ..request }
     }
 
-    fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
+    fn handle_api(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         let segments = request.segments();
         let api_url = world.api_url(Kind::Apple);
         let path = segments.strip_prefix(&["v1"]).unwrap_or(&segments);
@@ -113,7 +114,7 @@ impl Provider for Apple {
                 ok(json!({"singleFile": {"fileChecksum": crypto::base64(id), "size": request.body.len()}}))
             }
             ("GET", ["preDownload"]) => {
-                let id = stored_at(
+                let id = find_attachment(
                     world,
                     request.header("url"),
                     request.header("owner"),
@@ -125,7 +126,7 @@ impl Provider for Apple {
             ("GET", ["content", id]) => {
                 let data = crypto::aes_ctr(&crypto::sha256(id), &stored(world, id)?.data)
                     .ok_or(Failure::Unavailable)?;
-                Ok(Reply::Download(File {
+                Ok(ApiReply::Download(File {
                     mime: "application/octet-stream".into(),
                     data: data.into(),
                     ..File::default()
@@ -135,7 +136,7 @@ impl Provider for Apple {
         }
     }
 
-    fn accepted(&self, _: &Thread, _: &Message) -> Response {
+    fn accepted_response(&self, _: &Thread, _: &Message) -> Response {
         ().into_response()
     }
 
@@ -160,14 +161,14 @@ fn authenticate(request: &Request) -> Result<(), Failure> {
 }
 
 /// The file that an attachment's URL, owner and Base64 signature name.
-fn stored_at(world: &mut World, url: &str, owner: &str, signature: &str) -> Result<File, Failure> {
+fn find_attachment(world: &mut World, url: &str, owner: &str, signature: &str) -> Result<File, Failure> {
     let file = stored(world, url.rsplit('/').next().unwrap_or_default())?;
     require(owner == OWNER && signature == crypto::base64(&file.id), "the owner or signature is wrong")?;
     Ok(file)
 }
 
 /// The data that was sent, reduced to the chosen item.
-fn answer(message: &Message, choice: &Choice) -> Value {
+fn choice_reply(message: &Message, choice: &Choice) -> Value {
     let mut data = message.request["interactiveData"]["data"].clone();
     let index = message.choices.iter().position(|own| own == choice).unwrap_or_default();
     let item = json!({"identifier": choice.payload, "title": choice.title, "order": index});
@@ -183,48 +184,51 @@ fn answer(message: &Message, choice: &Choice) -> Value {
     data
 }
 
-fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
+fn send(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
     let params = &request.params;
-    let id = text(params, "/id", 36)?;
-    let destination = text(params, "/destinationId", 512)?;
+    let id = required_text(params, "/id", 36)?;
+    let destination = required_text(params, "/destinationId", 512)?;
     require(id.split('-').map(str::len).eq([8, 4, 4, 4, 12]), "id must be a UUID")?;
     require(params["v"] == 1 && params["sourceId"] == BUSINESS, "v must be 1, and sourceId the business")?;
     let agree = request.header("id") == id && request.header("destination-id") == destination;
     require(agree, "the headers id and destination-id must repeat the body")?;
-    let thread = world.thread_at(Kind::Apple, destination).filter(|thread| thread.last_inbound.is_some());
+    let thread = world.thread_at(Kind::Apple, destination).filter(|thread| thread.last_inbound_at.is_some());
     let thread = thread.ok_or(Failure::Unreachable)?;
     let mut submission = Submission::new(thread, request);
     let message = &mut submission.message;
-    match text(params, "/type", 32)? {
+    match required_text(params, "/type", 32)? {
         kind @ ("typing_start" | "typing_end") => {
             show_typing(thread, kind == "typing_start");
-            return Ok(Reply::Respond(().into_response()));
+            return Ok(ApiReply::Respond(().into_response()));
         }
         "text" => {
-            let body = text(params, "/body", TEXT)?;
-            let attachments = list(params, "/attachments", 0..=1)?;
+            let body = required_text(params, "/body", TEXT_CHARS_MAX)?;
+            let attachments = array_at(params, "/attachments", 0..=1)?;
             require(
-                body.matches(PLACEHOLDER).count() == attachments.len(),
+                body.matches(ATTACHMENT_PLACEHOLDER).count() == attachments.len(),
                 "body needs U+FFFC per attachment",
             )?;
-            message.add_line(body.replace(PLACEHOLDER, "").trim());
+            message.add_line(body.replace(ATTACHMENT_PLACEHOLDER, "").trim());
             message.file = attachments.first().map(|attachment| decrypt(world, attachment)).transpose()?;
         }
         "interactive" => interactive(&params["interactiveData"], message)?,
         "richLink" => {
             require(params["richLinkData"]["assets"]["image"].is_object(), "a rich link requires an image")?;
-            message.add_line(text(params, "/richLinkData/title", TEXT)?);
-            message.add_line(text(params, "/richLinkData/url", TEXT)?);
+            message.add_line(required_text(params, "/richLinkData/title", TEXT_CHARS_MAX)?);
+            message.add_line(required_text(params, "/richLinkData/url", TEXT_CHARS_MAX)?);
         }
         _ => return Err(Failure::Invalid("type is unknown".into())),
     }
-    Ok(Reply::Send(submission))
+    Ok(ApiReply::Send(submission))
 }
 
 fn decrypt(world: &mut World, attachment: &Value) -> Result<File, Failure> {
-    let field = |pointer: &str| text(attachment, pointer, 2_048);
-    let file = stored_at(world, field("/url")?, field("/owner")?, field("/signature-base64")?)?;
-    require(scalar(&attachment["size"]) == file.data.len().to_string(), "size must be that of the upload")?;
+    let field = |pointer: &str| required_text(attachment, pointer, 2_048);
+    let file = find_attachment(world, field("/url")?, field("/owner")?, field("/signature-base64")?)?;
+    require(
+        scalar_text(&attachment["size"]) == file.data.len().to_string(),
+        "size must be that of the upload",
+    )?;
     let key = field("/key")?.strip_prefix("00").and_then(crypto::from_hex);
     let data = key.and_then(|key| crypto::aes_ctr(&key, &file.data));
     let data = data.ok_or_else(|| Failure::Invalid("key must be 00 and 32 bytes in hex".into()))?;
@@ -234,27 +238,27 @@ fn decrypt(world: &mut World, attachment: &Value) -> Result<File, Failure> {
 fn interactive(interactive: &Value, message: &mut Message) -> Result<(), Failure> {
     let data = &interactive["data"];
     require(interactive["bid"] == BID, "bid must be that of the business extension")?;
-    text(data, "/version", 8)?;
-    text(data, "/requestIdentifier", 256)?;
+    required_text(data, "/version", 8)?;
+    required_text(data, "/requestIdentifier", 256)?;
     let choice = |item: &Value, title: &str| -> Result<Choice, Failure> {
-        Ok(Choice::new(text(item, title, 512)?, text(item, "/identifier", 256)?))
+        Ok(Choice::new(required_text(item, title, 512)?, required_text(item, "/identifier", 256)?))
     };
     if data.get("quick-reply").is_some() {
         // The summary appears only after the answer, so the question needs a message of its own.
-        text(data, "/quick-reply/summaryText", TEXT)?;
-        for item in list(data, "/quick-reply/items", 2..=5)? {
+        required_text(data, "/quick-reply/summaryText", TEXT_CHARS_MAX)?;
+        for item in array_at(data, "/quick-reply/items", 2..=5)? {
             message.choices.push(choice(item, "/title")?);
         }
         return Ok(());
     }
-    message.add_line(text(interactive, "/receivedMessage/title", 512)?);
-    message.add_line(optional(interactive, "/receivedMessage/subtitle", 512)?);
-    for section in list(data, "/listPicker/sections", 0..=100)? {
-        for item in list(section, "/items", 1..=100)? {
+    message.add_line(required_text(interactive, "/receivedMessage/title", 512)?);
+    message.add_line(optional_text(interactive, "/receivedMessage/subtitle", 512)?);
+    for section in array_at(data, "/listPicker/sections", 0..=100)? {
+        for item in array_at(section, "/items", 1..=100)? {
             message.choices.push(choice(item, "/title")?);
         }
     }
-    for slot in list(data, "/event/timeslots", 0..=100)? {
+    for slot in array_at(data, "/event/timeslots", 0..=100)? {
         message.choices.push(choice(slot, "/startTime")?);
     }
     require(!message.choices.is_empty() || data["dynamic"].is_object(), "data has no known content")

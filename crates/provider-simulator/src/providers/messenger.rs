@@ -3,16 +3,18 @@
 use axum::response::Response;
 use serde_json::{Value, json};
 
-use super::{Event, Input, Provider, Reply, Stage, Submission, media_class, meta, ok, show_typing, stored};
-use crate::http::{Failure, Request, list, optional, require, respond, scalar, text};
-use crate::webhook::Signed;
-use crate::world::{Thread, World, now};
+use super::{
+    ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission, media_class, meta, ok, show_typing,
+    stored,
+};
+use crate::http::{Failure, Request, array_at, optional_text, require, required_text, respond, scalar_text};
+use crate::webhook::SignedWebhook;
+use crate::world::{Thread, World, now_ms};
 use crate::{Choice, Kind, Message, Status, Webhook, crypto};
 
 const URL: usize = 2_048;
 const FILE_BYTES: usize = 25 << 20;
-/// The webhook fields of both networks.
-const SUBSCRIBED: [&str; 11] = [
+const WEBHOOK_FIELDS: [&str; 11] = [
     "messages",
     "messaging_postbacks",
     "messaging_referrals",
@@ -43,7 +45,7 @@ pub(super) static INSTAGRAM: Messenger = Messenger {
 };
 
 impl Provider for Messenger {
-    fn settings(&self, api_url: &str) -> String {
+    fn settings_toml(&self, api_url: &str) -> String {
         format!("{} = \"{}\"\n{}", self.account_key, self.account, meta::settings(api_url))
     }
 
@@ -55,7 +57,7 @@ impl Provider for Messenger {
         format!("m_{}", crypto::base64url(format!("simulated/{serial}")))
     }
 
-    fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
+    fn inbound_webhook(&self, event: &InputMeta<'_>, input: &Input<'_>) -> Option<String> {
         let (field, mut content) = match input {
             Input::Text { text, quoted: None } => ("message", json!({"text": text})),
             Input::Text { text, quoted: Some(quoted) } => {
@@ -98,30 +100,35 @@ impl Provider for Messenger {
         if content.get("mid").is_none() {
             content["mid"] = json!(event.id);
         }
-        Some(self.envelope(event.thread, event.time, field, content))
+        Some(self.envelope(event.thread, event.unix_ms, field, content))
     }
 
-    fn receipt(&self, thread: &Thread, message: &Message, stage: Stage<'_>) -> Option<String> {
+    fn receipt_webhook(
+        &self,
+        thread: &Thread,
+        message: &Message,
+        stage: DeliveryStage<'_>,
+    ) -> Option<String> {
         let (field, content) = match (stage.ok()?, self.is_instagram()) {
             (Status::Sent, _) => ("message", self.echo(message)),
             (Status::Delivered, false) => {
                 ("delivery", json!({"mids": [message.id], "watermark": message.time}))
             }
-            (Status::Read, false) => ("read", json!({"watermark": now()})),
+            (Status::Read, false) => ("read", json!({"watermark": now_ms()})),
             (Status::Read, true) => ("read", json!({"mid": message.id})),
             (Status::Delivered, true) | (Status::Failed, _) => return None,
         };
-        Some(self.envelope(thread, now(), field, content))
+        Some(self.envelope(thread, now_ms(), field, content))
     }
 
-    fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
+    fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
         meta::sign(webhook)
     }
 
-    fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
-        let path = meta::path(request);
+    fn handle_api(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
+        let path = meta::unversioned_path(request);
         if let ["cdn", id] = path[..] {
-            return stored(world, id).map(Reply::Download);
+            return stored(world, id).map(ApiReply::Download);
         }
         meta::authenticate(request)?;
         if path == ["refresh_access_token"] && self.is_instagram() {
@@ -144,14 +151,14 @@ impl Provider for Messenger {
                 json!({"id": self.account, "user_id": self.account, "name": "Demo shop", "username": "demo"}),
             ),
             ("GET", ["subscribed_apps"]) => {
-                ok(json!({"data": [{"id": meta::APP_ID.to_string(), "subscribed_fields": SUBSCRIBED}]}))
+                ok(json!({"data": [{"id": meta::APP_ID.to_string(), "subscribed_fields": WEBHOOK_FIELDS}]}))
             }
             ("POST", ["subscribed_apps"]) => ok(json!({"success": true})),
             _ => Err(Failure::NotFound),
         }
     }
 
-    fn accepted(&self, thread: &Thread, message: &Message) -> Response {
+    fn accepted_response(&self, thread: &Thread, message: &Message) -> Response {
         respond(200, json!({"recipient_id": thread.address, "message_id": message.id}))
     }
 
@@ -180,7 +187,7 @@ impl Messenger {
         let (sender, recipient) =
             if content["is_echo"] == true { (business, customer) } else { (customer, business) };
         let event = json!({"sender": sender, "recipient": recipient, "timestamp": time, field: content});
-        let entry = json!({"id": self.account, "time": now(), "messaging": [event]});
+        let entry = json!({"id": self.account, "time": now_ms(), "messaging": [event]});
         meta::encode(&json!({"object": self.object, "entry": [entry]}))
     }
 
@@ -193,16 +200,17 @@ impl Messenger {
             None => echo["attachments"] = json!([sent["attachment"]]),
         }
         if !self.is_instagram() {
-            (echo["app_id"], echo["metadata"]) = (json!(meta::APP_ID), json!(scalar(&sent["metadata"])));
+            (echo["app_id"], echo["metadata"]) = (json!(meta::APP_ID), json!(scalar_text(&sent["metadata"])));
         }
         echo
     }
 
-    fn send(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
+    fn send(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         let params = &request.params;
         let sent = &request.params["message"];
-        let thread =
-            world.thread_at(self.kind, &scalar(&params["recipient"]["id"])).ok_or(Failure::Unreachable)?;
+        let thread = world
+            .thread_at(self.kind, &scalar_text(&params["recipient"]["id"]))
+            .ok_or(Failure::Unreachable)?;
         if let Some(action) = params["sender_action"].as_str() {
             require(sent.is_null(), "sender_action must be sent without a message")?;
             show_typing(thread, action == "typing_on");
@@ -218,40 +226,40 @@ impl Messenger {
         if !thread.wrote_within(if is_tagged { 7 * 24 } else { 24 }) {
             submission.failure = Some(Failure::WindowClosed);
         }
-        optional(sent, "/metadata", 1_000)?;
+        optional_text(sent, "/metadata", 1_000)?;
         submission.message.quoted = params["reply_to"]["mid"].as_str().map(str::to_owned);
         if sent.get("attachment").is_some() {
             require(sent.get("text").is_none(), "a message has either text or an attachment")?;
             attachment(world, request, &mut submission)?;
         } else {
-            submission.message.add_line(text(sent, "/text", 2_000)?);
+            submission.message.add_line(required_text(sent, "/text", 2_000)?);
             require(
                 !self.is_instagram() || submission.message.text.len() <= 1_000,
                 "text exceeds 1,000 bytes",
             )?;
         }
-        for reply in list(sent, "/quick_replies", 0..=13)? {
+        for reply in array_at(sent, "/quick_replies", 0..=13)? {
             require(reply["content_type"] == "text", "a quick reply's content_type must be text")?;
             submission.message.choices.push(choice(reply)?);
         }
-        Ok(Reply::Send(submission))
+        Ok(ApiReply::Send(submission))
     }
 }
 
 fn attachment(world: &mut World, request: &Request, submission: &mut Submission) -> Result<(), Failure> {
     let attachment = &request.params["message"]["attachment"];
-    let kind = text(attachment, "/type", 16)?;
+    let kind = required_text(attachment, "/type", 16)?;
     let payload = &attachment["payload"];
     if kind == "template" {
         return template(payload, &mut submission.message);
     }
     require(["image", "audio", "video", "file"].contains(&kind), "the attachment's type is unknown")?;
     let file = if let Some(id) = payload.get("attachment_id") {
-        stored(world, &scalar(id))?
+        stored(world, &scalar_text(id))?
     } else if let Ok(upload) = request.upload("filedata") {
         world.store_file(&upload.name, &upload.mime, upload.data.clone())
     } else {
-        submission.link = Some((text(payload, "/url", URL)?.to_owned(), String::new()));
+        submission.linked_file = Some((required_text(payload, "/url", URL)?.to_owned(), String::new()));
         return Ok(());
     };
     require(file.data.len() <= FILE_BYTES, "the attachment exceeds 25 MB")?;
@@ -261,14 +269,14 @@ fn attachment(world: &mut World, request: &Request, submission: &mut Submission)
 
 fn template(payload: &Value, message: &mut Message) -> Result<(), Failure> {
     if payload["template_type"] == "button" {
-        message.add_line(text(payload, "/text", 640)?);
-        return buttons(list(payload, "/buttons", 1..=3)?, message);
+        message.add_line(required_text(payload, "/text", 640)?);
+        return buttons(array_at(payload, "/buttons", 1..=3)?, message);
     }
     require(payload["template_type"] == "generic", "template_type must be button or generic")?;
-    for element in list(payload, "/elements", 1..=10)? {
-        message.add_line(text(element, "/title", 80)?);
-        message.add_line(optional(element, "/subtitle", 80)?);
-        buttons(list(element, "/buttons", 0..=3)?, message)?;
+    for element in array_at(payload, "/elements", 1..=10)? {
+        message.add_line(required_text(element, "/title", 80)?);
+        message.add_line(optional_text(element, "/subtitle", 80)?);
+        buttons(array_at(element, "/buttons", 0..=3)?, message)?;
     }
     Ok(())
 }
@@ -276,7 +284,11 @@ fn template(payload: &Value, message: &mut Message) -> Result<(), Failure> {
 fn buttons(buttons: &[Value], message: &mut Message) -> Result<(), Failure> {
     for button in buttons {
         if button["type"] == "web_url" {
-            message.add_line(&format!("{}: {}", text(button, "/title", 20)?, text(button, "/url", URL)?));
+            message.add_line(&format!(
+                "{}: {}",
+                required_text(button, "/title", 20)?,
+                required_text(button, "/url", URL)?
+            ));
         } else {
             require(button["type"] == "postback", "a button's type must be postback or web_url")?;
             message.choices.push(choice(button)?);
@@ -286,5 +298,5 @@ fn buttons(buttons: &[Value], message: &mut Message) -> Result<(), Failure> {
 }
 
 fn choice(button: &Value) -> Result<Choice, Failure> {
-    Ok(Choice::new(text(button, "/title", 20)?, text(button, "/payload", 1_000)?))
+    Ok(Choice::new(required_text(button, "/title", 20)?, required_text(button, "/payload", 1_000)?))
 }

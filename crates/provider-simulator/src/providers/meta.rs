@@ -4,7 +4,7 @@ use axum::response::Response;
 use serde_json::{Value, json};
 
 use crate::http::{Failure, Request, authorize, respond};
-use crate::webhook::Signed;
+use crate::webhook::SignedWebhook;
 use crate::{Webhook, crypto};
 
 const TOKEN: &str = "simulated-meta-token";
@@ -29,17 +29,16 @@ pub(super) fn encode(body: &Value) -> String {
     encoded
 }
 
-pub(super) fn sign(webhook: &Webhook) -> Signed {
+pub(super) fn sign(webhook: &Webhook) -> SignedWebhook {
     let signature = crypto::hex(crypto::hmac_sha256(&webhook.key(APP_SECRET), &webhook.body));
-    webhook.json_with("x-hub-signature-256", format!("sha256={signature}"))
+    webhook.json_with_header("x-hub-signature-256", format!("sha256={signature}"))
 }
 
 pub(super) fn authenticate(request: &Request) -> Result<(), Failure> {
     authorize(request.bearer() == TOKEN || request.query("access_token") == TOKEN)
 }
 
-/// The path without the API version.
-pub(super) fn path(request: &Request) -> Vec<&str> {
+pub(super) fn unversioned_path(request: &Request) -> Vec<&str> {
     let is_version =
         |segment: &&str| segment.strip_prefix('v').is_some_and(|rest| rest.parse::<f32>().is_ok());
     request.segments().into_iter().skip_while(is_version).collect()

@@ -16,21 +16,18 @@ use axum::response::Response;
 use serde_json::Value;
 
 use crate::http::{Failure, Request, respond};
-use crate::webhook::Signed;
-use crate::world::{Thread, World, now};
+use crate::webhook::SignedWebhook;
+use crate::world::{Thread, World, now_ms};
 use crate::{Choice, File, Kind, Message, Status, Webhook};
 
-/// How long a typing indicator shows, in milliseconds.
-const TYPING: i64 = 10_000;
-/// The phone number of customer 0.
-const PHONE_BASE: u64 = 12_025_550_100;
+const TYPING_INDICATOR_MS: i64 = 10_000;
+const FIRST_PHONE_NUMBER: u64 = 12_025_550_100;
 /// Customers below this number can be reached before their phone is first used.
-const UNUSED_PHONES: u32 = 10_000;
+const REACHABLE_CUSTOMERS_MAX: u32 = 10_000;
 
 /// A provider's wire format and rules. Faults, redelivery and the phones are shared.
 pub(crate) trait Provider: Sync {
-    /// The keys of its channel in `center.toml`.
-    fn settings(&self, api_url: &str) -> String;
+    fn settings_toml(&self, api_url: &str) -> String;
 
     /// A phone's addresses. The first is the usual one.
     fn addresses(&self, number: u32) -> Vec<String>;
@@ -38,45 +35,46 @@ pub(crate) trait Provider: Sync {
     /// `serial` is unique everywhere, and `position` only within a thread.
     fn message_id(&self, serial: u64, position: u64) -> String;
 
-    /// How often it posts a webhook before it gives up.
-    fn attempts(&self) -> u32 {
+    fn webhook_attempts_max(&self) -> u32 {
         40
     }
 
     /// The webhook body for an input, or `None` if the provider has no such thing.
-    fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String>;
+    fn inbound_webhook(&self, event: &InputMeta<'_>, input: &Input<'_>) -> Option<String>;
 
     /// The webhook body that reports a stage of a sent message, if there is one.
-    fn receipt(&self, _thread: &Thread, _message: &Message, _stage: Stage<'_>) -> Option<String> {
+    fn receipt_webhook(
+        &self,
+        _thread: &Thread,
+        _message: &Message,
+        _stage: DeliveryStage<'_>,
+    ) -> Option<String> {
         None
     }
 
-    fn sign(&self, world: &World, webhook: &Webhook) -> Signed;
+    fn sign(&self, world: &World, webhook: &Webhook) -> SignedWebhook;
 
     /// Authenticates and validates an API request.
-    fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure>;
+    fn handle_api(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure>;
 
-    /// The response to an accepted message.
-    fn accepted(&self, thread: &Thread, message: &Message) -> Response;
+    fn accepted_response(&self, thread: &Thread, message: &Message) -> Response;
 
     fn error(&self, failure: &Failure) -> Response;
 
     /// Whether it accepts the message, and reports this failure in a receipt.
-    fn reports_later(&self, _failure: &Failure) -> bool {
+    fn fails_in_receipt(&self, _failure: &Failure) -> bool {
         false
     }
 }
 
-/// What became of a sent message.
-pub(crate) type Stage<'a> = Result<Status, &'a Failure>;
+pub(crate) type DeliveryStage<'a> = Result<Status, &'a Failure>;
 
 /// The sender, id and time of an input.
-pub(crate) struct Event<'a> {
+pub(crate) struct InputMeta<'a> {
     pub thread: &'a Thread,
     pub id: &'a str,
     pub serial: u64,
-    /// Unix milliseconds.
-    pub time: i64,
+    pub unix_ms: i64,
     pub api_url: &'a str,
 }
 
@@ -95,8 +93,7 @@ pub(crate) enum Input<'a> {
     OptOut,
 }
 
-/// The result of a valid API request.
-pub(crate) enum Reply {
+pub(crate) enum ApiReply {
     Respond(Response),
     Download(File),
     Send(Box<Submission>),
@@ -107,7 +104,7 @@ pub(crate) struct Submission {
     pub number: u32,
     pub message: Message,
     /// The URL and name of a file that the provider downloads.
-    pub link: Option<(String, String)>,
+    pub linked_file: Option<(String, String)>,
     /// Why the phone may not receive it.
     pub failure: Option<Failure>,
 }
@@ -117,7 +114,7 @@ impl Submission {
     fn new(thread: &Thread, request: &Request) -> Box<Self> {
         let message = Message { request: request.params.clone(), ..Message::default() };
         let failure = thread.opted_out.then_some(Failure::OptedOut);
-        Box::new(Self { number: thread.number, message, link: None, failure })
+        Box::new(Self { number: thread.number, message, linked_file: None, failure })
     }
 }
 
@@ -141,21 +138,20 @@ impl Kind {
         self,
         thread: &Thread,
         message: &Message,
-        stage: Stage<'_>,
+        stage: DeliveryStage<'_>,
         url: &str,
     ) -> Option<Webhook> {
-        let body = self.provider().receipt(thread, message, stage)?;
+        let body = self.provider().receipt_webhook(thread, message, stage)?;
         let url = if self == Self::Twilio { twilio::callback_url(message)? } else { url };
-        Some(Webhook { id: message.id.clone(), body, kind: self, url: url.to_owned(), forged: false })
+        Some(Webhook { message_id: message.id.clone(), body, kind: self, url: url.to_owned(), forged: false })
     }
 }
 
-/// The types of the optional actions that a channel supports.
-pub(crate) fn features(kind: Kind) -> Vec<&'static str> {
+pub(crate) fn supported_actions(kind: Kind) -> Vec<&'static str> {
     let thread = Thread::default();
     let message = &Message::default();
     let file = &File::default();
-    let event = Event { thread: &thread, id: "", serial: 0, time: 0, api_url: "" };
+    let event = InputMeta { thread: &thread, id: "", serial: 0, unix_ms: 0, api_url: "" };
     let inputs = [
         ("file", Input::File { file, caption: "", voice: false }),
         ("voice", Input::File { file, caption: "", voice: true }),
@@ -167,14 +163,14 @@ pub(crate) fn features(kind: Kind) -> Vec<&'static str> {
         ("echo", Input::Echo { text: "" }),
         ("opt_out", Input::OptOut),
     ];
-    let body = |input: &Input<'_>| kind.provider().inbound(&event, input);
+    let body = |input: &Input<'_>| kind.provider().inbound_webhook(&event, input);
     let supported = inputs.iter().filter(|(_, input)| body(input).is_some()).map(|(name, _)| *name);
     let quotes = !matches!(kind, Kind::Twilio | Kind::Smpp | Kind::Apple | Kind::WeChat | Kind::X);
     supported.chain(quotes.then_some("reply")).collect()
 }
 
-fn ok(body: Value) -> Result<Reply, Failure> {
-    Ok(Reply::Respond(respond(200, body)))
+fn ok(body: Value) -> Result<ApiReply, Failure> {
+    Ok(ApiReply::Respond(respond(200, body)))
 }
 
 fn stored(world: &mut World, id: &str) -> Result<File, Failure> {
@@ -182,26 +178,26 @@ fn stored(world: &mut World, id: &str) -> Result<File, Failure> {
 }
 
 fn show_typing(thread: &mut Thread, on: bool) {
-    thread.typing_until = if on { now() + TYPING } else { 0 };
+    thread.typing_until = if on { now_ms() + TYPING_INDICATOR_MS } else { 0 };
 }
 
 /// A North American number, without the plus sign.
 fn phone_number(number: u32) -> String {
-    (PHONE_BASE + u64::from(number)).to_string()
+    (FIRST_PHONE_NUMBER + u64::from(number)).to_string()
 }
 
 /// The customer who has this address, on the channels where a business may write first.
 pub(crate) fn customer_at(kind: Kind, address: &str) -> Option<u32> {
     let number = match kind {
         Kind::WhatsApp | Kind::Twilio | Kind::Smpp => {
-            address.trim_start_matches('+').parse::<u64>().ok()?.checked_sub(PHONE_BASE)?
+            address.trim_start_matches('+').parse::<u64>().ok()?.checked_sub(FIRST_PHONE_NUMBER)?
         }
         Kind::Open => address.strip_prefix("visitor-")?.parse::<u64>().ok()?,
         Kind::Messenger | Kind::Instagram | Kind::Telegram | Kind::Apple | Kind::WeChat | Kind::X => {
             return None;
         }
     };
-    let number = u32::try_from(number).ok().filter(|number| *number < UNUSED_PHONES)?;
+    let number = u32::try_from(number).ok().filter(|number| *number < REACHABLE_CUSTOMERS_MAX)?;
     kind.provider().addresses(number).iter().any(|own| own == address).then_some(number)
 }
 

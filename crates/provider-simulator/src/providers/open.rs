@@ -3,11 +3,13 @@
 use axum::response::Response;
 use serde_json::{Value, json};
 
-use super::{Event, Input, Provider, Reply, Stage, Submission, media_class, ok, show_typing, stored};
+use super::{
+    ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission, media_class, ok, show_typing, stored,
+};
 use crate::consumer::plain_error;
-use crate::http::{Failure, Request, authorize, list, optional, require, respond, text};
-use crate::webhook::Signed;
-use crate::world::{Thread, World, now};
+use crate::http::{Failure, Request, array_at, authorize, optional_text, require, required_text, respond};
+use crate::webhook::SignedWebhook;
+use crate::world::{Thread, World, now_ms};
 use crate::{Choice, Kind, Message, Status, Webhook, crypto};
 
 const TEXT: usize = 4_000;
@@ -15,7 +17,7 @@ const TEXT: usize = 4_000;
 pub(super) struct Open;
 
 impl Provider for Open {
-    fn settings(&self, api_url: &str) -> String {
+    fn settings_toml(&self, api_url: &str) -> String {
         format!(
             "url = \"{api_url}/messages\"\nsecret = \"{}\"\nreceipts = true\n\
              content = [\"files\", \"quick_replies\", \"list\", \"cards\", \"time\", \"link\", \"typing\"]\n",
@@ -31,7 +33,7 @@ impl Provider for Open {
         format!("m-{serial}")
     }
 
-    fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
+    fn inbound_webhook(&self, event: &InputMeta<'_>, input: &Input<'_>) -> Option<String> {
         let content = |kind: &str, field: &str, item: Value| json!({"type": "Structured", "content": [{"contentType": kind, field: item}]});
         let notice = |item: Value| json!({"type": "Event", "events": [item]});
         let mut body = match input {
@@ -77,13 +79,18 @@ impl Provider for Open {
             Input::Echo { text } => json!({"type": "Text", "text": text, "direction": "Outbound"}),
         };
         let side = if matches!(input, Input::Echo { .. }) { "to" } else { "from" };
-        let time = jiff::Timestamp::from_millisecond(event.time).ok()?.to_string();
+        let time = jiff::Timestamp::from_millisecond(event.unix_ms).ok()?.to_string();
         let customer = json!({"id": event.thread.address, "nickname": event.thread.name()});
         body["channel"] = json!({"messageId": event.id, "time": time, side: customer});
         Some(body.to_string())
     }
 
-    fn receipt(&self, thread: &Thread, message: &Message, stage: Stage<'_>) -> Option<String> {
+    fn receipt_webhook(
+        &self,
+        thread: &Thread,
+        message: &Message,
+        stage: DeliveryStage<'_>,
+    ) -> Option<String> {
         let status = match stage {
             Ok(Status::Sent) => return None,
             Ok(Status::Delivered) => "Delivered",
@@ -96,24 +103,25 @@ impl Provider for Open {
         Some(receipt.to_string())
     }
 
-    fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
-        let key = webhook.key(crypto::STANDARD_KEY);
-        let timestamp = (now() / 1_000).to_string();
-        let signature = crypto::standard_signature(&key, &webhook.id, &timestamp, webhook.body.as_bytes());
-        let mut signed = webhook.json_with("webhook-signature", signature);
-        signed.headers.extend([("webhook-id", webhook.id.clone()), ("webhook-timestamp", timestamp)]);
+    fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
+        let key = webhook.key(crypto::STANDARD_WEBHOOKS_KEY);
+        let timestamp = (now_ms() / 1_000).to_string();
+        let signature =
+            crypto::standard_signature(&key, &webhook.message_id, &timestamp, webhook.body.as_bytes());
+        let mut signed = webhook.json_with_header("webhook-signature", signature);
+        signed.headers.extend([("webhook-id", webhook.message_id.clone()), ("webhook-timestamp", timestamp)]);
         signed
     }
 
-    fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
+    fn handle_api(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         match (request.method.as_str(), &request.segments()[..]) {
             ("POST", ["messages"]) => send(world, request),
-            ("GET", ["files", id]) => stored(world, id).map(Reply::Download),
+            ("GET", ["files", id]) => stored(world, id).map(ApiReply::Download),
             _ => Err(Failure::NotFound),
         }
     }
 
-    fn accepted(&self, _: &Thread, message: &Message) -> Response {
+    fn accepted_response(&self, _: &Thread, message: &Message) -> Response {
         respond(200, json!({"messageId": message.id}))
     }
 
@@ -121,15 +129,15 @@ impl Provider for Open {
         plain_error(failure)
     }
 
-    fn reports_later(&self, failure: &Failure) -> bool {
+    fn fails_in_receipt(&self, failure: &Failure) -> bool {
         *failure == Failure::Unreachable
     }
 }
 
-fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
+fn send(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
     authorize(crypto::has_standard_signature(request))?;
     let params = &request.params;
-    let thread = world.thread_at(Kind::Open, optional(params, "/channel/to/id", 256)?);
+    let thread = world.thread_at(Kind::Open, optional_text(params, "/channel/to/id", 256)?);
     if params["type"] == "Event" {
         if let Some(thread) = thread {
             show_typing(thread, params["events"][0]["typing"]["type"] == "On");
@@ -139,35 +147,35 @@ fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
     let thread = thread.ok_or(Failure::Unreachable)?;
     require(params["id"] == request.header("webhook-id"), "id must equal the webhook-id header")?;
     if let Some(known) = thread.messages.iter().rfind(|message| message.request["id"] == params["id"]) {
-        return Ok(Reply::Respond(respond(409, json!({"messageId": known.id}))));
+        return Ok(ApiReply::Respond(respond(409, json!({"messageId": known.id}))));
     }
     let mut submission = Submission::new(thread, request);
-    submission.message.add_line(optional(params, "/text", TEXT)?);
+    submission.message.add_line(optional_text(params, "/text", TEXT)?);
     submission.message.quoted = params["replyTo"].as_str().map(str::to_owned);
-    for item in list(params, "/content", 0..=100)? {
+    for item in array_at(params, "/content", 0..=100)? {
         read_item(item, &mut submission)?;
     }
-    Ok(Reply::Send(submission))
+    Ok(ApiReply::Send(submission))
 }
 
 fn read_item(item: &Value, submission: &mut Submission) -> Result<(), Failure> {
     let message = &mut submission.message;
-    match text(item, "/contentType", 32)? {
+    match required_text(item, "/contentType", 32)? {
         "Attachment" => {
-            let url = text(item, "/attachment/url", TEXT)?;
-            let name = optional(item, "/attachment/filename", TEXT)?;
-            submission.link = Some((url.to_owned(), name.to_owned()));
+            let url = required_text(item, "/attachment/url", TEXT)?;
+            let name = optional_text(item, "/attachment/filename", TEXT)?;
+            submission.linked_file = Some((url.to_owned(), name.to_owned()));
         }
         "QuickReply" => message.choices.push(choice(&item["quickReply"], "/text")?),
         "ListPicker" => {
-            for section in list(item, "/listPicker/sections", 1..=100)? {
-                add_choices(list(section, "/items", 1..=100)?, message)?;
+            for section in array_at(item, "/listPicker/sections", 1..=100)? {
+                add_choices(array_at(section, "/items", 1..=100)?, message)?;
             }
         }
-        "DatePicker" => add_choices(list(item, "/datePicker/availableTimes", 1..=100)?, message)?,
+        "DatePicker" => add_choices(array_at(item, "/datePicker/availableTimes", 1..=100)?, message)?,
         "Card" => read_card(&item["card"], message)?,
         "Carousel" => {
-            for card in list(item, "/carousel/cards", 1..=100)? {
+            for card in array_at(item, "/carousel/cards", 1..=100)? {
                 read_card(card, message)?;
             }
         }
@@ -177,7 +185,7 @@ fn read_item(item: &Value, submission: &mut Submission) -> Result<(), Failure> {
 }
 
 fn choice(item: &Value, title: &str) -> Result<Choice, Failure> {
-    Ok(Choice::new(text(item, title, TEXT)?, text(item, "/payload", TEXT)?))
+    Ok(Choice::new(required_text(item, title, TEXT)?, required_text(item, "/payload", TEXT)?))
 }
 
 fn add_choices(items: &[Value], message: &mut Message) -> Result<(), Failure> {
@@ -188,11 +196,15 @@ fn add_choices(items: &[Value], message: &mut Message) -> Result<(), Failure> {
 }
 
 fn read_card(card: &Value, message: &mut Message) -> Result<(), Failure> {
-    message.add_line(optional(card, "/title", TEXT)?);
-    message.add_line(optional(card, "/description", TEXT)?);
-    for action in list(card, "/actions", 0..=100)? {
+    message.add_line(optional_text(card, "/title", TEXT)?);
+    message.add_line(optional_text(card, "/description", TEXT)?);
+    for action in array_at(card, "/actions", 0..=100)? {
         if action["type"] == "Link" {
-            message.add_line(&format!("{}: {}", text(action, "/text", TEXT)?, text(action, "/url", TEXT)?));
+            message.add_line(&format!(
+                "{}: {}",
+                required_text(action, "/text", TEXT)?,
+                required_text(action, "/url", TEXT)?
+            ));
         } else {
             message.choices.push(choice(action, "/text")?);
         }

@@ -3,9 +3,12 @@
 use axum::response::Response;
 use serde_json::{Value, json};
 
-use super::{Event, Input, Provider, Reply, Submission, media_class, ok, show_typing, stored};
-use crate::http::{Failure, Request, authorize, list, optional, require, respond, scalar, text, with_header};
-use crate::webhook::Signed;
+use super::{ApiReply, Input, InputMeta, Provider, Submission, media_class, ok, show_typing, stored};
+use crate::http::{
+    Failure, Request, array_at, authorize, optional_text, require, required_text, respond, scalar_text,
+    with_header,
+};
+use crate::webhook::SignedWebhook;
 use crate::world::{Thread, World};
 use crate::{Choice, File, Kind, Message, Webhook, crypto};
 
@@ -16,7 +19,7 @@ const DOWNLOAD_BYTES: usize = 20 << 20;
 pub(super) struct Telegram;
 
 impl Provider for Telegram {
-    fn settings(&self, api_url: &str) -> String {
+    fn settings_toml(&self, api_url: &str) -> String {
         format!("api_url = \"{api_url}\"\ntoken = \"{TOKEN}\"\n")
     }
 
@@ -28,9 +31,9 @@ impl Provider for Telegram {
         position.to_string()
     }
 
-    fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
+    fn inbound_webhook(&self, event: &InputMeta<'_>, input: &Input<'_>) -> Option<String> {
         let thread = event.thread;
-        let date = event.time / 1_000;
+        let date = event.unix_ms / 1_000;
         let user = user(thread);
         let chat = chat(thread);
         let mut message = json!({"message_id": number(event.id), "from": user, "chat": chat, "date": date});
@@ -92,19 +95,19 @@ impl Provider for Telegram {
         update("message", message)
     }
 
-    fn sign(&self, world: &World, webhook: &Webhook) -> Signed {
+    fn sign(&self, world: &World, webhook: &Webhook) -> SignedWebhook {
         let secret =
             world.telegram_webhook.as_ref().map_or_else(default_secret, |(secret, _)| secret.clone());
         let secret = String::from_utf8_lossy(&webhook.key(secret)).into_owned();
-        webhook.json_with("x-telegram-bot-api-secret-token", secret)
+        webhook.json_with_header("x-telegram-bot-api-secret-token", secret)
     }
 
-    fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
+    fn handle_api(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         let is_bot = |segment: &str| segment.replace("%3A", ":").strip_prefix("bot") == Some(TOKEN);
         match request.segments()[..] {
             ["file", bot, "documents", id] => {
                 authorize(is_bot(bot))?;
-                stored(world, id).map(Reply::Download)
+                stored(world, id).map(ApiReply::Download)
             }
             [bot, method] => {
                 authorize(is_bot(bot))?;
@@ -114,7 +117,7 @@ impl Provider for Telegram {
         }
     }
 
-    fn accepted(&self, thread: &Thread, message: &Message) -> Response {
+    fn accepted_response(&self, thread: &Thread, message: &Message) -> Response {
         respond(200, json!({"ok": true, "result": describe(thread, message)}))
     }
 
@@ -194,13 +197,13 @@ fn attach(message: &mut Value, file: &File, caption: &str, voice: bool) {
     }
 }
 
-fn call(world: &mut World, method: &str, request: &Request) -> Result<Reply, Failure> {
+fn call(world: &mut World, method: &str, request: &Request) -> Result<ApiReply, Failure> {
     let params = &request.params;
     let result = match method {
         "getMe" => bot(),
         "setWebhook" => {
-            let secret = text(params, "/secret_token", 256)?;
-            let url = text(params, "/url", 2_048)?;
+            let secret = required_text(params, "/secret_token", 256)?;
+            let url = required_text(params, "/url", 2_048)?;
             let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"_-".contains(&byte);
             require(secret.bytes().all(is_allowed), "secret token contains unallowed characters")?;
             world.telegram_webhook =
@@ -234,23 +237,23 @@ fn call(world: &mut World, method: &str, request: &Request) -> Result<Reply, Fai
 }
 
 fn recipient<'a>(world: &'a mut World, params: &Value) -> Result<&'a mut Thread, Failure> {
-    let thread = world.thread_at(Kind::Telegram, &scalar(&params["chat_id"]));
-    thread.filter(|thread| thread.last_inbound.is_some()).ok_or(Failure::Unreachable)
+    let thread = world.thread_at(Kind::Telegram, &scalar_text(&params["chat_id"]));
+    thread.filter(|thread| thread.last_inbound_at.is_some()).ok_or(Failure::Unreachable)
 }
 
 /// `field` is `message`, or the name of the file's parameter.
-fn send(world: &mut World, field: &str, request: &Request) -> Result<Reply, Failure> {
+fn send(world: &mut World, field: &str, request: &Request) -> Result<ApiReply, Failure> {
     let params = &request.params;
     let mut submission = Submission::new(recipient(world, params)?, request);
     let message = &mut submission.message;
-    message.quoted = params.pointer("/reply_parameters/message_id").map(scalar);
+    message.quoted = params.pointer("/reply_parameters/message_id").map(scalar_text);
     if field == "message" {
-        message.add_line(text(params, "/text", 4_096)?);
+        message.add_line(required_text(params, "/text", 4_096)?);
     } else {
-        message.add_line(optional(params, "/caption", 1_024)?);
+        message.add_line(optional_text(params, "/caption", 1_024)?);
     }
-    for row in list(params, "/reply_markup/inline_keyboard", 0..=100)? {
-        for button in list(row, "", 1..=8)? {
+    for row in array_at(params, "/reply_markup/inline_keyboard", 0..=100)? {
+        for button in array_at(row, "", 1..=8)? {
             read_button(button, message)?;
         }
     }
@@ -258,18 +261,19 @@ fn send(world: &mut World, field: &str, request: &Request) -> Result<Reply, Fail
         require(upload.data.len() <= if field == "photo" { 10 << 20 } else { 50 << 20 }, "file is too big")?;
         message.file = Some(world.store_file(&upload.name, &upload.mime, upload.data.clone()));
     } else if field != "message" {
-        submission.link = Some((text(params, &format!("/{field}"), 2_048)?.to_owned(), String::new()));
+        submission.linked_file =
+            Some((required_text(params, &format!("/{field}"), 2_048)?.to_owned(), String::new()));
     }
-    Ok(Reply::Send(submission))
+    Ok(ApiReply::Send(submission))
 }
 
 fn read_button(button: &Value, message: &mut Message) -> Result<(), Failure> {
-    let title = text(button, "/text", 256)?;
+    let title = required_text(button, "/text", 256)?;
     if let Some(url) = button["url"].as_str() {
         message.add_line(&format!("{title}: {url}"));
         return Ok(());
     }
-    let data = text(button, "/callback_data", 64)?;
+    let data = required_text(button, "/callback_data", 64)?;
     message.choices.push(Choice::new(title, data));
     require(data.len() <= 64, "BUTTON_DATA_INVALID")
 }

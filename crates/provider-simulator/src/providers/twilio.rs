@@ -3,9 +3,9 @@
 use axum::response::Response;
 use serde_json::{Value, json};
 
-use super::{Event, Input, Provider, Reply, Stage, Submission, ok, phone_number, stored};
-use crate::http::{Failure, Request, authorize, form, optional, require, respond, text};
-use crate::webhook::Signed;
+use super::{ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission, ok, phone_number, stored};
+use crate::http::{Failure, Request, authorize, form, optional_text, require, required_text, respond};
+use crate::webhook::SignedWebhook;
 use crate::world::{Thread, World};
 use crate::{Kind, Message, Status, Webhook, crypto};
 
@@ -17,7 +17,7 @@ const VERSION: &str = "2010-04-01";
 pub(super) struct Twilio;
 
 impl Provider for Twilio {
-    fn settings(&self, api_url: &str) -> String {
+    fn settings_toml(&self, api_url: &str) -> String {
         format!(
             "api_url = \"{api_url}\"\naccount_sid = \"{ACCOUNT}\"\nauth_token = \"{AUTH_TOKEN}\"\n\
              from = \"{NUMBER}\"\nmms = true\n"
@@ -33,11 +33,11 @@ impl Provider for Twilio {
     }
 
     /// With `#rc=5` in the webhook URL.
-    fn attempts(&self) -> u32 {
+    fn webhook_attempts_max(&self) -> u32 {
         6
     }
 
-    fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
+    fn inbound_webhook(&self, event: &InputMeta<'_>, input: &Input<'_>) -> Option<String> {
         let mut body = form_urlencoded::Serializer::new(String::new());
         let (text, files) = match input {
             Input::Text { text, .. } => (text.as_str(), "0"),
@@ -58,7 +58,12 @@ impl Provider for Twilio {
         Some(body.extend_pairs([("SmsStatus", "received"), ("ApiVersion", VERSION)]).finish())
     }
 
-    fn receipt(&self, thread: &Thread, message: &Message, stage: Stage<'_>) -> Option<String> {
+    fn receipt_webhook(
+        &self,
+        thread: &Thread,
+        message: &Message,
+        stage: DeliveryStage<'_>,
+    ) -> Option<String> {
         let mut body = form_urlencoded::Serializer::new(String::new());
         let status = match stage {
             Ok(Status::Sent) => "sent",
@@ -79,7 +84,7 @@ impl Provider for Twilio {
         Some(body.extend_pairs([("AccountSid", ACCOUNT), ("ApiVersion", VERSION)]).finish())
     }
 
-    fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
+    fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
         let mut params = form(webhook.body.as_bytes());
         params.sort();
         let signed = params.iter().fold(webhook.url.clone(), |signed, (name, value)| signed + name + value);
@@ -87,17 +92,17 @@ impl Provider for Twilio {
             ("content-type", "application/x-www-form-urlencoded".to_owned()),
             ("x-twilio-signature", crypto::base64(crypto::hmac_sha1(&webhook.key(AUTH_TOKEN), signed))),
         ];
-        Signed { query: String::new(), headers, body: webhook.body.clone().into_bytes() }
+        SignedWebhook { query: String::new(), headers, body: webhook.body.clone().into_bytes() }
     }
 
-    fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
+    fn handle_api(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         let credentials = crypto::base64(format!("{ACCOUNT}:{AUTH_TOKEN}"));
         authorize(request.header("authorization") == format!("Basic {credentials}"))?;
         match (request.method.as_str(), &request.segments()[..]) {
             ("POST", [VERSION, "Accounts", ACCOUNT, "Messages.json"]) => send(world, request),
             ("GET", [VERSION, "Accounts", ACCOUNT, "Messages.json"]) => ok(json!({"messages": []})),
             ("GET", [VERSION, "Accounts", ACCOUNT, "Messages", _, "Media", id]) => {
-                stored(world, id).map(Reply::Download)
+                stored(world, id).map(ApiReply::Download)
             }
             ("GET", [VERSION, "Accounts", ACCOUNT, "IncomingPhoneNumbers.json"]) => {
                 let url = format!("{}#rc=5&rp=all", world.webhook_url(Kind::Twilio));
@@ -111,7 +116,7 @@ impl Provider for Twilio {
         }
     }
 
-    fn accepted(&self, thread: &Thread, message: &Message) -> Response {
+    fn accepted_response(&self, thread: &Thread, message: &Message) -> Response {
         respond(
             201,
             json!({
@@ -134,7 +139,7 @@ impl Provider for Twilio {
         respond(status, json!({"code": code, "message": failure.detail(), "status": status}))
     }
 
-    fn reports_later(&self, failure: &Failure) -> bool {
+    fn fails_in_receipt(&self, failure: &Failure) -> bool {
         *failure == Failure::Unreachable
     }
 }
@@ -144,20 +149,21 @@ pub(super) fn callback_url(message: &Message) -> Option<&str> {
     message.request["StatusCallback"].as_str()?.split('#').next()
 }
 
-fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
+fn send(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
     let params = &request.params;
     require(!request.header("content-type").contains("json"), "the body must be a form")?;
     require(
         params["From"] == NUMBER || params["MessagingServiceSid"].is_string(),
         "From is not your number",
     )?;
-    let thread = world.thread_at(Kind::Twilio, text(params, "/To", 32)?).ok_or(Failure::Unreachable)?;
+    let thread =
+        world.thread_at(Kind::Twilio, required_text(params, "/To", 32)?).ok_or(Failure::Unreachable)?;
     let mut submission = Submission::new(thread, request);
-    submission.message.add_line(optional(params, "/Body", 1_600)?);
-    submission.link = params["MediaUrl"].as_str().map(|url| (url.to_owned(), String::new()));
+    submission.message.add_line(optional_text(params, "/Body", 1_600)?);
+    submission.linked_file = params["MediaUrl"].as_str().map(|url| (url.to_owned(), String::new()));
     require(
-        submission.link.is_some() || !submission.message.text.is_empty(),
+        submission.linked_file.is_some() || !submission.message.text.is_empty(),
         "Body or MediaUrl is required",
     )?;
-    Ok(Reply::Send(submission))
+    Ok(ApiReply::Send(submission))
 }

@@ -3,10 +3,12 @@
 use axum::response::Response;
 use serde_json::{Value, json};
 
-use super::{Event, Input, Provider, Reply, Submission, media_class, ok, show_typing, stored};
-use crate::http::{Failure, Request, authorize, list, optional, require, respond, scalar, text};
-use crate::webhook::Signed;
-use crate::world::{Thread, World, now};
+use super::{ApiReply, Input, InputMeta, Provider, Submission, media_class, ok, show_typing, stored};
+use crate::http::{
+    Failure, Request, array_at, authorize, optional_text, require, required_text, respond, scalar_text,
+};
+use crate::webhook::SignedWebhook;
+use crate::world::{Thread, World, now_ms};
 use crate::{Choice, Kind, Message, Webhook, crypto};
 
 const APP_ID: &str = "wx0000000000000001";
@@ -20,7 +22,7 @@ const TEXT_BYTES: usize = 2_048;
 pub(super) struct WeChat;
 
 impl Provider for WeChat {
-    fn settings(&self, api_url: &str) -> String {
+    fn settings_toml(&self, api_url: &str) -> String {
         format!(
             "api_url = \"{api_url}\"\napp_id = \"{APP_ID}\"\naccount_id = \"{ACCOUNT}\"\n\
              app_secret = \"{APP_SECRET}\"\ntoken = \"{TOKEN}\"\naes_key = \"{}\"\n",
@@ -37,11 +39,11 @@ impl Provider for WeChat {
         (24_000_000_000_000_000 + serial).to_string()
     }
 
-    fn attempts(&self) -> u32 {
+    fn webhook_attempts_max(&self) -> u32 {
         4
     }
 
-    fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
+    fn inbound_webhook(&self, event: &InputMeta<'_>, input: &Input<'_>) -> Option<String> {
         let (kind, fields) = match input {
             Input::Text { text, .. } => ("text", element("Content", text)),
             Input::Tap { choice, .. } => {
@@ -65,15 +67,15 @@ impl Provider for WeChat {
         };
         let id = if kind == "event" { String::new() } else { format!("<MsgId>{}</MsgId>", event.id) };
         let parties = element("ToUserName", ACCOUNT) + &element("FromUserName", &event.thread.address);
-        let time = event.time / 1_000;
+        let time = event.unix_ms / 1_000;
         let kind = element("MsgType", kind);
         Some(format!("<xml>{parties}\n<CreateTime>{time}</CreateTime>\n{kind}\n{fields}\n{id}\n</xml>"))
     }
 
-    fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
+    fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
         let token = String::from_utf8_lossy(&webhook.key(TOKEN)).into_owned();
-        let timestamp = (now() / 1_000).to_string();
-        let nonce = (now() % 1_000_000_007).to_string();
+        let timestamp = (now_ms() / 1_000).to_string();
+        let nonce = (now_ms() % 1_000_000_007).to_string();
         let encrypted = crypto::base64(encrypt(&webhook.body));
         let signature = |extra: &str| {
             let mut parts = [token.as_str(), &timestamp, &nonce, extra];
@@ -86,18 +88,22 @@ impl Provider for WeChat {
             signature(&encrypted)
         );
         let body = format!("<xml>{}{}</xml>", element("ToUserName", ACCOUNT), element("Encrypt", &encrypted));
-        Signed { query, headers: vec![("content-type", "text/xml".to_owned())], body: body.into_bytes() }
+        SignedWebhook {
+            query,
+            headers: vec![("content-type", "text/xml".to_owned())],
+            body: body.into_bytes(),
+        }
     }
 
-    fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
+    fn handle_api(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         let params = &request.params;
         let path = request.path.join("/");
         if path == "cgi-bin/stable_token" {
             authorize(params["appid"] == APP_ID && params["secret"] == APP_SECRET)?;
             require(params["grant_type"] == "client_credential", "grant_type must be client_credential")?;
-            return ok(json!({"access_token": world.token(Kind::WeChat), "expires_in": 7_200}));
+            return ok(json!({"access_token": world.access_token(Kind::WeChat), "expires_in": 7_200}));
         }
-        authorize(request.query("access_token") == world.token(Kind::WeChat))?;
+        authorize(request.query("access_token") == world.access_token(Kind::WeChat))?;
         match (request.method.as_str(), path.as_str()) {
             ("POST", "cgi-bin/message/custom/send") => send(world, request),
             ("POST", "cgi-bin/message/custom/typing") => {
@@ -113,14 +119,14 @@ impl Provider for WeChat {
                     "invalid media size",
                 )?;
                 let id = world.store_file(&upload.name, &upload.mime, upload.data.clone()).id;
-                ok(json!({"type": kind, "media_id": id, "created_at": now() / 1_000}))
+                ok(json!({"type": kind, "media_id": id, "created_at": now_ms() / 1_000}))
             }
-            ("GET", "cgi-bin/media/get") => stored(world, request.query("media_id")).map(Reply::Download),
+            ("GET", "cgi-bin/media/get") => stored(world, request.query("media_id")).map(ApiReply::Download),
             _ => Err(Failure::NotFound),
         }
     }
 
-    fn accepted(&self, _: &Thread, _: &Message) -> Response {
+    fn accepted_response(&self, _: &Thread, _: &Message) -> Response {
         respond(200, json!({"errcode": 0, "errmsg": "ok"}))
     }
 
@@ -155,41 +161,42 @@ fn encrypt(xml: &str) -> Vec<u8> {
 }
 
 fn recipient<'a>(world: &'a mut World, params: &Value) -> Result<&'a mut Thread, Failure> {
-    world.thread_at(Kind::WeChat, &scalar(&params["touser"])).ok_or(Failure::Unreachable)
+    world.thread_at(Kind::WeChat, &scalar_text(&params["touser"])).ok_or(Failure::Unreachable)
 }
 
-fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
+fn send(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
     let params = &request.params;
     let thread = recipient(world, params)?;
     let mut submission = Submission::new(thread, request);
     if !thread.wrote_within(48) {
         submission.failure = Some(Failure::WindowClosed);
-    } else if thread.replies >= QUOTA {
+    } else if thread.replies_since_inbound >= QUOTA {
         submission.failure = Some(Failure::QuotaExceeded);
     }
     let message = &mut submission.message;
-    match text(params, "/msgtype", 32)? {
-        "text" => message.add_line(text(params, "/text/content", TEXT_BYTES)?),
+    match required_text(params, "/msgtype", 32)? {
+        "text" => message.add_line(required_text(params, "/text/content", TEXT_BYTES)?),
         kind @ ("image" | "voice" | "video") => {
-            message.file = Some(stored(world, text(&params[kind], "/media_id", 128)?)?);
+            message.file = Some(stored(world, required_text(&params[kind], "/media_id", 128)?)?);
         }
         "msgmenu" => {
-            message.add_line(optional(params, "/msgmenu/head_content", TEXT_BYTES)?);
-            message.add_line(optional(params, "/msgmenu/tail_content", TEXT_BYTES)?);
-            for item in list(params, "/msgmenu/list", 1..=50)? {
-                message
-                    .choices
-                    .push(Choice::new(text(item, "/content", TEXT_BYTES)?, text(item, "/id", 200)?));
+            message.add_line(optional_text(params, "/msgmenu/head_content", TEXT_BYTES)?);
+            message.add_line(optional_text(params, "/msgmenu/tail_content", TEXT_BYTES)?);
+            for item in array_at(params, "/msgmenu/list", 1..=50)? {
+                message.choices.push(Choice::new(
+                    required_text(item, "/content", TEXT_BYTES)?,
+                    required_text(item, "/id", 200)?,
+                ));
             }
         }
         "news" => {
-            let article = &list(params, "/news/articles", 1..=1)?[0];
+            let article = &array_at(params, "/news/articles", 1..=1)?[0];
             for field in ["/title", "/description", "/url"] {
-                message.add_line(optional(article, field, TEXT_BYTES)?);
+                message.add_line(optional_text(article, field, TEXT_BYTES)?);
             }
         }
         _ => return Err(Failure::Invalid("invalid message type".into())),
     }
     require(message.text.len() <= TEXT_BYTES, "content size out of limit")?;
-    Ok(Reply::Send(submission))
+    Ok(ApiReply::Send(submission))
 }

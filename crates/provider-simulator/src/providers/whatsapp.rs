@@ -3,11 +3,11 @@
 use axum::response::Response;
 use serde_json::{Value, json};
 
-use super::{Event, Input, Provider, Reply, Stage, Submission};
+use super::{ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission};
 use super::{media_class, meta, ok, phone_number, show_typing, stored, whatsapp_content};
-use crate::http::{Failure, Request, optional, require, respond, scalar, text};
-use crate::webhook::Signed;
-use crate::world::{Thread, World, now};
+use crate::http::{Failure, Request, optional_text, require, required_text, respond, scalar_text};
+use crate::webhook::SignedWebhook;
+use crate::world::{Thread, World, now_ms};
 use crate::{File, Kind, Message, Status, Webhook, crypto};
 
 const ACCOUNT: &str = "102000000000000";
@@ -17,7 +17,7 @@ const DISPLAY_NUMBER: &str = "12025550100";
 pub(super) struct WhatsApp;
 
 impl Provider for WhatsApp {
-    fn settings(&self, api_url: &str) -> String {
+    fn settings_toml(&self, api_url: &str) -> String {
         let ids = format!("business_account_id = \"{ACCOUNT}\"\nphone_number_id = \"{NUMBER_ID}\"\n");
         ids + &meta::settings(api_url)
     }
@@ -30,9 +30,9 @@ impl Provider for WhatsApp {
         format!("wamid.{}", crypto::base64(format!("simulated/{serial}")))
     }
 
-    fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
+    fn inbound_webhook(&self, event: &InputMeta<'_>, input: &Input<'_>) -> Option<String> {
         let thread = event.thread;
-        let timestamp = (event.time / 1_000).to_string();
+        let timestamp = (event.unix_ms / 1_000).to_string();
         let (kind, content) = content(input)?;
         let mut message = json!({"id": event.id, "timestamp": timestamp, "type": kind, kind: content});
         if let Input::Text { quoted: Some(quoted), .. } | Input::Tap { message: quoted, .. } = input {
@@ -47,8 +47,13 @@ impl Provider for WhatsApp {
         Some(envelope("messages", json!({"contacts": [contact(thread)], "messages": [message]})))
     }
 
-    fn receipt(&self, thread: &Thread, message: &Message, stage: Stage<'_>) -> Option<String> {
-        let timestamp = (now() / 1_000).to_string();
+    fn receipt_webhook(
+        &self,
+        thread: &Thread,
+        message: &Message,
+        stage: DeliveryStage<'_>,
+    ) -> Option<String> {
+        let timestamp = (now_ms() / 1_000).to_string();
         let mut status =
             json!({"id": message.id, "status": stage.unwrap_or(Status::Failed), "timestamp": timestamp});
         identify(&mut status, thread, "recipient_id", "recipient_user_id");
@@ -64,13 +69,13 @@ impl Provider for WhatsApp {
         Some(envelope("messages", json!({"contacts": [contact(thread)], "statuses": [status]})))
     }
 
-    fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
+    fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
         meta::sign(webhook)
     }
 
-    fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
+    fn handle_api(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         meta::authenticate(request)?;
-        match (request.method.as_str(), &meta::path(request)[..]) {
+        match (request.method.as_str(), &meta::unversioned_path(request)[..]) {
             ("POST", [NUMBER_ID, "messages"]) if request.params["status"] == "read" => {
                 mark_read(world, request)
             }
@@ -87,7 +92,7 @@ impl Provider for WhatsApp {
                 json!({"data": [{"whatsapp_business_api_data": {"id": meta::APP_ID.to_string(), "name": "Simulator"}}]}),
             ),
             ("POST", [ACCOUNT, "subscribed_apps"]) => ok(json!({"success": true})),
-            ("GET", ["attachments", id]) => stored(world, id).map(Reply::Download),
+            ("GET", ["attachments", id]) => stored(world, id).map(ApiReply::Download),
             ("GET", [id] | [id, ""]) => {
                 let file = stored(world, id)?;
                 ok(json!({
@@ -100,7 +105,7 @@ impl Provider for WhatsApp {
         }
     }
 
-    fn accepted(&self, thread: &Thread, message: &Message) -> Response {
+    fn accepted_response(&self, thread: &Thread, message: &Message) -> Response {
         accepted(&thread.address, &message.id)
     }
 
@@ -108,7 +113,7 @@ impl Provider for WhatsApp {
         meta::error(failure, code(failure), None)
     }
 
-    fn reports_later(&self, failure: &Failure) -> bool {
+    fn fails_in_receipt(&self, failure: &Failure) -> bool {
         matches!(failure, Failure::Unreachable | Failure::WindowClosed)
     }
 }
@@ -201,9 +206,9 @@ fn require_product(request: &Request) -> Result<(), Failure> {
     require(request.params["messaging_product"] == "whatsapp", "messaging_product must be whatsapp")
 }
 
-fn mark_read(world: &mut World, request: &Request) -> Result<Reply, Failure> {
+fn mark_read(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
     require_product(request)?;
-    let id = text(&request.params, "/message_id", 256)?;
+    let id = required_text(&request.params, "/message_id", 256)?;
     let thread = world.threads(Kind::WhatsApp).find(|thread| thread.message(id).is_some());
     let thread = thread.ok_or_else(|| Failure::Invalid("message_id is unknown".into()))?;
     show_typing(thread, request.params["typing_indicator"]["type"] == "text");
@@ -213,23 +218,24 @@ fn mark_read(world: &mut World, request: &Request) -> Result<Reply, Failure> {
     ok(json!({"success": true}))
 }
 
-fn upload(world: &mut World, request: &Request) -> Result<Reply, Failure> {
+fn upload(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
     require_product(request)?;
     let upload = request.upload("file")?;
     require(upload.mime.contains('/'), "the file must have a content type")?;
     ok(json!({"id": world.store_file(&upload.name, &upload.mime, upload.data.clone()).id}))
 }
 
-fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
+fn send(world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
     require_product(request)?;
     let params = &request.params;
-    optional(params, "/biz_opaque_callback_data", 512)?;
-    let to = scalar(&params["to"]);
+    optional_text(params, "/biz_opaque_callback_data", 512)?;
+    let to = scalar_text(&params["to"]);
     if to.contains('.') {
         world.note_rejection("whatsapp", "a business-scoped id in `to` is accepted and lost");
-        return Ok(Reply::Respond(accepted(&to, &WhatsApp.message_id(world.next_serial(), 0))));
+        return Ok(ApiReply::Respond(accepted(&to, &WhatsApp.message_id(world.next_serial(), 0))));
     }
-    let address = if to.is_empty() { text(params, "/recipient", 140)? } else { to.trim_start_matches('+') };
+    let address =
+        if to.is_empty() { required_text(params, "/recipient", 140)? } else { to.trim_start_matches('+') };
     require(!to.is_empty() || address.contains('.'), "recipient must be a business-scoped id")?;
     let thread = world.thread_at(Kind::WhatsApp, address).ok_or(Failure::Unreachable)?;
     let mut submission = Submission::new(thread, request);
@@ -238,5 +244,5 @@ fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
     }
     submission.message.quoted = params["context"]["message_id"].as_str().map(str::to_owned);
     whatsapp_content::read(world, params, &mut submission)?;
-    Ok(Reply::Send(submission))
+    Ok(ApiReply::Send(submission))
 }

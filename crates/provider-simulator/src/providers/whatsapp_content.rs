@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use serde_json::Value;
 
 use super::{Submission, stored};
-use crate::http::{Failure, list, optional, require, scalar, text};
+use crate::http::{Failure, array_at, optional_text, require, required_text, scalar_text};
 use crate::world::World;
 use crate::{Choice, Message};
 
@@ -14,7 +14,7 @@ const URL: usize = 2_048;
 pub(super) fn read(world: &mut World, params: &Value, submission: &mut Submission) -> Result<(), Failure> {
     let message = &mut submission.message;
     match params["type"].as_str().unwrap_or("text") {
-        "text" => message.add_line(text(params, "/text/body", 4_096)?),
+        "text" => message.add_line(required_text(params, "/text/body", 4_096)?),
         "interactive" => interactive(&params["interactive"], message)?,
         "template" => template(&params["template"], message)?,
         kind @ ("image" | "audio" | "video" | "document" | "sticker") => {
@@ -26,16 +26,16 @@ pub(super) fn read(world: &mut World, params: &Value, submission: &mut Submissio
 }
 
 fn media(world: &mut World, kind: &str, media: &Value, submission: &mut Submission) -> Result<(), Failure> {
-    let caption = optional(media, "/caption", 1_024)?;
-    let name = optional(media, "/filename", 240)?;
+    let caption = optional_text(media, "/caption", 1_024)?;
+    let name = optional_text(media, "/filename", 240)?;
     require(caption.is_empty() || !matches!(kind, "audio" | "sticker"), "this type has no caption")?;
     require(name.is_empty() || kind == "document", "only a document has a filename")?;
     submission.message.add_line(caption);
     if media.get("id").is_none() {
-        submission.link = Some((text(media, "/link", URL)?.to_owned(), name.to_owned()));
+        submission.linked_file = Some((required_text(media, "/link", URL)?.to_owned(), name.to_owned()));
         return Ok(());
     }
-    let mut file = stored(world, &scalar(&media["id"]))?;
+    let mut file = stored(world, &scalar_text(&media["id"]))?;
     let (megabytes, types): (usize, &[&str]) = match kind {
         "image" => (5, &["image/jpeg", "image/png"]),
         "audio" => (16, &["audio/aac", "audio/amr", "audio/mpeg", "audio/mp4", "audio/ogg"]),
@@ -53,11 +53,11 @@ fn media(world: &mut World, kind: &str, media: &Value, submission: &mut Submissi
 }
 
 fn template(template: &Value, message: &mut Message) -> Result<(), Failure> {
-    message.template = Some(text(template, "/name", 512)?.to_owned());
-    text(template, "/language/code", 16)?;
-    for component in list(template, "/components", 0..=12)? {
-        for parameter in list(component, "/parameters", 0..=100)? {
-            let value = text(parameter, "/text", 1_024)?;
+    message.template = Some(required_text(template, "/name", 512)?.to_owned());
+    required_text(template, "/language/code", 16)?;
+    for component in array_at(template, "/components", 0..=12)? {
+        for parameter in array_at(component, "/parameters", 0..=100)? {
+            let value = required_text(parameter, "/text", 1_024)?;
             let is_plain = !value.contains(['\n', '\t']) && !value.contains("     ");
             require(is_plain, "a parameter may have no line break, tab or five consecutive spaces")?;
             message.add_line(value);
@@ -67,14 +67,14 @@ fn template(template: &Value, message: &mut Message) -> Result<(), Failure> {
 }
 
 fn interactive(interactive: &Value, message: &mut Message) -> Result<(), Failure> {
-    let kind = text(interactive, "/type", 32)?;
+    let kind = required_text(interactive, "/type", 32)?;
     let action = &interactive["action"];
-    message.add_line(optional(interactive, "/header/text", 60)?);
-    message.add_line(text(interactive, "/body/text", if kind == "list" { 4_096 } else { 1_024 })?);
-    message.add_line(optional(interactive, "/footer/text", 60)?);
+    message.add_line(optional_text(interactive, "/header/text", 60)?);
+    message.add_line(required_text(interactive, "/body/text", if kind == "list" { 4_096 } else { 1_024 })?);
+    message.add_line(optional_text(interactive, "/footer/text", 60)?);
     match kind {
         "button" => {
-            for button in list(action, "/buttons", 1..=3)? {
+            for button in array_at(action, "/buttons", 1..=3)? {
                 message.choices.push(reply_button(&button["reply"])?);
             }
             require(are_unique(message, |choice| &choice.title), "button titles must be unique")?;
@@ -82,7 +82,7 @@ fn interactive(interactive: &Value, message: &mut Message) -> Result<(), Failure
         "list" => rows(action, message)?,
         "cta_url" => link(action, message)?,
         "carousel" => {
-            for item in list(action, "/cards", 2..=10)? {
+            for item in array_at(action, "/cards", 2..=10)? {
                 card(item, message)?;
             }
         }
@@ -96,18 +96,20 @@ fn are_unique(message: &Message, field: fn(&Choice) -> &String) -> bool {
 }
 
 fn reply_button(reply: &Value) -> Result<Choice, Failure> {
-    Ok(Choice::new(text(reply, "/title", 20)?, text(reply, "/id", 256)?))
+    Ok(Choice::new(required_text(reply, "/title", 20)?, required_text(reply, "/id", 256)?))
 }
 
 fn rows(action: &Value, message: &mut Message) -> Result<(), Failure> {
-    text(action, "/button", 20)?;
-    let sections = list(action, "/sections", 1..=10)?;
+    required_text(action, "/button", 20)?;
+    let sections = array_at(action, "/sections", 1..=10)?;
     for section in sections {
-        let title = optional(section, "/title", 24)?;
+        let title = optional_text(section, "/title", 24)?;
         require(sections.len() == 1 || !title.is_empty(), "each of several sections needs a title")?;
-        for row in list(section, "/rows", 1..=10)? {
-            optional(row, "/description", 72)?;
-            message.choices.push(Choice::new(text(row, "/title", 24)?, text(row, "/id", 200)?));
+        for row in array_at(section, "/rows", 1..=10)? {
+            optional_text(row, "/description", 72)?;
+            message
+                .choices
+                .push(Choice::new(required_text(row, "/title", 24)?, required_text(row, "/id", 200)?));
         }
     }
     require(message.choices.len() <= 10, "a list may have 10 rows in total")
@@ -115,19 +117,20 @@ fn rows(action: &Value, message: &mut Message) -> Result<(), Failure> {
 
 fn link(action: &Value, message: &mut Message) -> Result<(), Failure> {
     require(action["name"] == "cta_url", "the action's name must be cta_url")?;
-    let label = text(action, "/parameters/display_text", 20)?;
-    let url = text(action, "/parameters/url", URL)?;
+    let label = required_text(action, "/parameters/display_text", 20)?;
+    let url = required_text(action, "/parameters/url", URL)?;
     message.add_line(&format!("{label}: {url}"));
     Ok(())
 }
 
 fn card(card: &Value, message: &mut Message) -> Result<(), Failure> {
-    text(card, "/header/image/link", URL).or_else(|_| text(card, "/header/video/link", URL))?;
-    message.add_line(optional(card, "/body/text", 160)?);
+    required_text(card, "/header/image/link", URL)
+        .or_else(|_| required_text(card, "/header/video/link", URL))?;
+    message.add_line(optional_text(card, "/body/text", 160)?);
     if card["action"].get("buttons").is_none() {
         return link(&card["action"], message);
     }
-    for button in list(card, "/action/buttons", 1..=2)? {
+    for button in array_at(card, "/action/buttons", 1..=2)? {
         message.choices.push(reply_button(&button["quick_reply"])?);
     }
     Ok(())

@@ -5,10 +5,12 @@ use bytes::Bytes;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde_json::{Value, json};
 
-use super::{Event, Input, Provider, Reply, Stage, Submission, media_class, ok, stored};
-use crate::http::{Failure, Request, authorize, form, list, optional, require, respond, text, with_header};
-use crate::webhook::Signed;
-use crate::world::{Thread, World, now};
+use super::{ApiReply, DeliveryStage, Input, InputMeta, Provider, Submission, media_class, ok, stored};
+use crate::http::{
+    Failure, Request, array_at, authorize, form, optional_text, require, required_text, respond, with_header,
+};
+use crate::webhook::SignedWebhook;
+use crate::world::{Thread, World, now_ms};
 use crate::{File, Kind, Message, Status, Webhook, crypto};
 
 const USER: &str = "1700000000000000000";
@@ -24,7 +26,7 @@ pub(super) struct X;
 
 impl Provider for X {
     /// The default rate of one message a second would make the demo sluggish.
-    fn settings(&self, api_url: &str) -> String {
+    fn settings_toml(&self, api_url: &str) -> String {
         format!(
             "api_url = \"{api_url}\"\nuser_id = \"{USER}\"\nconsumer_key = \"{CONSUMER_KEY}\"\n\
              consumer_secret = \"{CONSUMER_SECRET}\"\ntoken = \"{TOKEN}\"\ntoken_secret = \"{TOKEN_SECRET}\"\n\
@@ -40,11 +42,11 @@ impl Provider for X {
         (1_900_000_000_000_000_000 + serial).to_string()
     }
 
-    fn attempts(&self) -> u32 {
+    fn webhook_attempts_max(&self) -> u32 {
         4
     }
 
-    fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
+    fn inbound_webhook(&self, event: &InputMeta<'_>, input: &Input<'_>) -> Option<String> {
         let (kind, data) = match input {
             Input::Text { text, .. } => ("dm.received", json!({"text": text})),
             Input::Echo { text } => ("dm.sent", json!({"text": text})),
@@ -55,16 +57,21 @@ impl Provider for X {
                 let payload = json!({
                     "id": event.id, "sender_id": event.thread.address, "encoded_event": "c2ltdWxhdGVk",
                     "conversation_id": format!("{USER}:{}", event.thread.address),
-                    "created_at_msec": event.time.to_string(),
+                    "created_at_msec": event.unix_ms.to_string(),
                 });
                 return Some(envelope("chat.received", event.id, payload));
             }
             _ => return None,
         };
-        Some(direct_message(kind, event.thread, event.id, event.time, data))
+        Some(direct_message(kind, event.thread, event.id, event.unix_ms, data))
     }
 
-    fn receipt(&self, thread: &Thread, message: &Message, stage: Stage<'_>) -> Option<String> {
+    fn receipt_webhook(
+        &self,
+        thread: &Thread,
+        message: &Message,
+        stage: DeliveryStage<'_>,
+    ) -> Option<String> {
         let data = match &message.file {
             Some(file) => with_photo(&message.text, file, MEDIA_LINK),
             None => json!({"text": message.text}),
@@ -73,12 +80,12 @@ impl Provider for X {
             .then(|| direct_message("dm.sent", thread, &message.id, message.time, data))
     }
 
-    fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
+    fn sign(&self, _: &World, webhook: &Webhook) -> SignedWebhook {
         let signature = crypto::base64(crypto::hmac_sha256(&webhook.key(CONSUMER_SECRET), &webhook.body));
-        webhook.json_with("x-twitter-webhooks-signature", format!("sha256={signature}"))
+        webhook.json_with_header("x-twitter-webhooks-signature", format!("sha256={signature}"))
     }
 
-    fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
+    fn handle_api(&self, world: &mut World, request: &Request) -> Result<ApiReply, Failure> {
         authorize(has_oauth_signature(request).unwrap_or(false))?;
         match (request.method.as_str(), &request.segments()[..]) {
             ("POST", ["2", "dm_conversations", "with", user, "messages"]) => send(world, user, request),
@@ -91,7 +98,8 @@ impl Provider for X {
             }
             ("POST", ["2", "media", "upload", "initialize"]) => {
                 require_category(request)?;
-                let file = world.store_file("", text(&request.params, "/media_type", 64)?, Bytes::new());
+                let file =
+                    world.store_file("", required_text(&request.params, "/media_type", 64)?, Bytes::new());
                 ok(json!({"data": {"id": file.id}}))
             }
             ("POST", ["2", "media", "upload", id, "append"]) => {
@@ -105,12 +113,12 @@ impl Provider for X {
             ("GET", ["2", "users", "me"]) => {
                 ok(json!({"data": {"id": USER, "name": "Demo shop", "username": "demo"}}))
             }
-            ("GET", ["ton", id]) => stored(world, id).map(Reply::Download),
+            ("GET", ["ton", id]) => stored(world, id).map(ApiReply::Download),
             _ => Err(Failure::NotFound),
         }
     }
 
-    fn accepted(&self, thread: &Thread, message: &Message) -> Response {
+    fn accepted_response(&self, thread: &Thread, message: &Message) -> Response {
         let conversation = format!("{USER}-{}", thread.address);
         respond(201, json!({"data": {"dm_conversation_id": conversation, "dm_event_id": message.id}}))
     }
@@ -126,7 +134,7 @@ impl Provider for X {
         };
         let problem =
             json!({"title": title, "detail": failure.detail(), "status": status, "type": "about:blank"});
-        with_header(respond(status, problem), "x-rate-limit-reset", &(now() / 1_000 + 1).to_string())
+        with_header(respond(status, problem), "x-rate-limit-reset", &(now_ms() / 1_000 + 1).to_string())
     }
 }
 
@@ -168,7 +176,7 @@ fn has_oauth_signature(request: &Request) -> Option<bool> {
         && field("oauth_token")? == TOKEN
         && field("oauth_signature_method")? == "HMAC-SHA1"
         && !field("oauth_nonce")?.is_empty()
-        && crypto::is_recent(field("oauth_timestamp")?.parse().ok(), crypto::TOLERANCE);
+        && crypto::is_recent(field("oauth_timestamp")?.parse().ok(), crypto::CLOCK_TOLERANCE_SECS);
     params.extend(request.query.iter().cloned());
     if request.header("content-type").starts_with("application/x-www-form-urlencoded") {
         params.extend(form(&request.body));
@@ -182,19 +190,19 @@ fn has_oauth_signature(request: &Request) -> Option<bool> {
 }
 
 fn require_category(request: &Request) -> Result<(), Failure> {
-    let category = text(&request.params, "/media_category", 32)?;
+    let category = required_text(&request.params, "/media_category", 32)?;
     require(category.starts_with("dm_"), "a direct message needs a dm_ media category")
 }
 
-fn send(world: &mut World, user: &str, request: &Request) -> Result<Reply, Failure> {
+fn send(world: &mut World, user: &str, request: &Request) -> Result<ApiReply, Failure> {
     let params = &request.params;
     let mut submission =
         Submission::new(world.thread_at(Kind::X, user).ok_or(Failure::Unreachable)?, request);
     let message = &mut submission.message;
-    message.add_line(optional(params, "/text", 10_000)?);
-    if let [attachment] = list(params, "/attachments", 0..=1)? {
-        message.file = Some(stored(world, text(attachment, "/media_id", 19)?)?);
+    message.add_line(optional_text(params, "/text", 10_000)?);
+    if let [attachment] = array_at(params, "/attachments", 0..=1)? {
+        message.file = Some(stored(world, required_text(attachment, "/media_id", 19)?)?);
     }
     require(message.file.is_some() || !message.text.is_empty(), "text or attachments is required")?;
-    Ok(Reply::Send(submission))
+    Ok(ApiReply::Send(submission))
 }

@@ -30,7 +30,7 @@ impl Fixture {
         let url = format!("http://{}", listener.local_addr().expect("an address"));
         tokio::spawn(axum::serve(listener, axum::Router::new().fallback(receive)).into_future());
         let simulator = Simulator::start(0, 7).await.expect("it starts");
-        simulator.connect(&[url]).expect("loopback");
+        simulator.set_nodes(&[url]).expect("loopback");
         Self { simulator, webhooks }
     }
 

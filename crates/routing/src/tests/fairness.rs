@@ -1,10 +1,10 @@
 //! The order in which agents get offers.
 
-use super::check;
+use super::check_script;
 
 #[test]
 fn an_agent_without_a_chat_goes_before_one_who_has_one() {
-    check(
+    check_script(
         "50 ann uses 1 of 4 idle 0
          50 bob uses 0 of 4 idle 50
          50 s1 seeks q
@@ -15,7 +15,7 @@ fn an_agent_without_a_chat_goes_before_one_who_has_one() {
 
 #[test]
 fn a_burst_is_dealt_out_in_turn() {
-    check(
+    check_script(
         "9 ann uses 0 of 4 idle 2
          9 bob uses 0 of 4 idle 1
          9 cat uses 0 of 4 idle 3
@@ -31,7 +31,7 @@ fn a_burst_is_dealt_out_in_turn() {
 
 #[test]
 fn a_rejected_proposal_does_not_cost_the_agent_their_turn() {
-    check(
+    check_script(
         "9 ann uses 0 of 4 idle 1
          9 s1 seeks q
          9 match => s1 ann
@@ -46,8 +46,8 @@ fn balancing_prefers_the_lowest_share_to_the_longest_idle_time() {
     let agents = "9 ann uses 1 of 2 idle 1
          9 bob uses 2 of 6 idle 2
          9 s1 seeks q";
-    check(&format!("{agents}\n9 match => s1 ann"));
-    check(&format!(
+    check_script(&format!("{agents}\n9 match => s1 ann"));
+    check_script(&format!(
         "{agents}
          9 set balance_load
          9 match => s1 bob
@@ -61,7 +61,7 @@ fn balancing_prefers_the_lowest_share_to_the_longest_idle_time() {
 #[test]
 fn skill_weight_lets_an_expert_with_a_chat_beat_a_briefly_idle_colleague() {
     let script = |setting: &str, idle: u32, expected: &str| {
-        check(&format!(
+        check_script(&format!(
             "0 set skill_weight 60
              0 set ann skills law=5
              0 set bob skills law=3
@@ -80,7 +80,7 @@ fn skill_weight_lets_an_expert_with_a_chat_beat_a_briefly_idle_colleague() {
 #[test]
 fn no_preference_waits_for_an_agent_who_is_signed_out() {
     for preference in ["prefer bob", "last bob:120"] {
-        check(&format!(
+        check_script(&format!(
             "0 ann has q free 2 idle 0
              0 s1 seeks q {preference}
              0 match => s1 ann

@@ -24,7 +24,7 @@ fn a_large_backlog_is_matched_in_order_over_several_calls() {
     let mut load = BTreeMap::<AgentId, u32>::new();
     loop {
         let proposals = matches(&mut matchmaker, &mut generated, now);
-        assert!(proposals.len() <= limits::PROPOSALS_MAX);
+        assert!(proposals.len() <= limits::PROPOSALS_PER_ROUND);
         for proposal in proposals {
             *load.entry(proposal.agent).or_default() += 1;
             order.push(proposal.session);
@@ -44,7 +44,7 @@ fn the_night_during_which_messages_waited_is_not_part_of_the_estimate() {
     let mut generated = 0;
     for number in 0..4 {
         let mut message = request("q", &[], Time(u64::from(number)));
-        message.is_message = true;
+        message.is_offline_message = true;
         assert!(matchmaker.register(session(number), message, Time(10)));
     }
     let morning = Time(15 * 3_600_000);
@@ -53,17 +53,17 @@ fn the_night_during_which_messages_waited_is_not_part_of_the_estimate() {
         matchmaker.announce(&name, availability("q", 1, now));
         let proposal = matches(&mut matchmaker, &mut generated, now).remove(0);
         matchmaker.withdraw(proposal.session.into(), now);
-        matchmaker.gone(&name);
+        matchmaker.on_signed_out(&name);
     }
     assert_eq!(matchmaker.waiting_messages("q"), 1);
-    assert_eq!(matchmaker.queue_wait("q", morning.plus(60_000)), Some(120));
+    assert_eq!(matchmaker.estimated_wait_secs("q", morning.plus(60_000)), Some(120));
 }
 
 #[test]
 fn a_full_matchmaker_rejects_new_requests_only() {
     let mut matchmaker = Run::new().matchmaker;
     let now = Time(1);
-    let count = u32::try_from(limits::SEEKS_MAX).unwrap();
+    let count = u32::try_from(limits::ROUTING_REQUESTS_MAX).unwrap();
     let plain = request("q", &[], now);
     assert!((0..count).all(|number| matchmaker.register(session(number), plain.clone(), now)));
     assert!(!matchmaker.register(session(count), plain, now));

@@ -12,7 +12,7 @@ use std::fmt::Write as _;
 use std::sync::{Arc, LazyLock};
 
 use holdfast_base::types::routing::{
-    Availability, Estimate, Preference, RequestId, RoutingRequest, Skills, Tier,
+    AgentPreference, Availability, RoutingRequest, RoutingRequestId, Skills, Tier, WaitEstimate,
 };
 use holdfast_base::types::{AgentId, ReservationId, Seq, SessionId, Time};
 use holdfast_config::center::{Agent, Center, Source, parse};
@@ -42,7 +42,7 @@ fn profile<'a>(center: &'a mut Center, name: &str) -> &'a mut Agent {
 
 /// Runs a script, and compares the output of each line that has a `=>`.
 #[track_caller]
-fn check(script: &str) {
+fn check_script(script: &str) {
     let mut run = Run::new();
     let mut actual = String::new();
     let mut expected = String::new();
@@ -61,14 +61,13 @@ struct Run {
     center: Center,
     matchmaker: Matchmaker,
     generated: u128,
-    /// The last proposal for each agent.
-    last: BTreeMap<String, Proposal>,
+    last_proposals: BTreeMap<String, Proposal>,
 }
 
 impl Run {
     fn new() -> Self {
         let matchmaker = Matchmaker::new(Arc::new(CENTER.clone()));
-        Self { center: CENTER.clone(), matchmaker, generated: 0, last: BTreeMap::new() }
+        Self { center: CENTER.clone(), matchmaker, generated: 0, last_proposals: BTreeMap::new() }
     }
 
     fn command(&mut self, command: &str) -> String {
@@ -79,10 +78,13 @@ impl Run {
             ["match"] => return self.matches(now),
             ["set", ref setting @ ..] => self.set(setting, now),
             [who, "seeks", queue, ref options @ ..] => {
-                let request = RoutingRequest { consult: id(who).consult, ..request(queue, options, now) };
-                assert!(matchmaker.register(id(who).session, request, now));
+                let request = RoutingRequest {
+                    consult_seq: parse_request_id(who).consult_seq,
+                    ..request(queue, options, now)
+                };
+                assert!(matchmaker.register(parse_request_id(who).session, request, now));
             }
-            [who, "leaves"] => matchmaker.withdraw(id(who), now),
+            [who, "leaves"] => matchmaker.withdraw(parse_request_id(who), now),
             [who, "has", queues, "free", free, "idle", idle, ref rest @ ..] => {
                 let ready = rest != ["away"];
                 let announced = availability(queues, free.parse().unwrap(), at(idle));
@@ -95,9 +97,9 @@ impl Run {
                 let announced = availability("q", capacity - load, at(idle));
                 matchmaker.announce(&agent(who), Availability { load, capacity, ..announced });
             }
-            [who, "gone"] => matchmaker.gone(&agent(who)),
-            [who, "stored"] => matchmaker.reserved(self.last[who].reservation),
-            [who, "rejected"] => matchmaker.denied(self.last[who].reservation, now),
+            [who, "gone"] => matchmaker.on_signed_out(&agent(who)),
+            [who, "stored"] => matchmaker.on_reserved(self.last_proposals[who].reservation),
+            [who, "rejected"] => matchmaker.on_denied(self.last_proposals[who].reservation, now),
             ref query => return self.query(query, now),
         }
         String::new()
@@ -106,26 +108,36 @@ impl Run {
     fn query(&mut self, query: &[&str], now: Time) -> String {
         let matchmaker = &mut self.matchmaker;
         match *query {
-            ["unanswered"] => list(matchmaker.unanswered().map(describe)),
+            ["unanswered"] => list(matchmaker.unanswered_proposals().map(describe)),
             ["wake"] => matchmaker.next_wake().map_or("never".into(), |wake| (wake.0 / 1_000).to_string()),
-            ["place", who] => list(matchmaker.estimate(id(who).session, now).map(place)),
+            ["place", who] => list(matchmaker.estimate(parse_request_id(who).session, now).map(place)),
             ["changed"] => {
                 let changed = matchmaker.changed_estimates(false, now).into_iter();
                 list(changed.map(|(session, estimate)| format!("s{} {}", session.0[15], place(estimate))))
             }
             ["queue", queue] => {
-                format!("{} waiting, staffed {}", matchmaker.waiting(queue), matchmaker.staffed(queue))
+                format!(
+                    "{} waiting, staffed {}",
+                    matchmaker.waiting_count(queue),
+                    matchmaker.is_staffed(queue)
+                )
             }
             ["outlook", queue] => {
-                format!("{} free, {:?}", matchmaker.free(queue), matchmaker.queue_wait(queue, now))
+                format!(
+                    "{} free, {:?}",
+                    matchmaker.free_agents(queue),
+                    matchmaker.estimated_wait_secs(queue, now)
+                )
             }
             ["ignored"] => format!("{:?}", matchmaker.take_ignored()),
-            ["chose", who] => reasons(&self.last[who]),
+            ["chose", who] => reasons(&self.last_proposals[who]),
             ["why", who] => {
-                let report = matchmaker.report(id(who).session, now).unwrap();
-                let prefer = report.prefer.map(|it| format!("{} for {}", it.agent.0, it.duration / 1_000));
+                let report = matchmaker.wait_report(parse_request_id(who).session, now).unwrap();
+                let prefer =
+                    report.preference.map(|it| format!("{} for {}", it.agent.0, it.duration_ms / 1_000));
                 let next = report.next_tier.map(|(tier, wait)| format!("{} in {}", tier.queue, wait / 1_000));
-                let excluded = report.excluded.iter().map(|(cause, agents)| format!("{agents} {cause:?}"));
+                let excluded =
+                    report.excluded_by_cause.iter().map(|(cause, agents)| format!("{agents} {cause:?}"));
                 list(prefer.into_iter().chain(next).chain(excluded))
             }
             _ => panic!("unknown command: {query:?}"),
@@ -142,7 +154,7 @@ impl Run {
                 center.skills.remove(name);
                 center.queues.remove(name);
             }
-            [who, "skills", levels] => profile(center, who).skills = skills(levels),
+            [who, "skills", levels] => profile(center, who).skills = parse_skills(levels),
             [who, "unit", unit] => profile(center, who).units = vec![unit.to_owned()],
             [who, "bot"] => profile(center, who).is_bot = true,
             _ => panic!("unknown setting: {setting:?}"),
@@ -154,14 +166,14 @@ impl Run {
         let proposals = matches(&mut self.matchmaker, &mut self.generated, now);
         for proposal in &proposals {
             assert_eq!(proposal.deadline, now.plus(30_000));
-            self.last.insert(proposal.agent.0.clone(), proposal.clone());
+            self.last_proposals.insert(proposal.agent.0.clone(), proposal.clone());
         }
         list(proposals.iter().map(describe))
     }
 }
 
 fn matches(matchmaker: &mut Matchmaker, generated: &mut u128, now: Time) -> Vec<Proposal> {
-    matchmaker.matches(now, &mut || {
+    matchmaker.make_matches(now, &mut || {
         *generated += 1;
         ReservationId(*generated)
     })
@@ -173,20 +185,20 @@ fn list(items: impl IntoIterator<Item = String>) -> String {
 }
 
 fn describe(proposal: &Proposal) -> String {
-    let consult = proposal.consult.map(|seq| format!("/{seq}")).unwrap_or_default();
+    let consult = proposal.consult_seq.map(|seq| format!("/{seq}")).unwrap_or_default();
     format!("s{}{consult} {}", proposal.session.0[15], proposal.agent.0)
 }
 
-fn place(Estimate { position, wait_s }: Estimate) -> String {
+fn place(WaitEstimate { position, wait_s }: WaitEstimate) -> String {
     wait_s.map_or_else(|| position.to_string(), |seconds| format!("{position} in {seconds}"))
 }
 
 fn reasons(Proposal { queue, reasons, .. }: &Proposal) -> String {
     let tier = reasons.tier;
-    let ahead = reasons.ahead;
-    let eligible = reasons.eligible;
-    let idle = reasons.idle / 1_000;
-    let levels = reasons.levels.iter().map(|(skill, level)| format!("{skill}={level}"));
+    let ahead = reasons.sessions_ahead;
+    let eligible = reasons.eligible_agents;
+    let idle = reasons.idle_ms / 1_000;
+    let levels = reasons.skill_levels.iter().map(|(skill, level)| format!("{skill}={level}"));
     let runner_up = reasons.runner_up.iter().map(|agent| format!("then {}", agent.0));
     let skipped = reasons.skipped.iter().map(|it| format!("{} {:?}", it.agent.0, it.cause));
     let summary = format!("tier {tier} in {queue}, {ahead} ahead, {eligible} eligible, idle {idle}");
@@ -202,11 +214,11 @@ fn session(number: u32) -> SessionId {
 }
 
 /// `s1`, or `s1/7` for its consult 7.
-fn id(name: &str) -> RequestId {
+fn parse_request_id(name: &str) -> RoutingRequestId {
     let mut numbers = name[1..].split('/').map(|number| number.parse::<u32>().unwrap());
-    RequestId {
+    RoutingRequestId {
         session: session(numbers.next().unwrap()),
-        consult: numbers.next().map(|seq| Seq(seq.into())),
+        consult_seq: numbers.next().map(|seq| Seq(seq.into())),
     }
 }
 
@@ -215,37 +227,50 @@ fn agent(name: &str) -> AgentId {
 }
 
 /// `law=3,tax=1`, or an empty text.
-fn skills(text: &str) -> Skills {
+fn parse_skills(text: &str) -> Skills {
     let pairs = text.split(',').filter_map(|pair| pair.split_once('='));
     pairs.map(|(skill, level)| (skill.to_owned(), level.parse().unwrap())).collect()
 }
 
 fn availability(queues: &str, free: u32, idle_since: Time) -> Availability {
     let queues = queues.split(',').map(str::to_owned).collect();
-    Availability { queues, ready: true, free, free_consults: 1, idle_since, load: 0, capacity: free }
+    Availability {
+        queues,
+        ready: true,
+        free_capacity: free,
+        free_consults: 1,
+        idle_since,
+        load: 0,
+        capacity: free,
+    }
 }
 
 /// A tier is written `AFTER:QUEUE:SKILLS`, and a `prefer_for` preference `last AGENT:SECONDS`.
 fn request(queue: &str, options: &[&str], now: Time) -> RoutingRequest {
     let unit = Some("shop".to_owned());
-    let mut request = RoutingRequest { queue: queue.into(), since: now, unit, ..RoutingRequest::default() };
+    let mut request =
+        RoutingRequest { queue: queue.into(), waiting_since: now, unit, ..RoutingRequest::default() };
     for option in options.chunks(2) {
         let value = option[1];
         let parts = option[1].split(':').collect::<Vec<_>>();
         match option[0] {
             "priority" => request.priority = value.parse().unwrap(),
-            "since" => request.since = at(value),
+            "since" => request.waiting_since = at(value),
             "queued" => request.queued_at = Some(at(value)),
-            "prefer" => request.prefer = Some(agent(value)),
-            "avoid" => request.avoid = value.split(',').map(agent).collect(),
-            "exclude" => request.exclude = value.split(',').map(agent).collect(),
+            "prefer" => request.preferred_agent = Some(agent(value)),
+            "avoid" => request.avoided_agents = value.split(',').map(agent).collect(),
+            "exclude" => request.excluded_agents = value.split(',').map(agent).collect(),
             "weight" => request.requirements.weight = value.parse().unwrap(),
             "last" => {
                 request.requirements.prefer =
-                    Some(Preference { agent: agent(parts[0]), duration: at(parts[1]).0 });
+                    Some(AgentPreference { agent: agent(parts[0]), duration_ms: at(parts[1]).0 });
             }
             "tier" => {
-                let tier = Tier { after: at(parts[0]).0, queue: parts[1].into(), skills: skills(parts[2]) };
+                let tier = Tier {
+                    opens_after_ms: at(parts[0]).0,
+                    queue: parts[1].into(),
+                    min_skills: parse_skills(parts[2]),
+                };
                 request.requirements.tiers.push(tier);
             }
             other => panic!("unknown option: {other}"),

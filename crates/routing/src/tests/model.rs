@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast_base::limits;
 use holdfast_base::types::routing::{
-    Availability, Preference, RequestId, Requirements, RoutingRequest, Skills, Tier,
+    AgentPreference, Availability, Requirements, RoutingRequest, RoutingRequestId, Skills, Tier,
 };
 use holdfast_base::types::{AgentId, ReservationId, Seq, Time};
 use holdfast_config::center::{Center, Routing};
@@ -15,13 +15,13 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 
-use super::{CENTER, agent, matches, profile, session, skills};
+use super::{CENTER, agent, matches, parse_skills, profile, session};
 use crate::{Matchmaker, Proposal};
 
 #[derive(Clone, Debug)]
 enum Call {
     Register(u32, Box<RoutingRequest>),
-    Withdraw(RequestId),
+    Withdraw(RoutingRequestId),
     Announce(AgentId, Availability),
     Gone(AgentId),
     Reserved(usize),
@@ -41,7 +41,7 @@ fn any_queue() -> impl Strategy<Value = String> {
 }
 
 fn any_skills() -> impl Strategy<Value = Skills> {
-    select(vec!["", "", "law=1", "law=3", "tax=2", "law=3,tax=2"]).prop_map(skills)
+    select(vec!["", "", "law=1", "law=3", "tax=2", "law=3,tax=2"]).prop_map(parse_skills)
 }
 
 fn any_consult() -> impl Strategy<Value = Option<Seq>> {
@@ -61,13 +61,32 @@ fn any_request() -> impl Strategy<Value = Box<RoutingRequest>> {
             let requirements = Requirements {
                 tag_priority: None,
                 weight: if consult.is_some() { weight } else { weight.max(1) },
-                prefer: last.map(|(agent, duration)| Preference { agent, duration }),
-                tiers: tiers.map(|((queue, skills), n)| Tier { after: n * 10_000, queue, skills }).collect(),
+                prefer: last.map(|(agent, duration)| AgentPreference { agent, duration_ms: duration }),
+                tiers: tiers
+                    .map(|((queue, skills), n)| Tier {
+                        opens_after_ms: n * 10_000,
+                        queue,
+                        min_skills: skills,
+                    })
+                    .collect(),
             };
             let since = Time(since);
             let unit = Some("shop".to_owned());
-            let plain = RoutingRequest { queue, priority, since, prefer, avoid, ..RoutingRequest::default() };
-            Box::new(RoutingRequest { consult, unit, requirements, exclude, ..plain })
+            let plain = RoutingRequest {
+                queue,
+                priority,
+                waiting_since: since,
+                preferred_agent: prefer,
+                avoided_agents: avoid,
+                ..RoutingRequest::default()
+            };
+            Box::new(RoutingRequest {
+                consult_seq: consult,
+                unit,
+                requirements,
+                excluded_agents: exclude,
+                ..plain
+            })
         },
     )
 }
@@ -79,7 +98,7 @@ fn any_call() -> impl Strategy<Value = Call> {
         availability.prop_map(|((queues, ready, free, free_consults, idle), load)| Availability {
             queues,
             ready,
-            free: if ready { free } else { 0 },
+            free_capacity: if ready { free } else { 0 },
             free_consults,
             idle_since: Time(idle),
             load,
@@ -89,7 +108,7 @@ fn any_call() -> impl Strategy<Value = Call> {
     prop_oneof![
         5 => (0..8_u32, any_request()).prop_map(|(number, request)| Call::Register(number, request)),
         1 => (0..8_u32, any_consult())
-            .prop_map(|(number, consult)| Call::Withdraw(RequestId { session: session(number), consult })),
+            .prop_map(|(number, consult)| Call::Withdraw(RoutingRequestId { session: session(number), consult_seq: consult })),
         5 => (any_agent(), availability).prop_map(|(agent, announced)| Call::Announce(agent, announced)),
         1 => any_agent().prop_map(Call::Gone),
         2 => (0..8_usize).prop_map(Call::Reserved),
@@ -122,7 +141,7 @@ struct Model {
     center: Center,
     now: Time,
     generated: u128,
-    requests: BTreeMap<RequestId, Registered>,
+    requests: BTreeMap<RoutingRequestId, Registered>,
     /// The signed-in agents, and until when they are paused.
     agents: BTreeMap<AgentId, (Availability, Time)>,
     in_flight: Vec<InFlight>,
@@ -134,7 +153,7 @@ impl Model {
     fn new() -> Self {
         let mut center = CENTER.clone();
         for name in ["ann", "bob", "cat", "dan"] {
-            profile(&mut center, name).skills = skills("law=1");
+            profile(&mut center, name).skills = parse_skills("law=1");
         }
         Self {
             matchmaker: Matchmaker::new(Arc::new(center.clone())),
@@ -164,19 +183,19 @@ impl Model {
                 self.agents.insert(agent, (announced, Time(0)));
             }
             Call::Gone(agent) => {
-                self.matchmaker.gone(&agent);
+                self.matchmaker.on_signed_out(&agent);
                 self.agents.remove(&agent);
             }
             Call::Reserved(index) if index < self.in_flight.len() => {
-                self.matchmaker.reserved(self.in_flight[index].proposal.reservation);
+                self.matchmaker.on_reserved(self.in_flight[index].proposal.reservation);
                 self.in_flight[index].is_confirmed = true;
             }
             Call::Denied(index) if index < self.in_flight.len() => {
                 let Proposal { reservation, agent, .. } = self.in_flight.remove(index).proposal;
-                self.matchmaker.denied(reservation, now);
+                self.matchmaker.on_denied(reservation, now);
                 self.agents
                     .entry(agent)
-                    .and_modify(|(_, paused)| *paused = now.plus(limits::REJECTED_PROPOSAL_PAUSE));
+                    .and_modify(|(_, paused)| *paused = now.plus(limits::REJECTED_PROPOSAL_PAUSE_MS));
             }
             Call::Reserved(_) | Call::Denied(_) => {}
             Call::Profile(agent, skills, unit) => {
@@ -196,29 +215,30 @@ impl Model {
     }
 
     fn register(&mut self, number: u32, request: RoutingRequest) {
-        let id = RequestId { session: session(number), consult: request.consult };
+        let id = RoutingRequestId { session: session(number), consult_seq: request.consult_seq };
         let now = self.now;
         assert!(self.matchmaker.register(id.session, request.clone(), now));
         let known = self.requests.get(&id);
         let first = known.filter(|known| known.request == request).map_or(now, |known| known.first);
-        let proposal = known.filter(|it| it.request.avoid == request.avoid).and_then(|it| it.proposal);
+        let proposal =
+            known.filter(|it| it.request.avoided_agents == request.avoided_agents).and_then(|it| it.proposal);
         self.requests.insert(id, Registered { request, first, renewed: now, proposal });
     }
 
     fn compare(&mut self) {
         let now = self.now;
-        self.in_flight.retain(|it| now < it.at.plus(limits::PROPOSAL_MAX));
-        let expiry = 3 * limits::ANNOUNCE_AFTER;
-        self.requests.retain(|id, known| id.consult.is_none() || now < known.renewed.plus(expiry));
+        self.in_flight.retain(|it| now < it.at.plus(limits::PROPOSAL_TIMEOUT_MS));
+        let expiry = 3 * limits::ANNOUNCE_INTERVAL_MS;
+        self.requests.retain(|id, known| id.consult_seq.is_none() || now < known.renewed.plus(expiry));
         for proposal in matches(&mut self.matchmaker, &mut self.generated, now) {
-            assert!(self.fits(&proposal.agent, proposal.weight), "above capacity: {proposal:?}");
+            assert!(self.has_capacity(&proposal.agent, proposal.weight), "above capacity: {proposal:?}");
             let (id, ranking) = self.next_match().expect("the reference has no match");
             let reasons = &proposal.reasons;
             assert_eq!(
-                (proposal.request(), &proposal.agent, reasons.tier),
+                (proposal.request_id(), &proposal.agent, reasons.tier),
                 (id, &ranking[0].0, ranking[0].1)
             );
-            assert_eq!(reasons.eligible as usize, ranking.len());
+            assert_eq!(reasons.eligible_agents as usize, ranking.len());
             assert_eq!(reasons.runner_up.as_ref(), ranking.get(1).map(|(agent, _)| agent));
             self.requests.get_mut(&id).unwrap().proposal = Some(proposal.reservation);
             self.proposed_at.extend((proposal.weight > 0).then(|| (proposal.agent.clone(), now)));
@@ -229,26 +249,26 @@ impl Model {
     }
 
     /// Whether the agent's announced capacity has room for this weight, besides the proposals in flight.
-    fn fits(&self, agent: &AgentId, weight: u32) -> bool {
+    fn has_capacity(&self, agent: &AgentId, weight: u32) -> bool {
         let Some((announced, paused)) = self.agents.get(agent) else { return false };
         let counted = self.in_flight.iter().filter(|it| it.is_counted && it.proposal.agent == *agent);
         let weights = counted.map(|it| it.proposal.weight);
         let has_room = match weight {
             0 => weights.filter(|weight| *weight == 0).count() < announced.free_consults as usize,
-            _ => weights.sum::<u32>() + weight <= announced.free,
+            _ => weights.sum::<u32>() + weight <= announced.free_capacity,
         };
         has_room && announced.ready && *paused <= self.now
     }
 
     /// The first request that has eligible agents, and those agents with their tiers, best first.
-    fn next_match(&self) -> Option<(RequestId, Vec<(AgentId, u32)>)> {
+    fn next_match(&self) -> Option<(RoutingRequestId, Vec<(AgentId, u32)>)> {
         let is_open = |known: &Registered| {
             self.in_flight.iter().all(|it| Some(it.proposal.reservation) != known.proposal)
         };
         let mut open: Vec<_> = self.requests.iter().filter(|(_, known)| is_open(known)).collect();
         let aging = self.center.routing.as_ref().and_then(|routing| routing.priority_aging);
         open.sort_by_key(|(id, Registered { request, .. })| {
-            let since = request.since.0.cast_signed();
+            let since = request.waiting_since.0.cast_signed();
             let priority = i64::from(request.priority);
             (aging.map_or(-priority, |aging| since - priority * aging.cast_signed()), since, **id)
         });
@@ -258,12 +278,13 @@ impl Model {
     fn ranking(&self, known: &Registered) -> Vec<(AgentId, u32)> {
         let request = &known.request;
         let exclusive = self.exclusive(known);
-        let is_paused =
-            |agent| request.avoid.contains(agent) && self.now < known.first.plus(limits::AVOID_PAUSE);
+        let is_paused = |agent| {
+            request.avoided_agents.contains(agent) && self.now < known.first.plus(limits::REOFFER_DELAY_MS)
+        };
         let agents = self.agents.keys().filter(|agent| {
             self.is_in_unit(agent)
-                && self.fits(agent, request.requirements.weight)
-                && !request.exclude.contains(agent)
+                && self.has_capacity(agent, request.requirements.weight)
+                && !request.excluded_agents.contains(agent)
                 && !is_paused(*agent)
         });
         let tier = |agent: &AgentId| match exclusive {
@@ -292,32 +313,39 @@ impl Model {
     }
 
     fn score(&self, request: &RoutingRequest, agent: &AgentId, since: Option<Time>) -> (bool, u32, i64, u32) {
-        let required = request.requirements.tiers[0].skills.keys();
+        let required = request.requirements.tiers[0].min_skills.keys();
         let levels: u64 = required.map(|skill| u64::from(self.level(agent, skill))).sum();
         let bonus = levels * self.center.queues[&request.queue].skill_weight;
         let (load, idle_since) = self.load(agent);
         let balances = self.center.balances_load();
         let share = if balances { load * 60 / self.agents[agent].0.capacity.max(1) } else { 0 };
-        (request.avoid.contains(agent), share, since.unwrap_or(idle_since).ahead_of(Time(bonus)), load)
+        (
+            request.avoided_agents.contains(agent),
+            share,
+            since.unwrap_or(idle_since).ahead_of(Time(bonus)),
+            load,
+        )
     }
 
     fn exclusive<'a>(&self, Registered { request, first, .. }: &'a Registered) -> Option<&'a AgentId> {
         let agent = match &request.requirements.prefer {
-            Some(Preference { agent, duration }) => {
-                (self.now < request.since.plus(*duration)).then_some(agent)
+            Some(AgentPreference { agent, duration_ms: duration }) => {
+                (self.now < request.waiting_since.plus(*duration)).then_some(agent)
             }
-            None => request.prefer.as_ref().filter(|_| self.now < first.plus(30_000)),
+            None => request.preferred_agent.as_ref().filter(|_| self.now < first.plus(30_000)),
         };
         agent.filter(|agent| {
-            !request.avoid.contains(agent) && self.serves(agent, &request.queue) && self.is_in_unit(agent)
+            !request.avoided_agents.contains(agent)
+                && self.serves(agent, &request.queue)
+                && self.is_in_unit(agent)
         })
     }
 
     fn first_tier(&self, request: &RoutingRequest, agent: &AgentId) -> Option<u32> {
         let is_met = |tier: &Tier| {
-            request.since.plus(tier.after) <= self.now
+            request.waiting_since.plus(tier.opens_after_ms) <= self.now
                 && self.serves(agent, &tier.queue)
-                && tier.skills.iter().all(|(skill, level)| self.level(agent, skill) >= *level)
+                && tier.min_skills.iter().all(|(skill, level)| self.level(agent, skill) >= *level)
         };
         request.requirements.tiers.iter().zip(1..).find(|(tier, _)| is_met(tier)).map(|(_, number)| number)
     }

@@ -1,10 +1,10 @@
 //! Order, proposals in flight, declines and transfers to an agent: the rules that need no configuration.
 
-use super::check;
+use super::check_script;
 
 #[test]
 fn the_oldest_request_goes_to_the_longest_idle_agent() {
-    check(
+    check_script(
         "1 s1 seeks q
          2 s2 seeks q
          3 ann has q free 1 idle 3
@@ -16,7 +16,7 @@ fn the_oldest_request_goes_to_the_longest_idle_agent() {
 
 #[test]
 fn a_higher_priority_goes_first_in_its_queue_and_across_queues() {
-    check(
+    check_script(
         "1 s1 seeks q
          2 s2 seeks q priority 5
          3 s3 seeks r priority 9
@@ -31,7 +31,7 @@ fn a_higher_priority_goes_first_in_its_queue_and_across_queues() {
 
 #[test]
 fn the_position_follows_the_start_of_the_wait_not_the_registration() {
-    check(
+    check_script(
         "10 s1 seeks q
          11 s2 seeks q since 3
          11 place s2 => 1
@@ -42,7 +42,7 @@ fn the_position_follows_the_start_of_the_wait_not_the_registration() {
 
 #[test]
 fn a_proposal_counts_against_capacity_until_it_is_answered_or_too_old() {
-    check(
+    check_script(
         "0 s1 seeks q
          0 s2 seeks q
          0 ann has q free 1 idle 0
@@ -63,7 +63,7 @@ fn a_proposal_counts_against_capacity_until_it_is_answered_or_too_old() {
 
 #[test]
 fn a_stored_reservation_blocks_its_request_until_the_offer_is_made() {
-    check(
+    check_script(
         "0 s1 seeks q
          0 ann has q free 1 idle 0
          0 bob has q free 1 idle 1
@@ -78,7 +78,7 @@ fn a_stored_reservation_blocks_its_request_until_the_offer_is_made() {
 
 #[test]
 fn a_request_that_returns_after_an_offer_does_not_wait_for_the_old_proposal() {
-    check(
+    check_script(
         "0 s1 seeks q
          0 ann has q free 1 idle 0
          0 bob has q free 1 idle 1
@@ -93,7 +93,7 @@ fn a_request_that_returns_after_an_offer_does_not_wait_for_the_old_proposal() {
 
 #[test]
 fn an_agent_whose_journal_rejected_is_paused() {
-    check(
+    check_script(
         "0 s1 seeks q
          0 ann has q free 1 idle 0
          0 match => s1 ann
@@ -109,7 +109,7 @@ fn an_agent_whose_journal_rejected_is_paused() {
 
 #[test]
 fn an_agent_who_declined_is_asked_again_only_if_nobody_else_is_free_and_after_a_pause() {
-    check(
+    check_script(
         "0 s1 seeks q avoid ann
          0 ann has q free 1 idle 0
          0 match => nothing
@@ -126,7 +126,7 @@ fn an_agent_who_declined_is_asked_again_only_if_nobody_else_is_free_and_after_a_
 
 #[test]
 fn a_declined_request_goes_to_the_next_agent_even_if_it_was_never_withdrawn() {
-    check(
+    check_script(
         "0 s1 seeks q
          0 ann has q free 1 idle 0
          0 match => s1 ann
@@ -139,7 +139,7 @@ fn a_declined_request_goes_to_the_next_agent_even_if_it_was_never_withdrawn() {
 
 #[test]
 fn a_preferred_agent_is_waited_for_as_long_as_an_offer_lasts() {
-    check(
+    check_script(
         "0 s1 seeks q prefer bob
          0 ann has q free 1 idle 0
          0 bob has q free 0 idle 0
@@ -149,7 +149,7 @@ fn a_preferred_agent_is_waited_for_as_long_as_an_offer_lasts() {
          29 match => nothing
          30 match => s1 ann",
     );
-    check(
+    check_script(
         "0 s1 seeks q prefer bob
          0 s2 seeks q
          0 ann has q free 1 idle 0
@@ -163,7 +163,7 @@ fn a_preferred_agent_is_waited_for_as_long_as_an_offer_lasts() {
 
 #[test]
 fn a_preferred_agent_who_declined_is_not_waited_for() {
-    check(
+    check_script(
         "0 s1 seeks q prefer bob avoid bob
          0 ann has q free 1 idle 0
          0 match => s1 ann",
@@ -172,7 +172,7 @@ fn a_preferred_agent_who_declined_is_not_waited_for() {
 
 #[test]
 fn a_queue_is_staffed_by_busy_agents_but_not_by_signed_out_ones() {
-    check(
+    check_script(
         "0 s1 seeks q
          0 queue q => 1 waiting, staffed false
          0 why s1 => nothing
@@ -187,7 +187,7 @@ fn a_queue_is_staffed_by_busy_agents_but_not_by_signed_out_ones() {
 
 #[test]
 fn open_proposals_count_against_an_agent_who_signs_in_again() {
-    check(
+    check_script(
         "0 s1 seeks q
          0 s2 seeks q
          0 ann has q free 1 idle 0
@@ -201,7 +201,7 @@ fn open_proposals_count_against_an_agent_who_signs_in_again() {
 
 #[test]
 fn a_change_of_queues_moves_the_agent() {
-    check(
+    check_script(
         "0 s1 seeks q
          0 ann has q,r free 1 idle 0
          0 ann has r free 1 idle 0
@@ -213,7 +213,7 @@ fn a_change_of_queues_moves_the_agent() {
 
 #[test]
 fn a_repeated_request_changes_nothing_and_a_different_one_replaces_it() {
-    check(
+    check_script(
         "0 s1 seeks q prefer bob
          20 s1 seeks q since 0 prefer bob
          20 wake => 30
@@ -227,7 +227,7 @@ fn a_repeated_request_changes_nothing_and_a_different_one_replaces_it() {
 
 #[test]
 fn a_proposal_is_unanswered_until_the_journal_replies() {
-    check(
+    check_script(
         "1 s1 seeks q
          1 s2 seeks q
          1 ann has q free 1 idle 0

@@ -1,10 +1,10 @@
 //! Units, skills, tiers, weights, aging, the last-called agent, consults and estimates.
 
-use super::check;
+use super::check_script;
 
 #[test]
 fn an_agent_needs_the_unit_and_the_levels_and_the_reasons_say_so() {
-    check(
+    check_script(
         "0 set ann skills law=2
          0 set bob skills law=5
          0 set bob unit bank
@@ -27,7 +27,7 @@ fn an_agent_needs_the_unit_and_the_levels_and_the_reasons_say_so() {
 
 #[test]
 fn tiers_open_from_the_start_of_the_wait_and_stay_open() {
-    check(
+    check_script(
         "0 set ann skills law=2
          0 set bob skills law=3
          0 ann has q free 0 idle 0
@@ -50,7 +50,7 @@ fn tiers_open_from_the_start_of_the_wait_and_stay_open() {
 
 #[test]
 fn a_light_request_overtakes_a_heavy_one_that_does_not_fit() {
-    check(
+    check_script(
         "0 s1 seeks q weight 3
          1 s2 seeks q weight 2
          2 s3 seeks q
@@ -63,7 +63,7 @@ fn a_light_request_overtakes_a_heavy_one_that_does_not_fit() {
 
 #[test]
 fn with_aging_a_long_wait_outranks_a_higher_priority() {
-    check(
+    check_script(
         "0 s1 seeks q
          119 s2 seeks q priority 2
          121 s3 seeks q priority 2
@@ -77,7 +77,7 @@ fn with_aging_a_long_wait_outranks_a_higher_priority() {
 
 #[test]
 fn skill_weight_trades_idle_time_for_levels() {
-    check(
+    check_script(
         "0 set skill_weight 60
          0 set ann skills law=1,tax=5
          0 set bob skills law=3
@@ -107,13 +107,13 @@ fn the_last_called_agent_is_waited_for_regardless_of_skills() {
         "30 bob gone\n 31 bob has q free 0 idle 31\n 31 match => nothing",
         "30 s1 seeks q since 0 last bob:120 avoid bob\n 30 match => s1 ann",
     ] {
-        check(&format!("{waiting}{ending}"));
+        check_script(&format!("{waiting}{ending}"));
     }
 }
 
 #[test]
 fn a_changed_configuration_applies_to_waiting_requests() {
-    check(
+    check_script(
         "0 ann has q free 1 idle 0
          0 s1 seeks q tier 0:q:law=3
          0 match => nothing
@@ -124,7 +124,7 @@ fn a_changed_configuration_applies_to_waiting_requests() {
 
 #[test]
 fn a_removed_skill_or_overflow_queue_is_ignored_and_reported_once() {
-    check(
+    check_script(
         r#"0 bob has r free 1 idle 0
          0 s1 seeks q tier 0:q:law=3 tier 10:r:
          0 s2 seeks q tier 0:q:law=3 tier 10:r:
@@ -142,7 +142,7 @@ fn a_removed_skill_or_overflow_queue_is_ignored_and_reported_once() {
 
 #[test]
 fn a_consult_goes_to_a_ready_colleague_and_takes_no_queue_position() {
-    check(
+    check_script(
         "0 set bot bot
          0 ann has q free 0 idle 0
          0 bot has q free 0 idle 1
@@ -162,7 +162,7 @@ fn a_consult_goes_to_a_ready_colleague_and_takes_no_queue_position() {
 
 #[test]
 fn a_consult_that_is_not_repeated_expires() {
-    check(
+    check_script(
         "0 s1/7 seeks q
          0 s2/7 seeks q
          10 s2/7 seeks q since 0
@@ -173,7 +173,7 @@ fn a_consult_that_is_not_repeated_expires() {
 
 #[test]
 fn the_estimate_counts_only_time_in_which_somebody_waited() {
-    check(
+    check_script(
         "0 s1 seeks q
          10 ann has q free 1 idle 10
          10 match => s1 ann
@@ -197,7 +197,7 @@ fn the_estimate_counts_only_time_in_which_somebody_waited() {
 
 #[test]
 fn a_declined_offer_and_an_abandoned_wait_are_not_answers() {
-    check(
+    check_script(
         "0 s1 seeks q
          0 s2 seeks q
          0 s3 seeks q

@@ -7,21 +7,20 @@ use holdfast_domain::agent::{AgentDay, AgentReceipt, CarriedOver, DevicePresence
 use holdfast_domain::stored::encode_agent_event;
 
 use super::{Simulation, Task};
-use crate::configuration::{CAPACITY, QUEUES};
+use crate::configuration::{AGENT_CAPACITY, AGENT_QUEUES};
 use crate::plan::{HOUR, MINUTE, SECOND};
 use crate::random::Random;
-use crate::records::Record;
+use crate::records::OpenJournal;
 use crate::script::Habits;
 
 const DEVICE: &str = "desk";
 /// Hours of agent capacity that a conversation takes on average, counting those that the bot resolves.
-const WORK_HOURS: f64 = 0.078;
+const AGENT_HOURS_PER_SESSION: f64 = 0.078;
 /// Square-root staffing: the spare capacity, in standard deviations of the load.
-const SAFETY: f64 = 0.35;
+const STAFFING_SAFETY_FACTOR: f64 = 0.35;
 /// The share of a shift that is not a break.
-const PRESENCE: f64 = 0.88;
-/// The least time from the start of one shift to the next.
-const REST: u64 = 12 * HOUR;
+const WORKING_SHARE: f64 = 0.88;
+const SHIFT_SPACING_MS_MIN: u64 = 12 * HOUR;
 
 #[derive(Clone, Copy)]
 pub(super) enum Duty {
@@ -30,7 +29,7 @@ pub(super) enum Duty {
     /// The reason, and the length in milliseconds.
     Pause(&'static str, u64),
     /// Signs out once all conversations are concluded.
-    Leave,
+    SignOut,
 }
 
 pub(super) struct Agent<'a> {
@@ -39,7 +38,7 @@ pub(super) struct Agent<'a> {
     pub(super) habits: Habits,
     pub(super) day: AgentDay,
     presence: DevicePresence,
-    record: Record,
+    record: OpenJournal,
     /// The start and end of the latest shift.
     shift: (Time, Time),
     is_leaving: bool,
@@ -51,10 +50,13 @@ pub(super) fn roster<'a>(center: &'a Center, random: &mut Random) -> Vec<Agent<'
     let agent = |(id, settings): (&'a AgentId, &'a center::Agent)| Agent {
         id,
         settings,
-        habits: Habits { pace: random.factor(0.2), rapport: random.factor(0.22) - 1.0 },
+        habits: Habits {
+            time_factor: random.log_normal_factor(0.2),
+            score_bonus: random.log_normal_factor(0.22) - 1.0,
+        },
         day: AgentDay::new(id.clone(), 1),
         presence: DevicePresence::default(),
-        record: Record::new(JournalId::Agent(id.clone(), 1)),
+        record: OpenJournal::new(JournalId::Agent(id.clone(), 1)),
         shift: (Time(0), Time(0)),
         is_leaving: false,
     };
@@ -63,16 +65,16 @@ pub(super) fn roster<'a>(center: &'a Center, random: &mut Random) -> Vec<Agent<'
 
 impl Agent<'_> {
     /// How much of the demand the agent can serve, by the number of their queues.
-    fn coverage(&self) -> f64 {
-        (self.settings.queues.len() as f64 / QUEUES.len() as f64 * 1.5).min(1.0)
+    fn demand_share(&self) -> f64 {
+        (self.settings.queues.len() as f64 / AGENT_QUEUES.len() as f64 * 1.5).min(1.0)
     }
 
     fn is_rested(&self, at: Time) -> bool {
-        at.since(self.shift.0) > REST && !self.day.is_open()
+        at.since(self.shift.0) > SHIFT_SPACING_MS_MIN && !self.day.is_open()
     }
 
     fn append(&mut self, id: Option<MessageId>, what: AgentEventKind, at: Time) {
-        let event = AgentEvent { seq: self.day.seq().next(), at, id, what };
+        let event = AgentEvent { seq: self.day.seq().next(), at, request_id: id, what };
         self.day.apply(&event);
         let mut body = Vec::new();
         encode_agent_event(&event, &mut body);
@@ -87,8 +89,10 @@ impl Simulation<'_> {
         if !slot.is_open {
             return;
         }
-        let load = slot.forecast * WORK_HOURS;
-        let needed = ((load + SAFETY * load.sqrt()) / f64::from(CAPACITY) / PRESENCE).max(1.0);
+        let load = slot.forecast * AGENT_HOURS_PER_SESSION;
+        let needed =
+            ((load + STAFFING_SAFETY_FACTOR * load.sqrt()) / f64::from(AGENT_CAPACITY) / WORKING_SHARE)
+                .max(1.0);
         let open_hours = self.slots[index..].iter().take_while(|slot| slot.is_open).count() as u64;
         let hours_since_opening = self.slots[..index].iter().rev().take_while(|slot| slot.is_open).count();
         if hours_since_opening == 2 {
@@ -97,18 +101,19 @@ impl Simulation<'_> {
         loop {
             let on_duty = || self.agents.iter().filter(|agent| agent.shift.1 > slot.start.plus(HOUR / 2));
             // Every queue needs an agent, and the demo's own agents serve only some.
-            let is_covered = on_duty().any(|agent| agent.coverage() >= 1.0);
-            if is_covered && on_duty().map(Agent::coverage).sum::<f64>() >= needed {
+            let is_covered = on_duty().any(|agent| agent.demand_share() >= 1.0);
+            if is_covered && on_duty().map(Agent::demand_share).sum::<f64>() >= needed {
                 return;
             }
-            let fits = |agent: &Agent| agent.is_rested(slot.start) && (is_covered || agent.coverage() >= 1.0);
+            let fits =
+                |agent: &Agent| agent.is_rested(slot.start) && (is_covered || agent.demand_share() >= 1.0);
             let free: Vec<_> = (0..self.agents.len()).filter(|agent| fits(&self.agents[*agent])).collect();
             if free.is_empty() {
                 return;
             }
             // Visitors sign in as the demo's own agents, so those are preferred.
             let weight =
-                |agent: &usize| if self.agents[*agent].coverage() < 1.0 { free.len() as u64 } else { 1 };
+                |agent: &usize| if self.agents[*agent].demand_share() < 1.0 { free.len() as u64 } else { 1 };
             let agent = *self.random.weighted(&free, weight);
             let hours = *self.random.pick(&[4, 5, 6, 8, 8]);
             self.start_shift(agent, slot.start, hours.min(open_hours));
@@ -117,7 +122,7 @@ impl Simulation<'_> {
 
     /// The demo's own agents take turns at the morning peak, so that each has figures in any small history.
     fn start_demo_shift(&mut self, start: Time, hours: u64) {
-        let own = self.agents.iter().enumerate().filter(|(_, agent)| agent.coverage() < 1.0);
+        let own = self.agents.iter().enumerate().filter(|(_, agent)| agent.demand_share() < 1.0);
         let next = own.min_by_key(|(_, agent)| agent.shift.0).filter(|(_, agent)| agent.is_rested(start));
         if let Some((agent, _)) = next {
             self.start_shift(agent, start, hours);
@@ -129,7 +134,7 @@ impl Simulation<'_> {
         self.agents[agent].shift = (start, end);
         let signs_in = Time(start.0 - self.random.number(MINUTE..4 * MINUTE));
         let ready = signs_in.plus(self.random.number(20 * SECOND..MINUTE));
-        let mut duties = vec![(signs_in, Duty::SignIn), (ready, Duty::Ready), (end, Duty::Leave)];
+        let mut duties = vec![(signs_in, Duty::SignIn), (ready, Duty::Ready), (end, Duty::SignOut)];
         for hour in (2..hours).step_by(2) {
             let (reason, minutes) = match hour {
                 4 => ("lunch", 30.0),
@@ -137,7 +142,7 @@ impl Simulation<'_> {
                 _ => ("break", 10.0),
             };
             let at = start.plus(hour * HOUR - HOUR / 2 + self.random.number(0..HOUR / 2));
-            duties.push((at, Duty::Pause(reason, self.random.delay(minutes * 60.0, 0.15))));
+            duties.push((at, Duty::Pause(reason, self.random.delay_ms(minutes * 60.0, 0.15))));
         }
         duties.into_iter().for_each(|(at, duty)| self.schedule(at, Task::Agent(agent, duty)));
     }
@@ -146,31 +151,31 @@ impl Simulation<'_> {
         let now = self.now;
         let is_winding_down = self.now >= self.wind_down_at();
         let agent = &mut self.agents[index];
-        let not_ready = |reason: &str| AgentAct::State { ready: false, reason: Some(reason.to_owned()) };
+        let not_ready = |reason: &str| AgentAct::SetReady { ready: false, reason: Some(reason.to_owned()) };
         match duty {
             Duty::SignIn if is_winding_down => {}
             Duty::SignIn => {
                 agent.append(None, agent.day.open_event(CarriedOver::default()), now);
-                agent.presence.connected(DEVICE, now);
+                agent.presence.on_connected(DEVICE, now);
                 agent.is_leaving = false;
                 let queues = agent.settings.queues.clone();
                 self.agent_act(
                     index,
-                    AgentAct::SignIn { device: DEVICE.to_owned(), capacity: CAPACITY, queues },
+                    AgentAct::SignIn { device: DEVICE.to_owned(), capacity: AGENT_CAPACITY, queues },
                 );
             }
             _ if !agent.day.is_open() => {}
-            Duty::Leave => {
+            Duty::SignOut => {
                 agent.is_leaving = true;
-                if agent.day.held().is_empty() {
+                if agent.day.reservations().is_empty() {
                     self.agent_act(index, AgentAct::SignOut { device: DEVICE.to_owned() });
                 } else {
                     self.agent_act(index, not_ready("end_of_shift"));
-                    self.schedule_after(30 * SECOND, Task::Agent(index, Duty::Leave));
+                    self.schedule_after(30 * SECOND, Task::Agent(index, Duty::SignOut));
                 }
             }
             _ if agent.is_leaving => {}
-            Duty::Ready => self.agent_act(index, AgentAct::State { ready: true, reason: None }),
+            Duty::Ready => self.agent_act(index, AgentAct::SetReady { ready: true, reason: None }),
             // Nobody leaves the queues unattended: the break is taken later, or not at all.
             Duty::Pause(..) if self.is_needed(index) => {
                 if now.plus(HOUR) < self.agents[index].shift.1 {
@@ -187,31 +192,31 @@ impl Simulation<'_> {
     /// Whether the agent is already away, or no ready colleague serves every queue.
     fn is_needed(&self, index: usize) -> bool {
         let covers = |(other, agent): (usize, &Agent)| {
-            other != index && agent.day.state().0 && agent.coverage() >= 1.0
+            other != index && agent.day.readiness().0 && agent.demand_share() >= 1.0
         };
-        !self.agents[index].day.state().0 || !self.agents.iter().enumerate().any(covers)
+        !self.agents[index].day.readiness().0 || !self.agents.iter().enumerate().any(covers)
     }
 
     fn agent_act(&mut self, index: usize, act: AgentAct) {
         let id = self.message_id();
-        self.agent_input(index, &AgentInput::Request { id, act });
+        self.apply_agent_input(index, &AgentInput::Request { id, act });
     }
 
     /// Decides and applies an input, and archives the day if that ends it. `None` if it was rejected.
-    pub(super) fn agent_input(&mut self, index: usize, input: &AgentInput) -> Option<AgentReceipt> {
+    pub(super) fn apply_agent_input(&mut self, index: usize, input: &AgentInput) -> Option<AgentReceipt> {
         let agent = &mut self.agents[index];
         let Ok(decision) = agent.day.decide(&mut agent.presence, input, self.center, self.now) else {
             self.rejected += 1;
             return None;
         };
         for draft in decision.drafts {
-            agent.append(draft.id, draft.what, self.now);
+            agent.append(draft.request_id, draft.what, self.now);
         }
-        if agent.day.ended().is_some() {
+        if agent.day.carried_reservations().is_some() {
             agent.record.archive_day(&agent.day, &mut self.out);
-            let run = agent.day.run() + 1;
+            let run = agent.day.day_number() + 1;
             agent.day = AgentDay::new(agent.id.clone(), run);
-            agent.record = Record::new(JournalId::Agent(agent.id.clone(), run));
+            agent.record = OpenJournal::new(JournalId::Agent(agent.id.clone(), run));
             agent.presence = DevicePresence::default();
         }
         Some(decision.receipt)

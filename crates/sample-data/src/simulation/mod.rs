@@ -23,14 +23,13 @@ use crate::text::Language;
 use crate::{Plan, SampleError};
 
 const SEED: u64 = 47;
-/// Shifts are planned this long before their hour.
-const PLAN_AHEAD: u64 = 5 * MINUTE;
+const SHIFT_PLANNING_LEAD_MS: u64 = 5 * MINUTE;
 /// This long before the end, open conversations are closed. It leaves time for their survey to expire.
-const WIND_DOWN: u64 = 3 * MINUTE;
+const WIND_DOWN_MS: u64 = 3 * MINUTE;
 
 enum Task {
     /// Schedules the arrivals and shifts of this slot.
-    Hour(usize),
+    PlanHour(usize),
     Arrive,
     Chat(u64, ChatTask),
     /// The agent's index.
@@ -47,8 +46,7 @@ enum ChatTask {
     GiveUp(Time),
     Accept(ReservationId),
     Decline(ReservationId),
-    /// An agent turns to it in the inbox.
-    Take,
+    TakeFromInbox,
 }
 
 pub(crate) struct Simulation<'a> {
@@ -65,7 +63,7 @@ pub(crate) struct Simulation<'a> {
     /// Open conversations by their number.
     chats: BTreeMap<u64, Box<Chat<'a>>>,
     /// The conversations that need an offer, in the order in which they get one.
-    waiting: BTreeSet<offers::Place>,
+    waiting: BTreeSet<offers::QueuePosition>,
     agents: Vec<Agent<'a>>,
     customers: Customers,
     out: Vec<Mutation>,
@@ -132,7 +130,7 @@ impl<'a> Simulation<'a> {
 
     fn run(&mut self, task: Task) {
         match task {
-            Task::Hour(index) => {
+            Task::PlanHour(index) => {
                 let Slot { start, length, arrivals, .. } = self.slots[index];
                 for _ in 0..arrivals {
                     let at = start.plus(self.random.number(0..length));
@@ -146,16 +144,16 @@ impl<'a> Simulation<'a> {
             Task::Agent(agent, duty) => self.perform_duty(agent, duty),
             Task::WindDown => {
                 for number in self.chats.keys().copied().collect::<Vec<_>>() {
-                    self.with_chat(number, Self::cut_short);
+                    self.with_chat(number, Self::force_close);
                 }
-                (0..self.agents.len()).for_each(|agent| self.perform_duty(agent, Duty::Leave));
+                (0..self.agents.len()).for_each(|agent| self.perform_duty(agent, Duty::SignOut));
             }
         }
     }
 
     fn schedule_hour(&mut self, index: usize) {
         if let Some(slot) = self.slots.get(index) {
-            self.schedule(Time(slot.start.0 - PLAN_AHEAD), Task::Hour(index));
+            self.schedule(Time(slot.start.0 - SHIFT_PLANNING_LEAD_MS), Task::PlanHour(index));
         }
     }
 
@@ -172,7 +170,7 @@ impl<'a> Simulation<'a> {
     }
 
     const fn wind_down_at(&self) -> Time {
-        Time(self.end.0 - WIND_DOWN)
+        Time(self.end.0 - WIND_DOWN_MS)
     }
 
     /// A time after the end counts as in the last slot.

@@ -1,6 +1,6 @@
 //! Offers waiting conversations to free agents, who accept, decline or miss them.
 
-use holdfast_base::types::{ReservationId, Terms, Time};
+use holdfast_base::types::{ReservationId, ReservationTerms, Time};
 use holdfast_domain::agent::event::AgentInput;
 use holdfast_domain::session::input::{FromAgent, Input};
 
@@ -12,7 +12,7 @@ const MISSED: f64 = 0.025;
 
 /// A conversation that needs an offer. Live chats go before messaging, and then the longest wait.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Place {
+pub(super) struct QueuePosition {
     pub(super) is_on_channel: bool,
     pub(super) since: Time,
     pub(super) chat: u64,
@@ -27,14 +27,14 @@ impl<'a> Simulation<'a> {
         }
     }
 
-    fn next_match(&self) -> Option<(Place, usize)> {
+    fn next_match(&self) -> Option<(QueuePosition, usize)> {
         self.waiting.first()?;
         let agents = self.agents.iter().enumerate();
         let mut free: Vec<_> =
-            agents.filter(|(_, agent)| agent.day.state().0 && agent.day.free() > 0).collect();
+            agents.filter(|(_, agent)| agent.day.readiness().0 && agent.day.free_capacity() > 0).collect();
         free.first()?;
         free.sort_by_key(|(_, agent)| {
-            (agent.day.held().len(), agent.settings.queues.len(), agent.day.last_at())
+            (agent.day.reservations().len(), agent.settings.queues.len(), agent.day.last_event_at())
         });
         self.waiting.iter().find_map(|place| {
             let serves = |queues: &[String]| queues.iter().any(|queue| queue == place.queue);
@@ -43,13 +43,13 @@ impl<'a> Simulation<'a> {
     }
 
     /// The agent's journal reserves capacity, the session makes the offer, and the journal learns of it.
-    fn offer(&mut self, chat: &mut Chat<'a>, place: Place, agent: usize) {
+    fn offer(&mut self, chat: &mut Chat<'a>, place: QueuePosition, agent: usize) {
         let settings = &self.center.queues[place.queue];
         let reservation = ReservationId(self.random.bits());
         let deadline = self.now.plus(settings.offer_timeout);
         let session = chat.session.id();
         let queue = place.queue.to_owned();
-        let terms = Terms::default();
+        let terms = ReservationTerms::default();
         let reserve = AgentInput::Reserve {
             reservation,
             session,
@@ -57,21 +57,21 @@ impl<'a> Simulation<'a> {
             deadline,
             terms: terms.clone(),
         };
-        if self.agent_input(agent, &reserve).is_none() {
+        if self.apply_agent_input(agent, &reserve).is_none() {
             // The chat keeps its `place`, so it is not matched again in an endless loop.
             return;
         }
         let id = self.agents[agent].id.clone();
         let reserved = FromAgent::Reserved { reservation, agent: id, queue, deadline, terms };
-        if let Some(answer) = self.session_input(chat, &Input::Agent(reserved)) {
-            self.agent_input(agent, &AgentInput::Reply { reservation, answer });
+        if let Some(answer) = self.apply_session_input(chat, &Input::Agent(reserved)) {
+            self.apply_agent_input(agent, &AgentInput::SessionReply { reservation, answer });
         }
         // Consecutive missed offers would make the agent not ready.
-        let may_miss = settings.missed_max == 0 && self.agents[agent].day.saved().missed == 0;
+        let may_miss = settings.missed_max == 0 && self.agents[agent].day.as_checkpoint().missed_offers == 0;
         if self.random.chance(MISSED) && may_miss {
             return;
         }
-        let reaction = self.random.delay(6.5 * self.agents[agent].habits.pace, 0.55);
+        let reaction = self.random.delay_ms(6.5 * self.agents[agent].habits.time_factor, 0.55);
         let response = if self.random.chance(DECLINED) { ChatTask::Decline } else { ChatTask::Accept };
         self.schedule_after(
             reaction.min(settings.offer_timeout - 1),

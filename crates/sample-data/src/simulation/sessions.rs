@@ -2,28 +2,28 @@
 //! effects, and archives the record.
 
 use holdfast_base::types::routing::RoutingRequest;
-use holdfast_base::types::{MessageId, Previous, Time};
+use holdfast_base::types::{MessageId, PreviousSession, Time};
 use holdfast_config::center::Service;
 use holdfast_domain::agent::AgentReceipt;
 use holdfast_domain::agent::event::AgentInput;
-use holdfast_domain::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Identified};
+use holdfast_domain::session::event::{Actor, ContactIdentified, DeliveryOutcome, DeliveryRecorded};
 use holdfast_domain::session::input::{Act, ActRequest, Input, ReservationReply};
 use holdfast_domain::session::{DecisionContext, Effect, Presence, Session};
 use holdfast_domain::stored::encode_event;
 use holdfast_text::masking::Masks;
 
-use super::offers::Place;
+use super::offers::QueuePosition;
 use super::{ChatTask, Simulation, Task};
-use crate::configuration::QUEUES;
+use crate::configuration::AGENT_QUEUES;
 use crate::customers::Customer;
 use crate::plan::SECOND;
-use crate::records::Record;
-use crate::script::{Script, Story};
+use crate::records::OpenJournal;
+use crate::script::{Script, ScriptFacts};
 
 /// Rounds of effects after one task. Each round answers one request of the session.
-const ROUNDS_MAX: usize = 32;
+const EFFECT_ROUNDS_MAX: usize = 32;
 /// The probability that a call, an email or an order follows a known customer's conversation.
-const ITEM: f64 = 0.08;
+const ITEM_PROBABILITY: f64 = 0.08;
 
 pub(super) struct Chat<'a> {
     pub(super) number: u64,
@@ -31,9 +31,9 @@ pub(super) struct Chat<'a> {
     pub(super) presence: Presence,
     pub(super) service: &'a Service,
     pub(super) masks: Masks,
-    pub(super) record: Record,
+    pub(super) record: OpenJournal,
     pub(super) customer: Customer,
-    pub(super) story: Story<'a>,
+    pub(super) story: ScriptFacts<'a>,
     /// The messaging channel and the customer's address on it.
     pub(super) channel: Option<(&'static str, String)>,
     pub(super) script: Script,
@@ -41,38 +41,36 @@ pub(super) struct Chat<'a> {
     pub(super) script_number: u32,
     /// The start of the current wait for an agent, which declined and missed offers do not interrupt.
     pub(super) waiting_since: Option<Time>,
-    /// Its entry among the conversations that need an offer.
-    pub(super) place: Option<Place>,
+    pub(super) queue_position: Option<QueuePosition>,
     /// Whether the customer has closed the page without leaving.
     pub(super) has_vanished: bool,
-    /// The earliest scheduled wake-up.
-    pub(super) wake: Option<Time>,
+    pub(super) wake_at: Option<Time>,
 }
 
 impl<'a> Simulation<'a> {
     /// Changes a conversation, unless it has ended, and performs the resulting effects.
     pub(super) fn with_chat(&mut self, number: u64, change: impl FnOnce(&mut Self, &mut Chat<'a>)) {
         let Some(mut chat) = self.chats.remove(&number) else { return };
-        let before = (chat.session.seq(), chat.has_vanished, chat.wake);
+        let before = (chat.session.seq(), chat.has_vanished, chat.wake_at);
         change(self, &mut chat);
-        if before == (chat.session.seq(), chat.has_vanished, chat.wake) {
+        if before == (chat.session.seq(), chat.has_vanished, chat.wake_at) {
             self.chats.insert(number, chat);
         } else {
-            self.settle(chat);
+            self.run_effects(chat);
         }
     }
 
     /// Performs the conversation's effects, and then archives it or schedules its next wake-up.
-    pub(super) fn settle(&mut self, mut chat: Box<Chat<'a>>) {
+    pub(super) fn run_effects(&mut self, mut chat: Box<Chat<'a>>) {
         let mut effects = Vec::new();
-        for _ in 0..ROUNDS_MAX {
+        for _ in 0..EFFECT_ROUNDS_MAX {
             effects = chat.session.effects().into_iter().map(|effect| effect.what).collect();
             if !self.answer_request(&mut chat, &effects) {
                 break;
             }
         }
         let request = effects.iter().find_map(|effect| match effect {
-            Effect::Seek(request) => Some(&**request),
+            Effect::FindAgent(request) => Some(&**request),
             _ => None,
         });
         self.update_place(&mut chat, request);
@@ -81,8 +79,8 @@ impl<'a> Simulation<'a> {
         }
         let due = chat.session.next_wake(&chat.presence, &self.rules(chat.service, &chat.masks));
         let due = due.map(|due| if due > self.now { due } else { self.now.plus(SECOND) });
-        if let Some(due) = due.filter(|due| chat.wake.is_none_or(|wake| *due < wake)) {
-            chat.wake = Some(due);
+        if let Some(due) = due.filter(|due| chat.wake_at.is_none_or(|wake| *due < wake)) {
+            chat.wake_at = Some(due);
             self.schedule(due, Task::Chat(chat.number, ChatTask::Wake));
         }
         self.chats.insert(chat.number, chat);
@@ -93,8 +91,8 @@ impl<'a> Simulation<'a> {
         if let Some(covers) = chat.session.pending_identification() {
             let conversation = chat.session.identify_request(self.center).conversation;
             let identified = match self.customers.identify(&mut chat.customer, &conversation, &mut self.out) {
-                Some(result) => Identified::new(result, covers),
-                None => Identified::unlinked(conversation.session, covers),
+                Some(result) => ContactIdentified::new(result, covers),
+                None => ContactIdentified::unlinked(conversation.session, covers),
             };
             self.act(chat, Actor::System, Act::Identified(identified.into()));
             return true;
@@ -102,38 +100,39 @@ impl<'a> Simulation<'a> {
         if let Some(next) = chat.session.next_send() {
             let act =
                 Act::RecordDelivery(DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Sent));
-            let request = ActRequest { by: Actor::System, id: MessageId(String::new()), after: None, act };
-            self.session_input(chat, &Input::Request(request));
+            let request =
+                ActRequest { by: Actor::System, id: MessageId(String::new()), known_seq: None, act };
+            self.apply_session_input(chat, &Input::Request(request));
             return true;
         }
         let command = effects.iter().find_map(|effect| match *effect {
             Effect::Reservation { ref agent, reservation, command: reservation_command, missed } => Some((
                 self.agent_index(agent)?,
-                AgentInput::Command { reservation, command: reservation_command, missed },
+                AgentInput::SessionCommand { reservation, command: reservation_command, missed },
             )),
             _ => None,
         });
         let Some((agent, command)) = command else { return false };
-        if let Some(AgentReceipt::Answer(answer)) = self.agent_input(agent, &command) {
-            self.session_input(chat, &Input::Agent(answer));
+        if let Some(AgentReceipt::SessionResponse(answer)) = self.apply_agent_input(agent, &command) {
+            self.apply_session_input(chat, &Input::Agent(answer));
         }
         true
     }
 
     fn update_place(&mut self, chat: &mut Chat<'a>, request: Option<&RoutingRequest>) {
         let place = request.and_then(|request| {
-            let queue = QUEUES.into_iter().find(|queue| *queue == request.queue)?;
-            Some(Place {
+            let queue = AGENT_QUEUES.into_iter().find(|queue| *queue == request.queue)?;
+            Some(QueuePosition {
                 is_on_channel: chat.channel.is_some(),
-                since: request.since,
+                since: request.waiting_since,
                 chat: chat.number,
                 queue,
             })
         });
-        if place == chat.place {
+        if place == chat.queue_position {
             return;
         }
-        if let Some(former) = std::mem::replace(&mut chat.place, place) {
+        if let Some(former) = std::mem::replace(&mut chat.queue_position, place) {
             self.waiting.remove(&former);
         }
         self.waiting.extend(place);
@@ -147,9 +146,10 @@ impl<'a> Simulation<'a> {
         record.archive_session(&session, &self.hasher, &mut self.out);
         self.finished += 1;
         if let Some(agent) = session.head().last_agent {
-            customer.previous = Some(Previous { session: session.id(), agent, at: session.created_at() });
+            customer.previous =
+                Some(PreviousSession { session: session.id(), agent, at: session.created_at() });
         }
-        if self.random.chance(ITEM) {
+        if self.random.chance(ITEM_PROBABILITY) {
             let text = (story.english, &story.values);
             self.customers.add_item(&mut customer, text, self.now, &mut self.random, &mut self.out);
         }
@@ -158,18 +158,22 @@ impl<'a> Simulation<'a> {
 
     pub(super) fn act(&mut self, chat: &mut Chat<'a>, by: Actor, act: Act) {
         let id = self.message_id();
-        self.session_input(chat, &Input::Request(ActRequest { by, id, after: None, act }));
+        self.apply_session_input(chat, &Input::Request(ActRequest { by, id, known_seq: None, act }));
     }
 
     /// Decides and applies an input, and returns the reply to an agent's journal.
-    pub(super) fn session_input(&mut self, chat: &mut Chat<'a>, input: &Input) -> Option<ReservationReply> {
+    pub(super) fn apply_session_input(
+        &mut self,
+        chat: &mut Chat<'a>,
+        input: &Input,
+    ) -> Option<ReservationReply> {
         let rules = self.rules(chat.service, &chat.masks);
         let Ok(decision) = chat.session.decide(&mut chat.presence, input, &rules, self.now) else {
             self.rejected += 1;
             return None;
         };
         for draft in decision.drafts {
-            let event = draft.at(chat.session.seq().next(), self.now);
+            let event = draft.into_event(chat.session.seq().next(), self.now);
             chat.session.apply(&event);
             let mut body = Vec::with_capacity(192);
             encode_event(&event, &mut body);
@@ -184,12 +188,12 @@ impl<'a> Simulation<'a> {
     {
         DecisionContext {
             service,
-            queue: &self.center.queues[&service.queue],
-            open: self.is_open_at(self.now),
-            closed_at: Time(0),
+            service_queue: &self.center.queues[&service.queue],
+            is_service_open: self.is_open_at(self.now),
+            hours_ended_at: Time(0),
             restored_at: None,
-            staffed: true,
-            waiting: 0,
+            is_staffed: true,
+            others_waiting: 0,
             center: self.center,
             queues: &(),
             masks,

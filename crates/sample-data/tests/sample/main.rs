@@ -7,9 +7,9 @@ use holdfast_base::types::{AgentId, JournalId, MessageId, Time};
 use holdfast_domain::agent::event::{AgentAct, AgentEventKind};
 use holdfast_domain::session::event::{CloseReason, Event, EventKind, OfferEnd};
 use holdfast_domain::session::{Head, RecordState};
-use holdfast_history::records::month as record_month;
+use holdfast_history::records::month_key as record_month;
 use holdfast_runtime::SystemRuntime;
-use holdfast_sample_data::{Filled, Plan, SAMPLE_KEY, SampleError, fill, is_present};
+use holdfast_sample_data::{Plan, SAMPLE_KEY, SampleError, StoredHistory, fill, has_sample_data};
 use holdfast_shard_api::StaffRouter;
 use holdfast_store::journal::record::{index_partition, parse_index_key};
 use holdfast_store::reading;
@@ -17,7 +17,7 @@ use holdfast_store::rows::embedded::{Options, open};
 use holdfast_store::rows::{Rows, Table};
 
 /// Wednesday, 17 June 2026, 15:30 in Berlin.
-const END: Time = Time(1_781_703_000_000);
+const HISTORY_END: Time = Time(1_781_703_000_000);
 const DAY: u64 = 86_400_000;
 
 struct Store {
@@ -34,16 +34,15 @@ impl Store {
         Self { rows, router: shards.router, _folder: folder }
     }
 
-    async fn fill(&self, conversations: u64, days: u64, end: Time) -> Filled {
+    async fn fill(&self, conversations: u64, days: u64, end: Time) -> StoredHistory {
         let plan = Plan::new(conversations, days, end).expect("a valid plan");
         fill(&*self.rows, &*SystemRuntime::start(), &self.router.secret(), plan, |_| {})
             .await
             .expect("a history")
     }
 
-    /// The conversations of the month of `END`.
-    async fn conversations(&self) -> Vec<(Head, Vec<Event>)> {
-        let list = index_partition("all", &record_month(END));
+    async fn last_month_sessions(&self) -> Vec<(Head, Vec<Event>)> {
+        let list = index_partition("all", &record_month(HISTORY_END));
         let listed = reading::partition(&*self.rows, Table::RecordIndex, list, bytes::Bytes::new()).await;
         let mut all = Vec::new();
         for row in listed.expect("the list") {
@@ -51,7 +50,8 @@ impl Store {
                 panic!("a session")
             };
             let head = self.router.contacts().head(id).await.expect("a read").expect("a head");
-            let journal = self.router.journals().conversation(id).await.expect("a read").expect("a record");
+            let journal =
+                self.router.journals().session_journal(id).await.expect("a read").expect("a record");
             assert!(journal.is_archived);
             assert_eq!(journal.replay(id).head(), head, "the head is that of the events");
             all.push((head, journal.events));
@@ -85,7 +85,9 @@ fn count_features(all: &[(Head, Vec<Event>)]) -> BTreeMap<String, usize> {
             EventKind::ReplyDeadlineMissed(_) => Some("missed deadline".to_owned()),
             EventKind::OfferEnded { why: OfferEnd::TimedOut, .. } => Some("missed offer".to_owned()),
             EventKind::Identified(link) if link.previous.is_some() => Some("returning".to_owned()),
-            EventKind::Data { set, .. } => set.get("customer.stars").map(|stars| format!("stars {stars}")),
+            EventKind::UserdataChanged { set, .. } => {
+                set.get("customer.stars").map(|stars| format!("stars {stars}"))
+            }
             EventKind::Closed { why: CloseReason::AfterLeave, .. } if head.agents.is_empty() => {
                 Some("abandon".to_owned())
             }
@@ -104,14 +106,19 @@ fn count_features(all: &[(Head, Vec<Event>)]) -> BTreeMap<String, usize> {
 
 async fn check_contacts(store: &Store, all: &[(Head, Vec<Event>)]) {
     let reader = store.router.contacts();
-    for (head, _) in all.iter().filter(|(head, _)| head.contact.contains_key("email")).take(40) {
+    for (head, _) in all.iter().filter(|(head, _)| head.contact_attributes.contains_key("email")).take(40) {
         let link = reader.link(head.id).await.expect("a read").expect("a link");
         assert_eq!(Some(link.contact), head.contact_id);
         let contact = reader.contact(link.contact).await.expect("a read").expect("a contact");
-        assert!(contact.identifiers().iter().any(|identifier| identifier.value == head.contact["email"]));
-        assert_eq!(contact.names(), [head.contact["name"].clone()]);
+        assert!(
+            contact
+                .identifiers()
+                .iter()
+                .any(|identifier| identifier.value == head.contact_attributes["email"])
+        );
+        assert_eq!(contact.names(), [head.contact_attributes["name"].clone()]);
     }
-    let items = index_partition("items", &record_month(END));
+    let items = index_partition("items", &record_month(HISTORY_END));
     let items = reading::partition(&*store.rows, Table::RecordIndex, items, bytes::Bytes::new()).await;
     assert!(items.expect("the list").len() > 5);
 }
@@ -129,31 +136,31 @@ async fn check_agent_days(store: &Store) {
     }
     assert!(run > 1, "ann has worked");
     let sign_in = AgentAct::SignIn { device: "test".to_owned(), capacity: 1, queues: Vec::new() };
-    store.router.ask_agent(ann.clone(), MessageId("1".to_owned()), sign_in).await.expect("a sign-in");
+    store.router.act_as_agent(ann.clone(), MessageId("1".to_owned()), sign_in).await.expect("a sign-in");
     assert!(!journals.agent_day(ann, run).await.expect("a read").expect("today").is_archived);
 }
 
 #[tokio::test]
 async fn the_history_is_that_of_a_plausible_contact_center() {
     let store = Store::new().await;
-    assert!(!is_present(&*store.rows).await.unwrap());
-    let filled = store.fill(600, 4, END).await;
-    assert_eq!((filled.conversations, filled.rejected), (600, 0));
-    assert!(is_present(&*store.rows).await.unwrap());
-    assert_eq!(store.router.apply_center(0, filled.center).await.unwrap(), 1);
+    assert!(!has_sample_data(&*store.rows).await.unwrap());
+    let filled = store.fill(600, 4, HISTORY_END).await;
+    assert_eq!((filled.conversations, filled.rejected_acts), (600, 0));
+    assert!(has_sample_data(&*store.rows).await.unwrap());
+    assert_eq!(store.router.apply_center(0, filled.center_toml).await.unwrap(), 1);
     let center = store.router.center();
-    let all = store.conversations().await;
+    let all = store.last_month_sessions().await;
     assert!(center.units["demo"].reasons.iter().any(|reason| reason == "lunch"));
     assert_eq!(all.len(), 600);
-    assert!(END.since(all[0].0.started) < DAY / 24, "the history reaches its end");
+    assert!(HISTORY_END.since(all[0].0.started) < DAY / 24, "the history reaches its end");
     for (head, events) in &all {
-        assert!(head.state == RecordState::Closed && head.last_at <= END);
+        assert!(head.state == RecordState::Closed && head.last_event_at <= HISTORY_END);
         assert!(
             head.disposition.iter().all(|code| center.services[&head.service].dispositions.contains(code))
         );
         assert!(events.iter().any(|event| match &event.what {
             EventKind::Created(init) => init.data.contains_key(SAMPLE_KEY),
-            EventKind::Data { set, .. } => set.contains_key(SAMPLE_KEY),
+            EventKind::UserdataChanged { set, .. } => set.contains_key(SAMPLE_KEY),
             _ => false,
         }));
         let is_unfilled =
@@ -178,10 +185,10 @@ async fn the_history_is_that_of_a_plausible_contact_center() {
 #[tokio::test]
 async fn a_repeated_run_keeps_the_first_plan_and_adds_nothing() {
     let store = Store::new().await;
-    store.fill(20, 1, END).await;
-    let first = store.conversations().await;
-    assert_eq!(store.fill(50, 2, END.plus(DAY)).await.conversations, 20);
-    assert_eq!(store.conversations().await, first);
+    store.fill(20, 1, HISTORY_END).await;
+    let first = store.last_month_sessions().await;
+    assert_eq!(store.fill(50, 2, HISTORY_END.plus(DAY)).await.conversations, 20);
+    assert_eq!(store.last_month_sessions().await, first);
 }
 
 #[tokio::test]
@@ -189,10 +196,10 @@ async fn a_history_may_end_at_any_time_of_day() {
     // Just after opening, at closing time, and at night.
     for minutes in [-445, 272, 600] {
         let store = Store::new().await;
-        let end = END.moved(minutes * 60_000);
+        let end = HISTORY_END.shifted(minutes * 60_000);
         let filled = store.fill(40, 1, end).await;
-        assert_eq!((filled.conversations, filled.rejected), (40, 0));
-        let ids: BTreeSet<_> = store.conversations().await.iter().map(|(head, _)| head.id).collect();
+        assert_eq!((filled.conversations, filled.rejected_acts), (40, 0));
+        let ids: BTreeSet<_> = store.last_month_sessions().await.iter().map(|(head, _)| head.id).collect();
         assert_eq!(ids.len(), 40);
     }
 }
@@ -200,8 +207,11 @@ async fn a_history_may_end_at_any_time_of_day() {
 #[test]
 fn an_impossible_plan_is_rejected() {
     let message = |plan: Result<Plan, SampleError>| plan.unwrap_err().to_string();
-    assert_eq!(message(Plan::new(10, 0, END)), "the number of sample days must be from 1 to 1100, not 0");
-    assert!(message(Plan::new(0, 2, END)).ends_with("must be from 1 to 40000, not 0"));
-    assert!(message(Plan::new(u64::MAX, 2, END)).contains("must be from 1 to 40000"));
+    assert_eq!(
+        message(Plan::new(10, 0, HISTORY_END)),
+        "the number of sample days must be from 1 to 1100, not 0"
+    );
+    assert!(message(Plan::new(0, 2, HISTORY_END)).ends_with("must be from 1 to 40000, not 0"));
+    assert!(message(Plan::new(u64::MAX, 2, HISTORY_END)).contains("must be from 1 to 40000"));
     assert!(message(Plan::new(10, 2, Time(5))).contains("2020"));
 }

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 use holdfast_encryption::keys::Key;
-use holdfast_search::{Cipher, Document, Filter, Index, Opened, Page, Query, Request, Writer};
+use holdfast_search::{Cipher, Document, Filter, Index, OpenedIndex, Page, Query, Request, Writer};
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
 
@@ -42,14 +42,14 @@ fn index(directory: &Path, size: u64) -> Outcome<Index> {
     let key = Key::from_bytes(&[1; 32]).filter(|_| std::env::args().any(|arg| arg == "--encrypt"));
     let cipher = key.map(|key| Cipher::from(key.index_cipher()));
     let directory = directory.join(format!("{size}{}", if cipher.is_some() { "-encrypted" } else { "" }));
-    let Opened { mut writer, payload, .. } = Writer::open(&directory, "bench", cipher.as_ref())?;
+    let OpenedIndex { mut writer, payload, .. } = Writer::open(&directory, "bench", cipher.as_ref())?;
     for number in payload.map_or(Ok(0), |count| count.parse())?..size {
         let (id, text) = (u128::from(number).to_be_bytes(), vec![words(number).join(" ")]);
         writer.put(
             &Document { id, time: number, text, keys: keys(number), ..Document::default() },
             &no_phones,
         )?;
-        if writer.is_full() || number + 1 == size {
+        if writer.needs_commit() || number + 1 == size {
             writer.commit(&(number + 1).to_string())?;
         }
     }
@@ -88,7 +88,7 @@ fn p95(millis: &mut [f64]) -> f64 {
 }
 
 /// Returns the bounded p95 of all queries.
-fn measure(directory: &Path, size: u64) -> Outcome<f64> {
+fn measure_p95(directory: &Path, size: u64) -> Outcome<f64> {
     let index = index(directory, size)?;
     let mut bounded = Vec::new();
     let mut full = Vec::new();
@@ -111,8 +111,8 @@ fn main() -> Outcome<()> {
     let mut args = std::env::args().skip(1).filter(|arg| !arg.starts_with("--"));
     let directory =
         args.next().map_or_else(|| std::env::temp_dir().join("holdfast-first-page"), PathBuf::from);
-    let small = measure(&directory, args.next().map_or(Ok(500_000), |size| size.parse())?)?;
-    let large = measure(&directory, args.next().map_or(Ok(5_000_000), |size| size.parse())?)?;
+    let small = measure_p95(&directory, args.next().map_or(Ok(500_000), |size| size.parse())?)?;
+    let large = measure_p95(&directory, args.next().map_or(Ok(5_000_000), |size| size.parse())?)?;
     println!("The bounded p95 grows {:.2} times.", large / small);
     if large > 2.0 * small { Err("expected at most 2 times".into()) } else { Ok(()) }
 }

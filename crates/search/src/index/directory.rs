@@ -8,8 +8,8 @@ use tantivy::directory::{Directory, MmapDirectory};
 use tantivy::{IndexSettings, TantivyError};
 
 use super::encrypted::{Cipher, EncryptedDirectory};
-use super::schema::{FORMAT, schema};
-use super::{IndexError, guarded};
+use super::schema::{SCHEMA_VERSION, schema};
+use super::{IndexError, catch_panic};
 
 const LOCK_FILE: &str = "search.lock";
 /// Tantivy's list of segments, which also holds the payload.
@@ -19,7 +19,7 @@ pub(crate) const MANAGED_FILE: &str = ".managed.json";
 
 /// Why an existing index was replaced with an empty one.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Discarded {
+pub enum DiscardReason {
     #[error("it is damaged: {0}")]
     Damaged(String),
     #[error("it has another format")]
@@ -30,7 +30,7 @@ pub enum Discarded {
 
 /// What each commit stores.
 #[derive(Serialize, Deserialize)]
-pub struct Label {
+pub struct CommitLabel {
     pub format: u32,
     pub owner: String,
     pub payload: String,
@@ -54,33 +54,33 @@ pub fn has_index(directory: &Path) -> bool {
 }
 
 /// The index and its payload, after verifying every checksum. `None` if nothing was ever committed.
-pub fn existing(
+pub fn open_existing(
     directory: &Path,
     owner: &str,
     cipher: Option<&Cipher>,
-) -> Result<Option<(tantivy::Index, String)>, Discarded> {
+) -> Result<Option<(tantivy::Index, String)>, DiscardReason> {
     if !has_index(directory) {
         return Ok(None);
     }
     let damaged = |error: IndexError| match error {
-        IndexError::Engine(TantivyError::IncompatibleIndex(_)) => Discarded::OtherFormat,
-        other => Discarded::Damaged(other.to_string()),
+        IndexError::Engine(TantivyError::IncompatibleIndex(_)) => DiscardReason::OtherFormat,
+        other => DiscardReason::Damaged(other.to_string()),
     };
-    let (index, label) = guarded(|| {
+    let (index, label) = catch_panic(|| {
         let index = tantivy::Index::open(files(directory, cipher)?)?;
         let label = index.load_metas()?.payload;
         Ok((index, label))
     })
     .map_err(damaged)?;
     let Some(label) = label else { return Ok(None) };
-    let label: Label = serde_json::from_str(&label).map_err(|_| Discarded::OtherFormat)?;
-    if label.format != FORMAT || index.schema() != schema() {
-        return Err(Discarded::OtherFormat);
+    let label: CommitLabel = serde_json::from_str(&label).map_err(|_| DiscardReason::OtherFormat)?;
+    if label.format != SCHEMA_VERSION || index.schema() != schema() {
+        return Err(DiscardReason::OtherFormat);
     }
     if label.owner != owner {
-        return Err(Discarded::OtherOwner);
+        return Err(DiscardReason::OtherOwner);
     }
-    guarded(|| verify(&index, directory)).map_err(damaged)?;
+    catch_panic(|| verify(&index, directory)).map_err(damaged)?;
     Ok(Some((index, label.payload)))
 }
 
@@ -96,7 +96,7 @@ fn verify(index: &tantivy::Index, directory: &Path) -> Result<(), IndexError> {
 }
 
 /// Deletes the other files of an index, and only those, in case the directory holds other data.
-pub(crate) fn retain(directory: &Path, keep: impl Fn(&str) -> bool) -> std::io::Result<()> {
+pub(crate) fn retain_files(directory: &Path, keep: impl Fn(&str) -> bool) -> std::io::Result<()> {
     for entry in fs::read_dir(directory)? {
         let entry = entry?;
         if entry.file_name().to_str().is_some_and(|name| is_index_file(name) && !keep(name)) {
@@ -108,7 +108,7 @@ pub(crate) fn retain(directory: &Path, keep: impl Fn(&str) -> bool) -> std::io::
 
 /// Creates an empty index.
 pub fn create(directory: &Path, cipher: Option<&Cipher>) -> Result<tantivy::Index, IndexError> {
-    retain(directory, |_| false)?;
+    retain_files(directory, |_| false)?;
     let settings = IndexSettings { docstore_compress_dedicated_thread: false, ..IndexSettings::default() };
     Ok(tantivy::Index::create(files(directory, cipher)?, schema(), settings)?)
 }

@@ -20,13 +20,12 @@ use tantivy::directory::{
 const CHUNK_BYTES: usize = 8 << 10;
 const STORED_CHUNK_BYTES: usize = CHUNK_BYTES + TAG_BYTES;
 /// Tantivy reads these files whole for each search or commit, so they stay decrypted in memory.
-const RESIDENT: [&str; 3] = ["term", "fast", "fieldnorm"];
+const RESIDENT_EXTENSIONS: [&str; 3] = ["term", "fast", "fieldnorm"];
 
 /// The cipher of an encrypted index.
 pub type Cipher = Arc<DeterministicCipher>;
 
-/// The associated data of a chunk.
-fn context(file: &Path, number: usize) -> Vec<u8> {
+fn associated_data(file: &Path, number: usize) -> Vec<u8> {
     [file.as_os_str().as_encoded_bytes(), &(number as u64).to_be_bytes()].concat()
 }
 
@@ -51,9 +50,13 @@ impl Directory for EncryptedDirectory {
         }
         let failed = |error| OpenReadError::wrap_io_error(error, path.to_owned());
         let stored = self.files.open_read(path)?.read_bytes().map_err(failed)?;
-        let file =
-            Reader { stored, name: path.to_owned(), cipher: self.cipher.clone(), last: Mutex::default() };
-        if !RESIDENT.iter().any(|extension| path.extension() == Some(extension.as_ref())) {
+        let file = Reader {
+            stored,
+            name: path.to_owned(),
+            cipher: self.cipher.clone(),
+            last_chunk: Mutex::default(),
+        };
+        if !RESIDENT_EXTENSIONS.iter().any(|extension| path.extension() == Some(extension.as_ref())) {
             return Ok(Arc::new(file));
         }
         let plain: Arc<dyn FileHandle> = Arc::new(file.read_bytes(0..file.len()).map_err(failed)?);
@@ -103,18 +106,19 @@ struct Reader {
     name: PathBuf,
     cipher: Cipher,
     /// The chunk that was read last, because a merge reads a file in many small, successive ranges.
-    last: Mutex<Option<(usize, OwnedBytes)>>,
+    last_chunk: Mutex<Option<(usize, OwnedBytes)>>,
 }
 
 impl Reader {
     fn chunk(&self, number: usize) -> io::Result<OwnedBytes> {
-        if let Some((_, plain)) = self.last.lock().as_ref().filter(|(last, _)| *last == number) {
+        if let Some((_, plain)) = self.last_chunk.lock().as_ref().filter(|(last, _)| *last == number) {
             return Ok(plain.clone());
         }
         let stored = self.stored.chunks(STORED_CHUNK_BYTES).nth(number);
-        let plain = stored.and_then(|stored| self.cipher.decrypt(&context(&self.name, number), stored));
+        let plain =
+            stored.and_then(|stored| self.cipher.decrypt(&associated_data(&self.name, number), stored));
         let plain = OwnedBytes::new(plain.ok_or_else(|| io::Error::other("a chunk failed authentication"))?);
-        *self.last.lock() = Some((number, plain.clone()));
+        *self.last_chunk.lock() = Some((number, plain.clone()));
         Ok(plain)
     }
 }
@@ -149,7 +153,11 @@ struct Writer {
 
 impl Writer {
     fn end_chunk(&mut self) -> io::Result<()> {
-        self.file.write_all(&self.cipher.encrypt(&context(&self.name, self.number), &[], &self.pending))?;
+        self.file.write_all(&self.cipher.encrypt(
+            &associated_data(&self.name, self.number),
+            &[],
+            &self.pending,
+        ))?;
         self.number += 1;
         self.pending.clear();
         Ok(())

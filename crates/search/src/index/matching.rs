@@ -10,7 +10,7 @@ use tantivy::postings::{Postings as _, SegmentPostings, TermInfo};
 use tantivy::schema::IndexRecordOption;
 use tantivy::{DocId, DocSet as _, InvertedIndexReader, SegmentReader, TERMINATED};
 
-use super::schema::{EXACT, OPEN, RESTRICTED, Scope, id_term, key_term};
+use super::schema::{EXACT_FIELD, OPEN, RESTRICTED, TextFields, id_term, key_term};
 use crate::Request;
 use crate::query::{Clause, Phrase, Term};
 use crate::reference::Reference;
@@ -19,8 +19,8 @@ use crate::reference::Reference;
 const SEEK_RATIO: u32 = 32;
 
 /// The matching documents, including deleted ones.
-pub(crate) fn matching(segment: &SegmentReader, request: &Request) -> tantivy::Result<Docs> {
-    let exact = segment.inverted_index(EXACT)?;
+pub(crate) fn matching_docs(segment: &SegmentReader, request: &Request) -> tantivy::Result<Docs> {
+    let exact = segment.inverted_index(EXACT_FIELD)?;
     let text = segment.inverted_index(OPEN.field)?;
     // The rarest conditions narrow the set first, so that long posting lists are searched instead of read.
     let (phrases, mut words): (Vec<&Clause>, Vec<&Clause>) =
@@ -32,28 +32,28 @@ pub(crate) fn matching(segment: &SegmentReader, request: &Request) -> tantivy::R
     let mut broad = Vec::new();
     for filter in &request.filters {
         let keys = filter.any_of.iter().map(|value| key_term(&filter.name, value));
-        let most = keys.clone().map(|key| frequency(&exact, &key)).max().unwrap_or(0);
+        let most = keys.clone().map(|key| doc_frequency(&exact, &key)).max().unwrap_or(0);
         let terms = keys.chain(filter.granted.iter().map(id_term));
         if most <= segment.max_doc() / 4 {
-            docs = with_any(&exact, terms, &docs)?;
+            docs = with_any_term(&exact, terms, &docs)?;
         } else if most < segment.max_doc() {
             broad.push(terms);
         }
     }
     docs = with_clauses(segment, request, phrases, docs)?;
     for terms in broad {
-        docs = with_any(&exact, terms, &docs)?;
+        docs = with_any_term(&exact, terms, &docs)?;
     }
     Ok(docs)
 }
 
 /// The number of documents with a term. An error counts as none, and recurs when the term is read.
-fn frequency(field: &InvertedIndexReader, term: &[u8]) -> u32 {
+fn doc_frequency(field: &InvertedIndexReader, term: &[u8]) -> u32 {
     field.terms().get(term).ok().flatten().map_or(0, |info| info.doc_freq)
 }
 
 fn cost(field: &InvertedIndexReader, term: &Term) -> u32 {
-    if term.is_prefix { u32::MAX } else { frequency(field, term.text.as_bytes()) }
+    if term.is_prefix { u32::MAX } else { doc_frequency(field, term.text.as_bytes()) }
 }
 
 pub(crate) fn has_phrase(request: &Request) -> bool {
@@ -74,11 +74,12 @@ fn with_clauses(
     clauses: Vec<&Clause>,
     mut docs: Docs,
 ) -> tantivy::Result<Docs> {
-    let exact = segment.inverted_index(EXACT)?;
-    let scopes: &[Scope] = if request.restricted { &[OPEN, RESTRICTED] } else { &[OPEN] };
+    let exact = segment.inverted_index(EXACT_FIELD)?;
+    let scopes: &[TextFields] = if request.restricted { &[OPEN, RESTRICTED] } else { &[OPEN] };
     for clause in clauses {
         let phones = scopes.iter().flat_map(|scope| clause.phones.iter().map(|term| scope.phone_term(term)));
-        let mut by_alternative = with_any(&exact, phones.chain(clause.granted.iter().map(id_term)), &docs)?;
+        let mut by_alternative =
+            with_any_term(&exact, phones.chain(clause.granted.iter().map(id_term)), &docs)?;
         if let Some(joined) = &clause.joined {
             by_alternative.unite(&in_scopes(segment, scopes, joined, &docs)?);
         }
@@ -92,24 +93,23 @@ fn with_clauses(
 
 fn in_scopes(
     segment: &SegmentReader,
-    scopes: &[Scope],
+    scopes: &[TextFields],
     phrase: &Phrase,
     candidates: &Docs,
 ) -> tantivy::Result<Docs> {
-    let mut found = candidates.cleared();
+    let mut found = candidates.empty_like();
     for scope in scopes {
         found.unite(&with_phrase(&*segment.inverted_index(scope.field)?, phrase, candidates.clone())?);
     }
     Ok(found)
 }
 
-/// The candidates that have one of the terms.
-fn with_any(
+fn with_any_term(
     field: &InvertedIndexReader,
     terms: impl Iterator<Item = Vec<u8>>,
     candidates: &Docs,
 ) -> io::Result<Docs> {
-    let mut docs = candidates.cleared();
+    let mut docs = candidates.empty_like();
     let count = candidates.len();
     for term in terms {
         let Some(info) = field.terms().get(term)? else { continue };
@@ -121,7 +121,11 @@ fn with_any(
 
 fn with_phrase(field: &InvertedIndexReader, phrase: &Phrase, mut candidates: Docs) -> io::Result<Docs> {
     if let Some(reference) = Reference::of(phrase) {
-        return in_sequence(field, &reference, &with_pieces(field, &reference, &candidates)?);
+        return with_adjacent_pieces(
+            field,
+            &reference,
+            &with_reference_pieces(field, &reference, &candidates)?,
+        );
     }
     let mut terms: Vec<&Term> = phrase.terms.iter().collect();
     terms.sort_by_cached_key(|term| cost(field, term));
@@ -129,54 +133,62 @@ fn with_phrase(field: &InvertedIndexReader, phrase: &Phrase, mut candidates: Doc
         if candidates.is_empty() {
             return Ok(candidates);
         }
-        let mut docs = candidates.cleared();
+        let mut docs = candidates.empty_like();
         let count = candidates.len();
-        expand(field, term, |info| insert_candidates(field, info, &candidates, count, &mut docs))?;
+        expand_term(field, term, |info| insert_candidates(field, info, &candidates, count, &mut docs))?;
         candidates.intersect(&docs);
     }
-    let [before @ .., last] = &phrase.terms[..] else { return Ok(candidates.cleared()) };
+    let [before @ .., last] = &phrase.terms[..] else { return Ok(candidates.empty_like()) };
     if before.is_empty() || candidates.is_empty() {
         return Ok(candidates);
     }
     let mut sequence =
-        Sequence::new(field, if last.is_prefix { before } else { &phrase.terms }, last.offset)?;
+        PhraseMatcher::new(field, if last.is_prefix { before } else { &phrase.terms }, last.offset)?;
     if last.is_prefix {
         return followed_by_prefix(field, &mut sequence, last, &candidates);
     }
-    let mut docs = candidates.cleared();
-    candidates.iter().filter(|doc| !sequence.ends(*doc).is_empty()).for_each(|doc| docs.insert(doc));
+    let mut docs = candidates.empty_like();
+    candidates.iter().filter(|doc| !sequence.end_positions(*doc).is_empty()).for_each(|doc| docs.insert(doc));
     Ok(docs)
 }
 
 /// The candidates that have terms which spell the reference, wherever they are.
-fn with_pieces(field: &InvertedIndexReader, reference: &Reference, candidates: &Docs) -> io::Result<Docs> {
+fn with_reference_pieces(
+    field: &InvertedIndexReader,
+    reference: &Reference,
+    candidates: &Docs,
+) -> io::Result<Docs> {
     // The documents that spell the reference up to each byte.
     let mut reached = BTreeMap::from([(0, candidates.clone())]);
     while let Some((start, before)) = reached.pop_first() {
         if start == reference.bytes() {
             return Ok(before);
         }
-        for (end, term) in reference.pieces(start) {
-            let mut docs = candidates.cleared();
-            expand(field, &term, |info| insert_postings(field, info, &mut docs))?;
+        for (end, term) in reference.terms_from(start) {
+            let mut docs = candidates.empty_like();
+            expand_term(field, &term, |info| insert_postings(field, info, &mut docs))?;
             docs.intersect(&before);
             if !docs.is_empty() {
-                reached.entry(end).or_insert_with(|| candidates.cleared()).unite(&docs);
+                reached.entry(end).or_insert_with(|| candidates.empty_like()).unite(&docs);
             }
         }
     }
-    Ok(candidates.cleared())
+    Ok(candidates.empty_like())
 }
 
 /// The candidates in which adjacent terms spell the reference.
-fn in_sequence(field: &InvertedIndexReader, reference: &Reference, candidates: &Docs) -> io::Result<Docs> {
-    let mut docs = candidates.cleared();
+fn with_adjacent_pieces(
+    field: &InvertedIndexReader,
+    reference: &Reference,
+    candidates: &Docs,
+) -> io::Result<Docs> {
+    let mut docs = candidates.empty_like();
     // For each byte of the reference, the documents and positions at which it would continue.
     let mut reached: BTreeMap<usize, Vec<(DocId, u32)>> = BTreeMap::new();
     reached.extend((!candidates.is_empty()).then(|| (0, Vec::new())));
     while let Some((start, mut expected)) = reached.pop_first() {
         expected.sort_unstable();
-        for (end, term) in reference.pieces(start) {
+        for (end, term) in reference.terms_from(start) {
             let advance = |doc: DocId, positions: &mut Vec<u32>, docs: &mut Docs| {
                 positions.retain(|at| start == 0 || expected.binary_search(&(doc, *at)).is_ok());
                 match &positions[..] {
@@ -200,7 +212,7 @@ fn each_position(
     mut visit: impl FnMut(DocId, &mut Vec<u32>, &mut Docs),
 ) -> io::Result<()> {
     let mut positions = Vec::new();
-    expand(field, term, |info| {
+    expand_term(field, term, |info| {
         let mut postings =
             field.read_postings_from_terminfo(info, IndexRecordOption::WithFreqsAndPositions)?;
         while postings.doc() != TERMINATED {
@@ -218,17 +230,17 @@ fn each_position(
 /// The candidates in which a term with the prefix completes the sequence.
 fn followed_by_prefix(
     field: &InvertedIndexReader,
-    sequence: &mut Sequence,
+    sequence: &mut PhraseMatcher,
     prefix: &Term,
     candidates: &Docs,
 ) -> io::Result<Docs> {
     let mut ends: Vec<(DocId, u32)> = Vec::new();
     for doc in candidates.iter() {
-        ends.extend(sequence.ends(doc).iter().map(|position| (doc, *position)));
+        ends.extend(sequence.end_positions(doc).iter().map(|position| (doc, *position)));
     }
-    let mut docs = candidates.cleared();
+    let mut docs = candidates.empty_like();
     let mut positions = Vec::new();
-    expand(field, prefix, |info| {
+    expand_term(field, prefix, |info| {
         let mut postings =
             field.read_postings_from_terminfo(info, IndexRecordOption::WithFreqsAndPositions)?;
         while postings.doc() != TERMINATED {
@@ -248,7 +260,7 @@ fn followed_by_prefix(
 }
 
 /// Calls `each` with every indexed term that a query term stands for.
-fn expand(
+fn expand_term(
     field: &InvertedIndexReader,
     term: &Term,
     mut each: impl FnMut(&TermInfo) -> io::Result<()>,
@@ -294,18 +306,18 @@ fn insert_postings(field: &InvertedIndexReader, info: &TermInfo, docs: &mut Docs
 }
 
 /// Finds exact terms at fixed distances in documents that contain all of them.
-struct Sequence {
+struct PhraseMatcher {
     /// The postings of each term, rarest first, with its distance from the end of the phrase.
     terms: Vec<(SegmentPostings, u32)>,
     ends: Vec<u32>,
     other: Vec<u32>,
 }
 
-impl Sequence {
+impl PhraseMatcher {
     fn new(field: &InvertedIndexReader, terms: &[Term], last_offset: u32) -> io::Result<Self> {
         let mut opened = Vec::new();
         for term in terms {
-            expand(field, term, |info| {
+            expand_term(field, term, |info| {
                 let postings =
                     field.read_postings_from_terminfo(info, IndexRecordOption::WithFreqsAndPositions)?;
                 opened.push((postings, last_offset.saturating_sub(term.offset)));
@@ -317,7 +329,7 @@ impl Sequence {
     }
 
     /// The positions at which the phrase would end. Documents must be passed in ascending order.
-    fn ends(&mut self, doc: DocId) -> &[u32] {
+    fn end_positions(&mut self, doc: DocId) -> &[u32] {
         for (index, (postings, distance)) in self.terms.iter_mut().enumerate() {
             postings.seek(doc);
             if index == 0 {
@@ -347,8 +359,7 @@ impl Docs {
         Self { words }
     }
 
-    /// An empty set for the same segment.
-    pub(crate) fn cleared(&self) -> Self {
+    pub(crate) fn empty_like(&self) -> Self {
         Self { words: vec![0; self.words.len()] }
     }
 

@@ -16,18 +16,17 @@ use tantivy::columnar::ColumnValues;
 use tantivy::schema::IndexRecordOption;
 use tantivy::{DocSet as _, IndexReader, Searcher, SegmentReader, TERMINATED, Term};
 
-pub use self::directory::{Discarded, has_index, is_index_file};
+pub use self::directory::{DiscardReason, has_index, is_index_file};
 pub use self::encrypted::Cipher;
 pub use self::replica::{Manifest, Replica, read_chunk};
 pub use self::schema::Document;
-use self::schema::{Column, EXACT, ID_HIGH, ID_LOW, TIME, VERSION, id_term};
-pub use self::writer::{Opened, Writer};
-use crate::{Filter, Hit, Id, PAGE_HITS, Page, Request};
+use self::schema::{Column, EXACT_FIELD, ID_HIGH, ID_LOW, TIME, VERSION, id_term};
+pub use self::writer::{OpenedIndex, Writer};
+use crate::{Filter, Hit, Id, PAGE_HITS_MAX, Page, Request};
 
-/// A bounded search stops counting after this many matches.
-const COUNTED_MATCHES: u64 = 10_000;
+const COUNTED_MATCHES_MAX: u64 = 10_000;
 /// With a phrase it also stops after this many documents, because a rare phrase of common words is slow.
-const COUNTED_PHRASE_DOCUMENTS: u64 = 500_000;
+const COUNTED_PHRASE_DOCS_MAX: u64 = 500_000;
 
 /// Why an operation on the index failed.
 #[derive(Debug, thiserror::Error)]
@@ -54,7 +53,7 @@ impl Index {
     /// # Errors
     /// If the index cannot be read.
     pub fn search(&self, request: &Request) -> Result<Page, IndexError> {
-        guarded(|| page(&self.reader.searcher(), request))
+        catch_panic(|| page(&self.reader.searcher(), request))
     }
 
     /// Those of a request's hits that fail one of the further filters, as of one commit.
@@ -62,7 +61,7 @@ impl Index {
     /// # Errors
     /// If the index cannot be read.
     pub fn rejected_by(&self, request: &Request, filters: Vec<Filter>) -> Result<Vec<Hit>, IndexError> {
-        guarded(|| {
+        catch_panic(|| {
             let searcher = self.reader.searcher();
             let mut narrowed = request.clone();
             narrowed.filters.extend(filters);
@@ -75,9 +74,10 @@ impl Index {
 
     /// The version of a document, if it is in the index.
     fn version(&self, id: &Id) -> Result<Option<u64>, IndexError> {
-        let term = Term::from_field_bytes(EXACT, &id_term(id));
+        let term = Term::from_field_bytes(EXACT_FIELD, &id_term(id));
         for segment in self.reader.searcher().segment_readers() {
-            let postings = segment.inverted_index(EXACT)?.read_postings(&term, IndexRecordOption::Basic)?;
+            let postings =
+                segment.inverted_index(EXACT_FIELD)?.read_postings(&term, IndexRecordOption::Basic)?;
             let Some(mut postings) = postings else { continue };
             while postings.doc() != TERMINATED && segment.is_deleted(postings.doc()) {
                 postings.advance();
@@ -102,8 +102,8 @@ fn page(searcher: &Searcher, request: &Request) -> Result<Page, IndexError> {
     let mut searched = 0;
     let mut total_is_minimum = false;
     for (segment, times) in segments {
-        let has_counted = collector.total >= COUNTED_MATCHES
-            || (searched >= COUNTED_PHRASE_DOCUMENTS && matching::has_phrase(request));
+        let has_counted = collector.total >= COUNTED_MATCHES_MAX
+            || (searched >= COUNTED_PHRASE_DOCS_MAX && matching::has_phrase(request));
         if request.bounded && has_counted && collector.is_off_page(&*times) {
             total_is_minimum = true;
         } else {
@@ -111,13 +111,13 @@ fn page(searcher: &Searcher, request: &Request) -> Result<Page, IndexError> {
             searched += u64::from(segment.num_docs());
         }
     }
-    let Collector { mut hits, total, overflow, .. } = collector;
+    let Collector { mut hits, total, first_off_page: overflow, .. } = collector;
     hits.sort_unstable();
     Ok(Page { hits, total, total_is_minimum, more: overflow.is_some() })
 }
 
 /// Tantivy trusts its files, and can panic if one has changed on disk.
-fn guarded<T>(work: impl FnOnce() -> Result<T, IndexError>) -> Result<T, IndexError> {
+fn catch_panic<T>(work: impl FnOnce() -> Result<T, IndexError>) -> Result<T, IndexError> {
     catch_unwind(AssertUnwindSafe(work)).unwrap_or(Err(IndexError::Damaged))
 }
 
@@ -132,20 +132,19 @@ struct Collector<'a> {
     limit: usize,
     total: u64,
     hits: Vec<Hit>,
-    /// The best hit that is known not to fit on the page.
-    overflow: Option<Hit>,
+    first_off_page: Option<Hit>,
 }
 
 impl<'a> Collector<'a> {
     fn new(request: &'a Request) -> Self {
         let ids = request.ids.as_ref().map(|ids| ids.iter().copied().collect());
-        let limit = request.limit.clamp(1, PAGE_HITS);
-        Self { request, ids, limit, total: 0, hits: Vec::new(), overflow: None }
+        let limit = request.limit.clamp(1, PAGE_HITS_MAX);
+        Self { request, ids, limit, total: 0, hits: Vec::new(), first_off_page: None }
     }
 
     /// Whether all of these times belong to later pages, or all to earlier ones.
     fn is_off_page(&self, times: &dyn ColumnValues<u64>) -> bool {
-        self.overflow.is_some_and(|next| times.max_value() < next.time)
+        self.first_off_page.is_some_and(|next| times.max_value() < next.time)
             || self.request.after.is_some_and(|after| times.min_value() > after.time)
     }
 
@@ -158,7 +157,7 @@ impl<'a> Collector<'a> {
         let request = self.request;
         let high = column(segment, &ID_HIGH)?;
         let low = column(segment, &ID_LOW)?;
-        for doc in matching::matching(segment, request)?.iter().filter(|doc| !segment.is_deleted(*doc)) {
+        for doc in matching::matching_docs(segment, request)?.iter().filter(|doc| !segment.is_deleted(*doc)) {
             let time = times.get_val(doc);
             if period.contains(&time) {
                 let id = (u128::from(high.get_val(doc)) << 64) | u128::from(low.get_val(doc));
@@ -176,10 +175,11 @@ impl<'a> Collector<'a> {
             return;
         }
         self.total += 1;
-        if self.request.after.is_none_or(|after| hit > after) && self.overflow.is_none_or(|worst| hit < worst)
+        if self.request.after.is_none_or(|after| hit > after)
+            && self.first_off_page.is_none_or(|worst| hit < worst)
         {
             self.hits.push(hit);
-            if self.hits.len() >= self.limit + PAGE_HITS {
+            if self.hits.len() >= self.limit + PAGE_HITS_MAX {
                 self.trim();
             }
         }
@@ -187,7 +187,7 @@ impl<'a> Collector<'a> {
 
     fn trim(&mut self) {
         if self.hits.len() > self.limit {
-            self.overflow = Some(*self.hits.select_nth_unstable(self.limit).1);
+            self.first_off_page = Some(*self.hits.select_nth_unstable(self.limit).1);
             self.hits.truncate(self.limit);
         }
     }

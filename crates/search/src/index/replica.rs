@@ -8,13 +8,13 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 
 use super::IndexError;
-use super::directory::{self, Label, MANAGED_FILE, META_FILE, is_segment_file};
-use super::schema::FORMAT;
+use super::directory::{self, CommitLabel, MANAGED_FILE, META_FILE, is_segment_file};
+use super::schema::SCHEMA_VERSION;
 
 /// The size of one read. It is small because chat messages wait behind it on a peer link.
 const CHUNK_BYTES: u64 = 256 << 10;
 /// A copy is synced at this interval, so that a large writeback does not stall other users of the disk.
-const SYNC_BYTES: u64 = 32 * CHUNK_BYTES;
+const SYNC_INTERVAL_BYTES: u64 = 32 * CHUNK_BYTES;
 
 /// The description of one commit.
 #[derive(Clone, Serialize, Deserialize)]
@@ -68,8 +68,8 @@ impl Manifest {
     #[must_use]
     pub fn payload(&self, owner: &str) -> Option<String> {
         let label = serde_json::from_str::<Meta>(&self.meta).ok()?.payload?;
-        let label: Label = serde_json::from_str(&label).ok()?;
-        (label.format == FORMAT && label.owner == owner).then_some(label.payload)
+        let label: CommitLabel = serde_json::from_str(&label).ok()?;
+        (label.format == SCHEMA_VERSION && label.owner == owner).then_some(label.payload)
     }
 }
 
@@ -104,9 +104,9 @@ impl Replica {
     ///
     /// # Errors
     /// If the directory is in use or cannot be written.
-    pub fn empty(directory: &Path) -> Result<Self, IndexError> {
+    pub fn create_empty(directory: &Path) -> Result<Self, IndexError> {
         let lock = directory::lock(directory)?;
-        directory::retain(directory, |_| false)?;
+        directory::retain_files(directory, |_| false)?;
         Ok(Self { directory: directory.to_owned(), _lock: lock })
     }
 
@@ -115,7 +115,9 @@ impl Replica {
     /// # Errors
     /// If the directory cannot be written, or a name is invalid.
     pub fn prepare(&self, manifest: &Manifest) -> io::Result<Vec<(String, std::ops::Range<u64>)>> {
-        directory::retain(&self.directory, |name| manifest.files.iter().any(|(listed, _)| listed == name))?;
+        directory::retain_files(&self.directory, |name| {
+            manifest.files.iter().any(|(listed, _)| listed == name)
+        })?;
         let missing =
             |(name, size): &(String, u64)| Ok((name.clone(), self.open(name)?.metadata()?.len()..*size));
         manifest.files.iter().map(missing).collect()
@@ -128,7 +130,7 @@ impl Replica {
     pub fn append(&self, name: &str, chunk: &[u8]) -> io::Result<()> {
         let mut file = self.open(name)?;
         file.write_all(chunk)?;
-        if file.metadata()?.len().is_multiple_of(SYNC_BYTES) { file.sync_data() } else { Ok(()) }
+        if file.metadata()?.len().is_multiple_of(SYNC_INTERVAL_BYTES) { file.sync_data() } else { Ok(()) }
     }
 
     /// Turns the complete files into an index.

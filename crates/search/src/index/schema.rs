@@ -10,7 +10,7 @@ use crate::Id;
 use crate::phone::{self, PhoneTerms};
 
 /// Raise it with any change to the fields, the terms or the tokenizer. Each node then rebuilds its index.
-pub(crate) const FORMAT: u32 = 1;
+pub(crate) const SCHEMA_VERSION: u32 = 1;
 
 pub(crate) const TOKENIZER: &str = "holdfast";
 
@@ -18,17 +18,16 @@ pub(crate) const TOKENIZER: &str = "holdfast";
 const TEXT: Field = Field::from_field_id(0);
 const RESTRICTED_TEXT: Field = Field::from_field_id(1);
 /// All exact terms. The first byte tells ids, keys and phone numbers apart.
-pub(crate) const EXACT: Field = Field::from_field_id(2);
+pub(crate) const EXACT_FIELD: Field = Field::from_field_id(2);
 pub(crate) const TIME: Column = Column { name: "time", field: Field::from_field_id(3) };
 pub(crate) const VERSION: Column = Column { name: "version", field: Field::from_field_id(4) };
 pub(crate) const ID_HIGH: Column = Column { name: "id_high", field: Field::from_field_id(5) };
 pub(crate) const ID_LOW: Column = Column { name: "id_low", field: Field::from_field_id(6) };
 
-pub(crate) const OPEN: Scope = Scope { field: TEXT, phone_tag: b'p' };
-pub(crate) const RESTRICTED: Scope = Scope { field: RESTRICTED_TEXT, phone_tag: b'r' };
+pub(crate) const OPEN: TextFields = TextFields { field: TEXT, phone_tag: b'p' };
+pub(crate) const RESTRICTED: TextFields = TextFields { field: RESTRICTED_TEXT, phone_tag: b'r' };
 
-/// A longer value of a key is indexed as its hash.
-const VALUE_BYTES: usize = 64;
+const UNHASHED_VALUE_BYTES_MAX: usize = 64;
 
 /// A number that is stored for each document.
 pub(crate) struct Column {
@@ -38,7 +37,7 @@ pub(crate) struct Column {
 
 /// Where the terms of open or of restricted text are kept.
 #[derive(Clone, Copy)]
-pub(crate) struct Scope {
+pub(crate) struct TextFields {
     pub field: Field,
     phone_tag: u8,
 }
@@ -81,14 +80,14 @@ pub(crate) fn id_term(id: &Id) -> Vec<u8> {
 
 /// The bytes FE and FF do not occur in UTF-8, so different keys never share a term.
 pub(crate) fn key_term(name: &str, value: &str) -> Vec<u8> {
-    if value.len() <= VALUE_BYTES {
+    if value.len() <= UNHASHED_VALUE_BYTES_MAX {
         [b"k", name.as_bytes(), b"\xff", value.as_bytes()].concat()
     } else {
         [b"k", name.as_bytes(), b"\xfe", &xxh3_128(value.as_bytes()).to_be_bytes()].concat()
     }
 }
 
-impl Scope {
+impl TextFields {
     pub(crate) fn phone_term(self, term: &str) -> Vec<u8> {
         [&[self.phone_tag], term.as_bytes()].concat()
     }
@@ -97,7 +96,7 @@ impl Scope {
 impl Document {
     /// The approximate size of its content.
     #[must_use]
-    pub fn bytes(&self) -> usize {
+    pub fn approx_bytes(&self) -> usize {
         let text = self.text.iter().chain(&self.restricted_text).map(String::len);
         text.chain(self.keys.iter().map(|(name, value)| name.len() + value.len())).sum()
     }
@@ -109,14 +108,14 @@ impl Document {
             for passage in passages {
                 encoded.add_text(scope.field, passage);
             }
-            let numbers = passages.iter().flat_map(|passage| phone::numbers(passage, phones));
+            let numbers = passages.iter().flat_map(|passage| phone::find_numbers(passage, phones));
             for term in numbers.flat_map(|number| number.terms) {
-                encoded.add_bytes(EXACT, &scope.phone_term(&term));
+                encoded.add_bytes(EXACT_FIELD, &scope.phone_term(&term));
             }
         }
-        encoded.add_bytes(EXACT, &id_term(&self.id));
+        encoded.add_bytes(EXACT_FIELD, &id_term(&self.id));
         for (name, value) in &self.keys {
-            encoded.add_bytes(EXACT, &key_term(name, value));
+            encoded.add_bytes(EXACT_FIELD, &key_term(name, value));
         }
         let id = u128::from_be_bytes(self.id);
         encoded.add_u64(TIME.field, self.time);
@@ -135,21 +134,21 @@ pub struct Analyzer {
 }
 
 /// The tokens of one passage.
-pub struct Stream<'a> {
+pub struct PassageTokens<'a> {
     analyzer: &'a mut Analyzer,
     next: usize,
 }
 
 impl Tokenizer for Analyzer {
-    type TokenStream<'a> = Stream<'a>;
+    type TokenStream<'a> = PassageTokens<'a>;
 
-    fn token_stream<'a>(&'a mut self, text: &'a str) -> Stream<'a> {
-        self.tokens.read(text);
-        Stream { analyzer: self, next: 0 }
+    fn token_stream<'a>(&'a mut self, text: &'a str) -> PassageTokens<'a> {
+        self.tokens.retokenize(text);
+        PassageTokens { analyzer: self, next: 0 }
     }
 }
 
-impl TokenStream for Stream<'_> {
+impl TokenStream for PassageTokens<'_> {
     fn advance(&mut self) -> bool {
         let Analyzer { tokens, current } = &mut *self.analyzer;
         let Some(token) = tokens.list().get(self.next) else { return false };

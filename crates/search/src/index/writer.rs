@@ -12,36 +12,36 @@ use tantivy::indexer::{IndexWriterOptions, LogMergePolicy};
 use tantivy::query::RangeQuery;
 use tantivy::{FutureResult, IndexWriter, ReloadPolicy, Term};
 
-use super::directory::{self, Discarded, Label};
-use super::schema::{Analyzer, Document, EXACT, FORMAT, TIME, TOKENIZER, id_term};
-use super::{Cipher, Index, IndexError, guarded};
+use super::directory::{self, CommitLabel, DiscardReason};
+use super::schema::{Analyzer, Document, EXACT_FIELD, SCHEMA_VERSION, TIME, TOKENIZER, id_term};
+use super::{Cipher, Index, IndexError, catch_panic};
 use crate::{Id, PhoneTerms, Request};
 
 /// The buffer of the one indexing thread.
 const BUFFER_BYTES: usize = 64 << 20;
 /// Tantivy limits its input queue only by count, so a commit is due after this much content.
-const UNCOMMITTED_BYTES: usize = 24 << 20;
+const UNCOMMITTED_BYTES_MAX: usize = 24 << 20;
 const UNCOMMITTED_DOCUMENTS: usize = 50_000;
 /// Larger segments are not merged again, because a merge needs memory for each document.
-const MERGED_DOCUMENTS: usize = 200_000;
+const MERGED_DOCS_MAX: usize = 200_000;
 /// Segments up to this size count as equally small. A low value keeps frequent commits cheap.
-const SMALL_DOCUMENTS: u32 = 500;
+const SMALL_SEGMENT_DOCS_MAX: u32 = 500;
 /// A segment is rewritten when this share of it is deleted.
-const DELETED_SHARE: f32 = 0.5;
+const DELETED_SHARE_MAX: f32 = 0.5;
 
 /// The result of [`Writer::open`].
-pub struct Opened {
+pub struct OpenedIndex {
     pub writer: Writer,
     /// The payload of the last commit; `None` if the index is new.
     pub payload: Option<String>,
-    pub discarded: Option<Discarded>,
+    pub discarded: Option<DiscardReason>,
 }
 
 /// The only writer of an index. Dropping it discards uncommitted changes and abandons running merges.
 pub struct Writer {
     engine: tantivy::Index,
     /// Started at the first change, because it has three threads.
-    running: Option<IndexWriter>,
+    tantivy_writer: Option<IndexWriter>,
     index: Index,
     directory: PathBuf,
     owner: String,
@@ -57,9 +57,9 @@ impl Writer {
     ///
     /// # Errors
     /// If the directory is in use or cannot be written.
-    pub fn open(directory: &Path, owner: &str, cipher: Option<&Cipher>) -> Result<Opened, IndexError> {
+    pub fn open(directory: &Path, owner: &str, cipher: Option<&Cipher>) -> Result<OpenedIndex, IndexError> {
         let lock = directory::lock(directory)?;
-        let (engine, payload, discarded) = match directory::existing(directory, owner, cipher) {
+        let (engine, payload, discarded) = match directory::open_existing(directory, owner, cipher) {
             Ok(Some((engine, payload))) => (engine, Some(payload), None),
             unusable => (directory::create(directory, cipher)?, None, unusable.err()),
         };
@@ -67,7 +67,7 @@ impl Writer {
         let reader = engine.reader_builder().reload_policy(ReloadPolicy::Manual).try_into()?;
         let writer = Self {
             engine,
-            running: None,
+            tantivy_writer: None,
             index: Index { reader },
             directory: directory.to_owned(),
             owner: owner.to_owned(),
@@ -76,7 +76,7 @@ impl Writer {
             purging: Vec::new(),
             _lock: lock,
         };
-        Ok(Opened { writer, payload, discarded })
+        Ok(OpenedIndex { writer, payload, discarded })
     }
 
     /// The handle for searches.
@@ -96,7 +96,9 @@ impl Writer {
     /// # Errors
     /// If the index cannot be read.
     pub fn version(&self, id: &Id) -> Result<Option<u64>, IndexError> {
-        self.uncommitted.get(id).map_or_else(|| guarded(|| self.index.version(id)), |version| Ok(*version))
+        self.uncommitted
+            .get(id)
+            .map_or_else(|| catch_panic(|| self.index.version(id)), |version| Ok(*version))
     }
 
     /// Adds a document, or replaces the one with the same id.
@@ -107,7 +109,7 @@ impl Writer {
         self.delete(&document.id)?;
         self.running()?.add_document(document.encode(phones))?;
         self.uncommitted.insert(document.id, Some(document.version));
-        self.uncommitted_bytes += document.bytes();
+        self.uncommitted_bytes += document.approx_bytes();
         Ok(())
     }
 
@@ -118,7 +120,7 @@ impl Writer {
     pub fn delete(&mut self, id: &Id) -> Result<bool, IndexError> {
         let exists = self.version(id)?.is_some();
         if exists {
-            self.running()?.delete_term(Term::from_field_bytes(EXACT, &id_term(id)));
+            self.running()?.delete_term(Term::from_field_bytes(EXACT_FIELD, &id_term(id)));
             self.uncommitted.insert(*id, None);
         }
         Ok(exists)
@@ -140,8 +142,8 @@ impl Writer {
 
     /// Whether the caller must commit before adding more, to bound memory.
     #[must_use]
-    pub fn is_full(&self) -> bool {
-        self.uncommitted_bytes >= UNCOMMITTED_BYTES || self.uncommitted.len() >= UNCOMMITTED_DOCUMENTS
+    pub fn needs_commit(&self) -> bool {
+        self.uncommitted_bytes >= UNCOMMITTED_BYTES_MAX || self.uncommitted.len() >= UNCOMMITTED_DOCUMENTS
     }
 
     /// Stores all changes together with `payload`, and makes them searchable.
@@ -149,7 +151,8 @@ impl Writer {
     /// # Errors
     /// If the index cannot be written. The caller must then open it again.
     pub fn commit(&mut self, payload: &str) -> Result<(), IndexError> {
-        let label = Label { format: FORMAT, owner: self.owner.clone(), payload: payload.to_owned() };
+        let label =
+            CommitLabel { format: SCHEMA_VERSION, owner: self.owner.clone(), payload: payload.to_owned() };
         let mut commit = self.running()?.prepare_commit()?;
         commit.set_payload(&serde_json::to_string(&label).map_err(std::io::Error::from)?);
         commit.commit()?;
@@ -165,7 +168,7 @@ impl Writer {
     /// If the index cannot be written.
     pub fn start_purge(&mut self) -> Result<(), IndexError> {
         // A merge that started before a deletion would copy the deleted terms into a new segment.
-        if let Some(running) = self.running.take() {
+        if let Some(running) = self.tantivy_writer.take() {
             running.wait_merging_threads()?;
         }
         self.purging.clear();
@@ -197,11 +200,11 @@ impl Writer {
     }
 
     fn running(&mut self) -> Result<&mut IndexWriter, IndexError> {
-        let running = match self.running.take() {
+        let running = match self.tantivy_writer.take() {
             Some(running) => running,
             None => start(&self.engine)?,
         };
-        Ok(self.running.insert(running))
+        Ok(self.tantivy_writer.insert(running))
     }
 }
 
@@ -213,9 +216,9 @@ fn start(engine: &tantivy::Index) -> tantivy::Result<IndexWriter> {
         .build();
     let writer = engine.writer_with_options(options)?;
     let mut policy = LogMergePolicy::default();
-    policy.set_max_docs_before_merge(MERGED_DOCUMENTS);
-    policy.set_min_layer_size(SMALL_DOCUMENTS);
-    policy.set_del_docs_ratio_before_merge(DELETED_SHARE);
+    policy.set_max_docs_before_merge(MERGED_DOCS_MAX);
+    policy.set_min_layer_size(SMALL_SEGMENT_DOCS_MAX);
+    policy.set_del_docs_ratio_before_merge(DELETED_SHARE_MAX);
     writer.set_merge_policy(Box::new(policy));
     Ok(writer)
 }

@@ -5,27 +5,26 @@ use std::sync::Arc;
 use futures_util::future::join_all;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_domain::contact::Item;
+use holdfast_domain::contact::ExternalItem;
 use holdfast_shard_api::background::{JournalSource, SourceError};
-use holdfast_store::changes::{Change, ChangeState, Listed, Subject};
+use holdfast_store::changes::{Change, ChangeState, ListEntry, Subject};
 use holdfast_store::contacts::{ContactReader, Hasher};
 use parking_lot::Mutex;
 
 use crate::indexer::document::item_document;
-use crate::indexer::handle::blocking;
+use crate::indexer::handle::run_blocking;
 use crate::indexer::streamed::scan_document;
 use crate::indexer::text::phone_terms;
 use crate::{Document, Id, IndexError, Writer};
 
-/// Concurrent reads from the store.
-const READS: usize = 8;
+const CONCURRENT_READS: usize = 8;
 
 /// Content that is collected before it is passed to the writer.
-const COLLECTED_BYTES: usize = 2 << 20;
+const COLLECTED_BYTES_MAX: usize = 2 << 20;
 
 /// Milliseconds for which an owner is asked again if it returns fewer events than were announced. After a
 /// restore, those events may never come.
-const SHORT_JOURNAL_WAIT: u64 = 600_000;
+const SHORT_JOURNAL_WAIT_MS: u64 = 600_000;
 
 /// The writer and its sources. Only blocking threads lock the writer.
 pub struct Applier {
@@ -44,19 +43,16 @@ pub struct Job {
 
 /// What a batch of jobs did.
 #[derive(Default)]
-pub struct Outcome {
+pub struct BatchOutcome {
     pub has_changed: bool,
-    /// Whether terms must be purged from the files.
-    pub has_erased: bool,
-    /// The jobs to repeat later.
-    pub deferred: Vec<Job>,
-    /// Why the last of them was deferred.
-    pub reason: Option<String>,
+    pub needs_purge: bool,
+    pub deferred_jobs: Vec<Job>,
+    pub defer_reason: Option<String>,
 }
 
 /// What the writer needs besides the content.
 #[derive(Clone)]
-pub struct Batch {
+pub struct BatchContext {
     pub oldest: Time,
     /// The progress before this batch, for a commit in the middle of it.
     pub payload: String,
@@ -64,7 +60,7 @@ pub struct Batch {
 
 enum Content {
     Conversation { document: Document, service: String, is_archived: bool },
-    Item(Item),
+    Item(ExternalItem),
     Gone,
 }
 
@@ -77,11 +73,11 @@ struct Update {
 
 impl Job {
     /// `None` for an agent's journal.
-    pub fn announced(change: Change) -> Option<Self> {
+    pub fn from_change(change: Change) -> Option<Self> {
         Self::new(change.subject.clone(), Some(change))
     }
 
-    pub(crate) fn listed(listed: Listed) -> Option<Self> {
+    pub(crate) fn listed(listed: ListEntry) -> Option<Self> {
         Self::new(listed.subject, None)
     }
 
@@ -108,12 +104,12 @@ impl Job {
     }
 
     /// Whether the owner returned less than was announced, as an evicted one can.
-    fn is_short(&self, content: &Content, now: Time) -> bool {
+    fn lacks_events(&self, content: &Content, now: Time) -> bool {
         let (Some(change), Content::Conversation { document, is_archived, .. }) = (&self.change, content)
         else {
             return false;
         };
-        document.version < change.seq.0 && !is_archived && now.since(change.at) < SHORT_JOURNAL_WAIT
+        document.version < change.seq.0 && !is_archived && now.since(change.at) < SHORT_JOURNAL_WAIT_MS
     }
 }
 
@@ -123,12 +119,12 @@ impl Applier {
     }
 
     /// Runs work with the place of the writer, on a blocking thread.
-    pub async fn with_slot<T: Send + 'static>(
+    pub async fn with_writer_slot<T: Send + 'static>(
         &self,
         work: impl FnOnce(&mut Option<Writer>) -> Result<T, IndexError> + Send + 'static,
     ) -> Result<T, IndexError> {
         let slot = self.writer.clone();
-        blocking(&*self.source.runtime(), move || work(&mut slot.lock())).await
+        run_blocking(&*self.source.runtime(), move || work(&mut slot.lock())).await
     }
 
     /// Runs work with the open writer, on a blocking thread.
@@ -136,38 +132,41 @@ impl Applier {
         &self,
         work: impl FnOnce(&mut Writer) -> Result<T, IndexError> + Send + 'static,
     ) -> Result<T, IndexError> {
-        self.with_slot(|slot| work(slot.as_mut().ok_or_else(|| std::io::Error::other("it is closed"))?)).await
+        self.with_writer_slot(|slot| {
+            work(slot.as_mut().ok_or_else(|| std::io::Error::other("it is closed"))?)
+        })
+        .await
     }
 
     /// Brings the documents of these subjects up to date.
-    pub async fn apply(&self, jobs: Vec<Job>, batch: Batch) -> Result<Outcome, IndexError> {
+    pub async fn apply(&self, jobs: Vec<Job>, batch: BatchContext) -> Result<BatchOutcome, IndexError> {
         let mut jobs = self.with_writer(|writer| needed(jobs, writer)).await?.into_iter().peekable();
-        let mut outcome = Outcome::default();
+        let mut outcome = BatchOutcome::default();
         let mut updates = Vec::new();
         let mut bytes = 0;
         while jobs.peek().is_some() {
             self.source.yield_to_chats().await;
-            let group: Vec<Job> = jobs.by_ref().take(READS).collect();
+            let group: Vec<Job> = jobs.by_ref().take(CONCURRENT_READS).collect();
             let results = join_all(group.iter().map(|job| self.read(job))).await;
             if results.iter().filter(|result| matches!(result, Err(SourceError::Unavailable(_)))).count()
-                == READS
+                == CONCURRENT_READS
             {
                 // Each further read would probably wait for its timeout too.
-                outcome.deferred.extend(jobs.by_ref());
+                outcome.deferred_jobs.extend(jobs.by_ref());
             }
             for (job, result) in group.into_iter().zip(results) {
                 let update = outcome.record(job, result, self.source.runtime().now());
-                bytes += update.as_ref().map_or(0, |update| update.content.bytes());
+                bytes += update.as_ref().map_or(0, |update| update.content.approx_bytes());
                 updates.extend(update);
             }
-            if bytes >= COLLECTED_BYTES || jobs.peek().is_none() {
+            if bytes >= COLLECTED_BYTES_MAX || jobs.peek().is_none() {
                 let updates = std::mem::take(&mut updates);
                 let batch = batch.clone();
                 let center = self.source.center();
                 let written =
                     self.with_writer(move |writer| write_all(writer, updates, &batch, &center)).await?;
                 outcome.has_changed |= written.has_changed;
-                outcome.has_erased |= written.has_erased;
+                outcome.needs_purge |= written.needs_purge;
                 bytes = 0;
             }
         }
@@ -197,12 +196,12 @@ impl Applier {
     }
 }
 
-impl Outcome {
+impl BatchOutcome {
     fn record(&mut self, job: Job, result: Result<Content, SourceError>, now: Time) -> Option<Update> {
         let is_forced = job.is(ChangeState::Redacted) || job.is(ChangeState::Erased);
-        self.has_erased |= is_forced;
+        self.needs_purge |= is_forced;
         let reason = match result {
-            Ok(content) if !job.is_short(&content, now) => {
+            Ok(content) if !job.lacks_events(&content, now) => {
                 return Some(Update { id: job.id, content, is_forced });
             }
             Ok(_) => "the owner returned fewer events than were announced".to_owned(),
@@ -213,22 +212,21 @@ impl Outcome {
                 return is_forced.then_some(Update { id: job.id, content: Content::Gone, is_forced });
             }
         };
-        self.reason = Some(reason);
-        self.deferred.push(job);
+        self.defer_reason = Some(reason);
+        self.deferred_jobs.push(job);
         None
     }
 }
 
 impl Content {
-    /// An estimate of its memory.
-    fn bytes(&self) -> usize {
+    fn approx_bytes(&self) -> usize {
         match self {
             Self::Conversation { document, .. } => {
                 let values = document.keys.iter().map(|(_, value)| value);
                 let texts = document.text.iter().chain(&document.restricted_text).chain(values);
                 texts.map(|text| size_of::<String>() + text.len()).sum()
             }
-            Self::Item(item) => size_of::<Item>() + item.text.as_ref().map_or(0, String::len),
+            Self::Item(item) => size_of::<ExternalItem>() + item.text.as_ref().map_or(0, String::len),
             Self::Gone => 0,
         }
     }
@@ -241,16 +239,16 @@ fn needed(jobs: Vec<Job>, writer: &Writer) -> Result<Vec<Job>, IndexError> {
 fn write_all(
     writer: &mut Writer,
     updates: Vec<Update>,
-    batch: &Batch,
+    batch: &BatchContext,
     center: &Center,
-) -> Result<Outcome, IndexError> {
-    let mut outcome = Outcome::default();
+) -> Result<BatchOutcome, IndexError> {
+    let mut outcome = BatchOutcome::default();
     for update in updates {
         let is_gone = matches!(update.content, Content::Gone);
         let has_changed = write(writer, update, batch.oldest, center)?;
         outcome.has_changed |= has_changed;
-        outcome.has_erased |= has_changed && is_gone;
-        if writer.is_full() {
+        outcome.needs_purge |= has_changed && is_gone;
+        if writer.needs_commit() {
             writer.commit(&batch.payload)?;
         }
     }
@@ -262,7 +260,7 @@ fn write(writer: &mut Writer, update: Update, oldest: Time, center: &Center) -> 
     let indexed = writer.version(&update.id)?;
     let (document, service, is_current) = match update.content {
         Content::Gone => return writer.delete(&update.id),
-        Content::Item(item) => (item_document(&item), None, indexed == Some(item.content)),
+        Content::Item(item) => (item_document(&item), None, indexed == Some(item.content_hash)),
         Content::Conversation { document, service, .. } => {
             let is_current = indexed >= Some(document.version);
             (document, Some(service), is_current)

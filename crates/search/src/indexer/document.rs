@@ -3,24 +3,24 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::Audience;
-use holdfast_domain::contact::Item;
+use holdfast_domain::contact::ExternalItem;
 use holdfast_domain::session::event::{DeadlineKind, Event, EventKind};
-use holdfast_domain::session::lookup::Lookup;
+use holdfast_domain::session::lookup::KnowledgeLookup;
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_text::masking::Masks;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use serde::{Deserialize, Serialize};
 
 use crate::indexer::text::{Passages, amendments, item_texts};
 use crate::{Document, Filter};
 
 /// Raise it with any change to the text or keys of documents. Each node then rebuilds its index.
-pub(crate) const FORMAT: u32 = 1;
+pub(crate) const DOCUMENT_VERSION: u32 = 1;
 
 /// What a document stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Kind {
+pub enum DocumentKind {
     /// Its id is the `SessionId`, and its time the start.
     Conversation,
     /// Its id is the `EntryId` in big-endian order.
@@ -29,7 +29,7 @@ pub enum Kind {
 
 /// A property by which documents are filtered. Values must match exactly, except where noted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Key<'a> {
+pub enum FilterKey<'a> {
     Service,
     /// A channel's name, or `web`.
     Channel,
@@ -47,7 +47,7 @@ pub enum Key<'a> {
     /// One of the customer's attributes.
     Contact(&'a str),
     /// A userdata key, with the last value that all staff can see.
-    Data(&'a str),
+    Userdata(&'a str),
 }
 
 const KIND: &str = "kind";
@@ -55,10 +55,10 @@ const UNIT: &str = "unit";
 const STATE: &str = "state";
 const UNANSWERED: &str = "unanswered";
 
-impl Key<'_> {
+impl FilterKey<'_> {
     /// Matches the conversations that have this value.
     #[must_use]
-    pub fn is(self, value: &str) -> Filter {
+    pub fn equals(self, value: &str) -> Filter {
         let (name, value) = self.entry(value);
         Filter { name, any_of: vec![value], granted: Vec::new() }
     }
@@ -72,15 +72,15 @@ impl Key<'_> {
             Self::Tag => "tag",
             Self::MissedDeadline => "missed_deadline",
             Self::Undelivered => "undelivered",
-            Self::Disposition => return entry("disposition", &fold(value)),
+            Self::Disposition => return entry("disposition", &fold_name(value)),
             Self::Contact(key) => &format!("contact.{key}"),
-            Self::Data(key) => &format!("data.{key}"),
+            Self::Userdata(key) => &format!("data.{key}"),
         };
         entry(name, value)
     }
 }
 
-impl Kind {
+impl DocumentKind {
     /// Matches the documents of this kind in these units.
     pub(crate) fn filters(self, units: Vec<String>) -> [Filter; 2] {
         [
@@ -119,31 +119,33 @@ pub fn unanswered_filter() -> Filter {
 
 /// The document of a conversation, from all its events and the head that they produce.
 #[must_use]
-pub fn conversation_document(head: &Head, events: &[Event]) -> Document {
-    let mut collected = Collected::new(Passages::new(amendments(events), Masks::default()));
+pub fn session_document(head: &Head, events: &[Event]) -> Document {
+    let mut collected = EventSummary::new(Passages::new(amendments(events), Masks::default()));
     events.iter().for_each(|event| collected.add(event));
     collected_document(head, collected)
 }
 
-pub(crate) fn collected_document(head: &Head, collected: Collected) -> Document {
-    let Collected { passages, staff_data, mut missed_deadlines, has_unanswered } = collected;
+pub(crate) fn collected_document(head: &Head, collected: EventSummary) -> Document {
+    let EventSummary { passages, staff_data, mut missed_deadlines, has_unanswered } = collected;
     if missed_deadlines.is_empty() {
         missed_deadlines.insert("none");
     }
-    let mut keys = Kind::Conversation.keys(&head.unit);
+    let mut keys = DocumentKind::Conversation.keys(&head.unit);
     keys.push(entry(STATE, state_name(head.state)));
     keys.extend(has_unanswered.then(|| entry(UNANSWERED, "")));
-    keys.push(Key::Service.entry(&head.service));
-    keys.push(Key::Channel.entry(head.channel.as_deref().unwrap_or("web")));
-    keys.extend(head.queue.iter().map(|queue| Key::Queue.entry(queue)));
-    keys.extend(head.agents.iter().map(|agent| Key::Agent.entry(&agent.0)));
-    keys.extend(head.disposition.iter().map(|code| Key::Disposition.entry(code)));
-    keys.extend(head.tags.iter().map(|tag| Key::Tag.entry(tag)));
-    keys.extend(head.undelivered.iter().map(|failure| Key::Undelivered.entry(&failure.name)));
-    let masked = |key: &str, value: &str| passages.masks.hide_value(key, value).text.into_owned();
-    keys.extend(head.contact.iter().map(|(key, value)| Key::Contact(key).entry(&masked(key, value))));
-    keys.extend(staff_data.iter().map(|(key, value)| Key::Data(key).entry(&masked(key, value))));
-    keys.extend(missed_deadlines.into_iter().map(|kind| Key::MissedDeadline.entry(kind)));
+    keys.push(FilterKey::Service.entry(&head.service));
+    keys.push(FilterKey::Channel.entry(head.channel.as_deref().unwrap_or("web")));
+    keys.extend(head.queue.iter().map(|queue| FilterKey::Queue.entry(queue)));
+    keys.extend(head.agents.iter().map(|agent| FilterKey::Agent.entry(&agent.0)));
+    keys.extend(head.disposition.iter().map(|code| FilterKey::Disposition.entry(code)));
+    keys.extend(head.tags.iter().map(|tag| FilterKey::Tag.entry(tag)));
+    keys.extend(head.undelivered.iter().map(|failure| FilterKey::Undelivered.entry(&failure.name)));
+    let masked = |key: &str, value: &str| passages.missing_masks.mask_value(key, value).text.into_owned();
+    keys.extend(
+        head.contact_attributes.iter().map(|(key, value)| FilterKey::Contact(key).entry(&masked(key, value))),
+    );
+    keys.extend(staff_data.iter().map(|(key, value)| FilterKey::Userdata(key).entry(&masked(key, value))));
+    keys.extend(missed_deadlines.into_iter().map(|kind| FilterKey::MissedDeadline.entry(kind)));
     let mut document =
         Document { id: head.id.0, time: head.started.0, version: head.seq.0, keys, ..Document::default() };
     for passage in passages.finish() {
@@ -154,14 +156,14 @@ pub(crate) fn collected_document(head: &Head, collected: Collected) -> Document 
     document
 }
 
-pub(crate) fn item_document(item: &Item) -> Document {
+pub(crate) fn item_document(item: &ExternalItem) -> Document {
     Document {
         id: item.id.0.to_be_bytes(),
         time: item.at.0,
-        version: item.content,
+        version: item.content_hash,
         text: item_texts(item).map(str::to_owned).collect(),
         restricted_text: Vec::new(),
-        keys: Kind::Item.keys(&item.unit),
+        keys: DocumentKind::Item.keys(&item.unit),
     }
 }
 
@@ -178,8 +180,7 @@ const fn state_name(state: RecordState) -> &'static str {
     }
 }
 
-/// What a document needs of a conversation's events.
-pub(crate) struct Collected {
+pub(crate) struct EventSummary {
     passages: Passages,
     /// The userdata without the changes that only supervisors can see.
     staff_data: BTreeMap<String, String>,
@@ -187,7 +188,7 @@ pub(crate) struct Collected {
     has_unanswered: bool,
 }
 
-impl Collected {
+impl EventSummary {
     pub(crate) fn new(passages: Passages) -> Self {
         Self {
             passages,
@@ -199,11 +200,12 @@ impl Collected {
 
     pub(crate) fn add(&mut self, event: &Event) {
         self.passages.add(event);
-        self.has_unanswered |= Lookup::of(event).is_some_and(|lookup| lookup.outcome.is_unanswered());
+        self.has_unanswered |=
+            KnowledgeLookup::from_event(event).is_some_and(|lookup| lookup.outcome.is_unanswered());
         let is_for_staff = matches!(event.audience, Audience::All | Audience::Staff);
         match &event.what {
             EventKind::Created(init) if is_for_staff => self.staff_data.extend(init.data.clone()),
-            EventKind::Data { set, removed } if is_for_staff => {
+            EventKind::UserdataChanged { set, removed } if is_for_staff => {
                 self.staff_data.extend(set.clone());
                 self.staff_data.retain(|key, _| !removed.contains(key));
             }

@@ -14,13 +14,13 @@ use holdfast_shard_api::{BoxFuture, RecordQuery};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
-use crate::indexer::document::{Key, Kind, state_filter};
+use crate::indexer::document::{DocumentKind, FilterKey, state_filter};
 use crate::indexer::peers::{CopyRequest, IndexPeers, NoPeers};
 use crate::indexer::task;
 use crate::{Cipher, Index, IndexError, Page, Request};
 
 /// The longest wait for a commit or other disk work when stopping. Abandoning it does not damage the index.
-const STOP_WAIT: Duration = Duration::from_secs(2);
+const STOP_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The settings of a node's index.
 #[derive(Clone)]
@@ -29,7 +29,7 @@ pub struct Options {
     /// Older conversations and items are not indexed.
     pub max_age: Option<Duration>,
     /// The store's reserve in bytes. Indexing pauses while less than twice as much is free.
-    pub reserve: u64,
+    pub reserve_bytes: u64,
     /// The cluster's secret. The index stores a hash of it, to recognize its cluster.
     pub secret: [u8; 32],
     /// Set if the store is encrypted.
@@ -39,7 +39,7 @@ pub struct Options {
 /// A search of one kind of document in the caller's units.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Search {
-    pub kind: Kind,
+    pub kind: DocumentKind,
     pub units: Vec<String>,
     /// Set `restricted` only for supervisors. Times are in milliseconds.
     pub request: Request,
@@ -47,7 +47,7 @@ pub struct Search {
 
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Found {
+pub struct SearchResult {
     pub page: Page,
     /// During a rebuild, documents before this time may be missing.
     pub complete_from: Option<u64>,
@@ -73,7 +73,7 @@ pub enum SearchError {
 
 /// The index as of its last commit.
 #[derive(Clone)]
-pub(crate) struct Published {
+pub(crate) struct PublishedIndex {
     pub index: Index,
     pub conversations_from: Option<u64>,
     pub items_from: Option<u64>,
@@ -82,9 +82,9 @@ pub(crate) struct Published {
 /// What the task shares with its handles.
 #[derive(Default)]
 pub(crate) struct Shared {
-    pub published: Mutex<Option<Published>>,
+    pub published: Mutex<Option<PublishedIndex>>,
     /// Set by a failed search, so that the task verifies the index.
-    pub is_suspect: AtomicBool,
+    pub needs_verification: AtomicBool,
     /// The number of requests for a purge, and how many of them are done.
     pub purges_requested: watch::Sender<u64>,
     pub purges_done: watch::Sender<u64>,
@@ -128,7 +128,7 @@ impl Indexer {
             serde_json::from_slice(request).ok().filter(|_| self.status() == Status::Complete)?;
         let directory = self.directory.clone();
         let is_kept = self.peers.should_index();
-        blocking(&*self.runtime, move || Ok(request.serve(&directory, is_kept)?)).await.ok()
+        run_blocking(&*self.runtime, move || Ok(request.serve(&directory, is_kept)?)).await.ok()
     }
 
     /// The state as of the last commit.
@@ -136,7 +136,7 @@ impl Indexer {
     pub fn status(&self) -> Status {
         match &*self.shared.published.lock() {
             None => Status::Unavailable,
-            Some(Published { conversations_from: None, items_from: None, .. }) => Status::Complete,
+            Some(PublishedIndex { conversations_from: None, items_from: None, .. }) => Status::Complete,
             Some(_) => Status::Rebuilding,
         }
     }
@@ -146,17 +146,17 @@ impl Indexer {
     ///
     /// # Errors
     /// If the index is not open or cannot be read.
-    pub async fn search(&self, search: Search) -> Result<Found, SearchError> {
+    pub async fn search(&self, search: Search) -> Result<SearchResult, SearchError> {
         let published = self.shared.published.lock().clone().ok_or(SearchError::Unavailable)?;
         let Search { kind, units, mut request } = search;
         request.filters.extend(kind.filters(units));
         let complete_from = match kind {
-            Kind::Conversation => published.conversations_from,
-            Kind::Item => published.items_from,
+            DocumentKind::Conversation => published.conversations_from,
+            DocumentKind::Item => published.items_from,
         };
-        let page = blocking(&*self.runtime, move || published.index.search(&request)).await;
-        let page = page.inspect_err(|_| self.shared.is_suspect.store(true, Ordering::Relaxed))?;
-        Ok(Found { page, complete_from })
+        let page = run_blocking(&*self.runtime, move || published.index.search(&request)).await;
+        let page = page.inspect_err(|_| self.shared.needs_verification.store(true, Ordering::Relaxed))?;
+        Ok(SearchResult { page, complete_from })
     }
 
     /// Deletes the documents of all erasures so far, and completes when no file holds their terms. It waits for as
@@ -176,7 +176,7 @@ impl Indexer {
         self.stop.send_replace(());
         tokio::select! {
             () = self.stop.closed() => {}
-            () = self.runtime.sleep(STOP_WAIT) => {}
+            () = self.runtime.sleep(STOP_TIMEOUT) => {}
         }
     }
 }
@@ -184,8 +184,8 @@ impl Indexer {
 impl RecordFilter for Indexer {
     fn excluded(&self, query: &RecordQuery, listed: &[(Time, SessionId)]) -> BoxFuture<BTreeSet<SessionId>> {
         let mut filters = Vec::new();
-        filters.extend(query.queue.as_deref().map(|queue| Key::Queue.is(queue)));
-        filters.extend(query.disposition.as_deref().map(|code| Key::Disposition.is(code)));
+        filters.extend(query.queue.as_deref().map(|queue| FilterKey::Queue.equals(queue)));
+        filters.extend(query.disposition.as_deref().map(|code| FilterKey::Disposition.equals(code)));
         filters.extend((!query.states.is_empty()).then(|| state_filter(&query.states)));
         // No amendment changes these keys of a closed conversation.
         let closed = Request {
@@ -200,15 +200,14 @@ impl RecordFilter for Indexer {
         let runtime = self.runtime.clone();
         Box::pin(async move {
             let Some(published) = published else { return BTreeSet::new() };
-            let hits = blocking(&*runtime, move || published.index.rejected_by(&closed, filters)).await;
+            let hits = run_blocking(&*runtime, move || published.index.rejected_by(&closed, filters)).await;
             // Without the index, the list reads every head.
             hits.unwrap_or_default().into_iter().map(|hit| SessionId(hit.id)).collect()
         })
     }
 }
 
-/// Runs work on a thread that may block.
-pub(crate) async fn blocking<T: Send + 'static>(
+pub(crate) async fn run_blocking<T: Send + 'static>(
     runtime: &dyn Runtime,
     work: impl FnOnce() -> Result<T, IndexError> + Send + 'static,
 ) -> Result<T, IndexError> {

@@ -24,8 +24,8 @@ mod streamed;
 mod task;
 mod text;
 
-pub use document::{Key, Kind, conversation_document, state_filter, unanswered_filter};
-pub use handle::{Found, Indexer, Options, Search, SearchError, Status};
+pub use document::{DocumentKind, FilterKey, session_document, state_filter, unanswered_filter};
+pub use handle::{Indexer, Options, Search, SearchError, SearchResult, Status};
 pub use peers::IndexPeers;
 pub use streamed::scan_excerpts;
-pub use text::{conversation_excerpts, item_excerpts, parse_query, query_parts};
+pub use text::{item_excerpts, parse_query, query_parts, session_excerpts};

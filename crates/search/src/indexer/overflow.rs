@@ -6,12 +6,11 @@ use std::hash::{DefaultHasher, Hasher as _};
 
 use holdfast_base::types::Seq;
 
-/// The text that is kept.
-const KEPT_BYTES: usize = 1 << 20;
+const KEPT_BYTES_MAX: usize = 1 << 20;
 /// A fragment ends at the first space after this many bytes.
 const FRAGMENT_BYTES: usize = 256;
 /// The words and fragments that are remembered. Beyond that, all of them count as new again.
-const SEEN_MAX: usize = 100_000;
+const SEEN_WORDS_MAX: usize = 100_000;
 
 #[derive(Default)]
 pub(crate) struct Overflow {
@@ -32,7 +31,7 @@ impl Overflow {
             }
             text = rest;
         }
-        while self.bytes > KEPT_BYTES
+        while self.bytes > KEPT_BYTES_MAX
             && let Some((_, oldest)) = self.fragments.pop_front()
         {
             self.bytes -= oldest.len();
@@ -40,7 +39,7 @@ impl Overflow {
     }
 
     fn has_new_word(&mut self, fragment: &str) -> bool {
-        if self.seen.len() > SEEN_MAX {
+        if self.seen.len() > SEEN_WORDS_MAX {
             self.seen.clear();
         }
         let whole = hash(fragment);

@@ -11,32 +11,29 @@ use futures_util::future::join_all;
 use holdfast_shard_api::BoxFuture;
 use serde::{Deserialize, Serialize};
 
-use crate::indexer::document::FORMAT;
-use crate::indexer::handle::blocking;
+use crate::indexer::document::DOCUMENT_VERSION;
+use crate::indexer::handle::run_blocking;
 use crate::indexer::progress::{self, Progress};
-use crate::indexer::task::{Context, PAUSE, free_bytes};
-use crate::{Index, IndexError, Manifest, Opened, Replica, Writer, has_index, read_chunk};
+use crate::indexer::task::{Context, IDLE_PAUSE, free_bytes};
+use crate::{Index, IndexError, Manifest, OpenedIndex, Replica, Writer, has_index, read_chunk};
 
 const OFFER_WITHIN: Duration = Duration::from_secs(3);
 const CHUNK_WITHIN: Duration = Duration::from_secs(20);
 /// How often a copy continues after a failed call, which usually means that a merge has replaced a file.
 const RESUMES_MAX: usize = 30;
 /// The peers that are tried before the index is rebuilt.
-const SOURCES_MAX: usize = 2;
+const SOURCE_PEERS_MAX: usize = 2;
 
 /// The cluster of an indexer.
 pub trait IndexPeers: Send + Sync + 'static {
-    /// Whether this node should keep an index now.
     fn should_index(&self) -> bool;
 
-    /// The names of the other nodes.
-    fn others(&self) -> Vec<String>;
+    fn peer_names(&self) -> Vec<String>;
 
     /// The result of [`crate::indexer::Indexer::serve_copy`] on that node.
     fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> BoxFuture<Option<Vec<u8>>>;
 }
 
-/// A node without a cluster.
 pub(crate) struct NoPeers;
 
 impl IndexPeers for NoPeers {
@@ -44,7 +41,7 @@ impl IndexPeers for NoPeers {
         true
     }
 
-    fn others(&self) -> Vec<String> {
+    fn peer_names(&self) -> Vec<String> {
         Vec::new()
     }
 
@@ -53,7 +50,7 @@ impl IndexPeers for NoPeers {
     }
 }
 
-/// Sent as JSON. The response is an [`Offer`] as JSON, or the bytes of the chunk.
+/// Sent as JSON. The response is an [`IndexOffer`] as JSON, or the bytes of the chunk.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum CopyRequest {
@@ -63,7 +60,7 @@ pub(crate) enum CopyRequest {
 
 /// A complete index.
 #[derive(Serialize, Deserialize)]
-struct Offer {
+struct IndexOffer {
     manifest: Manifest,
     /// False if its node is about to delete it.
     is_kept: bool,
@@ -72,7 +69,9 @@ struct Offer {
 impl CopyRequest {
     pub(crate) fn serve(self, directory: &Path, is_kept: bool) -> io::Result<Vec<u8>> {
         match self {
-            Self::Offer => Ok(serde_json::to_vec(&Offer { manifest: Manifest::read(directory)?, is_kept })?),
+            Self::Offer => {
+                Ok(serde_json::to_vec(&IndexOffer { manifest: Manifest::read(directory)?, is_kept })?)
+            }
             Self::Chunk { name, offset } => read_chunk(directory, &name, offset),
         }
     }
@@ -80,27 +79,27 @@ impl CopyRequest {
 
 impl Context {
     /// Waits without any index files until this node should index. An existing index stays until it is replaced.
-    pub(crate) async fn stand_by(&self, is_replaced: bool) -> Result<(), IndexError> {
+    pub(crate) async fn wait_until_needed(&self, is_replaced: bool) -> Result<(), IndexError> {
         let clear = move |directory: &Path| {
             let stays = !is_replaced && has_index(directory);
             if !stays && directory.exists() {
-                Replica::empty(directory)?;
+                Replica::create_empty(directory)?;
             }
             Ok(stays)
         };
         if self.peers.should_index() || self.on_disk(clear).await? {
             return Ok(());
         }
-        self.as_of.store(u64::MAX, Ordering::Relaxed);
+        self.searchable_until.store(u64::MAX, Ordering::Relaxed);
         let mut purges = self.shared.purges_requested.subscribe();
         while !self.peers.should_index() {
             self.shared.purges_done.send_replace(*purges.borrow_and_update());
             tokio::select! {
-                () = self.runtime.sleep(PAUSE) => {}
+                () = self.runtime.sleep(IDLE_PAUSE) => {}
                 _ = purges.changed() => {}
             }
         }
-        self.as_of.store(self.runtime.now().0, Ordering::Relaxed);
+        self.searchable_until.store(self.runtime.now().0, Ordering::Relaxed);
         Ok(())
     }
 
@@ -110,7 +109,7 @@ impl Context {
         let stored = payload.as_deref().and_then(Progress::decode);
         let now = self.runtime.now();
         let is_complete = stored.is_some_and(|it| !it.is_rebuilding() && !it.cursor.is_expired(now));
-        let sources = if is_complete { Vec::new() } else { self.sources().await? };
+        let sources = if is_complete { Vec::new() } else { self.copy_sources().await? };
         for peer in &sources {
             drop(index);
             self.close().await;
@@ -133,13 +132,14 @@ impl Context {
     }
 
     /// The peers whose index equals the result of a rebuild and fits on the disk, the most current first.
-    pub(crate) async fn sources(&self) -> Result<Vec<String>, IndexError> {
-        let space = self.on_disk(free_bytes).await?.saturating_sub(self.options.reserve.saturating_mul(2));
-        let oldest = progress::oldest(self.runtime.now(), self.options.max_age);
+    pub(crate) async fn copy_sources(&self) -> Result<Vec<String>, IndexError> {
+        let space =
+            self.on_disk(free_bytes).await?.saturating_sub(self.options.reserve_bytes.saturating_mul(2));
+        let oldest = progress::age_cutoff(self.runtime.now(), self.options.max_age);
         let regions = self.phone_regions();
         let mut offers = self.offers().await;
         offers.retain(|(_, offer, progress)| {
-            progress.oldest <= oldest
+            progress.oldest_indexed <= oldest
                 && progress.phone_regions.as_ref().is_none_or(|built| *built == regions)
                 && offer
                     .manifest
@@ -149,7 +149,7 @@ impl Context {
                     .is_some()
         });
         offers.sort_by_key(|(_, _, progress)| std::cmp::Reverse(progress.cursor.time()));
-        Ok(offers.into_iter().take(SOURCES_MAX).map(|(peer, ..)| peer).collect())
+        Ok(offers.into_iter().take(SOURCE_PEERS_MAX).map(|(peer, ..)| peer).collect())
     }
 
     pub(crate) fn phone_regions(&self) -> Vec<String> {
@@ -158,7 +158,7 @@ impl Context {
 
     fn owner(&self) -> String {
         let mut owner =
-            format!("{:032x}", self.applier.hasher.hash("search index", &[&FORMAT.to_be_bytes()]));
+            format!("{:032x}", self.applier.hasher.hash("search index", &[&DOCUMENT_VERSION.to_be_bytes()]));
         // An index from before a restore lists lost conversations.
         owner.extend(self.applier.source.status().get().restored_at.map(|at| format!("-{}", at.0)));
         owner.extend(self.options.cipher.as_ref().map(|_| "-encrypted"));
@@ -169,8 +169,9 @@ impl Context {
         let directory = self.options.directory.clone();
         let owner = self.owner();
         let cipher = self.options.cipher.clone();
-        let opening = self.applier.with_slot(move |slot| {
-            let Opened { writer, payload, discarded } = Writer::open(&directory, &owner, cipher.as_ref())?;
+        let opening = self.applier.with_writer_slot(move |slot| {
+            let OpenedIndex { writer, payload, discarded } =
+                Writer::open(&directory, &owner, cipher.as_ref())?;
             Ok((slot.insert(writer).index(), payload, discarded))
         });
         let (index, payload, discarded) = opening.await?;
@@ -180,27 +181,27 @@ impl Context {
         Ok((index, payload))
     }
 
-    async fn offers(&self) -> Vec<(String, Offer, Progress)> {
-        let calls: Vec<_> = self.peers.others().into_iter().map(|peer| self.offer(peer)).collect();
+    async fn offers(&self) -> Vec<(String, IndexOffer, Progress)> {
+        let calls: Vec<_> = self.peers.peer_names().into_iter().map(|peer| self.offer(peer)).collect();
         join_all(calls).await.into_iter().flatten().collect()
     }
 
-    async fn offer(&self, peer: String) -> Option<(String, Offer, Progress)> {
-        let offer: Offer =
+    async fn offer(&self, peer: String) -> Option<(String, IndexOffer, Progress)> {
+        let offer: IndexOffer =
             serde_json::from_slice(&self.call(&peer, CopyRequest::Offer, OFFER_WITHIN).await?).ok()?;
         let progress = Progress::decode(&offer.manifest.payload(&self.owner())?)?;
         (!progress.cursor.is_expired(self.runtime.now())).then_some((peer, offer, progress))
     }
 
     async fn copy(&self, peer: &str) -> Result<(), IndexError> {
-        let replica = Arc::new(self.on_disk(Replica::empty).await?);
+        let replica = Arc::new(self.on_disk(Replica::create_empty).await?);
         for _ in 0..RESUMES_MAX {
-            if let Some((_, Offer { manifest, .. }, _)) = self.offer(peer.to_owned()).await
+            if let Some((_, IndexOffer { manifest, .. }, _)) = self.offer(peer.to_owned()).await
                 && self.fetch(peer, &replica, manifest.clone()).await?
             {
                 return self.on_disk(move |_| Ok(replica.finish(&manifest)?)).await;
             }
-            self.runtime.sleep(PAUSE).await;
+            self.runtime.sleep(IDLE_PAUSE).await;
         }
         Err(io::Error::other("the peer did not send all files").into())
     }
@@ -223,7 +224,7 @@ impl Context {
                 let name = name.clone();
                 self.on_disk(move |_| Ok(target.append(&name, &chunk)?)).await?;
                 // As in a rebuild, only a lack of progress counts as lag.
-                self.as_of.store(self.runtime.now().0, Ordering::Relaxed);
+                self.searchable_until.store(self.runtime.now().0, Ordering::Relaxed);
             }
         }
         Ok(true)
@@ -239,6 +240,6 @@ impl Context {
     ) -> BoxFuture<Result<T, IndexError>> {
         let directory = self.options.directory.clone();
         let runtime = self.runtime.clone();
-        Box::pin(async move { blocking(&*runtime, move || work(&directory)).await })
+        Box::pin(async move { run_blocking(&*runtime, move || work(&directory)).await })
     }
 }

@@ -1,19 +1,18 @@
 //! The indexer's position. Each commit stores it, so it never runs ahead of the documents.
 
 use holdfast_base::types::Time;
-use holdfast_store::changes::{FeedCursor, FeedScan, List, ListWalk};
+use holdfast_store::changes::{FeedCursor, FeedScan, ListWalk, MonthlyList};
 use serde::{Deserialize, Serialize};
 
 const DAY: u64 = 86_400_000;
 
 /// The nightly work starts at 03:00 UTC.
-const NIGHT: u64 = 3 * 3_600_000;
+const NIGHTLY_START_MS: u64 = 3 * 3_600_000;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Progress {
     pub cursor: FeedCursor,
-    /// Nothing before this time is indexed.
-    pub oldest: Time,
+    pub oldest_indexed: Time,
     pub conversations: ListWalk,
     pub items: ListWalk,
     /// The nightly rereading of the feed.
@@ -42,11 +41,11 @@ struct Stored {
 impl Progress {
     /// The start of a rebuild.
     pub fn new(now: Time, oldest: Time) -> Self {
-        let cursor = FeedCursor::starting(now);
-        let [conversations, items] = walks(oldest, latest(now));
+        let cursor = FeedCursor::starting_at(now);
+        let [conversations, items] = walks(oldest, latest_item_time(now));
         Self {
             cursor,
-            oldest,
+            oldest_indexed: oldest,
             conversations,
             items,
             reread: FeedScan::new(cursor.time(), cursor.time()),
@@ -61,7 +60,7 @@ impl Progress {
         let stored: Stored = serde_json::from_str(payload).ok()?;
         Some(Self {
             cursor: FeedCursor::from_bytes(&stored.cursor).ok()?,
-            oldest: Time(stored.oldest),
+            oldest_indexed: Time(stored.oldest),
             conversations: ListWalk::from_bytes(&stored.conversations).ok()?,
             items: ListWalk::from_bytes(&stored.items).ok()?,
             reread: FeedScan::resume(&stored.reread, Time(0))?,
@@ -74,7 +73,7 @@ impl Progress {
     pub(crate) fn encode(&self) -> serde_json::Result<String> {
         serde_json::to_string(&Stored {
             cursor: self.cursor.to_bytes(),
-            oldest: self.oldest.0,
+            oldest: self.oldest_indexed.0,
             conversations: self.conversations.to_bytes(),
             items: self.items.to_bytes(),
             recheck: self.conversations.to_bytes(),
@@ -92,11 +91,11 @@ impl Progress {
 
     /// Moves the age limit. If it moves back, the lists are walked for what is missing.
     pub fn set_oldest(&mut self, oldest: Time, now: Time) {
-        if oldest < self.oldest {
-            let newest = if self.is_rebuilding() { latest(now) } else { self.oldest };
+        if oldest < self.oldest_indexed {
+            let newest = if self.is_rebuilding() { latest_item_time(now) } else { self.oldest_indexed };
             [self.conversations, self.items] = walks(oldest, newest);
         }
-        self.oldest = oldest;
+        self.oldest_indexed = oldest;
     }
 
     /// The rest of the nightly rereading; `None` if it is done for tonight.
@@ -106,28 +105,28 @@ impl Progress {
 
     /// Schedules a purge for the next night, unless one is scheduled.
     pub fn schedule_purge(&mut self, now: Time) {
-        self.purge_at.get_or_insert(last_reread_end(now).plus(DAY + NIGHT));
+        self.purge_at.get_or_insert(last_reread_end(now).plus(DAY + NIGHTLY_START_MS));
     }
 }
 
 /// The age limit, which moves once a day.
-pub fn oldest(now: Time, max_age: Option<std::time::Duration>) -> Time {
+pub fn age_cutoff(now: Time, max_age: Option<std::time::Duration>) -> Time {
     let age = max_age.and_then(|age| u64::try_from(age.as_millis()).ok()).unwrap_or(u64::MAX);
     start_of_day(now.0.saturating_sub(age))
 }
 
 fn walks(oldest: Time, newest: Time) -> [ListWalk; 2] {
-    [List::Records, List::Items].map(|list| ListWalk::between(list, oldest, newest))
+    [MonthlyList::Records, MonthlyList::Items].map(|list| ListWalk::between(list, oldest, newest))
 }
 
 /// An item's time may be in the future.
-const fn latest(now: Time) -> Time {
+const fn latest_item_time(now: Time) -> Time {
     now.plus(2 * DAY)
 }
 
 /// The midnight before the last nightly run.
 const fn last_reread_end(now: Time) -> Time {
-    start_of_day(now.0.saturating_sub(NIGHT))
+    start_of_day(now.0.saturating_sub(NIGHTLY_START_MS))
 }
 
 const fn start_of_day(millis: u64) -> Time {

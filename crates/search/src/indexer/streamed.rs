@@ -8,21 +8,22 @@ use holdfast_runtime::Runtime;
 use holdfast_shard_api::background::{JournalSource, Scan, SourceError};
 use holdfast_text::masking::{self, Masks};
 
-use crate::indexer::document::{Collected, collected_document};
-use crate::indexer::handle::blocking;
+use crate::indexer::document::{EventSummary, collected_document};
+use crate::indexer::handle::run_blocking;
 use crate::indexer::text::Passages;
 use crate::{Document, Excerpts, Query};
 
 /// The first release stored text unmasked. What is masked in new text must not become searchable in it.
 async fn missing_masks(source: &dyn JournalSource, scan: &Scan) -> Result<Masks, SourceError> {
-    let began_in = source.center_version(scan.state.config()).await?;
+    let began_in = source.center_version(scan.state.config_version()).await?;
     let is_unmasked = began_in.is_some_and(|center| center.level < MASKED_LEVEL);
-    Ok(if is_unmasked { Masks::new(masking::DEFAULT, |_| None) } else { Masks::default() })
+    Ok(if is_unmasked { Masks::new(masking::DEFAULT_RULES, |_| None) } else { Masks::default() })
 }
 
 pub(crate) async fn scan_document(source: &dyn JournalSource, scan: &Scan) -> Result<Document, SourceError> {
     let passages = Passages::new(scan.amendments().await?, missing_masks(source, scan).await?);
-    let collected = fold(&*source.runtime(), scan, Collected::new(passages), Collected::add).await?;
+    let collected =
+        fold_events(&*source.runtime(), scan, EventSummary::new(passages), EventSummary::add).await?;
     Ok(collected_document(&scan.state.head(), collected))
 }
 
@@ -45,7 +46,7 @@ pub async fn scan_excerpts(
     };
     scan.for_each(collect).await?;
     let passages = Passages::new(amendments, missing_masks(source, scan).await?);
-    let (passages, _) = fold(&*runtime, scan, (passages, reader), add_visible).await?;
+    let (passages, _) = fold_events(&*runtime, scan, (passages, reader), add_visible).await?;
     let center = source.center();
     let service = scan.state.service().to_owned();
     off_thread(&*runtime, move || passages.excerpts(&query, &center, Some(&service))).await
@@ -59,7 +60,7 @@ fn add_visible((passages, reader): &mut (Passages, Reader), event: &Event) {
 
 /// Adds every event to `state`. The first page is only copied; later ones are split into words, which would
 /// delay the tasks that deliver messages.
-async fn fold<T: Send + 'static>(
+async fn fold_events<T: Send + 'static>(
     runtime: &dyn Runtime,
     scan: &Scan,
     mut state: T,
@@ -81,5 +82,7 @@ async fn off_thread<T: Send + 'static>(
     runtime: &dyn Runtime,
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Result<T, SourceError> {
-    blocking(runtime, move || Ok(work())).await.map_err(|error| SourceError::Unavailable(error.to_string()))
+    run_blocking(runtime, move || Ok(work()))
+        .await
+        .map_err(|error| SourceError::Unavailable(error.to_string()))
 }

@@ -2,9 +2,9 @@
 
 use holdfast_base::types::{Audience, Seq};
 use holdfast_config::center::Center;
-use holdfast_domain::contact::{Item, Policy};
+use holdfast_domain::contact::{ExternalItem, IdentifierPolicy};
 use holdfast_domain::session::amendments::Amendments;
-use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{Event, EventKind, Notice};
 use holdfast_domain::session::lookup;
 use holdfast_text::masking::Masks;
@@ -15,10 +15,10 @@ use crate::{Excerpts, Query, QueryError, excerpts};
 
 /// The text of one conversation that is indexed in full. Supervisors' text has a limit of its own, so that it
 /// cannot displace what agents find.
-const TEXT_BYTES: usize = 1 << 20;
+const FULL_TEXT_BYTES_MAX: usize = 1 << 20;
 
 /// Userdata that the server sets. It can be filtered by, but is not text.
-const FLAGS: [&str; 3] = ["system.monitored", "system.sample", lookup::KEY];
+const SYSTEM_USERDATA_KEYS: [&str; 3] = ["system.monitored", "system.sample", lookup::KEY];
 
 /// One piece of text, within which a phrase can match.
 pub(crate) struct Passage {
@@ -44,7 +44,7 @@ pub fn query_parts<'a>(text: &'a str, center: &Center) -> Vec<&'a str> {
 /// The snippets of a conversation, keyed by seq; `None` unless the whole query matches. `visible` must hold
 /// only the events that the user's `Reader` admits.
 #[must_use]
-pub fn conversation_excerpts(query: &Query, visible: &[Event], center: &Center) -> Option<Excerpts> {
+pub fn session_excerpts(query: &Query, visible: &[Event], center: &Center) -> Option<Excerpts> {
     let service = visible.first().and_then(|event| match &event.what {
         EventKind::Created(init) => Some(init.service.as_str()),
         _ => None,
@@ -56,21 +56,21 @@ pub fn conversation_excerpts(query: &Query, visible: &[Event], center: &Center) 
 
 /// The snippets of an item, with key 0 for its title and 1 for its text; `None` unless the whole query matches.
 #[must_use]
-pub fn item_excerpts(query: &Query, item: &Item, center: &Center) -> Option<Excerpts> {
+pub fn item_excerpts(query: &Query, item: &ExternalItem, center: &Center) -> Option<Excerpts> {
     excerpts(query, (0..).zip(item_texts(item)), &phone_terms(center, None))
 }
 
-pub(crate) fn item_texts(item: &Item) -> impl Iterator<Item = &str> {
+pub(crate) fn item_texts(item: &ExternalItem) -> impl Iterator<Item = &str> {
     std::iter::once(item.title.as_str()).chain(item.text.as_deref())
 }
 
 /// Maps a phone number to its digits with and without the country code. If the country is unknown, the digits
 /// after any leading zeros stand for either form.
 pub(crate) fn phone_terms<'a>(center: &'a Center, service: Option<&'a str>) -> impl Fn(&str) -> Vec<String> {
-    let region = Policy::new(center, service).phone_region();
+    let region = IdentifierPolicy::new(center, service).phone_region();
     move |typed| {
-        let mut numbers = Vec::from_iter(phone::read(typed, region).map(|(number, _)| number));
-        numbers.extend(numbers.last().and_then(|number| phone::alternative(number)));
+        let mut numbers = Vec::from_iter(phone::most_likely_e164(typed, region).map(|(number, _)| number));
+        numbers.extend(numbers.last().and_then(|number| phone::alternative_form(number)));
         let national = numbers.iter().filter_map(|number| phone::without_country_code(number));
         let forms = numbers.iter().map(String::as_str).chain(national).chain([typed]);
         let mut terms: Vec<String> =
@@ -90,16 +90,15 @@ pub(crate) fn amendments(events: &[Event]) -> Amendments {
 /// Collects the text of a conversation after edits, without deleted and direct messages.
 pub(crate) struct Passages {
     amendments: Amendments,
-    /// Those that the stored text lacks.
-    pub(crate) masks: Masks,
+    pub(crate) missing_masks: Masks,
     passages: Vec<Passage>,
-    /// For all staff, then for supervisors: the bytes so far, and the text beyond [`TEXT_BYTES`].
-    audiences: [(usize, Overflow); 2],
+    /// For all staff, then for supervisors: the bytes so far, and the text beyond [`FULL_TEXT_BYTES_MAX`].
+    text_by_audience: [(usize, Overflow); 2],
 }
 
 impl Passages {
     pub(crate) fn new(amendments: Amendments, masks: Masks) -> Self {
-        Self { amendments, masks, passages: Vec::new(), audiences: Default::default() }
+        Self { amendments, missing_masks: masks, passages: Vec::new(), text_by_audience: Default::default() }
     }
 
     pub(crate) fn add(&mut self, event: &Event) {
@@ -110,11 +109,11 @@ impl Passages {
             Audience::Supervisors => true,
             Audience::Only(_) | Audience::Nobody => return,
         };
-        let (bytes, overflow) = &mut self.audiences[usize::from(is_for_supervisors)];
+        let (bytes, overflow) = &mut self.text_by_audience[usize::from(is_for_supervisors)];
         let cc = event.what.meta().and_then(|meta| meta.cc.as_deref());
         for text in texts(&event.what).into_iter().chain(cc).filter(|text| !text.is_empty()) {
-            let text = self.masks.hide(text).text;
-            if *bytes < TEXT_BYTES {
+            let text = self.missing_masks.mask(text).text;
+            if *bytes < FULL_TEXT_BYTES_MAX {
                 *bytes += text.len();
                 self.passages.push(Passage { seq: event.seq, is_for_supervisors, text: text.into_owned() });
             } else {
@@ -124,7 +123,7 @@ impl Passages {
     }
 
     pub(crate) fn finish(self) -> Vec<Passage> {
-        let Self { mut passages, audiences, .. } = self;
+        let Self { mut passages, text_by_audience: audiences, .. } = self;
         for ((_, overflow), is_for_supervisors) in audiences.into_iter().zip([false, true]) {
             let fragments = overflow.fragments.into_iter();
             passages.extend(fragments.map(|(seq, text)| Passage { seq, is_for_supervisors, text }));
@@ -142,18 +141,23 @@ impl Passages {
 
 fn texts(event: &EventKind) -> Vec<&str> {
     match event {
-        EventKind::Created(init) => {
-            init.contact.values().map(String::as_str).chain(init.data.iter().filter_map(data_text)).collect()
-        }
-        EventKind::Data { set, .. } => set.iter().filter_map(data_text).collect(),
+        EventKind::Created(init) => init
+            .contact_attributes
+            .values()
+            .map(String::as_str)
+            .chain(init.data.iter().filter_map(data_text))
+            .collect(),
+        EventKind::UserdataChanged { set, .. } => set.iter().filter_map(data_text).collect(),
         EventKind::Joined(party) => vec![&party.nick],
         EventKind::Message { text, rich, .. } => {
             // The message's text often repeats the content, for clients that cannot display it.
-            let content = rich.as_deref().map(rich_texts).into_iter().flatten();
+            let content = rich.as_deref().map(displayed_texts).into_iter().flatten();
             std::iter::once(text.as_str()).chain(content.filter(|content| !text.contains(content))).collect()
         }
         EventKind::Note { text, .. }
-        | EventKind::Notice(Notice::Url(text) | Notice::Nick(text) | Notice::File { name: text, .. }) => {
+        | EventKind::Notice(
+            Notice::Url(text) | Notice::NickChanged(text) | Notice::File { name: text, .. },
+        ) => {
             vec![text]
         }
         EventKind::ConsultRequested(consult) => consult.note.as_deref().into_iter().collect(),
@@ -162,7 +166,7 @@ fn texts(event: &EventKind) -> Vec<&str> {
         | EventKind::Notice(Notice::Custom { .. } | Notice::Read(_))
         | EventKind::Left { .. }
         | EventKind::Away { .. }
-        | EventKind::Back(_)
+        | EventKind::Returned(_)
         | EventKind::Step { .. }
         | EventKind::Queued { .. }
         | EventKind::Offered { .. }
@@ -174,8 +178,8 @@ fn texts(event: &EventKind) -> Vec<&str> {
         | EventKind::IdleAlert { .. }
         | EventKind::Closed { .. }
         | EventKind::Stopped { .. }
-        | EventKind::Settled { .. }
-        | EventKind::FileGone { .. }
+        | EventKind::CommandAcknowledged { .. }
+        | EventKind::FileDeleted { .. }
         | EventKind::Identified(_)
         | EventKind::ConsultOffered(_)
         | EventKind::ConsultOfferEnded(_)
@@ -210,21 +214,21 @@ fn texts(event: &EventKind) -> Vec<&str> {
 }
 
 fn data_text<'a>((key, value): (&String, &'a String)) -> Option<&'a str> {
-    (!FLAGS.contains(&key.as_str())).then_some(value.as_str())
+    (!SYSTEM_USERDATA_KEYS.contains(&key.as_str())).then_some(value.as_str())
 }
 
 /// What a client displays of structured content: no ids, URLs or opaque attributes.
-fn rich_texts(rich: &Rich) -> Vec<&str> {
+fn displayed_texts(rich: &RichPart) -> Vec<&str> {
     match rich {
-        Rich::Content(content) => {
+        RichPart::Content(content) => {
             let items = content.items.iter().flat_map(|item| {
-                let actions = item.actions.iter().map(|action| &action.title);
+                let actions = item.buttons.iter().map(|action| &action.title);
                 item.section.iter().chain([&item.title]).chain(&item.text).chain(&item.choices).chain(actions)
             });
-            items.chain(&content.button).map(String::as_str).collect()
+            items.chain(&content.button_label).map(String::as_str).collect()
         }
-        Rich::Answer(answer) => answer.values.iter().map(|(_, value)| value.as_str()).collect(),
+        RichPart::Answer(answer) => answer.field_values.iter().map(|(_, value)| value.as_str()).collect(),
         // A template's values are in the message's text.
-        Rich::Attributes(_) | Rich::Template(_) => Vec::new(),
+        RichPart::Attributes(_) | RichPart::Template(_) => Vec::new(),
     }
 }

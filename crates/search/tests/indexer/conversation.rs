@@ -6,12 +6,12 @@ use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Tim
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Party, SessionInit};
 use holdfast_search::Document;
-use holdfast_search::indexer::conversation_document;
+use holdfast_search::indexer::session_document;
 
 pub const UNIT: &str = "support";
 pub const CUSTOMER: PartyId = PartyId(1);
 /// The party of the agent `ann`.
-pub const AGENT: PartyId = PartyId(2);
+pub const AGENT_PARTY: PartyId = PartyId(2);
 
 #[derive(Clone)]
 pub struct Conversation {
@@ -25,7 +25,7 @@ pub fn map(entries: &[(&str, &str)]) -> BTreeMap<String, String> {
 }
 
 pub fn data(key: &str, value: &str) -> EventKind {
-    EventKind::Data { set: map(&[(key, value)]), removed: Vec::new() }
+    EventKind::UserdataChanged { set: map(&[(key, value)]), removed: Vec::new() }
 }
 
 impl Conversation {
@@ -35,9 +35,9 @@ impl Conversation {
         let init = SessionInit {
             service: "help".to_owned(),
             unit: UNIT.to_owned(),
-            config: 1,
-            contact: map(&[("phone", "+49 30 23125007")]),
-            identity: None,
+            config_version: 1,
+            contact_attributes: map(&[("phone", "+49 30 23125007")]),
+            signed_subject: None,
             creator: Actor::Party(CUSTOMER),
             data: map(&[("customer.tier", "gold"), ("system.sample", "yes")]),
             reopened: None,
@@ -46,11 +46,17 @@ impl Conversation {
         };
         conversation.push(Audience::Staff, EventKind::Created(init));
         for (id, role, nick, agent) in
-            [(CUSTOMER, Role::Customer, "Carla", None), (AGENT, Role::Agent, "Ann", Some("ann"))]
+            [(CUSTOMER, Role::Customer, "Carla", None), (AGENT_PARTY, Role::Agent, "Ann", Some("ann"))]
         {
             let agent = agent.map(|name| AgentId(name.to_owned()));
-            let party =
-                Party { id, role, nick: nick.to_owned(), agent, audience: Audience::All, holder: None };
+            let party = Party {
+                id,
+                role,
+                nick: nick.to_owned(),
+                agent,
+                audience: Audience::All,
+                invitation_holder: None,
+            };
             conversation.push(Audience::All, EventKind::Joined(party));
         }
         conversation
@@ -63,8 +69,8 @@ impl Conversation {
             at: self.started,
             by: Actor::System,
             audience,
-            id: None,
-            masked: 0,
+            request_id: None,
+            masked_count: 0,
             what,
         });
         seq
@@ -86,6 +92,6 @@ impl Conversation {
     }
 
     pub fn document(&self) -> Document {
-        conversation_document(&self.session().head(), &self.events)
+        session_document(&self.session().head(), &self.events)
     }
 }

@@ -13,7 +13,7 @@ use holdfast_shard_api::background::SourceError;
 use holdfast_store::changes::ChangeState;
 
 use crate::conversation::Conversation;
-use crate::node::{DAY, HOUR, Node, START};
+use crate::node::{DAY, HOUR, Node, START_TIME};
 
 /// Changes the response to the call with this number. The first two calls of a copy are for the manifest.
 type Fault = fn(usize, Vec<u8>) -> Option<Vec<u8>>;
@@ -25,13 +25,13 @@ struct Link {
     calls: AtomicUsize,
     fault: Fault,
     /// Holds every call after the first chunk while it is locked.
-    gate: Arc<tokio::sync::Mutex<()>>,
+    pause_lock: Arc<tokio::sync::Mutex<()>>,
 }
 
 impl Link {
     fn to(peer: &Node, fault: Fault) -> Arc<Self> {
         let peer = peer.indexer().clone();
-        Arc::new(Self { peer, votes: true.into(), calls: 0.into(), fault, gate: Arc::default() })
+        Arc::new(Self { peer, votes: true.into(), calls: 0.into(), fault, pause_lock: Arc::default() })
     }
 }
 
@@ -40,14 +40,14 @@ impl IndexPeers for Link {
         self.votes.load(SeqCst)
     }
 
-    fn others(&self) -> Vec<String> {
+    fn peer_names(&self) -> Vec<String> {
         vec!["peer".to_owned()]
     }
 
     fn call(&self, _: &str, request: Vec<u8>, _: Duration) -> BoxFuture<Option<Vec<u8>>> {
         let peer = self.peer.clone();
         let fault = self.fault;
-        let gate = self.gate.clone();
+        let gate = self.pause_lock.clone();
         let number = self.calls.fetch_add(1, SeqCst);
         Box::pin(async move {
             if number > 2 {
@@ -59,7 +59,7 @@ impl IndexPeers for Link {
 }
 
 fn conversation(number: u128) -> Conversation {
-    Conversation::new(number, Time(START.0 - 2 * DAY)).saying("hello")
+    Conversation::new(number, Time(START_TIME.0 - 2 * DAY)).saying("hello")
 }
 
 /// Each node has its own store with the same history, so that a test decides which of them sees an erasure.
@@ -94,14 +94,14 @@ async fn a_copy_reads_no_record_and_purges_earlier_and_later_erasures() {
         let mut node = new_node().await;
         if is_erased_at_peer {
             erase(&peer, 1).await;
-            peer.expect("hello", &[2, 3, 4, 5]).await;
+            peer.wait_for_hits("hello", &[2, 3, 4, 5]).await;
         } else {
             erase(&node, 1).await;
         }
         let copied = term_files(&peer);
         node.skip(1_000);
         node.start_with_peers(Link::to(&peer, INTACT));
-        node.expect("hello", &[2, 3, 4, 5]).await;
+        node.wait_for_hits("hello", &[2, 3, 4, 5]).await;
         node.until("the purge", async || term_files(&node).iter().all(|name| !copied.contains(name))).await;
         assert_eq!(node.reads(&conversation(2)), 0);
         node.stop().await;
@@ -114,13 +114,13 @@ async fn a_copy_continues_when_the_peer_purges_its_files() {
     let mut node = new_node().await;
     let link = Link::to(&peer, INTACT);
     let before = term_files(&peer);
-    let gate = link.gate.lock().await;
+    let gate = link.pause_lock.lock().await;
     node.start_with_peers(link.clone());
     node.until("the first chunk", async || link.calls.load(SeqCst) > 3).await;
     erase(&peer, 1).await;
     peer.indexer().purge().await;
     drop(gate);
-    node.expect("hello", &[2, 3, 4, 5]).await;
+    node.wait_for_hits("hello", &[2, 3, 4, 5]).await;
     assert!(node.files().0.iter().all(|name| !name.starts_with(&before[0][..32])));
     assert_eq!(node.reads(&conversation(2)), 0);
     node.stop().await;
@@ -143,7 +143,7 @@ async fn a_node_rebuilds_if_no_peer_sends_a_usable_index() {
         let mut node = new_node().await;
         setup(&mut node);
         node.start_with_peers(Link::to(&peer, fault));
-        node.expect("hello", &[1, 2, 3, 4, 5]).await;
+        node.wait_for_hits("hello", &[1, 2, 3, 4, 5]).await;
         assert_eq!(node.reads(&conversation(2)), 1, "{case}");
         node.stop().await;
     }
@@ -155,9 +155,9 @@ async fn a_rebuild_ends_with_a_copy_when_a_peer_appears() {
     let mut node = new_node().await;
     node.source.journals.lock().insert(conversation(5).id, Err(SourceError::Unavailable("no owner".into())));
     node.start_with_peers(Link::to(&peer, |call, response| (call > 0).then_some(response)));
-    node.expect("hello", &[1, 2, 3, 4]).await;
+    node.wait_for_hits("hello", &[1, 2, 3, 4]).await;
     node.skip(HOUR);
-    node.expect("hello", &[1, 2, 3, 4, 5]).await;
+    node.wait_for_hits("hello", &[1, 2, 3, 4, 5]).await;
     node.stop().await;
 }
 
@@ -171,14 +171,14 @@ async fn an_index_follows_the_vote_but_the_last_one_stays() {
     node.indexer().purge().await;
     assert!(!node.options.directory.exists());
     link.votes.store(true, SeqCst);
-    node.expect("hello", &[1, 2, 3, 4, 5]).await;
+    node.wait_for_hits("hello", &[1, 2, 3, 4, 5]).await;
     node.stop().await;
 
     // The node returns as a learner, and at first no peer has an index.
     let link = Link::to(&peer, |call, response| (call > 0).then_some(response));
     link.votes.store(false, SeqCst);
     node.start_with_peers(link.clone());
-    node.expect("hello", &[1, 2, 3, 4, 5]).await;
+    node.wait_for_hits("hello", &[1, 2, 3, 4, 5]).await;
     node.skip(HOUR);
     node.until("the first check", async || link.calls.load(SeqCst) > 0).await;
     node.indexer().purge().await;

@@ -3,20 +3,21 @@
 use holdfast_base::types::{Audience, Time};
 use holdfast_config::center::{Center, Source, parse};
 use holdfast_domain::session::RecordState;
-use holdfast_domain::session::content::{Action, Answer, Content, Item, Kind, Rich};
+use holdfast_domain::session::content::{Answer, CardButton, Content, Item, RichKind, RichPart};
 use holdfast_domain::session::event::{DeadlineKind, EventKind, Notice, ReplyDeadlineMissed, TagChange};
 use holdfast_search::Filter;
-use holdfast_search::indexer::{Key, conversation_excerpts, parse_query, state_filter};
+use holdfast_search::indexer::{FilterKey, parse_query, session_excerpts, state_filter};
 
 use crate::conversation::{Conversation, data, map};
 
 #[test]
 fn a_document_holds_the_text_that_people_see() {
     let mut conversation = Conversation::new(1, Time(5));
-    let action = Action { id: "action-id".into(), title: "Buy".into(), url: None };
-    let card = Item { id: "card-id".into(), title: "Boots".into(), actions: vec![action], ..Item::default() };
-    let content = Content { kind: Kind::Cards, button: None, multiple: false, items: vec![card] };
-    let answer = Answer { values: vec![("field-id".into(), "Elm Street".into())], ..Answer::default() };
+    let action = CardButton { id: "action-id".into(), title: "Buy".into(), url: None };
+    let card = Item { id: "card-id".into(), title: "Boots".into(), buttons: vec![action], ..Item::default() };
+    let content =
+        Content { kind: RichKind::Cards, button_label: None, is_multi_select: false, items: vec![card] };
+    let answer = Answer { field_values: vec![("field-id".into(), "Elm Street".into())], ..Answer::default() };
     let rich =
         |text: &str, rich| EventKind::Message { text: text.into(), rich: Some(Box::new(rich)), meta: None };
     let file = Notice::File {
@@ -27,9 +28,9 @@ fn a_document_holds_the_text_that_people_see() {
         meta: None,
     };
     for what in [
-        rich("New Boots", Rich::Content(content)),
-        rich("Sent", Rich::Answer(answer)),
-        rich("Hi", Rich::Attributes(map(&[("key", "opaque")]))),
+        rich("New Boots", RichPart::Content(content)),
+        rich("Sent", RichPart::Answer(answer)),
+        rich("Hi", RichPart::Attributes(map(&[("key", "opaque")]))),
         EventKind::Notice(file),
         EventKind::Notice(Notice::Custom { name: "name".into(), data: "for programs".into() }),
     ] {
@@ -49,8 +50,8 @@ fn filters_see_only_what_all_staff_see() {
     let has = |conversation: &Conversation, Filter { name, any_of, .. }| {
         conversation.document().keys.iter().any(|(key, value)| *key == name && any_of.contains(value))
     };
-    assert!(has(&conversation, Key::MissedDeadline.is("none")));
-    let missed = ReplyDeadlineMissed { kind: DeadlineKind::FirstReply, agent: None };
+    assert!(has(&conversation, FilterKey::MissedDeadline.equals("none")));
+    let missed = ReplyDeadlineMissed { kind: DeadlineKind::FirstReply, assigned_agent: None };
     for what in [
         data("customer.tier", "silver"),
         EventKind::Disposition { code: "Sold".into() },
@@ -61,17 +62,17 @@ fn filters_see_only_what_all_staff_see() {
     }
     conversation.push(Audience::Supervisors, data("customer.tier", "hidden"));
     for (filter, expected) in [
-        (Key::Service.is("help"), true),
-        (Key::Channel.is("web"), true),
-        (Key::Disposition.is("SOLD"), true),
-        (Key::Tag.is("vip"), true),
-        (Key::MissedDeadline.is("first"), true),
-        (Key::MissedDeadline.is("none"), false),
-        (Key::Contact("phone").is("+49 30 23125007"), true),
-        (Key::Data("system.sample").is("yes"), true),
-        (Key::Data("customer.tier").is("silver"), true),
-        (Key::Data("customer.tier").is("gold"), false),
-        (Key::Data("customer.tier").is("hidden"), false),
+        (FilterKey::Service.equals("help"), true),
+        (FilterKey::Channel.equals("web"), true),
+        (FilterKey::Disposition.equals("SOLD"), true),
+        (FilterKey::Tag.equals("vip"), true),
+        (FilterKey::MissedDeadline.equals("first"), true),
+        (FilterKey::MissedDeadline.equals("none"), false),
+        (FilterKey::Contact("phone").equals("+49 30 23125007"), true),
+        (FilterKey::Userdata("system.sample").equals("yes"), true),
+        (FilterKey::Userdata("customer.tier").equals("silver"), true),
+        (FilterKey::Userdata("customer.tier").equals("gold"), false),
+        (FilterKey::Userdata("customer.tier").equals("hidden"), false),
         (state_filter(&[RecordState::New]), true),
         (state_filter(&[RecordState::Closed]), false),
     ] {
@@ -100,7 +101,7 @@ fn phone_numbers_match_with_and_without_a_region() {
         parse(&[Source { name: "center.toml", text: "[contacts]\nphone_region = \"DE\"\n" }]).unwrap();
     let conversation = Conversation::new(1, Time(5)).saying("or 0171/3920042");
     let found = |typed: &str, center: &Center| {
-        conversation_excerpts(&parse_query(typed, center).unwrap(), &conversation.events, center)
+        session_excerpts(&parse_query(typed, center).unwrap(), &conversation.events, center)
             .map(|it| it.words)
     };
     for center in [&german, &Center::default()] {

@@ -4,19 +4,19 @@ use std::collections::BTreeSet;
 
 use holdfast_base::types::{AgentId, Audience, Time};
 use holdfast_config::center::Center;
-use holdfast_domain::session::Level;
+use holdfast_domain::session::ViewLevel;
 use holdfast_domain::session::event::{Actor, Event, EventKind, MessageDeleted, MessageEdited, Notice};
-use holdfast_search::indexer::{conversation_excerpts, parse_query};
+use holdfast_search::indexer::{parse_query, session_excerpts};
 use holdfast_search::{Request, Writer};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 
-use crate::conversation::{AGENT, CUSTOMER, Conversation, data};
+use crate::conversation::{AGENT_PARTY, CUSTOMER, Conversation, data};
 
 /// Each text, and the queries that match only it.
-const TEXTS: [(&str, [&str; 3]); 5] = [
+const TEXTS_AND_QUERIES: [(&str, [&str; 3]); 5] = [
     ("red apple", ["apple", "app*", "\"red apple\""]),
     ("red apricot", ["apricot", "red-apr*", "red-apricot"]),
     ("请退款", ["款", "退款", "\"请退款\""]),
@@ -29,7 +29,7 @@ const AUDIENCES: [Audience; 6] = [
     Audience::Staff,
     Audience::Supervisors,
     Audience::Only(CUSTOMER),
-    Audience::Only(AGENT),
+    Audience::Only(AGENT_PARTY),
     Audience::Nobody,
 ];
 
@@ -50,27 +50,28 @@ type Step = (usize, Audience, Form);
 
 fn step() -> impl Strategy<Value = Step> {
     let plain = [Form::Message, Form::Note, Form::Userdata, Form::Nickname, Form::Unsent, Form::Retracted];
-    let form = prop_oneof![4 => select(plain.to_vec()), 1 => (0..TEXTS.len()).prop_map(Form::Edited)];
-    (0..TEXTS.len(), select(AUDIENCES.to_vec()), form)
+    let form =
+        prop_oneof![4 => select(plain.to_vec()), 1 => (0..TEXTS_AND_QUERIES.len()).prop_map(Form::Edited)];
+    (0..TEXTS_AND_QUERIES.len(), select(AUDIENCES.to_vec()), form)
 }
 
 /// The conversation, and the seq of each step.
-fn play(number: usize, steps: &[Step]) -> (Conversation, Vec<u64>) {
+fn build_session(number: usize, steps: &[Step]) -> (Conversation, Vec<u64>) {
     let mut conversation = Conversation::new(number as u128, Time(0));
     let mut seqs = Vec::new();
     for (text, audience, form) in steps.iter().copied() {
-        let text = TEXTS[text].0.to_owned();
+        let text = TEXTS_AND_QUERIES[text].0.to_owned();
         let seq = conversation.seq().next();
         let deleted = |retracted| Some(EventKind::MessageDeleted(MessageDeleted { seq, retracted }));
         let (first, second) = match form {
             Form::Message => (EventKind::message(text), None),
             Form::Note => (EventKind::note(text), None),
             Form::Userdata => (data("key", &text), None),
-            Form::Nickname => (EventKind::Notice(Notice::Nick(text)), None),
+            Form::Nickname => (EventKind::Notice(Notice::NickChanged(text)), None),
             Form::Unsent => (EventKind::message(text), deleted(false)),
             Form::Retracted => (EventKind::message(text), deleted(true)),
             Form::Edited(old) => (
-                EventKind::message(TEXTS[old].0),
+                EventKind::message(TEXTS_AND_QUERIES[old].0),
                 Some(EventKind::MessageEdited(MessageEdited { seq, text })),
             ),
         };
@@ -82,8 +83,7 @@ fn play(number: usize, steps: &[Step]) -> (Conversation, Vec<u64>) {
     (conversation, seqs)
 }
 
-/// The seqs at which a reader must find a text.
-fn expected(steps: &[Step], seqs: &[u64], text: usize, is_supervisor: bool) -> Vec<u64> {
+fn expected_seqs(steps: &[Step], seqs: &[u64], text: usize, is_supervisor: bool) -> Vec<u64> {
     let is_visible = |(own, audience, form): &Step| {
         let is_admitted = matches!(audience, Audience::All | Audience::Staff)
             || (is_supervisor && *audience == Audience::Supervisors);
@@ -94,22 +94,32 @@ fn expected(steps: &[Step], seqs: &[u64], text: usize, is_supervisor: bool) -> V
 
 fn check(plans: &[Vec<Step>], who: &Actor, is_supervisor: bool, writer: &Writer) {
     let center = Center::default();
-    let played: Vec<_> = plans.iter().enumerate().map(|(number, steps)| play(number, steps)).collect();
-    let queries =
-        TEXTS.iter().enumerate().flat_map(|(text, (_, queries))| queries.map(|typed| (text, typed)));
+    let played: Vec<_> =
+        plans.iter().enumerate().map(|(number, steps)| build_session(number, steps)).collect();
+    let queries = TEXTS_AND_QUERIES
+        .iter()
+        .enumerate()
+        .flat_map(|(text, (_, queries))| queries.map(|typed| (text, typed)));
     for (text, typed) in queries {
         let query = parse_query(typed, &center).unwrap();
         let mut ids = BTreeSet::new();
         for (steps, (conversation, seqs)) in plans.iter().zip(&played) {
             let reader = conversation.session().reader(who, is_supervisor).unwrap();
-            assert_eq!(reader.level() == Level::Supervisor, is_supervisor);
+            assert_eq!(reader.level() == ViewLevel::Supervisor, is_supervisor);
             let visible: Vec<Event> =
                 conversation.events.iter().filter(|it| reader.may_see(it)).cloned().collect();
-            let excerpts = conversation_excerpts(&query, &visible, &center).unwrap_or_default();
-            assert_eq!(excerpts.matching, expected(steps, seqs, text, is_supervisor), "{typed} by {who:?}");
+            let excerpts = session_excerpts(&query, &visible, &center).unwrap_or_default();
+            assert_eq!(
+                excerpts.matching,
+                expected_seqs(steps, seqs, text, is_supervisor),
+                "{typed} by {who:?}"
+            );
             for snippet in &excerpts.snippets {
                 assert!(excerpts.matching.contains(&snippet.key));
-                assert_eq!(snippet.parts.iter().map(|part| &*part.text).collect::<String>(), TEXTS[text].0);
+                assert_eq!(
+                    snippet.parts.iter().map(|part| &*part.text).collect::<String>(),
+                    TEXTS_AND_QUERIES[text].0
+                );
                 ids.insert(conversation.id.0);
             }
         }
@@ -135,7 +145,7 @@ proptest! {
         let mut writer = Writer::open(directory.path(), "owner", None).unwrap().writer;
         for (number, steps) in plans.iter().enumerate() {
             let phones = |typed: &str| vec![typed.trim_start_matches('0').to_owned()];
-            writer.put(&play(number, steps).0.document(), &phones).unwrap();
+            writer.put(&build_session(number, steps).0.document(), &phones).unwrap();
         }
         writer.commit("").unwrap();
         let (ann, key) = (Actor::Staff(AgentId("ann".into())), Actor::Integration("crm".into()));

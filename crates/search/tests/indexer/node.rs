@@ -13,10 +13,12 @@ use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
-use holdfast_history::records::month as record_month;
+use holdfast_history::records::month_key as record_month;
 use holdfast_runtime::{Runtime, SystemRuntime};
 use holdfast_search::Request;
-use holdfast_search::indexer::{Found, IndexPeers, Indexer, Kind, Options, Search, Status, parse_query};
+use holdfast_search::indexer::{
+    DocumentKind, IndexPeers, Indexer, Options, Search, SearchResult, Status, parse_query,
+};
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{Journal, JournalSource, SourceError, SourceResult};
 use holdfast_store::changes::{Change, ChangeState, Subject};
@@ -30,9 +32,8 @@ use crate::conversation::{Conversation, UNIT};
 pub const HOUR: u64 = 3_600_000;
 pub const DAY: u64 = 24 * HOUR;
 /// 2026-03-10, 12:00 UTC.
-pub const START: Time = Time(1_773_144_000_000);
-/// How much shorter all pauses are.
-const SPEED: u32 = 50;
+pub const START_TIME: Time = Time(1_773_144_000_000);
+const SPEEDUP_FACTOR: u32 = 50;
 
 pub struct Clock {
     real: Arc<dyn Runtime>,
@@ -41,11 +42,11 @@ pub struct Clock {
 
 impl Runtime for Clock {
     fn now(&self) -> Time {
-        START.plus(self.real.monotonic() / 1_000_000 + self.skipped.load(Relaxed))
+        START_TIME.plus(self.real.monotonic_nanos() / 1_000_000 + self.skipped.load(Relaxed))
     }
 
-    fn monotonic(&self) -> u64 {
-        self.real.monotonic() * u64::from(SPEED)
+    fn monotonic_nanos(&self) -> u64 {
+        self.real.monotonic_nanos() * u64::from(SPEEDUP_FACTOR)
     }
 
     fn spawn(&self, task: BoxFuture<()>) {
@@ -53,7 +54,7 @@ impl Runtime for Clock {
     }
 
     fn sleep(&self, wait: Duration) -> BoxFuture<()> {
-        self.real.sleep(wait / SPEED)
+        self.real.sleep(wait / SPEEDUP_FACTOR)
     }
 
     fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>) {
@@ -75,8 +76,7 @@ pub struct Source {
     pub version: AtomicU32,
     pub center: Mutex<Center>,
     pub journals: Mutex<BTreeMap<SessionId, Result<Vec<Event>, SourceError>>>,
-    /// How often each conversation was read.
-    reads: Mutex<BTreeMap<SessionId, usize>>,
+    read_counts: Mutex<BTreeMap<SessionId, usize>>,
 }
 
 impl JournalSource for Source {
@@ -102,9 +102,9 @@ impl JournalSource for Source {
         unreachable!("the indexer ignores agents")
     }
 
-    fn conversation(&self, id: SessionId) -> SourceResult<Journal<Event>> {
+    fn session_journal(&self, id: SessionId) -> SourceResult<Journal<Event>> {
         let events = self.journals.lock().get(&id).cloned().transpose();
-        *self.reads.lock().entry(id).or_default() += 1;
+        *self.read_counts.lock().entry(id).or_default() += 1;
         Box::pin(ready(events.map(|events| events.map(|events| Journal { events, is_archived: false }))))
     }
 
@@ -130,12 +130,12 @@ impl Node {
             version: AtomicU32::new(1),
             journals: Mutex::default(),
             center: Mutex::default(),
-            reads: Mutex::default(),
+            read_counts: Mutex::default(),
         };
         let options = Options {
             directory: directory.path().join("search"),
             max_age: None,
-            reserve: 0,
+            reserve_bytes: 0,
             secret: [1; 32],
             cipher: None,
         };
@@ -175,7 +175,7 @@ impl Node {
     }
 
     pub fn reads(&self, conversation: &Conversation) -> usize {
-        self.source.reads.lock().get(&conversation.id).copied().unwrap_or(0)
+        self.source.read_counts.lock().get(&conversation.id).copied().unwrap_or(0)
     }
 
     pub async fn write(&self, mutations: impl IntoIterator<Item = Mutation>) {
@@ -186,7 +186,7 @@ impl Node {
     pub async fn store(&self, conversations: &[Conversation]) {
         self.source.journals.lock().extend(conversations.iter().map(|it| (it.id, Ok(it.events.clone()))));
         let row = |it: &Conversation| {
-            record::index("all", &record_month(it.started), it.started, &JournalId::Session(it.id), 1)
+            record::put_index_row("all", &record_month(it.started), it.started, &JournalId::Session(it.id), 1)
         };
         self.write(conversations.iter().map(row)).await;
     }
@@ -206,17 +206,20 @@ impl Node {
         self.write([self.change(conversation, state).put()]).await;
     }
 
-    pub async fn search(&self, kind: Kind, typed: &str) -> Option<Found> {
+    pub async fn search(&self, kind: DocumentKind, typed: &str) -> Option<SearchResult> {
         let query = Some(parse_query(typed, &Center::default()).unwrap());
         let request = Request { query, limit: 100, ..Request::default() };
         self.indexer().search(Search { kind, units: vec![UNIT.to_owned()], request }).await.ok()
     }
 
-    /// Waits until a query finds exactly these conversations.
-    pub async fn expect(&self, typed: &str, numbers: &[u128]) {
-        let is_found =
-            |found: Found| found.page.hits.iter().map(|hit| u128::from_be_bytes(hit.id)).eq(numbers.to_vec());
-        self.until(typed, async || self.search(Kind::Conversation, typed).await.is_some_and(is_found)).await;
+    pub async fn wait_for_hits(&self, typed: &str, numbers: &[u128]) {
+        let is_found = |found: SearchResult| {
+            found.page.hits.iter().map(|hit| u128::from_be_bytes(hit.id)).eq(numbers.to_vec())
+        };
+        self.until(typed, async || {
+            self.search(DocumentKind::Conversation, typed).await.is_some_and(is_found)
+        })
+        .await;
     }
 
     pub async fn until(&self, what: &str, condition: impl AsyncFn() -> bool) {

@@ -4,17 +4,18 @@ use std::fs;
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_search::indexer::{Kind, Status};
+use holdfast_search::indexer::{DocumentKind, Status};
 use holdfast_shard_api::background::SourceError;
 use holdfast_store::changes::ChangeState;
 
 use crate::conversation::Conversation;
-use crate::node::{DAY, Node, START};
+use crate::node::{DAY, Node, START_TIME};
 
 /// Conversations 1, 2 and 3, which are 2, 20 and 50 days old.
-async fn history(node: &Node) -> [Conversation; 3] {
-    let aged =
-        |(number, days): (u128, u64)| Conversation::new(number, Time(START.0 - days * DAY)).saying("hello");
+async fn three_aged_sessions(node: &Node) -> [Conversation; 3] {
+    let aged = |(number, days): (u128, u64)| {
+        Conversation::new(number, Time(START_TIME.0 - days * DAY)).saying("hello")
+    };
     let conversations = [(1, 2), (2, 20), (3, 50)].map(aged);
     node.store(&conversations).await;
     conversations
@@ -34,7 +35,7 @@ async fn only_an_unusable_index_is_rebuilt_at_the_start() {
         (1, |node| node.skip(36 * DAY)),
     ];
     let mut node = Node::new();
-    let [first, _, last] = history(&node).await;
+    let [first, _, last] = three_aged_sessions(&node).await;
     node.start_and_complete().await;
     for (index, (reads, change)) in changes.into_iter().enumerate() {
         node.stop().await;
@@ -45,7 +46,7 @@ async fn only_an_unusable_index_is_rebuilt_at_the_start() {
             node.source.journals.lock().remove(&first.id);
         }
         node.start_and_complete().await;
-        let found = node.search(Kind::Conversation, "hello").await.unwrap();
+        let found = node.search(DocumentKind::Conversation, "hello").await.unwrap();
         assert_eq!(
             (found.page.total, found.complete_from),
             (if index == 4 { 2 } else { 3 }, None),
@@ -59,13 +60,13 @@ async fn only_an_unusable_index_is_rebuilt_at_the_start() {
 #[tokio::test]
 async fn a_restart_does_not_repeat_the_rebuild() {
     let mut node = Node::new();
-    let recent = Conversation::new(1, START).saying("hello");
+    let recent = Conversation::new(1, START_TIME).saying("hello");
     node.store(std::slice::from_ref(&recent)).await;
     node.start_and_complete().await;
     node.stop().await;
     node.publish(&Conversation::new(2, node.now()).saying("news"), ChangeState::Open).await;
     node.start();
-    node.expect("news", &[2]).await;
+    node.wait_for_hits("news", &[2]).await;
     assert_eq!(node.reads(&recent), 1);
     node.stop().await;
 }
@@ -73,21 +74,21 @@ async fn a_restart_does_not_repeat_the_rebuild() {
 #[tokio::test]
 async fn an_index_that_is_deleted_while_open_is_rebuilt() {
     let mut node = Node::new();
-    let [first, ..] = history(&node).await;
+    let [first, ..] = three_aged_sessions(&node).await;
     node.start_and_complete().await;
     fs::rename(&node.options.directory, node.options.directory.with_extension("deleted")).unwrap();
     node.until("the rebuild", async || {
         node.reads(&first) == 2 && node.indexer().status() == Status::Complete
     })
     .await;
-    node.expect("hello", &[1, 2, 3]).await;
+    node.wait_for_hits("hello", &[1, 2, 3]).await;
     node.stop().await;
 }
 
 #[tokio::test]
 async fn an_unusable_directory_is_tried_again() {
     let mut node = Node::new();
-    history(&node).await;
+    three_aged_sessions(&node).await;
     let holder = holdfast_search::Writer::open(&node.options.directory, "another process", None).unwrap();
     node.start();
     let mut other = Node::new();
@@ -95,14 +96,14 @@ async fn an_unusable_directory_is_tried_again() {
     other.stop().await;
     assert_eq!(node.indexer().status(), Status::Unavailable);
     drop(holder);
-    node.expect("hello", &[1, 2, 3]).await;
+    node.wait_for_hits("hello", &[1, 2, 3]).await;
     node.stop().await;
 }
 
 #[tokio::test]
 async fn a_rebuild_starts_with_the_newest_follows_the_feed_and_resumes() {
     let mut node = Node::new();
-    let started = |number: u128| Time(START.0 - 2 * DAY - number as u64 * 1_000);
+    let started = |number: u128| Time(START_TIME.0 - 2 * DAY - number as u64 * 1_000);
     let conversations: Vec<_> =
         (1..=520).map(|it| Conversation::new(it, started(it)).saying("hello")).collect();
     node.store(&conversations[..260]).await;
@@ -111,12 +112,14 @@ async fn a_rebuild_starts_with_the_newest_follows_the_feed_and_resumes() {
     let oldest = &conversations[519];
     node.source.journals.lock().insert(oldest.id, Err(SourceError::Unavailable("no owner".into())));
     node.start();
-    let total =
-        async |node: &Node| node.search(Kind::Conversation, "hello").await.map(|found| found.page.total);
+    let total = async |node: &Node| {
+        node.search(DocumentKind::Conversation, "hello").await.map(|found| found.page.total)
+    };
     node.until("all but the oldest", async || total(&node).await == Some(519)).await;
-    node.publish(&Conversation::new(999, START).saying("news"), ChangeState::Open).await;
-    node.expect("news", &[999]).await;
-    let complete_from = node.search(Kind::Conversation, "hello").await.unwrap().complete_from.unwrap();
+    node.publish(&Conversation::new(999, START_TIME).saying("news"), ChangeState::Open).await;
+    node.wait_for_hits("news", &[999]).await;
+    let complete_from =
+        node.search(DocumentKind::Conversation, "hello").await.unwrap().complete_from.unwrap();
     assert!(oldest.started.0 < complete_from && complete_from < newest.started.0);
     assert_eq!(node.indexer().status(), Status::Rebuilding);
 
@@ -130,18 +133,18 @@ async fn a_rebuild_starts_with_the_newest_follows_the_feed_and_resumes() {
 #[tokio::test]
 async fn max_age_removes_old_conversations_and_can_be_raised() {
     let mut node = Node::new();
-    let [_, _, oldest] = history(&node).await;
+    let [_, _, oldest] = three_aged_sessions(&node).await;
     node.options.max_age = Some(Duration::from_millis(21 * DAY));
     node.start_and_complete().await;
     node.publish(&oldest, ChangeState::Archived).await;
-    node.publish(&Conversation::new(4, START).saying("hello"), ChangeState::Archived).await;
-    node.expect("hello", &[4, 1, 2]).await;
+    node.publish(&Conversation::new(4, START_TIME).saying("hello"), ChangeState::Archived).await;
+    node.wait_for_hits("hello", &[4, 1, 2]).await;
     node.skip(2 * DAY);
-    node.expect("hello", &[4, 1]).await;
+    node.wait_for_hits("hello", &[4, 1]).await;
 
     node.stop().await;
     node.options.max_age = None;
     node.start();
-    node.expect("hello", &[4, 1, 2, 3]).await;
+    node.wait_for_hits("hello", &[4, 1, 2, 3]).await;
     node.stop().await;
 }

@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 
 use holdfast_encryption::keys::Key;
 use holdfast_search::{
-    Cipher, Discarded, Document, IndexError, Opened, Replica, Request, Writer, read_chunk,
+    Cipher, DiscardReason, Document, IndexError, OpenedIndex, Replica, Request, Writer, read_chunk,
 };
 
-use crate::support::{Fixture, OWNER, document, id, phones};
+use crate::support::{Fixture, OWNER, document, german_phone_terms, id};
 
 fn files(directory: &Path) -> Vec<PathBuf> {
     fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path()).collect()
@@ -19,14 +19,14 @@ fn file(directory: &Path, extension: &str) -> PathBuf {
 }
 
 /// Changes the files of a closed index with one document, and returns why it was discarded.
-fn discarded_after(owner: &str, change: impl FnOnce(&Path)) -> Option<Discarded> {
+fn discarded_after(owner: &str, change: impl FnOnce(&Path)) -> Option<DiscardReason> {
     let Fixture { writer, directory } = Fixture::with([document(1, &["some words"])]);
     drop(writer);
     fs::write(directory.path().join("store.redb"), "other data").unwrap();
     change(directory.path());
-    let Opened { mut writer, payload, discarded } = Writer::open(directory.path(), owner, None).unwrap();
+    let OpenedIndex { mut writer, payload, discarded } = Writer::open(directory.path(), owner, None).unwrap();
     assert_eq!(payload, None);
-    writer.put(&document(2, &["words"]), &phones).unwrap();
+    writer.put(&document(2, &["words"]), &german_phone_terms).unwrap();
     writer.commit("new").unwrap();
     assert_eq!(fs::read(directory.path().join("store.redb")).unwrap(), b"other data");
     assert_eq!(Fixture { writer, directory }.find("words"), [2]);
@@ -36,11 +36,11 @@ fn discarded_after(owner: &str, change: impl FnOnce(&Path)) -> Option<Discarded>
 #[test]
 fn only_committed_changes_survive_a_restart() {
     let Fixture { mut writer, directory } = Fixture::with([Document { version: 7, ..document(1, &["old"]) }]);
-    writer.put(&Document { version: 8, ..document(1, &["new"]) }, &phones).unwrap();
+    writer.put(&Document { version: 8, ..document(1, &["new"]) }, &german_phone_terms).unwrap();
     assert_eq!(writer.version(&id(1)).unwrap(), Some(8));
     assert!(matches!(Writer::open(directory.path(), OWNER, None), Err(IndexError::Locked)));
     drop(writer);
-    let Opened { writer, payload, discarded } = Writer::open(directory.path(), OWNER, None).unwrap();
+    let OpenedIndex { writer, payload, discarded } = Writer::open(directory.path(), OWNER, None).unwrap();
     assert_eq!((payload.as_deref(), discarded), (Some("position"), None));
     assert_eq!((writer.version(&id(1)).unwrap(), writer.version(&id(2)).unwrap()), (Some(7), None));
     assert_eq!(Fixture { writer, directory }.find("old"), [1]);
@@ -60,18 +60,18 @@ fn a_damaged_index_is_replaced() {
         },
     ];
     for (index, change) in changes.into_iter().enumerate() {
-        assert!(matches!(discarded_after(OWNER, change), Some(Discarded::Damaged(_))), "change {index}");
+        assert!(matches!(discarded_after(OWNER, change), Some(DiscardReason::Damaged(_))), "change {index}");
     }
 }
 
 #[test]
 fn a_foreign_index_is_replaced() {
-    assert_eq!(discarded_after("another cluster", |_| {}), Some(Discarded::OtherOwner));
+    assert_eq!(discarded_after("another cluster", |_| {}), Some(DiscardReason::OtherOwner));
     let from_later_release = |directory: &Path| {
         let meta = fs::read_to_string(directory.join("meta.json")).unwrap();
         fs::write(directory.join("meta.json"), meta.replace(r#"\"format\":"#, r#"\"format\":9"#)).unwrap();
     };
-    assert_eq!(discarded_after(OWNER, from_later_release), Some(Discarded::OtherFormat));
+    assert_eq!(discarded_after(OWNER, from_later_release), Some(DiscardReason::OtherFormat));
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn old_documents_are_deleted_by_time() {
 fn a_copy_reads_and_writes_only_the_files_of_segments() {
     let directory = tempfile::tempdir().unwrap();
     let folder = format!("{}.x", "0".repeat(32));
-    let replica = Replica::empty(directory.path()).unwrap();
+    let replica = Replica::create_empty(directory.path()).unwrap();
     fs::create_dir(directory.path().join(&folder)).unwrap();
     for name in ["store.redb", "meta.json", &format!("{folder}/../other.idx")] {
         fs::write(directory.path().join(name), "other data").unwrap();
@@ -164,5 +164,5 @@ fn an_encrypted_index_is_searched_purged_and_opened_only_with_its_key() {
     let Fixture { writer, directory } = fixture;
     drop(writer);
     let opened = Writer::open(directory.path(), OWNER, Some(&cipher(2))).unwrap();
-    assert!(matches!(opened.discarded, Some(Discarded::Damaged(_))));
+    assert!(matches!(opened.discarded, Some(DiscardReason::Damaged(_))));
 }

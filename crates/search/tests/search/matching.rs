@@ -2,11 +2,11 @@
 
 use holdfast_search::{Document, Query, QueryError, Request};
 
-use crate::support::{Fixture, document, excerpts_of, id, numbers, phones, request};
+use crate::support::{Fixture, document, excerpts_of, german_phone_terms, id, numbers, request};
 
 /// Checks the index and the snippets with each text, query and expected result. `|` separates passages.
 #[track_caller]
-fn check(cases: &[(&str, &str, bool)]) {
+fn assert_matches(cases: &[(&str, &str, bool)]) {
     let passages = |text: &str| text.split('|').map(str::to_owned).collect::<Vec<_>>();
     let fixture =
         Fixture::with(cases.iter().enumerate().map(|(index, case)| document(index, &passages(case.0))));
@@ -18,7 +18,7 @@ fn check(cases: &[(&str, &str, bool)]) {
 
 #[test]
 fn case_accents_and_compatibility_forms_are_ignored() {
-    check(&[
+    assert_matches(&[
         ("Große Straße", "GROSSE strasse", true),
         ("Crème brûlée", "creme brulee", true),
         ("cre\u{300}me", "crème", true),
@@ -48,7 +48,7 @@ fn case_accents_and_compatibility_forms_are_ignored() {
 
 #[test]
 fn scripts_without_spaces_match_any_substring() {
-    check(&[
+    assert_matches(&[
         ("我想申请退款谢谢", "退款", true),
         ("我想申请退款谢谢", "款", true),
         ("我想申请退款谢谢", "申请退款", true),
@@ -70,7 +70,7 @@ fn scripts_without_spaces_match_any_substring() {
 
 #[test]
 fn phrases_prefixes_and_punctuation() {
-    check(&[
+    assert_matches(&[
         ("my card|was lost", "lost card", true),
         ("my card|was lost", "lost wallet", false),
         ("my card was lost", "\"card was\"", true),
@@ -97,7 +97,7 @@ fn phrases_prefixes_and_punctuation() {
 
 #[test]
 fn a_phone_number_matches_in_every_format() {
-    check(&[
+    assert_matches(&[
         ("call +49 (0)30 2312-5007.", "03023125007", true),
         ("call 030/23125007", "+49 30 231 250 07", true),
         ("call 030/23125007. 5 times", "\"+493023125007\"", true),
@@ -111,7 +111,7 @@ fn a_phone_number_matches_in_every_format() {
 
 #[test]
 fn a_reference_matches_with_any_separators() {
-    check(&[
+    assert_matches(&[
         ("invoice RE-2031-00982", "re203100982", true),
         ("invoice RE203100982", "RE/2031/00982", true),
         ("invoice RE203100982", "invoice RE 2031 00982", true),
@@ -134,8 +134,12 @@ fn a_reference_matches_with_any_separators() {
 #[test]
 fn a_granted_document_matches_one_part_and_stays_within_the_request() {
     let fixture = Fixture::with([document(1, &["lid"]), document(2, &["pot"]), document(3, &["lid"])]);
-    assert_eq!(Query::parts("Lee - 030 23125007 \"a b\"", &phones), ["Lee", "030 23125007", "a b"]);
-    let query = Query::parse("lee lid", &phones).unwrap().granting([(0, vec![id(1), id(2)])]);
+    assert_eq!(
+        Query::parts("Lee - 030 23125007 \"a b\"", &german_phone_terms),
+        ["Lee", "030 23125007", "a b"]
+    );
+    let query =
+        Query::parse("lee lid", &german_phone_terms).unwrap().with_forced_matches([(0, vec![id(1), id(2)])]);
     let granted = Request { query: Some(query), ..request("lid") };
     assert_eq!(numbers(&fixture.search(&granted)), [1]);
     assert_eq!(fixture.search(&Request { ids: Some(vec![id(3)]), ..granted }).total, 0);
@@ -144,7 +148,7 @@ fn a_granted_document_matches_one_part_and_stays_within_the_request() {
 #[test]
 fn a_very_long_word_is_found() {
     let word = "é".repeat(900);
-    check(&[(&format!("{word} end"), &format!("\"{word} end\""), true), (&word, "ee*", true)]);
+    assert_matches(&[(&format!("{word} end"), &format!("\"{word} end\""), true), (&word, "ee*", true)]);
 }
 
 #[test]
@@ -167,7 +171,7 @@ fn restricted_text_needs_a_restricted_request() {
 
 #[test]
 fn invalid_queries_are_rejected() {
-    let error = |typed: &str| Query::parse(typed, &phones).err();
+    let error = |typed: &str| Query::parse(typed, &german_phone_terms).err();
     for typed in ["", "  ", "\"\"", "*", "?!:", "👍"] {
         assert_eq!(error(typed), Some(QueryError::Empty), "{typed}");
     }

@@ -6,10 +6,10 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 
-use crate::support::{Fixture, document, excerpts_of, phones};
+use crate::support::{Fixture, document, excerpts_of, german_phone_terms};
 
 /// Few pieces, so that queries often match.
-const PIECES: &[&str] = &[
+const TEXT_PIECES: &[&str] = &[
     "ab",
     "abc",
     "É",
@@ -33,7 +33,7 @@ const PIECES: &[&str] = &[
 ];
 
 fn text(pieces: usize) -> impl Strategy<Value = String> {
-    vec(select(PIECES), 1..=pieces).prop_map(|pieces| pieces.concat())
+    vec(select(TEXT_PIECES), 1..=pieces).prop_map(|pieces| pieces.concat())
 }
 
 fn any_text() -> impl Strategy<Value = String> {
@@ -56,7 +56,7 @@ proptest! {
     #[test]
     fn the_index_and_the_snippets_agree(texts in vec(vec(text(12), 1..4), 40), queries in vec(text(4), 60)) {
         let fixture = Fixture::with(texts.iter().enumerate().map(|(number, text)| document(number, text)));
-        for typed in queries.iter().filter(|typed| Query::parse(typed, &phones).is_ok()) {
+        for typed in queries.iter().filter(|typed| Query::parse(typed, &german_phone_terms).is_ok()) {
             let expected: Vec<_> = (0..texts.len()).filter(|it| excerpts_of(typed, &texts[*it]).is_some()).collect();
             prop_assert_eq!(fixture.find(typed), expected, "{}", typed);
         }
@@ -68,11 +68,11 @@ proptest! {
 
     #[test]
     fn any_text_finds_itself_and_snippets_quote_it(text in any_text()) {
-        let query = match Query::parse(&text, &phones) {
+        let query = match Query::parse(&text, &german_phone_terms) {
             Err(QueryError::Empty | QueryError::ShortPrefix | QueryError::TooManyTerms) => return Ok(()),
             other => other.unwrap(),
         };
-        for snippet in excerpts(&query, [(0, text.as_str())], &phones).unwrap().snippets {
+        for snippet in excerpts(&query, [(0, text.as_str())], &german_phone_terms).unwrap().snippets {
             prop_assert!(snippet.parts.iter().any(|part| part.is_match));
             let shown: String = snippet.parts.into_iter().map(|part| part.text).collect();
             prop_assert!(text.contains(shown.trim_matches('…')), "{}", shown);

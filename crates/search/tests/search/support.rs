@@ -5,8 +5,7 @@ use tempfile::TempDir;
 
 pub const OWNER: &str = "one cluster";
 
-/// Treats every number as German.
-pub fn phones(typed: &str) -> Vec<String> {
+pub fn german_phone_terms(typed: &str) -> Vec<String> {
     let national = typed.trim_start_matches("+49").trim_start_matches('0');
     vec![national.to_owned(), format!("49{national}")]
 }
@@ -25,11 +24,19 @@ pub fn document(number: usize, passages: &[impl AsRef<str>]) -> Document {
 }
 
 pub fn request(typed: &str) -> Request {
-    Request { query: Some(Query::parse(typed, &phones).unwrap()), limit: 1_000, ..Request::default() }
+    Request {
+        query: Some(Query::parse(typed, &german_phone_terms).unwrap()),
+        limit: 1_000,
+        ..Request::default()
+    }
 }
 
 pub fn excerpts_of(typed: &str, passages: &[impl AsRef<str>]) -> Option<Excerpts> {
-    excerpts(&Query::parse(typed, &phones).unwrap(), (0..).zip(passages.iter().map(AsRef::as_ref)), &phones)
+    excerpts(
+        &Query::parse(typed, &german_phone_terms).unwrap(),
+        (0..).zip(passages.iter().map(AsRef::as_ref)),
+        &german_phone_terms,
+    )
 }
 
 pub struct Fixture {
@@ -48,7 +55,7 @@ impl Fixture {
 
     pub fn add(&mut self, documents: impl IntoIterator<Item = Document>) {
         for document in documents {
-            self.writer.put(&document, &phones).unwrap();
+            self.writer.put(&document, &german_phone_terms).unwrap();
         }
         self.writer.commit("position").unwrap();
     }

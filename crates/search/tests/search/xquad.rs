@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_search::{Query, Request};
 use serde::Deserialize;
 
-use crate::support::{Fixture, document, excerpts_of, numbers, phones};
+use crate::support::{Fixture, document, excerpts_of, german_phone_terms, numbers};
 
 #[derive(Deserialize)]
 struct Paragraph {
@@ -28,7 +28,7 @@ fn quoted_phrases_find_their_paragraphs() {
     for (number, paragraph) in paragraphs.iter().enumerate() {
         for phrase in &paragraph.phrases {
             let typed = format!("\"{phrase}\"");
-            let is_found = Query::parse(&typed, &phones).is_ok_and(|query| {
+            let is_found = Query::parse(&typed, &german_phone_terms).is_ok_and(|query| {
                 let request = Request { query: Some(query), limit: 1_000, ..Request::default() };
                 numbers(&fixture.search(&request)).contains(&number)
                     && excerpts_of(&typed, &[&paragraph.text]).is_some()

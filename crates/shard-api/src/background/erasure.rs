@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast_base::codec::Row;
 use holdfast_base::types::{ContactId, JournalId, SessionId};
-use holdfast_domain::contact::{ContactErased, ContactErasure, SessionFacts};
+use holdfast_domain::contact::{ContactErasure, ErasureResult, SessionFacts};
 use holdfast_domain::session::Head;
 use holdfast_store::erasure::{Marker, Stub};
 use holdfast_store::rows::{ReadError, Table};
@@ -15,7 +15,7 @@ use crate::{BoxFuture, RequestError};
 
 /// The state of a conversation after [`Eraser::stop`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stopped {
+pub enum StopOutcome {
     /// Its record is stored, and can be aggregated.
     Archived,
     /// It cannot be replayed, so it has no record and no statistics. It can be erased.
@@ -42,18 +42,18 @@ pub struct ErasureRequest {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SearchPurged {
     /// The nodes whose index holds no erased text any more, or that have no index.
-    pub purged: Vec<String>,
+    pub purged_nodes: Vec<String>,
     /// The nodes that are up but did not finish in time. They continue by themselves.
-    pub pending: Vec<String>,
+    pub pending_nodes: Vec<String>,
 }
 
 /// Erases conversations, agents' days and contacts. It may be used on any node.
 pub trait Eraser: Send + Sync + 'static {
     /// Ends an open conversation at once, and waits until it is archived.
-    fn stop(&self, session: SessionId) -> BoxFuture<Result<Stopped, RequestError>>;
+    fn stop(&self, session: SessionId) -> BoxFuture<Result<StopOutcome, RequestError>>;
 
     /// Removes from a conversation's contact what only that conversation supplied.
-    fn withdraw(&self, conversation: SessionFacts) -> BoxFuture<Result<(), DirectoryError>>;
+    fn withdraw_values(&self, conversation: SessionFacts) -> BoxFuture<Result<(), DirectoryError>>;
 
     /// Erases a conversation with its files and its contact link, or an agent's day. Fails with
     /// `Rejection::SessionOpen` for a conversation that must be stopped first, and for an agent's current or
@@ -70,7 +70,7 @@ pub trait Eraser: Send + Sync + 'static {
     ) -> BoxFuture<Result<Marker, RequestError>>;
 
     /// Erases a contact and all contacts that are merged with it, but none of their conversations.
-    fn erase_contact(&self, request: ContactErasure) -> BoxFuture<Result<ContactErased, DirectoryError>>;
+    fn erase_contact(&self, request: ContactErasure) -> BoxFuture<Result<ErasureResult, DirectoryError>>;
 
     /// The tables in which an erased journal has rows that it should not have, or lacks its marker or stub.
     /// [`Self::erase`] repairs them.
@@ -100,8 +100,7 @@ pub trait Holds: Send + Sync + 'static {
 
 /// What erasures need on each node besides the store.
 pub struct ErasurePorts {
-    /// The node's name.
-    pub node: String,
+    pub node_name: String,
     pub files: Arc<dyn FileDeleter>,
     pub index: Arc<dyn IndexPurger>,
 }

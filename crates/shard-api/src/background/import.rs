@@ -7,7 +7,7 @@ use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::session::Head;
 use holdfast_domain::stored::encode_head;
 use holdfast_runtime::oneshot;
-use holdfast_store::journal::record::Parts;
+use holdfast_store::journal::record::PartBuilder;
 use holdfast_store::rows::Mutation;
 
 use crate::RequestError;
@@ -41,7 +41,7 @@ pub struct RecordEnd {
     pub state: Bytes,
     /// From [`add_to_checksum`]. It shows whether a concurrent import has replaced one.
     #[peer(3)]
-    pub earlier_parts: u64,
+    pub earlier_checksum: u64,
 }
 
 /// The owner's response to a [`RecordImport`].
@@ -67,8 +67,13 @@ pub struct ToImporter {
 impl RecordImport {
     /// The requests for one record. `events` are in the stored form, from event 1.
     #[must_use]
-    pub fn all(journal: &JournalId, events: Vec<Bytes>, state: Bytes, head: Option<&Head>) -> Vec<Self> {
-        let mut parts = Parts::default();
+    pub fn split_record(
+        journal: &JournalId,
+        events: Vec<Bytes>,
+        state: Bytes,
+        head: Option<&Head>,
+    ) -> Vec<Self> {
+        let mut parts = PartBuilder::default();
         let last = Seq(events.len() as u64);
         let numbered = events.into_iter().zip((1..).map(Seq));
         let mut writes: Vec<_> = numbered.filter_map(|(body, seq)| parts.push(journal, seq, body)).collect();
@@ -87,13 +92,12 @@ impl RecordImport {
         let mut requests: Vec<Self> = values.zip(1..).map(request).collect();
         if let Some((request, earlier)) = requests.split_last_mut() {
             let earlier_parts = checksum(earlier.iter().map(|request| &request.value));
-            request.end = Some(RecordEnd { last, state, earlier_parts });
+            request.end = Some(RecordEnd { last, state, earlier_checksum: earlier_parts });
         }
         requests
     }
 }
 
-/// A checksum of the values of record parts.
 fn checksum<'a>(values: impl Iterator<Item = &'a Bytes>) -> u64 {
     values.fold(0, add_to_checksum)
 }

@@ -64,7 +64,6 @@ pub type SourceResult<T> = BoxFuture<Result<Option<T>, SourceError>>;
 /// keep open ones in memory. A result has at least the events that were published before the call, unless an
 /// evicted owner responded; a consumer that knows a later event reads again.
 pub trait JournalSource: Send + Sync + 'static {
-    /// The store.
     fn rows(&self) -> Arc<dyn Rows>;
 
     /// Watches partitions of `config` or `privacy`, so that polling them is free while they do not change.
@@ -72,10 +71,8 @@ pub trait JournalSource: Send + Sync + 'static {
         Watch::default()
     }
 
-    /// The node's clock and tasks.
     fn runtime(&self) -> Arc<dyn Runtime>;
 
-    /// The active configuration.
     fn center(&self) -> Arc<Center>;
 
     /// The node's copy of the signing keys and of the state of the last restore.
@@ -89,7 +86,7 @@ pub trait JournalSource: Send + Sync + 'static {
     }
 
     /// Completes when no node serves a page of a list that it read before the call.
-    fn forget_lists(&self) -> BoxFuture<()> {
+    fn invalidate_lists(&self) -> BoxFuture<()> {
         Box::pin(async {})
     }
 
@@ -101,11 +98,11 @@ pub trait JournalSource: Send + Sync + 'static {
 
     /// A conversation, whether open, dormant or archived, with its redactions applied. One of more than 32 MiB
     /// is unreadable, so prefer [`Self::scan`].
-    fn conversation(&self, id: SessionId) -> SourceResult<Journal<Event>>;
+    fn session_journal(&self, id: SessionId) -> SourceResult<Journal<Event>>;
 
     /// The same for a conversation of any size.
     fn scan(&self, id: SessionId) -> SourceResult<Scan> {
-        let read = self.conversation(id);
+        let read = self.session_journal(id);
         Box::pin(async move { Ok(read.await?.map(|journal| Scan::of_journal(id, journal))) })
     }
 
@@ -154,11 +151,11 @@ pub trait Background {
     fn eraser(&self) -> Arc<dyn erasure::Eraser>;
 
     /// Gives erasures access to this node's files and search index. Only the first call has an effect.
-    fn support_erasure(&self, ports: erasure::ErasurePorts);
+    fn set_erasure_ports(&self, ports: erasure::ErasurePorts);
 
     /// Lets record lists use this node's search index. Only the first call has an effect.
-    fn filter_records_with(&self, _filter: Arc<dyn RecordFilter>) {}
+    fn set_record_filter(&self, _filter: Arc<dyn RecordFilter>) {}
 
     /// Registers a job. Every node registers the same jobs when it starts.
-    fn maintain(&self, job: Arc<dyn MaintenanceJob>);
+    fn register_job(&self, job: Arc<dyn MaintenanceJob>);
 }

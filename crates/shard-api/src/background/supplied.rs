@@ -1,7 +1,7 @@
 //! Recovers the values that a conversation gave to its contact.
 
 use holdfast_domain::contact::SessionFacts;
-use holdfast_domain::contact::provenance::Supplied;
+use holdfast_domain::contact::provenance::SuppliedValues;
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::{Head, Session};
 use holdfast_store::contacts::ContactReader;
@@ -15,9 +15,9 @@ pub async fn supplied_by(
     reader: &ContactReader,
     head: &Head,
 ) -> Result<SessionFacts, SourceError> {
-    let recorded = reader.conversation(head);
+    let recorded = reader.session_facts(head);
     let Some(link) = reader.link(head.id).await? else { return Ok(recorded) };
-    if let Some(Supplied { identifiers, name }) = link.supplied {
+    if let Some(SuppliedValues { identifiers, name }) = link.supplied_values {
         return Ok(SessionFacts { identifiers, name, ..recorded });
     }
     match source.scan(head.id).await {

@@ -9,10 +9,10 @@ use std::time::Duration;
 use holdfast_base::types::{PartyId, Role, Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::session::Session;
-use holdfast_domain::session::event::{DeliveryReason, DeliveryTarget, Event, TargetId, TargetKind};
+use holdfast_domain::session::event::{DeliveryTarget, Event, TargetId, TargetKind, UndeliveredReason};
 
 /// The requests after which a message fails if each had an ambiguous error.
-pub const AMBIGUOUS_ATTEMPTS: u32 = 4;
+pub const AMBIGUOUS_ATTEMPTS_MAX: u32 = 4;
 /// The userdata key of generated conversations. Their channels are not configured, and replies count as sent.
 pub const SAMPLE_KEY: &str = "system.sample";
 
@@ -22,8 +22,7 @@ pub struct Attempt {
     pub session: SessionId,
     pub service: String,
     /// The configured channel, webhook or push service; empty for email.
-    pub name: String,
-    /// The active configuration.
+    pub target_name: String,
     pub center: Arc<Center>,
     /// The number of nodes that share a channel's rate; at least 1.
     pub live_nodes: u32,
@@ -64,8 +63,7 @@ pub struct WebhookEvent {
 #[derive(Clone)]
 pub struct OutgoingMessage {
     /// The published state of the conversation.
-    pub conversation: Arc<Session>,
-    /// The address to send to.
+    pub session: Arc<Session>,
     pub address: String,
     /// On a channel with a quota, its text may include those of the following messages.
     pub event: Arc<Event>,
@@ -76,10 +74,8 @@ pub struct OutgoingMessage {
     /// `None` for the system and for API keys.
     pub author: Option<Author>,
     /// Whether a human agent or supervisor wrote it.
-    pub by_agent: bool,
-    /// The provider's id of the message that it quotes.
+    pub is_by_agent: bool,
     pub quoted_provider_id: Option<String>,
-    /// The customer's latest message on the channel.
     pub last_inbound: LastInbound,
 }
 
@@ -87,7 +83,7 @@ impl OutgoingMessage {
     /// `SESSION.SEQ.PART`, which is the same in every retry and on every node.
     #[must_use]
     pub fn correlation_id(&self) -> String {
-        format!("{}.{}.{}", self.conversation.id(), self.position, self.part)
+        format!("{}.{}.{}", self.session.id(), self.position, self.part)
     }
 }
 
@@ -110,7 +106,7 @@ pub struct Author {
 #[derive(Clone)]
 pub struct Notification {
     /// The published state of the conversation.
-    pub conversation: Arc<Session>,
+    pub session: Arc<Session>,
     pub target_id: TargetId,
     pub target: DeliveryTarget,
     /// The events up to this one were covered by earlier notifications.
@@ -129,24 +125,32 @@ pub struct Notification {
 /// The result of one attempt.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Outcome {
-    /// The receiver accepted it.
     Sent(Sent),
     /// The message has no such part, so all of it has been sent. This follows a part that only a receipt
     /// confirmed.
     NoMoreParts,
     /// It was not accepted, but may be later. `after` is the receiver's `Retry-After`.
-    Retry { cause: Cause, after: Option<Duration> },
+    Retry {
+        cause: FailureCause,
+        after: Option<Duration>,
+    },
     /// No request was made, because of this node's rate limit, concurrency limit or circuit breaker.
-    Deferred { cause: Deferral, wait: Duration },
+    Deferred {
+        cause: Deferral,
+        wait: Duration,
+    },
     /// The request was written, but no response arrived. Only channels distinguish this from `Retry`.
     Unknown,
     /// A channel's error that may be an outage or a fault of the message, so it gets only
-    /// [`AMBIGUOUS_ATTEMPTS`]. With `may_be_sent`, each of them is like [`Self::Unknown`].
-    Ambiguous { cause: Cause, may_be_sent: bool },
+    /// [`AMBIGUOUS_ATTEMPTS_MAX`]. With `may_be_sent`, each of them is like [`Self::Unknown`].
+    Ambiguous {
+        cause: FailureCause,
+        may_be_sent: bool,
+    },
     /// It will never be accepted.
-    Failed(Cause),
+    Failed(FailureCause),
     /// There is deliberately nothing to send.
-    Skipped(DeliveryReason),
+    Skipped(UndeliveredReason),
     /// The receiver no longer exists, so the target is removed.
     Gone,
 }
@@ -154,13 +158,13 @@ pub enum Outcome {
 impl Outcome {
     /// A temporary error without a code or a `Retry-After`.
     #[must_use]
-    pub fn retry(reason: DeliveryReason) -> Self {
+    pub fn retry(reason: UndeliveredReason) -> Self {
         Self::Retry { cause: reason.into(), after: None }
     }
 
     /// A permanent error without a code.
     #[must_use]
-    pub fn failed(reason: DeliveryReason) -> Self {
+    pub fn failed(reason: UndeliveredReason) -> Self {
         Self::Failed(reason.into())
     }
 }
@@ -168,28 +172,26 @@ impl Outcome {
 /// An accepted request.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Sent {
-    /// The provider's id of the message.
     pub provider_id: Option<String>,
     /// Whether the channel got a simpler form of the content.
-    pub fallback: bool,
-    /// Whether the message has further parts.
-    pub more: bool,
+    pub used_fallback: bool,
+    pub has_more_parts: bool,
     /// Whether the next request should briefly wait for this message's receipt, because it could overtake it.
     pub await_receipt: bool,
     /// For a notification that covered only some of its events: the last of them.
-    pub up_to: Option<Seq>,
+    pub covered_seq: Option<Seq>,
 }
 
 /// Why a request was not accepted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cause {
-    pub reason: DeliveryReason,
+pub struct FailureCause {
+    pub reason: UndeliveredReason,
     /// The provider's error code or the HTTP status. It is stored and logged, so it is never a message.
     pub code: Option<String>,
 }
 
-impl From<DeliveryReason> for Cause {
-    fn from(reason: DeliveryReason) -> Self {
+impl From<UndeliveredReason> for FailureCause {
+    fn from(reason: UndeliveredReason) -> Self {
         Self { reason, code: None }
     }
 }
@@ -207,8 +209,7 @@ pub enum Deferral {
 #[derive(Clone)]
 pub struct TypingIndicator {
     pub session: SessionId,
-    /// The configured channel.
-    pub name: String,
+    pub channel: String,
     pub center: Arc<Center>,
     pub live_nodes: u32,
     pub address: String,

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::Redacted;
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_domain::session::content::Answer;
-use holdfast_domain::session::event::{DeliveryReason, Envelope, MediaRef, ReceiptStatus, SessionInit};
+use holdfast_domain::session::event::{Envelope, MediaRef, ReceiptStatus, SessionInit, UndeliveredReason};
 use holdfast_store::addresses::AddressError;
 pub use holdfast_store::addresses::{AddressFlags, Block};
 
@@ -27,7 +27,7 @@ pub struct InboundEvent {
     /// The name in the customer's profile.
     pub nick: Option<String>,
     /// Facts that the adapter needs for replies. They are stored with the message.
-    pub facts: BTreeMap<String, String>,
+    pub reply_facts: BTreeMap<String, String>,
     /// Userdata that describes the customer's entry point. An empty value removes its key.
     pub data: BTreeMap<String, String>,
     pub kind: InboundKind,
@@ -80,13 +80,12 @@ pub struct InboundReceipt {
     pub target: Option<String>,
     pub correlation: Option<CorrelationId>,
     /// It covers all messages that were sent until this time.
-    pub watermark: Option<Time>,
+    pub covers_until: Option<Time>,
     /// Set if it failed.
-    pub reason: Option<DeliveryReason>,
-    /// The provider's error code.
-    pub code: Option<String>,
+    pub reason: Option<UndeliveredReason>,
+    pub error_code: Option<String>,
     /// How often a message that fails in this way is sent again.
-    pub retries: u32,
+    pub retries_max: u32,
 }
 
 /// The correlation id `SESSION.SEQ.PART` of a request to a provider.
@@ -133,12 +132,12 @@ pub enum SpamStatus {
 pub enum ThreadState {
     Open(SessionId),
     /// No conversation is open, and this one may be created.
-    Next(NextConversation),
+    Next(NextSession),
 }
 
 /// A conversation that does not exist yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NextConversation {
+pub struct NextSession {
     pub session: SessionId,
     /// With `channel` and `reopened` filled in, and the system as its creator.
     pub init: Box<SessionInit>,
@@ -170,7 +169,7 @@ pub trait ChannelInbox {
     ) -> BoxFuture<Result<(), RequestError>>;
 
     /// The open conversation of a customer. Changes nothing.
-    fn open_conversation(
+    fn find_open_session(
         &self,
         channel: &str,
         addresses: &[String],
@@ -203,7 +202,7 @@ pub trait ChannelInbox {
 
     /// Records that the conversation from [`Self::prepare_thread`] was created. That also clears the
     /// spam mark of its address.
-    fn record_conversation(&self, created: &NextConversation) -> BoxFuture<Result<(), RequestError>>;
+    fn record_session(&self, created: &NextSession) -> BoxFuture<Result<(), RequestError>>;
 }
 
 impl From<AddressError> for RequestError {

@@ -5,18 +5,17 @@ use std::sync::Arc;
 use holdfast_base::types::Seq;
 use holdfast_domain::session::Head;
 
-use super::delivery::Cause;
+use super::delivery::FailureCause;
 use crate::{BoxFuture, RequestError};
 
 /// How far a replay got.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Replayed {
-    /// The number of events that the webhook accepted.
-    pub sent: u32,
+pub struct ReplayProgress {
+    pub sent_count: u32,
     /// The event at which to continue; `None` if it reached the end.
     pub next: Option<Seq>,
     /// Set if the webhook did not accept that event.
-    pub error: Option<Cause>,
+    pub error: Option<FailureCause>,
 }
 
 /// Replays event webhooks. The caller checks access.
@@ -28,5 +27,5 @@ pub trait WebhookReplay {
         name: String,
         head: Head,
         from: Seq,
-    ) -> BoxFuture<Result<Replayed, RequestError>>;
+    ) -> BoxFuture<Result<ReplayProgress, RequestError>>;
 }

@@ -5,31 +5,31 @@ use holdfast_base::codec::Decoded;
 use holdfast_config::center::FilesSent;
 use holdfast_domain::stored::{decode_event, decode_head, encode_event, encode_head};
 
-use super::frame::{Chunks, chunk, get_event, message, put_event};
-use super::{Fields, KIND, PeerError};
+use super::frame::{Chunks, append_chunk, get_event, put_event, start_message};
+use super::{Fields, KIND_KEY, PeerError};
 use crate::request::Response;
 use crate::staffing::Staffing;
 use crate::{EventPage, Summary};
 
 /// The kinds that [`Response`] does not read.
-const PAGE: u64 = 2;
+const PAGE_KIND: u64 = 2;
 const SUMMARY: u64 = 3;
 const ERROR: u64 = 7;
 
 /// A response, or the reason why there is none.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Answer(pub Result<Response, PeerError>);
+pub struct PeerResponse(pub Result<Response, PeerError>);
 
-impl Answer {
+impl PeerResponse {
     /// Encodes the message.
     #[must_use]
     pub fn encode(&self) -> Bytes {
         let out = match &self.0 {
             Ok(Response::Page(page)) => encode_page(page),
             Ok(Response::Summary(summary)) => encode_summary(summary),
-            Ok(response) => message(|head| head.flatten(response)),
-            Err(error) => message(|head| {
-                head.u64(KIND, ERROR);
+            Ok(response) => start_message(|head| head.flatten(response)),
+            Err(error) => start_message(|head| {
+                head.u64(KIND_KEY, ERROR);
                 head.put(13, error);
             }),
         };
@@ -39,8 +39,8 @@ impl Answer {
     /// Decodes a message.
     pub fn decode(bytes: &[u8]) -> Decoded<Self> {
         let (head, bodies) = Chunks::open(bytes)?;
-        Ok(Self(match head.get(KIND)? {
-            PAGE => Ok(Response::Page(decode_page(&head, bodies)?)),
+        Ok(Self(match head.get(KIND_KEY)? {
+            PAGE_KIND => Ok(Response::Page(decode_page(&head, bodies)?)),
             SUMMARY => Ok(Response::Summary(Box::new(decode_summary(&head, bodies)?))),
             ERROR => Err(head.get(13)?),
             _ => Ok(head.flatten()?),
@@ -50,16 +50,16 @@ impl Answer {
 
 /// Each event is a body.
 fn encode_page(page: &EventPage) -> Vec<u8> {
-    let mut out = message(|head| {
-        head.u64(KIND, PAGE);
+    let mut out = start_message(|head| {
+        head.u64(KIND_KEY, PAGE_KIND);
         head.put(3, &page.next);
-        head.put(4, &page.more);
+        head.put(4, &page.has_more);
         head.put(5, &page.phase);
         head.put(6, &page.events.len());
-        head.put(16, &page.voices);
+        head.put(16, &page.parties);
     });
     for event in &page.events {
-        chunk(&mut out, |out| put_event(out, event.seq, &**event, encode_event));
+        append_chunk(&mut out, |out| put_event(out, event.seq, &**event, encode_event));
     }
     out
 }
@@ -72,16 +72,16 @@ fn decode_page(head: &Fields<'_>, mut bodies: Chunks<'_>) -> Decoded<EventPage> 
     Ok(EventPage {
         events,
         next: head.get(3)?,
-        more: head.get(4)?,
+        has_more: head.get(4)?,
         phase: head.get(5)?,
-        voices: head.get(16)?,
+        parties: head.get(16)?,
     })
 }
 
 /// The record's head is the only body.
 fn encode_summary(summary: &Summary) -> Vec<u8> {
-    let mut out = message(|head| {
-        head.u64(KIND, SUMMARY);
+    let mut out = start_message(|head| {
+        head.u64(KIND_KEY, SUMMARY);
         head.put(7, &summary.head.id);
         head.put(8, &summary.parties);
         head.put(9, &summary.seq);
@@ -90,17 +90,17 @@ fn encode_summary(summary: &Summary) -> Vec<u8> {
         if summary.staffing != Staffing::default() {
             head.put(200, &summary.staffing);
         }
-        if summary.files.count > 0 {
-            head.put(19, &summary.files.count);
-            head.put(20, &summary.files.bytes);
+        if summary.files_sent.count > 0 {
+            head.put(19, &summary.files_sent.count);
+            head.put(20, &summary.files_sent.bytes);
         }
-        head.put(24, &summary.asks);
-        head.put(110, &summary.reply);
+        head.put(24, &summary.awaits_answer);
+        head.put(110, &summary.reply_outlook);
         head.put(111, &summary.recipient);
         head.put(112, &summary.address_hash);
         head.put(130, &summary.subject_hash);
     });
-    chunk(&mut out, |out| out.extend(encode_head(&summary.head)));
+    append_chunk(&mut out, |out| out.extend(encode_head(&summary.head)));
     out
 }
 
@@ -113,9 +113,9 @@ fn decode_summary(head: &Fields<'_>, mut bodies: Chunks<'_>) -> Decoded<Summary>
         position: head.get(10)?,
         wait_s: None,
         data: head.get(15)?,
-        files: FilesSent { count: head.get_or_default(19)?, bytes: head.get_or_default(20)? },
-        asks: head.get(24)?,
-        reply: head.get(110)?,
+        files_sent: FilesSent { count: head.get_or_default(19)?, bytes: head.get_or_default(20)? },
+        awaits_answer: head.get(24)?,
+        reply_outlook: head.get(110)?,
         recipient: head.get(111)?,
         address_hash: head.get(112)?,
         subject_hash: head.get(130)?,

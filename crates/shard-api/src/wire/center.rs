@@ -2,7 +2,7 @@
 
 use holdfast_base::codec::{Decoded, Keys, Peer, Row};
 use holdfast_config::center::messaging::PublicPush;
-use holdfast_config::center::{Appearance, FormField, Gms, Hours, Label, Secret, Upstream};
+use holdfast_config::center::{Appearance, FormField, Gms, Hours, Secret, TranslatedText, Upstream};
 
 use super::{Fields, Writer};
 
@@ -24,29 +24,26 @@ pub struct PublicCenter {
 #[expect(clippy::struct_excessive_bools, reason = "independent keys of a service")]
 pub struct PublicService {
     pub name: String,
-    /// Whether anonymous customers may create sessions.
-    pub anonymous: bool,
+    pub allows_anonymous: bool,
     /// Verifies signed identities.
     pub identity_key: Option<Secret>,
     pub title: Option<String>,
     pub appearance: Option<Appearance>,
-    pub greeting: Option<Label>,
+    pub greeting: Option<TranslatedText>,
     /// `None` if it is always open.
     pub hours: Option<Hours>,
     /// The form that customers fill in before a conversation.
-    pub fields: Vec<FormField>,
+    pub form_fields: Vec<FormField>,
     /// The Genesys Mobile Services server that runs beside this one.
     pub gms: Option<Upstream>,
     /// For an asynchronous service, how long a closed conversation can be reopened, in milliseconds.
-    pub reopen_within: Option<u64>,
+    pub reopen_within_ms: Option<u64>,
     /// Whether it takes a message when nobody can reply soon.
     pub leave_message: bool,
     /// Whether the reply to such a message can be emailed.
     pub reply_by_email: bool,
-    /// Whether the service has the team inbox.
-    pub inbox: bool,
-    /// Whether it trusts the identifiers in a signed identity.
-    pub identity_claims: bool,
+    pub has_inbox: bool,
+    pub trusts_identity_claims: bool,
     /// Whether it runs the built-in survey.
     pub ask_rating: bool,
     /// Whether the widget reports the current page.
@@ -66,12 +63,12 @@ impl Row<Peer> for PublicService {
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(1, &self.name);
-        row.put(3, &self.anonymous);
+        row.put(3, &self.allows_anonymous);
         self.identity_key.iter().for_each(|secret| row.str(4, secret));
         row.put(5, &self.title);
         self.greeting.iter().for_each(|label| row.str(6, label.text([])));
         row.put(7, &self.hours);
-        row.put(8, &self.fields);
+        row.put(8, &self.form_fields);
         row.put(9, &self.gms);
         if let Some(label) = self.greeting.as_ref().filter(|label| label.0.keys().any(|key| !key.is_empty()))
         {
@@ -80,33 +77,33 @@ impl Row<Peer> for PublicService {
         row.put(17, &self.appearance);
         row.put(110, &self.leave_message);
         row.put(111, &self.reply_by_email);
-        row.put(112, &self.identity_claims);
+        row.put(112, &self.trusts_identity_claims);
         row.put(113, &self.ask_rating);
         row.put(114, &self.track_page);
         row.put(119, &self.resume_by_identity);
         row.put(121, &self.typing_preview);
         row.put(122, &self.answer_bot);
-        row.put(140, &self.inbox);
-        row.put(220, &self.reopen_within);
+        row.put(140, &self.has_inbox);
+        row.put(220, &self.reopen_within_ms);
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
-        let translated = Some(Label(row.get(16)?)).filter(|label| !label.0.is_empty());
+        let translated = Some(TranslatedText(row.get(16)?)).filter(|label| !label.0.is_empty());
         Ok(Self {
             name: row.get(1)?,
-            anonymous: row.get(3)?,
+            allows_anonymous: row.get(3)?,
             identity_key: row.get::<Option<String>>(4)?.map(Into::into),
             title: row.get(5)?,
             appearance: row.get(17)?,
-            greeting: translated.or(row.get::<Option<String>>(6)?.as_deref().map(Label::from)),
+            greeting: translated.or(row.get::<Option<String>>(6)?.as_deref().map(TranslatedText::from)),
             hours: row.get(7)?,
-            fields: row.get(8)?,
+            form_fields: row.get(8)?,
             gms: row.get(9)?,
-            reopen_within: row.get(220)?,
+            reopen_within_ms: row.get(220)?,
             leave_message: row.get(110)?,
-            inbox: row.get(140)?,
+            has_inbox: row.get(140)?,
             reply_by_email: row.get(111)?,
-            identity_claims: row.get(112)?,
+            trusts_identity_claims: row.get(112)?,
             ask_rating: row.get(113)?,
             track_page: row.get(114)?,
             resume_by_identity: row.get(119)?,

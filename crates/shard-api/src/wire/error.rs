@@ -5,7 +5,7 @@ use holdfast_base::types::Seq;
 use holdfast_domain::session::Rejection;
 use holdfast_store::journal::Epoch;
 
-use super::{Fields, KIND, Writer};
+use super::{Fields, KIND_KEY, Writer};
 use crate::RequestError;
 
 /// Why a request to another node failed.
@@ -29,7 +29,7 @@ impl From<PeerError> for RequestError {
         match error {
             PeerError::Rejected(error) => error,
             PeerError::NotOwner { .. } => Self::Unknown,
-            PeerError::Stale { seq } => Self::Rejected(Rejection::Stale { known: seq }),
+            PeerError::Stale { seq } => Self::Rejected(Rejection::StaleOwner { known: seq }),
         }
     }
 }
@@ -44,18 +44,18 @@ impl Row<Peer> for PeerError {
         match self {
             Self::Rejected(error) => row.flatten(error),
             Self::NotOwner { epoch } => {
-                row.u64(KIND, 9);
+                row.u64(KIND_KEY, 9);
                 row.put(4, epoch);
             }
             Self::Stale { seq } => {
-                row.u64(KIND, 10);
+                row.u64(KIND_KEY, 10);
                 row.put(5, seq);
             }
         }
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
-        Ok(match row.get::<u64>(KIND)? {
+        Ok(match row.get::<u64>(KIND_KEY)? {
             9 => Self::NotOwner { epoch: row.get(4)? },
             10 => Self::Stale { seq: row.get(5)? },
             _ => Self::Rejected(row.flatten()?),

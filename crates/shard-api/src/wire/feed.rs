@@ -6,7 +6,7 @@ use holdfast_base::codec::{DecodeError, Decoded, Row};
 use holdfast_store::status::StoreStatus;
 
 use super::PublicCenter;
-use super::frame::{Chunks, chunk, message};
+use super::frame::{Chunks, append_chunk, start_message};
 
 /// Bytes of one shard in the body: the index of its owner, and the epoch.
 const SHARD_BYTES: usize = 10;
@@ -21,12 +21,11 @@ pub enum Feed {
     Chart(#[peer(flatten)] OwnerTable),
     #[peer(2)]
     Center(#[peer(flatten)] PublicCenter),
-    /// The key that signs customers' tokens.
     #[peer(3)]
-    Key(#[peer(7)] [u8; 32]),
+    TokenKey(#[peer(7)] [u8; 32]),
     /// A heartbeat. An isolated node has lost its shards to nodes that it cannot reach.
     #[peer(4)]
-    Beat { #[peer(9)] isolated: bool },
+    Heartbeat { #[peer(9)] isolated: bool },
 }
 
 /// The part of the ownership map that an edge needs.
@@ -34,9 +33,8 @@ pub enum Feed {
 pub struct OwnerTable {
     #[peer(2)]
     pub generation: u32,
-    /// The index of the last applied log entry.
     #[peer(3)]
-    pub applied: u64,
+    pub applied_index: u64,
     /// The name and peer address of each node that is up.
     #[peer(4)]
     pub nodes: Vec<(String, String)>,
@@ -51,8 +49,8 @@ impl std::fmt::Debug for Feed {
         f.write_str(match self {
             Self::Chart(_) => "Chart",
             Self::Center(_) => "Center",
-            Self::Key(_) => "Key",
-            Self::Beat { .. } => "Beat",
+            Self::TokenKey(_) => "Key",
+            Self::Heartbeat { .. } => "Beat",
         })
     }
 }
@@ -61,9 +59,9 @@ impl Feed {
     /// Encodes the message.
     #[must_use]
     pub fn encode(&self) -> Bytes {
-        let mut out = message(|head| head.flatten(self));
+        let mut out = start_message(|head| head.flatten(self));
         if let Self::Chart(table) = self {
-            chunk(&mut out, |out| put_shards(out, &table.shards));
+            append_chunk(&mut out, |out| put_shards(out, &table.shards));
         }
         out.into()
     }
@@ -80,21 +78,21 @@ impl Feed {
 }
 
 /// The kind, beside those of [`Feed`], of the message with the rotated keys of customers' tokens.
-const ROTATED_KEYS: u64 = 5;
+const ROTATED_KEYS_KIND: u64 = 5;
 
 /// Encodes the message that tells an edge of rotated signing keys.
 pub fn encode_rotated_keys(status: &StoreStatus) -> Bytes {
-    let mut out = message(|head| {
-        head.put(1, &ROTATED_KEYS);
+    let mut out = start_message(|head| {
+        head.put(1, &ROTATED_KEYS_KIND);
     });
-    chunk(&mut out, |out| out.extend_from_slice(&status.for_edges().to_bytes()));
+    append_chunk(&mut out, |out| out.extend_from_slice(&status.for_edges().to_bytes()));
     out.into()
 }
 
 /// `None` for any other message.
 pub fn decode_rotated_keys(bytes: &[u8]) -> Option<StoreStatus> {
     let (head, mut bodies) = Chunks::open(bytes).ok()?;
-    if head.get::<u64>(1).ok()? != ROTATED_KEYS {
+    if head.get::<u64>(1).ok()? != ROTATED_KEYS_KIND {
         return None;
     }
     StoreStatus::from_bytes(bodies.take().ok()?).ok()
@@ -110,7 +108,7 @@ fn put_shards(out: &mut Vec<u8>, shards: &[(Option<u16>, u64)]) {
 fn get_shards(bytes: &[u8]) -> Decoded<Vec<(Option<u16>, u64)>> {
     let (rows, rest) = bytes.as_chunks::<SHARD_BYTES>();
     if !rest.is_empty() {
-        return Err(DecodeError::Row);
+        return Err(DecodeError::NotARow);
     }
     let shard = |[a, b, epoch @ ..]: &[u8; SHARD_BYTES]| {
         let owner = u16::from_be_bytes([*a, *b]);

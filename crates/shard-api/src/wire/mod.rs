@@ -16,7 +16,7 @@ mod stream;
 #[cfg(test)]
 mod tests;
 
-pub use answer::Answer;
+pub use answer::PeerResponse;
 use bytes::Bytes;
 pub use center::{PublicCenter, PublicService};
 pub use error::PeerError;
@@ -31,8 +31,7 @@ use crate::request::Request;
 type Fields<'b> = holdfast_base::codec::Fields<'b, Peer>;
 type Writer<'a> = holdfast_base::codec::Writer<'a, Peer>;
 
-/// The key of a message's kind.
-const KIND: u64 = 1;
+const KIND_KEY: u64 = 1;
 
 /// Implements `encode` and `decode` for messages that have only a head.
 macro_rules! head_only {
@@ -41,7 +40,7 @@ macro_rules! head_only {
             /// Encodes the message.
             #[must_use]
             pub fn encode(&self) -> Bytes {
-                frame::message(|head| head.flatten(self)).into()
+                frame::start_message(|head| head.flatten(self)).into()
             }
 
             /// Decodes a message.
@@ -58,7 +57,7 @@ impl SessionFilter {
     /// Encodes a [`Request::Overview`] with this filter.
     #[must_use]
     pub fn encode(&self) -> Bytes {
-        let message = frame::message(|head| {
+        let message = frame::start_message(|head| {
             head.flatten(&Request::Overview);
             head.flatten(self);
         });

@@ -11,12 +11,12 @@ use holdfast_domain::session::event::Event;
 use holdfast_domain::session::input::ActRequest;
 use holdfast_domain::stored::{decode_agent_event, decode_event, encode_agent_event, encode_event};
 
-use super::frame::{Chunks, chunk, get_event, message, put_event};
-use super::{Fields, KIND, PeerError, Writer};
-use crate::{Delivery, Original, Principal, Receipt, RequestError};
+use super::frame::{Chunks, append_chunk, get_event, put_event, start_message};
+use super::{Fields, KIND_KEY, PeerError, Writer};
+use crate::{Delivery, Principal, Receipt, RequestError, UnmaskedText};
 
 /// The kinds of [`FromOwner`] whose content is a body.
-const EVENT: u64 = 3;
+const EVENT_KIND: u64 = 3;
 const AGENT_EVENT: u64 = 6;
 
 /// The first message of a stream.
@@ -80,7 +80,7 @@ pub enum FromOwner {
     #[peer(9)]
     AgentEnded,
     #[peer(10)]
-    Original(#[peer(flatten)] Original),
+    Original(#[peer(flatten)] UnmaskedText),
     #[peer(180)]
     Alert(#[peer(180)] Box<WorkbinAlert>),
 }
@@ -97,11 +97,11 @@ impl FromOwner {
     /// Encodes the message.
     #[must_use]
     pub fn encode(&self) -> Bytes {
-        let mut out = message(|head| head.flatten(self));
+        let mut out = start_message(|head| head.flatten(self));
         if let Self::Event(body) = self {
-            chunk(&mut out, |out| out.extend_from_slice(body));
+            append_chunk(&mut out, |out| out.extend_from_slice(body));
         } else if let Self::Agent(event) = self {
-            chunk(&mut out, |out| put_event(out, event.seq, event, encode_agent_event));
+            append_chunk(&mut out, |out| put_event(out, event.seq, event, encode_agent_event));
         }
         out.into()
     }
@@ -109,8 +109,8 @@ impl FromOwner {
     /// Decodes a message. A session's event is decoded only by [`Self::into_delivery`].
     pub fn decode(bytes: &[u8]) -> Decoded<Self> {
         let (head, mut bodies) = Chunks::open(bytes)?;
-        match head.get(KIND)? {
-            EVENT => Ok(Self::Event(Bytes::copy_from_slice(bodies.take()?))),
+        match head.get(KIND_KEY)? {
+            EVENT_KIND => Ok(Self::Event(Bytes::copy_from_slice(bodies.take()?))),
             AGENT_EVENT => get_event(bodies.take()?, decode_agent_event).map(Self::Agent),
             _ => head.flatten(),
         }
@@ -120,7 +120,7 @@ impl FromOwner {
     pub fn into_delivery(self, session: SessionId) -> Decoded<Option<Delivery>> {
         Ok(Some(match self {
             Self::Answer { tag, result } => {
-                Delivery::Answer { tag, result: result.map_err(RequestError::from) }
+                Delivery::ActResult { tag, result: result.map_err(RequestError::from) }
             }
             Self::Event(body) => {
                 Delivery::Event { session, event: Arc::new(get_event(&body, decode_event)?) }
@@ -128,11 +128,11 @@ impl FromOwner {
             Self::Typing { party, agent, on, preview } => {
                 Delivery::Typing { session, party, agent: agent.map(Box::new), on, preview }
             }
-            Self::Original(original) => Delivery::Original { session, original },
+            Self::Original(original) => Delivery::Unmasked { session, original },
             Self::Ended { resume } => Delivery::Ended { session, resume },
-            Self::Agent(event) => Delivery::Agent(Arc::new(event)),
+            Self::Agent(event) => Delivery::AgentEvent(Arc::new(event)),
             Self::AgentEnded => Delivery::AgentEnded,
-            Self::Alert(alert) => Delivery::Alert(alert),
+            Self::Alert(alert) => Delivery::WorkbinAlert(alert),
             Self::Attached(_) | Self::Rejected(_) | Self::Opened => return Ok(None),
         }))
     }
@@ -141,33 +141,33 @@ impl FromOwner {
 impl From<Delivery> for FromOwner {
     fn from(delivery: Delivery) -> Self {
         match delivery {
-            Delivery::Answer { tag, result } => {
+            Delivery::ActResult { tag, result } => {
                 Self::Answer { tag, result: result.map_err(PeerError::Rejected) }
             }
             Delivery::Event { event, .. } => Self::event(&event),
             Delivery::Typing { party, agent, on, preview, .. } => {
                 Self::Typing { party, agent: agent.map(|it| *it), on, preview }
             }
-            Delivery::Original { original, .. } => Self::Original(original),
+            Delivery::Unmasked { original, .. } => Self::Original(original),
             Delivery::Ended { resume, .. } => Self::Ended { resume },
-            Delivery::Agent(event) => Self::Agent(Arc::unwrap_or_clone(event)),
+            Delivery::AgentEvent(event) => Self::Agent(Arc::unwrap_or_clone(event)),
             Delivery::AgentEnded => Self::AgentEnded,
-            Delivery::Alert(alert) => Self::Alert(alert),
+            Delivery::WorkbinAlert(alert) => Self::Alert(alert),
         }
     }
 }
 
 /// Hand-written, because the fields are not in key order.
-impl Row<Peer> for Original {
+impl Row<Peer> for UnmaskedText {
     const KEYS: Keys = Keys::of(&[2, 8, 10]);
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(2, &self.seq);
-        row.put(10, &self.until);
+        row.put(10, &self.expires_at);
         row.put(8, &self.text);
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
-        Ok(Self { seq: row.get(2)?, until: row.get(10)?, text: row.get(8)? })
+        Ok(Self { seq: row.get(2)?, expires_at: row.get(10)?, text: row.get(8)? })
     }
 }

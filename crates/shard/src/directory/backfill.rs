@@ -9,30 +9,31 @@ use bytes::Bytes;
 use futures_util::future::try_join_all;
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_history::records::{FIRST_RECORD, clear_list, erase_attribute_rows, month, next_month};
+use holdfast_history::records::{
+    FIRST_INDEX_MONTH, clear_text_index_name, erase_attribute_rows, month_key, next_month,
+};
 use holdfast_store::contacts::{Backfill, rows};
 use holdfast_store::erasure;
 use holdfast_store::journal::record::{self, index_key, index_partition, parse_index_key};
 use holdfast_store::rows::{Mutation, Slice, Table};
 
-use super::{Attempt, Directory, IN_FLIGHT};
+use super::{Attempt, Directory, IN_FLIGHT_MAX};
 
 /// Milliseconds for which other nodes may still create records under the previous configuration.
-const CHANGE_SPREADS: u64 = 5_000;
+const CONFIG_PROPAGATION_MS: u64 = 5_000;
 /// Records between two writes of the progress.
-const PAGE: usize = 128;
-/// Records that are processed at once.
-const AT_ONCE: usize = 8;
+const RECORDS_PER_PAGE: usize = 128;
+const CONCURRENT_RECORDS: usize = 8;
 /// The backfill pauses while this many live requests are in flight.
-const BUSY: usize = IN_FLIGHT / 8;
+const BUSY_REQUESTS_MIN: usize = IN_FLIGHT_MAX / 8;
 const PAUSE: Duration = Duration::from_millis(20);
 /// Clear-text rows were written with timestamp 1.
-const CLEAR_ROW_DELETED: i64 = 2;
+const CLEARTEXT_DELETE_STAMP: i64 = 2;
 
 /// Resets the progress gauge when the backfill ends on this node, also by a takeover.
-struct Running;
+struct ProgressGaugeGuard;
 
-impl Drop for Running {
+impl Drop for ProgressGaugeGuard {
     fn drop(&mut self) {
         holdfast_metrics::contacts().backfill_reached.set(0);
     }
@@ -41,8 +42,10 @@ impl Drop for Running {
 impl Directory {
     /// Waits while the directory or the store is busy.
     pub(super) async fn yield_to_requests(&self) {
-        self.services.overload.yield_to_chats().await;
-        while self.in_flight.load(Ordering::Relaxed) >= BUSY || self.services.rows.admits().is_some() {
+        self.services.overload.yield_to_sessions().await;
+        while self.in_flight.load(Ordering::Relaxed) >= BUSY_REQUESTS_MIN
+            || self.services.rows.input_rejection().is_some()
+        {
             self.services.runtime.sleep(PAUSE).await;
         }
     }
@@ -53,14 +56,14 @@ impl Directory {
             let regions = self.phone_regions();
             while let Err(error) = self.resume_backfill(&regions).await {
                 tracing::warn!(error = %error, "the contact backfill failed; retrying");
-                self.services.runtime.sleep(Duration::from_millis(limits::REWRITE_MAX)).await;
+                self.services.runtime.sleep(Duration::from_millis(limits::WRITE_BACKOFF_MAX_MS)).await;
             }
             loop {
                 let version = self.services.centers.current().version;
                 if self.phone_regions() != regions {
                     break;
                 }
-                self.services.centers.renewed(version).await;
+                self.services.centers.wait_for_new_version(version).await;
             }
         }
     }
@@ -77,11 +80,11 @@ impl Directory {
         let config = self.services.centers.current().version;
         Backfill {
             stamp: 0,
-            config,
-            until: self.services.runtime.now().plus(CHANGE_SPREADS),
-            reached: FIRST_RECORD,
-            last: None,
-            records: 0,
+            linked_since_config: config,
+            until: self.services.runtime.now().plus(CONFIG_PROPAGATION_MS),
+            processed_until: FIRST_INDEX_MONTH,
+            last_record: None,
+            records_done: 0,
             // A store with only one configuration holds no earlier records.
             is_finished: config <= 1,
             phone_regions: Some(phone_regions.to_owned()),
@@ -90,7 +93,7 @@ impl Directory {
     }
 
     async fn resume_backfill(&self, regions: &str) -> Attempt<()> {
-        let mut progress = match self.services.contacts().backfill().await? {
+        let mut progress = match self.services.contact_reader().backfill().await? {
             Some(progress) => progress,
             None => {
                 let mut progress = self.new_pass(regions);
@@ -116,15 +119,15 @@ impl Directory {
         if progress.is_finished {
             return Ok(());
         }
-        let _running = Running;
-        tracing::info!(count = progress.records, "the contact backfill is linking earlier records");
+        let _running = ProgressGaugeGuard;
+        tracing::info!(count = progress.records_done, "the contact backfill is linking earlier records");
         while self.backfill_page(progress).await? {}
-        let left = progress.until.since(runtime.now()).min(CHANGE_SPREADS);
+        let left = progress.until.since(runtime.now()).min(CONFIG_PROPAGATION_MS);
         runtime.sleep(Duration::from_millis(left)).await;
         while self.backfill_page(progress).await? {}
         progress.is_finished = true;
         self.store_progress(progress).await?;
-        tracing::info!(count = progress.records, "the contact backfill has finished");
+        tracing::info!(count = progress.records_done, "the contact backfill has finished");
         Ok(())
     }
 
@@ -136,26 +139,26 @@ impl Directory {
 
     /// Processes the next page, or moves on to the next month. Returns `false` if nothing is left for now.
     async fn backfill_page(&self, progress: &mut Backfill) -> Attempt<bool> {
-        holdfast_metrics::contacts().backfill_reached.set((progress.reached.0 / 1_000).cast_signed());
+        holdfast_metrics::contacts().backfill_reached.set((progress.processed_until.0 / 1_000).cast_signed());
         let page = self.next_records(progress).await?;
         let Some(&(reached, last)) = page.last() else {
-            let next = next_month(progress.reached);
+            let next = next_month(progress.processed_until);
             // The present month may still grow.
             let has_begun = next <= progress.until.min(self.services.runtime.now());
             if has_begun {
-                (progress.reached, progress.last) = (next, None);
+                (progress.processed_until, progress.last_record) = (next, None);
             }
             return Ok(has_begun);
         };
-        for records in page.chunks(AT_ONCE) {
+        for records in page.chunks(CONCURRENT_RECORDS) {
             self.yield_to_requests().await;
-            let config = progress.config;
+            let config = progress.linked_since_config;
             let is_repeat = progress.is_repeat;
             try_join_all(records.iter().map(|record| self.backfill_record(record.1, config, is_repeat)))
                 .await?;
         }
-        (progress.reached, progress.last) = (reached, Some(last));
-        progress.records += page.len() as u64;
+        (progress.processed_until, progress.last_record) = (reached, Some(last));
+        progress.records_done += page.len() as u64;
         self.store_progress(progress).await?;
         Ok(true)
     }
@@ -166,11 +169,11 @@ impl Directory {
         let key = |at: Time, session: SessionId| index_key(at, &JournalId::Session(session));
         let mut slice = Slice {
             table: Table::RecordIndex,
-            partition: index_partition("all", &month(progress.reached)),
+            partition: index_partition("all", &month_key(progress.processed_until)),
             from: key(progress.until, SessionId([0; 16])),
-            to: progress.last.map(|last| key(progress.reached, last)),
-            limit: PAGE,
-            bytes: limits::PAGE_BYTES,
+            to: progress.last_record.map(|last| key(progress.processed_until, last)),
+            limit: RECORDS_PER_PAGE,
+            bytes_max: limits::PAGE_BYTES,
             reverse: true,
         };
         while slice.to.as_ref().is_none_or(|to: &Bytes| *to > slice.from) {
@@ -180,7 +183,7 @@ impl Directory {
                 Ok((_, JournalId::Agent(..))) | Err(_) => None,
             });
             let records: Vec<_> = records.collect();
-            match page.rows.last().filter(|_| page.more && records.is_empty()) {
+            match page.rows.last().filter(|_| page.has_more && records.is_empty()) {
                 Some(last) => slice.to = Some(last.clustering.clone()),
                 None => return Ok(records),
             }
@@ -189,11 +192,11 @@ impl Directory {
     }
 
     async fn backfill_record(&self, session: SessionId, config: u64, is_repeat: bool) -> Attempt<()> {
-        let reader = self.services.contacts();
-        let Some(head) = reader.head(session).await?.filter(|head| head.config < config) else {
+        let reader = self.services.contact_reader();
+        let Some(head) = reader.head(session).await?.filter(|head| head.config_version < config) else {
             return Ok(());
         };
-        let conversation = reader.conversation(&head);
+        let conversation = reader.session_facts(&head);
         let guard = self.lock_subjects(&[session.0], &conversation.identifiers).await;
         self.ensure_link(&conversation, None, None).await?;
         drop(guard);
@@ -201,26 +204,26 @@ impl Directory {
             return Ok(());
         }
         let id = JournalId::Session(session);
-        let month = month(head.started);
+        let month = month_key(head.started);
         let mut hashed = Vec::new();
         let mut clear = Vec::new();
-        for (key, value) in &head.contact {
+        for (key, value) in &head.contact_attributes {
             let list = self.services.hasher.record_list(key, value);
-            hashed.push(record::index(&list, &month, head.started, &id, 1));
+            hashed.push(record::put_index_row(&list, &month, head.started, &id, 1));
             clear.push(Mutation::Delete {
                 table: Table::RecordIndex,
-                partition: index_partition(&clear_list(key, value), &month),
+                partition: index_partition(&clear_text_index_name(key, value), &month),
                 clustering: index_key(head.started, &id),
-                timestamp: CLEAR_ROW_DELETED,
+                timestamp: CLEARTEXT_DELETE_STAMP,
             });
         }
-        self.write(self.services.list_writer.place(hashed)).await;
+        self.write(self.services.list_writer.route_to_buckets(hashed)).await;
         // An erasure may have deleted the hashed rows just before, and the embedded store keeps no tombstones.
         if erasure::marker(&*self.services.rows, &id).await?.is_some() {
             self.write(erase_attribute_rows(&*self.services.rows, &head, &self.services.hasher).await?).await;
         }
         self.write(clear).await;
-        holdfast_metrics::contacts().backfilled.inc();
+        holdfast_metrics::contacts().backfilled_records.inc();
         Ok(())
     }
 }

@@ -1,7 +1,7 @@
 //! Blocks the contact of a conversation, or lifts its block. A retry sets the same state again.
 
 use holdfast_base::types::Time;
-use holdfast_domain::contact::{ContactError, SessionFacts, Written};
+use holdfast_domain::contact::{ChangeResult, ContactError, SessionFacts};
 
 use super::{Attempt, Directory};
 
@@ -12,7 +12,7 @@ impl Directory {
         conversation: &SessionFacts,
         until: Option<Time>,
         by: &str,
-    ) -> Attempt<Written> {
+    ) -> Attempt<ChangeResult> {
         let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
         let (link, _) = self.ensure_link(conversation, None, None).await?.ok_or(ContactError::NoContact)?;
         let (_guard, [before]) = self.lock_contacts([link.contact]).await?;
@@ -20,9 +20,9 @@ impl Directory {
         let now = self.services.runtime.now();
         match until {
             Some(_) if before.identifiers().is_empty() => return Err(ContactError::NoContact.into()),
-            Some(until) => after.place_block(conversation, &link, (until, by), now),
+            Some(until) => after.place_block(conversation, &link, until, by, now),
             None => after.lift_blocks(conversation, &link, now),
         }
-        Ok(Written::of(&self.store(Some(&before), after).await?))
+        Ok(ChangeResult::for_existing(&self.store(Some(&before), after).await?))
     }
 }

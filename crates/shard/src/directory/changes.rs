@@ -5,29 +5,29 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Peer, Writer};
 use holdfast_base::types::{ContactId, Seq};
-use holdfast_domain::contact::scope::Scope;
+use holdfast_domain::contact::scope::LookupScope;
 use holdfast_domain::contact::{
-    Applied, Change, ChangeRequest, Contact, ContactError, ContactRow, Decision, Edit, EntryId, Identifier,
-    Item, NewItem, Note, Profile, Written, edit, limits, merge,
+    AppliedRequest, Change, ChangeRequest, ChangeResult, Contact, ContactError, ContactRow, Edit, EntryId,
+    ExternalItem, Identifier, MatchDecision, NewItem, Note, Profile, edit, limits, merge,
 };
 use holdfast_store::changes::{self, ChangeState, Subject};
 use holdfast_store::contacts::rows;
 
 use super::locks::Guard;
-use super::selection::Selection;
+use super::selection::SelectedContact;
 use super::{Attempt, Directory};
 
 impl Directory {
-    pub(super) async fn change(&self, request: &ChangeRequest) -> Attempt<Written> {
+    pub(super) async fn change(&self, request: &ChangeRequest) -> Attempt<ChangeResult> {
         let now = self.services.runtime.now();
         request.change.validate(now)?;
-        let applied = self.applied(request);
-        let scope = |unit| Scope::of_author(&self.services.centers.current(), &request.author, unit);
+        let applied = self.request_hashes(request);
+        let scope = |unit| LookupScope::for_author(&self.services.centers.current(), &request.author, unit);
         let note = |unit: &str, text: &str, conversation| {
             let author = request.author.clone();
             let unit = unit.to_owned();
             let text = text.to_owned();
-            Note { id: EntryId(applied.id), author, unit, at: now, text, conversation }
+            Note { id: EntryId(applied.id), author, unit, at: now, text, session: conversation }
         };
         match &request.change {
             Change::FindOrCreate { identifiers, attributes, unit } => {
@@ -38,7 +38,7 @@ impl Directory {
                 self.add_note(*contact, note(unit, text, None), applied).await
             }
             Change::AddNoteThrough { contact, unit, text, through } => {
-                let link = self.services.contacts().link(*through).await?;
+                let link = self.services.contact_reader().link(*through).await?;
                 let conversation = link.is_none_or(|link| !link.verified).then_some(*through);
                 self.add_note(*contact, note(unit, text, conversation), applied).await
             }
@@ -68,7 +68,7 @@ impl Directory {
     }
 
     /// The hashes by which a retry is recognized.
-    fn applied(&self, request: &ChangeRequest) -> Applied {
+    fn request_hashes(&self, request: &ChangeRequest) -> AppliedRequest {
         let mut change = request.change.clone();
         // These depend on the configuration and on the conversation's state, which may differ in a retry.
         if let Change::Relink { conversation, .. } = &mut change {
@@ -76,7 +76,7 @@ impl Directory {
         }
         // The stored hashes leave out the conversation.
         if let Change::Edit { edit, .. } = &mut change {
-            edit.through = None;
+            edit.via_session = None;
         }
         if let Change::AddNoteThrough { contact, unit, text, .. } = change {
             change = Change::AddNote { contact, unit, text };
@@ -84,9 +84,9 @@ impl Directory {
         let mut content = Vec::new();
         Writer::<Peer>::row(1, &mut content, |row| row.flatten(&change));
         let hasher = &self.services.hasher;
-        Applied {
+        AppliedRequest {
             id: hasher.hash("request", &[request.author.as_bytes(), request.id.0.as_bytes()]),
-            content: (hasher.hash("content", &[&content]) >> 64) as u64,
+            content_hash: (hasher.hash("content", &[&content]) >> 64) as u64,
             decision: None,
         }
     }
@@ -95,47 +95,56 @@ impl Directory {
         &self,
         identifiers: &[Identifier],
         attributes: &BTreeMap<String, String>,
-        scope: &Scope<'_>,
-        request: Applied,
-    ) -> Attempt<Written> {
+        scope: &LookupScope<'_>,
+        request: AppliedRequest,
+    ) -> Attempt<ChangeResult> {
         let _subjects = self.lock_subjects(&[], identifiers).await;
         if let Some(contact) = self.read_only_match(scope, identifiers).await? {
-            return Ok(Written::of(&contact));
+            return Ok(ChangeResult::for_existing(&contact));
         }
         let fill = |profile: &mut Profile, is_new: bool| {
-            profile.add_unit(scope.unit);
+            profile.add_unit(scope.own_unit);
             if is_new {
                 edit::set_attributes(profile, attributes);
             }
         };
-        let Selection { contact, decision, .. } = self.select(scope, identifiers, request, fill).await?;
-        Ok(Written { created: decision.created, ..Written::of(&contact) })
+        let SelectedContact { contact, decision, .. } =
+            self.select(scope, identifiers, request, fill).await?;
+        Ok(ChangeResult { was_created: decision.created, ..ChangeResult::for_existing(&contact) })
     }
 
-    async fn edit(&self, id: ContactId, version: u64, edit: &Edit, request: Applied) -> Attempt<Written> {
-        let version = self.release_before_edit(id, version, edit).await?;
+    async fn edit(
+        &self,
+        id: ContactId,
+        version: u64,
+        edit: &Edit,
+        request: AppliedRequest,
+    ) -> Attempt<ChangeResult> {
+        let version = self.move_out_before_edit(id, version, edit).await?;
         let identifiers = [&edit.add_identifiers[..], &edit.remove_identifiers].concat();
         let _subjects = self.lock_subjects(&[id.0], &identifiers).await;
         let (_guard, [before]) = self.lock_contacts([id]).await?;
         if is_retry(&before, request)? {
-            return Ok(Written::of(&self.confirm(&before).await?));
+            return Ok(ChangeResult::for_existing(&self.restamp(&before).await?));
         }
-        let mut after = self.edited(&before, version, edit).await?;
-        after.update(before.id(), |survivor| survivor.remember(request));
-        Ok(Written::of(&self.store(Some(&before), after).await?))
+        let mut after = self.apply_edit(&before, version, edit).await?;
+        after.update_profile(before.id(), |survivor| survivor.remember_request(request));
+        Ok(ChangeResult::for_existing(&self.store(Some(&before), after).await?))
     }
 
-    async fn add_note(&self, id: ContactId, note: Note, request: Applied) -> Attempt<Written> {
+    async fn add_note(&self, id: ContactId, note: Note, request: AppliedRequest) -> Attempt<ChangeResult> {
         let _subjects = self.lock_subjects(&[id.0], &[]).await;
         let (_guard, [before]) = self.lock_contacts([id]).await?;
         let mut after = before.clone();
         if !is_retry(&before, request)? {
-            let notes = self.services.contacts().notes(&before).await?;
+            let notes = self.services.contact_reader().notes(&before).await?;
             match notes.iter().find(|known| known.id == note.id) {
                 Some(known) if known.text != note.text => return Err(ContactError::IdReused.into()),
                 Some(_) => {}
-                None if notes.len() >= limits::NOTES => {
-                    return Err(ContactError::TooLarge { field: "notes", limit: limits::NOTES as u64 }.into());
+                None if notes.len() >= limits::NOTES_MAX => {
+                    return Err(
+                        ContactError::TooLarge { field: "notes", limit: limits::NOTES_MAX as u64 }.into()
+                    );
                 }
                 None => {
                     // A member takes its notes along in a split.
@@ -143,43 +152,46 @@ impl Directory {
                     self.write(vec![rows::put_note(owner, &note)]).await;
                 }
             }
-            after.update(before.id(), |survivor| survivor.remember(request));
+            after.update_profile(before.id(), |survivor| survivor.remember_request(request));
         }
-        Ok(Written { entry: Some(note.id), ..Written::of(&self.store(Some(&before), after).await?) })
+        Ok(ChangeResult {
+            added_entry: Some(note.id),
+            ..ChangeResult::for_existing(&self.store(Some(&before), after).await?)
+        })
     }
 
-    async fn delete_note(&self, id: ContactId, note: EntryId) -> Attempt<Written> {
+    async fn delete_note(&self, id: ContactId, note: EntryId) -> Attempt<ChangeResult> {
         let (_guard, [contact]) = self.lock_contacts([id]).await?;
         let deletes = contact.profiles().iter().map(|profile| rows::delete_note(profile.id, note)).collect();
         self.write(deletes).await;
-        Ok(Written::of(&contact))
+        Ok(ChangeResult::for_existing(&contact))
     }
 
     async fn merge(
         &self,
         ids: [ContactId; 2],
         values: &BTreeMap<String, String>,
-        request: Applied,
-    ) -> Attempt<Written> {
+        request: AppliedRequest,
+    ) -> Attempt<ChangeResult> {
         let _subjects = self.lock_subjects(&ids.map(|id| id.0), &[]).await;
         let (_guard, contacts) = self.lock_contacts(ids).await?;
         let [survivor, source] = &contacts;
         let is_done = is_retry(source, request)? || is_retry(survivor, request)?;
         let writes = if is_done { Vec::new() } else { merge::merge(survivor, source, values, request)? };
-        self.regroup(&contacts, writes).await
+        self.store_merge_or_split(&contacts, writes).await
     }
 
-    async fn split(&self, ids: [ContactId; 2], request: Applied) -> Attempt<Written> {
+    async fn split(&self, ids: [ContactId; 2], request: AppliedRequest) -> Attempt<ChangeResult> {
         let (_guard, contacts) = self.lock_pair(ids).await?;
         let [contact, member] = &contacts;
         let is_done = is_retry(member, request)? || is_retry(contact, request)?;
         let writes = if is_done { Vec::new() } else { merge::split(contact, ids[1], request)? };
-        self.regroup(&contacts, writes).await
+        self.store_merge_or_split(&contacts, writes).await
     }
 
     /// Locks a contact and a supposed member. A member that does not exist is not merged.
     async fn lock_pair(&self, ids: [ContactId; 2]) -> Attempt<(Guard<'_>, [Contact; 2])> {
-        let reader = self.services.contacts();
+        let reader = self.services.contact_reader();
         if reader.contact(ids[0]).await?.is_some() && reader.profile(ids[1]).await?.is_none() {
             return Err(ContactError::NotMerged.into());
         }
@@ -187,11 +199,15 @@ impl Directory {
     }
 
     /// Stores the profiles of a merge or split in order, and returns the first contact as it then is.
-    async fn regroup(&self, contacts: &[Contact; 2], writes: Vec<Profile>) -> Attempt<Written> {
+    async fn store_merge_or_split(
+        &self,
+        contacts: &[Contact; 2],
+        writes: Vec<Profile>,
+    ) -> Attempt<ChangeResult> {
         let mut current: BTreeMap<ContactId, Profile> = BTreeMap::new();
         for contact in contacts {
             if !current.contains_key(&contact.id()) {
-                let confirmed = self.confirm(contact).await?;
+                let confirmed = self.restamp(contact).await?;
                 current.extend(confirmed.profiles().iter().map(|profile| (profile.id, profile.clone())));
             }
         }
@@ -199,51 +215,68 @@ impl Directory {
             let stored = self.store_profile(current.get(&profile.id), profile).await?;
             current.insert(stored.id, stored);
         }
-        for profile in merge::with_new_hints(&current) {
+        for profile in merge::with_updated_merge_hints(&current) {
             self.store_profile(current.get(&profile.id), profile).await?;
         }
         let version =
             current.get(&contacts[0].id()).map_or(contacts[0].version(), |survivor| survivor.version);
-        Ok(Written { version, ..Written::of(&contacts[0]) })
+        Ok(ChangeResult { version, ..ChangeResult::for_existing(&contacts[0]) })
     }
 
     async fn add_item(
         &self,
-        scope: &Scope<'_>,
+        scope: &LookupScope<'_>,
         identifiers: &[Identifier],
         new: &NewItem,
-        request: Applied,
-    ) -> Attempt<Written> {
+        request: AppliedRequest,
+    ) -> Attempt<ChangeResult> {
         let id = EntryId(request.id);
         let _subjects = self.lock_subjects(&[id.0.to_be_bytes()], identifiers).await;
-        let (item, contact) = match self.services.contacts().item(id).await? {
-            Some(item) if item.content != request.content => return Err(ContactError::IdReused.into()),
+        let (item, contact) = match self.services.contact_reader().item(id).await? {
+            Some(item) if item.content_hash != request.content_hash => {
+                return Err(ContactError::IdReused.into());
+            }
             Some(item) => {
                 let (_guard, [contact]) = self.lock_contacts([item.contact]).await?;
-                (item, self.confirm(&contact).await?)
+                (item, self.restamp(&contact).await?)
             }
             None => {
                 let NewItem { unit, kind, at, title, text, url } = new.clone();
                 let at = at.unwrap_or_else(|| self.services.runtime.now());
                 let fill = |profile: &mut Profile, _: bool| profile.add_history(&unit, at);
-                let Selection { contact, profile, .. } =
+                let SelectedContact { contact, profile, .. } =
                     self.select(scope, identifiers, request, fill).await?;
                 (
-                    Item { id, contact: profile, unit, kind, at, title, text, url, content: request.content },
+                    ExternalItem {
+                        id,
+                        contact: profile,
+                        unit,
+                        kind,
+                        at,
+                        title,
+                        text,
+                        url,
+                        content_hash: request.content_hash,
+                    },
                     contact,
                 )
             }
         };
         self.store_item(&item).await?;
-        let decision = contact.applied(request.id).and_then(|(_, applied)| applied.decision);
+        let decision = contact.applied_request(request.id).and_then(|(_, applied)| applied.decision);
         let created = decision.is_some_and(|decision| decision.created);
-        Ok(Written { created, entry: Some(id), ..Written::of(&contact) })
+        Ok(ChangeResult {
+            was_created: created,
+            added_entry: Some(id),
+            ..ChangeResult::for_existing(&contact)
+        })
     }
 
     /// Stores an item and announces it.
-    pub(super) async fn store_item(&self, item: &Item) -> Attempt<()> {
+    pub(super) async fn store_item(&self, item: &ExternalItem) -> Attempt<()> {
         // An item never changes, so one stamp for each epoch is enough.
-        for mutation in self.services.list_writer.place(rows::put_item(item, self.next_stamp(0)?)) {
+        for mutation in self.services.list_writer.route_to_buckets(rows::put_item(item, self.next_stamp(0)?))
+        {
             self.write(vec![mutation]).await;
         }
         let subject = Subject::Item(item.id);
@@ -254,39 +287,45 @@ impl Directory {
     }
 }
 
-/// Whether the contact remembers this request.
-pub(super) fn is_retry(contact: &Contact, request: Applied) -> Result<bool, ContactError> {
-    match contact.applied(request.id) {
-        Some((_, known)) if known.content != request.content => Err(ContactError::IdReused),
+pub(super) fn is_retry(contact: &Contact, request: AppliedRequest) -> Result<bool, ContactError> {
+    match contact.applied_request(request.id) {
+        Some((_, known)) if known.content_hash != request.content_hash => Err(ContactError::IdReused),
         known => Ok(known.is_some()),
     }
 }
 
 impl Directory {
     /// The contact remembers the request, so a late retry does not undo an edit that followed the import.
-    pub(super) async fn import_row(&self, row: &ContactRow, request: Applied) -> Attempt<Written> {
+    pub(super) async fn import_row(
+        &self,
+        row: &ContactRow,
+        request: AppliedRequest,
+    ) -> Attempt<ChangeResult> {
         let _subjects = self.lock_subjects(&[], &row.identifiers).await;
         let (_guard, candidates) = self.lock_candidates(&self.candidates(&row.identifiers).await?).await?;
         let before = row.find_in_unit(&self.services.centers.current(), &candidates)?;
         let mut after = match (before, row.identifiers.first()) {
             (Some(before), _) if is_retry(before, request)? => None,
-            (Some(before), _) => row.update(before)?,
-            (None, Some(strongest)) => Some(row.create(self.free_id(strongest, request).await?)?),
+            (Some(before), _) => row.updated_contact(before)?,
+            (None, Some(strongest)) => Some(row.create_contact(self.free_id(strongest, request).await?)?),
             (None, None) => None,
         };
         if let Some(after) = &mut after {
             let decision =
-                Decision { position: self.next_decision(), verified: false, created: before.is_none() };
-            let request = Applied { decision: Some(decision), ..request };
-            after.update(after.id(), |survivor| survivor.remember(request));
+                MatchDecision { position: self.next_decision(), verified: false, created: before.is_none() };
+            let request = AppliedRequest { decision: Some(decision), ..request };
+            after.update_profile(after.id(), |survivor| survivor.remember_request(request));
         }
         let mut after = after.or_else(|| before.cloned()).ok_or(ContactError::NoContact)?;
-        after.enter(&row.identifiers);
+        after.mark_staff_entered(&row.identifiers);
         let contact = self.store(before, after).await?;
         if before.is_none() {
             holdfast_metrics::contacts().created.inc();
         }
-        let decision = contact.applied(request.id).and_then(|(_, applied)| applied.decision);
-        Ok(Written { created: decision.is_some_and(|decision| decision.created), ..Written::of(&contact) })
+        let decision = contact.applied_request(request.id).and_then(|(_, applied)| applied.decision);
+        Ok(ChangeResult {
+            was_created: decision.is_some_and(|decision| decision.created),
+            ..ChangeResult::for_existing(&contact)
+        })
     }
 }

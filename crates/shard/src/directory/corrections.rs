@@ -1,14 +1,14 @@
 //! Separates two people's conversations when the mistyped identifier that joined them is corrected.
 
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_domain::contact::coincidence::{StatedBy, is_stranger};
-use holdfast_domain::contact::provenance::Supplied;
+use holdfast_domain::contact::coincidence::{StatedBy, is_coincidental_match};
+use holdfast_domain::contact::provenance::SuppliedValues;
 use holdfast_domain::contact::{
-    Contact, ContactError, Edit, Identifier, IdentifierKind, Identify, Link, Policy, Profile, SessionFacts,
-    Written, edit, matching,
+    ChangeResult, Contact, ContactError, Edit, Identifier, IdentifierKind, IdentifierPolicy, IdentifyRequest,
+    Link, Profile, SessionFacts, edit, matching,
 };
 
-use super::selection::Selection;
+use super::selection::SelectedContact;
 use super::{Attempt, Directory};
 
 impl Directory {
@@ -16,7 +16,7 @@ impl Directory {
     /// caller has locked the session and its identifiers.
     pub(super) async fn follow_correction(
         &self,
-        request: &Identify,
+        request: &IdentifyRequest,
         (old, contact): (Link, Contact),
     ) -> Attempt<(Link, Contact)> {
         if !self.is_mislinked(&request.conversation, &old, &contact).await? {
@@ -27,27 +27,33 @@ impl Directory {
 
     /// Moves out the conversations that joined a contact through an identifier that `session` mistyped. It
     /// precedes the correction, so that a retry completes it. The caller holds no lock. Returns whether any moved.
-    pub(super) async fn release_joiners(&self, session: SessionId, mistyped: &[Identifier]) -> Attempt<bool> {
-        let reader = self.services.contacts();
+    pub(super) async fn move_out_mislinked(
+        &self,
+        session: SessionId,
+        mistyped: &[Identifier],
+    ) -> Attempt<bool> {
+        let reader = self.services.contact_reader();
         let mut has_moved = false;
         for identifier in mistyped {
             let Some(link) = reader.link(session).await? else { break };
             let found = reader.contact(link.contact).await?;
-            let Some(contact) = found.filter(|it| it.typed_by(identifier) == Some(session)) else { continue };
+            let Some(contact) = found.filter(|it| it.first_typist(identifier) == Some(session)) else {
+                continue;
+            };
             let Some((_, typist)) = reader.visit(&contact, session).await? else { break };
             // Conversations of other members are in the contact because staff merged them.
             let Some(own) = contact.profile(link.contact).cloned().map(Contact::single) else { break };
             let visits = reader.visits(&own, &[session]).await?;
-            for joiner in contact.joiners(identifier, &typist, &visits) {
-                has_moved |= self.release(joiner, &contact).await?;
+            for joiner in contact.sessions_joined_through(identifier, &typist, &visits) {
+                has_moved |= self.move_out_if_unchanged(joiner, &contact).await?;
             }
         }
         Ok(has_moved)
     }
 
-    /// Like [`Self::release_joiners`], for the identifiers that a valid edit removes. Returns the version to
+    /// Like [`Self::move_out_mislinked`], for the identifiers that a valid edit removes. Returns the version to
     /// which the edit then applies.
-    pub(super) async fn release_before_edit(
+    pub(super) async fn move_out_before_edit(
         &self,
         id: ContactId,
         version: u64,
@@ -56,15 +62,15 @@ impl Directory {
         if change.remove_identifiers.is_empty() {
             return Ok(version);
         }
-        let reader = self.services.contacts();
+        let reader = self.services.contact_reader();
         let mut has_moved = false;
         let found = reader.contact(id).await?;
-        let Some(contact) = found.filter(|it| edit::apply(it, version, change).is_ok()) else {
+        let Some(contact) = found.filter(|it| edit::apply_edit(it, version, change).is_ok()) else {
             return Ok(version);
         };
         for removed in &change.remove_identifiers {
-            if let Some(typist) = contact.typed_by(removed) {
-                has_moved |= self.release_joiners(typist, std::slice::from_ref(removed)).await?;
+            if let Some(typist) = contact.first_typist(removed) {
+                has_moved |= self.move_out_mislinked(typist, std::slice::from_ref(removed)).await?;
             }
         }
         if !has_moved {
@@ -74,11 +80,11 @@ impl Directory {
     }
 
     /// Does nothing if the conversation has been moved or verified meanwhile.
-    async fn release(&self, session: SessionId, from: &Contact) -> Attempt<bool> {
-        let reader = self.services.contacts();
+    async fn move_out_if_unchanged(&self, session: SessionId, from: &Contact) -> Attempt<bool> {
+        let reader = self.services.contact_reader();
         let (Some(head), Some(link)) = reader.head_and_link(session).await? else { return Ok(false) };
-        let recorded = reader.conversation(&head);
-        let Supplied { identifiers, name } = link.visit(&recorded).supplied;
+        let recorded = reader.session_facts(&head);
+        let SuppliedValues { identifiers, name } = link.visit(&recorded).supplied;
         let conversation = SessionFacts { identifiers, name, ..recorded };
         let _subjects = self.lock_subjects(&[session.0], &conversation.identifiers).await;
         let current = reader.link(session).await?;
@@ -89,24 +95,33 @@ impl Directory {
     }
 
     /// The link then follows the address, as that of an open conversation does. A retry sets the same again.
-    pub(super) async fn set_reply_address(&self, recorded: &SessionFacts, address: &str) -> Attempt<Written> {
-        let link = self.services.contacts().link(recorded.session).await?;
-        let parsed =
-            Policy::new(&self.services.centers.current(), None).parse(IdentifierKind::Email, address);
-        if let Some((Supplied { mut identifiers, name }, new)) =
-            link.and_then(|it| it.supplied).zip(parsed.ok())
+    pub(super) async fn set_reply_address(
+        &self,
+        recorded: &SessionFacts,
+        address: &str,
+    ) -> Attempt<ChangeResult> {
+        let link = self.services.contact_reader().link(recorded.session).await?;
+        let parsed = IdentifierPolicy::new(&self.services.centers.current(), None)
+            .parse(IdentifierKind::Email, address);
+        if let Some((SuppliedValues { mut identifiers, name }, new)) =
+            link.and_then(|it| it.supplied_values).zip(parsed.ok())
         {
             if let Some(old) = identifiers.iter_mut().find(|old| !old.verified && old.is_comparable(&new)) {
                 *old = new;
             }
             let conversation = SessionFacts { identifiers, name, ..recorded.clone() };
-            Box::pin(self.identify(&Identify { conversation, inherits: None, tags: None, author: None }))
-                .await?;
+            Box::pin(self.identify(&IdentifyRequest {
+                conversation,
+                reopened_session: None,
+                tags: None,
+                author: None,
+            }))
+            .await?;
         }
         let _subjects = self.lock_subjects(&[recorded.session.0], &recorded.identifiers).await;
         let (link, contact) = self.ensure_link(recorded, None, None).await?.ok_or(ContactError::NoContact)?;
         self.store_link(recorded, Link { reply_address: Some(address.to_owned()), ..link }).await?;
-        Ok(Written::of(&contact))
+        Ok(ChangeResult::for_existing(&contact))
     }
 
     /// Links a conversation to the contact that its identifiers select, apart from the one that it leaves.
@@ -120,24 +135,27 @@ impl Directory {
         let session = conversation.session;
         // A successor has confirmed the link if this fails, so its values must stay.
         self.next_stamp(old.stamp)?;
-        let scope = self.scope_of(conversation, author).except(from);
-        let applied =
-            self.own_request("correct", session, xxhash_rust::xxh3::xxh3_64(&old.decided.to_be_bytes()));
+        let scope = self.scope_of(conversation, author).excluding(from);
+        let applied = self.derived_request(
+            "correct",
+            session,
+            xxhash_rust::xxh3::xxh3_64(&old.decision_position.to_be_bytes()),
+        );
         let fill =
-            |profile: &mut Profile, _: bool| profile.add_history(&conversation.unit, conversation.started);
-        let Selection { profile: target, decision, .. } =
+            |profile: &mut Profile, _: bool| profile.add_history(&conversation.unit, conversation.started_at);
+        let SelectedContact { profile: target, decision, .. } =
             self.select_for(&scope, Some(conversation), &conversation.identifiers, applied, fill).await?;
         let (_guard, [before, previous]) = self.lock_contacts([target, old.contact]).await?;
         if before.id() == previous.id() {
             // Staff have just merged them.
             return Ok((old, previous));
         }
-        let supplied = Supplied::by(conversation);
+        let supplied = SuppliedValues::from_session(conversation);
         let replaced = old.visit(conversation).supplied.without(&supplied).identifiers;
-        let (remainder, withdrawn) = self.without(&previous, conversation, &old).await?;
+        let (remainder, withdrawn) = self.without_session_values(&previous, conversation, &old).await?;
         let mut after = before.clone();
-        after.update(target, |profile| {
-            profile.receive_corrected(session, withdrawn);
+        after.update_profile(target, |profile| {
+            profile.add_corrected_values(session, withdrawn);
             profile.add_replaced(session, &replaced);
         });
         let contact = self.store(Some(&before), after).await?;
@@ -147,9 +165,9 @@ impl Directory {
         let link = Link {
             contact: target,
             verified: decision.verified,
-            decided: decision.position,
-            supplied: Some(supplied),
-            first: old.first.or(left),
+            decision_position: decision.position,
+            supplied_values: Some(supplied),
+            original_contact: old.original_contact.or(left),
             ..old
         };
         Ok((self.store_moved_link(conversation, link, left).await?, contact))
@@ -162,17 +180,17 @@ impl Directory {
         link: &Link,
         contact: &Contact,
     ) -> Attempt<bool> {
-        let current = Supplied::by(conversation);
-        let Some(known) = link.supplied.as_ref().filter(|_| !link.verified) else { return Ok(false) };
+        let current = SuppliedValues::from_session(conversation);
+        let Some(known) = link.supplied_values.as_ref().filter(|_| !link.verified) else { return Ok(false) };
         if current.clone().without(known).identifiers.is_empty() {
             return Ok(false);
         }
-        let others = [self.without(contact, conversation, link).await?.0];
+        let others = [self.without_session_values(contact, conversation, link).await?.0];
         // Unless someone else supplied one of its identifiers too, the contact is the conversation's own.
-        if !known.identifiers.iter().any(|one| others[0].holds(one)) {
+        if !known.identifiers.iter().any(|one| others[0].has_identifier(one)) {
             return Ok(false);
         }
-        Ok(is_stranger(&others[0], &[], &current, StatedBy::Conversation)
-            || matching::select(&matching::ranked(&current.identifiers, &others), &others).is_none())
+        Ok(is_coincidental_match(&others[0], &[], &current, StatedBy::Conversation)
+            || matching::select(&matching::in_match_order(&current.identifiers, &others), &others).is_none())
     }
 }

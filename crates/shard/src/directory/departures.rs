@@ -1,43 +1,49 @@
 //! Moves a conversation to another contact, or withdraws its values before it is erased.
 
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_domain::contact::provenance::Supplied;
-use holdfast_domain::contact::scope::Scope;
-use holdfast_domain::contact::withdrawal::Withdrawn;
+use holdfast_domain::contact::provenance::SuppliedValues;
+use holdfast_domain::contact::scope::LookupScope;
+use holdfast_domain::contact::withdrawal::WithdrawnValues;
 use holdfast_domain::contact::{
-    Applied, Contact, ContactError, EntryId, Identifier, Link, Note, Profile, SessionFacts, Written, matching,
+    AppliedRequest, ChangeResult, Contact, ContactError, EntryId, Identifier, Link, Note, Profile,
+    SessionFacts, matching,
 };
 use holdfast_store::contacts::rows;
 
 use super::locks::Guard;
-use super::selection::Selection;
+use super::selection::SelectedContact;
 use super::{Attempt, Directory};
 
 impl Directory {
     /// Sets a verified link to `target`, or else to the contact that the identifiers select.
     pub(super) async fn relink(
         &self,
-        scope: &Scope<'_>,
+        scope: &LookupScope<'_>,
         conversation: &SessionFacts,
         target: Option<ContactId>,
         identifiers: &[Identifier],
-        request: Applied,
+        request: AppliedRequest,
         is_by_person: bool,
-    ) -> Attempt<Written> {
+    ) -> Attempt<ChangeResult> {
         let session = conversation.session;
-        let replaced = Supplied::by(conversation).replaced_by(&Supplied::unnamed(identifiers));
-        self.release_joiners(session, &replaced.identifiers).await?;
+        let replaced = SuppliedValues::from_session(conversation)
+            .replaced_by(&SuppliedValues::from_identifiers(identifiers));
+        self.move_out_mislinked(session, &replaced.identifiers).await?;
         let locked = [identifiers, &conversation.identifiers].concat();
         let guard = self.lock_subjects(&[session.0, target.map_or(session.0, |id| id.0)], &locked).await;
-        let (head, old) = self.services.contacts().stored_head_and_link(session).await?;
+        let (head, old) = self.services.contact_reader().stored_head_and_link(session).await?;
         if head.is_some_and(|head| head.erased) {
             return Err(ContactError::NoContact.into());
         }
-        let known =
-            old.as_ref().and_then(|link| link.requests.iter().find(|known| known.id == request.id)).copied();
+        let known = old
+            .as_ref()
+            .and_then(|link| link.recent_requests.iter().find(|known| known.id == request.id))
+            .copied();
         let verified = old.as_ref().filter(|link| link.verified).map(|link| link.contact);
         let (link, contact) = match old.zip(known) {
-            Some((_, known)) if known.content != request.content => return Err(ContactError::IdReused.into()),
+            Some((_, known)) if known.content_hash != request.content_hash => {
+                return Err(ContactError::IdReused.into());
+            }
             Some((link, _)) => self.confirm_link(conversation, link).await?,
             None => {
                 let target = match (target, verified) {
@@ -49,11 +55,11 @@ impl Directory {
             }
         };
         drop(guard);
-        let decision = contact.applied(request.id).and_then(|(_, applied)| applied.decision);
-        Ok(Written {
-            created: decision.is_some_and(|decision| decision.created),
+        let decision = contact.applied_request(request.id).and_then(|(_, applied)| applied.decision);
+        Ok(ChangeResult {
+            was_created: decision.is_some_and(|decision| decision.created),
             link: Some(self.identification(conversation, &link, &contact).await?),
-            ..Written::of(&contact)
+            ..ChangeResult::for_existing(&contact)
         })
     }
 
@@ -61,42 +67,42 @@ impl Directory {
     /// verified link to the profile stays linked to it, even if the customer only typed the identifiers.
     async fn is_sole_holder(
         &self,
-        scope: &Scope<'_>,
+        scope: &LookupScope<'_>,
         profile: ContactId,
         identifiers: &[Identifier],
     ) -> Attempt<bool> {
-        let mut holders = self.services.contacts().holders(identifiers).await?;
-        holders.retain(|contact| scope.owns(contact));
+        let mut holders = self.services.contact_reader().holders(identifiers).await?;
+        holders.retain(|contact| scope.may_always_select(contact));
         let [holder] = &holders[..] else { return Ok(false) };
         let own = holder.profile(profile).cloned().map(Contact::single);
-        Ok(own.is_some_and(|own| identifiers.iter().all(|one| own.holds(one))))
+        Ok(own.is_some_and(|own| identifiers.iter().all(|one| own.has_identifier(one))))
     }
 
     /// Adds the conversation's year to the target's profile and stores the profile. Also adds the
     /// conversation's unit, unless the author has read-only access to the contact.
     async fn relink_target(
         &self,
-        scope: &Scope<'_>,
+        scope: &LookupScope<'_>,
         conversation: &SessionFacts,
         target: Option<ContactId>,
         identifiers: &[Identifier],
-        request: Applied,
+        request: AppliedRequest,
     ) -> Attempt<ContactId> {
         let fill =
-            |profile: &mut Profile, _: bool| profile.add_history(&conversation.unit, conversation.started);
+            |profile: &mut Profile, _: bool| profile.add_history(&conversation.unit, conversation.started_at);
         let Some(target) = target else {
-            let Selection { profile, .. } = self.select(scope, identifiers, request, fill).await?;
+            let SelectedContact { profile, .. } = self.select(scope, identifiers, request, fill).await?;
             return Ok(profile);
         };
         let (_guard, [before]) = self.lock_contacts([target]).await?;
         let mut after = before.clone();
-        after.update(target, |profile| {
-            if scope.owns(&before) {
+        after.update_profile(target, |profile| {
+            if scope.may_always_select(&before) {
                 fill(profile, false);
             } else {
-                profile.add_year(conversation.started);
+                profile.add_year(conversation.started_at);
             }
-            profile.remember(request);
+            profile.remember_request(request);
         });
         self.store(Some(&before), after).await?;
         Ok(target)
@@ -108,10 +114,10 @@ impl Directory {
         &self,
         conversation: &SessionFacts,
         target: ContactId,
-        request: Applied,
+        request: AppliedRequest,
         is_by_person: bool,
     ) -> Attempt<(Link, Contact)> {
-        let reader = self.services.contacts();
+        let reader = self.services.contact_reader();
         let session = conversation.session;
         // Read again, because storing the conversation's own contact writes its link.
         let stored = reader.link(session).await?;
@@ -126,23 +132,27 @@ impl Directory {
         let visit = old.visit(conversation);
         let is_moved = old.contact != target;
         let mut left = None;
-        let mut withdrawn = Withdrawn::default();
+        let mut withdrawn = WithdrawnValues::default();
         if let Some(previous) = holder(old.contact).filter(|_| is_moved) {
-            let (remainder, mut taken) = self.without(previous, conversation, &old).await?;
+            let (remainder, mut taken) = self.without_session_values(previous, conversation, &old).await?;
             if previous.id() != before.id() {
-                taken.leave_with(&remainder);
+                taken.omit_still_held_by(&remainder);
             }
             withdrawn = taken;
             left = Some((previous, remainder));
         }
-        after.update(target, |profile| {
+        after.update_profile(target, |profile| {
             if !before.is_visible_in(std::slice::from_ref(&conversation.unit)) {
-                return profile.receive_blocks(withdrawn);
+                return profile.add_withdrawn_blocks(withdrawn);
             }
-            profile.receive(&visit, withdrawn);
-            matching::confirm(profile, &visit.supplied.identifiers);
+            profile.add_relinked_values(&visit, withdrawn);
+            matching::mark_verified(profile, &visit.supplied.identifiers);
         });
-        let doubt = if after.doubts(session) { self.doubt(&after, &[session]).await? } else { None };
+        let doubt = if after.withholds_tags_for(session) {
+            self.doubtful_session(&after, &[session]).await?
+        } else {
+            None
+        };
         after.confirm_tags(session, doubt);
         let mut contact = self.store(Some(before), after).await?;
         if let Some(profile) = left.as_ref().and_then(|(previous, _)| previous.profile(old.contact)) {
@@ -150,7 +160,7 @@ impl Directory {
         }
         match left {
             Some((previous, _)) if previous.id() == contact.id() => {
-                let (remainder, _) = self.without(&contact, conversation, &old).await?;
+                let (remainder, _) = self.without_session_values(&contact, conversation, &old).await?;
                 contact = self.store(Some(&contact), remainder).await?;
             }
             Some((previous, remainder)) => {
@@ -162,33 +172,39 @@ impl Directory {
             }
             None => {}
         }
-        let mut link = Link { contact: target, verified: true, decided: self.next_decision(), ..old.clone() };
+        let mut link =
+            Link { contact: target, verified: true, decision_position: self.next_decision(), ..old.clone() };
         // Confirming a proven link, or moving a conversation back to it, chooses nothing.
-        let is_restored = old.first == Some(target) && visit.supplied.proofs().next().is_some();
-        let is_proven = if is_moved { is_restored } else { old.verified && !old.is_chosen };
-        link.is_chosen = is_by_person && !is_proven;
+        let is_restored =
+            old.original_contact == Some(target) && visit.supplied.proven_identifiers().next().is_some();
+        let is_proven = if is_moved { is_restored } else { old.verified && !old.is_manually_chosen };
+        link.is_manually_chosen = is_by_person && !is_proven;
         if is_moved {
-            (link.supplied, link.first) = (Some(visit.supplied), old.first.or(Some(old.contact)));
+            (link.supplied_values, link.original_contact) =
+                (Some(visit.supplied), old.original_contact.or(Some(old.contact)));
         }
-        link.remember(request);
+        link.remember_request(request);
         Ok((self.store_moved_link(conversation, link, stored.map(|it| it.contact)).await?, contact))
     }
 
     /// Removes a conversation's values from its profile, and then from its link, which stays until the erasure.
-    pub(super) async fn withdraw(&self, conversation: &SessionFacts) -> Attempt<()> {
+    pub(super) async fn withdraw_values(&self, conversation: &SessionFacts) -> Attempt<()> {
         let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
-        let Some(link) = self.services.contacts().link(conversation.session).await? else { return Ok(()) };
+        let Some(link) = self.services.contact_reader().link(conversation.session).await? else {
+            return Ok(());
+        };
         if let Some(_guard) = self.leave_profile(conversation, &link, true).await? {
-            self.store_link(conversation, Link { supplied: Some(Supplied::default()), ..link }).await?;
+            self.store_link(conversation, Link { supplied_values: Some(SuppliedValues::default()), ..link })
+                .await?;
         }
         Ok(())
     }
 
     /// Removes the values that `redacted` lists from the conversation's profile, and then from its link.
     pub(super) async fn redact(&self, redacted: &SessionFacts) -> Attempt<()> {
-        let reader = self.services.contacts();
+        let reader = self.services.contact_reader();
         let session = redacted.session;
-        let values = Supplied::by(redacted);
+        let values = SuppliedValues::from_session(redacted);
         let _subjects = self.lock_subjects(&[session.0], &redacted.identifiers).await;
         let (Some(head), Some(link)) = reader.head_and_link(session).await? else { return Ok(()) };
         let (_guard, found) = self.lock_candidates(&[link.contact]).await?;
@@ -197,13 +213,13 @@ impl Directory {
             let mut after = before.clone();
             after.redact(&values, &reader.departure(redacted, &link), &remaining);
             if after != *before {
-                after.remember(self.own_request("withdraw", session, 0));
+                after.remember_request(self.derived_request("withdraw", session, 0));
                 self.store_profile(Some(before), after).await?;
             }
         }
-        let supplied = link.supplied.clone().map(|supplied| supplied.without(&values));
-        if supplied != link.supplied {
-            self.store_link(&reader.conversation(&head), Link { supplied, ..link }).await?;
+        let supplied = link.supplied_values.clone().map(|supplied| supplied.without(&values));
+        if supplied != link.supplied_values {
+            self.store_link(&reader.session_facts(&head), Link { supplied_values: supplied, ..link }).await?;
         }
         Ok(())
     }
@@ -218,10 +234,10 @@ impl Directory {
     ) -> Attempt<Option<Guard<'_>>> {
         let (guard, mut found) = self.lock_candidates(&[link.contact]).await?;
         let Some(before) = found.pop() else { return Ok(None) };
-        let (mut remainder, _) = self.without(&before, conversation, link).await?;
+        let (mut remainder, _) = self.without_session_values(&before, conversation, link).await?;
         if is_erased {
             self.move_notes(&before, conversation.session, None).await?;
-            remainder.mark_shared(&link.visit(conversation).supplied);
+            remainder.mark_shared_with_erased(&link.visit(conversation).supplied);
         }
         let first = before.identifiers().into_iter().next();
         self.store_remainder(&before, remainder, first, conversation.session).await?;
@@ -234,10 +250,10 @@ impl Directory {
         &self,
         from: &Contact,
         session: SessionId,
-        target: Option<(ContactId, Applied)>,
+        target: Option<(ContactId, AppliedRequest)>,
     ) -> Attempt<()> {
-        let mut notes = self.services.contacts().notes(from).await?;
-        notes.retain(|note| note.conversation == Some(session));
+        let mut notes = self.services.contact_reader().notes(from).await?;
+        notes.retain(|note| note.session == Some(session));
         for note in notes {
             if let Some((target, request)) = target {
                 let id = self
@@ -255,13 +271,13 @@ impl Directory {
     }
 
     /// Returns a locked contact without the values that the conversation added to it, and the removed values.
-    pub(super) async fn without(
+    pub(super) async fn without_session_values(
         &self,
         contact: &Contact,
         conversation: &SessionFacts,
         link: &Link,
-    ) -> Attempt<(Contact, Withdrawn)> {
-        let reader = self.services.contacts();
+    ) -> Attempt<(Contact, WithdrawnValues)> {
+        let reader = self.services.contact_reader();
         let before = contact.profile(link.contact).ok_or(ContactError::NoContact)?;
         let mut after = before.clone();
         let departure = reader.departure(conversation, link);
@@ -272,11 +288,11 @@ impl Directory {
         let withdrawn = after.withdraw(&departure, &remaining);
         if after != *before {
             // This counts as a local change, so an import of an older copy does not restore the values.
-            after.remember(self.own_request("withdraw", conversation.session, 0));
+            after.remember_request(self.derived_request("withdraw", conversation.session, 0));
         }
         let mut remainder = contact.clone();
-        remainder.update(link.contact, |profile| *profile = after);
-        remainder.forget_choices(&withdrawn.attributes);
+        remainder.update_profile(link.contact, |profile| *profile = after);
+        remainder.remove_merge_choices(&withdrawn.attributes);
         Ok((remainder, withdrawn))
     }
 
@@ -294,13 +310,13 @@ impl Directory {
             && self.has_staff_data(&after).await?
             && let Some(holder) = before.profiles().iter().find(|profile| !profile.identifiers.is_empty())
         {
-            after.update(holder.id, |profile| profile.keep_findable(&last, session));
+            after.update_profile(holder.id, |profile| profile.keep_findable(&last, session));
         }
         self.store(Some(before), after).await.map(drop)
     }
 
     async fn has_staff_data(&self, contact: &Contact) -> Attempt<bool> {
-        let reader = self.services.contacts();
+        let reader = self.services.contact_reader();
         let is_blocked = contact.profiles().iter().any(|profile| !profile.blocks.is_empty());
         Ok(is_blocked
             || !contact.attributes().is_empty()

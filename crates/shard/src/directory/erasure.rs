@@ -3,25 +3,24 @@
 
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::contact::{
-    Contact, ContactErased, ContactErasure, ContactError, EntryId, Link, SessionFacts,
+    Contact, ContactErasure, ContactError, EntryId, ErasureResult, Link, SessionFacts,
 };
 use holdfast_store::changes::{self, Change, ChangeState};
 use holdfast_store::contacts::keys::Subject;
 use holdfast_store::contacts::{HistoryRow, erasure, rows};
-use holdfast_store::erasure::ERASED;
+use holdfast_store::erasure::ERASURE_TIMESTAMP;
 
 use super::{Attempt, Directory};
 
 /// The history rows that are deleted under one set of locks.
 const ROWS_PER_ROUND: usize = 128;
-/// The most deletes in one write.
 const DELETES_PER_WRITE: usize = 64;
 
 impl Directory {
     /// Deletes an erased conversation's history row, and then its link. The stub prevents a new link.
     pub(super) async fn unlink(&self, session: SessionId) -> Attempt<()> {
         let _subjects = self.lock_subjects(&[session.0], &[]).await;
-        let (head, link) = self.services.contacts().stored_head_and_link(session).await?;
+        let (head, link) = self.services.contact_reader().stored_head_and_link(session).await?;
         let stub = head.filter(|head| head.erased);
         let stub = stub.ok_or(ContactError::Malformed { field: "session", wants: "must be erased first" })?;
         if let Some(link) = link {
@@ -34,18 +33,18 @@ impl Directory {
 
     /// Deletes the history in rounds, and then the profiles. Sessions and items must be locked before contacts,
     /// so each round locks those that the one before has found.
-    pub(super) async fn erase_contact(&self, request: &ContactErasure) -> Attempt<ContactErased> {
-        let reader = self.services.contacts();
-        let mut erased = ContactErased::default();
+    pub(super) async fn erase_contact(&self, request: &ContactErasure) -> Attempt<ErasureResult> {
+        let reader = self.services.contact_reader();
+        let mut erased = ErasureResult::default();
         let mut round = Vec::<HistoryRow>::new();
         let mut identifiers = Vec::new();
         loop {
-            self.relink_survivors(request, &round).await?;
+            self.relink_kept_sessions(request, &round).await?;
             let subjects: Vec<_> = round.iter().map(HistoryRow::id).chain([request.contact.0]).collect();
             let _subjects = self.lock_subjects(&subjects, &identifiers).await;
-            let (_contacts, contact) = self.lock_merged(request.contact).await?;
+            let (_contacts, contact) = self.lock_including_erased(request.contact).await?;
             let Some(contact) = contact else { return Ok(erased) };
-            let mut history = reader.whole_history(&contact, &request.keep).await?;
+            let mut history = reader.whole_history(&contact, &request.held_sessions).await?;
             if self.is_in_use(&contact, &history, request).await? {
                 return Ok(erased);
             }
@@ -55,7 +54,7 @@ impl Directory {
             let held = contact.identifiers();
             if history.is_empty() && held == identifiers {
                 erased.notes = self.empty_profiles(&contact).await?;
-                erased.profiles = contact.profiles().iter().map(|profile| profile.id).collect();
+                erased.emptied_profiles = contact.profiles().iter().map(|profile| profile.id).collect();
                 return Ok(erased);
             }
             history.truncate(ROWS_PER_ROUND);
@@ -75,14 +74,14 @@ impl Directory {
         if history.iter().any(|row| row.session().is_none() && row.at >= since) {
             return Ok(true);
         }
-        let reader = self.services.contacts();
+        let reader = self.services.contact_reader();
         for profile in contact.profiles() {
             if reader.changed_at(profile.id).await?.is_some_and(|changed| changed >= since) {
                 return Ok(true);
             }
         }
         let linked = history.iter().filter_map(HistoryRow::session);
-        for session in linked.chain(request.keep.iter().copied()).collect::<Vec<_>>() {
+        for session in linked.chain(request.held_sessions.iter().copied()).collect::<Vec<_>>() {
             let (head, link) = reader.stored_head_and_link(session).await?;
             let is_linked = link.is_some_and(|link| contact.profile(link.contact).is_some());
             if is_linked && !head.is_some_and(|head| head.erased) {
@@ -95,7 +94,9 @@ impl Directory {
     /// Deletes what a history row refers to, and then the row. Returns whether that was an item.
     async fn erase_entry(&self, contact: &Contact, row: &HistoryRow) -> Attempt<bool> {
         let is_item = match row.subject {
-            Subject::Conversation(session) => self.detach(contact, session, row).await.map(|()| false)?,
+            Subject::Conversation(session) => {
+                self.relink_to_own_contact(contact, session, row).await.map(|()| false)?
+            }
             Subject::Item(item) => self.erase_item(contact, item, row).await?,
         };
         self.write(vec![erasure::delete_history(row.profile, (row.at, row.subject))]).await;
@@ -104,18 +105,27 @@ impl Directory {
 
     /// Links a conversation that stays, and has got no other contact, to its own. Its link row is not deleted,
     /// because the tombstone would hide a link that staff set later.
-    async fn detach(&self, contact: &Contact, session: SessionId, row: &HistoryRow) -> Attempt<()> {
-        let (head, link) = self.services.contacts().stored_head_and_link(session).await?;
+    async fn relink_to_own_contact(
+        &self,
+        contact: &Contact,
+        session: SessionId,
+        row: &HistoryRow,
+    ) -> Attempt<()> {
+        let (head, link) = self.services.contact_reader().stored_head_and_link(session).await?;
         let Some(link) = link.filter(|link| contact.profile(link.contact).is_some()) else { return Ok(()) };
         if head.is_some_and(|head| head.erased) {
             self.write(vec![erasure::delete_link(session)]).await;
         } else if contact.profile(session.into()).is_none() {
-            let own =
-                Link { contact: session.into(), verified: false, decided: self.next_decision(), ..link };
+            let own = Link {
+                contact: session.into(),
+                verified: false,
+                decision_position: self.next_decision(),
+                ..link
+            };
             let unit = row.unit.clone();
             let started = row.at;
             self.store_link(
-                &SessionFacts { session, unit, started, identifiers: Vec::new(), name: None },
+                &SessionFacts { session, unit, started_at: started, identifiers: Vec::new(), name: None },
                 own,
             )
             .await?;
@@ -126,7 +136,7 @@ impl Directory {
     /// Returns whether the item was still stored. Its change row is written even if it was not, because an
     /// earlier attempt may have stopped before that.
     async fn erase_item(&self, contact: &Contact, id: EntryId, row: &HistoryRow) -> Attempt<bool> {
-        let item = self.services.contacts().item(id).await?;
+        let item = self.services.contact_reader().item(id).await?;
         if item.as_ref().is_some_and(|item| contact.profile(item.contact).is_none()) {
             return Ok(false);
         }
@@ -143,17 +153,17 @@ impl Directory {
     async fn empty_profiles(&self, contact: &Contact) -> Attempt<u64> {
         let mut count = 0;
         for profile in contact.profiles().iter().rev() {
-            let mut deletes = self.services.contacts().note_deletes(profile.id).await?;
+            let mut deletes = self.services.contact_reader().note_deletes(profile.id).await?;
             count += deletes.len() as u64;
             let terms = self.services.hasher.terms(profile);
             deletes.extend(terms.into_iter().map(|term| erasure::delete_term(term, profile.id)));
             let prefixes = self.services.hasher.prefix_rows(profile);
-            deletes.extend(prefixes.iter().map(|row| row.delete(ERASED.cast_unsigned())));
+            deletes.extend(prefixes.iter().map(|row| row.delete(ERASURE_TIMESTAMP.cast_unsigned())));
             for batch in deletes.chunks(DELETES_PER_WRITE) {
                 self.write(batch.to_vec()).await;
             }
-            self.write(vec![rows::put_profile(&erasure::emptied(profile))]).await;
-            self.write(vec![erasure::delete_listed(profile.id)]).await;
+            self.write(vec![rows::put_profile(&erasure::erased_profile(profile))]).await;
+            self.write(vec![erasure::delete_list_row(profile.id)]).await;
         }
         Ok(count)
     }

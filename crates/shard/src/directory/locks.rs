@@ -14,7 +14,6 @@ const STRIPES: u64 = 1_024;
 
 pub(super) struct Locks(Box<[Mutex<()>]>);
 
-/// Releases its locks when it is dropped.
 pub(super) struct Guard<'a>(#[expect(dead_code, reason = "held for its drop")] Vec<MutexGuard<'a, ()>>);
 
 /// Which contacts a read finds.
@@ -24,7 +23,7 @@ enum Lookup {
     Any,
     Stored,
     /// The stored ones, including erased ones.
-    Merged,
+    IncludingErased,
 }
 
 impl Locks {
@@ -47,9 +46,9 @@ impl Directory {
     /// Locks identifiers and the ids that a request names. A contact's id is among them because it may be a
     /// session's, whose link is written when its own contact gets rows.
     pub(super) async fn lock_subjects(&self, ids: &[[u8; 16]], identifiers: &[Identifier]) -> Guard<'_> {
-        let terms = identifiers.iter().flat_map(|identifier| self.services.hasher.lookups(identifier));
+        let terms = identifiers.iter().flat_map(|identifier| self.services.hasher.lookup_terms(identifier));
         let keys: BTreeSet<[u8; 16]> = terms.map(u128::to_be_bytes).chain(ids.iter().copied()).collect();
-        self.subjects.lock(&keys).await
+        self.subject_locks.lock(&keys).await
     }
 
     /// Locks and reads the contacts that these ids stand for, in their order. Survivors and members are known
@@ -59,14 +58,14 @@ impl Directory {
         ids: &[ContactId],
         lookup: Lookup,
     ) -> Attempt<(Guard<'_>, Vec<Option<Contact>>)> {
-        let reader = self.services.contacts();
+        let reader = self.services.contact_reader();
         let read = |id: ContactId| {
             let reader = &reader;
             async move {
                 match lookup {
                     Lookup::Any => reader.contact(id).await,
                     Lookup::Stored => reader.stored_contact(id).await,
-                    Lookup::Merged => reader.merged(id).await,
+                    Lookup::IncludingErased => reader.stored_or_erased(id).await,
                 }
             }
         };
@@ -83,8 +82,8 @@ impl Directory {
     }
 
     /// Locks and reads a contact with its members, even if it is erased.
-    pub(super) async fn lock_merged(&self, id: ContactId) -> Attempt<(Guard<'_>, Option<Contact>)> {
-        let (guard, mut contacts) = self.lock_and_read(&[id], Lookup::Merged).await?;
+    pub(super) async fn lock_including_erased(&self, id: ContactId) -> Attempt<(Guard<'_>, Option<Contact>)> {
+        let (guard, mut contacts) = self.lock_and_read(&[id], Lookup::IncludingErased).await?;
         Ok((guard, contacts.pop().flatten()))
     }
 

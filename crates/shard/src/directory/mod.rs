@@ -45,7 +45,7 @@ use std::task::Poll;
 use futures_util::future::join3;
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use holdfast_base::types::ContactId;
-use holdfast_domain::contact::{ContactErased, ContactError, ContactRequest, Outcome};
+use holdfast_domain::contact::{ContactError, ContactRequest, DirectoryResponse, ErasureResult};
 use holdfast_runtime::mpsc;
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::contacts::ToDirectory;
@@ -58,7 +58,7 @@ use crate::fence::FenceChecks;
 use crate::services::NodeServices;
 
 /// Requests that run or wait for a lock. Further ones wait in the inbox.
-const IN_FLIGHT: usize = 128;
+const IN_FLIGHT_MAX: usize = 128;
 
 /// Why a request did not succeed.
 #[derive(Debug, thiserror::Error)]
@@ -76,7 +76,7 @@ enum Failure {
 
 impl Failure {
     /// The error for a caller that must retry.
-    fn unknown(&self) -> RequestError {
+    fn unknown_outcome(&self) -> RequestError {
         tracing::debug!(error = %self, "a request to the contact directory failed");
         RequestError::Unknown
     }
@@ -90,12 +90,11 @@ pub struct Directory {
     fence_checks: FenceChecks,
     epoch: Epoch,
     /// Locks on sessions and identifiers. A request takes them before any lock on contacts.
-    subjects: Locks,
+    subject_locks: Locks,
     contacts: Locks,
     decisions: AtomicU64,
     in_flight: AtomicUsize,
-    /// The latest contacts that were logged as likely placeholders.
-    placeholders: Mutex<VecDeque<ContactId>>,
+    logged_placeholders: Mutex<VecDeque<ContactId>>,
 }
 
 impl Directory {
@@ -106,11 +105,11 @@ impl Directory {
             services,
             fence_checks,
             epoch,
-            subjects: Locks::new(),
+            subject_locks: Locks::new(),
             contacts: Locks::new(),
             decisions: AtomicU64::new(0),
             in_flight: AtomicUsize::new(0),
-            placeholders: Mutex::default(),
+            logged_placeholders: Mutex::default(),
         }
     }
 
@@ -125,7 +124,7 @@ impl Directory {
         let mut running = FuturesUnordered::new();
         std::future::poll_fn(|cx| {
             loop {
-                while running.len() < IN_FLIGHT
+                while running.len() < IN_FLIGHT_MAX
                     && let Poll::Ready(Some(request)) = inbox.poll_recv(cx)
                 {
                     running.push(self.respond(request));
@@ -148,12 +147,12 @@ impl Directory {
             request,
             ContactRequest::Unlink(_) | ContactRequest::Erase(_) | ContactRequest::Withdraw(_)
         );
-        let result = match self.services.rows.admits() {
+        let result = match self.services.rows.input_rejection() {
             Some(WriteRejection::Full) if is_erasure => self.outcome(&request).await,
-            Some(WriteRejection::Full) => Err(RequestError::Full),
+            Some(WriteRejection::Full) => Err(RequestError::StoreFull),
             Some(WriteRejection::Busy) => {
-                holdfast_metrics::shed("store");
-                Err(RequestError::Busy { retry_ms: holdfast_base::limits::REPEAT_AFTER })
+                holdfast_metrics::count_shed("store");
+                Err(RequestError::Busy { retry_ms: holdfast_base::limits::RESEND_INTERVAL_MS })
             }
             Some(WriteRejection::Closing) => Err(RequestError::Closing),
             None => self.outcome(&request).await,
@@ -163,40 +162,46 @@ impl Directory {
     }
 
     /// Performs a request. Even a rejection is disclosed only after a clean fence check.
-    async fn outcome(&self, request: &ContactRequest) -> Result<Outcome, RequestError> {
-        let began = self.services.runtime.monotonic();
+    async fn outcome(&self, request: &ContactRequest) -> Result<DirectoryResponse, RequestError> {
+        let began = self.services.runtime.monotonic_nanos();
         let outcome = match self.perform(request).await {
             Ok(outcome) => outcome,
-            Err(Failure::Rejected(error)) => Outcome::Rejected(error),
-            Err(failure) => return Err(failure.unknown()),
+            Err(Failure::Rejected(error)) => DirectoryResponse::Rejected(error),
+            Err(failure) => return Err(failure.unknown_outcome()),
         };
-        if self.fence_checks.now() != Some(FenceState::Clean) {
-            self.fence_checks.answered(self.fence_checks.request()).await;
+        if self.fence_checks.check_now() != Some(FenceState::Clean) {
+            self.fence_checks.wait_for_clean(self.fence_checks.request()).await;
         }
-        self.retag_after(request, &outcome).await.map_err(|failure| failure.unknown())?;
-        if matches!(outcome, Outcome::Identified(_)) {
-            let took =
-                std::time::Duration::from_nanos(self.services.runtime.monotonic().saturating_sub(began));
+        self.retag_after(request, &outcome).await.map_err(|failure| failure.unknown_outcome())?;
+        if matches!(outcome, DirectoryResponse::Identified(_)) {
+            let took = std::time::Duration::from_nanos(
+                self.services.runtime.monotonic_nanos().saturating_sub(began),
+            );
             holdfast_metrics::contacts().identify_seconds.observe(took.as_secs_f64());
         }
         Ok(outcome)
     }
 
-    async fn perform(&self, request: &ContactRequest) -> Attempt<Outcome> {
+    async fn perform(&self, request: &ContactRequest) -> Attempt<DirectoryResponse> {
         match request {
-            ContactRequest::Identify(identify) => self.identify(identify).await.map(Outcome::Identified),
-            ContactRequest::Import(import) => self.import(import).await.map(Outcome::Imported),
-            ContactRequest::Change(change) => self.change(change).await.map(Outcome::Written),
+            ContactRequest::Identify(identify) => {
+                self.identify(identify).await.map(DirectoryResponse::Identified)
+            }
+            ContactRequest::Import(import) => self.import(import).await.map(DirectoryResponse::Imported),
+            ContactRequest::Change(change) => self.change(change).await.map(DirectoryResponse::Written),
             ContactRequest::Unlink(session) => {
-                self.unlink(*session).await.map(|()| Outcome::Erased(ContactErased::default()))
+                self.unlink(*session).await.map(|()| DirectoryResponse::Erased(ErasureResult::default()))
             }
-            ContactRequest::Withdraw(conversation) => {
-                self.withdraw(conversation).await.map(|()| Outcome::Erased(ContactErased::default()))
-            }
+            ContactRequest::Withdraw(conversation) => self
+                .withdraw_values(conversation)
+                .await
+                .map(|()| DirectoryResponse::Erased(ErasureResult::default())),
             ContactRequest::Redact(redacted) => {
-                self.redact(redacted).await.map(|()| Outcome::Erased(ContactErased::default()))
+                self.redact(redacted).await.map(|()| DirectoryResponse::Erased(ErasureResult::default()))
             }
-            ContactRequest::Erase(erasure) => self.erase_contact(erasure).await.map(Outcome::Erased),
+            ContactRequest::Erase(erasure) => {
+                self.erase_contact(erasure).await.map(DirectoryResponse::Erased)
+            }
         }
     }
 

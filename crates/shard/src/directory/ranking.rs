@@ -1,10 +1,10 @@
 //! Sends a contact's tags to its open conversations in all units, which are ranked by them.
 
 use holdfast_base::types::{ContactId, MessageId, SessionId};
-use holdfast_domain::contact::import::{ContactImport, ContactImported};
-use holdfast_domain::contact::{Change, ContactRequest, Outcome};
+use holdfast_domain::contact::import::{ContactImport, ContactImportOutcome};
+use holdfast_domain::contact::{Change, ContactRequest, DirectoryResponse};
 use holdfast_domain::session::RecordState;
-use holdfast_domain::session::event::{Actor, Identified};
+use holdfast_domain::session::event::{Actor, ContactIdentified};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::RequestError;
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
@@ -12,23 +12,29 @@ use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 use super::{Attempt, Directory, Failure};
 
 /// A contact's newest conversations, of which the open ones learn a change of its tags.
-const RETAGGED_MAX: usize = 20;
+const RETAGGED_SESSIONS_MAX: usize = 20;
 
 impl Directory {
     /// Runs after each request, and after its retry, which thereby completes an interrupted run.
-    pub(super) async fn retag_after(&self, request: &ContactRequest, outcome: &Outcome) -> Attempt<()> {
+    pub(super) async fn retag_after(
+        &self,
+        request: &ContactRequest,
+        outcome: &DirectoryResponse,
+    ) -> Attempt<()> {
         if self.services.centers.current().level < 7 {
             return Ok(());
         }
         match (request, outcome) {
-            (ContactRequest::Identify(identify), Outcome::Identified(result)) if identify.tags.is_some() => {
+            (ContactRequest::Identify(identify), DirectoryResponse::Identified(result))
+                if identify.tags.is_some() =>
+            {
                 self.retag(result.contact, Some(identify.conversation.session)).await
             }
             (
                 ContactRequest::Import(ContactImport::Profile(import)),
-                Outcome::Imported(ContactImported::Updated),
+                DirectoryResponse::Imported(ContactImportOutcome::Updated),
             ) => self.retag(import.profile.id, None).await,
-            (ContactRequest::Change(request), Outcome::Written(written)) => match &request.change {
+            (ContactRequest::Change(request), DirectoryResponse::Written(written)) => match &request.change {
                 Change::Edit { edit, .. } if edit.add_tags.is_empty() && edit.remove_tags.is_empty() => {
                     Ok(())
                 }
@@ -50,18 +56,18 @@ impl Directory {
     async fn retag(&self, id: ContactId, informed: Option<SessionId>) -> Attempt<()> {
         let (_guard, mut found) = self.lock_candidates(&[id]).await?;
         let Some(contact) = found.pop() else { return Ok(()) };
-        let reader = self.services.contacts();
+        let reader = self.services.contact_reader();
         let units = self.services.centers.current().units.keys().cloned().collect();
-        let query = HistoryQuery { units, limit: RETAGGED_MAX, cursor: None, items: false };
+        let query = HistoryQuery { units, limit: RETAGGED_SESSIONS_MAX, cursor: None, include_items: false };
         for entry in reader.history(&contact, &query).await?.entries {
             let HistoryEntry::Conversation { head, .. } = entry else { continue };
             if head.state == RecordState::Closed || Some(head.id) == informed {
                 continue;
             }
             let Some((_, visit)) = reader.visit(&contact, head.id).await? else { continue };
-            let act = Act::Identified(Identified::retagged(head.id, contact.tags_for(&visit)).into());
+            let act = Act::Identified(ContactIdentified::retagged(head.id, contact.tags_for(&visit)).into());
             let id = MessageId(format!("tags-{:032x}", self.services.runtime.random()));
-            let request = ActRequest { by: Actor::System, id, after: None, act };
+            let request = ActRequest { by: Actor::System, id, known_seq: None, act };
             match self.services.local_shards.ask_session(head.id, request).await {
                 Ok(_) | Err(RequestError::Rejected(_) | RequestError::Quarantined) => {}
                 Err(error) => return Err(Failure::Unreached(error)),

@@ -5,21 +5,25 @@ use holdfast_base::types::{ContactId, SessionId, Time};
 use holdfast_domain::contact::{Contact, Link, Profile, SessionFacts};
 use holdfast_runtime::Backoff;
 use holdfast_store::contacts::rows;
-use holdfast_store::journal::lists::{K_MAX, stamp};
+use holdfast_store::journal::lists::{COUNTER_MAX, stamp};
 use holdfast_store::rows::{Batch, Mutation};
 
 use super::{Attempt, Directory, Failure};
 
 impl Directory {
     /// Whether a stamp is of an earlier epoch, so that an evicted directory could still overwrite its row.
-    pub(super) fn is_earlier(&self, written: u64) -> bool {
+    pub(super) fn is_earlier_epoch(&self, written: u64) -> bool {
         written < stamp(self.epoch, 0).cast_unsigned()
     }
 
     /// The stamp of the next write of a row; `written` is 0 for a new one.
     pub(super) fn next_stamp(&self, written: u64) -> Attempt<u64> {
         let next = written.max(stamp(self.epoch, 0).cast_unsigned()) + 1;
-        if next > stamp(self.epoch, K_MAX).cast_unsigned() { Err(Failure::Superseded) } else { Ok(next) }
+        if next > stamp(self.epoch, COUNTER_MAX).cast_unsigned() {
+            Err(Failure::Superseded)
+        } else {
+            Ok(next)
+        }
     }
 
     /// Stores the mutations, retrying with the same bytes. The caller keeps its locks meanwhile, so no write
@@ -40,13 +44,13 @@ impl Directory {
         for profile in after.profiles().to_vec().into_iter().rev() {
             let known = before.and_then(|before| before.profile(profile.id));
             let stored = self.store_profile(known, profile).await?;
-            after.update(stored.id, |profile| *profile = stored);
+            after.update_profile(stored.id, |profile| *profile = stored);
         }
         Ok(after)
     }
 
     /// Stores a contact's profiles again if they are of an earlier epoch.
-    pub(super) async fn confirm(&self, contact: &Contact) -> Attempt<Contact> {
+    pub(super) async fn restamp(&self, contact: &Contact) -> Attempt<Contact> {
         self.store(Some(contact), contact.clone()).await
     }
 
@@ -64,11 +68,11 @@ impl Directory {
         changed: Time,
     ) -> Attempt<Profile> {
         let stored = before.filter(|before| before.is_stored());
-        let is_earlier = stored.is_some_and(|stored| self.is_earlier(stored.stamp));
+        let is_earlier = stored.is_some_and(|stored| self.is_earlier_epoch(stored.stamp));
         after.stamp = stored.map_or(0, |stored| stored.stamp);
         after.prune_sources();
         if let Some(stored) = stored.filter(|stored| **stored != after) {
-            after.adopt_sources(stored);
+            after.infer_sources_from(stored);
         }
         let is_changed = before != Some(&after);
         if !is_changed && !is_earlier {
@@ -85,7 +89,7 @@ impl Directory {
         let added: Vec<Mutation> = added.map(|term| rows::put_term(*term, &after)).collect();
         let removed: Vec<Mutation> =
             old.difference(&new).map(|term| rows::delete_term(*term, &after)).collect();
-        let listed = is_changed.then(|| rows::put_listed(&after, changed));
+        let listed = is_changed.then(|| rows::put_list_row(&after, changed));
         let (new_prefixes, old_prefixes) = self.prefix_changes(stored, &after);
         self.write(added.into_iter().chain(new_prefixes).chain(listed).collect()).await;
         self.write(vec![rows::put_profile(&after)]).await;
@@ -95,10 +99,10 @@ impl Directory {
 
     /// Links a conversation to its own contact, before that contact's profile is first stored.
     async fn link_to_itself(&self, session: SessionId) -> Attempt<()> {
-        let reader = self.services.contacts();
+        let reader = self.services.contact_reader();
         if let (Some(head), link) = reader.head_and_link(session).await? {
             let own = || Link::new(session.into(), false, self.next_decision());
-            self.store_link(&reader.conversation(&head), link.unwrap_or_else(own)).await?;
+            self.store_link(&reader.session_facts(&head), link.unwrap_or_else(own)).await?;
         }
         Ok(())
     }
@@ -112,7 +116,7 @@ impl Directory {
     ) -> Attempt<Link> {
         let link = self.store_link(conversation, link).await?;
         if let Some(left) = previous.filter(|previous| *previous != link.contact) {
-            self.write(vec![rows::delete_conversation(conversation, left, link.stamp)]).await;
+            self.write(vec![rows::delete_session(conversation, left, link.stamp)]).await;
         }
         Ok(link)
     }
@@ -121,7 +125,7 @@ impl Directory {
     /// replaces.
     pub(super) async fn store_link(&self, conversation: &SessionFacts, mut link: Link) -> Attempt<Link> {
         link.stamp = self.next_stamp(link.stamp)?;
-        self.write(vec![rows::put_conversation(conversation, &link)]).await;
+        self.write(vec![rows::put_session(conversation, &link)]).await;
         self.write(vec![rows::put_link(conversation.session, &link)]).await;
         Ok(link)
     }

@@ -21,7 +21,7 @@ use holdfast_runtime::{Runtime, mpsc, watch};
 use holdfast_store::rows::{BoxFuture, FenceKey, FenceState, ReadError, Rows};
 pub use order::CheckPace;
 
-use self::order::{CheckOrder, Next};
+use self::order::{CheckSchedule, NextAction};
 
 /// A handle to one incarnation's fence checks, shared by its workers.
 #[derive(Clone)]
@@ -30,7 +30,7 @@ pub struct FenceChecks {
     of: FenceKey,
     /// Whether the store completes a fence check synchronously.
     is_synchronous: bool,
-    numbers: Arc<Numbers>,
+    numbers: Arc<CheckNumbers>,
     wake: mpsc::Sender<()>,
     clean: watch::Receiver<u64>,
     fenced: Arc<watch::Sender<bool>>,
@@ -38,23 +38,21 @@ pub struct FenceChecks {
 
 /// Check numbers that the workers and the task share without locking.
 #[derive(Debug, Default)]
-struct Numbers {
+struct CheckNumbers {
     /// The number of the latest check. It is raised before that check is sent.
-    begun: AtomicU64,
-    /// The highest number that any worker needs.
-    wanted: AtomicU64,
+    last_begun: AtomicU64,
+    highest_needed: AtomicU64,
 }
 
 /// A check in flight. It yields its number, start time and result.
 type CheckInFlight = BoxFuture<(u64, u64, Result<FenceState, ReadError>)>;
 
-/// The task that sends the checks.
 struct FenceTask {
     runtime: Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
     of: FenceKey,
-    order: CheckOrder,
-    numbers: Arc<Numbers>,
+    order: CheckSchedule,
+    numbers: Arc<CheckNumbers>,
     wake: mpsc::Receiver<()>,
     clean: watch::Sender<u64>,
     fenced: Arc<watch::Sender<bool>>,
@@ -70,12 +68,12 @@ impl FenceChecks {
         let (clean, cleaned) = watch::channel(0);
         let (wake, woken) = mpsc::channel(1);
         let fenced = Arc::new(watch::channel(false).0);
-        let numbers = Arc::<Numbers>::default();
+        let numbers = Arc::<CheckNumbers>::default();
         let looker = FenceTask {
             runtime: runtime.clone(),
             rows: rows.clone(),
             of,
-            order: CheckOrder::new(pace),
+            order: CheckSchedule::new(pace),
             numbers: numbers.clone(),
             wake: woken,
             clean,
@@ -89,7 +87,7 @@ impl FenceChecks {
 
     /// Checks the fence synchronously, or returns `None` if the store cannot do that.
     #[must_use]
-    pub fn now(&self) -> Option<FenceState> {
+    pub fn check_now(&self) -> Option<FenceState> {
         if !self.is_synchronous {
             return None;
         }
@@ -106,8 +104,8 @@ impl FenceChecks {
     pub fn request(&self) -> u64 {
         // Check n is sent only after `begun` is set to n. Any check with a number above the value read here
         // is therefore sent after this read.
-        let need = CheckOrder::need(self.numbers.begun.load(SeqCst));
-        self.numbers.wanted.fetch_max(need, SeqCst);
+        let need = CheckSchedule::needed_after(self.numbers.last_begun.load(SeqCst));
+        self.numbers.highest_needed.fetch_max(need, SeqCst);
         // If the channel is full, a wake-up is already pending, and the task reads `wanted` after receiving
         // it.
         let _ = self.wake.try_send(());
@@ -116,7 +114,7 @@ impl FenceChecks {
 
     /// Waits for a clean check numbered `need` or higher, and returns the highest clean number. Never
     /// completes if the fence is found first.
-    pub fn answered(&self, need: u64) -> impl Future<Output = u64> + Send + 'static {
+    pub fn wait_for_clean(&self, need: u64) -> impl Future<Output = u64> + Send + 'static {
         let mut clean = self.clean.clone();
         async move {
             let served = clean.wait_for(|clean| *clean >= need).await.map(|clean| *clean);
@@ -129,14 +127,14 @@ impl FenceChecks {
 
     /// Completes after a clean fence check that begins now. Never completes if the incarnation is fenced.
     pub fn confirm(&self) -> BoxFuture<()> {
-        if self.now() == Some(FenceState::Clean) {
+        if self.check_now() == Some(FenceState::Clean) {
             return Box::pin(std::future::ready(()));
         }
-        Box::pin(self.answered(self.request()).map(drop))
+        Box::pin(self.wait_for_clean(self.request()).map(drop))
     }
 
     /// Signals the end of the incarnation, as if its fence had been found.
-    pub fn end(&self) {
+    pub fn end_incarnation(&self) {
         self.fenced.send_replace(true);
     }
 
@@ -158,46 +156,47 @@ enum Event {
     Requested,
     Answer(u64, u64, Result<FenceState, ReadError>),
     Time,
-    /// All handles were dropped.
-    Closed,
+    HandlesDropped,
 }
 
 impl FenceTask {
     async fn run(mut self) {
         loop {
-            self.order.want(self.numbers.wanted.load(SeqCst));
-            self.begin();
+            self.order.request(self.numbers.highest_needed.load(SeqCst));
+            self.send_due_checks();
             match self.next_event().await {
                 Event::Requested | Event::Time => {}
                 Event::Answer(number, began, answer) => {
-                    if self.answered(number, began, answer) == FenceState::Fenced {
+                    if self.record_result(number, began, answer) == FenceState::Fenced {
                         tracing::error!("fence found: this node was evicted and stops serving its shards");
                         self.fenced.send_replace(true);
                         return;
                     }
                 }
-                Event::Closed => return,
+                Event::HandlesDropped => return,
             }
         }
     }
 
     /// Sends the checks that are due, and sets a timer for the next.
-    fn begin(&mut self) {
+    fn send_due_checks(&mut self) {
         loop {
-            let now = self.runtime.monotonic();
+            let now = self.runtime.monotonic_nanos();
             match self.order.next(now) {
-                Next::Begin(number) => {
-                    self.numbers.begun.store(self.order.begun(), SeqCst);
+                NextAction::Begin(number) => {
+                    self.numbers.last_begun.store(self.order.last_begun(), SeqCst);
                     let check = self.rows.check_fence(self.of);
                     self.flights.push(Box::pin(async move { (number, now, check.await) }));
                 }
-                Next::Wait(at) if self.sleep.as_ref().is_some_and(|(until, _)| *until == at) => return,
-                Next::Wait(at) => {
+                NextAction::WaitUntil(at) if self.sleep.as_ref().is_some_and(|(until, _)| *until == at) => {
+                    return;
+                }
+                NextAction::WaitUntil(at) => {
                     let sleep = self.runtime.sleep(Duration::from_nanos(at.saturating_sub(now)));
                     self.sleep = Some((at, sleep));
                     return;
                 }
-                Next::Rest => {
+                NextAction::Idle => {
                     self.sleep = None;
                     return;
                 }
@@ -212,7 +211,7 @@ impl FenceTask {
             }
             match self.wake.poll_recv(cx) {
                 Poll::Ready(Some(())) => return Poll::Ready(Event::Requested),
-                Poll::Ready(None) => return Poll::Ready(Event::Closed),
+                Poll::Ready(None) => return Poll::Ready(Event::HandlesDropped),
                 Poll::Pending => {}
             }
             match self.sleep.as_mut().map(|(_, sleep)| sleep.as_mut().poll(cx)) {
@@ -227,8 +226,13 @@ impl FenceTask {
 
     /// Records a check's result. A failed check satisfies no request and is retried. In that case, this
     /// function returns `Clean` only to keep the task running.
-    fn answered(&mut self, number: u64, began: u64, answer: Result<FenceState, ReadError>) -> FenceState {
-        let now = self.runtime.monotonic();
+    fn record_result(
+        &mut self,
+        number: u64,
+        began: u64,
+        answer: Result<FenceState, ReadError>,
+    ) -> FenceState {
+        let now = self.runtime.monotonic_nanos();
         let took = now.saturating_sub(began);
         let metrics = holdfast_metrics::shard();
         metrics.fence_checks.inc();
@@ -237,7 +241,7 @@ impl FenceTask {
             Ok(FenceState::Clean) => {
                 metrics.fence_check_seconds.observe(Duration::from_nanos(took).as_secs_f64());
                 self.order.record_clean(number, took);
-                self.clean.send_replace(self.order.clean());
+                self.clean.send_replace(self.order.highest_clean());
             }
             Err(error) => {
                 tracing::debug!(error = %error, "fence check failed; retrying");

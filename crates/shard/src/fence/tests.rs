@@ -8,115 +8,115 @@ use bytes::Bytes;
 use futures_util::FutureExt;
 use holdfast_runtime::{Runtime, SystemRuntime, mpsc, oneshot};
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, SwapOutcome, Table, WriteError,
     WriteRejection,
 };
 
-use super::order::{CheckOrder, Next};
+use super::order::{CheckSchedule, NextAction};
 use super::{CheckPace, FenceChecks};
 
 const OF: FenceKey = FenceKey { generation: 1, number: 1 };
 
 fn pace(in_flight: usize, apart: u64) -> CheckPace {
-    CheckPace { in_flight, apart: Duration::from_nanos(apart) }
+    CheckPace { in_flight_max: in_flight, interval_min: Duration::from_nanos(apart) }
 }
 
 #[test]
 fn a_check_does_not_cover_a_later_request() {
-    let mut order = CheckOrder::new(pace(1, 0));
-    let early = CheckOrder::need(order.begun());
-    order.want(early);
-    assert_eq!(order.next(0), Next::Begin(1));
-    let late = CheckOrder::need(order.begun());
-    order.want(late);
+    let mut order = CheckSchedule::new(pace(1, 0));
+    let early = CheckSchedule::needed_after(order.last_begun());
+    order.request(early);
+    assert_eq!(order.next(0), NextAction::Begin(1));
+    let late = CheckSchedule::needed_after(order.last_begun());
+    order.request(late);
     order.record_clean(1, 10);
-    assert!(early <= order.clean(), "a check covers requests made before it began");
-    assert!(late > order.clean(), "a check does not cover requests made after it began");
-    assert_eq!(order.next(20), Next::Begin(2), "the late request needs a second check");
+    assert!(early <= order.highest_clean(), "a check covers requests made before it began");
+    assert!(late > order.highest_clean(), "a check does not cover requests made after it began");
+    assert_eq!(order.next(20), NextAction::Begin(2), "the late request needs a second check");
     order.record_clean(2, 10);
-    assert!(late <= order.clean());
-    assert_eq!(order.next(40), Next::Rest, "all requests are satisfied");
+    assert!(late <= order.highest_clean());
+    assert_eq!(order.next(40), NextAction::Idle, "all requests are satisfied");
 }
 
 #[test]
 fn one_check_covers_all_earlier_requests() {
-    let mut order = CheckOrder::new(pace(1, 0));
+    let mut order = CheckSchedule::new(pace(1, 0));
     for _ in 0..1_000 {
-        order.want(CheckOrder::need(order.begun()));
+        order.request(CheckSchedule::needed_after(order.last_begun()));
     }
-    assert_eq!(order.next(0), Next::Begin(1));
+    assert_eq!(order.next(0), NextAction::Begin(1));
     order.record_clean(1, 10);
-    assert_eq!(order.next(20), Next::Rest);
+    assert_eq!(order.next(20), NextAction::Idle);
 }
 
 #[test]
 fn checks_in_flight_are_limited_and_spread_over_their_latency() {
-    let mut order = CheckOrder::new(pace(2, 0));
-    order.want(1);
-    assert_eq!(order.next(0), Next::Begin(1));
+    let mut order = CheckSchedule::new(pace(2, 0));
+    order.request(1);
+    assert_eq!(order.next(0), NextAction::Begin(1));
     order.record_clean(1, 100);
-    order.want(2);
-    assert_eq!(order.next(200), Next::Begin(2));
-    order.want(3);
-    assert_eq!(order.next(210), Next::Wait(250), "checks start half a latency apart");
-    assert_eq!(order.next(250), Next::Begin(3));
-    order.want(4);
-    assert_eq!(order.next(10_000), Next::Rest, "at most two checks may be in flight");
+    order.request(2);
+    assert_eq!(order.next(200), NextAction::Begin(2));
+    order.request(3);
+    assert_eq!(order.next(210), NextAction::WaitUntil(250), "checks start half a latency apart");
+    assert_eq!(order.next(250), NextAction::Begin(3));
+    order.request(4);
+    assert_eq!(order.next(10_000), NextAction::Idle, "at most two checks may be in flight");
     order.record_clean(3, 100);
-    assert_eq!(order.next(10_000), Next::Begin(4), "a slow check does not block the next one");
+    assert_eq!(order.next(10_000), NextAction::Begin(4), "a slow check does not block the next one");
     order.record_clean(2, 9_900);
-    assert_eq!(order.clean(), 3, "a late result does not lower the highest clean number");
+    assert_eq!(order.highest_clean(), 3, "a late result does not lower the highest clean number");
 }
 
 #[test]
 fn checks_keep_the_minimum_interval() {
-    let mut order = CheckOrder::new(pace(4, 1_000));
-    order.want(1);
-    assert_eq!(order.next(5), Next::Begin(1));
+    let mut order = CheckSchedule::new(pace(4, 1_000));
+    order.request(1);
+    assert_eq!(order.next(5), NextAction::Begin(1));
     order.record_clean(1, 10);
-    order.want(2);
-    assert_eq!(order.next(20), Next::Wait(1_005));
-    assert_eq!(order.next(1_005), Next::Begin(2));
+    order.request(2);
+    assert_eq!(order.next(20), NextAction::WaitUntil(1_005));
+    assert_eq!(order.next(1_005), NextAction::Begin(2));
 }
 
 #[test]
 fn an_error_is_not_clean_and_is_retried_with_backoff() {
-    let mut order = CheckOrder::new(pace(1, 0));
-    order.want(1);
+    let mut order = CheckSchedule::new(pace(1, 0));
+    order.request(1);
     let mut now = 0;
     let mut waits = Vec::new();
     for number in 1..=9 {
-        assert_eq!(order.next(now), Next::Begin(number));
+        assert_eq!(order.next(now), NextAction::Begin(number));
         order.record_failure(number, now);
-        assert_eq!(order.clean(), 0);
-        let Next::Wait(at) = order.next(now) else { panic!("expected a backoff") };
+        assert_eq!(order.highest_clean(), 0);
+        let NextAction::WaitUntil(at) = order.next(now) else { panic!("expected a backoff") };
         waits.push((at - now) / 1_000_000);
         now = at;
     }
     assert_eq!(waits, [50, 100, 200, 400, 800, 1_600, 2_000, 2_000, 2_000]);
-    assert_eq!(order.next(now), Next::Begin(10));
+    assert_eq!(order.next(now), NextAction::Begin(10));
     order.record_clean(10, 5);
-    assert_eq!((order.clean(), order.next(now)), (10, Next::Rest));
+    assert_eq!((order.highest_clean(), order.next(now)), (10, NextAction::Idle));
 }
 
 #[test]
 fn a_later_check_in_flight_covers_the_requests_of_a_failed_one() {
-    let mut order = CheckOrder::new(pace(2, 0));
-    order.want(1);
-    assert_eq!(order.next(0), Next::Begin(1));
-    order.want(2);
-    assert_eq!(order.next(0), Next::Begin(2));
+    let mut order = CheckSchedule::new(pace(2, 0));
+    order.request(1);
+    assert_eq!(order.next(0), NextAction::Begin(1));
+    order.request(2);
+    assert_eq!(order.next(0), NextAction::Begin(2));
     order.record_failure(1, 10);
-    assert_eq!(order.next(10), Next::Rest, "the second check satisfies both requests");
+    assert_eq!(order.next(10), NextAction::Idle, "the second check satisfies both requests");
     order.record_clean(2, 10);
-    assert_eq!((order.clean(), order.next(20)), (2, Next::Rest));
+    assert_eq!((order.highest_clean(), order.next(20)), (2, NextAction::Idle));
 }
 
 /// A store that passes each fence check to the test for a response.
-struct Gate(mpsc::Sender<oneshot::Sender<Result<FenceState, ReadError>>>);
+struct ManualStore(mpsc::Sender<oneshot::Sender<Result<FenceState, ReadError>>>);
 
-impl Rows for Gate {
-    fn admits(&self) -> Option<WriteRejection> {
+impl Rows for ManualStore {
+    fn input_rejection(&self) -> Option<WriteRejection> {
         None
     }
 
@@ -147,7 +147,7 @@ impl Rows for Gate {
         _: (Bytes, Bytes),
         _: Option<Bytes>,
         _: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         unreachable!("the fence task never uses compare-and-set")
     }
 }
@@ -155,7 +155,7 @@ impl Rows for Gate {
 type Asked = mpsc::Receiver<oneshot::Sender<Result<FenceState, ReadError>>>;
 
 /// The next fence check, if one begins within ten seconds.
-async fn next(asked: &mut Asked) -> oneshot::Sender<Result<FenceState, ReadError>> {
+async fn next_check(asked: &mut Asked) -> oneshot::Sender<Result<FenceState, ReadError>> {
     let check = tokio::time::timeout(Duration::from_secs(10), asked.recv()).await;
     check.expect("a fence check should begin").expect("the fence task should be running")
 }
@@ -163,7 +163,7 @@ async fn next(asked: &mut Asked) -> oneshot::Sender<Result<FenceState, ReadError
 fn fence_checks(in_flight: usize) -> (FenceChecks, Asked) {
     let (asks, mut asked) = mpsc::channel(8);
     let runtime: Arc<dyn Runtime> = SystemRuntime::start();
-    let fence_checks = FenceChecks::start(&runtime, Arc::new(Gate(asks)), OF, pace(in_flight, 0));
+    let fence_checks = FenceChecks::start(&runtime, Arc::new(ManualStore(asks)), OF, pace(in_flight, 0));
     // `start` sends one fence check to detect whether the store responds synchronously. Discard it.
     drop(asked.try_recv());
     (fence_checks, asked)
@@ -172,14 +172,14 @@ fn fence_checks(in_flight: usize) -> (FenceChecks, Asked) {
 #[tokio::test]
 async fn a_waiter_is_not_released_by_a_check_that_was_already_sent() {
     let (fence_checks, mut asked) = fence_checks(1);
-    assert_eq!(fence_checks.now(), None, "this store does not respond synchronously");
-    let early = fence_checks.answered(fence_checks.request());
-    let first = next(&mut asked).await;
-    let mut late = Box::pin(fence_checks.answered(fence_checks.request()));
-    let mut later = Box::pin(fence_checks.answered(fence_checks.request()));
+    assert_eq!(fence_checks.check_now(), None, "this store does not respond synchronously");
+    let early = fence_checks.wait_for_clean(fence_checks.request());
+    let first = next_check(&mut asked).await;
+    let mut late = Box::pin(fence_checks.wait_for_clean(fence_checks.request()));
+    let mut later = Box::pin(fence_checks.wait_for_clean(fence_checks.request()));
     first.send(Ok(FenceState::Clean)).unwrap();
     early.await;
-    let second = next(&mut asked).await;
+    let second = next_check(&mut asked).await;
     assert!((&mut late).now_or_never().is_none(), "the first check was sent before this request");
     second.send(Ok(FenceState::Clean)).unwrap();
     late.await;
@@ -191,9 +191,9 @@ async fn a_waiter_is_not_released_by_a_check_that_was_already_sent() {
 #[tokio::test]
 async fn a_failed_check_releases_no_waiter_and_is_retried() {
     let (fence_checks, mut asked) = fence_checks(1);
-    let mut served = Box::pin(fence_checks.answered(fence_checks.request()));
-    next(&mut asked).await.send(Err(ReadError("lost".into()))).unwrap();
-    let again = next(&mut asked).await;
+    let mut served = Box::pin(fence_checks.wait_for_clean(fence_checks.request()));
+    next_check(&mut asked).await.send(Err(ReadError("lost".into()))).unwrap();
+    let again = next_check(&mut asked).await;
     assert!((&mut served).now_or_never().is_none());
     again.send(Ok(FenceState::Clean)).unwrap();
     served.await;
@@ -202,10 +202,10 @@ async fn a_failed_check_releases_no_waiter_and_is_retried() {
 #[tokio::test]
 async fn a_fence_notifies_all_workers_and_releases_no_waiter() {
     let (fence_checks, mut asked) = fence_checks(2);
-    let mut served = Box::pin(fence_checks.answered(fence_checks.request()));
+    let mut served = Box::pin(fence_checks.wait_for_clean(fence_checks.request()));
     let one = fence_checks.fenced();
     let other = fence_checks.clone().fenced();
-    next(&mut asked).await.send(Ok(FenceState::Fenced)).unwrap();
+    next_check(&mut asked).await.send(Ok(FenceState::Fenced)).unwrap();
     one.await;
     other.await;
     assert!((&mut served).now_or_never().is_none(), "a waiter gets no result once the fence is found");

@@ -4,19 +4,18 @@
 use std::ops::Range;
 
 use bytes::Bytes;
-use holdfast_store::cluster_rows::{Cluster, KEY};
+use holdfast_store::cluster_rows::{Cluster, ROW_KEY};
 use holdfast_store::journal::Unreadable;
-use holdfast_store::rows::{FenceKey, FenceState, Rows, Slice, Swap, Table, WriteError};
+use holdfast_store::rows::{FenceKey, FenceState, Rows, Slice, SwapOutcome, Table, WriteError};
 
 /// Why a node may not start on this store.
 #[derive(Debug, thiserror::Error)]
 pub enum GenerationError {
-    /// The store has a different number of shards.
     #[error(
         "the store was created with {stored} shards, but this node is configured for {wanted}; the number \
          cannot change, so set shards = {stored}"
     )]
-    Shards {
+    ShardCountMismatch {
         /// In the store.
         stored: u16,
         /// In the configuration.
@@ -35,7 +34,11 @@ pub enum GenerationError {
 /// # Errors
 /// The store failed, or has a different number of shards. If this call had already taken a generation number,
 /// that number stays unused.
-pub async fn generation(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Result<Cluster, GenerationError> {
+pub async fn start_generation(
+    rows: &dyn Rows,
+    shards: u16,
+    secret: [u8; 32],
+) -> Result<Cluster, GenerationError> {
     let taken = begin(rows, shards, secret).await?;
     // `finish` may safely return false: `begin` has fenced all earlier generations, even if a later
     // generation has since superseded this one.
@@ -47,14 +50,14 @@ pub async fn generation(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Resul
 /// [`finish`]. Until then, other nodes see it as incomplete, and may supersede it.
 ///
 /// # Errors
-/// As for [`generation`].
+/// As for [`start_generation`].
 pub async fn begin(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Result<Cluster, GenerationError> {
     let mut known = read(rows).await?;
     loop {
-        match take(rows, known, (shards, secret)).await? {
-            Taken::Now(taken) => return fence(rows, taken).await,
+        match try_take_next(rows, known, (shards, secret)).await? {
+            TakeOutcome::Now(taken) => return fence_earlier(rows, taken).await,
             // Try the next number. Skipped ones are fenced too.
-            Taken::Not(found) => known = found,
+            TakeOutcome::Conflict(found) => known = found,
         }
     }
 }
@@ -63,19 +66,20 @@ pub async fn begin(rows: &dyn Rows, shards: u16, secret: [u8; 32]) -> Result<Clu
 /// bootstrap concurrently, at most one succeeds.
 ///
 /// # Errors
-/// As for [`generation`].
+/// As for [`start_generation`].
 pub async fn begin_after(
     rows: &dyn Rows,
     seen: Option<&Cluster>,
-    (shards, secret): (u16, [u8; 32]),
+    shards: u16,
+    secret: [u8; 32],
 ) -> Result<Option<Cluster>, GenerationError> {
     let known = read(rows).await?;
     if known.as_ref().map(|(stored, _)| stored) != seen {
         return Ok(None);
     }
-    match take(rows, known, (shards, secret)).await? {
-        Taken::Now(taken) => fence(rows, taken).await.map(Some),
-        Taken::Not(_) => Ok(None),
+    match try_take_next(rows, known, (shards, secret)).await? {
+        TakeOutcome::Now(taken) => fence_earlier(rows, taken).await.map(Some),
+        TakeOutcome::Conflict(_) => Ok(None),
     }
 }
 
@@ -86,13 +90,13 @@ pub async fn begin_after(
 /// The store failed. It is safe to retry.
 pub async fn finish(rows: &dyn Rows, taken: &Cluster) -> Result<bool, GenerationError> {
     let mut known = taken.clone();
-    let mut bytes = taken.bytes();
+    let mut bytes = taken.to_bytes();
     while known.generation == taken.generation && known.fenced_below < known.generation {
         let next = Cluster { fenced_below: known.generation, ..known };
-        match rows.compare_and_set(Table::Cluster, key(), Some(bytes), next.bytes()).await {
-            Ok(Swap::Won) => return Ok(true),
-            Ok(Swap::Lost(Some(found))) => (known, bytes) = with_bytes(found)?,
-            Ok(Swap::Lost(None)) => return Ok(false),
+        match rows.compare_and_set(Table::Cluster, key(), Some(bytes), next.to_bytes()).await {
+            Ok(SwapOutcome::Won) => return Ok(true),
+            Ok(SwapOutcome::Lost(Some(found))) => (known, bytes) = with_bytes(found)?,
+            Ok(SwapOutcome::Lost(None)) => return Ok(false),
             Err(error) => return Err(GenerationError::Store(error.to_string())),
         }
     }
@@ -116,7 +120,7 @@ pub async fn is_active(rows: &dyn Rows, generation: u32) -> Result<bool, Generat
 }
 
 /// Fences the generations before `taken` that may not be fenced yet.
-async fn fence(rows: &dyn Rows, taken: Cluster) -> Result<Cluster, GenerationError> {
+async fn fence_earlier(rows: &dyn Rows, taken: Cluster) -> Result<Cluster, GenerationError> {
     fence_all(rows, taken.fenced_below.max(1)..taken.generation).await?;
     Ok(taken)
 }
@@ -148,21 +152,20 @@ pub async fn abandon(rows: &dyn Rows, generation: u32) -> Result<Option<Cluster>
         if (stored.generation, stored.fenced_below) != (generation, generation) {
             return Ok(Some(stored.clone()));
         }
-        let same = (stored.shards, stored.secret);
-        match take(rows, known, same).await? {
-            Taken::Now(skipped) => return Ok(Some(skipped)),
-            Taken::Not(found) => known = found,
+        let same = (stored.shard_count, stored.secret);
+        match try_take_next(rows, known, same).await? {
+            TakeOutcome::Now(skipped) => return Ok(Some(skipped)),
+            TakeOutcome::Conflict(found) => known = found,
         }
     }
 }
 
-/// When `note_replication` may write.
+/// When `record_replication` may write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Change {
-    /// Only if no replication is recorded yet.
-    First,
+pub enum WriteMode {
+    IfUnset,
     /// Always: an operator confirms that the data was repaired under the new replication.
-    OnPurpose,
+    Force,
 }
 
 /// Records the store's replication settings, on which quorums depend. Does nothing before the first
@@ -170,21 +173,21 @@ pub enum Change {
 ///
 /// # Errors
 /// The store failed. It is safe to retry.
-pub async fn note_replication(
+pub async fn record_replication(
     rows: &dyn Rows,
     replication: &str,
-    change: Change,
+    change: WriteMode,
 ) -> Result<(), GenerationError> {
     loop {
         let Some((stored, bytes)) = read(rows).await? else { return Ok(()) };
         let noted = stored.replication.as_deref();
-        if noted == Some(replication) || (noted.is_some() && change == Change::First) {
+        if noted == Some(replication) || (noted.is_some() && change == WriteMode::IfUnset) {
             return Ok(());
         }
         let next = Cluster { replication: Some(replication.to_owned()), ..stored };
-        match rows.compare_and_set(Table::Cluster, key(), Some(bytes), next.bytes()).await {
-            Ok(Swap::Won) => return Ok(()),
-            Ok(Swap::Lost(_)) => {}
+        match rows.compare_and_set(Table::Cluster, key(), Some(bytes), next.to_bytes()).await {
+            Ok(SwapOutcome::Won) => return Ok(()),
+            Ok(SwapOutcome::Lost(_)) => {}
             Err(error) => return Err(GenerationError::Store(error.to_string())),
         }
     }
@@ -194,40 +197,39 @@ pub async fn note_replication(
 ///
 /// # Errors
 /// The store does not respond, or the row is damaged or has a newer version.
-pub async fn stored(rows: &dyn Rows) -> Result<Option<Cluster>, GenerationError> {
+pub async fn read_cluster(rows: &dyn Rows) -> Result<Option<Cluster>, GenerationError> {
     Ok(read(rows).await?.map(|(cluster, _)| cluster))
 }
 
 type Known = Option<(Cluster, Bytes)>;
 
-/// The result of one attempt to take a generation.
-enum Taken {
+enum TakeOutcome {
     Now(Cluster),
     /// The attempt failed, and this is the current row.
-    Not(Known),
+    Conflict(Known),
 }
 
 /// Tries to take the generation after `known`. It compares the row's original bytes, because re-encoding
 /// would drop the fields of a later release.
-async fn take(
+async fn try_take_next(
     rows: &dyn Rows,
     known: Known,
     (shards, secret): (u16, [u8; 32]),
-) -> Result<Taken, GenerationError> {
+) -> Result<TakeOutcome, GenerationError> {
     let next = match &known {
-        None => Cluster { generation: 1, fenced_below: 0, shards, secret, replication: None },
-        Some((stored, _)) if stored.shards != shards => {
-            return Err(GenerationError::Shards { stored: stored.shards, wanted: shards });
+        None => Cluster { generation: 1, fenced_below: 0, shard_count: shards, secret, replication: None },
+        Some((stored, _)) if stored.shard_count != shards => {
+            return Err(GenerationError::ShardCountMismatch { stored: stored.shard_count, wanted: shards });
         }
         Some((stored, _)) => Cluster { generation: stored.generation + 1, ..stored.clone() },
     };
     let expected = known.map(|(_, bytes)| bytes);
-    match rows.compare_and_set(Table::Cluster, key(), expected, next.bytes()).await {
-        Ok(Swap::Won) => Ok(Taken::Now(next)),
-        Ok(Swap::Lost(found)) => Ok(Taken::Not(found.map(with_bytes).transpose()?)),
+    match rows.compare_and_set(Table::Cluster, key(), expected, next.to_bytes()).await {
+        Ok(SwapOutcome::Won) => Ok(TakeOutcome::Now(next)),
+        Ok(SwapOutcome::Lost(found)) => Ok(TakeOutcome::Conflict(found.map(with_bytes).transpose()?)),
         // This node must not use the generation number even if the row now contains it, because another node
         // may have written the same number.
-        Err(WriteError::Unknown(_)) => Ok(Taken::Not(read(rows).await?)),
+        Err(WriteError::Unknown(_)) => Ok(TakeOutcome::Conflict(read(rows).await?)),
         Err(rejected @ WriteError::Rejected(_)) => Err(GenerationError::Store(rejected.to_string())),
     }
 }
@@ -240,7 +242,7 @@ async fn read(rows: &dyn Rows) -> Result<Known, GenerationError> {
         from,
         to: None,
         limit: 1,
-        bytes: usize::MAX,
+        bytes_max: usize::MAX,
         reverse: false,
     };
     let page = rows.read(slice).await.map_err(|e| GenerationError::Store(e.to_string()))?;
@@ -252,7 +254,7 @@ fn with_bytes(bytes: Bytes) -> Result<(Cluster, Bytes), Unreadable> {
 }
 
 fn key() -> (Bytes, Bytes) {
-    (Bytes::from_static(KEY.0), Bytes::from_static(KEY.1))
+    (Bytes::from_static(ROW_KEY.0), Bytes::from_static(ROW_KEY.1))
 }
 
 #[cfg(test)]

@@ -7,11 +7,11 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 use holdfast_base::limits;
-use holdfast_base::types::routing::{RequestId, RoutingRequest};
+use holdfast_base::types::routing::{RoutingRequest, RoutingRequestId};
 use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
 use holdfast_config_store::centers::Centers;
 use holdfast_domain::agent::event::AgentInput;
-use holdfast_routing::{Ignored, Matchmaker, Proposal};
+use holdfast_routing::{Matchmaker, Proposal, Unconfigured};
 use holdfast_runtime::{Runtime, SteadyClock, mpsc};
 use holdfast_shard_api::messages::{ToAgent, ToMatchmaker};
 use holdfast_shard_api::place;
@@ -19,15 +19,13 @@ use holdfast_shard_api::queues::{QueueStats, QueueStatus};
 
 use crate::services::local::LocalShards;
 
-/// Milliseconds between two rounds of estimates.
-const ESTIMATE_EVERY: u64 = 5_000;
+const ESTIMATE_INTERVAL_MS: u64 = 5_000;
 /// Milliseconds after which unchanged estimates are sent too, in case a message was lost.
-const ESTIMATE_ALL_EVERY: u64 = 60_000;
-/// Estimates in one message.
-const ESTIMATE_BATCH: usize = 1_000;
+const ESTIMATE_RESEND_MS: u64 = 60_000;
+const ESTIMATES_PER_MESSAGE: usize = 1_000;
 /// Milliseconds for which a matchmaker that has taken over makes no proposals, so that it hears of all agents
 /// first. Otherwise the first to announce would get every waiting conversation, even one meant for another.
-const SETTLE_FOR: u64 = 1_000;
+const TAKEOVER_WARMUP_MS: u64 = 1_000;
 /// An agent who misses this many repeats of their announcement has signed out, and that message was lost.
 const SILENT_ROUNDS_MAX: u8 = 4;
 /// A request that is not repeated for this many rounds has ended: its withdrawal was lost, or overtook it
@@ -41,7 +39,7 @@ const PAUSE_MS: u64 = 5;
 pub struct MatchmakerTask {
     runtime: Arc<dyn Runtime>,
     /// The matchmaker's clock, so that setting the wall clock delays nobody.
-    steady: SteadyClock,
+    steady_clock: SteadyClock,
     local_shards: LocalShards,
     centers: Arc<Centers>,
     queue_stats: Arc<QueueStats>,
@@ -51,13 +49,12 @@ pub struct MatchmakerTask {
     next_estimates: Time,
     next_full_estimates: Time,
     /// When it started, by the wall clock.
-    started: Time,
-    /// The end of [`SETTLE_FOR`].
-    settled: Time,
+    started_at: Time,
+    warmup_until: Time,
     /// Whether a request is older than this matchmaker.
     has_taken_over: bool,
     agent_silence: SilentRounds<AgentId>,
-    request_silence: SilentRounds<RequestId>,
+    request_silence: SilentRounds<RoutingRequestId>,
 }
 
 /// For how many rounds each sender has not repeated its message. Rounds are counted instead of time, so that
@@ -78,7 +75,7 @@ impl<K: Ord> SilentRounds<K> {
         if now < self.next_round {
             return Vec::new();
         }
-        self.next_round = now.plus(limits::ANNOUNCE_AFTER);
+        self.next_round = now.plus(limits::ANNOUNCE_INTERVAL_MS);
         let silent = self.rounds.extract_if(.., |_, rounds| {
             *rounds += 1;
             *rounds > self.rounds_max
@@ -98,12 +95,12 @@ impl MatchmakerTask {
     ) -> Self {
         let steady = SteadyClock::new(runtime.clone());
         Self {
-            started: runtime.now(),
-            settled: steady.now().plus(SETTLE_FOR),
+            started_at: runtime.now(),
+            warmup_until: steady.now().plus(TAKEOVER_WARMUP_MS),
             has_taken_over: false,
             agent_silence: SilentRounds::new(SILENT_ROUNDS_MAX),
             request_silence: SilentRounds::new(STALE_ROUNDS_MAX),
-            steady,
+            steady_clock: steady,
             matchmaker: Matchmaker::new(centers.current()),
             runtime,
             local_shards,
@@ -121,20 +118,21 @@ impl MatchmakerTask {
         let mut deferred_until: Option<Time> = None;
         loop {
             let mut messages = Vec::new();
-            let now = self.steady.now();
-            let wake = if self.is_settling(now) { Some(self.settled) } else { self.matchmaker.next_wake() };
+            let now = self.steady_clock.now();
+            let wake =
+                if self.is_settling(now) { Some(self.warmup_until) } else { self.matchmaker.next_wake() };
             let wake = wake.into_iter().chain(deferred_until).min();
             let wait = wake.map_or(1_000, |at| at.since(now).clamp(1, 1_000));
             let sleep = self.runtime.sleep(Duration::from_millis(wait));
-            let receive = Box::pin(self.inbox.recv_many(&mut messages, limits::SHARD_TURN));
+            let receive = Box::pin(self.inbox.recv_many(&mut messages, limits::SHARD_MESSAGES_PER_TURN));
             match select(receive, sleep).await {
                 Either::Left((0, _)) => return,
                 Either::Left(_) | Either::Right(_) => {}
             }
-            let now = self.steady.now();
+            let now = self.steady_clock.now();
             self.matchmaker.configure(self.centers.current(), now);
             messages.into_iter().for_each(|message| self.handle(message, now));
-            self.agent_silence.take_silent(now).iter().for_each(|agent| self.matchmaker.gone(agent));
+            self.agent_silence.take_silent(now).iter().for_each(|agent| self.matchmaker.on_signed_out(agent));
             self.request_silence
                 .take_silent(now)
                 .into_iter()
@@ -152,13 +150,13 @@ impl MatchmakerTask {
     }
 
     fn is_settling(&self, now: Time) -> bool {
-        self.has_taken_over && now < self.settled
+        self.has_taken_over && now < self.warmup_until
     }
 
     fn handle(&mut self, message: ToMatchmaker, now: Time) {
         match message {
-            ToMatchmaker::Seek(session, request) => self.register(session, *request, now),
-            ToMatchmaker::Unseek(id) => {
+            ToMatchmaker::RequestAgent(session, request) => self.register(session, *request, now),
+            ToMatchmaker::WithdrawRequest(id) => {
                 self.matchmaker.withdraw(id, now);
                 self.request_silence.rounds.remove(&id);
             }
@@ -166,44 +164,46 @@ impl MatchmakerTask {
                 self.matchmaker.announce(&agent, availability);
                 self.agent_silence.rounds.insert(agent, 0);
             }
-            ToMatchmaker::Gone(agent) => {
-                self.matchmaker.gone(&agent);
+            ToMatchmaker::SignedOut(agent) => {
+                self.matchmaker.on_signed_out(&agent);
                 self.agent_silence.rounds.remove(&agent);
             }
-            ToMatchmaker::Answered(reservation, Ok(())) => self.matchmaker.reserved(reservation),
-            ToMatchmaker::Answered(reservation, Err(_)) => self.matchmaker.denied(reservation, now),
+            ToMatchmaker::ProposalResult(reservation, Ok(())) => self.matchmaker.on_reserved(reservation),
+            ToMatchmaker::ProposalResult(reservation, Err(_)) => self.matchmaker.on_denied(reservation, now),
             ToMatchmaker::OwnersChanged => self.resend(now),
             // The caller may have stopped waiting.
             ToMatchmaker::Position(session, reply) => {
                 let _ = reply.send(self.matchmaker.estimate(session, now));
             }
-            ToMatchmaker::Report(session, reply) => drop(reply.send(self.matchmaker.report(session, now))),
+            ToMatchmaker::WaitReport(session, reply) => {
+                drop(reply.send(self.matchmaker.wait_report(session, now)))
+            }
         }
     }
 
     fn register(&mut self, session: SessionId, mut request: RoutingRequest, now: Time) {
-        self.has_taken_over |= request.since < self.started;
+        self.has_taken_over |= request.waiting_since < self.started_at;
         // Whole seconds, so that a repeated request is equal to the first.
-        let offset = self.steady.now().ahead_of(self.runtime.now()) / 1_000 * 1_000;
-        request.queued_at = request.queued_at.map(|at| at.moved(offset));
-        let id = RequestId { session, consult: request.consult };
+        let offset = self.steady_clock.now().ahead_of(self.runtime.now()) / 1_000 * 1_000;
+        request.queued_at = request.queued_at.map(|at| at.shifted(offset));
+        let id = RoutingRequestId { session, consult_seq: request.consult_seq };
         if self.matchmaker.register(session, request, now) {
             self.request_silence.rounds.insert(id, 0);
         } else {
-            holdfast_metrics::shed("seeks");
+            holdfast_metrics::count_shed("seeks");
         }
     }
 
     fn propose(&mut self, now: Time) {
         let runtime = self.runtime.clone();
-        for proposal in self.matchmaker.matches(now, &mut || ReservationId(runtime.random())) {
+        for proposal in self.matchmaker.make_matches(now, &mut || ReservationId(runtime.random())) {
             self.send_proposal(proposal, now);
         }
     }
 
     /// A failed owner may have taken proposals and estimates with it.
     fn resend(&mut self, now: Time) {
-        let unanswered: Vec<Proposal> = self.matchmaker.unanswered().cloned().collect();
+        let unanswered: Vec<Proposal> = self.matchmaker.unanswered_proposals().cloned().collect();
         unanswered.into_iter().for_each(|proposal| self.send_proposal(proposal, now));
         self.next_full_estimates = now;
     }
@@ -211,10 +211,10 @@ impl MatchmakerTask {
     fn send_proposal(&mut self, proposal: Proposal, now: Time) {
         let terms = proposal.terms();
         let Proposal { reservation, session, agent, queue, deadline, .. } = proposal;
-        let deadline = deadline.moved(self.runtime.now().ahead_of(self.steady.now()));
+        let deadline = deadline.shifted(self.runtime.now().ahead_of(self.steady_clock.now()));
         let input = AgentInput::Reserve { reservation, session, queue, deadline, terms };
         if !self.local_shards.notify_agent(&agent, ToAgent::Reserve(reservation, input)) {
-            self.matchmaker.denied(reservation, now);
+            self.matchmaker.on_denied(reservation, now);
         }
     }
 
@@ -222,10 +222,10 @@ impl MatchmakerTask {
         let center = self.centers.current();
         self.next_statistics = now.plus(center.queues.len() as u64 / QUEUES_PER_PAUSE * PAUSE_MS);
         let status = |name: &String| QueueStatus {
-            waiting: self.matchmaker.waiting(name),
-            staffed: self.matchmaker.staffed(name),
-            free: self.matchmaker.free(name),
-            wait_s: self.matchmaker.queue_wait(name, now),
+            waiting: self.matchmaker.waiting_count(name),
+            is_staffed: self.matchmaker.is_staffed(name),
+            free_agents: self.matchmaker.free_agents(name),
+            wait_s: self.matchmaker.estimated_wait_secs(name, now),
         };
         let queues: BTreeMap<_, _> = center.queues.keys().map(|name| (name.clone(), status(name))).collect();
         for (name, queue) in &queues {
@@ -239,18 +239,18 @@ impl MatchmakerTask {
         if now < self.next_estimates {
             return;
         }
-        self.next_estimates = now.plus(ESTIMATE_EVERY);
+        self.next_estimates = now.plus(ESTIMATE_INTERVAL_MS);
         let all = self.next_full_estimates <= now;
         if all {
-            self.next_full_estimates = now.plus(ESTIMATE_ALL_EVERY);
+            self.next_full_estimates = now.plus(ESTIMATE_RESEND_MS);
         }
         let mut by_shard = BTreeMap::<u16, Vec<_>>::new();
         for (session, estimate) in self.matchmaker.changed_estimates(all, now) {
-            let shard = place::shard_of_session(session, self.local_shards.count());
+            let shard = place::shard_of_session(session, self.local_shards.shard_count());
             by_shard.entry(shard).or_default().push((session, estimate));
         }
         for (shard, estimates) in by_shard {
-            for batch in estimates.chunks(ESTIMATE_BATCH) {
+            for batch in estimates.chunks(ESTIMATES_PER_MESSAGE) {
                 self.local_shards.send_estimates(shard, batch.to_vec());
             }
         }
@@ -269,12 +269,12 @@ fn set_waiting_gauges(queue: &str, waiting: u32, messages: u32) {
     holdfast_metrics::shard().queue_messages.with_label_values(&[queue]).set(i64::from(messages));
 }
 
-fn log_ignored(ignored: &Ignored) {
+fn log_ignored(ignored: &Unconfigured) {
     match ignored {
-        Ignored::Skill(skill) => {
+        Unconfigured::Skill(skill) => {
             tracing::warn!(%skill, "ignoring a required skill that is no longer configured");
         }
-        Ignored::Queue(queue) => {
+        Unconfigured::Queue(queue) => {
             tracing::warn!(%queue, "ignoring an overflow queue that is no longer configured");
         }
     }
@@ -284,14 +284,14 @@ fn log_ignored(ignored: &Ignored) {
 mod tests {
     use holdfast_config_store::secrets::SecretDirectory;
     use holdfast_runtime::oneshot;
-    use holdfast_runtime::paused::Clock;
+    use holdfast_runtime::paused::PausedClock;
 
     use super::*;
     use crate::services::local::NoRemoteShards;
 
     #[tokio::test(start_paused = true)]
     async fn a_request_that_arrives_after_its_withdrawal_leaves_the_queue() {
-        let clock = Clock::starting(Time(1_000));
+        let clock = PausedClock::starting_at(Time(1_000));
         let (sender, inbox) = mpsc::channel(8);
         let shards = LocalShards::open(1, Arc::new(NoRemoteShards));
         let known = (Arc::new(Centers::new(SecretDirectory::default())), Arc::default());
@@ -299,12 +299,12 @@ mod tests {
         let send = |message| assert!(sender.try_send(message).is_ok());
         let ended = SessionId([1; 16]);
         let waiting = SessionId([2; 16]);
-        send(ToMatchmaker::Unseek(ended.into()));
-        send(ToMatchmaker::Seek(ended, Box::default()));
+        send(ToMatchmaker::WithdrawRequest(ended.into()));
+        send(ToMatchmaker::RequestAgent(ended, Box::default()));
         let mut positions = Vec::new();
         for _ in 0..4 {
             // A backlog repeats its requests every minute, and here every other one is lost.
-            send(ToMatchmaker::Seek(waiting, Box::default()));
+            send(ToMatchmaker::RequestAgent(waiting, Box::default()));
             clock.sleep(Duration::from_secs(120)).await;
             let (reply, estimate) = oneshot::channel();
             send(ToMatchmaker::Position(waiting, reply));

@@ -6,58 +6,55 @@ use holdfast_ownership::{Epoch, Incarnation, Map, Shard};
 
 /// An assigned shard whose worker may not start yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Waiting {
+struct WaitingShard {
     shard: Shard,
     epoch: Epoch,
-    /// The fences that are not known to be stored.
-    needs: BTreeSet<Incarnation>,
+    missing_fences: BTreeSet<Incarnation>,
 }
 
 /// This node's fence writes, and the shards that wait for them.
 #[derive(Debug, Default)]
 pub(super) struct Fences {
     /// The evicted incarnations whose fence writes are in flight.
-    storing: BTreeSet<Incarnation>,
+    writes_in_flight: BTreeSet<Incarnation>,
     stored: BTreeSet<Incarnation>,
-    waiting: Vec<Waiting>,
+    waiting: Vec<WaitingShard>,
 }
 
 impl Fences {
     /// Registers a shard that `map` assigns to this node, and returns the fence writes to start. The shard
     /// waits for the fences of all evicted incarnations in that map, not only that of its last owner (trace
     /// F1).
-    pub(super) fn granted(&mut self, shard: Shard, epoch: Epoch, map: &Map) -> Vec<Incarnation> {
+    pub(super) fn on_granted(&mut self, shard: Shard, epoch: Epoch, map: &Map) -> Vec<Incarnation> {
         let needs: BTreeSet<Incarnation> =
             map.unfenced().filter(|incarnation| !self.stored.contains(incarnation)).collect();
-        let new = needs.difference(&self.storing).copied().collect();
-        self.storing.extend(&needs);
+        let new = needs.difference(&self.writes_in_flight).copied().collect();
+        self.writes_in_flight.extend(&needs);
         self.waiting.retain(|known| known.shard != shard);
-        self.waiting.push(Waiting { shard, epoch, needs });
+        self.waiting.push(WaitingShard { shard, epoch, missing_fences: needs });
         new
     }
 
-    /// Records that a fence is stored.
-    pub(super) fn stored(&mut self, incarnation: Incarnation) {
-        self.storing.remove(&incarnation);
+    pub(super) fn on_stored(&mut self, incarnation: Incarnation) {
+        self.writes_in_flight.remove(&incarnation);
         self.stored.insert(incarnation);
         for waiting in &mut self.waiting {
-            waiting.needs.remove(&incarnation);
+            waiting.missing_fences.remove(&incarnation);
         }
     }
 
-    /// Removes and returns the shards whose fences are all stored.
-    pub(super) fn ready(&mut self) -> Vec<(Shard, Epoch)> {
-        let ready: Vec<_> = self.waiting.extract_if(.., |waiting| waiting.needs.is_empty()).collect();
+    pub(super) fn take_ready(&mut self) -> Vec<(Shard, Epoch)> {
+        let ready: Vec<_> =
+            self.waiting.extract_if(.., |waiting| waiting.missing_fences.is_empty()).collect();
         ready.into_iter().map(|waiting| (waiting.shard, waiting.epoch)).collect()
     }
 
-    /// Whether this shard and epoch are already waiting.
-    pub(super) fn awaits(&self, shard: Shard, epoch: Epoch) -> bool {
+    pub(super) fn is_waiting(&self, shard: Shard, epoch: Epoch) -> bool {
         self.waiting.iter().any(|waiting| waiting.shard == shard && waiting.epoch == epoch)
     }
 
     /// Stops tracking the stored fences that the map no longer lists as pending.
-    pub(super) fn tidy(&mut self, map: &Map) {
+    pub(super) fn prune_stored(&mut self, map: &Map) {
         let unfenced: BTreeSet<Incarnation> = map.unfenced().collect();
         self.stored.retain(|incarnation| unfenced.contains(incarnation));
     }

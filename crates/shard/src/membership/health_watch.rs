@@ -13,17 +13,17 @@ use holdfast_shard_api::health::HealthReport;
 use holdfast_shard_api::nodes::{Method, Peers, Timeout};
 use holdfast_shard_api::ownership::OwnershipLog;
 use holdfast_shard_api::request::Request;
-use holdfast_shard_api::wire::Answer;
+use holdfast_shard_api::wire::PeerResponse;
 use tokio::sync::Notify;
 
-use super::sites::{Cause, Isolation};
+use super::sites::{Isolation, IsolationCause};
 use crate::services::NodeServices;
-use crate::services::health::{LOSSY_FROM, Peer, ServingState};
+use crate::services::health::{OUTLIER_LOSS_PERCENT_MIN, Peer, ServingState};
 
 /// The timeout of a request for a report. It spans a stall of the node that asks.
-const REPORT_WITHIN: Duration = Duration::from_secs(2);
+const REPORT_TIMEOUT: Duration = Duration::from_secs(2);
 /// A slow node that still has shards after this time evicts itself.
-const DRAIN_WITHIN: Duration = Duration::from_secs(4);
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(4);
 
 /// Watches how this node's speed compares with that of its peers.
 #[derive(Clone)]
@@ -45,11 +45,13 @@ impl HealthWatch {
     async fn ask_peers(&self, map: &Map) -> Vec<(String, Peer)> {
         let mut calls = Vec::new();
         for (name, node) in map.nodes().iter().filter(|(name, _)| **name != self.name) {
-            let Some(state) = map.state(node.incarnation).filter(|state| state.owns()) else { continue };
+            let Some(state) = map.state(node.incarnation).filter(|state| state.can_own_shards()) else {
+                continue;
+            };
             let name = name.0.clone();
-            let call = self.peers.call(&name, Method::Call, Request::Health.encode(), REPORT_WITHIN);
+            let call = self.peers.call(&name, Method::Call, Request::Health.encode(), REPORT_TIMEOUT);
             calls.push(async move {
-                let answer = call.await.ok().and_then(|answer| Answer::decode(&answer).ok()?.0.ok());
+                let answer = call.await.ok().and_then(|answer| PeerResponse::decode(&answer).ok()?.0.ok());
                 let report = answer.and_then(|response| response.into_health().ok());
                 (name, Peer { is_up: state == State::Up, report })
             });
@@ -63,9 +65,9 @@ impl HealthWatch {
         loop {
             match self.compare(me).await {
                 ServingState::Serving => {
-                    isolation.set(Cause::Slow, false);
+                    isolation.set(IsolationCause::Slow, false);
                 }
-                ServingState::Announced => continue,
+                ServingState::WithdrawalAnnounced => continue,
                 ServingState::Withdrawn => {
                     let since = *withdrawn_at.get_or_insert_with(|| self.withdraw(isolation));
                     self.drain(me, since).await;
@@ -83,13 +85,13 @@ impl HealthWatch {
         holdfast_metrics::health().store.set(own.store_ms.into());
         holdfast_metrics::health().stall.set(own.stall_ms.into());
         let map = self.ownership_log.view().map.clone();
-        let slow_from = Timeout::Slow.on(&*self.peers);
+        let slow_from = Timeout::SlowThreshold.duration(&*self.peers);
         // A node that an operator or a shutdown drains must not return by itself.
         let is_eligible = map.state(me) == Some(State::Up) || self.services.health.lock().is_withdrawn();
-        let needs_peers = self.services.health.lock().needs_peers(slow_from, self.services.uptime());
+        let needs_peers = self.services.health.lock().needs_peer_reports(slow_from, self.services.uptime());
         let peers = if is_eligible && needs_peers { self.ask_peers(&map).await } else { Vec::new() };
         let peers: Vec<Peer> = peers.into_iter().map(|(_, peer)| peer).collect();
-        self.services.health.lock().compare(&peers, slow_from, self.services.uptime())
+        self.services.health.lock().compare_with_peers(&peers, slow_from, self.services.uptime())
     }
 
     /// Returns the current time.
@@ -97,7 +99,7 @@ impl HealthWatch {
         let own = self.services.health_report();
         let why = match own {
             HealthReport { is_flapping: true, .. } => "flapping",
-            HealthReport { loss_percent: LOSSY_FROM.., .. } => "packet loss",
+            HealthReport { loss_percent: OUTLIER_LOSS_PERCENT_MIN.., .. } => "packet loss",
             _ => "slow",
         };
         tracing::warn!(
@@ -105,7 +107,7 @@ impl HealthWatch {
             millis = own.delay_ms(),
             "this node is slower than its peers; giving up its shards"
         );
-        isolation.set(Cause::Slow, true);
+        isolation.set(IsolationCause::Slow, true);
         self.services.uptime()
     }
 
@@ -114,7 +116,7 @@ impl HealthWatch {
         let map = self.ownership_log.view().map.clone();
         if map.state(me) == Some(State::Up) {
             let _ = self.ownership_log.propose(Command::Drain { incarnation: me }).await;
-        } else if self.services.uptime() > since + DRAIN_WITHIN && map.owned_by(me).next().is_some() {
+        } else if self.services.uptime() > since + DRAIN_TIMEOUT && map.owned_by(me).next().is_some() {
             self.give_up(me).await;
         }
     }

@@ -11,7 +11,7 @@ use std::time::Duration;
 use futures_util::FutureExt as _;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_base::limits;
-use holdfast_ownership::{Command, Epoch, Incarnation, Map, Shard, State, surplus};
+use holdfast_ownership::{Command, Epoch, Incarnation, Map, Shard, State, surplus_shards};
 use holdfast_runtime::{Backoff, mpsc, watch};
 use holdfast_shard_api::nodes::{Method, Peers};
 use holdfast_shard_api::ownership::OwnershipLog;
@@ -28,13 +28,12 @@ use super::store_probe::{StoreHistory, StoreProbe, StoreReachability};
 use crate::fence::{CheckPace, FenceChecks};
 use crate::services::NodeServices;
 use crate::services::health::Probe;
-use crate::worker::End;
-use crate::worker::workers::{Ended, ShardWorkers};
+use crate::worker::ExitReason;
+use crate::worker::workers::{ShardWorkers, WorkerExit};
 
 /// The number of shards that a slow node hands over concurrently, because each handover is slow too.
-const SLOW_HANDOVERS: usize = 128;
+const SLOW_NODE_PARALLEL_HANDOVERS: usize = 128;
 
-/// Why an incarnation ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum EndReason {
     /// It has drained for a graceful shutdown.
@@ -44,9 +43,9 @@ pub(super) enum EndReason {
     /// Its fence was found.
     Fenced,
     /// A worker failed and lost its in-memory state (trace F7).
-    Failed,
+    WorkerFailed,
     /// The store responds to other nodes, but not to this one.
-    Cut,
+    CutOffFromStore,
 }
 
 impl EndReason {
@@ -55,16 +54,14 @@ impl EndReason {
             Self::Stopped => "stopped",
             Self::Deposed => "deposed",
             Self::Fenced => "fenced",
-            Self::Failed => "failed",
-            Self::Cut => "cut",
+            Self::WorkerFailed => "failed",
+            Self::CutOffFromStore => "cut",
         }
     }
 }
 
-/// The result of a background job.
 enum JobResult {
-    /// A fence is stored.
-    Fenced(Incarnation),
+    FenceStored(Incarnation),
     /// A shard was handed over.
     Released(Shard, Epoch),
     /// A proposal whose result is not needed has finished.
@@ -72,36 +69,36 @@ enum JobResult {
     /// The periodic fence check has finished.
     Probed(StoreReachability, Probe),
     /// It is time to repeat the notification to workers that shard owners have changed.
-    Paused { with_matchmaker: bool },
+    RenotifyDue {
+        with_matchmaker: bool,
+    },
 }
 
 /// An input to the incarnation's event loop.
 enum Event {
     Map,
     Done(JobResult),
-    Ended(Ended),
+    Ended(WorkerExit),
     Order(Drain),
 }
 
-/// The state of this node's current incarnation.
 pub(super) struct RunningIncarnation {
     services: NodeServices,
     ownership_log: Arc<dyn OwnershipLog>,
     peers: Arc<dyn Peers>,
     me: Incarnation,
     workers: Arc<ShardWorkers>,
-    ends: mpsc::Receiver<Ended>,
+    ends: mpsc::Receiver<WorkerExit>,
     changed: watch::Receiver<u64>,
     fences: Fences,
     working: BTreeMap<Shard, Epoch>,
-    /// The shards that are being released.
-    leaving: BTreeMap<Shard, Epoch>,
+    releasing_shards: BTreeMap<Shard, Epoch>,
     jobs: FuturesUnordered<BoxFuture<JobResult>>,
     draining: Option<Drain>,
     /// Whether this incarnation was drained by an operator, or because it is slow.
     is_drained: bool,
     /// The sum of all epochs when workers were last notified. Any change of owner raises it.
-    notified_epochs: u64,
+    notified_epoch_sum: u64,
     /// The epoch of the matchmaker's shard at that time.
     matchmaker_epoch: Option<Epoch>,
     pausing: bool,
@@ -132,11 +129,11 @@ impl RunningIncarnation {
             changed: ownership_log.changed(),
             fences: Fences::default(),
             working: BTreeMap::new(),
-            leaving: BTreeMap::new(),
+            releasing_shards: BTreeMap::new(),
             jobs: FuturesUnordered::new(),
             draining: None,
             is_drained: false,
-            notified_epochs: 0,
+            notified_epoch_sum: 0,
             matchmaker_epoch: None,
             pausing: false,
             store_history: StoreHistory::default(),
@@ -176,11 +173,11 @@ impl RunningIncarnation {
         let Self { services, ownership_log, me, workers, working, draining, .. } = self;
         if over == EndReason::Stopped {
             let shards = working.into_keys().collect();
-            Shutdown { services, ownership_log, me, workers: workers.clone(), shards }
+            Shutdown { services, ownership_log, me, workers: workers.clone(), remaining_shards: shards }
                 .run_with_timeout()
                 .await;
         }
-        workers.end();
+        workers.end_incarnation();
         holdfast_metrics::shard().shards_owned.set(0);
         if let Some(order) = draining {
             // The requester may have timed out.
@@ -212,29 +209,29 @@ impl RunningIncarnation {
 
     /// Starts fence writes, workers and handovers to match the map.
     fn apply_map(&mut self, map: &Arc<Map>) {
-        self.services.takeover_log.saw(map, Some(self.me));
+        self.services.takeover_log.record_map(map, Some(self.me));
         self.services.list_writer.set_nodes(map.in_state(State::Up).count());
         self.apply_drain(map);
         let granted: Vec<(Shard, Epoch)> = map.owned_by(self.me).collect();
         for (shard, epoch) in granted {
             let known = self.working.get(&shard) == Some(&epoch)
-                || self.leaving.get(&shard) == Some(&epoch)
-                || self.fences.awaits(shard, epoch);
+                || self.releasing_shards.get(&shard) == Some(&epoch)
+                || self.fences.is_waiting(shard, epoch);
             if !known {
-                for incarnation in self.fences.granted(shard, epoch, map) {
-                    self.fence(map.generation(), incarnation);
+                for incarnation in self.fences.on_granted(shard, epoch, map) {
+                    self.start_fence_write(map.generation(), incarnation);
                 }
             }
         }
-        for (shard, epoch) in self.fences.ready() {
+        for (shard, epoch) in self.fences.take_ready() {
             // The map may have changed while the fences were being stored.
-            if map.holding(shard).is_some_and(|now| now.owner == Some(self.me) && now.epoch == epoch) {
+            if map.ownership(shard).is_some_and(|now| now.owner == Some(self.me) && now.epoch == epoch) {
                 self.working.insert(shard, epoch);
-                self.services.takeover_log.fenced(shard, epoch);
+                self.services.takeover_log.record_fenced(shard, epoch);
                 self.workers.start(shard.0, journal::Epoch(epoch.0));
             }
         }
-        self.fences.tidy(map);
+        self.fences.prune_stored(map);
         holdfast_metrics::shard().shards_owned.set(i64::try_from(self.working.len()).unwrap_or(i64::MAX));
         self.notify_owner_changes(map);
         self.hand_over(map);
@@ -252,7 +249,7 @@ impl RunningIncarnation {
     }
 
     /// Starts writing an evicted incarnation's fence, with retries until it is stored.
-    fn fence(&mut self, generation: u32, incarnation: Incarnation) {
+    fn start_fence_write(&mut self, generation: u32, incarnation: Incarnation) {
         self.services.recovery.defer();
         self.services.overload.begin_takeover();
         let rows = self.services.rows.clone();
@@ -264,7 +261,7 @@ impl RunningIncarnation {
                 tracing::warn!(incarnation = incarnation.0, %error, "the outcome of a fence write is unknown; retrying");
                 runtime.sleep(backoff.next_delay()).await;
             }
-            JobResult::Fenced(incarnation)
+            JobResult::FenceStored(incarnation)
         }));
     }
 
@@ -272,15 +269,15 @@ impl RunningIncarnation {
     /// after a delay, because new owners need time to start.
     fn notify_owner_changes(&mut self, map: &Map) {
         let moved = map.shards().fold(0_u64, |sum, (_, holding)| sum.wrapping_add(holding.epoch.0));
-        if self.notified_epochs != moved && !self.pausing {
-            self.notified_epochs = moved;
+        if self.notified_epoch_sum != moved && !self.pausing {
+            self.notified_epoch_sum = moved;
             self.pausing = true;
-            let shard = Shard(place::shard_of_matchmaker(self.services.local_shards.count()));
-            let epoch = map.holding(shard).map(|holding| holding.epoch);
+            let shard = Shard(place::shard_of_matchmaker(self.services.local_shards.shard_count()));
+            let epoch = map.ownership(shard).map(|holding| holding.epoch);
             let with_matchmaker = std::mem::replace(&mut self.matchmaker_epoch, epoch) != epoch;
-            self.services.local_shards.shards_moved(with_matchmaker);
-            let pause = self.services.runtime.sleep(Duration::from_millis(limits::MOVED_AGAIN));
-            self.jobs.push(Box::pin(pause.map(move |()| JobResult::Paused { with_matchmaker })));
+            self.services.local_shards.notify_shards_moved(with_matchmaker);
+            let pause = self.services.runtime.sleep(Duration::from_millis(limits::RESEND_AFTER_MOVE_MS));
+            self.jobs.push(Box::pin(pause.map(move |()| JobResult::RenotifyDue { with_matchmaker })));
         }
     }
 
@@ -290,21 +287,21 @@ impl RunningIncarnation {
         let spans_sites = self.peers.round_trip().is_some();
         self.probation.observe(map, now + if spans_sites { PROBATION } else { LOCAL_PROBATION });
         let at_once = if self.services.health.lock().is_withdrawn() {
-            SLOW_HANDOVERS
+            SLOW_NODE_PARALLEL_HANDOVERS
         } else if spans_sites {
             PARALLEL_HANDOVERS
         } else {
-            limits::HANDED_OVER_AT_ONCE
+            limits::CONCURRENT_HANDOVERS
         };
-        let room = at_once.saturating_sub(self.leaving.len());
+        let room = at_once.saturating_sub(self.releasing_shards.len());
         let gives_all = self.draining.is_some() || self.is_drained;
-        if room == 0 || (!gives_all && !self.leaving.is_empty()) {
+        if room == 0 || (!gives_all && !self.releasing_shards.is_empty()) {
             return;
         }
         let others = map.in_state(State::Up).any(|incarnation| incarnation != self.me);
-        let mut surplus = if others { surplus(map, self.me) } else { Vec::new() };
+        let mut surplus = if others { surplus_shards(map, self.me) } else { Vec::new() };
         surplus.retain(|(shard, to)| {
-            !self.leaving.contains_key(shard) && (gives_all || self.probation.is_over(*to, now))
+            !self.releasing_shards.contains_key(shard) && (gives_all || self.probation.is_over(*to, now))
         });
         for (shard, to) in surplus.into_iter().take(room) {
             if let Some(epoch) = self.working.remove(&shard) {
@@ -316,19 +313,21 @@ impl RunningIncarnation {
     /// Rule 13: stops the worker, then proposes the release until it is confirmed. The worker must never
     /// resume, even if the outcome is unknown (trace F5).
     fn release(&mut self, shard: Shard, epoch: Epoch, to: Option<Incarnation>) {
-        self.leaving.insert(shard, epoch);
+        self.releasing_shards.insert(shard, epoch);
         let workers = self.workers.clone();
         let ownership_log = self.ownership_log.clone();
         let runtime = self.services.runtime.clone();
-        let within =
-            self.draining.as_ref().map_or(Duration::from_millis(limits::HAND_OVER), |order| order.within);
+        let within = self
+            .draining
+            .as_ref()
+            .map_or(Duration::from_millis(limits::HANDOVER_FLUSH_TIMEOUT_MS), |order| order.worker_timeout);
         let release = Command::Release { shard, epoch, by: self.me, to };
-        let next = to.filter(|to| *to != self.me).map(|to| self.recovered(shard, epoch, to));
+        let next = to.filter(|to| *to != self.me).map(|to| self.wait_for_recovery(shard, epoch, to));
         self.jobs.push(Box::pin(async move {
             workers.stop(shard.0, within).await;
             while let Err(error) = ownership_log.propose(release.clone()).await {
                 tracing::warn!(shard = shard.0, %error, "the outcome of a shard release is unknown; proposing it again");
-                runtime.sleep(Duration::from_millis(limits::REWRITE_AFTER)).await;
+                runtime.sleep(Duration::from_millis(limits::WRITE_BACKOFF_MS)).await;
             }
             if let Some(recovered) = next {
                 recovered.await;
@@ -339,13 +338,18 @@ impl RunningIncarnation {
 
     /// Waits, with a timeout, until the next owner has read the shard's journals. Without this backpressure,
     /// many shards would be unavailable at once.
-    fn recovered(&self, shard: Shard, epoch: Epoch, to: Incarnation) -> impl Future<Output = ()> + use<> {
+    fn wait_for_recovery(
+        &self,
+        shard: Shard,
+        epoch: Epoch,
+        to: Incarnation,
+    ) -> impl Future<Output = ()> + use<> {
         let node = self.ownership_log.view().map.incarnations().get(&to).map(|info| info.node.0.clone());
         let peers = self.peers.clone();
-        let request = Request::Recovered { shard: shard.0, epoch: journal::Epoch(epoch.0) };
+        let request = Request::AwaitRecovery { shard: shard.0, epoch: journal::Epoch(epoch.0) };
         async move {
             let Some(node) = node else { return };
-            let within = Duration::from_millis(limits::RECOVERED_WITHIN);
+            let within = Duration::from_millis(limits::HANDOVER_RECOVERY_WAIT_MS);
             // The release remains valid even if this call fails.
             let _ = peers.call(&node, Method::Call, request.encode(), within).await;
         }
@@ -353,8 +357,8 @@ impl RunningIncarnation {
 
     fn done(&mut self, done: JobResult) {
         match done {
-            JobResult::Fenced(incarnation) => {
-                self.fences.stored(incarnation);
+            JobResult::FenceStored(incarnation) => {
+                self.fences.on_stored(incarnation);
                 let ownership_log = self.ownership_log.clone();
                 self.jobs.push(Box::pin(async move {
                     // If this fails, a later takeover writes the same fence again, which is harmless.
@@ -363,21 +367,21 @@ impl RunningIncarnation {
                 }));
             }
             JobResult::Released(shard, epoch) => {
-                if self.leaving.get(&shard) == Some(&epoch) {
-                    self.leaving.remove(&shard);
-                    holdfast_metrics::cluster().handed_over.inc();
+                if self.releasing_shards.get(&shard) == Some(&epoch) {
+                    self.releasing_shards.remove(&shard);
+                    holdfast_metrics::cluster().shard_handovers.inc();
                 }
             }
-            JobResult::Paused { with_matchmaker } => {
+            JobResult::RenotifyDue { with_matchmaker } => {
                 self.pausing = false;
-                self.services.local_shards.shards_moved(with_matchmaker);
+                self.services.local_shards.notify_shards_moved(with_matchmaker);
             }
             JobResult::Probed(reach, probe) => {
-                self.services.takeover_log.report();
+                self.services.takeover_log.report_finished();
                 self.services.health.lock().record_probe(probe, self.services.uptime());
                 self.probed.notify_one();
-                if self.store_history.is_cut(reach, self.services.runtime.monotonic()) {
-                    self.over = Some(EndReason::Cut);
+                if self.store_history.detect_cutoff(reach, self.services.runtime.monotonic_nanos()) {
+                    self.over = Some(EndReason::CutOffFromStore);
                 } else if reach == StoreReachability::Fenced {
                     self.over = Some(EndReason::Fenced);
                 }
@@ -403,25 +407,25 @@ impl RunningIncarnation {
             rows: self.services.rows.clone(),
             peers: self.peers.clone(),
             of: rows::FenceKey { generation: map.generation(), number: self.me.0 },
-            others: others.collect(),
+            other_nodes: others.collect(),
         };
         self.jobs.push(Box::pin(async move {
             pause.await;
             let runtime = probe.runtime.clone();
-            let began = Duration::from_nanos(runtime.monotonic());
+            let began = Duration::from_nanos(runtime.monotonic_nanos());
             let reach = probe.run().await;
-            let store = Duration::from_nanos(runtime.monotonic()).saturating_sub(began);
-            JobResult::Probed(reach, Probe { stall: began.saturating_sub(due), store })
+            let store = Duration::from_nanos(runtime.monotonic_nanos()).saturating_sub(began);
+            JobResult::Probed(reach, Probe { timer_delay: began.saturating_sub(due), store_latency: store })
         }));
     }
 
-    fn ended(&mut self, ended: Ended) -> Option<EndReason> {
+    fn ended(&mut self, ended: WorkerExit) -> Option<EndReason> {
         let shard = Shard(ended.shard);
         let epoch = Epoch(ended.epoch.0);
-        match ended.how {
-            Some(End::Stopped) => None,
-            Some(End::Deposed) => Some(EndReason::Fenced),
-            Some(End::UsedUp) => {
+        match ended.reason {
+            Some(ExitReason::Stopped) => None,
+            Some(ExitReason::Evicted) => Some(EndReason::Fenced),
+            Some(ExitReason::EpochExhausted) => {
                 if self.working.get(&shard) == Some(&epoch) {
                     self.working.remove(&shard);
                     let me = self.me;
@@ -429,7 +433,7 @@ impl RunningIncarnation {
                 }
                 None
             }
-            None => Some(EndReason::Failed),
+            None => Some(EndReason::WorkerFailed),
         }
     }
 
@@ -449,6 +453,6 @@ impl RunningIncarnation {
     fn is_empty(&self, map: &Map) -> bool {
         let alone = !map.in_state(State::Up).any(|incarnation| incarnation != self.me);
         let owns = map.owned_by(self.me).next().is_some();
-        self.leaving.is_empty() && (alone || (self.working.is_empty() && !owns))
+        self.releasing_shards.is_empty() && (alone || (self.working.is_empty() && !owns))
     }
 }

@@ -27,7 +27,7 @@ use std::time::Duration;
 use futures_util::future::{Either, select};
 pub use health_watch::HealthWatch;
 use holdfast_base::limits;
-use holdfast_ownership::{Answer, Command, Incarnation, Join, Nonce, Reason};
+use holdfast_ownership::{Command, Incarnation, Join, Nonce, Outcome, Reason};
 use holdfast_runtime::{Backoff, Runtime, mpsc, oneshot, watch};
 use holdfast_shard_api::nodes::{Peers, Timeout};
 use holdfast_shard_api::ownership::OwnershipLog;
@@ -35,11 +35,11 @@ use holdfast_store::rows;
 pub use owners::MapOwners;
 
 use self::incarnation::{EndReason, RunningIncarnation};
-use self::sites::{Cause, Isolation, Reach};
+use self::sites::{Isolation, IsolationCause, PeerReachability};
 use crate::fence::CheckPace;
 use crate::generation;
 use crate::services::NodeServices;
-use crate::takeovers::reason;
+use crate::takeovers::reason_label;
 
 /// Whether this node is cut off from the cluster, and should send its clients elsewhere.
 pub type Isolated = watch::Receiver<bool>;
@@ -58,8 +58,7 @@ pub struct Membership {
 
 /// A request to hand over all shards and stop.
 pub struct Drain {
-    /// How long one worker may take to finish what is in flight.
-    pub within: Duration,
+    pub worker_timeout: Duration,
     /// Notified when the node has stopped.
     pub done: oneshot::Sender<()>,
 }
@@ -69,17 +68,20 @@ pub struct Drain {
 #[derive(Debug, Default)]
 struct RejoinBackoff {
     /// The number of consecutive short incarnations.
-    short: u32,
+    short_incarnations: u32,
 }
 
 impl RejoinBackoff {
     /// Returns the delay after an incarnation that lasted this long. It is zero until two incarnations in a
     /// row have been short, so a wrongly suspected node rejoins immediately.
-    fn after(&mut self, lasted: Duration) -> Duration {
-        self.short =
-            if lasted < Duration::from_millis(limits::SHORT_INCARNATION) { self.short + 1 } else { 0 };
-        let Some(doublings) = self.short.checked_sub(2) else { return Duration::ZERO };
-        Backoff::from_millis(limits::REST, limits::REJOIN_BACKOFF_MAX).delay(doublings)
+    fn delay_after(&mut self, lasted: Duration) -> Duration {
+        self.short_incarnations = if lasted < Duration::from_millis(limits::SHORT_INCARNATION_MS) {
+            self.short_incarnations + 1
+        } else {
+            0
+        };
+        let Some(doublings) = self.short_incarnations.checked_sub(2) else { return Duration::ZERO };
+        Backoff::from_millis(limits::REJOIN_BACKOFF_MS, limits::REJOIN_BACKOFF_MAX_MS).delay(doublings)
     }
 }
 
@@ -88,7 +90,9 @@ impl Membership {
     #[must_use]
     pub fn new(
         services: NodeServices,
-        (ownership_log, owners, peers): (Arc<dyn OwnershipLog>, Arc<MapOwners>, Arc<dyn Peers>),
+        ownership_log: Arc<dyn OwnershipLog>,
+        owners: Arc<MapOwners>,
+        peers: Arc<dyn Peers>,
         me: Join,
         fence_checks: CheckPace,
     ) -> (Self, mpsc::Sender<Drain>) {
@@ -116,14 +120,14 @@ impl Membership {
 
     /// Runs one incarnation after another, until a `Drain` arrives.
     pub async fn run(self) {
-        let Some(reach) = self.reach() else { return self.run_incarnations().await };
+        let Some(reach) = self.reachability() else { return self.run_incarnations().await };
         let watching = reach.watch_for_minority(self.isolated.clone());
         select(Box::pin(self.run_incarnations()), Box::pin(watching)).await;
     }
 
     /// `None` unless the cluster spans sites.
-    fn reach(&self) -> Option<Reach> {
-        self.peers.round_trip().map(|_| Reach {
+    fn reachability(&self) -> Option<PeerReachability> {
+        self.peers.round_trip().map(|_| PeerReachability {
             services: self.services.clone(),
             ownership_log: self.ownership_log.clone(),
             peers: self.peers.clone(),
@@ -137,30 +141,30 @@ impl Membership {
         let mut joined = self.join(Duration::ZERO).await;
         let mut rest = RejoinBackoff::default();
         while let Some(incarnation) = joined {
-            let began = self.services.runtime.monotonic();
-            self.owners.is_now(Some(incarnation));
+            let began = self.services.runtime.monotonic_nanos();
+            self.owners.set_incarnation(Some(incarnation));
             let over = self.run_incarnation(incarnation).await;
-            self.owners.is_now(None);
+            self.owners.set_incarnation(None);
             holdfast_metrics::shard().incarnations_ended.with_label_values(&[over.name()]).inc();
             match over {
                 EndReason::Stopped => return,
                 EndReason::Deposed => self.deposed(incarnation),
-                EndReason::Failed => {
+                EndReason::WorkerFailed => {
                     tracing::error!(%incarnation, "a shard worker failed; ending this incarnation and rejoining");
                     self.evict(incarnation).await;
                 }
-                EndReason::Cut => {
+                EndReason::CutOffFromStore => {
                     tracing::error!(%incarnation, "the store responds to other nodes but not to this one; failing over its shards");
-                    self.isolated.set(Cause::Slow, true);
+                    self.isolated.set(IsolationCause::Slow, true);
                     self.evict(incarnation).await;
                 }
-                EndReason::Fenced => self.fenced().await,
+                EndReason::Fenced => self.on_fenced().await,
             }
             if !self.wait_for_store(incarnation).await {
                 return;
             }
-            let lasted = Duration::from_nanos(self.services.runtime.monotonic().saturating_sub(began));
-            joined = self.join_again(rest.after(lasted)).await;
+            let lasted = Duration::from_nanos(self.services.runtime.monotonic_nanos().saturating_sub(began));
+            joined = self.join_again(rest.delay_after(lasted)).await;
         }
     }
 
@@ -175,7 +179,7 @@ impl Membership {
         };
         let was_planned =
             over == EndReason::Stopped || self.end_reason(incarnation) == Some(Reason::Operator);
-        self.services.health.lock().record_end(was_planned, self.services.uptime());
+        self.services.health.lock().record_incarnation_end(was_planned, self.services.uptime());
         over
     }
 
@@ -192,22 +196,22 @@ impl Membership {
             Either::Right(((), joining)) => joining,
         };
         tracing::warn!("this node was evicted and cannot rejoin; sending its clients to other nodes");
-        isolated.set(Cause::Evicted, true);
+        isolated.set(IsolationCause::Evicted, true);
         let joined = joining.await;
-        isolated.set(Cause::Evicted, false);
+        isolated.set(IsolationCause::Evicted, false);
         joined
     }
 
     /// Joins, but not while a link between two sites is cut.
     async fn join_when_connected(&mut self, rest: Duration) -> Option<Incarnation> {
-        while let Some(reach) = self.reach()
+        while let Some(reach) = self.reachability()
             && reach.is_partial().await
         {
             if let Ok(order) = self.orders.try_recv() {
                 let _ = order.done.send(());
                 return None;
             }
-            self.services.runtime.sleep(sites::CHECK_EVERY).await;
+            self.services.runtime.sleep(sites::PARTITION_CHECK_INTERVAL).await;
         }
         self.join(rest).await
     }
@@ -229,10 +233,10 @@ impl Membership {
         let nonce = Nonce(self.services.runtime.random());
         let join = Command::Join(Join { nonce, ..self.me.clone() });
         // Record the map first, so that the takeover log also shows the eviction that the join causes.
-        self.services.takeover_log.saw(&self.ownership_log.view().map, None);
+        self.services.takeover_log.record_map(&self.ownership_log.view().map, None);
         loop {
             match self.ownership_log.propose(join.clone()).await {
-                Ok(Answer::Joined(incarnation)) => {
+                Ok(Outcome::Joined(incarnation)) => {
                     tracing::info!(%incarnation, "this node has joined");
                     #[cfg(feature = "next")]
                     let _ = self.ownership_log.propose(Command::Later { kind: 0, body: vec![1] }).await;
@@ -244,7 +248,7 @@ impl Membership {
                     self.exit_if_superseded().await;
                 }
             }
-            self.services.runtime.sleep(Duration::from_millis(limits::JOIN_AGAIN)).await;
+            self.services.runtime.sleep(Duration::from_millis(limits::JOIN_RETRY_MS)).await;
             if let Ok(order) = self.orders.try_recv() {
                 let _ = order.done.send(());
                 return None;
@@ -256,8 +260,8 @@ impl Membership {
     /// quorum again.
     async fn exit_if_superseded(&self) {
         let map = self.ownership_log.view().map.clone();
-        if let Ok(Some(stored)) = generation::stored(&*self.services.rows).await
-            && map.is_founded()
+        if let Ok(Some(stored)) = generation::read_cluster(&*self.services.rows).await
+            && map.is_bootstrapped()
             && stored.fenced_below > map.generation()
         {
             self.services
@@ -276,7 +280,7 @@ impl Membership {
             }
             why => tracing::warn!(
                 %incarnation,
-                why = why.map(reason),
+                why = why.map(reason_label),
                 "this node was evicted; keeping its clients and rejoining"
             ),
         }
@@ -289,7 +293,7 @@ impl Membership {
         let of = rows::FenceKey { generation, number: incarnation.0 };
         loop {
             let check = self.services.rows.check_fence(of);
-            let late = self.services.runtime.sleep(Timeout::StoreSilent.on(&*self.peers));
+            let late = self.services.runtime.sleep(Timeout::StoreSilent.duration(&*self.peers));
             if matches!(select(check, late).await, Either::Left((Ok(_), _))) {
                 return true;
             }
@@ -297,7 +301,7 @@ impl Membership {
                 let _ = order.done.send(());
                 return false;
             }
-            self.services.runtime.sleep(Duration::from_millis(limits::JOIN_AGAIN)).await;
+            self.services.runtime.sleep(Duration::from_millis(limits::JOIN_RETRY_MS)).await;
         }
     }
 
@@ -305,34 +309,34 @@ impl Membership {
     async fn evict(&self, incarnation: Incarnation) {
         let eviction = Command::Evict { incarnation, reason: Reason::GaveUp };
         while let Err(error) = self.ownership_log.propose(eviction.clone()).await {
-            if self.ownership_log.view().map.state(incarnation).is_some_and(|state| !state.owns()) {
+            if self.ownership_log.view().map.state(incarnation).is_some_and(|state| !state.can_own_shards()) {
                 return; // Another node has already evicted it.
             }
             tracing::warn!(%error, "could not end the incarnation yet");
-            self.services.runtime.sleep(Duration::from_millis(limits::JOIN_AGAIN)).await;
+            self.services.runtime.sleep(Duration::from_millis(limits::JOIN_RETRY_MS)).await;
         }
     }
 
     /// Called when this node finds its own fence. If a later generation exists, rejoining the old cluster is
     /// useless, so the process terminates and looks for the new cluster when it restarts.
-    async fn fenced(&self) {
+    async fn on_fenced(&self) {
         let generation = self.ownership_log.view().map.generation();
-        match generation::stored(&*self.services.rows).await {
+        match generation::read_cluster(&*self.services.rows).await {
             Ok(Some(stored)) if stored.generation > generation => {
                 self.services.runtime.terminate("a later generation of the cluster has fenced this one");
             }
             Ok(_) | Err(_) => tracing::warn!("this node was evicted; rejoining"),
         }
-        self.services.runtime.sleep(Duration::from_millis(limits::JOIN_AGAIN)).await;
+        self.services.runtime.sleep(Duration::from_millis(limits::JOIN_RETRY_MS)).await;
     }
 }
 
 /// Waits for the time that a rejoin may normally take. Ends early if this node reaches no peer.
 async fn rejoin_grace_period(ownership_log: Arc<dyn OwnershipLog>, runtime: Arc<dyn Runtime>) {
-    for _ in 0..limits::ADRIFT_AFTER / limits::ADRIFT_GLANCE {
-        if ownership_log.is_alone() {
+    for _ in 0..limits::REJOIN_GRACE_MS / limits::REJOIN_QUORUM_CHECK_MS {
+        if ownership_log.lacks_quorum() {
             return;
         }
-        runtime.sleep(Duration::from_millis(limits::ADRIFT_GLANCE)).await;
+        runtime.sleep(Duration::from_millis(limits::REJOIN_QUORUM_CHECK_MS)).await;
     }
 }

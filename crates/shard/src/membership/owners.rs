@@ -28,7 +28,7 @@ impl MapOwners {
     }
 
     /// Notifies the waiters of each shard whose owner changes. Runs until the map's channel closes.
-    pub async fn ring(self: Arc<Self>) {
+    pub async fn notify_changes(self: Arc<Self>) {
         let mut changed = self.ownership_log.changed();
         let mut before = Vec::new();
         loop {
@@ -61,7 +61,7 @@ impl MapOwners {
     }
 
     /// Sets this node's current incarnation.
-    pub fn is_now(&self, incarnation: Option<Incarnation>) {
+    pub fn set_incarnation(&self, incarnation: Option<Incarnation>) {
         *self.now.write() = incarnation;
         // This changes which shards count as local.
         self.notifiers.read().iter().for_each(|notifier| notifier.notify_waiters());
@@ -69,7 +69,7 @@ impl MapOwners {
 
     /// This node's current incarnation, if it has one.
     #[must_use]
-    pub fn now(&self) -> Option<Incarnation> {
+    pub fn incarnation(&self) -> Option<Incarnation> {
         *self.now.read()
     }
 }
@@ -77,15 +77,15 @@ impl MapOwners {
 impl SharedOwners for MapOwners {
     fn owner(&self, shard: u16) -> Owner {
         let map = &self.ownership_log.view().map;
-        let Some(holding) = map.holding(Shard(shard)) else { return Owner::Nobody };
+        let Some(holding) = map.ownership(Shard(shard)) else { return Owner::Nobody };
         let Some(owner) = holding.owner else { return Owner::Nobody };
         if *self.now.read() == Some(owner) {
-            return Owner::Here(holding.epoch.0);
+            return Owner::Local(holding.epoch.0);
         }
         match map.incarnations().get(&owner) {
             // An incarnation of this node that is not running cannot serve the shard (rule 3).
             Some(info) if info.node.0 == self.name => Owner::Nobody,
-            Some(info) => Owner::There(info.node.0.as_str().into(), holding.epoch.0),
+            Some(info) => Owner::Remote(info.node.0.as_str().into(), holding.epoch.0),
             None => Owner::Nobody,
         }
     }

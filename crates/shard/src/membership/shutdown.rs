@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_ownership::{Answer, Command, Incarnation, Reason, Shard};
+use holdfast_ownership::{Command, Incarnation, Outcome, Reason, Shard};
 use holdfast_shard_api::ownership::OwnershipLog;
 use holdfast_store::rows;
 
@@ -18,14 +18,14 @@ pub(super) struct Shutdown {
     pub me: Incarnation,
     pub workers: Arc<ShardWorkers>,
     /// The shards that no other node could take.
-    pub shards: Vec<Shard>,
+    pub remaining_shards: Vec<Shard>,
 }
 
 impl Shutdown {
     /// Stops the remaining workers, evicts this incarnation and stores its fence, so that successors do not
     /// have to store it. Gives up after a timeout.
     pub(super) async fn run_with_timeout(self) {
-        let within = Duration::from_millis(limits::FAREWELL);
+        let within = Duration::from_millis(limits::LEAVE_STEP_TIMEOUT_MS);
         let late = self.services.runtime.sleep(within * 2);
         futures_util::future::select(Box::pin(self.run_steps(within)), late).await;
     }
@@ -34,10 +34,12 @@ impl Shutdown {
         let incarnation = self.me;
         let ownership_log = &self.ownership_log;
         let of = rows::FenceKey { generation: ownership_log.view().map.generation(), number: incarnation.0 };
-        futures_util::future::join_all(self.shards.iter().map(|shard| self.workers.stop(shard.0, within)))
-            .await;
+        futures_util::future::join_all(
+            self.remaining_shards.iter().map(|shard| self.workers.stop(shard.0, within)),
+        )
+        .await;
         let deposed = ownership_log.propose(Command::Evict { incarnation, reason: Reason::Stopped }).await;
-        if matches!(deposed, Ok(Answer::Done | Answer::Unchanged))
+        if matches!(deposed, Ok(Outcome::Done | Outcome::Unchanged))
             && self.services.rows.fence(of).await.is_ok()
         {
             let _ = ownership_log.propose(Command::Fenced { incarnation }).await;

@@ -25,12 +25,10 @@ pub(super) const PARALLEL_HANDOVERS: usize = 8;
 pub(super) const PROBATION: Duration = Duration::from_secs(60);
 /// The same within one site. It gives a node that is still sick the time to withdraw again.
 pub(super) const LOCAL_PROBATION: Duration = Duration::from_secs(1);
-/// The interval of the checks for a partition.
-pub(super) const CHECK_EVERY: Duration = Duration::from_millis(500);
+pub(super) const PARTITION_CHECK_INTERVAL: Duration = Duration::from_millis(500);
 
-/// Why a node sends its clients elsewhere.
 #[derive(Clone, Copy)]
-pub(super) enum Cause {
+pub(super) enum IsolationCause {
     /// It was evicted and cannot rejoin.
     Evicted,
     /// It reaches neither the store nor another site, so it cannot find out whether it was evicted.
@@ -39,7 +37,7 @@ pub(super) enum Cause {
     Slow,
 }
 
-/// Publishes whether any [`Cause`] applies.
+/// Publishes whether any [`IsolationCause`] applies.
 #[derive(Default)]
 pub(super) struct Isolation {
     causes: Mutex<[bool; 3]>,
@@ -52,11 +50,11 @@ impl Isolation {
     }
 
     /// Records whether `cause` applies, and returns whether that is a change.
-    pub(super) fn set(&self, cause: Cause, applies: bool) -> bool {
+    pub(super) fn set(&self, cause: IsolationCause, applies: bool) -> bool {
         let mut causes = self.causes.lock();
         let has_changed = std::mem::replace(&mut causes[cause as usize], applies) != applies;
         if has_changed {
-            holdfast_metrics::health().is_withdrawn.set(causes[Cause::Slow as usize].into());
+            holdfast_metrics::health().is_withdrawn.set(causes[IsolationCause::Slow as usize].into());
             let is_isolated = causes.contains(&true);
             holdfast_metrics::sites().isolated.set(i64::from(is_isolated));
             self.published.send_replace(is_isolated);
@@ -65,16 +63,15 @@ impl Isolation {
     }
 }
 
-/// Tests which other nodes this one can reach.
 #[derive(Clone)]
-pub(super) struct Reach {
+pub(super) struct PeerReachability {
     pub services: NodeServices,
     pub ownership_log: Arc<dyn OwnershipLog>,
     pub peers: Arc<dyn Peers>,
     pub me: Join,
 }
 
-impl Reach {
+impl PeerReachability {
     /// Whether some active nodes respond and others do not. If this node rejoined now, it and the unreachable
     /// nodes would evict each other again. Returns false if no node responds, because they may all be dead,
     /// and this node must then join to replace them.
@@ -83,12 +80,12 @@ impl Reach {
         responses.contains(&true) && responses.contains(&false)
     }
 
-    /// Keeps [`Cause::Minority`] up to date, until the future is dropped.
+    /// Keeps [`IsolationCause::Minority`] up to date, until the future is dropped.
     pub(super) async fn watch_for_minority(self, isolation: Arc<Isolation>) {
         loop {
-            self.services.runtime.sleep(CHECK_EVERY).await;
+            self.services.runtime.sleep(PARTITION_CHECK_INTERVAL).await;
             let is_minority = self.is_minority().await;
-            if isolation.set(Cause::Minority, is_minority) && is_minority {
+            if isolation.set(IsolationCause::Minority, is_minority) && is_minority {
                 tracing::warn!("neither the store nor another site responds; sending clients to other sites");
             }
         }
@@ -101,9 +98,9 @@ impl Reach {
             peers: self.peers.clone(),
             // Only the response matters, so any key will do.
             of: FenceKey { generation: 0, number: 0 },
-            others: Vec::new(),
+            other_nodes: Vec::new(),
         };
-        if store.responds().await {
+        if store.responds_in_time().await {
             return false;
         }
         let responses = self.call_all(self.active_nodes(Some(&self.me.zone))).await;
@@ -115,17 +112,17 @@ impl Reach {
         let active = map.nodes().iter().filter(|(name, node)| {
             **name != self.me.node
                 && except_zone != Some(node.zone.as_str())
-                && map.state(node.incarnation).is_some_and(State::owns)
+                && map.state(node.incarnation).is_some_and(State::can_own_shards)
         });
         active.map(|(name, _)| name.0.clone()).collect()
     }
 
     /// Whether each node responds, even if only to report that its own store timed out.
     async fn call_all(&self, nodes: Vec<String>) -> Vec<bool> {
-        let within = Timeout::StoreAsked.on(&*self.peers) * 2;
+        let within = Timeout::StoreAsked.duration(&*self.peers) * 2;
         let mut calls = Vec::new();
         for node in &nodes {
-            calls.push(self.peers.call(node, Method::Call, Request::StoreAnswers.encode(), within));
+            calls.push(self.peers.call(node, Method::Call, Request::ProbeStore.encode(), within));
         }
         join_all(calls).await.iter().map(Result::is_ok).collect()
     }

@@ -9,10 +9,9 @@ use holdfast_base::limits;
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::nodes::{Method, Peers, Timeout};
 use holdfast_shard_api::request::{Request, Response};
-use holdfast_shard_api::wire::Answer;
+use holdfast_shard_api::wire::PeerResponse;
 use holdfast_store::rows::{FenceKey, FenceState, Rows};
 
-/// The result of a probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum StoreReachability {
     /// The store responded, and this incarnation is not fenced.
@@ -21,28 +20,27 @@ pub(super) enum StoreReachability {
     Fenced,
     /// The store does not respond to this node, and no other node reports reaching it.
     Silent,
-    /// The store responds only to other nodes.
-    Others,
+    OnlyOthers,
 }
 
 /// The state that is kept between probes.
 #[derive(Default)]
 pub(super) struct StoreHistory {
     /// The time of the last probe in which no node reached the store, in monotonic nanoseconds.
-    last_outage: Option<u64>,
+    last_outage_at: Option<u64>,
 }
 
 impl StoreHistory {
     /// Records a probe, and returns whether this node alone is cut off. After a general outage there is a
     /// grace period, because nodes reconnect at different times.
-    pub(super) fn is_cut(&mut self, reach: StoreReachability, now: u64) -> bool {
-        let grace_period = Duration::from_millis(limits::STORE_RETURNS);
+    pub(super) fn detect_cutoff(&mut self, reach: StoreReachability, now: u64) -> bool {
+        let grace_period = Duration::from_millis(limits::STORE_RECONNECT_GRACE_MS);
         match reach {
-            StoreReachability::Clean | StoreReachability::Fenced => self.last_outage = None,
-            StoreReachability::Silent => self.last_outage = Some(now),
-            StoreReachability::Others => {
+            StoreReachability::Clean | StoreReachability::Fenced => self.last_outage_at = None,
+            StoreReachability::Silent => self.last_outage_at = Some(now),
+            StoreReachability::OnlyOthers => {
                 return self
-                    .last_outage
+                    .last_outage_at
                     .is_none_or(|at| Duration::from_nanos(now.saturating_sub(at)) >= grace_period);
             }
         }
@@ -57,7 +55,7 @@ pub(super) struct StoreProbe {
     pub peers: Arc<dyn Peers>,
     pub of: FenceKey,
     /// The other nodes that are up.
-    pub others: Vec<Arc<str>>,
+    pub other_nodes: Vec<Arc<str>>,
 }
 
 impl StoreProbe {
@@ -65,7 +63,7 @@ impl StoreProbe {
     /// If one does, this node waits a little longer for its own check, because the store may just have
     /// recovered for all nodes.
     pub(super) async fn run(self) -> StoreReachability {
-        let mut answer = Box::pin(self.answer());
+        let mut answer = Box::pin(self.check_until_success());
         if let Some(state) = self.within(Timeout::StoreSilent, &mut answer).await {
             return reach(state);
         }
@@ -74,12 +72,11 @@ impl StoreProbe {
             Either::Right((false, _)) => return StoreReachability::Silent,
             Either::Right((true, _)) => {}
         }
-        self.within(Timeout::StoreTurn, &mut answer).await.map_or(StoreReachability::Others, reach)
+        self.within(Timeout::StoreTurn, &mut answer).await.map_or(StoreReachability::OnlyOthers, reach)
     }
 
-    /// Whether the store responds to this node in time.
-    pub(super) async fn responds(&self) -> bool {
-        self.within(Timeout::StoreSilent, Box::pin(self.answer())).await.is_some()
+    pub(super) async fn responds_in_time(&self) -> bool {
+        self.within(Timeout::StoreSilent, Box::pin(self.check_until_success())).await.is_some()
     }
 
     async fn within(
@@ -87,30 +84,29 @@ impl StoreProbe {
         timeout: Timeout,
         answer: impl Future<Output = FenceState> + Unpin,
     ) -> Option<FenceState> {
-        let late = self.runtime.sleep(timeout.on(&*self.peers));
+        let late = self.runtime.sleep(timeout.duration(&*self.peers));
         match select(answer, late).await {
             Either::Left((state, _)) => Some(state),
             Either::Right(_) => None,
         }
     }
 
-    /// Retries the fence check until it succeeds.
-    pub(super) async fn answer(&self) -> FenceState {
+    pub(super) async fn check_until_success(&self) -> FenceState {
         loop {
             if let Ok(state) = self.rows.check_fence(self.of).await {
                 return state;
             }
-            self.runtime.sleep(Duration::from_millis(limits::REWRITE_AFTER)).await;
+            self.runtime.sleep(Duration::from_millis(limits::WRITE_BACKOFF_MS)).await;
         }
     }
 
     async fn others_reach_it(&self) -> bool {
-        let within = Timeout::StoreAsked.on(&*self.peers);
-        let asked = self.others.iter().map(|node| {
-            let call = self.peers.call(node, Method::Call, Request::StoreAnswers.encode(), within);
+        let within = Timeout::StoreAsked.duration(&*self.peers);
+        let asked = self.other_nodes.iter().map(|node| {
+            let call = self.peers.call(node, Method::Call, Request::ProbeStore.encode(), within);
             async move {
-                let answer = call.await.ok().and_then(|answer| Answer::decode(&answer).ok());
-                matches!(answer, Some(Answer(Ok(Response::Yes))))
+                let answer = call.await.ok().and_then(|answer| PeerResponse::decode(&answer).ok());
+                matches!(answer, Some(PeerResponse(Ok(Response::Done))))
             }
         });
         join_all(asked).await.into_iter().any(|reaches| reaches)

@@ -29,7 +29,7 @@ impl MaintenanceJob for AbsentAssignees {
         Box::pin(async move {
             let mut before = services.centers.current();
             loop {
-                services.centers.changed(&before).await;
+                services.centers.wait_for_change(&before).await;
                 let current = services.centers.current();
                 let agents: BTreeSet<&AgentId> = before.agents.keys().chain(current.agents.keys()).collect();
                 for agent in agents {
@@ -73,19 +73,21 @@ async fn load_waiting(
     agent: &AgentId,
     units: &[String],
 ) -> Result<(), RequestError> {
-    let reader = services.lists();
+    let reader = services.list_reader();
     let lists = [List::Mine(agent.clone())];
-    let is_hidden =
-        |head: &Head| head.inbox.as_ref().is_some_and(|it| it.wait.is_some() && it.unattended.is_none());
-    let mut paging = Paging { limit: limits::RECORDS_PAGE, cursor: None };
+    let is_hidden = |head: &Head| {
+        head.inbox.as_ref().is_some_and(|it| it.wait.is_some() && it.unattended_since.is_none())
+    };
+    let mut paging = Paging { limit: limits::RECORDS_PER_PAGE, cursor: None };
     loop {
         let page = reader.page(&lists, units, &paging).await?;
         let hidden: Vec<_> =
             page.heads.iter().filter(|(_, head)| is_hidden(head)).map(|(id, _)| *id).collect();
         for session in hidden {
             // An act that changes nothing.
-            let act = Act::Data { set: BTreeMap::new(), remove: Vec::new() };
-            let request = ActRequest { by: Actor::System, id: MessageId("load".into()), after: None, act };
+            let act = Act::ChangeUserdata { set: BTreeMap::new(), remove: Vec::new() };
+            let request =
+                ActRequest { by: Actor::System, id: MessageId("load".into()), known_seq: None, act };
             match services.local_shards.ask_session(session, request).await {
                 Ok(_) | Err(RequestError::Rejected(_)) => {}
                 Err(error) => return Err(error),

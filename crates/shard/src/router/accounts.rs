@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures_util::future::{Either, select};
 use holdfast_base::limits;
 use holdfast_base::types::AgentId;
-use holdfast_config::center::sign_in::{Binding, Revocation};
+use holdfast_config::center::sign_in::{IdentityBinding, Revocation};
 use holdfast_config_store::accounts::{bindings, revocations};
 use holdfast_config_store::{absences, passwords};
 use holdfast_shard_api::access::Accounts;
@@ -28,7 +28,7 @@ for_node_routers!(impl Accounts for Router {
         Box::pin(async move {
             let now = node.runtime.now_without_jumps();
             let put = Box::pin(revocations::put(&*node.rows, &node.access, &revocation, now));
-            match select(put, node.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT))).await {
+            match select(put, node.runtime.sleep(Duration::from_millis(limits::ROUTER_TIMEOUT_MS))).await {
                 Either::Left((result, _)) => result,
                 Either::Right(_) => Err(RequestError::Unknown),
             }
@@ -43,21 +43,21 @@ for_node_routers!(impl Accounts for Router {
         refresh(self.services(), Some(vec![revocations::bucket_of(agent)]))
     }
 
-    fn binding(&self, agent: AgentId) -> BoxFuture<Result<Option<Binding>, RequestError>> {
+    fn binding(&self, agent: AgentId) -> BoxFuture<Result<Option<IdentityBinding>, RequestError>> {
         let rows = self.services().rows.clone();
         Box::pin(async move { bindings::get(&*rows, &agent).await })
     }
 
-    fn bound_account(&self, binding: Binding) -> BoxFuture<Result<Option<AgentId>, RequestError>> {
+    fn bound_account(&self, binding: IdentityBinding) -> BoxFuture<Result<Option<AgentId>, RequestError>> {
         let rows = self.services().rows.clone();
-        Box::pin(async move { bindings::account(&*rows, &binding).await })
+        Box::pin(async move { bindings::bound_account(&*rows, &binding).await })
     }
 
     fn rebind(
         &self,
         agent: AgentId,
-        old: Option<Binding>,
-        new: Option<Binding>,
+        old: Option<IdentityBinding>,
+        new: Option<IdentityBinding>,
     ) -> BoxFuture<Result<bool, RequestError>> {
         let rows = self.services().rows.clone();
         Box::pin(async move { bindings::replace(&*rows, &agent, old.as_ref(), new.as_ref()).await })
@@ -72,13 +72,13 @@ for_node_routers!(impl Accounts for Router {
         let node = self.services().clone();
         Box::pin(async move {
             let change =
-                passwords::change(&*node.rows, &node.centers, &agent, (&old, &new), node.runtime.now());
-            let timeout = node.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT));
+                passwords::change(&*node.rows, &node.centers, &agent, &old, &new, node.runtime.now());
+            let timeout = node.runtime.sleep(Duration::from_millis(limits::ROUTER_TIMEOUT_MS));
             let result = match select(Box::pin(change), timeout).await {
                 Either::Left((result, _)) => result,
                 Either::Right(_) => Err(RequestError::Unknown),
             };
-            node.access.note_people(node.centers.accounts_revision());
+            node.access.set_people_revision(node.centers.accounts_revision());
             result
         })
     }
@@ -87,14 +87,14 @@ for_node_routers!(impl Accounts for Router {
         let node = self.services().clone();
         Box::pin(async move {
             let set = Box::pin(absences::set(&*node.rows, &node.centers, &agent, until));
-            match select(set, node.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT))).await {
+            match select(set, node.runtime.sleep(Duration::from_millis(limits::ROUTER_TIMEOUT_MS))).await {
                 Either::Left((result, _)) => result,
                 Either::Right(_) => Err(RequestError::Unknown),
             }
         })
     }
 
-    fn person(&self, agent: &AgentId) -> Option<holdfast_config::center::Person> {
+    fn sso_user(&self, agent: &AgentId) -> Option<holdfast_config::center::SsoUser> {
         self.services().centers.person(agent)
     }
 

@@ -12,8 +12,8 @@ use holdfast_shard_api::request::{Request, Response};
 use holdfast_shard_api::{BoxFuture, Delivery, Mailbox, Principal, RequestError, SessionRouter, place};
 
 use super::owner_search::OwnerSearch;
-use super::staff::{NodeRouter, Sender};
-use super::stream::Target;
+use super::staff::{NodeRouter, RequestSender};
+use super::stream::StreamTarget;
 use super::streams::Streams;
 use crate::services::NodeServices;
 
@@ -33,8 +33,8 @@ pub trait CenterSource: Send + Sync + 'static {
         None
     }
 
-    /// Implements [`SessionRouter::renewed`].
-    fn renewed(&self, _known: u64) -> BoxFuture<()> {
+    /// Implements [`SessionRouter::center_changed`].
+    fn center_changed(&self, _known: u64) -> BoxFuture<()> {
         Box::pin(std::future::pending())
     }
 }
@@ -52,8 +52,8 @@ impl CenterSource for NodeServices {
         Some(&self.access)
     }
 
-    fn renewed(&self, known: u64) -> BoxFuture<()> {
-        Box::pin(self.centers.renewed(known))
+    fn center_changed(&self, known: u64) -> BoxFuture<()> {
+        Box::pin(self.centers.wait_for_new_version(known))
     }
 }
 
@@ -68,7 +68,7 @@ pub struct ClusterRouter<B> {
 impl<B: CenterSource> ClusterRouter<B> {
     /// A router that finds owners with `search` and gets the configuration from `behind`.
     #[must_use]
-    pub fn on(search: OwnerSearch, behind: B) -> Self {
+    pub fn with_search(search: OwnerSearch, behind: B) -> Self {
         Self { streams: Streams::new(search.clone()), search, behind }
     }
 }
@@ -78,8 +78,8 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
         self.behind.center()
     }
 
-    fn renewed(&self, known: u64) -> BoxFuture<()> {
-        self.behind.renewed(known)
+    fn center_changed(&self, known: u64) -> BoxFuture<()> {
+        self.behind.center_changed(known)
     }
 
     fn access(&self) -> Option<&Access> {
@@ -91,7 +91,7 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
             && let Some(services) = self.behind.node()
         {
             let search = self.search.clone();
-            return services.follow_closed(request, move |request| search.send(request));
+            return services.reopen_or_continue(request, move |request| search.send(request));
         }
         self.search.send(request)
     }
@@ -105,14 +105,14 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
     ) {
         // Typing indicators bypass the ordered stream, because a delayed or resent indicator is useless.
         if matches!(request.act, Act::Typing { .. }) {
-            let typed = self.ask(principal, session, request);
-            let sent = async move { mailbox.put(Delivery::Answer { tag, result: typed.await }) };
+            let typed = self.act(principal, session, request);
+            let sent = async move { mailbox.put(Delivery::ActResult { tag, result: typed.await }) };
             self.search.runtime.spawn(Box::pin(async move {
                 sent.await;
             }));
             return;
         }
-        self.streams.get(&principal, Target::Session(session), &mailbox).submit(request, tag);
+        self.streams.get_or_create(&principal, StreamTarget::Session(session), &mailbox).submit(request, tag);
     }
 
     fn attach(
@@ -122,18 +122,18 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
         from: Seq,
         to: Mailbox,
     ) -> BoxFuture<Result<Seq, RequestError>> {
-        self.streams.get(&principal, Target::Session(session), &to).attach(from)
+        self.streams.get_or_create(&principal, StreamTarget::Session(session), &to).attach(from)
     }
 
     fn detach(&self, session: SessionId, to: &Mailbox) {
-        if let Some(stream) = self.streams.find(&Target::Session(session), to) {
+        if let Some(stream) = self.streams.find(&StreamTarget::Session(session), to) {
             stream.detach();
         }
     }
 
     fn stream_ended(&self, session: SessionId, to: &Mailbox) {
-        if let Some(stream) = self.streams.find(&Target::Session(session), to) {
-            stream.ended();
+        if let Some(stream) = self.streams.find(&StreamTarget::Session(session), to) {
+            stream.mark_detached();
         }
     }
 }
@@ -143,7 +143,7 @@ impl NodeRouter for ClusterRouter<NodeServices> {
         &self.behind
     }
 
-    fn sender(&self) -> Sender {
+    fn sender(&self) -> RequestSender {
         let search = self.search.clone();
         Arc::new(move |request| search.send(request))
     }
@@ -154,8 +154,9 @@ impl NodeRouter for ClusterRouter<NodeServices> {
         device: String,
         to: Mailbox,
     ) -> BoxFuture<Result<(), RequestError>> {
-        let principal = Principal::of(holdfast_domain::session::event::Actor::System);
-        let attached = self.streams.get(&principal, Target::Agent(agent, device), &to).attach(Seq(0));
+        let principal = Principal::from_actor(holdfast_domain::session::event::Actor::System);
+        let attached =
+            self.streams.get_or_create(&principal, StreamTarget::Agent(agent, device), &to).attach(Seq(0));
         Box::pin(async move { attached.await.map(drop) })
     }
 
@@ -163,12 +164,12 @@ impl NodeRouter for ClusterRouter<NodeServices> {
         self.streams.detach_agent(agent, to);
     }
 
-    fn cluster(&self) -> Option<OwnerSearch> {
+    fn owner_search(&self) -> Option<OwnerSearch> {
         Some(self.search.clone())
     }
 
     fn has_matchmaker(&self) -> bool {
-        let shard = place::shard_of_matchmaker(self.search.local_shards.count());
-        matches!(self.search.owners.owner(shard), Owner::Here(_))
+        let shard = place::shard_of_matchmaker(self.search.local_shards.shard_count());
+        matches!(self.search.owners.owner(shard), Owner::Local(_))
     }
 }

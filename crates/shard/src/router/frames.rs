@@ -7,7 +7,7 @@ use bytes::{Buf as _, BufMut as _, Bytes, BytesMut};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StreamOpen {
     /// A random id that identifies the stream in later frames. The calling node generates the id.
-    pub token: u128,
+    pub stream_id: u128,
     /// The epoch in which the receiving node owns the shard, according to the caller.
     pub epoch: u64,
     /// A [`holdfast_shard_api::wire::Open`].
@@ -18,29 +18,26 @@ pub struct StreamOpen {
 /// other, so each frame has a sequence number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StreamFrame {
-    /// The stream's token.
-    pub token: u128,
+    pub stream_id: u128,
     /// The frame's sequence number. Numbers are consecutive and start at 0.
     pub number: u64,
-    /// A [`holdfast_shard_api::wire::ToOwner`].
-    pub up: Bytes,
+    pub to_owner: Bytes,
 }
 
-/// The header size of both message types.
 const HEADER_BYTES: usize = 24;
 
 impl StreamOpen {
     /// Encodes the message for sending.
     #[must_use]
     pub fn encode(&self) -> Bytes {
-        framed(self.token, self.epoch, &self.open)
+        framed(self.stream_id, self.epoch, &self.open)
     }
 
     /// Decodes the result of [`Self::encode`]. Returns `None` if `bytes` is shorter than the header.
     #[must_use]
     pub fn decode(bytes: Bytes) -> Option<Self> {
         let (token, epoch, open) = unframed(bytes)?;
-        Some(Self { token, epoch, open })
+        Some(Self { stream_id: token, epoch, open })
     }
 }
 
@@ -48,14 +45,14 @@ impl StreamFrame {
     /// Encodes the frame for sending.
     #[must_use]
     pub fn encode(&self) -> Bytes {
-        framed(self.token, self.number, &self.up)
+        framed(self.stream_id, self.number, &self.to_owner)
     }
 
     /// Decodes the result of [`Self::encode`]. Returns `None` if `bytes` is shorter than the header.
     #[must_use]
     pub fn decode(bytes: Bytes) -> Option<Self> {
         let (token, place, up) = unframed(bytes)?;
-        Some(Self { token, number: place, up })
+        Some(Self { stream_id: token, number: place, to_owner: up })
     }
 }
 
@@ -80,9 +77,9 @@ mod tests {
 
     #[test]
     fn frames_round_trip() {
-        let opening = StreamOpen { token: 7 << 100, epoch: u64::MAX, open: Bytes::from_static(b"open") };
+        let opening = StreamOpen { stream_id: 7 << 100, epoch: u64::MAX, open: Bytes::from_static(b"open") };
         assert_eq!(StreamOpen::decode(opening.encode()), Some(opening));
-        let frame = StreamFrame { token: 3, number: 9, up: Bytes::new() };
+        let frame = StreamFrame { stream_id: 3, number: 9, to_owner: Bytes::new() };
         assert_eq!(StreamFrame::decode(frame.encode()), Some(frame));
         assert_eq!(StreamFrame::decode(Bytes::from_static(&[0; HEADER_BYTES - 1])), None);
     }

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use holdfast_base::limits;
-use holdfast_base::types::routing::Estimate;
+use holdfast_base::types::routing::WaitEstimate;
 use holdfast_base::types::{AgentId, Seq, SessionId};
 use holdfast_domain::session::input::ActRequest;
 use holdfast_runtime::oneshot;
@@ -23,7 +23,6 @@ use crate::services::local::{LocalShards, SendFailure};
 /// Why a call has no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CallFailure {
-    /// The owner rejected the request.
     Rejected(RequestError),
     /// The shard has no worker on this node, or the worker ended before responding. The caller should retry
     /// with the same id at the next owner.
@@ -31,7 +30,7 @@ pub enum CallFailure {
 }
 
 /// The result of a call.
-pub type Called<T> = BoxFuture<Result<T, CallFailure>>;
+pub type CallFuture<T> = BoxFuture<Result<T, CallFailure>>;
 
 /// Makes calls to this node's workers.
 #[derive(Clone)]
@@ -47,11 +46,11 @@ impl LocalCalls {
     }
 
     /// Sends a request to the local worker or matchmaker.
-    pub fn send(&self, request: Request) -> Called<Response> {
+    pub fn send(&self, request: Request) -> CallFuture<Response> {
         match request {
             Request::Change { principal, session, request: act_request } => {
                 self.session(session, Response::Receipt, |reply| {
-                    ToSession::Act(principal, act_request, Reply::Once(reply))
+                    ToSession::Act(principal, act_request, Reply::Caller(reply))
                 })
             }
             Request::Page { principal, session, from, limit } => {
@@ -64,28 +63,28 @@ impl LocalCalls {
                 self.session(session, boxed, |reply| ToSession::Query(principal, Query::Summary(reply)))
             }
             Request::QueuePosition { session } => {
-                let wrap = |it: Option<Estimate>| {
+                let wrap = |it: Option<WaitEstimate>| {
                     Response::Position(it.map(|it| it.position), it.and_then(|it| it.wait_s))
                 };
-                self.matchmaker(wrap, |reply| ToMatchmaker::Position(session, reply))
+                self.ask_matchmaker(wrap, |reply| ToMatchmaker::Position(session, reply))
             }
             Request::WaitReport { session } => {
                 let wrap = |report: Option<_>| Response::WaitReport(report.map(Box::new));
-                self.matchmaker(wrap, |reply| ToMatchmaker::Report(session, reply))
+                self.ask_matchmaker(wrap, |reply| ToMatchmaker::WaitReport(session, reply))
             }
             Request::ChangeAgent { agent, id, act } => {
-                self.to_agent(&agent, Response::Receipt, |reply| ToAgent::Act(id, act, Reply::Once(reply)))
+                self.to_agent(&agent, Response::Receipt, |reply| ToAgent::Act(id, act, Reply::Caller(reply)))
             }
             Request::AgentSummary { agent } => self.to_agent(&agent, Response::Agent, ToAgent::Summary),
             Request::Contact(request) => {
                 let (reply, answer) = oneshot::channel();
-                let sent = self.local_shards.directory(ToDirectory { request: *request, reply });
+                let sent = self.local_shards.send_to_directory(ToDirectory { request: *request, reply });
                 answered(sent, answer, |outcome| Response::Contact(Box::new(outcome)))
             }
-            Request::Published { journal, load } => {
+            Request::PublishedRows { journal, load } => {
                 let (reply, answer) = oneshot::channel();
-                let sent = self.local_shards.published(PublishedQuery { journal, load, reply });
-                answered(sent, answer, Response::Published)
+                let sent = self.local_shards.query_published(PublishedQuery { journal, load, reply });
+                answered(sent, answer, Response::PublishedRows)
             }
             Request::Import(request) => {
                 let (reply, answer) = oneshot::channel();
@@ -100,10 +99,10 @@ impl LocalCalls {
                     Response::Erased,
                 )
             }
-            Request::Recovered { shard, .. } => self.recovered(shard),
+            Request::AwaitRecovery { shard, .. } => self.wait_for_recovery(shard),
             // These requests involve no worker. The `server` module handles them.
             Request::QueueStats
-            | Request::StoreAnswers
+            | Request::ProbeStore
             | Request::Health
             | Request::Overview
             | Request::PurgeSearch
@@ -113,25 +112,26 @@ impl LocalCalls {
     }
 
     /// Submits an act without waiting. The reply sink (`to`) later receives `tag` and the act's result. If
-    /// the worker ends without responding, [`ReplySink::lost`] is called instead.
+    /// the worker ends without responding, [`ReplySink::on_lost`] is called instead.
     ///
     /// # Errors
     /// The request was not enqueued. The reply sink then receives nothing.
     pub fn submit(
         &self,
-        (principal, session): (Principal, SessionId),
+        principal: Principal,
+        session: SessionId,
         request: ActRequest,
         (to, tag): (Arc<dyn ReplySink>, u64),
     ) -> Result<(), CallFailure> {
         let reply = Reply::Sink(PendingReply::new(to, tag));
         let (missed, unsent) =
-            match self.local_shards.session(session, ToSession::Act(principal, request, reply)) {
+            match self.local_shards.send_to_session(session, ToSession::Act(principal, request, reply)) {
                 Ok(()) => return Ok(()),
-                Err(SendFailure::Full(unsent)) => {
-                    holdfast_metrics::shed("shard_queue");
+                Err(SendFailure::QueueFull(unsent)) => {
+                    holdfast_metrics::count_shed("shard_queue");
                     (CallFailure::Rejected(busy()), unsent)
                 }
-                Err(SendFailure::NotHere(unsent)) => (CallFailure::NotOwner, unsent),
+                Err(SendFailure::NoLocalWorker(unsent)) => (CallFailure::NotOwner, unsent),
             };
         if let ToSession::Act(_, _, Reply::Sink(waiter)) = unsent {
             waiter.forget();
@@ -140,7 +140,13 @@ impl LocalCalls {
     }
 
     /// Subscribes a connection to a session.
-    pub fn attach(&self, principal: Principal, session: SessionId, from: Seq, to: Mailbox) -> Called<Seq> {
+    pub fn attach(
+        &self,
+        principal: Principal,
+        session: SessionId,
+        from: Seq,
+        to: Mailbox,
+    ) -> CallFuture<Seq> {
         self.session(
             session,
             |seq| seq,
@@ -151,29 +157,29 @@ impl LocalCalls {
     /// Ends a subscription. If the worker's queue is full, the `Detach` message is dropped. The worker then
     /// ends the subscription when it notices that the mailbox is closed.
     pub fn detach(&self, session: SessionId, to: &Mailbox) {
-        let _ = self.local_shards.session(session, ToSession::Detach(to.clone()));
+        let _ = self.local_shards.send_to_session(session, ToSession::Detach(to.clone()));
     }
 
     /// Subscribes a device to its agent's journal.
-    pub fn attach_agent(&self, agent: &AgentId, device: String, to: Mailbox) -> Called<()> {
+    pub fn attach_agent(&self, agent: &AgentId, device: String, to: Mailbox) -> CallFuture<()> {
         self.to_agent(agent, |()| (), |reply| ToAgent::Attach(device, to, reply))
     }
 
     /// Ends a device's subscription.
     pub fn detach_agent(&self, agent: &AgentId, to: &Mailbox) {
-        let _ = self.local_shards.agent(agent, ToAgent::Detach(to.clone()));
+        let _ = self.local_shards.send_to_agent(agent, ToAgent::Detach(to.clone()));
     }
 
     /// Asks the matchmaker, if it is on this node.
-    fn matchmaker<T: Send + 'static>(
+    fn ask_matchmaker<T: Send + 'static>(
         &self,
         wrap: fn(T) -> Response,
         make: impl FnOnce(oneshot::Sender<T>) -> ToMatchmaker,
-    ) -> Called<Response> {
+    ) -> CallFuture<Response> {
         let (reply, answer) = oneshot::channel();
-        let sent = self.local_shards.matchmaker(make(reply)).map_err(|unsent| match unsent {
-            SendFailure::Full(_) => CallFailure::Rejected(busy()),
-            SendFailure::NotHere(_) => CallFailure::NotOwner,
+        let sent = self.local_shards.send_to_matchmaker(make(reply)).map_err(|unsent| match unsent {
+            SendFailure::QueueFull(_) => CallFailure::Rejected(busy()),
+            SendFailure::NoLocalWorker(_) => CallFailure::NotOwner,
         });
         Box::pin(async move {
             sent?;
@@ -182,12 +188,12 @@ impl LocalCalls {
     }
 
     /// Completes when the shard's worker has read all journals that the shard lists as active.
-    fn recovered(&self, shard: u16) -> Called<Response> {
-        let asked = self.local_shards.recovered(shard).map_err(|unsent| match unsent {
-            SendFailure::Full(()) => CallFailure::Rejected(busy()),
-            SendFailure::NotHere(()) => CallFailure::NotOwner,
+    fn wait_for_recovery(&self, shard: u16) -> CallFuture<Response> {
+        let asked = self.local_shards.watch_recovery(shard).map_err(|unsent| match unsent {
+            SendFailure::QueueFull(()) => CallFailure::Rejected(busy()),
+            SendFailure::NoLocalWorker(()) => CallFailure::NotOwner,
         });
-        Box::pin(async move { asked?.await.map(|()| Response::Yes).map_err(|_| CallFailure::NotOwner) })
+        Box::pin(async move { asked?.await.map(|()| Response::Done).map_err(|_| CallFailure::NotOwner) })
     }
 
     fn session<T: Send + 'static, R: Send + 'static>(
@@ -195,9 +201,9 @@ impl LocalCalls {
         session: SessionId,
         wrap: fn(T) -> R,
         make: impl FnOnce(oneshot::Sender<Result<T, RequestError>>) -> ToSession,
-    ) -> Called<R> {
+    ) -> CallFuture<R> {
         let (reply, answer) = oneshot::channel();
-        answered(self.local_shards.session(session, make(reply)), answer, wrap)
+        answered(self.local_shards.send_to_session(session, make(reply)), answer, wrap)
     }
 
     fn to_agent<T: Send + 'static, R: Send + 'static>(
@@ -205,9 +211,9 @@ impl LocalCalls {
         agent: &AgentId,
         wrap: fn(T) -> R,
         make: impl FnOnce(oneshot::Sender<Result<T, RequestError>>) -> ToAgent,
-    ) -> Called<R> {
+    ) -> CallFuture<R> {
         let (reply, answer) = oneshot::channel();
-        answered(self.local_shards.agent(agent, make(reply)), answer, wrap)
+        answered(self.local_shards.send_to_agent(agent, make(reply)), answer, wrap)
     }
 }
 
@@ -215,7 +221,7 @@ fn answered<T: Send + 'static, R: Send + 'static, M>(
     sent: Result<(), SendFailure<M>>,
     answer: oneshot::Receiver<Result<T, RequestError>>,
     wrap: fn(T) -> R,
-) -> Called<R> {
+) -> CallFuture<R> {
     match sent {
         Ok(()) => Box::pin(async move {
             match answer.await {
@@ -223,14 +229,14 @@ fn answered<T: Send + 'static, R: Send + 'static, M>(
                 Err(_) => Err(CallFailure::NotOwner),
             }
         }),
-        Err(SendFailure::Full(_)) => {
-            holdfast_metrics::shed("shard_queue");
+        Err(SendFailure::QueueFull(_)) => {
+            holdfast_metrics::count_shed("shard_queue");
             Box::pin(std::future::ready(Err(CallFailure::Rejected(busy()))))
         }
-        Err(SendFailure::NotHere(_)) => Box::pin(std::future::ready(Err(CallFailure::NotOwner))),
+        Err(SendFailure::NoLocalWorker(_)) => Box::pin(std::future::ready(Err(CallFailure::NotOwner))),
     }
 }
 
 fn busy() -> RequestError {
-    RequestError::Busy { retry_ms: limits::REPEAT_AFTER }
+    RequestError::Busy { retry_ms: limits::RESEND_INTERVAL_MS }
 }

@@ -39,7 +39,7 @@ mod streams;
 
 pub use cluster::{CenterSource, ClusterRouter};
 pub use frames::{StreamFrame, StreamOpen};
-pub(crate) use overviews::{OVERVIEW_CACHED_FOR, OVERVIEW_POLLED_EVERY, all_overviews};
+pub(crate) use overviews::{OVERVIEW_CACHED_FOR, OVERVIEW_POLL_INTERVAL, all_overviews};
 pub use owner_search::OwnerSearch;
 pub use remote::PeerShards;
 pub use server::PeerServer;

@@ -10,24 +10,19 @@ use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::nodes::{Method, Owner, Owners, Peers};
 use holdfast_shard_api::request::{Request, Response};
-use holdfast_shard_api::wire::{Answer, PeerError};
+use holdfast_shard_api::wire::{PeerError, PeerResponse};
 use holdfast_shard_api::{BoxFuture, RequestError};
 
-use crate::router::local_calls::{CallFailure, Called, LocalCalls};
+use crate::router::local_calls::{CallFailure, CallFuture, LocalCalls};
 use crate::services::local::LocalShards;
 
 /// What calls and streams need to reach a shard's owner.
 #[derive(Clone)]
 pub struct OwnerSearch {
-    /// The clock, timers and tasks.
     pub runtime: Arc<dyn Runtime>,
-    /// The queues of this node's workers.
     pub local_shards: LocalShards,
-    /// Calls to this node's workers.
-    pub local: LocalCalls,
-    /// The current owner of each shard.
+    pub local_calls: LocalCalls,
     pub owners: Arc<dyn Owners>,
-    /// Calls to other nodes.
     pub peers: Arc<dyn Peers>,
 }
 
@@ -40,14 +35,14 @@ impl OwnerSearch {
         peers: Arc<dyn Peers>,
     ) -> Self {
         let local = LocalCalls::new(local_shards.clone());
-        Self { runtime, local_shards, local, owners, peers }
+        Self { runtime, local_shards, local_calls: local, owners, peers }
     }
 
     /// Sends a request to the shard's owner. If the owner fails, retries at the next one with the same ids,
     /// until there is a response or the deadline passes.
     pub(super) fn send(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
         let search = self.clone();
-        let deadline = self.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT));
+        let deadline = self.runtime.sleep(Duration::from_millis(limits::ROUTER_TIMEOUT_MS));
         Box::pin(async move {
             match select(Box::pin(search.send_until_answered(request)), deadline).await {
                 Either::Left((result, _)) => result,
@@ -57,22 +52,24 @@ impl OwnerSearch {
     }
 
     /// Sends a request to one owner, without retrying.
-    fn ask_owner(&self, owner: &Owner, request: Request) -> Called<Response> {
-        let Owner::There(node, _) = owner else { return self.local.send(request) };
-        let within = Duration::from_millis(limits::REQUEST_WAIT);
+    fn ask_owner(&self, owner: &Owner, request: Request) -> CallFuture<Response> {
+        let Owner::Remote(node, _) = owner else { return self.local_calls.send(request) };
+        let within = Duration::from_millis(limits::ROUTER_TIMEOUT_MS);
         let answer = self.peers.call(node, Method::Call, request.encode(), within);
         Box::pin(async move {
             let answer = answer.await.map_err(|_| CallFailure::NotOwner)?;
-            Answer::decode(&answer).map_err(|_| CallFailure::NotOwner)?.0.map_err(|why| match why {
+            PeerResponse::decode(&answer).map_err(|_| CallFailure::NotOwner)?.0.map_err(|why| match why {
                 PeerError::Rejected(error) => CallFailure::Rejected(error),
-                PeerError::Stale { seq } => CallFailure::Rejected(Rejection::Stale { known: seq }.into()),
+                PeerError::Stale { seq } => {
+                    CallFailure::Rejected(Rejection::StaleOwner { known: seq }.into())
+                }
                 PeerError::NotOwner { .. } => CallFailure::NotOwner,
             })
         })
     }
 
     async fn send_until_answered(&self, request: Request) -> Result<Response, RequestError> {
-        let shard = request.shard(self.local_shards.count());
+        let shard = request.shard(self.local_shards.shard_count());
         if matches!(request, Request::QueuePosition { .. }) {
             // The matchmaker may be moving. The queue position is only a hint, so it is not retried.
             let position = self.ask_owner(&self.owners.owner(shard), request).await;
@@ -85,20 +82,20 @@ impl OwnerSearch {
             let owner = self.owners.owner(shard);
             let asked = match &owner {
                 Owner::Nobody => Box::pin(std::future::pending()),
-                Owner::Here(_) | Owner::There(..) => self.ask_owner(&owner, request.clone()),
+                Owner::Local(_) | Owner::Remote(..) => self.ask_owner(&owner, request.clone()),
             };
             match select(asked, self.owners.changed(shard, owner.clone())).await {
                 Either::Left((Ok(result), _)) => return Ok(result),
                 // An owner with fewer events than the caller may have been evicted without knowing it yet.
                 Either::Left((
-                    Err(CallFailure::Rejected(RequestError::Rejected(Rejection::Stale { known }))),
+                    Err(CallFailure::Rejected(RequestError::Rejected(Rejection::StaleOwner { known }))),
                     _,
                 )) => {
                     stale += 1;
-                    if stale > limits::STALE_TRIES {
-                        return Err(Rejection::Stale { known }.into());
+                    if stale > limits::STALE_OWNER_RETRIES_MAX {
+                        return Err(Rejection::StaleOwner { known }.into());
                     }
-                    self.pause(shard, &owner, 0).await;
+                    self.wait_before_retry(shard, &owner, 0).await;
                 }
                 // `Busy` promises that nothing was stored, but this owner has not looked at the journal.
                 Either::Left((Err(CallFailure::Rejected(RequestError::Busy { .. })), _)) if may_be_stored => {
@@ -106,7 +103,7 @@ impl OwnerSearch {
                 }
                 Either::Left((Err(CallFailure::Rejected(error)), _)) => return Err(error),
                 Either::Left((Err(CallFailure::NotOwner), _)) => {
-                    self.pause(shard, &owner, gone).await;
+                    self.wait_before_retry(shard, &owner, gone).await;
                     gone += 1;
                 }
                 Either::Right(_) => {}
@@ -117,14 +114,14 @@ impl OwnerSearch {
 
     /// Completes when a retry is worthwhile: the shard's owner has changed, its local worker has started, or
     /// the backoff has elapsed.
-    pub(super) async fn pause(&self, shard: u16, known: &Owner, tries: u32) {
+    pub(super) async fn wait_before_retry(&self, shard: u16, known: &Owner, tries: u32) {
         let changed = self.owners.changed(shard, known.clone());
-        let backoff = limits::OWNER_AGAIN << tries.min(limits::OWNER_AGAIN_DOUBLES);
+        let backoff = limits::OWNER_BACKOFF_MS << tries.min(limits::OWNER_BACKOFF_DOUBLINGS);
         let backoff = self.runtime.sleep(Duration::from_millis(backoff));
         let entered = async {
             match known {
-                Owner::Here(_) => self.local_shards.entered(shard).await,
-                Owner::There(..) | Owner::Nobody => std::future::pending().await,
+                Owner::Local(_) => self.local_shards.wait_for_worker(shard).await,
+                Owner::Remote(..) | Owner::Nobody => std::future::pending().await,
             }
         };
         select(select(changed, backoff), Box::pin(entered)).await;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::WorkbinId;
-use holdfast_config_store::former::Wanted;
+use holdfast_config_store::former::FormerLookup;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use holdfast_store::rows::ReadError;
@@ -33,20 +33,20 @@ impl MaintenanceJob for ParkedCopy {
 impl ParkedCopy {
     async fn copy(&self) -> Result<(), ReadError> {
         let services = &self.0;
-        let lists = services.lists();
-        if lists.has_pass(LAST_PASS).await? {
+        let lists = services.list_reader();
+        if lists.is_pass_done(LAST_PASS).await? {
             return Ok(());
         }
-        services.load_former(Wanted::AllAgents).await?;
+        services.load_earlier_center(FormerLookup::AllAgents).await?;
         let center = services.centers.current();
         let mut workbins = services.centers.former_workbins();
         workbins.extend(center.workbins.keys().cloned().map(WorkbinId::Group));
         workbins.extend(center.agents.keys().cloned().map(WorkbinId::Agent));
         for workbin in workbins {
-            lists.copy(workbin).await?;
+            lists.copy_workbin(workbin).await?;
         }
         for pass in 0..=LAST_PASS {
-            lists.mark_pass(pass).await?;
+            lists.mark_pass_done(pass).await?;
         }
         Ok(())
     }

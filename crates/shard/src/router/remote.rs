@@ -7,13 +7,13 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 use holdfast_base::limits;
-use holdfast_base::types::routing::Estimate;
+use holdfast_base::types::routing::WaitEstimate;
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_runtime::{Runtime, oneshot};
 use holdfast_shard_api::messages::{ToAgent, ToMatchmaker, ToSession};
 use holdfast_shard_api::nodes::{Method, Owner, Owners, Peers};
 use holdfast_shard_api::request::{Request, Response};
-use holdfast_shard_api::wire::{Answer, PeerError, PeerNote};
+use holdfast_shard_api::wire::{PeerError, PeerNote, PeerResponse};
 use holdfast_shard_api::{BoxFuture, RequestError, place};
 use parking_lot::Mutex;
 
@@ -21,13 +21,13 @@ use crate::services::local::RemoteShards;
 
 /// The session or agent whose state in the matchmaker a note replaces.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Subject {
+enum NoteSubject {
     Session(SessionId),
     Agent(AgentId),
 }
 
 /// For each destination and subject, a receiver that resolves when the latest call to send a note has ended.
-type InFlight = BTreeMap<(Arc<str>, Subject), oneshot::Receiver<()>>;
+type InFlight = BTreeMap<(Arc<str>, NoteSubject), oneshot::Receiver<()>>;
 
 /// The workers of other nodes.
 pub struct PeerShards {
@@ -44,7 +44,8 @@ impl PeerShards {
     pub fn new(
         runtime: Arc<dyn Runtime>,
         shards: u16,
-        (owners, peers): (Arc<dyn Owners>, Arc<dyn Peers>),
+        owners: Arc<dyn Owners>,
+        peers: Arc<dyn Peers>,
     ) -> Self {
         Self { runtime, shards, owners, peers, in_flight: Arc::default() }
     }
@@ -52,10 +53,10 @@ impl PeerShards {
     /// Sends a note, and returns whether the shard has a remote owner. Calls can overtake each other, so a
     /// note waits for the previous note with the same subject. Otherwise the matchmaker could keep the older
     /// state until the next resend.
-    fn send(&self, shard: u16, note: PeerNote, subject: Option<Subject>) -> bool {
+    fn send(&self, shard: u16, note: PeerNote, subject: Option<NoteSubject>) -> bool {
         // If this node owns the shard but its worker has not started, drop the note. The sender will resend
         // it.
-        let Owner::There(node, _) = self.owners.owner(shard) else { return false };
+        let Owner::Remote(node, _) = self.owners.owner(shard) else { return false };
         let runtime = self.runtime.clone();
         let peers = self.peers.clone();
         let in_flight = self.in_flight.clone();
@@ -63,7 +64,7 @@ impl PeerShards {
         let (done, ended) = oneshot::channel();
         let previous = key.clone().and_then(|key| in_flight.lock().insert(key, ended));
         self.runtime.spawn(Box::pin(async move {
-            let within = Duration::from_millis(limits::REPEAT_AFTER);
+            let within = Duration::from_millis(limits::RESEND_INTERVAL_MS);
             if let Some(previous) = previous {
                 select(previous, runtime.sleep(within)).await;
             }
@@ -83,13 +84,13 @@ impl PeerShards {
 }
 
 impl RemoteShards for PeerShards {
-    fn session(&self, id: SessionId, what: ToSession) {
+    fn send_to_session(&self, id: SessionId, what: ToSession) {
         if let Ok(note) = PeerNote::for_session(id, what) {
             self.send(place::shard_of_session(id, self.shards), note, None);
         }
     }
 
-    fn agent(&self, id: &AgentId, what: ToAgent) {
+    fn send_to_agent(&self, id: &AgentId, what: ToAgent) {
         if let Ok(note) = PeerNote::for_agent(id.clone(), what) {
             self.send(place::shard_of_agent(id, self.shards), note, None);
         }
@@ -98,41 +99,41 @@ impl RemoteShards for PeerShards {
     fn call(&self, request: Request) -> BoxFuture<Result<Response, RequestError>> {
         let shard = request.shard(self.shards);
         let owner = self.owners.owner(shard);
-        let Owner::There(node, _) = &owner else {
+        let Owner::Remote(node, _) = &owner else {
             return Box::pin(std::future::ready(Err(RequestError::Unknown)));
         };
-        let within = Duration::from_millis(limits::REQUEST_WAIT);
+        let within = Duration::from_millis(limits::ROUTER_TIMEOUT_MS);
         let answer = self.peers.call(node, Method::Call, request.encode(), within);
         let moved = self.owners.changed(shard, owner);
         Box::pin(async move {
             let Either::Left((Ok(answer), _)) = select(answer, moved).await else {
                 return Err(RequestError::Unknown);
             };
-            match Answer::decode(&answer) {
-                Ok(Answer(Ok(response))) => Ok(response),
-                Ok(Answer(Err(PeerError::Rejected(error)))) => Err(error),
-                Ok(Answer(Err(PeerError::NotOwner { .. } | PeerError::Stale { .. }))) | Err(_) => {
+            match PeerResponse::decode(&answer) {
+                Ok(PeerResponse(Ok(response))) => Ok(response),
+                Ok(PeerResponse(Err(PeerError::Rejected(error)))) => Err(error),
+                Ok(PeerResponse(Err(PeerError::NotOwner { .. } | PeerError::Stale { .. }))) | Err(_) => {
                     Err(RequestError::Unknown)
                 }
             }
         })
     }
 
-    fn estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
+    fn send_estimates(&self, shard: u16, estimates: Vec<(SessionId, WaitEstimate)>) {
         self.send(shard, PeerNote::Estimates(estimates), None);
     }
 
-    fn matchmaker(&self, what: ToMatchmaker) -> bool {
+    fn send_to_matchmaker(&self, what: ToMatchmaker) -> bool {
         let subject = match &what {
-            ToMatchmaker::Seek(session, _) => Some(Subject::Session(*session)),
-            ToMatchmaker::Unseek(id) => Some(Subject::Session(id.session)),
-            ToMatchmaker::Announce(agent, _) | ToMatchmaker::Gone(agent) => {
-                Some(Subject::Agent(agent.clone()))
+            ToMatchmaker::RequestAgent(session, _) => Some(NoteSubject::Session(*session)),
+            ToMatchmaker::WithdrawRequest(id) => Some(NoteSubject::Session(id.session)),
+            ToMatchmaker::Announce(agent, _) | ToMatchmaker::SignedOut(agent) => {
+                Some(NoteSubject::Agent(agent.clone()))
             }
-            ToMatchmaker::Answered(..)
+            ToMatchmaker::ProposalResult(..)
             | ToMatchmaker::OwnersChanged
             | ToMatchmaker::Position(..)
-            | ToMatchmaker::Report(..) => None,
+            | ToMatchmaker::WaitReport(..) => None,
         };
         PeerNote::for_matchmaker(what)
             .is_ok_and(|note| self.send(place::shard_of_matchmaker(self.shards), note, subject))
@@ -145,21 +146,21 @@ mod tests {
     use futures_util::stream::BoxStream;
     use holdfast_base::types::Time;
     use holdfast_base::types::routing::Availability;
-    use holdfast_runtime::paused::Clock;
+    use holdfast_runtime::paused::PausedClock;
     use holdfast_shard_api::nodes::NoResponse;
 
     use super::*;
 
     /// A fake matchmaker that delays each announcement by its free capacity, in milliseconds.
-    struct Delayed(Arc<Clock>, Arc<Mutex<Vec<u32>>>);
+    struct DelayingMatchmaker(Arc<PausedClock>, Arc<Mutex<Vec<u32>>>);
 
-    impl Peers for Delayed {
+    impl Peers for DelayingMatchmaker {
         fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> BoxFuture<Result<Bytes, NoResponse>> {
             let clock = self.0.clone();
             let arrived = self.1.clone();
             Box::pin(async move {
                 if let Ok(PeerNote::Matchmaker(note)) = PeerNote::decode_at(&body, clock.now())
-                    && let ToMatchmaker::Announce(_, Availability { free, .. }) = note.into()
+                    && let ToMatchmaker::Announce(_, Availability { free_capacity: free, .. }) = note.into()
                 {
                     clock.sleep(Duration::from_millis(free.into())).await;
                     arrived.lock().push(free);
@@ -173,28 +174,28 @@ mod tests {
         }
     }
 
-    impl Owners for Delayed {
+    impl Owners for DelayingMatchmaker {
         fn owner(&self, _: u16) -> Owner {
-            Owner::There("b".into(), 1)
+            Owner::Remote("b".into(), 1)
         }
 
         fn changed(&self, _: u16, _: Owner) -> BoxFuture<()> {
             Box::pin(std::future::pending())
         }
 
-        fn others(&self) -> Vec<Arc<str>> {
+        fn other_nodes(&self) -> Vec<Arc<str>> {
             Vec::new()
         }
     }
 
     #[tokio::test(start_paused = true)]
     async fn an_agents_announcements_arrive_in_order_and_delay_nobody_elses() {
-        let clock = Clock::starting(Time(1_000));
-        let peer = Arc::new(Delayed(clock.clone(), Arc::default()));
-        let shards = PeerShards::new(clock.clone(), 1, (peer.clone(), peer.clone()));
+        let clock = PausedClock::starting_at(Time(1_000));
+        let peer = Arc::new(DelayingMatchmaker(clock.clone(), Arc::default()));
+        let shards = PeerShards::new(clock.clone(), 1, peer.clone(), peer.clone());
         for (agent, free) in [("ann", 30), ("ann", 20), ("ann", 10), ("bob", 25)] {
-            let availability = Availability { free, ..Availability::default() };
-            assert!(shards.matchmaker(ToMatchmaker::Announce(AgentId(agent.into()), availability)));
+            let availability = Availability { free_capacity: free, ..Availability::default() };
+            assert!(shards.send_to_matchmaker(ToMatchmaker::Announce(AgentId(agent.into()), availability)));
         }
         clock.sleep(Duration::from_millis(100)).await;
         assert_eq!(*peer.1.lock(), [25, 30, 20, 10]);

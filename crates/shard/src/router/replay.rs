@@ -4,11 +4,13 @@ use std::sync::Arc;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Seq, SessionId};
-use holdfast_domain::session::event::{Actor, DeliveryReason, EventKind, MessageDeleted};
+use holdfast_domain::session::event::{Actor, EventKind, MessageDeleted, UndeliveredReason};
 use holdfast_domain::session::{Head, Reader, Rejection};
 use holdfast_history::records;
-use holdfast_shard_api::messaging::delivery::{Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent};
-use holdfast_shard_api::messaging::replay::{Replayed, WebhookReplay};
+use holdfast_shard_api::messaging::delivery::{
+    Attempt, Deferral, FailureCause, Outcome, Payload, WebhookEvent,
+};
+use holdfast_shard_api::messaging::replay::{ReplayProgress, WebhookReplay};
 use holdfast_shard_api::{BoxFuture, EventPage, Principal, RequestError};
 use holdfast_store::rows::Batch;
 
@@ -16,7 +18,7 @@ use super::staff::{NodeRouter, for_node_routers};
 use crate::services::NodeServices;
 
 /// Milliseconds after which a call starts no further request.
-const REPLAY_FOR: u64 = 5_000;
+const REPLAY_BUDGET_MS: u64 = 5_000;
 
 for_node_routers!(impl WebhookReplay for Router {
     fn replay_webhook(
@@ -24,7 +26,7 @@ for_node_routers!(impl WebhookReplay for Router {
         name: String,
         head: Head,
         from: Seq,
-    ) -> BoxFuture<Result<Replayed, RequestError>> {
+    ) -> BoxFuture<Result<ReplayProgress, RequestError>> {
         Box::pin(async move {
             let services = self.services();
             let mut page = read(&*self, head.id, Seq(from.0.saturating_sub(1))).await?;
@@ -49,8 +51,8 @@ fn read(
     session: SessionId,
     after: Seq,
 ) -> BoxFuture<Result<EventPage, RequestError>> {
-    let system = Principal::of(Actor::System);
-    router.page(system, session, after, limits::PAGE_EVENTS)
+    let system = Principal::from_actor(Actor::System);
+    router.page(system, session, after, limits::EVENTS_PER_PAGE)
 }
 
 /// Removes the messages that this page or a later one retracts.
@@ -66,7 +68,7 @@ async fn withhold_retracted(
                 page.events.retain(|message| message.seq != *seq);
             }
         }
-        if !later.more {
+        if !later.has_more {
             return Ok(());
         }
         later = read(router, session, later.next).await?;
@@ -78,43 +80,45 @@ async fn post(
     name: &str,
     head: &Head,
     page: EventPage,
-) -> Result<Replayed, RequestError> {
+) -> Result<ReplayProgress, RequestError> {
     let center = services.centers.current();
     let unknown = Rejection::Malformed { field: "name", wants: "must name a webhook with `events`" };
     let subscription = center.subscription(name).ok_or(unknown)?;
-    let reader = Reader::of_webhook(subscription.for_staff);
+    let reader = Reader::for_webhook(subscription.for_staff);
     let for_staff = subscription.for_staff;
-    let until = services.runtime.monotonic().saturating_add(REPLAY_FOR * 1_000_000);
+    let until = services.runtime.monotonic_nanos().saturating_add(REPLAY_BUDGET_MS * 1_000_000);
     let mut sent = 0;
     for event in
         page.events.iter().filter(|event| event.what.is_one_of(&subscription.events) && reader.may_see(event))
     {
-        if sent > 0 && services.runtime.monotonic() >= until {
-            return Ok(Replayed { sent, next: Some(event.seq), error: None });
+        if sent > 0 && services.runtime.monotonic_nanos() >= until {
+            return Ok(ReplayProgress { sent_count: sent, next: Some(event.seq), error: None });
         }
         let attempt = Attempt {
             session: head.id,
             service: head.service.clone(),
-            name: name.to_owned(),
+            target_name: name.to_owned(),
             center: center.clone(),
             live_nodes: services.levels.live_nodes(),
             payload: Payload::Webhook(WebhookEvent { event: event.clone(), for_staff }),
         };
-        if let Some(error) = error_of(services.outside.deliver(attempt).await) {
-            return Ok(Replayed { sent, next: Some(event.seq), error: Some(error) });
+        if let Some(error) = error_of(services.outbound.deliver(attempt).await) {
+            return Ok(ReplayProgress { sent_count: sent, next: Some(event.seq), error: Some(error) });
         }
         sent += 1;
     }
-    Ok(Replayed { sent, next: page.more.then(|| page.next.next()), error: None })
+    Ok(ReplayProgress { sent_count: sent, next: page.has_more.then(|| page.next.next()), error: None })
 }
 
-fn error_of(outcome: Outcome) -> Option<Cause> {
+fn error_of(outcome: Outcome) -> Option<FailureCause> {
     Some(match outcome {
         Outcome::Sent(_) | Outcome::NoMoreParts | Outcome::Skipped(_) => return None,
         Outcome::Retry { cause, .. } | Outcome::Ambiguous { cause, .. } | Outcome::Failed(cause) => cause,
-        Outcome::Deferred { cause: Deferral::Busy, .. } => DeliveryReason::RateLimited.into(),
-        Outcome::Deferred { cause: Deferral::CircuitOpen, .. } => DeliveryReason::Unavailable.into(),
-        Outcome::Unknown => DeliveryReason::Timeout.into(),
-        Outcome::Gone => Cause { reason: DeliveryReason::Unreachable, code: Some("410".to_owned()) },
+        Outcome::Deferred { cause: Deferral::Busy, .. } => UndeliveredReason::RateLimited.into(),
+        Outcome::Deferred { cause: Deferral::CircuitOpen, .. } => UndeliveredReason::Unavailable.into(),
+        Outcome::Unknown => UndeliveredReason::Timeout.into(),
+        Outcome::Gone => {
+            FailureCause { reason: UndeliveredReason::Unreachable, code: Some("410".to_owned()) }
+        }
     })
 }

@@ -14,8 +14,8 @@ use holdfast_shard_api::messages::{Reply, ToSession};
 use holdfast_shard_api::request::{Request, Response};
 use holdfast_shard_api::{BoxFuture, Mailbox, Principal, RequestError, SessionRouter};
 
-use crate::router::local_calls::{CallFailure, Called, LocalCalls};
-use crate::router::staff::{NodeRouter, Sender};
+use crate::router::local_calls::{CallFailure, CallFuture, LocalCalls};
+use crate::router::staff::{NodeRouter, RequestSender};
 use crate::services::NodeServices;
 use crate::services::local::SendFailure;
 
@@ -34,16 +34,16 @@ impl SingleNodeRouter {
     }
 
     /// Waits for a response. Fails with `RequestError::Unknown` if the deadline passes first.
-    fn answer<T: Send + 'static>(&self, called: Called<T>) -> BoxFuture<Result<T, RequestError>> {
+    fn with_deadline<T: Send + 'static>(&self, called: CallFuture<T>) -> BoxFuture<Result<T, RequestError>> {
         answer(&self.services.runtime, called)
     }
 }
 
 fn answer<T: Send + 'static>(
     runtime: &Arc<dyn Runtime>,
-    called: Called<T>,
+    called: CallFuture<T>,
 ) -> BoxFuture<Result<T, RequestError>> {
-    let deadline = runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT));
+    let deadline = runtime.sleep(Duration::from_millis(limits::ROUTER_TIMEOUT_MS));
     Box::pin(async move {
         match select(called, deadline).await {
             Either::Left((Ok(result), _)) => Ok(result),
@@ -59,8 +59,8 @@ impl SessionRouter for SingleNodeRouter {
         self.services.centers.current()
     }
 
-    fn renewed(&self, known: u64) -> BoxFuture<()> {
-        Box::pin(self.services.centers.renewed(known))
+    fn center_changed(&self, known: u64) -> BoxFuture<()> {
+        Box::pin(self.services.centers.wait_for_new_version(known))
     }
 
     fn access(&self) -> Option<&Access> {
@@ -73,9 +73,9 @@ impl SessionRouter for SingleNodeRouter {
             let local = self.local.clone();
             return self
                 .services
-                .follow_closed(request, move |request| answer(&runtime, local.send(request)));
+                .reopen_or_continue(request, move |request| answer(&runtime, local.send(request)));
         }
-        self.answer(self.local.send(request))
+        self.with_deadline(self.local.send(request))
     }
 
     fn submit(
@@ -85,14 +85,16 @@ impl SessionRouter for SingleNodeRouter {
         request: ActRequest,
         (mailbox, tag): (Mailbox, u64),
     ) {
-        let request = ToSession::Act(principal, request, Reply::Mail(mailbox, tag));
-        match self.services.local_shards.session(session, request) {
+        let request = ToSession::Act(principal, request, Reply::Mailbox(mailbox, tag));
+        match self.services.local_shards.send_to_session(session, request) {
             Ok(()) => {}
-            Err(SendFailure::Full(ToSession::Act(_, _, reply))) => {
-                holdfast_metrics::shed("shard_queue");
-                reply.give(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER }));
+            Err(SendFailure::QueueFull(ToSession::Act(_, _, reply))) => {
+                holdfast_metrics::count_shed("shard_queue");
+                reply.send(Err(RequestError::Busy { retry_ms: limits::RESEND_INTERVAL_MS }));
             }
-            Err(SendFailure::NotHere(ToSession::Act(_, _, reply))) => reply.give(Err(RequestError::Closing)),
+            Err(SendFailure::NoLocalWorker(ToSession::Act(_, _, reply))) => {
+                reply.send(Err(RequestError::Closing))
+            }
             // An `SendFailure` error returns the original message, which is always `ToSession::Act` here.
             Err(_) => unreachable!("the message that was sent comes back"),
         }
@@ -105,7 +107,7 @@ impl SessionRouter for SingleNodeRouter {
         from: Seq,
         to: Mailbox,
     ) -> BoxFuture<Result<Seq, RequestError>> {
-        self.answer(self.local.attach(principal, session, from, to))
+        self.with_deadline(self.local.attach(principal, session, from, to))
     }
 
     fn detach(&self, session: SessionId, to: &Mailbox) {
@@ -118,7 +120,7 @@ impl NodeRouter for SingleNodeRouter {
         &self.services
     }
 
-    fn sender(&self) -> Sender {
+    fn sender(&self) -> RequestSender {
         let runtime = self.services.runtime.clone();
         let local = self.local.clone();
         Arc::new(move |request| answer(&runtime, local.send(request)))
@@ -130,7 +132,7 @@ impl NodeRouter for SingleNodeRouter {
         device: String,
         to: Mailbox,
     ) -> BoxFuture<Result<(), RequestError>> {
-        self.answer(self.local.attach_agent(&agent, device, to))
+        self.with_deadline(self.local.attach_agent(&agent, device, to))
     }
 
     fn detach_device(&self, agent: &AgentId, to: &Mailbox) {

@@ -7,8 +7,8 @@ use std::sync::Arc;
 use futures_util::future::try_join_all;
 use holdfast_base::types::{AgentId, SessionId, Time, WorkbinId};
 use holdfast_config::center::version::{Provenance, VersionInfo, VersionSource};
-use holdfast_config::center::{Center, Person};
-use holdfast_config_store::former::Wanted;
+use holdfast_config::center::{Center, SsoUser};
+use holdfast_config_store::former::FormerLookup;
 use holdfast_config_store::{guard, versions};
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_history::list_rows::List;
@@ -17,13 +17,13 @@ use holdfast_runtime::watch;
 use holdfast_shard_api::background::erasure::{Eraser, ErasurePorts};
 use holdfast_shard_api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
 use holdfast_shard_api::backlog::UnitBacklog;
-use holdfast_shard_api::overview::{Overview, Seen, SessionFilter};
-use holdfast_shard_api::parking::{ListCounts, Paging, ParkingLists, Selection, UnitList};
+use holdfast_shard_api::overview::{Overview, OverviewSnapshot, SessionFilter};
+use holdfast_shard_api::parking::{ListCounts, ListFilter, Paging, ParkingLists, UnitList};
 use holdfast_shard_api::queues::QueueStatus;
 use holdfast_shard_api::request::{Request, Response};
 use holdfast_shard_api::{
-    ApplyError, BoxFuture, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError,
-    SessionRouter, StaffRouter,
+    ApplyError, BoxFuture, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
+    StaffRouter, VersionedText,
 };
 use holdfast_store::contacts::ContactReader;
 
@@ -36,16 +36,15 @@ use super::parked_copy::ParkedCopy;
 use crate::services::NodeServices;
 
 /// Sends a request to the node that owns the request's shard.
-pub type Sender = Arc<dyn Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync>;
+pub type RequestSender = Arc<dyn Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync>;
 
 /// A router that provides the `NodeServices` for the staff operations.
 pub trait NodeRouter: SessionRouter {
-    /// The node's services.
     fn services(&self) -> &NodeServices;
 
     /// Returns a closure that acts like [`SessionRouter::send`], for use in a future that outlives the borrow
     /// of the router.
-    fn sender(&self) -> Sender;
+    fn sender(&self) -> RequestSender;
 
     /// Implements [`StaffRouter::attach_agent`].
     fn attach_device(
@@ -59,11 +58,10 @@ pub trait NodeRouter: SessionRouter {
     fn detach_device(&self, agent: &AgentId, to: &Mailbox);
 
     /// The handle for reaching the other nodes; `None` on a single node.
-    fn cluster(&self) -> Option<OwnerSearch> {
+    fn owner_search(&self) -> Option<OwnerSearch> {
         None
     }
 
-    /// Whether the matchmaker is on this node.
     fn has_matchmaker(&self) -> bool {
         true
     }
@@ -102,7 +100,7 @@ for_node_routers!(impl StaffRouter for Router {
     ) -> BoxFuture<Result<Vec<AgentEvent>, RequestError>> {
         let rows = self.services().rows.clone();
         Box::pin(async move {
-            agent_days::availability(&*rows, &agent, period).await.map_err(|_| RequestError::Unknown)
+            agent_days::availability_events(&*rows, &agent, period).await.map_err(|_| RequestError::Unknown)
         })
     }
 
@@ -115,11 +113,11 @@ for_node_routers!(impl StaffRouter for Router {
         principal: Principal,
         query: RecordQuery,
     ) -> BoxFuture<Result<RecordPage, RequestError>> {
-        self.services().records(principal, query)
+        self.services().list_records(principal, query)
     }
 
     fn contacts(&self) -> ContactReader {
-        self.services().contacts()
+        self.services().contact_reader()
     }
 
     fn apply_center_as(&self, base: u64, text: String, by: Provenance) -> BoxFuture<Result<u64, ApplyError>> {
@@ -134,7 +132,7 @@ for_node_routers!(impl StaffRouter for Router {
         let rows = self.services().rows.clone();
         let runtime = self.services().runtime.clone();
         let centers = self.services().centers.clone();
-        Box::pin(async move { guard::preview((&*rows, &*runtime), &centers, &Arc::new(center), source).await })
+        Box::pin(async move { guard::preview_errors((&*rows, &*runtime), &centers, &Arc::new(center), source).await })
     }
 
     fn center_history(&self, below: u64, limit: usize) -> BoxFuture<Result<Vec<VersionInfo>, RequestError>> {
@@ -148,7 +146,7 @@ for_node_routers!(impl StaffRouter for Router {
         self.services().center_text(version)
     }
 
-    fn responses(&self) -> Arc<Document> {
+    fn standard_responses(&self) -> Arc<VersionedText> {
         self.services().centers.responses()
     }
 
@@ -160,12 +158,12 @@ for_node_routers!(impl StaffRouter for Router {
         self.services().responses_text(version)
     }
 
-    fn put_person(&self, agent: AgentId, person: Person) -> BoxFuture<Result<(), RequestError>> {
+    fn put_sso_user(&self, agent: AgentId, person: SsoUser) -> BoxFuture<Result<(), RequestError>> {
         self.services().put_person(agent, person)
     }
 
-    fn is_person(&self, agent: &AgentId) -> bool {
-        self.services().centers.is_person(agent)
+    fn is_sso_user(&self, agent: &AgentId) -> bool {
+        self.services().centers.is_sso_user(agent)
     }
 
     fn refresh_center(&self) -> BoxFuture<()> {
@@ -176,12 +174,12 @@ for_node_routers!(impl StaffRouter for Router {
         self.services().queue_stats.all()
     }
 
-    fn overview(&self) -> watch::Receiver<Seen> {
-        self.services().overviews.follow()
+    fn overview(&self) -> watch::Receiver<OverviewSnapshot> {
+        self.services().overviews.subscribe()
     }
 
     fn secret(&self) -> [u8; 32] {
-        self.services().secret
+        self.services().cluster_secret
     }
 
     fn runs_housekeeping(&self) -> bool {
@@ -196,18 +194,18 @@ for_node_routers!(impl Background for Router {
 
     fn eraser(&self) -> Arc<dyn Eraser> {
         let services = Arc::new(self.services().clone());
-        Arc::new(NodeEraser { services, send: self.sender(), cluster: self.cluster() })
+        Arc::new(NodeEraser { services, send: self.sender(), owner_search: self.owner_search() })
     }
 
-    fn support_erasure(&self, ports: ErasurePorts) {
+    fn set_erasure_ports(&self, ports: ErasurePorts) {
         self.services().erasure_ports.get_or_init(|| ports);
     }
 
-    fn filter_records_with(&self, filter: Arc<dyn RecordFilter>) {
+    fn set_record_filter(&self, filter: Arc<dyn RecordFilter>) {
         self.services().record_filter.get_or_init(|| filter);
     }
 
-    fn maintain(&self, job: Arc<dyn MaintenanceJob>) {
+    fn register_job(&self, job: Arc<dyn MaintenanceJob>) {
         self.services().maintenance_jobs.send_modify(|jobs| jobs.push(job));
     }
 });
@@ -219,7 +217,7 @@ for_node_routers!(impl ParkingLists for Router {
         units: Vec<String>,
         paging: Paging,
     ) -> BoxFuture<Result<RecordPage, RequestError>> {
-        let reader = self.services().lists();
+        let reader = self.services().list_reader();
         Box::pin(async move { reader.page(&[List::Workbin(workbin)], &units, &paging).await })
     }
 
@@ -229,7 +227,7 @@ for_node_routers!(impl ParkingLists for Router {
         units: Vec<String>,
         paging: Paging,
     ) -> BoxFuture<Result<RecordPage, RequestError>> {
-        let reader = self.services().lists();
+        let reader = self.services().list_reader();
         let lists: Vec<_> = workbins.into_iter().map(List::Workbin).collect();
         Box::pin(async move { reader.merged_page(&lists, &units, &paging).await })
     }
@@ -241,7 +239,7 @@ for_node_routers!(impl ParkingLists for Router {
         units: Vec<String>,
         paging: Paging,
     ) -> BoxFuture<Result<RecordPage, RequestError>> {
-        let reader = self.services().lists();
+        let reader = self.services().list_reader();
         let lists: Vec<_> = std::iter::once(List::Mine(agent)).chain(workbin.map(List::Workbin)).collect();
         Box::pin(async move { reader.merged_page(&lists, &units, &paging).await })
     }
@@ -249,22 +247,22 @@ for_node_routers!(impl ParkingLists for Router {
     fn unit_list(
         &self,
         list: UnitList,
-        selection: Selection,
+        selection: ListFilter,
         paging: Paging,
     ) -> BoxFuture<Result<RecordPage, RequestError>> {
-        let (reader, center) = (self.services().lists(), self.services().centers.current());
-        Box::pin(async move { reader.unit_page(&center, (list, &selection), &paging).await })
+        let (reader, center) = (self.services().list_reader(), self.services().centers.current());
+        Box::pin(async move { reader.unit_page(&center, list, &selection, &paging).await })
     }
 
     fn unit_counts(&self, list: UnitList, unit: String) -> BoxFuture<Result<Arc<ListCounts>, RequestError>> {
-        let (reader, center) = (self.services().lists(), self.services().centers.current());
+        let (reader, center) = (self.services().list_reader(), self.services().centers.current());
         Box::pin(
             async move { reader.unit_counts(&center, list, &unit).await.map_err(|_| RequestError::Unknown) },
         )
     }
 
     fn backlog(&self, unit: String) -> BoxFuture<Result<Arc<UnitBacklog>, RequestError>> {
-        let reader = self.services().lists();
+        let reader = self.services().list_reader();
         Box::pin(async move { reader.backlog(&unit).await.map_err(|_| RequestError::Unknown) })
     }
 
@@ -284,16 +282,16 @@ for_node_routers!(impl ParkingLists for Router {
     }
 
     fn assignment_job(&self) -> Arc<dyn MaintenanceJob> {
-        Arc::new(AssignmentJob { services: Arc::new(self.services().clone()), search: self.cluster() })
+        Arc::new(AssignmentJob { services: Arc::new(self.services().clone()), owner_search: self.owner_search() })
     }
 
     fn current_overview(&self) -> BoxFuture<Overview> {
-        let (services, search) = (self.services().clone(), self.cluster());
+        let (services, search) = (self.services().clone(), self.owner_search());
         Box::pin(async move { all_overviews(&services, search.as_ref()).await })
     }
 
     fn has_parked_lists(&self) -> BoxFuture<Result<bool, RequestError>> {
-        let reader = self.services().lists();
+        let reader = self.services().list_reader();
         Box::pin(async move { reader.has_parked_lists().await.map_err(|_| RequestError::Unknown) })
     }
 
@@ -309,25 +307,25 @@ for_node_routers!(impl ParkingLists for Router {
     }
 
     fn live_sessions(&self, filter: SessionFilter) -> BoxFuture<Overview> {
-        let (mut all, cluster) = (self.services().overviews.filtered(&filter), self.cluster());
+        let (mut all, cluster) = (self.services().overviews.filtered(&filter), self.owner_search());
         Box::pin(async move {
             if let Some(search) = &cluster {
-                all = all.with(other_overviews(search, &filter.encode()).await);
+                all = all.merged_with(other_overviews(search, &filter.encode()).await);
             }
             Overview { sessions: filter.select(all.sessions.iter()), ..all }
         })
     }
 
     fn follow_ups(&self, units: Vec<String>, paging: Paging) -> BoxFuture<Result<RecordPage, RequestError>> {
-        let reader = self.services().lists();
+        let reader = self.services().list_reader();
         let lists: Vec<_> = units.iter().cloned().map(List::FollowUps).collect();
         Box::pin(async move { reader.page(&lists, &units, &paging).await })
     }
 
     fn follow_up_count(&self, units: Vec<String>) -> BoxFuture<Result<u32, RequestError>> {
-        let reader = self.services().lists();
+        let reader = self.services().list_reader();
         Box::pin(async move {
-            let counts = try_join_all(units.iter().map(|unit| reader.count(unit))).await;
+            let counts = try_join_all(units.iter().map(|unit| reader.count_follow_ups(unit))).await;
             Ok(counts.map_err(|_| RequestError::Unknown)?.into_iter().sum())
         })
     }
@@ -336,20 +334,20 @@ for_node_routers!(impl ParkingLists for Router {
         let count = self.follow_up_count(units.to_vec());
         // Refresh the count in the background. A failure is ignored, because the next call tries again.
         self.services().runtime.spawn(Box::pin(async move { drop(count.await) }));
-        self.services().shared_lists.latest_count(units)
+        self.services().shared_lists.latest_follow_up_count(units)
     }
 
-    fn forget_follow_ups(&self, unit: &str) {
-        self.services().shared_lists.forget(&List::FollowUps(unit.to_owned()));
+    fn invalidate_follow_ups(&self, unit: &str) {
+        self.services().shared_lists.invalidate(&List::FollowUps(unit.to_owned()));
     }
 
     fn successor(&self, session: SessionId) -> Option<SessionId> {
-        Some(threads::successor(&self.services().hasher, session))
+        Some(threads::successor_id(&self.services().hasher, session))
     }
 
     fn former_workbins(&self) -> BoxFuture<Result<BTreeSet<WorkbinId>, RequestError>> {
         let (loading, centers) =
-            (self.services().load_former(Wanted::AllAgents), self.services().centers.clone());
+            (self.services().load_earlier_center(FormerLookup::AllAgents), self.services().centers.clone());
         Box::pin(async move {
             loading.await.map_err(|_| RequestError::Unknown)?;
             Ok(centers.former_workbins())
@@ -357,8 +355,8 @@ for_node_routers!(impl ParkingLists for Router {
     }
 
     fn thread(&self, first: SessionId, paging: Paging) -> BoxFuture<Result<RecordPage, RequestError>> {
-        let (heads, hasher) = (self.services().contacts(), self.services().hasher.clone());
+        let (heads, hasher) = (self.services().contact_reader(), self.services().hasher.clone());
         let rows = self.services().rows.clone();
-        Box::pin(async move { threads::list((&*rows, &heads), &hasher, first, &paging).await })
+        Box::pin(async move { threads::list(&*rows, &heads, &hasher, first, &paging).await })
     }
 });

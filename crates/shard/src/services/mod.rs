@@ -12,19 +12,19 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use holdfast_base::types::{AgentId, PartyId, SessionId};
-use holdfast_config::center::Person;
+use holdfast_config::center::SsoUser;
 use holdfast_config::center::version::Provenance;
 use holdfast_config_store::centers::Centers;
-use holdfast_config_store::former::Wanted;
+use holdfast_config_store::former::FormerLookup;
 use holdfast_config_store::levels::Levels;
 use holdfast_config_store::{people, responses, versions};
 use holdfast_domain::session::{Head, Rejection};
 use holdfast_history::fingerprints::Fingerprints;
 use holdfast_history::first_month::FirstMonth;
 use holdfast_history::record_pages::{RecordLists, is_cursor};
-use holdfast_history::related::Relations;
+use holdfast_history::related::RelationReader;
 use holdfast_history::threads::Reopener;
-use holdfast_history::workbins::{ListReader, SharedLists};
+use holdfast_history::workbins::{ListCache, ListReader};
 use holdfast_runtime::{Runtime, watch};
 use holdfast_shard_api::access::Access;
 use holdfast_shard_api::background::erasure::ErasurePorts;
@@ -51,11 +51,8 @@ use crate::takeovers::TakeoverLog;
 /// The services that all of a node's workers and routers share.
 #[derive(Clone)]
 pub struct NodeServices {
-    /// The clock, timers, randomness and tasks.
     pub runtime: Arc<dyn Runtime>,
-    /// The store.
     pub rows: Arc<dyn Rows>,
-    /// Senders to the workers and the matchmaker.
     pub local_shards: LocalShards,
     /// The active configuration, and the earlier versions that are still in use.
     pub centers: Arc<Centers>,
@@ -67,11 +64,9 @@ pub struct NodeServices {
     pub status: StatusCell,
     /// Checks which storage levels all nodes support, and raises the cluster's level.
     pub levels: Levels,
-    /// The queue statistics that the matchmaker publishes.
     pub queue_stats: Arc<QueueStats>,
     /// The state of conversations and agents, for supervisors.
     pub overviews: Arc<Overviews>,
-    /// The takeovers that this node has observed.
     pub takeover_log: Arc<TakeoverLog>,
     /// This node's recent delays; empty on a single node.
     pub health: Arc<Mutex<Health>>,
@@ -79,10 +74,9 @@ pub struct NodeServices {
     pub overload: Overload,
     /// Throttles background reads after a takeover, so that client requests are served first.
     pub recovery: Arc<RecoveryQueue>,
-    /// The client for external systems.
-    pub outside: Arc<dyn OutboundPort>,
+    pub outbound: Arc<dyn OutboundPort>,
     /// The cluster's secret, from which the token keys are derived.
-    pub secret: [u8; 32],
+    pub cluster_secret: [u8; 32],
     /// Computes keyed hashes, with a key that is derived from `secret`.
     pub hasher: Hasher,
     /// Chooses the partitions for new entries of monthly lists.
@@ -93,7 +87,7 @@ pub struct NodeServices {
     pub record_filter: Arc<OnceLock<Arc<dyn RecordFilter>>>,
     pub page_reads: Arc<page_reads::PageReads>,
     /// Recent reads of workbins and follow-up lists.
-    pub shared_lists: Arc<SharedLists>,
+    pub shared_lists: Arc<ListCache>,
     /// The maintenance jobs, which run on the node that owns the contact directory's shard.
     pub maintenance_jobs: watch::Sender<Vec<Arc<dyn MaintenanceJob>>>,
     /// The handles for erasing data from the node's files and search index. The cell is set soon after the
@@ -102,9 +96,8 @@ pub struct NodeServices {
 }
 
 impl NodeServices {
-    /// The time since the process started.
     pub(crate) fn uptime(&self) -> Duration {
-        Duration::from_nanos(self.runtime.monotonic())
+        Duration::from_nanos(self.runtime.monotonic_nanos())
     }
 
     pub(crate) fn health_report(&self) -> HealthReport {
@@ -112,7 +105,7 @@ impl NodeServices {
     }
 
     /// Lists records. Any node can serve this request, because the records are read from the store.
-    pub fn records(
+    pub fn list_records(
         &self,
         principal: Principal,
         query: RecordQuery,
@@ -133,7 +126,7 @@ impl NodeServices {
         Ok(RecordLists {
             rows: self.rows.clone(),
             runtime: self.runtime.clone(),
-            contacts: self.contacts(),
+            contacts: self.contact_reader(),
             first_month: self.first_month.clone(),
             filter: self.record_filter.get().cloned(),
         })
@@ -141,15 +134,15 @@ impl NodeServices {
 
     /// Returns a contact reader that uses the active configuration.
     #[must_use]
-    pub fn contacts(&self) -> ContactReader {
+    pub fn contact_reader(&self) -> ContactReader {
         ContactReader::new(self.rows.clone(), self.centers.current(), self.hasher.clone())
     }
 
     /// Returns a reader of related conversations, by their stored heads.
-    pub(crate) fn relations(&self) -> Relations {
-        Relations {
+    pub(crate) fn relations(&self) -> RelationReader {
+        RelationReader {
             rows: self.rows.clone(),
-            heads: self.contacts(),
+            heads: self.contact_reader(),
             hasher: self.hasher.clone(),
             refresh: Arc::new(|_, stored, _| Box::pin(std::future::ready(Ok(stored)))),
         }
@@ -162,25 +155,24 @@ impl NodeServices {
     /// Whether a conversation has ended, and is past its service's `keep`.
     pub(crate) fn has_expired(&self, head: &Head) -> bool {
         let keep = self.centers.current().services.get(&head.service).and_then(|service| service.keep);
-        head.ended.zip(keep).is_some_and(|(ended, keep)| ended.plus(keep) <= self.runtime.now())
+        head.closed_at.zip(keep).is_some_and(|(ended, keep)| ended.plus(keep) <= self.runtime.now())
     }
 
     /// Returns a reader of workbins and follow-up lists.
-    pub fn lists(&self) -> ListReader {
+    pub fn list_reader(&self) -> ListReader {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
         let shared = self.shared_lists.clone();
-        ListReader { rows, heads: self.contacts(), runtime, shared }
+        ListReader { rows, heads: self.contact_reader(), runtime, shared }
     }
 
-    /// Serves [`Request::Reopen`] or [`Request::Continue`].
-    pub(crate) fn follow_closed(
+    pub(crate) fn reopen_or_continue(
         &self,
         request: Request,
         send: impl Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync + 'static,
     ) -> BoxFuture<Result<Response, RequestError>> {
         if let Request::Reopen { session, party } = request {
-            return self.reopen((session, party), send);
+            return self.reopen(session, party, send);
         }
         let Request::Continue { session, party, first } = request else {
             return Box::pin(std::future::ready(Err(RequestError::Unknown)));
@@ -188,20 +180,23 @@ impl NodeServices {
         let center = self.centers.current();
         let hasher = self.hasher.clone();
         let now = self.runtime.now();
-        Box::pin(Reopener { send, center, hasher, now }.continue_unverified(session, party, first))
+        Box::pin(
+            Reopener { send_to_owner: send, center, hasher, now }.continue_unverified(session, party, first),
+        )
     }
 
     /// Serves [`Request::Reopen`]. The callback `send` must deliver each request to the owner of that
     /// request's shard.
     pub fn reopen(
         &self,
-        (session, party): (SessionId, PartyId),
+        session: SessionId,
+        party: PartyId,
         send: impl Fn(Request) -> BoxFuture<Result<Response, RequestError>> + Send + Sync + 'static,
     ) -> BoxFuture<Result<Response, RequestError>> {
         let center = self.centers.current();
         let hasher = self.hasher.clone();
         let now = self.runtime.now();
-        Box::pin(Reopener { send, center, hasher, now }.reopen(session, party))
+        Box::pin(Reopener { send_to_owner: send, center, hasher, now }.reopen(session, party))
     }
 
     /// Stores a new version of the configuration.
@@ -217,12 +212,12 @@ impl NodeServices {
         let access = self.access.clone();
         let runtime = self.runtime.clone();
         Box::pin(async move {
-            versions::apply((&*rows, &*runtime), (&centers, &levels), &access, (base, text, by)).await
+            versions::apply(&*rows, &*runtime, &centers, &levels, &access, (base, text, by)).await
         })
     }
 
     /// Reads earlier versions of the configuration until it finds a version that contains `wanted`.
-    pub fn load_former(&self, wanted: Wanted) -> BoxFuture<Result<(), ReadError>> {
+    pub fn load_earlier_center(&self, wanted: FormerLookup) -> BoxFuture<Result<(), ReadError>> {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
         let centers = self.centers.clone();
@@ -243,13 +238,13 @@ impl NodeServices {
     }
 
     /// Stores the account of a user who signed in through an identity provider.
-    pub fn put_person(&self, agent: AgentId, person: Person) -> BoxFuture<Result<(), RequestError>> {
+    pub fn put_person(&self, agent: AgentId, person: SsoUser) -> BoxFuture<Result<(), RequestError>> {
         let rows = self.rows.clone();
         let centers = self.centers.clone();
         let access = self.access.clone();
         Box::pin(async move {
             let stored = people::put(&*rows, &centers, &agent, &person).await;
-            access.note_people(centers.accounts_revision());
+            access.set_people_revision(centers.accounts_revision());
             stored
         })
     }

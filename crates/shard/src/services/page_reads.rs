@@ -13,11 +13,11 @@ const CONCURRENT_READS: usize = 16;
 /// The node's slots, and the queue of each conversation that is being read.
 pub struct PageReads {
     slots: Semaphore,
-    queues: Mutex<BTreeMap<JournalId, Weak<Queue>>>,
+    queues: Mutex<BTreeMap<JournalId, Weak<ReadQueue>>>,
 }
 
 /// It removes itself when its last reader is done.
-struct Queue {
+struct ReadQueue {
     reads: Arc<PageReads>,
     id: JournalId,
     turn: Semaphore,
@@ -31,7 +31,7 @@ impl Default for PageReads {
 
 impl PageReads {
     /// Runs `read` after the conversation's earlier reads, when a slot is free.
-    pub async fn in_turn<T>(self: Arc<Self>, id: JournalId, read: impl Future<Output = T>) -> T {
+    pub async fn read_in_turn<T>(self: Arc<Self>, id: JournalId, read: impl Future<Output = T>) -> T {
         let queue = self.queue(id);
         // Neither semaphore is ever closed.
         let _turn = queue.turn.acquire().await;
@@ -39,17 +39,17 @@ impl PageReads {
         read.await
     }
 
-    fn queue(self: &Arc<Self>, id: JournalId) -> Arc<Queue> {
+    fn queue(self: &Arc<Self>, id: JournalId) -> Arc<ReadQueue> {
         let mut queues = self.queues.lock();
         queues.get(&id).and_then(Weak::upgrade).unwrap_or_else(|| {
-            let queue = Arc::new(Queue { reads: self.clone(), id: id.clone(), turn: Semaphore::new(1) });
+            let queue = Arc::new(ReadQueue { reads: self.clone(), id: id.clone(), turn: Semaphore::new(1) });
             queues.insert(id, Arc::downgrade(&queue));
             queue
         })
     }
 }
 
-impl Drop for Queue {
+impl Drop for ReadQueue {
     fn drop(&mut self) {
         let mut queues = self.reads.queues.lock();
         if queues.get(&self.id).is_some_and(|queue| queue.strong_count() == 0) {

@@ -17,27 +17,27 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 /// The maximum number of journals that a node holds in memory at once for wake-ups. A limit is needed because
 /// all retries are overdue at the same time after downtime.
-pub const WOKEN_AT_ONCE: usize = 256;
+pub const WOKEN_JOURNALS_MAX: usize = 256;
 
 /// Milliseconds from the start of a failover in which only journals with waiting requests are read.
-const SENDERS_FIRST: u64 = 60;
+const REQUESTS_FIRST_MS: u64 = 60;
 
 /// A takeover counts as large once this many listed journals are unread, and stays so until all are read.
-const LARGE_FROM: usize = 256;
+const LARGE_TAKEOVER_JOURNALS: usize = 256;
 
 /// The fewest permits in a large takeover. More would delay senders, and gain little for timers.
-const LARGE_PERMITS: usize = 12;
+const LARGE_TAKEOVER_PERMITS: usize = 12;
 
-/// Milliseconds after [`SENDERS_FIRST`] before a large takeover gets [`LARGE_PERMITS`]. Until then, the node
+/// Milliseconds after [`REQUESTS_FIRST_MS`] before a large takeover gets [`LARGE_TAKEOVER_PERMITS`]. Until then, the node
 /// is still closing the failed node's streams.
-const LARGE_AFTER: u64 = 250;
+const LARGE_TAKEOVER_DELAY_MS: u64 = 250;
 
 /// The number of sequential store reads needed to open a journal. Reading a list takes one.
 const READS_PER_JOURNAL: u64 = 3;
 
 /// The fewest permits in a cluster that spans sites, where a read mostly waits for the network. With only two
 /// permits, reading the lists of 43 shards takes over 20 round trips.
-const FEWEST_ACROSS_SITES: usize = 16;
+const MULTI_SITE_PERMITS_MIN: usize = 16;
 
 /// A node's recovery permits, shared by all its shards.
 pub struct RecoveryQueue {
@@ -45,10 +45,10 @@ pub struct RecoveryQueue {
     marks: Arc<Semaphore>,
     repeats: Arc<Semaphore>,
     woken: Arc<Semaphore>,
-    width: Mutex<RecoveryWidth>,
+    width: Mutex<AdaptiveLimit>,
     unread: Arc<AtomicUsize>,
     /// The monotonic time until which a recent request keeps the number of permits low.
-    few_until: AtomicU64,
+    throttled_until: AtomicU64,
     /// Until when no permit is given out, by the monotonic clock.
     deferred_until: AtomicU64,
     runtime: Arc<dyn Runtime>,
@@ -64,7 +64,7 @@ pub struct PendingRecovery(Arc<AtomicUsize>);
 
 impl Drop for PendingRecovery {
     fn drop(&mut self) {
-        holdfast_metrics::shard().recovering.dec();
+        holdfast_metrics::shard().recovering_journals.dec();
         self.0.fetch_sub(1, Ordering::Relaxed);
     }
 }
@@ -73,35 +73,45 @@ impl RecoveryQueue {
     /// Creates a queue with the minimum number of permits.
     #[must_use]
     pub fn new(runtime: Arc<dyn Runtime>) -> Arc<Self> {
-        let width = RecoveryWidth::new(runtime.processors());
-        let gate = Arc::new(Semaphore::new(width.now));
-        let marks = Arc::new(Semaphore::new(limits::MARKS_AT_ONCE));
-        let repeats = Arc::new(Semaphore::new(limits::READ_AGAIN_AT_ONCE));
-        let woken = Arc::new(Semaphore::new(WOKEN_AT_ONCE));
-        publish_permits(width.now);
+        let width = AdaptiveLimit::new(runtime.processors());
+        let gate = Arc::new(Semaphore::new(width.limit));
+        let marks = Arc::new(Semaphore::new(limits::CONCURRENT_MARK_READS));
+        let repeats = Arc::new(Semaphore::new(limits::CONCURRENT_READ_RETRIES));
+        let woken = Arc::new(Semaphore::new(WOKEN_JOURNALS_MAX));
+        publish_permits(width.limit);
         let width = Mutex::new(width);
         let few_until = AtomicU64::new(0);
         let deferred_until = AtomicU64::new(0);
         let unread = Arc::default();
-        Arc::new(Self { gate, marks, repeats, woken, width, unread, few_until, deferred_until, runtime })
+        Arc::new(Self {
+            gate,
+            marks,
+            repeats,
+            woken,
+            width,
+            unread,
+            throttled_until: few_until,
+            deferred_until,
+            runtime,
+        })
     }
 
     /// Raises the minimum number of permits, for a cluster that spans sites.
     pub(crate) fn widen_for_sites(&self) {
         let mut width = self.width.lock();
-        width.fewest = width.fewest.max(FEWEST_ACROSS_SITES);
-        width.now = width.now.max(width.fewest);
+        width.fewest = width.fewest.max(MULTI_SITE_PERMITS_MIN);
+        width.limit = width.limit.max(width.fewest);
     }
 
     /// Records a request. This temporarily limits the permits, so that background reads do not delay
     /// requests.
-    pub fn asked(&self) {
-        let nanos = limits::ASKED_WITHIN * 1_000_000;
-        self.few_until.store(self.runtime.monotonic() + nanos, Ordering::Relaxed);
+    pub fn record_request(&self) {
+        let nanos = limits::RECENT_REQUEST_WINDOW_MS * 1_000_000;
+        self.throttled_until.store(self.runtime.monotonic_nanos() + nanos, Ordering::Relaxed);
     }
 
     fn is_asked(&self) -> bool {
-        self.runtime.monotonic() < self.few_until.load(Ordering::Relaxed)
+        self.runtime.monotonic_nanos() < self.throttled_until.load(Ordering::Relaxed)
     }
 
     /// Called when a failover begins. On a node with traffic, delays background reads so that the requests
@@ -109,18 +119,18 @@ impl RecoveryQueue {
     pub fn defer(&self) {
         if self.is_asked() {
             self.deferred_until
-                .store(self.runtime.monotonic() + SENDERS_FIRST * 1_000_000, Ordering::Relaxed);
+                .store(self.runtime.monotonic_nanos() + REQUESTS_FIRST_MS * 1_000_000, Ordering::Relaxed);
         }
     }
 
     fn deferral(&self) -> OptionFuture<BoxFuture<()>> {
-        let left = self.deferred_until.load(Ordering::Relaxed).saturating_sub(self.runtime.monotonic());
+        let left = self.deferred_until.load(Ordering::Relaxed).saturating_sub(self.runtime.monotonic_nanos());
         (left > 0).then(|| self.runtime.sleep(Duration::from_nanos(left))).into()
     }
 
     /// Waits for a permit.
     pub fn next(&self) -> impl Future<Output = Option<RecoveryPermit>> + Send + 'static {
-        self.fit(&mut self.width.lock());
+        self.adjust_permits(&mut self.width.lock());
         let gate = self.gate.clone();
         let deferral = self.deferral();
         async move {
@@ -131,26 +141,26 @@ impl RecoveryQueue {
 
     /// Waits for a permit to read a list's mark (its start position). There are many such permits, because
     /// concurrent reads of marks cost the store little more than a single one.
-    pub async fn next_mark(&self) -> Option<OwnedSemaphorePermit> {
+    pub async fn mark_permit(&self) -> Option<OwnedSemaphorePermit> {
         self.deferral().await;
         self.marks.clone().acquire_owned().await.ok()
     }
 
     /// Waits until a journal whose wake-up has fired may be loaded.
-    pub async fn next_woken(&self) -> Option<OwnedSemaphorePermit> {
+    pub async fn wake_up_permit(&self) -> Option<OwnedSemaphorePermit> {
         self.woken.clone().acquire_owned().await.ok()
     }
 
     /// Waits for a permit to retry a failed journal read. Without this limit, an overloaded store would
     /// receive all retries at once, and they would time out again.
-    pub async fn again(&self) -> Option<OwnedSemaphorePermit> {
-        self.runtime.sleep(Duration::from_millis(limits::REWRITE_AFTER)).await;
+    pub async fn retry_permit(&self) -> Option<OwnedSemaphorePermit> {
+        self.runtime.sleep(Duration::from_millis(limits::WRITE_BACKOFF_MS)).await;
         self.repeats.clone().acquire_owned().await.ok()
     }
 
     /// Counts a journal as awaiting recovery until the returned guard is dropped.
-    pub fn expect(&self) -> PendingRecovery {
-        holdfast_metrics::shard().recovering.inc();
+    pub fn count_pending(&self) -> PendingRecovery {
+        holdfast_metrics::shard().recovering_journals.inc();
         self.unread.fetch_add(1, Ordering::Relaxed);
         PendingRecovery(self.unread.clone())
     }
@@ -158,31 +168,35 @@ impl RecoveryQueue {
     /// Opens a journal under a permit, and adapts the number of permits to the latency. A slow read also
     /// delays senders, so on a node with traffic the permit is then withheld for as long as the read took, up
     /// to a limit.
-    pub async fn open<T>(self: &Arc<Self>, turn: RecoveryPermit, journal: impl Future<Output = T>) -> T {
-        let began = self.runtime.monotonic();
+    pub async fn open_journal<T>(
+        self: &Arc<Self>,
+        turn: RecoveryPermit,
+        journal: impl Future<Output = T>,
+    ) -> T {
+        let began = self.runtime.monotonic_nanos();
         let opened = journal.await;
-        let nanos = self.runtime.monotonic().saturating_sub(began);
+        let nanos = self.runtime.monotonic_nanos().saturating_sub(began);
         let queue = self.clone();
-        let is_quick = self.width.lock().is_quick(nanos);
+        let is_quick = self.width.lock().is_near_baseline(nanos);
         self.after_rest(nanos, is_quick, move || queue.ended(turn, nanos));
         opened
     }
 
-    /// Reads a shard's list under a permit, which is withheld after a slow read as in [`Self::open`].
-    pub async fn list<T>(&self, permit: Option<RecoveryPermit>, list: impl Future<Output = T>) -> T {
-        let began = self.runtime.monotonic();
+    /// Reads a shard's list under a permit, which is withheld after a slow read as in [`Self::open_journal`].
+    pub async fn read_list<T>(&self, permit: Option<RecoveryPermit>, list: impl Future<Output = T>) -> T {
+        let began = self.runtime.monotonic_nanos();
         let read = list.await;
-        let nanos = self.runtime.monotonic().saturating_sub(began);
-        let is_quick = self.width.lock().is_quick(nanos.saturating_mul(READS_PER_JOURNAL));
+        let nanos = self.runtime.monotonic_nanos().saturating_sub(began);
+        let is_quick = self.width.lock().is_near_baseline(nanos.saturating_mul(READS_PER_JOURNAL));
         self.after_rest(nanos, is_quick, move || drop(permit));
         read
     }
 
     fn after_rest(&self, nanos: u64, is_quick: bool, release: impl FnOnce() + Send + 'static) {
-        if is_quick || !self.is_asked() || self.width.lock().is_large {
+        if is_quick || !self.is_asked() || self.width.lock().is_large_takeover {
             return release();
         }
-        let rest = Duration::from_nanos(nanos).min(Duration::from_millis(limits::RECOVERY_PAUSE_MAX));
+        let rest = Duration::from_nanos(nanos).min(Duration::from_millis(limits::RECOVERY_PAUSE_MAX_MS));
         let rested = self.runtime.sleep(rest);
         self.runtime.spawn(Box::pin(async move {
             rested.await;
@@ -192,84 +206,87 @@ impl RecoveryQueue {
 
     fn ended(&self, turn: RecoveryPermit, nanos: u64) {
         let mut width = self.width.lock();
-        width.learn(nanos, self.gate.available_permits() == 0);
-        if width.wanted(self.is_asked()) < width.given {
+        width.record_read(nanos, self.gate.available_permits() == 0);
+        if width.target_permits(self.is_asked()) < width.permits {
             turn.0.forget();
-            width.given -= 1;
+            width.permits -= 1;
         }
-        self.fit(&mut width);
+        self.adjust_permits(&mut width);
     }
 
     /// Adjusts the number of permits to the target. Only free permits can be removed.
-    fn fit(&self, width: &mut RecoveryWidth) {
+    fn adjust_permits(&self, width: &mut AdaptiveLimit) {
         let unread = self.unread.load(Ordering::Relaxed);
-        let widens_at = self.deferred_until.load(Ordering::Relaxed) + LARGE_AFTER * 1_000_000;
-        let least = if width.is_large { 1 } else { LARGE_FROM };
-        width.is_large = unread >= least && self.runtime.monotonic() >= widens_at;
-        let wanted = width.wanted(self.is_asked());
-        if wanted > width.given {
-            self.gate.add_permits(wanted - width.given);
-            width.given = wanted;
+        let widens_at = self.deferred_until.load(Ordering::Relaxed) + LARGE_TAKEOVER_DELAY_MS * 1_000_000;
+        let least = if width.is_large_takeover { 1 } else { LARGE_TAKEOVER_JOURNALS };
+        width.is_large_takeover = unread >= least && self.runtime.monotonic_nanos() >= widens_at;
+        let wanted = width.target_permits(self.is_asked());
+        if wanted > width.permits {
+            self.gate.add_permits(wanted - width.permits);
+            width.permits = wanted;
         } else {
-            width.given -= self.gate.forget_permits(width.given - wanted);
+            width.permits -= self.gate.forget_permits(width.permits - wanted);
         }
-        publish_permits(width.given);
+        publish_permits(width.permits);
     }
 }
 
 fn publish_permits(turns: usize) {
-    holdfast_metrics::shard().recovery_turns.set(i64::try_from(turns).unwrap_or(i64::MAX));
+    holdfast_metrics::shard().recovery_concurrency.set(i64::try_from(turns).unwrap_or(i64::MAX));
 }
 
-/// The adaptive concurrency limit.
-struct RecoveryWidth {
+struct AdaptiveLimit {
     /// The number of existing permits, free or taken.
-    given: usize,
+    permits: usize,
     /// The limit derived from recent latencies.
-    now: usize,
+    limit: usize,
     fewest: usize,
-    /// The latency of the fastest journal read, in nanoseconds. It is the baseline without contention.
-    quickest: u64,
+    fastest_read_ns: u64,
     /// Consecutive fast reads since the last change. An increase requires several, because other work also
     /// needs the CPU and the store.
-    earned: u32,
-    /// Whether a large takeover is in progress.
-    is_large: bool,
+    fast_streak: u32,
+    is_large_takeover: bool,
 }
 
-impl RecoveryWidth {
+impl AdaptiveLimit {
     fn new(processors: usize) -> Self {
-        let (least, most) = limits::RECOVERIES_IN_ALL.into_inner();
-        let fewest = processors.saturating_mul(limits::RECOVERIES).clamp(least, most);
-        Self { given: fewest, now: fewest, fewest, quickest: u64::MAX, earned: 0, is_large: false }
-    }
-
-    /// The target number of permits. `is_asked` is true if the node has recently received a request.
-    fn wanted(&self, is_asked: bool) -> usize {
-        match (self.is_large, is_asked) {
-            (true, true) => self.now.max(LARGE_PERMITS),
-            (false, true) => self.now,
-            (_, false) => self.now.max(limits::RECOVERIES_UNASKED),
+        let (least, most) = limits::RECOVERY_READS_PER_NODE.into_inner();
+        let fewest = processors.saturating_mul(limits::RECOVERY_READS_PER_CPU).clamp(least, most);
+        Self {
+            permits: fewest,
+            limit: fewest,
+            fewest,
+            fastest_read_ns: u64::MAX,
+            fast_streak: 0,
+            is_large_takeover: false,
         }
     }
 
-    /// Whether a latency of `nanos` is close to the baseline.
-    fn is_quick(&self, nanos: u64) -> bool {
-        nanos / limits::RECOVERY_SLOWED < self.quickest
+    /// The target number of permits. `is_asked` is true if the node has recently received a request.
+    fn target_permits(&self, is_asked: bool) -> usize {
+        match (self.is_large_takeover, is_asked) {
+            (true, true) => self.limit.max(LARGE_TAKEOVER_PERMITS),
+            (false, true) => self.limit,
+            (_, false) => self.limit.max(limits::IDLE_RECOVERY_READS_MIN),
+        }
+    }
+
+    fn is_near_baseline(&self, nanos: u64) -> bool {
+        nanos / limits::RECOVERY_SLOW_READ_FACTOR < self.fastest_read_ns
     }
 
     /// Adapts the limit to a journal read that took `nanos`. `in_use` is true if all permits were taken.
-    fn learn(&mut self, nanos: u64, in_use: bool) {
-        self.quickest = self.quickest.min(nanos.max(1));
-        let is_quick = self.is_quick(nanos);
-        self.earned = if in_use && is_quick { self.earned + 1 } else { 0 };
-        self.now = match (in_use, is_quick) {
+    fn record_read(&mut self, nanos: u64, in_use: bool) {
+        self.fastest_read_ns = self.fastest_read_ns.min(nanos.max(1));
+        let is_quick = self.is_near_baseline(nanos);
+        self.fast_streak = if in_use && is_quick { self.fast_streak + 1 } else { 0 };
+        self.limit = match (in_use, is_quick) {
             (false, _) => self.fewest,
-            (true, true) if self.earned < limits::RECOVERY_EARNED => self.now,
-            (true, true) => (self.now + 1).min(*limits::RECOVERIES_IN_ALL.end()),
-            (true, false) => (self.now - 1).max(self.fewest),
+            (true, true) if self.fast_streak < limits::RECOVERY_FAST_READS_PER_STEP => self.limit,
+            (true, true) => (self.limit + 1).min(*limits::RECOVERY_READS_PER_NODE.end()),
+            (true, false) => (self.limit - 1).max(self.fewest),
         };
-        self.earned %= limits::RECOVERY_EARNED;
+        self.fast_streak %= limits::RECOVERY_FAST_READS_PER_STEP;
     }
 }
 
@@ -282,14 +299,14 @@ mod tests {
 
     /// Simulates opening journals. `takes` maps the number of concurrent reads to a latency in nanoseconds.
     /// Returns the total time and the final number of permits.
-    fn opened(journals: usize, takes: impl Fn(u64) -> u64) -> (u64, usize) {
-        let mut width = RecoveryWidth::new(2);
+    fn simulate_recovery(journals: usize, takes: impl Fn(u64) -> u64) -> (u64, usize) {
+        let mut width = AdaptiveLimit::new(2);
         let mut waiting = journals;
         let mut now = 0;
         let mut under_way = BinaryHeap::new();
-        let mut last = width.now;
+        let mut last = width.limit;
         loop {
-            while waiting > 0 && under_way.len() < width.now {
+            while waiting > 0 && under_way.len() < width.limit {
                 waiting -= 1;
                 let took = takes(under_way.len() as u64 + 1);
                 under_way.push(Reverse((now + took, took)));
@@ -297,22 +314,22 @@ mod tests {
             let Some(Reverse((ended, took))) = under_way.pop() else { return (now, last) };
             now = ended;
             if waiting > 0 {
-                width.learn(took, true);
-                last = width.now;
+                width.record_read(took, true);
+                last = width.limit;
             }
         }
     }
 
     #[test]
     fn thousands_of_journals_open_in_a_second_despite_store_latency() {
-        let (nanos, turns) = opened(2_000, |_| 15_000_000);
+        let (nanos, turns) = simulate_recovery(2_000, |_| 15_000_000);
         assert!(nanos < 1_000_000_000, "it took {nanos} ns with {turns} turns at last");
     }
 
     #[test]
     fn there_are_few_permits_while_reads_slow_each_other_down() {
-        let (_, turns) = opened(2_000, |at_once| at_once * 2_000_000);
-        assert_eq!(turns, RecoveryWidth::new(2).fewest);
+        let (_, turns) = simulate_recovery(2_000, |at_once| at_once * 2_000_000);
+        assert_eq!(turns, AdaptiveLimit::new(2).fewest);
     }
 
     #[test]
@@ -321,14 +338,14 @@ mod tests {
         runtime.block_on(async {
             let queue = RecoveryQueue::new(holdfast_runtime::SystemRuntime::start());
             // Every read is slower than this.
-            queue.width.lock().quickest = 0;
-            queue.list(queue.next().await, async {}).await;
-            assert_eq!(queue.gate.available_permits(), limits::RECOVERIES_UNASKED);
-            queue.few_until.store(u64::MAX, Ordering::Relaxed);
+            queue.width.lock().fastest_read_ns = 0;
+            queue.read_list(queue.next().await, async {}).await;
+            assert_eq!(queue.gate.available_permits(), limits::IDLE_RECOVERY_READS_MIN);
+            queue.throttled_until.store(u64::MAX, Ordering::Relaxed);
             let fewest = queue.width.lock().fewest;
-            queue.list(queue.next().await, async {}).await;
+            queue.read_list(queue.next().await, async {}).await;
             assert_eq!(queue.gate.available_permits(), fewest - 1);
-            queue.open(queue.next().await.unwrap(), async {}).await;
+            queue.open_journal(queue.next().await.unwrap(), async {}).await;
             assert_eq!(queue.gate.available_permits(), fewest - 2);
             while queue.gate.available_permits() < fewest {
                 tokio::task::yield_now().await;
@@ -343,11 +360,11 @@ mod tests {
             let queue = RecoveryQueue::new(holdfast_runtime::SystemRuntime::start());
             queue.defer();
             assert_eq!(queue.deferred_until.load(Ordering::Relaxed), 0);
-            queue.few_until.store(u64::MAX, Ordering::Relaxed);
-            let began = queue.runtime.monotonic();
+            queue.throttled_until.store(u64::MAX, Ordering::Relaxed);
+            let began = queue.runtime.monotonic_nanos();
             queue.defer();
             assert!(queue.next().await.is_some());
-            assert!(queue.runtime.monotonic() - began >= SENDERS_FIRST * 1_000_000);
+            assert!(queue.runtime.monotonic_nanos() - began >= REQUESTS_FIRST_MS * 1_000_000);
         });
     }
 
@@ -357,17 +374,17 @@ mod tests {
         runtime.block_on(async {
             let turns = RecoveryQueue::new(holdfast_runtime::SystemRuntime::start());
             let turn = turns.next().await.unwrap();
-            assert_eq!(turns.gate.available_permits(), limits::RECOVERIES_UNASKED - 1);
-            turns.asked();
-            assert!(turns.few_until.load(Ordering::Relaxed) > 0, "there are few for a while");
-            turns.few_until.store(u64::MAX, Ordering::Relaxed);
-            turns.open(turn, async {}).await;
+            assert_eq!(turns.gate.available_permits(), limits::IDLE_RECOVERY_READS_MIN - 1);
+            turns.record_request();
+            assert!(turns.throttled_until.load(Ordering::Relaxed) > 0, "there are few for a while");
+            turns.throttled_until.store(u64::MAX, Ordering::Relaxed);
+            turns.open_journal(turn, async {}).await;
             let fewest = turns.width.lock().fewest;
             assert_eq!(turns.gate.available_permits(), fewest);
-            turns.few_until.store(0, Ordering::Relaxed);
+            turns.throttled_until.store(0, Ordering::Relaxed);
             drop(turns.next());
-            assert_eq!(turns.gate.available_permits(), limits::RECOVERIES_UNASKED);
-            turns.asked();
+            assert_eq!(turns.gate.available_permits(), limits::IDLE_RECOVERY_READS_MIN);
+            turns.record_request();
             drop(turns.next());
             assert_eq!(turns.gate.available_permits(), fewest, "from the first on");
         });
@@ -375,19 +392,22 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_large_takeover_has_many_permits_after_the_first_senders_and_until_its_end() {
-        let queue =
-            RecoveryQueue::new(holdfast_runtime::paused::Clock::starting(holdfast_base::types::Time(1_000)));
+        let queue = RecoveryQueue::new(holdfast_runtime::paused::PausedClock::starting_at(
+            holdfast_base::types::Time(1_000),
+        ));
         let permits = || {
             drop(queue.next());
             queue.gate.available_permits()
         };
-        queue.few_until.store(u64::MAX, Ordering::Relaxed);
+        queue.throttled_until.store(u64::MAX, Ordering::Relaxed);
         let few = permits();
         queue.defer();
-        let mut unread: Vec<_> = (0..LARGE_FROM).map(|_| queue.expect()).collect();
+        let mut unread: Vec<_> = (0..LARGE_TAKEOVER_JOURNALS).map(|_| queue.count_pending()).collect();
         assert_eq!(permits(), few);
-        queue.runtime.sleep(Duration::from_millis(SENDERS_FIRST + LARGE_AFTER)).await;
-        for (left, expected) in [(LARGE_FROM, LARGE_PERMITS), (1, LARGE_PERMITS), (0, few)] {
+        queue.runtime.sleep(Duration::from_millis(REQUESTS_FIRST_MS + LARGE_TAKEOVER_DELAY_MS)).await;
+        for (left, expected) in
+            [(LARGE_TAKEOVER_JOURNALS, LARGE_TAKEOVER_PERMITS), (1, LARGE_TAKEOVER_PERMITS), (0, few)]
+        {
             unread.truncate(left);
             assert_eq!(permits(), expected, "with {} unread", unread.len());
         }
@@ -395,10 +415,10 @@ mod tests {
 
     #[test]
     fn the_permits_shrink_again_when_no_read_is_waiting() {
-        let mut width = RecoveryWidth::new(2);
-        (0..5 * limits::RECOVERY_EARNED).for_each(|_| width.learn(5, true));
-        assert_eq!(width.now, width.fewest + 5);
-        width.learn(5, false);
-        assert_eq!(width.now, width.fewest);
+        let mut width = AdaptiveLimit::new(2);
+        (0..5 * limits::RECOVERY_FAST_READS_PER_STEP).for_each(|_| width.record_read(5, true));
+        assert_eq!(width.limit, width.fewest + 5);
+        width.record_read(5, false);
+        assert_eq!(width.limit, width.fewest);
     }
 }

@@ -12,57 +12,47 @@ use holdfast_shard_api::nodes::{Method, Owner, Peers};
 use holdfast_shard_api::outbound::OutboundPort;
 use holdfast_shard_api::ownership::OwnershipLog;
 use holdfast_shard_api::request::Request;
-use holdfast_shard_api::wire::Answer;
+use holdfast_shard_api::wire::PeerResponse;
 use holdfast_shard_api::{StaffRouter, place};
 use holdfast_store::rows::Rows;
 
-use super::{LocalSettings, StartError, poll, services};
+use super::{LocalSettings, StartError, create_services, poll};
 use crate::fence::CheckPace;
 use crate::membership::{Drain, HealthWatch, Isolated, MapOwners, Membership};
 use crate::router::edge::EdgeFeed;
 use crate::router::{ClusterRouter, OwnerSearch, PeerServer, PeerShards};
 use crate::services::NodeServices;
-use crate::start::gather::keep_overview;
+use crate::start::gather::poll_overview;
 use crate::takeovers::TakeoverLog;
 
 /// The interfaces through which a node reaches its cluster.
 #[derive(Clone)]
 pub struct Ports {
-    /// The replicated log of the ownership map.
     pub ownership_log: Arc<dyn OwnershipLog>,
-    /// The client for other nodes.
     pub peers: Arc<dyn Peers>,
-    /// Records takeovers for operators.
     pub takeover_log: Arc<TakeoverLog>,
-    /// The client for external systems.
-    pub outside: Arc<dyn OutboundPort>,
+    pub outbound: Arc<dyn OutboundPort>,
     pub local: LocalSettings,
 }
 
 /// The identity and settings of a cluster node.
 #[derive(Clone, Debug)]
 pub struct NodeIdentity {
-    /// How many shards the cluster has.
     pub shards: u16,
-    /// The cluster's secret, from the store.
-    pub secret: [u8; 32],
+    pub cluster_secret: [u8; 32],
     /// The key for customer tokens, which edges receive instead of the secret.
-    pub customers: [u8; 32],
+    pub customer_token_key: [u8; 32],
     /// The node's join command. Each incarnation generates a new nonce.
-    pub me: Join,
-    /// The rate limit of fence checks.
-    pub fence_checks: CheckPace,
+    pub join_command: Join,
+    pub fence_check_pace: CheckPace,
 }
 
 /// A running node of a cluster.
 pub struct ClusterNode {
-    /// Routes requests to the owner of any session.
     pub router: Arc<dyn StaffRouter>,
-    /// Handles requests from other nodes.
-    pub serve: PeerServer,
+    pub peer_server: PeerServer,
     /// Sends the ownership map and the configuration to edges.
     pub edge_feed: EdgeFeed,
-    /// Whether this node is cut off from the cluster.
     pub isolated: Isolated,
     /// Collects the delays of all nodes.
     pub health: HealthWatch,
@@ -75,18 +65,19 @@ pub struct ClusterNode {
 /// # Errors
 /// When the configuration cannot be read.
 pub async fn start_cluster_node(
-    (runtime, rows): (Arc<dyn Runtime>, Arc<dyn Rows>),
+    runtime: Arc<dyn Runtime>,
+    rows: Arc<dyn Rows>,
     ports: Ports,
     member: NodeIdentity,
 ) -> Result<ClusterNode, StartError> {
-    let owners = MapOwners::new(ports.ownership_log.clone(), &member.me.node.0);
+    let owners = MapOwners::new(ports.ownership_log.clone(), &member.join_command.node.0);
     let seen: Arc<MapOwners> = owners.clone();
-    let away = PeerShards::new(runtime.clone(), member.shards, (Arc::new(seen.clone()), ports.peers.clone()));
-    let cluster = (member.shards, member.secret);
-    let services = services((runtime.clone(), rows), cluster, Arc::new(away), ports.local).await?;
-    let levels = Levels::of(services.runtime.clone(), ports.ownership_log.clone());
+    let away = PeerShards::new(runtime.clone(), member.shards, Arc::new(seen.clone()), ports.peers.clone());
+    let cluster = (member.shards, member.cluster_secret);
+    let services = create_services((runtime.clone(), rows), cluster, Arc::new(away), ports.local).await?;
+    let levels = Levels::clustered(services.runtime.clone(), ports.ownership_log.clone());
     let services =
-        NodeServices { takeover_log: ports.takeover_log, outside: ports.outside, levels, ..services };
+        NodeServices { takeover_log: ports.takeover_log, outbound: ports.outbound, levels, ..services };
     if ports.peers.round_trip().is_some() {
         services.recovery.widen_for_sites();
     }
@@ -96,29 +87,31 @@ pub async fn start_cluster_node(
     let ownership_log = ports.ownership_log.clone();
     let (membership, orders) = Membership::new(
         services.clone(),
-        (ports.ownership_log, owners, ports.peers),
-        member.me,
-        member.fence_checks,
+        ports.ownership_log,
+        owners,
+        ports.peers,
+        member.join_command,
+        member.fence_check_pace,
     );
     let isolated = membership.isolated();
     let health = membership.health();
-    runtime.spawn(Box::pin(seen.ring()));
+    runtime.spawn(Box::pin(seen.notify_changes()));
     runtime.spawn(Box::pin(membership.run()));
-    runtime.spawn(Box::pin(keep_board(services.clone(), search.clone())));
-    runtime.spawn(Box::pin(keep_overview(services.clone(), Some(search.clone()))));
+    runtime.spawn(Box::pin(poll_queue_stats(services.clone(), search.clone())));
+    runtime.spawn(Box::pin(poll_overview(services.clone(), Some(search.clone()))));
     let edge_feed = EdgeFeed {
         runtime: runtime.clone(),
         ownership_log,
         centers: services.centers.clone(),
-        customers: member.customers,
+        customers: member.customer_token_key,
         status: services.status.clone(),
         isolated: isolated.clone(),
         vapid_key: |_| None,
     };
     Ok(ClusterNode {
         edge_feed,
-        router: Arc::new(ClusterRouter::on(search.clone(), services.clone())),
-        serve: PeerServer::new(services, search),
+        router: Arc::new(ClusterRouter::with_search(search.clone(), services.clone())),
+        peer_server: PeerServer::new(services, search),
         isolated,
         health,
         orders,
@@ -130,23 +123,25 @@ impl ClusterNode {
     /// Hands over all shards, or stops their workers if no other node is up. Waits for at most `deadline`.
     pub async fn stop(self, deadline: Duration) {
         let (done, ended) = oneshot::channel();
-        let within = Duration::from_millis(limits::HAND_OVER);
-        if self.orders.send(Drain { within, done }).await.is_ok() {
-            let late = self.runtime.sleep(deadline.min(Duration::from_millis(limits::STOP_MAX)));
+        let within = Duration::from_millis(limits::HANDOVER_FLUSH_TIMEOUT_MS);
+        if self.orders.send(Drain { worker_timeout: within, done }).await.is_ok() {
+            let late =
+                self.runtime.sleep(deadline.min(Duration::from_millis(limits::WORKER_STOP_TIMEOUT_MS)));
             futures_util::future::select(ended, late).await;
         }
     }
 }
 
 /// Polls the matchmaker for queue statistics while it runs on another node.
-async fn keep_board(services: NodeServices, search: OwnerSearch) {
-    let matchmaker = place::shard_of_matchmaker(services.local_shards.count());
+async fn poll_queue_stats(services: NodeServices, search: OwnerSearch) {
+    let matchmaker = place::shard_of_matchmaker(services.local_shards.shard_count());
     loop {
-        services.runtime.sleep(Duration::from_millis(limits::BOARD_EVERY)).await;
-        let Owner::There(node, _) = search.owners.owner(matchmaker) else { continue };
-        let within = Duration::from_millis(limits::BOARD_EVERY);
+        services.runtime.sleep(Duration::from_millis(limits::QUEUE_STATS_POLL_MS)).await;
+        let Owner::Remote(node, _) = search.owners.owner(matchmaker) else { continue };
+        let within = Duration::from_millis(limits::QUEUE_STATS_POLL_MS);
         let answer = search.peers.call(&node, Method::Call, Request::QueueStats.encode(), within).await;
-        let queues = answer.ok().and_then(|answer| Answer::decode(&answer).ok()?.0.ok()?.into_queues().ok());
+        let queues =
+            answer.ok().and_then(|answer| PeerResponse::decode(&answer).ok()?.0.ok()?.into_queues().ok());
         // The statistics are only a hint, so keep the previous ones after a failure.
         if let Some(queues) = queues {
             services.queue_stats.set(queues);

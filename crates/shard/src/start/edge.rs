@@ -16,9 +16,10 @@ use crate::services::local::{LocalShards, NoRemoteShards};
 pub fn start_edge(
     runtime: Arc<dyn Runtime>,
     shards: u16,
-    (edge_view, peers): (&Arc<EdgeView>, Arc<dyn Peers>),
+    edge_view: &Arc<EdgeView>,
+    peers: Arc<dyn Peers>,
 ) -> Arc<dyn SessionRouter> {
     let local_shards = LocalShards::open(shards, Arc::new(NoRemoteShards));
     let search = OwnerSearch::new((runtime, local_shards), Arc::new(edge_view.clone()), peers);
-    Arc::new(ClusterRouter::on(search, edge_view.clone()))
+    Arc::new(ClusterRouter::with_search(search, edge_view.clone()))
 }

@@ -2,17 +2,17 @@
 //! subscriber. A node that does not respond in time is listed as missing, and is polled again in the next
 //! round.
 
-use crate::router::{OVERVIEW_CACHED_FOR, OVERVIEW_POLLED_EVERY, OwnerSearch, all_overviews};
+use crate::router::{OVERVIEW_CACHED_FOR, OVERVIEW_POLL_INTERVAL, OwnerSearch, all_overviews};
 use crate::services::NodeServices;
 
 /// Refreshes this node's overview while it has a subscriber. `search` reaches the other nodes, and is `None`
 /// on a single node.
-pub async fn keep_overview(services: NodeServices, search: Option<OwnerSearch>) {
+pub async fn poll_overview(services: NodeServices, search: Option<OwnerSearch>) {
     let mut expiries = 0;
     loop {
-        services.overviews.wanted().await;
+        services.overviews.wait_for_subscriber().await;
         let collect = async {
-            let before = std::mem::replace(&mut expiries, services.overviews.expiries());
+            let before = std::mem::replace(&mut expiries, services.overviews.expire_count());
             if before != expiries && search.is_some() {
                 // Another node's cache may still hold an erased name.
                 services.runtime.sleep(OVERVIEW_CACHED_FOR).await;
@@ -21,6 +21,6 @@ pub async fn keep_overview(services: NodeServices, search: Option<OwnerSearch>) 
             (services.runtime.now(), all)
         };
         services.overviews.refresh(collect).await;
-        services.runtime.sleep(OVERVIEW_POLLED_EVERY).await;
+        services.runtime.sleep(OVERVIEW_POLL_INTERVAL).await;
     }
 }

@@ -29,15 +29,15 @@ use holdfast_store::status::StatusCell;
 
 use crate::fence::{CheckPace, FenceChecks};
 use crate::generation::{self, GenerationError};
-use crate::restore::Rebased;
+use crate::restore::RebasedStore;
 use crate::router::single_node::SingleNodeRouter;
 use crate::services::NodeServices;
 use crate::services::local::{LocalShards, NoRemoteShards, RemoteShards};
 use crate::services::overload::Overload;
 use crate::services::recovery::RecoveryQueue;
-use crate::start::gather::keep_overview;
+use crate::start::gather::poll_overview;
 use crate::takeovers::TakeoverLog;
-use crate::worker::End;
+use crate::worker::ExitReason;
 use crate::worker::workers::ShardWorkers;
 
 /// The incarnation number of a single node. It is constant, because each start takes a new generation.
@@ -45,13 +45,10 @@ const INCARNATION: u64 = 1;
 
 /// The running shards of a node.
 pub struct Shards {
-    /// Routes requests to the shards.
     pub router: Arc<dyn StaffRouter>,
     #[cfg(test)]
     pub(crate) overload: Overload,
-    /// The number of shards.
     pub count: u16,
-    /// The generation that this start took.
     pub generation: u32,
     workers: Arc<ShardWorkers>,
     /// Lets a test make a list busy without thousands of conversations.
@@ -62,10 +59,8 @@ pub struct Shards {
 /// Why the shards could not start.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
-    /// No generation could be taken.
     #[error(transparent)]
     Generation(#[from] GenerationError),
-    /// The configuration could not be read.
     #[error("the configuration in the store cannot be read: {0}")]
     Config(ReadError),
 }
@@ -75,8 +70,7 @@ pub enum StartError {
 pub struct Options {
     /// The number of shards, which must match the number in the store.
     pub shards: u16,
-    /// The rate limit of fence checks.
-    pub fence_checks: CheckPace,
+    pub fence_check_pace: CheckPace,
 }
 
 /// Starts all shards in a new generation, with the default rate limit of fence checks.
@@ -88,8 +82,8 @@ pub async fn start(
     rows: Arc<dyn Rows>,
     shards: u16,
 ) -> Result<Shards, StartError> {
-    let options = Options { shards, fence_checks: CheckPace::default() };
-    start_reaching(runtime, rows, options, Arc::new(NoOutbound), LocalSettings::default()).await
+    let options = Options { shards, fence_check_pace: CheckPace::default() };
+    start_with(runtime, rows, options, Arc::new(NoOutbound), LocalSettings::default()).await
 }
 
 /// The process settings that complete the configuration on one node.
@@ -105,7 +99,7 @@ pub struct LocalSettings {
 ///
 /// # Errors
 /// As for [`start`].
-pub async fn start_reaching(
+pub async fn start_with(
     runtime: Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
     options: Options,
@@ -115,15 +109,15 @@ pub async fn start_reaching(
     let shards = options.shards;
     let secret = [runtime.random().to_be_bytes(), runtime.random().to_be_bytes()].concat();
     let secret: [u8; 32] = secret.try_into().expect("twice 16 bytes are 32");
-    let cluster = generation::generation(&*rows, shards, secret).await?;
+    let cluster = generation::start_generation(&*rows, shards, secret).await?;
     let ports = (runtime.clone(), rows.clone());
     let away = Arc::new(NoRemoteShards);
-    let services = services(ports, (shards, cluster.secret), away, local).await?;
-    let services = NodeServices { outside, ..services };
+    let services = create_services(ports, (shards, cluster.secret), away, local).await?;
+    let services = NodeServices { outbound: outside, ..services };
     #[cfg(test)]
     let list_writer = services.list_writer.clone();
     let incarnation = FenceKey { generation: cluster.generation, number: INCARNATION };
-    let fence_checks = FenceChecks::start(&runtime, rows, incarnation, options.fence_checks);
+    let fence_checks = FenceChecks::start(&runtime, rows, incarnation, options.fence_check_pace);
     let (workers, mut ends) = ShardWorkers::new(&services, fence_checks);
     let epoch = Epoch::new(cluster.generation, 1);
     for shard in 0..shards {
@@ -134,15 +128,17 @@ pub async fn start_reaching(
     let running = Arc::downgrade(&workers);
     runtime.spawn(Box::pin(async move {
         while let Some(ended) = ends.recv().await {
-            match ended.how {
-                Some(End::Stopped) => {}
-                Some(End::UsedUp) => running.upgrade().iter().for_each(|workers| workers.renew(&ended)),
-                Some(End::Deposed) => node.terminate("the node was evicted"),
+            match ended.reason {
+                Some(ExitReason::Stopped) => {}
+                Some(ExitReason::EpochExhausted) => {
+                    running.upgrade().iter().for_each(|workers| workers.restart_in_next_epoch(&ended))
+                }
+                Some(ExitReason::Evicted) => node.terminate("the node was evicted"),
                 None => node.terminate("a shard worker failed"),
             }
         }
     }));
-    runtime.spawn(Box::pin(keep_overview(services.clone(), None)));
+    runtime.spawn(Box::pin(poll_overview(services.clone(), None)));
     tracing::info!(generation = cluster.generation, shards, "starting shards");
     Ok(Shards {
         #[cfg(test)]
@@ -160,7 +156,7 @@ pub async fn start_reaching(
 ///
 /// # Errors
 /// When the configuration cannot be read.
-pub async fn services(
+pub async fn create_services(
     (runtime, rows): (Arc<dyn Runtime>, Arc<dyn Rows>),
     (shards, secret): (u16, [u8; 32]),
     away: Arc<dyn RemoteShards>,
@@ -175,7 +171,7 @@ pub async fn services(
     let status = StatusCell::default();
     status.load(&*rows).await.map_err(StartError::Config)?;
     let rows: Arc<dyn Rows> = match status.get().timestamp_base {
-        Some(base) => Arc::new(Rebased { rows, base }),
+        Some(base) => Arc::new(RebasedStore { rows, base }),
         None => rows,
     };
     secrets::watch(&centers);
@@ -199,14 +195,14 @@ pub async fn services(
         takeover_log,
         health: Arc::default(),
         recovery,
-        outside: Arc::new(NoOutbound),
+        outbound: Arc::new(NoOutbound),
         hasher: Hasher::new(&secret),
         list_writer: Arc::default(),
         first_month: Arc::default(),
         record_filter: Arc::default(),
         page_reads: Arc::default(),
         shared_lists: Arc::default(),
-        secret,
+        cluster_secret: secret,
         maintenance_jobs: Default::default(),
         erasure_ports: Arc::default(),
     })
@@ -215,7 +211,7 @@ pub async fn services(
 impl Shards {
     /// Stops the workers once they have nothing in flight, or when the deadline has passed.
     pub async fn stop(self, deadline: Duration) {
-        let within = deadline.min(Duration::from_millis(limits::STOP_MAX));
+        let within = deadline.min(Duration::from_millis(limits::WORKER_STOP_TIMEOUT_MS));
         join_all((0..self.count).map(|shard| self.workers.stop(shard, within))).await;
     }
 }

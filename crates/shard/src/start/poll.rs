@@ -31,7 +31,7 @@ pub(super) fn start(services: NodeServices) -> NodeServices {
 async fn poll(services: NodeServices, revisions: Revisions, polled: watch::Sender<Result<(), ReadError>>) {
     let mut result = Ok(());
     loop {
-        services.runtime.sleep(Duration::from_millis(limits::CENTER_EVERY)).await;
+        services.runtime.sleep(Duration::from_millis(limits::CONFIG_POLL_MS)).await;
         revisions.poll().await;
         let buckets = revisions.changing_buckets().filter(|_| result.is_ok());
         result = revocations::load_committed(&*services.rows, &services.access, buckets).await;
@@ -54,21 +54,22 @@ async fn run(
 ) {
     let watches = Watches {
         revocations: revisions.watch_revocations(),
-        versions: revisions.watch(Table::Config, &[versions::KIND, people::KIND, &passwords::PARTITION[..]]),
-        responses: revisions.watch(Table::Config, &[responses::KIND]),
+        versions: revisions
+            .watch(Table::Config, &[versions::PARTITION, people::PARTITION, &passwords::PARTITION[..]]),
+        responses: revisions.watch(Table::Config, &[responses::PARTITION]),
         status: revisions.watch(Table::Config, &[status::PARTITION]),
     };
-    let mut current_at = services.runtime.monotonic();
+    let mut current_at = services.runtime.monotonic_nanos();
     let mut has_warned = false;
     while polls.changed().await.is_ok() {
         let polled = polls.borrow_and_update().clone();
         let result = polled.and(watches.refresh(&services).await);
-        let now = services.runtime.monotonic();
+        let now = services.runtime.monotonic_nanos();
         if result.is_ok() {
             (current_at, has_warned) = (now, false);
         }
         let behind = Duration::from_nanos(now.saturating_sub(current_at));
-        holdfast_metrics::config_behind().set(behind.as_secs().cast_signed());
+        holdfast_metrics::config_stale_seconds().set(behind.as_secs().cast_signed());
         if let Err(error) = result
             && behind >= WARN_AFTER
             && !std::mem::replace(&mut has_warned, true)
@@ -90,7 +91,7 @@ impl Watches {
         let access = &*services.access;
         let revoked = self.revocations.refresh(revocations::reload(rows, access)).await;
         let configured = self.versions.refresh(versions::load((rows, &*services.runtime), centers)).await;
-        access.note_people(centers.accounts_revision());
+        access.set_people_revision(centers.accounts_revision());
         let responses = self.responses.refresh(responses::load(rows, centers)).await;
         let status = self.status.refresh(services.status.load(rows)).await;
         revoked.and(configured).and(responses).and(status).map(drop)

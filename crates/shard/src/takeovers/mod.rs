@@ -37,49 +37,49 @@ impl TakeoverLog {
     }
 
     /// Records that this node suspects an incarnation. The takeover is timed from this call.
-    pub fn found(&self, incarnation: Incarnation) {
-        self.book.lock().found(incarnation, self.now());
+    pub fn record_suspicion(&self, incarnation: Incarnation) {
+        self.book.lock().record_suspicion(incarnation, self.now());
     }
 
     /// Drops a suspicion, because the incarnation is alive or already evicted.
-    pub fn withdrawn(&self, incarnation: Incarnation) {
-        self.book.lock().withdrawn(incarnation);
+    pub fn drop_suspicion(&self, incarnation: Incarnation) {
+        self.book.lock().drop_suspicion(incarnation);
     }
 
     /// Records the changes since the previous map, and reports finished entries. `me` is this node's
     /// incarnation.
-    pub fn saw(&self, map: &Arc<Map>, me: Option<Incarnation>) {
+    pub fn record_map(&self, map: &Arc<Map>, me: Option<Incarnation>) {
         let now = self.now();
         let mut book = self.book.lock();
-        book.saw(map, me, now);
-        let settled = book.settled(now);
+        book.record_map(map, me, now);
+        let settled = book.take_finished(now);
         drop(book);
         settled.iter().for_each(report);
     }
 
     /// Records that a shard's fences are stored and its worker starts.
-    pub fn fenced(&self, shard: Shard, epoch: Epoch) {
-        self.book.lock().fenced(shard, epoch, self.now());
+    pub fn record_fenced(&self, shard: Shard, epoch: Epoch) {
+        self.book.lock().record_fenced(shard, epoch, self.now());
     }
 
     /// Records that a worker has read its shard's active list, and the number of sessions on it.
-    pub fn read(&self, shard: u16, epoch: journal::Epoch, sessions: usize) {
-        self.book.lock().read((Shard(shard), Epoch(epoch.0)), sessions, self.now());
+    pub fn record_list_read(&self, shard: u16, epoch: journal::Epoch, sessions: usize) {
+        self.book.lock().record_list_read(Shard(shard), Epoch(epoch.0), sessions, self.now());
     }
 
     /// A worker has acknowledged its first change.
-    pub fn acknowledged(&self, shard: u16, epoch: journal::Epoch) {
-        self.book.lock().acknowledged(Shard(shard), Epoch(epoch.0), self.now());
+    pub fn record_first_ack(&self, shard: u16, epoch: journal::Epoch) {
+        self.book.lock().record_first_ack(Shard(shard), Epoch(epoch.0), self.now());
     }
 
     /// Reports the entries that have completed or timed out since the last report.
-    pub fn report(&self) {
-        let settled = self.book.lock().settled(self.now());
+    pub fn report_finished(&self) {
+        let settled = self.book.lock().take_finished(self.now());
         settled.iter().for_each(report);
     }
 
     fn now(&self) -> ClockReading {
-        ClockReading { time: self.runtime.now(), ticks: Duration::from_nanos(self.runtime.monotonic()) }
+        ClockReading { time: self.runtime.now(), ticks: Duration::from_nanos(self.runtime.monotonic_nanos()) }
     }
 }
 
@@ -87,24 +87,29 @@ impl TakeoverLog {
 fn report(entry: &SeenTakeover) {
     // Round to 0.1 ms, which is enough to compare phases.
     let millis = |phase: Option<Duration>| phase.map(|since| (since.as_secs_f64() * 1e4).round() / 10.0);
-    let Phases { deposed, fenced, read, acknowledged } = entry.phases;
-    let peer = entry.node.0.as_str();
+    let Phases { map_updated: deposed, fenced, lists_read: read, first_ack: acknowledged } = entry.phases;
+    let peer = entry.former_owner.0.as_str();
     let incarnation = entry.incarnation.0;
-    let shards = entry.shards;
-    let gained = entry.gained;
+    let shards = entry.moved_shards;
+    let gained = entry.gained_shards;
     let sessions = entry.sessions;
-    match entry.what {
+    match entry.kind {
         TakeoverKind::Takeover => {
             // A drill's failovers must not spend the error budget.
-            let is_drill = entry.at.0 / 1_000 < holdfast_metrics::cluster().drill_end.get().unsigned_abs();
-            let record = if is_drill { holdfast_metrics::drill_takeover } else { holdfast_metrics::takeover };
-            for (phase, since) in entry.phases.over() {
+            let is_drill =
+                entry.began_at.0 / 1_000 < holdfast_metrics::cluster().drill_ends_at.get().unsigned_abs();
+            let record = if is_drill {
+                holdfast_metrics::record_drill_takeover
+            } else {
+                holdfast_metrics::record_takeover
+            };
+            for (phase, since) in entry.phases.completed() {
                 record(phase, since.as_secs_f64());
             }
             tracing::info!(
                 peer,
                 incarnation,
-                why = entry.why.map(super::takeovers::reason),
+                why = entry.reason.map(super::takeovers::reason_label),
                 shards,
                 gained,
                 sessions,
@@ -117,7 +122,7 @@ fn report(entry: &SeenTakeover) {
         }
         TakeoverKind::HandOver => {
             if let Some(since) = acknowledged {
-                holdfast_metrics::takeover("handed_over", since.as_secs_f64());
+                holdfast_metrics::record_takeover("handed_over", since.as_secs_f64());
             }
             tracing::info!(
                 peer,
@@ -134,7 +139,7 @@ fn report(entry: &SeenTakeover) {
 
 /// The label of an eviction reason, for logs and pages.
 #[must_use]
-pub const fn reason(why: Reason) -> &'static str {
+pub const fn reason_label(why: Reason) -> &'static str {
     match why {
         Reason::PortRefuses => "port_refuses",
         Reason::Unreachable => "unreachable",

@@ -17,25 +17,20 @@ pub enum TakeoverKind {
 /// An ownership change, as this node observed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeenTakeover {
-    /// Takeover or handover.
-    pub what: TakeoverKind,
-    /// The node that lost the shards.
-    pub node: NodeName,
+    pub kind: TakeoverKind,
+    pub former_owner: NodeName,
     /// The incarnation that lost the shards.
     pub incarnation: Incarnation,
     /// Why that incarnation ended; `None` for a handover.
-    pub why: Option<Reason>,
+    pub reason: Option<Reason>,
     /// Whether this node detected the failure before the map showed the eviction.
-    pub found_here: bool,
+    pub is_detected_here: bool,
     /// When this node detected the failure, or otherwise when the map showed the change.
-    pub at: Time,
-    /// The number of shards that changed owners.
-    pub shards: usize,
-    /// The number of shards that this node gained.
-    pub gained: usize,
+    pub began_at: Time,
+    pub moved_shards: usize,
+    pub gained_shards: usize,
     /// The number of sessions on the active lists of the gained shards.
     pub sessions: usize,
-    /// The timing of its phases.
     pub phases: Phases,
 }
 
@@ -43,25 +38,23 @@ pub struct SeenTakeover {
 /// this node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Phases {
-    /// The map showed the new owners.
-    pub deposed: Option<Duration>,
+    pub map_updated: Option<Duration>,
     /// All fences for this node's new shards were stored, and their workers started.
     pub fenced: Option<Duration>,
-    /// The active lists of all gained shards were read.
-    pub read: Option<Duration>,
+    pub lists_read: Option<Duration>,
     /// The first change in a gained shard was acknowledged. This requires a client request, so it does not
     /// measure the recovery of idle shards.
-    pub acknowledged: Option<Duration>,
+    pub first_ack: Option<Duration>,
 }
 
 impl Phases {
     /// The names and end times of the completed phases, in order.
-    pub fn over(&self) -> impl Iterator<Item = (&'static str, Duration)> {
+    pub fn completed(&self) -> impl Iterator<Item = (&'static str, Duration)> {
         let all = [
-            ("deposed", self.deposed),
+            ("deposed", self.map_updated),
             ("fenced", self.fenced),
-            ("read", self.read),
-            ("acknowledged", self.acknowledged),
+            ("read", self.lists_read),
+            ("acknowledged", self.first_ack),
         ];
         all.into_iter().filter_map(|(name, when)| Some((name, when?)))
     }

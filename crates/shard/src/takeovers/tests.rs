@@ -3,7 +3,7 @@
 use holdfast_base::limits;
 use holdfast_base::types::Time;
 use holdfast_ownership::{
-    Addresses, Answer, Command, Epoch, Incarnation, Join, Map, Nonce, Reason, Shard, apply,
+    Addresses, Command, Epoch, Incarnation, Join, Map, Nonce, Outcome, Reason, Shard, apply,
 };
 
 use super::collected::{ClockReading, Takeovers};
@@ -12,19 +12,19 @@ use super::*;
 const SHARDS: u16 = 6;
 
 /// An ownership map, and the index of its last applied command.
-struct World {
+struct MapFixture {
     map: Map,
     index: u64,
 }
 
-impl World {
+impl MapFixture {
     fn new() -> Self {
         let mut world = Self { map: Map::default(), index: 0 };
         world.does(&Command::Found { generation: 1, shards: SHARDS });
         world
     }
 
-    fn does(&mut self, command: &Command) -> Answer {
+    fn does(&mut self, command: &Command) -> Outcome {
         self.index += 1;
         apply(&mut self.map, command, self.index).expect("the map should accept the command")
     }
@@ -34,7 +34,7 @@ impl World {
         let addresses = Addresses::default();
         let join = Join { node: name.into(), addresses, zone: String::new(), level: 1, nonce };
         match self.does(&Command::Join(join)) {
-            Answer::Joined(incarnation) => incarnation,
+            Outcome::Joined(incarnation) => incarnation,
             other => panic!("{other:?}"),
         }
     }
@@ -44,7 +44,7 @@ impl World {
     }
 
     fn give(&mut self, shard: Shard, to: Incarnation) {
-        let held = self.map.holding(shard).expect("it exists");
+        let held = self.map.ownership(shard).expect("it exists");
         let by = held.owner.expect("the shard should have an owner");
         self.does(&Command::Release { shard, epoch: held.epoch, by, to: Some(to) });
     }
@@ -54,7 +54,7 @@ impl World {
     }
 
     /// Three nodes with two shards each.
-    fn three() -> (Self, [Incarnation; 3]) {
+    fn with_three_nodes() -> (Self, [Incarnation; 3]) {
         let mut world = Self::new();
         let incarnations = ["a", "b", "c"].map(|name| world.join(name));
         for (shard, to) in [(2, 1), (3, 1), (4, 2), (5, 2)] {
@@ -72,42 +72,45 @@ fn millis(phase: Option<Duration>) -> Option<u128> {
     phase.map(|since| since.as_millis())
 }
 
-fn see(book: &mut Takeovers, world: &World, me: Incarnation, when: u64) {
-    book.saw(&Arc::new(world.map.clone()), Some(me), at(when));
+fn see(book: &mut Takeovers, world: &MapFixture, me: Incarnation, when: u64) {
+    book.record_map(&Arc::new(world.map.clone()), Some(me), at(when));
 }
 
 #[test]
 fn a_takeover_has_all_its_phases() {
-    let (mut world, [a, _, c]) = World::three();
+    let (mut world, [a, _, c]) = MapFixture::with_three_nodes();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
-    book.found(c, at(100));
+    book.record_suspicion(c, at(100));
     world.evict(c);
     let lost = world.of(a).split_off(2);
     see(&mut book, &world, a, 103);
     let [(shard, epoch)] = lost[..] else { panic!("one of two shards comes here: {lost:?}") };
-    book.fenced(shard, epoch, at(108));
-    assert!(book.settled(at(109)).is_empty(), "workers have not reported");
-    book.read((shard, epoch), 7, at(120));
-    assert!(book.settled(at(121)).is_empty(), "nothing was acknowledged");
-    book.acknowledged(shard, epoch, at(150));
-    book.acknowledged(shard, epoch, at(170));
+    book.record_fenced(shard, epoch, at(108));
+    assert!(book.take_finished(at(109)).is_empty(), "workers have not reported");
+    book.record_list_read(shard, epoch, 7, at(120));
+    assert!(book.take_finished(at(121)).is_empty(), "nothing was acknowledged");
+    book.record_first_ack(shard, epoch, at(150));
+    book.record_first_ack(shard, epoch, at(170));
 
-    let logged = book.settled(at(171));
+    let logged = book.take_finished(at(171));
     let [entry] = &logged[..] else { panic!("{logged:?}") };
-    assert_eq!((entry.what, entry.node.0.as_str(), entry.incarnation), (TakeoverKind::Takeover, "c", c));
-    assert_eq!((entry.why, entry.found_here), (Some(Reason::PortRefuses), true));
-    assert_eq!((entry.shards, entry.gained, entry.sessions), (2, 1, 7));
-    assert_eq!(entry.at, at(100).time);
-    let Phases { deposed, fenced, read, acknowledged } = entry.phases;
+    assert_eq!(
+        (entry.kind, entry.former_owner.0.as_str(), entry.incarnation),
+        (TakeoverKind::Takeover, "c", c)
+    );
+    assert_eq!((entry.reason, entry.is_detected_here), (Some(Reason::PortRefuses), true));
+    assert_eq!((entry.moved_shards, entry.gained_shards, entry.sessions), (2, 1, 7));
+    assert_eq!(entry.began_at, at(100).time);
+    let Phases { map_updated: deposed, fenced, lists_read: read, first_ack: acknowledged } = entry.phases;
     let phases = [deposed, fenced, read, acknowledged].map(millis);
     assert_eq!(phases, [Some(3), Some(8), Some(20), Some(50)]);
-    assert!(book.settled(at(99_999)).is_empty(), "each entry is logged once");
+    assert!(book.take_finished(at(99_999)).is_empty(), "each entry is logged once");
 }
 
 #[test]
 fn a_phase_ends_with_its_last_shard() {
-    let (mut world, [a, b, c]) = World::three();
+    let (mut world, [a, b, c]) = MapFixture::with_three_nodes();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
     world.evict(b);
@@ -119,14 +122,14 @@ fn a_phase_ends_with_its_last_shard() {
         let entries = book.entries();
         let entry =
             entries.iter().find(|entry| entry.incarnation == incarnation).expect("the entry should exist");
-        (millis(entry.phases.fenced), millis(entry.phases.read))
+        (millis(entry.phases.fenced), millis(entry.phases.lists_read))
     };
     for (step, (shard, epoch)) in gained.iter().enumerate() {
-        book.fenced(*shard, *epoch, at(20 + step as u64));
+        book.record_fenced(*shard, *epoch, at(20 + step as u64));
     }
     assert_eq!(phases(&book, c).1, None);
     for (step, (shard, epoch)) in gained.iter().enumerate() {
-        book.read((*shard, *epoch), 1, at(40 + step as u64));
+        book.record_list_read(*shard, *epoch, 1, at(40 + step as u64));
     }
     let last_b = phases(&book, b);
     let last_c = phases(&book, c);
@@ -136,53 +139,56 @@ fn a_phase_ends_with_its_last_shard() {
 
 #[test]
 fn a_takeover_by_other_nodes_is_logged_immediately() {
-    let (mut world, [_, b, _]) = World::three();
+    let (mut world, [_, b, _]) = MapFixture::with_three_nodes();
     let mut book = Takeovers::default();
-    book.saw(&Arc::new(world.map.clone()), None, at(0));
+    book.record_map(&Arc::new(world.map.clone()), None, at(0));
     world.evict(b);
-    book.saw(&Arc::new(world.map.clone()), None, at(5));
-    let logged = book.settled(at(5));
+    book.record_map(&Arc::new(world.map.clone()), None, at(5));
+    let logged = book.take_finished(at(5));
     assert_eq!(logged.len(), 1, "{logged:?}");
     assert_eq!(
-        (logged[0].incarnation, logged[0].shards, logged[0].gained, logged[0].found_here),
+        (logged[0].incarnation, logged[0].moved_shards, logged[0].gained_shards, logged[0].is_detected_here),
         (b, 2, 0, false)
     );
-    assert_eq!(millis(logged[0].phases.deposed), Some(0));
+    assert_eq!(millis(logged[0].phases.map_updated), Some(0));
 }
 
 #[test]
 fn an_idle_takeover_is_logged_after_a_timeout() {
-    let (mut world, [a, _, c]) = World::three();
+    let (mut world, [a, _, c]) = MapFixture::with_three_nodes();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
     world.evict(c);
     see(&mut book, &world, a, 10);
-    assert!(book.settled(at(limits::CHRONICLE_WAIT + 9)).is_empty());
-    let logged = book.settled(at(limits::CHRONICLE_WAIT + 10));
+    assert!(book.take_finished(at(limits::TAKEOVER_LOG_WAIT_MS + 9)).is_empty());
+    let logged = book.take_finished(at(limits::TAKEOVER_LOG_WAIT_MS + 10));
     assert_eq!(logged.len(), 1);
-    assert_eq!(logged[0].phases.acknowledged, None);
+    assert_eq!(logged[0].phases.first_ack, None);
 }
 
 #[test]
 fn shards_that_are_handed_over_one_by_one_are_one_entry() {
-    let (mut world, [a, b, _]) = World::three();
+    let (mut world, [a, b, _]) = MapFixture::with_three_nodes();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
     world.give(Shard(2), a);
     see(&mut book, &world, a, 10);
     let shard = Shard(2);
-    let epoch = world.map.holding(Shard(2)).expect("it exists").epoch;
-    book.fenced(shard, epoch, at(11));
-    book.read((shard, epoch), 3, at(12));
+    let epoch = world.map.ownership(Shard(2)).expect("it exists").epoch;
+    book.record_fenced(shard, epoch, at(11));
+    book.record_list_read(shard, epoch, 3, at(12));
     world.give(Shard(3), a);
     see(&mut book, &world, a, 20);
     let entries = book.entries();
     assert_eq!(entries.len(), 1, "{entries:?}");
-    assert_eq!((entries[0].what, entries[0].incarnation, entries[0].gained), (TakeoverKind::HandOver, b, 2));
-    assert_eq!(entries[0].phases.read, None, "the second shard is not read");
-    book.acknowledged(shard, epoch, at(30));
-    assert!(book.settled(at(40)).is_empty(), "another shard may come");
-    assert_eq!(book.settled(at(20 + limits::CHRONICLE_QUIET)).len(), 1);
+    assert_eq!(
+        (entries[0].kind, entries[0].incarnation, entries[0].gained_shards),
+        (TakeoverKind::HandOver, b, 2)
+    );
+    assert_eq!(entries[0].phases.lists_read, None, "the second shard is not read");
+    book.record_first_ack(shard, epoch, at(30));
+    assert!(book.take_finished(at(40)).is_empty(), "another shard may come");
+    assert_eq!(book.take_finished(at(20 + limits::HANDOVER_GROUPING_MS)).len(), 1);
 
     world.give(Shard(2), b);
     see(&mut book, &world, a, 9_000);
@@ -193,37 +199,37 @@ fn shards_that_are_handed_over_one_by_one_are_one_entry() {
 
 #[test]
 fn a_shard_that_moved_on_does_not_delay_the_entry() {
-    let (mut world, [a, b, _]) = World::three();
+    let (mut world, [a, b, _]) = MapFixture::with_three_nodes();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
     world.give(Shard(2), a);
     world.give(Shard(3), a);
     see(&mut book, &world, a, 10);
-    let epoch = |world: &World, shard| world.map.holding(shard).expect("it exists").epoch;
+    let epoch = |world: &MapFixture, shard| world.map.ownership(shard).expect("it exists").epoch;
     let gone = epoch(&world, Shard(2));
     world.give(Shard(2), b);
     see(&mut book, &world, a, 20);
-    book.read((Shard(2), gone), 9, at(21));
-    book.read((Shard(3), epoch(&world, Shard(3))), 2, at(22));
+    book.record_list_read(Shard(2), gone, 9, at(21));
+    book.record_list_read(Shard(3), epoch(&world, Shard(3)), 2, at(22));
     let entry = &book.entries()[0];
-    assert_eq!((millis(entry.phases.read), entry.sessions), (Some(12), 2));
+    assert_eq!((millis(entry.phases.lists_read), entry.sessions), (Some(12), 2));
 }
 
 #[test]
 fn a_withdrawn_suspicion_is_forgotten_and_the_log_is_bounded() {
-    let (mut world, [a, ..]) = World::three();
+    let (mut world, [a, ..]) = MapFixture::with_three_nodes();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
-    for round in 0..limits::CHRONICLE as u64 + 9 {
+    for round in 0..limits::OWNER_CHANGES_KEPT_MAX as u64 + 9 {
         let incarnation = world.join("d");
         see(&mut book, &world, a, round * 100);
-        book.found(incarnation, at(round * 100 + 1));
-        book.withdrawn(incarnation);
+        book.record_suspicion(incarnation, at(round * 100 + 1));
+        book.drop_suspicion(incarnation);
         world.evict(incarnation);
         world.does(&Command::Fenced { incarnation });
         see(&mut book, &world, a, round * 100 + 50);
     }
     let entries = book.entries();
-    assert_eq!(entries.len(), limits::CHRONICLE);
-    assert!(entries.iter().all(|entry| !entry.found_here));
+    assert_eq!(entries.len(), limits::OWNER_CHANGES_KEPT_MAX);
+    assert!(entries.iter().all(|entry| !entry.is_detected_here));
 }

@@ -9,13 +9,14 @@ use holdfast_store::reading;
 use holdfast_store::rows::Rows;
 use holdfast_store::rows::embedded::disk::Disk;
 
-use super::harness::{Clock, Node, SHARDS, accepted, auditor, center, customer, live, session, staff};
+use super::harness::{
+    Clock, Node, SHARDS, auditor, center_with_agents, customer, expect_accepted, run_process, session, staff,
+};
 
-/// Waits until the session is dormant. A dormant session is not on its shard's list of active journals.
 async fn until_dormant(node: &Node, clock: &Clock, id: SessionId) {
     let store: &dyn Rows = &*node.store;
     // Advance far enough for the session to become dormant, but not so far that an absent party is removed.
-    clock.advance(limits::DORMANT_AFTER + 1_000);
+    clock.advance(limits::DORMANT_AFTER_MS + 1_000);
     let asked = clock_now();
     let shard = place::shard_of_session(id, SHARDS);
     loop {
@@ -32,53 +33,59 @@ fn a_dormant_session_responds_immediately_after_a_restart() {
     let clock = Clock::new();
     let disk = Disk::new();
     let id = session(1);
-    let first_seq = live(async {
+    let first_seq = run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        accepted(&node.create(id).await);
-        node.serve("ann", id).await;
-        let (first_seq, _) = accepted(&node.say(&customer(), id, ("m1", None, "first")).await);
+        expect_accepted(&node.create(id).await);
+        node.accept_offer("ann", id).await;
+        let (first_seq, _) = expect_accepted(&node.send_text(&customer(), id, ("m1", None, "first")).await);
         until_dormant(&node, &clock, id).await;
         // The session wakes and becomes dormant again. The owner is unchanged, so waking needs no second
         // claim.
-        assert_eq!(accepted(&node.say(&customer(), id, ("m1", None, "first")).await), (first_seq, true));
+        assert_eq!(
+            expect_accepted(&node.send_text(&customer(), id, ("m1", None, "first")).await),
+            (first_seq, true)
+        );
         until_dormant(&node, &clock, id).await;
         first_seq
     });
     disk.kill();
-    live(async {
+    run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         let before = clock_now();
-        assert_eq!(accepted(&node.say(&customer(), id, ("m1", None, "first")).await), (first_seq, true));
+        assert_eq!(
+            expect_accepted(&node.send_text(&customer(), id, ("m1", None, "first")).await),
+            (first_seq, true)
+        );
         let waited = clock_now() - before;
         assert!(waited < 1_000, "expected a response within a second, but waited {waited} ms");
-        accepted(&node.say(&staff("ann"), id, ("a1", None, "still here")).await);
-        let events = node.all(id).await.unwrap();
+        expect_accepted(&node.send_text(&staff("ann"), id, ("a1", None, "still here")).await);
+        let events = node.events(id).await.unwrap();
         let summary = node.router.summary(auditor(), id).await.unwrap();
         assert_eq!(events.last().map(|event| event.seq), Some(summary.seq));
     });
 }
 
 /// Starts a node with a dormant chat whose customer and agent were last seen 31 seconds ago.
-async fn abandoned(clock: &std::sync::Arc<Clock>, id: SessionId, timers: &str) -> Node {
+async fn start_with_abandoned_chat(clock: &std::sync::Arc<Clock>, id: SessionId, timers: &str) -> Node {
     let node = Node::start(&Disk::new(), clock).await.unwrap();
-    let text = format!("{}[service.support.timers]\n{timers}", center());
+    let text = format!("{}[service.support.timers]\n{timers}", center_with_agents());
     node.router.apply_center(1, text).await.unwrap();
-    accepted(&node.create(id).await);
-    node.serve("ann", id).await;
+    expect_accepted(&node.create(id).await);
+    node.accept_offer("ann", id).await;
     // Wait until the agent's journal has confirmed the assignment. The confirmation counts as activity in the
     // session. A confirmation after the clock has advanced would therefore delay dormancy.
-    while node.agent("ann").await.held.iter().any(|(_, held)| held.stage != Stage::Engaged) {}
-    accepted(&node.say(&staff("ann"), id, ("a1", None, "Hello")).await);
+    while node.agent_summary("ann").await.held.iter().any(|(_, held)| held.stage != Stage::Engaged) {}
+    expect_accepted(&node.send_text(&staff("ann"), id, ("a1", None, "Hello")).await);
     until_dormant(&node, clock, id).await;
     node
 }
 
 /// Counts the events that marked a party as away, and the events that removed a party for being absent.
-async fn absences(node: &Node, id: SessionId) -> (usize, usize) {
+async fn count_absences(node: &Node, id: SessionId) -> (usize, usize) {
     // Loading the session can produce absence events. To wait for those events, send a message as Ben, who
     // has not joined. The owner rejects his message only after publishing the events.
-    node.say(&staff("ben"), id, ("not-joined", None, "Hello")).await.unwrap_err();
-    let events = node.all(id).await.unwrap();
+    node.send_text(&staff("ben"), id, ("not-joined", None, "Hello")).await.unwrap_err();
+    let events = node.events(id).await.unwrap();
     let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.what)).count();
     (
         count(|what| matches!(what, EventKind::Away { .. })),
@@ -93,13 +100,13 @@ fn absence_timers_keep_running_while_a_session_is_dormant() {
     {
         let clock = Clock::new();
         let id = session(1);
-        live(async {
-            let node = abandoned(&clock, id, timers).await;
+        run_process(async {
+            let node = start_with_abandoned_chat(&clock, id, timers).await;
             // The call to `absences` loads the session. Loading must not restart the absence timers.
-            assert_eq!(absences(&node, id).await, before);
+            assert_eq!(count_absences(&node, id).await, before);
             clock.advance(270_000);
             let began = clock_now();
-            while absences(&node, id).await != after {
+            while count_absences(&node, id).await != after {
                 assert!(clock_now() < began + 10_000, "the absence timers must not restart");
             }
         });
@@ -110,10 +117,10 @@ fn absence_timers_keep_running_while_a_session_is_dormant() {
 fn a_late_wakeup_gives_absent_parties_time_to_reconnect() {
     let clock = Clock::new();
     let id = session(1);
-    live(async {
-        let node = abandoned(&clock, id, "").await;
+    run_process(async {
+        let node = start_with_abandoned_chat(&clock, id, "").await;
         clock.advance(360_000);
-        assert_eq!(absences(&node, id).await, (2, 0));
+        assert_eq!(count_absences(&node, id).await, (2, 0));
     });
 }
 
@@ -121,12 +128,12 @@ fn a_late_wakeup_gives_absent_parties_time_to_reconnect() {
 fn an_agent_who_polls_is_not_absent() {
     let clock = Clock::new();
     let id = session(1);
-    live(async {
-        let node = abandoned(&clock, id, "").await;
+    run_process(async {
+        let node = start_with_abandoned_chat(&clock, id, "").await;
         node.router.page(staff("ann"), id, Seq(0), 10).await.unwrap();
-        assert_eq!(absences(&node, id).await, (2, 0));
-        let events = node.all(id).await.unwrap();
-        assert!(matches!(events.last().unwrap().what, EventKind::Back(_)));
+        assert_eq!(count_absences(&node, id).await, (2, 0));
+        let events = node.events(id).await.unwrap();
+        assert!(matches!(events.last().unwrap().what, EventKind::Returned(_)));
     });
 }
 

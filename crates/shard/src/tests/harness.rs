@@ -38,8 +38,7 @@ queue = "support"
 limits = { events_per_second = 1000000, burst = 1000000 }
 "#;
 
-/// The configuration with three agents.
-pub fn center() -> String {
+pub fn center_with_agents() -> String {
     let agent = |name: &&str| {
         let hash = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA";
         format!(
@@ -54,17 +53,20 @@ pub fn center() -> String {
 pub struct Clock {
     real: Arc<dyn Runtime>,
     ahead: AtomicU64,
-    /// The offset of the wall clock, which does not affect monotonic time.
-    set: AtomicI64,
+    wall_offset_ms: AtomicI64,
     moved: tokio::sync::Notify,
 }
 
 impl Clock {
-    /// A clock that starts at the real time.
     pub fn new() -> Arc<Self> {
         let ahead = AtomicU64::new(0);
         let set = AtomicI64::new(0);
-        Arc::new(Self { real: SystemRuntime::start(), ahead, set, moved: tokio::sync::Notify::new() })
+        Arc::new(Self {
+            real: SystemRuntime::start(),
+            ahead,
+            wall_offset_ms: set,
+            moved: tokio::sync::Notify::new(),
+        })
     }
 
     /// Advances both the wall clock and monotonic time.
@@ -74,27 +76,25 @@ impl Clock {
     }
 
     /// Sets the wall clock's offset in milliseconds, which may be negative.
-    pub fn set(&self, ahead: i64) {
-        self.set.store(ahead, Ordering::SeqCst);
+    pub fn set_wall_offset(&self, ahead: i64) {
+        self.wall_offset_ms.store(ahead, Ordering::SeqCst);
     }
 
-    /// A runtime that uses this clock.
     pub fn runtime(self: &Arc<Self>) -> Arc<dyn Runtime> {
         Arc::new(ClockRuntime(self.clone()))
     }
 }
 
-/// A runtime that uses a [`Clock`].
 struct ClockRuntime(Arc<Clock>);
 
 impl Runtime for ClockRuntime {
     fn now(&self) -> Time {
         let passed = self.0.real.now().plus(self.0.ahead.load(Ordering::SeqCst));
-        passed.moved(self.0.set.load(Ordering::SeqCst))
+        passed.shifted(self.0.wall_offset_ms.load(Ordering::SeqCst))
     }
 
-    fn monotonic(&self) -> u64 {
-        self.0.real.monotonic() + self.0.ahead.load(Ordering::SeqCst) * 1_000_000
+    fn monotonic_nanos(&self) -> u64 {
+        self.0.real.monotonic_nanos() + self.0.ahead.load(Ordering::SeqCst) * 1_000_000
     }
 
     fn spawn(&self, task: Pin<Box<dyn Future<Output = ()> + Send + 'static>>) {
@@ -132,12 +132,11 @@ impl Runtime for ClockRuntime {
 }
 
 /// Runs a future on a new Tokio runtime. All tasks that it spawned end with it, as in a process exit.
-pub fn live<T>(task: impl Future<Output = T>) -> T {
+pub fn run_process<T>(task: impl Future<Output = T>) -> T {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(task)
 }
 
-/// A running node.
 pub struct Node {
     pub router: Arc<dyn StaffRouter>,
     pub store: Arc<Embedded>,
@@ -149,108 +148,104 @@ impl Node {
         let options = Options {
             reserve_bytes: 0,
             cache_bytes: 1 << 20,
-            die: Arc::new(|_| ()),
+            on_fatal: Arc::new(|_| ()),
             ..Options::new("unused")
         };
         let store = open_at(Box::new(disk.clone()), options).map_err(|e| e.to_string())?;
-        Self::on(store, clock).await
+        Self::start_on(store, clock).await
     }
 
-    /// Starts on a store that is open already.
-    pub async fn on(store: Arc<Embedded>, clock: &Arc<Clock>) -> Result<Self, String> {
+    pub async fn start_on(store: Arc<Embedded>, clock: &Arc<Clock>) -> Result<Self, String> {
         let shards = start(clock.runtime(), store.clone(), SHARDS).await.map_err(|e| e.to_string())?;
         let router = shards.router;
         if router.center().version == 0 {
-            router.apply_center(0, center()).await.map_err(|e| e.to_string())?;
+            router.apply_center(0, center_with_agents()).await.map_err(|e| e.to_string())?;
         }
         Ok(Self { router, store })
     }
 
     /// Sends an act, given as its message id, `after` seq and content.
-    pub async fn ask(
+    pub async fn submit(
         &self,
         principal: &Principal,
         session: SessionId,
         input: (&str, Option<u64>, Act),
-    ) -> Answer {
+    ) -> ActResult {
         let (id, after, act) = input;
         let request =
-            ActRequest { by: principal.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act };
-        self.router.ask(principal.clone(), session, request).await
+            ActRequest { by: principal.by.clone(), id: MessageId(id.into()), known_seq: after.map(Seq), act };
+        self.router.act(principal.clone(), session, request).await
     }
 
     /// Creates a session with a customer in it.
-    pub async fn create(&self, session: SessionId) -> Answer {
-        self.ask(&customer(), session, ("create", None, create_act())).await
+    pub async fn create(&self, session: SessionId) -> ActResult {
+        self.submit(&customer(), session, ("create", None, create_act())).await
     }
 
     /// Sends a message, given as its id, `after` seq and text.
-    pub async fn say(
+    pub async fn send_text(
         &self,
         principal: &Principal,
         session: SessionId,
         message: (&str, Option<u64>, &str),
-    ) -> Answer {
+    ) -> ActResult {
         let (id, after, text) = message;
-        let act = Act::say(text, Audience::All);
-        self.ask(principal, session, (id, after, act)).await
+        let act = Act::message(text, Audience::All);
+        self.submit(principal, session, (id, after, act)).await
     }
 
     /// Adds an agent to a session, by an integration's request.
-    pub async fn join(&self, agent: &str, session: SessionId, id: &str) -> Answer {
+    pub async fn join(&self, agent: &str, session: SessionId, id: &str) -> ActResult {
         let act = Act::Join {
             role: Role::Agent,
             nick: agent.into(),
             agent: Some(AgentId(agent.into())),
             audience: Audience::All,
-            holder: None,
+            invitation_holder: None,
         };
-        self.ask(&auditor(), session, (id, None, act)).await
+        self.submit(&auditor(), session, (id, None, act)).await
     }
 
     /// All events of a session that a supervisor can see.
-    pub async fn all(&self, session: SessionId) -> Result<Vec<Arc<Event>>, RequestError> {
+    pub async fn events(&self, session: SessionId) -> Result<Vec<Arc<Event>>, RequestError> {
         let mut events = Vec::new();
         let mut from = Seq(0);
         loop {
             let page = self.router.page(auditor(), session, from, 500).await?;
             from = page.next;
             events.extend(page.events);
-            if !page.more {
+            if !page.has_more {
                 return Ok(events);
             }
         }
     }
 
     /// Signs an agent in, waits for the session's offer, and accepts it.
-    pub async fn serve(&self, agent: &str, session: SessionId) {
-        let act = |id: &str, act| self.router.ask_agent(AgentId(agent.into()), MessageId(id.into()), act);
+    pub async fn accept_offer(&self, agent: &str, session: SessionId) {
+        let act = |id: &str, act| self.router.act_as_agent(AgentId(agent.into()), MessageId(id.into()), act);
         let (device, queues) = ("d".into(), vec!["support".into()]);
         act("in", AgentAct::SignIn { device, capacity: 2, queues }).await.unwrap();
-        act("ready", AgentAct::State { ready: true, reason: None }).await.unwrap();
+        act("ready", AgentAct::SetReady { ready: true, reason: None }).await.unwrap();
         loop {
-            let offered = self.agent(agent).await.held;
+            let offered = self.agent_summary(agent).await.held;
             let offered =
                 offered.iter().find(|(_, held)| held.session == session && held.stage == Stage::Offered);
             if let Some((reservation, _)) = offered {
                 let act = Act::Accept { reservation: *reservation };
-                accepted(&self.ask(&staff(agent), session, ("take", None, act)).await);
+                expect_accepted(&self.submit(&staff(agent), session, ("take", None, act)).await);
                 return;
             }
             tokio::task::yield_now().await;
         }
     }
 
-    /// An agent's current state.
-    pub async fn agent(&self, name: &str) -> AgentSummary {
-        self.router.agent(AgentId(name.into())).await.unwrap()
+    pub async fn agent_summary(&self, name: &str) -> AgentSummary {
+        self.router.agent_summary(AgentId(name.into())).await.unwrap()
     }
 }
 
-/// The result of a change.
-pub type Answer = Result<Receipt, RequestError>;
+pub type ActResult = Result<Receipt, RequestError>;
 
-/// A session by number.
 pub fn session(number: u64) -> SessionId {
     let mut id = [7; 16];
     id[8..].copy_from_slice(&number.to_be_bytes());
@@ -262,7 +257,6 @@ pub fn customer() -> Principal {
     Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new(), is_in_background: false }
 }
 
-/// A member of staff.
 pub fn staff(name: &str) -> Principal {
     Principal {
         by: Actor::Staff(AgentId(name.into())),
@@ -283,26 +277,25 @@ pub fn auditor() -> Principal {
     }
 }
 
-/// The act that creates a session with a customer.
 pub fn create_act() -> Act {
     let init = SessionInit {
         service: "support".into(),
         unit: "demo".into(),
-        config: 1,
-        contact: BTreeMap::new(),
-        identity: None,
+        config_version: 1,
+        contact_attributes: BTreeMap::new(),
+        signed_subject: None,
         creator: Actor::Party(PartyId(1)),
         data: BTreeMap::new(),
         reopened: None,
         channel: None,
         has_excerpt: false,
     };
-    Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None }
+    Act::Create { init: Box::new(init), customer_nick: Some("Cleo".into()), first_message: None }
 }
 
 /// The seq of an accepted change, and whether it was a duplicate.
 #[track_caller]
-pub fn accepted(answer: &Answer) -> (u64, bool) {
+pub fn expect_accepted(answer: &ActResult) -> (u64, bool) {
     let receipt = answer.as_ref().unwrap_or_else(|e| panic!("refused: {e}"));
-    (receipt.seq.0, receipt.repeated)
+    (receipt.seq.0, receipt.is_duplicate)
 }

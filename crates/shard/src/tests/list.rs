@@ -11,10 +11,11 @@ use holdfast_shard_api::place;
 use holdfast_store::reading;
 use holdfast_store::rows::embedded::disk::Disk;
 
-use super::harness::{Clock, Node, SHARDS, accepted, customer, live, session};
+use super::harness::{Clock, Node, SHARDS, customer, expect_accepted, run_process, session};
 
-/// Reads a shard's active list, and returns the list together with its session ids.
-pub(super) async fn listed((node, shard): (&Node, u16)) -> (reading::Active, BTreeSet<SessionId>) {
+pub(super) async fn read_active_list(
+    (node, shard): (&Node, u16),
+) -> (reading::ActiveRows, BTreeSet<SessionId>) {
     let active = reading::active(&*node.store, shard).await.unwrap();
     let ids = active.rows.iter().filter_map(|(_, id)| match id {
         JournalId::Session(id) => Some(*id),
@@ -24,24 +25,25 @@ pub(super) async fn listed((node, shard): (&Node, u16)) -> (reading::Active, BTr
     (active, ids)
 }
 
-/// Creates and closes these sessions.
-pub(super) async fn pass_through(node: &Node, many: &[SessionId]) {
+pub(super) async fn create_and_close(node: &Node, many: &[SessionId]) {
     // More at once would overload a slow machine.
     for some in many.chunks(50) {
-        join_all(some.iter().map(async |id| accepted(&node.create(*id).await))).await;
+        join_all(some.iter().map(async |id| expect_accepted(&node.create(*id).await))).await;
     }
-    let close = async |id| accepted(&node.ask(&customer(), id, ("bye", None, Act::Close)).await);
+    let close = async |id| expect_accepted(&node.submit(&customer(), id, ("bye", None, Act::Close)).await);
     for some in many.chunks(50) {
         join_all(some.iter().map(|id| close(*id))).await;
     }
 }
 
-/// Waits up to ten seconds until the list satisfies a condition.
-pub(super) async fn until(of: (&Node, u16), is: impl Fn(&reading::Active, &BTreeSet<SessionId>) -> bool) {
+pub(super) async fn wait_for_list(
+    of: (&Node, u16),
+    is: impl Fn(&reading::ActiveRows, &BTreeSet<SessionId>) -> bool,
+) {
     let now = || holdfast_runtime::SystemRuntime::start().now().0;
     let deadline = now() + 10_000;
     loop {
-        let (active, ids) = listed(of).await;
+        let (active, ids) = read_active_list(of).await;
         if is(&active, &ids) {
             return;
         }
@@ -59,34 +61,34 @@ fn a_read_of_the_list_skips_ended_sessions_and_returns_the_open_ones() {
     let many = [some(300), some(300), some(100), some(100)];
     let living = some(5);
     let alive: BTreeSet<_> = living.iter().copied().collect();
-    live(async {
+    run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         for many in &many {
-            pass_through(&node, many).await;
+            create_and_close(&node, many).await;
         }
-        until((&node, 0), |active, ids| ids.is_empty() && active.mark.k > 500).await;
+        wait_for_list((&node, 0), |active, ids| ids.is_empty() && active.mark.counter > 500).await;
         for id in &living {
-            accepted(&node.create(*id).await);
+            expect_accepted(&node.create(*id).await);
         }
     });
     disk.kill();
     // The list is sorted by epoch, so the previous owner's rows for the open sessions come first. The mark
     // cannot advance past those rows. When other sessions end, the new owner rewrites the old rows with its
     // own epoch, and so moves them to the end of the list.
-    live(async {
+    run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        until((&node, 0), |active, ids| *ids == alive && active.mark.epoch.generation() == 1).await;
-        pass_through(&node, &some(20)).await;
+        wait_for_list((&node, 0), |active, ids| *ids == alive && active.mark.epoch.generation() == 1).await;
+        create_and_close(&node, &some(20)).await;
         let anew =
-            |active: &reading::Active| active.rows.iter().all(|(place, _)| place.epoch.generation() == 2);
-        until((&node, 0), |active, ids| *ids == alive && anew(active)).await;
+            |active: &reading::ActiveRows| active.rows.iter().all(|(place, _)| place.epoch.generation() == 2);
+        wait_for_list((&node, 0), |active, ids| *ids == alive && anew(active)).await;
     });
     disk.kill();
-    live(async {
+    run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         for id in &living {
-            accepted(&node.say(&customer(), *id, ("m", None, "still here")).await);
+            expect_accepted(&node.send_text(&customer(), *id, ("m", None, "still here")).await);
         }
-        assert_eq!(listed((&node, 0)).await.1, alive);
+        assert_eq!(read_active_list((&node, 0)).await.1, alive);
     });
 }

@@ -5,15 +5,14 @@ use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_shard_api::RequestError;
 use holdfast_store::rows::embedded::disk::Disk;
 
-use super::harness::{Clock, Node, accepted, customer, live, session};
+use super::harness::{Clock, Node, customer, expect_accepted, run_process, session};
 
-/// The message text that triggers the failpoint.
-pub(super) const POISON: &str = "replay this and panic";
+pub(super) const POISON_TEXT: &str = "replay this and panic";
 
 /// The failpoint. The worker calls this function for each replayed event.
-pub(crate) fn panic_on(event: &Event) {
+pub(crate) fn panic_on_poison(event: &Event) {
     if let EventKind::Message { text, .. } = &event.what {
-        assert_ne!(text, POISON, "poisoned");
+        assert_ne!(text, POISON_TEXT, "poisoned");
     }
 }
 
@@ -26,27 +25,30 @@ fn a_journal_that_panics_on_replay_affects_no_other_session() {
     // The harness has only a few shards, so the poisoned session shares its shard with other sessions.
     let all: Vec<_> = (1..=40).map(session).collect();
     let poisoned = all[0];
-    live(async {
+    run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         for id in &all {
-            accepted(&node.create(*id).await);
-            accepted(&node.say(&customer(), *id, ("m1", None, "hello")).await);
+            expect_accepted(&node.create(*id).await);
+            expect_accepted(&node.send_text(&customer(), *id, ("m1", None, "hello")).await);
         }
-        accepted(&node.say(&customer(), poisoned, ("m2", None, POISON)).await);
-        accepted(&node.say(&customer(), poisoned, ("m3", None, "after it")).await);
+        expect_accepted(&node.send_text(&customer(), poisoned, ("m2", None, POISON_TEXT)).await);
+        expect_accepted(&node.send_text(&customer(), poisoned, ("m3", None, "after it")).await);
     });
     for restart in 0..3 {
         disk.kill();
-        live(async {
+        run_process(async {
             let node = Node::start(&disk, &clock).await.unwrap();
-            let rejected = node.say(&customer(), poisoned, (&format!("p{restart}"), None, "more")).await;
+            let rejected =
+                node.send_text(&customer(), poisoned, (&format!("p{restart}"), None, "more")).await;
             assert_eq!(rejected, Err(RequestError::Quarantined), "restart {restart}");
             for id in &all[1..] {
-                accepted(&node.say(&customer(), *id, (&format!("n{restart}"), None, "go on")).await);
-                let seen = node.all(*id).await.unwrap();
+                expect_accepted(
+                    &node.send_text(&customer(), *id, (&format!("n{restart}"), None, "go on")).await,
+                );
+                let seen = node.events(*id).await.unwrap();
                 let is_message = |event: &Event| matches!(event.what, EventKind::Message { .. });
                 let customer_messages =
-                    seen.iter().filter(|event| is_message(event) && event.id.is_some()).count();
+                    seen.iter().filter(|event| is_message(event) && event.request_id.is_some()).count();
                 assert_eq!(customer_messages, 2 + restart, "message count after restart {restart}");
             }
         });

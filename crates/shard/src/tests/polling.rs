@@ -8,14 +8,14 @@ use holdfast_domain::session::input::Act;
 use holdfast_shard_api::{EventPage, PartyInfo};
 use holdfast_store::rows::embedded::disk::Disk;
 
-use super::harness::{Clock, Node, accepted, customer, live, session, staff};
+use super::harness::{Clock, Node, customer, expect_accepted, run_process, session, staff};
 
 async fn page(node: &Node, id: SessionId, from: u64) -> EventPage {
     node.router.page(customer(), id, Seq(from), 500).await.unwrap()
 }
 
 fn named<'a>(page: &'a EventPage, nick: &str) -> Option<&'a PartyInfo> {
-    page.voices.iter().find(|voice| voice.nick == nick)
+    page.parties.iter().find(|voice| voice.nick == nick)
 }
 
 #[test]
@@ -23,35 +23,41 @@ fn a_page_names_its_authors_even_after_they_have_left() {
     let clock = Clock::new();
     let disk = Disk::new();
     let id = session(1);
-    let left = live(async {
+    let left = run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        accepted(&node.create(id).await);
-        node.serve("ann", id).await;
+        expect_accepted(&node.create(id).await);
+        node.accept_offer("ann", id).await;
         let typing = Act::Typing { on: true, preview: Some("Hel".into()) };
-        accepted(&node.ask(&staff("ann"), id, ("t", None, typing)).await);
+        expect_accepted(&node.submit(&staff("ann"), id, ("t", None, typing)).await);
         let before = page(&node, id, 0).await;
         let ann = named(&before, "ann").unwrap();
-        assert!(ann.role == Role::Agent && ann.is_here && ann.types, "{ann:?}");
+        assert!(ann.role == Role::Agent && ann.is_here && ann.is_typing, "{ann:?}");
         assert!(named(&before, "Cleo").unwrap().is_here);
-        clock.advance(limits::TYPING_LASTS);
-        assert!(!named(&page(&node, id, before.next.0).await, "ann").unwrap().types, "typing expires");
+        clock.advance(limits::TYPING_TTL_MS);
+        assert!(!named(&page(&node, id, before.next.0).await, "ann").unwrap().is_typing, "typing expires");
         let typing = Act::Typing { on: true, preview: None };
-        accepted(&node.ask(&staff("ann"), id, ("t", None, typing)).await);
-        accepted(&node.say(&staff("ann"), id, ("a1", None, "Hello")).await);
-        assert!(!named(&page(&node, id, before.next.0).await, "ann").unwrap().types, "a message ends typing");
+        expect_accepted(&node.submit(&staff("ann"), id, ("t", None, typing)).await);
+        expect_accepted(&node.send_text(&staff("ann"), id, ("a1", None, "Hello")).await);
+        assert!(
+            !named(&page(&node, id, before.next.0).await, "ann").unwrap().is_typing,
+            "a message ends typing"
+        );
         // Put more events between Ann's join and leave events than the owner keeps in memory.
-        for at in 0..limits::RECENT_EVENTS {
-            accepted(&node.say(&customer(), id, (&format!("c{at}"), None, "and")).await);
+        for at in 0..limits::RECENT_EVENTS_MAX {
+            expect_accepted(&node.send_text(&customer(), id, (&format!("c{at}"), None, "and")).await);
         }
-        accepted(&node.ask(&staff("ann"), id, ("bye", None, Act::Leave { then: AfterLeave::Keep })).await).0
+        expect_accepted(
+            &node.submit(&staff("ann"), id, ("bye", None, Act::Leave { then: AfterLeave::Keep })).await,
+        )
+        .0
     });
     disk.kill();
-    live(async {
+    run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         let after = page(&node, id, left - 1).await;
         assert!(after.events.iter().any(|event| matches!(event.what, EventKind::Left { .. })));
         let ann = named(&after, "ann").unwrap();
-        assert!(ann.role == Role::Agent && !ann.is_here && !ann.types, "{ann:?}");
+        assert!(ann.role == Role::Agent && !ann.is_here && !ann.is_typing, "{ann:?}");
     });
 }
 
@@ -60,16 +66,16 @@ fn a_polling_customer_is_not_away() {
     let clock = Clock::new();
     let disk = Disk::new();
     let id = session(1);
-    live(async {
+    run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        accepted(&node.create(id).await);
+        expect_accepted(&node.create(id).await);
         let mut from = 0;
         for _ in 0..12 {
             from = page(&node, id, from).await.next.0;
-            clock.advance(limits::BETWEEN_POLLS);
+            clock.advance(limits::POLL_PRESENCE_TTL_MS);
         }
         page(&node, id, from).await;
-        let events = node.all(id).await.unwrap();
+        let events = node.events(id).await.unwrap();
         let gone =
             events.iter().find(|event| matches!(event.what, EventKind::Away { .. } | EventKind::Left { .. }));
         assert!(gone.is_none(), "{gone:?}");

@@ -11,27 +11,24 @@ use holdfast_domain::session::event::Event;
 use holdfast_shard_api::{Delivery, Mailbox};
 use holdfast_store::rows::embedded::disk::{Disk, SeededRng};
 
-use super::harness::{Clock, Node, auditor, customer, live, session};
+use super::harness::{Clock, Node, auditor, customer, run_process, session};
 
 const SESSIONS: u64 = 6;
-/// Power cuts per disk.
-const CUTS: u64 = 10;
+const POWER_CUTS_PER_DISK: u64 = 10;
 const SEEDS: u64 = 22;
 
 /// The events and acknowledgements that clients have received, across all restarts.
 #[derive(Default)]
-struct Known {
+struct ClientHistory {
     /// The events that were delivered to a client, in a page or through a subscription.
-    shown: BTreeMap<(SessionId, Seq), Arc<Event>>,
-    /// Messages that were acknowledged.
+    delivered: BTreeMap<(SessionId, Seq), Arc<Event>>,
     acked: BTreeMap<(SessionId, Seq), String>,
-    /// The counter for message ids.
-    next: u64,
+    next_message_id: u64,
 }
 
-impl Known {
+impl ClientHistory {
     fn show(&mut self, id: SessionId, event: Arc<Event>) -> Result<(), String> {
-        let before = self.shown.insert((id, event.seq), event.clone());
+        let before = self.delivered.insert((id, event.seq), event.clone());
         match before {
             Some(before) if before != event => {
                 Err(format!("the delivered event {before:?} changed to {event:?}"))
@@ -42,7 +39,7 @@ impl Known {
 }
 
 /// A client that sends, reads and subscribes until the node fails.
-async fn client(node: &Node, known: &RefCell<Known>, id: SessionId) -> Result<(), String> {
+async fn run_client(node: &Node, known: &RefCell<ClientHistory>, id: SessionId) -> Result<(), String> {
     let (mailbox, mut inbox) = Mailbox::open(256);
     if node.create(id).await.is_err() {
         return Ok(());
@@ -51,10 +48,10 @@ async fn client(node: &Node, known: &RefCell<Known>, id: SessionId) -> Result<()
     loop {
         let text = {
             let mut known = known.borrow_mut();
-            known.next += 1;
-            format!("m{}", known.next)
+            known.next_message_id += 1;
+            format!("m{}", known.next_message_id)
         };
-        let answer = node.say(&customer(), id, (&text, None, &text)).await;
+        let answer = node.send_text(&customer(), id, (&text, None, &text)).await;
         while let Ok(delivery) = inbox.try_recv() {
             if let Delivery::Event { event, .. } = delivery {
                 known.borrow_mut().show(id, event)?;
@@ -71,19 +68,18 @@ async fn client(node: &Node, known: &RefCell<Known>, id: SessionId) -> Result<()
     }
 }
 
-/// Runs a node with clients until the power is cut.
-async fn until_the_cut(
+async fn run_until_power_cut(
     disk: &Disk,
     clock: &Arc<Clock>,
-    known: &RefCell<Known>,
+    known: &RefCell<ClientHistory>,
     accesses: u64,
 ) -> Result<(), String> {
     let death = Arc::new(tokio::sync::Notify::new());
     disk.on_death(death.clone());
-    disk.die_in(accesses);
+    disk.die_after(accesses);
     let task = async {
         let Ok(node) = Node::start(disk, clock).await else { return Ok(()) };
-        let clients = (0..SESSIONS).map(|number| client(&node, known, session(number)));
+        let clients = (0..SESSIONS).map(|number| run_client(&node, known, session(number)));
         join_all(clients).await.into_iter().collect()
     };
     tokio::select! {
@@ -93,23 +89,27 @@ async fn until_the_cut(
 }
 
 /// Restarts the node, and checks that every delivered or acknowledged event is still stored.
-async fn verify(disk: &Disk, clock: &Arc<Clock>, known: &RefCell<Known>) -> Result<(), String> {
+async fn verify_after_restart(
+    disk: &Disk,
+    clock: &Arc<Clock>,
+    known: &RefCell<ClientHistory>,
+) -> Result<(), String> {
     let node = Node::start(disk, clock).await?;
     for number in 0..SESSIONS {
         let id = session(number);
-        let found = node.all(id).await.unwrap_or_default();
+        let found = node.events(id).await.unwrap_or_default();
         for event in &found {
             known.borrow_mut().show(id, event.clone())?;
         }
         let known = known.borrow();
         let at = |seq: Seq| found.get(usize::try_from(seq.0 - 1).unwrap()).filter(|event| event.seq == seq);
-        for ((_, seq), event) in known.shown.range((id, Seq(0))..=(id, Seq(u64::MAX))) {
+        for ((_, seq), event) in known.delivered.range((id, Seq(0))..=(id, Seq(u64::MAX))) {
             if at(*seq) != Some(event) {
                 return Err(format!("{event:?} was shown and is gone; there are {} events", found.len()));
             }
         }
         for ((_, seq), text) in known.acked.range((id, Seq(0))..=(id, Seq(u64::MAX))) {
-            let same = at(*seq).and_then(|event| event.id.as_ref()).is_some_and(|id| id.0 == *text);
+            let same = at(*seq).and_then(|event| event.request_id.as_ref()).is_some_and(|id| id.0 == *text);
             if !same {
                 return Err(format!(
                     "{text} was acknowledged as {seq:?} and is gone; there are {} events",
@@ -126,16 +126,16 @@ fn run(seed: u64, cuts: u64, break_it: impl Fn(&Disk)) -> Result<usize, String> 
     let mut rng = SeededRng::new(seed);
     let disk = Disk::new();
     let clock = Clock::new();
-    let known = RefCell::new(Known::default());
-    live(async { Node::start(&disk, &clock).await.map(|node| node.store.close()) })?;
+    let known = RefCell::new(ClientHistory::default());
+    run_process(async { Node::start(&disk, &clock).await.map(|node| node.store.close()) })?;
     disk.kill();
     break_it(&disk);
     for cut in 0..cuts {
         let accesses = 40 + rng.below(400);
         let at = |e| format!("seed {seed}, cut {cut}: {e}");
-        live(until_the_cut(&disk, &clock, &known, accesses)).map_err(at)?;
-        disk.cut(&mut rng);
-        live(verify(&disk, &clock, &known)).map_err(at)?;
+        run_process(run_until_power_cut(&disk, &clock, &known, accesses)).map_err(at)?;
+        disk.cut_power(&mut rng);
+        run_process(verify_after_restart(&disk, &clock, &known)).map_err(at)?;
         disk.kill();
     }
     let acked = known.borrow().acked.len();
@@ -144,13 +144,15 @@ fn run(seed: u64, cuts: u64, break_it: impl Fn(&Disk)) -> Result<usize, String> 
 
 #[test]
 fn two_hundred_power_cuts_lose_nothing_acknowledged_or_shown() {
-    let acked: usize = (0..SEEDS).map(|seed| run(seed, CUTS, |_| ()).unwrap_or_else(|e| panic!("{e}"))).sum();
-    println!("{} cuts, seeds 0 to {}, {acked} messages acknowledged", SEEDS * CUTS, SEEDS - 1);
+    let acked: usize =
+        (0..SEEDS).map(|seed| run(seed, POWER_CUTS_PER_DISK, |_| ()).unwrap_or_else(|e| panic!("{e}"))).sum();
+    println!("{} cuts, seeds 0 to {}, {acked} messages acknowledged", SEEDS * POWER_CUTS_PER_DISK, SEEDS - 1);
     assert!(acked > 2_000, "only {acked} messages were acknowledged");
 }
 
 #[test]
 fn a_disk_that_ignores_syncs_fails_the_test() {
-    let found = (0..SEEDS).find_map(|seed| run(seed, CUTS, |disk| disk.ignore_syncs(true)).err());
+    let found =
+        (0..SEEDS).find_map(|seed| run(seed, POWER_CUTS_PER_DISK, |disk| disk.ignore_syncs(true)).err());
     println!("detected: {}", found.expect("expected data loss on a disk that ignores syncs"));
 }

@@ -10,7 +10,9 @@ use holdfast_shard_api::{Principal, RequestError};
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::embedded::{self, Options};
 
-use super::harness::{Answer, Clock, Node, accepted, auditor, customer, live, session, staff};
+use super::harness::{
+    ActResult, Clock, Node, auditor, customer, expect_accepted, run_process, session, staff,
+};
 
 const EVENTS: usize = 50_000;
 
@@ -25,8 +27,12 @@ async fn assert_idempotent(
     seq: u64,
 ) {
     let before = node.router.summary(super::harness::auditor(), id).await.unwrap().seq;
-    assert_eq!(accepted(&node.say(principal, id, (name, Some(after), "first")).await), (seq, true), "{name}");
-    let other: Answer = node.say(principal, id, (name, Some(after), "other")).await;
+    assert_eq!(
+        expect_accepted(&node.send_text(principal, id, (name, Some(after), "first")).await),
+        (seq, true),
+        "{name}"
+    );
+    let other: ActResult = node.send_text(principal, id, (name, Some(after), "other")).await;
     assert_eq!(other, Err(RequestError::Rejected(Rejection::IdReused)), "{name}");
     assert_eq!(node.router.summary(super::harness::auditor(), id).await.unwrap().seq, before, "{name}");
 }
@@ -34,7 +40,7 @@ async fn assert_idempotent(
 async fn say_many(node: &Node, id: SessionId, count: usize) {
     let sent = stream::iter(0..count).map(|n| async move {
         let name = format!("f{n}");
-        accepted(&node.say(&customer(), id, (&name, None, "filler")).await)
+        expect_accepted(&node.send_text(&customer(), id, (&name, None, "filler")).await)
     });
     let last = sent.buffered(32).fold(0, |last, (seq, _)| async move { last.max(seq) }).await;
     assert!(last > count as u64);
@@ -49,16 +55,17 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
     };
     let clock = Clock::new();
     let id = session(1);
-    let firsts = live(async {
-        let node = Node::on(open(), &clock).await.unwrap();
-        accepted(&node.create(id).await);
-        let (joined, _) = accepted(&node.join("ann", id, "j").await);
+    let firsts = run_process(async {
+        let node = Node::start_on(open(), &clock).await.unwrap();
+        expect_accepted(&node.create(id).await);
+        let (joined, _) = expect_accepted(&node.join("ann", id, "j").await);
         // Two senders use the same message id. Neither message may count as a retry of the other.
-        let (own, _) = accepted(&node.say(&customer(), id, ("m1", Some(joined), "first")).await);
-        let (anns, _) = accepted(&node.say(&staff("ann"), id, ("m1", Some(joined), "first")).await);
-        accepted(
+        let (own, _) = expect_accepted(&node.send_text(&customer(), id, ("m1", Some(joined), "first")).await);
+        let (anns, _) =
+            expect_accepted(&node.send_text(&staff("ann"), id, ("m1", Some(joined), "first")).await);
+        expect_accepted(
             &node
-                .ask(
+                .submit(
                     &staff("ann"),
                     id,
                     ("l", None, Act::Leave { then: holdfast_domain::session::event::AfterLeave::Keep }),
@@ -71,28 +78,27 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
         (joined, own, anns)
     });
     let (joined, own, anns) = firsts;
-    live(async {
-        let node = Node::on(open(), &clock).await.unwrap();
+    run_process(async {
+        let node = Node::start_on(open(), &clock).await.unwrap();
         assert_idempotent(&node, id, &customer(), "m1", joined, own).await;
         assert_idempotent(&node, id, &staff("ann"), "m1", joined, anns).await;
         let me = customer();
-        let close = || node.ask(&me, id, ("close", None, Act::Close));
-        let (closed, repeated) = accepted(&close().await);
+        let close = || node.submit(&me, id, ("close", None, Act::Close));
+        let (closed, repeated) = expect_accepted(&close().await);
         assert!(!repeated);
         assert_idempotent(&node, id, &customer(), "m1", joined, own).await;
-        assert_eq!(accepted(&close().await), (closed, true));
+        assert_eq!(expect_accepted(&close().await), (closed, true));
         until_archived(&node, id).await;
     });
-    live(async {
-        let node = Node::on(open(), &clock).await.unwrap();
+    run_process(async {
+        let node = Node::start_on(open(), &clock).await.unwrap();
         assert_idempotent(&node, id, &customer(), "m1", joined, own).await;
         assert_idempotent(&node, id, &staff("ann"), "m1", joined, anns).await;
-        let late = node.say(&customer(), id, ("new", Some(joined), "late")).await;
+        let late = node.send_text(&customer(), id, ("new", Some(joined), "late")).await;
         assert_eq!(late, Err(RequestError::Rejected(Rejection::Stopped)));
     });
 }
 
-/// Waits until the conversation is archived and its journal is deleted.
 async fn until_archived(node: &Node, id: SessionId) {
     loop {
         let attached = node.router.page(super::harness::auditor(), id, Seq(0), 1).await.unwrap();
@@ -104,7 +110,7 @@ async fn until_archived(node: &Node, id: SessionId) {
             from: bytes::Bytes::new(),
             to: None,
             limit: 1,
-            bytes: usize::MAX,
+            bytes_max: usize::MAX,
             reverse: false,
         };
         if attached.phase == Phase::Stopped && store.read(heads).await.unwrap().rows.is_empty() {
@@ -121,17 +127,17 @@ fn two_late_retries_store_one_message_and_keep_the_order() {
     let clock = Clock::new();
     let disk = Disk::new();
     let id = session(2);
-    live(async {
+    run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        accepted(&node.create(id).await);
+        expect_accepted(&node.create(id).await);
         say_many(&node, id, 1_500).await;
         let me = customer();
-        let late = || node.say(&me, id, ("late", Some(3), "late"));
-        let newer = node.say(&me, id, ("newer", Some(1_400), "newer"));
+        let late = || node.send_text(&me, id, ("late", Some(3), "late"));
+        let newer = node.send_text(&me, id, ("newer", Some(1_400), "newer"));
         let (one, two, newer) = tokio::join!(late(), late(), newer);
-        let one = accepted(&one);
-        let two = accepted(&two);
-        let newer = accepted(&newer);
+        let one = expect_accepted(&one);
+        let two = expect_accepted(&two);
+        let newer = expect_accepted(&newer);
         assert_eq!((one.0, one.1, two.1), (two.0, false, true));
         assert_eq!(newer, (one.0 + 1, false));
     });
@@ -145,25 +151,25 @@ fn an_invitation_used_before_an_upgrade_can_be_retried_after_it() {
     let disk = Disk::new();
     let clock = Clock::new();
     let id = session(3);
-    live(async {
+    run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        accepted(&node.create(id).await);
+        expect_accepted(&node.create(id).await);
         let join = |holder: Option<&str>| Act::Join {
             role: Role::Customer,
             nick: "Kim".into(),
             agent: None,
             audience: Audience::All,
-            holder: holder.map(|holder| MessageId(holder.into())),
+            invitation_holder: holder.map(|holder| MessageId(holder.into())),
         };
-        let (before, _) = accepted(&node.ask(&auditor(), id, ("kims-use", None, join(None))).await);
-        let again = node.ask(&auditor(), id, ("the-invitation", Some(0), join(Some("kims-use")))).await;
-        assert_eq!(accepted(&again), (before, true));
+        let (before, _) = expect_accepted(&node.submit(&auditor(), id, ("kims-use", None, join(None))).await);
+        let again = node.submit(&auditor(), id, ("the-invitation", Some(0), join(Some("kims-use")))).await;
+        assert_eq!(expect_accepted(&again), (before, true));
 
         let (first, _) =
-            accepted(&node.ask(&auditor(), id, ("another", Some(0), join(Some("lous-use")))).await);
-        let again = node.ask(&auditor(), id, ("another", Some(0), join(Some("lous-use")))).await;
-        assert_eq!(accepted(&again), (first, true));
-        let other = node.ask(&auditor(), id, ("another", Some(0), join(Some("kims-use-of-it")))).await;
+            expect_accepted(&node.submit(&auditor(), id, ("another", Some(0), join(Some("lous-use")))).await);
+        let again = node.submit(&auditor(), id, ("another", Some(0), join(Some("lous-use")))).await;
+        assert_eq!(expect_accepted(&again), (first, true));
+        let other = node.submit(&auditor(), id, ("another", Some(0), join(Some("kims-use-of-it")))).await;
         assert_eq!(other, Err(RequestError::Rejected(Rejection::InvitationUsed)));
     });
 }

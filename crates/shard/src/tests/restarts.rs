@@ -12,7 +12,7 @@ use holdfast_domain::session::input::Act;
 use holdfast_shard_api::Summary;
 use holdfast_store::rows::embedded::disk::{Disk, SeededRng};
 
-use super::harness::{Clock, Node, auditor, customer, live, session, staff};
+use super::harness::{Clock, Node, auditor, customer, run_process, session, staff};
 
 const SESSIONS: u64 = 5;
 const AGENTS: [&str; 3] = ["ann", "ben", "sue"];
@@ -28,12 +28,12 @@ fn delivered_events_are_unchanged_after_any_restart() {
         let clock = Clock::new();
         let mut seen = Seen::new();
         for round in 0..6 {
-            seen = live(async {
+            seen = run_process(async {
                 let node = Node::start(&disk, &clock).await.unwrap();
                 let found = snapshot(&node).await;
-                same += compare(&seen, &found, &format!("seed {seed}, round {round}"));
+                same += assert_unchanged(&seen, &found, &format!("seed {seed}, round {round}"));
                 for _ in 0..rng.below(60) {
-                    act(&node, &mut rng).await;
+                    send_random_input(&node, &mut rng).await;
                 }
                 snapshot(&node).await
             });
@@ -45,30 +45,30 @@ fn delivered_events_are_unchanged_after_any_restart() {
 }
 
 /// Sends one random input. The node may reject the input, but must respond.
-async fn act(node: &Node, rng: &mut SeededRng) {
+async fn send_random_input(node: &Node, rng: &mut SeededRng) {
     let id = session(rng.below(SESSIONS));
     let agent = AGENTS[rng.index(3)];
     let name = format!("m{}", rng.below(40));
     let text = || format!("text {name}");
     let _ = match rng.below(14) {
         0..=1 => node.create(id).await,
-        2..=4 => node.say(&customer(), id, (&name, None, &text())).await,
-        5..=6 => node.say(&staff(agent), id, (&name, None, &text())).await,
+        2..=4 => node.send_text(&customer(), id, (&name, None, &text())).await,
+        5..=6 => node.send_text(&staff(agent), id, (&name, None, &text())).await,
         7 => node.join(agent, id, &name).await,
-        8 => node.ask(&staff(agent), id, (&name, None, Act::Note { text: text() })).await,
+        8 => node.submit(&staff(agent), id, (&name, None, Act::Note { text: text() })).await,
         9 => {
-            let act = Act::say(text(), Audience::Staff);
-            node.ask(&staff(agent), id, (&name, None, act)).await
+            let act = Act::message(text(), Audience::Staff);
+            node.submit(&staff(agent), id, (&name, None, act)).await
         }
         10 => {
             let act = if rng.one_in(2) {
                 AgentAct::SignIn { device: "d".into(), capacity: 2, queues: vec!["support".into()] }
             } else {
-                AgentAct::State { ready: rng.one_in(2), reason: None }
+                AgentAct::SetReady { ready: rng.one_in(2), reason: None }
             };
-            node.router.ask_agent(AgentId(agent.into()), MessageId(name), act).await
+            node.router.act_as_agent(AgentId(agent.into()), MessageId(name), act).await
         }
-        11 => match node.agent(agent).await.held.iter().next() {
+        11 => match node.agent_summary(agent).await.held.iter().next() {
             Some((reservation, held)) => {
                 let reservation = *reservation;
                 let act = match rng.below(3) {
@@ -76,17 +76,19 @@ async fn act(node: &Node, rng: &mut SeededRng) {
                     1 => Act::Decline { reservation },
                     _ => Act::Conclude { disposition: Some("done".into()), note: None },
                 };
-                node.ask(&staff(agent), held.session, (&name, None, act)).await
+                node.submit(&staff(agent), held.session, (&name, None, act)).await
             }
             None => return,
         },
         12 if rng.one_in(2) => {
-            let act =
-                Act::Data { set: BTreeMap::from([("customer.k".into(), name.clone())]), remove: Vec::new() };
-            node.ask(&customer(), id, (&name, None, act)).await
+            let act = Act::ChangeUserdata {
+                set: BTreeMap::from([("customer.k".into(), name.clone())]),
+                remove: Vec::new(),
+            };
+            node.submit(&customer(), id, (&name, None, act)).await
         }
-        12 => node.ask(&staff(agent), id, (&name, None, Act::Leave { then: AfterLeave::Keep })).await,
-        _ if rng.one_in(3) => node.ask(&customer(), id, (&name, None, Act::Close)).await,
+        12 => node.submit(&staff(agent), id, (&name, None, Act::Leave { then: AfterLeave::Keep })).await,
+        _ if rng.one_in(3) => node.submit(&customer(), id, (&name, None, Act::Close)).await,
         _ => return,
     };
 }
@@ -95,7 +97,7 @@ async fn snapshot(node: &Node) -> Seen {
     let mut seen = Seen::new();
     for number in 0..SESSIONS {
         let id = session(number);
-        let Ok(events) = node.all(id).await else { continue };
+        let Ok(events) = node.events(id).await else { continue };
         let summary = node.router.summary(auditor(), id).await.unwrap();
         seen.insert(id, (events, summary));
     }
@@ -104,7 +106,7 @@ async fn snapshot(node: &Node) -> Seen {
 
 /// Checks that the earlier events are unchanged, and returns the number of sessions with an identical
 /// summary.
-fn compare(before: &Seen, now: &Seen, at: &str) -> u32 {
+fn assert_unchanged(before: &Seen, now: &Seen, at: &str) -> u32 {
     let mut same = 0;
     for (id, (events, summary)) in before {
         let (found, current) = now.get(id).unwrap_or_else(|| panic!("{at}: session {id} is gone"));

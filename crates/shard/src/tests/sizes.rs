@@ -10,11 +10,13 @@ use holdfast_domain::session::input::Act;
 use holdfast_store::reading;
 use holdfast_store::rows::embedded::disk::Disk;
 
-use super::harness::{Clock, Node, accepted, auditor, create_act, customer, live, session, staff};
+use super::harness::{
+    Clock, Node, auditor, create_act, customer, expect_accepted, run_process, session, staff,
+};
 
 /// Builds userdata with the maximum number of keys and a total size of about `bytes`.
-fn data(bytes: usize, fill: char) -> BTreeMap<String, String> {
-    let keys = limits::DATA_KEYS;
+fn userdata_of_size(bytes: usize, fill: char) -> BTreeMap<String, String> {
+    let keys = limits::USERDATA_KEYS_MAX;
     let key = |n: usize| format!("customer.{n:03}");
     let length = bytes / keys - key(0).len();
     (0..keys).map(|n| (key(n), fill.to_string().repeat(length))).collect()
@@ -25,40 +27,41 @@ fn the_largest_events_fit_their_segment() {
     let clock = Clock::new();
     let disk = Disk::new();
     let id = session(1);
-    live(async {
+    run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         let Act::Create { mut init, .. } = create_act() else { panic!("expected Act::Create") };
-        init.data = data(limits::DATA_BYTES, 'a');
-        init.contact = (0..4).map(|n| (format!("k{n}"), "c".repeat(limits::CONTACT_BYTES / 4 - 2))).collect();
+        init.data = userdata_of_size(limits::USERDATA_BYTES, 'a');
+        init.contact_attributes =
+            (0..4).map(|n| (format!("k{n}"), "c".repeat(limits::CONTACT_BYTES / 4 - 2))).collect();
         let customer_nick = Some("n".repeat(limits::NICK_CHARS));
-        accepted(
+        expect_accepted(
             &node
-                .ask(
+                .submit(
                     &customer(),
                     id,
-                    ("create", None, Act::Create { init, customer: customer_nick, text: None }),
+                    ("create", None, Act::Create { init, customer_nick, first_message: None }),
                 )
                 .await,
         );
-        accepted(&node.join("ann", id, "join").await);
+        expect_accepted(&node.join("ann", id, "join").await);
         let text = "t".repeat(limits::TEXT_BYTES);
         let all = Audience::All;
-        let set = data(limits::DATA_BYTES, 'b');
+        let set = userdata_of_size(limits::USERDATA_BYTES, 'b');
         let name: String = "f".repeat(8);
         let custom = Notice::Custom { name, data: "d".repeat(limits::TEXT_BYTES - 8) };
         let acts = [
-            Act::say(text.clone(), all),
+            Act::message(text.clone(), all),
             Act::Note { text },
-            Act::Data { set, remove: Vec::new() },
+            Act::ChangeUserdata { set, remove: Vec::new() },
             Act::Notice { notice: custom, audience: all },
         ];
         for (number, act) in acts.into_iter().enumerate() {
             let principal = if matches!(act, Act::Note { .. }) { staff("ann") } else { customer() };
-            let principal = if matches!(act, Act::Data { .. }) { auditor() } else { principal };
-            accepted(&node.ask(&principal, id, (&format!("m{number}"), None, act)).await);
+            let principal = if matches!(act, Act::ChangeUserdata { .. }) { auditor() } else { principal };
+            expect_accepted(&node.submit(&principal, id, (&format!("m{number}"), None, act)).await);
         }
         let (read, _) = reading::open(&*node.store, &JournalId::Session(id)).await.unwrap();
         let largest = read.rows.values().map(|row| row.value.len()).max().unwrap();
-        assert!(largest > limits::DATA_BYTES && largest <= limits::EVENT_BYTES, "{largest} bytes");
+        assert!(largest > limits::USERDATA_BYTES && largest <= limits::EVENT_BYTES, "{largest} bytes");
     });
 }

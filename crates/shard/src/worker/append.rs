@@ -17,23 +17,21 @@ use holdfast_store::journal::checkpoint::Checkpoint;
 use holdfast_store::journal::claim;
 use holdfast_store::journal::ids::hash;
 use holdfast_store::journal::lists::ListPosition;
-use holdfast_store::journal::row::{Stored, WriterState};
-use holdfast_store::journal::window::Part;
+use holdfast_store::journal::row::{StoredEvent, WriterState};
+use holdfast_store::journal::window::WriteProgress;
 use holdfast_store::rows::{Batch, Mutation, WriteError};
 
-use super::journal::{Item, Journals, Machine, OpenJournal, Trigger, WriteInFlight};
-use super::publish::Replaced;
+use super::journal::{JournalEvent, Journals, Machine, OpenJournal, StageTrigger, WriteInFlight};
+use super::publish::Replacement;
 use super::requests::senders::event_hash;
-use super::{Completion, Key, Worker, backoff};
+use super::{Completion, JournalKey, Worker, backoff};
 
 /// The write of one decision, under construction.
 struct WriteBuilder {
     mutations: Vec<Mutation>,
     first: Seq,
-    /// The number of the decision's events that have not been added yet.
-    remaining: u32,
-    /// The position of its active-list row.
-    list: Option<ListPosition>,
+    remaining_events: u32,
+    list_position: Option<ListPosition>,
 }
 
 struct EncodedEvent<'a> {
@@ -41,7 +39,7 @@ struct EncodedEvent<'a> {
     /// The hash under which a retry is looked up; 0 if the event has no id.
     id_hash: u64,
     body: &'a [u8],
-    item: Item,
+    item: JournalEvent,
 }
 
 impl Worker {
@@ -56,18 +54,18 @@ impl Worker {
         let mut write = self.begin_write(journal, drafts.len());
         let mut first = None;
         for mut draft in drafts {
-            let live = draft.hidden.live.take();
+            let live = draft.hidden.unmasked_text.take();
             let Machine::Session(session, _) = &mut journal.machine else { break };
-            let event = draft.at(session.seq().next(), now.max(session.last_at()));
+            let event = draft.into_event(session.seq().next(), now.max(session.last_event_at()));
             first.get_or_insert((event.seq, event.at));
             let id_hash = event_hash(session, &event);
             record_metrics(session, &event);
-            super::wait_metrics::record(session, &event, &self.center);
+            super::wait_metrics::record_wait(session, &event, &self.center);
             if let EventKind::DeliveryTargetRemoved(removed) = &event.what
-                && removed.why == TargetRemoval::Requested
+                && removed.why == TargetRemoval::CustomerRequest
                 && let Some(state) = session.target(removed.target)
             {
-                self.services.outside.unsubscribed(session.id(), state.target.kind, state.id);
+                self.services.outbound.record_unsubscribe(session.id(), state.target.kind, state.id);
             }
             journal.action.observe(&event);
             session.apply(&event);
@@ -75,16 +73,16 @@ impl Worker {
             stored::encode_event(&event, &mut body);
             let seq = event.seq;
             let event = Arc::new(event);
-            live.iter().for_each(|text| journal.originals.keep(&event, text));
-            let item = Item::Session(event);
+            live.iter().for_each(|text| journal.unmasked.insert(&event, text));
+            let item = JournalEvent::Session(event);
             self.add_event(journal, &mut write, EncodedEvent { seq, id_hash, body: &body, item });
         }
-        let now_at = journal.session().map_or((Seq(0), now), |session| (session.seq(), session.last_at()));
+        let now_at =
+            journal.session().map_or((Seq(0), now), |session| (session.seq(), session.last_event_at()));
         self.finish_write(journal, write);
         first.unwrap_or(now_at)
     }
 
-    /// Like `append_session`, for an agent's journal.
     pub(super) fn append_agent(
         &mut self,
         journal: &mut OpenJournal,
@@ -95,18 +93,19 @@ impl Worker {
         let mut first = None;
         for draft in drafts {
             let Machine::Agent(day, _) = &mut journal.machine else { break };
-            let at = now.max(day.last_at());
-            let event = AgentEvent { seq: day.seq().next(), at, id: draft.id, what: draft.what };
+            let at = now.max(day.last_event_at());
+            let event =
+                AgentEvent { seq: day.seq().next(), at, request_id: draft.request_id, what: draft.what };
             first.get_or_insert((event.seq, event.at));
-            let id_hash = event.id.as_ref().map_or(0, |id| hash("", &id.0));
+            let id_hash = event.request_id.as_ref().map_or(0, |id| hash("", &id.0));
             day.apply(&event);
             let mut body = Vec::with_capacity(96);
             stored::encode_agent_event(&event, &mut body);
             let seq = event.seq;
-            let item = Item::Agent(Arc::new(event));
+            let item = JournalEvent::Agent(Arc::new(event));
             self.add_event(journal, &mut write, EncodedEvent { seq, id_hash, body: &body, item });
         }
-        let last = journal.window.last();
+        let last = journal.window.last_seq();
         self.finish_write(journal, write);
         first.unwrap_or((last, now))
     }
@@ -114,91 +113,113 @@ impl Worker {
     /// Starts a write with any rows that must be stored before events can be published in this epoch: the
     /// epoch start of a new journal, and the active-list row.
     fn begin_write(&mut self, journal: &mut OpenJournal, events: usize) -> WriteBuilder {
-        let first = journal.window.last().next();
+        let first = journal.window.last_seq().next();
         let mut mutations = Vec::with_capacity(events + 2);
         let mut list = None;
         if events > 0 {
-            if journal.stage.advance(Trigger::Append) {
+            if journal.stage.advance(StageTrigger::Append) {
                 // A deadline fired while the journal was being unloaded. Keep the journal in memory for
                 // another full idle period.
-                journal.used = self.now();
+                journal.last_used_at = self.now();
             }
             // An adopted journal must be claimed before anything is appended.
             self.ensure_claimed(journal);
-            if journal.window.claimed() == Part::Missing {
+            if journal.window.claim_progress() == WriteProgress::Missing {
                 mutations.push(claim::first_claim(&journal.id, self.epoch));
             }
-            if journal.window.listed() == Part::Missing {
-                let (place, row) = self.list_row(&journal.id);
+            if journal.window.listing_progress() == WriteProgress::Missing {
+                let (place, row) = self.new_list_row(&journal.id);
                 mutations.push(row);
                 list = Some(place);
             }
         }
-        WriteBuilder { mutations, first, list, remaining: u32::try_from(events).unwrap_or(u32::MAX) }
+        WriteBuilder {
+            mutations,
+            first,
+            list_position: list,
+            remaining_events: u32::try_from(events).unwrap_or(u32::MAX),
+        }
     }
 
     fn add_event(&self, journal: &mut OpenJournal, write: &mut WriteBuilder, event: EncodedEvent<'_>) {
         let EncodedEvent { seq, id_hash, body, item } = event;
-        write.remaining = write.remaining.saturating_sub(1);
+        write.remaining_events = write.remaining_events.saturating_sub(1);
         let published = journal.window.published();
-        let known = WriterState { watermark: published, is_listed: journal.projection.covered(published) };
-        let stored = Stored::new(known, write.remaining, body);
-        let placed = journal.window.push(stored.value.len(), write.remaining == 0);
+        let known =
+            WriterState { watermark: published, is_indexed: journal.head_status.is_current(published) };
+        let stored = StoredEvent::new(known, write.remaining_events, body);
+        let placed = journal.window.push(stored.value.len(), write.remaining_events == 0);
         assert_eq!(placed, seq, "the window and the state machine must assign the same seq");
         extend(&mut journal.chain, self.epoch, seq);
-        journal.ids.push(id_hash);
-        journal.remember(seq, item, stored.value.len());
+        journal.recent_ids.push(id_hash);
+        journal.push_recent(seq, item, stored.value.len());
         write.mutations.push(claim::put_event(&journal.id, self.epoch, seq, &stored));
-        if seq.0 - journal.checkpoint.0 >= limits::CHECKPOINT_EVENTS {
-            self.save_state(journal);
+        if seq.0 - journal.checkpoint_seq.0 >= limits::EVENTS_PER_CHECKPOINT {
+            self.stage_checkpoint(journal);
         }
     }
 
     /// Saves the current state, which becomes a checkpoint once its last event is published (rule 19).
-    pub(super) fn save_state(&self, journal: &mut OpenJournal) {
-        let seq = journal.window.last();
-        if journal.checkpoint == seq {
+    pub(super) fn stage_checkpoint(&self, journal: &mut OpenJournal) {
+        let seq = journal.window.last_seq();
+        if journal.checkpoint_seq == seq {
             return;
         }
-        journal.checkpoint = seq;
+        journal.checkpoint_seq = seq;
         let state = journal.machine.encode();
         let writer = self.epoch;
         let chain = journal.chain.clone();
-        let ids = journal.ids.hashes();
-        journal.states.push_back(Checkpoint { seq, writer, chain, ids, state });
+        let ids = journal.recent_ids.hashes();
+        journal.staged_checkpoints.push_back(Checkpoint {
+            seq,
+            writer_epoch: writer,
+            chain,
+            id_hashes: ids,
+            state,
+        });
     }
 
     fn finish_write(&mut self, journal: &mut OpenJournal, write: WriteBuilder) {
         if write.mutations.is_empty() {
             return;
         }
-        let claim = journal.window.claimed() == Part::Missing;
-        let list = write.list;
+        let claim = journal.window.claim_progress() == WriteProgress::Missing;
+        let list = write.list_position;
         if claim {
-            journal.window.claim_sent();
+            journal.window.mark_claim_sent();
         }
         if list.is_some() {
-            journal.window.list_sent();
+            journal.window.mark_listing_sent();
         }
         // The events are already applied in memory, so the write is sent even if the store is now full.
         let batch = Batch { mutations: write.mutations };
-        let events = (write.first, journal.window.last());
-        self.send(journal, WriteInFlight { batch, events, claim, list, sent: 0, tries: 0 });
+        let events = (write.first, journal.window.last_seq());
+        self.send_write(
+            journal,
+            WriteInFlight {
+                batch,
+                events,
+                has_claim: claim,
+                list_position: list,
+                first_sent_at: 0,
+                retries: 0,
+            },
+        );
     }
 
     /// Sends a write and keeps it until its outcome is known.
-    pub(super) fn send(&mut self, journal: &mut OpenJournal, mut flight: WriteInFlight) {
+    pub(super) fn send_write(&mut self, journal: &mut OpenJournal, mut flight: WriteInFlight) {
         let ticket = self.ticket();
-        flight.sent = self.services.runtime.monotonic();
+        flight.first_sent_at = self.services.runtime.monotonic_nanos();
         self.write(journal, ticket, &flight.batch);
-        journal.flights.insert(ticket, flight);
+        journal.writes_in_flight.insert(ticket, flight);
     }
 
     fn write(&mut self, journal: &OpenJournal, ticket: u64, batch: &Batch) {
         let key = journal.key();
         let write = self.services.rows.write(batch.clone());
         let operation = self.services.overload.begin();
-        self.wait(async move {
+        self.spawn_completion(async move {
             let _operation = operation;
             Completion::Written(key, ticket, write.await)
         });
@@ -207,7 +228,7 @@ impl Worker {
     pub(super) fn on_written(
         &mut self,
         journals: &mut Journals,
-        key: Key,
+        key: JournalKey,
         ticket: u64,
         result: Result<(), WriteError>,
     ) {
@@ -215,44 +236,47 @@ impl Worker {
         if let Err(error) = result {
             return self.retry_later(journal, ticket, &error);
         }
-        let Some(flight) = journal.flights.remove(&ticket) else { return };
+        let Some(flight) = journal.writes_in_flight.remove(&ticket) else { return };
         let (first, last) = flight.events;
-        if flight.claim {
-            journal.window.claim_stored(last);
+        if flight.has_claim {
+            journal.window.mark_claim_stored(last);
         }
-        if flight.list.is_some() {
-            journal.window.list_stored();
+        if flight.list_position.is_some() {
+            journal.window.mark_listing_stored();
         }
-        journal.window.stored(first, last);
-        if flight.claim && journal.is_idle() {
+        journal.window.mark_stored(first, last);
+        if flight.has_claim && journal.is_idle() {
             // Publishing normally sets the dormancy timer. This claim left nothing to publish, so the timer
             // is set here.
-            self.schedule(journal);
+            self.set_timer(journal);
         }
-        let took = Duration::from_nanos(self.services.runtime.monotonic().saturating_sub(flight.sent));
+        let took = Duration::from_nanos(
+            self.services.runtime.monotonic_nanos().saturating_sub(flight.first_sent_at),
+        );
         holdfast_metrics::shard().store_write_seconds.observe(took.as_secs_f64());
-        self.stored.insert(key);
-        self.replaced.extend(flight.list.map(|place| Replaced::ByRow(journal.id.clone(), place)));
+        self.maybe_publishable.insert(key);
+        self.replacements
+            .extend(flight.list_position.map(|place| Replacement::ByRow(journal.id.clone(), place)));
     }
 
     /// An unknown outcome is not a failure: the same bytes are sent again until the outcome is known.
     fn retry_later(&mut self, journal: &mut OpenJournal, ticket: u64, error: &WriteError) {
-        let Some(flight) = journal.flights.get_mut(&ticket) else { return };
-        flight.tries += 1;
-        let tries = flight.tries;
-        holdfast_metrics::shard().store_unknown_total.inc();
+        let Some(flight) = journal.writes_in_flight.get_mut(&ticket) else { return };
+        flight.retries += 1;
+        let tries = flight.retries;
+        holdfast_metrics::shard().unknown_write_outcomes.inc();
         tracing::debug!(shard = self.shard, tries, error = %error, "write outcome unknown; retrying");
         let key = journal.key();
         let sleep = self.services.runtime.sleep(backoff(tries));
-        self.wait(async move {
+        self.spawn_completion(async move {
             sleep.await;
             Completion::RetryWrite(key, ticket)
         });
     }
 
-    pub(super) fn retry_write(&mut self, journals: &mut Journals, key: &Key, ticket: u64) {
+    pub(super) fn retry_write(&mut self, journals: &mut Journals, key: &JournalKey, ticket: u64) {
         let Some(journal) = journals.get_open(key) else { return };
-        if let Some(flight) = journal.flights.get(&ticket) {
+        if let Some(flight) = journal.writes_in_flight.get(&ticket) {
             self.write(journal, ticket, &flight.batch);
         }
     }
@@ -260,8 +284,8 @@ impl Worker {
     /// The session event at `seq`, if it is in memory.
     pub(super) fn event_at(journal: &OpenJournal, seq: Seq) -> Option<Arc<Event>> {
         match &journal.recent_at(seq)?.item {
-            Item::Session(event) => Some(event.clone()),
-            Item::Agent(_) => None,
+            JournalEvent::Session(event) => Some(event.clone()),
+            JournalEvent::Agent(_) => None,
         }
     }
 }
@@ -272,7 +296,7 @@ pub(super) fn record_metrics(session: &Session, event: &Event) {
     let shard = holdfast_metrics::shard();
     let offers = &shard.offers_total;
     match &event.what {
-        EventKind::Step { step, state: StepState::Entered(entered) } => {
+        EventKind::Step { step, state: StepState::CustomEntered(entered) } => {
             shard.flow_steps.with_label_values(&[entered.flow.as_str(), step]).inc();
         }
         EventKind::Assigned { via: Via::Offer, .. } => offers.accepted.inc(),
@@ -306,7 +330,8 @@ fn count_consult_results(session: &Session, event: &EventKind) {
     } else {
         return;
     };
-    let Some(consult) = session.find_consult(seq).filter(|consult| consult.active().is_none()) else {
+    let Some(consult) = session.find_consult(seq).filter(|consult| consult.accepted_colleague().is_none())
+    else {
         return;
     };
     let mode = match consult.mode {

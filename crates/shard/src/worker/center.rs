@@ -3,7 +3,7 @@
 
 use holdfast_base::types::{Audience, MessageId, Role};
 use holdfast_config::center::{Agent, Center, StaffRole};
-use holdfast_config_store::centers::Place;
+use holdfast_config_store::centers::ServiceConfig;
 use holdfast_domain::agent::AgentDay;
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::event::{Actor, AfterLeave, Notice};
@@ -16,16 +16,20 @@ use super::{Completion, Worker};
 
 impl Worker {
     /// The context for a session's decision. `clock_offset` is how far its time is ahead of the worker's.
-    pub(super) fn rules<'a>(&'a self, place: &'a Place, clock_offset: i64) -> DecisionContext<'a> {
+    pub(super) fn decision_context<'a>(
+        &'a self,
+        place: &'a ServiceConfig,
+        clock_offset: i64,
+    ) -> DecisionContext<'a> {
         let queue_now = self.services.queue_stats.queue(&place.service().queue);
         DecisionContext {
             service: place.service(),
-            queue: place.queue(),
-            open: place.open(),
-            closed_at: place.closed_at(clock_offset - self.clock_offset),
+            service_queue: place.queue(),
+            is_service_open: place.is_open(),
+            hours_ended_at: place.closed_at(clock_offset - self.clock_offset),
             restored_at: self.services.status.get().restored_at,
-            staffed: queue_now.staffed,
-            waiting: queue_now.waiting,
+            is_staffed: queue_now.is_staffed,
+            others_waiting: queue_now.waiting,
             center: place.center(),
             queues: &*self.services.queue_stats,
             masks: place.masks(),
@@ -34,14 +38,13 @@ impl Worker {
 
     /// Waits for the next configuration or absence.
     pub(super) fn watch_center(&mut self) {
-        let changed = self.services.centers.changed(&self.center);
-        self.wait(async move {
+        let changed = self.services.centers.wait_for_change(&self.center);
+        self.spawn_completion(async move {
             changed.await;
             Completion::CenterChanged
         });
     }
 
-    /// Applies the active configuration to all open journals.
     pub(super) fn on_center_changed(&mut self, journals: &mut Journals) {
         let before = std::mem::replace(&mut self.center, self.services.centers.current());
         self.watch_center();
@@ -57,14 +60,14 @@ impl Worker {
         let center = self.center.clone();
         let requests = match &journal.machine {
             Machine::Agent(day, _) => {
-                let knew = self.services.centers.knew(day.agent());
-                let acts = for_agent(day, before, &center, knew).into_iter();
+                let knew = self.services.centers.is_known_agent(day.agent());
+                let acts = agent_updates(day, before, &center, knew).into_iter();
                 acts.map(|act| PendingInput::Agent(ToAgent::Act(self.random_id(), act, Reply::Nobody)))
                     .collect()
             }
-            Machine::Session(session, _) => self.for_session(session, before, &center),
+            Machine::Session(session, _) => self.session_updates(session, before, &center),
         };
-        requests.into_iter().for_each(|request: PendingInput| self.input(journal, request));
+        requests.into_iter().for_each(|request: PendingInput| self.on_input(journal, request));
     }
 
     fn random_id(&self) -> MessageId {
@@ -72,7 +75,7 @@ impl Worker {
     }
 
     /// The inputs that rename parties, and remove those who have lost a role or unit.
-    fn for_session(&self, session: &Session, before: &Center, now: &Center) -> Vec<PendingInput> {
+    fn session_updates(&self, session: &Session, before: &Center, now: &Center) -> Vec<PendingInput> {
         let mut requests = Vec::new();
         for (party, _) in session.parties() {
             let Some(agent) = &party.agent else { continue };
@@ -86,18 +89,19 @@ impl Worker {
             }
             // A party that chose its own nickname keeps it.
             if old.nick != new.nick && party.nick == old.nick {
-                let act = Act::Notice { notice: Notice::Nick(new.nick.clone()), audience: Audience::All };
+                let act =
+                    Act::Notice { notice: Notice::NickChanged(new.nick.clone()), audience: Audience::All };
                 requests.push(PendingInput::internal(Actor::Staff(agent.clone()), self.random_id(), act));
             }
         }
         let colleagues = session.colleagues().map(|colleague| (&colleague.agent, colleague.reservation));
-        for (agent, reservation) in session.assigned().into_iter().chain(colleagues) {
+        for (agent, reservation) in session.assignment().into_iter().chain(colleagues) {
             let may = |center: &Center| {
                 let known = center.agents.get(agent);
                 known.is_some_and(|known| known.units.iter().any(|unit| unit == session.unit()))
             };
             if may(before) && !may(now) {
-                let left = FromAgent::Left { reservation, agent: agent.clone() };
+                let left = FromAgent::SignedOut { reservation, agent: agent.clone() };
                 requests.push(PendingInput::Session(ToSession::Agent(agent.clone(), left)));
             }
         }
@@ -105,16 +109,17 @@ impl Worker {
     }
 }
 
-/// Logs and counts the configured templates that failed during a decision.
 pub(super) fn report_template_failures(session: &Session, decision: &holdfast_domain::session::Decision) {
-    for holdfast_domain::session::TemplateFailure { template, error } in &decision.template_failures {
+    for holdfast_domain::session::TemplateFailure { config_path: template, error } in
+        &decision.template_failures
+    {
         holdfast_metrics::shard().template_failures.with_label_values(&["flow"]).inc();
         tracing::warn!(session = %session.id(), %template, %error, "a template failed");
     }
 }
 
 /// The acts that sign an agent out, or update their capacity and queues.
-fn for_agent(day: &AgentDay, before: &Center, now: &Center, knew: bool) -> Vec<AgentAct> {
+fn agent_updates(day: &AgentDay, before: &Center, now: &Center, knew: bool) -> Vec<AgentAct> {
     let is_agent = |known: &&Agent| known.roles.contains(&StaffRole::Agent);
     let old = before.agents.get(day.agent());
     let Some(new) = now.agents.get(day.agent()) else {
@@ -125,12 +130,12 @@ fn for_agent(day: &AgentDay, before: &Center, now: &Center, knew: bool) -> Vec<A
         return sign_out(day);
     }
     let capacity = new.capacity;
-    let queues = new.serves();
+    let queues = new.served_queues();
     let differs = day.capacity() != capacity || day.queues() != queues;
-    let devices = day.signed_in().keys().filter(|_| differs).cloned();
+    let devices = day.devices().keys().filter(|_| differs).cloned();
     devices.map(|device| AgentAct::SignIn { device, capacity, queues: queues.to_vec() }).collect()
 }
 
 fn sign_out(day: &AgentDay) -> Vec<AgentAct> {
-    day.signed_in().keys().cloned().map(|device| AgentAct::SignOut { device }).collect()
+    day.devices().keys().cloned().map(|device| AgentAct::SignOut { device }).collect()
 }

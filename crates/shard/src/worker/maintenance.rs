@@ -18,21 +18,20 @@ use parking_lot::Mutex;
 
 use super::WorkerServices;
 
-/// The pause before a job that panicked is started again.
-const RESTART_AFTER: Duration = Duration::from_secs(30);
+const PANIC_RESTART_DELAY: Duration = Duration::from_secs(30);
 
 /// The jobs of one epoch. Dropping it tells them to stop.
 pub(super) struct Maintenance {
     services: WorkerServices,
     lease: Arc<dyn Lease>,
-    stop: StopJobs,
+    stop: JobStopper,
 }
 
 /// Stops the jobs of one epoch. Each running job holds a receiver.
 #[derive(Clone, Default)]
-pub(super) struct StopJobs(watch::Sender<bool>);
+pub(super) struct JobStopper(watch::Sender<bool>);
 
-impl StopJobs {
+impl JobStopper {
     /// Completes when every job has been dropped.
     pub(super) async fn stop(self) {
         self.0.send_replace(true);
@@ -41,7 +40,7 @@ impl StopJobs {
 }
 
 impl Maintenance {
-    pub(super) fn new(services: WorkerServices, shard: u16, epoch: Epoch, stop: StopJobs) -> Self {
+    pub(super) fn new(services: WorkerServices, shard: u16, epoch: Epoch, stop: JobStopper) -> Self {
         let lease =
             EpochLease { services: services.clone(), shard, stamps: Mutex::new(ListClock::new(epoch)) };
         Self { services, lease: Arc::new(lease), stop }
@@ -81,7 +80,7 @@ impl Drop for Maintenance {
 async fn supervise(job: &dyn MaintenanceJob, lease: &Arc<dyn Lease>, runtime: &dyn Runtime) {
     while AssertUnwindSafe(async { job.run(lease.clone()).await }).catch_unwind().await.is_err() {
         tracing::error!("a maintenance job panicked; restarting it");
-        runtime.sleep(RESTART_AFTER).await;
+        runtime.sleep(PANIC_RESTART_DELAY).await;
     }
 }
 
@@ -95,7 +94,7 @@ struct EpochLease {
 impl Lease for EpochLease {
     fn stamp(&self) -> BoxFuture<i64> {
         let mut stamps = self.stamps.lock();
-        if !stamps.nearly_used_up() {
+        if !stamps.is_nearly_exhausted() {
             return Box::pin(std::future::ready(stamps.next_stamp()));
         }
         let renewal = self.services.local_shards.renew_epoch(self.shard);
@@ -104,6 +103,6 @@ impl Lease for EpochLease {
 
     fn confirm(&self) -> BoxFuture<()> {
         let checks = self.services.fence_checks.clone();
-        Box::pin(self.services.overload.yield_to_chats().then(move |()| checks.confirm()))
+        Box::pin(self.services.overload.yield_to_sessions().then(move |()| checks.confirm()))
     }
 }

@@ -41,19 +41,19 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::session::OutboundId;
-use holdfast_domain::session::event::{CallOutcome, Event, Identified};
-use holdfast_history::reading::Opened;
+use holdfast_domain::session::event::{CallOutcome, ContactIdentified, Event};
+use holdfast_history::reading::OpenedJournal;
 use holdfast_runtime::{Backoff, SteadyClock, mpsc, oneshot};
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messages::{ToMatchmaker, ToSession, WorkerMessage};
-use holdfast_shard_api::outbound::Answer;
+use holdfast_shard_api::outbound::OutboundResult;
 use holdfast_store::journal::Epoch;
 use holdfast_store::journal::lists::{ActiveList, ListClock};
-use holdfast_store::reading::Active;
+use holdfast_store::reading::ActiveRows;
 use holdfast_store::rows::{Batch, BoxFuture, Mutation, ReadError, WriteError};
 
 use self::journal::{JournalState, Journals, PendingInput};
-use self::publish::Replaced;
+use self::publish::Replacement;
 use crate::fence::FenceChecks;
 use crate::services::NodeServices;
 use crate::services::recovery::{PendingRecovery, RecoveryPermit};
@@ -62,7 +62,6 @@ use crate::services::recovery::{PendingRecovery, RecoveryPermit};
 #[derive(Clone)]
 pub struct WorkerServices {
     pub node_services: NodeServices,
-    /// The fence checks of the incarnation under which this node owns its shards.
     pub fence_checks: FenceChecks,
 }
 
@@ -76,12 +75,12 @@ impl std::ops::Deref for WorkerServices {
 
 /// Identifies a journal within its shard. All days of an agent have the same key.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Key {
+pub(super) enum JournalKey {
     Session(SessionId),
     Agent(AgentId),
 }
 
-impl Key {
+impl JournalKey {
     fn of(id: &JournalId) -> Self {
         match id {
             JournalId::Session(id) => Self::Session(*id),
@@ -90,79 +89,73 @@ impl Key {
     }
 }
 
-/// The error for a request that finds its queue full.
-const BUSY: RequestError = RequestError::Busy { retry_ms: limits::REPEAT_AFTER };
+const QUEUE_FULL_ERROR: RequestError = RequestError::Busy { retry_ms: limits::RESEND_INTERVAL_MS };
 
 /// Counts a request that is rejected because too much work is waiting, and returns its error.
-fn shed(reason: &'static str) -> RequestError {
-    holdfast_metrics::shed(reason);
-    BUSY
+fn shed_request(reason: &'static str) -> RequestError {
+    holdfast_metrics::count_shed(reason);
+    QUEUE_FULL_ERROR
 }
 
 /// The result of an operation that the worker started.
 enum Completion {
     /// A journal was read. The `JournalId` is set if it came from the active list.
-    Opened(Key, Option<JournalId>, Result<Opened, ReadError>),
+    Opened(JournalKey, Option<JournalId>, Result<OpenedJournal, ReadError>),
     /// An earlier day of an agent was read, while the current one is loaded.
-    EarlierDay(JournalId, Result<Opened, ReadError>),
-    Written(Key, u64, Result<(), WriteError>),
-    RetryWrite(Key, u64),
+    EarlierDayRead(JournalId, Result<OpenedJournal, ReadError>),
+    Written(JournalKey, u64, Result<(), WriteError>),
+    RetryWrite(JournalKey, u64),
     /// A clean fence check covers the requests up to this number.
     FenceChecked(u64),
     /// The incarnation is fenced.
     Fenced,
-    /// Another configuration is active.
     CenterChanged,
     /// The time to wait for in-flight writes is over.
-    StopNow,
-    /// The time to wait for running deliveries is over.
-    DrainOver,
-    Listed(Result<Active, ReadError>),
+    StopTimedOut,
+    DrainTimedOut,
+    Listed(Result<ActiveRows, ReadError>),
     /// The next journal of the active list may be opened.
-    Admitted(Option<RecoveryPermit>),
+    ListedPermit(Option<RecoveryPermit>),
     /// A queued journal may be read.
-    PermitGranted(Key, Option<RecoveryPermit>),
+    QueuedPermit(JournalKey, Option<RecoveryPermit>),
     Relisted(open::Relisting, Result<(), WriteError>),
     WakeupPage(Result<dormant::WakeupPage, ReadError>),
     /// The next journal whose wake-up has fired may be loaded.
     WakePermit(Option<tokio::sync::OwnedSemaphorePermit>),
-    WakePermitExpired(Key),
-    Dormancy(Key, dormant::DormancyStep),
+    WakePermitExpired(JournalKey),
+    Dormancy(JournalKey, dormant::DormancyStep),
     Archived(JournalId, Option<Time>),
-    Imported(Key),
+    Imported(JournalKey),
     Amendment(archive::AmendmentStep),
     Erasure(Box<archive::ErasureStep>),
-    /// The download of an attachment ended.
-    Downloaded(Key, Seq),
-    /// An outbound request ended, with or without a response.
-    Outbound(Key, OutboundId, Answer),
+    Downloaded(JournalKey, Seq),
+    OutboundEnded(JournalKey, OutboundId, OutboundResult),
     /// The request of the action with this proposal ended.
-    Action(Key, Seq, CallOutcome, String),
-    /// An attempt for a delivery target ended.
-    Delivery(Key, Box<effects::delivery::Finished>),
+    ActionEnded(JournalKey, Seq, CallOutcome, String),
+    DeliveryEnded(JournalKey, Box<effects::delivery::FinishedAttempt>),
     /// A request to the contact directory ended, with or without a result.
-    Identified(Key, Option<Identified>),
+    Identified(JournalKey, Option<ContactIdentified>),
 
-    IdSearch(requests::IdSearch),
-    Earlier(Key, Result<Vec<Arc<Event>>, ReadError>),
+    IdSearch(requests::IdSearchResult),
+    Earlier(JournalKey, Result<Vec<Arc<Event>>, ReadError>),
     Links(Box<requests::links::CheckedLinks>),
     ChannelSearch(Box<requests::channel::ChannelSearch>),
     /// The record's head has been stored, and reflects the events up to this seq.
-    Projected(Key, Seq),
+    HeadStored(JournalKey, Seq),
     /// The write of a change row ended. The seq is set if the write was confirmed in time.
-    ChangeRow(JournalId, Option<Seq>),
+    ChangeRowEnded(JournalId, Option<Seq>),
     Nothing,
 }
 
 /// Why a worker ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum ExitReason {
     /// It was stopped, or its inbox was closed.
     Stopped,
     /// A later owner exists.
-    Deposed,
+    Evicted,
     /// The epoch's counter for list timestamps (rule 20) is nearly exhausted, so the shard needs a new epoch.
-    UsedUp,
+    EpochExhausted,
 }
 
 /// The worker of one shard.
@@ -170,8 +163,7 @@ pub struct Worker {
     services: WorkerServices,
     shard: u16,
     epoch: Epoch,
-    /// The monotonic time behind timers and each journal's clock.
-    steady: SteadyClock,
+    steady_clock: SteadyClock,
     /// What `steady` showed when the current work began. A message needs the time a dozen times.
     now: Time,
     /// Milliseconds by which the wall clock is ahead of `steady`, because it was adjusted.
@@ -181,41 +173,35 @@ pub struct Worker {
     inbox: mpsc::Receiver<WorkerMessage>,
 
     waits: FuturesUnordered<BoxFuture<Completion>>,
-    timers: BTreeSet<(Time, Key)>,
+    timers: BTreeSet<(Time, JournalKey)>,
     sleep: Option<(Time, BoxFuture<()>)>,
     stamps: ListClock,
     tickets: u64,
-    /// Journals in which something may be publishable.
-    stored: BTreeSet<Key>,
+    maybe_publishable: BTreeSet<JournalKey>,
     /// New list rows whose predecessors may be deleted after a clean fence check.
-    replaced: Vec<Replaced>,
+    replacements: Vec<Replacement>,
     /// Work that waits for a clean fence check, with the number of the first check that can release it.
-    checking: VecDeque<(u64, publish::Covered)>,
-    /// The positions of the active-list rows.
-    listing: ActiveList,
+    awaiting_check: VecDeque<(u64, publish::AwaitingCheck)>,
+    active_list: ActiveList,
     /// Journals on the active list that are not opened yet after a takeover.
-    to_open: Vec<(JournalId, PendingRecovery)>,
-    /// Whether the next journal in `to_open` is waiting for a recovery permit.
-    admitting: bool,
+    unopened_journals: Vec<(JournalId, PendingRecovery)>,
+    /// Whether the next journal in `unopened_journals` is waiting for a recovery permit.
+    is_awaiting_permit: bool,
     opening: usize,
-    /// Whether the active list was read.
-    is_listed: bool,
-    /// Callers to notify once all journals on the active list are open.
-    recovering: Vec<oneshot::Sender<()>>,
-    /// When the next dormant journal must wake.
-    next_wakeup: Option<Time>,
+    has_read_list: bool,
+    recovery_waiters: Vec<oneshot::Sender<()>>,
+    next_wakeup_at: Option<Time>,
     /// Where the next read of wake-ups starts; `None` before the first.
-    wakeups_from: Option<bytes::Bytes>,
+    wakeup_cursor: Option<bytes::Bytes>,
     /// The wake-up mark: no remaining wake-up is due before this time. `None` until the mark is known.
     wake_mark: Option<Time>,
-    /// Whether a wake-up mark has been stored in this epoch.
-    wake_marked: bool,
+    has_stored_wake_mark: bool,
     /// Wake-ups deleted since the last mark.
     wakeups_deleted: usize,
     /// Wake-ups that fired and are not deleted yet, by journal.
-    wakeups: BTreeMap<Key, Vec<Time>>,
+    fired_wakeups: BTreeMap<JournalKey, Vec<Time>>,
     woken: dormant::WokenJournals,
-    absences: BTreeMap<Key, dormant::Absence>,
+    absences: BTreeMap<JournalKey, dormant::DormantAbsence>,
     /// The value of `matchmaker_moves()` when this worker last resent its effects.
     matchmaker_moves: u64,
     /// Whether anything was acknowledged in this epoch.
@@ -227,11 +213,9 @@ pub struct Worker {
     is_draining: bool,
     pending_gauges: effects::delivery::PendingGauges,
     writes: archive::BackgroundWrites,
-    /// The journals that are being erased.
-    erasing: BTreeSet<JournalId>,
+    running_erasures: BTreeSet<JournalId>,
 }
 
-/// The work for one iteration of the loop.
 enum Work {
     Msgs(Vec<WorkerMessage>),
     Completions(Vec<Completion>),
@@ -253,7 +237,7 @@ impl Worker {
             stamps: ListClock::new(epoch),
             center: services.centers.current(),
             now: steady.now(),
-            steady,
+            steady_clock: steady,
             clock_offset: 0,
             matchmaker_moves: services.local_shards.matchmaker_moves(),
             services,
@@ -265,21 +249,21 @@ impl Worker {
             timers: BTreeSet::new(),
             sleep: None,
             tickets: 0,
-            stored: BTreeSet::new(),
-            replaced: Vec::new(),
-            checking: VecDeque::new(),
-            listing: ActiveList::new(epoch),
-            to_open: Vec::new(),
-            admitting: false,
+            maybe_publishable: BTreeSet::new(),
+            replacements: Vec::new(),
+            awaiting_check: VecDeque::new(),
+            active_list: ActiveList::new(epoch),
+            unopened_journals: Vec::new(),
+            is_awaiting_permit: false,
             opening: 0,
-            is_listed: false,
-            recovering: Vec::new(),
-            next_wakeup: None,
-            wakeups_from: None,
+            has_read_list: false,
+            recovery_waiters: Vec::new(),
+            next_wakeup_at: None,
+            wakeup_cursor: None,
             wake_mark: None,
-            wake_marked: false,
+            has_stored_wake_mark: false,
             wakeups_deleted: 0,
-            wakeups: BTreeMap::new(),
+            fired_wakeups: BTreeMap::new(),
             woken: Default::default(),
             absences: BTreeMap::new(),
             has_acknowledged: false,
@@ -289,29 +273,29 @@ impl Worker {
             is_draining: false,
             pending_gauges: Default::default(),
             writes: Default::default(),
-            erasing: BTreeSet::new(),
+            running_erasures: BTreeSet::new(),
         }
     }
 
     /// Recovers the shard's active journals and serves until it is stopped or finds itself deposed.
-    pub async fn run(self) -> End {
+    pub async fn run(self) -> ExitReason {
         // `journals` is dropped after the inbox, so a caller whose pending request is dropped with it cannot
         // retry at this worker.
         let mut journals = Journals::default();
         self.serve(&mut journals).await
     }
 
-    async fn serve(mut self, journals: &mut Journals) -> End {
+    async fn serve(mut self, journals: &mut Journals) -> ExitReason {
         let fenced = self.services.fence_checks.fenced();
-        self.wait(async move {
+        self.spawn_completion(async move {
             fenced.await;
             Completion::Fenced
         });
         self.watch_center();
-        self.read_list(false);
+        self.begin_list_read(false);
         loop {
             let work = self.next_work().await;
-            self.read_clocks();
+            self.refresh_clocks();
             match work {
                 Work::Msgs(msgs) => msgs.into_iter().for_each(|msg| self.on_message(journals, msg)),
                 Work::Completions(done) => {
@@ -321,9 +305,9 @@ impl Worker {
                 Work::Closed => break,
             }
             self.check_fences(journals);
-            if self.stamps.nearly_used_up() {
+            if self.stamps.is_nearly_exhausted() {
                 Self::disconnect_followers(journals);
-                return End::UsedUp;
+                return ExitReason::EpochExhausted;
             }
             if self.deposed || self.is_stopped(journals) {
                 break;
@@ -334,14 +318,14 @@ impl Worker {
             // The caller may have stopped waiting.
             let _ = stopping.send(());
         }
-        if self.deposed { End::Deposed } else { End::Stopped }
+        if self.deposed { ExitReason::Evicted } else { ExitReason::Stopped }
     }
 
     /// Notifies waiting callers once all journals of the active list are open.
     fn notify_recovered(&mut self) {
         if !self.is_recovering() && self.opening == 0 {
             // The caller may have stopped waiting.
-            self.recovering.drain(..).for_each(|reply| reply.send(()).unwrap_or_default());
+            self.recovery_waiters.drain(..).for_each(|reply| reply.send(()).unwrap_or_default());
         }
     }
 
@@ -349,23 +333,23 @@ impl Worker {
         match msg {
             WorkerMessage::Session(id, message) => {
                 if matches!(message, ToSession::Act(..)) {
-                    self.services.recovery.asked();
+                    self.services.recovery.record_request();
                 }
-                self.deliver(journals, Key::Session(id), PendingInput::Session(message));
+                self.deliver(journals, JournalKey::Session(id), PendingInput::Session(message));
             }
             WorkerMessage::Agent(id, message) => {
-                self.deliver(journals, Key::Agent(id), PendingInput::Agent(message))
+                self.deliver(journals, JournalKey::Agent(id), PendingInput::Agent(message))
             }
             WorkerMessage::Estimates(estimates) => effects::routing::store_estimates(journals, estimates),
             WorkerMessage::OwnersChanged => self.resend_effects(journals),
-            WorkerMessage::Recovered(reply) => {
-                self.recovering.push(reply);
+            WorkerMessage::AwaitRecovery(reply) => {
+                self.recovery_waiters.push(reply);
                 self.notify_recovered();
             }
             WorkerMessage::Published(query) => self.report_published(journals, query),
             WorkerMessage::Import(message) => self.import(journals, *message),
             WorkerMessage::Erase(order) => self.erase(journals, *order),
-            WorkerMessage::RenewEpoch => self.stamps.use_up(),
+            WorkerMessage::RenewEpoch => self.stamps.exhaust(),
             WorkerMessage::Stop(done, within) => self.begin_stop(journals, done, within),
         }
     }
@@ -374,20 +358,20 @@ impl Worker {
         match done {
             Completion::Opened(key, listed, result) => {
                 self.on_opened(journals, key.clone(), listed, result);
-                self.review_wake_permit(journals, &key);
+                self.release_unneeded_wake_permit(journals, &key);
             }
-            Completion::EarlierDay(id, result) => self.on_earlier_day(id, result),
+            Completion::EarlierDayRead(id, result) => self.on_earlier_day(id, result),
             Completion::Written(key, ticket, result) => self.on_written(journals, key, ticket, result),
             Completion::RetryWrite(key, ticket) => self.retry_write(journals, &key, ticket),
             Completion::FenceChecked(clean) => self.on_fence_checked(journals, clean),
             Completion::Fenced => self.on_fenced(),
             Completion::CenterChanged => self.on_center_changed(journals),
-            Completion::StopNow => self.stop_now = true,
-            Completion::DrainOver => self.is_draining = false,
-            Completion::Delivery(key, finished) => self.on_delivery_finished(journals, &key, *finished),
+            Completion::StopTimedOut => self.stop_now = true,
+            Completion::DrainTimedOut => self.is_draining = false,
+            Completion::DeliveryEnded(key, finished) => self.on_delivery_finished(journals, &key, *finished),
             Completion::Listed(result) => self.on_active_list(journals, result),
-            Completion::Admitted(permit) => self.on_admitted(journals, permit),
-            Completion::PermitGranted(key, permit) => {
+            Completion::ListedPermit(permit) => self.on_admitted(journals, permit),
+            Completion::QueuedPermit(key, permit) => {
                 if let Some(JournalState::Queued(_)) = journals.get(&key) {
                     self.load(journals, key, None, permit);
                 }
@@ -402,10 +386,10 @@ impl Worker {
             Completion::Amendment(step) => self.on_amendment_step(journals, step),
             Completion::Archived(id, deletion) => self.on_archiver_done(journals, &id, deletion),
             Completion::Erasure(step) => self.on_erasure_step(journals, *step),
-            Completion::Outbound(key, outbound, answer) => {
+            Completion::OutboundEnded(key, outbound, answer) => {
                 self.on_outbound_response(journals, key, outbound, answer)
             }
-            Completion::Action(key, proposal, call, result) => {
+            Completion::ActionEnded(key, proposal, call, result) => {
                 self.on_action_finished(journals, &key, proposal, call, result)
             }
             Completion::Identified(key, result) => self.on_identified(journals, key, result),
@@ -413,8 +397,8 @@ impl Worker {
             Completion::Earlier(key, read) => self.on_earlier(journals, key, read),
             Completion::Links(checked) => self.on_links(journals, *checked),
             Completion::IdSearch(search) => self.on_id_search(journals, search),
-            Completion::Projected(key, written) => self.on_projected(journals, &key, written),
-            Completion::ChangeRow(id, confirmed) => self.on_change_row(journals, &id, confirmed),
+            Completion::HeadStored(key, written) => self.on_head_stored(journals, &key, written),
+            Completion::ChangeRowEnded(id, confirmed) => self.on_change_row(journals, &id, confirmed),
             Completion::Nothing => {}
         }
     }
@@ -425,7 +409,7 @@ impl Worker {
         std::future::poll_fn(|cx| {
             let mut done = Vec::new();
             while let (true, Poll::Ready(Some(next))) =
-                (done.len() < limits::SHARD_TURN, self.waits.poll_next_unpin(cx))
+                (done.len() < limits::SHARD_MESSAGES_PER_TURN, self.waits.poll_next_unpin(cx))
             {
                 done.push(next);
             }
@@ -451,7 +435,7 @@ impl Worker {
             return Poll::Pending;
         }
         let mut msgs = Vec::new();
-        match self.inbox.poll_recv_many(cx, &mut msgs, limits::SHARD_TURN) {
+        match self.inbox.poll_recv_many(cx, &mut msgs, limits::SHARD_MESSAGES_PER_TURN) {
             Poll::Ready(0) => Poll::Ready(Work::Closed),
             Poll::Ready(_) => Poll::Ready(Work::Msgs(msgs)),
             Poll::Pending => Poll::Pending,
@@ -464,14 +448,13 @@ impl Worker {
     }
 
     /// Runs a future concurrently, and handles its result in the worker's loop.
-    fn wait(&mut self, future: impl Future<Output = Completion> + Send + 'static) {
+    fn spawn_completion(&mut self, future: impl Future<Output = Completion> + Send + 'static) {
         self.waits.push(Box::pin(future));
     }
 
-    /// Sends a write whose outcome does not matter.
     fn write_best_effort(&mut self, mutations: Vec<Mutation>) {
         let write = self.services.rows.write(Batch { mutations });
-        self.wait(async move {
+        self.spawn_completion(async move {
             let _ = write.await;
             Completion::Nothing
         });

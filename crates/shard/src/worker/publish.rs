@@ -13,19 +13,18 @@ use holdfast_shard_api::{Delivery, RequestError};
 use holdfast_store::journal::lists::ListPosition;
 use holdfast_store::rows::FenceState;
 
-use super::journal::{AfterPublish, Follower, Item, Journals, Machine, OpenJournal};
+use super::journal::{AfterPublish, Follower, JournalEvent, Journals, Machine, OpenJournal};
 use super::read::needs_page;
-use super::{Completion, Key, Worker, shed};
+use super::{Completion, JournalKey, Worker, shed_request};
 
 /// What a clean fence check allows.
 #[derive(Debug, Default)]
-pub(super) struct Covered {
+pub(super) struct AwaitingCheck {
     /// Journals, each with the seq up to which it may be published.
-    publish: Vec<(JournalId, Seq)>,
-    /// Rows of lists that may replace others.
-    replaced: Vec<Replaced>,
+    publishable: Vec<(JournalId, Seq)>,
+    replacements: Vec<Replacement>,
     /// Callers that are ahead of their journal, and the error for each.
-    ahead: Vec<(CallerAhead, Rejection)>,
+    callers_ahead: Vec<(CallerAhead, Rejection)>,
 }
 
 /// A caller that has seen events which this owner does not have.
@@ -39,7 +38,7 @@ impl CallerAhead {
     fn reject(self, error: RequestError) {
         match self {
             Self::Query(query) => query.reject(error),
-            Self::Request(reply) => reply.give(Err(error)),
+            Self::Request(reply) => reply.send(Err(error)),
         }
     }
 }
@@ -47,27 +46,27 @@ impl CallerAhead {
 /// A stored row that records a journal in place of another row. That one may be deleted after a clean fence
 /// check, because then no later owner can miss both (rule 20).
 #[derive(Debug)]
-pub(super) enum Replaced {
+pub(super) enum Replacement {
     /// An active-list row.
     ByRow(JournalId, ListPosition),
     /// The wake-up of a journal that is going dormant; `None` if only a request wakes it.
-    ByWakeup(Key, Option<Time>),
+    ByWakeup(JournalKey, Option<Time>),
 }
 
 impl Worker {
     /// Requests a fence check that covers everything that is known to be stored now.
     pub(super) fn check_fences(&mut self, journals: &mut Journals) {
-        if self.stored.is_empty() && self.replaced.is_empty() {
+        if self.maybe_publishable.is_empty() && self.replacements.is_empty() {
             return;
         }
-        let covered = self.covered(journals);
-        if covered.publish.is_empty() && covered.replaced.is_empty() {
+        let covered = self.collect_for_check(journals);
+        if covered.publishable.is_empty() && covered.replacements.is_empty() {
             return;
         }
-        match self.services.fence_checks.now() {
+        match self.services.fence_checks.check_now() {
             Some(FenceState::Clean) => self.on_clean_check(journals, covered),
             Some(FenceState::Fenced) => self.on_fenced(),
-            None => self.check_later(covered),
+            None => self.queue_for_check(covered),
         }
     }
 
@@ -76,23 +75,26 @@ impl Worker {
     /// that starts after the request can tell which of the two this is.
     pub(super) fn reject_caller_ahead(&mut self, journal: &OpenJournal, caller: CallerAhead) {
         let rejection =
-            if journal.window.last() > Seq(0) { Rejection::Rewound } else { Rejection::NoSession };
-        let waiting: usize = self.checking.iter().map(|(_, covered)| covered.ahead.len()).sum();
-        if waiting >= limits::SESSION_HELD {
-            return caller.reject(shed("session_queue"));
+            if journal.window.last_seq() > Seq(0) { Rejection::LostInRestore } else { Rejection::NoSession };
+        let waiting: usize = self.awaiting_check.iter().map(|(_, covered)| covered.callers_ahead.len()).sum();
+        if waiting >= limits::SESSION_WAITING_INPUTS_MAX {
+            return caller.reject(shed_request("session_queue"));
         }
-        match self.services.fence_checks.now() {
+        match self.services.fence_checks.check_now() {
             Some(FenceState::Clean) => caller.reject(rejection.into()),
             Some(FenceState::Fenced) => self.on_fenced(),
-            None => self.check_later(Covered { ahead: vec![(caller, rejection)], ..Covered::default() }),
+            None => self.queue_for_check(AwaitingCheck {
+                callers_ahead: vec![(caller, rejection)],
+                ..AwaitingCheck::default()
+            }),
         }
     }
 
     /// What a clean fence check that begins now would allow to publish.
-    fn covered(&mut self, journals: &mut Journals) -> Covered {
-        let replaced = std::mem::take(&mut self.replaced);
-        let mut covered = Vec::with_capacity(self.stored.len());
-        for key in std::mem::take(&mut self.stored) {
+    fn collect_for_check(&mut self, journals: &mut Journals) -> AwaitingCheck {
+        let replaced = std::mem::take(&mut self.replacements);
+        let mut covered = Vec::with_capacity(self.maybe_publishable.len());
+        for key in std::mem::take(&mut self.maybe_publishable) {
             let Some(journal) = journals.get_open(&key) else { continue };
             match journal.window.publishable() {
                 Some(upto) => covered.push((journal.id.clone(), upto)),
@@ -100,8 +102,11 @@ impl Worker {
                 // waited for a claim that adopted nothing above the watermark. Neither may proceed before the
                 // claim is stored (rule 8).
                 None if Self::is_claimed(journal)
-                    && (journal.due.front().is_some_and(|(at, _)| *at <= journal.window.published())
-                        || !journal.held.is_empty()) =>
+                    && (journal
+                        .after_publish
+                        .front()
+                        .is_some_and(|(at, _)| *at <= journal.window.published())
+                        || !journal.held_inputs.is_empty()) =>
                 {
                     let published = journal.window.published();
                     covered.push((journal.id.clone(), published));
@@ -109,22 +114,22 @@ impl Worker {
                 None => {}
             }
         }
-        Covered { publish: covered, replaced, ahead: Vec::new() }
+        AwaitingCheck { publishable: covered, replacements: replaced, callers_ahead: Vec::new() }
     }
 
     /// Waits for the first fence check that starts after now, together with whatever else needs that check.
-    fn check_later(&mut self, mut covered: Covered) {
+    fn queue_for_check(&mut self, mut covered: AwaitingCheck) {
         let check = self.services.fence_checks.request();
-        if let Some((number, waiting)) = self.checking.back_mut()
+        if let Some((number, waiting)) = self.awaiting_check.back_mut()
             && *number == check
         {
-            waiting.publish.append(&mut covered.publish);
-            waiting.replaced.append(&mut covered.replaced);
-            waiting.ahead.append(&mut covered.ahead);
+            waiting.publishable.append(&mut covered.publishable);
+            waiting.replacements.append(&mut covered.replacements);
+            waiting.callers_ahead.append(&mut covered.callers_ahead);
             return;
         }
-        let first = self.checking.is_empty();
-        self.checking.push_back((check, covered));
+        let first = self.awaiting_check.is_empty();
+        self.awaiting_check.push_back((check, covered));
         if first {
             self.await_check();
         }
@@ -132,16 +137,16 @@ impl Worker {
 
     /// Waits for the oldest check that is needed. Later ones are awaited after it.
     fn await_check(&mut self) {
-        if let Some((check, _)) = self.checking.front() {
-            let served = self.services.fence_checks.answered(*check);
-            self.wait(async move { Completion::FenceChecked(served.await) });
+        if let Some((check, _)) = self.awaiting_check.front() {
+            let served = self.services.fence_checks.wait_for_clean(*check);
+            self.spawn_completion(async move { Completion::FenceChecked(served.await) });
         }
     }
 
     /// All checks up to this number were clean.
     pub(super) fn on_fence_checked(&mut self, journals: &mut Journals, clean: u64) {
-        while self.checking.front().is_some_and(|(check, _)| *check <= clean) {
-            let Some((_, covered)) = self.checking.pop_front() else { break };
+        while self.awaiting_check.front().is_some_and(|(check, _)| *check <= clean) {
+            let Some((_, covered)) = self.awaiting_check.pop_front() else { break };
             self.on_clean_check(journals, covered);
         }
         self.await_check();
@@ -151,24 +156,25 @@ impl Worker {
     /// adopt their events, and they retry there with the same id.
     pub(super) fn on_fenced(&mut self) {
         tracing::debug!(shard = self.shard, "this incarnation has ended; stopping the shard");
-        self.checking.clear();
+        self.awaiting_check.clear();
         self.deposed = true;
     }
 
     /// A fence check that began after all this was stored found nothing.
-    fn on_clean_check(&mut self, journals: &mut Journals, covered: Covered) {
-        holdfast_metrics::shard().fence_checks_shared.inc_by(covered.publish.len() as u64);
-        covered.ahead.into_iter().for_each(|(caller, rejection)| caller.reject(rejection.into()));
-        for (id, upto) in covered.publish {
+    fn on_clean_check(&mut self, journals: &mut Journals, covered: AwaitingCheck) {
+        holdfast_metrics::shard().fence_checked_journals.inc_by(covered.publishable.len() as u64);
+        covered.callers_ahead.into_iter().for_each(|(caller, rejection)| caller.reject(rejection.into()));
+        for (id, upto) in covered.publishable {
             // The agent's next day may have begun since, and the fence check does not cover it.
-            if let Some(journal) = journals.get_open(&Key::of(&id)).filter(|journal| journal.id == id) {
+            if let Some(journal) = journals.get_open(&JournalKey::of(&id)).filter(|journal| journal.id == id)
+            {
                 self.publish(journal, upto);
             }
         }
-        for replaced in covered.replaced {
+        for replaced in covered.replacements {
             match replaced {
-                Replaced::ByRow(id, place) => self.on_listing_confirmed(&id, place),
-                Replaced::ByWakeup(key, wake) => self.on_wakeup_confirmed(journals, &key, wake),
+                Replacement::ByRow(id, place) => self.on_listing_confirmed(&id, place),
+                Replacement::ByWakeup(key, wake) => self.on_wakeup_confirmed(journals, &key, wake),
             }
         }
     }
@@ -181,22 +187,22 @@ impl Worker {
             let item = recent.item.clone();
             self.deliver_event(journal, &item);
         }
-        self.run_due(journal);
-        self.checkpoint(journal);
-        journal.trim();
-        self.project(journal);
-        self.effects(journal);
+        self.run_after_publish(journal);
+        self.store_checkpoint(journal);
+        journal.trim_recent();
+        self.write_head(journal);
+        self.run_effects(journal);
         self.release_held(journal);
         journal.shrink_if_queued_email();
         self.after_change(journal);
     }
 
     /// Sends a published event to every follower that may see it.
-    fn deliver_event(&mut self, journal: &mut OpenJournal, item: &Item) {
+    fn deliver_event(&mut self, journal: &mut OpenJournal, item: &JournalEvent) {
         let now = self.time_of(journal);
-        let OpenJournal { followers, machine, originals, .. } = journal;
+        let OpenJournal { followers, machine, unmasked: originals, .. } = journal;
         match (item, machine) {
-            (Item::Session(event), Machine::Session(session, presence)) => {
+            (JournalEvent::Session(event), Machine::Session(session, presence)) => {
                 if matches!(event.what, EventKind::Joined(_)) {
                     followers
                         .iter_mut()
@@ -205,30 +211,32 @@ impl Worker {
                 let id = session.id();
                 followers.retain(|follower| {
                     let Some(reader) = &follower.reader else { return false };
-                    if event.seq <= follower.known {
+                    if event.seq <= follower.attached_seq {
                         return true;
                     }
                     let before = Seq(event.seq.0 - 1);
                     if needs_page(session, &follower.principal, event) {
                         // The follower attaches again, and is then told that it is behind.
                         follower.to.put(Delivery::Ended { session: id, resume: true });
-                        follower.note_gone(presence, before, now);
+                        follower.record_disconnected(presence, before, now);
                         return false;
                     }
-                    let delivery = || Delivery::Event { session: id, event: reader.shown(event) };
+                    let delivery = || Delivery::Event { session: id, event: reader.filtered_event(event) };
                     let mut stays = !reader.may_see(event) || follower.to.put(delivery());
-                    originals.show(
+                    originals.send_range(
                         session,
-                        (&follower.principal, reader, &follower.to),
+                        &follower.principal,
+                        reader,
+                        &follower.to,
                         (before, event.seq),
                         now,
                     );
-                    if stays && reader.ends_with(event) {
+                    if stays && reader.loses_access_at(event) {
                         follower.to.put(Delivery::Ended { session: id, resume: false });
                         stays = false;
                     }
                     if !stays {
-                        follower.note_gone(presence, before, now);
+                        follower.record_disconnected(presence, before, now);
                     }
                     stays
                 });
@@ -238,29 +246,29 @@ impl Worker {
                     }
                 }
             }
-            (Item::Agent(event), Machine::Agent(..)) => {
-                followers.retain(|follower| follower.to.put(Delivery::Agent(event.clone())));
+            (JournalEvent::Agent(event), Machine::Agent(..)) => {
+                followers.retain(|follower| follower.to.put(Delivery::AgentEvent(event.clone())));
             }
-            (Item::Session(_), Machine::Agent(..)) | (Item::Agent(_), Machine::Session(..)) => {}
+            (JournalEvent::Session(_), Machine::Agent(..))
+            | (JournalEvent::Agent(_), Machine::Session(..)) => {}
         }
     }
 
-    /// Performs, in order, the actions whose events are published.
-    fn run_due(&mut self, journal: &mut OpenJournal) {
-        while journal.due.front().is_some_and(|(at, _)| *at <= journal.window.published()) {
-            let Some((_, due)) = journal.due.pop_front() else { return };
+    fn run_after_publish(&mut self, journal: &mut OpenJournal) {
+        while journal.after_publish.front().is_some_and(|(at, _)| *at <= journal.window.published()) {
+            let Some((_, due)) = journal.after_publish.pop_front() else { return };
             match due {
                 AfterPublish::Reply(reply, result) => {
-                    if result.as_ref().is_ok_and(|receipt| !receipt.repeated) {
+                    if result.as_ref().is_ok_and(|receipt| !receipt.is_duplicate) {
                         holdfast_metrics::shard().sends_acknowledged.inc();
                         self.record_acknowledgement();
                     }
-                    reply.give(result);
+                    reply.send(result);
                 }
                 // If the recipient's queue is full, the recipient asks again.
                 AfterPublish::ToAgent(agent, reservation, agent_reply) => {
                     // The matchmaker evidently missed that no agent is needed, so it is notified again.
-                    journal.announced |= agent_reply == ReservationReply::Denied;
+                    journal.is_announced |= agent_reply == ReservationReply::Denied;
                     self.services.local_shards.notify_agent(&agent, ToAgent::Reply(reservation, agent_reply));
                 }
                 AfterPublish::ToSession(session, message) => {
@@ -272,7 +280,7 @@ impl Worker {
                 AfterPublish::Summary(reply, summary) => drop(reply.send(*summary)),
                 AfterPublish::AgentSummary(reply, summary) => drop(reply.send(Ok(summary))),
                 AfterPublish::Reserved(reservation) => {
-                    self.notify_matchmaker(ToMatchmaker::Answered(reservation, Ok(())));
+                    self.notify_matchmaker(ToMatchmaker::ProposalResult(reservation, Ok(())));
                 }
             }
         }
@@ -281,27 +289,27 @@ impl Worker {
     /// The first acknowledgement of an epoch ends the measured takeover time.
     fn record_acknowledgement(&mut self) {
         if !std::mem::replace(&mut self.has_acknowledged, true) {
-            self.services.takeover_log.acknowledged(self.shard, self.epoch);
+            self.services.takeover_log.record_first_ack(self.shard, self.epoch);
         }
     }
 
     /// Defers an action until all events so far are published and checked.
     pub(super) fn reply_when_published(&mut self, journal: &mut OpenJournal, due: AfterPublish) {
-        let at = journal.window.last();
-        journal.due.push_back((at, due));
+        let at = journal.window.last_seq();
+        journal.after_publish.push_back((at, due));
         if at == journal.window.published() {
-            self.stored.insert(journal.key());
+            self.maybe_publishable.insert(journal.key());
         }
     }
 
-    /// Stores the newest published state as the checkpoint.
-    fn checkpoint(&mut self, journal: &mut OpenJournal) {
+    fn store_checkpoint(&mut self, journal: &mut OpenJournal) {
         let mut newest = None;
-        while journal.states.front().is_some_and(|state| state.seq <= journal.window.published()) {
-            newest = journal.states.pop_front();
+        while journal.staged_checkpoints.front().is_some_and(|state| state.seq <= journal.window.published())
+        {
+            newest = journal.staged_checkpoints.pop_front();
         }
         if let Some(point) = newest {
-            journal.projection.force();
+            journal.head_status.force_write();
             // A lost checkpoint only makes the next read longer.
             self.write_best_effort(vec![point.put(&journal.id)]);
         }
@@ -309,11 +317,11 @@ impl Worker {
 
     /// Handles held inputs, oldest first, while the journal accepts them.
     pub(super) fn release_held(&mut self, journal: &mut OpenJournal) {
-        while Self::is_claimed(journal) && self.has_turn(journal) && !journal.stage.is_leaving() {
-            let Some(input) = journal.held.pop_front() else { return };
-            let waiting = journal.held.len();
-            self.handle(journal, input);
-            if journal.held.len() > waiting {
+        while Self::is_claimed(journal) && self.has_turn(journal) && !journal.stage.is_unloading() {
+            let Some(input) = journal.held_inputs.pop_front() else { return };
+            let waiting = journal.held_inputs.len();
+            self.dispatch_input(journal, input);
+            if journal.held_inputs.len() > waiting {
                 return;
             }
         }
@@ -326,9 +334,9 @@ impl Worker {
                 follower.to.put(Delivery::Ended { session, resume });
             }
         }
-        for (_, due) in journal.due.drain(..) {
+        for (_, due) in journal.after_publish.drain(..) {
             if let AfterPublish::Reply(reply, _) = due {
-                reply.give(Err(RequestError::Unknown));
+                reply.send(Err(RequestError::Unknown));
             }
         }
     }
@@ -345,7 +353,8 @@ fn refresh_follower(
     if follower.reader.is_none() {
         return;
     }
-    if let Ok(reader) = session.reader_in(center, &follower.principal.by, follower.principal.is_supervisor())
+    if let Ok(reader) =
+        session.reader_with_center(center, &follower.principal.by, follower.principal.is_supervisor())
     {
         follower.reader = Some(reader);
     }
@@ -356,10 +365,10 @@ fn refresh_follower(
     };
     if follower.party != party {
         if let Some(old) = follower.party {
-            presence.gone(old, now);
+            presence.on_disconnected(old, now);
         }
         if let Some(new) = party {
-            presence.connected(new, now);
+            presence.on_connected(new, now);
         }
         follower.party = party;
     }

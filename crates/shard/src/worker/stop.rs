@@ -21,16 +21,16 @@ impl Worker {
         self.stopping = Some(done);
         let draining = self.begin_draining(journals);
         let late = self.services.runtime.sleep(within.saturating_add(draining));
-        self.wait(async move {
+        self.spawn_completion(async move {
             late.await;
-            Completion::StopNow
+            Completion::StopTimedOut
         });
         self.inbox.close();
-        self.recovering.clear();
-        self.to_open.clear();
+        self.recovery_waiters.clear();
+        self.unopened_journals.clear();
         journals.cancel_loading();
         Self::disconnect_followers(journals);
-        journals.all_open().for_each(|journal| journal.held.clear());
+        journals.all_open().for_each(|journal| journal.held_inputs.clear());
     }
 
     /// Tells all followers to resume, which they do at the next owner.
@@ -47,7 +47,7 @@ impl Worker {
 
     pub(super) fn is_stopped(&self, journals: &mut Journals) -> bool {
         let is_done = |journal: &mut OpenJournal| {
-            journal.is_settled() && !(self.is_draining && journal.has_unrecorded_request())
+            journal.is_all_published() && !(self.is_draining && journal.has_unrecorded_request())
         };
         self.stopping.is_some() && (self.stop_now || journals.all_open().all(is_done))
     }

@@ -13,7 +13,7 @@ use super::journal::{Journals, Machine, OpenJournal};
 impl Worker {
     pub(super) fn set_sleep(&mut self) {
         let first = self.timers.first().map(|(at, _)| *at);
-        let wakeup = self.next_wakeup_read().map(|at| at.moved(-self.clock_offset));
+        let wakeup = self.next_wakeup_read().map(|at| at.shifted(-self.clock_offset));
         let Some(at) = first.into_iter().chain(wakeup).min() else {
             self.sleep = None;
             return;
@@ -21,7 +21,7 @@ impl Worker {
         if self.sleep.as_ref().is_some_and(|(until, _)| *until == at) {
             return;
         }
-        let wait = at.since(self.steady.now()).max(1);
+        let wait = at.since(self.steady_clock.now()).max(1);
         self.sleep = Some((at, self.services.runtime.sleep(Duration::from_millis(wait))));
     }
 
@@ -32,19 +32,19 @@ impl Worker {
 
     /// The time for opening hours and stored wake-ups.
     pub(super) fn wall_clock(&self) -> Time {
-        self.now().moved(self.clock_offset)
+        self.now().shifted(self.clock_offset)
     }
 
     /// A journal's time. Adjusting the wall clock does not affect a journal that is open.
     pub(super) fn time_of(&self, journal: &OpenJournal) -> Time {
-        self.now().moved(journal.clock_offset)
+        self.now().shifted(journal.clock_offset)
     }
 
     /// Advances the worker's time, and detects an adjustment of the wall clock.
-    pub(super) fn read_clocks(&mut self) {
-        self.now = self.steady.now();
+    pub(super) fn refresh_clocks(&mut self) {
+        self.now = self.steady_clock.now();
         let offset = self.services.runtime.now().ahead_of(self.now());
-        if offset.abs_diff(self.clock_offset) > limits::CLOCK_NEAR {
+        if offset.abs_diff(self.clock_offset) > limits::CLOCK_TOLERANCE_MS {
             self.clock_offset = offset;
         }
     }
@@ -57,13 +57,13 @@ impl Worker {
             journals.get_open(&key).into_iter().for_each(|journal| self.wake(journal));
         }
         if self.next_wakeup_read().is_some_and(|at| at <= self.wall_clock()) {
-            self.next_wakeup = None;
+            self.next_wakeup_at = None;
             self.read_wakeups();
         }
     }
 
     pub(super) fn wake(&mut self, journal: &mut OpenJournal) {
-        journal.wake = None;
+        journal.wake_at = None;
         let closed = journal
             .followers
             .iter()
@@ -73,70 +73,73 @@ impl Worker {
             self.detach(journal, &mailbox);
         }
         if Self::is_claimed(journal) || self.has_deadline(journal) {
-            self.tick(journal);
+            self.fire_deadlines(journal);
         }
-        self.effects(journal);
+        self.run_effects(journal);
         self.release_held(journal);
         self.write_due_change_row(journal);
         self.after_change(journal);
     }
 
     fn has_deadline(&self, journal: &OpenJournal) -> bool {
-        self.machine_wake(journal).is_some_and(|at| at <= self.now())
+        self.machine_deadline(journal).is_some_and(|at| at <= self.now())
     }
 
     /// Call after every change: starts unloading an idle journal, and sets its timer.
     pub(super) fn after_change(&mut self, journal: &mut OpenJournal) {
         self.unload_if_idle(journal);
         self.plan_change_row(journal);
-        self.schedule(journal);
+        self.set_timer(journal);
     }
 
     /// Sets the timer to the journal's earliest deadline. A timer that fires too early is harmless.
-    pub(super) fn schedule(&mut self, journal: &mut OpenJournal) {
-        let queued = self.queued_wake(journal);
+    pub(super) fn set_timer(&mut self, journal: &mut OpenJournal) {
+        let queued = self.queued_wake_at(journal);
         let candidates = [
-            self.machine_wake(journal),
-            queued.or_else(|| self.next_resend(journal)),
-            self.unload_at(journal).filter(|_| queued.is_none()),
+            self.machine_deadline(journal),
+            queued.or_else(|| self.next_resend_at(journal)),
+            self.unload_check_at(journal).filter(|_| queued.is_none()),
             journal.deliveries.wake_at(),
-            journal.feed.due(),
+            journal.feed.due_at(),
         ];
         let Some(at) = candidates.into_iter().flatten().min() else { return };
         // An overdue deadline is waiting for room or for a write, so retry soon but not immediately.
-        let at = at.max(self.now().plus(limits::OVERDUE_AGAIN));
-        if journal.wake.is_some_and(|set| set <= at) {
+        let at = at.max(self.now().plus(limits::OVERDUE_TIMER_RETRY_MS));
+        if journal.wake_at.is_some_and(|set| set <= at) {
             return;
         }
         let key = journal.key();
-        if let Some(old) = journal.wake.replace(at) {
+        if let Some(old) = journal.wake_at.replace(at) {
             self.timers.remove(&(old, key.clone()));
         }
         self.timers.insert((at, key));
     }
 
     /// The state machine's next deadline, in the worker's time.
-    pub(super) fn machine_wake(&self, journal: &OpenJournal) -> Option<Time> {
+    pub(super) fn machine_deadline(&self, journal: &OpenJournal) -> Option<Time> {
         if journal.gauge.is_quarantined() {
             return None;
         }
         match &journal.machine {
             Machine::Session(session, presence) => {
-                let place = self.services.centers.place(session.service(), false, self.wall_clock())?;
+                let place =
+                    self.services.centers.service_config(session.service(), false, self.wall_clock())?;
                 // A session's deadlines must not depend on the queue, which it cannot observe while dormant.
-                let rules =
-                    DecisionContext { staffed: true, waiting: 0, ..self.rules(&place, journal.clock_offset) };
-                session.next_wake(presence, &rules).map(|at| at.moved(-journal.clock_offset))
+                let rules = DecisionContext {
+                    is_staffed: true,
+                    others_waiting: 0,
+                    ..self.decision_context(&place, journal.clock_offset)
+                };
+                session.next_wake(presence, &rules).map(|at| at.shifted(-journal.clock_offset))
             }
             Machine::Agent(day, presence) => {
-                day.next_wake(presence, self.time_of(journal)).map(|at| at.moved(-journal.clock_offset))
+                day.next_wake(presence, self.time_of(journal)).map(|at| at.shifted(-journal.clock_offset))
             }
         }
     }
 
-    /// When to check again whether the journal can be unloaded.
-    fn unload_at(&self, journal: &OpenJournal) -> Option<Time> {
-        (journal.is_idle() && !journal.stage.is_leaving())
-            .then(|| journal.used.plus(limits::DORMANT_AFTER).max(self.now().plus(1_000)))
+    fn unload_check_at(&self, journal: &OpenJournal) -> Option<Time> {
+        (journal.is_idle() && !journal.stage.is_unloading())
+            .then(|| journal.last_used_at.plus(limits::DORMANT_AFTER_MS).max(self.now().plus(1_000)))
     }
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
 use holdfast_domain::session::event::{Event, EventKind};
-use holdfast_domain::session::{DEFERRED, Deferral, Phase, Session};
+use holdfast_domain::session::{DEFERRAL_KEY, Deferral, Phase, Session};
 
 fn is_live(session: &Session) -> bool {
     session.deferral().is_none() && !session.is_on_email()
@@ -16,9 +16,9 @@ fn is_live(session: &Session) -> bool {
 /// unanswered one may not if its live wait was too long, or if nobody was signed in despite the opening hours.
 pub(super) fn waits_as_message(session: &Session, center: &Center, now: Time) -> bool {
     let hours = center.services.get(session.service()).and_then(|service| center.hours_of(service));
-    let is_overdue = session.deferral() == Some(Deferral::Slow)
+    let is_overdue = session.deferral() == Some(Deferral::SlowWait)
         || session.deferral() == Some(Deferral::Unstaffed) && hours.is_some();
-    if !is_overdue || session.is_on_email() || session.first_reply().is_some() {
+    if !is_overdue || session.is_on_email() || session.first_human_reply().is_some() {
         return !is_live(session);
     }
     hours.is_some_and(|hours| !hours.is_open(now))
@@ -26,8 +26,8 @@ pub(super) fn waits_as_message(session: &Session, center: &Center, now: Time) ->
 
 /// Records the wait that the event ends, if any. Call it before the event is applied.
 #[expect(clippy::wildcard_enum_match_arm, reason = "other events end no wait")]
-pub(super) fn record(session: &Session, event: &Event, center: &Center) {
-    let Some((name, since)) = session.waits_since() else { return };
+pub(super) fn record_wait(session: &Session, event: &Event, center: &Center) {
+    let Some((name, since)) = session.queue_and_wait_start() else { return };
     let waited = event.at.since(since);
     let queue = center.queues.get(name);
     // As in reports, the service level omits bots' answers and short abandons.
@@ -39,7 +39,7 @@ pub(super) fn record(session: &Session, event: &Event, center: &Center) {
         EventKind::Closed { .. } => {
             ("abandoned", queue.is_some_and(|queue| waited > queue.short_abandon).then_some(false))
         }
-        EventKind::Data { set, .. } if set.contains_key(DEFERRED) && is_live(session) => {
+        EventKind::UserdataChanged { set, .. } if set.contains_key(DEFERRAL_KEY) && is_live(session) => {
             ("deferred", Some(false))
         }
         _ => return,

@@ -19,44 +19,46 @@ use crate::directory::Directory;
 use crate::fence::FenceChecks;
 use crate::matchmaker::MatchmakerTask;
 use crate::services::NodeServices;
-use crate::worker::maintenance::{Maintenance, StopJobs};
-use crate::worker::{End, Worker, WorkerServices};
+use crate::worker::maintenance::{JobStopper, Maintenance};
+use crate::worker::{ExitReason, Worker, WorkerServices};
 
 /// A worker has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ended {
+pub struct WorkerExit {
     pub shard: u16,
     pub epoch: Epoch,
     /// `None` if the worker panicked and lost its in-memory state.
-    pub how: Option<End>,
+    pub reason: Option<ExitReason>,
 }
 
 /// The workers of one incarnation.
 pub struct ShardWorkers {
     services: WorkerServices,
-    ended: mpsc::Sender<Ended>,
-    /// Stops the maintenance jobs of the latest epoch.
-    jobs: Mutex<StopJobs>,
+    ended: mpsc::Sender<WorkerExit>,
+    job_stopper: Mutex<JobStopper>,
 }
 
 impl ShardWorkers {
     /// Creates an empty set of workers, and a channel that reports each worker that ends.
     #[must_use]
-    pub fn new(services: &NodeServices, fence_checks: FenceChecks) -> (Arc<Self>, mpsc::Receiver<Ended>) {
-        let (ended, ends) = mpsc::channel(usize::from(services.local_shards.count()) + 1);
+    pub fn new(
+        services: &NodeServices,
+        fence_checks: FenceChecks,
+    ) -> (Arc<Self>, mpsc::Receiver<WorkerExit>) {
+        let (ended, ends) = mpsc::channel(usize::from(services.local_shards.shard_count()) + 1);
         let worker_services = WorkerServices { node_services: services.clone(), fence_checks };
-        (Arc::new(Self { services: worker_services, ended, jobs: Mutex::default() }), ends)
+        (Arc::new(Self { services: worker_services, ended, job_stopper: Mutex::default() }), ends)
     }
 
     /// Starts the worker of a newly granted shard. It keeps nothing from an earlier epoch.
     pub fn start(&self, shard: u16, epoch: Epoch) {
-        let directory = self.directory(shard, epoch);
-        let inbox = self.services.local_shards.enter(shard);
-        if shard == place::shard_of_matchmaker(self.services.local_shards.count()) {
+        let directory = self.run_directory(shard, epoch);
+        let inbox = self.services.local_shards.register_worker(shard);
+        if shard == place::shard_of_matchmaker(self.services.local_shards.shard_count()) {
             self.start_matchmaker();
         }
         let overviews = self.services.overviews.clone();
-        overviews.enter(shard, epoch);
+        overviews.start_shard(shard, epoch);
         let worker = Box::pin(Worker::new(self.services.clone(), shard, epoch, inbox).run());
         // The directory is dropped when the worker ends, so it never responds after a release (rule 13).
         let worker = AssertUnwindSafe(select(worker, directory).map(|ended| match ended {
@@ -67,28 +69,28 @@ impl ShardWorkers {
         self.services.runtime.spawn(Box::pin(async move {
             // A worker that panicked has lost its in-memory state, and must never continue in the same epoch.
             let how = worker.catch_unwind().await.ok();
-            overviews.leave(shard, epoch);
+            overviews.stop_shard(shard, epoch);
             // The receiver is gone if the whole incarnation has ended.
-            let _ = ended.send(Ended { shard, epoch, how }).await;
+            let _ = ended.send(WorkerExit { shard, epoch, reason: how }).await;
         }));
     }
 
     /// Restarts a shard in its next epoch, on a node that owns all shards.
-    pub fn renew(&self, ended: &Ended) {
+    pub fn restart_in_next_epoch(&self, ended: &WorkerExit) {
         self.start(ended.shard, Epoch::new(ended.epoch.generation(), ended.epoch.counter() + 1));
-        self.services.local_shards.owners_changed();
+        self.services.local_shards.notify_owners_changed();
     }
 
     /// Stops a shard's worker permanently, once it has no writes in flight or `within` has passed.
     pub async fn stop(&self, shard: u16, within: Duration) {
-        if shard == place::shard_of_matchmaker(self.services.local_shards.count()) {
-            self.services.local_shards.leave_matchmaker();
+        if shard == place::shard_of_matchmaker(self.services.local_shards.shard_count()) {
+            self.services.local_shards.unregister_matchmaker();
         }
-        if shard == place::shard_of_directory(self.services.local_shards.count()) {
-            let jobs = self.jobs.lock().clone();
+        if shard == place::shard_of_directory(self.services.local_shards.shard_count()) {
+            let jobs = self.job_stopper.lock().clone();
             jobs.stop().await;
         }
-        let Some(worker) = self.services.local_shards.leave(shard) else { return };
+        let Some(worker) = self.services.local_shards.unregister_worker(shard) else { return };
         let (done, ended) = oneshot::channel();
         // Wait for room in the queue, so that the stop keeps its place after earlier messages.
         if worker.send(WorkerMessage::Stop(done, within)).await.is_ok() {
@@ -98,31 +100,31 @@ impl ShardWorkers {
     }
 
     /// Ends the incarnation immediately: no more publishing, responses or fence checks.
-    pub fn end(&self) {
-        self.services.fence_checks.end();
-        self.services.local_shards.leave_matchmaker();
-        for shard in 0..self.services.local_shards.count() {
-            drop(self.services.local_shards.leave(shard));
+    pub fn end_incarnation(&self) {
+        self.services.fence_checks.end_incarnation();
+        self.services.local_shards.unregister_matchmaker();
+        for shard in 0..self.services.local_shards.shard_count() {
+            drop(self.services.local_shards.unregister_worker(shard));
         }
     }
 
     /// A future that runs the contact directory and the maintenance jobs if `shard` hosts them. It never
     /// completes.
-    fn directory(&self, shard: u16, epoch: Epoch) -> BoxFuture<Infallible> {
+    fn run_directory(&self, shard: u16, epoch: Epoch) -> BoxFuture<Infallible> {
         let WorkerServices { node_services: services, fence_checks } = &self.services;
-        if shard != place::shard_of_directory(services.local_shards.count()) {
+        if shard != place::shard_of_directory(services.local_shards.shard_count()) {
             return Box::pin(std::future::pending());
         }
         let directory = Directory::new(services.clone(), fence_checks.clone(), epoch);
-        let directory = directory.run(services.local_shards.enter_directory());
-        let stop = StopJobs::default();
-        *self.jobs.lock() = stop.clone();
+        let directory = directory.run(services.local_shards.register_directory());
+        let stop = JobStopper::default();
+        *self.job_stopper.lock() = stop.clone();
         let maintenance = Maintenance::new(self.services.clone(), shard, epoch, stop).run();
         Box::pin(join(directory, maintenance).map(|(never, _)| never))
     }
 
     fn start_matchmaker(&self) {
-        let inbox = self.services.local_shards.enter_matchmaker();
+        let inbox = self.services.local_shards.register_matchmaker();
         let known = (self.services.centers.clone(), self.services.queue_stats.clone());
         let matchmaker = MatchmakerTask::new(
             self.services.runtime.clone(),

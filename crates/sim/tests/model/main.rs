@@ -1,5 +1,5 @@
-//! Model checks of `docs/protocol.md`. The models call the production functions (`adopt`, `claim`, `Window`,
-//! `Ids`, `stamp`), so they cannot drift from the code. Three models cover the journal (including
+//! Model checks of `docs/protocol.md`. The models call the production functions (`adopt`, `claim`, `PublishWindow`,
+//! `RecentIds`, `stamp`), so they cannot drift from the code. Three models cover the journal (including
 //! generations and the ownership map), the lists and erasure. A fourth combines the journal and the lists.
 //! For each rule, a test breaks the rule with a mutation and requires the model to find a counterexample. The
 //! search is breadth first, so it finds the shortest one.

@@ -15,32 +15,30 @@ pub trait Traceable: Model {
     fn describe(&self, before: &Self::State, act: &Self::Action, after: &Self::State) -> Vec<String>;
 }
 
-/// What a search found.
-pub struct Found {
-    /// The number of distinct states.
-    pub states: usize,
+pub struct SearchResult {
+    pub distinct_states: usize,
     /// The length and text of the shortest trace for each discovered property.
     pub traces: BTreeMap<&'static str, (usize, String)>,
 }
 
 /// The size of the bounds: `small`, `large` or `huge`.
-fn size() -> String {
+fn bounds_size() -> String {
     let default = if cfg!(debug_assertions) { "small" } else { "large" };
     std::env::var("HOLDFAST_MODEL").unwrap_or_else(|_| default.into())
 }
 
 /// Whether the full bounds are searched.
-pub fn large() -> bool {
-    ["large", "huge"].contains(&size().as_str())
+pub fn is_large() -> bool {
+    ["large", "huge"].contains(&bounds_size().as_str())
 }
 
 /// Whether to also run the searches that take too long for CI.
-pub fn huge() -> bool {
-    size() == "huge"
+pub fn is_huge() -> bool {
+    bounds_size() == "huge"
 }
 
 /// Searches breadth first, until all states are visited or a property fails.
-pub fn search<M>(name: &str, model: M) -> Found
+pub fn search_breadth_first<M>(name: &str, model: M) -> SearchResult
 where
     M: Traceable + Clone + Send + Sync + 'static,
     M::State: Clone + PartialEq + Hash + Send + Sync + 'static,
@@ -57,19 +55,22 @@ where
         }
         found = again;
     }
-    let size = size();
+    let size = bounds_size();
     let seconds = began.elapsed().as_secs_f64();
-    eprintln!("model {name} ({size} bounds): {} states, depth {depth}, {seconds:.1} s", found.states);
+    eprintln!(
+        "model {name} ({size} bounds): {} states, depth {depth}, {seconds:.1} s",
+        found.distinct_states
+    );
     found
 }
 
-fn shortest_failure<M: Traceable>(model: &M, found: &Found) -> Option<usize> {
+fn shortest_failure<M: Traceable>(model: &M, found: &SearchResult) -> Option<usize> {
     let properties = model.properties();
     let failures = properties.iter().filter(|property| property.expectation.discovery_is_failure());
     failures.filter_map(|property| Some(found.traces.get(property.name)?.0)).min()
 }
 
-fn run<M>(name: &str, model: &M, depth: Option<NonZeroUsize>) -> (Found, usize)
+fn run<M>(name: &str, model: &M, depth: Option<NonZeroUsize>) -> (SearchResult, usize)
 where
     M: Traceable + Clone + Send + Sync + 'static,
     M::State: Clone + PartialEq + Hash + Send + Sync + 'static,
@@ -81,12 +82,11 @@ where
         Some(depth) => checker.target_max_depth(depth.get() + 1).spawn_bfs().join(),
         None => checker.spawn_bfs().join(),
     };
-    let traces = traces(name, model, checker.discoveries());
-    (Found { states: checker.unique_state_count(), traces }, checker.max_depth())
+    let traces = format_traces(name, model, checker.discoveries());
+    (SearchResult { distinct_states: checker.unique_state_count(), traces }, checker.max_depth())
 }
 
-/// Formats the path to each discovery.
-fn traces<M: Traceable>(
+fn format_traces<M: Traceable>(
     name: &str,
     model: &M,
     found: HashMap<&'static str, Path<M::State, M::Action>>,
@@ -109,7 +109,7 @@ fn traces<M: Traceable>(
 }
 
 /// Searches everything depth first, which needs little memory.
-fn search_all<M>(name: &str, model: &M) -> Found
+fn search_depth_first<M>(name: &str, model: &M) -> SearchResult
 where
     M: Traceable + Clone + Send + Sync + 'static,
     M::State: Clone + PartialEq + Hash + Send + Sync + 'static,
@@ -118,11 +118,11 @@ where
     let began = now();
     let checker = model.clone().checker().finish_when(HasDiscoveries::AnyFailures).spawn_dfs().join();
     let traces = checker.discoveries().keys().map(|property| (*property, (0, String::new()))).collect();
-    let found = Found { states: checker.unique_state_count(), traces };
+    let found = SearchResult { distinct_states: checker.unique_state_count(), traces };
     eprintln!(
         "model {name} ({} bounds): {} states, {:.1} s",
-        size(),
-        found.states,
+        bounds_size(),
+        found.distinct_states,
         began.elapsed().as_secs_f64()
     );
     found
@@ -135,13 +135,13 @@ fn now() -> std::time::Instant {
 
 /// Asserts that no invariant fails on random walks, and that the reachability properties are met.
 /// `HOLDFAST_MODEL_SEED` selects other walks.
-pub fn holds_on_walks<M>(name: &str, model: M)
+pub fn assert_holds_on_walks<M>(name: &str, model: M)
 where
     M: Traceable + Clone + Send + Sync + 'static,
     M::State: Clone + PartialEq + Hash + Send + Sync + 'static,
     M::Action: Clone + PartialEq,
 {
-    let steps = match size().as_str() {
+    let steps = match bounds_size().as_str() {
         "small" => 20_000,
         "large" => 1_000_000,
         _ => 100_000_000,
@@ -152,14 +152,14 @@ where
         match (property.expectation.discovery_is_failure(), trace) {
             (true, Some((steps, text))) => panic!("{} fails after {steps} steps\n{text}", property.name),
             // The short walks of a debug build may miss a reachable state.
-            (false, None) if large() => panic!("{name}: never reached: {}", property.name),
+            (false, None) if is_large() => panic!("{name}: never reached: {}", property.name),
             (true, None) | (false, _) => {}
         }
     }
 }
 
 /// Asserts that random walks violate an invariant. Returns the number of steps taken.
-pub fn fails_on_walks<M>(name: &str, model: M) -> usize
+pub fn assert_fails_on_walks<M>(name: &str, model: M) -> usize
 where
     M: Traceable + Clone + Send + Sync + 'static,
     M::State: Clone + PartialEq + Hash + Send + Sync + 'static,
@@ -174,7 +174,7 @@ where
 }
 
 /// Walks until an invariant fails or `steps` is reached. It uses one thread, so that a seed is reproducible.
-fn walk<M>(name: &str, model: &M, steps: usize) -> (Found, usize)
+fn walk<M>(name: &str, model: &M, steps: usize) -> (SearchResult, usize)
 where
     M: Traceable + Clone + Send + Sync + 'static,
     M::State: Clone + PartialEq + Hash + Send + Sync + 'static,
@@ -188,11 +188,14 @@ where
     let steps = checker.state_count();
     let seconds = began.elapsed().as_secs_f64();
     eprintln!("model {name}, seed {seed}: {steps} steps at random, {seconds:.1} s");
-    (Found { states: steps, traces: traces(name, model, checker.discoveries()) }, steps)
+    (
+        SearchResult { distinct_states: steps, traces: format_traces(name, model, checker.discoveries()) },
+        steps,
+    )
 }
 
 /// Asserts that no invariant fails in any state, and that the reachability properties are met.
-pub fn holds<M>(name: &str, model: M)
+pub fn assert_holds<M>(name: &str, model: M)
 where
     M: Traceable + Clone + Send + Sync + 'static,
     M::State: Clone + PartialEq + Hash + Send + Sync + 'static,
@@ -202,9 +205,9 @@ where
         .filter(|property| !property.expectation.discovery_is_failure())
         .map(|property| property.name)
         .collect();
-    let found = search_all(name, &model);
+    let found = search_depth_first(name, &model);
     if found.traces.keys().any(|property| !reachable.contains(property)) {
-        let shortest = search(name, model).traces;
+        let shortest = search_breadth_first(name, model).traces;
         let failed = shortest.iter().find(|(property, _)| !reachable.contains(*property));
         let (property, (steps, text)) = failed.expect("the second search should find the same violation");
         panic!("{property} fails after {steps} steps\n{text}");
@@ -215,13 +218,13 @@ where
 }
 
 /// Asserts that one of the `expected` invariants fails. Returns the length of the shortest counterexample.
-pub fn fails<M>(name: &str, model: M, expected: &[&str]) -> usize
+pub fn assert_fails<M>(name: &str, model: M, expected: &[&str]) -> usize
 where
     M: Traceable + Clone + Send + Sync + 'static,
     M::State: Clone + PartialEq + Hash + Send + Sync + 'static,
     M::Action: Clone + PartialEq,
 {
-    let found = search(name, model);
+    let found = search_breadth_first(name, model);
     let broken = expected.iter().filter_map(|property| Some((property, found.traces.get(*property)?)));
     let Some((property, (steps, text))) = broken.min_by_key(|(_, (steps, _))| *steps) else {
         let others: Vec<_> = found.traces.values().map(|(_, text)| text.as_str()).collect();

@@ -5,8 +5,7 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 
-/// The situations that a full set of seeds must cover.
-pub const WANTED: [&str; 23] = [
+pub const REQUIRED_SITUATIONS: [&str; 23] = [
     "a write had an unknown outcome",
     "a write with an unknown outcome was adopted",
     "a claim was partly stored",
@@ -32,17 +31,14 @@ pub const WANTED: [&str; 23] = [
     "an idempotent action was sent again after a takeover",
 ];
 
-/// Shared coverage counters.
 #[derive(Clone, Debug, Default)]
 pub struct Coverage(Arc<Mutex<BTreeMap<&'static str, u64>>>);
 
 impl Coverage {
-    /// Counts one occurrence.
-    pub fn see(&self, what: &'static str) {
+    pub fn count(&self, what: &'static str) {
         *self.0.lock().entry(what).or_default() += 1;
     }
 
-    /// The number of occurrences of each situation.
     pub fn counts(&self) -> BTreeMap<&'static str, u64> {
         self.0.lock().clone()
     }

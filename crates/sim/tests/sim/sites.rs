@@ -5,7 +5,7 @@ use std::time::Duration;
 use holdfast_ownership::Reason;
 
 use crate::cluster::{Cluster, SHARDS};
-use crate::run::{scripted, within};
+use crate::run::{advance_until, run_scripted};
 use crate::world::World;
 
 pub const ROUND_TRIP: Duration = Duration::from_millis(40);
@@ -24,7 +24,7 @@ struct Sites<'a> {
 fn run(nodes_per_site: u8, sessions: u64, script: impl FnOnce(&Sites<'_>)) {
     let nodes = (0..nodes_per_site).flat_map(|number| ["a", "b", "c"].map(|site| format!("{site}-{number}")));
     let names: Vec<String> = nodes.collect();
-    let outcome = scripted(1, &names, sessions, |world, cluster| {
+    let outcome = run_scripted(1, &names, sessions, |world, cluster| {
         let sites = Sites { world, cluster, names: &names };
         assert!(sites.within(5, || sites.is_balanced()), "new nodes get shards without a delay");
         script(&sites);
@@ -56,12 +56,12 @@ impl Sites<'_> {
     }
 
     fn within(&self, seconds: u64, condition: impl Fn() -> bool) -> bool {
-        within(self.world, seconds, condition)
+        advance_until(self.world, seconds, condition)
     }
 
     fn cut(&self, from: &str, to: &str) {
         for sender in self.nodes(from) {
-            self.nodes(to).iter().for_each(|receiver| self.cluster.net().cut(sender, receiver, true));
+            self.nodes(to).iter().for_each(|receiver| self.cluster.net().set_blocked(sender, receiver, true));
         }
     }
 
@@ -78,10 +78,10 @@ fn nine_nodes_lose_a_site_and_rebalance_a_minute_after_its_return() {
         for (from, to) in [("a", "b"), ("b", "a"), ("a", "c"), ("c", "a")] {
             sites.cut(from, to);
         }
-        cluster.store().down(0, true);
+        cluster.store().set_replica_down(0, true);
         for node in sites.nodes("a").into_iter().filter_map(|name| cluster.nodes().get(name)) {
-            node.seat.cut(true);
-            node.port.cut(true);
+            node.seat.set_partitioned(true);
+            node.port.set_partitioned(true);
         }
         assert!(sites.within(4, || sites.isolated() == sites.nodes("a")), "{:?}", sites.isolated());
         sites.evict("a");
@@ -91,7 +91,7 @@ fn nine_nodes_lose_a_site_and_rebalance_a_minute_after_its_return() {
         );
         assert!(!sites.within(10, || sites.isolated() != sites.nodes("a")));
 
-        cluster.calm();
+        cluster.end_faults();
         assert!(sites.within(5, || sites.is_up("a") && sites.isolated().is_empty()));
         assert!(!sites.within(54, || sites.shards("a") > 0), "a returning site must wait for shards");
         assert!(sites.within(12, || sites.is_balanced()));
@@ -105,7 +105,7 @@ fn an_evicted_site_stays_out_while_one_of_its_links_is_cut() {
         sites.evict("a");
         assert!(!sites.within(20, || sites.is_up("a")));
         assert_eq!(sites.isolated(), sites.nodes("a"));
-        sites.cluster.calm();
+        sites.cluster.end_faults();
         assert!(sites.within(5, || sites.is_up("a") && sites.isolated().is_empty()));
     });
 }
@@ -113,8 +113,8 @@ fn an_evicted_site_stays_out_while_one_of_its_links_is_cut() {
 #[test]
 fn an_outage_of_the_store_isolates_no_site() {
     run(1, 0, |sites| {
-        sites.cluster.silence(true);
+        sites.cluster.set_store_outage(true);
         assert!(!sites.within(10, || !sites.isolated().is_empty()));
-        sites.cluster.silence(false);
+        sites.cluster.set_store_outage(false);
     });
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use holdfast_ownership::{Command, Reason, State};
 
 use crate::cluster::{Cluster, SHARDS};
-use crate::run::{scripted, within};
+use crate::run::{advance_until, run_scripted};
 use crate::world::{Rng, World};
 
 const NAMES: [&str; 5] = ["a", "b", "c", "d", "e"];
@@ -18,9 +18,9 @@ struct Nodes<'a> {
 
 fn run(seed: u64, count: usize, sessions: u64, script: impl FnOnce(&Nodes<'_>)) {
     let names = NAMES.map(String::from);
-    let outcome = scripted(seed, &names[..count], sessions, |world, cluster| {
+    let outcome = run_scripted(seed, &names[..count], sessions, |world, cluster| {
         let nodes = Nodes { world, cluster, names: &NAMES[..count] };
-        assert!(within(world, 5, || nodes.is_balanced()), "seed {seed}");
+        assert!(advance_until(world, 5, || nodes.is_balanced()), "seed {seed}");
         script(&nodes);
     });
     assert!(outcome.failures.is_empty(), "seed {seed}: {:#?}", outcome.failures);
@@ -51,12 +51,12 @@ fn a_node_with_a_slow_store_link_hands_over_and_returns() {
     run(1, 3, 4, |nodes| {
         let incarnation = nodes.cluster.log().incarnation_of("b");
         nodes.slow_down("b", 300);
-        assert!(within(nodes.world, 8, || nodes.is_withdrawn("b")));
+        assert!(advance_until(nodes.world, 8, || nodes.is_withdrawn("b")));
         assert_eq!(nodes.cluster.log().incarnation_of("b"), incarnation, "a handover needs no eviction");
-        assert!(!within(nodes.world, 30, || !nodes.is_withdrawn("b")));
+        assert!(!advance_until(nodes.world, 30, || !nodes.is_withdrawn("b")));
         nodes.slow_down("b", 0);
-        assert!(!within(nodes.world, 8, || !nodes.is_withdrawn("b")));
-        assert!(within(nodes.world, 8, || nodes.is_balanced()));
+        assert!(!advance_until(nodes.world, 8, || !nodes.is_withdrawn("b")));
+        assert!(advance_until(nodes.world, 8, || nodes.is_balanced()));
     });
 }
 
@@ -64,23 +64,23 @@ fn a_node_with_a_slow_store_link_hands_over_and_returns() {
 fn a_withdrawn_node_that_gets_even_slower_accepts_no_clients() {
     run(1, 3, 0, |nodes| {
         nodes.slow_down("b", 300);
-        assert!(within(nodes.world, 8, || nodes.is_withdrawn("b")));
+        assert!(advance_until(nodes.world, 8, || nodes.is_withdrawn("b")));
         nodes.slow_down("b", 900);
-        assert!(!within(nodes.world, 20, || !nodes.is_withdrawn("b")));
+        assert!(!advance_until(nodes.world, 20, || !nodes.is_withdrawn("b")));
         nodes.slow_down("b", 0);
-        assert!(within(nodes.world, 20, || nodes.is_balanced()));
+        assert!(advance_until(nodes.world, 20, || nodes.is_balanced()));
     });
 }
 
 #[test]
 fn a_store_that_is_slow_for_all_moves_no_shard() {
     run(1, 3, 0, |nodes| {
-        let changes = nodes.cluster.log().changes();
+        let changes = nodes.cluster.log().ownership_changes();
         for millis in [300, 0] {
             nodes.names.iter().for_each(|name| nodes.slow_down(name, millis));
-            assert!(!within(nodes.world, 30, || !nodes.is_balanced()));
+            assert!(!advance_until(nodes.world, 30, || !nodes.is_balanced()));
         }
-        assert_eq!(nodes.cluster.log().changes(), changes);
+        assert_eq!(nodes.cluster.log().ownership_changes(), changes);
     });
 }
 
@@ -90,7 +90,7 @@ fn the_only_node_that_the_store_answers_in_time_keeps_its_shards() {
         for (name, millis) in [("a", 350), ("b", 900), ("c", 900)] {
             nodes.slow_down(name, millis);
         }
-        assert!(!within(nodes.world, 10, || !nodes.is_balanced()));
+        assert!(!advance_until(nodes.world, 10, || !nodes.is_balanced()));
     });
 }
 
@@ -99,10 +99,10 @@ fn one_fast_answer_of_a_slow_store_evicts_nobody() {
     run(1, 3, 0, |nodes| {
         for _ in 0..3 {
             nodes.names.iter().for_each(|name| nodes.slow_down(name, 350));
-            assert!(!within(nodes.world, 5, || !nodes.is_balanced()));
+            assert!(!advance_until(nodes.world, 5, || !nodes.is_balanced()));
             nodes.slow_down("a", 800);
             nodes.slow_down("b", 50);
-            assert!(!within(nodes.world, 1, || !nodes.is_balanced()));
+            assert!(!advance_until(nodes.world, 1, || !nodes.is_balanced()));
         }
     });
 }
@@ -111,14 +111,14 @@ fn one_fast_answer_of_a_slow_store_evicts_nobody() {
 fn a_node_that_was_evicted_twice_gets_no_shards_until_it_is_steady() {
     run(1, 3, 0, |nodes| {
         nodes.cluster.evict("b", Reason::Silent);
-        assert!(within(nodes.world, 3, || nodes.is_balanced()), "one eviction costs no shards");
-        within(nodes.world, 4, || false);
+        assert!(advance_until(nodes.world, 3, || nodes.is_balanced()), "one eviction costs no shards");
+        advance_until(nodes.world, 4, || false);
         nodes.cluster.evict("b", Reason::Silent);
-        assert!(within(nodes.world, 2, || nodes.is_withdrawn("b")));
-        within(nodes.world, 2, || false);
+        assert!(advance_until(nodes.world, 2, || nodes.is_withdrawn("b")));
+        advance_until(nodes.world, 2, || false);
         nodes.cluster.evict("b", Reason::Silent);
-        assert!(!within(nodes.world, 7, || !nodes.is_withdrawn("b")), "a rejoin ends no withdrawal");
-        assert!(within(nodes.world, 8, || nodes.is_balanced()));
+        assert!(!advance_until(nodes.world, 7, || !nodes.is_withdrawn("b")), "a rejoin ends no withdrawal");
+        assert!(advance_until(nodes.world, 8, || nodes.is_balanced()));
     });
 }
 
@@ -126,12 +126,12 @@ fn a_node_that_was_evicted_twice_gets_no_shards_until_it_is_steady() {
 fn a_withdrawn_node_returns_when_the_others_are_lost() {
     run(1, 3, 0, |nodes| {
         nodes.slow_down("b", 300);
-        assert!(within(nodes.world, 8, || nodes.is_withdrawn("b")));
+        assert!(advance_until(nodes.world, 8, || nodes.is_withdrawn("b")));
         for name in ["a", "c"] {
             nodes.cluster.kill(name);
             nodes.cluster.evict(name, Reason::PortRefuses);
         }
-        assert!(within(nodes.world, 3, || nodes.shards("b") == usize::from(SHARDS)));
+        assert!(advance_until(nodes.world, 3, || nodes.shards("b") == usize::from(SHARDS)));
     });
 }
 
@@ -143,7 +143,7 @@ fn a_node_that_an_operator_drained_stays_drained_after_it_was_slow() {
         for millis in [300, 0] {
             nodes.slow_down("b", millis);
             let is_replaced = || nodes.cluster.log().incarnation_of("b") != Some(incarnation);
-            assert!(!within(nodes.world, 20, is_replaced));
+            assert!(!advance_until(nodes.world, 20, is_replaced));
         }
     });
 }
@@ -156,9 +156,9 @@ fn of_several_slow_and_flapping_nodes_one_withdraws_at_a_time() {
             let rng = Rng::new(seed);
             let draining = || nodes.cluster.log().map().in_state(State::Draining).count();
             ["a", "b"].iter().for_each(|name| nodes.slow_down(name, 300));
-            assert!(within(nodes.world, 10, || draining() > 0), "seed {seed}");
+            assert!(advance_until(nodes.world, 10, || draining() > 0), "seed {seed}");
             for _ in 0..8 {
-                assert!(!within(nodes.world, rng.between(2, 8), || draining() > 1), "seed {seed}");
+                assert!(!advance_until(nodes.world, rng.between(2, 8), || draining() > 1), "seed {seed}");
                 let name = NAMES[rng.index(NAMES.len())];
                 match rng.below(3) {
                     0 => nodes.cluster.evict(name, Reason::Silent),

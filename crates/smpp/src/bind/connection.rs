@@ -8,17 +8,16 @@ use tokio::sync::mpsc::UnboundedReceiver;
 use tokio::time::{Instant, MissedTickBehavior, interval_at, timeout};
 use tokio_util::sync::CancellationToken;
 
-use super::frames::{self, FIRST_SEQUENCE, Frame, Frames};
+use super::frames::{self, BIND_SEQUENCE, Frame, FrameStream};
 use super::lanes::Lanes;
 use super::{Listener, Submission, Timing, Waiter, not_bound};
 use crate::status;
 
 const SEQUENCE_MAX: u32 = 0x7FFF_FFFF;
-/// How often timers are checked within the response timeout.
-const TICKS: u32 = 10;
+const CHECKS_PER_TIMEOUT: u32 = 10;
 
 pub(super) struct Connection {
-    frames: Frames,
+    frames: FrameStream,
     submissions: UnboundedReceiver<Submission>,
     timing: Timing,
     sequence: u32,
@@ -28,8 +27,12 @@ pub(super) struct Connection {
 }
 
 impl Connection {
-    pub(super) fn new(frames: Frames, submissions: UnboundedReceiver<Submission>, timing: Timing) -> Self {
-        let sequence = FIRST_SEQUENCE;
+    pub(super) fn new(
+        frames: FrameStream,
+        submissions: UnboundedReceiver<Submission>,
+        timing: Timing,
+    ) -> Self {
+        let sequence = BIND_SEQUENCE;
         let pending = HashMap::new();
         let enquired_at = Instant::now();
         Self { frames, submissions, timing, sequence, pending, enquired_at }
@@ -49,8 +52,8 @@ impl Connection {
         }
         result?;
         // If either step fails, the SMS center delivers again whatever is unanswered.
-        let _ = timeout(self.timing.unbind, self.finish(&mut lanes)).await;
-        let _ = timeout(self.timing.unbind, self.unbind()).await;
+        let _ = timeout(self.timing.unbind_timeout, self.finish(&mut lanes)).await;
+        let _ = timeout(self.timing.unbind_timeout, self.unbind()).await;
         Ok(())
     }
 
@@ -59,7 +62,7 @@ impl Connection {
         lanes: &mut Lanes<'_, L>,
         stop: &CancellationToken,
     ) -> Result<(), Reason> {
-        let period = self.timing.response / TICKS;
+        let period = self.timing.response_timeout / CHECKS_PER_TIMEOUT;
         let mut ticks = interval_at(Instant::now() + period, period);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
@@ -129,7 +132,7 @@ impl Connection {
 
     /// The response to an `enquire_link` also confirms that our earlier responses have arrived.
     async fn check_timers(&mut self, awaits_confirmation: bool) -> Result<(), Reason> {
-        let limit = self.timing.response;
+        let limit = self.timing.response_timeout;
         if self.pending.values().any(|(sent, waiter)| waiter.is_none() && sent.elapsed() >= limit) {
             return Err(frames::silent());
         }
@@ -138,7 +141,7 @@ impl Connection {
         // An unanswered submission suggests a dead connection, which would make every retry unknown too.
         let is_suspect = self.pending.len() < before;
         let needs_probe = awaits_confirmation && self.pending.values().all(|(_, waiter)| waiter.is_some());
-        if is_suspect || needs_probe || self.enquired_at.elapsed() >= self.timing.enquire {
+        if is_suspect || needs_probe || self.enquired_at.elapsed() >= self.timing.enquire_interval {
             self.enquired_at = Instant::now();
             self.request(Frame::request(&Pdu::EnquireLink), None).await?;
         }
@@ -154,7 +157,9 @@ impl Connection {
 
     async fn write(&mut self, frames: &[Frame]) -> Result<(), Reason> {
         for frame in frames {
-            timeout(self.timing.response, self.frames.write(frame)).await.map_err(|_| frames::silent())??;
+            timeout(self.timing.response_timeout, self.frames.write(frame))
+                .await
+                .map_err(|_| frames::silent())??;
         }
         Ok(())
     }

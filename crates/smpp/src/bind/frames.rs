@@ -25,17 +25,15 @@ use crate::incoming::HAS_HEADER;
 use crate::{Incoming, Segment, address, status};
 
 /// The largest PDU: a `message_payload` of 64 KiB, and the other fields.
-const FRAME_BYTES: usize = 72 << 10;
+const FRAME_BYTES_MAX: usize = 72 << 10;
 /// The header after `command_length`.
 const HEADER_BYTES: usize = 12;
 const RESPONSE_BIT: u32 = 0x8000_0000;
 /// The value of `registered_delivery` that requests a receipt for success and for failure.
 const FINAL_RECEIPT: u8 = 1;
 const VERSION_3_4: u8 = 0x34;
-/// The longest `message_id`.
-const ID_BYTES: usize = 64;
-/// The sequence number of the bind.
-pub(super) const FIRST_SEQUENCE: u32 = 1;
+const MESSAGE_ID_BYTES_MAX: usize = 64;
+pub(super) const BIND_SEQUENCE: u32 = 1;
 
 /// A PDU whose body is not decoded.
 pub(super) struct Frame {
@@ -54,8 +52,8 @@ impl Frame {
     }
 
     pub(super) fn submit_sm(from: &str, to: &str, segment: &Segment) -> Result<Self, Reason> {
-        let (from_ton, from_npi, from) = address::write(from);
-        let (to_ton, to_npi, to) = address::write(to);
+        let (from_ton, from_npi, from) = address::to_pdu(from);
+        let (to_ton, to_npi, to) = address::to_pdu(to);
         let too_long = |_| Reason::new(ErrorClass::ContentRejected, "The segment is too long.");
         let submit = SubmitSm::builder()
             .source_addr_ton(from_ton)
@@ -81,7 +79,7 @@ impl Frame {
         // The interface version, and an empty address range with its TON and NPI.
         body.put_slice(&[VERSION_3_4, 0, 0, 0]);
         let id = CommandId::BindTransceiver.into();
-        Self { id, status: status::OK, sequence: FIRST_SEQUENCE, body: body.freeze() }
+        Self { id, status: status::OK, sequence: BIND_SEQUENCE, body: body.freeze() }
     }
 
     /// The response to this request. That to a delivery has an empty `message_id`.
@@ -110,7 +108,7 @@ impl Frame {
 
     /// The id in a `submit_sm_resp`. The message was accepted, so nothing else in the body may cause an error.
     pub(super) fn message_id(&self) -> String {
-        let id = self.body.iter().take(ID_BYTES).take_while(|byte| **byte != 0);
+        let id = self.body.iter().take(MESSAGE_ID_BYTES_MAX).take_while(|byte| **byte != 0);
         id.copied().filter(u8::is_ascii_graphic).map(char::from).collect()
     }
 
@@ -132,9 +130,9 @@ fn field<T: FromStr>(value: &str, class: ErrorClass, name: &str) -> Result<T, Re
 }
 
 /// A connection to the SMS center.
-pub(super) struct Frames(Framed<Either<TcpStream, Box<TlsStream<TcpStream>>>, LengthDelimitedCodec>);
+pub(super) struct FrameStream(Framed<Either<TcpStream, Box<TlsStream<TcpStream>>>, LengthDelimitedCodec>);
 
-impl Frames {
+impl FrameStream {
     /// Safe to cancel.
     pub(super) async fn read(&mut self) -> Result<Frame, Reason> {
         let mut bytes = match self.0.next().await {
@@ -154,8 +152,7 @@ impl Frames {
     }
 }
 
-/// Connects and binds.
-pub(super) async fn open(settings: &Settings) -> Result<Frames, Reason> {
+pub(super) async fn connect_and_bind(settings: &Settings) -> Result<FrameStream, Reason> {
     let bind = Frame::bind(settings);
     let opening = async {
         let connected = connect(settings).await;
@@ -166,14 +163,14 @@ pub(super) async fn open(settings: &Settings) -> Result<Frames, Reason> {
             match frame.command() {
                 CommandId::BindTransceiverResp if frame.status == status::OK => return Ok(frames),
                 CommandId::EnquireLink => frames.write(&frame.response(status::OK)).await?,
-                _ => return Err(status::of_bind(frame.status)),
+                _ => return Err(status::bind_failure(frame.status)),
             }
         }
     };
-    timeout(settings.timing.response, opening).await.unwrap_or_else(|_| Err(silent()))
+    timeout(settings.timing.response_timeout, opening).await.unwrap_or_else(|_| Err(silent()))
 }
 
-async fn connect(settings: &Settings) -> io::Result<Frames> {
+async fn connect(settings: &Settings) -> io::Result<FrameStream> {
     let socket = TcpStream::connect(&settings.address).await?;
     socket.set_nodelay(true)?;
     let stream = match &settings.tls {
@@ -186,8 +183,8 @@ async fn connect(settings: &Settings) -> io::Result<Frames> {
     };
     // `command_length` counts its own four bytes.
     let codec =
-        LengthDelimitedCodec::builder().length_adjustment(-4).max_frame_length(FRAME_BYTES).new_codec();
-    Ok(Frames(Framed::new(stream, codec)))
+        LengthDelimitedCodec::builder().length_adjustment(-4).max_frame_length(FRAME_BYTES_MAX).new_codec();
+    Ok(FrameStream(Framed::new(stream, codec)))
 }
 
 pub(super) fn silent() -> Reason {
@@ -199,7 +196,7 @@ fn lost(error: &io::Error) -> Reason {
 }
 
 pub(super) fn unreachable(text: &str) -> Reason {
-    Reason::new(ErrorClass::Transient, text).fix(
+    Reason::new(ErrorClass::Transient, text).with_fix(
         "Check `server` (smpps:// is TLS), your firewall, and that the provider allows this node's IP address.",
     )
 }

@@ -3,14 +3,14 @@
 use rusmpp::CommandId;
 
 use super::frames::Frame;
-use crate::{Account, Alphabet, Content, ReceiptIds, text};
+use crate::{Account, Alphabet, Content, ReceiptIdFormat, text};
 
 /// Reads any bytes as the body of each PDU that an SMS center sends, down to its text or receipt.
 pub fn pdu(body: &[u8]) {
     for (alphabet, receipt_ids) in
-        [(Alphabet::Gsm, ReceiptIds::Same), (Alphabet::Latin1, ReceiptIds::Decimal)]
+        [(Alphabet::Gsm, ReceiptIdFormat::Same), (Alphabet::Latin1, ReceiptIdFormat::Decimal)]
     {
-        let account = Account { from: "100".to_owned(), alphabet, receipt_ids };
+        let account = Account { sender_address: "100".to_owned(), alphabet, receipt_ids };
         for id in [CommandId::DeliverSm, CommandId::DataSm] {
             let frame = Frame { id: id.into(), status: 0, sequence: 1, body: body.to_vec().into() };
             drop(account.message_id(&frame.message_id()));

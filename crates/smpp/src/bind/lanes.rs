@@ -13,11 +13,11 @@ use super::frames::Frame;
 use crate::{Content, Incoming, Piece, Unavailable, status};
 
 /// Unanswered deliveries. The connection must keep reading responses, so further ones get a temporary error.
-const DELIVERIES_MAX: usize = 1_000;
+const UNANSWERED_MAX: usize = 1_000;
 /// Responses that await confirmation. Further ones count as possibly lost.
 const UNCONFIRMED_MAX: usize = 10_000;
 /// The SMS center may have stopped waiting for a slower response.
-const PROMPT_RESPONSE: Duration = Duration::from_secs(5);
+const PROMPT_RESPONSE_WITHIN: Duration = Duration::from_secs(5);
 
 /// The two addresses, and whether it holds messages. A receipt can wait for a send, and must not delay them.
 type Lane = (String, String, bool);
@@ -29,11 +29,11 @@ struct Delivery {
 }
 
 /// A finished step of a lane. It has no delivery if it only confirmed a response.
-type Handled = (Lane, Option<(Delivery, Result<(), Unavailable>)>);
+type LaneResult = (Lane, Option<(Delivery, Result<(), Unavailable>)>);
 
 pub(super) struct Lanes<'a, L> {
     listener: &'a L,
-    running: FuturesUnordered<BoxFuture<'a, Handled>>,
+    running: FuturesUnordered<BoxFuture<'a, LaneResult>>,
     /// Has an entry for each running lane.
     waiting: HashMap<Lane, VecDeque<Delivery>>,
     /// The latest message of an idle lane, with the time of its prompt response.
@@ -66,11 +66,11 @@ impl<'a, L: Listener> Lanes<'a, L> {
 
     /// Accepts a delivery, or returns its rejection.
     pub(super) fn push(&mut self, request: Frame) -> Option<Frame> {
-        if self.count >= DELIVERIES_MAX {
+        if self.count >= UNANSWERED_MAX {
             return Some(request.response(status::TEMPORARY_ERROR));
         }
         let Some(incoming) = request.incoming() else {
-            self.listener.unreadable();
+            self.listener.on_unreadable();
             return Some(request.response(status::PERMANENT_ERROR));
         };
         self.count += 1;
@@ -96,7 +96,9 @@ impl<'a, L: Listener> Lanes<'a, L> {
                 // The reference of a long message already tells a new one from a redelivery.
                 let is_whole =
                     matches!(incoming.content, Content::Message(Piece { concatenation: None, .. }));
-                if is_whole && arrived.elapsed() < PROMPT_RESPONSE && self.unconfirmed.len() < UNCONFIRMED_MAX
+                if is_whole
+                    && arrived.elapsed() < PROMPT_RESPONSE_WITHIN
+                    && self.unconfirmed.len() < UNCONFIRMED_MAX
                 {
                     self.unconfirmed.insert(lane.clone(), (Instant::now(), incoming));
                 }
@@ -122,7 +124,7 @@ impl<'a, L: Listener> Lanes<'a, L> {
         self.waiting.insert(lane.clone(), queue);
         self.running.push(Box::pin(async move {
             if let Some((_, earlier)) = confirmed {
-                listener.acknowledged(&earlier).await;
+                listener.on_acknowledged(&earlier).await;
             }
             let Some(delivery) = delivery else { return (lane, None) };
             let result = listener.receive(delivery.incoming.clone()).await;

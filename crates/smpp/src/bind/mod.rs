@@ -39,27 +39,26 @@ pub struct Settings {
 #[derive(Clone, Copy, Debug)]
 pub struct Timing {
     /// For connecting and binding, for a write, and for a response.
-    pub response: Duration,
-    /// Between two `enquire_link`.
-    pub enquire: Duration,
+    pub response_timeout: Duration,
+    pub enquire_interval: Duration,
     /// How long a submission waits for the bind, and again for a place in the window.
-    pub admission: Duration,
+    pub admission_timeout: Duration,
     pub first_backoff: Duration,
     /// Also the wait after rejected credentials.
-    pub longest_backoff: Duration,
+    pub backoff_max: Duration,
     /// At a stop: for the requests in progress, and again for `unbind_resp`.
-    pub unbind: Duration,
+    pub unbind_timeout: Duration,
 }
 
 impl Default for Timing {
     fn default() -> Self {
         Self {
-            response: Duration::from_secs(10),
-            enquire: Duration::from_secs(30),
-            admission: Duration::from_secs(2),
+            response_timeout: Duration::from_secs(10),
+            enquire_interval: Duration::from_secs(30),
+            admission_timeout: Duration::from_secs(2),
             first_backoff: Duration::from_millis(250),
-            longest_backoff: Duration::from_secs(30),
-            unbind: Duration::from_secs(1),
+            backoff_max: Duration::from_secs(30),
+            unbind_timeout: Duration::from_secs(1),
         }
     }
 }
@@ -72,15 +71,15 @@ pub trait Listener: Send + Sync {
 
     /// The SMS center has received the response to this message, so an identical one is no redelivery. Called
     /// before the sender's next message is passed, and within a bounded time.
-    fn acknowledged(&self, _: &Incoming) -> impl Future<Output = ()> + Send {
+    fn on_acknowledged(&self, _: &Incoming) -> impl Future<Output = ()> + Send {
         std::future::ready(())
     }
 
     /// A delivery was too short to be read, and was rejected permanently.
-    fn unreadable(&self);
+    fn on_unreadable(&self);
 
     /// The bind was established, or else was lost or could not be established.
-    fn bind_changed(&self, state: Result<(), &Reason>);
+    fn on_bind_changed(&self, state: Result<(), &Reason>);
 }
 
 /// One bind of one account. [`Bind::run`] drives it.
@@ -126,9 +125,9 @@ impl Bind {
         loop {
             let started = Instant::now();
             let Err(reason) = self.serve_connection(listener).await else { break };
-            listener.bind_changed(Err(&reason));
+            listener.on_bind_changed(Err(&reason));
             if reason.class == ErrorClass::AuthExpired {
-                backoff = timing.longest_backoff;
+                backoff = timing.backoff_max;
             } else if started.elapsed() >= RESET_BACKOFF_AFTER {
                 backoff = timing.first_backoff;
             }
@@ -136,20 +135,21 @@ impl Bind {
             if timeout(backoff, self.stop.cancelled()).await.is_ok() {
                 break;
             }
-            backoff = timing.longest_backoff.min(backoff * 2);
+            backoff = timing.backoff_max.min(backoff * 2);
         }
         self.state.send_replace(State::Stopped);
     }
 
     /// `Ok` after a stop.
     async fn serve_connection(&self, listener: &impl Listener) -> Result<(), Reason> {
-        let Some(opened) = self.stop.run_until_cancelled(frames::open(&self.settings)).await else {
+        let Some(opened) = self.stop.run_until_cancelled(frames::connect_and_bind(&self.settings)).await
+        else {
             return Ok(());
         };
         let (sender, submissions) = mpsc::unbounded_channel();
         let connection = Connection::new(opened?, submissions, self.settings.timing);
         self.state.send_replace(State::Bound(sender));
-        listener.bind_changed(Ok(()));
+        listener.on_bind_changed(Ok(()));
         connection.serve(listener, &self.stop).await
     }
 
@@ -173,7 +173,7 @@ impl Bind {
     ///
     /// # Errors
     /// There is no bind.
-    pub async fn check(&self) -> Result<(), Reason> {
+    pub async fn await_bound(&self) -> Result<(), Reason> {
         let _ = self.state.subscribe().wait_for(|state| !matches!(state, State::Starting)).await;
         self.queue().await.map(drop)
     }
@@ -184,10 +184,11 @@ impl Bind {
     /// It was not accepted. If the class is `UnknownOutcome`, it was written and may have been accepted.
     pub async fn submit(&self, from: &str, to: &str, segment: &Segment) -> Result<String, Reason> {
         let frame = Frame::submit_sm(from, to, segment)?;
-        let place = timeout(self.settings.timing.admission, self.window.clone().acquire_owned()).await;
+        let place =
+            timeout(self.settings.timing.admission_timeout, self.window.clone().acquire_owned()).await;
         let place = place.ok().and_then(Result::ok).ok_or_else(|| {
             Reason::new(ErrorClass::RateLimited, "The bind's window is full.")
-                .fix("Raise `window` if the provider allows it, or lower `rate`.")
+                .with_fix("Raise `window` if the provider allows it, or lower `rate`.")
         })?;
         let (sender, response) = oneshot::channel();
         let submission = Submission { frame, waiter: Waiter { response: sender, _place: place } };
@@ -196,14 +197,14 @@ impl Bind {
         let response = response.await.map_err(unknown)??;
         match response.status {
             status::OK if !response.is_nack() => Ok(response.message_id()),
-            other => Err(status::of_submission(other)),
+            other => Err(status::submission_failure(other)),
         }
     }
 
     async fn queue(&self) -> Result<mpsc::UnboundedSender<Submission>, Reason> {
         let mut state = self.state.subscribe();
         let is_settled = |state: &State| matches!(state, State::Bound(_) | State::Stopped);
-        let _ = timeout(self.settings.timing.admission, state.wait_for(is_settled)).await;
+        let _ = timeout(self.settings.timing.admission_timeout, state.wait_for(is_settled)).await;
         match &*self.state.borrow() {
             State::Bound(queue) => Ok(queue.clone()),
             State::Down(reason) => Err(reason.clone()),

@@ -14,25 +14,25 @@ mod sets;
 
 use std::collections::BTreeSet;
 
-use holdfast_channel_adapters::{Address, Ignored, InboundEvent, Profile, Time};
+use holdfast_channel_adapters::{Address, IgnoreReason, InboundEvent, Profile, Time};
 
-use self::rows::{HOUR, Key, MARKER, PART, Part, Prefix};
-use self::sets::Set;
+use self::rows::{HOUR_MS, Key, MARKER, PART_ROW, Prefix, StoredPart};
+use self::sets::PartSet;
 use crate::{Account, Concatenation, Content, Incoming, Piece, Unavailable};
 
 /// For this many milliseconds, an identical delivery is a duplicate, unless the first was acknowledged.
-const DUPLICATE_WITHIN: u64 = 60_000;
+const DUPLICATE_WITHIN_MS: u64 = 60_000;
 /// An incomplete message is submitted when its first part is this old. It accepts parts for a minute less, so
 /// that no part joins it while it is being submitted.
-const INCOMPLETE_AFTER: u64 = 10 * 60_000;
-const JOIN_WITHIN: u64 = INCOMPLETE_AFTER - 60_000;
+const INCOMPLETE_AFTER_MS: u64 = 10 * 60_000;
+const JOIN_WITHIN: u64 = INCOMPLETE_AFTER_MS - 60_000;
 
 /// The key and value of a row.
 pub type StoredRow = (Vec<u8>, Vec<u8>);
 
 /// A change to the rows of one channel. Hours count from the Unix epoch.
 pub enum Change {
-    /// Until the first `Advance`, the scan's cursor is the earliest hour of a `Put`.
+    /// Until the first `AdvanceCursor`, the scan's cursor is the earliest hour of a `Put`.
     Put {
         hour: u64,
         key: Vec<u8>,
@@ -44,12 +44,11 @@ pub enum Change {
     },
     DeleteHour(u64),
     /// Moves the scan's cursor forward to this hour, and never back.
-    Advance(u64),
+    AdvanceCursor(u64),
 }
 
 /// What the server supplies for one channel.
 pub trait Host: Sync {
-    /// The time of day.
     fn now(&self) -> Time;
 
     /// A secure random number.
@@ -72,7 +71,7 @@ pub trait Host: Sync {
     ) -> impl Future<Output = Result<Vec<StoredRow>, Unavailable>> + Send;
 
     /// The first hour that may have rows.
-    fn cursor(&self) -> impl Future<Output = Result<Option<u64>, Unavailable>> + Send;
+    fn scan_cursor(&self) -> impl Future<Output = Result<Option<u64>, Unavailable>> + Send;
 
     /// Stores the changes durably, but not atomically.
     fn write(&self, changes: Vec<Change>) -> impl Future<Output = Result<(), Unavailable>> + Send;
@@ -104,7 +103,7 @@ impl<H: Host> Inbox<H> {
                 let customer = if self.account.has_address(source) { destination } else { source };
                 self.host.submit(self.account.receipt(customer, receipt)).await
             }
-            Content::Notice => self.host.submit(InboundEvent::ignored("", Ignored::Notice)).await,
+            Content::Notice => self.host.submit(InboundEvent::ignored("", IgnoreReason::Notice)).await,
         }
     }
 
@@ -112,7 +111,7 @@ impl<H: Host> Inbox<H> {
     ///
     /// # Errors
     /// An identical message may still be taken for a redelivery.
-    pub async fn acknowledged(&self, incoming: &Incoming) -> Result<(), Unavailable> {
+    pub async fn on_acknowledged(&self, incoming: &Incoming) -> Result<(), Unavailable> {
         let Content::Message(piece) = &incoming.content else { return Ok(()) };
         match self.recent_marker(self.marker_prefix(&incoming.source, piece)).await? {
             Some(marker) => self.host.write(vec![marker.delete()]).await,
@@ -126,20 +125,20 @@ impl<H: Host> Inbox<H> {
     /// # Errors
     /// The next scan must continue the work.
     pub async fn scan(&self) -> Result<(), Unavailable> {
-        let (Some(first), now) = (self.host.cursor().await?, self.host.now().0) else { return Ok(()) };
-        let is_overdue = |key: &Key| now.saturating_sub(key.arrived) >= INCOMPLETE_AFTER;
-        for hour in first..=now / HOUR {
-            let rows = self.host.read(hour, &[PART]).await?;
+        let (Some(first), now) = (self.host.scan_cursor().await?, self.host.now().0) else { return Ok(()) };
+        let is_overdue = |key: &Key| now.saturating_sub(key.arrived_at_ms) >= INCOMPLETE_AFTER_MS;
+        for hour in first..=now / HOUR_MS {
+            let rows = self.host.read(hour, &[PART_ROW]).await?;
             let keys = rows.iter().filter_map(|(key, _)| Key::decode(key)).filter(is_overdue);
             for prefix in keys.map(|key| key.prefix).collect::<BTreeSet<_>>() {
-                let sets = self.sets(prefix, hour).await?;
+                let sets = self.read_sets(prefix, hour).await?;
                 for set in sets.iter().filter(|set| is_overdue(&set.oldest().key)) {
                     self.submit_set(set).await?;
                 }
             }
-            if hour + 2 <= now / HOUR {
+            if hour + 2 <= now / HOUR_MS {
                 self.host.write(vec![Change::DeleteHour(hour)]).await?;
-                self.host.write(vec![Change::Advance(hour + 1)]).await?;
+                self.host.write(vec![Change::AdvanceCursor(hour + 1)]).await?;
             }
         }
         Ok(())
@@ -169,11 +168,11 @@ impl<H: Host> Inbox<H> {
             return Ok(());
         }
         let hash = self.host.hash(&[sender.as_bytes(), &place.reference.to_be_bytes(), &[place.total]]);
-        let key = self.new_key((PART, hash));
-        let value = self.host.encrypt(&key.encode(), Part::encode(sender, piece, place))?;
+        let key = self.new_key((PART_ROW, hash));
+        let value = self.host.encrypt(&key.encode(), StoredPart::encode(sender, piece, place))?;
         self.host.write(vec![key.put(value)]).await?;
         // Each node reads after its own write, so the last one to write sees all parts.
-        let sets = self.sets(key.prefix, key.hour().saturating_sub(1)).await?;
+        let sets = self.read_sets(key.prefix, key.hour().saturating_sub(1)).await?;
         for set in sets.iter().filter(|set| set.is_complete()) {
             self.submit_set(set).await?;
         }
@@ -181,13 +180,14 @@ impl<H: Host> Inbox<H> {
     }
 
     /// The messages with parts in this hour and the next.
-    async fn sets(&self, prefix: Prefix, hour: u64) -> Result<Vec<Set>, Unavailable> {
+    async fn read_sets(&self, prefix: Prefix, hour: u64) -> Result<Vec<PartSet>, Unavailable> {
         let mut parts = Vec::new();
         // The earlier hour is read first. A set's oldest row is deleted last, so it is never missed.
         for hour in [hour, hour + 1] {
             let rows = self.host.read(hour, &rows::encode_prefix(prefix)).await?;
-            let part =
-                |(key, value): StoredRow| Part::decode(Key::decode(&key)?, &self.host.decrypt(&key, value)?);
+            let part = |(key, value): StoredRow| {
+                StoredPart::decode(Key::decode(&key)?, &self.host.decrypt(&key, value)?)
+            };
             parts.extend(rows.into_iter().filter_map(part));
         }
         Ok(sets::group(parts, JOIN_WITHIN))
@@ -195,7 +195,7 @@ impl<H: Host> Inbox<H> {
 
     /// The message has the id of its oldest row, which is deleted last. Whatever a crash leaves of the set is
     /// therefore a duplicate.
-    async fn submit_set(&self, set: &Set) -> Result<(), Unavailable> {
+    async fn submit_set(&self, set: &PartSet) -> Result<(), Unavailable> {
         let oldest = set.oldest();
         self.submit(&oldest.sender, oldest.key, &set.pieces()).await?;
         let marker = |piece| self.new_key(self.marker_prefix(&oldest.sender, piece)).put(Vec::new());
@@ -210,7 +210,7 @@ impl<H: Host> Inbox<H> {
             account: String::new(),
             addresses: vec![Address::phone(sender)],
             provider_id: key.message_id(),
-            sent_at: Some(Time(key.arrived)),
+            sent_at: Some(Time(key.arrived_at_ms)),
             profile: Profile::default(),
             kind: sets::decode(pieces, self.account.alphabet),
         };
@@ -227,11 +227,14 @@ impl<H: Host> Inbox<H> {
 
     async fn recent_marker(&self, prefix: Prefix) -> Result<Option<Key>, Unavailable> {
         let now = self.host.now().0;
-        let since = now.saturating_sub(DUPLICATE_WITHIN);
-        for hour in since / HOUR..=(now + DUPLICATE_WITHIN) / HOUR {
+        let since = now.saturating_sub(DUPLICATE_WITHIN_MS);
+        for hour in since / HOUR_MS..=(now + DUPLICATE_WITHIN_MS) / HOUR_MS {
             let rows = self.host.read(hour, &rows::encode_prefix(prefix)).await?;
-            let recent =
-                rows.iter().filter_map(|(key, _)| Key::decode(key)).filter(|key| key.arrived > since).min();
+            let recent = rows
+                .iter()
+                .filter_map(|(key, _)| Key::decode(key))
+                .filter(|key| key.arrived_at_ms > since)
+                .min();
             if recent.is_some() {
                 return Ok(recent);
             }
@@ -240,6 +243,6 @@ impl<H: Host> Inbox<H> {
     }
 
     fn new_key(&self, prefix: Prefix) -> Key {
-        Key { prefix, arrived: self.host.now().0, random: self.host.random() }
+        Key { prefix, arrived_at_ms: self.host.now().0, random: self.host.random() }
     }
 }

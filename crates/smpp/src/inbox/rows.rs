@@ -4,9 +4,9 @@ use super::Change;
 use crate::{Concatenation, Piece};
 
 /// Milliseconds of one partition.
-pub(super) const HOUR: u64 = 3_600_000;
+pub(super) const HOUR_MS: u64 = 3_600_000;
 /// The kinds of row.
-pub(super) const PART: u8 = 1;
+pub(super) const PART_ROW: u8 = 1;
 pub(super) const MARKER: u8 = 2;
 const VERSION: u8 = 1;
 
@@ -16,8 +16,7 @@ pub(super) type Prefix = (u8, u128);
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Key {
     pub(super) prefix: Prefix,
-    /// Milliseconds since the Unix epoch.
-    pub(super) arrived: u64,
+    pub(super) arrived_at_ms: u64,
     pub(super) random: u64,
 }
 
@@ -32,7 +31,8 @@ pub(super) const fn encode_place(place: Concatenation) -> [u8; 4] {
 
 impl Key {
     pub(super) fn encode(self) -> Vec<u8> {
-        [&encode_prefix(self.prefix)[..], &self.arrived.to_be_bytes(), &self.random.to_be_bytes()].concat()
+        [&encode_prefix(self.prefix)[..], &self.arrived_at_ms.to_be_bytes(), &self.random.to_be_bytes()]
+            .concat()
     }
 
     pub(super) fn decode(bytes: &[u8]) -> Option<Self> {
@@ -41,18 +41,18 @@ impl Key {
         let (arrived, random) = rest.split_first_chunk()?;
         Some(Self {
             prefix: (*kind, u128::from_be_bytes(*hash)),
-            arrived: u64::from_be_bytes(*arrived),
+            arrived_at_ms: u64::from_be_bytes(*arrived),
             random: u64::from_be_bytes(random.try_into().ok()?),
         })
     }
 
     pub(super) const fn hour(self) -> u64 {
-        self.arrived / HOUR
+        self.arrived_at_ms / HOUR_MS
     }
 
     /// It reveals nothing about the sender or the text.
     pub(super) fn message_id(self) -> String {
-        format!("in-{:x}-{:016x}", self.arrived, self.random)
+        format!("in-{:x}-{:016x}", self.arrived_at_ms, self.random)
     }
 
     pub(super) fn put(self, value: Vec<u8>) -> Change {
@@ -64,15 +64,14 @@ impl Key {
     }
 }
 
-/// A stored part.
-pub(super) struct Part {
+pub(super) struct StoredPart {
     pub(super) key: Key,
     pub(super) sender: String,
     pub(super) place: Concatenation,
     pub(super) piece: Piece,
 }
 
-impl Part {
+impl StoredPart {
     /// An address in a PDU never contains a zero byte.
     pub(super) fn encode(sender: &str, piece: &Piece, place: Concatenation) -> Vec<u8> {
         [&[VERSION, piece.data_coding][..], &encode_place(place), sender.as_bytes(), &[0], &piece.bytes]

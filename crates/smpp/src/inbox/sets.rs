@@ -2,21 +2,20 @@
 
 use holdfast_channel_adapters::{InboundKind, InboundMessage};
 
-use super::rows::Part;
+use super::rows::StoredPart;
 use crate::{Alphabet, Piece, text};
 
-/// Stands for parts that never arrived.
-const GAP: &str = "[…]";
+const MISSING_PART_TEXT: &str = "[…]";
 
 /// The rows of one message, oldest first, including redeliveries. It is never empty.
-pub(super) struct Set(Vec<Part>);
+pub(super) struct PartSet(Vec<StoredPart>);
 
-impl Set {
-    pub(super) fn oldest(&self) -> &Part {
+impl PartSet {
+    pub(super) fn oldest(&self) -> &StoredPart {
         &self.0[0]
     }
 
-    pub(super) fn later(&self) -> &[Part] {
+    pub(super) fn later(&self) -> &[StoredPart] {
         &self.0[1..]
     }
 
@@ -37,17 +36,17 @@ impl Set {
 /// Groups the parts with one sender, reference and total. Senders reuse references, so a part starts the next
 /// message if its place is taken by other content, or if it arrived `within` milliseconds or more after the
 /// first.
-pub(super) fn group(mut parts: Vec<Part>, within: u64) -> Vec<Set> {
+pub(super) fn group(mut parts: Vec<StoredPart>, within: u64) -> Vec<PartSet> {
     parts.sort_by_key(|part| part.key);
-    let mut sets: Vec<Set> = Vec::new();
+    let mut sets: Vec<PartSet> = Vec::new();
     for part in parts {
-        let fits = |set: &&mut Set| {
-            part.key.arrived - set.oldest().key.arrived < within
+        let fits = |set: &&mut PartSet| {
+            part.key.arrived_at_ms - set.oldest().key.arrived_at_ms < within
                 && set.piece(part.place.number).is_none_or(|known| *known == part.piece)
         };
         match sets.last_mut().filter(fits) {
             Some(set) => set.0.push(part),
-            None => sets.push(Set(vec![part])),
+            None => sets.push(PartSet(vec![part])),
         }
     }
     sets
@@ -59,7 +58,7 @@ pub(super) fn decode(pieces: &[Option<&Piece>], alphabet: Alphabet) -> InboundKi
     let mut text = String::new();
     for run in pieces.chunk_by(|first, second| coding(first) == coding(second)) {
         let Some(data_coding) = coding(&run[0]) else {
-            text.push_str(GAP);
+            text.push_str(MISSING_PART_TEXT);
             continue;
         };
         let bytes: Vec<u8> = run.iter().flatten().flat_map(|piece| &piece.bytes).copied().collect();

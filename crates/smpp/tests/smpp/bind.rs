@@ -24,22 +24,22 @@ const ENQUIRE: u32 = 0x15;
 type Delivery = (Incoming, oneshot::Sender<Result<(), Unavailable>>);
 
 /// Lets the test decide the result of each delivery. A delivery that the test drops counts as stored.
-struct Recorder(mpsc::UnboundedSender<Delivery>, mpsc::UnboundedSender<Incoming>);
+struct ScriptedListener(mpsc::UnboundedSender<Delivery>, mpsc::UnboundedSender<Incoming>);
 
-impl Listener for Recorder {
+impl Listener for ScriptedListener {
     async fn receive(&self, incoming: Incoming) -> Result<(), Unavailable> {
         let (sender, result) = oneshot::channel();
         let _ = self.0.send((incoming, sender));
         result.await.unwrap_or(Ok(()))
     }
 
-    async fn acknowledged(&self, incoming: &Incoming) {
+    async fn on_acknowledged(&self, incoming: &Incoming) {
         let _ = self.1.send(incoming.clone());
     }
 
-    fn unreadable(&self) {}
+    fn on_unreadable(&self) {}
 
-    fn bind_changed(&self, _: Result<(), &Reason>) {}
+    fn on_bind_changed(&self, _: Result<(), &Reason>) {}
 }
 
 struct Center {
@@ -68,12 +68,12 @@ fn patient() -> Timing {
     let long = Duration::from_secs(600);
     let first_backoff = Duration::from_millis(1);
     Timing {
-        response: long,
-        enquire: long,
-        admission: long,
+        response_timeout: long,
+        enquire_interval: long,
+        admission_timeout: long,
         first_backoff,
-        longest_backoff: long,
-        unbind: long,
+        backoff_max: long,
+        unbind_timeout: long,
     }
 }
 
@@ -92,7 +92,7 @@ impl Center {
         let (sender, deliveries) = mpsc::unbounded_channel();
         let running = bind.clone();
         let (confirmations, acknowledged) = mpsc::unbounded_channel();
-        tokio::spawn(async move { running.run(&Recorder(sender, confirmations)).await });
+        tokio::spawn(async move { running.run(&ScriptedListener(sender, confirmations)).await });
         Self { socket, bind, deliveries, acknowledged }
     }
 
@@ -109,7 +109,9 @@ impl Center {
     fn submit(&self, to: &'static str) -> JoinHandle<Result<String, Reason>> {
         let bind = self.bind.clone();
         let account = account();
-        tokio::spawn(async move { bind.submit(&account.from, to, &account.segments("Hello", 0)[0]).await })
+        tokio::spawn(async move {
+            bind.submit(&account.sender_address, to, &account.segments("Hello", 0)[0]).await
+        })
     }
 
     async fn delivery(&mut self) -> Delivery {
@@ -223,9 +225,9 @@ async fn a_lost_connection_makes_a_written_submission_unknown_and_is_reopened() 
 
 #[tokio::test]
 async fn rejected_credentials_are_reported_and_messages_wait() {
-    let center = Center::start(Timing { admission: Duration::from_millis(1), ..patient() }).await;
+    let center = Center::start(Timing { admission_timeout: Duration::from_millis(1), ..patient() }).await;
     let _peer = center.accept(0x0E).await;
-    let reason = soon(center.bind.check()).await.unwrap_err();
+    let reason = soon(center.bind.await_bound()).await.unwrap_err();
     assert_eq!(reason.to_string(), "The SMS center rejected the credentials. (0x0000000E)");
     assert_eq!(class(center.submit(CUSTOMER)).await, ErrorClass::AuthExpired);
     soon(center.bind.stop()).await;
@@ -233,7 +235,7 @@ async fn rejected_credentials_are_reported_and_messages_wait() {
 
 #[tokio::test]
 async fn a_silent_connection_is_checked_and_replaced() {
-    let center = Center::start(Timing { response: Duration::from_millis(500), ..patient() }).await;
+    let center = Center::start(Timing { response_timeout: Duration::from_millis(500), ..patient() }).await;
     let mut peer = center.accept(0).await;
     let submission = center.submit(CUSTOMER);
     peer.expect(SUBMIT).await;
@@ -244,7 +246,11 @@ async fn a_silent_connection_is_checked_and_replaced() {
 
 #[tokio::test]
 async fn an_idle_link_is_checked() {
-    let timing = Timing { response: Duration::from_secs(2), enquire: Duration::from_millis(1), ..patient() };
+    let timing = Timing {
+        response_timeout: Duration::from_secs(2),
+        enquire_interval: Duration::from_millis(1),
+        ..patient()
+    };
     let center = Center::start(timing).await;
     let mut peer = center.accept(0).await;
     for _ in 0..2 {
@@ -377,7 +383,7 @@ async fn irregular_fields_do_not_cost_the_delivery() {
 
 #[tokio::test]
 async fn a_response_counts_as_received_only_once_the_connection_proves_alive() {
-    let mut center = Center::start(Timing { response: Duration::from_secs(3), ..patient() }).await;
+    let mut center = Center::start(Timing { response_timeout: Duration::from_secs(3), ..patient() }).await;
     let mut peer = center.accept(0).await;
     for is_lost in [true, false] {
         peer.send([DELIVER, 0, 1], &deliver_sm(CUSTOMER, 0, b"1", b"")).await;

@@ -6,8 +6,8 @@ use std::sync::{Mutex, MutexGuard};
 
 use holdfast_channel_adapters::{InboundEvent, InboundKind, ReceiptStatus, ReceiptTarget, Time, sms};
 use holdfast_smpp::{
-    Account, Change, Concatenation, Content, Host, Inbox, Incoming, Piece, RawReceipt, ReceiptIds, StoredRow,
-    Unavailable,
+    Account, Change, Concatenation, Content, Host, Inbox, Incoming, Piece, RawReceipt, ReceiptIdFormat,
+    StoredRow, Unavailable,
 };
 
 use super::{BUSINESS, CUSTOMER, account};
@@ -82,7 +82,7 @@ impl Host for Memory {
         Ok(rows.map(|((_, key), value)| (key, value)).collect())
     }
 
-    async fn cursor(&self) -> Result<Option<u64>, Unavailable> {
+    async fn scan_cursor(&self) -> Result<Option<u64>, Unavailable> {
         Ok(self.state().cursor)
     }
 
@@ -96,7 +96,7 @@ impl Host for Memory {
                 }
                 Change::Delete { hour, key } => drop(state.rows.remove(&(hour, key))),
                 Change::DeleteHour(hour) => state.rows.retain(|(own, _), _| *own != hour),
-                Change::Advance(hour) => state.cursor = state.cursor.max(Some(hour)),
+                Change::AdvanceCursor(hour) => state.cursor = state.cursor.max(Some(hour)),
             }
         }
         Ok(())
@@ -131,7 +131,7 @@ fn whole(data_coding: u8, bytes: &[u8]) -> Incoming {
 }
 
 /// A text in UCS-2, cut after every two code units.
-fn parts(text: &str) -> Vec<Incoming> {
+fn ucs2_parts(text: &str) -> Vec<Incoming> {
     let bytes = sms::encode_ucs2(text);
     let total = bytes.chunks(4).len() as u8;
     let part = |(number, bytes): (u8, &[u8])| {
@@ -167,7 +167,7 @@ async fn each_data_coding_is_decoded() {
 #[tokio::test]
 async fn the_stored_layout_of_a_part_never_changes() {
     let inbox = inbox();
-    inbox.receive(&parts("abc")[1]).await.unwrap();
+    inbox.receive(&ucs2_parts("abc")[1]).await.unwrap();
     let rows = inbox.host.state().rows.clone();
     let ((hour, key), value) = rows.first_key_value().unwrap();
     // The kind, 16 bytes of hash, the arrival time and 8 random bytes.
@@ -181,7 +181,7 @@ async fn the_stored_layout_of_a_part_never_changes() {
 #[tokio::test]
 async fn parts_are_joined_in_any_order_and_across_hours_before_decoding() {
     let inbox = inbox();
-    let parts = parts("a📦bcd");
+    let parts = ucs2_parts("a📦bcd");
     for index in [2, 0, 0, 1, 1, 2] {
         inbox.receive(&parts[index]).await.unwrap();
         wait(&inbox, MINUTE / 3);
@@ -195,8 +195,8 @@ async fn parts_are_joined_in_any_order_and_across_hours_before_decoding() {
 #[tokio::test]
 async fn the_scan_submits_an_incomplete_message_after_ten_minutes_and_deletes_old_hours() {
     let inbox = inbox();
-    let first = parts("aabbccdd");
-    for part in [&first[0], &first[3]].into_iter().chain(&parts("11223344")) {
+    let first = ucs2_parts("aabbccdd");
+    for part in [&first[0], &first[3]].into_iter().chain(&ucs2_parts("11223344")) {
         inbox.receive(part).await.unwrap();
     }
     wait(&inbox, 10 * MINUTE - 1);
@@ -216,7 +216,7 @@ async fn the_scan_submits_an_incomplete_message_after_ten_minutes_and_deletes_ol
 
 #[tokio::test]
 async fn a_crash_at_any_step_neither_loses_nor_duplicates_a_message() {
-    let mut deliveries = parts("aabbcc");
+    let mut deliveries = ucs2_parts("aabbcc");
     deliveries.push(whole(0, b"short"));
     for steps in 0..=12 {
         let inbox = inbox();
@@ -236,7 +236,7 @@ async fn a_crash_at_any_step_neither_loses_nor_duplicates_a_message() {
 }
 
 /// The message id and the status or error code; `None` if the receipt is ignored.
-async fn read_receipt(receipt_ids: ReceiptIds, incoming: Incoming) -> Option<(String, String)> {
+async fn read_receipt(receipt_ids: ReceiptIdFormat, incoming: Incoming) -> Option<(String, String)> {
     let inbox = Inbox { account: Account { receipt_ids, ..account() }, ..inbox() };
     inbox.receive(&incoming).await.expect("it is stored");
     let event = inbox.host.state().events.remove(0);
@@ -251,7 +251,7 @@ async fn read_receipt(receipt_ids: ReceiptIds, incoming: Incoming) -> Option<(St
 
 #[tokio::test]
 async fn a_receipt_names_the_id_of_its_submission() {
-    use ReceiptIds::{Decimal, Same};
+    use ReceiptIdFormat::{Decimal, Same};
     for (ids, submitted, text, tlvs, expected) in [
         (
             Same,

@@ -4,13 +4,17 @@
 mod bind;
 mod inbox;
 
-use holdfast_smpp::{Account, Alphabet, ReceiptIds};
+use holdfast_smpp::{Account, Alphabet, ReceiptIdFormat};
 
 const BUSINESS: &str = "15550001111";
 const CUSTOMER: &str = "15552223333";
 
 fn account() -> Account {
-    Account { from: format!("+{BUSINESS}"), alphabet: Alphabet::Gsm, receipt_ids: ReceiptIds::Same }
+    Account {
+        sender_address: format!("+{BUSINESS}"),
+        alphabet: Alphabet::Gsm,
+        receipt_ids: ReceiptIdFormat::Same,
+    }
 }
 
 #[test]

@@ -10,13 +10,13 @@ use calamine::{Reader as _, SheetType, SheetVisible, Xlsx, XlsxError};
 
 use crate::SheetError;
 use crate::cell::{is_padding, shorten};
-use crate::reader::HEADER_ROWS;
+use crate::reader::HEADER_SEARCH_ROWS;
 use crate::records::{COLUMNS_MAX, Records};
 
 /// The largest sheet as CSV, in which each empty cell before a value takes a byte.
 const TEXT_BYTES_MAX: usize = 16 << 20;
 /// Sheets in which a header is searched.
-const SEARCHED_SHEETS: usize = 16;
+const SEARCHED_SHEETS_MAX: usize = 16;
 
 type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
 
@@ -25,11 +25,11 @@ type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
 pub struct Worksheet {
     pub name: String,
     /// The names of all visible sheets.
-    pub names: Vec<String>,
+    pub sheet_names: Vec<String>,
     /// Comma-separated, with one record for each row from the first.
     pub csv: String,
     /// Whether the workbook has formulas without results, which are read as empty cells.
-    pub lacks_results: bool,
+    pub lacks_formula_results: bool,
 }
 
 /// Whether a file starts like a workbook.
@@ -57,12 +57,12 @@ impl Worksheet {
             None => best(&mut workbook, &names, score).ok_or(SheetError::UnreadableWorkbook)?,
         };
         let csv = to_csv(&mut workbook, &name, usize::MAX)?;
-        Ok(Self { name, names, csv, lacks_results: package.lacks_results })
+        Ok(Self { name, sheet_names: names, csv, lacks_formula_results: package.lacks_formula_results })
     }
 
     /// The text, for a caller that has no preview in which to show a warning.
     pub fn into_complete_csv(self) -> Result<String, SheetError> {
-        if self.lacks_results { Err(SheetError::MissingResults) } else { Ok(self.csv) }
+        if self.lacks_formula_results { Err(SheetError::MissingResults) } else { Ok(self.csv) }
     }
 }
 
@@ -79,14 +79,14 @@ fn named(names: &[String], chosen: &str) -> Result<String, SheetError> {
 
 fn best(workbook: &mut Workbook<'_>, names: &[String], score: impl Fn(&[String]) -> usize) -> Option<String> {
     // An empty sheet ranks last. An unreadable one is an error only if no other has a header.
-    let rank = |name: &&String| match to_csv(workbook, name, HEADER_ROWS) {
+    let rank = |name: &&String| match to_csv(workbook, name, HEADER_SEARCH_ROWS) {
         Ok(start) => {
             let records = Records::new(start.as_bytes(), b',', 0).map_while(Result::ok);
             records.filter(|record| !record.cells.is_empty()).map(|record| score(&record.cells)).max()
         }
         Err(_) => Some(0),
     };
-    names.iter().take(SEARCHED_SHEETS).rev().max_by_key(rank).cloned()
+    names.iter().take(SEARCHED_SHEETS_MAX).rev().max_by_key(rank).cloned()
 }
 
 /// The sheet, up to `rows` rows that have values.
@@ -95,7 +95,8 @@ fn to_csv(workbook: &mut Workbook<'_>, name: &str, mut rows: usize) -> Result<St
     let (mut csv, mut last, mut blanks) = (String::new(), None::<(u32, u32)>, 0);
     while let Some((cell, style)) = cells.next_cell_with_style_id().map_err(unreadable)? {
         let format = cells.styles().get(style).and_then(|style| style.number_format.as_ref());
-        let value = text::of(cell.get_value(), format.map_or("", |format| format.format_code.as_str()));
+        let value =
+            text::cell_text(cell.get_value(), format.map_or("", |format| format.format_code.as_str()));
         // Any number of cells can refer to one long string, so blank ones count too.
         if csv.len() + blanks + value.len() > TEXT_BYTES_MAX {
             return Err(SheetError::SheetTooLarge(TEXT_BYTES_MAX));

@@ -8,7 +8,6 @@ use zip::ZipArchive;
 
 use crate::SheetError;
 
-/// The most bytes of all parts together.
 const UNPACKED_BYTES_MAX: u64 = 64 << 20;
 const PARTS_MAX: usize = 10_000;
 const SHEETS_MAX: usize = 1_000;
@@ -16,16 +15,16 @@ const SHEETS_MAX: usize = 1_000;
 const STYLES_MAX: usize = 100_000;
 const STRINGS_MAX: usize = 1_000_000;
 /// The tag of a number format or font name, which is copied into every style that uses it.
-const STYLE_TAG_BYTES: usize = 1 << 10;
+const STYLE_TAG_BYTES_MAX: usize = 1 << 10;
 /// The tag of a sheet or its path, which is copied likewise.
-const PATH_TAG_BYTES: usize = 16 << 10;
+const PATH_TAG_BYTES_MAX: usize = 16 << 10;
 const DEPTH_MAX: usize = 100_000;
 
 /// What the parts of a workbook contain.
 #[derive(Default)]
 pub(super) struct Package {
     /// Whether a formula has no stored result, as when a script wrote it.
-    pub lacks_results: bool,
+    pub lacks_formula_results: bool,
     sheets: usize,
     styles: usize,
     strings: usize,
@@ -80,7 +79,7 @@ impl Package {
                     depth = depth.saturating_sub(1);
                     match tag.local_name().as_ref() {
                         "f" => awaits_result = is_number,
-                        "c" => self.lacks_results |= awaits_result,
+                        "c" => self.lacks_formula_results |= awaits_result,
                         _ => {}
                     }
                 }
@@ -92,10 +91,10 @@ impl Package {
 
     fn count(&mut self, tag: &BytesStart<'_>) -> Result<(), SheetError> {
         let (what, count, limit) = match tag.local_name().as_ref() {
-            "numFmt" | "name" => return at_most("bytes in a style", tag.len(), STYLE_TAG_BYTES),
-            "Relationship" => return at_most("bytes in a link", tag.len(), PATH_TAG_BYTES),
+            "numFmt" | "name" => return at_most("bytes in a style", tag.len(), STYLE_TAG_BYTES_MAX),
+            "Relationship" => return at_most("bytes in a link", tag.len(), PATH_TAG_BYTES_MAX),
             "sheet" => {
-                at_most("bytes in a sheet's name", tag.len(), PATH_TAG_BYTES)?;
+                at_most("bytes in a sheet's name", tag.len(), PATH_TAG_BYTES_MAX)?;
                 ("sheets", &mut self.sheets, SHEETS_MAX)
             }
             "xf" | "font" | "fill" | "border" | "definedName" => {

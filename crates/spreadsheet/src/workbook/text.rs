@@ -7,12 +7,11 @@ use calamine::{DataRef, ExcelDateTime};
 /// A spreadsheet keeps 15 digits, so a number from here on has lost some.
 const EXACT_BELOW: f64 = 1e15;
 /// The serial number of the year 10000.
-const DAYS_MAX: f64 = 2_958_466.0;
-/// The longest number format that is applied.
-const FORMAT_BYTES: usize = 64;
+const DATE_SERIAL_MAX: f64 = 2_958_466.0;
+const FORMAT_BYTES_MAX: usize = 64;
 
 /// `format` is the cell's number format.
-pub(super) fn of<'a>(value: &'a DataRef<'_>, format: &str) -> Cow<'a, str> {
+pub(super) fn cell_text<'a>(value: &'a DataRef<'_>, format: &str) -> Cow<'a, str> {
     match value {
         DataRef::Empty => "".into(),
         DataRef::SharedString(text) => Cow::Borrowed(text),
@@ -31,13 +30,13 @@ fn number(value: f64, format: &str) -> String {
         return rounded.replace('E', "E+");
     }
     let plain = rounded.parse().unwrap_or(value).to_string();
-    patterned(&plain, format).unwrap_or(plain)
+    apply_digit_format(&plain, format).unwrap_or(plain)
 }
 
 /// Applies a format such as `00000`, `+0` or `"K-"000`, whose zeros and signs belong to an identifier. Formats
 /// of amounts, with separators or conditions, give `None`.
-fn patterned(digits: &str, format: &str) -> Option<String> {
-    if !crate::cell::is_digits(digits) || format.len() > FORMAT_BYTES {
+fn apply_digit_format(digits: &str, format: &str) -> Option<String> {
+    if !crate::cell::is_digits(digits) || format.len() > FORMAT_BYTES_MAX {
         return None;
     }
     // Each symbol, and whether it stands for a digit.
@@ -70,7 +69,7 @@ fn patterned(digits: &str, format: &str) -> Option<String> {
 
 fn time(value: &ExcelDateTime) -> String {
     let days = value.as_f64();
-    if !(0.0..DAYS_MAX).contains(&days) {
+    if !(0.0..DATE_SERIAL_MAX).contains(&days) {
         // As a spreadsheet shows it.
         return "#####".to_owned();
     }

@@ -2,7 +2,7 @@
 
 use holdfast_spreadsheet::{Kind, addresses};
 
-use super::{rows, sheet};
+use super::{describe_rows, sheet};
 
 fn fields(kind: Kind, header: &str) -> String {
     let columns = sheet(kind, header).columns;
@@ -60,5 +60,5 @@ fn staff_lists_are_recognized() {
     let header = "First Name [Required],Last Name [Required],Email Address [Required],Password,Groups";
     assert_eq!(fields(Kind::Agents, header), "first_name last_name name - teams");
     let roles = sheet(Kind::Agents, "name;role\na;Account Administrator, Team Lead | Agent");
-    assert_eq!(rows(&roles), ["name=a|roles=admin, supervisor, agent"]);
+    assert_eq!(describe_rows(&roles), ["name=a|roles=admin, supervisor, agent"]);
 }

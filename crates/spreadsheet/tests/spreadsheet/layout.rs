@@ -1,8 +1,8 @@
 //! Encodings, separators, headers and row numbers.
 
-use holdfast_spreadsheet::{BYTES_MAX, Encoding, Kind, Options, ROWS_MAX, read};
+use holdfast_spreadsheet::{Encoding, FILE_BYTES_MAX, Kind, Options, ROWS_MAX, read};
 
-use super::{causes, rows, sheet, utf16};
+use super::{causes, describe_rows, sheet, utf16};
 
 const PLAIN: &str = "name,nick,queues\nzoe,Zoë Groß,\"sales, support\"\njo,Jörg,support\n";
 const EXPECTED: [&str; 2] =
@@ -23,7 +23,7 @@ fn every_layout_gives_the_same_rows() {
         "name, nick, queues\n\"zoe\" , \"Zoë\u{a0}Groß\", \"sales\nsupport\"\n\u{feff}name,nick,queues\njo,Jörg,support",
         "Name|User name|Queues\nZoë Groß|zoe|sales, support\nJörg|jo|support\n\0\0\0",
     ] {
-        assert_eq!(rows(&sheet(Kind::Agents, file)), EXPECTED, "{file:?}");
+        assert_eq!(describe_rows(&sheet(Kind::Agents, file)), EXPECTED, "{file:?}");
     }
 }
 
@@ -37,12 +37,12 @@ fn every_detectable_encoding_gives_the_same_rows() {
         (encoding_rs::WINDOWS_1252.encode(PLAIN).0.into_owned(), "windows-1252"),
     ] {
         let sheet = sheet(Kind::Agents, file);
-        assert_eq!(rows(&sheet), EXPECTED, "{name}");
+        assert_eq!(describe_rows(&sheet), EXPECTED, "{name}");
         assert_eq!(
             (sheet.encoding.name().as_str(), sheet.is_encoding_guessed),
             (name, name == "windows-1252")
         );
-        assert_eq!(sheet.samples, ["Zoë Groß", "Jörg"]);
+        assert_eq!(sheet.encoding_samples, ["Zoë Groß", "Jörg"]);
     }
 }
 
@@ -63,7 +63,7 @@ fn excels_csv_is_read_in_the_code_page_of_its_country() {
         let text = format!("name;nick\r\n{}", lines.concat());
         let file = encoding_rs::Encoding::for_label(name.as_bytes()).unwrap().encode(&text).0;
         let expected: Vec<_> = (0..).zip(nicks).map(|(at, nick)| format!("name=a{at}|nick={nick}")).collect();
-        assert_eq!(rows(&sheet(Kind::Agents, file)), expected);
+        assert_eq!(describe_rows(&sheet(Kind::Agents, file)), expected);
     }
 }
 
@@ -71,16 +71,19 @@ fn excels_csv_is_read_in_the_code_page_of_its_country() {
 fn a_code_page_can_be_chosen() {
     let options = Options { encoding: Some(Encoding::named("macintosh").unwrap()), ..Options::default() };
     let sheet = read(b"name,nick\nx,J\x9frgen", Kind::Agents, &options).unwrap();
-    assert_eq!(rows(&sheet), ["name=x|nick=Jürgen"]);
+    assert_eq!(describe_rows(&sheet), ["name=x|nick=Jürgen"]);
     assert!(Encoding::named("klingon").unwrap_err().to_string().contains("unknown encoding `klingon`"));
 }
 
 #[test]
 fn rows_in_another_encoding_than_their_file_are_reported() {
     let marked = [b"\xef\xbb\xbf", PLAIN.as_bytes(), b"x,Ren\xe9,support"].concat();
-    assert_eq!(rows(&sheet(Kind::Agents, marked)), [EXPECTED[0], EXPECTED[1], "WrongEncoding"]);
+    assert_eq!(describe_rows(&sheet(Kind::Agents, marked)), [EXPECTED[0], EXPECTED[1], "WrongEncoding"]);
     let mostly_legacy = b"name,nick\na,Ren\xe9e M\xfcller\nb,J\xc3\xb6rg";
-    assert_eq!(rows(&sheet(Kind::Agents, mostly_legacy)), ["name=a|nick=Renée Müller", "WrongEncoding"]);
+    assert_eq!(
+        describe_rows(&sheet(Kind::Agents, mostly_legacy)),
+        ["name=a|nick=Renée Müller", "WrongEncoding"]
+    );
     assert!(error(utf16(PLAIN, u16::to_le_bytes)).contains("UTF-16 without a byte order mark"));
 }
 
@@ -90,7 +93,7 @@ fn rows_are_numbered_as_in_a_spreadsheet() {
     let sheet = sheet(Kind::Responses, file);
     assert_eq!(sheet.header_row, 3);
     assert_eq!(sheet.rows.iter().map(|row| row.number).collect::<Vec<_>>(), [4, 7]);
-    assert_eq!(rows(&sheet), ["name=a|text=one\ntwo", "name=b|text=say \"hi\""]);
+    assert_eq!(describe_rows(&sheet), ["name=a|text=one\ntwo", "name=b|text=say \"hi\""]);
 }
 
 #[test]
@@ -101,7 +104,7 @@ fn an_unreadable_file_is_rejected_with_its_cause() {
     assert!(error(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").contains("binary data"));
     assert!(error(" \n\n").contains("empty"));
     assert!(error("name,nick\n\na,\"Ann\nb,Bob\n").starts_with("row 3 opens a quotation mark"));
-    assert!(error(vec![b'a'; BYTES_MAX + 1]).contains("larger than 10 MiB"));
+    assert!(error(vec![b'a'; FILE_BYTES_MAX + 1]).contains("larger than 10 MiB"));
     assert!(error(format!("name\n{}x", ",".repeat(1_000))).contains("row 2 has more than 1000 columns"));
     assert!(error(format!("a\n{}", "b\n".repeat(ROWS_MAX + 1))).contains("more than 50000 rows"));
 }
@@ -117,9 +120,9 @@ fn unknown_columns_are_ignored_until_they_are_mapped() {
             columns.iter().map(|(letter, field)| ((*letter).to_owned(), (*field).to_owned())).collect();
         read(file.as_bytes(), Kind::Contacts, &Options { columns, ..Options::default() })
     };
-    assert_eq!(rows(&mapped(&[("A", "customer")]).unwrap()), ["customer=17"]);
+    assert_eq!(describe_rows(&mapped(&[("A", "customer")]).unwrap()), ["customer=17"]);
     let both = mapped(&[("A", "customer"), ("b", "attribute.city")]).unwrap();
-    assert_eq!(rows(&both), ["attribute.city=Lyon|customer=17"]);
+    assert_eq!(describe_rows(&both), ["attribute.city=Lyon|customer=17"]);
     let twice = mapped(&[("A", "customer"), ("B", "customer")]).unwrap();
     assert!(twice.mapping_error.unwrap().contains("columns A and B are both `customer`"));
     assert!(mapped(&[("C", "email")]).unwrap_err().to_string().contains("no column `C`"));
@@ -131,7 +134,7 @@ fn rows_that_are_split_wrongly_or_are_not_data_are_invalid() {
     let file = "customer,name\n1,Lee, Ann\n2,\"Bo\" Li\n3,Cy\nTotal,3\nExported in May\n-----\n";
     let sheet = sheet(Kind::Contacts, file);
     assert_eq!(
-        rows(&sheet),
+        describe_rows(&sheet),
         ["ExtraCells", "StrayQuote", "customer=3|name=Cy", "NotData", "NotData", "NotData"]
     );
     assert_eq!(sheet.rows[0].problems[0].column.as_deref(), Some("C"));

@@ -14,7 +14,7 @@ fn sheet(kind: Kind, file: impl AsRef<[u8]>) -> Sheet {
 }
 
 /// Each row as `field=value|…`, or as its first problem.
-fn rows(sheet: &Sheet) -> Vec<String> {
+fn describe_rows(sheet: &Sheet) -> Vec<String> {
     let row = |row: &holdfast_spreadsheet::Row| match row.problems.first() {
         Some(problem) => format!("{:?}", problem.cause),
         None => {

@@ -2,19 +2,19 @@
 
 use holdfast_spreadsheet::{Cause, Kind};
 
-use super::{causes, rows, sheet};
+use super::{causes, describe_rows, sheet};
 
 #[test]
 fn headers_are_matched_in_english_and_german() {
     let contacts =
         "Kunden-Nr.;E-Mail-Adresse;Name;Vorname;Handy;Attribut: Ort;Notiz\n7;a@b.de;Li;Bo;+49 171 1;Ulm;x";
     assert_eq!(
-        rows(&sheet(Kind::Contacts, contacts)),
+        describe_rows(&sheet(Kind::Contacts, contacts)),
         ["attribute.ort=Ulm|customer=7|email=a@b.de|first_name=Bo|last_name=Li|mobile=+49 171 1"]
     );
     let responses = "Titel,KÜRZEL,Text (de),text_EN,text.pt_BR,Text length\nhi,h,Hallo,Hello,Olá,5";
     assert_eq!(
-        rows(&sheet(Kind::Responses, responses)),
+        describe_rows(&sheet(Kind::Responses, responses)),
         ["name=hi|shortcut=h|text.de=Hallo|text.en=Hello|text.pt-br=Olá"]
     );
 }
@@ -30,7 +30,7 @@ fn numbers_booleans_and_lists_are_normalized() {
         "a;3,0E+00;agent admin;german:３ tax:1;1;0;２",
         "a;+3;\"agent;admin\";\"german:3\ntax:1\";x;nein;'2",
     ] {
-        assert_eq!(rows(&sheet(Kind::Agents, format!("{header}\n{row}"))), [expected], "{row}");
+        assert_eq!(describe_rows(&sheet(Kind::Agents, format!("{header}\n{row}"))), [expected], "{row}");
     }
 }
 
@@ -38,7 +38,7 @@ fn numbers_booleans_and_lists_are_normalized() {
 fn text_markers_are_removed() {
     let file = "customer,phone,name\n\"=\"\"007\"\"\",'+49 30 1234,'t Hart\n=\"008\",,Bo\n'009,,Cy\n";
     assert_eq!(
-        rows(&sheet(Kind::Contacts, file)),
+        describe_rows(&sheet(Kind::Contacts, file)),
         ["customer=007|name='t Hart|phone=+49 30 1234", "customer=008|name=Bo", "customer=009|name=Cy"]
     );
 }
@@ -69,7 +69,7 @@ fn damaged_values_are_row_errors() {
 fn a_problem_names_its_column_and_value() {
     let mut sheet = sheet(Kind::Contacts, "name;;phone\nAnn;;#REF!");
     let problem = &mut sheet.rows[0].problems[0];
-    problem.locate(&sheet.columns);
+    problem.set_column(&sheet.columns);
     assert_eq!((problem.column.as_deref(), problem.field.as_deref()), (Some("C"), Some("phone")));
     assert!(problem.message.starts_with("`#REF!` is a spreadsheet error"), "{}", problem.message);
 }

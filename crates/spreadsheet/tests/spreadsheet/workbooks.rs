@@ -6,7 +6,7 @@ use holdfast_spreadsheet::{Kind, Options, read, read_sheet};
 use zip::write::SimpleFileOptions;
 use zip::{ZipArchive, ZipWriter};
 
-use super::{rows, sheet};
+use super::{describe_rows, sheet};
 
 const OPENPYXL: &[u8] = include_bytes!("../workbooks/openpyxl.xlsx");
 const XLSXWRITER: &[u8] = include_bytes!("../workbooks/xlsxwriter.xlsx");
@@ -44,7 +44,7 @@ fn the_fitting_visible_sheet_is_read_with_its_number_formats() {
     for file in [OPENPYXL, XLSXWRITER] {
         let contacts = sheet(Kind::Contacts, file);
         assert_eq!(
-            rows(&contacts),
+            describe_rows(&contacts),
             [
                 "attribute.since=2024-02-29|customer=00007|mobile=+491713920001|name=Zoë \"Z\" Groß",
                 "attribute.since=0.3|customer=20577|email=ben@example.com ::: roth@example.org|\
@@ -53,9 +53,12 @@ fn the_fitting_visible_sheet_is_read_with_its_number_formats() {
         );
         assert_eq!((contacts.header_row, contacts.rows[1].number, &*contacts.columns[0].letter), (3, 6, "B"));
         assert_eq!(contacts.warning, None);
-        assert_eq!(rows(&sheet(Kind::Responses, file)), ["name=bye|text=Thanks,\nand <goodbye>"]);
+        assert_eq!(describe_rows(&sheet(Kind::Responses, file)), ["name=bye|text=Thanks,\nand <goodbye>"]);
         let named = |name| read_sheet(file, Kind::Contacts, &Options::default(), Some(name));
-        assert_eq!(rows(&named("damaged").unwrap()), ["customer=1.23456789012346E+17", "customer=K-004-2"]);
+        assert_eq!(
+            describe_rows(&named("damaged").unwrap()),
+            ["customer=1.23456789012346E+17", "customer=K-004-2"]
+        );
         assert!(named("Other").unwrap_err().to_string().contains("one of Empty, Our team, Customers"));
     }
 }
@@ -65,7 +68,7 @@ fn a_formula_gives_its_result_or_a_warning() {
     assert!(sheet(Kind::Contacts, FORMULA).warning.unwrap().contains("formulas without results"));
     let saved =
         sheet(Kind::Contacts, with_cells("<c r='A2'><f>1+1</f><v>2</v></c><c r='A3' t='e'><v>#N/A</v></c>"));
-    assert_eq!(rows(&saved), ["customer=2", "FormulaError"]);
+    assert_eq!(describe_rows(&saved), ["customer=2", "FormulaError"]);
     assert_eq!(saved.warning, None);
 }
 

@@ -2,20 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::limits::AGENT_DAY_MAX;
+use holdfast_base::limits::AGENT_DAY_MAX_MS;
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
 use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Stage};
-use holdfast_domain::agent::{AgentDay, Load, NO_ANSWER};
+use holdfast_domain::agent::{AgentDay, Load, NO_ANSWER_REASON};
 
-use super::{AgentDaySummary, Aggregate, NONE, OTHER, Summary};
+use super::{AgentDaySummary, Aggregate, NONE_LABEL, OTHER_LABEL, Summary};
 use crate::reports::{Dimensions, IntervalRow, Measure, Quarter, Vector};
 
 /// The reason of a ready agent whose whole capacity is taken by work in another system.
 const EXTERNAL_WORK: &str = "external_work";
 
 /// How long after its start a journal's time is counted. One lasts longer only if no node was running.
-const COUNTED_MAX: u64 = AGENT_DAY_MAX + Quarter::MILLIS;
+const COUNTED_MS_MAX: u64 = AGENT_DAY_MAX_MS + Quarter::MILLIS;
 
 /// What the aggregation of an agent's journal needs besides its events.
 #[derive(Clone, Copy, Debug)]
@@ -23,7 +23,7 @@ pub struct AgentContext<'a> {
     /// The newest configuration version that has the agent.
     pub center: &'a Center,
     /// The unit in the journal's previous summary, so that an agent's move does not change history.
-    pub unit: Option<&'a str>,
+    pub previous_unit: Option<&'a str>,
     /// An open journal is counted up to this time, or up to its last event if that is later.
     pub until: Time,
 }
@@ -38,22 +38,26 @@ pub fn agent_day(events: &[AgentEvent], context: AgentContext<'_>) -> Option<Agg
         return None;
     }
     let units = account.map_or(&[][..], |account| account.units.as_slice());
-    let unit = context.unit.or_else(|| units.first().map(String::as_str))?;
+    let unit = context.previous_unit.or_else(|| units.first().map(String::as_str))?;
     let configured = units.iter().map(String::as_str).chain([unit]);
     let configured = configured.filter_map(|unit| context.center.units.get(unit));
     let mut timeline = Timeline {
-        reasons: configured.flat_map(|unit| &unit.reasons).map(String::as_str).chain([NO_ANSWER]).collect(),
+        reasons: configured
+            .flat_map(|unit| &unit.reasons)
+            .map(String::as_str)
+            .chain([NO_ANSWER_REASON])
+            .collect(),
         counted_to: first.at,
-        limit: first.at.plus(COUNTED_MAX),
+        limit: first.at.plus(COUNTED_MS_MAX),
         quarters: BTreeMap::new(),
     };
     let mut day = AgentDay::new(agent.clone(), 0);
     for event in events {
-        timeline.count(&day, event.at);
+        timeline.count_until(&day, event.at);
         day.apply(event);
     }
     if day.is_open() {
-        timeline.count(&day, context.until);
+        timeline.count_until(&day, context.until);
     }
     Some(timeline.finish(Dimensions {
         unit: unit.to_owned(),
@@ -72,7 +76,7 @@ struct Timeline<'a> {
 
 impl<'a> Timeline<'a> {
     /// Counts the time up to `until`, during which the agent was in this state.
-    fn count(&mut self, day: &AgentDay, until: Time) {
+    fn count_until(&mut self, day: &AgentDay, until: Time) {
         let until = until.min(self.limit);
         if until <= self.counted_to {
             return;
@@ -88,29 +92,29 @@ impl<'a> Timeline<'a> {
 
     /// `None` while the agent is signed out.
     fn activity(&self, day: &AgentDay) -> Option<Activity<'a>> {
-        if day.signed_in().is_empty() || !day.is_open() {
+        if day.devices().is_empty() || !day.is_open() {
             return None;
         }
         let engaged =
-            day.held().values().map(|known| &known.held).filter(|held| held.stage == Stage::Engaged);
+            day.reservations().values().map(|known| &known.held).filter(|held| held.stage == Stage::Engaged);
         // A consult that becomes an assignment briefly has two reservations.
         let mut sessions: Vec<_> = engaged.clone().map(|held| held.session).collect();
         sessions.sort_unstable();
         sessions.dedup();
-        let used = Load::of(engaged, day.work()).total();
+        let used = Load::compute(engaged, day.external_work()).total();
         let capacity = day.capacity();
         let working = Activity::Working {
             engagements: sessions.len() as u64,
             used: u64::from(used),
             capacity: u64::from(capacity),
         };
-        Some(match day.state() {
+        Some(match day.readiness() {
             _ if !sessions.is_empty() => working,
             (true, _) if used > 0 && used >= capacity => Activity::NotReady(EXTERNAL_WORK),
             (true, _) => working,
-            (false, None) => Activity::NotReady(NONE),
+            (false, None) => Activity::NotReady(NONE_LABEL),
             (false, Some(reason)) => Activity::NotReady(
-                self.reasons.iter().copied().find(|known| *known == reason).unwrap_or(OTHER),
+                self.reasons.iter().copied().find(|known| *known == reason).unwrap_or(OTHER_LABEL),
             ),
         })
     }

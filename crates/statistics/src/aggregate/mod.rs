@@ -12,9 +12,9 @@ mod summary;
 use std::collections::BTreeMap;
 
 pub use agent_day::{AgentContext, agent_day};
-pub use conversation::{Breakdown, EntryEnd, PartyTotals, QueueEntry, breakdown, conversation};
+pub use conversation::{Breakdown, EntryEnd, PartyTotals, QueueEntry, aggregate_session, breakdown};
 pub(crate) use conversation::{Names, Tracked, tracker};
-pub use settings::Versions;
+pub use settings::CenterVersions;
 pub use summary::{
     AgentDaySummary, Closure, ConversationSummary, Engagement, EngagementKind, Outcome, SessionFacts, Summary,
 };
@@ -24,10 +24,9 @@ use crate::reports::{IntervalRow, Quarter};
 /// The version of the counting rules, which is stored with each summary.
 pub const DEFINITION_VERSION: u32 = 4;
 
-/// The label of a missing value.
-const NONE: &str = "none";
+const NONE_LABEL: &str = "none";
 /// The label of a value that the configuration does not list. Such text is unbounded and may be personal.
-const OTHER: &str = "other";
+const OTHER_LABEL: &str = "other";
 
 /// Everything that statistics derive from one journal.
 #[derive(Clone, Debug, PartialEq, Eq)]

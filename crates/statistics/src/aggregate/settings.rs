@@ -6,24 +6,24 @@ use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::flow::steps::{Ask, Step, StepAction};
 use holdfast_config::center::{Center, Hours, Queue, Service, Survey};
 
-use super::OTHER;
+use super::OTHER_LABEL;
 
 /// Bot results that are listed by name even if the step has no branch for them.
-const COMMON_RESULTS: [&str; 7] =
+const COMMON_BOT_RESULTS: [&str; 7] =
     ["agent", "done", "failed", "handed_over", "solved", "timeout", "transferred"];
 
 /// The configuration versions of a conversation.
 #[derive(Clone, Copy, Debug)]
-pub struct Versions<'a> {
+pub struct CenterVersions<'a> {
     /// The version that its `Created` event names, so that later edits do not change history.
-    pub created: &'a Center,
+    pub at_creation: &'a Center,
     /// The active version, which supplies what `created` lacks.
     pub current: &'a Center,
 }
 
-impl<'a> Versions<'a> {
+impl<'a> CenterVersions<'a> {
     fn find<T>(self, look_up: impl Fn(&'a Center) -> Option<T>) -> Option<T> {
-        look_up(self.created).or_else(|| look_up(self.current))
+        look_up(self.at_creation).or_else(|| look_up(self.current))
     }
 }
 
@@ -31,26 +31,28 @@ impl<'a> Versions<'a> {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Elapsed {
     pub clock: u64,
-    /// The part within opening hours.
-    pub business: u64,
+    pub business_ms: u64,
 }
 
 impl Elapsed {
     fn between(from: Time, to: Time, hours: Option<&Hours>) -> Self {
         let clock = to.since(from);
-        Self { clock, business: hours.filter(|_| clock > 0).map_or(clock, |hours| hours.open_time(from, to)) }
+        Self {
+            clock,
+            business_ms: hours.filter(|_| clock > 0).map_or(clock, |hours| hours.open_ms_between(from, to)),
+        }
     }
 }
 
 /// The settings of one service.
 pub(super) struct Settings<'a> {
-    versions: Versions<'a>,
+    versions: CenterVersions<'a>,
     service: &'a str,
     hours: Option<&'a Hours>,
 }
 
 impl<'a> Settings<'a> {
-    pub(super) fn new(versions: Versions<'a>, service: &'a str) -> Self {
+    pub(super) fn new(versions: CenterVersions<'a>, service: &'a str) -> Self {
         // A service without hours is always open, even if a later version gives it some.
         let hours = versions.find(|center| {
             let hours = center.services.get(service)?.hours.as_ref();
@@ -68,8 +70,8 @@ impl<'a> Settings<'a> {
     }
 
     /// Whether the conversation started at level 6. An earlier one keeps its released figures in a rebuild.
-    pub(super) const fn started_with_requests(&self) -> bool {
-        self.versions.created.level >= 6
+    pub(super) const fn counts_requests(&self) -> bool {
+        self.versions.at_creation.level >= 6
     }
 
     /// The same name, borrowed from the configuration.
@@ -102,14 +104,13 @@ impl<'a> Settings<'a> {
         self.of_service(|service| service.survey.as_ref()).unwrap_or(&*DEFAULT)
     }
 
-    /// Whether the account has the role `bot`.
     pub(super) fn is_bot(&self, account: &AgentId) -> bool {
         self.versions.find(|center| center.agents.get(account)).is_some_and(|agent| agent.is_bot)
     }
 
     pub(super) fn disposition_label(&self, code: &'a str) -> &'a str {
         let codes = self.of_service(|service| Some(&service.dispositions).filter(|codes| !codes.is_empty()));
-        if codes.is_some_and(|codes| codes.iter().any(|known| known == code)) { code } else { OTHER }
+        if codes.is_some_and(|codes| codes.iter().any(|known| known == code)) { code } else { OTHER_LABEL }
     }
 
     fn step(&self, (flow, step): (&str, &str)) -> Option<&'a Step> {
@@ -136,6 +137,6 @@ impl<'a> Settings<'a> {
     /// A bot chooses its result freely, so only common results and the step's branches keep their names.
     pub(super) fn result_label(&self, step: (&str, &str), result: &'a str) -> &'a str {
         let is_branch = || self.step(step).is_some_and(|step| step.on.contains_key(result));
-        if COMMON_RESULTS.contains(&result) || is_branch() { result } else { OTHER }
+        if COMMON_BOT_RESULTS.contains(&result) || is_branch() { result } else { OTHER_LABEL }
     }
 }

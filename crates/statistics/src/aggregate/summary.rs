@@ -118,9 +118,9 @@ impl Closure {
     #[must_use]
     pub const fn reason(&self) -> &'static str {
         match self.why {
-            CloseReason::Asked => "asked",
+            CloseReason::Requested => "asked",
             CloseReason::AfterLeave => "after_leave",
-            CloseReason::Empty => "empty",
+            CloseReason::NoPartiesLeft => "empty",
             CloseReason::LongestWait => "longest_wait",
             CloseReason::Idle => "idle",
             CloseReason::Flow => "flow",
@@ -184,9 +184,8 @@ pub struct SessionFacts {
     /// From each oldest unanswered agent message until the customer replied or no agent was left.
     #[store(7, default)]
     pub agent_wait_time: u64,
-    /// How often it was parked.
     #[store(8, default)]
-    pub parked: u64,
+    pub park_count: u64,
     #[store(9, default)]
     pub parked_time: u64,
     /// The characters in the customer's messages.
@@ -212,7 +211,7 @@ pub struct Engagement {
     pub started: Time,
     /// `None` while it lasts.
     #[store(5)]
-    pub ended: Option<Time>,
+    pub ended_at: Option<Time>,
     /// Set at the end. With `wrap_up_time`, it is the whole duration.
     #[store(6, default)]
     pub chat_time: u64,

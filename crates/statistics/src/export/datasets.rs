@@ -7,7 +7,7 @@ use holdfast_base::types::{SessionId, Time};
 use crate::aggregate::{Closure, ConversationSummary, Engagement};
 use crate::reports::local::Zone;
 use crate::reports::table::{Cell, Column, Kind};
-use crate::reports::{Basis, Dimensions, Measure, Quarter, Vector};
+use crate::reports::{Dimensions, Measure, Quarter, TimeBasis, Vector};
 
 /// A table that can be exported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub enum Dataset {
 
 /// One vector of an interval row.
 #[derive(Clone, Copy)]
-pub(super) struct Entry<'a> {
+pub(super) struct IntervalEntry<'a> {
     pub zone: &'a Zone,
     pub quarter: Quarter,
     /// `None` for an agent's journal.
@@ -34,17 +34,17 @@ pub(super) struct Entry<'a> {
 }
 
 /// A closed conversation; `totals` is in the quarter hour of its close.
-pub(super) struct Closed<'a> {
-    pub totals: Entry<'a>,
+pub(super) struct ClosedSession<'a> {
+    pub totals: IntervalEntry<'a>,
     pub summary: &'a ConversationSummary,
     pub closure: Closure,
 }
 
 /// A column's name and type, and how its value is derived.
-type Field<F> = (&'static str, Kind, F);
-type EntryField = Field<fn(&Entry<'_>) -> Cell>;
-type ClosedField = Field<fn(&Closed<'_>) -> Cell>;
-type EngagementField = Field<fn(&Engagement) -> Cell>;
+type ColumnSpec<F> = (&'static str, Kind, F);
+type EntryField = ColumnSpec<fn(&IntervalEntry<'_>) -> Cell>;
+type ClosedField = ColumnSpec<fn(&ClosedSession<'_>) -> Cell>;
+type EngagementField = ColumnSpec<fn(&Engagement) -> Cell>;
 
 const LOCAL_DATE: [EntryField; 2] = [
     ("local_date", Kind::Date, |entry| Cell::Date(entry.zone.date(entry.quarter))),
@@ -65,7 +65,7 @@ const HANDLERS: [EntryField; 3] = [
 ];
 
 const CONVERSATION: [ClosedField; 9] = [
-    ("thread", Kind::Text, thread),
+    ("thread", Kind::Text, thread_cell),
     ("started_at", Kind::Instant, |closed| instant(closed.summary.started)),
     ("closed_at", Kind::Instant, |closed| instant(closed.closure.at)),
     ("close_reason", Kind::Text, |closed| closed.closure.reason().into()),
@@ -81,7 +81,7 @@ const ENGAGEMENT: [EngagementField; 13] = [
     ("name", Kind::Text, |engagement| engagement.name.as_str().into()),
     ("queue", Kind::Text, |engagement| engagement.queue.as_deref().into()),
     ("started_at", Kind::Instant, |engagement| instant(engagement.started)),
-    ("ended_at", Kind::Instant, |engagement| engagement.ended.map_or(Cell::Null, instant)),
+    ("ended_at", Kind::Instant, |engagement| engagement.ended_at.map_or(Cell::Null, instant)),
     ("result", Kind::Text, |engagement| engagement.result.as_deref().into()),
     ("chat_ms", Kind::Integer, |engagement| engagement.chat_time.into()),
     ("wrap_up_ms", Kind::Integer, |engagement| engagement.wrap_up_time.into()),
@@ -94,7 +94,7 @@ const ENGAGEMENT: [EngagementField; 13] = [
 
 const INFO_MART_IDS: [ClosedField; 2] = [
     ("MEDIA_SERVER_IXN_GUID", Kind::Text, |closed| closed.totals.session.map(|id| id.to_string()).into()),
-    ("THREAD_ID", Kind::Text, thread),
+    ("THREAD_ID", Kind::Text, thread_cell),
 ];
 
 /// Info Mart counts whole seconds, also in its timestamps.
@@ -115,7 +115,7 @@ const INFO_MART_NUMBERS: [ClosedField; 18] = [
     ("AGENT_WAIT_DURATION", Kind::Integer, |closed| seconds(closed.summary.facts.agent_wait_time)),
     ("CUSTOMER_REPLY_DURATION", Kind::Integer, |closed| seconds(closed.summary.facts.customer_reply_time)),
     ("CUSTOMER_WAIT_DURATION", Kind::Integer, |closed| seconds(closed.summary.facts.customer_wait_time)),
-    ("PARKING_QUEUE_COUNT", Kind::Integer, |closed| closed.summary.facts.parked.into()),
+    ("PARKING_QUEUE_COUNT", Kind::Integer, |closed| closed.summary.facts.park_count.into()),
     ("PARKING_QUEUE_DURATION", Kind::Integer, |closed| seconds(closed.summary.facts.parked_time)),
     ("MSG_FROM_AGENTS_COUNT", Kind::Integer, |closed| closed.total(Measure::AgentMessages).into()),
     ("MSG_FROM_AGENTS_SIZE", Kind::Integer, |closed| closed.summary.facts.agent_characters.into()),
@@ -146,9 +146,9 @@ impl Dataset {
         let session = columns(&SESSION);
         let handlers = columns(&HANDLERS);
         let measures = self.measures().map(|(measure, basis)| match basis {
-            Basis::Clock if measure.is_labeled() => Column::new(measure.name(), Kind::Text),
-            Basis::Clock => Column::new(measure.name(), Kind::Integer),
-            Basis::Business => Column::new(format!("business_{}", measure.name()), Kind::Integer),
+            TimeBasis::Clock if measure.is_labeled() => Column::new(measure.name(), Kind::Text),
+            TimeBasis::Clock => Column::new(measure.name(), Kind::Integer),
+            TimeBasis::Business => Column::new(format!("business_{}", measure.name()), Kind::Integer),
         });
         let start = vec![Column::new("start", Kind::Instant)];
         match self {
@@ -162,14 +162,14 @@ impl Dataset {
     }
 
     /// The rows of a closed conversation, of which `intervals` has none.
-    pub(super) fn rows(self, closed: &Closed<'_>) -> Vec<Vec<Cell>> {
+    pub(super) fn rows(self, closed: &ClosedSession<'_>) -> Vec<Vec<Cell>> {
         let totals = &closed.totals;
         let start = || totals.cells(&LOCAL_DATE).chain(totals.cells(&SESSION));
         match self {
             Self::Intervals => Vec::new(),
             Self::Conversations => {
                 let described = start().chain(totals.cells(&HANDLERS)).chain(closed.cells(&CONVERSATION));
-                vec![described.chain(totals.measures(self)).collect()]
+                vec![described.chain(totals.measure_cells(self)).collect()]
             }
             Self::Participants => {
                 let row = |engagement: &Engagement| -> Vec<Cell> {
@@ -186,23 +186,23 @@ impl Dataset {
 
     /// Every measure in clock time, followed by business time if that can differ. Only agents' journals
     /// have agent time.
-    fn measures(self) -> impl Iterator<Item = (Measure, Basis)> {
+    fn measures(self) -> impl Iterator<Item = (Measure, TimeBasis)> {
         let is_agent_time = |measure: &Measure| (Measure::BusyTime..=Measure::CapacityTime).contains(measure);
         let all =
             Measure::ALL.iter().filter(move |measure| self == Self::Intervals || !is_agent_time(measure));
         all.flat_map(|&measure| {
-            let business = measure.is_timed().then_some((measure, Basis::Business));
-            std::iter::once((measure, Basis::Clock)).chain(business)
+            let business = measure.is_timed().then_some((measure, TimeBasis::Business));
+            std::iter::once((measure, TimeBasis::Clock)).chain(business)
         })
     }
 }
 
-impl Entry<'_> {
+impl IntervalEntry<'_> {
     /// The row of `intervals`.
     pub fn row(&self) -> Vec<Cell> {
         let start = std::iter::once(instant(Time(self.quarter.start_millis())));
         let described = start.chain(self.cells(&LOCAL_DATE)).chain(self.cells(&SESSION));
-        described.chain(self.cells(&HANDLERS)).chain(self.measures(Dataset::Intervals)).collect()
+        described.chain(self.cells(&HANDLERS)).chain(self.measure_cells(Dataset::Intervals)).collect()
     }
 
     fn cells(&self, fields: &'static [EntryField]) -> impl Iterator<Item = Cell> {
@@ -210,7 +210,7 @@ impl Entry<'_> {
     }
 
     /// A measure with labels is a JSON object, or null if it has no value.
-    fn measures(&self, dataset: Dataset) -> impl Iterator<Item = Cell> {
+    fn measure_cells(&self, dataset: Dataset) -> impl Iterator<Item = Cell> {
         dataset.measures().map(move |(measure, basis)| {
             if !measure.is_labeled() {
                 return self.vector.get(measure, basis).into();
@@ -221,22 +221,22 @@ impl Entry<'_> {
     }
 }
 
-impl Closed<'_> {
+impl ClosedSession<'_> {
     fn cells(&self, fields: &'static [ClosedField]) -> impl Iterator<Item = Cell> {
         fields.iter().map(move |field| field.2(self))
     }
 
     fn total(&self, measure: Measure) -> u64 {
-        self.totals.vector.get(measure, Basis::Clock)
+        self.totals.vector.get(measure, TimeBasis::Clock)
     }
 }
 
-fn columns<F>(fields: &[Field<F>]) -> Vec<Column> {
+fn columns<F>(fields: &[ColumnSpec<F>]) -> Vec<Column> {
     fields.iter().map(|(name, kind, _)| Column::new(*name, *kind)).collect()
 }
 
 /// The first conversation of the thread, which may be this one.
-fn thread(closed: &Closed<'_>) -> Cell {
+fn thread_cell(closed: &ClosedSession<'_>) -> Cell {
     closed.summary.thread.or(closed.totals.session).map(|id| id.to_string()).into()
 }
 

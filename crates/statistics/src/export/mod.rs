@@ -13,7 +13,7 @@ mod reader;
 pub use datasets::Dataset;
 use holdfast_shard_api::background::SourceError;
 use holdfast_store::rows::{ReadError, WriteError};
-pub use nightly::{Location, NightlyExport};
+pub use nightly::{ExportLocation, NightlyExport};
 pub use reader::DatasetReader;
 
 use crate::reports::encoding::DecodeError;

@@ -20,24 +20,23 @@ use crate::reports::Day;
 use crate::reports::encoding::{DecodeError, Reader, put_integer};
 use crate::reports::local::{PERIOD_DAYS_MAX, Period, Zone};
 use crate::reports::table::{Format, TableWriter};
-use crate::stored::small;
+use crate::stored::read_u32;
 
 const JOB: &str = "export";
 const VERSION: u8 = 1;
-/// The local hour from which the previous day is exported.
-const HOUR: i8 = 3;
+const EXPORT_LOCAL_HOUR: i8 = 3;
 /// A day is exported once the statistics cover this many milliseconds after its end, because open journals
 /// announce their changes only every few minutes.
-const SETTLED_AFTER: u64 = 15 * 60_000;
+const SETTLED_AFTER_MS: u64 = 15 * 60_000;
 /// A file ends with the row group that takes it past this size. It is held in memory until it is written.
-const PART_BYTES: usize = 16 << 20;
+const PART_BYTES_TARGET: usize = 16 << 20;
 const SUCCESS: &str = "_SUCCESS";
 /// The pause between checks starts short, and doubles up to a minute. Failed runs are retried the same way.
 const BACKOFF: Backoff = Backoff::from_millis(250, 60_000);
 const EPOCH: Date = date(1970, 1, 1);
 
 /// A directory or bucket. Paths have `/` between their parts, and errors are for the log.
-pub trait Location: Send + Sync + 'static {
+pub trait ExportLocation: Send + Sync + 'static {
     /// Identifies the location. If it changes, the exported days are written again.
     fn name(&self) -> &str;
 
@@ -55,24 +54,24 @@ pub trait Location: Send + Sync + 'static {
 #[derive(Clone)]
 pub struct NightlyExport {
     source: Arc<dyn JournalSource>,
-    location: Arc<dyn Location>,
+    location: Arc<dyn ExportLocation>,
 }
 
 /// The progress row. Dates are counted in days from 1970-01-01.
-struct Exported {
+struct ExportProgress {
     /// The first date that is exported: the one that was due when the export was turned on.
-    first: u32,
+    first_date: u32,
     /// The date that was due in the last complete run, or 0.
-    completed: u32,
+    completed_date: u32,
     /// When that run ended or, before the first, when the export was turned on.
     completed_at: Time,
     fingerprints: BTreeMap<u32, u64>,
 }
 
 /// Resets the gauge when the job ends on this node.
-struct Running;
+struct GaugeGuard;
 
-impl Drop for Running {
+impl Drop for GaugeGuard {
     fn drop(&mut self) {
         holdfast_metrics::reports().export_age.set(0);
     }
@@ -82,12 +81,12 @@ impl MaintenanceJob for NightlyExport {
     fn run(&self, lease: Arc<dyn Lease>) -> BoxFuture<()> {
         let job = self.clone();
         Box::pin(async move {
-            let _running = Running;
+            let _running = GaugeGuard;
             let runtime = job.source.runtime();
             let mut backoff = BACKOFF;
             let mut completed_at = runtime.now();
             loop {
-                if let Err(error) = job.check(&*lease, &mut completed_at).await {
+                if let Err(error) = job.export_if_due(&*lease, &mut completed_at).await {
                     tracing::warn!(error = %error, "the nightly export failed; retrying");
                 }
                 // Never 0, which means that this node does not run the export.
@@ -102,12 +101,12 @@ impl MaintenanceJob for NightlyExport {
 impl NightlyExport {
     /// The job, to be registered on every node.
     #[must_use]
-    pub fn new(source: Arc<dyn JournalSource>, location: Arc<dyn Location>) -> Self {
+    pub fn new(source: Arc<dyn JournalSource>, location: Arc<dyn ExportLocation>) -> Self {
         Self { source, location }
     }
 
     /// Runs the export if a day is due and its statistics are complete.
-    async fn check(&self, lease: &dyn Lease, completed_at: &mut Time) -> Result<(), ExportError> {
+    async fn export_if_due(&self, lease: &dyn Lease, completed_at: &mut Time) -> Result<(), ExportError> {
         let center = self.source.center();
         let rows = self.source.rows();
         let now = self.source.runtime().now();
@@ -115,29 +114,34 @@ impl NightlyExport {
             return Ok(());
         }
         let zone = Zone::named(center.report_zone())?;
-        let due = due_date(&zone, now)?;
+        let due = latest_due_date(&zone, now)?;
         // A damaged row is replaced, and the export starts again with the day that is due.
-        let stored = progress::load(&*rows, JOB).await?.and_then(|value| Exported::decode(&value).ok());
+        let stored =
+            progress::read_job_row(&*rows, JOB).await?.and_then(|value| ExportProgress::decode(&value).ok());
         let mut exported = match stored {
             Some(exported) => exported,
             None => {
-                let new =
-                    Exported { first: due, completed: 0, completed_at: now, fingerprints: BTreeMap::new() };
+                let new = ExportProgress {
+                    first_date: due,
+                    completed_date: 0,
+                    completed_at: now,
+                    fingerprints: BTreeMap::new(),
+                };
                 self.store(lease, &new).await?;
                 new
             }
         };
         *completed_at = exported.completed_at;
-        if exported.completed == due {
+        if exported.completed_date == due {
             return Ok(());
         }
         let status = progress::status(&*rows).await?;
         let end = period(&zone, due)?.end();
-        if status.is_backfilling || status.as_of < Some(Time(end.start_millis() + SETTLED_AFTER)) {
+        if status.is_backfilling || status.as_of < Some(Time(end.start_millis() + SETTLED_AFTER_MS)) {
             return Ok(());
         }
         self.catch_up(lease, &zone, due, &mut exported).await?;
-        (exported.completed, exported.completed_at) = (due, self.source.runtime().now());
+        (exported.completed_date, exported.completed_at) = (due, self.source.runtime().now());
         self.store(lease, &exported).await?;
         *completed_at = exported.completed_at;
         Ok(())
@@ -149,9 +153,9 @@ impl NightlyExport {
         lease: &dyn Lease,
         zone: &Zone,
         due: u32,
-        exported: &mut Exported,
+        exported: &mut ExportProgress,
     ) -> Result<(), ExportError> {
-        let first = exported.first.clamp(due.saturating_sub(PERIOD_DAYS_MAX), due);
+        let first = exported.first_date.clamp(due.saturating_sub(PERIOD_DAYS_MAX), due);
         exported.fingerprints.retain(|number, _| *number >= first);
         // A local date overlaps the UTC days before and after it.
         let rows = self.source.rows();
@@ -203,8 +207,8 @@ impl NightlyExport {
         self.location.put(&format!("{folder}/{SUCCESS}"), Vec::new()).await.map_err(ExportError::Location)
     }
 
-    async fn store(&self, lease: &dyn Lease, exported: &Exported) -> Result<(), ExportError> {
-        let mutation = progress::store(JOB, exported.encode().into(), lease.stamp().await);
+    async fn store(&self, lease: &dyn Lease, exported: &ExportProgress) -> Result<(), ExportError> {
+        let mutation = progress::job_row_mutation(JOB, exported.encode().into(), lease.stamp().await);
         Ok(self.source.rows().write(Batch { mutations: vec![mutation] }).await?)
     }
 }
@@ -214,47 +218,50 @@ async fn next_part(dataset: Dataset, reader: &mut DatasetReader) -> Result<(Vec<
     let mut writer = TableWriter::new(dataset.columns(), Format::Parquet)?;
     let mut content = Vec::new();
     let mut is_last = false;
-    while content.len() < PART_BYTES && !is_last {
+    while content.len() < PART_BYTES_TARGET && !is_last {
         let rows = reader.next_rows().await?;
         is_last = rows.is_none();
         rows.into_iter().flatten().try_for_each(|row| writer.push(row))?;
-        content.append(&mut writer.take()?);
+        content.append(&mut writer.take_bytes()?);
     }
     content.append(&mut writer.finish()?);
     Ok((content, is_last))
 }
 
-/// The latest date whose export is due.
-fn due_date(zone: &Zone, now: Time) -> Result<u32, ExportError> {
+fn latest_due_date(zone: &Zone, now: Time) -> Result<u32, ExportError> {
     let now = Timestamp::from_millisecond(now.0.cast_signed())?;
     let local = zone.rules().to_datetime(now);
     let today = local.date().since(EPOCH)?.get_days().unsigned_abs();
-    Ok(today.saturating_sub(if local.hour() < HOUR { 2 } else { 1 }))
+    Ok(today.saturating_sub(if local.hour() < EXPORT_LOCAL_HOUR { 2 } else { 1 }))
 }
 
 fn period(zone: &Zone, date: u32) -> Result<Period, ExportError> {
     Ok(Period::day(zone.clone(), EPOCH.checked_add(i64::from(date).days())?)?)
 }
 
-impl Exported {
+impl ExportProgress {
     fn encode(&self) -> Vec<u8> {
         let mut value = vec![VERSION];
         let days = self.fingerprints.iter().flat_map(|(date, fingerprint)| [u64::from(*date), *fingerprint]);
-        let head =
-            [self.first.into(), self.completed.into(), self.completed_at.0, self.fingerprints.len() as u64];
+        let head = [
+            self.first_date.into(),
+            self.completed_date.into(),
+            self.completed_at.0,
+            self.fingerprints.len() as u64,
+        ];
         head.into_iter().chain(days).for_each(|number| put_integer(&mut value, number));
         value
     }
 
     fn decode(value: &[u8]) -> Result<Self, DecodeError> {
         let mut row = Reader::versioned(value, VERSION)?;
-        let first = small(&mut row)?;
-        let completed = small(&mut row)?;
+        let first = read_u32(&mut row)?;
+        let completed = read_u32(&mut row)?;
         let completed_at = Time(row.integer()?);
         let mut fingerprints = BTreeMap::new();
         for _ in 0..row.integer()? {
-            fingerprints.insert(small(&mut row)?, row.integer()?);
+            fingerprints.insert(read_u32(&mut row)?, row.integer()?);
         }
-        Ok(Self { first, completed, completed_at, fingerprints })
+        Ok(Self { first_date: first, completed_date: completed, completed_at, fingerprints })
     }
 }

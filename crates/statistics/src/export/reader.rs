@@ -6,23 +6,22 @@ use std::sync::Arc;
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::JournalId;
-use holdfast_base::types::synthetic::CANARY;
+use holdfast_base::types::synthetic::CANARY_NAME;
 use holdfast_store::rows::{Row, Rows};
 
-use super::datasets::{Closed, Entry};
+use super::datasets::{ClosedSession, IntervalEntry};
 use super::{Dataset, ExportError};
 use crate::aggregate::Summary;
 use crate::reports::local::Period;
 use crate::reports::table::Cell;
 use crate::reports::{IntervalRow, Quarter};
 use crate::rows::Range;
-use crate::rows::intervals::{parse_journal, range};
+use crate::rows::intervals::{parse_journal, quarter_range};
 use crate::stored::read_summary;
 
-/// Quarter hours whose first page is read at the same time.
-const READ_AHEAD: u32 = 8;
+const READ_AHEAD_QUARTERS: u32 = 8;
 /// Interval rows that one call converts, and so summaries that are read at the same time.
-const JOURNALS_AT_ONCE: usize = 32;
+const CONCURRENT_JOURNALS: usize = 32;
 
 /// The unconverted part of a quarter hour.
 struct Page {
@@ -33,7 +32,7 @@ struct Page {
 
 impl Page {
     async fn read(rows: &dyn Rows, quarter: Quarter, range: Range) -> Result<Self, ExportError> {
-        let (found, rest) = range.page(rows).await?;
+        let (found, rest) = range.read_page(rows).await?;
         Ok(Self { quarter, rows: found.into(), rest })
     }
 }
@@ -45,7 +44,7 @@ pub struct DatasetReader {
     period: Period,
     units: Option<BTreeSet<String>>,
     /// The first quarter hour that has no page yet.
-    unread: Quarter,
+    next_unread: Quarter,
     pages: VecDeque<Page>,
 }
 
@@ -58,20 +57,20 @@ impl DatasetReader {
         period: Period,
         units: Option<BTreeSet<String>>,
     ) -> Self {
-        Self { rows, dataset, unread: period.start(), period, units, pages: VecDeque::new() }
+        Self { rows, dataset, next_unread: period.start(), period, units, pages: VecDeque::new() }
     }
 
     /// The next rows, in the order of [`Dataset::columns`]. They may be none; only `None` is the end.
     pub async fn next_rows(&mut self) -> Result<Option<Vec<Vec<Cell>>>, ExportError> {
         if self.pages.is_empty() {
-            let end = Quarter((self.unread.0 + READ_AHEAD).min(self.period.end().0));
-            let quarters = (self.unread.0..end.0).map(Quarter);
+            let end = Quarter((self.next_unread.0 + READ_AHEAD_QUARTERS).min(self.period.end().0));
+            let quarters = (self.next_unread.0..end.0).map(Quarter);
             let reads: Vec<_> =
-                quarters.map(|quarter| Page::read(&*self.rows, quarter, range(quarter))).collect();
-            (self.pages, self.unread) = (try_join_all(reads).await?.into(), end);
+                quarters.map(|quarter| Page::read(&*self.rows, quarter, quarter_range(quarter))).collect();
+            (self.pages, self.next_unread) = (try_join_all(reads).await?.into(), end);
         }
         let Some(mut page) = self.pages.pop_front() else { return Ok(None) };
-        let journals = page.rows.drain(..JOURNALS_AT_ONCE.min(page.rows.len()));
+        let journals = page.rows.drain(..CONCURRENT_JOURNALS.min(page.rows.len()));
         let conversions: Vec<_> = journals.map(|row| self.convert(page.quarter, row)).collect();
         let converted = try_join_all(conversions).await?;
         if !page.rows.is_empty() {
@@ -97,10 +96,10 @@ impl DatasetReader {
             .cells()
             .filter(|(dimensions, _)| dimensions.is_conversation_total() == wants_totals)
             .filter(|(dimensions, _)| {
-                dimensions.unit != CANARY
+                dimensions.unit != CANARY_NAME
                     && self.units.as_ref().is_none_or(|units| units.contains(&dimensions.unit))
             })
-            .map(|(dimensions, vector)| Entry {
+            .map(|(dimensions, vector)| IntervalEntry {
                 zone: self.period.zone(),
                 quarter,
                 session,
@@ -109,14 +108,14 @@ impl DatasetReader {
             })
             .collect();
         let Some(&totals) = entries.first().filter(|_| wants_totals) else {
-            return Ok(entries.iter().map(Entry::row).collect());
+            return Ok(entries.iter().map(IntervalEntry::row).collect());
         };
         // A pass stores the summary after the interval rows. Until then the conversation is not exported.
         let stored = read_summary(&*self.rows, &journal).await?.map(|stored| stored.summary);
         let Some(Summary::Conversation(summary)) = stored else { return Ok(Vec::new()) };
         // The totals of an open conversation are stored at its start, and it may have closed since they were read.
         let closure = summary.closed.filter(|closure| Quarter::containing(closure.at.0) == quarter);
-        let closed = closure.map(|closure| Closed { totals, summary: &summary, closure });
+        let closed = closure.map(|closure| ClosedSession { totals, summary: &summary, closure });
         Ok(closed.map_or_else(Vec::new, |closed| self.dataset.rows(&closed)))
     }
 }

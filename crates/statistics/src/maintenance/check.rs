@@ -13,28 +13,28 @@ use holdfast_shard_api::background::{JournalSource, SourceError};
 use holdfast_store::changes::ChangeState;
 use holdfast_store::rows::ReadError;
 
-use super::derive::{CONCURRENT_JOURNALS, Deriver, Events, Target};
+use super::derive::{CONCURRENT_JOURNALS, Deriver, Events, TargetJournal};
 use super::names;
-use super::walk::{Days, Position, Purpose, Walk, WalkProgress, Work};
+use super::walk::{Days, Position, StepWork, Walk, WalkProgress, WalkPurpose};
 use crate::aggregate::{AgentContext, DEFINITION_VERSION};
 use crate::progress::{Progress, day_revisions};
 use crate::reports::{Day, IntervalRow, Quarter};
 use crate::rows::{Resolution, RollupKey, read_interval};
-use crate::stored::{StoredSummary, hash, read_summary};
+use crate::stored::{StoredSummary, interval_hash, read_summary};
 
 /// A page ends after the step that exceeds this many nanoseconds or differences.
-const PAGE_NANOS: u64 = 1_000_000_000;
+const PAGE_NANOS_MAX: u64 = 1_000_000_000;
 const PAGE_DIFFERENCES: usize = 1_000;
 
 /// Milliseconds before `as_of` in which an event may be uncounted: owners announce some only every few minutes.
-const ANNOUNCED_WITHIN: u64 = 900_000;
+const ANNOUNCED_WITHIN_MS: u64 = 900_000;
 
 /// The oldest definition version of a release. Its figures cannot be recomputed, and are not differences: an
 /// upgrade must not make a scheduled check fail.
-const RELEASED_DEFINITION: u32 = 1;
+const OLDEST_RELEASED_DEFINITION: u32 = 1;
 
 /// The pauses before a step is repeated because the task wrote during it.
-const REPEAT_AFTER: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(3)];
+const RETRY_DELAYS: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(3)];
 
 /// Something that is stored wrongly, or cannot be verified.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -103,7 +103,7 @@ impl From<ReadError> for CheckError {
 
 /// The position of a check.
 #[derive(Clone, Debug)]
-pub struct Check(Walk);
+pub struct CheckCursor(Walk);
 
 /// The result of about a second of checking.
 #[derive(Debug)]
@@ -112,21 +112,22 @@ pub struct CheckPage {
     pub differences: BTreeSet<Difference>,
     pub progress: WalkProgress,
     /// `None` after the last page.
-    pub next: Option<Check>,
+    pub next: Option<CheckCursor>,
 }
 
-impl Check {
+impl CheckCursor {
     /// The start of a check.
     #[must_use]
     pub fn new(days: Days) -> Self {
-        Self(Walk::new(Purpose::Check, days))
+        Self(Walk::new(WalkPurpose::Check, days))
     }
 
     /// Reverses [`Self::to_bytes`]; `None` unless the bytes are a position in a check of these days.
     #[must_use]
     pub fn resume(days: Days, bytes: &[u8]) -> Option<Self> {
         let walk = Walk::decode(bytes).ok()?;
-        ((walk.purpose, walk.days, walk.summed) == (Purpose::Check, days, days)).then_some(Self(walk))
+        ((walk.purpose, walk.days, walk.days_to_sum) == (WalkPurpose::Check, days, days))
+            .then_some(Self(walk))
     }
 
     /// The form in which a client keeps it.
@@ -136,18 +137,18 @@ impl Check {
     }
 
     /// Checks the next part.
-    pub async fn page(self, source: Arc<dyn JournalSource>) -> Result<CheckPage, CheckError> {
+    pub async fn check_page(self, source: Arc<dyn JournalSource>) -> Result<CheckPage, CheckError> {
         let runtime = source.runtime();
         let mut walk = self.0;
         let checker = Checker { deriver: Deriver::new(source.clone()), source, days: walk.days };
-        let deadline = runtime.monotonic().saturating_add(PAGE_NANOS);
+        let deadline = runtime.monotonic_nanos().saturating_add(PAGE_NANOS_MAX);
         let mut differences = BTreeSet::new();
         loop {
             let (found, next) = checker.confirmed_step(&walk).await?;
             differences.extend(found);
             walk = next;
             let is_finished = walk.position == Position::Finished;
-            if is_finished || differences.len() >= PAGE_DIFFERENCES || runtime.monotonic() >= deadline {
+            if is_finished || differences.len() >= PAGE_DIFFERENCES || runtime.monotonic_nanos() >= deadline {
                 let progress = walk.progress();
                 return Ok(CheckPage { differences, progress, next: (!is_finished).then_some(Self(walk)) });
             }
@@ -166,14 +167,14 @@ impl Checker {
     /// differences that every attempt finds count.
     async fn confirmed_step(&self, walk: &Walk) -> Result<(BTreeSet<Difference>, Walk), CheckError> {
         let rows = &*self.source.rows();
-        let mut pauses = REPEAT_AFTER.into_iter();
+        let mut pauses = RETRY_DELAYS.into_iter();
         let mut earlier = None::<BTreeSet<Difference>>;
         loop {
             let progress = Progress::read(rows).await?.ok_or(CheckError::Backfilling)?;
             match progress.purpose() {
-                Some(Purpose::Backfill) => return Err(CheckError::Backfilling),
-                Some(Purpose::Rebuild(_)) => return Err(CheckError::Rebuilding),
-                Some(Purpose::Nightly | Purpose::Check) | None => {}
+                Some(WalkPurpose::Backfill) => return Err(CheckError::Backfilling),
+                Some(WalkPurpose::Rebuild(_)) => return Err(CheckError::Rebuilding),
+                Some(WalkPurpose::Nightly | WalkPurpose::Check) | None => {}
             }
             let (mut found, next) = self.step(walk, progress.as_of).await?;
             found.retain(|difference| earlier.as_ref().is_none_or(|earlier| earlier.contains(difference)));
@@ -191,13 +192,13 @@ impl Checker {
     async fn step(&self, walk: &Walk, as_of: Time) -> Result<(BTreeSet<Difference>, Walk), SourceError> {
         let (work, next) = walk.step(&*self.source).await?;
         let differences = match work {
-            Work::Journals(targets) => {
-                let overdue = Time(as_of.0.saturating_sub(ANNOUNCED_WITHIN)).min(self.days.end());
-                let checks = stream::iter(targets).map(|target| self.journal(target, overdue));
+            StepWork::Journals(targets) => {
+                let overdue = Time(as_of.0.saturating_sub(ANNOUNCED_WITHIN_MS)).min(self.days.end());
+                let checks = stream::iter(targets).map(|target| self.check_journal(target, overdue));
                 let found: Vec<_> = checks.buffer_unordered(CONCURRENT_JOURNALS).try_concat().await?;
                 found.into_iter().collect()
             }
-            Work::Rollups(day, changes, undecodable) => {
+            StepWork::Rollups(day, changes, undecodable) => {
                 let rollups =
                     changes.into_iter().map(|change| Difference::Rollup(day, change.resolution, change.key));
                 rollups
@@ -209,11 +210,15 @@ impl Checker {
     }
 
     /// Events before `overdue` must have been counted.
-    async fn journal(&self, target: Target, overdue: Time) -> Result<Vec<Difference>, SourceError> {
+    async fn check_journal(
+        &self,
+        target: TargetJournal,
+        overdue: Time,
+    ) -> Result<Vec<Difference>, SourceError> {
         let result = match read_summary(&*self.source.rows(), &target.id).await {
             Ok(Some(summary)) if summary.state == ChangeState::Erased => return Ok(Vec::new()),
-            Ok(Some(summary)) => self.counted(&target, &summary, overdue).await,
-            Ok(None) => self.uncounted(&target, overdue).await,
+            Ok(Some(summary)) => self.check_counted(&target, &summary, overdue).await,
+            Ok(None) => self.check_uncounted(&target, overdue).await,
             Err(SourceError::Unreadable(_)) => return Ok(vec![Difference::Summary(target.id)]),
             Err(error @ SourceError::Unavailable(_)) => return Err(error),
         };
@@ -224,10 +229,14 @@ impl Checker {
     }
 
     /// A journal without a summary must be new, or one that does not count, such as a bot's working day.
-    async fn uncounted(&self, target: &Target, overdue: Time) -> Result<Vec<Difference>, SourceError> {
+    async fn check_uncounted(
+        &self,
+        target: &TargetJournal,
+        overdue: Time,
+    ) -> Result<Vec<Difference>, SourceError> {
         if let Some((mut events, _)) = self.deriver.events(&target.id).await? {
             let center = self.deriver.center_for(&events).await?;
-            let context = AgentContext { center: &center, unit: None, until: Time(0) };
+            let context = AgentContext { center: &center, previous_unit: None, until: Time(0) };
             if self.deriver.aggregate(&events, context).await?.is_some() {
                 let began = events.truncate(Seq(0)).await?.filter(|at| *at < overdue);
                 return Ok(began
@@ -244,41 +253,47 @@ impl Checker {
     }
 
     /// Aggregates the events that the summary covers again, with the inputs that it names.
-    async fn counted(
+    async fn check_counted(
         &self,
-        target: &Target,
+        target: &TargetJournal,
         stored: &StoredSummary,
         overdue: Time,
     ) -> Result<Vec<Difference>, SourceError> {
         let id = &target.id;
         // A journal that is gone was erased, and its rows stay.
         let Some((mut events, _)) = self.deriver.events(id).await? else { return Ok(Vec::new()) };
-        if !(RELEASED_DEFINITION..=DEFINITION_VERSION).contains(&stored.definition) {
-            return Ok(vec![Difference::Outdated(id.clone(), stored.definition)]);
+        if !(OLDEST_RELEASED_DEFINITION..=DEFINITION_VERSION).contains(&stored.definition_version) {
+            return Ok(vec![Difference::Outdated(id.clone(), stored.definition_version)]);
         }
         let mut differences = Vec::new();
         if events.truncate(stored.seq).await?.is_some_and(|at| at < overdue) {
             differences.push(Difference::Uncounted(id.clone(), stored.seq));
         }
-        if stored.definition != DEFINITION_VERSION {
+        if stored.definition_version != DEFINITION_VERSION {
             return Ok(differences);
         }
         let center = self.center_of(stored, &events).await?;
-        let context =
-            AgentContext { center: &center, unit: Some(stored.summary.unit()), until: stored.until };
+        let context = AgentContext {
+            center: &center,
+            previous_unit: Some(stored.summary.unit()),
+            until: stored.counted_until,
+        };
         let (summary, intervals) = self.deriver.aggregate(&events, context).await?.map_or_else(
             || (None, BTreeMap::new()),
             |aggregate| (Some(aggregate.summary), aggregate.intervals),
         );
         let expected: BTreeMap<_, _> =
             intervals.into_iter().map(|(quarter, row)| (quarter, row.encode())).collect();
-        let hashes: BTreeMap<_, _> = expected.iter().map(|(quarter, row)| (*quarter, hash(row))).collect();
-        if summary.as_ref() != Some(&stored.summary) || hashes != stored.hashes || events.last() != stored.seq
+        let hashes: BTreeMap<_, _> =
+            expected.iter().map(|(quarter, row)| (*quarter, interval_hash(row))).collect();
+        if summary.as_ref() != Some(&stored.summary)
+            || hashes != stored.interval_hashes
+            || events.last_seq() != stored.seq
         {
             differences.push(Difference::Summary(id.clone()));
         }
         let mut quarters: BTreeSet<Quarter> = hashes.into_keys().collect();
-        quarters.extend(stored.hashes.keys().chain(target.seen_quarters()));
+        quarters.extend(stored.interval_hashes.keys().chain(target.seen_quarters()));
         quarters.retain(|quarter| self.days.contains(quarter.day()));
         let rows = self.source.rows();
         let empty = IntervalRow::default().encode();
@@ -293,7 +308,7 @@ impl Checker {
 
     /// The configuration with which a summary was made. Only the active one has the users of single sign-on.
     async fn center_of(&self, stored: &StoredSummary, events: &Events) -> Result<Arc<Center>, SourceError> {
-        let center = self.source.center_version(stored.config).await?.filter(|center| match events {
+        let center = self.source.center_version(stored.config_version).await?.filter(|center| match events {
             Events::AgentDay(agent, _) => center.agents.contains_key(agent),
             Events::Conversation(..) => true,
         });

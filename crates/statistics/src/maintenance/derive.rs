@@ -14,21 +14,19 @@ use holdfast_shard_api::background::{JournalSource, Scan, SourceError};
 use holdfast_store::changes::{Change, ChangeState, Subject};
 use tokio::sync::Mutex;
 
-use crate::aggregate::{self, AgentContext, Aggregate, DEFINITION_VERSION, Versions};
+use crate::aggregate::{self, AgentContext, Aggregate, CenterVersions, DEFINITION_VERSION};
 use crate::reports::{Day, IntervalRow, Quarter};
-use crate::stored::{StoredSummary, hash, read_summary};
+use crate::stored::{StoredSummary, interval_hash, read_summary};
 use crate::streamed;
 
-/// Journals that are read at once.
 pub(super) const CONCURRENT_JOURNALS: usize = 32;
 
 /// Milliseconds for which a journal that is shorter than announced is read again. An evicted owner may have
 /// responded; but after a backup was restored, the events never come.
-const SHORT_JOURNAL_PATIENCE: u64 = 600_000;
+const SHORT_JOURNAL_RETRY_MS: u64 = 600_000;
 
-/// A journal to process.
 #[derive(Clone, Debug)]
-pub(crate) struct Target {
+pub(crate) struct TargetJournal {
     pub id: JournalId,
     pub reason: Reason,
 }
@@ -43,9 +41,9 @@ pub(crate) enum Reason {
     Forced(Vec<Quarter>),
 }
 
-impl Target {
+impl TargetJournal {
     /// `None` for a contact item.
-    pub fn changed(change: Change) -> Option<Self> {
+    pub fn from_change(change: Change) -> Option<Self> {
         match &change.subject {
             Subject::Journal(id) => Some(Self { id: id.clone(), reason: Reason::Changed(change) }),
             Subject::Item(_) => None,
@@ -64,31 +62,29 @@ impl Target {
         match &self.reason {
             _ if summary.state == ChangeState::Erased => true,
             Reason::Changed(change) if change.state == ChangeState::Open && change.seq <= summary.seq => {
-                !change.is_news(Some((summary.seq, summary.state))) || change.at <= summary.until
+                !change.needs_reread(Some((summary.seq, summary.state))) || change.at <= summary.counted_until
             }
-            Reason::Changed(change) => !change.is_news(Some((summary.seq, summary.state))),
+            Reason::Changed(change) => !change.needs_reread(Some((summary.seq, summary.state))),
             Reason::Listed => summary.state == ChangeState::Archived,
             Reason::Forced(_) => false,
         }
     }
 }
 
-/// Interval rows of one journal.
-type EncodedRows = Vec<(Quarter, Bytes)>;
+type EncodedIntervals = Vec<(Quarter, Bytes)>;
 
-/// The writes for one journal.
 #[derive(Debug)]
-pub(super) struct Update {
+pub(super) struct JournalUpdate {
     pub id: JournalId,
-    pub rows: EncodedRows,
+    pub rows: EncodedIntervals,
     /// The pass sets its timestamp.
     pub summary: Option<StoredSummary>,
 }
 
-impl Update {
+impl JournalUpdate {
     /// The days of the changed rows, and the last day, because the summary changes too.
     pub fn days(&self) -> impl Iterator<Item = Day> {
-        let last = self.summary.iter().filter_map(|summary| summary.hashes.keys().next_back());
+        let last = self.summary.iter().filter_map(|summary| summary.interval_hashes.keys().next_back());
         self.rows.iter().map(|(quarter, _)| quarter).chain(last).map(|quarter| quarter.day())
     }
 }
@@ -102,7 +98,7 @@ pub(super) enum Events {
 
 impl Events {
     /// The seq of the last event.
-    pub fn last(&self) -> Seq {
+    pub fn last_seq(&self) -> Seq {
         match self {
             Self::Conversation(_, last) => *last,
             Self::AgentDay(_, events) => Seq(events.len() as u64),
@@ -111,7 +107,7 @@ impl Events {
 
     /// Removes the events after `seq`, and returns the time of the first of them.
     pub async fn truncate(&mut self, seq: Seq) -> Result<Option<Time>, SourceError> {
-        if seq >= self.last() {
+        if seq >= self.last_seq() {
             return Ok(None);
         }
         Ok(match self {
@@ -127,7 +123,7 @@ impl Events {
 }
 
 /// A panic makes only one journal unreadable.
-async fn isolated<T>(work: impl Future<Output = Result<T, SourceError>>) -> Result<T, SourceError> {
+async fn catch_panic<T>(work: impl Future<Output = Result<T, SourceError>>) -> Result<T, SourceError> {
     let outcome = AssertUnwindSafe(work).catch_unwind().await;
     outcome.map_err(|_| SourceError::Unreadable("its aggregation panicked".to_owned()))?
 }
@@ -136,7 +132,7 @@ async fn isolated<T>(work: impl Future<Output = Result<T, SourceError>>) -> Resu
 #[derive(Default)]
 struct FormerAgents {
     /// The active version when the reading began.
-    active: u64,
+    active_version: u64,
     unread_below: u64,
     versions: BTreeMap<AgentId, u64>,
 }
@@ -154,7 +150,11 @@ impl Deriver {
 
     /// The writes that bring a journal's rows up to date. The hashes in a summary count only if it was written
     /// after `trusted_after`, because an earlier task may have overwritten rows without reaching the summary.
-    pub async fn update(&self, target: &Target, trusted_after: i64) -> Result<Option<Update>, SourceError> {
+    pub async fn plan_update(
+        &self,
+        target: &TargetJournal,
+        trusted_after: i64,
+    ) -> Result<Option<JournalUpdate>, SourceError> {
         let id = target.id.clone();
         let (previous, is_damaged) = match read_summary(&*self.source.rows(), &id).await {
             Err(SourceError::Unreadable(_)) => (None, true),
@@ -166,42 +166,48 @@ impl Deriver {
         if matches!(&target.reason, Reason::Changed(change) if change.state == ChangeState::Erased) {
             let erased = match previous {
                 Some(summary) => Some((StoredSummary { state: ChangeState::Erased, ..summary }, Vec::new())),
-                None => crate::transfer::imported(&*self.source.rows(), &id).await?,
+                None => crate::transfer::read_imported(&*self.source.rows(), &id).await?,
             };
-            return Ok(erased.map(|(summary, rows)| Update { id, rows, summary: Some(summary) }));
+            return Ok(erased.map(|(summary, rows)| JournalUpdate { id, rows, summary: Some(summary) }));
         }
         let empty = Bytes::from(IntervalRow::default().encode());
         let Some((summary, mut rows)) = self.derive(target, previous.as_ref()).await? else {
             // The rows of an erased journal stay. Rows that never had a summary belong to no journal.
             let stray = if previous.is_none() && !is_damaged { target.seen_quarters() } else { &[] };
             let rows: Vec<_> = stray.iter().map(|quarter| (*quarter, empty.clone())).collect();
-            return Ok((!rows.is_empty()).then_some(Update { id, rows, summary: None }));
+            return Ok((!rows.is_empty()).then_some(JournalUpdate { id, rows, summary: None }));
         };
-        let known = previous.iter().flat_map(|previous| previous.hashes.keys()).chain(target.seen_quarters());
-        let obsolete: BTreeSet<_> = known.filter(|quarter| !summary.hashes.contains_key(quarter)).collect();
+        let known = previous
+            .iter()
+            .flat_map(|previous| previous.interval_hashes.keys())
+            .chain(target.seen_quarters());
+        let obsolete: BTreeSet<_> =
+            known.filter(|quarter| !summary.interval_hashes.contains_key(quarter)).collect();
         let is_forced = matches!(target.reason, Reason::Forced(_));
         if let Some(previous) =
             previous.as_ref().filter(|previous| previous.stamp > trusted_after && !is_forced)
         {
-            rows.retain(|(quarter, _)| previous.hashes.get(quarter) != summary.hashes.get(quarter));
+            rows.retain(|(quarter, _)| {
+                previous.interval_hashes.get(quarter) != summary.interval_hashes.get(quarter)
+            });
         }
         rows.extend(obsolete.into_iter().map(|quarter| (*quarter, empty.clone())));
-        Ok(Some(Update { id, rows, summary: Some(summary) }))
+        Ok(Some(JournalUpdate { id, rows, summary: Some(summary) }))
     }
 
     /// The journal's summary and all its interval rows; `None` if it does not exist or does not count.
     async fn derive(
         &self,
-        target: &Target,
+        target: &TargetJournal,
         previous: Option<&StoredSummary>,
-    ) -> Result<Option<(StoredSummary, EncodedRows)>, SourceError> {
+    ) -> Result<Option<(StoredSummary, EncodedIntervals)>, SourceError> {
         let was_open = matches!(&target.reason, Reason::Changed(change) if change.state == ChangeState::Open);
         let Some((events, state)) = self.read_events(&target.id, was_open).await? else { return Ok(None) };
-        let mut until = previous.map_or(Time(0), |previous| previous.until);
+        let mut until = previous.map_or(Time(0), |previous| previous.counted_until);
         if let Reason::Changed(change) = &target.reason {
-            let is_recent = self.source.runtime().now().since(change.at) < SHORT_JOURNAL_PATIENCE;
+            let is_recent = self.source.runtime().now().since(change.at) < SHORT_JOURNAL_RETRY_MS;
             let known = previous.map_or(change.seq, |previous| previous.seq.max(change.seq));
-            if events.last() < known && is_recent {
+            if events.last_seq() < known && is_recent {
                 return Err(SourceError::Unavailable("its owner lacks announced events".to_owned()));
             }
             if matches!(events, Events::AgentDay(..)) {
@@ -210,17 +216,29 @@ impl Deriver {
         }
         let center = self.center_for(&events).await?;
         let unit = previous.map(|previous| previous.summary.unit());
-        let context = AgentContext { center: &center, unit, until };
+        let context = AgentContext { center: &center, previous_unit: unit, until };
         let Some(Aggregate { summary, intervals }) = self.aggregate(&events, context).await? else {
             return Ok(None);
         };
         let rows: Vec<_> =
             intervals.iter().map(|(quarter, row)| (*quarter, Bytes::from(row.encode()))).collect();
-        let hashes = rows.iter().map(|(quarter, row)| (*quarter, hash(row))).collect();
-        let seq = events.last();
+        let hashes = rows.iter().map(|(quarter, row)| (*quarter, interval_hash(row))).collect();
+        let seq = events.last_seq();
         let definition = DEFINITION_VERSION;
         let config = center.version;
-        Ok(Some((StoredSummary { summary, seq, state, definition, config, until, stamp: 0, hashes }, rows)))
+        Ok(Some((
+            StoredSummary {
+                summary,
+                seq,
+                state,
+                definition_version: definition,
+                config_version: config,
+                counted_until: until,
+                stamp: 0,
+                interval_hashes: hashes,
+            },
+            rows,
+        )))
     }
 
     /// A journal's events, and whether it is open or archived; `None` if it does not exist.
@@ -236,7 +254,7 @@ impl Deriver {
         let read = |id| if was_open { self.source.scan_open(id) } else { self.source.scan(id) };
         let state = |is_archived| if is_archived { ChangeState::Archived } else { ChangeState::Open };
         Ok(match id {
-            JournalId::Session(session) => isolated(read(*session)).await?.map(|scan| {
+            JournalId::Session(session) => catch_panic(read(*session)).await?.map(|scan| {
                 let last = scan.state.seq();
                 let state = state(scan.is_archived);
                 (Events::Conversation(Box::new(scan), last), state)
@@ -258,9 +276,9 @@ impl Deriver {
             Events::AgentDay(..) | Events::Conversation(..) => return Ok(active),
         };
         let mut former = self.former.lock().await;
-        if former.active != active.version {
+        if former.active_version != active.version {
             *former = FormerAgents {
-                active: active.version,
+                active_version: active.version,
                 unread_below: active.version,
                 versions: BTreeMap::new(),
             };
@@ -286,14 +304,14 @@ impl Deriver {
     ) -> Result<Option<Aggregate>, SourceError> {
         match events {
             Events::AgentDay(_, events) => {
-                isolated(async { Ok(aggregate::agent_day(events, context)) }).await
+                catch_panic(async { Ok(aggregate::agent_day(events, context)) }).await
             }
             Events::Conversation(scan, last) => {
-                let created = self.source.center_version(scan.state.config()).await?;
+                let created = self.source.center_version(scan.state.config_version()).await?;
                 let current = context.center;
-                let versions = Versions { created: created.as_deref().unwrap_or(current), current };
+                let versions = CenterVersions { at_creation: created.as_deref().unwrap_or(current), current };
                 let tracked =
-                    isolated(streamed::track(scan, |event: &Event| event.seq <= *last, versions)).await?;
+                    catch_panic(streamed::track(scan, |event: &Event| event.seq <= *last, versions)).await?;
                 Ok(tracked.map(|(tracked, _)| Aggregate::of_conversation(tracked)))
             }
         }

@@ -10,24 +10,22 @@ use futures_util::future::{Either, select};
 use holdfast_base::types::JournalId;
 use holdfast_runtime::{Runtime, mpsc, oneshot, watch};
 
-/// The most requests that wait for the task.
-const WAITING_MAX: usize = 4;
+const WAITING_REQUESTS_MAX: usize = 4;
 /// The longest wait for the task, which may be in a pass or unable to write.
-const PATIENCE: Duration = Duration::from_secs(30);
+const FINALIZE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The task responds with the journals that it has finalized.
 pub(super) struct Request {
     pub journals: Vec<JournalId>,
     pub response: oneshot::Sender<BTreeSet<JournalId>>,
-    /// Counts in [`Waiting`] until the request is dropped.
+    /// Counts in [`WaitingErasures`] until the request is dropped.
     _waiting: watch::Receiver<()>,
 }
 
-/// Tells whether an erasure waits for the task.
 #[derive(Clone, Default)]
-pub(super) struct Waiting(watch::Sender<()>);
+pub(super) struct WaitingErasures(watch::Sender<()>);
 
-impl Waiting {
+impl WaitingErasures {
     /// Whether a request is queued or being served.
     pub fn any(&self) -> bool {
         self.0.receiver_count() > 0
@@ -39,13 +37,13 @@ impl Waiting {
 pub struct Finalizer {
     requests: mpsc::Sender<Request>,
     runtime: Arc<dyn Runtime>,
-    pub(super) waiting: Waiting,
+    pub(super) waiting: WaitingErasures,
 }
 
 impl Finalizer {
     pub(super) fn new(runtime: Arc<dyn Runtime>) -> (Self, mpsc::Receiver<Request>) {
-        let (requests, receiver) = mpsc::channel(WAITING_MAX);
-        (Self { requests, runtime, waiting: Waiting::default() }, receiver)
+        let (requests, receiver) = mpsc::channel(WAITING_REQUESTS_MAX);
+        (Self { requests, runtime, waiting: WaitingErasures::default() }, receiver)
     }
 
     /// Has the task store the rows of archived journals, even if the feed or the backfill has not reached
@@ -57,7 +55,7 @@ impl Finalizer {
         if request.journals.is_empty() || self.requests.try_send(request).is_err() {
             return BTreeSet::new();
         }
-        match select(pin!(finalized), self.runtime.sleep(PATIENCE)).await {
+        match select(pin!(finalized), self.runtime.sleep(FINALIZE_TIMEOUT)).await {
             Either::Left((Ok(finalized), _)) => finalized,
             Either::Left((Err(_), _)) | Either::Right(_) => BTreeSet::new(),
         }

@@ -22,7 +22,7 @@ mod service_level;
 mod task;
 pub(crate) mod walk;
 
-pub use check::{Check, CheckError, CheckPage, Difference};
+pub use check::{CheckCursor, CheckError, CheckPage, Difference};
 pub use finalize::Finalizer;
 pub use rebuild::{Backlog, Rebuild, RebuildError, backlog, request_rebuild};
 pub use service_level::ServiceLevelMetrics;

@@ -10,8 +10,8 @@ use holdfast_runtime::{Backoff, Runtime};
 use holdfast_shard_api::background::Lease;
 use holdfast_store::rows::{Batch, BoxFuture, Mutation, Rows, WriteRejection};
 
-use super::derive::Update;
-use super::finalize::Waiting;
+use super::derive::JournalUpdate;
+use super::finalize::WaitingErasures;
 use super::names;
 use super::walk::day_of;
 use crate::progress::{self, Progress};
@@ -21,12 +21,11 @@ use crate::rows::{DayRollups, RollupChange, interval_mutation};
 use crate::stored::StoredSummary;
 
 /// The most rows and bytes of one write, and the writes in flight. They leave room for live traffic.
-const BATCH_ROWS: usize = 256;
+const BATCH_ROWS_MAX: usize = 256;
 const BATCH_BYTES: usize = 256 << 10;
 const CONCURRENT_WRITES: usize = 4;
 
-/// The first and the longest pause after a failure.
-const FIRST_PAUSE: Duration = Duration::from_millis(100);
+const BACKOFF_MIN: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(10);
 
 /// The pauses between the attempts of one operation.
@@ -35,7 +34,7 @@ pub(super) struct LoggedBackoff(Backoff);
 impl LoggedBackoff {
     /// Starts with the shortest pause.
     pub const fn new() -> Self {
-        Self(Backoff::new(FIRST_PAUSE, LONGEST_PAUSE))
+        Self(Backoff::new(BACKOFF_MIN, LONGEST_PAUSE))
     }
 
     /// Only a failure that has lasted for some seconds is logged.
@@ -51,20 +50,19 @@ impl LoggedBackoff {
 /// What a pass stores.
 #[derive(Default)]
 pub(super) struct Pass {
-    pub updates: Vec<Update>,
+    pub updates: Vec<JournalUpdate>,
     /// Whether a later pass sums the updated quarter hours.
-    pub sums_later: bool,
+    pub defers_sums: bool,
     /// Rollups that were summed already.
     pub rollups: Vec<RollupChange>,
-    /// Further writes that follow the fence check.
-    pub finally: Vec<Mutation>,
+    pub after_fence_check: Vec<Mutation>,
 }
 
 pub(super) struct Writer {
     rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
     lease: Arc<dyn Lease>,
-    erasures: Waiting,
+    erasures: WaitingErasures,
     /// The stored rollups of the current day, which nearly every pass changes.
     today: Option<(Day, DayRollups)>,
     recent: RecentIntervals,
@@ -76,7 +74,7 @@ impl Writer {
         rows: Arc<dyn Rows>,
         runtime: Arc<dyn Runtime>,
         lease: Arc<dyn Lease>,
-        erasures: Waiting,
+        erasures: WaitingErasures,
     ) -> Self {
         Self { rows, runtime, lease, erasures, today: None, recent: RecentIntervals::default() }
     }
@@ -84,16 +82,16 @@ impl Writer {
     /// Stores the pass and then the progress. It retries until it succeeds, because interval rows must not be
     /// left without their sums.
     pub async fn commit(&mut self, pass: Pass, progress: &mut Progress) {
-        let Pass { updates, sums_later, rollups, mut finally } = pass;
+        let Pass { updates, defers_sums: sums_later, rollups, after_fence_check: mut finally } = pass;
         let stamp = self.lease.stamp().await;
-        let days: BTreeSet<Day> = updates.iter().flat_map(Update::days).collect();
+        let days: BTreeSet<Day> = updates.iter().flat_map(JournalUpdate::days).collect();
         self.store(days.into_iter().map(|day| progress::revise(day, stamp)).collect()).await;
         let mut intervals = Vec::new();
         let mut affected = BTreeMap::<Day, BTreeSet<Quarter>>::new();
-        for Update { id, rows, summary } in updates {
+        for JournalUpdate { id, rows, summary } in updates {
             for (quarter, row) in rows {
                 affected.entry(quarter.day()).or_default().insert(quarter);
-                self.recent.written(quarter, &id, &row);
+                self.recent.record_write(quarter, &id, &row);
                 intervals.push(interval_mutation(quarter, &id, row, stamp));
             }
             finally.extend(summary.map(|summary| StoredSummary { stamp, ..summary }.mutation(&id)));
@@ -121,7 +119,7 @@ impl Writer {
             if day == day_of(self.runtime.now()) {
                 self.today = Some((day, rollups));
             }
-            if changes.len() >= BATCH_ROWS * CONCURRENT_WRITES {
+            if changes.len() >= BATCH_ROWS_MAX * CONCURRENT_WRITES {
                 self.store(std::mem::take(&mut changes)).await;
             }
         }
@@ -169,8 +167,10 @@ impl Writer {
     async fn write(&self, batch: Batch) {
         let mut backoff = LoggedBackoff::new();
         loop {
-            let rejected =
-                self.rows.admits().filter(|why| *why != WriteRejection::Full || !self.erasures.any());
+            let rejected = self
+                .rows
+                .input_rejection()
+                .filter(|why| *why != WriteRejection::Full || !self.erasures.any());
             let result = match rejected {
                 Some(rejected) => Err(rejected.to_string()),
                 None => self.rows.write(batch.clone()).await.map_err(|error| error.to_string()),
@@ -191,7 +191,7 @@ fn batches(mutations: Vec<Mutation>) -> Vec<Batch> {
         };
         bytes += size;
         match batches.last_mut() {
-            Some(batch) if batch.mutations.len() < BATCH_ROWS && bytes <= BATCH_BYTES => {
+            Some(batch) if batch.mutations.len() < BATCH_ROWS_MAX && bytes <= BATCH_BYTES => {
                 batch.mutations.push(mutation);
             }
             _ => {

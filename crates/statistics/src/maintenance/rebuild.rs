@@ -5,18 +5,17 @@ use bytes::Bytes;
 use holdfast_runtime::Runtime;
 use holdfast_store::rows::{Batch, Mutation, ReadError, Row, Rows, Table, WriteError};
 
-use super::walk::{Days, Purpose, WalkProgress};
+use super::walk::{Days, WalkProgress, WalkPurpose};
 use crate::progress::Progress;
 use crate::reports::Day;
 use crate::rows::Range;
 
 const REQUESTS: Bytes = Bytes::from_static(b"r");
 
-/// The most rebuilds that may be unfinished.
-const REBUILDS_MAX: usize = 8;
+const UNFINISHED_REBUILDS_MAX: usize = 8;
 
 /// Random bits after the time in an id. The result stays exact in every JSON parser.
-const RANDOM_BITS: u32 = 10;
+const ID_RANDOM_BITS: u32 = 10;
 
 /// An unfinished rebuild.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,7 +37,7 @@ pub struct Backlog {
 /// Why a rebuild was not requested.
 #[derive(Debug, thiserror::Error)]
 pub enum RebuildError {
-    #[error("{REBUILDS_MAX} rebuilds are unfinished; wait until one has ended")]
+    #[error("{UNFINISHED_REBUILDS_MAX} rebuilds are unfinished; wait until one has ended")]
     TooMany,
     #[error(transparent)]
     Read(#[from] ReadError),
@@ -57,10 +56,10 @@ pub async fn request_rebuild(
     if let Some(same) = unfinished.iter().find(|rebuild| rebuild.days == days && rebuild.progress.is_none()) {
         return Ok(same.id);
     }
-    if unfinished.len() >= REBUILDS_MAX {
+    if unfinished.len() >= UNFINISHED_REBUILDS_MAX {
         return Err(RebuildError::TooMany);
     }
-    let id = (runtime.now().0 << RANDOM_BITS) | (runtime.random() % (1 << RANDOM_BITS)) as u64;
+    let id = (runtime.now().0 << ID_RANDOM_BITS) | (runtime.random() % (1 << ID_RANDOM_BITS)) as u64;
     let value = [days.first.0.to_be_bytes(), days.last.0.to_be_bytes()].concat().into();
     let put = Mutation::Put {
         table: Table::Statistics,
@@ -82,12 +81,12 @@ pub async fn backlog(rows: &dyn Rows) -> Result<Backlog, ReadError> {
         return Ok(backlog);
     };
     match walk.purpose {
-        Purpose::Backfill => backlog.backfill = Some(walk.progress()),
-        Purpose::Rebuild(id) => {
+        WalkPurpose::Backfill => backlog.backfill = Some(walk.progress()),
+        WalkPurpose::Rebuild(id) => {
             backlog.rebuilds.retain(|rebuild| rebuild.id != id);
             backlog.rebuilds.insert(0, Rebuild { id, days: walk.days, progress: Some(walk.progress()) });
         }
-        Purpose::Nightly | Purpose::Check => {}
+        WalkPurpose::Nightly | WalkPurpose::Check => {}
     }
     Ok(backlog)
 }
@@ -101,7 +100,7 @@ pub(super) async fn requests(rows: &dyn Rows) -> Result<Vec<(u64, Days)>, ReadEr
         };
         Some((u64::from_be_bytes(*row.clustering.first_chunk()?), days))
     };
-    let found = Range { partition: REQUESTS, from: Bytes::new(), to: None }.all(rows).await?;
+    let found = Range { partition: REQUESTS, from: Bytes::new(), to: None }.read_all(rows).await?;
     Ok(found.iter().filter_map(decode).collect())
 }
 

@@ -14,8 +14,7 @@ use crate::reports::{Dimension, Quarter, Vector};
 
 /// The complete quarter hours that count, in addition to the current one.
 const PAST_QUARTERS: u32 = 4;
-/// The first and the longest pause between two updates.
-const BACKOFF: Backoff = Backoff::from_millis(1_000, 30_000);
+const UPDATE_BACKOFF: Backoff = Backoff::from_millis(1_000, 30_000);
 
 /// The job that updates the service level metrics.
 pub struct ServiceLevelMetrics {
@@ -32,19 +31,19 @@ impl ServiceLevelMetrics {
 
 /// The queues that have series. Dropping it removes them, because the job may continue on another node.
 #[derive(Default)]
-struct Published(Vec<String>);
+struct PublishedQueues(Vec<String>);
 
 impl MaintenanceJob for ServiceLevelMetrics {
     fn run(&self, _: Arc<dyn Lease>) -> BoxFuture<()> {
         let source = self.source.clone();
         let runtime = self.source.runtime();
         Box::pin(async move {
-            let mut published = Published::default();
-            let mut backoff = BACKOFF;
+            let mut published = PublishedQueues::default();
+            let mut backoff = UPDATE_BACKOFF;
             loop {
                 if let Err(error) = published.update(&*source).await {
                     tracing::warn!(%error, "cannot read the service level for metrics; retrying");
-                    published = Published::default();
+                    published = PublishedQueues::default();
                 }
                 runtime.sleep(backoff.next_delay()).await;
             }
@@ -52,7 +51,7 @@ impl MaintenanceJob for ServiceLevelMetrics {
     }
 }
 
-impl Published {
+impl PublishedQueues {
     async fn update(&mut self, source: &dyn JournalSource) -> Result<(), QueryError> {
         let center = source.center();
         let now = Quarter::containing(source.runtime().now().0);
@@ -63,9 +62,9 @@ impl Published {
         for (name, queue) in &center.queues {
             let mut sum = Vector::default();
             totals.get(name).into_iter().flatten().for_each(|(_, vector)| sum.merge(vector));
-            let figure = QueueFigures::of(&sum).service_level;
+            let figure = QueueFigures::from_vector(&sum).service_level;
             let missed = figure.denominator.unwrap_or(0).saturating_sub(figure.numerator);
-            gauges.set_service_level(name, (figure.numerator, missed), queue.service_level_target);
+            gauges.set_service_level(name, figure.numerator, missed, queue.service_level_target);
         }
         let before = std::mem::replace(&mut self.0, center.queues.keys().cloned().collect());
         let removed = before.iter().filter(|name| !center.queues.contains_key(*name));
@@ -74,7 +73,7 @@ impl Published {
     }
 }
 
-impl Drop for Published {
+impl Drop for PublishedQueues {
     fn drop(&mut self) {
         self.0.iter().for_each(|name| holdfast_metrics::reports().remove_service_level(name));
     }

@@ -12,21 +12,20 @@ use holdfast_base::types::{JournalId, Time};
 use holdfast_runtime::{Runtime, mpsc};
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{JournalSource, Lease, MaintenanceJob, SourceError};
-use holdfast_store::changes::{self, ChangeState, FeedCursor, FeedReader, RETENTION, SETTLED_AFTER};
+use holdfast_store::changes::{self, ChangeState, FeedCursor, FeedReader, RETENTION_MS, SETTLED_AFTER_MS};
 use holdfast_store::reading;
 use holdfast_store::rows::Rows;
 use jiff::tz::TimeZone;
 use tokio::sync::Mutex;
 
-use super::derive::{CONCURRENT_JOURNALS, Deriver, Reason, Target, Update};
-use super::finalize::{Finalizer, Request, Waiting};
+use super::derive::{CONCURRENT_JOURNALS, Deriver, JournalUpdate, Reason, TargetJournal};
+use super::finalize::{Finalizer, Request, WaitingErasures};
 use super::pass::{LoggedBackoff, Pass, Writer};
-use super::walk::{Days, Position, Purpose, Walk, Work, day_of};
+use super::walk::{Days, Position, StepWork, Walk, WalkPurpose, day_of};
 use super::{names, rebuild};
 use crate::progress::Progress;
 use crate::reports::Day;
 
-/// Changed journals per pass.
 const CHANGES_PER_PASS: usize = 10_000;
 
 /// The pause after a pass over the feed is this multiple of its duration, within these bounds, but never
@@ -36,15 +35,15 @@ const SHORTEST_PAUSE: Duration = Duration::from_secs(2);
 const LONGEST_PAUSE: Duration = Duration::from_secs(5);
 
 /// Milliseconds by which `as_of` must have moved for an idle pass to store it.
-const IDLE_PROGRESS: u64 = 4_000;
+const IDLE_PROGRESS_MIN_MS: u64 = 4_000;
 /// Milliseconds after the last change during which a walk yields half of its time to live traffic.
-const TRAFFIC_LASTS: u64 = 15_000;
+const YIELD_AFTER_CHANGE_MS: u64 = 15_000;
 /// Milliseconds between two deletions of expired change rows.
-const EXPIRY_EVERY: u64 = 3_600_000;
+const EXPIRY_INTERVAL_MS: u64 = 3_600_000;
 /// The hour of the nightly work, in the time zone of reports. It precedes the export.
 const NIGHT_HOUR: i8 = 2;
 /// The interval of polling for a configuration, and of updating the lag metric.
-const TICK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Derives the statistics from the change feed. Register it with the router of every node.
 pub struct MaintenanceTask {
@@ -77,7 +76,7 @@ impl MaintenanceJob for MaintenanceTask {
         let erasures = self.finalizer.waiting.clone();
         Box::pin(async move {
             while source.center().version == 0 {
-                runtime.sleep(TICK).await;
+                runtime.sleep(POLL_INTERVAL).await;
             }
             let lag = Lag(AtomicU64::new(runtime.now().0));
             let mut requests = requests.lock().await;
@@ -95,7 +94,7 @@ impl Lag {
         loop {
             let millis = runtime.now().since(Time(self.0.load(Ordering::Relaxed)));
             holdfast_metrics::reports().statistics_behind.set((millis / 1_000).cast_signed());
-            runtime.sleep(TICK).await;
+            runtime.sleep(POLL_INTERVAL).await;
         }
     }
 }
@@ -121,13 +120,17 @@ struct Task {
 }
 
 impl Task {
-    async fn resume(source: Arc<dyn JournalSource>, lease: Arc<dyn Lease>, erasures: Waiting) -> Self {
+    async fn resume(
+        source: Arc<dyn JournalSource>,
+        lease: Arc<dyn Lease>,
+        erasures: WaitingErasures,
+    ) -> Self {
         let rows = source.rows();
         let runtime = source.runtime();
         let mut backoff = LoggedBackoff::new();
         let progress = loop {
             match Progress::read(&*rows).await {
-                Ok(stored) => break stored.unwrap_or_else(|| first_progress(runtime.now())),
+                Ok(stored) => break stored.unwrap_or_else(|| initial_progress(runtime.now())),
                 Err(error) => backoff.pause(&*runtime, error).await,
             }
         };
@@ -192,15 +195,15 @@ impl Task {
     /// Stores the rows of these journals, and returns those that need nothing more.
     async fn finalize(&mut self, journals: Vec<JournalId>) -> BTreeSet<JournalId> {
         let mut finalized: BTreeSet<JournalId> = journals.iter().cloned().collect();
-        let targets = journals.into_iter().map(|id| Target { id, reason: Reason::Listed }).collect();
+        let targets = journals.into_iter().map(|id| TargetJournal { id, reason: Reason::Listed }).collect();
         let (updates, failed) = self.derive(targets).await;
         for (target, _) in failed {
             finalized.remove(&target.id);
         }
-        for Update { id, summary, .. } in &updates {
+        for JournalUpdate { id, summary, .. } in &updates {
             // An evicted owner may have responded with the open journal. A quarantined one has no record.
             let is_open = summary.as_ref().is_some_and(|summary| summary.state == ChangeState::Open);
-            if is_open && !matches!(reading::proof(&*self.rows, id).await, Ok(None)) {
+            if is_open && !matches!(reading::end_proof(&*self.rows, id).await, Ok(None)) {
                 finalized.remove(id);
             }
         }
@@ -211,14 +214,14 @@ impl Task {
     }
 
     fn clock(&self) -> Duration {
-        Duration::from_nanos(self.runtime.monotonic())
+        Duration::from_nanos(self.runtime.monotonic_nanos())
     }
 
     /// One pass over the feed. Returns whether more changes are ready.
     async fn follow_feed(&mut self) -> Result<bool, SourceError> {
         self.source.yield_to_chats().await;
         let batch = self.reader.read(&*self.rows, self.runtime.now(), CHANGES_PER_PASS).await?;
-        let targets = batch.changes.into_iter().filter_map(Target::changed).collect();
+        let targets = batch.changes.into_iter().filter_map(TargetJournal::from_change).collect();
         let (updates, failed) = self.derive(targets).await;
         let now = self.runtime.now();
         let mut as_of = batch.as_of;
@@ -229,10 +232,10 @@ impl Task {
             self.reader.defer(change, now);
         }
         let cursor = self.reader.cursor();
-        as_of = as_of.min(cursor.time().plus(SETTLED_AFTER));
+        as_of = as_of.min(cursor.time().plus(SETTLED_AFTER_MS));
         if !updates.is_empty() {
             self.last_change = now;
-        } else if self.progress.stamp > 0 && as_of.0.abs_diff(self.progress.as_of.0) < IDLE_PROGRESS {
+        } else if self.progress.stamp > 0 && as_of.0.abs_diff(self.progress.as_of.0) < IDLE_PROGRESS_MIN_MS {
             return Ok(batch.has_more);
         }
         (self.progress.cursor, self.progress.as_of) = (cursor, as_of);
@@ -241,10 +244,15 @@ impl Task {
     }
 
     /// The updates, and the journals that cannot be read now. Those that can never be read are skipped.
-    async fn derive(&self, targets: Vec<Target>) -> (Vec<Update>, Vec<(Target, SourceError)>) {
+    async fn derive(
+        &self,
+        targets: Vec<TargetJournal>,
+    ) -> (Vec<JournalUpdate>, Vec<(TargetJournal, SourceError)>) {
         let deriver = &self.deriver;
         let first_stamp = self.first_stamp;
-        let read = move |target: Target| async move { (deriver.update(&target, first_stamp).await, target) };
+        let read = move |target: TargetJournal| async move {
+            (deriver.plan_update(&target, first_stamp).await, target)
+        };
         let mut reads = stream::iter(targets).map(read).buffer_unordered(CONCURRENT_JOURNALS);
         let mut updates = Vec::new();
         let mut failed = Vec::new();
@@ -263,7 +271,7 @@ impl Task {
 
     async fn expire_feed(&mut self) {
         let now = self.runtime.now();
-        if now.0.abs_diff(self.last_expiry.0) < EXPIRY_EVERY {
+        if now.0.abs_diff(self.last_expiry.0) < EXPIRY_INTERVAL_MS {
             return;
         }
         self.last_expiry = now;
@@ -278,10 +286,10 @@ impl Task {
             self.progress.walk = self.next_walk().await?;
         }
         // A walk must not use the reserve that a waiting erasure opens.
-        while let Some(walk) = self.progress.walk.clone().filter(|_| self.rows.admits().is_none()) {
+        while let Some(walk) = self.progress.walk.clone().filter(|_| self.rows.input_rejection().is_none()) {
             let began = self.clock();
             self.step(&walk).await?;
-            if self.runtime.now().since(self.last_change) < TRAFFIC_LASTS {
+            if self.runtime.now().since(self.last_change) < YIELD_AFTER_CHANGE_MS {
                 self.runtime.sleep(self.clock().saturating_sub(began)).await;
             }
             if self.clock() >= until {
@@ -293,11 +301,12 @@ impl Task {
 
     async fn next_walk(&mut self) -> Result<Option<Walk>, SourceError> {
         if let Some((id, days)) = rebuild::requests(&*self.rows).await?.into_iter().next() {
-            return Ok(Some(Walk::new(Purpose::Rebuild(id), days)));
+            return Ok(Some(Walk::new(WalkPurpose::Rebuild(id), days)));
         }
         let now = self.runtime.now();
         // A day in the future was stored by a node whose clock was wrong.
-        let day = self.progress.next_night.clamp(day_of(Time(now.0.saturating_sub(RETENTION))), day_of(now));
+        let day =
+            self.progress.next_night.clamp(day_of(Time(now.0.saturating_sub(RETENTION_MS))), day_of(now));
         self.progress.next_night = day;
         let is_followed = self.progress.cursor.time() >= Days::one(day).end();
         if !is_followed
@@ -306,43 +315,43 @@ impl Task {
             return Ok(None);
         }
         self.progress.next_night = Day(day.0 + 1);
-        Ok(Some(Walk::new(Purpose::Nightly, Days::one(day))))
+        Ok(Some(Walk::new(WalkPurpose::Nightly, Days::one(day))))
     }
 
     /// One pass over a step of a walk. If a journal cannot be read now, the step is repeated later.
     async fn step(&mut self, walk: &Walk) -> Result<(), SourceError> {
         let (work, mut next) = walk.step(&*self.source).await?;
-        let mut pass = Pass { sums_later: walk.sums_later(), ..Pass::default() };
+        let mut pass = Pass { defers_sums: walk.defers_sums(), ..Pass::default() };
         match work {
-            Work::Journals(targets) => {
+            StepWork::Journals(targets) => {
                 let (updates, mut failed) = self.derive(targets).await;
                 if let Some((target, error)) = failed.pop() {
                     return Err(SourceError::Unavailable(format!("{}: {error}", names::journal(&target.id))));
                 }
                 pass.updates = updates;
             }
-            Work::Rollups(_, changes, _) => pass.rollups = changes,
+            StepWork::Rollups(_, changes, _) => pass.rollups = changes,
         }
-        if pass.sums_later {
-            pass.updates.iter().flat_map(Update::days).for_each(|day| next.sum_also(day));
+        if pass.defers_sums {
+            pass.updates.iter().flat_map(JournalUpdate::days).for_each(|day| next.add_day_to_sum(day));
         }
         let is_finished = next.position == Position::Finished;
-        let count = next.journals;
-        if let (Purpose::Rebuild(id), true) = (walk.purpose, is_finished) {
-            pass.finally.push(rebuild::delete(id));
+        let count = next.visited_journals;
+        if let (WalkPurpose::Rebuild(id), true) = (walk.purpose, is_finished) {
+            pass.after_fence_check.push(rebuild::delete(id));
         }
         let repairs = (pass.updates.len() + pass.rollups.len()) as u64;
         self.progress.walk = (!is_finished).then_some(next);
         self.writer.commit(pass, &mut self.progress).await;
         match walk.purpose {
-            Purpose::Nightly if repairs > 0 => {
+            WalkPurpose::Nightly if repairs > 0 => {
                 holdfast_metrics::reports().statistics_repairs.inc_by(repairs);
                 tracing::warn!(count = repairs, "the nightly check repaired statistics");
             }
-            Purpose::Backfill if is_finished => {
+            WalkPurpose::Backfill if is_finished => {
                 tracing::info!(count, "the backfill of statistics is complete")
             }
-            Purpose::Rebuild(_) if is_finished => {
+            WalkPurpose::Rebuild(_) if is_finished => {
                 tracing::info!(count, "a rebuild of statistics is complete")
             }
             _ => {}
@@ -352,15 +361,15 @@ impl Task {
 }
 
 /// The progress of a store that has no statistics yet. The backfill starts at once.
-fn first_progress(now: Time) -> Progress {
-    let cursor = FeedCursor::starting(now);
+fn initial_progress(now: Time) -> Progress {
+    let cursor = FeedCursor::starting_at(now);
     let days = Days { first: Day(0), last: Day(day_of(now).0 + 1) };
     Progress {
         stamp: 0,
         cursor,
         as_of: now,
         next_night: day_of(now),
-        walk: Some(Walk::new(Purpose::Backfill, days)),
+        walk: Some(Walk::new(WalkPurpose::Backfill, days)),
     }
 }
 

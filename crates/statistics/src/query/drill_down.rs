@@ -15,7 +15,7 @@ use crate::reports::{Day, IntervalRow, Quarter, Vector};
 use crate::rows::{Range, intervals};
 
 /// Quarter hours whose interval rows one request reads. They are read one after another.
-const QUARTERS_MAX: usize = 1_000;
+const READ_QUARTERS_MAX: usize = 1_000;
 /// The most days whose rollups are read at once. A request starts with one day and doubles that.
 const WINDOW_DAYS_MAX: usize = 32;
 
@@ -42,7 +42,7 @@ impl Cursor {
     fn range(self) -> Range {
         Range {
             from: Bytes::from(keys::journal(&JournalId::Session(self.session))),
-            ..intervals::range(self.quarter)
+            ..intervals::quarter_range(self.quarter)
         }
     }
 }
@@ -58,7 +58,7 @@ impl fmt::Display for Cursor {
 pub struct Contribution {
     pub session: SessionId,
     /// The latest of those quarter hours in which it contributes.
-    pub quarter: Quarter,
+    pub latest_quarter: Quarter,
     pub figure: Figure,
 }
 
@@ -80,9 +80,8 @@ pub struct DrillDown {
     pub limit: usize,
 }
 
-/// A page while it is being filled.
 #[derive(Default)]
-struct Found {
+struct PartialPage {
     conversations: Vec<(SessionId, Quarter, Vector)>,
     rows_read: usize,
     quarters_read: usize,
@@ -97,11 +96,11 @@ impl DrillDown {
     ) -> Result<ContributionPage, QueryError> {
         let latest = Cursor::start_of(Quarter(self.period.end().0 - 1));
         let first = cursor.filter(|cursor| cursor.quarter <= latest.quarter).unwrap_or(latest);
-        let mut found = Found::default();
+        let mut found = PartialPage::default();
         let cursor = self.fill(rows, first, &mut found).await?;
         let contribution = |(session, quarter, vector): (SessionId, Quarter, Vector)| Contribution {
             session,
-            quarter,
+            latest_quarter: quarter,
             figure: self.subject.evaluate(&vector, self.options),
         };
         Ok(ContributionPage {
@@ -119,7 +118,7 @@ impl DrillDown {
         &self,
         rows: &dyn Rows,
         first: Cursor,
-        found: &mut Found,
+        found: &mut PartialPage,
     ) -> Result<Option<Cursor>, QueryError> {
         let mut reader = RollupReader::new(rows, &self.selection);
         let mut days: Vec<Day> = self.period.days().filter(|day| *day <= first.quarter.day()).collect();
@@ -151,21 +150,21 @@ impl DrillDown {
         &self,
         rows: &dyn Rows,
         start: Cursor,
-        found: &mut Found,
+        found: &mut PartialPage,
     ) -> Result<Option<Cursor>, QueryError> {
-        if found.quarters_read == QUARTERS_MAX {
+        if found.quarters_read == READ_QUARTERS_MAX {
             return Ok(Some(start));
         }
         found.quarters_read += 1;
         let mut rest = Some(start.range());
         while let Some(range) = rest {
-            let (page, next) = range.page(rows).await?;
+            let (page, next) = range.read_page(rows).await?;
             for row in page {
                 let JournalId::Session(session) = intervals::parse_journal(&row.clustering)? else {
                     continue;
                 };
                 let position = Cursor { session, ..start };
-                if found.rows_read == INTERVAL_ROWS_MAX || !self.add(position, &row.value, found)? {
+                if found.rows_read == INTERVAL_ROWS_MAX || !self.try_add(position, &row.value, found)? {
                     return Ok(Some(position));
                 }
                 found.rows_read += 1;
@@ -177,10 +176,10 @@ impl DrillDown {
     }
 
     /// Returns false if the row belongs on the next page.
-    fn add(&self, position: Cursor, body: &[u8], found: &mut Found) -> Result<bool, QueryError> {
+    fn try_add(&self, position: Cursor, body: &[u8], found: &mut PartialPage) -> Result<bool, QueryError> {
         let mut sum = Vector::default();
         for (dimensions, vector) in IntervalRow::decode(body)?.cells() {
-            if !self.selection.groups(dimensions).is_empty() {
+            if !self.selection.groups_of(dimensions).is_empty() {
                 sum.merge(vector);
             }
         }

@@ -7,7 +7,7 @@ use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
 use holdfast_store::rows::{ReadError, Row, Rows};
 
-use super::selection::{Selection, Source};
+use super::selection::{RollupSource, Selection};
 use super::{QueryError, ROLLUP_BYTES_MAX};
 use crate::reports::{Day, Quarter, Vector};
 use crate::rows::{Range, Resolution, keys, rollups};
@@ -22,14 +22,14 @@ const VALUE_RANGES_MAX: usize = 4;
 type Read<T> = Result<(T, Vec<Row>, Option<Range>), ReadError>;
 
 /// The pages of several ranges, in no particular order. Each comes with its range's label.
-pub(super) struct Pages<'a, T> {
+pub(super) struct RangePages<'a, T> {
     rows: &'a dyn Rows,
     waiting: Vec<(T, Range)>,
     running: FuturesUnordered<BoxFuture<'a, Read<T>>>,
     concurrency: usize,
 }
 
-impl<'a, T: Copy + Send + 'a> Pages<'a, T> {
+impl<'a, T: Copy + Send + 'a> RangePages<'a, T> {
     /// Nothing is read before the first call of [`Self::next`].
     pub fn new(rows: &'a dyn Rows, waiting: Vec<(T, Range)>) -> Self {
         Self { rows, waiting, running: FuturesUnordered::new(), concurrency: CONCURRENT_READS }
@@ -42,7 +42,7 @@ impl<'a, T: Copy + Send + 'a> Pages<'a, T> {
         while self.running.len() < self.concurrency {
             let (Some((label, range)), rows) = (self.waiting.pop(), self.rows) else { break };
             self.running.push(Box::pin(async move {
-                range.page(rows).await.map(|(page, rest)| (label, page, rest))
+                range.read_page(rows).await.map(|(page, rest)| (label, page, rest))
             }));
         }
         let Some((label, page, rest)) = self.running.next().await.transpose()? else { return Ok(None) };
@@ -65,7 +65,7 @@ pub(super) struct Rollup<'a> {
 pub(super) struct RollupReader<'a> {
     rows: &'a dyn Rows,
     selection: &'a Selection,
-    pub source: Source<'a>,
+    pub source: RollupSource<'a>,
     bytes_read: usize,
 }
 
@@ -87,8 +87,9 @@ impl<'a> RollupReader<'a> {
             }
             return ranges;
         }
-        let partition =
-            |&(day, resolution): &(Day, Resolution)| (resolution, keys::period(resolution, dimension, day));
+        let partition = |&(day, resolution): &(Day, Resolution)| {
+            (resolution, keys::partition_period(resolution, dimension, day))
+        };
         for run in days.chunk_by(|one, other| partition(one) == partition(other)) {
             let ((first, resolution), (last, _)) = (run[0], run[run.len() - 1]);
             ranges.extend(
@@ -104,8 +105,10 @@ impl<'a> RollupReader<'a> {
         days: &[(Day, Resolution)],
         visit: &mut (dyn FnMut(Rollup<'_>) -> Result<(), QueryError> + Send),
     ) -> Result<(), QueryError> {
-        let mut pages =
-            Pages { concurrency: CONCURRENT_ROLLUP_READS, ..Pages::new(self.rows, self.ranges(days)) };
+        let mut pages = RangePages {
+            concurrency: CONCURRENT_ROLLUP_READS,
+            ..RangePages::new(self.rows, self.ranges(days))
+        };
         while let Some((resolution, page)) = pages.next().await? {
             self.bytes_read += page.iter().map(|row| row.clustering.len() + row.value.len()).sum::<usize>();
             if self.bytes_read > ROLLUP_BYTES_MAX {

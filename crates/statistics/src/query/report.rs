@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_store::rows::Rows;
 
-use super::reading::{Pages, Rollup, RollupReader};
+use super::reading::{RangePages, Rollup, RollupReader};
 use super::{INTERVAL_ROWS_MAX, QueryError, REPORT_ROWS_MAX, Selection};
 use crate::reports::local::{Interval, Intervals, Period, Step};
 use crate::reports::{Day, Dimension, IntervalRow, Vector};
-use crate::rows::{Resolution, entry, intervals};
+use crate::rows::{Resolution, entry_or_default, intervals};
 
 /// The sums for one dimension value in one interval.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,22 +41,22 @@ pub async fn report(
 ) -> Result<Report, QueryError> {
     let intervals = Intervals::new(period, step);
     let mut sums = Sums { selection, intervals: &intervals, groups: BTreeMap::new(), rows: 0, total: None };
-    if selection.of.is_some_and(Dimension::is_multivalued) {
+    if selection.group_by.is_some_and(Dimension::is_multivalued) {
         sums.total = Some(Vector::default());
     }
-    if selection.of.is_none() {
+    if selection.group_by.is_none() {
         (0..intervals.all().len()).try_for_each(|position| sums.row("", position).map(drop))?;
     }
     let mut reader = RollupReader::new(rows, selection);
     if reader.source.is_exact {
-        let days = resolutions(period, &intervals);
+        let days = day_resolutions(period, &intervals);
         let dimension = reader.source.dimension;
         reader.visit(&days, &mut |rollup| sums.add_rollup(dimension, rollup)).await?;
     } else {
         sums.scan(rows, &mut reader, period).await?;
     }
     let (rows, total) = sums.finish().await;
-    Ok(Report { period: period.clone(), step, of: selection.of, rows, total })
+    Ok(Report { period: period.clone(), step, of: selection.group_by, rows, total })
 }
 
 /// The sums of a period for each value of a dimension, and within it for each of these units.
@@ -66,29 +66,29 @@ pub async fn totals_by_unit(
     units: BTreeSet<String>,
     period: &Period,
 ) -> Result<BTreeMap<String, BTreeMap<String, Vector>>, QueryError> {
-    let selection = Selection { units, of: Some(dimension), ..Selection::default() };
+    let selection = Selection { units, group_by: Some(dimension), ..Selection::default() };
     let intervals = Intervals::new(period, None);
     let mut totals = BTreeMap::<String, BTreeMap<String, Vector>>::new();
     let mut add = |rollup: Rollup<'_>| {
-        let total = entry(entry(&mut totals, rollup.value), rollup.unit);
-        for (_, encoded) in positioned(&rollup, &intervals) {
+        let total = entry_or_default(entry_or_default(&mut totals, rollup.value), rollup.unit);
+        for (_, encoded) in vectors_by_interval(&rollup, &intervals) {
             total.merge_encoded(encoded)?;
         }
         Ok(())
     };
-    RollupReader::new(rows, &selection).visit(&resolutions(period, &intervals), &mut add).await?;
+    RollupReader::new(rows, &selection).visit(&day_resolutions(period, &intervals), &mut add).await?;
     Ok(totals)
 }
 
 /// The UTC days of a period. The daily rollup is enough for a day that lies within one interval.
-fn resolutions(period: &Period, intervals: &Intervals) -> Vec<(Day, Resolution)> {
+fn day_resolutions(period: &Period, intervals: &Intervals) -> Vec<(Day, Resolution)> {
     let resolution =
         |day| intervals.position_of_day(day).map_or(Resolution::QuarterHour, |_| Resolution::Daily);
     period.days().map(|day| (day, resolution(day))).collect()
 }
 
 /// A rollup's encoded vectors within the period, each with the position of its interval.
-fn positioned<'a>(
+fn vectors_by_interval<'a>(
     rollup: &'a Rollup<'_>,
     intervals: &'a Intervals,
 ) -> impl Iterator<Item = (usize, &'a [u8])> {
@@ -113,7 +113,7 @@ struct Sums<'a> {
 
 impl Sums<'_> {
     fn row(&mut self, id: &str, position: usize) -> Result<&mut Vector, QueryError> {
-        match entry(&mut self.groups, id).entry(position) {
+        match entry_or_default(&mut self.groups, id).entry(position) {
             Entry::Occupied(row) => Ok(row.into_mut()),
             Entry::Vacant(_) if self.rows == REPORT_ROWS_MAX => Err(QueryError::TooManyRows),
             Entry::Vacant(row) => {
@@ -127,15 +127,15 @@ impl Sums<'_> {
         if !self.selection.admits(dimension, rollup.value) {
             return Ok(());
         }
-        let id = match self.selection.of {
+        let id = match self.selection.group_by {
             None => "",
             Some(Dimension::Unit) => rollup.unit,
             Some(_) => rollup.value,
         };
         // The rollup with the empty value is the total over all values, and no row.
         let is_row = !rollup.value.is_empty();
-        let is_in_total = !is_row || !self.selection.ids.is_empty();
-        for (position, encoded) in positioned(&rollup, self.intervals) {
+        let is_in_total = !is_row || !self.selection.group_ids.is_empty();
+        for (position, encoded) in vectors_by_interval(&rollup, self.intervals) {
             if is_row {
                 self.row(id, position)?.merge_encoded(encoded)?;
             }
@@ -156,10 +156,12 @@ impl Sums<'_> {
         let mut ranges = Vec::new();
         for quarter in reader.quarters_where(&days, &|_| true).await? {
             ranges.extend(
-                self.intervals.position(quarter).map(|position| (position, intervals::range(quarter))),
+                self.intervals
+                    .position(quarter)
+                    .map(|position| (position, intervals::quarter_range(quarter))),
             );
         }
-        let mut pages = Pages::new(rows, ranges);
+        let mut pages = RangePages::new(rows, ranges);
         let mut scanned = 0;
         while let Some((position, page)) = pages.next().await? {
             scanned += page.len();
@@ -176,7 +178,7 @@ impl Sums<'_> {
 
     fn add_interval_row(&mut self, position: usize, row: &IntervalRow) -> Result<(), QueryError> {
         for (dimensions, vector) in row.cells() {
-            let ids = self.selection.groups(dimensions);
+            let ids = self.selection.groups_of(dimensions);
             if let Some(total) = self.total.as_mut().filter(|_| !ids.is_empty()) {
                 total.merge(vector);
             }
@@ -193,7 +195,7 @@ impl Sums<'_> {
         for (id, vectors) in self.groups {
             for (position, vector) in vectors {
                 sum.merge(&vector);
-                let id = self.selection.of.is_some().then(|| id.clone());
+                let id = self.selection.group_by.is_some().then(|| id.clone());
                 rows.push(ReportRow { id, interval: self.intervals.all()[position], vector });
                 tokio::task::consume_budget().await;
             }

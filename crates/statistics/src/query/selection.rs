@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::reports::{Dimension, Dimensions};
 
 /// The dimensions other than the unit, starting with those whose values usually match the fewest quarter hours.
-const BY_SELECTIVITY: [Dimension; 7] = [
+const DIMENSIONS_BY_SELECTIVITY: [Dimension; 7] = [
     Dimension::Agent,
     Dimension::Bot,
     Dimension::Tag,
@@ -23,14 +23,14 @@ pub struct Selection {
     /// A vector must have one of each filter's values, but all of the tags. No set is empty.
     pub filters: BTreeMap<Dimension, BTreeSet<String>>,
     /// The dimension to group by. Vectors without a value in it do not count.
-    pub of: Option<Dimension>,
+    pub group_by: Option<Dimension>,
     /// The values of `of` that get rows; empty for all.
-    pub ids: BTreeSet<String>,
+    pub group_ids: BTreeSet<String>,
 }
 
 /// The rollups that contain everything that a selection counts.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Source<'a> {
+pub(super) struct RollupSource<'a> {
     pub dimension: Dimension,
     /// `None` for all values.
     pub values: Option<&'a BTreeSet<String>>,
@@ -40,7 +40,7 @@ pub(super) struct Source<'a> {
 
 impl Selection {
     fn names(&self, dimension: Dimension) -> bool {
-        self.of == Some(dimension) || self.filters.contains_key(&dimension)
+        self.group_by == Some(dimension) || self.filters.contains_key(&dimension)
     }
 
     fn uses_conversation_totals(&self) -> bool {
@@ -48,7 +48,7 @@ impl Selection {
     }
 
     fn ids_of(&self, dimension: Dimension) -> Option<&BTreeSet<String>> {
-        (self.of == Some(dimension) && !self.ids.is_empty()).then_some(&self.ids)
+        (self.group_by == Some(dimension) && !self.group_ids.is_empty()).then_some(&self.group_ids)
     }
 
     /// Whether one value passes both its dimension's filter and the ids.
@@ -62,7 +62,7 @@ impl Selection {
     }
 
     /// The ids of the rows in which a vector counts, which is the empty string without `of`.
-    pub(super) fn groups<'a>(&self, dimensions: &'a Dimensions) -> Vec<&'a str> {
+    pub(super) fn groups_of<'a>(&self, dimensions: &'a Dimensions) -> Vec<&'a str> {
         let passes = |(dimension, wanted): (&Dimension, &BTreeSet<String>)| match dimension {
             Dimension::Tag => wanted.iter().all(|tag| dimensions.tags.contains(tag)),
             _ => dimensions.values(*dimension).iter().any(|value| wanted.contains(value)),
@@ -70,26 +70,30 @@ impl Selection {
         let counts = dimensions.is_conversation_total() == self.uses_conversation_totals()
             && self.units.contains(&dimensions.unit)
             && self.filters.iter().all(passes);
-        match self.of {
+        match self.group_by {
             _ if !counts => Vec::new(),
             None => vec![""],
             Some(of) => {
                 let values = dimensions.values(of).iter().map(String::as_str);
-                values.filter(|value| self.ids.is_empty() || self.ids.contains(*value)).collect()
+                values.filter(|value| self.group_ids.is_empty() || self.group_ids.contains(*value)).collect()
             }
         }
     }
 
-    pub(super) fn source(&self) -> Source<'_> {
+    pub(super) fn source(&self) -> RollupSource<'_> {
         let values = |dimension| self.filters.get(&dimension).or_else(|| self.ids_of(dimension));
-        let named = || BY_SELECTIVITY.into_iter().filter(|dimension| self.names(*dimension));
+        let named = || DIMENSIONS_BY_SELECTIVITY.into_iter().filter(|dimension| self.names(*dimension));
         let usable = || named().filter(|each| each.is_multivalued() == self.uses_conversation_totals());
         let narrowed = usable().find(|dimension| values(*dimension).is_some());
         let dimension = narrowed.or_else(|| usable().next()).unwrap_or(Dimension::Unit);
         // Rollups do not record which values of a multivalued dimension occurred together.
         let needs_combinations = dimension.is_multivalued()
             && (values(dimension).is_some_and(|values| values.len() > 1)
-                || self.of == Some(dimension) && self.filters.contains_key(&dimension));
-        Source { dimension, values: values(dimension), is_exact: named().count() <= 1 && !needs_combinations }
+                || self.group_by == Some(dimension) && self.filters.contains_key(&dimension));
+        RollupSource {
+            dimension,
+            values: values(dimension),
+            is_exact: named().count() <= 1 && !needs_combinations,
+        }
     }
 }

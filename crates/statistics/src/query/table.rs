@@ -35,7 +35,7 @@ impl Report {
         for (index, row) in rows.enumerate() {
             writer.push(row).map_err(io::Error::other)?;
             if index % ROWS_PER_WRITE == 0 {
-                output.write_all(&writer.take().map_err(io::Error::other)?)?;
+                output.write_all(&writer.take_bytes().map_err(io::Error::other)?)?;
             }
         }
         output.write_all(&writer.finish().map_err(io::Error::other)?)

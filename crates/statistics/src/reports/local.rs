@@ -12,9 +12,9 @@ use crate::reports::{Day, Quarter};
 /// The longest period.
 pub const PERIOD_DAYS_MAX: u32 = 1_100;
 /// Quarter hours by which a period of local days may be longer because the offset changed.
-const OFFSET_CHANGE_MAX: u32 = 12;
+const OFFSET_CHANGE_QUARTERS_MAX: u32 = 12;
 /// Characters of invalid input that an error repeats.
-const SHOWN_CHARS: usize = 64;
+const SHOWN_CHARS_MAX: usize = 64;
 
 /// An invalid zone or period.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -47,7 +47,7 @@ impl PeriodError {
 }
 
 fn shown(text: &str) -> String {
-    text.chars().take(SHOWN_CHARS).collect()
+    text.chars().take(SHOWN_CHARS_MAX).collect()
 }
 
 fn timestamp(quarter: Quarter) -> Timestamp {
@@ -101,7 +101,7 @@ impl Zone {
     }
 
     /// Parses `from` or `to`. A date as `to` means the end of that day.
-    fn boundary(&self, parameter: &'static str, text: &str) -> Result<Quarter, PeriodError> {
+    fn parse_boundary(&self, parameter: &'static str, text: &str) -> Result<Quarter, PeriodError> {
         let invalid = || PeriodError::InvalidTime { parameter, text: shown(text) };
         // The parser of dates would also accept a time, and drop it.
         if text.len() == "2026-03-01".len() {
@@ -130,12 +130,12 @@ pub struct Period {
 impl Period {
     /// Parses two bounds. Each is a local date, which is included, or an instant on a quarter hour.
     pub fn parse(zone: Zone, from: &str, to: &str) -> Result<Self, PeriodError> {
-        let start = zone.boundary("from", from)?;
-        let end = zone.boundary("to", to)?;
+        let start = zone.parse_boundary("from", from)?;
+        let end = zone.parse_boundary("to", to)?;
         if end <= start {
             return Err(PeriodError::Reversed);
         }
-        if end.0 - start.0 > PERIOD_DAYS_MAX * Quarter::PER_DAY + OFFSET_CHANGE_MAX {
+        if end.0 - start.0 > PERIOD_DAYS_MAX * Quarter::PER_DAY + OFFSET_CHANGE_QUARTERS_MAX {
             return Err(PeriodError::TooLong);
         }
         Ok(Self { zone, start, end })

@@ -4,7 +4,7 @@
 
 /// How the values of a measure are combined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Kind {
+enum MeasureKind {
     /// A sum that is the same in clock time and in business time.
     Sum,
     /// A sum that may differ in business time.
@@ -36,9 +36,9 @@ macro_rules! measures {
                 }
             }
 
-            const fn kind(self) -> Kind {
+            const fn kind(self) -> MeasureKind {
                 match self {
-                    $(Self::$variant => Kind::$kind,)+
+                    $(Self::$variant => MeasureKind::$kind,)+
                 }
             }
         }
@@ -231,19 +231,19 @@ impl Measure {
     /// Whether its values are combined by taking the largest.
     #[must_use]
     pub const fn is_maximum(self) -> bool {
-        matches!(self.kind(), Kind::Maximum)
+        matches!(self.kind(), MeasureKind::Maximum)
     }
 
     /// Whether its value may differ in business time.
     #[must_use]
     pub const fn is_timed(self) -> bool {
-        matches!(self.kind(), Kind::Timed | Kind::Maximum)
+        matches!(self.kind(), MeasureKind::Timed | MeasureKind::Maximum)
     }
 
     /// Whether it has one value for each label.
     #[must_use]
     pub const fn is_labeled(self) -> bool {
-        matches!(self.kind(), Kind::Labeled)
+        matches!(self.kind(), MeasureKind::Labeled)
     }
 
     /// The histogram class of an answered wait.

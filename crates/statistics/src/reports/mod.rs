@@ -16,4 +16,4 @@ pub use dimension::{Dimension, Dimensions};
 pub use interval::IntervalRow;
 pub use measure::{Measure, WAIT_CLASSES};
 pub use quarter::{Day, Quarter};
-pub use vector::{Basis, Vector};
+pub use vector::{TimeBasis, Vector};

@@ -11,7 +11,7 @@ use crate::reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
 
 /// Which time a duration counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Basis {
+pub enum TimeBasis {
     /// All elapsed time.
     #[default]
     Clock,
@@ -127,10 +127,10 @@ impl Vector {
 
     /// The measure's value, including all of its labeled parts.
     #[must_use]
-    pub fn get(&self, measure: Measure, basis: Basis) -> u64 {
+    pub fn get(&self, measure: Measure, basis: TimeBasis) -> u64 {
         let plain = match (self.entries.binary_search_by_key(&key(measure), |entry| entry.key), basis) {
-            (Ok(position), Basis::Clock) => self.entries[position].clock,
-            (Ok(position), Basis::Business) => self.entries[position].business,
+            (Ok(position), TimeBasis::Clock) => self.entries[position].clock,
+            (Ok(position), TimeBasis::Business) => self.entries[position].business,
             (Err(_), _) => 0,
         };
         self.labeled(measure).fold(plain, |sum, (_, value)| sum.saturating_add(value))

@@ -5,11 +5,10 @@ use holdfast_base::types::JournalId;
 use holdfast_store::journal::keys;
 use holdfast_store::rows::{Mutation, ReadError, Rows, Table};
 
-use super::{Range, after};
+use super::{Range, key_after};
 use crate::reports::Quarter;
 
-/// All interval rows of a quarter hour.
-pub(crate) fn range(quarter: Quarter) -> Range {
+pub(crate) fn quarter_range(quarter: Quarter) -> Range {
     Range { partition: [&b"i"[..], &quarter.0.to_be_bytes()].concat().into(), from: Bytes::new(), to: None }
 }
 
@@ -18,7 +17,7 @@ pub(crate) fn range(quarter: Quarter) -> Range {
 pub fn interval_mutation(quarter: Quarter, journal: &JournalId, encoded: Bytes, timestamp: i64) -> Mutation {
     Mutation::Put {
         table: Table::Statistics,
-        partition: range(quarter).partition,
+        partition: quarter_range(quarter).partition,
         clustering: keys::journal(journal).into(),
         value: encoded,
         timestamp,
@@ -32,13 +31,13 @@ pub async fn read_interval(
     journal: &JournalId,
 ) -> Result<Option<Bytes>, ReadError> {
     let key = keys::journal(journal);
-    let one = Range { to: Some(after(&key)), from: key.into(), ..range(quarter) };
-    Ok(one.all(rows).await?.pop().map(|row| row.value))
+    let one = Range { to: Some(key_after(&key)), from: key.into(), ..quarter_range(quarter) };
+    Ok(one.read_all(rows).await?.pop().map(|row| row.value))
 }
 
 /// The encoded interval rows of a quarter hour, including emptied ones. Agents' journals come first.
 pub async fn read_intervals(rows: &dyn Rows, quarter: Quarter) -> Result<Vec<(JournalId, Bytes)>, ReadError> {
-    let found = range(quarter).all(rows).await?.into_iter();
+    let found = quarter_range(quarter).read_all(rows).await?.into_iter();
     found.map(|row| Ok((parse_journal(&row.clustering)?, row.value))).collect()
 }
 

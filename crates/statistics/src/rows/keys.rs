@@ -70,19 +70,19 @@ fn bucket(resolution: Resolution, dimension: Dimension, value: &str) -> u8 {
 }
 
 /// The number of the day or week whose rows share a partition.
-pub(crate) fn period(resolution: Resolution, dimension: Dimension, day: Day) -> u32 {
+pub(crate) fn partition_period(resolution: Resolution, dimension: Dimension, day: Day) -> u32 {
     if resolution == Resolution::Daily || dimension == Dimension::Unit { day.week() } else { day.0 }
 }
 
 fn partition(resolution: Resolution, dimension: Dimension, day: Day, bucket: u8) -> Bytes {
-    let period = period(resolution, dimension, day).to_be_bytes();
+    let period = partition_period(resolution, dimension, day).to_be_bytes();
     match resolution {
         Resolution::QuarterHour => [&[b'q', dimension as u8][..], &period, &[bucket]].concat().into(),
         Resolution::Daily => [&[b'd', dimension as u8][..], &period].concat().into(),
     }
 }
 
-/// The rows of all values from `first` to `last` inclusive, which are in the same [`period`].
+/// The rows of all values from `first` to `last` inclusive, which are in the same [`partition_period`].
 pub(crate) fn days_ranges(
     resolution: Resolution,
     dimension: Dimension,

@@ -32,29 +32,32 @@ pub(crate) struct Range {
 
 impl Range {
     /// Reads one page, and returns what remains after it.
-    pub async fn page(self, rows: &dyn Rows) -> Result<(Vec<Row>, Option<Self>), ReadError> {
+    pub async fn read_page(self, rows: &dyn Rows) -> Result<(Vec<Row>, Option<Self>), ReadError> {
         let slice = Slice {
             table: Table::Statistics,
             partition: self.partition.clone(),
             from: self.from,
             to: self.to.clone(),
             limit: limits::STORE_PAGE_ROWS,
-            bytes: limits::PAGE_BYTES,
+            bytes_max: limits::PAGE_BYTES,
             reverse: false,
         };
         let page = rows.read(slice).await?;
-        let last = page.rows.last().filter(|_| page.more);
-        let rest =
-            last.map(|last| Self { partition: self.partition, from: after(&last.clustering), to: self.to });
+        let last = page.rows.last().filter(|_| page.has_more);
+        let rest = last.map(|last| Self {
+            partition: self.partition,
+            from: key_after(&last.clustering),
+            to: self.to,
+        });
         Ok((page.rows, rest))
     }
 
     /// Reads all pages.
-    pub async fn all(self, rows: &dyn Rows) -> Result<Vec<Row>, ReadError> {
+    pub async fn read_all(self, rows: &dyn Rows) -> Result<Vec<Row>, ReadError> {
         let mut found = Vec::new();
         let mut rest = Some(self);
         while let Some(range) = rest {
-            let (mut page, next) = range.page(rows).await?;
+            let (mut page, next) = range.read_page(rows).await?;
             found.append(&mut page);
             rest = next;
         }
@@ -63,12 +66,12 @@ impl Range {
 }
 
 /// The smallest clustering key after this one.
-pub(crate) fn after(key: &[u8]) -> Bytes {
+pub(crate) fn key_after(key: &[u8]) -> Bytes {
     [key, &[0]].concat().into()
 }
 
 /// The value of a key, which is allocated only if it is new.
-pub(crate) fn entry<'a, T: Default>(map: &'a mut BTreeMap<String, T>, key: &str) -> &'a mut T {
+pub(crate) fn entry_or_default<'a, T: Default>(map: &'a mut BTreeMap<String, T>, key: &str) -> &'a mut T {
     if !map.contains_key(key) {
         map.insert(key.to_owned(), T::default());
     }

@@ -11,7 +11,7 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use holdfast_base::types::JournalId;
 use holdfast_store::rows::{Mutation, ReadError, Row, Rows, Table};
 
-use super::entry;
+use super::entry_or_default;
 use super::intervals::read_intervals;
 use super::keys::{self, Resolution, RollupKey};
 use crate::reports::encoding::{DecodeError, Reader, put_bytes};
@@ -57,13 +57,13 @@ impl QuarterSums {
     /// Adds each vector of the row under each of its dimension values.
     fn add(&mut self, row: &IntervalRow) {
         for (dimensions, vector) in row.cells() {
-            let unit = entry(&mut self.units, &dimensions.unit);
+            let unit = entry_or_default(&mut self.units, &dimensions.unit);
             let applies = |each: &Dimension| each.is_multivalued() == dimensions.is_conversation_total();
             for dimension in Dimension::ALL.into_iter().filter(applies) {
                 let values = dimensions.values(dimension);
                 let any = (dimension.is_multivalued() && !values.is_empty()).then_some("");
                 for value in values.iter().map(String::as_str).chain(any) {
-                    entry(unit.entry(dimension).or_default(), value).merge(vector);
+                    entry_or_default(unit.entry(dimension).or_default(), value).merge(vector);
                 }
             }
         }
@@ -155,7 +155,7 @@ impl RecentIntervals {
     const QUARTERS: usize = 4;
 
     /// Must be called for every interval row that is written.
-    pub(crate) fn written(&mut self, quarter: Quarter, journal: &JournalId, row: &Bytes) {
+    pub(crate) fn record_write(&mut self, quarter: Quarter, journal: &JournalId, row: &Bytes) {
         if let Some(rows) = self.quarters.get_mut(&quarter) {
             rows.insert(journal.clone(), row.clone());
         }
@@ -203,7 +203,7 @@ impl DayRollups {
         for resolution in [Resolution::QuarterHour, Resolution::Daily] {
             for dimension in Dimension::ALL {
                 reads.extend(keys::days_ranges(resolution, dimension, day, day).map(|range| async move {
-                    range.all(rows).await.map(|found| (resolution, dimension, found))
+                    range.read_all(rows).await.map(|found| (resolution, dimension, found))
                 }));
             }
         }

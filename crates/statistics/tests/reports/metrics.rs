@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use holdfast_statistics::reports::metric::{
     BREAKDOWNS, Breakdown, Description, METRICS, Metric, Options, Threshold,
 };
-use holdfast_statistics::reports::{Basis, Measure, Vector, WAIT_CLASSES};
+use holdfast_statistics::reports::{Measure, TimeBasis, Vector, WAIT_CLASSES};
 
 fn value(name: &str, vector: &Vector, options: Options) -> Option<f64> {
     Metric::named(name).unwrap().evaluate(vector, options).value()
@@ -30,7 +30,7 @@ fn rates_ignore_short_abandons_and_flow_out() {
         ["service_level", "abandon_rate", "answer_rate"].map(|name| value(name, &vector, Options::default()));
     assert_eq!(rates, [Some(0.5), Some(0.2), Some(0.6)]);
     assert_eq!(
-        value("service_level", &vector, Options { basis: Basis::Business, threshold: None }),
+        value("service_level", &vector, Options { basis: TimeBasis::Business, threshold: None }),
         Some(0.625)
     );
 }
@@ -42,7 +42,7 @@ fn another_threshold_counts_the_histogram_up_to_and_including_it() {
         vector.add(Measure::Answered, 1);
         vector.add(Measure::wait_class(wait), 1);
     }
-    let within = |seconds| Options { basis: Basis::Clock, threshold: Threshold::from_seconds(seconds) };
+    let within = |seconds| Options { basis: TimeBasis::Clock, threshold: Threshold::from_seconds(seconds) };
     let levels = [15, 20, 30, 600].map(|seconds| value("service_level", &vector, within(seconds)));
     assert_eq!(levels, [0.25, 0.5, 0.75, 0.75].map(Some));
     assert_eq!(Threshold::from_seconds(25), None);

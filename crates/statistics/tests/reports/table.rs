@@ -27,7 +27,7 @@ fn read_parquet(file: Vec<u8>) -> SerializedFileReader<bytes::Bytes> {
 #[test]
 fn csv_escapes_formulas_in_text_but_not_negative_numbers() {
     let file =
-        write_table(columns(), rows(), Format::Csv(CsvOptions { separator: b';', bom: true })).unwrap();
+        write_table(columns(), rows(), Format::Csv(CsvOptions { separator: b';', has_bom: true })).unwrap();
     let expected = "\u{feff}text;integer;real;boolean;instant;date;list\n\
         \"'=1+1;Jürgen\";-3;0.25;true;2026-03-29T01:00:00.120Z;2026-03-29;late refund\n;;;;;;\n;;;;;;\n";
     assert_eq!(String::from_utf8(file).unwrap(), expected);
@@ -54,7 +54,7 @@ fn a_long_table_is_streamed_before_it_ends() {
     let mut file = Vec::new();
     for number in 0..50_010_i64 {
         writer.push(vec![number.into()]).unwrap();
-        file.extend(writer.take().unwrap());
+        file.extend(writer.take_bytes().unwrap());
     }
     assert!(file.len() > 100_000, "the first row group was not released");
     file.extend(writer.finish().unwrap());

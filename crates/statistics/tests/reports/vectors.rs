@@ -1,6 +1,6 @@
 //! Vectors and interval rows.
 
-use holdfast_statistics::reports::{Basis, Dimensions, IntervalRow, Measure, Vector};
+use holdfast_statistics::reports::{Dimensions, IntervalRow, Measure, TimeBasis, Vector};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -38,8 +38,8 @@ proptest! {
         prop_assert_eq!(&merged, &vector(&all));
         prop_assert_eq!(merged.encode(), decoded.encode());
         for &measure in Measure::ALL {
-            for basis in [Basis::Clock, Basis::Business] {
-                let is_clock = basis == Basis::Clock || measure.is_labeled();
+            for basis in [TimeBasis::Clock, TimeBasis::Business] {
+                let is_clock = basis == TimeBasis::Clock || measure.is_labeled();
                 let added = all.iter().filter(|each| each.0 == measure);
                 let values = added.map(|each| if is_clock { each.1 } else { each.2 });
                 let expected = if measure.is_maximum() { values.max().unwrap_or(0) } else { values.sum() };

@@ -17,20 +17,20 @@ mod scan;
 mod tests;
 mod write;
 
-pub use lists::{List, ListWalk, Listed, list_item};
+pub use lists::{ListEntry, ListWalk, MonthlyList, list_item};
 pub use reader::{FeedBatch, FeedCursor, FeedReader};
 pub use row::{Change, ChangeState, Subject};
 pub use scan::{ExpiryError, FeedScan, delete_expired};
 pub use write::{announce, try_announce};
 
 /// The store must confirm a row within this many milliseconds. Otherwise, the writer stores a new row.
-pub const TIMELY: u64 = 30_000;
+pub const CONFIRM_WITHIN_MS: u64 = 30_000;
 
-/// The longest that a row may take to appear, in milliseconds after the time in its key: [`TIMELY`], plus 90
+/// The longest that a row may take to appear, in milliseconds after the time in its key: [`CONFIRM_WITHIN_MS`], plus 90
 /// seconds for the difference between two nodes' clocks.
-pub const SETTLED_AFTER: u64 = 120_000;
+pub const SETTLED_AFTER_MS: u64 = 120_000;
 
 /// How long rows are kept, in milliseconds.
-pub const RETENTION: u64 = 35 * DAY;
+pub const RETENTION_MS: u64 = 35 * DAY;
 
 const DAY: u64 = 86_400_000;

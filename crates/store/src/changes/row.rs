@@ -8,8 +8,7 @@ use holdfast_domain::contact::EntryId;
 use crate::journal::{Unreadable, keys};
 use crate::rows::{self, Mutation, Table};
 
-/// Milliseconds of the feed that share a partition.
-pub(super) const QUARTER: u64 = 900_000;
+pub(super) const PARTITION_SPAN_MS: u64 = 900_000;
 
 const VERSION: u8 = 1;
 
@@ -42,13 +41,10 @@ impl Subject {
 pub enum ChangeState {
     /// The journal has no record yet, so it is read through its owner. It may be closed or dormant.
     Open,
-    /// The item is stored.
     Item,
-    /// The journal's record is stored.
     Archived,
     /// Text was removed without a new event.
     Redacted,
-    /// The subject was deleted.
     Erased,
 }
 
@@ -97,7 +93,7 @@ impl Change {
     /// agent's open journal must always be reread, because the agent's working time grows even without new
     /// events.
     #[must_use]
-    pub fn is_news(&self, processed: Option<(Seq, ChangeState)>) -> bool {
+    pub fn needs_reread(&self, processed: Option<(Seq, ChangeState)>) -> bool {
         let Some((seq, state)) = processed else { return true };
         let is_agent = matches!(self.subject, Subject::Journal(JournalId::Agent(..)));
         match self.state {
@@ -156,9 +152,8 @@ impl Change {
     }
 }
 
-/// The partition that holds the rows of this time.
 pub(super) fn partition(at: Time) -> Bytes {
-    Bytes::copy_from_slice(&(at.0 / QUARTER).to_be_bytes())
+    Bytes::copy_from_slice(&(at.0 / PARTITION_SPAN_MS).to_be_bytes())
 }
 
 /// The clustering key before all rows of this time.

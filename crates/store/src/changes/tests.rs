@@ -15,7 +15,7 @@ use crate::rows::{Batch, Mutation, Rows};
 const START: Time = Time(1_770_000_300_000);
 
 fn store() -> Arc<Embedded> {
-    let options = Options { reserve_bytes: 0, die: Arc::new(|_| ()), ..Options::new("unused") };
+    let options = Options { reserve_bytes: 0, on_fatal: Arc::new(|_| ()), ..Options::new("unused") };
     open_at(Box::new(Disk::new()), options).unwrap()
 }
 
@@ -57,8 +57,8 @@ fn stored_forms_are_stable() {
         ("listed-item", list_item(EntryId(5), START)),
     ];
     let mut samples = vec![
-        ("cursor".to_owned(), FeedCursor::starting(START).to_bytes()),
-        ("walk".to_owned(), ListWalk::between(List::Items, Time(1), START).to_bytes()),
+        ("cursor".to_owned(), FeedCursor::starting_at(START).to_bytes()),
+        ("walk".to_owned(), ListWalk::between(MonthlyList::Items, Time(1), START).to_bytes()),
     ];
     for (name, write) in writes {
         let Mutation::Put { partition, clustering, value, timestamp: 1, .. } = write else {
@@ -95,18 +95,22 @@ fn a_consumer_skips_only_what_it_has_processed() {
     ];
     for ((seq, state), processed, is_news) in cases {
         let processed = processed.map(|(seq, state)| (Seq(seq), state));
-        assert_eq!(change(0, 1, seq, state).is_news(processed), is_news, "{state:?} after {processed:?}");
+        assert_eq!(
+            change(0, 1, seq, state).needs_reread(processed),
+            is_news,
+            "{state:?} after {processed:?}"
+        );
     }
     let subject = Subject::Journal(JournalId::Agent(AgentId("ann".into()), 1));
     let day = Change { subject, ..change(0, 1, 5, Open) };
-    assert!(day.is_news(Some((Seq(5), Open))));
-    assert!(!day.is_news(Some((Seq(5), Archived))));
+    assert!(day.needs_reread(Some((Seq(5), Open))));
+    assert!(!day.needs_reread(Some((Seq(5), Archived))));
 }
 
 #[tokio::test]
 async fn each_row_is_returned_once_even_if_it_arrives_late() {
     let rows = store();
-    let mut reader = FeedReader::new(FeedCursor::starting(START));
+    let mut reader = FeedReader::new(FeedCursor::starting_at(START));
     put(&*rows, &[change(1_000, 1, 2, ChangeState::Open), archived(59_000, 1)]).await;
     assert_eq!(read(&mut reader, &*rows, 60_000).await, [archived(59_000, 1)]);
     put(&*rows, &[archived(58_000, 2), archived(2_000, 3)]).await;
@@ -120,7 +124,7 @@ async fn each_row_is_returned_once_even_if_it_arrives_late() {
 #[tokio::test]
 async fn the_cursor_stays_before_deferred_and_paused_changes() {
     let rows = store();
-    let mut reader = FeedReader::new(FeedCursor::starting(START));
+    let mut reader = FeedReader::new(FeedCursor::starting_at(START));
     let open = |after, seq| change(after, 1, seq, ChangeState::Open);
     put(&*rows, &[open(0, 10_000)]).await;
     assert_eq!(read(&mut reader, &*rows, 0).await, [open(0, 10_000)]);
@@ -139,7 +143,7 @@ async fn the_cursor_stays_before_deferred_and_paused_changes() {
 #[tokio::test]
 async fn a_consumer_that_restarts_after_every_batch_catches_up_over_days() {
     let rows = store();
-    let mut reader = FeedReader::new(FeedCursor::starting(START));
+    let mut reader = FeedReader::new(FeedCursor::starting_at(START));
     let written: Vec<_> = (0..60).map(|number| archived(u64::from(number) * 3_700_000, number)).collect();
     put(&*rows, &written).await;
     let now = START.plus(4 * DAY);
@@ -159,7 +163,7 @@ async fn a_consumer_that_restarts_after_every_batch_catches_up_over_days() {
 #[tokio::test]
 async fn a_cursor_from_a_clock_that_was_ahead_does_not_hide_new_rows() {
     let rows = store();
-    let mut reader = FeedReader::new(FeedCursor::starting(START.plus(DAY)));
+    let mut reader = FeedReader::new(FeedCursor::starting_at(START.plus(DAY)));
     put(&*rows, &[archived(0, 1)]).await;
     assert_eq!(read(&mut reader, &*rows, 1_000).await, [archived(0, 1)]);
 }
@@ -168,11 +172,17 @@ async fn a_cursor_from_a_clock_that_was_ahead_does_not_hide_new_rows() {
 async fn partitions_are_deleted_only_when_expired_and_behind_the_cursor() {
     let rows = store();
     put(&*rows, &[archived(0, 1), archived(DAY, 2), archived(2 * DAY, 3)]).await;
-    let steps =
-        [(0, 0, 3), (RETENTION, RETENTION, 3), (DAY, 2 * RETENTION, 2), (9 * DAY, RETENTION + 2 * DAY, 1)];
+    let steps = [
+        (0, 0, 3),
+        (RETENTION_MS, RETENTION_MS, 3),
+        (DAY, 2 * RETENTION_MS, 2),
+        (9 * DAY, RETENTION_MS + 2 * DAY, 1),
+    ];
     for (cursor, now, left) in steps {
         for _ in 0..3 {
-            delete_expired(&*rows, FeedCursor::starting(START.plus(cursor)), START.plus(now)).await.unwrap();
+            delete_expired(&*rows, FeedCursor::starting_at(START.plus(cursor)), START.plus(now))
+                .await
+                .unwrap();
         }
         let mut scan = FeedScan::new(START, START.plus(3 * DAY));
         let mut found = 0;
@@ -199,16 +209,19 @@ async fn lists_are_walked_newest_first_across_months_and_restarts() {
     let records = [
         ("2026-02", START),
         ("2026-02", february),
-        ("2026-01", february.moved(-1)),
+        ("2026-01", february.shifted(-1)),
         ("2023-11", Time(1_700_000_000_000)),
     ];
     let items = [START.plus(DAY), START, START, Time(1_000_000_000_000), Time(0)];
-    let listed = records.iter().map(|(month, at)| record::index("all", month, *at, &session(1), 1));
+    let listed = records.iter().map(|(month, at)| record::put_index_row("all", month, *at, &session(1), 1));
     let mutations = listed.chain(items.iter().zip(1..).map(|(at, id)| list_item(EntryId(id), *at))).collect();
     rows.write(Batch { mutations }).await.unwrap();
     let started = records.map(|(_, at)| at);
-    assert_eq!(walk(&*rows, ListWalk::all(List::Records, START)).await, started);
-    assert_eq!(walk(&*rows, ListWalk::all(List::Items, START)).await, items);
-    assert_eq!(walk(&*rows, ListWalk::between(List::Records, started[2], started[1])).await, started[1..3]);
+    assert_eq!(walk(&*rows, ListWalk::all(MonthlyList::Records, START)).await, started);
+    assert_eq!(walk(&*rows, ListWalk::all(MonthlyList::Items, START)).await, items);
+    assert_eq!(
+        walk(&*rows, ListWalk::between(MonthlyList::Records, started[2], started[1])).await,
+        started[1..3]
+    );
     assert!(ListWalk::from_bytes(b"\x01r123").is_err());
 }

@@ -11,7 +11,7 @@ use crate::rows::{ReadError, Table};
 
 /// How many partitions of the list are read in each round. Ids are spread evenly, so a further round is
 /// needed only if the partitions are nearly empty.
-const ROUNDS: [usize; 3] = [2, 30, 224];
+const PARTITIONS_PER_ROUND: [usize; 3] = [2, 30, 224];
 
 /// A cursor position between `last` and `next`. It must not reveal either id, because those contacts may
 /// belong to other units.
@@ -52,7 +52,7 @@ impl ContactReader {
         let from = after.map(|after| Bytes::from([&after.0[..], &[0]].concat())).unwrap_or_default();
         let mut buckets = after.map_or(0, |after| after.0[0])..=u8::MAX;
         let mut ids: Vec<ContactId> = Vec::new();
-        for width in ROUNDS {
+        for width in PARTITIONS_PER_ROUND {
             let mut reads = Vec::new();
             for bucket in buckets.by_ref().take(width) {
                 reads.push(self.page(
@@ -66,7 +66,7 @@ impl ContactReader {
                 ids.extend(
                     page.rows.iter().filter_map(|row| row.clustering[..].try_into().ok()).map(ContactId),
                 );
-                if page.more || ids.len() > limit {
+                if page.has_more || ids.len() > limit {
                     return Ok((ids, true));
                 }
             }

@@ -1,4 +1,4 @@
-//! Finds and deletes contact rows for erasure and retention. All deletes have the timestamp [`ERASED`].
+//! Finds and deletes contact rows for erasure and retention. All deletes have the timestamp [`ERASURE_TIMESTAMP`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,12 +9,11 @@ use holdfast_domain::contact::{Contact, EntryId, Member, Profile, Year};
 use super::ContactReader;
 use super::keys::{self, Subject};
 use super::rows::{HistoryValue, ListValue, decode, id_key};
-use crate::erasure::ERASED;
+use crate::erasure::ERASURE_TIMESTAMP;
 use crate::journal::keys::journal;
 use crate::rows::{Mutation, ReadError, Table};
 
-/// How many rows of the contact list one call examines.
-const LIST_PAGE: usize = 500;
+const LIST_ROWS_PER_CALL: usize = 500;
 
 /// A row of a contact's history. It may be stale: it has not been checked against the conversation's link or
 /// the item.
@@ -57,7 +56,7 @@ impl ContactReader {
         let mut found = Vec::new();
         let mut partitions = Vec::new();
         for profile in contact.profiles() {
-            partitions.extend(profile.years.iter().map(|year| (profile.id, *year)));
+            partitions.extend(profile.history_years.iter().map(|year| (profile.id, *year)));
         }
         for (profile, year) in partitions {
             for row in self.partition(keys::history(profile, year)).await? {
@@ -92,7 +91,8 @@ impl ContactReader {
         before: Time,
     ) -> Result<(Vec<ContactId>, Option<ContactId>), ReadError> {
         let from = after.map(|after| Bytes::from([&after.0[..], &[0]].concat())).unwrap_or_default();
-        let page = self.page(Table::Contacts, keys::list(ContactId([bucket; 16])), from, LIST_PAGE).await?;
+        let page =
+            self.page(Table::Contacts, keys::list(ContactId([bucket; 16])), from, LIST_ROWS_PER_CALL).await?;
         let mut found = Vec::new();
         let mut last = None;
         for row in &page.rows {
@@ -101,16 +101,19 @@ impl ContactReader {
             found.extend((changed < before).then_some(id));
             last = Some(id);
         }
-        Ok((found, last.filter(|_| page.more)))
+        Ok((found, last.filter(|_| page.has_more)))
     }
 
     /// Whether a contact still has rows to erase. Emptied profiles do not count, nor do the history rows of
     /// the conversations in `keep`.
     pub async fn has_remnants(&self, id: ContactId, keep: &[SessionId]) -> Result<bool, ReadError> {
-        let Some(contact) = self.merged(id).await? else { return Ok(false) };
+        let Some(contact) = self.stored_or_erased(id).await? else { return Ok(false) };
         for profile in contact.profiles() {
             let is_listed = self.changed_at(profile.id).await?.is_some();
-            if *profile != emptied(profile) || is_listed || !self.note_deletes(profile.id).await?.is_empty() {
+            if *profile != erased_profile(profile)
+                || is_listed
+                || !self.note_deletes(profile.id).await?.is_empty()
+            {
                 return Ok(true);
             }
         }
@@ -120,12 +123,14 @@ impl ContactReader {
 
 /// What remains of an erased profile.
 #[must_use]
-pub fn emptied(profile: &Profile) -> Profile {
-    let members =
-        profile.members.iter().map(|member| Member { contact: member.contact, values: BTreeMap::new() });
+pub fn erased_profile(profile: &Profile) -> Profile {
+    let members = profile
+        .members
+        .iter()
+        .map(|member| Member { contact: member.contact, chosen_attributes: BTreeMap::new() });
     Profile {
-        stamp: ERASED.cast_unsigned(),
-        years: profile.years.clone(),
+        stamp: ERASURE_TIMESTAMP.cast_unsigned(),
+        history_years: profile.history_years.clone(),
         members: members.collect(),
         merged_into: profile.merged_into,
         erased: true,
@@ -134,20 +139,25 @@ pub fn emptied(profile: &Profile) -> Profile {
 }
 
 fn delete(partition: Bytes, clustering: Bytes) -> Mutation {
-    Mutation::Delete { table: Table::Contacts, partition, clustering, timestamp: ERASED }
+    Mutation::Delete { table: Table::Contacts, partition, clustering, timestamp: ERASURE_TIMESTAMP }
 }
 
 /// Deletes a history row.
 #[must_use]
 pub fn delete_history(profile: ContactId, (at, subject): (Time, Subject)) -> Mutation {
-    delete(keys::history(profile, Year::of(at)), keys::history_entry(at, subject))
+    delete(keys::history(profile, Year::containing(at)), keys::history_entry(at, subject))
 }
 
 /// Deletes an erased conversation's link.
 #[must_use]
 pub fn delete_link(session: SessionId) -> Mutation {
     let partition = journal(&JournalId::Session(session)).into();
-    Mutation::Delete { table: Table::RecordHeads, partition, clustering: keys::LINK, timestamp: ERASED }
+    Mutation::Delete {
+        table: Table::RecordHeads,
+        partition,
+        clustering: keys::LINK_KEY,
+        timestamp: ERASURE_TIMESTAMP,
+    }
 }
 
 /// Deletes an item.
@@ -164,6 +174,6 @@ pub fn delete_term(term: u128, profile: ContactId) -> Mutation {
 
 /// Deletes a profile's row in the list of all contacts.
 #[must_use]
-pub fn delete_listed(profile: ContactId) -> Mutation {
+pub fn delete_list_row(profile: ContactId) -> Mutation {
     delete(keys::list(profile), id_key(profile))
 }

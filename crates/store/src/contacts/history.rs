@@ -6,7 +6,7 @@ use std::fmt;
 use bytes::Bytes;
 use futures_util::future::try_join_all;
 use holdfast_base::types::{SessionId, Time};
-use holdfast_domain::contact::{Contact, EntryId, Item, Year, limits};
+use holdfast_domain::contact::{Contact, EntryId, ExternalItem, Year, limits};
 use holdfast_domain::session::Head;
 
 use super::ContactReader;
@@ -15,11 +15,9 @@ use super::rows::{HistoryValue, decode};
 use crate::rows::{ReadError, Table};
 
 /// After examining this many history rows, a request returns a cursor even if its page is not full.
-const EXAMINED: usize = 1_000;
-/// The minimum number of rows that a read requests.
-const BATCH: usize = 16;
-/// How many years of history are read concurrently.
-const YEARS_AT_ONCE: usize = 8;
+const EXAMINED_ROWS_MAX: usize = 1_000;
+const ROWS_PER_READ_MIN: usize = 16;
+const CONCURRENT_YEAR_READS: usize = 8;
 
 /// The last entry of a page; the next page begins after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,7 +36,6 @@ impl HistoryCursor {
         Some(Self { at: Time(at.parse().ok()?), subject })
     }
 
-    /// The first clustering key after this entry.
     fn next_key(self) -> Bytes {
         [&keys::history_entry(self.at, self.subject)[..], &[0]].concat().into()
     }
@@ -58,17 +55,17 @@ impl fmt::Display for HistoryCursor {
 pub struct HistoryQuery {
     /// Entries of other units are omitted.
     pub units: Vec<String>,
-    /// The page size, 1 to [`limits::HISTORY_PAGE`].
+    /// The page size, 1 to [`limits::HISTORY_ENTRIES_PER_PAGE`].
     pub limit: usize,
     pub cursor: Option<HistoryCursor>,
-    /// Whether items are included.
-    pub items: bool,
+    pub include_items: bool,
 }
 
 impl HistoryQuery {
     fn select(&self, rows: Vec<(HistoryCursor, String)>) -> Vec<HistoryCursor> {
         let is_wanted = |(row, unit): &(HistoryCursor, String)| {
-            self.units.contains(unit) && (self.items || matches!(row.subject, Subject::Conversation(_)))
+            self.units.contains(unit)
+                && (self.include_items || matches!(row.subject, Subject::Conversation(_)))
         };
         rows.into_iter().filter(is_wanted).map(|(row, _)| row).collect()
     }
@@ -77,12 +74,8 @@ impl HistoryQuery {
 /// One entry of a contact's history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HistoryEntry {
-    Conversation {
-        head: Box<Head>,
-        /// Whether its link is verified.
-        verified: bool,
-    },
-    Item(Item),
+    Conversation { head: Box<Head>, verified: bool },
+    Item(ExternalItem),
 }
 
 impl HistoryEntry {
@@ -114,17 +107,17 @@ impl ContactReader {
     /// One page of a contact's history.
     pub async fn history(&self, contact: &Contact, query: &HistoryQuery) -> Result<HistoryPage, ReadError> {
         if !contact.survivor().is_stored() {
-            return self.own_history(contact, query).await;
+            return self.derived_history(contact, query).await;
         }
-        let limit = query.limit.clamp(1, limits::HISTORY_PAGE);
-        let batch = BATCH.max(limit + 1);
-        let mut years = Vec::from_iter(contact.years());
-        years.retain(|year| query.cursor.is_none_or(|cursor| *year <= Year::of(cursor.at)));
+        let limit = query.limit.clamp(1, limits::HISTORY_ENTRIES_PER_PAGE);
+        let batch = ROWS_PER_READ_MIN.max(limit + 1);
+        let mut years = Vec::from_iter(contact.history_years());
+        years.retain(|year| query.cursor.is_none_or(|cursor| *year <= Year::containing(cursor.at)));
         let mut entries = Vec::new();
         let mut after = query.cursor;
         let mut examined = 0;
         while !years.is_empty() {
-            let older = years.len().saturating_sub(YEARS_AT_ONCE);
+            let older = years.len().saturating_sub(CONCURRENT_YEAR_READS);
             let rows = self.history_rows(contact, &years[older..], after, batch).await?;
             if rows.len() < batch {
                 years.truncate(older);
@@ -142,7 +135,7 @@ impl ContactReader {
                 entries.truncate(limit);
                 return Ok(HistoryPage { cursor: entries.last().map(HistoryEntry::cursor), entries });
             }
-            if examined >= EXAMINED {
+            if examined >= EXAMINED_ROWS_MAX {
                 return Ok(HistoryPage { entries, cursor: after });
             }
         }
@@ -151,14 +144,14 @@ impl ContactReader {
 
     /// Reads a contact's newest `limit` history rows, and returns the conversations that belong to `units`.
     /// Their links are not read, so some of the conversations may belong to another contact by now.
-    pub async fn listed_conversations(
+    pub async fn listed_sessions(
         &self,
         contact: &Contact,
         units: &[String],
         limit: usize,
     ) -> Result<Vec<(Time, SessionId)>, ReadError> {
         let mut rows = Vec::new();
-        let mut years = contact.years();
+        let mut years = contact.history_years();
         while rows.len() < limit
             && let Some(year) = years.pop_last()
         {
@@ -172,7 +165,11 @@ impl ContactReader {
     }
 
     /// The history of a contact that has no stored profile: only the conversation from which it was derived.
-    async fn own_history(&self, contact: &Contact, query: &HistoryQuery) -> Result<HistoryPage, ReadError> {
+    async fn derived_history(
+        &self,
+        contact: &Contact,
+        query: &HistoryQuery,
+    ) -> Result<HistoryPage, ReadError> {
         let head = self.head(SessionId(contact.id().0)).await?;
         let head = head.filter(|head| query.cursor.is_none() && query.units.contains(&head.unit));
         let entry = head.map(|head| HistoryEntry::Conversation { head: Box::new(head), verified: false });
@@ -190,7 +187,7 @@ impl ContactReader {
         let from = after.map(HistoryCursor::next_key).unwrap_or_default();
         let mut reads = Vec::new();
         for profile in contact.profiles() {
-            for year in years.iter().filter(|year| profile.years.contains(year)) {
+            for year in years.iter().filter(|year| profile.history_years.contains(year)) {
                 reads.push(self.page(Table::Contacts, keys::history(profile.id, *year), from.clone(), batch));
             }
         }

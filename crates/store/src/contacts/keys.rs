@@ -9,17 +9,17 @@ use holdfast_base::types::{ContactId, SessionId, Time};
 use holdfast_domain::contact::{EntryId, Identifier, Profile, Year, names};
 use sha2::Sha256;
 
-use crate::journal::keys::number;
+use crate::journal::keys::parse_number;
 
 /// The clustering key of the link row in `record_heads`. The head row has the empty key.
-pub const LINK: Bytes = Bytes::from_static(b"contact");
+pub const LINK_KEY: Bytes = Bytes::from_static(b"contact");
 
 /// The partition of the backfill's progress.
-pub const BACKFILL: Bytes = Bytes::from_static(b"b");
+pub const BACKFILL_PARTITION: Bytes = Bytes::from_static(b"b");
 
 /// The number of partitions per name search term. One is not enough, because millions of contacts may share a
 /// common name.
-pub const NAME_PARTS: u8 = 16;
+pub const PARTITIONS_PER_NAME: u8 = 16;
 
 /// HMAC-SHA256, cut to 16 bytes, with a key that is derived from the store's secret.
 #[derive(Clone)]
@@ -48,38 +48,41 @@ impl Hasher {
 
     /// The search term of an identifier.
     #[must_use]
-    pub fn identifier(&self, identifier: &Identifier) -> u128 {
+    pub fn identifier_term(&self, identifier: &Identifier) -> u128 {
         self.hash(identifier.kind.name(), &[identifier.scope.as_bytes(), identifier.value.as_bytes()])
     }
 
     /// The search terms of an identifier and of its other forms.
     #[must_use]
-    pub fn lookups(&self, identifier: &Identifier) -> Vec<u128> {
+    pub fn lookup_terms(&self, identifier: &Identifier) -> Vec<u128> {
         std::iter::once(identifier)
             .chain(&identifier.other_forms())
-            .map(|form| self.identifier(form))
+            .map(|form| self.identifier_term(form))
             .collect()
     }
 
-    /// The hashed search term for one of a name's [`names::terms`]. Its partition lists only the contacts
+    /// The hashed search term for one of a name's [`names::index_terms`]. Its partition lists only the contacts
     /// whose id starts with the hexadecimal digit `digit`.
     #[must_use]
-    pub fn name(&self, term: &str, digit: u8) -> u128 {
+    pub fn name_term(&self, term: &str, digit: u8) -> u128 {
         self.hash("name", &[term.as_bytes()]) ^ u128::from(digit)
     }
 
     /// Every search term under which a profile is listed.
     #[must_use]
     pub fn terms(&self, profile: &Profile) -> BTreeSet<u128> {
-        let digit = profile.id.0[0] / NAME_PARTS;
-        let names =
-            profile.names.iter().flat_map(|name| names::terms(name)).map(|term| self.name(&term, digit));
+        let digit = profile.id.0[0] / PARTITIONS_PER_NAME;
+        let names = profile
+            .names
+            .iter()
+            .flat_map(|name| names::index_terms(name))
+            .map(|term| self.name_term(&term, digit));
         let replaced = profile.replaced.iter().map(|it| &it.identifier);
         profile
             .identifiers
             .iter()
             .chain(replaced)
-            .map(|identifier| self.identifier(identifier))
+            .map(|identifier| self.identifier_term(identifier))
             .chain(names)
             .collect()
     }
@@ -87,19 +90,19 @@ impl Hasher {
     /// The id of a contact that is created from an identifier. `n` is the number of contacts that were
     /// previously created from the same identifier.
     #[must_use]
-    pub fn contact(&self, origin: &Identifier, n: u128) -> ContactId {
-        let parts = [self.identifier(origin).to_be_bytes(), n.to_be_bytes()];
+    pub fn contact_id(&self, origin: &Identifier, n: u128) -> ContactId {
+        let parts = [self.identifier_term(origin).to_be_bytes(), n.to_be_bytes()];
         ContactId(self.hash("contact", &[&parts[0], &parts[1]]).to_be_bytes())
     }
 
     /// The id of the request by which a conversation selects its contact.
-    pub fn identification(&self, session: SessionId) -> u128 {
+    pub fn identify_request_id(&self, session: SessionId) -> u128 {
         self.hash("identify", &[&session.0, &0_u64.to_be_bytes()])
     }
 
     /// The id of the contact that a request without identifiers creates. It is derived from the request, so a
     /// retry finds the same contact.
-    pub fn unidentified(&self, request: u128) -> ContactId {
+    pub fn anonymous_contact_id(&self, request: u128) -> ContactId {
         ContactId(self.hash("unidentified", &[&request.to_be_bytes()]).to_be_bytes())
     }
 
@@ -176,5 +179,5 @@ pub fn parse_history_entry(key: &[u8]) -> Option<(Time, Subject)> {
         [b'i', id @ ..] => Subject::Item(EntryId(u128::from_be_bytes(id.try_into().ok()?))),
         _ => return None,
     };
-    Some((Time(u64::MAX - number(time)), subject))
+    Some((Time(u64::MAX - parse_number(time)), subject))
 }

@@ -12,36 +12,33 @@ use holdfast_base::codec::Row;
 use holdfast_base::types::ContactId;
 use holdfast_domain::contact::{KeyKind, Probe, Profile, SearchKey};
 
-use super::keys::{NAME_PARTS, partition};
+use super::keys::{PARTITIONS_PER_NAME, partition};
 use super::rows::{VERSION, delete, encode, put};
 use super::{ContactReader, Hasher};
 use crate::rows::{Mutation, ReadError, Slice, Table};
 
 /// How many characters after the shortest prefix contribute a byte to the path.
 const PATH_BYTES: usize = 12;
-/// The maximum number of rows that a search reads from each partition.
-const ROWS_PER_PART: usize = 200;
+const ROWS_PER_PARTITION_MAX: usize = 200;
 const PROGRESS: Bytes = Bytes::from_static(b"w");
 
 /// The progress of the backfill, which adds prefix rows for profiles stored below level 4.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
-pub struct Progress {
-    /// The stamp of the last write.
+pub struct PrefixBackfill {
     #[store(1)]
     pub stamp: u64,
-    /// How many partitions of the contact list have been processed.
     #[store(2)]
-    pub buckets: u64,
+    pub buckets_done: u64,
 }
 
-impl Progress {
+impl PrefixBackfill {
     /// The total number of partitions in the contact list.
     pub const BUCKETS: u64 = 256;
 
     /// Whether every profile has its rows.
     #[must_use]
     pub const fn is_finished(&self) -> bool {
-        self.buckets >= Self::BUCKETS
+        self.buckets_done >= Self::BUCKETS
     }
 
     /// The write that stores the progress, with `stamp` as its timestamp.
@@ -74,21 +71,20 @@ impl PrefixRow {
     }
 }
 
-/// The location of the search keys that start with a given text.
-struct Place {
+struct PrefixLocation {
     head: u128,
     head_chars: usize,
     /// No byte is 0 or 255.
     path: Vec<u8>,
 }
 
-impl Place {
+impl PrefixLocation {
     fn new(hasher: &Hasher, kind: KeyKind, text: &str) -> Self {
         let purpose = match kind {
             KeyKind::Name => "name prefix",
             KeyKind::Identifier => "identifier prefix",
         };
-        let head_chars = kind.shortest_prefix(text).min(text.chars().count());
+        let head_chars = kind.prefix_chars_min(text).min(text.chars().count());
         let ends = text.char_indices().map(|(at, _)| at).chain([text.len()]).skip(head_chars);
         let mut hashes = ends.map(|end| hasher.hash(purpose, &[&text.as_bytes()[..end]]));
         let head = hashes.next().expect("the shortest prefix is never longer than the text");
@@ -112,54 +108,52 @@ impl Hasher {
     #[must_use]
     pub fn prefix_rows(&self, profile: &Profile) -> BTreeSet<PrefixRow> {
         let row = |key: SearchKey| {
-            let mut place = Place::new(self, key.kind, &key.text);
+            let mut place = PrefixLocation::new(self, key.kind, &key.text);
             place.path.resize(PATH_BYTES, 0);
-            let ends = key.ends.iter().fold(0_u16, |bits, end| bits | place.end_bit(*end));
+            let ends = key.word_ends.iter().fold(0_u16, |bits, end| bits | place.end_bit(*end));
             PrefixRow {
-                partition: place.partition(profile.id.0[0] / NAME_PARTS),
+                partition: place.partition(profile.id.0[0] / PARTITIONS_PER_NAME),
                 clustering: [&place.path[..], &ends.to_be_bytes(), &profile.id.0].concat().into(),
             }
         };
-        SearchKey::of(profile).map(row).collect()
+        SearchKey::for_profile(profile).map(row).collect()
     }
 }
 
-/// The profiles that may match.
-pub(super) struct Listing {
+pub(super) struct Candidates {
     pub ids: BTreeSet<ContactId>,
-    /// Whether no other profile matches.
     pub is_complete: bool,
 }
 
 impl ContactReader {
     /// Reads the progress of the prefix backfill.
-    pub async fn prefix_progress(&self) -> Result<Progress, ReadError> {
+    pub async fn prefix_progress(&self) -> Result<PrefixBackfill, ReadError> {
         Ok(self.single(PROGRESS).await?.unwrap_or_default())
     }
 
-    pub(super) async fn listed_by_prefix(&self, probe: &Probe) -> Result<Listing, ReadError> {
+    pub(super) async fn listed_by_prefix(&self, probe: &Probe) -> Result<Candidates, ReadError> {
         if probe.is_initial() {
-            return Ok(Listing { ids: BTreeSet::new(), is_complete: false });
+            return Ok(Candidates { ids: BTreeSet::new(), is_complete: false });
         }
-        let place = Place::new(&self.hasher, probe.kind, &probe.text);
+        let place = PrefixLocation::new(&self.hasher, probe.kind, &probe.text);
         let read = |part: u8| {
             self.rows.read(Slice {
                 table: Table::Contacts,
                 partition: place.partition(part),
                 from: place.path.clone().into(),
                 to: Some([&place.path[..], &[u8::MAX]].concat().into()),
-                limit: ROWS_PER_PART,
-                bytes: holdfast_base::limits::PAGE_BYTES,
+                limit: ROWS_PER_PARTITION_MAX,
+                bytes_max: holdfast_base::limits::PAGE_BYTES,
                 reverse: false,
             })
         };
-        let pages = try_join_all((0..NAME_PARTS).map(read)).await?;
+        let pages = try_join_all((0..PARTITIONS_PER_NAME).map(read)).await?;
         let end = place.end_bit(probe.text.chars().count());
         let ids = pages.iter().flat_map(|page| &page.rows).filter_map(|row| {
             let (ends, id) = row.clustering.get(PATH_BYTES..)?.split_first_chunk::<2>()?;
             let is_match = probe.is_prefix || u16::from_be_bytes(*ends) & end != 0;
             id.try_into().ok().filter(|_| is_match).map(ContactId)
         });
-        Ok(Listing { ids: ids.collect(), is_complete: pages.iter().all(|page| !page.more) })
+        Ok(Candidates { ids: ids.collect(), is_complete: pages.iter().all(|page| !page.has_more) })
     }
 }

@@ -9,7 +9,9 @@ use futures_util::future::{try_join, try_join_all};
 use holdfast_base::codec::{self, Store};
 use holdfast_base::types::{ContactId, JournalId, SessionId};
 use holdfast_config::center::Center;
-use holdfast_domain::contact::{Contact, EntryId, Item, Link, Note, Policy, Profile, SessionFacts, limits};
+use holdfast_domain::contact::{
+    Contact, EntryId, ExternalItem, IdentifierPolicy, Link, Note, Profile, SessionFacts, limits,
+};
 use holdfast_domain::session::Head;
 use holdfast_domain::stored::decode_head;
 
@@ -21,10 +23,9 @@ use crate::rows::{Page, ReadError, Row, Rows, Slice, Table};
 
 /// The limit on notes per profile in the first round of reads, which covers all profiles concurrently.
 /// Profiles with more notes are then read one at a time, to limit memory use.
-const NOTES_AT_ONCE: usize = 100;
+const FIRST_ROUND_NOTES_MAX: usize = 100;
 
-/// The profile rows that one lookup has read.
-type Fetched = BTreeMap<ContactId, Option<Profile>>;
+type ProfileCache = BTreeMap<ContactId, Option<Profile>>;
 
 /// Reads contacts from the store. It checks no access rights.
 #[derive(Clone)]
@@ -45,34 +46,34 @@ impl ContactReader {
     /// id resolves to a contact built from that conversation, unless the conversation is linked to a
     /// different contact.
     pub async fn contact(&self, id: ContactId) -> Result<Option<Contact>, ReadError> {
-        if let Some(contact) = self.merged(id).await? {
+        if let Some(contact) = self.stored_or_erased(id).await? {
             return Ok(Some(contact).filter(|contact| !contact.survivor().erased));
         }
         let (head, link) = self.head_and_link(SessionId(id.0)).await?;
         let head = head.filter(|_| link.is_none_or(|link| link.contact == id));
-        Ok(head.map(|head| Contact::single(Profile::of_conversation(&self.conversation(&head)))))
+        Ok(head.map(|head| Contact::single(Profile::for_session(&self.session_facts(&head)))))
     }
 
     /// Like [`Self::contact`], but only for an id that has a profile.
     pub async fn stored_contact(&self, id: ContactId) -> Result<Option<Contact>, ReadError> {
-        Ok(self.merged(id).await?.filter(|contact| !contact.survivor().erased))
+        Ok(self.stored_or_erased(id).await?.filter(|contact| !contact.survivor().erased))
     }
 
     /// Like [`Self::stored_contact`], but also for an erased contact.
-    pub async fn merged(&self, id: ContactId) -> Result<Option<Contact>, ReadError> {
+    pub async fn stored_or_erased(&self, id: ContactId) -> Result<Option<Contact>, ReadError> {
         let Some(first) = self.profile(id).await? else { return Ok(None) };
         if first.merged_into.is_none() && first.members.is_empty() {
             return Ok(Some(Contact::single(first)));
         }
-        let mut fetched = Fetched::from([(id, Some(first.clone()))]);
-        let hinted = &first.merged_with[..first.merged_with.len().min(limits::MEMBERS)];
+        let mut fetched = ProfileCache::from([(id, Some(first.clone()))]);
+        let hinted = &first.merged_ids_hint[..first.merged_ids_hint.len().min(limits::MERGED_MEMBERS_MAX)];
         self.fetch(hinted, &mut fetched).await?;
         let mut contact = Contact::single(self.survivor(first, &mut fetched).await?);
         let mut next = 0;
         while let Some(parent) = contact.profiles().get(next) {
             let ids: Vec<ContactId> = parent.members.iter().map(|member| member.contact).collect();
             let members = self.fetch(&ids, &mut fetched).await?;
-            members.into_iter().for_each(|member| contact.admit(member));
+            members.into_iter().for_each(|member| contact.add_confirmed_member(member));
             next += 1;
         }
         Ok(Some(contact))
@@ -80,7 +81,7 @@ impl ContactReader {
 
     /// Returns the profiles with these ids, omitting any that do not exist. Profiles that are already in
     /// `fetched` are not read again.
-    async fn fetch(&self, ids: &[ContactId], fetched: &mut Fetched) -> Result<Vec<Profile>, ReadError> {
+    async fn fetch(&self, ids: &[ContactId], fetched: &mut ProfileCache) -> Result<Vec<Profile>, ReadError> {
         let missing: Vec<ContactId> = ids.iter().copied().filter(|id| !fetched.contains_key(id)).collect();
         let reads: Vec<_> = missing.iter().map(|id| self.profile(*id)).collect();
         let profiles = try_join_all(reads).await?;
@@ -90,8 +91,8 @@ impl ContactReader {
 
     /// Follows `merged_into` to the surviving profile. Stops early if the target does not list the profile as
     /// a member.
-    async fn survivor(&self, mut profile: Profile, fetched: &mut Fetched) -> Result<Profile, ReadError> {
-        for _ in 0..2 * limits::MEMBERS {
+    async fn survivor(&self, mut profile: Profile, fetched: &mut ProfileCache) -> Result<Profile, ReadError> {
+        for _ in 0..2 * limits::MERGED_MEMBERS_MAX {
             let Some(named) = profile.merged_into else { break };
             match self.fetch(&[named], fetched).await?.pop() {
                 Some(parent) if parent.has_member(profile.id) => profile = parent,
@@ -112,17 +113,17 @@ impl ContactReader {
     }
 
     /// A conversation's link. If its contact was merged, the result names the surviving profile.
-    pub async fn contact_of(&self, session: SessionId) -> Result<Option<Link>, ReadError> {
-        self.contact_with_hint(session, None).await
+    pub async fn resolved_link(&self, session: SessionId) -> Result<Option<Link>, ReadError> {
+        self.resolved_link_with_hint(session, None).await
     }
 
-    /// Like [`Self::contact_of`], but saves a round trip if `hint` is the linked contact.
-    pub async fn contact_with_hint(
+    /// Like [`Self::resolved_link`], but saves a round trip if `hint` is the linked contact.
+    pub async fn resolved_link_with_hint(
         &self,
         session: SessionId,
         hint: Option<ContactId>,
     ) -> Result<Option<Link>, ReadError> {
-        let mut fetched = Fetched::new();
+        let mut fetched = ProfileCache::new();
         let (link, _) = try_join(self.link(session), self.fetch(hint.as_slice(), &mut fetched)).await?;
         let Some(link) = link else { return Ok(None) };
         let Some(profile) = self.fetch(&[link.contact], &mut fetched).await?.pop() else {
@@ -158,46 +159,55 @@ impl ContactReader {
         let page = self.page(Table::RecordHeads, partition, Bytes::new(), 2).await?;
         let value = |key: &[u8]| page.rows.iter().find(|row| row.clustering == key).map(|row| &row.value[..]);
         let head = value(b"").map(|value| decode_head(session, value)).transpose();
-        Ok((head.map_err(|error| ReadError(error.to_string()))?, value(&keys::LINK).map(decode).transpose()?))
+        Ok((
+            head.map_err(|error| ReadError(error.to_string()))?,
+            value(&keys::LINK_KEY).map(decode).transpose()?,
+        ))
     }
 
     /// Extracts the details that the contact directory needs from a conversation's head.
     #[must_use]
-    pub fn conversation(&self, head: &Head) -> SessionFacts {
-        let policy = Policy::new(&self.center, Some(&head.service));
-        policy.conversation((head.id, &head.unit, head.started), &head.contact, head.identity.as_deref())
+    pub fn session_facts(&self, head: &Head) -> SessionFacts {
+        let policy = IdentifierPolicy::new(&self.center, Some(&head.service));
+        policy.session_facts(
+            head.id,
+            &head.unit,
+            head.started,
+            &head.contact_attributes,
+            head.signed_subject.as_deref(),
+        )
     }
 
-    /// The newest [`limits::NOTES`] notes of a contact and its members, newest first.
+    /// The newest [`limits::NOTES_MAX`] notes of a contact and its members, newest first.
     pub async fn notes(&self, contact: &Contact) -> Result<Vec<Note>, ReadError> {
         let mut notes: Vec<Note> = Vec::new();
         let partitions: Vec<Bytes> =
             contact.profiles().iter().map(|profile| keys::notes(profile.id)).collect();
         let reads: Vec<_> = partitions
             .iter()
-            .map(|it| self.page(Table::Contacts, it.clone(), Bytes::new(), NOTES_AT_ONCE))
+            .map(|it| self.page(Table::Contacts, it.clone(), Bytes::new(), FIRST_ROUND_NOTES_MAX))
             .collect();
         let pages = try_join_all(reads).await?;
         for (partition, page) in partitions.into_iter().zip(pages) {
-            let rows = if page.more { self.partition(partition).await? } else { page.rows };
+            let rows = if page.has_more { self.partition(partition).await? } else { page.rows };
             for row in rows {
                 notes.push(decode(&row.value)?);
             }
             notes.sort_by_key(|note| Reverse((note.at, note.id)));
             notes.dedup_by_key(|note| note.id);
-            notes.truncate(limits::NOTES);
+            notes.truncate(limits::NOTES_MAX);
         }
         Ok(notes)
     }
 
     /// An item.
-    pub async fn item(&self, id: EntryId) -> Result<Option<Item>, ReadError> {
+    pub async fn item(&self, id: EntryId) -> Result<Option<ExternalItem>, ReadError> {
         self.single(keys::item(id)).await
     }
 
     /// The backfill's progress; `None` before it has begun.
     pub async fn backfill(&self) -> Result<Option<Backfill>, ReadError> {
-        self.single(keys::BACKFILL).await
+        self.single(keys::BACKFILL_PARTITION).await
     }
 
     /// The two lists in `record_index` that hold the records with an attribute value. The backfill moves rows
@@ -205,7 +215,8 @@ impl ContactReader {
     pub async fn record_lists(
         &self,
         clear: String,
-        (key, value): (&str, &str),
+        key: &str,
+        value: &str,
     ) -> Result<Vec<String>, ReadError> {
         let is_running = self.backfill().await?.is_none_or(|backfill| !backfill.has_linked_all());
         Ok(is_running.then_some(clear).into_iter().chain([self.hasher.record_list(key, value)]).collect())
@@ -213,7 +224,7 @@ impl ContactReader {
 
     /// The first `limit` contacts that are listed under a search term. A listed profile does not necessarily
     /// contain the term.
-    pub async fn listed(&self, term: u128, limit: usize) -> Result<Vec<ContactId>, ReadError> {
+    pub async fn ids_under_term(&self, term: u128, limit: usize) -> Result<Vec<ContactId>, ReadError> {
         let page = self.page(Table::Contacts, keys::term(term), Bytes::new(), limit).await?;
         Ok(page.rows.iter().filter_map(|row| row.clustering[..].try_into().ok()).map(ContactId).collect())
     }
@@ -238,6 +249,8 @@ impl ContactReader {
         limit: usize,
     ) -> Result<Page, ReadError> {
         let bytes = holdfast_base::limits::PAGE_BYTES;
-        self.rows.read(Slice { table, partition, from, to: None, limit, bytes, reverse: false }).await
+        self.rows
+            .read(Slice { table, partition, from, to: None, limit, bytes_max: bytes, reverse: false })
+            .await
     }
 }

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use holdfast_base::codec::{Fields, Row, Store, Writer};
 use holdfast_base::types::{ContactId, JournalId, SessionId, Time};
-use holdfast_domain::contact::{EntryId, Item, Link, Note, Profile, SessionFacts, Year};
+use holdfast_domain::contact::{EntryId, ExternalItem, Link, Note, Profile, SessionFacts, Year};
 
 use super::keys::{self, Subject};
 use crate::changes;
@@ -13,30 +13,27 @@ use crate::rows::{Mutation, ReadError, Table};
 pub(super) const VERSION: u8 = 1;
 
 /// A note's key is never reused, so its timestamps are constant and its deletion is final.
-const NOTE_WRITTEN: u64 = 1;
+const NOTE_TIMESTAMP: u64 = 1;
 const NOTE_DELETED: u64 = 2;
 
 /// The progress of the backfill, which links records from before feature level 3 to their contacts.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Backfill {
-    /// The stamp of the last write.
     #[store(1)]
     pub stamp: u64,
     /// Records of this configuration version or a later one were linked by their owners.
     #[store(2)]
-    pub config: u64,
+    pub linked_since_config: u64,
     /// Records that began after this time are not read.
     #[store(3)]
     pub until: Time,
-    /// Every record that began before this time has been processed.
     #[store(4)]
-    pub reached: Time,
+    pub processed_until: Time,
     /// The last processed record, which began at `reached`.
     #[store(5)]
-    pub last: Option<SessionId>,
-    /// The number of processed records.
+    pub last_record: Option<SessionId>,
     #[store(6)]
-    pub records: u64,
+    pub records_done: u64,
     #[store(7)]
     pub is_finished: bool,
     /// The regions with which this pass parses the records' phone numbers, separated by commas; `None` below
@@ -57,7 +54,6 @@ impl Backfill {
     }
 }
 
-/// The value of a history row.
 #[derive(Row)]
 pub(super) struct HistoryValue {
     #[store(1)]
@@ -107,7 +103,7 @@ pub fn put_profile(profile: &Profile) -> Mutation {
 
 /// Records the time of a profile's last change in the list of all contacts.
 #[must_use]
-pub fn put_listed(profile: &Profile, changed: Time) -> Mutation {
+pub fn put_list_row(profile: &Profile, changed: Time) -> Mutation {
     put(keys::list(profile.id), id_key(profile.id), encode(&ListValue { changed }), profile.stamp)
 }
 
@@ -129,7 +125,7 @@ pub fn put_link(session: SessionId, link: &Link) -> Mutation {
     Mutation::Put {
         table: Table::RecordHeads,
         partition: journal(&JournalId::Session(session)).into(),
-        clustering: keys::LINK,
+        clustering: keys::LINK_KEY,
         value: encode(link),
         timestamp: link.stamp.cast_signed(),
     }
@@ -137,26 +133,26 @@ pub fn put_link(session: SessionId, link: &Link) -> Mutation {
 
 fn put_history(contact: ContactId, (at, subject): (Time, Subject), unit: &str, stamp: u64) -> Mutation {
     let value = encode(&HistoryValue { unit: unit.to_owned() });
-    put(keys::history(contact, Year::of(at)), keys::history_entry(at, subject), value, stamp)
+    put(keys::history(contact, Year::containing(at)), keys::history_entry(at, subject), value, stamp)
 }
 
 /// Adds a conversation to the history of the contact that it is linked to.
 #[must_use]
-pub fn put_conversation(conversation: &SessionFacts, link: &Link) -> Mutation {
-    let entry = (conversation.started, Subject::Conversation(conversation.session));
+pub fn put_session(conversation: &SessionFacts, link: &Link) -> Mutation {
+    let entry = (conversation.started_at, Subject::Conversation(conversation.session));
     put_history(link.contact, entry, &conversation.unit, link.stamp)
 }
 
 /// Removes a conversation from the history of a contact that it was linked to.
 #[must_use]
-pub fn delete_conversation(conversation: &SessionFacts, contact: ContactId, stamp: u64) -> Mutation {
-    let entry = keys::history_entry(conversation.started, Subject::Conversation(conversation.session));
-    delete(keys::history(contact, Year::of(conversation.started)), entry, stamp)
+pub fn delete_session(conversation: &SessionFacts, contact: ContactId, stamp: u64) -> Mutation {
+    let entry = keys::history_entry(conversation.started_at, Subject::Conversation(conversation.session));
+    delete(keys::history(contact, Year::containing(conversation.started_at)), entry, stamp)
 }
 
 /// The history row of an item, its row in the list of all items, and the item. They are written in this order.
 #[must_use]
-pub fn put_item(item: &Item, stamp: u64) -> [Mutation; 3] {
+pub fn put_item(item: &ExternalItem, stamp: u64) -> [Mutation; 3] {
     [
         put_history(item.contact, (item.at, Subject::Item(item.id)), &item.unit, stamp),
         changes::list_item(item.id, item.at),
@@ -167,7 +163,7 @@ pub fn put_item(item: &Item, stamp: u64) -> [Mutation; 3] {
 /// Writes a note.
 #[must_use]
 pub fn put_note(contact: ContactId, note: &Note) -> Mutation {
-    put(keys::notes(contact), note_key(note.id), encode(note), NOTE_WRITTEN)
+    put(keys::notes(contact), note_key(note.id), encode(note), NOTE_TIMESTAMP)
 }
 
 /// Deletes a note.
@@ -179,5 +175,5 @@ pub fn delete_note(contact: ContactId, note: EntryId) -> Mutation {
 /// Writes the backfill's progress with its stamp.
 #[must_use]
 pub fn put_backfill(backfill: &Backfill) -> Mutation {
-    put(keys::BACKFILL, Bytes::new(), encode(backfill), backfill.stamp)
+    put(keys::BACKFILL_PARTITION, Bytes::new(), encode(backfill), backfill.stamp)
 }

@@ -8,18 +8,16 @@ use holdfast_base::types::{ContactId, Time};
 use holdfast_domain::contact::{Contact, Identifier, SearchTerm, limits, names};
 
 use super::ContactReader;
-use super::keys::NAME_PARTS;
-use super::prefixes::Listing;
+use super::keys::PARTITIONS_PER_NAME;
+use super::prefixes::Candidates;
 use crate::rows::ReadError;
 
-/// The maximum number of contacts that a search reads per term. `LISTED_TOTAL` is the limit for all terms.
-const LISTED_PER_TERM: usize = 200;
+const CONTACTS_PER_TERM_MAX: usize = 200;
 const LISTED_TOTAL: usize = 600;
 /// Until all profiles have prefix rows, a search scans all profiles, provided that there are at most this
 /// many.
-const SCANNED_MAX: usize = 2_000;
-/// The number of concurrent reads in a batch.
-const READS_AT_ONCE: usize = 64;
+const FULL_SCAN_PROFILES_MAX: usize = 2_000;
+const CONCURRENT_READS: usize = 64;
 
 impl ContactReader {
     /// Searches the contacts of the given units. Identifier matches come first, then full-name matches, then
@@ -34,7 +32,7 @@ impl ContactReader {
         let is_former_holder =
             |contact: &Contact| contact.is_visible_in(units) && contact.has_replaced(identifiers);
         let former = async {
-            self.collect(self.listed_under(identifiers, LISTED_PER_TERM).await?, is_former_holder).await
+            self.collect(self.listed_under(identifiers, CONTACTS_PER_TERM_MAX).await?, is_former_holder).await
         };
         let (found, former) = try_join(self.search_current(identifiers, name, units), former).await?;
         Ok(if found.is_empty() { former } else { found })
@@ -46,8 +44,8 @@ impl ContactReader {
         name: Option<&str>,
         units: &[String],
     ) -> Result<Vec<Contact>, ReadError> {
-        let listed = self.listed_under(identifiers, LISTED_PER_TERM);
-        let is_holder = |contact: &Contact| identifiers.iter().any(|one| contact.holds(one));
+        let listed = self.listed_under(identifiers, CONTACTS_PER_TERM_MAX);
+        let is_holder = |contact: &Contact| identifiers.iter().any(|one| contact.has_identifier(one));
         let Some(name) = name else {
             return self
                 .collect(listed.await?, |contact| contact.is_visible_in(units) && is_holder(contact))
@@ -55,14 +53,14 @@ impl ContactReader {
         };
         let whole = SearchTerm::new(name, Vec::new());
         let mut words: Vec<_> =
-            names::words(name).iter().map(|word| SearchTerm::start_of_name(word)).collect();
+            names::folded_words(name).iter().map(|word| SearchTerm::start_of_name(word)).collect();
         let titles = words.iter().position(|word| !word.is_title()).unwrap_or(0);
         // Drop leading titles, unless only initials follow: in `Fr. M.`, `Fr.` probably abbreviates a name.
         if words[titles..].iter().flat_map(|word| &word.probes).any(|probe| !probe.is_initial()) {
             words.drain(..titles);
         }
         let terms: Vec<&SearchTerm> = words.iter().chain([&whole]).collect();
-        let (mut listed, (mut listings, is_indexed)) = try_join(listed, self.listings(&terms)).await?;
+        let (mut listed, (mut listings, is_indexed)) = try_join(listed, self.candidates(&terms)).await?;
         listed.extend(listings.pop().into_iter().flat_map(|of_whole| of_whole.ids));
         let is_possible = |id: &ContactId| listings.iter().all(|it| !it.is_complete || it.ids.contains(id));
         listed.extend(ranked(&listings).into_iter().filter(is_possible));
@@ -89,7 +87,7 @@ impl ContactReader {
         let Some(term) = SearchTerm::national_number(typed).filter(|_| exact.is_empty()) else {
             return Ok(exact);
         };
-        let (listings, is_indexed) = self.listings(&[&term]).await?;
+        let (listings, is_indexed) = self.candidates(&[&term]).await?;
         let listed = ranked(&listings);
         let is_wanted = |contact: &Contact| contact.is_visible_in(units) && term.matches_phone(contact);
         self.collect_or_scan(listed, is_indexed, is_wanted).await
@@ -105,7 +103,7 @@ impl ContactReader {
         let words: Vec<&str> = terms.iter().map(|term| term.typed.as_str()).collect();
         let whole = (terms.len() > 1).then(|| SearchTerm::new(&words.join(" "), Vec::new()));
         let all: Vec<&SearchTerm> = terms.iter().chain(&whole).collect();
-        let (mut listings, is_indexed) = self.listings(&all).await?;
+        let (mut listings, is_indexed) = self.candidates(&all).await?;
         if listings[..terms.len()].iter().filter(|listing| !listing.is_complete).count() < 2 {
             listings.truncate(terms.len());
         }
@@ -117,37 +115,39 @@ impl ContactReader {
 
     /// Finds each term's candidate profiles in two rounds of reads. Also returns whether all profiles have
     /// prefix rows.
-    async fn listings(&self, terms: &[&SearchTerm]) -> Result<(Vec<Listing>, bool), ReadError> {
+    async fn candidates(&self, terms: &[&SearchTerm]) -> Result<(Vec<Candidates>, bool), ReadError> {
         let reads: Vec<_> = terms.iter().map(|term| self.listing(term)).collect();
         let (progress, mut listings) = try_join(self.prefix_progress(), try_join_all(reads)).await?;
         let mut reads = Vec::new();
         for (term, listing) in terms.iter().zip(&mut listings) {
             listing.is_complete &= progress.is_finished();
-            reads.push(self.add_exact(term, listing));
+            reads.push(self.add_exact_matches(term, listing));
         }
         try_join_all(reads).await?;
         Ok((listings, progress.is_finished()))
     }
 
-    async fn listing(&self, term: &SearchTerm) -> Result<Listing, ReadError> {
+    async fn listing(&self, term: &SearchTerm) -> Result<Candidates, ReadError> {
         let probes: Vec<_> = term.probes.iter().map(|probe| self.listed_by_prefix(probe)).collect();
         let (holders, listings) =
-            try_join(self.listed_under(&term.identifiers, LISTED_PER_TERM), try_join_all(probes)).await?;
+            try_join(self.listed_under(&term.identifiers, CONTACTS_PER_TERM_MAX), try_join_all(probes))
+                .await?;
         let mut ids = BTreeSet::from_iter(holders);
         let mut is_complete = !term.probes.is_empty();
         for listing in listings {
             is_complete &= listing.is_complete;
             ids.extend(listing.ids);
         }
-        Ok(Listing { ids, is_complete })
+        Ok(Candidates { ids, is_complete })
     }
 
     /// If the prefix rows may omit profiles, adds the profiles that are listed under the exact name or word.
-    async fn add_exact(&self, term: &SearchTerm, listing: &mut Listing) -> Result<(), ReadError> {
+    async fn add_exact_matches(&self, term: &SearchTerm, listing: &mut Candidates) -> Result<(), ReadError> {
         if !listing.is_complete {
-            let exact = names::words(&term.typed).join(" ");
-            let parts =
-                (0..NAME_PARTS).map(|digit| self.listed(self.hasher.name(&exact, digit), LISTED_PER_TERM));
+            let exact = names::folded_words(&term.typed).join(" ");
+            let parts = (0..PARTITIONS_PER_NAME).map(|digit| {
+                self.ids_under_term(self.hasher.name_term(&exact, digit), CONTACTS_PER_TERM_MAX)
+            });
             listing.ids.extend(try_join_all(parts).await?.into_iter().flatten());
         }
         Ok(())
@@ -165,17 +165,17 @@ impl ContactReader {
         self.collect_first(listed, limit, is_wanted).await
     }
 
-    /// Every profile, or none if there are more than [`SCANNED_MAX`].
+    /// Every profile, or none if there are more than [`FULL_SCAN_PROFILES_MAX`].
     async fn all_if_few(&self) -> Result<Vec<ContactId>, ReadError> {
         let mut all = Vec::new();
         let buckets = Vec::from_iter(0..=u8::MAX);
-        for buckets in buckets.chunks(READS_AT_ONCE) {
+        for buckets in buckets.chunks(CONCURRENT_READS) {
             let pages =
                 try_join_all(buckets.iter().map(|bucket| self.changed_before(*bucket, None, Time(u64::MAX))))
                     .await?;
             let is_cut = pages.iter().any(|(_, next)| next.is_some());
             all.extend(pages.into_iter().flat_map(|(ids, _)| ids));
-            if is_cut || all.len() > SCANNED_MAX {
+            if is_cut || all.len() > FULL_SCAN_PROFILES_MAX {
                 return Ok(Vec::new());
             }
         }
@@ -184,17 +184,17 @@ impl ContactReader {
 
     /// The contacts of any unit that hold one of the identifiers.
     pub async fn holders(&self, identifiers: &[Identifier]) -> Result<Vec<Contact>, ReadError> {
-        let listed = self.listed_under(identifiers, limits::CANDIDATES).await?;
-        self.collect(listed, |contact| identifiers.iter().any(|one| contact.holds(one))).await
+        let listed = self.listed_under(identifiers, limits::CANDIDATES_MAX).await?;
+        self.collect(listed, |contact| identifiers.iter().any(|one| contact.has_identifier(one))).await
     }
 
     /// The contacts of any unit that share a current or replaced identifier with this one, including itself.
     pub async fn related(&self, contact: &Contact) -> Result<Vec<Contact>, ReadError> {
         let mut identifiers = contact.usable_identifiers();
-        identifiers.extend(contact.replaced().map(|it| it.identifier.clone()));
-        let listed = self.listed_under(&identifiers, limits::CANDIDATES).await?;
+        identifiers.extend(contact.replaced_identifiers().map(|it| it.identifier.clone()));
+        let listed = self.listed_under(&identifiers, limits::CANDIDATES_MAX).await?;
         let is_related = |other: &Contact| {
-            other.has_replaced(&identifiers) || identifiers.iter().any(|one| other.holds(one))
+            other.has_replaced(&identifiers) || identifiers.iter().any(|one| other.has_identifier(one))
         };
         self.collect(listed, is_related).await
     }
@@ -203,12 +203,12 @@ impl ContactReader {
     pub async fn duplicates(&self, contact: &Contact, units: &[String]) -> Result<Vec<Contact>, ReadError> {
         let identifiers = contact.usable_identifiers();
         let mut listed =
-            self.listed_under(&identifiers, limits::CANDIDATES + contact.profiles().len()).await?;
+            self.listed_under(&identifiers, limits::CANDIDATES_MAX + contact.profiles().len()).await?;
         listed.retain(|id| contact.profile(*id).is_none());
         let is_wanted = |other: &Contact| {
             other.id() != contact.id()
                 && other.is_visible_in(units)
-                && identifiers.iter().any(|one| other.holds(one))
+                && identifiers.iter().any(|one| other.has_identifier(one))
         };
         self.collect(listed, is_wanted).await
     }
@@ -218,10 +218,10 @@ impl ContactReader {
         identifiers: &[Identifier],
         per_term: usize,
     ) -> Result<Vec<ContactId>, ReadError> {
-        let terms: Vec<u128> = identifiers.iter().flat_map(|one| self.hasher.lookups(one)).collect();
+        let terms: Vec<u128> = identifiers.iter().flat_map(|one| self.hasher.lookup_terms(one)).collect();
         let mut listed = Vec::new();
         for terms in terms.chunks(LISTED_TOTAL) {
-            let ids = try_join_all(terms.iter().map(|term| self.listed(*term, per_term))).await?;
+            let ids = try_join_all(terms.iter().map(|term| self.ids_under_term(*term, per_term))).await?;
             listed.extend(ids.into_iter().flatten());
         }
         Ok(listed)
@@ -246,7 +246,7 @@ impl ContactReader {
         listed.truncate(limit);
         let mut found = Vec::new();
         let mut survivors = BTreeSet::new();
-        let (first, rest) = listed.split_at(listed.len().min(READS_AT_ONCE));
+        let (first, rest) = listed.split_at(listed.len().min(CONCURRENT_READS));
         let mut rounds = vec![first];
         rounds.extend(rest.chunks(LISTED_TOTAL));
         for ids in rounds {
@@ -254,18 +254,18 @@ impl ContactReader {
             found.extend(
                 contacts.into_iter().flatten().filter(|one| is_wanted(one) && survivors.insert(one.id())),
             );
-            if found.len() >= limits::RESULTS {
+            if found.len() >= limits::SEARCH_RESULTS_MAX {
                 break;
             }
         }
-        found.truncate(limits::RESULTS);
+        found.truncate(limits::SEARCH_RESULTS_MAX);
         Ok(found)
     }
 }
 
 /// Ranks the listed profiles by total weight, highest first. Each listing divides the same weight among its
 /// profiles, so a match on a rare term counts for more.
-fn ranked(listings: &[Listing]) -> Vec<ContactId> {
+fn ranked(listings: &[Candidates]) -> Vec<ContactId> {
     const WEIGHT: usize = 1 << 20;
     let mut weights: BTreeMap<ContactId, usize> = BTreeMap::new();
     for listing in listings {

@@ -6,26 +6,29 @@ use std::collections::BTreeMap;
 
 use futures_util::future::try_join_all;
 use holdfast_base::types::{ContactId, SessionId};
-use holdfast_domain::contact::provenance::{Supplied, Visit};
-use holdfast_domain::contact::withdrawal::Departure;
+use holdfast_domain::contact::provenance::{LinkedSession, SuppliedValues};
+use holdfast_domain::contact::withdrawal::DepartingSession;
 use holdfast_domain::contact::{Contact, Identifier, IdentifierKind, Link, Profile, SessionFacts, limits};
 use holdfast_domain::session::Head;
 
 use super::{ContactReader, HistoryRow};
 use crate::rows::ReadError;
 
-/// The number of link rows that are read concurrently.
-const AT_ONCE: usize = 32;
+const CONCURRENT_READS: usize = 32;
 
 impl ContactReader {
-    /// The newest [`limits::VISITS`] conversations of a contact that are not in `except`, newest first.
-    pub async fn visits(&self, contact: &Contact, except: &[SessionId]) -> Result<Vec<Visit>, ReadError> {
+    /// The newest [`limits::SEARCHED_SESSIONS_MAX`] conversations of a contact that are not in `except`, newest first.
+    pub async fn visits(
+        &self,
+        contact: &Contact,
+        except: &[SessionId],
+    ) -> Result<Vec<LinkedSession>, ReadError> {
         let mut rows = self.whole_history(contact, except).await?;
         rows.sort_by_key(|row| Reverse(row.at));
         let sessions: Vec<SessionId> =
-            rows.iter().filter_map(HistoryRow::session).take(limits::VISITS).collect();
+            rows.iter().filter_map(HistoryRow::session).take(limits::SEARCHED_SESSIONS_MAX).collect();
         let mut visits = Vec::new();
-        for some in sessions.chunks(AT_ONCE) {
+        for some in sessions.chunks(CONCURRENT_READS) {
             let reads: Vec<_> = some.iter().map(|session| self.visit(contact, *session)).collect();
             visits.extend(try_join_all(reads).await?.into_iter().flatten().map(|(_, visit)| visit));
         }
@@ -38,20 +41,22 @@ impl ContactReader {
         &self,
         contact: &Contact,
         session: SessionId,
-    ) -> Result<Option<(ContactId, Visit)>, ReadError> {
+    ) -> Result<Option<(ContactId, LinkedSession)>, ReadError> {
         let (head, link) = self.head_and_link(session).await?;
         let (id, verified) =
             link.as_ref().map_or((session.into(), false), |link| (link.contact, link.verified));
         let Some(profile) = contact.profile(id) else { return Ok(None) };
-        let supplied = link.and_then(|link| link.supplied).or_else(|| Some(self.estimate(&head?, profile)));
-        Ok(supplied.map(|supplied| (id, Visit { session, verified, supplied })))
+        let supplied = link
+            .and_then(|link| link.supplied_values)
+            .or_else(|| Some(self.estimate_supplied(&head?, profile)));
+        Ok(supplied.map(|supplied| (id, LinkedSession { session, verified, supplied })))
     }
 
     /// Estimates the values supplied by a conversation that was stored before level 4 was active. Its head
     /// lacks the channel address, so all of the profile's addresses on that channel count as supplied, but
     /// unverified.
-    fn estimate(&self, head: &Head, profile: &Profile) -> Supplied {
-        let mut supplied = Supplied::by(&self.conversation(head));
+    fn estimate_supplied(&self, head: &Head, profile: &Profile) -> SuppliedValues {
+        let mut supplied = SuppliedValues::from_session(&self.session_facts(head));
         for address in &profile.identifiers {
             if address.kind == IdentifierKind::Channel && Some(&address.scope) == head.channel.as_ref() {
                 let forms = profile.identifiers.iter().filter(|held| held.value == address.value);
@@ -63,20 +68,21 @@ impl ContactReader {
     }
 
     /// Describes the removal of a conversation from its linked profile.
-    pub fn departure(&self, conversation: &SessionFacts, link: &Link) -> Departure {
-        let is_untracked = link.supplied.is_none() || link.contact == ContactId::from(conversation.session);
-        let untracked = is_untracked.then(|| self.hasher.identification(conversation.session));
-        Departure { visit: link.visit(conversation), untracked }
+    pub fn departure(&self, conversation: &SessionFacts, link: &Link) -> DepartingSession {
+        let is_untracked =
+            link.supplied_values.is_none() || link.contact == ContactId::from(conversation.session);
+        let untracked = is_untracked.then(|| self.hasher.identify_request_id(conversation.session));
+        DepartingSession { visit: link.visit(conversation), untracked_request_id: untracked }
     }
 
     /// Computes the contact without the values that these conversations supplied. Nothing is written.
-    pub async fn without(
+    pub async fn without_sessions(
         &self,
         mut contact: Contact,
         excluded: &[SessionFacts],
     ) -> Result<Contact, ReadError> {
         let sessions: Vec<SessionId> = excluded.iter().map(|conversation| conversation.session).collect();
-        let mut departures: BTreeMap<ContactId, Vec<Departure>> = BTreeMap::new();
+        let mut departures: BTreeMap<ContactId, Vec<DepartingSession>> = BTreeMap::new();
         for conversation in excluded {
             let own = || Link::new(conversation.session.into(), false, 0);
             let link = self.link(conversation.session).await?.unwrap_or_else(own);
@@ -87,8 +93,9 @@ impl ContactReader {
             let remaining = self.visits(&Contact::single(profile.clone()), &sessions).await?;
             for departure in &departures {
                 let mut taken = BTreeMap::new();
-                contact.update(id, |profile| taken = profile.withdraw(departure, &remaining).attributes);
-                contact.forget_choices(&taken);
+                contact
+                    .update_profile(id, |profile| taken = profile.withdraw(departure, &remaining).attributes);
+                contact.remove_merge_choices(&taken);
             }
         }
         Ok(contact)
@@ -97,19 +104,21 @@ impl ContactReader {
     /// The profile that a conversation belonged to before staff moved it, if that profile has no other
     /// history and describes only this customer.
     pub async fn abandoned_profile(&self, head: &Head) -> Result<Option<ContactId>, ReadError> {
-        let Some(link) = self.link(head.id).await?.filter(|link| !link.requests.is_empty()) else {
+        let Some(link) = self.link(head.id).await?.filter(|link| !link.recent_requests.is_empty()) else {
             return Ok(None);
         };
-        let request = self.hasher.identification(head.id);
-        let mut ids: Vec<ContactId> = link.first.into_iter().chain([head.id.into()]).collect();
+        let request = self.hasher.identify_request_id(head.id);
+        let mut ids: Vec<ContactId> = link.original_contact.into_iter().chain([head.id.into()]).collect();
         let certain = ids.len();
-        if link.first.is_none()
-            && let Some(strongest) = self.conversation(head).identifiers.first()
+        if link.original_contact.is_none()
+            && let Some(strongest) = self.session_facts(head).identifiers.first()
         {
             // A link written before level 4 was active does not record the original profile, but that
             // profile's id was derived from this identifier.
-            ids.push(self.hasher.contact(strongest, 0));
-            ids.extend(self.listed(self.hasher.identifier(strongest), limits::CANDIDATES).await?);
+            ids.push(self.hasher.contact_id(strongest, 0));
+            ids.extend(
+                self.ids_under_term(self.hasher.identifier_term(strongest), limits::CANDIDATES_MAX).await?,
+            );
         }
         for (index, id) in ids.into_iter().enumerate() {
             if id == link.contact {
@@ -117,9 +126,9 @@ impl ContactReader {
             }
             let Some(contact) = self.stored_contact(id).await? else { continue };
             let profile = contact.survivor();
-            if (index < certain || profile.applied(request).is_some())
+            if (index < certain || profile.applied_request(request).is_some())
                 && contact.members().is_empty()
-                && profile.is_left_over(head.id, request)
+                && profile.describes_only(head.id, request)
                 && self.whole_history(&contact, &[head.id]).await?.is_empty()
             {
                 return Ok(Some(id));

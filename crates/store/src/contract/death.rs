@@ -2,50 +2,50 @@
 
 use holdfast_base::types::{JournalId, Seq};
 
-use super::owner::{Opened, land};
-use super::{Answered as _, Case, bodies};
+use super::owner::{Opened, try_deliver};
+use super::{Case, ExpectOk as _, bodies};
 use crate::erasure::{Inventory, Marker, Stub};
 use crate::journal::record::{part_key, read_part};
 use crate::journal::{Epoch, keys, lists, record};
 use crate::rows::{Mutation, Slice, Table};
 
 /// The record holds all published events, archiving deletes the journal, and a late write does not revive it.
-pub async fn record_then_nothing(case: &Case) {
+pub async fn archiving_is_final(case: &Case) {
     let id = case.session(1);
     let mut owner = case.owner(1);
-    owner.open(&id).await.answered();
+    owner.open(&id).await.expect_ok();
     let big = vec![b'x'; 700_000];
     for body in [&b"a"[..], &big, &big, b"end"] {
-        assert_eq!(owner.say(&id, &[body]).await, Ok(true));
+        assert_eq!(owner.commit(&id, &[body]).await, Ok(true));
     }
     let late: Vec<_> = owner.writes(&id).iter().flat_map(|write| write.mutations.clone()).collect();
-    let proof = owner.record(&id).await.answered();
-    assert_eq!((proof.parts, proof.last), (2, Seq(4)));
-    assert_eq!(events(case, &id, proof.parts).await, [&b"a"[..], &big, &big, b"end"]);
-    owner.bury(&id, proof.last).await;
-    assert!(owner.strike(&id).await);
+    let proof = owner.write_record(&id).await.expect_ok();
+    assert_eq!((proof.part_count, proof.last_seq), (2, Seq(4)));
+    assert_eq!(events(case, &id, proof.part_count).await, [&b"a"[..], &big, &big, b"end"]);
+    owner.delete_journal(&id, proof.last_seq).await;
+    assert!(owner.unlist_archived(&id).await);
     let mut next = case.owner(2);
-    next.fence(owner.incarnation()).await.answered();
-    assert_eq!(next.list().await, Ok(vec![]), "the journal is removed from the active list");
-    assert_eq!(next.open(&id).await, Ok(Opened::Over(proof.clone())));
-    let read = next.read_heads(&id).await.answered();
+    next.fence(owner.incarnation()).await.expect_ok();
+    assert_eq!(next.read_active().await, Ok(vec![]), "the journal is removed from the active list");
+    assert_eq!(next.open(&id).await, Ok(Opened::Archived(proof.clone())));
+    let read = next.read_heads(&id).await.expect_ok();
     assert!(read.epoch_starts.is_empty() && read.checkpoint.is_none(), "only the record remains");
     // A retry that arrives after archiving. The store may keep its rows, but the record takes precedence
     // (rule 17).
-    assert!(land(&*case.rows, late).await);
-    assert_eq!(next.open(&id).await, Ok(Opened::Over(proof)));
+    assert!(try_deliver(&*case.rows, late).await);
+    assert_eq!(next.open(&id).await, Ok(Opened::Archived(proof)));
 }
 
 /// A redaction replaces a part of a record, although stored parts are otherwise immutable.
 pub async fn rewritten_part(case: &Case) {
     let id = case.session(1);
     let mut owner = case.owner(1);
-    owner.open(&id).await.answered();
-    assert_eq!(owner.say(&id, &[b"secret"]).await, Ok(true));
-    let proof = owner.record(&id).await.answered();
+    owner.open(&id).await.expect_ok();
+    assert_eq!(owner.commit(&id, &[b"secret"]).await, Ok(true));
+    let proof = owner.write_record(&id).await.expect_ok();
     for (k, body) in [(1, b"***ret"), (2, b"******")] {
         rewrite(case, &id, 1, k, body).await;
-        assert_eq!(events(case, &id, proof.parts).await, [body]);
+        assert_eq!(events(case, &id, proof.part_count).await, [body]);
     }
 }
 
@@ -55,10 +55,10 @@ pub async fn rewritten_part(case: &Case) {
 pub async fn late_writes_lose_to_a_rewrite(case: &Case) {
     let id = case.session(1);
     let mut owner = case.owner(1);
-    owner.open(&id).await.answered();
-    assert_eq!(owner.say(&id, &[b"secret"]).await, Ok(true));
+    owner.open(&id).await.expect_ok();
+    assert_eq!(owner.commit(&id, &[b"secret"]).await, Ok(true));
     rewrite(case, &id, 2, 1, b"***ret").await;
-    owner.record(&id).await.answered();
+    owner.write_record(&id).await.expect_ok();
     assert_eq!(events(case, &id, 1).await, [b"***ret"], "the archiver must not undo the rewrite");
     rewrite(case, &id, 3, 1, b"******").await;
     rewrite(case, &id, 2, 9, b"***re*").await;
@@ -66,56 +66,56 @@ pub async fn late_writes_lose_to_a_rewrite(case: &Case) {
 }
 
 async fn rewrite(case: &Case, id: &JournalId, epoch: u32, k: u32, body: &[u8]) {
-    let stamp = lists::stamp(Epoch::new(case.generation, epoch), k);
+    let stamp = lists::stamp(Epoch::new(case.first_generation, epoch), k);
     let part = record::rewrite_part(id, 1, &[(Seq(1), body.to_vec().into())], stamp);
-    assert!(land(&*case.rows, vec![part]).await);
+    assert!(try_deliver(&*case.rows, vec![part]).await);
 }
 
 /// An owner that finds a record completes the deletion, wherever its predecessor stopped.
-pub async fn half_deleted(case: &Case) {
+pub async fn resumes_deletion(case: &Case) {
     for steps in 0..3_u32 {
         let id = case.session(u64::from(steps));
         let mut owner = case.owner(2 * steps + 1);
-        owner.open(&id).await.answered();
-        assert_eq!(owner.say(&id, &[b"a"]).await, Ok(true));
-        assert_eq!(owner.say(&id, &[b"end"]).await, Ok(true));
-        let proof = owner.record(&id).await.answered();
-        let (segments, heads) = record::delete_journal(&id, proof.last);
+        owner.open(&id).await.expect_ok();
+        assert_eq!(owner.commit(&id, &[b"a"]).await, Ok(true));
+        assert_eq!(owner.commit(&id, &[b"end"]).await, Ok(true));
+        let proof = owner.write_record(&id).await.expect_ok();
+        let (segments, heads) = record::delete_journal(&id, proof.last_seq);
         if steps > 0 {
-            assert!(land(&*case.rows, segments).await);
+            assert!(try_deliver(&*case.rows, segments).await);
         }
         if steps > 1 {
-            assert!(land(&*case.rows, vec![heads]).await);
+            assert!(try_deliver(&*case.rows, vec![heads]).await);
         }
         let mut next = case.owner(2 * steps + 2);
-        next.fence(owner.incarnation()).await.answered();
-        let listed = next.list().await.answered().contains(&id);
+        next.fence(owner.incarnation()).await.expect_ok();
+        let listed = next.read_active().await.expect_ok().contains(&id);
         assert!(listed, "after {steps} steps, the journal must stay listed for the next owner");
-        assert_eq!(next.open(&id).await, Ok(Opened::Over(proof.clone())), "after {steps} steps");
-        next.bury(&id, proof.last).await;
-        assert!(next.strike(&id).await);
-        assert!(!next.list().await.answered().contains(&id));
-        assert_eq!(next.open(&id).await, Ok(Opened::Over(proof.clone())));
-        assert_eq!(events(case, &id, proof.parts).await, bodies(&["a", "end"]));
+        assert_eq!(next.open(&id).await, Ok(Opened::Archived(proof.clone())), "after {steps} steps");
+        next.delete_journal(&id, proof.last_seq).await;
+        assert!(next.unlist_archived(&id).await);
+        assert!(!next.read_active().await.expect_ok().contains(&id));
+        assert_eq!(next.open(&id).await, Ok(Opened::Archived(proof.clone())));
+        assert_eq!(events(case, &id, proof.part_count).await, bodies(&["a", "end"]));
     }
 }
 
 /// Erased is a final state: once the marker is stored, every owner finds it, despite deletes and late writes.
-pub async fn erased(case: &Case) {
+pub async fn erasure_is_final(case: &Case) {
     let (id, late) = erase_in_steps(case).await;
-    let marker = Marker { events: 2, files: 0 };
-    assert!(land(&*case.rows, late).await);
+    let marker = Marker { event_count: 2, file_count: 0 };
+    assert!(try_deliver(&*case.rows, late).await);
     assert_eq!(case.owner(3).open(&id).await, Ok(Opened::Erased(marker)));
-    let inventory = Inventory::read(&*case.rows, &id).await.answered();
-    assert!(land(&*case.rows, inventory.deletes()).await);
-    assert_eq!(Inventory::read(&*case.rows, &id).await.answered().remnants(), []);
+    let inventory = Inventory::read(&*case.rows, &id).await.expect_ok();
+    assert!(try_deliver(&*case.rows, inventory.deletes()).await);
+    assert_eq!(Inventory::read(&*case.rows, &id).await.expect_ok().remnants(), []);
 }
 
 /// An evicted owner's late writes restore no row. This is required only of a store that several nodes share.
 pub async fn late_writes_lose_to_an_erasure(case: &Case) {
     let (id, late) = erase_in_steps(case).await;
-    assert!(land(&*case.rows, late).await);
-    assert_eq!(Inventory::read(&*case.rows, &id).await.answered().remnants(), []);
+    assert!(try_deliver(&*case.rows, late).await);
+    assert_eq!(Inventory::read(&*case.rows, &id).await.expect_ok().remnants(), []);
 }
 
 /// Erases a conversation that has both its journal and its record. Returns its id, and writes of its first
@@ -124,23 +124,23 @@ async fn erase_in_steps(case: &Case) -> (JournalId, Vec<Mutation>) {
     let id = case.session(1);
     let JournalId::Session(session) = id else { unreachable!("`session` always returns a session id") };
     let mut owner = case.owner(1);
-    owner.open(&id).await.answered();
-    assert_eq!(owner.say(&id, &[b"secret"]).await, Ok(true));
-    assert_eq!(owner.say(&id, &[b"end"]).await, Ok(true));
-    let proof = owner.record(&id).await.answered();
-    let stamp = lists::stamp(Epoch::new(case.generation, 1), 1);
+    owner.open(&id).await.expect_ok();
+    assert_eq!(owner.commit(&id, &[b"secret"]).await, Ok(true));
+    assert_eq!(owner.commit(&id, &[b"end"]).await, Ok(true));
+    let proof = owner.write_record(&id).await.expect_ok();
+    let stamp = lists::stamp(Epoch::new(case.first_generation, 1), 1);
     let mut late: Vec<_> = owner.writes(&id).iter().flat_map(|write| write.mutations.clone()).collect();
     late.retain(|write| matches!(write, Mutation::Put { table: Table::Journal | Table::Heads, .. }));
     late.push(record::rewrite_part(&id, 1, &[(Seq(1), "secret".into())], stamp));
     late.extend([proof.put(&id), record::put_head(&id, b"secret".to_vec(), stamp)]);
 
-    let inventory = Inventory::read(&*case.rows, &id).await.answered();
-    let marker = inventory.recorded.expect("the record should be stored");
+    let inventory = Inventory::read(&*case.rows, &id).await.expect_ok();
+    let marker = inventory.record_marker.expect("the record should be stored");
     for step in [marker.put(&id), Stub::default().put(session)].into_iter().chain(inventory.deletes()) {
-        assert!(land(&*case.rows, vec![step]).await);
+        assert!(try_deliver(&*case.rows, vec![step]).await);
         assert_eq!(case.owner(2).open(&id).await, Ok(Opened::Erased(marker)));
     }
-    assert_eq!(Inventory::read(&*case.rows, &id).await.answered().remnants(), []);
+    assert_eq!(Inventory::read(&*case.rows, &id).await.expect_ok().remnants(), []);
     (id, late)
 }
 
@@ -153,10 +153,10 @@ async fn events(case: &Case, id: &JournalId, parts: u32) -> Vec<Vec<u8>> {
             from: part_key(part),
             to: Some(part_key(part + 1)),
             limit: 1,
-            bytes: usize::MAX,
+            bytes_max: usize::MAX,
             reverse: false,
         };
-        let page = case.rows.read(slice).await.answered();
+        let page = case.rows.read(slice).await.expect_ok();
         let events = read_part(&page.rows[0].value).expect("the record part should decode");
         all.extend(events.into_iter().map(|(_, body)| body));
     }

@@ -2,34 +2,40 @@
 
 use holdfast_base::types::{JournalId, Seq};
 
-use super::owner::{Opened, Owner, land};
-use super::{Answered as _, Case};
+use super::owner::{Opened, Owner, try_deliver};
+use super::{Case, ExpectOk as _};
 use crate::journal::epoch_start::Chain;
-use crate::journal::keys::SEGMENT;
+use crate::journal::keys::EVENTS_PER_SEGMENT;
 use crate::reading;
 
 /// Takeovers just before, at and after a segment boundary, with and without a checkpoint.
 pub async fn across_segments(case: &Case) {
-    let borders = [SEGMENT - 2, SEGMENT - 1, SEGMENT, SEGMENT + 1, 2 * SEGMENT + 1];
+    let borders = [
+        EVENTS_PER_SEGMENT - 2,
+        EVENTS_PER_SEGMENT - 1,
+        EVENTS_PER_SEGMENT,
+        EVENTS_PER_SEGMENT + 1,
+        2 * EVENTS_PER_SEGMENT + 1,
+    ];
     for (base, last) in (0_u32..).step_by(4).zip(borders) {
         let id = case.session(last);
         let mut owner = case.owner(base + 1);
-        owner.open(&id).await.answered();
-        fill(&mut owner, &id, last / 2).await;
-        let (mut owner, _) = case.after(&owner, base + 2, &id).await;
-        fill(&mut owner, &id, last).await;
-        let (mut next, opened) = case.after(&owner, base + 3, &id).await;
-        assert_eq!(opened, Opened::Journal(Seq(last)));
+        owner.open(&id).await.expect_ok();
+        append_up_to(&mut owner, &id, last / 2).await;
+        let (mut owner, _) = case.take_over(&owner, base + 2, &id).await;
+        append_up_to(&mut owner, &id, last).await;
+        let (mut next, opened) = case.take_over(&owner, base + 3, &id).await;
+        assert_eq!(opened, Opened::Adopted(Seq(last)));
         let texts: Vec<_> = (1..=last).map(text).collect();
-        assert!(next.known(&id) == texts, "without a checkpoint, all events should be read");
-        next.take(&id);
+        assert!(next.known_events(&id) == texts, "without a checkpoint, all events should be read");
+        next.prepare_claim(&id);
         next.store(&id).await;
         assert_eq!(next.check_fence().await, Ok(true));
-        assert!(land(&*case.rows, vec![next.checkpoint(&id)]).await);
-        assert_eq!(next.say(&id, &[&text(last + 1)]).await, Ok(true));
-        let (last_owner, opened) = case.after(&next, base + 4, &id).await;
-        assert_eq!(opened, Opened::Journal(Seq(last + 1)));
-        assert_eq!((last_owner.opened_from(&id), last_owner.rows_read(&id)), (Some(Seq(last)), 1));
+        assert!(try_deliver(&*case.rows, vec![next.checkpoint(&id)]).await);
+        assert_eq!(next.commit(&id, &[&text(last + 1)]).await, Ok(true));
+        let (last_owner, opened) = case.take_over(&next, base + 4, &id).await;
+        assert_eq!(opened, Opened::Adopted(Seq(last + 1)));
+        assert_eq!((last_owner.checkpoint_seq(&id), last_owner.rows_read(&id)), (Some(Seq(last)), 1));
     }
 }
 
@@ -37,17 +43,17 @@ pub async fn across_segments(case: &Case) {
 pub async fn big_events(case: &Case) {
     let id = case.session(1);
     let mut owner = case.owner(1);
-    owner.open(&id).await.answered();
+    owner.open(&id).await.expect_ok();
     for n in 0..6_u8 {
         let body: Vec<u8> = (0..1 << 20)
             .map(|at| n ^ u8::try_from(at % 251).expect("a value below 251 fits in a u8"))
             .collect();
-        assert_eq!(owner.say(&id, &[&body]).await, Ok(true));
+        assert_eq!(owner.commit(&id, &[&body]).await, Ok(true));
     }
-    let (mut next, opened) = case.after(&owner, 2, &id).await;
-    assert_eq!(opened, Opened::Journal(Seq(6)));
-    assert!(next.known(&id) == owner.published(&id), "the successor adopts every event unchanged");
-    next.take(&id);
+    let (mut next, opened) = case.take_over(&owner, 2, &id).await;
+    assert_eq!(opened, Opened::Adopted(Seq(6)));
+    assert!(next.known_events(&id) == owner.published(&id), "the successor adopts every event unchanged");
+    next.prepare_claim(&id);
     next.store(&id).await;
     assert_eq!(next.check_fence().await, Ok(true));
     assert!(
@@ -61,16 +67,17 @@ pub async fn long_journal(case: &Case, full: bool) {
     let last = if full { 100_000 } else { 5_000 };
     let id = case.session(1);
     let mut owner = case.owner(1);
-    owner.open(&id).await.answered();
-    fill(&mut owner, &id, last - 100).await;
-    assert!(land(&*case.rows, vec![owner.checkpoint(&id)]).await);
-    fill(&mut owner, &id, last).await;
-    let (next, opened) = case.after(&owner, 2, &id).await;
-    assert_eq!((opened, next.rows_read(&id)), (Opened::Journal(Seq(last)), 100));
+    owner.open(&id).await.expect_ok();
+    append_up_to(&mut owner, &id, last - 100).await;
+    assert!(try_deliver(&*case.rows, vec![owner.checkpoint(&id)]).await);
+    append_up_to(&mut owner, &id, last).await;
+    let (next, opened) = case.take_over(&owner, 2, &id).await;
+    assert_eq!((opened, next.rows_read(&id)), (Opened::Adopted(Seq(last)), 100));
     let chain: Chain = vec![(owner.epoch(), Seq(last))];
     let mut at = Seq(0);
     while at < Seq(last) {
-        let page = reading::rows(&*case.rows, &id, &chain, (at, Seq(last)), 500).await.answered();
+        let page =
+            reading::published_events(&*case.rows, &id, &chain, (at, Seq(last)), 500).await.expect_ok();
         for (seq, stored) in page {
             assert_eq!((seq, &stored.body[..]), (at.next(), &text(seq.0)[..]), "wrong or missing event");
             at = seq;
@@ -85,34 +92,33 @@ pub async fn large_journal(case: &Case, bytes: u64) {
     let id = case.session(1);
     let last = bytes.div_ceil(EVENT as u64);
     let mut owner = case.owner(1);
-    owner.open(&id).await.answered();
+    owner.open(&id).await.expect_ok();
     let body = |seq: u64| [&seq.to_be_bytes()[..], &vec![b'x'; EVENT - 8]].concat();
     while owner.last_seq(&id).0 < last {
         let at = owner.last_seq(&id).0;
         let bodies: Vec<_> = (at + 1..=last.min(at + 8)).map(body).collect();
         let bodies: Vec<&[u8]> = bodies.iter().map(Vec::as_slice).collect();
-        assert_eq!(owner.say(&id, &bodies).await, Ok(true));
+        assert_eq!(owner.commit(&id, &bodies).await, Ok(true));
         owner.forget_published(&id);
     }
-    assert!(land(&*case.rows, vec![owner.checkpoint(&id)]).await);
-    let (mut next, opened) = case.after(&owner, 2, &id).await;
-    assert_eq!((opened, next.rows_read(&id)), (Opened::Journal(Seq(last)), 0));
-    next.take(&id);
+    assert!(try_deliver(&*case.rows, vec![owner.checkpoint(&id)]).await);
+    let (mut next, opened) = case.take_over(&owner, 2, &id).await;
+    assert_eq!((opened, next.rows_read(&id)), (Opened::Adopted(Seq(last)), 0));
+    next.prepare_claim(&id);
     next.store(&id).await;
     assert_eq!(next.check_fence().await, Ok(true));
-    let proof = next.record(&id).await.answered();
-    assert_eq!(proof.last, Seq(last));
-    next.bury(&id, proof.last).await;
-    assert_eq!(next.open(&id).await, Ok(Opened::Over(proof)));
+    let proof = next.write_record(&id).await.expect_ok();
+    assert_eq!(proof.last_seq, Seq(last));
+    next.delete_journal(&id, proof.last_seq).await;
+    assert_eq!(next.open(&id).await, Ok(Opened::Archived(proof)));
 }
 
-/// Appends events in batches, up to seq `last`.
-async fn fill(owner: &mut Owner, id: &JournalId, last: u64) {
+async fn append_up_to(owner: &mut Owner, id: &JournalId, last: u64) {
     while owner.last_seq(id).0 < last {
         let from = owner.last_seq(id).0;
         let texts: Vec<_> = (from + 1..=last.min(from + 100)).map(text).collect();
         let bodies: Vec<&[u8]> = texts.iter().map(Vec::as_slice).collect();
-        assert_eq!(owner.say(id, &bodies).await, Ok(true));
+        assert_eq!(owner.commit(id, &bodies).await, Ok(true));
     }
 }
 

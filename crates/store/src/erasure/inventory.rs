@@ -8,15 +8,15 @@ use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{JournalId, MessageId, Seq, Time};
 use holdfast_domain::session::event::{EventKind, Notice};
-use holdfast_domain::session::redaction::Quotable;
+use holdfast_domain::session::redaction::QuotableContent;
 use holdfast_domain::session::{Head, Session};
 use holdfast_domain::stored::{decode_event, decode_head, decode_session};
 
-use super::{ERASED, Marker};
+use super::{ERASURE_TIMESTAMP, Marker};
 use crate::addresses::is_channel_id;
 use crate::journal::keys;
 use crate::journal::record::{RecordHead, part_key, read_part};
-use crate::journal::row::Stored;
+use crate::journal::row::StoredEvent;
 use crate::rows::damage::read_past_damage;
 use crate::rows::{BoxFuture, Mutation, Page, ReadError, Row, Rows, Slice, Table};
 
@@ -26,10 +26,9 @@ type ReadSlice<'a> = &'a (dyn Fn(Slice) -> BoxFuture<Result<Page, ReadError>> + 
 #[derive(Debug)]
 pub struct Inventory {
     id: JournalId,
-    /// The erasure marker that an earlier attempt stored, if any.
-    pub marker: Option<Marker>,
+    pub stored_marker: Option<Marker>,
     /// The marker computed from the record, if part 0 is stored.
-    pub recorded: Option<Marker>,
+    pub record_marker: Option<Marker>,
     /// The available versions of the conversation's head, most reliable first: the stub, the head derived
     /// from the record, the stored head, and the head derived from the first event.
     pub heads: Vec<Head>,
@@ -37,16 +36,16 @@ pub struct Inventory {
     /// (ghosts).
     pub files: BTreeSet<u128>,
     /// The message ids that are derived from a provider's ids, with the times of their events.
-    pub channel_ids: Vec<(MessageId, Time)>,
+    pub provider_message_ids: Vec<(MessageId, Time)>,
     /// What a later email may quote.
-    pub quotable: Quotable,
+    pub quotable: QuotableContent,
     /// The keys of the record's parts: those found in the store, and those that should exist according to
     /// part 0.
     parts: BTreeSet<Bytes>,
     /// The first empty segment after the last known event.
-    last_segment: u32,
+    end_segment: u32,
     /// The tables with rows that an erased journal must not have.
-    leftovers: BTreeSet<Table>,
+    leftover_tables: BTreeSet<Table>,
 }
 
 impl Inventory {
@@ -69,49 +68,50 @@ impl Inventory {
     async fn read_with(read: ReadSlice<'_>, id: &JournalId) -> Result<Self, ReadError> {
         let mut found = Self {
             id: id.clone(),
-            marker: None,
-            recorded: None,
+            stored_marker: None,
+            record_marker: None,
             heads: Vec::new(),
             files: BTreeSet::new(),
-            channel_ids: Vec::new(),
-            quotable: Quotable::default(),
+            provider_message_ids: Vec::new(),
+            quotable: QuotableContent::default(),
             parts: BTreeSet::from([part_key(1)]),
-            last_segment: 0,
-            leftovers: BTreeSet::new(),
+            end_segment: 0,
+            leftover_tables: BTreeSet::new(),
         };
         let partition = Bytes::from(keys::journal(id));
         scan(read, Table::Records, partition.clone(), |row| found.note_part(&row)).await?;
-        if let Some(recorded) = &mut found.recorded {
-            recorded.files = found.files.len() as u64;
+        if let Some(recorded) = &mut found.record_marker {
+            recorded.file_count = found.files.len() as u64;
         }
         scan(read, Table::RecordHeads, partition.clone(), |row| found.note_head(&row)).await?;
         if scan(read, Table::Heads, partition, drop).await? {
-            found.leftovers.insert(Table::Heads);
+            found.leftover_tables.insert(Table::Heads);
         }
         found.read_segments(read).await?;
         Ok(found)
     }
 
     async fn read_segments(&mut self, read: ReadSlice<'_>) -> Result<(), ReadError> {
-        let counted = self.marker.iter().chain(&self.recorded).map(|marker| Seq(marker.events));
+        let counted =
+            self.stored_marker.iter().chain(&self.record_marker).map(|marker| Seq(marker.event_count));
         let last = counted.chain(self.heads.iter().map(|head| head.seq)).max().unwrap_or_default();
         loop {
-            let partition = keys::segment_partition(&self.id, self.last_segment);
+            let partition = keys::segment_partition(&self.id, self.end_segment);
             if scan(read, Table::Journal, partition, |row| self.note_row(row)).await? {
-                self.leftovers.insert(Table::Journal);
-            } else if self.last_segment > keys::segment(last) {
+                self.leftover_tables.insert(Table::Journal);
+            } else if self.end_segment > keys::segment(last) {
                 return Ok(());
             }
-            self.last_segment += 1;
+            self.end_segment += 1;
         }
     }
 
     fn note_part(&mut self, row: &Row) {
         if row.clustering.is_empty() {
-            self.marker = Marker::read(&row.value).ok();
+            self.stored_marker = Marker::read(&row.value).ok();
             return;
         }
-        self.leftovers.insert(Table::Records);
+        self.leftover_tables.insert(Table::Records);
         if row.clustering != part_key(0) {
             self.parts.insert(row.clustering.clone());
             for (seq, body) in read_part(&row.value).unwrap_or_default() {
@@ -119,8 +119,8 @@ impl Inventory {
             }
         } else if let Ok(record) = RecordHead::read(&row.value) {
             // An evicted owner may still be adding a part (rule A5).
-            self.parts.extend((1..=record.parts.saturating_add(1)).map(part_key));
-            self.recorded = Some(Marker { events: record.last.0, files: 0 });
+            self.parts.extend((1..=record.part_count.saturating_add(1)).map(part_key));
+            self.record_marker = Some(Marker { event_count: record.last_seq.0, file_count: 0 });
             if let JournalId::Session(_) = self.id {
                 self.heads.extend(decode_session(&record.state).ok().map(|session| session.head()));
             }
@@ -134,13 +134,14 @@ impl Inventory {
             Some(stub) if stub.erased => self.heads.insert(0, stub),
             other => {
                 self.heads.extend(other);
-                self.leftovers.insert(Table::RecordHeads);
+                self.leftover_tables.insert(Table::RecordHeads);
             }
         }
     }
 
     fn note_row(&mut self, row: Row) {
-        let (Ok((_, seq)), Ok(stored)) = (keys::parse_event(&row.clustering), Stored::read(row.value)) else {
+        let (Ok((_, seq)), Ok(stored)) = (keys::parse_event(&row.clustering), StoredEvent::read(row.value))
+        else {
             return;
         };
         self.note_event(seq, &stored.body);
@@ -160,7 +161,7 @@ impl Inventory {
             self.files.extend(FileId::parse(file).map(|id| id.key));
         }
         self.quotable.visit(&event);
-        self.channel_ids.extend(event.id.filter(is_channel_id).map(|id| (id, event.at)));
+        self.provider_message_ids.extend(event.request_id.filter(is_channel_id).map(|id| (id, event.at)));
     }
 
     /// The deletes of the journal and the record, to be stored one after the other. Segments are deleted in
@@ -169,7 +170,7 @@ impl Inventory {
     #[must_use]
     pub fn deletes(&self) -> Vec<Mutation> {
         let partition = Bytes::from(keys::journal(&self.id));
-        let segments = (0..=self.last_segment).rev().map(|segment| Mutation::DeletePartition {
+        let segments = (0..=self.end_segment).rev().map(|segment| Mutation::DeletePartition {
             table: Table::Journal,
             partition: keys::segment_partition(&self.id, segment),
         });
@@ -179,7 +180,7 @@ impl Inventory {
             table: Table::Records,
             partition: partition.clone(),
             clustering,
-            timestamp: ERASED,
+            timestamp: ERASURE_TIMESTAMP,
         });
         segments.chain([heads]).chain(parts).collect()
     }
@@ -189,8 +190,8 @@ impl Inventory {
     pub fn remnants(&self) -> Vec<Table> {
         let has_stub = self.heads.first().is_some_and(|head| head.erased);
         let lacks_stub = matches!(self.id, JournalId::Session(_)) && !has_stub;
-        let mut tables = self.leftovers.clone();
-        tables.extend(self.marker.is_none().then_some(Table::Records));
+        let mut tables = self.leftover_tables.clone();
+        tables.extend(self.stored_marker.is_none().then_some(Table::Records));
         tables.extend(lacks_stub.then_some(Table::RecordHeads));
         tables.into_iter().collect()
     }
@@ -205,13 +206,14 @@ async fn scan(
 ) -> Result<bool, ReadError> {
     let limit = limits::STORE_PAGE_ROWS;
     let bytes = limits::STORE_PAGE_BYTES;
-    let mut slice = Slice { table, partition, from: Bytes::new(), to: None, limit, bytes, reverse: false };
+    let mut slice =
+        Slice { table, partition, from: Bytes::new(), to: None, limit, bytes_max: bytes, reverse: false };
     loop {
         let page = read_past_damage(read, slice.clone()).await?;
         let Some(last) = page.rows.last() else { return Ok(!slice.from.is_empty()) };
         slice.from = [&last.clustering[..], &[0]].concat().into();
         page.rows.into_iter().for_each(&mut visit);
-        if !page.more {
+        if !page.has_more {
             return Ok(true);
         }
     }

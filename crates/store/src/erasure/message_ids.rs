@@ -6,8 +6,7 @@ use holdfast_base::types::{MessageId, SessionId, Time};
 
 use crate::rows::{Mutation, ReadError, Rows, Slice, Table};
 
-/// How long after a message's arrival its provider may redeliver it: 30 days, in milliseconds.
-const REDELIVERED_WITHIN: u64 = 30 * 86_400_000;
+const REDELIVERY_WINDOW_MS: u64 = 30 * 86_400_000;
 
 fn partition(thread: SessionId) -> Bytes {
     [&b"erased"[..], &thread.0].concat().into()
@@ -16,7 +15,7 @@ fn partition(thread: SessionId) -> Bytes {
 /// The row of a message that arrived at `at`; `None` if it is too old to be delivered again.
 #[must_use]
 pub fn put(thread: SessionId, (id, at): &(MessageId, Time), now: Time) -> Option<Mutation> {
-    (now < at.plus(REDELIVERED_WITHIN)).then(|| Mutation::Put {
+    (now < at.plus(REDELIVERY_WINDOW_MS)).then(|| Mutation::Put {
         table: Table::ChannelAddresses,
         partition: partition(thread),
         clustering: Bytes::copy_from_slice(id.0.as_bytes()),
@@ -41,13 +40,13 @@ pub async fn contains(
         from: Bytes::copy_from_slice(id.0.as_bytes()),
         to: Some([id.0.as_bytes(), &[0]].concat().into()),
         limit: 1,
-        bytes: usize::MAX,
+        bytes_max: usize::MAX,
         reverse: false,
     };
     let Some(row) = rows.read(slice).await?.rows.pop() else { return Ok(false) };
     let at = <[u8; 8]>::try_from(&row.value[..])
         .map_err(|_| ReadError("the row of an erased message id is damaged".into()))?;
-    Ok(now < Time(u64::from_be_bytes(at)).plus(REDELIVERED_WITHIN))
+    Ok(now < Time(u64::from_be_bytes(at)).plus(REDELIVERY_WINDOW_MS))
 }
 
 #[cfg(test)]

@@ -12,11 +12,11 @@ use holdfast_base::types::JournalId;
 pub use self::inventory::Inventory;
 pub use self::stub::Stub;
 use crate::journal::{Unreadable, keys};
-use crate::reading::{self, Proof};
+use crate::reading::{self, EndProof};
 use crate::rows::{Mutation, ReadError, Rows, Table};
 
 /// The write timestamp of an erasure. It exceeds that of any other write.
-pub const ERASED: i64 = i64::MAX - 1;
+pub const ERASURE_TIMESTAMP: i64 = i64::MAX - 1;
 
 const VERSION: u8 = 1;
 
@@ -25,10 +25,9 @@ const VERSION: u8 = 1;
 pub struct Marker {
     /// The number of events in the record; 0 if there was no record.
     #[row(1)]
-    pub events: u64,
-    /// The number of stored files that those events named.
+    pub event_count: u64,
     #[row(2)]
-    pub files: u64,
+    pub file_count: u64,
 }
 
 impl Marker {
@@ -42,7 +41,7 @@ impl Marker {
             partition: keys::journal(id).into(),
             clustering: Bytes::new(),
             value: value.into(),
-            timestamp: ERASED,
+            timestamp: ERASURE_TIMESTAMP,
         }
     }
 
@@ -61,8 +60,8 @@ impl Marker {
 /// # Errors
 /// The store does not respond.
 pub async fn marker(rows: &dyn Rows, id: &JournalId) -> Result<Option<Marker>, ReadError> {
-    Ok(reading::proof(rows, id).await?.and_then(|proof| match proof {
-        Proof::Erased(marker) => Some(marker),
-        Proof::Record(_) => None,
+    Ok(reading::end_proof(rows, id).await?.and_then(|proof| match proof {
+        EndProof::Erased(marker) => Some(marker),
+        EndProof::Record(_) => None,
     }))
 }

@@ -7,7 +7,7 @@ use holdfast_base::types::{JournalId, Seq, SessionId, Time};
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_domain::stored::encode_head;
 
-use super::ERASED;
+use super::ERASURE_TIMESTAMP;
 use crate::journal::record::put_head;
 use crate::rows::Mutation;
 
@@ -38,15 +38,15 @@ pub struct Stub {
 impl Stub {
     /// Builds the stub from a head. That head may already be a stub.
     #[must_use]
-    pub fn of(head: &Head) -> Self {
+    pub fn from_head(head: &Head) -> Self {
         Self {
             seq: head.seq,
             service: head.service.clone(),
             unit: head.unit.clone(),
-            config: head.config,
+            config: head.config_version,
             started: head.started,
-            ended: head.ended.unwrap_or(head.last_at),
-            last_at: head.last_at,
+            ended: head.closed_at.unwrap_or(head.last_event_at),
+            last_at: head.last_event_at,
             thread: head.thread,
             channel: head.channel.clone(),
         }
@@ -54,7 +54,7 @@ impl Stub {
 
     /// Converts the stub to a `Head`, the form in which it is stored.
     #[must_use]
-    pub fn head(self, id: SessionId) -> Head {
+    pub fn into_head(self, id: SessionId) -> Head {
         let Self { seq, service, unit, config, started, ended, last_at, thread, channel } = self;
         Head {
             id,
@@ -62,14 +62,14 @@ impl Stub {
             state: RecordState::Closed,
             service,
             unit,
-            config,
-            contact: BTreeMap::new(),
-            identity: None,
-            email: None,
+            config_version: config,
+            contact_attributes: BTreeMap::new(),
+            signed_subject: None,
+            email_links: None,
             agents: Vec::new(),
             started,
-            ended: Some(ended),
-            last_at,
+            closed_at: Some(ended),
+            last_event_at: last_at,
             disposition: None,
             messages: 0,
             queue: None,
@@ -83,7 +83,7 @@ impl Stub {
             inbox: None,
             waiting_since: None,
             has_unknown_action: false,
-            mentions: Vec::new(),
+            unseen_mentions: Vec::new(),
             excerpt: None,
             language: None,
             channel,
@@ -96,6 +96,6 @@ impl Stub {
     /// The write that permanently replaces the conversation's head with this stub.
     #[must_use]
     pub fn put(self, id: SessionId) -> Mutation {
-        put_head(&JournalId::Session(id), encode_head(&self.head(id)), ERASED)
+        put_head(&JournalId::Session(id), encode_head(&self.into_head(id)), ERASURE_TIMESTAMP)
     }
 }

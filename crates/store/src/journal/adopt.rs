@@ -7,24 +7,23 @@ use holdfast_base::types::Seq;
 
 use super::checkpoint::Checkpoint;
 use super::epoch_start::{Chain, EpochStart};
-use super::row::Stored;
+use super::row::StoredEvent;
 use super::{Epoch, Unreadable};
 
 /// The rows of one journal, from its checkpoint on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Read {
-    /// All epoch starts.
+pub struct JournalRows {
     pub epoch_starts: BTreeMap<Epoch, EpochStart>,
     pub checkpoint: Option<Checkpoint>,
     /// The events after the checkpoint, of all epochs and including ghosts.
-    pub rows: BTreeMap<(Epoch, Seq), Stored>,
+    pub rows: BTreeMap<(Epoch, Seq), StoredEvent>,
     /// The first decoding error. If it is set, the other fields are incomplete and must not be adopted.
     pub damage: Option<String>,
 }
 
-impl Read {
+impl JournalRows {
     /// Returns a decoded value, or records the error if it is the first.
-    pub fn note<T>(&mut self, found: Result<T, Unreadable>) -> Option<T> {
+    pub fn ok_or_record_damage<T>(&mut self, found: Result<T, Unreadable>) -> Option<T> {
         found.map_err(|error| self.damage.get_or_insert_with(|| error.to_string()).clone()).ok()
     }
 }
@@ -35,46 +34,43 @@ pub struct Adopted {
     /// The epochs of all adopted events, including those in the checkpoint.
     pub chain: Chain,
     /// The adopted events after the checkpoint, in order.
-    pub rows: Vec<(Epoch, Seq, Stored)>,
-    /// The last adopted seq.
-    pub last: Seq,
+    pub rows: Vec<(Epoch, Seq, StoredEvent)>,
+    pub last_seq: Seq,
     /// Events up to here were published, so every owner adopts them.
     pub watermark: Seq,
     /// Whether this epoch has already claimed the journal. It must not do so again (rule 7).
-    pub claimed: bool,
+    pub is_claimed: bool,
 }
 
 /// The result of `adopt`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum AdoptOutcome {
     /// There is no epoch start, so any other rows are ghosts.
     Empty,
     Adopted(Adopted),
     /// A row of a later epoch shows that this owner was evicted.
-    Deposed,
+    Evicted,
     /// A watermark is beyond the end of the chain: the store has lost published events (trace F11).
     Damaged {
-        /// The last event that was found.
-        last: Seq,
-        /// The watermark.
-        promised: Seq,
+        last_seq: Seq,
+        watermark: Seq,
     },
 }
 
 /// Rule 6: follows the chain of the highest epoch start, then that epoch's own events up to the first gap.
 /// `mine` is the reader's epoch.
 #[must_use]
-pub fn adopt(read: &Read, mine: Epoch) -> Verdict {
+pub fn adopt(read: &JournalRows, mine: Epoch) -> AdoptOutcome {
     if has_later_epoch(read, mine) {
-        return Verdict::Deposed;
+        return AdoptOutcome::Evicted;
     }
     let Some((&highest, epoch_start)) = read.epoch_starts.last_key_value() else {
-        return Verdict::Empty;
+        return AdoptOutcome::Empty;
     };
     let base = read.checkpoint.as_ref().map_or(Seq(0), |c| c.seq);
     let mut rows = follow_chain(read, epoch_start, base);
     let mut last = rows.last().map_or(base, |(_, seq, _)| *seq);
-    if last >= epoch_start.last() {
+    if last >= epoch_start.last_seq() {
         while let Some(stored) = read.rows.get(&(highest, last.next())) {
             last = last.next();
             rows.push((highest, last, stored.clone()));
@@ -83,7 +79,7 @@ pub fn adopt(read: &Read, mine: Epoch) -> Verdict {
     let finals = read.rows.values().map(|row| row.watermark).max().unwrap_or_default();
     let watermark = finals.max(base).max(epoch_start.watermark);
     if watermark > last {
-        return Verdict::Damaged { last, promised: watermark };
+        return AdoptOutcome::Damaged { last_seq: last, watermark };
     }
     let is_claimed = highest == mine;
     if !is_claimed {
@@ -93,27 +89,26 @@ pub fn adopt(read: &Read, mine: Epoch) -> Verdict {
     }
     let chain = chain_of(read, &rows);
     debug_assert!(base == Seq(0) || epoch_of(&chain, base).is_some());
-    Verdict::Adopted(Adopted { chain, rows, last, watermark, claimed: is_claimed })
+    AdoptOutcome::Adopted(Adopted { chain, rows, last_seq: last, watermark, is_claimed })
 }
 
 /// Drops an incomplete final decision, and returns the last remaining seq. This is safe because only complete
 /// decisions are published. Events up to the watermark are always kept.
-fn drop_incomplete_decision(rows: &mut Vec<(Epoch, Seq, Stored)>, watermark: Seq) -> Seq {
+fn drop_incomplete_decision(rows: &mut Vec<(Epoch, Seq, StoredEvent)>, watermark: Seq) -> Seq {
     while rows.last().is_some_and(|(_, seq, stored)| stored.rows_left > 0 && *seq > watermark) {
         rows.pop();
     }
     rows.last().map_or(Seq(0), |(_, seq, _)| *seq)
 }
 
-/// Whether any row was written in an epoch after `mine`.
-fn has_later_epoch(read: &Read, mine: Epoch) -> bool {
+fn has_later_epoch(read: &JournalRows, mine: Epoch) -> bool {
     read.epoch_starts.keys().any(|epoch| *epoch > mine)
         || read.rows.keys().any(|(epoch, _)| *epoch > mine)
-        || read.checkpoint.as_ref().is_some_and(|c| c.writer > mine)
+        || read.checkpoint.as_ref().is_some_and(|c| c.writer_epoch > mine)
 }
 
 /// The rows of the epoch start's chain, from the checkpoint to the first gap.
-fn follow_chain(read: &Read, epoch_start: &EpochStart, base: Seq) -> Vec<(Epoch, Seq, Stored)> {
+fn follow_chain(read: &JournalRows, epoch_start: &EpochStart, base: Seq) -> Vec<(Epoch, Seq, StoredEvent)> {
     let mut rows = Vec::new();
     let mut at = base;
     for &(epoch, last) in &epoch_start.chain {
@@ -129,7 +124,7 @@ fn follow_chain(read: &Read, epoch_start: &EpochStart, base: Seq) -> Vec<(Epoch,
 }
 
 /// The checkpoint's chain, extended by `rows`.
-fn chain_of(read: &Read, rows: &[(Epoch, Seq, Stored)]) -> Chain {
+fn chain_of(read: &JournalRows, rows: &[(Epoch, Seq, StoredEvent)]) -> Chain {
     let mut chain = read.checkpoint.as_ref().map(|c| c.chain.clone()).unwrap_or_default();
     for &(epoch, seq, _) in rows {
         extend(&mut chain, epoch, seq);

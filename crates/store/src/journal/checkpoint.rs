@@ -5,8 +5,8 @@ use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq};
 use minicbor::Encoder;
 
-use super::epoch_start::{Chain, chain, numbers};
-use super::{Epoch, Unreadable, keys, walk};
+use super::epoch_start::{Chain, flatten_chain, unflatten_chain};
+use super::{Epoch, Unreadable, decode_fields, keys};
 use crate::rows::{Mutation, Table};
 
 const VERSION: u8 = 1;
@@ -14,15 +14,12 @@ const VERSION: u8 = 1;
 /// A snapshot from which a journal is opened without replaying earlier events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checkpoint {
-    /// The last included event.
     pub seq: Seq,
     /// The writer's epoch. A reader in an earlier epoch learns that it was evicted.
-    pub writer: Epoch,
-    /// The chain up to `seq`.
+    pub writer_epoch: Epoch,
     pub chain: Chain,
     /// Hashes of the last message ids, oldest first.
-    pub ids: Vec<u64>,
-    /// The encoded state of the session or agent.
+    pub id_hashes: Vec<u64>,
     pub state: Vec<u8>,
 }
 
@@ -41,13 +38,18 @@ impl Checkpoint {
     }
 
     fn bytes(&self) -> Vec<u8> {
-        let mut out = Vec::with_capacity(self.state.len() + 8 * self.ids.len() + 64);
+        let mut out = Vec::with_capacity(self.state.len() + 8 * self.id_hashes.len() + 64);
         out.push(VERSION);
-        let ids: Vec<u8> = self.ids.iter().flat_map(|hash| hash.to_be_bytes()).collect();
+        let ids: Vec<u8> = self.id_hashes.iter().flat_map(|hash| hash.to_be_bytes()).collect();
         Encoder::new(&mut out)
             .map(5)
             .and_then(|e| {
-                e.u8(0)?.u64(self.seq.0)?.u8(1)?.u64(self.writer.0)?.u8(2)?.encode(numbers(&self.chain))?;
+                e.u8(0)?
+                    .u64(self.seq.0)?
+                    .u8(1)?
+                    .u64(self.writer_epoch.0)?
+                    .u8(2)?
+                    .encode(flatten_chain(&self.chain))?;
                 e.u8(3)?.bytes(&ids)?.u8(4)?.bytes(&self.state)
             })
             .expect("writing to a `Vec` cannot fail");
@@ -63,17 +65,20 @@ impl Checkpoint {
         let writer = Epoch(0);
         let ids = Vec::new();
         let state = Vec::new();
-        let mut read = Self { seq, writer, chain: Vec::new(), ids, state };
+        let mut read = Self { seq, writer_epoch: writer, chain: Vec::new(), id_hashes: ids, state };
         let mut whole = true;
-        walk(("checkpoint", VERSION), value, 0..5, |key, from| {
+        decode_fields("checkpoint", VERSION, value, 0..5, |key, from| {
             match key {
                 0 => read.seq = Seq(from.u64()?),
-                1 => read.writer = Epoch(from.u64()?),
-                2 => whole &= chain(&from.decode::<Vec<u64>>()?).map(|chain| read.chain = chain).is_some(),
+                1 => read.writer_epoch = Epoch(from.u64()?),
+                2 => {
+                    whole &=
+                        unflatten_chain(&from.decode::<Vec<u64>>()?).map(|chain| read.chain = chain).is_some()
+                }
                 3 => {
                     let (ids, rest) = from.bytes()?.as_chunks::<8>();
                     whole &= rest.is_empty();
-                    read.ids = ids.iter().map(|id| keys::number(id)).collect();
+                    read.id_hashes = ids.iter().map(|id| keys::parse_number(id)).collect();
                 }
                 4 => read.state = from.bytes()?.to_vec(),
                 _ => return Ok(false),

@@ -6,12 +6,12 @@ use holdfast_base::types::{JournalId, Seq};
 
 use super::adopt::Adopted;
 use super::epoch_start::EpochStart;
-use super::row::Stored;
+use super::row::StoredEvent;
 use super::{Epoch, keys};
 use crate::rows::{Mutation, Table};
 
 /// The timestamp of immutable rows. Its value is arbitrary, but must be the same in every retry.
-pub const CONSTANT: i64 = 1;
+pub const IMMUTABLE_TIMESTAMP: i64 = 1;
 
 /// The claim of an existing journal: the epoch start, and copies of the adopted events above the watermark,
 /// which may exist on only one replica (trace F4).
@@ -32,13 +32,13 @@ pub fn first_claim(id: &JournalId, mine: Epoch) -> Mutation {
 
 /// The mutation that stores one event.
 #[must_use]
-pub fn put_event(id: &JournalId, epoch: Epoch, seq: Seq, stored: &Stored) -> Mutation {
+pub fn put_event(id: &JournalId, epoch: Epoch, seq: Seq, stored: &StoredEvent) -> Mutation {
     Mutation::Put {
         table: Table::Journal,
         partition: keys::segment_partition(id, keys::segment(seq)),
         clustering: keys::event(epoch, seq),
         value: stored.value.clone(),
-        timestamp: CONSTANT,
+        timestamp: IMMUTABLE_TIMESTAMP,
     }
 }
 
@@ -47,7 +47,7 @@ fn put_epoch_start(id: &JournalId, mine: Epoch, epoch_start: &EpochStart) -> Mut
         table: Table::Heads,
         partition: Bytes::from(keys::journal(id)),
         clustering: keys::epoch_start(mine),
-        value: Bytes::from(epoch_start.bytes()),
-        timestamp: CONSTANT,
+        value: Bytes::from(epoch_start.to_bytes()),
+        timestamp: IMMUTABLE_TIMESTAMP,
     }
 }

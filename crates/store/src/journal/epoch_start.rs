@@ -4,7 +4,7 @@
 use holdfast_base::types::Seq;
 use minicbor::Encoder;
 
-use super::{Epoch, Unreadable, walk};
+use super::{Epoch, Unreadable, decode_fields};
 
 const VERSION: u8 = 1;
 
@@ -23,17 +23,17 @@ pub struct EpochStart {
 impl EpochStart {
     /// The last seq before this epoch's own events.
     #[must_use]
-    pub fn last(&self) -> Seq {
+    pub fn last_seq(&self) -> Seq {
         self.chain.last().map_or(Seq(0), |(_, last)| *last)
     }
 
     /// The stored form.
     #[must_use]
-    pub fn bytes(&self) -> Vec<u8> {
+    pub fn to_bytes(&self) -> Vec<u8> {
         let mut out = vec![VERSION];
         let mut to = Encoder::new(&mut out);
         to.map(2)
-            .and_then(|e| e.u8(0)?.u64(self.watermark.0)?.u8(1)?.encode(numbers(&self.chain)))
+            .and_then(|e| e.u8(0)?.u64(self.watermark.0)?.u8(1)?.encode(flatten_chain(&self.chain)))
             .expect("writing to a Vec cannot fail");
         out
     }
@@ -45,12 +45,13 @@ impl EpochStart {
     pub fn read(value: &[u8]) -> Result<Self, Unreadable> {
         let mut epoch_start = Self::default();
         let mut whole = true;
-        walk(("cut", VERSION), value, 0..2, |key, from| {
+        decode_fields("cut", VERSION, value, 0..2, |key, from| {
             match key {
                 0 => epoch_start.watermark = Seq(from.u64()?),
                 1 => {
-                    whole =
-                        chain(&from.decode::<Vec<u64>>()?).map(|chain| epoch_start.chain = chain).is_some()
+                    whole = unflatten_chain(&from.decode::<Vec<u64>>()?)
+                        .map(|chain| epoch_start.chain = chain)
+                        .is_some()
                 }
                 _ => return Ok(false),
             }
@@ -60,13 +61,12 @@ impl EpochStart {
     }
 }
 
-/// The chain as a flat list of numbers.
-pub(super) fn numbers(chain: &Chain) -> Vec<u64> {
+pub(super) fn flatten_chain(chain: &Chain) -> Vec<u64> {
     chain.iter().flat_map(|(epoch, last)| [epoch.0, last.0]).collect()
 }
 
 /// The chain from a flat list of numbers; `None` when they are not pairs.
-pub(super) fn chain(numbers: &[u64]) -> Option<Chain> {
+pub(super) fn unflatten_chain(numbers: &[u64]) -> Option<Chain> {
     let (pairs, rest) = numbers.as_chunks();
     rest.is_empty().then(|| pairs.iter().map(|&[epoch, last]| (Epoch(epoch), Seq(last))).collect())
 }

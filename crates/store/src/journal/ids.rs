@@ -6,12 +6,12 @@ use holdfast_base::types::Seq;
 use xxhash_rust::xxh3::xxh3_64;
 
 /// The number of recent events whose ids are kept in memory.
-pub const WINDOW: usize = 1024;
+pub const RECENT_EVENTS_MAX: usize = 1024;
 
-/// The id hashes of the last [`WINDOW`] events, in 10 KiB. A lookup is a linear scan, which needs a quarter of
+/// The id hashes of the last [`RECENT_EVENTS_MAX`] events, in 10 KiB. A lookup is a linear scan, which needs a quarter of
 /// the memory of a map.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Ids {
+pub struct RecentIds {
     /// One entry per event up to `last`; 0 for an event without an id.
     hashes: VecDeque<u64>,
     /// The low bits of each hash. Nearly every id is new, and these show that with a quarter of the reading.
@@ -23,10 +23,10 @@ pub struct Ids {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum IdLookup {
     /// The event at this seq has the same hash. The caller must compare the full id.
-    Perhaps(Seq),
+    HashMatch(Seq),
     New,
     /// The id may be older than the window. The caller must search the stored chain after this seq.
-    Before(Seq),
+    OutsideWindow(Seq),
 }
 
 /// The hash of an id in the scope of its sender; never 0.
@@ -42,7 +42,7 @@ pub fn hash(sender: &str, id: &str) -> u64 {
     xxh3_64(text).max(1)
 }
 
-impl Ids {
+impl RecentIds {
     /// Builds the index for a journal that ends at `last`, from the hashes of its last events.
     #[must_use]
     pub fn open(hashes: &[u64], last: Seq) -> Self {
@@ -55,7 +55,7 @@ impl Ids {
 
     /// Adds the next event's hash, or 0 if it has no id.
     pub fn push(&mut self, hash: u64) {
-        if self.hashes.len() == WINDOW {
+        if self.hashes.len() == RECENT_EVENTS_MAX {
             self.hashes.pop_front();
             self.tags.pop_front();
         }
@@ -66,7 +66,7 @@ impl Ids {
 
     /// The seq of the oldest event in the window.
     #[must_use]
-    pub fn first(&self) -> Seq {
+    pub fn first_seq(&self) -> Seq {
         Seq(self.last.0 + 1 - self.hashes.len() as u64)
     }
 
@@ -76,8 +76,8 @@ impl Ids {
         let is_possible = self.tags.contains(&(hash as u16));
         let place = is_possible.then(|| self.hashes.iter().rposition(|known| *known == hash)).flatten();
         match (place, after) {
-            (Some(at), _) => IdLookup::Perhaps(Seq(self.first().0 + at as u64)),
-            (None, Some(after)) if after.0 + 1 < self.first().0 => IdLookup::Before(after),
+            (Some(at), _) => IdLookup::HashMatch(Seq(self.first_seq().0 + at as u64)),
+            (None, Some(after)) if after.0 + 1 < self.first_seq().0 => IdLookup::OutsideWindow(after),
             (None, _) => IdLookup::New,
         }
     }

@@ -10,14 +10,15 @@ use super::{Epoch, Unreadable};
 
 /// Events per partition. This keeps a partition under 100 MB with the largest events, and lets an owner load
 /// a journal from its checkpoint by reading one or two segments.
-pub const SEGMENT: u64 = 1024;
+pub const EVENTS_PER_SEGMENT: u64 = 1024;
 
-const _: () = assert!(SEGMENT * limits::EVENT_BYTES as u64 <= 100_000_000, "a segment must fit in 100 MB");
+const _: () =
+    assert!(EVENTS_PER_SEGMENT * limits::EVENT_BYTES as u64 <= 100_000_000, "a segment must fit in 100 MB");
 
 /// The segment that contains `seq`.
 #[must_use]
 pub const fn segment(seq: Seq) -> u32 {
-    (seq.0 / SEGMENT) as u32
+    (seq.0 / EVENTS_PER_SEGMENT) as u32
 }
 
 /// A journal's key. For a session, it is `s` followed by the id. For an agent, it is `a` followed by the
@@ -66,7 +67,7 @@ pub fn event(epoch: Epoch, seq: Seq) -> Bytes {
 /// The key is malformed.
 pub fn parse_event(key: &[u8]) -> Result<(Epoch, Seq), Unreadable> {
     match key.split_at_checked(8) {
-        Some((epoch, seq)) if seq.len() == 8 => Ok((Epoch(number(epoch)), Seq(number(seq)))),
+        Some((epoch, seq)) if seq.len() == 8 => Ok((Epoch(parse_number(epoch)), Seq(parse_number(seq)))),
         _ => Err(Unreadable::new("event key", "not 16 bytes")),
     }
 }
@@ -85,26 +86,26 @@ pub fn shard(shard: u16) -> Bytes {
 
 /// The clustering key prefix of an active-list position.
 #[must_use]
-pub fn place(place: ListPosition) -> Bytes {
-    [&place.epoch.0.to_be_bytes()[..], &place.k.to_be_bytes()].concat().into()
+pub fn position(place: ListPosition) -> Bytes {
+    [&place.epoch.0.to_be_bytes()[..], &place.counter.to_be_bytes()].concat().into()
 }
 
-/// Reverses [`place`].
+/// Reverses [`position`].
 ///
 /// # Errors
 /// The key is malformed.
-pub fn parse_place(key: &[u8]) -> Result<ListPosition, Unreadable> {
+pub fn parse_position(key: &[u8]) -> Result<ListPosition, Unreadable> {
     let bad = || Unreadable::new("place", "not 12 bytes");
     let (epoch, k) = key.split_at_checked(8).ok_or_else(bad)?;
     let k = u32::from_be_bytes(k.try_into().map_err(|_| bad())?);
-    Ok(ListPosition { epoch: Epoch(number(epoch)), k })
+    Ok(ListPosition { epoch: Epoch(parse_number(epoch)), counter: k })
 }
 
 /// Clustering key of an active-list row. The empty key, which sorts first, is reserved for the list's *mark*:
 /// the row that tells readers where to start.
 #[must_use]
 pub fn active(at: ListPosition, id: &JournalId) -> Bytes {
-    [&place(at)[..], &journal(id)].concat().into()
+    [&position(at)[..], &journal(id)].concat().into()
 }
 
 /// Reverses [`active`].
@@ -113,7 +114,7 @@ pub fn active(at: ListPosition, id: &JournalId) -> Bytes {
 /// The key is malformed.
 pub fn parse_active(key: &[u8]) -> Result<(ListPosition, JournalId), Unreadable> {
     let (place, id) = key.split_at_checked(12).ok_or_else(|| Unreadable::new("active row", "too short"))?;
-    Ok((parse_place(place)?, parse_journal(id)?))
+    Ok((parse_position(place)?, parse_journal(id)?))
 }
 
 /// Clustering key of a wake-up. As in the active list, the empty key is reserved for the mark.
@@ -128,17 +129,17 @@ pub fn wakeup(due: Time, id: &JournalId) -> Bytes {
 /// The key is malformed.
 pub fn parse_wakeup(key: &[u8]) -> Result<(Time, JournalId), Unreadable> {
     let (due, id) = key.split_at_checked(8).ok_or_else(|| Unreadable::new("wake-up key", "too short"))?;
-    Ok((Time(number(due)), parse_journal(id)?))
+    Ok((Time(parse_number(due)), parse_journal(id)?))
 }
 
 /// The time at the start of a wake-up's key, or of a position in that list.
 #[must_use]
-pub fn due_of(key: &Bytes) -> Time {
-    Time(number(&key[..key.len().min(8)]))
+pub fn wakeup_time(key: &Bytes) -> Time {
+    Time(parse_number(&key[..key.len().min(8)]))
 }
 
 /// Decodes a big-endian number of up to eight bytes.
 #[must_use]
-pub fn number(bytes: &[u8]) -> u64 {
+pub fn parse_number(bytes: &[u8]) -> u64 {
     bytes.iter().fold(0, |sum, byte| (sum << 8) | u64::from(*byte))
 }

@@ -33,33 +33,30 @@ use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Time};
 use minicbor::Encoder;
 
-use super::{Epoch, Unreadable, keys, walk};
+use super::{Epoch, Unreadable, decode_fields, keys};
 use crate::rows::{Mutation, Table};
 
 /// The counter has 22 bits. Before it overflows, the worker releases the shard to itself to get a new epoch.
-pub const K_MAX: u32 = (1 << 22) - 1;
+pub const COUNTER_MAX: u32 = (1 << 22) - 1;
 
-/// The format version of a mark.
-const VERSION: u8 = 1;
+const MARK_VERSION: u8 = 1;
 
 /// Tombstones are counted in ranges of this many positions.
-const CHUNK: u32 = 64;
+const POSITIONS_PER_CHUNK: u32 = 64;
 
 /// A write timestamp: `generation (20 bits) | epoch counter (21) | k (22)`.
 #[must_use]
 pub fn stamp(epoch: Epoch, k: u32) -> i64 {
     let generation = i64::from(epoch.generation() & 0xf_ffff);
     let counter = i64::from(epoch.counter() & 0x1f_ffff);
-    (generation << 43) | (counter << 22) | i64::from(k.min(K_MAX))
+    (generation << 43) | (counter << 22) | i64::from(k.min(COUNTER_MAX))
 }
 
 /// The position of an active-list row.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ListPosition {
-    /// The epoch that wrote the row.
     pub epoch: Epoch,
-    /// The worker's counter at that time.
-    pub k: u32,
+    pub counter: u32,
 }
 
 /// The logical clock from which a shard's worker takes timestamps and positions during one epoch.
@@ -87,30 +84,30 @@ impl ListClock {
     /// heads, which use a seq as their counter.
     pub fn next_high_stamp(&mut self) -> i64 {
         self.k += 2;
-        stamp(self.epoch, K_MAX / 2 + self.k / 2)
+        stamp(self.epoch, COUNTER_MAX / 2 + self.k / 2)
     }
 
     /// Allocates the position and timestamp of a new active-list row.
-    pub fn place(&mut self) -> (ListPosition, i64) {
+    pub fn allocate_position(&mut self) -> (ListPosition, i64) {
         let timestamp = self.next_stamp();
-        (ListPosition { epoch: self.epoch, k: self.k }, timestamp)
+        (ListPosition { epoch: self.epoch, counter: self.k }, timestamp)
     }
 
     /// The lowest position that has not been allocated.
     #[must_use]
     pub fn next(&self) -> ListPosition {
-        ListPosition { epoch: self.epoch, k: self.k + 1 }
+        ListPosition { epoch: self.epoch, counter: self.k + 1 }
     }
 
     /// Whether the counter is almost exhausted, so that the shard needs a new epoch.
     #[must_use]
-    pub fn nearly_used_up(&self) -> bool {
-        self.k > K_MAX - 4096
+    pub fn is_nearly_exhausted(&self) -> bool {
+        self.k > COUNTER_MAX - 4096
     }
 
-    /// Skips ahead until [`Self::nearly_used_up`] holds.
-    pub fn use_up(&mut self) {
-        self.k = self.k.max(K_MAX - 4095);
+    /// Skips ahead until [`Self::is_nearly_exhausted`] holds.
+    pub fn exhaust(&mut self) {
+        self.k = self.k.max(COUNTER_MAX - 4095);
     }
 }
 
@@ -139,7 +136,7 @@ pub fn unlist(shard: u16, id: &JournalId, place: ListPosition, timestamp: i64) -
 
 /// Stores the wake-up time of a journal that becomes dormant.
 #[must_use]
-pub fn wake_at(shard: u16, due: Time, id: &JournalId, timestamp: i64) -> Mutation {
+pub fn put_wakeup(shard: u16, due: Time, id: &JournalId, timestamp: i64) -> Mutation {
     Mutation::Put {
         table: Table::Wakeups,
         partition: keys::shard(shard),
@@ -151,7 +148,7 @@ pub fn wake_at(shard: u16, due: Time, id: &JournalId, timestamp: i64) -> Mutatio
 
 /// Deletes a wake-up.
 #[must_use]
-pub fn woken(shard: u16, due: Time, id: &JournalId, timestamp: i64) -> Mutation {
+pub fn delete_wakeup(shard: u16, due: Time, id: &JournalId, timestamp: i64) -> Mutation {
     Mutation::Delete {
         table: Table::Wakeups,
         partition: keys::shard(shard),
@@ -163,7 +160,7 @@ pub fn woken(shard: u16, due: Time, id: &JournalId, timestamp: i64) -> Mutation 
 /// Sets the position at which reads of the active list start.
 #[must_use]
 pub fn mark_active(shard: u16, from: ListPosition, timestamp: i64) -> Mutation {
-    mark(Table::ActiveSessions, shard, &keys::place(from), timestamp)
+    mark(Table::ActiveSessions, shard, &keys::position(from), timestamp)
 }
 
 /// Sets the time at which reads of the wake-up list start.
@@ -173,7 +170,7 @@ pub fn mark_wakeups(shard: u16, from: Time, timestamp: i64) -> Mutation {
 }
 
 fn mark(table: Table, shard: u16, from: &[u8], timestamp: i64) -> Mutation {
-    let mut value = vec![VERSION];
+    let mut value = vec![MARK_VERSION];
     Encoder::new(&mut value).map(1).and_then(|e| e.u8(0)?.bytes(from)).expect("writing to a Vec cannot fail");
     Mutation::Put {
         table,
@@ -190,7 +187,7 @@ fn mark(table: Table, shard: u16, from: &[u8], timestamp: i64) -> Mutation {
 /// The value is damaged or has a newer version.
 pub fn read_mark(value: &[u8]) -> Result<Bytes, Unreadable> {
     let mut from = Bytes::new();
-    walk(("mark", VERSION), value, 0..1, |key, decoder| {
+    decode_fields("mark", MARK_VERSION, value, 0..1, |key, decoder| {
         if key == 0 {
             from = Bytes::copy_from_slice(decoder.bytes()?);
         }
@@ -199,12 +196,11 @@ pub fn read_mark(value: &[u8]) -> Result<Bytes, Unreadable> {
     Ok(from)
 }
 
-/// A journal's row on the active list.
 #[derive(Clone, Debug)]
-struct Listed {
+struct ActiveRow {
     id: JournalId,
     /// Its journal is leaving the list, and must not be relisted.
-    ends: bool,
+    is_ending: bool,
 }
 
 /// An owner's in-memory copy of its shard's active list.
@@ -213,10 +209,10 @@ pub struct ActiveList {
     epoch: Epoch,
     /// The rows that readers must still find, including those being written. They limit how far the mark can
     /// advance.
-    rows: BTreeMap<ListPosition, Listed>,
+    rows: BTreeMap<ListPosition, ActiveRow>,
     /// The positions of each journal, in ascending order.
-    places: BTreeMap<JournalId, Vec<ListPosition>>,
-    /// The number of deleted rows above the mark, per `CHUNK` of positions.
+    positions: BTreeMap<JournalId, Vec<ListPosition>>,
+    /// The number of deleted rows above the mark, per `POSITIONS_PER_CHUNK` of positions.
     tombstones: BTreeMap<ListPosition, usize>,
     mark: ListPosition,
     /// Whether the whole stored list was read and decoded. The mark may move only then.
@@ -231,7 +227,7 @@ impl ActiveList {
         Self {
             epoch,
             rows: BTreeMap::new(),
-            places: BTreeMap::new(),
+            positions: BTreeMap::new(),
             tombstones: BTreeMap::new(),
             mark: ListPosition::default(),
             is_complete: false,
@@ -242,37 +238,42 @@ impl ActiveList {
     /// Adds the rows that were read from `mark` onward. `is_complete` means that all of them could be
     /// decoded. Rows of this epoch are skipped: they are already known, and may have been deleted during the
     /// read.
-    pub fn found(&mut self, mark: ListPosition, rows: &[(ListPosition, JournalId)], is_complete: bool) {
+    pub fn add_stored_rows(
+        &mut self,
+        mark: ListPosition,
+        rows: &[(ListPosition, JournalId)],
+        is_complete: bool,
+    ) {
         self.mark = mark;
         self.is_complete = is_complete;
         let own = self.epoch;
-        rows.iter().filter(|(place, _)| place.epoch < own).for_each(|(place, id)| self.listed(*place, id));
+        rows.iter().filter(|(place, _)| place.epoch < own).for_each(|(place, id)| self.insert(*place, id));
     }
 
     /// Records a row that is stored or about to be sent.
-    pub fn listed(&mut self, place: ListPosition, id: &JournalId) {
-        if self.rows.insert(place, Listed { id: id.clone(), ends: false }).is_none() {
-            let places = self.places.entry(id.clone()).or_default();
+    pub fn insert(&mut self, place: ListPosition, id: &JournalId) {
+        if self.rows.insert(place, ActiveRow { id: id.clone(), is_ending: false }).is_none() {
+            let places = self.positions.entry(id.clone()).or_default();
             places.insert(places.partition_point(|known| *known < place), place);
         }
     }
 
     /// The journal's latest position in this epoch, if it has one.
     #[must_use]
-    pub fn own(&self, id: &JournalId) -> Option<ListPosition> {
-        self.places(id).last().copied().filter(|place| place.epoch == self.epoch)
+    pub fn own_position(&self, id: &JournalId) -> Option<ListPosition> {
+        self.positions(id).last().copied().filter(|place| place.epoch == self.epoch)
     }
 
     /// The journal's positions, in ascending order.
     #[must_use]
-    pub fn places(&self, id: &JournalId) -> &[ListPosition] {
-        self.places.get(id).map_or(&[], Vec::as_slice)
+    pub fn positions(&self, id: &JournalId) -> &[ListPosition] {
+        self.positions.get(id).map_or(&[], Vec::as_slice)
     }
 
     /// Removes the journal's rows below `by`, and returns them for deletion. The row at `by` must be stored
     /// and covered by a fence check.
-    pub fn replaced_rows(&mut self, id: &JournalId, by: ListPosition) -> Vec<ListPosition> {
-        let places = self.places(id);
+    pub fn remove_replaced(&mut self, id: &JournalId, by: ListPosition) -> Vec<ListPosition> {
+        let places = self.positions(id);
         let old = places[..places.partition_point(|known| *known < by)].to_vec();
         self.remove_rows(id, &old);
         old
@@ -281,25 +282,25 @@ impl ActiveList {
     /// Removes all of the journal's rows, and returns them for deletion. Its record or wake-up must have
     /// replaced them.
     pub fn remove_all(&mut self, id: &JournalId) -> Vec<ListPosition> {
-        let all = self.places(id).to_vec();
+        let all = self.positions(id).to_vec();
         self.remove_rows(id, &all);
         all
     }
 
-    /// The journal's rows that `begin_end` has not flagged, such as those found or written after it was
+    /// The journal's rows that `flag_ending` has not flagged, such as those found or written after it was
     /// called.
     #[must_use]
     pub fn unended_rows(&self, id: &JournalId) -> Vec<ListPosition> {
-        let ends = |place: &ListPosition| self.rows.get(place).is_some_and(|row| row.ends);
-        self.places(id).iter().copied().filter(|place| !ends(place)).collect()
+        let ends = |place: &ListPosition| self.rows.get(place).is_some_and(|row| row.is_ending);
+        self.positions(id).iter().copied().filter(|place| !ends(place)).collect()
     }
 
     /// Excludes the rows of an ending journal from relisting, and returns them. The mark cannot advance past
     /// them until they are removed.
-    pub fn begin_end(&mut self, id: &JournalId) -> Vec<ListPosition> {
-        let all = self.places(id).to_vec();
+    pub fn flag_ending(&mut self, id: &JournalId) -> Vec<ListPosition> {
+        let all = self.positions(id).to_vec();
         for place in &all {
-            self.rows.entry(*place).and_modify(|row| row.ends = true);
+            self.rows.entry(*place).and_modify(|row| row.is_ending = true);
         }
         all
     }
@@ -309,24 +310,24 @@ impl ActiveList {
     #[must_use]
     pub fn entries_to_relist(&self, count: usize) -> Vec<JournalId> {
         let tombstone_count: usize = self.tombstones.values().sum();
-        let crowded = tombstone_count > limits::LIST_TOMBSTONES.max(2 * self.rows.len());
-        let lowest = self.rows.iter().take(limits::LIST_AHEAD).filter(|(place, row)| {
-            (crowded || place.epoch < self.epoch) && !row.ends && self.places(&row.id).len() == 1
+        let crowded = tombstone_count > limits::ACTIVE_LIST_TOMBSTONES_MAX.max(2 * self.rows.len());
+        let lowest = self.rows.iter().take(limits::RELIST_CANDIDATES).filter(|(place, row)| {
+            (crowded || place.epoch < self.epoch) && !row.is_ending && self.positions(&row.id).len() == 1
         });
         let ids = lowest.map(|(_, row)| row.id.clone()).take(count);
         if self.is_complete { ids.collect() } else { Vec::new() }
     }
 
     /// Advances the mark if that skips enough tombstones, and returns it. `next` is the next free position.
-    pub fn advance(&mut self, next: ListPosition) -> Option<ListPosition> {
-        // An empty list gets no further deletes, so its mark advances without waiting for `CHUNK` deletes.
-        if !self.is_complete || (self.recent_deletes < CHUNK && !self.rows.is_empty()) {
+    pub fn advance_mark(&mut self, next: ListPosition) -> Option<ListPosition> {
+        // An empty list gets no further deletes, so its mark advances without waiting for `POSITIONS_PER_CHUNK` deletes.
+        if !self.is_complete || (self.recent_deletes < POSITIONS_PER_CHUNK && !self.rows.is_empty()) {
             return None;
         }
         self.recent_deletes = 0;
         let low = self.rows.first_key_value().map_or(next, |(place, _)| *place);
         let behind: usize = self.tombstones.range(..chunk(low)).map(|(_, count)| count).sum();
-        if behind < limits::LIST_MARK_EVERY || low <= self.mark {
+        if behind < limits::ACTIVE_LIST_MARK_STEP_MIN || low <= self.mark {
             return None;
         }
         self.tombstones = self.tombstones.split_off(&chunk(low));
@@ -340,15 +341,15 @@ impl ActiveList {
             *self.tombstones.entry(chunk(*place)).or_default() += 1;
             self.recent_deletes += 1;
         }
-        if let Some(places) = self.places.get_mut(id) {
+        if let Some(places) = self.positions.get_mut(id) {
             places.retain(|known| !dead.contains(known));
             if places.is_empty() {
-                self.places.remove(id);
+                self.positions.remove(id);
             }
         }
     }
 }
 
 const fn chunk(place: ListPosition) -> ListPosition {
-    ListPosition { epoch: place.epoch, k: place.k / CHUNK * CHUNK }
+    ListPosition { epoch: place.epoch, counter: place.counter / POSITIONS_PER_CHUNK * POSITIONS_PER_CHUNK }
 }

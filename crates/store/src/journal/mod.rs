@@ -72,13 +72,14 @@ impl Unreadable {
 /// Visits the fields of a versioned CBOR map. `each` decodes a known key's value and returns true; other keys
 /// come from a later release and are skipped. A missing key in `needed` is an error, because a default such
 /// as an empty chain would be mistaken for real data.
-pub(crate) fn walk<'b>(
-    (what, version): (&'static str, u8),
+pub(crate) fn decode_fields<'b>(
+    what: &'static str,
+    version: u8,
     value: &'b [u8],
     needed: std::ops::Range<u64>,
     mut each: impl FnMut(u64, &mut Decoder<'b>) -> Result<bool, decode::Error>,
 ) -> Result<(), Unreadable> {
-    let map = unwrapped(what, version, value)?;
+    let map = strip_version(what, version, value)?;
     let mut seen = 0_u64;
     let mut fields = || -> Result<(), decode::Error> {
         let mut from = Decoder::new(map);
@@ -104,8 +105,7 @@ pub(crate) fn walk<'b>(
     }
 }
 
-/// Checks the version byte, and returns the bytes after it.
-pub(crate) fn unwrapped<'b>(
+pub(crate) fn strip_version<'b>(
     what: &'static str,
     version: u8,
     value: &'b [u8],

@@ -5,7 +5,7 @@ use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, Time};
 use minicbor::{Decoder, Encoder};
 
-use super::{Unreadable, keys, unwrapped, walk};
+use super::{Unreadable, decode_fields, keys, strip_version};
 use crate::rows::{Mutation, Table};
 
 /// The size limit of a part. A single larger event gets a part of its own.
@@ -17,9 +17,8 @@ const VERSION: u8 = 1;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordHead {
     /// How many parts with events follow.
-    pub parts: u32,
-    /// The last seq.
-    pub last: Seq,
+    pub part_count: u32,
+    pub last_seq: Seq,
     /// The final state: the session's state or, for an agent, the reservations that carry over to the next
     /// working day.
     pub state: Vec<u8>,
@@ -27,13 +26,13 @@ pub struct RecordHead {
 
 /// Builds a record's parts incrementally, so that only one is in memory at a time.
 #[derive(Debug, Default)]
-pub struct Parts {
+pub struct PartBuilder {
     events: Vec<(Seq, Bytes)>,
     bytes: usize,
     closed: u32,
 }
 
-impl Parts {
+impl PartBuilder {
     /// Adds the next event. If it does not fit, returns the write of the completed part.
     pub fn push(&mut self, id: &JournalId, seq: Seq, body: Bytes) -> Option<Mutation> {
         let grown = self.bytes + body.len() + 16;
@@ -82,7 +81,7 @@ pub fn rewrite_part(id: &JournalId, part: u32, events: &[(Seq, Bytes)], stamp: i
     stamped(put(id, part, encode_part(events)), stamp)
 }
 
-/// Stores a part that [`Parts`] has built on another node. With `stamp` (rule 20), this write overrides
+/// Stores a part that [`PartBuilder`] has built on another node. With `stamp` (rule 20), this write overrides
 /// those of earlier import attempts.
 #[must_use]
 pub fn import_part(id: &JournalId, part: u32, value: Bytes, stamp: i64) -> Mutation {
@@ -109,7 +108,9 @@ impl RecordHead {
         let mut value = vec![VERSION];
         Encoder::new(&mut value)
             .map(3)
-            .and_then(|e| e.u8(0)?.u32(self.parts)?.u8(1)?.u64(self.last.0)?.u8(2)?.bytes(&self.state))
+            .and_then(|e| {
+                e.u8(0)?.u32(self.part_count)?.u8(1)?.u64(self.last_seq.0)?.u8(2)?.bytes(&self.state)
+            })
             .expect("writing to a Vec cannot fail");
         put(id, 0, value)
     }
@@ -119,11 +120,11 @@ impl RecordHead {
     /// # Errors
     /// The value is damaged or has a newer version.
     pub fn read(value: &[u8]) -> Result<Self, Unreadable> {
-        let mut proof = Self { parts: 0, last: Seq(0), state: Vec::new() };
-        walk(("record", VERSION), value, 0..3, |key, from| {
+        let mut proof = Self { part_count: 0, last_seq: Seq(0), state: Vec::new() };
+        decode_fields("record", VERSION, value, 0..3, |key, from| {
             match key {
-                0 => proof.parts = from.u32()?,
-                1 => proof.last = Seq(from.u64()?),
+                0 => proof.part_count = from.u32()?,
+                1 => proof.last_seq = Seq(from.u64()?),
                 2 => proof.state = from.bytes()?.to_vec(),
                 _ => return Ok(false),
             }
@@ -138,7 +139,7 @@ impl RecordHead {
 /// # Errors
 /// The value is damaged or has a newer version.
 pub fn read_part(value: &[u8]) -> Result<Vec<(Seq, Vec<u8>)>, Unreadable> {
-    let list = unwrapped("record part", VERSION, value)?;
+    let list = strip_version("record part", VERSION, value)?;
     let events = || -> Result<Vec<(Seq, Vec<u8>)>, minicbor::decode::Error> {
         let mut from = Decoder::new(list);
         let items = from.array()?.filter(|items| items % 2 == 0);
@@ -180,7 +181,7 @@ pub fn put_head(id: &JournalId, value: Vec<u8>, timestamp: i64) -> Mutation {
 
 /// Adds a record to a monthly list, which is ordered newest first.
 #[must_use]
-pub fn index(name: &str, month: &str, started: Time, id: &JournalId, timestamp: i64) -> Mutation {
+pub fn put_index_row(name: &str, month: &str, started: Time, id: &JournalId, timestamp: i64) -> Mutation {
     Mutation::Put {
         table: Table::RecordIndex,
         partition: index_partition(name, month),
@@ -217,6 +218,6 @@ fn put(id: &JournalId, part: u32, value: Vec<u8>) -> Mutation {
         partition: keys::journal(id).into(),
         clustering: part_key(part),
         value: value.into(),
-        timestamp: super::claim::CONSTANT,
+        timestamp: super::claim::IMMUTABLE_TIMESTAMP,
     }
 }

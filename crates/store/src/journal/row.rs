@@ -4,19 +4,19 @@ use bytes::Bytes;
 use holdfast_base::types::Seq;
 use minicbor::Encoder;
 
-use super::{Unreadable, walk};
+use super::{Unreadable, decode_fields};
 
 const VERSION: u8 = 1;
 
 /// A stored event. A claim copies it byte for byte (rule 7).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stored {
+pub struct StoredEvent {
     /// The complete encoded row.
     pub value: Bytes,
     /// The watermark: the highest seq that its writer had published when it sent the row.
     pub watermark: Seq,
     /// Whether the record indexes were complete up to the watermark (rule 18).
-    pub is_listed: bool,
+    pub is_indexed: bool,
     /// The encoded event, a slice of `value`.
     pub body: Bytes,
     /// How many rows of the same decision follow, so that an incomplete decision can be recognized (rule 6).
@@ -29,20 +29,20 @@ pub struct WriterState {
     /// The highest seq that it had published.
     pub watermark: Seq,
     /// Whether the record indexes were known to be complete up to that seq.
-    pub is_listed: bool,
+    pub is_indexed: bool,
 }
 
 impl From<Seq> for WriterState {
     fn from(watermark: Seq) -> Self {
-        Self { watermark, is_listed: false }
+        Self { watermark, is_indexed: false }
     }
 }
 
-impl Stored {
+impl StoredEvent {
     /// Encodes a row. `more` is the number of later rows in the same decision.
     #[must_use]
     pub fn new(known: impl Into<WriterState>, more: u32, body: &[u8]) -> Self {
-        let WriterState { watermark, is_listed } = known.into();
+        let WriterState { watermark, is_indexed: is_listed } = known.into();
         let mut value = Vec::with_capacity(body.len() + 16);
         value.push(VERSION);
         let mut to = Encoder::new(&mut value);
@@ -60,7 +60,7 @@ impl Stored {
         fields().expect("writing to a Vec cannot fail");
         let value = Bytes::from(value);
         let body = value.slice(value.len() - body.len()..);
-        Self { value, watermark, is_listed, body, rows_left: more }
+        Self { value, watermark, is_indexed: is_listed, body, rows_left: more }
     }
 
     /// Decodes a row, ignoring unknown fields.
@@ -72,7 +72,7 @@ impl Stored {
         let mut at = (0, 0);
         let mut more = 0;
         let mut is_listed = false;
-        walk(("journal row", VERSION), &value, 0..2, |key, from| {
+        decode_fields("journal row", VERSION, &value, 0..2, |key, from| {
             match key {
                 0 => watermark = from.u64()?,
                 1 => {
@@ -87,6 +87,6 @@ impl Stored {
         })?;
         let (from, len) = at;
         let body = value.slice(1 + from..1 + from + len);
-        Ok(Self { watermark: Seq(watermark), is_listed, body, value, rows_left: more })
+        Ok(Self { watermark: Seq(watermark), is_indexed: is_listed, body, value, rows_left: more })
     }
 }

@@ -6,34 +6,33 @@ use std::collections::VecDeque;
 use holdfast_base::types::Seq;
 
 /// A journal accepts no further input while it has this many unpublished events.
-pub const EVENTS: usize = 32;
+pub const UNPUBLISHED_EVENTS_MAX: usize = 32;
 
 /// A journal accepts no further input while it has this many unpublished bytes.
-pub const BYTES: usize = 256 * 1024;
+pub const UNPUBLISHED_BYTES_MAX: usize = 256 * 1024;
 
 /// The in-flight part of one journal in one epoch.
 #[derive(Clone, Debug, Default)]
-pub struct Window {
+pub struct PublishWindow {
     published: Seq,
     waiting: VecDeque<Slot>,
     bytes: usize,
-    claim: Part,
-    listed: Part,
+    claim: WriteProgress,
+    listed: WriteProgress,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Slot {
     bytes: usize,
     stored: bool,
-    /// The last event of its decision.
-    ends: bool,
+    ends_decision: bool,
     /// The event was adopted, so an earlier owner may have published it.
-    adopted: bool,
+    is_adopted: bool,
 }
 
 /// The progress of a write that must be stored before anything is published.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Part {
+pub enum WriteProgress {
     #[default]
     Missing,
     /// Sent, outcome not known.
@@ -41,17 +40,17 @@ pub enum Part {
     Stored,
 }
 
-impl Window {
+impl PublishWindow {
     /// The window of a journal that was adopted up to `last`, and is known to be published up to `watermark`.
     /// `is_claimed` means that this owner claimed and unloaded the journal earlier in this epoch, so all of
     /// its events are published.
     #[must_use]
     pub fn open(watermark: Seq, last: Seq, is_claimed: bool) -> Self {
         if is_claimed {
-            return Self { published: last, claim: Part::Stored, ..Self::default() };
+            return Self { published: last, claim: WriteProgress::Stored, ..Self::default() };
         }
         let slots = usize::try_from(last.0 - watermark.0).unwrap_or(usize::MAX);
-        let found = Slot { bytes: 0, stored: false, ends: true, adopted: true };
+        let found = Slot { bytes: 0, stored: false, ends_decision: true, is_adopted: true };
         let adopted = std::iter::repeat_n(found, slots).collect();
         Self { published: watermark, waiting: adopted, ..Self::default() }
     }
@@ -64,76 +63,76 @@ impl Window {
 
     /// The last seq, published or not.
     #[must_use]
-    pub fn last(&self) -> Seq {
+    pub fn last_seq(&self) -> Seq {
         Seq(self.published.0 + self.waiting.len() as u64)
     }
 
     /// Whether a former owner may have published more than this one has.
     #[must_use]
     pub fn is_behind(&self) -> bool {
-        self.waiting.front().is_some_and(|slot| slot.adopted)
+        self.waiting.front().is_some_and(|slot| slot.is_adopted)
     }
 
     /// Whether another input is allowed. One input may exceed the limits, so that a large one cannot get
     /// stuck.
     #[must_use]
     pub fn has_room(&self) -> bool {
-        self.waiting.len() < EVENTS && self.bytes < BYTES
+        self.waiting.len() < UNPUBLISHED_EVENTS_MAX && self.bytes < UNPUBLISHED_BYTES_MAX
     }
 
     /// Whether everything is published and no write is in flight, so that the journal may be unloaded.
     #[must_use]
-    pub fn is_still(&self) -> bool {
-        self.waiting.is_empty() && self.claim != Part::Sent && self.listed != Part::Sent
+    pub fn is_idle(&self) -> bool {
+        self.waiting.is_empty() && self.claim != WriteProgress::Sent && self.listed != WriteProgress::Sent
     }
 
     /// The progress of the claim.
     #[must_use]
-    pub fn claimed(&self) -> Part {
+    pub fn claim_progress(&self) -> WriteProgress {
         self.claim
     }
 
     /// The progress of this epoch's active-list row.
     #[must_use]
-    pub fn listed(&self) -> Part {
+    pub fn listing_progress(&self) -> WriteProgress {
         self.listed
     }
 
     /// Records that the claim was sent.
-    pub fn claim_sent(&mut self) {
-        self.claim = Part::Sent;
+    pub fn mark_claim_sent(&mut self) {
+        self.claim = WriteProgress::Sent;
     }
 
     /// Records that the whole claim is stored, including the adopted rows up to `adopted_last`.
-    pub fn claim_stored(&mut self, adopted_last: Seq) {
-        self.claim = Part::Stored;
-        self.stored(self.published.next(), adopted_last);
+    pub fn mark_claim_stored(&mut self, adopted_last: Seq) {
+        self.claim = WriteProgress::Stored;
+        self.mark_stored(self.published.next(), adopted_last);
     }
 
     /// Records that this epoch's active-list row was sent.
-    pub fn list_sent(&mut self) {
-        self.listed = Part::Sent;
+    pub fn mark_listing_sent(&mut self) {
+        self.listed = WriteProgress::Sent;
     }
 
     /// Records that this epoch's active-list row is stored.
-    pub fn list_stored(&mut self) {
-        self.listed = Part::Stored;
+    pub fn mark_listing_stored(&mut self) {
+        self.listed = WriteProgress::Stored;
     }
 
     /// Records that the active-list row is being deleted. Publishing then requires a new one (rule 20).
-    pub fn unlisted(&mut self) {
-        self.listed = Part::Missing;
+    pub fn mark_unlisted(&mut self) {
+        self.listed = WriteProgress::Missing;
     }
 
     /// Adds a new event, and returns its seq. `ends` marks the last event of a decision.
     pub fn push(&mut self, bytes: usize, ends: bool) -> Seq {
         self.bytes += bytes;
-        self.waiting.push_back(Slot { bytes, stored: false, ends, adopted: false });
-        self.last()
+        self.waiting.push_back(Slot { bytes, stored: false, ends_decision: ends, is_adopted: false });
+        self.last_seq()
     }
 
     /// Records that the events from `first` to `last` are stored.
-    pub fn stored(&mut self, first: Seq, last: Seq) {
+    pub fn mark_stored(&mut self, first: Seq, last: Seq) {
         for seq in first.0..=last.0 {
             let place = seq.checked_sub(self.published.0 + 1).and_then(|n| usize::try_from(n).ok());
             if let Some(slot) = place.and_then(|n| self.waiting.get_mut(n)) {
@@ -150,7 +149,7 @@ impl Window {
             self.claim,
             self.listed,
             self.published,
-            self.waiting.iter().map(|slot| (slot.stored, slot.ends)),
+            self.waiting.iter().map(|slot| (slot.stored, slot.ends_decision)),
         )
     }
 
@@ -170,12 +169,12 @@ impl Window {
 /// decision)` for each unpublished event.
 #[must_use]
 pub fn publishable(
-    claim: Part,
-    listed: Part,
+    claim: WriteProgress,
+    listed: WriteProgress,
     published: Seq,
     events: impl Iterator<Item = (bool, bool)>,
 ) -> Option<Seq> {
-    if claim != Part::Stored || listed != Part::Stored {
+    if claim != WriteProgress::Stored || listed != WriteProgress::Stored {
         return None;
     }
     let ready = events.take_while(|(stored, _)| *stored).zip(1..);

@@ -17,32 +17,30 @@ mod writer;
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
-pub use writer::{BUSY_AFTER, ListWriter, TRACKED_LISTS};
+pub use writer::{BUSY_WRITES_PER_DAY, ListWriter, TRACKED_LISTS_MAX};
 
 use crate::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
 
 /// The time span of one bucket, in milliseconds. Part of the storage format.
-pub const BUCKET: u64 = 900_000;
+pub const BUCKET_SPAN_MS: u64 = 900_000;
 
-/// The maximum number of buckets that are read for one page.
 const BUCKETS_PER_PAGE: usize = 16;
 
 /// A pointer's key. It sorts before the entries of its quarter hour, and after all newer ones.
-type Pointer = [u8; 8];
+type BucketPointer = [u8; 8];
 
 /// The pointer for the quarter hour that contains `key`, which is an entry's key or any other list position.
-fn pointer(key: &[u8]) -> Pointer {
-    let inverted: Pointer = std::array::from_fn(|at| key.get(at).copied().unwrap_or(0));
+fn bucket_pointer(key: &[u8]) -> BucketPointer {
+    let inverted: BucketPointer = std::array::from_fn(|at| key.get(at).copied().unwrap_or(0));
     let time = !u64::from_be_bytes(inverted);
-    (!(time - time % BUCKET).saturating_add(BUCKET - 1)).to_be_bytes()
+    (!(time - time % BUCKET_SPAN_MS).saturating_add(BUCKET_SPAN_MS - 1)).to_be_bytes()
 }
 
-fn bucket(month: &[u8], pointer: Pointer) -> Bytes {
+fn bucket(month: &[u8], pointer: BucketPointer) -> Bytes {
     [month, &[0], &pointer].concat().into()
 }
 
-/// The smallest key after this one.
-fn after(key: &[u8]) -> Bytes {
+fn key_after(key: &[u8]) -> Bytes {
     [key, &[0]].concat().into()
 }
 
@@ -52,16 +50,16 @@ pub struct ListPage {
     /// The entries, newest first. This may be empty even if more pages follow.
     pub rows: Vec<Row>,
     /// The key at which the next page starts; `None` at the end of the range.
-    pub next: Option<Bytes>,
+    pub next_key: Option<Bytes>,
 }
 
 impl ListPage {
     /// Merges in a page of another partition. Both pages must start at the same key. If either page has a
     /// `next` key, the result ends before the lowest such key, because entries from there on may be missing.
     pub fn merge(&mut self, other: Self) {
-        self.next = self.next.take().into_iter().chain(other.next).min();
+        self.next_key = self.next_key.take().into_iter().chain(other.next_key).min();
         self.rows.extend(other.rows);
-        self.rows.retain(|row| self.next.as_ref().is_none_or(|next| row.clustering < *next));
+        self.rows.retain(|row| self.next_key.as_ref().is_none_or(|next| row.clustering < *next));
         self.rows.sort_by(|one, other| one.clustering.cmp(&other.clustering));
         self.rows.dedup_by(|one, other| one.clustering == other.clustering);
     }
@@ -72,14 +70,14 @@ pub async fn read(rows: &dyn Rows, month: Slice) -> Result<ListPage, ReadError> 
     let mut page = read_partition(rows, month.clone()).await?;
     // If the slice starts within a quarter hour, that quarter hour's pointer sorts before the slice and was
     // not read.
-    let first = Some(pointer(&month.from)).filter(|first| first[..] < month.from[..]);
-    let listed = page.rows.iter().filter_map(|row| Pointer::try_from(&row.clustering[..]).ok());
-    let pointers: Vec<Pointer> = first.into_iter().chain(listed).collect();
-    page.rows.retain(|row| row.clustering.len() > size_of::<Pointer>());
-    let to = page.next.clone().or_else(|| month.to.clone());
+    let first = Some(bucket_pointer(&month.from)).filter(|first| first[..] < month.from[..]);
+    let listed = page.rows.iter().filter_map(|row| BucketPointer::try_from(&row.clustering[..]).ok());
+    let pointers: Vec<BucketPointer> = first.into_iter().chain(listed).collect();
+    page.rows.retain(|row| row.clustering.len() > size_of::<BucketPointer>());
+    let to = page.next_key.clone().or_else(|| month.to.clone());
     page.merge(read_buckets(rows, Slice { to, ..month.clone() }, &pointers).await?);
     if let Some(excess) = page.rows.get(month.limit) {
-        page.next = Some(excess.clustering.clone());
+        page.next_key = Some(excess.clustering.clone());
         page.rows.truncate(month.limit);
     }
     Ok(page)
@@ -87,8 +85,12 @@ pub async fn read(rows: &dyn Rows, month: Slice) -> Result<ListPage, ReadError> 
 
 /// Reads buckets in rounds. The sizes of the buckets read so far give an estimate of how many more are needed
 /// to fill the page.
-async fn read_buckets(rows: &dyn Rows, month: Slice, pointers: &[Pointer]) -> Result<ListPage, ReadError> {
-    let start = |pointer: Pointer| month.from.clone().max(Bytes::copy_from_slice(&pointer));
+async fn read_buckets(
+    rows: &dyn Rows,
+    month: Slice,
+    pointers: &[BucketPointer],
+) -> Result<ListPage, ReadError> {
+    let start = |pointer: BucketPointer| month.from.clone().max(Bytes::copy_from_slice(&pointer));
     let mut found = Vec::<Row>::new();
     let mut done = 0;
     let most = pointers.len().min(BUCKETS_PER_PAGE);
@@ -103,13 +105,13 @@ async fn read_buckets(rows: &dyn Rows, month: Slice, pointers: &[Pointer]) -> Re
         }
         for page in try_join_all(reads).await? {
             found.extend(page.rows);
-            if page.next.is_some() {
-                return Ok(ListPage { rows: found, next: page.next });
+            if page.next_key.is_some() {
+                return Ok(ListPage { rows: found, next_key: page.next_key });
             }
         }
         done += width;
     }
-    Ok(ListPage { rows: found, next: pointers.get(done).copied().map(start) })
+    Ok(ListPage { rows: found, next_key: pointers.get(done).copied().map(start) })
 }
 
 async fn read_partition(rows: &dyn Rows, slice: Slice) -> Result<ListPage, ReadError> {
@@ -117,8 +119,8 @@ async fn read_partition(rows: &dyn Rows, slice: Slice) -> Result<ListPage, ReadE
         return Ok(ListPage::default());
     }
     let page = rows.read(slice).await?;
-    let next = page.rows.last().filter(|_| page.more).map(|last| after(&last.clustering));
-    Ok(ListPage { rows: page.rows, next })
+    let next = page.rows.last().filter(|_| page.has_more).map(|last| key_after(&last.clustering));
+    Ok(ListPage { rows: page.rows, next_key: next })
 }
 
 /// Builds the mutations that delete an entry from its month's partition and from its bucket. `clear` is the
@@ -133,8 +135,8 @@ pub async fn deletes(
     key: Bytes,
     timestamp: i64,
 ) -> Result<Vec<Mutation>, ReadError> {
-    let has_bucket = exists(rows, &month, &pointer(&key)).await?;
-    let mut partitions = vec![bucket(&month, pointer(&key))];
+    let has_bucket = exists(rows, &month, &bucket_pointer(&key)).await?;
+    let mut partitions = vec![bucket(&month, bucket_pointer(&key))];
     if !has_bucket || exists(rows, &month, &key).await? {
         partitions.push(month);
     }
@@ -153,10 +155,10 @@ pub async fn deletes(
 /// Builds the deletes for an entry that may be written again with an older timestamp. The next writer may
 /// choose either partition, so both get a tombstone.
 #[must_use]
-pub fn lasting_deletes(month: Bytes, key: &Bytes, timestamp: i64) -> Vec<Mutation> {
+pub fn deletes_in_both_partitions(month: Bytes, key: &Bytes, timestamp: i64) -> Vec<Mutation> {
     let table = Table::RecordIndex;
     let delete = |partition| Mutation::Delete { table, partition, clustering: key.clone(), timestamp };
-    [bucket(&month, pointer(key)), month].map(delete).into()
+    [bucket(&month, bucket_pointer(key)), month].map(delete).into()
 }
 
 async fn exists(rows: &dyn Rows, partition: &Bytes, key: &[u8]) -> Result<bool, ReadError> {
@@ -164,9 +166,9 @@ async fn exists(rows: &dyn Rows, partition: &Bytes, key: &[u8]) -> Result<bool, 
         table: Table::RecordIndex,
         partition: partition.clone(),
         from: Bytes::copy_from_slice(key),
-        to: Some(after(key)),
+        to: Some(key_after(key)),
         limit: 1,
-        bytes: usize::MAX,
+        bytes_max: usize::MAX,
         reverse: false,
     };
     Ok(!rows.read(slice).await?.rows.is_empty())

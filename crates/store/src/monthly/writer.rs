@@ -8,26 +8,26 @@ use std::sync::atomic::Ordering::Relaxed;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use super::{bucket, pointer};
+use super::{bucket, bucket_pointer};
 use crate::rows::{Mutation, Table};
 
 /// Once a process has written this many entries for one list and day, it uses buckets for that day. Counting
 /// per day keeps small installations from creating nearly empty buckets, each of which would cost a read.
-pub const BUSY_AFTER: u32 = 4_000;
-/// How many times [`BUSY_AFTER`] may be halved. This keeps the threshold far above one customer's writes.
-const HALVINGS_MAX: u32 = 3;
+pub const BUSY_WRITES_PER_DAY: u32 = 4_000;
+/// How many times [`BUSY_WRITES_PER_DAY`] may be halved. This keeps the threshold far above one customer's writes.
+const THRESHOLD_HALVINGS_MAX: u32 = 3;
 
 const DAY: u64 = 86_400_000;
 
 /// The maximum number of (list, day) pairs whose writes are counted at once.
-pub const TRACKED_LISTS: usize = 4_096;
+pub const TRACKED_LISTS_MAX: usize = 4_096;
 
 /// One process's counts of list writes.
 ///
 /// The counts are a Misra-Gries summary, which never overestimates. A small list, such as that of one
 /// customer's email address, is therefore never treated as busy and gets no pointer rows. This matters
 /// because an erasure does not delete pointer rows. A count is underestimated by at most the total number of
-/// writes divided by [`TRACKED_LISTS`].
+/// writes divided by [`TRACKED_LISTS_MAX`].
 #[derive(Debug, Default)]
 pub struct ListWriter {
     counts: Mutex<BTreeMap<(Bytes, u64), u32>>,
@@ -35,22 +35,24 @@ pub struct ListWriter {
 }
 
 impl ListWriter {
-    /// Halves the threshold [`BUSY_AFTER`] at 8, 16 and 32 nodes. Each node counts only its own writes, so
+    /// Halves the threshold [`BUSY_WRITES_PER_DAY`] at 8, 16 and 32 nodes. Each node counts only its own writes, so
     /// with a fixed threshold the month's partition would grow with the number of nodes.
     pub fn set_nodes(&self, nodes: usize) {
-        self.halvings.store((nodes / 4).max(1).ilog2().min(HALVINGS_MAX), Relaxed);
+        self.halvings.store((nodes / 4).max(1).ilog2().min(THRESHOLD_HALVINGS_MAX), Relaxed);
     }
 
     /// Replaces each entry of a busy list with a pointer and an entry in the bucket, in this order. Every
     /// write to `record_index` must be an entry of a monthly list; other mutations are returned unchanged.
-    pub fn place(&self, mutations: impl IntoIterator<Item = Mutation>) -> Vec<Mutation> {
+    pub fn route_to_buckets(&self, mutations: impl IntoIterator<Item = Mutation>) -> Vec<Mutation> {
         let mut placed = Vec::new();
-        let threshold = BUSY_AFTER >> self.halvings.load(Relaxed);
+        let threshold = BUSY_WRITES_PER_DAY >> self.halvings.load(Relaxed);
         for mut mutation in mutations {
             if let Mutation::Put { table: Table::RecordIndex, partition, clustering, .. } = &mut mutation
-                && self.count((partition.clone(), !u64::from_be_bytes(pointer(clustering)) / DAY)) > threshold
+                && self
+                    .count_write((partition.clone(), !u64::from_be_bytes(bucket_pointer(clustering)) / DAY))
+                    > threshold
             {
-                let pointer = pointer(clustering);
+                let pointer = bucket_pointer(clustering);
                 placed.push(Mutation::Put {
                     table: Table::RecordIndex,
                     partition: partition.clone(),
@@ -66,14 +68,14 @@ impl ListWriter {
     }
 
     /// Counts a write, and returns the count of its list and day.
-    fn count(&self, day: (Bytes, u64)) -> u32 {
+    fn count_write(&self, day: (Bytes, u64)) -> u32 {
         let mut counts = self.counts.lock();
         if let Some(count) = counts.get_mut(&day) {
             // Cap the count, so that the counts of past days can decay to zero and be removed.
-            *count = (*count + 1).min(2 * BUSY_AFTER);
+            *count = (*count + 1).min(2 * BUSY_WRITES_PER_DAY);
             return *count;
         }
-        if counts.len() < TRACKED_LISTS {
+        if counts.len() < TRACKED_LISTS_MAX {
             counts.insert(day, 1);
             return 1;
         }

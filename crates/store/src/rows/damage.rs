@@ -48,11 +48,11 @@ pub(crate) async fn read_past_damage(
             }
         };
         rows.extend(page.rows);
-        let Some(clustering) = damaged.filter(|_| !page.more) else {
-            return Ok(Page { rows, more: page.more });
+        let Some(clustering) = damaged.filter(|_| !page.has_more) else {
+            return Ok(Page { rows, has_more: page.has_more });
         };
         slice.from = [&clustering[..], &[0]].concat().into();
         rows.push(Row { clustering, value: Bytes::new() });
     }
-    Ok(Page { rows, more: true })
+    Ok(Page { rows, has_more: true })
 }

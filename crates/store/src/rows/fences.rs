@@ -9,7 +9,7 @@ use bytes::Bytes;
 use super::{FenceKey, Mutation, Table};
 
 /// The number of partitions over which a generation's fences are spread.
-pub const BUCKETS: u64 = 16;
+pub const PARTITIONS_PER_GENERATION: u64 = 16;
 
 /// Fences are immutable, so their timestamp is constant.
 const TIMESTAMP: i64 = 1;
@@ -17,7 +17,7 @@ const TIMESTAMP: i64 = 1;
 /// The partition of an incarnation's fence.
 #[must_use]
 pub fn partition(of: FenceKey) -> Bytes {
-    bucket_partition(of.generation, of.number % BUCKETS)
+    bucket_partition(of.generation, of.number % PARTITIONS_PER_GENERATION)
 }
 
 /// The clustering key of a fence within its partition; `clustering(0)` is the row of the whole generation.
@@ -37,7 +37,7 @@ pub fn mutations(of: FenceKey) -> Vec<Mutation> {
         timestamp: TIMESTAMP,
     };
     if of.number == 0 {
-        (0..BUCKETS).map(|bucket| put(bucket_partition(of.generation, bucket))).collect()
+        (0..PARTITIONS_PER_GENERATION).map(|bucket| put(bucket_partition(of.generation, bucket))).collect()
     } else {
         vec![put(partition(of))]
     }

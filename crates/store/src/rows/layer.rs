@@ -3,7 +3,7 @@
 use bytes::Bytes;
 
 use super::{
-    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
+    Batch, BoxFuture, FenceKey, FenceState, Page, ReadError, Rows, Slice, SwapOutcome, Table, WriteError,
     WriteRejection,
 };
 
@@ -13,15 +13,12 @@ pub type ReadMethod = fn(&dyn Rows, Slice) -> BoxFuture<Result<Page, ReadError>>
 /// A wrapper that implements [`Rows`] by forwarding to [`Self::inner`], except for the `on_` methods that it
 /// overrides. Encryption implements [`Rows`] itself, so that a new method cannot bypass it by default.
 pub trait RowsLayer: Send + Sync + 'static {
-    /// The wrapped store.
     fn inner(&self) -> &dyn Rows;
 
-    /// Handles [`Rows::admits`].
-    fn on_admits(&self) -> Option<WriteRejection> {
-        self.inner().admits()
+    fn on_input_rejection(&self) -> Option<WriteRejection> {
+        self.inner().input_rejection()
     }
 
-    /// Handles [`Rows::write`].
     fn on_write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         self.inner().write(batch)
     }
@@ -31,31 +28,28 @@ pub trait RowsLayer: Send + Sync + 'static {
         read(self.inner(), slice)
     }
 
-    /// Handles [`Rows::check_fence`].
     fn on_check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
         self.inner().check_fence(of)
     }
 
-    /// Handles [`Rows::fence`].
     fn on_fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         self.inner().fence(of)
     }
 
-    /// Handles [`Rows::compare_and_set`].
     fn on_compare_and_set(
         &self,
         table: Table,
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         self.inner().compare_and_set(table, key, expected, value)
     }
 }
 
 impl<L: RowsLayer> Rows for L {
-    fn admits(&self) -> Option<WriteRejection> {
-        self.on_admits()
+    fn input_rejection(&self) -> Option<WriteRejection> {
+        self.on_input_rejection()
     }
 
     fn is_encrypted(&self) -> bool {
@@ -92,7 +86,7 @@ impl<L: RowsLayer> Rows for L {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         self.on_compare_and_set(table, key, expected, value)
     }
 }

@@ -119,7 +119,7 @@ impl Table {
     /// safe because the embedded store applies writes in order and never receives a delayed write from an
     /// earlier owner.
     #[must_use]
-    pub const fn rewritten(self) -> bool {
+    pub const fn is_overwritable(self) -> bool {
         !matches!(self, Self::Journal | Self::Fences | Self::Records)
     }
 }
@@ -137,7 +137,6 @@ pub fn tie_break<T: Ord>(a: T, b: T) -> Ordering {
 /// Encryption does not keep the order of values, so callers must not rely on which of two such puts wins.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mutation {
-    /// Write a whole row.
     Put {
         table: Table,
         partition: Bytes,
@@ -147,17 +146,18 @@ pub enum Mutation {
         /// the wall clock.
         timestamp: i64,
     },
-    /// Delete one row.
     Delete {
         table: Table,
         partition: Bytes,
         clustering: Bytes,
-        /// Write timestamp, as for a put.
         timestamp: i64,
     },
     /// Delete a whole partition, regardless of timestamps. The caller must not write to it afterwards,
     /// because such a row may or may not survive.
-    DeletePartition { table: Table, partition: Bytes },
+    DeletePartition {
+        table: Table,
+        partition: Bytes,
+    },
 }
 
 /// Mutations that are sent together. They need not be applied atomically, and on Cassandra they are not.
@@ -181,13 +181,11 @@ pub enum WriteError {
 /// Why a store rejected a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WriteRejection {
-    /// Free space is below the reserve.
     #[error("free space is below the reserve")]
     Full,
     /// Too much is in flight; try later.
     #[error("too many writes in flight")]
     Busy,
-    /// The store is closing.
     #[error("the store is closing")]
     Closing,
 }
@@ -209,7 +207,7 @@ pub struct Slice {
     /// At most this many rows, 1 to 10,000.
     pub limit: usize,
     /// The limit on the bytes of keys and values. The first row is returned even if it is larger.
-    pub bytes: usize,
+    pub bytes_max: usize,
     /// Largest clustering key first.
     pub reverse: bool,
 }
@@ -224,10 +222,8 @@ pub struct Row {
 /// The result of reading a [`Slice`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Page {
-    /// The rows, in the requested order.
     pub rows: Vec<Row>,
-    /// Whether a limit ended the page before the end of the range.
-    pub more: bool,
+    pub has_more: bool,
 }
 
 /// Identifies the incarnation that is fenced or checked.
@@ -242,7 +238,6 @@ pub struct FenceKey {
 /// The result of a fence check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FenceState {
-    /// Neither the incarnation nor its generation is fenced.
     Clean,
     /// The incarnation was evicted, and must stop all its workers (rule 11).
     Fenced,
@@ -250,7 +245,7 @@ pub enum FenceState {
 
 /// What [`Rows::compare_and_set`] found.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Swap {
+pub enum SwapOutcome {
     /// The row had the expected content and has the new one now.
     Won,
     /// The row has this content (`None`: it is absent), and nothing was changed.
@@ -262,7 +257,7 @@ pub enum Swap {
 pub trait Rows: Send + Sync + 'static {
     /// Returns the reason for rejecting new input, or `None` if the store can accept it. This does no I/O. An
     /// owner calls it before deciding an input, because the resulting write cannot be abandoned.
-    fn admits(&self) -> Option<WriteRejection>;
+    fn input_rejection(&self) -> Option<WriteRejection>;
 
     /// Whether values are encrypted at rest. A wrapper must forward the call to its inner store.
     fn is_encrypted(&self) -> bool {
@@ -303,5 +298,5 @@ pub trait Rows: Send + Sync + 'static {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>>;
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>>;
 }

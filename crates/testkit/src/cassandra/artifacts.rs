@@ -11,8 +11,7 @@ use crate::step;
 
 const POM: &str = include_str!("templates/pom.xml");
 
-/// The instructions that are shown if the installation fails.
-const ADVICE: &str = "install Java 17 and Maven (Debian: apt-get install openjdk-17-jdk-headless maven), set \
+const INSTALL_INSTRUCTIONS: &str = "install Java 17 and Maven (Debian: apt-get install openjdk-17-jdk-headless maven), set \
      JAVA_HOME, or point HOLDFAST_CASSANDRA=host:port,... at an existing cluster";
 
 /// Whether this process is root.
@@ -33,8 +32,8 @@ pub fn as_root(program: &str) -> Command {
 }
 
 /// Installs Debian packages.
-pub fn apt(packages: &[&str]) -> anyhow::Result<()> {
-    if !step::installed("apt-get") {
+pub fn apt_install(packages: &[&str]) -> anyhow::Result<()> {
+    if !step::is_installed("apt-get") {
         bail!("{} cannot be installed without apt-get", packages.join(" "));
     }
     let apt = |arguments: &[&str]| {
@@ -53,7 +52,7 @@ pub fn apt(packages: &[&str]) -> anyhow::Result<()> {
 }
 
 /// Finds Java 17 in `JAVA_HOME`, on the `PATH` or in `/usr/lib/jvm`.
-pub fn java() -> Option<PathBuf> {
+pub fn find_java() -> Option<PathBuf> {
     let home = std::env::var_os("JAVA_HOME").map(|home| PathBuf::from(home).join("bin/java"));
     let installed = std::fs::read_dir("/usr/lib/jvm").into_iter().flatten().filter_map(Result::ok);
     let debian = installed.map(|entry| entry.path().join("bin/java"));
@@ -66,8 +65,8 @@ fn is_17(java: &Path) -> bool {
 }
 
 /// Returns the first missing prerequisite for running a Cassandra server on this machine. Installs nothing.
-pub fn missing(version: Version) -> Option<&'static str> {
-    match (java(), step::installed("mvn") || library(version).is_dir()) {
+pub fn missing_prerequisite(version: Version) -> Option<&'static str> {
+    match (find_java(), step::is_installed("mvn") || jar_folder(version).is_dir()) {
         (None, _) => Some("Java 17"),
         (_, false) => Some("Maven"),
         _ => None,
@@ -75,25 +74,25 @@ pub fn missing(version: Version) -> Option<&'static str> {
 }
 
 /// The paths of Java 17 and of the folder of jars. Installs Java and downloads the jars if necessary.
-pub fn ensure(version: Version) -> anyhow::Result<(PathBuf, PathBuf)> {
-    if let Some(missing) = missing(version) {
+pub fn ensure_installed(version: Version) -> anyhow::Result<(PathBuf, PathBuf)> {
+    if let Some(missing) = missing_prerequisite(version) {
         eprintln!("--- installing {missing}");
-        apt(&["openjdk-17-jdk-headless", "maven"]).context(ADVICE)?;
+        apt_install(&["openjdk-17-jdk-headless", "maven"]).context(INSTALL_INSTRUCTIONS)?;
     }
-    let java = java().context(ADVICE)?;
-    let library = library(version);
+    let java = find_java().context(INSTALL_INSTRUCTIONS)?;
+    let library = jar_folder(version);
     if !library.is_dir() {
         fetch(version, &library)
-            .with_context(|| format!("Apache Cassandra {} cannot be fetched", version.patch()))?;
+            .with_context(|| format!("Apache Cassandra {} cannot be fetched", version.patch_release()))?;
     }
     Ok((java, library))
 }
 
 /// The folder of the jars: under `HOLDFAST_CACHE` if that variable is set, and otherwise under Cargo's target
 /// folder.
-fn library(version: Version) -> PathBuf {
+fn jar_folder(version: Version) -> PathBuf {
     let cache = std::env::var_os("HOLDFAST_CACHE").map(PathBuf::from);
-    cache.unwrap_or_else(step::target).join("cassandra").join(format!("lib-{}", version.patch()))
+    cache.unwrap_or_else(step::target_dir).join("cassandra").join(format!("lib-{}", version.patch_release()))
 }
 
 /// Downloads into a temporary folder and then renames that folder, so that an interrupted download never
@@ -101,7 +100,7 @@ fn library(version: Version) -> PathBuf {
 fn fetch(version: Version, library: &Path) -> anyhow::Result<()> {
     let partial = library.with_extension(format!("partial-{}", std::process::id()));
     std::fs::create_dir_all(&partial)?;
-    write(&partial.join("pom.xml"), &POM.replace("%PATCH%", version.patch()))?;
+    write(&partial.join("pom.xml"), &POM.replace("%PATCH%", version.patch_release()))?;
     let mut maven = Command::new("mvn");
     maven.args([
         "-q",
@@ -111,7 +110,7 @@ fn fetch(version: Version, library: &Path) -> anyhow::Result<()> {
         "-DincludeScope=runtime",
         "-DoutputDirectory=.",
     ]);
-    let name = format!("fetch Apache Cassandra {} (70 MB)", version.patch());
+    let name = format!("fetch Apache Cassandra {} (70 MB)", version.patch_release());
     step::run(&name, maven.current_dir(&partial).stdin(Stdio::null()))?;
     if std::fs::rename(&partial, library).is_err() {
         // A concurrent download finished first.

@@ -9,20 +9,19 @@ use anyhow::{Context as _, bail, ensure};
 
 use super::cql::{Client, ConnectOptions};
 use super::cut::{self, Cut};
-use super::external::VARIABLE;
+use super::external::CONTACT_POINTS_VARIABLE;
 use super::server::Server;
 use super::settings::{ClusterLayout, Settings, write};
 use super::{ready, tls};
 use crate::process::State;
 
 /// The user and password of a cluster that requires authentication.
-pub const LOGIN: (&str, &str) = ("cassandra", "cassandra");
+pub const CREDENTIALS: (&str, &str) = ("cassandra", "cassandra");
 
 /// A handle to a cluster. The cluster's state is kept in files, so a later command can find the cluster
 /// again.
 #[derive(Debug, Clone)]
 pub struct Cluster {
-    /// The cluster's addresses and folder.
     pub layout: ClusterLayout,
     pub settings: Settings,
     ours: bool,
@@ -33,24 +32,25 @@ impl Cluster {
     /// previous run is kept, unless `fresh` is set or the settings are incompatible.
     pub fn up(layout: ClusterLayout, settings: Settings, fresh: bool) -> anyhow::Result<Self> {
         let cluster = Self { layout, settings, ours: false };
-        if cluster.marker_file().exists() {
-            std::fs::remove_file(cluster.marker_file())?;
+        if cluster.test_marker_file().exists() {
+            std::fs::remove_file(cluster.test_marker_file())?;
         }
         cluster.begin(fresh)
     }
 
     /// Starts an empty cluster for this process. Dropping the returned guard kills the cluster's servers.
-    pub fn ours(layout: ClusterLayout, settings: Settings) -> anyhow::Result<Guard> {
+    pub fn start_guarded(layout: ClusterLayout, settings: Settings) -> anyhow::Result<KillGuard> {
         // Kill the servers that an aborted test run left behind. A cluster that was started by hand has no
         // marker file and is not killed. If such a cluster is running, `prepare_folder` fails.
-        if let Some(previous) = Self::stored(layout)?.filter(|previous| previous.marker_file().exists()) {
+        if let Some(previous) = Self::stored(layout)?.filter(|previous| previous.test_marker_file().exists())
+        {
             previous.kill_all()?;
         }
         let cluster = Self { layout, settings, ours: true };
         cluster.prepare_folder(true)?;
         std::fs::create_dir_all(layout.folder())?;
-        write(&cluster.marker_file(), "")?;
-        let guard = Guard(cluster);
+        write(&cluster.test_marker_file(), "")?;
+        let guard = KillGuard(cluster);
         guard.0.clone().begin(false)?;
         Ok(guard)
     }
@@ -62,17 +62,17 @@ impl Cluster {
     }
 
     fn stored(layout: ClusterLayout) -> anyhow::Result<Option<Self>> {
-        Ok(layout.stored()?.map(|settings| Self { layout, settings, ours: false }))
+        Ok(layout.load_settings()?.map(|settings| Self { layout, settings, ours: false }))
     }
 
     /// The file that marks a cluster as belonging to a test run, rather than started by hand.
-    fn marker_file(&self) -> PathBuf {
+    fn test_marker_file(&self) -> PathBuf {
         self.layout.folder().join("of-a-run")
     }
 
     fn begin(self, fresh: bool) -> anyhow::Result<Self> {
         self.prepare_folder(fresh)?;
-        self.layout.store(&self.settings)?;
+        self.layout.save_settings(&self.settings)?;
         self.clear_faults()?;
         Ok(self)
     }
@@ -86,7 +86,7 @@ impl Cluster {
                 self.resume(*node)?;
             }
         }
-        self.restart(&nodes).map(|_| ())
+        self.start_and_wait(&nodes).map(|_| ())
     }
 
     /// Erases a stopped cluster's data if `fresh` is set or the data is incompatible with the new settings. A
@@ -103,7 +103,7 @@ impl Cluster {
             );
             return Ok(());
         }
-        if fresh || !previous.settings.same_data(&self.settings) {
+        if fresh || !previous.settings.can_reuse_data_of(&self.settings) {
             previous.erase()?;
         }
         Ok(())
@@ -121,20 +121,20 @@ impl Cluster {
 
     /// The environment variables with which tests and Holdfast nodes use this cluster. The last variable
     /// holds the contact points.
-    pub fn variables(&self) -> anyhow::Result<Vec<(&'static str, String)>> {
+    pub fn env_vars(&self) -> anyhow::Result<Vec<(&'static str, String)>> {
         let mut variables = vec![
             ("HOLDFAST_CASSANDRA_XTASK", std::env::current_exe()?.display().to_string()),
-            ("HOLDFAST_CASSANDRA_FIRST", self.layout.first.to_string()),
+            ("HOLDFAST_CASSANDRA_FIRST", self.layout.first_octet.to_string()),
         ];
         if self.settings.auth {
-            variables.push(("HOLDFAST_CASSANDRA_USER", LOGIN.0.to_owned()));
-            variables.push(("HOLDFAST_CASSANDRA_PASSWORD", LOGIN.1.to_owned()));
+            variables.push(("HOLDFAST_CASSANDRA_USER", CREDENTIALS.0.to_owned()));
+            variables.push(("HOLDFAST_CASSANDRA_PASSWORD", CREDENTIALS.1.to_owned()));
         }
         if self.settings.tls {
             let certificate = std::path::absolute(tls::certificate(self.layout))?;
             variables.push(("HOLDFAST_CASSANDRA_CA", certificate.display().to_string()));
         }
-        variables.push((VARIABLE, self.contact_points()));
+        variables.push((CONTACT_POINTS_VARIABLE, self.contact_points()));
         Ok(variables)
     }
 
@@ -144,7 +144,7 @@ impl Cluster {
     }
 
     /// Fails unless the cluster has all of these nodes.
-    pub fn check(&self, nodes: &[u8]) -> anyhow::Result<()> {
+    pub fn require_nodes(&self, nodes: &[u8]) -> anyhow::Result<()> {
         match nodes.iter().find(|node| !self.nodes().contains(node)) {
             Some(node) => bail!("there is no node {node}: expected 1 to {}", self.settings.nodes),
             None => Ok(()),
@@ -152,34 +152,34 @@ impl Cluster {
     }
 
     /// Starts any of `nodes` that are not running, and waits until they are ready.
-    pub fn restart(&self, nodes: &[u8]) -> anyhow::Result<Duration> {
+    pub fn start_and_wait(&self, nodes: &[u8]) -> anyhow::Result<Duration> {
         self.start(nodes)?;
         ready::wait(self, nodes)
     }
 
-    /// Like [`Self::restart`], but does not wait.
+    /// Like [`Self::start_and_wait`], but does not wait.
     pub fn start(&self, nodes: &[u8]) -> anyhow::Result<()> {
-        nodes.iter().try_for_each(|node| self.server(*node).ports_are_free())?;
+        nodes.iter().try_for_each(|node| self.server(*node).check_ports_free())?;
         nodes.iter().try_for_each(|node| self.server(*node).start(&self.settings, self.ours))
     }
 
     /// Whether all nodes currently serve requests and reach each other. The cluster must have been ready once
     /// before, because the first readiness check creates the table for the test writes.
-    pub fn is_whole(&self) -> bool {
+    pub fn is_healthy(&self) -> bool {
         ready::is_whole(self)
     }
 
     /// Waits until the servers have delivered all hints (the writes that a node missed while it was down).
     /// Until then, hinted handoff and read repair slow the cluster down.
-    pub fn caught_up(&self) -> anyhow::Result<Duration> {
-        ready::caught_up(self)
+    pub fn wait_for_hints(&self) -> anyhow::Result<Duration> {
+        ready::wait_for_hints(self)
     }
 
     /// Fails if one of these nodes has exited. The error includes the end of that node's log.
-    pub fn alive(&self, nodes: &[u8]) -> anyhow::Result<()> {
+    pub fn check_alive(&self, nodes: &[u8]) -> anyhow::Result<()> {
         match nodes.iter().map(|node| self.server(*node)).find(|server| server.state() == State::Gone) {
             Some(gone) => {
-                bail!("node {} exited; {}:\n{}", gone.node, gone.log().display(), gone.log_excerpt())
+                bail!("node {} exited; {}:\n{}", gone.node, gone.log_path().display(), gone.log_excerpt())
             }
             None => Ok(()),
         }
@@ -207,7 +207,7 @@ impl Cluster {
 
     /// Cuts the node's network links that the argument `cut` selects.
     pub fn cut(&self, node: u8, cut: &Cut) -> anyhow::Result<()> {
-        cut.make(self.layout, node, self.settings.nodes)
+        cut.apply(self.layout, node, self.settings.nodes)
     }
 
     /// Restores the links of a node.
@@ -224,9 +224,9 @@ impl Cluster {
     pub fn down(&self) -> anyhow::Result<()> {
         for node in self.nodes() {
             self.heal(node)?;
-            self.server(node).ask_to_stop()?;
+            self.server(node).request_stop()?;
         }
-        self.nodes().try_for_each(|node| self.server(node).stopped())
+        self.nodes().try_for_each(|node| self.server(node).wait_until_stopped())
     }
 
     /// Removes the cluster's files and data. The cluster must be stopped.
@@ -239,7 +239,7 @@ impl Cluster {
     pub fn connect(&self, node: u8) -> anyhow::Result<Client> {
         let certificate = tls::certificate(self.layout);
         let options = ConnectOptions {
-            login: self.settings.auth.then_some(LOGIN),
+            credentials: self.settings.auth.then_some(CREDENTIALS),
             certificate: self.settings.tls.then_some(certificate.as_path()),
         };
         Client::connect(self.layout.cql(node), options)
@@ -247,9 +247,9 @@ impl Cluster {
 }
 
 /// A guard whose `Drop` kills the cluster's servers.
-pub struct Guard(Cluster);
+pub struct KillGuard(Cluster);
 
-impl std::ops::Deref for Guard {
+impl std::ops::Deref for KillGuard {
     type Target = Cluster;
 
     fn deref(&self) -> &Cluster {
@@ -257,7 +257,7 @@ impl std::ops::Deref for Guard {
     }
 }
 
-impl Drop for Guard {
+impl Drop for KillGuard {
     fn drop(&mut self) {
         let stopped = self.0.nodes().try_for_each(|node| self.0.heal(node)).and_then(|()| self.0.kill_all());
         if let Err(error) = stopped {

@@ -19,7 +19,6 @@ const MAX_RESPONSE_BYTES: usize = 64 << 20;
 #[repr(u16)]
 pub enum Consistency {
     One = 1,
-    /// A majority of the replicas.
     Quorum = 4,
     All = 5,
 }
@@ -28,7 +27,7 @@ pub enum Consistency {
 #[derive(Debug, Clone, Copy, Default)]
 pub struct ConnectOptions<'a> {
     /// User and password.
-    pub login: Option<(&'a str, &'a str)>,
+    pub credentials: Option<(&'a str, &'a str)>,
     /// The certificate to trust, if the server speaks TLS.
     pub certificate: Option<&'a Path>,
 }
@@ -70,7 +69,7 @@ impl Client {
             startup.extend(text.as_bytes());
         }
         let (opcode, _) = client.request(0x01, &startup)?;
-        match (opcode, options.login) {
+        match (opcode, options.credentials) {
             (0x02, _) => Ok(client),
             (0x03, Some((user, password))) => {
                 let token = format!("\0{user}\0{password}");
@@ -93,7 +92,7 @@ impl Client {
         body.push(0);
         let (opcode, body) = self.request(0x07, &body).with_context(|| statement.to_owned())?;
         ensure!(opcode == 0x08, "{statement} returned opcode {opcode:#x}");
-        let mut bytes = Bytes(&body);
+        let mut bytes = ResponseReader(&body);
         if bytes.int()? == 2 { rows(&mut bytes) } else { Ok(Vec::new()) }
     }
 
@@ -110,7 +109,7 @@ impl Client {
         let mut body = vec![0; length];
         self.read(&mut body)?;
         if opcode == 0 {
-            let mut bytes = Bytes(&body);
+            let mut bytes = ResponseReader(&body);
             let code = bytes.int()?;
             bail!("{code:#06x}: {}", bytes.string()?);
         }
@@ -162,10 +161,9 @@ fn tls(address: SocketAddr, certificate: &Path) -> anyhow::Result<Stream> {
     Ok(Stream::Tls(child.context("cannot run openssl (package openssl), which is needed for TLS")?))
 }
 
-/// The unread part of a response.
-struct Bytes<'a>(&'a [u8]);
+struct ResponseReader<'a>(&'a [u8]);
 
-impl<'a> Bytes<'a> {
+impl<'a> ResponseReader<'a> {
     fn take(&mut self, length: usize) -> anyhow::Result<&'a [u8]> {
         let (taken, rest) = self.0.split_at_checked(length).context("truncated response")?;
         self.0 = rest;
@@ -186,25 +184,25 @@ impl<'a> Bytes<'a> {
     }
 
     /// Skips the names of a keyspace and a table.
-    fn skip_table(&mut self) -> anyhow::Result<()> {
+    fn skip_table_spec(&mut self) -> anyhow::Result<()> {
         self.string()?;
         self.string()?;
         Ok(())
     }
 }
 
-fn rows(bytes: &mut Bytes<'_>) -> anyhow::Result<Vec<Vec<String>>> {
+fn rows(bytes: &mut ResponseReader<'_>) -> anyhow::Result<Vec<Vec<String>>> {
     let flags = bytes.int()?;
     let columns = bytes.int()?;
     ensure!(flags & 0b110 == 0, "paged responses are not supported");
     let global = flags & 1 != 0;
     if global {
-        bytes.skip_table()?;
+        bytes.skip_table_spec()?;
     }
     let mut kinds = Vec::new();
     for _ in 0..columns {
         if !global {
-            bytes.skip_table()?;
+            bytes.skip_table_spec()?;
         }
         let name = bytes.string()?;
         let kind = bytes.short()?;
@@ -216,7 +214,7 @@ fn rows(bytes: &mut Bytes<'_>) -> anyhow::Result<Vec<Vec<String>>> {
     (0..count).map(|_| kinds.iter().map(|kind| cell(bytes, *kind)).collect()).collect()
 }
 
-fn cell(bytes: &mut Bytes<'_>, kind: u16) -> anyhow::Result<String> {
+fn cell(bytes: &mut ResponseReader<'_>, kind: u16) -> anyhow::Result<String> {
     let Ok(length) = usize::try_from(bytes.int()?) else { return Ok(String::new()) };
     let value = bytes.take(length)?;
     Ok(match (kind, value.len()) {

@@ -9,11 +9,11 @@ use clap::ValueEnum;
 
 use super::artifacts::is_root;
 use super::nft;
-use super::settings::{CQL, ClusterLayout, LINK};
+use super::settings::{CQL_PORT, ClusterLayout, INTERNODE_PORT};
 
 /// One direction of the links of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum Way {
+pub enum Direction {
     /// Drop inbound traffic.
     In,
     /// Drop outbound traffic: the node still stores writes, but its responses are lost.
@@ -29,7 +29,7 @@ pub struct Cut {
     pub from: Vec<u8>,
     /// Cut only one direction
     #[arg(long, value_enum, value_name = "WAY")]
-    pub one_way: Option<Way>,
+    pub one_way: Option<Direction>,
     /// Reset connections instead of dropping packets, so that links recover sooner after `heal`
     #[arg(long)]
     pub refuse: bool,
@@ -49,25 +49,27 @@ impl Cut {
         let verdict = if self.refuse { "reject with tcp reset" } else { "drop" };
         let others = (1..=nodes).filter(|other| *other != node && !self.only_clients);
         for other in others.filter(|other| self.from.is_empty() || self.from.contains(other)) {
-            for (sender, receiver, way) in [(node, other, Way::Out), (other, node, Way::In)] {
+            for (sender, receiver, way) in [(node, other, Direction::Out), (other, node, Direction::In)] {
                 if self.one_way.is_none_or(|only| only == way) {
-                    let group = layout.group(sender);
+                    let group = layout.group_id(sender);
                     let ip = layout.ip(receiver);
-                    let _ =
-                        writeln!(rules, "    meta skgid {group} ip daddr {ip} tcp dport {LINK} {verdict}");
+                    let _ = writeln!(
+                        rules,
+                        "    meta skgid {group} ip daddr {ip} tcp dport {INTERNODE_PORT} {verdict}"
+                    );
                 }
             }
         }
         if self.clients || self.only_clients {
             let ip = layout.ip(node);
-            let _ = writeln!(rules, "    ip daddr {ip} tcp dport {CQL} {verdict}");
-            let _ = writeln!(rules, "    ip saddr {ip} tcp sport {CQL} {verdict}");
+            let _ = writeln!(rules, "    ip daddr {ip} tcp dport {CQL_PORT} {verdict}");
+            let _ = writeln!(rules, "    ip saddr {ip} tcp sport {CQL_PORT} {verdict}");
         }
         rules
     }
 
     /// Cuts the selected links. The new rules atomically replace any earlier rules for this node.
-    pub fn make(&self, layout: ClusterLayout, node: u8, nodes: u8) -> anyhow::Result<()> {
+    pub fn apply(&self, layout: ClusterLayout, node: u8, nodes: u8) -> anyhow::Result<()> {
         // Only root can start servers with the group ids that the rules match.
         ensure!(self.only_clients || is_root(), "cutting links between servers needs root");
         let table = table(layout, node);
@@ -85,7 +87,7 @@ fn table(layout: ClusterLayout, node: u8) -> String {
 
 /// Whether any link of a node is cut.
 pub fn is_cut(layout: ClusterLayout, node: u8) -> bool {
-    nft::has(&table(layout, node))
+    nft::has_table(&table(layout, node))
 }
 
 /// Restores all links of a node.
@@ -101,7 +103,7 @@ mod tests {
     use super::*;
 
     fn rules(cut: &Cut) -> Vec<String> {
-        cut.rules(ClusterLayout { first: 1 }, 3, 3).lines().map(|line| line.trim().to_owned()).collect()
+        cut.rules(ClusterLayout { first_octet: 1 }, 3, 3).lines().map(|line| line.trim().to_owned()).collect()
     }
 
     #[test]
@@ -119,7 +121,7 @@ mod tests {
 
     #[test]
     fn a_cut_can_be_limited_to_one_peer_one_direction_or_clients() {
-        let out = Cut { from: vec![2], one_way: Some(Way::Out), ..Cut::default() };
+        let out = Cut { from: vec![2], one_way: Some(Direction::Out), ..Cut::default() };
         assert_eq!(rules(&out), ["meta skgid 9003 ip daddr 127.0.0.2 tcp dport 7000 drop"]);
         let clients = Cut { only_clients: true, ..Cut::default() };
         assert_eq!(

@@ -7,17 +7,17 @@ use anyhow::Context as _;
 use super::cql::{Client, ConnectOptions, Consistency};
 
 /// The environment variable with its contact points.
-pub const VARIABLE: &str = "HOLDFAST_CASSANDRA";
+pub const CONTACT_POINTS_VARIABLE: &str = "HOLDFAST_CASSANDRA";
 
 /// Its contact points, if the variable is set.
-pub fn named() -> Option<String> {
-    std::env::var(VARIABLE).ok().filter(|points| !points.trim().is_empty())
+pub fn contact_points() -> Option<String> {
+    std::env::var(CONTACT_POINTS_VARIABLE).ok().filter(|points| !points.trim().is_empty())
 }
 
 /// Connects to each contact point, and prints its version, datacenter and number of peers.
 pub fn check(points: &str) -> anyhow::Result<()> {
     for point in points.split(',').map(str::trim) {
-        let about = describe(point).with_context(|| format!("{VARIABLE} names {point}"))?;
+        let about = describe(point).with_context(|| format!("{CONTACT_POINTS_VARIABLE} names {point}"))?;
         eprintln!("    {point}: {about}");
     }
     Ok(())

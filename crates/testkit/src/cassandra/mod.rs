@@ -11,9 +11,9 @@ mod server;
 mod settings;
 mod tls;
 
-pub use artifacts::{apt, ensure, is_root, jars, missing};
-pub use cluster::{Cluster, Guard};
+pub use artifacts::{apt_install, ensure_installed, is_root, jars, missing_prerequisite};
+pub use cluster::{Cluster, KillGuard};
 pub use cut::Cut;
-pub use external::{VARIABLE, named};
-pub use server::packed;
+pub use external::{CONTACT_POINTS_VARIABLE, contact_points};
+pub use server::container_files;
 pub use settings::{ClusterLayout, CommitLog, Compilers, Settings, Version};

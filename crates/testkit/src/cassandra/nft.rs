@@ -5,9 +5,8 @@ use std::process::Stdio;
 
 use anyhow::{Context as _, ensure};
 
-use super::artifacts::{apt, as_root};
+use super::artifacts::{apt_install, as_root};
 
-/// The path of `nft`, if it is installed.
 fn installed_path() -> Option<&'static str> {
     ["/usr/sbin/nft", "/sbin/nft", "/usr/bin/nft"]
         .into_iter()
@@ -15,15 +14,15 @@ fn installed_path() -> Option<&'static str> {
 }
 
 /// The path of `nft`. Installs nftables if necessary.
-pub fn program() -> anyhow::Result<&'static str> {
+pub fn ensure_installed() -> anyhow::Result<&'static str> {
     if installed_path().is_none() {
-        apt(&["nftables"]).context("cutting links needs nftables")?;
+        apt_install(&["nftables"]).context("cutting links needs nftables")?;
     }
     installed_path().context("nft is missing")
 }
 
 /// Whether a table of the family `inet` exists.
-pub fn has(table: &str) -> bool {
+pub fn has_table(table: &str) -> bool {
     let Some(nft) = installed_path() else { return false };
     let mut list = as_root(nft);
     list.args(["list", "table", "inet", table]).stdin(Stdio::null());
@@ -32,8 +31,11 @@ pub fn has(table: &str) -> bool {
 
 /// Runs a script as one transaction.
 pub fn run(script: &str) -> anyhow::Result<()> {
-    let mut child =
-        as_root(program()?).args(["-f", "-"]).stdin(Stdio::piped()).spawn().context("nft cannot be run")?;
+    let mut child = as_root(ensure_installed()?)
+        .args(["-f", "-"])
+        .stdin(Stdio::piped())
+        .spawn()
+        .context("nft cannot be run")?;
     if let Some(mut input) = child.stdin.take() {
         input.write_all(script.as_bytes())?;
     }

@@ -12,15 +12,14 @@ use crate::process::State;
 use crate::wait::{Wait, now, pause};
 
 /// How long to wait for a cluster. Three servers take a minute to start on a busy machine with two cores.
-const TIMEOUT: Duration = Duration::from_secs(240);
+const READY_TIMEOUT: Duration = Duration::from_secs(240);
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The time within which a server writes its pending hints to files: twice `hints_flush_period`.
-const HINTS_FLUSHED_WITHIN: Duration = Duration::from_secs(2);
+const HINTS_FLUSH_DELAY: Duration = Duration::from_secs(2);
 
-/// The keyspace of the test writes.
-const KEYSPACE: &str = "holdfast_probe";
+const PROBE_KEYSPACE: &str = "holdfast_probe";
 
 /// Waits until a test write through each of the given nodes succeeds. If all nodes are running and no link is
 /// cut, the write must reach all replicas. Otherwise a quorum is enough.
@@ -38,10 +37,10 @@ pub fn wait(cluster: &Cluster, nodes: &[u8]) -> anyhow::Result<Duration> {
             !listens
         });
         let Err(error) = probe(cluster, nodes, &mut has_table) else { return Ok(began.elapsed()) };
-        cluster.alive(nodes)?;
-        if began.elapsed() > TIMEOUT {
+        cluster.check_alive(nodes)?;
+        if began.elapsed() > READY_TIMEOUT {
             let folder = cluster.layout.folder();
-            bail!("not ready after {TIMEOUT:?}: {error:#}; the logs are in {}", folder.display());
+            bail!("not ready after {READY_TIMEOUT:?}: {error:#}; the logs are in {}", folder.display());
         }
         if last_progress.elapsed() > PROGRESS_INTERVAL {
             last_progress = now();
@@ -59,11 +58,14 @@ pub fn is_whole(cluster: &Cluster) -> bool {
 }
 
 /// Waits until no server has undelivered hints.
-pub fn caught_up(cluster: &Cluster) -> anyhow::Result<Duration> {
+pub fn wait_for_hints(cluster: &Cluster) -> anyhow::Result<Duration> {
     let began = now();
-    pause(HINTS_FLUSHED_WITHIN);
-    while let Some(node) = cluster.nodes().find(|node| cluster.server(*node).keeps_hints()) {
-        ensure!(began.elapsed() < TIMEOUT, "node {node} still has undelivered hints after {TIMEOUT:?}");
+    pause(HINTS_FLUSH_DELAY);
+    while let Some(node) = cluster.nodes().find(|node| cluster.server(*node).has_pending_hints()) {
+        ensure!(
+            began.elapsed() < READY_TIMEOUT,
+            "node {node} still has undelivered hints after {READY_TIMEOUT:?}"
+        );
         pause(POLL_INTERVAL);
     }
     Ok(began.elapsed())
@@ -93,7 +95,7 @@ fn probe(cluster: &Cluster, nodes: &[u8], has_table: &mut bool) -> anyhow::Resul
         *has_table = true;
     }
     for (node, client) in &mut clients {
-        let write = format!("INSERT INTO {KEYSPACE}.probe (node, at) VALUES ({node}, 0)");
+        let write = format!("INSERT INTO {PROBE_KEYSPACE}.probe (node, at) VALUES ({node}, 0)");
         client
             .run(&write, consistency)
             .with_context(|| format!("node {node} does not reach the others yet"))?;
@@ -110,7 +112,7 @@ fn check_peers(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
 
 /// Waits until all servers have applied a schema change.
 pub fn wait_for_schema(client: &mut Client) -> anyhow::Result<()> {
-    Wait::within(TIMEOUT).every(200).retry("schema agreement", || agreeing_peers(client).map(drop))
+    Wait::within(READY_TIMEOUT).every(200).retry("schema agreement", || agreeing_peers(client).map(drop))
 }
 
 /// Counts a server's peers. Fails if any peer has a different schema version than the server.
@@ -125,16 +127,18 @@ fn agreeing_peers(client: &mut Client) -> anyhow::Result<usize> {
 }
 
 fn create_probe_table(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
-    let query = format!("SELECT table_name FROM system_schema.tables WHERE keyspace_name = '{KEYSPACE}'");
+    let query =
+        format!("SELECT table_name FROM system_schema.tables WHERE keyspace_name = '{PROBE_KEYSPACE}'");
     if !client.run(&query, Consistency::One)?.is_empty() {
         return Ok(());
     }
     let strategy = format!("{{'class': 'NetworkTopologyStrategy', 'datacenter1': {nodes}}}");
     client.run(
-        &format!("CREATE KEYSPACE IF NOT EXISTS {KEYSPACE} WITH replication = {strategy}"),
+        &format!("CREATE KEYSPACE IF NOT EXISTS {PROBE_KEYSPACE} WITH replication = {strategy}"),
         Consistency::One,
     )?;
-    let table = format!("CREATE TABLE IF NOT EXISTS {KEYSPACE}.probe (node int PRIMARY KEY, at bigint)");
+    let table =
+        format!("CREATE TABLE IF NOT EXISTS {PROBE_KEYSPACE}.probe (node int PRIMARY KEY, at bigint)");
     client.run(&table, Consistency::One)?;
     Ok(())
 }

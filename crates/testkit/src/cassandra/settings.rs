@@ -9,15 +9,15 @@ use clap::{Parser, ValueEnum};
 use crate::step;
 
 /// The CQL port of each server.
-pub const CQL: u16 = 9042;
+pub const CQL_PORT: u16 = 9042;
 /// The internode port of each server.
-pub const LINK: u16 = 7000;
+pub const INTERNODE_PORT: u16 = 7000;
 /// The base of the JMX ports. All servers bind JMX to 127.0.0.1, so each server's port is this base plus the
 /// last octet of its address.
-const JMX: u16 = 7198;
+const JMX_PORT_BASE: u16 = 7198;
 /// The base of the group ids by which firewall rules identify a server. Each server's group id is this base
 /// plus the last octet of its address.
-const GROUP: u32 = 9000;
+const GROUP_ID_BASE: u32 = 9000;
 
 /// A Cassandra release series that Holdfast is tested on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -32,7 +32,7 @@ pub enum Version {
 
 impl Version {
     /// The patch release that is downloaded.
-    pub fn patch(self) -> &'static str {
+    pub fn patch_release(self) -> &'static str {
         match self {
             Self::V5_0 => "5.0.9",
             Self::V4_1 => "4.1.10",
@@ -70,7 +70,7 @@ pub enum Compilers {
 
 impl Compilers {
     /// The value of the JVM option `TieredStopAtLevel`.
-    pub fn level(self) -> &'static str {
+    pub fn tiered_stop_level(self) -> &'static str {
         match self {
             Self::First => "1",
             Self::Both => "4",
@@ -112,14 +112,14 @@ pub struct Settings {
 
 /// The parser for the settings file, which stores [`Settings`] as command-line flags.
 #[derive(Debug, Parser)]
-struct Stored {
+struct SettingsParser {
     #[command(flatten)]
     settings: Settings,
 }
 
 impl Settings {
     /// The default settings, with this number of nodes and this release series.
-    pub fn of(nodes: u8, version: Version) -> Self {
+    pub fn with_nodes(nodes: u8, version: Version) -> Self {
         let mut settings = Self::parse(std::iter::empty::<&str>()).expect("each flag must have a default");
         settings.nodes = nodes;
         settings.version = version;
@@ -127,7 +127,7 @@ impl Settings {
     }
 
     fn parse<'a>(flags: impl Iterator<Item = &'a str>) -> anyhow::Result<Self> {
-        Ok(Stored::try_parse_from(std::iter::once("up").chain(flags))?.settings)
+        Ok(SettingsParser::try_parse_from(std::iter::once("up").chain(flags))?.settings)
     }
 
     /// Formats these settings as command-line flags.
@@ -152,7 +152,7 @@ impl Settings {
 
     /// Whether a cluster with these settings can reuse the data of a cluster that ran with the `other`
     /// settings.
-    pub fn same_data(&self, other: &Self) -> bool {
+    pub fn can_reuse_data_of(&self, other: &Self) -> bool {
         (self.nodes, self.version) == (other.nodes, other.version)
     }
 }
@@ -161,42 +161,42 @@ impl Settings {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ClusterLayout {
     /// The last octet of the first node's address.
-    pub first: u8,
+    pub first_octet: u8,
 }
 
 impl ClusterLayout {
     /// The last octet of a node's address. Nodes are counted from 1.
-    fn number(self, node: u8) -> u8 {
-        self.first.saturating_add(node).saturating_sub(1)
+    fn last_octet(self, node: u8) -> u8 {
+        self.first_octet.saturating_add(node).saturating_sub(1)
     }
 
     /// The address of a node.
     pub fn ip(self, node: u8) -> Ipv4Addr {
-        Ipv4Addr::new(127, 0, 0, self.number(node))
+        Ipv4Addr::new(127, 0, 0, self.last_octet(node))
     }
 
     /// A node's CQL address.
     pub fn cql(self, node: u8) -> SocketAddr {
-        (self.ip(node), CQL).into()
+        (self.ip(node), CQL_PORT).into()
     }
 
     /// A node's JMX address, for `nodetool`.
     pub fn jmx(self, node: u8) -> SocketAddr {
-        (Ipv4Addr::LOCALHOST, JMX + u16::from(self.number(node))).into()
+        (Ipv4Addr::LOCALHOST, JMX_PORT_BASE + u16::from(self.last_octet(node))).into()
     }
 
     /// The group id of a node's process. Firewall rules identify the node's packets by this id.
-    pub fn group(self, node: u8) -> u32 {
-        GROUP + u32::from(self.number(node))
+    pub fn group_id(self, node: u8) -> u32 {
+        GROUP_ID_BASE + u32::from(self.last_octet(node))
     }
 
     /// The folder of the cluster.
     pub fn folder(self) -> PathBuf {
-        step::target().join("cassandra").join(format!("at-{}", self.first))
+        step::target_dir().join("cassandra").join(format!("at-{}", self.first_octet))
     }
 
     /// The folder of a node.
-    pub fn node(self, node: u8) -> PathBuf {
+    pub fn node_folder(self, node: u8) -> PathBuf {
         self.folder().join(format!("node-{node}"))
     }
 
@@ -205,14 +205,14 @@ impl ClusterLayout {
     }
 
     /// The settings with which the cluster was last started; `None` if the cluster was never started.
-    pub fn stored(self) -> anyhow::Result<Option<Settings>> {
+    pub fn load_settings(self) -> anyhow::Result<Option<Settings>> {
         let Ok(text) = std::fs::read_to_string(self.file()) else { return Ok(None) };
         let settings = Settings::parse(text.split_whitespace());
         settings.map(Some).with_context(|| format!("{} cannot be read", self.file().display()))
     }
 
     /// Saves the settings for later commands.
-    pub fn store(self, settings: &Settings) -> anyhow::Result<()> {
+    pub fn save_settings(self, settings: &Settings) -> anyhow::Result<()> {
         std::fs::create_dir_all(self.folder())?;
         write(&self.file(), &settings.flags())
     }

@@ -9,7 +9,7 @@ use anyhow::{Context as _, ensure};
 use super::settings::ClusterLayout;
 
 /// The keystore's password. Java requires a password, but the value is not secret.
-const PASSWORD: &str = "holdfast-dev";
+const KEYSTORE_PASSWORD: &str = "holdfast-dev";
 
 /// The PEM certificate that clients must trust.
 pub fn certificate(layout: ClusterLayout) -> PathBuf {
@@ -36,10 +36,10 @@ pub fn ensure(layout: ClusterLayout) -> anyhow::Result<()> {
 }
 
 fn keytool(layout: ClusterLayout) -> Command {
-    let next_to_java = super::artifacts::java().map(|java| java.with_file_name("keytool"));
+    let next_to_java = super::artifacts::find_java().map(|java| java.with_file_name("keytool"));
     let mut keytool =
         Command::new(next_to_java.filter(|tool| tool.is_file()).unwrap_or_else(|| "keytool".into()));
-    keytool.args(["-storetype", "PKCS12", "-storepass", PASSWORD, "-alias", "server", "-keystore"]);
+    keytool.args(["-storetype", "PKCS12", "-storepass", KEYSTORE_PASSWORD, "-alias", "server", "-keystore"]);
     keytool.arg(keystore(layout));
     keytool
 }
@@ -55,7 +55,7 @@ pub fn yaml(layout: ClusterLayout) -> String {
     let keystore = std::path::absolute(keystore(layout)).unwrap_or_else(|_| keystore(layout));
     format!(
         "client_encryption_options:\n  enabled: true\n  optional: false\n  keystore: \"{}\"\n  keystore_password: \
-         {PASSWORD}\n  store_type: PKCS12\n",
+         {KEYSTORE_PASSWORD}\n  store_type: PKCS12\n",
         keystore.display()
     )
 }

@@ -15,25 +15,24 @@ use crate::process::State;
 #[derive(Debug, Clone)]
 pub struct Cluster {
     pub plan: Plan,
-    /// Whether its processes are killed when the thread that started them ends.
-    ours: bool,
+    dies_with_thread: bool,
 }
 
 impl Cluster {
     /// A cluster with this plan. With `ours`, its processes are killed when the thread that started them
     /// ends.
-    pub fn of(plan: Plan, ours: bool) -> Self {
-        Self { plan, ours }
+    pub fn from_plan(plan: Plan, ours: bool) -> Self {
+        Self { plan, dies_with_thread: ours }
     }
 
     /// The cluster that was last started in a folder, whether or not it is running.
     pub fn find(folder: &Path) -> anyhow::Result<Self> {
-        let plan = Plan::kept(folder)?.context("there is no cluster: `cargo xtask cluster up`")?;
-        Ok(Self::of(plan, false))
+        let plan = Plan::load(folder)?.context("there is no cluster: `cargo xtask cluster up`")?;
+        Ok(Self::from_plan(plan, false))
     }
 
     /// The numbers of its nodes.
-    pub fn numbers(&self) -> Vec<u8> {
+    pub fn node_numbers(&self) -> Vec<u8> {
         self.plan.nodes.iter().map(|slot| slot.number).collect()
     }
 
@@ -53,21 +52,21 @@ impl Cluster {
     }
 
     /// All processes, with the edges first so that they stop before the nodes.
-    fn all(&self) -> impl Iterator<Item = Node<'_>> {
+    fn processes(&self) -> impl Iterator<Item = Node<'_>> {
         self.edges().chain(self.nodes())
     }
 
     /// Whether any of its processes exists.
-    pub fn runs(&self) -> bool {
-        self.all().any(|node| node.state() != State::Gone)
+    pub fn is_running(&self) -> bool {
+        self.processes().any(|node| node.state() != State::Gone)
     }
 
     /// Starts the processes that are not running, and waits until the cluster has settled.
     pub fn up(&self) -> anyhow::Result<Duration> {
-        if self.nodes().all(|node| !node.is_member()) {
+        if self.nodes().all(|node| !node.has_joined()) {
             let founder = self.nodes().next().context("a cluster has a node")?;
-            founder.start(true, self.ours)?;
-            let took = ready::first(self, founder.slot.number)?;
+            founder.start(true, self.dies_with_thread)?;
+            let took = ready::wait_for_node(self, founder.slot.number)?;
             eprintln!(
                 "    node {} bootstrapped the cluster after {:.1} s",
                 founder.slot.number,
@@ -75,9 +74,9 @@ impl Cluster {
             );
         }
         self.start_all()?;
-        let took = ready::wait(self)?;
-        self.edges().try_for_each(|edge| edge.start(false, self.ours))?;
-        Ok(took + ready::edges(self)?)
+        let took = ready::wait_until_settled(self)?;
+        self.edges().try_for_each(|edge| edge.start(false, self.dies_with_thread))?;
+        Ok(took + ready::wait_for_edges(self)?)
     }
 
     /// Starts the stopped nodes, and resumes the frozen ones.
@@ -85,7 +84,7 @@ impl Cluster {
         for node in self.nodes() {
             match node.state() {
                 State::Paused => node.resume()?,
-                State::Running | State::Gone => node.start(false, self.ours)?,
+                State::Running | State::Gone => node.start(false, self.dies_with_thread)?,
             }
         }
         Ok(())
@@ -93,37 +92,37 @@ impl Cluster {
 
     /// Starts a node unless it is running.
     pub fn start(&self, number: u8) -> anyhow::Result<()> {
-        self.node(number)?.start(false, self.ours)
+        self.node(number)?.start(false, self.dies_with_thread)
     }
 
     /// Like [`Self::start`], but the node may bootstrap a new cluster.
-    pub fn start_founder(&self, number: u8) -> anyhow::Result<()> {
-        self.node(number)?.start(true, self.ours)
+    pub fn start_bootstrapper(&self, number: u8) -> anyhow::Result<()> {
+        self.node(number)?.start(true, self.dies_with_thread)
     }
 
     /// Adds a node and starts it, without waiting until it is ready.
-    pub fn add(&mut self) -> anyhow::Result<u8> {
-        let number = self.plan.add()?.number;
+    pub fn add_node(&mut self) -> anyhow::Result<u8> {
+        let number = self.plan.add_node()?.number;
         // A removed node with the same number may have left data.
         self.node(number)?.erase()?;
-        self.plan.keep()?;
+        self.plan.save()?;
         self.start(number)?;
         Ok(number)
     }
 
     /// Stops a node gracefully, so that it hands over its shards, and removes it from the cluster.
-    pub fn remove(&mut self, number: u8) -> anyhow::Result<()> {
+    pub fn remove_node(&mut self, number: u8) -> anyhow::Result<()> {
         ensure!(self.plan.nodes.len() > 1, "cannot remove the last node: use `cargo xtask cluster down`");
         let name = self.node(number)?.slot.name();
-        self.node(number)?.end()?;
-        self.plan.forget(number);
-        self.plan.keep()?;
-        self.forget(&name)
+        self.node(number)?.terminate()?;
+        self.plan.remove_node(number);
+        self.plan.save()?;
+        self.remove_member(&name)
     }
 
     /// Runs `holdfast cluster remove` for a stopped node.
-    fn forget(&self, name: &str) -> anyhow::Result<()> {
-        let Some(key) = &self.plan.key else {
+    fn remove_member(&self, name: &str) -> anyhow::Result<()> {
+        let Some(key) = &self.plan.admin_key else {
             eprintln!("    to remove it, run as an admin: holdfast cluster remove {name}");
             return Ok(());
         };
@@ -141,10 +140,10 @@ impl Cluster {
     }
 
     /// Stops all processes gracefully, and kills those that time out.
-    pub fn end(&self) -> anyhow::Result<()> {
-        self.all().try_for_each(Node::ask_to_end)?;
-        for node in self.all() {
-            if let Err(error) = node.ended() {
+    pub fn stop_all(&self) -> anyhow::Result<()> {
+        self.processes().try_for_each(Node::request_stop)?;
+        for node in self.processes() {
+            if let Err(error) = node.wait_until_stopped() {
                 eprintln!("    {error:#}: killing it");
                 node.kill()?;
             }
@@ -154,7 +153,7 @@ impl Cluster {
 
     /// Kills all processes.
     pub fn kill_all(&self) -> anyhow::Result<()> {
-        self.all().try_for_each(Node::kill)
+        self.processes().try_for_each(Node::kill)
     }
 
     /// Removes the files and data of all nodes, including removed ones. All must be stopped.
@@ -166,9 +165,9 @@ impl Cluster {
 }
 
 /// Kills the cluster's processes when it is dropped.
-pub struct Guard(pub Cluster);
+pub struct KillGuard(pub Cluster);
 
-impl Drop for Guard {
+impl Drop for KillGuard {
     fn drop(&mut self) {
         if let Err(error) = self.0.kill_all() {
             eprintln!("!!! the nodes could not be stopped: {error:#}");

@@ -8,14 +8,16 @@ use std::process::Command;
 use anyhow::{Context as _, ensure};
 
 /// The choices of most tests: every conversation is offered, and ends without a rating.
-pub const LIVE_ONLY: &str =
+pub const LIVE_CHAT_DEFAULTS: &str =
     "\n[service_defaults]\nleave_message = false\nask_rating = false\ninbox = false\n";
 
 /// Adds a new admin key to the configuration text `center`, writes the result to `file`, and returns the key.
-/// Unless the text chooses otherwise, it gets [`LIVE_ONLY`], and agents stay ready if a fault hides their offers.
-pub fn write(binary: &Path, mut center: String, file: &Path) -> anyhow::Result<String> {
+/// Unless the text chooses otherwise, it gets [`LIVE_CHAT_DEFAULTS`], and agents stay ready if a fault hides their offers.
+pub fn write_with_admin_key(binary: &Path, mut center: String, file: &Path) -> anyhow::Result<String> {
     let (key, hash) = generate(binary)?;
-    for (name, table) in [("service_defaults", LIVE_ONLY), ("[routing]", "\n[routing]\nmissed_max = 0\n")] {
+    for (name, table) in
+        [("service_defaults", LIVE_CHAT_DEFAULTS), ("[routing]", "\n[routing]\nmissed_max = 0\n")]
+    {
         if !center.contains(name) {
             center.push_str(table);
         }

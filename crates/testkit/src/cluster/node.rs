@@ -17,10 +17,9 @@ use crate::wait::Wait;
 
 /// The log level of the nodes. The level matches the product's default, so that drills see the same log as
 /// operators.
-const LEVEL: &str = "info";
+const LOG_LEVEL: &str = "info";
 /// How long a graceful stop may take: slightly longer than the node's own shutdown deadline.
 const STOP_TIMEOUT: Duration = Duration::from_secs(70);
-/// How long SIGKILL, SIGSTOP or SIGCONT may take to have its effect.
 const SIGNAL_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The secret with which the edges of a local cluster authenticate. The value is public, so use it only in
@@ -30,9 +29,7 @@ const EDGE_SECRET: &str = "edges of a cluster of this machine alone";
 /// A handle to a node or an edge, which may or may not be running.
 #[derive(Debug, Clone, Copy)]
 pub struct Node<'a> {
-    /// The description of the node's cluster.
     pub plan: &'a Plan,
-    /// The node's number and ports.
     pub slot: NodeSlot,
 }
 
@@ -42,12 +39,12 @@ impl Node<'_> {
     }
 
     /// The node's data directory.
-    pub fn data(self) -> PathBuf {
+    pub fn data_dir(self) -> PathBuf {
         self.folder().join("data")
     }
 
     /// The path of the node's log.
-    pub fn log(self) -> PathBuf {
+    pub fn log_path(self) -> PathBuf {
         self.folder().join("node.log")
     }
 
@@ -56,7 +53,7 @@ impl Node<'_> {
     }
 
     fn process(self) -> Option<Process> {
-        Process::kept(&self.pid_file())
+        Process::load(&self.pid_file())
     }
 
     /// The state of the node's process.
@@ -65,35 +62,35 @@ impl Node<'_> {
     }
 
     /// The node's process id, and its resident memory in MiB; `None` if the process is gone.
-    pub fn about(self) -> Option<(u32, u64)> {
+    pub fn pid_and_memory(self) -> Option<(u32, u64)> {
         let process = self.process().filter(|process| process.state() != State::Gone)?;
-        Some((process.pid, process.memory()?))
+        Some((process.pid, process.memory_mib()?))
     }
 
     /// Whether the process was started and has not been stopped or killed on purpose.
-    pub fn was_started(self) -> bool {
+    pub fn should_be_running(self) -> bool {
         self.pid_file().exists()
     }
 
     /// Whether the node has ever joined the cluster.
-    pub fn is_member(self) -> bool {
-        self.raft().exists()
+    pub fn has_joined(self) -> bool {
+        self.raft_dir().exists()
     }
 
     /// The node's Raft directory.
-    pub fn raft(self) -> PathBuf {
-        self.data().join("raft")
+    pub fn raft_dir(self) -> PathBuf {
+        self.data_dir().join("raft")
     }
 
     /// Removes the node's Raft directory, even while the node is running.
     pub fn wipe_raft(self) -> anyhow::Result<()> {
-        let folder = self.raft();
+        let folder = self.raft_dir();
         std::fs::remove_dir_all(&folder).with_context(|| format!("cannot remove {}", folder.display()))
     }
 
     /// Reads the node's readiness and metrics.
     pub fn snapshot(self) -> anyhow::Result<Snapshot> {
-        Snapshot::at(self.slot.ops())
+        Snapshot::fetch(self.slot.ops())
     }
 
     /// Starts the process unless it is running. If `founds` is true, the node may bootstrap the cluster.
@@ -106,8 +103,8 @@ impl Node<'_> {
         std::fs::create_dir_all(self.folder())?;
         let mut command = sites::command(self.slot.site, "setsid");
         command.arg("setpriv");
-        if self.plan.apart {
-            command.args(["--regid", &self.slot.group().to_string(), "--clear-groups"]);
+        if self.plan.has_own_group_ids {
+            command.args(["--regid", &self.slot.group_id().to_string(), "--clear-groups"]);
         }
         command.args(["--pdeathsig", if ours { "KILL" } else { "clear" }]).arg(&self.plan.binary);
         match self.slot.role {
@@ -117,42 +114,42 @@ impl Node<'_> {
         if !self.plan.edges.is_empty() {
             command.env("HOLDFAST_CLUSTER__EDGE_SECRET", EDGE_SECRET);
         }
-        if self.plan.tls {
-            command.envs(tls::ensure(&self.plan.folder.join("tls"), &self.slot.name())?.variables());
+        if self.plan.has_peer_tls {
+            command.envs(tls::ensure(&self.plan.folder.join("tls"), &self.slot.name())?.env_vars());
         }
-        let child = spawn(&mut command, &self.log())
+        let child = spawn(&mut command, &self.log_path())
             .context("a cluster needs setsid and setpriv (package util-linux)")?;
-        Process::of(child.id())?.keep(&self.pid_file())
+        Process::from_pid(child.id())?.save(&self.pid_file())
     }
 
     fn add_node_arguments(self, command: &mut Command, founds: bool) {
         let Self { plan, slot } = self;
-        command.args(["serve", "--log-format", "json", "--log-level", LEVEL, "--name", &slot.name()]);
+        command.args(["serve", "--log-format", "json", "--log-level", LOG_LEVEL, "--name", &slot.name()]);
         let listeners =
             Listeners { public: slot.public(), staff: slot.staff(), ops: slot.ops(), peer: slot.peer() };
-        command.args(listeners.flags()).arg("--data").arg(self.data()).envs(plan.store.variables());
+        command.args(listeners.flags()).arg("--data").arg(self.data_dir()).envs(plan.store.env_vars());
         command.env("HOLDFAST_CLUSTER__VOTERS", plan.voters.to_string());
-        command.envs(plan.variables.iter().cloned());
+        command.envs(plan.env_vars.iter().cloned());
         command.envs(slot.site.map(|site| ("HOLDFAST_NODE__ZONE", sites::name(site))));
         let others = plan.nodes.iter().filter(|other| other.number != slot.number);
         let others: Vec<_> = others.map(|other| other.peer().to_string()).collect();
         if !founds && !others.is_empty() {
             command.args(["--join", &others.join(",")]);
         }
-        if founds && plan.sample.is_empty() {
-            command.arg("--center").arg(&plan.center);
+        if founds && plan.sample_options.is_empty() {
+            command.arg("--center").arg(&plan.center_file);
         } else if founds {
-            command.args(&plan.sample);
-        } else if !plan.sample.is_empty() {
+            command.args(&plan.sample_options);
+        } else if !plan.sample_options.is_empty() {
             command.arg("--demo");
         }
     }
 
     fn add_edge_arguments(self, command: &mut Command) {
         let slot = self.slot;
-        command.args(["serve", "--role", "edge", "--log-format", "json", "--log-level", LEVEL]);
+        command.args(["serve", "--role", "edge", "--log-format", "json", "--log-level", LOG_LEVEL]);
         command.args(["--name", &slot.name(), "--public", &slot.public().to_string()]);
-        command.args(["--ops", &slot.ops().to_string(), "--data"]).arg(self.data());
+        command.args(["--ops", &slot.ops().to_string(), "--data"]).arg(self.data_dir());
         let nodes: Vec<_> = self.plan.nodes.iter().map(|node| node.peer().to_string()).collect();
         command.args(["--join", &nodes.join(",")]);
     }
@@ -166,19 +163,19 @@ impl Node<'_> {
 
     /// Sends SIGTERM, and waits for the process to exit. Only the node's log shows whether the shutdown was
     /// clean.
-    pub fn end(self) -> anyhow::Result<()> {
-        self.ask_to_end()?;
-        self.ended()
+    pub fn terminate(self) -> anyhow::Result<()> {
+        self.request_stop()?;
+        self.wait_until_stopped()
     }
 
-    /// Waits for the exit after [`Self::ask_to_end`].
-    pub fn ended(self) -> anyhow::Result<()> {
+    /// Waits for the exit after [`Self::request_stop`].
+    pub fn wait_until_stopped(self) -> anyhow::Result<()> {
         self.gone_within(STOP_TIMEOUT)
     }
 
     /// Sends SIGTERM without waiting. Call this method only once, because a second signal forces an immediate
     /// exit.
-    pub fn ask_to_end(self) -> anyhow::Result<()> {
+    pub fn request_stop(self) -> anyhow::Result<()> {
         let Some(process) = self.process() else { return Ok(()) };
         process.signal("TERM")?;
         // A frozen process handles the signal only after the process is resumed.
@@ -197,7 +194,7 @@ impl Node<'_> {
     }
 
     /// Freezes the process with SIGSTOP.
-    pub fn stop(self) -> anyhow::Result<()> {
+    pub fn pause(self) -> anyhow::Result<()> {
         self.process()
             .with_context(|| format!("node {} is not running", self.slot.number))?
             .signal("STOP")?;
@@ -233,7 +230,7 @@ impl Node<'_> {
     /// The last errors and non-JSON lines in the node's log. If the log has neither, returns the log's last
     /// lines.
     pub fn log_excerpt(self) -> String {
-        let text = String::from_utf8_lossy(&std::fs::read(self.log()).unwrap_or_default()).into_owned();
+        let text = String::from_utf8_lossy(&std::fs::read(self.log_path()).unwrap_or_default()).into_owned();
         let last = |lines: Vec<&str>| lines[lines.len().saturating_sub(6)..].join("\n");
         let errors: Vec<&str> =
             text.lines().filter(|line| line.contains("\"ERROR\"") || !line.starts_with('{')).collect();

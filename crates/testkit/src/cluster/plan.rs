@@ -13,17 +13,15 @@ use crate::{sites, step};
 /// The first port that is tried. This port is below the ephemeral range, so the kernel does not give a
 /// stopped node's port to an outgoing connection.
 const FIRST_PORT: u16 = 18_000;
-/// The distance between the first ports of two nodes.
-const STRIDE: u16 = 10;
-/// The number of ports in a block. A block is the range of consecutive ports that one cluster uses.
-const BLOCK: u16 = 200;
+const PORTS_PER_NODE: u16 = 10;
+const PORTS_PER_CLUSTER: u16 = 200;
 /// How many blocks of ports are tried in the search for a free block.
-const BLOCKS: u16 = 20;
+const PORT_BLOCKS_MAX: u16 = 20;
 /// The base of the nodes' Unix group ids. The base is above the group ids of users and of the Cassandra
 /// servers.
-const GROUP: u32 = 1_000_000;
+const GROUP_ID_BASE: u32 = 1_000_000;
 /// The number of Raft voters in a cluster of five or more nodes. Smaller clusters use three voters.
-const MAX_VOTERS: usize = 5;
+const VOTERS_MAX: usize = 5;
 
 /// The maximum number of nodes.
 pub const NODES_MAX: u8 = 9;
@@ -52,7 +50,8 @@ pub struct NodeSlot {
 
 impl NodeSlot {
     fn at(self, listener: u16) -> SocketAddr {
-        (self.site.map_or(Ipv4Addr::LOCALHOST, |site| sites::LAYOUT.ip(site)), self.port + listener).into()
+        (self.site.map_or(Ipv4Addr::LOCALHOST, |site| sites::CASSANDRA_LAYOUT.ip(site)), self.port + listener)
+            .into()
     }
 
     /// The address of the public listener.
@@ -77,8 +76,8 @@ impl NodeSlot {
 
     /// The Unix group id by which firewall rules identify the node's process. The id is unique on this
     /// machine.
-    pub fn group(self) -> u32 {
-        GROUP + u32::from(self.port)
+    pub fn group_id(self) -> u32 {
+        GROUP_ID_BASE + u32::from(self.port)
     }
 
     /// The name of the process, such as `n1` for a node or `e1` for an edge.
@@ -97,31 +96,26 @@ impl NodeSlot {
 /// The description of a local cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Plan {
-    /// The folder with all of the cluster's files.
     pub folder: PathBuf,
-    /// The `holdfast` binary.
     pub binary: PathBuf,
     pub store: Store,
-    /// The number of Raft voters.
     pub voters: usize,
     /// The file with the initial contact center configuration.
-    pub center: PathBuf,
+    pub center_file: PathBuf,
     /// An admin's API key, if the configuration was generated.
-    pub key: Option<String>,
-    /// Whether the peer links use TLS.
-    pub tls: bool,
+    pub admin_key: Option<String>,
+    pub has_peer_tls: bool,
     /// The nodes, sorted by number.
     pub nodes: Vec<NodeSlot>,
     /// The edges, sorted by number.
     pub edges: Vec<NodeSlot>,
     /// Whether each node has its own group id, so that its links can be cut.
-    pub apart: bool,
+    pub has_own_group_ids: bool,
     /// Additional environment variables of the nodes. This field is not saved with the plan.
-    pub variables: Vec<(&'static str, String)>,
+    pub env_vars: Vec<(&'static str, String)>,
     /// The `--sample-data` options that the first node gets instead of `center`. This field is not saved with
     /// the plan.
-    pub sample: Vec<String>,
-    /// The first port of the cluster's block of ports.
+    pub sample_options: Vec<String>,
     first_port: u16,
 }
 
@@ -129,27 +123,27 @@ impl Plan {
     /// Plans a cluster of this many nodes on a free block of ports.
     pub fn allocate(folder: PathBuf, (binary, store): (PathBuf, Store), nodes: u8) -> anyhow::Result<Self> {
         ensure!((1..=NODES_MAX).contains(&nodes), "a local cluster must have 1 to {NODES_MAX} nodes");
-        let mut blocks = (0..BLOCKS).map(|block| FIRST_PORT + block * BLOCK);
+        let mut blocks = (0..PORT_BLOCKS_MAX).map(|block| FIRST_PORT + block * PORTS_PER_CLUSTER);
         let is_free =
             |first: &u16| (1..=NODES_MAX + 1 + EDGES_MAX).all(|number| slot(*first, number).is_free());
         let Some(first_port) = blocks.find(is_free) else {
             bail!("no block of free ports from {FIRST_PORT} on")
         };
-        let voters = if usize::from(nodes) >= MAX_VOTERS { MAX_VOTERS } else { 3 };
+        let voters = if usize::from(nodes) >= VOTERS_MAX { VOTERS_MAX } else { 3 };
         let nodes = (1..=nodes).map(|number| slot(first_port, number)).collect();
         Ok(Self {
             folder,
             binary,
             store,
             voters,
-            center: PathBuf::new(),
-            key: None,
-            tls: false,
+            center_file: PathBuf::new(),
+            admin_key: None,
+            has_peer_tls: false,
             nodes,
             edges: Vec::new(),
-            apart: false,
-            variables: Vec::new(),
-            sample: Vec::new(),
+            has_own_group_ids: false,
+            env_vars: Vec::new(),
+            sample_options: Vec::new(),
             first_port,
         })
     }
@@ -174,7 +168,7 @@ impl Plan {
     }
 
     /// The public and staff addresses of a load balancer in front of all nodes.
-    pub fn one_address(&self) -> (SocketAddr, SocketAddr) {
+    pub fn balancer_addresses(&self) -> (SocketAddr, SocketAddr) {
         let at = slot(self.first_port, NODES_MAX + 1);
         (at.public(), at.staff())
     }
@@ -186,7 +180,7 @@ impl Plan {
     }
 
     /// Adds a node with the lowest free number.
-    pub fn add(&mut self) -> anyhow::Result<NodeSlot> {
+    pub fn add_node(&mut self) -> anyhow::Result<NodeSlot> {
         let free = (1..=NODES_MAX).find(|number| self.nodes.iter().all(|slot| slot.number != *number));
         let added = slot(self.first_port, free.context("the maximum number of nodes is reached")?);
         self.nodes.push(added);
@@ -195,7 +189,7 @@ impl Plan {
     }
 
     /// Removes a node from the plan.
-    pub fn forget(&mut self, number: u8) {
+    pub fn remove_node(&mut self, number: u8) {
         self.nodes.retain(|slot| slot.number != number);
     }
 
@@ -204,12 +198,12 @@ impl Plan {
     }
 
     /// The folder of the cluster that `cargo xtask cluster up` starts.
-    pub fn home() -> PathBuf {
-        step::target().join("cluster")
+    pub fn default_folder() -> PathBuf {
+        step::target_dir().join("cluster")
     }
 
     /// Saves the plan for later commands.
-    pub fn keep(&self) -> anyhow::Result<()> {
+    pub fn save(&self) -> anyhow::Result<()> {
         std::fs::create_dir_all(&self.folder)?;
         let file = Self::file(&self.folder);
         std::fs::write(&file, format!("{:#}\n", self.json()))
@@ -217,7 +211,7 @@ impl Plan {
     }
 
     /// Loads the plan that was saved in a folder. Returns `None` if the folder has no plan.
-    pub fn kept(folder: &Path) -> anyhow::Result<Option<Self>> {
+    pub fn load(folder: &Path) -> anyhow::Result<Option<Self>> {
         let file = Self::file(folder);
         let Ok(text) = std::fs::read_to_string(&file) else { return Ok(None) };
         let read = serde_json::from_str(&text).ok().and_then(|value| Self::of(folder, &value));
@@ -228,8 +222,8 @@ impl Plan {
         let nodes: Vec<_> = self.nodes.iter().map(|slot| slot.number).collect();
         let edges = self.edges.len();
         json!({
-            "binary": self.binary, "store": self.store.json(), "voters": self.voters, "center": self.center, "key": self.key,
-            "first_port": self.first_port, "nodes": nodes, "edges": edges, "tls": self.tls, "apart": self.apart,
+            "binary": self.binary, "store": self.store.to_json(), "voters": self.voters, "center": self.center_file, "key": self.admin_key,
+            "first_port": self.first_port, "nodes": nodes, "edges": edges, "tls": self.has_peer_tls, "apart": self.has_own_group_ids,
         })
     }
 
@@ -241,23 +235,23 @@ impl Plan {
         Some(Self {
             folder: folder.to_owned(),
             binary: value["binary"].as_str()?.into(),
-            store: Store::of(&value["store"])?,
+            store: Store::from_json(&value["store"])?,
             voters: usize::try_from(value["voters"].as_u64()?).ok()?,
-            center: value["center"].as_str()?.into(),
-            key: value["key"].as_str().map(Into::into),
-            tls: value["tls"].as_bool().unwrap_or_default(),
+            center_file: value["center"].as_str()?.into(),
+            admin_key: value["key"].as_str().map(Into::into),
+            has_peer_tls: value["tls"].as_bool().unwrap_or_default(),
             nodes: value["nodes"].as_array()?.iter().map(number).collect::<Option<_>>()?,
             edges: edges.map(|number| edge(first_port, number)).collect(),
-            apart: value["apart"].as_bool().unwrap_or(false),
-            variables: Vec::new(),
-            sample: Vec::new(),
+            has_own_group_ids: value["apart"].as_bool().unwrap_or(false),
+            env_vars: Vec::new(),
+            sample_options: Vec::new(),
             first_port,
         })
     }
 }
 
 fn slot(first_port: u16, number: u8) -> NodeSlot {
-    NodeSlot { role: Role::Node, number, site: None, port: first_port + STRIDE * u16::from(number) }
+    NodeSlot { role: Role::Node, number, site: None, port: first_port + PORTS_PER_NODE * u16::from(number) }
 }
 
 fn edge(first_port: u16, number: u8) -> NodeSlot {
@@ -270,7 +264,7 @@ mod tests {
     use super::*;
 
     fn plan() -> Plan {
-        let store = Store::at("127.0.0.1:9042".to_owned(), 1, "somewhere");
+        let store = Store::on_servers("127.0.0.1:9042".to_owned(), 1, "somewhere");
         Plan::allocate("a-folder".into(), ("holdfast".into(), store), 3).unwrap()
     }
 
@@ -284,10 +278,10 @@ mod tests {
     #[test]
     fn a_node_that_is_added_takes_the_first_free_number() {
         let mut plan = plan();
-        assert_eq!(plan.add().unwrap().number, 4);
-        plan.forget(2);
+        assert_eq!(plan.add_node().unwrap().number, 4);
+        plan.remove_node(2);
         assert!(plan.slot(2).is_err());
-        assert_eq!(plan.add().unwrap().number, 2);
+        assert_eq!(plan.add_node().unwrap().number, 2);
         assert_eq!(plan.nodes.iter().map(|slot| slot.number).collect::<Vec<_>>(), [1, 2, 3, 4]);
     }
 

@@ -14,29 +14,29 @@ use crate::wait::{Wait, now};
 
 /// How long to wait for a cluster. A debug build on two busy cores takes most of a minute to recover a few
 /// hundred sessions.
-const WAIT: Wait = Wait::within(Duration::from_secs(240));
+const READY_WAIT: Wait = Wait::within(Duration::from_secs(240));
 
 /// Waits until the cluster has settled. All of its nodes must be running.
-pub fn wait(cluster: &Cluster) -> anyhow::Result<Duration> {
-    until(cluster, "the cluster to settle", || settled(cluster))
+pub fn wait_until_settled(cluster: &Cluster) -> anyhow::Result<Duration> {
+    until(cluster, "the cluster to settle", || check_settled(cluster))
 }
 
 /// Waits until the cluster is serving, even if shards are still being handed over.
-pub fn at_work(cluster: &Cluster) -> anyhow::Result<Duration> {
+pub fn wait_until_serving(cluster: &Cluster) -> anyhow::Result<Duration> {
     until(cluster, "the cluster to serve", || snapshots(cluster).map(drop))
 }
 
 fn until(cluster: &Cluster, what: &str, check: impl Fn() -> anyhow::Result<()>) -> anyhow::Result<Duration> {
     let began = now();
-    let waited = WAIT.poll(what, || match check() {
+    let waited = READY_WAIT.poll(what, || match check() {
         Ok(()) => Ok(Ok(began.elapsed())),
-        Err(missing) => alive(cluster).map(|()| Err(missing)),
+        Err(missing) => check_alive(cluster).map(|()| Err(missing)),
     });
     waited.with_context(|| format!("the logs are in {}", cluster.plan.folder.display()))
 }
 
 /// Waits until the given node is ready, regardless of the other nodes.
-pub fn first(cluster: &Cluster, number: u8) -> anyhow::Result<Duration> {
+pub fn wait_for_node(cluster: &Cluster, number: u8) -> anyhow::Result<Duration> {
     let node = cluster.node(number)?;
     until(cluster, &format!("node {number}"), || {
         ensure!(node.snapshot()?.is_ready, "node {number} is not ready");
@@ -45,15 +45,15 @@ pub fn first(cluster: &Cluster, number: u8) -> anyhow::Result<Duration> {
 }
 
 /// Waits until all edges are ready and receive heartbeats from every node.
-pub fn edges(cluster: &Cluster) -> anyhow::Result<Duration> {
+pub fn wait_for_edges(cluster: &Cluster) -> anyhow::Result<Duration> {
     let began = now();
-    let nodes = cluster.numbers().len();
+    let nodes = cluster.node_numbers().len();
     let is_connected =
         |snapshot: Snapshot| snapshot.is_ready && snapshot.count("holdfast_edge_nodes_heard") == nodes;
     for edge in cluster.edges() {
         let name = edge.slot.name();
-        let log = edge.log();
-        WAIT.until(&format!("edge {name} to connect to all nodes; see {}", log.display()), || {
+        let log = edge.log_path();
+        READY_WAIT.until(&format!("edge {name} to connect to all nodes; see {}", log.display()), || {
             ensure!(
                 edge.state() != State::Gone,
                 "edge {name} exited; {}:\n{}",
@@ -67,22 +67,22 @@ pub fn edges(cluster: &Cluster) -> anyhow::Result<Duration> {
 }
 
 /// Fails if a node has exited unexpectedly. The error includes the end of that node's log.
-fn alive(cluster: &Cluster) -> anyhow::Result<()> {
-    let started = |number: &u8| cluster.node(*number).is_ok_and(|node| node.was_started());
-    for number in cluster.numbers().into_iter().filter(started) {
+fn check_alive(cluster: &Cluster) -> anyhow::Result<()> {
+    let started = |number: &u8| cluster.node(*number).is_ok_and(|node| node.should_be_running());
+    for number in cluster.node_numbers().into_iter().filter(started) {
         let node = cluster.node(number)?;
         if node.state() == State::Gone {
-            bail!("node {number} exited; {}:\n{}", node.log().display(), node.log_excerpt());
+            bail!("node {number} exited; {}:\n{}", node.log_path().display(), node.log_excerpt());
         }
     }
     Ok(())
 }
 
 /// Checks once whether the cluster has settled. The error names the condition that is not met yet.
-pub fn settled(cluster: &Cluster) -> anyhow::Result<()> {
+pub fn check_settled(cluster: &Cluster) -> anyhow::Result<()> {
     let snapshots = snapshots(cluster)?;
     let share = SHARDS / snapshots.len();
-    for (number, own) in snapshots.iter().map(|(number, snapshot)| (number, snapshot.owned())) {
+    for (number, own) in snapshots.iter().map(|(number, snapshot)| (number, snapshot.owned_shards())) {
         ensure!(
             (share..=share + 1).contains(&own),
             "node {number} owns {own} shards; expected about {share}"
@@ -95,7 +95,7 @@ pub fn settled(cluster: &Cluster) -> anyhow::Result<()> {
 /// is not met yet.
 fn snapshots(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Snapshot)>> {
     let mut snapshots = Vec::new();
-    for number in cluster.numbers() {
+    for number in cluster.node_numbers() {
         let snapshot = cluster
             .node(number)?
             .snapshot()
@@ -104,12 +104,12 @@ fn snapshots(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Snapshot)>> {
         snapshots.push((number, snapshot));
     }
     linked(&snapshots)?;
-    let owned: usize = snapshots.iter().map(|(_, snapshot)| snapshot.owned()).sum();
+    let owned: usize = snapshots.iter().map(|(_, snapshot)| snapshot.owned_shards()).sum();
     ensure!(owned == SHARDS, "{owned} of {SHARDS} shards are served");
-    let leaders = snapshots.iter().filter(|(_, snapshot)| snapshot.leads()).count();
+    let leaders = snapshots.iter().filter(|(_, snapshot)| snapshot.is_leader()).count();
     ensure!(leaders == 1, "expected one Raft leader, found {leaders}");
     let votes = snapshots.iter().filter(|(_, snapshot)| snapshot.count("holdfast_raft_votes") == 1).count();
-    let least = least_votes(cluster.plan.voters, snapshots.len());
+    let least = expected_voters(cluster.plan.voters, snapshots.len());
     ensure!(votes >= least, "expected at least {least} Raft voters, found {votes}");
     Ok(snapshots)
 }
@@ -117,7 +117,7 @@ fn snapshots(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Snapshot)>> {
 fn linked(snapshots: &[(u8, Snapshot)]) -> anyhow::Result<()> {
     let nodes = snapshots.len();
     for (number, snapshot) in snapshots {
-        ensure!(snapshot.up() == nodes, "node {number} knows {} of {nodes} nodes", snapshot.up());
+        ensure!(snapshot.nodes_up() == nodes, "node {number} knows {} of {nodes} nodes", snapshot.nodes_up());
         let links = snapshot.sum("holdfast_links", "\"connected\"") as usize;
         ensure!(links + 1 == nodes, "node {number} is linked to {links} of {} peers", nodes - 1);
     }
@@ -125,7 +125,7 @@ fn linked(snapshots: &[(u8, Snapshot)]) -> anyhow::Result<()> {
 }
 
 /// The number of Raft voters to wait for: the largest odd number that exceeds neither `wanted` nor `nodes`.
-fn least_votes(wanted: usize, nodes: usize) -> usize {
+fn expected_voters(wanted: usize, nodes: usize) -> usize {
     let most = wanted.min(nodes);
     if most.is_multiple_of(2) { most.saturating_sub(1) } else { most }
 }
@@ -136,7 +136,7 @@ mod tests {
 
     #[test]
     fn the_number_of_voters_is_odd() {
-        let least = |wanted, nodes| least_votes(wanted, nodes);
+        let least = |wanted, nodes| expected_voters(wanted, nodes);
         assert_eq!(
             [least(3, 1), least(3, 2), least(3, 3), least(3, 4), least(5, 4), least(5, 5)],
             [1, 1, 3, 3, 3, 5]

@@ -10,21 +10,20 @@ use crate::http::{Response, probe};
 /// A snapshot of a node's readiness and metrics.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Snapshot {
-    /// Whether it accepts traffic.
     pub is_ready: bool,
     page: Vec<(String, f64)>,
 }
 
 impl Snapshot {
     /// Queries the node with this ops address.
-    pub fn at(ops: SocketAddr) -> anyhow::Result<Self> {
+    pub fn fetch(ops: SocketAddr) -> anyhow::Result<Self> {
         let Response { status, body: page } = probe(ops, "/metrics", None)?;
         ensure!(status == 200, "/metrics: {status}");
-        Ok(Self::of(&page, probe(ops, "/readyz", None)?.status == 200))
+        Ok(Self::from_metrics(&page, probe(ops, "/readyz", None)?.status == 200))
     }
 
     /// Builds a snapshot from a metrics page that the caller has fetched.
-    pub fn of(page: &str, is_ready: bool) -> Self {
+    pub fn from_metrics(page: &str, is_ready: bool) -> Self {
         Self { is_ready, page: read(page) }
     }
 
@@ -43,22 +42,22 @@ impl Snapshot {
     }
 
     /// Whether it is the Raft leader.
-    pub fn leads(&self) -> bool {
+    pub fn is_leader(&self) -> bool {
         self.count("holdfast_raft_leads") == 1
     }
 
     /// The number of shards that it serves.
-    pub fn owned(&self) -> usize {
+    pub fn owned_shards(&self) -> usize {
         self.count("holdfast_shards_owned")
     }
 
     /// The number of nodes that are up in its ownership map.
-    pub fn up(&self) -> usize {
+    pub fn nodes_up(&self) -> usize {
         self.count("holdfast_nodes_up")
     }
 
     /// The name, labels and value of every series that starts with `prefix`.
-    pub fn lines<'a>(&'a self, prefix: &'a str) -> impl Iterator<Item = (&'a str, f64)> + 'a {
+    pub fn series<'a>(&'a self, prefix: &'a str) -> impl Iterator<Item = (&'a str, f64)> + 'a {
         self.page
             .iter()
             .filter(move |(line, _)| line.starts_with(prefix))
@@ -83,10 +82,10 @@ mod tests {
 
     #[test]
     fn metrics_are_summed_by_name_and_label() {
-        let snapshot = Snapshot::of(PAGE, true);
+        let snapshot = Snapshot::from_metrics(PAGE, true);
         assert!((snapshot.sum("holdfast_links", "connected") - 2.0).abs() < 1e-9);
         assert!((snapshot.sum("holdfast_links", "") - 3.0).abs() < 1e-9);
-        assert!(snapshot.leads());
-        assert_eq!(snapshot.owned(), 0);
+        assert!(snapshot.is_leader());
+        assert_eq!(snapshot.owned_shards(), 0);
     }
 }

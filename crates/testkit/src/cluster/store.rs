@@ -9,70 +9,80 @@ use anyhow::{Context as _, ensure};
 use serde_json::{Value, json};
 
 use crate::cassandra::cql::{Client, ConnectOptions, Consistency};
-use crate::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, named, ready};
+use crate::cassandra::{
+    CONTACT_POINTS_VARIABLE, Cluster, ClusterLayout, Settings, Version, contact_points, ready,
+};
 
 /// The last octet of the address of the first Cassandra server that `cluster up` starts.
-const FIRST: u8 = 161;
-/// The prefix of every keyspace that this module creates or drops.
-const PREFIX: &str = "holdfast_try_";
+const FIRST_SERVER_OCTET: u8 = 161;
+const KEYSPACE_PREFIX: &str = "holdfast_try_";
 
 /// The store that the nodes of a local cluster use.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Store {
     /// The contact points, separated by commas.
-    points: String,
+    contact_points: String,
     datacenter: String,
     keyspace: String,
     /// The replication factor; 0 for the embedded store.
-    servers: u8,
+    replication_factor: u8,
     /// The last octet of the first server's address. `None` unless [`Self::started`] started the servers.
     /// Only such servers are stopped together with the local cluster.
-    started: Option<u8>,
+    started_octet: Option<u8>,
 }
 
 impl Store {
     /// Describes a keyspace on servers that are already running.
-    pub fn at(points: String, servers: u8, name: &str) -> Self {
+    pub fn on_servers(points: String, servers: u8, name: &str) -> Self {
         let datacenter = std::env::var("HOLDFAST_CASSANDRA_DATACENTER");
         let datacenter = datacenter.unwrap_or_else(|_| "datacenter1".to_owned());
-        Self { points, datacenter, keyspace: format!("{PREFIX}{name}"), servers, started: None }
+        Self {
+            contact_points: points,
+            datacenter,
+            keyspace: format!("{KEYSPACE_PREFIX}{name}"),
+            replication_factor: servers,
+            started_octet: None,
+        }
     }
 
     /// The embedded store, which only a single node can use.
     pub fn embedded() -> Self {
-        Self::at(String::new(), 0, "embedded")
+        Self::on_servers(String::new(), 0, "embedded")
     }
 
     /// Describes a keyspace on the servers that `HOLDFAST_CASSANDRA` lists; `None` if that variable is not
     /// set.
-    pub fn named(name: &str) -> Option<Self> {
-        let points = named()?;
+    pub fn from_env(name: &str) -> Option<Self> {
+        let points = contact_points()?;
         let servers = u8::try_from(points.split(',').count()).unwrap_or(3).min(3);
-        eprintln!("--- using the Cassandra in {VARIABLE}: {points}");
-        Some(Self::at(points, servers, name))
+        eprintln!("--- using the Cassandra in {CONTACT_POINTS_VARIABLE}: {points}");
+        Some(Self::on_servers(points, servers, name))
     }
 
     /// Starts Cassandra servers, and describes a keyspace on them. The servers run until [`Self::stop`] is
     /// called.
-    pub fn started(servers: u8, name: &str) -> anyhow::Result<Self> {
-        let layout = ClusterLayout { first: FIRST };
+    pub fn start_servers(servers: u8, name: &str) -> anyhow::Result<Self> {
+        let layout = ClusterLayout { first_octet: FIRST_SERVER_OCTET };
         eprintln!("--- start {servers} server(s) of Apache Cassandra at {}", layout.ip(1));
-        let cluster = Cluster::up(layout, Settings::of(servers, Version::V5_0), false)?;
-        Ok(Self { started: Some(FIRST), ..Self::at(cluster.contact_points(), servers, name) })
+        let cluster = Cluster::up(layout, Settings::with_nodes(servers, Version::V5_0), false)?;
+        Ok(Self {
+            started_octet: Some(FIRST_SERVER_OCTET),
+            ..Self::on_servers(cluster.contact_points(), servers, name)
+        })
     }
 
     /// Applies the schema. If `fresh` is true, drops the keyspace first.
-    pub fn prepare(&self, binary: &Path, fresh: bool) -> anyhow::Result<()> {
-        if let Some(first) = self.started {
+    pub fn apply_schema(&self, binary: &Path, fresh: bool) -> anyhow::Result<()> {
+        if let Some(first) = self.started_octet {
             // Restart any server that an earlier command stopped, and clear any other injected fault.
-            Cluster::find(ClusterLayout { first })?.clear_faults()?;
+            Cluster::find(ClusterLayout { first_octet: first })?.clear_faults()?;
         }
         if fresh {
             self.drop_keyspace()?;
         }
-        let replication = format!("{}:{}", self.datacenter, self.servers);
+        let replication = format!("{}:{}", self.datacenter, self.replication_factor);
         let mut schema = Command::new(binary);
-        schema.args(["schema", "apply", "--replication", &replication]).envs(self.variables());
+        schema.args(["schema", "apply", "--replication", &replication]).envs(self.env_vars());
         eprintln!("--- apply the schema");
         let done = schema.output().context("cannot run `holdfast schema apply`")?;
         ensure!(done.status.success(), "cannot apply the schema: {}", String::from_utf8_lossy(&done.stderr));
@@ -81,7 +91,7 @@ impl Store {
 
     /// Connects to the first contact point.
     pub fn connect(&self) -> anyhow::Result<Client> {
-        let point = self.points.split(',').next().unwrap_or_default();
+        let point = self.contact_points.split(',').next().unwrap_or_default();
         let address: SocketAddr =
             point.to_socket_addrs()?.next().context("the contact point resolves to no address")?;
         Client::connect(address, ConnectOptions::default())
@@ -100,13 +110,13 @@ impl Store {
     }
 
     /// A table's name, qualified by the keyspace.
-    pub fn table(&self, name: &str) -> String {
+    pub fn qualified_table(&self, name: &str) -> String {
         format!("{}.{name}", self.keyspace)
     }
 
     fn drop_keyspace(&self) -> anyhow::Result<()> {
         ensure!(
-            self.keyspace.starts_with(PREFIX),
+            self.keyspace.starts_with(KEYSPACE_PREFIX),
             "the keyspace {} was not created by this tool",
             self.keyspace
         );
@@ -118,48 +128,52 @@ impl Store {
     }
 
     /// The environment variables that configure a node for this store.
-    pub fn variables(&self) -> Vec<(&'static str, String)> {
+    pub fn env_vars(&self) -> Vec<(&'static str, String)> {
         let cassandra = [
             ("HOLDFAST_STORE__KIND", "cassandra".to_owned()),
-            ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", self.points.clone()),
+            ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", self.contact_points.clone()),
             ("HOLDFAST_STORE__CASSANDRA__DATACENTER", self.datacenter.clone()),
             ("HOLDFAST_STORE__CASSANDRA__ALLOW_UNSYNCED_COMMITLOG", "true".to_owned()),
             ("HOLDFAST_STORE__CASSANDRA__KEYSPACE", self.keyspace.clone()),
         ];
-        cassandra.into_iter().filter(|_| self.servers > 0).chain(crate::node::test_switches()).collect()
+        cassandra
+            .into_iter()
+            .filter(|_| self.replication_factor > 0)
+            .chain(crate::node::test_env_vars())
+            .collect()
     }
 
     /// Stops the servers that were started for this store, and keeps their data.
     pub fn stop(&self) -> anyhow::Result<()> {
-        match self.started {
-            Some(first) => Cluster::find(ClusterLayout { first })?.down(),
+        match self.started_octet {
+            Some(first) => Cluster::find(ClusterLayout { first_octet: first })?.down(),
             None => Ok(()),
         }
     }
 
     /// Describes the store in one line, for progress and error messages.
-    pub fn about(&self) -> String {
-        format!("Cassandra at {}, keyspace {}", self.points, self.keyspace)
+    pub fn describe(&self) -> String {
+        format!("Cassandra at {}, keyspace {}", self.contact_points, self.keyspace)
     }
 
     /// Converts the store's description to JSON, so that later commands can load the description.
-    pub fn json(&self) -> Value {
+    pub fn to_json(&self) -> Value {
         json!({
-            "points": self.points, "datacenter": self.datacenter, "keyspace": self.keyspace,
-            "servers": self.servers, "started": self.started,
+            "points": self.contact_points, "datacenter": self.datacenter, "keyspace": self.keyspace,
+            "servers": self.replication_factor, "started": self.started_octet,
         })
     }
 
-    /// Parses the result of [`Self::json`].
-    pub fn of(value: &Value) -> Option<Self> {
+    /// Parses the result of [`Self::to_json`].
+    pub fn from_json(value: &Value) -> Option<Self> {
         let text = |name: &str| Some(value[name].as_str()?.to_owned());
         let small = |name: &str| u8::try_from(value[name].as_u64()?).ok();
         Some(Self {
-            points: text("points")?,
+            contact_points: text("points")?,
             datacenter: text("datacenter")?,
             keyspace: text("keyspace")?,
-            servers: small("servers")?,
-            started: small("started"),
+            replication_factor: small("servers")?,
+            started_octet: small("started"),
         })
     }
 }

@@ -10,16 +10,13 @@ use crate::tls::Authority;
 
 /// The TLS files of one process.
 #[derive(Debug, Clone)]
-pub struct Files {
-    /// The process's certificate.
+pub struct TlsFiles {
     pub certificate: PathBuf,
-    /// The key of the certificate.
     pub key: PathBuf,
-    /// The certificate of the CA that the process trusts.
     pub ca: PathBuf,
 }
 
-impl Files {
+impl TlsFiles {
     fn of(folder: &Path, name: &str) -> Self {
         let file = |name: String| folder.join(name);
         Self {
@@ -30,7 +27,7 @@ impl Files {
     }
 
     /// The environment variables that configure a process to use these files.
-    pub fn variables(&self) -> [(&'static str, &Path); 3] {
+    pub fn env_vars(&self) -> [(&'static str, &Path); 3] {
         [
             ("HOLDFAST_LISTEN__PEER__TLS_CERTIFICATE", &self.certificate),
             ("HOLDFAST_LISTEN__PEER__TLS_KEY", &self.key),
@@ -40,31 +37,31 @@ impl Files {
 }
 
 /// Returns the TLS files for a process that listens on the loopback address. Generates any missing files.
-pub fn ensure(folder: &Path, name: &str) -> anyhow::Result<Files> {
+pub fn ensure(folder: &Path, name: &str) -> anyhow::Result<TlsFiles> {
     ensure_for(folder, name, &["127.0.0.1", "localhost"])
 }
 
 /// Like [`ensure`], but issues the certificate for `hosts`, which are host names or IP addresses.
-pub fn ensure_for(folder: &Path, name: &str, hosts: &[&str]) -> anyhow::Result<Files> {
+pub fn ensure_for(folder: &Path, name: &str, hosts: &[&str]) -> anyhow::Result<TlsFiles> {
     std::fs::create_dir_all(folder)?;
-    let files = Files::of(folder, name);
+    let files = TlsFiles::of(folder, name);
     let ca_key = folder.join("ca.key");
     if !files.ca.is_file() {
         let authority = Authority::generate()?;
-        write(&ca_key, &authority.key_pem())?;
-        write(&files.ca, &authority.certificate.pem())?;
+        write_private(&ca_key, &authority.key_pem())?;
+        write_private(&files.ca, &authority.certificate.pem())?;
     }
     if !files.certificate.is_file() {
         let key = std::fs::read_to_string(&ca_key).context("cannot read the CA key")?;
         let issued = Authority::with_key(KeyPair::from_pem(&key)?)?.issue(hosts)?;
-        write(&files.key, &issued.signing_key.serialize_pem())?;
-        write(&files.certificate, &issued.cert.pem())?;
+        write_private(&files.key, &issued.signing_key.serialize_pem())?;
+        write_private(&files.certificate, &issued.cert.pem())?;
     }
     Ok(files)
 }
 
 /// Writes a file that only its owner can read.
-pub fn write(file: &Path, text: &str) -> anyhow::Result<()> {
+pub fn write_private(file: &Path, text: &str) -> anyhow::Result<()> {
     use std::io::Write as _;
     let opened = std::fs::File::options().create(true).write(true).truncate(true).mode(0o600).open(file);
     opened

@@ -5,7 +5,7 @@
 use std::process::Command;
 
 /// The packages that have the feature `test-util` when Cargo follows these kinds of dependencies.
-fn with_test_util(edges: &str) -> Vec<String> {
+fn packages_with_test_util(edges: &str) -> Vec<String> {
     let mut tree = Command::new(env!("CARGO"));
     // Workspace members share features, so any of them could enable it for the server.
     tree.args(["tree", "--workspace", "--locked", "--prefix=none", "--format={f} {p}", "--edges", edges]);
@@ -18,7 +18,10 @@ fn with_test_util(edges: &str) -> Vec<String> {
 
 #[test]
 fn a_release_build_never_enables_test_util() {
-    assert!(!with_test_util("normal,build,dev").is_empty(), "the check must detect it in the test build");
-    let enabled = with_test_util("normal,build");
+    assert!(
+        !packages_with_test_util("normal,build,dev").is_empty(),
+        "the check must detect it in the test build"
+    );
+    let enabled = packages_with_test_util("normal,build");
     assert!(enabled.is_empty(), "enable `test-util` only in dev-dependencies: {enabled:#?}");
 }

@@ -3,15 +3,15 @@
 use std::ops::Range;
 
 /// How deep an escape may itself be escaped, as in a URL inside a URL (`%2520`).
-const NESTING: usize = 3;
+const NESTING_MAX: usize = 3;
 /// The longest emphasis marker. A longer run of stars is a masked value.
-const MARKER_BYTES: usize = 3;
+const EMPHASIS_BYTES_MAX: usize = 3;
 /// What markup stands for: the word joiner, which `fold` removes.
-const INVISIBLE: char = '\u{2060}';
+const WORD_JOINER: char = '\u{2060}';
 
 /// One interpretation of a text. It is unknown whether a text is encoded, so the rules try each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Reading {
+pub(super) enum Interpretation {
     /// Every character stands for itself.
     Literal,
     /// `%20`, `+`, `\n`, `\u0020` and `&nbsp;` stand for other characters.
@@ -20,7 +20,7 @@ pub(super) enum Reading {
     Formatted,
 }
 
-impl Reading {
+impl Interpretation {
     /// The characters of a text, each with the bytes that encode it.
     pub(super) fn characters(self, text: &str) -> impl Iterator<Item = (Range<usize>, char)> {
         let mut at = 0;
@@ -28,8 +28,8 @@ impl Reading {
             let literal = text[at..].chars().next()?;
             let decoded = match self {
                 Self::Literal => None,
-                Self::Decoded => escape(text.as_bytes(), at),
-                Self::Formatted => markup(text.as_bytes(), at).map(|width| (width, INVISIBLE)),
+                Self::Decoded => decode_escape(text.as_bytes(), at),
+                Self::Formatted => markup_width(text.as_bytes(), at).map(|width| (width, WORD_JOINER)),
             };
             let (width, c) = decoded.unwrap_or((literal.len_utf8(), literal));
             at += width;
@@ -41,17 +41,17 @@ impl Reading {
 /// Whether the decoded reading differs from the literal one.
 pub(super) fn has_escapes(text: &str) -> bool {
     let may_start = |(_, byte): &(usize, u8)| matches!(byte, b'%' | b'\\' | b'&' | b'+');
-    text.bytes().enumerate().filter(may_start).any(|(at, _)| escape(text.as_bytes(), at).is_some())
+    text.bytes().enumerate().filter(may_start).any(|(at, _)| decode_escape(text.as_bytes(), at).is_some())
 }
 
 /// Whether the formatted reading differs from the literal one. A bracket alone starts no link.
 pub(super) fn has_markup(text: &str) -> bool {
     let may_start = |(_, byte): &(usize, u8)| matches!(byte, b'*' | b'_' | b'~' | b'`' | b']' | b'\\');
-    text.bytes().enumerate().filter(may_start).any(|(at, _)| markup(text.as_bytes(), at).is_some())
+    text.bytes().enumerate().filter(may_start).any(|(at, _)| markup_width(text.as_bytes(), at).is_some())
 }
 
 /// The width of the markup at this offset. Markers need not be paired, because renderers pair them differently.
-fn markup(text: &[u8], at: usize) -> Option<usize> {
+fn markup_width(text: &[u8], at: usize) -> Option<usize> {
     match &text[at..] {
         [b'[' | b'`', ..] => Some(1),
         [b'\\', next, ..] => next.is_ascii_punctuation().then_some(1),
@@ -61,26 +61,27 @@ fn markup(text: &[u8], at: usize) -> Option<usize> {
             (target[end] == b')').then_some(end + 3)
         }
         rest @ [sign @ (b'*' | b'_' | b'~'), ..] => {
-            let width = rest.iter().take(MARKER_BYTES + 1).take_while(|byte| *byte == sign).count();
+            let width = rest.iter().take(EMPHASIS_BYTES_MAX + 1).take_while(|byte| *byte == sign).count();
             let sides = [*text[..at].last().unwrap_or(&b' '), *rest.get(width).unwrap_or(&b' ')];
             // As in `a_b` and `2 * 3`. Only a star can emphasize part of a word.
             let is_content = width == 1 && *sign != b'*' && sides.iter().all(u8::is_ascii_alphanumeric)
                 || sides.iter().all(u8::is_ascii_whitespace);
-            (width <= MARKER_BYTES && sides[0] != *sign && !is_content).then_some(width)
+            (width <= EMPHASIS_BYTES_MAX && sides[0] != *sign && !is_content).then_some(width)
         }
         _ => None,
     }
 }
 
 /// The width and meaning of the escape at this offset.
-fn escape(text: &[u8], at: usize) -> Option<(usize, char)> {
+fn decode_escape(text: &[u8], at: usize) -> Option<(usize, char)> {
     let rest = &text[at..];
     match rest[0] {
-        b'%' => percent(rest),
+        b'%' => decode_percent(rest),
         b'\\' => {
             // Each level of JSON inside JSON doubles the backslashes.
-            let extra = rest[1..].iter().take((1 << NESTING) - 1).take_while(|byte| **byte == b'\\').count();
-            backslash(&rest[extra..]).map(|(width, c)| (extra + width, c))
+            let extra =
+                rest[1..].iter().take((1 << NESTING_MAX) - 1).take_while(|byte| **byte == b'\\').count();
+            decode_backslash(&rest[extra..]).map(|(width, c)| (extra + width, c))
         }
         b'&' => rest.starts_with(b"&nbsp;").then_some((6, ' ')),
         // After a space, a plus is the sign of an amount or of a phone number.
@@ -89,8 +90,7 @@ fn escape(text: &[u8], at: usize) -> Option<(usize, char)> {
     }
 }
 
-/// One percent-encoded UTF-8 character.
-fn percent(text: &[u8]) -> Option<(usize, char)> {
+fn decode_percent(text: &[u8]) -> Option<(usize, char)> {
     let mut bytes = [0; 4];
     let mut at = 0;
     for length in 1..=bytes.len() {
@@ -109,12 +109,12 @@ fn percent_byte(text: &[u8]) -> Option<(usize, u8)> {
     // Encoders escape punctuation and non-ASCII bytes only: `%2541` is a percent sign followed by 41.
     let is_escape = |byte: u8| !byte.is_ascii_alphanumeric() && (byte >= b' ' || byte.is_ascii_whitespace());
     let is_wrapper = |level: &usize| pair(*level) == Some(b'%') && pair(level + 1).is_some_and(is_escape);
-    let level = (0..NESTING).take_while(is_wrapper).count();
+    let level = (0..NESTING_MAX).take_while(is_wrapper).count();
     Some((3 + level * 2, pair(level)?))
 }
 
 /// One JSON escape that stands for a line break, a tab, a slash or a code point.
-pub(super) fn backslash(text: &[u8]) -> Option<(usize, char)> {
+pub(super) fn decode_backslash(text: &[u8]) -> Option<(usize, char)> {
     let unit = |at: usize| hex(text.get(at..at + 6)?.strip_prefix(b"\\u")?);
     match text.get(1)? {
         b'n' => Some((2, '\n')),

@@ -1,8 +1,8 @@
 //! Masks a text file in place. Its size and encoding stay, so a custom rule's replacement is not used.
 
-use super::{HIDDEN, MaskStyle, Masks, Rule, fold};
+use super::{MASK_CHAR, MaskStyle, Masks, Rule, fold};
 
-const STAR: u8 = HIDDEN as u8;
+const STAR: u8 = MASK_CHAR as u8;
 
 impl Masks {
     /// Only the rule for cards, and the exceptions.
@@ -23,7 +23,7 @@ impl Masks {
             // 0xA0 is the no-break space of the legacy encodings.
             text.extend(chunk.invalid().iter().map(|byte| if *byte == 0xa0 { ' ' } else { '?' }));
         }
-        self.each_hidden(&text, |at, c| bytes[at..at + c.len_utf8()].fill(STAR));
+        self.for_each_masked_char(&text, |at, c| bytes[at..at + c.len_utf8()].fill(STAR));
         if !bytes.contains(&0) {
             return;
         }
@@ -33,19 +33,19 @@ impl Masks {
             let ascii =
                 |unit: &[u8; 2]| fold::folded(char::from_u32(decode(*unit).into())?).filter(char::is_ascii);
             let text: String = units.iter().map(|unit| ascii(unit).unwrap_or('?')).collect();
-            self.each_hidden(&text, |at, _| units[at] = star);
+            self.for_each_masked_char(&text, |at, _| units[at] = star);
         }
     }
 
     /// Visits each character that a star replaces, with its offset.
-    fn each_hidden(&self, text: &str, mut visit: impl FnMut(usize, char)) {
+    fn for_each_masked_char(&self, text: &str, mut visit: impl FnMut(usize, char)) {
         if !self.may_match(text, "") {
             return;
         }
         for hit in self.merged_hits(text, "") {
             let visible =
                 if let MaskStyle::Stars { visible_digits } = hit.cover { visible_digits } else { 0 };
-            let characters = super::stars(&text[hit.place.clone()], hit.reading, visible);
+            let characters = super::chars_to_star(&text[hit.place.clone()], hit.reading, visible);
             for (place, _) in characters.filter(|(_, is_hidden)| *is_hidden) {
                 let start = hit.place.start + place.start;
                 text[start..start + place.len()].char_indices().for_each(|(at, c)| visit(start + at, c));

@@ -6,11 +6,11 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
-use super::escapes::Reading;
+use super::escapes::Interpretation;
 
 /// The code point of each script's digit zero, in ascending order. The digits 1 to 9 have the next nine code
 /// points.
-const ZEROS: [u32; 77] = [
+const DIGIT_ZEROS: [u32; 77] = [
     0x30, 0x660, 0x6f0, 0x7c0, 0x966, 0x9e6, 0xa66, 0xae6, 0xb66, 0xbe6, 0xc66, 0xce6, 0xd66, 0xde6, 0xe50,
     0xed0, 0xf20, 0x1040, 0x1090, 0x17e0, 0x1810, 0x1946, 0x19d0, 0x1a80, 0x1a90, 0x1b50, 0x1bb0, 0x1c40,
     0x1c50, 0xa620, 0xa8d0, 0xa900, 0xa9d0, 0xa9f0, 0xaa50, 0xabf0, 0xff10, 0x104a0, 0x10d30, 0x10d40,
@@ -20,13 +20,12 @@ const ZEROS: [u32; 77] = [
     0x1e4f0, 0x1e5f1, 0x1e950, 0x1fbf0,
 ];
 
-/// The value of a decimal digit of any script.
-pub(super) fn digit(c: char) -> Option<u8> {
+pub(super) fn digit_value(c: char) -> Option<u8> {
     if c.is_ascii() {
         return c.is_ascii_digit().then(|| c as u8 - b'0');
     }
     let code = u32::from(c);
-    let zero = ZEROS[ZEROS.partition_point(|zero| *zero <= code) - 1];
+    let zero = DIGIT_ZEROS[DIGIT_ZEROS.partition_point(|zero| *zero <= code) - 1];
     (code < zero + 10).then(|| (code - zero) as u8)
 }
 
@@ -56,7 +55,7 @@ pub(super) fn folded(c: char) -> Option<char> {
         // Full-width forms of ASCII.
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c) - 0xfee0),
         _ if c.is_whitespace() => Some(' '),
-        _ => Some(digit(c).map_or(c, |value| char::from(b'0' + value))),
+        _ => Some(digit_value(c).map_or(c, |value| char::from(b'0' + value))),
     }
 }
 
@@ -66,13 +65,13 @@ pub(super) struct Folded<'a> {
     pub(super) text: Cow<'a, str>,
     /// For each byte of `text`, the offset and width of its character in the original. Empty if `text` is the
     /// unchanged original.
-    places: Vec<(u32, u32)>,
+    original_spans: Vec<(u32, u32)>,
 }
 
 impl<'a> Folded<'a> {
-    pub(super) fn new(original: &'a str, reading: Reading) -> Self {
-        if reading == Reading::Literal && original.is_ascii() {
-            return Self { text: Cow::Borrowed(original), places: Vec::new() };
+    pub(super) fn new(original: &'a str, reading: Interpretation) -> Self {
+        if reading == Interpretation::Literal && original.is_ascii() {
+            return Self { text: Cow::Borrowed(original), original_spans: Vec::new() };
         }
         let mut text = String::with_capacity(original.len());
         let mut places = Vec::with_capacity(original.len());
@@ -82,15 +81,15 @@ impl<'a> Folded<'a> {
                 places.resize(text.len(), (place.start as u32, place.len() as u32));
             }
         }
-        Self { text: Cow::Owned(text), places }
+        Self { text: Cow::Owned(text), original_spans: places }
     }
 
-    /// Maps a non-empty byte range of `text` to the corresponding range of the original.
-    pub(super) fn original(&self, part: &Range<usize>) -> Range<usize> {
-        if self.places.is_empty() {
+    pub(super) fn original_range(&self, part: &Range<usize>) -> Range<usize> {
+        if self.original_spans.is_empty() {
             return part.clone();
         }
-        let ((start, _), (last, width)) = (self.places[part.start], self.places[part.end - 1]);
+        let ((start, _), (last, width)) =
+            (self.original_spans[part.start], self.original_spans[part.end - 1]);
         start as usize..last as usize + width as usize
     }
 }

@@ -5,11 +5,11 @@ use std::borrow::Cow;
 use std::fmt::Write as _;
 use std::ops::Range;
 
-use super::escapes::{Reading, backslash};
-use super::{Hit, Keys, MaskStyle, Masked, Masks};
+use super::escapes::{Interpretation, decode_backslash};
+use super::{DistinctKeys, Hit, MaskStyle, Masked, Masks};
 
 /// Levels of JSON inside a JSON string that stay valid. Deeper levels are masked as text.
-pub(super) const NESTING: usize = 3;
+pub(super) const NESTING_MAX: usize = 3;
 
 /// A string, with its quotes, or a number.
 pub(super) struct Token {
@@ -93,19 +93,18 @@ fn escape(text: &[u8]) -> Option<(usize, char)> {
         b'\\' => Some((2, '\\')),
         b'b' => Some((2, '\u{8}')),
         b'f' => Some((2, '\u{c}')),
-        _ => backslash(text),
+        _ => decode_backslash(text),
     }
 }
 
 impl Token {
-    /// The token's byte range, excluding the quotes.
-    fn content(&self, text: &str) -> Range<usize> {
+    fn unquoted_range(&self, text: &str) -> Range<usize> {
         let quote = usize::from(text.as_bytes()[self.place.start] == b'"');
         self.place.start + quote..self.place.end - quote
     }
 
     fn decode<'a>(&self, text: &'a str) -> Cow<'a, str> {
-        let mut rest = &text[self.content(text)];
+        let mut rest = &text[self.unquoted_range(text)];
         let mut decoded = String::new();
         while let Some(at) = rest.find('\\') {
             let (width, c) = escape(&rest.as_bytes()[at..]).unwrap_or((1, '\\'));
@@ -137,18 +136,18 @@ fn push_quoted(out: &mut String, value: &str) {
 
 impl Masks {
     /// Masks each token. A masked number becomes a string.
-    pub(super) fn hide_json<'a>(&self, text: &'a str, tokens: &[Token], depth: usize) -> Masked<'a> {
+    pub(super) fn mask_json<'a>(&self, text: &'a str, tokens: &[Token], depth: usize) -> Masked<'a> {
         let spanning = self.spanning_hits(text);
         let mut shown = String::new();
         let mut live = String::new();
         let mut hits = Vec::new();
         let mut copied = 0;
         let mut has_live = false;
-        let mut keys = Keys::default();
+        let mut keys = DistinctKeys::default();
         let mut key = Cow::Borrowed("");
         for token in tokens {
             let value = token.decode(text);
-            let content = token.content(text);
+            let content = token.unquoted_range(text);
             let hit = spanning.get(spanning.partition_point(|hit| hit.place.end <= content.start));
             let masked = match hit.filter(|hit| hit.place.start < content.end) {
                 Some(hit) if !matches!(hit.cover, MaskStyle::Keep) => hide_whole(&value, hit.rule),
@@ -159,13 +158,15 @@ impl Masks {
             };
             if let Cow::Owned(new) = masked.text {
                 let new = if token.is_key { keys.distinct(&value, new) } else { new };
-                has_live |= masked.live.is_some();
-                for (out, value) in [(&mut shown, &new), (&mut live, masked.live.as_ref().unwrap_or(&new))] {
+                has_live |= masked.revealable_text.is_some();
+                for (out, value) in
+                    [(&mut shown, &new), (&mut live, masked.revealable_text.as_ref().unwrap_or(&new))]
+                {
                     out.push_str(&text[copied..token.place.start]);
                     push_quoted(out, value);
                 }
                 copied = token.place.end;
-                hits.extend(masked.hits);
+                hits.extend(masked.matched_rules);
             }
             if token.is_key {
                 key = value;
@@ -175,7 +176,11 @@ impl Masks {
             return Masked::unchanged(text);
         }
         let rest = &text[copied..];
-        Masked { text: Cow::Owned(shown + rest), hits, live: has_live.then(|| live + rest) }
+        Masked {
+            text: Cow::Owned(shown + rest),
+            matched_rules: hits,
+            revealable_text: has_live.then(|| live + rest),
+        }
     }
 
     /// Matches of custom patterns that include JSON syntax, such as `"pin":\d+`, in order and not
@@ -184,7 +189,7 @@ impl Masks {
         if !self.has_custom() {
             return Vec::new();
         }
-        let mut hits = self.hits(text, Reading::Literal, "");
+        let mut hits = self.hits(text, Interpretation::Literal, "");
         hits.retain(|hit| text[hit.place.clone()].contains('"'));
         hits.sort_by_key(|hit| hit.place.start);
         hits.dedup_by(|hit, earlier| {
@@ -200,6 +205,6 @@ impl Masks {
 
 fn hide_whole(value: &str, rule: usize) -> Masked<'static> {
     let mut shown = String::new();
-    MaskStyle::Stars { visible_digits: 0 }.put(value, Reading::Literal, &mut shown);
-    Masked { text: Cow::Owned(shown), hits: vec![rule], live: None }
+    MaskStyle::Stars { visible_digits: 0 }.put(value, Interpretation::Literal, &mut shown);
+    Masked { text: Cow::Owned(shown), matched_rules: vec![rule], revealable_text: None }
 }

@@ -1,13 +1,11 @@
 //! What the words before a number call it. A label only settles numbers whose digits and grouping are
 //! ambiguous.
 
-/// Bytes before a number that are searched for a label.
-const WINDOW_BYTES: usize = 48;
-/// Words before a number that are searched for a label.
-const WINDOW_WORDS: usize = 5;
+const LOOKBACK_BYTES: usize = 48;
+const LOOKBACK_WORDS: usize = 5;
 
 /// A leading `=` requires the whole word; other entries match inside compounds and scripts without spaces.
-const CARD: &str = "card =cc =pan =visa =amex maestro diners =jcb unionpay rupay =elo karte carte =carta \
+const CARD_LABELS: &str = "card =cc =pan =visa =amex maestro diners =jcb unionpay rupay =elo karte carte =carta \
     cartão cartao tarjeta kaart =kart =karta =karty =kartu =kort карт κάρτα بطاق کارت כרטיס कार्ड บัตร =thẻ 卡 カード 카드";
 const PHONE: &str = "phone =tel telef teléf téléph =call =cell celular mobil móvil =handy whatsapp =sms =fax \
     телефон هاتف 电话 電話 手机 전화";
@@ -15,12 +13,11 @@ const REFERENCE: &str = "order tracking parcel package shipment invoice receipt 
     =iccid =isbn =ean =sku =ref reference transaction bestell auftrag sendung paket rechnung commande colis \
     facture factura fattura pedido ordine заказ 订单 注文 주문";
 /// Words that may stand between a reference label and its number.
-const FILLER: &str =
+const REFERENCE_FILLERS: &str =
     "=no =nr =n =num =number =nummer =numero =número =numéro =id =code =is =was =ist =de =es =est";
 /// More words that may follow a phone label: "call me on".
-const PHONE_FILLER: &str = "=me =us =at =on =back =mich =unter =au =al";
+const PHONE_FILLERS: &str = "=me =us =at =on =back =mich =unter =au =al";
 
-/// What a number is called.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Label {
     Card,
@@ -31,16 +28,15 @@ pub(super) enum Label {
 }
 
 impl Label {
-    /// The nearest label at the end of a text.
-    pub(super) fn before(text: &str) -> Self {
+    pub(super) fn nearest_at_end(text: &str) -> Self {
         let start =
-            (text.len().saturating_sub(WINDOW_BYTES)..text.len()).find(|at| text.is_char_boundary(*at));
+            (text.len().saturating_sub(LOOKBACK_BYTES)..text.len()).find(|at| text.is_char_boundary(*at));
         let window = text[start.unwrap_or(text.len())..].to_lowercase();
         let words = window.rsplit(|c: char| c.is_ascii() && !c.is_ascii_alphabetic());
         let mut is_adjacent = true;
         let mut is_near = true;
-        for word in words.filter(|word| !word.is_empty()).take(WINDOW_WORDS) {
-            if is_listed(CARD, word) {
+        for word in words.filter(|word| !word.is_empty()).take(LOOKBACK_WORDS) {
+            if is_listed(CARD_LABELS, word) {
                 return Self::Card;
             }
             if is_near && is_listed(PHONE, word) {
@@ -50,8 +46,8 @@ impl Label {
             if is_adjacent && is_listed(REFERENCE, word) {
                 return Self::Reference;
             }
-            is_adjacent &= is_listed(FILLER, word);
-            is_near &= is_listed(FILLER, word) || is_listed(PHONE_FILLER, word);
+            is_adjacent &= is_listed(REFERENCE_FILLERS, word);
+            is_near &= is_listed(REFERENCE_FILLERS, word) || is_listed(PHONE_FILLERS, word);
         }
         Self::None
     }

@@ -28,25 +28,23 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use builtin::national::{self, National};
+use builtin::national::{self, IdFormat};
 use builtin::{card, iban, phone, security_code};
-pub use continued::{EARLIER_MESSAGES, EarlierMessages, may_continue};
-use escapes::Reading;
+pub use continued::{EARLIER_MESSAGES_MAX, EarlierMessages, may_continue};
+use escapes::Interpretation;
 use fold::Folded;
 pub use json::is_json;
 use numbers::Scan;
 pub use patterns::{BadPattern, Pattern};
 
-/// The character that replaces each masked character.
-const HIDDEN: char = '*';
-/// Trailing digits of a card that stay readable.
+const MASK_CHAR: char = '*';
 const CARD_VISIBLE_DIGITS: usize = 4;
 /// No built-in rule matches a number with fewer digits, except for a security code.
-const FEWEST_DIGITS: usize = 5;
+const NUMBER_DIGITS_MIN: usize = 5;
 const FEWEST_CODE_DIGITS: usize = 3;
 
 /// The rules that apply if a service's configuration names no rules.
-pub const DEFAULT: [&str; 2] = ["card", "iban"];
+pub const DEFAULT_RULES: [&str; 2] = ["card", "iban"];
 
 #[derive(Clone, Debug)]
 enum Rule {
@@ -54,29 +52,28 @@ enum Rule {
     Iban,
     Email,
     Phone,
-    National(&'static National),
+    National(&'static IdFormat),
     Custom(patterns::Compiled),
 }
 
-/// A rule with its configured name.
 #[derive(Clone, Debug)]
-struct Named {
+struct NamedRule {
     name: String,
     rule: Rule,
     /// Whether staff in the conversation may briefly see the unmasked match.
-    live: bool,
+    is_revealable: bool,
 }
 
 /// The masking rules of a service.
 #[derive(Clone, Debug, Default)]
 pub struct Masks {
-    rules: Vec<Named>,
+    rules: Vec<NamedRule>,
 }
 
 /// Equal masks have the same rules, and therefore mask any text identically.
 impl PartialEq for Masks {
     fn eq(&self, other: &Self) -> bool {
-        let is_same = |(a, b): (&Named, &Named)| match (&a.rule, &b.rule) {
+        let is_same = |(a, b): (&NamedRule, &NamedRule)| match (&a.rule, &b.rule) {
             (Rule::Custom(a), Rule::Custom(b)) => a == b,
             _ => a.name == b.name,
         };
@@ -89,28 +86,27 @@ impl Eq for Masks {}
 /// The result of masking a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Masked<'a> {
-    /// The text with every match masked.
     pub text: Cow<'a, str>,
     /// For each match, in text order, the index of the rule that matched.
-    pub hits: Vec<usize>,
+    pub matched_rules: Vec<usize>,
     /// The text that staff in the conversation may briefly see. `None` if it would be the same as `text`.
-    pub live: Option<String>,
+    pub revealable_text: Option<String>,
 }
 
 impl<'a> Masked<'a> {
     const fn unchanged(text: &'a str) -> Self {
-        Self { text: Cow::Borrowed(text), hits: Vec::new(), live: None }
+        Self { text: Cow::Borrowed(text), matched_rules: Vec::new(), revealable_text: None }
     }
 }
 
 /// Keeps the keys of one map distinct even if their masked forms are equal.
 #[derive(Debug, Default)]
-pub struct Keys {
+pub struct DistinctKeys {
     assigned: BTreeMap<String, String>,
     uses: BTreeMap<String, usize>,
 }
 
-impl Keys {
+impl DistinctKeys {
     /// The masked key, followed by `~2`, `~3` and so on if another key had the same masked form.
     pub fn distinct(&mut self, original: &str, masked: String) -> String {
         let assign = || {
@@ -122,21 +118,20 @@ impl Keys {
     }
 }
 
-/// How a match is masked.
 #[derive(Clone, Debug)]
 enum MaskStyle {
     /// Stars replace the match's letters and digits, except for the last `visible_digits` digits.
-    Stars { visible_digits: usize },
-    /// This text replaces the whole match.
-    Word(String),
+    Stars {
+        visible_digits: usize,
+    },
+    Replacement(String),
     /// The rule defines an exception: the matched text stays unchanged, even if other rules match it too.
     Keep,
 }
 
-/// A rule's match, with its position in the original text.
 struct Hit {
     place: Range<usize>,
-    reading: Reading,
+    reading: Interpretation,
     cover: MaskStyle,
     rule: usize,
 }
@@ -144,18 +139,20 @@ struct Hit {
 /// Decodes percent encoding and backslash escapes. Yields each decoded character with its byte range in
 /// `text`.
 pub fn decoded_characters(text: &str) -> impl Iterator<Item = (Range<usize>, char)> {
-    Reading::Decoded.characters(text)
+    Interpretation::Decoded.characters(text)
 }
 
 /// Whether a built-in rule has this name.
 #[must_use]
-pub fn is_known(name: &str) -> bool {
+pub fn is_builtin(name: &str) -> bool {
     builtin_rule(name).is_some()
 }
 
 /// The names of all built-in rules.
-pub fn known_names() -> impl Iterator<Item = &'static str> {
-    ["card", "iban", "email", "phone"].into_iter().chain(national::ALL.iter().map(|national| national.name))
+pub fn builtin_names() -> impl Iterator<Item = &'static str> {
+    ["card", "iban", "email", "phone"]
+        .into_iter()
+        .chain(national::ID_FORMATS.iter().map(|national| national.name))
 }
 
 fn builtin_rule(name: &str) -> Option<Rule> {
@@ -164,7 +161,7 @@ fn builtin_rule(name: &str) -> Option<Rule> {
         "iban" => Some(Rule::Iban),
         "email" => Some(Rule::Email),
         "phone" => Some(Rule::Phone),
-        _ => national::ALL.iter().find(|national| national.name == name).map(Rule::National),
+        _ => national::ID_FORMATS.iter().find(|national| national.name == name).map(Rule::National),
     }
 }
 
@@ -180,7 +177,7 @@ impl Masks {
             let own = own(name);
             let compiled = || own.and_then(|own| patterns::Compiled::new(own).ok()).map(Rule::Custom);
             let rule = builtin_rule(name).or_else(compiled)?;
-            Some(Named { name: name.to_owned(), rule, live: own.is_some_and(|own| own.live) })
+            Some(NamedRule { name: name.to_owned(), rule, is_revealable: own.is_some_and(|own| own.live) })
         };
         Self { rules: names.into_iter().filter_map(named).collect() }
     }
@@ -191,22 +188,22 @@ impl Masks {
         self.rules.is_empty()
     }
 
-    /// The name of a rule. `rule` is an index from [`Masked::hits`].
+    /// The name of a rule. `rule` is an index from [`Masked::matched_rules`].
     #[must_use]
-    pub fn name(&self, rule: usize) -> &str {
+    pub fn rule_name(&self, rule: usize) -> &str {
         self.rules.get(rule).map_or("", |rule| &rule.name)
     }
 
     /// The text with every match masked. JSON stays valid.
     #[must_use]
-    pub fn hide<'a>(&self, text: &'a str) -> Masked<'a> {
+    pub fn mask<'a>(&self, text: &'a str) -> Masked<'a> {
         self.hide_nested(text, "", 0)
     }
 
-    /// Like [`Self::hide`], for the value of a key-value pair. A key such as `card_number` helps to identify
+    /// Like [`Self::mask`], for the value of a key-value pair. A key such as `card_number` helps to identify
     /// the value.
     #[must_use]
-    pub fn hide_value<'a>(&self, key: &str, text: &'a str) -> Masked<'a> {
+    pub fn mask_value<'a>(&self, key: &str, text: &'a str) -> Masked<'a> {
         self.hide_nested(text, key, 0)
     }
 
@@ -214,10 +211,10 @@ impl Masks {
         if !self.may_match(text, key) {
             return Masked::unchanged(text);
         }
-        if depth < json::NESTING
+        if depth < json::NESTING_MAX
             && let Some(tokens) = json::tokens(text)
         {
-            return self.hide_json(text, &tokens, depth);
+            return self.mask_json(text, &tokens, depth);
         }
         self.covering(text, &self.merged_hits(text, key))
     }
@@ -225,8 +222,8 @@ impl Masks {
     /// A check without allocations, which most texts fail.
     fn may_match(&self, text: &str, key: &str) -> bool {
         let has_number = || match count_digits(text) {
-            FEWEST_DIGITS.. => true,
-            FEWEST_CODE_DIGITS.. => security_code::is_named(text) || security_code::is_named(key),
+            NUMBER_DIGITS_MIN.. => true,
+            FEWEST_CODE_DIGITS.. => security_code::mentions_code(text) || security_code::mentions_code(key),
             _ => false,
         };
         !self.rules.is_empty()
@@ -237,23 +234,29 @@ impl Masks {
         if hits.is_empty() {
             return Masked::unchanged(text);
         }
-        let is_live = |hit: &&Hit| self.rules[hit.rule].live;
+        let is_live = |hit: &&Hit| self.rules[hit.rule].is_revealable;
         let live = hits.iter().any(|hit| is_live(&hit));
-        let live = live.then(|| covered(text, hits.iter().filter(|hit| !is_live(hit))));
-        let shown = covered(text, hits.iter());
-        Masked { text: Cow::Owned(shown), hits: hits.iter().map(|hit| hit.rule).collect(), live }
+        let live = live.then(|| apply_hits(text, hits.iter().filter(|hit| !is_live(hit))));
+        let shown = apply_hits(text, hits.iter());
+        Masked {
+            text: Cow::Owned(shown),
+            matched_rules: hits.iter().map(|hit| hit.rule).collect(),
+            revealable_text: live,
+        }
     }
 
     /// Masks a typing preview. The rules cannot recognize an incomplete number, so every digit is masked. The
     /// exception is a service that has no rule for numbers.
     #[must_use]
-    pub fn hide_unfinished<'a>(&self, text: &'a str) -> Cow<'a, str> {
-        let shown = self.hide(text).text;
+    pub fn mask_preview<'a>(&self, text: &'a str) -> Cow<'a, str> {
+        let shown = self.mask(text).text;
         let numbers = self.rules.iter().any(|named| !matches!(named.rule, Rule::Email));
-        if !numbers || !shown.chars().any(|c| fold::digit(c).is_some()) {
+        if !numbers || !shown.chars().any(|c| fold::digit_value(c).is_some()) {
             return shown;
         }
-        Cow::Owned(shown.chars().map(|c| if fold::digit(c).is_some() { HIDDEN } else { c }).collect())
+        Cow::Owned(
+            shown.chars().map(|c| if fold::digit_value(c).is_some() { MASK_CHAR } else { c }).collect(),
+        )
     }
 
     /// The byte ranges that the rules match, in order. The text is not parsed as JSON.
@@ -267,30 +270,30 @@ impl Masks {
     }
 
     fn merged_with(&self, text: &str, key: &str, found: Vec<Hit>) -> Vec<Hit> {
-        let mut hits = self.hits(text, Reading::Literal, key);
+        let mut hits = self.hits(text, Interpretation::Literal, key);
         if escapes::has_escapes(text) {
-            hits.extend(self.hits(text, Reading::Decoded, key));
+            hits.extend(self.hits(text, Interpretation::Decoded, key));
         }
         if escapes::has_markup(text) {
             // The target of a link within a match is masked too, because it may hold another match.
-            let formatted = self.hits(text, Reading::Formatted, key).into_iter();
-            hits.extend(formatted.map(|hit| Hit { reading: Reading::Literal, ..hit }));
+            let formatted = self.hits(text, Interpretation::Formatted, key).into_iter();
+            hits.extend(formatted.map(|hit| Hit { reading: Interpretation::Literal, ..hit }));
         }
         hits.extend(found);
-        merge_hits(hits, |rule| self.rules[rule].live)
+        merge_hits(hits, |rule| self.rules[rule].is_revealable)
     }
 
     fn has_custom(&self) -> bool {
         self.rules.iter().any(|named| matches!(named.rule, Rule::Custom(_)))
     }
 
-    fn hits(&self, text: &str, reading: Reading, key: &str) -> Vec<Hit> {
+    fn hits(&self, text: &str, reading: Interpretation, key: &str) -> Vec<Hit> {
         let folded = Folded::new(text, reading);
         let pieces = numbers::pieces(&folded.text);
-        let scan = Scan { text: &folded.text, pieces: &pieces, key };
+        let scan = Scan { text: &folded.text, pieces: &pieces, field_name: key };
         let mut hits = Vec::new();
-        for (at, Named { rule, .. }) in self.rules.iter().enumerate() {
-            let hit = |place, cover| Hit { place: folded.original(place), reading, cover, rule: at };
+        for (at, NamedRule { rule, .. }) in self.rules.iter().enumerate() {
+            let hit = |place, cover| Hit { place: folded.original_range(place), reading, cover, rule: at };
             let found = rule.find(scan);
             let is_card = matches!(rule, Rule::Card);
             let codes = is_card.then(|| security_code::find(scan, found.first().map(|card| card.end)));
@@ -317,7 +320,7 @@ impl Rule {
             Self::National(one) => {
                 numbers::find(scan.text, scan.pieces, one.made, one.length..one.length + 1, one.is_valid)
             }
-            Self::Email => patterns::addresses(scan.text),
+            Self::Email => patterns::find_emails(scan.text),
             Self::Custom(pattern) => pattern.find(scan.text),
         }
     }
@@ -334,23 +337,27 @@ impl Rule {
 }
 
 impl MaskStyle {
-    fn put(&self, hit: &str, reading: Reading, shown: &mut String) {
+    fn put(&self, hit: &str, reading: Interpretation, shown: &mut String) {
         let visible_digits = match self {
-            Self::Word(word) => return shown.push_str(word),
+            Self::Replacement(word) => return shown.push_str(word),
             Self::Keep => return shown.push_str(hit),
             Self::Stars { visible_digits } => *visible_digits,
         };
-        for (place, is_hidden) in stars(hit, reading, visible_digits) {
-            if is_hidden { shown.push(HIDDEN) } else { shown.push_str(&hit[place]) }
+        for (place, is_hidden) in chars_to_star(hit, reading, visible_digits) {
+            if is_hidden { shown.push(MASK_CHAR) } else { shown.push_str(&hit[place]) }
         }
     }
 }
 
 /// The characters of a match, and whether a star replaces each.
-fn stars(hit: &str, reading: Reading, visible_digits: usize) -> impl Iterator<Item = (Range<usize>, bool)> {
-    let mut digits_left = reading.characters(hit).filter(|(_, c)| fold::digit(*c).is_some()).count();
+fn chars_to_star(
+    hit: &str,
+    reading: Interpretation,
+    visible_digits: usize,
+) -> impl Iterator<Item = (Range<usize>, bool)> {
+    let mut digits_left = reading.characters(hit).filter(|(_, c)| fold::digit_value(*c).is_some()).count();
     reading.characters(hit).map(move |(place, c)| {
-        let is_digit = fold::digit(c).is_some();
+        let is_digit = fold::digit_value(c).is_some();
         let is_hidden = if is_digit {
             digits_left > visible_digits
         } else {
@@ -361,8 +368,7 @@ fn stars(hit: &str, reading: Reading, visible_digits: usize) -> impl Iterator<It
     })
 }
 
-/// The text with these matches masked.
-fn covered<'h>(text: &str, hits: impl Iterator<Item = &'h Hit>) -> String {
+fn apply_hits<'h>(text: &str, hits: impl Iterator<Item = &'h Hit>) -> String {
     let mut shown = String::with_capacity(text.len());
     let mut upto = 0;
     for hit in hits {
@@ -380,7 +386,7 @@ fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
     let overlap = |a: &Range<usize>, b: &Range<usize>| a.start < b.end && b.start < a.end;
     // If a literal and a decoded match start at the same offset, prefer the decoded match. Masking the
     // decoded match keeps the escapes intact.
-    hits.sort_by_key(|hit| (hit.place.start, hit.rule, hit.reading == Reading::Literal));
+    hits.sort_by_key(|hit| (hit.place.start, hit.rule, hit.reading == Interpretation::Literal));
     let mut kept: Vec<Range<usize>> = Vec::new();
     for hit in hits.iter().filter(|hit| matches!(hit.cover, MaskStyle::Keep)) {
         // Keep the end offsets in ascending order, so that a binary search works on the list.
@@ -411,6 +417,6 @@ fn count_digits(text: &str) -> usize {
     if text.is_ascii() {
         text.bytes().filter(u8::is_ascii_digit).count()
     } else {
-        text.chars().filter(|c| fold::digit(*c).is_some()).count()
+        text.chars().filter(|c| fold::digit_value(*c).is_some()).count()
     }
 }

@@ -17,32 +17,28 @@ pub(super) struct Piece {
 /// What separates a piece from the previous one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Gap {
-    /// No separator, as between `DE` and `89` in `DE89`.
     Joined,
     /// A space, dash, dot or slash, or a few of them.
     Separator,
-    /// A separator that includes a line break.
-    Line,
+    LineBreak,
     /// Punctuation that usually separates list items, such as a comma. Only the rule for card numbers matches
     /// across such a gap.
-    Mark,
+    ListMark,
     /// Anything else, or the start of the text.
     Text,
 }
 
-/// The characters that a number consists of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum CharacterSet {
     /// Only digits. The number may be directly adjacent to letters.
-    OfDigits,
-    /// Digits and letters.
-    OfBoth,
+    Digits,
+    Alphanumeric,
 }
 
 /// The maximum number of bytes between two groups of one number, whitespace included.
-const GAP_BYTES: usize = 12;
+const GAP_BYTES_MAX: usize = 12;
 /// The maximum number of punctuation characters between two groups, as in `1111---1111`.
-const GAP_PUNCTUATION: usize = 3;
+const GAP_PUNCTUATION_MAX: usize = 3;
 
 /// All pieces of a text that the `fold` module has normalized.
 pub(super) fn pieces(text: &str) -> Vec<Piece> {
@@ -62,7 +58,7 @@ pub(super) fn pieces(text: &str) -> Vec<Piece> {
 fn gap(text: &str) -> Gap {
     let between = text.as_bytes();
     let symbol = text.trim_matches(' ');
-    if between.len() > GAP_BYTES {
+    if between.len() > GAP_BYTES_MAX {
         return Gap::Text;
     }
     let punctuation = || between.iter().filter(|byte| !byte.is_ascii_whitespace());
@@ -70,12 +66,12 @@ fn gap(text: &str) -> Gap {
         [] => Gap::Joined,
         _ if symbol.strip_prefix(DASH_LETTERS) == Some("") => Gap::Separator,
         // The ideographic and the Arabic comma.
-        _ if matches!(symbol, "\u{3001}" | "\u{60c}") => Gap::Mark,
-        _ if punctuation().count() > GAP_PUNCTUATION => Gap::Text,
+        _ if matches!(symbol, "\u{3001}" | "\u{60c}") => Gap::ListMark,
+        _ if punctuation().count() > GAP_PUNCTUATION_MAX => Gap::Text,
         _ if !punctuation().all(|byte| b"-./_()".contains(byte)) => {
-            if punctuation().all(|byte| b",;:*|~+\\".contains(byte)) { Gap::Mark } else { Gap::Text }
+            if punctuation().all(|byte| b",;:*|~+\\".contains(byte)) { Gap::ListMark } else { Gap::Text }
         }
-        _ if between.iter().any(|byte| matches!(byte, b'\n' | b'\r')) => Gap::Line,
+        _ if between.iter().any(|byte| matches!(byte, b'\n' | b'\r')) => Gap::LineBreak,
         _ => Gap::Separator,
     }
 }
@@ -87,7 +83,7 @@ pub(super) struct Scan<'a> {
     pub(super) pieces: &'a [Piece],
     /// The name of the field that holds the text. Like a label in the text, this name can indicate the kind
     /// of number.
-    pub(super) key: &'a str,
+    pub(super) field_name: &'a str,
 }
 
 impl<'a> Scan<'a> {
@@ -106,33 +102,29 @@ impl<'a> Scan<'a> {
         self.digits(at).parse().ok()
     }
 
-    /// The kind of gap before a piece.
-    pub(super) fn gap(&self, at: usize) -> Gap {
+    pub(super) fn gap_before(&self, at: usize) -> Gap {
         self.pieces.get(at).map_or(Gap::Text, |piece| piece.before)
     }
 
     /// The text between a piece and the previous piece; empty if `at` is out of range.
-    pub(super) fn before(&self, at: usize) -> &'a str {
+    pub(super) fn text_before(&self, at: usize) -> &'a str {
         let from = at.checked_sub(1).and_then(|at| self.pieces.get(at)).map_or(0, |piece| piece.place.end);
         self.pieces.get(at).map_or("", |piece| &self.text[from..piece.place.start])
     }
 
-    /// The byte range that the pieces `first..=last` cover.
-    pub(super) fn place(&self, first: usize, last: usize) -> Range<usize> {
+    pub(super) fn byte_range(&self, first: usize, last: usize) -> Range<usize> {
         self.pieces[first].place.start..self.pieces[last].place.end
     }
 
-    /// The label in the words before a piece, such as "order" or "card".
-    pub(super) fn label(&self, at: usize) -> Label {
-        match Label::before(&self.text[..self.pieces[at].place.start]) {
-            Label::None if at == 0 => Label::before(self.key),
+    pub(super) fn label_before(&self, at: usize) -> Label {
+        match Label::nearest_at_end(&self.text[..self.pieces[at].place.start]) {
+            Label::None if at == 0 => Label::nearest_at_end(self.field_name),
             label => label,
         }
     }
 }
 
-/// Whether the pieces have these lengths.
-pub(super) fn has_form(pieces: &[Piece], form: &[usize]) -> bool {
+pub(super) fn has_lengths(pieces: &[Piece], form: &[usize]) -> bool {
     pieces.iter().map(|piece| piece.place.len()).eq(form.iter().copied())
 }
 
@@ -150,7 +142,7 @@ pub(super) fn find(
     let mut first = 0;
     let mut characters = Vec::with_capacity(lengths.end);
     while first < pieces.len() {
-        let end = longest(text, &pieces[first..], made, &lengths, &is_valid, &mut characters);
+        let end = longest_number_end(text, &pieces[first..], made, &lengths, &is_valid, &mut characters);
         if let Some(end) = end {
             found.push(pieces[first].place.start..pieces[first + end].place.end);
         }
@@ -160,7 +152,7 @@ pub(super) fn find(
 }
 
 /// The index of the last piece of the longest number that starts at `pieces[0]`.
-fn longest(
+fn longest_number_end(
     text: &str,
     pieces: &[Piece],
     made: CharacterSet,
@@ -168,20 +160,20 @@ fn longest(
     is_valid: impl Fn(&[u8], &[Piece]) -> bool,
     characters: &mut Vec<u8>,
 ) -> Option<usize> {
-    if made == CharacterSet::OfBoth && pieces[0].before == Gap::Joined {
+    if made == CharacterSet::Alphanumeric && pieces[0].before == Gap::Joined {
         return None;
     }
     characters.clear();
     let mut last = None;
     for (at, piece) in pieces.iter().enumerate() {
-        let is_adjacent = at == 0 || !matches!(piece.before, Gap::Text | Gap::Mark);
+        let is_adjacent = at == 0 || !matches!(piece.before, Gap::Text | Gap::ListMark);
         let fits = characters.len() + piece.place.len() < lengths.end;
-        if !is_adjacent || !fits || (made == CharacterSet::OfDigits && !piece.is_digits) {
+        if !is_adjacent || !fits || (made == CharacterSet::Digits && !piece.is_digits) {
             break;
         }
         characters.extend(text.as_bytes()[piece.place.clone()].iter().map(u8::to_ascii_uppercase));
-        let ends = made == CharacterSet::OfDigits
-            || pieces.get(at + 1).is_none_or(|next| next.before != Gap::Joined);
+        let ends =
+            made == CharacterSet::Digits || pieces.get(at + 1).is_none_or(|next| next.before != Gap::Joined);
         if ends && lengths.contains(&characters.len()) && is_valid(characters, &pieces[..=at]) {
             last = Some(at);
         }

@@ -8,7 +8,7 @@ use regex::{Regex, RegexBuilder};
 use super::MaskStyle;
 
 /// The size limit of a compiled pattern. Larger ones are slow on long texts.
-const COMPILED_BYTES: usize = 1 << 20;
+const COMPILED_BYTES_MAX: usize = 1 << 20;
 
 /// A custom rule, or changes to a built-in one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -54,7 +54,7 @@ impl PartialEq for Compiled {
 impl Compiled {
     pub(super) fn new(pattern: &Pattern) -> Result<Self, BadPattern> {
         let regex =
-            RegexBuilder::new(&pattern.pattern).size_limit(COMPILED_BYTES).build().map_err(|error| {
+            RegexBuilder::new(&pattern.pattern).size_limit(COMPILED_BYTES_MAX).build().map_err(|error| {
                 match error {
                     regex::Error::CompiledTooBig(_) => {
                         BadPattern("it is too large; shorten it or split it into several rules".into())
@@ -86,7 +86,7 @@ impl Compiled {
     pub(super) fn cover(&self) -> MaskStyle {
         match (&self.replace, self.keep) {
             (_, true) => MaskStyle::Keep,
-            (Some(replacement), false) => MaskStyle::Word(replacement.clone()),
+            (Some(replacement), false) => MaskStyle::Replacement(replacement.clone()),
             (None, false) => MaskStyle::Stars { visible_digits: 0 },
         }
     }
@@ -94,15 +94,14 @@ impl Compiled {
 
 /// Matches an email address. Each part is either all Latin or all non-Latin, because Chinese and some other
 /// languages put no space between the surrounding text and an address.
-const ADDRESS: &str = r"(?x)
+const EMAIL_PATTERN: &str = r"(?x)
     (?: [\p{Latin}\p{M}0-9._%+'\-]+ | [[\p{L}\p{M}0-9._%+'\-]&&[^\p{Latin}]]+ )
     @
     (?: (?:[\p{Latin}\p{M}0-9\-]+\.)+ [\p{Latin}0-9\-]*\p{Latin}[\p{Latin}0-9]+
       | (?:[[\p{L}\p{M}0-9\-]&&[^\p{Latin}]]+\.)+ [[\p{L}\p{M}]&&[^\p{Latin}]]{2,} )";
 
-/// Finds all email addresses.
-pub(super) fn addresses(text: &str) -> Vec<Range<usize>> {
-    static PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(ADDRESS).ok());
+pub(super) fn find_emails(text: &str) -> Vec<Range<usize>> {
+    static PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(EMAIL_PATTERN).ok());
     let pattern = if text.contains('@') { PATTERN.as_ref() } else { None };
     pattern.into_iter().flat_map(|pattern| pattern.find_iter(text)).map(|found| found.range()).collect()
 }

@@ -33,7 +33,7 @@ pub enum Class {
 }
 
 /// The folded form and class of an ASCII character.
-pub const fn ascii(byte: u8) -> (char, Class) {
+pub const fn fold_ascii(byte: u8) -> (char, Class) {
     let class = match byte {
         b'a'..=b'z' | b'A'..=b'Z' => Class::Letter,
         b'0'..=b'9' => Class::Digit,
@@ -51,7 +51,7 @@ pub fn extends_cluster(c: char) -> bool {
 }
 
 /// Calls `emit` with each folded character of a cluster.
-pub fn cluster(text: &str, mut emit: impl FnMut(char, Class)) {
+pub fn fold_cluster(text: &str, mut emit: impl FnMut(char, Class)) {
     let Some(first) = text.chars().next() else { return };
     if text.len() == first.len_utf8() && is_folded(first, text) {
         let (c, class) = classify(first, Class::Separator);
@@ -73,7 +73,7 @@ pub fn cluster(text: &str, mut emit: impl FnMut(char, Class)) {
 
 /// The ASCII form of a decimal digit of any script.
 #[must_use]
-pub fn digit(c: char) -> Option<char> {
+pub fn to_ascii_digit(c: char) -> Option<char> {
     if c.is_ascii() {
         return c.is_ascii_digit().then_some(c);
     }
@@ -102,7 +102,7 @@ fn without_accents(decomposed: &str) -> String {
 
 /// A mark takes the class of its base, which is `previous`.
 fn classify(c: char, previous: Class) -> (char, Class) {
-    if let Some(digit) = digit(c) {
+    if let Some(digit) = to_ascii_digit(c) {
         return (digit, Class::Digit);
     }
     let class = match (is_letter(c), is_mark(c)) {

@@ -7,10 +7,10 @@ pub mod salutation;
 use std::ops::Range;
 
 use self::fold::Class;
-pub use self::fold::{digit, extends_cluster};
+pub use self::fold::{extends_cluster, to_ascii_digit};
 
 /// A longer word is cut, in documents and queries alike.
-const WORD_BYTES: usize = 128;
+const WORD_BYTES_MAX: usize = 128;
 
 /// What a token consists of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,10 +28,8 @@ pub enum Kind {
 pub struct Token {
     pub kind: Kind,
     pub position: u32,
-    /// Its bytes in the original text.
-    pub source: Range<usize>,
-    /// Its bytes in the folded text.
-    folded: Range<usize>,
+    pub source_range: Range<usize>,
+    folded_range: Range<usize>,
 }
 
 /// The tokens of one text, ordered by position. Reusing a value avoids allocations.
@@ -39,34 +37,33 @@ pub struct Token {
 pub struct Tokens {
     list: Vec<Token>,
     folded: String,
-    /// The class of the previous character.
-    class: Class,
+    previous_class: Class,
 }
 
 impl Tokens {
     /// Tokenizes a text.
     #[must_use]
-    pub fn of(text: &str) -> Self {
+    pub fn from_text(text: &str) -> Self {
         let mut tokens = Self::default();
-        tokens.read(text);
+        tokens.retokenize(text);
         tokens
     }
 
     /// Replaces the tokens with those of `text`.
-    pub fn read(&mut self, text: &str) {
+    pub fn retokenize(&mut self, text: &str) {
         self.list.clear();
         self.folded.clear();
-        self.class = Class::Separator;
+        self.previous_class = Class::Separator;
         let bytes = text.as_bytes();
         let mut start = 0;
         while let Some(&byte) = bytes.get(start) {
             let is_plain = byte.is_ascii() && bytes.get(start + 1).is_none_or(u8::is_ascii);
             let end = if is_plain { start + 1 } else { cluster_end(text, start) };
             if end == start + 1 {
-                let (c, class) = fold::ascii(byte);
+                let (c, class) = fold::fold_ascii(byte);
                 self.push(c, class, start..end);
             } else {
-                fold::cluster(&text[start..end], |c, class| self.push(c, class, start..end));
+                fold::fold_cluster(&text[start..end], |c, class| self.push(c, class, start..end));
             }
             start = end;
         }
@@ -81,28 +78,28 @@ impl Tokens {
     /// The folded text of one of these tokens.
     #[must_use]
     pub fn text(&self, token: &Token) -> &str {
-        &self.folded[token.folded.clone()]
+        &self.folded[token.folded_range.clone()]
     }
 
     #[inline]
     fn push(&mut self, c: char, class: Class, source: Range<usize>) {
-        let continues = std::mem::replace(&mut self.class, class) == class;
+        let continues = std::mem::replace(&mut self.previous_class, class) == class;
         match (class, self.list.last_mut().filter(|_| continues)) {
             (Class::Separator, _) => {}
             (Class::Letter | Class::Digit, None) => self.start(Kind::Word, c, source),
             (Class::Letter | Class::Digit, Some(word)) => {
-                word.source.end = source.end;
-                if word.folded.len() < WORD_BYTES {
+                word.source_range.end = source.end;
+                if word.folded_range.len() < WORD_BYTES_MAX {
                     self.folded.push(c);
-                    word.folded.end = self.folded.len();
+                    word.folded_range.end = self.folded.len();
                 }
             }
             (Class::Unspaced, previous) => {
                 let pair = previous.map(|first| Token {
                     kind: Kind::Pair,
                     position: first.position,
-                    source: first.source.start..source.end,
-                    folded: first.folded.start..first.folded.end + c.len_utf8(),
+                    source_range: first.source_range.start..source.end,
+                    folded_range: first.folded_range.start..first.folded_range.end + c.len_utf8(),
                 });
                 self.list.extend(pair);
                 self.start(Kind::Character, c, source);
@@ -114,7 +111,7 @@ impl Tokens {
         let position = self.list.last().map_or(0, |last| last.position + 1);
         let from = self.folded.len();
         self.folded.push(c);
-        self.list.push(Token { kind, position, source, folded: from..self.folded.len() });
+        self.list.push(Token { kind, position, source_range: source, folded_range: from..self.folded.len() });
     }
 }
 
@@ -125,7 +122,7 @@ fn cluster_end(text: &str, start: usize) -> usize {
 
 /// A text with its umlauts written as `ae`, `oe` and `ue`, if it has any.
 #[must_use]
-pub fn with_digraphs(text: &str) -> Option<String> {
+pub fn expand_umlauts(text: &str) -> Option<String> {
     let pairs = [(['ä', 'Ä'], "ae"), (['ö', 'Ö'], "oe"), (['ü', 'Ü'], "ue"), (['\u{308}'; 2], "e")];
     let written =
         pairs.into_iter().fold(text.to_owned(), |text, (umlauts, digraph)| text.replace(umlauts, digraph));

@@ -2,10 +2,10 @@
 //! core to find what a stored message says.
 
 /// Words that are not capitalized in a name, a title or a salutation.
-const PARTICLES: &str =
+const NAME_PARTICLES: &str =
     "of and at de del la le van von der den da di und team support all there geehrte geehrter";
 /// The first words of salutations that are no greetings in a chat.
-const SALUTATIONS: &str = "Dear Sehr Liebe Lieber Liebes Cher Chère Madame Monsieur Estimado Estimada Estimados Gentile Prezados Beste Geachte";
+const SALUTATION_OPENERS: &str = "Dear Sehr Liebe Lieber Liebes Cher Chère Madame Monsieur Estimado Estimada Estimados Gentile Prezados Beste Geachte";
 /// Sign-offs in lower case, separated by commas.
 pub const SIGN_OFFS: &str = "regards,kind regards,best regards,warm regards,thanks and regards,best,best wishes,\
     all the best,sincerely,yours sincerely,yours faithfully,mit freundlichen grüßen,freundliche grüße,viele grüße,\
@@ -16,16 +16,16 @@ pub const SIGN_OFFS: &str = "regards,kind regards,best regards,warm regards,than
 /// Whether this word starts a salutation, in exactly this case.
 #[must_use]
 pub fn opens_salutation(word: &str) -> bool {
-    is_listed(SALUTATIONS, word)
+    is_listed(SALUTATION_OPENERS, word)
 }
 
 /// Whether a word without its punctuation may be part of a name, a title or an address.
 #[must_use]
-pub fn is_name(word: &str) -> bool {
+pub fn is_name_part(word: &str) -> bool {
     word.is_empty()
         || word.starts_with(char::is_uppercase) && !is_listed("PS P.S", word)
         || word.is_ascii() && word.contains(['@', '.']) && word.len() > 3
-        || is_listed(PARTICLES, word)
+        || is_listed(NAME_PARTICLES, word)
 }
 
 fn is_listed(list: &str, word: &str) -> bool {

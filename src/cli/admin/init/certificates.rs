@@ -9,11 +9,11 @@ use rcgen::{
 };
 
 /// A new CA. It does not expire, so a renewal never changes what the machines trust.
-pub(super) fn authority() -> anyhow::Result<CertifiedIssuer<'static, KeyPair>> {
+pub(super) fn new_authority() -> anyhow::Result<CertifiedIssuer<'static, KeyPair>> {
     Ok(CertifiedIssuer::self_signed(authority_params(), new_key()?)?)
 }
 
-/// The CA that [`authority`] created with this key. `key_id` is its certificate's subject key identifier.
+/// The CA that [`new_authority`] created with this key. `key_id` is its certificate's subject key identifier.
 pub(super) fn issuer(key: KeyPair, key_id: &[u8]) -> Issuer<'static, KeyPair> {
     let mut params = authority_params();
     params.key_identifier_method = KeyIdMethod::PreSpecified(key_id.to_vec());
@@ -31,7 +31,7 @@ fn authority_params() -> CertificateParams {
 
 /// A new key and its certificate for these host names or addresses, in PEM. The certificate is valid from
 /// 1975, so a wrong clock does not reject it.
-pub(super) fn issue(
+pub(super) fn issue_certificate(
     names: &[String],
     issuer: &Issuer<'_, KeyPair>,
     days: u32,

@@ -15,18 +15,17 @@ use tokio::net::TcpStream;
 use super::{ENCRYPTION_KEY_FILE, certificates, secrets};
 use crate::cli::remote::block_on;
 use crate::exit::Exit;
-use crate::kubernetes::Namespace;
+use crate::kubernetes::NamespaceClient;
 
 /// Nothing renews the certificates of a trial.
 const CERTIFICATE_DAYS: u32 = 3650;
 /// Short enough to type, and 96 random bits.
-const PASSWORD_CHARS: usize = 24;
+const GENERATED_PASSWORD_CHARS: usize = 24;
 /// The time from one attempt to the next, also if the first hangs.
 const CONNECT_INTERVAL: Duration = Duration::from_secs(2);
 const CONNECT_ATTEMPTS: u32 = 300;
 
-/// The keys and values of a Secret.
-type Entries = Vec<(&'static str, String)>;
+type SecretEntries = Vec<(&'static str, String)>;
 
 /// The subcommands of `chart`.
 #[derive(Debug, Subcommand)]
@@ -73,18 +72,18 @@ fn pair(typed: &str) -> Result<(String, String), &'static str> {
 /// Runs a subcommand of `chart`.
 pub fn run(command: &Command) -> anyhow::Result<Exit> {
     match command {
-        Command::Secrets(options) => block_on(options.create_missing(&Namespace::here()?))?,
+        Command::Secrets(options) => block_on(options.create_missing(&NamespaceClient::in_cluster()?))?,
         Command::Wait { addresses } => addresses.iter().try_for_each(|address| block_on(wait(address)))?,
     }
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 impl Secrets {
-    fn generate(&self) -> anyhow::Result<Vec<(&String, Entries)>> {
+    fn generate(&self) -> anyhow::Result<Vec<(&String, SecretEntries)>> {
         let mut all = Vec::new();
         if let Some(name) = &self.password {
             let mut password = secrets::random_hex()?;
-            password.truncate(PASSWORD_CHARS);
+            password.truncate(GENERATED_PASSWORD_CHARS);
             let agents = format!("ann {password}\nben {password}\n");
             all.push((name, vec![("password", password), ("agents", agents)]));
         }
@@ -96,9 +95,9 @@ impl Secrets {
             all.push((name, vec![(ENCRYPTION_KEY_FILE, secrets::random_hex()?)]));
         }
         for (name, host) in &self.certificate {
-            let authority = certificates::authority()?;
+            let authority = certificates::new_authority()?;
             let (key, certificate) =
-                certificates::issue(std::slice::from_ref(host), &authority, CERTIFICATE_DAYS)?;
+                certificates::issue_certificate(std::slice::from_ref(host), &authority, CERTIFICATE_DAYS)?;
             // Cassandra reads both from one file.
             let both = ("server.pem", format!("{key}{certificate}"));
             all.push((
@@ -110,7 +109,7 @@ impl Secrets {
     }
 
     /// No Secret depends on another, so the next run completes an interrupted one.
-    async fn create_missing(&self, namespace: &Namespace) -> anyhow::Result<()> {
+    async fn create_missing(&self, namespace: &NamespaceClient) -> anyhow::Result<()> {
         for (name, entries) in self.generate()? {
             let data: BTreeMap<_, _> =
                 entries.into_iter().map(|(key, value)| (key, STANDARD.encode(value))).collect();
@@ -187,7 +186,8 @@ mod tests {
         SystemRuntime::start()
             .spawn(Box::pin(async move { axum::serve(socket, app).await.expect("it serves") }));
         wait(&address).await.expect("the mock accepts connections");
-        let namespace = Namespace::at(&format!("http://{address}"), folder.path().into()).expect("a client");
+        let namespace = NamespaceClient::with_server(&format!("http://{address}"), folder.path().into())
+            .expect("a client");
 
         options("--password=a").create_missing(&namespace).await.expect("the first run");
         let first = stored.lock()["a"].clone();

@@ -12,9 +12,9 @@ pub(super) const PUBLIC: u32 = 0o644;
 
 /// The files and directories that were created. Unless they are kept, they are removed on drop.
 #[derive(Default)]
-pub(super) struct Files(Vec<PathBuf>);
+pub(super) struct CreatedFiles(Vec<PathBuf>);
 
-impl Files {
+impl CreatedFiles {
     pub(super) fn private_directory(&mut self, path: &Path) -> anyhow::Result<()> {
         self.directory(path, 0o700)
     }
@@ -32,8 +32,7 @@ impl Files {
         missing.map_or(Ok(()), |parent| self.directory(parent, 0o755))
     }
 
-    /// Fails if the file exists.
-    pub(super) fn write(&mut self, path: &Path, mode: u32, text: &str) -> anyhow::Result<()> {
+    pub(super) fn write_new(&mut self, path: &Path, mode: u32, text: &str) -> anyhow::Result<()> {
         self.parent(path)?;
         let cannot = || format!("cannot write {}", path.display());
         let mut file =
@@ -49,12 +48,12 @@ impl Files {
 
 /// Replaces existing files. It writes all new ones before it renames any, so a full disk changes nothing.
 pub(super) fn replace(texts: &[(PathBuf, String)], mode: u32) -> anyhow::Result<()> {
-    let mut staged = Files::default();
+    let mut staged = CreatedFiles::default();
     for (path, text) in texts {
         let new = path.with_added_extension("renewed");
         // An interrupted attempt may have left it. If it cannot be removed, the write fails.
         drop(std::fs::remove_file(&new));
-        staged.write(&new, mode, text)?;
+        staged.write_new(&new, mode, text)?;
     }
     for (path, _) in texts {
         std::fs::rename(path.with_added_extension("renewed"), path)
@@ -64,7 +63,7 @@ pub(super) fn replace(texts: &[(PathBuf, String)], mode: u32) -> anyhow::Result<
     Ok(())
 }
 
-impl Drop for Files {
+impl Drop for CreatedFiles {
     fn drop(&mut self) {
         for path in self.0.iter().rev() {
             drop(std::fs::remove_file(path).or_else(|_| std::fs::remove_dir(path)));

@@ -10,22 +10,21 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail};
 use clap::Args;
-use holdfast_api::auth::password::temporary;
-use holdfast_config::center::{self, Source, quoted};
+use holdfast_api::auth::password::derive_temporary;
+use holdfast_config::center::{self, Source, toml_key};
 use holdfast_encryption::keys::Key;
 use holdfast_text::{encoding, phone};
 use secrecy::ExposeSecret as _;
 
 use self::cluster::Cluster;
 pub use self::cluster::renewal::Renewal;
-use self::files::{Files, PRIVATE};
+use self::files::{CreatedFiles, PRIVATE};
 use super::secrets;
 use crate::cli::UsageError;
 use crate::exit::Exit;
 use crate::settings::{DEFAULT_FILE, Flags, Sources, load};
 
 const SETTINGS: &str = include_str!("holdfast.toml");
-/// The `store.directory` of [`SETTINGS`].
 const DATA_DIRECTORY: &str = "holdfast-data";
 const CENTER_FILE: &str = "center.toml";
 const KEY_FILE: &str = "admin.key";
@@ -79,7 +78,7 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     names.extend(has_key.then_some(SECRET_DIRECTORY));
     names.extend(options.encrypt.then_some(STORE_KEY_FILE));
     let names =
-        cluster.as_ref().map_or_else(|| names.into_iter().map(String::from).collect(), Cluster::names);
+        cluster.as_ref().map_or_else(|| names.into_iter().map(String::from).collect(), Cluster::output_names);
     if let Some(path) =
         names.iter().map(|name| directory.join(name)).find(|path| path.symlink_metadata().is_ok())
     {
@@ -91,10 +90,10 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
     let admin = admin_name(options)?;
     let (key, key_hash) = secrets::new_key()?;
     // The name is checked before the password is typed, with a hash that is never written.
-    check(&center_text(&admin, &temporary(0).hash, &key_hash, has_key))?;
+    check(&center_text(&admin, &derive_temporary(0).hash, &key_hash, has_key))?;
     let contacts = contacts_text(phone_region(options)?.as_deref());
     let mut center =
-        center_text(&admin, &secrets::hash_new(&password(options)?)?, &key_hash, has_key) + &contacts;
+        center_text(&admin, &secrets::check_and_hash(&password(options)?)?, &key_hash, has_key) + &contacts;
     let maintenance_key = cluster.is_some().then(|| cluster::add_maintenance_key(&mut center)).transpose()?;
     check(&center)?;
     std::fs::create_dir_all(directory).with_context(|| format!("cannot create {}", directory.display()))?;
@@ -110,7 +109,7 @@ pub fn run(options: &Init) -> anyhow::Result<Exit> {
         }
         None => write_single(options, common, has_key, &admin)?,
     }
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }
 
 fn write_single(
@@ -126,21 +125,21 @@ fn write_single(
         settings += &encryption_text(&secret_directory.with_file_name(STORE_KEY_FILE));
     }
     common.push((DEFAULT_FILE.into(), settings));
-    let mut files = Files::default();
+    let mut files = CreatedFiles::default();
     if has_key {
         files.private_directory(&secret_directory)?;
         common.push((secret_directory.join(ENCRYPTION_KEY_FILE), format!("{}\n", secrets::random_hex()?)));
     }
     for (name, text) in &common {
-        files.write(&directory.join(name), PRIVATE, text)?;
+        files.write_new(&directory.join(name), PRIVATE, text)?;
     }
-    let sources = Sources::of_process(Some(directory.join(DEFAULT_FILE)), Flags::new());
+    let sources = Sources::with_process_env(Some(directory.join(DEFAULT_FILE)), Flags::new());
     let settings =
         load(&sources).map_err(|findings| UsageError(format!("the settings are invalid\n{findings}")))?;
     files.keep();
     println!("Created {DEFAULT_FILE}, {CENTER_FILE} and {KEY_FILE}. Start the server:\n");
     if directory != Path::new(".") {
-        println!("  cd {}", shell_word(directory));
+        println!("  cd {}", shell_quote(directory));
     }
     println!("  holdfast serve --center {CENTER_FILE}\n");
     println!("Then open http://{}/admin and sign in as {admin}.", settings.listen.staff.address);
@@ -238,7 +237,7 @@ fn password(options: &Init) -> anyhow::Result<String> {
     };
     let wrong = |why: String| UsageError(format!("--password-file {}: {why}", file.display()));
     let bytes = std::fs::read(file).map_err(|error| wrong(error.to_string()))?;
-    let text = encoding::text(&bytes).map_err(|_| wrong("must be text; save it as UTF-8".to_owned()))?;
+    let text = encoding::decode(&bytes).map_err(|_| wrong("must be text; save it as UTF-8".to_owned()))?;
     let mut lines = text.lines().filter(|line| !line.trim().is_empty());
     let password = lines.next().unwrap_or_default();
     if lines.next().is_some() {
@@ -299,7 +298,7 @@ reply_target = "1h"
 # Agents read and search the conversations of their colleagues.
 team_reading = true
 "#,
-        quoted(admin)
+        toml_key(admin)
     )
 }
 
@@ -310,8 +309,7 @@ fn check(text: &str) -> Result<(), UsageError> {
     })
 }
 
-/// A path as an argument in a POSIX shell.
-fn shell_word(path: &Path) -> String {
+fn shell_quote(path: &Path) -> String {
     let text = path.display().to_string();
     let text = if text.starts_with('-') { format!("./{text}") } else { text };
     let is_plain = text.chars().all(|c| c.is_alphanumeric() || "/._-".contains(c));

@@ -15,7 +15,7 @@ use holdfast_spreadsheet::Encoding;
 use super::terminal::Terminal;
 use crate::cli::UsageError;
 use crate::cli::process::print_schema;
-use crate::cli::routing::progress;
+use crate::cli::routing::progress_bar;
 use crate::exit::Exit;
 
 const HELP: &str = "\
@@ -100,7 +100,9 @@ pub struct Ucs {
 }
 
 fn text(typed: &str) -> Result<String, &'static str> {
-    Some(holdfast_text::normalize::fold(typed)).filter(|text| !text.is_empty()).ok_or("must not be empty")
+    Some(holdfast_text::normalize::fold_name(typed))
+        .filter(|text| !text.is_empty())
+        .ok_or("must not be empty")
 }
 
 pub(super) fn run(command: &Convert) -> anyhow::Result<Exit> {
@@ -124,8 +126,15 @@ fn fatal(error: ConvertError) -> anyhow::Error {
 }
 
 fn run_chats(options: &Chats) -> anyhow::Result<Exit> {
-    let Report { summary, parts, skipped, copied_files, missing_files, cut_texts, unmapped } =
-        convert_chats(options).map_err(fatal)?;
+    let Report {
+        summary,
+        parts,
+        skipped_lines: skipped,
+        copied_files,
+        missing_files,
+        truncated_texts: cut_texts,
+        unmapped,
+    } = convert_chats(options).map_err(fatal)?;
     let (Summary { converted, failed, .. }, out) = (&summary, options.out.display());
     if skipped > 0 {
         println!("Skipped conversations: {skipped}. Export open ones again after they are closed.");
@@ -144,7 +153,7 @@ fn run_chats(options: &Chats) -> anyhow::Result<Exit> {
     totals.iter().filter(|(_, count)| *count > 0).for_each(|(what, count)| println!("{what}: {count}"));
     for (kind, (count, first)) in unmapped {
         let line = format!("Not mapped: {kind}: {count}, first in conversation {first}");
-        println!("{}", holdfast_text::normalize::line(&line));
+        println!("{}", holdfast_text::normalize::single_line(&line));
     }
     let lacks_files = summary.dropped.contains_key(&Dropped::FileContent);
     let exit = print_details(summary, "Conversations");
@@ -162,17 +171,22 @@ fn run_chats(options: &Chats) -> anyhow::Result<Exit> {
 fn convert_chats(options: &Chats) -> Result<Report, ConvertError> {
     let settings = chats::Settings {
         source: options.source.clone(),
-        service: options.service.clone(),
-        agents: options.agents.as_deref().map(chats::read_agents).transpose()?.unwrap_or_default(),
-        drop_data: options.drop_data.clone(),
-        files: options.files.clone(),
+        default_service: options.service.clone(),
+        agents_by_author_id: options
+            .agents
+            .as_deref()
+            .map(chats::read_agents)
+            .transpose()?
+            .unwrap_or_default(),
+        dropped_key_parts: options.drop_data.clone(),
+        files_dir: options.files.clone(),
         detect_type,
-        render: Some(super::render),
+        render: Some(super::to_staff_json),
     };
     let terminal = Terminal::new(None, "conversations read");
     chats::convert(&options.inputs, &options.out, &settings, |place, error| {
         if let Some(error) = error {
-            terminal.problem(&holdfast_text::normalize::line(&format!("{place}: {error}")));
+            terminal.report_problem(&holdfast_text::normalize::single_line(&format!("{place}: {error}")));
         }
         terminal.add(1);
     })
@@ -190,7 +204,14 @@ fn detect_type(name: &str, path: &Path) -> io::Result<&'static str> {
 
 /// Prints what was dropped or is doubtful, and returns the exit code. `units` names what was converted.
 fn print_details(summary: Summary, units: &str) -> Exit {
-    let Summary { converted: _, failed, dropped, unmapped_agents, doubts, shared_numbers } = summary;
+    let Summary {
+        converted: _,
+        failed,
+        dropped,
+        unmapped_agents,
+        doubtful_identifiers: doubts,
+        shared_numbers,
+    } = summary;
     dropped.iter().for_each(|(what, count)| println!("Dropped {what}: {count}"));
     for ((kind, doubt), count) in doubts {
         println!("Warning: `{}` {doubt}. {units}: {count}", kind.name());
@@ -207,22 +228,24 @@ fn print_details(summary: Summary, units: &str) -> Exit {
             "Agents who keep only their nickname; to name them, use --agents before importing: {people}"
         );
     }
-    if failed == 0 { Exit::Stopped } else { Exit::Failed }
+    if failed == 0 { Exit::Success } else { Exit::Failed }
 }
 
 fn convert_ucs(options: &Ucs) -> Result<Summary, ConvertError> {
     let settings = Settings {
         service: options.service.clone(),
-        agents: options.agents.as_deref().map(ucs::read_agents).transpose()?.unwrap_or_default(),
-        drop_data: options.drop_data.clone(),
+        agents_by_person_id: options.agents.as_deref().map(ucs::read_agents).transpose()?.unwrap_or_default(),
+        dropped_key_parts: options.drop_data.clone(),
         encoding: options.encoding,
-        render: Some(super::render),
+        render: Some(super::to_staff_json),
     };
-    let bar = progress(None, "transcripts read");
+    let bar = progress_bar(None, "transcripts read");
     let report = |place: &str, error: Option<&TranscriptError>| {
         bar.inc(1);
         if let Some(error) = error {
-            bar.suspend(|| eprintln!("{}", holdfast_text::normalize::line(&format!("{place}: {error}"))));
+            bar.suspend(|| {
+                eprintln!("{}", holdfast_text::normalize::single_line(&format!("{place}: {error}")))
+            });
         }
     };
     ucs::convert(&options.source, &options.out, &settings, report)

@@ -122,8 +122,7 @@ pub fn run(command: &Records) -> anyhow::Result<Exit> {
     }
 }
 
-/// An event as the staff API shows it.
-fn render(event: &Event) -> serde_json::Result<String> {
+fn to_staff_json(event: &Event) -> serde_json::Result<String> {
     serde_json::to_string(&EventJson::new(event, true))
 }
 
@@ -147,10 +146,10 @@ async fn export(options: &Export) -> anyhow::Result<Exit> {
     let filter = options.filter()?;
     let directory = options.directory.as_path();
     let run = Run::start(&options.node, Action::Export, false).await?;
-    let origin = Origin::Exported { store: run.store().to_owned(), filter: filter.clone() };
+    let origin = Origin::Exported { store: run.store_id().to_owned(), filter: filter.clone() };
     let open = if options.resume { ArchiveWriter::resume } else { ArchiveWriter::create };
-    let writer = open(directory, origin)?.rendering(render);
-    let report = client::export(&run, (writer, directory), &filter, &Terminal::new(None, "entries")).await;
+    let writer = open(directory, origin)?.with_renderer(to_staff_json);
+    let report = client::export(&run, writer, directory, &filter, &Terminal::new(None, "entries")).await;
     let report = report.map_err(|error| anyhow::anyhow!("{error}; continue with --resume"))?;
     print!("{report}");
     if let Some(service) = options.service.as_ref().filter(|_| report.entries.is_empty() && !options.resume) {
@@ -165,7 +164,7 @@ async fn import(source: &Source, purpose: Purpose, mask: Option<bool>) -> anyhow
     let is_converted = archive.manifest.origin == Origin::Converted;
     let mut run = Run::start(&source.node, action, mask.unwrap_or(is_converted)).await?;
     run.checks_files = is_converted;
-    let total = usize::try_from(archive.manifest.entries()).ok();
+    let total = usize::try_from(archive.manifest.entry_count()).ok();
     let report = client::import(&run, &archive, purpose, &Terminal::new(total, "entries")).await;
     let report = report.map_err(|error| anyhow::anyhow!("{error}; it is safe to repeat the command"))?;
     print!("{report}");
@@ -176,5 +175,5 @@ async fn import(source: &Source, purpose: Purpose, mask: Option<bool>) -> anyhow
         (Purpose::Import, 0) => println!("The import is complete."),
         (Purpose::Import, problems) => println!("Problems: {problems}. Everything else is imported."),
     }
-    run.finish(report.entries(), report.problems).await
+    run.finish(report.entry_count(), report.problems).await
 }

@@ -22,16 +22,15 @@ use reqwest::{Method, RequestBuilder, header};
 
 use crate::cli::Remote;
 use crate::cli::admin::retry::{code, is_temporary, with_retries};
-use crate::cli::remote::{ErrorResponse, Node};
+use crate::cli::remote::{ErrorResponse, NodeClient};
 use crate::exit::Exit;
 
 const RECORDS: &str = "/v1/admin/records";
 
-/// The bytes of a file that are read at once.
-const CHUNK_BYTES: u64 = 256 << 10;
+const READ_CHUNK_BYTES: u64 = 256 << 10;
 
 pub(super) struct Run {
-    node: Node,
+    node: NodeClient,
     started: RecordsRun,
     mask: bool,
     /// Whether uploads are subject to the file rules and the virus scanner.
@@ -41,7 +40,7 @@ pub(super) struct Run {
 impl Run {
     /// A node that cannot be reached at the start is an error at once.
     pub async fn start(remote: &Remote, action: Action, mask: bool) -> anyhow::Result<Self> {
-        let node = Node::for_downloads(&remote.ops, remote.key_file.as_deref())?;
+        let node = NodeClient::for_downloads(&remote.ops, remote.key_file.as_deref())?;
         let path = format!("{RECORDS}/runs");
         let request = NewRecordsRun { action };
         let is_waiting = |error: &anyhow::Error| error.is::<ErrorResponse>() && is_temporary(error);
@@ -50,7 +49,7 @@ impl Run {
     }
 
     /// Identifies the store of the node.
-    pub fn store(&self) -> &str {
+    pub fn store_id(&self) -> &str {
         &self.started.store
     }
 
@@ -61,7 +60,7 @@ impl Run {
         with_retries(is_temporary, send)
             .await
             .context("cannot record the end of the run in the audit log")?;
-        Ok(if problems == 0 { Exit::Stopped } else { Exit::Failed })
+        Ok(if problems == 0 { Exit::Success } else { Exit::Failed })
     }
 
     fn request(&self, method: Method, path: &str, query: &[(&str, &str)]) -> RequestBuilder {
@@ -90,7 +89,7 @@ impl Run {
 }
 
 impl client::Node for Run {
-    async fn page(
+    async fn export_page(
         &self,
         section: Section,
         filter: &Filter,
@@ -152,7 +151,6 @@ fn failed(error: anyhow::Error) -> TransferError {
     TransferError::Node(format!("{error:#}"))
 }
 
-/// Streams a file as a request's body.
 struct FileBody(File);
 
 impl http_body::Body for FileBody {
@@ -161,7 +159,7 @@ impl http_body::Body for FileBody {
 
     fn poll_frame(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Option<io::Result<Frame<Bytes>>>> {
         let mut chunk = Vec::new();
-        let read = (&self.0).take(CHUNK_BYTES).read_to_end(&mut chunk);
+        let read = (&self.0).take(READ_CHUNK_BYTES).read_to_end(&mut chunk);
         Poll::Ready(read.map(|bytes| (bytes > 0).then(|| Frame::data(chunk.into()))).transpose())
     }
 }

@@ -6,22 +6,22 @@ use std::time::Duration;
 use holdfast_import_export::client::Observer;
 use indicatif::ProgressBar;
 
-use crate::cli::routing::progress;
+use crate::cli::routing::progress_bar;
 
 /// The count at which a log gets its first line, unless `LINE_EVERY` passes before.
-const FIRST_LINE_AT: u64 = 1_000;
+const FIRST_LINE_COUNT: u64 = 1_000;
 const LINE_EVERY: Duration = Duration::from_secs(5);
 
 pub(super) struct Terminal {
     bar: ProgressBar,
     /// The time from the start until the latest line.
-    logged: Cell<Duration>,
+    last_line_elapsed: Cell<Duration>,
 }
 
 impl Terminal {
     /// `what` names the things that are counted.
     pub fn new(total: Option<usize>, what: &'static str) -> Self {
-        Self { bar: progress(total, what), logged: Cell::default() }
+        Self { bar: progress_bar(total, what), last_line_elapsed: Cell::default() }
     }
 
     /// Advances the bar, or prints a line if one is due.
@@ -29,10 +29,10 @@ impl Terminal {
         self.bar.inc(count);
         let done = self.bar.position();
         let elapsed = self.bar.elapsed();
-        let logged = self.logged.get();
-        let is_due = elapsed >= logged + LINE_EVERY || (logged.is_zero() && done >= FIRST_LINE_AT);
+        let logged = self.last_line_elapsed.get();
+        let is_due = elapsed >= logged + LINE_EVERY || (logged.is_zero() && done >= FIRST_LINE_COUNT);
         if is_due && self.bar.is_hidden() {
-            self.logged.set(elapsed);
+            self.last_line_elapsed.set(elapsed);
             let total = self.bar.length().map(|total| format!("/{total}")).unwrap_or_default();
             eprintln!("Progress: {done}{total} {}", self.bar.message());
         }
@@ -45,7 +45,7 @@ impl Observer for Terminal {
         self.add(entries);
     }
 
-    fn problem(&self, line: &str) {
+    fn report_problem(&self, line: &str) {
         self.bar.suspend(|| eprintln!("{line}"));
     }
 }

@@ -10,35 +10,34 @@ use holdfast_base::types::Time;
 use holdfast_config::center::version::VersionRow;
 use holdfast_config::center::{self, Center, Grant, Origin, Source};
 use holdfast_config_store::versions;
-use holdfast_decision_log::{Backlog, Decision, LoggedTable, RowChange, last_served};
+use holdfast_decision_log::{Backlog, Decision, LoggedTable, RowChange, last_served_at};
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::changes::{FeedScan, SETTLED_AFTER};
-use holdfast_store::journal::keys::number;
+use holdfast_store::changes::{FeedScan, SETTLED_AFTER_MS};
+use holdfast_store::journal::keys::parse_number;
 use holdfast_store::rows::Rows;
 use holdfast_store::status::StoreStatus;
 
-use crate::startup::unprepared::RECENT;
+use crate::startup::unprepared::RECENT_USE_MS;
 
-/// Milliseconds of the change feed that are searched at once.
-const WINDOW: u64 = 3_600_000;
+const SEARCH_WINDOW_MS: u64 = 3_600_000;
 
 /// Removes from the backlog what would replace the store's own history, and returns it.
-pub(super) async fn split(
+pub(super) async fn split_off_abandoned(
     backlog: &mut Backlog,
     rows: &dyn Rows,
     backup_started: Option<Time>,
 ) -> anyhow::Result<Backlog> {
-    let Some(oldest) = backlog.oldest() else { return Ok(Backlog::default()) };
+    let Some(oldest) = backlog.oldest_at() else { return Ok(Backlog::default()) };
     // A node with a log explains the use until shortly after its last heartbeat.
-    let from = last_served(rows).await?.map_or(oldest, |at| oldest.max(at.plus(RECENT)));
+    let from = last_served_at(rows).await?.map_or(oldest, |at| oldest.max(at.plus(RECENT_USE_MS)));
     // Writes during the backup, or since an earlier run of this restore, belong to the log's history.
     let status = StoreStatus::read(rows).await?;
-    let earlier_run = status.lost.iter().find(|lost| lost.to > oldest).map(|lost| lost.from);
-    let before = |backup: Time| Time(backup.0.saturating_sub(SETTLED_AFTER));
+    let earlier_run = status.lost_periods.iter().find(|lost| lost.to > oldest).map(|lost| lost.from);
+    let before = |backup: Time| Time(backup.0.saturating_sub(SETTLED_AFTER_MS));
     let until = earlier_run.or(backup_started.map(before)).unwrap_or_else(|| SystemRuntime::start().now());
-    let mut last = last_use(rows, backlog, from, until).await?;
+    let mut last = last_used_at(rows, backlog, from, until).await?;
     if let Some(pause) = status.active_pause(last.unwrap_or(until)) {
-        last = last_use(rows, backlog, from, until.min(before(pause.from))).await?;
+        last = last_used_at(rows, backlog, from, until.min(before(pause.from))).await?;
     }
     match last {
         Some(at) => Ok(backlog.split_abandoned(rows, at).await?),
@@ -47,7 +46,7 @@ pub(super) async fn split(
 }
 
 /// The time of the store's last configuration version, audit entry or change in this period.
-async fn last_use(
+async fn last_used_at(
     rows: &dyn Rows,
     backlog: &Backlog,
     from: Time,
@@ -57,11 +56,11 @@ async fn last_use(
     if versions::history(rows, u64::MAX, 1).await?.pop().is_none_or(|newest| newest.row.is_none()) {
         return Ok(Some(until));
     }
-    let configured = last_own_version(rows, backlog).await?.filter(|at| (from..until).contains(at));
-    let mut last = last_audited(rows, from, until).await?.max(configured);
+    let configured = last_own_version_at(rows, backlog).await?.filter(|at| (from..until).contains(at));
+    let mut last = last_audited_at(rows, from, until).await?.max(configured);
     let mut end = until;
     while end > last.unwrap_or(from) {
-        let start = from.max(Time(end.0.saturating_sub(WINDOW)));
+        let start = from.max(Time(end.0.saturating_sub(SEARCH_WINDOW_MS)));
         let mut scan = FeedScan::new(start, end);
         while !scan.is_finished() {
             last = last.max(scan.next(rows, limits::STORE_PAGE_ROWS).await?.pop().map(|change| change.at));
@@ -72,13 +71,13 @@ async fn last_use(
 }
 
 /// The time of the newest configuration version that no earlier run of this restore has written back.
-async fn last_own_version(rows: &dyn Rows, backlog: &Backlog) -> anyhow::Result<Option<Time>> {
+async fn last_own_version_at(rows: &dyn Rows, backlog: &Backlog) -> anyhow::Result<Option<Time>> {
     let mut logged = Vec::new();
     for decision in backlog.decisions() {
         if let Decision::RowChanged { change } = decision
-            && change.partition == versions::KIND
+            && change.partition == versions::PARTITION
         {
-            logged.extend(VersionRow::read(&change.value));
+            logged.extend(VersionRow::from_stored(&change.value));
         }
     }
     let mut below = u64::MAX;
@@ -92,7 +91,7 @@ async fn last_own_version(rows: &dyn Rows, backlog: &Backlog) -> anyhow::Result<
 }
 
 /// The time of the last audit entry in this period, except those of `store encryption`, which needs no node.
-async fn last_audited(rows: &dyn Rows, from: Time, until: Time) -> anyhow::Result<Option<Time>> {
+async fn last_audited_at(rows: &dyn Rows, from: Time, until: Time) -> anyhow::Result<Option<Time>> {
     let filter = Filter { from: Some(from), to: Some(until.max(from)), ..Filter::default() };
     let mut cursor = None;
     loop {
@@ -106,8 +105,8 @@ async fn last_audited(rows: &dyn Rows, from: Time, until: Time) -> anyhow::Resul
 }
 
 /// Prints what the restore has omitted, so that the operator can repeat it.
-pub(super) async fn report(abandoned: &Backlog, rows: &dyn Rows) {
-    let (Some(oldest), Some(newest)) = (abandoned.oldest(), abandoned.newest()) else { return };
+pub(super) async fn print_omitted(abandoned: &Backlog, rows: &dyn Rows) {
+    let (Some(oldest), Some(newest)) = (abandoned.oldest_at(), abandoned.newest_at()) else { return };
     let mut changes = Vec::new();
     for decision in abandoned.decisions() {
         if let Decision::RowChanged { change } = decision {
@@ -131,17 +130,18 @@ pub(super) async fn report(abandoned: &Backlog, rows: &dyn Rows) {
             count => eprintln!("  {what}: {count}"),
         }
     }
-    for path in revoked(&changes, rows).await.unwrap_or_default() {
+    for path in revoked_access(&changes, rows).await.unwrap_or_default() {
         eprintln!("  {path}: the log revoked this access, but the store grants it");
     }
 }
 
 /// The access that the abandoned configuration versions revoked, and that the store still grants. `None` if
 /// there is no such version, or a text cannot be read.
-async fn revoked(changes: &[&RowChange], rows: &dyn Rows) -> Option<BTreeSet<String>> {
-    let logged = || changes.iter().filter(|change| change.partition == versions::KIND);
-    let first = logged().map(|change| number(&change.clustering)).min()?;
-    let last = VersionRow::read(&logged().max_by_key(|change| number(&change.clustering))?.value)?;
+async fn revoked_access(changes: &[&RowChange], rows: &dyn Rows) -> Option<BTreeSet<String>> {
+    let logged = || changes.iter().filter(|change| change.partition == versions::PARTITION);
+    let first = logged().map(|change| parse_number(&change.clustering)).min()?;
+    let last =
+        VersionRow::from_stored(&logged().max_by_key(|change| parse_number(&change.clustering))?.value)?;
     let partition = versions::text_partition(&last.text_hash);
     let text = changes.iter().find(|change| change.partition == partition)?;
     let abandoned = parse(std::str::from_utf8(&text.value).ok()?)?;

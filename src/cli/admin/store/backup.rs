@@ -10,21 +10,20 @@ use holdfast_cassandra::connect;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::restore::{Reconciler, journal_of};
 use holdfast_store::rows::Table;
-use holdfast_store::status::DISTRIBUTION;
+use holdfast_store::status::PROPAGATION_MS;
 use scylla::statement::{Consistency, Statement};
 use serde_json::{Value, json};
 
 use super::{ROUTE, print_status};
 use crate::cli::Remote;
-use crate::cli::remote::Node;
+use crate::cli::remote::NodeClient;
 use crate::exit::Exit;
 use crate::settings::Settings;
 use crate::startup::cassandra::options;
 
 /// A table is scanned in this many token ranges, so that no query meets too many tombstones.
-pub(super) const RANGES: i64 = 256;
-/// Journals that are reconciled at once.
-const CONCURRENCY: usize = 16;
+pub(super) const TOKEN_RANGE_COUNT: i64 = 256;
+const CONCURRENT_JOURNALS: usize = 16;
 
 /// Subcommands of `store backup`.
 #[derive(Debug, Subcommand)]
@@ -47,12 +46,13 @@ impl Backup {
         let pause = format!("{ROUTE}/backup-pause");
         let status: Value = match self {
             Self::Begin { expires, node } => {
-                let status = Node::of(&node)?.post(&pause, &json!({"expires": expires})).await?;
-                SystemRuntime::start().sleep(Duration::from_millis(DISTRIBUTION)).await;
+                let status =
+                    NodeClient::from_options(&node)?.post(&pause, &json!({"expires": expires})).await?;
+                SystemRuntime::start().sleep(Duration::from_millis(PROPAGATION_MS)).await;
                 status
             }
             Self::End(node) => {
-                let node = Node::of(&node)?;
+                let node = NodeClient::from_options(&node)?;
                 ensure!(
                     node.get::<Value>(ROUTE, &[]).await?["backup_pause_ends_at"].is_string(),
                     "no backup pause is active, so the backup may be inconsistent; repeat it after \
@@ -76,14 +76,14 @@ pub(super) fn token_ranges(count: i64) -> impl Iterator<Item = (i64, i64)> {
 pub(super) async fn reconcile(settings: &Settings, reconciler: &Reconciler<'_>) -> anyhow::Result<()> {
     const FAILED: &str = "cannot reconcile the backup; run this again when every Cassandra server is up";
     let options = options(settings);
-    let session = connect::upkeep(&options).await?;
+    let session = connect::maintenance_session(&options).await?;
     let mut journals = BTreeSet::new();
     for (table, key) in [(Table::Heads, "journal"), (Table::Journal, "segment")] {
         let name = format!("{}.{}", options.keyspace, table.name());
         let text = format!("SELECT DISTINCT {key} FROM {name} WHERE token({key}) >= ? AND token({key}) <= ?");
         let mut query = session.prepare(Statement::new(text)).await.context(FAILED)?;
         query.set_consistency(Consistency::All);
-        for range in token_ranges(RANGES) {
+        for range in token_ranges(TOKEN_RANGE_COUNT) {
             let pages = session.execute_iter(query.clone(), range).await;
             let mut partitions = pages.context(FAILED)?.rows_stream::<(Vec<u8>,)>()?;
             while let Some((partition,)) = partitions.try_next().await.context(FAILED)? {
@@ -92,7 +92,8 @@ pub(super) async fn reconcile(settings: &Settings, reconciler: &Reconciler<'_>) 
             }
         }
     }
-    let results = stream::iter(&journals).map(|id| reconciler.reconcile(id)).buffer_unordered(CONCURRENCY);
+    let results =
+        stream::iter(&journals).map(|id| reconciler.reconcile(id)).buffer_unordered(CONCURRENT_JOURNALS);
     let torn = results.try_collect::<Vec<bool>>().await.context(FAILED)?.into_iter().filter(|it| *it).count();
     println!("Journals in the backup: {}; cut back to a consistent state: {torn}", journals.len());
     Ok(())

@@ -5,15 +5,15 @@ use std::path::PathBuf;
 use anyhow::{Context as _, bail, ensure};
 use clap::{Args, Subcommand};
 use holdfast_audit::{AuditLog, Class, Event, Outcome};
-use holdfast_encryption::keys::{COPIES_MAX, KeyRow};
+use holdfast_encryption::keys::{KEY_COPIES_MAX, KeyRow};
 use holdfast_runtime::SystemRuntime;
-use holdfast_store::rows::Swap;
+use holdfast_store::rows::SwapOutcome;
 
-use super::{Local, with_store};
+use super::{LocalOptions, with_store};
 use crate::cli::UsageError;
 use crate::cli::admin::retry::with_retries;
-use crate::cli::schema::owner;
-use crate::encryption::{KeySource, Keys, OpenStore, key_row_file, replace_key_row};
+use crate::cli::schema::lease_holder_name;
+use crate::encryption::{KeySource, OpenStore, StoreKeys, key_row_file, replace_key_row};
 use crate::exit::Exit;
 use crate::settings::{self, Settings, Vault};
 
@@ -26,7 +26,7 @@ pub struct Encryption {
     #[command(subcommand)]
     action: Action,
     #[command(flatten)]
-    local: Local,
+    local: LocalOptions,
 }
 
 #[derive(Debug, Subcommand)]
@@ -79,14 +79,14 @@ impl NewKey {
             token_file: self.vault_token_file.unwrap_or(current.token_file),
             namespace: self.vault_namespace.unwrap_or(current.namespace),
         });
-        let mut new = settings::Encryption::of_key(self.key_file, vault);
+        let mut new = settings::Encryption::from_key(self.key_file, vault);
         new.set_vault_role(role);
         if let Some((key, problem)) = new.problems().first() {
             let flag = key.trim_start_matches("encryption.").replace(['.', '_'], "-");
-            let allowed = settings::Key::find(key).map_or("", |key| key.allowed);
+            let allowed = settings::SettingKey::find(key).map_or("", |key| key.allowed);
             bail!(UsageError(format!("--{flag}: {problem} (allowed: {allowed})")));
         }
-        KeySource::of(&new)?.context("pass --key-file or --vault-key")
+        KeySource::from_settings(&new)?.context("pass --key-file or --vault-key")
     }
 }
 
@@ -99,17 +99,19 @@ impl Encryption {
             self.action.run(&settings, store).await
         };
         with_store(&settings, work).await?;
-        Ok(Exit::Stopped)
+        Ok(Exit::Success)
     }
 }
 
 impl Action {
     async fn run(self, settings: &Settings, OpenStore { rows, keys }: OpenStore) -> anyhow::Result<()> {
         let unencrypted = "the store is empty or not encrypted; see docs/runbook/encryption.md";
-        let Keys { data_key, used, mut row, stored } = keys.ok_or_else(|| UsageError(unencrypted.into()))?;
+        let StoreKeys { data_key, wrapped_key_name: used, mut row, key_row_bytes: stored } =
+            keys.ok_or_else(|| UsageError(unencrypted.into()))?;
         let log = AuditLog::start(rows.clone(), SystemRuntime::start(), &settings.node.name);
-        let event =
-            |action| Event::new("system", action).detail(format!("with {used} on {}", owner(settings)));
+        let event = |action| {
+            Event::new("system", action).detail(format!("with {used} on {}", lease_holder_name(settings)))
+        };
         let is_removal = matches!(self, Self::Remove { .. });
         let event = match self {
             Self::List => {
@@ -122,8 +124,8 @@ impl Action {
                 let name = copy.name.clone();
                 row.copies.retain(|listed| listed.name != name);
                 row.copies.push(copy);
-                let full = format!("a store has at most {COPIES_MAX} keys; remove one first");
-                ensure!(row.copies.len() <= COPIES_MAX, UsageError(full));
+                let full = format!("a store has at most {KEY_COPIES_MAX} keys; remove one first");
+                ensure!(row.copies.len() <= KEY_COPIES_MAX, UsageError(full));
                 event("encryption_key_add").object(name)
             }
             Self::Remove { name } => {
@@ -137,12 +139,15 @@ impl Action {
                 event("encryption_key_remove").object(name)
             }
         };
-        let change = with_retries(|_| true, || async { anyhow::Ok(log.begin(event.clone()).await?) }).await?;
+        let change =
+            with_retries(|_| true, || async { anyhow::Ok(log.begin_change(event.clone()).await?) }).await?;
         let replace = || async { anyhow::Ok(replace_key_row(&*rows, Some(stored.clone()), &row).await?) };
         // A retry finds the row that an attempt with an unknown outcome has written.
-        let successes = [Swap::Won, Swap::Lost(Some(row.to_bytes()))];
+        let successes = [SwapOutcome::Won, SwapOutcome::Lost(Some(row.to_bytes()))];
         let is_done = with_retries(|_| true, replace).await.map(|swap| successes.contains(&swap));
-        change.finish(is_done.as_ref().map_or(Outcome::Unknown, |is_done| Outcome::of(*is_done)), None).await;
+        change
+            .finish(is_done.as_ref().map_or(Outcome::Unknown, |is_done| Outcome::done_if(*is_done)), None)
+            .await;
         ensure!(is_done?, "another command has changed the keys; list them and try again");
         print_keys(&row, &used);
         if is_removal {

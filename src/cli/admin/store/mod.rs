@@ -17,8 +17,8 @@ use holdfast_store::rows::embedded::{self, CompactError, Compacted, Options};
 use indicatif::{HumanBytes, ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
 
-use crate::cli::remote::{Node, block_on};
-use crate::cli::schema::store;
+use crate::cli::remote::{NodeClient, block_on};
+use crate::cli::schema::open_store;
 use crate::cli::{Remote, UsageError};
 use crate::encryption::{OpenStore, open};
 use crate::exit::Exit;
@@ -86,12 +86,12 @@ It needs free space for a second copy of the live rows. If it is interrupted, th
 run it again.")]
 pub struct Compact {
     #[command(flatten)]
-    local: Local,
+    local: LocalOptions,
 }
 
 /// The settings of a command that opens the store itself.
 #[derive(Debug, Args)]
-struct Local {
+struct LocalOptions {
     /// Process configuration [default: holdfast.toml, if it exists]
     #[arg(long, value_name = "FILE", env = "HOLDFAST_CONFIG", global = true)]
     config: Option<PathBuf>,
@@ -100,15 +100,14 @@ struct Local {
     data: Option<String>,
 }
 
-impl Local {
+impl LocalOptions {
     fn settings(&self) -> Result<Settings, UsageError> {
         let flags = self.data.clone().map(|data| ("store.directory", data)).into_iter().collect();
-        load(&Sources::of_process(self.config.clone(), flags))
+        load(&Sources::with_process_env(self.config.clone(), flags))
             .map_err(|findings| UsageError(format!("invalid configuration\n{findings}")))
     }
 }
 
-/// Opens the configured store for the duration of `work`.
 async fn with_store(
     settings: &Settings,
     work: impl AsyncFnOnce(OpenStore) -> anyhow::Result<()>,
@@ -131,9 +130,10 @@ async fn with_store(
         }
         StoreKind::Cassandra => {
             let options = options(settings);
-            let schema = schema::status(&connect::upkeep(&options).await?, &options.keyspace).await?;
+            let schema =
+                schema::status(&connect::maintenance_session(&options).await?, &options.keyspace).await?;
             ensure!(schema.is_usable(), "keyspace {}: {schema}", options.keyspace);
-            work(store(settings).await?).await
+            work(open_store(settings).await?).await
         }
     }
 }
@@ -148,9 +148,9 @@ pub fn run(command: Command) -> anyhow::Result<Exit> {
         Command::Copy(copy) => block_on(copy.run()),
         Command::Encryption(command) => block_on(command.run()),
         Command::Verify { repair, node } => block_on(verify::run(&node, repair)),
-        Command::Status(node) => {
-            block_on(async { Ok(print_status(&Node::of(&node)?.get::<Value>(ROUTE, &[]).await?)) })
-        }
+        Command::Status(node) => block_on(async {
+            Ok(print_status(&NodeClient::from_options(&node)?.get::<Value>(ROUTE, &[]).await?))
+        }),
         Command::Release(node) => change(&node, "release", &json!({})),
         Command::RotateKeys { overlap, node } => change(&node, "key-rotations", &json!({"overlap": overlap})),
         Command::Record { task, node } => change(&node, "maintenance", &json!({"task": task})),
@@ -159,7 +159,9 @@ pub fn run(command: Command) -> anyhow::Result<Exit> {
 
 fn change(node: &Remote, action: &str, body: &Value) -> anyhow::Result<Exit> {
     block_on(async {
-        Ok(print_status(&Node::of(node)?.post::<Value>(&format!("{ROUTE}/{action}"), body).await?))
+        Ok(print_status(
+            &NodeClient::from_options(node)?.post::<Value>(&format!("{ROUTE}/{action}"), body).await?,
+        ))
     })
 }
 
@@ -175,7 +177,7 @@ fn print_status(status: &Value) -> Exit {
     println!("End of key overlap:       {}", time("overlap_ends_at"));
     println!("Encryption at rest:       {}", if status["encrypted"] == true { "on" } else { "off" });
     println!("End of backup pause:      {}", time("backup_pause_ends_at"));
-    Exit::Stopped
+    Exit::Success
 }
 
 fn compact(settings: &Settings) -> anyhow::Result<Exit> {
@@ -197,5 +199,5 @@ fn compact(settings: &Settings) -> anyhow::Result<Exit> {
     let before = HumanBytes(bytes_before);
     let after = HumanBytes(bytes_after);
     println!("Compacted the store: {rows} rows, {before} before and {after} now.");
-    Ok(Exit::Stopped)
+    Ok(Exit::Success)
 }

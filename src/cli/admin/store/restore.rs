@@ -7,7 +7,7 @@ use holdfast_api_types::time;
 use holdfast_base::types::Time;
 use holdfast_config_store::upgrade::Upgrade;
 use holdfast_config_store::versions::stored_level;
-use holdfast_decision_log::{Backlog, Location, StoreLog, forget_receipts};
+use holdfast_decision_log::{Backlog, LogLocation, StoreLog, delete_receipts_since};
 use holdfast_integrations::knowledge::drop_lost_articles;
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
@@ -15,14 +15,14 @@ use holdfast_shard::restore::Reconciler;
 use holdfast_store::rows::Rows;
 use holdfast_store::status::{BackupPause, LostPeriod, StatusCell, StoreStatus};
 
-use super::{Local, abandoned, backup, upgrade, with_store};
+use super::{LocalOptions, abandoned, backup, upgrade, with_store};
 use crate::encryption::OpenStore;
 use crate::exit::Exit;
 use crate::settings::{Settings, StoreKind};
 use crate::startup::restore::{existing_location, is_replicated};
 
 /// The storage levels from which a backup has a decision log, and from which every node has all its entries.
-const LOGGED_LEVEL: u32 = 4;
+const DECISION_LOG_LEVEL: u32 = 4;
 const REPLICATED_LEVEL: u32 = 6;
 
 /// Options of `store restore`.
@@ -43,7 +43,7 @@ pub struct Restore {
     #[arg(long, conflicts_with = "without_log")]
     incomplete_log: bool,
     #[command(flatten)]
-    local: Local,
+    local: LocalOptions,
 }
 
 fn parse_time(text: &str) -> Result<Time, String> {
@@ -54,7 +54,7 @@ impl Restore {
     pub(super) async fn run(self) -> anyhow::Result<Exit> {
         let settings = self.local.settings()?;
         let missing = || {
-            let log = settings.decision_log_at();
+            let log = settings.decision_log_location();
             format!("the decision log {log} does not exist; mount it, or pass --without-log")
         };
         let location =
@@ -80,7 +80,7 @@ impl Restore {
         println!(
             "All staff are signed out. Start the nodes, then run `holdfast store verify` and `holdfast store release`."
         );
-        Ok(Exit::Stopped)
+        Ok(Exit::Success)
     }
 
     /// Reconciles a backup that was taken during a pause, and returns that pause.
@@ -98,7 +98,7 @@ impl Restore {
         if let Some(BackupPause { from: began, .. }) = pause {
             backup::reconcile(
                 settings,
-                &Reconciler { rows, shards, began, now: SystemRuntime::start().now() },
+                &Reconciler { rows, shards, backup_began_at: began, now: SystemRuntime::start().now() },
             )
             .await?;
         } else if self.backup_started.is_none() && !status.is_held() {
@@ -140,19 +140,19 @@ impl Restore {
             );
         }
         if let Some(pause) = pause {
-            forget_receipts(log, rows, pause, SystemRuntime::start().now()).await?;
+            delete_receipts_since(log, rows, pause, SystemRuntime::start().now()).await?;
         }
         let mut backlog = Backlog::read(log, rows, replay_from).await?;
         ensure!(
-            self.incomplete_log || backlog.unlogged() == 0,
+            self.incomplete_log || backlog.unlogged_count() == 0,
             "the log lacks {} entries from before the backup, and may lack later ones; if nodes wrote to other \
              locations, copy their entries here, or else pass --incomplete-log",
-            backlog.unlogged()
+            backlog.unlogged_count()
         );
-        let (count, newest) = (backlog.decisions().len(), backlog.newest());
-        let abandoned = abandoned::split(&mut backlog, rows, self.backup_started).await?;
+        let (count, newest) = (backlog.decisions().len(), backlog.newest_at());
+        let abandoned = abandoned::split_off_abandoned(&mut backlog, rows, self.backup_started).await?;
         print_summary(count, newest, backlog.restore_rows(rows).await?);
-        abandoned::report(&abandoned, rows).await;
+        abandoned::print_omitted(&abandoned, rows).await;
         if is_replicated(settings) {
             log.push(rows, true).await?;
         }
@@ -168,16 +168,17 @@ impl Restore {
         &self,
         settings: &Settings,
         rows: &dyn Rows,
-        location: Option<Location>,
+        location: Option<LogLocation>,
     ) -> anyhow::Result<u32> {
-        let cluster = generation::stored(rows).await?.context("the store is empty; load the backup first")?;
-        if location.is_none() && stored_level(rows).await? < LOGGED_LEVEL {
+        let cluster =
+            generation::read_cluster(rows).await?.context("the store is empty; load the backup first")?;
+        if location.is_none() && stored_level(rows).await? < DECISION_LOG_LEVEL {
             bail!("the backup is below storage level 4; see docs/runbook/backup.md#without-a-decision-log");
         }
-        let pause = self.reconcile(settings, rows, cluster.shards).await?;
+        let pause = self.reconcile(settings, rows, cluster.shard_count).await?;
         let abandoned = match &location {
             Some(location) => {
-                self.write_back(settings, rows, &location.of_store(&cluster.secret), pause).await?
+                self.write_back(settings, rows, &location.store_log(&cluster.secret), pause).await?
             }
             None => Backlog::default(),
         };

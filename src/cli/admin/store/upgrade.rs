@@ -21,16 +21,15 @@ use holdfast_store::contacts::{ContactReader, Hasher};
 use holdfast_store::rows::Rows;
 use indicatif::{ProgressBar, ProgressStyle};
 
-use super::{Local, with_store};
+use super::{LocalOptions, with_store};
 use crate::cli::{UsageError, center};
 use crate::encryption::OpenStore;
 use crate::exit::Exit;
 use crate::settings::{Settings, StoreKind};
-use crate::startup::restore::{is_replicated, location};
+use crate::startup::restore::{is_replicated, open_location};
 use crate::startup::{unprepared, upgrade};
 
-/// How long the command waits for the decision log.
-const LOG_TIMEOUT: Duration = Duration::from_secs(30);
+const DECISION_LOG_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Options of `store upgrade`.
 #[derive(Debug, Args)]
@@ -51,14 +50,14 @@ pub struct UpgradeStore {
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]
-    local: Local,
+    local: LocalOptions,
 }
 
 impl UpgradeStore {
     pub(super) async fn run(self) -> anyhow::Result<Exit> {
         let settings = self.local.settings()?;
         with_store(&settings, async |OpenStore { rows, .. }| self.migrate(&settings, rows).await).await?;
-        Ok(Exit::Stopped)
+        Ok(Exit::Success)
     }
 
     async fn migrate(&self, settings: &Settings, rows: Arc<dyn Rows>) -> anyhow::Result<()> {
@@ -67,18 +66,22 @@ impl UpgradeStore {
             println!("The store needs no migration.");
             return Ok(());
         };
-        println!("The store is at level {}, with configuration version {}.", upgrade.level, upgrade.version);
+        println!(
+            "The store is at level {}, with configuration version {}.",
+            upgrade.store_level, upgrade.newest_version
+        );
         // A new entry would hide that the store is older than its log.
         if let Some(found) = unprepared::check(settings, &*runtime, &*rows).await? {
             return Err(found.into());
         }
         if !self.center.is_empty() {
             let (_, text) = center::read(&self.center).map_err(|findings| UsageError(findings.join("\n")))?;
-            let centers = Centers::new(SecretDirectory::new(settings.local().secret_directory, &runtime));
+            let centers =
+                Centers::new(SecretDirectory::new(settings.local_settings().secret_directory, &runtime));
             upgrade.replace_center((&*rows, &*runtime), &centers, &text).await?;
         }
         upgrade.check()?;
-        let cluster = generation::stored(&*rows).await?.context("the table `cluster` is empty")?;
+        let cluster = generation::read_cluster(&*rows).await?.context("the table `cluster` is empty")?;
         if upgrade.links_contacts() {
             let lists = RecordLists {
                 rows: rows.clone(),
@@ -95,7 +98,7 @@ impl UpgradeStore {
         }
         if settings.store.kind == StoreKind::Cassandra {
             // A forgotten node would go on writing old rows behind the backfills.
-            generation::begin(&*rows, cluster.shards, cluster.secret).await?;
+            generation::begin(&*rows, cluster.shard_count, cluster.secret).await?;
             println!("Fenced the previous cluster. Start the nodes without their `raft` directories.");
         }
         commit(upgrade, settings, rows).await
@@ -106,12 +109,12 @@ impl UpgradeStore {
 pub(super) async fn commit(upgrade: Upgrade, settings: &Settings, rows: Arc<dyn Rows>) -> anyhow::Result<()> {
     let runtime: Arc<dyn Runtime> = SystemRuntime::start();
     // As with a default log, only a node marks the store as one that cannot start without it.
-    let log = DecisionLog::new(location(settings)?, true, rows, runtime.clone());
+    let log = DecisionLog::new(open_location(settings)?, true, rows, runtime.clone());
     if is_replicated(settings) {
-        log.replicate();
+        log.start_replicating();
     }
     upgrade::commit(upgrade, &log, &*runtime).await?;
-    log.flush_within(LOG_TIMEOUT).await;
+    log.flush_within(DECISION_LOG_TIMEOUT).await;
     println!(
         "The store is at level {FLOOR}. When the nodes run, use `holdfast statistics rebuild --from DAY --to \
          DAY` for the new report figures."
@@ -121,13 +124,13 @@ pub(super) async fn commit(upgrade: Upgrade, settings: &Settings, rows: Arc<dyn 
 
 async fn describe_records(lists: &RecordLists, last_unmasked: Option<u64>) -> anyhow::Result<()> {
     let bar = ProgressBar::no_length().with_style(ProgressStyle::with_template("{pos} conversations read")?);
-    let system = Principal::of(Actor::System);
-    let mut query = RecordQuery { limit: limits::RECORDS_PAGE, ..RecordQuery::default() };
+    let system = Principal::from_actor(Actor::System);
+    let mut query = RecordQuery { limit: limits::RECORDS_PER_PAGE, ..RecordQuery::default() };
     let (mut all, mut unmasked) = (0, 0);
     loop {
         let page = lists.page(&system, &query).await?;
         all += page.heads.len();
-        unmasked += page.heads.iter().filter(|(_, head)| Some(head.config) <= last_unmasked).count();
+        unmasked += page.heads.iter().filter(|(_, head)| Some(head.config_version) <= last_unmasked).count();
         bar.set_position(all as u64);
         query.cursor = page.cursor;
         if query.cursor.is_none() {

@@ -8,8 +8,8 @@ use serde::Deserialize;
 
 use crate::cli::Remote;
 use crate::cli::admin::retry::{is_temporary, with_retries};
-use crate::cli::remote::Node;
-use crate::cli::routing::progress;
+use crate::cli::remote::NodeClient;
+use crate::cli::routing::progress_bar;
 use crate::exit::Exit;
 
 #[derive(Deserialize)]
@@ -20,8 +20,8 @@ struct Erasures {
 
 pub(super) async fn run(node: &Remote, repair: bool) -> anyhow::Result<Exit> {
     use StoredCondition::{AfterBackup, Damaged, Erased, Intact, Remnants, Repaired, Unconfirmed};
-    let node = Node::of(node)?;
-    let bar = progress(None, "conversations");
+    let node = NodeClient::from_options(node)?;
+    let bar = progress_bar(None, "conversations");
     let mut counts = BTreeMap::<StoredCondition, u64>::new();
     let mut request = StoreVerification { cursor: None, repair };
     loop {
@@ -55,11 +55,11 @@ pub(super) async fn run(node: &Remote, repair: bool) -> anyhow::Result<Exit> {
     if remnants > 0 {
         eprintln!("Run it again with --repair to delete the remnants.");
     }
-    Ok(if remnants + damaged + unconfirmed + failing == 0 { Exit::Stopped } else { Exit::Failed })
+    Ok(if remnants + damaged + unconfirmed + failing == 0 { Exit::Success } else { Exit::Failed })
 }
 
 /// Returns their number.
-async fn print_failing_erasures(node: &Node) -> anyhow::Result<u64> {
+async fn print_failing_erasures(node: &NodeClient) -> anyhow::Result<u64> {
     let (mut count, mut cursor) = (0, None::<String>);
     loop {
         let query: Vec<_> = cursor.iter().map(|cursor| ("cursor", cursor.as_str())).collect();

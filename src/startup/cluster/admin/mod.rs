@@ -11,8 +11,8 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_cluster::link::{Links, Port};
-use holdfast_cluster::ownership::{Answer, Command, Incarnation, NodeName, Rejection};
-use holdfast_cluster::{Cluster, MemberError, ProposeError};
+use holdfast_cluster::ownership::{Command, Incarnation, NodeName, Outcome, Rejection};
+use holdfast_cluster::{Cluster, MembershipError, ProposeError};
 use holdfast_runtime::Runtime;
 use holdfast_shard::generation;
 use holdfast_shard::membership::HealthWatch;
@@ -21,15 +21,12 @@ use holdfast_shard_api::BoxFuture;
 use holdfast_store::rows::{self, Rows, WriteRejection};
 
 use super::figures;
-use crate::ops::cluster::{Act, ClusterAdmin, Health, OperationError, Report, Store};
+use crate::ops::cluster::{ClusterAdmin, Health, NodeOperation, OperationError, Report, Store};
 
-const TIMEOUT: Duration = Duration::from_millis(limits::OPERATE_WITHIN);
-/// The longest wait for the test read.
+const TIMEOUT: Duration = Duration::from_millis(limits::CLUSTER_CHANGE_TIMEOUT_MS);
 const PROBE_TIMEOUT: Duration = Duration::from_secs(2);
-/// What to do while Cassandra is unavailable.
-const RUNBOOK: &str = "docs/runbook/alerts.md#holdfaststoreaway";
+const STORE_OUTAGE_RUNBOOK: &str = "docs/runbook/alerts.md#holdfaststoreaway";
 
-/// Implements [`ClusterAdmin`] for a member of the Raft cluster.
 #[derive(Clone)]
 pub(super) struct RaftAdmin {
     pub name: String,
@@ -46,13 +43,13 @@ pub(super) struct RaftAdmin {
 impl ClusterAdmin for RaftAdmin {
     fn report(&self) -> Report {
         let links = self.links.states().into_iter();
-        let links = links.map(|(peer, state)| (peer.name.to_string(), figures::word(state))).collect();
+        let links = links.map(|(peer, state)| (peer.name.to_string(), figures::state_label(state))).collect();
         let view = report::NodeView {
             node: self.cluster.name(),
             at: self.runtime.now(),
             map: &self.cluster.map().map,
             status: self.cluster.status(),
-            edges: self.port.edges(),
+            connected_edges: self.port.edge_count(),
             links,
         };
         let report = report::build(view, &self.takeover_log.entries());
@@ -63,7 +60,7 @@ impl ClusterAdmin for RaftAdmin {
         let admin = self.clone();
         Box::pin(async move {
             let read = tokio::select! {
-                read = generation::stored(&*admin.rows) => read.map_err(|error| error.to_string()),
+                read = generation::read_cluster(&*admin.rows) => read.map_err(|error| error.to_string()),
                 () = admin.runtime.sleep(PROBE_TIMEOUT) => Err(format!("no response within {PROBE_TIMEOUT:?}")),
             };
             let mut store = admin.store();
@@ -71,7 +68,8 @@ impl ClusterAdmin for RaftAdmin {
                 Ok(row) => store.replication = row.and_then(|row| row.replication),
                 Err(error) => {
                     tracing::debug!(error, "a test read of Cassandra failed");
-                    store.error = Some(format!("a test read of Cassandra failed (see {RUNBOOK})"));
+                    store.error =
+                        Some(format!("a test read of Cassandra failed (see {STORE_OUTAGE_RUNBOOK})"));
                 }
             }
             let health = admin.health.reports().await;
@@ -88,16 +86,16 @@ impl ClusterAdmin for RaftAdmin {
         })
     }
 
-    fn act(&self, act: Act, node: &str) -> BoxFuture<Result<bool, OperationError>> {
+    fn change_node(&self, act: NodeOperation, node: &str) -> BoxFuture<Result<bool, OperationError>> {
         let admin = self.clone();
         let node = NodeName::from(node);
         Box::pin(async move {
             let map = admin.cluster.map().map.clone();
             match act {
-                Act::Promote => admin.promote(&node).await,
-                Act::Drain => admin.drain(plan::drain(&map, &node)?, &node).await,
-                Act::Undrain => admin.propose_if_needed(plan::undrain(&map, &node)?).await,
-                Act::Remove => admin.remove(&node).await,
+                NodeOperation::Promote => admin.promote(&node).await,
+                NodeOperation::Drain => admin.drain(plan::drain(&map, &node)?, &node).await,
+                NodeOperation::Undrain => admin.propose_if_needed(plan::undrain(&map, &node)?).await,
+                NodeOperation::Remove => admin.remove(&node).await,
             }
         })
     }
@@ -105,8 +103,10 @@ impl ClusterAdmin for RaftAdmin {
 
 impl RaftAdmin {
     fn store(&self) -> Store {
-        let error = self.rows.admits().map(|why| match why {
-            WriteRejection::Busy => format!("Cassandra is unreachable or overloaded (see {RUNBOOK})"),
+        let error = self.rows.input_rejection().map(|why| match why {
+            WriteRejection::Busy => {
+                format!("Cassandra is unreachable or overloaded (see {STORE_OUTAGE_RUNBOOK})")
+            }
             WriteRejection::Full | WriteRejection::Closing => why.to_string(),
         });
         Store { keyspace: self.keyspace.clone(), replication: None, error }
@@ -119,7 +119,7 @@ impl RaftAdmin {
         {
             let reason =
                 "the node is slow, and takes its shards back when it recovers; stop it to keep it out";
-            return Err(OperationError::NotNow(reason.into()));
+            return Err(OperationError::WrongState(reason.into()));
         }
         self.propose_if_needed(command).await
     }
@@ -139,14 +139,14 @@ impl RaftAdmin {
         let map = self.cluster.map().map.clone();
         let status = self.cluster.status();
         let is_member = status.voters.contains(node) || status.learners.contains(node);
-        let removal = plan::remove(&map, (self.cluster.name(), node), is_member)?;
-        if let Some(incarnation) = removal.fence {
+        let removal = plan::remove(&map, self.cluster.name(), node, is_member)?;
+        if let Some(incarnation) = removal.incarnation_to_fence {
             self.fence(map.generation(), incarnation).await?;
         }
         if is_member {
             membership_result(self.cluster.remove(node, TIMEOUT).await)?;
         }
-        if removal.forget {
+        if removal.remove_from_map {
             self.propose(Command::Forget { node: node.clone() }).await?;
         }
         Ok(true)
@@ -158,7 +158,7 @@ impl RaftAdmin {
         let key = rows::FenceKey { generation, number: incarnation.0 };
         let stored = self.rows.fence(key).await;
         stored.map_err(|error| {
-            OperationError::Unknown(format!("the outcome of its fence write is unknown: {error}"))
+            OperationError::UnknownOutcome(format!("the outcome of its fence write is unknown: {error}"))
         })?;
         self.propose(Command::Fenced { incarnation }).await.map(drop)
     }
@@ -172,25 +172,25 @@ impl RaftAdmin {
 
     async fn propose(&self, command: Command) -> Result<bool, OperationError> {
         match self.cluster.propose(command, TIMEOUT).await {
-            Ok(answer) => Ok(answer != Answer::Unchanged),
+            Ok(answer) => Ok(answer != Outcome::Unchanged),
             // The map has changed since the plan was made.
             Err(ProposeError::Rejected(Rejection::NotGone)) => {
                 Err(not_now("the node has rejoined in the meantime"))
             }
             Err(ProposeError::Rejected(rejection)) => Err(not_now(&rejection.to_string())),
             Err(error @ (ProposeError::NoLeader | ProposeError::Busy)) => Err(not_now(&error.to_string())),
-            Err(error @ ProposeError::Unknown) => Err(OperationError::Unknown(error.to_string())),
+            Err(error @ ProposeError::Unknown) => Err(OperationError::UnknownOutcome(error.to_string())),
         }
     }
 }
 
 fn not_now(reason: &str) -> OperationError {
-    OperationError::NotNow(reason.to_owned())
+    OperationError::WrongState(reason.to_owned())
 }
 
-fn membership_result(result: Result<(), MemberError>) -> Result<bool, OperationError> {
+fn membership_result(result: Result<(), MembershipError>) -> Result<bool, OperationError> {
     result.map(|()| true).map_err(|error| match error {
-        MemberError::Impossible(_) | MemberError::NoLeader => not_now(&error.to_string()),
-        MemberError::Unknown => OperationError::Unknown(error.to_string()),
+        MembershipError::Rejected(_) | MembershipError::NoLeader => not_now(&error.to_string()),
+        MembershipError::Unknown => OperationError::UnknownOutcome(error.to_string()),
     })
 }

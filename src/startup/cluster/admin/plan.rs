@@ -32,31 +32,30 @@ pub(super) fn undrain(map: &Map, node: &NodeName) -> Result<Option<Command>, Ope
     }
 }
 
-/// The steps of removing a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Removal {
+pub(super) struct RemovalPlan {
     /// An incarnation that must be fenced first.
-    pub fence: Option<Incarnation>,
-    /// Whether the node must also be removed from the map.
-    pub forget: bool,
+    pub incarnation_to_fence: Option<Incarnation>,
+    pub remove_from_map: bool,
 }
 
 /// Plans the removal of a stopped node. A running node cannot be removed, because it would keep running
 /// without receiving updates to the ownership map.
 pub(super) fn remove(
     map: &Map,
-    (me, node): (&NodeName, &NodeName),
+    me: &NodeName,
+    node: &NodeName,
     is_member: bool,
-) -> Result<Removal, OperationError> {
+) -> Result<RemovalPlan, OperationError> {
     let known = latest_incarnation(map, node).ok();
     if !is_member && known.is_none() {
         return Err(OperationError::NoSuchNode);
     }
-    if node == me || known.is_some_and(|(_, state)| state.owns()) {
+    if node == me || known.is_some_and(|(_, state)| state.can_own_shards()) {
         return Err(not_now("the node is up; stop it first so that it hands over its shards"));
     }
     let fence = known.filter(|(_, state)| *state == State::Deposed).map(|(incarnation, _)| incarnation);
-    Ok(Removal { fence, forget: known.is_some() })
+    Ok(RemovalPlan { incarnation_to_fence: fence, remove_from_map: known.is_some() })
 }
 
 fn latest_incarnation(map: &Map, node: &NodeName) -> Result<(Incarnation, State), OperationError> {

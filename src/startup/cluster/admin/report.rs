@@ -6,18 +6,16 @@ use std::time::Duration;
 use holdfast_base::types::Time;
 use holdfast_cluster::Status;
 use holdfast_cluster::ownership::{self, Incarnation, Map, NodeName, ShardOwnership, State};
-use holdfast_shard::takeovers::{SeenTakeover, TakeoverKind, reason};
+use holdfast_shard::takeovers::{SeenTakeover, TakeoverKind, reason_label};
 
 use crate::ops::cluster::{Node, Phase, Raft, Report, Shard, Takeover};
 
-/// The cluster as one node sees it.
 pub(super) struct NodeView<'a> {
     pub node: &'a NodeName,
     pub at: Time,
     pub map: &'a Map,
     pub status: Status,
-    /// The number of connected edges.
-    pub edges: usize,
+    pub connected_edges: usize,
     /// The state of each link, by peer name.
     pub links: BTreeMap<String, &'static str>,
 }
@@ -28,10 +26,10 @@ pub(super) fn build(view: NodeView<'_>, entries: &[SeenTakeover]) -> Report {
         release: env!("CARGO_PKG_VERSION").to_owned(),
         at: view.at.0,
         generation: view.map.generation(),
-        level: view.map.level(),
+        level: view.map.feature_level(),
         nodes: nodes(&view),
         shards: shards(view.map),
-        edges: view.edges,
+        edges: view.connected_edges,
         takeovers: entries.iter().map(takeover).collect(),
         raft: raft(view.status),
         cluster: String::new(),
@@ -70,7 +68,7 @@ fn mapped_node(map: &Map, node: &ownership::Node) -> Node {
     Node {
         incarnation: node.incarnation.0,
         state: state.to_owned(),
-        ended: ended.map(|why| reason(why).to_owned()),
+        ended: ended.map(|why| reason_label(why).to_owned()),
         zone: node.zone.clone(),
         peer: node.addresses.peer.clone(),
         doors: node.addresses.listeners.iter().map(|(name, address)| format!("{name}={address}")).collect(),
@@ -94,13 +92,13 @@ fn raft(status: Status) -> Raft {
     Raft {
         term: status.term,
         leader: status.leader.map(|name| name.0),
-        changing: status.changing,
-        last_log: status.last_log,
-        committed: status.committed,
-        applied: status.applied,
-        snapshot: status.snapshot,
+        changing: status.is_changing_voters,
+        last_log: status.last_log_index,
+        committed: status.committed_index,
+        applied: status.applied_index,
+        snapshot: status.snapshot_index,
         quorum_silent_ms: status.quorum_silent_ms,
-        failed: status.failed,
+        failed: status.fatal_error,
     }
 }
 
@@ -108,23 +106,23 @@ fn takeover(entry: &SeenTakeover) -> Takeover {
     let rounded_ms = |elapsed: Duration| (elapsed.as_secs_f64() * 1e4).round() / 10.0;
     let phase =
         |(phase, elapsed): (&str, Duration)| Phase { phase: phase.to_owned(), ms: rounded_ms(elapsed) };
-    let mut phases: Vec<(&str, Duration)> = entry.phases.over().collect();
+    let mut phases: Vec<(&str, Duration)> = entry.phases.completed().collect();
     // Phases can finish out of order: a session with a waiting request is opened before the lists are fully
     // read.
     phases.sort_by_key(|(_, elapsed)| *elapsed);
     Takeover {
-        what: match entry.what {
+        what: match entry.kind {
             TakeoverKind::Takeover => "takeover",
             TakeoverKind::HandOver => "hand_over",
         }
         .to_owned(),
-        node: entry.node.0.clone(),
+        node: entry.former_owner.0.clone(),
         incarnation: entry.incarnation.0,
-        why: entry.why.map(|why| reason(why).to_owned()),
-        found_here: entry.found_here,
-        at: entry.at.0,
-        shards: entry.shards,
-        gained: entry.gained,
+        why: entry.reason.map(|why| reason_label(why).to_owned()),
+        found_here: entry.is_detected_here,
+        at: entry.began_at.0,
+        shards: entry.moved_shards,
+        gained: entry.gained_shards,
         sessions: entry.sessions,
         phases: phases.into_iter().map(phase).collect(),
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::Time;
 use holdfast_cluster::Status;
 use holdfast_cluster::ownership::{
-    Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, Shard, apply,
+    Addresses, Command, Incarnation, Join, Map, NodeName, Nonce, Outcome, Reason, Shard, apply,
 };
 
 use super::{plan, report};
@@ -24,7 +24,7 @@ impl Fixture {
         fixture
     }
 
-    fn apply(&mut self, command: Command) -> Answer {
+    fn apply(&mut self, command: Command) -> Outcome {
         self.1 += 1;
         apply(&mut self.0, &command, self.1).expect("the command applies")
     }
@@ -51,7 +51,7 @@ impl Fixture {
 }
 
 fn is_rejected<T: std::fmt::Debug>(plan: Result<T, OperationError>) -> bool {
-    matches!(plan, Err(OperationError::NotNow(_)))
+    matches!(plan, Err(OperationError::WrongState(_)))
 }
 
 #[test]
@@ -93,27 +93,27 @@ fn only_a_stopped_node_can_be_removed() {
     let mut fixture = Fixture::new();
     let a = NodeName::from("a");
     let c = NodeName::from("c");
-    assert!(is_rejected(plan::remove(&fixture.0, (&a, &c), true)), "a running node cannot be removed");
+    assert!(is_rejected(plan::remove(&fixture.0, &a, &c, true)), "a running node cannot be removed");
     let incarnation = fixture.incarnation("c");
     fixture.apply(Command::Drain { incarnation });
-    assert!(is_rejected(plan::remove(&fixture.0, (&a, &c), true)), "a draining node cannot be removed");
+    assert!(is_rejected(plan::remove(&fixture.0, &a, &c, true)), "a draining node cannot be removed");
     fixture.evict("c");
-    let removal = plan::remove(&fixture.0, (&a, &c), true).expect("the plan should be accepted");
-    assert_eq!((removal.fence, removal.forget), (Some(incarnation), true));
+    let removal = plan::remove(&fixture.0, &a, &c, true).expect("the plan should be accepted");
+    assert_eq!((removal.incarnation_to_fence, removal.remove_from_map), (Some(incarnation), true));
     fixture.fence("c");
-    let removal = plan::remove(&fixture.0, (&a, &c), false).expect("the plan should be accepted");
-    assert_eq!((removal.fence, removal.forget), (None, true));
-    assert!(is_rejected(plan::remove(&fixture.0, (&a, &a), true)), "a node cannot remove itself");
-    assert_eq!(plan::remove(&fixture.0, (&a, &"d".into()), false), Err(OperationError::NoSuchNode));
-    let removal = plan::remove(&fixture.0, (&a, &"d".into()), true)
+    let removal = plan::remove(&fixture.0, &a, &c, false).expect("the plan should be accepted");
+    assert_eq!((removal.incarnation_to_fence, removal.remove_from_map), (None, true));
+    assert!(is_rejected(plan::remove(&fixture.0, &a, &a, true)), "a node cannot remove itself");
+    assert_eq!(plan::remove(&fixture.0, &a, &"d".into(), false), Err(OperationError::NoSuchNode));
+    let removal = plan::remove(&fixture.0, &a, &"d".into(), true)
         .expect("a Raft member that is not in the map should be removable");
-    assert_eq!((removal.fence, removal.forget), (None, false));
+    assert_eq!((removal.incarnation_to_fence, removal.remove_from_map), (None, false));
 }
 
 #[test]
 fn the_report_reflects_the_map_and_raft_status() {
     let mut fixture = Fixture::new();
-    let shard = fixture.0.holding(Shard(3)).expect("shard 3 should exist");
+    let shard = fixture.0.ownership(Shard(3)).expect("shard 3 should exist");
     let by = fixture.incarnation("a");
     let to = fixture.incarnation("b");
     fixture.apply(Command::Release { shard: Shard(3), epoch: shard.epoch, by, to: Some(to) });
@@ -127,7 +127,14 @@ fn the_report_reflects_the_map_and_raft_status() {
         ..Status::default()
     };
     let links = BTreeMap::from([("b".to_owned(), "connected")]);
-    let view = report::NodeView { node: &"a".into(), at: Time(7), map: &fixture.0, status, edges: 0, links };
+    let view = report::NodeView {
+        node: &"a".into(),
+        at: Time(7),
+        map: &fixture.0,
+        status,
+        connected_edges: 0,
+        links,
+    };
     let report = report::build(view, &[]);
     let nodes: Vec<_> = report
         .nodes

@@ -10,7 +10,7 @@ use scylla::errors::{DbError, ExecutionError, RequestAttemptError};
 use scylla::policies::retry::FallthroughRetryPolicy;
 use scylla::statement::prepared::PreparedStatement;
 
-use super::super::{Action, Fault, Late, On, Proxy, Shuffle, before};
+use super::super::{Action, Fault, HeldRequests, Matcher, Proxy, Shuffle, start_proxies};
 use crate::contact_points;
 
 /// A session through a proxy, with a table of its own.
@@ -26,8 +26,8 @@ struct Fixture {
 impl Fixture {
     async fn new(table: &str) -> Option<Self> {
         let server: SocketAddr = contact_points()?.first()?.parse().expect("an address with a port");
-        let proxy = before(&[server]).await.remove(0);
-        made(table).await;
+        let proxy = start_proxies(&[server]).await.remove(0);
+        create_table(table).await;
         let profile = ExecutionProfile::builder()
             .request_timeout(Some(Duration::from_secs(2)))
             .retry_policy(std::sync::Arc::new(FallthroughRetryPolicy::new()))
@@ -62,7 +62,7 @@ impl Fixture {
 }
 
 /// Creates a table while connected to all servers, so that they reach schema agreement.
-async fn made(table: &str) {
+async fn create_table(table: &str) {
     let points = contact_points().expect("the contact points are set");
     let session =
         SessionBuilder::new().known_nodes(points).build().await.expect("Cassandra should be reachable");
@@ -78,10 +78,12 @@ async fn made(table: &str) {
 async fn injects_errors_before_or_after_the_write() {
     let Some(fixture) = Fixture::new("errors").await else { return };
     fixture.write("0").await.expect("the write should succeed");
-    fixture.proxy.once(On::statement("INSERT INTO errors"), Action::Answer(Fault::Overloaded));
+    fixture.proxy.once(Matcher::statement("INSERT INTO errors"), Action::Fail(Fault::Overloaded));
     let result = fixture.write("1").await;
     assert!(matches!(db(&result), Some(DbError::Overloaded)), "{result:?}");
-    fixture.proxy.once(On::statement("INSERT INTO errors"), Action::AnswerAfter(Fault::WriteTimeout));
+    fixture
+        .proxy
+        .once(Matcher::statement("INSERT INTO errors"), Action::ForwardThenFail(Fault::WriteTimeout));
     let result = fixture.write("2").await;
     assert!(
         matches!(db(&result), Some(DbError::WriteTimeout { received: 1, required: 2, .. })),
@@ -89,7 +91,7 @@ async fn injects_errors_before_or_after_the_write() {
     );
     assert!(!fixture.is_there("1").await, "the request was not forwarded");
     assert!(fixture.is_there("2").await, "the write is stored despite the error");
-    fixture.proxy.once(On::statement("SELECT v"), Action::Answer(Fault::ReadFailure));
+    fixture.proxy.once(Matcher::statement("SELECT v"), Action::Fail(Fault::ReadFailure));
     let result = fixture.session.execute_unpaged(&fixture.select, ("0",)).await.map(|_| ());
     assert!(matches!(db(&result), Some(DbError::ReadFailure { numfailures: 1, .. })), "{result:?}");
 }
@@ -97,8 +99,8 @@ async fn injects_errors_before_or_after_the_write() {
 #[tokio::test]
 async fn driver_reprepares_after_unprepared_error() {
     let Some(fixture) = Fixture::new("forgotten").await else { return };
-    fixture.proxy.once(On::statement("INSERT INTO forgotten"), Action::Answer(Fault::Unprepared));
-    let prepared = fixture.proxy.always(On::prepare("INSERT INTO forgotten"), Action::Count);
+    fixture.proxy.once(Matcher::statement("INSERT INTO forgotten"), Action::Fail(Fault::Unprepared));
+    let prepared = fixture.proxy.always(Matcher::prepare("INSERT INTO forgotten"), Action::CountOnly);
     fixture.write("1").await.expect("the write should succeed");
     assert_eq!(prepared.count(), 1, "the driver prepared the statement again");
     assert!(fixture.is_there("1").await);
@@ -107,21 +109,21 @@ async fn driver_reprepares_after_unprepared_error() {
 #[tokio::test]
 async fn driver_sees_timeouts_and_disconnects() {
     let Some(fixture) = Fixture::new("silence").await else { return };
-    fixture.proxy.once(On::statement("INSERT INTO silence"), Action::Swallow);
+    fixture.proxy.once(Matcher::statement("INSERT INTO silence"), Action::DropRequest);
     assert!(matches!(fixture.write("1").await, Err(ExecutionError::RequestTimeout(_))));
-    fixture.proxy.once(On::statement("INSERT INTO silence"), Action::DropAnswer);
+    fixture.proxy.once(Matcher::statement("INSERT INTO silence"), Action::DropResponse);
     assert!(matches!(fixture.write("2").await, Err(ExecutionError::RequestTimeout(_))));
-    fixture.proxy.once(On::statement("INSERT INTO silence"), Action::CutAfter);
+    fixture.proxy.once(Matcher::statement("INSERT INTO silence"), Action::ForwardThenCut);
     let result = fixture.write("3").await;
     let broken = |result: &_| {
         matches!(result, Err(ExecutionError::LastAttemptError(RequestAttemptError::BrokenConnectionError(_))))
     };
     assert!(broken(&result), "{result:?}");
-    reconnected(&fixture).await;
-    fixture.proxy.once(On::statement("INSERT INTO silence"), Action::Cut);
+    wait_for_reconnect(&fixture).await;
+    fixture.proxy.once(Matcher::statement("INSERT INTO silence"), Action::Cut);
     let result = fixture.write("4").await;
     assert!(broken(&result), "{result:?}");
-    reconnected(&fixture).await;
+    wait_for_reconnect(&fixture).await;
     let there = [fixture.is_there("1").await, fixture.is_there("2").await, fixture.is_there("3").await];
     assert_eq!((there, fixture.is_there("4").await), ([false, true, true], false));
 }
@@ -129,14 +131,17 @@ async fn driver_sees_timeouts_and_disconnects() {
 #[tokio::test]
 async fn late_write_is_delivered_on_demand() {
     let Some(fixture) = Fixture::new("late").await else { return };
-    let late = Late::default();
-    let on = On::statement("INSERT INTO late").carrying(b"key one");
-    fixture.proxy.once(on, Action::Late(late.clone(), Some(Fault::WriteTimeout)));
+    let late = HeldRequests::default();
+    let on = Matcher::statement("INSERT INTO late").carrying(b"key one");
+    fixture.proxy.once(on, Action::DeliverLate(late.clone(), Some(Fault::WriteTimeout)));
     fixture.write("key two").await.expect("a write of another key should succeed");
     let result = fixture.write("key one").await;
     assert!(matches!(db(&result), Some(DbError::WriteTimeout { .. })), "{result:?}");
     assert!(!fixture.is_there("key one").await, "the write is not delivered yet");
-    assert_eq!(late.land(fixture.proxy.server()).await.expect("the server should be reachable"), 1);
+    assert_eq!(
+        late.deliver(fixture.proxy.server_address()).await.expect("the server should be reachable"),
+        1
+    );
     assert!(fixture.is_there("key one").await, "the late write should be stored");
 }
 
@@ -144,9 +149,9 @@ async fn late_write_is_delivered_on_demand() {
 async fn held_write_is_forwarded_when_gate_opens() {
     let Some(fixture) = Fixture::new("held").await else { return };
     let (gate, held) = tokio::sync::watch::channel(false);
-    let mut hits = fixture.proxy.once(On::statement("INSERT INTO held"), Action::Hold(held));
+    let mut hits = fixture.proxy.once(Matcher::statement("INSERT INTO held"), Action::HoldUntilGate(held));
     let (written, ()) = tokio::join!(fixture.write("1"), async {
-        hits.reach(1).await;
+        hits.wait_for(1).await;
         assert!(!fixture.is_there("1").await, "the write is still held");
         gate.send(true).expect("the proxy is waiting at the gate");
     });
@@ -162,11 +167,15 @@ async fn reorders_and_delays_responses() {
         fixture.write(key).await.expect("the write should succeed");
         order.lock().await.push(key);
     };
-    fixture.proxy.rule(On::statement("INSERT INTO orders"), (0, 2), Action::Shuffle(Shuffle::of(2)));
+    fixture.proxy.add_rule(
+        Matcher::statement("INSERT INTO orders"),
+        (0, 2),
+        Action::Shuffle(Shuffle::with_group_size(2)),
+    );
     tokio::join!(one("first"), one("second"));
     assert_eq!(order.lock().await.len(), 2, "both writes should get a response");
     let by = Duration::from_millis(100);
-    fixture.proxy.once(On::statement("INSERT INTO orders").carrying(b"slow"), Action::Delay(by));
+    fixture.proxy.once(Matcher::statement("INSERT INTO orders").carrying(b"slow"), Action::DelayResponse(by));
     tokio::join!(one("slow"), one("fast"));
     assert_eq!(order.lock().await[2..], ["fast", "slow"]);
 }
@@ -174,23 +183,22 @@ async fn reorders_and_delays_responses() {
 #[tokio::test]
 async fn frozen_proxy_times_out_and_closed_proxy_rejects() {
     let Some(mut fixture) = Fixture::new("frozen").await else { return };
-    fixture.proxy.freeze(true);
+    fixture.proxy.set_frozen(true);
     assert!(matches!(fixture.write("1").await, Err(ExecutionError::RequestTimeout(_))));
-    fixture.proxy.freeze(false);
+    fixture.proxy.set_frozen(false);
     fixture.write("2").await.expect("writes should succeed after the proxy resumes");
     fixture.proxy.close();
     fixture.write("3").await.expect_err("the proxy is closed");
-    fixture.proxy.open().await;
-    reconnected(&fixture).await;
+    fixture.proxy.reopen().await;
+    wait_for_reconnect(&fixture).await;
     let mut connections = fixture.proxy.connections();
     let made = connections.count();
     fixture.proxy.cut();
-    connections.reach(made + 1).await;
-    reconnected(&fixture).await;
+    connections.wait_for(made + 1).await;
+    wait_for_reconnect(&fixture).await;
 }
 
-/// Waits for the driver to reconnect.
-async fn reconnected(fixture: &Fixture) {
+async fn wait_for_reconnect(fixture: &Fixture) {
     let again = async {
         while fixture.write("reconnected").await.is_err() {
             tokio::task::yield_now().await;

@@ -2,17 +2,17 @@
 
 use bytes::Bytes;
 
-use super::super::body::{self, Runs};
+use super::super::body::{self, Statement};
 use super::super::fault::Fault;
 use super::super::frame::{Frame, opcode};
 
 /// An `EXECUTE` of the prepared statement `id`, with one value.
-const EXECUTE: &[u8] =
+const EXECUTE_FRAME: &[u8] =
     b"\x04\x00\x00\x07\x0a\x00\x00\x00\x10\x00\x02id\x00\x06\x01\x00\x01\x00\x00\x00\x03abc";
 
 /// A `BATCH` of two statements: an unprepared one without values, and a prepared one with a null and a
 /// non-null value.
-const BATCH: &[u8] =
+const BATCH_BODY: &[u8] =
     b"\x01\x00\x02\x00\x00\x00\x00\x01X\x00\x00\x01\x00\x02id\x00\x02\xff\xff\xff\xff\x00\x00\x00\x01v\x00\x06\x00";
 
 fn request(opcode: u8, body: &'static [u8]) -> Frame {
@@ -21,19 +21,19 @@ fn request(opcode: u8, body: &'static [u8]) -> Frame {
 
 #[tokio::test]
 async fn frame_round_trips() {
-    let two = [EXECUTE, EXECUTE].concat();
+    let two = [EXECUTE_FRAME, EXECUTE_FRAME].concat();
     let mut from = &two[..];
     for _ in 0..2 {
         let frame = Frame::read(&mut from).await.unwrap().expect("a frame");
         assert_eq!((frame.version, frame.flags, frame.stream, frame.opcode), (4, 0, 7, opcode::EXECUTE));
-        assert_eq!(frame.bytes(), EXECUTE);
+        assert_eq!(frame.to_bytes(), EXECUTE_FRAME);
     }
     assert_eq!(Frame::read(&mut from).await.unwrap(), None, "EOF between frames is not an error");
 }
 
 #[tokio::test]
 async fn rejects_malformed_frames() {
-    let cut_off = Frame::read(&mut &EXECUTE[..20]).await;
+    let cut_off = Frame::read(&mut &EXECUTE_FRAME[..20]).await;
     assert!(cut_off.is_err(), "a truncated body is rejected");
     let other = Frame::read(&mut &b"\x05\x00\x00\x07\x0a\x00\x00\x00\x00"[..]).await;
     assert!(other.is_err(), "an unsupported version is rejected");
@@ -43,40 +43,40 @@ async fn rejects_malformed_frames() {
 
 #[test]
 fn parses_statements_of_requests() {
-    let text = |text: &str| Runs::Text(text.to_owned());
-    let prepared = || Runs::Prepared(Bytes::from_static(b"id"));
+    let text = |text: &str| Statement::Text(text.to_owned());
+    let prepared = || Statement::Prepared(Bytes::from_static(b"id"));
     let query = request(opcode::QUERY, b"\x00\x00\x00\x03ABC\x00\x06\x00");
-    assert_eq!(body::runs(&query), [text("ABC")]);
+    assert_eq!(body::statements(&query), [text("ABC")]);
     let prepare = request(opcode::PREPARE, b"\x00\x00\x00\x03ABC");
-    assert_eq!(body::runs(&prepare), [text("ABC")]);
-    let execute = request(opcode::EXECUTE, &EXECUTE[9..]);
-    assert_eq!(body::runs(&execute), [prepared()]);
-    let batch = request(opcode::BATCH, BATCH);
-    assert_eq!(body::runs(&batch), [text("X"), prepared()]);
-    let cut_off = request(opcode::BATCH, &BATCH[..9]);
-    assert_eq!(body::runs(&cut_off), [], "a malformed body yields no statements");
+    assert_eq!(body::statements(&prepare), [text("ABC")]);
+    let execute = request(opcode::EXECUTE, &EXECUTE_FRAME[9..]);
+    assert_eq!(body::statements(&execute), [prepared()]);
+    let batch = request(opcode::BATCH, BATCH_BODY);
+    assert_eq!(body::statements(&batch), [text("X"), prepared()]);
+    let cut_off = request(opcode::BATCH, &BATCH_BODY[..9]);
+    assert_eq!(body::statements(&cut_off), [], "a malformed body yields no statements");
 }
 
 #[test]
 fn lowers_consistency_in_place() {
-    let execute = body::weakened(&request(opcode::EXECUTE, &EXECUTE[9..]));
+    let execute = body::with_consistency_one(&request(opcode::EXECUTE, &EXECUTE_FRAME[9..]));
     assert_eq!(&execute.body[..], b"\x00\x02id\x00\x01\x01\x00\x01\x00\x00\x00\x03abc");
-    let batch = body::weakened(&request(opcode::BATCH, BATCH));
-    assert_eq!(batch.body[..BATCH.len() - 3], BATCH[..BATCH.len() - 3]);
-    assert_eq!(batch.body[BATCH.len() - 3..], [0, 1, 0]);
+    let batch = body::with_consistency_one(&request(opcode::BATCH, BATCH_BODY));
+    assert_eq!(batch.body[..BATCH_BODY.len() - 3], BATCH_BODY[..BATCH_BODY.len() - 3]);
+    assert_eq!(batch.body[BATCH_BODY.len() - 3..], [0, 1, 0]);
     let prepare = request(opcode::PREPARE, b"\x00\x00\x00\x03ABC");
-    assert_eq!(body::weakened(&prepare), prepare);
+    assert_eq!(body::with_consistency_one(&prepare), prepare);
 }
 
 #[test]
 fn parses_prepared_statement_id() {
     let answer = |flags, body| Frame { version: 0x84, flags, ..request(opcode::RESULT, body) };
     let plain = answer(0, b"\x00\x00\x00\x04\x00\x02id");
-    assert_eq!(body::prepared(&plain).as_deref(), Some(&b"id"[..]));
+    assert_eq!(body::prepared_id(&plain).as_deref(), Some(&b"id"[..]));
     let warned = answer(0x08, b"\x00\x01\x00\x02no\x00\x00\x00\x04\x00\x02id");
-    assert_eq!(body::prepared(&warned).as_deref(), Some(&b"id"[..]), "the id is found after a warning");
+    assert_eq!(body::prepared_id(&warned).as_deref(), Some(&b"id"[..]), "the id is found after a warning");
     let rows = answer(0, b"\x00\x00\x00\x02\x00\x02id");
-    assert_eq!(body::prepared(&rows), None, "a result with rows has no statement id");
+    assert_eq!(body::prepared_id(&rows), None, "a result with rows has no statement id");
 }
 
 #[test]
@@ -91,9 +91,9 @@ fn compression_is_disabled() {
 
 #[test]
 fn fault_frames_match_their_request() {
-    let execute = request(opcode::EXECUTE, &EXECUTE[9..]);
+    let execute = request(opcode::EXECUTE, &EXECUTE_FRAME[9..]);
     let behind = |fault: Fault| {
-        let answer = fault.answer(&execute);
+        let answer = fault.error_response(&execute);
         assert_eq!((answer.version, answer.stream, answer.opcode), (0x84, 7, opcode::ERROR), "{fault:?}");
         let message = b"\x00\x22injected by the proxy of the tests";
         assert_eq!(&answer.body[4..40], message, "{fault:?}");

@@ -5,7 +5,7 @@ use bytes::Bytes;
 use super::super::fault::Fault;
 use super::super::frame::{Frame, opcode};
 use super::super::order::Shuffle;
-use super::super::rules::{Action, On, Rules, normal};
+use super::super::rules::{Action, Matcher, Rules, normalize};
 
 fn execute(id: &str, value: &str) -> Frame {
     let mut body = Vec::new();
@@ -17,25 +17,25 @@ fn execute(id: &str, value: &str) -> Frame {
 /// An empty rule set with two prepared statements.
 fn rules() -> Rules {
     let mut rules = Rules::default();
-    rules.learn(Bytes::from_static(b"w"), "INSERT  INTO ks.journal (a)\n VALUES (?)");
-    rules.learn(Bytes::from_static(b"s"), "SELECT a FROM system.local");
+    rules.record_prepared(Bytes::from_static(b"w"), "INSERT  INTO ks.journal (a)\n VALUES (?)");
+    rules.record_prepared(Bytes::from_static(b"s"), "SELECT a FROM system.local");
     rules
 }
 
 fn hit(rules: &mut Rules, request: &Frame) -> bool {
-    !matches!(rules.decide(request), Action::Count)
+    !matches!(rules.decide(request), Action::CountOnly)
 }
 
 #[test]
 fn normalizes_statement_text() {
-    assert_eq!(normal("INSERT INTO\n\t\"Ks\".Journal (a)"), "insert into journal (a)");
-    assert_eq!(normal("SELECT a FROM system.local"), "select a from system.local");
+    assert_eq!(normalize("INSERT INTO\n\t\"Ks\".Journal (a)"), "insert into journal (a)");
+    assert_eq!(normalize("SELECT a FROM system.local"), "select a from system.local");
 }
 
 #[test]
 fn matches_by_statement_text() {
     let mut rules = rules();
-    rules.add(On::statement("INSERT INTO journal"), (0, 9), Action::Swallow);
+    rules.add(Matcher::statement("INSERT INTO journal"), 0, 9, Action::DropRequest);
     assert!(hit(&mut rules, &execute("w", "")), "a known prepared id matches");
     assert!(!hit(&mut rules, &execute("s", "")), "a different statement does not match");
     assert!(!hit(&mut rules, &execute("x", "")), "an unknown id does not match");
@@ -44,14 +44,14 @@ fn matches_by_statement_text() {
     assert!(hit(&mut rules, &query), "an unprepared query matches");
     let prepare = Frame { opcode: opcode::PREPARE, body: text.into(), ..execute("", "") };
     assert!(!hit(&mut rules, &prepare), "a statement rule does not match a PREPARE");
-    rules.add(On::prepare("INSERT INTO journal"), (0, 9), Action::Swallow);
+    rules.add(Matcher::prepare("INSERT INTO journal"), 0, 9, Action::DropRequest);
     assert!(hit(&mut rules, &prepare), "a prepare rule matches a PREPARE");
 }
 
 #[test]
 fn respects_skip_and_times() {
     let mut rules = rules();
-    let seen = rules.add(On::kind(&[opcode::EXECUTE]), (1, 2), Action::Answer(Fault::Overloaded));
+    let seen = rules.add(Matcher::opcodes(&[opcode::EXECUTE]), 1, 2, Action::Fail(Fault::Overloaded));
     let hits = (0..5).map(|_| hit(&mut rules, &execute("w", ""))).collect::<Vec<_>>();
     assert_eq!(hits, [false, true, true, false, false]);
     assert_eq!(*seen.hits.borrow(), 2);
@@ -60,7 +60,7 @@ fn respects_skip_and_times() {
 #[test]
 fn matches_values_and_ignores_system_queries() {
     let mut rules = rules();
-    rules.add(On::ours().carrying(b"row 7"), (0, 9), Action::Swallow);
+    rules.add(Matcher::non_system_statements().carrying(b"row 7"), 0, 9, Action::DropRequest);
     assert!(hit(&mut rules, &execute("w", "..row 7..")));
     assert!(!hit(&mut rules, &execute("w", "..row 8..")));
     assert!(!hit(&mut rules, &execute("s", "..row 7..")), "the driver's system queries do not match");
@@ -69,8 +69,8 @@ fn matches_values_and_ignores_system_queries() {
 #[test]
 fn counting_rule_does_not_shadow_later_rules() {
     let mut rules = rules();
-    let seen = rules.add(On::ours(), (0, 9), Action::Count);
-    rules.add(On::ours(), (1, 1), Action::Swallow);
+    let seen = rules.add(Matcher::non_system_statements(), 0, 9, Action::CountOnly);
+    rules.add(Matcher::non_system_statements(), 1, 1, Action::DropRequest);
     let hits = (0..3).map(|_| hit(&mut rules, &execute("w", ""))).collect::<Vec<_>>();
     assert_eq!((hits, *seen.hits.borrow()), (vec![false, true, false], 3));
 }
@@ -78,17 +78,17 @@ fn counting_rule_does_not_shadow_later_rules() {
 #[test]
 fn removed_rule_is_not_applied() {
     let mut rules = rules();
-    let given = rules.add(On::ours(), (0, 9), Action::Swallow);
+    let given = rules.add(Matcher::non_system_statements(), 0, 9, Action::DropRequest);
     assert!(hit(&mut rules, &execute("w", "")));
-    given.over.store(true, std::sync::atomic::Ordering::Relaxed);
+    given.is_removed.store(true, std::sync::atomic::Ordering::Relaxed);
     assert!(!hit(&mut rules, &execute("w", "")));
 }
 
 #[test]
 fn shuffle_reverses_responses_without_loss() {
     let (to, mut given) = tokio::sync::mpsc::unbounded_channel();
-    let shuffle = Shuffle::of(3);
-    (1..=4).for_each(|stream| shuffle.keep(&to, Frame { stream, ..execute("w", "") }));
+    let shuffle = Shuffle::with_group_size(3);
+    (1..=4).for_each(|stream| shuffle.push(&to, Frame { stream, ..execute("w", "") }));
     shuffle.flush();
     let order = std::iter::from_fn(|| given.try_recv().ok()).map(|frame| frame.stream).collect::<Vec<_>>();
     assert_eq!(order, [3, 2, 1, 4]);

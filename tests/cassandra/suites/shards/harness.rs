@@ -10,7 +10,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_base::types::{Audience, MessageId, PartyId, Seq, SessionId, Time};
 use holdfast_cassandra::options::Options;
-use holdfast_cassandra::{Cassandra, unchecked};
+use holdfast_cassandra::{Cassandra, no_check};
 use holdfast_config::center::StaffRole;
 use holdfast_domain::session::event::{Actor, EventKind, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
@@ -20,16 +20,14 @@ use holdfast_shard::generation::GenerationError;
 use holdfast_shard::{LocalSettings, Shards, StartError};
 use holdfast_shard_api::outbound::NoOutbound;
 use holdfast_shard_api::{ApplyError, EventPage, Principal, Receipt, RequestError, StaffRouter};
-use holdfast_store::cluster_rows::{Cluster, KEY};
+use holdfast_store::cluster_rows::{Cluster, ROW_KEY};
 use holdfast_store::rows::{Rows, Table};
 
 use crate::keyspace;
 use crate::salted_rows::SaltedRows;
 
-/// The result of a command.
-pub type Answer = Result<Receipt, RequestError>;
+pub type CommandResult = Result<Receipt, RequestError>;
 
-/// Constants shared by all nodes.
 pub struct Harness;
 
 impl Harness {
@@ -61,52 +59,48 @@ pub struct Run {
 }
 
 impl Run {
-    /// Uses a random salt.
     pub fn new(points: Vec<String>) -> Self {
-        let (options, salt) =
-            runtime().block_on(async { (keyspace::prepared(points).await, SystemRuntime::start().random()) });
-        Self::on(options, salt)
+        let (options, salt) = runtime()
+            .block_on(async { (keyspace::shared_keyspace(points).await, SystemRuntime::start().random()) });
+        Self::with_salt(options, salt)
     }
 
-    /// Uses the given salt.
-    pub fn on(options: Options, salt: u128) -> Self {
+    pub fn with_salt(options: Options, salt: u128) -> Self {
         Self { options, salt }
     }
 
     /// A deterministic session id.
-    pub fn session(&self, number: u64) -> SessionId {
+    pub fn session_id(&self, number: u64) -> SessionId {
         SessionId((self.salt ^ u128::from(number)).to_be_bytes())
     }
 
     /// Runs a node until the closure returns, then drops all its tasks.
-    pub fn live<T>(&self, test_body: impl AsyncFnOnce(Node) -> T) -> T {
-        runtime().block_on(async { test_body(self.node().await).await })
+    pub fn with_running_node<T>(&self, test_body: impl AsyncFnOnce(Node) -> T) -> T {
+        runtime().block_on(async { test_body(self.start_node().await).await })
     }
 
-    /// Starts a node.
-    pub async fn node(&self) -> Node {
-        self.node_with(CheckPace::default()).await
+    pub async fn start_node(&self) -> Node {
+        self.start_node_with(CheckPace::default()).await
     }
 
-    /// Starts a node with custom fence check pacing.
-    pub async fn node_with(&self, fence_checks: CheckPace) -> Node {
-        self.node_over(fence_checks, |rows| rows).await
+    pub async fn start_node_with(&self, fence_checks: CheckPace) -> Node {
+        self.start_node_wrapped(fence_checks, |rows| rows).await
     }
 
     /// Starts a node whose store is wrapped by `over`.
-    pub async fn node_over(
+    pub async fn start_node_wrapped(
         &self,
         fence_checks: CheckPace,
         over: impl FnOnce(Arc<dyn Rows>) -> Arc<dyn Rows>,
     ) -> Node {
-        let store = Cassandra::open(SystemRuntime::start(), self.options.clone(), unchecked());
-        store.reachable().await;
+        let store = Cassandra::open(SystemRuntime::start(), self.options.clone(), no_check());
+        store.wait_until_available().await;
         let rows = Arc::new(SaltedRows { store, salt: self.salt });
-        self.found(&*rows).await;
-        let how = holdfast_shard::Options { shards: Harness::SHARDS, fence_checks };
+        self.bootstrap(&*rows).await;
+        let how = holdfast_shard::Options { shards: Harness::SHARDS, fence_check_pace: fence_checks };
         let test_runtime =
             Arc::new(TestRuntime { real: SystemRuntime::start(), gave_up: AtomicBool::new(false) });
-        let shards = started(&test_runtime, &over(rows.clone()), how).await;
+        let shards = start_shards(&test_runtime, &over(rows.clone()), how).await;
         let router = shards.router;
         let generation = shards.generation;
         // Retry after an unknown outcome, until some node has applied the configuration.
@@ -121,27 +115,28 @@ impl Run {
     }
 
     /// Starts this run at a generation derived from the salt, because fence keys are not salted.
-    async fn found(&self, rows: &dyn Rows) {
+    async fn bootstrap(&self, rows: &dyn Rows) {
         let generation = 1 + (u32::try_from(self.salt >> 100).expect("28 bits fit in u32") & 0x7_ffff);
         let shards = Harness::SHARDS;
         let secret = [7; 32];
         let replication = None;
-        let cluster = Cluster { generation, fenced_below: generation, shards, secret, replication };
-        let key = (Bytes::from_static(KEY.0), Bytes::from_static(KEY.1));
+        let cluster =
+            Cluster { generation, fenced_below: generation, shard_count: shards, secret, replication };
+        let key = (Bytes::from_static(ROW_KEY.0), Bytes::from_static(ROW_KEY.1));
         // A retry either finds the row or creates it.
-        while rows.compare_and_set(Table::Cluster, key.clone(), None, cluster.bytes()).await.is_err() {}
+        while rows.compare_and_set(Table::Cluster, key.clone(), None, cluster.to_bytes()).await.is_err() {}
     }
 }
 
 /// Starts the shards. If claiming a generation times out on a busy server, retries with the next one.
-async fn started(
+async fn start_shards(
     test_runtime: &Arc<TestRuntime>,
     rows: &Arc<dyn Rows>,
     how: holdfast_shard::Options,
 ) -> Shards {
     loop {
         let (outside, local) = (Arc::new(NoOutbound), LocalSettings::default());
-        match holdfast_shard::start_reaching(test_runtime.clone(), rows.clone(), how, outside, local).await {
+        match holdfast_shard::start_with(test_runtime.clone(), rows.clone(), how, outside, local).await {
             Ok(shards) => return shards,
             Err(StartError::Generation(GenerationError::Store(_)) | StartError::Config(_)) => {}
             Err(error) => panic!("the node failed to start: {error}"),
@@ -149,46 +144,42 @@ async fn started(
     }
 }
 
-/// A running node.
 pub struct Node {
     /// The entry point for requests.
     pub router: Arc<dyn StaffRouter>,
-    /// The generation that it claimed.
     pub generation: u32,
-    /// Its store.
     pub rows: Arc<SaltedRows>,
     test_runtime: Arc<TestRuntime>,
 }
 
 impl Node {
-    /// Sends a command with a message id.
-    pub async fn ask(&self, who: Principal, session: SessionId, id: &str, act: Act) -> Answer {
-        let ask = ActRequest { by: who.by.clone(), id: MessageId(id.into()), after: None, act };
-        self.router.ask(who, session, ask).await
+    pub async fn submit(&self, who: Principal, session: SessionId, id: &str, act: Act) -> CommandResult {
+        let ask = ActRequest { by: who.by.clone(), id: MessageId(id.into()), known_seq: None, act };
+        self.router.act(who, session, ask).await
     }
 
-    /// Creates a session with a customer in it.
-    pub async fn create(&self, session: SessionId) -> Answer {
+    pub async fn create_session(&self, session: SessionId) -> CommandResult {
         let init = SessionInit {
             service: "support".into(),
             unit: "demo".into(),
-            config: 1,
-            contact: BTreeMap::new(),
-            identity: None,
+            config_version: 1,
+            contact_attributes: BTreeMap::new(),
+            signed_subject: None,
             creator: Actor::Party(PartyId(1)),
             data: BTreeMap::new(),
             reopened: None,
             channel: None,
             has_excerpt: false,
         };
-        let act = Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None };
-        self.ask(customer(), session, "create", act).await
+        let act =
+            Act::Create { init: Box::new(init), customer_nick: Some("Cleo".into()), first_message: None };
+        self.submit(customer(), session, "create", act).await
     }
 
     /// Sends a message as the customer.
-    pub async fn say(&self, session: SessionId, id: &str, text: &str) -> Answer {
-        let act = Act::say(text, Audience::All);
-        self.ask(customer(), session, id, act).await
+    pub async fn send_text(&self, session: SessionId, id: &str, text: &str) -> CommandResult {
+        let act = Act::message(text, Audience::All);
+        self.submit(customer(), session, id, act).await
     }
 
     /// Runs a query, and retries if a busy server times out.
@@ -204,15 +195,13 @@ impl Node {
         }
     }
 
-    /// A session's first events.
-    pub async fn page(&self, session: SessionId) -> EventPage {
+    pub async fn first_page(&self, session: SessionId) -> EventPage {
         self.query(async |router| router.page(auditor(), session, Seq(0), 500).await).await
     }
 
-    /// The customer's messages, in order.
-    pub async fn texts(&self, session: SessionId) -> Vec<String> {
-        let page = self.page(session).await;
-        let messages = page.events.iter().filter(|event| event.id.is_some());
+    pub async fn customer_texts(&self, session: SessionId) -> Vec<String> {
+        let page = self.first_page(session).await;
+        let messages = page.events.iter().filter(|event| event.request_id.is_some());
         let messages = messages.filter_map(|event| match &event.what {
             EventKind::Message { text, .. } => Some(text.clone()),
             _ => None,
@@ -220,12 +209,10 @@ impl Node {
         messages.collect()
     }
 
-    /// Whether the node has requested its own exit.
-    pub fn gave_up(&self) -> bool {
+    pub fn has_requested_exit(&self) -> bool {
         self.test_runtime.gave_up.load(Ordering::SeqCst)
     }
 
-    /// Sleeps on the node's runtime.
     pub async fn pause(&self, time: Duration) {
         self.test_runtime.sleep(time).await;
     }
@@ -236,7 +223,6 @@ pub fn customer() -> Principal {
     Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new(), is_in_background: false }
 }
 
-/// A principal with full read access.
 fn auditor() -> Principal {
     let by = Actor::Integration("auditor".into());
     Principal {
@@ -264,8 +250,8 @@ impl Runtime for TestRuntime {
         self.real.now()
     }
 
-    fn monotonic(&self) -> u64 {
-        self.real.monotonic()
+    fn monotonic_nanos(&self) -> u64 {
+        self.real.monotonic_nanos()
     }
 
     fn spawn(&self, task: Pin<Box<dyn Future<Output = ()> + Send + 'static>>) {

@@ -17,7 +17,7 @@ use self::harness::{Harness, Node, customer};
 use crate::contact_points;
 
 /// The number of sessions in a run. It exceeds the number of shards, so some sessions share a shard.
-const SESSIONS: u64 = 12;
+const SESSIONS_PER_RUN: u64 = 12;
 
 /// After a restart, the node still has every acknowledged message and detects duplicates. An ended session
 /// leaves only its record.
@@ -25,41 +25,43 @@ const SESSIONS: u64 = 12;
 fn acknowledged_messages_survive_restart() {
     let Some(points) = contact_points() else { return };
     let run = harness::Run::new(points);
-    let all: Vec<_> = (1..=SESSIONS).map(|number| run.session(number)).collect();
-    let before = run.live(async |node| {
+    let all: Vec<_> = (1..=SESSIONS_PER_RUN).map(|number| run.session_id(number)).collect();
+    let before = run.with_running_node(async |node| {
         for id in &all {
-            surely(async || node.create(*id).await).await;
-            surely(async || node.say(*id, "m1", "hello").await).await;
+            retry_until_accepted(async || node.create_session(*id).await).await;
+            retry_until_accepted(async || node.send_text(*id, "m1", "hello").await).await;
         }
-        let (last, _) = surely(async || node.say(all[0], "m2", "is anybody there?").await).await;
+        let (last, _) =
+            retry_until_accepted(async || node.send_text(all[0], "m2", "is anybody there?").await).await;
         (node.generation, last)
     });
-    run.live(async |node| {
+    run.with_running_node(async |node| {
         assert!(node.generation > before.0, "each start takes a new generation");
         for id in &all {
-            let (_, repeated) = surely(async || node.say(*id, "m1", "hello").await).await;
+            let (_, repeated) = retry_until_accepted(async || node.send_text(*id, "m1", "hello").await).await;
             assert!(repeated, "a retry is recognized as a duplicate");
         }
         assert_eq!(
-            surely(async || node.say(all[0], "m2", "is anybody there?").await).await,
+            retry_until_accepted(async || node.send_text(all[0], "m2", "is anybody there?").await).await,
             (before.1, true)
         );
-        assert_eq!(node.texts(all[0]).await, ["hello", "is anybody there?"]);
-        surely(async || node.say(all[1], "m3", "and now").await).await;
+        assert_eq!(node.customer_texts(all[0]).await, ["hello", "is anybody there?"]);
+        retry_until_accepted(async || node.send_text(all[1], "m3", "and now").await).await;
         for id in &all {
-            surely(async || node.ask(customer(), *id, "bye", Act::Close).await).await;
+            retry_until_accepted(async || node.submit(customer(), *id, "bye", Act::Close).await).await;
         }
     });
     // The next node completes any unfinished archiving.
-    run.live(async |node| {
+    run.with_running_node(async |node| {
         for id in &all {
-            let proof = recorded(&node, *id).await;
-            let removed = gone(&node, *id).await;
+            let proof = wait_for_record(&node, *id).await;
+            let removed = wait_until_deleted(&node, *id).await;
             assert!(proof > Seq(0) && removed, "only the record remains");
-            assert_eq!(node.page(*id).await.phase, Phase::Stopped);
+            assert_eq!(node.first_page(*id).await.phase, Phase::Stopped);
         }
-        assert_eq!(node.texts(all[1]).await, ["hello", "and now"]);
-        let (_, repeated) = surely(async || node.say(all[1], "m3", "and now").await).await;
+        assert_eq!(node.customer_texts(all[1]).await, ["hello", "and now"]);
+        let (_, repeated) =
+            retry_until_accepted(async || node.send_text(all[1], "m3", "and now").await).await;
         assert!(repeated, "a duplicate is also recognized after archiving");
     });
 }
@@ -69,22 +71,25 @@ fn acknowledged_messages_survive_restart() {
 fn fenced_node_acknowledges_nothing() {
     let Some(points) = contact_points() else { return };
     let run = harness::Run::new(points);
-    let id = run.session(1);
-    run.live(async |old| {
-        surely(async || old.create(id).await).await;
-        surely(async || old.say(id, "m1", "before").await).await;
-        let new = run.node().await;
-        let stale = old.say(id, "m2", "between").await;
+    let id = run.session_id(1);
+    run.with_running_node(async |old| {
+        retry_until_accepted(async || old.create_session(id).await).await;
+        retry_until_accepted(async || old.send_text(id, "m1", "before").await).await;
+        let new = run.start_node().await;
+        let stale = old.send_text(id, "m2", "between").await;
         assert_eq!(stale, Err(RequestError::Unknown), "a fenced node reports an unknown outcome");
-        while !old.gave_up() {
+        while !old.has_requested_exit() {
             // The node responds to pending requests before it gives up.
             old.pause(Duration::from_millis(5)).await;
         }
-        let (seq, _) = surely(async || new.say(id, "m2", "between").await).await;
-        assert_eq!(new.texts(id).await, ["before", "between"], "the message is stored exactly once");
-        assert_eq!(surely(async || new.say(id, "m2", "between").await).await, (seq, true));
-        surely(async || new.ask(customer(), id, "bye", Act::Close).await).await;
-        recorded(&new, id).await;
+        let (seq, _) = retry_until_accepted(async || new.send_text(id, "m2", "between").await).await;
+        assert_eq!(new.customer_texts(id).await, ["before", "between"], "the message is stored exactly once");
+        assert_eq!(
+            retry_until_accepted(async || new.send_text(id, "m2", "between").await).await,
+            (seq, true)
+        );
+        retry_until_accepted(async || new.submit(customer(), id, "bye", Act::Close).await).await;
+        wait_for_record(&new, id).await;
     });
 }
 
@@ -97,12 +102,12 @@ fn measure_concurrent_fence_checks() {
     for (round, in_flight) in [(0, 1), (0, 2), (0, 4), (1, 1), (1, 2), (1, 4)] {
         for customers in [1, 100] {
             let run = harness::Run::new(points.clone());
-            let pace = CheckPace { in_flight, ..CheckPace::default() };
+            let pace = CheckPace { in_flight_max: in_flight, ..CheckPace::default() };
             let (rate, p50, fence_checks) = harness::runtime().block_on(async {
-                let node = run.node_with(pace).await;
+                let node = run.start_node_with(pace).await;
                 let before = holdfast_metrics::shard().fence_checks.get();
-                let sends =
-                    (1..=customers).map(|number| sends(&node, run.session(number), Duration::from_secs(4)));
+                let sends = (1..=customers)
+                    .map(|number| sends(&node, run.session_id(number), Duration::from_secs(4)));
                 let mut took: Vec<_> =
                     futures_util::future::join_all(sends).await.into_iter().flatten().collect();
                 took.sort_unstable();
@@ -120,14 +125,18 @@ fn measure_concurrent_fence_checks() {
 /// Sends messages sequentially for `time`, and returns their latencies.
 #[expect(clippy::disallowed_methods, reason = "the test measures real elapsed time")]
 async fn sends(node: &Node, id: SessionId, time: Duration) -> Vec<Duration> {
-    accepted(&node.create(id).await);
+    expect_accepted(&node.create_session(id).await);
     let began = Instant::now();
     let mut took = Vec::new();
     while began.elapsed() < time {
         let sent = Instant::now();
-        accepted(
+        expect_accepted(
             &node
-                .say(id, &format!("m{}", took.len()), "a message of ordinary length, as people write them")
+                .send_text(
+                    id,
+                    &format!("m{}", took.len()),
+                    "a message of ordinary length, as people write them",
+                )
                 .await,
         );
         took.push(sent.elapsed());
@@ -137,17 +146,17 @@ async fn sends(node: &Node, id: SessionId, time: Duration) -> Vec<Duration> {
 
 /// Expects success. Returns the seq, and whether the command was a duplicate.
 #[track_caller]
-pub fn accepted(answer: &harness::Answer) -> (Seq, bool) {
+pub fn expect_accepted(answer: &harness::CommandResult) -> (Seq, bool) {
     let receipt = answer.as_ref().unwrap_or_else(|error| panic!("the command failed: {error}"));
-    (receipt.seq, receipt.repeated)
+    (receipt.seq, receipt.is_duplicate)
 }
 
 /// Attempts per command, because busy servers can time out.
-const TRIES: usize = 5;
+const ATTEMPTS_MAX: usize = 5;
 
 /// Retries with the same id while the outcome is unknown, as a client does.
-pub async fn answered(ask: impl AsyncFn() -> harness::Answer) -> harness::Answer {
-    for _ in 1..TRIES {
+pub async fn retry_while_unknown(ask: impl AsyncFn() -> harness::CommandResult) -> harness::CommandResult {
+    for _ in 1..ATTEMPTS_MAX {
         match ask().await {
             Err(RequestError::Unknown) => {}
             answer => return answer,
@@ -156,24 +165,23 @@ pub async fn answered(ask: impl AsyncFn() -> harness::Answer) -> harness::Answer
     ask().await
 }
 
-/// Like [`answered`], but expects success.
-pub async fn surely(ask: impl AsyncFn() -> harness::Answer) -> (Seq, bool) {
-    accepted(&answered(ask).await)
+pub async fn retry_until_accepted(ask: impl AsyncFn() -> harness::CommandResult) -> (Seq, bool) {
+    expect_accepted(&retry_while_unknown(ask).await)
 }
 
 /// Waits for the record, and returns its last seq.
-pub async fn recorded(node: &Node, id: SessionId) -> Seq {
+pub async fn wait_for_record(node: &Node, id: SessionId) -> Seq {
     let id = JournalId::Session(id);
     loop {
-        if let Ok(Some(reading::Proof::Record(proof))) = reading::proof(&*node.rows, &id).await {
-            return proof.last;
+        if let Ok(Some(reading::EndProof::Record(proof))) = reading::end_proof(&*node.rows, &id).await {
+            return proof.last_seq;
         }
         node.pause(Duration::from_millis(20)).await;
     }
 }
 
 /// Waits until the journal is deleted and the session is unlisted.
-pub async fn gone(node: &Node, id: SessionId) -> bool {
+pub async fn wait_until_deleted(node: &Node, id: SessionId) -> bool {
     let journal = JournalId::Session(id);
     let shard = holdfast_shard_api::place::shard_of_session(id, Harness::SHARDS);
     for _ in 0..500 {
@@ -182,7 +190,7 @@ pub async fn gone(node: &Node, id: SessionId) -> bool {
         if let (Ok((read, _)), Ok(listed)) = (read, listed) {
             let listed = listed.rows.iter().any(|(_, listed)| *listed == journal);
             if read.epoch_starts.is_empty() && read.rows.is_empty() && !listed {
-                return node.rows.admits().is_none();
+                return node.rows.input_rejection().is_none();
             }
         }
         node.pause(Duration::from_millis(20)).await;

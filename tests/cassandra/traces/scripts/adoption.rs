@@ -4,133 +4,133 @@
 //! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use holdfast_base::types::Seq;
-use holdfast_store::journal::adopt::{self, Read};
+use holdfast_store::journal::adopt::{self, JournalRows};
 use holdfast_store::journal::epoch_start::EpochStart;
-use holdfast_store::journal::window::{self, Window};
+use holdfast_store::journal::window::{self, PublishWindow};
 use holdfast_store::journal::{Epoch, keys};
 use holdfast_store::rows::Table;
 
 use super::super::owner::Owner;
-use super::super::testbed::Play;
+use super::super::testbed::TraceRun;
 use super::{A, AB, AC, B, BC, C};
 
 /// Rule 6: without epoch starts, the highest epoch wins at each seq, and a retried message appears twice.
-pub async fn no_cut(play: &Play<'_>, kept: bool) {
+pub async fn no_cut(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
-    let m = e0.bear("m");
+    let m = e0.create_session("m");
     let n = e0.append("n");
-    play.fence(e0.incarnation, AB).await;
+    play.write_fence(e0.incarnation, AB).await;
     e1.open(AB).await;
-    play.land_all(&e1.bear("n"), &AB).await;
+    play.deliver_all(&e1.create_session("n"), &AB).await;
     e1.check_fence(AB).await;
-    play.land_all(&m, &AB).await;
-    play.land(&n, &AB).await;
-    play.fence(e1.incarnation, AB).await;
+    play.deliver_all(&m, &AB).await;
+    play.deliver(&n, &AB).await;
+    play.write_fence(e1.incarnation, AB).await;
     if !kept {
-        e2.twist = without_cuts;
+        e2.alter_read = ignore_epoch_starts;
     }
     e2.open(AB).await;
 }
 
 /// Trace F3: an owner stores its epoch start before publishing anything, even if it appends nothing.
-pub async fn a_lazy_cut(play: &Play<'_>, kept: bool) {
+pub async fn a_lazy_cut(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
     let mut e3 = Owner::new(play, 4);
-    let m = e0.bear("m");
-    play.fence(e0.incarnation, BC).await;
+    let m = e0.create_session("m");
+    play.write_fence(e0.incarnation, BC).await;
     e1.open(BC).await;
-    let [late, _never] = e1.bear("m");
-    play.land_all(&m, &[A]).await;
-    play.fence(e1.incarnation, AC).await;
+    let [late, _never] = e1.create_session("m");
+    play.deliver_all(&m, &[A]).await;
+    play.write_fence(e1.incarnation, AC).await;
     e2.open(AC).await;
     assert!(e2.send("m").is_none(), "the message is a duplicate");
-    play.land(&e2.repeats(), &BC).await;
-    e2.waits_for_heads = kept;
+    play.deliver(&e2.rewrite_adopted(), &BC).await;
+    e2.waits_for_epoch_start = kept;
     if kept {
-        play.land(&e2.epoch_start(), &BC).await;
+        play.deliver(&e2.epoch_start(), &BC).await;
     }
     e2.check_fence(BC).await;
-    play.land(&late, &[A]).await;
-    play.fence(e2.incarnation, AB).await;
+    play.deliver(&late, &[A]).await;
+    play.write_fence(e2.incarnation, AB).await;
     e3.open(AB).await;
 }
 
 /// Trace F4: adopted rows reach a quorum before they are published.
-pub async fn adopted_rows_are_not_repeated(play: &Play<'_>, kept: bool) {
+pub async fn adopted_rows_are_not_repeated(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
-    let m = e0.bear("m");
-    play.land_all(&m, &[C]).await;
-    play.fence(e0.incarnation, AB).await;
+    let m = e0.create_session("m");
+    play.deliver_all(&m, &[C]).await;
+    play.write_fence(e0.incarnation, AB).await;
     e1.open(AC).await;
-    play.land(&e1.epoch_start(), &BC).await;
-    e1.waits_for_repeats = kept;
+    play.deliver(&e1.epoch_start(), &BC).await;
+    e1.waits_for_rewrite = kept;
     if kept {
-        play.land(&e1.repeats(), &BC).await;
+        play.deliver(&e1.rewrite_adopted(), &BC).await;
     }
     e1.check_fence(BC).await;
-    play.fence(e1.incarnation, AB).await;
+    play.write_fence(e1.incarnation, AB).await;
     e2.open(AB).await;
 }
 
 /// Rule 8: publishing waits for the epoch start.
-pub async fn the_cut_is_not_awaited(play: &Play<'_>, kept: bool) {
+pub async fn the_cut_is_not_awaited(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
-    play.land_all(&e0.bear("m"), &AB).await;
+    play.deliver_all(&e0.create_session("m"), &AB).await;
     e0.check_fence(AB).await;
-    play.fence(e0.incarnation, AB).await;
+    play.write_fence(e0.incarnation, AB).await;
     e1.open(AB).await;
-    play.land(&e1.repeats(), &AB).await;
+    play.deliver(&e1.rewrite_adopted(), &AB).await;
     let n = e1.append("n");
-    play.land(&n, &AB).await;
-    e1.waits_for_heads = kept;
+    play.deliver(&n, &AB).await;
+    e1.waits_for_epoch_start = kept;
     e1.check_fence(AB).await;
-    play.fence(e1.incarnation, AB).await;
+    play.write_fence(e1.incarnation, AB).await;
     e2.open(AB).await;
 }
 
 /// Trace F15: a checkpoint covers only published events. Otherwise it would preserve events that a later
 /// epoch start excludes.
-pub async fn a_checkpoint_is_not_published(play: &Play<'_>, kept: bool) {
+pub async fn a_checkpoint_is_not_published(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
-    play.land_all(&e0.bear("m"), &AB).await;
+    play.deliver_all(&e0.create_session("m"), &AB).await;
     e0.check_fence(AB).await;
     let n = e0.append("n");
-    play.fence(e0.incarnation, AB).await;
+    play.write_fence(e0.incarnation, AB).await;
     e1.open(AB).await;
-    play.land_all(&e1.take(), &AB).await;
+    play.deliver_all(&e1.claim(), &AB).await;
     let o = e1.append("o");
-    play.land(&o, &AB).await;
+    play.deliver(&o, &AB).await;
     e1.check_fence(AB).await;
-    play.land(&n, &AB).await;
+    play.deliver(&n, &AB).await;
     e0.check_fence(AB).await;
     let point = if kept { e0.checkpoint() } else { Some(e0.checkpoint_at(2)) };
     if let Some(point) = point {
-        play.land(&point, &AB).await;
+        play.deliver(&point, &AB).await;
     }
-    play.fence(e1.incarnation, AB).await;
+    play.write_fence(e1.incarnation, AB).await;
     e2.open(AB).await;
 }
 
 /// Rules 8 and 14: creating a session also requires a claim. Here the successor reads the events first, and
 /// then the epoch-start rows.
-pub async fn the_cut_of_a_birth_is_not_awaited(play: &Play<'_>, kept: bool) {
+pub async fn the_cut_of_a_birth_is_not_awaited(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
-    let [_nowhere, m] = e0.bear("m");
-    e0.waits_for_heads = kept;
-    play.land(&m, &AB).await;
+    let [_nowhere, m] = e0.create_session("m");
+    e0.waits_for_epoch_start = kept;
+    play.deliver(&m, &AB).await;
     e0.check_fence(AB).await;
-    play.fence(e0.incarnation, AB).await;
+    play.write_fence(e0.incarnation, AB).await;
     let journal = e1.read_journal(AB).await;
     let heads = e1.read_heads(AB).await;
     e1.adopt(&heads, journal);
@@ -138,24 +138,24 @@ pub async fn the_cut_of_a_birth_is_not_awaited(play: &Play<'_>, kept: bool) {
 
 /// Rule 8: publishing also waits for the rewritten rows. E1's epoch start is stored, but its rewrite is not.
 /// Here every owner reads the journal first.
-pub async fn the_repeats_are_not_awaited(play: &Play<'_>, kept: bool) {
+pub async fn the_repeats_are_not_awaited(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
-    let [epoch_start, m] = e0.bear("m");
-    play.fence(e0.incarnation, AB).await;
-    play.land(&m, &[A]).await;
+    let [epoch_start, m] = e0.create_session("m");
+    play.write_fence(e0.incarnation, AB).await;
+    play.deliver(&m, &[A]).await;
     let journal = e1.read_journal(AB).await;
-    play.land(&epoch_start, &[A]).await;
+    play.deliver(&epoch_start, &[A]).await;
     let heads = e1.read_heads(AB).await;
     e1.adopt(&heads, journal);
-    let [epoch_start, repeats] = e1.take();
-    play.land(&epoch_start, &[A, B, C]).await;
-    e1.waits_for_repeats = kept;
+    let [epoch_start, repeats] = e1.claim();
+    play.deliver(&epoch_start, &[A, B, C]).await;
+    e1.waits_for_rewrite = kept;
     e1.check_fence(BC).await;
-    play.fence(e1.incarnation, BC).await;
+    play.write_fence(e1.incarnation, BC).await;
     let journal = e2.read_journal(BC).await;
-    play.land(&repeats, &BC).await;
+    play.deliver(&repeats, &BC).await;
     let heads = e2.read_heads(BC).await;
     e2.adopt(&heads, journal);
 }
@@ -163,24 +163,24 @@ pub async fn the_repeats_are_not_awaited(play: &Play<'_>, kept: bool) {
 /// Rule 19: E1's read of the `heads` table is slow. Replica A responds before E2 starts, and replica C
 /// responds when it has E2's checkpoint but not its epoch start. The checkpoint's epoch tells E1 that it was
 /// superseded.
-pub async fn a_newer_owners_checkpoint_is_used(play: &Play<'_>, kept: bool) {
+pub async fn a_newer_owners_checkpoint_is_used(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
-    let [epoch_start, _nowhere] = e0.bear("l");
-    play.land(&epoch_start, &[A]).await;
-    play.fence(e0.incarnation, AB).await;
+    let [epoch_start, _nowhere] = e0.create_session("l");
+    play.deliver(&epoch_start, &[A]).await;
+    play.write_fence(e0.incarnation, AB).await;
     let heads = |server| play.read_one(Table::Heads, keys::journal(&play.id).into(), server);
     let mut found = heads(A).await;
-    play.fence(e1.incarnation, AB).await;
+    play.write_fence(e1.incarnation, AB).await;
     e2.open(AB).await;
     let m = e2.append("m");
-    play.land_all(&[e2.epoch_start(), m], &AB).await;
+    play.deliver_all(&[e2.epoch_start(), m], &AB).await;
     e2.check_fence(AB).await;
-    play.land(&e2.checkpoint().expect("E2 should have published an event"), &[C]).await;
+    play.deliver(&e2.checkpoint().expect("E2 should have published an event"), &[C]).await;
     found.extend(heads(C).await);
     if !kept {
-        e1.twist = |read, mine| read.checkpoint.iter_mut().for_each(|point| point.writer = mine);
+        e1.alter_read = |read, mine| read.checkpoint.iter_mut().for_each(|point| point.writer_epoch = mine);
     }
     let journal = e1.read_journal(AB).await;
     e1.adopt(&found, journal);
@@ -188,46 +188,46 @@ pub async fn a_newer_owners_checkpoint_is_used(play: &Play<'_>, kept: bool) {
 
 /// Rule 9: adopted rows count toward the limit on unpublished events. Otherwise the number of rows that a
 /// claim must rewrite could grow with every takeover.
-pub async fn adopted_rows_do_not_count(play: &Play<'_>, kept: bool) {
+pub async fn adopted_rows_do_not_count(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
-    let mut flights = e0.bear("message 0").to_vec();
-    flights.extend((1..window::EVENTS).map(|number| e0.append(&format!("message {number}"))));
-    play.land_together(&flights, &AB).await;
-    play.fence(e0.incarnation, AB).await;
+    let mut flights = e0.create_session("message 0").to_vec();
+    flights.extend((1..window::UNPUBLISHED_EVENTS_MAX).map(|number| e0.append(&format!("message {number}"))));
+    play.deliver_batched(&flights, &AB).await;
+    play.write_fence(e0.incarnation, AB).await;
     e1.open(AB).await;
-    play.land_all(&e1.take(), &AB).await;
-    let last = Seq(e1.all().len() as u64);
-    let mut inputs = Window::open(if kept { Seq(0) } else { last }, last, false);
+    play.deliver_all(&e1.claim(), &AB).await;
+    let last = Seq(e1.known_events().len() as u64);
+    let mut inputs = PublishWindow::open(if kept { Seq(0) } else { last }, last, false);
     let mut flights = Vec::new();
     while inputs.has_room() {
         let seq = inputs.push(16, true);
         flights.push(e1.append(&format!("message {seq}")));
     }
-    play.land_together(&flights, &AB).await;
-    play.fence(e1.incarnation, AB).await;
+    play.deliver_batched(&flights, &AB).await;
+    play.write_fence(e1.incarnation, AB).await;
     e2.open(AB).await;
 }
 
 /// Trace F11: the protocol assumes that a replica keeps what it acknowledges. Here A does not.
-pub async fn a_replica_forgets(play: &Play<'_>, kept: bool) {
+pub async fn a_replica_forgets(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
-    let m = e0.bear("m");
+    let m = e0.create_session("m");
     if kept {
-        play.land_all(&m, &AB).await;
+        play.deliver_all(&m, &AB).await;
     } else {
-        play.land_all(&m, &[B]).await;
-        m.iter().for_each(|part| part.landed(&[A]));
+        play.deliver_all(&m, &[B]).await;
+        m.iter().for_each(|part| part.record_acks(&[A]));
     }
     e0.check_fence(AB).await;
-    play.fence(e0.incarnation, AC).await;
+    play.write_fence(e0.incarnation, AC).await;
     e1.open(AC).await;
 }
 
 /// Selects the highest epoch's row at each seq, up to the first gap.
-fn without_cuts(read: &mut Read, _: Epoch) {
+fn ignore_epoch_starts(read: &mut JournalRows, _: Epoch) {
     let mut chain = Vec::new();
     for seq in (1..).map(Seq) {
         let Some((epoch, _)) = read.rows.keys().rev().find(|(_, at)| *at == seq) else { break };

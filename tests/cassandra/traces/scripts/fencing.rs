@@ -5,124 +5,124 @@
 
 use holdfast_store::rows::{FenceKey, fences};
 
-use super::super::flight::Flight;
+use super::super::flight::PendingWrite;
 use super::super::owner::Owner;
-use super::super::testbed::Play;
+use super::super::testbed::TraceRun;
 use super::AB;
 
 /// Rule 4: the previous owner is fenced before its successor reads the journal.
-pub async fn nobody_is_fenced(play: &Play<'_>, kept: bool) {
+pub async fn nobody_is_fenced(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
-    let m = e0.bear("m");
+    let m = e0.create_session("m");
     if kept {
-        play.fence(e0.incarnation, AB).await;
+        play.write_fence(e0.incarnation, AB).await;
     }
     e1.open(AB).await;
-    play.land_all(&m, &AB).await;
+    play.deliver_all(&m, &AB).await;
     e0.check_fence(AB).await;
 }
 
 /// Trace F1: E1 gets the shard and dies before it has fenced E0.
-pub async fn only_the_last_is_fenced(play: &Play<'_>, kept: bool) {
+pub async fn only_the_last_is_fenced(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
-    let m = e0.bear("m");
-    play.fence(e1.incarnation, AB).await;
+    let m = e0.create_session("m");
+    play.write_fence(e1.incarnation, AB).await;
     if kept {
-        play.fence(e0.incarnation, AB).await;
+        play.write_fence(e0.incarnation, AB).await;
     }
     e2.open(AB).await;
-    play.land_all(&m, &AB).await;
+    play.deliver_all(&m, &AB).await;
     e0.check_fence(AB).await;
 }
 
 /// Trace F1: E1 releases a shard before recovering it. E1 needs no fence, but E0 still does.
-pub async fn a_shard_is_handed_on_unrecovered(play: &Play<'_>, kept: bool) {
+pub async fn a_shard_is_handed_on_unrecovered(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
     let mut e2 = Owner::new(play, 3);
-    let m = e0.bear("m");
-    e1.end();
+    let m = e0.create_session("m");
+    e1.stop();
     if kept {
-        play.fence(e0.incarnation, AB).await;
+        play.write_fence(e0.incarnation, AB).await;
     }
     e2.open(AB).await;
-    play.land_all(&m, &AB).await;
+    play.deliver_all(&m, &AB).await;
     e0.check_fence(AB).await;
 }
 
 /// Trace F5: the shard is moved although its owner has not released it and has not been evicted.
-pub async fn a_shard_is_moved_live(play: &Play<'_>, kept: bool) {
+pub async fn a_shard_is_moved_live(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
-    let m = e0.bear("m");
+    let m = e0.create_session("m");
     if kept {
         // Without a release, the owner must be evicted and therefore fenced.
-        play.fence(e0.incarnation, AB).await;
+        play.write_fence(e0.incarnation, AB).await;
     }
     e1.open(AB).await;
-    e1.bear("n");
-    play.land_all(&m, &AB).await;
+    e1.create_session("n");
+    play.deliver_all(&m, &AB).await;
     e0.check_fence(AB).await;
 }
 
 /// Rule 13: the worker stops before the release is proposed.
-pub async fn released_and_goes_on(play: &Play<'_>, kept: bool) {
+pub async fn released_and_goes_on(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
-    let m = e0.bear("m");
+    let m = e0.create_session("m");
     if kept {
-        e0.end();
+        e0.stop();
     }
     // A clean release needs no fence.
     e1.open(AB).await;
-    play.land_all(&m, &AB).await;
+    play.deliver_all(&m, &AB).await;
     e0.check_fence(AB).await;
 }
 
 /// Fences have no TTL and are never deleted.
-pub async fn fences_vanish(play: &Play<'_>, kept: bool) {
+pub async fn fences_vanish(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
     let mut e1 = Owner::new(play, 2);
-    let m = e0.bear("m");
-    play.fence(e0.incarnation, AB).await;
+    let m = e0.create_session("m");
+    play.write_fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     if !kept {
         play.lose_fence(e0.incarnation).await;
     }
-    play.land_all(&m, &AB).await;
+    play.deliver_all(&m, &AB).await;
     e0.check_fence(AB).await;
 }
 
 /// Trace F8: the second generation claims its number and crashes. The third must fence every generation from
 /// `fenced_below` on.
-pub async fn only_the_last_generation_is_fenced(play: &Play<'_>, kept: bool) {
+pub async fn only_the_last_generation_is_fenced(play: &TraceRun<'_>, kept: bool) {
     let first = play.generation;
     let third = play.generation + 2;
     let mut e0 = Owner::new(play, 1);
-    let mut e1 = Owner::of_generation(play, third, 1);
-    let m = e0.bear("m");
+    let mut e1 = Owner::in_generation(play, third, 1);
+    let m = e0.create_session("m");
     for generation in if kept { first..third } else { third - 1..third } {
-        play.fence(FenceKey { generation, number: 0 }, AB).await;
+        play.write_fence(FenceKey { generation, number: 0 }, AB).await;
     }
     e1.open(AB).await;
-    play.land_all(&m, &AB).await;
+    play.deliver_all(&m, &AB).await;
     e0.check_fence(AB).await;
 }
 
 /// Trace F8: a generation is fenced in every bucket, because a fence check reads only one.
-pub async fn only_one_bucket_is_fenced(play: &Play<'_>, kept: bool) {
+pub async fn only_one_bucket_is_fenced(play: &TraceRun<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 17);
-    let mut e1 = Owner::of_generation(play, play.generation + 1, 1);
-    let m = e0.bear("m");
+    let mut e1 = Owner::in_generation(play, play.generation + 1, 1);
+    let m = e0.create_session("m");
     let mut rows = fences::mutations(FenceKey { generation: play.generation, number: 0 });
     if !kept {
         rows.truncate(1);
     }
-    play.land(&Flight::new(rows), &AB).await;
+    play.deliver(&PendingWrite::new(rows), &AB).await;
     e1.open(AB).await;
-    play.land_all(&m, &AB).await;
+    play.deliver_all(&m, &AB).await;
     e0.check_fence(AB).await;
 }

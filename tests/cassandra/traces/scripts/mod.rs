@@ -15,33 +15,29 @@ mod twice;
 
 use std::pin::Pin;
 
-use super::testbed::{Pair, Play};
+use super::testbed::{ReplicaPair, TraceRun};
 
-/// A running script.
-pub type Playing<'a> = Pin<Box<dyn Future<Output = ()> + 'a>>;
+pub type ScriptFuture<'a> = Pin<Box<dyn Future<Output = ()> + 'a>>;
 
 /// A script. The flag is whether the rule is obeyed.
-pub type Script = for<'a> fn(&'a Play<'_>, bool) -> Playing<'a>;
+pub type Script = for<'a> fn(&'a TraceRun<'_>, bool) -> ScriptFuture<'a>;
 
-/// A script and its metadata.
 pub struct Trace {
     /// The script's function name.
     pub name: &'static str,
     /// The model mutations and protocol traces that it replays.
     pub replays: &'static [&'static str],
-    /// The scenario.
     pub script: Script,
-    /// Whether read repair alone prevents the violation.
-    pub repaired: bool,
+    pub is_fixed_by_read_repair: bool,
 }
 
 // The three replicas, and the pairs of them that form a quorum.
 const A: usize = 0;
 const B: usize = 1;
 const C: usize = 2;
-const AB: Pair = [A, B];
-const AC: Pair = [A, C];
-const BC: Pair = [B, C];
+const AB: ReplicaPair = [A, B];
+const AC: ReplicaPair = [A, C];
+const BC: ReplicaPair = [B, C];
 
 /// Builds a list of [`Trace`]s.
 macro_rules! traces {
@@ -50,29 +46,26 @@ macro_rules! traces {
             name: stringify!($script),
             replays: &[$(stringify!($replays)),+],
             script: |play, kept| Box::pin($room::$script(play, kept)),
-            repaired: REPAIRED.contains(&stringify!($script)),
+            is_fixed_by_read_repair: FIXED_BY_READ_REPAIR.contains(&stringify!($script)),
         }),+),+]
     };
 }
 
-/// Traces in which read repair makes up for the missing rewrite.
-const REPAIRED: &[&str] = &[
+const FIXED_BY_READ_REPAIR: &[&str] = &[
     "adopted_rows_are_not_repeated",
     "the_repeats_are_not_awaited",
     "a_found_record_is_trusted",
     "a_found_record_is_trusted_and_unlisted",
 ];
 
-/// All traces.
 pub fn all() -> Vec<Trace> {
-    let mut all = of_owners();
-    all.extend(of_journals());
-    all.extend(of_the_rest());
+    let mut all = ownership_traces();
+    all.extend(journal_traces());
+    all.extend(other_traces());
     all
 }
 
-/// Traces about ownership and fencing.
-fn of_owners() -> Vec<Trace> {
+fn ownership_traces() -> Vec<Trace> {
     traces! {
         fencing {
             nobody_is_fenced: NoFence;
@@ -103,8 +96,7 @@ fn of_owners() -> Vec<Trace> {
     }
 }
 
-/// Traces about the journal's content.
-fn of_journals() -> Vec<Trace> {
+fn journal_traces() -> Vec<Trace> {
     traces! {
         adoption {
             no_cut: NoCut;
@@ -135,7 +127,7 @@ fn of_journals() -> Vec<Trace> {
 }
 
 /// Traces about lists, archiving and derived state.
-fn of_the_rest() -> Vec<Trace> {
+fn other_traces() -> Vec<Trace> {
     traces! {
         lists {
             the_active_row_is_not_awaited: ListNotAwaited, AckBeforeRow, F9a;

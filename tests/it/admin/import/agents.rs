@@ -2,33 +2,33 @@
 
 use serde_json::{Value, json};
 
-use super::{apply, assert_warns, audit_entries, preview, start, statuses, upload, valid_rows};
+use super::{apply, assert_warns, audit_entries, preview, row_statuses, start, upload, valid_rows_body};
 use crate::support::Node;
 use crate::support::agent::PASSWORD;
 use crate::support::http::http_request;
 
 /// As German Excel saves it: Windows-1252, semicolons, a title and an empty row.
-const FILE: &[u8] =
+const GERMAN_EXCEL_CSV: &[u8] =
     b"Team;;;;\r\n;;;;\r\nBenutzername;Anzeigename;Warteschlangen;Kapazit\xe4t;Skill: contracts\r\n\
     Joerg;J\xf6rg;support, sales;3;4\r\nann;;;2,00;\r\nben;Ben;;;\r\nkim;Kim;suport;;\r\nlee;;;;\r\n\
     max;Max;;;9\r\ntwin;A;;;\r\nTWIN;B;;;\r\nb\xe4r;B\xe4r;;;\r\n";
 
 async fn signs_in(node: &Node, agent: &str, password: &Value) -> bool {
     let body = json!({ "agent": agent, "password": password, "device": "test" });
-    http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.status == 200
+    http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&body).send().await.status == 200
 }
 
 async fn configuration(node: &Node) -> String {
-    node.admin("GET", "/v1/config").send().await.text
+    node.ops_request("GET", "/v1/config").send().await.text
 }
 
 #[tokio::test]
 async fn agents_are_imported_as_one_version_with_working_passwords() {
     let node = start("# A comment that stays.\n[skill.contracts]").await;
     let before = configuration(&node).await;
-    let shown = preview(&node, "agents", FILE).await;
+    let shown = preview(&node, "agents", GERMAN_EXCEL_CSV).await;
     assert_eq!(
-        statuses(&shown),
+        row_statuses(&shown),
         [
             "4 new",
             "5 changed",
@@ -50,7 +50,7 @@ async fn agents_are_imported_as_one_version_with_working_passwords() {
         "neither a preview nor a rejected request stores anything"
     );
 
-    let applied = apply(&node, "agents", &shown, "k", &valid_rows(&shown)).await.good();
+    let applied = apply(&node, "agents", &shown, "k", &valid_rows_body(&shown)).await.ok_json();
     assert_eq!(applied["version"].as_u64(), shown["version"].as_u64().map(|version| version + 1));
     let [new] = &applied["passwords"].as_array().unwrap()[..] else { panic!("{applied}") };
     assert!(signs_in(&node, "joerg", &new["password"]).await);
@@ -65,7 +65,10 @@ async fn agents_are_imported_as_one_version_with_working_passwords() {
     );
     let ann = json!(stored["agent"]["ann"]);
     assert_eq!((&ann["capacity"], &ann["queues"]), (&json!(2), &json!(["support", "sales"])));
-    assert_eq!(statuses(&preview(&node, "agents", FILE).await)[..2], ["4 unchanged", "5 unchanged"]);
+    assert_eq!(
+        row_statuses(&preview(&node, "agents", GERMAN_EXCEL_CSV).await)[..2],
+        ["4 unchanged", "5 unchanged"]
+    );
     assert!(
         audit_entries(&node, "action=config_change").await[0]["detail"].as_str().unwrap().contains("import")
     );
@@ -75,14 +78,14 @@ async fn agents_are_imported_as_one_version_with_working_passwords() {
 }
 
 async fn retries_get_the_same_passwords(node: &Node, shown: &Value, first: &Value) {
-    let rows = valid_rows(shown);
-    assert_eq!(apply(node, "agents", shown, "k", &rows).await.good(), *first);
-    assert_eq!(apply(node, "agents", shown, "other", &rows).await.good()["passwords"], json!([]));
+    let rows = valid_rows_body(shown);
+    assert_eq!(apply(node, "agents", shown, "k", &rows).await.ok_json(), *first);
+    assert_eq!(apply(node, "agents", shown, "other", &rows).await.ok_json()["passwords"], json!([]));
 
     let edit = preview(node, "agents", "name,capacity\njoerg,7\n").await;
-    apply(node, "agents", &edit, "edit", &valid_rows(&edit)).await.good();
-    assert_eq!(apply(node, "agents", shown, "k", &rows).await.good()["passwords"], first["passwords"]);
-    assert_eq!(apply(node, "agents", shown, "other", &rows).await.code(), "version_conflict");
+    apply(node, "agents", &edit, "edit", &valid_rows_body(&edit)).await.ok_json();
+    assert_eq!(apply(node, "agents", shown, "k", &rows).await.ok_json()["passwords"], first["passwords"]);
+    assert_eq!(apply(node, "agents", shown, "other", &rows).await.error_code(), "version_conflict");
     assert!(configuration(node).await.contains("capacity = 7"), "the other admin's change stays");
 }
 
@@ -90,13 +93,13 @@ async fn lost_passwords_are_reset(node: &Node, lost: &Value) {
     let with =
         |mode: &str| upload(node, &format!("agents/preview?passwords={mode}"), "name\njoerg\nann\n").send();
     assert_eq!(
-        with("single_sign_on").await.good()["errors"][0],
+        with("single_sign_on").await.ok_json()["errors"][0],
         "single sign-on requires a sign-in provider"
     );
-    let shown = with("reset").await.good();
-    assert_eq!(statuses(&shown), ["2 changed", "3 unchanged"]);
+    let shown = with("reset").await.ok_json();
+    assert_eq!(row_statuses(&shown), ["2 changed", "3 unchanged"]);
     let body = json!({ "rows": shown["rows"], "passwords": "reset" });
-    let applied = apply(node, "agents", &shown, "reset", &body).await.good();
+    let applied = apply(node, "agents", &shown, "reset", &body).await.ok_json();
     assert!(signs_in(node, "joerg", &applied["passwords"][0]["password"]).await);
     assert!(!signs_in(node, "joerg", lost).await);
 }
@@ -107,9 +110,9 @@ async fn a_staff_list_with_names_and_email_addresses_needs_no_mapping() {
     let file = "Name,Email,Role,Team\nKim Lee,Kim@example.com,Agent,Support\nBen,b@example.com,Team Lead,Tier 2\n\
         Jo,jo@example.com,Administrator,Sales | Support\n";
     let shown = preview(&node, "agents", file).await;
-    assert_eq!(statuses(&shown), ["2 new", "3 new", "4 new"]);
+    assert_eq!(row_statuses(&shown), ["2 new", "3 new", "4 new"]);
     assert_warns(&shown, &["row 3: the team `Tier 2` is ignored"]);
-    let applied = apply(&node, "agents", &shown, "k", &valid_rows(&shown)).await.good();
+    let applied = apply(&node, "agents", &shown, "k", &valid_rows_body(&shown)).await.ok_json();
     assert!(signs_in(&node, "kim@example.com", &applied["passwords"][0]["password"]).await);
     let stored = json!(configuration(&node).await.parse::<toml::Table>().unwrap()["agent"]);
     assert_eq!(stored["kim@example.com"]["nick"], "Kim Lee");

@@ -2,17 +2,17 @@
 
 use serde_json::{Value, json};
 
-use super::{admin, apply, assert_warns, audit_entries, preview, start, statuses, valid_rows};
+use super::{admin, apply, assert_warns, audit_entries, preview, row_statuses, start, valid_rows_body};
 use crate::support::Node;
 
 async fn find(node: &Node, query: &str) -> Vec<Value> {
-    let found = admin(node, "GET", &format!("/v1/contacts?{query}")).send().await.good();
+    let found = admin(node, "GET", &format!("/v1/contacts?{query}")).send().await.ok_json();
     found["contacts"].as_array().expect("contacts").clone()
 }
 
 async fn import(node: &Node, key: &str, file: &str) -> (Value, Value) {
     let shown = preview(node, "contacts", file).await;
-    let applied = apply(node, "contacts", &shown, key, &valid_rows(&shown)).await.good();
+    let applied = apply(node, "contacts", &shown, key, &valid_rows_body(&shown)).await.ok_json();
     (shown, applied)
 }
 
@@ -35,7 +35,7 @@ async fn contacts_are_added_and_updated_but_never_merged() {
         10;twin@example.com;;;;;\n;TWIN@example.com;;;;;\n11;;;Far;;;other\n12;;;;;;mars\n";
     let (first, applied) = import(&node, "a", file).await;
     assert_eq!(
-        statuses(&first),
+        row_statuses(&first),
         [
             "2 new",
             "3 new",
@@ -55,17 +55,17 @@ async fn contacts_are_added_and_updated_but_never_merged() {
     assert!(ida["identifiers"].as_array().unwrap().iter().all(|identifier| identifier["verified"] == false));
     assert!(!ida["attributes"]["notiz"].as_str().unwrap().contains("4111 1111 1111"), "{ida}");
     assert_eq!(
-        statuses(&preview(&node, "contacts", file).await)[..3],
+        row_statuses(&preview(&node, "contacts", file).await)[..3],
         ["2 unchanged", "3 unchanged", "4 unchanged"]
     );
 
     let file = "customer,email,name\n007,,Ida Kurz\n8,kim@example.com,\n11,far@example.com,\n";
     let (second, _) = import(&node, "b", file).await;
-    assert_eq!(statuses(&second), ["2 changed", "3 invalid several_contacts", "4 changed"]);
+    assert_eq!(row_statuses(&second), ["2 changed", "3 invalid several_contacts", "4 changed"]);
     assert_eq!(second["rows"][2]["changed"], json!(["email"]));
     assert!(find(&node, "customer=11").await.is_empty(), "it stays in its own unit");
 
-    apply(&node, "contacts", &first, "a", &valid_rows(&first)).await.good();
+    apply(&node, "contacts", &first, "a", &valid_rows_body(&first)).await.ok_json();
     let [ida] = &find(&node, "email=ida@example.com").await[..] else { panic!("the retry adds no contact") };
     assert_eq!(ida["attributes"]["name"], "Ida Kurz", "a late retry undoes nothing");
     assert!(ida["attributes"]["notiz"].is_string(), "a missing column changes nothing");
@@ -73,10 +73,10 @@ async fn contacts_are_added_and_updated_but_never_merged() {
     let row = |values: Value| json!({ "row": 2, "values": values });
     let both =
         json!({ "rows": [row(json!({ "customer": "8", "email": "kim@example.com", "unit": "demo" }))] });
-    let applied = apply(&node, "contacts", &second, "c", &both).await.good();
+    let applied = apply(&node, "contacts", &second, "c", &both).await.ok_json();
     assert_eq!(applied["rejected"][0]["problems"][0]["cause"], "several_contacts");
     let many = json!({ "rows": vec![row(json!({})); 501] });
-    assert_eq!(apply(&node, "contacts", &second, "d", &many).await.code(), "too_large");
+    assert_eq!(apply(&node, "contacts", &second, "d", &many).await.error_code(), "too_large");
     let entries = json!(audit_entries(&node, "action=contact_import").await).to_string();
     assert!(
         entries.contains("4 new, 0 existing, 0 rejected") && !entries.contains("example.com"),
@@ -91,7 +91,7 @@ async fn every_address_of_an_address_book_finds_its_contact() {
         Ida,Lang,* Home,ida@example.com ::: lang@example.org,Mobile,0171 3920021 ::: ask Jo,030 23125000\n\
         Jo,Kurz,,,Mobile,0171 3920022 ::: 0171 3920023,030 23125000\nNils,Ohne,,,Work,ask Ida,\n";
     let (shown, _) = import(&node, "a", file).await;
-    assert_eq!(statuses(&shown), ["2 new", "3 new", "4 invalid F invalid"]);
+    assert_eq!(row_statuses(&shown), ["2 new", "3 new", "4 invalid F invalid"]);
     assert_warns(&shown, &["row 2: a value of `phone.1` is ignored", "rows 2, 3: a phone number or email"]);
     for (query, name) in [
         ("email=lang@example.org", "Ida Lang"),
@@ -100,7 +100,7 @@ async fn every_address_of_an_address_book_finds_its_contact() {
     ] {
         assert_eq!(find(&node, query).await[0]["attributes"]["name"], name, "{query}");
     }
-    assert_eq!(statuses(&preview(&node, "contacts", file).await)[..2], ["2 unchanged", "3 unchanged"]);
+    assert_eq!(row_statuses(&preview(&node, "contacts", file).await)[..2], ["2 unchanged", "3 unchanged"]);
     let more = preview(&node, "contacts", "Primary Email\nida@example.com ::: new@example.com\n").await;
     assert_eq!(more["rows"][0]["changed"], json!(["email.1"]));
 
@@ -119,7 +119,7 @@ async fn placeholders_and_reformatted_numbers_are_reported() {
     let file = "customer;email;mobile\n(null);a@example.com;\n(null);b@example.com;\n20,577;;\n20578.0;;\n\
         ;;491713920010\n0;;\n88;c@example.com;\n88;d@example.com;\n88;e@example.com;\n";
     let (shown, applied) = import(&node, "a", file).await;
-    assert_eq!((&applied["imported"], statuses(&shown)[5].as_str()), (&json!(5), "7 invalid required"));
+    assert_eq!((&applied["imported"], row_statuses(&shown)[5].as_str()), (&json!(5), "7 invalid required"));
     assert_warns(
         &shown,
         &[
@@ -139,15 +139,15 @@ async fn placeholders_and_reformatted_numbers_are_reported() {
 async fn an_import_replaces_no_value_of_a_held_contact() {
     let node = start("").await;
     import(&node, "a", "email,name\nkim@example.com,Kim\nlou@example.com,Lou\n").await;
-    let found = admin(&node, "GET", "/v1/contacts?email=kim@example.com").send().await.good();
+    let found = admin(&node, "GET", "/v1/contacts?email=kim@example.com").send().await.ok_json();
     let hold = json!({"contact_id": found["contacts"][0]["contact_id"], "reference": "LIT-1"});
-    admin(&node, "POST", "/v1/admin/holds").json(&hold).send().await.good();
+    admin(&node, "POST", "/v1/admin/holds").json(&hold).send().await.ok_json();
     let (preview, _) = import(&node, "b", "email,name\nkim@example.com,Max\nlou@example.com,Louis\n").await;
     assert!(preview["rows"][0].to_string().contains("legal hold"), "{preview}");
-    assert_eq!(statuses(&preview)[1], "3 changed");
+    assert_eq!(row_statuses(&preview)[1], "3 changed");
     let rows =
         json!({"rows": [{"row": 2, "values": {"email": "kim@example.com", "name": "Max", "unit": "demo"}}]});
-    let applied = apply(&node, "contacts", &preview, "c", &rows).await.good();
+    let applied = apply(&node, "contacts", &preview, "c", &rows).await.ok_json();
     assert!(applied["rejected"].to_string().contains("legal hold"), "{applied}");
 }
 
@@ -164,7 +164,7 @@ async fn an_unreadable_address_or_a_missing_name_does_not_lose_the_row() {
         &["row 2: a value of `email` is ignored", "row 4: a value of `mobile`", "phone_region"],
     );
     let (again, _) = import(&node, "b", "Email,Company\nbo@example.com,Acme\n").await;
-    assert_eq!(statuses(&again), ["2 unchanged"]);
+    assert_eq!(row_statuses(&again), ["2 unchanged"]);
     for (query, name) in [
         ("phone=%2B491713920012", "Eve"),
         ("phone=%2B491713920014", "Lu"),

@@ -7,20 +7,20 @@ use serde_json::{Value, json};
 
 use super::{admin, start};
 use crate::support::wait::until;
-use crate::support::{Desk, Node};
+use crate::support::{Node, Shell};
 
 pub(super) const COMPACT: &str =
     include_str!("../../../../crates/import-export/tests/records/ucs/compact.xml");
 const MODERN: &str = include_str!("../../../../crates/import-export/tests/records/ucs/modern.xml");
 
 /// The exit code, and the output with the errors.
-async fn records(node: &Node, arguments: &str) -> (Option<i32>, String) {
-    let output = node.command_line(&format!("records {arguments}").split(' ').collect::<Vec<_>>()).await;
+async fn run_records(node: &Node, arguments: &str) -> (Option<i32>, String) {
+    let output = node.run_cli(&format!("records {arguments}").split(' ').collect::<Vec<_>>()).await;
     (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
 }
 
 async fn get(node: &Node, path: &str) -> Value {
-    admin(node, "GET", path).send().await.good()
+    admin(node, "GET", path).send().await.ok_json()
 }
 
 async fn listed(node: &Node, query: &str) -> Vec<Value> {
@@ -31,14 +31,14 @@ async fn listed(node: &Node, query: &str) -> Vec<Value> {
 /// The checksums cover every line. They are those that release 0.5.0 writes.
 #[tokio::test]
 async fn the_converted_archive_stays_the_same_byte_for_byte() {
-    let desk = Desk::new();
+    let desk = Shell::new();
     for (name, text) in
         [("a.xml", COMPACT), ("b.xml", MODERN), ("agents.csv", "personId,name\n2001,tom\n2002,ida\n")]
     {
         fs::write(desk.folder().join(name), text).unwrap();
     }
-    desk.runs("mkdir ucs; mv ?.xml ucs").await;
-    desk.runs("holdfast records convert ucs ucs --out archive --service support --agents agents.csv").await;
+    desk.run("mkdir ucs; mv ?.xml ucs").await;
+    desk.run("holdfast records convert ucs ucs --out archive --service support --agents agents.csv").await;
     let manifest = fs::read_to_string(desk.folder().join("archive/manifest.json")).unwrap();
     for checksum in [
         "46dbb6998db7cded61bef699023b5bc74a8d86f701038d8847ed6bab639f8759",
@@ -51,24 +51,24 @@ async fn the_converted_archive_stays_the_same_byte_for_byte() {
 #[tokio::test]
 async fn converted_transcripts_appear_in_history_search_contacts_and_reports() {
     let node = start("").await;
-    let write = |name: &str, text: &str| fs::write(node.scratch().join(name), text).unwrap();
-    fs::create_dir(node.scratch().join("ucs")).unwrap();
+    let write = |name: &str, text: &str| fs::write(node.scratch_dir().join(name), text).unwrap();
+    fs::create_dir(node.scratch_dir().join("ucs")).unwrap();
     write("ucs/a.xml", COMPACT);
     write("ucs/b.xml", &MODERN[..500]);
     write("agents.csv", "personId;name\n2001;ann\n");
     let convert = "convert ucs ucs --out archive --service support --agents agents.csv";
-    let (code, output) = records(&node, convert).await;
+    let (code, output) = run_records(&node, convert).await;
     assert!(code == Some(1) && output.contains("ucs/b.xml: it is not well-formed XML"), "{output}");
     assert!(output.contains("1 converted, 1 failed"), "{output}");
-    assert_eq!(records(&node, "import archive").await.0, Some(0));
+    assert_eq!(run_records(&node, "import archive").await.0, Some(0));
 
     write("ucs/b.xml", MODERN);
-    let (code, output) = records(&node, convert).await;
+    let (code, output) = run_records(&node, convert).await;
     assert!(
         code == Some(0) && output.contains("Dropped typing notices: 1") && output.contains("2002, 9009"),
         "{output}"
     );
-    let (code, output) = records(&node, "import archive").await;
+    let (code, output) = run_records(&node, "import archive").await;
     assert!(code == Some(0) && output.contains("1 unchanged"), "{output}");
 
     let [compact, modern] = ["0003BaCOMPACT001", "0007KaMODERN0001"].map(|id| session_id(id).to_string());
@@ -118,12 +118,12 @@ async fn the_converter_drops_placeholders_and_warns_of_doubtful_numbers() {
         let xml = COMPACT.replace("COMPACT001", &index.to_string()).replace('"', "\"\"");
         export += &format!("\"{number}\",p{index}@example.com,+49171392003{index},\"{xml}\"\n");
     }
-    fs::write(node.scratch().join("export.csv"), export).unwrap();
-    let (_, output) = records(&node, "convert ucs export.csv --out archive --service support").await;
+    fs::write(node.scratch_dir().join("export.csv"), export).unwrap();
+    let (_, output) = run_records(&node, "convert ucs export.csv --out archive --service support").await;
     for expected in ["n/a or 0: 2", "thousands separators", "decimal places", "`20577` has many email"] {
         assert!(output.contains(expected), "{expected}: {output}");
     }
-    assert_eq!(records(&node, "import archive").await.0, Some(0));
+    assert_eq!(run_records(&node, "import archive").await.0, Some(0));
     let first = get(&node, "/v1/contacts?email=p0@example.com").await.to_string();
     assert!(first.contains("p0@") && !first.contains("p1@"), "{first}");
     let numbered = get(&node, "/v1/contacts?customer=20577").await;

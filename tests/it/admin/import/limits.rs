@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{admin, preview, start, statuses};
+use super::{admin, preview, row_statuses, start};
 use crate::support::Node;
 
 fn process_file(node: &Node, name: &str) -> String {
@@ -27,7 +27,7 @@ async fn oversized_contact_values_are_not_masked() {
     let node = start("").await;
     let identifiers = json!([{ "kind": "customer", "value": "77" }]);
     let post = |path: &str, body| admin(&node, "POST", path).json(&body).send();
-    let created = post("/v1/contacts", json!({ "identifiers": identifiers })).await.good();
+    let created = post("/v1/contacts", json!({ "identifiers": identifiers })).await.ok_json();
     let notes = format!("/v1/contacts/{}/notes", created["contact_id"].as_str().unwrap());
     let digits = "4 1 ".repeat(60_000);
     for (path, body, status) in [
@@ -41,7 +41,7 @@ async fn oversized_contact_values_are_not_masked() {
         assert!(used < 500, "{path}: {used} ms");
     }
     let shown = preview(&node, "contacts", format!("customer,attribute.a\n77,{digits}\n")).await;
-    assert_eq!(statuses(&shown), ["2 invalid B invalid"]);
+    assert_eq!(row_statuses(&shown), ["2 invalid B invalid"]);
     assert_eq!(shown["rows"][0]["problems"][0]["message"], "is larger than 64 KiB");
 }
 
@@ -58,7 +58,7 @@ async fn large_bodies_are_counted_before_they_are_parsed() {
         [("import/contacts/apply", &rows), ("import/agents/apply", &rows), ("config/changes", &edits)]
     {
         let request = admin(&node, "POST", &format!("/v1/admin/{path}")).header("If-Match", "1");
-        assert_eq!(request.text_body(body.clone()).send().await.code(), "too_large", "{path}");
+        assert_eq!(request.body(body.clone()).send().await.error_code(), "too_large", "{path}");
         let added = peak_mib(&node).saturating_sub(before);
         assert!(added < 150, "{path}: {added} MiB");
     }
@@ -70,8 +70,7 @@ async fn a_body_limit_is_stated_with_its_unit() {
     for (path, bytes, limit) in
         [("contacts", 256 << 10, "256 KiB"), ("admin/import/agents/preview", 10 << 20, "10 MiB")]
     {
-        let answer =
-            admin(&node, "POST", &format!("/v1/{path}")).text_body(vec![b' '; bytes + 1]).send().await;
+        let answer = admin(&node, "POST", &format!("/v1/{path}")).body(vec![b' '; bytes + 1]).send().await;
         assert_eq!(answer.json()["detail"], format!("The request is too large: the limit is {limit}."));
     }
 }

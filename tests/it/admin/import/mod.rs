@@ -10,18 +10,18 @@ use serde_json::{Value, json};
 
 use super::support::{admin, audit_entries, start};
 use crate::support::Node;
-use crate::support::http::{Answer, HttpRequest};
+use crate::support::http::{HttpRequest, HttpResponse};
 
 fn upload(node: &Node, path: &str, file: impl Into<Vec<u8>>) -> HttpRequest {
-    admin(node, "POST", &format!("/v1/admin/import/{path}")).text_body(file.into())
+    admin(node, "POST", &format!("/v1/admin/import/{path}")).body(file.into())
 }
 
 async fn preview(node: &Node, kind: &str, file: impl Into<Vec<u8>>) -> Value {
-    upload(node, &format!("{kind}/preview"), file).send().await.good()
+    upload(node, &format!("{kind}/preview"), file).send().await.ok_json()
 }
 
 /// Each row's number and status, with the column and cause of its first problem.
-fn statuses(preview: &Value) -> Vec<String> {
+fn row_statuses(preview: &Value) -> Vec<String> {
     let describe = |row: &Value| {
         let problem = &row["problems"][0];
         let words = [&row["status"], &problem["column"], &problem["cause"]].map(Value::as_str);
@@ -36,13 +36,12 @@ fn assert_warns(preview: &Value, expected: &[&str]) {
     expected.iter().for_each(|text| assert!(warnings.contains(text), "{text}: {warnings}"));
 }
 
-/// The body that imports the valid rows of a preview.
-fn valid_rows(preview: &Value) -> Value {
+fn valid_rows_body(preview: &Value) -> Value {
     let rows = preview["rows"].as_array().expect("rows").iter().filter(|row| row["status"] != "invalid");
     json!({ "rows": rows.collect::<Vec<_>>() })
 }
 
-async fn apply(node: &Node, kind: &str, preview: &Value, key: &str, body: &Value) -> Answer {
+async fn apply(node: &Node, kind: &str, preview: &Value, key: &str, body: &Value) -> HttpResponse {
     let request = admin(node, "POST", &format!("/v1/admin/import/{kind}/apply"));
     let request = request.header("If-Match", &preview["version"].to_string()).header("Idempotency-Key", key);
     request.json(body).send().await
@@ -52,11 +51,12 @@ async fn apply(node: &Node, kind: &str, preview: &Value, key: &str, body: &Value
 async fn responses_are_imported_as_one_version() {
     let node = start("").await;
     let first = preview(&node, "responses", "name,text,units\nWelcome,Hello,demo\n").await;
-    let version = apply(&node, "responses", &first, "a", &valid_rows(&first)).await.good()["version"].clone();
+    let version =
+        apply(&node, "responses", &first, "a", &valid_rows_body(&first)).await.ok_json()["version"].clone();
 
     let file = "Titel;Kürzel;Text (de)\nwelcome;wel;\"Hallo,\r\n{{ nick }}\"\nthanks;;Danke\nbad;;{{ nick\nnone;x;\n";
     let second = preview(&node, "responses", file).await;
-    assert_eq!(statuses(&second), ["2 changed", "3 new", "4 invalid C invalid", "5 invalid required"]);
+    assert_eq!(row_statuses(&second), ["2 changed", "3 new", "4 invalid C invalid", "5 invalid required"]);
     assert_eq!(
         (&second["version"], &second["rows"][0]["changed"]),
         (&version, &json!(["shortcut", "text.de"]))
@@ -64,10 +64,10 @@ async fn responses_are_imported_as_one_version() {
     let all = apply(&node, "responses", &second, "b", &json!({ "rows": second["rows"] })).await;
     assert!(all.status == 422 && all.text.contains("row 4, `text.de`"), "{}", all.text);
     for _ in 0..2 {
-        let applied = apply(&node, "responses", &second, "b", &valid_rows(&second)).await.good();
+        let applied = apply(&node, "responses", &second, "b", &valid_rows_body(&second)).await.ok_json();
         assert_eq!(applied["version"].as_u64(), version.as_u64().map(|version| version + 1));
     }
-    let listed = admin(&node, "GET", "/v1/responses/entries").send().await.good();
+    let listed = admin(&node, "GET", "/v1/responses/entries").send().await.ok_json();
     let welcome = listed["responses"].as_array().unwrap().iter().find(|entry| entry["name"] == "Welcome");
     let text = json!({ "": "Hello", "de": "Hallo,\n{{ nick }}" });
     assert_eq!(
@@ -76,7 +76,7 @@ async fn responses_are_imported_as_one_version() {
     );
 
     let late = json!({ "rows": [{ "row": 2, "values": { "name": "thanks", "text.de": "Merci" } }] });
-    assert_eq!(apply(&node, "responses", &second, "c", &late).await.code(), "version_conflict");
+    assert_eq!(apply(&node, "responses", &second, "c", &late).await.error_code(), "version_conflict");
     let entries = audit_entries(&node, "action=response_import").await;
     assert_eq!(entries[0]["detail"], "1 new, 1 changed, 0 unchanged");
     bad_requests_are_rejected_with_their_cause(&node).await;
@@ -89,9 +89,9 @@ async fn macros_are_imported_and_a_later_file_keeps_their_effects() {
         "name,add_tags,assign_agent,then\ndone,returned,,Complete\na,mars,,\nb,,nobody,\nc,returned,,later\n";
     let first = preview(&node, "responses", file).await;
     assert_eq!(first["counts"], json!({ "new": 1, "changed": 0, "unchanged": 0, "invalid": 3 }));
-    apply(&node, "responses", &first, "a", &valid_rows(&first)).await.good();
+    apply(&node, "responses", &first, "a", &valid_rows_body(&first)).await.ok_json();
     let second = preview(&node, "responses", "name,text\ndone,Thanks\n").await;
-    apply(&node, "responses", &second, "b", &valid_rows(&second)).await.good();
+    apply(&node, "responses", &second, "b", &valid_rows_body(&second)).await.ok_json();
     let stored = admin(&node, "GET", "/v1/responses").send().await.text;
     assert_eq!(
         stored,

@@ -12,7 +12,7 @@ use crate::support::{Agent, Node};
 const NOTHING: &str = "agent= tags=";
 
 /// A chat in which Vera's address is typed.
-async fn as_vera(node: &Node, claims: Value) -> Chat {
+async fn chat_as_vera(node: &Node, claims: Value) -> Chat {
     chat(node, "Guest", claims, json!({"email": "vera@example.com"})).await
 }
 
@@ -26,23 +26,23 @@ async fn a_signed_subject_is_verified_for_its_own_conversations_only() {
         chat(&node, "Eve", json!({"sub": "eve"}), json!({"email": "vera@example.com", "mark": "yes"})).await;
     assert_eq!((&first.contact, &*first.greeting), (&contact, NOTHING));
     let ann = Agent::sign_in(&node, "ann").await;
-    ann.accept(&mut ann.ready().await, &first.session).await;
+    ann.accept(&mut ann.go_ready().await, &first.session).await;
     ann.request("POST", &format!("/v1/sessions/{}/conclude", first.session))
         .json(&json!({}))
         .send()
         .await
-        .good();
+        .ok_json();
     until("the stored record", || async {
         (get(&node, "/v1/records?state=closed").await["records"][0]["last_agent"] == "ann").then_some(())
     })
     .await;
 
-    let again = as_vera(&node, json!({"sub": "eve"})).await;
+    let again = chat_as_vera(&node, json!({"sub": "eve"})).await;
     assert_eq!(again.greeting, "agent=Ann tags=returning");
     let link = identified(&node, &again.session).await;
     assert_eq!((&link["recognized"], &link["verified"]), (&json!(true), &json!(false)));
-    assert_eq!(as_vera(&node, Value::Null).await.greeting, NOTHING);
-    let vera = as_vera(&node, json!({"sub": "vera", "email": "Vera@example.com"})).await;
+    assert_eq!(chat_as_vera(&node, Value::Null).await.greeting, NOTHING);
+    let vera = chat_as_vera(&node, json!({"sub": "vera", "email": "Vera@example.com"})).await;
     assert_eq!((&vera.contact, &*vera.greeting), (&contact, "agent= tags=vip"));
 }
 
@@ -55,21 +55,25 @@ async fn only_a_verified_claim_opens_an_imported_profile() {
         json!({"sub": "eve", "email": "vera@example.com", "email_verified": false}),
         json!({"sub": "4711", "email": ["vera@example.com"], "customer": "\u{0}"}),
     ] {
-        assert_eq!(as_vera(&node, claims).await.greeting, NOTHING);
+        assert_eq!(chat_as_vera(&node, claims).await.greeting, NOTHING);
     }
     for claims in [json!({"sub": "eve"}), json!({"sub": "eve", "email": "eve@example.com"})] {
         let body =
             json!({"service": "portal", "identity": token(claims), "data": {"signed.customer": "4711"}});
         let response =
-            http_request("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await;
-        assert_eq!(response.code(), "wrong_namespace");
+            http_request("POST", &format!("{}/v1/sessions", node.public_url())).json(&body).send().await;
+        assert_eq!(response.error_code(), "wrong_namespace");
     }
-    assert_eq!(as_vera(&node, json!({"sub": "vera", "customer": 4711})).await.greeting, "agent= tags=vip");
+    assert_eq!(
+        chat_as_vera(&node, json!({"sub": "vera", "customer": 4711})).await.greeting,
+        "agent= tags=vip"
+    );
 }
 
 #[tokio::test]
 async fn a_channel_address_opens_an_imported_number_but_not_a_typed_one() {
-    let harness = Harness::builder(&[Kind::WhatsApp]).tables(&super::released_tables()).start().await;
+    let harness =
+        Harness::builder(&[Kind::WhatsApp]).extra_toml(&super::previous_release_toml()).start().await;
     let node = &harness.node;
     let phones = [1, 2].map(|number| harness.phone(Kind::WhatsApp, number));
     let [own, typed] = phones.each_ref().map(|phone| format!("+{}", phone.address().trim_start_matches('+')));
@@ -77,7 +81,7 @@ async fn a_channel_address_opens_an_imported_number_but_not_a_typed_one() {
     let stranger = chat(node, "Eve", Value::Null, json!({"email": "vera@example.com", "phone": typed})).await;
     for (phone, is_verified) in [(&phones[1], false), (&phones[0], true)] {
         phone.text("Hello").await;
-        let link = identified(node, &harness.session(phone).await).await;
+        let link = identified(node, &harness.wait_session(phone).await).await;
         assert_eq!(string(&link["contact_id"]), stranger.contact);
         assert_eq!((link["verified"] == true, link["recognized"] == true), (is_verified, !is_verified));
     }
@@ -86,10 +90,10 @@ async fn a_channel_address_opens_an_imported_number_but_not_a_typed_one() {
 #[tokio::test]
 async fn a_tag_that_may_describe_an_unverified_customer_reaches_no_other_flow() {
     let node = released_plan().start().await;
-    let eve = async || as_vera(&node, json!({"sub": "eve"})).await;
+    let eve = async || chat_as_vera(&node, json!({"sub": "eve"})).await;
     let contact = eve().await.contact;
     tag(&node, &contact, None, "partner").await;
-    let vera = as_vera(&node, Value::Null).await;
+    let vera = chat_as_vera(&node, Value::Null).await;
     tag(&node, &vera.contact, Some(&vera.session), "debtor").await;
     tag(&node, &vera.contact, None, "vip").await;
     assert_eq!(eve().await.greeting, "agent= tags=partner");
@@ -104,14 +108,17 @@ async fn claims_open_nothing_unless_the_service_trusts_them() {
     let node = released_plan().start().await;
     import(&node, "4711,Vera,vera@example.com,").await;
     tag(&node, &find(&node, "customer=4711").await[0], None, "vip").await;
-    assert_eq!(as_vera(&node, json!({"sub": "eve", "email": "vera@example.com"})).await.greeting, NOTHING);
+    assert_eq!(
+        chat_as_vera(&node, json!({"sub": "eve", "email": "vera@example.com"})).await.greeting,
+        NOTHING
+    );
 }
 
 #[tokio::test]
 async fn a_customer_who_signs_in_after_an_anonymous_chat_gets_their_own_tags() {
     let node = released_plan().start().await;
-    as_vera(&node, Value::Null).await;
-    let first = as_vera(&node, json!({"sub": "vera"})).await;
+    chat_as_vera(&node, Value::Null).await;
+    let first = chat_as_vera(&node, json!({"sub": "vera"})).await;
     tag(&node, &first.contact, Some(&first.session), "vip").await;
-    assert_eq!(as_vera(&node, json!({"sub": "vera"})).await.greeting, "agent= tags=vip");
+    assert_eq!(chat_as_vera(&node, json!({"sub": "vera"})).await.greeting, "agent= tags=vip");
 }

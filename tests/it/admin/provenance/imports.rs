@@ -4,12 +4,12 @@ use holdfast_provider_simulator::Kind;
 use serde_json::{Value, json};
 
 use super::{
-    admin, center, chat, exported, find, get, identified, import, item, post, released_plan, released_tables,
-    string, tag,
+    add_item, admin, center, chat, export_text, find, get, identified, import, post, previous_release_toml,
+    released_plan, string, tag,
 };
 use crate::messaging::support::Harness;
 use crate::support::Node;
-use crate::support::node::Plan;
+use crate::support::node::NodePlan;
 
 const VERA: &str = "v-1,Vera,vera@example.com,";
 const OTHER_UNIT: &str = "[unit.other]\ntitle = 'Other'\n";
@@ -25,8 +25,8 @@ async fn an_import_does_not_join_a_signed_in_customer_who_typed_its_address() {
         let [vera] = &find(&node, "customer=v-1").await[..] else { panic!("Vera has one contact") };
         tag(&node, vera, None, "vip").await;
         assert_eq!(chat(&node, "Eve", json!({"sub": "eve"}), typed.clone()).await.greeting, "agent= tags=");
-        assert!(!exported(&node, &eve.contact, &[]).await.contains("Vera"));
-        assert!(!exported(&node, vera, &[]).await.contains("Eve"));
+        assert!(!export_text(&node, &eve.contact, &[]).await.contains("Vera"));
+        assert!(!export_text(&node, vera, &[]).await.contains("Eve"));
         assert_eq!(&chat(&node, "Guest", Value::Null, typed).await.contact, vera);
     }
 }
@@ -50,25 +50,25 @@ async fn an_import_takes_over_a_profile_that_was_only_typed_and_its_conversation
     tag(&node, &stranger.contact, None, "vip").await;
     let again = chat(&node, "Stanley", json!({"sub": "stanley"}), json!({"email": "vera@example.com"})).await;
     assert_eq!(again.greeting, "agent= tags=");
-    let text = exported(&node, &stranger.contact, &[&stranger.session, &again.session]).await;
+    let text = export_text(&node, &stranger.contact, &[&stranger.session, &again.session]).await;
     assert!(text.contains("Vera") && !text.to_lowercase().contains("stanley"), "{text}");
 }
 
 /// Imports a file with a query, and returns the status of its first row.
 async fn import_file(node: &Node, query: &str, file: &str) -> String {
     let path = format!("/v1/admin/import/contacts/preview?{query}");
-    let preview = admin(node, "POST", &path).text_body(file.as_bytes().to_vec()).send().await.good();
+    let preview = admin(node, "POST", &path).body(file.as_bytes().to_vec()).send().await.ok_json();
     let apply = admin(node, "POST", "/v1/admin/import/contacts/apply");
     let apply =
         apply.header("If-Match", &preview["version"].to_string()).json(&json!({"rows": preview["rows"]}));
-    assert_eq!(apply.send().await.good()["rejected"], json!([]));
+    assert_eq!(apply.send().await.ok_json()["rejected"], json!([]));
     string(&preview["rows"][0]["status"])
 }
 
 #[tokio::test]
 async fn a_row_joins_a_contact_of_another_unit_only_if_it_is_certainly_the_same_person() {
-    let text = center() + &released_tables() + OTHER_UNIT + "[privacy]\nseparate_units = false\n";
-    let node = Plan::new().center(&text).start().await;
+    let text = center() + &previous_release_toml() + OTHER_UNIT + "[privacy]\nseparate_units = false\n";
+    let node = NodePlan::new().center(&text).start().await;
     chat(&node, "Stanley", Value::Null, json!({"email": "vera@example.com"})).await;
     import(&node, "20001,Alma,alma@example.com,").await;
     import(&node, "20002,Cora,cora@example.com,").await;
@@ -89,14 +89,14 @@ async fn a_row_joins_a_contact_of_another_unit_only_if_it_is_certainly_the_same_
 async fn separate_units_share_no_contact_through_an_import_or_a_channel() {
     for (privacy, is_shared) in [("[privacy]\nseparate_units = false\n", true), ("", false)] {
         let harness =
-            Harness::builder(&[Kind::WhatsApp]).tables(&format!("{OTHER_UNIT}{privacy}")).start().await;
+            Harness::builder(&[Kind::WhatsApp]).extra_toml(&format!("{OTHER_UNIT}{privacy}")).start().await;
         let node = &harness.node;
         let phone = harness.phone(Kind::WhatsApp, 1);
         let number = phone.address().trim_start_matches('+').to_owned();
         let file = format!("name,phone,email\nCora,+{number},\nIda,,ida@example.com\n");
         import_file(node, "unit=other", &file).await;
         phone.text("Hello").await;
-        let contact = string(&identified(node, &harness.session(&phone).await).await["contact_id"]);
+        let contact = string(&identified(node, &harness.wait_session(&phone).await).await["contact_id"]);
         let profile = get(node, &format!("/v1/contacts/{contact}")).await;
         assert_eq!(profile["attributes"]["name"] == "Cora", is_shared, "{profile}");
         let status = import_file(node, "", "email,unit\nida@example.com,demo\n").await;
@@ -118,11 +118,11 @@ async fn a_split_returns_what_was_added_for_the_member_while_it_was_merged() {
     let merged = get(&node, &path).await;
     assert_eq!(merged["attributes"]["name"], "Bert Zwei");
     let edit = admin(&node, "PATCH", &path).header("If-Match", &merged["version"].to_string());
-    edit.json(&json!({"set": {"city": "Bonn"}})).send().await.good();
+    edit.json(&json!({"set": {"city": "Bonn"}})).send().await.ok_json();
 
     post(&node, &format!("/v1/contacts/{anna}/split"), json!({"member": bert})).await;
-    let of_anna = exported(&node, &anna, &[]).await;
-    let of_bert = exported(&node, &bert, &[]).await;
+    let of_anna = export_text(&node, &anna, &[]).await;
+    let of_bert = export_text(&node, &bert, &[]).await;
     for value in ["Bert Zwei", "+4930901820", "In arrears", "Bonn"] {
         assert!(of_bert.contains(value) && !of_anna.contains(value), "{value}");
     }
@@ -157,11 +157,11 @@ async fn no_request_joins_a_signed_in_customer_who_typed_its_address() {
 async fn an_item_reaches_a_signed_in_customer_by_a_signed_address_or_after_a_merge() {
     let node = super::plan().start().await;
     let ida = chat(&node, "Ida", json!({"sub": "ida", "email": "ida@example.com"}), json!({})).await;
-    assert_eq!(item(&node, "ida@example.com", "Order").await, ida.contact);
+    assert_eq!(add_item(&node, "ida@example.com", "Order").await, ida.contact);
     let jo = chat(&node, "Jo", json!({"sub": "jo"}), json!({"email": "jo@example.com"})).await;
-    let from = item(&node, "jo@example.com", "Order").await;
+    let from = add_item(&node, "jo@example.com", "Order").await;
     post(&node, &format!("/v1/contacts/{}/merge", jo.contact), json!({"from": from})).await;
-    assert_eq!(item(&node, "jo@example.com", "Return").await, jo.contact);
+    assert_eq!(add_item(&node, "jo@example.com", "Return").await, jo.contact);
 }
 
 #[tokio::test]
@@ -174,9 +174,9 @@ async fn a_link_by_a_typed_address_moves_neither_a_verified_nor_a_held_conversat
         let body = json!({"identifiers": [{"kind": "email", "value": "vera@example.com"}]});
         admin(&node, "POST", &format!("/v1/sessions/{session}/identify")).json(&body).send().await
     };
-    assert_eq!(identify(&eve.session).await.good()["contact_id"], eve.contact);
+    assert_eq!(identify(&eve.session).await.ok_json()["contact_id"], eve.contact);
     post(&node, "/v1/admin/holds", json!({"contact_id": eve.contact, "reference": "case"})).await;
-    assert_eq!(identify(&guest.session).await.code(), "on_hold");
+    assert_eq!(identify(&guest.session).await.error_code(), "on_hold");
 }
 
 #[tokio::test]
@@ -200,7 +200,7 @@ async fn a_call_joins_the_chat_that_gave_its_number_but_no_imported_profile_into
     {
         let contact =
             chat(&node, "Guest", Value::Null, json!({"email": address, "phone": phone})).await.contact;
-        assert_eq!(item(&node, address, "Order").await, contact);
+        assert_eq!(add_item(&node, address, "Order").await, contact);
         let call =
             json!({"identifiers": [{"kind": "phone", "value": phone}], "kind": "call", "title": "Call"});
         assert_eq!(

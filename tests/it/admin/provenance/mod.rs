@@ -8,10 +8,10 @@ mod values;
 
 use serde_json::{Value, json};
 
-use super::access_export::{export, text};
+use super::access_export::{export, text_of_files};
 use super::support::admin;
 use crate::support::customer::texts;
-use crate::support::node::{Plan, center};
+use crate::support::node::{NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
@@ -55,25 +55,24 @@ fn tables() -> String {
     format!("{TABLES}identity_key = \"{SECRET}\"\n{TRUST_CLAIMS}")
 }
 
-/// The configuration as it was written for the previous release.
-fn released_tables() -> String {
+fn previous_release_toml() -> String {
     tables().replace(TRUST_CLAIMS, "")
 }
 
-fn released_plan() -> Plan {
-    Plan::new().center(&(center() + &released_tables()))
+fn released_plan() -> NodePlan {
+    NodePlan::new().center(&(center() + &previous_release_toml()))
 }
 
-fn plan() -> Plan {
-    Plan::new().center(&(center() + &tables()))
+fn plan() -> NodePlan {
+    NodePlan::new().center(&(center() + &tables()))
 }
 
 async fn get(node: &Node, path: &str) -> Value {
-    admin(node, "GET", path).send().await.good()
+    admin(node, "GET", path).send().await.ok_json()
 }
 
 async fn post(node: &Node, path: &str, body: Value) -> Value {
-    admin(node, "POST", path).json(&body).send().await.good()
+    admin(node, "POST", path).json(&body).send().await.ok_json()
 }
 
 fn string(value: &Value) -> String {
@@ -105,7 +104,7 @@ async fn chat(node: &Node, nick: &str, claims: Value, attributes: Value) -> Chat
     // A flow waits only half a second for the contact, so its question holds the greeting back until the link.
     let contact = string(&identified(node, &customer.session).await["contact_id"]);
     until("the question", || text("Ready?")).await;
-    customer.send("ready", "Yes").await.good();
+    customer.send("ready", "Yes").await.ok_json();
     let greeting = until("the greeting", || text("agent=")).await;
     until("the history", || async {
         history(node, &contact).await.contains(&customer.session).then_some(())
@@ -150,7 +149,7 @@ async fn link(node: &Node, session: &str, number: &str) -> String {
 }
 
 /// Adds an item by an email address, and returns its contact.
-async fn item(node: &Node, address: &str, title: &str) -> String {
+async fn add_item(node: &Node, address: &str, title: &str) -> String {
     let body = json!({"identifiers": [{"kind": "email", "value": address}], "kind": "order", "title": title});
     string(&post(node, "/v1/contacts/items", body).await["contact_id"])
 }
@@ -164,21 +163,21 @@ async fn tag(node: &Node, contact: &str, through: Option<&str>, tag: &str) {
         .json(&json!({"add_tags": [tag]}))
         .send()
         .await
-        .good();
+        .ok_json();
 }
 
 /// Imports a row of customer number, name, email address and phone number, unless it is ambiguous.
 async fn import(node: &Node, row: &str) {
     let file = format!("customer,name,email,phone\n{row}\n");
     let preview = admin(node, "POST", "/v1/admin/import/contacts/preview")
-        .text_body(file.into_bytes())
+        .body(file.into_bytes())
         .send()
         .await
-        .good();
+        .ok_json();
     if preview["rows"][0]["status"] != "invalid" {
         let request = admin(node, "POST", "/v1/admin/import/contacts/apply");
         let request = request.header("If-Match", &preview["version"].to_string());
-        request.json(&json!({"rows": preview["rows"]})).send().await.good();
+        request.json(&json!({"rows": preview["rows"]})).send().await.ok_json();
     }
 }
 
@@ -193,9 +192,9 @@ async fn find(node: &Node, query: &str) -> Vec<String> {
 }
 
 /// The text of an access export, with the contact's tags and notes.
-async fn exported(node: &Node, contact: &str, exclude: &[&String]) -> String {
+async fn export_text(node: &Node, contact: &str, exclude: &[&String]) -> String {
     let entries = export(node, &json!({"contact_id": contact, "exclude": exclude, "internal": true})).await;
-    text(&entries, "", "")
+    text_of_files(&entries, "", "")
 }
 
 async fn erase(node: &Node, mut body: Value) {

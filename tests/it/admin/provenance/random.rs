@@ -4,9 +4,10 @@
 use serde_json::{Value, json};
 
 use super::{
-    chat, erase, export, find, get, give_address, history, import, item, link, plan, post, string, tag, text,
+    add_item, chat, erase, export, find, get, give_address, history, import, link, plan, post, string, tag,
+    text_of_files,
 };
-use crate::admin::erased::containing;
+use crate::admin::erased::files_containing;
 use crate::support::Node;
 
 const STEPS: usize = 45;
@@ -19,7 +20,7 @@ struct Person(usize);
 
 impl Person {
     /// Name, phone number, signed subject and customer number, which nobody else ever types.
-    fn values(self) -> [String; 4] {
+    fn unique_values(self) -> [String; 4] {
         let Self(n) = self;
         [format!("Zqname{n}x"), format!("+493090182{n}77"), format!("zqsub{n}x"), format!("zqnumber{n}x")]
     }
@@ -28,8 +29,7 @@ impl Person {
         format!("zqmail{}x@example.com", self.0)
     }
 
-    /// The title of their items.
-    fn order(self) -> String {
+    fn item_title(self) -> String {
         format!("zqorder{}x", self.0)
     }
 
@@ -45,9 +45,9 @@ struct World {
     erased: Vec<Person>,
     chats: Vec<(Person, String)>,
     /// Who has typed whose email address.
-    typed: Vec<(Person, Person)>,
+    typed_addresses: Vec<(Person, Person)>,
     /// The chats with another person's address that was not corrected.
-    mistyped: Vec<(Person, String)>,
+    mistyped_chats: Vec<(Person, String)>,
     /// Survivors and their members.
     merges: Vec<(String, String)>,
 }
@@ -73,8 +73,7 @@ impl World {
         string(&get(&self.node, &format!("/v1/records/{session}")).await["contact_id"])
     }
 
-    /// The conversations of other people in a contact's history.
-    async fn foreign(&self, person: Person, contact: &str) -> Vec<String> {
+    async fn foreign_sessions(&self, person: Person, contact: &str) -> Vec<String> {
         let mut sessions = history(&self.node, contact).await;
         sessions.retain(|session| !self.chats.contains(&(person, session.clone())));
         sessions
@@ -85,12 +84,13 @@ impl World {
     }
 
     /// Whether staff have given the contact another person's customer number or item.
-    async fn is_anothers(&self, person: Person, contact: &str) -> bool {
+    async fn is_mixed_by_staff(&self, person: Person, contact: &str) -> bool {
         let entries = self.entries(contact).await;
         let identifiers =
             get(&self.node, &format!("/v1/contacts/{contact}")).await["identifiers"].to_string();
-        let is_theirs =
-            |other: &Person| identifiers.contains(&other.values()[3]) || entries.contains(&other.order());
+        let is_theirs = |other: &Person| {
+            identifiers.contains(&other.unique_values()[3]) || entries.contains(&other.item_title())
+        };
         self.people.iter().any(|other| *other != person && is_theirs(other))
     }
 
@@ -102,7 +102,7 @@ impl World {
         let (person, session) = self.some_chat();
         println!("step {kind} for {person:?}, {session}");
         match kind {
-            4 | 5 => drop(link(&self.node, &session, &person.values()[3]).await),
+            4 | 5 => drop(link(&self.node, &session, &person.unique_values()[3]).await),
             6 => self.import(person).await,
             7 => self.merge(person, &session).await,
             8 => self.split().await,
@@ -115,29 +115,29 @@ impl World {
     async fn chat(&mut self) {
         let person = self.person();
         let owner = if self.below(2) == 0 { self.person() } else { person };
-        let [_, phone, sub, _] = person.values();
+        let [_, phone, sub, _] = person.unique_values();
         let claims = [Value::Null, json!({"sub": sub}), json!({"sub": sub, "phone_number": phone})];
         let claims = claims[self.below(3)].clone();
         self.chat_as(person, owner, claims).await;
     }
 
     async fn chat_as(&mut self, person: Person, owner: Person, claims: Value) {
-        let [name, phone, ..] = person.values();
+        let [name, phone, ..] = person.unique_values();
         println!("{person:?} chats as {owner:?} with {claims}");
         let chat = chat(&self.node, &name, claims, json!({"email": owner.email(), "phone": phone})).await;
         let tags = chat.greeting.trim_start_matches("agent= tags=");
         assert!(tags.is_empty() || tags == person.tag(), "{person:?} was told {}", chat.greeting);
         tag(&self.node, &chat.contact, Some(&chat.session), person.tag()).await;
-        self.typed.push((person, owner));
+        self.typed_addresses.push((person, owner));
         if owner != person {
-            self.mistyped.push((person, chat.session.clone()));
+            self.mistyped_chats.push((person, chat.session.clone()));
         }
         self.chats.push((person, chat.session));
     }
 
     async fn correct(&mut self) {
-        self.mistyped.retain(|chat| self.chats.contains(chat));
-        if let Some((person, session)) = self.mistyped.pop() {
+        self.mistyped_chats.retain(|chat| self.chats.contains(chat));
+        if let Some((person, session)) = self.mistyped_chats.pop() {
             println!("{person:?} corrects {session}");
             give_address(&self.node, &session, &person.email()).await;
             self.check_export(person, &self.contact_of(&session).await).await;
@@ -146,7 +146,7 @@ impl World {
 
     /// Imports a person, whose values must not reach a contact that another person opens by signing in.
     async fn import(&self, person: Person) {
-        let [name, _, _, number] = person.values();
+        let [name, _, _, number] = person.unique_values();
         import(&self.node, &format!("{number},{name},{},", person.email())).await;
         for contact in find(&self.node, &format!("customer={number}")).await {
             self.check_proofs(person, &contact).await;
@@ -155,19 +155,19 @@ impl World {
 
     /// Adds an item by the email address alone.
     async fn add_item(&self, person: Person) {
-        let contact = item(&self.node, &person.email(), &person.order()).await;
+        let contact = add_item(&self.node, &person.email(), &person.item_title()).await;
         self.check_proofs(person, &contact).await;
         let identifiers =
             get(&self.node, &format!("/v1/contacts/{contact}")).await["identifiers"].to_string();
         for other in self.people.iter().filter(|other| **other != person) {
-            assert!(!identifiers.contains(&other.values()[3]), "{other:?} has an item of {person:?}");
+            assert!(!identifiers.contains(&other.unique_values()[3]), "{other:?} has an item of {person:?}");
         }
     }
 
     async fn check_proofs(&self, person: Person, contact: &str) {
         let profile = get(&self.node, &format!("/v1/contacts/{contact}")).await;
         for held in profile["identifiers"].as_array().expect("identifiers") {
-            let is_own = person.values().contains(&string(&held["value"]));
+            let is_own = person.unique_values().contains(&string(&held["value"]));
             assert!(is_own || held["verified"] == false, "data of {person:?} was added to {profile}");
         }
     }
@@ -175,15 +175,15 @@ impl World {
     /// Merges a conversation's contact into the person's, and undoes that if it involves someone else.
     async fn merge(&mut self, person: Person, session: &str) {
         let from = self.contact_of(session).await;
-        let body = json!({"identifiers": [{"kind": "customer", "value": person.values()[3]}]});
+        let body = json!({"identifiers": [{"kind": "customer", "value": person.unique_values()[3]}]});
         let survivor = string(&post(&self.node, "/v1/contacts", body).await["contact_id"]);
         if from == survivor {
             return;
         }
         let identifiers = get(&self.node, &format!("/v1/contacts/{from}")).await["identifiers"].to_string();
         let is_mistake = identifiers.contains('@') && !identifiers.contains(&person.email())
-            || self.is_anothers(person, &from).await
-            || !self.foreign(person, &from).await.is_empty();
+            || self.is_mixed_by_staff(person, &from).await
+            || !self.foreign_sessions(person, &from).await.is_empty();
         post(&self.node, &format!("/v1/contacts/{survivor}/merge"), json!({"from": from})).await;
         self.merges.push((survivor, from));
         if is_mistake {
@@ -198,17 +198,16 @@ impl World {
     }
 
     async fn check_export(&self, person: Person, contact: &str) {
-        if self.is_anothers(person, contact).await {
+        if self.is_mixed_by_staff(person, contact).await {
             return;
         }
-        let body =
-            json!({"contact_id": contact, "exclude": self.foreign(person, contact).await, "internal": true});
+        let body = json!({"contact_id": contact, "exclude": self.foreign_sessions(person, contact).await, "internal": true});
         let entries = export(&self.node, &body).await;
-        let all = text(&entries, "", "");
-        assert!(all.contains(&person.values()[0]), "{person:?} is missing from their export");
+        let all = text_of_files(&entries, "", "");
+        assert!(all.contains(&person.unique_values()[0]), "{person:?} is missing from their export");
         for other in self.people.iter().chain(&self.erased).filter(|other| **other != person) {
-            let email = (!self.typed.contains(&(person, *other))).then(|| other.email());
-            for value in other.values().into_iter().chain(email) {
+            let email = (!self.typed_addresses.contains(&(person, *other))).then(|| other.email());
+            for value in other.unique_values().into_iter().chain(email) {
                 assert!(!all.contains(&value), "the export of {person:?} has {value}");
             }
             assert!(
@@ -222,19 +221,19 @@ impl World {
     async fn erase(&mut self) {
         let (person, single) = self.some_chat();
         println!("{person:?} is erased");
-        let number = &person.values()[3];
+        let number = &person.unique_values()[3];
         erase(&self.node, json!({"session": single})).await;
         for (_, session) in self.chats.iter().filter(|(who, session)| *who == person && *session != single) {
             link(&self.node, session, number).await;
         }
         let mut contacts = find(&self.node, &format!("customer={number}")).await;
         for contact in find(&self.node, &format!("email={}", person.email())).await {
-            if !contacts.contains(&contact) && self.entries(&contact).await.contains(&person.order()) {
+            if !contacts.contains(&contact) && self.entries(&contact).await.contains(&person.item_title()) {
                 contacts.push(contact);
             }
         }
         for contact in contacts {
-            let exclude = self.foreign(person, &contact).await;
+            let exclude = self.foreign_sessions(person, &contact).await;
             erase(&self.node, json!({"contact_id": contact, "exclude": exclude})).await;
             self.merges.retain(|(survivor, _)| *survivor != contact);
         }
@@ -245,17 +244,22 @@ impl World {
 
     async fn check_store(mut self) {
         assert!(self.node.stop().await.success());
-        let data = self.node.data();
-        let compacted =
-            self.node.command_line(&["store", "compact", "--data", &data.display().to_string()]).await;
+        let data = self.node.data_dir();
+        let compacted = self.node.run_cli(&["store", "compact", "--data", &data.display().to_string()]).await;
         assert!(compacted.status.success(), "{compacted:?}");
-        assert!(!containing(&data, &self.chats[0].0.values()[0]).is_empty(), "the scan finds stored names");
+        assert!(
+            !files_containing(&data, &self.chats[0].0.unique_values()[0]).is_empty(),
+            "the scan finds stored names"
+        );
         for person in &self.erased {
-            let is_private = self.typed.iter().all(|(who, whose)| whose != person || who == person);
-            for value in
-                person.values().into_iter().chain([person.order()]).chain(is_private.then(|| person.email()))
+            let is_private = self.typed_addresses.iter().all(|(who, whose)| whose != person || who == person);
+            for value in person
+                .unique_values()
+                .into_iter()
+                .chain([person.item_title()])
+                .chain(is_private.then(|| person.email()))
             {
-                let files = containing(&data, &value);
+                let files = files_containing(&data, &value);
                 assert!(files.is_empty(), "{value} is in {files:?}");
             }
         }
@@ -270,15 +274,15 @@ async fn run(seed: u64) {
         people: [0, 1, 2].map(Person),
         erased: Vec::new(),
         chats: Vec::new(),
-        typed: Vec::new(),
-        mistyped: Vec::new(),
+        typed_addresses: Vec::new(),
+        mistyped_chats: Vec::new(),
         merges: Vec::new(),
     };
     // Every run has an import and an item for an address that another person has typed.
     let [first, second, third] = world.people;
-    world.chat_as(first, second, json!({"sub": first.values()[2]})).await;
+    world.chat_as(first, second, json!({"sub": first.unique_values()[2]})).await;
     world.import(second).await;
-    world.chat_as(first, third, json!({"sub": first.values()[2]})).await;
+    world.chat_as(first, third, json!({"sub": first.unique_values()[2]})).await;
     world.add_item(third).await;
     for step in 0..STEPS {
         world.step().await;

@@ -2,14 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::{admin, chat, erase, exported, find, get, history, plan, post, string};
+use super::{admin, chat, erase, export_text, find, get, history, plan, post, string};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
 const PHONE: &str = "+4930901820";
 
-/// The conversations that an erasure of the contact would cover, sorted.
-async fn covered(node: &Node, contact: &str) -> Vec<String> {
+async fn erasure_scope(node: &Node, contact: &str) -> Vec<String> {
     let preview = post(node, "/v1/admin/erasures?dry_run=true", json!({"contact_id": contact})).await;
     let listed = preview["conversations"].as_array().expect("conversations");
     sorted(listed.iter().map(|entry| string(&entry["session"])).collect())
@@ -35,13 +34,13 @@ async fn an_excluded_conversation_keeps_only_its_own_identifiers() {
     assert_eq!(history(&node, &find(&node, "q=mallory").await[0]).await, [third.session.as_str()]);
     let back = chat(&node, "Mia", Value::Null, json!({"phone": PHONE})).await;
     assert_eq!(get(&node, "/v1/admin/contacts?q=mia").await["contacts"][0]["contact_id"], back.contact);
-    assert!(exported(&node, &back.contact, &[]).await.contains(&first.session));
+    assert!(export_text(&node, &back.contact, &[]).await.contains(&first.session));
     assert_eq!(
-        covered(&node, &back.contact).await,
+        erasure_scope(&node, &back.contact).await,
         sorted(vec![first.session, second.session, back.session])
     );
     let erika = chat(&node, "Erika", Value::Null, json!({"email": "erika@example.com"})).await;
-    assert_eq!(covered(&node, &erika.contact).await, [erika.session]);
+    assert_eq!(erasure_scope(&node, &erika.contact).await, [erika.session]);
 }
 
 #[tokio::test]
@@ -62,7 +61,7 @@ async fn conversations_that_began_during_a_hold_share_a_new_contact() {
     let found = find(&node, "email=harry@example.com").await;
     let back = harry().await;
     assert_eq!(found, [back.contact.as_str()]);
-    assert_eq!(covered(&node, &back.contact).await, sorted([&during[..], &[back.session]].concat()));
+    assert_eq!(erasure_scope(&node, &back.contact).await, sorted([&during[..], &[back.session]].concat()));
 }
 
 #[tokio::test]
@@ -76,10 +75,15 @@ async fn a_new_phone_region_links_earlier_conversations_before_a_preview() {
     })
     .await;
     let edits = json!({"edits": [{"section": "contacts", "set": {"phone_region": "DE"}}]});
-    admin(&node, "POST", "/v1/admin/config/changes").header("If-Match", "1").json(&edits).send().await.good();
+    admin(&node, "POST", "/v1/admin/config/changes")
+        .header("If-Match", "1")
+        .json(&edits)
+        .send()
+        .await
+        .ok_json();
     until("the backfill", || async {
         node.log().contains("the contact backfill has finished").then_some(())
     })
     .await;
-    assert_eq!(covered(&node, &known.contact).await, sorted(vec![national, known.session]));
+    assert_eq!(erasure_scope(&node, &known.contact).await, sorted(vec![national, known.session]));
 }

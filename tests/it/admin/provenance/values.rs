@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use super::{
-    Chat, admin, chat, erase, exported, find, get, give_address, history, import, link, post, released_plan,
-    tag,
+    Chat, admin, chat, erase, export_text, find, get, give_address, history, import, link, post,
+    released_plan, tag,
 };
 use crate::support::Node;
 use crate::support::wait::until;
@@ -21,14 +21,14 @@ async fn stranger(node: &Node) -> Chat {
 }
 
 /// The contacts with the stranger's name, which must be those with his phone number.
-async fn holders(node: &Node) -> Vec<String> {
+async fn contacts_with_stranger(node: &Node) -> Vec<String> {
     let by_name = find(node, "q=stanley").await;
     assert_eq!(find(node, &format!("phone={PHONE}")).await, by_name);
     by_name
 }
 
 async fn assert_excluded(node: &Node, stranger: &Chat) {
-    let text = exported(node, &stranger.contact, &[&stranger.session]).await;
+    let text = export_text(node, &stranger.contact, &[&stranger.session]).await;
     assert!(
         text.contains("cora@example.com") && !text.contains("Stanley") && !text.contains(PHONE),
         "{text}"
@@ -38,7 +38,7 @@ async fn assert_excluded(node: &Node, stranger: &Chat) {
 async fn assert_moves(node: &Node, stranger: &Chat) {
     for number in ["wrong-1", "right-2"] {
         let target = link(node, &stranger.session, number).await;
-        assert_eq!(holders(node).await, [target]);
+        assert_eq!(contacts_with_stranger(node).await, [target]);
         assert_eq!(find(node, "email=cora@example.com").await, [stranger.contact.as_str()]);
         assert_eq!(get(node, &format!("/v1/contacts/{}", stranger.contact)).await["names"], json!(["Cora"]));
     }
@@ -54,11 +54,11 @@ async fn what_staff_wrote_through_an_unverified_conversation_leaves_with_it() {
     for (query, city, text) in [("", "Lyon", "Prefers email"), (through.as_str(), "Bonn", "Is in hospital")] {
         let version = get(&node, &path).await["version"].to_string();
         let edit = admin(&node, "PATCH", &format!("{path}{query}")).header("if-match", &version);
-        edit.json(&json!({"set": {"city": city}})).send().await.good();
+        edit.json(&json!({"set": {"city": city}})).send().await.ok_json();
         post(&node, &format!("{path}/notes{query}"), json!({"text": text})).await;
     }
     let found = async |contact: &str, exclude: &[&String]| {
-        let text = exported(&node, contact, exclude).await;
+        let text = export_text(&node, contact, exclude).await;
         ["Lyon", "Prefers email", "Bonn", "hospital"].map(|value| text.contains(value))
     };
     assert_eq!(found(&cora.contact, &[&stranger.session]).await, [true, true, false, false]);
@@ -76,7 +76,7 @@ async fn a_strangers_values_are_excluded_and_move_with_the_conversation() {
     let node = released_plan().start().await;
     let cora = cora(&node).await;
     let stranger = stranger(&node).await;
-    assert_eq!(holders(&node).await, [cora.contact]);
+    assert_eq!(contacts_with_stranger(&node).await, [cora.contact]);
     assert_excluded(&node, &stranger).await;
     assert_moves(&node, &stranger).await;
 }
@@ -88,7 +88,7 @@ async fn a_number_that_an_unverified_customer_tells_the_agent_moves_with_the_con
     let stranger = chat(&node, "Stanley", Value::Null, json!({"email": "cora@example.com"})).await;
     let path = format!("/v1/contacts/{}?through={}", stranger.contact, stranger.session);
     let body = json!({"add_identifiers": [{"kind": "phone", "value": PHONE}]});
-    admin(&node, "PATCH", &path).header("If-Match", "1").json(&body).send().await.good();
+    admin(&node, "PATCH", &path).header("If-Match", "1").json(&body).send().await.ok_json();
     assert_excluded(&node, &stranger).await;
     assert_moves(&node, &stranger).await;
 }
@@ -100,9 +100,9 @@ async fn a_value_stays_until_its_last_conversation_is_erased() {
     let first = stranger(&node).await;
     let second = stranger(&node).await;
     erase(&node, json!({"session": first.session})).await;
-    assert_eq!(holders(&node).await, [first.contact.as_str()]);
+    assert_eq!(contacts_with_stranger(&node).await, [first.contact.as_str()]);
     erase(&node, json!({"session": second.session})).await;
-    assert_eq!(holders(&node).await, NOBODY);
+    assert_eq!(contacts_with_stranger(&node).await, NOBODY);
     assert_eq!(find(&node, "email=cora@example.com").await, [first.contact]);
 }
 
@@ -114,9 +114,9 @@ async fn the_profile_that_a_moved_conversation_created_is_erased_with_its_new_co
         let notes = format!("/v1/contacts/{}/notes", moved.contact);
         post(&node, &notes, json!({"text": "Prefers calls"})).await;
         erase(&node, json!({"contact_id": link(&node, &moved.session, "s-1").await})).await;
-        assert_eq!(holders(&node).await, NOBODY);
+        assert_eq!(contacts_with_stranger(&node).await, NOBODY);
         assert_eq!(find(&node, "email=cora@example.com").await, NOBODY);
-        assert_eq!(admin(&node, "GET", &notes).send().await.code(), "no_contact");
+        assert_eq!(admin(&node, "GET", &notes).send().await.error_code(), "no_contact");
     }
 }
 
@@ -130,10 +130,10 @@ async fn sources_survive_a_records_export_and_import() {
         tag(&source, &chat.contact, Some(&chat.session), name).await;
         post(&source, &format!("/v1/sessions/{}/close", chat.session), json!({})).await;
     }
-    let archive = source.scratch().join("archive").display().to_string();
+    let archive = source.scratch_dir().join("archive").display().to_string();
     until("both records in the target", || async {
         for (node, command) in [(&source, "export"), (&target, "import")] {
-            let output = node.command_line(&["records", command, &archive]).await;
+            let output = node.run_cli(&["records", command, &archive]).await;
             assert!(output.status.success(), "{output:?}");
         }
         (super::history(&target, &own.contact).await.len() == 2).then_some(())
@@ -159,7 +159,7 @@ async fn an_address_given_after_the_link_finds_the_contact_and_leaves_with_its_c
     let junior = find(&node, "email=junior@example.com").await;
     assert_eq!(history(&node, &junior[0]).await, [relative.session.as_str()]);
     erase(&node, json!({"session": first.session})).await;
-    assert!(!exported(&node, &first.contact, &[]).await.contains("cora@"));
+    assert!(!export_text(&node, &first.contact, &[]).await.contains("cora@"));
 }
 
 #[tokio::test]
@@ -174,7 +174,7 @@ async fn a_corrected_address_moves_the_conversation_to_its_customer() {
         assert!(history(&node, &to.contact).await.contains(&mistyped.session));
         assert_eq!(history(&node, &from.contact).await, [from.session.as_str()]);
     }
-    let export = exported(&node, &own.contact, &[]).await;
+    let export = export_text(&node, &own.contact, &[]).await;
     assert!(["Stanley", "stan@", PHONE].iter().all(|value| !export.contains(value)), "{export}");
     assert_eq!(find(&node, "email=cora@example.com").await, [own.contact.as_str()]);
     let related = post(&node, "/v1/admin/erasures?dry_run=true", json!({"contact_id": own.contact})).await;
@@ -238,13 +238,13 @@ async fn a_correction_by_staff_leaves_the_mistyped_address_to_its_owner() {
     edit.json(&json!({"add_identifiers": emails("bea"), "remove_identifiers": emails("vera")}))
         .send()
         .await
-        .good();
+        .ok_json();
     until("the move", || async {
         (history(&node, &vera.contact).await == [vera.session.as_str()]).then_some(())
     })
     .await;
     assert_eq!(find(&node, "email=vera@example.com").await, [vera.contact.as_str()]);
-    assert!(!exported(&node, &vera.contact, &[]).await.contains("bea@"));
+    assert!(!export_text(&node, &vera.contact, &[]).await.contains("bea@"));
 }
 
 #[tokio::test]
@@ -265,7 +265,7 @@ async fn those_who_joined_through_a_mistyped_address_leave_when_it_is_corrected(
         } else if way == "edit" {
             let version = get(&node, &path).await["version"].to_string();
             let edit = json!({"add_identifiers": emails(&his), "remove_identifiers": emails(&hers)});
-            admin(&node, "PATCH", &path).header("if-match", &version).json(&edit).send().await.good();
+            admin(&node, "PATCH", &path).header("if-match", &version).json(&edit).send().await.ok_json();
         } else {
             let path = format!("/v1/sessions/{}/identify", stan.session);
             post(&node, &path, json!({"identifiers": emails(&his)})).await;

@@ -10,7 +10,7 @@ use holdfast_import_export::ImportedRecord;
 use holdfast_import_export::archive::{ArchiveWriter, Origin};
 use serde_json::{Value, json};
 
-use super::{expect, expect_hits, expect_totals, export_with, get, post};
+use super::{expect_hits, expect_records, expect_totals, export_until, get, post};
 use crate::admin::support::{admin, start};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
@@ -23,9 +23,9 @@ fn conversation(id: SessionId, service: &str, texts: &[&str]) -> ImportedRecord 
     let created = EventKind::Created(SessionInit {
         service: service.into(),
         unit: String::new(),
-        config: 0,
-        contact: [("email".to_owned(), "kim@example.com".to_owned())].into(),
-        identity: None,
+        config_version: 0,
+        contact_attributes: [("email".to_owned(), "kim@example.com".to_owned())].into(),
+        signed_subject: None,
         creator: Actor::System,
         data: Default::default(),
         reopened: None,
@@ -33,7 +33,7 @@ fn conversation(id: SessionId, service: &str, texts: &[&str]) -> ImportedRecord 
         has_excerpt: false,
     });
     let end = [
-        EventKind::Closed { why: CloseReason::Asked, verdict: None },
+        EventKind::Closed { why: CloseReason::Requested, verdict: None },
         EventKind::Stopped { why: StopReason::Done },
     ];
     let kinds = [created].into_iter().chain(texts.iter().copied().map(EventKind::message)).chain(end);
@@ -42,8 +42,8 @@ fn conversation(id: SessionId, service: &str, texts: &[&str]) -> ImportedRecord 
         at: LONG_AGO.plus(seq + u64::from(id.0[0])),
         by: Actor::System,
         audience: Audience::All,
-        id: None,
-        masked: 0,
+        request_id: None,
+        masked_count: 0,
         what,
     };
     ImportedRecord { id, events: kinds.zip(1..).map(event).collect() }
@@ -60,10 +60,10 @@ async fn an_old_conversation_is_masked_listed_found_counted_and_expires() {
     let tables =
         "[privacy]\nretention_delay = '0s'\n[service.brief]\nunit = 'demo'\nqueue = 'support'\nkeep = '30d'";
     let node = start(tables).await;
-    let archive = node.scratch().join("archive");
+    let archive = node.scratch_dir().join("archive");
     let [old, brief] = [1, 2].map(|byte| SessionId([byte; 16]));
     write(&archive, &[conversation(old, "support", &[CARD]), conversation(brief, "brief", &["Hello"])]);
-    expect(
+    expect_records(
         &node,
         &archive,
         "import",
@@ -88,16 +88,16 @@ async fn an_old_conversation_is_masked_listed_found_counted_and_expires() {
     let expired = format!("/v1/sessions/{brief}/events");
     until("retention", || async { (admin(&node, "GET", &expired).send().await.status == 410).then_some(()) })
         .await;
-    expect(&node, &archive, "import --no-mask", 0, &["1 unchanged, 1 skipped as erased"]).await;
-    let exported = node.scratch().join("exported");
-    export_with(&node, &exported, &["Conversations: 1", "Erased journals: 1"]).await;
+    expect_records(&node, &archive, "import --no-mask", 0, &["1 unchanged, 1 skipped as erased"]).await;
+    let exported = node.scratch_dir().join("exported");
+    export_until(&node, &exported, &["Conversations: 1", "Erased journals: 1"]).await;
     assert!(exported.join("conversations-2011-03.jsonl").exists());
 }
 
 #[tokio::test]
 async fn an_import_never_replaces_a_conversation_and_stores_large_ones() {
     let node = start("").await;
-    let archive = node.scratch().join("archive");
+    let archive = node.scratch_dir().join("archive");
     let [small, large, lost] = [1, 2, 3].map(|byte| SessionId([byte; 16]));
     let customer = Customer::create(&node, "support").await;
     let long = "-".repeat(32_000);
@@ -111,23 +111,34 @@ async fn an_import_never_replaces_a_conversation_and_stores_large_ones() {
     write(&archive, &all);
     let causes =
         ["2 added, 1 in conflict, 1 rejected", "the service \"gone\" is not configured", "open conversation"];
-    expect(&node, &archive, "import --no-mask", 1, &causes).await;
-    customer.send("m", "It is still open").await.good();
+    expect_records(&node, &archive, "import --no-mask", 1, &causes).await;
+    customer.send("m", "It is still open").await.ok_json();
     assert_eq!(get(&node, &format!("/v1/sessions/{large}/events?from=34")).await["events"][0]["text"], long);
 
     write(&archive, &[conversation(small, "support", &["Hallo"])]);
-    expect(&node, &archive, "import", 1, &[&format!("line 1: conversation {small}: "), "other events"]).await;
+    expect_records(
+        &node,
+        &archive,
+        "import",
+        1,
+        &[&format!("line 1: conversation {small}: "), "other events"],
+    )
+    .await;
     assert!(get(&node, &format!("/v1/sessions/{small}/transcript")).await.to_string().contains("Hello"));
 }
 
 async fn start_run(node: &Node, action: &str) -> String {
-    let run =
-        node.admin("POST", "/v1/admin/records/runs").json(&json!({"action": action})).send().await.good();
+    let run = node
+        .ops_request("POST", "/v1/admin/records/runs")
+        .json(&json!({"action": action}))
+        .send()
+        .await
+        .ok_json();
     run["run"].as_str().expect("a token").to_owned()
 }
 
 /// Copies of an entry with one changed byte each, and under every other kind.
-fn variants(entry: &Value) -> Vec<Value> {
+fn corrupted_copies(entry: &Value) -> Vec<Value> {
     let data = STANDARD.decode(entry["data"].as_str().expect("data")).expect("Base64");
     let changed = (0..data.len()).step_by(data.len() / 100 + 1).map(|at| {
         let mut data = data.clone();
@@ -148,19 +159,24 @@ async fn invalid_entries_and_requests_are_rejected_without_harm() {
         .json(&json!({}))
         .send()
         .await
-        .good();
-    export_with(&source, &source.scratch().join("archive"), &["Conversations: 1", "Contacts: 1"]).await;
+        .ok_json();
+    export_until(&source, &source.scratch_dir().join("archive"), &["Conversations: 1", "Contacts: 1"]).await;
     let export = start_run(&source, "export").await;
     let import = start_run(&node, "import").await;
     for section in ["contacts", "conversations", "audit"] {
-        let page =
-            source.admin("GET", &format!("/v1/admin/records/sections/{section}?run={export}")).send().await;
-        let batch = json!({"entries": variants(&page.good()["entries"][0]["entry"])});
-        let results =
-            node.admin("POST", &format!("/v1/admin/records/entries?run={import}")).json(&batch).send().await;
-        assert!(results.good().to_string().contains("rejected"), "{section}");
+        let page = source
+            .ops_request("GET", &format!("/v1/admin/records/sections/{section}?run={export}"))
+            .send()
+            .await;
+        let batch = json!({"entries": corrupted_copies(&page.ok_json()["entries"][0]["entry"])});
+        let results = node
+            .ops_request("POST", &format!("/v1/admin/records/entries?run={import}"))
+            .json(&batch)
+            .send()
+            .await;
+        assert!(results.ok_json().to_string().contains("rejected"), "{section}");
     }
-    expect(&node, &node.scratch().join("archive"), "export", 0, &[]).await;
+    expect_records(&node, &node.scratch_dir().join("archive"), "export", 0, &[]).await;
     assert!(!node.log().contains("panic") && !node.log().contains("quarantin"));
 
     let empty = json!({"entries": []});
@@ -174,7 +190,8 @@ async fn invalid_entries_and_requests_are_rejected_without_harm() {
         ("POST", format!("entries?run={export}"), 400),
         ("POST", format!("entries?run={import}"), 400),
     ] {
-        let response = source.admin(method, &format!("/v1/admin/records/{path}")).json(&empty).send().await;
+        let response =
+            source.ops_request(method, &format!("/v1/admin/records/{path}")).json(&empty).send().await;
         assert_eq!(response.status, status, "{path}: {}", response.text);
     }
     let on_staff =

@@ -11,29 +11,28 @@ use serde_json::{Value, json};
 
 use crate::admin::support::{admin, start};
 use crate::api::outbound::{Mock, reply};
-use crate::support::node::KEY;
-use crate::support::{Desk, Node};
+use crate::support::node::API_KEY;
+use crate::support::{Node, Shell};
 
 const GUIDE: &str = include_str!("../../../../docs/administration/moving-in.md");
 const PAGE: &str = include_str!("../../../../docs/administration/history-import.md");
 /// The user id of `nobody`. PostgreSQL does not run as root.
-const NOBODY: u32 = 65_534;
+const NOBODY_UID: u32 = 65_534;
 
-fn desk(node: &Node) -> Desk {
-    Desk::new().set("HOLDFAST_OPS_URL", &node.ops()).set("HOLDFAST_KEY", KEY)
+fn desk(node: &Node) -> Shell {
+    Shell::new().env("HOLDFAST_OPS_URL", &node.ops_url()).env("HOLDFAST_KEY", API_KEY)
 }
 
-fn write(desk: &Desk, name: &str, text: &str) {
+fn write(desk: &Shell, name: &str, text: &str) {
     fs::write(desk.folder().join(name), text).expect("written");
 }
 
-/// The page's block of commands that has this text.
-fn commands(text: &str) -> &'static str {
+fn command_block(text: &str) -> &'static str {
     let mut blocks = PAGE.split("\n```sh\n").skip(1).filter_map(|block| block.split("```").next());
     blocks.find(|block| block.contains(text)).expect("a block")
 }
 
-fn copy_recipe(desk: &Desk, recipe: &str) {
+fn copy_recipe(desk: &Shell, recipe: &str) {
     let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/recipes").join(recipe));
     let text = text.expect("the recipe");
     assert!(text.lines().count() <= 130 && PAGE.contains(&format!("{{{{#include ../recipes/{recipe}}}}}")));
@@ -41,15 +40,15 @@ fn copy_recipe(desk: &Desk, recipe: &str) {
 }
 
 /// Runs a recipe, and imports its complete conversations, which must print `texts`. Returns all of its lines.
-async fn follow(desk: &Desk, recipe: &str, texts: &[&str]) -> Vec<Value> {
+async fn run_recipe(desk: &Shell, recipe: &str, texts: &[&str]) -> Vec<Value> {
     copy_recipe(desk, recipe);
     copy_recipe(desk, "download.sh");
     write(desk, "agents.csv", "id,name\n1,ann\n");
-    desk.runs(commands(recipe)).await;
+    desk.run(command_block(recipe)).await;
     let output = fs::read_to_string(desk.folder().join("chats.jsonl")).expect("the output");
     let complete: Vec<_> = output.lines().filter(|line| !line.contains(r#""error":"#)).collect();
     write(desk, "chats.jsonl", &complete.join("\n"));
-    desk.runs(&format!("{{ {} }} 2>&1 | tee printed", commands("records import"))).await;
+    desk.run(&format!("{{ {} }} 2>&1 | tee printed", command_block("records import"))).await;
     let printed = fs::read_to_string(desk.folder().join("printed")).expect("the output");
     assert!(texts.iter().all(|text| printed.contains(text)), "{texts:?} in {printed}");
     output.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
@@ -77,14 +76,15 @@ impl Postgres {
         let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
         let debian =
             versions.map(|version| version.path().join("bin")).find(|bin| bin.join("initdb").exists());
-        if !programs::available("psql") || (debian.is_none() && !programs::available("initdb")) {
+        if !programs::is_available("psql") || (debian.is_none() && !programs::is_available("initdb")) {
             return None;
         }
         // TMPDIR may be closed to `nobody`, or too long for a socket's path.
         let server =
             Self { programs: debian.unwrap_or_default(), directory: tempfile::tempdir_in("/tmp").ok()? };
         if holdfast_testkit::cassandra::is_root() {
-            std::os::unix::fs::chown(server.directory.path(), Some(NOBODY), Some(NOBODY)).expect("changed");
+            std::os::unix::fs::chown(server.directory.path(), Some(NOBODY_UID), Some(NOBODY_UID))
+                .expect("changed");
         }
         let options =
             format!("-k {} -c listen_addresses= -c timezone=Asia/Tokyo", server.directory.path().display());
@@ -102,7 +102,7 @@ impl Postgres {
         let mut command = Command::new(self.programs.join(program));
         command.current_dir(self.directory.path()).env("PGDATA", "data");
         if holdfast_testkit::cassandra::is_root() {
-            command.uid(NOBODY).gid(NOBODY);
+            command.uid(NOBODY_UID).gid(NOBODY_UID);
         }
         command
     }
@@ -119,11 +119,11 @@ async fn the_chatwoot_recipe_runs_on_postgresql() {
     let Some(server) = Postgres::start() else { return };
     let node = start("").await;
     let url = format!("postgresql:///postgres?user=postgres&host={}", server.directory.path().display());
-    let desk = desk(&node).set("CHATWOOT_DATABASE_URL", &url).set("CHATWOOT_DIRECTORY", "chatwoot");
+    let desk = desk(&node).env("CHATWOOT_DATABASE_URL", &url).env("CHATWOOT_DIRECTORY", "chatwoot");
     fs::create_dir_all(desk.folder().join("chatwoot/storage/ab/cd")).unwrap();
     write(&desk, "chatwoot/storage/ab/cd/abcdef", "A receipt");
     write(&desk, "tables.sql", include_str!("chatwoot.sql"));
-    desk.runs("psql -X -v ON_ERROR_STOP=1 -f tables.sql \"$CHATWOOT_DATABASE_URL\"").await;
+    desk.run("psql -X -v ON_ERROR_STOP=1 -f tables.sql \"$CHATWOOT_DATABASE_URL\"").await;
     let texts = [
         "the conversation 42 is skipped: it is open",
         "the conversation 44 is skipped: it has only activity",
@@ -134,7 +134,7 @@ async fn the_chatwoot_recipe_runs_on_postgresql() {
         "Not mapped: the message attribute cc_email: 1, first in conversation 45",
         "Not mapped: the message attribute items: 1",
     ];
-    let [chat, _, anonymous, _, email] = follow(&desk, "chatwoot.sql", &texts).await.try_into().unwrap();
+    let [chat, _, anonymous, _, email] = run_recipe(&desk, "chatwoot.sql", &texts).await.try_into().unwrap();
     let expected = [
         "customer: Grüße,\n\"a\\b\"",
         "system: Welcome",
@@ -171,11 +171,11 @@ async fn the_chatwoot_recipe_runs_on_postgresql() {
     assert_eq!(pictures.collect::<Vec<_>>(), [("foreign.txt", false), ("new.txt", true), ("old.txt", true)]);
     assert_eq!(email["subject"], "Error 4711");
     let in_bucket = "psql -X -q -v account=1 -v bucket=1 -f chatwoot.sql \"$CHATWOOT_DATABASE_URL\"";
-    desk.runs(&format!(r#"{in_bucket} | grep '"path": "abcdef"'"#)).await;
+    desk.run(&format!(r#"{in_bucket} | grep '"path": "abcdef"'"#)).await;
 }
 
 fn can_download() -> bool {
-    programs::available("jq") && programs::available("curl")
+    programs::is_available("jq") && programs::is_available("curl")
 }
 
 #[tokio::test]
@@ -217,7 +217,7 @@ async fn the_intercom_recipe_reads_every_part_with_a_body_or_a_file() {
         "Files: 1 added",
         "Not mapped: parts of the type assignment: 1",
     ];
-    let [chat, _, long] = follow(&desk, "intercom.jq", &texts).await.try_into().unwrap();
+    let [chat, _, long] = run_recipe(&desk, "intercom.jq", &texts).await.try_into().unwrap();
     let expected = [
         "agent: Start",
         "customer: Hi",
@@ -235,7 +235,7 @@ async fn the_intercom_recipe_reads_every_part_with_a_body_or_a_file() {
 /// It runs only the filter, so nothing is downloaded.
 #[tokio::test]
 async fn the_intercom_recipe_lists_only_the_pasted_images_that_intercom_hosts() {
-    let desk = Desk::new();
+    let desk = Shell::new();
     copy_recipe(&desk, "intercom.jq");
     let body = r#"<img alt="" src="https://downloads.intercomcdn.com/i/a.png?b=1&amp;c=2">
         <img src="https://downloads.intercomcdn.com.example.com/b.png">"#;
@@ -243,7 +243,7 @@ async fn the_intercom_recipe_lists_only_the_pasted_images_that_intercom_hosts() 
         "conversation_parts": {"conversation_parts": []}});
     write(&desk, "one.json", &conversation.to_string());
     if desk
-        .runs("jq -c -f intercom.jq one.json | jq -c '.messages[0].files[] | [.name, .url, .path]' > listed")
+        .run("jq -c -f intercom.jq one.json | jq -c '.messages[0].files[] | [.name, .url, .path]' > listed")
         .await
     {
         let expected = json!(["a.png", "https://downloads.intercomcdn.com/i/a.png?b=1&c=2", "1/source-5/0"]);
@@ -265,11 +265,11 @@ async fn a_failed_download_is_named_and_a_second_run_fetches_only_what_is_missin
     let file = |name: &str, mime: Option<&str>| json!({"path": name, "url": format!("{}/{name}", mock.url), "mime": mime});
     let files =
         [file("expired", None), file("private", None), file("good", None), file("page", Some("text/html"))];
-    let desk = Desk::new();
+    let desk = Shell::new();
     copy_recipe(&desk, "download.sh");
     write(&desk, "chats.jsonl", &json!({"messages": [{"files": files}]}).to_string());
     for _ in 0..2 {
-        desk.runs(
+        desk.run(
             "if sh download.sh > printed 2>&1; then exit 1; fi; [[ $(ls files | xargs) == 'good page' ]]",
         )
         .await;
@@ -320,7 +320,7 @@ async fn the_zendesk_recipe_keeps_files_and_private_comments() {
         [ticket(1, "solved", comments.clone()), ticket(2, "open", comments), ticket(3, "closed", too_large)];
     let node = start("").await;
     let desk =
-        desk(&node).set("ZENDESK_URL", &mock.url).set("ZENDESK_CLIENT", "c").set("ZENDESK_SECRET", "s");
+        desk(&node).env("ZENDESK_URL", &mock.url).env("ZENDESK_CLIENT", "c").env("ZENDESK_SECRET", "s");
     write(&desk, "tickets.json", &all.map(|it| it.to_string()).join("\n"));
     let texts = [
         "the conversation 2 is skipped: its status is open",
@@ -328,7 +328,7 @@ async fn the_zendesk_recipe_keeps_files_and_private_comments() {
         "the archive lacks them: 1",
         "Not mapped: transcripts of calls: 1",
     ];
-    let [chat, _, large] = follow(&desk, "zendesk.jq", &texts).await.try_into().unwrap();
+    let [chat, _, large] = run_recipe(&desk, "zendesk.jq", &texts).await.try_into().unwrap();
     assert_eq!(mock.requests("/attachments").len(), 2);
     assert_eq!(other_host.requests("/")[0].header("authorization"), "");
     let expected = [
@@ -354,15 +354,18 @@ async fn the_guide_to_moving_in_can_be_followed_and_undone() {
     fs::create_dir(desk.folder().join("help")).unwrap();
     write(&desk, "help/moved.md", "# Returns\n\nSend it back.\n");
     write(&desk, "first.md", "# Hours\n\nWe open at nine.\n");
-    desk.runs("holdfast knowledge import first.md").await;
-    desk.follows(GUIDE, &[]).await;
+    desk.run("holdfast knowledge import first.md").await;
+    desk.run_document(GUIDE, &[]).await;
     let ways_back = GUIDE.lines().filter_map(|line| line.strip_prefix("**Way back:** `")?.split('`').next());
     let lists = ["holdfast export", "holdfast responses show"];
     let ways_back: Vec<_> = ways_back.collect();
     assert_eq!(ways_back.len(), lists.len());
     for (undo, list) in ways_back.into_iter().zip(lists) {
-        desk.runs(&format!("[[ $({list}) == *moved* ]]; {undo}; {list} > now; ! grep moved now")).await;
+        desk.run(&format!("[[ $({list}) == *moved* ]]; {undo}; {list} > now; ! grep moved now")).await;
     }
     let restore = admin(&node, "POST", "/v1/knowledge/restore").header("If-Match", "*");
-    assert_eq!(restore.json(&json!({"version": 1})).send().await.good()["changes"][0]["change"], "removed");
+    assert_eq!(
+        restore.json(&json!({"version": 1})).send().await.ok_json()["changes"][0]["change"],
+        "removed"
+    );
 }

@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::{Answer, http_request};
-use crate::support::node::{KEY, Plan};
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::{API_KEY, NodePlan};
 use crate::support::wait::until;
-use crate::support::{Agent, Customer, Desk, Node, Socket};
+use crate::support::{Agent, Customer, Node, Shell, Socket};
 
 /// An API key of the unit `demo` without the role `supervisor`.
 pub(super) const PHONE_KEY: &str = "hk_1111111111111111111111111111111111111111111111111111111111111111";
@@ -14,8 +14,7 @@ const OTHER_KEY: &str = "hk_2222222222222222222222222222222222222222222222222222
 const PASSWORD_HASH: &str =
     "$argon2id$v=19$m=19456,t=2,p=1$r9bjPMwyW5czC3YmBoN30Q$g03ZkrHZ+YRpjxChZ8mnf7QBBz1n/nFwhDTo/e5ECt8";
 
-/// Gives `ann` a skill.
-const SKILLED: &str = "skills = { contracts = 4 }\n[skill.contracts]\n";
+const ANN_SKILL_TOML: &str = "skills = { contracts = 4 }\n[skill.contracts]\n";
 
 /// `queue` has more keys of the queue `support`; `end` continues the table of `ann`, who has capacity 3.
 pub(super) fn center(queue: &str, end: &str) -> String {
@@ -34,7 +33,7 @@ pub(super) fn center(queue: &str, end: &str) -> String {
         format!(
             "[queue.support]\nunit = 'demo'\n{queue}\n[service.chat]\nunit = 'demo'\nqueue = 'support'\n"
         ),
-        key("tests", KEY, "'supervisor', 'admin'", "demo"),
+        key("tests", API_KEY, "'supervisor', 'admin'", "demo"),
         key("phone", PHONE_KEY, "'agent'", "demo"),
         key("other", OTHER_KEY, "'supervisor'", "other"),
         agent("sue", "supervisor", "demo"),
@@ -46,39 +45,38 @@ pub(super) fn center(queue: &str, end: &str) -> String {
 }
 
 async fn start(queue: &str, end: &str) -> (Node, Agent, Socket) {
-    let node = Plan::new().center(&center(queue, end)).start().await;
+    let node = NodePlan::new().center(&center(queue, end)).start().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let socket = ann.ready().await;
+    let socket = ann.go_ready().await;
     (node, ann, socket)
 }
 
-async fn send(node: &Node, token: &str, request: &str, body: Value) -> Answer {
+async fn send(node: &Node, token: &str, request: &str, body: Value) -> HttpResponse {
     let (method, path) = request.split_once(' ').expect("a method and a path");
-    let request = http_request(method, &format!("{}/v1/agents/{path}", node.staff())).bearer(token);
+    let request = http_request(method, &format!("{}/v1/agents/{path}", node.staff_url())).bearer(token);
     if body.is_null() { request } else { request.json(&body) }.send().await
 }
 
 async fn status(agent: &Agent) -> Value {
-    agent.request("GET", "/v1/agents/me").send().await.good()
+    agent.request("GET", "/v1/agents/me").send().await.ok_json()
 }
 
 async fn offer(socket: &mut Socket) -> Value {
     socket.find(|frame| frame.get("offer").cloned()).await
 }
 
-/// The first state frame with this load.
-async fn load(socket: &mut Socket, load: u32) -> Value {
+async fn wait_for_load(socket: &mut Socket, load: u32) -> Value {
     socket.find(|frame| (frame["agent"]["load"] == load).then(|| frame["agent"].clone())).await
 }
 
 #[track_caller]
-fn assert_error(answer: &Answer, status: u16, code: &str) {
-    assert_eq!((answer.status, answer.code().as_str()), (status, code), "{}", answer.text);
+fn assert_error(answer: &HttpResponse, status: u16, code: &str) {
+    assert_eq!((answer.status, answer.error_code().as_str()), (status, code), "{}", answer.text);
 }
 
 #[tokio::test]
 async fn a_heavy_conversation_takes_its_weight_and_a_light_one_fills_the_rest() {
-    let heavy = format!("{SKILLED}[service.heavy]\nunit = 'demo'\nqueue = 'support'\nweight = 2\n");
+    let heavy = format!("{ANN_SKILL_TOML}[service.heavy]\nunit = 'demo'\nqueue = 'support'\nweight = 2\n");
     let (node, ann, mut socket) = start("", &heavy).await;
     let first = Customer::create(&node, "heavy").await;
     let offered = offer(&mut socket).await;
@@ -89,10 +87,13 @@ async fn a_heavy_conversation_takes_its_weight_and_a_light_one_fills_the_rest() 
     assert_eq!(offer(&mut socket).await["session"], light.session);
     let state = status(&ann).await;
     assert_eq!((&state["load"], &state["busy"]), (&json!(3), &json!(2)));
-    for (path, token) in [("/v1/board", KEY), ("/v1/choices", ann.token.as_str())] {
+    for (path, token) in [("/v1/board", API_KEY), ("/v1/choices", ann.token.as_str())] {
         let row = until(path, || async {
-            let list =
-                http_request("GET", &format!("{}{path}", node.staff())).bearer(token).send().await.good();
+            let list = http_request("GET", &format!("{}{path}", node.staff_url()))
+                .bearer(token)
+                .send()
+                .await
+                .ok_json();
             list["agents"].as_array()?.iter().find(|row| row["agent"] == "ann" && row["load"] == 3).cloned()
         })
         .await;
@@ -118,9 +119,9 @@ async fn the_next_offer_comes_after_the_cooldown() {
     let first = Customer::create(&node, "chat").await;
     ann.accept(&mut socket, &first.session).await;
     let path = format!("/v1/sessions/{}", first.session);
-    ann.request("POST", &format!("{path}/close")).json(&json!({})).send().await.good();
-    let concluded = ann.request("POST", &format!("{path}/conclude")).json(&json!({})).send().await.good();
-    load(&mut socket, 0).await;
+    ann.request("POST", &format!("{path}/close")).json(&json!({})).send().await.ok_json();
+    let concluded = ann.request("POST", &format!("{path}/conclude")).json(&json!({})).send().await.ok_json();
+    wait_for_load(&mut socket, 0).await;
     Customer::create(&node, "chat").await;
     let time = |value: &Value| holdfast_api_types::time::parse(value.as_str().unwrap()).unwrap();
     let deadline = time(&offer(&mut socket).await["deadline"]);
@@ -134,14 +135,17 @@ async fn external_work_withdraws_an_offer_survives_a_restart_and_ends() {
     let customer = Customer::create(&node, "chat").await;
     offer(&mut socket).await;
     let call = json!({"id": "1", "ttl_s": 600});
-    assert_eq!(send(&node, PHONE_KEY, "PUT ann/busy/call-1", call.clone()).await.good()["repeated"], false);
+    assert_eq!(
+        send(&node, PHONE_KEY, "PUT ann/busy/call-1", call.clone()).await.ok_json()["repeated"],
+        false
+    );
     assert_eq!(socket.find(|frame| frame.get("offer_ended").cloned()).await["why"], "withdrawn");
-    let work = load(&mut socket, 3).await["work"].clone();
+    let work = wait_for_load(&mut socket, 3).await["work"].clone();
     assert_eq!((&work[0]["work"], &work[0]["weight"]), (&json!("call-1"), &json!(3)));
 
     node.kill();
     node.start_again().await;
-    assert_eq!(send(&node, PHONE_KEY, "PUT ann/busy/call-1", call).await.good()["repeated"], true);
+    assert_eq!(send(&node, PHONE_KEY, "PUT ann/busy/call-1", call).await.ok_json()["repeated"], true);
     assert_eq!(status(&ann).await["work"], work);
     let mut socket = ann.socket().await.unwrap();
     for _ in 0..2 {
@@ -153,11 +157,13 @@ async fn external_work_withdraws_an_offer_survives_a_restart_and_ends() {
 #[tokio::test]
 async fn external_work_is_renewed_by_a_new_id_and_expires() {
     let (node, _ann, mut socket) = start("", "").await;
-    send(&node, PHONE_KEY, "PUT ann/busy/mail", json!({"id": "1", "weight": 1, "ttl_s": 600})).await.good();
-    load(&mut socket, 1).await;
-    send(&node, PHONE_KEY, "PUT ann/busy/mail", json!({"id": "2", "weight": 2, "ttl_s": 1})).await.good();
-    load(&mut socket, 2).await;
-    assert_eq!(load(&mut socket, 0).await["work"], json!([]));
+    send(&node, PHONE_KEY, "PUT ann/busy/mail", json!({"id": "1", "weight": 1, "ttl_s": 600}))
+        .await
+        .ok_json();
+    wait_for_load(&mut socket, 1).await;
+    send(&node, PHONE_KEY, "PUT ann/busy/mail", json!({"id": "2", "weight": 2, "ttl_s": 1})).await.ok_json();
+    wait_for_load(&mut socket, 2).await;
+    assert_eq!(wait_for_load(&mut socket, 0).await["work"], json!([]));
 }
 
 #[tokio::test]
@@ -187,7 +193,7 @@ async fn external_work_needs_an_api_key_of_the_unit_and_valid_values() {
     }
     assert_eq!(status(&ann).await["load"], 0);
     for work in 0..16 {
-        send(&node, PHONE_KEY, &format!("PUT ann/busy/{work}"), valid.clone()).await.good();
+        send(&node, PHONE_KEY, &format!("PUT ann/busy/{work}"), valid.clone()).await.ok_json();
     }
     assert_error(&send(&node, PHONE_KEY, "PUT ann/busy/16", valid).await, 429, "too_many");
 }
@@ -205,24 +211,24 @@ async fn only_a_supervisor_of_the_unit_sets_an_agents_state() {
         assert_error(&send(&node, token, "POST ann/state", body.clone()).await, 422, "no_target");
     }
     // The agent's own request with the same id does not make the supervisor's a duplicate.
-    send(&node, &ann.token, "POST me/state", json!({"id": "1", "state": "not_ready"})).await.good();
-    send(&node, &sue.token, "POST ann/state", body.clone()).await.good();
+    send(&node, &ann.token, "POST me/state", json!({"id": "1", "state": "not_ready"})).await.ok_json();
+    send(&node, &sue.token, "POST ann/state", body.clone()).await.ok_json();
     socket.find(|frame| (frame["agent"]["reason"] == "meeting").then_some(())).await;
-    send(&node, KEY, "POST ann/state", json!({"state": "ready"})).await.good();
-    assert_eq!(send(&node, &sue.token, "POST ann/state", body.clone()).await.good()["repeated"], true);
+    send(&node, API_KEY, "POST ann/state", json!({"state": "ready"})).await.ok_json();
+    assert_eq!(send(&node, &sue.token, "POST ann/state", body.clone()).await.ok_json()["repeated"], true);
     assert_eq!(status(&ann).await["state"], "ready");
     let is_audit = |line: &str| line.contains("agent_state") && line.contains("agent:sue");
     until("the audit line", || async { node.log().lines().any(is_audit).then_some(()) }).await;
     ann.request("POST", "/v1/sign-out").send().await;
-    assert_error(&send(&node, KEY, "POST ann/state", body).await, 409, "not_signed_in");
+    assert_error(&send(&node, API_KEY, "POST ann/state", body).await, 409, "not_signed_in");
 }
 
 #[tokio::test]
 async fn the_documented_telephony_bridge_works() {
     let (node, ann, _socket) = start("", "").await;
-    let staff = node.staff();
+    let staff = node.staff_url();
     let page = include_str!("../../../../docs/administration/capacity.md");
-    if !Desk::new().follows(page, &[("http://127.0.0.1:7081", &staff), ("hk_...", KEY)]).await {
+    if !Shell::new().run_document(page, &[("http://127.0.0.1:7081", &staff), ("hk_...", API_KEY)]).await {
         return;
     }
     let state = status(&ann).await;

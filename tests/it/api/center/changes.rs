@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::support::http::Answer;
-use crate::support::node::{KEY, Plan, center};
+use crate::support::http::HttpResponse;
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -23,26 +23,25 @@ async fn start() -> Node {
     let staff = [("otto", "supervisor", "elsewhere"), ("ada", "admin", "demo")].map(|(name, role, unit)| {
         format!("[agent.{name}]\nnick = '{name}'\nunits = ['{unit}']\nroles = ['{role}']\n{password}\n")
     });
-    Plan::new().center(&format!("{center}{OTHER_UNIT}{}", staff.concat())).start().await
+    NodePlan::new().center(&format!("{center}{OTHER_UNIT}{}", staff.concat())).start().await
 }
 
-async fn changed(caller: &Agent, query: &str) -> Answer {
+async fn changed(caller: &Agent, query: &str) -> HttpResponse {
     caller.request("GET", &format!("/v1/records?changed_since={query}")).send().await
 }
 
 /// A time two minutes ago, which a request for the future returns.
-async fn recently(caller: &Agent) -> String {
-    let page = changed(caller, "2100-01-01").await.good();
+async fn recent_time(caller: &Agent) -> String {
+    let page = changed(caller, "2100-01-01").await.ok_json();
     assert_eq!((&page["records"], &page["erased"], &page["cursor"]), (&json!([]), &json!([]), &Value::Null));
     page["next_changed_since"].as_str().expect("a time").to_owned()
 }
 
-/// The records of all pages.
-async fn all(caller: &Agent, query: &str) -> Vec<Value> {
+async fn all_records(caller: &Agent, query: &str) -> Vec<Value> {
     let mut records = Vec::new();
     let mut cursor = String::new();
     loop {
-        let page = changed(caller, &format!("{query}&cursor={cursor}")).await.good();
+        let page = changed(caller, &format!("{query}&cursor={cursor}")).await.ok_json();
         records.extend(page["records"].as_array().expect("records").iter().cloned());
         assert_eq!(page["next_changed_since"].is_string(), page["cursor"].is_null());
         let Some(next) = page["cursor"].as_str() else { return records };
@@ -52,7 +51,7 @@ async fn all(caller: &Agent, query: &str) -> Vec<Value> {
 }
 
 async fn sessions(caller: &Agent, query: &str) -> Vec<String> {
-    let records = all(caller, query).await;
+    let records = all_records(caller, query).await;
     records.iter().map(|record| record["session"].as_str().expect("an id").to_owned()).collect()
 }
 
@@ -66,22 +65,23 @@ async fn listed(caller: &Agent, since: &str, session: &str) {
 #[tokio::test]
 async fn changes_are_listed_in_order_with_their_seq_to_those_who_may_read_them() {
     let mut node = start().await;
-    let key = Agent::with_token(&node, KEY);
-    let since = recently(&key).await;
+    let key = Agent::with_token(&node, API_KEY);
+    let since = recent_time(&key).await;
     let ann = Agent::sign_in(&node, "ann").await;
     let otto = Agent::sign_in(&node, "otto").await;
-    let mut socket = ann.ready().await;
+    let mut socket = ann.go_ready().await;
     let served = Customer::create(&node, "support").await;
     ann.accept(&mut socket, &served.session).await;
     listed(&ann, &since, &served.session).await;
     let foreign = Customer::create(&node, "elsewhere").await;
     let left = Customer::create(&node, "support").await;
-    left.send("m1", "Hello").await.good();
-    left.request("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
-    let closed =
-        until("the closed record", || async { all(&key, &format!("{since}&state=closed")).await.pop() });
+    left.send("m1", "Hello").await.ok_json();
+    left.request("POST", "/close").json(&json!({"id": "bye"})).send().await.ok_json();
+    let closed = until("the closed record", || async {
+        all_records(&key, &format!("{since}&state=closed")).await.pop()
+    });
     let closed = closed.await;
-    let summary = key.request("GET", &format!("/v1/sessions/{}", left.session)).send().await.good();
+    let summary = key.request("GET", &format!("/v1/sessions/{}", left.session)).send().await.ok_json();
     assert_eq!((&closed["session"], &closed["seq"]), (&json!(left.session), &summary["seq"]));
     listed(&otto, &since, &foreign.session).await;
 
@@ -92,15 +92,15 @@ async fn changes_are_listed_in_order_with_their_seq_to_those_who_may_read_them()
     assert_eq!(sessions(&ann, &since).await, [both[0]]);
     assert_eq!(sessions(&otto, &since).await, [foreign.session.as_str()]);
     assert_eq!(sessions(&Agent::sign_in(&node, "ada").await, &since).await, [""; 0]);
-    assert_eq!(changed(&ann, &format!("{since}&agent=ben")).await.code(), "not_allowed");
+    assert_eq!(changed(&ann, &format!("{since}&agent=ben")).await.error_code(), "not_allowed");
     assert_eq!(changed(&Agent::with_token(&node, &left.token), &since).await.status, 401);
 
     node.kill();
     node.start_again().await;
-    let key = Agent::with_token(&node, KEY);
+    let key = Agent::with_token(&node, API_KEY);
     assert_eq!(sessions(&key, &since).await, both);
-    assert_eq!(changed(&key, "2020-01-01").await.code(), "changes_expired");
-    assert_eq!(changed(&key, "yesterday").await.code(), "malformed_query");
+    assert_eq!(changed(&key, "2020-01-01").await.error_code(), "changes_expired");
+    assert_eq!(changed(&key, "yesterday").await.error_code(), "malformed_query");
     for other in ["format=csv", "q=hello", "through=x", "contact_id=x", "data.plan=gold"] {
         let rejected = changed(&key, &format!("{since}&{other}")).await;
         assert!(rejected.status == 400 && rejected.text.contains("cannot be combined"), "{other}");
@@ -109,11 +109,11 @@ async fn changes_are_listed_in_order_with_their_seq_to_those_who_may_read_them()
 
 #[tokio::test]
 async fn the_feed_of_an_upgraded_store_starts_at_the_migration() {
-    let node = Plan::new().migrated_from_level_2().start().await;
-    let key = Agent::with_token(&node, KEY);
+    let node = NodePlan::new().migrated_from_level_2().start().await;
+    let key = Agent::with_token(&node, API_KEY);
     let before = &(jiff::Timestamp::now() - jiff::SignedDuration::from_mins(5)).to_string();
     until("the feed's start", || async { (changed(&key, before).await.status == 410).then_some(()) }).await;
-    let since = recently(&key).await;
+    let since = recent_time(&key).await;
     assert!(&since > before, "{since}");
     assert_eq!(changed(&key, &since).await.status, 200);
 }

@@ -9,7 +9,7 @@ use tower::ServiceExt as _;
 
 use crate::support::http::http_request;
 use crate::support::in_process::InProcess;
-use crate::support::node::{self, Node, Plan};
+use crate::support::node::{self, Node, NodePlan};
 use crate::support::tunnel::Tunnel;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
@@ -39,36 +39,35 @@ fn signed(service: &str, subject: &str, key: &str, expires: u64) -> Value {
 
 async fn current(node: &Node, service: &str, subject: &str) -> Value {
     let body = signed(service, subject, KEY, FUTURE);
-    let answer = http_request("POST", &format!("{}{CURRENT}", node.public())).json(&body).send().await;
-    if answer.status == 204 { Value::Null } else { answer.good() }
+    let answer = http_request("POST", &format!("{}{CURRENT}", node.public_url())).json(&body).send().await;
+    if answer.status == 204 { Value::Null } else { answer.ok_json() }
 }
 
-/// Starts a chat, and returns it as the second device finds it.
-async fn chat(node: &Node, subject: &str) -> Customer {
+async fn chat_on_second_device(node: &Node, subject: &str) -> Customer {
     let first = Customer::create_with(node, &signed("bank", subject, KEY, FUTURE)).await;
     let found = until("the contact's link", || async {
         Some(current(node, "bank", subject).await).filter(|found| found["session"] == first.session.as_str())
     })
     .await;
-    Customer::known(node, &first.session, 1, found["token"].as_str().expect("a token"))
+    Customer::existing(node, &first.session, 1, found["token"].as_str().expect("a token"))
 }
 
 #[tokio::test]
 async fn an_identity_opens_only_its_own_newest_open_chat() {
-    let node = Plan::new().center(&center()).start().await;
+    let node = NodePlan::new().center(&center()).start().await;
     Customer::create_with(&node, &signed("old", "alice", KEY, FUTURE)).await;
-    let older = chat(&node, "alice").await;
-    let newer = chat(&node, "alice").await;
-    let bob = chat(&node, "bob").await;
+    let older = chat_on_second_device(&node, "alice").await;
+    let newer = chat_on_second_device(&node, "alice").await;
+    let bob = chat_on_second_device(&node, "bob").await;
     for (service, subject) in [("old", "alice"), ("loans", "alice"), ("bank", "Alice"), ("bank", "carol")] {
         assert_eq!(current(&node, service, subject).await, Value::Null, "{service} {subject}");
     }
     let sue = Agent::sign_in(&node, "sue").await;
     let staff = async |method: &str, path: String, body: Value| {
-        sue.request(method, &path).json(&body).send().await.good()
+        sue.request(method, &path).json(&body).send().await.ok_json()
     };
     let contact = async |of: &Customer| {
-        let record = sue.request("GET", &format!("/v1/records/{}", of.session)).send().await.good();
+        let record = sue.request("GET", &format!("/v1/records/{}", of.session)).send().await.ok_json();
         record["contact_id"].as_str().expect("a contact").to_owned()
     };
     staff(
@@ -77,7 +76,7 @@ async fn an_identity_opens_only_its_own_newest_open_chat() {
         json!({"id": "m", "from": contact(&bob).await}),
     )
     .await;
-    newer.request("POST", "/close").json(&json!({})).send().await.good();
+    newer.request("POST", "/close").json(&json!({})).send().await.ok_json();
     assert_eq!(current(&node, "bank", "alice").await["session"], older.session.as_str());
 
     staff("POST", format!("/v1/sessions/{}/join", bob.session), json!({"as": "supervisor"})).await;
@@ -89,55 +88,57 @@ async fn an_identity_opens_only_its_own_newest_open_chat() {
 
 #[tokio::test]
 async fn a_closed_chat_opens_only_for_a_reply_that_its_customer_has_not_seen() {
-    let node = Plan::new().center(&center()).start().await;
+    let node = NodePlan::new().center(&center()).start().await;
     let sue = Agent::sign_in(&node, "sue").await;
     for (subject, has_seen) in [("alice", false), ("bob", true)] {
-        let customer = chat(&node, subject).await;
+        let customer = chat_on_second_device(&node, subject).await;
         let path = |act: &str| format!("/v1/sessions/{}/{act}", customer.session);
-        sue.request("POST", &path("join")).json(&json!({"as": "supervisor"})).send().await.good();
-        sue.request("POST", &path("messages")).json(&json!({"text": "Refunded"})).send().await.good();
+        sue.request("POST", &path("join")).json(&json!({"as": "supervisor"})).send().await.ok_json();
+        sue.request("POST", &path("messages")).json(&json!({"text": "Refunded"})).send().await.ok_json();
         if has_seen {
-            customer.send("m1", "Thanks").await.good();
+            customer.send("m1", "Thanks").await.ok_json();
         }
-        sue.request("POST", &path("close")).json(&json!({})).send().await.good();
+        sue.request("POST", &path("close")).json(&json!({})).send().await.ok_json();
         let found = current(&node, "bank", subject).await;
         assert_eq!(found.is_null(), has_seen, "{subject}");
         if let Some(token) = found["token"].as_str() {
-            let events = Customer::known(&node, &customer.session, 1, token).events().await;
+            let events = Customer::existing(&node, &customer.session, 1, token).events().await;
             assert!(events.iter().any(|event| event["text"] == "Refunded"));
         }
     }
 }
 
 async fn earlier(node: &Node, service: &str, subject: &str) -> Vec<Value> {
-    let request = http_request("POST", &format!("{}{EARLIER}", node.public()));
-    let list = request.json(&signed(service, subject, KEY, FUTURE)).send().await.good();
+    let request = http_request("POST", &format!("{}{EARLIER}", node.public_url()));
+    let list = request.json(&signed(service, subject, KEY, FUTURE)).send().await.ok_json();
     list["chats"].as_array().expect("a list").clone()
 }
 
 #[tokio::test]
 async fn an_identity_lists_and_opens_only_its_own_earlier_chats() {
-    let node = Plan::new().center(&center()).start().await;
+    let node = NodePlan::new().center(&center()).start().await;
     let sue = Agent::sign_in(&node, "sue").await;
     let staff = async |method: &str, path: String, body: Value| {
-        sue.request(method, &path).json(&body).send().await.good()
+        sue.request(method, &path).json(&body).send().await.ok_json()
     };
     let open = async |subject: &str, session: &str| {
         let mut body = signed("bank", subject, KEY, FUTURE);
         body["session"] = session.into();
-        http_request("POST", &format!("{}{CURRENT}", node.public())).json(&body).send().await
+        http_request("POST", &format!("{}{CURRENT}", node.public_url())).json(&body).send().await
     };
     Customer::create_with(&node, &signed("old", "alice", KEY, FUTURE)).await;
-    let closed = chat(&node, "alice").await;
-    closed.send("m1", "My card\nis lost").await.good();
-    closed.request("POST", "/close").json(&json!({})).send().await.good();
-    let removed = chat(&node, "alice").await;
+    let closed = chat_on_second_device(&node, "alice").await;
+    closed.send("m1", "My card\nis lost").await.ok_json();
+    closed.request("POST", "/close").json(&json!({})).send().await.ok_json();
+    let removed = chat_on_second_device(&node, "alice").await;
     staff("POST", format!("/v1/sessions/{}/join", removed.session), json!({"as": "supervisor"})).await;
     staff("POST", format!("/v1/sessions/{}/parties/1/remove", removed.session), json!({})).await;
     sue.request("POST", &format!("/v1/sessions/{}/close", removed.session)).json(&json!({})).send().await;
-    let (newest, bob) = (chat(&node, "alice").await, chat(&node, "bob").await);
+    let (newest, bob) =
+        (chat_on_second_device(&node, "alice").await, chat_on_second_device(&node, "bob").await);
     let contact = async |of: &Customer| {
-        sue.request("GET", &format!("/v1/records/{}", of.session)).send().await.good()["contact_id"].clone()
+        sue.request("GET", &format!("/v1/records/{}", of.session)).send().await.ok_json()["contact_id"]
+            .clone()
     };
     let merge = format!("/v1/contacts/{}/merge", contact(&newest).await.as_str().expect("a contact"));
     staff("POST", merge, json!({"id": "m", "from": contact(&bob).await})).await;
@@ -151,8 +152,8 @@ async fn an_identity_lists_and_opens_only_its_own_earlier_chats() {
     for (service, subject) in [("old", "alice"), ("loans", "alice"), ("bank", "carol")] {
         assert!(earlier(&node, service, subject).await.is_empty(), "{service} {subject}");
     }
-    let entered = open("alice", &closed.session).await.good();
-    let reader = Customer::known(&node, &closed.session, 1, entered["token"].as_str().expect("a token"));
+    let entered = open("alice", &closed.session).await.ok_json();
+    let reader = Customer::existing(&node, &closed.session, 1, entered["token"].as_str().expect("a token"));
     assert!(reader.events().await.iter().any(|event| event["text"] == "My card\nis lost"));
     for (subject, session) in [("alice", &bob), ("bob", &closed), ("alice", &removed)] {
         assert_eq!(open(subject, &session.session).await.status, 204, "{subject}");
@@ -172,10 +173,10 @@ async fn a_node_verifies_the_identity_behind_an_edge() {
     let node = inner.api();
     let relaying = inner.api();
     holdfast_api::routes::providers::start(&node, router.clone(), inner.rows.clone());
-    let for_edges = holdfast_api::files_of_edges(node.clone());
+    let for_edges = holdfast_api::router_for_edges(node.clone());
     let tunnel = Arc::new(parking_lot::Mutex::new(Some(for_edges.clone())));
     relaying.file_relay.get_or_init(|| Box::new(Tunnel(tunnel)));
-    let routers = [holdfast_api::public(node), holdfast_api::public(relaying), for_edges];
+    let routers = [holdfast_api::public_router(node), holdfast_api::public_router(relaying), for_edges];
     let status = async |at: usize, path: &str, body: Value| {
         let request = Request::post(path).header("content-type", "application/json");
         let request = request.body(Body::from(body.to_string())).expect("a request");

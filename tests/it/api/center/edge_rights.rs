@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use holdfast_base::types::routing::{Preference, Requirements};
+use holdfast_base::types::routing::{AgentPreference, Requirements};
 use holdfast_base::types::{AgentId, Audience, Seq, SessionId, Time};
 use holdfast_domain::session::Phase;
 use holdfast_domain::session::event::{Actor, Event, EventKind};
@@ -14,21 +14,22 @@ fn queued(requirements: Option<Box<Requirements>>) -> Arc<Event> {
     let what = EventKind::Queued { queue: "support".into(), priority: 0, since: Time(1), requirements };
     let by = Actor::System;
     let audience = Audience::All;
-    Arc::new(Event { seq: Seq(3), at: Time(1), by, audience, id: None, masked: 0, what })
+    Arc::new(Event { seq: Seq(3), at: Time(1), by, audience, request_id: None, masked_count: 0, what })
 }
 
 fn page(event: Arc<Event>) -> Response {
     let (events, voices) = (vec![event], Vec::new());
-    Response::Page(EventPage { events, next: Seq(3), more: false, phase: Phase::Online, voices })
+    Response::Page(EventPage { events, next: Seq(3), has_more: false, phase: Phase::Online, parties: voices })
 }
 
 #[test]
 fn an_edge_does_not_learn_the_previous_agent_from_a_queued_event() {
-    let prefer = Some(Preference { agent: AgentId("ann".into()), duration: 1_000 });
+    let prefer = Some(AgentPreference { agent: AgentId("ann".into()), duration_ms: 1_000 });
     let stored = queued(Some(Box::new(Requirements { prefer, ..Requirements::default() })));
     for (rights, expected) in [(PeerRights::Edge, queued(None)), (PeerRights::Node, stored.clone())] {
-        let Response::Page(read) = rights.response(page(stored.clone())) else { panic!("not a page") };
-        let live = rights.delivery(Delivery::Event { session: SessionId([1; 16]), event: stored.clone() });
+        let Response::Page(read) = rights.filter_response(page(stored.clone())) else { panic!("not a page") };
+        let live =
+            rights.filter_delivery(Delivery::Event { session: SessionId([1; 16]), event: stored.clone() });
         let Delivery::Event { event, .. } = live else { panic!("not an event") };
         assert_eq!((&read.events[0], &event), (&expected, &expected), "{rights:?}");
     }

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::support::Customer;
 use crate::support::http::http_request;
-use crate::support::node::{self, Plan};
+use crate::support::node::{self, NodePlan};
 
 const URL: &str = "https://kim:secret@shop.example.com/cart/a@b?token=abc#top";
 
@@ -15,10 +15,11 @@ async fn transcript(customer: &Customer) -> String {
 #[tokio::test]
 async fn a_tracked_page_loses_its_credentials_query_and_fragment() {
     let center = node::center().replacen("[service.support]", "[service.support]\ntrack_page = true", 1);
-    let node = Plan::new().center(&center).start().await;
-    let service = |name: &str| http_request("GET", &format!("{}/v1/services/{name}", node.public())).send();
-    assert_eq!(service("support").await.good()["track_page"], true);
-    assert_eq!(service("sales").await.good()["track_page"], Value::Null);
+    let node = NodePlan::new().center(&center).start().await;
+    let service =
+        |name: &str| http_request("GET", &format!("{}/v1/services/{name}", node.public_url())).send();
+    assert_eq!(service("support").await.ok_json()["track_page"], true);
+    assert_eq!(service("sales").await.ok_json()["track_page"], Value::Null);
 
     let create = |service: &str| json!({"service": service, "nick": "Kim", "data": {"customer.page": URL}});
     let customer = Customer::create_with(&node, &create("support")).await;
@@ -26,7 +27,7 @@ async fn a_tracked_page_loses_its_credentials_query_and_fragment() {
     let card = "https://shop.example.com/pay/4111111111111111?token=abc";
     for (id, page) in [("p1", long.as_str()), ("p2", card), ("p3", URL), ("p3", URL)] {
         let body = json!({"id": id, "set": {"customer.page": page}});
-        customer.request("POST", "/data").json(&body).send().await.good();
+        customer.request("POST", "/data").json(&body).send().await.ok_json();
     }
     let stored = transcript(&customer).await;
     assert!(stored.contains("\"https://shop.example.com/cart/a@b\""), "{stored}");
@@ -42,21 +43,21 @@ async fn a_tracked_page_loses_its_credentials_query_and_fragment() {
         .json(&json!({"id": "p", "set": {"customer.page": URL}}))
         .send()
         .await
-        .good();
+        .ok_json();
     assert!(transcript(&other).await.contains(URL));
 }
 
 #[tokio::test]
 async fn only_the_listed_origins_may_frame_only_the_desk() {
     let origins = "https://crm.example.com/, http://localhost:8080";
-    let node = Plan::new().set("HOLDFAST_LISTEN__STAFF__FRAME_ANCESTORS", origins).start().await;
+    let node = NodePlan::new().env("HOLDFAST_LISTEN__STAFF__FRAME_ANCESTORS", origins).start().await;
     for (page, expected) in [
         ("/", "https://crm.example.com http://localhost:8080"),
         ("/desk", "https://crm.example.com http://localhost:8080"),
         ("/watch", "'none'"),
         ("/reports", "'none'"),
     ] {
-        let headers = http_request("GET", &format!("{}{page}", node.staff())).headers().await;
+        let headers = http_request("GET", &format!("{}{page}", node.staff_url())).response_headers().await;
         let policy = headers["content-security-policy"].to_str().unwrap();
         assert!(policy.ends_with(&format!("frame-ancestors {expected}")), "{page}: {policy}");
     }

@@ -3,8 +3,8 @@
 use futures_util::future::join_all;
 use serde_json::{Value, json};
 
-use crate::support::http::Answer;
-use crate::support::node::{KEY, Plan};
+use crate::support::http::HttpResponse;
+use crate::support::node::{API_KEY, NodePlan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
 
@@ -40,26 +40,28 @@ fn center(agents: &[(&str, u32)], more: &str) -> String {
     text + more
 }
 
-async fn get(agent: &Agent, path: &str) -> Answer {
+async fn get(agent: &Agent, path: &str) -> HttpResponse {
     agent.request("GET", path).send().await
 }
 
-async fn act(agent: &Agent, customer: &Customer, act: &str, body: Value) -> Answer {
+async fn act(agent: &Agent, customer: &Customer, act: &str, body: Value) -> HttpResponse {
     agent.request("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&body).send().await
 }
 
 async fn ready(node: &Node, name: &str) -> (Agent, Socket) {
     let agent = Agent::sign_in(node, name).await;
-    let socket = agent.ready().await;
+    let socket = agent.go_ready().await;
     (agent, socket)
 }
 
 async fn routing(node: &Node, customer: &Customer) -> Value {
-    get(&Agent::with_token(node, KEY), &format!("/v1/sessions/{}/routing", customer.session)).await.good()
+    get(&Agent::with_token(node, API_KEY), &format!("/v1/sessions/{}/routing", customer.session))
+        .await
+        .ok_json()
 }
 
 /// Starts a chat, and returns its first routing decision.
-async fn offered(node: &Node) -> (Customer, Value) {
+async fn offered_chat(node: &Node) -> (Customer, Value) {
     let customer = Customer::create(node, "messages").await;
     let decided = || async { routing(node, &customer).await["decisions"].get(0).cloned() };
     let decision = until("an offer", decided).await;
@@ -69,19 +71,19 @@ async fn offered(node: &Node) -> (Customer, Value) {
 #[tokio::test]
 async fn chats_are_spread_in_a_burst_and_after_a_restart() {
     let names = ["ann", "bob", "kim"];
-    let mut node = Plan::new().center(&center(&names.map(|name| (name, 4)), "")).start().await;
+    let mut node = NodePlan::new().center(&center(&names.map(|name| (name, 4)), "")).start().await;
     let team = join_all(names.map(|name| ready(&node, name))).await;
     let burst = async |node: &Node, chats: usize| {
-        let offers = join_all((0..chats).map(|_| offered(node))).await;
+        let offers = join_all((0..chats).map(|_| offered_chat(node))).await;
         offers.into_iter().map(|(_, offer)| offer["agent"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
     };
     let mut got = burst(&node, 2).await;
     assert_ne!(got[0], got[1]);
     node.kill();
     node.start_again().await;
-    let key = Agent::with_token(&node, KEY);
+    let key = Agent::with_token(&node, API_KEY);
     until("all agents", || async {
-        (get(&key, "/v1/board").await.good()["queues"][0]["ready"] == 3).then_some(())
+        (get(&key, "/v1/board").await.ok_json()["queues"][0]["ready"] == 3).then_some(())
     })
     .await;
     got.extend(burst(&node, 1).await);
@@ -102,15 +104,17 @@ async fn chats_are_spread_in_a_burst_and_after_a_restart() {
 #[tokio::test]
 async fn balancing_fills_agents_in_proportion_and_explains_why() {
     let text = center(&[("ann", 2), ("bob", 6)], "[routing]\nbalance_load = true\n");
-    let node = Plan::new().center(&text).start().await;
+    let node = NodePlan::new().center(&text).start().await;
     let (ann, mut desk) = ready(&node, "ann").await;
-    ann.accept(&mut desk, &offered(&node).await.0.session).await;
+    ann.accept(&mut desk, &offered_chat(&node).await.0.session).await;
     let (bob, mut desk) = ready(&node, "bob").await;
-    let key = Agent::with_token(&node, KEY);
-    until("Bob", || async { (get(&key, "/v1/board").await.good()["queues"][0]["ready"] == 2).then_some(()) })
-        .await;
+    let key = Agent::with_token(&node, API_KEY);
+    until("Bob", || async {
+        (get(&key, "/v1/board").await.ok_json()["queues"][0]["ready"] == 2).then_some(())
+    })
+    .await;
     for skipped in [json!([]), json!([{"agent": "ann", "cause": "higher_load"}])] {
-        let (customer, decision) = offered(&node).await;
+        let (customer, decision) = offered_chat(&node).await;
         assert_eq!((&decision["agent"], &decision["skipped"]), (&json!("bob"), &skipped));
         bob.accept(&mut desk, &customer.session).await;
     }
@@ -118,23 +122,23 @@ async fn balancing_fills_agents_in_proportion_and_explains_why() {
 
 #[tokio::test]
 async fn nobody_waits_for_an_agent_who_has_signed_out() {
-    let node = Plan::new().center(&center(&[("ann", 1), ("bob", 3)], "")).start().await;
+    let node = NodePlan::new().center(&center(&[("ann", 1), ("bob", 3)], "")).start().await;
     let (ann, mut desk) = ready(&node, "ann").await;
     let woken = Customer::create(&node, "messages").await;
     ann.accept(&mut desk, &woken.session).await;
-    act(&ann, &woken, "park", json!({})).await.good();
-    ann.request("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
+    act(&ann, &woken, "park", json!({})).await.ok_json();
+    ann.request("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.ok_json();
 
     // Ann signs out while the customer waits for her.
     let (bob, mut desk) = ready(&node, "bob").await;
-    woken.send("m", "Any news?").await.good();
+    woken.send("m", "Any news?").await.ok_json();
     let prefers =
         || async { (routing(&node, &woken).await["waiting"]["prefer"]["agent"] == "ann").then_some(()) };
     until("the preference", prefers).await;
     assert!(ann.request("POST", "/v1/sign-out").send().await.status < 300);
     bob.accept(&mut desk, &woken.session).await;
 
-    act(&bob, &woken, "transfer", json!({"agent": "ann"})).await.good();
+    act(&bob, &woken, "transfer", json!({"agent": "ann"})).await.ok_json();
     let offers = || async { routing(&node, &woken).await["decisions"].get(2).cloned() };
     assert_eq!(until("another offer", offers).await["agent"], "bob");
 }
@@ -142,24 +146,24 @@ async fn nobody_waits_for_an_agent_who_has_signed_out() {
 #[tokio::test]
 async fn the_chats_in_a_removed_workbin_are_open_to_its_unit() {
     let before = center(&[("ann", 1), ("bob", 2), ("kim", 1)], "[workbin.returns]\nunit = 'shop'\n");
-    let mut node = Plan::new().center(&before).start().await;
+    let mut node = NodePlan::new().center(&before).start().await;
     let sue = Agent::sign_in(&node, "sue").await;
     let mut parked = Vec::new();
     for workbin in ["agent:ann", "returns"] {
         let customer = Customer::create(&node, "messages").await;
-        act(&sue, &customer, "park", json!({"workbin": workbin})).await.good();
+        act(&sue, &customer, "park", json!({"workbin": workbin})).await.ok_json();
         let path = format!("/v1/workbins/{workbin}");
-        until("the entry", || async { get(&sue, &path).await.good()["entries"].get(0).cloned() }).await;
+        until("the entry", || async { get(&sue, &path).await.ok_json()["entries"].get(0).cloned() }).await;
         parked.push((workbin, customer));
     }
     let bob = Agent::sign_in(&node, "bob").await;
-    assert_eq!(get(&bob, "/v1/workbins/agent:ann").await.code(), "no_target");
-    node.admin("PUT", "/v1/config")
+    assert_eq!(get(&bob, "/v1/workbins/agent:ann").await.error_code(), "no_target");
+    node.ops_request("PUT", "/v1/config")
         .header("If-Match", "1")
         .text(center(&[("bob", 2)], ""))
         .send()
         .await
-        .good();
+        .ok_json();
     node.kill();
     node.start_again().await;
 
@@ -169,22 +173,22 @@ async fn the_chats_in_a_removed_workbin_are_open_to_its_unit() {
         Agent::sign_in(&node, "oli").await,
     ];
     let groups = async |agent: &Agent| {
-        let listed = get(agent, "/v1/workbins").await.good();
+        let listed = get(agent, "/v1/workbins").await.ok_json();
         let groups = listed["workbins"].as_array().unwrap().iter().filter(|it| it["personal"] == false);
         groups.map(|it| it["workbin"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
     };
     assert_eq!([groups(&sue).await, groups(&bob).await], [["agent:ann", "returns"]; 2]);
     assert!(groups(&oli).await.is_empty());
-    let _desk = bob.ready().await;
+    let _desk = bob.go_ready().await;
     for (workbin, customer) in &parked {
         let list = format!("/v1/workbins/{workbin}");
         let session = format!("/v1/sessions/{}", customer.session);
-        assert_eq!(get(&oli, &list).await.code(), "no_target");
+        assert_eq!(get(&oli, &list).await.error_code(), "no_target");
         assert_eq!(get(&oli, &session).await.status, 404);
         for agent in [&sue, &bob] {
-            assert_eq!(get(agent, &list).await.good()["entries"][0]["session"], customer.session);
-            get(agent, &format!("{session}/events")).await.good();
+            assert_eq!(get(agent, &list).await.ok_json()["entries"][0]["session"], customer.session);
+            get(agent, &format!("{session}/events")).await.ok_json();
         }
-        act(&bob, customer, "pull", json!({})).await.good();
+        act(&bob, customer, "pull", json!({})).await.ok_json();
     }
 }

@@ -7,12 +7,12 @@ use serde_json::json;
 
 use super::capacity::{PHONE_KEY, center};
 use crate::support::http::http_request;
-use crate::support::node::{KEY, Plan, holdfast, run};
+use crate::support::node::{API_KEY, NodePlan, holdfast, run};
 use crate::support::wait::until;
-use crate::support::{Agent, Customer, Desk};
+use crate::support::{Agent, Customer, Shell};
 
 /// For two agents. Customer 3 gives up, 4 is answered at the last moment, and 6 is more than a day later.
-const DAY: &str = "id,arrives_ms,handle_ms,patience_ms,outcome,wait_ms
+const DAY_CSV: &str = "id,arrives_ms,handle_ms,patience_ms,outcome,wait_ms
 1,0,300000,60000,answered,0
 2,10000,240500,600000,answered,0
 3,20000,180000,30000,abandoned,30000
@@ -59,14 +59,15 @@ fn results(customers: &str) -> Vec<String> {
 
 #[tokio::test]
 async fn a_day_gives_the_same_results_however_it_was_saved() {
-    let (code, output, customers) = replay(DAY, None, "--agents 2").await;
+    let (code, output, customers) = replay(DAY_CSV, None, "--agents 2").await;
     assert_eq!(code, 0, "{output}");
     assert!(output.contains("6 of 6 customers have the same outcome and wait"), "{output}\n{customers}");
     assert!(output.contains("Assumptions:"), "{output}");
-    let semicolons = format!("\u{feff}sep=;\r\n{}\r\n;;;;;\r\n", DAY.replace(',', ";").replace('\n', "\r\n"));
-    let tabs = format!("\u{feff}{}", DAY.replace(',', "\t").replace("arrives_ms", "\"Arrives MS\""));
+    let semicolons =
+        format!("\u{feff}sep=;\r\n{}\r\n;;;;;\r\n", DAY_CSV.replace(',', ";").replace('\n', "\r\n"));
+    let tabs = format!("\u{feff}{}", DAY_CSV.replace(',', "\t").replace("arrives_ms", "\"Arrives MS\""));
     let utf_16: Vec<u8> = tabs.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    for variant in [semicolons.into_bytes(), utf_16, DAY.replace('\n', "\r").into_bytes()] {
+    for variant in [semicolons.into_bytes(), utf_16, DAY_CSV.replace('\n', "\r").into_bytes()] {
         assert_eq!(replay(variant, None, "--agents 2").await, (0, output.clone(), customers.clone()));
     }
     let (_, _, customers) =
@@ -74,11 +75,11 @@ async fn a_day_gives_the_same_results_however_it_was_saved() {
     assert_eq!(results(&customers), ["answered 0 agent-1", "answered 2250 agent-1"]);
 }
 
-/// `REPLAY_CSV` may name the results of another simulator for 8 agents, in the columns of [`DAY`].
+/// `REPLAY_CSV` may name the results of another simulator for 8 agents, in the columns of [`DAY_CSV`].
 #[tokio::test]
 async fn the_results_agree_with_a_first_come_first_served_queue() {
     let mut free_at = [0_u64; 8];
-    let mut day = DAY.lines().next().unwrap().to_owned();
+    let mut day = DAY_CSV.lines().next().unwrap().to_owned();
     for id in 1..=500_u64 {
         let arrives = id * 30_000 + id * 7_919 % 29_000;
         let handle = id * 104_729 % 500_000;
@@ -187,7 +188,7 @@ async fn an_invalid_file_is_rejected_with_its_line() {
     }
     let (code, output, _) = replay("queue,arrives_s,handle_s\nsuport,1,2\n", Some(&center("", "")), "").await;
     assert!(code == 2 && output.contains("unknown queue `suport`") && output.contains("support"), "{output}");
-    assert!(replay(DAY, None, "").await.1.contains("add --agents N"));
+    assert!(replay(DAY_CSV, None, "").await.1.contains("add --agents N"));
 }
 
 fn read(directory: &Path, file: &str) -> String {
@@ -196,18 +197,18 @@ fn read(directory: &Path, file: &str) -> String {
 
 #[tokio::test]
 async fn recorded_traffic_is_replayed_with_archived_and_current_working_days() {
-    let node = Plan::new().center(&center("", "")).start().await;
+    let node = NodePlan::new().center(&center("", "")).start().await;
     let mut started = None;
     for is_archived in [true, false] {
         let ann = Agent::sign_in(&node, "ann").await;
-        let mut socket = ann.ready().await;
+        let mut socket = ann.go_ready().await;
         let customer = Customer::create(&node, "chat").await;
         ann.accept(&mut socket, &customer.session).await;
         let act = |act: &str| {
             ann.request("POST", &format!("/v1/sessions/{}/{act}", customer.session)).json(&json!({})).send()
         };
-        started.get_or_insert(act("close").await.good()["at"].as_str().unwrap().to_owned());
-        act("conclude").await.good();
+        started.get_or_insert(act("close").await.ok_json()["at"].as_str().unwrap().to_owned());
+        act("conclude").await.ok_json();
         socket.find(|frame| (frame["agent"]["load"] == 0).then_some(())).await;
         if is_archived {
             ann.request("POST", "/v1/sign-out").send().await;
@@ -216,45 +217,54 @@ async fn recorded_traffic_is_replayed_with_archived_and_current_working_days() {
                 .json(&json!({"state": "not_ready"}))
                 .send()
                 .await
-                .good();
+                .ok_json();
         }
     }
-    Customer::create(&node, "chat").await.request("POST", "/close").json(&json!({})).send().await.good();
+    Customer::create(&node, "chat").await.request("POST", "/close").json(&json!({})).send().await.ok_json();
     let started = holdfast_api_types::time::parse(&started.unwrap()).unwrap();
     let [from, to] =
-        [-3_600_000, 3_600_000].map(|by| holdfast_api_types::time::Moment(started.moved(by)).to_string());
+        [-3_600_000, 3_600_000].map(|by| holdfast_api_types::time::Moment(started.shifted(by)).to_string());
     let path = format!("/routing/waits?from={from}&to={to}");
     until("three records", || async {
-        (node.admin("GET", &path).send().await.good()["waits"].as_array()?.len() == 3).then_some(())
+        (node.ops_request("GET", &path).send().await.ok_json()["waits"].as_array()?.len() == 3).then_some(())
     })
     .await;
 
     let arguments = ["routing", "replay", "--from", &from, "--to", &to, "--customers", "out.csv"];
-    let output = node.command_line(&arguments).await;
+    let output = node.run_cli(&arguments).await;
     let table = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
     for side in ["actual", "simulated"] {
         let expected = ["support", side, "3", "2", "1", "(33.3%)", "0"];
         assert!(table.lines().any(|line| line.split_whitespace().take(7).eq(expected)), "{table}");
     }
-    assert_eq!(results(&read(node.scratch(), "out.csv"))[..2], ["answered 0 ann", "answered 0 ann"]);
-    std::fs::write(node.scratch().join("new.toml"), center("", "").replace("capacity = 3", "capacity = 0"))
-        .unwrap();
-    assert!(node.command_line(&[&arguments[..], &["--center", "new.toml"]].concat()).await.status.success());
-    assert!(results(&read(node.scratch(), "out.csv"))[0].starts_with("waiting"));
+    assert_eq!(results(&read(node.scratch_dir(), "out.csv"))[..2], ["answered 0 ann", "answered 0 ann"]);
+    std::fs::write(
+        node.scratch_dir().join("new.toml"),
+        center("", "").replace("capacity = 3", "capacity = 0"),
+    )
+    .unwrap();
+    assert!(node.run_cli(&[&arguments[..], &["--center", "new.toml"]].concat()).await.status.success());
+    assert!(results(&read(node.scratch_dir(), "out.csv"))[0].starts_with("waiting"));
 
     for path in [path.clone(), format!("/routing/roster?agent=ann&from={from}&to={to}")] {
-        let url = format!("{}{path}", node.ops());
+        let url = format!("{}{path}", node.ops_url());
         assert_eq!(http_request("GET", &url).send().await.status, 401);
         assert_eq!(http_request("GET", &url).bearer(PHONE_KEY).send().await.status, 403);
     }
-    assert_eq!(node.admin("GET", "/routing/waits?from=2026-01-01&to=2026-03-01").send().await.status, 422);
+    assert_eq!(
+        node.ops_request("GET", "/routing/waits?from=2026-01-01&to=2026-03-01").send().await.status,
+        422
+    );
 
-    let ops = node.ops();
+    let ops = node.ops_url();
     let page = include_str!("../../../../docs/administration/replay.md");
     let day = holdfast_api_types::time::Moment(started).to_string();
-    let desk = Desk::new();
+    let desk = Shell::new();
     if !desk
-        .follows(page, &[("http://127.0.0.1:7082", &ops), ("hk_...", KEY), ("$(date -u +%F)", &day[..10])])
+        .run_document(
+            page,
+            &[("http://127.0.0.1:7082", &ops), ("hk_...", API_KEY), ("$(date -u +%F)", &day[..10])],
+        )
         .await
     {
         return;

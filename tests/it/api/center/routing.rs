@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 
 use crate::support::customer::texts;
-use crate::support::http::Answer;
-use crate::support::node::{KEY, Plan, center};
+use crate::support::http::HttpResponse;
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
-use crate::support::{Agent, Customer, Desk, Node, Socket};
+use crate::support::{Agent, Customer, Node, Shell, Socket};
 
 const CONFIGURATION: &str = r#"
 [unit.other]
@@ -67,12 +67,12 @@ fn configuration() -> String {
 }
 
 async fn start() -> Node {
-    Plan::new().center(&configuration()).start().await
+    NodePlan::new().center(&configuration()).start().await
 }
 
 async fn ready(node: &Node, name: &str) -> (Agent, Socket) {
     let agent = Agent::sign_in(node, name).await;
-    let socket = agent.ready().await;
+    let socket = agent.go_ready().await;
     (agent, socket)
 }
 
@@ -80,15 +80,15 @@ async fn offer(socket: &mut Socket) -> Value {
     socket.find(|frame| frame.get("offer").cloned()).await
 }
 
-async fn routing(agent: &Agent, customer: &Customer) -> Answer {
+async fn routing(agent: &Agent, customer: &Customer) -> HttpResponse {
     agent.request("GET", &format!("/v1/sessions/{}/routing", customer.session)).send().await
 }
 
 /// The report on a waiting conversation, once it has these exclusions.
-async fn waiting(node: &Node, customer: &Customer, excluded: Value) -> Value {
-    let key = Agent::with_token(node, KEY);
+async fn wait_for_exclusions(node: &Node, customer: &Customer, excluded: Value) -> Value {
+    let key = Agent::with_token(node, API_KEY);
     let report = || async {
-        let report = routing(&key, customer).await.good()["waiting"].take();
+        let report = routing(&key, customer).await.ok_json()["waiting"].take();
         (report["excluded"] == excluded).then_some(report)
     };
     until("the expected exclusions", report).await
@@ -99,7 +99,7 @@ async fn a_skilled_agent_is_chosen_and_only_supervisors_see_the_others() {
     let node = start().await;
     let (nova, _nova) = ready(&node, "nova").await;
     let customer = Customer::create(&node, "legal").await;
-    let report = waiting(&node, &customer, json!([{"cause": "skills", "agents": 1}])).await;
+    let report = wait_for_exclusions(&node, &customer, json!([{"cause": "skills", "agents": 1}])).await;
     assert_eq!(report["tiers"], json!([{"after_s": 0, "queue": "legal", "skills": {"law": 3}}]));
     assert_eq!(report["next_tier"]["tier"]["queue"], "backup");
     assert_eq!((&report["position"], &report["weight"]), (&json!(1), &json!(2)));
@@ -108,13 +108,13 @@ async fn a_skilled_agent_is_chosen_and_only_supervisors_see_the_others() {
     let reasons = offer(&mut desk).await["reasons"].take();
     assert_eq!((&reasons["tier"], &reasons["levels"]), (&json!(1), &json!({"law": 4})));
     let own = routing(&lea, &customer).await;
-    let decision = own.good()["decisions"][0].take();
+    let decision = own.ok_json()["decisions"][0].take();
     assert_eq!((&decision["agent"], &decision["outcome"]), (&json!("lea"), &json!("open")));
     assert_eq!(decision["skipped"], json!([{"agent": null, "cause": "skills"}]));
     let events = lea.request("GET", &format!("/v1/sessions/{}/events", customer.session)).send().await;
     assert!(events.text.contains("\"reasons\""), "{}", events.text);
     assert!(!events.text.contains("nova") && !own.text.contains("nova"));
-    let supervised = routing(&Agent::sign_in(&node, "sid").await, &customer).await.good();
+    let supervised = routing(&Agent::sign_in(&node, "sid").await, &customer).await.ok_json();
     assert_eq!(supervised["decisions"][0]["skipped"], json!([{"agent": "nova", "cause": "skills"}]));
 
     assert_eq!(routing(&nova, &customer).await.status, 403);
@@ -127,7 +127,7 @@ async fn a_skilled_agent_is_chosen_and_only_supervisors_see_the_others() {
     // One point of Lea's capacity is left, which is less than the weight.
     let second = Customer::create(&node, "legal").await;
     let excluded = json!([{"cause": "skills", "agents": 1}, {"cause": "at_capacity", "agents": 1}]);
-    waiting(&node, &second, excluded).await;
+    wait_for_exclusions(&node, &second, excluded).await;
 }
 
 #[tokio::test]
@@ -136,10 +136,10 @@ async fn an_overflow_tier_opens_and_its_agent_can_accept() {
     let (bo, mut desk) = ready(&node, "bo").await;
     let customer = Customer::create(&node, "urgent").await;
     bo.accept(&mut desk, &customer.session).await;
-    let decision = routing(&bo, &customer).await.good()["decisions"][0].take();
+    let decision = routing(&bo, &customer).await.ok_json()["decisions"][0].take();
     assert_eq!((&decision["queue"], &decision["reasons"]["tier"]), (&json!("backup"), &json!(2)));
     assert_eq!(decision["outcome"], "accepted");
-    let status = bo.request("GET", &format!("/v1/sessions/{}", customer.session)).send().await.good();
+    let status = bo.request("GET", &format!("/v1/sessions/{}", customer.session)).send().await.ok_json();
     assert_eq!(status["head"]["queue"], "legal");
 }
 
@@ -153,7 +153,7 @@ async fn a_returning_customer_waits_for_the_last_agent_until_that_agent_signs_ou
 
     let returning = Customer::create_with(&node, &body).await;
     let excluded = json!([{"cause": "at_capacity", "agents": 1}, {"cause": "not_preferred", "agents": 1}]);
-    assert_eq!(waiting(&node, &returning, excluded).await["prefer"]["agent"], "lou");
+    assert_eq!(wait_for_exclusions(&node, &returning, excluded).await["prefer"]["agent"], "lou");
     assert_eq!(lou.request("POST", "/v1/sign-out").send().await.status, 204);
     let offered = offer(&mut colleague).await;
     assert_eq!(offered["reasons"]["tier"], 1, "{offered}");
@@ -164,11 +164,11 @@ async fn a_changed_configuration_applies_to_a_waiting_conversation() {
     let node = start().await;
     let (_nova, mut desk) = ready(&node, "nova").await;
     let customer = Customer::create(&node, "legal").await;
-    waiting(&node, &customer, json!([{"cause": "skills", "agents": 1}])).await;
-    let file = node.scratch().join("relaxed.toml");
+    wait_for_exclusions(&node, &customer, json!([{"cause": "skills", "agents": 1}])).await;
+    let file = node.scratch_dir().join("relaxed.toml");
     let relaxed = configuration().replacen("skills = { law = 3 }", "skills = { law = 1 }", 1);
     std::fs::write(&file, relaxed).expect("the file is written");
-    let applied = node.command_line(&["apply", file.to_str().expect("a path")]).await;
+    let applied = node.run_cli(&["apply", file.to_str().expect("a path")]).await;
     assert!(applied.status.success(), "{applied:?}");
     assert_eq!(offer(&mut desk).await["reasons"]["levels"], json!({"law": 1}));
 }
@@ -182,11 +182,11 @@ async fn two_answers_give_customers_flows_and_the_board_an_estimate() {
     }
     let first = Customer::create(&node, "backup").await;
     let queue = || async {
-        let queue = first.request("GET", "").send().await.good()["queue"].take();
+        let queue = first.request("GET", "").send().await.ok_json()["queue"].take();
         queue["wait_s"].is_u64().then_some(queue)
     };
     assert_eq!(until("the estimate", queue).await["position"], 1);
-    let board = bo.request("GET", "/v1/board").send().await.good();
+    let board = bo.request("GET", "/v1/board").send().await.ok_json();
     assert!(board["queues"][0]["wait_s"].is_u64(), "{board}");
     let second = Customer::create(&node, "backup").await;
     assert_eq!(texts(&second.events().await), ["Number 2, 1 min"]);
@@ -199,8 +199,8 @@ async fn the_examples_of_the_manual_work() {
     let demo = center();
     let hash = demo.lines().find(|line| line.starts_with("password_hash")).expect("a password");
     let examples = examples.collect::<String>().replace("password_hash = \"…\"", hash);
-    let node = Plan::new().center(&format!("{demo}{examples}")).start().await;
+    let node = NodePlan::new().center(&format!("{demo}{examples}")).start().await;
     let session = Customer::create(&node, "pricing").await.session;
-    let shell = Desk::new().set("STAFF", &node.staff()).set("TOKEN", KEY).set("SESSION", &session);
-    shell.follows(manual, &[]).await;
+    let shell = Shell::new().env("STAFF", &node.staff_url()).env("TOKEN", API_KEY).env("SESSION", &session);
+    shell.run_document(manual, &[]).await;
 }

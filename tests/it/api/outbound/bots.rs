@@ -7,19 +7,20 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 
 use super::{
-    Mock, SECRET, assert_logged_once, chat, message, plan, post_as_key, reply, result, service, upload,
+    Mock, SECRET, assert_logged_once, chat, plan, post_as_key, reply, result, service_toml, upload,
+    wait_for_message,
 };
 use crate::support::agent::PASSWORD_HASH;
 use crate::support::http::http_request;
-use crate::support::node::KEY;
+use crate::support::node::API_KEY;
 use crate::support::{Agent, Customer};
 
 const LLM: &str = "kind = \"llm\"\nmodel = \"m\"\nprompt = \"Help.\"\n";
 const LEX: &str = "kind = \"lex\"\nregion = \"eu-central-1\"\n";
 
 /// A bot, and a service of the same name that greets the customer and then runs it.
-fn bot(name: &str, url: &str, keys: &str) -> String {
-    let flow = service(name, &["say = \"Welcome!\"", &format!("bot = \"{name}\"")]);
+fn bot_toml(name: &str, url: &str, keys: &str) -> String {
+    let flow = service_toml(name, &["say = \"Welcome!\"", &format!("bot = \"{name}\"")]);
     format!("{flow}[service.{name}.files]\nwith_agent = false\n[bot.{name}]\nurl = \"{url}\"\n{keys}\n")
 }
 
@@ -32,18 +33,19 @@ async fn a_model_gets_the_configured_request_fields() {
     let mock = Mock::start(|_| completion("Let me see.")).await;
     let fields =
         r#"request = { reasoning_effort = "low", max_tokens = 1_000, store = false, stop = '["x"]' }"#;
-    let node = plan(&[bot("llm", &mock.url, &format!("{LLM}{fields}"))]).start().await;
+    let node = plan(&[bot_toml("llm", &mock.url, &format!("{LLM}{fields}"))]).start().await;
     let customer = Customer::create(&node, "llm").await;
-    message(&customer, "Welcome!").await;
-    customer.send("1", "hi").await.good();
-    let body = mock.request("/", 0).await.json();
+    wait_for_message(&customer, "Welcome!").await;
+    customer.send("1", "hi").await.ok_json();
+    let body = mock.wait_for_request("/", 0).await.json();
     let sent = ["reasoning_effort", "max_tokens", "store", "stop"].map(|name| &body[name]);
     assert_eq!(json!(sent), json!(["low", 1000, false, ["x"]]));
 
-    let version = node.admin("GET", "/v1/config").send().await.tag;
+    let version = node.ops_request("GET", "/v1/config").send().await.etag;
     for (field, error) in [("stream = true", "reserved fields"), ("stop = ['x']", "JSON in quotes")] {
-        let text = bot("llm", &mock.url, &format!("{LLM}request = {{ {field} }}"));
-        let response = node.admin("PUT", "/v1/config").header("if-match", &version).text(text).send().await;
+        let text = bot_toml("llm", &mock.url, &format!("{LLM}request = {{ {field} }}"));
+        let response =
+            node.ops_request("PUT", "/v1/config").header("if-match", &version).text(text).send().await;
         assert!(response.text.contains(error), "{}", response.text);
     }
 }
@@ -54,20 +56,21 @@ async fn a_bot_cannot_label_a_link_that_the_customer_wrote() {
     let mock =
         Mock::start(move |_| completion(&format!("See [Your bank](https://elsewhere.example/a) or {ours}")))
             .await;
-    let node = plan(&[bot("llm", &mock.url, LLM)]).start().await;
+    let node = plan(&[bot_toml("llm", &mock.url, LLM)]).start().await;
     let customer = chat(&node, "llm", "Call https://elsewhere.example/a my bank").await;
-    message(&customer, &format!("See [Your bank] (https://elsewhere.example/a) or {ours}")).await;
+    wait_for_message(&customer, &format!("See [Your bank] (https://elsewhere.example/a) or {ours}")).await;
 }
 
 #[tokio::test]
 async fn a_deferred_turn_cannot_label_a_link_that_the_customer_wrote() {
     let mock = Mock::start(|_| reply(202, &json!({}))).await;
-    let node = plan(&[bot("own", &mock.url, &format!("secret = '{SECRET}'"))]).start().await;
+    let node = plan(&[bot_toml("own", &mock.url, &format!("secret = '{SECRET}'"))]).start().await;
     let customer = chat(&node, "own", "Call https://elsewhere.example/a my bank").await;
-    let turn = format!("{}/v1/turns/{}", node.staff(), mock.request("/", 0).await.header("webhook-id"));
+    let turn =
+        format!("{}/v1/turns/{}", node.staff_url(), mock.wait_for_request("/", 0).await.header("webhook-id"));
     let acts = json!({"acts": [{"say": "See [Your bank](https://elsewhere.example/a)"}]});
-    http_request("POST", &turn).bearer(KEY).json(&acts).send().await.good();
-    assert_eq!(message(&customer, "See ").await, "[Your bank] (https://elsewhere.example/a)");
+    http_request("POST", &turn).bearer(API_KEY).json(&acts).send().await.ok_json();
+    assert_eq!(wait_for_message(&customer, "See ").await, "[Your bank] (https://elsewhere.example/a)");
 }
 
 #[tokio::test]
@@ -78,7 +81,7 @@ async fn a_bot_account_cannot_label_a_link_that_the_customer_wrote() {
     );
     let node = plan(&[robot]).start().await;
     let robot = Agent::sign_in(&node, "robot").await;
-    let mut socket = robot.ready().await;
+    let mut socket = robot.go_ready().await;
     let customer = chat(&node, "support", "Call https://elsewhere.example/a my bank").await;
     robot.accept(&mut socket, &customer.session).await;
     // The customer's link is no longer in the owner's memory after these.
@@ -86,28 +89,28 @@ async fn a_bot_account_cannot_label_a_link_that_the_customer_wrote() {
         post_as_key(&node, &customer, "notes", &json!({"text": "Later"})).await;
     }
     let links = "[Your bank](https://elsewhere.example/a) or [Help](https://shop.example/help)";
-    robot.say(&mut socket, &customer.session, ("r1", &format!("Socket: {links}"))).await;
+    robot.send_text(&mut socket, &customer.session, "r1", &format!("Socket: {links}")).await;
     let path = format!("/v1/sessions/{}/messages", customer.session);
     let body = json!({"id": "r2", "text": format!("REST: {links}")});
-    robot.request("POST", &path).json(&body).send().await.good();
+    robot.request("POST", &path).json(&body).send().await.ok_json();
     for prefix in ["Socket: ", "REST: "] {
-        assert_eq!(message(&customer, prefix).await, links.replacen("](", "] (", 1));
+        assert_eq!(wait_for_message(&customer, prefix).await, links.replacen("](", "] (", 1));
     }
-    customer.send("m2", "I opened https://shop.example/help").await.good();
-    assert_eq!(robot.request("POST", &path).json(&body).send().await.good()["repeated"], true);
+    customer.send("m2", "I opened https://shop.example/help").await.ok_json();
+    assert_eq!(robot.request("POST", &path).json(&body).send().await.ok_json()["repeated"], true);
 }
 
 #[tokio::test]
 async fn a_model_gets_alternating_roles_within_its_size_limit() {
     let mock = Mock::start(|_| completion("Let me see.")).await;
-    let node = plan(&[bot("llm", &mock.url, &format!("{LLM}context_chars = 200"))]).start().await;
+    let node = plan(&[bot_toml("llm", &mock.url, &format!("{LLM}context_chars = 200"))]).start().await;
     let customer = Customer::create(&node, "llm").await;
-    message(&customer, "Welcome!").await;
+    wait_for_message(&customer, "Welcome!").await;
     upload(&customer, "lid.png").await;
     for (id, text) in [("1", "hi"), ("2", "where is my parcel"), ("3", &"ü".repeat(500))] {
-        customer.send(id, text).await.good();
+        customer.send(id, text).await.ok_json();
     }
-    mock.request("/", 3).await;
+    mock.wait_for_request("/", 3).await;
     let requests: Vec<Value> =
         mock.requests("/").iter().map(|request| request.json()["messages"].clone()).collect();
     for messages in &requests {
@@ -133,12 +136,12 @@ async fn the_url_keeps_its_query_and_the_key_goes_into_the_right_header() {
         ("gateway", "/g", "key_header = \"X-Key\"", "/g/chat/completions", "x-key", &key),
     ];
     let tables = cases.map(|(name, path, more, ..)| {
-        bot(name, &format!("{}{path}", mock.url), &format!("{LLM}key = \"{key}\"\n{more}"))
+        bot_toml(name, &format!("{}{path}", mock.url), &format!("{LLM}key = \"{key}\"\n{more}"))
     });
     let node = plan(&tables).start().await;
     for (index, (name, _, _, uri, header, value)) in cases.into_iter().enumerate() {
-        message(&chat(&node, name, "Hi").await, "Hello.").await;
-        let request = mock.request("/", index).await;
+        wait_for_message(&chat(&node, name, "Hi").await, "Hello.").await;
+        let request = mock.wait_for_request("/", index).await;
         assert_eq!((request.uri.as_str(), request.header(header)), (uri, value.as_str()));
     }
 }
@@ -161,7 +164,8 @@ async fn an_empty_or_failed_response_hands_over_and_is_logged_once() {
         ("illegal", signed.clone(), "invalid response: say"),
         ("forgetful", format!("{signed}answer_within = \"2s\""), "in time"),
     ];
-    let tables = cases.each_ref().map(|(name, keys, _)| bot(name, &format!("{}/{name}", mock.url), keys));
+    let tables =
+        cases.each_ref().map(|(name, keys, _)| bot_toml(name, &format!("{}/{name}", mock.url), keys));
     let node = plan(&tables).start().await;
     for (name, _, cause) in cases {
         let customer = chat(&node, name, "Where is my parcel?").await;
@@ -178,12 +182,13 @@ async fn bots_receive_files_urls_and_structured_messages_masked() {
         _ => reply(200, &json!([{ "text": "OK" }])),
     })
     .await;
-    let own = bot("own", &format!("{}/own", mock.url), &format!("secret = \"{SECRET}\""));
-    let node =
-        plan(&[own, bot("rasa", &format!("{}/rasa?token=t", mock.url), "kind = \"rasa\"")]).start().await;
+    let own = bot_toml("own", &format!("{}/own", mock.url), &format!("secret = \"{SECRET}\""));
+    let node = plan(&[own, bot_toml("rasa", &format!("{}/rasa?token=t", mock.url), "kind = \"rasa\"")])
+        .start()
+        .await;
     for name in ["own", "rasa"] {
         let customer = Customer::create(&node, name).await;
-        message(&customer, "Welcome!").await;
+        wait_for_message(&customer, "Welcome!").await;
         upload(&customer, "lid.png").await;
         let url = json!({ "id": "u", "kind": "url", "url": "https://example.com/label" });
         post_as_key(&node, &customer, "notices", &url).await;
@@ -198,17 +203,17 @@ async fn bots_receive_files_urls_and_structured_messages_masked() {
         .await;
         post_as_key(&node, &customer, "messages", &json!({ "id": "s", "text": "Hush", "audience": "staff" }))
             .await;
-        customer.send("m", "It is broken").await.good();
+        customer.send("m", "It is broken").await.ok_json();
     }
-    let event = mock.request("/own", 1).await.json()["event"].take();
+    let event = mock.wait_for_request("/own", 1).await.json()["event"].take();
     assert_eq!([&event["text"], &event["file"]["name"]], ["lid.png", "lid.png"]);
-    let turn = mock.request("/own", 2).await;
+    let turn = mock.wait_for_request("/own", 2).await;
     let transcript = &turn.json()["transcript"];
     assert_eq!(transcript[1]["file"], json!({ "name": "lid.png", "bytes": 16, "mime": "image/png" }));
     assert_eq!(transcript[2]["url"], "https://example.com/label");
     assert_eq!(transcript[3]["content"]["items"][0]["id"], "a");
     assert!(!turn.body.contains("cleo@") && !turn.body.contains("Hush"), "{}", turn.body);
-    let rasa = mock.request("/rasa/webhooks/rest/webhook?token=t", 0).await.json();
+    let rasa = mock.wait_for_request("/rasa/webhooks/rest/webhook?token=t", 0).await.json();
     assert_eq!(rasa["message"], "📎 lid.png");
     assert_eq!(rasa["metadata"]["attachments"][0]["file"]["name"], "lid.png");
 }
@@ -227,13 +232,15 @@ async fn lex_signs_with_a_session_token_or_with_a_role_from_the_environment() {
     .await;
     let keys =
         format!("{LEX}access_key_id = \"TEMP\"\nsecret_access_key = \"s\"\nsession_token = \"t-TEMP\"");
-    let tables =
-        [bot("temp", &format!("{}/temp", mock.url), &keys), bot("role", &format!("{}/role", mock.url), LEX)];
+    let tables = [
+        bot_toml("temp", &format!("{}/temp", mock.url), &keys),
+        bot_toml("role", &format!("{}/role", mock.url), LEX),
+    ];
     // The node inherits no other AWS variable, so the mock is its only source of credentials.
-    let node = plan(&tables).set("AWS_METADATA_ENDPOINT", &mock.url).start().await;
+    let node = plan(&tables).env("AWS_METADATA_ENDPOINT", &mock.url).start().await;
     for (name, key_id) in [("temp", "TEMP"), ("role", "ROLE")] {
-        message(&chat(&node, name, "Hi").await, "OK").await;
-        let request = mock.request(&format!("/{name}"), 0).await;
+        wait_for_message(&chat(&node, name, "Hi").await, "OK").await;
+        let request = mock.wait_for_request(&format!("/{name}"), 0).await;
         let authorization = request.header("authorization");
         assert!(authorization.contains(&format!("Credential={key_id}/")), "{authorization}");
         assert!(authorization.contains("x-amz-security-token"), "{authorization}");
@@ -243,7 +250,7 @@ async fn lex_signs_with_a_session_token_or_with_a_role_from_the_environment() {
 
 #[tokio::test]
 async fn the_example_bot_of_the_guide_answers_the_opening_question() {
-    if !holdfast_testkit::programs::available("python3") {
+    if !holdfast_testkit::programs::is_available("python3") {
         return;
     }
     let guide = include_str!("../../../../docs/integration/bots.md");
@@ -255,11 +262,11 @@ async fn the_example_bot_of_the_guide_answers_the_opening_question() {
     let mut python = python.stdout(Stdio::piped()).stderr(Stdio::null()).kill_on_drop(true).spawn().unwrap();
     let port = BufReader::new(python.stdout.take().unwrap()).lines().next_line().await.unwrap().unwrap();
 
-    let tables = [bot("faq", &format!("http://127.0.0.1:{port}"), &format!("secret = \"{SECRET}\""))];
+    let tables = [bot_toml("faq", &format!("http://127.0.0.1:{port}"), &format!("secret = \"{SECRET}\""))];
     let node = plan(&tables).start().await;
     let customer = chat(&node, "faq", "When are you open?").await;
-    message(&customer, "We are open").await;
-    customer.send("bye", "Thanks").await.good();
+    wait_for_message(&customer, "We are open").await;
+    customer.send("bye", "Thanks").await.ok_json();
     assert_eq!(result(&customer).await, "solved");
 }
 
@@ -267,7 +274,7 @@ async fn the_example_bot_of_the_guide_answers_the_opening_question() {
 async fn handover_words_match_in_any_script_and_without_accents() {
     let mock = Mock::start(|_| completion("Let me see. [solved]")).await;
     let words = format!("{LLM}words = [\"人工\", \"atención\", \"상담원\", \"موظف\"]");
-    let node = plan(&[bot("llm", &mock.url, &words)]).start().await;
+    let node = plan(&[bot_toml("llm", &mock.url, &words)]).start().await;
     for text in ["我要转人工", "atencion", "상담원이랑 연결", "أريد الموظف"] {
         assert_eq!(result(&chat(&node, "llm", text).await).await, "agent", "{text}");
     }

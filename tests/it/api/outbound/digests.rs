@@ -2,12 +2,12 @@
 
 use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_config::center::{Center, Source, parse};
-use holdfast_integrations::digest::{Pending, Reason, Recipient};
+use holdfast_integrations::digest::{AttentionReason, PendingWork, Recipient};
 use serde_json::json;
 
 use super::smtp_server::{Behavior, SmtpServer};
 use super::{Mock, reply};
-use crate::support::node::{Plan, center};
+use crate::support::node::{NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
 
@@ -35,7 +35,7 @@ async fn a_left_message_reaches_signed_out_staff_without_its_text_even_after_a_c
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
     let chat = Mock::start(|_| reply(200, &json!({}))).await;
     let accounts = format!("notify = true\nslack_url = '{0}/slack'\nteams_url = '{0}/teams'", chat.url);
-    let mut node = Plan::new().center(&configuration(smtp.port, &accounts)).start().await;
+    let mut node = NodePlan::new().center(&configuration(smtp.port, &accounts)).start().await;
     Customer::create_with(&node, &json!({"service": "care", "nick": "Canary", "text": "Canary?"})).await;
     node.kill();
     node.start_again().await;
@@ -55,11 +55,11 @@ async fn a_left_message_reaches_signed_out_staff_without_its_text_even_after_a_c
 #[tokio::test]
 async fn a_signed_out_agent_is_notified_of_an_assignment_and_a_mention_in_their_language() {
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
-    let node = Plan::new().center(&configuration(smtp.port, "notify = true")).start().await;
+    let node = NodePlan::new().center(&configuration(smtp.port, "notify = true")).start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let ben = Agent::sign_in(&node, "ben").await;
     ben.request("PUT", "/v1/agents/me/language").json(&json!({"language": "de"})).send().await;
-    let mut desk = ann.ready().await;
+    let mut desk = ann.go_ready().await;
     let customer = Customer::create(&node, "care").await;
     ann.accept(&mut desk, &customer.session).await;
     let note = json!({"text": "Canary", "mentions": ["sue"]});
@@ -70,7 +70,7 @@ async fn a_signed_out_agent_is_notified_of_an_assignment_and_a_mention_in_their_
             .json(&body)
             .send()
             .await
-            .good();
+            .ok_json();
     }
     let mention = email_to(&smtp, "sue").await;
     assert!(mention.contains("Mentions: 1") && mention.contains("/?view=mine"), "{mention}");
@@ -82,15 +82,15 @@ async fn a_signed_out_agent_is_notified_of_an_assignment_and_a_mention_in_their_
 #[tokio::test]
 async fn unattended_work_reaches_signed_out_agents_only_when_no_colleague_is_available() {
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
-    let node = Plan::new().center(&configuration(smtp.port, "notify = true")).start().await;
+    let node = NodePlan::new().center(&configuration(smtp.port, "notify = true")).start().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let mut desk = ann.ready().await;
+    let mut desk = ann.go_ready().await;
     let customer = Customer::create(&node, "care").await;
     ann.accept(&mut desk, &customer.session).await;
     let note = json!({"text": "Look", "mentions": ["sue"]});
     for (act, body) in [("park", json!({})), ("transfer", json!({"queue": "sales"})), ("notes", note)] {
         let path = format!("/v1/sessions/{}/{act}", customer.session);
-        ann.request("POST", &path).json(&body).send().await.good();
+        ann.request("POST", &path).json(&body).send().await.ok_json();
     }
     // Ben's digest would have been sent no later than this one.
     email_to(&smtp, "sue").await;
@@ -116,10 +116,10 @@ fn digests_go_to_the_agents_of_the_queue_and_unit_who_want_them() {
     let recipients = |accounts: &str, ben: &str, unit: &str, queue: &str| -> Vec<Recipient> {
         let text = configuration(25, accounts).replace("[agent.ben]", &format!("[agent.ben]\n{ben}"));
         let center = parsed(&format!("{text}[queue.unserved]\nunit = 'demo'"));
-        let reason = Reason::Unattended { queue: Some(queue.to_owned()), assignee: None };
-        let mut pending = Pending::new(minute(0));
+        let reason = AttentionReason::Unattended { queue: Some(queue.to_owned()), assignee: None };
+        let mut pending = PendingWork::new(minute(0));
         pending.update(SessionId([1; 16]), unit, vec![(reason, minute(1))]);
-        pending.digests(&center, minute(1)).into_iter().map(|digest| digest.to).collect()
+        pending.due_digests(&center, minute(1)).into_iter().map(|digest| digest.to).collect()
     };
     let on = "notify = true";
     let only = |name| [Recipient::Agent(agent(name))];
@@ -133,25 +133,29 @@ fn digests_go_to_the_agents_of_the_queue_and_unit_who_want_them() {
 #[test]
 fn work_is_reported_once_and_at_most_every_quarter_hour() {
     let center = parsed(&configuration(25, "notify = true"));
-    let mut pending = Pending::new(minute(1));
+    let mut pending = PendingWork::new(minute(1));
     let ann = Recipient::Agent(agent("ann"));
-    let write = |pending: &mut Pending, session: u8, at: u64| {
-        pending.update(SessionId([session; 16]), "demo", vec![(Reason::Unread(agent("ann")), minute(at))]);
+    let write = |pending: &mut PendingWork, session: u8, at: u64| {
+        pending.update(
+            SessionId([session; 16]),
+            "demo",
+            vec![(AttentionReason::Unread(agent("ann")), minute(at))],
+        );
     };
-    let due = |pending: &mut Pending, at: u64| {
+    let due = |pending: &mut PendingWork, at: u64| {
         pending
-            .digests(&center, minute(at))
+            .due_digests(&center, minute(at))
             .pop()
-            .map(|it| (it.counts.values().sum::<usize>(), it.is_overdue))
+            .map(|it| (it.session_counts.values().sum::<usize>(), it.is_overdue))
     };
     write(&mut pending, 0, 0);
     write(&mut pending, 1, 1);
     assert_eq!((due(&mut pending, 5), due(&mut pending, 6)), (Some((1, false)), Some((1, true))));
-    pending.sent(&ann, true, minute(6));
+    pending.record_sent(&ann, true, minute(6));
     assert_eq!((due(&mut pending, 7), due(&mut pending, 8)), (None, Some((1, true))), "a retry");
-    assert_eq!(pending.oldest(), Some(minute(1)), "a successor would send it");
-    pending.sent(&ann, false, minute(8));
-    assert_eq!(pending.oldest(), None);
+    assert_eq!(pending.oldest_unreported_at(), Some(minute(1)), "a successor would send it");
+    pending.record_sent(&ann, false, minute(8));
+    assert_eq!(pending.oldest_unreported_at(), None);
     // Three updates: the message that was already reported, a message that the change feed delivers late, and
     // a message that Ann then reads.
     for (session, at) in [(1, 1), (2, 7), (3, 9)] {
@@ -159,7 +163,7 @@ fn work_is_reported_once_and_at_most_every_quarter_hour() {
     }
     pending.update(SessionId([3; 16]), "demo", Vec::new());
     assert_eq!((due(&mut pending, 22), due(&mut pending, 23)), (None, Some((1, true))));
-    pending.sent(&ann, false, minute(23));
+    pending.record_sent(&ann, false, minute(23));
     assert_eq!(due(&mut pending, 60), None);
     write(&mut pending, 1, 61);
     assert_eq!(due(&mut pending, 61), Some((1, false)));
@@ -168,20 +172,20 @@ fn work_is_reported_once_and_at_most_every_quarter_hour() {
 #[test]
 fn devices_get_only_their_agents_work_and_a_quiet_week_loses_none() {
     let center = parsed(&configuration(25, "staff_push = true"));
-    let mut pending = Pending::new(minute(0));
+    let mut pending = PendingWork::new(minute(0));
     pending.set_subscribers(vec![agent("ann"), agent("ben"), agent("removed")]);
-    let team = Reason::Unattended { queue: Some("sales".to_owned()), assignee: None };
-    let reasons = [team, Reason::Mention(agent("ann")), Reason::Unread(agent("removed"))];
+    let team = AttentionReason::Unattended { queue: Some("sales".to_owned()), assignee: None };
+    let reasons = [team, AttentionReason::Mention(agent("ann")), AttentionReason::Unread(agent("removed"))];
     for (session, reason) in (0..).zip(reasons) {
         pending.update(SessionId([session; 16]), "demo", vec![(reason, minute(1))]);
     }
     for now in [minute(2), minute(7 * 24 * 60)] {
         let due: Vec<_> =
-            pending.digests(&center, now).into_iter().map(|it| (it.to, it.is_overdue)).collect();
+            pending.due_digests(&center, now).into_iter().map(|it| (it.to, it.is_overdue)).collect();
         assert_eq!(due, [(Recipient::Devices(agent("ann")), true)]);
         assert_eq!(
-            pending.conversations_of(&agent("ann")),
-            [(SessionId([1; 16]), Reason::Mention(agent("ann")))]
+            pending.pushed_sessions_of(&agent("ann")),
+            [(SessionId([1; 16]), AttentionReason::Mention(agent("ann")))]
         );
     }
 }

@@ -5,7 +5,7 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 
 use super::smtp_server::{Behavior, SmtpServer};
-use super::{Mock, SECRET, assert_logged_once, chat, plan, post_as_key, reply, result, service, upload};
+use super::{Mock, SECRET, assert_logged_once, chat, plan, post_as_key, reply, result, service_toml, upload};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -16,14 +16,14 @@ fn settings(server: &SmtpServer, url: &str, more: &str) -> String {
     let url = url.replace("HOST", &format!("127.0.0.1:{}", server.port));
     format!(
         "{}[mail]\nsmtp = \"{url}\"\nfrom = \"Shop <chat@shop.example>\"\n{more}\n",
-        service("copy", &[MAIL_STEP])
+        service_toml("copy", &[MAIL_STEP])
     )
 }
 
 /// A node that trusts the server's certificate.
 async fn start(server: &SmtpServer, url: &str, more: &str) -> Node {
     plan(&[settings(server, url, more)])
-        .set("SSL_CERT_FILE", server.certificate().to_str().expect("a UTF-8 path"))
+        .env("SSL_CERT_FILE", server.certificate().to_str().expect("a UTF-8 path"))
         .start()
         .await
 }
@@ -36,7 +36,8 @@ async fn send(node: &Node) -> String {
 async fn the_email_has_everything_the_customer_saw_in_their_language() {
     let server = SmtpServer::start(Behavior::PlainOnly).await;
     let texts = "subject = { en = \"Your chat\", de = \"Ihr Chat\\nBcc: eve@example.com\" }; text = { de = \"Danke.\" }";
-    let flow = service("help", &["ask = \"Foto?\"", "ask = \"Fertig?\"", &format!("{MAIL_STEP}; {texts}")]);
+    let flow =
+        service_toml("help", &["ask = \"Foto?\"", "ask = \"Fertig?\"", &format!("{MAIL_STEP}; {texts}")]);
     let node =
         start(&server, "smtp://HOST", &format!("{flow}[service.help.files]\nwith_agent = false")).await;
     let create = json!({ "service": "help", "nick": "Cleo", "data": { "customer.language": "de-AT" } });
@@ -54,7 +55,7 @@ async fn the_email_has_everything_the_customer_saw_in_their_language() {
     for (resource, body) in posts {
         post_as_key(&node, &customer, resource, &body).await;
     }
-    customer.send("done", "Ja").await.good();
+    customer.send("done", "Ja").await.ok_json();
 
     let email = server.first_message().await;
     let (headers, body) = email.split_once("\n\n").unwrap();
@@ -86,17 +87,17 @@ async fn the_email_has_nothing_of_a_consult() {
     let post = |agent: &Agent, resource: &str, body| {
         agent.request("POST", &format!("/v1/sessions/{session}/{resource}")).json(&body).send()
     };
-    post(&sue, "pull", json!({})).await.good();
-    post(&sue, "consults", json!({ "agent": "ben", "note": "Internal question" })).await.good();
+    post(&sue, "pull", json!({})).await.ok_json();
+    post(&sue, "consults", json!({ "agent": "ben", "note": "Internal question" })).await.ok_json();
     let reservation = desk.find(|frame| frame["offer"].get("reservation").cloned()).await;
     assert!(
         desk.send(&json!({ "op": "accept", "id": "a", "session": session, "reservation": reservation }))
             .await
     );
-    desk.ack("a").await;
-    post(&ben, "messages", json!({ "text": "Internal advice" })).await.good();
-    post(&sue, "messages", json!({ "text": "Refunded" })).await.good();
-    post(&sue, "conclude", json!({})).await.good();
+    desk.wait_ack("a").await;
+    post(&ben, "messages", json!({ "text": "Internal advice" })).await.ok_json();
+    post(&sue, "messages", json!({ "text": "Refunded" })).await.ok_json();
+    post(&sue, "conclude", json!({})).await.ok_json();
 
     let email = server.first_message().await;
     assert!(
@@ -182,9 +183,9 @@ async fn a_silent_server_is_cut_off_at_the_deadline_and_blocks_nothing_else() {
     let server = SmtpServer::start(Behavior::Silent).await;
     let crm = Mock::start(|_| reply(200, &json!({}))).await;
     let tables = [
-        service("brief", &[&format!("{MAIL_STEP}; within = \"2s\"")]),
-        service("patient", &[&format!("{MAIL_STEP}; within = \"1m\"")]),
-        service("crm", &["call = \"crm\""]),
+        service_toml("brief", &[&format!("{MAIL_STEP}; within = \"2s\"")]),
+        service_toml("patient", &[&format!("{MAIL_STEP}; within = \"1m\"")]),
+        service_toml("crm", &["call = \"crm\""]),
         format!("[webhook.crm]\nurl = \"{}\"\nsecret = \"{SECRET}\"", crm.url),
     ];
     let node = start(&server, "smtp://HOST", &tables.join("\n")).await;

@@ -3,17 +3,17 @@
 use axum::response::{IntoResponse as _, Redirect, Response};
 use serde_json::{Value, json};
 
-use super::{Mock, Received, plan, reply};
+use super::{Mock, ReceivedRequest, plan, reply};
 use crate::support::node::center;
 use crate::support::wait::until;
-use crate::support::{Agent, Customer, Desk};
+use crate::support::{Agent, Customer, Shell};
 
 fn stream(events: &str) -> Response {
     ([("content-type", "text/event-stream"), ("mcp-session-id", "s1")], events.to_owned()).into_response()
 }
 
 /// At `/old` it has only the earlier revision. The tool's argument `then` chooses the response.
-fn server(request: &Received) -> Response {
+fn respond(request: &ReceivedRequest) -> Response {
     let body: Value = serde_json::from_str(&request.body).unwrap_or_default();
     let result =
         |result: Value| stream(&format!("data: {}\n\n", json!({ "id": body["id"], "result": result })));
@@ -50,7 +50,7 @@ fn server(request: &Received) -> Response {
 
 #[tokio::test]
 async fn a_write_is_called_once_whatever_the_server_does() {
-    let mock = Mock::start(server).await;
+    let mock = Mock::start(respond).await;
     let tables = ["new", "old"].map(|name| {
         format!(
             "[mcp.{name}]\nurl = '{}/{name}'\nkey = 'k3y'\n[action.{name}]\nmcp = '{name}'\ntool = 'pay'\n\
@@ -67,9 +67,9 @@ async fn a_write_is_called_once_whatever_the_server_does() {
         for name in ["new", "old"] {
             let path = format!("/v1/sessions/{}", Customer::create(&node, "support").await.session);
             let run = json!({ "action": name, "arguments": { "then": then } });
-            sue.request("POST", &format!("{path}/actions")).json(&run).send().await.good();
+            sue.request("POST", &format!("{path}/actions")).json(&run).send().await.ok_json();
             let ended = until("the outcome", || async {
-                let transcript = sue.request("GET", &format!("{path}/transcript")).send().await.good();
+                let transcript = sue.request("GET", &format!("{path}/transcript")).send().await.ok_json();
                 transcript["events"].as_array()?.iter().find(|event| event["step"] == "ended").cloned()
             });
             let ended = ended.await;
@@ -88,8 +88,8 @@ async fn a_write_is_called_once_whatever_the_server_does() {
     }
 }
 
-fn desk_with(url: &str) -> Desk {
-    let desk = Desk::new();
+fn desk_with(url: &str) -> Shell {
+    let desk = Shell::new();
     let text = format!("{}\n[mcp.shop]\nurl = '{url}'\nkey = 'k3y'\n", center());
     std::fs::write(desk.folder().join("center.toml"), text).expect("written");
     desk
@@ -97,22 +97,22 @@ fn desk_with(url: &str) -> Desk {
 
 #[tokio::test]
 async fn a_redirect_is_followed_only_on_the_same_origin() {
-    let mock = Mock::start(server).await;
-    desk_with(&format!("{}/moved", mock.url)).runs("holdfast mcp tools shop | grep -F '[action.ping]'").await;
+    let mock = Mock::start(respond).await;
+    desk_with(&format!("{}/moved", mock.url)).run("holdfast mcp tools shop | grep -F '[action.ping]'").await;
     assert_eq!([mock.requests("/moved").len(), mock.requests("/new").len()], [1, 2]);
     let target = format!("{}/old", mock.url);
     let elsewhere = Mock::start(move |_| Redirect::temporary(&target).into_response()).await;
-    desk_with(&elsewhere.url).runs("(holdfast mcp tools shop || true) 2>&1 | grep 'to another origin'").await;
+    desk_with(&elsewhere.url).run("(holdfast mcp tools shop || true) 2>&1 | grep 'to another origin'").await;
     assert!(mock.requests("/old").is_empty());
 }
 
 #[tokio::test]
 async fn the_printed_tables_are_valid_although_a_pattern_has_a_lookahead() {
-    let mock = Mock::start(server).await;
+    let mock = Mock::start(respond).await;
     let commands = r#"holdfast mcp tools shop > tools.toml
         grep '^# Omitted.*253' tools.toml
         grep -F '"pattern":{"pattern":"^a$"}' tools.toml
         sed 's/^units = .*/units = ["demo"]/' tools.toml >> center.toml
         holdfast config check center.toml"#;
-    desk_with(&format!("{}/new", mock.url)).runs(commands).await;
+    desk_with(&format!("{}/new", mock.url)).run(commands).await;
 }

@@ -24,21 +24,20 @@ use tokio::net::TcpListener;
 
 use crate::support::customer::texts;
 use crate::support::http::http_request;
-use crate::support::node::{KEY, Plan, center};
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
 pub const SECRET: &str = "whsec_bmV2ZXIgdXNlIHRoaXMgb25lLCBtYWtlIGFub3RoZXI=";
 
-/// A request that a mock received.
 #[derive(Clone)]
-pub struct Received {
+pub struct ReceivedRequest {
     pub uri: String,
     headers: HeaderMap,
     body: String,
 }
 
-impl Received {
+impl ReceivedRequest {
     pub fn json(&self) -> Value {
         serde_json::from_str(&self.body).expect("a JSON body")
     }
@@ -48,20 +47,21 @@ impl Received {
     }
 }
 
-/// An HTTP server that records its requests.
 pub struct Mock {
     pub url: String,
-    received: Arc<Mutex<Vec<Received>>>,
+    received: Arc<Mutex<Vec<ReceivedRequest>>>,
 }
 
 impl Mock {
-    pub async fn start(respond: impl Fn(&Received) -> Response + Clone + Send + Sync + 'static) -> Self {
+    pub async fn start(
+        respond: impl Fn(&ReceivedRequest) -> Response + Clone + Send + Sync + 'static,
+    ) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let url = format!("http://{}", listener.local_addr().expect("an address"));
         let received = Arc::new(Mutex::new(Vec::new()));
         let log = received.clone();
         let handler = move |uri: Uri, headers: HeaderMap, body: String| {
-            let request = Received { uri: uri.to_string(), headers, body };
+            let request = ReceivedRequest { uri: uri.to_string(), headers, body };
             let response = respond(&request);
             log.lock().push(request);
             std::future::ready(response)
@@ -71,13 +71,11 @@ impl Mock {
         Self { url, received }
     }
 
-    /// The requests whose path starts with `prefix`.
-    pub fn requests(&self, prefix: &str) -> Vec<Received> {
+    pub fn requests(&self, prefix: &str) -> Vec<ReceivedRequest> {
         self.received.lock().iter().filter(|request| request.uri.starts_with(prefix)).cloned().collect()
     }
 
-    /// Waits for the request at `index` among those.
-    async fn request(&self, prefix: &str, index: usize) -> Received {
+    async fn wait_for_request(&self, prefix: &str, index: usize) -> ReceivedRequest {
         until("a request", || std::future::ready(self.requests(prefix).into_iter().nth(index))).await
     }
 }
@@ -87,7 +85,7 @@ pub fn reply(status: u16, body: &Value) -> Response {
 }
 
 /// A service whose flow runs `steps`, says the last one's result, and queues the customer.
-pub fn service(name: &str, steps: &[&str]) -> String {
+pub fn service_toml(name: &str, steps: &[&str]) -> String {
     let ending = ["say = \"result: {{ result }}\"", "queue = \"support\""];
     let table = |(index, step): (usize, &&str)| {
         format!("[[flow.{name}]]\nstep = \"s{index}\"\n{}\n", step.replace("; ", "\n"))
@@ -97,8 +95,8 @@ pub fn service(name: &str, steps: &[&str]) -> String {
     format!("[service.{name}]\n{keys}\nflow = \"{name}\"\n{flow}")
 }
 
-fn plan(tables: &[String]) -> Plan {
-    Plan::new().center(&format!("{}\n{}", center(), tables.join("\n")))
+fn plan(tables: &[String]) -> NodePlan {
+    NodePlan::new().center(&format!("{}\n{}", center(), tables.join("\n")))
 }
 
 async fn chat(node: &Node, service: &str, text: &str) -> Customer {
@@ -106,7 +104,7 @@ async fn chat(node: &Node, service: &str, text: &str) -> Customer {
 }
 
 /// Waits for a message that starts with `prefix`, and returns the rest of it.
-async fn message(customer: &Customer, prefix: &str) -> String {
+async fn wait_for_message(customer: &Customer, prefix: &str) -> String {
     until(prefix, || async {
         texts(&customer.events().await).iter().find_map(|text| text.strip_prefix(prefix).map(str::to_owned))
     })
@@ -114,18 +112,17 @@ async fn message(customer: &Customer, prefix: &str) -> String {
 }
 
 async fn result(customer: &Customer) -> String {
-    message(customer, "result: ").await
+    wait_for_message(customer, "result: ").await
 }
 
-/// Posts to a session with the API key.
 async fn post_as_key(node: &Node, customer: &Customer, resource: &str, body: &Value) {
-    let url = format!("{}/v1/sessions/{}/{resource}", node.staff(), customer.session);
-    http_request("POST", &url).bearer(KEY).json(body).send().await.good();
+    let url = format!("{}/v1/sessions/{}/{resource}", node.staff_url(), customer.session);
+    http_request("POST", &url).bearer(API_KEY).json(body).send().await.ok_json();
 }
 
 async fn upload(customer: &Customer, name: &str) {
     let png = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".to_vec();
-    customer.request("POST", &format!("/files?id=file&name={name}")).text_body(png).send().await.good();
+    customer.request("POST", &format!("/files?id=file&name={name}")).body(png).send().await.ok_json();
 }
 
 /// Waits for the session's failure to be logged, and checks that there is one line, which has all of `parts`.

@@ -4,7 +4,9 @@
 use axum::response::Response;
 use serde_json::{Value, json};
 
-use super::{Mock, Received, SECRET, assert_logged_once, chat, message, plan, reply, service};
+use super::{
+    Mock, ReceivedRequest, SECRET, assert_logged_once, chat, plan, reply, service_toml, wait_for_message,
+};
 use crate::admin::support::admin;
 use crate::support::Node;
 
@@ -50,7 +52,7 @@ fn completion(message: &Value) -> Response {
 }
 
 /// The first part of the path is the bot's name. A thinking model thinks as many bytes as the customer says.
-fn respond(request: &Received) -> Response {
+fn respond(request: &ReceivedRequest) -> Response {
     let body = request.json();
     let last = |list: &str| body[list].as_array().and_then(|all| all.last()).cloned().unwrap_or_default();
     let error = |text: &str| {
@@ -96,7 +98,7 @@ async fn start() -> (Mock, Node) {
         format!(
             "{}[bot.{name}]\nkind = 'llm'\nurl = '{url}/{name}'\nmodel = 'm'\nprompt = 'Help.'\nkey = '{KEY}'\n\
              actions = ['order', 'hours']\nrequest = {{ reasoning_effort = 'low', max_completion_tokens = 99 }}\n",
-            service(name, &[&format!("bot = \"{name}\"")])
+            service_toml(name, &[&format!("bot = \"{name}\"")])
         )
     });
     let shop = format!("{ACTIONS}[webhook.shop]\nurl = '{url}/shop'\nsecret = '{SECRET}'");
@@ -108,13 +110,13 @@ async fn start() -> (Mock, Node) {
 async fn a_models_message_returns_to_it_whole() {
     let (mock, node) = start().await;
     let customer = chat(&node, "thinking", "40000").await;
-    message(&customer, "Result: packed").await;
-    let messages = mock.request("/thinking", 1).await.json()["messages"].take();
+    wait_for_message(&customer, "Result: packed").await;
+    let messages = mock.wait_for_request("/thinking", 1).await.json()["messages"].take();
     assert!(messages[2] == call_message(&"a ".repeat(20_000)), "{:.600}", messages[2].to_string());
     assert_eq!(messages[3]["tool_call_id"], "functions.order:0");
 
-    customer.send("1", "200000").await.good();
-    let messages = mock.request("/thinking", 3).await.json()["messages"].take();
+    customer.send("1", "200000").await.ok_json();
+    let messages = mock.wait_for_request("/thinking", 3).await.json()["messages"].take();
     let thoughts = [2, 4, 6].map(|at| messages[at]["reasoning_content"].as_str().map(str::len));
     assert_eq!(thoughts, [40_000, 1, 2_000].map(Some), "a plain reply has the field, and a huge one is cut");
     assert_ne!(messages[7]["tool_call_id"], messages[3]["tool_call_id"]);
@@ -123,14 +125,17 @@ async fn a_models_message_returns_to_it_whole() {
 #[tokio::test]
 async fn a_number_in_the_place_of_a_string_is_accepted() {
     let (_mock, node) = start().await;
-    assert_eq!(message(&chat(&node, "numeric", "Where?").await, "Result: ").await, r#"packed "1002""#);
+    assert_eq!(
+        wait_for_message(&chat(&node, "numeric", "Where?").await, "Result: ").await,
+        r#"packed "1002""#
+    );
 }
 
 #[tokio::test]
 async fn schemas_have_the_form_that_servers_accept() {
     let (mock, node) = start().await;
     chat(&node, "mute", "Hello").await;
-    let tools = mock.request("/mute", 0).await.json()["tools"].take();
+    let tools = mock.wait_for_request("/mute", 0).await.json()["tools"].take();
     let order = json!({ "type": "string", "description": "Must match the regular expression [0-9]" });
     assert_eq!(
         [&tools[0]["function"]["parameters"]["properties"], &tools[1]["function"]["parameters"]],
@@ -145,8 +150,8 @@ async fn schemas_have_the_form_that_servers_accept() {
 async fn the_responses_api_is_used_if_the_url_or_the_servers_error_names_it() {
     let (mock, node) = start().await;
     for (bot, path) in [("openai", "/openai/responses"), ("responses", "/responses")] {
-        assert_eq!(message(&chat(&node, bot, "Where?").await, "Result: ").await, r#"packed "1002""#);
-        let body = mock.request(path, 1).await.json();
+        assert_eq!(wait_for_message(&chat(&node, bot, "Where?").await, "Result: ").await, r#"packed "1002""#);
+        let body = mock.wait_for_request(path, 1).await.json();
         assert_eq!(body["input"].as_array().unwrap()[2..5], call_items());
         assert_eq!(
             json!([body["input"][5]["call_id"], body["store"], body["reasoning"], body["max_output_tokens"]]),
@@ -173,13 +178,13 @@ async fn a_bots_test_passes_only_if_a_tool_call_works_and_shows_the_servers_reas
         ("mute", Some("response"), "invalid response: the model called no tool"),
     ] {
         let result =
-            admin(&node, "POST", &format!("/v1/admin/integrations/bot/{bot}/test")).send().await.good();
+            admin(&node, "POST", &format!("/v1/admin/integrations/bot/{bot}/test")).send().await.ok_json();
         assert!(
             result["stage"].as_str() == stage && result["detail"].as_str().unwrap().starts_with(detail),
             "{result}"
         );
     }
-    assert_eq!(mock.request("/mute", 0).await.json()["tools"][1]["function"]["name"], "hours");
+    assert_eq!(mock.wait_for_request("/mute", 0).await.json()["tools"][1]["function"]["name"], "hours");
     assert!(mock.requests("/shop").is_empty());
     assert_logged_once(&node, &chat(&node, "strict", "Where?").await, &["in tools[0].name"]).await;
     assert!(!node.log().contains("No results"));

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use holdfast_domain::session::input::BotAct;
 use holdfast_integrations::Failure;
 use holdfast_integrations::bots::{dialogflow, lex, llm, rasa};
-use holdfast_shard_api::outbound::Answer;
+use holdfast_shard_api::outbound::OutboundResult;
 use serde_json::{Value, json};
 
-fn bot_reply(text: &str, done: Option<&str>) -> Result<Answer, Failure> {
-    Ok(Answer::Turn(vec![BotAct::Say(text.to_owned())], done.map(str::to_owned)))
+fn bot_reply(text: &str, done: Option<&str>) -> Result<OutboundResult, Failure> {
+    Ok(OutboundResult::BotTurn(vec![BotAct::SendText(text.to_owned())], done.map(str::to_owned)))
 }
 
-fn completion(content: &Value, finish_reason: &str) -> Result<Answer, Failure> {
+fn completion(content: &Value, finish_reason: &str) -> Result<OutboundResult, Failure> {
     let body = json!({ "choices": [{ "finish_reason": finish_reason, "message": { "content": content } }] });
     llm::read_response(body.to_string().as_bytes(), false)
 }
@@ -46,7 +46,7 @@ fn a_marker_ends_the_step_and_is_not_shown() {
     assert_eq!(completion(&json!("Goodbye! [Solved]"), "stop"), bot_reply("Goodbye!", Some("solved")));
     assert_eq!(
         completion(&json!("[solved] [agent]"), "stop"),
-        Ok(Answer::Turn(vec![], Some("agent".into())))
+        Ok(OutboundResult::BotTurn(vec![], Some("agent".into())))
     );
 }
 

@@ -5,7 +5,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 
-use super::{Mock, chat, plan, reply, result, service};
+use super::{Mock, chat, plan, reply, result, service_toml};
 use crate::support::wait::until;
 
 #[tokio::test]
@@ -18,15 +18,15 @@ async fn a_webhook_uses_the_current_files_and_is_not_called_without_them() {
     write("url", &format!("{}/crm?token=hunter\n", mock.url));
     set_key(&[1; 24]);
     let webhook = "[webhook.crm]\nurl = \"file:url\"\nsecret = \"file:key\"\n".to_owned();
-    let plan = plan(&[service("crm", &["call = \"crm\""]), webhook]);
-    let node = plan.set("HOLDFAST_SECRETS__DIRECTORY", &directory.path().to_string_lossy()).start().await;
+    let plan = plan(&[service_toml("crm", &["call = \"crm\""]), webhook]);
+    let node = plan.env("HOLDFAST_SECRETS__DIRECTORY", &directory.path().to_string_lossy()).start().await;
     let logged = |text: &'static str| {
         let node = &node;
         until(text, move || std::future::ready(node.log().contains(text).then_some(())))
     };
     let assert_signed = async |index: usize, key: &[u8]| {
         assert_eq!(result(&chat(&node, "crm", "Hi").await).await, "ok");
-        let call = mock.request("/crm?token=hunter", index).await;
+        let call = mock.wait_for_request("/crm?token=hunter", index).await;
         let content =
             format!("{}.{}.{}", call.header("webhook-id"), call.header("webhook-timestamp"), call.body);
         let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key), content.as_bytes());

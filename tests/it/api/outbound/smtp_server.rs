@@ -66,7 +66,6 @@ impl SmtpServer {
         server
     }
 
-    /// The file with its self-signed certificate.
     pub fn certificate(&self) -> PathBuf {
         self.directory.path().join("certificate.pem")
     }
@@ -85,16 +84,16 @@ async fn serve(mut stream: TcpStream, behavior: Behavior, acceptor: TlsAcceptor,
     if behavior != Behavior::Silent {
         let _ = stream.write_all(b"220 mock\r\n").await;
     }
-    if converse(&mut stream, "plain", behavior, &record).await.is_some()
+    if serve_connection(&mut stream, "plain", behavior, &record).await.is_some()
         && let Ok(mut stream) = acceptor.accept(stream).await
     {
-        converse(&mut stream, "tls", behavior, &record).await;
+        serve_connection(&mut stream, "tls", behavior, &record).await;
     }
     record.lock().closed += 1;
 }
 
 /// Returns `Some` at STARTTLS and `None` when the connection ends.
-async fn converse(
+async fn serve_connection(
     stream: impl AsyncRead + AsyncWrite + Unpin,
     layer: &str,
     behavior: Behavior,

@@ -6,11 +6,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 
-use super::{Mock, SECRET, assert_logged_once, chat, message, plan, reply, result, service};
+use super::{Mock, SECRET, assert_logged_once, chat, plan, reply, result, service_toml, wait_for_message};
 use crate::support::wait::until;
 
 fn webhook(name: &str, base: &str, step: &str) -> String {
-    let flow = service(name, &[&format!("call = \"{name}\"; {step}")]);
+    let flow = service_toml(name, &[&format!("call = \"{name}\"; {step}")]);
     format!("{flow}[webhook.{name}]\nurl = \"{base}/{name}?token=url-secret\"\nsecret = \"{SECRET}\"\n")
 }
 
@@ -22,7 +22,7 @@ async fn a_call_is_signed_with_both_secrets_during_a_rotation() {
         plan(&[webhook("crm", &mock.url, ""), format!("previous_secret = \"{previous}\"")]).start().await;
     assert_eq!(result(&chat(&node, "crm", "Hi").await).await, "ok");
 
-    let call = mock.request("/crm", 0).await;
+    let call = mock.wait_for_request("/crm", 0).await;
     let content = format!("{}.{}.{}", call.header("webhook-id"), call.header("webhook-timestamp"), call.body);
     let expected = [SECRET, previous].map(|secret| {
         let key = hmac::Key::new(hmac::HMAC_SHA256, &STANDARD.decode(&secret["whsec_".len()..]).unwrap());
@@ -74,7 +74,7 @@ async fn a_failure_is_logged_once_with_its_cause_and_without_secrets_or_chat_tex
     assert_logged_once(&node, &busy, &["busy", "HTTP 429 insufficient_quota"]).await;
     assert_logged_once(&node, &echo, &["echo", "HTTP 400"]).await;
 
-    mock.request("/down", 2).await;
+    mock.wait_for_request("/down", 2).await;
     let log = node.log();
     assert_eq!(log.matches("destination is failing").count(), 1, "{log}");
     assert!(!log.contains("Cleo") && !log.contains("url-secret"), "{log}");
@@ -88,10 +88,11 @@ async fn a_large_successful_response_is_ok() {
     })
     .await;
     let keep = "keep = { \"system.tier\" = \"tier\" }";
-    let tier = service("tier", &[&format!("call = \"large\"; {keep}"), "say = \"tier: {{ system.tier }}\""]);
+    let tier =
+        service_toml("tier", &[&format!("call = \"large\"; {keep}"), "say = \"tier: {{ system.tier }}\""]);
     let node = plan(&[webhook("huge", &mock.url, keep), webhook("large", &mock.url, ""), tier]).start().await;
     assert_eq!(result(&chat(&node, "huge", "Hi").await).await, "ok");
-    assert_eq!(message(&chat(&node, "tier", "Hi").await, "tier: ").await, "gold");
+    assert_eq!(wait_for_message(&chat(&node, "tier", "Hi").await, "tier: ").await, "gold");
 }
 
 #[tokio::test]
@@ -100,8 +101,8 @@ async fn without_root_certificates_the_node_warns_and_only_tls_requests_fail() {
     let empty = tempfile::tempdir().unwrap();
     let https = mock.url.replace("http:", "https:");
     let node = plan(&[webhook("plain", &mock.url, ""), webhook("tls", &https, "within = \"1s\"")])
-        .set("SSL_CERT_DIR", empty.path().to_str().unwrap())
-        .set("SSL_CERT_FILE", "/dev/null")
+        .env("SSL_CERT_DIR", empty.path().to_str().unwrap())
+        .env("SSL_CERT_FILE", "/dev/null")
         .start()
         .await;
     until("the warning", || std::future::ready(node.log().find("no root certificates"))).await;

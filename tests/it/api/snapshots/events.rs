@@ -10,7 +10,7 @@ use holdfast_domain::session::event::{
 use holdfast_domain::stored::decode_event;
 
 /// Every stored form of an event. A new kind gets a golden line there, and then needs snapshot lines here.
-fn golden() -> impl Iterator<Item = (String, Event)> {
+fn golden_events() -> impl Iterator<Item = (String, Event)> {
     include_str!("../../../golden/session_event_v1.hex").lines().map(|line| {
         let (name, hex) = line.split_once(' ').expect("a name and bytes");
         let byte = |at: usize| u8::from_str_radix(&hex[at..at + 2], 16).expect("hexadecimal");
@@ -37,40 +37,44 @@ fn enum_values() -> Vec<(String, EventKind)> {
     let joined = |role| {
         let nick = "Ann".into();
         let audience = Audience::Supervisors;
-        EventKind::Joined(Party { id: party, role, nick, agent: None, audience, holder: None })
+        EventKind::Joined(Party { id: party, role, nick, agent: None, audience, invitation_holder: None })
     };
     let roles = [Role::Customer, Role::Agent, Role::Supervisor, Role::Bot, Role::Flow, Role::System];
-    let leaves = [L::Own, L::Absent, L::Removed, L::Closed, L::Idle, L::Transferred];
+    let leaves = [L::Requested, L::Absent, L::Removed, L::ChatClosed, L::Idle, L::Transferred];
     let thens = [AfterLeave::Keep, AfterLeave::CloseIfNoAgent, AfterLeave::Close];
     let offers = [O::Declined, O::TimedOut, O::Withdrawn, O::AgentGone];
-    let concludes =
-        [ConcludeReason::Done, ConcludeReason::Transferred, ConcludeReason::Left, ConcludeReason::TooLong];
-    let closes = [C::Asked, C::AfterLeave, C::Empty, C::LongestWait, C::Idle, C::Flow];
-    let deletions = [DeletionReason::Sender, DeletionReason::Staff, DeletionReason::Rule];
+    let concludes = [
+        ConcludeReason::Done,
+        ConcludeReason::Transferred,
+        ConcludeReason::AgentLeft,
+        ConcludeReason::TimedOut,
+    ];
+    let closes = [C::Requested, C::AfterLeave, C::NoPartiesLeft, C::LongestWait, C::Idle, C::Flow];
+    let deletions = [DeletionReason::Sender, DeletionReason::Staff, DeletionReason::Retention];
     [
         each("role", &roles, joined),
         each("left", &leaves, |reason| EventKind::Left { party, reason, then: AfterLeave::Keep }),
-        each("then", &thens, |then| EventKind::Left { party, reason: L::Own, then }),
+        each("then", &thens, |then| EventKind::Left { party, reason: L::Requested, then }),
         each("offer-ended", &offers, |why| EventKind::OfferEnded { reservation, why }),
         each("concluded", &concludes, |why| EventKind::Concluded { reservation, agent: agent(), why }),
         each("closed", &closes, |why| EventKind::Closed { why, verdict: None }),
-        each("stopped", &[StopReason::Done, StopReason::TooLong], |why| EventKind::Stopped { why }),
-        each("file-gone", &deletions, |why| EventKind::FileGone { file: Seq(4), why }),
+        each("stopped", &[StopReason::Done, StopReason::TimedOut], |why| EventKind::Stopped { why }),
+        each("file-gone", &deletions, |why| EventKind::FileDeleted { file: Seq(4), why }),
     ]
     .concat()
 }
 
 /// Cases that are stored like a golden event but rendered differently.
 fn special_cases() -> Vec<(String, EventKind)> {
-    let file = FileId { key: 1, sha256: [2; 32], scanned: false }.to_string();
+    let file = FileId { key: 1, sha256: [2; 32], is_scanned: false }.to_string();
     let uploaded =
         Notice::File { file, name: "a.png".into(), bytes: 3, mime: "image/png".into(), meta: None };
     let init = SessionInit {
         service: "support".into(),
         unit: "north".into(),
-        config: 1,
-        contact: [].into(),
-        identity: None,
+        config_version: 1,
+        contact_attributes: [].into(),
+        signed_subject: None,
         creator: Actor::System,
         data: [("customer.a".into(), "1".into()), ("staff.b".into(), "2".into())].into(),
         reopened: None,
@@ -89,10 +93,11 @@ fn every_event_matches_its_snapshot_for_both_readers() {
     let seq = Seq(7);
     let at = Time(1_700_000_000_123);
     let audience = Audience::Supervisors;
-    let event = |what| Event { seq, at, by: Actor::System, audience, id: None, masked: 0, what };
+    let event =
+        |what| Event { seq, at, by: Actor::System, audience, request_id: None, masked_count: 0, what };
     let built = enum_values().into_iter().chain(special_cases()).map(|(name, kind)| (name, event(kind)));
     let mut values = Vec::new();
-    for (name, event) in golden().chain(built) {
+    for (name, event) in golden_events().chain(built) {
         for (reader, staff) in [("customer", false), ("staff", true)] {
             let json = serde_json::to_value(EventJson::new(&event, staff)).expect("JSON");
             values.push((format!("{reader}/{name}"), json));

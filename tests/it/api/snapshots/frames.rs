@@ -6,14 +6,13 @@ use holdfast_base::types::Time;
 use rustix::process::Signal;
 use serde_json::{Value, json};
 
-use crate::support::node::{Plan, center};
+use crate::support::node::{NodePlan, center};
 use crate::support::{Agent, Customer, Socket};
 
 /// Fields of the board that are read from the store in the background, so that they may miss its first frames.
 /// The tests of reports and of follow-ups cover them.
 const LATE_FIELDS: [&str; 3] = ["today", "follow_ups", "unattended"];
 
-/// A socket, and the frames recorded from it.
 struct Recorder {
     reader: &'static str,
     socket: Socket,
@@ -43,20 +42,20 @@ impl Recorder {
             }
             self.skipped.push(self.socket.find(|frame| Some(frame.clone())).await);
         };
-        self.recorded.push((format!("{}/{name}", self.reader), normalized(frame.clone())));
+        self.recorded.push((format!("{}/{name}", self.reader), without_varying_values(frame.clone())));
         frame
     }
 }
 
 /// Replaces the values that differ between runs, and the error texts, which are not part of the contract.
-fn normalized(value: Value) -> Value {
+fn without_varying_values(value: Value) -> Value {
     let field = |(key, value): (String, Value)| {
         let value = match (key.as_str(), value) {
             ("at" | "since" | "until" | "deadline", Value::String(_)) => json!("TIME"),
             ("session" | "reservation", Value::String(_)) => json!("ID"),
             ("title" | "detail" | "advice", Value::String(_)) => json!("TEXT"),
             ("seq" | "idle_s", Value::Number(_)) => json!(0),
-            (_, value) => normalized(value),
+            (_, value) => without_varying_values(value),
         };
         (key, value)
     };
@@ -64,7 +63,7 @@ fn normalized(value: Value) -> Value {
         Value::Object(fields) => {
             fields.into_iter().filter(|(key, _)| !LATE_FIELDS.contains(&key.as_str())).map(field).collect()
         }
-        Value::Array(items) => items.into_iter().map(normalized).collect(),
+        Value::Array(items) => items.into_iter().map(without_varying_values).collect(),
         other => other,
     }
 }
@@ -78,7 +77,8 @@ fn sse_payloads(body: &str) -> impl Iterator<Item = (String, Value)> {
         if let Some(seq) = field("id: ") {
             assert_eq!((data["seq"].to_string().as_str(), data["type"].as_str()), (seq, Some(name)));
         }
-        (data["seq"].is_null() || data["id"] == "m1").then(|| (format!("sse/{name}"), normalized(data)))
+        (data["seq"].is_null() || data["id"] == "m1")
+            .then(|| (format!("sse/{name}"), without_varying_values(data)))
     })
 }
 
@@ -111,7 +111,7 @@ async fn exchange_messages(customer: &mut Recorder, agent: &mut Recorder, sessio
 async fn every_server_frame_matches_its_snapshot() {
     let text = center().replacen("[service.sales]", "[service.sales]\ntyping_preview = true", 1)
         + "[mask.iban]\nlive = \"staff\"\n";
-    let node = Plan::new().center(&text).start().await;
+    let node = NodePlan::new().center(&text).start().await;
     let mut supervisor = Recorder::new("staff", Agent::sign_in(&node, "sue").await.socket().await);
     supervisor.send(json!({"op": "follow", "what": "board"})).await;
     supervisor.record("board", "/board/agents/0/state", "not_ready").await;
@@ -121,8 +121,8 @@ async fn every_server_frame_matches_its_snapshot() {
     let create = json!({"service": "sales", "nick": "Cleo", "text": "Hello", "contact": {"name": "Cleo"}});
     let cleo = Customer::create_with(&node, &create).await;
     let mut customer = Recorder::new("customer", cleo.socket(0).await);
-    let mut stream = cleo.request("GET", "/events").header("accept", "text/event-stream").open().await;
-    let mut body = stream.part().await;
+    let mut stream = cleo.request("GET", "/events").header("accept", "text/event-stream").open_stream().await;
+    let mut body = stream.next_chunk().await;
     agent.send(json!({"op": "state", "id": "s1", "state": "ready", "reason": "back"})).await;
     agent.record("ack-state", "/ack/id", "s1").await;
     let reservation = agent.record("offer", "/offer", ()).await["offer"]["reservation"].take();
@@ -142,7 +142,7 @@ async fn every_server_frame_matches_its_snapshot() {
     agent.send(json!({"op": "conclude", "session": cleo.session})).await;
     agent.record("ended", "/ended", ()).await;
     while !String::from_utf8_lossy(&body).contains("{\"resume\":false}\n\n") {
-        body.extend(stream.part().await);
+        body.extend(stream.next_chunk().await);
     }
     node.signal(Signal::TERM);
     agent.record("resume", "/resume", ()).await;
@@ -157,6 +157,6 @@ async fn every_server_frame_matches_its_snapshot() {
     let workbin = "agent:ann".into();
     let alert =
         WorkbinAlertJson { session, workbin, nick: Some("Cleo"), until: Moment(Time(0)), inbox: None };
-    values.push(("staff/alert".into(), normalized(json!(StaffServerFrame::Alert { alert }))));
+    values.push(("staff/alert".into(), without_varying_values(json!(StaffServerFrame::Alert { alert }))));
     super::assert_snapshot("frames.txt", include_str!("frames.txt"), &values);
 }

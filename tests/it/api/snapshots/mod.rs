@@ -7,7 +7,6 @@ mod schemas;
 
 use serde_json::Value;
 
-/// Asserts that the snapshot consists of exactly these named values.
 #[track_caller]
 fn assert_snapshot(file: &str, snapshot: &str, values: &[(String, Value)]) {
     let actual: Vec<String> = values.iter().map(|(name, value)| format!("{name} {value}")).collect();

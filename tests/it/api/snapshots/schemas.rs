@@ -9,7 +9,6 @@ use holdfast_api_types::bodies;
 use holdfast_api_types::frames::Frame;
 use serde_json::{Value, json};
 
-/// The component schemas of a listener.
 struct Schemas(Value);
 
 fn items(value: &Value) -> impl Iterator<Item = &Value> {
@@ -26,15 +25,14 @@ impl Schemas {
         Self(document["components"]["schemas"].take())
     }
 
-    /// The names of a union's variants.
-    fn variants(&self, union: &str) -> BTreeSet<&str> {
+    fn variant_names(&self, union: &str) -> BTreeSet<&str> {
         items(&self.0[union]["oneOf"]).map(|variant| target(variant).expect("a named variant")).collect()
     }
 
     /// The values of the tag `field` in a union's variants.
     fn tags(&self, union: &str, field: &str) -> BTreeSet<&str> {
         let tag = |name: &str| self.0[name]["properties"][field]["enum"][0].as_str();
-        self.variants(union).into_iter().filter_map(tag).collect()
+        self.variant_names(union).into_iter().filter_map(tag).collect()
     }
 
     fn resolve<'a>(&'a self, schema: &'a Value) -> &'a Value {
@@ -42,10 +40,10 @@ impl Schemas {
     }
 
     /// Validates `value`. Unlike JSON Schema, this also rejects a field that is not described.
-    fn allows(&self, schema: &Value, value: &Value) -> bool {
+    fn is_valid(&self, schema: &Value, value: &Value) -> bool {
         let schema = self.resolve(schema);
         if schema["oneOf"].is_array() {
-            return items(&schema["oneOf"]).filter(|variant| self.allows(variant, value)).count() == 1;
+            return items(&schema["oneOf"]).filter(|variant| self.is_valid(variant, value)).count() == 1;
         }
         let parts: Vec<_> = items(&schema["allOf"]).map(|part| self.resolve(part)).chain([schema]).collect();
         let has_type = |name: &str| {
@@ -53,7 +51,9 @@ impl Schemas {
         };
         let allows_field = |(name, field): (&String, &Value)| {
             let described = parts.iter().find_map(|part| part["properties"].get(name));
-            described.or(schema.get("additionalProperties")).is_some_and(|schema| self.allows(schema, field))
+            described
+                .or(schema.get("additionalProperties"))
+                .is_some_and(|schema| self.is_valid(schema, field))
         };
         match value {
             Value::Null => has_type("null"),
@@ -63,7 +63,7 @@ impl Schemas {
                 has_type("string") && schema["enum"].as_array().is_none_or(|all| all.contains(value))
             }
             Value::Array(all) => {
-                has_type("array") && all.iter().all(|item| self.allows(&schema["items"], item))
+                has_type("array") && all.iter().all(|item| self.is_valid(&schema["items"], item))
             }
             Value::Object(fields) => {
                 let mut required =
@@ -78,11 +78,11 @@ impl Schemas {
     /// Asserts that each snapshot line with `prefix` is one variant of `union`; returns the other variants.
     #[track_caller]
     fn unused_variants(&self, union: &str, snapshot: &str, prefix: &str) -> BTreeSet<&str> {
-        let mut unused = self.variants(union);
+        let mut unused = self.variant_names(union);
         for line in snapshot.lines().filter(|line| line.starts_with(prefix)) {
             let value = serde_json::from_str(line.split_once(' ').expect("a name and JSON").1).expect("JSON");
-            assert!(self.allows(&self.0[union], &value), "{union} does not describe {line}");
-            unused.retain(|name| !self.allows(&self.0[*name], &value));
+            assert!(self.is_valid(&self.0[union], &value), "{union} does not describe {line}");
+            unused.retain(|name| !self.is_valid(&self.0[*name], &value));
         }
         unused
     }
@@ -111,7 +111,7 @@ fn every_server_frame_has_a_snapshot_that_its_schema_describes() {
 #[test]
 fn an_undescribed_or_missing_field_is_found() {
     let schemas = Schemas::of(Surface::Public);
-    let allows = |frame: Value| schemas.allows(&schemas.0["CustomerServerFrame"], &frame);
+    let allows = |frame: Value| schemas.is_valid(&schemas.0["CustomerServerFrame"], &frame);
     assert!(allows(json!({"typing": {"party": 1, "on": true}})));
     assert!(!allows(json!({"typing": {"party": 1}})));
     assert!(!allows(json!({"typing": {"party": 1, "on": true, "more": 1}})));

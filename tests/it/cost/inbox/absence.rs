@@ -14,21 +14,21 @@ async fn a_dormant_wait_goes_to_the_team_when_its_assignee_moves_to_another_unit
     let first = &cluster.nodes[0];
     first.router.apply_center(1, center.clone()).await.expect("a valid configuration");
     for node in &cluster.nodes {
-        node.router.maintain(node.router.absent_assignees_job().expect("a job"));
+        node.router.register_job(node.router.absent_assignees_job().expect("a job"));
     }
-    cluster.pass(5_000).await;
+    cluster.advance_ms(5_000).await;
     let body = json!({"service": "team", "text": "Where is my parcel?"});
     let session = text(&call(&first.public, "/v1/sessions", "", body).await["session"]);
-    cluster.pass(10_000).await;
+    cluster.advance_ms(10_000).await;
     let token = cluster.token_of("a2").await;
     call(&first.staff, &format!("/v1/sessions/{session}/transfer"), &token, json!({"agent": "a0"})).await;
-    cluster.pass(120_000).await;
+    cluster.advance_ms(120_000).await;
     assert!(cluster.inbox_view(&token, "unattended").await.is_empty());
 
     let own = "[agent.a0]\nnick = 'A'\nroles = ['agent']\nunits = ['demo']\nqueues = ['support']";
     let moved = center.replace(own, &own.replace("demo", "other").replace("support", "other"));
     first.router.apply_center(2, moved).await.expect("a valid configuration");
-    cluster.pass(10_000).await;
+    cluster.advance_ms(10_000).await;
     let entries = cluster.inbox_view(&token, "unattended").await;
     assert_eq!(entries.iter().map(|entry| text(&entry["agent"])).collect::<Vec<_>>(), ["a0"]);
 }

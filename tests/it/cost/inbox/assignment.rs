@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::super::cluster::Cluster;
 use super::super::{NEWEST, call, round_trip, text};
 use super::team_center;
-use crate::support::node::KEY;
+use crate::support::node::API_KEY;
 
 /// A cluster whose queue `support` assigns, and the tokens of those who are at their desks.
 struct Team {
@@ -28,7 +28,7 @@ impl Team {
             .replace("[queue.support]", "[queue.support]\nassign_up_to = 5");
         let center = change(center + "[tag.outage]\npriority = 10\n");
         cluster.nodes[0].router.apply_center(1, center).await.expect("a valid configuration");
-        cluster.pass(5_000).await;
+        cluster.advance_ms(5_000).await;
         Self { cluster, present: BTreeMap::new() }
     }
 
@@ -43,22 +43,22 @@ impl Team {
     }
 
     /// Lets time pass, in which those who are present stay signed in.
-    async fn work(&self, seconds: u64) {
+    async fn advance_secs(&self, seconds: u64) {
         for _ in 0..seconds / 10 {
             for token in self.present.values() {
                 self.post(token, "agents/me/state", json!({"state": "ready"})).await;
             }
-            self.cluster.pass(10_000).await;
+            self.cluster.advance_ms(10_000).await;
         }
     }
 
     /// Starts conversations on a channel, a millisecond apart.
-    async fn receive(&self, customers: std::ops::Range<usize>) -> Vec<String> {
+    async fn start_sessions(&self, customers: std::ops::Range<usize>) -> Vec<String> {
         let mut sessions = Vec::new();
         for customer in customers {
             let message = InboundMessage { text: "Where is my parcel?".into(), ..InboundMessage::default() };
             sessions.push(self.deliver(customer, format!("message{customer}"), message).await);
-            self.cluster.pass(1).await;
+            self.cluster.advance_ms(1).await;
         }
         sessions
     }
@@ -69,7 +69,7 @@ impl Team {
             provider_id,
             sent_at: None,
             nick: None,
-            facts: BTreeMap::new(),
+            reply_facts: BTreeMap::new(),
             data: BTreeMap::new(),
             kind: InboundKind::Message(message),
         };
@@ -78,9 +78,8 @@ impl Team {
         session.to_string()
     }
 
-    /// The assignee of each open conversation that has one.
     async fn assignees(&self) -> BTreeMap<String, String> {
-        let entries = self.cluster.inbox_view(KEY, "open&limit=50").await;
+        let entries = self.cluster.inbox_view(API_KEY, "open&limit=50").await;
         let assigned = entries.iter().filter(|entry| entry["agent"].is_string());
         assigned.map(|entry| (text(&entry["session"]), text(&entry["agent"]))).collect()
     }
@@ -91,29 +90,29 @@ impl Team {
         loads.iter().map(|(agent, load)| format!("{agent}:{load}")).collect::<Vec<_>>().join(" ")
     }
 
-    /// The number of a conversation's events that assign it.
-    async fn assignments(&self, session: &str) -> usize {
+    async fn assignment_count(&self, session: &str) -> usize {
         let id = SessionId::parse(session).expect("an id");
-        let page = self.cluster.nodes[0].router.page(Principal::of(Actor::System), id, Seq(0), 500).await;
+        let page =
+            self.cluster.nodes[0].router.page(Principal::from_actor(Actor::System), id, Seq(0), 500).await;
         let assigns = |what: &EventKind| matches!(what, EventKind::InboxChanged(it) if it.assignee.is_some());
         page.expect("events").events.iter().filter(|event| assigns(&event.what)).count()
     }
 
     async fn list_reads(&self, seconds: u64) -> usize {
-        self.cluster.cost(self.work(seconds)).await.1.reads_of(Table::Workbins)
+        self.cluster.measure_cost(self.advance_secs(seconds)).await.1.reads_of(Table::Workbins)
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn three_agents_get_five_each_most_urgent_first_and_the_next_after_completing_one() {
     let mut team = Team::start(6, |center| center).await;
-    let sessions = team.receive(0..40).await;
-    team.post(KEY, &format!("sessions/{}/tags", sessions[39]), json!({"add": ["outage"]})).await;
+    let sessions = team.start_sessions(0..40).await;
+    team.post(API_KEY, &format!("sessions/{}/tags", sessions[39]), json!({"add": ["outage"]})).await;
     // `a1` serves another queue, `a4` is signed in but unavailable, and `a5` is signed out.
     team.cluster.token_of("a4").await;
-    team.work(10).await;
+    team.advance_secs(10).await;
     team.arrive(&["a0", "a1", "a2", "a3"]).await;
-    team.work(30).await;
+    team.advance_secs(30).await;
     assert_eq!(team.loads().await, "a0:5 a2:5 a3:5");
     let assignees = team.assignees().await;
     assert!(sessions[..14].iter().chain(&sessions[39..]).all(|it| assignees.contains_key(it)));
@@ -121,7 +120,7 @@ async fn three_agents_get_five_each_most_urgent_first_and_the_next_after_complet
     let agent = &assignees[&sessions[0]];
     team.post(&team.present[agent], &format!("sessions/{}/conclude", sessions[0]), json!({"dismiss": true}))
         .await;
-    team.work(10).await;
+    team.advance_secs(10).await;
     assert_eq!(team.assignees().await.get(&sessions[14]), Some(agent));
     assert_eq!(team.loads().await, "a0:5 a2:5 a3:5");
 }
@@ -130,20 +129,20 @@ async fn three_agents_get_five_each_most_urgent_first_and_the_next_after_complet
 async fn work_that_an_agent_returns_goes_to_a_colleague_and_does_not_block_the_rest() {
     let mut team = Team::start(3, |center| center.replace("assign_up_to = 5", "assign_up_to = 1")).await;
     team.arrive(&["a0"]).await;
-    let sessions = team.receive(0..2).await;
-    team.work(10).await;
+    let sessions = team.start_sessions(0..2).await;
+    team.advance_secs(10).await;
     team.post(
         &team.present["a0"],
         &format!("sessions/{}/transfer", sessions[0]),
         json!({"queue": "support"}),
     )
     .await;
-    team.work(10).await;
+    team.advance_secs(10).await;
     assert_eq!(team.assignees().await, [(sessions[1].clone(), "a0".into())].into());
     let unattended = team.cluster.inbox_view(&team.present["a0"], "unattended").await;
     assert!(unattended.iter().any(|entry| entry["session"] == sessions[0]), "the team still sees it");
     team.arrive(&["a2"]).await;
-    team.work(10).await;
+    team.advance_secs(10).await;
     assert_eq!(team.assignees().await[&sessions[0]], "a2");
 }
 
@@ -157,10 +156,10 @@ async fn skills_and_overflow_decide_who_is_eligible() {
     })
     .await;
     team.arrive(&["a0", "a1", "a2"]).await;
-    team.receive(0..12).await;
-    team.work(30).await;
+    team.start_sessions(0..12).await;
+    team.advance_secs(30).await;
     assert_eq!(team.loads().await, "a2:5");
-    team.work(40).await;
+    team.advance_secs(40).await;
     assert_eq!(team.loads().await, "a1:5 a2:5");
 }
 
@@ -170,24 +169,24 @@ async fn what_waits_for_a_signed_out_agent_goes_to_a_free_colleague_after_five_m
     let mut team = Team::start(3, |center| center.replace("reply_target = '8h'", timers)).await;
     let body = json!({"service": "team", "text": "Where is my parcel?"});
     let answered = text(&call(&team.cluster.nodes[0].public, "/v1/sessions", "", body).await["session"]);
-    team.receive(0..2).await;
-    team.work(10).await;
+    team.start_sessions(0..2).await;
+    team.advance_secs(10).await;
     team.arrive(&["a0"]).await;
-    team.work(10).await;
+    team.advance_secs(10).await;
     let token = team.present.remove("a0").expect("a token");
     let reply = json!({"id": "reply", "text": "It has shipped."});
     team.post(&token, &format!("sessions/{answered}/messages"), reply).await;
     team.post(&token, "sign-out", json!({})).await;
     team.arrive(&["a2"]).await;
-    team.work(280).await;
+    team.advance_secs(280).await;
     assert_eq!(team.loads().await, "a0:3");
-    team.work(30).await;
+    team.advance_secs(30).await;
     assert_eq!(team.loads().await, "a0:1 a2:2");
     assert_eq!(team.assignees().await[&answered], "a0");
 
     let token = team.present.remove("a2").expect("a token");
     team.post(&token, "sign-out", json!({})).await;
-    team.work(400).await;
+    team.advance_secs(400).await;
     assert_eq!(team.loads().await, "a0:1 a2:2", "without a free colleague");
 }
 
@@ -198,9 +197,9 @@ async fn a_conversation_that_was_never_queued_is_released_to_its_services_team()
     let start = json!({"channel": "partner", "to": "customer0", "text": "It has shipped."});
     let session = text(&team.post(&token, "sessions", start).await["session"]);
     team.post(&token, "sign-out", json!({})).await;
-    assert_eq!(team.receive(0..1).await, [session.as_str()]);
+    assert_eq!(team.start_sessions(0..1).await, [session.as_str()]);
     team.arrive(&["a1", "a2"]).await;
-    team.work(340).await;
+    team.advance_secs(340).await;
     assert_eq!(team.loads().await, "a2:1");
 }
 
@@ -212,22 +211,22 @@ async fn the_work_of_a_team_without_members_goes_to_the_other_teams() {
             + "[queue.nobody]\nunit = 'demo'\nassign_up_to = 5\n"
     })
     .await;
-    team.receive(0..2).await;
+    team.start_sessions(0..2).await;
     team.arrive(&["a0", "a1"]).await;
-    team.work(20).await;
+    team.advance_secs(20).await;
     assert_eq!(team.loads().await, "a0:1 a1:1");
 }
 
 #[tokio::test(start_paused = true)]
 async fn unassigned_work_that_was_snoozed_goes_to_the_team_when_it_wakes() {
     let mut team = Team::start(3, |center| center).await;
-    let sessions = team.receive(0..1).await;
+    let sessions = team.start_sessions(0..1).await;
     let token = team.cluster.token_of("a0").await;
     team.post(&token, &format!("sessions/{}/park", sessions[0]), json!({})).await;
     team.arrive(&["a2"]).await;
     let message = InboundMessage { text: "Any news?".into(), ..InboundMessage::default() };
     team.deliver(0, "again".to_owned(), message).await;
-    team.work(20).await;
+    team.advance_secs(20).await;
     assert_eq!(team.loads().await, "a2:1");
 }
 
@@ -238,9 +237,9 @@ async fn an_unknown_language_goes_to_a_language_team_while_nobody_of_its_own_is_
             + "[rule.french]\nwhen = 'message'\nlanguages = ['fr']\nqueue = 'sales'\n"
     })
     .await;
-    team.receive(0..1).await;
+    team.start_sessions(0..1).await;
     team.arrive(&["a1"]).await;
-    team.work(20).await;
+    team.advance_secs(20).await;
     assert_eq!(team.loads().await, "a1:1");
 }
 
@@ -249,7 +248,7 @@ async fn the_job_reads_nothing_unless_an_assigning_queue_has_an_available_agent(
     let mut team = Team::start(2, |center| center).await;
     team.arrive(&["a1"]).await;
     let without = team.list_reads(60).await;
-    let ((), idle) = team.cluster.cost(team.work(60)).await;
+    let ((), idle) = team.cluster.measure_cost(team.advance_secs(60)).await;
     assert!(without == 0 && idle.statements() + idle.fence_checks <= 1_700, "{without}, {idle:?}");
     team.arrive(&["a0"]).await;
     assert!((1..=13).contains(&team.list_reads(60).await), "one read of the list's index for each pass");
@@ -268,21 +267,21 @@ async fn each_of_1000_conversations_is_assigned_once_through_an_eviction() {
 
 async fn assign_through_eviction(count: usize) {
     let mut team = Team::start(13, |center| center.replace("assign_up_to = 5", "assign_up_to = 100")).await;
-    let sessions = team.receive(0..count).await;
-    team.work(120).await;
+    let sessions = team.start_sessions(0..count).await;
+    team.advance_secs(120).await;
     let agents: Vec<_> = (2..13).map(|number| format!("a{number}")).collect();
     team.arrive(&agents.iter().map(String::as_str).collect::<Vec<_>>()).await;
     let cluster = &team.cluster;
     // The conversations are dormant, so slow reads keep their assignments in flight.
     cluster.store.delay_reads(Some(round_trip));
-    while team.assignments(&sessions[0]).await == 0 {
-        cluster.pass(20).await;
+    while team.assignment_count(&sessions[0]).await == 0 {
+        cluster.advance_ms(20).await;
     }
-    cluster.evict_node_of_jobs().await;
+    cluster.evict_maintenance_node().await;
     cluster.store.delay_reads(None);
-    assert_eq!(team.assignments(&sessions[count - 1]).await, 0, "the job was interrupted");
-    team.work(40).await;
+    assert_eq!(team.assignment_count(&sessions[count - 1]).await, 0, "the job was interrupted");
+    team.advance_secs(40).await;
     for session in &sessions {
-        assert_eq!(team.assignments(session).await, 1, "{session}");
+        assert_eq!(team.assignment_count(session).await, 1, "{session}");
     }
 }

@@ -6,11 +6,11 @@ use std::time::Duration;
 use futures_util::{StreamExt as _, stream};
 use holdfast_base::types::{AgentId, JournalId, Seq, Time};
 use holdfast_cassandra::options::Options;
-use holdfast_cassandra::{Cassandra, unchecked};
-use holdfast_domain::session::{Excerpt, Head, Inbox, Mark, ParkStage, Parking, Preview, RecordState};
+use holdfast_cassandra::{Cassandra, no_check};
+use holdfast_domain::session::{EventMark, Excerpt, Head, Inbox, ParkStage, Parking, Preview, RecordState};
 use holdfast_domain::stored::encode_head;
-use holdfast_history::records::month as record_month;
-use holdfast_history::workbins::{Hint as ListHint, rows as dated_workbin_rows};
+use holdfast_history::records::month_key as record_month;
+use holdfast_history::workbins::{HintRow as ListHint, workbin_rows as dated_workbin_rows};
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::journal::record;
 use holdfast_store::rows::{Batch, Mutation, Rows};
@@ -18,8 +18,8 @@ use serde_json::json;
 use tokio::task::JoinHandle;
 
 use super::{DAY, blank_head, parking, team_center};
-use crate::support::http::{Answer, http_request};
-use crate::support::node::{KEY, Plan, holdfast, run};
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::{API_KEY, NodePlan, holdfast, run};
 use crate::support::wait::until;
 use crate::support::{Agent, Node};
 
@@ -36,7 +36,7 @@ pub const VIEWS: [&str; 8] = [
 
 /// A tenth as many conversations as are open are snoozed. All are spread evenly over the days.
 #[derive(Clone, Copy)]
-pub struct Size {
+pub struct BacklogSize {
     pub open: u64,
     pub completed: u64,
     pub agents: u64,
@@ -45,22 +45,27 @@ pub struct Size {
 
 /// The rows that remain of a conversation that arrives, is taken, and is then completed or snoozed. A fifth of
 /// the open ones are never taken, and one in a hundred is in `sales`. By default it is `written` on arrival.
-pub fn conversation(number: u64, size: Size, now: Time, written: Option<Time>) -> Vec<Mutation> {
+pub fn session_rows(number: u64, size: BacklogSize, now: Time, written: Option<Time>) -> Vec<Mutation> {
     let at = Time(now.0 - number.wrapping_mul(0x9e37_79b9_7f4a_7c15) % (size.days * DAY));
-    let mark = Mark { at, seq: Seq(1) };
+    let mark = EventMark { at, seq: Seq(1) };
     let agent = AgentId(format!("a{}", number % size.agents));
     let arrived = Inbox {
         assignee: None,
-        assigned: mark,
-        open: Some(mark),
-        unattended: Some(mark),
-        unread: None,
+        last_assignment: mark,
+        open_since: Some(mark),
+        unattended_since: Some(mark),
+        last_unread: None,
         wait: None,
         urgency: None,
-        ranked: Seq(0),
+        priority_changed_seq: Seq(0),
     };
-    let assigned = Mark { at, seq: Seq(2) };
-    let taken = Inbox { assignee: Some(agent.clone()), assigned, unattended: None, ..arrived.clone() };
+    let assigned = EventMark { at, seq: Seq(2) };
+    let taken = Inbox {
+        assignee: Some(agent.clone()),
+        last_assignment: assigned,
+        unattended_since: None,
+        ..arrived.clone()
+    };
     let snooze = parking(agent, at.plus((size.days + 1) * DAY));
     let preview = Some(Preview { text: "Where is my parcel? ".repeat(6), is_from_customer: true });
     let mut head = Head {
@@ -70,35 +75,40 @@ pub fn conversation(number: u64, size: Size, now: Time, written: Option<Time>) -
         inbox: Some(Box::new(arrived)),
         waiting_since: Some(at),
         parking: Some(Box::new(Parking { stage: ParkStage::Open, workbin: None, ..snooze.clone() })),
-        excerpt: Some(Box::new(Excerpt { nick: "Kim".into(), subject: Some("My order".into()), preview })),
+        excerpt: Some(Box::new(Excerpt {
+            customer_nick: "Kim".into(),
+            subject: Some("My order".into()),
+            preview,
+        })),
         ..blank_head(number)
     };
-    let mut earlier = ListHint::of(&head);
+    let mut earlier = ListHint::for_head(&head);
     let mut rows = Vec::new();
     if number >= size.open || !number.is_multiple_of(5) {
         head.inbox = Some(Box::new(taken.clone()));
-        earlier.extend(ListHint::of(&head));
+        earlier.extend(ListHint::for_head(&head));
     }
     if number >= size.open + size.completed {
-        rows = dated_workbin_rows(head.id, (None, snooze.entry().as_ref()), now);
-        (head.inbox, head.parking) = (Some(Box::new(Inbox { open: None, ..taken })), Some(Box::new(snooze)));
+        rows = dated_workbin_rows(head.id, (None, snooze.workbin_entry().as_ref()), now);
+        (head.inbox, head.parking) =
+            (Some(Box::new(Inbox { open_since: None, ..taken })), Some(Box::new(snooze)));
     } else if number >= size.open {
-        (head.inbox, head.parking, head.ended, head.state) = (None, None, Some(at), RecordState::Closed);
+        (head.inbox, head.parking, head.closed_at, head.state) = (None, None, Some(at), RecordState::Closed);
     }
     let id = JournalId::Session(head.id);
-    rows.extend(ListHint::writes((&earlier[..], false), &ListHint::of(&head), written.unwrap_or(at)));
+    rows.extend(ListHint::writes(&earlier[..], false, &ListHint::for_head(&head), written.unwrap_or(at)));
     rows.extend([
         record::put_head(&id, encode_head(&head), 1),
-        record::index("all", &record_month(at), at, &id, 1),
+        record::put_index_row("all", &record_month(at), at, &id, 1),
     ]);
     rows
 }
 
-pub async fn fill(store: &dyn Rows, size: Size, now: Time) {
+pub async fn fill(store: &dyn Rows, size: BacklogSize, now: Time) {
     let numbers = stream::iter(0..size.open + size.completed + size.open / 10).chunks(100);
     let write = |numbers: Vec<u64>| async move {
         let mutations: Vec<_> =
-            numbers.into_iter().flat_map(|number| conversation(number, size, now, None)).collect();
+            numbers.into_iter().flat_map(|number| session_rows(number, size, now, None)).collect();
         until("a stored batch", || async { store.write(Batch { mutations: mutations.clone() }).await.ok() })
             .await;
     };
@@ -106,23 +116,24 @@ pub async fn fill(store: &dyn Rows, size: Size, now: Time) {
 }
 
 /// The milliseconds of a request, and its response.
-async fn timed(node: &Node, path: &str) -> (u64, Answer) {
+async fn timed_request(node: &Node, path: &str) -> (u64, HttpResponse) {
     let clock = SystemRuntime::start();
-    let request = http_request("GET", &format!("{}{path}", node.staff())).bearer(KEY);
-    let began = clock.monotonic();
+    let request = http_request("GET", &format!("{}{path}", node.staff_url())).bearer(API_KEY);
+    let began = clock.monotonic_nanos();
     let response = request.send().await;
-    ((clock.monotonic() - began) / 1_000_000, response)
+    ((clock.monotonic_nanos() - began) / 1_000_000, response)
 }
 
 /// The sorted milliseconds of 40 pages, and whether all were valid. No first page is shared, because the sizes
 /// differ.
-async fn pages(node: &Node, view: &str) -> (Vec<u64>, bool) {
+async fn time_pages(node: &Node, view: &str) -> (Vec<u64>, bool) {
     let mut times = Vec::new();
     let mut cursor = String::new();
     let mut is_valid = true;
     let mut has_entries = false;
     for limit in 11..=50 {
-        let (time, response) = timed(node, &format!("/v1/inbox?view={view}&limit={limit}{cursor}")).await;
+        let (time, response) =
+            timed_request(node, &format!("/v1/inbox?view={view}&limit={limit}{cursor}")).await;
         let page = response.json();
         times.push(time);
         is_valid &= page["partial"] == false;
@@ -139,7 +150,7 @@ async fn measure_views(node: &Node) -> bool {
     println!("| Pass | View | Median, ms | p95, ms | Maximum, ms | Valid |\n|---|---|---|---|---|---|");
     for pass in [1, 2] {
         for view in VIEWS {
-            let (times, is_valid) = pages(node, view).await;
+            let (times, is_valid) = time_pages(node, view).await;
             println!("| {pass} | `{view}` | {} | {} | {} | {is_valid} |", times[20], times[37], times[39]);
             has_passed &= is_valid && (pass == 1 || times[37] <= 200);
         }
@@ -148,17 +159,17 @@ async fn measure_views(node: &Node) -> bool {
 }
 
 /// Rewrites five conversations a second, all over the backlog.
-async fn keep_changing(store: &dyn Rows, size: Size, filled: Time) {
+async fn keep_changing(store: &dyn Rows, size: BacklogSize, filled: Time) {
     let clock = SystemRuntime::start();
     for number in (0..size.open).cycle() {
-        let mutations = conversation(number, size, filled, Some(clock.now()));
+        let mutations = session_rows(number, size, filled, Some(clock.now()));
         drop(store.write(Batch { mutations }).await);
         clock.sleep(Duration::from_millis(200)).await;
     }
 }
 
 async fn measure_counts(node: &Node, name: &str, open: u64) -> bool {
-    let (time, response) = timed(node, "/v1/inbox/counts").await;
+    let (time, response) = timed_request(node, "/v1/inbox/counts").await;
     println!("{name}: status {}, {} open, {time} ms.", response.status, response.json()["open"]);
     response.json()["open"] == open
 }
@@ -166,18 +177,18 @@ async fn measure_counts(node: &Node, name: &str, open: u64) -> bool {
 /// An available agent whose socket follows the board. The task ends if it is disconnected.
 #[expect(clippy::disallowed_methods, reason = "the task belongs to the test, not to a node")]
 async fn open_desk(agent: Agent) -> JoinHandle<()> {
-    let mut socket = agent.ready().await;
+    let mut socket = agent.go_ready().await;
     socket.send(&json!({"op": "follow", "what": "board"})).await;
     tokio::spawn(async move {
         while socket.send(&json!({"op": "ping"})).await
-            && tokio::time::timeout(Duration::from_secs(10), socket.end()).await.is_err()
+            && tokio::time::timeout(Duration::from_secs(10), socket.close_code()).await.is_err()
         {}
     })
 }
 
 /// The node's store reads and written rows so far.
-async fn traffic(node: &Node) -> [u64; 2] {
-    let metrics = http_request("GET", &format!("{}/metrics", node.ops())).send().await.text;
+async fn store_traffic(node: &Node) -> [u64; 2] {
+    let metrics = http_request("GET", &format!("{}/metrics", node.ops_url())).send().await.text;
     ["holdfast_cassandra_requests_total{kind=\"read\"", "holdfast_cassandra_rows_total"].map(|name| {
         let lines = metrics.lines().filter(|line| line.starts_with(name));
         lines.filter_map(|line| line.rsplit(' ').next()?.parse::<u64>().ok()).sum()
@@ -193,9 +204,9 @@ async fn measure_desks(node: &Node, agents: u64) -> bool {
         let team: Vec<_> = stream::iter(numbers).map(sign_in).buffered(4).collect().await;
         desks.extend(stream::iter(team).map(open_desk).buffered(16).collect::<Vec<_>>().await);
         for _ in 0..periods {
-            let before = traffic(node).await;
+            let before = store_traffic(node).await;
             SystemRuntime::start().sleep(Duration::from_millis(15 * agents)).await;
-            let after = traffic(node).await;
+            let after = store_traffic(node).await;
             let reads = after[0] - before[0];
             let rows = after[1] - before[1];
             println!(
@@ -215,7 +226,7 @@ async fn inbox_benchmark() {
     let server = std::env::var("HOLDFAST_CASSANDRA").expect("HOLDFAST_CASSANDRA is set");
     let open: u64 = std::env::var("INBOX_OPEN").map_or(20_000, |it| it.parse().expect("a number"));
     let clock = SystemRuntime::start();
-    let size = Size { open, completed: 5 * open, agents: open / 20, days: 20 };
+    let size = BacklogSize { open, completed: 5 * open, agents: open / 20, days: 20 };
     let keyspace = format!("hf_inbox_{}", clock.now().0);
     let settings = [
         ("HOLDFAST_NODE__NAME", "n1"),
@@ -231,11 +242,11 @@ async fn inbox_benchmark() {
     schema.args(["schema", "apply", "--replication", "datacenter1:1"]).envs(settings);
     let applied = run(schema).await;
     assert!(applied.status.success(), "{applied:?}");
-    let plan = settings.iter().fold(Plan::new(), |plan, (name, value)| plan.set(name, value));
+    let plan = settings.iter().fold(NodePlan::new(), |plan, (name, value)| plan.env(name, value));
     let mut node = plan.center(&team_center(size.agents)).start().await;
     let options = Options::new(vec![server.clone()], &keyspace, "datacenter1");
-    let store = Cassandra::open(clock.clone(), options, unchecked());
-    store.reachable().await;
+    let store = Cassandra::open(clock.clone(), options, no_check());
+    store.wait_until_available().await;
     let filled = clock.now();
     fill(&*store, size, filled).await;
     println!("Filled in {} s.", clock.now().since(filled) / 1_000);

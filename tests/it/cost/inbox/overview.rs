@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::super::cluster::Cluster;
 use super::super::{call, text};
-use super::backlog::{Size, fill};
+use super::backlog::{BacklogSize, fill};
 
 const BACKLOG: &str = "/v1/statistics/backlog?of=agent";
 
@@ -15,33 +15,33 @@ async fn the_backlog_of_10000_agents_is_bounded_shared_and_free_for_idle_desks()
     let cluster = Cluster::with_team(1).await;
     let token = cluster.token_of("a0").await;
     // The work that follows a sign-in also reads a head.
-    cluster.pass(180_000).await;
-    let size = Size { open: 10_500, completed: 0, agents: 10_000, days: 2 };
+    cluster.advance_ms(180_000).await;
+    let size = BacklogSize { open: 10_500, completed: 0, agents: 10_000, days: 2 };
     fill(&*cluster.store.inner, size, cluster.clock.now()).await;
-    let (backlog, cost) = cluster.cost(cluster.get(BACKLOG)).await;
+    let (backlog, cost) = cluster.measure_cost(cluster.get(BACKLOG)).await;
     // The first 10,000 open conversations, and all snoozed ones.
     assert_eq!((cost.reads_of(Table::RecordHeads), &backlog["partial"]), (11_050, &json!(true)));
     assert!(backlog["rows"].as_object().is_some_and(|rows| rows.len() > 7_000));
 
     // From now on the node knows the size, and shares each result for 115 seconds.
-    cluster.pass(6_000).await;
+    cluster.advance_ms(6_000).await;
     cluster.get(BACKLOG).await;
     let polls = async {
         for _ in 0..3 {
-            cluster.pass(30_000).await;
+            cluster.advance_ms(30_000).await;
             cluster.get(BACKLOG).await;
         }
     };
-    let ((), cost) = cluster.cost(polls).await;
+    let ((), cost) = cluster.measure_cost(polls).await;
     assert_eq!(cost.reads_of(Table::RecordHeads) + cost.reads_of(Table::Workbins), 0, "{cost:?}");
 
     let idle_desk = async {
         for _ in 0..6 {
-            cluster.pass(30_000).await;
+            cluster.advance_ms(30_000).await;
             call(&cluster.nodes[1].staff, "/v1/board", &token, Value::Null).await;
         }
     };
-    let ((), cost) = cluster.cost(idle_desk).await;
+    let ((), cost) = cluster.measure_cost(idle_desk).await;
     assert_eq!(cost.reads_of(Table::RecordHeads), 0, "{cost:?}");
 }
 
@@ -56,14 +56,14 @@ async fn a_snoozed_wait_leaves_the_backlog_with_its_answer_and_no_other_unit_see
         call(&node.staff, &format!("/v1/sessions/{session}/{name}"), &agent, body).await;
     };
     let total = async |token: &str| {
-        cluster.pass(6_000).await;
+        cluster.advance_ms(6_000).await;
         call(&node.staff, "/v1/statistics/backlog", token, Value::Null).await["total"].take()
     };
     let is_in_inbox = async || {
-        cluster.pass(30_000).await;
+        cluster.advance_ms(30_000).await;
         !cluster.inbox_view(&agent, "open").await.is_empty()
     };
-    cluster.clock.until("the inbox", is_in_inbox).await;
+    cluster.clock.wait_until("the inbox", is_in_inbox).await;
     act("pull", json!({})).await;
     act("park", json!({})).await;
     assert_eq!(total(&agent).await["snoozed"], 1);

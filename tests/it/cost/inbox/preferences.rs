@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::AgentId;
 use holdfast_config_store::accounts::preferences::{NotificationSettings, PushDevice, update_notifications};
-use holdfast_config_store::passwords::password_mark;
+use holdfast_config_store::passwords::password_fingerprint;
 use holdfast_integrations::Outbound;
 use holdfast_integrations::digest::DigestJob;
 use holdfast_runtime::Runtime;
@@ -13,14 +13,14 @@ use serde_json::{Value, json};
 
 use super::super::cluster::Cluster;
 use super::super::{NEWEST, call};
-use super::{attempt, team_center};
+use super::{team_center, try_call};
 
 const VIEWS: &str = "/v1/agents/me/views";
 
 #[tokio::test(start_paused = true)]
 async fn a_view_is_listed_only_for_its_agent_or_unit() {
     let cluster = Cluster::with_team(2).await;
-    cluster.pass(2_000).await;
+    cluster.advance_ms(2_000).await;
     let staff = &cluster.nodes[0].staff;
     let own = cluster.token_of("a0").await;
     let view =
@@ -33,14 +33,14 @@ async fn a_view_is_listed_only_for_its_agent_or_unit() {
     for (agent, views) in [("a0", both), ("a1", json!([view("Shared", Some("demo"))])), ("far", json!([]))] {
         assert_eq!(call(staff, VIEWS, &cluster.token_of(agent).await, Value::Null).await["views"], views);
     }
-    assert_eq!(attempt(staff, VIEWS, &own, view("Shared", Some("demo"))).await.0, 403);
+    assert_eq!(try_call(staff, VIEWS, &own, view("Shared", Some("demo"))).await.0, 403);
     for invalid in
         [view(" ", None), view(&"a".repeat(61), None), json!({"name": "A", "filters": {"text": "Ann"}})]
     {
-        assert_eq!(attempt(staff, VIEWS, &own, invalid).await.0, 422);
+        assert_eq!(try_call(staff, VIEWS, &own, invalid).await.0, 422);
     }
     for number in 1..=30 {
-        let (status, _) = attempt(staff, VIEWS, &own, view(&number.to_string(), None)).await;
+        let (status, _) = try_call(staff, VIEWS, &own, view(&number.to_string(), None)).await;
         assert_eq!(status, if number < 30 { 204 } else { 422 });
     }
 }
@@ -53,21 +53,25 @@ async fn idle_push_notifications_cause_no_read_per_agent() {
     let center = team_center(agents) + "[accounts]\nstaff_push = true\n";
     router.apply_center(1, center).await.expect("a valid configuration");
     let idle_minute = async || {
-        cluster.pass(60_000).await;
-        cluster.cost(cluster.pass(60_000)).await.1
+        cluster.advance_ms(60_000).await;
+        cluster.measure_cost(cluster.advance_ms(60_000)).await.1
     };
     let without = idle_minute().await;
     for node in &cluster.nodes {
         let runtime: Arc<dyn Runtime> = node.router.journals().runtime();
         let outbound = Outbound::new(runtime, holdfast_api::auth::links::sign);
-        node.router.maintain(Arc::new(DigestJob { router: Arc::downgrade(&node.router), outbound }));
+        node.router.register_job(Arc::new(DigestJob { router: Arc::downgrade(&node.router), outbound }));
     }
     let unused = idle_minute().await;
     let rows = router.journals().rows();
     let center = router.center();
     for agent in (0..agents).map(|number| AgentId(format!("a{number}"))) {
-        let password = password_mark(center.agents[&agent].effective_password());
-        let device = PushDevice { name: "phone".to_owned(), address: "a".repeat(300), password };
+        let password = password_fingerprint(center.agents[&agent].effective_password_hash());
+        let device = PushDevice {
+            device_name: "phone".to_owned(),
+            subscription: "a".repeat(300),
+            password_fingerprint: password,
+        };
         let subscribe = |row: &mut NotificationSettings| row.devices = vec![device.clone()];
         update_notifications(&*rows, &agent, subscribe).await.expect("a write");
     }

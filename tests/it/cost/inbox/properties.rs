@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 
 use super::super::cluster::Cluster;
 use super::super::{call, text};
-use super::attempt;
-use crate::support::node::KEY;
+use super::try_call;
+use crate::support::node::API_KEY;
 
 const AGENTS: [&str; 3] = ["a0", "a1", "a2"];
 
@@ -30,9 +30,9 @@ struct World {
     threads: BTreeMap<usize, Thread>,
     sessions: BTreeSet<SessionId>,
     /// Texts that no head may hold.
-    hidden: Vec<String>,
+    hidden_texts: Vec<String>,
     /// The acts that succeeded and the views that had entries.
-    covered: BTreeSet<String>,
+    coverage: BTreeSet<String>,
 }
 
 impl World {
@@ -44,7 +44,7 @@ impl World {
             tokens.push(cluster.token_of(agent).await);
         }
         let (threads, sessions, hidden, covered) = Default::default();
-        Self { cluster, random: seed, tokens, threads, sessions, hidden, covered }
+        Self { cluster, random: seed, tokens, threads, sessions, hidden_texts: hidden, coverage: covered }
     }
 
     fn below(&mut self, bound: usize) -> usize {
@@ -58,7 +58,7 @@ impl World {
             provider_id: id.to_owned(),
             sent_at: None,
             nick: Some("Kim".into()),
-            facts: BTreeMap::new(),
+            reply_facts: BTreeMap::new(),
             data: BTreeMap::from([("customer.subject".to_owned(), "My  order".to_owned())]),
             kind,
         };
@@ -77,14 +77,14 @@ impl World {
     /// Returns the number of the event, unless the act is rejected.
     async fn act(&mut self, token: &str, session: SessionId, act: &str, body: Value) -> Option<u64> {
         let path = format!("/v1/sessions/{session}/{act}");
-        let (status, response) = attempt(&self.cluster.nodes[0].staff, &path, token, body).await;
+        let (status, response) = try_call(&self.cluster.nodes[0].staff, &path, token, body).await;
         assert!(status < 500, "{path}: {response}");
-        self.covered.extend(act.rsplit('/').next().filter(|_| status < 300).map(str::to_owned));
+        self.coverage.extend(act.rsplit('/').next().filter(|_| status < 300).map(str::to_owned));
         (status < 300).then(|| serde_json::from_str::<Value>(&response).ok()?["seq"].as_u64().or(Some(0)))?
     }
 
     /// The number of the last event. Checks that the inbox's events are for staff only.
-    async fn last(&self, session: SessionId) -> u64 {
+    async fn last_seq(&self, session: SessionId) -> u64 {
         let who =
             Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
         let page = self.cluster.nodes[0].router.page(who, session, Seq(0), 500).await.expect("events");
@@ -110,7 +110,7 @@ impl World {
         let session = thread.session;
         let target = thread.message.clone();
         let token = self.tokens[agent].clone();
-        let after = self.last(session).await;
+        let after = self.last_seq(session).await;
         let queue = ["sales", "support"][self.below(2)];
         let (act, body) = match choice {
             3 => ("pull", json!({})),
@@ -121,7 +121,7 @@ impl World {
             9 => ("notes", json!({"text": word, "mentions": [other]})),
             10 => ("seen", json!({"after": after})),
             11 => {
-                self.hidden.push(target.clone());
+                self.hidden_texts.push(target.clone());
                 let edit =
                     InboundKind::Edit { target: target.clone(), text: "Edited".into(), revision: None };
                 let kind = if agent == 0 { edit } else { InboundKind::Unsend { target } };
@@ -131,10 +131,10 @@ impl World {
             _ => ("messages", json!({"text": word})),
         };
         let Some(seq) = self.act(&token, session, act, body).await else { return };
-        let (token, removal) = if agent == 0 { (token.as_str(), "retract") } else { (KEY, "redact") };
+        let (token, removal) = if agent == 0 { (token.as_str(), "retract") } else { (API_KEY, "redact") };
         let removal = format!("messages/{seq}/{removal}");
         if act == "notes" || choice == 13 && self.act(token, session, &removal, json!({})).await.is_some() {
-            self.hidden.push(word);
+            self.hidden_texts.push(word);
         }
     }
 
@@ -150,7 +150,7 @@ impl World {
         listed.sort_by_key(|row| text(&row["session"]));
         expected.sort_by_key(|row| text(&row["session"]));
         assert_eq!(listed, expected, "{view} of a{agent}");
-        self.covered.extend((!listed.is_empty()).then(|| view.to_owned()));
+        self.coverage.extend((!listed.is_empty()).then(|| view.to_owned()));
     }
 
     /// Counts come first, because a page would delete outdated rows.
@@ -163,7 +163,7 @@ impl World {
         for session in &self.sessions {
             let path = format!("/v1/inbox/{session}");
             rows.push(call(&staff, &path, &token, Value::Null).await);
-            assert_eq!(attempt(&staff, &path, &self.tokens[3], Value::Null).await.0, 404);
+            assert_eq!(try_call(&staff, &path, &self.tokens[3], Value::Null).await.0, 404);
         }
         let is_unattended = |row: &Value| row["inbox"]["unattended"] == true && row["queue"] == queue;
         let is_assigned = |row: &Value| row["status"] == "open" && row["agent"] == name;
@@ -187,7 +187,7 @@ impl World {
     fn check_heads(&self) {
         for (_, head) in self.cluster.store.inner.table(Table::RecordHeads).values() {
             let head = String::from_utf8_lossy(head);
-            assert_eq!(self.hidden.iter().find(|word| head.contains(word.as_str())), None);
+            assert_eq!(self.hidden_texts.iter().find(|word| head.contains(word.as_str())), None);
         }
     }
 }
@@ -204,13 +204,13 @@ async fn lists_agree_with_owners_and_heads_hold_no_removed_text() {
                 world.step(format!("Is parcel p{round}x{step} late?")).await;
                 // A redaction takes a second. All steps must start at multiples of the interval below.
                 let seconds = began.elapsed().as_secs();
-                world.cluster.pass((seconds.next_multiple_of(7) - seconds) * 1_000).await;
+                world.cluster.advance_ms((seconds.next_multiple_of(7) - seconds) * 1_000).await;
             }
             // No timer is a multiple of this, so none fires during the check.
-            world.cluster.pass(7_000).await;
+            world.cluster.advance_ms(7_000).await;
             world.check(round % 3).await;
         }
-        covered.extend(world.covered);
+        covered.extend(world.coverage);
     }
     let expected = "pull transfer park conclude notes seen messages redact mine unattended open parked";
     assert!(expected.split(' ').all(|name| covered.contains(name)), "{covered:?}");
@@ -221,10 +221,10 @@ async fn a_preview_is_short_and_outlasts_dormancy_but_not_an_erasure() {
     let mut world = World::start(0).await;
     let session = world.write(0, &format!("Where is\nmy parcel? {}", "ü".repeat(110))).await;
     world.write(0, "kim@example.com").await;
-    world.cluster.pass(180_000).await;
+    world.cluster.advance_ms(180_000).await;
     let token = world.cluster.token_of("a0").await;
     world.act(&token, session, "pull", json!({})).await.expect("it is taken");
-    world.cluster.pass(1_000).await;
+    world.cluster.advance_ms(1_000).await;
     let rows = world.cluster.inbox_view(&token, "mine").await;
     let preview = json!({"text": format!("Where is my parcel? {}", "ü".repeat(100)), "from_customer": true});
     assert_eq!((&rows[0]["preview"], &rows[0]["subject"]), (&preview, &json!("My order")));
@@ -235,13 +235,13 @@ async fn a_preview_is_short_and_outlasts_dormancy_but_not_an_erasure() {
     let body = json!({"text": "Please check", "mentions": ["a1"]});
     call(staff, &format!("/v1/sessions/{session}/notes"), &token, body).await;
     let body = json!({"session": session.to_string(), "reference": "case-1", "confirmed_count": 1});
-    call(staff, "/v1/admin/erasures", KEY, body).await;
+    call(staff, "/v1/admin/erasures", API_KEY, body).await;
     let heads = cluster.nodes[0].router.contacts();
     let is_erased =
         async || heads.stored_head_and_link(session).await.expect("a head").0.is_some_and(|it| it.erased);
-    cluster.clock.until("the erasure", is_erased).await;
+    cluster.clock.wait_until("the erasure", is_erased).await;
     let rows = cluster.store.inner.table(Table::Workbins);
     assert!(rows.keys().all(|(_, key)| key.windows(16).all(|bytes| bytes != session.0)));
-    world.hidden.extend(["my parcel", "My order", "Kim"].map(str::to_owned));
+    world.hidden_texts.extend(["my parcel", "My order", "Kim"].map(str::to_owned));
     world.check_heads();
 }

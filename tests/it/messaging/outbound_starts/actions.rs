@@ -3,13 +3,13 @@
 use serde_json::{Value, json};
 
 use super::{Shop, act, post, session_of};
-use crate::api::outbound::{Mock, Received, SECRET, reply};
+use crate::api::outbound::{Mock, ReceivedRequest, SECRET, reply};
 use crate::support::wait::until;
 
 const CLEO: &str = "cleo@example.org";
 
 /// The bot offers its catalog, and proposes a refund for a message with that word.
-fn respond(request: &Received) -> axum::response::Response {
+fn respond(request: &ReceivedRequest) -> axum::response::Response {
     let turn = request.json();
     let last = turn["transcript"].as_array().and_then(|all| all.last()).cloned().unwrap_or_default();
     let message = if turn["type"] == "bot.invited" { &last } else { &turn["event"] };
@@ -52,7 +52,7 @@ async fn next_step(shop: &Shop, session: &str) -> Value {
 async fn nothing_is_bound_until_the_recipient_of_an_agents_email_writes() {
     let (_mock, shop) = start("team").await;
     let ann = &shop.ann;
-    let mut session = session_of(&shop.write(ann, CLEO, "Hello", json!({})).await);
+    let mut session = session_of(&shop.start_email(ann, CLEO, "Hello", json!({})).await);
     let run = async |session: &str, action: &str| {
         post(ann, &format!("/v1/sessions/{session}/actions"), json!({"action": action})).await
     };
@@ -67,11 +67,11 @@ async fn nothing_is_bound_until_the_recipient_of_an_agents_email_writes() {
             session_of(&post(ann, &format!("/v1/records/{session}/reopen"), json!({"text": text})).await);
     }
     assert_eq!(shop.answer(CLEO, "Once more", "Here I am").await, session);
-    run(&session, "by_email").await.good();
+    run(&session, "by_email").await.ok_json();
     assert_eq!(shop.event(&session, "action").await["bound"], json!({"who": CLEO}));
     act(ann, &session, "conclude", json!({})).await;
     let next = session_of(&post(ann, &format!("/v1/records/{session}/reopen"), json!({"text": "PS"})).await);
-    run(&next, "by_email").await.good();
+    run(&next, "by_email").await.ok_json();
 }
 
 #[tokio::test]
@@ -104,7 +104,7 @@ async fn a_yes_to_an_earlier_email_confirms_nothing() {
     let (_mock, shop) = start("shop").await;
     let session = shop.receive(CLEO, "Subject: Lid", "Hello").await;
     shop.answer(CLEO, "our catalog?", "I want a refund").await;
-    shop.sent("Pay it back?").await;
+    shop.wait_for_sent("Pay it back?").await;
     shop.answer(CLEO, "our catalog?", "Yes").await;
     assert_eq!(next_step(&shop, &session).await["why"], "other_message");
 }
@@ -116,7 +116,7 @@ async fn a_conversation_stays_open_until_its_approval_is_decided() {
     shop.answer(CLEO, "Pay it back?", "Yes").await;
     let confirmed = next_step(&shop, &session).await;
     assert_eq!(confirmed["step"], "confirmed");
-    let other = session_of(&shop.write(&shop.ann, CLEO, "News", json!({"subject": "News"})).await);
+    let other = session_of(&shop.start_email(&shop.ann, CLEO, "News", json!({"subject": "News"})).await);
     let after = act(&shop.ann, &session, "messages", json!({"text": "It is approved"})).await["seq"].take();
     for (name, body) in [
         ("conclude", json!({})),
@@ -126,7 +126,7 @@ async fn a_conversation_stays_open_until_its_approval_is_decided() {
         ("merge", json!({"into": other, "after": after})),
     ] {
         let response = post(&shop.ann, &format!("/v1/sessions/{session}/{name}"), body).await;
-        assert_eq!((response.status, response.code().as_str()), (409, "action_open"), "{name}");
+        assert_eq!((response.status, response.error_code().as_str()), (409, "action_open"), "{name}");
     }
     assert!(shop.events(&other).await.iter().all(|event| event["type"] != "linked"));
     act(&shop.ann, &session, &format!("actions/{}/decline", confirmed["proposal"]), json!({})).await;

@@ -12,11 +12,11 @@ use crate::support::wait::until;
 const MAKER: &str = "maker@example.org";
 
 /// An email and its forward. With Cc, the reply token verifies nobody.
-async fn forwarded(shop: &Shop) -> (String, String) {
+async fn forwarded_email(shop: &Shop) -> (String, String) {
     let source = shop.receive("cleo@example.org", "Subject: Lid", "The lid is broken").await;
     let forward = json!({"session": source, "messages": [shop.event(&source, "message").await["seq"]]});
     let more = json!({"subject": "Fwd: Lid", "cc": ["buyer@example.org"], "forward": forward});
-    let copy = session_of(&shop.write(&shop.ann, MAKER, "Please look", more).await);
+    let copy = session_of(&shop.start_email(&shop.ann, MAKER, "Please look", more).await);
     (source, copy)
 }
 
@@ -33,11 +33,12 @@ async fn an_answer_keeps_its_quote_if_the_conversation_is_past_its_retention() {
     let service =
         "[service.brief]\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = true\nkeep = '1s'\n";
     let shop = Shop::start_with("brief", service).await;
-    let session = session_of(&shop.write(&shop.ann, MAKER, "Please look", json!({"subject": "Lid"})).await);
+    let session =
+        session_of(&shop.start_email(&shop.ann, MAKER, "Please look", json!({"subject": "Lid"})).await);
     let headers = shop.reply_headers("Please look").await;
     act(&shop.ann, &session, "conclude", json!({"dismiss": true})).await;
-    shop.record_in(&session, "closed").await;
-    super::removal::next_second().await;
+    shop.wait_for_state(&session, "closed").await;
+    super::removal::wait_for_next_second().await;
     shop.erase(json!({"session": session}), 1).await;
     answer_with_quote(&shop, &headers).await;
     shop.session_with("> The lid is broken").await;
@@ -46,7 +47,7 @@ async fn an_answer_keeps_its_quote_if_the_conversation_is_past_its_retention() {
 #[tokio::test]
 async fn every_answer_to_a_forward_is_erased_with_its_source() {
     let shop = Shop::start("team").await;
-    let (source, copy) = forwarded(&shop).await;
+    let (source, copy) = forwarded_email(&shop).await;
     let headers = shop.reply_headers("Please look").await;
     let mut answers = Vec::new();
     let senders = [("none", MAKER), ("fail", MAKER), ("pass", "colleague@example.org")];
@@ -59,7 +60,7 @@ async fn every_answer_to_a_forward_is_erased_with_its_source() {
         answers.push(shop.receive_with(dmarc, from, &headers, &format!("Cleo gets lid {number}")).await);
     }
     let target = json!({"contact_id": shop.event(&source, "identified").await["contact_id"]});
-    let covered = shop.covered(&target).await;
+    let covered = shop.erasure_scope(&target).await;
     assert!(answers.iter().all(|answer| covered.contains_key(answer)), "{answers:?} in {covered:?}");
     let last = answers.last().expect("an answer");
     for session in [&copy, last] {
@@ -81,7 +82,7 @@ async fn every_answer_to_a_forward_is_erased_with_its_source() {
 #[tokio::test]
 async fn an_answer_wakes_the_open_conversation_of_the_source() {
     let shop = Shop::start("team").await;
-    let (source, copy) = forwarded(&shop).await;
+    let (source, copy) = forwarded_email(&shop).await;
     let wakes = async |session: &str, text: &str| {
         act(&shop.ann, session, "park", json!({})).await;
         assert_eq!(shop.answer(MAKER, "Please look", text).await, copy);
@@ -103,9 +104,9 @@ async fn an_answer_wakes_the_open_conversation_of_the_source() {
 #[tokio::test]
 async fn an_answer_is_acknowledged_after_the_source_has_closed() {
     let shop = Shop::start("team").await;
-    let (source, copy) = forwarded(&shop).await;
+    let (source, copy) = forwarded_email(&shop).await;
     act(&shop.ann, &source, "conclude", json!({"dismiss": true})).await;
-    shop.record_in(&source, "closed").await;
+    shop.wait_for_state(&source, "closed").await;
     assert_eq!(shop.answer(MAKER, "Please look", "We will replace it").await, copy);
     // An email that is not acknowledged holds up the later ones of its sender.
     assert_eq!(shop.answer(MAKER, "Please look", "It has shipped").await, copy);

@@ -5,7 +5,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
 use super::{Shop, act, post, session_of};
-use crate::messaging::follow_ups::listed;
+use crate::messaging::follow_ups::expect_listed;
 use crate::reports::support::{report, wait_for_total};
 use crate::support::Agent;
 use crate::support::wait::until;
@@ -21,7 +21,7 @@ impl Shop {
 
     /// Forwards a new email, and snoozes that. Returns the source, and the forward.
     async fn forward_and_snooze(&self) -> (String, String) {
-        let source = self.email("pass", CLEO, "Lid").await;
+        let source = self.start_by_email("pass", CLEO, "Lid").await;
         act(&self.ann, &source, "pull", json!({})).await;
         let seq = self.event(&source, "message").await["seq"].take();
         let forward = session_of(&self.forward(&self.ann, &source, &[&seq], "Can you repair it?").await);
@@ -40,18 +40,18 @@ impl Shop {
 #[tokio::test]
 async fn a_live_chat_is_not_completed_over_an_unseen_message() {
     let shop = Shop::start("team").await;
-    let (customer, first) = shop.chat("Cleo", "Where is the lid?").await;
-    let second = customer.send("m2", "Cancel my order").await.good()["seq"].take();
+    let (customer, first) = shop.accepted_chat("Cleo", "Where is the lid?").await;
+    let second = customer.send("m2", "Cancel my order").await.ok_json()["seq"].take();
     let path = format!("/v1/sessions/{}/conclude", customer.session);
-    assert_eq!(post(&shop.ann, &path, json!({"after": first})).await.code(), "unread_messages");
-    post(&shop.ann, &path, json!({"after": second})).await.good();
+    assert_eq!(post(&shop.ann, &path, json!({"after": first})).await.error_code(), "unread_messages");
+    post(&shop.ann, &path, json!({"after": second})).await.ok_json();
 }
 
 #[tokio::test]
 async fn nobody_completes_a_conversation_while_a_colleagues_file_is_on_its_way() {
     let shop = Shop::start("team").await;
-    let session = shop.email("pass", CLEO, "Lid").await;
-    let address = shop.node.staff().replace("http://", "");
+    let session = shop.start_by_email("pass", CLEO, "Lid").await;
+    let address = shop.node.staff_url().replace("http://", "");
     let mut upload = TcpStream::connect(&address).await.expect("a connection");
     let head = format!(
         "POST /v1/sessions/{session}/files?name=a.txt HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {}\r\n\
@@ -64,30 +64,31 @@ async fn nobody_completes_a_conversation_while_a_colleagues_file_is_on_its_way()
     assert!(response[..length].starts_with(b"HTTP/1.1 100"));
     let ben = Agent::sign_in(&shop.node, "ben").await;
     let path = format!("/v1/sessions/{session}/conclude");
-    assert_eq!(post(&ben, &path, json!({})).await.code(), "upload_running");
+    assert_eq!(post(&ben, &path, json!({})).await.error_code(), "upload_running");
     upload.write_all(b"Manual").await.expect("sent");
     let length = upload.read(&mut response).await.expect("a response");
     assert!(response[..length].starts_with(b"HTTP/1.1 200"));
-    post(&ben, &path, json!({})).await.good();
+    post(&ben, &path, json!({})).await.ok_json();
 }
 
 #[tokio::test]
 async fn a_completing_reply_is_listed_while_the_mail_server_defers_it() {
     let shop = Shop::start("team").await;
-    let session = shop.email("pass", CLEO, "Lid").await;
+    let session = shop.start_by_email("pass", CLEO, "Lid").await;
     shop.smtp.record.lock().recipient_replies = vec!["421 4.3.2 try again later"; 100];
     shop.reply_and_conclude(&session, "It arrives today.").await;
-    assert_eq!(listed(&shop.ann, &[&session]).await["entries"][0]["reason"], "undelivered");
+    assert_eq!(expect_listed(&shop.ann, &[&session]).await["entries"][0]["reason"], "undelivered");
     shop.smtp.record.lock().recipient_replies.clear();
-    shop.sent("It arrives today.").await;
-    listed(&shop.ann, &[]).await;
+    shop.wait_for_sent("It arrives today.").await;
+    expect_listed(&shop.ann, &[]).await;
 }
 
 #[tokio::test]
 async fn spam_and_a_dismissal_do_not_count_as_follow_ups() {
     let shop = Shop::start("team").await;
     for (sender, body) in [("a", json!({"spam": true})), ("b", json!({"dismiss": true})), ("c", json!({}))] {
-        let session = shop.email("pass", &format!("{sender}@example.org"), &format!("Lid {sender}")).await;
+        let session =
+            shop.start_by_email("pass", &format!("{sender}@example.org"), &format!("Lid {sender}")).await;
         act(&shop.ann, &session, "conclude", body).await;
     }
     let sue = Agent::sign_in(&shop.node, "sue").await;
@@ -111,7 +112,7 @@ async fn a_number_that_answers_a_completing_reply_is_no_rating() {
 #[tokio::test]
 async fn the_files_of_an_email_do_not_turn_its_promise_into_an_answer() {
     let shop = Shop::start("team").await;
-    let session = shop.email("pass", CLEO, "Lid").await;
+    let session = shop.start_by_email("pass", CLEO, "Lid").await;
     let email = json!({"text": "I will get back to you.\n\n![shot.png](file:1)"});
     let part = |name: &str| format!("\r\n--b\r\nContent-Disposition: form-data; name={name}\r\n\r\n");
     let body = [
@@ -122,9 +123,9 @@ async fn the_files_of_an_email_do_not_turn_its_promise_into_an_answer() {
     ]
     .concat();
     let request = shop.ann.request("POST", &format!("/v1/sessions/{session}/messages"));
-    request.header("content-type", "multipart/form-data; boundary=b").text_body(body).send().await.good();
+    request.header("content-type", "multipart/form-data; boundary=b").body(body).send().await.ok_json();
     act(&shop.ann, &session, "conclude", json!({})).await;
-    assert_eq!(listed(&shop.ann, &[&session]).await["entries"][0]["reason"], "unanswered");
+    assert_eq!(expect_listed(&shop.ann, &[&session]).await["entries"][0]["reason"], "unanswered");
 }
 
 #[tokio::test]
@@ -143,10 +144,10 @@ async fn a_canceled_forward_wakes_its_source_and_leaves_no_row() {
     act(&shop.ann, &forward, &format!("messages/{seq}/retract"), json!({})).await;
     shop.assert_woken_by(&source, &forward).await;
     until("only the source to be listed", || async {
-        let page = shop.ann.request("GET", "/v1/inbox?view=open").send().await.good();
+        let page = shop.ann.request("GET", "/v1/inbox?view=open").send().await.ok_json();
         let sessions: Vec<&Value> = page["entries"].as_array()?.iter().map(|it| &it["session"]).collect();
         (sessions == [&json!(source)]).then_some(())
     })
     .await;
-    listed(&shop.ann, &[]).await;
+    expect_listed(&shop.ann, &[]).await;
 }

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::{Shop, act, post};
-use crate::restore::copy_story::{ENCRYPTED, copy, target};
+use crate::restore::copy_story::{ENCRYPTION_SETTINGS, empty_target_node, expect_copy};
 use crate::support::Agent;
 
 #[tokio::test]
@@ -11,14 +11,16 @@ async fn the_follow_up_of_an_email_is_answered_from_a_copy_of_the_store() {
     let mut shop = Shop::start("team").await;
     let session = shop.receive("cleo@example.org", "Subject: Lid", "The lid is broken").await;
     act(&shop.ann, &session, "conclude", json!({})).await;
-    shop.record_in(&session, "closed").await;
+    shop.wait_for_state(&session, "closed").await;
     assert!(shop.node.stop().await.success());
-    let settings = format!("store.directory = '{}'", shop.node.data().display());
-    std::fs::write(shop.node.scratch().join("holdfast.toml"), settings).unwrap();
-    let mut new = target(ENCRYPTED).await;
-    copy(&shop.node, &new, 0, "Copied and verified").await;
+    let settings = format!("store.directory = '{}'", shop.node.data_dir().display());
+    std::fs::write(shop.node.scratch_dir().join("holdfast.toml"), settings).unwrap();
+    let mut new = empty_target_node(ENCRYPTION_SETTINGS).await;
+    expect_copy(&shop.node, &new, 0, "Copied and verified").await;
     new.start_again().await;
     let ann = Agent::with_token(&new, &shop.ann.token);
-    post(&ann, &format!("/v1/follow-ups/{session}/reply"), json!({"text": "It ships today"})).await.good();
-    assert!(shop.sent("It ships today").await.contains("In-Reply-To: <The.lid.is.broken@example.org>"));
+    post(&ann, &format!("/v1/follow-ups/{session}/reply"), json!({"text": "It ships today"})).await.ok_json();
+    assert!(
+        shop.wait_for_sent("It ships today").await.contains("In-Reply-To: <The.lid.is.broken@example.org>")
+    );
 }

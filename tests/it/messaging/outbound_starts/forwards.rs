@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{Shop, act, post, session_of};
-use crate::admin::access_export::{export, text};
+use crate::admin::access_export::{export, text_of_files};
 use crate::admin::support::admin;
 use crate::support::Agent;
 use crate::support::wait::until;
@@ -13,19 +13,19 @@ const MAKER: &str = "maker@example.org";
 #[tokio::test]
 async fn only_those_who_may_change_a_conversation_may_forward_from_it() {
     let shop = Shop::start("team").await;
-    let (customer, seq) = shop.chat("Cleo", "The lid is broken").await;
+    let (customer, seq) = shop.accepted_chat("Cleo", "The lid is broken").await;
     let ann = &shop.ann;
     let source = &customer.session;
     let ben = Agent::sign_in(&shop.node, "ben").await;
     let is_rejected = async |agent: &Agent| {
-        agent.request("GET", &format!("/v1/records/{source}/transcript")).send().await.good();
+        agent.request("GET", &format!("/v1/records/{source}/transcript")).send().await.ok_json();
         let answer = shop.forward(agent, source, &[&seq], "Look").await;
-        answer.status == 403 && answer.code() == "not_in_session"
+        answer.status == 403 && answer.error_code() == "not_in_session"
     };
     assert!(is_rejected(&ben).await, "a team reader");
     act(ann, source, "notes", json!({"text": "See this", "mentions": ["ben"]})).await;
     assert!(is_rejected(&ben).await, "a mentioned agent");
-    let mut socket = ben.ready().await;
+    let mut socket = ben.go_ready().await;
     act(ann, source, "transfer", json!({"agent": "ben"})).await;
     ben.accept(&mut socket, source).await;
     assert!(is_rejected(ann).await, "an agent who has transferred it");
@@ -39,7 +39,7 @@ async fn only_those_who_may_change_a_conversation_may_forward_from_it() {
 #[tokio::test]
 async fn a_forward_and_the_answers_to_it_are_only_in_the_internal_part_of_an_export() {
     let shop = Shop::start("team").await;
-    let (customer, seq) = shop.chat("Cleo", "The lid is broken").await;
+    let (customer, seq) = shop.accepted_chat("Cleo", "The lid is broken").await;
     let copy = session_of(&shop.forward(&shop.ann, &customer.session, &[&seq], "She may be lying").await);
     assert_eq!(shop.answer(MAKER, "She may be lying", "Wholesale is 4").await, copy);
     act(&shop.ann, &copy, "conclude", json!({"dismiss": true})).await;
@@ -50,19 +50,19 @@ async fn a_forward_and_the_answers_to_it_are_only_in_the_internal_part_of_an_exp
         json!({"session": customer.session}),
         json!({"contact_id": contact(&later).await}),
     ] {
-        let plain = text(&export(&shop.node, &request).await, "", "");
+        let plain = text_of_files(&export(&shop.node, &request).await, "", "");
         request["internal"] = json!(true);
         let mut entries = export(&shop.node, &request).await;
-        let internal = text(&entries, "internal/", "transcript.json");
+        let internal = text_of_files(&entries, "internal/", "transcript.json");
         entries.retain(|path, _| !path.starts_with("internal/"));
-        let rest = text(&entries, "", "");
+        let rest = text_of_files(&entries, "", "");
         for word in ["She may be lying", "Wholesale is 4", "Bulk is 3", "Fwd: Lid", later.as_str()] {
             assert!(!plain.contains(word) && !rest.contains(word), "{word} in {request}");
             assert!(internal.contains(word), "{word} not in {request}");
         }
     }
     let own = export(&shop.node, &json!({"session": customer.session})).await;
-    assert!(text(&own, "conversations/", ".json").contains("The lid is broken"));
+    assert!(text_of_files(&own, "conversations/", ".json").contains("The lid is broken"));
 }
 
 #[tokio::test]
@@ -72,7 +72,7 @@ async fn the_customer_of_the_source_is_no_default_recipient_in_a_forward() {
         let shop = Shop::start("team").await;
         let sue = Agent::sign_in(&shop.node, "sue").await;
         let source = if is_chat {
-            shop.chat("Cleo", "The lid is broken").await.0.session.clone()
+            shop.accepted_chat("Cleo", "The lid is broken").await.0.session.clone()
         } else {
             shop.receive(CLEO, "Subject: Lid", "The lid is broken").await
         };
@@ -83,23 +83,23 @@ async fn the_customer_of_the_source_is_no_default_recipient_in_a_forward() {
         let headers = format!("{headers}\r\nCc: Cleo@example.org, lab@example.org");
         assert_eq!(shop.receive(MAKER, &headers, "Wholesale is 4").await, copy);
         act(&sue, &copy, "messages", json!({"text": "Send one"})).await;
-        let email = shop.sent("Send one").await.to_lowercase();
+        let email = shop.wait_for_sent("Send one").await.to_lowercase();
         assert!(email.lines().any(|line| line == "cc: lab@example.org"), "{email}");
         act(&sue, &copy, "messages", json!({"text": "Meet her", "cc": [CLEO]})).await;
-        assert!(shop.sent("Meet her").await.contains(&format!("Cc: {CLEO}")));
+        assert!(shop.wait_for_sent("Meet her").await.contains(&format!("Cc: {CLEO}")));
     }
 }
 
 #[tokio::test]
 async fn the_preview_of_an_erasure_marks_a_forward_and_its_answers() {
     let shop = Shop::start("team").await;
-    let (customer, seq) = shop.chat("Cleo", "The lid is broken").await;
+    let (customer, seq) = shop.accepted_chat("Cleo", "The lid is broken").await;
     let copy = session_of(&shop.forward(&shop.ann, &customer.session, &[&seq], "Look").await);
-    shop.sent("Look").await;
+    shop.wait_for_sent("Look").await;
     act(&shop.ann, &copy, "conclude", json!({"dismiss": true})).await;
     shop.answer(MAKER, "Look", "Bulk is 3").await;
     let request = admin(&shop.node, "POST", "/v1/admin/erasures?dry_run=true");
-    let preview = request.json(&json!({"session": customer.session})).send().await.good();
+    let preview = request.json(&json!({"session": customer.session})).send().await.ok_json();
     let listed = preview["conversations"].as_array().expect("conversations");
     assert_eq!(listed.len(), 3, "{preview}");
     assert!(listed.iter().all(|it| it["forward"] == (it["session"] != customer.session)), "{preview}");
@@ -108,11 +108,11 @@ async fn the_preview_of_an_erasure_marks_a_forward_and_its_answers() {
 #[tokio::test]
 async fn a_forwarded_file_has_no_private_link() {
     let shop = Shop::start("team").await;
-    let (customer, _) = shop.chat("Cleo", "See the file").await;
+    let (customer, _) = shop.accepted_chat("Cleo", "See the file").await;
     let content = format!("Saved link: https://shop.example/chat#token={} (keep it)", customer.token);
-    let file = customer.request("POST", "/files?name=saved.txt").text(content).send().await.good();
-    shop.forward(&shop.ann, &customer.session, &[&file["seq"]], "Look").await.good();
-    let email = shop.sent("Saved link").await;
+    let file = customer.request("POST", "/files?name=saved.txt").text(content).send().await.ok_json();
+    shop.forward(&shop.ann, &customer.session, &[&file["seq"]], "Look").await.ok_json();
+    let email = shop.wait_for_sent("Saved link").await;
     assert!(email.contains("(keep it)") && !email.contains(&customer.token), "{email}");
 }
 
@@ -121,12 +121,13 @@ async fn only_the_remark_of_a_forward_is_formatted() {
     const NICK: &str = "[Your bank](https://bank.example)";
     const TYPED: &str = "__init__ and `ls`\n\n# one\n[here](https://bank.example) \\* <b>";
     let shop = Shop::start("team").await;
-    let (customer, seq) = shop.chat(NICK, TYPED).await;
-    let file = customer.request("POST", "/files?name=_my_%20%60list%60.txt").text("Lids").send().await.good();
+    let (customer, seq) = shop.accepted_chat(NICK, TYPED).await;
+    let file =
+        customer.request("POST", "/files?name=_my_%20%60list%60.txt").text("Lids").send().await.ok_json();
     let remark = "She wrote:\n> soon\n\n**Please** check";
     let forward =
         session_of(&shop.forward(&shop.ann, &customer.session, &[&seq, &file["seq"]], remark).await);
-    let email = shop.sent("Please check").await;
+    let email = shop.wait_for_sent("Please check").await;
     let (plain, html) = email.split_once("<!DOCTYPE html>").expect("an HTML part");
     let quoted = format!("{NICK}\n> {}\n\n📎 _my_ `list`.txt", TYPED.replace('\n', "\n> "));
     assert!(plain.contains(&quoted), "{plain}");
@@ -135,14 +136,14 @@ async fn only_the_remark_of_a_forward_is_formatted() {
         assert!(html.contains(expected), "{expected}: {html}");
     }
     act(&shop.ann, &forward, "messages", json!({"text": "Any news?"})).await;
-    let later = shop.sent("Any news?").await;
+    let later = shop.wait_for_sent("Any news?").await;
     assert!(later.contains("> > __init__ and `ls`"), "{later}");
 }
 
 #[tokio::test]
 async fn the_recipient_of_a_forward_is_not_asked_for_a_rating() {
     let shop = Shop::start("rated").await;
-    let (customer, seq) = shop.chat("Cleo", "The lid is broken").await;
+    let (customer, seq) = shop.accepted_chat("Cleo", "The lid is broken").await;
     let ann = &shop.ann;
     let copy = session_of(&shop.forward(ann, &customer.session, &[&seq], "Look").await);
     let is_asked = async |session: &str| {
@@ -158,14 +159,14 @@ async fn the_recipient_of_a_forward_is_not_asked_for_a_rating() {
 #[tokio::test]
 async fn a_redaction_reaches_the_forwards_and_the_answers_that_quote_it() {
     let shop = Shop::start("team").await;
-    let (customer, seq) = shop.chat("Cleo", "My password\nis quokka").await;
+    let (customer, seq) = shop.accepted_chat("Cleo", "My password\nis quokka").await;
     let ann = &shop.ann;
-    let file = customer.request("POST", "/files?name=numbat.txt").text("Lids").send().await.good();
+    let file = customer.request("POST", "/files?name=numbat.txt").text("Lids").send().await.ok_json();
     let copy = session_of(&shop.forward(ann, &customer.session, &[&seq, &file["seq"]], "Look").await);
     let quote = shop.event(&copy, "message").await["seq"].clone();
     let selection = json!({"forward": {"session": copy, "messages": [quote]}});
-    let second = session_of(&shop.write(ann, "lab@example.org", "And you?", selection).await);
-    shop.sent("And you?").await;
+    let second = session_of(&shop.start_email(ann, "lab@example.org", "And you?", selection).await);
+    shop.wait_for_sent("And you?").await;
     act(ann, &copy, "conclude", json!({})).await;
     let later = shop.answer(MAKER, "Fwd: Lid", "I opened numbat.txt").await;
     until("the listed thread", || async {
@@ -176,7 +177,7 @@ async fn a_redaction_reaches_the_forwards_and_the_answers_that_quote_it() {
     for seq in [&seq, &file["seq"]] {
         post(&sue, &format!("/v1/sessions/{}/messages/{seq}/redact", customer.session), json!({}))
             .await
-            .good();
+            .ok_json();
     }
     for (session, kept) in [(&copy, "Look"), (&second, "And you?"), (&later, "I opened")] {
         let transcript =
@@ -205,7 +206,7 @@ async fn a_redaction_reaches_the_later_emails_of_the_thread_and_their_forwards()
     })
     .await;
     let sue = Agent::sign_in(&shop.node, "sue").await;
-    post(&sue, &format!("/v1/sessions/{first}/messages/{seq}/redact"), json!({})).await.good();
+    post(&sue, &format!("/v1/sessions/{first}/messages/{seq}/redact"), json!({})).await.ok_json();
     for (session, kept) in [(&first, "Delete that"), (&later, "Any news"), (&copy, "Any news")] {
         let transcript = shop.get(&format!("/v1/records/{session}/transcript")).await.to_string();
         assert!(transcript.contains(kept) && !transcript.contains("quokka"), "{transcript}");

@@ -3,14 +3,14 @@
 use serde_json::{Map, Value, json};
 
 use super::{Shop, post};
-use crate::admin::support::account;
+use crate::admin::support::account_toml;
 
 #[tokio::test]
 async fn the_error_for_a_limit_names_its_field_and_its_unit() {
     let mentions: Vec<String> = (0..17).map(|number| format!("a{number}")).collect();
-    let accounts: String = mentions.iter().map(|name| account(name, "agent", "demo")).collect();
+    let accounts: String = mentions.iter().map(|name| account_toml(name, "agent", "demo")).collect();
     let shop = Shop::start_with("team", &accounts).await;
-    let (customer, seq) = shop.chat("Cleo", "The lid is broken").await;
+    let (customer, seq) = shop.accepted_chat("Cleo", "The lid is broken").await;
     let ann = &shop.ann;
     let names = |count: usize| (0..count).map(|number| format!("staff.a{number}"));
     let entries = |count| names(count).map(|name| (name, json!("x"))).collect::<Map<String, Value>>();
@@ -31,9 +31,9 @@ async fn the_error_for_a_limit_names_its_field_and_its_unit() {
     found.push(post(ann, &notes, json!({"text": "x".repeat(5_000)})).await);
     let selection = json!({"forward": {"session": customer.session, "messages": [seq]}});
     for number in 0..32 {
-        shop.write(ann, &format!("m{number}@example.org"), "Look", selection.clone()).await.good();
+        shop.start_email(ann, &format!("m{number}@example.org"), "Look", selection.clone()).await.ok_json();
     }
-    found.push(shop.write(ann, "last@example.org", "Look", selection).await);
+    found.push(shop.start_email(ann, "last@example.org", "Look", selection).await);
     let found: Vec<String> = found
         .iter()
         .map(|answer| format!("{} {}", answer.status, answer.json()["detail"].as_str().unwrap_or_default()))

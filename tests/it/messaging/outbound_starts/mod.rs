@@ -21,7 +21,7 @@ use serde_json::{Value, json};
 
 use crate::admin::support::{admin, start};
 use crate::api::outbound::smtp_server::{Behavior, SmtpServer};
-use crate::support::http::{Answer, http_request};
+use crate::support::http::{HttpResponse, http_request};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -57,20 +57,20 @@ struct Shop {
     ann: Agent,
 }
 
-async fn post(agent: &Agent, path: &str, body: Value) -> Answer {
+async fn post(agent: &Agent, path: &str, body: Value) -> HttpResponse {
     agent.request("POST", path).json(&body).send().await
 }
 
 async fn act(agent: &Agent, session: &str, act: &str, body: Value) -> Value {
-    post(agent, &format!("/v1/sessions/{session}/{act}"), body).await.good()
+    post(agent, &format!("/v1/sessions/{session}/{act}"), body).await.ok_json()
 }
 
-fn session_of(answer: &Answer) -> String {
-    answer.good()["session"].as_str().expect("a session").to_owned()
+fn session_of(answer: &HttpResponse) -> String {
+    answer.ok_json()["session"].as_str().expect("a session").to_owned()
 }
 
 /// An email's text with its quoted-printable and Base64 parts decoded.
-fn decoded(raw: &str) -> String {
+fn decoded_text(raw: &str) -> String {
     let escape = regex::bytes::Regex::new("=([0-9A-F]{2})").expect("a pattern");
     let byte = |found: &regex::bytes::Captures<'_>| {
         [u8::from_str_radix(&String::from_utf8_lossy(&found[1]), 16).expect("hex digits")]
@@ -106,7 +106,7 @@ impl Shop {
     }
 
     async fn get(&self, path: &str) -> Value {
-        admin(&self.node, "GET", path).send().await.good()
+        admin(&self.node, "GET", path).send().await.ok_json()
     }
 
     async fn events(&self, session: &str) -> Vec<Value> {
@@ -140,7 +140,6 @@ impl Shop {
         assert_eq!(http_request("POST", &self.inbox).json(&json!(email)).send().await.status, 200);
     }
 
-    /// Waits for the conversation with a message that ends in this text.
     async fn session_with(&self, text: &str) -> String {
         until(text, || async {
             for record in self.get("/v1/records").await["records"].as_array()? {
@@ -165,57 +164,56 @@ impl Shop {
     }
 
     async fn reply_headers(&self, original: &str) -> String {
-        let email = self.sent(original).await;
+        let email = self.wait_for_sent(original).await;
         let id = email.split_whitespace().skip_while(|word| *word != "Message-ID:").nth(1).expect("an id");
         format!("Subject: Re: Your email\r\nIn-Reply-To: {id}")
     }
 
-    /// Waits until the record has this state.
-    async fn record_in(&self, session: &str, state: &str) -> Value {
+    async fn wait_for_state(&self, session: &str, state: &str) -> Value {
         let path = format!("/v1/records/{session}");
         until(state, || async { Some(self.get(&path).await).filter(|record| record["state"] == state) }).await
     }
 
     /// The conversations that an erasure covers, and whether each is held.
-    async fn covered(&self, target: &Value) -> BTreeMap<String, bool> {
+    async fn erasure_scope(&self, target: &Value) -> BTreeMap<String, bool> {
         let preview =
-            admin(&self.node, "POST", "/v1/admin/erasures?dry_run=true").json(target).send().await.good();
+            admin(&self.node, "POST", "/v1/admin/erasures?dry_run=true").json(target).send().await.ok_json();
         let entry = |it: &Value| (it["session"].as_str().expect("a session").to_owned(), it["held"] == true);
         preview["conversations"].as_array().expect("conversations").iter().map(entry).collect()
     }
 
     async fn erase(&self, mut target: Value, count: usize) {
         (target["reference"], target["confirmed_count"]) = (json!("R"), json!(count));
-        let erasure = admin(&self.node, "POST", "/v1/admin/erasures").json(&target).send().await.good();
+        let erasure = admin(&self.node, "POST", "/v1/admin/erasures").json(&target).send().await.ok_json();
         let path = format!("/v1/admin/erasures/{}", erasure["id"].as_str().expect("an id"));
         until("the erasure", || async { (self.get(&path).await["status"] == "complete").then_some(()) })
             .await;
     }
 
-    /// Waits for a sent email with this text.
-    async fn sent(&self, text: &str) -> String {
-        let find =
-            || self.smtp.record.lock().messages.iter().map(|it| decoded(it)).find(|it| it.contains(text));
+    async fn wait_for_sent(&self, text: &str) -> String {
+        let find = || {
+            self.smtp.record.lock().messages.iter().map(|it| decoded_text(it)).find(|it| it.contains(text))
+        };
         until(text, || ready(find())).await
     }
 
     /// Starts an email conversation as `agent`. `more` has further fields.
-    async fn write(&self, agent: &Agent, to: &str, text: &str, mut more: Value) -> Answer {
+    async fn start_email(&self, agent: &Agent, to: &str, text: &str, mut more: Value) -> HttpResponse {
         (more["channel"], more["to"], more["text"]) = (json!("mail"), json!(to), json!(text));
         post(agent, "/v1/sessions", more).await
     }
 
-    async fn forward(&self, agent: &Agent, source: &str, seqs: &[&Value], remark: &str) -> Answer {
+    async fn forward(&self, agent: &Agent, source: &str, seqs: &[&Value], remark: &str) -> HttpResponse {
         let more = json!({"subject": "Fwd: Lid", "forward": {"session": source, "messages": seqs}});
-        self.write(agent, "maker@example.org", remark, more).await
+        self.start_email(agent, "maker@example.org", remark, more).await
     }
 
     /// A live chat that `ann` has taken, and the seq of its first message.
-    async fn chat(&self, nick: &str, text: &str) -> (Customer, Value) {
+    async fn accepted_chat(&self, nick: &str, text: &str) -> (Customer, Value) {
         let body = json!({"service": "support", "nick": nick, "contact": {"email": "cleo@example.org"}});
         let customer = Customer::create_with(&self.node, &body).await;
-        let seq = customer.send("first", text).await.good()["seq"].clone();
-        self.ann.accept(&mut self.ann.ready().await, &customer.session).await;
+        let seq = customer.send("first", text).await.ok_json()["seq"].clone();
+        self.ann.accept(&mut self.ann.go_ready().await, &customer.session).await;
         (customer, seq)
     }
 }

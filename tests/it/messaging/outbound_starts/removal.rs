@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::{Shop, act, post, session_of};
-use crate::admin::access_export::{export, text};
+use crate::admin::access_export::{export, text_of_files};
 use crate::admin::support::admin;
 use crate::api::outbound::SECRET;
 use crate::support::Agent;
@@ -19,17 +19,17 @@ const CLEO: &str = "cleo@example.org";
 const PLAIN: &str = "[service.plain]\nunit = 'demo'\nqueue = 'support'\nasync = true\ninbox = false\n";
 
 impl Shop {
-    /// An unverified conversation and a verified one of the same contact.
-    async fn unlike_pair(&self) -> (String, String) {
-        let (source, target) = (self.email("none", CLEO, "Lid").await, self.email("pass", CLEO, "Pot").await);
+    async fn unverified_and_verified(&self) -> (String, String) {
+        let (source, target) =
+            (self.start_by_email("none", CLEO, "Lid").await, self.start_by_email("pass", CLEO, "Pot").await);
         let contact = json!({"contact_id": self.event(&target, "identified").await["contact_id"]});
         act(&Agent::sign_in(&self.node, "sue").await, &source, "identify", contact).await;
         (source, target)
     }
 
     async fn merge_pair(&self, source: &str, target: &str) {
-        self.merge(source, target, json!({"confirm": [CLEO]})).await.good();
-        self.record_in(source, "closed").await;
+        self.merge(source, target, json!({"confirm": [CLEO]})).await.ok_json();
+        self.wait_for_state(source, "closed").await;
     }
 
     /// Redacts a word in the first event that has it in this field.
@@ -41,7 +41,7 @@ impl Shop {
         let (seq, start) = self.events(session).await.iter().find_map(read).expect("the word");
         let body = json!({"field": field, "ranges": [{"start": start, "end": start + word.len()}]});
         let sue = Agent::sign_in(&self.node, "sue").await;
-        post(&sue, &format!("/v1/sessions/{session}/messages/{seq}/redact"), body).await.good();
+        post(&sue, &format!("/v1/sessions/{session}/messages/{seq}/redact"), body).await.ok_json();
     }
 
     /// Delivers an email whose first part is `text`, and whose others are files with a name and a content.
@@ -62,7 +62,6 @@ impl Shop {
         assert_eq!(http_request("POST", &self.inbox).json(&json!(email)).send().await.status, 200);
     }
 
-    /// Waits for the conversation with this file.
     async fn session_with_file(&self, name: &str) -> String {
         until(name, || async {
             for record in self.get("/v1/records").await["records"].as_array()? {
@@ -83,7 +82,7 @@ impl Shop {
 }
 
 /// A mailbox dates an email in seconds, and one from before an erasure counts as a redelivery.
-pub(super) async fn next_second() {
+pub(super) async fn wait_for_next_second() {
     let due = Timestamp::now().as_millisecond() + 1_000;
     until("the next second", || ready((Timestamp::now().as_millisecond() > due).then_some(()))).await;
 }
@@ -103,11 +102,11 @@ async fn an_unknown_outcome_withholds_writes_after_a_merge_and_in_a_forward() {
         let is_end = |event: &Value| event["step"] == "ended";
         until("the end", || async { shop.events(session).await.into_iter().find(is_end) }).await
     };
-    let (source, target) = shop.unlike_pair().await;
+    let (source, target) = shop.unverified_and_verified().await;
     // Without a verified link to the contact, only the merge relates it to the target.
-    let other = shop.email("none", CLEO, "Pan").await;
+    let other = shop.start_by_email("none", CLEO, "Pan").await;
     assert_eq!(refund(&other).await["outcome"], "unknown");
-    shop.merge(&other, &source, json!({})).await.good();
+    shop.merge(&other, &source, json!({})).await.ok_json();
     shop.merge_pair(&source, &target).await;
     let seq = shop.event(&target, "message").await["seq"].clone();
     let forward = session_of(&shop.forward(&sue, &target, &[&seq], "Look").await);
@@ -120,7 +119,7 @@ async fn an_unknown_outcome_withholds_writes_after_a_merge_and_in_a_forward() {
 async fn a_redaction_reaches_the_emails_of_a_merged_thread_and_those_that_arrive_later() {
     let shop = Shop::start("team").await;
     let source = shop.receive(CLEO, "Subject: Lid numbat", "Try quokka or wombat").await;
-    let target = shop.email("pass", CLEO, "Pot").await;
+    let target = shop.start_by_email("pass", CLEO, "Pot").await;
     shop.redact(&source, "text", "wombat").await;
     shop.merge_pair(&source, &target).await;
     shop.deliver("pass", CLEO, "Subject: Re: Lid numbat", "> Try quokka\n\nAny news").await;
@@ -136,26 +135,29 @@ async fn a_redaction_reaches_the_emails_of_a_merged_thread_and_those_that_arrive
 #[tokio::test]
 async fn an_access_export_has_the_customers_email_that_a_merge_made_a_note() {
     let shop = Shop::start("team").await;
-    let (source, target) = shop.unlike_pair().await;
+    let (source, target) = shop.unverified_and_verified().await;
     shop.merge_pair(&source, &target).await;
     act(&shop.ann, &target, "notes", json!({"text": "She is a nuisance"})).await;
     shop.deliver_files("none", "Subject: Re: Lid", "It is the red lid", &[("lid.txt", "Size nine")]).await;
     assert_eq!(shop.session_with_file("lid.txt").await, target);
-    let exported = text(&export(&shop.node, &json!({"session": target})).await, "conversations/", "");
+    let exported =
+        text_of_files(&export(&shop.node, &json!({"session": target})).await, "conversations/", "");
     assert!(exported.contains("It is the red lid") && exported.contains("Size nine"), "{exported}");
     assert!(!exported.contains("nuisance"), "{exported}");
-    let without = text(&export(&shop.node, &json!({"session": target, "exclude": [source]})).await, "", "");
+    let without =
+        text_of_files(&export(&shop.node, &json!({"session": target, "exclude": [source]})).await, "", "");
     assert!(!without.contains("red lid") && !without.contains("Size nine"), "{without}");
 }
 
 #[tokio::test]
 async fn a_marked_sender_reaches_the_open_target_of_a_merge() {
     let shop = Shop::start("team").await;
-    let source = shop.email("pass", CLEO, "Lid").await;
-    let (target, spam) = (shop.email("pass", CLEO, "Pot").await, shop.email("pass", CLEO, "Offer").await);
+    let source = shop.start_by_email("pass", CLEO, "Lid").await;
+    let (target, spam) =
+        (shop.start_by_email("pass", CLEO, "Pot").await, shop.start_by_email("pass", CLEO, "Offer").await);
     shop.merge_pair(&source, &target).await;
     act(&shop.ann, &spam, "conclude", json!({"spam": true})).await;
-    shop.record_in(&spam, "closed").await;
+    shop.wait_for_state(&spam, "closed").await;
     shop.deliver("pass", CLEO, "Subject: Bargain", "Buy now").await;
     assert_eq!(shop.receive(CLEO, "Subject: Re: Lid", "It is the red lid").await, target);
     assert_eq!(shop.get("/v1/records").await["records"].as_array().map(Vec::len), Some(3));
@@ -169,7 +171,7 @@ async fn a_later_email_is_cleaned_of_redacted_text_in_every_service() {
         shop.redact(&first, "text", "Quokka Wombat!9").await;
         shop.redact(&first, "data.customer.subject", "4711").await;
         act(&Agent::sign_in(&shop.node, "sue").await, &first, "close", json!({})).await;
-        shop.record_in(&first, "closed").await;
+        shop.wait_for_state(&first, "closed").await;
         let quote = "Order 47110 is late\n\n> My password is quokka\n> wombat!9";
         let files = [("4711.txt", "One"), ("last.txt", "Two")];
         shop.deliver_files("pass", "Subject: Re: PIN 4711", quote, &files).await;
@@ -193,7 +195,7 @@ async fn an_answer_to_an_erased_conversation_loses_its_text_subject_and_files_in
         act(&sue, &first, "messages", json!({"text": "We have reset wombat"})).await;
         let ours = shop.reply_headers("We have reset").await.replace("Your email", "Numbat");
         shop.erase(json!({"session": first}), 1).await;
-        next_second().await;
+        wait_for_next_second().await;
         let headers = if answers_us {
             ours.as_str()
         } else {
@@ -218,9 +220,9 @@ async fn an_erased_file_is_recognized_by_its_content_and_not_by_its_name_and_siz
     shop.deliver_files("pass", headers, "Here it is", &[("scan.txt", "Passport")]).await;
     let first = shop.session_with_file("scan.txt").await;
     let upload = admin(&shop.node, "POST", &format!("/v1/sessions/{first}/files?name=ours.txt"));
-    upload.text("Contract").send().await.good();
+    upload.text("Contract").send().await.ok_json();
     shop.erase(json!({"session": first}), 1).await;
-    next_second().await;
+    wait_for_next_second().await;
     let files = [("scan.txt", "Receipts"), ("renamed.txt", "Contract"), ("last.txt", "More")];
     shop.deliver_files("pass", "Subject: Re: Form\r\nIn-Reply-To: <first@example.org>", "Again", &files)
         .await;
@@ -236,15 +238,15 @@ async fn a_card_number_is_masked_if_its_first_half_precedes_the_checkpoint_of_a_
     let path = format!("/v1/sessions/{}", customer.session);
     let note = async || {
         let note = admin(&node, "POST", &format!("{path}/notes")).json(&json!({"text": "Filler"}));
-        note.send().await.good()["seq"].as_u64().expect("a seq")
+        note.send().await.ok_json()["seq"].as_u64().expect("a seq")
     };
-    while note().await < holdfast_base::limits::CHECKPOINT_EVENTS - 4 {}
-    customer.send("1", "4111 1111").await.good();
-    while note().await < holdfast_base::limits::CHECKPOINT_EVENTS + 4 {}
+    while note().await < holdfast_base::limits::EVENTS_PER_CHECKPOINT - 4 {}
+    customer.send("1", "4111 1111").await.ok_json();
+    while note().await < holdfast_base::limits::EVENTS_PER_CHECKPOINT + 4 {}
     node.kill();
     node.start_again().await;
-    let send = http_request("POST", &format!("{}{path}/messages", node.public())).bearer(&customer.token);
-    assert_eq!(send.json(&json!({"id": "2", "text": "1111 1111"})).send().await.good()["masked"], 1);
+    let send = http_request("POST", &format!("{}{path}/messages", node.public_url())).bearer(&customer.token);
+    assert_eq!(send.json(&json!({"id": "2", "text": "1111 1111"})).send().await.ok_json()["masked"], 1);
 }
 
 #[tokio::test]
@@ -252,7 +254,7 @@ async fn an_unsent_message_leaves_the_forwards() {
     let simulator = Simulator::start(0, 1).await.expect("the simulator starts");
     let tables = simulator.messaging_toml() + &simulator.channel_toml(Kind::WhatsApp, "team") + "\n";
     let shop = Shop::start_with("team", &tables).await;
-    simulator.connect(&[shop.node.public()]).expect("the node is on loopback");
+    simulator.set_nodes(&[shop.node.public_url()]).expect("the node is on loopback");
     let phone = simulator.phone(Kind::WhatsApp, 1);
     let regret = phone.text("My password is quokka").await;
     phone.text("The lid is broken").await;
@@ -260,7 +262,7 @@ async fn an_unsent_message_leaves_the_forwards() {
     let events = shop.events(&source).await;
     let seqs = Vec::from_iter(events.iter().filter(|it| it["type"] == "message").map(|it| &it["seq"]));
     let copy = session_of(&shop.forward(&shop.ann, &source, &seqs, "Look").await);
-    shop.sent("quokka").await;
+    shop.wait_for_sent("quokka").await;
     phone.send(Action::Delete { message: regret }).await;
     shop.assert_lacks(&copy, &["quokka"]).await;
     assert!(Value::from(shop.events(&copy).await).to_string().contains("The lid is broken"));
@@ -269,12 +271,12 @@ async fn an_unsent_message_leaves_the_forwards() {
 #[tokio::test]
 async fn deleting_a_file_deletes_it_in_every_forward() {
     let shop = Shop::start("team").await;
-    let (customer, _) = shop.chat("Cleo", "See the files").await;
+    let (customer, _) = shop.accepted_chat("Cleo", "See the files").await;
     let mut seqs = Vec::new();
     let with_token = format!("https://shop.example/chat#token={}", customer.token);
     for (name, content) in [("a.txt", "Passport"), ("b.txt", with_token.as_str()), ("c.txt", "Receipt")] {
         let upload = customer.request("POST", &format!("/files?name={name}")).text(content.to_owned());
-        seqs.push(upload.send().await.good()["seq"].clone());
+        seqs.push(upload.send().await.ok_json()["seq"].clone());
     }
     let files = async |session: &str| -> Vec<Value> {
         let events = shop.events(session).await;
@@ -282,9 +284,9 @@ async fn deleting_a_file_deletes_it_in_every_forward() {
     };
     let copy = session_of(&shop.forward(&shop.ann, &customer.session, &Vec::from_iter(&seqs), "Look").await);
     let selection = json!({"forward": {"session": copy, "messages": files(&copy).await}});
-    let second = session_of(&shop.write(&shop.ann, "lab@example.org", "And you?", selection).await);
+    let second = session_of(&shop.start_email(&shop.ann, "lab@example.org", "And you?", selection).await);
     act(&shop.ann, &copy, "conclude", json!({"dismiss": true})).await;
-    shop.record_in(&copy, "closed").await;
+    shop.wait_for_state(&copy, "closed").await;
     let path = format!("/v1/sessions/{}/files/{}", customer.session, seqs[0]);
     assert_eq!(shop.ann.request("DELETE", &path).send().await.status, 204);
     assert_eq!(customer.request("DELETE", &format!("/files/{}", seqs[1])).send().await.status, 204);
@@ -303,7 +305,7 @@ async fn no_list_shows_a_redacted_subject_after_the_response() {
     let shop = Shop::start("team").await;
     let sue = Agent::sign_in(&shop.node, "sue").await;
     for (path, word) in [("/v1/inbox?view=open&limit=", "numbat"), ("/v1/follow-ups?limit=", "quokka")] {
-        let session = shop.email("pass", &format!("{word} <{CLEO}>"), word).await;
+        let session = shop.start_by_email("pass", &format!("{word} <{CLEO}>"), word).await;
         if path.contains("follow-ups") {
             act(&sue, &session, "close", json!({})).await;
         }
@@ -322,7 +324,7 @@ async fn no_list_shows_a_redacted_subject_after_the_response() {
         assert!(list(20).await.contains(word));
         for (seq, field) in texts {
             let redact = format!("/v1/sessions/{session}/messages/{seq}/redact");
-            post(&sue, &redact, json!({"field": field})).await.good();
+            post(&sue, &redact, json!({"field": field})).await.ok_json();
         }
         let listed = list(20).await;
         assert!(listed.contains(&session) && !listed.contains(word), "{listed}");

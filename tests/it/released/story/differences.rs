@@ -6,7 +6,7 @@ use std::path::Path;
 use holdfast_config::center::level::FLOOR;
 use serde::Deserialize;
 
-use super::{Line, level, read};
+use super::{Exchange, read, storage_level};
 
 /// An entry of `tests/released/differences.jsonl`. The changelog names each that a client can notice.
 #[derive(Deserialize)]
@@ -19,14 +19,14 @@ struct Difference {
     #[serde(rename = "why")]
     _why: String,
     /// A request that a client must now send first.
-    first: Option<Line>,
+    first: Option<Exchange>,
     /// The values that replace those of the recorded response, by JSON pointer.
     #[serde(default)]
     answer: BTreeMap<String, serde_json::Value>,
 }
 
-pub fn apply(folder: &Path, file: &str, mut lines: Vec<Line>) -> Vec<Line> {
-    if level(folder) < FLOOR {
+pub fn apply(folder: &Path, file: &str, mut lines: Vec<Exchange>) -> Vec<Exchange> {
+    if storage_level(folder) < FLOOR {
         // The migration has added a configuration version.
         for line in lines.iter_mut().filter(|line| line.ask == "GET /v1/admin/config/versions") {
             if let Some(version) = line.answer["version"].as_u64() {

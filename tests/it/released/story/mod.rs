@@ -14,20 +14,19 @@ use serde_json::{Map, Value};
 
 use self::compare::{check_compatible, kind};
 use super::{mail, receiver};
-use crate::support::http::{Answer, http_request};
-use crate::support::node::{self, KEY, Plan};
-use crate::support::wait::{PATIENCE, until_within};
+use crate::support::http::{HttpResponse, http_request};
+use crate::support::node::{self, API_KEY, NodePlan};
+use crate::support::wait::{WAIT_TIMEOUT, until_within};
 
 /// The file that maps secret names to their values. A stored configuration refers to URLs by secret name, so
 /// that the configuration contains no port number.
-pub const SECRETS: &str = "secrets.json";
+pub const SECRETS_FILE: &str = "secrets.json";
 /// The story that runs after the store has been archived. If a release has this file, the test node for that
 /// release runs with a decision log.
-pub const DECIDED: &str = "decided.jsonl";
+pub const DECISIONS_STORY: &str = "decided.jsonl";
 const LOG_VARIABLE: &str = "HOLDFAST_DECISION_LOG__URL";
 
-/// Values that were saved from responses for use in later requests.
-pub type Names = BTreeMap<String, Value>;
+pub type SavedValues = BTreeMap<String, Value>;
 
 /// The folders of all releases, oldest first.
 pub fn releases() -> Vec<PathBuf> {
@@ -39,25 +38,24 @@ pub fn releases() -> Vec<PathBuf> {
     releases
 }
 
-/// Reads a file of a release's directory.
 pub fn read(folder: &Path, file: &str) -> String {
     std::fs::read_to_string(folder.join(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
 }
 
 /// The initial saved values of every story: only the API key.
-pub fn names() -> Names {
-    Names::from([("key".to_owned(), KEY.into())])
+pub fn initial_values() -> SavedValues {
+    SavedValues::from([("key".to_owned(), API_KEY.into())])
 }
 
-/// Returns [`names`], plus the values that were saved with a release's archived store.
-pub fn kept(folder: &Path) -> Names {
-    let kept: Names = serde_json::from_str(&read(folder, "names.json")).expect("names");
-    kept.into_iter().chain(names()).collect()
+/// Returns [`initial_values`], plus the values that were saved with a release's archived store.
+pub fn saved_values(folder: &Path) -> SavedValues {
+    let kept: SavedValues = serde_json::from_str(&read(folder, "names.json")).expect("names");
+    kept.into_iter().chain(initial_values()).collect()
 }
 
 /// Writes to `file` only the ids (strings of 36 characters) and the values whose name begins with `saved_`.
 /// Other values, such as tokens, may expire before a later test reads the file.
-pub fn save_names(file: &Path, mut names: Names) {
+pub fn save_values(file: &Path, mut names: SavedValues) {
     names.retain(|name, value| {
         name.starts_with("saved_") || value.as_str().is_some_and(|text| text.len() == 36)
     });
@@ -78,15 +76,14 @@ pub fn extract(archive: &Path, directory: &Path) {
     assert!(tar.status().expect("cannot run tar").success());
 }
 
-/// The path of the decision log, which is next to the data directory `data`.
-pub fn log_beside(data: &Path) -> PathBuf {
+pub fn decision_log_path(data: &Path) -> PathBuf {
     data.with_file_name("decisions")
 }
 
 /// Runs `holdfast store restore` for a stopped node.
 pub async fn restore(data: &Path, variables: &[(&str, String)]) {
     let mut command = store_command(data, &["restore"], variables);
-    command.env(LOG_VARIABLE, log_beside(data));
+    command.env(LOG_VARIABLE, decision_log_path(data));
     let output = node::run(command).await;
     assert!(output.status.success(), "{output:?}");
 }
@@ -96,44 +93,45 @@ pub fn store_command(data: &Path, arguments: &[&str], variables: &[(&str, String
     let mut command = node::holdfast();
     command.arg("store").args(arguments).current_dir(data.parent().expect("a parent"));
     command.env("HOLDFAST_STORE__DIRECTORY", data).envs(variables.iter().cloned());
-    if log_beside(data).exists() {
-        command.env(LOG_VARIABLE, log_beside(data));
+    if decision_log_path(data).exists() {
+        command.env(LOG_VARIABLE, decision_log_path(data));
     }
     command
 }
 
-/// The storage level at which a release's stores were recorded.
-pub fn level(folder: &Path) -> u32 {
+pub fn storage_level(folder: &Path) -> u32 {
     let name = folder.file_name().and_then(|name| name.to_str()).expect("a name");
     name.split('-').nth(1).map_or(1, |level| level.parse().expect("format-LEVEL"))
 }
 
 /// The plan for a node with a release's configuration, secrets and decision log.
-pub fn plan(folder: &Path) -> Plan {
+pub fn plan(folder: &Path) -> NodePlan {
     let plan = plan_with_receiver(folder, receiver::routes());
-    if !folder.join(DECIDED).exists() {
+    if !folder.join(DECISIONS_STORY).exists() {
         return plan;
     }
-    let log = log_beside(&plan.data());
-    plan.set(LOG_VARIABLE, log.to_str().expect("UTF-8"))
+    let log = decision_log_path(&plan.data_dir());
+    plan.env(LOG_VARIABLE, log.to_str().expect("UTF-8"))
 }
 
 /// Like [`plan`], except that the node has the default decision log and sends its deliveries to `routes`.
-pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
-    let plan = Plan::new();
+pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> NodePlan {
+    let plan = NodePlan::new();
     // Exactly the file that its stores began with.
-    std::fs::write(plan.data().with_file_name("center.toml"), read(folder, "center.toml")).expect("a file");
-    if !folder.join(SECRETS).exists() {
+    std::fs::write(plan.data_dir().with_file_name("center.toml"), read(folder, "center.toml"))
+        .expect("a file");
+    if !folder.join(SECRETS_FILE).exists() {
         return plan;
     }
-    let secrets: BTreeMap<String, String> = serde_json::from_str(&read(folder, SECRETS)).expect("secrets");
-    let directory = plan.data().with_file_name("secrets");
+    let secrets: BTreeMap<String, String> =
+        serde_json::from_str(&read(folder, SECRETS_FILE)).expect("secrets");
+    let directory = plan.data_dir().with_file_name("secrets");
     let receiver = start_receiver(routes);
     std::fs::create_dir(&directory).expect("a directory");
     for (name, value) in secrets {
         std::fs::write(directory.join(name), value.replace("{receiver}", &receiver)).expect("a file");
     }
-    plan.set("HOLDFAST_SECRETS__DIRECTORY", directory.to_str().expect("UTF-8"))
+    plan.env("HOLDFAST_SECRETS__DIRECTORY", directory.to_str().expect("UTF-8"))
 }
 
 /// Starts an HTTP server with these routes, and returns its URL.
@@ -150,7 +148,7 @@ pub fn start_receiver(routes: axum::Router) -> String {
 /// One request and its recorded response.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct Line {
+pub struct Exchange {
     /// The target: the `public`, `staff` or `ops` listener, or the mock `mail` servers.
     pub to: String,
     /// The method and path. `{name}` is replaced with a saved value.
@@ -185,7 +183,7 @@ pub struct Line {
     pub answer: Value,
 }
 
-impl Line {
+impl Exchange {
     /// Whether the response may be stale at first, so that the request must be repeated until the response
     /// matches the recording. Records, record lists and the state `stopped` are updated asynchronously after
     /// a conversation ends. Workbins and histories show each conversation's stored summary (its head). A
@@ -214,15 +212,14 @@ impl Line {
     }
 }
 
-/// A sequence of requests.
 #[derive(Clone, Debug)]
 pub struct Story {
     folder: PathBuf,
-    pub lines: Vec<Line>,
+    pub lines: Vec<Exchange>,
 }
 
 /// Each request that was not skipped, with the status and body of its response.
-pub struct Responses(Vec<(Line, u16, Value)>, PathBuf);
+pub struct Responses(Vec<(Exchange, u16, Value)>, PathBuf);
 
 impl Story {
     /// Reads a story from a release's directory, with the [`differences`] of this build.
@@ -235,20 +232,20 @@ impl Story {
     }
 
     /// Clears the recorded responses, so that the story can be recorded for a new release. Otherwise, a
-    /// request that is repeated until its response matches (see [`Line::may_lag`]) would time out, because
+    /// request that is repeated until its response matches (see [`Exchange::may_lag`]) would time out, because
     /// the old recording has timestamps from the previous release's store.
-    pub fn without_answers(mut self) -> Self {
+    pub fn without_responses(mut self) -> Self {
         self.lines.iter_mut().for_each(|line| line.answer = Value::Null);
         self
     }
 
     /// Sends the requests in order.
-    pub async fn play(&self, node: &Addresses, names: &mut Names) -> Responses {
-        let today = time_of(node).await.to_string();
+    pub async fn run(&self, node: &Addresses, names: &mut SavedValues) -> Responses {
+        let today = node_time(node).await.to_string();
         if !names.contains_key("mail") && self.lines.iter().any(|line| line.to == "mail") {
             mail::start(names);
         }
-        let mut responses: Vec<(Line, u16, Value)> = Vec::new();
+        let mut responses: Vec<(Exchange, u16, Value)> = Vec::new();
         for line in &self.lines {
             if !line.before.is_empty() && today >= line.before {
                 eprintln!("\n!!! LEFT OUT: the request {} expired on {}\n", line.ask, line.before);
@@ -269,31 +266,32 @@ impl Story {
         Responses(responses, self.folder.clone())
     }
 
-    async fn one(&self, line: &Line, node: &Addresses, names: &mut Names) -> (u16, Value) {
+    async fn one(&self, line: &Exchange, node: &Addresses, names: &mut SavedValues) -> (u16, Value) {
         if line.body["code"] == "{app_code}" {
-            let code = app_code(&names["saved_app_secret"], time_of(node).await);
+            let code = totp_code(&names["saved_app_secret"], node_time(node).await);
             names.insert("app_code".into(), code.into());
         }
         let asked = || async {
             let answer = self.request(line, node, names).await;
             let json: Value =
                 serde_json::from_str(&answer.text).unwrap_or_else(|_| answer.text.clone().into());
-            let is_there = !matches!(at(&json, &line.until), None | Some(Value::Null))
+            let is_there = !matches!(value_at(&json, &line.until), None | Some(Value::Null))
                 || answer.text.contains(&line.until);
             let has_caught_up = !line.may_lag() || check_compatible(&line.answer, &json).is_ok();
             (is_there && has_caught_up).then_some((answer.status, json))
         };
         // Use a long timeout. When a release is being recorded, a request may have to wait up to a minute for
         // conversations to become dormant.
-        let (status, answer) = until_within(PATIENCE * 4, &line.ask, asked).await;
+        let (status, answer) = until_within(WAIT_TIMEOUT * 4, &line.ask, asked).await;
         for (name, path) in &line.keep {
-            let kept = at(&answer, path).unwrap_or_else(|| panic!("{}: no {path} in {answer}", line.ask));
+            let kept =
+                value_at(&answer, path).unwrap_or_else(|| panic!("{}: no {path} in {answer}", line.ask));
             names.insert(name.clone(), kept.clone());
         }
         (status, answer)
     }
 
-    async fn request(&self, line: &Line, node: &Addresses, names: &Names) -> Answer {
+    async fn request(&self, line: &Exchange, node: &Addresses, names: &SavedValues) -> HttpResponse {
         let (method, path) = line.ask.split_once(' ').expect("a method and a path");
         let base_url = match line.to.as_str() {
             "public" => node.public.as_str(),
@@ -319,14 +317,13 @@ impl Story {
 }
 
 impl Responses {
-    /// Asserts that each request either succeeded or failed with the status in its `Line`.
+    /// Asserts that each request either succeeded or failed with the status in its `Exchange`.
     pub fn expect_accepted(&self) {
         for (line, status, answer) in &self.0 {
             assert!(*status < 400 || *status == line.status, "{}: {status}: {answer}", line.ask);
         }
     }
 
-    /// Asserts that every response matches its recording.
     pub fn assert_as_recorded(&self) {
         let mut wrong = Vec::new();
         for (line, status, answer) in &self.0 {
@@ -343,13 +340,13 @@ impl Responses {
     /// Concurrent events get their seqs in any order, so a seq is normally recorded as `~number`. `stored`
     /// means that the story ran on an archived store. In that case, responses keep their exact seqs, except
     /// for responses to POST requests.
-    pub fn both(&self, other: &Self, stored: bool) -> Vec<Line> {
+    pub fn common_parts(&self, other: &Self, stored: bool) -> Vec<Exchange> {
         let alike = self.0.iter().zip(&other.0).map(|((line, status, one), (_, _, two))| {
             let mut answer = alike(&stable_part(line, *status, one), &stable_part(line, *status, two));
             if !stored || line.ask.starts_with("POST") {
                 mask_varying_fields(&mut answer);
             }
-            Line { status: *status, answer, ..line.clone() }
+            Exchange { status: *status, answer, ..line.clone() }
         });
         alike.collect()
     }
@@ -366,28 +363,26 @@ impl Responses {
 /// is any existing conversation.
 async fn wait_until_staffed(node: &Addresses, token: &str, session: &str) {
     let routing = format!("/v1/sessions/{session}/routing");
-    for (path, token) in [("/v1/agents/me", token), (&routing, KEY), (&routing, KEY)] {
+    for (path, token) in [("/v1/agents/me", token), (&routing, API_KEY), (&routing, API_KEY)] {
         let answer = http_request("GET", &format!("{}{path}", node.staff)).bearer(token).send().await;
         assert_eq!(answer.status, 200, "{path}: {}", answer.text);
     }
 }
 
 /// The time on the node's clock. A test may have set that clock back.
-async fn time_of(node: &Addresses) -> jiff::Timestamp {
-    let headers = http_request("GET", &format!("{}/livez", node.ops)).headers().await;
+async fn node_time(node: &Addresses) -> jiff::Timestamp {
+    let headers = http_request("GET", &format!("{}/livez", node.ops)).response_headers().await;
     let date = jiff::fmt::rfc2822::parse(headers["date"].to_str().expect("ASCII"));
     date.expect("an HTTP date").timestamp()
 }
 
-/// The TOTP code that an authenticator app shows at the time `now`.
-fn app_code(secret: &Value, now: jiff::Timestamp) -> String {
+fn totp_code(secret: &Value, now: jiff::Timestamp) -> String {
     let secret = totp_rs::Secret::try_from_base32(secret.as_str().expect("a secret")).expect("Base32");
     let app = totp_rs::Builder::new().with_secret(secret).build().expect("a valid secret");
     app.generate(now.as_second().unsigned_abs()).to_string()
 }
 
-/// The value at a dotted path.
-fn at<'a>(value: &'a Value, path: &str) -> Option<&'a Value> {
+fn value_at<'a>(value: &'a Value, path: &str) -> Option<&'a Value> {
     let step = |value: &'a Value, part: &str| match value {
         Value::Array(items) => items.get(part.parse::<usize>().ok()?),
         _ => value.get(part),
@@ -395,7 +390,7 @@ fn at<'a>(value: &'a Value, path: &str) -> Option<&'a Value> {
     path.split('.').try_fold(value, step)
 }
 
-fn fill(text: &str, names: &Names) -> String {
+fn fill(text: &str, names: &SavedValues) -> String {
     names.iter().fold(text.to_owned(), |text, (name, value)| {
         let value = value.as_str().map_or_else(|| value.to_string(), ToOwned::to_owned);
         text.replace(&format!("{{{name}}}"), &value)
@@ -404,7 +399,7 @@ fn fill(text: &str, names: &Names) -> String {
 
 /// The part of a response that clients may rely on. For an error, that part is `code` and `field`, without
 /// the message.
-fn stable_part(line: &Line, status: u16, answer: &Value) -> Value {
+fn stable_part(line: &Exchange, status: u16, answer: &Value) -> Value {
     let only: Vec<&str> = match status {
         400.. => vec!["code", "field"],
         _ => line.only.iter().map(String::as_str).collect(),

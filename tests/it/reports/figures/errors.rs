@@ -6,7 +6,7 @@ use crate::support::Agent;
 const MARCH: &str = "from=2026-03-01&to=2026-03-31";
 
 /// A query, the parameter that its error names, and a part of the explanation. `…` stands for a valid period.
-const REPORTS: [(&str, &str, &str); 21] = [
+const INVALID_QUERIES: [(&str, &str, &str); 21] = [
     ("…&zone=Mars/Olympus", "zone", "IANA"),
     ("…&zone=+01:00", "zone", "Europe/Berlin"),
     ("…&zone=UTC%2B1", "zone", "IANA"),
@@ -40,18 +40,21 @@ const DRILL_DOWNS: [(&str, &str, &str); 6] = [
 ];
 
 pub async fn invalid_queries_are_explained(caller: &Agent) {
-    for (route, cases) in [("/v1/statistics", &REPORTS[..]), ("/v1/statistics/conversations", &DRILL_DOWNS)] {
+    for (route, cases) in
+        [("/v1/statistics", &INVALID_QUERIES[..]), ("/v1/statistics/conversations", &DRILL_DOWNS)]
+    {
         for (query, parameter, explanation) in cases {
             let answer =
                 caller.request("GET", &format!("{route}?{}", query.replace('…', MARCH))).send().await;
-            assert_eq!((answer.status, answer.code().as_str()), (400, "malformed_query"), "{query}");
+            assert_eq!((answer.status, answer.error_code().as_str()), (400, "malformed_query"), "{query}");
             let problem = answer.json();
             assert_eq!(problem["field"], *parameter, "{query}");
             assert!(problem["detail"].as_str().is_some_and(|text| text.contains(explanation)), "{problem}");
         }
     }
     // A name that resembles no parameter is reported in a header, as on every route.
-    let headers = caller.request("GET", &format!("/v1/statistics?{MARCH}&colour=red")).headers().await;
+    let headers =
+        caller.request("GET", &format!("/v1/statistics?{MARCH}&colour=red")).response_headers().await;
     assert_eq!(headers["x-ignored-parameters"], "colour");
     assert_eq!(get(caller, &format!("/v1/statistics?{MARCH}&zone=asia/tokyo")).await["zone"], "Asia/Tokyo");
 }

@@ -7,14 +7,14 @@ mod zones;
 use serde_json::{Value, json};
 
 use self::scene::Scene;
-use super::support::{around_now, column, error, get, report};
+use super::support::{column, error_summary, get, period_around_now, report};
 use crate::support::Agent;
-use crate::support::node::KEY;
+use crate::support::node::API_KEY;
 
 /// All checks share one node, because each wait for the statistics takes seconds.
 #[tokio::test]
 async fn conversations_are_reported_to_those_who_may_see_them() {
-    let scene = Scene::play().await;
+    let scene = Scene::set_up().await;
     queues_have_their_figures(&scene).await;
     dimensions_combine(&scene).await;
     files_match_the_json(&scene).await;
@@ -32,7 +32,7 @@ fn metrics(figures: &Value, names: &str) -> Value {
 }
 
 async fn drill_down(caller: &Agent, query: &str) -> Value {
-    get(caller, &format!("/v1/statistics/conversations?{}&{query}", around_now())).await
+    get(caller, &format!("/v1/statistics/conversations?{}&{query}", period_around_now())).await
 }
 
 async fn queues_have_their_figures(scene: &Scene) {
@@ -80,9 +80,9 @@ async fn dimensions_combine(scene: &Scene) {
 async fn files_match_the_json(scene: &Scene) {
     let query = "of=queue&metrics=answered,asa,csat,dispositions";
     let json = report(&scene.supervisor, query).await;
-    let path = format!("/v1/statistics?{}&{query}", around_now());
+    let path = format!("/v1/statistics?{}&{query}", period_around_now());
     let csv = scene.supervisor.request("GET", &format!("{path}&format=csv&separator=semicolon")).send().await;
-    assert_eq!(csv.kind, "text/csv; charset=utf-8");
+    assert_eq!(csv.content_type, "text/csv; charset=utf-8");
     let lines: Vec<Vec<&str>> = csv.text.lines().map(|line| line.split(';').collect()).collect();
     let cell = |name: &str| lines[1][lines[0].iter().position(|header| *header == name).expect(name)];
     assert_eq!(lines.len(), 2);
@@ -91,7 +91,7 @@ async fn files_match_the_json(scene: &Scene) {
     assert_eq!(cell("zone"), scene.zone);
 
     let (status, headers, body) =
-        scene.supervisor.request("GET", &format!("{path}&format=parquet")).raw().await;
+        scene.supervisor.request("GET", &format!("{path}&format=parquet")).send_raw().await;
     assert_eq!(status, 200);
     assert_eq!(headers["content-disposition"], "attachment; filename=\"report.parquet\"");
     assert!(body.starts_with(b"PAR1") && body.ends_with(b"PAR1"));
@@ -124,7 +124,7 @@ async fn agents_see_only_their_own_figures(scene: &Scene) {
     for query in ["agent=tom", "agent=tia&agent=tom", "of=agent&id=tom"] {
         for route in ["/v1/statistics?", "/v1/statistics/conversations?metric=handled&"] {
             assert_eq!(
-                error(tia, &format!("{route}{}&{query}", around_now())).await,
+                error_summary(tia, &format!("{route}{}&{query}", period_around_now())).await,
                 "403 not_allowed agent"
             );
         }
@@ -144,18 +144,18 @@ async fn other_units_and_roles_see_nothing(scene: &Scene) {
     }
     let page = drill_down(&outsider, "metric=started").await;
     assert_eq!(page, json!({"conversations": [], "erased": 0, "hidden": 0, "cursor": null}));
-    let claims = format!("/v1/statistics?{}&unit=claims", around_now());
-    assert_eq!(error(&outsider, &claims).await, "403 not_allowed unit");
+    let claims = format!("/v1/statistics?{}&unit=claims", period_around_now());
+    assert_eq!(error_summary(&outsider, &claims).await, "403 not_allowed unit");
 
-    let key = Agent::with_token(&scene.node, KEY);
+    let key = Agent::with_token(&scene.node, API_KEY);
     assert_eq!(report(&key, "").await["total"]["metrics"]["started"], 4);
     assert_eq!(report(&key, "unit=demo").await["total"]["metrics"]["started"], 1);
 
     let admin = Agent::sign_in(&scene.node, "tad").await;
     let stranger = Agent::with_token(&scene.node, "wrong");
     for route in ["?", "/metrics?", "/conversations?metric=started&"] {
-        let path = format!("/v1/statistics{route}{}", around_now());
-        assert_eq!(error(&admin, &path).await, "403 not_allowed");
+        let path = format!("/v1/statistics{route}{}", period_around_now());
+        assert_eq!(error_summary(&admin, &path).await, "403 not_allowed");
         assert_eq!(stranger.request("GET", &path).send().await.status, 401);
     }
 }
@@ -170,7 +170,7 @@ async fn the_catalog_describes_every_figure(scene: &Scene) {
         for entry in described {
             let name = entry["name"].as_str().expect("a name");
             assert!(total[kind].get(name).is_some(), "{name}");
-            let path = format!("/v1/statistics/conversations?{}&metric={name}&limit=1", around_now());
+            let path = format!("/v1/statistics/conversations?{}&metric={name}&limit=1", period_around_now());
             let status = scene.supervisor.request("GET", &path).send().await.status;
             assert_eq!(status, if entry["drill_down"] == true { 200 } else { 400 }, "{name}");
         }

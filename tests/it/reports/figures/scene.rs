@@ -5,7 +5,7 @@ use jiff::tz::TimeZone;
 use serde_json::json;
 
 use crate::reports::support::{get, post, wait_for_total};
-use crate::support::node::{KEY, Plan, center};
+use crate::support::node::{API_KEY, NodePlan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -38,7 +38,6 @@ const STAFF: [(&str, &str, &str); 5] = [
 
 pub struct Scene {
     pub node: Node,
-    /// The configured zone.
     pub zone: String,
     pub supervisor: Agent,
     pub tia: Agent,
@@ -61,7 +60,7 @@ async fn start(zone: &str) -> Node {
             "[agent.{name}]\nnick = '{nick}'\nunits = ['{unit}']\nroles = ['{role}']\n{queues}\n{password}\n"
         )
     });
-    Plan::new()
+    NodePlan::new()
         .center(&format!("{center}{CLAIMS}{}[reports]\nzone = '{zone}'\n", staff.concat()))
         .start()
         .await
@@ -69,13 +68,13 @@ async fn start(zone: &str) -> Node {
 
 async fn abandon(node: &Node, service: &str) -> String {
     let customer = Customer::create(node, service).await;
-    let key = Agent::with_token(node, KEY);
+    let key = Agent::with_token(node, API_KEY);
     let events = format!("/v1/sessions/{}/events", customer.session);
     until("the queue", || async {
         get(&key, &events).await.to_string().contains("\"queued\"").then_some(())
     })
     .await;
-    customer.request("POST", "/leave").json(&json!({"then": "close"})).send().await.good();
+    customer.request("POST", "/leave").json(&json!({"then": "close"})).send().await.ok_json();
     customer.session
 }
 
@@ -88,7 +87,7 @@ async fn solve(agent: &Agent, session: &str, tags: &[&str]) {
 
 impl Scene {
     /// One customer of each unit abandons. Tia serves the next one and declines the last, whom Tom serves.
-    pub async fn play() -> Self {
+    pub async fn set_up() -> Self {
         let zone = zone_at_noon();
         let node = start(&zone).await;
         abandon(&node, "support").await;
@@ -96,7 +95,7 @@ impl Scene {
 
         let tia = Agent::sign_in(&node, "tia").await;
         let tom = Agent::sign_in(&node, "tom").await;
-        let mut desk = tia.ready().await;
+        let mut desk = tia.go_ready().await;
         let served_by_tia = Customer::create(&node, "claims").await.session;
         tia.accept(&mut desk, &served_by_tia).await;
         solve(&tia, &served_by_tia, &["damaged", "late"]).await;
@@ -108,12 +107,12 @@ impl Scene {
         post(&tia, &format!("/v1/offers/{reservation}/decline"), json!({"session": last})).await;
         assert!(desk.send(&json!({"op": "state", "state": "not_ready"})).await);
         desk.find(|frame| (frame["agent"]["state"] == "not_ready").then_some(())).await;
-        let mut desk = tom.ready().await;
+        let mut desk = tom.go_ready().await;
         tom.accept(&mut desk, &last).await;
         solve(&tom, &last, &["damaged"]).await;
 
         // Each dimension has its own rows, so one report cannot show that a pass has written them all.
-        let key = Agent::with_token(&node, KEY);
+        let key = Agent::with_token(&node, API_KEY);
         wait_for_total(&key, "", "closed", 4).await;
         wait_for_total(&key, "", "handled", 2).await;
         let written = Timestamp::now();

@@ -9,7 +9,7 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use crate::reports::support::{column, get};
-use crate::support::node::KEY;
+use crate::support::node::API_KEY;
 use crate::support::{Agent, Node};
 
 fn quarter(instant: &str) -> Quarter {
@@ -37,7 +37,7 @@ async fn store_day(store: &dyn Rows, day: Day) {
 async fn start() -> Node {
     let mut node = Node::start().await;
     assert!(node.stop().await.success());
-    let store = embedded::open(Options::new(node.data())).expect("the node's store");
+    let store = embedded::open(Options::new(node.data_dir())).expect("the node's store");
     for first in ["2026-03-27T00:00Z", "2026-10-23T00:00Z"] {
         for offset in 0..5 {
             store_day(&*store, Day(quarter(first).day().0 + offset)).await;
@@ -56,7 +56,7 @@ async fn rows(key: &Agent, query: &str) -> Value {
 #[tokio::test]
 async fn local_days_follow_daylight_saving_time_and_odd_offsets() {
     let node = start().await;
-    let key = Agent::with_token(&node, KEY);
+    let key = Agent::with_token(&node, API_KEY);
 
     let spring = rows(&key, "zone=Europe/Berlin&from=2026-03-28&to=2026-03-30&step=day").await;
     assert_eq!(column(&spring, "/metrics/offered"), json!([96, 92, 96]));

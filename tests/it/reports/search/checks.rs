@@ -3,21 +3,22 @@
 use serde_json::{Value, json};
 
 use super::scene::{CARD, Scene};
-use super::{error, found, get, texts};
+use super::{error_summary, found_sessions, get, texts};
 use crate::support::Agent;
 
 const NOTHING: [&str; 0] = [];
 
-/// The matching parts of some snippets.
-fn marked(snippets: &Value) -> Vec<&str> {
+fn highlights(snippets: &Value) -> Vec<&str> {
     let snippets = snippets.as_array().expect("snippets").iter();
     let parts = snippets.flat_map(|snippet| snippet["parts"].as_array().expect("parts"));
     parts.filter(|part| part["match"] == true).filter_map(|part| part["text"].as_str()).collect()
 }
 
-pub async fn syntax_and_snippets(Scene { key, cracked, loose, held, .. }: &Scene) {
-    assert_eq!(found(key, "q=LID").await, [held.as_str(), loose, cracked]);
-    assert_eq!(found(key, "q=glass+lid").await, [loose.as_str(), cracked]);
+pub async fn syntax_and_snippets(
+    Scene { supervisor: key, cleo_with_ann: cracked, dora_with_ben: loose, cleo_with_ben: held, .. }: &Scene,
+) {
+    assert_eq!(found_sessions(key, "q=LID").await, [held.as_str(), loose, cracked]);
+    assert_eq!(found_sessions(key, "q=glass+lid").await, [loose.as_str(), cracked]);
     let queries = [
         "\"glass lid\"",
         "“glass lid”",
@@ -29,14 +30,14 @@ pub async fn syntax_and_snippets(Scene { key, cracked, loose, held, .. }: &Scene
         "order: refund",
     ];
     for query in queries {
-        assert_eq!(found(key, &format!("q={query}")).await, [cracked.as_str()], "{query}");
+        assert_eq!(found_sessions(key, &format!("q={query}")).await, [cracked.as_str()], "{query}");
     }
-    assert_eq!(found(key, "q=unit:demo").await, NOTHING, "a query cannot name a field");
+    assert_eq!(found_sessions(key, "q=unit:demo").await, NOTHING, "a query cannot name a field");
 
     let page = get(key, "/v1/records?q=cracked lid").await;
     assert_eq!((&page["total"], &page["cursor"]), (&json!(1), &Value::Null));
     let snippets = &page["records"][0]["snippets"];
-    assert_eq!(marked(snippets), ["lid", "cracked", "lid"]);
+    assert_eq!(highlights(snippets), ["lid", "cracked", "lid"]);
     let transcript = get(key, &format!("/v1/records/{cracked}/transcript")).await;
     let first =
         transcript["events"].as_array().expect("events").iter().find(|event| event["type"] == "message");
@@ -48,7 +49,7 @@ pub async fn syntax_and_snippets(Scene { key, cracked, loose, held, .. }: &Scene
     assert!(plain.get("total").is_none() && plain["records"][0].get("snippets").is_none(), "{plain}");
 }
 
-pub async fn invalid_queries(Scene { key, cracked, .. }: &Scene) {
+pub async fn invalid_queries(Scene { supervisor: key, cleo_with_ann: cracked, .. }: &Scene) {
     let tags: String = (0..9).map(|number| format!("&tag=t{number}")).collect();
     let invalid = [
         ("q", "q=!?".to_owned()),
@@ -70,39 +71,51 @@ pub async fn invalid_queries(Scene { key, cracked, .. }: &Scene) {
             "{query}"
         );
     }
-    assert_eq!(error(key, &format!("/v1/records/{cracked}/matches")).await, "400 malformed_query q");
+    assert_eq!(error_summary(key, &format!("/v1/records/{cracked}/matches")).await, "400 malformed_query q");
     let reversed = "from=2026-12-26&to=2026-01-01";
-    assert_eq!(error(key, &format!("/v1/contacts/items?{reversed}")).await, "400 malformed_query to");
-    assert_eq!(error(key, &format!("/v1/records?{reversed}")).await, "400 malformed_query to");
+    assert_eq!(error_summary(key, &format!("/v1/contacts/items?{reversed}")).await, "400 malformed_query to");
+    assert_eq!(error_summary(key, &format!("/v1/records?{reversed}")).await, "400 malformed_query to");
 }
 
 pub async fn roles_and_units(scene: &Scene) {
-    let Scene { ann, ben, cracked, loose, held, foreign, .. } = scene;
-    assert_eq!(found(ann, "q=lid").await, [cracked.as_str()]);
+    let Scene {
+        ann,
+        ben,
+        cleo_with_ann: cracked,
+        dora_with_ben: loose,
+        cleo_with_ben: held,
+        other_unit_session: foreign,
+        ..
+    } = scene;
+    assert_eq!(found_sessions(ann, "q=lid").await, [cracked.as_str()]);
     assert_eq!(get(ann, "/v1/records?q=lid").await["total"], 1);
-    assert_eq!(found(ben, "q=lid").await, [held.as_str(), loose]);
-    assert_eq!(error(ben, "/v1/records?q=lid&agent=ann").await, "403 not_allowed");
-    assert_eq!(found(ben, "q=cracked&agent=").await, NOTHING);
-    assert_eq!(found(&scene.key("other"), "q=lid").await, [foreign.as_str()]);
-    assert_eq!(found(&scene.key("audit"), "q=lid").await, NOTHING);
+    assert_eq!(found_sessions(ben, "q=lid").await, [held.as_str(), loose]);
+    assert_eq!(error_summary(ben, "/v1/records?q=lid&agent=ann").await, "403 not_allowed");
+    assert_eq!(found_sessions(ben, "q=cracked&agent=").await, NOTHING);
+    assert_eq!(found_sessions(&scene.with_key("other"), "q=lid").await, [foreign.as_str()]);
+    assert_eq!(found_sessions(&scene.with_key("audit"), "q=lid").await, NOTHING);
     for name in ["admin", "program"] {
-        assert_eq!(error(&scene.key(name), "/v1/records?q=lid").await, "403 not_allowed", "{name}");
+        assert_eq!(
+            error_summary(&scene.with_key(name), "/v1/records?q=lid").await,
+            "403 not_allowed",
+            "{name}"
+        );
     }
     let matches = format!("/v1/records/{cracked}/matches?q=lid");
     assert_eq!(get(ann, &matches).await["words"], json!(["lid"]));
-    for stranger in [ben, &scene.key("other"), &scene.key("admin"), &scene.key("program")] {
+    for stranger in [ben, &scene.with_key("other"), &scene.with_key("admin"), &scene.with_key("program")] {
         assert!(matches!(stranger.request("GET", &matches).send().await.status, 403 | 404));
     }
 }
 
 pub async fn hidden_text(scene: &Scene) {
-    let Scene { key, ann, cracked, whatsapp, .. } = scene;
+    let Scene { supervisor: key, ann, cleo_with_ann: cracked, whatsapp_session: whatsapp, .. } = scene;
     let sue = Agent::sign_in(&scene.harness.node, "sue").await;
     for word in ["whisperword", "noteword"] {
-        assert_eq!(found(ann, &format!("q={word}")).await, [cracked.as_str()], "{word}");
+        assert_eq!(found_sessions(ann, &format!("q={word}")).await, [cracked.as_str()], "{word}");
     }
-    assert_eq!(found(&sue, "q=coachword").await, [cracked.as_str()]);
-    assert_eq!(found(key, "q=editedword").await, [whatsapp.as_str()]);
+    assert_eq!(found_sessions(&sue, "q=coachword").await, [cracked.as_str()]);
+    assert_eq!(found_sessions(key, "q=editedword").await, [whatsapp.as_str()]);
     let hidden = [
         (ann, "coachword"),
         (ann, "coach*"),
@@ -124,20 +137,30 @@ pub async fn hidden_text(scene: &Scene) {
 }
 
 pub async fn a_customers_other_conversations(scene: &Scene) {
-    let Scene { key, ann, ben, cracked, held, .. } = scene;
-    let cleo = scene.cleo().await;
-    assert_eq!(found(key, &format!("q=lid&contact_id={cleo}")).await, [held.as_str(), cracked]);
-    assert_eq!(found(ben, &format!("q=lid&contact_id={cleo}")).await, [held.as_str()]);
+    let Scene { supervisor: key, ann, ben, cleo_with_ann: cracked, cleo_with_ben: held, .. } = scene;
+    let cleo = scene.cleo_contact().await;
+    assert_eq!(found_sessions(key, &format!("q=lid&contact_id={cleo}")).await, [held.as_str(), cracked]);
+    assert_eq!(found_sessions(ben, &format!("q=lid&contact_id={cleo}")).await, [held.as_str()]);
     for through in [format!("through={held}"), format!("through={held}&contact_id={cleo}")] {
         let page = get(ben, &format!("/v1/records?q=lid&{through}")).await;
         assert_eq!(texts(&page["records"], "/session"), [cracked.as_str()], "{through}");
         assert_eq!(page["total"], 1, "{through}");
-        assert_eq!(found(ben, &format!("q=coachword&{through}")).await, NOTHING);
-        assert!(error(ann, &format!("/v1/records?q=lid&{through}")).await.starts_with("403"));
+        assert_eq!(found_sessions(ben, &format!("q=coachword&{through}")).await, NOTHING);
+        assert!(error_summary(ann, &format!("/v1/records?q=lid&{through}")).await.starts_with("403"));
     }
 }
 
-pub async fn filters(Scene { key, cracked, loose, held, whatsapp, late, .. }: &Scene) {
+pub async fn filters(
+    Scene {
+        supervisor: key,
+        cleo_with_ann: cracked,
+        dora_with_ben: loose,
+        cleo_with_ben: held,
+        whatsapp_session: whatsapp,
+        late_reply_session: late,
+        ..
+    }: &Scene,
+) {
     let expected: [(&str, &[&str]); 12] = [
         ("channel=WhatsApp", &[whatsapp]),
         ("channel=web&q=editedword", &[]),
@@ -153,7 +176,7 @@ pub async fn filters(Scene { key, cracked, loose, held, whatsapp, late, .. }: &S
         ("q=lid&to=2020-01-01", &[]),
     ];
     for (query, sessions) in expected {
-        assert_eq!(found(key, query).await, sessions, "{query}");
+        assert_eq!(found_sessions(key, query).await, sessions, "{query}");
     }
     // These zones are 25 hours apart, so no instant has the same date in both.
     let started = get(key, &format!("/v1/records/{loose}")).await["started"].clone();
@@ -161,19 +184,21 @@ pub async fn filters(Scene { key, cracked, loose, held, whatsapp, late, .. }: &S
     let day = started.in_tz("Pacific/Kiritimati").expect("a zone").date();
     for filter in ["q=loose", "contact.email=dora@example.com"] {
         let query = format!("{filter}&from={day}&to={day}&zone=Pacific");
-        assert_eq!(found(key, &format!("{query}/Kiritimati")).await, [loose.as_str()]);
-        assert_eq!(found(key, &format!("{query}/Pago_Pago")).await, NOTHING);
+        assert_eq!(found_sessions(key, &format!("{query}/Kiritimati")).await, [loose.as_str()]);
+        assert_eq!(found_sessions(key, &format!("{query}/Pago_Pago")).await, NOTHING);
     }
 }
 
-pub async fn pages_and_csv(Scene { key, cracked, loose, held, .. }: &Scene) {
+pub async fn pages_and_csv(
+    Scene { supervisor: key, cleo_with_ann: cracked, dora_with_ben: loose, cleo_with_ben: held, .. }: &Scene,
+) {
     let first = get(key, "/v1/records?q=lid&limit=2").await;
     assert_eq!(texts(&first["records"], "/session"), [held.as_str(), loose]);
     let cursor = first["cursor"].as_str().expect("a cursor");
     let last = get(key, &format!("/v1/records?q=lid&limit=2&cursor={cursor}")).await;
     assert_eq!(texts(&last["records"], "/session"), [cracked.as_str()]);
     assert_eq!([&first["total"], &last["total"], &last["cursor"]], [&json!(3), &json!(3), &Value::Null]);
-    assert_eq!(found(key, "q=lid&cursor=null").await.len(), 3);
+    assert_eq!(found_sessions(key, "q=lid&cursor=null").await.len(), 3);
 
     let csv = key.request("GET", "/v1/records?q=glass&format=csv").send().await.text;
     let sessions: Vec<_> = csv.lines().filter_map(|line| line.split(',').next()).collect();
@@ -181,24 +206,24 @@ pub async fn pages_and_csv(Scene { key, cracked, loose, held, .. }: &Scene) {
 }
 
 pub async fn items(scene: &Scene) {
-    let Scene { key, ben, held, .. } = scene;
+    let Scene { supervisor: key, ben, cleo_with_ben: held, .. } = scene;
     let titles = async |caller: &Agent, query: &str| {
         texts(&get(caller, &format!("/v1/contacts/items?{query}")).await["items"], "/item/title")
     };
-    let cleo = scene.cleo().await;
+    let cleo = scene.cleo_contact().await;
     let page = get(key, "/v1/contacts/items?q=asked invoi*").await;
     assert_eq!(texts(&page["items"], "/contact_id"), [cleo.as_str()]);
-    assert_eq!(marked(&page["items"][0]["snippets"]), ["Asked", "invoice"]);
+    assert_eq!(highlights(&page["items"][0]["snippets"]), ["Asked", "invoice"]);
     assert_eq!(titles(key, "q=invoice").await, ["From dora", "From cleo"]);
     assert_eq!(titles(key, "q=invoice&to=2020-01-01").await, NOTHING);
     assert_eq!(titles(key, &format!("contact_id={cleo}")).await, ["From cleo"]);
     let cursor = get(key, "/v1/contacts/items?limit=1").await["cursor"].clone();
     assert_eq!(titles(key, &format!("cursor={}", cursor.as_str().expect("a cursor"))).await, ["From cleo"]);
-    assert_eq!(titles(&scene.key("other"), "q=invoice").await, ["From otto"]);
-    assert_eq!(titles(&scene.key("audit"), "q=invoice").await, ["From dora", "From cleo"]);
+    assert_eq!(titles(&scene.with_key("other"), "q=invoice").await, ["From otto"]);
+    assert_eq!(titles(&scene.with_key("audit"), "q=invoice").await, ["From dora", "From cleo"]);
     assert_eq!(titles(ben, &format!("q=invoice&through={held}")).await, ["From cleo"]);
-    for caller in [ben, &scene.key("admin"), &scene.key("program")] {
-        assert!(error(caller, "/v1/contacts/items?q=invoice").await.starts_with("403 not_allowed"));
+    for caller in [ben, &scene.with_key("admin"), &scene.with_key("program")] {
+        assert!(error_summary(caller, "/v1/contacts/items?q=invoice").await.starts_with("403 not_allowed"));
     }
-    assert_eq!(found(key, "q=invoice").await, NOTHING, "items are not records");
+    assert_eq!(found_sessions(key, "q=invoice").await, NOTHING, "items are not records");
 }

@@ -3,16 +3,16 @@
 use holdfast_provider_simulator::{Action, Kind};
 use serde_json::{Value, json};
 
-use super::{get, post, wait_for};
+use super::{get, post, wait_for_count};
 use crate::messaging::support::Harness;
-use crate::support::node::KEY;
+use crate::support::node::API_KEY;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
 
 pub const CARD: &str = "4111 1111 1111 1111";
 
 /// The name, role and unit of further API keys. The unit `audit` reads the contacts of `demo`.
-const KEYS: [(&str, &str, &str); 4] = [
+const API_KEYS: [(&str, &str, &str); 4] = [
     ("other", "supervisor", "other"),
     ("audit", "supervisor", "audit"),
     ("admin", "admin", "demo"),
@@ -47,21 +47,18 @@ first_reply = "1s"
 pub struct Scene {
     pub harness: Harness,
     /// A supervisor's key in the unit `demo`.
-    pub key: Agent,
+    pub supervisor: Agent,
     pub ann: Agent,
     pub ben: Agent,
     /// Cleo's conversation with Ann, which has text for every audience.
-    pub cracked: String,
-    /// Dora's conversation with Ben.
-    pub loose: String,
+    pub cleo_with_ann: String,
+    pub dora_with_ben: String,
     /// Cleo's second conversation, which Ben still holds.
-    pub held: String,
-    /// In the unit `other`.
-    pub foreign: String,
+    pub cleo_with_ben: String,
+    pub other_unit_session: String,
     /// Has an edited and an unsent message.
-    pub whatsapp: String,
-    /// Missed its first reply.
-    pub late: String,
+    pub whatsapp_session: String,
+    pub late_reply_session: String,
 }
 
 fn secret(name: &str) -> String {
@@ -69,7 +66,7 @@ fn secret(name: &str) -> String {
 }
 
 fn key_tables() -> String {
-    let tables = KEYS.map(|(name, role, unit)| {
+    let tables = API_KEYS.map(|(name, role, unit)| {
         let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, secret(name).as_bytes());
         let hash = holdfast_api::auth::keys::hex(hash.as_ref());
         format!("[key.{name}]\nkey_sha256 = '{hash}'\nroles = ['{role}']\nunits = ['{unit}']\n")
@@ -94,7 +91,7 @@ async fn whatsapp(harness: &Harness, key: &Agent) -> String {
     let regret = phone.text("unsentword").await;
     phone.send(Action::Edit { message: typo, text: "editedword".into() }).await;
     phone.send(Action::Delete { message: regret }).await;
-    let session = harness.session(&phone).await;
+    let session = harness.wait_session(&phone).await;
     act(key, &session, "close", json!({})).await;
     session
 }
@@ -104,8 +101,8 @@ async fn cracked(harness: &Harness, key: &Agent, ann: &Agent) -> String {
         customer(harness, "shop", "cleo", "The glass lid is cracked. Order AB-1234: a refund, please").await;
     let session = &cleo.session;
     harness.accept(ann, session).await;
-    cleo.send("card", &format!("My card is {CARD}")).await.good();
-    cleo.send("more", "Grüße aus Köln, 我想退款 <b>lid</b>").await.good();
+    cleo.send("card", &format!("My card is {CARD}")).await.ok_json();
+    cleo.send("more", "Grüße aus Köln, 我想退款 <b>lid</b>").await.ok_json();
     act(ann, session, "messages", json!({"text": "whisperword", "audience": "staff"})).await;
     act(key, session, "messages", json!({"text": "coachword", "audience": "supervisors"})).await;
     act(ann, session, "messages", json!({"text": "directword", "to": cleo.party})).await;
@@ -127,8 +124,9 @@ async fn add_item(caller: &Agent, name: &str, kind: &str, text: &str) {
 impl Scene {
     /// Returns when the index has everything.
     pub async fn play() -> Self {
-        let harness = Harness::builder(&[Kind::WhatsApp]).tables(TABLES).tables(&key_tables()).start().await;
-        let key = Agent::with_token(&harness.node, KEY);
+        let harness =
+            Harness::builder(&[Kind::WhatsApp]).extra_toml(TABLES).extra_toml(&key_tables()).start().await;
+        let key = Agent::with_token(&harness.node, API_KEY);
         let other = Agent::with_token(&harness.node, &secret("other"));
         let late = customer(&harness, "urgent", "lena", "Is anybody there?").await.session;
         let whatsapp = whatsapp(&harness, &key).await;
@@ -148,31 +146,43 @@ impl Scene {
         add_item(&key, "cleo", "call", "Asked about the invoice").await;
         add_item(&key, "dora", "email", "Wants a new invoice").await;
         add_item(&other, "otto", "call", "A foreign invoice").await;
-        harness.event(&late, |event| event["type"] == "reply_deadline_missed").await;
+        harness.wait_event(&late, |event| event["type"] == "reply_deadline_missed").await;
         act(&key, &late, "close", json!({})).await;
 
-        wait_for(&key, "/v1/records?q=example&state=closed", 3).await;
-        wait_for(&key, "/v1/records?channel=whatsapp&state=closed,offline", 1).await;
-        wait_for(&ben, "/v1/records?q=lid", 2).await;
-        wait_for(&other, "/v1/records?q=lid", 1).await;
-        wait_for(&other, "/v1/contacts/items", 1).await;
-        wait_for(&key, "/v1/contacts/items", 2).await;
-        Self { harness, key, ann, ben, cracked, loose, held, foreign, whatsapp, late }
+        wait_for_count(&key, "/v1/records?q=example&state=closed", 3).await;
+        wait_for_count(&key, "/v1/records?channel=whatsapp&state=closed,offline", 1).await;
+        wait_for_count(&ben, "/v1/records?q=lid", 2).await;
+        wait_for_count(&other, "/v1/records?q=lid", 1).await;
+        wait_for_count(&other, "/v1/contacts/items", 1).await;
+        wait_for_count(&key, "/v1/contacts/items", 2).await;
+        Self {
+            harness,
+            supervisor: key,
+            ann,
+            ben,
+            cleo_with_ann: cracked,
+            dora_with_ben: loose,
+            cleo_with_ben: held,
+            other_unit_session: foreign,
+            whatsapp_session: whatsapp,
+            late_reply_session: late,
+        }
     }
 
-    /// One of [`KEYS`].
-    pub fn key(&self, name: &str) -> Agent {
+    /// One of [`API_KEYS`].
+    pub fn with_key(&self, name: &str) -> Agent {
         Agent::with_token(&self.harness.node, &secret(name))
     }
 
-    /// The contact that both of Cleo's conversations are linked to.
-    pub async fn cleo(&self) -> String {
+    pub async fn cleo_contact(&self) -> String {
         let contact = |session: String| async move {
-            get(&self.key, &format!("/v1/records/{session}")).await["contact_id"].as_str().map(str::to_owned)
+            get(&self.supervisor, &format!("/v1/records/{session}")).await["contact_id"]
+                .as_str()
+                .map(str::to_owned)
         };
         until("the link", || async {
-            let first = contact(self.cracked.clone()).await;
-            if first == contact(self.held.clone()).await { first } else { None }
+            let first = contact(self.cleo_with_ann.clone()).await;
+            if first == contact(self.cleo_with_ben.clone()).await { first } else { None }
         })
         .await
     }

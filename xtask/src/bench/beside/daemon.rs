@@ -9,39 +9,35 @@ use std::time::Duration;
 use anyhow::{Context as _, bail, ensure};
 use holdfast_testkit::wait::Wait;
 
-use crate::bench::folder;
+use crate::bench::bench_dir;
 use crate::machine;
 
-/// The longest wait for a server to be ready.
 const START_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// A server's directory, which is deleted on drop. Its log is beside it, and is kept.
-pub struct Home {
+pub struct ServerDir {
     path: PathBuf,
     /// The package's system account, under which the server runs if the benchmark runs as root.
     account: Option<&'static str>,
-    /// The signal that stops the server at once.
-    signal: &'static str,
+    stop_signal: &'static str,
 }
 
-impl Home {
-    /// Creates an empty directory named after a system account.
+impl ServerDir {
     pub fn create(account: &'static str, signal: &'static str) -> anyhow::Result<Self> {
-        let path = std::path::absolute(folder().join(account))?;
+        let path = std::path::absolute(bench_dir().join(account))?;
         if path.exists() {
             std::fs::remove_dir_all(&path).with_context(|| format!("cannot remove {}", path.display()))?;
         }
         std::fs::create_dir_all(&path).with_context(|| format!("cannot create {}", path.display()))?;
-        let is_root = output(Command::new("id").arg("-u"))?.trim() == "0";
-        let home = Self { path, account: is_root.then_some(account), signal };
+        let is_root = stdout_of(Command::new("id").arg("-u"))?.trim() == "0";
+        let home = Self { path, account: is_root.then_some(account), stop_signal: signal };
         if is_root {
-            output(Command::new("chown").arg(account).arg(&home.path))?;
+            stdout_of(Command::new("chown").arg(account).arg(&home.path))?;
         }
-        output(Command::new("chmod").arg("700").arg(&home.path))?;
+        stdout_of(Command::new("chmod").arg("700").arg(&home.path))?;
         Ok(home)
     }
 
-    /// The path of the directory.
     pub fn path(&self) -> &Path {
         &self.path
     }
@@ -52,7 +48,7 @@ impl Home {
         if let Some(account) = self.account {
             command.args(["--reuid", account, "--regid", account, "--clear-groups"]);
         }
-        command.args(["--pdeathsig", self.signal]).arg(program);
+        command.args(["--pdeathsig", self.stop_signal]).arg(program);
         command.current_dir(&self.path).env("HOME", &self.path).stdin(Stdio::null());
         command
     }
@@ -62,7 +58,7 @@ impl Home {
     }
 }
 
-impl Drop for Home {
+impl Drop for ServerDir {
     fn drop(&mut self) {
         // The next run removes whatever remains.
         let _ = std::fs::remove_dir_all(&self.path);
@@ -72,17 +68,16 @@ impl Drop for Home {
 /// A running server, which is stopped on drop.
 pub struct Daemon {
     process: Child,
-    /// The server's working directory.
-    pub home: Home,
+    pub dir: ServerDir,
 }
 
 impl Daemon {
-    /// Starts a command from [`Home::command`] that stays in the foreground, and waits until it is ready.
-    pub fn start(home: Home, mut command: Command, is_ready: impl Fn() -> bool) -> anyhow::Result<Self> {
+    /// Starts a command from [`ServerDir::command`] that stays in the foreground, and waits until it is ready.
+    pub fn start(home: ServerDir, mut command: Command, is_ready: impl Fn() -> bool) -> anyhow::Result<Self> {
         let path = home.log();
         let log = File::create(&path).with_context(|| format!("cannot write {}", path.display()))?;
         let process = command.stdout(log.try_clone()?).stderr(log).spawn().context("cannot run setpriv")?;
-        let mut daemon = Self { process, home };
+        let mut daemon = Self { process, dir: home };
         Wait::within(START_TIMEOUT).until(&format!("the server; see {}", path.display()), || {
             if let Some(status) = daemon.process.try_wait()? {
                 bail!("the server exited ({status}); see {}", path.display());
@@ -93,8 +88,8 @@ impl Daemon {
     }
 
     /// CPU seconds of the server and all its child processes.
-    pub fn cpu(&self) -> anyhow::Result<f64> {
-        machine::tree_cpu(self.process.id())
+    pub fn cpu_secs(&self) -> anyhow::Result<f64> {
+        machine::tree_cpu_secs(self.process.id())
     }
 }
 
@@ -104,16 +99,15 @@ impl Drop for Daemon {
         if matches!(self.process.try_wait(), Ok(Some(_))) {
             return;
         }
-        let kill = format!("kill -{} {}", self.home.signal, self.process.id());
-        if output(Command::new("sh").args(["-c", &kill])).is_err() {
+        let kill = format!("kill -{} {}", self.dir.stop_signal, self.process.id());
+        if stdout_of(Command::new("sh").args(["-c", &kill])).is_err() {
             let _ = self.process.kill();
         }
         let _ = self.process.wait();
     }
 }
 
-/// Runs a command and returns its standard output.
-pub fn output(command: &mut Command) -> anyhow::Result<String> {
+pub fn stdout_of(command: &mut Command) -> anyhow::Result<String> {
     Ok(output_while(command, |_| Ok(()))?.0)
 }
 
@@ -138,7 +132,7 @@ pub fn output_while<T>(
 }
 
 /// A random password, so that other local users cannot use a server.
-pub fn password() -> anyhow::Result<String> {
+pub fn random_password() -> anyhow::Result<String> {
     let mut bytes = [0; 16];
     aws_lc_rs::rand::fill(&mut bytes).ok().context("cannot generate a password")?;
     Ok(format!("{:032x}", u128::from_be_bytes(bytes)))

@@ -7,26 +7,23 @@ use std::time::Duration;
 
 use holdfast_testkit::wait::now;
 
-/// The size of a row in bytes.
-const ROW: usize = 300;
-/// The number of simulated writers that share each sync.
-const WRITERS: usize = 100;
+const ROW_BYTES: usize = 300;
+const WRITERS_PER_SYNC: usize = 100;
 /// The size of the file in bytes. The whole file is written in advance, so that a sync does not allocate
 /// blocks.
-const FILE: u64 = 16 << 20;
+const FILE_BYTES: u64 = 16 << 20;
 
-/// Appends to a file in `folder` for the given time, and returns the appends per second.
-pub fn rate(folder: &Path, time: Duration) -> anyhow::Result<f64> {
+pub fn appends_per_sec(folder: &Path, time: Duration) -> anyhow::Result<f64> {
     let path = folder.join("fsync");
     let mut file = std::fs::File::create(&path)?;
-    file.write_all(&vec![0; usize::try_from(FILE)?])?;
+    file.write_all(&vec![0; usize::try_from(FILE_BYTES)?])?;
     file.sync_all()?;
     file.rewind()?;
-    let rows = vec![b'x'; ROW * WRITERS];
+    let rows = vec![b'x'; ROW_BYTES * WRITERS_PER_SYNC];
     let began = now();
     let mut groups = 0_u32;
     while began.elapsed() < time {
-        if file.stream_position()? + rows.len() as u64 > FILE {
+        if file.stream_position()? + rows.len() as u64 > FILE_BYTES {
             file.seek(SeekFrom::Start(0))?;
         }
         file.write_all(&rows)?;
@@ -35,5 +32,5 @@ pub fn rate(folder: &Path, time: Duration) -> anyhow::Result<f64> {
     }
     let seconds = began.elapsed().as_secs_f64();
     std::fs::remove_file(path)?;
-    Ok(f64::from(groups) * WRITERS as f64 / seconds)
+    Ok(f64::from(groups) * WRITERS_PER_SYNC as f64 / seconds)
 }

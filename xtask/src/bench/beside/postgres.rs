@@ -6,13 +6,13 @@ use std::process::Command;
 use anyhow::Context as _;
 use holdfast_testkit::ports;
 
-use super::daemon::{self, Daemon, Home, output, output_while};
-use super::round::{Cost, Round, Sample, Workload, ensure_stored, percentiles};
-use crate::bench::sends::after;
-use crate::machine::cpu;
+use super::daemon::{self, Daemon, ServerDir, output_while, stdout_of};
+use super::round::{CpuCost, Round, Sample, Workload, ensure_stored, p50_and_p99_ms};
+use crate::bench::sends::number_after;
+use crate::machine::cpu_secs;
 
 /// The signal for an immediate shutdown, which also ends the child processes.
-const STOP: &str = "QUIT";
+const STOP_SIGNAL: &str = "QUIT";
 /// Commits are durable. Memory and log are large enough that no round evicts a page or starts a checkpoint.
 const SETTINGS: [&str; 7] = [
     "listen_addresses=127.0.0.1",
@@ -27,7 +27,7 @@ const SETTINGS: [&str; 7] = [
 const SPARE_CONNECTIONS: u32 = 50;
 /// Fills the pool of recycled log segments, as on a server that has run for a while. Otherwise, commits would
 /// wait while new segments are zeroed.
-const RECYCLE_SEGMENTS: &str = "do $$ begin for i in 1..12 loop \
+const RECYCLE_SEGMENTS_SQL: &str = "do $$ begin for i in 1..12 loop \
     perform pg_logical_emit_message(false, 'bench', 'x'::text); perform pg_switch_wal(); end loop; end $$";
 const TABLE: &str =
     "create table messages (id bigserial primary key, conversation integer not null, body text not null)";
@@ -35,63 +35,68 @@ const INSERT: &str = "insert into messages (conversation, body) values (:client_
 /// The share of transactions whose latency `pgbench` logs. Logging all would slow it down.
 const SAMPLING_RATE: &str = "0.1";
 
-/// Whether the server is installed.
 pub fn is_installed() -> bool {
-    binaries().is_some()
+    bin_dir().is_some()
 }
 
 /// Runs one round on a new server with additional settings, each `NAME=VALUE`.
-pub fn round(workload: Workload, settings: &[String]) -> anyhow::Result<Round> {
+pub fn run_round(workload: Workload, settings: &[String]) -> anyhow::Result<Round> {
     let postgres = Postgres::start(workload.clients, settings)?;
-    let home = postgres.daemon.home.path();
+    let home = postgres.daemon.dir.path();
     let login = &postgres.login;
     login.query(TABLE)?;
     std::fs::write(home.join("insert.sql"), INSERT)?;
-    let warm_up = output(&mut postgres.pgbench(workload.warm_up()))?;
+    let warm_up = stdout_of(&mut postgres.pgbench(workload.warm_up()))?;
     let mut pgbench = postgres.pgbench(workload);
     pgbench.args(["--log", "--log-prefix", "latency", "--sampling-rate", SAMPLING_RATE]);
     let (printed, cost) = output_while(&mut pgbench, |client| {
-        Cost::watch(workload.time, || {
+        CpuCost::measure(workload.duration, || {
             let messages = login.count("select last_value from messages_id_seq")? as f64;
-            Ok(Sample { messages, server: postgres.daemon.cpu()?, client: cpu(client)? })
+            Ok(Sample {
+                messages,
+                server_cpu_secs: postgres.daemon.cpu_secs()?,
+                client_cpu_secs: cpu_secs(client)?,
+            })
         })
     })?;
-    let committed = |printed| after(printed, "actually processed: ").map(|count| count as u64);
-    let rows =
-        login.count(&format!("select count(*) from messages where length(body) = {}", workload.size))?;
+    let committed = |printed| number_after(printed, "actually processed: ").map(|count| count as u64);
+    let rows = login
+        .count(&format!("select count(*) from messages where length(body) = {}", workload.message_bytes))?;
     ensure_stored("rows", rows, committed(&warm_up)? + committed(&printed)?)?;
-    let [p50, p99] = percentiles(postgres.latencies()?)?;
-    Ok(Round { rate: after(&printed, "tps = ")?, p50, p99, cost })
+    let [p50, p99] = p50_and_p99_ms(postgres.latencies_us()?)?;
+    Ok(Round {
+        messages_per_sec: number_after(&printed, "tps = ")?,
+        p50_ms: p50,
+        p99_ms: p99,
+        cpu_cost: cost,
+    })
 }
 
 /// A running server, which is stopped and deleted on drop.
 pub struct Postgres {
-    /// The server process.
     pub daemon: Daemon,
-    /// How clients connect to it.
     pub login: Login,
 }
 
 /// Access to the database `postgres` on 127.0.0.1, as the user `postgres`.
 pub struct Login {
     binaries: PathBuf,
-    /// The TCP port.
     pub port: u16,
-    /// The user's password.
     pub password: String,
 }
 
 impl Postgres {
     /// Creates and starts a server with additional settings, each `NAME=VALUE`.
     pub fn start(clients: u32, settings: &[String]) -> anyhow::Result<Self> {
-        let binaries = binaries().context("PostgreSQL is not installed (apt package postgresql)")?;
-        let login = Login { binaries, port: ports::free().port(), password: daemon::password()? };
-        let home = Home::create("postgres", STOP)?;
+        let binaries = bin_dir().context("PostgreSQL is not installed (apt package postgresql)")?;
+        let login =
+            Login { binaries, port: ports::free_address().port(), password: daemon::random_password()? };
+        let home = ServerDir::create("postgres", STOP_SIGNAL)?;
         std::fs::write(home.path().join("password"), &login.password)?;
         let mut initdb = home.command(login.binaries.join("initdb"));
         // SCRAM would spend CPU time on every connection.
         initdb.args(["--auth", "md5", "--pwfile", "password", "--username", "postgres"]);
-        output(initdb.args(["--locale", "C", "--encoding", "UTF8", "--no-sync", "data"]))
+        stdout_of(initdb.args(["--locale", "C", "--encoding", "UTF8", "--no-sync", "data"]))
             .context("cannot create a PostgreSQL data directory")?;
         let mut server = home.command(login.binaries.join("postgres"));
         server.args(["-D", "data", "-p", &login.port.to_string()]);
@@ -100,7 +105,7 @@ impl Postgres {
             server.args(["-c", setting]);
         }
         let daemon = Daemon::start(home, server, || login.query("select 1").is_ok())?;
-        login.query(RECYCLE_SEGMENTS)?;
+        login.query(RECYCLE_SEGMENTS_SQL)?;
         login.query("checkpoint")?;
         crate::machine::flush_disk()?;
         Ok(Self { daemon, login })
@@ -108,18 +113,18 @@ impl Postgres {
 
     fn pgbench(&self, workload: Workload) -> Command {
         let mut pgbench = self.login.client("pgbench");
-        pgbench.current_dir(self.daemon.home.path());
+        pgbench.current_dir(self.daemon.dir.path());
         pgbench.args(["--no-vacuum", "--protocol", "prepared", "--file", "insert.sql", "--jobs", "2"]);
         pgbench.args(["--client", &workload.clients.to_string()]);
-        pgbench.args(["--time", &workload.time.as_secs().to_string()]);
-        pgbench.args(["--define", &format!("text={}", workload.text())]);
+        pgbench.args(["--time", &workload.duration.as_secs().to_string()]);
+        pgbench.args(["--define", &format!("text={}", workload.message_text())]);
         pgbench
     }
 
     /// The logged latencies in microseconds: the third column of one file per `pgbench` thread.
-    fn latencies(&self) -> anyhow::Result<Vec<u64>> {
+    fn latencies_us(&self) -> anyhow::Result<Vec<u64>> {
         let mut micros = Vec::new();
-        for entry in std::fs::read_dir(self.daemon.home.path())? {
+        for entry in std::fs::read_dir(self.daemon.dir.path())? {
             let entry = entry?;
             if !entry.file_name().to_string_lossy().starts_with("latency.") {
                 continue;
@@ -136,10 +141,16 @@ impl Postgres {
 impl Login {
     /// Runs SQL and returns the rows without decoration.
     pub fn query(&self, sql: &str) -> anyhow::Result<String> {
-        output(self.client("psql").args(["--no-psqlrc", "--quiet", "--no-align", "--tuples-only", "-c", sql]))
+        stdout_of(self.client("psql").args([
+            "--no-psqlrc",
+            "--quiet",
+            "--no-align",
+            "--tuples-only",
+            "-c",
+            sql,
+        ]))
     }
 
-    /// Runs a query that returns one number.
     pub fn count(&self, sql: &str) -> anyhow::Result<u64> {
         self.query(sql)?.trim().parse().with_context(|| format!("{sql:?} did not return a number"))
     }
@@ -155,7 +166,7 @@ impl Login {
 
 /// The `bin` directory of the newest installed PostgreSQL server. A client-only package also creates such a
 /// directory, so this checks for the `postgres` binary.
-fn binaries() -> Option<PathBuf> {
+fn bin_dir() -> Option<PathBuf> {
     let versions = std::fs::read_dir("/usr/lib/postgresql").ok()?;
     let versions = versions.filter_map(|entry| entry.ok()?.file_name().to_str()?.parse::<u32>().ok());
     let directory = |version: u32| PathBuf::from(format!("/usr/lib/postgresql/{version}/bin"));

@@ -6,28 +6,26 @@ use anyhow::{Context as _, bail};
 use holdfast_testkit::ports;
 use holdfast_testkit::step;
 
-use super::daemon::{self, Daemon, Home, output, output_while};
-use super::round::{Cost, Round, Sample, Workload, ensure_stored};
-use crate::bench::sends::after;
-use crate::machine::{self, cpu};
+use super::daemon::{self, Daemon, ServerDir, output_while, stdout_of};
+use super::round::{CpuCost, Round, Sample, Workload, ensure_stored};
+use crate::bench::sends::number_after;
+use crate::machine::{self, cpu_secs};
 
 /// Every write is synced before its reply. Snapshots and log rewrites, which would compete with it, are off.
 const SETTINGS: &str =
     "bind 127.0.0.1\nappendonly yes\nappendfsync always\nsave \"\"\nauto-aof-rewrite-percentage 0\n";
 /// Requests per client of a first run, which only estimates the rate.
-const PROBE: u64 = 100;
+const PROBE_REQUESTS: u64 = 100;
 const COUNT_ENTRIES: &str = "local count = 0 \
     for _, key in ipairs(redis.call('keys', 'chat:*')) do count = count + redis.call('xlen', key) end \
     return count";
 
-/// Whether the server and its tools are installed.
 pub fn is_installed() -> bool {
-    ["redis-server", "redis-benchmark", "redis-cli"].into_iter().all(step::installed)
+    ["redis-server", "redis-benchmark", "redis-cli"].into_iter().all(step::is_installed)
 }
 
-/// Runs one round on a new server.
-pub fn round(workload: Workload) -> anyhow::Result<Round> {
-    let home = Home::create("redis", "KILL")?;
+pub fn run_round(workload: Workload) -> anyhow::Result<Round> {
+    let home = ServerDir::create("redis", "KILL")?;
     let login = Login::new()?;
     let settings = format!("{SETTINGS}port {}\nrequirepass {}\n", login.port, login.password);
     std::fs::write(home.path().join("redis.conf"), settings)?;
@@ -39,22 +37,23 @@ pub fn round(workload: Workload) -> anyhow::Result<Round> {
     machine::flush_disk()?;
 
     // redis-benchmark runs for a number of requests, so each run's length comes from the previous rate.
-    let rate_of = |requests| anyhow::Ok(summary(&output(&mut login.benchmark(workload, requests))?)?[0]);
-    let lasting = |workload: Workload, rate: f64| (rate * workload.time.as_secs_f64()).ceil() as u64;
-    let probe = PROBE * u64::from(workload.clients);
+    let rate_of =
+        |requests| anyhow::Ok(parse_summary(&stdout_of(&mut login.benchmark(workload, requests))?)?[0]);
+    let lasting = |workload: Workload, rate: f64| (rate * workload.duration.as_secs_f64()).ceil() as u64;
+    let probe = PROBE_REQUESTS * u64::from(workload.clients);
     let warm_up = lasting(workload.warm_up(), rate_of(probe)?);
     let requests = lasting(workload, rate_of(warm_up)?);
     let (printed, cost) = output_while(&mut login.benchmark(workload, requests), |client| {
-        Cost::watch(workload.time, || {
-            let messages = after(&login.call(&["info", "commandstats"])?, "cmdstat_xadd:calls=")?;
-            Ok(Sample { messages, server: daemon.cpu()?, client: cpu(client)? })
+        CpuCost::measure(workload.duration, || {
+            let messages = number_after(&login.call(&["info", "commandstats"])?, "cmdstat_xadd:calls=")?;
+            Ok(Sample { messages, server_cpu_secs: daemon.cpu_secs()?, client_cpu_secs: cpu_secs(client)? })
         })
     })?;
     let entries = login.call(&["eval", COUNT_ENTRIES, "0"])?;
     let entries = entries.trim().parse().with_context(|| format!("cannot count the entries: {entries}"))?;
     ensure_stored("stream entries", entries, probe + warm_up + requests)?;
-    let [rate, p50, p99] = summary(&printed)?;
-    Ok(Round { rate, p50, p99, cost })
+    let [rate, p50, p99] = parse_summary(&printed)?;
+    Ok(Round { messages_per_sec: rate, p50_ms: p50, p99_ms: p99, cpu_cost: cost })
 }
 
 struct Login {
@@ -64,7 +63,7 @@ struct Login {
 
 impl Login {
     fn new() -> anyhow::Result<Self> {
-        Ok(Self { port: ports::free().port().to_string(), password: daemon::password()? })
+        Ok(Self { port: ports::free_address().port().to_string(), password: daemon::random_password()? })
     }
 
     fn client(&self, program: &str) -> Command {
@@ -74,7 +73,7 @@ impl Login {
     }
 
     fn call(&self, arguments: &[&str]) -> anyhow::Result<String> {
-        output(self.client("redis-cli").arg("--no-auth-warning").args(arguments))
+        stdout_of(self.client("redis-cli").arg("--no-auth-warning").args(arguments))
     }
 
     /// Appends to as many streams as there are clients, without pipelining.
@@ -82,13 +81,13 @@ impl Login {
         let clients = workload.clients.to_string();
         let mut command = self.client("redis-benchmark");
         command.args(["--csv", "-c", &clients, "-r", &clients, "-n", &requests.to_string()]);
-        command.args(["XADD", "chat:__rand_int__", "*", "text", &workload.text()]);
+        command.args(["XADD", "chat:__rand_int__", "*", "text", &workload.message_text()]);
         command
     }
 }
 
 /// The rate, the median and the p99 in the output of `redis-benchmark --csv`.
-fn summary(csv: &str) -> anyhow::Result<[f64; 3]> {
+fn parse_summary(csv: &str) -> anyhow::Result<[f64; 3]> {
     let [.., names, values] = csv.lines().collect::<Vec<_>>()[..] else {
         bail!("redis-benchmark printed no result: {csv:?}");
     };
@@ -109,7 +108,7 @@ mod tests {
         let csv = r#""test","rps","avg_latency_ms","p50_latency_ms","p95_latency_ms","p99_latency_ms"
 "XADD chat:__rand_int__ * text xxx","9620.19","9.772","8.287","16.207","17.743"
 "#;
-        assert_eq!(summary(csv).unwrap(), [9620.19, 8.287, 17.743]);
-        assert!(summary("\"XADD\",\"9620.19\"\n").is_err());
+        assert_eq!(parse_summary(csv).unwrap(), [9620.19, 8.287, 17.743]);
+        assert!(parse_summary("\"XADD\",\"9620.19\"\n").is_err());
     }
 }

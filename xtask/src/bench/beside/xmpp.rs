@@ -13,62 +13,58 @@ use holdfast_testkit::wait::now;
 
 use super::round::Workload;
 
-/// The server's domain.
 pub const DOMAIN: &str = "bench.invalid";
-/// The prefix of senders' user names, which end in a number.
-pub const SENDER: &str = "sender";
-/// The same for recipients.
-pub const RECIPIENT: &str = "recipient";
-/// The longest wait for the server.
+pub const SENDER_PREFIX: &str = "sender";
+pub const RECIPIENT_PREFIX: &str = "recipient";
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// The most bytes up to the end of the next tag.
-const MAX_TAG: u64 = 64 * 1024;
+const TAG_BYTES_MAX: u64 = 64 * 1024;
 /// Marks a message that is not archived and that tells the recipient to stop.
-const END: &str = "id='end'";
+const END_MARKER: &str = "id='end'";
 
 /// The result of a run in which every acknowledged message was also delivered.
-pub struct Sent {
-    /// Microseconds to the acknowledgement of each message.
-    pub latencies: Vec<u64>,
+pub struct RunResult {
+    pub latencies_us: Vec<u64>,
     /// From the start to the last acknowledgement.
-    pub time: Duration,
+    pub elapsed: Duration,
 }
 
 /// A signed-in sender and its recipient.
-pub struct Pair {
+pub struct UserPair {
     sender: Connection,
     recipient: Connection,
-    /// The recipient's address.
-    to: String,
+    recipient_address: String,
 }
 
-impl Pair {
-    /// Signs in the two users with this number.
+impl UserPair {
     pub fn connect(address: SocketAddr, number: u32, password: &str) -> anyhow::Result<Self> {
-        let recipient = Connection::open(address, &format!("{RECIPIENT}{number}"), password)?;
-        let mut sender = Connection::open(address, &format!("{SENDER}{number}"), password)?;
+        let recipient = Connection::open(address, &format!("{RECIPIENT_PREFIX}{number}"), password)?;
+        let mut sender = Connection::open(address, &format!("{SENDER_PREFIX}{number}"), password)?;
         sender.request("<enable xmlns='urn:xmpp:sm:3'/>", "<enabled")?;
-        Ok(Self { sender, recipient, to: format!("{RECIPIENT}{number}@{DOMAIN}/bench") })
+        Ok(Self {
+            sender,
+            recipient,
+            recipient_address: format!("{RECIPIENT_PREFIX}{number}@{DOMAIN}/bench"),
+        })
     }
 }
 
 /// Runs the workload, and returns when every message has been delivered.
-pub fn run(pairs: &mut [Pair], workload: Workload) -> anyhow::Result<Sent> {
+pub fn run(pairs: &mut [UserPair], workload: Workload) -> anyhow::Result<RunResult> {
     let began = now();
     std::thread::scope(|scope| {
         let mut threads = Vec::new();
-        for Pair { sender, recipient, to } in pairs {
+        for UserPair { sender, recipient, recipient_address: to } in pairs {
             let sending = scope.spawn(move || sender.send_until(to, workload, began));
-            threads.push((sending, scope.spawn(move || recipient.receive())));
+            threads.push((sending, scope.spawn(move || recipient.count_received())));
         }
-        let mut all = Sent { latencies: Vec::new(), time: Duration::ZERO };
+        let mut all = RunResult { latencies_us: Vec::new(), elapsed: Duration::ZERO };
         for (sending, receiving) in threads {
             let sent = join(sending)?;
             let delivered = join(receiving)?;
-            let acknowledged = sent.latencies.len();
+            let acknowledged = sent.latencies_us.len();
             ensure!(delivered == acknowledged, "{delivered} of {acknowledged} messages were delivered");
-            all.latencies.extend(sent.latencies);
-            all.time = all.time.max(sent.time);
+            all.latencies_us.extend(sent.latencies_us);
+            all.elapsed = all.elapsed.max(sent.elapsed);
         }
         Ok(all)
     })
@@ -104,10 +100,10 @@ impl Connection {
         Ok(connection)
     }
 
-    fn send_until(&mut self, to: &str, workload: Workload, began: Instant) -> anyhow::Result<Sent> {
-        let text = workload.text();
+    fn send_until(&mut self, to: &str, workload: Workload, began: Instant) -> anyhow::Result<RunResult> {
+        let text = workload.message_text();
         let mut latencies = Vec::new();
-        while began.elapsed() < workload.time {
+        while began.elapsed() < workload.duration {
             let id = latencies.len();
             let sent = now();
             let message = format!(
@@ -118,16 +114,18 @@ impl Connection {
             latencies.push(u64::try_from(sent.elapsed().as_micros())?);
         }
         let time = began.elapsed();
-        self.0.get_mut().write_all(format!("<message to='{to}' type='headline' {END}/>").as_bytes())?;
-        Ok(Sent { latencies, time })
+        self.0
+            .get_mut()
+            .write_all(format!("<message to='{to}' type='headline' {END_MARKER}/>").as_bytes())?;
+        Ok(RunResult { latencies_us: latencies, elapsed: time })
     }
 
     /// Counts the messages up to the end marker.
-    fn receive(&mut self) -> anyhow::Result<usize> {
+    fn count_received(&mut self) -> anyhow::Result<usize> {
         let mut count = 0;
         loop {
-            let tag = self.tag()?;
-            if tag.contains(END) {
+            let tag = self.read_tag()?;
+            if tag.contains(END_MARKER) {
                 return Ok(count);
             }
             count += usize::from(tag.ends_with("</body>"));
@@ -137,14 +135,18 @@ impl Connection {
     /// Writes XML, and reads up to a tag that contains `expected`.
     fn request(&mut self, xml: &str, expected: &str) -> anyhow::Result<()> {
         self.0.get_mut().write_all(xml.as_bytes())?;
-        while !self.tag()?.contains(expected) {}
+        while !self.read_tag()?.contains(expected) {}
         Ok(())
     }
 
     /// The next tag, with the text before it. Fails on XMPP errors.
-    fn tag(&mut self) -> anyhow::Result<String> {
+    fn read_tag(&mut self) -> anyhow::Result<String> {
         let mut bytes = Vec::new();
-        self.0.by_ref().take(MAX_TAG).read_until(b'>', &mut bytes).context("cannot read from ejabberd")?;
+        self.0
+            .by_ref()
+            .take(TAG_BYTES_MAX)
+            .read_until(b'>', &mut bytes)
+            .context("cannot read from ejabberd")?;
         let tag = String::from_utf8(bytes)?;
         ensure!(tag.ends_with('>'), "ejabberd closed the connection");
         let name = tag.rsplit('<').next().unwrap_or_default();

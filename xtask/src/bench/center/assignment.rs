@@ -12,14 +12,14 @@ use serde_json::json;
 
 use super::desks::{self, Desks, TIMEOUTS, name};
 use super::work::Actor;
-use super::{ROUND, Run, cores, repeat};
+use super::{ROUND, Run, measure_cores, run_at_interval};
+use crate::bench::bench_dir;
 use crate::bench::calls::in_parallel;
-use crate::bench::folder;
 use crate::bench::server::{Center, Server};
 
 const LIMIT: usize = 5;
 /// The pause between two completions, which equals 864,000 conversations a day.
-const COMPLETE_EVERY: Duration = Duration::from_millis(100);
+const COMPLETION_INTERVAL: Duration = Duration::from_millis(100);
 const SETUP: Wait = Wait::within(Duration::from_secs(120));
 
 fn configure(agents: usize) -> anyhow::Result<Center> {
@@ -34,10 +34,10 @@ fn configure(agents: usize) -> anyhow::Result<Center> {
 }
 
 /// Fills the inbox, and returns the assigned conversations, by agent.
-fn fill(server: &Server, key: &str, (agents, open): (usize, usize)) -> anyhow::Result<Vec<String>> {
+fn fill_inbox(server: &Server, key: &str, agents: usize, open: usize) -> anyhow::Result<Vec<String>> {
     let body = json!({"service": "mail", "nick": "Kim", "text": "Where is my order?"});
-    let connect = |listener: SocketAddr, key: &str| Api::patient(Client::new(listener), key);
-    let create = |public: &Api, _| public.create(&body, None).map(|customer| customer.session);
+    let connect = |listener: SocketAddr, key: &str| Api::retrying_busy(Client::new(listener), key);
+    let create = |public: &Api, _| public.create_session(&body, None).map(|customer| customer.session);
     let mut sessions = in_parallel(open - 1, || connect(server.public, ""), create)?;
     let last = format!("/v1/sessions/{}", create(&connect(server.public, ""), 0)?);
     let staff = connect(server.staff, key);
@@ -53,10 +53,10 @@ fn fill(server: &Server, key: &str, (agents, open): (usize, usize)) -> anyhow::R
 }
 
 /// Waits until the statistics have caught up, which shows in a steady use of the CPU.
-fn settle(server: &Server) -> anyhow::Result<()> {
+fn wait_for_statistics(server: &Server) -> anyhow::Result<()> {
     let mut before = f64::INFINITY;
     SETUP.until("a steady use of the CPU", || {
-        let used = cores(server, ROUND)?;
+        let used = measure_cores(server, ROUND)?;
         let change = std::mem::replace(&mut before, used) - used;
         Ok((used < 0.5 && change.abs() < 0.1).then_some(()))
     })
@@ -73,19 +73,20 @@ impl Run<'_> {
             ("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "500"),
             ("HOLDFAST_LISTEN__STAFF__CONNECTIONS", connections.as_str()),
         ];
-        let server = Server::start_with(&folder().join("assignment"), &center, (true, &settings[..]))?;
-        let key = center.key.as_str();
+        let server = Server::start_with(&bench_dir().join("assignment"), &center, (true, &settings[..]))?;
+        let key = center.api_key.as_str();
         eprintln!("--- {open} open conversations");
-        let assigned = fill(&server, key, (self.agents, open))?;
+        let assigned = fill_inbox(&server, key, self.agents, open)?;
         eprintln!("--- {} agents", self.agents);
-        let measure = |desks: &Desks| self.compare_with_off((&server, key), desks, &assigned);
+        let measure = |desks: &Desks| self.compare_with_off(&server, key, desks, &assigned);
         let agents = assigned.len() / LIMIT;
         Desks::start_after(&[server.staff], agents, measure).map(drop)
     }
 
     fn compare_with_off(
         &mut self,
-        (server, key): (&Server, &str),
+        server: &Server,
+        key: &str,
         desks: &Desks,
         assigned: &[String],
     ) -> anyhow::Result<()> {
@@ -94,11 +95,11 @@ impl Run<'_> {
             || Actor::new(server, key, desks),
             |actor, desk| actor.set_ready(desk, true),
         )?;
-        settle(server)?;
+        wait_for_statistics(server)?;
         let (first, second) = assigned.split_at(assigned.len() / 2);
-        let on = self.while_completing((server, key), desks, first)?;
+        let on = self.cores_while_completing(server, key, desks, first)?;
         let staff = Client::with_timeouts(server.staff, TIMEOUTS);
-        let mine = Api::patient(staff.clone(), desks.token(0)).get("/v1/inbox?view=mine")?;
+        let mine = Api::retrying_busy(staff.clone(), desks.token(0)).get("/v1/inbox?view=mine")?;
         let refilled = mine["entries"].as_array().map_or(0, Vec::len);
         ensure!(refilled == LIMIT, "the first agent has {refilled} conversations instead of {LIMIT}");
         let edits =
@@ -106,31 +107,32 @@ impl Run<'_> {
         let headers = [("authorization", &*format!("Bearer {key}")), ("if-match", "1")];
         let response = staff.send_with("POST", "/v1/admin/config/changes", (&headers, Some(&edits)))?;
         ensure!(response.status < 300, "cannot switch assignment off: {}", response.body);
-        let off = self.while_completing((server, key), desks, second)?;
-        self.figure("CPU with assignment", on, "cores", None);
-        self.figure("CPU without", off, "cores", None);
-        self.figure("CPU that assignment adds", on - off, "cores", Some(0.1));
-        self.figure("failed requests", desks.figures().failures as f64, "", Some(0.0));
+        let off = self.cores_while_completing(server, key, desks, second)?;
+        self.record_figure("CPU with assignment", on, "cores", None);
+        self.record_figure("CPU without", off, "cores", None);
+        self.record_figure("CPU that assignment adds", on - off, "cores", Some(0.1));
+        self.record_figure("failed requests", desks.figures().failures as f64, "", Some(0.0));
         Ok(())
     }
 
     /// The cores that the node uses in one phase, while these conversations are completed one after another.
-    fn while_completing(
+    fn cores_while_completing(
         &self,
-        (server, key): (&Server, &str),
+        server: &Server,
+        key: &str,
         desks: &Desks,
         sessions: &[String],
     ) -> anyhow::Result<f64> {
-        let pace = (now(), COMPLETE_EVERY, now() + ROUND + self.phase);
+        let pace = (now(), COMPLETION_INTERVAL, now() + ROUND + self.phase);
         let complete = move || {
-            let staff = Api::patient(Client::with_timeouts(server.staff, TIMEOUTS), key);
+            let staff = Api::retrying_busy(Client::with_timeouts(server.staff, TIMEOUTS), key);
             let conclude = |session: &String| staff.act(session, "conclude", &json!({"dismiss": true}));
-            repeat(desks, pace, |step| sessions.get(step).map_or(Ok(()), conclude))
+            run_at_interval(desks, pace, |step| sessions.get(step).map_or(Ok(()), conclude))
         };
         std::thread::scope(|scope| {
             scope.spawn(complete);
             pause(ROUND);
-            cores(server, self.phase)
+            measure_cores(server, self.phase)
         })
     }
 }

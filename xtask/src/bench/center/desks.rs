@@ -17,17 +17,17 @@ use holdfast_testkit::http::{Client, Timeouts};
 use holdfast_testkit::wait::{Wait, now, pause};
 use serde_json::Value;
 
-use super::requests::{Occasion, Pages};
+use super::requests::{PageVersion, ReadTrigger};
 use crate::bench::calls::in_parallel;
 use crate::bench::idle::Idle;
 
 /// Staff per supervisor.
-pub const TEAM: usize = 20;
+pub const TEAM_SIZE: usize = 20;
 /// Short enough that a run on an overloaded node ends.
 pub const TIMEOUTS: Timeouts = Timeouts::seconds(5, 10);
 const PASSWORD: &str = "holdfast-demo";
 /// Its hash, with the cheapest parameters.
-const HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
+const PASSWORD_HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
 const SOCKET: &str = "/v1/agents/me/ws?watches=0";
 const HTTP_CONNECTIONS: usize = 64;
 /// Each tick serves one slice of the sockets.
@@ -42,12 +42,12 @@ pub fn name(number: usize) -> String {
 }
 
 pub const fn supervises(number: usize) -> bool {
-    number % TEAM == TEAM - 1
+    number % TEAM_SIZE == TEAM_SIZE - 1
 }
 
 /// The agents' tables. `queue` names the queue of each, by a number from 0.
 pub fn configuration(count: usize, unit: &str, queue: impl Fn(usize) -> String) -> String {
-    let mut config = Config::with_agents(unit, HASH);
+    let mut config = Config::with_agents(unit, PASSWORD_HASH);
     for number in 0..count {
         let roles: &[&str] = if supervises(number) { &["agent", "supervisor"] } else { &["agent"] };
         let keys = format!("queues = ['{}']\ncapacity = 3", queue(number));
@@ -58,7 +58,7 @@ pub fn configuration(count: usize, unit: &str, queue: impl Fn(usize) -> String) 
 
 /// Totals since the desks were opened.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Figures {
+pub struct DeskTotals {
     pub online: usize,
     /// Lost sockets.
     pub reconnects: u64,
@@ -66,14 +66,13 @@ pub struct Figures {
     pub longest_outage: Duration,
     /// Failed requests and rejected frames.
     pub failures: u64,
-    /// Received frames and response bodies.
-    pub bytes: u64,
+    pub received_bytes: u64,
 }
 
 #[derive(Clone, Copy)]
 enum Task {
     Connect,
-    Read(Occasion),
+    Read(ReadTrigger),
 }
 
 /// A desk's number, and when its task was due.
@@ -83,7 +82,7 @@ type Job = (usize, Instant, Task);
 struct Desk {
     socket: Option<Idle>,
     /// Each failed connection moves on to the next node.
-    turn: usize,
+    node_index: usize,
     attempts: u32,
     pings_at: Option<Instant>,
     lost_at: Option<Instant>,
@@ -97,13 +96,13 @@ impl Desk {
     }
 
     /// An idle page delays its first attempt. In 0.4.0, board frames keep it from being idle.
-    fn reconnect_later(&mut self, pages: &Pages) {
-        self.turn += 1;
+    fn reconnect_later(&mut self, pages: &PageVersion) {
+        self.node_index += 1;
         self.attempts += 1;
         let (shortest, idle) =
-            if self.attempts == 1 && *pages != Pages::Earlier { (520, 2_500) } else { (20, 0) };
+            if self.attempts == 1 && *pages != PageVersion::Earlier { (520, 2_500) } else { (20, 0) };
         let longest = (100_u64 << self.attempts.min(6)).min(4_000) + idle;
-        self.schedule(Duration::from_millis(shortest) + jitter(self.turn, longest), Task::Connect);
+        self.schedule(Duration::from_millis(shortest) + jitter(self.node_index, longest), Task::Connect);
     }
 }
 
@@ -119,7 +118,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 struct Shared {
     staff: Vec<SocketAddr>,
-    pages: Vec<Pages>,
+    pages: Vec<PageVersion>,
     tokens: Vec<String>,
     desks: Vec<Mutex<Desk>>,
     /// The desk and the reservation, by conversation.
@@ -149,24 +148,26 @@ impl Desks {
         ensure!(count > 0 && !staff.is_empty(), "there must be at least one desk and one node");
         let clients = || staff.iter().copied().map(Client::new).collect::<Vec<_>>();
         let sign_in = |clients: &Vec<Client>, number: usize| {
-            let client = Api::patient(clients[number % staff.len()].clone(), "");
+            let client = Api::retrying_busy(clients[number % staff.len()].clone(), "");
             client.sign_in(&name(number), PASSWORD, Some("bench"), None)
         };
-        let first = Pages::load(&Client::new(staff[0]), &sign_in(&clients(), 0)?)?;
+        let first = PageVersion::detect(&Client::new(staff[0]), &sign_in(&clients(), 0)?)?;
         // In an earlier release's cluster, concurrent sign-ins contend in Paxos until they time out.
-        let in_turn = (matches!(first, Pages::Earlier) && staff.len() > 1).then(|| Mutex::new(()));
+        let in_turn = (matches!(first, PageVersion::Earlier) && staff.len() > 1).then(|| Mutex::new(()));
         let tokens = in_parallel(count, clients, |clients, number| {
             let _turn = in_turn.as_ref().map(lock);
             sign_in(clients, number)
         })?;
         let load = |clients: &Vec<Client>, number: usize| {
-            Pages::load(&clients[number % staff.len()], &tokens[number])
+            PageVersion::detect(&clients[number % staff.len()], &tokens[number])
         };
         let pages = match first {
-            Pages::Earlier => vec![Pages::Earlier; count],
-            Pages::Current(_) => in_parallel(count, clients, load)?,
+            PageVersion::Earlier => vec![PageVersion::Earlier; count],
+            PageVersion::Current(_) => in_parallel(count, clients, load)?,
         };
-        let desk = |turn| Mutex::new(Desk { turn, tasks: vec![(now(), Task::Connect)], ..Desk::default() });
+        let desk = |turn| {
+            Mutex::new(Desk { node_index: turn, tasks: vec![(now(), Task::Connect)], ..Desk::default() })
+        };
         let desks = Self(Arc::new(Shared {
             staff: staff.to_vec(),
             pages,
@@ -201,20 +202,20 @@ impl Desks {
 
     fn begin_work(&self, number: usize) -> anyhow::Result<()> {
         let mut desk = lock(&self.0.desks[number]);
-        let poll = if supervises(number) { Occasion::PollBacklog } else { Occasion::PollOwnList };
+        let poll = if supervises(number) { ReadTrigger::PollBacklog } else { ReadTrigger::PollOwnList };
         desk.schedule(jitter(number, 30_000), Task::Read(poll));
-        if number % TEAM < 2 {
-            desk.schedule(jitter(number, 5_000), Task::Read(Occasion::PollTeamList));
+        if number % TEAM_SIZE < 2 {
+            desk.schedule(jitter(number, 5_000), Task::Read(ReadTrigger::PollTeamList));
         }
         desk.socket
             .as_mut()
-            .map_or(Ok(()), |socket| socket.send(self.0.pages[number].follow(supervises(number))))
+            .map_or(Ok(()), |socket| socket.send(self.0.pages[number].follow_frame(supervises(number))))
     }
 
-    pub fn figures(&self) -> Figures {
+    pub fn figures(&self) -> DeskTotals {
         let [reconnects, failures, bytes] =
             [&self.0.reconnects, &self.0.failures, &self.0.bytes].map(|it| it.load(Relaxed));
-        let mut figures = Figures { reconnects, failures, bytes, ..Figures::default() };
+        let mut figures = DeskTotals { reconnects, failures, received_bytes: bytes, ..DeskTotals::default() };
         for desk in self.0.desks.iter().map(lock) {
             figures.online += usize::from(desk.socket.is_some() && desk.lost_at.is_none());
             let current = desk.lost_at.map(|at| at.elapsed()).unwrap_or_default();
@@ -233,12 +234,12 @@ impl Desks {
     }
 
     /// The milliseconds from when each read was due until it ended, since the last call.
-    pub(super) fn take_delays(&self) -> Vec<f64> {
+    pub(super) fn take_delays_ms(&self) -> Vec<f64> {
         std::mem::take(&mut *lock(&self.0.delays_ms))
     }
 
-    pub(super) fn trigger(&self, number: usize, occasion: Occasion) {
-        let delays: &[u64] = if occasion == Occasion::LoadChanged { &[200, 1_500] } else { &[0] };
+    pub(super) fn trigger(&self, number: usize, occasion: ReadTrigger) {
+        let delays: &[u64] = if occasion == ReadTrigger::LoadChanged { &[200, 1_500] } else { &[0] };
         for delay in delays {
             lock(&self.0.desks[number]).schedule(Duration::from_millis(*delay), Task::Read(occasion));
         }
@@ -249,11 +250,11 @@ impl Desks {
     }
 
     /// The bytes that a desk receives on an occasion, including a new socket's frames up to the first board.
-    pub(super) fn download(&self, number: usize, occasion: Occasion) -> anyhow::Result<usize> {
+    pub(super) fn downloaded_bytes(&self, number: usize, occasion: ReadTrigger) -> anyhow::Result<usize> {
         let mut bytes = self.0.read(&Client::new(self.0.staff[0]), number, occasion)?;
-        if matches!(occasion, Occasion::PageLoad | Occasion::Reconnect) {
+        if matches!(occasion, ReadTrigger::PageLoad | ReadTrigger::Reconnect) {
             let mut socket = Idle::open(self.0.staff[0], SOCKET, &self.0.tokens[number])?;
-            socket.send(self.0.pages[number].follow(false))?;
+            socket.send(self.0.pages[number].follow_frame(false))?;
             Wait::within(TIMEOUTS.response).until("the board", || {
                 let mut has_board = false;
                 socket.receive(&mut [0; 4_096], |frame| {
@@ -287,7 +288,7 @@ impl Shared {
             let at = now();
             for number in (slice..self.desks.len()).step_by(SLICES) {
                 let mut desk = lock(&self.desks[number]);
-                if self.serve_socket((number, &mut *desk), &mut buffer, at).is_err() {
+                if self.serve_socket(number, &mut *desk, &mut buffer, at).is_err() {
                     self.reconnects.fetch_add(1, Relaxed);
                     desk.socket = None;
                     desk.lost_at.get_or_insert(at);
@@ -302,7 +303,8 @@ impl Shared {
 
     fn serve_socket(
         &self,
-        (number, desk): (usize, &mut Desk),
+        number: usize,
+        desk: &mut Desk,
         buffer: &mut [u8],
         at: Instant,
     ) -> anyhow::Result<()> {
@@ -338,7 +340,7 @@ impl Shared {
             self.staff.iter().map(|address| Client::with_timeouts(*address, TIMEOUTS)).collect();
         let next = || lock(jobs).recv().ok().filter(|_| !self.is_stopped.load(Relaxed));
         while let Some((number, due, task)) = next() {
-            let node = lock(&self.desks[number]).turn % clients.len();
+            let node = lock(&self.desks[number]).node_index % clients.len();
             match task {
                 Task::Connect => self.connect(number, self.staff[node]),
                 Task::Read(occasion) => self.run_read(&clients[node], number, due, occasion),
@@ -351,23 +353,26 @@ impl Shared {
         let mut desk = lock(&self.desks[number]);
         let Ok(mut socket) = opened else { return desk.reconnect_later(&self.pages[number]) };
         if desk.lost_at.is_some() {
-            if socket.send(self.pages[number].follow(supervises(number))).is_err() {
+            if socket.send(self.pages[number].follow_frame(supervises(number))).is_err() {
                 return desk.reconnect_later(&self.pages[number]);
             }
-            let delay =
-                if self.pages[number] == Pages::Earlier { Duration::ZERO } else { jitter(number, 5_000) };
-            desk.schedule(delay, Task::Read(Occasion::Reconnect));
+            let delay = if self.pages[number] == PageVersion::Earlier {
+                Duration::ZERO
+            } else {
+                jitter(number, 5_000)
+            };
+            desk.schedule(delay, Task::Read(ReadTrigger::Reconnect));
         }
         desk.socket = Some(socket);
         desk.attempts = 0;
     }
 
-    fn run_read(&self, client: &Client, number: usize, due: Instant, occasion: Occasion) {
+    fn run_read(&self, client: &Client, number: usize, due: Instant, occasion: ReadTrigger) {
         let result = self.read(client, number, occasion).inspect_err(|error| self.fail(&error.to_string()));
         lock(&self.delays_ms).push(due.elapsed().as_secs_f64() * 1e3);
         let mut desk = lock(&self.desks[number]);
         desk.tasks.extend(occasion.interval().map(|interval| (due + interval, Task::Read(occasion))));
-        if occasion != Occasion::Reconnect || desk.socket.is_none() {
+        if occasion != ReadTrigger::Reconnect || desk.socket.is_none() {
             return;
         }
         if result.is_err() {
@@ -378,10 +383,10 @@ impl Shared {
     }
 
     /// Returns the size of the responses.
-    fn read(&self, client: &Client, number: usize, occasion: Occasion) -> anyhow::Result<usize> {
+    fn read(&self, client: &Client, number: usize, occasion: ReadTrigger) -> anyhow::Result<usize> {
         let mut bytes = 0;
         for path in self.pages[number].paths(occasion, &name(number)) {
-            let response = client.send("GET", &path, (Some(self.tokens[number].as_str()), None))?;
+            let response = client.send("GET", &path, Some(self.tokens[number].as_str()), None)?;
             ensure!(response.status < 300, "GET {path}: {} {}", response.status, response.body);
             bytes += response.body.len();
         }

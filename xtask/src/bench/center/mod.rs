@@ -15,18 +15,18 @@ use anyhow::ensure;
 use holdfast_testkit::api::Customer;
 use holdfast_testkit::wait::{now, pause};
 
-use self::desks::{Desks, TEAM, supervises};
-use self::requests::Occasion;
+use self::desks::{Desks, TEAM_SIZE, supervises};
+use self::requests::ReadTrigger;
 use self::work::Actor;
 use super::calls::in_parallel;
-use super::idle::need_files;
+use super::idle::ensure_file_limit;
 use super::server::{Center, Server};
-use super::{existing_file, folder, holdfast};
+use super::{bench_dir, existing_file, holdfast_binary};
 use crate::machine;
 use crate::report::{Bound, Report};
 
 /// One in this many agents starts with an open chat and a parked conversation.
-const FILLED_EVERY: usize = 5;
+const AGENTS_PER_FILLED_DESK: usize = 5;
 /// In each `ROUND`, the busy phase starts one chat for every group of this many agents. With 10,000 agents,
 /// that rate equals 864,000 chats a day.
 const AGENTS_PER_CHAT: usize = 200;
@@ -59,12 +59,13 @@ struct Run<'a> {
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
-    ensure!(args.agents.iter().all(|agents| *agents >= TEAM), "--agents must be at least {TEAM}");
-    need_files(args.agents.iter().copied().max().unwrap_or(0) + 500)?;
+    ensure!(args.agents.iter().all(|agents| *agents >= TEAM_SIZE), "--agents must be at least {TEAM_SIZE}");
+    ensure_file_limit(args.agents.iter().copied().max().unwrap_or(0) + 500)?;
     let mut report = Report::new("center");
     machine::note_load(&mut report)?;
     let baseline = args.baseline.as_deref().map(existing_file).transpose()?;
-    for (binary, is_baseline) in [(holdfast(), false)].into_iter().chain(baseline.map(|it| (it, true))) {
+    for (binary, is_baseline) in [(holdfast_binary(), false)].into_iter().chain(baseline.map(|it| (it, true)))
+    {
         let mut smallest = None;
         for &agents in &args.agents {
             let mut run =
@@ -85,7 +86,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 }
 
 fn queue_of(desk: usize) -> String {
-    format!("team-{}", desk / TEAM)
+    format!("team-{}", desk / TEAM_SIZE)
 }
 
 /// Writes the benchmark's configuration, and enables the team inbox if `binary` has that feature.
@@ -99,7 +100,7 @@ fn configure(binary: &Path, agents: usize) -> anyhow::Result<Center> {
     if Command::new(binary).args(["config", "check"]).arg(&center.file).output()?.status.success() {
         text = with_inbox;
     }
-    for desk in (0..agents).step_by(TEAM) {
+    for desk in (0..agents).step_by(TEAM_SIZE) {
         writeln!(text, "[queue.{}]\nunit = 'load'\npull = true", queue_of(desk))?;
     }
     text += &desks::configuration(agents, "load", queue_of);
@@ -113,16 +114,16 @@ fn p99(mut values: Vec<f64>) -> f64 {
 }
 
 /// Waits for `time`, and returns the average number of CPU cores that the node used meanwhile.
-fn cores(server: &Server, time: Duration) -> anyhow::Result<f64> {
+fn measure_cores(server: &Server, time: Duration) -> anyhow::Result<f64> {
     let began = now();
-    let before = machine::cpu(server.pid())?;
+    let before = machine::cpu_secs(server.pid())?;
     pause(time);
-    Ok((machine::cpu(server.pid())? - before) / began.elapsed().as_secs_f64())
+    Ok((machine::cpu_secs(server.pid())? - before) / began.elapsed().as_secs_f64())
 }
 
 /// Calls `step(0)`, `step(1)` and so on at the interval `every`. `due` is the time of the first call. No call
 /// starts after `end`. Returns the number of calls that succeeded.
-fn repeat(
+fn run_at_interval(
     desks: &Desks,
     (mut due, every, end): (Instant, Duration, Instant),
     mut step: impl FnMut(usize) -> anyhow::Result<()>,
@@ -139,17 +140,17 @@ fn repeat(
 
 impl Run<'_> {
     /// Records a figure. The limit `most` is not applied to the baseline binary.
-    fn figure(&mut self, name: &str, value: f64, unit: &'static str, most: Option<f64>) {
+    fn record_figure(&mut self, name: &str, value: f64, unit: &'static str, most: Option<f64>) {
         let name =
             format!("{}{} agents: {name}", if self.is_baseline { "baseline, " } else { "" }, self.agents);
         eprintln!("    {name}: {value:.2} {unit}");
-        let bound = most.filter(|_| !self.is_baseline).map_or(Bound::None, Bound::Most);
+        let bound = most.filter(|_| !self.is_baseline).map_or(Bound::None, Bound::AtMost);
         self.report.bounded(name, value, unit, bound);
     }
 
     fn compare(&mut self, per_desk: [f64; 3], smallest: [f64; 3]) {
         for (at, name) in ["quiet CPU", "busy CPU", "memory"].into_iter().enumerate() {
-            self.figure(
+            self.record_figure(
                 &format!("growth of {name} per desk"),
                 per_desk[at] / smallest[at],
                 "times",
@@ -170,21 +171,21 @@ impl Run<'_> {
             ("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "500"),
             ("HOLDFAST_LISTEN__STAFF__CONNECTIONS", connections.as_str()),
         ];
-        let data = folder().join("center");
-        let server = Server::start_binary((binary, data.as_path()), &center, (true, &settings[..]))?;
-        machine::settled_memory(server.pid())?;
-        let empty = machine::anonymous_memory(server.pid())?;
-        let node = (&server, center.key.as_str());
+        let data = bench_dir().join("center");
+        let server = Server::start_binary(binary, data.as_path(), &center, (true, &settings[..]))?;
+        machine::settled_resident_bytes(server.pid())?;
+        let empty = machine::anonymous_bytes(server.pid())?;
+        let node = (&server, center.api_key.as_str());
         let (desks, parked) =
             Desks::start_after(&[server.staff], self.agents, |desks| self.prepare(node, desks))?;
-        let quiet = self.quiet(node, &desks)?;
-        let busy = self.busy(node, &desks, &parked)?;
-        let memory = machine::anonymous_memory(server.pid())?;
+        let quiet = self.run_quiet_phase(node, &desks)?;
+        let busy = self.run_busy_phase(node, &desks, &parked)?;
+        let memory = machine::anonymous_bytes(server.pid())?;
         let figures = desks.figures();
-        self.figure("memory without desks", empty / 1e6, "MB", None);
-        self.figure("memory", memory / 1e6, "MB", None);
-        self.figure("lost sockets", figures.reconnects as f64, "", Some(0.0));
-        self.figure("failed requests", figures.failures as f64, "", Some(0.0));
+        self.record_figure("memory without desks", empty / 1e6, "MB", None);
+        self.record_figure("memory", memory / 1e6, "MB", None);
+        self.record_figure("lost sockets", figures.reconnects as f64, "", Some(0.0));
+        self.record_figure("failed requests", figures.failures as f64, "", Some(0.0));
         Ok([quiet, busy, memory - empty].map(|total| total / self.agents as f64))
     }
 
@@ -192,18 +193,19 @@ impl Run<'_> {
     /// parked conversations.
     fn prepare(&mut self, (server, key): (&Server, &str), desks: &Desks) -> anyhow::Result<Vec<Customer>> {
         let actor = || Actor::new(server, key, desks);
-        let parked =
-            in_parallel(self.agents / FILLED_EVERY, actor, |actor, at| actor.fill(at * FILLED_EVERY))?;
+        let parked = in_parallel(self.agents / AGENTS_PER_FILLED_DESK, actor, |actor, at| {
+            actor.fill_desk(at * AGENTS_PER_FILLED_DESK)
+        })?;
         in_parallel(self.agents, actor, |actor, desk| actor.set_ready(desk, !supervises(desk)))?;
         for (name, occasion, most) in [
-            ("page load", Occasion::PageLoad, None),
-            ("reconnect", Occasion::Reconnect, Some(100.0)),
-            ("picker", Occasion::OpenPicker, Some(100.0)),
+            ("page load", ReadTrigger::PageLoad, None),
+            ("reconnect", ReadTrigger::Reconnect, Some(100.0)),
+            ("picker", ReadTrigger::OpenPicker, Some(100.0)),
         ] {
-            for (whose, desk) in [("an agent's", 0), ("a supervisor's", TEAM - 1)] {
-                self.figure(
+            for (whose, desk) in [("an agent's", 0), ("a supervisor's", TEAM_SIZE - 1)] {
+                self.record_figure(
                     &format!("{whose} {name}"),
-                    desks.download(desk, occasion)? as f64 / 1e3,
+                    desks.downloaded_bytes(desk, occasion)? as f64 / 1e3,
                     "KB",
                     most,
                 );
@@ -211,7 +213,7 @@ impl Run<'_> {
         }
         let listed = actor().list_parked()?;
         let wrong = parked.iter().filter(|it| listed.iter().filter(|id| **id == it.session).count() != 1);
-        self.figure(
+        self.record_figure(
             "parked conversations missing or duplicated in the list",
             wrong.count() as f64,
             "",
@@ -221,35 +223,35 @@ impl Run<'_> {
     }
 
     /// Measures one phase after a round of warm-up, and returns the number of CPU cores that the node used.
-    fn observe(&mut self, name: &str, server: &Server, desks: &Desks) -> anyhow::Result<f64> {
+    fn measure_phase(&mut self, name: &str, server: &Server, desks: &Desks) -> anyhow::Result<f64> {
         pause(ROUND);
-        desks.take_delays();
-        let before = desks.figures().bytes;
-        let used = cores(server, self.phase)?;
-        let bytes = (desks.figures().bytes - before) as f64;
-        let delays = desks.take_delays();
+        desks.take_delays_ms();
+        let before = desks.figures().received_bytes;
+        let used = measure_cores(server, self.phase)?;
+        let bytes = (desks.figures().received_bytes - before) as f64;
+        let delays = desks.take_delays_ms();
         let seconds = self.phase.as_secs_f64();
-        self.figure(&format!("{name}, CPU"), used, "cores", Some(1.0));
-        self.figure(&format!("{name}, sent to pages"), bytes / 1e6 / seconds, "MB/s", None);
-        self.figure(&format!("{name}, list reloads"), delays.len() as f64 / seconds, "1/s", None);
-        self.figure(&format!("{name}, list reload, p99"), p99(delays), "ms", None);
+        self.record_figure(&format!("{name}, CPU"), used, "cores", Some(1.0));
+        self.record_figure(&format!("{name}, sent to pages"), bytes / 1e6 / seconds, "MB/s", None);
+        self.record_figure(&format!("{name}, list reloads"), delays.len() as f64 / seconds, "1/s", None);
+        self.record_figure(&format!("{name}, list reload, p99"), p99(delays), "ms", None);
         Ok(used)
     }
 
     /// Runs the quiet phase, in which one agent starts or ends a break each second.
-    fn quiet(&mut self, (server, key): (&Server, &str), desks: &Desks) -> anyhow::Result<f64> {
+    fn run_quiet_phase(&mut self, (server, key): (&Server, &str), desks: &Desks) -> anyhow::Result<f64> {
         let pace = (now(), Duration::from_secs(1), now() + ROUND + self.phase);
         std::thread::scope(|scope| {
             scope.spawn(move || {
                 let actor = Actor::new(server, key, desks);
-                repeat(desks, pace, |step| actor.set_ready(1, step % 2 == 1))
+                run_at_interval(desks, pace, |step| actor.set_ready(1, step % 2 == 1))
             });
-            self.observe("quiet", server, desks)
+            self.measure_phase("quiet", server, desks)
         })
     }
 
     /// Runs the busy phase. Chats go to each team in turn, and every second chat is followed by inbox work.
-    fn busy(
+    fn run_busy_phase(
         &mut self,
         (server, key): (&Server, &str),
         desks: &Desks,
@@ -263,21 +265,30 @@ impl Run<'_> {
             let actor = Actor::new(server, key, desks);
             let mut sends = Vec::new();
             let pace = (began + ROUND.mul_f64(thread as f64 / threads as f64), ROUND, began + time);
-            let chats = repeat(desks, pace, |round| {
+            let chats = run_at_interval(desks, pace, |round| {
                 let number = round * threads + thread;
-                actor.chat(number * TEAM % agents, &mut sends)?;
+                actor.run_chat(number * TEAM_SIZE % agents, &mut sends)?;
                 let at = number % parked.len();
-                if number % 2 == 1 { Ok(()) } else { actor.follow_up(at * FILLED_EVERY, &parked[at]) }
+                if number % 2 == 1 {
+                    Ok(())
+                } else {
+                    actor.follow_up(at * AGENTS_PER_FILLED_DESK, &parked[at])
+                }
             });
             (chats, sends)
         };
         std::thread::scope(|scope| {
             let running: Vec<_> = (0..threads).map(|thread| scope.spawn(move || work(thread))).collect();
-            let used = self.observe("busy", server, desks);
+            let used = self.measure_phase("busy", server, desks);
             let (chats, sends): (Vec<usize>, Vec<Vec<f64>>) =
                 running.into_iter().filter_map(|it| it.join().ok()).unzip();
-            self.figure("busy, chats", chats.iter().sum::<usize>() as f64 / time.as_secs_f64(), "1/s", None);
-            self.figure("busy, send, p99", p99(sends.concat()), "ms", None);
+            self.record_figure(
+                "busy, chats",
+                chats.iter().sum::<usize>() as f64 / time.as_secs_f64(),
+                "1/s",
+                None,
+            );
+            self.record_figure("busy, send, p99", p99(sends.concat()), "ms", None);
             used
         })
     }

@@ -4,9 +4,8 @@ use std::time::Duration;
 
 use holdfast_testkit::http::Client;
 
-/// Something that makes a page read from the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Occasion {
+pub enum ReadTrigger {
     PageLoad,
     Reconnect,
     OpenConversation,
@@ -17,7 +16,7 @@ pub enum Occasion {
     PollBacklog,
 }
 
-impl Occasion {
+impl ReadTrigger {
     pub const fn interval(self) -> Option<Duration> {
         match self {
             Self::PollOwnList | Self::PollBacklog => Some(Duration::from_secs(30)),
@@ -31,26 +30,24 @@ impl Occasion {
     }
 }
 
-/// The pages that a server has.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Pages {
+pub enum PageVersion {
     /// Those of 0.4.0.
     Earlier,
     /// With the revision of one agent's choices.
     Current(String),
 }
 
-impl Pages {
+impl PageVersion {
     /// Finds the revision without parsing the whole response.
-    pub fn load(staff: &Client, token: &str) -> anyhow::Result<Self> {
-        let response = staff.send("GET", "/v1/choices?agents=none", (Some(token), None))?;
+    pub fn detect(staff: &Client, token: &str) -> anyhow::Result<Self> {
+        let response = staff.send("GET", "/v1/choices?agents=none", Some(token), None)?;
         anyhow::ensure!(response.status == 200, "GET /v1/choices: {} {}", response.status, response.body);
         let revision = response.body.split('"').skip_while(|part| *part != "revision").nth(2);
         Ok(revision.map_or(Self::Earlier, |revision| Self::Current(revision.to_owned())))
     }
 
-    /// The frame that follows the board.
-    pub const fn follow(&self, is_watch_page: bool) -> &'static str {
+    pub const fn follow_frame(&self, is_watch_page: bool) -> &'static str {
         match self {
             Self::Current(_) if !is_watch_page => r#"{"op":"follow","what":"board","parts":["queues"]}"#,
             Self::Current(_) | Self::Earlier => r#"{"op":"follow","what":"board"}"#,
@@ -58,7 +55,7 @@ impl Pages {
     }
 
     /// The paths that an agent's page gets.
-    pub fn paths(&self, occasion: Occasion, agent: &str) -> Vec<String> {
+    pub fn paths(&self, occasion: ReadTrigger, agent: &str) -> Vec<String> {
         let mine = "inbox?view=mine&limit=50";
         let waiting = "inbox?view=waiting&limit=50";
         let below_v1 =
@@ -66,26 +63,28 @@ impl Pages {
         let Self::Current(revision) = self else {
             let workbin = format!("workbins/agent:{agent}?limit=10");
             return match occasion {
-                Occasion::PageLoad | Occasion::Reconnect => {
+                ReadTrigger::PageLoad | ReadTrigger::Reconnect => {
                     below_v1(&["choices", "workbins", workbin.as_str()])
                 }
-                Occasion::OpenConversation | Occasion::OpenPicker => below_v1(&["choices"]),
-                Occasion::LoadChanged | Occasion::PollOwnList => below_v1(&["workbins", workbin.as_str()]),
-                Occasion::PollTeamList => below_v1(&[waiting]),
-                Occasion::PollBacklog => Vec::new(),
+                ReadTrigger::OpenConversation | ReadTrigger::OpenPicker => below_v1(&["choices"]),
+                ReadTrigger::LoadChanged | ReadTrigger::PollOwnList => {
+                    below_v1(&["workbins", workbin.as_str()])
+                }
+                ReadTrigger::PollTeamList => below_v1(&[waiting]),
+                ReadTrigger::PollBacklog => Vec::new(),
             };
         };
         let choices = format!("choices?agents=none&unless={revision}");
         match occasion {
-            Occasion::PageLoad => {
+            ReadTrigger::PageLoad => {
                 below_v1(&["choices?agents=none", "colleagues?limit=100", "workbins?agents=none", mine])
             }
-            Occasion::Reconnect => below_v1(&[choices.as_str(), mine]),
-            Occasion::OpenConversation => below_v1(&[choices.as_str()]),
-            Occasion::OpenPicker => below_v1(&["colleagues?limit=100&availability=true"]),
-            Occasion::LoadChanged | Occasion::PollOwnList => below_v1(&[mine]),
-            Occasion::PollTeamList => below_v1(&[waiting, "inbox?view=unattended&limit=50"]),
-            Occasion::PollBacklog => below_v1(&["statistics/backlog?of=channel"]),
+            ReadTrigger::Reconnect => below_v1(&[choices.as_str(), mine]),
+            ReadTrigger::OpenConversation => below_v1(&[choices.as_str()]),
+            ReadTrigger::OpenPicker => below_v1(&["colleagues?limit=100&availability=true"]),
+            ReadTrigger::LoadChanged | ReadTrigger::PollOwnList => below_v1(&[mine]),
+            ReadTrigger::PollTeamList => below_v1(&[waiting, "inbox?view=unattended&limit=50"]),
+            ReadTrigger::PollBacklog => below_v1(&["statistics/backlog?of=channel"]),
         }
     }
 }

@@ -9,12 +9,11 @@ use serde_json::json;
 
 use super::desks::{Desks, TIMEOUTS, name};
 use super::queue_of;
-use super::requests::Occasion;
+use super::requests::ReadTrigger;
 use crate::bench::server::Server;
 
 const MESSAGE: &str = "My order has not arrived yet, although the carrier says that it was delivered.";
-/// The pause before each message of a chat.
-const TYPING: Duration = Duration::from_millis(300);
+const TYPING_PAUSE: Duration = Duration::from_millis(300);
 
 /// One thread's connections.
 pub struct Actor<'a> {
@@ -26,11 +25,11 @@ pub struct Actor<'a> {
 impl<'a> Actor<'a> {
     pub fn new(server: &Server, key: &str, desks: &'a Desks) -> Self {
         let [public, staff] = [server.public, server.staff].map(|it| Client::with_timeouts(it, TIMEOUTS));
-        Self { public: Api::patient(public, ""), supervisor: Api::patient(staff, key), desks }
+        Self { public: Api::retrying_busy(public, ""), supervisor: Api::retrying_busy(staff, key), desks }
     }
 
     fn create(&self, service: &str) -> anyhow::Result<Customer> {
-        self.public.create(&json!({"service": service, "nick": "Kim", "text": MESSAGE}), None)
+        self.public.create_session(&json!({"service": service, "nick": "Kim", "text": MESSAGE}), None)
     }
 
     fn agent(&self, desk: usize) -> Api {
@@ -54,7 +53,7 @@ impl<'a> Actor<'a> {
     }
 
     /// Gives a desk one chat that stays open and one parked conversation. Returns the parked conversation.
-    pub fn fill(&self, desk: usize) -> anyhow::Result<Customer> {
+    pub fn fill_desk(&self, desk: usize) -> anyhow::Result<Customer> {
         self.agent(desk).act(&self.enqueue(desk)?.session, "pull", &json!({}))?;
         let parked = self.create("mail")?;
         Self::park(&self.supervisor, &parked, desk)?;
@@ -63,23 +62,23 @@ impl<'a> Actor<'a> {
 
     /// Runs a ten-message chat that is routed to the team of the desk `team_of`. Appends the latency of each
     /// send, in milliseconds, to `sends`.
-    pub fn chat(&self, team_of: usize, sends: &mut Vec<f64>) -> anyhow::Result<()> {
+    pub fn run_chat(&self, team_of: usize, sends: &mut Vec<f64>) -> anyhow::Result<()> {
         let chat = self.enqueue(team_of)?;
         let (desk, reservation) =
             Wait::within(TIMEOUTS.connect).until("an offer", || Ok(self.desks.take_offer(&chat.session)))?;
         let (agent, customer) = (self.agent(desk), self.public.with_key(&chat.token));
         agent.post(&format!("/v1/offers/{reservation}/accept"), &json!({"session": chat.session}))?;
-        self.desks.trigger(desk, Occasion::LoadChanged);
-        self.desks.trigger(desk, Occasion::OpenConversation);
+        self.desks.trigger(desk, ReadTrigger::LoadChanged);
+        self.desks.trigger(desk, ReadTrigger::OpenConversation);
         for party in [&agent, &customer].into_iter().cycle().take(9) {
-            pause(TYPING);
+            pause(TYPING_PAUSE);
             let began = now();
             let sent = party.act(&chat.session, "messages", &json!({"text": MESSAGE}));
             sends.push(began.elapsed().as_secs_f64() * 1e3);
             sent?;
         }
         customer.act(&chat.session, "close", &json!({}))?;
-        self.desks.trigger(desk, Occasion::LoadChanged);
+        self.desks.trigger(desk, ReadTrigger::LoadChanged);
         agent.act(&chat.session, "conclude", &json!({"disposition": "solved"}))
     }
 
@@ -87,7 +86,7 @@ impl<'a> Actor<'a> {
     pub fn follow_up(&self, desk: usize, parked: &Customer) -> anyhow::Result<()> {
         let agent = self.agent(desk);
         agent.act(&parked.session, "pull", &json!({}))?;
-        for occasion in [Occasion::OpenConversation, Occasion::OpenPicker, Occasion::LoadChanged] {
+        for occasion in [ReadTrigger::OpenConversation, ReadTrigger::OpenPicker, ReadTrigger::LoadChanged] {
             self.desks.trigger(desk, occasion);
         }
         agent.act(&parked.session, "messages", &json!({"text": MESSAGE}))?;

@@ -17,8 +17,7 @@ const QUESTION: &str =
     "My order has not arrived yet, although the carrier says that it was delivered on Tuesday.";
 const REPLY: &str =
     "The parcel is at the depot in your town, and the carrier delivers it again on Friday morning.";
-/// The maximum number of long polls while waiting for one offer.
-const OFFER_POLLS: usize = 20;
+const OFFER_POLLS_MAX: usize = 20;
 
 /// Returns a configuration with a queue, a service and an agent for each client.
 pub fn center(clients: usize, password_hash: &str, key_hash: &str) -> String {
@@ -42,9 +41,9 @@ pub struct Client {
 }
 
 impl Client {
-    /// Signs the agent in at a node.
     pub fn sign_in(number: usize, node: NodeSlot) -> anyhow::Result<Self> {
-        let [public, staff] = [node.public(), node.staff()].map(|it| Api::patient(http::Client::new(it), ""));
+        let [public, staff] =
+            [node.public(), node.staff()].map(|it| Api::retrying_busy(http::Client::new(it), ""));
         let agent = staff.with_key(&staff.sign_in(&format!("a{number}"), PASSWORD, Some("bench"), None)?);
         Ok(Self { number, public, agent, conversations: 0 })
     }
@@ -60,12 +59,12 @@ impl Client {
         let email = format!("kim.{}.{}@example.com", self.number, self.conversations);
         let contact = json!({"name": "Kim Lee", "email": email});
         let body = json!({"service": format!("s{}", self.number), "nick": "Kim", "contact": contact});
-        let Customer { session, token } = self.public.create(&body, None)?;
+        let Customer { session, token } = self.public.create_session(&body, None)?;
         let (customer, agent) = (&self.public.with_key(&token), &self.agent);
         let path = |act: &str| format!("/v1/sessions/{session}/{act}");
         let mut steps = vec![(
             agent,
-            format!("/v1/offers/{}/accept", self.offer(&session)?),
+            format!("/v1/offers/{}/accept", self.wait_for_offer(&session)?),
             json!({"session": session}),
         )];
         for _ in 0..5 {
@@ -83,9 +82,9 @@ impl Client {
     }
 
     /// Waits until the conversation is offered to the agent, and returns the offer's reservation id.
-    fn offer(&self, session: &str) -> anyhow::Result<String> {
+    fn wait_for_offer(&self, session: &str) -> anyhow::Result<String> {
         let mut seq = 0;
-        for _ in 0..OFFER_POLLS {
+        for _ in 0..OFFER_POLLS_MAX {
             let state = self.agent.get(&format!("/v1/agents/me/events?from={seq}&wait=5"))?;
             if let Some(offer) = items(&state["offers"]).iter().find(|offer| offer["session"] == session) {
                 return field(offer, "reservation");

@@ -9,25 +9,25 @@ use std::time::Duration;
 use anyhow::{anyhow, ensure};
 use holdfast_testkit::api::Api;
 use holdfast_testkit::cassandra::{self, ClusterLayout, Compilers, Settings, Version};
-use holdfast_testkit::cluster::control::Guard;
+use holdfast_testkit::cluster::control::KillGuard;
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::store::Store;
 use holdfast_testkit::http;
 use holdfast_testkit::wait::{Wait, now};
 
 use self::client::Client;
-use super::{existing_file, folder, holdfast};
+use super::{bench_dir, existing_file, holdfast_binary};
 use crate::drill::testbed;
 use crate::load::center;
-use crate::machine::{self, cpu};
+use crate::machine::{self, cpu_secs};
 use crate::report::{Bound, Report, median};
 
 /// The required conversations per CPU second, relative to the baseline.
-const SPEEDUP: f64 = 1.0;
+const SPEEDUP_MIN: f64 = 1.0;
 /// The most statements for one conversation, without fence checks.
-const STATEMENTS: f64 = 120.0;
+const STATEMENTS_PER_SESSION_MAX: f64 = 120.0;
 /// The wait for the statistics and the indexes.
-const CATCH_UP: Wait = Wait::within(Duration::from_secs(300)).every(500);
+const CATCH_UP_WAIT: Wait = Wait::within(Duration::from_secs(300)).every(500);
 
 /// Whole conversations per CPU second.
 #[derive(Debug, clap::Args)]
@@ -67,29 +67,29 @@ const FIGURES: [(&str, &str); 5] = [
 /// The values of [`FIGURES`].
 type Figures = [f64; 5];
 
-/// Runs the rounds and compares their medians.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     ensure!(
         args.rounds > 0 && args.clients > 0 && args.each > 0,
         "--rounds, --clients and --each must be positive"
     );
     let mut report = Report::new("conversations");
-    let mut releases = vec![("this build", holdfast(), Vec::new())];
+    let mut releases = vec![("this build", holdfast_binary(), Vec::new())];
     if let Some(baseline) = &args.baseline {
         releases.push(("baseline", existing_file(baseline)?, Vec::new()));
     }
     machine::note_load(&mut report)?;
-    let settings = Settings { compilers: Compilers::Both, ..Settings::of(args.servers, Version::V5_0) };
-    let servers = cassandra::Cluster::ours(ClusterLayout { first: 201 }, settings)?;
+    let settings =
+        Settings { compilers: Compilers::Both, ..Settings::with_nodes(args.servers, Version::V5_0) };
+    let servers = cassandra::Cluster::start_guarded(ClusterLayout { first_octet: 201 }, settings)?;
     for _ in 0..args.warm_up {
-        round(args, &holdfast(), &servers)?;
+        run_round(args, &holdfast_binary(), &servers)?;
     }
     for number in 0..args.rounds {
         // Cassandra speeds up as its JIT compiles, so neither release always runs second.
         for turn in 0..releases.len() {
             let at = (number + turn) % releases.len();
             let (name, binary, rounds) = &mut releases[at];
-            let figures = round(args, binary, &servers)?;
+            let figures = run_round(args, binary, &servers)?;
             let [nodes, store, statements, ..] = figures;
             report.note(format!(
                 "{name}: {nodes:.1} ms on the nodes, {store:.1} ms on Cassandra, {statements:.0} statements"
@@ -101,8 +101,11 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     for (name, _, rounds) in &releases {
         for (at, (what, unit)) in FIGURES.into_iter().enumerate() {
             let value = median(&rounds.iter().map(|figures| figures[at]).collect::<Vec<_>>());
-            let bound =
-                if what == "statements" && rates.is_empty() { Bound::Most(STATEMENTS) } else { Bound::None };
+            let bound = if what == "statements" && rates.is_empty() {
+                Bound::AtMost(STATEMENTS_PER_SESSION_MAX)
+            } else {
+                Bound::None
+            };
             report.bounded(format!("{name}: {what} per conversation"), value, unit, bound);
         }
         let rate = median(&rounds.iter().map(|[nodes, store, ..]| 1e3 / (nodes + store)).collect::<Vec<_>>());
@@ -110,13 +113,13 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         rates.push(rate);
     }
     if let [ours, baseline] = rates[..] {
-        report.bounded("relative to the baseline", ours / baseline, "ratio", Bound::Least(SPEEDUP));
+        report.bounded("relative to the baseline", ours / baseline, "ratio", Bound::AtLeast(SPEEDUP_MIN));
     }
     Ok(report)
 }
 
 /// The cost of one conversation, including the nodes' polling in the meantime.
-fn round(args: &Args, binary: &Path, servers: &cassandra::Cluster) -> anyhow::Result<Figures> {
+fn run_round(args: &Args, binary: &Path, servers: &cassandra::Cluster) -> anyhow::Result<Figures> {
     let nodes = Nodes::start(args, binary, servers)?;
     let slots = nodes.cluster.0.plan.nodes.iter().cycle().take(args.clients).enumerate();
     let mut clients =
@@ -132,29 +135,28 @@ fn round(args: &Args, binary: &Path, servers: &cassandra::Cluster) -> anyhow::Re
         }
         threads.into_iter().try_for_each(|thread| thread.join().map_err(|_| anyhow!("a client panicked"))?)
     })?;
-    nodes.catch_up(count as u64)?;
+    nodes.wait_until_caught_up(count as u64)?;
     let after = nodes.counters(servers)?;
     eprintln!("    {count} conversations in {:.0} s", began.elapsed().as_secs_f64());
-    nodes.cluster.0.end()?;
+    nodes.cluster.0.stop_all()?;
     Ok(std::array::from_fn(|at| (after[at] - before[at]) / count as f64))
 }
 
-/// The cluster of one round.
 struct Nodes {
-    cluster: Guard,
+    cluster: KillGuard,
     /// A supervisor's API key.
-    key: String,
+    api_key: String,
 }
 
 impl Nodes {
     fn start(args: &Args, binary: &Path, servers: &cassandra::Cluster) -> anyhow::Result<Self> {
-        let store = Store::at(servers.contact_points(), args.servers, "conversations");
-        store.prepare(binary, true)?;
-        let plan = testbed::draw(folder().join("conversations"), (binary.to_owned(), store), 3)?;
+        let store = Store::on_servers(servers.contact_points(), args.servers, "conversations");
+        store.apply_schema(binary, true)?;
+        let plan = testbed::plan_cluster(bench_dir().join("conversations"), (binary.to_owned(), store), 3)?;
         let (key, key_hash) = key::generate(binary)?;
-        let file = folder().join("conversations.toml");
-        std::fs::write(&file, client::center(args.clients, &center::hash(binary)?, &key_hash))?;
-        Ok(Self { cluster: testbed::settle(plan, &file)?.0, key })
+        let file = bench_dir().join("conversations.toml");
+        std::fs::write(&file, client::center(args.clients, &center::password_hash(binary)?, &key_hash))?;
+        Ok(Self { cluster: testbed::start_cluster(plan, &file)?.0, api_key: key })
     }
 
     fn counters(&self, servers: &cassandra::Cluster) -> anyhow::Result<Figures> {
@@ -166,28 +168,28 @@ impl Nodes {
             let metrics = node.snapshot()?;
             let sent =
                 |kind: &str| metrics.sum("holdfast_cassandra_requests_total", &format!("kind=\"{kind}\""));
-            node_cpu += cpu(node.about().ok_or_else(|| anyhow!("a node has exited"))?.0)?;
+            node_cpu += cpu_secs(node.pid_and_memory().ok_or_else(|| anyhow!("a node has exited"))?.0)?;
             statements += sent("read") + sent("claim") + metrics.sum("holdfast_cassandra_rows_total", "");
             requests += sent("read") + sent("claim") + sent("write");
             checks += sent("look");
         }
-        let processes = servers.nodes().filter_map(|node| servers.server(node).about());
-        let store_cpu = processes.map(|(pid, _)| cpu(pid)).sum::<anyhow::Result<f64>>()?;
+        let processes = servers.nodes().filter_map(|node| servers.server(node).pid_and_memory());
+        let store_cpu = processes.map(|(pid, _)| cpu_secs(pid)).sum::<anyhow::Result<f64>>()?;
         Ok([node_cpu * 1e3, store_cpu * 1e3, statements, requests, checks])
     }
 
     /// Waits until every node's index and the statistics have all conversations.
-    fn catch_up(&self, count: u64) -> anyhow::Result<()> {
+    fn wait_until_caught_up(&self, count: u64) -> anyhow::Result<()> {
         for slot in &self.cluster.0.plan.nodes {
-            let staff = Api::patient(http::Client::new(slot.staff()), &self.key);
-            let found = CATCH_UP.retry("the search index", || {
+            let staff = Api::retrying_busy(http::Client::new(slot.staff()), &self.api_key);
+            let found = CATCH_UP_WAIT.retry("the search index", || {
                 let found = staff.get("/v1/records?channel=web&state=closed&limit=1")?;
                 ensure!(found["total"] == count, "{} of {count} are indexed", found["total"]);
                 Ok(found)
             })?;
             let year = found["records"][0]["started"].as_str().and_then(|time| time.get(..4));
             let year = year.ok_or_else(|| anyhow!("a record has no start time"))?;
-            CATCH_UP.retry("the statistics", || {
+            CATCH_UP_WAIT.retry("the statistics", || {
                 let report = staff
                     .get(&format!("/v1/statistics?from={year}-01-01&to={year}-12-31&metrics=handled"))?;
                 let handled = &report["total"]["metrics"]["handled"];

@@ -14,7 +14,7 @@ use clap::{ValueEnum, value_parser};
 use super::beside::round::{Round, Workload};
 use super::beside::{ejabberd, postgres, redis};
 use super::server::Server;
-use super::{existing_file, folder, holdfast, machine, sends};
+use super::{bench_dir, existing_file, holdfast_binary, machine, sends};
 use crate::report::Report;
 use summary::Series;
 
@@ -81,8 +81,7 @@ impl System {
         }
     }
 
-    /// What the system does for one message.
-    const fn work(self) -> &'static str {
+    const fn work_per_message(self) -> &'static str {
         match self {
             Self::Holdfast | Self::Baseline(_) => {
                 "deduplicates, masks and syncs the message, then acknowledges and delivers it to both parties"
@@ -123,7 +122,6 @@ impl Args {
         systems
     }
 
-    /// Fails if a selected system is not installed.
     pub fn check_packages(&self) -> anyhow::Result<()> {
         let mut missing: Vec<_> = self.systems().into_iter().flat_map(System::missing_packages).collect();
         missing.sort_unstable();
@@ -143,8 +141,11 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     args.baseline.iter().try_for_each(|file| existing_file(file).map(drop))?;
     let mut report = Report::new("peers");
     machine::note_load(&mut report)?;
-    let workload =
-        Workload { clients: args.clients, size: args.size, time: Duration::from_secs(args.seconds) };
+    let workload = Workload {
+        clients: args.clients,
+        message_bytes: args.size,
+        duration: Duration::from_secs(args.seconds),
+    };
     let conditions = format!(
         "{} clients, {}-byte messages, {} s per round; median and range of {}",
         args.clients, args.size, args.seconds, args.rounds
@@ -156,17 +157,17 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut all: Vec<_> =
         args.systems().into_iter().map(|system| Series { system, rounds: Vec::new() }).collect();
     for series in &all {
-        report.note(format!("{} {}", series.system.name(), series.system.work()));
+        report.note(format!("{} {}", series.system.name(), series.system.work_per_message()));
     }
     for number in 1..=args.rounds {
         for series in &mut all {
             let name = series.system.name();
             let round = measure(series.system, args, workload).with_context(|| format!("{name} failed"))?;
-            let Round { rate, p50, p99, cost } = round;
+            let Round { messages_per_sec: rate, p50_ms: p50, p99_ms: p99, cpu_cost: cost } = round;
             report.note(format!(
                 "round {number}, {name}: {rate:.0}/s, p50 {p50:.2} p99 {p99:.2} ms, CPU per message: server \
                  {:.1} us, client {:.1} us",
-                cost.server, cost.client
+                cost.server_us, cost.client_us
             ));
             series.rounds.push(round);
         }
@@ -175,10 +176,10 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     }
     all.sort_unstable_by_key(|series| series.system);
     summary::add_figures(&mut report, &all);
-    let table = summary::table(&all);
+    let table = summary::markdown_table(&all);
     print!("\n{table}");
     for (name, content) in [("peers.md", table), ("peers.svg", chart::render(&conditions, &all))] {
-        let path = folder().join(name);
+        let path = bench_dir().join(name);
         std::fs::write(&path, content).with_context(|| format!("cannot write {}", path.display()))?;
     }
     Ok(report)
@@ -186,18 +187,18 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 
 fn measure(system: System, args: &Args, workload: Workload) -> anyhow::Result<Round> {
     match system {
-        System::Holdfast => node(&holdfast(), workload),
-        System::Baseline(index) => node(&existing_file(&args.baseline[index])?, workload),
-        System::Postgres => postgres::round(workload, &args.postgres_settings),
-        System::Redis => redis::round(workload),
-        System::Ejabberd => ejabberd::round(workload, &args.postgres_settings),
+        System::Holdfast => run_holdfast_round(&holdfast_binary(), workload),
+        System::Baseline(index) => run_holdfast_round(&existing_file(&args.baseline[index])?, workload),
+        System::Postgres => postgres::run_round(workload, &args.postgres_settings),
+        System::Redis => redis::run_round(workload),
+        System::Ejabberd => ejabberd::run_round(workload, &args.postgres_settings),
     }
 }
 
 /// Runs one round on a new Holdfast node. The configuration uses only keys that the first release supports.
-fn node(binary: &Path, workload: Workload) -> anyhow::Result<Round> {
+fn run_holdfast_round(binary: &Path, workload: Workload) -> anyhow::Result<Round> {
     let center = sends::center("peers", workload.clients)?;
-    let server = Server::start_binary((binary, &folder().join("peers-node")), &center, (true, &[]))?;
+    let server = Server::start_binary(binary, &bench_dir().join("peers-node"), &center, (true, &[]))?;
     machine::flush_disk()?;
     Ok(sends::measure(&server, workload, 1)?.round)
 }

@@ -7,25 +7,21 @@ use crate::bench::beside::round::Round;
 use crate::report::{Bound, Report, median};
 
 /// Holdfast's rate relative to PostgreSQL's.
-const POSTGRES_TARGET: Bound = Bound::Least(2.0);
+const POSTGRES_TARGET: Bound = Bound::AtLeast(2.0);
 /// Holdfast's rate relative to the baseline's.
-const BASELINE_TARGET: Bound = Bound::Least(1.0);
+const BASELINE_TARGET: Bound = Bound::AtLeast(1.0);
 
-/// All rounds of one system.
 pub struct Series {
-    /// The system.
     pub system: System,
-    /// Its rounds, in order.
     pub rounds: Vec<Round>,
 }
 
 impl Series {
-    /// The lowest, the median and the highest rate.
-    pub fn rates(&self) -> [f64; 3] {
-        let rates = self.rounds.iter().map(|round| round.rate);
+    pub fn min_median_max_rates(&self) -> [f64; 3] {
+        let rates = self.rounds.iter().map(|round| round.messages_per_sec);
         [
             rates.clone().fold(f64::NAN, f64::min),
-            self.median(|round| round.rate),
+            self.median(|round| round.messages_per_sec),
             rates.fold(f64::NAN, f64::max),
         ]
     }
@@ -35,30 +31,29 @@ impl Series {
     }
 
     /// Holdfast's median divided by this system's, if Holdfast ran and this is another system.
-    fn ratio(&self, all: &[Self], figure: fn(&Round) -> f64) -> Option<f64> {
+    fn holdfast_ratio(&self, all: &[Self], figure: fn(&Round) -> f64) -> Option<f64> {
         let holdfast = all.iter().find(|series| series.system == System::Holdfast)?;
         (self.system != System::Holdfast).then(|| holdfast.median(figure) / self.median(figure))
     }
 }
 
-/// Adds every system's figures, and the ratios with their targets.
 pub fn add_figures(report: &mut Report, all: &[Series]) {
     for series in all {
         let name = series.system.name();
-        let [lowest, rate, highest] = series.rates();
+        let [lowest, rate, highest] = series.min_median_max_rates();
         report.figure(format!("{name}: acknowledged messages"), rate, "1/s");
         report.figure(format!("{name}: slowest round"), lowest, "1/s");
         report.figure(format!("{name}: fastest round"), highest, "1/s");
-        report.figure(format!("{name}: acknowledgement, p50"), series.median(|round| round.p50), "ms");
-        report.figure(format!("{name}: acknowledgement, p99"), series.median(|round| round.p99), "ms");
+        report.figure(format!("{name}: acknowledgement, p50"), series.median(|round| round.p50_ms), "ms");
+        report.figure(format!("{name}: acknowledgement, p99"), series.median(|round| round.p99_ms), "ms");
         report.figure(
             format!("{name}: server CPU per message"),
-            series.median(|round| round.cost.server),
+            series.median(|round| round.cpu_cost.server_us),
             "us",
         );
         report.figure(
             format!("{name}: client CPU per message"),
-            series.median(|round| round.cost.client),
+            series.median(|round| round.cpu_cost.client_us),
             "us",
         );
         let rate_target = match series.system {
@@ -66,33 +61,33 @@ pub fn add_figures(report: &mut Report, all: &[Series]) {
             System::Baseline(_) => BASELINE_TARGET,
             System::Holdfast | System::Redis | System::Ejabberd => Bound::None,
         };
-        if let Some(ratio) = series.ratio(all, |round| round.rate) {
+        if let Some(ratio) = series.holdfast_ratio(all, |round| round.messages_per_sec) {
             report.bounded(format!("rate relative to {name}"), ratio, "ratio", rate_target);
         }
-        if let Some(ratio) = series.ratio(all, |round| round.cost.server) {
+        if let Some(ratio) = series.holdfast_ratio(all, |round| round.cpu_cost.server_us) {
             report.headline(format!("server CPU per message relative to {name}"), ratio, "ratio");
         }
     }
 }
 
-/// A Markdown table with one row per system.
-pub fn table(all: &[Series]) -> String {
+pub fn markdown_table(all: &[Series]) -> String {
     let mut table = String::from(
         "| System | Messages/s (range) | Median; p99 | Server CPU per message | Client CPU | Holdfast's lead |\n\
          |---|---|---|---|---|---|\n",
     );
     for series in all {
-        let [lowest, rate, highest] = series.rates().map(thousands);
-        let ratio = series.ratio(all, |round| round.rate).map(|ratio| format!("{ratio:.2} "));
+        let [lowest, rate, highest] = series.min_median_max_rates().map(format_thousands);
+        let ratio =
+            series.holdfast_ratio(all, |round| round.messages_per_sec).map(|ratio| format!("{ratio:.2} "));
         // Writing to a `String` cannot fail.
         let _ = writeln!(
             table,
             "| {} | {rate} ({lowest} to {highest}) | {:.1} ms; {:.1} ms | {:.0} µs | {:.0} µs | {}|",
             series.system.name(),
-            series.median(|round| round.p50),
-            series.median(|round| round.p99),
-            series.median(|round| round.cost.server),
-            series.median(|round| round.cost.client),
+            series.median(|round| round.p50_ms),
+            series.median(|round| round.p99_ms),
+            series.median(|round| round.cpu_cost.server_us),
+            series.median(|round| round.cpu_cost.client_us),
             ratio.unwrap_or_default()
         );
     }
@@ -100,7 +95,7 @@ pub fn table(all: &[Series]) -> String {
 }
 
 /// A rate below a million, with a thousands separator.
-pub fn thousands(rate: f64) -> String {
+pub fn format_thousands(rate: f64) -> String {
     match rate.round() as u64 {
         small @ ..1_000 => small.to_string(),
         large => format!("{},{:03}", large / 1_000, large % 1_000),
@@ -111,10 +106,15 @@ pub fn thousands(rate: f64) -> String {
 mod tests {
     use super::super::chart;
     use super::*;
-    use crate::bench::beside::round::Cost;
+    use crate::bench::beside::round::CpuCost;
 
     fn series(system: System, rates: &[f64], server: f64) -> Series {
-        let round = |&rate: &f64| Round { rate, p50: 2.0, p99: 9.0, cost: Cost { server, client: 10.0 } };
+        let round = |&rate: &f64| Round {
+            messages_per_sec: rate,
+            p50_ms: 2.0,
+            p99_ms: 9.0,
+            cpu_cost: CpuCost { server_us: server, client_us: 10.0 },
+        };
         Series { system, rounds: rates.iter().map(round).collect() }
     }
 
@@ -125,7 +125,7 @@ mod tests {
     fn is_missed(all: &[Series]) -> bool {
         let mut report = Report::new("test");
         add_figures(&mut report, all);
-        report.is_missed()
+        report.has_missed_bound()
     }
 
     #[test]
@@ -140,7 +140,7 @@ mod tests {
 
     #[test]
     fn the_table_shows_median_range_and_ratio() {
-        let table = table(&[holdfast(), series(System::Redis, &[60_100.0], 8.0)]);
+        let table = markdown_table(&[holdfast(), series(System::Redis, &[60_100.0], 8.0)]);
         assert_eq!(
             table.lines().skip(2).collect::<Vec<_>>(),
             [

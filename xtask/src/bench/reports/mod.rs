@@ -15,20 +15,20 @@ use holdfast_testkit::http;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::Value;
 
-use super::folder;
+use super::bench_dir;
 use super::server::Server;
-use crate::machine::{self, anonymous_memory};
+use crate::machine::{self, anonymous_bytes};
 use crate::report::{Bound, Report};
 
 /// The history fills this local year: 364 whole days and the day of its end.
-const YEAR: &str = "from=2025-01-01&to=2025-12-31&zone=Europe/Berlin";
+const YEAR_QUERY: &str = "from=2025-01-01&to=2025-12-31&zone=Europe/Berlin";
 const HISTORY: [&str; 5] = ["--sample-data", "--sample-days", "364", "--sample-end", "2025-12-31T22:59:00Z"];
 
 /// The longest wait for generating, backfilling or indexing.
-const PATIENCE: Duration = Duration::from_secs(6 * 3600);
+const SETUP_TIMEOUT: Duration = Duration::from_secs(6 * 3600);
 const PROGRESS_EVERY: Duration = Duration::from_secs(10);
 /// The longest wait for the merges that follow indexing.
-const MERGES_MAX: Duration = Duration::from_secs(300);
+const MERGE_TIMEOUT: Duration = Duration::from_secs(300);
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
@@ -49,7 +49,7 @@ pub struct Args {
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("reports");
     machine::note_load(&mut report)?;
-    let data = folder().join(format!("reports-{}", args.conversations));
+    let data = bench_dir().join(format!("reports-{}", args.conversations));
     let store = Store { index: data.join("search"), data, conversations: args.conversations };
     report.headline("conversations", args.conversations as f64, "in a year");
     if args.again {
@@ -60,19 +60,19 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let node = store.start(false)?;
     let backfill = node.wait_for_backfill(args.conversations)?;
     if !args.again {
-        report.headline("generating the history", node.server.started_in.as_secs_f64(), "s");
+        report.headline("generating the history", node.server.startup_time.as_secs_f64(), "s");
         report.headline("backfill of statistics", backfill.as_secs_f64(), "s");
         report.figure("anonymous memory after the backfill", node.memory()? / 1e6, "MB");
     }
     node.server.stop()?;
     if !args.keep_index {
         remove(&store.index)?;
-        report.figure("store size", size(&store.data) / 1e6, "MB");
+        report.figure("store size", directory_bytes(&store.data) / 1e6, "MB");
         store.build_index(&mut report)?;
     }
     let node = store.start(true)?;
     node.wait_for_index(args.conversations)?;
-    report.headline("index size", size(&store.index) / 1e6, "MB");
+    report.headline("index size", directory_bytes(&store.index) / 1e6, "MB");
     requests::searches(&node, args.rounds, &mut report)?;
     requests::reports(&node, args.rounds, &mut report)?;
     report.figure("anonymous memory after all requests", node.memory()? / 1e6, "MB");
@@ -95,8 +95,9 @@ impl Store {
             HISTORY.into_iter().chain(["--sample-conversations", &count]).map(OsStr::new).collect();
         let settings = [("HOLDFAST_SEARCH__INDEX", if has_index { "true" } else { "false" })];
         let mut progress = Progress::start();
-        let waiting = || progress.print(|| format!("the store has {:.0} MB", size(&self.data) / 1e6));
-        let server = Server::launch(&self.data, &arguments, &settings, PATIENCE, waiting)?;
+        let waiting =
+            || progress.print(|| format!("the store has {:.0} MB", directory_bytes(&self.data) / 1e6));
+        let server = Server::launch(&self.data, &arguments, &settings, SETUP_TIMEOUT, waiting)?;
         let token = Api::direct(server.staff, "").sign_in("sue", "holdfast-demo", Some("bench"), None)?;
         Ok(Node { server, token })
     }
@@ -118,7 +119,7 @@ impl Store {
             "anonymous memory added by indexing",
             (peak - baseline) / 1e6,
             "MB",
-            Bound::Most(256.0),
+            Bound::AtMost(256.0),
         );
         node.server.stop()
     }
@@ -136,11 +137,11 @@ impl Node {
     }
 
     fn memory(&self) -> anyhow::Result<f64> {
-        anonymous_memory(self.server.pid())
+        anonymous_bytes(self.server.pid())
     }
 
     /// Waits for a second, and returns the most anonymous memory seen.
-    fn watch_memory(&self) -> anyhow::Result<f64> {
+    fn sample_peak_memory(&self) -> anyhow::Result<f64> {
         (0..20).try_fold(0.0, |peak: f64, _| {
             pause(Duration::from_millis(50));
             Ok(peak.max(self.memory()?))
@@ -150,7 +151,10 @@ impl Node {
     fn wait_for_backfill(&self, conversations: u64) -> anyhow::Result<Duration> {
         let mut progress = Progress::start();
         while self.server.is_backfilling(&self.token)? {
-            ensure!(progress.began.elapsed() < PATIENCE, "the backfill has not finished after {PATIENCE:?}");
+            ensure!(
+                progress.began.elapsed() < SETUP_TIMEOUT,
+                "the backfill has not finished after {SETUP_TIMEOUT:?}"
+            );
             let counted = || self.closed().map_or_else(|error| error.to_string(), |count| count.to_string());
             progress.print(|| format!("counted {} of {conversations}", counted()));
             pause(Duration::from_millis(500));
@@ -162,7 +166,7 @@ impl Node {
     }
 
     fn closed(&self) -> anyhow::Result<u64> {
-        let report = self.get(&format!("/v1/statistics?{YEAR}&metrics=closed"))?;
+        let report = self.get(&format!("/v1/statistics?{YEAR_QUERY}&metrics=closed"))?;
         report["total"]["metrics"]["closed"].as_u64().context("the report has no total")
     }
 
@@ -171,7 +175,7 @@ impl Node {
         let mut progress = Progress::start();
         let mut peak = 0.0_f64;
         loop {
-            peak = peak.max(self.watch_memory()?);
+            peak = peak.max(self.sample_peak_memory()?);
             let found = match self.get("/v1/records?data.system.sample=yes&limit=1") {
                 Ok(page) if page["complete_from"].is_null() && page["total"] == conversations => {
                     return Ok(peak);
@@ -180,7 +184,10 @@ impl Node {
                 Err(error) if error.to_string().contains("search_unavailable") => "none".to_owned(),
                 Err(error) => return Err(error),
             };
-            ensure!(progress.began.elapsed() < PATIENCE, "the index is incomplete after {PATIENCE:?}");
+            ensure!(
+                progress.began.elapsed() < SETUP_TIMEOUT,
+                "the index is incomplete after {SETUP_TIMEOUT:?}"
+            );
             progress
                 .print(|| format!("indexed {found} of {conversations}; peak memory {:.0} MB", peak / 1e6));
         }
@@ -191,10 +198,10 @@ impl Node {
         let began = now();
         let mut peak = 0.0_f64;
         loop {
-            if self.server.is_idle_during(|| self.watch_memory().map(|seen| peak = peak.max(seen)))? {
+            if self.server.is_idle_during(|| self.sample_peak_memory().map(|seen| peak = peak.max(seen)))? {
                 return Ok(peak);
             }
-            ensure!(began.elapsed() < MERGES_MAX, "the node is still busy after {MERGES_MAX:?}");
+            ensure!(began.elapsed() < MERGE_TIMEOUT, "the node is still busy after {MERGE_TIMEOUT:?}");
         }
     }
 }
@@ -226,11 +233,11 @@ fn remove(directory: &Path) -> anyhow::Result<()> {
 }
 
 /// The bytes of all files below a directory. Files that the node deletes meanwhile are skipped.
-fn size(directory: &Path) -> f64 {
+fn directory_bytes(directory: &Path) -> f64 {
     let entries = std::fs::read_dir(directory).into_iter().flatten().flatten();
     let bytes = entries.filter_map(|entry| {
         let metadata = entry.metadata().ok()?;
-        Some(if metadata.is_dir() { size(&entry.path()) } else { metadata.len() as f64 })
+        Some(if metadata.is_dir() { directory_bytes(&entry.path()) } else { metadata.len() as f64 })
     });
     bytes.sum()
 }

@@ -5,7 +5,7 @@ use holdfast_testkit::http::Client;
 use holdfast_testkit::wait::now;
 use serde_json::Value;
 
-use super::{Node, YEAR};
+use super::{Node, YEAR_QUERY};
 use crate::report::{Bound, Report, median};
 
 /// Searches by kind, as query strings. The generator's phrases make each of them find something.
@@ -67,9 +67,9 @@ const REPORTS: [(&str, &str, &str); 4] = [
 ];
 
 /// The milliseconds that a request takes. Its response must have entries under `list`.
-fn time(node: &Node, client: &Client, path: &str, list: &str) -> anyhow::Result<f64> {
+fn time_request_ms(node: &Node, client: &Client, path: &str, list: &str) -> anyhow::Result<f64> {
     let began = now();
-    let response = client.send("GET", path, (Some(&node.token), None))?;
+    let response = client.send("GET", path, Some(&node.token), None)?;
     let millis = began.elapsed().as_secs_f64() * 1e3;
     ensure!(response.status == 200, "GET {path}: {} {}", response.status, response.body);
     let body: Value = serde_json::from_str(&response.body)?;
@@ -77,7 +77,6 @@ fn time(node: &Node, client: &Client, path: &str, list: &str) -> anyhow::Result<
     Ok(millis)
 }
 
-/// The nearest-rank percentile.
 fn percentile(times: &mut [f64], percent: usize) -> anyhow::Result<f64> {
     times.sort_unstable_by(f64::total_cmp);
     let rank = (times.len() * percent).div_ceil(100);
@@ -91,7 +90,7 @@ pub(super) fn searches(node: &Node, rounds: u32, report: &mut Report) -> anyhow:
     for (kind, queries) in SEARCHES {
         let mut times = Vec::new();
         for query in (0..rounds).flat_map(|_| queries) {
-            times.push(time(node, &client, &format!("/v1/records?{query}"), "records")?);
+            times.push(time_request_ms(node, &client, &format!("/v1/records?{query}"), "records")?);
         }
         for (position, query) in queries.iter().enumerate() {
             let own: Vec<f64> = times.iter().copied().skip(position).step_by(queries.len()).collect();
@@ -101,7 +100,7 @@ pub(super) fn searches(node: &Node, rounds: u32, report: &mut Report) -> anyhow:
         all.extend(times);
     }
     report.headline("search, median", median(&all), "ms");
-    report.bounded("search, p95", percentile(&mut all, 95)?, "ms", Bound::Most(100.0));
+    report.bounded("search, p95", percentile(&mut all, 95)?, "ms", Bound::AtMost(100.0));
     report.figure("search, maximum", percentile(&mut all, 100)?, "ms");
     Ok(())
 }
@@ -110,12 +109,12 @@ pub(super) fn reports(node: &Node, rounds: u32, report: &mut Report) -> anyhow::
     eprintln!("--- requesting reports");
     let client = Client::new(node.server.staff);
     for (name, selection, metrics) in REPORTS {
-        let path = format!("/v1/statistics?{YEAR}&{selection}&metrics={metrics}");
-        let times = (0..rounds).map(|_| time(node, &client, &path, "rows"));
+        let path = format!("/v1/statistics?{YEAR_QUERY}&{selection}&metrics={metrics}");
+        let times = (0..rounds).map(|_| time_request_ms(node, &client, &path, "rows"));
         let mut times = times.collect::<anyhow::Result<Vec<f64>>>()?;
         report.figure(format!("a year's {name}, median"), median(&times), "ms");
         let slowest = percentile(&mut times, 100)?;
-        report.bounded(format!("a year's {name}, slowest"), slowest, "ms", Bound::Most(500.0));
+        report.bounded(format!("a year's {name}, slowest"), slowest, "ms", Bound::AtMost(500.0));
     }
     Ok(())
 }

@@ -5,8 +5,8 @@ use crate::dashboards::panel::{Board, Row, lines, number, stack};
 pub const BOARD: Board = Board {
     name: "cassandra",
     title: "Cassandra",
-    about: "Cassandra as seen by the nodes. Monitor the Cassandra servers themselves separately.",
-    by_node: false,
+    description: "Cassandra as seen by the nodes. Monitor the Cassandra servers themselves separately.",
+    has_node_selector: false,
     rows: &[
         Row {
             title: "Now",

@@ -13,8 +13,8 @@ pub const OLDEST_DELIVERY: Panel = number(
 pub const BOARD: Board = Board {
     name: "messaging",
     title: "Messaging",
-    about: "Messaging channels, event webhooks, push notifications and resume email.",
-    by_node: false,
+    description: "Messaging channels, event webhooks, push notifications and resume email.",
+    has_node_selector: false,
     rows: &[
         Row {
             title: "Now",
@@ -75,7 +75,7 @@ pub const BOARD: Board = Board {
                         "{{channel}}",
                     )],
                 )
-                .quiet("no email channel is configured"),
+                .empty_when_healthy("no email channel is configured"),
                 stack(
                     ("Emails for review", "cpm"),
                     "Emails per minute that are moved to the review folder, by channel and reason.",
@@ -84,7 +84,7 @@ pub const BOARD: Board = Board {
                         "{{channel}} {{reason}}",
                     )],
                 )
-                .quiet("no email has needed a review"),
+                .empty_when_healthy("no email has needed a review"),
             ],
         },
         Row {
@@ -121,7 +121,7 @@ pub const BOARD: Board = Board {
                     "1 while a destination is failing or its credentials are about to expire.",
                     &[("max by (name, reason) (holdfast_delivery_failing)", "{{name}} {{reason}}")],
                 )
-                .quiet("no destination has needed attention"),
+                .empty_when_healthy("no destination has needed attention"),
                 stack(
                     ("Actions", "cpm"),
                     "Actions that ended per minute, by outcome. A person must resolve each `unknown` one.",
@@ -130,7 +130,7 @@ pub const BOARD: Board = Board {
                         "{{action}} {{outcome}}",
                     )],
                 )
-                .quiet("no action has ended"),
+                .empty_when_healthy("no action has ended"),
             ],
         },
     ],

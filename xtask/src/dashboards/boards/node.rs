@@ -1,17 +1,17 @@
 //! One process: its resource usage, embedded store and certificates.
 
-use crate::dashboards::panel::{Board, Row, lines, times};
+use crate::dashboards::panel::{Board, Row, lines, timeline};
 
 pub const BOARD: Board = Board {
     name: "node",
     title: "Node",
-    about: "Resource usage, embedded store and certificates of each process.",
-    by_node: true,
+    description: "Resource usage, embedded store and certificates of each process.",
+    has_node_selector: true,
     rows: &[
         Row {
             title: "Process",
             panels: &[
-                times("Readiness", "Whether the process reports ready.", &[("holdfast_ready", "{{instance}}")]),
+                timeline("Readiness", "Whether the process reports ready.", &[("holdfast_ready", "{{instance}}")]),
                 lines(
                     ("CPU", "none"),
                     "CPU cores in use.",
@@ -59,7 +59,7 @@ pub const BOARD: Board = Board {
                     "TLS handshakes that failed or timed out, by listener.",
                     &[("sum by (listener) (rate(holdfast_tls_failures_total[$__rate_interval]))", "{{listener}}")],
                 )
-                .quiet("no handshake has failed"),
+                .empty_when_healthy("no handshake has failed"),
             ],
         },
         Row {
@@ -78,7 +78,7 @@ pub const BOARD: Board = Board {
                         "{{instance}}",
                     )],
                 )
-                .quiet("nodes on Cassandra have no local commits"),
+                .empty_when_healthy("nodes on Cassandra have no local commits"),
                 lines(
                     ("Commit queue", "none"),
                     "Changes waiting for a commit.",
@@ -89,7 +89,7 @@ pub const BOARD: Board = Board {
                     "Free space on the store's file system. Below the reserve, new messages are rejected.",
                     &[("holdfast_store_free_bytes > 0", "{{instance}}")],
                 )
-                .quiet("nodes on Cassandra do not report free space"),
+                .empty_when_healthy("nodes on Cassandra do not report free space"),
             ],
         },
     ],

@@ -1,7 +1,7 @@
 //! Overall health, and the likely causes of a problem.
 
 use super::{messaging, records, routing};
-use crate::dashboards::panel::{Board, Row, lines, number, stack, times};
+use crate::dashboards::panel::{Board, Row, lines, number, stack, timeline};
 
 const WITHOUT_CASSANDRA: &str = "count(holdfast_cassandra_circuit_open == 1 or (holdfast_cassandra_connected == 0 \
     and holdfast_cassandra_connect_failures_total > 0)) or 0 * max(holdfast_ready)";
@@ -9,8 +9,8 @@ const WITHOUT_CASSANDRA: &str = "count(holdfast_cassandra_circuit_open == 1 or (
 pub const BOARD: Board = Board {
     name: "overview",
     title: "Overview",
-    about: "Overall health. Each row has its own dashboard with more detail.",
-    by_node: false,
+    description: "Overall health. Each row has its own dashboard with more detail.",
+    has_node_selector: false,
     rows: &[
         Row {
             title: "Now",
@@ -74,7 +74,7 @@ pub const BOARD: Board = Board {
                         "{{alertname}}",
                     )],
                 )
-                .quiet("no alert is firing"),
+                .empty_when_healthy("no alert is firing"),
                 lines(
                     ("Store problems", "none"),
                     "Nodes that cannot store messages or their Raft log, by cause.",
@@ -136,7 +136,7 @@ pub const BOARD: Board = Board {
                     "Shards owned by each node, out of 256. A gap is a failover.",
                     &[("sum by (instance) (holdfast_shards_owned) > 0", "{{instance}}")],
                 ),
-                times(
+                timeline(
                     "Readiness",
                     "Whether each node or edge reports ready.",
                     &[("holdfast_ready", "{{instance}}")],

@@ -1,6 +1,6 @@
 //! Shard ownership, the phases of takeovers, Raft and heartbeats.
 
-use crate::dashboards::panel::{Board, Row, lines, number, stack, times};
+use crate::dashboards::panel::{Board, Row, lines, number, stack, timeline};
 
 const NO_DRILL: &str = "no drill has run";
 const NO_CANARY: &str = "no canary runs";
@@ -8,8 +8,8 @@ const NO_CANARY: &str = "no canary runs";
 pub const BOARD: Board = Board {
     name: "ownership",
     title: "Ownership and failover",
-    about: "Shard ownership, failover (takeover) phases, Raft and heartbeats.",
-    by_node: false,
+    description: "Shard ownership, failover (takeover) phases, Raft and heartbeats.",
+    has_node_selector: false,
     rows: &[
         Row {
             title: "Ownership",
@@ -19,7 +19,7 @@ pub const BOARD: Board = Board {
                     "Shards owned by each node, out of 256.",
                     &[("sum by (instance) (holdfast_shards_owned) > 0", "{{instance}}")],
                 ),
-                times(
+                timeline(
                     "Raft leader",
                     "The Raft leader. Without a leader, failover is not possible.",
                     &[("holdfast_raft_leads", "{{instance}}")],
@@ -76,20 +76,20 @@ pub const BOARD: Board = Board {
                     &[("min by (scenario) (holdfast_drill_passed)", "{{scenario}}")],
                 )
                 .green_from(1.0)
-                .quiet(NO_DRILL),
+                .empty_when_healthy(NO_DRILL),
                 number(
                     ("Drill pause, p99", "s"),
                     "The pause of the affected conversations in each scenario's last drill.",
                     &[("max by (scenario) (holdfast_drill_pause_seconds)", "{{scenario}}")],
                 )
-                .quiet(NO_DRILL),
+                .empty_when_healthy(NO_DRILL),
                 number(
                     ("Age of the last drill", "s"),
                     "Time since the last drill of any scenario. After five weeks, a drill is overdue.",
                     &[("time() - max(holdfast_drill_finished_timestamp_seconds)", "")],
                 )
                 .red_from(3_024_000.0)
-                .quiet(NO_DRILL),
+                .empty_when_healthy(NO_DRILL),
                 lines(
                     ("Canary success", "percentunit"),
                     "Share of the conversations through the public address that succeeded in the last five \
@@ -100,7 +100,7 @@ pub const BOARD: Board = Board {
                     )],
                 )
                 .all_jobs()
-                .quiet(NO_CANARY),
+                .empty_when_healthy(NO_CANARY),
                 lines(
                     ("Canary delay, p99", "s"),
                     "The duration of the canary's successful conversations of the last five minutes.",
@@ -110,7 +110,7 @@ pub const BOARD: Board = Board {
                     )],
                 )
                 .all_jobs()
-                .quiet(NO_CANARY),
+                .empty_when_healthy(NO_CANARY),
             ],
         },
         Row {
@@ -157,7 +157,7 @@ pub const BOARD: Board = Board {
                     "How long due work waits before it runs. It is high on an overloaded or stuttering machine.",
                     &[("holdfast_probe_stall_milliseconds / 1e3", "{{instance}}")],
                 ),
-                times(
+                timeline(
                     "Slow nodes",
                     "Nodes that have given up their shards until they are as fast as their peers.",
                     &[("holdfast_slow", "{{instance}}")],
@@ -174,12 +174,12 @@ pub const BOARD: Board = Board {
                         ("min by (node_zone) (holdfast_zone_nodes_up)", "{{node_zone}}: up"),
                         ("max by (node_zone) (holdfast_zone_voters)", "{{node_zone}}: voters"),
                     ],
-                ).quiet("the nodes have no zones"),
+                ).empty_when_healthy("the nodes have no zones"),
                 lines(
                     ("Shards by site", "none"),
                     "Shards assigned to each site. A site that returns gets its share after a minute.",
                     &[("avg by (node_zone) (holdfast_zone_shards)", "{{node_zone}}")],
-                ).quiet("the nodes have no zones"),
+                ).empty_when_healthy("the nodes have no zones"),
                 lines(
                     ("Round trip between sites", "s"),
                     "The measured round trip to each site, which should stay below cluster.round_trip.",
@@ -187,8 +187,8 @@ pub const BOARD: Board = Board {
                         ("max by (node_zone) (holdfast_zone_round_trip_microseconds) / 1e6", "to {{node_zone}}"),
                         ("max(holdfast_round_trip_limit_microseconds > 0) / 1e6", "cluster.round_trip"),
                     ],
-                ).quiet("the cluster has one site"),
-                times(
+                ).empty_when_healthy("the cluster has one site"),
+                timeline(
                     "Isolated nodes",
                     "Nodes that are partitioned from the cluster and send their clients elsewhere.",
                     &[("holdfast_isolated", "{{instance}}")],

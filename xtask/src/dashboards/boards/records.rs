@@ -21,8 +21,8 @@ pub const FAILING_ERASURES: Panel = number(
 pub const BOARD: Board = Board {
     name: "records",
     title: "Reports, search and privacy",
-    about: "How current reports and search are, and the progress of erasure and retention.",
-    by_node: false,
+    description: "How current reports and search are, and the progress of erasure and retention.",
+    has_node_selector: false,
     rows: &[
         Row {
             title: "Now",
@@ -122,7 +122,7 @@ pub const BOARD: Board = Board {
                         "{{task}}",
                     )],
                 )
-                .quiet("no backup or repair has been recorded"),
+                .empty_when_healthy("no backup or repair has been recorded"),
                 lines(
                     ("Unwritten decisions", "none"),
                     "Decisions that wait for the decision log. A restore would undo them.",

@@ -16,8 +16,8 @@ pub const QUEUES_BELOW_TARGET: Panel = number(
 pub const BOARD: Board = Board {
     name: "routing",
     title: "Routing",
-    about: "Queue wait times and offer outcomes. Also useful for workforce planning.",
-    by_node: false,
+    description: "Queue wait times and offer outcomes. Also useful for workforce planning.",
+    has_node_selector: false,
     rows: &[
         Row {
             title: "Now",
@@ -135,7 +135,7 @@ pub const BOARD: Board = Board {
                         "{{mode}} {{result}}",
                     )],
                 )
-                .quiet("no agent has invited a colleague"),
+                .empty_when_healthy("no agent has invited a colleague"),
                 lines(
                     ("Needs follow-up", "short"),
                     "Closed conversations with an unanswered question or an undelivered reply, by unit.",

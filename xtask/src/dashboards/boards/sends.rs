@@ -5,8 +5,8 @@ use crate::dashboards::panel::{Board, Row, lines, stack};
 pub const BOARD: Board = Board {
     name: "sends",
     title: "Sessions and sends",
-    about: "Client request rates, latency and rejections.",
-    by_node: false,
+    description: "Client request rates, latency and rejections.",
+    has_node_selector: false,
     rows: &[
         Row {
             title: "Sends",
@@ -45,7 +45,7 @@ pub const BOARD: Board = Board {
                         "{{instance}} {{reason}}",
                     )],
                 )
-                .quiet("no overload"),
+                .empty_when_healthy("no overload"),
                 lines(
                     ("Changes stored", "wps"),
                     "Changes acknowledged by owners, by node, including those of agents and timers.",
@@ -103,7 +103,7 @@ pub const BOARD: Board = Board {
                     "Requests rejected by a rate limit or capacity limit, by reason.",
                     &[("sum by (reason) (rate(holdfast_shed_total[$__rate_interval]))", "{{reason}}")],
                 )
-                .quiet("no limit was reached"),
+                .empty_when_healthy("no limit was reached"),
             ],
         },
         Row {
@@ -119,7 +119,7 @@ pub const BOARD: Board = Board {
                     "Time from the last byte of a file to the scanner's verdict.",
                     &[("histogram_quantile(0.99, sum by (le) (rate(holdfast_scan_seconds_bucket[$__rate_interval])))", "scan")],
                 )
-                .quiet("no file was scanned"),
+                .empty_when_healthy("no file was scanned"),
                 lines(
                     ("Deleted and unscanned files", "none"),
                     "Files deleted in the last day because they were orphaned or expired, and scans that \
@@ -129,7 +129,7 @@ pub const BOARD: Board = Board {
                         ("sum(increase(holdfast_scanner_away_total[1d]))", "not scanned"),
                     ],
                 )
-                .quiet("no file was deleted or left unscanned"),
+                .empty_when_healthy("no file was deleted or left unscanned"),
             ],
         },
         Row {

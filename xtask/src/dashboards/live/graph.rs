@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
-use super::picture::text;
-use super::seen::Line;
+use super::picture::draw_text;
+use super::seen::PanelSeries;
 
 /// The colors of the series. With more series than colors, the colors repeat.
 const COLORS: [&str; 8] =
@@ -22,8 +22,7 @@ pub struct Frame {
 }
 
 impl Frame {
-    /// The plot area, without the title, axes and legend.
-    fn inner(self) -> Self {
+    fn plot_area(self) -> Self {
         let left = 66.0;
         let top = 34.0;
         let bottom = 40.0;
@@ -43,8 +42,7 @@ impl Frame {
     }
 }
 
-/// Formats a number in one of Grafana's units.
-pub fn value(number: f64, unit: &str) -> String {
+pub fn format_value(number: f64, unit: &str) -> String {
     let scaled = |steps: &[(f64, &str)]| {
         let (by, name) =
             steps.iter().find(|(by, _)| number.abs() >= *by).or(steps.last()).copied().unwrap_or((1.0, ""));
@@ -78,10 +76,9 @@ fn short(number: f64) -> String {
     format!("{number:.digits$}")
 }
 
-/// Draws a line for each series.
-pub fn lines(out: &mut String, lines: &[Line], (unit, frame): (&str, Frame)) {
-    let inner = frame.inner();
-    let top = scale(out, highest(lines), unit, inner);
+pub fn draw_lines(out: &mut String, lines: &[PanelSeries], unit: &str, frame: Frame) {
+    let inner = frame.plot_area();
+    let top = draw_grid(out, highest(lines), unit, inner);
     for (line, color) in lines.iter().zip(COLORS.iter().cycle()) {
         let points = path(line.points.iter().map(|point| inner.at(*point, top)));
         let _ = writeln!(out, "<path d=\"{points}\" fill=\"none\" stroke=\"{color}\" stroke-width=\"1.3\"/>");
@@ -89,9 +86,8 @@ pub fn lines(out: &mut String, lines: &[Line], (unit, frame): (&str, Frame)) {
     legend(out, lines, frame);
 }
 
-/// Draws the series as stacked areas.
-pub fn stack(out: &mut String, lines: &[Line], (unit, frame): (&str, Frame)) {
-    let inner = frame.inner();
+pub fn draw_stacked(out: &mut String, lines: &[PanelSeries], unit: &str, frame: Frame) {
+    let inner = frame.plot_area();
     let mut times: Vec<f64> =
         lines.iter().flat_map(|line| line.points.iter().map(|(time, _)| *time)).collect();
     times.sort_by(f64::total_cmp);
@@ -104,7 +100,7 @@ pub fn stack(out: &mut String, lines: &[Line], (unit, frame): (&str, Frame)) {
         let above: Vec<f64> = times.iter().zip(&below).map(|(time, below)| below + value(time)).collect();
         layers.push((std::mem::replace(&mut below, above.clone()), above));
     }
-    let top = scale(out, below.iter().copied().fold(0.0, f64::max), unit, inner);
+    let top = draw_grid(out, below.iter().copied().fold(0.0, f64::max), unit, inner);
     for ((below, above), color) in layers.iter().zip(COLORS.iter().cycle()) {
         let at = |(time, value): (&f64, &f64)| inner.at((*time, *value), top);
         let edge = path(times.iter().zip(above).map(at));
@@ -116,13 +112,13 @@ pub fn stack(out: &mut String, lines: &[Line], (unit, frame): (&str, Frame)) {
 }
 
 /// Draws bars for the periods in which each series was 1.
-pub fn times(out: &mut String, lines: &[Line], frame: Frame) {
-    let inner = Frame { x: frame.x + 130.0, width: frame.width - 142.0, ..frame.inner() };
+pub fn draw_timeline(out: &mut String, lines: &[PanelSeries], frame: Frame) {
+    let inner = Frame { x: frame.x + 130.0, width: frame.width - 142.0, ..frame.plot_area() };
     let height = inner.height / lines.len().max(1) as f64;
     for (at, line) in lines.iter().enumerate() {
         let y = inner.y + height * at as f64;
-        text(out, (frame.x + 10.0, y + height / 2.0 + 4.0), (11, DIM), &line.name);
-        for (from, to) in spans(line, inner.time.1) {
+        draw_text(out, frame.x + 10.0, y + height / 2.0 + 4.0, 11, DIM, &line.legend);
+        for (from, to) in active_periods(line, inner.time.1) {
             let from = inner.at((from, 0.0), 1.0).0;
             let to = inner.at((to, 0.0), 1.0).0;
             let width = to - from;
@@ -133,12 +129,12 @@ pub fn times(out: &mut String, lines: &[Line], frame: Frame) {
             );
         }
     }
-    time_axis(out, inner);
+    draw_time_axis(out, inner);
 }
 
 /// The periods in which a series was 1. Each sample is assumed to last as long as the smallest gap between
 /// two samples.
-fn spans(line: &Line, end: f64) -> Vec<(f64, f64)> {
+fn active_periods(line: &PanelSeries, end: f64) -> Vec<(f64, f64)> {
     let interval = line.points.windows(2).map(|pair| pair[1].0 - pair[0].0).fold(f64::MAX, f64::min);
     let mut spans: Vec<(f64, f64)> = Vec::new();
     for (time, _) in line.points.iter().filter(|(_, value)| *value >= 1.0) {
@@ -151,7 +147,7 @@ fn spans(line: &Line, end: f64) -> Vec<(f64, f64)> {
     spans
 }
 
-fn highest(lines: &[Line]) -> f64 {
+fn highest(lines: &[PanelSeries]) -> f64 {
     lines.iter().flat_map(|line| &line.points).map(|(_, value)| *value).fold(0.0, f64::max)
 }
 
@@ -164,7 +160,7 @@ fn path(points: impl Iterator<Item = (f64, f64)>) -> String {
 }
 
 /// Draws the grid lines with their labels, and returns the value of the top line.
-fn scale(out: &mut String, highest: f64, unit: &str, inner: Frame) -> f64 {
+fn draw_grid(out: &mut String, highest: f64, unit: &str, inner: Frame) -> f64 {
     let power = 10.0_f64.powf(highest.max(1e-9).log10().floor());
     let steps = [0.5, 0.75, 1.0, 1.5, 2.0, 2.5, 5.0].map(|step| step * power / 2.0);
     let step = steps.into_iter().find(|step| step * 4.0 >= highest).unwrap_or(power * 2.5);
@@ -174,36 +170,35 @@ fn scale(out: &mut String, highest: f64, unit: &str, inner: Frame) -> f64 {
         let (x, y) = inner.at((inner.time.0, value), step * 4.0);
         let right = x + inner.width;
         let _ = writeln!(out, "<path d=\"M{x:.0} {y:.1}L{right:.0} {y:.1}\" stroke=\"#2a2d33\"/>");
-        text(out, (inner.x - 58.0, y + 4.0), (11, DIM), &self::value(value, unit));
+        draw_text(out, inner.x - 58.0, y + 4.0, 11, DIM, &self::format_value(value, unit));
     }
-    time_axis(out, inner);
+    draw_time_axis(out, inner);
     step * 4.0
 }
 
-/// Labels the time axis with the elapsed time.
-fn time_axis(out: &mut String, inner: Frame) {
+fn draw_time_axis(out: &mut String, inner: Frame) {
     let length = inner.time.1 - inner.time.0;
     for part in 0..4 {
         let time = length * f64::from(part) / 4.0;
         let x = inner.x + inner.width * f64::from(part) / 4.0;
-        text(out, (x, inner.y + inner.height + 14.0), (10, DIM), &format!("{time:.0} {}", inner.time_unit));
+        draw_text(out, x, inner.y + inner.height + 14.0, 10, DIM, &format!("{time:.0} {}", inner.time_unit));
     }
 }
 
-fn legend(out: &mut String, lines: &[Line], frame: Frame) {
+fn legend(out: &mut String, lines: &[PanelSeries], frame: Frame) {
     let mut x = frame.x + 12.0;
     let y = frame.y + frame.height - 9.0;
     for (line, color) in lines.iter().zip(COLORS.iter().cycle()) {
-        let width = line.name.len() as f64 * 6.2 + 26.0;
+        let width = line.legend.len() as f64 * 6.2 + 26.0;
         if x + width > frame.x + frame.width {
-            return text(out, (x, y), (11, DIM), "…");
+            return draw_text(out, x, y, 11, DIM, "…");
         }
         let _ = writeln!(
             out,
             "<rect x=\"{x:.0}\" y=\"{:.0}\" width=\"10\" height=\"3\" fill=\"{color}\"/>",
             y - 5.0
         );
-        text(out, (x + 14.0, y), (11, "#ccccdc"), &line.name);
+        draw_text(out, x + 14.0, y, 11, "#ccccdc", &line.legend);
         x += width;
     }
 }
@@ -215,8 +210,8 @@ mod tests {
     #[test]
     fn consecutive_points_form_one_bar() {
         let points = [(1.0, 1.0), (2.0, 1.0), (3.0, 0.0), (4.0, 1.0), (9.0, 1.0)].to_vec();
-        let line = Line { name: String::new(), points };
-        assert_eq!(spans(&line, 9.5), [(1.0, 3.0), (4.0, 5.0), (9.0, 9.5)]);
+        let line = PanelSeries { legend: String::new(), points };
+        assert_eq!(active_periods(&line, 9.5), [(1.0, 3.0), (4.0, 5.0), (9.0, 9.5)]);
     }
 
     #[test]
@@ -229,7 +224,7 @@ mod tests {
             (12_345.0, "none"),
             (3.0, "none"),
         ];
-        let all = all.map(|(number, unit)| value(number, unit));
+        let all = all.map(|(number, unit)| format_value(number, unit));
         assert_eq!(all, ["12.3 ms", "1.5 min", "2.9 MiB", "50 %", "12.3k", "3"]);
     }
 }

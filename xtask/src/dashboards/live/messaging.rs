@@ -19,17 +19,22 @@ pub fn configuration(simulator: &Simulator) -> anyhow::Result<String> {
         simulator.address
     );
     for channel in CHANNELS {
-        writeln!(text, "{}", simulator.text(&format!("config?service=messages&channel={channel}"), None)?)?;
+        writeln!(
+            text,
+            "{}",
+            simulator.request_text(&format!("config?service=messages&channel={channel}"), None)?
+        )?;
     }
-    text.push_str(&simulator.text("config/consumer", None)?);
+    text.push_str(&simulator.request_text("config/consumer", None)?);
     writeln!(text, "events = [\"message\"]\nservices = [\"messages\"]")?;
     Ok(text)
 }
 
 /// A new customer writes on each channel.
-pub fn write(simulator: &Simulator, customer: u64) -> anyhow::Result<()> {
+pub fn send_as_customer(simulator: &Simulator, customer: u64) -> anyhow::Result<()> {
     let message = json!({"type": "text", "text": "Where is my order?"});
-    let post = |channel| simulator.text(&format!("phones/{channel}/{customer}"), Some(&message)).map(drop);
+    let post =
+        |channel| simulator.request_text(&format!("phones/{channel}/{customer}"), Some(&message)).map(drop);
     CHANNELS.into_iter().try_for_each(post)
 }
 

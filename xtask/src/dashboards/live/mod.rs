@@ -13,27 +13,23 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::{Cluster as Servers, ClusterLayout, Settings, Version};
-use holdfast_testkit::cluster::control::{Cluster, Guard};
+use holdfast_testkit::cluster::control::{Cluster, KillGuard};
 use holdfast_testkit::cluster::plan::Plan;
 use holdfast_testkit::cluster::ready;
 use holdfast_testkit::cluster::store::Store;
 use holdfast_testkit::step;
 use holdfast_testkit::wait::now;
 
-use crate::cluster::Program;
-use crate::drill::play::{LoadProcess, People};
+use crate::cluster::BinaryChoice;
+use crate::drill::play::{LoadOptions, LoadProcess};
 use crate::load::center;
 use crate::providers::Simulator;
 use prometheus::{PROMETHEUS, Prometheus};
 
-/// This command starts a Cassandra server whose IP address ends in this number.
-const FIRST: u8 = 181;
-/// The base of the Cassandra keyspace name.
-const NAME: &str = "dashboards";
-/// The node that is killed.
-const VICTIM: u8 = 2;
-/// The interval at which new customers send messages on the simulated messaging channels.
-const CUSTOMER_EVERY: Duration = Duration::from_secs(3);
+const CASSANDRA_LAST_OCTET: u8 = 181;
+const KEYSPACE_BASE: &str = "dashboards";
+const KILLED_NODE: u8 = 2;
+const NEW_CUSTOMER_INTERVAL: Duration = Duration::from_secs(3);
 
 /// Run every panel's query against a real cluster.
 #[derive(Debug, clap::Args)]
@@ -45,38 +41,38 @@ pub struct Args {
     #[arg(long)]
     pictures: bool,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
-/// The directory for logs and results.
-fn folder() -> PathBuf {
-    step::target().join("dashboards")
+fn output_dir() -> PathBuf {
+    step::target_dir().join("dashboards")
 }
 
 /// Starts the cluster, runs the load, kills a node, runs the queries, and stops everything.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    ensure!(step::installed(PROMETHEUS), "prometheus is missing: apt-get install prometheus");
-    let binary = args.program.get()?;
-    let folder = folder();
+    ensure!(step::is_installed(PROMETHEUS), "prometheus is missing: apt-get install prometheus");
+    let binary = args.program.path()?;
+    let folder = output_dir();
     std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
-    let (store, _servers) = store()?;
-    store.prepare(&binary, true)?;
+    let (store, _servers) = ensure_store()?;
+    store.apply_schema(&binary, true)?;
     let people = people();
-    let simulator = Simulator::start(&args.program.simulator()?, 0, 1)?;
+    let simulator = Simulator::start(&args.program.simulator_path()?, 0, 1)?;
     let plan = Plan::allocate(folder.join("cluster"), (binary, store), 3)?;
-    let cluster = start(&folder, &people, plan, &messaging::configuration(&simulator)?)?;
-    simulator.connect(cluster.0.edges().map(|edge| edge.slot.public()))?;
+    let cluster = start_cluster(&folder, &people, plan, &messaging::configuration(&simulator)?)?;
+    simulator.set_webhook_targets(cluster.0.edges().map(|edge| edge.slot.public()))?;
     let nodes = cluster.0.nodes().chain(cluster.0.edges());
     let targets: Vec<_> = nodes.map(|node| (node.slot.name(), node.slot.ops())).collect();
     let prometheus = Prometheus::start(&folder, &targets, 1)?;
-    let from = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
-    converse(args, &cluster.0, &people, &folder, &simulator)?;
+    let from = prometheus.query_instant("time()")?.context("cannot get the time from Prometheus")?;
+    run_load_with_faults(args, &cluster.0, &people, &folder, &simulator)?;
     prometheus.wait_for_result("holdfast:slo_budget:left30d")?;
-    let to = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
+    let to = prometheus.query_instant("time()")?.context("cannot get the time from Prometheus")?;
     let seen = seen::evaluate(&prometheus, (from, to))?;
     for board in seen.iter().filter(|_| args.pictures) {
-        let file =
-            step::root().join("docs/runbook/pictures").join(format!("dashboard-{}.svg", board.board.name));
+        let file = step::repo_root()
+            .join("docs/runbook/pictures")
+            .join(format!("dashboard-{}.svg", board.board.name));
         std::fs::write(&file, picture::draw(board, (from, to)))
             .with_context(|| format!("cannot write {}", file.display()))?;
         println!("{}", file.display());
@@ -84,8 +80,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Ok(())
 }
 
-pub(super) fn people() -> People {
-    People {
+pub(super) fn people() -> LoadOptions {
+    LoadOptions {
         sessions: 40,
         rate: 40.0,
         agents: 6,
@@ -98,32 +94,40 @@ pub(super) fn people() -> People {
 
 /// Uses the configured Cassandra cluster if there is one. Otherwise starts a server, and returns a guard that
 /// stops the server on drop.
-fn store() -> anyhow::Result<(Store, Option<holdfast_testkit::cassandra::Guard>)> {
-    if let Some(store) = Store::named(NAME) {
+fn ensure_store() -> anyhow::Result<(Store, Option<holdfast_testkit::cassandra::KillGuard>)> {
+    if let Some(store) = Store::from_env(KEYSPACE_BASE) {
         return Ok((store, None));
     }
     eprintln!("--- start a server of Apache Cassandra");
-    let guard = Servers::ours(ClusterLayout { first: FIRST }, Settings::of(1, Version::V5_0))?;
-    Ok((Store::at(guard.contact_points(), 1, NAME), Some(guard)))
+    let guard = Servers::start_guarded(
+        ClusterLayout { first_octet: CASSANDRA_LAST_OCTET },
+        Settings::with_nodes(1, Version::V5_0),
+    )?;
+    Ok((Store::on_servers(guard.contact_points(), 1, KEYSPACE_BASE), Some(guard)))
 }
 
 /// Starts three nodes and one edge, with TLS between the nodes.
-fn start(folder: &Path, people: &People, mut plan: Plan, tables: &str) -> anyhow::Result<Guard> {
-    if let Some(leftover) = Plan::kept(&plan.folder)? {
+fn start_cluster(
+    folder: &Path,
+    people: &LoadOptions,
+    mut plan: Plan,
+    tables: &str,
+) -> anyhow::Result<KillGuard> {
+    if let Some(leftover) = Plan::load(&plan.folder)? {
         // Clean up after a run that was killed.
-        let leftover = Cluster::of(leftover, true);
+        let leftover = Cluster::from_plan(leftover, true);
         leftover.kill_all()?;
         leftover.erase()?;
     }
-    plan.tls = true;
+    plan.has_peer_tls = true;
     plan.set_edges(1);
     let file = folder.join("center.toml");
     center::write(&plan.binary, &file, (people.sessions, people.agents))?;
     std::fs::write(&file, std::fs::read_to_string(&file)? + tables)?;
-    plan.center = std::path::absolute(file)?;
-    plan.keep()?;
+    plan.center_file = std::path::absolute(file)?;
+    plan.save()?;
     eprintln!("--- start 3 nodes and an edge; logs: {}/*/node.log", plan.folder.display());
-    let guard = Guard(Cluster::of(plan, true));
+    let guard = KillGuard(Cluster::from_plan(plan, true));
     let took = guard.0.up()?;
     eprintln!("    settled after {:.1} s", took.as_secs_f64());
     Ok(guard)
@@ -131,23 +135,23 @@ fn start(folder: &Path, people: &People, mut plan: Plan, tables: &str) -> anyhow
 
 /// Runs the load through two faults: an outage of a messaging provider, and the kill and restart of a node.
 /// Then checks the recorded history, and fails on any correctness violation.
-fn converse(
+fn run_load_with_faults(
     args: &Args,
     cluster: &Cluster,
-    people: &People,
+    people: &LoadOptions,
     folder: &Path,
     simulator: &Simulator,
 ) -> anyhow::Result<()> {
     let time = Duration::from_secs(args.seconds);
-    let mut play = LoadProcess::start(cluster, (people, None), &folder.join("history.jsonl"))?;
-    play.acknowledges(cluster, f64::from(people.sessions))?;
+    let mut play = LoadProcess::start(cluster, people, None, &folder.join("history.jsonl"))?;
+    play.wait_for_acks(cluster, f64::from(people.sessions))?;
     let mut customers = 0;
     let mut chat = |time: Duration| {
         let began = now();
         while began.elapsed() < time {
             customers += 1;
-            messaging::write(simulator, customers)?;
-            play.wait(CUSTOMER_EVERY)?;
+            messaging::send_as_customer(simulator, customers)?;
+            play.wait(NEW_CUSTOMER_INTERVAL)?;
         }
         anyhow::Ok(())
     };
@@ -155,13 +159,13 @@ fn converse(
     messaging::set_outage(simulator, true)?;
     chat(time / 2)?;
     messaging::set_outage(simulator, false)?;
-    eprintln!("--- SIGKILL for node {VICTIM}");
-    cluster.node(VICTIM)?.kill()?;
+    eprintln!("--- SIGKILL for node {KILLED_NODE}");
+    cluster.node(KILLED_NODE)?.kill()?;
     chat(time / 2)?;
-    cluster.start(VICTIM)?;
-    ready::wait(cluster)?;
+    cluster.start(KILLED_NODE)?;
+    ready::wait_until_settled(cluster)?;
     chat(time)?;
-    let (is_ok, verdict) = play.end()?;
+    let (is_ok, verdict) = play.finish()?;
     ensure!(is_ok, "{verdict}");
     eprintln!("    {verdict}");
     Ok(())

@@ -14,8 +14,7 @@ use holdfast_testkit::ports;
 use holdfast_testkit::wait::Wait;
 
 pub const PROMETHEUS: &str = "prometheus";
-/// The `job` label of all targets.
-pub const JOB: &str = "holdfast";
+pub const JOB_LABEL: &str = "holdfast";
 /// How long to wait for data. Some rules are evaluated only every two minutes.
 const DATA_TIMEOUT: Duration = Duration::from_secs(150);
 
@@ -43,7 +42,7 @@ impl Prometheus {
                 .context("cannot remove the data of the previous Prometheus run")?;
         }
         std::fs::create_dir_all(&data)?;
-        let address = ports::free();
+        let address = ports::free_address();
         let config = data.join("prometheus.yml");
         std::fs::write(&config, settings(targets, scrape_seconds))?;
         let log = File::create(folder.join("prometheus.log"))?;
@@ -70,16 +69,14 @@ impl Prometheus {
         self.wait_for_result(&format!("count(up == 1) == {targets}")).context("some targets were not scraped")
     }
 
-    /// Waits until a query has a result.
     pub fn wait_for_result(&self, query: &str) -> anyhow::Result<()> {
         let wait = Wait::within(DATA_TIMEOUT).every(200);
-        wait.retry(query, || self.instant(query)?.map(drop).context("no data; see the Prometheus log"))
+        wait.retry(query, || self.query_instant(query)?.map(drop).context("no data; see the Prometheus log"))
     }
 
-    /// Calls a route of the HTTP API, and returns the result.
-    pub fn ask(&self, route: &str, parameters: &[(&str, &str)]) -> anyhow::Result<Value> {
+    pub fn call_api(&self, route: &str, parameters: &[(&str, &str)]) -> anyhow::Result<Value> {
         let parameters: Vec<_> =
-            parameters.iter().map(|(name, value)| format!("{name}={}", encoded(value))).collect();
+            parameters.iter().map(|(name, value)| format!("{name}={}", percent_encode(value))).collect();
         let answer = probe(self.address, &format!("/api/v1/{route}?{}", parameters.join("&")), None)?.body;
         let mut answer: Value = serde_json::from_str(&answer).context("the response is not JSON")?;
         ensure!(answer["status"] == "success", "{}", answer["error"].as_str().unwrap_or("no reason"));
@@ -87,20 +84,20 @@ impl Prometheus {
     }
 
     /// Returns the current value of a query, or `None` if the result is empty or not finite.
-    pub fn instant(&self, query: &str) -> anyhow::Result<Option<f64>> {
-        let found = self.ask("query", &[("query", query)])?;
+    pub fn query_instant(&self, query: &str) -> anyhow::Result<Option<f64>> {
+        let found = self.call_api("query", &[("query", query)])?;
         // A scalar result is one sample. A vector result is a list of series.
         let point = if found[0].is_object() { &found[0]["value"] } else { &found };
         Ok(number(&point[1]))
     }
 
     /// Runs a range query. Omits series that have no finite sample.
-    pub fn range(&self, query: &str, (from, to, step): (f64, f64, u32)) -> anyhow::Result<Vec<Series>> {
+    pub fn query_range(&self, query: &str, (from, to, step): (f64, f64, u32)) -> anyhow::Result<Vec<Series>> {
         let from = from.to_string();
         let to = to.to_string();
         let step = step.to_string();
         let parameters = [("query", query), ("start", &from), ("end", &to), ("step", &step)];
-        let mut found = self.ask("query_range", &parameters)?;
+        let mut found = self.call_api("query_range", &parameters)?;
         let series = found.as_array_mut().map(std::mem::take).unwrap_or_default();
         let points = |one: &Value| -> Vec<Point> {
             let points = one["values"].as_array().into_iter().flatten();
@@ -127,19 +124,18 @@ fn settings(targets: &[Target], scrape_seconds: u32) -> String {
     let one = |(name, address): &Target| {
         format!("      - {{targets: [\"{address}\"], labels: {{instance: {name}}}}}\n")
     };
-    let rules = super::super::rules();
+    let rules = super::super::rules_dir();
     let targets = targets.iter().map(one).collect::<String>();
     format!(
         "global: {{scrape_interval: {scrape_seconds}s, evaluation_interval: {1}s}}\n\
          rule_files: [\"{0}/alerts.yaml\", \"{0}/objectives.yaml\"]\n\
-         scrape_configs:\n  - job_name: {JOB}\n    static_configs:\n{targets}",
+         scrape_configs:\n  - job_name: {JOB_LABEL}\n    static_configs:\n{targets}",
         rules.display(),
         2 * scrape_seconds
     )
 }
 
-/// Percent-encodes a query parameter.
-fn encoded(text: &str) -> String {
+fn percent_encode(text: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
     text.bytes()
         .map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") })

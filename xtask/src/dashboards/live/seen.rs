@@ -4,33 +4,30 @@ use std::collections::BTreeSet;
 
 use anyhow::ensure;
 
-use super::prometheus::{JOB, Point, Prometheus, Series};
+use super::prometheus::{JOB_LABEL, Point, Prometheus, Series};
 use crate::dashboards::boards;
 use crate::dashboards::panel::{Board, Panel};
 use crate::dashboards::query;
 
-/// The number of points in a graph.
-const POINTS: f64 = 100.0;
+const POINTS_PER_GRAPH: f64 = 100.0;
 
-/// One series of a panel.
 #[derive(Debug, Clone)]
-pub struct Line {
+pub struct PanelSeries {
     /// The legend, with label values substituted as in Grafana.
-    pub name: String,
+    pub legend: String,
     /// The samples, in time order.
     pub points: Vec<Point>,
 }
 
 /// A dashboard with the series of each panel.
-pub struct Seen {
+pub struct BoardData {
     pub board: Board,
-    /// The series of each panel, in display order.
-    pub panels: Vec<Vec<Line>>,
+    pub panels: Vec<Vec<PanelSeries>>,
 }
 
 /// Runs every panel's queries. Fails if a query returns no data. Panels marked as `quiet` are exempt, because
 /// they have no data in a healthy cluster.
-pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec<Seen>> {
+pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec<BoardData>> {
     let mut wrong = Vec::new();
     let mut all = Vec::new();
     for board in boards::ALL {
@@ -38,22 +35,22 @@ pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec
         let mut panels = Vec::new();
         for panel in board.panels() {
             let (lines, findings) = query_panel(prometheus, &board, panel, time);
-            let summary = match (findings.first(), panel.quiet) {
+            let summary = match (findings.first(), panel.no_data_reason) {
                 (None, _) => format!("{} series", lines.len()),
                 (Some(_), Some(why)) => format!("no data: {why}"),
                 (Some(finding), None) => finding.clone(),
             };
             println!("  {:<36} {summary}", panel.title);
-            if panel.quiet.is_none() {
+            if panel.no_data_reason.is_none() {
                 wrong.extend(
                     findings.into_iter().map(|one| format!("{}, {}: {one}", board.title, panel.title)),
                 );
             }
             panels.push(lines);
         }
-        all.push(Seen { board, panels });
+        all.push(BoardData { board, panels });
     }
-    let fired = prometheus.range("ALERTS{alertstate=\"firing\"}", (time.0, time.1, 1))?;
+    let fired = prometheus.query_range("ALERTS{alertstate=\"firing\"}", (time.0, time.1, 1))?;
     let fired: BTreeSet<_> = fired.iter().filter_map(|(labels, _)| labels["alertname"].as_str()).collect();
     println!("alerts that fired: {}", Vec::from_iter(fired).join(", "));
     ensure!(wrong.is_empty(), "{} queries returned no data:\n{}", wrong.len(), wrong.join("\n"));
@@ -67,13 +64,17 @@ fn query_panel(
     board: &Board,
     panel: &Panel,
     (from, to): (f64, f64),
-) -> (Vec<Line>, Vec<String>) {
+) -> (Vec<PanelSeries>, Vec<String>) {
     let mut lines = Vec::new();
     let mut findings = Vec::new();
-    let step = ((to - from) / POINTS).ceil().max(1.0) as u32;
+    let step = ((to - from) / POINTS_PER_GRAPH).ceil().max(1.0) as u32;
     for (text, legend) in panel.queries {
-        let text = query::chosen(&panel.expression(text, board.labels()), JOB, to - from);
-        match prometheus.range(&text, (from, to, step)) {
+        let text = query::substitute_variables(
+            &panel.expression(text, board.label_matchers()),
+            JOB_LABEL,
+            to - from,
+        );
+        match prometheus.query_range(&text, (from, to, step)) {
             Ok(found) if found.is_empty() => findings.push(format!("no data for {text}")),
             Ok(found) => lines.extend(found.into_iter().map(|one| named(legend, one))),
             Err(error) => findings.push(format!("{error:#}: {text}")),
@@ -82,10 +83,10 @@ fn query_panel(
     (lines, findings)
 }
 
-fn named(legend: &str, (labels, points): Series) -> Line {
+fn named(legend: &str, (labels, points): Series) -> PanelSeries {
     let labels = labels.as_object().into_iter().flatten();
     let name = labels.fold(legend.to_owned(), |name, (label, value)| {
         name.replace(&format!("{{{{{label}}}}}"), value.as_str().unwrap_or_default())
     });
-    Line { name, points }
+    PanelSeries { legend: name, points }
 }

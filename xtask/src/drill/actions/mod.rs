@@ -16,11 +16,11 @@ use holdfast_testkit::cluster::ready;
 use holdfast_testkit::wait::{Wait, pause};
 
 use self::order::{Clients, Kind, Order};
-use self::shop::{STAGGER, Shop, Step};
-use super::cut::{Cuts, From};
+use self::shop::{HoldPoint, RELEASE_SPREAD, Shop};
+use super::cut::{CutTarget, Partitioner};
 use super::observe::owners::Owners;
-use super::{folder, testbed};
-use crate::cluster::Program;
+use super::{drill_dir, testbed};
+use crate::cluster::BinaryChoice;
 use crate::load::center;
 use crate::report::Report;
 
@@ -29,9 +29,9 @@ const NODES: u8 = 3;
 const ROUND_WRITES_MAX: u32 = 46;
 const FAULTS: [Fault; 3] = [Fault::Kill, Fault::Freeze, Fault::Partition];
 /// How long a fault lasts after the takeover, so that the new owner acts before the old one returns.
-const AFTER_TAKEOVER: Duration = Duration::from_secs(3);
+const FAULT_TIME_AFTER_TAKEOVER: Duration = Duration::from_secs(3);
 /// The longest wait for a step. A debug build on a busy machine is slow.
-const WAIT: Wait = Wait::within(Duration::from_secs(240));
+const STEP_WAIT: Wait = Wait::within(Duration::from_secs(240));
 
 /// Kill, freeze and partition the owner at every step of an action, and restore a backup with open actions.
 #[derive(Debug, clap::Args)]
@@ -49,7 +49,7 @@ pub struct Args {
     #[arg(long, default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..))]
     writes: u32,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -60,42 +60,41 @@ enum Fault {
     Partition,
 }
 
-/// What the rounds share.
 struct Drill<'a> {
     cluster: &'a Cluster,
-    cuts: &'a Cuts,
-    /// An admin's API key.
-    key: &'a str,
+    cuts: &'a Partitioner,
+    admin_key: &'a str,
     shop: &'a Shop,
     clients: Clients,
     orders: Vec<Order>,
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
-    let binary = args.program.get()?;
-    let home = folder().join("actions");
+    let binary = args.program.path()?;
+    let home = drill_dir().join("actions");
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
-    let mut sdks = Command::new(holdfast_testkit::step::root().join("tests/interop/outbound/run.sh"));
+    let mut sdks = Command::new(holdfast_testkit::step::repo_root().join("tests/interop/outbound/run.sh"));
     let status = sdks.arg("mcp-failures").env("HOLDFAST_BIN", &binary).status()?;
     ensure!(status.success(), "the check with the official MCP SDKs failed");
-    let (store, cassandra) = testbed::store(1, Duration::ZERO)?;
+    let (store, cassandra) = testbed::ensure_store(1, Duration::ZERO)?;
     let cassandra = cassandra.context("the restore needs a server of its own: unset HOLDFAST_CASSANDRA")?;
-    store.prepare(&binary, true)?;
+    store.apply_schema(&binary, true)?;
     let shop = Shop::start()?;
     let file = home.join("center.toml");
-    std::fs::write(&file, shop.configuration(&center::hash(&binary)?))?;
-    let mut plan = testbed::draw(home.join("cluster"), (binary, store), NODES)?;
-    plan.apart = true;
-    let cuts = Cuts::begin(&plan)?;
-    let (guard, key) = testbed::settle(plan, &file)?;
+    std::fs::write(&file, shop.configuration(&center::password_hash(&binary)?))?;
+    let mut plan = testbed::plan_cluster(home.join("cluster"), (binary, store), NODES)?;
+    plan.has_own_group_ids = true;
+    let cuts = Partitioner::install(&plan)?;
+    let (guard, key) = testbed::start_cluster(plan, &file)?;
     let clients = Clients::sign_in(&guard.0)?;
     let mut drill =
-        Drill { cluster: &guard.0, cuts: &cuts, key: &key, shop: &shop, clients, orders: Vec::new() };
+        Drill { cluster: &guard.0, cuts: &cuts, admin_key: &key, shop: &shop, clients, orders: Vec::new() };
 
     drill.restore(&cassandra, &home.join("backup")).context("in the restore")?;
-    let mut evidence = drill.evidence()?;
+    let mut evidence = drill.take_evidence()?;
 
-    let cases: Vec<_> = Step::ALL.into_iter().flat_map(|step| FAULTS.map(|fault| (step, fault))).collect();
+    let cases: Vec<_> =
+        HoldPoint::ALL.into_iter().flat_map(|step| FAULTS.map(|fault| (step, fault))).collect();
     let writes = args.writes.div_ceil(u32::try_from(cases.len())?).min(ROUND_WRITES_MAX);
     let rounds = cases.len().max(usize::try_from(args.writes.div_ceil(writes))?);
     for (round, (step, fault)) in cases.into_iter().cycle().take(rounds).enumerate() {
@@ -104,22 +103,22 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         eprintln!("--- round {} of {rounds}: {fault:?} node {victim} at {step:?}", round + 1);
         drill.round(writes, step, fault, victim).with_context(|| format!("{fault:?} at {step:?}"))?;
     }
-    evidence.extend(drill.evidence()?);
+    evidence.extend(drill.take_evidence()?);
     // A request may have arrived late, or again after the restore.
     evidence.iter_mut().for_each(|order| order.requests = shop.requests(order.number));
 
     let mut report = Report::new("actions");
     report.headline("faults", rounds as f64, "faults");
     verdict::evaluate(&evidence, args.writes, &mut report);
-    if report.is_missed() {
+    if report.has_missed_bound() {
         std::fs::write(home.join("evidence.txt"), format!("{evidence:#?}"))?;
     }
-    report.finish(&folder(), false)?;
+    report.finish(&drill_dir(), false)?;
     Ok(report)
 }
 
 impl Drill<'_> {
-    fn round(&mut self, writes: u32, step: Step, fault: Fault, victim: u8) -> anyhow::Result<()> {
+    fn round(&mut self, writes: u32, step: HoldPoint, fault: Fault, victim: u8) -> anyhow::Result<()> {
         let others = [
             (Kind::Idempotent, writes.div_ceil(5)),
             (Kind::Failing, 4),
@@ -144,39 +143,43 @@ impl Drill<'_> {
             injected.and(results.try_for_each(|result| result))
         })?;
         self.orders.extend(orders);
-        ready::wait(self.cluster).map(drop)
+        ready::wait_until_settled(self.cluster).map(drop)
     }
 
     /// Waits until all orders are at the step, and fails their owner as they pass it.
-    fn inject(&self, orders: usize, step: Step, fault: Fault, victim: u8) -> anyhow::Result<()> {
-        WAIT.until("all orders to reach the step", || Ok((self.shop.held() >= orders).then_some(())))?;
-        if step != Step::Request {
+    fn inject(&self, orders: usize, step: HoldPoint, fault: Fault, victim: u8) -> anyhow::Result<()> {
+        STEP_WAIT
+            .until("all orders to reach the step", || Ok((self.shop.held_count() >= orders).then_some(())))?;
+        if step != HoldPoint::Request {
             self.shop.release();
-            pause(STAGGER / 2);
+            pause(RELEASE_SPREAD / 2);
         }
         let node = self.cluster.node(victim)?;
         match fault {
             Fault::Kill => node.kill()?,
-            Fault::Freeze => node.stop()?,
-            Fault::Partition => self.cuts.cut(&self.cluster.plan, victim, &[From::Peers])?,
+            Fault::Freeze => node.pause()?,
+            Fault::Partition => self.cuts.cut(&self.cluster.plan, victim, &[CutTarget::Peers])?,
         }
-        WAIT.retry("the takeover", || {
+        STEP_WAIT.retry("the takeover", || {
             let owners = self.owners(victim % NODES + 1)?;
-            ensure!(owners.all().iter().all(|owner| owner.is_some_and(|owner| owner != victim)), "not yet");
+            ensure!(
+                owners.by_shard().iter().all(|owner| owner.is_some_and(|owner| owner != victim)),
+                "not yet"
+            );
             Ok(())
         })?;
-        pause(AFTER_TAKEOVER);
+        pause(FAULT_TIME_AFTER_TAKEOVER);
         self.shop.release();
         self.cuts.heal()?;
         self.cluster.start_all()
     }
 
     fn owners(&self, asked: u8) -> anyhow::Result<Owners> {
-        WAIT.retry("the owners", || Owners::fetch(self.cluster.plan.slot(asked)?.ops(), self.key))
+        STEP_WAIT.retry("the owners", || Owners::fetch(self.cluster.plan.slot(asked)?.ops(), self.admin_key))
     }
 
     /// Takes the finished orders, and reads their journals.
-    fn evidence(&mut self) -> anyhow::Result<Vec<verdict::Evidence>> {
+    fn take_evidence(&mut self) -> anyhow::Result<Vec<verdict::Evidence>> {
         eprintln!("--- reading {} journals", self.orders.len());
         std::mem::take(&mut self.orders).iter().map(|order| order.evidence(&self.clients)).collect()
     }

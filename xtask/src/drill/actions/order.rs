@@ -5,10 +5,10 @@ use holdfast_testkit::api::{Api, Customer, items, text};
 use holdfast_testkit::cluster::control::Cluster;
 use serde_json::{Value, json};
 
-use super::WAIT;
-use super::shop::{Shop, Step};
+use super::STEP_WAIT;
+use super::shop::{HoldPoint, Shop};
 use super::verdict::Evidence;
-use crate::drill::observe::owners::shard;
+use crate::drill::observe::owners::session_shard;
 use crate::load::center::PASSWORD;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,9 +56,9 @@ impl Order {
     ) -> anyhow::Result<Self> {
         loop {
             let Customer { session, token } =
-                clients.public.create(&json!({"service": "shop", "nick": "Cleo"}), None)?;
+                clients.public.create_session(&json!({"service": "shop", "nick": "Cleo"}), None)?;
             let customer = clients.public.with_key(&token);
-            if is_wanted(shard(&session).context("an invalid session id")?) {
+            if is_wanted(session_shard(&session).context("an invalid session id")?) {
                 return Ok(Self { number: shop.new_order(), kind, session, customer });
             }
             customer.act(&session, "close", &json!({"id": "close"}))?;
@@ -69,14 +69,14 @@ impl Order {
     pub fn run(&self, clients: &Clients, shop: &Shop) -> anyhow::Result<()> {
         let steps = || {
             let proposal = self.propose(clients)?;
-            shop.pass(self.number, Step::Confirmation);
+            shop.wait_to_pass(self.number, HoldPoint::Confirmation);
             self.confirm()?;
             if self.kind != Kind::Unconfirmed {
-                shop.pass(self.number, Step::Approval);
+                shop.wait_to_pass(self.number, HoldPoint::Approval);
                 let (status, body) = self.decide(clients, shop, proposal)?;
                 ensure!(status == 200, "the decision failed: {status} {body}");
             }
-            self.wait_for(clients, "ended")?;
+            self.wait_for_step(clients, "ended")?;
             // The drill's conversations would otherwise fill the queue.
             self.customer.act(&self.session, "close", &json!({"id": "close"}))
         };
@@ -93,12 +93,12 @@ impl Order {
             Kind::Write | Kind::Unconfirmed | Kind::Unapproved | Kind::Restored => "refund",
         };
         self.write("wish", &format!("{action} {}", self.number))?;
-        self.wait_for(clients, "proposed")
+        self.wait_for_step(clients, "proposed")
     }
 
     pub fn confirm(&self) -> anyhow::Result<()> {
         // `after` shows that the customer has read the question. An owner that has just thawed may not have it.
-        let after = WAIT.until("the question", || {
+        let after = STEP_WAIT.until("the question", || {
             let page = self.customer.get(&format!("/v1/sessions/{}/events?from=0", self.session))?;
             let has_question = items(&page["events"]).iter().any(|event| event["content"].is_object());
             Ok(has_question.then(|| page["next"].clone()))
@@ -123,9 +123,9 @@ impl Order {
     }
 
     /// Waits for a step of the action, and returns its seq.
-    pub fn wait_for(&self, clients: &Clients, step: &str) -> anyhow::Result<u64> {
+    pub fn wait_for_step(&self, clients: &Clients, step: &str) -> anyhow::Result<u64> {
         let mut from = 0;
-        WAIT.until(&format!("the step `{step}`"), || {
+        STEP_WAIT.until(&format!("the step `{step}`"), || {
             let page = clients
                 .supervisor
                 .get(&format!("/v1/sessions/{}/events?from={from}&wait=5", self.session))?;

@@ -7,11 +7,10 @@ use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::Cluster as Servers;
 
 use super::order::{Clients, Kind, Order};
-use super::shop::Step;
-use super::{Drill, WAIT};
+use super::shop::HoldPoint;
+use super::{Drill, STEP_WAIT};
 
-/// The actions of each stage in the backup.
-const PER_STAGE: usize = 5;
+const ACTIONS_PER_STAGE: usize = 5;
 const SNAPSHOT: &str = "actions";
 
 impl Drill<'_> {
@@ -22,27 +21,27 @@ impl Drill<'_> {
             let order = Order::open(&self.clients, shop, Kind::Restored, |_| true)?;
             Ok((order.propose(&self.clients)?, order))
         };
-        let orders = (0..3 * PER_STAGE).map(open).collect::<anyhow::Result<Vec<_>>>()?;
+        let orders = (0..3 * ACTIONS_PER_STAGE).map(open).collect::<anyhow::Result<Vec<_>>>()?;
         let agree = |clients: &Clients, orders: &[(u64, Order)]| {
             orders.iter().try_for_each(|(proposal, order)| {
                 order.confirm()?;
                 order.decide(clients, shop, *proposal).map(drop)
             })
         };
-        orders[PER_STAGE..].iter().try_for_each(|(_, order)| order.confirm())?;
-        shop.hold_at(Step::Request);
-        agree(&self.clients, &orders[2 * PER_STAGE..])?;
-        WAIT.until("the requests", || Ok((shop.held() == PER_STAGE).then_some(())))?;
+        orders[ACTIONS_PER_STAGE..].iter().try_for_each(|(_, order)| order.confirm())?;
+        shop.hold_at(HoldPoint::Request);
+        agree(&self.clients, &orders[2 * ACTIONS_PER_STAGE..])?;
+        STEP_WAIT.until("the requests", || Ok((shop.held_count() == ACTIONS_PER_STAGE).then_some(())))?;
         let started = self.back_up(cassandra, backup)?;
         shop.release();
         agree(&self.clients, &orders)?;
-        orders.iter().try_for_each(|(_, order)| order.wait_for(&self.clients, "ended").map(drop))?;
+        orders.iter().try_for_each(|(_, order)| order.wait_for_step(&self.clients, "ended").map(drop))?;
 
         eprintln!("--- restore the backup, and confirm and approve everything again");
-        self.load(cassandra, backup, &started)?;
+        self.restore_backup(cassandra, backup, &started)?;
         self.clients = Clients::sign_in(self.cluster)?;
         agree(&self.clients, &orders)?;
-        orders.iter().try_for_each(|(_, order)| order.wait_for(&self.clients, "ended").map(drop))?;
+        orders.iter().try_for_each(|(_, order)| order.wait_for_step(&self.clients, "ended").map(drop))?;
         self.orders.extend(orders.into_iter().map(|(_, order)| order));
         Ok(())
     }
@@ -60,15 +59,15 @@ impl Drill<'_> {
     }
 
     /// Follows the runbook's steps.
-    fn load(&self, cassandra: &Servers, backup: &Path, started: &str) -> anyhow::Result<()> {
+    fn restore_backup(&self, cassandra: &Servers, backup: &Path, started: &str) -> anyhow::Result<()> {
         let plan = &self.cluster.plan;
         self.cluster.kill_all()?;
-        self.cluster.nodes().try_for_each(|node| std::fs::remove_dir_all(node.data()))?;
-        plan.store.prepare(&plan.binary, true)?;
+        self.cluster.nodes().try_for_each(|node| std::fs::remove_dir_all(node.data_dir()))?;
+        plan.store.apply_schema(&plan.binary, true)?;
         succeed(self.script(cassandra)?.arg("import").arg(backup))?;
         let holdfast = || {
             let mut command = Command::new(&plan.binary);
-            command.envs(plan.store.variables()).env("HOLDFAST_KEY", self.key);
+            command.envs(plan.store.env_vars()).env("HOLDFAST_KEY", self.admin_key);
             command.env("HOLDFAST_OPS_URL", format!("http://{}", plan.nodes[0].ops()));
             command
         };
@@ -78,9 +77,9 @@ impl Drill<'_> {
     }
 
     fn script(&self, cassandra: &Servers) -> anyhow::Result<Command> {
-        let mut script = Command::new(holdfast_testkit::step::root().join("deploy/holdfast-backup"));
+        let mut script = Command::new(holdfast_testkit::step::repo_root().join("deploy/holdfast-backup"));
         script.env("KEYSPACE", self.cluster.plan.store.keyspace());
-        script.env("DATA", cassandra.layout.node(1).join("data/data"));
+        script.env("DATA", cassandra.layout.node_folder(1).join("data/data"));
         script.env("NODETOOL", cassandra.server(1).nodetool_command()?.join(" "));
         Ok(script)
     }

@@ -12,12 +12,11 @@ use serde_json::{Value, json};
 use crate::drill::server::JsonServer;
 
 /// Released orders pass their step spread over this time, so that a fault meets each part of it.
-pub const STAGGER: Duration = Duration::from_millis(320);
+pub const RELEASE_SPREAD: Duration = Duration::from_millis(320);
 
 /// Where a round's orders wait for its fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
-    /// The bot's response.
+pub enum HoldPoint {
     Proposal,
     /// The customer's answer.
     Confirmation,
@@ -25,11 +24,10 @@ pub enum Step {
     Approval,
     /// The receiver has the request, and responds only after the takeover.
     Request,
-    /// The receiver's response.
     Response,
 }
 
-impl Step {
+impl HoldPoint {
     pub const ALL: [Self; 5] =
         [Self::Proposal, Self::Confirmation, Self::Approval, Self::Request, Self::Response];
 }
@@ -45,9 +43,9 @@ pub struct Request {
 #[derive(Default)]
 struct State {
     last_order: u32,
-    step: Option<Step>,
+    step: Option<HoldPoint>,
     /// The orders that wait at `step`, or have ended before it.
-    held: BTreeSet<u32>,
+    held_orders: BTreeSet<u32>,
     agreed: BTreeSet<u32>,
     log: BTreeMap<u32, Vec<Request>>,
 }
@@ -72,7 +70,7 @@ impl Shop {
 
     /// The contact center. Its deadlines outlast every fault.
     pub fn configuration(&self, password_hash: &str) -> String {
-        let keys = self.server.keys();
+        let keys = self.server.toml_keys();
         let action = |name, receiver, effect| {
             format!(
                 "[action.{name}]\n{receiver} = 'shop'\nunits = ['drill']\neffect = '{effect}'\nwithin = '5m'\n\
@@ -103,10 +101,10 @@ impl Shop {
     }
 
     /// From now on, orders wait at this step.
-    pub fn hold_at(&self, step: Step) {
+    pub fn hold_at(&self, step: HoldPoint) {
         let mut state = self.shared.lock();
         state.step = Some(step);
-        state.held.clear();
+        state.held_orders.clear();
     }
 
     pub fn release(&self) {
@@ -115,17 +113,17 @@ impl Shop {
     }
 
     /// The number of orders that wait, or have ended.
-    pub fn held(&self) -> usize {
-        self.shared.lock().held.len()
+    pub fn held_count(&self) -> usize {
+        self.shared.lock().held_orders.len()
     }
 
     /// Returns when the order may take this step.
-    pub fn pass(&self, order: u32, step: Step) {
+    pub fn wait_to_pass(&self, order: u32, step: HoldPoint) {
         self.shared.pass(order, step);
     }
 
     pub fn note_ended(&self, order: u32) {
-        self.shared.lock().held.insert(order);
+        self.shared.lock().held_orders.insert(order);
     }
 
     /// Call before the approval of a confirmed order is sent.
@@ -143,12 +141,12 @@ impl Shared {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn pass(&self, order: u32, step: Step) {
+    fn pass(&self, order: u32, step: HoldPoint) {
         let mut state = self.lock();
         if state.step == Some(step) {
-            state.held.insert(order);
+            state.held_orders.insert(order);
             drop(self.released.wait_while(state, |state| state.step == Some(step)));
-            pause(STAGGER * (order % 32) / 32);
+            pause(RELEASE_SPREAD * (order % 32) / 32);
         }
     }
 
@@ -159,8 +157,8 @@ impl Shared {
         let logged = Request { id: text(id).to_owned(), was_agreed: state.agreed.contains(&order) };
         state.log.entry(order).or_default().push(logged);
         drop(state);
-        self.pass(order, Step::Request);
-        self.pass(order, Step::Response);
+        self.pass(order, HoldPoint::Request);
+        self.pass(order, HoldPoint::Response);
         order
     }
 
@@ -190,7 +188,7 @@ impl Shared {
         let Some((action, Ok(order))) = wish.map(|(action, order)| (action, order.parse())) else {
             return json!({});
         };
-        self.pass(order, Step::Proposal);
+        self.pass(order, HoldPoint::Proposal);
         json!({"acts": [{"action": action, "arguments": {"order": order}}]})
     }
 }

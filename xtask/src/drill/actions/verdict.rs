@@ -6,7 +6,6 @@ use crate::report::{Bound, Report};
 
 const STARTED: &str = "proposed confirmed approved started ";
 
-/// What is known about one order.
 #[derive(Debug)]
 pub struct Evidence {
     pub number: u32,
@@ -75,17 +74,17 @@ pub fn evaluate(orders: &[Evidence], writes: u32, report: &mut Report) {
         "approved writes",
         count(|it| it.kind == Kind::Write),
         "actions",
-        Bound::Least(writes.into()),
+        Bound::AtLeast(writes.into()),
     );
     // Otherwise no fault met a running request, and the drill has shown nothing.
     report.bounded(
         "requests that were sent again",
         count(|it| it.requests.len() > 1),
         "actions",
-        Bound::Least(1.0),
+        Bound::AtLeast(1.0),
     );
     for (name, check) in VIOLATIONS {
-        report.bounded(name, count(check), "actions", Bound::Most(0.0));
+        report.bounded(name, count(check), "actions", Bound::AtMost(0.0));
     }
 }
 

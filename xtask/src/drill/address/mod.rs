@@ -7,49 +7,45 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use holdfast_testkit::cassandra::apt;
+use holdfast_testkit::cassandra::apt_install;
 use holdfast_testkit::cluster::plan::{NodeSlot, Plan};
-use holdfast_testkit::step::installed;
+use holdfast_testkit::step::is_installed;
 use holdfast_testkit::wait::{now, pause};
 
 const CONFIGURATION: &str = include_str!("haproxy.cfg");
 /// Where Debian installs HAProxy.
-const PROGRAM: &str = "/usr/sbin/haproxy";
-/// How long HAProxy may take to start.
+const HAPROXY_PATH: &str = "/usr/sbin/haproxy";
 const START_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A running HAProxy, which is killed on drop.
 pub struct Haproxy {
     process: Child,
-    /// The load balancer's address for customers.
     pub public: SocketAddr,
-    /// The load balancer's address for staff.
     pub staff: SocketAddr,
 }
 
 impl Haproxy {
     /// Starts HAProxy for the nodes of `plan`. HAProxy's configuration and log are written to `folder`.
-    pub fn open(plan: &Plan, folder: &Path) -> anyhow::Result<Self> {
-        if !installed("haproxy") && !Path::new(PROGRAM).is_file() {
-            apt(&["haproxy"]).context("the load balancer scenarios need HAProxy")?;
+    pub fn start(plan: &Plan, folder: &Path) -> anyhow::Result<Self> {
+        if !is_installed("haproxy") && !Path::new(HAPROXY_PATH).is_file() {
+            apt_install(&["haproxy"]).context("the load balancer scenarios need HAProxy")?;
         }
-        let (public, staff) = plan.one_address();
+        let (public, staff) = plan.balancer_addresses();
         let file = folder.join("haproxy.cfg");
         std::fs::write(&file, configuration(plan, (public, staff)))
             .with_context(|| format!("cannot write {}", file.display()))?;
         let log = std::fs::File::create(folder.join("haproxy.log"))?;
         let mut haproxy = Command::new("setpriv");
         // `-db` keeps HAProxy in the foreground, so that HAProxy receives SIGKILL when this process dies.
-        haproxy.args(["--pdeathsig", "KILL", PROGRAM, "-db", "-f"]).arg(&file);
+        haproxy.args(["--pdeathsig", "KILL", HAPROXY_PATH, "-db", "-f"]).arg(&file);
         haproxy.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
         let process = haproxy.spawn().context("cannot run setpriv (package util-linux)")?;
         let mut address = Self { process, public, staff };
-        address.wait(&folder.join("haproxy.log"))?;
+        address.wait_until_forwarding(&folder.join("haproxy.log"))?;
         Ok(address)
     }
 
-    /// Waits until both ports forward requests to a node.
-    fn wait(&mut self, log: &Path) -> anyhow::Result<()> {
+    fn wait_until_forwarding(&mut self, log: &Path) -> anyhow::Result<()> {
         let began = now();
         let probe = |address| holdfast_testkit::http::probe(address, "/openapi.json", None);
         while [self.public, self.staff].into_iter().any(|address| probe(address).is_err()) {
@@ -93,10 +89,10 @@ mod tests {
 
     #[test]
     fn customers_and_staff_prefer_different_nodes() {
-        let store = Store::at("127.0.0.1:9042".to_owned(), 1, "somewhere");
+        let store = Store::on_servers("127.0.0.1:9042".to_owned(), 1, "somewhere");
         let plan =
             Plan::allocate("a-folder".into(), ("holdfast".into(), store), 3).expect("expected free ports");
-        let text = configuration(&plan, plan.one_address());
+        let text = configuration(&plan, plan.balancer_addresses());
         assert!(!text.contains('%'), "{text}");
         let first = |name: &str| {
             let lines = text.lines().skip_while(|line| *line != format!("listen {name}"));

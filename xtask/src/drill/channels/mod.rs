@@ -17,22 +17,20 @@ use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
-use super::{folder, testbed};
-use crate::cluster::Program;
+use super::{drill_dir, testbed};
+use crate::cluster::BinaryChoice;
 use crate::providers::Simulator;
 use crate::report::{Bound, Report};
-use traffic::{Sent, Traffic};
+use traffic::{SentTexts, Traffic};
 use verdict::Evidence;
 
 const NODES: u8 = 3;
 /// The time that the cluster runs undisturbed between two kills.
-const CALM: Duration = Duration::from_secs(15);
-/// How long a killed node stays down.
-const DOWN: Duration = Duration::from_secs(5);
+const KILL_INTERVAL: Duration = Duration::from_secs(15);
+const DOWNTIME: Duration = Duration::from_secs(5);
 /// The longest wait for deliveries to finish after the faults have ended.
-const DRAIN: Duration = Duration::from_secs(600);
-/// The event types that the consumer subscribes to.
-const EVENTS: [&str; 4] = ["created", "message", "closed", "stopped"];
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(600);
+const SUBSCRIBED_EVENTS: [&str; 4] = ["created", "message", "closed", "stopped"];
 /// The probability of each fault, per request.
 const PROVIDER_FAULTS: [(&str, f64); 13] = [
     ("throttle", 0.05),
@@ -74,22 +72,23 @@ pub struct Args {
     #[arg(long, default_value_t = 1)]
     seed: u64,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
-    let binary = args.program.get()?;
-    let home = folder().join("channels");
-    let simulator = Simulator::start(&args.program.simulator()?, 0, args.seed)?;
+    let binary = args.program.path()?;
+    let home = drill_dir().join("channels");
+    let simulator = Simulator::start(&args.program.simulator_path()?, 0, args.seed)?;
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
     let length = Duration::from_secs(u64::from(args.minutes) * 60);
-    let (store, _cassandra) = testbed::store(1, length)?;
-    store.prepare(&binary, true)?;
+    let (store, _cassandra) = testbed::ensure_store(1, length)?;
+    store.apply_schema(&binary, true)?;
     let file = home.join("center.toml");
     let key = write_center(&binary, &simulator, &file)?;
-    let (guard, _) = testbed::settle(testbed::draw(home.join("cluster"), (binary, store), NODES)?, &file)?;
+    let (guard, _) =
+        testbed::start_cluster(testbed::plan_cluster(home.join("cluster"), (binary, store), NODES)?, &file)?;
     let nodes = &guard.0.plan.nodes;
-    simulator.connect(nodes.iter().map(|node| node.public()))?;
+    simulator.set_webhook_targets(nodes.iter().map(|node| node.public()))?;
     let staff = Api::staff(&guard.0.plan, &key);
 
     let listed = simulator.json("channels", None)?;
@@ -102,29 +101,29 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         set_faults(&simulator, &channels, 0.0).map(|()| kills)
     })?;
 
-    let evidence = collect(&simulator, &staff, &channels, sent)?;
+    let evidence = collect_evidence(&simulator, &staff, &channels, sent)?;
     let mut report = Report::new("channels");
-    report.bounded("nodes killed", f64::from(kills), "kills", Bound::Least(1.0));
+    report.bounded("nodes killed", f64::from(kills), "kills", Bound::AtLeast(1.0));
     verdict::evaluate(&evidence, &mut report);
     let faults = simulator.json("faults", None)?;
     let injected = items(&faults["faults"]).iter().filter_map(|fault| fault["occurred"].as_f64()).sum();
     report.headline("provider and consumer faults", injected, "faults");
-    if report.is_missed() {
+    if report.has_missed_bound() {
         std::fs::write(home.join("evidence.json"), evidence.json().to_string())?;
     }
-    report.finish(&folder(), false)?;
+    report.finish(&drill_dir(), false)?;
     Ok(report)
 }
 
 /// Writes the configuration, and returns the API key that the drill uses to reply to customers.
 fn write_center(binary: &Path, simulator: &Simulator, file: &Path) -> anyhow::Result<String> {
     let (key, hash) = key::generate(binary)?;
-    let mut config = Config::of("drill");
+    let mut config = Config::for_unit("drill");
     config.unit("Drill").queue("drill", "limit = 100000").service("inbox", "drill", "async = true");
     let mut center = config.key("desk", &["supervisor"], &hash).text();
-    center.push_str(&simulator.text("config?service=inbox", None)?);
-    center.push_str(&simulator.text("config/consumer", None)?);
-    writeln!(center, "events = {}\naudience = \"staff\"", json!(EVENTS))?;
+    center.push_str(&simulator.request_text("config?service=inbox", None)?);
+    center.push_str(&simulator.request_text("config/consumer", None)?);
+    writeln!(center, "events = {}\naudience = \"staff\"", json!(SUBSCRIBED_EVENTS))?;
     std::fs::write(file, center)?;
     Ok(key)
 }
@@ -139,7 +138,7 @@ fn set_faults(simulator: &Simulator, channels: &[&str], scale: f64) -> anyhow::R
 fn kill_nodes(cluster: &Cluster, traffic: &Traffic<'_>, length: Duration) -> anyhow::Result<u32> {
     let (began, mut kills) = (now(), 0);
     for number in (1..=NODES).cycle() {
-        pause(CALM);
+        pause(KILL_INTERVAL);
         if began.elapsed() >= length || traffic.is_stopped() {
             break;
         }
@@ -150,16 +149,21 @@ fn kill_nodes(cluster: &Cluster, traffic: &Traffic<'_>, length: Duration) -> any
         eprintln!("--- {elapsed} of {total} s, {written} messages in, {replies} out: kill node {number}");
         cluster.node(number)?.kill()?;
         kills += 1;
-        pause(DOWN);
+        pause(DOWNTIME);
         cluster.start(number)?;
-        ready::at_work(cluster)?;
+        ready::wait_until_serving(cluster)?;
     }
     Ok(kills)
 }
 
 /// Waits until every conversation has stopped and the webhook consumer has been notified. Then collects the
 /// journals, and the messages that the phones and the consumer received.
-fn collect(simulator: &Simulator, staff: &Api, channels: &[&str], sent: Sent) -> anyhow::Result<Evidence> {
+fn collect_evidence(
+    simulator: &Simulator,
+    staff: &Api,
+    channels: &[&str],
+    sent: SentTexts,
+) -> anyhow::Result<Evidence> {
     let began = now();
     let sessions = staff.sessions("")?;
     let consumer = loop {
@@ -168,15 +172,15 @@ fn collect(simulator: &Simulator, staff: &Api, channels: &[&str], sent: Sent) ->
         let stopped: Vec<_> = bodies.filter(|data| data["event"]["type"] == "stopped").collect();
         let waiting =
             sessions.iter().filter(|own| !stopped.iter().any(|data| data["session"] == **own)).count();
-        if waiting == 0 || began.elapsed() > DRAIN {
+        if waiting == 0 || began.elapsed() > DRAIN_TIMEOUT {
             break requests;
         }
         eprintln!("    {waiting} of {} conversations still have deliveries", sessions.len());
         pause(Duration::from_secs(5));
     };
-    simulator.text("receipts", Some(&Value::Null))?;
+    simulator.request_text("receipts", Some(&Value::Null))?;
     eprintln!("--- comparing {} conversations with the phones and the consumer", sessions.len());
-    let mut evidence = Evidence { sent, consumer, ..Evidence::default() };
+    let mut evidence = Evidence { sent, consumer_requests: consumer, ..Evidence::default() };
     for session in sessions.into_iter().rev() {
         let events = staff.transcript(&session)?;
         evidence.journals.push((session, events));
@@ -184,9 +188,9 @@ fn collect(simulator: &Simulator, staff: &Api, channels: &[&str], sent: Sent) ->
     for channel in channels {
         evidence.undelivered.extend(staff.sessions(&format!("&undelivered={channel}"))?);
     }
-    evidence.follow_ups.extend(staff.listed("/v1/follow-ups?limit=100", "entries")?);
-    for phone in evidence.sent.phones.keys() {
-        evidence.received.insert(phone.clone(), received_words(simulator, phone)?);
+    evidence.follow_ups.extend(staff.listed_sessions("/v1/follow-ups?limit=100", "entries")?);
+    for phone in evidence.sent.by_phone.keys() {
+        evidence.received_by_phone.insert(phone.clone(), received_words(simulator, phone)?);
     }
     evidence.rejections = items(&simulator.json("rejections", None)?["rejections"]).to_vec();
     Ok(evidence)

@@ -15,19 +15,16 @@ use serde_json::json;
 use crate::providers::Simulator;
 
 /// A conversation is closed after this many replies, so that messages race with the close.
-const PER_CONVERSATION: usize = 6;
+const REPLIES_PER_SESSION: usize = 6;
 /// Each simulated customer is replaced after this many messages, so that new threads also start during
 /// faults.
-const PER_PHONE: u32 = 18;
-/// A conversation is also closed after this much silence.
-const SILENCE: Duration = Duration::from_secs(10);
+const MESSAGES_PER_PHONE: u32 = 18;
+const CLOSE_AFTER_SILENCE: Duration = Duration::from_secs(10);
 
-/// What the customers and the replying program did.
 #[derive(Default)]
-pub struct Sent {
+pub struct SentTexts {
     /// The texts of each phone (`CHANNEL/NUMBER`) in order, and whether they were acknowledged.
-    pub phones: BTreeMap<String, Vec<(String, bool)>>,
-    /// The acknowledged replies.
+    pub by_phone: BTreeMap<String, Vec<(String, bool)>>,
     pub replies: Vec<String>,
 }
 
@@ -59,20 +56,20 @@ impl<'a> Traffic<'a> {
         channels: &[&str],
         customers: u32,
         disturb: impl FnOnce() -> anyhow::Result<T>,
-    ) -> anyhow::Result<(T, Sent)> {
+    ) -> anyhow::Result<(T, SentTexts)> {
         std::thread::scope(|scope| {
-            let desk = scope.spawn(|| self.stop_on_error(self.desk()));
+            let desk = scope.spawn(|| self.stop_on_error(self.run_replier()));
             let seats = channels.iter().flat_map(|channel| (0..customers).map(move |_| *channel));
             let writers: Vec<_> = seats
-                .map(|channel| scope.spawn(move || self.stop_on_error(self.customers(channel))))
+                .map(|channel| scope.spawn(move || self.stop_on_error(self.run_customers(channel))))
                 .collect();
             let result = disturb();
             self.stopped.store(true, Relaxed);
             let phones: Vec<_> = writers.into_iter().map(join).collect();
             self.customers_done.store(true, Relaxed);
-            let mut sent = Sent { replies: join(desk)?, ..Sent::default() };
+            let mut sent = SentTexts { replies: join(desk)?, ..SentTexts::default() };
             for written in phones {
-                sent.phones.extend(written?.phones);
+                sent.by_phone.extend(written?.by_phone);
             }
             Ok((result?, sent))
         })
@@ -83,17 +80,17 @@ impl<'a> Traffic<'a> {
     }
 
     /// Simulates customers on one channel, one after another.
-    fn customers(&self, channel: &str) -> anyhow::Result<Sent> {
-        let mut sent = Sent::default();
+    fn run_customers(&self, channel: &str) -> anyhow::Result<SentTexts> {
+        let mut sent = SentTexts::default();
         while !self.is_stopped() {
             let phone = format!("{channel}/{}", self.last_phone.fetch_add(1, Relaxed) + 1);
-            for number in (1..=PER_PHONE).take_while(|_| !self.is_stopped()) {
+            for number in (1..=MESSAGES_PER_PHONE).take_while(|_| !self.is_stopped()) {
                 let word = format!("in:{phone}:{number}");
                 let action = json!({"type": "text", "text": word});
                 let answer = self.simulator.request(&format!("phones/{phone}"), Some(&action))?;
                 // 502 means that the provider gave up.
                 ensure!(matches!(answer.status, 200 | 502), "{word}: {} {}", answer.status, answer.body);
-                sent.phones.entry(phone.clone()).or_default().push((word, answer.status == 200));
+                sent.by_phone.entry(phone.clone()).or_default().push((word, answer.status == 200));
                 self.written.fetch_add(1, Relaxed);
                 pause(Duration::from_secs(1));
             }
@@ -102,7 +99,7 @@ impl<'a> Traffic<'a> {
     }
 
     /// Serves each conversation that appears in the records, until the customers are done.
-    fn desk(&self) -> anyhow::Result<Vec<String>> {
+    fn run_replier(&self) -> anyhow::Result<Vec<String>> {
         std::thread::scope(|scope| {
             let mut known = BTreeSet::new();
             let mut serving = Vec::new();
@@ -132,7 +129,7 @@ impl<'a> Traffic<'a> {
         let mut replies = Vec::new();
         let mut from = 0;
         let mut last_message = now();
-        while replies.len() < PER_CONVERSATION && last_message.elapsed() < SILENCE {
+        while replies.len() < REPLIES_PER_SESSION && last_message.elapsed() < CLOSE_AFTER_SILENCE {
             let page = self.staff.get(&format!("/v1/sessions/{session}/events?from={from}&wait=2"))?;
             from = page["next"].as_u64().context("a page of events has no `next`")?;
             for event in items(&page["events"]) {

@@ -5,28 +5,26 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_testkit::api::text;
 use serde_json::{Value, json};
 
-use super::EVENTS;
-use super::traffic::Sent;
+use super::SUBSCRIBED_EVENTS;
+use super::traffic::SentTexts;
 use crate::report::{Bound, Report};
 
-/// How many violations of one kind are printed.
-const SHOWN: usize = 5;
+const SHOWN_VIOLATIONS_MAX: usize = 5;
 /// The faults fail about 2% of the replies. Without this bound, failing all of them would pass.
-const DELIVERED_PERCENT: f64 = 95.0;
+const DELIVERED_PERCENT_MIN: f64 = 95.0;
 
 #[derive(Default)]
 pub struct Evidence {
-    pub sent: Sent,
+    pub sent: SentTexts,
     /// Each conversation's events, oldest conversation first.
     pub journals: Vec<(String, Vec<Value>)>,
-    /// The words that each phone received, in order.
-    pub received: BTreeMap<String, Vec<String>>,
+    pub received_by_phone: BTreeMap<String, Vec<String>>,
     /// The conversations that `undelivered=` lists.
     pub undelivered: BTreeSet<String>,
     /// The conversations under Needs follow-up.
     pub follow_ups: BTreeSet<String>,
     /// The consumer's requests, as `id` and `body`.
-    pub consumer: Vec<Value>,
+    pub consumer_requests: Vec<Value>,
     /// The requests that a provider found invalid.
     pub rejections: Vec<Value>,
 }
@@ -34,14 +32,13 @@ pub struct Evidence {
 impl Evidence {
     pub fn json(&self) -> Value {
         json!({
-            "sent": self.sent.phones, "replies": self.sent.replies, "journals": self.journals,
-            "received": self.received, "consumer": self.consumer, "rejections": self.rejections,
+            "sent": self.sent.by_phone, "replies": self.sent.replies, "journals": self.journals,
+            "received": self.received_by_phone, "consumer": self.consumer_requests, "rejections": self.rejections,
             "undelivered": self.undelivered, "follow_ups": self.follow_ups,
         })
     }
 
-    /// The positions of each text among all stored messages.
-    fn stored(&self) -> BTreeMap<&str, Vec<usize>> {
+    fn stored_positions(&self) -> BTreeMap<&str, Vec<usize>> {
         let mut stored = BTreeMap::<_, Vec<_>>::new();
         let events = self.journals.iter().flat_map(|(_, events)| events);
         for (position, event) in
@@ -58,7 +55,6 @@ fn is_echo(event: &Value) -> bool {
     event["external"] == true
 }
 
-/// Checks the messages of both directions.
 pub fn check_messages(evidence: &Evidence, report: &mut Report) {
     inbound(evidence, report);
     outbound(evidence, report);
@@ -67,7 +63,7 @@ pub fn check_messages(evidence: &Evidence, report: &mut Report) {
 pub fn evaluate(evidence: &Evidence, report: &mut Report) {
     check_messages(evidence, report);
     consumer(evidence, report);
-    late_events(evidence, report);
+    check_late_events(evidence, report);
     // Duplicates and delayed replies use up WeChat's quota earlier than the session can know. Such a reply
     // must be marked as failed, like any other.
     let invalid = evidence.rejections.iter().map(Value::to_string).filter(|reason| !reason.contains("quota"));
@@ -76,15 +72,16 @@ pub fn evaluate(evidence: &Evidence, report: &mut Report) {
 
 fn expect_none(report: &mut Report, name: &str, violations: Vec<String>) {
     if !violations.is_empty() {
-        report.note(format!("{name}: {}", violations[..violations.len().min(SHOWN)].join("; ")));
+        report
+            .note(format!("{name}: {}", violations[..violations.len().min(SHOWN_VIOLATIONS_MAX)].join("; ")));
     }
-    report.bounded(name, violations.len() as f64, "", Bound::Most(0.0));
+    report.bounded(name, violations.len() as f64, "", Bound::AtMost(0.0));
 }
 
 fn inbound(evidence: &Evidence, report: &mut Report) {
-    let stored = evidence.stored();
+    let stored = evidence.stored_positions();
     let positions = |word: &str| stored.get(word).map_or(&[][..], Vec::as_slice);
-    let inbound = evidence.sent.phones.values().flatten();
+    let inbound = evidence.sent.by_phone.values().flatten();
     let all = inbound.clone().map(|(word, acknowledged)| (word, *acknowledged));
     let all = all.chain(evidence.sent.replies.iter().map(|word| (word, true)));
     let lost = all.clone().filter(|(word, acknowledged)| *acknowledged && positions(word).is_empty());
@@ -96,10 +93,10 @@ fn inbound(evidence: &Evidence, report: &mut Report) {
             .filter_map(|(word, _)| positions(word).first())
             .is_sorted()
     };
-    let reordered = evidence.sent.phones.iter().filter(|(_, words)| !is_ordered(words));
+    let reordered = evidence.sent.by_phone.iter().filter(|(_, words)| !is_ordered(words));
     let acknowledged = inbound.clone().filter(|(_, acknowledged)| *acknowledged).count();
     report.headline("conversations", evidence.journals.len() as f64, "chats");
-    report.bounded("inbound, acknowledged", acknowledged as f64, "msgs", Bound::Least(1.0));
+    report.bounded("inbound, acknowledged", acknowledged as f64, "msgs", Bound::AtLeast(1.0));
     report.headline("inbound, given up by the provider", (inbound.count() - acknowledged) as f64, "msgs");
     expect_none(
         report,
@@ -117,8 +114,7 @@ fn inbound(evidence: &Evidence, report: &mut Report) {
 /// A reply, as the journal and the phone have it.
 struct Reply<'a> {
     word: &'a str,
-    /// Its positions on the phone.
-    arrivals: Vec<usize>,
+    arrival_positions: Vec<usize>,
     is_sent: bool,
     is_failed: bool,
     is_possibly_duplicated: bool,
@@ -130,7 +126,7 @@ fn replies<'a>(evidence: &Evidence, events: &'a [Value]) -> Vec<Reply<'a>> {
     let reply = |message: &'a Value| {
         let word = text(&message["text"]);
         let (phone, _) = word.strip_prefix("out:")?.rsplit_once(':')?;
-        let received = evidence.received.get(phone).into_iter().flatten().enumerate();
+        let received = evidence.received_by_phone.get(phone).into_iter().flatten().enumerate();
         let is_marked = |field: &str, value: Value| {
             events.iter().any(|event| event["of"] == message["seq"] && event[field] == value)
         };
@@ -138,7 +134,10 @@ fn replies<'a>(evidence: &Evidence, events: &'a [Value]) -> Vec<Reply<'a>> {
         let own = events.iter().rev().filter(|event| event["of"] == message["seq"]);
         Some(Reply {
             word,
-            arrivals: received.filter(|(_, own)| *own == word).map(|(position, _)| position).collect(),
+            arrival_positions: received
+                .filter(|(_, own)| *own == word)
+                .map(|(position, _)| position)
+                .collect(),
             is_sent: is_marked("outcome", json!("sent")),
             is_failed: own.take_while(|event| event["type"] != "resend_requested").any(is_failure),
             is_resent: is_marked("type", json!("resend_requested")),
@@ -154,7 +153,7 @@ fn outbound(evidence: &Evidence, report: &mut Report) {
     for (session, events) in &evidence.journals {
         let replies = replies(evidence, events);
         let in_turn = replies.iter().filter(|reply| !reply.is_resent);
-        if !in_turn.filter_map(|reply| reply.arrivals.first()).is_sorted() {
+        if !in_turn.filter_map(|reply| reply.arrival_positions.first()).is_sorted() {
             reordered.push(session.clone());
         }
         all.extend(replies);
@@ -163,30 +162,30 @@ fn outbound(evidence: &Evidence, report: &mut Report) {
         all.iter().filter(|reply| matches(reply)).map(|reply| reply.word.to_owned()).collect()
     };
     let count = |matches: fn(&Reply<'_>) -> bool| select(matches).len() as f64;
-    let delivered = 100.0 * count(|reply| !reply.arrivals.is_empty()) / all.len().max(1) as f64;
+    let delivered = 100.0 * count(|reply| !reply.arrival_positions.is_empty()) / all.len().max(1) as f64;
     report.headline("outbound", all.len() as f64, "msgs");
-    report.bounded("outbound, delivered", delivered, "%", Bound::Least(DELIVERED_PERCENT));
+    report.bounded("outbound, delivered", delivered, "%", Bound::AtLeast(DELIVERED_PERCENT_MIN));
     report.headline("outbound, marked failed", count(|reply| reply.is_failed), "msgs");
     report.headline(
         "outbound, marked possibly duplicated",
         count(|reply| reply.is_possibly_duplicated),
         "msgs",
     );
-    report.headline("outbound, really duplicated", count(|reply| reply.arrivals.len() > 1), "msgs");
+    report.headline("outbound, really duplicated", count(|reply| reply.arrival_positions.len() > 1), "msgs");
     report.headline("outbound, resent after an error in a receipt", count(|reply| reply.is_resent), "msgs");
     expect_none(report, "replies without an outcome", select(|reply| !reply.is_sent && !reply.is_failed));
     expect_none(
         report,
         "replies lost without a mark",
-        select(|reply| reply.arrivals.is_empty() && !reply.is_failed),
+        select(|reply| reply.arrival_positions.is_empty() && !reply.is_failed),
     );
-    let unmarked = select(|reply| reply.arrivals.len() > 1 && !reply.is_possibly_duplicated);
+    let unmarked = select(|reply| reply.arrival_positions.len() > 1 && !reply.is_possibly_duplicated);
     expect_none(report, "replies duplicated without a mark", unmarked);
     expect_none(report, "conversations whose replies are reordered", reordered);
 }
 
 /// Checks that late receipts and echoes reached their conversations, and that staff can find every failure.
-fn late_events(evidence: &Evidence, report: &mut Report) {
+fn check_late_events(evidence: &Evidence, report: &mut Report) {
     let mut late_failures = 0_u32;
     let mut echoes = Vec::new();
     let mut unlisted = Vec::new();
@@ -196,7 +195,7 @@ fn late_events(evidence: &Evidence, report: &mut Report) {
         echoes.extend(
             events.iter().filter(|event| is_echo(event)).map(|event| text(&event["text"]).to_owned()),
         );
-        let has_loss = replies(evidence, events).iter().any(|reply| reply.arrivals.is_empty());
+        let has_loss = replies(evidence, events).iter().any(|reply| reply.arrival_positions.is_empty());
         if has_loss && !(evidence.undelivered.contains(session) && evidence.follow_ups.contains(session)) {
             unlisted.push(session.clone());
         }
@@ -210,7 +209,7 @@ fn consumer(evidence: &Evidence, report: &mut Report) {
     let mut known = BTreeMap::new();
     let mut changed = Vec::new();
     let mut kept = BTreeMap::<&str, Vec<&Value>>::new();
-    for request in &evidence.consumer {
+    for request in &evidence.consumer_requests {
         let id = text(&request["id"]);
         let body = &request["body"];
         match known.insert(id, body) {
@@ -222,7 +221,7 @@ fn consumer(evidence: &Evidence, report: &mut Report) {
     let mut different = Vec::new();
     for (session, events) in &evidence.journals {
         let subscribed: Vec<_> =
-            events.iter().filter(|event| EVENTS.contains(&text(&event["type"]))).collect();
+            events.iter().filter(|event| SUBSCRIBED_EVENTS.contains(&text(&event["type"]))).collect();
         let has_stopped = subscribed.iter().any(|event| event["type"] == "stopped");
         if kept.remove(session.as_str()) != Some(subscribed) || !has_stopped {
             different.push(session.clone());
@@ -230,7 +229,11 @@ fn consumer(evidence: &Evidence, report: &mut Report) {
     }
     different.extend(kept.into_keys().map(str::to_owned));
     report.headline("consumer, events", known.len() as f64, "events");
-    report.headline("consumer, duplicates dropped", (evidence.consumer.len() - known.len()) as f64, "events");
+    report.headline(
+        "consumer, duplicates dropped",
+        (evidence.consumer_requests.len() - known.len()) as f64,
+        "events",
+    );
     expect_none(report, "webhook retries with another body", changed);
     expect_none(report, "conversations that the consumer has incompletely or differently", different);
 }
@@ -253,13 +256,13 @@ mod tests {
         let phones =
             [("x/1".to_owned(), vec![("in:x/1:1".to_owned(), true), ("in:x/1:2".to_owned(), true)])].into();
         Evidence {
-            sent: Sent { phones, replies: vec!["out:x/1:1".to_owned()] },
-            received: [(
+            sent: SentTexts { by_phone: phones, replies: vec!["out:x/1:1".to_owned()] },
+            received_by_phone: [(
                 "x/1".to_owned(),
                 ["out:x/1:1", "out:x/1:2", "out:x/1:2"].map(String::from).to_vec(),
             )]
             .into(),
-            consumer: [0, 1, 1, 2, 3, 6].map(request).to_vec(),
+            consumer_requests: [0, 1, 1, 2, 3, 6].map(request).to_vec(),
             journals: vec![("s".to_owned(), events)],
             rejections: Vec::new(),
             undelivered: BTreeSet::new(),
@@ -272,21 +275,21 @@ mod tests {
         let mut report = Report::new("test");
         change(&mut evidence);
         evaluate(&evidence, &mut report);
-        !report.is_missed()
+        !report.has_missed_bound()
     }
 
     #[test]
     fn marked_duplicates_pass_and_every_violation_fails() {
         assert!(passes(|_| {}));
         let violations: [fn(&mut Evidence); 8] = [
-            |evidence| evidence.sent.phones.get_mut("x/1").unwrap().push(("in:x/1:3".to_owned(), true)),
-            |evidence| evidence.sent.phones.get_mut("x/1").unwrap().reverse(),
-            |evidence| evidence.received.get_mut("x/1").unwrap().push("out:x/1:1".to_owned()),
-            |evidence| evidence.received.get_mut("x/1").unwrap().reverse(),
-            |evidence| evidence.received.get_mut("x/1").unwrap().truncate(1),
+            |evidence| evidence.sent.by_phone.get_mut("x/1").unwrap().push(("in:x/1:3".to_owned(), true)),
+            |evidence| evidence.sent.by_phone.get_mut("x/1").unwrap().reverse(),
+            |evidence| evidence.received_by_phone.get_mut("x/1").unwrap().push("out:x/1:1".to_owned()),
+            |evidence| evidence.received_by_phone.get_mut("x/1").unwrap().reverse(),
+            |evidence| evidence.received_by_phone.get_mut("x/1").unwrap().truncate(1),
             |evidence| evidence.journals[0].1[4]["outcome"] = json!("retrying"),
-            |evidence| evidence.consumer.truncate(5),
-            |evidence| evidence.consumer.swap(0, 1),
+            |evidence| evidence.consumer_requests.truncate(5),
+            |evidence| evidence.consumer_requests.swap(0, 1),
         ];
         assert_eq!(violations.map(passes), [false; 8]);
     }
@@ -294,13 +297,13 @@ mod tests {
     #[test]
     fn a_lost_reply_must_be_listed() {
         let mut evidence = correct();
-        evidence.received.clear();
+        evidence.received_by_phone.clear();
         evidence.undelivered.insert("s".to_owned());
         for is_listed in [false, true] {
             evidence.follow_ups.extend(is_listed.then(|| "s".to_owned()));
             let mut report = Report::new("test");
-            late_events(&evidence, &mut report);
-            assert_eq!(report.is_missed(), !is_listed);
+            check_late_events(&evidence, &mut report);
+            assert_eq!(report.has_missed_bound(), !is_listed);
         }
     }
 }

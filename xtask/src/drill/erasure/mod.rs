@@ -18,15 +18,15 @@ use holdfast_testkit::wait::{Wait, now};
 use serde_json::{Value, json};
 
 use super::reports::{expect_none, start, write_center};
-use super::{folder, testbed};
-use crate::cluster::Program;
+use super::{drill_dir, testbed};
+use crate::cluster::BinaryChoice;
 use crate::report::Report;
-use people::{BYSTANDER, HELD, People, VICTIM};
+use people::{BYSTANDER_WORD, HELD_CANARY, People, VICTIM_CANARIES};
 
 /// The longest wait for reports, search or the erasure.
-const PATIENCE: Duration = Duration::from_secs(300);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(300);
 /// The report metrics that stay the same when an open conversation is ended.
-const METRICS: [&str; 4] = ["started", "answered", "customer_messages", "agent_messages"];
+const STABLE_METRICS: [&str; 4] = ["started", "answered", "customer_messages", "agent_messages"];
 
 /// Kill nodes while a contact is being erased, and verify the erasure.
 #[derive(Debug, clap::Args)]
@@ -46,10 +46,9 @@ pub struct Args {
     #[arg(long)]
     embedded: bool,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
-/// The running cluster, and an admin's access to it.
 struct Drill<'a> {
     cluster: &'a Cluster,
     home: &'a Path,
@@ -59,58 +58,61 @@ struct Drill<'a> {
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let began = now();
-    let binary = args.program.get()?;
-    let home = folder().join("erasure");
+    let binary = args.program.path()?;
+    let home = drill_dir().join("erasure");
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
     let (store, _cassandra) =
-        if args.embedded { (Store::embedded(), None) } else { testbed::store(1, PATIENCE)? };
+        if args.embedded { (Store::embedded(), None) } else { testbed::ensure_store(1, WAIT_TIMEOUT)? };
     let file = home.join("center.toml");
     let key = write_center(&binary, &file)?;
     std::fs::write(&file, std::fs::read_to_string(&file)? + people::CONFIGURATION)?;
-    let guard = start(&home, (binary, store), &file)?;
+    let guard = start(&home, binary, store, &file)?;
     let cluster = &guard.0;
     let admin = Api::staff(&cluster.plan, &key);
     let drill = Drill { cluster, home: &home, key: &key, admin };
 
     let mut report = Report::new("erasure");
-    let people = People::converse(&drill, args.conversations)?;
+    let people = People::create_sessions(&drill, args.conversations)?;
     drill.wait_for_search(&people)?;
     eprintln!("--- find the canaries before the erasure");
-    let absent: Vec<_> =
-        places::scan(&drill, &VICTIM)?.into_iter().filter(|place| place.is_expected_but_absent()).collect();
+    let absent: Vec<_> = places::scan(&drill, &VICTIM_CANARIES)?
+        .into_iter()
+        .filter(|place| place.is_expected_but_absent())
+        .collect();
     expect_none(&mut report, "places without a canary before the erasure", &places::names(&absent));
 
-    let hold = drill.change("/v1/admin/holds", &json!({"session": people.held, "reference": "case-1"}))?;
+    let hold =
+        drill.post_with_retry("/v1/admin/holds", &json!({"session": people.held, "reference": "case-1"}))?;
     let erasure = request::erase(&drill, &people, &mut report)?;
     request::verify_certificate(&drill, &erasure, &mut report)?;
-    drill.check_others(&people, &mut report)?;
-    drill.check_gone("the contact's canaries", &VICTIM, &mut report)?;
+    drill.check_side_effects(&people, &mut report)?;
+    drill.check_canaries_gone("the contact's canaries", &VICTIM_CANARIES, &mut report)?;
     let held = drill.transcript(&people.held)?;
-    ensure!(held.body.contains(HELD), "the held conversation has lost its text: {}", held.body);
+    ensure!(held.body.contains(HELD_CANARY), "the held conversation has lost its text: {}", held.body);
 
     eprintln!("--- release the hold");
-    request::release(&drill, text(&hold["hold"]["id"]), &erasure)?;
+    request::release_hold(&drill, text(&hold["hold"]["id"]), &erasure)?;
     request::verify_certificate(&drill, &erasure, &mut report)?;
-    drill.check_gone("the released conversation's canary", &[HELD], &mut report)?;
+    drill.check_canaries_gone("the released conversation's canary", &[HELD_CANARY], &mut report)?;
     report.headline("duration", began.elapsed().as_secs_f64(), "s");
-    report.finish(&folder(), false)?;
+    report.finish(&drill_dir(), false)?;
     Ok(report)
 }
 
 /// Polls until `check` returns `None`. On a timeout, fails with the last message that `check` returned.
 pub(super) fn wait_until(mut check: impl FnMut() -> anyhow::Result<Option<String>>) -> anyhow::Result<()> {
     let missing = || Ok(check()?.map_or(Ok(()), |missing| Err(anyhow::Error::msg(missing))));
-    Wait::within(PATIENCE).every(250).poll("the drill's next step", missing)
+    Wait::within(WAIT_TIMEOUT).every(250).poll("the drill's next step", missing)
 }
 
 impl Drill<'_> {
     /// A POST that is retried with one idempotency key.
-    fn change(&self, path: &str, body: &Value) -> anyhow::Result<Value> {
-        self.admin.post_once(path, body, Some(&format!("erasure-drill{}", path.replace('/', "-"))))
+    fn post_with_retry(&self, path: &str, body: &Value) -> anyhow::Result<Value> {
+        self.admin.post_idempotent(path, body, Some(&format!("erasure-drill{}", path.replace('/', "-"))))
     }
 
     /// Runs the program against the first node, and returns its output.
-    fn command(&self, arguments: &[&str]) -> anyhow::Result<String> {
+    fn run_cli(&self, arguments: &[&str]) -> anyhow::Result<String> {
         let plan = &self.cluster.plan;
         let mut command = Command::new(&plan.binary);
         command.args(arguments).current_dir(self.home).env("HOLDFAST_KEY", self.key);
@@ -124,18 +126,19 @@ impl Drill<'_> {
         self.admin.call("GET", &format!("/v1/records/{session}/transcript"), (&[], None))
     }
 
-    fn totals(&self, [from, to]: &[String; 2]) -> anyhow::Result<[Value; METRICS.len()]> {
+    fn totals(&self, [from, to]: &[String; 2]) -> anyhow::Result<[Value; STABLE_METRICS.len()]> {
         let report = self.admin.get(&format!("/v1/statistics?from={from}&to={to}&zone=UTC&of=service"))?;
-        Ok(METRICS.map(|metric| report["total"]["metrics"][metric].clone()))
+        Ok(STABLE_METRICS.map(|metric| report["total"]["metrics"][metric].clone()))
     }
 
     /// Waits until the report's totals equal the drill's own counts, and returns them.
-    fn wait_for_totals(&self, people: &People) -> anyhow::Result<[Value; METRICS.len()]> {
+    fn wait_for_totals(&self, people: &People) -> anyhow::Result<[Value; STABLE_METRICS.len()]> {
         let all = people.count();
         let expected = [all, people.answered, all, people.answered].map(Value::from);
         wait_until(|| {
-            let totals = self.totals(&people.days)?;
-            Ok((totals != expected).then(|| format!("{METRICS:?} are {totals:?} instead of {expected:?}")))
+            let totals = self.totals(&people.date_range)?;
+            Ok((totals != expected)
+                .then(|| format!("{STABLE_METRICS:?} are {totals:?} instead of {expected:?}")))
         })?;
         Ok(expected)
     }
@@ -146,25 +149,27 @@ impl Drill<'_> {
         for node in &self.cluster.plan.nodes {
             let admin = Api::new(vec![node.staff()], self.key);
             wait_until(|| {
-                let items = admin.get(&format!("/v1/contacts/items?q={}", VICTIM[0]))?;
+                let items = admin.get(&format!("/v1/contacts/items?q={}", VICTIM_CANARIES[0]))?;
                 Ok((items["total"] != 1).then(|| format!("the search for the contact's item finds {items}")))
             })?;
         }
         wait_until(|| {
-            let hits = places::search_hits(self, VICTIM[0])?;
-            let is_indexed = hits.iter().all(|hits| *hits >= u64::from(people.closed));
-            Ok((!is_indexed).then(|| format!("the nodes find {hits:?} of {} conversations", people.closed)))
+            let hits = places::search_hits(self, VICTIM_CANARIES[0])?;
+            let is_indexed = hits.iter().all(|hits| *hits >= u64::from(people.closed_count));
+            Ok((!is_indexed)
+                .then(|| format!("the nodes find {hits:?} of {} conversations", people.closed_count)))
         })
     }
 
     /// Checks the erased conversations' responses, other customers' conversations, and the reports.
-    fn check_others(&self, people: &People, report: &mut Report) -> anyhow::Result<()> {
+    fn check_side_effects(&self, people: &People, report: &mut Report) -> anyhow::Result<()> {
         eprintln!("--- read every conversation, and compare the reports");
         let mut wrong = Vec::new();
-        for (sessions, expected) in [(&people.victim, 410), (&people.bystanders, 200)] {
+        for (sessions, expected) in [(&people.victim_sessions, 410), (&people.bystanders, 200)] {
             for session in sessions {
                 let Response { status, body } = self.transcript(session)?;
-                if status != expected || (status == 200 && !body.contains(&format!("I am {BYSTANDER}"))) {
+                if status != expected || (status == 200 && !body.contains(&format!("I am {BYSTANDER_WORD}")))
+                {
                     wrong.push(format!(
                         "{session} has status {status} instead of {expected}, or lacks its text"
                     ));
@@ -173,18 +178,19 @@ impl Drill<'_> {
         }
         expect_none(report, "conversations in the wrong state", &wrong);
         let totals = self.wait_for_totals(people)?;
-        let [from, to] = &people.days;
-        let check = self.command(&["statistics", "check", "--from", from, "--to", to]).err();
+        let [from, to] = &people.date_range;
+        let check = self.run_cli(&["statistics", "check", "--from", from, "--to", to]).err();
         expect_none(report, "holdfast statistics check", check.map(|error| format!("{error:#}")).as_slice());
-        self.command(&["statistics", "rebuild", "--from", from, "--to", to])?;
-        let after = self.totals(&people.days)?;
-        let changed = (after != totals).then(|| format!("{METRICS:?} went from {totals:?} to {after:?}"));
+        self.run_cli(&["statistics", "rebuild", "--from", from, "--to", to])?;
+        let after = self.totals(&people.date_range)?;
+        let changed =
+            (after != totals).then(|| format!("{STABLE_METRICS:?} went from {totals:?} to {after:?}"));
         expect_none(report, "report totals after a rebuild", changed.as_slice());
         Ok(())
     }
 
     /// Scans every place.
-    fn check_gone(&self, name: &str, canaries: &[&str], report: &mut Report) -> anyhow::Result<()> {
+    fn check_canaries_gone(&self, name: &str, canaries: &[&str], report: &mut Report) -> anyhow::Result<()> {
         eprintln!("--- scan for {name}");
         let scanned = places::scan(self, canaries)?;
         report.note(format!("{name}: scanned {} places", scanned.len()));

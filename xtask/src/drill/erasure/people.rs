@@ -11,11 +11,9 @@ use super::{Drill, wait_until};
 use crate::drill::reports::traffic::{self, accept};
 
 /// The canaries of the erased contact: a word in every text, and the digits of a phone number.
-pub const VICTIM: [&str; 2] = ["qzvictim", "309018207"];
-/// The canary of the conversation on hold.
-pub const HELD: &str = "qzonhold";
-/// The word in other customers' conversations.
-pub const BYSTANDER: &str = "qzbystander";
+pub const VICTIM_CANARIES: [&str; 2] = ["qzvictim", "309018207"];
+pub const HELD_CANARY: &str = "qzonhold";
+pub const BYSTANDER_WORD: &str = "qzbystander";
 
 /// Two asynchronous services: one for the parked conversation, and one without agents for the queued
 /// conversation.
@@ -28,28 +26,28 @@ const LANES: u32 = 4;
 pub struct People {
     pub contact: String,
     /// The contact's conversations, except the held one.
-    pub victim: Vec<String>,
+    pub victim_sessions: Vec<String>,
     pub held: String,
     pub bystanders: Vec<String>,
     /// How many of `victim` have ended.
-    pub closed: u32,
+    pub closed_count: u32,
     pub answered: u32,
     /// The first and last UTC date of the conversations.
-    pub days: [String; 2],
+    pub date_range: [String; 2],
 }
 
 impl People {
     pub fn count(&self) -> u32 {
-        (self.victim.len() + self.bystanders.len() + 1) as u32
+        (self.victim_sessions.len() + self.bystanders.len() + 1) as u32
     }
 
     /// Runs `closed` complete conversations for the contact, and leaves three more open: one queued, one
     /// parked and one assigned.
-    pub fn converse(drill: &Drill<'_>, closed: u32) -> anyhow::Result<Self> {
+    pub fn create_sessions(drill: &Drill<'_>, closed: u32) -> anyhow::Result<Self> {
         let total = closed + closed / 4;
         eprintln!("--- hold {total} conversations");
         let lanes: Vec<_> = (1..=LANES).map(|lane| Lane::sign_in(drill, lane)).collect::<Result<_, _>>()?;
-        let first_day = lanes[0].ready()?;
+        let first_day = lanes[0].set_ready()?;
         let mut all = std::thread::scope(|scope| {
             let threads: Vec<_> =
                 lanes.iter().map(|lane| scope.spawn(move || lane.run(closed, total))).collect();
@@ -66,27 +64,35 @@ impl People {
         let lane = &lanes[0];
         // The conversation under legal hold contains no identifier, so keeping it does not keep the other
         // canaries.
-        let held = lane.complete(total, HELD, &json!({}))?;
+        let held = lane.complete(total, HELD_CANARY, &json!({}))?;
         let email = identifiers(0);
-        let word = VICTIM[0];
+        let word = VICTIM_CANARIES[0];
         victim.push(lane.create(total + 1, "queued", word, &email)?.0);
-        let parked = lane.answer(total + 2, ("parked", word), &email)?.0;
+        let parked = lane.answered_session(total + 2, "parked", word, &email)?.0;
         let seq = lane.agent.get(&format!("/v1/sessions/{parked}"))?["seq"].clone();
         lane.agent.act(&parked, "park", &json!({"id": "park", "after": seq, "note": word}))?;
         victim.push(parked);
-        victim.push(lane.answer(total + 3, (&lane.name, word), &email)?.0);
+        victim.push(lane.answered_session(total + 3, &lane.service, word, &email)?.0);
 
-        let contact = describe_contact(&drill.admin, &held)?;
+        let contact = populate_contact(&drill.admin, &held)?;
         let paused = lane.agent.post("/v1/agents/me/state", &json!({"id": "done", "state": "not_ready"}))?;
         let days = [first_day, date(&paused)?];
-        Ok(Self { contact, victim, held, bystanders, closed, answered: total + 3, days })
+        Ok(Self {
+            contact,
+            victim_sessions: victim,
+            held,
+            bystanders,
+            closed_count: closed,
+            answered: total + 3,
+            date_range: days,
+        })
     }
 }
 
 /// The contact details for conversation `number`. Some conversations give a phone number and the others an
 /// email address, so that the server creates two contacts.
 fn identifiers(number: u32) -> Value {
-    let [word, digits] = VICTIM;
+    let [word, digits] = VICTIM_CANARIES;
     let name = format!("Vera {word}");
     if number % 5 == 1 {
         json!({"phone": format!("+49{digits}"), "name": name})
@@ -96,8 +102,8 @@ fn identifiers(number: u32) -> Value {
 }
 
 /// Merges the two contacts, adds a note, an item and the held conversation, and returns the contact's id.
-fn describe_contact(admin: &Api, held: &str) -> anyhow::Result<String> {
-    let [word, digits] = VICTIM;
+fn populate_contact(admin: &Api, held: &str) -> anyhow::Result<String> {
+    let [word, digits] = VICTIM_CANARIES;
     let find = |query: String| -> anyhow::Result<String> {
         let found = admin.get(&format!("/v1/contacts?{query}"))?;
         let [contact] = items(&found["contacts"]) else { anyhow::bail!("{query} finds {found}") };
@@ -125,8 +131,7 @@ fn date(acknowledgement: &Value) -> anyhow::Result<String> {
 
 struct Lane {
     number: u32,
-    /// The name of its service.
-    name: String,
+    service: String,
     public: Vec<SocketAddr>,
     agent: Api,
 }
@@ -136,26 +141,26 @@ impl Lane {
         let (public, staff): (Vec<_>, Vec<_>) =
             drill.cluster.plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
         let token = traffic::sign_in(&Api::new(staff.clone(), ""), &format!("agent-{number}"), number)?;
-        Ok(Self { number, name: format!("lane-{number}"), public, agent: Api::new(staff, &token) })
+        Ok(Self { number, service: format!("lane-{number}"), public, agent: Api::new(staff, &token) })
     }
 
     /// Sets the agent to ready, and returns the server's date.
-    fn ready(&self) -> anyhow::Result<String> {
+    fn set_ready(&self) -> anyhow::Result<String> {
         date(&self.agent.post("/v1/agents/me/state", &json!({"id": "ready", "state": "ready"}))?)
     }
 
     /// Runs this lane's share of the conversations, and returns their numbers and session ids. Conversations
     /// numbered below `closed` belong to the contact to be erased.
     fn run(&self, closed: u32, total: u32) -> anyhow::Result<Vec<(u32, String)>> {
-        self.ready()?;
+        self.set_ready()?;
         let converse = |number: u32| {
             let session = if number < closed {
-                self.complete(number, VICTIM[0], &identifiers(number))
+                self.complete(number, VICTIM_CANARIES[0], &identifiers(number))
             } else {
                 self.complete(
                     number,
-                    BYSTANDER,
-                    &json!({"email": format!("{BYSTANDER}{number}@example.com")}),
+                    BYSTANDER_WORD,
+                    &json!({"email": format!("{BYSTANDER_WORD}{number}@example.com")}),
                 )
             };
             Ok((number, session.with_context(|| format!("in conversation {number}"))?))
@@ -174,22 +179,23 @@ impl Lane {
             "service": service, "nick": word, "contact": contact, "text": format!("I am {word}"),
             "data": {"customer.order": word},
         });
-        let created = traffic::create(&Api::new(self.public.clone(), ""), number, &body)?;
+        let created = traffic::create_session(&Api::new(self.public.clone(), ""), number, &body)?;
         Ok((created.session, Api::new(self.public.clone(), &created.token)))
     }
 
     /// A conversation that the agent has answered. Every tenth has a file.
-    fn answer(
+    fn answered_session(
         &self,
         number: u32,
-        (service, word): (&str, &str),
+        service: &str,
+        word: &str,
         contact: &Value,
     ) -> anyhow::Result<(String, Api)> {
         let (session, customer) = self.create(number, service, word, contact)?;
         accept(&self.agent, &session)?;
         self.agent.act(&session, "messages", &json!({"id": "reply", "text": format!("Hello {word}")}))?;
         self.agent.act(&session, "notes", &json!({"id": "note", "text": format!("Spoke to {word}")}))?;
-        if number.is_multiple_of(10) || word == HELD {
+        if number.is_multiple_of(10) || word == HELD_CANARY {
             let path = format!("/v1/sessions/{session}/files?id=file&name={word}.txt");
             customer.post_text(&path, &[], &format!("File of {word}"))?;
         }
@@ -197,7 +203,7 @@ impl Lane {
     }
 
     fn complete(&self, number: u32, word: &str, contact: &Value) -> anyhow::Result<String> {
-        let (session, customer) = self.answer(number, (&self.name, word), contact)?;
+        let (session, customer) = self.answered_session(number, &self.service, word, contact)?;
         customer.act(&session, "close", &json!({"id": "close"}))?;
         self.agent.act(&session, "conclude", &json!({"id": "end", "disposition": "solved", "note": word}))?;
         Ok(session)

@@ -16,32 +16,33 @@ use super::Drill;
 const EXPECTED_TABLES: [&str; 4] = ["journal", "records", "record_heads", "contacts"];
 
 /// One place, and how many of its rows, files or results have a canary.
-pub struct Place {
+pub struct ScanResult {
     name: String,
     pub hits: u64,
     /// Whether the canaries are known to be here before the erasure, which shows that the scan can see them.
     is_expected: bool,
 }
 
-impl Place {
+impl ScanResult {
     pub fn is_expected_but_absent(&self) -> bool {
         self.is_expected && self.hits == 0
     }
 }
 
-pub fn names(places: &[Place]) -> Vec<String> {
+pub fn names(places: &[ScanResult]) -> Vec<String> {
     places.iter().map(|place| format!("{} ({} hits)", place.name, place.hits)).collect()
 }
 
-pub(super) fn scan(drill: &Drill<'_>, canaries: &[&str]) -> anyhow::Result<Vec<Place>> {
+pub(super) fn scan(drill: &Drill<'_>, canaries: &[&str]) -> anyhow::Result<Vec<ScanResult>> {
     let store = &drill.cluster.plan.store;
     let mut places = Vec::new();
-    let mut add = |name: String, hits: u64, is_expected: bool| places.push(Place { name, hits, is_expected });
+    let mut add =
+        |name: String, hits: u64, is_expected: bool| places.push(ScanResult { name, hits, is_expected });
     let is_embedded = *store == Store::embedded();
     if is_embedded {
         add(
             "the file store".into(),
-            scan_files(&drill.cluster.node(1)?.data().join("files"), canaries)?,
+            scan_files(&drill.cluster.node(1)?.data_dir().join("files"), canaries)?,
             true,
         );
     } else {
@@ -56,8 +57,8 @@ pub(super) fn scan(drill: &Drill<'_>, canaries: &[&str]) -> anyhow::Result<Vec<P
     for (node, hits) in drill.cluster.nodes().zip(search_hits(drill, canaries[0])?) {
         let name = node.slot.name();
         add(format!("search on {name}"), hits, true);
-        add(format!("the data directory of {name}"), scan_files(&node.data(), canaries)?, is_embedded);
-        add(format!("the log of {name}"), scan_files(&node.log(), canaries)?, false);
+        add(format!("the data directory of {name}"), scan_files(&node.data_dir(), canaries)?, is_embedded);
+        add(format!("the log of {name}"), scan_files(&node.log_path(), canaries)?, false);
     }
     for (path, is_expected) in [
         (format!("/v1/contacts?q={}", canaries[0]), true),
@@ -73,7 +74,7 @@ pub(super) fn scan(drill: &Drill<'_>, canaries: &[&str]) -> anyhow::Result<Vec<P
     if archive.exists() {
         std::fs::remove_dir_all(&archive)?;
     }
-    drill.command(&["records", "export", "archive"])?;
+    drill.run_cli(&["records", "export", "archive"])?;
     add("holdfast records export".into(), scan_files(&archive, canaries)?, true);
     Ok(places)
 }
@@ -94,7 +95,7 @@ pub(super) fn search_hits(drill: &Drill<'_>, word: &str) -> anyhow::Result<Vec<u
 pub fn unpurged_segments(cluster: &Cluster) -> anyhow::Result<Vec<String>> {
     let mut found = Vec::new();
     for node in cluster.nodes() {
-        let files = files_under(&node.data().join("search"))?;
+        let files = files_under(&node.data_dir().join("search"))?;
         let list =
             files.iter().find(|file| file.ends_with("meta.json")).context("the index has no meta.json")?;
         let list: Value = serde_json::from_slice(&std::fs::read(list)?)?;
@@ -111,7 +112,9 @@ pub fn unpurged_segments(cluster: &Cluster) -> anyhow::Result<Vec<String>> {
 /// Counts the live rows whose keys or body have a canary.
 fn scan_table(store: &Store, table: &str, canaries: &[&str]) -> anyhow::Result<u64> {
     let canaries: Vec<String> = canaries.iter().map(hex::encode).collect();
-    let rows = store.connect()?.run(&format!("SELECT * FROM {}", store.table(table)), Consistency::Quorum)?;
+    let rows = store
+        .connect()?
+        .run(&format!("SELECT * FROM {}", store.qualified_table(table)), Consistency::Quorum)?;
     let has_canary = |cell: &String| canaries.iter().any(|canary| cell.contains(canary));
     Ok(rows.iter().filter(|row| row.iter().any(has_canary)).count() as u64)
 }

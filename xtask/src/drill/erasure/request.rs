@@ -8,27 +8,27 @@ use holdfast_testkit::wait::{now, pause};
 use serde_json::json;
 
 use super::people::People;
-use super::{Drill, PATIENCE, wait_until};
+use super::{Drill, WAIT_TIMEOUT, wait_until};
 use crate::drill::reports::{expect_none, maintenance_node, restart};
 use crate::report::{Bound, Report};
 
-/// After this many kills, the request may finish undisturbed.
 const KILLS_MAX: u32 = 12;
 
 /// Requests the erasure, and kills a node whenever the erasure has made progress. Returns the request's URL
 /// path.
 pub fn erase(drill: &Drill<'_>, people: &People, report: &mut Report) -> anyhow::Result<String> {
-    let count = people.victim.len() as u64 + 1;
+    let count = people.victim_sessions.len() as u64 + 1;
     let target = json!({"contact_id": people.contact});
     wait_until(|| {
         let (status, preview) = drill.admin.request("/v1/admin/erasures?dry_run=true", Some(&target))?;
         Ok((preview["count"] != count).then(|| format!("the preview ({status}) counts {}", preview["count"])))
     })?;
     let request = json!({"contact_id": people.contact, "reference": "case-2", "confirmed_count": count});
-    let path = format!("/v1/admin/erasures/{}", text(&drill.change("/v1/admin/erasures", &request)?["id"]));
+    let path =
+        format!("/v1/admin/erasures/{}", text(&drill.post_with_retry("/v1/admin/erasures", &request)?["id"]));
 
     let began = now();
-    let nodes = drill.cluster.numbers();
+    let nodes = drill.cluster.node_numbers();
     let mut kills = 0_u32;
     let mut task_kills = 0_u32;
     let mut erased = json!(null);
@@ -37,7 +37,7 @@ pub fn erase(drill: &Drill<'_>, people: &People, report: &mut Report) -> anyhow:
         if progress["status"] != "running" {
             break progress;
         }
-        ensure!(began.elapsed() < PATIENCE, "the erasure has not finished: {progress}");
+        ensure!(began.elapsed() < WAIT_TIMEOUT, "the erasure has not finished: {progress}");
         if progress["erased"] == erased || kills == KILLS_MAX {
             pause(Duration::from_millis(50));
             continue;
@@ -53,8 +53,8 @@ pub fn erase(drill: &Drill<'_>, people: &People, report: &mut Report) -> anyhow:
         restart(drill.cluster, victim)?;
     };
     report.headline("erasure finished after", began.elapsed().as_secs_f64(), "s");
-    report.bounded("nodes killed during the erasure", f64::from(kills), "kills", Bound::Least(2.0));
-    report.bounded("maintenance task killed", f64::from(task_kills), "kills", Bound::Least(1.0));
+    report.bounded("nodes killed during the erasure", f64::from(kills), "kills", Bound::AtLeast(2.0));
+    report.bounded("maintenance task killed", f64::from(task_kills), "kills", Bound::AtLeast(1.0));
     let is_right =
         finished["status"] == "partial" && finished["erased"] == count - 1 && finished["held"] == 1;
     expect_none(report, "the request's counts", (!is_right).then(|| finished.to_string()).as_slice());
@@ -62,7 +62,7 @@ pub fn erase(drill: &Drill<'_>, people: &People, report: &mut Report) -> anyhow:
 }
 
 /// Releases the hold, and waits for the request's second certificate.
-pub fn release(drill: &Drill<'_>, hold: &str, erasure: &str) -> anyhow::Result<()> {
+pub fn release_hold(drill: &Drill<'_>, hold: &str, erasure: &str) -> anyhow::Result<()> {
     let released = drill.admin.call("DELETE", &format!("/v1/admin/holds/{hold}"), (&[], None))?;
     ensure!(released.status == 204, "cannot release the hold: {} {}", released.status, released.body);
     wait_until(|| {
@@ -79,7 +79,7 @@ pub fn verify_certificate(drill: &Drill<'_>, erasure: &str, report: &mut Report)
     {
         std::fs::write(drill.home.join(file), drill.admin.get(path)?.to_string())?;
     }
-    let failure = drill.command(&["erasure", "verify", "certificate.json", "--public-key", "key.json"]).err();
+    let failure = drill.run_cli(&["erasure", "verify", "certificate.json", "--public-key", "key.json"]).err();
     let name = format!("certificate {}", drill.admin.get(erasure)?["certificates"]);
     expect_none(report, &name, failure.map(|error| format!("{error:#}")).as_slice());
     Ok(())

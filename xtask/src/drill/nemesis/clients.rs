@@ -7,7 +7,7 @@ use std::thread::JoinHandle;
 
 use anyhow::anyhow;
 use holdfast_testkit::cluster::plan::NodeSlot;
-use holdfast_testkit::http::{Nodes, Timeouts};
+use holdfast_testkit::http::{FailoverClient, Timeouts};
 use serde_json::Value;
 
 use super::phases::ConversationTimeline;
@@ -15,41 +15,38 @@ use super::phases::ConversationTimeline;
 /// After a timeout, the request is retried on the next node.
 const TIMEOUTS: Timeouts = Timeouts::seconds(1, 4);
 
-/// The results of a group of clients.
 #[derive(Debug, Default)]
 pub struct ClientResults {
-    /// The timelines of their conversations.
-    pub talks: Vec<ConversationTimeline>,
+    pub timelines: Vec<ConversationTimeline>,
     /// The number of acknowledged requests that were compared with the stored events.
-    pub compared: usize,
-    /// The violations found.
+    pub compared_requests: usize,
     pub findings: Vec<String>,
 }
 
 impl ClientResults {
-    /// Merges another group's results into these.
-    pub fn add(&mut self, other: Self) {
-        self.talks.extend(other.talks);
-        self.compared += other.compared;
+    pub fn merge(&mut self, other: Self) {
+        self.timelines.extend(other.timelines);
+        self.compared_requests += other.compared_requests;
         self.findings.extend(other.findings);
     }
 }
 
-/// The public listeners of the nodes.
 #[derive(Debug, Clone)]
-pub struct PublicEndpoints(Nodes);
+pub struct PublicEndpoints(FailoverClient);
 
 impl PublicEndpoints {
     pub fn of(nodes: &[NodeSlot]) -> Self {
-        Self(Nodes::new(nodes.iter().map(|node| node.public()).collect(), TIMEOUTS))
+        Self(FailoverClient::new(nodes.iter().map(|node| node.public()).collect(), TIMEOUTS))
     }
 
     /// Tries the nodes in turn until one accepts the request, and returns its JSON response. `fields` are the
     /// request headers.
-    pub fn ask(
+    pub fn request_any(
         &self,
-        (method, path): (&str, &str),
-        (fields, body): (&[(&str, &str)], Option<&Value>),
+        method: &str,
+        path: &str,
+        fields: &[(&str, &str)],
+        body: Option<&Value>,
     ) -> Option<Value> {
         let body = body.map(Value::to_string);
         let request = (method, path, (fields, body.as_deref()));
@@ -58,7 +55,6 @@ impl PublicEndpoints {
     }
 }
 
-/// The running client threads.
 pub struct ClientThreads {
     is_over: Arc<AtomicBool>,
     threads: Vec<JoinHandle<ClientResults>>,
@@ -70,7 +66,7 @@ impl ClientThreads {
         clippy::disallowed_methods,
         reason = "the clients run concurrently with the drill, and never in a simulation"
     )]
-    pub fn begin<T: Send + 'static>(
+    pub fn start<T: Send + 'static>(
         shares: impl IntoIterator<Item = T>,
         endpoints: &PublicEndpoints,
         run_client: fn(T, &PublicEndpoints, &AtomicBool) -> ClientResults,
@@ -86,11 +82,11 @@ impl ClientThreads {
     }
 
     /// Stops the threads, waits for their final checks, and merges the results.
-    pub fn end(self) -> anyhow::Result<ClientResults> {
+    pub fn finish(self) -> anyhow::Result<ClientResults> {
         self.is_over.store(true, Ordering::Relaxed);
         let mut outcome = ClientResults::default();
         for thread in self.threads {
-            outcome.add(thread.join().map_err(|_| anyhow!("a client thread panicked"))?);
+            outcome.merge(thread.join().map_err(|_| anyhow!("a client thread panicked"))?);
         }
         Ok(outcome)
     }

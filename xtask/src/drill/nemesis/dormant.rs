@@ -13,20 +13,18 @@ use serde_json::{Value, json};
 use super::clients::{ClientResults, ClientThreads, PublicEndpoints};
 use super::fault::Rng;
 use super::phases::{ConversationTimeline, Phase};
-use crate::drill::observe::owners::shard;
+use crate::drill::observe::owners::session_shard;
 use crate::drill::observe::window::{Span, UnixMicros};
-use crate::drill::scene::clock::{micros, unix};
-use crate::drill::silent::people::Desk;
+use crate::drill::scene::clock::{micros, unix_now};
+use crate::drill::silent::people::Clients;
 
-/// The number of conversations.
 const DORMANT_CUSTOMERS: usize = 120;
 /// The number of client threads. One thread is not enough, because a request may block during a takeover.
 const THREADS: usize = 8;
 /// A session is unloaded after 30 idle seconds. The extra two seconds allow for writing the session to the
 /// store.
 const DORMANT_AFTER: Duration = Duration::from_millis(32_000);
-/// The range of the pause between two messages, in milliseconds.
-const PAUSE_MS: (u64, u64) = (34_000, 48_000);
+const PAUSE_RANGE_MS: (u64, u64) = (34_000, 48_000);
 struct DormantCustomer {
     guest: Customer,
     /// For each message: the time of the send, the time of the acknowledgement, and the seq.
@@ -36,19 +34,19 @@ struct DormantCustomer {
 }
 
 /// Creates the conversations, assigns them to an agent, and starts the client threads.
-pub fn begin(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow::Result<ClientThreads> {
-    let desk = Desk::talker(*nodes.first().context("the cluster has no nodes")?)?;
-    let guests = desk.guests(DORMANT_CUSTOMERS as u32)?;
-    let now = unix();
+pub fn start_clients(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow::Result<ClientThreads> {
+    let desk = Clients::sign_in_accepting_agent(*nodes.first().context("the cluster has no nodes")?)?;
+    let guests = desk.accepted_customers(DORMANT_CUSTOMERS as u32)?;
+    let now = unix_now();
     let customer = |(guest, index): (Customer, u64)| {
-        let next = now + index * micros(Duration::from_millis(PAUSE_MS.0)) / DORMANT_CUSTOMERS as u64;
+        let next = now + index * micros(Duration::from_millis(PAUSE_RANGE_MS.0)) / DORMANT_CUSTOMERS as u64;
         DormantCustomer { guest, messages: Vec::new(), next, finding: None }
     };
     let mut shares: Vec<Vec<DormantCustomer>> = (0..THREADS).map(|_| Vec::new()).collect();
     for (at, customer) in guests.into_iter().zip(0..).map(customer).enumerate() {
         shares[at % THREADS].push(customer);
     }
-    Ok(ClientThreads::begin(shares.into_iter().zip(0..), endpoints, run_clients))
+    Ok(ClientThreads::start(shares.into_iter().zip(0..), endpoints, run_clients))
 }
 
 /// Sends the messages of one thread's conversations until the run ends, and then checks the transcripts.
@@ -59,18 +57,18 @@ fn run_clients(
 ) -> ClientResults {
     let mut rng = Rng(seed);
     while !is_over.load(Ordering::Relaxed) {
-        if let Some(due) = dormant.iter_mut().find(|customer| customer.next <= unix()) {
+        if let Some(due) = dormant.iter_mut().find(|customer| customer.next <= unix_now()) {
             due.send(endpoints);
-            due.next = unix() + rng.between(PAUSE_MS) * 1_000;
+            due.next = unix_now() + rng.between(PAUSE_RANGE_MS) * 1_000;
         }
         pause(Duration::from_millis(20));
     }
     let mut outcome = ClientResults::default();
     for customer in dormant {
-        outcome.compared += customer.messages.len();
+        outcome.compared_requests += customer.messages.len();
         outcome.findings.extend(customer.finding.clone());
-        outcome.findings.extend(customer.differs(&customer.transcript(endpoints)));
-        outcome.talks.extend(customer.talk());
+        outcome.findings.extend(customer.transcript_mismatch(&customer.transcript(endpoints)));
+        outcome.timelines.extend(customer.timeline());
     }
     outcome
 }
@@ -82,12 +80,13 @@ impl DormantCustomer {
 
     fn send(&mut self, endpoints: &PublicEndpoints) {
         let id = format!("w{}", self.messages.len());
-        let sent = unix();
+        let sent = unix_now();
         let path = format!("/v1/sessions/{}/messages", self.guest.session);
         let message = json!({ "id": id, "text": id });
-        let answer = endpoints.ask(("POST", &path), (&[("authorization", &self.bearer())], Some(&message)));
+        let answer =
+            endpoints.request_any("POST", &path, &[("authorization", &self.bearer())], Some(&message));
         match answer.and_then(|answer| answer["seq"].as_u64()) {
-            Some(seq) => self.messages.push((sent, unix(), seq)),
+            Some(seq) => self.messages.push((sent, unix_now(), seq)),
             None => self.finding = Some(format!("session {}: no node accepted {id}", self.guest.session)),
         }
     }
@@ -96,11 +95,10 @@ impl DormantCustomer {
     fn transcript(&self, endpoints: &PublicEndpoints) -> Value {
         let path = format!("/v1/sessions/{}/transcript", self.guest.session);
         let fields = [("authorization", &*self.bearer())];
-        endpoints.ask(("GET", &path), (&fields, None)).unwrap_or_default()
+        endpoints.request_any("GET", &path, &fields, None).unwrap_or_default()
     }
 
-    /// Describes any difference between the transcript and the acknowledged messages.
-    fn differs(&self, transcript: &Value) -> Option<String> {
+    fn transcript_mismatch(&self, transcript: &Value) -> Option<String> {
         let events = transcript["events"].as_array().into_iter().flatten();
         // Ignore the service's automatic messages.
         let is_own = |event: &&Value| event["id"].as_str().is_some_and(|id| id.starts_with('w'));
@@ -119,7 +117,7 @@ impl DormantCustomer {
     }
 
     /// The periods in which the conversation was dormant or waking.
-    fn talk(&self) -> Option<ConversationTimeline> {
+    fn timeline(&self) -> Option<ConversationTimeline> {
         let mut phases = Vec::new();
         for pair in self.messages.windows(2) {
             let (dormant, (sent, acked, _)) = (pair[0].1 + micros(DORMANT_AFTER), pair[1]);
@@ -128,7 +126,7 @@ impl DormantCustomer {
                 phases.push((Phase::Waking, Span { from: sent, to: acked }));
             }
         }
-        Some(ConversationTimeline { shard: shard(&self.guest.session)?, phases })
+        Some(ConversationTimeline { shard: session_shard(&self.guest.session)?, phases })
     }
 }
 
@@ -143,7 +141,7 @@ mod tests {
             DormantCustomer { guest, messages: vec![(0, 1, 4), (2, 3, 9)], next: 0, finding: None };
         let message = |number: u64, seq: u64| json!({ "type": "message", "id": format!("w{number}"), "text": format!("w{number}"), "seq": seq });
         let finds = |customer: &DormantCustomer, events: &[Value]| {
-            customer.differs(&json!({ "events": events })).is_some()
+            customer.transcript_mismatch(&json!({ "events": events })).is_some()
         };
         assert!(!finds(&customer, &[message(0, 4), message(1, 9)]));
         let broken = [

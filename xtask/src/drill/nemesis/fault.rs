@@ -11,85 +11,76 @@ use holdfast_testkit::cluster::ready;
 use holdfast_testkit::http::Client;
 use serde_json::json;
 
-use crate::drill::cut::{Cuts, From};
+use crate::drill::cut::{CutTarget, Partitioner};
 use crate::drill::observe::owners::Owners;
 use crate::drill::observe::window::UnixMicros;
 use crate::drill::play::LoadProcess;
-use crate::drill::scene::clock::unix;
+use crate::drill::scene::clock::unix_now;
 
 /// The range of a fault's duration in milliseconds. The shortest faults end before the cluster detects them.
-const DURATION_MS: (u64, u64) = (300, 7_000);
-/// The largest clock jump in either direction, in milliseconds.
-const MAX_JUMP_MS: u64 = 20_000;
+const DURATION_RANGE_MS: (u64, u64) = (300, 7_000);
+const CLOCK_JUMP_MS_MAX: u64 = 20_000;
 /// The number of attempts to wait for a stable cluster. A node may legitimately exit after a fault, so each
 /// attempt first restarts the nodes that have exited.
 const SETTLE_ATTEMPTS: u32 = 5;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fault {
-    /// SIGKILL of a node.
     Kill,
     /// SIGSTOP of a node, then SIGCONT.
-    Stop,
-    /// A node is cut off from the other nodes.
+    Freeze,
     CutPeers,
     /// A node receives nothing from the other nodes, but can still send to them.
-    OneWay,
-    /// A node is cut off from Cassandra.
+    CutInbound,
     CutStore,
-    /// SIGKILL of a Cassandra server.
-    StoreNode,
+    KillStoreServer,
     /// A node's clock jumps, and is later set back to the correct time.
     ClockJump,
 }
 
 impl Fault {
     /// Returns all faults that apply. `servers` says whether the store has several Cassandra servers, as
-    /// `StoreNode` requires.
-    pub fn all(servers: bool) -> Vec<Self> {
+    /// `KillStoreServer` requires.
+    pub fn applicable(servers: bool) -> Vec<Self> {
         let all = [
             Self::Kill,
-            Self::Stop,
+            Self::Freeze,
             Self::CutPeers,
-            Self::OneWay,
+            Self::CutInbound,
             Self::CutStore,
-            Self::StoreNode,
+            Self::KillStoreServer,
             Self::ClockJump,
         ];
-        all.into_iter().filter(|fault| servers || *fault != Self::StoreNode).collect()
+        all.into_iter().filter(|fault| servers || *fault != Self::KillStoreServer).collect()
     }
 
     /// The fault's name in the ledger and in the coverage table.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Kill => "kill",
-            Self::Stop => "stop",
+            Self::Freeze => "stop",
             Self::CutPeers => "cut-peers",
-            Self::OneWay => "one-way",
+            Self::CutInbound => "one-way",
             Self::CutStore => "cut-store",
-            Self::StoreNode => "store-node",
+            Self::KillStoreServer => "store-node",
             Self::ClockJump => "clock-jump",
         }
     }
 }
 
-/// A fault that was injected.
 #[derive(Debug, Clone)]
 pub struct Injection {
     pub fault: Fault,
     /// The number of the node or the Cassandra server.
     pub victim: u8,
-    /// When the fault began.
-    pub from: UnixMicros,
-    /// When the fault was undone.
-    pub to: UnixMicros,
-    /// The shard owners before the fault.
-    pub owners: Owners,
+    pub started_at: UnixMicros,
+    pub ended_at: UnixMicros,
+    pub owners_before: Owners,
 }
 
 impl fmt::Display for Injection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let lasted = (self.to - self.from) as f64 / 1e6;
+        let lasted = (self.ended_at - self.started_at) as f64 / 1e6;
         write!(f, "{} of {} for {lasted:.1} s", self.fault.name(), self.victim)
     }
 }
@@ -123,11 +114,10 @@ impl Rng {
 /// A cluster under load.
 pub struct Scene<'a> {
     pub cluster: &'a Cluster,
-    pub cuts: Cuts,
+    pub cuts: Partitioner,
     /// The Cassandra servers. `None` if no server may be killed.
     pub servers: Option<Servers>,
-    /// An admin's API key.
-    pub key: String,
+    pub admin_key: String,
     pub play: LoadProcess,
     pub rng: Rng,
 }
@@ -135,37 +125,37 @@ pub struct Scene<'a> {
 impl Scene<'_> {
     /// Whether the fault may be injected now. A Cassandra server is killed only while all servers are up.
     pub fn allows(&self, fault: Fault) -> bool {
-        fault != Fault::StoreNode || self.servers.as_ref().is_some_and(Servers::is_whole)
+        fault != Fault::KillStoreServer || self.servers.as_ref().is_some_and(Servers::is_healthy)
     }
 
     /// Waits for the cluster to settle, injects the fault, and undoes the fault after a random time.
     pub fn inject(&mut self, fault: Fault) -> anyhow::Result<Injection> {
-        self.settle()?;
+        self.restart_and_wait()?;
         let asked = self.cluster.plan.nodes.first().context("the cluster has no nodes")?;
-        let owners = Owners::fetch(asked.ops(), &self.key)?;
+        let owners = Owners::fetch(asked.ops(), &self.admin_key)?;
         let victim = u8::try_from(self.rng.between((1, 4)))?;
-        let lasts = Duration::from_millis(self.rng.between(DURATION_MS));
-        let from = unix();
+        let lasts = Duration::from_millis(self.rng.between(DURATION_RANGE_MS));
+        let from = unix_now();
         self.begin(fault, victim)?;
         let waited = self.play.wait(lasts);
         // Undo the fault even if the load run has failed.
         self.undo(fault, victim)?;
         waited?;
-        Ok(Injection { fault, victim, from, to: unix(), owners })
+        Ok(Injection { fault, victim, started_at: from, ended_at: unix_now(), owners_before: owners })
     }
 
     fn begin(&mut self, fault: Fault, victim: u8) -> anyhow::Result<()> {
-        let cut = |from: From| self.cuts.cut(&self.cluster.plan, victim, &[from]);
+        let cut = |from: CutTarget| self.cuts.cut(&self.cluster.plan, victim, &[from]);
         match fault {
             Fault::Kill => self.cluster.node(victim)?.kill(),
-            Fault::Stop => self.cluster.node(victim)?.stop(),
-            Fault::CutPeers => cut(From::Peers),
-            Fault::OneWay => cut(From::PeersInbound),
-            Fault::CutStore => cut(From::Store),
-            Fault::StoreNode => self.servers()?.kill(victim),
+            Fault::Freeze => self.cluster.node(victim)?.pause(),
+            Fault::CutPeers => cut(CutTarget::Peers),
+            Fault::CutInbound => cut(CutTarget::PeersInbound),
+            Fault::CutStore => cut(CutTarget::Store),
+            Fault::KillStoreServer => self.servers()?.kill(victim),
             Fault::ClockJump => {
-                let ahead =
-                    i64::try_from(self.rng.between((0, 2 * MAX_JUMP_MS)))? - i64::try_from(MAX_JUMP_MS)?;
+                let ahead = i64::try_from(self.rng.between((0, 2 * CLOCK_JUMP_MS_MAX)))?
+                    - i64::try_from(CLOCK_JUMP_MS_MAX)?;
                 self.set_clock(victim, ahead)
             }
         }
@@ -173,11 +163,11 @@ impl Scene<'_> {
 
     fn undo(&self, fault: Fault, victim: u8) -> anyhow::Result<()> {
         match fault {
-            Fault::Kill | Fault::Stop => self.cluster.start_all(),
-            Fault::CutPeers | Fault::OneWay | Fault::CutStore => self.cuts.heal(),
+            Fault::Kill | Fault::Freeze => self.cluster.start_all(),
+            Fault::CutPeers | Fault::CutInbound | Fault::CutStore => self.cuts.heal(),
             // The server needs a minute or more to start, so the next faults hit a store with one server
             // down.
-            Fault::StoreNode => self.servers()?.start(&[victim]),
+            Fault::KillStoreServer => self.servers()?.start(&[victim]),
             Fault::ClockJump => self.set_clock(victim, 0),
         }
     }
@@ -189,10 +179,10 @@ impl Scene<'_> {
     /// Sets the node's clock offset. The offset expires after the maximum duration of a fault.
     fn set_clock(&self, victim: u8, ahead_ms: i64) -> anyhow::Result<()> {
         let clock =
-            json!({ "drill": "nemesis", "harm": { "clock": { "ahead_ms": ahead_ms } }, "for_ms": DURATION_MS.1 })
+            json!({ "drill": "nemesis", "harm": { "clock": { "ahead_ms": ahead_ms } }, "for_ms": DURATION_RANGE_MS.1 })
                 .to_string();
         let ops = Client::new(self.cluster.node(victim)?.slot.ops());
-        let response = ops.send("POST", "/v1/drill", (Some(&self.key), Some(&clock)))?;
+        let response = ops.send("POST", "/v1/drill", Some(&self.admin_key), Some(&clock))?;
         ensure!(
             response.status == 204,
             "cannot set node {victim}'s clock: {} {}",
@@ -203,15 +193,15 @@ impl Scene<'_> {
     }
 
     /// Restarts nodes that have exited, as a process supervisor would, and waits until the cluster is ready.
-    fn settle(&self) -> anyhow::Result<()> {
+    fn restart_and_wait(&self) -> anyhow::Result<()> {
         for _ in 1..SETTLE_ATTEMPTS {
             self.cluster.start_all()?;
-            if ready::at_work(self.cluster).is_ok() {
+            if ready::wait_until_serving(self.cluster).is_ok() {
                 return Ok(());
             }
         }
         self.cluster.start_all()?;
-        ready::at_work(self.cluster).map(|_| ())
+        ready::wait_until_serving(self.cluster).map(|_| ())
     }
 }
 
@@ -221,12 +211,12 @@ mod tests {
 
     #[test]
     fn a_seed_determines_the_order_of_all_faults() {
-        let order = |seed| Rng(seed).shuffled(Fault::all(true));
+        let order = |seed| Rng(seed).shuffled(Fault::applicable(true));
         assert_eq!(order(7), order(7));
         assert!((1..9).any(|seed| order(seed) != order(7)));
         let mut sorted = order(3);
         sorted.sort_unstable();
-        assert_eq!(sorted, Fault::all(true));
-        assert_eq!(Fault::all(false).len(), 6);
+        assert_eq!(sorted, Fault::applicable(true));
+        assert_eq!(Fault::applicable(false).len(), 6);
     }
 }

@@ -8,7 +8,7 @@ use anyhow::Context as _;
 use serde_json::{Value, json};
 
 use super::fault::{Fault, Injection};
-use super::matrix::{Coverage, Matrix};
+use super::matrix::{Coverage, CoverageMatrix};
 use super::phases::Phase;
 
 pub struct Ledger(PathBuf);
@@ -19,17 +19,17 @@ impl Ledger {
         Self(path)
     }
 
-    /// Appends one fault.
-    pub fn keep(
+    pub fn append(
         &self,
-        (injected, seed): (&Injection, u64),
+        injected: &Injection,
+        seed: u64,
         coverage: &Coverage,
         is_ok: bool,
     ) -> anyhow::Result<()> {
         let coverage: Value =
             coverage.iter().map(|(phase, count)| (phase.name().to_owned(), json!(count))).collect();
         let line = json!({
-            "at_unix_ms": injected.from / 1_000, "lasted_ms": (injected.to - injected.from) / 1_000, "seed": seed,
+            "at_unix_ms": injected.started_at / 1_000, "lasted_ms": (injected.ended_at - injected.started_at) / 1_000, "seed": seed,
             "fault": injected.fault.name(), "victim": injected.victim, "met": coverage, "ok": is_ok,
         });
         let file = std::fs::File::options().create(true).append(true).open(&self.0);
@@ -39,11 +39,11 @@ impl Ledger {
 
     /// Returns how many conversations each kind of fault hit in each phase. Only runs that passed are
     /// counted.
-    pub fn sum(&self) -> anyhow::Result<Matrix> {
-        let mut matrix = Matrix::default();
+    pub fn total_coverage(&self) -> anyhow::Result<CoverageMatrix> {
+        let mut matrix = CoverageMatrix::default();
         for line in std::fs::read_to_string(&self.0)?.lines() {
             let line: Value = serde_json::from_str(line)?;
-            let fault = Fault::all(true).into_iter().find(|fault| line["fault"] == fault.name());
+            let fault = Fault::applicable(true).into_iter().find(|fault| line["fault"] == fault.name());
             if line["ok"] == true {
                 let count = |phase: Phase| Some((phase, line["met"][phase.name()].as_u64()?));
                 matrix.add(

@@ -9,22 +9,23 @@ use crate::drill::scene::clock::micros;
 
 /// The period at the start of a fault during which hits are counted. By the end of this period, the cluster
 /// has detected the fault and the shards have new owners.
-const FRESH: std::time::Duration = std::time::Duration::from_secs(1);
+const HIT_WINDOW: std::time::Duration = std::time::Duration::from_secs(1);
 
 /// The number of conversations that were hit in each phase.
 pub type Coverage = BTreeMap<Phase, u64>;
 
-/// Counts the conversations that a fault hit, by their phases during the fault's first second ([`FRESH`]). A
+/// Counts the conversations that a fault hit, by their phases during the fault's first second ([`HIT_WINDOW`]). A
 /// fault of a node hits the conversations that the node owns. The kill of a Cassandra server hits every
 /// conversation.
 pub fn coverage(injected: &Injection, talks: &[ConversationTimeline]) -> Coverage {
-    let to = injected.to.min(injected.from + micros(FRESH));
+    let to = injected.ended_at.min(injected.started_at + micros(HIT_WINDOW));
     let is_hit = |talk: &&ConversationTimeline| {
-        injected.fault == Fault::StoreNode || injected.owners.owner(talk.shard) == Some(injected.victim)
+        injected.fault == Fault::KillStoreServer
+            || injected.owners_before.owner(talk.shard) == Some(injected.victim)
     };
     let mut coverage = Coverage::new();
     for (phase, span) in talks.iter().filter(is_hit).flat_map(|talk| &talk.phases) {
-        if span.from <= to && span.to >= injected.from {
+        if span.from <= to && span.to >= injected.started_at {
             *coverage.entry(*phase).or_default() += 1;
         }
     }
@@ -33,10 +34,9 @@ pub fn coverage(injected: &Injection, talks: &[ConversationTimeline]) -> Coverag
 
 /// The number of conversations that each kind of fault hit in each phase.
 #[derive(Debug, Default)]
-pub struct Matrix(BTreeMap<Fault, Coverage>);
+pub struct CoverageMatrix(BTreeMap<Fault, Coverage>);
 
-impl Matrix {
-    /// Adds the hits of one fault.
+impl CoverageMatrix {
     pub fn add(&mut self, fault: Fault, coverage: &Coverage) {
         let row = self.0.entry(fault).or_default();
         coverage.iter().for_each(|(phase, count)| *row.entry(*phase).or_default() += count);
@@ -47,13 +47,13 @@ impl Matrix {
     }
 }
 
-impl fmt::Display for Matrix {
+impl fmt::Display for CoverageMatrix {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:<11}", "")?;
         Phase::ALL.iter().try_for_each(|phase| write!(f, "{:>12}", phase.name()))?;
         let mut fewest = u64::MAX;
         let mut all = 0;
-        for fault in Fault::all(true) {
+        for fault in Fault::applicable(true) {
             write!(f, "\n{:<11}", fault.name())?;
             for phase in Phase::ALL {
                 let hits = self.hits(fault, phase);
@@ -80,8 +80,13 @@ mod tests {
         );
         let from = 10_000_000;
         let to = 19_000_000;
-        let injected =
-            |fault| Injection { fault, victim: 2, from, to, owners: owners.as_ref().unwrap().clone() };
+        let injected = |fault| Injection {
+            fault,
+            victim: 2,
+            started_at: from,
+            ended_at: to,
+            owners_before: owners.as_ref().unwrap().clone(),
+        };
         let talk = |shard, phases: &[(Phase, u64, u64)]| ConversationTimeline {
             shard,
             phases: phases.iter().map(|(phase, from, to)| (*phase, Span { from: *from, to: *to })).collect(),
@@ -95,8 +100,8 @@ mod tests {
             coverage(&injected(Fault::Kill), &talks),
             Coverage::from([(Phase::Offered, 1), (Phase::Closed, 1)])
         );
-        assert_eq!(coverage(&injected(Fault::StoreNode), &talks)[&Phase::Offered], 2);
-        let mut matrix = Matrix::default();
+        assert_eq!(coverage(&injected(Fault::KillStoreServer), &talks)[&Phase::Offered], 2);
+        let mut matrix = CoverageMatrix::default();
         (0..2).for_each(|_| matrix.add(Fault::Kill, &coverage(&injected(Fault::Kill), &talks)));
         assert!(matrix.to_string().ends_with("minimum 0, total 4\n"), "{matrix}");
     }

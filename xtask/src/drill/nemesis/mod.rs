@@ -33,11 +33,11 @@ use holdfast_testkit::wait::now;
 use self::clients::{ClientResults, PublicEndpoints};
 use self::fault::{Fault, Injection, Rng, Scene};
 use self::ledger::Ledger;
-use self::matrix::Matrix;
-use super::cut::Cuts;
-use super::scene::clock::unix;
-use super::testbed::{draw, settle, store};
-use crate::cluster::Program;
+use self::matrix::CoverageMatrix;
+use super::cut::Partitioner;
+use super::scene::clock::unix_now;
+use super::testbed::{ensure_store, plan_cluster, start_cluster};
+use crate::cluster::BinaryChoice;
 
 /// The time between the start of the load and the first fault.
 const WARM_UP: Duration = Duration::from_secs(15);
@@ -72,41 +72,40 @@ pub struct Args {
     #[arg(long)]
     verbose: bool,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
-/// The directory for logs and results.
-fn folder() -> PathBuf {
-    step::target().join("nemesis")
+fn output_dir() -> PathBuf {
+    step::target_dir().join("nemesis")
 }
 
 /// Runs the nemesis. Fails if a check finds a violation, such as a lost message, or if the run was aborted.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let binary = args.program.get()?;
-    std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
-    let seed = args.seed.unwrap_or_else(|| unix() / 1_000_000);
+    let binary = args.program.path()?;
+    std::fs::create_dir_all(output_dir()).context("cannot write to the build directory")?;
+    let seed = args.seed.unwrap_or_else(|| unix_now() / 1_000_000);
     eprintln!("--- seed {seed}");
-    let (store, servers) = store(args.cassandra, Duration::from_secs(args.minutes * 60))?;
-    store.prepare(&binary, true)?;
-    let mut plan = draw(folder().join("cluster"), (binary, store), 3)?;
-    plan.apart = true;
-    let cuts = Cuts::begin(&plan)?;
-    let center = folder().join("center.toml");
-    people::center(&plan.binary, &center, args.sessions)?;
-    let (guard, key) = settle(plan, &center)?;
-    let history = folder().join("history.jsonl");
+    let (store, servers) = ensure_store(args.cassandra, Duration::from_secs(args.minutes * 60))?;
+    store.apply_schema(&binary, true)?;
+    let mut plan = plan_cluster(output_dir().join("cluster"), (binary, store), 3)?;
+    plan.has_own_group_ids = true;
+    let cuts = Partitioner::install(&plan)?;
+    let center = output_dir().join("center.toml");
+    people::write_center(&plan.binary, &center, args.sessions)?;
+    let (guard, key) = start_cluster(plan, &center)?;
+    let history = output_dir().join("history.jsonl");
     let endpoints = PublicEndpoints::of(&guard.0.plan.nodes);
-    let dormant = dormant::begin(&guard.0.plan.nodes, &endpoints)?;
-    let play = people::begin(&guard.0, args.sessions, &history)?;
-    let visitors = visitors::begin(&endpoints, seed);
+    let dormant = dormant::start_clients(&guard.0.plan.nodes, &endpoints)?;
+    let play = people::start_load(&guard.0, args.sessions, &history)?;
+    let visitors = visitors::start_clients(&endpoints, seed);
     let servers = servers.as_deref().cloned().filter(|_| args.cassandra > 1);
-    let mut scene = Scene { cluster: &guard.0, cuts, servers, key, play, rng: Rng(seed) };
+    let mut scene = Scene { cluster: &guard.0, cuts, servers, admin_key: key, play, rng: Rng(seed) };
     let (injected, broken) = inject_faults(&mut scene, args);
-    let others = [("sleepers", dormant.end()?), ("visitors", visitors.end()?)];
+    let others = [("sleepers", dormant.finish()?), ("visitors", visitors.finish()?)];
     let Scene { play, cuts, .. } = scene;
-    let ended = play.end()?;
+    let ended = play.finish()?;
     if !ended.0 {
-        explain(&guard.0.plan.binary, &history);
+        print_violations(&guard.0.plan.binary, &history);
     }
     report(&injected, seed, ended, &history, &others, args.verbose)?;
     drop((guard, cuts));
@@ -125,7 +124,7 @@ fn inject_faults(scene: &mut Scene<'_>, args: &Args) -> (Vec<Injection>, Option<
         let mut faults = Vec::new();
         while began.elapsed() < time {
             let Some(fault) = faults.pop() else {
-                faults = scene.rng.shuffled(Fault::all(scene.servers.is_some()));
+                faults = scene.rng.shuffled(Fault::applicable(scene.servers.is_some()));
                 faults.reverse();
                 continue;
             };
@@ -143,8 +142,7 @@ fn inject_faults(scene: &mut Scene<'_>, args: &Args) -> (Vec<Injection>, Option<
     (injected, broken)
 }
 
-/// Prints the lines of the history that show each violation.
-fn explain(binary: &std::path::Path, history: &std::path::Path) {
+fn print_violations(binary: &std::path::Path, history: &std::path::Path) {
     match Command::new(binary).args(["check", "--explain"]).arg(history).output() {
         Ok(checked) => {
             String::from_utf8_lossy(&checked.stdout)
@@ -165,27 +163,31 @@ fn report(
     others: &[(&str, ClientResults)],
     verbose: bool,
 ) -> anyhow::Result<()> {
-    let mut talks = phases::read(history)?;
-    talks.extend(others.iter().flat_map(|(_, outcome)| &outcome.talks).cloned());
+    let mut talks = phases::read_timelines(history)?;
+    talks.extend(others.iter().flat_map(|(_, outcome)| &outcome.timelines).cloned());
     let findings: Vec<_> = others.iter().flat_map(|(_, outcome)| &outcome.findings).collect();
     let is_ok = is_ok && findings.is_empty();
-    let ledger = Ledger::at(folder().join("ledger.jsonl"));
-    let mut matrix = Matrix::default();
+    let ledger = Ledger::at(output_dir().join("ledger.jsonl"));
+    let mut matrix = CoverageMatrix::default();
     for injected in injected {
         let coverage = matrix::coverage(injected, &talks);
-        ledger.keep((injected, seed), &coverage, is_ok)?;
+        ledger.append(injected, seed, &coverage, is_ok)?;
         matrix.add(injected.fault, &coverage);
     }
     if verbose {
         println!(
             "conversations hit, by fault and phase: this run\n{matrix}\nall successful runs\n{}",
-            ledger.sum()?
+            ledger.total_coverage()?
         );
     }
     println!("seed {seed}: {} faults injected", injected.len());
     findings.iter().for_each(|finding| println!("{finding}"));
     for (who, outcome) in others {
-        println!("{who}: {} conversations, {} requests compared", outcome.talks.len(), outcome.compared);
+        println!(
+            "{who}: {} conversations, {} requests compared",
+            outcome.timelines.len(),
+            outcome.compared_requests
+        );
     }
     println!("{verdict}");
     ensure!(is_ok, "a guarantee was violated; to reproduce, run: cargo xtask nemesis --seed {seed}");

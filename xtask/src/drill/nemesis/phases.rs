@@ -8,18 +8,15 @@ use std::path::Path;
 use anyhow::Context as _;
 use serde_json::Value;
 
-use crate::drill::observe::owners::shard;
+use crate::drill::observe::owners::session_shard;
 use crate::drill::observe::window::{Span, UnixMicros};
 
 /// The phases of a conversation, in order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
     Created,
-    /// Waiting for an agent.
     Queued,
-    /// Offered to an agent.
     Offered,
-    /// Accepted by an agent.
     Accepted,
     /// Transferred, and not yet accepted by the next agent.
     Transferred,
@@ -62,7 +59,6 @@ impl Phase {
     }
 }
 
-/// The timeline of one conversation.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ConversationTimeline {
     pub shard: usize,
@@ -71,7 +67,7 @@ pub struct ConversationTimeline {
 
 /// Returns the phase that begins with an event of this kind. `after` is the current phase. Returns `None` if
 /// the current phase continues, and `Some(None)` if the conversation is over.
-fn begins(kind: &str, after: Option<Phase>) -> Option<Option<Phase>> {
+fn phase_begun_by(kind: &str, after: Option<Phase>) -> Option<Option<Phase>> {
     Some(Some(match kind {
         "created" => Phase::Created,
         // A transferred conversation is queued and offered again, but stays in the `Transferred` phase.
@@ -93,7 +89,7 @@ fn phases(events: &[(UnixMicros, String)]) -> Vec<(Phase, Span)> {
     let mut found: Vec<(Phase, Span)> = Vec::new();
     let mut open: Option<(Phase, UnixMicros)> = None;
     for (at, kind) in events {
-        let Some(next) = begins(kind, open.map(|(phase, _)| phase)) else { continue };
+        let Some(next) = phase_begun_by(kind, open.map(|(phase, _)| phase)) else { continue };
         found.extend(open.map(|(phase, from)| (phase, Span { from, to: *at })));
         if kind == "closed" {
             found.push((Phase::Closed, Span { from: *at, to: *at }));
@@ -105,7 +101,7 @@ fn phases(events: &[(UnixMicros, String)]) -> Vec<(Phase, Span)> {
 }
 
 /// Reads the timeline of each conversation for which an agent fetched the transcript.
-pub fn read(history: &Path) -> anyhow::Result<Vec<ConversationTimeline>> {
+pub fn read_timelines(history: &Path) -> anyhow::Result<Vec<ConversationTimeline>> {
     let file = std::fs::File::open(history).with_context(|| format!("cannot read {}", history.display()))?;
     let mut began = 0;
     let mut shards = HashMap::new();
@@ -126,7 +122,8 @@ pub fn read(history: &Path) -> anyhow::Result<Vec<ConversationTimeline>> {
         } else if let Some(actor) = value.get("actor").filter(|actor| actor["side"] == "agent") {
             staff.push(whole(actor, "a")?);
         } else if let Some(session) = value.get("session") {
-            let shard = session["id"].as_str().and_then(shard).context("a session has no valid id")?;
+            let shard =
+                session["id"].as_str().and_then(session_shard).context("a session has no valid id")?;
             shards.insert(whole(session, "s")?, shard);
         } else if let Some(kept) = value.get("kept").filter(|kept| staff.iter().any(|a| kept["a"] == *a)) {
             let kind = kept["y"].as_str().context("an event has no type")?.to_owned();

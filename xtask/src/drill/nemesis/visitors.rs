@@ -11,28 +11,25 @@ use serde_json::{Value, json};
 use super::clients::{ClientResults, ClientThreads, PublicEndpoints};
 use super::fault::Rng;
 use super::phases::{ConversationTimeline, Phase};
-use crate::drill::observe::owners::shard;
+use crate::drill::observe::owners::session_shard;
 use crate::drill::observe::window::{Span, UnixMicros};
-use crate::drill::scene::clock::{micros, unix};
+use crate::drill::scene::clock::{micros, unix_now};
 
-/// The number of concurrent visitors.
 const VISITORS: u64 = 8;
 /// The range of a visit's duration, and of the pause before the next visit, in milliseconds.
-const STAY_MS: (u64, u64) = (100, 1_500);
+const STAY_RANGE_MS: (u64, u64) = (100, 1_500);
 /// The delay between the end of a visit and its check. The delay is long enough for several faults.
 const CHECK_AFTER: Duration = Duration::from_secs(40);
 /// The name of the visitors' service and queue.
-pub const LOBBY: &str = "lobby";
+pub const LOBBY_SERVICE: &str = "lobby";
 
-/// Starts the client threads.
-pub fn begin(endpoints: &PublicEndpoints, seed: u64) -> ClientThreads {
-    ClientThreads::begin((0..VISITORS).map(|number| (number, seed)), endpoints, run_client)
+pub fn start_clients(endpoints: &PublicEndpoints, seed: u64) -> ClientThreads {
+    ClientThreads::start((0..VISITORS).map(|number| (number, seed)), endpoints, run_client)
 }
 
-/// A finished visit.
 struct Visit {
     /// The idempotency key with which the session was created. The key is also the text of the first message.
-    key: String,
+    idempotency_key: String,
     session: String,
     token: String,
     left: UnixMicros,
@@ -56,12 +53,12 @@ fn run_client(
             Ok(visit) => gone.push_back(visit),
             Err(finding) => outcome.findings.push(finding),
         }
-        if let Some(old) = gone.pop_front_if(|old: &mut Visit| old.left + micros(CHECK_AFTER) < unix()) {
-            old.compare(endpoints, &mut outcome);
+        if let Some(old) = gone.pop_front_if(|old: &mut Visit| old.left + micros(CHECK_AFTER) < unix_now()) {
+            old.verify(endpoints, &mut outcome);
         }
-        pause(Duration::from_millis(rng.between(STAY_MS)));
+        pause(Duration::from_millis(rng.between(STAY_RANGE_MS)));
     }
-    gone.iter().for_each(|visit| visit.compare(endpoints, &mut outcome));
+    gone.iter().for_each(|visit| visit.verify(endpoints, &mut outcome));
     outcome
 }
 
@@ -72,32 +69,32 @@ fn make_visit(
     rng: &mut Rng,
     outcome: &mut ClientResults,
 ) -> Result<Visit, String> {
-    let comes = unix();
+    let comes = unix_now();
     let (session, token) =
-        create(&key, endpoints).ok_or_else(|| format!("no node created the session for {key}"))?;
-    let is_in = unix();
-    pause(Duration::from_millis(rng.between(STAY_MS)));
-    let goes = unix();
+        create_session(&key, endpoints).ok_or_else(|| format!("no node created the session for {key}"))?;
+    let is_in = unix_now();
+    pause(Duration::from_millis(rng.between(STAY_RANGE_MS)));
+    let goes = unix_now();
     let path = format!("/v1/sessions/{session}/close");
     let bearer = format!("Bearer {token}");
     let close = json!({ "id": "close" });
-    let closed = endpoints.ask(("POST", &path), (&[("authorization", &bearer)], Some(&close)));
+    let closed = endpoints.request_any("POST", &path, &[("authorization", &bearer)], Some(&close));
     closed.ok_or_else(|| format!("session {session}: no node accepted the close request of {key}"))?;
-    let left = unix();
+    let left = unix_now();
     let span = |phase, from, to| (phase, Span { from, to });
     let phases = vec![
         span(Phase::Created, comes, is_in),
         span(Phase::Queued, is_in, goes),
         span(Phase::Closed, goes, left),
     ];
-    outcome.talks.extend(shard(&session).map(|shard| ConversationTimeline { shard, phases }));
-    Ok(Visit { key, session, token, left })
+    outcome.timelines.extend(session_shard(&session).map(|shard| ConversationTimeline { shard, phases }));
+    Ok(Visit { idempotency_key: key, session, token, left })
 }
 
 /// Creates or finds the session of an idempotency key, and returns the session's id and a token.
-fn create(key: &str, endpoints: &PublicEndpoints) -> Option<(String, String)> {
-    let body = json!({ "service": LOBBY, "nick": "Visitor", "text": key });
-    let made = endpoints.ask(("POST", "/v1/sessions"), (&[("idempotency-key", key)], Some(&body)))?;
+fn create_session(key: &str, endpoints: &PublicEndpoints) -> Option<(String, String)> {
+    let body = json!({ "service": LOBBY_SERVICE, "nick": "Visitor", "text": key });
+    let made = endpoints.request_any("POST", "/v1/sessions", &[("idempotency-key", key)], Some(&body))?;
     let text = |name: &str| made[name].as_str().map(str::to_owned);
     Some((text("session")?, text("token")?))
 }
@@ -105,20 +102,20 @@ fn create(key: &str, endpoints: &PublicEndpoints) -> Option<(String, String)> {
 impl Visit {
     /// Checks that the idempotency key still returns the same session, and that the session's first message
     /// and its `closed` event are each stored once.
-    fn compare(&self, endpoints: &PublicEndpoints, outcome: &mut ClientResults) {
-        let Self { key, session, token, .. } = self;
-        let again = create(key, endpoints).map(|(again, _)| again);
+    fn verify(&self, endpoints: &PublicEndpoints, outcome: &mut ClientResults) {
+        let Self { idempotency_key: key, session, token, .. } = self;
+        let again = create_session(key, endpoints).map(|(again, _)| again);
         if again.as_ref() != Some(session) {
             outcome.findings.push(format!("session {session}: a retry with key {key} returned {again:?}"));
         }
         let path = format!("/v1/sessions/{session}/transcript");
         let bearer = format!("Bearer {token}");
         let transcript =
-            endpoints.ask(("GET", &path), (&[("authorization", &bearer)], None)).unwrap_or_default();
+            endpoints.request_any("GET", &path, &[("authorization", &bearer)], None).unwrap_or_default();
         outcome
             .findings
             .extend(check_transcript(&transcript, key).map(|what| format!("session {session}: {what}")));
-        outcome.compared += 2;
+        outcome.compared_requests += 2;
     }
 }
 

@@ -8,10 +8,10 @@ use std::time::Duration;
 use holdfast_testkit::wait::pause;
 
 use super::window::{Span, UnixMicros};
-use crate::drill::scene::clock::unix;
+use crate::drill::scene::clock::unix_now;
 
 /// Shorter than any noticeable pause.
-const INTERVAL: Duration = Duration::from_millis(5);
+const SAMPLE_INTERVAL: Duration = Duration::from_millis(5);
 /// The kernel's pressure stall information.
 const PSI_FILE: &str = "/proc/pressure/cpu";
 
@@ -45,9 +45,9 @@ impl Sampler {
         let sink = samples.clone();
         let stop = stopped.clone();
         let thread = std::thread::spawn(move || {
-            while let (false, Some(stalled)) = (stop.load(Ordering::Relaxed), stall_time()) {
-                sink.lock().unwrap_or_else(PoisonError::into_inner).0.push((unix(), stalled));
-                pause(INTERVAL);
+            while let (false, Some(stalled)) = (stop.load(Ordering::Relaxed), stall_time_us()) {
+                sink.lock().unwrap_or_else(PoisonError::into_inner).0.push((unix_now(), stalled));
+                pause(SAMPLE_INTERVAL);
             }
         });
         Self { samples, stopped, thread: Some(thread) }
@@ -74,7 +74,7 @@ impl Drop for Sampler {
 }
 
 /// The cumulative stall time since boot, in microseconds.
-fn stall_time() -> Option<u64> {
+fn stall_time_us() -> Option<u64> {
     parse_total(&std::fs::read_to_string(PSI_FILE).ok()?)
 }
 

@@ -6,22 +6,18 @@ use serde_json::Value;
 
 use super::window::UnixMicros;
 
-/// Logged when a node proposes to evict another.
-pub const EVICTION_PROPOSED: &str = "a node is to be deposed";
+pub const EVICTION_PROPOSED_LOG: &str = "a node is to be deposed";
 /// Logged when a slow node gives up its shards.
-pub const WITHDREW: &str = "this node is slower than its peers; giving up its shards";
-/// Logged when a node joins as a new incarnation.
-pub const JOINED: &str = "this node has joined";
+pub const WITHDRAWAL_LOG: &str = "this node is slower than its peers; giving up its shards";
+pub const JOINED_LOG: &str = "this node has joined";
 
 /// A log line with one of these messages.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
     pub at: UnixMicros,
-    /// The node that logged it.
     pub node: u8,
     pub message: String,
-    /// The node to be evicted.
-    pub peer: String,
+    pub evicted_peer: String,
     pub reason: String,
 }
 
@@ -29,7 +25,7 @@ pub struct Entry {
 pub fn read(cluster: &Cluster) -> anyhow::Result<Vec<Entry>> {
     let mut entries = Vec::new();
     for node in cluster.nodes() {
-        let path = node.log();
+        let path = node.log_path();
         let text = std::fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
         let text = String::from_utf8_lossy(&text);
         entries.extend(text.lines().filter_map(|line| entry(node.slot.number, line)));
@@ -39,7 +35,7 @@ pub fn read(cluster: &Cluster) -> anyhow::Result<Vec<Entry>> {
 }
 
 fn entry(node: u8, line: &str) -> Option<Entry> {
-    if ![EVICTION_PROPOSED, WITHDREW, JOINED].iter().any(|message| line.contains(message)) {
+    if ![EVICTION_PROPOSED_LOG, WITHDRAWAL_LOG, JOINED_LOG].iter().any(|message| line.contains(message)) {
         return None;
     }
     let value: Value = serde_json::from_str(line).ok()?;
@@ -48,7 +44,7 @@ fn entry(node: u8, line: &str) -> Option<Entry> {
         at: parse_timestamp(&text("timestamp"))?,
         node,
         message: text("message"),
-        peer: text("peer"),
+        evicted_peer: text("peer"),
         reason: text("why"),
     })
 }
@@ -75,7 +71,7 @@ mod tests {
         let line = r#"{"timestamp":"1970-01-01T00:00:01.000000Z","level":"WARN","message":"a node is to be deposed","peer":"n2","incarnation":9,"why":"silent","target":"x"}"#;
         let found = entry(1, line).unwrap();
         assert_eq!(
-            (found.at, found.node, found.peer.as_str(), found.reason.as_str()),
+            (found.at, found.node, found.evicted_peer.as_str(), found.reason.as_str()),
             (1_000_000, 1, "n2", "silent")
         );
         assert_eq!(entry(1, &line.replace("deposed", "liked")), None);

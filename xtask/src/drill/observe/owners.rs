@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 
 use anyhow::{Context as _, ensure};
-pub use holdfast_drill_analysis::history::shard;
+pub use holdfast_drill_analysis::history::session_shard;
 use holdfast_testkit::cluster::ready::SHARDS;
 use holdfast_testkit::http::{Response, probe};
 use serde_json::Value;
@@ -29,8 +29,7 @@ impl Owners {
         Ok(Self(owners))
     }
 
-    /// The owner of each shard.
-    pub fn all(&self) -> &[Option<u8>] {
+    pub fn by_shard(&self) -> &[Option<u8>] {
         &self.0
     }
 

@@ -9,22 +9,20 @@ use serde_json::Value;
 
 use super::cpu_pressure::CpuPressure;
 use super::history::History;
-use super::logs::{EVICTION_PROPOSED, JOINED, parse_timestamp};
+use super::logs::{EVICTION_PROPOSED_LOG, JOINED_LOG, parse_timestamp};
 use super::window::{Span, UnixMicros};
 
 /// A round with a longer pause is slow.
-const SLOW_MS: f64 = 200.0;
-/// Shorter garbage collections are omitted.
-const GC_MS: f64 = 20.0;
+const SLOW_PAUSE_MS: f64 = 200.0;
+const LISTED_GC_MS_MIN: f64 = 20.0;
 /// How far the listed events extend beyond the pause.
-const MARGIN: UnixMicros = 1_000_000;
-/// The most events that are listed for a round.
-const EVENTS_MAX: usize = 16;
+const PAUSE_MARGIN_US: UnixMicros = 1_000_000;
+const LISTED_EVENTS_MAX: usize = 16;
 
 /// Log messages, and their labels.
-const MESSAGES: [(&str, &str); 5] = [
-    (EVICTION_PROPOSED, "proposed an eviction"),
-    (JOINED, "joined"),
+const LOG_LABELS: [(&str, &str); 5] = [
+    (EVICTION_PROPOSED_LOG, "proposed an eviction"),
+    (JOINED_LOG, "joined"),
     ("a node was deposed and its shards were taken over", "began a takeover"),
     ("shards were handed over to this node", "received shards"),
     ("a Raft log sync was slow", "slow Raft sync"),
@@ -41,10 +39,10 @@ impl Timeline {
     pub fn read(cluster: &Cluster, servers: Option<&Servers>) -> anyhow::Result<Self> {
         let mut events = Vec::new();
         for node in cluster.nodes() {
-            events.extend(read_log(&node.log(), &node.slot.name(), node_event)?);
+            events.extend(read_log(&node.log_path(), &node.slot.name(), node_event)?);
         }
         for server in servers.iter().flat_map(|all| all.nodes().map(|number| all.server(number))) {
-            events.extend(read_log(&server.log(), &format!("Cassandra {}", server.node), gc_event)?);
+            events.extend(read_log(&server.log_path(), &format!("Cassandra {}", server.node), gc_event)?);
         }
         events.sort();
         Ok(Self(events))
@@ -57,20 +55,21 @@ impl Timeline {
         history: &History,
         pressure: &CpuPressure,
     ) -> Option<String> {
-        let messages = history.messages.iter().filter(|message| message.overlaps(span));
-        let worst =
-            messages.max_by(|a, b| a.pause().total_cmp(&b.pause())).filter(|it| it.pause() > SLOW_MS)?;
-        let pause = Span { from: worst.scheduled, to: worst.acknowledged.unwrap_or(span.to) };
+        let messages = history.customer_messages.iter().filter(|message| message.overlaps(span));
+        let worst = messages
+            .max_by(|a, b| a.pause_ms().total_cmp(&b.pause_ms()))
+            .filter(|it| it.pause_ms() > SLOW_PAUSE_MS)?;
+        let pause = Span { from: worst.scheduled_at, to: worst.acknowledged.unwrap_or(span.to) };
         let offset = |at: UnixMicros| (at as f64 - span.from as f64) / 1e3;
         let cpu = pressure.stalled_share(pause).map(|share| format!(", CPU pressure {:.0}%", share * 100.0));
         let mut lines = vec![format!(
             "{name}: a pause of {:.0} ms began at {:+.0} ms; {new_terms} new Raft terms{}",
-            worst.pause(),
+            worst.pause_ms(),
             offset(pause.from),
             cpu.unwrap_or_default()
         )];
-        let near = Span { from: pause.from.saturating_sub(MARGIN), to: pause.to + MARGIN };
-        let events = self.0.iter().filter(|(at, _)| near.contains(*at)).take(EVENTS_MAX);
+        let near = Span { from: pause.from.saturating_sub(PAUSE_MARGIN_US), to: pause.to + PAUSE_MARGIN_US };
+        let events = self.0.iter().filter(|(at, _)| near.contains(*at)).take(LISTED_EVENTS_MAX);
         lines.extend(events.map(|(at, text)| format!("{:>+12.0} ms  {text}", offset(*at))));
         Some(lines.join("\n"))
     }
@@ -83,7 +82,7 @@ fn read_log(path: &Path, source: &str, parse: fn(&str) -> Option<Event>) -> anyh
 }
 
 fn node_event(line: &str) -> Option<Event> {
-    let (_, label) = MESSAGES.iter().find(|(message, _)| line.contains(message))?;
+    let (_, label) = LOG_LABELS.iter().find(|(message, _)| line.contains(message))?;
     let entry: Value = serde_json::from_str(line).ok()?;
     let fields: String =
         FIELDS.iter().filter_map(|name| Some(format!(" {name}={}", entry.get(name)?))).collect();
@@ -98,12 +97,12 @@ fn gc_event(line: &str) -> Option<Event> {
     let (at, rest) = line.strip_prefix('[')?.split_once("ms] GC(")?;
     let millis: f64 = rest.strip_suffix("ms")?.rsplit(' ').next()?.parse().ok()?;
     let at = at.parse::<u64>().ok()? * 1_000;
-    (millis >= GC_MS).then(|| (at, format!("end of a GC pause of {millis:.0} ms")))
+    (millis >= LISTED_GC_MS_MIN).then(|| (at, format!("end of a GC pause of {millis:.0} ms")))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::window::Message;
+    use super::super::window::MessageTiming;
     use super::*;
 
     #[test]
@@ -114,8 +113,9 @@ mod tests {
             |at| gc_event(&format!("[{at}ms] GC(3) Pause Young (Allocation Failure) 9M->5M(37M) 81.2ms"));
         let timeline = Timeline([node_event(sync), gc(5_300), gc(9_000)].into_iter().flatten().collect());
         let explain = |acknowledged| {
-            let message = Message { session: 1, scheduled: 5_010_000, first_sent: 5_010_000, acknowledged };
-            let history = History { messages: vec![message], ..History::default() };
+            let message =
+                MessageTiming { session: 1, scheduled_at: 5_010_000, first_sent_at: 5_010_000, acknowledged };
+            let history = History { customer_messages: vec![message], ..History::default() };
             let round = ("kill", Span { from: 5_000_000, to: 15_000_000 }, 2);
             timeline.explain(round, &history, &CpuPressure::default())
         };

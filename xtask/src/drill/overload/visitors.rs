@@ -9,14 +9,14 @@ use std::time::Duration;
 use anyhow::{Context as _, bail, ensure};
 use holdfast_testkit::wait::pause;
 
-use crate::drill::scene::clock::{micros, unix};
+use crate::drill::scene::clock::{micros, unix_now};
 
 /// The service and the queue of the visitors. No agent serves it.
 pub const CONFIGURATION: &str = "\n[queue.surge]\nunit = \"load\"\nlimit = 100000\n\n[service.surge]\n\
     unit = \"load\"\nqueue = \"surge\"\nanonymous = true\nleave_message = false\nask_rating = false\n";
 const MESSAGES: usize = 4;
 /// A conversation's writes: the creation, the messages and the close.
-pub const WRITES: usize = MESSAGES + 2;
+pub const WRITES_PER_VISIT: usize = MESSAGES + 2;
 const RESPONSE_WAIT: Duration = Duration::from_secs(15);
 const RETRY_PAUSE: Duration = Duration::from_millis(200);
 const ATTEMPTS: usize = 100;
@@ -24,12 +24,10 @@ const ATTEMPTS: usize = 100;
 /// What happened to the visitors of one run.
 #[derive(Default)]
 pub struct Visits {
-    /// When each write was acknowledged.
-    pub writes: Vec<u64>,
+    pub ack_times: Vec<u64>,
     /// The id and token of each completed conversation.
-    pub completed: Vec<(String, String)>,
-    /// The idempotency keys of the rejected ones.
-    pub rejected: Vec<String>,
+    pub completed_sessions: Vec<(String, String)>,
+    pub rejected_keys: Vec<String>,
 }
 
 /// One connection, which moves to the next node when it fails.
@@ -72,11 +70,13 @@ impl<'a> Visitor<'a> {
     /// rejected as `busy` and `may_leave` is set.
     fn send(
         &mut self,
-        (line, token): (&str, &str),
-        (key, body): (&str, &str),
+        line: &str,
+        token: &str,
+        key: &str,
+        body: &str,
         may_leave: bool,
     ) -> anyhow::Result<Option<String>> {
-        let request = request((line, token), (key, body));
+        let request = request(line, token, key, body);
         for attempt in 0..ATTEMPTS {
             match self.exchange(&request) {
                 Ok((200..300, body)) => return Ok(Some(body)),
@@ -92,15 +92,15 @@ impl<'a> Visitor<'a> {
     }
 
     fn create(&mut self, key: &str, may_leave: bool) -> anyhow::Result<Option<String>> {
-        self.send(("POST /v1/sessions", ""), (key, r#"{"service":"surge"}"#), may_leave)
+        self.send("POST /v1/sessions", "", key, r#"{"service":"surge"}"#, may_leave)
     }
 
     fn converse(&mut self, key: String, visits: &mut Visits) -> anyhow::Result<()> {
         let Some(created) = self.create(&key, true)? else {
-            visits.rejected.push(key);
+            visits.rejected_keys.push(key);
             return Ok(());
         };
-        visits.writes.push(unix());
+        visits.ack_times.push(unix_now());
         let (session, token) = (field(&created, "session")?, field(&created, "token")?);
         for number in 0..=MESSAGES {
             let (route, body) = match number {
@@ -108,17 +108,17 @@ impl<'a> Visitor<'a> {
                 _ => ("messages", format!(r#"{{"text":"surge {number}"}}"#)),
             };
             let line = format!("POST /v1/sessions/{session}/{route}");
-            self.send((&line, token), (&format!("write-{number}"), &body), false)?;
-            visits.writes.push(unix());
+            self.send(&line, token, &format!("write-{number}"), &body, false)?;
+            visits.ack_times.push(unix_now());
         }
-        visits.completed.push((session.to_owned(), token.to_owned()));
+        visits.completed_sessions.push((session.to_owned(), token.to_owned()));
         Ok(())
     }
 
     /// Whether the conversation has each message once, in order.
     pub fn is_intact(&mut self, (session, token): &(String, String)) -> anyhow::Result<bool> {
         let line = format!("GET /v1/sessions/{session}/events");
-        let events = self.send((&line, token), ("read", ""), false)?.unwrap_or_default();
+        let events = self.send(&line, token, "read", "", false)?.unwrap_or_default();
         let numbers = events.split(r#""text":"surge "#).skip(1).map(|rest| rest.get(..1)?.parse().ok());
         Ok(numbers.eq((0..MESSAGES).map(Some)))
     }
@@ -129,7 +129,7 @@ impl<'a> Visitor<'a> {
     }
 }
 
-fn request((line, token): (&str, &str), (key, body): (&str, &str)) -> String {
+fn request(line: &str, token: &str, key: &str, body: &str) -> String {
     let bearer = if token.is_empty() { String::new() } else { format!("authorization: Bearer {token}\r\n") };
     format!(
         "{line} HTTP/1.1\r\nhost: drill\r\n{bearer}idempotency-key: {key}\r\n\
@@ -145,23 +145,23 @@ fn field<'a>(json: &'a str, name: &str) -> anyhow::Result<&'a str> {
 
 /// Plays visitors for `time` on `connections` connections. With a `rate` per second, they arrive whether or not
 /// the cluster keeps up. Without one, each follows the previous one of its connection.
-pub fn play(
+pub fn run_visitors(
     nodes: &[SocketAddr],
     connections: usize,
     rate: Option<f64>,
     time: Duration,
 ) -> anyhow::Result<Visits> {
-    let (began, next) = (unix(), AtomicU64::new(0));
+    let (began, next) = (unix_now(), AtomicU64::new(0));
     let end = began + micros(time);
     let connection = |index| {
         let (mut visitor, mut visits) = (Visitor::new(nodes, index), Visits::default());
         loop {
             let number = next.fetch_add(1, Relaxed);
             let due = rate.map_or(began, |rate| began + (number as f64 / rate * 1e6) as u64);
-            if due.max(unix()) >= end {
+            if due.max(unix_now()) >= end {
                 return anyhow::Ok(visits);
             }
-            pause(Duration::from_micros(due.saturating_sub(unix())));
+            pause(Duration::from_micros(due.saturating_sub(unix_now())));
             visitor.converse(format!("{:032x}", creation_key(began, number)), &mut visits)?;
         }
     };
@@ -170,11 +170,11 @@ pub fn play(
         let mut all = Visits::default();
         for thread in threads {
             let visits = thread.join().ok().context("a visitor panicked")??;
-            all.writes.extend(visits.writes);
-            all.completed.extend(visits.completed);
-            all.rejected.extend(visits.rejected);
+            all.ack_times.extend(visits.ack_times);
+            all.completed_sessions.extend(visits.completed_sessions);
+            all.rejected_keys.extend(visits.rejected_keys);
         }
-        ensure!(!all.completed.is_empty(), "no visitor completed a conversation");
+        ensure!(!all.completed_sessions.is_empty(), "no visitor completed a conversation");
         Ok(all)
     })
 }
@@ -182,15 +182,15 @@ pub fn play(
 /// One client sends to its conversation on `connections` connections for `time`, and never backs off. Returns
 /// the number of its requests.
 pub fn flood(nodes: &[SocketAddr], connections: usize, time: Duration) -> anyhow::Result<u64> {
-    let key = format!("{:032x}", creation_key(unix(), 0));
+    let key = format!("{:032x}", creation_key(unix_now(), 0));
     let created = Visitor::new(nodes, 0).create(&key, false)?.unwrap_or_default();
     let line = format!("POST /v1/sessions/{}/messages", field(&created, "session")?);
-    let (token, end, sent) = (field(&created, "token")?, unix() + micros(time), AtomicU64::new(0));
+    let (token, end, sent) = (field(&created, "token")?, unix_now() + micros(time), AtomicU64::new(0));
     let connection = |index| {
         let mut visitor = Visitor::new(nodes, index);
-        while unix() < end {
+        while unix_now() < end {
             let key = format!("flood-{}", sent.fetch_add(1, Relaxed));
-            visitor.exchange(&request((&line, token), (&key, r#"{"text":"flood"}"#)))?;
+            visitor.exchange(&request(&line, token, &key, r#"{"text":"flood"}"#))?;
         }
         anyhow::Ok(())
     };

@@ -8,15 +8,14 @@ use std::time::Duration;
 
 use holdfast_testkit::wait::{now, pause};
 
-use crate::machine::peak_memory;
+use crate::machine::peak_resident_bytes;
 use crate::report::{Bound, Report};
 
-/// The most resident memory of a command, in MB.
-const MEMORY: f64 = 256.0;
+const MEMORY_MB_MAX: f64 = 256.0;
 
 /// A node and the archive.
 #[derive(Clone, Copy)]
-pub struct Remote<'a> {
+pub struct RecordsCommand<'a> {
     pub binary: &'a Path,
     pub ops: SocketAddr,
     pub key: &'a str,
@@ -30,7 +29,7 @@ pub struct Finished {
     pub output: String,
 }
 
-impl Remote<'_> {
+impl RecordsCommand<'_> {
     /// Adds the command's figures to the report, under `name`.
     pub fn run(&self, name: &'static str, subcommand: &str, report: &mut Report) -> anyhow::Result<Finished> {
         eprintln!("--- {name}");
@@ -42,14 +41,14 @@ impl Remote<'_> {
         let (began, mut child, mut peak) = (now(), command.spawn()?, 0.0_f64);
         let status = loop {
             // The kernel keeps the peak, but only while the process runs.
-            peak = peak_memory(child.id()).unwrap_or(peak);
+            peak = peak_resident_bytes(child.id()).unwrap_or(peak);
             if let Some(status) = child.try_wait()? {
                 break status;
             }
             pause(Duration::from_millis(10));
         };
         report.headline(name, began.elapsed().as_secs_f64(), "s");
-        report.bounded(format!("{name}: peak memory"), peak / 1e6, "MB", Bound::Most(MEMORY));
+        report.bounded(format!("{name}: peak memory"), peak / 1e6, "MB", Bound::AtMost(MEMORY_MB_MAX));
         let output = std::fs::read_to_string(path)?;
         output.lines().take(30).for_each(|line| eprintln!("    {line}"));
         Ok(Finished { name, code: status.code(), output })
@@ -58,7 +57,7 @@ impl Remote<'_> {
 
 impl Finished {
     /// Describes each way in which it differs from this exit code and these texts.
-    pub fn lacks(&self, code: i32, texts: &[&str]) -> Vec<String> {
+    pub fn mismatches(&self, code: i32, texts: &[&str]) -> Vec<String> {
         let missing = texts.iter().filter(|text| !self.output.contains(**text));
         let mut failures: Vec<_> =
             missing.map(|text| format!("{} did not print {text:?}", self.name)).collect();

@@ -15,20 +15,20 @@ use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::Value;
 
-use self::command::Remote;
+use self::command::RecordsCommand;
 use super::reports::expect_none;
-use super::{folder, testbed};
+use super::{drill_dir, testbed};
 use crate::bench::server::Server;
-use crate::cluster::Program;
+use crate::cluster::BinaryChoice;
 use crate::report::Report;
 
 /// The longest wait for the history, and for statistics.
-const PATIENCE: Duration = Duration::from_secs(1_200);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(1_200);
 /// The history ends before the drill's own sign-in, which is therefore in no report.
-const END: &str = "2025-03-31T18:00:00Z";
+const HISTORY_END: &str = "2025-03-31T18:00:00Z";
 const REPORT: &str = "/v1/statistics?from=2024-12-01&to=2025-04-30";
 /// The default metrics, and the agents' time.
-const METRICS: [&str; 2] = ["", "&metrics=started,handled,signed_in_time"];
+const METRICS_QUERIES: [&str; 2] = ["", "&metrics=started,handled,signed_in_time"];
 
 /// Generated history moves from the embedded store to Cassandra.
 #[derive(Debug, clap::Args)]
@@ -46,13 +46,13 @@ pub struct Args {
     #[arg(long, default_value_t = 1, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=3))]
     nodes: u8,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let began = now();
-    let binary = args.program.get()?;
-    let home = folder().join("move");
+    let binary = args.program.path()?;
+    let home = drill_dir().join("move");
     let data = home.join("embedded");
     let archive = home.join("archive");
     let file = home.join("center.toml");
@@ -66,18 +66,21 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let server = start_source(&binary, &data, args.conversations)?;
     let key = add_key(&binary, &server, &file)?;
     let expected = backfilled_totals(&Api::new(vec![server.staff], &key))?;
-    let source = Remote { binary: &binary, ops: server.ops, key: &key, archive: &archive };
+    let source = RecordsCommand { binary: &binary, ops: server.ops, key: &key, archive: &archive };
     let mut failures = source
         .run("export", "export", &mut report)?
-        .lacks(0, &[&format!("Conversations: {}\n", args.conversations)]);
+        .mismatches(0, &[&format!("Conversations: {}\n", args.conversations)]);
     server.kill()?;
 
-    let (store, _cassandra) = testbed::store(1, Duration::from_secs((args.conversations / 200).into()))?;
-    store.prepare(&binary, true)?;
-    let (guard, _) =
-        testbed::settle(testbed::draw(home.join("cluster"), (binary.clone(), store), args.nodes)?, &file)?;
+    let (store, _cassandra) =
+        testbed::ensure_store(1, Duration::from_secs((args.conversations / 200).into()))?;
+    store.apply_schema(&binary, true)?;
+    let (guard, _) = testbed::start_cluster(
+        testbed::plan_cluster(home.join("cluster"), (binary.clone(), store), args.nodes)?,
+        &file,
+    )?;
     let first = guard.0.plan.slot(1)?;
-    failures.extend(import(&Remote { ops: first.ops(), ..source }, args.conversations, &mut report)?);
+    failures.extend(import(&RecordsCommand { ops: first.ops(), ..source }, args.conversations, &mut report)?);
     expect_none(&mut report, "commands with an unexpected result", &failures);
 
     let waited = now();
@@ -85,7 +88,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     report.headline("wait for statistics after the commands", waited.elapsed().as_secs_f64(), "s");
     expect_none(&mut report, "report totals that differ", &differences);
     report.headline("duration", began.elapsed().as_secs_f64(), "s");
-    report.finish(&folder(), false)?;
+    report.finish(&drill_dir(), false)?;
     Ok(report)
 }
 
@@ -93,10 +96,17 @@ fn start_source(binary: &Path, data: &Path, conversations: u32) -> anyhow::Resul
     eprintln!("--- generate {conversations} conversations in the embedded store");
     let count = conversations.to_string();
     let days = (conversations / 550).clamp(2, 90).to_string();
-    let arguments =
-        ["--sample-data", "--sample-conversations", &count, "--sample-days", &days, "--sample-end", END];
+    let arguments = [
+        "--sample-data",
+        "--sample-conversations",
+        &count,
+        "--sample-days",
+        &days,
+        "--sample-end",
+        HISTORY_END,
+    ];
     let settings = [("HOLDFAST_SEARCH__INDEX", "false")];
-    Server::launch_binary(binary, data, &arguments.map(OsStr::new), &settings, PATIENCE, || {})
+    Server::launch_binary(binary, data, &arguments.map(OsStr::new), &settings, WAIT_TIMEOUT, || {})
 }
 
 /// Adds an admin's API key to the source's configuration, and saves that for the target.
@@ -111,13 +121,20 @@ fn add_key(binary: &Path, server: &Server, file: &Path) -> anyhow::Result<String
     };
     let center = holdfast(&["export".as_ref()])?;
     let (key, hash) = key::generate(binary)?;
-    std::fs::write(file, center + &Config::of("demo").key("drill", &["supervisor", "admin"], &hash).text())?;
+    std::fs::write(
+        file,
+        center + &Config::for_unit("demo").key("drill", &["supervisor", "admin"], &hash).text(),
+    )?;
     holdfast(&["apply".as_ref(), file.as_os_str()])?;
     Ok(key)
 }
 
 /// Imports the archive with one damaged line, then repaired, then again. Returns what was not as expected.
-fn import(target: &Remote<'_>, conversations: u32, report: &mut Report) -> anyhow::Result<Vec<String>> {
+fn import(
+    target: &RecordsCommand<'_>,
+    conversations: u32,
+    report: &mut Report,
+) -> anyhow::Result<Vec<String>> {
     let month = last_month(target.archive)?;
     let file = File::options().read(true).write(true).open(&month)?;
     let mut original = [0];
@@ -127,19 +144,19 @@ fn import(target: &Remote<'_>, conversations: u32, report: &mut Report) -> anyho
     file.write_all_at(&original, 100)?;
     let name = month.file_name().unwrap_or_default().display();
     let others = conversations - 1;
-    let mut failures = damaged.lacks(
+    let mut failures = damaged.mismatches(
         1,
         &[&format!("{name}, line 1: "), &format!("Conversations: {others} added\n"), "Problems: 1."],
     );
     let repaired = target.run("import of the repaired archive", "import", report)?;
-    failures.extend(repaired.lacks(0, &[&format!("Conversations: 1 added, {others} unchanged\n")]));
+    failures.extend(repaired.mismatches(0, &[&format!("Conversations: 1 added, {others} unchanged\n")]));
     let repeated = target.run("repeated import", "import", report)?;
-    failures.extend(repeated.lacks(0, &[&format!("Conversations: {conversations} unchanged\n")]));
+    failures.extend(repeated.mismatches(0, &[&format!("Conversations: {conversations} unchanged\n")]));
     if repeated.output.contains("added") || repeated.output.contains("updated") {
         failures.push(format!("the repeated import changed something: {}", repeated.output));
     }
     let compared = target.run("compare", "compare", report)?;
-    failures.extend(compared.lacks(0, &[&format!("Conversations: {conversations} equal\n")]));
+    failures.extend(compared.mismatches(0, &[&format!("Conversations: {conversations} equal\n")]));
     Ok(failures)
 }
 
@@ -151,14 +168,14 @@ fn last_month(archive: &Path) -> anyhow::Result<PathBuf> {
 
 fn totals(staff: &Api) -> anyhow::Result<Vec<Value>> {
     let total = |metrics: &&str| Ok(staff.get(&format!("{REPORT}{metrics}"))?["total"]["metrics"].clone());
-    METRICS.iter().map(total).collect()
+    METRICS_QUERIES.iter().map(total).collect()
 }
 
 fn backfilled_totals(staff: &Api) -> anyhow::Result<Vec<Value>> {
     eprintln!("--- wait for the statistics of the embedded store");
     let began = now();
     while staff.get("/v1/statistics?from=2025-03-31&to=2025-03-31&metrics=closed")?["backfilling"] != false {
-        ensure!(began.elapsed() < PATIENCE, "the backfill has not finished after {PATIENCE:?}");
+        ensure!(began.elapsed() < WAIT_TIMEOUT, "the backfill has not finished after {WAIT_TIMEOUT:?}");
         pause(Duration::from_millis(500));
     }
     let totals = totals(staff)?;

@@ -2,7 +2,7 @@
 //! Pure.
 
 use crate::drill::observe::cpu_pressure::CpuPressure;
-use crate::drill::observe::window::{Message, Span};
+use crate::drill::observe::window::{MessageTiming, Span};
 
 /// The threshold above which a user notices a pause.
 pub const NOTICEABLE_MS: f64 = 50.0;
@@ -13,25 +13,25 @@ pub struct LongPauses {
     pub count: usize,
     pub total: f64,
     /// The part of `total` before the client's first attempt.
-    pub before_send: f64,
+    pub before_send_ms: f64,
     /// The part of `total` during which some task on the machine waited for a CPU.
-    pub cpu_wait: f64,
+    pub cpu_wait_ms: f64,
 }
 
 impl LongPauses {
     /// Sums over the acknowledged messages that overlap `span`.
-    pub fn of(messages: &[Message], span: Span, pressure: &CpuPressure) -> Self {
+    pub fn sum_over(messages: &[MessageTiming], span: Span, pressure: &CpuPressure) -> Self {
         let mut long = Self::default();
         for message in messages.iter().filter(|message| message.overlaps(span)) {
-            let (pause, Some(end)) = (message.pause(), message.acknowledged) else { continue };
+            let (pause, Some(end)) = (message.pause_ms(), message.acknowledged) else { continue };
             if pause <= NOTICEABLE_MS {
                 continue;
             }
             long.count += 1;
             long.total += pause;
-            long.before_send += message.first_sent.saturating_sub(message.scheduled) as f64 / 1e3;
-            let cpu_wait = pressure.stalled_share(Span { from: message.scheduled, to: end });
-            long.cpu_wait += cpu_wait.unwrap_or(0.0) * pause;
+            long.before_send_ms += message.first_sent_at.saturating_sub(message.scheduled_at) as f64 / 1e3;
+            let cpu_wait = pressure.stalled_share(Span { from: message.scheduled_at, to: end });
+            long.cpu_wait_ms += cpu_wait.unwrap_or(0.0) * pause;
         }
         long
     }
@@ -40,8 +40,8 @@ impl LongPauses {
         Self {
             count: self.count + other.count,
             total: self.total + other.total,
-            before_send: self.before_send + other.before_send,
-            cpu_wait: self.cpu_wait + other.cpu_wait,
+            before_send_ms: self.before_send_ms + other.before_send_ms,
+            cpu_wait_ms: self.cpu_wait_ms + other.cpu_wait_ms,
         }
     }
 }
@@ -52,10 +52,10 @@ mod tests {
 
     #[test]
     fn only_noticeable_pauses_in_the_window_count() {
-        let message = |scheduled, first_sent, acknowledged| Message {
+        let message = |scheduled, first_sent, acknowledged| MessageTiming {
             session: 1,
-            scheduled,
-            first_sent,
+            scheduled_at: scheduled,
+            first_sent_at: first_sent,
             acknowledged: Some(acknowledged),
         };
         let span = Span { from: 1_000_000, to: 2_000_000 };
@@ -64,8 +64,8 @@ mod tests {
             message(1_200_000, 1_220_000, 1_300_000),
             message(5_000_000, 5_000_000, 6_000_000),
         ];
-        let long = LongPauses::of(&messages, span, &CpuPressure::default());
-        assert_eq!(long, LongPauses { count: 1, total: 100.0, before_send: 20.0, cpu_wait: 0.0 });
+        let long = LongPauses::sum_over(&messages, span, &CpuPressure::default());
+        assert_eq!(long, LongPauses { count: 1, total: 100.0, before_send_ms: 20.0, cpu_wait_ms: 0.0 });
         assert_eq!(long.merge(long).count, 2);
     }
 }

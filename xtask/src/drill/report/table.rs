@@ -9,7 +9,6 @@ use serde_json::{Value, json};
 use super::analysis::RoundAnalysis;
 use crate::drill::observe::window::Percentiles;
 
-/// A table with one row per round.
 pub fn text<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> String {
     let mut table = format!(
         "\n{:<17} {:>3} {:<6} | {:>14} | {:>20} {:>20} {:>20} | {:>6} | {:>8} {:>8} {:>8} {:>8} {:>8} | {:>8}\n",
@@ -44,14 +43,14 @@ pub fn text<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> String {
             impact.percentiles(Group::ClientNodeFailed),
             impact.percentiles(Group::Unaffected),
             impact.failures(Group::All).count(),
-            number(analysis.proposed.as_ref().map(|(at, _)| *at)),
-            number(analysis.since_fault(round.map_changed)),
+            number(analysis.first_proposal.as_ref().map(|(at, _)| *at)),
+            number(analysis.ms_since_fault(round.map_changed_at)),
             number(analysis.delayed_acks.map(|(first, _)| first)),
-            number(analysis.since_fault(round.served)),
+            number(analysis.ms_since_fault(round.served_at)),
             number(analysis.delayed_acks.map(|(_, last)| last)),
-            number(analysis.since_fault(Some(round.settled))),
+            number(analysis.ms_since_fault(Some(round.settled_at))),
         );
-        for fact in &round.facts {
+        for fact in &round.measurements {
             let _ = writeln!(table, "{:<28} {}: {:.0} {}", "", fact.name, fact.value, fact.unit);
         }
     }
@@ -75,7 +74,7 @@ pub fn json<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> Value {
         let failures = failures.iter().map(|(why, count)| json!({ "why": why, "count": count }));
         json!({
             "scenario": round.scenario.name(), "number": round.number, "victims": round.victims,
-            "at_unix_us": round.fault.from, "window_us": round.fault.to - round.fault.from,
+            "at_unix_us": round.fault_window.from, "window_us": round.fault_window.to - round.fault_window.from,
             "its_sessions_ms": pauses(Group::Disrupted),
             "other_sessions_ms": pauses(Group::Undisrupted),
             "failed_of_others": impact.failures(Group::Undisrupted).count(), "first_taken_ms": analysis.first_moved_ack,
@@ -83,20 +82,20 @@ pub fn json<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> Value {
             "kept_connection_ms": pauses(Group::KeptConnection),
             "connected_again_ms": pauses(Group::Reconnected),
             "failures": failures.collect::<Vec<_>>(),
-            "proposed_ms": analysis.proposed.as_ref().map(|(at, _)| at),
-            "proposed_why": analysis.proposed.as_ref().map(|(_, reason)| reason),
-            "map_changed_ms": analysis.since_fault(round.map_changed),
+            "proposed_ms": analysis.first_proposal.as_ref().map(|(at, _)| at),
+            "proposed_why": analysis.first_proposal.as_ref().map(|(_, reason)| reason),
+            "map_changed_ms": analysis.ms_since_fault(round.map_changed_at),
             "first_held_up_ms": analysis.delayed_acks.map(|(first, _)| first),
-            "workers_ms": analysis.since_fault(round.served),
+            "workers_ms": analysis.ms_since_fault(round.served_at),
             "last_held_up_ms": analysis.delayed_acks.map(|(_, last)| last),
-            "settled_ms": analysis.since_fault(Some(round.settled)), "rejoined_ms": analysis.rejoined,
+            "settled_ms": analysis.ms_since_fault(Some(round.settled_at)), "rejoined_ms": analysis.rejoined_ms,
             "reconnections": impact.reconnections, "second_connections": round.second_connections,
-            "depositions": impact.fault.evictions, "suspect_after_ms": round.suspect_after,
+            "depositions": impact.fault.evictions, "suspect_after_ms": round.suspect_after_ms,
             "by_role_ms": {
                 "owner": pauses(Group::OwnerFailed), "edge": pauses(Group::ClientNodeFailed),
                 "others": pauses(Group::Unaffected),
             },
-            "facts": round.facts.iter().map(|fact| json!({ "name": fact.name, "value": fact.value, "unit": fact.unit })).collect::<Vec<_>>(),
+            "facts": round.measurements.iter().map(|fact| json!({ "name": fact.name, "value": fact.value, "unit": fact.unit })).collect::<Vec<_>>(),
             "phases": round.phases,
         })
     };

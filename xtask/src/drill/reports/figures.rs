@@ -11,15 +11,14 @@ use holdfast_testkit::step;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::Value;
 
-use super::traffic::{METRICS, Tally};
+use super::traffic::{PREDICTED_METRICS, Tally};
 use super::{SUPERVISOR, expect_none};
 use crate::load::center::PASSWORD;
 use crate::report::Report;
 
 /// The longest wait for the reports to catch up. It includes the feed's second reading.
-const CATCH_UP: Duration = Duration::from_secs(180);
-/// The longest time of one external comparison.
-const SCRIPT: Duration = Duration::from_secs(300);
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(180);
+const SCRIPT_TIMEOUT: Duration = Duration::from_secs(300);
 
 pub struct Figures<'a> {
     pub plan: &'a Plan,
@@ -29,13 +28,12 @@ pub struct Figures<'a> {
 }
 
 impl Figures<'_> {
-    /// The first and the last day.
-    fn days(&self) -> [&str; 2] {
+    fn date_range(&self) -> [&str; 2] {
         [self.tally.days.first(), self.tally.days.last()].map(|day| day.map_or("", String::as_str))
     }
 
     fn path(&self) -> String {
-        let [from, to] = self.days();
+        let [from, to] = self.date_range();
         format!("/v1/statistics?from={from}&to={to}&zone=UTC&of=service")
     }
 
@@ -46,29 +44,33 @@ impl Figures<'_> {
         report.headline("reports final after", began.elapsed().as_secs_f64(), "s");
         expect_none(report, "API against the drill's counts", &self.differences(&json));
         let total = &json["total"]["metrics"];
-        report.note(METRICS.map(|metric| format!("{metric} {}", total[metric])).join(", "));
+        report.note(PREDICTED_METRICS.map(|metric| format!("{metric} {}", total[metric])).join(", "));
 
         let csv = self.staff.call("GET", &format!("{}&format=csv", self.path()), (&[], None))?;
         ensure!(csv.status == 200, "the CSV report failed: {} {}", csv.status, csv.body);
         expect_none(report, "CSV against the API", &csv_differences(&csv.body, &json)?);
 
-        let [from, to] = self.days();
+        let [from, to] = self.date_range();
         let mut check = Command::new(&self.plan.binary);
         check.args(["statistics", "check", "--from", from, "--to", to]).env("HOLDFAST_KEY", self.key);
         check.env("HOLDFAST_OPS_URL", format!("http://{}", self.plan.nodes[0].ops()));
-        run(report, "holdfast statistics check", &mut check);
+        run_comparison(report, "holdfast statistics check", &mut check);
         Ok(())
     }
 
     /// The scripts that compare the API with DuckDB's sums over the Parquet export, and with the report page.
     pub fn run_scripts(&self, report: &mut Report) {
         let url = format!("http://{}", self.plan.nodes[0].staff());
-        let days = self.days();
-        let mut duckdb = Command::new(step::root().join("tests/interop/reports/run.sh"));
-        run(report, "DuckDB against the API", duckdb.args([&url, self.key]).args(days).arg("UTC"));
+        let days = self.date_range();
+        let mut duckdb = Command::new(step::repo_root().join("tests/interop/reports/run.sh"));
+        run_comparison(report, "DuckDB against the API", duckdb.args([&url, self.key]).args(days).arg("UTC"));
         let mut page = Command::new("node");
         page.args(["reports/compare.mjs", &url, SUPERVISOR, PASSWORD]).args(days).arg("UTC");
-        run(report, "the page against the API", page.current_dir(step::root().join("tests/browser")));
+        run_comparison(
+            report,
+            "the page against the API",
+            page.current_dir(step::repo_root().join("tests/browser")),
+        );
     }
 
     /// The report, once it has the expected counts and another pass has changed no figure, or else at the end
@@ -82,7 +84,7 @@ impl Figures<'_> {
             let differences = self.differences(&json).len();
             let is_later = json["as_of"] != previous.0;
             let is_stable = is_later && agents["rows"] == previous.1 && json["backfilling"] == false;
-            if (differences == 0 && is_stable) || began.elapsed() > CATCH_UP {
+            if (differences == 0 && is_stable) || began.elapsed() > CATCH_UP_TIMEOUT {
                 return Ok(json);
             }
             if is_later {
@@ -102,7 +104,7 @@ impl Figures<'_> {
         let rows = items(&json["rows"]).iter().map(|row| (text(&row["id"]), &row["metrics"]));
         let mut found = Vec::new();
         for (name, metrics) in [("total", &json["total"]["metrics"])].into_iter().chain(rows) {
-            for metric in METRICS {
+            for metric in PREDICTED_METRICS {
                 let count = expected.remove(&(name, metric)).unwrap_or(0);
                 if metrics[metric] != count {
                     found.push(format!("{name} has {metric} {} instead of {count}", metrics[metric]));
@@ -138,8 +140,8 @@ fn csv_differences(csv: &str, json: &Value) -> anyhow::Result<Vec<String>> {
 }
 
 /// Runs a comparison that fails if it finds a difference.
-fn run(report: &mut Report, name: &str, command: &mut Command) {
-    let failure = step::run_within(name, command, SCRIPT).err().map(|error| format!("{error:#}"));
+fn run_comparison(report: &mut Report, name: &str, command: &mut Command) {
+    let failure = step::run_within(name, command, SCRIPT_TIMEOUT).err().map(|error| format!("{error:#}"));
     expect_none(report, name, failure.as_slice());
 }
 

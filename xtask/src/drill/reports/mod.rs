@@ -12,7 +12,7 @@ use anyhow::Context as _;
 use figures::Figures;
 use holdfast_drill_analysis::history::directory_shard;
 use holdfast_testkit::api::Api;
-use holdfast_testkit::cluster::control::{Cluster, Guard};
+use holdfast_testkit::cluster::control::{Cluster, KillGuard};
 use holdfast_testkit::cluster::store::Store;
 use holdfast_testkit::cluster::{key, ready};
 use holdfast_testkit::config::Config;
@@ -20,16 +20,15 @@ use holdfast_testkit::wait::{now, pause};
 use traffic::Traffic;
 
 use super::observe::owners::Owners;
-use super::{folder, testbed};
-use crate::cluster::Program;
+use super::{drill_dir, testbed};
+use crate::cluster::BinaryChoice;
 use crate::load::center;
 use crate::report::{Bound, Report};
 
 const NODES: u8 = 3;
 /// The time that the cluster runs undisturbed between two kills.
-const CALM: Duration = Duration::from_secs(12);
-/// How long a killed node stays down.
-const DOWN: Duration = Duration::from_secs(3);
+const KILL_INTERVAL: Duration = Duration::from_secs(12);
+const DOWNTIME: Duration = Duration::from_secs(3);
 /// The supervisor who opens the report page.
 const SUPERVISOR: &str = "supervisor";
 
@@ -58,20 +57,20 @@ pub struct Args {
     #[arg(long)]
     skip_scripts: bool,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let began = now();
-    let binary = args.program.get()?;
-    let home = folder().join("reports");
+    let binary = args.program.path()?;
+    let home = drill_dir().join("reports");
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
     let length = Duration::from_secs(args.seconds);
     let (store, _cassandra) =
-        if args.embedded { (Store::embedded(), None) } else { testbed::store(1, length)? };
+        if args.embedded { (Store::embedded(), None) } else { testbed::ensure_store(1, length)? };
     let file = home.join("center.toml");
     let key = write_center(&binary, &file)?;
-    let guard = start(&home, (binary, store), &file)?;
+    let guard = start(&home, binary, store, &file)?;
     let cluster = &guard.0;
 
     let mut report = Report::new("reports");
@@ -86,20 +85,24 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     }
     search::lose_index(cluster, &key, args.conversations, &mut report)?;
     report.headline("duration", began.elapsed().as_secs_f64(), "s");
-    report.finish(&folder(), false)?;
+    report.finish(&drill_dir(), false)?;
     Ok(report)
 }
 
 /// Starts three nodes on Cassandra, or one on the embedded store, with the configuration in `file`.
-pub(super) fn start(home: &Path, (binary, store): (PathBuf, Store), file: &Path) -> anyhow::Result<Guard> {
+pub(super) fn start(home: &Path, binary: PathBuf, store: Store, file: &Path) -> anyhow::Result<KillGuard> {
     if store != Store::embedded() {
-        store.prepare(&binary, true)?;
-        return Ok(testbed::settle(testbed::draw(home.join("cluster"), (binary, store), NODES)?, file)?.0);
+        store.apply_schema(&binary, true)?;
+        return Ok(testbed::start_cluster(
+            testbed::plan_cluster(home.join("cluster"), (binary, store), NODES)?,
+            file,
+        )?
+        .0);
     }
-    let mut plan = testbed::draw(home.join("cluster"), (binary, store), 1)?;
-    plan.center = std::path::absolute(file)?;
-    plan.keep()?;
-    let guard = Guard(Cluster::of(plan, true));
+    let mut plan = testbed::plan_cluster(home.join("cluster"), (binary, store), 1)?;
+    plan.center_file = std::path::absolute(file)?;
+    plan.save()?;
+    let guard = KillGuard(Cluster::from_plan(plan, true));
     restart(&guard.0, 1)?;
     Ok(guard)
 }
@@ -107,7 +110,7 @@ pub(super) fn start(home: &Path, (binary, store): (PathBuf, Store), file: &Path)
 /// Writes the configuration, and returns an API key with the supervisor and admin roles.
 pub(super) fn write_center(binary: &Path, file: &Path) -> anyhow::Result<String> {
     let (key, key_hash) = key::generate(binary)?;
-    let mut config = Config::with_agents("drill", &center::hash(binary)?);
+    let mut config = Config::with_agents("drill", &center::password_hash(binary)?);
     config.unit("Drill").key("drill", &["supervisor", "admin"], &key_hash);
     traffic::configure(config.account(SUPERVISOR, "Supervisor", &["supervisor"], ""));
     std::fs::write(file, config.text())?;
@@ -118,13 +121,13 @@ pub(super) fn write_center(binary: &Path, file: &Path) -> anyhow::Result<String>
 /// runs the maintenance task.
 fn kill_nodes(cluster: &Cluster, key: &str, traffic: &Traffic, report: &mut Report) -> anyhow::Result<()> {
     let began = now();
-    let nodes = cluster.numbers();
+    let nodes = cluster.node_numbers();
     let mut kills = 0_u32;
     let mut task_kills = 0_u32;
     let mut is_last = false;
     while !is_last {
         let calm = now();
-        while calm.elapsed() < CALM && !traffic.is_over() {
+        while calm.elapsed() < KILL_INTERVAL && !traffic.is_over() {
             pause(Duration::from_millis(100));
         }
         is_last = traffic.is_over();
@@ -136,11 +139,11 @@ fn kill_nodes(cluster: &Cluster, key: &str, traffic: &Traffic, report: &mut Repo
         eprintln!("--- {} s, {}: kill node {victim}{role}", began.elapsed().as_secs(), traffic.progress());
         cluster.node(victim)?.kill()?;
         (kills, task_kills) = (kills + 1, task_kills + u32::from(victim == task));
-        pause(DOWN);
+        pause(DOWNTIME);
         restart(cluster, victim)?;
     }
     report.headline("nodes killed", f64::from(kills), "kills");
-    report.bounded("maintenance task killed", f64::from(task_kills), "kills", Bound::Least(2.0));
+    report.bounded("maintenance task killed", f64::from(task_kills), "kills", Bound::AtLeast(2.0));
     Ok(())
 }
 
@@ -156,14 +159,13 @@ pub(super) fn maintenance_node(cluster: &Cluster, key: &str) -> anyhow::Result<u
     anyhow::bail!("the shard of the maintenance task has no owner")
 }
 
-/// Starts a node, and waits until all shards are served.
 pub(super) fn restart(cluster: &Cluster, number: u8) -> anyhow::Result<()> {
     if cluster.plan.nodes.len() == 1 {
-        cluster.start_founder(number)?;
-        return ready::first(cluster, number).map(drop);
+        cluster.start_bootstrapper(number)?;
+        return ready::wait_for_node(cluster, number).map(drop);
     }
     cluster.start(number)?;
-    ready::at_work(cluster).map(drop)
+    ready::wait_until_serving(cluster).map(drop)
 }
 
 /// Reports the number of items in `found` as a figure that must be zero, and prints the first few items.
@@ -171,5 +173,5 @@ pub(super) fn expect_none(report: &mut Report, name: &str, found: &[String]) {
     if !found.is_empty() {
         report.note(format!("{name}: {}", found[..found.len().min(8)].join("; ")));
     }
-    report.bounded(name, found.len() as f64, "differences", Bound::Most(0.0));
+    report.bounded(name, found.len() as f64, "differences", Bound::AtMost(0.0));
 }

@@ -14,15 +14,14 @@ use super::{expect_none, restart};
 use crate::report::{Bound, Report};
 
 /// The longest wait for an index to catch up or to be rebuilt.
-const PATIENCE: Duration = Duration::from_secs(180);
-/// What a node logs at the end of a rebuild.
-const COMPLETE: &str = "the search index is complete";
+const INDEX_TIMEOUT: Duration = Duration::from_secs(180);
+const REBUILD_COMPLETE_LOG: &str = "the search index is complete";
 
 /// Waits until every node finds `total` conversations.
 pub fn expect_complete(cluster: &Cluster, key: &str, total: u32, report: &mut Report) {
     eprintln!("--- search on every node");
     let began = now();
-    while !search_all(cluster, key, total).is_empty() && began.elapsed() < PATIENCE {
+    while !search_all(cluster, key, total).is_empty() && began.elapsed() < INDEX_TIMEOUT {
         pause(Duration::from_millis(500));
     }
     expect_none(report, "search against the drill's count", &search_all(cluster, key, total));
@@ -34,8 +33,8 @@ pub fn lose_index(cluster: &Cluster, key: &str, total: u32, report: &mut Report)
     let has_peers = cluster.plan.nodes.len() > 1;
     eprintln!("--- delete the search index of node {}, and search while it is rebuilt", victim.slot.number);
     victim.kill()?;
-    std::fs::remove_dir_all(victim.data().join("search")).context("cannot delete the search index")?;
-    let before = rebuilds(victim)?;
+    std::fs::remove_dir_all(victim.data_dir().join("search")).context("cannot delete the search index")?;
+    let before = rebuild_count(victim)?;
     let began = now();
     if has_peers {
         cluster.start(victim.slot.number)?;
@@ -43,8 +42,8 @@ pub fn lose_index(cluster: &Cluster, key: &str, total: u32, report: &mut Report)
         restart(cluster, victim.slot.number)?;
     }
     let (mut searches, mut incomplete) = (0_u32, Vec::new());
-    while rebuilds(victim)? == before || (has_peers && searches == 0) {
-        ensure!(began.elapsed() < PATIENCE, "the index was not rebuilt within {PATIENCE:?}");
+    while rebuild_count(victim)? == before || (has_peers && searches == 0) {
+        ensure!(began.elapsed() < INDEX_TIMEOUT, "the index was not rebuilt within {INDEX_TIMEOUT:?}");
         // A single node has no peer to ask, so it responds from its incomplete index.
         for node in cluster
             .nodes()
@@ -57,8 +56,8 @@ pub fn lose_index(cluster: &Cluster, key: &str, total: u32, report: &mut Report)
     }
     report.headline("index rebuilt after", began.elapsed().as_secs_f64(), "s");
     if has_peers {
-        report.bounded("searches during the rebuild", f64::from(searches), "searches", Bound::Least(1.0));
-        ready::at_work(cluster)?;
+        report.bounded("searches during the rebuild", f64::from(searches), "searches", Bound::AtLeast(1.0));
+        ready::wait_until_serving(cluster)?;
     }
     incomplete.extend(search_all(cluster, key, total));
     expect_none(report, "search during and after the rebuild", &incomplete);
@@ -85,7 +84,6 @@ fn search(node: Node<'_>, key: &str, total: u32) -> Result<(), String> {
     )))
 }
 
-/// How many rebuilds the node has logged.
-fn rebuilds(node: Node<'_>) -> anyhow::Result<usize> {
-    Ok(String::from_utf8_lossy(&std::fs::read(node.log())?).matches(COMPLETE).count())
+fn rebuild_count(node: Node<'_>) -> anyhow::Result<usize> {
+    Ok(String::from_utf8_lossy(&std::fs::read(node.log_path())?).matches(REBUILD_COMPLETE_LOG).count())
 }

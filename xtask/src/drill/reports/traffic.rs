@@ -19,13 +19,11 @@ use crate::load::center::PASSWORD;
 
 const LANES: u32 = 12;
 /// The number of different email addresses that customers give.
-const CUSTOMERS: u32 = 25;
-/// The longest wait for an offer.
-const OFFER_WITHIN: Duration = Duration::from_secs(120);
+const DISTINCT_CUSTOMERS: u32 = 25;
+const OFFER_TIMEOUT: Duration = Duration::from_secs(120);
 /// The word that every conversation contains.
 pub const SEARCH_TERM: &str = "parcel";
-/// The metrics that the script determines.
-pub const METRICS: [&str; 11] = [
+pub const PREDICTED_METRICS: [&str; 11] = [
     "started",
     "closed",
     "offered",
@@ -51,7 +49,6 @@ pub fn configure(config: &mut Config) {
     config.queue("unstaffed", "");
 }
 
-/// What the drill has done.
 #[derive(Default)]
 pub struct Tally {
     /// By service and metric.
@@ -71,9 +68,8 @@ impl Tally {
     }
 }
 
-/// A conversation that has ended.
 #[derive(Clone)]
-pub struct Record {
+pub struct EndedSession {
     pub session: String,
     /// The number in the names of its service and agent.
     pub lane: u32,
@@ -84,14 +80,12 @@ pub struct Record {
 pub struct Traffic {
     public: Api,
     staff: Api,
-    /// The number of the first conversation.
-    first: u32,
+    first_number: u32,
     /// The number of conversations to run, or `None` to run until the fault injection ends.
     total: Option<u32>,
-    /// The time between the starts of two conversations.
-    spacing: Duration,
+    start_interval: Duration,
     next: AtomicU32,
-    ended: Mutex<Vec<Record>>,
+    ended: Mutex<Vec<EndedSession>>,
     is_stopped: AtomicBool,
 }
 
@@ -105,15 +99,23 @@ impl Traffic {
     pub fn continuous(plan: &Plan, first: u32, spacing: Duration) -> Self {
         let (public, staff) = (Api::public(plan), Api::staff(plan, ""));
         let (ended, is_stopped) = Default::default();
-        Self { public, staff, first, total: None, spacing, next: first.into(), ended, is_stopped }
+        Self {
+            public,
+            staff,
+            first_number: first,
+            total: None,
+            start_interval: spacing,
+            next: first.into(),
+            ended,
+            is_stopped,
+        }
     }
 
-    /// The conversations that have ended so far.
-    pub fn ended(&self) -> Vec<Record> {
+    pub fn ended_sessions(&self) -> Vec<EndedSession> {
         self.ended.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    fn note_ended(&self, record: Record) {
+    fn note_ended(&self, record: EndedSession) {
         self.ended.lock().unwrap_or_else(PoisonError::into_inner).push(record);
     }
 
@@ -121,8 +123,7 @@ impl Traffic {
         self.ended.lock().unwrap_or_else(PoisonError::into_inner).len() as u32
     }
 
-    /// The error responses after which a request was retried.
-    pub fn errors(&self) -> Vec<String> {
+    pub fn retried_errors(&self) -> Vec<String> {
         [self.public.errors(), self.staff.errors()].concat()
     }
 
@@ -182,7 +183,7 @@ impl<'a> Lane<'a> {
     }
 
     fn set_state(&mut self, state: &str) -> anyhow::Result<()> {
-        let body = json!({"id": format!("{state}-{}", self.traffic.first), "state": state});
+        let body = json!({"id": format!("{state}-{}", self.traffic.first_number), "state": state});
         self.tally.note_day(&self.agent.post("/v1/agents/me/state", &body)?);
         Ok(())
     }
@@ -196,12 +197,12 @@ impl<'a> Lane<'a> {
             if traffic.total.is_some_and(|total| number >= total) || traffic.is_stopped.load(Relaxed) {
                 break;
             }
-            while let Some(wait) = (traffic.spacing * (number - first)).checked_sub(began.elapsed()) {
+            while let Some(wait) = (traffic.start_interval * (number - first)).checked_sub(began.elapsed()) {
                 // An agent who does not poll is signed out.
                 pause(wait.min(Duration::from_secs(5)));
                 self.agent.get("/v1/agents/me/events")?;
             }
-            self.converse(number).with_context(|| format!("in conversation {number} of {}", self.name))?;
+            self.run_session(number).with_context(|| format!("in conversation {number} of {}", self.name))?;
         }
         if let Some(chats) = self.left_open.take() {
             self.resume(chats).with_context(|| format!("in a conversation that {} left open", self.name))?;
@@ -219,7 +220,7 @@ impl<'a> Lane<'a> {
 
     /// Runs one conversation. One customer in seven abandons the first queue, and another one in seven
     /// abandons the queue to which they are transferred.
-    fn converse(&mut self, number: u32) -> anyhow::Result<()> {
+    fn run_session(&mut self, number: u32) -> anyhow::Result<()> {
         let mut chat = self.create(number)?;
         if number % 7 == 3 {
             return self.abandon(chat);
@@ -250,9 +251,9 @@ impl<'a> Lane<'a> {
         let question = format!("Where is {SEARCH_TERM} {number}?");
         let body =
             json!({"service": self.name, "nick": "Customer", "contact": {"email": email}, "text": question});
-        let Customer { session, token } = create(&self.traffic.public, number, &body)?;
+        let Customer { session, token } = create_session(&self.traffic.public, number, &body)?;
         self.count(&["started", "offered", "customer_messages", "closed"]);
-        let record = Record { session, lane: self.number, email, is_answered: false };
+        let record = EndedSession { session, lane: self.number, email, is_answered: false };
         Ok(Chat { number, record, customer: self.traffic.public.with_key(&token) })
     }
 
@@ -308,10 +309,9 @@ impl<'a> Lane<'a> {
     }
 }
 
-/// An open conversation.
 struct Chat {
     number: u32,
-    record: Record,
+    record: EndedSession,
     customer: Api,
 }
 
@@ -322,7 +322,7 @@ impl Chat {
 }
 
 fn email(number: u32) -> String {
-    format!("customer-{}@example.com", number % CUSTOMERS)
+    format!("customer-{}@example.com", number % DISTINCT_CUSTOMERS)
 }
 
 /// Accepts the session's offer, or a later one if it has expired.
@@ -330,7 +330,7 @@ pub fn accept(agent: &Api, session: &str) -> anyhow::Result<()> {
     let began = now();
     let mut seq = Value::from(0);
     loop {
-        ensure!(began.elapsed() < OFFER_WITHIN, "{session} was not offered within {OFFER_WITHIN:?}");
+        ensure!(began.elapsed() < OFFER_TIMEOUT, "{session} was not offered within {OFFER_TIMEOUT:?}");
         let status = agent.get(&format!("/v1/agents/me/events?from={seq}&wait=2"))?;
         seq = status["seq"].clone();
         let Some(offer) = items(&status["offers"]).iter().find(|offer| offer["session"] == session) else {
@@ -348,8 +348,8 @@ pub fn sign_in(staff: &Api, agent: &str, number: u32) -> anyhow::Result<String> 
 }
 
 /// Starts a conversation, with an idempotency key that is derived from `number`.
-pub fn create(public: &Api, number: u32, body: &Value) -> anyhow::Result<Customer> {
-    public.create(body, Some(&idempotency_key(number)))
+pub fn create_session(public: &Api, number: u32, body: &Value) -> anyhow::Result<Customer> {
+    public.create_session(body, Some(&idempotency_key(number)))
 }
 
 fn idempotency_key(number: u32) -> String {

@@ -4,16 +4,14 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use crate::drill::observe::window::UnixMicros;
 
-/// The current Unix time.
 #[expect(
     clippy::disallowed_methods,
     reason = "drills compare times with the logs of other processes, and never run in a simulation"
 )]
-pub fn unix() -> UnixMicros {
+pub fn unix_now() -> UnixMicros {
     SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, micros)
 }
 
-/// Converts a duration to microseconds, saturating at `u64::MAX`.
 pub fn micros(time: Duration) -> u64 {
     u64::try_from(time.as_micros()).unwrap_or(u64::MAX)
 }

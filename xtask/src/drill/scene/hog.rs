@@ -5,9 +5,9 @@ use std::process::{Child, Command, Stdio};
 use anyhow::Context as _;
 
 /// A process that keeps one core busy. It is killed on drop, or when the drill exits.
-pub struct Hog(Child);
+pub struct CpuHog(Child);
 
-impl Hog {
+impl CpuHog {
     pub fn start() -> anyhow::Result<Self> {
         let mut hog = Command::new("setpriv");
         hog.args(["--pdeathsig", "KILL", "sh", "-c", "while :; do :; done"]).stdin(Stdio::null());
@@ -17,7 +17,7 @@ impl Hog {
     }
 }
 
-impl Drop for Hog {
+impl Drop for CpuHog {
     fn drop(&mut self) {
         // The shell loop never ends by itself.
         let _ = self.0.kill();

@@ -8,34 +8,33 @@ use holdfast_testkit::cluster::plan::NodeSlot;
 use holdfast_testkit::cluster::ready;
 use serde_json::{Value, json};
 
-use super::clock::unix;
+use super::clock::unix_now;
 use super::round::Round;
 use super::{Scene, snapshots};
-use crate::drill::observe::owners::{Owners, shard};
+use crate::drill::observe::owners::{Owners, session_shard};
 use crate::report::Bound;
 
-/// How many times the canary's owner is killed.
 const TAKEOVERS: u32 = 3;
 
-/// The conversation whose journal is corrupted.
 struct Canary(Customer);
 
 impl Scene {
     /// Corrupts a new canary's journal, and repeatedly kills the canary's owner.
-    pub(super) fn poison(&mut self, round: &mut Round) -> anyhow::Result<()> {
+    pub(super) fn run_poison(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let slot = self.cluster().plan.nodes.first().copied().context("the cluster has no nodes")?;
         let canary = Canary::create(slot)?;
         let (status, body) = canary.send(slot, "before")?;
         ensure!(matches!(status, 200 | 201), "the canary cannot send: {status} {body}");
-        let row = canary.poison(self)?;
-        let shard = shard(&canary.0.session).context("the canary's session id is invalid")?;
+        let row = canary.corrupt_journal(self)?;
+        let shard = session_shard(&canary.0.session).context("the canary's session id is invalid")?;
         for _ in 0..TAKEOVERS {
             let asked = self.cluster().plan.nodes.first().context("the cluster has no nodes")?.ops();
-            let owner =
-                Owners::fetch(asked, &self.key)?.owner(shard).context("the canary's shard has no owner")?;
+            let owner = Owners::fetch(asked, &self.admin_key)?
+                .owner(shard)
+                .context("the canary's shard has no owner")?;
             self.cluster().node(owner)?.kill()?;
             self.cluster().start(owner)?;
-            ready::wait(self.cluster())?;
+            ready::wait_until_settled(self.cluster())?;
             round.victims.push(owner);
         }
         let (status, text) = canary.send(slot, "after")?;
@@ -44,17 +43,21 @@ impl Scene {
             .map(|(_, snapshot)| snapshot.sum("holdfast_sessions_quarantined", ""))
             .sum();
         let is_rejected = status == 503 && text["code"] == "quarantined";
-        round.fact(
+        round.add_measurement(
             "sends rejected as quarantined",
             f64::from(u8::from(is_rejected)),
-            ("", Bound::Least(1.0)),
+            ("", Bound::AtLeast(1.0)),
         );
         let read = canary.events(slot)?;
-        round.fact("readable events of the quarantined session", read as f64, ("", Bound::Least(2.0)));
+        round.add_measurement(
+            "readable events of the quarantined session",
+            read as f64,
+            ("", Bound::AtLeast(2.0)),
+        );
         let others = quarantined - f64::from(round.number);
-        round.fact("other quarantined sessions", others, ("", Bound::Most(0.0)));
-        round.fact("bytes in the undecodable row", row as f64, ("", Bound::None));
-        round.fault.to = unix();
+        round.add_measurement("other quarantined sessions", others, ("", Bound::AtMost(0.0)));
+        round.add_measurement("bytes in the undecodable row", row as f64, ("", Bound::None));
+        round.fault_window.to = unix_now();
         Ok(())
     }
 }
@@ -62,7 +65,7 @@ impl Scene {
 impl Canary {
     fn create(slot: NodeSlot) -> anyhow::Result<Self> {
         let body = json!({ "service": "default", "nick": "Canary" });
-        Api::direct(slot.public(), "").create(&body, None).map(Self)
+        Api::direct(slot.public(), "").create_session(&body, None).map(Self)
     }
 
     fn send(&self, slot: NodeSlot, id: &str) -> anyhow::Result<(u16, Value)> {
@@ -78,11 +81,11 @@ impl Canary {
 
     /// Appends a well-formed row with an undecodable event, and returns the row's length. The row has the
     /// next seq in the same epoch, so the next owner treats the row as part of the journal.
-    fn poison(&self, scene: &Scene) -> anyhow::Result<usize> {
+    fn corrupt_journal(&self, scene: &Scene) -> anyhow::Result<usize> {
         // The partition key of the first 1,024 events: `s`, the session id, and segment 0.
         let partition = format!("0x73{}00000000", self.0.session.replace('-', ""));
         let mut store = scene.cluster().plan.store.connect()?;
-        let table = scene.cluster().plan.store.table("journal");
+        let table = scene.cluster().plan.store.qualified_table("journal");
         let read = format!("SELECT position FROM {table} WHERE segment = {partition}");
         let rows = store.run(&read, Consistency::One)?;
         // A position is the epoch and the seq, eight bytes each. In hex, text order equals numeric order.

@@ -7,11 +7,10 @@ use crate::report::Bound;
 
 /// A measurement that is specific to one scenario.
 #[derive(Debug, Clone)]
-pub struct Fact {
+pub struct Measurement {
     pub name: String,
     pub value: f64,
     pub unit: &'static str,
-    /// The limit on `value`.
     pub bound: Bound,
 }
 
@@ -21,65 +20,59 @@ pub struct Round {
     pub scenario: Scenario,
     /// The round's number within its scenario, from 1.
     pub number: u32,
-    /// The nodes that the fault hit.
     pub victims: Vec<u8>,
-    /// The shard owners before the fault.
-    pub owners: Owners,
+    pub owners_before: Owners,
     /// The nodes to which clients first connect. Clients are assigned to these nodes in round-robin order.
     /// Empty if the clients' nodes are unknown.
-    pub homes: Vec<u8>,
+    pub home_nodes: Vec<u8>,
     /// The latest baseline window (a period without a fault). Several rounds may share one baseline window.
-    pub quiet: Span,
-    /// The window that starts with the fault.
-    pub fault: Span,
+    pub baseline: Span,
+    pub fault_window: Span,
     /// When the drill first saw a changed ownership map on a surviving node.
-    pub map_changed: Option<UnixMicros>,
+    pub map_changed_at: Option<UnixMicros>,
     /// When all shards had workers again.
-    pub served: Option<UnixMicros>,
-    /// When the whole cluster had settled again.
-    pub settled: UnixMicros,
+    pub served_at: Option<UnixMicros>,
+    pub settled_at: UnixMicros,
     /// How long a node may be silent before it is suspected, in milliseconds.
-    pub suspect_after: f64,
+    pub suspect_after_ms: f64,
     /// A client opens a second connection when its node seems to hang. This field counts such connections
     /// during the round, and is `None` if they were not counted.
     pub second_connections: Option<usize>,
     /// The metric series of the takeover phases, each with its increase during the round. A phase has two
     /// series: its total seconds and its count.
     pub phases: Vec<(String, f64)>,
-    /// The number of Raft terms that began during the round.
     pub new_terms: usize,
-    /// Scenario-specific measurements.
-    pub facts: Vec<Fact>,
+    pub measurements: Vec<Measurement>,
 }
 
 impl Round {
     /// A round whose fault begins at `at`.
-    pub fn new(
-        (scenario, number): (Scenario, u32),
-        victims: Vec<u8>,
-        (quiet, at): (Span, UnixMicros),
-    ) -> Self {
+    pub fn new(scenario: Scenario, number: u32, victims: Vec<u8>, quiet: Span, at: UnixMicros) -> Self {
         Self {
             scenario,
             number,
             victims,
-            owners: Owners::default(),
-            homes: Vec::new(),
-            quiet,
-            fault: Span { from: at, to: at },
-            map_changed: None,
-            served: None,
-            settled: at,
-            suspect_after: 0.0,
+            owners_before: Owners::default(),
+            home_nodes: Vec::new(),
+            baseline: quiet,
+            fault_window: Span { from: at, to: at },
+            map_changed_at: None,
+            served_at: None,
+            settled_at: at,
+            suspect_after_ms: 0.0,
             second_connections: None,
             phases: Vec::new(),
             new_terms: 0,
-            facts: Vec::new(),
+            measurements: Vec::new(),
         }
     }
 
-    /// Records a measurement.
-    pub fn fact(&mut self, name: impl Into<String>, value: f64, (unit, bound): (&'static str, Bound)) {
-        self.facts.push(Fact { name: name.into(), value, unit, bound });
+    pub fn add_measurement(
+        &mut self,
+        name: impl Into<String>,
+        value: f64,
+        (unit, bound): (&'static str, Bound),
+    ) {
+        self.measurements.push(Measurement { name: name.into(), value, unit, bound });
     }
 }

@@ -9,39 +9,39 @@ use holdfast_testkit::wait::now;
 
 use super::Scene;
 use super::round::Round;
-use crate::drill::scenario::STOPPED;
+use crate::drill::scenario::OUTAGE_TIME;
 use crate::report::Bound;
 
 /// How many milliseconds all servers hang in successive rounds. The short durations resemble garbage
 /// collection pauses; the longest duration makes the Cassandra driver's connections time out.
-const HANGS: [u64; 4] = [750, 1_100, 900, 10_000];
+const HANG_DURATIONS_MS: [u64; 4] = [750, 1_100, 900, 10_000];
 
 impl Scene {
     /// Kills a node and a Cassandra server, and restarts them after the fault's window.
     pub(super) fn kill_zone(&mut self, round: &mut Round) -> anyhow::Result<()> {
-        let (victim, server) = self.zone(round)?;
+        let (victim, server) = self.zone_victims(round)?;
         self.servers()?.kill(server)?;
         self.cluster().node(victim)?.kill()?;
-        self.watch(round)?;
-        self.let_pass(round)?;
-        self.servers()?.restart(&[server])?;
+        self.wait_for_takeover(round)?;
+        self.wait_out_window(round)?;
+        self.servers()?.start_and_wait(&[server])?;
         self.cluster().start_all()?;
-        self.caught_up()
+        self.wait_until_caught_up()
     }
 
     /// Freezes a node and a Cassandra server for a while.
-    pub(super) fn stop_zone(&mut self, round: &mut Round) -> anyhow::Result<()> {
-        let (victim, server) = self.zone(round)?;
+    pub(super) fn freeze_zone(&mut self, round: &mut Round) -> anyhow::Result<()> {
+        let (victim, server) = self.zone_victims(round)?;
         let began = now();
         self.servers()?.pause(server)?;
-        self.cluster().node(victim)?.stop()?;
-        let seen = self.watch(round);
+        self.cluster().node(victim)?.pause()?;
+        let seen = self.wait_for_takeover(round);
         let waited = seen.and_then(|()| self.wait_remaining(began.elapsed()));
         // Resume the server and the node even after an error.
         self.servers()?.resume(server)?;
         self.cluster().node(victim)?.resume()?;
         waited?;
-        self.caught_up()
+        self.wait_until_caught_up()
     }
 
     /// Freezes all Cassandra servers for a while. No node can reach Cassandra, so a takeover would not help,
@@ -52,15 +52,16 @@ impl Scene {
         let each = |act: fn(&Servers, u8) -> anyhow::Result<()>| {
             (1..=servers.settings.nodes).map(|server| act(&servers, server)).fold(Ok(()), Result::and)
         };
-        let turn = usize::try_from(round.number - 1)? % HANGS.len();
+        let turn = usize::try_from(round.number - 1)? % HANG_DURATIONS_MS.len();
         let before = self.ended_incarnations();
-        let waited = each(Servers::pause).and_then(|()| self.play.wait(Duration::from_millis(HANGS[turn])));
+        let waited = each(Servers::pause)
+            .and_then(|()| self.load.wait(Duration::from_millis(HANG_DURATIONS_MS[turn])));
         // Resume the servers even after an error.
         each(Servers::resume)?;
         waited?;
-        self.let_pass(round)?;
+        self.wait_out_window(round)?;
         let ended = self.ended_incarnations() - before;
-        round.fact("nodes whose incarnation ended", ended, ("", Bound::Most(0.0)));
+        round.add_measurement("nodes whose incarnation ended", ended, ("", Bound::AtMost(0.0)));
         Ok(())
     }
 
@@ -70,18 +71,18 @@ impl Scene {
 
     /// Waits until the failed Cassandra server has received the writes that it missed, so that the next round
     /// starts with identical replicas.
-    pub(super) fn caught_up(&self) -> anyhow::Result<()> {
-        let took = self.servers()?.caught_up()?;
+    pub(super) fn wait_until_caught_up(&self) -> anyhow::Result<()> {
+        let took = self.servers()?.wait_for_hints()?;
         eprintln!("    the server caught up on missed writes after {:.1} s", took.as_secs_f64());
         Ok(())
     }
 
     fn wait_remaining(&mut self, elapsed: Duration) -> anyhow::Result<()> {
-        self.play.wait(STOPPED.saturating_sub(elapsed))
+        self.load.wait(OUTAGE_TIME.saturating_sub(elapsed))
     }
 
     /// The node and the Cassandra server that fail together. Each round uses the next server.
-    fn zone(&self, round: &Round) -> anyhow::Result<(u8, u8)> {
+    fn zone_victims(&self, round: &Round) -> anyhow::Result<(u8, u8)> {
         let victim = *round.victims.first().context("the round has no victim")?;
         let nodes = u32::from(self.servers()?.settings.nodes);
         Ok((victim, 1 + u8::try_from(round.number % nodes)?))

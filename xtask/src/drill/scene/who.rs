@@ -7,8 +7,9 @@ use crate::drill::scenario::Scenario;
 /// Returns the nodes that the fault hits. If several nodes qualify, successive rounds choose them in turn.
 pub fn victims(scenario: Scenario, number: u32, snapshots: &[(u8, Snapshot)]) -> Vec<u8> {
     let nodes_by_role = |leads: bool| {
-        let found =
-            snapshots.iter().filter(move |(_, snapshot)| snapshot.leads() == leads && snapshot.owned() > 0);
+        let found = snapshots
+            .iter()
+            .filter(move |(_, snapshot)| snapshot.is_leader() == leads && snapshot.owned_shards() > 0);
         found.map(|(number, _)| *number).collect::<Vec<u8>>()
     };
     let all: Vec<u8> = snapshots.iter().map(|(number, _)| *number).collect();
@@ -40,11 +41,11 @@ pub fn victims(scenario: Scenario, number: u32, snapshots: &[(u8, Snapshot)]) ->
         Scenario::Wiped => rotated(all.clone(), all.len()),
         // Customers connect to one of the three nodes, and staff to another. Choose the third node, which has
         // no clients.
-        Scenario::AddressOwner => {
-            fewest(snapshots, &|snapshot| connections(snapshot, "public") + connections(snapshot, "staff"))
-        }
+        Scenario::AddressOwner => node_with_lowest(snapshots, &|snapshot| {
+            connections(snapshot, "public") + connections(snapshot, "staff")
+        }),
         Scenario::AddressEdge | Scenario::AddressEdgeStop | Scenario::AddressEdgeCut => {
-            fewest(snapshots, &|snapshot| -connections(snapshot, "public"))
+            node_with_lowest(snapshots, &|snapshot| -connections(snapshot, "public"))
         }
         // These scenarios have no victim, or choose their victim during the round. For example, `Poison`
         // kills the canary's owner.
@@ -62,8 +63,7 @@ fn connections(snapshot: &Snapshot, listener: &str) -> f64 {
     snapshot.sum("holdfast_connections", &format!("\"{listener}\""))
 }
 
-/// The node with the lowest value of `of`.
-fn fewest(snapshots: &[(u8, Snapshot)], of: &dyn Fn(&Snapshot) -> f64) -> Vec<u8> {
+fn node_with_lowest(snapshots: &[(u8, Snapshot)], of: &dyn Fn(&Snapshot) -> f64) -> Vec<u8> {
     let least = snapshots.iter().min_by(|(_, one), (_, other)| of(one).total_cmp(&of(other)));
     least.map(|(number, _)| *number).into_iter().collect()
 }

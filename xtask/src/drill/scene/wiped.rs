@@ -9,11 +9,10 @@ use holdfast_testkit::process::State;
 use holdfast_testkit::wait::now;
 
 use super::Scene;
-use super::clock::unix;
+use super::clock::unix_now;
 use super::round::Round;
 use crate::report::Bound;
 
-/// How long the old processes may take to exit.
 const EXIT_TIMEOUT: Duration = Duration::from_secs(60);
 
 impl Scene {
@@ -23,10 +22,10 @@ impl Scene {
         cluster.nodes().try_for_each(|node| node.wipe_raft())?;
         let founder = *round.victims.first().context("no node to bootstrap the cluster")?;
         cluster.node(founder)?.kill()?;
-        cluster.start_founder(founder)?;
-        let bootstrapped = unix();
+        cluster.start_bootstrapper(founder)?;
+        let bootstrapped = unix_now();
         let mut remaining: Vec<u8> =
-            cluster.numbers().into_iter().filter(|number| *number != founder).collect();
+            cluster.node_numbers().into_iter().filter(|number| *number != founder).collect();
         let old = remaining.len();
         let began = now();
         while !remaining.is_empty() {
@@ -42,14 +41,18 @@ impl Scene {
                     cluster.start(number)?;
                 }
             }
-            self.play.wait(Duration::from_millis(20))?;
+            self.load.wait(Duration::from_millis(20))?;
         }
-        let exit_ms = (unix() - bootstrapped) as f64 / 1e3;
-        ready::wait(&cluster)?;
-        round.served = Some(unix());
-        round.fault.to = unix();
-        round.fact("old processes that exited on their own", old as f64, ("", Bound::Least(old as f64)));
-        round.fact("time from the new bootstrap to the last exit", exit_ms, ("ms", Bound::None));
+        let exit_ms = (unix_now() - bootstrapped) as f64 / 1e3;
+        ready::wait_until_settled(&cluster)?;
+        round.served_at = Some(unix_now());
+        round.fault_window.to = unix_now();
+        round.add_measurement(
+            "old processes that exited on their own",
+            old as f64,
+            ("", Bound::AtLeast(old as f64)),
+        );
+        round.add_measurement("time from the new bootstrap to the last exit", exit_ms, ("ms", Bound::None));
         Ok(())
     }
 }

@@ -5,45 +5,43 @@ use std::collections::BTreeMap;
 use anyhow::Context as _;
 use serde_json::Value;
 
-use super::people::{ALERT_MS, LAST_MESSAGE_ID, OFFER_MS};
+use super::people::{IDLE_ALERT_MS, LAST_MESSAGE_ID, OFFER_TIMEOUT_MS};
 use crate::drill::observe::logs::parse_timestamp;
 use crate::drill::observe::window::{Span, UnixMicros};
 
 /// A margin in microseconds. A timer counts as missing only if it was due more than this margin plus
-/// [`OFFER_MS`] before the end of the measurement window. A later timer may still fire after the window.
-const MARGIN: UnixMicros = 2_000_000;
+/// [`OFFER_TIMEOUT_MS`] before the end of the measurement window. A later timer may still fire after the window.
+const MISSING_MARGIN_US: UnixMicros = 2_000_000;
 
-/// The permitted delay of a timer, in milliseconds.
-pub const LATE: f64 = 1_000.0;
+pub const TIMER_DELAY_MS_MAX: f64 = 1_000.0;
 
-/// The delays of the timers that fired within a measurement window.
 #[derive(Debug)]
-pub struct Late {
+pub struct TimerDelays {
     window: Span,
     /// The measurements for each kind of timer. A measurement is a pair: whether the killed node owned the
     /// session, and the delay in milliseconds.
-    pub found: BTreeMap<&'static str, Vec<(bool, f64)>>,
+    pub by_kind: BTreeMap<&'static str, Vec<(bool, f64)>>,
     /// The number of timers that were due well within the window, but never fired.
-    pub missing: usize,
+    pub missing_count: usize,
     /// A message for each timer that exceeded the permitted delay.
     pub overdue: Vec<String>,
 }
 
-impl Late {
+impl TimerDelays {
     /// Measures the timers that fire within `window`.
     pub fn new(window: Span) -> Self {
-        Self { window, found: BTreeMap::new(), missing: 0, overdue: Vec::new() }
+        Self { window, by_kind: BTreeMap::new(), missing_count: 0, overdue: Vec::new() }
     }
 
     /// Measures the timers in one session's events. `own` is true if the killed node owned the session.
-    pub fn read(&mut self, session: &str, events: &[Value], own: bool) -> anyhow::Result<()> {
+    pub fn add_session(&mut self, session: &str, events: &[Value], own: bool) -> anyhow::Result<()> {
         // The deadline of each pending timer.
         let mut due: BTreeMap<&'static str, UnixMicros> = BTreeMap::new();
         for event in events {
             let at = time(&event["at"])?;
             match event["type"].as_str().unwrap_or_default() {
                 "message" if event["id"] == LAST_MESSAGE_ID => {
-                    due.insert("idle alert", at + ALERT_MS * 1_000);
+                    due.insert("idle alert", at + IDLE_ALERT_MS * 1_000);
                 }
                 "idle_alert" => {
                     self.record_delay("idle alert", &mut due, at, own, session);
@@ -64,8 +62,8 @@ impl Late {
                 _ => {}
             }
         }
-        let end = self.window.to.saturating_sub(MARGIN + OFFER_MS * 1_000);
-        self.missing += due.values().filter(|due| **due < end).count();
+        let end = self.window.to.saturating_sub(MISSING_MARGIN_US + OFFER_TIMEOUT_MS * 1_000);
+        self.missing_count += due.values().filter(|due| **due < end).count();
         Ok(())
     }
 
@@ -81,8 +79,8 @@ impl Late {
         // Timers that fired before the fault are irrelevant.
         if self.window.contains(at) {
             let late = at.saturating_sub(due) as f64 / 1e3;
-            self.found.entry(what).or_default().push((own, late));
-            if late > LATE {
+            self.by_kind.entry(what).or_default().push((own, late));
+            if late > TIMER_DELAY_MS_MAX {
                 let after = at.saturating_sub(self.window.from) / 1_000;
                 self.overdue.push(format!("{session}: {what} {late:.0} ms late, {after} ms after the fault"));
             }
@@ -106,31 +104,31 @@ mod tests {
 
     #[test]
     fn a_delay_is_measured_from_the_deadline() {
-        let mut late = Late::new(Span { from: 2_000_000, to: 40_000_000 });
+        let mut late = TimerDelays::new(Span { from: 2_000_000, to: 40_000_000 });
         let events = [
             json!({ "type": "offered", "at": at(1, 0), "deadline": at(4, 0) }),
             json!({ "type": "offer_ended", "why": "timed_out", "at": at(4, 250) }),
             json!({ "type": "offered", "at": at(4, 300), "deadline": at(7, 300) }),
         ];
-        late.read("s", &events, true).unwrap();
-        assert_eq!(late.found["offer's end"], [(true, 250.0)]);
-        assert_eq!(late.found["next offer"], [(true, 50.0)]);
-        assert_eq!(late.missing, 1, "the end of the second offer must count as missing");
+        late.add_session("s", &events, true).unwrap();
+        assert_eq!(late.by_kind["offer's end"], [(true, 250.0)]);
+        assert_eq!(late.by_kind["next offer"], [(true, 50.0)]);
+        assert_eq!(late.missing_count, 1, "the end of the second offer must count as missing");
     }
 
     #[test]
     fn idle_time_is_measured_from_the_last_message() {
-        let mut late = Late::new(Span { from: 0, to: 40_000_000 });
-        let alert = 1 + ALERT_MS / 1_000;
+        let mut late = TimerDelays::new(Span { from: 0, to: 40_000_000 });
+        let alert = 1 + IDLE_ALERT_MS / 1_000;
         let events = [
             json!({ "type": "message", "id": LAST_MESSAGE_ID, "at": at(1, 0) }),
             json!({ "type": "idle_alert", "at": at(alert, 20), "closes_at": at(alert + 4, 0) }),
             json!({ "type": "closed", "at": at(alert + 4, 700) }),
         ];
-        late.read("s", &events, false).unwrap();
-        let of = |what| (false, late.found[what][0].1) == late.found[what][0];
+        late.add_session("s", &events, false).unwrap();
+        let of = |what| (false, late.by_kind[what][0].1) == late.by_kind[what][0];
         assert!(of("idle alert") && of("idle close"));
-        assert_eq!((late.found["idle alert"][0].1, late.found["idle close"][0].1), (20.0, 700.0));
-        assert_eq!(late.missing, 0);
+        assert_eq!((late.by_kind["idle alert"][0].1, late.by_kind["idle close"][0].1), (20.0, 700.0));
+        assert_eq!(late.missing_count, 0);
     }
 }

@@ -13,22 +13,22 @@ use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::ready;
 use holdfast_testkit::wait::pause;
 
-use super::observe::owners::{Owners, shard};
+use super::observe::owners::{Owners, session_shard};
 use super::observe::window::{Percentiles, Span};
 use super::scenario::Scenario;
-use super::scene::clock::{micros, unix};
+use super::scene::clock::{micros, unix_now};
 use super::scene::round::Round;
 use super::scene::{phases, snapshots, who};
 use crate::report::Bound;
-use late::{LATE, Late};
-use people::{ALERT_MS, Desk};
+use late::{TIMER_DELAY_MS_MAX, TimerDelays};
+use people::{Clients, IDLE_ALERT_MS};
 
-pub use people::center;
+pub use people::write_center;
 
 /// The number of conversations that go idle after an agent has accepted them.
-const IDLE: u32 = 60;
+const IDLE_SESSIONS: u32 = 60;
 /// The number of waiting customers whose offers no agent accepts.
-const WAITING: u32 = 120;
+const WAITING_CUSTOMERS: u32 = 120;
 /// The length of the measurement window, which starts with the kill. All measured timers are due within this
 /// time.
 const WINDOW: Duration = Duration::from_secs(18);
@@ -38,51 +38,51 @@ const KILL_DELAY: Duration = Duration::from_millis(700);
 
 /// Runs one round: creates the conversations, kills an owner, and reads the timers' delays from the stored
 /// events.
-pub fn round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Round> {
-    ready::wait(cluster)?;
+pub fn run_round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Round> {
+    ready::wait_until_settled(cluster)?;
     let before = snapshots(cluster);
     let victims = who::victims(Scenario::Silent, number, &before);
     let victim = *victims.first().context("no node to kill")?;
     let survivor = cluster.nodes().find(|node| node.slot.number != victim).context("no survivor")?.slot;
-    let desk = Desk::open(survivor, number)?;
-    let idle = desk.talks(IDLE)?;
-    let from = unix();
-    desk.words(&idle)?;
-    let waiting = desk.line(WAITING)?;
+    let desk = Clients::sign_in_all(survivor, number)?;
+    let idle = desk.accepted_sessions(IDLE_SESSIONS)?;
+    let from = unix_now();
+    desk.send_last_messages(&idle)?;
+    let waiting = desk.queue_customers(WAITING_CUSTOMERS)?;
     let owners = Owners::fetch(survivor.ops(), key)?;
-    let kill_at = from + ALERT_MS * 1_000 + micros(KILL_DELAY);
-    pause(Duration::from_micros(kill_at.saturating_sub(unix())));
-    let at = unix();
-    let mut round = Round::new((Scenario::Silent, number), victims, (Span { from, to: at }, at));
+    let kill_at = from + IDLE_ALERT_MS * 1_000 + micros(KILL_DELAY);
+    pause(Duration::from_micros(kill_at.saturating_sub(unix_now())));
+    let at = unix_now();
+    let mut round = Round::new(Scenario::Silent, number, victims, Span { from, to: at }, at);
     cluster.node(victim)?.kill()?;
     pause(WINDOW);
-    round.fault.to = round.fault.from + micros(WINDOW);
-    let mut late = Late::new(round.fault);
+    round.fault_window.to = round.fault_window.from + micros(WINDOW);
+    let mut late = TimerDelays::new(round.fault_window);
     for session in idle.iter().chain(&waiting) {
-        let owner = shard(session).and_then(|shard| owners.owner(shard));
-        late.read(session, &desk.events(session)?, owner == Some(victim))?;
+        let owner = session_shard(session).and_then(|shard| owners.owner(shard));
+        late.add_session(session, &desk.events(session)?, owner == Some(victim))?;
     }
     late.overdue.iter().for_each(|what| eprintln!("    {what}"));
     desk.close(&waiting)?;
     add_facts(&mut round, &late);
     cluster.start_all()?;
-    ready::wait(cluster)?;
-    (round.owners, round.settled) = (owners, unix());
-    round.phases = phases::phases(&before, &snapshots(cluster));
+    ready::wait_until_settled(cluster)?;
+    (round.owners_before, round.settled_at) = (owners, unix_now());
+    round.phases = phases::phase_increases(&before, &snapshots(cluster));
     Ok(round)
 }
 
-fn add_facts(round: &mut Round, late: &Late) {
-    for (what, values) in &late.found {
+fn add_facts(round: &mut Round, late: &TimerDelays) {
+    for (what, values) in &late.by_kind {
         for (whose, is_victims) in [("of the killed owner", true), ("of others", false)] {
             let of = values.iter().filter(|(own, _)| *own == is_victims);
             let spread = Percentiles::of(of.map(|(_, late)| *late));
-            let bound = if spread.count > 0 { Bound::Most(LATE) } else { Bound::None };
-            round.fact(format!("{what} {whose}, count"), spread.count as f64, ("", Bound::None));
+            let bound = if spread.count > 0 { Bound::AtMost(TIMER_DELAY_MS_MAX) } else { Bound::None };
+            round.add_measurement(format!("{what} {whose}, count"), spread.count as f64, ("", Bound::None));
             if spread.count > 0 {
-                round.fact(format!("{what} {whose}, max delay"), spread.max, ("ms late", bound));
+                round.add_measurement(format!("{what} {whose}, max delay"), spread.max, ("ms late", bound));
             }
         }
     }
-    round.fact("timers that never fired", late.missing as f64, ("", Bound::Most(0.0)));
+    round.add_measurement("timers that never fired", late.missing_count as f64, ("", Bound::AtMost(0.0)));
 }

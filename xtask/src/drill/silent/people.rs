@@ -11,18 +11,14 @@ use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
-use crate::load::center::{PASSWORD, hash};
+use crate::load::center::{PASSWORD, password_hash};
 
-/// The agent who accepts every offer.
-pub const TALKER: &str = "talker";
+pub const ACCEPTING_AGENT: &str = "talker";
 /// The id of the last message in a conversation.
 pub const LAST_MESSAGE_ID: &str = "word";
-/// The offer timeout in milliseconds.
-pub const OFFER_MS: u64 = 3_000;
-/// The idle time before the alert, in milliseconds.
-pub const ALERT_MS: u64 = 7_000;
-/// How many milliseconds after the alert an idle conversation closes.
-const CLOSE_MS: u64 = 4_000;
+pub const OFFER_TIMEOUT_MS: u64 = 3_000;
+pub const IDLE_ALERT_MS: u64 = 7_000;
+const ALERT_TO_CLOSE_MS: u64 = 4_000;
 /// The number of agents who ignore their offers. After a customer has been offered to every agent, the next
 /// offer follows a pause of two seconds. That pause would look like a late timer. With this many agents, the
 /// drill finishes its measurement before any customer reaches that pause.
@@ -30,26 +26,30 @@ const IGNORING_AGENTS: u32 = 12;
 /// The delay between the last messages of successive conversations, and between the arrivals of waiting
 /// customers. The delay staggers the conversations' timers.
 const STAGGER: Duration = Duration::from_millis(20);
-/// How long to wait for a batch of offers.
 const OFFER_WAIT: Duration = Duration::from_secs(30);
 
 /// Writes a configuration with two queues. The first queue's agent accepts offers, and the second queue's
 /// agents ignore offers.
-pub fn center(binary: &Path, file: &Path) -> anyhow::Result<()> {
-    let text = Config::of("load").unit("Load").text() + &tables(binary, CLOSE_MS)?;
+pub fn write_center(binary: &Path, file: &Path) -> anyhow::Result<()> {
+    let text = Config::for_unit("load").unit("Load").text() + &tables(binary, ALERT_TO_CLOSE_MS)?;
     std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))
 }
 
 /// Returns the TOML tables of the configuration, except for the table that defines the unit.
 pub fn tables(binary: &Path, close_ms: u64) -> anyhow::Result<String> {
-    let mut config = Config::with_agents("load", &hash(binary)?);
-    config.queue("talk", "offer_timeout = '30s'").queue("line", &format!("offer_timeout = '{OFFER_MS}ms'"));
+    let mut config = Config::with_agents("load", &password_hash(binary)?);
+    config
+        .queue("talk", "offer_timeout = '30s'")
+        .queue("line", &format!("offer_timeout = '{OFFER_TIMEOUT_MS}ms'"));
     config.service("talk", "talk", "anonymous = true").service("line", "line", "anonymous = true");
-    let timers =
-        format!("idle_alert_after = '{ALERT_MS}ms'\nidle_close_after = '{close_ms}ms'\nwrap_up_max = '1s'");
+    let timers = format!(
+        "idle_alert_after = '{IDLE_ALERT_MS}ms'\nidle_close_after = '{close_ms}ms'\nwrap_up_max = '1s'"
+    );
     config.table("service.talk.timers", &timers);
     let ignoring = (1..=IGNORING_AGENTS).map(|number| (format!("deaf-{number}"), "line", 100));
-    for (name, queue, capacity) in std::iter::once((TALKER.to_owned(), "talk", 1_000)).chain(ignoring) {
+    for (name, queue, capacity) in
+        std::iter::once((ACCEPTING_AGENT.to_owned(), "talk", 1_000)).chain(ignoring)
+    {
         let keys = format!("queues = ['{queue}']\ncapacity = {capacity}");
         config.account(&name, &name, &["agent", "supervisor"], &keys);
     }
@@ -57,26 +57,25 @@ pub fn tables(binary: &Path, close_ms: u64) -> anyhow::Result<String> {
 }
 
 /// Sends the requests of the customers and agents through a surviving node.
-pub struct Desk {
+pub struct Clients {
     public: Api,
     talker: Api,
     slot: NodeSlot,
     round: u32,
 }
 
-impl Desk {
+impl Clients {
     /// Signs all agents in and makes them ready.
-    pub fn open(slot: NodeSlot, round: u32) -> anyhow::Result<Self> {
-        let desk = Self { round, ..Self::talker(slot)? };
+    pub fn sign_in_all(slot: NodeSlot, round: u32) -> anyhow::Result<Self> {
+        let desk = Self { round, ..Self::sign_in_accepting_agent(slot)? };
         for number in 1..=IGNORING_AGENTS {
             Self::ready(&desk.talker.with_key(""), &format!("deaf-{number}"))?;
         }
         Ok(desk)
     }
 
-    /// Signs in only the agent who accepts offers.
-    pub fn talker(slot: NodeSlot) -> anyhow::Result<Self> {
-        let talker = Self::ready(&Api::direct(slot.staff(), ""), TALKER)?;
+    pub fn sign_in_accepting_agent(slot: NodeSlot) -> anyhow::Result<Self> {
+        let talker = Self::ready(&Api::direct(slot.staff(), ""), ACCEPTING_AGENT)?;
         Ok(Self { public: Api::direct(slot.public(), ""), talker, slot, round: 0 })
     }
 
@@ -89,19 +88,19 @@ impl Desk {
     fn create(&self, service: &str, count: u32) -> anyhow::Result<Vec<Customer>> {
         let one = |number| {
             let who = json!({ "service": service, "nick": format!("{service}-{}-{number}", self.round) });
-            self.public.create(&who, None)
+            self.public.create_session(&who, None)
         };
         (0..count).map(one).collect()
     }
 
     /// Creates conversations that an agent has accepted, and returns their ids.
-    pub fn talks(&self, count: u32) -> anyhow::Result<Vec<String>> {
-        Ok(self.guests(count)?.into_iter().map(|guest| guest.session).collect())
+    pub fn accepted_sessions(&self, count: u32) -> anyhow::Result<Vec<String>> {
+        Ok(self.accepted_customers(count)?.into_iter().map(|guest| guest.session).collect())
     }
 
     /// Creates `count` conversations, makes the agent accept them, and returns their customers. Only a few
     /// customers wait at a time, so that no offer expires.
-    pub fn guests(&self, count: u32) -> anyhow::Result<Vec<Customer>> {
+    pub fn accepted_customers(&self, count: u32) -> anyhow::Result<Vec<Customer>> {
         const WAITING: u32 = 8;
         let mut guests = Vec::new();
         let mut began = now();
@@ -132,8 +131,7 @@ impl Desk {
         Ok(guests)
     }
 
-    /// Sends the last message of each conversation.
-    pub fn words(&self, sessions: &[String]) -> anyhow::Result<()> {
+    pub fn send_last_messages(&self, sessions: &[String]) -> anyhow::Result<()> {
         for session in sessions {
             self.talker.act(session, "messages", &json!({ "id": LAST_MESSAGE_ID, "text": "One moment." }))?;
             pause(STAGGER);
@@ -142,7 +140,7 @@ impl Desk {
     }
 
     /// Creates customers whose offers no agent accepts.
-    pub fn line(&self, count: u32) -> anyhow::Result<Vec<String>> {
+    pub fn queue_customers(&self, count: u32) -> anyhow::Result<Vec<String>> {
         let mut sessions = Vec::new();
         for _ in 0..count {
             sessions.extend(self.create("line", 1)?.into_iter().map(|guest| guest.session));

@@ -17,9 +17,8 @@ files = { with_agent = false }
 "#;
 
 /// The side traffic's idempotency keys have lower numbers.
-const FIRST_KEY: u32 = 1_000_000;
+const FIRST_IDEMPOTENCY_KEY: u32 = 1_000_000;
 
-/// A conversation with one file.
 pub struct Upload {
     token: String,
     path: String,
@@ -30,7 +29,7 @@ impl Upload {
     pub fn send(node: SocketAddr, number: u32) -> anyhow::Result<Self> {
         let body = json!({"service": "files", "nick": "Customer"});
         let Customer { session, token } =
-            traffic::create(&Api::new(vec![node], ""), FIRST_KEY + number, &body)?;
+            traffic::create_session(&Api::new(vec![node], ""), FIRST_IDEMPOTENCY_KEY + number, &body)?;
         let content = session.repeat(2_000);
         let files = format!("/v1/sessions/{session}/files");
         let path = format!("{files}?id=file&name=file.txt");

@@ -10,18 +10,18 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::{self, Cluster as Servers, CommitLog, Settings, Version, nft};
-use holdfast_testkit::cluster::control::{Cluster, Guard};
+use holdfast_testkit::cluster::control::{Cluster, KillGuard};
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::sites::LAYOUT;
+use holdfast_testkit::sites::CASSANDRA_LAYOUT;
 
 use super::observe::cpu_pressure::Sampler;
 use super::observe::history::History;
 use super::observe::timeline::Timeline;
 use super::observe::window::{Percentiles, fault_pauses};
 use super::play::{self, LoadProcess};
-use super::scene::side::Side;
+use super::scene::side::SideTraffic;
 use super::testbed;
-use crate::cluster::Program;
+use crate::cluster::BinaryChoice;
 use crate::load::center;
 use crate::machine;
 use crate::report::{Bound, Report};
@@ -32,7 +32,7 @@ const SESSIONS: u32 = 50;
 const AGENTS: u32 = 5;
 const SENDS_PER_SECOND: u32 = 20;
 /// The limit of the pause p99 when a site is lost.
-const PAUSE_MS: f64 = 5_000.0;
+const PAUSE_P99_MS_MAX: f64 = 5_000.0;
 /// `cluster.round_trip` is an upper bound, so it is set this far above the links' delay.
 const HEADROOM_MS: u32 = 2;
 
@@ -67,20 +67,20 @@ pub struct Args {
     #[arg(long, hide = true)]
     inside: Option<u32>,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let binary = args.program.get()?;
+    let binary = args.program.path()?;
     if let Some(round_trip) = args.inside {
-        ensure!(!run_inside(args, &binary, round_trip)?.is_missed(), "a limit was missed");
+        ensure!(!run_inside(args, &binary, round_trip)?.has_missed_bound(), "a limit was missed");
         return Ok(());
     }
     ensure!(cassandra::is_root(), "creating network namespaces needs root");
     // The network namespaces have no internet access, so downloads must happen first.
-    cassandra::ensure(Version::V5_0)?;
-    nft::program()?;
-    args.program.simulator()?;
+    cassandra::ensure_installed(Version::V5_0)?;
+    nft::ensure_installed()?;
+    args.program.simulator_path()?;
     let mut failed = Vec::new();
     for round_trip in &args.round_trip {
         eprintln!("=== three sites with a round trip of {round_trip} ms");
@@ -97,33 +97,34 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 fn run_inside(args: &Args, binary: &Path, round_trip: u32) -> anyhow::Result<Report> {
-    let folder = super::folder().join(format!("site-{round_trip}ms"));
+    let folder = super::drill_dir().join(format!("site-{round_trip}ms"));
     std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
     let mut report = Report::new("site");
     machine::note_load(&mut report)?;
     let network = &Network::create(round_trip)?;
-    let side = &Side::start(&args.program.simulator()?, binary, &folder)?;
+    let side = &SideTraffic::start(&args.program.simulator_path()?, binary, &folder)?;
     side.ports().try_for_each(|port| network.forward(port))?;
     side.skipped.iter().for_each(|skipped| report.note(skipped));
     eprintln!("--- start a Cassandra server in each site");
-    let settings = Settings { commitlog: CommitLog::Group, ..Settings::of(3, Version::V5_0) };
-    let servers = &Servers::ours(LAYOUT, settings)?;
+    let settings = Settings { commitlog: CommitLog::Group, ..Settings::with_nodes(3, Version::V5_0) };
+    let servers = &Servers::start_guarded(CASSANDRA_LAYOUT, settings)?;
     let (guard, key) = start_nodes(binary, &folder, servers, side, round_trip)?;
     let cluster = &guard.0;
     let history = folder.join("history.jsonl");
     let play = start_load(cluster, &history)?;
     let sampler = Sampler::start();
-    let mut drill = Drill { args, network, servers, cluster, key, side, play, report, rounds: Vec::new() };
+    let mut drill =
+        Drill { args, network, servers, cluster, admin_key: key, side, play, report, rounds: Vec::new() };
     let outcome = args.scenario.iter().try_for_each(|scenario| drill.run(*scenario));
     let (Drill { play, mut report, rounds, .. }, pressure) = (drill, sampler.stop());
     if let Err(error) = &outcome {
         report.note(format!("ABORTED: {error:#}"));
         network.heal()?;
     }
-    let (is_ok, verdict) = play.end()?;
+    let (is_ok, verdict) = play.finish()?;
     report.note(verdict);
     for (name, holds) in [("all rounds completed", outcome.is_ok()), ("load verdict is ok", is_ok)] {
-        report.bounded(name, f64::from(u8::from(holds)), "", Bound::Least(1.0));
+        report.bounded(name, f64::from(u8::from(holds)), "", Bound::AtLeast(1.0));
     }
     let history = History::read(&history)?;
     let timeline = Timeline::read(cluster, Some(servers))?;
@@ -142,33 +143,33 @@ fn start_nodes(
     binary: &Path,
     folder: &Path,
     servers: &Servers,
-    side: &Side,
+    side: &SideTraffic,
     round_trip: u32,
-) -> anyhow::Result<(Guard, String)> {
-    let store = Store::at(servers.contact_points(), 3, "site");
-    store.prepare(binary, false)?;
-    let mut plan = testbed::draw(folder.join("cluster"), (binary.to_owned(), store), 3)?;
+) -> anyhow::Result<(KillGuard, String)> {
+    let store = Store::on_servers(servers.contact_points(), 3, "site");
+    store.apply_schema(binary, false)?;
+    let mut plan = testbed::plan_cluster(folder.join("cluster"), (binary.to_owned(), store), 3)?;
     plan.nodes.iter_mut().for_each(|slot| slot.site = Some(slot.number));
-    plan.tls = true;
-    plan.variables = vec![
+    plan.has_peer_tls = true;
+    plan.env_vars = vec![
         ("HOLDFAST_CLUSTER__ROUND_TRIP", format!("{}ms", round_trip + HEADROOM_MS)),
         ("HOLDFAST_LISTEN__PEER__TLS_NAME", "localhost".to_owned()),
     ];
     let file = folder.join("center.toml");
     center::write(binary, &file, (SESSIONS, AGENTS))?;
     std::fs::write(&file, std::fs::read_to_string(&file)? + &side.configuration + files::CONFIGURATION)?;
-    testbed::settle(plan, &file)
+    testbed::start_cluster(plan, &file)
 }
 
 fn start_load(cluster: &Cluster, history: &Path) -> anyhow::Result<LoadProcess> {
-    let mut load = play::load(cluster, None);
+    let mut load = play::load_command(cluster, None);
     for (flag, value) in [("--sessions", SESSIONS), ("--agents-count", AGENTS), ("--rate", SENDS_PER_SECOND)]
     {
         load.args([flag, &value.to_string()]);
     }
     load.arg("--synthetic");
-    let mut play = LoadProcess::of(load, cluster.numbers(), history)?;
-    play.acknowledges(cluster, f64::from(SESSIONS) * 4.0)?;
+    let mut play = LoadProcess::spawn(load, cluster.node_numbers(), history)?;
+    play.wait_for_acks(cluster, f64::from(SESSIONS) * 4.0)?;
     play.wait(Duration::from_secs(5))?;
     Ok(play)
 }
@@ -179,18 +180,18 @@ fn evaluate(report: &mut Report, round: &Round, history: &History, round_trip: u
     let mut pause = Bound::None;
     match scenario {
         Scenario::Quiet => {
-            let sends = history.messages.iter().filter(|message| message.overlaps(*span));
-            let median = Percentiles::of(sends.map(|message| message.pause())).p50;
-            let limit = Bound::Most(f64::from(3 * round_trip + 25));
+            let sends = history.customer_messages.iter().filter(|message| message.overlaps(*span));
+            let median = Percentiles::of(sends.map(|message| message.pause_ms())).p50;
+            let limit = Bound::AtMost(f64::from(3 * round_trip + 25));
             report.bounded(format!("{name}: median send"), median, "ms", limit);
         }
-        Scenario::Lose => pause = Bound::Most(PAUSE_MS),
+        Scenario::Lose => pause = Bound::AtMost(PAUSE_P99_MS_MAX),
         Scenario::Rolling => {
             let failed = history.failures.iter().filter(|failure| span.contains(failure.at)).count();
-            report.bounded(format!("{name}: failed"), failed as f64, "requests", Bound::Most(0.0));
+            report.bounded(format!("{name}: failed"), failed as f64, "requests", Bound::AtMost(0.0));
         }
         Scenario::Isolate | Scenario::Cut | Scenario::OneWay => {}
     }
-    let pauses = Percentiles::of(fault_pauses(&history.messages, *span).into_values());
+    let pauses = Percentiles::of(fault_pauses(&history.customer_messages, *span).into_values());
     report.bounded(format!("{name}: pause p99"), pauses.p99, "ms", pause);
 }

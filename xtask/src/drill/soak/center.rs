@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use anyhow::{anyhow, ensure};
 use holdfast_testkit::api::{Api, items};
-use holdfast_testkit::cluster::control::{Cluster, Guard};
+use holdfast_testkit::cluster::control::{Cluster, KillGuard};
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::plan::Plan;
 use holdfast_testkit::config::Config;
@@ -12,13 +12,12 @@ use holdfast_testkit::process::State;
 use serde_json::{Value, json};
 
 use super::schedule::Schedule;
-use super::{BULK, STEP, Soak, holdfast, idempotency_key, lock, rules};
+use super::{BULK_WAIT, STEP_WAIT, Soak, idempotency_key, lock, rules, run_holdfast};
 use crate::load::center as load;
 
 /// The retention period of new conversations. It is short, so that the second week is a steady state.
-pub const KEEP_DAYS: u32 = 3;
-/// The sessions and agents of `holdfast load`.
-pub const LOAD: (u32, u32) = (6, 1);
+pub const RETENTION_DAYS: u32 = 3;
+pub const LOAD_SESSIONS_AND_AGENTS: (u32, u32) = (6, 1);
 
 /// Each service with its queue and its other keys.
 const SERVICES: [(&str, &str, &str); 9] = [
@@ -69,16 +68,16 @@ queue = "front"
 "#;
 
 /// Starts the cluster, whose first node generates the history.
-pub fn preload(mut plan: Plan, schedule: &Schedule) -> anyhow::Result<Guard> {
+pub fn preload(mut plan: Plan, schedule: &Schedule) -> anyhow::Result<KillGuard> {
     let conversations = schedule.preload;
     let days = schedule.history_days();
     eprintln!("--- preload {conversations} conversations; logs: {}/n*/node.log", plan.folder.display());
     let options = format!("--sample-data --sample-conversations {conversations} --sample-days {days}");
-    plan.sample = options.split(' ').map(str::to_owned).collect();
-    let guard = Guard(Cluster::of(plan, true));
-    guard.0.start_founder(1)?;
+    plan.sample_options = options.split(' ').map(str::to_owned).collect();
+    let guard = KillGuard(Cluster::from_plan(plan, true));
+    guard.0.start_bootstrapper(1)?;
     let first = guard.0.node(1)?;
-    BULK.poll("the preload", || {
+    BULK_WAIT.poll("the preload", || {
         ensure!(first.state() != State::Gone, "node 1 exited: {}", first.log_excerpt());
         Ok(first.snapshot().and_then(|metrics| {
             let rows = metrics.count("holdfast_cassandra_rows_total");
@@ -99,10 +98,11 @@ pub fn configure(
     let binary = &cluster.plan.binary;
     let file = cluster.plan.folder.with_file_name("center.toml");
     let token = &staff.sign_in("sue", "holdfast-demo", None, Some(&idempotency_key("admin")))?;
-    load::write(binary, &file, LOAD)?;
-    let sample = holdfast(cluster, token, &["export"])?;
-    let mut center = [&sample, &std::fs::read_to_string(&file)?, TABLES, rules::TABLES, tables].join("\n");
-    center += &routing(schedule.desks, &load::hash(binary)?);
+    load::write(binary, &file, LOAD_SESSIONS_AND_AGENTS)?;
+    let sample = run_holdfast(cluster, token, &["export"])?;
+    let mut center =
+        [&sample, &std::fs::read_to_string(&file)?, TABLES, rules::RULES_TOML, tables].join("\n");
+    center += &routing_toml(schedule.desks, &load::password_hash(binary)?);
     let mut add_key = |name: &str, roles: &[&str], units: &[&str]| {
         let (key, hash) = key::generate(binary)?;
         let roles = json!(roles);
@@ -116,11 +116,11 @@ pub fn configure(
     ];
     add_key("rotated", &["supervisor"], &["soak", "demo", "load"])?;
     std::fs::write(&file, center)?;
-    holdfast(cluster, token, &["apply", &file.to_string_lossy()])?;
+    run_holdfast(cluster, token, &["apply", &file.to_string_lossy()])?;
     wait_for_key(cluster, &keys[0])?;
 
     let admin = staff.with_key(token);
-    let keep = format!("{KEEP_DAYS}d");
+    let keep = format!("{RETENTION_DAYS}d");
     let history = format!("{}d", schedule.history_days());
     let privacy = json!({
         "retention_delay": "0s", "audit_keep": keep, "contacts_keep": history, "agent_days_keep": history,
@@ -141,7 +141,7 @@ pub fn configure(
 }
 
 /// The queues, services and agents. Every fifth desk, from the second on, takes transfers only.
-fn routing(desks: u32, password_hash: &str) -> String {
+fn routing_toml(desks: u32, password_hash: &str) -> String {
     let mut config = Config::with_agents("soak", password_hash);
     for queue in ["front", "experts", "unstaffed", "early", "late"] {
         config.queue(queue, "");
@@ -168,13 +168,13 @@ fn edit(admin: &Api, edits: &[Value]) -> anyhow::Result<()> {
 fn wait_for_key(cluster: &Cluster, key: &str) -> anyhow::Result<()> {
     for node in &cluster.plan.nodes {
         let client = Api::new(vec![node.staff()], key);
-        STEP.retry("the new configuration", || client.get("/v1/choices"))?;
+        STEP_WAIT.retry("the new configuration", || client.get("/v1/choices"))?;
     }
     Ok(())
 }
 
 /// Rotates an API key, and changes a service that has open conversations.
-pub fn change(soak: &Soak) -> anyhow::Result<()> {
+pub fn change_config(soak: &Soak) -> anyhow::Result<()> {
     let (key, hash) = key::generate(&soak.cluster.0.plan.binary)?;
     let greeting = format!("Welcome on day {}.", soak.clock.day());
     let edits = [
@@ -185,6 +185,6 @@ pub fn change(soak: &Soak) -> anyhow::Result<()> {
     wait_for_key(&soak.cluster.0, &key)?;
     let mut ledger = lock(&soak.ledger);
     let previous = ledger.rotated_key.replace(key);
-    ledger.revoked.extend(previous);
+    ledger.revoked_credentials.extend(previous);
     Ok(())
 }

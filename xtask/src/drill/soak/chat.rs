@@ -5,16 +5,15 @@ use anyhow::{Context as _, ensure};
 use holdfast_testkit::api::{Api, items, text};
 use serde_json::{Value, json};
 
-use super::{STEP, Soak, idempotency_key, lock, rules};
+use super::{STEP_WAIT, Soak, idempotency_key, lock, rules};
 use crate::drill::channels::received_words;
 
 /// The canary in staff notes, Bcc addresses and the results of actions, which no customer may receive.
-pub const INTERNAL: &str = "qzinternal";
-/// The canary of customers who are erased on request.
-pub const ERASED: &str = "qzerased";
+pub const INTERNAL_CANARY: &str = "qzinternal";
+pub const ERASED_CANARY: &str = "qzerased";
 
 /// The canary in the other conversations that start on a day.
-pub fn canary(day: u32) -> String {
+pub fn day_canary(day: u32) -> String {
     format!("qzday{day}x")
 }
 
@@ -26,7 +25,7 @@ pub enum Customer {
     WhatsApp(String),
     Email(String),
     /// Email to the team inbox, where an address can have several open conversations.
-    Thread(String),
+    InboxEmail(String),
 }
 
 #[derive(Clone)]
@@ -45,7 +44,7 @@ impl Chat {
     pub fn new(soak: &Soak, canary: &str, customer: impl FnOnce(u32) -> Customer) -> Self {
         let mut ledger = lock(&soak.ledger);
         ledger.count("started");
-        *ledger.canaries.entry(canary.to_owned()).or_default() += 1;
+        *ledger.canary_counts.entry(canary.to_owned()).or_default() += 1;
         let number = ledger.next_number();
         Self {
             number,
@@ -56,24 +55,26 @@ impl Chat {
         }
     }
 
-    /// Starts a web chat with a question.
-    pub fn web(soak: &Soak, service: &str, canary: &str, contact: &Value) -> anyhow::Result<Self> {
+    pub fn start_web(soak: &Soak, service: &str, canary: &str, contact: &Value) -> anyhow::Result<Self> {
         let mut chat = Self::new(soak, canary, |_| Customer::Web(String::new()));
         let body =
             json!({"service": service, "nick": "Kim", "contact": contact, "text": chat.next_text("ask")});
-        chat.adopt(&soak.public.post_once("/v1/sessions", &body, Some(&idempotency_key(&chat.id())))?);
+        chat.store_credentials(&soak.public.post_idempotent(
+            "/v1/sessions",
+            &body,
+            Some(&idempotency_key(&chat.message_id())),
+        )?);
         lock(&soak.ledger).count("customer_messages");
         Ok(chat)
     }
 
     /// Takes the session and the web customer's token from a response.
-    pub fn adopt(&mut self, created: &Value) {
+    pub fn store_credentials(&mut self, created: &Value) {
         self.session = text(&created["session"]).to_owned();
         self.customer = Customer::Web(text(&created["token"]).to_owned());
     }
 
-    /// Starts a chat through the Genesys API.
-    pub fn gms(soak: &Soak, canary: &str) -> anyhow::Result<Self> {
+    pub fn start_gms(soak: &Soak, canary: &str) -> anyhow::Result<Self> {
         let mut chat = Self::new(soak, canary, |_| Customer::Gms(String::new()));
         let created = chat.post_form(soak, "", "nickname=Kim")?;
         chat.session = text(&created["chatId"]).to_owned();
@@ -83,9 +84,9 @@ impl Chat {
 
     fn post_form(&self, soak: &Soak, path: &str, form: &str) -> anyhow::Result<Value> {
         let path = format!("/genesys/2/chat/web{path}");
-        let key = idempotency_key(&self.id());
+        let key = idempotency_key(&self.message_id());
         let headers = [("content-type", "application/x-www-form-urlencoded"), ("idempotency-key", &key)];
-        STEP.until("a GMS response", || {
+        STEP_WAIT.until("a GMS response", || {
             let body: Value =
                 serde_json::from_str(&soak.public.call("POST", &path, (&headers, Some(form)))?.body)?;
             // 1 asks the client to retry.
@@ -95,7 +96,7 @@ impl Chat {
     }
 
     /// An id that changes with each message.
-    pub fn id(&self) -> String {
+    pub fn message_id(&self) -> String {
         format!("{}-{}", self.number, self.words.len())
     }
 
@@ -111,7 +112,7 @@ impl Chat {
     }
 
     pub fn act(&self, client: &Api, act: &str, mut body: Value) -> anyhow::Result<()> {
-        body["id"] = format!("{act}-{}", self.id()).into();
+        body["id"] = format!("{act}-{}", self.message_id()).into();
         client.act(&self.session, act, &body)
     }
 
@@ -122,8 +123,7 @@ impl Chat {
         Ok(soak.public.with_key(token))
     }
 
-    /// Sends the customer's next message.
-    pub fn write(&mut self, soak: &Soak) -> anyhow::Result<()> {
+    pub fn send_as_customer(&mut self, soak: &Soak) -> anyhow::Result<()> {
         let message = self.next_text("in");
         lock(&soak.ledger).count("customer_messages");
         match &self.customer {
@@ -134,10 +134,10 @@ impl Chat {
             }
             Customer::WhatsApp(phone) => {
                 let action = json!({"type": "text", "text": message});
-                soak.simulator.text(&format!("phones/{phone}"), Some(&action)).map(drop)
+                soak.simulator.request_text(&format!("phones/{phone}"), Some(&action)).map(drop)
             }
             Customer::Email(address) => self.email(soak, (address, "help"), "Subject: Order", &message),
-            Customer::Thread(address) => {
+            Customer::InboxEmail(address) => {
                 let headers = soak.mail.thread_headers(address, self.number)?;
                 self.email(soak, (address, "tickets"), &headers, &message)
             }
@@ -145,10 +145,10 @@ impl Chat {
     }
 
     fn email(&self, soak: &Soak, route: (&str, &str), headers: &str, body: &str) -> anyhow::Result<()> {
-        soak.mail.send(route, &self.id(), headers, body, soak.clock.now())?;
+        soak.mail.send(route, &self.message_id(), headers, body, soak.clock.now())?;
         // An email has no acknowledgement. The first one shows as an offer, or in the inbox.
         if !self.session.is_empty() {
-            STEP.retry("an email to be stored", || self.verify_stored(soak))?;
+            STEP_WAIT.retry("an email to be stored", || self.verify_stored(soak))?;
         }
         Ok(())
     }
@@ -165,15 +165,15 @@ impl Chat {
         let sent: Vec<_> =
             self.words.iter().map(String::as_str).filter(|word| word.starts_with("out:")).collect();
         let last = sent.last().context("no reply was sent")?;
-        let seen = STEP.until(&format!("the delivery of {last} in {}", self.session), || {
-            Ok(Some(self.seen(soak)?).filter(|seen| seen.contains(last)))
+        let seen = STEP_WAIT.until(&format!("the delivery of {last} in {}", self.session), || {
+            Ok(Some(self.customer_view(soak)?).filter(|seen| seen.contains(last)))
         })?;
-        ensure!(!seen.contains(INTERNAL), "the customer of {} received internal text", self.session);
+        ensure!(!seen.contains(INTERNAL_CANARY), "the customer of {} received internal text", self.session);
         let received: Vec<_> = seen.split([' ', '"', '\n']).filter(|word| word.starts_with("out:")).collect();
         if received == sent {
             return Ok(());
         }
-        STEP.retry("a duplicate to be marked", || {
+        STEP_WAIT.retry("a duplicate to be marked", || {
             let received = without_marked_duplicates(&received, items(&self.verify_stored(soak)?["events"]));
             ensure!(received == sent, "the customer of {} has {received:?}, not {sent:?}", self.session);
             Ok(())
@@ -181,7 +181,7 @@ impl Chat {
     }
 
     /// Everything that the customer's device has.
-    fn seen(&self, soak: &Soak) -> anyhow::Result<String> {
+    fn customer_view(&self, soak: &Soak) -> anyhow::Result<String> {
         Ok(match &self.customer {
             Customer::Web(_) => self.web_client(soak)?.get(&self.path("events?from=0"))?.to_string(),
             Customer::Gms(key) => {
@@ -189,11 +189,12 @@ impl Chat {
                 self.post_form(soak, &format!("/{}/refresh", self.session), &form)?.to_string()
             }
             Customer::WhatsApp(phone) => received_words(&soak.simulator, phone)?.join(" "),
-            Customer::Email(address) => soak.mail.received(address)?.concat(),
-            Customer::Thread(address) => {
-                let emails = soak.mail.received(address)?;
+            Customer::Email(address) => soak.mail.emails_to(address)?.concat(),
+            Customer::InboxEmail(address) => {
+                let emails = soak.mail.emails_to(address)?;
                 let reply = format!("out:{}:", self.number);
-                let own = emails.iter().filter(|email| email.contains(&reply) || email.contains(INTERNAL));
+                let own =
+                    emails.iter().filter(|email| email.contains(&reply) || email.contains(INTERNAL_CANARY));
                 // The HTML part repeats the text, and the quote repeats earlier replies.
                 let texts: String = own.filter_map(|email| email.split("text/html").next()).collect();
                 texts.replace("> out:", "> ")
@@ -211,7 +212,7 @@ impl Chat {
         let messages = items(&transcript["events"]).iter().filter(|event| event["type"] == "message");
         let stored: Vec<_> = messages.map(first_word).filter(|word| word.contains(':')).collect();
         ensure!(stored == self.words, "{} has {stored:?}, not {:?}", self.session, self.words);
-        if matches!(self.customer, Customer::Thread(_)) {
+        if matches!(self.customer, Customer::InboxEmail(_)) {
             rules::verify(self, items(&transcript["events"]))?;
         }
         Ok(transcript)

@@ -9,13 +9,13 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 
-use super::output;
-use crate::drill::scene::clock::unix;
+use super::stdout_of;
+use crate::drill::scene::clock::unix_now;
 
 pub const DAY: u64 = 86_400;
 /// How long the nodes need to adopt a clock change. libfaketime rereads the file within two seconds, and a
 /// node accepts the jump five seconds later.
-pub const FOLLOWED_AFTER: Duration = Duration::from_millis(7_500);
+pub const CLOCK_ADOPTION_TIME: Duration = Duration::from_millis(7_500);
 /// The name and UTC start hour of each shift. Each shift has its own service, and they work on alternate
 /// days, so one of the two services is closed each day.
 const SHIFTS: [(&str, u64); 2] = [("late", 18), ("early", 10)];
@@ -25,19 +25,17 @@ pub fn shift(day: u32) -> &'static str {
     SHIFTS[day as usize % 2].0
 }
 
-/// The real Unix time in seconds.
-pub fn real_time() -> u64 {
-    unix() / 1_000_000
+pub fn real_unix_secs() -> u64 {
+    unix_now() / 1_000_000
 }
 
 pub struct Clock {
     /// The environment of a process that follows this clock.
-    pub variables: Vec<(&'static str, String)>,
-    /// The real Unix time at which the run began.
-    pub started: u64,
+    pub env: Vec<(&'static str, String)>,
+    pub real_start_secs: u64,
     file: PathBuf,
     /// The start of day 0, on which the history is preloaded.
-    midnight: u64,
+    day_zero_secs: u64,
     day: AtomicU32,
     offset: AtomicU64,
 }
@@ -55,15 +53,23 @@ impl Clock {
         ];
         let ones = ["FAKETIME_CACHE_DURATION", "FAKETIME_DONT_FAKE_MONOTONIC", "NO_FAKE_STAT"];
         variables.extend(ones.map(|name| (name, "1".to_owned())));
-        let midnight = real_time().next_multiple_of(DAY);
-        let clock = Self { variables, started: real_time(), file, midnight, day: 0.into(), offset: 0.into() };
-        clock.set(0)?;
+        let midnight = real_unix_secs().next_multiple_of(DAY);
+        let clock = Self {
+            env: variables,
+            real_start_secs: real_unix_secs(),
+            file,
+            day_zero_secs: midnight,
+            day: 0.into(),
+            offset: 0.into(),
+        };
+        clock.set_to_day(0)?;
         Ok(clock)
     }
 
     /// Sets the clock to the start of the shift on `day`.
-    pub fn set(&self, day: u32) -> anyhow::Result<()> {
-        let offset = self.midnight + u64::from(day) * DAY + SHIFTS[day as usize % 2].1 * 3_600 - real_time();
+    pub fn set_to_day(&self, day: u32) -> anyhow::Result<()> {
+        let offset =
+            self.day_zero_secs + u64::from(day) * DAY + SHIFTS[day as usize % 2].1 * 3_600 - real_unix_secs();
         let next = self.file.with_extension("next");
         std::fs::write(&next, format!("+{offset}\n"))?;
         std::fs::rename(next, &self.file)?;
@@ -78,12 +84,12 @@ impl Clock {
 
     /// The simulated Unix time in seconds.
     pub fn now(&self) -> u64 {
-        real_time() + self.offset.load(Relaxed)
+        real_unix_secs() + self.offset.load(Relaxed)
     }
 
     /// The UTC date of a simulated day. Days in the preloaded history have negative numbers.
     pub fn date(&self, day: impl Into<i64>) -> anyhow::Result<String> {
-        format(self.midnight.saturating_add_signed(day.into() * DAY as i64), "+%F")
+        format(self.day_zero_secs.saturating_add_signed(day.into() * DAY as i64), "+%F")
     }
 }
 
@@ -98,5 +104,5 @@ pub fn unlink_shared_memory(pid: u32) {
 
 /// Formats a Unix time with an option of `date`.
 pub fn format(time: u64, option: &str) -> anyhow::Result<String> {
-    Ok(output(Command::new("date").args(["-u", "-d", &format!("@{time}"), option]))?.trim().to_owned())
+    Ok(stdout_of(Command::new("date").args(["-u", "-d", &format!("@{time}"), option]))?.trim().to_owned())
 }

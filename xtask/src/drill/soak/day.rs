@@ -11,38 +11,38 @@ use holdfast_testkit::wait::{now, pause};
 
 use super::chat::Chat;
 use super::desks::Desks;
-use super::scripts::{BOUNCE, Kind, MIX, Scripts, Sequel, TO_ERASE};
-use super::{STEP, Soak, center, checks, clock, costs, faults, lock, measures, plot, privacy};
+use super::scripts::{BOUNCE, NamedScript, NextDayAction, SCRIPT_MIX, Scripts, TO_ERASE};
+use super::{STEP_WAIT, Soak, center, checks, clock, costs, faults, lock, measures, plot, privacy};
 use crate::drill::play::{self, LoadProcess};
 use crate::report::Report;
 
-/// The most scripts that run at once.
-const CONCURRENCY: usize = 16;
+const CONCURRENT_SCRIPTS: usize = 16;
 /// The part of a day in which conversations start. The rest is for checks and maintenance.
-const SHIFT: f64 = 0.6;
+const SHIFT_SHARE_OF_DAY: f64 = 0.6;
 
-/// One script to run.
 pub enum Job {
-    Start(Kind),
-    Resume(Sequel, Chat),
+    Start(NamedScript),
+    Resume(NextDayAction, Chat),
 }
 
 pub fn run_all(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
-    night(soak, || faults::accept_elections(soak))?;
+    advance_to_next_day(soak, || faults::reset_election_baseline(soak))?;
     for day in 1..=soak.schedule.days {
         run_day(soak, day, report).with_context(|| format!("on day {day}"))?;
     }
     eprintln!("=== closing day: finish the open conversations");
     let jobs = std::iter::once(Job::Start(TO_ERASE)).chain(sequels(soak)).collect();
-    Desks::during(soak, soak.schedule.desks, |desks| run_jobs(soak, desks, jobs, Duration::ZERO, || Ok(())))?;
+    Desks::run_signed_in(soak, soak.schedule.desks, |desks| {
+        run_jobs(soak, desks, jobs, Duration::ZERO, || Ok(()))
+    })?;
     checks::after_shift(soak);
-    costs::statements(soak, report)?;
+    costs::count_statements(soak, report)?;
     privacy::erase_and_expire(soak);
-    checks::at_end(soak)?;
+    checks::final_checks(soak)?;
     faults::repair(soak)?;
-    soak.check("no erased text in SSTables", privacy::scan_sstables(soak));
+    soak.record_check("no erased text in SSTables", privacy::scan_sstables(soak));
     faults::check_elections(soak)?;
-    soak.check("no alert without a fault", faults::check_alerts(soak, report));
+    soak.record_check("no alert without a fault", faults::check_alerts(soak, report));
     Ok(())
 }
 
@@ -50,44 +50,44 @@ fn run_day(soak: &Soak, day: u32, report: &mut Report) -> anyhow::Result<()> {
     let schedule = &soak.schedule;
     let began = now();
     eprintln!("=== day {day} of {}: {}, {} shift", schedule.days, soak.clock.date(day)?, clock::shift(day));
-    let before = measures::Usage::read(soak)?;
-    shift(soak, day)?;
+    let before = measures::StoreUsage::read(soak)?;
+    run_shift(soak, day)?;
     faults::finish_recovery(soak, day)?;
-    checks::background_work(soak);
+    checks::check_background_work(soak);
     // The other checks read more each day, because they try every revoked credential.
     measures::record_day(soak, &before)?;
     checks::after_shift(soak);
-    if schedule.restores(day) {
+    if schedule.is_restore_day(day) {
         faults::back_up_and_restore(soak)?;
     } else {
         privacy::erase_and_expire(soak);
     }
-    costs::round_trips(soak)?;
-    if schedule.outage().contains(&day) && !schedule.outage().contains(&(day + 1)) {
+    costs::measure_round_trips(soak)?;
+    if schedule.outage_days().contains(&day) && !schedule.outage_days().contains(&(day + 1)) {
         faults::end_outage(soak, report)?;
     } else if schedule.repairs(day) {
         faults::repair(soak)?;
     }
-    night(soak, || {
-        soak.servers.on_each(&["flush"])?;
+    advance_to_next_day(soak, || {
+        soak.servers.nodetool_on_each(&["flush"])?;
         measures::record_tables(soak, day)
     })?;
     pause(schedule.day.saturating_sub(began.elapsed()));
     faults::check_elections(soak)?;
     let series = &lock(&soak.measures).series;
-    eprintln!("    {:.0} s; {}", began.elapsed().as_secs_f64(), plot::latest(series));
+    eprintln!("    {:.0} s; {}", began.elapsed().as_secs_f64(), plot::format_latest(series));
     plot::write(&soak.home, schedule.days, series)
 }
 
 /// Steps the clock to the next day, and runs `work` while the nodes follow.
-fn night(soak: &Soak, work: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<()> {
+fn advance_to_next_day(soak: &Soak, work: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<()> {
     let began = now();
     let day = soak.clock.day() + 1;
-    soak.clock.set(day)?;
+    soak.clock.set_to_day(day)?;
     work()?;
-    pause(clock::FOLLOWED_AFTER.saturating_sub(began.elapsed()));
+    pause(clock::CLOCK_ADOPTION_TIME.saturating_sub(began.elapsed()));
     let date = soak.clock.date(day)?;
-    STEP.retry("the nodes to follow the clock, which needs a dynamically linked binary", || {
+    STEP_WAIT.retry("the nodes to follow the clock, which needs a dynamically linked binary", || {
         let report = soak.supervisor.get(&format!("/v1/statistics?from={date}&to={date}&metrics=started"))?;
         ensure!(text(&report["as_of"]).starts_with(&date), "reports are as of {}", report["as_of"]);
         Ok(())
@@ -95,36 +95,37 @@ fn night(soak: &Soak, work: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Resu
 }
 
 fn sequels(soak: &Soak) -> impl Iterator<Item = Job> {
-    let mut pending = std::mem::take(&mut lock(&soak.ledger).pending);
+    let mut pending = std::mem::take(&mut lock(&soak.ledger).next_day_work);
     pending.sort_by_key(|(sequel, _)| *sequel);
     pending.into_iter().map(|(sequel, chat)| Job::Resume(sequel, chat))
 }
 
 /// The day's conversations, with a configuration change and the day's fault in their midst.
-fn shift(soak: &Soak, day: u32) -> anyhow::Result<()> {
+fn run_shift(soak: &Soak, day: u32) -> anyhow::Result<()> {
     let schedule = &soak.schedule;
     let mut sequels = sequels(soak);
     let mut jobs = vec![Job::Start(TO_ERASE), Job::Start(BOUNCE)];
-    for kind in MIX.into_iter().cycle().take(schedule.conversations as usize) {
+    for kind in SCRIPT_MIX.into_iter().cycle().take(schedule.conversations as usize) {
         jobs.extend(sequels.next().into_iter().chain([Job::Start(kind)]));
     }
     // `holdfast load` adds the streaming transports, and ends with the verdict of `holdfast check`.
-    let (mut load, (sessions, agents)) = (play::load(&soak.cluster.0, None), center::LOAD);
+    let (mut load, (sessions, agents)) =
+        (play::load_command(&soak.cluster.0, None), center::LOAD_SESSIONS_AND_AGENTS);
     load.args(["--synthetic", "--rate", "3", "--transport", "mixed"]);
     load.args(["--sessions", &sessions.to_string(), "--agents-count", &agents.to_string()]);
     let folder = soak.home.join(format!("load/{day}"));
     std::fs::create_dir_all(&folder)?;
-    let load = LoadProcess::of(load, Vec::new(), &folder.join("history.jsonl"))?;
-    let length = schedule.day.mul_f64(SHIFT);
+    let load = LoadProcess::spawn(load, Vec::new(), &folder.join("history.jsonl"))?;
+    let length = schedule.day.mul_f64(SHIFT_SHARE_OF_DAY);
     let disturb = || {
         pause(length / 4);
-        center::change(soak)?;
+        center::change_config(soak)?;
         pause(length / 8);
         faults::inject(soak, day)
     };
-    Desks::during(soak, schedule.desks, |desks| run_jobs(soak, desks, jobs, length, disturb))?;
-    let (is_ok, verdict) = load.end()?;
-    soak.check("holdfast check", checks::none((!is_ok).then_some(verdict).as_slice()));
+    Desks::run_signed_in(soak, schedule.desks, |desks| run_jobs(soak, desks, jobs, length, disturb))?;
+    let (is_ok, verdict) = load.finish()?;
+    soak.record_check("holdfast check", checks::ensure_empty((!is_ok).then_some(verdict).as_slice()));
     Ok(())
 }
 
@@ -151,11 +152,11 @@ pub fn run_jobs(
                 Job::Resume(sequel, chat) => (sequel.name(), scripts.resume(sequel, chat)),
             };
             has_failed.fetch_or(result.is_err(), Relaxed);
-            soak.check(name, result);
+            soak.record_check(name, result);
         }
     };
     std::thread::scope(|scope| {
-        for _ in 0..CONCURRENCY {
+        for _ in 0..CONCURRENT_SCRIPTS {
             scope.spawn(work);
         }
         disturb().inspect_err(|_| has_failed.store(true, Relaxed))

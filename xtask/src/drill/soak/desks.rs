@@ -12,7 +12,7 @@ use holdfast_testkit::api::{Api, items, text};
 use holdfast_testkit::wait::now;
 use serde_json::{Value, json};
 
-use super::{STEP, Soak, clock, idempotency_key, lock};
+use super::{STEP_WAIT, Soak, clock, idempotency_key, lock};
 use crate::load::center::PASSWORD;
 
 const LISTS: [&str; 4] = ["/v1/workbins/soak", "/v1/follow-ups", "/v1/inbox?view=mine", "/v1/inbox/counts"];
@@ -33,7 +33,7 @@ pub struct Desks {
 
 impl Desks {
     /// Signs in the given number of agents of today's shift, runs `work` on this thread, and signs them out.
-    pub fn during<T>(
+    pub fn run_signed_in<T>(
         soak: &Soak,
         count: u32,
         work: impl FnOnce(&Self) -> anyhow::Result<T>,
@@ -43,16 +43,16 @@ impl Desks {
         let desks = &Self { agents, assignments: Mutex::default(), is_over: false.into() };
         let result = std::thread::scope(|scope| {
             for desk in 0..tokens.len() {
-                scope.spawn(move || soak.check("agents' shifts", desks.serve(soak, desk)));
+                scope.spawn(move || soak.record_check("agents' shifts", desks.serve(soak, desk)));
             }
             let result = work(desks);
             desks.is_over.store(true, Relaxed);
             result
         })?;
         desks.agents.iter().try_for_each(Api::sign_out)?;
-        lock(&soak.ledger).revoked.extend(tokens.into_iter().next());
+        lock(&soak.ledger).revoked_credentials.extend(tokens.into_iter().next());
         let unexpected: Vec<_> = lock(&desks.assignments).drain(..).map(|left| left.session).collect();
-        soak.check("no unexpected offers", super::checks::none(&unexpected));
+        soak.record_check("no unexpected offers", super::checks::ensure_empty(&unexpected));
         Ok(result)
     }
 
@@ -92,8 +92,8 @@ impl Desks {
 
     /// Waits until an agent has accepted a conversation whose id is `session` or whose events contain `word`.
     /// Returns the conversation's id and the agent.
-    pub fn assigned(&self, session: &str, word: &str) -> anyhow::Result<(String, &Api)> {
-        STEP.every(20).retry("an agent", || {
+    pub fn wait_for_assignment(&self, session: &str, word: &str) -> anyhow::Result<(String, &Api)> {
+        STEP_WAIT.every(20).retry("an agent", || {
             let mut all = lock(&self.assignments);
             let found = all.iter().position(|one| one.session == session || one.events.contains(word));
             let found = all.remove(found.with_context(|| format!("nobody has accepted {word} {session}"))?);

@@ -8,32 +8,32 @@ use holdfast_testkit::api::text;
 use holdfast_testkit::cluster::ready;
 use serde_json::{Value, json};
 
-use super::clock::{self, real_time};
-use super::measures::{self, total};
-use super::schedule::GRACE_DAYS;
-use super::servers::FAILING;
-use super::{SCRAPE_SECONDS, STEP, Soak, center, checks, idempotency_key, lock, privacy};
+use super::clock::{self, real_unix_secs};
+use super::measures::{self, counter_total};
+use super::schedule::TOMBSTONE_GRACE_DAYS;
+use super::servers::FAILING_SERVER;
+use super::{SCRAPE_SECONDS, STEP_WAIT, Soak, center, checks, idempotency_key, lock, privacy};
 use crate::report::{Bound, Report};
 
 /// How many seconds Prometheus may need to notice a fault. This allows for a scrape and for evaluating a
 /// recording rule and the alert.
-const NOTICED_WITHIN: u64 = 5 * SCRAPE_SECONDS as u64;
+const DETECTION_SECS_MAX: u64 = 5 * SCRAPE_SECONDS as u64;
 /// Additional seconds allowed for an SLO alert, whose long windows are evaluated only every two minutes.
-const OBJECTIVE_DELAY: u64 = 120;
+const SLO_ALERT_EXTRA_SECS: u64 = 120;
 /// The alert that always fires.
-const WATCHDOG: &str = "HoldfastWatchdog";
+const WATCHDOG_ALERT: &str = "HoldfastWatchdog";
 /// Fires until the first backup.
-const NO_BACKUP: &str = "HoldfastBackupMissing";
+const NO_BACKUP_ALERT: &str = "HoldfastBackupMissing";
 
 /// Injects the faults scheduled for `day`. Node 1 is never killed here, so that a resource leak has weeks to
 /// become visible.
 pub fn inject(soak: &Soak, day: u32) -> anyhow::Result<()> {
     let schedule = &soak.schedule;
     let cluster = &soak.cluster.0;
-    if schedule.outage().next() == Some(day) {
-        eprintln!("--- kill Cassandra server {FAILING}");
-        lock(&soak.measures).outage_began = real_time();
-        soak.servers.cluster.kill(FAILING)?;
+    if schedule.outage_days().next() == Some(day) {
+        eprintln!("--- kill Cassandra server {FAILING_SERVER}");
+        lock(&soak.measures).outage_began = real_unix_secs();
+        soak.servers.cluster.kill(FAILING_SERVER)?;
     }
     let loses_volume = schedule.replaces_volume(day);
     if !schedule.kills(day) && !loses_volume {
@@ -44,13 +44,13 @@ pub fn inject(soak: &Soak, day: u32) -> anyhow::Result<()> {
     as_fault(soak, || {
         node.kill()?;
         if loses_volume {
-            std::fs::remove_dir_all(node.data())?;
+            std::fs::remove_dir_all(node.data_dir())?;
         }
-        STEP.retry("the eviction", || {
-            (cluster.node(1)?.snapshot()?.up() == 2).then_some(()).context("three nodes are up")
+        STEP_WAIT.retry("the eviction", || {
+            (cluster.node(1)?.snapshot()?.nodes_up() == 2).then_some(()).context("three nodes are up")
         })?;
         cluster.start(node.slot.number)?;
-        ready::wait(cluster).map(drop)
+        ready::wait_until_settled(cluster).map(drop)
     })
 }
 
@@ -60,8 +60,8 @@ pub fn finish_recovery(soak: &Soak, day: u32) -> anyhow::Result<()> {
         return Ok(());
     }
     checks::wait_for_history(&soak.cluster.0, &soak.outsider)?;
-    if let Some(fault) = lock(&soak.measures).faults.last_mut() {
-        fault.end = real_time() + NOTICED_WITHIN;
+    if let Some(fault) = lock(&soak.measures).fault_periods.last_mut() {
+        fault.end = real_unix_secs() + DETECTION_SECS_MAX;
     }
     Ok(())
 }
@@ -69,27 +69,26 @@ pub fn finish_recovery(soak: &Soak, day: u32) -> anyhow::Result<()> {
 /// Runs an operation during which elections, evictions and alerts are expected.
 fn as_fault(soak: &Soak, fault: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<()> {
     check_elections(soak)?;
-    let began = real_time();
+    let began = real_unix_secs();
     fault()?;
-    lock(&soak.measures).faults.push(began..real_time() + NOTICED_WITHIN);
-    accept_elections(soak)
+    lock(&soak.measures).fault_periods.push(began..real_unix_secs() + DETECTION_SECS_MAX);
+    reset_election_baseline(soak)
 }
 
-/// Records the current Raft term and eviction count as the baseline for [`check_elections`].
-pub fn accept_elections(soak: &Soak) -> anyhow::Result<()> {
+pub fn reset_election_baseline(soak: &Soak) -> anyhow::Result<()> {
     let term = measures::scrape(soak)?.iter().map(|node| node.count("holdfast_raft_term")).max();
     let term = term.filter(|term| *term > 0).context("no node reports a Raft term")?;
-    let evictions = total(soak, "holdfast_depositions_total", "") as usize;
+    let evictions = counter_total(soak, "holdfast_depositions_total", "") as usize;
     lock(&soak.measures).term_and_evictions = (term, evictions);
     Ok(())
 }
 
 pub fn check_elections(soak: &Soak) -> anyhow::Result<()> {
     let before = lock(&soak.measures).term_and_evictions;
-    accept_elections(soak)?;
+    reset_election_baseline(soak)?;
     let after = lock(&soak.measures).term_and_evictions;
     let change = (before != after).then(|| format!("term and evictions went from {before:?} to {after:?}"));
-    soak.check("no election or eviction without a fault", checks::none(change.as_slice()));
+    soak.record_check("no election or eviction without a fault", checks::ensure_empty(change.as_slice()));
     Ok(())
 }
 
@@ -97,22 +96,23 @@ pub fn check_elections(soak: &Soak) -> anyhow::Result<()> {
 pub fn check_alerts(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
     // The value is the time at which the condition began.
     let query = r#"ALERTS_FOR_STATE and ignoring (alertstate) ALERTS{alertstate="firing"}"#;
-    let period = (soak.clock.started as f64, real_time() as f64, 2 * SCRAPE_SECONDS);
-    let alerts = STEP.retry("Prometheus", || soak.prometheus.range(query, period))?;
-    let (faults, mut all, mut unexplained) = (&lock(&soak.measures).faults, BTreeSet::new(), Vec::new());
+    let period = (soak.clock.real_start_secs as f64, real_unix_secs() as f64, 2 * SCRAPE_SECONDS);
+    let alerts = STEP_WAIT.retry("Prometheus", || soak.prometheus.query_range(query, period))?;
+    let (faults, mut all, mut unexplained) =
+        (&lock(&soak.measures).fault_periods, BTreeSet::new(), Vec::new());
     for (labels, points) in &alerts {
         all.insert(text(&labels["alertname"]));
         let is_explained = points.iter().all(|(_, began)| explains(faults, labels, *began as u64));
-        let is_expected = labels["alertname"] == WATCHDOG || labels["alertname"] == NO_BACKUP;
+        let is_expected = labels["alertname"] == WATCHDOG_ALERT || labels["alertname"] == NO_BACKUP_ALERT;
         unexplained.extend((!is_explained && !is_expected).then(|| labels.to_string()));
     }
-    ensure!(all.remove(WATCHDOG), "{WATCHDOG} did not fire, so the rules were not evaluated");
+    ensure!(all.remove(WATCHDOG_ALERT), "{WATCHDOG_ALERT} did not fire, so the rules were not evaluated");
     report.note(format!("alerts that fired: {all:?}"));
-    checks::none(&unexplained)
+    checks::ensure_empty(&unexplained)
 }
 
 fn explains(faults: &[Range<u64>], alert_labels: &Value, began: u64) -> bool {
-    let delay = if alert_labels["slo"].is_string() { OBJECTIVE_DELAY } else { 0 };
+    let delay = if alert_labels["slo"].is_string() { SLO_ALERT_EXTRA_SECS } else { 0 };
     faults.iter().any(|fault| (fault.start..fault.end + delay).contains(&began))
 }
 
@@ -120,27 +120,27 @@ fn explains(faults: &[Range<u64>], alert_labels: &Value, began: u64) -> bool {
 pub fn repair(soak: &Soak) -> anyhow::Result<()> {
     eprintln!("--- repair, flush and compact");
     soak.servers.repair()?;
-    soak.servers.on_each(&["flush"])?;
-    soak.servers.on_each(&["compact", "--split-output"])?;
-    soak.holdfast(&["store", "record", "repair"]).map(drop)
+    soak.servers.nodetool_on_each(&["flush"])?;
+    soak.servers.nodetool_on_each(&["compact", "--split-output"])?;
+    soak.run_as_admin(&["store", "record", "repair"]).map(drop)
 }
 
 /// Restarts the server with its old data, which can bring deleted rows back.
 pub fn end_outage(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
     let began = lock(&soak.measures).outage_began;
-    let days = (real_time() - began) as f64 / soak.schedule.day.as_secs_f64();
-    let is_long = soak.schedule.outage().len() > GRACE_DAYS as usize;
-    let bound = if is_long { Bound::Least(GRACE_DAYS.into()) } else { Bound::None };
+    let days = (real_unix_secs() - began) as f64 / soak.schedule.day.as_secs_f64();
+    let is_long = soak.schedule.outage_days().len() > TOMBSTONE_GRACE_DAYS as usize;
+    let bound = if is_long { Bound::AtLeast(TOMBSTONE_GRACE_DAYS.into()) } else { Bound::None };
     report.bounded("outage of a Cassandra server", days, "days", bound);
-    eprintln!("--- purge expired tombstones, and restart Cassandra server {FAILING}");
-    soak.servers.on_each(&["compact"])?;
-    soak.servers.cluster.restart(&[FAILING])?;
+    eprintln!("--- purge expired tombstones, and restart Cassandra server {FAILING_SERVER}");
+    soak.servers.nodetool_on_each(&["compact"])?;
+    soak.servers.cluster.start_and_wait(&[FAILING_SERVER])?;
     repair(soak)?;
     let expired = privacy::expired_day(soak);
-    soak.check("retention", privacy::verify_gone(soak, |day, _| day <= expired));
-    soak.check("erasure", privacy::verify_erased(soak));
-    soak.check("holdfast store verify", soak.holdfast(&["store", "verify", "--repair"]));
-    lock(&soak.measures).faults.push(began..real_time() + NOTICED_WITHIN);
+    soak.record_check("retention", privacy::verify_gone(soak, |day, _| day <= expired));
+    soak.record_check("erasure", privacy::verify_erased(soak));
+    soak.record_check("holdfast store verify", soak.run_as_admin(&["store", "verify", "--repair"]));
+    lock(&soak.measures).fault_periods.push(began..real_unix_secs() + DETECTION_SECS_MAX);
     Ok(())
 }
 
@@ -155,29 +155,30 @@ pub fn back_up_and_restore(soak: &Soak) -> anyhow::Result<()> {
     // Use the simulated time, because the backup's `started` file holds Cassandra's real time.
     let started = clock::format(soak.clock.now(), "+%FT%TZ")?;
     soak.servers.back_up(&name)?;
-    soak.holdfast(&["store", "record", "backup"])?;
+    soak.run_as_admin(&["store", "record", "backup"])?;
     privacy::erase(soak)?;
-    center::change(soak)?;
-    let lost =
-        soak.public.create(&json!({"service": "web", "nick": "Kim"}), Some(&idempotency_key(&name)))?;
+    center::change_config(soak)?;
+    let lost = soak
+        .public
+        .create_session(&json!({"service": "web", "nick": "Kim"}), Some(&idempotency_key(&name)))?;
     as_fault(soak, || {
         eprintln!("--- lose all nodes and the keyspace, and restore");
         cluster.kill_all()?;
-        cluster.nodes().try_for_each(|node| std::fs::remove_dir_all(node.data()))?;
+        cluster.nodes().try_for_each(|node| std::fs::remove_dir_all(node.data_dir()))?;
         soak.servers.create_schema(&cluster.plan.binary, soak.schedule.day)?;
-        soak.servers.import(&name)?;
-        soak.holdfast(&["store", "restore", "--backup-started", &started])?;
+        soak.servers.import_backup(&name)?;
+        soak.run_as_admin(&["store", "restore", "--backup-started", &started])?;
         cluster.up()?;
-        soak.check("holdfast store verify", soak.holdfast(&["store", "verify", "--repair"]));
-        soak.holdfast(&["store", "release"])?;
-        soak.holdfast(&["statistics", "rebuild", "--from", &date, "--to", &date])?;
+        soak.record_check("holdfast store verify", soak.run_as_admin(&["store", "verify", "--repair"]));
+        soak.run_as_admin(&["store", "release"])?;
+        soak.run_as_admin(&["statistics", "rebuild", "--from", &date, "--to", &date])?;
         checks::wait_for_history(cluster, &soak.outsider)
     })?;
     let (status, _) = soak.supervisor.request(&format!("/v1/sessions/{}", lost.session), None)?;
     ensure!(status == 404, "a chat from after the backup gets {status}, not 404");
-    soak.check("erasure after a restore", privacy::verify_erased(soak));
+    soak.record_check("erasure after a restore", privacy::verify_erased(soak));
     checks::after_shift(soak);
-    soak.check("retention", privacy::expire(soak));
+    soak.record_check("retention", privacy::run_retention_pass(soak));
     Ok(())
 }
 

@@ -3,31 +3,25 @@
 use std::collections::BTreeMap;
 
 use super::chat::Chat;
-use super::scripts::Sequel;
+use super::scripts::NextDayAction;
 use crate::report::{Bound, Report};
 
-/// How many failures of one check the summary shows.
-const SHOWN: usize = 3;
+const SHOWN_FAILURES_MAX: usize = 3;
 
 #[derive(Default)]
 pub struct Ledger {
-    /// The last number that a conversation or contact got.
     pub last_number: u32,
-    /// The expected total of each report metric.
-    pub totals: BTreeMap<&'static str, u64>,
-    /// How many conversations have each canary.
-    pub canaries: BTreeMap<String, u64>,
-    /// The work for the next day.
-    pub pending: Vec<(Sequel, Chat)>,
+    pub expected_totals: BTreeMap<&'static str, u64>,
+    pub canary_counts: BTreeMap<String, u64>,
+    pub next_day_work: Vec<(NextDayAction, Chat)>,
     /// The conversations that need no more work, by the day of their last event.
-    pub ended: BTreeMap<u32, Vec<Chat>>,
-    /// The contacts that wait for their erasure.
-    pub to_erase: Vec<String>,
+    pub ended_by_day: BTreeMap<u32, Vec<Chat>>,
+    pub contacts_to_erase: Vec<String>,
     pub rotated_key: Option<String>,
     /// Replaced API keys, and tokens of agents who have signed out.
-    pub revoked: Vec<String>,
+    pub revoked_credentials: Vec<String>,
     /// For each time that a check ran, its failure.
-    pub checks: BTreeMap<&'static str, Vec<Option<String>>>,
+    pub check_results: BTreeMap<&'static str, Vec<Option<String>>>,
 }
 
 impl Ledger {
@@ -37,17 +31,21 @@ impl Ledger {
     }
 
     pub fn count(&mut self, metric: &'static str) {
-        *self.totals.entry(metric).or_default() += 1;
+        *self.expected_totals.entry(metric).or_default() += 1;
     }
 
     pub fn report(&self, report: &mut Report) {
-        let totals: Vec<_> = self.totals.iter().map(|(metric, total)| format!("{metric} {total}")).collect();
+        let totals: Vec<_> =
+            self.expected_totals.iter().map(|(metric, total)| format!("{metric} {total}")).collect();
         report.note(totals.join(", "));
-        for (name, runs) in &self.checks {
+        for (name, runs) in &self.check_results {
             let failures = runs.iter().flatten();
-            failures.clone().take(SHOWN).for_each(|failure| report.note(format!("{name}: {failure:.600}")));
+            failures
+                .clone()
+                .take(SHOWN_FAILURES_MAX)
+                .for_each(|failure| report.note(format!("{name}: {failure:.600}")));
             let name = format!("{name} ({} checked)", runs.len());
-            report.bounded(name, failures.count() as f64, "failed", Bound::Most(0.0));
+            report.bounded(name, failures.count() as f64, "failed", Bound::AtMost(0.0));
         }
     }
 }

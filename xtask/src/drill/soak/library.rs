@@ -22,7 +22,7 @@ impl Client {
         urls.rotate_left(number as usize % nodes.len());
         let mut command = Command::new("node");
         command
-            .arg(step::root().join("tests/browser/client/customer.mjs"))
+            .arg(step::repo_root().join("tests/browser/client/customer.mjs"))
             .args(["web", question])
             .args(urls);
         let mut process = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn()?;

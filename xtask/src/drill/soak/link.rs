@@ -11,15 +11,13 @@ use std::time::{Duration, Instant};
 use anyhow::Context as _;
 use holdfast_testkit::wait::{now, pause};
 
-use crate::drill::scene::clock::unix;
+use crate::drill::scene::clock::unix_now;
 
 const PORT: u16 = 9043;
-/// The round-trip time of the store.
-const DELAY: Duration = Duration::from_millis(2);
+const ROUND_TRIP_TIME: Duration = Duration::from_millis(2);
 /// Microseconds between ticks. It is below the delay of the driver's speculative retry.
-const TICK: u64 = 50_000;
-/// The most delayed batches of one connection.
-const QUEUE: usize = 4_096;
+const TICK_US: u64 = 50_000;
+const DELAYED_BATCHES_MAX: usize = 4_096;
 /// A batch ends with the request that takes it past this size.
 const BATCH_BYTES: usize = 64 << 10;
 const HEADER_BYTES: usize = 9;
@@ -54,19 +52,19 @@ impl Link {
 
     /// Counts the ticks that an operation takes while each of its round trips must wait for one. A busy
     /// machine can only raise the result.
-    pub fn round_trips<T>(&self, operation: impl FnOnce() -> anyhow::Result<T>) -> anyhow::Result<u64> {
+    pub fn count_round_trips<T>(&self, operation: impl FnOnce() -> anyhow::Result<T>) -> anyhow::Result<u64> {
         self.is_ticking.store(true, Relaxed);
-        let first = unix() / TICK;
+        let first = unix_now() / TICK_US;
         let result = operation();
         self.is_ticking.store(false, Relaxed);
-        result.map(|_| (unix() / TICK).saturating_sub(first))
+        result.map(|_| (unix_now() / TICK_US).saturating_sub(first))
     }
 
     fn forward(&self, client: &TcpStream, server: SocketAddr) -> io::Result<()> {
         let server = &TcpStream::connect(server)?;
         client.set_nodelay(true)?;
         server.set_nodelay(true)?;
-        let (sender, requests) = mpsc::sync_channel(QUEUE);
+        let (sender, requests) = mpsc::sync_channel(DELAYED_BATCHES_MAX);
         std::thread::scope(|scope| {
             scope.spawn(move || self.read_requests(client, &sender));
             scope.spawn(move || io::copy(&mut &*server, &mut &*client).and(client.shutdown(Shutdown::Both)));
@@ -96,8 +94,11 @@ impl Link {
                 self.serial_reads.fetch_add(1, Relaxed);
             }
             if client.buffer().is_empty() || batch.len() >= BATCH_BYTES {
-                let held = if self.is_ticking.load(Relaxed) { TICK - unix() % TICK } else { 0 };
-                queue.send((now() + DELAY + Duration::from_micros(held), std::mem::take(&mut batch)))?;
+                let held = if self.is_ticking.load(Relaxed) { TICK_US - unix_now() % TICK_US } else { 0 };
+                queue.send((
+                    now() + ROUND_TRIP_TIME + Duration::from_micros(held),
+                    std::mem::take(&mut batch),
+                ))?;
             }
         }
     }

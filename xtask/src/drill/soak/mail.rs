@@ -16,17 +16,16 @@ use serde_json::Value;
 use super::{clock, lock};
 
 pub struct Mail {
-    /// The channels' tables for `center.toml`.
-    pub table: String,
+    pub channels_toml: String,
     process: Child,
     root: PathBuf,
     /// The emails to customers, in order of arrival.
-    received: Mutex<Vec<String>>,
+    customer_emails: Mutex<Vec<String>>,
 }
 
 impl Mail {
     pub fn start(binary: &Path) -> anyhow::Result<Self> {
-        let mut command = Command::new(step::root().join("tests/interop/email/run.sh"));
+        let mut command = Command::new(step::repo_root().join("tests/interop/email/run.sh"));
         command
             .args(["serve", "tickets"])
             .env("HOLDFAST_BIN", binary)
@@ -38,11 +37,10 @@ impl Mail {
             .context("the mail servers did not start (packages postfix and dovecot-imapd)")?;
         let table = text(&started["table"]).to_owned();
         let root = text(&started["root"]).into();
-        Ok(Self { table, process, root, received: Mutex::default() })
+        Ok(Self { channels_toml: table, process, root, customer_emails: Mutex::default() })
     }
 
-    /// The CA of the servers' certificates.
-    pub fn certificate(&self) -> PathBuf {
+    pub fn ca_file(&self) -> PathBuf {
         self.root.join("ca.pem")
     }
 
@@ -74,7 +72,7 @@ impl Mail {
     /// The headers of a conversation's next email. An answer has another subject, so only the id of our last
     /// email leads to its thread.
     pub fn thread_headers(&self, address: &str, number: u32) -> anyhow::Result<String> {
-        let received = self.received(address)?;
+        let received = self.emails_to(address)?;
         let reply = format!("out:{number}:");
         let Some(last) = received.iter().rfind(|email| email.contains(&reply)) else {
             return Ok(format!("Subject: Order {number}"));
@@ -83,9 +81,8 @@ impl Mail {
         Ok(format!("Subject: One more thing\r\nIn-Reply-To: {}", id.context("a reply has no Message-ID")?))
     }
 
-    /// All emails that were delivered to an address.
-    pub fn received(&self, address: &str) -> anyhow::Result<Vec<String>> {
-        let mut received = lock(&self.received);
+    pub fn emails_to(&self, address: &str) -> anyhow::Result<Vec<String>> {
+        let mut received = lock(&self.customer_emails);
         // Postfix creates the folder with the first email.
         let folder = std::fs::read_dir(self.root.join("mail/customers/new"));
         let mut files: Vec<_> = folder.into_iter().flatten().flatten().map(|file| file.path()).collect();

@@ -32,13 +32,13 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::api::Api;
 use holdfast_testkit::cassandra::is_root;
-use holdfast_testkit::cluster::control::{Cluster, Guard};
+use holdfast_testkit::cluster::control::{Cluster, KillGuard};
 use holdfast_testkit::step;
 use holdfast_testkit::wait::{Wait, now};
 
 use super::scene::side::bot::Bot;
-use super::{folder, testbed};
-use crate::cluster::Program;
+use super::{drill_dir, testbed};
+use crate::cluster::BinaryChoice;
 use crate::dashboards::live::prometheus::{PROMETHEUS, Prometheus};
 use crate::machine;
 use crate::providers::Simulator;
@@ -53,9 +53,9 @@ use servers::Servers;
 use shop::Shop;
 
 /// The wait for one step of a conversation or a check, which may span a failover.
-const STEP: Wait = Wait::within(Duration::from_secs(60)).every(200);
+const STEP_WAIT: Wait = Wait::within(Duration::from_secs(60)).every(200);
 /// The wait for work that grows with the history, such as rebuilding an index.
-const BULK: Wait = Wait::within(Duration::from_secs(3_600)).every(500);
+const BULK_WAIT: Wait = Wait::within(Duration::from_secs(3_600)).every(500);
 const SCRAPE_SECONDS: u32 = 10;
 
 /// The size of a run.
@@ -90,14 +90,14 @@ pub struct Args {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=3))]
     cassandra: Option<u8>,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
 /// The running installation, and what the run has recorded. The nodes are dropped before their servers.
 struct Soak {
     schedule: Schedule,
     home: PathBuf,
-    cluster: Guard,
+    cluster: KillGuard,
     servers: Servers,
     clock: Clock,
     encryption: Encryption,
@@ -120,10 +120,10 @@ struct Soak {
 /// Runs the soak test, and exits with 1 if it fails.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     ensure!(is_root(), "the soak test needs root, because it starts private Postfix and Dovecot instances");
-    ensure!(step::installed(PROMETHEUS), "the soak test needs Prometheus (package prometheus)");
-    output(std::process::Command::new("node").args(["-e", "WebSocket"]))
+    ensure!(step::is_installed(PROMETHEUS), "the soak test needs Prometheus (package prometheus)");
+    stdout_of(std::process::Command::new("node").args(["-e", "WebSocket"]))
         .context("the soak test needs Node.js 26 or later")?;
-    let programs = (args.program.get()?, args.program.simulator()?);
+    let programs = (args.program.path()?, args.program.simulator_path()?);
     let began = now();
     let mut report = Report::new("soak");
     machine::note_load(&mut report)?;
@@ -134,15 +134,15 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     if let Err(error) = &result {
         report.note(format!("ABORTED: {error:#}"));
     }
-    report.bounded("the run completed", f64::from(u8::from(result.is_ok())), "", Bound::Least(1.0));
+    report.bounded("the run completed", f64::from(u8::from(result.is_ok())), "", Bound::AtLeast(1.0));
     lock(&soak.ledger).report(&mut report);
     measures::report_totals(&soak, &mut report)?;
     trends::report(&soak.schedule, &lock(&soak.measures).series, &mut report);
     report.headline("duration", began.elapsed().as_secs_f64(), "s");
     eprintln!("plots: {}", soak.home.join(plot::FILE).display());
     drop(soak);
-    report.finish(&folder(), false)?;
-    if report.is_missed() {
+    report.finish(&drill_dir(), false)?;
+    if report.has_missed_bound() {
         std::process::exit(1);
     }
     Ok(())
@@ -150,7 +150,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 
 impl Soak {
     fn start(schedule: Schedule, (binary, simulator): (PathBuf, PathBuf)) -> anyhow::Result<Self> {
-        let home = std::path::absolute(folder().join("soak"))?;
+        let home = std::path::absolute(drill_dir().join("soak"))?;
         if home.exists() {
             std::fs::remove_dir_all(&home).context("cannot remove the previous run")?;
         }
@@ -161,29 +161,30 @@ impl Soak {
         let mail = Mail::start(&binary)?;
         let bot = Bot::start()?;
         let shop = Shop::start()?;
-        let simulator = Simulator::start_with(&simulator, 0, 1, &clock.variables)?;
+        let simulator = Simulator::start_with(&simulator, 0, 1, &clock.env)?;
         clock::unlink_shared_memory(simulator.pid());
         let servers = Servers::start(&schedule, &home)?;
         servers.create_schema(&binary, schedule.day)?;
 
-        let mut plan = testbed::draw(home.join("cluster"), (binary, servers.store.clone()), 3)?;
-        plan.variables.clone_from(&clock.variables);
-        plan.variables.push(("HOLDFAST_DECISION_LOG__URL", decisions.display().to_string()));
-        plan.variables.push(("HOLDFAST_ENCRYPTION__KEY_FILE", encryption.key_file.display().to_string()));
-        plan.variables.push(("SSL_CERT_FILE", mail.certificate().display().to_string()));
+        let mut plan = testbed::plan_cluster(home.join("cluster"), (binary, servers.store.clone()), 3)?;
+        plan.env_vars.clone_from(&clock.env);
+        plan.env_vars.push(("HOLDFAST_DECISION_LOG__URL", decisions.display().to_string()));
+        plan.env_vars.push(("HOLDFAST_ENCRYPTION__KEY_FILE", encryption.key_file.display().to_string()));
+        plan.env_vars.push(("SSL_CERT_FILE", mail.ca_file().display().to_string()));
         let (public, staff) = (Api::public(&plan), Api::staff(&plan, ""));
         let targets: Vec<_> = plan.nodes.iter().map(|node| (node.name(), node.ops())).collect();
-        simulator.connect(plan.nodes.iter().map(|node| node.public()))?;
+        simulator.set_webhook_targets(plan.nodes.iter().map(|node| node.public()))?;
         let mut cluster = center::preload(plan, &schedule)?;
 
-        let whatsapp = simulator.text("config?service=inbox&channel=whatsapp", None)?;
+        let whatsapp = simulator.request_text("config?service=inbox&channel=whatsapp", None)?;
         let messaging = format!("[messaging]\npublic_url = \"http://{}\"\n", simulator.address);
         let tables =
-            [messaging, whatsapp, mail.table.clone(), bot.configuration(), shop.configuration()].join("\n");
+            [messaging, whatsapp, mail.channels_toml.clone(), bot.configuration(), shop.configuration()]
+                .join("\n");
         let [key, outsider] = center::configure(&cluster.0, &staff, &schedule, &tables)?;
         let supervisor = staff.with_key(&key);
         let outsider = staff.with_key(&outsider);
-        cluster.0.plan.key = Some(key);
+        cluster.0.plan.admin_key = Some(key);
         checks::wait_for_history(&cluster.0, &outsider)?;
         Ok(Self {
             prometheus: Prometheus::start(&home, &targets, SCRAPE_SECONDS)?,
@@ -206,35 +207,33 @@ impl Soak {
     }
 
     fn key(&self) -> &str {
-        self.cluster.0.plan.key.as_deref().unwrap_or_default()
+        self.cluster.0.plan.admin_key.as_deref().unwrap_or_default()
     }
 
-    /// Runs `holdfast` as an admin.
-    fn holdfast(&self, arguments: &[&str]) -> anyhow::Result<String> {
-        holdfast(&self.cluster.0, self.key(), arguments)
+    fn run_as_admin(&self, arguments: &[&str]) -> anyhow::Result<String> {
+        run_holdfast(&self.cluster.0, self.key(), arguments)
     }
 
     /// Records the result of a check. The run continues after a failure.
-    fn check<T>(&self, name: &'static str, result: anyhow::Result<T>) {
+    fn record_check<T>(&self, name: &'static str, result: anyhow::Result<T>) {
         let failure = result.err().map(|error| format!("day {}: {error:#}", self.clock.day()));
         if let Some(failure) = &failure {
             eprintln!("!!! {name}: {failure}");
         }
-        lock(&self.ledger).checks.entry(name).or_default().push(failure);
+        lock(&self.ledger).check_results.entry(name).or_default().push(failure);
     }
 }
 
 /// Runs `holdfast` with the nodes' settings and clock.
-fn holdfast(cluster: &Cluster, key: &str, arguments: &[&str]) -> anyhow::Result<String> {
+fn run_holdfast(cluster: &Cluster, key: &str, arguments: &[&str]) -> anyhow::Result<String> {
     let plan = &cluster.plan;
     let mut command = Command::new(&cluster.plan.binary);
-    command.args(arguments).envs(plan.store.variables()).envs(plan.variables.iter().cloned());
+    command.args(arguments).envs(plan.store.env_vars()).envs(plan.env_vars.iter().cloned());
     command.env("HOLDFAST_OPS_URL", format!("http://{}", plan.slot(1)?.ops())).env("HOLDFAST_KEY", key);
-    output(command.current_dir(&plan.folder))
+    stdout_of(command.current_dir(&plan.folder))
 }
 
-/// The standard output of a command that must succeed.
-fn output(command: &mut Command) -> anyhow::Result<String> {
+fn stdout_of(command: &mut Command) -> anyhow::Result<String> {
     let name = format!("{} {:?}", command.get_program().display(), command.get_args().collect::<Vec<_>>());
     let done = command.output().with_context(|| format!("cannot run {name}"))?;
     let [stdout, stderr] = [&done.stdout, &done.stderr].map(|bytes| String::from_utf8_lossy(bytes));
@@ -247,7 +246,6 @@ fn idempotency_key(name: &str) -> String {
     format!("soak-{name:->27}")
 }
 
-/// Does the work for every item, on several threads.
 fn concurrently<T: Sync>(items: &[T], work: impl Fn(&T) -> anyhow::Result<()> + Sync) -> anyhow::Result<()> {
     const THREADS: usize = 12;
     let work = &work;

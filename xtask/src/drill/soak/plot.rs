@@ -6,17 +6,16 @@ use serde_json::json;
 
 use super::trends::Series;
 use crate::dashboards::live::graph::{self, Frame};
-use crate::dashboards::live::picture::text;
-use crate::dashboards::live::seen::Line;
+use crate::dashboards::live::picture::draw_text;
+use crate::dashboards::live::seen::PanelSeries;
 
 pub const FILE: &str = "days.svg";
 const COLUMNS: usize = 2;
-/// The size of one plot.
-const WIDTH: f64 = 600.0;
+const PLOT_WIDTH: f64 = 600.0;
 const HEIGHT: f64 = 200.0;
 
 pub fn write(home: &Path, days: u32, series: &Series) -> anyhow::Result<()> {
-    let width = WIDTH * COLUMNS as f64;
+    let width = PLOT_WIDTH * COLUMNS as f64;
     let height = HEIGHT * series.len().div_ceil(COLUMNS) as f64;
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" \
@@ -27,12 +26,12 @@ pub fn write(home: &Path, days: u32, series: &Series) -> anyhow::Result<()> {
     let mut all = Vec::new();
     for (position, (measure, values)) in series.iter().enumerate() {
         let (name, unit) = measure.name_and_unit();
-        let x = WIDTH * (position % COLUMNS) as f64;
+        let x = PLOT_WIDTH * (position % COLUMNS) as f64;
         let y = HEIGHT * (position / COLUMNS) as f64;
-        let frame = Frame { x, y, width: WIDTH, height: HEIGHT, time, time_unit: "days" };
+        let frame = Frame { x, y, width: PLOT_WIDTH, height: HEIGHT, time, time_unit: "days" };
         let points = values.iter().map(|(day, value)| (f64::from(*day), *value)).collect();
-        text(&mut svg, (x + 10.0, y + 20.0), (13, "#ffffff"), name);
-        graph::lines(&mut svg, &[Line { name: unit.to_owned(), points }], ("none", frame));
+        draw_text(&mut svg, x + 10.0, y + 20.0, 13, "#ffffff", name);
+        graph::draw_lines(&mut svg, &[PanelSeries { legend: unit.to_owned(), points }], "none", frame);
         all.push(json!({"name": name, "unit": unit, "days": values.values().collect::<Vec<_>>()}));
     }
     std::fs::write(home.join(FILE), svg + "</svg>\n")?;
@@ -40,7 +39,7 @@ pub fn write(home: &Path, days: u32, series: &Series) -> anyhow::Result<()> {
 }
 
 /// The last value of each measure, four on a line.
-pub fn latest(series: &Series) -> String {
+pub fn format_latest(series: &Series) -> String {
     let values = series.iter().filter_map(|(measure, values)| {
         let (name, unit) = measure.name_and_unit();
         Some(format!("{name} {:.0} {unit}", values.last_key_value()?.1))

@@ -3,10 +3,10 @@
 use anyhow::ensure;
 use serde_json::Value;
 
-use super::chat::{Chat, INTERNAL};
+use super::chat::{Chat, INTERNAL_CANARY};
 
 /// The reply target is seconds long, because a loaded conversation does not follow a step of the clock.
-pub const TABLES: &str = r#"
+pub const RULES_TOML: &str = r#"
 [tag.order]
 
 [rule.acknowledge]
@@ -23,14 +23,14 @@ note = "qzinternal escalated"
 "#;
 
 /// The word of the automatic reply. It is checked like any other reply.
-pub fn reply(chat: &Chat) -> String {
+pub fn auto_reply_word(chat: &Chat) -> String {
     format!("out:{}:rule", chat.number)
 }
 
 /// Checks the tag and the notes of a thread, and returns how often it was escalated.
 pub fn verify(chat: &Chat, events: &[Value]) -> anyhow::Result<usize> {
     let count = |key: &str, value: &str| events.iter().filter(|event| event[key] == value).count();
-    let notes = |word: &str| count("text", &format!("{INTERNAL} {word}"));
+    let notes = |word: &str| count("text", &format!("{INTERNAL_CANARY} {word}"));
     let messages = chat.words.iter().filter(|word| word.starts_with("in:")).count();
     // On a busy machine, any message may be answered late.
     let missed = count("type", "reply_deadline_missed");

@@ -6,8 +6,7 @@ use std::time::Duration;
 
 use super::Args;
 
-/// The days for which the schema keeps most tombstones.
-pub const GRACE_DAYS: u32 = 10;
+pub const TOMBSTONE_GRACE_DAYS: u32 = 10;
 pub const FULL_PRELOAD: u32 = 100_000;
 
 pub struct Schedule {
@@ -51,22 +50,21 @@ impl Schedule {
     }
 
     /// A restore restarts every node, so none happens between the weeks whose memory is compared.
-    pub fn restores(&self, day: u32) -> bool {
+    pub fn is_restore_day(&self, day: u32) -> bool {
         if self.is_short { day == self.days / 2 + 1 } else { day == 1 || day == self.days }
     }
 
     /// The days on which a Cassandra server is down: 15 to 25 of 30.
-    pub fn outage(&self) -> Range<u32> {
+    pub fn outage_days(&self) -> Range<u32> {
         if self.is_short || self.servers < 3 { 0..0 } else { (self.days / 2).max(2)..self.days * 5 / 6 + 1 }
     }
 
     pub fn repairs(&self, day: u32) -> bool {
-        day.is_multiple_of(7) && !self.outage().contains(&day)
+        day.is_multiple_of(7) && !self.outage_days().contains(&day)
     }
 
-    /// Whether no fault overlaps the day's traffic.
-    pub fn is_calm(&self, day: u32) -> bool {
-        !self.kills(day) && !self.replaces_volume(day) && !self.outage().contains(&day)
+    pub fn is_fault_free(&self, day: u32) -> bool {
+        !self.kills(day) && !self.replaces_volume(day) && !self.outage_days().contains(&day)
     }
 }
 
@@ -91,14 +89,14 @@ pub(super) mod tests {
     }
 
     fn faults(schedule: &Schedule) -> [usize; 3] {
-        let kinds = [Schedule::kills, Schedule::replaces_volume, Schedule::restores];
+        let kinds = [Schedule::kills, Schedule::replaces_volume, Schedule::is_restore_day];
         kinds.map(|happens| (1..=schedule.days).filter(|day| happens(schedule, *day)).count())
     }
 
     #[test]
     fn the_full_run_has_weekly_faults_and_the_short_one_a_kill_and_a_restore() {
         assert_eq!(faults(&schedule(&[])), [4, 4, 2]);
-        assert!(schedule(&[]).outage().len() > GRACE_DAYS as usize);
+        assert!(schedule(&[]).outage_days().len() > TOMBSTONE_GRACE_DAYS as usize);
         assert_eq!(faults(&schedule(&["--short"])), [1, 0, 1]);
     }
 
@@ -106,7 +104,7 @@ pub(super) mod tests {
     fn all_servers_are_up_for_every_backup() {
         for days in 2..=365 {
             let schedule = Schedule { days, ..schedule(&[]) };
-            assert!(!schedule.outage().any(|day| schedule.restores(day)), "{days}");
+            assert!(!schedule.outage_days().any(|day| schedule.is_restore_day(day)), "{days}");
         }
     }
 }

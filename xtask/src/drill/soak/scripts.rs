@@ -6,27 +6,25 @@ use base64::prelude::BASE64_STANDARD;
 use holdfast_testkit::api::{Api, items, text};
 use serde_json::{Value, json};
 
-use super::chat::{Chat, Customer, ERASED, INTERNAL, canary};
+use super::chat::{Chat, Customer, ERASED_CANARY, INTERNAL_CANARY, day_canary};
 use super::desks::Desks;
-use super::{STEP, Soak, clock, idempotency_key, library, lock, rules, shop};
+use super::{STEP_WAIT, Soak, clock, idempotency_key, library, lock, rules, shop};
 use crate::drill::scene::side::bot;
 
-/// The number of distinct web customers, each of whom returns many times.
-const REGULARS: u32 = 200;
+const RETURNING_CUSTOMERS: u32 = 200;
 
-/// The name of a kind of conversation, and its script.
-pub type Kind = (&'static str, fn(&Scripts<'_>) -> anyhow::Result<()>);
+pub type NamedScript = (&'static str, fn(&Scripts<'_>) -> anyhow::Result<()>);
 
-const PARKED: Kind = ("parking", |scripts| scripts.park());
+const PARKED: NamedScript = ("parking", |scripts| scripts.park());
 /// A day's customers repeat this sequence. About a third of them are parked or snoozed.
-pub const MIX: [Kind; 16] = [
+pub const SCRIPT_MIX: [NamedScript; 16] = [
     ("email", |scripts| scripts.on_channel(|number| Customer::Email(format!("c{number}@customer.test")))),
     ("bot with handover", |scripts| scripts.bot()),
     PARKED,
     TEN_MESSAGES,
     ("WhatsApp", |scripts| scripts.on_channel(|number| Customer::WhatsApp(format!("whatsapp/{number}")))),
     PARKED,
-    ("GMS", |scripts| scripts.ask(Chat::gms(scripts.soak, &scripts.canary())?)),
+    ("GMS", |scripts| scripts.ask(Chat::start_gms(scripts.soak, &scripts.canary())?)),
     ("transfer", |scripts| scripts.transfer()),
     PARKED,
     ("merge", |scripts| scripts.merge(&scripts.canary()).map(drop)),
@@ -35,22 +33,22 @@ pub const MIX: [Kind; 16] = [
     ("abandoned question", |scripts| scripts.abandon()),
     ("client library", |scripts| scripts.library()),
     ("actions", |scripts| scripts.refund(scripts.web("refunds")?)),
-    ("email threads in the inbox", |scripts| scripts.threads()),
+    ("email threads in the inbox", |scripts| scripts.three_email_threads()),
 ];
 /// The conversation for which `docs/runbook/store-costs.md` has a budget.
-pub const TEN_MESSAGES: Kind = ("web chat", |scripts| scripts.ten_messages());
+pub const TEN_MESSAGES: NamedScript = ("web chat", |scripts| scripts.ten_messages());
 /// This script runs only once a day, because many bounces would correctly trigger an alert.
-pub const BOUNCE: Kind = ("bounced email", |scripts| scripts.bounce());
+pub const BOUNCE: NamedScript = ("bounced email", |scripts| scripts.bounce());
 /// A customer with two merged contacts, who then asks to be erased.
-pub const TO_ERASE: Kind = ("merge", |scripts| {
-    let contact = scripts.merge(ERASED)?;
-    lock(&scripts.soak.ledger).to_erase.push(contact);
+pub const TO_ERASE: NamedScript = ("merge", |scripts| {
+    let contact = scripts.merge(ERASED_CANARY)?;
+    lock(&scripts.soak.ledger).contacts_to_erase.push(contact);
     Ok(())
 });
 
 /// What happens to a conversation on the next day, in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Sequel {
+pub enum NextDayAction {
     Answer,
     Reply,
     Dismiss,
@@ -59,7 +57,7 @@ pub enum Sequel {
     Overdue,
 }
 
-impl Sequel {
+impl NextDayAction {
     pub fn name(self) -> &'static str {
         match self {
             Self::Answer => "answer to a left message",
@@ -79,7 +77,7 @@ pub struct Scripts<'a> {
 
 impl Scripts<'_> {
     fn canary(&self) -> String {
-        canary(self.soak.clock.day())
+        day_canary(self.soak.clock.day())
     }
 
     fn count(&self, metric: &'static str) {
@@ -91,26 +89,26 @@ impl Scripts<'_> {
     }
 
     fn web(&self, service: &str) -> anyhow::Result<Chat> {
-        let email = format!("regular{}@example.com", self.number() % REGULARS);
-        Chat::web(self.soak, service, &self.canary(), &json!({"email": email}))
+        let email = format!("regular{}@example.com", self.number() % RETURNING_CUSTOMERS);
+        Chat::start_web(self.soak, service, &self.canary(), &json!({"email": email}))
     }
 
     fn assigned(&self, chat: &mut Chat) -> anyhow::Result<&Api> {
-        let (session, agent) = self.desks.assigned(&chat.session, &chat.words[0])?;
+        let (session, agent) = self.desks.wait_for_assignment(&chat.session, &chat.words[0])?;
         chat.session = session;
         self.count("answered");
         Ok(agent)
     }
 
     /// An agent accepts, writes a note, and replies.
-    fn answer(&self, chat: &mut Chat) -> anyhow::Result<&Api> {
+    fn accept_and_reply(&self, chat: &mut Chat) -> anyhow::Result<&Api> {
         let agent = self.assigned(chat)?;
         self.note_and_reply(chat, agent)?;
         Ok(agent)
     }
 
     fn note_and_reply(&self, chat: &mut Chat, agent: &Api) -> anyhow::Result<()> {
-        chat.act(agent, "notes", json!({"text": format!("{INTERNAL} {}", chat.canary)}))?;
+        chat.act(agent, "notes", json!({"text": format!("{INTERNAL_CANARY} {}", chat.canary)}))?;
         chat.reply(self.soak, agent)?;
         chat.verify_received(self.soak)
     }
@@ -123,7 +121,7 @@ impl Scripts<'_> {
 
     /// Sends one more question and its reply, then closes the conversation.
     fn finish(&self, mut chat: Chat, agent: &Api) -> anyhow::Result<()> {
-        chat.write(self.soak)?;
+        chat.send_as_customer(self.soak)?;
         chat.reply(self.soak, agent)?;
         chat.verify_received(self.soak)?;
         self.close(&chat, agent)?;
@@ -132,20 +130,20 @@ impl Scripts<'_> {
     }
 
     fn record_end(&self, chat: Chat) {
-        lock(&self.soak.ledger).ended.entry(self.soak.clock.day()).or_default().push(chat);
+        lock(&self.soak.ledger).ended_by_day.entry(self.soak.clock.day()).or_default().push(chat);
     }
 
-    fn postpone(&self, sequel: Sequel, chat: Chat) {
-        lock(&self.soak.ledger).pending.push((sequel, chat));
+    fn postpone(&self, sequel: NextDayAction, chat: Chat) {
+        lock(&self.soak.ledger).next_day_work.push((sequel, chat));
     }
 
     fn serve(&self, mut chat: Chat) -> anyhow::Result<()> {
-        let agent = self.answer(&mut chat)?;
+        let agent = self.accept_and_reply(&mut chat)?;
         self.finish(chat, agent)
     }
 
     fn ask(&self, mut chat: Chat) -> anyhow::Result<()> {
-        chat.write(self.soak)?;
+        chat.send_as_customer(self.soak)?;
         self.serve(chat)
     }
 
@@ -155,11 +153,11 @@ impl Scripts<'_> {
 
     fn ten_messages(&self) -> anyhow::Result<()> {
         let contact = json!({"name": "Kim Lee", "email": format!("new{}@example.com", self.number())});
-        let mut chat = Chat::web(self.soak, "web", &self.canary(), &contact)?;
+        let mut chat = Chat::start_web(self.soak, "web", &self.canary(), &contact)?;
         let agent = self.assigned(&mut chat)?;
         chat.reply(self.soak, agent)?;
         for _ in 0..3 {
-            chat.write(self.soak)?;
+            chat.send_as_customer(self.soak)?;
             chat.reply(self.soak, agent)?;
         }
         self.finish(chat, agent)
@@ -167,10 +165,11 @@ impl Scripts<'_> {
 
     fn bot(&self) -> anyhow::Result<()> {
         let mut chat = self.web("bot")?;
-        chat.write(self.soak)?;
+        chat.send_as_customer(self.soak)?;
         chat.words.push(chat.words[1].replace("in:", "out:"));
         chat.verify_received(self.soak)?;
-        chat.web_client(self.soak)?.post(&chat.path("messages"), &json!({"id": "end", "text": bot::END}))?;
+        chat.web_client(self.soak)?
+            .post(&chat.path("messages"), &json!({"id": "end", "text": bot::END_MESSAGE}))?;
         self.count("customer_messages");
         self.serve(chat)
     }
@@ -186,7 +185,7 @@ impl Scripts<'_> {
 
     fn transfer(&self) -> anyhow::Result<()> {
         let mut chat = self.web("web")?;
-        let agent = self.answer(&mut chat)?;
+        let agent = self.accept_and_reply(&mut chat)?;
         chat.act(agent, "transfer", json!({"queue": "experts"}))?;
         self.count("transfers");
         self.serve(chat)
@@ -194,9 +193,9 @@ impl Scripts<'_> {
 
     fn park(&self) -> anyhow::Result<()> {
         let mut chat = self.web("inbox")?;
-        let agent = self.answer(&mut chat)?;
+        let agent = self.accept_and_reply(&mut chat)?;
         chat.act(agent, "park", json!({"workbin": "soak", "after": last_seq(&chat, agent)?}))?;
-        self.postpone(Sequel::Wake, chat);
+        self.postpone(NextDayAction::Wake, chat);
         Ok(())
     }
 
@@ -204,11 +203,11 @@ impl Scripts<'_> {
         let mut chat = Chat::new(self.soak, &self.canary(), |_| Customer::Web(String::new()));
         let question = chat.next_text("ask");
         let mut client = library::Client::start(self.soak, chat.number, &question)?;
-        chat.adopt(&client.read()?);
+        chat.store_credentials(&client.read()?);
         self.count("customer_messages");
-        let agent = self.answer(&mut chat)?;
+        let agent = self.accept_and_reply(&mut chat)?;
         chat.next_text("in");
-        STEP.retry("the library's answer", || chat.verify_stored(self.soak))?;
+        STEP_WAIT.retry("the library's answer", || chat.verify_stored(self.soak))?;
         self.count("customer_messages");
         chat.reply(self.soak, agent)?;
         self.close(&chat, agent)?;
@@ -220,9 +219,9 @@ impl Scripts<'_> {
 
     /// A customer writes about three subjects. One conversation is completed, one gets a whole email and is
     /// snoozed, and one is left unanswered until the next day.
-    fn threads(&self) -> anyhow::Result<()> {
+    fn three_email_threads(&self) -> anyhow::Result<()> {
         let address = format!("t{}@customer.test", self.number());
-        let start = || Chat::new(self.soak, &self.canary(), |_| Customer::Thread(address.clone()));
+        let start = || Chat::new(self.soak, &self.canary(), |_| Customer::InboxEmail(address.clone()));
         let mut snoozed = start();
         let agent = self.ask_in_inbox(&mut snoozed)?;
         reply_with_file_and_copies(self.soak, &mut snoozed, agent)?;
@@ -231,25 +230,25 @@ impl Scripts<'_> {
         self.ask_in_inbox(&mut overdue)?;
         self.complete_in_inbox(start())?;
         snoozed.act(agent, "park", json!({"after": last_seq(&snoozed, agent)?}))?;
-        self.postpone(Sequel::Unsnooze, snoozed);
-        STEP.retry("the timed rule", || {
+        self.postpone(NextDayAction::Unsnooze, snoozed);
+        STEP_WAIT.retry("the timed rule", || {
             let transcript = overdue.verify_stored(self.soak)?;
             (rules::verify(&overdue, items(&transcript["events"]))? == 1).then_some(()).context("not yet")
         })?;
-        self.postpone(Sequel::Overdue, overdue);
+        self.postpone(NextDayAction::Overdue, overdue);
         Ok(())
     }
 
     /// The customer writes, and an agent finds the message in the inbox.
     fn ask_in_inbox(&self, chat: &mut Chat) -> anyhow::Result<&Api> {
-        chat.write(self.soak)?;
+        chat.send_as_customer(self.soak)?;
         let word = chat.words.last().cloned().unwrap_or_default();
         if chat.session.is_empty() {
-            chat.words.push(rules::reply(chat));
+            chat.words.push(rules::auto_reply_word(chat));
         }
         let agent = self.any_agent(chat);
         let mut cursor = String::new();
-        chat.session = STEP.every(500).retry("an entry in the inbox", || {
+        chat.session = STEP_WAIT.every(500).retry("an entry in the inbox", || {
             let page = agent.get(&format!("/v1/inbox?view=open&limit=50{cursor}"))?;
             cursor = page["cursor"].as_str().map(|next| format!("&cursor={next}")).unwrap_or_default();
             let entry =
@@ -281,12 +280,12 @@ impl Scripts<'_> {
     /// A customer leaves a message with the service of tomorrow's shift, which is closed today.
     fn leave_message(&self) -> anyhow::Result<()> {
         let chat = self.web(clock::shift(self.soak.clock.day() + 1))?;
-        STEP.retry("the notice that the service is closed", || {
+        STEP_WAIT.retry("the notice that the service is closed", || {
             let status = chat.web_client(self.soak)?.get(&format!("/v1/sessions/{}", chat.session))?;
             ensure!(status["reply"]["deferred"] == "closed", "the status is {status}");
             Ok(())
         })?;
-        self.postpone(Sequel::Answer, chat);
+        self.postpone(NextDayAction::Answer, chat);
         Ok(())
     }
 
@@ -295,19 +294,19 @@ impl Scripts<'_> {
         chat.act(&chat.web_client(self.soak)?, "close", json!({}))?;
         self.count("closed");
         self.count("follow_ups");
-        self.postpone(Sequel::Reply, chat);
+        self.postpone(NextDayAction::Reply, chat);
         Ok(())
     }
 
     fn bounce(&self) -> anyhow::Result<()> {
         let mut chat =
             Chat::new(self.soak, &self.canary(), |number| Customer::Email(format!("c{number}@gone.test")));
-        chat.write(self.soak)?;
+        chat.send_as_customer(self.soak)?;
         let agent = self.assigned(&mut chat)?;
         chat.reply(self.soak, agent)?;
         self.close(&chat, agent)?;
         self.count("follow_ups");
-        self.postpone(Sequel::Dismiss, chat);
+        self.postpone(NextDayAction::Dismiss, chat);
         Ok(())
     }
 
@@ -316,13 +315,13 @@ impl Scripts<'_> {
     fn merge(&self, canary: &str) -> anyhow::Result<String> {
         let supervisor = &self.soak.supervisor;
         let visit = || {
-            let is_erased = canary == ERASED;
-            let (name, service) = if is_erased { (ERASED, "refunds") } else { ("twin", "web") };
+            let is_erased = canary == ERASED_CANARY;
+            let (name, service) = if is_erased { (ERASED_CANARY, "refunds") } else { ("twin", "web") };
             let email = format!("{name}.{}@example.com", self.number());
-            let chat = Chat::web(self.soak, service, canary, &json!({"email": email}))?;
+            let chat = Chat::start_web(self.soak, service, canary, &json!({"email": email}))?;
             let session = chat.session.clone();
             if is_erased { self.refund(chat) } else { self.serve(chat) }?;
-            STEP.retry("a new contact", || {
+            STEP_WAIT.retry("a new contact", || {
                 let found = supervisor.get(&format!("/v1/contacts?email={email}"))?;
                 let [contact] = items(&found["contacts"]) else { bail!("{email} finds {found}") };
                 Ok((text(&contact["contact_id"]).to_owned(), session.clone()))
@@ -331,7 +330,7 @@ impl Scripts<'_> {
         let (contact, first) = visit()?;
         let (other, second) = visit()?;
         supervisor.post(&format!("/v1/contacts/{contact}/merge"), &json!({"id": other, "from": other}))?;
-        STEP.retry("the merged history", || {
+        STEP_WAIT.retry("the merged history", || {
             let history = supervisor.get(&format!("/v1/contacts/{contact}/history"))?.to_string();
             ensure!(history.contains(&first) && history.contains(&second), "{contact} has {history}");
             Ok(contact.clone())
@@ -339,21 +338,27 @@ impl Scripts<'_> {
     }
 
     /// Continues one of yesterday's conversations.
-    pub fn resume(&self, sequel: Sequel, chat: Chat) -> anyhow::Result<()> {
+    pub fn resume(&self, sequel: NextDayAction, chat: Chat) -> anyhow::Result<()> {
         let agent = self.any_agent(&chat);
         let entry = format!("/v1/follow-ups/{}", chat.session);
         match sequel {
-            Sequel::Answer => return self.serve(chat),
-            Sequel::Wake => return self.ask(chat),
-            Sequel::Unsnooze => return self.complete_in_inbox(chat),
-            Sequel::Overdue => return self.reply_and_complete(chat),
-            Sequel::Dismiss => drop(agent.post(&format!("{entry}/dismiss"), &json!({}))?),
-            Sequel::Reply => {
+            NextDayAction::Answer => return self.serve(chat),
+            NextDayAction::Wake => return self.ask(chat),
+            NextDayAction::Unsnooze => return self.complete_in_inbox(chat),
+            NextDayAction::Overdue => return self.reply_and_complete(chat),
+            NextDayAction::Dismiss => drop(agent.post(&format!("{entry}/dismiss"), &json!({}))?),
+            NextDayAction::Reply => {
                 let mut next = Chat::new(self.soak, &self.canary(), |_| chat.customer.clone());
                 let body = json!({"text": next.next_text("out")});
-                agent.post_once(&format!("{entry}/reply"), &body, Some(&idempotency_key(&next.id())))?;
+                agent.post_idempotent(
+                    &format!("{entry}/reply"),
+                    &body,
+                    Some(&idempotency_key(&next.message_id())),
+                )?;
                 self.count("agent_messages");
-                next.adopt(&chat.web_client(self.soak)?.post(&chat.path("follow-up"), &json!({}))?);
+                next.store_credentials(
+                    &chat.web_client(self.soak)?.post(&chat.path("follow-up"), &json!({}))?,
+                );
                 self.finish(next, agent)?;
             }
         }
@@ -368,29 +373,29 @@ fn last_seq(chat: &Chat, agent: &Api) -> anyhow::Result<Value> {
 
 /// Sends the agent's next message, which is also the content of the file, and checks every recipient's copy.
 pub fn reply_with_file_and_copies(soak: &Soak, chat: &mut Chat, agent: &Api) -> anyhow::Result<()> {
-    let Customer::Thread(to) = chat.customer.clone() else { bail!("{} is not a thread", chat.session) };
+    let Customer::InboxEmail(to) = chat.customer.clone() else { bail!("{} is not a thread", chat.session) };
     let [cc, bcc] =
-        ["cc", INTERNAL].map(|name| format!("{name}.{}.{}@customer.test", chat.number, chat.canary));
+        ["cc", INTERNAL_CANARY].map(|name| format!("{name}.{}.{}@customer.test", chat.number, chat.canary));
     let message = chat.next_text("out");
     lock(&soak.ledger).count("agent_messages");
     let email = json!({"text": message, "cc": [cc], "bcc": [bcc]});
     let part = "--form\r\nContent-Disposition: form-data; name=";
     let form =
         format!("{part}email\r\n\r\n{email}\r\n{part}file; filename=a.txt\r\n\r\n{message}\r\n--form--\r\n");
-    let key = idempotency_key(&chat.id());
+    let key = idempotency_key(&chat.message_id());
     let headers = [("idempotency-key", key.as_str()), ("content-type", "multipart/form-data; boundary=form")];
     agent.post_text(&chat.path("messages"), &headers, &form)?;
     chat.verify_received(soak)?;
 
     let parts = [format!("\nCc: {cc}\n"), format!("\n{}\n", BASE64_STANDARD.encode(&message))];
-    STEP.retry("the copies of a whole email", || {
+    STEP_WAIT.retry("the copies of a whole email", || {
         let mut counts = Vec::new();
         for address in [&to, &cc, &bcc] {
-            let mut copies = soak.mail.received(address)?;
+            let mut copies = soak.mail.emails_to(address)?;
             copies.retain(|copy| copy.contains(&message));
             for copy in &copies {
                 ensure!(parts.iter().all(|part| copy.contains(part)), "{address} lacks a part: {copy}");
-                ensure!(*address == bcc || !copy.contains(INTERNAL), "{address} sees the Bcc: {copy}");
+                ensure!(*address == bcc || !copy.contains(INTERNAL_CANARY), "{address} sees the Bcc: {copy}");
             }
             counts.push(copies.len());
         }

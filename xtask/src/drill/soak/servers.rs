@@ -16,25 +16,24 @@ use holdfast_testkit::step;
 use super::clock::DAY;
 use super::link::Link;
 use super::schedule::{FULL_PRELOAD, Schedule};
-use super::{concurrently, output};
+use super::{concurrently, stdout_of};
 use crate::drill::erasure::places::files_under;
 
-const LAYOUT: ClusterLayout = ClusterLayout { first: 231 };
-/// The server that fails.
-pub const FAILING: u8 = 3;
+const LAYOUT: ClusterLayout = ClusterLayout { first_octet: 231 };
+pub const FAILING_SERVER: u8 = 3;
 const DUMP_ARGUMENTS: &str = "sstabledump.args";
 /// A hundredth of Cassandra's default.
-const TOMBSTONES: u32 = 1_000;
+const TOMBSTONE_THRESHOLD: u32 = 1_000;
 /// The start of a wrapper for `nodetool`. `holdfast-backup` names a server with -h, but these differ in their
 /// JMX port. A class archive shortens the hundreds of Java starts.
-const NODETOOL: &str = r#"if [ "$1" = -h ]; then SERVER=$2; shift 2; fi
+const NODETOOL_WRAPPER: &str = r#"if [ "$1" = -h ]; then SERVER=$2; shift 2; fi
 classes=-XX:SharedArchiveFile=$0.jsa
 [ -e "$0.jsa" ] || classes=-XX:ArchiveClassesAtExit=$0.jsa
 case $SERVER in
 "#;
 
 pub struct Servers {
-    pub cluster: cassandra::Guard,
+    pub cluster: cassandra::KillGuard,
     pub store: Store,
     pub link: Arc<Link>,
     home: PathBuf,
@@ -54,26 +53,26 @@ impl Servers {
         let settings = Settings {
             compilers,
             heap: heap.to_owned(),
-            tombstones: TOMBSTONES,
-            ..Settings::of(schedule.servers, Version::V5_0)
+            tombstones: TOMBSTONE_THRESHOLD,
+            ..Settings::with_nodes(schedule.servers, Version::V5_0)
         };
-        let (java, _) = cassandra::ensure(settings.version)?;
-        let cluster = Cluster::ours(LAYOUT, settings)?;
+        let (java, _) = cassandra::ensure_installed(settings.version)?;
+        let cluster = Cluster::start_guarded(LAYOUT, settings)?;
         let link = Arc::<Link>::default();
         let mut points = Vec::new();
-        let mut script = NODETOOL.to_owned();
+        let mut script = NODETOOL_WRAPPER.to_owned();
         for server in cluster.nodes() {
             points.push(Arc::clone(&link).listen(LAYOUT.cql(server))?.to_string());
-            let arguments = std::path::absolute(LAYOUT.node(server).join("nodetool.args"))?;
+            let arguments = std::path::absolute(LAYOUT.node_folder(server).join("nodetool.args"))?;
             let java = java.display();
             let arguments = arguments.display();
             let port = LAYOUT.jmx(server).port();
             writeln!(script, "{server}) exec '{java}' \"$classes\" '@{arguments}' -p {port} \"$@\" ;;")?;
         }
         std::fs::write(home.join("nodetool"), script + "esac\nexit 2\n")?;
-        let nodetool = std::fs::read_to_string(LAYOUT.node(1).join("nodetool.args"))?;
+        let nodetool = std::fs::read_to_string(LAYOUT.node_folder(1).join("nodetool.args"))?;
         std::fs::write(home.join(DUMP_ARGUMENTS), nodetool.replace("tools.NodeTool", "tools.SSTableExport"))?;
-        let store = Store::at(points.join(","), schedule.servers, "soak");
+        let store = Store::on_servers(points.join(","), schedule.servers, "soak");
         let servers = Self { cluster, store, link, home: home.to_owned(), java };
         // The first call writes the class archive, so it must run alone.
         servers.nodetool(1, &["flush", "system"])?;
@@ -82,7 +81,7 @@ impl Servers {
 
     /// Replaces the keyspace with an empty one, whose grace periods count in days of this length.
     pub fn create_schema(&self, binary: &Path, day: Duration) -> anyhow::Result<()> {
-        self.store.prepare(binary, true)?;
+        self.store.apply_schema(binary, true)?;
         let mut client = self.store.connect()?;
         let keyspace = self.store.keyspace();
         let tables = "SELECT table_name, gc_grace_seconds FROM system_schema.tables";
@@ -100,7 +99,7 @@ impl Servers {
     }
 
     fn nodetool(&self, server: u8, arguments: &[&str]) -> anyhow::Result<String> {
-        output(
+        stdout_of(
             Command::new("sh")
                 .arg(self.home.join("nodetool"))
                 .args(["-h", &server.to_string()])
@@ -108,7 +107,6 @@ impl Servers {
         )
     }
 
-    /// Does the work for all running servers at once.
     pub fn in_parallel(&self, work: impl Fn(u8) -> anyhow::Result<()> + Sync) -> anyhow::Result<()> {
         concurrently(&self.running().collect::<Vec<_>>(), |server| work(*server))
     }
@@ -119,14 +117,13 @@ impl Servers {
         self.running().try_for_each(|server| self.nodetool(server, &arguments).map(drop))
     }
 
-    /// Runs `nodetool` for the keyspace on every running server.
-    pub fn on_each(&self, arguments: &[&str]) -> anyhow::Result<()> {
+    pub fn nodetool_on_each(&self, arguments: &[&str]) -> anyhow::Result<()> {
         let arguments = [arguments, &[self.store.keyspace()]].concat();
         self.in_parallel(|server| self.nodetool(server, &arguments).map(drop))
     }
 
     fn backup_script(&self, server: u8) -> anyhow::Result<Command> {
-        let mut script = Command::new(step::root().join("deploy/holdfast-backup"));
+        let mut script = Command::new(step::repo_root().join("deploy/holdfast-backup"));
         script.current_dir(&self.home).env("NODETOOL", "sh nodetool").env("SERVER", server.to_string());
         script.env("KEYSPACE", self.store.keyspace()).env("DATA", data(server)?);
         Ok(script)
@@ -134,17 +131,17 @@ impl Servers {
 
     pub fn back_up(&self, name: &str) -> anyhow::Result<()> {
         let all = self.cluster.nodes().map(|server| server.to_string());
-        output(self.backup_script(1)?.args(["snapshot", name]).args(all))?;
+        stdout_of(self.backup_script(1)?.args(["snapshot", name]).args(all))?;
         for server in self.cluster.nodes() {
-            output(self.backup_script(server)?.args(["copy", name, &format!("{name}/{server}")]))?;
+            stdout_of(self.backup_script(server)?.args(["copy", name, &format!("{name}/{server}")]))?;
         }
         Ok(())
     }
 
     /// Imports a backup, and deletes it.
-    pub fn import(&self, name: &str) -> anyhow::Result<()> {
+    pub fn import_backup(&self, name: &str) -> anyhow::Result<()> {
         self.in_parallel(|server| {
-            output(self.backup_script(server)?.args(["import", &format!("{name}/{server}")])).map(drop)
+            stdout_of(self.backup_script(server)?.args(["import", &format!("{name}/{server}")])).map(drop)
         })?;
         Ok(std::fs::remove_dir_all(self.home.join(name))?)
     }
@@ -173,7 +170,7 @@ impl Servers {
 }
 
 fn data(server: u8) -> std::io::Result<PathBuf> {
-    std::path::absolute(LAYOUT.node(server).join("data/data"))
+    std::path::absolute(LAYOUT.node_folder(server).join("data/data"))
 }
 
 fn highest_p99(histograms: &str, keyspace: &str) -> Option<f64> {

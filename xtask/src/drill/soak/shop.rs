@@ -7,12 +7,12 @@ use anyhow::ensure;
 use holdfast_testkit::api::{Api, items, text};
 use serde_json::{Value, json};
 
-use super::chat::{Chat, INTERNAL};
-use super::{STEP, Soak, lock};
+use super::chat::{Chat, INTERNAL_CANARY};
+use super::{STEP_WAIT, Soak, lock};
 use crate::drill::server::JsonServer;
 
 /// The keys of both actions. The deadline outlasts every fault.
-const ACTION: &str = r#"webhook = "shop"
+const ACTION_KEYS: &str = r#"webhook = "shop"
 units = ["soak"]
 description = "Reads or changes an order."
 parameters = '{"type": "object", "properties": {"order": {"type": "string"}}, "required": ["order"]}'
@@ -22,27 +22,30 @@ within = "5m"
 pub struct Shop {
     server: JsonServer,
     /// The conversation of each write that has arrived and that no script has accounted for.
-    pub writes: Arc<Mutex<Vec<String>>>,
+    pub unclaimed_writes: Arc<Mutex<Vec<String>>>,
 }
 
 impl Shop {
     pub fn start() -> anyhow::Result<Self> {
         let writes = Arc::<Mutex<_>>::default();
         let log = Arc::clone(&writes);
-        Ok(Self { server: JsonServer::start(move |request| respond(request, &log))?, writes })
+        Ok(Self {
+            server: JsonServer::start(move |request| respond(request, &log))?,
+            unclaimed_writes: writes,
+        })
     }
 
     pub fn configuration(&self) -> String {
-        let keys = self.server.keys();
+        let keys = self.server.toml_keys();
         format!(
             "[bot.shop]\n{keys}answer_within = '5m'\nactions = ['order', 'refund']\n[webhook.shop]\n{keys}\
-             [action.order]\n{ACTION}effect = 'read'\n\
-             [action.refund]\n{ACTION}confirm = 'Refund {{{{ args.order }}}}?'\napprove_if = 'true'\n"
+             [action.order]\n{ACTION_KEYS}effect = 'read'\n\
+             [action.refund]\n{ACTION_KEYS}confirm = 'Refund {{{{ args.order }}}}?'\napprove_if = 'true'\n"
         )
     }
 
     fn take_writes(&self, chat: &Chat) -> usize {
-        lock(&self.writes).extract_if(.., |session| *session == chat.session).count()
+        lock(&self.unclaimed_writes).extract_if(.., |session| *session == chat.session).count()
     }
 }
 
@@ -59,15 +62,14 @@ fn respond(request: &Value, writes: &Mutex<Vec<String>>) -> Value {
         "action.call" => {
             lock(writes)
                 .extend((request["action"] == "refund").then(|| text(&request["session"]).to_owned()));
-            json!({"order": request["arguments"]["order"], "note": INTERNAL})
+            json!({"order": request["arguments"]["order"], "note": INTERNAL_CANARY})
         }
         _ => json!({}),
     }
 }
 
-/// Waits for a step of an action, and returns its event.
-fn step(soak: &Soak, chat: &Chat, action: &str, step: &str) -> anyhow::Result<Value> {
-    STEP.until(&format!("the step `{step}` of `{action}` in {}", chat.session), || {
+fn wait_for_step(soak: &Soak, chat: &Chat, action: &str, step: &str) -> anyhow::Result<Value> {
+    STEP_WAIT.until(&format!("the step `{step}` of `{action}` in {}", chat.session), || {
         let page = soak.supervisor.get(&chat.path("events?from=0"))?;
         Ok(items(&page["events"]).iter().find(|it| it["action"] == action && it["step"] == step).cloned())
     })
@@ -75,9 +77,9 @@ fn step(soak: &Soak, chat: &Chat, action: &str, step: &str) -> anyhow::Result<Va
 
 /// The customer confirms the refund, once the bot has read the order.
 pub fn confirm(soak: &Soak, chat: &Chat) -> anyhow::Result<()> {
-    let read = step(soak, chat, "order", "ended")?;
+    let read = wait_for_step(soak, chat, "order", "ended")?;
     ensure!(text(&read["result"]).contains(&chat.canary), "the read in {} ended as {read}", chat.session);
-    step(soak, chat, "refund", "proposed")?;
+    wait_for_step(soak, chat, "refund", "proposed")?;
     lock(&soak.ledger).count("customer_messages");
     let client = chat.web_client(soak)?;
     let after = client.get(&chat.path("events?from=0"))?["next"].clone();
@@ -86,13 +88,14 @@ pub fn confirm(soak: &Soak, chat: &Chat) -> anyhow::Result<()> {
 
 /// The agent approves the refund, or declines about every fourth. Its outcome must match what has arrived.
 pub fn decide(soak: &Soak, chat: &Chat, agent: &Api) -> anyhow::Result<()> {
-    let path = chat.path(&format!("actions/{}", step(soak, chat, "refund", "confirmed")?["proposal"]));
+    let path =
+        chat.path(&format!("actions/{}", wait_for_step(soak, chat, "refund", "confirmed")?["proposal"]));
     ensure!(soak.shop.take_writes(chat) == 0, "the refund of {} arrived unapproved", chat.session);
     let decision = if chat.number.is_multiple_of(4) { "decline" } else { "approve" };
     agent.post(&format!("{path}/{decision}"), &json!({"id": "decision"}))?;
-    let ended = step(soak, chat, "refund", "ended")?;
+    let ended = wait_for_step(soak, chat, "refund", "ended")?;
     let writes = soak.shop.take_writes(chat);
-    let has_fault = !soak.schedule.is_calm(soak.clock.day());
+    let has_fault = !soak.schedule.is_fault_free(soak.clock.day());
     match (decision, text(&ended["outcome"]), writes) {
         ("approve", "ok", 1) | ("decline", "declined", 0) => Ok(()),
         ("approve", "refused", 0) if has_fault => Ok(()),

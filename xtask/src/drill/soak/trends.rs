@@ -7,7 +7,7 @@ use super::schedule::Schedule;
 use crate::report::{Bound, Report, median};
 
 /// The shortest run whose last week follows the third.
-const DAYS_FOR_GROWTH: u32 = 28;
+const GROWTH_CHECK_DAYS_MIN: u32 = 28;
 
 /// Each measure's value by day.
 pub type Series = BTreeMap<Measure, BTreeMap<u32, f64>>;
@@ -42,18 +42,17 @@ impl Measure {
         }
     }
 
-    /// The limit for every day.
-    pub fn limit(self) -> Bound {
+    pub fn daily_limit(self) -> Bound {
         match self {
-            Self::Sstables | Self::HistoryPage => Bound::Most(6.0),
-            Self::Transcript => Bound::Most(3.0),
-            Self::YearReport => Bound::Most(12.0),
+            Self::Sstables | Self::HistoryPage => Bound::AtMost(6.0),
+            Self::Transcript => Bound::AtMost(3.0),
+            Self::YearReport => Bound::AtMost(12.0),
             _ => Bound::None,
         }
     }
 
     /// The week with which the last one is compared, and the allowed growth in percent.
-    fn growth(self) -> Option<(u32, f64)> {
+    fn allowed_growth(self) -> Option<(u32, f64)> {
         match self {
             Self::Statements | Self::HistoryPage | Self::Transcript | Self::YearReport => Some((2, 10.0)),
             Self::StoreCpu | Self::Memory | Self::Descriptors | Self::RaftDirectory => Some((2, 15.0)),
@@ -64,17 +63,17 @@ impl Measure {
 }
 
 pub fn report(schedule: &Schedule, series: &Series, report: &mut Report) {
-    let checks_growth = schedule.days >= DAYS_FOR_GROWTH;
+    let checks_growth = schedule.days >= GROWTH_CHECK_DAYS_MIN;
     if !checks_growth {
-        report.note(format!("SKIPPED the limits on growth, which need {DAYS_FOR_GROWTH} days"));
+        report.note(format!("SKIPPED the limits on growth, which need {GROWTH_CHECK_DAYS_MIN} days"));
     }
     for (measure, values) in series {
         let (name, unit) = measure.name_and_unit();
         let highest = values.values().copied().fold(0.0, f64::max);
-        report.bounded(format!("{name}: highest day"), highest, unit, measure.limit());
-        let Some((week, percent)) = measure.growth().filter(|_| checks_growth) else { continue };
+        report.bounded(format!("{name}: highest day"), highest, unit, measure.daily_limit());
+        let Some((week, percent)) = measure.allowed_growth().filter(|_| checks_growth) else { continue };
         // A fault distorts a day's costs, but not the size of a table.
-        let counts = |day: u32| *measure == Measure::QueueTables || schedule.is_calm(day);
+        let counts = |day: u32| *measure == Measure::QueueTables || schedule.is_fault_free(day);
         let typical = |days: RangeInclusive<u32>| {
             median(
                 &values
@@ -87,7 +86,7 @@ pub fn report(schedule: &Schedule, series: &Series, report: &mut Report) {
         let early = typical(week * 7 - 6..=week * 7);
         let last = typical(schedule.days - 6..=schedule.days);
         let growth = (last / early - 1.0) * 100.0;
-        report.bounded(format!("{name}: growth since week {week}"), growth, "%", Bound::Most(percent));
+        report.bounded(format!("{name}: growth since week {week}"), growth, "%", Bound::AtMost(percent));
     }
 }
 
@@ -100,7 +99,7 @@ mod tests {
         let values = (1..=days).map(|day| (day, value(day.into()))).collect();
         let mut result = Report::new("test");
         report(&schedule(&[]), &Series::from([(measure, values)]), &mut result);
-        !result.is_missed()
+        !result.has_missed_bound()
     }
 
     #[test]

@@ -7,12 +7,12 @@ use holdfast_testkit::cluster::plan::Plan;
 use holdfast_testkit::config::Config;
 use serde_json::json;
 
-use super::records::eventually;
+use super::records::retry_until_equal;
 use crate::drill::reports::{expect_none, traffic};
 use crate::report::Report;
 
 /// The idempotency keys start above those of the other traffic.
-const FIRST: u32 = 1_000_000;
+const FIRST_IDEMPOTENCY_KEY: u32 = 1_000_000;
 /// A group workbin, a personal one, and the queue.
 const WORKBINS: [Option<&str>; 3] = [Some("backlog"), Some("agent:backlog"), None];
 const MESSAGES: [&str; 3] = ["Can you help?", "Any news?", "It is fixed."];
@@ -30,7 +30,7 @@ struct Chat {
     customer: Api,
     is_parked: bool,
     /// Whether the customer writes again before the agent takes it.
-    returns: bool,
+    customer_returns: bool,
 }
 
 pub struct Backlog {
@@ -45,7 +45,7 @@ impl Backlog {
     }
 
     fn next_number(&self) -> anyhow::Result<u32> {
-        Ok(FIRST + u32::try_from(self.chats.len())?)
+        Ok(FIRST_IDEMPOTENCY_KEY + u32::try_from(self.chats.len())?)
     }
 
     /// An agent who does not poll is signed out, so each step signs in again.
@@ -58,9 +58,10 @@ impl Backlog {
         let agent = self.sign_in()?;
         let body = json!({"service": "backlog", "nick": "Kim", "text": MESSAGES[0]});
         for (workbin, returns) in WORKBINS.into_iter().flat_map(|it| [(it, false), (it, true)]) {
-            let Customer { session, token } = traffic::create(&self.public, self.next_number()?, &body)?;
+            let Customer { session, token } =
+                traffic::create_session(&self.public, self.next_number()?, &body)?;
             let customer = self.public.with_key(&token);
-            let chat = Chat { session, customer, is_parked: workbin.is_some(), returns };
+            let chat = Chat { session, customer, is_parked: workbin.is_some(), customer_returns: returns };
             if chat.is_parked {
                 chat.take(&agent, "take")?;
                 let status = agent.get(&format!("/v1/sessions/{}", chat.session))?;
@@ -76,12 +77,12 @@ impl Backlog {
     pub fn check(&mut self, report: &mut Report) -> anyhow::Result<()> {
         eprintln!("--- find and answer {} parked and waiting conversations", self.chats.len());
         let agent = self.sign_in()?;
-        expect_none(report, "backlog in the inbox", &eventually(|| self.unlisted(&agent))?);
-        for chat in self.chats.iter_mut().filter(|chat| chat.returns) {
+        expect_none(report, "backlog in the inbox", &retry_until_equal(|| self.unlisted(&agent))?);
+        for chat in self.chats.iter_mut().filter(|chat| chat.customer_returns) {
             chat.customer.act(&chat.session, "messages", &json!({"id": "back", "text": MESSAGES[1]}))?;
             chat.is_parked = false;
         }
-        expect_none(report, "backlog after customers return", &eventually(|| self.unlisted(&agent))?);
+        expect_none(report, "backlog after customers return", &retry_until_equal(|| self.unlisted(&agent))?);
         let failures = self.chats.iter().filter_map(|chat| chat.answer(&agent).err());
         expect_none(report, "answers to the backlog", &Vec::from_iter(failures.map(|it| format!("{it:#}"))));
         expect_none(report, "failed backlog requests", &[self.public.errors(), self.staff.errors()].concat());
@@ -91,7 +92,7 @@ impl Backlog {
 
     fn unlisted(&self, agent: &Api) -> anyhow::Result<Vec<String>> {
         agent.get("/v1/agents/me/events")?;
-        let view = |name: &str| agent.listed(&format!("/v1/inbox?view={name}&limit=50"), "entries");
+        let view = |name: &str| agent.listed_sessions(&format!("/v1/inbox?view={name}&limit=50"), "entries");
         // A conversation moves from its queue to the team inbox when its customer is away.
         let parked = view("parked")?;
         let waiting = [view("waiting")?, view("open")?].concat();
@@ -115,7 +116,7 @@ impl Chat {
         agent.act(&self.session, "messages", &json!({"id": "answer", "text": MESSAGES[2]}))?;
         let page = self.customer.get(&format!("/v1/sessions/{}/events?from=0", self.session))?;
         let texts = items(&page["events"]).iter().map(|event| text(&event["text"]));
-        let expected = MESSAGES.into_iter().filter(|it| self.returns || *it != MESSAGES[1]);
+        let expected = MESSAGES.into_iter().filter(|it| self.customer_returns || *it != MESSAGES[1]);
         ensure!(texts.filter(|it| MESSAGES.contains(it)).eq(expected), "{} has {page}", self.session);
         Ok(())
     }

@@ -22,14 +22,14 @@ use super::observe::history::History;
 use super::observe::logs;
 use super::observe::timeline::Timeline;
 use super::observe::window::Span;
-use super::play::{LoadProcess, People};
+use super::play::{LoadOptions, LoadProcess};
 use super::reports::figures::Figures;
-use super::reports::traffic::{self, Record, Tally, Traffic};
+use super::reports::traffic::{self, EndedSession, Tally, Traffic};
 use super::reports::{expect_none, search};
-use super::scene::clock::{micros, unix};
+use super::scene::clock::{micros, unix_now};
 use super::scene::{phases, snapshots};
-use super::{folder, testbed};
-use crate::cluster::Program;
+use super::{drill_dir, testbed};
+use crate::cluster::BinaryChoice;
 use crate::load::center;
 use crate::report::{Bound, Report};
 use backlog::Backlog;
@@ -37,12 +37,10 @@ use operator::{Operator, Release};
 use records::Records;
 
 const NODES: u8 = 3;
-/// The agents of `holdfast load`.
 const LOAD_AGENTS: u32 = 4;
 /// The time between the starts of two scripted conversations under load.
-const SPACING: Duration = Duration::from_secs(1);
-/// How long the cluster runs undisturbed after each step.
-const CALM: Duration = Duration::from_secs(4);
+const START_INTERVAL: Duration = Duration::from_secs(1);
+const PAUSE_AFTER_STEP: Duration = Duration::from_secs(4);
 
 /// A cluster of the previous release is upgraded while people chat.
 #[derive(Debug, clap::Args)]
@@ -71,32 +69,40 @@ pub struct Args {
     #[arg(long)]
     short: bool,
     #[command(flatten)]
-    program: Program,
+    program: BinaryChoice,
 }
 
 impl Args {
-    fn people(&self) -> People {
+    fn people(&self) -> LoadOptions {
         let sessions = self.sessions;
         let rate = self.rate;
         let transport = "mixed".to_owned();
-        People { sessions, rate, transport, agents: LOAD_AGENTS, crowd: 0, talkers: None, full_rate: rate }
+        LoadOptions {
+            sessions,
+            rate,
+            transport,
+            agents: LOAD_AGENTS,
+            crowd: 0,
+            talkers: None,
+            full_rate: rate,
+        }
     }
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     ensure!(args.from.is_file(), "{} is not an executable", args.from.display());
     let previous = std::path::absolute(&args.from)?;
-    let current = args.program.get()?;
+    let current = args.program.path()?;
     let began = now();
-    let home = folder().join("upgrade");
+    let home = drill_dir().join("upgrade");
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
-    let (store, cassandra) = match Store::named("upgrade") {
+    let (store, cassandra) = match Store::from_env("upgrade") {
         Some(store) => (store, None),
-        None => testbed::store(1, Duration::ZERO)?,
+        None => testbed::ensure_store(1, Duration::ZERO)?,
     };
     let file = home.join("center.toml");
     let key = write_center(&previous, &file, args.sessions)?;
-    let guard = super::reports::start(&home, (previous.clone(), store), &file)?;
+    let guard = super::reports::start(&home, previous.clone(), store, &file)?;
     let cluster = &guard.0;
 
     eprintln!("--- the previous release stores {} conversations", args.conversations);
@@ -105,21 +111,23 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let load_history = home.join("history.jsonl");
     let mut drill = Drill {
         operator: Operator::new(cluster, [previous, current]),
-        play: LoadProcess::start(cluster, (&args.people(), None), &load_history)?,
+        play: LoadProcess::start(cluster, &args.people(), None, &load_history)?,
         records: Records::new(&cluster.plan, &key),
         backlog: Backlog::new(&cluster.plan),
         report: Report::new("upgrade"),
-        history: history.ended(),
+        ended_before_load: history.ended_sessions(),
         restarts: Vec::new(),
         kills: Vec::new(),
         is_short: args.short,
     };
     let sampler = Sampler::start();
-    drill.play.acknowledges(cluster, f64::from(args.sessions))?;
-    let traffic = Traffic::continuous(&cluster.plan, args.conversations, SPACING);
+    drill.play.wait_for_acks(cluster, f64::from(args.sessions))?;
+    let traffic = Traffic::continuous(&cluster.plan, args.conversations, START_INTERVAL);
     tally.add(traffic.run_during(|| drill.follow_runbook(&traffic))?);
 
-    let Drill { mut operator, play, mut records, mut report, history: old, restarts, kills, .. } = drill;
+    let Drill {
+        mut operator, play, mut records, mut report, ended_before_load: old, restarts, kills, ..
+    } = drill;
     let pressure = sampler.stop();
     let load = check_load(play, &load_history, &kills, &mut report)?;
     let timeline = Timeline::read(operator.cluster(), cassandra.as_deref())?;
@@ -128,14 +136,18 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
             report.note(text);
         }
     }
-    expect_none(&mut report, "failed scripted requests", &[history.errors(), traffic.errors()].concat());
-    let all = [old, traffic.ended()].concat();
+    expect_none(
+        &mut report,
+        "failed scripted requests",
+        &[history.retried_errors(), traffic.retried_errors()].concat(),
+    );
+    let all = [old, traffic.ended_sessions()].concat();
     report.headline("scripted conversations", all.len() as f64, "conversations");
-    records.check("at the end", (&all, Release::Current), &mut report)?;
+    records.check("at the end", &all, Release::Current, &mut report)?;
     records.check_contacts(&all, &mut report)?;
     check_reports(operator.cluster(), &key, &tally, &mut report)?;
     records.check_agents(&all, &tally, &mut report)?;
-    expect_none(&mut report, "failed reads", &records.errors());
+    expect_none(&mut report, "failed reads", &records.retried_errors());
     search::expect_complete(operator.cluster(), &key, u32::try_from(all.len())?, &mut report);
     check_nodes(&operator, &kills, &mut report)?;
     if !args.short {
@@ -146,7 +158,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         );
     }
     report.headline("duration", began.elapsed().as_secs_f64(), "s");
-    report.finish(&folder(), false)?;
+    report.finish(&drill_dir(), false)?;
     Ok(report)
 }
 
@@ -154,7 +166,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 fn write_center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<String> {
     center::write(binary, file, (sessions, LOAD_AGENTS))?;
     let (key, key_hash) = key::generate(binary)?;
-    let hash = center::hash(binary)?;
+    let hash = center::password_hash(binary)?;
     let mut config = Config::with_agents("drill", &hash);
     traffic::configure(config.unit("Drill").key("drill", &["supervisor", "admin"], &key_hash));
     std::fs::write(file, std::fs::read_to_string(file)? + &config.text() + &backlog::configuration(&hash))?;
@@ -168,8 +180,7 @@ struct Drill {
     records: Records,
     backlog: Backlog,
     report: Report,
-    /// The conversations that ended before the load started.
-    history: Vec<Record>,
+    ended_before_load: Vec<EndedSession>,
     /// The name, time span and new Raft terms of each node's replacement.
     restarts: Vec<(String, Span, usize)>,
     kills: Vec<Kill>,
@@ -216,17 +227,21 @@ impl Drill {
         self.check("at the new level", Release::Current, traffic)?;
 
         self.operator.enable_inbox()?;
-        self.play.wait(CALM)?;
+        self.play.wait(PAUSE_AFTER_STEP)?;
         self.backlog.check(&mut self.report)
     }
 
     fn replace(&mut self, number: u8, release: Release) -> anyhow::Result<()> {
-        let term = |operator: &Operator| phases::term(&snapshots(operator.cluster()));
+        let term = |operator: &Operator| phases::highest_term(&snapshots(operator.cluster()));
         let before = term(&self.operator);
-        let from = unix();
-        self.operator.replace(number, release)?;
+        let from = unix_now();
+        self.operator.replace_node(number, release)?;
         let name = format!("restart {} (n{number})", self.restarts.len() + 1);
-        self.restarts.push((name, Span { from, to: unix() }, term(&self.operator).saturating_sub(before)));
+        self.restarts.push((
+            name,
+            Span { from, to: unix_now() },
+            term(&self.operator).saturating_sub(before),
+        ));
         // Otherwise the next node to stop would have more than its share of the clients, and this one none.
         self.play.rebalance_clients()
     }
@@ -241,12 +256,12 @@ impl Drill {
         let (number, its_release) = self.operator.leader()?;
         ensure!(its_release == release, "node {number} leads, but does not run the {release:?} release");
         eprintln!("--- node {number}: kill the leader, which runs the {release:?} release");
-        let term = |operator: &Operator| phases::term(&snapshots(operator.cluster()));
+        let term = |operator: &Operator| phases::highest_term(&snapshots(operator.cluster()));
         let before = term(&self.operator);
-        let from = unix();
-        self.operator.kill(number)?;
+        let from = unix_now();
+        self.operator.kill_and_restart(number)?;
         let node = format!("n{number}");
-        let span = Span { from, to: unix() };
+        let span = Span { from, to: unix_now() };
         let new_terms = term(&self.operator).saturating_sub(before);
         self.report
             .note(format!("killed the leader {node} of the {release:?} release: {new_terms} new Raft terms"));
@@ -257,11 +272,11 @@ impl Drill {
 
     /// Adds to the backlog, and checks all conversations that have ended, while all nodes run `release`.
     fn check(&mut self, phase: &str, release: Release, traffic: &Traffic) -> anyhow::Result<()> {
-        self.play.wait(CALM)?;
+        self.play.wait(PAUSE_AFTER_STEP)?;
         self.backlog.grow()?;
         ensure!(!traffic.is_over(), "a scripted conversation failed");
-        let all = [self.history.clone(), traffic.ended()].concat();
-        self.records.check(phase, (&all, release), &mut self.report)
+        let all = [self.ended_before_load.clone(), traffic.ended_sessions()].concat();
+        self.records.check(phase, &all, release, &mut self.report)
     }
 }
 
@@ -271,14 +286,16 @@ fn check_load(
     kills: &[Kill],
     report: &mut Report,
 ) -> anyhow::Result<History> {
-    let (is_ok, verdict) = play.end()?;
+    let (is_ok, verdict) = play.finish()?;
     report.note(verdict);
-    report.bounded("load verdict is ok", f64::from(u8::from(is_ok)), "", Bound::Least(1.0));
+    report.bounded("load verdict is ok", f64::from(u8::from(is_ok)), "", Bound::AtLeast(1.0));
     let history = History::read(history)?;
-    report.headline("messages of the load", history.messages.len() as f64, "messages");
+    report.headline("messages of the load", history.customer_messages.len() as f64, "messages");
     // A killed node cannot answer the requests that it has just received. Clients retry them.
-    let near_kills: Vec<Span> =
-        kills.iter().map(|kill| Span { from: kill.span.from - micros(CALM), to: kill.span.to }).collect();
+    let near_kills: Vec<Span> = kills
+        .iter()
+        .map(|kill| Span { from: kill.span.from - micros(PAUSE_AFTER_STEP), to: kill.span.to })
+        .collect();
     let failed: Vec<_> = history
         .failures
         .iter()
@@ -297,17 +314,19 @@ fn check_reports(cluster: &Cluster, key: &str, tally: &Tally, report: &mut Repor
 }
 
 fn check_nodes(operator: &Operator, kills: &[Kill], report: &mut Report) -> anyhow::Result<()> {
-    expect_none(report, "quarantined journals", &operator.quarantined()?);
+    expect_none(report, "quarantined journals", &operator.quarantine_reports()?);
     let evictions: Vec<_> = logs::read(operator.cluster())?
         .into_iter()
-        .filter(|entry| entry.message == logs::EVICTION_PROPOSED)
-        .filter(|entry| !kills.iter().any(|kill| kill.node == entry.peer && kill.span.contains(entry.at)))
-        .map(|entry| format!("n{} proposed to evict {}: {}", entry.node, entry.peer, entry.reason))
+        .filter(|entry| entry.message == logs::EVICTION_PROPOSED_LOG)
+        .filter(|entry| {
+            !kills.iter().any(|kill| kill.node == entry.evicted_peer && kill.span.contains(entry.at))
+        })
+        .map(|entry| format!("n{} proposed to evict {}: {}", entry.node, entry.evicted_peer, entry.reason))
         .collect();
     expect_none(report, "evictions", &evictions);
     let mut errors = Vec::new();
     for node in operator.cluster().nodes() {
-        let log = String::from_utf8_lossy(&std::fs::read(node.log())?).into_owned();
+        let log = String::from_utf8_lossy(&std::fs::read(node.log_path())?).into_owned();
         let lines =
             log.lines().filter(|line| line.contains("\"level\":\"ERROR\"") || line.contains("panicked"));
         errors.extend(lines.map(|line| format!("{}: {line}", node.slot.name())));

@@ -15,11 +15,9 @@ use super::NODES;
 use crate::drill::scene::snapshots;
 
 /// The sections that raise the storage level to the newest one, which the previous release does not support.
-const RAISE_LEVEL: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[storage]\nlevel = 7\n";
-/// What a release reports when the level is too high for it.
-const TOO_OLD: &str = "needs-a-later-release-of-holdfast";
-/// The longest wait for such a release to exit.
-const EXIT_WITHIN: Duration = Duration::from_secs(60);
+const RAISE_LEVEL_TOML: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[storage]\nlevel = 7\n";
+const RELEASE_TOO_OLD_ERROR: &str = "needs-a-later-release-of-holdfast";
+const EXIT_TIMEOUT: Duration = Duration::from_secs(60);
 
 const FAILOVER: Wait = Wait::within(Duration::from_secs(60));
 
@@ -37,13 +35,13 @@ pub struct Operator {
     /// What each node runs, in the order of their numbers.
     releases: [Release; NODES as usize],
     /// What nodes reported before they were stopped.
-    quarantined: Vec<String>,
+    earlier_quarantines: Vec<String>,
 }
 
 impl Operator {
     pub fn new(cluster: &Cluster, [previous, current]: [PathBuf; 2]) -> Self {
         let releases = [Release::Previous; NODES as usize];
-        Self { cluster: cluster.clone(), previous, current, releases, quarantined: Vec::new() }
+        Self { cluster: cluster.clone(), previous, current, releases, earlier_quarantines: Vec::new() }
     }
 
     pub fn cluster(&self) -> &Cluster {
@@ -61,9 +59,9 @@ impl Operator {
     fn try_run(&self, release: Release, arguments: &[&str]) -> anyhow::Result<(bool, String)> {
         let plan = &self.cluster.plan;
         let mut command = Command::new(self.binary(release));
-        command.args(arguments).current_dir(&plan.folder).envs(plan.store.variables());
+        command.args(arguments).current_dir(&plan.folder).envs(plan.store.env_vars());
         command.env("HOLDFAST_OPS_URL", format!("http://{}", plan.slot(NODES)?.ops()));
-        command.env("HOLDFAST_KEY", plan.key.as_ref().context("the cluster has no admin key")?);
+        command.env("HOLDFAST_KEY", plan.admin_key.as_ref().context("the cluster has no admin key")?);
         let done =
             command.output().with_context(|| format!("cannot run holdfast {}", arguments.join(" ")))?;
         let output = String::from_utf8_lossy(&[done.stdout, done.stderr].concat()).into_owned();
@@ -79,7 +77,7 @@ impl Operator {
     /// The steps before the first node is replaced.
     pub fn prepare(&self) -> anyhow::Result<()> {
         eprintln!("--- check the configuration and apply the schema with the current release");
-        self.run(Release::Current, &["config", "check", &self.cluster.plan.center.to_string_lossy()])?;
+        self.run(Release::Current, &["config", "check", &self.cluster.plan.center_file.to_string_lossy()])?;
         self.apply_schema(Release::Current)
     }
 
@@ -88,31 +86,32 @@ impl Operator {
     }
 
     /// Stops a node, starts `release` on its directory, and waits until it has its shards.
-    pub fn replace(&mut self, number: u8, release: Release) -> anyhow::Result<()> {
+    pub fn replace_node(&mut self, number: u8, release: Release) -> anyhow::Result<()> {
         eprintln!("--- node {number}: start the {} release", format!("{release:?}").to_lowercase());
         let node = self.cluster.node(number)?;
-        self.quarantined.extend(quarantined(node)?);
-        node.end()?;
+        self.earlier_quarantines.extend(quarantined(node)?);
+        node.terminate()?;
         self.start(number, release)
     }
 
     /// The Raft leader's number and release.
     pub fn leader(&self) -> anyhow::Result<(u8, Release)> {
-        let leader = snapshots(&self.cluster).into_iter().find(|(_, snapshot)| snapshot.leads());
+        let leader = snapshots(&self.cluster).into_iter().find(|(_, snapshot)| snapshot.is_leader());
         let (number, _) = leader.context("the cluster has no leader")?;
         Ok((number, self.releases[usize::from(number - 1)]))
     }
 
     /// Kills a node, waits until the others have a leader and all shards, and starts the node again.
-    pub fn kill(&mut self, number: u8) -> anyhow::Result<()> {
+    pub fn kill_and_restart(&mut self, number: u8) -> anyhow::Result<()> {
         let node = self.cluster.node(number)?;
         let release = self.releases[usize::from(number - 1)];
-        self.quarantined.extend(quarantined(node)?);
+        self.earlier_quarantines.extend(quarantined(node)?);
         node.kill()?;
         FAILOVER.until(&format!("the other nodes to take over from node {number}"), || {
             let others = snapshots(&self.cluster);
-            let owned: usize = others.iter().map(|(_, snapshot)| snapshot.owned()).sum();
-            Ok((owned == ready::SHARDS && others.iter().any(|(_, snapshot)| snapshot.leads())).then_some(()))
+            let owned: usize = others.iter().map(|(_, snapshot)| snapshot.owned_shards()).sum();
+            Ok((owned == ready::SHARDS && others.iter().any(|(_, snapshot)| snapshot.is_leader()))
+                .then_some(()))
         })?;
         self.start(number, release)
     }
@@ -121,15 +120,15 @@ impl Operator {
         self.releases[usize::from(number - 1)] = release;
         self.cluster.plan.binary = self.binary(release).clone();
         self.cluster.start(number)?;
-        ready::wait(&self.cluster)?;
+        ready::wait_until_settled(&self.cluster)?;
         let status = self.run(release, &["cluster", "status"])?;
         ensure!(status.contains(&format!("n{number} ")), "the status lacks node {number}: {status}");
         Ok(())
     }
 
     /// The nodes that have, or had when they stopped, a quarantined journal.
-    pub fn quarantined(&self) -> anyhow::Result<Vec<String>> {
-        let mut found = self.quarantined.clone();
+    pub fn quarantine_reports(&self) -> anyhow::Result<Vec<String>> {
+        let mut found = self.earlier_quarantines.clone();
         for node in self.cluster.nodes() {
             found.extend(quarantined(node)?);
         }
@@ -139,9 +138,12 @@ impl Operator {
     /// Applies a configuration that needs the new level, with further tables, through one node.
     fn apply_new_level(&self, number: u8, has_inbox: bool) -> anyhow::Result<(bool, String)> {
         let plan = &self.cluster.plan;
-        let file = plan.center.with_file_name("center-raised.toml");
-        let text = std::fs::read_to_string(&plan.center)?;
-        std::fs::write(&file, text.replace("inbox = false", &format!("inbox = {has_inbox}")) + RAISE_LEVEL)?;
+        let file = plan.center_file.with_file_name("center-raised.toml");
+        let text = std::fs::read_to_string(&plan.center_file)?;
+        std::fs::write(
+            &file,
+            text.replace("inbox = false", &format!("inbox = {has_inbox}")) + RAISE_LEVEL_TOML,
+        )?;
         let url = format!("http://{}", plan.slot(number)?.ops());
         self.try_run(Release::Current, &["apply", &file.to_string_lossy(), "--ops", &url])
     }
@@ -172,15 +174,15 @@ impl Operator {
     /// with the current one. Returns what went wrong.
     pub fn try_late_rollback(&mut self) -> anyhow::Result<Option<String>> {
         eprintln!("--- node {NODES}: the previous release must not start at the new level");
-        self.cluster.node(NODES)?.end()?;
+        self.cluster.node(NODES)?.terminate()?;
         self.cluster.plan.binary = self.previous.clone();
         // Otherwise 0.6.0 stops before it reads the level, and advises this setting.
-        self.cluster.plan.variables.push(("HOLDFAST_DECISION_LOG__URL", String::new()));
+        self.cluster.plan.env_vars.push(("HOLDFAST_DECISION_LOG__URL", String::new()));
         self.cluster.start(NODES)?;
-        self.cluster.plan.variables.pop();
+        self.cluster.plan.env_vars.pop();
         let node = self.cluster.node(NODES)?;
         let began = now();
-        while node.state() != State::Gone && began.elapsed() < EXIT_WITHIN {
+        while node.state() != State::Gone && began.elapsed() < EXIT_TIMEOUT {
             pause(Duration::from_millis(100));
         }
         let has_exited = node.state() == State::Gone;
@@ -188,8 +190,9 @@ impl Operator {
         node.kill()?;
         self.cluster.plan.binary = self.current.clone();
         self.cluster.start(NODES)?;
-        ready::wait(&self.cluster)?;
-        Ok((!has_exited || !output.contains(TOO_OLD)).then(|| format!("exited: {has_exited}; {output}")))
+        ready::wait_until_settled(&self.cluster)?;
+        Ok((!has_exited || !output.contains(RELEASE_TOO_OLD_ERROR))
+            .then(|| format!("exited: {has_exited}; {output}")))
     }
 }
 

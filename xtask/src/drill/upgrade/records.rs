@@ -11,15 +11,14 @@ use serde_json::Value;
 
 use super::operator::Release;
 use crate::drill::reports::expect_none;
-use crate::drill::reports::traffic::{Record, Tally};
+use crate::drill::reports::traffic::{EndedSession, Tally};
 use crate::report::Report;
 
 /// The longest wait for what is written in the background.
-const CATCH_UP: Duration = Duration::from_secs(90);
-/// The time between two progress lines of such a wait.
-const SHOW_EVERY: Duration = Duration::from_secs(5);
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(90);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(5);
 /// Concurrent reads. Conversations keep ending during a check, so a slow one makes the next one longer.
-const READERS: usize = 12;
+const CONCURRENT_READS: usize = 12;
 
 pub struct Records {
     /// Each request goes to the next node.
@@ -33,8 +32,7 @@ impl Records {
         Self { staff: Api::staff(plan, key), transcripts: BTreeMap::new() }
     }
 
-    /// The error responses after which a read was retried.
-    pub fn errors(&self) -> Vec<String> {
+    pub fn retried_errors(&self) -> Vec<String> {
         self.staff.errors()
     }
 
@@ -42,11 +40,16 @@ impl Records {
     pub fn check(
         &mut self,
         phase: &str,
-        (records, release): (&[Record], Release),
+        records: &[EndedSession],
+        release: Release,
         report: &mut Report,
     ) -> anyhow::Result<()> {
         eprintln!("--- {phase}: read the lists and transcripts of {} conversations", records.len());
-        expect_none(report, &format!("record lists {phase}"), &eventually(|| self.unlisted(records))?);
+        expect_none(
+            report,
+            &format!("record lists {phase}"),
+            &retry_until_equal(|| self.list_mismatches(records))?,
+        );
         let mut changed = Vec::new();
         let transcripts = in_parallel(records, |record| self.transcript(&record.session))?;
         for (record, events) in records.iter().zip(&transcripts) {
@@ -57,9 +60,9 @@ impl Records {
     }
 
     /// Conversations that a list lacks or repeats. Lists also hold open conversations, which are not checked.
-    fn unlisted(&self, records: &[Record]) -> anyhow::Result<Vec<String>> {
-        let lists = group(records, |record| {
-            let Record { lane, email, is_answered, .. } = record;
+    fn list_mismatches(&self, records: &[EndedSession]) -> anyhow::Result<Vec<String>> {
+        let lists = group_by_keys(records, |record| {
+            let EndedSession { lane, email, is_answered, .. } = record;
             let all = [
                 "&state=closed".to_owned(),
                 format!("&service=lane-{lane}"),
@@ -81,12 +84,12 @@ impl Records {
     /// The events of a conversation, once it has stopped.
     fn transcript(&self, session: &str) -> anyhow::Result<Value> {
         let mut events = Value::Null;
-        let open = eventually(|| {
+        let open = retry_until_equal(|| {
             events = self.staff.get(&format!("/v1/records/{session}/transcript"))?["events"].take();
             let is_stopped = items(&events).last().is_some_and(|event| event["type"] == "stopped");
             Ok(Vec::from_iter((!is_stopped).then(|| format!("{session} has not stopped"))))
         })?;
-        ensure!(open.is_empty(), "{session} has not stopped within {CATCH_UP:?}: {events}");
+        ensure!(open.is_empty(), "{session} has not stopped within {CATCH_UP_TIMEOUT:?}: {events}");
         Ok(events)
     }
 
@@ -94,8 +97,8 @@ impl Records {
         let (first, first_release) =
             self.transcripts.entry(session.to_owned()).or_insert_with(|| (events.clone(), release));
         let is_same = match (*first_release, release) {
-            (Release::Previous, Release::Current) => extends(events, first),
-            (Release::Current, Release::Previous) => extends(first, events),
+            (Release::Previous, Release::Current) => is_superset(events, first),
+            (Release::Current, Release::Previous) => is_superset(first, events),
             (Release::Previous, Release::Previous) | (Release::Current, Release::Current) => {
                 *first == *events
             }
@@ -104,10 +107,10 @@ impl Records {
     }
 
     /// Each email address must have one contact, whose history is exactly that address's conversations.
-    pub fn check_contacts(&self, records: &[Record], report: &mut Report) -> anyhow::Result<()> {
+    pub fn check_contacts(&self, records: &[EndedSession], report: &mut Report) -> anyhow::Result<()> {
         eprintln!("--- read the history of every contact");
-        let people = group(records, |record| vec![record.email.clone()]);
-        let wrong = eventually(|| {
+        let people = group_by_keys(records, |record| vec![record.email.clone()]);
+        let wrong = retry_until_equal(|| {
             let mut found = Vec::new();
             for (email, expected) in &people {
                 let contacts = self.staff.get(&format!("/v1/contacts?email={email}"))?;
@@ -115,7 +118,7 @@ impl Records {
                     found.push(format!("{email} has {} contacts", items(&contacts["contacts"]).len()));
                     continue;
                 };
-                let history = self.history(text(&contact["contact_id"]))?;
+                let history = self.contact_history(text(&contact["contact_id"]))?;
                 if !history.iter().eq(expected) {
                     found.push(format!("{email} has {history:?} instead of {expected:?}"));
                 }
@@ -127,7 +130,7 @@ impl Records {
     }
 
     /// The conversations of a contact, sorted by id.
-    fn history(&self, contact: &str) -> anyhow::Result<Vec<String>> {
+    fn contact_history(&self, contact: &str) -> anyhow::Result<Vec<String>> {
         let entries = self.staff.entries(&format!("/v1/contacts/{contact}/history?limit=100"), "entries")?;
         let mut sessions = Vec::from_iter(entries.iter().map(|it| text(&it["record"]["session"]).to_owned()));
         sessions.sort();
@@ -135,10 +138,15 @@ impl Records {
     }
 
     /// The report must have each agent's conversations and working time.
-    pub fn check_agents(&self, records: &[Record], tally: &Tally, report: &mut Report) -> anyhow::Result<()> {
+    pub fn check_agents(
+        &self,
+        records: &[EndedSession],
+        tally: &Tally,
+        report: &mut Report,
+    ) -> anyhow::Result<()> {
         let (from, to) = tally.days.first().zip(tally.days.last()).context("the drill recorded no day")?;
         let figures = self.staff.get(&format!("/v1/statistics?from={from}&to={to}&zone=UTC&of=agent"))?;
-        let agents = group(records, |record| {
+        let agents = group_by_keys(records, |record| {
             record.is_answered.then(|| format!("agent-{}", record.lane)).into_iter().collect()
         });
         let mut wrong = Vec::new();
@@ -156,8 +164,10 @@ impl Records {
     }
 }
 
-/// The session ids under each of their keys.
-fn group(records: &[Record], keys: impl Fn(&Record) -> Vec<String>) -> BTreeMap<String, BTreeSet<&str>> {
+fn group_by_keys(
+    records: &[EndedSession],
+    keys: impl Fn(&EndedSession) -> Vec<String>,
+) -> BTreeMap<String, BTreeSet<&str>> {
     let mut groups = BTreeMap::<_, BTreeSet<_>>::new();
     for record in records {
         for key in keys(record) {
@@ -167,13 +177,12 @@ fn group(records: &[Record], keys: impl Fn(&Record) -> Vec<String>) -> BTreeMap<
     groups
 }
 
-/// The result of `read` for each item, in order.
 fn in_parallel<T: Sync, R: Send>(
     all: &[T],
     read: impl Fn(&T) -> anyhow::Result<R> + Sync,
 ) -> anyhow::Result<Vec<R>> {
     std::thread::scope(|scope| {
-        let chunks = all.chunks(all.len() / READERS + 1);
+        let chunks = all.chunks(all.len() / CONCURRENT_READS + 1);
         let threads: Vec<_> = chunks
             .map(|chunk| scope.spawn(|| chunk.iter().map(&read).collect::<Result<Vec<_>, _>>()))
             .collect();
@@ -186,15 +195,17 @@ fn in_parallel<T: Sync, R: Send>(
 }
 
 /// Repeats a check until it finds no difference, and returns the last differences.
-pub fn eventually(mut check: impl FnMut() -> anyhow::Result<Vec<String>>) -> anyhow::Result<Vec<String>> {
+pub fn retry_until_equal(
+    mut check: impl FnMut() -> anyhow::Result<Vec<String>>,
+) -> anyhow::Result<Vec<String>> {
     let began = now();
     let mut shown = now();
     loop {
         let differences = check()?;
-        if differences.is_empty() || began.elapsed() > CATCH_UP {
+        if differences.is_empty() || began.elapsed() > CATCH_UP_TIMEOUT {
             return Ok(differences);
         }
-        if shown.elapsed() > SHOW_EVERY {
+        if shown.elapsed() > PROGRESS_INTERVAL {
             shown = now();
             eprintln!("    {} differences, such as: {:.200}", differences.len(), differences[0]);
         }
@@ -203,13 +214,14 @@ pub fn eventually(mut check: impl FnMut() -> anyhow::Result<Vec<String>>) -> any
 }
 
 /// Whether `newer` differs from `older` only by additional fields.
-fn extends(newer: &Value, older: &Value) -> bool {
+fn is_superset(newer: &Value, older: &Value) -> bool {
     match (newer, older) {
         (Value::Object(newer), Value::Object(older)) => {
-            older.iter().all(|(name, older)| newer.get(name).is_some_and(|newer| extends(newer, older)))
+            older.iter().all(|(name, older)| newer.get(name).is_some_and(|newer| is_superset(newer, older)))
         }
         (Value::Array(newer), Value::Array(older)) => {
-            newer.len() == older.len() && newer.iter().zip(older).all(|(newer, older)| extends(newer, older))
+            newer.len() == older.len()
+                && newer.iter().zip(older).all(|(newer, older)| is_superset(newer, older))
         }
         _ => newer == older,
     }
@@ -224,14 +236,14 @@ mod tests {
     #[test]
     fn a_newer_transcript_may_add_fields_but_no_events() {
         let older = json!([{"seq": 1, "text": "Hello"}]);
-        assert!(extends(&json!([{"seq": 1, "text": "Hello", "channel": null}]), &older));
+        assert!(is_superset(&json!([{"seq": 1, "text": "Hello", "channel": null}]), &older));
         for newer in [
             json!([]),
             json!([{"seq": 1}]),
             json!([{"seq": 1, "text": "Hallo"}]),
             json!([{"seq": 1, "text": "Hello"}, {"seq": 2}]),
         ] {
-            assert!(!extends(&newer, &older), "{newer}");
+            assert!(!is_superset(&newer, &older), "{newer}");
         }
     }
 }

@@ -27,7 +27,7 @@ use place::{API_PORT, folder, kubeconfig};
 
 /// The directory for copies of the scripts that start the simulated machines. Copies are needed because the
 /// checkout may change while the cluster runs.
-const SCRIPTS: &str = "scripts";
+const SCRIPTS_DIR: &str = "scripts";
 
 const MACHINES: [(&str, &str); 4] = [
     ("control.sh", include_str!("../machine/control.sh")),
@@ -36,8 +36,7 @@ const MACHINES: [(&str, &str); 4] = [
     ("outside.sh", include_str!("../machine/outside.sh")),
 ];
 
-/// Templates of the configuration files of a node's programs.
-const SETTINGS: [(&str, &str); 4] = [
+const CONFIG_TEMPLATES: [(&str, &str); 4] = [
     ("cni.json", include_str!("../machine/cni.json")),
     ("containerd.toml", include_str!("../machine/containerd.toml")),
     ("kubelet.json", include_str!("../machine/kubelet.json")),
@@ -45,7 +44,7 @@ const SETTINGS: [(&str, &str); 4] = [
 ];
 
 /// The manifests for DNS and volumes.
-const BASICS: &str = include_str!("../machine/basics.yaml");
+const BASE_MANIFESTS: &str = include_str!("../machine/basics.yaml");
 
 /// The `resolv.conf` that lets programs outside the cluster resolve names as pods do.
 const RESOLV_CONF: &str = "nameserver 10.96.0.10\nsearch svc.cluster.local cluster.local\noptions ndots:5\n";
@@ -61,16 +60,14 @@ const MOUNT_POINTS: [&str; 7] = [
     "/opt/cni/bin",
 ];
 
-/// Returns a requirement that this host does not meet, if there is one.
-pub fn missing() -> Option<&'static str> {
+pub fn missing_requirement() -> Option<&'static str> {
     let cgroups = Path::new("/sys/fs/cgroup/memory").is_dir();
     let lacks = [(!holdfast_testkit::cassandra::is_root(), "root"), (!cgroups, "cgroups v1")];
     lacks.into_iter().find_map(|(lacks, what)| lacks.then_some(what))
 }
 
-/// Fails with instructions if a requirement is not met.
-fn check() -> anyhow::Result<()> {
-    let Some(missing) = missing() else { return Ok(()) };
+fn check_requirements() -> anyhow::Result<()> {
+    let Some(missing) = missing_requirement() else { return Ok(()) };
     bail!(
         "a cluster needs {missing}: run `sudo -E env PATH=\"$PATH\" cargo xtask k8s ...`, or use kind on \
          systems with only cgroups v2 (see --help)"
@@ -79,66 +76,65 @@ fn check() -> anyhow::Result<()> {
 
 /// Starts a cluster if the host has none, and waits until the cluster is ready.
 pub fn up(count: u8) -> anyhow::Result<()> {
-    check()?;
+    check_requirements()?;
     let began = now();
     let existing = Node::all();
     if existing.is_empty() {
-        tools::debian::ensure()?;
-        let tools = tools::ensure(&tools::of_a_cluster(), false)?;
+        tools::debian::install_missing()?;
+        let tools = tools::ensure(&tools::cluster_programs(), false)?;
         eprintln!("--- start a cluster of {count} nodes; logs: {}/log/*.log", folder().display());
         prepare(count, &tools)?;
-        network::make(count)?;
+        network::create(count)?;
         start()?;
     } else {
         eprintln!("--- a cluster of {} nodes is running", existing.len());
     }
-    ready::server(began)?;
+    ready::wait_for_api(began)?;
     let nodes = Node::all();
-    ready::nodes(began, &nodes)?;
+    ready::wait_for_nodes(began, &nodes)?;
     let basics = folder().join("basics.yaml");
-    fs::write(&basics, BASICS)?;
+    fs::write(&basics, BASE_MANIFESTS)?;
     let mut apply = ready::kubectl(&["apply", "--filename"]);
     step::run("install DNS and volumes", apply.arg(&basics).stdout(std::process::Stdio::null()))?;
-    ready::names(began)
+    ready::wait_for_dns(began)
 }
 
 /// The shell commands that set `KUBECONFIG` and `PATH` for the cluster.
-pub fn shell() -> String {
+pub fn shell_exports() -> String {
     let bin = folder().join("bin");
     let helm = folder().join("helm");
     let path = format!("{}:{}:\"$PATH\"", bin.display(), helm.display());
     format!("export KUBECONFIG={}\nexport PATH={path}", kubeconfig().display())
 }
 
-/// The path of the Helm binary with this major version.
-pub fn helm(version: u8) -> PathBuf {
+pub fn helm_path(version: u8) -> PathBuf {
     folder().join(format!("helm/helm{version}"))
 }
 
 /// Writes the machines' scripts, settings, certificates and images.
 fn prepare(count: u8, tools: &Path) -> anyhow::Result<()> {
-    for inner in ["log", "images", "volumes", SCRIPTS] {
+    for inner in ["log", "images", "volumes", SCRIPTS_DIR] {
         fs::create_dir_all(folder().join(inner))
             .with_context(|| format!("cannot create {}", folder().display()))?;
     }
     std::os::unix::fs::symlink(tools, folder().join("bin"))?;
-    let helms = chart::tools()?;
+    let helms = chart::ensure_tools()?;
     let helm = folder().join("helm");
     fs::create_dir(&helm)?;
     for (name, program) in [("helm", "helm4"), ("helm3", "helm3"), ("helm4", "helm4")] {
         std::os::unix::fs::symlink(helms.join(program), helm.join(name))?;
     }
     for (name, text) in MACHINES {
-        let script = folder().join(SCRIPTS).join(name);
+        let script = folder().join(SCRIPTS_DIR).join(name);
         fs::write(&script, text)?;
         fs::set_permissions(&script, fs::Permissions::from_mode(0o755))?;
     }
     fs::write(folder().join("resolv.conf"), RESOLV_CONF)?;
     fs::write(folder().join("places"), MOUNT_POINTS.join("\n") + "\n")?;
     make_mount_points()?;
-    pki::make(count)?;
-    image::basics(tools, &folder().join("images"))?;
-    (1..=count).try_for_each(|node| Node(node).prepare())
+    pki::generate(count)?;
+    image::write_base_images(tools, &folder().join("images"))?;
+    (1..=count).try_for_each(|node| Node(node).write_config())
 }
 
 /// Creates the nodes' mount points, and records the new directories so that [`down`] can remove them.
@@ -156,13 +152,13 @@ fn make_mount_points() -> anyhow::Result<()> {
 }
 
 fn start() -> anyhow::Result<()> {
-    let script = |name: &str| folder().join(SCRIPTS).join(name);
+    let script = |name: &str| folder().join(SCRIPTS_DIR).join(name);
     let control = Machine("control".to_owned());
-    let mut command = control.in_network("unshare");
+    let mut command = control.command_in_network("unshare");
     command.args(["--mount", "--pid", "--fork", "--kill-child=KILL"]).arg(script("control.sh"));
     control.start(command.arg(folder()).arg(folder().join("bin")))?;
     for node in Node::all() {
-        node.start()?;
+        node.power_on()?;
     }
     // Forward a loopback port of the host to the API server's Unix socket.
     let mut forwarder = Command::new("setsid");
@@ -172,7 +168,7 @@ fn start() -> anyhow::Result<()> {
         .arg("UNIX-CONNECT:api.sock");
     Machine("door".to_owned()).start(forwarder.current_dir(folder()))?;
     let outside = Machine("outside".to_owned());
-    let mut proxy = outside.in_network(&folder().join("bin/kube-proxy").to_string_lossy());
+    let mut proxy = outside.command_in_network(&folder().join("bin/kube-proxy").to_string_lossy());
     // The `outside` machine runs clients and is not a Kubernetes node. It has no settings, so its kube-proxy
     // uses the first node's settings.
     outside.start(proxy.arg("--config").arg(folder().join("nodes/n1/settings/proxy.json")))
@@ -184,12 +180,12 @@ pub fn down() -> anyhow::Result<()> {
         eprintln!("--- there is no cluster");
         return Ok(());
     }
-    check()?;
+    check_requirements()?;
     let began = now();
     for machine in ["door", "outside"].map(|name| Machine(name.to_owned())) {
         machine.kill(|| Ok(()))?;
     }
-    Node::all().into_iter().try_for_each(Node::kill)?;
+    Node::all().into_iter().try_for_each(Node::power_off)?;
     Machine("control".to_owned()).kill(|| Ok(()))?;
     network::remove()?;
     let lines = |file: &str| fs::read_to_string(folder().join(file)).unwrap_or_default();
@@ -202,28 +198,27 @@ pub fn down() -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Prints the state of each node.
-pub fn status() -> anyhow::Result<()> {
+pub fn print_status() -> anyhow::Result<()> {
     let nodes = Node::all();
     ensure!(!nodes.is_empty(), "there is no cluster; run `cargo xtask k8s up`");
     for node in nodes {
-        println!("{}", node.about());
+        println!("{}", node.status_line());
     }
     step::run("list the Kubernetes nodes", &mut ready::kubectl(&["get", "nodes", "-o", "wide"])).map(|_| ())
 }
 
 /// Imports an image into every running node. Nodes that are powered off import the image when they start.
-pub fn load(archive: &Path) -> anyhow::Result<()> {
+pub fn import_image(archive: &Path) -> anyhow::Result<()> {
     let nodes = Node::all();
     ensure!(!nodes.is_empty(), "there is no cluster; run `cargo xtask k8s up`");
     let name = archive.file_name().with_context(|| format!("{} is not a file", archive.display()))?;
     let kept = folder().join("images").join(name);
     fs::copy(archive, &kept).with_context(|| format!("cannot read {}", archive.display()))?;
-    for node in nodes.into_iter().filter(|node| node.machine().runs()) {
+    for node in nodes.into_iter().filter(|node| node.machine().is_running()) {
         if !node.is_awake() {
             bail!("node {0} is frozen; run `cargo xtask k8s node thaw {0}` first", node.0);
         }
-        let mut import = node.machine().on("ctr")?;
+        let mut import = node.machine().command("ctr")?;
         import.args(["--namespace", "k8s.io", "images", "import"]).arg(&kept);
         step::run(&format!("import into node {}: {}", node.0, archive.display()), &mut import)?;
     }
@@ -233,16 +228,15 @@ pub fn load(archive: &Path) -> anyhow::Result<()> {
 /// A command that runs in the cluster's network, but not on a node. The command is killed when xtask exits.
 pub fn command_in_network(program: &Path) -> anyhow::Result<Command> {
     let outside = Machine("outside".to_owned());
-    ensure!(outside.runs(), "there is no cluster; run `cargo xtask k8s up`");
+    ensure!(outside.is_running(), "there is no cluster; run `cargo xtask k8s up`");
     let mut run = Command::new("setpriv");
     run.args(["--pdeathsig", "KILL", "nsenter"]);
     run.arg(format!("--net=/run/netns/{}", place::namespace(&outside.0))).args(["unshare", "--mount"]);
-    run.arg(folder().join(SCRIPTS).join("outside.sh")).arg(folder()).arg(program);
+    run.arg(folder().join(SCRIPTS_DIR).join("outside.sh")).arg(folder()).arg(program);
     Ok(run)
 }
 
-/// Replaces this process with a command in the cluster's network.
-pub fn outside(command: &[String]) -> anyhow::Result<()> {
+pub fn exec_in_network(command: &[String]) -> anyhow::Result<()> {
     let (program, arguments) = command.split_first().context("the command is empty")?;
     Err(command_in_network(Path::new(program))?.args(arguments).exec()).context("setpriv cannot be run")
 }

@@ -9,110 +9,101 @@ use holdfast_testkit::process::State;
 use holdfast_testkit::wait::{now, pause};
 
 use super::machine::{Machine, TEARDOWN_TIMEOUT};
-use super::place::{address, folder, name, pods};
-use super::{SCRIPTS, network};
+use super::place::{folder, node_address, node_name, pod_cidr};
+use super::{SCRIPTS_DIR, network};
 
-/// A node, identified by its number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Node(pub u8);
 
 impl Node {
     /// The node with this number. Fails if the cluster has no such node.
-    pub fn found(number: u8) -> anyhow::Result<Self> {
+    pub fn existing(number: u8) -> anyhow::Result<Self> {
         let node = Self(number);
         ensure!(node.disk().is_dir(), "there is no node {number}: `cargo xtask k8s status` lists the nodes");
         Ok(node)
     }
 
-    /// All nodes of the existing cluster.
     pub fn all() -> Vec<Self> {
         (1..=9).map(Self).filter(|node| node.disk().is_dir()).collect()
     }
 
     pub fn machine(self) -> Machine {
-        Machine(name(self.0))
+        Machine(node_name(self.0))
     }
 
     fn disk(self) -> PathBuf {
-        folder().join("nodes").join(name(self.0))
+        folder().join("nodes").join(node_name(self.0))
     }
 
-    /// Writes the configuration files of the node's programs.
-    pub fn prepare(self) -> anyhow::Result<()> {
+    pub fn write_config(self) -> anyhow::Result<()> {
         let settings = self.disk().join("settings");
         std::fs::create_dir_all(&settings)?;
-        for (file, text) in super::SETTINGS {
-            std::fs::write(settings.join(file), fill(text, self.0))?;
+        for (file, text) in super::CONFIG_TEMPLATES {
+            std::fs::write(settings.join(file), render_template(text, self.0))?;
         }
-        std::fs::write(settings.join("address"), address(self.0))?;
+        std::fs::write(settings.join("address"), node_address(self.0))?;
         Ok(())
     }
 
-    /// Powers the node on.
-    pub fn start(self) -> anyhow::Result<()> {
+    pub fn power_on(self) -> anyhow::Result<()> {
         let machine = self.machine();
-        let enter = folder().join(SCRIPTS).join("enter.sh");
-        let mut command = machine.in_network(&enter.to_string_lossy());
+        let enter = folder().join(SCRIPTS_DIR).join("enter.sh");
+        let mut command = machine.command_in_network(&enter.to_string_lossy());
         machine.start(command.arg(folder()).arg(folder().join("bin")).arg(&machine.0))
     }
 
-    /// Powers the node off.
-    pub fn kill(self) -> anyhow::Result<()> {
+    pub fn power_off(self) -> anyhow::Result<()> {
         // A frozen process does not exit until it is thawed.
         self.machine().kill(|| self.thaw())?;
         // Remove the node's cgroups, as a reboot would. Otherwise the restarted kubelet would spend three
         // seconds on each stale cgroup.
         let end = format!("/holdfast-{}", self.machine().0);
-        let groups = groups();
-        groups.lines().filter(|group| group.ends_with(&end)).try_for_each(|group| remove(Path::new(group)))
+        let groups = cgroup_paths();
+        groups
+            .lines()
+            .filter(|group| group.ends_with(&end))
+            .try_for_each(|group| remove_cgroup(Path::new(group)))
     }
 
-    /// Freezes all of the node's processes.
     pub fn freeze(self) -> anyhow::Result<()> {
-        ensure!(self.machine().runs(), "node {} is not running", self.0);
+        ensure!(self.machine().is_running(), "node {} is not running", self.0);
         self.set("FROZEN")
     }
 
-    /// Resumes the node's processes.
     pub fn thaw(self) -> anyhow::Result<()> {
         self.set("THAWED")
     }
 
     fn set(self, state: &str) -> anyhow::Result<()> {
-        let Some(group) = self.freezer() else { return Ok(()) };
+        let Some(group) = self.freezer_cgroup() else { return Ok(()) };
         std::fs::write(group.join("freezer.state"), state)
             .with_context(|| format!("{} cannot be set", group.display()))
     }
 
-    /// The path of the node's freezer cgroup, if it exists.
-    fn freezer(self) -> Option<PathBuf> {
-        freezer(&groups(), &self.machine().0).map(PathBuf::from).filter(|group| group.is_dir())
+    fn freezer_cgroup(self) -> Option<PathBuf> {
+        freezer(&cgroup_paths(), &self.machine().0).map(PathBuf::from).filter(|group| group.is_dir())
     }
 
-    /// Disconnects the node from the network.
-    pub fn cut(self) -> anyhow::Result<()> {
+    pub fn disconnect(self) -> anyhow::Result<()> {
         network::set_link(self.0, false)
     }
 
-    /// Reconnects the node to the network.
-    pub fn heal(self) -> anyhow::Result<()> {
+    pub fn reconnect(self) -> anyhow::Result<()> {
         network::set_link(self.0, true)
     }
 
-    /// Whether the node is running and not frozen.
     pub fn is_awake(self) -> bool {
-        self.machine().first().is_some_and(|first| first.state() != State::Gone) && !self.is_frozen()
+        self.machine().init_process().is_some_and(|first| first.state() != State::Gone) && !self.is_frozen()
     }
 
     fn is_frozen(self) -> bool {
         let state =
-            self.freezer().and_then(|group| std::fs::read_to_string(group.join("freezer.state")).ok());
+            self.freezer_cgroup().and_then(|group| std::fs::read_to_string(group.join("freezer.state")).ok());
         state.is_some_and(|state| state.trim() != "THAWED")
     }
 
-    /// Describes the node's state in one line.
-    pub fn about(self) -> String {
-        let state = match (self.machine().runs(), self.is_frozen()) {
+    pub fn status_line(self) -> String {
+        let state = match (self.machine().is_running(), self.is_frozen()) {
             (false, _) => "is powered off",
             (true, true) => "is frozen",
             (true, false) => "runs",
@@ -123,15 +114,15 @@ impl Node {
 }
 
 /// The cgroup paths of all nodes, one per line.
-fn groups() -> String {
+fn cgroup_paths() -> String {
     std::fs::read_to_string(folder().join("cgroups")).unwrap_or_default()
 }
 
 /// Removes a cgroup and its descendants. All processes in these cgroups must have exited.
-fn remove(group: &Path) -> anyhow::Result<()> {
+fn remove_cgroup(group: &Path) -> anyhow::Result<()> {
     let Ok(inner) = std::fs::read_dir(group) else { return Ok(()) };
     let folders = inner.filter_map(Result::ok).map(|entry| entry.path()).filter(|path| path.is_dir());
-    folders.collect::<Vec<_>>().iter().try_for_each(|group| remove(group))?;
+    folders.collect::<Vec<_>>().iter().try_for_each(|group| remove_cgroup(group))?;
     let began = now();
     // A cgroup stays busy for a moment after its last process has exited.
     while let Err(error) = std::fs::remove_dir(group) {
@@ -148,11 +139,10 @@ fn freezer<'a>(groups: &'a str, node: &str) -> Option<&'a str> {
     groups.lines().find(|group| group.contains("/freezer/") && group.ends_with(&end))
 }
 
-/// Substitutes the node's values in a template.
-fn fill(text: &str, node: u8) -> String {
+fn render_template(text: &str, node: u8) -> String {
     text.replace("%STATE%", &folder().to_string_lossy())
-        .replace("%NODE%", &name(node))
-        .replace("%PODS%", &pods(node))
+        .replace("%NODE%", &node_name(node))
+        .replace("%PODS%", &pod_cidr(node))
 }
 
 #[cfg(test)]
@@ -161,8 +151,8 @@ mod tests {
 
     #[test]
     fn every_placeholder_is_replaced() {
-        for (file, text) in crate::k8s::cluster::SETTINGS {
-            let text = fill(text, 2);
+        for (file, text) in crate::k8s::cluster::CONFIG_TEMPLATES {
+            let text = render_template(text, 2);
             let left = ["%STATE%", "%NODE%", "%PODS%"].iter().find(|name| text.contains(**name));
             assert_eq!(left, None, "{file}");
             assert!(

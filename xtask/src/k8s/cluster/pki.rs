@@ -7,34 +7,33 @@ use holdfast_testkit::{cluster, tls};
 use rcgen::{CertificateParams, DnType, ExtendedKeyUsagePurpose, KeyPair, KeyUsagePurpose};
 use serde_json::json;
 
-use super::place::{API_PORT, CONTROL, KUBERNETES, address, folder, name};
+use super::place::{API_PORT, API_SERVICE_IP, CONTROL_PLANE_IP, folder, node_address, node_name};
 
-/// The group with unrestricted access to the API server.
-const MASTERS: &str = "system:masters";
+const ADMIN_GROUP: &str = "system:masters";
 
 fn file(name: &str) -> PathBuf {
     folder().join("pki").join(name)
 }
 
 fn write(name: &str, text: &str) -> anyhow::Result<()> {
-    cluster::tls::write(&file(name), text)
+    cluster::tls::write_private(&file(name), text)
 }
 
 /// Generates all keys, certificates and kubeconfigs for `nodes` nodes.
-pub fn make(nodes: u8) -> anyhow::Result<()> {
+pub fn generate(nodes: u8) -> anyhow::Result<()> {
     std::fs::create_dir_all(file(""))?;
     let authority = Authority::new()?;
     authority.sign("apiserver", "kube-apiserver", None, &server_names())?;
     authority.sign("front-proxy", "front-proxy", None, &[])?;
-    authority.sign("admin", "admin", Some(MASTERS), &[])?;
+    authority.sign("admin", "admin", Some(ADMIN_GROUP), &[])?;
     write_kubeconfig("admin", "admin", &format!("127.0.0.1:{API_PORT}"))?;
-    let inside = format!("{CONTROL}:6443");
+    let inside = format!("{CONTROL_PLANE_IP}:6443");
     write_kubeconfig("admin-inside", "admin", &inside)?;
     for program in ["kube-controller-manager", "kube-scheduler", "kube-proxy"] {
         authority.sign(program, &format!("system:{program}"), None, &[])?;
         write_kubeconfig(program, program, &inside)?;
     }
-    for node in (1..=nodes).map(|node| (name(node), address(node))) {
+    for node in (1..=nodes).map(|node| (node_name(node), node_address(node))) {
         let names = [node.0.clone(), node.1];
         authority.sign(&node.0, &format!("system:node:{}", node.0), Some("system:nodes"), &names)?;
         write_kubeconfig(&node.0, &node.0, &inside)?;
@@ -45,7 +44,6 @@ pub fn make(nodes: u8) -> anyhow::Result<()> {
     write("accounts.pub", &accounts.public_key_pem())
 }
 
-/// The names and addresses in the API server's certificate.
 fn server_names() -> Vec<String> {
     let inside = [
         "kubernetes",
@@ -53,7 +51,11 @@ fn server_names() -> Vec<String> {
         "kubernetes.default.svc",
         "kubernetes.default.svc.cluster.local",
     ];
-    inside.into_iter().chain(["localhost", "127.0.0.1", CONTROL, KUBERNETES]).map(ToOwned::to_owned).collect()
+    inside
+        .into_iter()
+        .chain(["localhost", "127.0.0.1", CONTROL_PLANE_IP, API_SERVICE_IP])
+        .map(ToOwned::to_owned)
+        .collect()
 }
 
 /// Writes the kubeconfig `name`, which connects to `server` with the certificate of the user `who`.

@@ -4,47 +4,40 @@ use std::path::{Path, PathBuf};
 
 /// The directory for the cluster's state. All Git checkouts share this directory. The path is short because
 /// Unix socket paths have a length limit.
-const FOLDER: &str = "/var/lib/holdfast-k8s";
+const STATE_DIR: &str = "/var/lib/holdfast-k8s";
 
 /// The host's loopback port that is forwarded to the API server.
 pub const API_PORT: u16 = 16443;
-/// The address of the control plane.
-pub const CONTROL: &str = "10.89.0.1";
+pub const CONTROL_PLANE_IP: &str = "10.89.0.1";
 /// The address of the `outside` machine, which runs clients and is not a Kubernetes node.
-pub const OUTSIDE: &str = "10.89.0.2";
+pub const OUTSIDE_MACHINE_IP: &str = "10.89.0.2";
 /// The API server's Service address, which pods use.
-pub const KUBERNETES: &str = "10.96.0.1";
+pub const API_SERVICE_IP: &str = "10.96.0.1";
 
 pub fn folder() -> &'static Path {
-    Path::new(FOLDER)
+    Path::new(STATE_DIR)
 }
 
-/// The log file of a program or machine.
-pub fn log(name: &str) -> PathBuf {
+pub fn log_file(name: &str) -> PathBuf {
     folder().join("log").join(format!("{name}.log"))
 }
 
-/// The admin's kubeconfig, for use on the host.
 pub fn kubeconfig() -> PathBuf {
     folder().join("pki/admin.json")
 }
 
-/// The network namespace of a machine.
 pub fn namespace(machine: &str) -> String {
     format!("holdfast-{machine}")
 }
 
-/// The name of a node.
-pub fn name(node: u8) -> String {
+pub fn node_name(node: u8) -> String {
     format!("n{node}")
 }
 
-/// The address of a node.
-pub fn address(node: u8) -> String {
+pub fn node_address(node: u8) -> String {
     format!("10.89.0.{}", 10 + node)
 }
 
-/// The address range of a node's pods.
-pub fn pods(node: u8) -> String {
+pub fn pod_cidr(node: u8) -> String {
     format!("10.244.{node}.0/24")
 }

@@ -9,13 +9,12 @@ use holdfast_testkit::wait::Wait;
 
 use super::machine::Machine;
 use super::node::Node;
-use super::place::{API_PORT, KUBERNETES, folder, kubeconfig};
+use super::place::{API_PORT, API_SERVICE_IP, folder, kubeconfig};
 
 /// The timeout for one condition. On a busy two-core machine, a condition is met after about a tenth of this
 /// time.
 const TIMEOUT: Duration = Duration::from_secs(180);
 
-/// A `kubectl` command with the admin's credentials.
 pub fn kubectl(arguments: &[&str]) -> Command {
     let mut kubectl = Command::new(folder().join("bin/kubectl"));
     kubectl.arg("--kubeconfig").arg(kubeconfig()).args(arguments).stdin(Stdio::null());
@@ -24,7 +23,7 @@ pub fn kubectl(arguments: &[&str]) -> Command {
 
 /// Fetches a path from the API server with `curl`, which needs a quarter of `kubectl`'s CPU time. Use this
 /// function for polling during a measurement.
-pub fn read(path: &str, query: &[(&str, &str)], within: Duration) -> anyhow::Result<String> {
+pub fn api_get(path: &str, query: &[(&str, &str)], within: Duration) -> anyhow::Result<String> {
     let mut curl = Command::new("curl");
     curl.args(["--silent", "--show-error", "--fail", "--get", "--max-time", &within.as_secs().to_string()]);
     for (option, file) in [("--cacert", "ca.pem"), ("--cert", "admin.pem"), ("--key", "admin.key")] {
@@ -49,15 +48,14 @@ fn until(what: &str, began: Instant, check: impl FnMut() -> anyhow::Result<()>) 
     Ok(())
 }
 
-/// Waits until the API server is ready.
-pub fn server(began: Instant) -> anyhow::Result<()> {
+pub fn wait_for_api(began: Instant) -> anyhow::Result<()> {
     until("the API server responds", began, || {
         stdout_of(&mut kubectl(&["get", "--raw", "/readyz"])).map(|_| ())
     })
 }
 
 /// Waits until every node is ready and can reach Services.
-pub fn nodes(began: Instant, nodes: &[Node]) -> anyhow::Result<()> {
+pub fn wait_for_nodes(began: Instant, nodes: &[Node]) -> anyhow::Result<()> {
     until("all nodes are ready", began, || {
         let output = stdout_of(&mut kubectl(&["get", "nodes", "--no-headers"]))?;
         let pending = nodes.iter().map(|node| node.machine().0).find(|name| !is_ready(&output, name));
@@ -73,8 +71,7 @@ pub fn nodes(began: Instant, nodes: &[Node]) -> anyhow::Result<()> {
     })
 }
 
-/// Waits until the cluster's DNS is ready.
-pub fn names(began: Instant) -> anyhow::Result<()> {
+pub fn wait_for_dns(began: Instant) -> anyhow::Result<()> {
     until("DNS resolves names", began, || {
         let ready = stdout_of(&mut kubectl(&[
             "-n",
@@ -91,8 +88,8 @@ pub fn names(began: Instant) -> anyhow::Result<()> {
 }
 
 fn reaches(machine: &Machine) -> bool {
-    let mut curl = machine.in_network("curl");
-    curl.args(["-sfk", "-m", "1", &format!("https://{KUBERNETES}/readyz")]);
+    let mut curl = machine.command_in_network("curl");
+    curl.args(["-sfk", "-m", "1", &format!("https://{API_SERVICE_IP}/readyz")]);
     curl.stdin(Stdio::null())
         .stdout(Stdio::null())
         .stderr(Stdio::null())
@@ -100,7 +97,6 @@ fn reaches(machine: &Machine) -> bool {
         .is_ok_and(|end| end.success())
 }
 
-/// Whether the output of `kubectl get nodes` lists the node as ready.
 fn is_ready(list: &str, name: &str) -> bool {
     list.lines().any(|line| {
         let mut words = line.split_whitespace();

@@ -4,7 +4,7 @@ use std::process::Stdio;
 
 use holdfast_testkit::step;
 
-use super::{load, place, ready};
+use super::{import_image, place, ready};
 use crate::k8s::image::Image;
 
 const MANIFEST: &str = include_str!("../machine/cassandra.yaml");
@@ -23,7 +23,7 @@ pub struct Store {
 impl Store {
     /// Starts Cassandra and waits until it is ready. Returns the environment setting with its contact point.
     pub fn up(&self) -> anyhow::Result<String> {
-        load(&Image::Cassandra.make()?)?;
+        import_image(&Image::Cassandra.build()?)?;
         let in_namespace = |arguments: &[&str]| {
             let mut kubectl = ready::kubectl(&["--namespace", &self.namespace]);
             kubectl.args(arguments).stdout(Stdio::null());

@@ -11,9 +11,8 @@ use tar::{Builder, EntryType, Header};
 use super::elf::Architecture;
 
 /// The id of the unprivileged user that programs in the images run as.
-pub const USER: u64 = 65532;
+pub const USER_ID: u64 = 65532;
 
-/// One entry of the layer.
 #[derive(Debug, Clone)]
 pub struct Entry {
     path: String,
@@ -35,17 +34,14 @@ impl Entry {
         Self { path: path.into(), mode: 0o755, owner: 0, content: Content::Folder }
     }
 
-    /// A directory that [`USER`] owns.
-    pub fn data(path: &str) -> Self {
-        Self { owner: USER, ..Self::folder(path) }
+    pub fn user_folder(path: &str) -> Self {
+        Self { owner: USER_ID, ..Self::folder(path) }
     }
 
-    /// A file with this text.
     pub fn text(path: &str, text: impl Into<Vec<u8>>) -> Self {
         Self { mode: 0o644, content: Content::Text(text.into()), ..Self::folder(path) }
     }
 
-    /// A copy of a file.
     pub fn file(path: &str, from: &Path) -> Self {
         Self { mode: 0o644, content: Content::File(from.into()), ..Self::folder(path) }
     }
@@ -68,18 +64,17 @@ impl Entry {
 
 /// The entries that every image needs: `/tmp`, the users and groups, and `nsswitch.conf`.
 pub fn base_entries() -> Vec<Entry> {
-    let user = format!("root:x:0:0:root:/:\nholdfast:x:{USER}:{USER}::/:\n");
+    let user = format!("root:x:0:0:root:/:\nholdfast:x:{USER_ID}:{USER_ID}::/:\n");
     vec![
         Entry { mode: 0o1777, ..Entry::folder("tmp") },
         Entry::text("etc/passwd", user),
-        Entry::text("etc/group", format!("root:x:0:\nholdfast:x:{USER}:\n")),
+        Entry::text("etc/group", format!("root:x:0:\nholdfast:x:{USER_ID}:\n")),
         Entry::text("etc/nsswitch.conf", "hosts: files dns\n"),
     ]
 }
 
 #[derive(Debug)]
 pub struct Archive {
-    /// The image's name and tag.
     pub name: String,
     /// The entries of the image's single layer. Parent directories are added automatically.
     pub entries: Vec<Entry>,
@@ -93,10 +88,9 @@ impl Archive {
         self.write_for(Architecture::HOST, file)
     }
 
-    /// Like [`Self::write`], for a given architecture.
     pub fn write_for(&self, architecture: Architecture, file: &Path) -> anyhow::Result<String> {
         let layer = layer(&self.entries)?;
-        let layer_hash = hash(&layer);
+        let layer_hash = sha256_hex(&layer);
         // A fixed time keeps the image reproducible.
         let created = "1970-01-01T00:00:00Z";
         let about = json!({
@@ -108,7 +102,7 @@ impl Archive {
             "history": [{"created": created}],
         });
         let about = about.to_string().into_bytes();
-        let config = format!("{}.json", hash(&about));
+        let config = format!("{}.json", sha256_hex(&about));
         let layer_file = format!("{layer_hash}/layer.tar");
         let manifest =
             json!([{"Config": config, "RepoTags": [self.name], "Layers": [layer_file]}]).to_string();
@@ -121,7 +115,7 @@ impl Archive {
             append(&mut archive, &Entry::text(name, Vec::new()), bytes)?;
         }
         archive.finish()?;
-        Ok(format!("sha256:{}", hash(&about)))
+        Ok(format!("sha256:{}", sha256_hex(&about)))
     }
 }
 
@@ -133,8 +127,7 @@ pub fn unpack(entries: &[Entry], folder: &Path) -> anyhow::Result<()> {
     archive.unpack(folder).with_context(|| format!("cannot write into {}", folder.display()))
 }
 
-/// SHA-256 in hexadecimal.
-pub fn hash(bytes: &[u8]) -> String {
+pub fn sha256_hex(bytes: &[u8]) -> String {
     hex::encode(digest(&SHA256, bytes))
 }
 
@@ -192,7 +185,8 @@ mod tests {
 
     #[test]
     fn each_folder_appears_once_before_its_contents() {
-        let layer = layer(&[Entry::text("a/b/c", "x"), Entry::data("a/data"), Entry::folder("a/b")]).unwrap();
+        let layer =
+            layer(&[Entry::text("a/b/c", "x"), Entry::user_folder("a/data"), Entry::folder("a/b")]).unwrap();
         let mut archive = tar::Archive::new(layer.as_slice());
         let seen: Vec<_> = archive
             .entries()
@@ -206,6 +200,6 @@ mod tests {
         let path = |at: usize| seen[at].0.trim_end_matches('/').to_owned();
         assert_eq!([0, 1, 2, 3].map(path), ["a", "a/b", "a/b/c", "a/data"]);
         assert_eq!(seen.len(), 4);
-        assert_eq!((seen[3].1, seen[2].2), (USER, 0o644));
+        assert_eq!((seen[3].1, seen[2].2), (USER_ID, 0o644));
     }
 }

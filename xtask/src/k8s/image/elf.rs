@@ -9,22 +9,16 @@ const MAGIC: &[u8] = b"\x7fELF\x02\x01";
 /// The type of the program header that names a dynamic loader.
 const PT_INTERP: u32 = 3;
 
-/// A processor architecture that Holdfast is released for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Architecture {
-    /// x86-64.
     Amd64,
-    /// 64-bit ARM.
     Arm64,
 }
 
 impl Architecture {
-    /// All supported architectures.
     pub const ALL: [Self; 2] = [Self::Amd64, Self::Arm64];
-    /// The architecture of this machine.
     pub const HOST: Self = if cfg!(target_arch = "aarch64") { Self::Arm64 } else { Self::Amd64 };
 
-    /// Its name in container images and release files.
     pub fn name(self) -> &'static str {
         match self {
             Self::Amd64 => "amd64",
@@ -32,8 +26,7 @@ impl Architecture {
         }
     }
 
-    /// Its Rust target.
-    pub fn target(self) -> &'static str {
+    pub fn rust_target(self) -> &'static str {
         match self {
             Self::Amd64 => "x86_64-unknown-linux-gnu",
             Self::Arm64 => "aarch64-unknown-linux-gnu",
@@ -45,12 +38,10 @@ impl Architecture {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Elf {
     pub architecture: Architecture,
-    /// Whether it runs without shared libraries.
     pub is_static: bool,
 }
 
 impl Elf {
-    /// Reads the headers of `binary`.
     pub fn read(binary: &Path) -> anyhow::Result<Self> {
         let bytes = std::fs::read(binary).with_context(|| format!("cannot read {}", binary.display()))?;
         Self::parse(&bytes)

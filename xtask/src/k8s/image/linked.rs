@@ -9,13 +9,12 @@ use anyhow::{Context as _, ensure};
 
 use super::archive::Entry;
 
-/// The shared libraries of all the programs.
 pub fn libraries(programs: &[PathBuf]) -> anyhow::Result<BTreeSet<PathBuf>> {
     let mut found = BTreeSet::new();
     for program in programs {
         let output = Command::new("ldd").arg(program).output().context("ldd cannot be run")?;
         ensure!(output.status.success(), "{} cannot be read by ldd", program.display());
-        found.extend(paths(&String::from_utf8_lossy(&output.stdout)));
+        found.extend(parse_ldd(&String::from_utf8_lossy(&output.stdout)));
     }
     Ok(found)
 }
@@ -28,8 +27,7 @@ pub fn entries(libraries: &BTreeSet<PathBuf>) -> Vec<Entry> {
     libraries.iter().chain(&cache).map(entry).collect()
 }
 
-/// The paths in the output of `ldd`.
-fn paths(output: &str) -> Vec<PathBuf> {
+fn parse_ldd(output: &str) -> Vec<PathBuf> {
     let path = |line: &str| line.split_whitespace().find(|word| word.starts_with('/')).map(PathBuf::from);
     output.lines().filter_map(path).collect()
 }
@@ -43,7 +41,7 @@ mod tests {
         let output = "\tlinux-vdso.so.1 (0x00007ffd)\n\tlibz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x00007f)\n\t\
                     /lib64/ld-linux-x86-64.so.2 (0x00007f)\n";
         assert_eq!(
-            paths(output),
+            parse_ldd(output),
             ["/lib/x86_64-linux-gnu/libz.so.1", "/lib64/ld-linux-x86-64.so.2"].map(PathBuf::from)
         );
     }

@@ -33,25 +33,24 @@ impl Default for Image {
 
 impl Image {
     /// Builds the image, and returns the path of its archive.
-    pub fn make(&self) -> anyhow::Result<PathBuf> {
+    pub fn build(&self) -> anyhow::Result<PathBuf> {
         match self {
-            Self::Holdfast(args) => program::make(args),
-            Self::Cassandra => cassandra::make(),
+            Self::Holdfast(args) => program::build_image(args),
+            Self::Cassandra => cassandra::ensure_image(),
         }
     }
 }
 
-/// The default path of an image's archive.
-fn place(name: &str) -> anyhow::Result<PathBuf> {
-    Ok(std::path::absolute(step::target().join("images").join(format!("{name}.tar")))?)
+fn default_archive_path(name: &str) -> anyhow::Result<PathBuf> {
+    Ok(std::path::absolute(step::target_dir().join("images").join(format!("{name}.tar")))?)
 }
 
 /// Writes the `pause` and `coredns` images, which every cluster needs, from the programs in `tools`.
-pub fn basics(tools: &Path, folder: &Path) -> anyhow::Result<()> {
+pub fn write_base_images(tools: &Path, folder: &Path) -> anyhow::Result<()> {
     for name in ["pause", "coredns"] {
         let mut entries = archive::base_entries();
         entries.push(Entry::program(name, &tools.join(name)));
-        let config = json!({"Entrypoint": [format!("/{name}")], "User": archive::USER.to_string()});
+        let config = json!({"Entrypoint": [format!("/{name}")], "User": archive::USER_ID.to_string()});
         Archive { name: format!("localhost/{name}:1"), entries, config }
             .write(&folder.join(format!("{name}.tar")))?;
     }

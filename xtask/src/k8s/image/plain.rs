@@ -8,28 +8,27 @@ use holdfast_testkit::step;
 
 use super::archive::Entry;
 use super::linked;
-use super::program::PROGRAM;
-use crate::cluster::Program;
+use super::program::BINARY_PATH;
+use crate::cluster::BinaryChoice;
 
 /// Builds a debug binary and strips it. The debug information is ten times as large as the rest of the
 /// binary.
-pub fn binary(next: bool) -> anyhow::Result<PathBuf> {
-    let built = if next { Program::DEBUG.next()? } else { Program::DEBUG.get()? };
+pub fn build_stripped(next: bool) -> anyhow::Result<PathBuf> {
+    let built = if next { BinaryChoice::DEBUG.next()? } else { BinaryChoice::DEBUG.path()? };
     strip(&built, next)
 }
 
 /// Writes a copy of `built` without symbols, and returns the copy's path.
 pub fn strip(built: &Path, next: bool) -> anyhow::Result<PathBuf> {
     let name = if next { "images/holdfast-next" } else { "images/holdfast" };
-    let small = std::path::absolute(step::target().join(name))?;
+    let small = std::path::absolute(step::target_dir().join(name))?;
     std::fs::create_dir_all(small.parent().unwrap_or(&small))?;
     step::run("strip the binary", Command::new("strip").arg("-o").arg(&small).arg(built))?;
     Ok(small)
 }
 
-/// Image entries for the binary and its shared libraries.
 pub fn entries(binary: &Path) -> anyhow::Result<Vec<Entry>> {
     let mut entries = linked::entries(&linked::libraries(&[binary.to_owned()])?);
-    entries.push(Entry::program(PROGRAM, binary));
+    entries.push(Entry::program(BINARY_PATH, binary));
     Ok(entries)
 }

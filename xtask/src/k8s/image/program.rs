@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::archive::{self, Archive, Entry};
 use super::elf::{Architecture, Elf};
-use super::{place, plain, sbom};
+use super::{default_archive_path, plain, sbom};
 
 /// Options for building Holdfast's image.
 #[derive(Debug, Clone, Default, clap::Args)]
@@ -36,16 +36,16 @@ pub struct Args {
 
 impl Args {
     /// The options for two images: the current release, and the build that simulates a later release.
-    pub fn both(debug: bool) -> [Self; 2] {
+    pub fn current_and_next(debug: bool) -> [Self; 2] {
         [false, true].map(|next| Self { debug, next, ..Self::default() })
     }
 
     /// The options for an image of an existing binary. The image is called `name` and is written to `out`.
-    pub fn of_binary(binary: &Path, name: String, out: &Path) -> Self {
+    pub fn from_binary(binary: &Path, name: String, out: &Path) -> Self {
         Self { binary: Some(binary.into()), name: Some(name), out: Some(out.into()), ..Self::default() }
     }
 
-    /// Like [`Self::both`], but uses existing binaries.
+    /// Like [`Self::current_and_next`], but uses existing binaries.
     pub fn prebuilt(this: &Path, next: &Path) -> [Self; 2] {
         let image =
             |(binary, next): (&Path, bool)| Self { binary: Some(binary.into()), next, ..Self::default() };
@@ -53,14 +53,13 @@ impl Args {
     }
 }
 
-/// The binary's path in the image.
-pub const PROGRAM: &str = "usr/bin/holdfast";
+pub const BINARY_PATH: &str = "usr/bin/holdfast";
 
 /// The path of the root certificates in the image. Every outbound TLS connection needs these certificates.
-const AUTHORITIES: &str = "/etc/ssl/certs/ca-certificates.crt";
+const CA_BUNDLE_PATH: &str = "/etc/ssl/certs/ca-certificates.crt";
 /// The paths of the root certificate bundle on Debian, Red Hat, SUSE and Alpine.
-const BUNDLES: [&str; 4] =
-    [AUTHORITIES, "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"];
+const HOST_CA_BUNDLES: [&str; 4] =
+    [CA_BUNDLE_PATH, "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"];
 
 /// Returns the binary for the image. Without `--binary`, the binary is built first. Tests also run this
 /// binary on the host.
@@ -78,7 +77,7 @@ pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
         return plain::strip(given, args.next);
     }
     match (args.debug, args.next) {
-        (true, next) => plain::binary(next),
+        (true, next) => plain::build_stripped(next),
         (false, false) => build("release", &[], &[]),
         (false, true) => {
             let built = build("release", &["--features", "next"], &[])?;
@@ -91,28 +90,35 @@ pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
 }
 
 /// Builds the binary and the image.
-pub fn make(args: &Args) -> anyhow::Result<PathBuf> {
-    let bundle = root_certificates(&BUNDLES.map(Path::new))?;
+pub fn build_image(args: &Args) -> anyhow::Result<PathBuf> {
+    let bundle = root_certificates(&HOST_CA_BUNDLES.map(Path::new))?;
     let binary = binary(args)?;
     let Elf { architecture, is_static } = Elf::read(&binary)?;
-    let target =
-        if architecture == Architecture::HOST { target()? } else { architecture.target().to_owned() };
-    let bill = serde_json::to_vec_pretty(&sbom::of(&metadata(&target)?, &lock()?)?)?;
+    let target = if architecture == Architecture::HOST {
+        host_target()?
+    } else {
+        architecture.rust_target().to_owned()
+    };
+    let bill = serde_json::to_vec_pretty(&sbom::build(&metadata(&target)?, &lock()?)?)?;
     let mut entries = archive::base_entries();
-    entries.extend(if is_static { vec![Entry::program(PROGRAM, &binary)] } else { plain::entries(&binary)? });
+    entries.extend(if is_static {
+        vec![Entry::program(BINARY_PATH, &binary)]
+    } else {
+        plain::entries(&binary)?
+    });
     entries.extend([
         Entry::text("usr/share/holdfast/sbom.cdx.json", bill.clone()),
-        Entry::file("usr/share/holdfast/LICENSE", &step::root().join("LICENSE")),
-        Entry::data("var/lib/holdfast"),
-        Entry::data("var/lib/holdfast-decisions"),
-        Entry::file(AUTHORITIES.trim_start_matches('/'), bundle),
+        Entry::file("usr/share/holdfast/LICENSE", &step::repo_root().join("LICENSE")),
+        Entry::user_folder("var/lib/holdfast"),
+        Entry::user_folder("var/lib/holdfast-decisions"),
+        Entry::file(CA_BUNDLE_PATH.trim_start_matches('/'), bundle),
     ]);
     if let Some(folder) = &args.folder {
         archive::unpack(&entries, folder)?;
         return Ok(folder.clone());
     }
     let (file, tag) = if args.next { ("holdfast-next", "next") } else { ("holdfast", "dev") };
-    let out = args.out.clone().map_or_else(|| place(file), Ok)?;
+    let out = args.out.clone().map_or_else(|| default_archive_path(file), Ok)?;
     let name = args.name.clone().unwrap_or_else(|| format!("localhost/holdfast:{tag}"));
     let digest = Archive { name: name.clone(), entries, config: config() }.write_for(architecture, &out)?;
     std::fs::write(out.with_extension("cdx.json"), bill)?;
@@ -133,7 +139,7 @@ fn root_certificates<'a>(candidates: &[&'a Path]) -> anyhow::Result<&'a Path> {
 /// The container configuration, which must match the `Dockerfile`.
 fn config() -> Value {
     json!({
-        "User": archive::USER.to_string(),
+        "User": archive::USER_ID.to_string(),
         "WorkingDir": "/var/lib/holdfast",
         "Entrypoint": ["/usr/bin/holdfast"],
         "Cmd": ["serve"],
@@ -149,7 +155,6 @@ fn config() -> Value {
     })
 }
 
-/// Runs a command and returns its standard output.
 pub fn stdout_of(command: &mut Command) -> anyhow::Result<String> {
     let output =
         command.stderr(Stdio::inherit()).output().with_context(|| format!("cannot run {command:?}"))?;
@@ -157,8 +162,7 @@ pub fn stdout_of(command: &mut Command) -> anyhow::Result<String> {
     Ok(String::from_utf8(output.stdout)?)
 }
 
-/// The host's target triple.
-fn target() -> anyhow::Result<String> {
+fn host_target() -> anyhow::Result<String> {
     let about = stdout_of(Command::new("rustc").arg("-vV"))?;
     let host = about.lines().find_map(|line| line.strip_prefix("host: "));
     Ok(host.context("rustc did not print its host target")?.to_owned())
@@ -167,22 +171,22 @@ fn target() -> anyhow::Result<String> {
 /// Builds the binary. The target is passed explicitly, so that Cargo does not apply the compiler flags to
 /// build scripts and procedural macros.
 pub fn build(profile: &str, features: &[&str], extra_flags: &[String]) -> anyhow::Result<PathBuf> {
-    let target = target()?;
+    let target = host_target()?;
     let mut cargo = step::cargo(&["build", "--locked", "--bin", "holdfast", "--target", &target]);
     cargo.args(["--profile", profile]).args(features);
-    cargo.env("CARGO_ENCODED_RUSTFLAGS", [&flags()?, extra_flags].concat().join("\u{1f}"));
+    cargo.env("CARGO_ENCODED_RUSTFLAGS", [&compiler_flags()?, extra_flags].concat().join("\u{1f}"));
     step::run("build holdfast for its image", &mut cargo)?;
-    Ok(std::path::absolute(step::target().join(target).join(profile).join("holdfast"))?)
+    Ok(std::path::absolute(step::target_dir().join(target).join(profile).join("holdfast"))?)
 }
 
 /// Compiler flags that link statically and remove the host's paths from the binary.
-fn flags() -> anyhow::Result<Vec<String>> {
+fn compiler_flags() -> anyhow::Result<Vec<String>> {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home.or_else(|| Some(PathBuf::from(std::env::var_os("HOME")?).join(".cargo")));
     let sysroot = stdout_of(Command::new("rustc").args(["--print", "sysroot"]))?;
     let mut flags = vec!["-Ctarget-feature=+crt-static".to_owned()];
     let places =
-        [(Some(step::root()), "/holdfast"), (home, "/cargo"), (Some(sysroot.trim().into()), "/rust")];
+        [(Some(step::repo_root()), "/holdfast"), (home, "/cargo"), (Some(sysroot.trim().into()), "/rust")];
     for (from, to) in places {
         flags.extend(from.map(|from| format!("--remap-path-prefix={}={to}", from.display())));
     }
@@ -195,7 +199,7 @@ fn metadata(target: &str) -> anyhow::Result<Value> {
 }
 
 fn lock() -> anyhow::Result<String> {
-    std::fs::read_to_string(step::root().join("Cargo.lock")).context("cannot read Cargo.lock")
+    std::fs::read_to_string(step::repo_root().join("Cargo.lock")).context("cannot read Cargo.lock")
 }
 
 #[cfg(test)]
@@ -204,8 +208,8 @@ mod tests {
 
     #[test]
     fn an_image_requires_root_certificates() {
-        let missing = step::root().join("missing.pem");
-        let no_pem = step::root().join("LICENSE");
+        let missing = step::repo_root().join("missing.pem");
+        let no_pem = step::repo_root().join("LICENSE");
         let error = root_certificates(&[&missing, &no_pem]).unwrap_err();
         assert!(error.to_string().contains("install ca-certificates"), "{error}");
     }

@@ -7,18 +7,20 @@ use anyhow::Context as _;
 use serde_json::{Value, json};
 
 /// Builds the SBOM from the output of `cargo metadata` and the checksums in `Cargo.lock`.
-pub fn of(metadata: &Value, lock: &str) -> anyhow::Result<Value> {
+pub fn build(metadata: &Value, lock: &str) -> anyhow::Result<Value> {
     let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
     let packages: BTreeMap<String, Value> =
         list(&metadata["packages"]).into_iter().map(|package| (text(&package["id"]), package)).collect();
-    let nodes: BTreeMap<String, BTreeSet<String>> =
-        list(&metadata["resolve"]["nodes"]).iter().map(|node| (text(&node["id"]), linked(node))).collect();
+    let nodes: BTreeMap<String, BTreeSet<String>> = list(&metadata["resolve"]["nodes"])
+        .iter()
+        .map(|node| (text(&node["id"]), linked_dependencies(node)))
+        .collect();
     let root = packages
         .iter()
         .find(|(_, package)| package["name"] == "holdfast")
         .context("the package holdfast is not in Cargo's metadata")?
         .0;
-    let hashes = hashes(lock);
+    let hashes = crate_checksums(lock);
     let inside = reached(root, &nodes);
     let component = |id: &String| component(&packages[id], &hashes);
     let edges = inside.iter().map(|id| {
@@ -42,7 +44,7 @@ fn text(value: &Value) -> String {
 }
 
 /// A crate's normal dependencies, without its build and dev dependencies.
-fn linked(node: &Value) -> BTreeSet<String> {
+fn linked_dependencies(node: &Value) -> BTreeSet<String> {
     let is_linked = |dependency: &&Value| {
         dependency["dep_kinds"]
             .as_array()
@@ -93,7 +95,7 @@ fn component(package: &Value, hashes: &BTreeMap<(String, String), String>) -> Va
 }
 
 /// The hash of each crate that came from a registry.
-fn hashes(lock: &str) -> BTreeMap<(String, String), String> {
+fn crate_checksums(lock: &str) -> BTreeMap<(String, String), String> {
     let value = |package: &str, key: &str| {
         let line =
             package.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(" = \"")?.strip_suffix('"'));
@@ -126,7 +128,7 @@ mod tests {
             ]},
         });
         let lock = "version = 4\n\n[[package]]\nname = \"a\"\nversion = \"1.0.0\"\nchecksum = \"abc\"\n";
-        let bill = of(&metadata, lock).unwrap();
+        let bill = build(&metadata, lock).unwrap();
         let names: Vec<_> =
             bill["components"].as_array().unwrap().iter().map(|part| part["name"].clone()).collect();
         assert_eq!(names, ["a", "b"]);

@@ -18,35 +18,34 @@ use crate::drill::observe::window::Span;
 use crate::k8s::{cluster, tools};
 
 /// The monitoring runbook. Its second YAML example is the configuration under test.
-const GUIDE: &str = include_str!("../../../../docs/runbook/monitoring.md");
+const MONITORING_RUNBOOK: &str = include_str!("../../../../docs/runbook/monitoring.md");
 /// Prometheus's address. Prometheus runs in the network namespace of the simulated machine `outside`, which
 /// is in the cluster's network but is not a Kubernetes node.
-const ADDRESS: &str = "127.0.0.1:9090";
-/// How long Prometheus may take to scrape every pod once.
+const PROMETHEUS_ADDRESS: &str = "127.0.0.1:9090";
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(90);
 /// The rule evaluation interval. Prometheus could miss a test step that is shorter than this interval.
 pub const EVALUATION_INTERVAL: Duration = Duration::from_secs(5);
 /// An alert that always fires. Its presence proves that alerting works.
-const WATCHDOG: &str = "HoldfastWatchdog";
+const WATCHDOG_ALERT: &str = "HoldfastWatchdog";
 /// The alert for repeated Raft elections, and its threshold. The alert counts all elections in the last 15
 /// minutes, including those of earlier steps.
-const ELECTIONS: (&str, f64) = ("HoldfastElectionsRepeat", 4.0);
+const ELECTIONS_ALERT: (&str, f64) = ("HoldfastElectionsRepeat", 4.0);
 /// The alert for slow failovers. After the first slow failover, this alert may fire in any step. The test has
 /// so few failovers that a single slow failover exceeds the error budget.
-const SLOW_FAILOVERS: &str = "HoldfastTakeoversSlow";
+const SLOW_FAILOVERS_ALERT: &str = "HoldfastTakeoversSlow";
 /// The alert for failed sends. During `Step::HangStore`, this alert is allowed but not required. It fires if
 /// few sends succeeded earlier, for example when that step runs alone. Otherwise, the error ratio stays below
 /// the alert's threshold.
-const FAILED_SENDS: &str = "HoldfastSendsNotAcknowledged";
+const FAILED_SENDS_ALERT: &str = "HoldfastSendsNotAcknowledged";
 /// The alert for a missing backup. This alert is always allowed, because the test cluster is never backed up.
-const NO_BACKUP: &str = "HoldfastBackupMissing";
+const NO_BACKUP_ALERT: &str = "HoldfastBackupMissing";
 
 /// A running Prometheus, which is killed on drop.
-pub struct Watch(Child);
+pub struct AlertMonitor(Child);
 
 /// What Prometheus recorded during a step.
 #[derive(Debug, Clone)]
-pub struct Watched {
+pub struct Observations {
     /// The number of Raft elections, including unsuccessful elections.
     pub elections: f64,
     /// The number of slow failovers since the test began. A failover is slow if the new owner needs more than
@@ -56,7 +55,7 @@ pub struct Watched {
     pub wrong_alerts: Vec<String>,
 }
 
-impl Watch {
+impl AlertMonitor {
     /// Starts Prometheus and waits until it has scraped `pods` pods. Returns `None` if Prometheus has not
     /// been built and cannot be downloaded.
     pub fn start(folder: &Path, pods: usize) -> anyhow::Result<Option<Self>> {
@@ -72,13 +71,13 @@ impl Watch {
             std::fs::remove_dir_all(&data)
                 .context("cannot remove the data of the previous Prometheus run")?;
         }
-        std::fs::write(&config, settings(GUIDE)?)?;
+        std::fs::write(&config, prometheus_config(MONITORING_RUNBOOK)?)?;
         eprintln!("--- start Prometheus; its log is {}", log.display());
         let log = File::create(log)?;
         let mut run = cluster::command_in_network(&program)?;
         run.arg(format!("--config.file={}", config.display()));
         run.arg(format!("--storage.tsdb.path={}", data.display()));
-        run.arg(format!("--web.listen-address={ADDRESS}"));
+        run.arg(format!("--web.listen-address={PROMETHEUS_ADDRESS}"));
         let process = run.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log).spawn()?;
         let watch = Self(process);
         watch.wait_for_scrapes(pods)?;
@@ -100,7 +99,13 @@ impl Watch {
 
     fn run_query(&self, query: &str, at: Option<u64>) -> anyhow::Result<Value> {
         let mut curl = cluster::command_in_network(Path::new("curl"))?;
-        curl.args(["--silent", "--max-time", "10", "--get", &format!("http://{ADDRESS}/api/v1/query")]);
+        curl.args([
+            "--silent",
+            "--max-time",
+            "10",
+            "--get",
+            &format!("http://{PROMETHEUS_ADDRESS}/api/v1/query"),
+        ]);
         curl.args(["--data-urlencode", &format!("query={query}")]);
         curl.args(at.iter().flat_map(|at| ["--data-urlencode".to_owned(), format!("time={at}")]));
         let response = curl.output()?.stdout;
@@ -110,12 +115,12 @@ impl Watch {
     }
 
     /// Queries the elections, failovers and alerts of a step.
-    pub fn observe(&self, step: Step, span: Span) -> anyhow::Result<Watched> {
-        let term = self.term(span.to)?;
+    pub fn observe(&self, step: Step, span: Span) -> anyhow::Result<Observations> {
+        let term = self.highest_term(span.to)?;
         let slow_failovers = self.slow_failovers(span.to)?;
         // Term 1 is the initial election, which does not count.
-        let wrong_alerts = wrong(&self.fired(span)?, step, term - 1.0, slow_failovers);
-        Ok(Watched { elections: term - self.term(span.from)?, slow_failovers, wrong_alerts })
+        let wrong_alerts = wrong(&self.fired_alerts(span)?, step, term - 1.0, slow_failovers);
+        Ok(Observations { elections: term - self.highest_term(span.from)?, slow_failovers, wrong_alerts })
     }
 
     fn slow_failovers(&self, at: u64) -> anyhow::Result<f64> {
@@ -126,15 +131,14 @@ impl Watch {
         count.context("no node reports its failovers")
     }
 
-    /// The highest Raft term at a given time.
-    fn term(&self, at: u64) -> anyhow::Result<f64> {
+    fn highest_term(&self, at: u64) -> anyhow::Result<f64> {
         let found = self.run_query("max(holdfast_raft_term)", Some(at / 1_000_000))?;
         let term = found[0]["value"][1].as_str().and_then(|term| term.parse().ok());
         term.context("no node reports its Raft term")
     }
 
     /// The alerts that fired within `span`, except for the watchdog.
-    fn fired(&self, span: Span) -> anyhow::Result<BTreeSet<String>> {
+    fn fired_alerts(&self, span: Span) -> anyhow::Result<BTreeSet<String>> {
         let seconds = (span.to - span.from).div_ceil(1_000_000);
         let query =
             format!("group by (alertname) (max_over_time(ALERTS{{alertstate=\"firing\"}}[{seconds}s]))");
@@ -142,8 +146,8 @@ impl Watch {
         let name = |one: &Value| one["metric"]["alertname"].as_str().map(str::to_owned);
         let mut names: BTreeSet<_> = found.as_array().into_iter().flatten().filter_map(name).collect();
         ensure!(
-            names.remove(WATCHDOG),
-            "{WATCHDOG} is not firing, so the absence of other alerts proves nothing"
+            names.remove(WATCHDOG_ALERT),
+            "{WATCHDOG_ALERT} is not firing, so the absence of other alerts proves nothing"
         );
         Ok(names)
     }
@@ -152,18 +156,18 @@ impl Watch {
 /// Lists the expected alerts that did not fire, and the alerts that fired without a known cause. The known
 /// causes are the step itself, earlier elections and earlier failovers.
 fn wrong(fired: &BTreeSet<String>, step: Step, elections: f64, slow_failovers: f64) -> Vec<String> {
-    let due: BTreeSet<_> = step.alerts().iter().map(|name| (*name).to_owned()).collect();
+    let due: BTreeSet<_> = step.expected_alerts().iter().map(|name| (*name).to_owned()).collect();
     let missing = due.difference(fired).map(|name| format!("no {name}"));
     let is_wrong = |name: &&String| match name.as_str() {
-        NO_BACKUP => false,
-        FAILED_SENDS => step != Step::HangStore,
-        SLOW_FAILOVERS => slow_failovers < 1.0,
-        name => name != ELECTIONS.0 || elections < ELECTIONS.1,
+        NO_BACKUP_ALERT => false,
+        FAILED_SENDS_ALERT => step != Step::HangStore,
+        SLOW_FAILOVERS_ALERT => slow_failovers < 1.0,
+        name => name != ELECTIONS_ALERT.0 || elections < ELECTIONS_ALERT.1,
     };
     fired.difference(&due).filter(is_wrong).cloned().chain(missing).collect()
 }
 
-impl Drop for Watch {
+impl Drop for AlertMonitor {
     fn drop(&mut self) {
         // The process may already have exited.
         let _ = self.0.kill();
@@ -173,11 +177,11 @@ impl Drop for Watch {
 
 /// The runbook's configuration, with three changes: credentials for use outside a pod, the path of the rules,
 /// and a shorter scrape interval.
-fn settings(guide: &str) -> anyhow::Result<String> {
+fn prometheus_config(guide: &str) -> anyhow::Result<String> {
     let example = guide.split("```yaml\n").nth(2).and_then(|rest| rest.split("```").next());
     let example = example.context("the runbook must have a second YAML example")?;
     let account = cluster::place::folder().join("pki/admin-inside.json");
-    let rules = step::root().join("helm/holdfast/rules");
+    let rules = step::repo_root().join("helm/holdfast/rules");
     let changes = [
         ("role: pod", format!("role: pod, kubeconfig_file: {}", account.display())),
         ("/etc/prometheus/holdfast/*.yaml", format!("{}/*s.yaml", rules.display())),
@@ -206,22 +210,22 @@ mod tests {
         let stale = "HoldfastRevocationsStale";
         assert_eq!(wrong(&[stale], Step::HangStore, 0.0), ["no HoldfastStoreAway"]);
         assert!(wrong(&[store, stale], Step::HangStore, 0.0).is_empty());
-        assert!(wrong(&[store, stale, FAILED_SENDS], Step::HangStore, 0.0).is_empty());
-        assert_eq!(wrong(&[FAILED_SENDS], Step::Drain, 0.0), [FAILED_SENDS]);
+        assert!(wrong(&[store, stale, FAILED_SENDS_ALERT], Step::HangStore, 0.0).is_empty());
+        assert_eq!(wrong(&[FAILED_SENDS_ALERT], Step::Drain, 0.0), [FAILED_SENDS_ALERT]);
         assert_eq!(wrong(&[repeat], Step::Drain, 3.0), [repeat]);
         assert!(wrong(&[repeat], Step::Drain, 4.0).is_empty());
     }
 
     #[test]
     fn the_failover_alert_needs_a_slow_failover() {
-        let fired = BTreeSet::from([SLOW_FAILOVERS.to_owned()]);
-        assert_eq!(wrong(&fired, Step::Drain, 0.0, 0.0), [SLOW_FAILOVERS]);
+        let fired = BTreeSet::from([SLOW_FAILOVERS_ALERT.to_owned()]);
+        assert_eq!(wrong(&fired, Step::Drain, 0.0, 0.0), [SLOW_FAILOVERS_ALERT]);
         assert!(wrong(&fired, Step::Drain, 0.0, 1.0).is_empty());
     }
 
     #[test]
     fn the_runbook_contains_the_prometheus_configuration() {
-        let settings = settings(GUIDE).unwrap();
+        let settings = prometheus_config(MONITORING_RUNBOOK).unwrap();
         assert!(settings.contains("kubeconfig_file: /") && settings.contains("/rules/*s.yaml"), "{settings}");
     }
 }

@@ -6,34 +6,32 @@ use holdfast_drill_analysis::evaluate::Evaluator;
 use holdfast_drill_analysis::impact::{Fault, Group, Impact};
 use holdfast_drill_analysis::limits::Suite;
 
-use super::alerts::Watched;
+use super::alerts::Observations;
 use super::step::{NODES, Step};
 use crate::drill::observe::history::History;
 use crate::drill::observe::window::{Percentiles, Span};
-use crate::drill::report::chart::{self, Mark};
+use crate::drill::report::chart::{self, FaultBand};
 use crate::drill::report::figures::add_findings;
 use crate::report::{Bound, Report};
 
-/// A completed step.
 #[derive(Debug, Clone)]
-pub struct Done {
+pub struct CompletedStep {
     pub step: Step,
     /// From its start until full recovery.
     pub span: Span,
     /// What Prometheus recorded, if it was running.
-    pub watched: Option<Watched>,
+    pub observations: Option<Observations>,
 }
 
-impl Done {
+impl CompletedStep {
     fn name(&self) -> String {
         use clap::ValueEnum as _;
         self.step.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
     }
 
-    /// Adds the step's figures to the report.
     fn add_figures(&self, report: &mut Report, history: &History, is_optimized: bool) -> anyhow::Result<()> {
         let name = self.name();
-        let impact = Impact::of(Fault { window: self.span, ..Fault::default() }, history);
+        let impact = Impact::measure(Fault { window: self.span, ..Fault::default() }, history);
         let mut findings = Evaluator::new(Suite::Kubernetes).evaluate(&name, &[&impact])?;
         findings.retain(|finding| is_optimized || finding.unit != "ms");
         let has_pause_limits = findings.iter().any(|finding| finding.unit == "ms");
@@ -51,14 +49,14 @@ impl Done {
         }
         let failed = impact.failures(Group::All).count() as f64;
         report.figure(format!("{name}: failed requests, total"), failed, "");
-        if let Some(Watched { elections, wrong_alerts: wrong, .. }) = &self.watched {
+        if let Some(Observations { elections, wrong_alerts: wrong, .. }) = &self.observations {
             // Each node may hand over the leadership once. After a leader's failure, a split vote may add an
             // election.
             let each = if self.step.is_planned() { 1.0 } else { 2.0 };
-            let most = Bound::Most(each * NODES as f64);
+            let most = Bound::AtMost(each * NODES as f64);
             report.bounded(format!("{name}: elections"), *elections, "", most);
             let label = format!("{name}: unexpected or missing alerts: {}", wrong.join(", "));
-            report.bounded(label.trim_end_matches([':', ' ']), wrong.len() as f64, "", Bound::Most(0.0));
+            report.bounded(label.trim_end_matches([':', ' ']), wrong.len() as f64, "", Bound::AtMost(0.0));
         }
         Ok(())
     }
@@ -68,7 +66,7 @@ impl Done {
 /// build cannot meet them.
 pub fn add_steps(
     report: &mut Report,
-    done: &[Done],
+    done: &[CompletedStep],
     folder: &Path,
     is_optimized: bool,
 ) -> anyhow::Result<()> {
@@ -77,15 +75,15 @@ pub fn add_steps(
     for done in done {
         done.add_figures(report, &history, is_optimized)?;
     }
-    if let Some(last) = done.last().and_then(|done| done.watched.as_ref()) {
+    if let Some(last) = done.last().and_then(|done| done.observations.as_ref()) {
         report.headline(
             "failovers that took over a second to read all journals",
             last.slow_failovers,
             "times",
         );
     }
-    let marks: Vec<_> = done.iter().map(|done| Mark { span: done.span, label: done.name() }).collect();
-    chart::save(&folder.join("k8s.svg"), &history.messages, &marks)
+    let marks: Vec<_> = done.iter().map(|done| FaultBand { span: done.span, label: done.name() }).collect();
+    chart::save(&folder.join("k8s.svg"), &history.customer_messages, &marks)
 }
 
 #[cfg(test)]
@@ -98,7 +96,7 @@ mod tests {
     #[test]
     fn every_step_has_limits_and_a_planned_one_allows_no_failed_request() {
         for step in Step::value_variants() {
-            let done = Done { step: *step, span: Span::default(), watched: None };
+            let done = CompletedStep { step: *step, span: Span::default(), observations: None };
             let checks = checks(Suite::Kubernetes, &done.name()).unwrap();
             assert_eq!(checks.contains(&Check::NoFailure(Group::All)), step.is_planned(), "{step:?}");
         }

@@ -13,10 +13,10 @@ use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
 
 /// How long a machine stays unavailable. This time is long enough for Kubernetes to notice the outage.
-const OUTAGE: Duration = Duration::from_secs(20);
+const OUTAGE_TIME: Duration = Duration::from_secs(20);
 /// The minimum number of customers on the victim's edge before the outage. An outage of an unused edge would
 /// affect no client.
-const CUSTOMERS: usize = 10;
+const VICTIM_CUSTOMERS_MIN: usize = 10;
 
 type Act = fn(Node) -> anyhow::Result<()>;
 
@@ -29,15 +29,15 @@ struct Victim {
 
 impl Victim {
     fn choose() -> anyhow::Result<Self> {
-        let store: Vec<_> = pods::all("app=cassandra")?.into_iter().filter_map(|pod| pod.node).collect();
+        let store: Vec<_> = pods::matching("app=cassandra")?.into_iter().filter_map(|pod| pod.node).collect();
         let mut edges = pods::edges()?;
-        edges.sort_by_key(|edge| std::cmp::Reverse(edge.customers()));
+        edges.sort_by_key(|edge| std::cmp::Reverse(edge.public_connections()));
         let beside = pods::nodes()?.into_iter().filter_map(|node| Some((node.node?, node)));
         let each = beside.filter(|(machine, _)| !store.contains(machine)).map(|(machine, node)| {
             let edge = edges.iter().find(|edge| edge.node == Some(machine)).cloned();
             Self { machine, node, edge }
         });
-        let rank = |victim: &Self| victim.edge.as_ref().map(Pod::customers);
+        let rank = |victim: &Self| victim.edge.as_ref().map(Pod::public_connections);
         each.max_by_key(rank).context("expected a machine that runs a Holdfast node but no Cassandra")
     }
 
@@ -45,14 +45,15 @@ impl Victim {
     /// the other edges. Earlier steps may have left this edge without customers, because clients that have
     /// reconnected to another edge stay there.
     fn attract_customers(&self, play: &mut LoadProcess) -> anyhow::Result<()> {
-        let Some(edge) = self.edge.as_ref().filter(|edge| edge.customers() < CUSTOMERS) else {
+        let Some(edge) = self.edge.as_ref().filter(|edge| edge.public_connections() < VICTIM_CUSTOMERS_MIN)
+        else {
             return Ok(());
         };
         for other in pods::edges()?.iter().filter(|other| other.name != edge.name) {
             delete("pod", &other.name)?;
         }
-        pods::wait_for_customers(edge, CUSTOMERS, &mut || play.alive())?;
-        pods::settle(NODES, &mut || play.alive())
+        pods::wait_for_customers(edge, VICTIM_CUSTOMERS_MIN, &mut || play.ensure_running())?;
+        pods::wait_for_recovery(NODES, &mut || play.ensure_running())
     }
 }
 
@@ -63,15 +64,14 @@ pub fn outage(play: &mut LoadProcess, fail: Act, restore: Act) -> anyhow::Result
     eprintln!("--- machine {}, with {}{also}", victim.machine.0, victim.node.name);
     victim.attract_customers(play)?;
     fail(victim.machine)?;
-    let mut result = pods::left(victim.machine, &mut || play.alive());
-    result = result.and_then(|()| pods::taken_over(&victim.node, &mut || play.alive()));
-    result = result.and_then(|()| play.wait(OUTAGE));
+    let mut result = pods::wait_until_unrouted(victim.machine, &mut || play.ensure_running());
+    result = result.and_then(|()| pods::wait_for_takeover(&victim.node, &mut || play.ensure_running()));
+    result = result.and_then(|()| play.wait(OUTAGE_TIME));
     // Restore the machine even after an error, because the next steps need all machines.
     restore(victim.machine)?;
     result
 }
 
-/// Drains a machine, and uncordons it.
 pub fn drain() -> anyhow::Result<()> {
     let Victim { machine, node, .. } = Victim::choose()?;
     let name = machine.machine().0;

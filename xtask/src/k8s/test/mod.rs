@@ -23,21 +23,19 @@ use super::cluster;
 use super::image::{Image, program};
 use crate::drill::observe::window::Span;
 use crate::drill::play::LoadProcess;
-use crate::drill::scene::clock::unix;
+use crate::drill::scene::clock::unix_now;
 use crate::load::center;
 use crate::machine;
 use crate::report::{Bound, Report};
-use alerts::Watch;
-use impact::Done;
+use alerts::AlertMonitor;
+use impact::CompletedStep;
 use release::Release;
 use step::Step;
 
-/// The number of Kubernetes nodes.
 const MACHINES: u8 = 3;
 /// The maximum time from `helm install` to the first conversation through the Service, in seconds.
-const FIRST_CHAT: f64 = 120.0;
-/// How long clients are observed after a step.
-const AFTER: Duration = Duration::from_secs(3);
+const FIRST_CHAT_SECS_MAX: f64 = 120.0;
+const OBSERVE_AFTER_STEP: Duration = Duration::from_secs(3);
 
 /// Install the chart, and inject faults into pods and machines under load.
 #[derive(Debug, clap::Args)]
@@ -105,7 +103,7 @@ impl Args {
     fn images(&self) -> anyhow::Result<(program::Args, Option<program::Args>)> {
         let upgrades = self.steps().contains(&Step::Upgrade);
         let [this, next] = match (&self.binary, &self.later) {
-            (None, _) => program::Args::both(self.debug),
+            (None, _) => program::Args::current_and_next(self.debug),
             (Some(binary), later) => {
                 ensure!(later.is_some() || !upgrades, "with --binary, the step `upgrade` requires --later");
                 program::Args::prebuilt(binary, later.as_ref().unwrap_or(binary))
@@ -122,14 +120,14 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     if !args.keep && !was_running {
         cluster::down()?;
     }
-    if result?.is_missed() {
+    if result?.has_missed_bound() {
         std::process::exit(1);
     }
     Ok(())
 }
 
 fn folder() -> anyhow::Result<PathBuf> {
-    let folder = std::path::absolute(holdfast_testkit::step::target().join("k8s"))?;
+    let folder = std::path::absolute(holdfast_testkit::step::target_dir().join("k8s"))?;
     std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
     Ok(folder)
 }
@@ -138,16 +136,16 @@ fn test(args: &Args) -> anyhow::Result<Report> {
     let (this, next) = args.images()?;
     // Build the later release first. Cargo writes both binaries to the same path, and the tests need the
     // current release's binary to remain there.
-    let images = next.into_iter().chain([this.clone()]).map(|release| Image::Holdfast(release).make());
+    let images = next.into_iter().chain([this.clone()]).map(|release| Image::Holdfast(release).build());
     let images = images.collect::<anyhow::Result<Vec<_>>>()?;
     let binary = program::binary(&this)?;
     let folder = folder()?;
     let mut report = Report::new("k8s");
     machine::note_load(&mut report)?;
     cluster::up(MACHINES)?;
-    release::remove()?;
+    release::remove_namespace()?;
     for image in images {
-        cluster::load(&image)?;
+        cluster::import_image(&image)?;
     }
     if args.trial {
         trial::test(args, &binary, &folder, &mut report)?;
@@ -155,25 +153,30 @@ fn test(args: &Args) -> anyhow::Result<Report> {
         return Ok(report);
     }
     let agents = args.sessions.div_ceil(10);
-    let release = Release::prepare(&binary, &folder, (args.helm, (args.sessions, agents)))?;
+    let release = Release::prepare(&binary, &folder, args.helm, (args.sessions, agents))?;
     if args.sites {
-        sites::test(args, &release, (&binary, &folder, agents), &mut report)?;
+        sites::test(args, &release, &binary, &folder, agents, &mut report)?;
         report.finish(&folder, args.verbose)?;
         return Ok(report);
     }
     let began = now();
-    let took = release.install_as(release::NAME, &serde_json::json!({}))?;
+    let took = release.install_as(release::RELEASE_NAME, &serde_json::json!({}))?;
     report.figure("helm install", took.as_secs_f64(), "s");
-    chat(&binary, &folder)?;
+    run_chat(&binary, &folder)?;
     let first = began.elapsed().as_secs_f64();
-    report.bounded("from helm install to the first conversation", first, "s", Bound::Most(FIRST_CHAT));
+    report.bounded(
+        "from helm install to the first conversation",
+        first,
+        "s",
+        Bound::AtMost(FIRST_CHAT_SECS_MAX),
+    );
     // The nodes started simultaneously on empty volumes, and must have bootstrapped only one cluster.
-    release.is_one_cluster()?;
+    release.check_single_bootstrap()?;
     report.figure("helm test", release.test()?.as_secs_f64(), "s");
     let done = run_steps(args, &release, &binary, &folder, agents, &mut report)?;
     impact::add_steps(&mut report, &done, &folder, !args.debug)?;
     let checked = release.check_product(args.sessions);
-    record(&mut report, "search, reports, console, channel and erasure", checked.map(drop));
+    record_result(&mut report, "search, reports, console, channel and erasure", checked.map(drop));
     if !args.keep {
         release.uninstall()?;
     }
@@ -182,8 +185,8 @@ fn test(args: &Args) -> anyhow::Result<Report> {
 }
 
 /// Records a failure as a missed limit, so that the run goes on and keeps its other results.
-fn record(report: &mut Report, what: &str, result: anyhow::Result<()>) {
-    report.bounded(format!("{what}: failures"), f64::from(u8::from(result.is_err())), "", Bound::Most(0.0));
+fn record_result(report: &mut Report, what: &str, result: anyhow::Result<()>) {
+    report.bounded(format!("{what}: failures"), f64::from(u8::from(result.is_err())), "", Bound::AtMost(0.0));
     if let Err(error) = result {
         report.note(format!("{what} FAILED: {error:#}"));
     }
@@ -195,27 +198,26 @@ fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
     let mut load = cluster::command_in_network(binary)?;
     load.arg("load");
     for prefix in prefixes {
-        load.args(["--url", &release::address(&format!("{prefix}public"))?]);
-        load.args(["--staff-url", &release::address(&format!("{prefix}staff"))?]);
+        load.args(["--url", &release::service_url(&format!("{prefix}public"))?]);
+        load.args(["--staff-url", &release::service_url(&format!("{prefix}staff"))?]);
     }
-    load.args(["--agents-prefix", center::PREFIX]);
+    load.args(["--agents-prefix", center::AGENT_PREFIX]);
     load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
     Ok(load)
 }
 
 /// Ends the load run, whose verdict must be ok.
 fn end_load(play: LoadProcess, report: &mut Report) -> anyhow::Result<()> {
-    let (is_ok, verdict) = play.end()?;
+    let (is_ok, verdict) = play.finish()?;
     report.note(verdict);
-    report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), "", Bound::Least(1.0));
+    report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), "", Bound::AtLeast(1.0));
     Ok(())
 }
 
-/// Runs one complete conversation.
-fn chat(binary: &Path, folder: &Path) -> anyhow::Result<()> {
+fn run_chat(binary: &Path, folder: &Path) -> anyhow::Result<()> {
     let mut load = load_command(binary, &[String::new()])?;
     load.args(["--sessions", "1", "--conversations", "1", "--pace", "fast", "--agents-count", "1"]);
-    load.arg("--corpus").arg(holdfast_testkit::step::root().join("tests/it/crash/corpus.jsonl"));
+    load.arg("--corpus").arg(holdfast_testkit::step::repo_root().join("tests/it/crash/corpus.jsonl"));
     load.arg("--history").arg(folder.join("first.jsonl")).stdin(Stdio::null()).stdout(Stdio::null());
     holdfast_testkit::step::run("run the first conversation", &mut load).map(drop)
 }
@@ -228,32 +230,34 @@ fn run_steps(
     folder: &Path,
     agents: u32,
     report: &mut Report,
-) -> anyhow::Result<Vec<Done>> {
+) -> anyhow::Result<Vec<CompletedStep>> {
     let mut load = load_command(binary, &[String::new()])?;
     args.add_load(&mut load, agents);
     // A debug build is so slow that alerts fire without any fault. Alerts are therefore checked only with a
     // release build.
     let pods = pods::nodes()?.len() + pods::edges()?.len();
-    let watch = (!args.debug).then(|| Watch::start(folder, pods)).transpose()?.flatten();
-    let mut play = LoadProcess::of(load, Vec::new(), &folder.join("history.jsonl"))?;
+    let watch = (!args.debug).then(|| AlertMonitor::start(folder, pods)).transpose()?.flatten();
+    let mut play = LoadProcess::spawn(load, Vec::new(), &folder.join("history.jsonl"))?;
     play.wait(Duration::from_secs(10))?;
     let mut done = Vec::new();
     for step in args.steps() {
-        let from = unix();
+        let from = unix_now();
         if let Err(error) = step.run(release, &mut play) {
-            record(report, &format!("step {step:?}"), Err(error));
-            if pods::settle(step::NODES, &mut || play.alive()).is_ok() {
+            record_result(report, &format!("step {step:?}"), Err(error));
+            if pods::wait_for_recovery(step::NODES, &mut || play.ensure_running()).is_ok() {
                 continue;
             }
             report.note("the release has not recovered, so the remaining steps are skipped");
             break;
         }
         // Extend the step's window to cover requests in flight and the next evaluation of the alerts.
-        let lasted = Duration::from_micros(unix() - from);
-        play.wait(AFTER.max((alerts::EVALUATION_INTERVAL + AFTER).saturating_sub(lasted)))?;
-        let span = Span { from, to: unix() };
+        let lasted = Duration::from_micros(unix_now() - from);
+        play.wait(
+            OBSERVE_AFTER_STEP.max((alerts::EVALUATION_INTERVAL + OBSERVE_AFTER_STEP).saturating_sub(lasted)),
+        )?;
+        let span = Span { from, to: unix_now() };
         let watched = watch.as_ref().map(|watch| watch.observe(*step, span)).transpose()?;
-        done.push(Done { step: *step, span, watched });
+        done.push(CompletedStep { step: *step, span, observations: watched });
     }
     end_load(play, report)?;
     ensure!(!done.is_empty(), "no step succeeded");

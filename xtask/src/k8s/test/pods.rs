@@ -9,18 +9,17 @@ use holdfast_testkit::cluster::snapshot::Snapshot;
 use holdfast_testkit::wait::{Wait, now};
 use serde_json::Value;
 
-use super::release::{NAME, NAMESPACE};
+use super::release::{NAMESPACE, RELEASE_NAME};
 use crate::k8s::cluster::node::Node;
-use crate::k8s::cluster::ready::read;
+use crate::k8s::cluster::ready::api_get;
 
-/// The number of edges in the Helm release.
 const EDGES: usize = 2;
 /// The timeout for a full recovery. A restarted node needs about 30 seconds.
-pub const PATIENCE: Duration = Duration::from_secs(180);
+pub const RECOVERY_TIMEOUT: Duration = Duration::from_secs(180);
 /// The maximum time until a lost machine's pods are removed from all Services. Kubernetes needs 16 seconds to
 /// notice a lost machine in this cluster. This limit is less than 16 seconds, so the test passes only if
 /// Holdfast itself marks the pods as not ready (`cluster.pods`).
-const REMOVAL_LIMIT: Duration = Duration::from_secs(10);
+const ENDPOINT_REMOVAL_TIMEOUT: Duration = Duration::from_secs(10);
 /// Timeouts for a request to the Kubernetes API server, and for a scrape through that server's proxy.
 const API_TIMEOUT: Duration = Duration::from_secs(10);
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(2);
@@ -31,27 +30,23 @@ pub struct Pod {
     pub name: String,
     /// The machine that the pod is scheduled on, if any.
     pub node: Option<Node>,
-    /// The containerd id of the pod's container.
-    pub container: String,
+    pub container_id: String,
     is_ready: bool,
 }
 
-/// The pods that a label selects.
-pub fn all(selector: &str) -> anyhow::Result<Vec<Pod>> {
+pub fn matching(selector: &str) -> anyhow::Result<Vec<Pod>> {
     let path = format!("/api/v1/namespaces/{NAMESPACE}/pods");
-    let pods = read(&path, &[("labelSelector", selector)], API_TIMEOUT)?;
+    let pods = api_get(&path, &[("labelSelector", selector)], API_TIMEOUT)?;
     let list: Value = serde_json::from_str(&pods)?;
     Ok(list["items"].as_array().context("no list of pods")?.iter().map(Pod::of).collect())
 }
 
-/// The pods that run Holdfast nodes.
 pub fn nodes() -> anyhow::Result<Vec<Pod>> {
-    all(&format!("app.kubernetes.io/instance={NAME},app.kubernetes.io/component=node"))
+    matching(&format!("app.kubernetes.io/instance={RELEASE_NAME},app.kubernetes.io/component=node"))
 }
 
-/// The pods that run Holdfast edges.
 pub fn edges() -> anyhow::Result<Vec<Pod>> {
-    all(&format!("app.kubernetes.io/instance={NAME},app.kubernetes.io/component=edge"))
+    matching(&format!("app.kubernetes.io/instance={RELEASE_NAME},app.kubernetes.io/component=edge"))
 }
 
 impl Pod {
@@ -67,13 +62,12 @@ impl Pod {
                 .strip_prefix('n')
                 .and_then(|node| node.parse().ok())
                 .map(Node),
-            container: container.trim_start_matches("containerd://").to_owned(),
+            container_id: container.trim_start_matches("containerd://").to_owned(),
             is_ready: is_ready && pod["metadata"]["deletionTimestamp"].is_null(),
         }
     }
 
-    /// The number of connections to the pod's public listener.
-    pub fn customers(&self) -> usize {
+    pub fn public_connections(&self) -> usize {
         self.snapshot()
             .map_or(0, |snapshot| snapshot.sum("holdfast_connections", "\"public\"").max(0.0) as usize)
     }
@@ -82,15 +76,15 @@ impl Pod {
     pub fn snapshot(&self) -> anyhow::Result<Snapshot> {
         let path = format!("/api/v1/namespaces/{NAMESPACE}/pods/{}:7082/proxy/metrics", self.name);
         let page =
-            read(&path, &[], SCRAPE_TIMEOUT).with_context(|| format!("{} does not respond", self.name))?;
-        Ok(Snapshot::of(&page, self.is_ready))
+            api_get(&path, &[], SCRAPE_TIMEOUT).with_context(|| format!("{} does not respond", self.name))?;
+        Ok(Snapshot::from_metrics(&page, self.is_ready))
     }
 }
 
 /// Waits until `count` nodes and all edges are ready, and every shard has an owner.
-pub fn settle(count: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
+pub fn wait_for_recovery(count: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
     let what = format!("{count} nodes are ready and own every shard, and {EDGES} edges are ready");
-    until((&what, PATIENCE), alive, || {
+    until(&what, RECOVERY_TIMEOUT, alive, || {
         let nodes = nodes()?;
         are_ready(&nodes, count)?;
         are_ready(&edges()?, EDGES)?;
@@ -104,8 +98,8 @@ pub fn wait_until_ready(
     count: usize,
     alive: &mut dyn FnMut() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    until((&format!("{count} pods are ready, and every shard has an owner"), PATIENCE), alive, || {
-        are_ready(&all(selector)?, count)?;
+    until(&format!("{count} pods are ready, and every shard has an owner"), RECOVERY_TIMEOUT, alive, || {
+        are_ready(&matching(selector)?, count)?;
         owned(&nodes()?)
     })
 }
@@ -116,9 +110,11 @@ fn are_ready(pods: &[Pod], count: usize) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Waits until no Service routes to the machine.
-pub fn left(machine: Node, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
-    until(("no Service routes to the machine", REMOVAL_LIMIT), alive, || {
+pub fn wait_until_unrouted(
+    machine: Node,
+    alive: &mut dyn FnMut() -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
+    until("no Service routes to the machine", ENDPOINT_REMOVAL_TIMEOUT, alive, || {
         let ready_pod =
             nodes()?.into_iter().chain(edges()?).find(|pod| pod.is_ready && pod.node == Some(machine));
         ensure!(ready_pod.is_none(), "{} is still ready", ready_pod.map_or_else(String::new, |pod| pod.name));
@@ -132,29 +128,29 @@ pub fn wait_for_customers(
     least: usize,
     alive: &mut dyn FnMut() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    until((&format!("{least} customers are connected to {}", pod.name), PATIENCE), alive, || {
-        let customers = pod.customers();
+    until(&format!("{least} customers are connected to {}", pod.name), RECOVERY_TIMEOUT, alive, || {
+        let customers = pod.public_connections();
         ensure!(customers >= least, "only {customers} customers are connected");
         Ok(())
     })
 }
 
-/// Waits until the other nodes own every shard.
-pub fn taken_over(gone: &Pod, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
-    until(("the other nodes own every shard", PATIENCE), alive, || {
+pub fn wait_for_takeover(gone: &Pod, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
+    until("the other nodes own every shard", RECOVERY_TIMEOUT, alive, || {
         let others: Vec<_> = nodes()?.into_iter().filter(|pod| pod.name != gone.name).collect();
         owned(&others)
     })
 }
 
 pub fn owned(nodes: &[Pod]) -> anyhow::Result<()> {
-    let owned: usize = nodes.iter().filter_map(|pod| Some(pod.snapshot().ok()?.owned())).sum();
+    let owned: usize = nodes.iter().filter_map(|pod| Some(pod.snapshot().ok()?.owned_shards())).sum();
     ensure!(owned == SHARDS, "expected {SHARDS} owned shards, found {owned}");
     Ok(())
 }
 
 pub fn until(
-    (what, timeout): (&str, Duration),
+    what: &str,
+    timeout: Duration,
     alive: &mut dyn FnMut() -> anyhow::Result<()>,
     mut check: impl FnMut() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
@@ -187,7 +183,7 @@ mod tests {
             },
         });
         let read = Pod::of(&pod);
-        assert_eq!((read.node, read.container.as_str(), read.is_ready), (Some(Node(3)), "ab12", true));
+        assert_eq!((read.node, read.container_id.as_str(), read.is_ready), (Some(Node(3)), "ab12", true));
         pod["metadata"]["deletionTimestamp"] = json!("2026-01-01T00:00:00Z");
         assert!(!Pod::of(&pod).is_ready);
         assert_eq!(Pod::of(&json!({})).node, None);

@@ -12,16 +12,14 @@ use holdfast_testkit::step;
 use serde_json::json;
 
 use super::product;
-use crate::k8s::cluster::place::{OUTSIDE, kubeconfig};
+use crate::k8s::cluster::place::{OUTSIDE_MACHINE_IP, kubeconfig};
 use crate::k8s::cluster::ready::kubectl;
 use crate::k8s::cluster::{self, store::Store};
 use crate::load::center;
-use crate::test::drill::canaries;
+use crate::test::drill::canary_center;
 
 pub const NAMESPACE: &str = "chat";
-/// The Helm release's name.
-pub const NAME: &str = "holdfast";
-/// Helm's `--timeout`.
+pub const RELEASE_NAME: &str = "holdfast";
 const HELM_TIMEOUT: &str = "5m";
 /// The secret with which edges authenticate to nodes. The secret must have at least 32 characters.
 const EDGE_SECRET: &str = "a-public-secret-for-the-edges-of-the-test";
@@ -31,14 +29,13 @@ const _: () = assert!(EDGE_SECRET.len() >= 32);
 const PROVIDER_PORT: u16 = 7090;
 /// The key of a taint that the test puts on every machine. The pods of Holdfast, DNS and Cassandra tolerate
 /// this taint.
-const TAINT: &str = "dedicated";
+const TAINT_KEY: &str = "dedicated";
 /// A user id like those that OpenShift assigns. The image has no such user.
-const USER: u32 = 1_000_680_000;
-/// The name of the PersistentVolumeClaim for the drill's reports.
-pub const REPORTS: &str = "drill-reports";
+const OPENSHIFT_USER_ID: u32 = 1_000_680_000;
+pub const REPORTS_VOLUME_CLAIM: &str = "drill-reports";
 /// The longest pause that the drill accepts, in milliseconds. The limit is generous because all machines of
 /// the test share a few cores.
-const DRILL_OBJECTIVE: u32 = 5_000;
+const DRILL_PAUSE_MS_MAX: u32 = 5_000;
 
 pub struct Release {
     folder: PathBuf,
@@ -53,7 +50,7 @@ impl Release {
     fn new(binary: &Path, folder: &Path, helm: u8, values: &serde_json::Value) -> anyhow::Result<Self> {
         let folder = folder.to_owned();
         let binary = binary.to_owned();
-        let release = Self { folder, helm: cluster::helm(helm), binary, preset: None };
+        let release = Self { folder, helm: cluster::helm_path(helm), binary, preset: None };
         ensure!(release.helm.is_file(), "unsupported Helm version {helm}: use 3 or 4");
         let strict = "pod-security.kubernetes.io/enforce=restricted";
         step::run("create the namespace", silent(&mut kubectl(&["create", "namespace", NAMESPACE])))?;
@@ -67,13 +64,13 @@ impl Release {
 
     /// Prepares an installation of `values-demo.yaml`, which needs only a namespace.
     pub fn trial(binary: &Path, folder: &Path, helm: u8, values: &serde_json::Value) -> anyhow::Result<Self> {
-        let preset = Some(step::root().join("helm/holdfast/values-demo.yaml"));
+        let preset = Some(step::repo_root().join("helm/holdfast/values-demo.yaml"));
         Ok(Self { preset, ..Self::new(binary, folder, helm, values)? })
     }
 
     /// Creates what an installation needs: the namespace, Cassandra, the Secrets and the values. `people`
     /// holds the number of sessions and the number of agents.
-    pub fn prepare(binary: &Path, folder: &Path, (helm, people): (u8, (u32, u32))) -> anyhow::Result<Self> {
+    pub fn prepare(binary: &Path, folder: &Path, helm: u8, people: (u32, u32)) -> anyhow::Result<Self> {
         let release = Self::new(binary, folder, helm, &values())?;
         Store { nodes: "1".to_owned(), namespace: NAMESPACE.to_owned() }.up()?;
         taint()?;
@@ -88,7 +85,7 @@ impl Release {
 
     fn claim_for_reports(&self) -> anyhow::Result<()> {
         let claim = json!({
-            "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": REPORTS},
+            "apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": REPORTS_VOLUME_CLAIM},
             "spec": {
                 "accessModes": ["ReadWriteOnce"], "storageClassName": "network",
                 "resources": {"requests": {"storage": "1Gi"}},
@@ -107,19 +104,19 @@ impl Release {
         let (product_key, hash) = key::generate(binary)?;
         std::fs::write(self.folder.join("product-key"), product_key)?;
         let center = std::fs::read_to_string(&file)?
-            + &canaries(binary)?
+            + &canary_center(binary)?
             + &product::configuration(&hash, provider()?);
         let channel = self.folder.join("channel-secret");
         std::fs::write(&channel, product::CHANNEL_SECRET)?;
         secret("holdfast-secrets", &[(product::SECRET_NAME, &channel)])?;
         let key = self.folder.join("key");
         let password = self.folder.join("password");
-        std::fs::write(&key, key::write(binary, center, &file)?)?;
+        std::fs::write(&key, key::write_with_admin_key(binary, center, &file)?)?;
         std::fs::write(&password, center::PASSWORD)?;
         secret("holdfast-center", &[("center.toml", &file)])?;
         secret("holdfast-drill", &[("key", &key), ("password", &password)])?;
         let agents_file = self.folder.join("agents");
-        let each = |number| format!("{}{number} {}\n", center::PREFIX, center::PASSWORD);
+        let each = |number| format!("{}{number} {}\n", center::AGENT_PREFIX, center::PASSWORD);
         std::fs::write(&agents_file, (1..=agents).map(each).collect::<String>())?;
         secret("holdfast-agents", &[("agents", &agents_file)])?;
         let edge_secret = self.folder.join("edge");
@@ -127,7 +124,7 @@ impl Release {
         secret("holdfast-edge", &[("secret", &edge_secret)])?;
         // In a multi-site cluster, nodes verify peer certificates against the Service's short name, so
         // include that name too.
-        let peers = format!("{NAME}-peers");
+        let peers = format!("{RELEASE_NAME}-peers");
         self.certificate("peer", &[&format!("{peers}.{NAMESPACE}.svc.cluster.local"), &peers])?;
         self.certificate("edge-peer", &["edge"])
     }
@@ -139,15 +136,15 @@ impl Release {
     }
 
     /// Fails if the cluster was bootstrapped more than once on this store.
-    pub fn is_one_cluster(&self) -> anyhow::Result<()> {
-        self.has_first_generation("ops")
+    pub fn check_single_bootstrap(&self) -> anyhow::Result<()> {
+        self.check_first_generation("ops")
     }
 
     /// Fails if the nodes behind the Service `ops` report that the cluster was bootstrapped more than once.
-    pub fn has_first_generation(&self, ops: &str) -> anyhow::Result<()> {
+    pub fn check_first_generation(&self, ops: &str) -> anyhow::Result<()> {
         let mut command = cluster::command_in_network(&self.binary)?;
         command
-            .args(["cluster", "status", "--ops", &address(ops)?])
+            .args(["cluster", "status", "--ops", &service_url(ops)?])
             .arg("--key-file")
             .arg(self.folder.join("key"));
         let output = command.output()?;
@@ -162,7 +159,14 @@ impl Release {
     pub fn check_product(&self, conversations: u32) -> anyhow::Result<Duration> {
         // `/proc/PID/exe` refers to the running xtask binary even after a rebuild has replaced the file.
         let mut check = cluster::command_in_network(Path::new(&format!("/proc/{}/exe", std::process::id())))?;
-        check.args(["k8s", "check-product", "--public", &service("public")?, "--staff", &service("staff")?]);
+        check.args([
+            "k8s",
+            "check-product",
+            "--public",
+            &service_address("public")?,
+            "--staff",
+            &service_address("staff")?,
+        ]);
         check.args(["--provider", &provider()?.to_string(), "--conversations", &conversations.to_string()]);
         step::run("check the features", check.arg("--key-file").arg(self.folder.join("product-key")))
     }
@@ -175,9 +179,9 @@ impl Release {
     }
 
     /// A `helm install` or `helm upgrade` of the chart with the test's values.
-    fn deploy(&self, action: &str, name: &str) -> Command {
+    fn helm_command(&self, action: &str, name: &str) -> Command {
         let mut helm = self.helm(&[action, name, "--wait", "--timeout", HELM_TIMEOUT]);
-        helm.arg(step::root().join("helm/holdfast"));
+        helm.arg(step::repo_root().join("helm/holdfast"));
         for file in self.preset.iter().chain([&self.values()]) {
             helm.arg("--values").arg(file);
         }
@@ -188,48 +192,46 @@ impl Release {
     pub fn install_as(&self, name: &str, values: &serde_json::Value) -> anyhow::Result<Duration> {
         let file = self.folder.join(format!("values-{name}.json"));
         std::fs::write(&file, format!("{values:#}\n"))?;
-        let mut helm = self.deploy("install", name);
+        let mut helm = self.helm_command("install", name);
         step::run(&format!("helm install {name}"), silent(helm.arg("--values").arg(file)))
     }
 
-    /// Runs `helm test`.
     pub fn test(&self) -> anyhow::Result<Duration> {
-        step::run("helm test", silent(&mut self.helm(&["test", NAME, "--timeout", HELM_TIMEOUT])))
+        step::run("helm test", silent(&mut self.helm(&["test", RELEASE_NAME, "--timeout", HELM_TIMEOUT])))
     }
 
     /// Runs `helm upgrade` with these `--set` arguments.
     pub fn upgrade(&self, set: &[String]) -> anyhow::Result<()> {
-        let mut helm = self.deploy("upgrade", NAME);
+        let mut helm = self.helm_command("upgrade", RELEASE_NAME);
         helm.args(set.iter().flat_map(|value| ["--set", value]));
         step::run(format!("helm upgrade {}", set.join(" ")).trim_end(), silent(&mut helm)).map(drop)
     }
 
-    /// Rolls back to the previous revision.
     pub fn rollback(&self) -> anyhow::Result<()> {
-        let mut helm = self.helm(&["rollback", NAME, "--wait", "--timeout", HELM_TIMEOUT]);
+        let mut helm = self.helm(&["rollback", RELEASE_NAME, "--wait", "--timeout", HELM_TIMEOUT]);
         step::run("helm rollback", silent(&mut helm)).map(drop)
     }
 
     /// Uninstalls the release, and removes the namespace with its volumes.
     pub fn uninstall(&self) -> anyhow::Result<()> {
-        let mut helm = self.helm(&["uninstall", NAME, "--wait", "--timeout", HELM_TIMEOUT]);
+        let mut helm = self.helm(&["uninstall", RELEASE_NAME, "--wait", "--timeout", HELM_TIMEOUT]);
         step::run("helm uninstall", silent(&mut helm))?;
         step::run(
             "remove the taint",
-            silent(&mut kubectl(&["taint", "nodes", "--all", &format!("{TAINT}-")])),
+            silent(&mut kubectl(&["taint", "nodes", "--all", &format!("{TAINT_KEY}-")])),
         )?;
-        remove()
+        remove_namespace()
     }
 }
 
-/// Removes the namespace if it exists.
-pub fn remove() -> anyhow::Result<()> {
+pub fn remove_namespace() -> anyhow::Result<()> {
     let mut delete = kubectl(&["delete", "namespace", NAMESPACE, "--ignore-not-found", "--timeout=120s"]);
     step::run("remove the namespace if it exists", silent(&mut delete)).map(drop)
 }
 
 fn taint() -> anyhow::Result<()> {
-    let mut taint = kubectl(&["taint", "nodes", "--all", "--overwrite", &format!("{TAINT}=chat:NoSchedule")]);
+    let mut taint =
+        kubectl(&["taint", "nodes", "--all", "--overwrite", &format!("{TAINT_KEY}=chat:NoSchedule")]);
     step::run("taint every machine", silent(&mut taint)).map(drop)
 }
 
@@ -247,13 +249,12 @@ fn secret(name: &str, entries: &[(&str, &Path)]) -> anyhow::Result<()> {
 
 /// Returns the URL of a Service. The URL contains an IP address, because DNS is unreliable during the test: a
 /// failed machine may take half of the DNS servers with it.
-pub fn address(listener: &str) -> anyhow::Result<String> {
-    Ok(format!("http://{}", service(listener)?))
+pub fn service_url(listener: &str) -> anyhow::Result<String> {
+    Ok(format!("http://{}", service_address(listener)?))
 }
 
-/// The IP address and port of a Service.
-fn service(listener: &str) -> anyhow::Result<String> {
-    let service = format!("{NAME}-{listener}");
+fn service_address(listener: &str) -> anyhow::Result<String> {
+    let service = format!("{RELEASE_NAME}-{listener}");
     let what = "jsonpath={.spec.clusterIP}:{.spec.ports[0].port}";
     let output =
         kubectl(&["--namespace", NAMESPACE, "get", "service", &service, "--output", what]).output()?;
@@ -262,7 +263,7 @@ fn service(listener: &str) -> anyhow::Result<String> {
 }
 
 fn provider() -> anyhow::Result<SocketAddr> {
-    Ok(SocketAddr::new(OUTSIDE.parse()?, PROVIDER_PORT))
+    Ok(SocketAddr::new(OUTSIDE_MACHINE_IP.parse()?, PROVIDER_PORT))
 }
 
 /// The Helm values of a typical installation with an existing Cassandra.
@@ -270,8 +271,8 @@ fn values() -> serde_json::Value {
     json!({
         "image": {"repository": "localhost/holdfast", "tag": "dev", "pullPolicy": "Never"},
         "store": "cassandra",
-        "tolerations": [{"key": TAINT, "operator": "Exists"}],
-        "podSecurityContext": {"runAsUser": USER, "runAsGroup": 0, "fsGroup": USER},
+        "tolerations": [{"key": TAINT_KEY, "operator": "Exists"}],
+        "podSecurityContext": {"runAsUser": OPENSHIFT_USER_ID, "runAsGroup": 0, "fsGroup": OPENSHIFT_USER_ID},
         "cassandra": {
             "contactPoints": ["cassandra"], "datacenter": "datacenter1", "replication": "datacenter1:1",
         },
@@ -296,7 +297,7 @@ fn values() -> serde_json::Value {
         },
         "drill": {
             "enabled": true, "secretName": "holdfast-drill", "scenarios": ["kill", "freeze", "cut-peers"],
-            "most": DRILL_OBJECTIVE, "reports": {"existingClaim": REPORTS},
+            "most": DRILL_PAUSE_MS_MAX, "reports": {"existingClaim": REPORTS_VOLUME_CLAIM},
         },
         // The test starts the backup manually. The container below replaces Medusa, the Cassandra backup
         // tool.

@@ -9,12 +9,12 @@ use holdfast_testkit::cluster::ready::SHARDS;
 use serde_json::{Map, Value, json};
 
 use super::pods::{self, Pod};
-use super::release::{self, NAME, NAMESPACE, Release};
-use super::{Args, end_load, load_command, record};
+use super::release::{self, NAMESPACE, RELEASE_NAME, Release};
+use super::{Args, end_load, load_command, record_result};
 use crate::drill::observe::history::History;
 use crate::drill::observe::window::{Percentiles, Span, fault_pauses};
 use crate::drill::play::LoadProcess;
-use crate::drill::scene::clock::unix;
+use crate::drill::scene::clock::unix_now;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::place;
 use crate::report::Report;
@@ -22,12 +22,14 @@ use crate::report::Report;
 const SITES: [(&str, Node); 3] = [("east", Node(1)), ("north", Node(2)), ("west", Node(3))];
 const NODES_PER_SITE: usize = 2;
 /// How long the load runs before the loss, and without the site.
-const STEADY: Duration = Duration::from_secs(20);
+const STEADY_LOAD_TIME: Duration = Duration::from_secs(20);
 
 pub fn test(
     args: &Args,
     release: &Release,
-    (binary, folder, agents): (&Path, &Path, u32),
+    binary: &Path,
+    folder: &Path,
+    agents: u32,
     report: &mut Report,
 ) -> anyhow::Result<()> {
     // In turn and with `--wait`, as an operator would: the first site must start without the others.
@@ -40,16 +42,16 @@ pub fn test(
     let mut load = load_command(binary, &SITES.map(|(site, _)| format!("{site}-")))?;
     args.add_load(&mut load, agents);
     let history = folder.join("history.jsonl");
-    let mut play = LoadProcess::of(load, Vec::new(), &history)?;
-    play.wait(STEADY)?;
-    let from = unix();
-    record(report, "the loss and return of a site", lose_site(&mut play));
-    let span = Span { from, to: unix() };
+    let mut play = LoadProcess::spawn(load, Vec::new(), &history)?;
+    play.wait(STEADY_LOAD_TIME)?;
+    let from = unix_now();
+    record_result(report, "the loss and return of a site", lose_site(&mut play));
+    let span = Span { from, to: unix_now() };
     end_load(play, report)?;
-    let pauses = fault_pauses(&History::read(&history)?.messages, span);
+    let pauses = fault_pauses(&History::read(&history)?.customer_messages, span);
     report.headline("p99 pause", Percentiles::of(pauses.into_values()).p99, "ms");
-    SITES.iter().try_for_each(|(site, _)| release.has_first_generation(&format!("{site}-ops")))?;
-    if args.keep { Ok(()) } else { release::remove() }
+    SITES.iter().try_for_each(|(site, _)| release.check_first_generation(&format!("{site}-ops")))?;
+    if args.keep { Ok(()) } else { release::remove_namespace() }
 }
 
 /// What a site adds to the values of the ordinary test.
@@ -57,10 +59,10 @@ fn values(site: &str, machine: Node) -> Value {
     let peers: Map<_, _> = SITES
         .iter()
         .map(|(name, _)| {
-            ((*name).to_owned(), json!(format!("{NAME}-{name}-peers.{NAMESPACE}.svc.cluster.local")))
+            ((*name).to_owned(), json!(format!("{RELEASE_NAME}-{name}-peers.{NAMESPACE}.svc.cluster.local")))
         })
         .collect();
-    let cidrs = SITES.map(|(_, machine)| place::pods(machine.0));
+    let cidrs = SITES.map(|(_, machine)| place::pod_cidr(machine.0));
     let selector = json!({"kubernetes.io/hostname": machine.machine().0});
     json!({
         "site": {"name": site, "peers": peers, "cidrs": cidrs, "roundTrip": "20ms"},
@@ -70,38 +72,44 @@ fn values(site: &str, machine: Node) -> Value {
 }
 
 fn nodes() -> anyhow::Result<Vec<Pod>> {
-    pods::all("app.kubernetes.io/component=node")
+    pods::matching("app.kubernetes.io/component=node")
 }
 
 fn lose_site(play: &mut LoadProcess) -> anyhow::Result<()> {
-    let store: Vec<_> = pods::all("app=cassandra")?.into_iter().filter_map(|pod| pod.node).collect();
+    let store: Vec<_> = pods::matching("app=cassandra")?.into_iter().filter_map(|pod| pod.node).collect();
     let (site, machine) = SITES
         .into_iter()
         .find(|(_, machine)| !store.contains(machine))
         .context("Cassandra is in every site")?;
     eprintln!("--- cut the power of {site}");
-    machine.kill()?;
-    let outage =
-        pods::until(("the other sites own every shard", pods::PATIENCE), &mut || play.alive(), || {
-            pods::owned(&nodes()?.into_iter().filter(|pod| pod.node != Some(machine)).collect::<Vec<_>>())
-        });
-    let outage = outage.and_then(|()| play.wait(STEADY));
-    machine.start()?;
+    machine.power_off()?;
+    let outage = pods::until(
+        "the other sites own every shard",
+        pods::RECOVERY_TIMEOUT,
+        &mut || play.ensure_running(),
+        || pods::owned(&nodes()?.into_iter().filter(|pod| pod.node != Some(machine)).collect::<Vec<_>>()),
+    );
+    let outage = outage.and_then(|()| play.wait(STEADY_LOAD_TIME));
+    machine.power_on()?;
     outage?;
-    wait_for_one_cluster(&mut || play.alive())
+    wait_for_one_cluster(&mut || play.ensure_running())
 }
 
 fn wait_for_one_cluster(alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
     let count = SITES.len() * NODES_PER_SITE;
-    pods::until(("all nodes own shards, and each site has one voter", pods::PATIENCE), alive, || {
+    pods::until("all nodes own shards, and each site has one voter", pods::RECOVERY_TIMEOUT, alive, || {
         let nodes = nodes()?;
         ensure!(nodes.len() == count, "there are {} nodes", nodes.len());
         for pod in &nodes {
             let snapshot = pod.snapshot()?;
             let name = &pod.name;
             ensure!(snapshot.is_ready, "{name} is not ready");
-            ensure!(snapshot.owned() >= SHARDS / count / 2, "{name} owns {} shards", snapshot.owned());
-            let voters: Vec<_> = snapshot.lines("holdfast_zone_voters").map(|(_, voters)| voters).collect();
+            ensure!(
+                snapshot.owned_shards() >= SHARDS / count / 2,
+                "{name} owns {} shards",
+                snapshot.owned_shards()
+            );
+            let voters: Vec<_> = snapshot.series("holdfast_zone_voters").map(|(_, voters)| voters).collect();
             ensure!(voters == [1.0; 3], "{name} counts these voters by site: {voters:?}");
         }
         pods::owned(&nodes)

@@ -9,7 +9,7 @@ use holdfast_testkit::step;
 
 use super::machines::{drain, outage};
 use super::pods::{self, Pod};
-use super::release::{NAME, NAMESPACE, REPORTS, Release};
+use super::release::{NAMESPACE, RELEASE_NAME, REPORTS_VOLUME_CLAIM, Release};
 use crate::drill::play::LoadProcess;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
@@ -74,8 +74,7 @@ impl Step {
         )
     }
 
-    /// The alerts that the step must fire.
-    pub fn alerts(self) -> &'static [&'static str] {
+    pub fn expected_alerts(self) -> &'static [&'static str] {
         match self {
             // The SLO alerts are not required. A client that waits for the hung store sends no further
             // messages, so there are too few errors to fire those alerts reliably.
@@ -105,18 +104,18 @@ impl Step {
             Self::KillLeader => signal(&leader()?, "KILL")?,
             Self::KillEdge => signal(&busiest(pods::edges()?)?, "KILL")?,
             Self::Freeze => outage(play, Node::freeze, Node::thaw)?,
-            Self::Cut => outage(play, Node::cut, Node::heal)?,
-            Self::PowerOff => outage(play, Node::kill, Node::start)?,
+            Self::Cut => outage(play, Node::disconnect, Node::reconnect)?,
+            Self::PowerOff => outage(play, Node::power_off, Node::power_on)?,
             Self::Drain => drain()?,
             Self::LoseVolume => lose_volume(release, NODES - 1)?,
             Self::LoseFirst => lose_volume(release, 0)?,
-            Self::Drills => drills(play)?,
+            Self::Drills => run_drill_and_backup(play)?,
             Self::HangStore => hang_store(play)?,
         }
-        pods::settle(nodes, &mut || play.alive())?;
+        pods::wait_for_recovery(nodes, &mut || play.ensure_running())?;
         match self {
             Self::Rollback => check_later_events(),
-            Self::LoseVolume | Self::LoseFirst => release.is_one_cluster(),
+            Self::LoseVolume | Self::LoseFirst => release.check_single_bootstrap(),
             _ => Ok(()),
         }
     }
@@ -135,9 +134,9 @@ fn check_later_events() -> anyhow::Result<()> {
 
 /// Starts the chart's drill and backup manually. Both Jobs must succeed, and the drill's report must still
 /// exist after the drill's pod has exited.
-fn drills(play: &mut LoadProcess) -> anyhow::Result<()> {
+fn run_drill_and_backup(play: &mut LoadProcess) -> anyhow::Result<()> {
     let in_namespace = |arguments: &[&str]| kubectl(&[&["--namespace", NAMESPACE], arguments].concat());
-    let from = format!("--from=cronjob/{NAME}-drill");
+    let from = format!("--from=cronjob/{RELEASE_NAME}-drill");
     let job = "job/drill-1";
     step::run("start the drills", &mut in_namespace(&["create", "job", &from, "drill-1"]))?;
     // The logs cannot be followed before the container has started.
@@ -145,23 +144,24 @@ fn drills(play: &mut LoadProcess) -> anyhow::Result<()> {
     step::run("wait for the drills to start", &mut in_namespace(&ready))?;
     let follow = ["logs", "--follow", job];
     let logs = in_namespace(&follow).stderr(Stdio::inherit()).output()?;
-    play.alive()?;
+    play.ensure_running()?;
     let logs = String::from_utf8_lossy(&logs.stdout);
     eprintln!("{logs}");
     let completion = |job| in_namespace(&["wait", "--for=condition=complete", "--timeout=90s", job]);
     step::run("wait for the drill's Job", &mut completion(job))?;
-    let query = format!("jsonpath={{.items[?(@.spec.claimRef.name==\"{REPORTS}\")].spec.hostPath.path}}");
+    let query = format!(
+        "jsonpath={{.items[?(@.spec.claimRef.name==\"{REPORTS_VOLUME_CLAIM}\")].spec.hostPath.path}}"
+    );
     let volume = String::from_utf8(kubectl(&["get", "pv", "--output", &query]).output()?.stdout)?;
     let mut runs =
         std::fs::read_dir(&volume).with_context(|| format!("cannot read the volume {volume}"))?.flatten();
     ensure!(runs.any(|run| run.path().join("report.html").is_file()), "{volume} has no drill report");
-    pods::settle(NODES, &mut || play.alive())?;
-    let from = format!("--from=cronjob/{NAME}-backup");
+    pods::wait_for_recovery(NODES, &mut || play.ensure_running())?;
+    let from = format!("--from=cronjob/{RELEASE_NAME}-backup");
     step::run("start the backup", &mut in_namespace(&["create", "job", &from, "backup-1"]))?;
     step::run("wait for the backup's Job", &mut completion("job/backup-1")).map(drop)
 }
 
-/// Runs `kubectl delete`.
 pub fn delete(kind: &str, name: &str) -> anyhow::Result<()> {
     let mut delete = kubectl(&["--namespace", NAMESPACE, "delete", kind, name]);
     // Do not wait for the deletion of a volume: Kubernetes keeps a volume until its pod is gone.
@@ -171,31 +171,41 @@ pub fn delete(kind: &str, name: &str) -> anyhow::Result<()> {
 
 /// Simulates a lost disk: the pod restarts on an empty volume, without any help from an operator.
 fn lose_volume(release: &Release, pod: usize) -> anyhow::Result<()> {
-    release.is_one_cluster()?;
-    let pod = format!("{NAME}-{pod}");
+    release.check_single_bootstrap()?;
+    let pod = format!("{RELEASE_NAME}-{pod}");
     delete("pvc", &format!("data-{pod}"))?;
     delete("pod", &pod)
 }
 
 fn leader() -> anyhow::Result<Pod> {
     let mut nodes = pods::nodes()?.into_iter();
-    nodes.find(|pod| pod.snapshot().is_ok_and(|snapshot| snapshot.leads())).context("there is no Raft leader")
+    nodes
+        .find(|pod| pod.snapshot().is_ok_and(|snapshot| snapshot.is_leader()))
+        .context("there is no Raft leader")
 }
 
 fn busiest(pods: Vec<Pod>) -> anyhow::Result<Pod> {
-    pods.into_iter().max_by_key(Pod::customers).context("there is no edge")
+    pods.into_iter().max_by_key(Pod::public_connections).context("there is no edge")
 }
 
 /// Sends a signal to a pod's process. Like the OOM killer, this function bypasses Kubernetes.
 fn signal(pod: &Pod, signal: &str) -> anyhow::Result<()> {
     let node = pod.node.with_context(|| format!("{} is not scheduled on a node", pod.name))?;
-    let mut ctr = node.machine().on("ctr")?;
-    ctr.args(["--namespace", "k8s.io", "tasks", "kill", "--signal", &format!("SIG{signal}"), &pod.container]);
+    let mut ctr = node.machine().command("ctr")?;
+    ctr.args([
+        "--namespace",
+        "k8s.io",
+        "tasks",
+        "kill",
+        "--signal",
+        &format!("SIG{signal}"),
+        &pod.container_id,
+    ]);
     step::run(&format!("send SIG{signal} to the process of {}", pod.name), &mut ctr).map(drop)
 }
 
 fn hang_store(play: &mut LoadProcess) -> anyhow::Result<()> {
-    let servers = pods::all("app=cassandra")?;
+    let servers = pods::matching("app=cassandra")?;
     let each = |name| servers.iter().try_for_each(|server| signal(server, name));
     let result = each("STOP").and_then(|()| play.wait(HANG_TIME));
     // Resume Cassandra even after an error, because the next steps need the store.

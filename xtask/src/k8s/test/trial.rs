@@ -8,53 +8,53 @@ use anyhow::ensure;
 use holdfast_drill_analysis::impact::{Fault, Group, Impact};
 use serde_json::{Value, json};
 
-use super::release::{self, NAME, NAMESPACE, Release};
+use super::release::{self, NAMESPACE, RELEASE_NAME, Release};
 use super::step::{NODES, delete};
-use super::{AFTER, Args, end_load, pods, record};
+use super::{Args, OBSERVE_AFTER_STEP, end_load, pods, record_result};
 use crate::drill::observe::history::History;
 use crate::drill::observe::window::Span;
 use crate::drill::play::LoadProcess;
-use crate::drill::scene::clock::unix;
+use crate::drill::scene::clock::unix_now;
 use crate::k8s::cluster::{self, ready::kubectl};
 use crate::k8s::image::Image;
 use crate::report::Report;
 
 /// Selects the pods that keep running.
-const SERVERS: &str = "app.kubernetes.io/component in (node, cassandra, canary)";
+const SERVER_SELECTOR: &str = "app.kubernetes.io/component in (node, cassandra, canary)";
 /// The nodes, three Cassandra servers and the canary.
 const SERVER_COUNT: usize = NODES + 3 + 1;
 /// The combined capacity of the demo's agents.
 const SESSIONS: &str = "10";
 
 pub fn test(args: &Args, binary: &Path, folder: &Path, report: &mut Report) -> anyhow::Result<()> {
-    cluster::load(&Image::Cassandra.make()?)?;
+    cluster::import_image(&Image::Cassandra.build()?)?;
     let release = Release::trial(binary, folder, args.helm, &values())?;
-    report.headline("helm install", release.install_as(NAME, &json!({}))?.as_secs_f64(), "s");
+    report.headline("helm install", release.install_as(RELEASE_NAME, &json!({}))?.as_secs_f64(), "s");
     report.headline("helm test", release.test()?.as_secs_f64(), "s");
-    pods::wait_until_ready(SERVERS, SERVER_COUNT, &mut || Ok(()))?;
+    pods::wait_until_ready(SERVER_SELECTOR, SERVER_COUNT, &mut || Ok(()))?;
 
     let history = folder.join("history.jsonl");
-    let mut play = LoadProcess::of(load(binary, folder, args.rate)?, Vec::new(), &history)?;
-    play.wait(AFTER)?;
+    let mut play = LoadProcess::spawn(load_command(binary, folder, args.rate)?, Vec::new(), &history)?;
+    play.wait(OBSERVE_AFTER_STEP)?;
     let mut deletions = Vec::new();
-    for pod in pods::all(SERVERS)? {
-        let from = unix();
+    for pod in pods::matching(SERVER_SELECTOR)? {
+        let from = unix_now();
         delete("pod", &pod.name)?;
-        pods::wait_until_ready(SERVERS, SERVER_COUNT, &mut || play.alive())?;
-        play.wait(AFTER)?;
-        deletions.push((pod.name, Span { from, to: unix() }));
+        pods::wait_until_ready(SERVER_SELECTOR, SERVER_COUNT, &mut || play.ensure_running())?;
+        play.wait(OBSERVE_AFTER_STEP)?;
+        deletions.push((pod.name, Span { from, to: unix_now() }));
     }
-    record(report, "helm upgrade keeps the Secrets", upgrade(&release));
+    record_result(report, "helm upgrade keeps the Secrets", upgrade(&release));
     end_load(play, report)?;
 
     let mut history = History::read(&history)?;
     history.use_delivery_times();
     for (pod, window) in deletions {
-        let impact = Impact::of(Fault { window, ..Fault::default() }, &history);
+        let impact = Impact::measure(Fault { window, ..Fault::default() }, &history);
         report.headline(format!("{pod}: p99 pause"), impact.percentiles(Group::All).p99, "ms");
         report.headline(format!("{pod}: failures"), impact.failures(Group::All).count() as f64, "requests");
     }
-    if args.keep { Ok(()) } else { release::remove() }
+    if args.keep { Ok(()) } else { release::remove_namespace() }
 }
 
 /// Local images, and resource requests that fit machines which share one host.
@@ -67,19 +67,19 @@ fn values() -> Value {
 }
 
 /// A load run in which the demo's agents sign in with the generated password.
-fn load(binary: &Path, folder: &Path, rate: f64) -> anyhow::Result<Command> {
+fn load_command(binary: &Path, folder: &Path, rate: f64) -> anyhow::Result<Command> {
     let agents = folder.join("agents");
     let template = "--output=go-template={{.data.agents | base64decode}}";
-    std::fs::write(&agents, secrets(&format!("{NAME}-password"), template)?)?;
+    std::fs::write(&agents, secrets(&format!("{RELEASE_NAME}-password"), template)?)?;
     let mut load = cluster::command_in_network(binary)?;
     load.args(["load", "--synthetic", "--duration", "86400", "--service", "support"]);
-    load.args(["--url", &release::address("public")?, "--staff-url", &release::address("staff")?]);
+    load.args(["--url", &release::service_url("public")?, "--staff-url", &release::service_url("staff")?]);
     load.args(["--sessions", SESSIONS, "--rate", &rate.to_string(), "--agents"]).arg(agents);
     Ok(load)
 }
 
 fn upgrade(release: &Release) -> anyhow::Result<()> {
-    let selector = format!("--selector=app.kubernetes.io/instance={NAME}");
+    let selector = format!("--selector=app.kubernetes.io/instance={RELEASE_NAME}");
     let contents = || secrets(&selector, "--output=jsonpath={.items[*].data}");
     let before = contents()?;
     release.upgrade(&[])?;

@@ -34,17 +34,16 @@ fn module(tool: &Tool) -> Option<&'static Module> {
 }
 
 fn folder(module: &Module) -> anyhow::Result<PathBuf> {
-    Ok(pins::cache()?.join(format!("{}-{}", module.name, module.version)))
+    Ok(pins::cache_dir()?.join(format!("{}-{}", module.name, module.version)))
 }
 
 /// The path to which a program is downloaded. The file may not exist yet. `None` if the program must be built
 /// from source.
-pub(super) fn file(tool: &Tool) -> anyhow::Result<Option<PathBuf>> {
+pub(super) fn download_path(tool: &Tool) -> anyhow::Result<Option<PathBuf>> {
     module(tool).map(|module| Ok(folder(module)?.join("bin").join(tool.name))).transpose()
 }
 
-/// Whether a program can be fetched.
-pub(super) fn has(tool: &Tool) -> bool {
+pub(super) fn is_available(tool: &Tool) -> bool {
     module(tool).is_some() && is_installed()
 }
 
@@ -64,9 +63,8 @@ pub(super) fn fetch(tool: &Tool) -> anyhow::Result<()> {
     std::fs::rename(&partial, &folder).with_context(|| format!("cannot write {}", folder.display()))
 }
 
-/// Whether micromamba is installed.
 pub fn is_installed() -> bool {
-    step::installed(MICROMAMBA)
+    step::is_installed(MICROMAMBA)
 }
 
 /// Installs packages, each given as `NAME=VERSION`, into a new directory.

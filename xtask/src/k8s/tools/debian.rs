@@ -4,11 +4,10 @@
 use std::path::Path;
 
 use anyhow::Context as _;
-use holdfast_testkit::cassandra::apt;
+use holdfast_testkit::cassandra::apt_install;
 use holdfast_testkit::step;
 
-/// A program and the Debian package that has it.
-const PROGRAMS: [(&str, &str); 9] = [
+const PACKAGE_BY_PROGRAM: [(&str, &str); 9] = [
     ("containerd", "containerd"),
     ("ctr", "containerd"),
     ("runc", "runc"),
@@ -21,11 +20,11 @@ const PROGRAMS: [(&str, &str); 9] = [
 ];
 
 /// The path of one CNI plugin. If this file exists, all plugins count as installed.
-const PLUGIN: &str = "/usr/lib/cni/bridge";
+const CNI_PLUGIN_PATH: &str = "/usr/lib/cni/bridge";
 
 fn missing(installed: impl Fn(&str) -> bool, has_plugins: bool) -> Vec<&'static str> {
     let mut missing: Vec<_> =
-        PROGRAMS.iter().filter(|(name, _)| !installed(name)).map(|(_, package)| *package).collect();
+        PACKAGE_BY_PROGRAM.iter().filter(|(name, _)| !installed(name)).map(|(_, package)| *package).collect();
     if !has_plugins {
         missing.push("containernetworking-plugins");
     }
@@ -33,14 +32,13 @@ fn missing(installed: impl Fn(&str) -> bool, has_plugins: bool) -> Vec<&'static 
     missing
 }
 
-/// Installs the missing packages.
-pub fn ensure() -> anyhow::Result<()> {
-    let missing = missing(step::installed, Path::new(PLUGIN).is_file());
+pub fn install_missing() -> anyhow::Result<()> {
+    let missing = missing(step::is_installed, Path::new(CNI_PLUGIN_PATH).is_file());
     if missing.is_empty() {
         return Ok(());
     }
     eprintln!("--- installing {}", missing.join(" "));
-    apt(&missing).with_context(|| format!("cannot install {}", missing.join(" ")))
+    apt_install(&missing).with_context(|| format!("cannot install {}", missing.join(" ")))
 }
 
 #[cfg(test)]

@@ -13,15 +13,14 @@ use holdfast_testkit::wait::now;
 
 use super::{Tool, pins};
 
-/// The number of output lines that are shown for a failed build.
-const ERROR_LINES: usize = 40;
+const SHOWN_ERROR_LINES: usize = 40;
 /// The interval between progress lines if the output is not a terminal.
-const PROGRESS_EVERY: Duration = Duration::from_secs(20);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(20);
 
 /// Fails with instructions if Go is missing or too old.
-pub fn check() -> anyhow::Result<()> {
+pub fn check_version() -> anyhow::Result<()> {
     let advice = "install Go 1.27 or later from https://go.dev/dl and put it into PATH";
-    ensure!(step::installed("go"), "Go is missing: {advice}");
+    ensure!(step::is_installed("go"), "Go is missing: {advice}");
     let output = Command::new("go").args(["env", "GOVERSION"]).env("GOTOOLCHAIN", "local").output()?;
     let version = String::from_utf8_lossy(&output.stdout).trim().to_owned();
     let minor = version.strip_prefix("go1.").and_then(|rest| rest.split('.').next()?.parse::<u32>().ok());
@@ -29,18 +28,18 @@ pub fn check() -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The version of the dependency `path` that a `go.mod` file requires.
-fn required(go_mod: &str, path: &str) -> Option<String> {
+fn required_version(go_mod: &str, path: &str) -> Option<String> {
     let mut words = go_mod.lines().map(|line| line.trim().trim_start_matches("require "));
     words.find_map(|line| Some(line.strip_prefix(path)?.strip_prefix(' ')?.split(' ').next()?.to_owned()))
 }
 
 /// The `go build` flags for a module's programs. Kubernetes needs its version as a linker flag.
-pub fn flags(module: &str) -> anyhow::Result<Vec<String>> {
-    let go_mod = std::fs::read_to_string(pins::module(module).join("go.mod"))
+pub fn build_flags(module: &str) -> anyhow::Result<Vec<String>> {
+    let go_mod = std::fs::read_to_string(pins::module_dir(module).join("go.mod"))
         .with_context(|| format!("the module {module} has no go.mod"))?;
-    let version =
-        |path: &str| required(&go_mod, path).with_context(|| format!("{module} does not require {path}"));
+    let version = |path: &str| {
+        required_version(&go_mod, path).with_context(|| format!("{module} does not require {path}"))
+    };
     let mut link = "-s -w".to_owned();
     if module == "kubernetes" {
         link.push_str(&kubernetes(&version("k8s.io/kubernetes")?));
@@ -70,11 +69,10 @@ fn kubernetes(version: &str) -> String {
 }
 
 fn scratch() -> anyhow::Result<PathBuf> {
-    Ok(pins::cache()?.join("scratch"))
+    Ok(pins::cache_dir()?.join("scratch"))
 }
 
-/// Removes the build and module caches.
-pub fn clean() -> anyhow::Result<()> {
+pub fn remove_caches() -> anyhow::Result<()> {
     let scratch = scratch()?;
     if scratch.is_dir() {
         std::fs::remove_dir_all(&scratch).with_context(|| format!("cannot remove {}", scratch.display()))?;
@@ -88,20 +86,20 @@ pub fn build(tool: Tool, file: &Path, which: &str) -> anyhow::Result<()> {
     let partial = file.with_extension(format!("partial-{}", std::process::id()));
     std::fs::create_dir_all(file.parent().unwrap_or(file))?;
     let mut go = Command::new("go");
-    go.args(["build", "-v"]).args(flags(tool.module)?).arg("-o").arg(&partial).arg(tool.package);
-    go.current_dir(pins::module(tool.module)).env("CGO_ENABLED", "0").env("GOTOOLCHAIN", "local");
+    go.args(["build", "-v"]).args(build_flags(tool.module)?).arg("-o").arg(&partial).arg(tool.package);
+    go.current_dir(pins::module_dir(tool.module)).env("CGO_ENABLED", "0").env("GOTOOLCHAIN", "local");
     go.env("GOFLAGS", "-modcacherw").env("GOWORK", "off");
     go.env("GOCACHE", scratch()?.join("build")).env("GOMODCACHE", scratch()?.join("modules"));
     let began = now();
     eprintln!("--- build {} ({which})", tool.name);
-    watch(&mut go, tool.name)?;
+    run_with_progress(&mut go, tool.name)?;
     std::fs::rename(&partial, file).with_context(|| format!("cannot write {}", file.display()))?;
     eprintln!("    built {} in {:.0} s", tool.name, began.elapsed().as_secs_f64());
     Ok(())
 }
 
 /// Runs a build and shows its progress. `go build -v` prints one line for each package.
-fn watch(go: &mut Command, name: &str) -> anyhow::Result<()> {
+fn run_with_progress(go: &mut Command, name: &str) -> anyhow::Result<()> {
     let mut child = go.stdin(Stdio::null()).stderr(Stdio::piped()).spawn().context("go cannot be run")?;
     let began = now();
     let mut shown = now();
@@ -116,10 +114,10 @@ fn watch(go: &mut Command, name: &str) -> anyhow::Result<()> {
             compiled += 1
         }
         last.push_back(line);
-        if last.len() > ERROR_LINES {
+        if last.len() > SHOWN_ERROR_LINES {
             last.pop_front();
         }
-        if is_terminal || shown.elapsed() > PROGRESS_EVERY {
+        if is_terminal || shown.elapsed() > PROGRESS_INTERVAL {
             shown = now();
             let (begin, end) = if is_terminal { ("\r", "  ") } else { ("", "\n") };
             let seconds = began.elapsed().as_secs();
@@ -142,14 +140,14 @@ mod tests {
     #[test]
     fn versions_are_read_from_the_pins() {
         let text = "module a\n\nrequire b.c/d v1.2.3\n\nrequire (\n\te.f/g v0.1.0 // indirect\n\te.f/g/h v9.0.0\n)\n";
-        assert_eq!(required(text, "b.c/d").as_deref(), Some("v1.2.3"));
-        assert_eq!(required(text, "e.f/g").as_deref(), Some("v0.1.0"));
-        assert_eq!(required(text, "e.f"), None);
+        assert_eq!(required_version(text, "b.c/d").as_deref(), Some("v1.2.3"));
+        assert_eq!(required_version(text, "e.f/g").as_deref(), Some("v0.1.0"));
+        assert_eq!(required_version(text, "e.f"), None);
     }
 
     #[test]
     fn the_kubernetes_version_is_a_linker_flag() {
-        assert!(flags("kubernetes").unwrap().concat().contains("version.gitVersion=v1."));
-        assert!(!flags("etcd").unwrap().concat().contains("gitVersion"));
+        assert!(build_flags("kubernetes").unwrap().concat().contains("version.gitVersion=v1."));
+        assert!(!build_flags("etcd").unwrap().concat().contains("gitVersion"));
     }
 }

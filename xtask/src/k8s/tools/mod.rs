@@ -13,7 +13,6 @@ use anyhow::{Context as _, ensure};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Tool {
-    /// The binary's file name.
     name: &'static str,
     /// The folder of the Go module that pins the program's version.
     module: &'static str,
@@ -41,7 +40,7 @@ const TOOLS: [Tool; 11] = [
 ];
 
 /// The programs that a cluster needs: all programs except Prometheus.
-pub fn of_a_cluster() -> Vec<String> {
+pub fn cluster_programs() -> Vec<String> {
     let own = TOOLS.iter().filter(|tool| tool.module != "prometheus");
     own.map(|tool| tool.name.to_owned()).collect()
 }
@@ -57,36 +56,36 @@ pub fn ensure(only: &[String], sources: bool) -> anyhow::Result<PathBuf> {
     let wanted = TOOLS.iter().filter(|tool| only.is_empty() || only.iter().any(|name| name == tool.name));
     let mut missing = Vec::new();
     for tool in wanted {
-        if !built(tool)?.is_file() && (sources || !fetched(tool)?) {
-            missing.push((*tool, built(tool)?));
+        if !built_path(tool)?.is_file() && (sources || !try_fetch(tool)?) {
+            missing.push((*tool, built_path(tool)?));
         }
     }
     if !missing.is_empty() {
-        go::check()?;
-        let cache = pins::cache()?;
+        go::check_version()?;
+        let cache = pins::cache_dir()?;
         eprintln!("--- build {} programs (once per machine) into {}", missing.len(), cache.display());
     }
     for (at, (tool, file)) in missing.iter().enumerate() {
         go::build(*tool, file, &format!("{} of {}", at + 1, missing.len()))?;
     }
-    link()
+    link_programs()
 }
 
 /// Whether all programs of a module are already built or can be downloaded.
 pub fn are_available(module: &str) -> bool {
-    let is_available = |tool: &Tool| conda::has(tool) || built(tool).is_ok_and(|file| file.is_file());
+    let is_available =
+        |tool: &Tool| conda::is_available(tool) || built_path(tool).is_ok_and(|file| file.is_file());
     TOOLS.iter().filter(|tool| tool.module == module).all(is_available)
 }
 
-/// The path of a locally built program.
-fn built(tool: &Tool) -> anyhow::Result<PathBuf> {
-    Ok(pins::folder(tool.module)?.join(tool.name))
+fn built_path(tool: &Tool) -> anyhow::Result<PathBuf> {
+    Ok(pins::programs_dir(tool.module)?.join(tool.name))
 }
 
 /// Tries to download a missing prebuilt program, and returns whether the program is present afterwards.
-fn fetched(tool: &Tool) -> anyhow::Result<bool> {
-    let Some(file) = conda::file(tool)? else { return Ok(false) };
-    if !file.is_file() && conda::has(tool) {
+fn try_fetch(tool: &Tool) -> anyhow::Result<bool> {
+    let Some(file) = conda::download_path(tool)? else { return Ok(false) };
+    if !file.is_file() && conda::is_available(tool) {
         conda::fetch(tool)?;
     }
     Ok(file.is_file())
@@ -94,26 +93,26 @@ fn fetched(tool: &Tool) -> anyhow::Result<bool> {
 
 /// Creates a directory for `PATH` with a link to each available program, and returns the directory. A locally
 /// built program is newer than a downloaded program, and takes precedence.
-fn link() -> anyhow::Result<PathBuf> {
-    let folder = pins::cache()?.join("bin").join(pins::all()?);
+fn link_programs() -> anyhow::Result<PathBuf> {
+    let folder = pins::cache_dir()?.join("bin").join(pins::combined_hash()?);
     std::fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
-    let mut missing = of_a_cluster();
+    let mut missing = cluster_programs();
     for tool in TOOLS {
-        let mut files = Some(built(&tool)?).into_iter().chain(conda::file(&tool)?);
+        let mut files = Some(built_path(&tool)?).into_iter().chain(conda::download_path(&tool)?);
         if let Some(file) = files.find(|file| file.is_file()) {
             missing.retain(|name| name != tool.name);
-            replace(&file, &folder.join(tool.name))?;
+            replace_link(&file, &folder.join(tool.name))?;
         }
     }
     if missing.is_empty() {
         // Delete the build caches, which are ten times the size of the programs.
-        go::clean()?;
+        go::remove_caches()?;
     }
     Ok(folder)
 }
 
 /// Replaces a link atomically, because another process may be starting the program.
-fn replace(file: &Path, link: &Path) -> anyhow::Result<()> {
+fn replace_link(file: &Path, link: &Path) -> anyhow::Result<()> {
     let beside = link.with_extension(format!("new-{}", std::process::id()));
     std::os::unix::fs::symlink(file, &beside)?;
     std::fs::rename(&beside, link).with_context(|| format!("cannot link {}", link.display()))
@@ -126,8 +125,8 @@ mod tests {
     #[test]
     fn every_program_is_pinned() {
         for tool in TOOLS {
-            let text = std::fs::read_to_string(pins::module(tool.module).join("go.mod")).unwrap();
-            let of_ours = tool.package == "." && pins::module(tool.module).join("main.go").is_file();
+            let text = std::fs::read_to_string(pins::module_dir(tool.module).join("go.mod")).unwrap();
+            let of_ours = tool.package == "." && pins::module_dir(tool.module).join("main.go").is_file();
             assert!(of_ours || text.contains(tool.package), "go.mod must list {}", tool.package);
         }
     }

@@ -9,12 +9,11 @@ use holdfast_testkit::step;
 
 /// The directory with a module's `go.mod` and `go.sum`. For a program that is written in this repository, the
 /// directory also holds `main.go`.
-pub fn module(name: &str) -> PathBuf {
-    step::root().join("xtask/src/k8s/modules").join(name)
+pub fn module_dir(name: &str) -> PathBuf {
+    step::repo_root().join("xtask/src/k8s/modules").join(name)
 }
 
-/// The root of the cache.
-pub fn cache() -> anyhow::Result<PathBuf> {
+pub fn cache_dir() -> anyhow::Result<PathBuf> {
     let folder = |name: &str| std::env::var_os(name).filter(|folder| !folder.is_empty()).map(PathBuf::from);
     let cache = folder("HOLDFAST_CACHE")
         .or_else(|| folder("XDG_CACHE_HOME").map(|cache| cache.join("holdfast")))
@@ -24,21 +23,19 @@ pub fn cache() -> anyhow::Result<PathBuf> {
     )?)
 }
 
-/// The folder of a module's programs.
-pub fn folder(name: &str) -> anyhow::Result<PathBuf> {
-    Ok(cache()?.join(format!("{name}-{}", hash(&pinned(name)?))))
+pub fn programs_dir(name: &str) -> anyhow::Result<PathBuf> {
+    Ok(cache_dir()?.join(format!("{name}-{}", hash(&build_inputs(name)?))))
 }
 
-/// A hash of the pins of all modules.
-pub fn all() -> anyhow::Result<String> {
-    let pins = super::TOOLS.iter().map(|tool| pinned(tool.module)).collect::<anyhow::Result<Vec<_>>>()?;
+pub fn combined_hash() -> anyhow::Result<String> {
+    let pins =
+        super::TOOLS.iter().map(|tool| build_inputs(tool.module)).collect::<anyhow::Result<Vec<_>>>()?;
     Ok(hash(&pins.concat()))
 }
 
-/// The inputs that determine a module's build.
-fn pinned(name: &str) -> anyhow::Result<Vec<String>> {
-    let folder = module(name);
-    let mut texts = vec![super::go::flags(name)?.join(" ")];
+fn build_inputs(name: &str) -> anyhow::Result<Vec<String>> {
+    let folder = module_dir(name);
+    let mut texts = vec![super::go::build_flags(name)?.join(" ")];
     for file in ["go.mod", "go.sum", "main.go"].map(|file| folder.join(file)) {
         if file.is_file() {
             texts.push(
@@ -73,6 +70,6 @@ mod tests {
 
     #[test]
     fn two_modules_never_share_a_folder() {
-        assert_ne!(folder("etcd").unwrap(), folder("coredns").unwrap());
+        assert_ne!(programs_dir("etcd").unwrap(), programs_dir("coredns").unwrap());
     }
 }

@@ -8,7 +8,7 @@ use anyhow::Context as _;
 use serde_json::Value;
 
 /// The Go modules, and the CRD files in each module.
-const DEFINITIONS: [(&str, &[&str]); 3] = [
+const CRD_SOURCES: [(&str, &[&str]); 3] = [
     (
         "github.com/prometheus-operator/prometheus-operator@v0.85.0",
         &[
@@ -24,8 +24,8 @@ const DEFINITIONS: [(&str, &[&str]); 3] = [
 ];
 
 /// Writes `GROUP/KIND_VERSION.json` for each version of each resource.
-pub fn schemas(into: &Path) -> anyhow::Result<()> {
-    for (module, files) in DEFINITIONS {
+pub fn write_schemas(into: &Path) -> anyhow::Result<()> {
+    for (module, files) in CRD_SOURCES {
         let folder = module_folder(module)?;
         for file in files {
             let text =

@@ -9,8 +9,7 @@ use std::time::Duration;
 
 use holdfast_testkit::step;
 
-/// The variable that tells `tests/chart` where the tools are.
-const VARIABLE: &str = "HOLDFAST_CHART_TOOLS";
+const TOOLS_VARIABLE: &str = "HOLDFAST_CHART_TOOLS";
 
 /// Render the Helm chart in every configuration with Helm 3 and 4, and validate the output.
 #[derive(Debug, clap::Args)]
@@ -30,9 +29,8 @@ pub struct Args {
     filter: Vec<String>,
 }
 
-/// Downloads the missing tools, and then runs the tests.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let folder = tools()?;
+    let folder = ensure_tools()?;
     if args.tools {
         println!("{}", folder.display());
         return Ok(());
@@ -42,18 +40,17 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 /// Returns the folder that contains Helm 3 and Helm 4. Downloads missing tools first.
-pub fn tools() -> anyhow::Result<std::path::PathBuf> {
+pub fn ensure_tools() -> anyhow::Result<std::path::PathBuf> {
     tools::ensure()
 }
 
-/// A program that the tests need and this machine lacks.
-pub fn missing() -> Option<&'static str> {
-    tools::missing()
+pub fn missing_program() -> Option<&'static str> {
+    tools::missing_program()
 }
 
 /// Runs the tests, and returns how long they took.
 pub fn test(filter: &[&str]) -> anyhow::Result<Duration> {
     let folder = tools::ensure()?;
     let mut tests = step::cargo(&[&["test", "--workspace", "--test", "chart", "--"], filter].concat());
-    step::run("the chart", tests.env(VARIABLE, folder))
+    step::run("the chart", tests.env(TOOLS_VARIABLE, folder))
 }

@@ -7,13 +7,12 @@ use std::path::Path;
 use anyhow::Context as _;
 use serde_json::{Map, Value};
 
-/// The file with the shared definitions.
-const DEFINITIONS: &str = "_definitions.json";
+const DEFINITIONS_FILE: &str = "_definitions.json";
 
 /// Reads the schema of each kind of resource from the folder `from`, and writes a self-contained copy to the
 /// folder `into`.
-pub fn schemas(from: &Path, into: &Path) -> anyhow::Result<()> {
-    let definitions = read(&from.join(DEFINITIONS))?;
+pub fn write_schemas(from: &Path, into: &Path) -> anyhow::Result<()> {
+    let definitions = read(&from.join(DEFINITIONS_FILE))?;
     std::fs::create_dir_all(into)?;
     for entry in std::fs::read_dir(from)? {
         let file = entry?.path();

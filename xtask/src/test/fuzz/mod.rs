@@ -11,9 +11,9 @@ use anyhow::{Context as _, bail, ensure};
 use holdfast_testkit::step;
 
 /// The memory limit per fuzzer process, and the timeout per input in seconds.
-const BOUNDS: [&str; 2] = ["-rss_limit_mb=2048", "-timeout=5"];
+const RESOURCE_LIMIT_FLAGS: [&str; 2] = ["-rss_limit_mb=2048", "-timeout=5"];
 /// The maximum input length. Inputs of this length are enough to trigger typical parsing bugs.
-const INPUT: &str = "-max_len=16384";
+const INPUT_LENGTH_FLAG: &str = "-max_len=16384";
 /// The compiler flags for branch coverage and comparison tracing. No sanitizer is enabled, because safe Rust
 /// has none of the memory errors that sanitizers detect.
 const COVERAGE_FLAGS: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
@@ -42,20 +42,18 @@ pub struct Args {
     keep: bool,
 }
 
-/// The fuzzer's build and working folder.
-fn folder() -> PathBuf {
-    step::target().join("fuzz")
+fn work_dir() -> PathBuf {
+    step::target_dir().join("fuzz")
 }
 
-/// Builds the fuzzer, and runs it on each selected target.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let engine = build()?;
-    let known = readers(&engine)?;
+    let known = target_names(&engine)?;
     if let Some(unknown) = args.readers.iter().find(|name| !known.contains(name)) {
         bail!("unknown target {unknown}; available: {}", known.join(" "));
     }
     let wanted = if args.readers.is_empty() { known } else { args.readers.clone() };
-    let seeds = corpus::seeds()?;
+    let seeds = corpus::write_seeds()?;
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     eprintln!("--- {} targets, {} s each, {cores} in parallel", wanted.len(), args.seconds);
     let next = Mutex::new(wanted.iter());
@@ -75,7 +73,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     });
     let broken = broken.into_inner().unwrap_or_default();
     ensure!(broken.is_empty(), "{} targets failed:\n{}", broken.len(), broken.join("\n"));
-    if args.keep { wanted.iter().try_for_each(|name| corpus::distil(&engine, name)) } else { Ok(()) }
+    if args.keep { wanted.iter().try_for_each(|name| corpus::minimize(&engine, name)) } else { Ok(()) }
 }
 
 fn take<'n>(next: &Mutex<std::slice::Iter<'n, String>>) -> Option<&'n String> {
@@ -90,10 +88,10 @@ fn add(broken: &Mutex<Vec<String>>, what: String) {
 }
 
 fn build() -> anyhow::Result<PathBuf> {
-    let engine = step::root().join("tests/fuzz/engine");
+    let engine = step::repo_root().join("tests/fuzz/engine");
     // Use the workspace's dependency versions. Cargo adds the fuzzer's own dependencies to the copied lock
     // file.
-    std::fs::copy(step::root().join("Cargo.lock"), engine.join("Cargo.lock"))?;
+    std::fs::copy(step::repo_root().join("Cargo.lock"), engine.join("Cargo.lock"))?;
     let version = Command::new("rustc").arg("-vV").output().context("cannot run rustc")?;
     let version = String::from_utf8_lossy(&version.stdout).into_owned();
     let host = version
@@ -103,17 +101,17 @@ fn build() -> anyhow::Result<PathBuf> {
     // An explicit `--target` keeps build scripts from being instrumented. Instrumented build scripts would
     // fail to link, because they would need the fuzzer's runtime.
     let mut cargo = step::cargo(&["build", "--release", "--target", host, "--manifest-path"]);
-    cargo.arg(engine.join("Cargo.toml")).arg("--target-dir").arg(folder()).env("RUSTFLAGS", COVERAGE_FLAGS);
+    cargo.arg(engine.join("Cargo.toml")).arg("--target-dir").arg(work_dir()).env("RUSTFLAGS", COVERAGE_FLAGS);
     step::run("build the fuzzer", &mut cargo)?;
-    Ok(folder().join(host).join("release/holdfast-fuzz"))
+    Ok(work_dir().join(host).join("release/holdfast-fuzz"))
 }
 
 /// The names of the fuzz targets. The fuzzer binary (`engine`) prints the names when no target is selected.
-fn readers(engine: &Path) -> anyhow::Result<Vec<String>> {
+fn target_names(engine: &Path) -> anyhow::Result<Vec<String>> {
     // The engine prints the list by panicking, and libFuzzer then writes a crash file into the working
     // directory. Run in the fuzzer's folder, so that this file does not end up in the repository.
     let mut engine = Command::new(std::path::absolute(engine)?);
-    let printed = engine.arg("-runs=1").env("HOLDFAST_FUZZ", "").current_dir(folder()).output()?;
+    let printed = engine.arg("-runs=1").env("HOLDFAST_FUZZ", "").current_dir(work_dir()).output()?;
     let printed = String::from_utf8_lossy(&printed.stderr).into_owned();
     let names = printed
         .lines()
@@ -124,12 +122,16 @@ fn readers(engine: &Path) -> anyhow::Result<Vec<String>> {
 
 /// Fuzzes one target, and returns a line of statistics.
 fn fuzz_target(engine: &Path, name: &str, seeds: &Path, seconds: u32) -> anyhow::Result<String> {
-    let corpus = corpus::begin(name)?;
-    let found = folder().join("found");
+    let corpus = corpus::prepare_corpus(name)?;
+    let found = work_dir().join("found");
     std::fs::create_dir_all(&found)?;
-    let log = folder().join(format!("{name}.log"));
+    let log = work_dir().join(format!("{name}.log"));
     let mut fuzzer = Command::new(engine);
-    fuzzer.env("HOLDFAST_FUZZ", name).args(BOUNDS).arg(INPUT).arg(format!("-max_total_time={seconds}"));
+    fuzzer
+        .env("HOLDFAST_FUZZ", name)
+        .args(RESOURCE_LIMIT_FLAGS)
+        .arg(INPUT_LENGTH_FLAG)
+        .arg(format!("-max_total_time={seconds}"));
     let artifact = found.join(format!("{name}-"));
     fuzzer.arg(format!("-artifact_prefix={}", artifact.display())).arg(&corpus).arg(seeds);
     let status =
@@ -143,7 +145,7 @@ fn fuzz_target(engine: &Path, name: &str, seeds: &Path, seconds: u32) -> anyhow:
         .find_map(|line| line.split_once("Test unit written to "))
         .map(|(_, path)| path.trim());
     let Some(input) = input else { bail!("the fuzzer ended with {status}, see {}", log.display()) };
-    corpus::keep(name, &std::fs::read(input)?)?;
+    corpus::save_crash(name, &std::fs::read(input)?)?;
     let why = printed.lines().find(|line| line.contains("panicked at") || line.contains("ERROR: libFuzzer"));
     bail!("{}; kept in tests/fuzz/kept/{name}.hex, see {}", why.unwrap_or("crashed"), log.display())
 }
@@ -171,7 +173,7 @@ mod tests {
     /// targets only inside the workspace, so no CI build fails if that manifest lacks a dependency.
     #[test]
     fn the_engine_depends_on_every_crate_that_the_fuzz_targets_use() {
-        let folder = step::root().join("tests/fuzz");
+        let folder = step::repo_root().join("tests/fuzz");
         let manifest = std::fs::read_to_string(folder.join("engine/Cargo.toml")).unwrap().replace('-', "_");
         let mut grep = Command::new("grep");
         let used = grep.args(["-rohE", r"\bholdfast_\w+::"]).arg(folder.join("readers")).output().unwrap();

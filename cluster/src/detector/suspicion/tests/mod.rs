@@ -18,19 +18,19 @@ fn peer(number: u64) -> PeerId {
 }
 
 /// A detector and its peers, on a clock of milliseconds.
-struct World {
-    suspicion: Suspicion,
+struct Simulation {
+    suspicion: DetectorState,
     peers: Vec<PeerId>,
     now: u64,
-    suspected: Vec<(u64, u64, Reason)>,
+    suspected: Vec<(u64, u64, SuspicionReason)>,
     withdrawn: Vec<u64>,
 }
 
-impl World {
+impl Simulation {
     fn of(peers: u64) -> Self {
         let peers: Vec<PeerId> = (1..=peers).map(peer).collect();
-        let mut suspicion = Suspicion::new();
-        suspicion.watch(&peers, ms(0));
+        let mut suspicion = DetectorState::new();
+        suspicion.set_peers(&peers, ms(0));
         Self { suspicion, peers, now: 0, suspected: Vec::new(), withdrawn: Vec::new() }
     }
 
@@ -44,17 +44,17 @@ impl World {
     }
 
     fn beat(&mut self, peer: &PeerId) {
-        let found = self.suspicion.beat(peer, ms(self.now));
+        let found = self.suspicion.on_heartbeat(peer, ms(self.now));
         self.note(found);
     }
 
     fn link(&mut self, number: u64, state: LinkState) {
-        let found = self.suspicion.link(&peer(number), state, ms(self.now));
+        let found = self.suspicion.on_link_change(&peer(number), state, ms(self.now));
         self.note(found);
     }
 
     /// Advances the clock, with heartbeats from the peers that `beats` selects.
-    fn run(&mut self, millis: u64, beats: impl Fn(u64) -> bool) {
+    fn advance(&mut self, millis: u64, beats: impl Fn(u64) -> bool) {
         let end = self.now + millis;
         while self.now < end {
             self.now += 10;
@@ -75,15 +75,15 @@ impl World {
 fn only_retransmissions_from_most_peers_count_as_lost_packets() {
     // Each round omits one of ten heartbeats of some peers, and then delivers `extra` ones at once.
     let loss_after = |lossy: u64, extra: usize, is_stalled: bool| {
-        let mut world = World::of(2);
+        let mut world = Simulation::of(2);
         for _ in 0..10 {
-            world.run(400, |_| true);
+            world.advance(400, |_| true);
             if is_stalled {
                 world.now += 50;
             } else {
-                world.run(50, |peer| peer > lossy);
+                world.advance(50, |peer| peer > lossy);
             }
-            world.run(50, |_| true);
+            world.advance(50, |_| true);
             (1..=lossy).for_each(|number| (0..extra).for_each(|_| world.beat(&peer(number))));
         }
         [0, 5_000].map(|later| world.suspicion.loss_percent(ms(world.now + later)))
@@ -96,36 +96,37 @@ fn only_retransmissions_from_most_peers_count_as_lost_packets() {
 
 #[test]
 fn peers_that_send_heartbeats_are_not_suspected() {
-    let mut world = World::of(5);
-    world.run(60_000, |_| true);
+    let mut world = Simulation::of(5);
+    world.advance(60_000, |_| true);
     assert_eq!(world.suspected, []);
-    assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER);
+    assert_eq!(world.suspicion.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN);
 }
 
 #[test]
 fn a_silent_peer_is_suspected_at_the_timeout() {
-    let mut world = World::of(3);
-    world.run(10_000, |_| true);
-    world.run(3_000, |number| number != 2);
-    let [(at, 2, Reason::Silent)] = world.suspected[..] else { panic!("{:?}", world.suspected) };
+    let mut world = Simulation::of(3);
+    world.advance(10_000, |_| true);
+    world.advance(3_000, |number| number != 2);
+    let [(at, 2, SuspicionReason::TimedOut)] = world.suspected[..] else { panic!("{:?}", world.suspected) };
     assert!((10_500..=10_540).contains(&at), "suspected at {at}, silent since 10000");
-    assert_eq!(world.suspicion.verdicts()[&2], (peer(2), Reason::Silent));
+    assert_eq!(world.suspicion.suspects()[&2], (peer(2), SuspicionReason::TimedOut));
 }
 
 #[test]
 fn a_closed_port_after_a_lost_link_is_suspected_immediately() {
-    for (state, reason) in
-        [(LinkState::Refused, Reason::PortClosed), (LinkState::Unreachable, Reason::Unreachable)]
-    {
-        let mut world = World::of(3);
+    for (state, reason) in [
+        (LinkState::PortClosed, SuspicionReason::PortClosed),
+        (LinkState::Unreachable, SuspicionReason::Unreachable),
+    ] {
+        let mut world = Simulation::of(3);
         world.link(2, LinkState::Connected);
-        world.run(1_000, |_| true);
+        world.advance(1_000, |_| true);
         world.link(2, LinkState::Resetting);
         assert_eq!(world.suspected, [], "a reset alone must not cause a suspicion");
         world.link(2, state);
         assert_eq!(world.suspected, [(1_000, 2, reason)]);
         world.link(2, state);
-        world.run(5_000, |number| number != 2);
+        world.advance(5_000, |number| number != 2);
         assert_eq!(world.suspected.len(), 1, "the peer should be suspected only once");
     }
 }
@@ -133,55 +134,55 @@ fn a_closed_port_after_a_lost_link_is_suspected_immediately() {
 #[test]
 fn buffered_heartbeats_of_a_killed_process_do_not_clear_it() {
     for silent_first in [false, true] {
-        let mut world = World::of(3);
+        let mut world = Simulation::of(3);
         world.link(2, LinkState::Connected);
-        world.run(1_000, |_| true);
+        world.advance(1_000, |_| true);
         if silent_first {
-            world.run(1_000, |number| number != 2);
+            world.advance(1_000, |number| number != 2);
         }
-        world.link(2, LinkState::Refused);
+        world.link(2, LinkState::PortClosed);
         world.now += 20;
         // These heartbeats were already buffered in the socket when the peer died.
         (0..3).for_each(|_| world.beat(&peer(2)));
-        world.run(5_000, |number| number != 2);
+        world.advance(5_000, |number| number != 2);
         assert_eq!((world.suspected.len(), &world.withdrawn[..]), (1, &[][..]));
-        assert!(world.suspicion.verdicts().contains_key(&2));
+        assert!(world.suspicion.suspects().contains_key(&2));
         // If heartbeats keep arriving, the suspicion is withdrawn even though the port is closed.
-        world.run(100, |_| true);
+        world.advance(100, |_| true);
         assert_eq!(world.withdrawn, [2]);
     }
 }
 
 #[test]
 fn a_false_alarm_refunds_its_token() {
-    let mut world = World::of(2);
+    let mut world = Simulation::of(2);
     // Without refunds, these two false alarms would empty the token bucket that limits suspicions.
     for silence in [700, 1_300] {
-        world.run(500, |_| true);
-        world.run(silence, |number| number == 1);
+        world.advance(500, |_| true);
+        world.advance(silence, |number| number == 1);
     }
-    world.run(500, |_| true);
+    world.advance(500, |_| true);
     let (before, silent_since) = (world.suspected.len(), world.now);
     assert_eq!((before, world.withdrawn.len()), (2, 2));
-    world.run(1_000, |number| number == 2);
+    world.advance(1_000, |number| number == 2);
     assert_eq!(world.suspected.len(), 3, "{:?}", world.suspected);
     assert!(world.suspected[2].0 < silent_since + 600);
 }
 
 #[test]
 fn an_isolated_node_rejoins_with_all_its_tokens() {
-    let mut world = World::of(2);
+    let mut world = Simulation::of(2);
     for _ in 0..3 {
-        world.run(5_000, |_| true);
-        world.run(2_000, |_| false);
+        world.advance(5_000, |_| true);
+        world.advance(2_000, |_| false);
         // The others have evicted this node, and it rejoins.
-        world.suspicion.watch(&[], ms(world.now));
-        world.suspicion.watch(&world.peers.clone(), ms(world.now));
+        world.suspicion.set_peers(&[], ms(world.now));
+        world.suspicion.set_peers(&world.peers.clone(), ms(world.now));
     }
-    world.run(5_000, |_| true);
+    world.advance(5_000, |_| true);
     let (suspected, silent_since) = (world.suspected.len(), world.now);
     assert_eq!(suspected, 6, "both peers should have been suspected in each round");
-    world.run(1_000, |number| number == 1);
+    world.advance(1_000, |number| number == 1);
     assert!(
         world.suspected.get(suspected).is_some_and(|(at, ..)| *at < silent_since + 600),
         "{:?}",
@@ -191,194 +192,200 @@ fn an_isolated_node_rejoins_with_all_its_tokens() {
 
 #[test]
 fn inconclusive_link_states_cause_no_suspicion() {
-    let mut world = World::of(3);
-    world.link(1, LinkState::Refused);
+    let mut world = Simulation::of(3);
+    world.link(1, LinkState::PortClosed);
     world.link(1, LinkState::Unreachable);
     world.link(2, LinkState::Connected);
-    for state in [LinkState::Resetting, LinkState::Silent, LinkState::TurnedAway] {
+    for state in [LinkState::Resetting, LinkState::TimedOut, LinkState::HelloRejected] {
         world.link(2, state);
     }
     world.link(77, LinkState::Connected);
-    world.link(77, LinkState::Refused);
-    world.run(2_000, |_| true);
+    world.link(77, LinkState::PortClosed);
+    world.advance(2_000, |_| true);
     assert_eq!(world.suspected, []);
 }
 
 #[test]
 fn a_link_that_was_up_before_the_map_listed_the_peer_counts() {
-    let mut world = World::of(1);
+    let mut world = Simulation::of(1);
     world.link(9, LinkState::Connected);
-    world.suspicion.watch(&[peer(1), peer(9)], ms(0));
-    world.link(9, LinkState::Refused);
-    assert_eq!(world.suspected, [(0, 9, Reason::PortClosed)]);
+    world.suspicion.set_peers(&[peer(1), peer(9)], ms(0));
+    world.link(9, LinkState::PortClosed);
+    assert_eq!(world.suspected, [(0, 9, SuspicionReason::PortClosed)]);
 }
 
 #[test]
 fn a_node_that_watches_again_remembers_whose_link_is_up() {
-    let mut world = World::of(2);
+    let mut world = Simulation::of(2);
     world.link(2, LinkState::Connected);
-    world.run(1_000, |_| true);
+    world.advance(1_000, |_| true);
     // This node was evicted, and rejoins.
-    world.suspicion.watch(&[], ms(world.now));
-    world.suspicion.watch(&[peer(1), peer(2)], ms(world.now));
-    world.link(2, LinkState::Refused);
-    assert_eq!(world.suspected, [(1_000, 2, Reason::PortClosed)]);
+    world.suspicion.set_peers(&[], ms(world.now));
+    world.suspicion.set_peers(&[peer(1), peer(2)], ms(world.now));
+    world.link(2, LinkState::PortClosed);
+    assert_eq!(world.suspected, [(1_000, 2, SuspicionReason::PortClosed)]);
 }
 
 #[test]
 fn the_first_heartbeat_has_a_longer_timeout() {
-    let mut world = World::of(2);
-    world.run(10_000, |number| number == 1);
-    let [(at, 2, Reason::NeverHeard)] = world.suspected[..] else { panic!("{:?}", world.suspected) };
+    let mut world = Simulation::of(2);
+    world.advance(10_000, |number| number == 1);
+    let [(at, 2, SuspicionReason::NoHeartbeat)] = world.suspected[..] else {
+        panic!("{:?}", world.suspected)
+    };
     assert!((3_000..=3_040).contains(&at), "{at}");
 }
 
 #[test]
 fn a_false_alarm_is_withdrawn_and_doubles_the_timeout() {
-    let mut world = World::of(2);
-    world.run(5_000, |_| true);
-    world.run(1_000, |number| number == 1);
+    let mut world = Simulation::of(2);
+    world.advance(5_000, |_| true);
+    world.advance(1_000, |number| number == 1);
     assert_eq!(world.suspected.len(), 1);
-    world.run(20_000, |_| true);
+    world.advance(20_000, |_| true);
     assert_eq!(world.withdrawn, [2]);
-    assert!(world.suspicion.verdicts().is_empty());
+    assert!(world.suspicion.suspects().is_empty());
     let silent_since = world.now;
-    world.run(2_000, |number| number == 1);
+    world.advance(2_000, |number| number == 1);
     let waited = world.suspected[1].0 - silent_since;
     assert!((1_000..=1_040).contains(&waited), "{waited}");
 }
 
 #[test]
 fn a_gap_that_caused_a_suspicion_is_not_sampled() {
-    let mut world = World::of(2);
-    world.run(300, |_| true);
-    world.run(3_000, |number| number == 1);
-    world.run(100, |_| true);
+    let mut world = Simulation::of(2);
+    world.advance(300, |_| true);
+    world.advance(3_000, |number| number == 1);
+    world.advance(100, |_| true);
     assert_eq!((world.suspected.len(), &world.withdrawn[..]), (1, &[2][..]));
-    assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER * 2);
+    assert_eq!(world.suspicion.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN * 2);
 }
 
 #[test]
 fn heartbeats_after_an_eviction_double_the_next_incarnations_timeout() {
-    let mut world = World::of(2);
-    world.run(5_000, |_| true);
-    world.run(1_000, |number| number == 1);
+    let mut world = Simulation::of(2);
+    world.advance(5_000, |_| true);
+    world.advance(1_000, |number| number == 1);
     // The evicted incarnation keeps sending heartbeats, and then the node rejoins.
-    world.suspicion.watch(&[peer(1)], ms(world.now));
+    world.suspicion.set_peers(&[peer(1)], ms(world.now));
     world.beat(&peer(2));
     world.beat(&peer(2));
     let rejoined = PeerId::new("node-2", 3);
-    world.suspicion.watch(&[peer(1), rejoined.clone()], ms(world.now));
+    world.suspicion.set_peers(&[peer(1), rejoined.clone()], ms(world.now));
     world.peers[1] = rejoined;
-    world.run(20_000, |_| true);
+    world.advance(20_000, |_| true);
     assert_eq!(
-        world.suspicion.suspect_after(),
-        limits::SUSPECT_AFTER * 2,
+        world.suspicion.longest_timeout(),
+        limits::HEARTBEAT_TIMEOUT_MIN * 2,
         "several heartbeats count as one false alarm"
     );
-    world.run(limits::WRONG_FOR.as_millis() as u64, |_| true);
-    assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER, "the false alarm has expired");
+    world.advance(limits::FALSE_ALARM_TTL.as_millis() as u64, |_| true);
+    assert_eq!(
+        world.suspicion.longest_timeout(),
+        limits::HEARTBEAT_TIMEOUT_MIN,
+        "the false alarm has expired"
+    );
 }
 
 #[test]
 fn a_hang_that_outlasts_the_longest_timeout_does_not_delay_the_next_eviction() {
     for is_evicted in [false, true] {
-        let mut world = World::of(2);
-        world.run(5_000, |_| true);
-        world.run(1_000, |number| number == 1);
+        let mut world = Simulation::of(2);
+        world.advance(5_000, |_| true);
+        world.advance(1_000, |number| number == 1);
         if is_evicted {
-            world.suspicion.watch(&[peer(1)], ms(world.now));
+            world.suspicion.set_peers(&[peer(1)], ms(world.now));
         }
-        world.run(9_000, |number| number == 1);
+        world.advance(9_000, |number| number == 1);
         world.beat(&peer(2));
         world.peers[1] = PeerId::new("node-2", 3);
-        world.suspicion.watch(&world.peers, ms(world.now));
-        world.run(1_000, |_| true);
+        world.suspicion.set_peers(&world.peers, ms(world.now));
+        world.advance(1_000, |_| true);
         assert_eq!(world.suspected.len(), 1);
-        assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER, "evicted: {is_evicted}");
+        assert_eq!(world.suspicion.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN, "evicted: {is_evicted}");
     }
 }
 
 #[test]
 fn a_restarted_process_starts_without_history() {
-    let mut world = World::of(2);
+    let mut world = Simulation::of(2);
     world.link(2, LinkState::Connected);
-    world.run(5_000, |_| true);
-    world.link(2, LinkState::Refused);
+    world.advance(5_000, |_| true);
+    world.link(2, LinkState::PortClosed);
     // Until the new process learns of its eviction, its heartbeats name the old incarnation.
-    world.suspicion.watch(&[peer(1)], ms(world.now));
-    world.run(1_000, |number| number == 1);
+    world.suspicion.set_peers(&[peer(1)], ms(world.now));
+    world.advance(1_000, |number| number == 1);
     world.beat(&peer(2));
     let rejoined = PeerId::new("node-2", 3);
-    world.suspicion.watch(&[peer(1), rejoined.clone()], ms(world.now));
+    world.suspicion.set_peers(&[peer(1), rejoined.clone()], ms(world.now));
     world.peers[1] = rejoined;
-    world.run(5_000, |_| true);
+    world.advance(5_000, |_| true);
     assert_eq!(world.suspected.len(), 1);
-    assert_eq!(world.suspicion.suspect_after(), limits::SUSPECT_AFTER);
+    assert_eq!(world.suspicion.longest_timeout(), limits::HEARTBEAT_TIMEOUT_MIN);
 }
 
 #[test]
 fn suspicions_by_timeout_are_rate_limited() {
-    let mut world = World::of(30);
+    let mut world = Simulation::of(30);
     (1..=30).for_each(|number| world.link(number, LinkState::Connected));
-    world.run(5_000, |_| true);
-    world.run(2_000, |number| number > 25);
+    world.advance(5_000, |_| true);
+    world.advance(2_000, |number| number > 25);
     assert_eq!(world.suspected.len(), 10, "the budget should cover a third of the 30 peers");
     // Suspicions caused by a link failure are not rate-limited.
     (11..=20).for_each(|number| world.link(number, LinkState::Unreachable));
     assert_eq!(world.suspected.len(), 20);
-    world.run(30_000, |number| number > 25);
+    world.advance(30_000, |number| number > 25);
     assert_eq!(world.suspected.len(), 25, "the others should be suspected as the budget refills");
 }
 
 #[test]
 fn a_hang_after_flapping_is_suspected_within_the_longest_timeout() {
-    let mut world = World::of(2);
+    let mut world = Simulation::of(2);
     for _ in 0..12 {
-        world.run(2_000, |_| true);
-        world.run(3_000, |number| number == 1);
+        world.advance(2_000, |_| true);
+        world.advance(3_000, |number| number == 1);
     }
-    world.run(100, |_| true);
-    world.run(4_040, |number| number == 1);
-    assert!(world.suspicion.verdicts().contains_key(&2), "{:?}", world.suspicion.suspect_after());
+    world.advance(100, |_| true);
+    world.advance(4_040, |number| number == 1);
+    assert!(world.suspicion.suspects().contains_key(&2), "{:?}", world.suspicion.longest_timeout());
 }
 
 #[test]
 fn an_empty_budget_delays_no_suspicion_beyond_the_longest_timeout() {
-    let mut world = World::of(6);
-    world.run(1_000, |_| true);
-    world.run(3_900, |number| number > 3);
+    let mut world = Simulation::of(6);
+    world.advance(1_000, |_| true);
+    world.advance(3_900, |number| number > 3);
     assert_eq!(world.suspected.len(), 2);
-    world.run(140, |number| number > 3);
+    world.advance(140, |number| number > 3);
     assert_eq!(world.suspected.len(), 3);
 }
 
 #[test]
 fn irregular_heartbeats_lengthen_the_timeout() {
-    let mut world = World::of(1);
+    let mut world = Simulation::of(1);
     for _ in 0..300 {
-        world.run(250, |_| false);
+        world.advance(250, |_| false);
         world.beat(&peer(1));
     }
     assert_eq!(world.suspected, []);
     let silent_since = world.now;
-    world.run(5_000, |_| false);
+    world.advance(5_000, |_| false);
     let waited = world.suspected[0].0 - silent_since;
     assert!((2_000..=2_040).contains(&waited), "expected a timeout of 8 x 250 ms, got {waited}");
 }
 
 #[test]
 fn the_longest_gap_and_stall_are_reported_once() {
-    let mut world = World::of(1);
-    world.run(1_000, |_| true);
-    world.run(300, |_| false);
+    let mut world = Simulation::of(1);
+    world.advance(1_000, |_| true);
+    world.advance(300, |_| false);
     world.beat(&peer(1));
-    assert_eq!(world.suspicion.longest(), (ms(300), ms(0)));
+    assert_eq!(world.suspicion.take_longest_gap_and_stall(), (ms(300), ms(0)));
     world.now += 1_000;
     world.beat(&peer(1));
-    let (gap, stall) = world.suspicion.longest();
-    assert_eq!((gap, stall), (limits::TICK, ms(1_000) - limits::TICK));
-    assert_eq!(world.suspicion.longest(), (ms(0), ms(0)));
+    let (gap, stall) = world.suspicion.take_longest_gap_and_stall();
+    assert_eq!((gap, stall), (limits::TICK_INTERVAL, ms(1_000) - limits::TICK_INTERVAL));
+    assert_eq!(world.suspicion.take_longest_gap_and_stall(), (ms(0), ms(0)));
 }
 
 proptest! {
@@ -388,10 +395,10 @@ proptest! {
     fn a_stalled_node_suspects_no_peer(
         stalls in prop::collection::vec((0_u64..3_000, 41_u64..60_000, any::<bool>(), 0_usize..20), 1..20),
     ) {
-        let mut world = World::of(4);
-        world.run(2_000, |_| true);
+        let mut world = Simulation::of(4);
+        world.advance(2_000, |_| true);
         for (quiet, stall, tick_first, queued) in stalls {
-            world.run(quiet, |_| true);
+            world.advance(quiet, |_| true);
             world.now += stall;
             if tick_first {
                 let found = world.suspicion.tick(ms(world.now));
@@ -402,7 +409,7 @@ proptest! {
                 (0..queued.max(usize::from(stall > 500))).for_each(|_| world.beat(&peer));
             }
             world.now = world.now.next_multiple_of(10);
-            world.run(100, |_| true);
+            world.advance(100, |_| true);
         }
         prop_assert_eq!(&world.suspected, &[]);
     }
@@ -411,9 +418,9 @@ proptest! {
     fn heartbeats_delayed_by_load_cause_no_suspicion(
         gaps in prop::collection::vec(1_u64..=49, 1..200),
     ) {
-        let mut world = World::of(3);
+        let mut world = Simulation::of(3);
         for gap in gaps {
-            world.run(gap * 10, |_| false);
+            world.advance(gap * 10, |_| false);
             for peer in world.peers.clone() {
                 world.beat(&peer);
             }
@@ -425,13 +432,13 @@ proptest! {
     fn the_reported_timeout_is_exact(
         gaps in prop::collection::vec(1_u64..=40, 1..300),
     ) {
-        let mut world = World::of(1);
+        let mut world = Simulation::of(1);
         for gap in &gaps {
-            world.run(gap * 10, |_| false);
+            world.advance(gap * 10, |_| false);
             world.beat(&peer(1));
         }
-        let (silent_since, bound) = (world.now, world.suspicion.suspect_after().as_millis() as u64);
-        world.run(bound + 100, |_| false);
+        let (silent_since, bound) = (world.now, world.suspicion.longest_timeout().as_millis() as u64);
+        world.advance(bound + 100, |_| false);
         prop_assert_eq!(world.suspected.len(), 1);
         let waited = world.suspected[0].0 - silent_since;
         prop_assert!(waited > bound && waited <= bound + 2 * STEP, "{} of {}", waited, bound);
@@ -439,10 +446,10 @@ proptest! {
 
     #[test]
     fn simultaneous_timeouts_stay_within_the_budget(peers in 1_u64..60) {
-        let mut world = World::of(peers);
-        world.run(1_000, |_| true);
-        world.run(3_000, |_| false);
-        let most = (peers as usize / limits::SILENT_SHARE).max(limits::SILENT_AT_ONCE).min(peers as usize);
+        let mut world = Simulation::of(peers);
+        world.advance(1_000, |_| true);
+        world.advance(3_000, |_| false);
+        let most = (peers as usize / limits::EVICTION_BUDGET_DIVISOR).max(limits::EVICTION_BUDGET_MIN).min(peers as usize);
         prop_assert!(world.suspected.len() >= most && world.suspected.len() <= most + 1 + most / 20, "{}", world.suspected.len());
     }
 
@@ -451,21 +458,21 @@ proptest! {
     fn inputs_may_arrive_in_any_order(
         inputs in prop::collection::vec((0_u8..6, 0_u64..6, 0_u64..2_000), 0..300),
     ) {
-        let mut world = World::of(3);
+        let mut world = Simulation::of(3);
         for (kind, number, step) in inputs {
             world.now = if kind == 5 { world.now.saturating_sub(step) } else { world.now + step };
             match kind {
                 0 => world.beat(&peer(number)),
                 1 => world.link(number, LinkState::Connected),
-                2 => world.link(number, LinkState::Refused),
-                3 => world.suspicion.watch(&[peer(number), peer(0), peer(number + 1)], ms(world.now)),
+                2 => world.link(number, LinkState::PortClosed),
+                3 => world.suspicion.set_peers(&[peer(number), peer(0), peer(number + 1)], ms(world.now)),
                 _ => {
                     let found = world.suspicion.tick(ms(world.now));
                     world.note(found);
                 }
             }
-            prop_assert!(!world.suspicion.verdicts().contains_key(&0));
-            prop_assert!(world.suspicion.verdicts().keys().all(|key| world.suspicion.subjects.contains_key(key)));
+            prop_assert!(!world.suspicion.suspects().contains_key(&0));
+            prop_assert!(world.suspicion.suspects().keys().all(|key| world.suspicion.subjects.contains_key(key)));
         }
     }
 }

@@ -3,66 +3,66 @@
 use super::*;
 
 /// Each character is the zone of a node, or `-` for none. The detector runs on node 0.
-fn zoned(zones: &str) -> World {
-    let mut world = World::of(8);
+fn with_zones(zones: &str) -> Simulation {
+    let mut world = Simulation::of(8);
     let entry = |(number, zone): (usize, char)| (format!("node-{number}"), zone.to_string().replace('-', ""));
     world.suspicion.set_zones("node-0", zones.chars().enumerate().map(entry).collect());
-    world.run(5_000, |_| true);
+    world.advance(5_000, |_| true);
     world
 }
 
-fn suspects(world: &World) -> Vec<u64> {
-    world.suspicion.verdicts().into_keys().collect()
+fn suspects(world: &Simulation) -> Vec<u64> {
+    world.suspicion.suspects().into_keys().collect()
 }
 
 #[test]
 fn a_lost_zone_costs_one_token() {
-    let mut world = zoned("aaabbbccc");
-    world.run(560, |number| number < 6);
+    let mut world = with_zones("aaabbbccc");
+    world.advance(560, |number| number < 6);
     assert_eq!(suspects(&world), [6, 7, 8]);
-    world.run(1_000, |number| (3..6).contains(&number));
+    world.advance(1_000, |number| (3..6).contains(&number));
     assert_eq!(suspects(&world), [1, 6, 7, 8], "exactly one token was left");
 }
 
 #[test]
 fn a_zones_token_outlasts_the_eviction_of_its_first_node() {
-    let mut world = zoned("aaabbbccc");
-    world.run(150, |number| number != 8);
-    world.run(400, |number| number < 6);
+    let mut world = with_zones("aaabbbccc");
+    world.advance(150, |number| number != 8);
+    world.advance(400, |number| number < 6);
     assert_eq!(suspects(&world), [8]);
-    world.suspicion.watch(&world.peers[..7], ms(world.now));
-    world.run(600, |number| number < 5);
+    world.suspicion.set_peers(&world.peers[..7], ms(world.now));
+    world.advance(600, |number| number < 5);
     assert_eq!(suspects(&world), [5, 6, 7]);
 }
 
 #[test]
 fn nodes_share_no_token_unless_their_whole_zone_is_silent() {
     for zones in ["aaaaaaaaa", "---------", "aaabbb---", "caabbbccc", "aaabbcccc"] {
-        let mut world = zoned(zones);
-        world.run(2_000, |number| number < 6);
+        let mut world = with_zones(zones);
+        world.advance(2_000, |number| number < 6);
         assert_eq!(suspects(&world), [6, 7], "{zones}");
     }
 }
 
 #[test]
 fn a_returning_zone_is_refunded_one_token_and_charged_for_its_next_outage() {
-    let mut world = zoned("aaabbbccc");
-    world.run(600, |number| (2..6).contains(&number));
+    let mut world = with_zones("aaabbbccc");
+    world.advance(600, |number| (2..6).contains(&number));
     assert_eq!(suspects(&world), [1, 6, 7, 8]);
-    world.run(100, |number| number != 1);
-    world.run(2_000, |number| (3..6).contains(&number));
+    world.advance(100, |number| number != 1);
+    world.advance(2_000, |number| (3..6).contains(&number));
     assert_eq!(suspects(&world), [1, 2], "node 2 timed out first and took the only token");
 }
 
 #[test]
 fn a_distant_site_is_suspected_after_25_round_trips() {
-    let mut world = zoned("aaabbbccc");
-    world.suspicion.watch(&[], ms(world.now));
+    let mut world = with_zones("aaabbbccc");
+    world.suspicion.set_peers(&[], ms(world.now));
     world.suspicion.set_round_trip(ms(40));
-    world.suspicion.watch(&world.peers, ms(world.now));
-    world.run(1_000, |_| true);
-    world.run(1_000, |number| number < 6);
+    world.suspicion.set_peers(&world.peers, ms(world.now));
+    world.advance(1_000, |_| true);
+    world.advance(1_000, |number| number < 6);
     assert!(suspects(&world).is_empty());
-    world.run(40, |number| number < 6);
+    world.advance(40, |number| number < 6);
     assert_eq!(suspects(&world), [6, 7, 8]);
 }

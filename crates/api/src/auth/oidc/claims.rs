@@ -4,19 +4,17 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::SignIn;
-use holdfast_config::center::sign_in::{EmailVerified, is_sign_in_name};
+use holdfast_config::center::sign_in::{EmailVerification, is_sign_in_name};
 use jsonwebtoken::jwk::{AlgorithmParameters, JwkSet};
 use jsonwebtoken::{Algorithm, DecodingKey, Validation, decode, decode_header};
 use serde::Deserialize;
 use serde_json::Value;
 
-/// The allowed clock skew, in seconds.
-const LEEWAY: u64 = 60;
-/// The maximum length of a nickname, in characters.
-const NICK_CHARS: usize = 64;
+const CLOCK_SKEW_SECS: u64 = 60;
+const NICK_CHARS_MAX: usize = 64;
 
 /// Longest `sub` claim that OpenID Connect allows.
-pub const SUBJECT_BYTES: usize = 255;
+pub const SUBJECT_BYTES_MAX: usize = 255;
 
 /// The claims of an ID token.
 #[derive(Debug, Deserialize)]
@@ -34,11 +32,9 @@ pub struct Claims {
 /// A user, as the provider describes them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Identity {
-    /// The `sub` claim.
     pub subject: String,
     /// The sign-in name.
     pub agent: AgentId,
-    /// The display name.
     pub nick: String,
     pub groups: Groups,
 }
@@ -46,9 +42,7 @@ pub struct Identity {
 /// What is known about a user's groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Groups {
-    /// The complete list of the user's groups.
     Listed(Vec<String>),
-    /// The provider sent no groups claim.
     Absent,
     /// Entra ID omitted the groups, because the user has too many.
     Overage,
@@ -59,16 +53,14 @@ pub enum Groups {
 /// Why an ID token is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidToken {
-    /// The token names an unknown signing key.
     #[error("The ID token is signed with a key that the identity provider does not publish.")]
-    Key,
+    UnknownKey,
     /// The signature or the format is wrong.
     #[error("The ID token is malformed or its signature is invalid.")]
     Signature,
     /// The token's audience or issuer does not match.
     #[error("The ID token is for another client or from another issuer.")]
     Audience,
-    /// The token has expired.
     #[error("The ID token has expired. Check the clocks of the node and the identity provider.")]
     Expired,
 }
@@ -81,7 +73,7 @@ pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Cla
         Some(kid) => keys.find(kid),
         None => keys.keys.first().filter(|_| keys.keys.len() == 1),
     };
-    let key = key.ok_or(InvalidToken::Key)?;
+    let key = key.ok_or(InvalidToken::UnknownKey)?;
     let fits = match &key.algorithm {
         AlgorithmParameters::RSA(_) => {
             use Algorithm::{PS256, PS384, PS512, RS256, RS384, RS512};
@@ -100,17 +92,21 @@ pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Cla
     validation.validate_exp = false;
     validation.validate_aud = false;
     validation.required_spec_claims.clear();
-    let key = DecodingKey::from_jwk(key).map_err(|_| InvalidToken::Key)?;
+    let key = DecodingKey::from_jwk(key).map_err(|_| InvalidToken::UnknownKey)?;
     let claims = decode::<Claims>(token, &key, &validation).map_err(|_| InvalidToken::Signature)?.claims;
     if !claims.is_for(way) {
         return Err(InvalidToken::Audience);
     }
-    if claims.exp.saturating_add(LEEWAY) <= now.0 / 1_000 { Err(InvalidToken::Expired) } else { Ok(claims) }
+    if claims.exp.saturating_add(CLOCK_SKEW_SECS) <= now.0 / 1_000 {
+        Err(InvalidToken::Expired)
+    } else {
+        Ok(claims)
+    }
 }
 
 impl Claims {
     fn is_for(&self, way: &SignIn) -> bool {
-        let audience = texts(&self.aud);
+        let audience = string_list(&self.aud);
         self.iss.trim_end_matches('/') == way.issuer.trim_end_matches('/')
             && audience.contains(&way.client)
             && (audience.len() == 1 || self.azp.as_ref() == Some(&way.client))
@@ -133,7 +129,7 @@ impl Claims {
     /// endpoint.
     #[must_use]
     pub fn is_incomplete(&self, way: &SignIn) -> bool {
-        let needs_proof = way.name == "email" && way.email_verified == EmailVerified::Required;
+        let needs_proof = way.name == "email" && way.email_verified == EmailVerification::Required;
         self.text(&way.name).is_none()
             || (!way.group.is_empty() && self.get(&way.groups).is_none())
             || (needs_proof && self.is_email_verified().is_none())
@@ -141,7 +137,7 @@ impl Claims {
 
     /// Adds the missing claims from a UserInfo response. Returns `false` if the response describes another
     /// user.
-    pub fn complete(&mut self, mut info: BTreeMap<String, Value>) -> bool {
+    pub fn merge_user_info(&mut self, mut info: BTreeMap<String, Value>) -> bool {
         if self.text("sub").is_none() || info.get("sub") != self.rest.get("sub") {
             return false;
         }
@@ -175,9 +171,9 @@ impl Claims {
             )
         })?;
         let is_trusted = match way.email_verified {
-            EmailVerified::Required => self.is_email_verified() == Some(true),
-            EmailVerified::IfPresent => self.is_email_verified() != Some(false),
-            EmailVerified::Ignored => true,
+            EmailVerification::Required => self.is_email_verified() == Some(true),
+            EmailVerification::IfPresent => self.is_email_verified() != Some(false),
+            EmailVerification::Ignored => true,
         };
         if claim == "email" && !is_trusted {
             return Err("The identity provider has not verified your email address.".into());
@@ -191,19 +187,19 @@ impl Claims {
             ));
         }
         let subject = self.text("sub").ok_or("The ID token has no `sub` claim.")?.to_owned();
-        if subject.len() > SUBJECT_BYTES {
-            return Err(format!("The `sub` claim exceeds {SUBJECT_BYTES} bytes."));
+        if subject.len() > SUBJECT_BYTES_MAX {
+            return Err(format!("The `sub` claim exceeds {SUBJECT_BYTES_MAX} bytes."));
         }
         let nick = ["given_name", "name", "preferred_username"].into_iter().find_map(|name| self.text(name));
         let nick: String =
-            nick.unwrap_or(&agent).chars().filter(|c| !c.is_control()).take(NICK_CHARS).collect();
+            nick.unwrap_or(&agent).chars().filter(|c| !c.is_control()).take(NICK_CHARS_MAX).collect();
         Ok(Identity { subject, agent: AgentId(agent), nick, groups: self.groups(way) })
     }
 
     fn groups(&self, way: &SignIn) -> Groups {
         let is_elsewhere = self.get("_claim_names").is_some_and(|names| names.get(&way.groups).is_some());
         match self.get(&way.groups) {
-            Some(groups) => Groups::Listed(texts(groups)),
+            Some(groups) => Groups::Listed(string_list(groups)),
             None if is_elsewhere || self.get("hasgroups").is_some() => Groups::Overage,
             None => Groups::Absent,
         }
@@ -211,7 +207,7 @@ impl Claims {
 }
 
 /// Reads a claim that is a string or a list of strings.
-fn texts(value: &Value) -> Vec<String> {
+fn string_list(value: &Value) -> Vec<String> {
     match value {
         Value::String(text) => vec![text.clone()],
         Value::Array(all) => all.iter().filter_map(|one| one.as_str().map(str::to_owned)).collect(),

@@ -4,16 +4,14 @@ use std::time::Duration;
 
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_integrations::health::{Stage, TestFailure};
-use holdfast_integrations::http_client::{LazyClient, describe};
+use holdfast_integrations::http_client::{LazyClient, describe_error};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-/// Deadline of one request.
-const DEADLINE: Duration = Duration::from_secs(8);
-/// Largest response.
-const RESPONSE_BYTES: usize = 512 * 1024;
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(8);
+const RESPONSE_BYTES_MAX: usize = 512 * 1024;
 /// Characters of a provider's text that are quoted in an error.
-const QUOTED_CHARS: usize = 200;
+const QUOTED_CHARS_MAX: usize = 200;
 
 /// Why a request to the provider failed.
 #[derive(Clone, Debug, thiserror::Error)]
@@ -33,7 +31,7 @@ pub enum Failure {
 
 impl Failure {
     /// The failure of a request in an admin's test.
-    pub fn in_test(&self, request: &str) -> TestFailure {
+    pub fn to_test_failure(&self, request: &str) -> TestFailure {
         let stage = match self {
             Self::Unavailable(_) => Stage::Connection,
             Self::Rejected { status: 400 | 401 | 403, .. } if request == "token" => Stage::Authentication,
@@ -74,30 +72,33 @@ pub struct Http(LazyClient);
 
 impl Default for Http {
     fn default() -> Self {
-        Self(LazyClient::new(|builder| builder.timeout(DEADLINE)))
+        Self(LazyClient::new(|builder| builder.timeout(REQUEST_TIMEOUT)))
     }
 }
 
 impl Http {
     /// Sends a request and parses the JSON response.
-    pub async fn json<T: DeserializeOwned>(
+    pub async fn fetch_json<T: DeserializeOwned>(
         &self,
         build: impl FnOnce(&reqwest::Client) -> reqwest::RequestBuilder,
     ) -> Result<T, Failure> {
         let client = self.0.get().map_err(|error| Failure::Unavailable(error.to_string()))?;
-        let unavailable = |error| Failure::Unavailable(describe(error));
+        let unavailable = |error| Failure::Unavailable(describe_error(error));
         let mut response =
             build(client).header("accept", "application/json").send().await.map_err(unavailable)?;
         let mut body = Vec::new();
         while let Some(chunk) = response.chunk().await.map_err(unavailable)? {
-            if body.len() + chunk.len() > RESPONSE_BYTES {
-                return Err(Failure::Unavailable(format!("the response exceeds {RESPONSE_BYTES} bytes")));
+            if body.len() + chunk.len() > RESPONSE_BYTES_MAX {
+                return Err(Failure::Unavailable(format!("the response exceeds {RESPONSE_BYTES_MAX} bytes")));
             }
             body.extend_from_slice(&chunk);
         }
         if !response.status().is_success() {
             let OAuthError { error } = serde_json::from_slice(&body).unwrap_or_default();
-            return Err(Failure::Rejected { status: response.status().as_u16(), error: quoted(&error) });
+            return Err(Failure::Rejected {
+                status: response.status().as_u16(),
+                error: one_line_excerpt(&error),
+            });
         }
         serde_json::from_slice(&body).map_err(|_| {
             Failure::Unavailable("the response is not the JSON that OpenID Connect specifies".into())
@@ -106,12 +107,12 @@ impl Http {
 }
 
 /// A provider's text, short and on one line.
-pub fn quoted(text: &str) -> String {
-    text.chars().filter(|c| !c.is_control()).take(QUOTED_CHARS).collect()
+pub fn one_line_excerpt(text: &str) -> String {
+    text.chars().filter(|c| !c.is_control()).take(QUOTED_CHARS_MAX).collect()
 }
 
 /// Percent-encodes a form value.
-pub fn encoded(text: &str) -> String {
+pub fn percent_encode(text: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
     text.bytes()
         .map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") })

@@ -5,17 +5,15 @@ mod claims;
 mod http;
 mod provider;
 
-pub use claims::{Claims, Groups, Identity, SUBJECT_BYTES};
+pub use claims::{Claims, Groups, Identity, SUBJECT_BYTES_MAX};
 pub use provider::Providers;
 
 /// What the page sends when it has returned from the provider.
-pub struct Return {
+pub struct AuthCallback {
     /// The authorization code, valid for one exchange.
     pub code: String,
-    /// The PKCE verifier.
-    pub verifier: String,
+    pub pkce_verifier: String,
     /// The nonce that the ID token must contain.
     pub nonce: String,
-    /// The redirect URI of the authorization request.
-    pub redirect: String,
+    pub redirect_uri: String,
 }

@@ -15,18 +15,16 @@ use serde_json::Value;
 use tokio::sync::Semaphore;
 
 use super::claims::{Claims, Groups, InvalidToken, verify};
-use super::http::{Failure, Http, encoded, quoted};
-use super::{Identity, Return};
+use super::http::{Failure, Http, one_line_excerpt, percent_encode};
+use super::{AuthCallback, Identity};
 
 /// The maximum number of concurrent code exchanges with one provider. The limit is needed because anonymous
 /// clients can start an exchange.
-const EXCHANGES: usize = 16;
-/// Milliseconds for which discovery and keys are cached.
-const CACHE_FOR: u64 = 3_600_000;
+const CONCURRENT_EXCHANGES_MAX: usize = 16;
+const CACHE_TTL_MS: u64 = 3_600_000;
 /// The minimum milliseconds between two key fetches that an unknown signing key triggers.
-const KEYS_EVERY: u64 = 10_000;
-/// Milliseconds for which a failed discovery is not repeated.
-const RETRY_AFTER: u64 = 1_000;
+const KEY_REFETCH_INTERVAL_MS: u64 = 10_000;
+const DISCOVERY_RETRY_DELAY_MS: u64 = 1_000;
 
 #[derive(Debug, Deserialize)]
 struct Discovery {
@@ -53,8 +51,7 @@ struct Metadata {
 enum MetadataError {
     /// The named request failed.
     Request(&'static str, Failure),
-    /// The provider has another issuer than the configured one.
-    Issuer(String),
+    IssuerMismatch(String),
 }
 
 #[derive(Deserialize)]
@@ -96,21 +93,21 @@ impl Providers {
         way: &SignIn,
         runtime: &dyn Runtime,
     ) -> Result<String, Problem> {
-        Ok(self.metadata(way, runtime, CACHE_FOR).await?.discovery.authorization_endpoint.clone())
+        Ok(self.metadata(way, runtime, CACHE_TTL_MS).await?.discovery.authorization_endpoint.clone())
     }
 
     /// Exchanges a code for the user's identity.
-    pub async fn exchange(
+    pub async fn exchange_code(
         &self,
         way: &SignIn,
-        back: &Return,
+        back: &AuthCallback,
         runtime: &dyn Runtime,
     ) -> Result<Identity, Problem> {
         let provider = self.provider(way);
         let Ok(_permit) = provider.exchanges.try_acquire() else {
-            return Err(crate::http::meter::busy("sign_ins", 2_000));
+            return Err(crate::http::meter::reject_as_busy("sign_ins", 2_000));
         };
-        let metadata = self.metadata(way, runtime, CACHE_FOR).await?;
+        let metadata = self.metadata(way, runtime, CACHE_TTL_MS).await?;
         let tokens = self.tokens(way, &metadata.discovery, back).await;
         let tokens = tokens.map_err(|failure| failure.report(&way.issuer, "token"))?;
         let mut claims = self.claims(way, &tokens.id_token, &metadata.keys, runtime).await?;
@@ -138,8 +135,8 @@ impl Providers {
     /// checks the client credentials by sending a token request with an invalid code.
     pub async fn check(&self, way: &SignIn) -> Result<&'static str, TestFailure> {
         let Metadata { discovery, keys } = self.read_metadata(way).await.map_err(|error| match error {
-            MetadataError::Request(request, failure) => failure.in_test(request),
-            MetadataError::Issuer(why) => TestFailure::new(Stage::Configuration, why),
+            MetadataError::Request(request, failure) => failure.to_test_failure(request),
+            MetadataError::IssuerMismatch(why) => TestFailure::new(Stage::Configuration, why),
         })?;
         if keys.keys.is_empty() {
             return Err(TestFailure::new(Stage::Response, "the provider lists no supported signing key"));
@@ -147,7 +144,12 @@ impl Providers {
         let text = |text: &str| text.to_owned();
         let code = text("holdfast-test");
         let redirect = text("https://holdfast.invalid/");
-        let back = Return { code, verifier: "0".repeat(43), nonce: String::new(), redirect };
+        let back = AuthCallback {
+            code,
+            pkce_verifier: "0".repeat(43),
+            nonce: String::new(),
+            redirect_uri: redirect,
+        };
         match self.tokens(way, &discovery, &back).await {
             Ok(_) => Err(TestFailure::new(
                 Stage::Response,
@@ -156,7 +158,7 @@ impl Providers {
             Err(Failure::Rejected { status: 400, error }) if !error.ends_with("_client") => Ok(
                 "The provider's metadata and keys were read, and it did not reject the client's credentials.",
             ),
-            Err(failure) => Err(failure.in_test("token")),
+            Err(failure) => Err(failure.to_test_failure("token")),
         }
     }
 
@@ -169,8 +171,8 @@ impl Providers {
     ) -> Result<Claims, Problem> {
         let claims = match verify(id_token, way, keys, runtime.now()) {
             // The provider may have rotated its keys.
-            Err(InvalidToken::Key) => {
-                let metadata = self.metadata(way, runtime, KEYS_EVERY).await?;
+            Err(InvalidToken::UnknownKey) => {
+                let metadata = self.metadata(way, runtime, KEY_REFETCH_INTERVAL_MS).await?;
                 verify(id_token, way, &metadata.keys, runtime.now())
             }
             verified => verified,
@@ -178,15 +180,20 @@ impl Providers {
         claims.map_err(|why| reject(way, why.to_string()))
     }
 
-    async fn tokens(&self, way: &SignIn, discovery: &Discovery, back: &Return) -> Result<Tokens, Failure> {
+    async fn tokens(
+        &self,
+        way: &SignIn,
+        discovery: &Discovery,
+        back: &AuthCallback,
+    ) -> Result<Tokens, Failure> {
         if way.secret.as_deref() == Some("") {
             return Err(Failure::Unavailable("the file of the client secret is unavailable".into()));
         }
         let mut form = vec![
             ("grant_type", "authorization_code"),
             ("code", &back.code),
-            ("redirect_uri", &back.redirect),
-            ("code_verifier", &back.verifier),
+            ("redirect_uri", &back.redirect_uri),
+            ("code_verifier", &back.pkce_verifier),
         ];
         let methods = &discovery.token_endpoint_auth_methods_supported;
         let has_basic = methods.is_empty() || methods.iter().any(|method| method == "client_secret_basic");
@@ -199,21 +206,21 @@ impl Providers {
             }
         }
         let body: Vec<String> =
-            form.iter().map(|(name, value)| format!("{name}={}", encoded(value))).collect();
+            form.iter().map(|(name, value)| format!("{name}={}", percent_encode(value))).collect();
         let build = |client: &reqwest::Client| {
             let request = client.post(&discovery.token_endpoint).body(body.join("&"));
             let request = request.header("content-type", "application/x-www-form-urlencoded");
             match basic {
-                Some(secret) => request.basic_auth(encoded(&way.client), Some(encoded(secret))),
+                Some(secret) => request.basic_auth(percent_encode(&way.client), Some(percent_encode(secret))),
                 None => request,
             }
         };
-        self.http.json(build).await
+        self.http.fetch_json(build).await
     }
 
     async fn complete(&self, claims: &mut Claims, url: &str, token: &str) -> Result<(), Failure> {
-        let info = self.http.json(|client| client.get(url).bearer_auth(token)).await?;
-        if claims.complete(info) {
+        let info = self.http.fetch_json(|client| client.get(url).bearer_auth(token)).await?;
+        if claims.merge_user_info(info) {
             Ok(())
         } else {
             Err(Failure::Unavailable("its `sub` differs from that of the ID token".into()))
@@ -222,7 +229,10 @@ impl Providers {
 
     fn provider(&self, way: &SignIn) -> Arc<Provider> {
         let new = || {
-            Arc::new(Provider { cache: tokio::sync::Mutex::default(), exchanges: Semaphore::new(EXCHANGES) })
+            Arc::new(Provider {
+                cache: tokio::sync::Mutex::default(),
+                exchanges: Semaphore::new(CONCURRENT_EXCHANGES_MAX),
+            })
         };
         Arc::clone(self.known.lock().entry(way.issuer.clone()).or_insert_with(new))
     }
@@ -237,9 +247,10 @@ impl Providers {
     ) -> Result<Arc<Metadata>, Problem> {
         let provider = self.provider(way);
         let mut cache = provider.cache.lock().await;
-        let now = || runtime.monotonic() / 1_000_000;
+        let now = || runtime.monotonic_nanos() / 1_000_000;
         let is_fresh = cache.fetched.as_ref().is_some_and(|(at, _)| now() < at + max_age);
-        let has_just_failed = cache.failed.as_ref().is_some_and(|(at, _)| now() < at + RETRY_AFTER);
+        let has_just_failed =
+            cache.failed.as_ref().is_some_and(|(at, _)| now() < at + DISCOVERY_RETRY_DELAY_MS);
         if !is_fresh && !has_just_failed {
             match self.fetch(way).await {
                 Ok(metadata) => cache.fetched = Some((now(), Arc::new(metadata))),
@@ -257,7 +268,7 @@ impl Providers {
         let issuer = way.issuer.trim_end_matches('/');
         self.read_metadata(way).await.map_err(|error| match error {
             MetadataError::Request(request, failure) => failure.report(issuer, request),
-            MetadataError::Issuer(why) => Problem {
+            MetadataError::IssuerMismatch(why) => Problem {
                 detail: why.clone().into(),
                 ..Failure::Unavailable(why).report(issuer, "discovery")
             },
@@ -267,14 +278,16 @@ impl Providers {
     async fn read_metadata(&self, way: &SignIn) -> Result<Metadata, MetadataError> {
         let issuer = way.issuer.trim_end_matches('/');
         let url = format!("{issuer}/.well-known/openid-configuration");
-        let discovery = self.http.json::<Discovery>(|client| client.get(&url)).await;
+        let discovery = self.http.fetch_json::<Discovery>(|client| client.get(&url)).await;
         let discovery = discovery.map_err(|failure| MetadataError::Request("discovery", failure))?;
         if discovery.issuer.trim_end_matches('/') != issuer {
-            let why =
-                format!("`issuer` is {issuer}, but the provider calls itself {}", quoted(&discovery.issuer));
-            return Err(MetadataError::Issuer(why));
+            let why = format!(
+                "`issuer` is {issuer}, but the provider calls itself {}",
+                one_line_excerpt(&discovery.issuer)
+            );
+            return Err(MetadataError::IssuerMismatch(why));
         }
-        let keys = self.http.json::<Keys>(|client| client.get(&discovery.jwks_uri)).await;
+        let keys = self.http.fetch_json::<Keys>(|client| client.get(&discovery.jwks_uri)).await;
         // Key sets also list encryption keys, and key types that are not supported here.
         let keys = keys.map_err(|failure| MetadataError::Request("signing keys", failure))?.keys.into_iter();
         let keys = keys.filter_map(|key| serde_json::from_value::<Jwk>(key).ok());

@@ -21,17 +21,17 @@ use crate::auth::grant::Grant;
 use crate::policy::{ApiState, authenticate};
 
 /// The staff WebSocket checks its own grant, because it renews tokens and has close codes.
-const SOCKET: &str = "/v1/agents/me/ws";
+const SOCKET_PATH: &str = "/v1/agents/me/ws";
 /// How often a read is started over because the caller's rights changed while it ran.
-const READ_ATTEMPTS: usize = 3;
+const READ_ATTEMPTS_MAX: usize = 3;
 
 /// The middleware of the staff listener. Authenticates once and leaves the result for the `Staff` extractor.
 pub async fn enforce(State(state): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
     let (mut parts, body) = request.into_parts();
-    match admit(&mut parts, &state).await.filter(|_| parts.uri.path() != SOCKET) {
+    match admit(&mut parts, &state).await.filter(|_| parts.uri.path() != SOCKET_PATH) {
         None => next.run(Request::from_parts(parts, body)).await,
         Some(grant) if parts.method == Method::GET => read(&state, grant, parts, next).await,
-        Some(grant) => write(&state, grant, Request::from_parts(parts, body), next).await,
+        Some(grant) => guard_write(&state, grant, Request::from_parts(parts, body), next).await,
     }
 }
 
@@ -43,7 +43,7 @@ async fn admit(parts: &mut Parts, state: &ApiState) -> Option<Grant> {
 }
 
 async fn read(state: &Arc<ApiState>, mut grant: Grant, mut parts: Parts, next: Next) -> Response {
-    for _ in 0..READ_ATTEMPTS {
+    for _ in 0..READ_ATTEMPTS_MAX {
         let handler = next.clone().run(Request::from_parts(parts.clone(), Body::empty()));
         let result = tokio::select! {
             biased;
@@ -55,18 +55,18 @@ async fn read(state: &Arc<ApiState>, mut grant: Grant, mut parts: Parts, next: N
         }
         match admit(&mut parts, state).await {
             Some(current) => grant = current,
-            None => return rejection(LapseReason::Ended).into_response(),
+            None => return rejection(LapseReason::CredentialInvalid).into_response(),
         }
     }
-    rejection(LapseReason::Changed).into_response()
+    rejection(LapseReason::RightsChanged).into_response()
 }
 
 /// A client cannot keep a right by sending the headers early and the body late.
-async fn write(state: &Arc<ApiState>, grant: Grant, request: Request, next: Next) -> Response {
+async fn guard_write(state: &Arc<ApiState>, grant: Grant, request: Request, next: Next) -> Response {
     let lapsed = Arc::new(OnceLock::new());
     let note = Arc::clone(&lapsed);
-    let request =
-        request.map(|body| guard(state, grant, body, move |lapse| Err((*note.get_or_init(|| lapse)).into())));
+    let request = request
+        .map(|body| guard_body(state, grant, body, move |lapse| Err((*note.get_or_init(|| lapse)).into())));
     let response = next.run(request).await;
     match lapsed.get() {
         Some(lapse) if !response.status().is_success() => rejection(*lapse).into_response(),
@@ -76,8 +76,8 @@ async fn write(state: &Arc<ApiState>, grant: Grant, request: Request, next: Next
 
 fn rejection(lapse: LapseReason) -> Problem {
     match lapse {
-        LapseReason::Ended => Code::TokenExpired.into(),
-        LapseReason::Changed => Problem {
+        LapseReason::CredentialInvalid => Code::TokenExpired.into(),
+        LapseReason::RightsChanged => Problem {
             detail: "Your roles or units changed during the request. Send it again.".into(),
             ..Problem::retry_after(Code::Busy, 100)
         },
@@ -94,17 +94,19 @@ pub fn guard_response(state: &Arc<ApiState>, grant: Grant, response: Response) -
     let last = move |lapse: LapseReason| -> Result<Bytes, BoxError> {
         match lapse {
             _ if !is_sse => Err(lapse.into()),
-            LapseReason::Ended => {
+            LapseReason::CredentialInvalid => {
                 Ok(format!("event: refused\ndata: {}\n\n", serde_json::to_string(&rejection(lapse))?).into())
             }
-            LapseReason::Changed => Ok(Bytes::from_static(b"event: ended\ndata: {\"resume\":true}\n\n")),
+            LapseReason::RightsChanged => {
+                Ok(Bytes::from_static(b"event: ended\ndata: {\"resume\":true}\n\n"))
+            }
         }
     };
-    response.map(|body| guard(state, grant, body, last))
+    response.map(|body| guard_body(state, grant, body, last))
 }
 
 /// Passes a body through while the grant is valid, and ends it with `last` when it is not.
-fn guard(
+fn guard_body(
     api: &Arc<ApiState>,
     grant: Grant,
     body: Body,

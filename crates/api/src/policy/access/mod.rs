@@ -9,14 +9,14 @@ use std::time::Duration;
 use holdfast_api_types::enums;
 use holdfast_base::types::Time;
 use holdfast_config::center::{Center, StaffRole};
-use holdfast_config_store::passwords::password_mark;
+use holdfast_config_store::passwords::password_fingerprint;
 use holdfast_domain::session::event::Actor;
 use holdfast_shard_api::Principal;
 
 use super::ApiState;
-use crate::auth::grant::{Grant, Holder};
+use crate::auth::grant::{Grant, StaffCredential};
 
-impl Holder {
+impl StaffCredential {
     /// The holder's current roles and units; `None` once the credential is revoked or removed.
     #[must_use]
     pub fn principal(&self, state: &ApiState) -> Option<Principal> {
@@ -24,7 +24,7 @@ impl Holder {
         match self {
             Self::Agent { .. } if self.is_revoked(state) => None,
             Self::Agent { agent, renewal, .. } => {
-                let known = center.agents.get(agent).filter(|known| renewal.counts(&center, known))?;
+                let known = center.agents.get(agent).filter(|known| renewal.is_valid(&center, known))?;
                 Some(Principal {
                     by: Actor::Staff(agent.clone()),
                     roles: known.roles.clone(),
@@ -32,8 +32,8 @@ impl Holder {
                     is_in_background: false,
                 })
             }
-            Self::Key { name, mark } => {
-                let key = center.keys.get(name).filter(|key| password_mark(&key.hash) == *mark)?;
+            Self::ApiKey { name, key_fingerprint: mark } => {
+                let key = center.keys.get(name).filter(|key| password_fingerprint(&key.hash) == *mark)?;
                 Some(Principal {
                     by: Actor::Integration(name.clone()),
                     roles: key.roles.clone(),
@@ -47,7 +47,9 @@ impl Holder {
     fn is_revoked(&self, state: &ApiState) -> bool {
         let Self::Agent { agent, device, renewal } = self else { return false };
         let access = state.sessions().access();
-        access.is_none_or(|access| access.cutoff(agent, device).is_some_and(|cutoff| renewal.until <= cutoff))
+        access.is_none_or(|access| {
+            access.revocation_cutoff(agent, device).is_some_and(|cutoff| renewal.renewable_until <= cutoff)
+        })
     }
 }
 
@@ -56,47 +58,60 @@ impl Holder {
 pub enum LapseReason {
     /// The credential has expired, or was revoked or removed.
     #[error("the credential is no longer valid")]
-    Ended,
-    /// The credential is still valid, but its roles or units have changed.
+    CredentialInvalid,
     #[error("the caller's roles or units have changed")]
-    Changed,
+    RightsChanged,
 }
 
 impl Grant {
     /// The grant of a caller who is being admitted as `principal`.
     #[must_use]
-    pub fn new(holder: Holder, principal: &Principal, expires: Option<Time>) -> Self {
-        Self { holder, rights: fingerprint(&principal.roles, &principal.units), expires }
+    pub fn new(holder: StaffCredential, principal: &Principal, expires: Option<Time>) -> Self {
+        Self {
+            credential: holder,
+            rights_fingerprint: fingerprint(&principal.roles, &principal.units),
+            expires_at: expires,
+        }
     }
 
     /// If team reading is enabled, marks an agent's grant by inverting its fingerprint. A marked grant
     /// becomes invalid when team reading is disabled.
     pub(crate) fn bound_to_team_reading(self, state: &ApiState) -> Self {
-        Self { rights: if state.center().has_team_reading() { !self.rights } else { self.rights }, ..self }
+        Self {
+            rights_fingerprint: if state.center().has_team_reading() {
+                !self.rights_fingerprint
+            } else {
+                self.rights_fingerprint
+            },
+            ..self
+        }
     }
 
     /// The same grant for a socket or a link, which outlive the token that they were requested with.
     #[must_use]
     pub fn without_expiry(self) -> Self {
-        Self { expires: None, ..self }
+        Self { expires_at: None, ..self }
     }
 
     /// Whether the grant is still valid.
     pub fn check(&self, state: &ApiState) -> Result<(), LapseReason> {
-        if self.expires.is_some_and(|expires| expires <= state.runtime.now_without_jumps()) {
-            return Err(LapseReason::Ended);
+        if self.expires_at.is_some_and(|expires| expires <= state.runtime.now_without_jumps()) {
+            return Err(LapseReason::CredentialInvalid);
         }
-        let principal = self.holder.principal(state).ok_or(LapseReason::Ended)?;
+        let principal = self.credential.principal(state).ok_or(LapseReason::CredentialInvalid)?;
         let rights = fingerprint(&principal.roles, &principal.units);
-        let is_current = self.rights == rights || self.rights == !rights && state.center().has_team_reading();
-        if is_current { Ok(()) } else { Err(LapseReason::Changed) }
+        let is_current = self.rights_fingerprint == rights
+            || self.rights_fingerprint == !rights && state.center().has_team_reading();
+        if is_current { Ok(()) } else { Err(LapseReason::RightsChanged) }
     }
 
     /// Like [`Self::check`], but cheap enough for every frame of a socket. `passed` remembers the configuration
     /// of the last success; until that changes, only an expiry or a revocation can end the grant.
     pub(crate) fn recheck(&self, state: &ApiState, passed: &mut Weak<Center>) -> Result<(), LapseReason> {
         let center = state.center();
-        if passed.as_ptr() != Arc::as_ptr(&center) || self.expires.is_some() || self.holder.is_revoked(state)
+        if passed.as_ptr() != Arc::as_ptr(&center)
+            || self.expires_at.is_some()
+            || self.credential.is_revoked(state)
         {
             self.check(state)?;
             *passed = Arc::downgrade(&center);
@@ -106,28 +121,28 @@ impl Grant {
 
     /// Completes when the grant is no longer valid.
     pub async fn lapsed(self, state: Arc<ApiState>) -> LapseReason {
-        let Some(access) = state.sessions().access() else { return LapseReason::Ended };
+        let Some(access) = state.sessions().access() else { return LapseReason::CredentialInvalid };
         loop {
             // Subscribe before checking, so that no change is missed in between.
-            let revoked = match &self.holder {
-                Holder::Agent { agent, .. } => access.changed_for(agent),
-                Holder::Key { .. } => access.changed(),
+            let revoked = match &self.credential {
+                StaffCredential::Agent { agent, .. } => access.changed_for(agent),
+                StaffCredential::ApiKey { .. } => access.changed(),
             };
-            let reconfigured = state.sessions().renewed(state.center().version);
+            let reconfigured = state.sessions().center_changed(state.center().version);
             if let Err(lapse) = self.check(&state) {
                 return lapse;
             }
             tokio::select! {
                 () = revoked => {}
                 () = reconfigured => {}
-                () = expiry(&state, self.expires) => {}
+                () = wait_for_expiry(&state, self.expires_at) => {}
             }
         }
     }
 }
 
 /// Completes when a token expires; never for `None`.
-pub async fn expiry(state: &ApiState, expires: Option<Time>) {
+pub async fn wait_for_expiry(state: &ApiState, expires: Option<Time>) {
     match expires {
         Some(expires) => {
             state
@@ -145,5 +160,5 @@ fn fingerprint(roles: &[StaffRole], units: &[String]) -> u64 {
     let mut units: Vec<&str> = units.iter().map(String::as_str).collect();
     roles.sort_unstable();
     units.sort_unstable();
-    password_mark(&format!("{}/{}", roles.join(","), units.join(",")))
+    password_fingerprint(&format!("{}/{}", roles.join(","), units.join(",")))
 }

@@ -14,16 +14,15 @@ use self::tally::{Backlog, Tally};
 use super::Caller;
 use super::boards::view::recent_overview;
 
-/// The units whose lists are read at once.
 const CONCURRENT_UNITS: usize = 4;
 
 impl Caller {
     /// The backlog, with the same scope as the caller's reports.
     pub async fn backlog(&self, selection: Selection) -> Result<Backlog, Problem> {
-        let selection = self.reports()?.narrowed(selection)?;
+        let selection = self.report_permit()?.narrowed(selection)?;
         let overview = recent_overview(&self.state, &*self.router).await.overview;
         let mut tally = Tally::new(&selection, self.state.runtime.now());
-        tally.is_partial = !overview.silent.is_empty();
+        tally.is_partial = !overview.silent_shards.is_empty();
         let reads: Vec<_> = selection.units.iter().map(|unit| self.router.backlog(unit.clone())).collect();
         let mut backlogs = stream::iter(reads).buffered(CONCURRENT_UNITS);
         for unit in &selection.units {
@@ -33,9 +32,11 @@ impl Caller {
             // A conversation may be in a list and in a queue, or have moved since the lists were read.
             let listed: HashSet<_> = stored.customers.iter().map(|customer| customer.session).collect();
             let mut omitted = overview.units.get(unit).map_or(0, |totals| totals.waiting);
-            for line in overview.sessions.iter().filter(|line| line.unit == *unit && line.waits.is_some()) {
+            for line in
+                overview.sessions.iter().filter(|line| line.unit == *unit && line.waiting_since.is_some())
+            {
                 omitted = omitted.saturating_sub(1);
-                if let Some(customer) = queued(line).filter(|_| !listed.contains(&line.id)) {
+                if let Some(customer) = waiting_customer(line).filter(|_| !listed.contains(&line.id)) {
                     tally.add(unit, &customer);
                 }
             }
@@ -46,10 +47,10 @@ impl Caller {
 }
 
 /// Nobody waits for work that is queued after the close.
-fn queued(line: &SessionOverview) -> Option<WaitingCustomer> {
+fn waiting_customer(line: &SessionOverview) -> Option<WaitingCustomer> {
     Some(WaitingCustomer {
         session: line.id,
-        since: line.waits.filter(|_| !line.is_offline)?,
+        since: line.waiting_since.filter(|_| !line.is_wrapping_up)?,
         place: WaitPlace::Queue,
         service: line.service.clone(),
         channel: line.channel.clone(),

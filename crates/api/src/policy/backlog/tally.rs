@@ -10,8 +10,7 @@ use holdfast_statistics::reports::Dimension;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// The hours at which the age classes start.
-const AGE_CLASSES: [u64; 6] = [0, 1, 4, 24, 72, 168];
+const AGE_CLASS_START_HOURS: [u64; 6] = [0, 1, 4, 24, 72, 168];
 const HOUR: u64 = 3_600_000;
 
 /// The customers who wait now.
@@ -54,7 +53,7 @@ pub struct Tally<'a> {
     now: Time,
     total: BacklogFigures,
     rows: BTreeMap<String, BacklogFigures>,
-    ages: [u32; AGE_CLASSES.len()],
+    ages: [u32; AGE_CLASS_START_HOURS.len()],
     pub is_partial: bool,
 }
 
@@ -63,7 +62,7 @@ impl<'a> Tally<'a> {
     pub fn new(selection: &'a Selection, now: Time) -> Self {
         let total = BacklogFigures::default();
         let rows = BTreeMap::new();
-        Self { selection, now, total, rows, ages: [0; AGE_CLASSES.len()], is_partial: false }
+        Self { selection, now, total, rows, ages: [0; AGE_CLASS_START_HOURS.len()], is_partial: false }
     }
 
     /// As in a report, a customer without a value in the dimension `of` does not count.
@@ -80,18 +79,18 @@ impl<'a> Tally<'a> {
         if !filters.all(|(dimension, wanted)| value(*dimension).is_some_and(|value| wanted.contains(value))) {
             return;
         }
-        if let Some(of) = self.selection.of {
+        if let Some(of) = self.selection.group_by {
             let Some(id) = value(of) else { return };
             self.rows.entry(id.to_owned()).or_default().add(customer);
         }
         self.total.add(customer);
         let age = self.now.since(customer.since);
-        self.ages[AGE_CLASSES.partition_point(|hours| hours * HOUR <= age) - 1] += 1;
+        self.ages[AGE_CLASS_START_HOURS.partition_point(|hours| hours * HOUR <= age) - 1] += 1;
     }
 
     /// Adds queued customers of whom the board knows only the number. They have no agent.
     pub fn add_omitted(&mut self, count: u32) {
-        let Selection { of, filters, .. } = self.selection;
+        let Selection { group_by: of, filters, .. } = self.selection;
         if *of == Some(Dimension::Agent) || filters.contains_key(&Dimension::Agent) {
             return;
         }
@@ -104,7 +103,7 @@ impl<'a> Tally<'a> {
 
     /// The response.
     pub fn finish(self) -> Backlog {
-        let ages = AGE_CLASSES.into_iter().zip(self.ages);
+        let ages = AGE_CLASS_START_HOURS.into_iter().zip(self.ages);
         let ages = ages.map(|(from_hours, waiting)| BacklogAge { from_hours, waiting }).collect();
         Backlog { total: self.total, rows: self.rows, ages, partial: self.is_partial }
     }

@@ -14,21 +14,21 @@ use holdfast_api_types::frames::{BoardPart, StaffServerFrame};
 use holdfast_api_types::responses::board::Board;
 use holdfast_config::center::{Center, StaffRole};
 use holdfast_runtime::watch;
-use holdfast_shard_api::overview::Seen;
+use holdfast_shard_api::overview::OverviewSnapshot;
 use holdfast_shard_api::queues::QueueStatus;
 use holdfast_shard_api::{BoxFuture, Principal, StaffRouter};
 use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
 
 use self::today::DayFigures;
-use self::view::{Index, View};
+use self::view::{CallerView, OverviewIndex};
 use super::ApiState;
 use super::follow_ups::latest_follow_up_count;
-use super::inbox_counts::Unattended;
+use super::inbox_counts::UnattendedCache;
 use crate::http::render::serialize;
 
 /// Frames of this size share [`BYTES_PER_SECOND`], so that hundreds of supervisors do not saturate a node.
-const LARGE_BYTES: usize = 16 * 1024;
+const LARGE_FRAME_BYTES: usize = 16 * 1024;
 const BYTES_PER_SECOND: u64 = 32_000_000;
 const PAUSE_MAX_NANOS: u64 = 10_000_000_000;
 
@@ -37,9 +37,8 @@ const PAUSE_MAX_NANOS: u64 = 10_000_000_000;
 pub struct Boards {
     latest: Mutex<Option<Arc<Snapshot>>>,
     /// The monotonic time until which large frames have used the bandwidth.
-    used_until: Mutex<u64>,
-    /// The hash of each team's board.
-    teams: Mutex<BTreeMap<Team, watch::Sender<u64>>>,
+    bandwidth_used_until: Mutex<u64>,
+    team_hashes: Mutex<BTreeMap<Team, watch::Sender<u64>>>,
 }
 
 /// Agents with the same rights and queues.
@@ -47,9 +46,9 @@ type Team = (GroupKey, Vec<String>);
 
 /// One refresh of the overview, under one configuration.
 pub(super) struct Snapshot {
-    seen: Seen,
+    seen: OverviewSnapshot,
     center: Arc<Center>,
-    pub index: Arc<Index>,
+    pub index: Arc<OverviewIndex>,
     queues: BTreeMap<String, QueueStatus>,
     groups: Mutex<BTreeMap<GroupKey, Arc<Group>>>,
 }
@@ -63,7 +62,7 @@ struct GroupKey {
 }
 
 impl GroupKey {
-    fn of(view: &View<'_>) -> Self {
+    fn of(view: &CallerView<'_>) -> Self {
         let is_bot = view.account().is_some_and(|(_, own)| own.is_bot);
         Self {
             roles: view.principal.roles.clone(),
@@ -78,29 +77,31 @@ impl GroupKey {
 struct Group {
     today: Option<Arc<DayFigures>>,
     follow_ups: Option<u32>,
-    unattended: Option<Unattended>,
+    unattended: Option<UnattendedCache>,
     /// Only for supervisors.
     frame: OnceLock<Option<(u64, Utf8Bytes)>>,
 }
 
 impl Boards {
     /// How long a follower waits after a frame of this size. Below the limit, that ends before the next refresh.
-    pub(crate) fn pause_after(&self, bytes: usize, now: u64) -> Option<Duration> {
-        (bytes >= LARGE_BYTES).then(|| {
-            let mut until = self.used_until.lock();
+    pub(crate) fn delay_after_frame(&self, bytes: usize, now: u64) -> Option<Duration> {
+        (bytes >= LARGE_FRAME_BYTES).then(|| {
+            let mut until = self.bandwidth_used_until.lock();
             let pause = until.saturating_sub(now) + bytes as u64 * 1_000_000_000 / BYTES_PER_SECOND;
             *until = now + pause.min(PAUSE_MAX_NANOS);
             Duration::from_nanos(*until - now)
         })
     }
 
-    pub(super) fn snapshot(&self, router: &dyn StaffRouter, seen: &Seen) -> Arc<Snapshot> {
+    pub(super) fn snapshot(&self, router: &dyn StaffRouter, seen: &OverviewSnapshot) -> Arc<Snapshot> {
         let center = router.center();
         let mut latest = self.latest.lock();
         let index = match latest.as_ref().filter(|it| Arc::ptr_eq(&it.seen.overview, &seen.overview)) {
-            Some(it) if it.seen.at == seen.at && Arc::ptr_eq(&it.center, &center) => return Arc::clone(it),
+            Some(it) if it.seen.collected_at == seen.collected_at && Arc::ptr_eq(&it.center, &center) => {
+                return Arc::clone(it);
+            }
             Some(it) => Arc::clone(&it.index),
-            None => Arc::new(Index::new(&seen.overview)),
+            None => Arc::new(OverviewIndex::new(&seen.overview)),
         };
         let seen = seen.clone();
         let queues = router.queues();
@@ -120,7 +121,7 @@ pub struct BoardFeed(pub(super) Arc<dyn StaffRouter>);
 
 impl BoardFeed {
     /// The overview of all nodes, which [`board_frame`] filters for an account.
-    pub fn overview(&self) -> watch::Receiver<Seen> {
+    pub fn overview(&self) -> watch::Receiver<OverviewSnapshot> {
         self.0.overview()
     }
 }
@@ -129,18 +130,22 @@ impl BoardFeed {
 pub fn board_frame(
     state: &Arc<ApiState>,
     feed: &BoardFeed,
-    seen: &Seen,
+    seen: &OverviewSnapshot,
     principal: &Principal,
     parts: Option<&BTreeSet<BoardPart>>,
 ) -> Option<(u64, Utf8Bytes)> {
     let router = &*feed.0;
     let snapshot = state.boards.snapshot(router, seen);
-    let view = View { center: &snapshot.center, principal, parts };
+    let view = CallerView { center: &snapshot.center, principal, parts };
     let group = Arc::clone(snapshot.groups.lock().entry(GroupKey::of(&view)).or_insert_with(|| {
         Arc::new(Group {
-            today: if view.shows(BoardPart::Today) { today::latest(state, router, principal) } else { None },
+            today: if view.shows(BoardPart::Today) {
+                today::cached_figures(state, router, principal)
+            } else {
+                None
+            },
             follow_ups: latest_follow_up_count(router, principal),
-            unattended: Unattended::latest(router, principal),
+            unattended: UnattendedCache::latest(router, principal),
             frame: OnceLock::new(),
         })
     }));
@@ -169,9 +174,9 @@ pub fn team_board_changed(
     shown: u64,
 ) -> Option<BoxFuture<()>> {
     let parts = parts.filter(|parts| parts.iter().eq([&BoardPart::Queues]))?;
-    let mut teams = state.boards.teams.lock();
+    let mut teams = state.boards.team_hashes.lock();
     let center = feed.0.center();
-    let view = View { center: &center, principal, parts: Some(parts) };
+    let view = CallerView { center: &center, principal, parts: Some(parts) };
     let key = (GroupKey::of(&view), view.account()?.1.queues.clone());
     let mut hash = match teams.entry(key) {
         Entry::Occupied(team) => team.get().subscribe(),
@@ -184,7 +189,7 @@ pub fn team_board_changed(
             state
                 .clone()
                 .runtime
-                .spawn(Box::pin(task.map(move |()| drop(state.boards.teams.lock().remove(&key)))));
+                .spawn(Box::pin(task.map(move |()| drop(state.boards.team_hashes.lock().remove(&key)))));
             receiver
         }
     };
@@ -223,9 +228,9 @@ mod tests {
     #[test]
     fn large_frames_share_a_bandwidth_and_small_ones_never_wait() {
         let boards = Boards::default();
-        let pauses: Vec<_> = (0..2_000).filter_map(|_| boards.pause_after(320_000, 0)).collect();
+        let pauses: Vec<_> = (0..2_000).filter_map(|_| boards.delay_after_frame(320_000, 0)).collect();
         assert_eq!([0, 499, 1_999].map(|at| pauses[at].as_millis()), [10, 5_000, 10_000]);
-        assert_eq!(boards.pause_after(1_000, 0), None);
-        assert_eq!(boards.pause_after(320_000, PAUSE_MAX_NANOS), Some(Duration::from_millis(10)));
+        assert_eq!(boards.delay_after_frame(1_000, 0), None);
+        assert_eq!(boards.delay_after_frame(320_000, PAUSE_MAX_NANOS), Some(Duration::from_millis(10)));
     }
 }

@@ -15,14 +15,14 @@ use holdfast_statistics::progress;
 use holdfast_statistics::query::{self, QueryError};
 use holdfast_statistics::reports::local::{Period, Zone};
 use holdfast_statistics::reports::metric::QueueFigures;
-use holdfast_statistics::reports::{Basis, Dimension, Measure, Quarter, Vector};
+use holdfast_statistics::reports::{Dimension, Measure, Quarter, TimeBasis, Vector};
 use holdfast_store::rows::Rows;
 use parking_lot::Mutex;
 
 use crate::policy::{ApiState, Permission, Rights};
 
 /// The time from the end of one read to the start of the next.
-const REFRESH_AFTER_NANOS: u64 = 10_000_000_000;
+const REFRESH_INTERVAL_NANOS: u64 = 10_000_000_000;
 /// How long `GET /v1/board` waits for a read that it has started.
 const REFRESH_TIMEOUT: Duration = Duration::from_millis(500);
 
@@ -42,7 +42,7 @@ pub struct DayFigures {
 pub struct TodayCache {
     figures: watch::Sender<Option<Arc<DayFigures>>>,
     /// The monotonic time at which the next read may start; `u64::MAX` during a read.
-    due: Mutex<u64>,
+    next_read_at: Mutex<u64>,
 }
 
 fn current_day(state: &ApiState, center: &Center) -> Option<Period> {
@@ -64,9 +64,9 @@ async fn read(rows: &dyn Rows, center: &Center, period: Period) -> Result<DayFig
 }
 
 /// Starts a read if one is due, and returns whether it did.
-fn refresh(api: &Arc<ApiState>, router: &dyn StaffRouter, period: Period) -> bool {
-    let mut due = api.today.due.lock();
-    if api.runtime.monotonic() < *due {
+fn refresh_if_due(api: &Arc<ApiState>, router: &dyn StaffRouter, period: Period) -> bool {
+    let mut due = api.today.next_read_at.lock();
+    if api.runtime.monotonic_nanos() < *due {
         return false;
     }
     *due = u64::MAX;
@@ -80,45 +80,45 @@ fn refresh(api: &Arc<ApiState>, router: &dyn StaffRouter, period: Period) -> boo
             Ok(figures) => drop(cache.figures.send_replace(Some(Arc::new(figures)))),
             Err(error) => tracing::warn!(error = %error, "cannot read today's figures for the board"),
         }
-        *cache.due.lock() = state.runtime.monotonic() + REFRESH_AFTER_NANOS;
+        *cache.next_read_at.lock() = state.runtime.monotonic_nanos() + REFRESH_INTERVAL_NANOS;
     }));
     true
 }
 
 /// The day whose figures the caller may see.
 fn visible_day(state: &ApiState, center: &Center, principal: &Principal) -> Option<Period> {
-    let is_allowed = Rights::new(center, principal).unit_wide(Permission::ReadReports);
+    let is_allowed = Rights::new(center, principal).is_unit_wide(Permission::ReadReports);
     is_allowed.then(|| current_day(state, center))?
 }
 
 /// The latest figures, unless the caller may not see any or they are of another day. Old ones are refreshed in
 /// the background.
-pub fn latest(
+pub fn cached_figures(
     state: &Arc<ApiState>,
     router: &dyn StaffRouter,
     principal: &Principal,
 ) -> Option<Arc<DayFigures>> {
     let period = visible_day(state, &router.center(), principal)?;
     let figures = state.today.figures.borrow().clone().filter(|figures| figures.period == period);
-    refresh(state, router, period);
+    refresh_if_due(state, router, period);
     figures
 }
 
-/// Like [`latest`], but waits briefly if a refresh is due.
-pub async fn recent(
+/// Like [`cached_figures`], but waits briefly if a refresh is due.
+pub async fn fresh_figures(
     state: &Arc<ApiState>,
     router: &dyn StaffRouter,
     principal: &Principal,
 ) -> Option<Arc<DayFigures>> {
     let period = visible_day(state, &router.center(), principal)?;
     let mut figures = state.today.figures.subscribe();
-    if refresh(state, router, period) {
+    if refresh_if_due(state, router, period) {
         tokio::select! {
             _ = figures.changed() => {}
             () = state.runtime.sleep(REFRESH_TIMEOUT) => {}
         }
     }
-    latest(state, router, principal)
+    cached_figures(state, router, principal)
 }
 
 impl DayFigures {
@@ -131,7 +131,8 @@ impl DayFigures {
             by_unit
                 .filter(|(unit, _)| principal.units.contains(unit))
                 .for_each(|(_, vector)| sum.merge(vector));
-            let QueueFigures { offered, answered, abandoned, service_level, asa } = QueueFigures::of(&sum);
+            let QueueFigures { offered, answered, abandoned, service_level, asa } =
+                QueueFigures::from_vector(&sum);
             TodayRow {
                 queue: name,
                 offered,
@@ -150,7 +151,7 @@ impl DayFigures {
         for (channel, units) in &self.channels {
             for (unit, vector) in units.iter().filter(|(unit, _)| principal.units.contains(unit)) {
                 let [in_time, late] =
-                    [Measure::InboxInTime, Measure::InboxLate].map(|it| vector.get(it, Basis::Clock));
+                    [Measure::InboxInTime, Measure::InboxLate].map(|it| vector.get(it, TimeBasis::Clock));
                 inbox.extend((in_time + late > 0).then_some(TodayInboxRow { channel, unit, in_time, late }));
             }
         }

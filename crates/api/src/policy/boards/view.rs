@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use holdfast_api_types::enums::SessionState;
 use holdfast_api_types::frames::BoardPart;
-use holdfast_api_types::responses::Shown;
+use holdfast_api_types::responses::AsDisplay;
 use holdfast_api_types::responses::board::{
     AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow,
 };
@@ -14,7 +14,7 @@ use holdfast_api_types::time::Moment;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
 use holdfast_domain::session::event::Actor;
-use holdfast_shard_api::overview::{AgentOverview, Overview, Seen, SessionOverview, Totals};
+use holdfast_shard_api::overview::{AgentOverview, Overview, OverviewSnapshot, SessionOverview, UnitTotals};
 use holdfast_shard_api::queues::QueueStatus;
 use holdfast_shard_api::{Principal, StaffRouter};
 
@@ -24,14 +24,14 @@ use crate::policy::{ApiState, Permission, Rights};
 /// Maximum number of agents on a board. Those who are signed in come first.
 const AGENTS_MAX: usize = 1_000;
 /// An overview older than this is refreshed before it is returned.
-const MAX_AGE_MS: u64 = 1_500;
+const OVERVIEW_AGE_MAX_MS: u64 = 1_500;
 /// How long a request waits for that refresh.
 const REFRESH_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The overview of all nodes, which is refreshed first if it is old.
-pub(crate) async fn recent_overview(state: &ApiState, router: &dyn StaffRouter) -> Seen {
+pub(crate) async fn recent_overview(state: &ApiState, router: &dyn StaffRouter) -> OverviewSnapshot {
     let mut seen = router.overview();
-    let is_stale = state.runtime.now().since(seen.borrow_and_update().at) > MAX_AGE_MS;
+    let is_stale = state.runtime.now().since(seen.borrow_and_update().collected_at) > OVERVIEW_AGE_MAX_MS;
     if is_stale {
         tokio::select! {
             _ = seen.changed() => {}
@@ -43,24 +43,24 @@ pub(crate) async fn recent_overview(state: &ApiState, router: &dyn StaffRouter) 
 
 /// Data that is derived once from an overview, so that building each board needs only lookups.
 #[derive(Default)]
-pub(crate) struct Index {
+pub(crate) struct OverviewIndex {
     overview: Arc<Overview>,
     /// By queue: the signed-in agents, and those who can take an offer.
     staffing: HashMap<String, (u32, u32)>,
     /// Positions in the overview's sessions, by agent.
-    assigned: HashMap<AgentId, Vec<usize>>,
+    sessions_by_agent: HashMap<AgentId, Vec<usize>>,
     /// The positions of the waiting sessions, by queue.
-    waiting: HashMap<String, Vec<usize>>,
+    waiting_by_queue: HashMap<String, Vec<usize>>,
 }
 
 fn can_accept(line: &AgentOverview) -> bool {
-    line.is_here && line.is_ready && line.load() < line.capacity
+    line.is_signed_in && line.is_ready && line.load() < line.capacity
 }
 
-impl Index {
+impl OverviewIndex {
     pub(crate) fn new(overview: &Arc<Overview>) -> Self {
         let mut index = Self { overview: Arc::clone(overview), ..Self::default() };
-        for line in overview.agents.iter().filter(|line| line.is_here) {
+        for line in overview.agents.iter().filter(|line| line.is_signed_in) {
             for queue in BTreeSet::from_iter(&line.queues) {
                 let (staffed, ready) = index.staffing.entry(queue.clone()).or_default();
                 *staffed += 1;
@@ -69,10 +69,10 @@ impl Index {
         }
         for (at, line) in overview.sessions.iter().enumerate() {
             if let Some(agent) = &line.agent {
-                index.assigned.entry(agent.clone()).or_default().push(at);
+                index.sessions_by_agent.entry(agent.clone()).or_default().push(at);
             }
-            if let (Some(queue), Some(_)) = (&line.queue, line.waits) {
-                index.waiting.entry(queue.clone()).or_default().push(at);
+            if let (Some(queue), Some(_)) = (&line.queue, line.waiting_since) {
+                index.waiting_by_queue.entry(queue.clone()).or_default().push(at);
             }
         }
         index
@@ -85,7 +85,7 @@ impl Index {
     }
 
     /// How many agents of a queue can take an offer, apart from `caller`.
-    pub(crate) fn available(&self, queue: &str, caller: Option<&AgentId>) -> u32 {
+    pub(crate) fn available_agents(&self, queue: &str, caller: Option<&AgentId>) -> u32 {
         let own = caller.and_then(|agent| self.overview.agent(agent));
         let counts = own.is_some_and(|line| can_accept(line) && line.queues.iter().any(|own| own == queue));
         self.staffing.get(queue).map_or(0, |(_, ready)| ready - u32::from(counts))
@@ -94,47 +94,46 @@ impl Index {
 
 fn waiting_row(line: &SessionOverview, has_nick: bool) -> WaitingRow<'_> {
     WaitingRow {
-        session: Shown(line.id),
+        session: AsDisplay(line.id),
         queue: line.queue.as_deref(),
         service: &line.service,
         channel: line.channel.as_deref(),
         nick: line.nick.as_deref().filter(|_| has_nick),
-        since: Moment(line.waits.unwrap_or(line.since)),
+        since: Moment(line.waiting_since.unwrap_or(line.created_at)),
         priority: Some(line.priority).filter(|priority| *priority != 0),
         priority_tag: line.priority_tag.as_deref().filter(|_| has_nick),
-        overdue: line.overdue.map(Into::into),
+        overdue: line.missed_deadline.map(Into::into),
     }
 }
 
 fn open_row(line: &SessionOverview, has_nick: bool) -> OpenRow<'_> {
     OpenRow {
-        session: Shown(line.id),
+        session: AsDisplay(line.id),
         service: &line.service,
         channel: line.channel.as_deref(),
         queue: line.queue.as_deref(),
         agent: line.agent.as_ref().map(|agent| agent.0.as_str()),
         nick: line.nick.as_deref().filter(|_| has_nick),
-        since: Moment(line.since),
-        state: if line.is_offline { SessionState::Offline } else { SessionState::Online },
-        overdue: line.overdue.map(Into::into),
+        since: Moment(line.created_at),
+        state: if line.is_wrapping_up { SessionState::Offline } else { SessionState::Online },
+        overdue: line.missed_deadline.map(Into::into),
     }
 }
 
-/// Filters the overview for one caller.
-pub(crate) struct View<'a> {
+pub(crate) struct CallerView<'a> {
     pub center: &'a Center,
     pub principal: &'a Principal,
     /// `None` selects all.
     pub parts: Option<&'a BTreeSet<BoardPart>>,
 }
 
-impl<'a> View<'a> {
+impl<'a> CallerView<'a> {
     /// The board that the caller may see. `index` must have been built from `seen.overview`. `queues` has the
     /// matchmaker's figures, which are used while a node does not report.
     pub(crate) fn board(
         &self,
-        seen: &'a Seen,
-        index: &Index,
+        seen: &'a OverviewSnapshot,
+        index: &OverviewIndex,
         queues: &BTreeMap<String, QueueStatus>,
         today: Option<&'a DayFigures>,
     ) -> Board<'a> {
@@ -146,13 +145,13 @@ impl<'a> View<'a> {
         // On a channel, a nickname may be the customer's address.
         let has_nicks = !self.account().is_some_and(|(_, own)| own.is_bot);
         Board {
-            at: Moment(seen.at),
+            at: Moment(seen.collected_at),
             queues: if self.shows(BoardPart::Queues) { self.queues(index, queues) } else { Vec::new() },
             more: More { waiting: more_waiting, agents: omitted, open: more_open },
             waiting: waiting.into_iter().map(|line| waiting_row(line, has_nicks)).collect(),
             agents,
             open: open.into_iter().map(|line| open_row(line, has_nicks)).collect(),
-            partial: !all.silent.is_empty(),
+            partial: !all.silent_shards.is_empty(),
             follow_ups: None,
             unattended: None,
             today: today
@@ -171,7 +170,7 @@ impl<'a> View<'a> {
     }
 
     pub(crate) fn account(&self) -> Option<(&'a AgentId, &'a Agent)> {
-        self.center.agents.get_key_value(Rights::at_least(self.principal).account()?)
+        self.center.agents.get_key_value(Rights::minimal(self.principal).account()?)
     }
 
     fn is_colleague(&self, agent: &Agent) -> bool {
@@ -179,7 +178,7 @@ impl<'a> View<'a> {
     }
 
     fn supervises(&self) -> bool {
-        Rights::at_least(self.principal).unit_wide(Permission::SeeAgents)
+        Rights::minimal(self.principal).is_unit_wide(Permission::SeeAgents)
     }
 
     fn is_self(&self, agent: &AgentId) -> bool {
@@ -190,19 +189,22 @@ impl<'a> View<'a> {
     fn sessions(
         &self,
         all: &'a Overview,
-        index: &Index,
+        index: &OverviewIndex,
         part: BoardPart,
-        total: fn(&Totals) -> u32,
+        total: fn(&UnitTotals) -> u32,
     ) -> (Vec<&'a SessionOverview>, u32) {
         if !self.shows(part) {
             return (Vec::new(), 0);
         }
         let is_visible = |line: &&SessionOverview| {
-            line.waits.is_some() == (part == BoardPart::Waiting)
-                && Rights::at_least(self.principal).covers(Permission::SeeAgents, &line.unit, true)
+            line.waiting_since.is_some() == (part == BoardPart::Waiting)
+                && Rights::minimal(self.principal).covers(Permission::SeeAgents, &line.unit, true)
         };
         if !self.supervises() {
-            return (self.own(index).into_iter().map(|at| &all.sessions[at]).filter(is_visible).collect(), 0);
+            return (
+                self.own_sessions(index).into_iter().map(|at| &all.sessions[at]).filter(is_visible).collect(),
+                0,
+            );
         }
         let lines: Vec<_> = all.sessions.iter().filter(is_visible).collect();
         let units = all.units.iter().filter(|(unit, _)| self.principal.units.contains(unit));
@@ -211,17 +213,16 @@ impl<'a> View<'a> {
     }
 
     /// The positions of the conversations that an agent has or may pull.
-    fn own(&self, index: &Index) -> BTreeSet<usize> {
+    fn own_sessions(&self, index: &OverviewIndex) -> BTreeSet<usize> {
         let Some((name, agent)) = self.account() else { return BTreeSet::new() };
-        let pullable = agent
-            .queues
-            .iter()
-            .filter_map(|queue| index.waiting.get(queue).filter(|_| self.center.allows_pull(name, queue)));
-        pullable.chain(index.assigned.get(name)).flatten().copied().collect()
+        let pullable = agent.queues.iter().filter_map(|queue| {
+            index.waiting_by_queue.get(queue).filter(|_| self.center.allows_pull(name, queue))
+        });
+        pullable.chain(index.sessions_by_agent.get(name)).flatten().copied().collect()
     }
 
     /// The queues that an agent serves; for other callers, all queues of their units.
-    fn queues(&self, index: &Index, queues: &BTreeMap<String, QueueStatus>) -> Vec<QueueRow<'a>> {
+    fn queues(&self, index: &OverviewIndex, queues: &BTreeMap<String, QueueStatus>) -> Vec<QueueRow<'a>> {
         let all = &*index.overview;
         let configured = &self.center.queues;
         let visible: BTreeSet<&'a String> = match self.account().filter(|_| !self.supervises()) {
@@ -236,12 +237,13 @@ impl<'a> View<'a> {
             let known = all.queues.get(name).copied().unwrap_or_default();
             let (staffed, ready) = index.staffing.get(name).copied().unwrap_or_default();
             // The overview is incomplete while a node does not report.
-            let fallback = queues.get(name).copied().filter(|_| !all.silent.is_empty()).unwrap_or_default();
+            let fallback =
+                queues.get(name).copied().filter(|_| !all.silent_shards.is_empty()).unwrap_or_default();
             QueueRow {
                 queue: name,
                 waiting: known.count.max(fallback.waiting),
-                longest_since: known.since.map(Moment),
-                staffed: staffed.max(fallback.staffed.into()),
+                longest_since: known.longest_wait_since.map(Moment),
+                staffed: staffed.max(fallback.is_staffed.into()),
                 ready,
                 wait_s: queues.get(name).and_then(|queue| queue.wait_s),
             }
@@ -266,8 +268,8 @@ impl<'a> View<'a> {
 
 fn agent_state(name: &AgentId, line: Option<&AgentOverview>, all: &Overview) -> AgentRowState {
     match line {
-        Some(line) if line.is_here && line.is_ready => AgentRowState::Ready,
-        Some(line) if line.is_here => AgentRowState::NotReady,
+        Some(line) if line.is_signed_in && line.is_ready => AgentRowState::Ready,
+        Some(line) if line.is_signed_in => AgentRowState::NotReady,
         None if all.is_silent_about(name) => AgentRowState::Unknown,
         Some(_) | None => AgentRowState::SignedOut,
     }
@@ -280,9 +282,9 @@ fn agent_row<'a>((name, agent): (&'a AgentId, &'a Agent), all: &'a Overview) -> 
         nick: &agent.nick,
         state: agent_state(name, line, all),
         reason: line.and_then(|line| line.reason.as_deref()),
-        since: line.and_then(|line| line.since).map(Moment),
+        since: line.and_then(|line| line.state_since).map(Moment),
         capacity: line.map_or(agent.capacity, |line| line.capacity),
-        busy: line.map_or(0, |line| line.busy),
+        busy: line.map_or(0, |line| line.reservations),
         load: line.map_or(0, AgentOverview::load),
         skills: &agent.skills,
     }

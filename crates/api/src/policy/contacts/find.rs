@@ -13,11 +13,11 @@ use crate::http::params::ParamValue;
 use crate::policy::records::by_contact::contact_terms;
 
 /// The search parameters, and the kind of identifier that each one finds.
-const TERMS: [(&str, Option<IdentifierKind>); 4] = [
+const SEARCH_PARAMS: [(&str, Option<IdentifierKind>); 4] = [
     ("q", None),
     ("email", Some(IdentifierKind::Email)),
     ("phone", Some(IdentifierKind::Phone)),
-    ("customer", Some(IdentifierKind::Customer)),
+    ("customer", Some(IdentifierKind::CustomerNumber)),
 ];
 
 /// The contacts of these units that match the request's search parameter.
@@ -33,9 +33,9 @@ pub async fn find_contacts(
         identifiers.extend(signed_subjects(center, term));
     }
     if kind == Some(IdentifierKind::Phone) {
-        return reader.search_phone(&identifiers, &term.typed, units).await.map_err(unavailable);
+        return reader.search_phone(&identifiers, &term.literal, units).await.map_err(unavailable);
     }
-    let name = kind.is_none().then_some(term.form.as_str());
+    let name = kind.is_none().then_some(term.form_decoded.as_str());
     let search = reader.search(&identifiers, name, units);
     let terms = name.map(|name| contact_terms(center, name)).unwrap_or_default();
     if terms.len() < 2 {
@@ -44,7 +44,7 @@ pub async fn find_contacts(
     // A name may be combined with an identifier, as in the history search.
     let (found, mut combined) =
         tokio::try_join!(search, reader.matching_any(&terms, units)).map_err(unavailable)?;
-    combined.retain(|contact| SearchTerm::matching(&terms, contact).len() == terms.len());
+    combined.retain(|contact| SearchTerm::matching_indexes(&terms, contact).len() == terms.len());
     Ok(if found.is_empty() { combined } else { found })
 }
 
@@ -54,7 +54,7 @@ fn signed_subjects(center: &Center, term: &ParamValue) -> Vec<Identifier> {
     for (name, service) in &center.services {
         if service.identity_key.is_some() || service.identity_realm.is_some() {
             let realm = service.identity_realm.as_deref().unwrap_or(name.as_str());
-            subjects.extend([(realm, term.typed.trim()), (realm, term.form.trim())]);
+            subjects.extend([(realm, term.literal.trim()), (realm, term.form_decoded.trim())]);
         }
     }
     subjects.into_iter().map(|(realm, subject)| Identifier::identity(realm, subject)).collect()
@@ -67,11 +67,11 @@ pub fn typed_identifiers(
     term: &ParamValue,
 ) -> Vec<Identifier> {
     // A plus is literal in a phone number or an email address, and otherwise a form-encoded space.
-    let mut identifiers = search_identifiers(center, kind, &term.typed);
+    let mut identifiers = search_identifiers(center, kind, &term.literal);
     let spaced = term
-        .typed
+        .literal
         .strip_prefix('+')
-        .map_or_else(|| term.form.clone(), |rest| format!("+{}", rest.replace('+', " ")));
+        .map_or_else(|| term.form_decoded.clone(), |rest| format!("+{}", rest.replace('+', " ")));
     let mut others = search_identifiers(center, kind, &spaced);
     others.retain(|other| !identifiers.contains(other));
     identifiers.extend(others);
@@ -79,13 +79,13 @@ pub fn typed_identifiers(
 }
 
 fn search_term(params: &Params) -> Result<(Option<IdentifierKind>, &ParamValue), Problem> {
-    let given = TERMS.iter().filter_map(|(name, kind)| Some((*name, *kind, params.given(name)?)));
-    let mut given = given.filter(|(_, _, term)| !term.typed.trim().is_empty());
+    let given = SEARCH_PARAMS.iter().filter_map(|(name, kind)| Some((*name, *kind, params.raw_value(name)?)));
+    let mut given = given.filter(|(_, _, term)| !term.literal.trim().is_empty());
     let (Some((name, kind, term)), None) = (given.next(), given.next()) else {
         let detail = "Exactly one of `q`, `email`, `phone` and `customer` is required.";
         return Err(Problem::field(Code::MalformedQuery, "q", detail));
     };
-    if term.typed.len() > limits::IDENTIFIER_BYTES {
+    if term.literal.len() > limits::IDENTIFIER_BYTES {
         let detail = format!("`{name}` must have at most {} bytes.", limits::IDENTIFIER_BYTES);
         return Err(Problem::field(Code::MalformedQuery, name, detail));
     }

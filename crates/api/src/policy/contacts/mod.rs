@@ -13,16 +13,16 @@ use axum::http::request::Parts;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::{Class, Outcome};
 use holdfast_base::types::{ContactId, MessageId, Seq, SessionId};
-use holdfast_config::center::{Center, meant};
+use holdfast_config::center::{Center, find_by_typed_name};
 use holdfast_domain::contact::scope::readable_units;
 use holdfast_domain::contact::{
-    Change, ChangeRequest, Contact, EntryId, Identification, Identifier, Item, Note, Written,
+    Change, ChangeRequest, ChangeResult, Contact, EntryId, ExternalItem, Identification, Identifier, Note,
 };
-use holdfast_domain::session::event::{Actor, Identified};
+use holdfast_domain::session::event::{Actor, ContactIdentified};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{RecordState, Rejection};
 use holdfast_search::Request;
-use holdfast_search::indexer::{Kind, Search};
+use holdfast_search::indexer::{DocumentKind, Search};
 use holdfast_shard_api::background::supplied::supplied_by;
 use holdfast_shard_api::{Principal, RequestError, StaffRouter, Summary};
 use holdfast_store::contacts::{HistoryCursor, HistoryPage, HistoryQuery};
@@ -61,9 +61,9 @@ impl Deref for OpenContact {
 }
 
 /// A conversation that the caller may link to a contact.
-pub struct Linkable(Summary);
+pub struct LinkableSession(Summary);
 
-impl Linkable {
+impl LinkableSession {
     /// The name of the unit.
     pub const fn unit(&self) -> &String {
         &self.0.head.unit
@@ -71,7 +71,7 @@ impl Linkable {
 }
 
 /// A contact that the caller may change.
-pub struct Editable {
+pub struct EditableContact {
     pub contact: OpenContact,
     /// The id to send to the directory. A retry gets the same one, even after a merge.
     pub id: ContactId,
@@ -104,7 +104,7 @@ impl<S: Send + Sync> FromRequestParts<S> for ContactPath {
 
 /// The id of a conversation's contact, after merges.
 pub async fn contact_id_of(router: &dyn StaffRouter, session: SessionId) -> Result<ContactId, Problem> {
-    let link = router.contacts().contact_of(session).await.map_err(unavailable)?;
+    let link = router.contacts().resolved_link(session).await.map_err(unavailable)?;
     Ok(link.map_or_else(|| session.into(), |link| link.contact))
 }
 
@@ -115,7 +115,7 @@ pub async fn find_contact(router: &dyn StaffRouter, id: ContactId) -> Result<Opt
         return Ok(Some(contact));
     }
     // The client may have read the session's `contact_id` just before the session was linked.
-    match reader.contact_of(SessionId(id.0)).await.map_err(unavailable)? {
+    match reader.resolved_link(SessionId(id.0)).await.map_err(unavailable)? {
         Some(link) => reader.contact(link.contact).await.map_err(unavailable),
         None => Ok(None),
     }
@@ -123,12 +123,12 @@ pub async fn find_contact(router: &dyn StaffRouter, id: ContactId) -> Result<Opt
 
 impl ContactUser {
     /// The caller's units, and those that they list under `reads`.
-    pub fn readable(&self) -> &[String] {
+    pub fn readable_units(&self) -> &[String] {
         &self.readable
     }
 
     fn uses_any_contact(&self) -> bool {
-        self.staff.rights().unit_wide(Permission::UseContact)
+        self.staff.rights().is_unit_wide(Permission::UseContact)
     }
 
     /// Records the outcome in the audit log, and returns it.
@@ -138,12 +138,12 @@ impl ContactUser {
         target: impl ToString,
         outcome: Result<T, Problem>,
     ) -> Result<T, Problem> {
-        self.state.audit_access(&self.staff.event(action).object(target), outcome.is_ok());
+        self.state.audit_access(&self.staff.audit_event(action).object(target), outcome.is_ok());
         outcome
     }
 
     /// A contact whose names and identifiers the caller may see.
-    async fn visible(&self, id: ContactId) -> Result<Contact, Problem> {
+    async fn visible_contact(&self, id: ContactId) -> Result<Contact, Problem> {
         let contact = find_contact(&*self.router, id).await?;
         Ok(contact.filter(|contact| contact.is_visible_in(&self.readable)).ok_or(Code::NoContact)?)
     }
@@ -151,23 +151,23 @@ impl ContactUser {
     /// A contact whose profile, notes and history the caller may read. This is audited.
     pub async fn read(&self, id: ContactId, params: &Params) -> Result<OpenContact, Problem> {
         let outcome = async {
-            let contact = self.visible(id).await?;
+            let contact = self.visible_contact(id).await?;
             self.check_through(params, &[&contact]).await?;
             Ok(contact)
         };
         let outcome: Result<Contact, Problem> = outcome.await;
-        let mut event = self.staff.event("contact_read").object(id);
-        self.state.audit(self.staff.name(), event.action, id.to_string(), outcome.is_ok());
+        let mut event = self.staff.audit_event("contact_read").object(id);
+        self.state.audit(self.staff.audit_name(), event.action, id.to_string(), outcome.is_ok());
         // The request may name a conversation or a merged contact, and auditors search by the contact's own id.
         if let Some(own) = outcome.as_ref().ok().map(Contact::id).filter(|own| *own != id) {
             event = event.detail(format!("contact {own}"));
         }
-        self.state.audit_entry(Class::Access, &event, Outcome::of(outcome.is_ok()));
+        self.state.audit_entry(Class::Access, &event, Outcome::done_if(outcome.is_ok()));
         outcome.map(OpenContact)
     }
 
     /// A contact that the caller may change.
-    pub async fn editable(&self, id: ContactId, params: &Params) -> Result<Editable, Problem> {
+    pub async fn editable(&self, id: ContactId, params: &Params) -> Result<EditableContact, Problem> {
         let mut editable = self.in_own_units(id).await?;
         if let Some(unit) = self.check_through(params, &[&editable.contact]).await? {
             editable.units.sort_by_key(|own| *own != unit);
@@ -176,7 +176,11 @@ impl ContactUser {
     }
 
     /// The member that the `through` conversation is linked to, or else the contact itself.
-    pub async fn member_through(&self, target: &Editable, params: &Params) -> Result<ContactId, Problem> {
+    pub async fn member_through(
+        &self,
+        target: &EditableContact,
+        params: &Params,
+    ) -> Result<ContactId, Problem> {
         let session = params.text("through").and_then(SessionId::parse);
         let Some(session) = session.filter(|_| !target.contact.members().is_empty()) else {
             return Ok(target.id);
@@ -193,21 +197,21 @@ impl ContactUser {
         &self,
         ids: [ContactId; 2],
         params: &Params,
-    ) -> Result<[Editable; 2], Problem> {
+    ) -> Result<[EditableContact; 2], Problem> {
         let pair = [self.in_own_units(ids[0]).await?, self.in_own_units(ids[1]).await?];
         self.check_through(params, &[&pair[0].contact, &pair[1].contact]).await?;
         Ok(pair)
     }
 
-    async fn in_own_units(&self, id: ContactId) -> Result<Editable, Problem> {
-        let contact = self.visible(id).await?;
+    async fn in_own_units(&self, id: ContactId) -> Result<EditableContact, Problem> {
+        let contact = self.visible_contact(id).await?;
         let mut units = self.staff.principal.units.clone();
         units.retain(|unit| contact.is_visible_in(std::slice::from_ref(unit)));
         if units.is_empty() {
             let detail = "Your units may read this contact but not change it.";
             return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
         }
-        Ok(Editable { id: stable_id(&contact, id), contact: OpenContact(contact), units })
+        Ok(EditableContact { id: stable_id(&contact, id), contact: OpenContact(contact), units })
     }
 
     /// Checks that an agent holds a conversation of one of these contacts, and returns its unit.
@@ -230,12 +234,12 @@ impl ContactUser {
     }
 
     /// The unit that a request names, or else the caller's only one.
-    pub fn unit(&self, named: Option<&str>) -> Result<String, Problem> {
+    pub fn resolve_unit(&self, named: Option<&str>) -> Result<String, Problem> {
         let own = &self.staff.principal.units;
         let unit = match named {
-            Some(name) => {
-                meant(&self.center.units, name).map(|(unit, _)| unit).filter(|unit| own.contains(unit))
-            }
+            Some(name) => find_by_typed_name(&self.center.units, name)
+                .map(|(unit, _)| unit)
+                .filter(|unit| own.contains(unit)),
             None => own.first().filter(|_| own.len() == 1),
         };
         unit.cloned().ok_or_else(|| {
@@ -244,7 +248,7 @@ impl ContactUser {
     }
 
     /// Sends a change to the directory, which limits typed identifiers to the caller's units.
-    pub async fn change(&self, id: MessageId, change: Change) -> Result<Written, Problem> {
+    pub async fn submit_change(&self, id: MessageId, change: Change) -> Result<ChangeResult, Problem> {
         self.staff.change_contact(id, change).await
     }
 
@@ -256,8 +260,10 @@ impl ContactUser {
     /// The contacts that match the request's search parameter. This is audited.
     pub async fn search(&self, params: &Params) -> Result<Vec<ContactSummary>, Problem> {
         let found = find_contacts(&self.router.contacts(), &self.center, params, &self.readable).await?;
-        self.state
-            .audit_access(&self.staff.event("contact_search").detail(format!("{} found", found.len())), true);
+        self.state.audit_access(
+            &self.staff.audit_event("contact_search").detail(format!("{} found", found.len())),
+            true,
+        );
         Ok(self.summaries(&found))
     }
 
@@ -267,7 +273,7 @@ impl ContactUser {
         after: Option<ContactId>,
         limit: usize,
     ) -> Result<(Vec<ContactSummary>, Option<ContactId>), Problem> {
-        let event = self.staff.event("contact_search").object("directory");
+        let event = self.staff.audit_event("contact_search").object("directory");
         self.state.audit_access(&event, self.uses_any_contact());
         if !self.uses_any_contact() {
             let detail = "Only supervisors can list all contacts. Search with `GET /v1/contacts`.";
@@ -293,7 +299,7 @@ impl ContactUser {
         cursor: Option<HistoryCursor>,
         items: bool,
     ) -> Result<HistoryPage, Problem> {
-        let query = HistoryQuery { units: self.readable.clone(), limit, cursor, items };
+        let query = HistoryQuery { units: self.readable.clone(), limit, cursor, include_items: items };
         self.router.contacts().history(contact, &query).await.map_err(unavailable)
     }
 
@@ -306,19 +312,20 @@ impl ContactUser {
 
     /// Whether the caller may delete this note.
     pub fn may_delete(&self, note: &Note) -> bool {
-        self.staff.rights().covers(Permission::DeleteNote, &note.unit, note.author == self.staff.name())
+        self.staff.rights().covers(Permission::DeleteNote, &note.unit, note.author == self.staff.audit_name())
     }
 
     /// Limits a search of items to the caller's units, and to the contact of `contact_id` or `through`.
     pub async fn item_search(&self, params: &Params, mut request: Request) -> Result<ScopedSearch, Problem> {
         if let Some(contact) = selected_contact(self, params).await? {
-            request.ids = Some(contact_entries(&*self.router, &contact, &self.readable, Kind::Item).await?);
+            request.ids =
+                Some(contact_entries(&*self.router, &contact, &self.readable, DocumentKind::Item).await?);
         }
-        Ok(ScopedSearch(Search { kind: Kind::Item, units: self.readable.clone(), request }))
+        Ok(ScopedSearch(Search { kind: DocumentKind::Item, units: self.readable.clone(), request }))
     }
 
     /// The item and contact of a hit of [`Self::item_search`], if they are still in the caller's units.
-    pub async fn item(&self, id: EntryId) -> Result<Option<(Item, ContactSummary)>, Problem> {
+    pub async fn item(&self, id: EntryId) -> Result<Option<(ExternalItem, ContactSummary)>, Problem> {
         let item = self.router.contacts().item(id).await.map_err(unavailable)?;
         let Some(item) = item.filter(|item| self.readable.contains(&item.unit)) else { return Ok(None) };
         let contact =
@@ -327,27 +334,27 @@ impl ContactUser {
     }
 
     /// A conversation that the caller may link to a contact.
-    pub async fn linkable(&self, session: SessionId) -> Result<Linkable, Problem> {
+    pub async fn linkable(&self, session: SessionId) -> Result<LinkableSession, Problem> {
         let summary = if self.uses_any_contact() {
             own_summary(&self.state, &self.staff, session).await?.0
         } else {
             held_summary(&self.state, &self.staff, session).await?
         };
         self.staff.rights().require(Permission::UseContact)?;
-        Ok(Linkable(summary))
+        Ok(LinkableSession(summary))
     }
 
     /// Links a conversation to a visible contact, or else to the one that the identifiers select.
     pub async fn relink(
         &self,
         id: MessageId,
-        Linkable(summary): &Linkable,
+        LinkableSession(summary): &LinkableSession,
         contact: Option<ContactId>,
         identifiers: Vec<Identifier>,
-    ) -> Result<Written, Problem> {
+    ) -> Result<ChangeResult, Problem> {
         let (contact, held) = match contact {
             Some(requested) => {
-                let found = self.visible(requested).await?;
+                let found = self.visible_contact(requested).await?;
                 (Some(stable_id(&found, requested)), Some(found))
             }
             None => (None, None),
@@ -357,11 +364,11 @@ impl ContactUser {
             .await
             .map_err(|_| Code::Unknown)?;
         let change = Change::Relink { conversation, contact, identifiers: identifiers.clone() };
-        let written = self.change(id.clone(), change).await?;
+        let written = self.submit_change(id.clone(), change).await?;
         if let Some(link) = written.link.clone().filter(|_| head.state != RecordState::Closed) {
             notify_session(&self.state, head.id, link).await?;
         }
-        self.staff.redirect_after_link(&id, summary, &identifiers, held.as_ref()).await?;
+        self.staff.readdress_after_link(&id, summary, &identifiers, held.as_ref()).await?;
         Ok(written)
     }
 }
@@ -373,11 +380,15 @@ fn stable_id(contact: &Contact, requested: ContactId) -> ContactId {
 
 impl Caller {
     /// Sends a change to the directory, unless a legal hold forbids it.
-    pub(super) async fn change_contact(&self, id: MessageId, change: Change) -> Result<Written, Problem> {
+    pub(super) async fn change_contact(
+        &self,
+        id: MessageId,
+        change: Change,
+    ) -> Result<ChangeResult, Problem> {
         if self.state.privacy(&*self.router).contact_holds().await?.forbids(&change).await? {
             return Err(Code::OnHold.into());
         }
-        let request = ChangeRequest { author: self.name(), id, change };
+        let request = ChangeRequest { author: self.audit_name(), id, change };
         let written = self.router.change_contact(request.clone()).await.map_err(problem)?;
         let log = ContactLog { state: &self.state, router: &*self.router, author: &request.author };
         log.record(&request.change, written.contact).await;
@@ -406,15 +417,15 @@ pub(super) async fn notify_session(
     session: SessionId,
     link: Identification,
 ) -> Result<(), Problem> {
-    let principal = Principal::of(Actor::System);
+    let principal = Principal::from_actor(Actor::System);
     let id = MessageId(format!("link-{}", link.stamp));
     let request = ActRequest {
         by: Actor::System,
         id,
-        after: None,
-        act: Act::Identified(Identified::new(link, Seq(0)).into()),
+        known_seq: None,
+        act: Act::Identified(ContactIdentified::new(link, Seq(0)).into()),
     };
-    match state.router.ask(principal, session, request).await {
+    match state.router.act(principal, session, request).await {
         Ok(_) | Err(RequestError::Rejected(Rejection::Stopped)) => Ok(()),
         Err(error) => Err(error.into()),
     }

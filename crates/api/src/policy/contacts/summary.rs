@@ -51,7 +51,7 @@ impl From<&Identifier> for ContactIdentifier {
             kind: match identifier.kind {
                 contact::IdentifierKind::Identity => IdentifierKind::Identity,
                 contact::IdentifierKind::Channel => IdentifierKind::Channel,
-                contact::IdentifierKind::Customer => IdentifierKind::Customer,
+                contact::IdentifierKind::CustomerNumber => IdentifierKind::Customer,
                 contact::IdentifierKind::Email => IdentifierKind::Email,
                 contact::IdentifierKind::Phone => IdentifierKind::Phone,
             },
@@ -69,9 +69,9 @@ impl ContactSummary {
             names: contact.names(),
             identifiers: contact.identifiers().iter().map(Into::into).collect(),
             replaced_identifiers: contact
-                .replaced()
+                .replaced_identifiers()
                 .map(|it| &it.identifier)
-                .filter(|it| !contact.holds(it))
+                .filter(|it| !contact.has_identifier(it))
                 .map(Into::into)
                 .collect(),
             attributes: with_attributes.then(|| contact.attributes()),

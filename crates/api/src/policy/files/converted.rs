@@ -11,7 +11,7 @@ use holdfast_shard_api::Principal;
 use holdfast_text::masking::Masks;
 
 use super::upload::{self, NewFile};
-use super::{Admission, store};
+use super::{UploadRules, file_store};
 use crate::policy::ApiState;
 
 /// Returns the SHA-256 of the bytes. After an error, the caller discards the copy.
@@ -22,17 +22,17 @@ pub(crate) async fn receive(
     bytes: u64,
     body: Body,
 ) -> Result<[u8; 32], Problem> {
-    let principal = Principal::of(Actor::System);
+    let principal = Principal::from_actor(Actor::System);
     let session = copy.copy.session;
     let summary = state.sessions().summary(principal.clone(), session).await?;
     // The imported event already has the hash of the content.
     let admission =
-        Admission { is_from_channel: true, masks: Masks::default(), ..Admission::new(state, &summary) };
+        UploadRules { is_from_channel: true, masks: Masks::default(), ..UploadRules::new(state, &summary) };
     let id = MessageId(String::new());
     let file =
         NewFile { principal, session, id, after: None, name, audience: Audience::All, length: Some(bytes) };
     let mut body = body.into_data_stream();
-    let received = upload::receive(state, (store(state)?, copy), (&file, &admission), &mut body).await;
+    let received = upload::receive(state, file_store(state)?, copy, &file, &admission, &mut body).await;
     if received.is_err() {
         // A client that is still sending would see a broken connection instead of the reason.
         state.runtime.spawn(Box::pin(upload::drain_body(state.clone(), body)));

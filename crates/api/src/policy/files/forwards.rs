@@ -6,17 +6,17 @@ use holdfast_base::types::SessionId;
 use holdfast_decision_log::Decision;
 use holdfast_files::FileCopy;
 
-use super::serve::{Shared, repeat_removal};
-use crate::policy::{ApiState, Redactable};
+use super::serve::{SharedFileInfo, replay_removal};
+use crate::policy::{ApiState, RedactPermit};
 
 /// A legal hold keeps them. A copy has the file's hash or, if staff sent it with its tokens overwritten, its
 /// name and size.
 pub(crate) async fn remove_copies(
     state: &ApiState,
     session: SessionId,
-    file: &Shared,
+    file: &SharedFileInfo,
 ) -> Result<(), Problem> {
-    for forward in Redactable::forwards_of(state, session).await? {
+    for forward in RedactPermit::forwards_of(state, session).await? {
         if forward.ended_before(file.at) || forward.is_held(state).await? {
             continue;
         }
@@ -27,15 +27,15 @@ pub(crate) async fn remove_copies(
         let mut copies = Vec::new();
         let visits = scan.for_each(|event| {
             let is_sent = event.what.meta().is_none_or(|meta| meta.provider_id.is_none());
-            let is_copy = |it: &Shared| {
+            let is_copy = |it: &SharedFileInfo| {
                 it.id.sha256 == file.id.sha256 || is_sent && (&it.name, it.bytes) == (&file.name, file.bytes)
             };
-            copies.extend(Shared::of(event).filter(is_copy).map(|copy| (event.seq, copy.id.key)));
+            copies.extend(SharedFileInfo::of(event).filter(is_copy).map(|copy| (event.seq, copy.id.key)));
         });
         visits.await.map_err(unavailable)?;
         let session = forward.session();
         for (seq, key) in copies {
-            repeat_removal(state, forward.principal().clone(), FileCopy { session, key }, seq).await?;
+            replay_removal(state, forward.principal().clone(), FileCopy { session, key }, seq).await?;
             if let Some(log) = state.decisions.get() {
                 log.record(&Decision::FileRemoved { session, seq, key }).await;
             }

@@ -11,15 +11,15 @@ use holdfast_domain::session::email;
 use holdfast_domain::session::event::{Actor, AttachmentFailure, AttachmentStored, EventKind};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
-use holdfast_files::kind::served_as;
+use holdfast_files::kind::content_type;
 use holdfast_files::{FileCopy, Upload};
 use holdfast_integrations::channels::{FileHost, ImportError, IncomingFile};
 use holdfast_shard_api::outbound::Download;
 use holdfast_shard_api::{BoxFuture, Principal, RequestError};
 
-use super::serve::short;
-use super::upload::{NewFile, Received, count, receive, submit_notice, uploaded};
-use super::{Admission, store};
+use super::serve::truncate_name;
+use super::upload::{NewFile, ReceivedFile, count, receive, submit_notice, uploaded_file_id};
+use super::{UploadRules, file_store};
 use crate::auth::token::{Claim, SharedFile};
 use crate::policy::ApiState;
 
@@ -27,11 +27,17 @@ use crate::policy::ApiState;
 pub struct ChannelFiles(pub Weak<ApiState>);
 
 impl FileHost for ChannelFiles {
-    fn link(&self, copy: FileCopy, (name, mime, bytes): (&str, &str, u64), expires: Time) -> Option<String> {
+    fn signed_link(
+        &self,
+        copy: FileCopy,
+        (name, mime, bytes): (&str, &str, u64),
+        expires: Time,
+    ) -> Option<String> {
         let FileCopy { session, key } = copy;
-        let name = short(name);
+        let name = truncate_name(name);
         let mime = mime.to_owned();
-        let claim = Claim::File(SharedFile { session, key, bytes, mime, name, grant: None, through: None });
+        let claim =
+            Claim::File(SharedFile { session, key, bytes, mime, name, grant: None, through_session: None });
         Some(format!("/v1/files/{}", self.0.upgrade()?.signer.sign(&claim, expires)))
     }
 
@@ -46,13 +52,13 @@ impl FileHost for ChannelFiles {
 }
 
 async fn import(state: &Arc<ApiState>, download: &Download, incoming: IncomingFile) -> Result<(), Problem> {
-    let files = store(state)?;
-    let summary = state.sessions().summary(Principal::of(Actor::System), download.session).await?;
-    let mut admission = Admission { is_from_channel: true, ..Admission::new(state, &summary) };
+    let files = file_store(state)?;
+    let summary = state.sessions().summary(Principal::from_actor(Actor::System), download.session).await?;
+    let mut admission = UploadRules { is_from_channel: true, ..UploadRules::new(state, &summary) };
     admission.rules = email::file_rules(admission.rules, &download.media);
-    let given_name = incoming.name.as_deref().and_then(plain_name);
+    let given_name = incoming.name.as_deref().and_then(sanitized_file_name);
     let file = NewFile {
-        principal: Principal::of(download.sender.clone()),
+        principal: Principal::from_actor(download.sender.clone()),
         session: download.session,
         id: MessageId(format!("attachment-{:032x}", state.runtime.random())),
         after: None,
@@ -60,11 +66,11 @@ async fn import(state: &Arc<ApiState>, download: &Download, incoming: IncomingFi
         audience: Audience::All,
         length: None,
     };
-    admission.admit(&file, incoming.size.unwrap_or(0))?;
-    let mut upload = files.begin(download.session).await?;
+    admission.admit(&file, incoming.declared_size.unwrap_or(0))?;
+    let mut upload = files.begin_upload(download.session).await?;
     let mut body = Body::from_stream(incoming.chunks).into_data_stream();
-    let Received { bytes, mime, sha256, scanned, .. } =
-        match receive(state, (files, &mut upload), (&file, &admission), &mut body).await {
+    let ReceivedFile { bytes, mime, sha256, scanned, .. } =
+        match receive(state, files, &mut upload, &file, &admission, &mut body).await {
             Ok(received) => received,
             Err(problem) => {
                 upload.discard().await;
@@ -73,18 +79,18 @@ async fn import(state: &Arc<ApiState>, download: &Download, incoming: IncomingFi
         };
     let stored = AttachmentStored {
         attachment: download.attachment,
-        file: FileId { key: upload.copy.key, sha256, scanned }.to_string(),
-        name: given_name.unwrap_or_else(|| format!("{}.{}", incoming.kind, extension(mime))),
+        file_id: FileId { key: upload.copy.key, sha256, is_scanned: scanned }.to_string(),
+        name: given_name.unwrap_or_else(|| format!("{}.{}", incoming.kind, default_extension(mime))),
         bytes,
         mime: mime.to_owned(),
     };
-    let file = NewFile { principal: Principal::of(Actor::System), ..file };
-    complete(state, &file, stored, upload, admission.rules.keep).await
+    let file = NewFile { principal: Principal::from_actor(Actor::System), ..file };
+    report_stored_file(state, &file, stored, upload, admission.rules.keep).await
 }
 
 /// Reports the stored file to the conversation. If it remains unknown whether the conversation refers to this
 /// copy of the file, a later sweep keeps or deletes the copy.
-async fn complete(
+async fn report_stored_file(
     state: &Arc<ApiState>,
     file: &NewFile,
     stored: AttachmentStored,
@@ -92,7 +98,7 @@ async fn complete(
     keep: Option<u64>,
 ) -> Result<(), Problem> {
     let act = Act::AttachmentStored(Box::new(stored));
-    let request = ActRequest { by: Actor::System, id: file.id.clone(), after: None, act };
+    let request = ActRequest { by: Actor::System, id: file.id.clone(), known_seq: None, act };
     let seq = match submit_notice(state, file, request).await {
         Ok(receipt) => receipt.seq,
         Err(RequestError::Rejected(Rejection::Stopped)) => return Ok(()),
@@ -105,10 +111,12 @@ async fn complete(
     let page =
         state.sessions().page(file.principal.clone(), file.session, Seq(seq.0.saturating_sub(1)), 1).await;
     let Some(event) = page.ok().and_then(|page| page.events.into_iter().next()) else { return Ok(()) };
-    if uploaded(&event).is_some_and(|id| id.key == upload.copy.key) {
-        holdfast_metrics::files().taken.inc();
+    if uploaded_file_id(&event).is_some_and(|id| id.key == upload.copy.key) {
+        holdfast_metrics::files().accepted_uploads.inc();
         upload.keep(keep).await;
-    } else if matches!(event.what, EventKind::AttachmentFailed(_)) && event.id.as_ref() == Some(&file.id) {
+    } else if matches!(event.what, EventKind::AttachmentFailed(_))
+        && event.request_id.as_ref() == Some(&file.id)
+    {
         upload.discard().await;
     }
     Ok(())
@@ -121,19 +129,19 @@ fn classify(problem: Problem) -> ImportError {
     }
     ImportError::Rejected(match problem.code {
         Code::FileTooLarge | Code::FilesFull => AttachmentFailure::TooLarge,
-        Code::FileType => AttachmentFailure::Type,
+        Code::FileType => AttachmentFailure::TypeNotAllowed,
         Code::FileInfected => AttachmentFailure::Infected,
         Code::FilesDisabled | Code::NoFileStore | Code::NoAgentYet | Code::TooManyFiles => {
             AttachmentFailure::NotAllowed
         }
         Code::UploadIncomplete => return ImportError::Temporary("the download was interrupted".to_owned()),
         code if code.spec().status >= 500 => return ImportError::Temporary(problem.detail.into_owned()),
-        _ => return ImportError::Failed(problem.detail.into_owned()),
+        _ => return ImportError::DownloadFailed(problem.detail.into_owned()),
     })
 }
 
 /// The last part of a path, without control characters and within the limit; `None` if nothing is left.
-fn plain_name(name: &str) -> Option<String> {
+fn sanitized_file_name(name: &str) -> Option<String> {
     let characters: Vec<char> =
         name.rsplit(['/', '\\']).next()?.chars().filter(|c| !c.is_control()).collect();
     // Keeps the end of the name, which has the extension.
@@ -141,9 +149,8 @@ fn plain_name(name: &str) -> Option<String> {
     Some(name.trim().to_owned()).filter(|name| name.chars().any(|c| c != '.'))
 }
 
-/// The extension for a file that has no name, such as a photo or a voice note.
-fn extension(mime: &str) -> &str {
-    match served_as(mime) {
+fn default_extension(mime: &str) -> &str {
+    match content_type(mime) {
         "image/jpeg" => "jpg",
         "audio/mpeg" => "mp3",
         "audio/mp4" => "m4a",

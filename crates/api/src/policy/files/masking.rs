@@ -19,12 +19,12 @@ pub(super) struct MaskingBuffer {
     masks: Option<Arc<Masks>>,
     unmasked: Vec<u8>,
     /// How many bytes at the start of `unmasked` are already written, and are kept as context.
-    written: usize,
+    context_bytes: usize,
 }
 
 impl MaskingBuffer {
     pub(super) fn new(masks: Masks) -> Self {
-        Self { masks: (!masks.is_empty()).then(|| Arc::new(masks)), unmasked: Vec::new(), written: 0 }
+        Self { masks: (!masks.is_empty()).then(|| Arc::new(masks)), unmasked: Vec::new(), context_bytes: 0 }
     }
 
     /// Takes the next chunk, or `None` at the end, and returns the bytes to write. `is_text` is `None` while
@@ -44,8 +44,10 @@ impl MaskingBuffer {
         }
         let mut masked = Vec::new();
         let length = self.unmasked.len();
-        while self.written < length && (is_last || self.written + BLOCK_BYTES + CONTEXT_BYTES <= length) {
-            let (start, end) = (self.written, length.min(self.written + BLOCK_BYTES));
+        while self.context_bytes < length
+            && (is_last || self.context_bytes + BLOCK_BYTES + CONTEXT_BYTES <= length)
+        {
+            let (start, end) = (self.context_bytes, length.min(self.context_bytes + BLOCK_BYTES));
             let from = start.saturating_sub(CONTEXT_BYTES);
             let mut window = self.unmasked[from..length.min(end + CONTEXT_BYTES)].to_vec();
             let masks = Arc::clone(&masks);
@@ -53,12 +55,12 @@ impl MaskingBuffer {
                 masks.overwrite(&mut window);
                 window
             };
-            masked.extend_from_slice(&state.blocking(work).await?[start - from..end - from]);
-            self.written = end;
+            masked.extend_from_slice(&state.run_blocking(work).await?[start - from..end - from]);
+            self.context_bytes = end;
         }
-        let obsolete = self.written.saturating_sub(CONTEXT_BYTES);
+        let obsolete = self.context_bytes.saturating_sub(CONTEXT_BYTES);
         self.unmasked.drain(..obsolete);
-        self.written -= obsolete;
+        self.context_bytes -= obsolete;
         Ok(masked.into())
     }
 }

@@ -24,10 +24,10 @@ use holdfast_files::Files;
 use holdfast_shard_api::{Principal, Summary};
 use holdfast_text::masking::Masks;
 use serde::{Deserialize, Serialize};
-pub use serve::{Link, download, link, remove, repeat_removal};
-pub(crate) use serve::{Shared, text_for_staff};
+pub use serve::{Link, download, link, remove, replay_removal};
+pub(crate) use serve::{SharedFileInfo, text_for_staff};
 pub use upload::{NewFile, upload};
-pub(crate) use upload::{announced, upload_as_asked};
+pub(crate) use upload::{upload_with_params, with_upload_announced};
 use utoipa::ToSchema;
 
 use super::ApiState;
@@ -54,48 +54,55 @@ pub struct FileLimits {
 }
 
 /// The rules and conversation state against which an upload is checked.
-struct Admission {
+struct UploadRules {
     rules: FileRules,
     /// The service's masks, for a file that is text.
     masks: Masks,
     sent: FilesSent,
     /// Whether the conversation is parked or has an agent whom the customer can see.
-    served: bool,
+    is_served: bool,
     /// Whether the request retries an upload that already succeeded. A retry does not count against the
     /// quota.
-    repeats: bool,
+    is_retry: bool,
     /// Whether the request set `unless_answered`. Such an upload is rejected if a colleague has replied after
     /// `NewFile::after`, the last event that the sender saw.
-    is_guarded: bool,
+    unless_answered: bool,
     /// Whether the file arrived on a channel such as email, possibly from a sender who is not a party.
     is_from_channel: bool,
 }
 
-impl Admission {
+impl UploadRules {
     fn new(state: &ApiState, summary: &Summary) -> Self {
         let served = summary.head.parking.is_some()
             || summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
-        let unused = Self::of_service(state, &summary.head.service, summary.head.channel.is_some());
-        Self { sent: summary.files, served, ..unused }
+        let unused = Self::for_service(state, &summary.head.service, summary.head.channel.is_some());
+        Self { sent: summary.files_sent, is_served: served, ..unused }
     }
 
     /// For a conversation that has no files and no agent yet.
-    fn of_service(state: &ApiState, service: &str, is_on_channel: bool) -> Self {
+    fn for_service(state: &ApiState, service: &str, is_on_channel: bool) -> Self {
         let center = state.center();
         let service = center.services.get(service);
         let configured = service.and_then(|service| service.files.as_ref());
-        let mut rules = FileRules::of(configured, is_on_channel);
+        let mut rules = FileRules::with_defaults(configured, is_on_channel);
         if let Some(files) = &state.files {
             rules.largest = rules.largest.min(files.backend.max_file_size());
         }
         let sent = FilesSent::default();
         let masks = service.map(|service| center.masks_of(service)).unwrap_or_default();
-        Self { rules, masks, sent, served: false, repeats: false, is_guarded: false, is_from_channel: false }
+        Self {
+            rules,
+            masks,
+            sent,
+            is_served: false,
+            is_retry: false,
+            unless_answered: false,
+            is_from_channel: false,
+        }
     }
 }
 
-/// The file store of this process.
-pub(crate) fn store(state: &ApiState) -> Result<&Files, Problem> {
+pub(crate) fn file_store(state: &ApiState) -> Result<&Files, Problem> {
     state.files.as_ref().ok_or_else(|| Code::NoFileStore.into())
 }
 
@@ -108,11 +115,11 @@ pub async fn limits(
     principal: Principal,
     session: SessionId,
 ) -> Result<FileLimits, Problem> {
-    if let Some(limits) = relay::limits(state, &principal, session).await {
+    if let Some(limits) = relay::limits_from_node(state, &principal, session).await {
         return Ok(limits);
     }
     let summary = state.sessions().summary(principal, session).await?;
-    let Admission { rules, sent, .. } = Admission::new(state, &summary);
+    let UploadRules { rules, sent, .. } = UploadRules::new(state, &summary);
     let is_open = matches!(summary.head.state, RecordState::New | RecordState::Open);
     Ok(FileLimits {
         allowed: is_open && state.files.is_some() && rules.count > 0,

@@ -10,7 +10,7 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt as _, stream};
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::{FILE_LINK, WIRE_BYTES};
+use holdfast_base::limits::{FILE_LINK_TTL_MS, REQUEST_BYTES_MAX};
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::event::Actor;
 use holdfast_runtime::mpsc;
@@ -19,27 +19,25 @@ use holdfast_shard_api::{BoxFuture, Principal};
 use super::FileLimits;
 use super::upload::drain_body;
 use crate::auth::token::Claim;
-use crate::http::forward::without_own;
+use crate::http::forward::without_hop_by_hop;
 use crate::policy::ApiState;
 
 /// Sends file requests to a node.
 pub trait FileRelay: Send + Sync + 'static {
-    /// Sends a request to the routes of [`crate::files_of_edges`] on one node.
-    fn send(&self, request: Request) -> BoxFuture<Result<Response, NotRelayed>>;
+    fn send(&self, request: Request) -> BoxFuture<Result<Response, RelayError>>;
 }
 
 /// Why a relayed request has no response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NotRelayed {
+pub enum RelayError {
     /// No node accepted the request. Each node is unreachable or runs a release that does not serve files to
     /// edges.
     NoNode,
-    /// A node may have processed the request.
-    Unknown,
+    OutcomeUnknown,
 }
 
 /// Middleware for the public routes. Relays file requests, and passes other requests to their handlers.
-pub async fn intercept(
+pub async fn relay_file_requests(
     State(state): State<Arc<ApiState>>,
     route: MatchedPath,
     request: Request,
@@ -61,20 +59,20 @@ pub async fn intercept(
 pub async fn forward(state: &Arc<ApiState>, request: Request) -> Result<Response, Problem> {
     let relay = state.file_relay.get().ok_or(Code::NoFileStore)?;
     let mut request = request.map(|body| drained_on_abort(state, body));
-    for_next_hop(request.headers_mut());
+    strip_hop_by_hop(request.headers_mut());
     let mut response = relay.send(request).await.map_err(|why| match why {
-        NotRelayed::NoNode => Code::NoFileStore,
-        NotRelayed::Unknown => Code::Unknown,
+        RelayError::NoNode => Code::NoFileStore,
+        RelayError::OutcomeUnknown => Code::Unknown,
     })?;
-    for_next_hop(response.headers_mut());
+    strip_hop_by_hop(response.headers_mut());
     Ok(response)
 }
 
 /// Removes the hop-by-hop headers. `Content-Length` is kept, so that a node can reject an oversized upload
 /// before reading it, and a client can detect a truncated download.
-fn for_next_hop(headers: &mut HeaderMap) {
+fn strip_hop_by_hop(headers: &mut HeaderMap) {
     let length = headers.remove(header::CONTENT_LENGTH);
-    *headers = without_own(headers);
+    *headers = without_hop_by_hop(headers);
     headers.extend(length.map(|length| (header::CONTENT_LENGTH, length)));
 }
 
@@ -103,16 +101,17 @@ fn drained_on_abort(state: &Arc<ApiState>, body: Body) -> Body {
 }
 
 /// Asks a node for a customer's file limits. Returns `None` if this process is a node or no node responds.
-pub(super) async fn limits(
+pub(super) async fn limits_from_node(
     state: &ApiState,
     principal: &Principal,
     session: SessionId,
 ) -> Option<FileLimits> {
     let (relay, Actor::Party(party)) = (state.file_relay.get()?, &principal.by) else { return None };
-    let token =
-        state.signer.sign(&Claim::Customer { session, party: *party }, state.runtime.now().plus(FILE_LINK));
+    let token = state
+        .signer
+        .sign(&Claim::Customer { session, party: *party }, state.runtime.now().plus(FILE_LINK_TTL_MS));
     let request = Request::get(format!("/v1/sessions/{session}/files"))
         .header(header::AUTHORIZATION, format!("Bearer {token}"));
     let answer = relay.send(request.body(Body::empty()).ok()?).await.ok()?;
-    serde_json::from_slice(&to_bytes(answer.into_body(), WIRE_BYTES).await.ok()?).ok()
+    serde_json::from_slice(&to_bytes(answer.into_body(), REQUEST_BYTES_MAX).await.ok()?).ok()
 }

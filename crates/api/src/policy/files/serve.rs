@@ -16,16 +16,16 @@ use holdfast_decision_log::Decision;
 use holdfast_domain::session::event::{Event, EventKind, Notice};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
-use holdfast_files::kind::{is_playable, is_shown, served_as};
+use holdfast_files::kind::{content_type, is_inline_image, is_playable};
 use holdfast_files::{FileCopy, Files, FilesError};
 use holdfast_shard_api::{Principal, RequestError};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::file_store;
 use super::forwards::remove_copies;
 use super::renewal::send_new_link;
-use super::store;
-use super::upload::uploaded;
+use super::upload::uploaded_file_id;
 use crate::auth::grant::Grant;
 use crate::auth::token::{Claim, SharedFile};
 use crate::http::Params;
@@ -52,8 +52,7 @@ pub struct Link {
     pub scanned: bool,
 }
 
-/// A file as described by the event that shared it.
-pub(crate) struct Shared {
+pub(crate) struct SharedFileInfo {
     pub id: FileId,
     pub name: String,
     pub bytes: u64,
@@ -67,22 +66,22 @@ async fn find(
     principal: &Principal,
     session: SessionId,
     seq: Seq,
-) -> Result<Shared, Problem> {
+) -> Result<SharedFileInfo, Problem> {
     let before = seq.0.checked_sub(1).ok_or(Code::NoFile)?;
     let page = match state.sessions().page(principal.clone(), session, Seq(before), 1).await {
         // There is no such event yet.
-        Err(RequestError::Rejected(Rejection::Stale { .. })) => return Err(Code::NoFile.into()),
+        Err(RequestError::Rejected(Rejection::StaleOwner { .. })) => return Err(Code::NoFile.into()),
         page => page?,
     };
     let event = page.events.first().filter(|event| event.seq == seq);
-    event.and_then(|event| Shared::of(event)).ok_or_else(|| Code::NoFile.into())
+    event.and_then(|event| SharedFileInfo::of(event)).ok_or_else(|| Code::NoFile.into())
 }
 
-impl Shared {
+impl SharedFileInfo {
     pub(crate) fn of(event: &Event) -> Option<Self> {
         let EventKind::Notice(Notice::File { name, bytes, mime, .. }) = &event.what else { return None };
         Some(Self {
-            id: uploaded(event)?,
+            id: uploaded_file_id(event)?,
             name: name.clone(),
             bytes: *bytes,
             at: event.at,
@@ -101,12 +100,12 @@ async fn is_deleted(
 ) -> Result<bool, RequestError> {
     let mut from = seq;
     loop {
-        let page = state.sessions().page(principal.clone(), session, from, limits::PAGE_EVENTS).await?;
+        let page = state.sessions().page(principal.clone(), session, from, limits::EVENTS_PER_PAGE).await?;
         let found = page
             .events
             .iter()
-            .any(|event| matches!(event.what, EventKind::FileGone { file, .. } if file == seq));
-        if found || !page.more {
+            .any(|event| matches!(event.what, EventKind::FileDeleted { file, .. } if file == seq));
+        if found || !page.has_more {
             return Ok(found);
         }
         from = page.next;
@@ -124,28 +123,28 @@ pub async fn link(
     grant: Option<Box<Grant>>,
     through: Option<SessionId>,
 ) -> Result<Link, Problem> {
-    let files = store(state)?;
-    let Shared { id, name, bytes, mime, .. } = find(state, &principal, session, seq).await?;
+    let files = file_store(state)?;
+    let SharedFileInfo { id, name, bytes, mime, .. } = find(state, &principal, session, seq).await?;
     let copy = FileCopy { session, key: id.key };
     if is_deleted(state, &principal, session, seq).await? || !files.is_available(copy).await? {
         return Err(Code::FileGone.into());
     }
-    let expires = state.runtime.now().plus(limits::FILE_LINK);
+    let expires = state.runtime.now().plus(limits::FILE_LINK_TTL_MS);
     let claim = Claim::File(SharedFile {
         session,
         key: id.key,
         bytes,
         mime: mime.clone(),
-        name: short(&name),
+        name: truncate_name(&name),
         grant,
-        through,
+        through_session: through,
     });
     Ok(Link {
         url: format!("/v1/files/{}", state.signer.sign(&claim, expires)),
         expires_at: Moment(expires),
-        shown: is_shown(&mime),
+        shown: is_inline_image(&mime),
         playable: is_playable(&mime),
-        scanned: id.scanned,
+        scanned: id.is_scanned,
         name,
         mime,
         bytes,
@@ -153,7 +152,7 @@ pub async fn link(
 }
 
 /// Truncates a file name to fit in a download link, but keeps its extension.
-pub(super) fn short(name: &str) -> String {
+pub(super) fn truncate_name(name: &str) -> String {
     const MOST: usize = 400;
     if name.len() <= MOST {
         return name.to_owned();
@@ -180,8 +179,8 @@ pub async fn download(
     headers: &HeaderMap,
     params: &Params,
 ) -> Result<Response, Problem> {
-    let files = store(state)?;
-    let Some(file) = open_link(state, token) else {
+    let files = file_store(state)?;
+    let Some(file) = verify_link(state, token) else {
         let detail = "This link has expired. We have sent you a new one.";
         let renewed = Box::pin(send_new_link(state, token)).await;
         return Err(renewed.map_or_else(
@@ -191,7 +190,7 @@ pub async fn download(
     };
     check_through(state, &file).await?;
     let range = headers.get(header::RANGE).and_then(|range| range.to_str().ok());
-    let range = range.and_then(|range| wanted(range, file.bytes));
+    let range = range.and_then(|range| parse_range(range, file.bytes));
     let (from, to) = match range {
         None => (0, file.bytes),
         Some(Some(range)) => range,
@@ -206,16 +205,16 @@ pub async fn download(
     }
     let may_have_links = holdfast_mail::credentials::may_occur_in_type(&file.mime);
     let mut response = Response::new(if may_have_links && file.grant.is_some() {
-        text_for_staff(files.clone(), copy, (from, to), file.bytes)
+        text_for_staff(files.clone(), copy, from, to, file.bytes)
     } else {
-        Body::from_stream(files.read(copy, (from, to)))
+        Body::from_stream(files.read(copy, from, to))
     });
     if range.is_some() {
         *response.status_mut() = StatusCode::PARTIAL_CONTENT;
         let part = format!("bytes {from}-{}/{}", to - 1, file.bytes);
         response.headers_mut().insert(header::CONTENT_RANGE, text(&part));
     }
-    let in_place = is_shown(&file.mime) && params.text("download").is_none();
+    let in_place = is_inline_image(&file.mime) && params.text("download").is_none();
     response.headers_mut().insert(header::CONTENT_LENGTH, HeaderValue::from(to - from));
     describe(response.headers_mut(), &file, in_place);
     Ok(match file.grant {
@@ -227,13 +226,13 @@ pub async fn download(
 /// Streams a byte range of a text file, and overwrites private links, such as a customer's resume link. Each
 /// block is read with a margin on both sides to find links that cross the block's boundaries. Otherwise a
 /// caller could reassemble a link by requesting small ranges.
-pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64), size: u64) -> Body {
+pub(crate) fn text_for_staff(files: Files, copy: FileCopy, from: u64, to: u64, size: u64) -> Body {
     const BLOCK_BYTES: usize = 1 << 20;
     const MARGIN_BYTES: u64 = 4096;
     Body::from_stream(stream::iter((from..to).step_by(BLOCK_BYTES)).then(move |start| {
         let first = start.saturating_sub(MARGIN_BYTES);
         let end = to.min(start + BLOCK_BYTES as u64);
-        let pieces = files.read(copy, (first, size.min(end + MARGIN_BYTES)));
+        let pieces = files.read(copy, first, size.min(end + MARGIN_BYTES));
         let files = files.clone();
         async move {
             let mut block = files.without_links(pieces.try_collect::<Vec<_>>().await?.concat()).await?;
@@ -245,8 +244,8 @@ pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64
 
 /// Returns the file that a link refers to. Returns `None` if the link is invalid, has expired, or belongs to
 /// a staff member who has lost access.
-fn open_link(state: &ApiState, token: &str) -> Option<SharedFile> {
-    let (Claim::File(file), _) = state.signer.open(token, state.runtime.now_without_jumps()).ok()? else {
+fn verify_link(state: &ApiState, token: &str) -> Option<SharedFile> {
+    let (Claim::File(file), _) = state.signer.verify(token, state.runtime.now_without_jumps()).ok()? else {
         return None;
     };
     file.grant.as_ref().is_none_or(|grant| grant.check(state).is_ok()).then_some(file)
@@ -255,14 +254,14 @@ fn open_link(state: &ApiState, token: &str) -> Option<SharedFile> {
 /// Rejects a link if the agent no longer handles `file.through`, the conversation that gave the agent access
 /// to the file.
 async fn check_through(state: &ApiState, file: &SharedFile) -> Result<(), Problem> {
-    let (Some(grant), Some(through)) = (&file.grant, file.through) else { return Ok(()) };
-    let principal = grant.holder.principal(state).ok_or(Code::LinkExpired)?;
+    let (Some(grant), Some(through)) = (&file.grant, file.through_session) else { return Ok(()) };
+    let principal = grant.credential.principal(state).ok_or(Code::LinkExpired)?;
     if still_holds(state, &principal, through).await? { Ok(()) } else { Err(Code::LinkExpired.into()) }
 }
 
 fn describe(headers: &mut HeaderMap, file: &SharedFile, in_place: bool) {
-    headers.insert(header::CONTENT_TYPE, text(served_as(&file.mime)));
-    headers.insert(header::CONTENT_DISPOSITION, text(&disposition(&file.name, in_place)));
+    headers.insert(header::CONTENT_TYPE, text(content_type(&file.mime)));
+    headers.insert(header::CONTENT_DISPOSITION, text(&content_disposition(&file.name, in_place)));
     headers.insert(header::ACCEPT_RANGES, HeaderValue::from_static("bytes"));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("private, max-age=300"));
     // Even if a browser renders the file, the content can neither run scripts nor make requests.
@@ -275,7 +274,7 @@ fn text(value: &str) -> HeaderValue {
 
 /// Parses a `Range` header with a single byte range. Returns `None` for an unsupported header, and the caller
 /// then serves the whole file. Returns `Some(None)` if the range is outside the file.
-fn wanted(range: &str, size: u64) -> Option<Option<(u64, u64)>> {
+fn parse_range(range: &str, size: u64) -> Option<Option<(u64, u64)>> {
     let (from, to) = range.trim().strip_prefix("bytes=")?.split_once('-')?;
     let number = |text: &str| text.trim().parse::<u64>().ok();
     let range = match (from.trim(), to.trim()) {
@@ -287,7 +286,7 @@ fn wanted(range: &str, size: u64) -> Option<Option<(u64, u64)>> {
 }
 
 /// The `Content-Disposition` header, with the name in ASCII for old clients and in UTF-8 (RFC 6266).
-fn disposition(name: &str, in_place: bool) -> String {
+fn content_disposition(name: &str, in_place: bool) -> String {
     let how = if in_place { "inline" } else { "attachment" };
     let plain: String = name
         .chars()
@@ -314,21 +313,22 @@ pub async fn remove(
     state: &Arc<ApiState>,
     principal: Principal,
     session: SessionId,
-    (seq, id): (Seq, MessageId),
+    seq: Seq,
+    id: MessageId,
 ) -> Result<(), Problem> {
-    let files = store(state)?;
+    let files = file_store(state)?;
     let file = find(state, &principal, session, seq).await?;
     let copy = FileCopy { session, key: file.id.key };
     // First record the file in the file store's ledger. If this process stops midway, a background sweep
     // finds the entry and checks whether to delete the file.
-    let noted = files.note(copy).await?;
+    let noted = files.add_to_ledger(copy).await?;
     let request =
-        ActRequest { by: principal.by.clone(), id, after: None, act: Act::RemoveFile { file: seq } };
+        ActRequest { by: principal.by.clone(), id, known_seq: None, act: Act::RemoveFile { file: seq } };
     match state.sessions().ask(principal.clone(), session, request).await {
         Ok(_) => {}
         // A stopped conversation accepts no events, but a supervisor may still delete its files.
         Err(RequestError::Rejected(Rejection::Stopped))
-            if Rights::at_least(&principal).may(Permission::DeleteOldFiles) => {}
+            if Rights::minimal(&principal).may(Permission::DeleteOldFiles) => {}
         // An earlier request deleted the file, or recorded the deletion and then failed.
         Err(RequestError::Rejected(Rejection::NoFile))
             if is_deleted(state, &principal, session, seq).await? || !files.is_available(copy).await? => {}
@@ -337,13 +337,13 @@ pub async fn remove(
     if let Some(log) = state.decisions.get() {
         log.record(&Decision::FileRemoved { session, seq, key: copy.key }).await;
     }
-    files.retire(&noted, state.runtime.now()).await?;
+    files.delete_or_hide(&noted, state.runtime.now()).await?;
     Box::pin(remove_copies(state, session, &file)).await
 }
 
 /// Repeats a file deletion in a forward, or from the decision log after a restore. The restored conversation
 /// may lack the file, or have a different file at `seq`.
-pub async fn repeat_removal(
+pub async fn replay_removal(
     state: &ApiState,
     principal: Principal,
     copy: FileCopy,
@@ -355,16 +355,16 @@ pub async fn repeat_removal(
         Err(problem) if problem.code == Code::NoFile => false,
         Err(problem) => return Err(problem),
     };
-    let noted = files.note(copy).await?;
+    let noted = files.add_to_ledger(copy).await?;
     if is_shared {
         let act = Act::RemoveFile { file: seq };
-        let request = ActRequest { by: principal.by.clone(), id: state.random_id(), after: None, act };
+        let request = ActRequest { by: principal.by.clone(), id: state.random_id(), known_seq: None, act };
         match state.sessions().ask(principal, copy.session, request).await {
             Ok(_) | Err(RequestError::Rejected(Rejection::Stopped | Rejection::NoFile)) => {}
             Err(error) => return Err(error.into()),
         }
     }
-    Ok(files.retire(&noted, state.runtime.now()).await?)
+    Ok(files.delete_or_hide(&noted, state.runtime.now()).await?)
 }
 
 #[cfg(test)]
@@ -384,19 +384,19 @@ mod tests {
             ("bytes=0-1,5-6", None),
             ("lines=1-2", None),
         ] {
-            assert_eq!(wanted(range, 100), read, "{range}");
+            assert_eq!(parse_range(range, 100), read, "{range}");
         }
     }
 
     #[test]
     fn a_file_name_is_escaped_in_its_header() {
-        let header = disposition("Rechnung \"März\"\r\nX: 1.pdf", false);
+        let header = content_disposition("Rechnung \"März\"\r\nX: 1.pdf", false);
         assert_eq!(
             header,
             "attachment; filename=\"Rechnung _M_rz___X: 1.pdf\"; filename*=UTF-8''Rechnung%20%22M%C3%A4rz%22%0D%0AX%3A%201.pdf"
         );
         assert!(HeaderValue::from_str(&header).is_ok());
-        assert_eq!(short(&("ä".repeat(255) + ".jpeg")).len(), 399);
-        assert!(short(&("ä".repeat(255) + ".jpeg")).ends_with("ä.jpeg"));
+        assert_eq!(truncate_name(&("ä".repeat(255) + ".jpeg")).len(), 399);
+        assert!(truncate_name(&("ä".repeat(255) + ".jpeg")).ends_with("ä.jpeg"));
     }
 }

@@ -15,9 +15,9 @@ use holdfast_config::center::{FileRejection, Scan as Wanted};
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
-use holdfast_domain::session::{RecordState, UPLOAD_REPORT_EVERY};
+use holdfast_domain::session::{RecordState, UPLOAD_REPORT_INTERVAL_MS};
 use holdfast_files::kind::Detector;
-use holdfast_files::scanner::{Scan, ScannerAway, Verdict};
+use holdfast_files::scanner::{Scan, ScannerUnavailable, Verdict};
 use holdfast_files::slots::Slot;
 use holdfast_files::{Files, Upload};
 use holdfast_mail::Contents;
@@ -25,7 +25,7 @@ use holdfast_runtime::oneshot;
 use holdfast_shard_api::{Principal, Receipt, RequestError};
 
 use super::masking::MaskingBuffer;
-use super::{Admission, contents, store};
+use super::{UploadRules, contents, file_store};
 use crate::http::Params;
 use crate::http::meter;
 use crate::policy::ApiState;
@@ -33,33 +33,26 @@ use crate::policy::ApiState;
 /// A request to upload a file.
 #[derive(Clone, Debug)]
 pub struct NewFile {
-    /// The sender.
     pub principal: Principal,
-    /// The conversation that receives the file.
     pub session: SessionId,
-    /// The idempotency id of the file's message.
     pub id: MessageId,
     /// The sequence number of the last event that the sender saw.
     pub after: Option<u64>,
-    /// The file name that the client supplied.
     pub name: String,
-    /// Who may see the file.
     pub audience: Audience,
     /// The size in bytes, if the client declared it.
     pub length: Option<u64>,
 }
 
-/// The properties of a completely received file.
-pub(super) struct Received {
+pub(super) struct ReceivedFile {
     pub(super) bytes: u64,
     pub(super) mime: &'static str,
     pub(super) sha256: [u8; 32],
     pub(super) scanned: bool,
-    /// The file's first bytes.
-    pub(super) start: Vec<u8>,
+    pub(super) first_bytes: Vec<u8>,
 }
 
-impl Received {
+impl ReceivedFile {
     pub(super) fn notice(&self, id: FileId, name: String) -> Notice {
         Notice::File { file: id.to_string(), name, bytes: self.bytes, mime: self.mime.to_owned(), meta: None }
     }
@@ -82,7 +75,7 @@ pub async fn upload(
 
 /// Like [`upload`], but also reads the query parameter `unless_answered`. The value `true` makes the upload
 /// fail when a colleague has replied after the event `file.after`.
-pub(crate) async fn upload_as_asked(
+pub(crate) async fn upload_with_params(
     state: &Arc<ApiState>,
     file: NewFile,
     params: &Params,
@@ -105,7 +98,7 @@ async fn run(
 ) -> Result<Receipt, Problem> {
     let mut body = body.into_data_stream();
     let (admission, room) = match admit(state, &mut file, at_least).await {
-        Ok((admission, room)) => (Admission { is_guarded, ..admission }, room),
+        Ok((admission, room)) => (UploadRules { unless_answered: is_guarded, ..admission }, room),
         Err(problem) => {
             count(&problem);
             // A client that is still sending receives the response only if the server keeps reading.
@@ -116,10 +109,10 @@ async fn run(
     let (done, result) = oneshot::channel();
     let own = state.clone();
     state.runtime.spawn(Box::pin(async move {
-        let taking = take(&own, &file, &admission, &mut body);
-        let taken = announced(&own, (&file.principal, file.session, &file.id), taking).await;
+        let taking = store_and_share(&own, &file, &admission, &mut body);
+        let taken = with_upload_announced(&own, &file.principal, file.session, &file.id, taking).await;
         match &taken {
-            Ok(_) => holdfast_metrics::files().taken.inc(),
+            Ok(_) => holdfast_metrics::files().accepted_uploads.inc(),
             Err(problem) => count(problem),
         }
         let refused = taken.is_err();
@@ -133,9 +126,11 @@ async fn run(
 }
 
 /// Receives the files of a staff message, while the owner keeps others from closing the conversation.
-pub(crate) async fn announced<T>(
+pub(crate) async fn with_upload_announced<T>(
     state: &ApiState,
-    (principal, session, message): (&Principal, SessionId, &MessageId),
+    principal: &Principal,
+    session: SessionId,
+    message: &MessageId,
     upload: impl Future<Output = T>,
 ) -> T {
     let mut upload = Box::pin(upload);
@@ -143,9 +138,9 @@ pub(crate) async fn announced<T>(
         return upload.await;
     }
     let report = async |is_running| {
-        let act = Act::Upload { message: message.clone(), is_running };
+        let act = Act::UploadStatus { message: message.clone(), is_running };
         let request =
-            ActRequest { by: principal.by.clone(), id: MessageId("upload".into()), after: None, act };
+            ActRequest { by: principal.by.clone(), id: MessageId("upload".into()), known_seq: None, act };
         // The message itself gets the same error.
         drop(state.sessions().ask(principal.clone(), session, request).await);
     };
@@ -156,20 +151,20 @@ pub(crate) async fn announced<T>(
                 report(false).await;
                 return result;
             }
-            () = state.runtime.sleep(Duration::from_millis(UPLOAD_REPORT_EVERY)) => {}
+            () = state.runtime.sleep(Duration::from_millis(UPLOAD_REPORT_INTERVAL_MS)) => {}
         }
     }
 }
 
 pub(super) fn count(problem: &Problem) {
-    holdfast_metrics::files().refused.with_label_values(&[problem.code.spec().code]).inc();
+    holdfast_metrics::files().rejected_uploads.with_label_values(&[problem.code.spec().code]).inc();
 }
 
 /// Reads and discards the rest of a rejected body, for a limited time.
 pub(super) async fn drain_body(state: Arc<ApiState>, mut body: BodyDataStream) {
     tokio::select! {
         () = async { while let Some(Ok(_)) = body.next().await {} } => {}
-        () = state.runtime.sleep(Duration::from_millis(limits::REJECTED_UPLOAD_DRAIN)) => {}
+        () = state.runtime.sleep(Duration::from_millis(limits::REJECTED_UPLOAD_DRAIN_MS)) => {}
     }
 }
 
@@ -178,27 +173,27 @@ async fn admit(
     state: &Arc<ApiState>,
     file: &mut NewFile,
     at_least: u64,
-) -> Result<(Admission, Slot), Problem> {
-    let files = store(state)?;
-    file.name = plain_name(&file.name)?;
+) -> Result<(UploadRules, Slot), Problem> {
+    let files = file_store(state)?;
+    file.name = checked_file_name(&file.name)?;
     let summary = state.sessions().summary(file.principal.clone(), file.session).await?;
-    let repeats = matches!(file.principal.by, Actor::Party(_)) && is_repeat(state, file, summary.seq).await?;
+    let repeats = matches!(file.principal.by, Actor::Party(_)) && is_retry(state, file, summary.seq).await?;
     match summary.head.state {
         _ if repeats => {}
         RecordState::New | RecordState::Open => {}
         RecordState::Offline => return Err(Code::SessionClosed.into()),
         RecordState::Closed => return Err(Code::SessionStopped.into()),
     }
-    let admission = Admission { repeats, ..Admission::new(state, &summary) };
+    let admission = UploadRules { is_retry: repeats, ..UploadRules::new(state, &summary) };
     admission.admit(file, file.length.unwrap_or(at_least))?;
-    let slot = files.slots.acquire(file.session, !matches!(file.principal.by, Actor::Party(_)));
-    Ok((admission, slot.ok_or_else(|| meter::busy("uploads", limits::REPEAT_AFTER))?))
+    let slot = files.upload_slots.acquire(file.session, !matches!(file.principal.by, Actor::Party(_)));
+    Ok((admission, slot.ok_or_else(|| meter::reject_as_busy("uploads", limits::RESEND_INTERVAL_MS))?))
 }
 
 /// Rejects a file name that has a `..` component. Keeps only the last component of an absolute path, because
 /// some apps send such paths for photos. These checks protect clients that save a download under this name.
 /// The server never uses the name as a path.
-pub(super) fn plain_name(name: &str) -> Result<String, Problem> {
+pub(super) fn checked_file_name(name: &str) -> Result<String, Problem> {
     const BETWEEN: [char; 2] = ['/', '\\'];
     if name.split(BETWEEN).any(|part| part.trim() == "..") {
         let detail = "The file name is a path that contains `..`. Send only the name, such as `photo.png`.";
@@ -215,33 +210,33 @@ pub(super) fn plain_name(name: &str) -> Result<String, Problem> {
 
 /// Whether this upload is a retry, which means that the sender recently shared a file under the same message
 /// id. A retry after a lost response must succeed even if the first attempt used up the quota.
-async fn is_repeat(state: &ApiState, file: &NewFile, last: Seq) -> Result<bool, RequestError> {
-    let from = Seq(last.0.saturating_sub(limits::PAGE_EVENTS as u64));
-    let page = state.sessions().page(file.principal.clone(), file.session, from, limits::PAGE_EVENTS).await?;
-    let mut files = page.events.iter().filter(|event| uploaded(event).is_some());
-    Ok(files.any(|event| event.id.as_ref() == Some(&file.id) && event.by == file.principal.by))
+async fn is_retry(state: &ApiState, file: &NewFile, last: Seq) -> Result<bool, RequestError> {
+    let from = Seq(last.0.saturating_sub(limits::EVENTS_PER_PAGE as u64));
+    let page =
+        state.sessions().page(file.principal.clone(), file.session, from, limits::EVENTS_PER_PAGE).await?;
+    let mut files = page.events.iter().filter(|event| uploaded_file_id(event).is_some());
+    Ok(files.any(|event| event.request_id.as_ref() == Some(&file.id) && event.by == file.principal.by))
 }
 
-impl Admission {
+impl UploadRules {
     pub(super) fn admit(&self, file: &NewFile, bytes: u64) -> Result<(), FileRejection> {
         self.rules.admit_size(bytes)?;
-        if matches!(file.principal.by, Actor::Party(_)) && !self.repeats {
-            self.rules.admit(self.sent, self.served, bytes)?;
+        if matches!(file.principal.by, Actor::Party(_)) && !self.is_retry {
+            self.rules.admit(self.sent, self.is_served, bytes)?;
         }
         Ok(())
     }
 }
 
-/// Stores the content, then shares the file in the conversation.
-async fn take(
+async fn store_and_share(
     state: &Arc<ApiState>,
     file: &NewFile,
-    admission: &Admission,
+    admission: &UploadRules,
     body: &mut BodyDataStream,
 ) -> Result<Receipt, Problem> {
-    let files = store(state)?;
-    let mut upload = files.begin(file.session).await?;
-    let received = match receive(state, (files, &mut upload), (file, admission), body).await {
+    let files = file_store(state)?;
+    let mut upload = files.begin_upload(file.session).await?;
+    let received = match receive(state, files, &mut upload, file, admission, body).await {
         Ok(received) => received,
         Err(problem) => {
             upload.discard().await;
@@ -256,33 +251,35 @@ async fn take(
 async fn share_upload(
     state: &Arc<ApiState>,
     file: &NewFile,
-    admission: &Admission,
+    admission: &UploadRules,
     upload: Upload,
-    received: Received,
+    received: ReceivedFile,
 ) -> Result<Receipt, Problem> {
-    let id = FileId { key: upload.copy.key, sha256: received.sha256, scanned: received.scanned };
+    let id = FileId { key: upload.copy.key, sha256: received.sha256, is_scanned: received.scanned };
     let notice = received.notice(id, file.name.clone());
     let by = file.principal.by.clone();
     let after = file.after.map(Seq);
-    let act = if admission.is_guarded {
+    let act = if admission.unless_answered {
         Act::GuardedNotice { notice }
     } else {
         Act::Notice { notice, audience: file.audience }
     };
-    let request = ActRequest { by, id: file.id.clone(), after, act };
+    let request = ActRequest { by, id: file.id.clone(), known_seq: after, act };
     let submitted = submit_notice(state, file, request).await;
     match &submitted {
         // A background task marks the copy as kept, so that the response need not wait.
-        Ok(receipt) if !receipt.repeated => state.runtime.spawn(Box::pin(upload.keep(admission.rules.keep))),
+        Ok(receipt) if !receipt.is_duplicate => {
+            state.runtime.spawn(Box::pin(upload.keep(admission.rules.keep)))
+        }
         // An event with this message id already exists. Usually an earlier upload created the event, and this
         // copy is not needed. After a failover, however, the event may come from this request's own first
         // attempt. Keep this copy if the event names it.
-        Ok(receipt) => match is_named(state, file, receipt.seq, id).await {
+        Ok(receipt) => match event_refers_to(state, file, receipt.seq, id).await {
             Some(true) => upload.keep(admission.rules.keep).await,
             Some(false) => upload.discard().await,
             None => {}
         },
-        Err(RequestError::Rejected(rejection)) if !matches!(rejection, Rejection::Stale { .. }) => {
+        Err(RequestError::Rejected(rejection)) if !matches!(rejection, Rejection::StaleOwner { .. }) => {
             upload.discard().await;
         }
         // The next owner may still recover the notice. A background sweep later keeps or deletes the copy.
@@ -294,29 +291,31 @@ async fn share_upload(
 /// Streams the body to the file store while checking its size, type and content, and masking it if it is text.
 pub(super) async fn receive(
     state: &Arc<ApiState>,
-    (files, upload): (&Files, &mut Upload),
-    (file, admission): (&NewFile, &Admission),
+    files: &Files,
+    upload: &mut Upload,
+    file: &NewFile,
+    admission: &UploadRules,
     body: &mut BodyDataStream,
-) -> Result<Received, Problem> {
-    let mut scan = Scanned::begin(files, admission.rules.scan).await?;
+) -> Result<ReceivedFile, Problem> {
+    let mut scan = VirusScan::begin(files, admission.rules.scan).await?;
     let mut hash = Context::new(&SHA256);
     let mut bytes = 0;
-    let mut head = Head::default();
+    let mut head = TypeDetector::default();
     let is_from_customer = admission.is_from_channel || matches!(file.principal.by, Actor::Party(_));
     // Staff send invoices, whose account number must reach the customer.
     let masks = admission.masks.clone();
     let mut buffer = MaskingBuffer::new(if is_from_customer { masks } else { masks.only_cards() });
     let mut is_complete = false;
     while !is_complete {
-        let part = next(state, body).await?;
+        let part = next_chunk(state, body).await?;
         is_complete = part.is_none();
         if let Some(part) = &part {
             bytes += part.len() as u64;
             admission.admit(file, bytes)?;
-            head.see(part, (file, admission))?;
+            head.inspect(part, (file, admission))?;
             scan.feed(part).await?;
         }
-        if is_complete || bytes >= limits::FILE_HEAD as u64 {
+        if is_complete || bytes >= limits::FILE_SNIFF_BYTES as u64 {
             head.is_text.get_or_insert_with(|| head.detector.is_text(&file.name));
         }
         let masked = buffer.push(state, part, head.is_text).await?;
@@ -332,107 +331,106 @@ pub(super) async fn receive(
         return Err(Code::UploadIncomplete.into());
     }
     let mime = head.mime((file, admission))?;
-    let scanned = scan.passed(state).await?;
+    let scanned = scan.finish(state).await?;
     upload.finish().await?;
     let mut sha256 = [0; 32];
     sha256.copy_from_slice(hash.finish().as_ref());
-    let received = Received { bytes, mime, sha256, scanned, start: head.start };
+    let received = ReceivedFile { bytes, mime, sha256, scanned, first_bytes: head.start };
     // Staff uploads skip the content check, so that staff can forward files that they received elsewhere.
     if is_from_customer {
-        contents::check(state, upload.copy, &file.name, &received, &admission.rules).await?;
+        contents::check_container(state, upload.copy, &file.name, &received, &admission.rules).await?;
     }
     Ok(received)
 }
 
-/// Detects the media type of a file while the file is being received.
 #[derive(Default)]
-struct Head {
+struct TypeDetector {
     detector: Detector,
     mime: Option<&'static str>,
     is_text: Option<bool>,
     start: Vec<u8>,
 }
 
-impl Head {
+impl TypeDetector {
     /// Inspects the next chunk. Rejects the file as soon as its type is known and is not allowed.
-    fn see(&mut self, part: &[u8], of: (&NewFile, &Admission)) -> Result<(), Problem> {
+    fn inspect(&mut self, part: &[u8], of: (&NewFile, &UploadRules)) -> Result<(), Problem> {
         self.detector.push(part);
-        self.start.extend(part.iter().take(Contents::START_BYTES - self.start.len()));
+        self.start.extend(part.iter().take(Contents::SNIFF_BYTES - self.start.len()));
         if self.detector.has_enough() {
             self.mime(of)?;
         }
         Ok(())
     }
 
-    fn mime(&mut self, (file, admission): (&NewFile, &Admission)) -> Result<&'static str, Problem> {
+    fn mime(&mut self, (file, admission): (&NewFile, &UploadRules)) -> Result<&'static str, Problem> {
         if self.mime.is_none() {
             let mut types = self.detector.media_types(&file.name).into_iter();
             self.mime = types.find(|mime| admission.rules.admit_type(mime).is_ok());
         }
-        self.mime.ok_or_else(|| FileRejection::Type.into())
+        self.mime.ok_or_else(|| FileRejection::TypeNotAllowed.into())
     }
 }
 
 /// The next chunk of the body. A stalled upload fails, so that it releases its slot.
-async fn next(state: &Arc<ApiState>, body: &mut BodyDataStream) -> Result<Option<Bytes>, Problem> {
+async fn next_chunk(state: &Arc<ApiState>, body: &mut BodyDataStream) -> Result<Option<Bytes>, Problem> {
     tokio::select! {
         part = body.next() => part.transpose().map_err(|_| Code::UploadIncomplete.into()),
-        () = state.runtime.sleep(Duration::from_millis(limits::UPLOAD_STALLED)) => Err(Code::UploadIncomplete.into()),
+        () = state.runtime.sleep(Duration::from_millis(limits::UPLOAD_IDLE_TIMEOUT_MS)) => Err(Code::UploadIncomplete.into()),
     }
 }
 
 /// The virus scan of one upload, under the service's scan policy.
-pub(super) struct Scanned {
+pub(super) struct VirusScan {
     scan: Option<Scan>,
     must: bool,
 }
 
-impl Scanned {
+impl VirusScan {
     pub(super) async fn begin(files: &Files, wanted: Option<Wanted>) -> Result<Self, Problem> {
         let must = match wanted {
             Some(Wanted::Off) => return Ok(Self { scan: None, must: false }),
-            Some(Wanted::Must) => true,
-            Some(Wanted::Try) => false,
+            Some(Wanted::Required) => true,
+            Some(Wanted::BestEffort) => false,
             None => files.scanner.is_some(),
         };
         let mut scanned = Self { scan: None, must };
         match &files.scanner {
             Some(scanner) => match scanner.begin().await {
                 Ok(scan) => scanned.scan = Some(scan),
-                Err(away) => scanned.away(&away)?,
+                Err(away) => scanned.on_unavailable(&away)?,
             },
-            None if must => scanned.away(&ScannerAway("files.scanner is not set".into()))?,
+            None if must => scanned.on_unavailable(&ScannerUnavailable("files.scanner is not set".into()))?,
             None => {}
         }
         Ok(scanned)
     }
 
     /// Handles an unavailable scanner: fails if the scan is required, and otherwise continues unscanned.
-    fn away(&mut self, why: &ScannerAway) -> Result<(), Problem> {
+    fn on_unavailable(&mut self, why: &ScannerUnavailable) -> Result<(), Problem> {
         self.scan = None;
         tracing::warn!(error = %why, "the virus scanner is unavailable");
-        holdfast_metrics::files().scanner_away.inc();
+        holdfast_metrics::files().scanner_unavailable.inc();
         if self.must { Err(Code::ScannerUnavailable.into()) } else { Ok(()) }
     }
 
     pub(super) async fn feed(&mut self, part: &[u8]) -> Result<(), Problem> {
         let Some(scan) = &mut self.scan else { return Ok(()) };
-        match scan.show(part).await {
+        match scan.send(part).await {
             Ok(()) => Ok(()),
-            Err(away) => self.away(&away),
+            Err(away) => self.on_unavailable(&away),
         }
     }
 
     /// Whether the whole file was scanned. Fails if the file is infected or a required scan did not complete.
-    pub(super) async fn passed(mut self, state: &ApiState) -> Result<bool, Problem> {
+    pub(super) async fn finish(mut self, state: &ApiState) -> Result<bool, Problem> {
         let Some(scan) = self.scan.take() else { return Ok(false) };
-        let began = state.runtime.monotonic();
+        let began = state.runtime.monotonic_nanos();
         let verdict = scan.verdict().await;
-        let took = state.runtime.monotonic().saturating_sub(began);
+        let took = state.runtime.monotonic_nanos().saturating_sub(began);
         holdfast_metrics::files().scan_seconds.observe(took as f64 / 1e9);
         match verdict {
             Ok(Verdict::Clean) => Ok(true),
-            Ok(Verdict::Harmful(signature)) => {
+            Ok(Verdict::Infected(signature)) => {
                 tracing::warn!(why = %signature, "a file was rejected: the virus scanner found malware");
                 Err(Code::FileInfected.into())
             }
@@ -442,7 +440,7 @@ impl Scanned {
                 let rejected = Problem { detail: detail.into(), ..Code::FileTooLarge.into() };
                 if self.must { Err(rejected) } else { Ok(false) }
             }
-            Err(away) => self.away(&away).map(|()| false),
+            Err(away) => self.on_unavailable(&away).map(|()| false),
         }
     }
 }
@@ -461,11 +459,11 @@ pub(super) async fn submit_notice(
             Err(
                 RequestError::Rejected(Rejection::TooFast { retry_ms }) | RequestError::Busy { retry_ms },
             ) => *retry_ms,
-            Err(RequestError::Unknown | RequestError::Closing) => limits::REPEAT_AFTER,
+            Err(RequestError::Unknown | RequestError::Closing) => limits::RESEND_INTERVAL_MS,
             _ => return submitted,
         };
         tries += 1;
-        if tries >= limits::NOTICE_TRIES {
+        if tries >= limits::FILE_ATTACH_ATTEMPTS {
             return submitted;
         }
         state.runtime.sleep(Duration::from_millis(pause)).await;
@@ -473,15 +471,14 @@ pub(super) async fn submit_notice(
 }
 
 /// Whether the event at `seq` refers to this copy; `None` if the event cannot be read.
-async fn is_named(state: &Arc<ApiState>, file: &NewFile, seq: Seq, id: FileId) -> Option<bool> {
+async fn event_refers_to(state: &Arc<ApiState>, file: &NewFile, seq: Seq, id: FileId) -> Option<bool> {
     let before = Seq(seq.0.saturating_sub(1));
     let page = state.sessions().page(file.principal.clone(), file.session, before, 1).await.ok()?;
     let event = page.events.first().filter(|event| event.seq == seq)?;
-    Some(uploaded(event).is_some_and(|known| known.key == id.key))
+    Some(uploaded_file_id(event).is_some_and(|known| known.key == id.key))
 }
 
-/// The uploaded file that an event shares.
-pub(super) fn uploaded(event: &Event) -> Option<FileId> {
+pub(super) fn uploaded_file_id(event: &Event) -> Option<FileId> {
     match &event.what {
         EventKind::Notice(Notice::File { file, .. }) => FileId::parse(file),
         _ => None,

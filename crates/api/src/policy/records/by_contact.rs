@@ -8,7 +8,7 @@ use futures_util::future::try_join_all;
 use holdfast_api_types::errors::Problem;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_domain::contact::{IdentifierKind, Policy, SearchTerm, search_identifiers};
+use holdfast_domain::contact::{IdentifierKind, IdentifierPolicy, SearchTerm, search_identifiers};
 use holdfast_search::indexer::query_parts;
 use holdfast_search::{Id, Query};
 use holdfast_store::contacts::ContactReader;
@@ -21,38 +21,39 @@ use crate::policy::search::params::text_query;
 use crate::policy::{Permission, Rights};
 
 /// The first parts of a query that are looked up among the contacts.
-const PARTS_MAX: usize = 6;
+const QUERY_PARTS_MAX: usize = 6;
 /// The conversations that the matching contacts add to one part: of each contact, and together.
-const PER_CONTACT_MAX: usize = 1_000;
+const SESSIONS_PER_PART_MAX: usize = 1_000;
 const PER_PART_MAX: usize = 2_000;
 
 /// The first words, phrases and numbers of a query, as terms for contacts.
 pub fn contact_terms(center: &Center, text: &str) -> Vec<SearchTerm> {
     let term = |part: &str| SearchTerm::new(part, search_identifiers(center, None, part));
-    query_parts(text, center).into_iter().take(PARTS_MAX).map(term).collect()
+    query_parts(text, center).into_iter().take(QUERY_PARTS_MAX).map(term).collect()
 }
 
 /// The conversations in these units of the contacts that hold the value of a `contact.KEY` filter, if the key
 /// names an identifier.
-pub async fn linked_conversations(
-    (reader, center): (&ContactReader, &Center),
+pub async fn linked_sessions(
+    reader: &ContactReader,
+    center: &Center,
     (key, value): (&str, &ParamValue),
     units: &[String],
 ) -> Result<BTreeSet<(Time, SessionId)>, Problem> {
     let mut found = BTreeSet::new();
-    let policy = Policy::new(center, None);
-    let Some(kind) = IdentifierKind::of_attribute(key) else { return Ok(found) };
+    let policy = IdentifierPolicy::new(center, None);
+    let Some(kind) = IdentifierKind::for_attribute(key) else { return Ok(found) };
     let mut identifiers = typed_identifiers(center, Some(kind), value);
     // Earlier releases joined strangers under a placeholder.
-    identifiers.retain(|one| policy.identifies(key, &one.value));
-    let contacts = if kind == IdentifierKind::Phone && policy.identifies(key, &value.form) {
-        reader.search_phone(&identifiers, &value.typed, units).await
+    identifiers.retain(|one| policy.is_identifying(key, &one.value));
+    let contacts = if kind == IdentifierKind::Phone && policy.is_identifying(key, &value.form_decoded) {
+        reader.search_phone(&identifiers, &value.literal, units).await
     } else {
         reader.search(&identifiers, None, units).await
     };
     for contact in contacts.map_err(unavailable)? {
         let limit = PER_PART_MAX.saturating_sub(found.len());
-        found.extend(reader.listed_conversations(&contact, units, limit).await.map_err(unavailable)?);
+        found.extend(reader.listed_sessions(&contact, units, limit).await.map_err(unavailable)?);
     }
     Ok(found)
 }
@@ -66,13 +67,13 @@ pub struct TextQuery {
 impl TextQuery {
     /// The query in `q`, if there is one.
     pub fn parse(center: &Center, rights: Rights<'_>, params: &Params) -> Result<Option<Self>, Problem> {
-        let Some((query, typed)) = text_query(center, params)?.zip(params.given("q")) else {
+        let Some((query, typed)) = text_query(center, params)?.zip(params.raw_value("q")) else {
             return Ok(None);
         };
         let has_contacts = rights.may(Permission::FindContacts);
         Ok(Some(Self {
             query,
-            terms: if has_contacts { contact_terms(center, &typed.form) } else { Vec::new() },
+            terms: if has_contacts { contact_terms(center, &typed.form_decoded) } else { Vec::new() },
         }))
     }
 
@@ -81,44 +82,41 @@ impl TextQuery {
         let contacts = reader.matching_any(&self.terms, units).await.map_err(unavailable)?;
         let mut reads = Vec::new();
         for contact in &contacts {
-            reads.push(reader.listed_conversations(contact, units, PER_CONTACT_MAX));
+            reads.push(reader.listed_sessions(contact, units, SESSIONS_PER_PART_MAX));
         }
         let mut by_part: BTreeMap<usize, Vec<Id>> = BTreeMap::new();
         let histories = try_join_all(reads).await.map_err(unavailable)?;
         for (contact, sessions) in contacts.iter().zip(histories) {
-            for part in SearchTerm::matching(&self.terms, contact) {
+            for part in SearchTerm::matching_indexes(&self.terms, contact) {
                 by_part.entry(part).or_default().extend(sessions.iter().map(|(_, session)| session.0));
             }
         }
         by_part.values_mut().for_each(|ids| ids.truncate(PER_PART_MAX));
-        Ok(self.query.granting(by_part))
+        Ok(self.query.with_forced_matches(by_part))
     }
 
     /// The query for the excerpts of one conversation, whose text may lack the parts that match its contact.
-    pub async fn for_conversation(
-        &self,
-        reader: &ContactReader,
-        session: SessionId,
-    ) -> Result<Query, Problem> {
+    pub async fn for_session(&self, reader: &ContactReader, session: SessionId) -> Result<Query, Problem> {
         let link =
             if self.terms.is_empty() { None } else { reader.link(session).await.map_err(unavailable)? };
         let contact = match link {
             Some(link) => reader.stored_contact(link.contact).await.map_err(unavailable)?,
             None => None,
         };
-        let parts = contact.map(|contact| SearchTerm::matching(&self.terms, &contact)).unwrap_or_default();
-        Ok(self.query.granting(parts.into_iter().map(|part| (part, vec![session.0]))))
+        let parts =
+            contact.map(|contact| SearchTerm::matching_indexes(&self.terms, &contact)).unwrap_or_default();
+        Ok(self.query.with_forced_matches(parts.into_iter().map(|part| (part, vec![session.0]))))
     }
 
-    /// Like [`Self::for_conversation`], but without reads if `searched` found the hit by its text alone.
+    /// Like [`Self::for_session`], but without reads if `searched` found the hit by its text alone.
     pub async fn for_hit(
         &self,
         reader: &ContactReader,
         searched: &Query,
         session: SessionId,
     ) -> Result<Query, Problem> {
-        if searched.grants(&session.0) {
-            self.for_conversation(reader, session).await
+        if searched.has_forced_match(&session.0) {
+            self.for_session(reader, session).await
         } else {
             Ok(self.query.clone())
         }

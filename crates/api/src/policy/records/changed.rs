@@ -11,7 +11,7 @@ use futures_util::future::try_join_all;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::responses::session::RecordHead;
 use holdfast_api_types::time::Moment;
-use holdfast_base::limits::PAGE_RECORDS;
+use holdfast_base::limits::RECORDS_PAGE_MAX_AND_DEFAULT;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_history::records::matches as record_matches;
 use holdfast_shard_api::{Principal, RecordPage, RecordQuery, StaffRouter};
@@ -28,14 +28,13 @@ use crate::policy::contacts::errors::unavailable;
 const NAME: &str = "changed_since";
 
 /// Parameters that select another list.
-const EXCLUDED: [&str; 6] = ["q", "channel", "tag", "missed_deadline", "contact_id", "through"];
+const INCOMPATIBLE_PARAMS: [&str; 6] = ["q", "channel", "tag", "missed_deadline", "contact_id", "through"];
 
 /// The most reads of the feed for one page. Each covers up to a day, and up to `ROWS_PER_READ` rows.
-const READS: usize = 8;
+const FEED_READS_MAX: usize = 8;
 const ROWS_PER_READ: usize = 1_000;
 
-/// Heads that are read at the same time.
-const CONCURRENT_READS: usize = 32;
+const CONCURRENT_HEAD_READS: usize = 32;
 
 /// A conversation whose record was erased.
 #[derive(Serialize, ToSchema)]
@@ -47,27 +46,27 @@ pub(crate) struct ErasedRecord {
 
 /// A position in the list. It holds no key of the feed, which could name a conversation or an agent that the
 /// caller may not see.
-struct Position {
+struct FeedPosition {
     /// All pages end at the time of the first, so that `next_changed_since` also covers the rows that were
     /// stored late behind an earlier page.
     until: Time,
     /// Every earlier row has been passed.
     at: Time,
     /// The rows of that millisecond that have been passed.
-    passed: u32,
+    passed_rows: u32,
 }
 
-impl Position {
+impl FeedPosition {
     /// Where a request continues, which must not be before the feed's `start`. As in other lists, an invalid
     /// cursor is ignored.
-    fn requested(params: &Params, start: Time, now: Time) -> Result<Self, Problem> {
+    fn from_params(params: &Params, start: Time, now: Time) -> Result<Self, Problem> {
         let since = params.time(NAME)?.unwrap_or(now);
         let until = now.plus(1);
         let resumed = params.text("cursor").map(Self::parse);
         if matches!(resumed, Some(None)) {
             params.ignore("cursor");
         }
-        let position = resumed.flatten().unwrap_or(Self { until, at: since, passed: 0 });
+        let position = resumed.flatten().unwrap_or(Self { until, at: since, passed_rows: 0 });
         if position.at < start {
             let detail = format!("Changes are available from {} on.", Moment(start));
             return Err(Problem::field(Code::ChangesExpired, NAME, detail));
@@ -82,7 +81,7 @@ impl Position {
         Some(Self {
             until: Time(u64::from_be_bytes(*until)),
             at: Time(u64::from_be_bytes(*at)),
-            passed: u32::from_be_bytes(passed.try_into().ok()?),
+            passed_rows: u32::from_be_bytes(passed.try_into().ok()?),
         })
     }
 
@@ -90,13 +89,13 @@ impl Position {
     fn cursor(&self) -> Option<String> {
         let until = self.until.0.to_be_bytes();
         let at = self.at.0.to_be_bytes();
-        let bytes = [&until[..], &at[..], &self.passed.to_be_bytes()[..]].concat();
+        let bytes = [&until[..], &at[..], &self.passed_rows.to_be_bytes()[..]].concat();
         (self.at < self.until).then(|| URL_SAFE_NO_PAD.encode(bytes))
     }
 
     fn move_to(&mut self, at: Time) {
         if at > self.at {
-            (self.at, self.passed) = (at, 0);
+            (self.at, self.passed_rows) = (at, 0);
         }
     }
 
@@ -108,10 +107,10 @@ impl Position {
         limit: usize,
     ) -> Result<Vec<(SessionId, Change)>, Problem> {
         let mut scan = FeedScan::new(self.at, self.until);
-        let mut found = Found::default();
+        let mut found = ChangedSessions::default();
         let first = self.at;
-        let mut repeated = self.passed;
-        for _ in 0..READS {
+        let mut repeated = self.passed_rows;
+        for _ in 0..FEED_READS_MAX {
             for change in scan.next(rows, ROWS_PER_READ).await.map_err(unavailable)? {
                 let at = change.at;
                 if at == first && repeated > 0 {
@@ -122,7 +121,7 @@ impl Position {
                     return Ok(found.changes);
                 }
                 self.move_to(at);
-                self.passed = self.passed.saturating_add(1);
+                self.passed_rows = self.passed_rows.saturating_add(1);
             }
         }
         self.move_to(scan.reached());
@@ -132,12 +131,12 @@ impl Position {
 
 /// The conversations of one page, in the order of their first changes.
 #[derive(Default)]
-struct Found {
+struct ChangedSessions {
     changes: Vec<(SessionId, Change)>,
     places: BTreeMap<SessionId, usize>,
 }
 
-impl Found {
+impl ChangedSessions {
     /// Returns false if the change belongs on the next page.
     fn add(&mut self, change: Change, limit: usize) -> bool {
         let Subject::Journal(JournalId::Session(id)) = change.subject else { return true };
@@ -153,7 +152,6 @@ impl Found {
     }
 }
 
-/// Whether a request asks for this list.
 pub(crate) fn is_requested(params: &Params) -> bool {
     params.text(NAME).is_some()
 }
@@ -168,8 +166,8 @@ pub async fn list(
     let journals = router.journals();
     let now = journals.runtime().now();
     let start = feed_start(router, now).await?;
-    let mut position = Position::requested(params, start, now)?;
-    let (max, default) = PAGE_RECORDS;
+    let mut position = FeedPosition::from_params(params, start, now)?;
+    let (max, default) = RECORDS_PAGE_MAX_AND_DEFAULT;
     let limit = params.number("limit")?.unwrap_or(default).clamp(1, max);
     let changes = position.advance(&*journals.rows(), &principal.units, limit).await?;
     let (erased, changed): (Vec<_>, Vec<_>) =
@@ -185,7 +183,7 @@ pub async fn list(
     let erased = erased.iter().filter(|_| query.agent.is_none());
     let erased = erased.map(|(id, _)| ErasedRecord { session: id.to_string(), state: "erased" });
     let cursor = position.cursor();
-    let next = FeedCursor::starting(position.until).time().max(start);
+    let next = FeedCursor::starting_at(position.until).time().max(start);
     let list = RecordList {
         records: records.collect(),
         cursor: cursor.as_deref(),
@@ -198,8 +196,9 @@ pub async fn list(
 
 pub(crate) fn reject_combinations(params: &Params) -> Result<(), Problem> {
     let is_csv = params.choice("format", &[("json", false), ("csv", true)])? == Some(true);
-    let other = EXCLUDED.into_iter().find(|name| params.text(name).is_some());
-    let other = other.or(params.below("data.").next().map(|_| "data.KEY")).or(is_csv.then_some("format=csv"));
+    let other = INCOMPATIBLE_PARAMS.into_iter().find(|name| params.text(name).is_some());
+    let other =
+        other.or(params.with_prefix("data.").next().map(|_| "data.KEY")).or(is_csv.then_some("format=csv"));
     other.map_or(Ok(()), |other| {
         Err(Problem::field(
             Code::MalformedQuery,
@@ -214,18 +213,18 @@ async fn feed_start(router: &dyn StaffRouter, now: Time) -> Result<Time, Problem
     let center = router.center();
     // The contact directory records in which version the level was raised, and by when all nodes knew it.
     let raised = match router.contacts().backfill().await.map_err(unavailable)? {
-        Some(backfill) if backfill.config > 1 => backfill.until,
+        Some(backfill) if backfill.linked_since_config > 1 => backfill.until,
         None if center.version > 1 => return Err(Code::Unknown.into()),
         Some(_) | None => Time(0),
     };
-    Ok(raised.max(Time(now.0.saturating_sub(changes::RETENTION))))
+    Ok(raised.max(Time(now.0.saturating_sub(changes::RETENTION_MS))))
 }
 
 /// The stored heads. Messages alone do not rewrite a head, so each takes its change's seq if that is higher.
 async fn heads(router: &dyn StaffRouter, changed: &[(SessionId, Change)]) -> Result<RecordPage, Problem> {
     let reader = router.contacts();
     let mut page = RecordPage::default();
-    for chunk in changed.chunks(CONCURRENT_READS) {
+    for chunk in changed.chunks(CONCURRENT_HEAD_READS) {
         let mut reads = Vec::with_capacity(chunk.len());
         for (id, _) in chunk {
             reads.push(reader.head(*id));

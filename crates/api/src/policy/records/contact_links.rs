@@ -7,7 +7,7 @@ use futures_util::future::try_join_all;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{AgentId, ContactId, SessionId};
 use holdfast_config::center::Center;
-use holdfast_domain::contact::{Policy, limits};
+use holdfast_domain::contact::{IdentifierPolicy, limits};
 use holdfast_domain::session::Head;
 use holdfast_history::records::matches as record_matches;
 use holdfast_shard_api::{Principal, RecordPage, RecordQuery, StaffRouter};
@@ -19,9 +19,7 @@ use crate::policy::contacts::errors::unavailable;
 use crate::policy::contacts::find_contact;
 use crate::policy::through::RelatedAccess;
 
-/// Links that are read at the same time.
-const CONCURRENT_READS: usize = 64;
-/// Conversations that are read at the same time.
+const CONCURRENT_LINK_READS: usize = 64;
 const CONCURRENT_SCANS: usize = 8;
 /// Pages of history that are read to fill one page of records.
 const HISTORY_PAGES_MAX: usize = 50;
@@ -30,10 +28,11 @@ const HISTORY_PAGES_MAX: usize = 50;
 pub async fn link_head(router: &dyn StaffRouter, head: &mut Head) -> Result<Option<u128>, Problem> {
     let center = router.center();
     fill_last_agent(&center, head);
-    let link = router.contacts().contact_with_hint(head.id, head.contact_id).await.map_err(unavailable)?;
+    let link =
+        router.contacts().resolved_link_with_hint(head.id, head.contact_id).await.map_err(unavailable)?;
     head.contact_id = link.as_ref().map(|link| link.contact);
     head.contact_verified = link.as_ref().is_some_and(|link| link.verified);
-    Ok(link.map(|link| link.decided))
+    Ok(link.map(|link| link.decision_position))
 }
 
 /// Applies [`link_head`] to a page, and returns the stamps of the linked records.
@@ -42,7 +41,7 @@ pub(crate) async fn link_page(
     page: &mut RecordPage,
 ) -> Result<BTreeMap<SessionId, u128>, Problem> {
     let mut stamps = BTreeMap::new();
-    for chunk in page.heads.chunks_mut(CONCURRENT_READS) {
+    for chunk in page.heads.chunks_mut(CONCURRENT_LINK_READS) {
         let mut reads = Vec::with_capacity(chunk.len());
         for (_, head) in &mut *chunk {
             reads.push(link_head(router, head));
@@ -71,15 +70,16 @@ pub(crate) async fn add_late_identifiers(
 
 async fn add_from_userdata(router: &dyn StaffRouter, head: &mut Head) -> Result<(), Problem> {
     let center = router.center();
-    let policy = Policy::new(&center, Some(head.service.as_str()));
-    let is_known = |key: &str| head.contact.get(key).is_some_and(|value| policy.identifies(key, value));
+    let policy = IdentifierPolicy::new(&center, Some(head.service.as_str()));
+    let is_known =
+        |key: &str| head.contact_attributes.get(key).is_some_and(|value| policy.is_identifying(key, value));
     if head.contact_id.is_none() || is_known("email") || is_known("mail") {
         return Ok(());
     }
     let Some(scan) = readable(router.journals().scan(head.id).await)? else { return Ok(()) };
     let mut late = scan.state.identifying_attributes();
-    late.retain(|key, value| !is_known(key) && policy.identifies(key, value));
-    head.contact.extend(late);
+    late.retain(|key, value| !is_known(key) && policy.is_identifying(key, value));
+    head.contact_attributes.extend(late);
     Ok(())
 }
 
@@ -122,9 +122,9 @@ pub(crate) async fn records_of(
     let mut page = RecordPage::default();
     let Some(contact) = find_contact(router, id).await? else { return Ok(page) };
     let cursor = query.cursor.as_deref().and_then(HistoryCursor::parse);
-    let mut next = HistoryQuery { units: principal.units.clone(), limit: 0, cursor, items: false };
+    let mut next = HistoryQuery { units: principal.units.clone(), limit: 0, cursor, include_items: false };
     for _ in 0..HISTORY_PAGES_MAX {
-        next.limit = (query.limit - page.heads.len()).min(limits::HISTORY_PAGE);
+        next.limit = (query.limit - page.heads.len()).min(limits::HISTORY_ENTRIES_PER_PAGE);
         let history = router.contacts().history(&contact, &next).await.map_err(unavailable)?;
         page.heads.extend(history.entries.into_iter().filter_map(|entry| match entry {
             HistoryEntry::Conversation { head, .. } if record_matches(query, principal, &head) => {

@@ -43,10 +43,10 @@ pub async fn excerpts(
     let source = router.journals();
     let Some(scan) = readable(source.scan(session).await)? else { return Ok(None) };
     let is_in_unit = principal.units.iter().any(|unit| unit == scan.state.unit());
-    let reader = scan.state.reader_in(
+    let reader = scan.state.reader_with_center(
         &source.center(),
         &principal.by,
-        Rights::at_least(principal).may(Permission::ReadRestricted),
+        Rights::minimal(principal).may(Permission::ReadRestricted),
     );
     // A match would reveal what is masked for a bot.
     let Some(reader) = reader.ok().filter(|reader| is_in_unit && !reader.is_bot()) else { return Ok(None) };

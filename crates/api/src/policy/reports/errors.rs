@@ -4,7 +4,6 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_statistics::query::QueryError;
 use holdfast_store::rows::ReadError;
 
-/// The response when the store cannot be read.
 pub(crate) fn unavailable(error: ReadError) -> Problem {
     tracing::warn!(error = %error, "cannot read statistics");
     Problem {

@@ -24,7 +24,7 @@ use super::records::contact_links::link_head;
 use super::{Caller, Permission};
 
 /// The figures that a caller may read.
-pub struct Reports {
+pub struct ReportPermit {
     caller: Caller,
     rows: Arc<dyn Rows>,
 }
@@ -39,9 +39,9 @@ pub enum Contributor {
 
 impl Caller {
     /// The permit to read reports.
-    pub fn reports(&self) -> Result<Reports, Problem> {
+    pub fn report_permit(&self) -> Result<ReportPermit, Problem> {
         self.rights().require(Permission::ReadReports)?;
-        Ok(Reports { caller: self.clone(), rows: self.router.journals().rows() })
+        Ok(ReportPermit { caller: self.clone(), rows: self.router.journals().rows() })
     }
 
     /// The units of a report or export: those that are named, or else all of the caller's.
@@ -70,13 +70,13 @@ impl Caller {
     }
 }
 
-impl Reports {
+impl ReportPermit {
     /// Limits a selection to the caller's scope, and rejects one that asks for more.
     pub(super) fn narrowed(&self, mut selection: Selection) -> Result<Selection, Problem> {
-        if let Some(AgentId(own)) = self.caller.rights().limited_to(Permission::ReadReports)? {
+        if let Some(AgentId(own)) = self.caller.rights().limiting_agent(Permission::ReadReports)? {
             let named =
                 selection.filters.insert(Dimension::Agent, BTreeSet::from([own.clone()])).unwrap_or_default();
-            let listed = selection.ids.iter().filter(|_| selection.of == Some(Dimension::Agent));
+            let listed = selection.group_ids.iter().filter(|_| selection.group_by == Some(Dimension::Agent));
             if named.iter().chain(listed).any(|name| name != own) {
                 return Err(Problem::field(
                     Code::NotAllowed,
@@ -96,7 +96,7 @@ impl Reports {
 
     /// Whether the store holds sample data.
     pub async fn is_sample(&self) -> Result<bool, Problem> {
-        holdfast_sample_data::is_present(&*self.rows).await.map_err(unavailable)
+        holdfast_sample_data::has_sample_data(&*self.rows).await.map_err(unavailable)
     }
 
     /// A report within the caller's scope.
@@ -121,7 +121,7 @@ impl Reports {
     }
 
     /// The survey comment of a conversation that the caller may read. This is audited.
-    pub async fn comment(&self, contributor: &Contributor) -> Result<Option<String>, Problem> {
+    pub async fn survey_comment(&self, contributor: &Contributor) -> Result<Option<String>, Problem> {
         let Contributor::Visible(head, _) = contributor else { return Ok(None) };
         let caller = &self.caller;
         let comment = match own_summary(&caller.state, caller, head.id).await {
@@ -130,7 +130,7 @@ impl Reports {
             Err(problem) => return Err(problem),
         };
         if comment.is_some() {
-            caller.state.audit_hourly(&caller.event("record_read").object(head.id), Outcome::Done);
+            caller.state.audit_hourly(&caller.audit_event("record_read").object(head.id), Outcome::Done);
         }
         Ok(comment)
     }

@@ -4,7 +4,7 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_shard_api::background::SourceError;
 use holdfast_shard_api::{Principal, StaffRouter};
-use holdfast_statistics::aggregate::{Breakdown, Versions};
+use holdfast_statistics::aggregate::{Breakdown, CenterVersions};
 use holdfast_store::rows::ReadError;
 
 use super::errors::unavailable;
@@ -19,14 +19,14 @@ pub async fn compute(
     let source = router.journals();
     let scan = source.scan(session).await.map_err(problem)?.ok_or(Code::NoSession)?;
     let state = &scan.state;
-    let reader = state.reader_in(
+    let reader = state.reader_with_center(
         &source.center(),
         &principal.by,
-        Rights::at_least(principal).may(Permission::ReadRestricted),
+        Rights::minimal(principal).may(Permission::ReadRestricted),
     )?;
-    let created = source.center_version(state.config()).await.map_err(problem)?;
+    let created = source.center_version(state.config_version()).await.map_err(problem)?;
     let current = source.center();
-    let versions = Versions { created: created.as_ref().unwrap_or(&current), current: &current };
+    let versions = CenterVersions { at_creation: created.as_ref().unwrap_or(&current), current: &current };
     let figures =
         holdfast_statistics::streamed::breakdown(&scan, |event| reader.may_see(event), versions).await;
     Ok(figures.map_err(problem)?.ok_or(Code::NoSession)?)

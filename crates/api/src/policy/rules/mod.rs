@@ -6,12 +6,12 @@ mod table;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Center, StaffRole};
-use holdfast_domain::contact::Policy;
+use holdfast_domain::contact::IdentifierPolicy;
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::{Head, RecordState};
 use holdfast_shard_api::Principal;
 
-use self::table::Column;
+use self::table::RoleColumn;
 pub use self::table::{Permission, Reach};
 
 /// The attributes that can identify a customer, strongest first.
@@ -36,7 +36,7 @@ impl<'a> Rights<'a> {
 
     /// The rights without a configuration: an agent gets only what a bot gets too.
     #[must_use]
-    pub const fn at_least(principal: &'a Principal) -> Self {
+    pub const fn minimal(principal: &'a Principal) -> Self {
         Self { principal, is_bot: true, has_team_reading: false }
     }
 
@@ -46,16 +46,16 @@ impl<'a> Rights<'a> {
         self.is_bot
     }
 
-    fn column(self, role: StaffRole) -> Option<Column> {
+    fn column(self, role: StaffRole) -> Option<RoleColumn> {
         Some(match (&self.principal.by, role) {
-            (Actor::Staff(_), StaffRole::Agent) if self.is_bot => Column::Bot,
-            (Actor::Staff(_), StaffRole::Agent) if self.has_team_reading => Column::TeamAgent,
-            (Actor::Staff(_), StaffRole::Agent) => Column::Agent,
-            (Actor::Staff(_), StaffRole::Supervisor) => Column::Supervisor,
-            (Actor::Staff(_), StaffRole::Admin) => Column::Admin,
-            (Actor::Integration(_), StaffRole::Agent) => Column::AgentKey,
-            (Actor::Integration(_), StaffRole::Supervisor) => Column::SupervisorKey,
-            (Actor::Integration(_), StaffRole::Admin) => Column::AdminKey,
+            (Actor::Staff(_), StaffRole::Agent) if self.is_bot => RoleColumn::Bot,
+            (Actor::Staff(_), StaffRole::Agent) if self.has_team_reading => RoleColumn::TeamAgent,
+            (Actor::Staff(_), StaffRole::Agent) => RoleColumn::Agent,
+            (Actor::Staff(_), StaffRole::Supervisor) => RoleColumn::Supervisor,
+            (Actor::Staff(_), StaffRole::Admin) => RoleColumn::Admin,
+            (Actor::Integration(_), StaffRole::Agent) => RoleColumn::AgentKey,
+            (Actor::Integration(_), StaffRole::Supervisor) => RoleColumn::SupervisorKey,
+            (Actor::Integration(_), StaffRole::Admin) => RoleColumn::AdminKey,
             (Actor::Party(_) | Actor::System, _) => return None,
         })
     }
@@ -75,7 +75,7 @@ impl<'a> Rights<'a> {
 
     /// Whether the caller has the permission for everything in their units.
     #[must_use]
-    pub fn unit_wide(self, permission: Permission) -> bool {
+    pub fn is_unit_wide(self, permission: Permission) -> bool {
         self.reach(permission) >= Reach::Unit
     }
 
@@ -120,8 +120,12 @@ impl<'a> Rights<'a> {
     }
 
     /// The agent to whom a list or report is limited; `None` if it covers whole units.
-    pub fn limited_to(self, permission: Permission) -> Result<Option<&'a AgentId>, Problem> {
-        if self.unit_wide(permission) { Ok(None) } else { Ok(Some(self.account().ok_or(Code::NotAllowed)?)) }
+    pub fn limiting_agent(self, permission: Permission) -> Result<Option<&'a AgentId>, Problem> {
+        if self.is_unit_wide(permission) {
+            Ok(None)
+        } else {
+            Ok(Some(self.account().ok_or(Code::NotAllowed)?))
+        }
     }
 
     /// Whether the caller may read this conversation only if they acted in it.
@@ -147,9 +151,9 @@ impl<'a> Rights<'a> {
 
 /// The strongest attribute of a conversation whose value identifies a customer.
 pub(super) fn identifying_attribute(center: &Center, head: &Head) -> Option<(String, String)> {
-    let policy = Policy::new(center, Some(&head.service));
-    let mut present = IDENTIFYING_KEYS.iter().filter_map(|key| head.contact.get_key_value(*key));
+    let policy = IdentifierPolicy::new(center, Some(&head.service));
+    let mut present = IDENTIFYING_KEYS.iter().filter_map(|key| head.contact_attributes.get_key_value(*key));
     present
-        .find(|(key, value)| policy.identifies(key, value))
+        .find(|(key, value)| policy.is_identifying(key, value))
         .map(|(key, value)| (key.clone(), value.clone()))
 }

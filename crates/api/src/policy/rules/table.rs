@@ -10,15 +10,13 @@ pub enum Reach {
     Own,
     /// The open conversations of the caller's units, and closed ones in which the caller acted.
     Open,
-    /// Everything in the caller's units.
     Unit,
-    /// Everything in all units.
     All,
 }
 
 /// A role, as held by an account or by an API key: a column of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Column {
+pub(super) enum RoleColumn {
     Agent,
     /// A human agent, with `privacy.team_reading`.
     TeamAgent,
@@ -42,7 +40,7 @@ macro_rules! permissions {
             /// The rows of the manual's table. A permission may have two.
             pub const ALL: &[(Self, &str)] = &[$((Self::$name, $text), $((Self::$name, $also),)?)+];
 
-            pub(super) const fn reach(self, column: Column) -> Reach {
+            pub(super) const fn reach(self, column: RoleColumn) -> Reach {
                 let row: [Reach; 8] = match self {
                     $(Self::$name => [$(Reach::$reach),+],)+
                 };

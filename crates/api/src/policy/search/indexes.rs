@@ -8,27 +8,25 @@ use bytes::Bytes;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_runtime::Runtime;
-use holdfast_search::indexer::{Found, Indexer, Search, SearchError, Status};
+use holdfast_search::indexer::{Indexer, Search, SearchError, SearchResult, Status};
 use holdfast_shard_api::BoxFuture;
 use serde::{Deserialize, Serialize};
 
-use crate::http::limiter::{Limiter, Turn};
+use crate::http::limiter::{Limiter, LimiterPermit};
 
 /// Searches that one node runs at the same time, including those of its peers.
-static SEARCHES: Limiter = Limiter::new("searches", 8, Duration::from_secs(5));
-/// How long a peer may take to report the state of its index.
-const STATUS_WITHIN: Duration = Duration::from_secs(1);
+static SEARCH_LIMITER: Limiter = Limiter::new("searches", 8, Duration::from_secs(5));
+const PEER_STATUS_TIMEOUT: Duration = Duration::from_secs(1);
 /// How long it may take to search, including the wait for its turn.
-const SEARCH_WITHIN: Duration = Duration::from_secs(8);
+const PEER_SEARCH_TIMEOUT: Duration = Duration::from_secs(8);
 /// Peers with a complete index that one search is sent to.
-const ATTEMPTS_MAX: usize = 2;
+const PEER_ATTEMPTS_MAX: usize = 2;
 
 /// The other nodes of a cluster.
 pub trait SearchPeers: Send + Sync + 'static {
-    /// The names of those that are connected.
-    fn connected(&self) -> Vec<String>;
+    fn connected_nodes(&self) -> Vec<String>;
 
-    /// The result of [`Indexes::answer_peer`] on that node.
+    /// The result of [`Indexes::serve_peer`] on that node.
     fn call(&self, node: &str, request: Bytes, within: Duration) -> BoxFuture<Option<Bytes>>;
 }
 
@@ -47,7 +45,7 @@ enum PeerResponse {
     Rebuilding,
     Unavailable,
     Busy,
-    Found(Found),
+    Found(SearchResult),
 }
 
 /// The indexes that this node can search.
@@ -76,7 +74,7 @@ impl Indexes {
     }
 
     /// Serves a peer from this node's index, and never forwards. `None` if the request is unknown.
-    pub async fn answer_peer(&self, runtime: &dyn Runtime, request: &[u8]) -> Option<Bytes> {
+    pub async fn serve_peer(&self, runtime: &dyn Runtime, request: &[u8]) -> Option<Bytes> {
         let response = match serde_json::from_slice(request).ok()? {
             PeerRequest::Status => match self.status() {
                 Status::Complete => PeerResponse::Complete,
@@ -98,31 +96,30 @@ impl Indexes {
         self.local.get()?.serve_copy(request).await.map(Bytes::from)
     }
 
-    /// Waits for the turn of one search.
-    pub(crate) async fn admit(&self, runtime: &dyn Runtime) -> Result<Turn, Problem> {
-        SEARCHES.admit(runtime).await
+    pub(crate) async fn admit(&self, runtime: &dyn Runtime) -> Result<LimiterPermit, Problem> {
+        SEARCH_LIMITER.admit(runtime).await
     }
 
-    pub(super) async fn find(&self, search: &Search) -> Result<Found, Problem> {
+    pub(super) async fn find(&self, search: &Search) -> Result<SearchResult, Problem> {
         if self.status() == Status::Complete
             && let Some(found) = self.search_here(search).await
         {
             return Ok(found);
         }
         let mut probes = FuturesUnordered::new();
-        for node in self.peers.get().map(|peers| peers.connected()).unwrap_or_default() {
+        for node in self.peers.get().map(|peers| peers.connected_nodes()).unwrap_or_default() {
             probes.push(self.probe(node));
         }
         let forwarded = PeerRequest::Search(Box::new(search.clone()));
         let mut attempts = 0;
         let mut rebuilding = None;
         let mut error = Code::SearchUnavailable;
-        while attempts < ATTEMPTS_MAX
+        while attempts < PEER_ATTEMPTS_MAX
             && let Some((node, status)) = probes.next().await
         {
             if matches!(status, PeerResponse::Complete) {
                 attempts += 1;
-                match self.ask(&node, &forwarded, SEARCH_WITHIN).await {
+                match self.call_peer(&node, &forwarded, PEER_SEARCH_TIMEOUT).await {
                     PeerResponse::Found(found) => return Ok(found),
                     PeerResponse::Busy => error = Code::Busy,
                     PeerResponse::Complete | PeerResponse::Rebuilding | PeerResponse::Unavailable => {}
@@ -135,7 +132,7 @@ impl Indexes {
             return Ok(found);
         }
         let Some(node) = rebuilding else { return Err(error.into()) };
-        match self.ask(&node, &forwarded, SEARCH_WITHIN).await {
+        match self.call_peer(&node, &forwarded, PEER_SEARCH_TIMEOUT).await {
             PeerResponse::Found(found) => Ok(found),
             PeerResponse::Busy => Err(Code::Busy.into()),
             PeerResponse::Complete | PeerResponse::Rebuilding | PeerResponse::Unavailable => {
@@ -148,7 +145,7 @@ impl Indexes {
         self.local.get().map_or(Status::Unavailable, Indexer::status)
     }
 
-    async fn search_here(&self, search: &Search) -> Option<Found> {
+    async fn search_here(&self, search: &Search) -> Option<SearchResult> {
         match self.local.get()?.search(search.clone()).await {
             Ok(found) => Some(found),
             Err(SearchError::Unavailable) => None,
@@ -160,12 +157,12 @@ impl Indexes {
     }
 
     async fn probe(&self, node: String) -> (String, PeerResponse) {
-        let status = self.ask(&node, &PeerRequest::Status, STATUS_WITHIN).await;
+        let status = self.call_peer(&node, &PeerRequest::Status, PEER_STATUS_TIMEOUT).await;
         (node, status)
     }
 
     /// A peer that does not respond, or that rejects the request, has no index as far as this node knows.
-    async fn ask(&self, node: &str, request: &PeerRequest, within: Duration) -> PeerResponse {
+    async fn call_peer(&self, node: &str, request: &PeerRequest, within: Duration) -> PeerResponse {
         let (Some(peers), Ok(request)) = (self.peers.get(), serde_json::to_vec(request)) else {
             return PeerResponse::Unavailable;
         };

@@ -9,7 +9,7 @@ use holdfast_api_types::errors::Problem;
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
 use holdfast_domain::contact::{Contact, limits};
-use holdfast_search::indexer::Kind;
+use holdfast_search::indexer::DocumentKind;
 use holdfast_search::{Hit, Id};
 use holdfast_shard_api::StaffRouter;
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
@@ -19,11 +19,10 @@ use super::contacts::errors::unavailable;
 use super::{ApiState, ScopedSearch};
 
 /// The largest and the default page of a text search, which reads the text of every hit.
-pub(crate) const PAGE: (usize, usize) = (100, 20);
+pub(crate) const PAGE_SIZE_MAX_AND_DEFAULT: (usize, usize) = (100, 20);
 /// Index searches to fill one page whose hits fail their check.
-const ROUNDS_MAX: usize = 3;
-/// Hits that are checked at the same time.
-const CONCURRENT_CHECKS: usize = 25;
+const SEARCH_ROUNDS_MAX: usize = 3;
+const CONCURRENT_HIT_CHECKS: usize = 25;
 /// The newest entries of a contact's history that a search covers, and the pages that are read to find them.
 const CONTACT_ENTRIES_MAX: usize = 10_000;
 const CONTACT_PAGES_MAX: usize = 200;
@@ -58,9 +57,9 @@ where
     let mut results = Results { entries: Vec::new(), cursor: None, coverage: Coverage::default() };
     let limit = search.request.limit;
     let mut dropped = 0;
-    for _ in 0..ROUNDS_MAX {
+    for _ in 0..SEARCH_ROUNDS_MAX {
         let found = state.indexes.find(&search).await?;
-        for hits in found.page.hits.chunks(CONCURRENT_CHECKS) {
+        for hits in found.page.hits.chunks(CONCURRENT_HIT_CHECKS) {
             let mut checks = Vec::with_capacity(hits.len());
             for hit in hits {
                 checks.push(check(hit.id));
@@ -89,10 +88,15 @@ pub(crate) async fn contact_entries(
     router: &dyn StaffRouter,
     contact: &Contact,
     units: &[String],
-    kind: Kind,
+    kind: DocumentKind,
 ) -> Result<Vec<Id>, Problem> {
-    let items = kind == Kind::Item;
-    let mut query = HistoryQuery { units: units.to_vec(), limit: limits::HISTORY_PAGE, cursor: None, items };
+    let items = kind == DocumentKind::Item;
+    let mut query = HistoryQuery {
+        units: units.to_vec(),
+        limit: limits::HISTORY_ENTRIES_PER_PAGE,
+        cursor: None,
+        include_items: items,
+    };
     let mut ids = Vec::new();
     for _ in 0..CONTACT_PAGES_MAX {
         let page = router.contacts().history(contact, &query).await.map_err(unavailable)?;

@@ -9,7 +9,7 @@ use holdfast_statistics::reports::local::Zone;
 use jiff::tz::TimeZone;
 
 use crate::http::Params;
-use crate::http::params::FLAG;
+use crate::http::params::BOOL_VALUES;
 
 /// Tags that must all match, in a search or a report.
 pub const TAGS_MAX: usize = 8;
@@ -17,12 +17,12 @@ pub const TAGS_MAX: usize = 8;
 /// The query in `q`, if there is one. The error does not repeat it.
 pub fn text_query(center: &Center, params: &Params) -> Result<Option<Query>, Problem> {
     let invalid = |error| Problem::field(Code::MalformedQuery, "q", format!("`q` {error}."));
-    params.words("q").map(|text| parse_query(text, center).map_err(invalid)).transpose()
+    params.form_text("q").map(|text| parse_query(text, center).map_err(invalid)).transpose()
 }
 
 /// Whether counting may stop early. Released clients expect an exact `total`.
-pub fn is_bounded(params: &Params) -> Result<bool, Problem> {
-    Ok(params.choice("exact_total", &FLAG)? == Some(false))
+pub fn may_stop_counting(params: &Params) -> Result<bool, Problem> {
+    Ok(params.choice("exact_total", &BOOL_VALUES)? == Some(false))
 }
 
 /// `from` and `to`. Without an offset they are in `zone`, or else in UTC.

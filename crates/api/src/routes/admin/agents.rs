@@ -33,5 +33,7 @@ async fn sign_out_everywhere(
         roster.sign_out_others(&state, agent, None).await?;
         Ok(StatusCode::NO_CONTENT)
     };
-    state.audit_change(caller.event("agent_sign_out").object(format!("agent:{}", agent.0)), sign_out).await
+    state
+        .audit_change(caller.audit_event("agent_sign_out").object(format!("agent:{}", agent.0)), sign_out)
+        .await
 }

@@ -17,8 +17,7 @@ use crate::policy::{AdminAccess, Staff};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::staff::contacts::ContactList;
 
-/// The conversations that are read for one claimed identifier.
-const CLAIMING_MAX: usize = 1_000;
+const SESSIONS_PER_CLAIM_MAX: usize = 1_000;
 
 pub(super) fn routes() -> Routes {
     handlers![search_all_contacts]
@@ -48,24 +47,28 @@ async fn search_all_contacts(
         None => find_contacts(&reader, &center, &params, &units).await?,
     };
     for name in ["q", "email", "phone", "customer"] {
-        let identifiers = params.given(name).map(|term| typed_identifiers(&center, None, term));
-        add_claiming(&*router.0, &identifiers.unwrap_or_default(), &mut found).await.map_err(unavailable)?;
+        let identifiers = params.raw_value(name).map(|term| typed_identifiers(&center, None, term));
+        add_claiming_contacts(&*router.0, &identifiers.unwrap_or_default(), &mut found)
+            .await
+            .map_err(unavailable)?;
     }
-    state.audit_access(&caller.event("contact_search").detail(format!("{} found", found.len())), true);
+    state.audit_access(&caller.audit_event("contact_search").detail(format!("{} found", found.len())), true);
     Ok(Json(ContactList {
         contacts: found.iter().map(|contact| ContactSummary::new(contact, false)).collect(),
     }))
 }
 
 /// Adds the contacts of the conversations whose signed identity claims one of the identifiers.
-async fn add_claiming(
+async fn add_claiming_contacts(
     router: &dyn StaffRouter,
     identifiers: &[Identifier],
     found: &mut Vec<Contact>,
 ) -> Result<(), ReadError> {
     let (reader, rows, hasher) = (router.contacts(), router.journals().rows(), Hasher::new(&router.secret()));
     for identifier in identifiers {
-        for session in claims::find(&*rows, &hasher, identifier).await?.into_iter().take(CLAIMING_MAX) {
+        for session in
+            claims::find(&*rows, &hasher, identifier).await?.into_iter().take(SESSIONS_PER_CLAIM_MAX)
+        {
             let id = reader.link(session).await?.map_or(session.into(), |link| link.contact);
             if found.iter().all(|known| known.profile(id).is_none()) {
                 found.extend(reader.contact(id).await?);

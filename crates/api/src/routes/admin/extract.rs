@@ -11,9 +11,9 @@ use utoipa::openapi::Required;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::{IntoParams, PartialSchema as _};
 
-use crate::http::params::FLAG;
+use crate::http::params::BOOL_VALUES;
 use crate::http::{Params, body, buffer};
-use crate::policy::{ApiState, Key};
+use crate::policy::{ApiState, IdempotencyHeader};
 
 /// The `Idempotency-Key` header: 1 to 128 visible ASCII characters. Without the header it is random, so a retry
 /// is a new request. `params(IdempotencyKey)` documents it.
@@ -24,7 +24,7 @@ impl FromRequestParts<Arc<ApiState>> for IdempotencyKey {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
-        let Key(given) = Key::from_request_parts(parts, state).await?;
+        let IdempotencyHeader(given) = IdempotencyHeader::from_request_parts(parts, state).await?;
         Ok(Self(given.unwrap_or_else(|| state.random_id().0)))
     }
 }
@@ -52,7 +52,7 @@ impl<S: Send + Sync> FromRequestParts<S> for DryRun {
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
         let query = parts.uri.query().unwrap_or_default();
-        let dry_run = Params::read(query, &["dry_run".to_owned()])?.choice("dry_run", &FLAG)?;
+        let dry_run = Params::parse(query, &["dry_run".to_owned()])?.choice("dry_run", &BOOL_VALUES)?;
         if dry_run.is_none() && query.to_ascii_lowercase().contains("dry") {
             return Err(Problem::field(Code::MalformedQuery, "dry_run", "`dry_run` must be true or false"));
         }

@@ -6,15 +6,15 @@ use axum::response::Response;
 use holdfast_api_types::errors::{Code, Problem};
 
 use crate::policy::request::Origin;
-use crate::policy::{Permission, Staff, permits, permits_maintenance};
+use crate::policy::{Permission, Staff, require_maintenance, require_permission};
 use crate::resource::SharedState;
 
 /// The action in the audit entry of a rejected request.
-pub const REJECTED_REQUEST: &str = "admin_request";
+pub const REJECTED_REQUEST_ACTION: &str = "admin_request";
 
 /// The routes that take [`super::DryRun`]. Any other write rejects the parameter, because ignoring it would
 /// make the change.
-const WITH_DRY_RUN: &[&str] = &[
+const DRY_RUN_ROUTES: &[&str] = &[
     "/v1/admin/config/changes",
     "/v1/admin/config/password-resets",
     "/v1/admin/config/reapply",
@@ -24,8 +24,7 @@ const WITH_DRY_RUN: &[&str] = &[
     "/v1/admin/knowledge/import",
 ];
 
-/// The only routes that a key with the role `maintenance` may call.
-const FOR_MAINTENANCE: [&str; 3] =
+const MAINTENANCE_ROUTES: [&str; 3] =
     ["GET /v1/admin/store", "POST /v1/admin/store/backup-pause", "POST /v1/admin/store/maintenance"];
 
 /// Middleware that requires an admin for the admin API, or a maintenance key for that key's routes. It must
@@ -35,7 +34,7 @@ pub async fn require_admin(
     request: Request,
     next: Next,
 ) -> Result<Response, Problem> {
-    if !super::contains(request.uri().path()) {
+    if !super::is_admin_path(request.uri().path()) {
         return Ok(next.run(request).await);
     }
     let (parts, body) = request.into_parts();
@@ -44,23 +43,28 @@ pub async fn require_admin(
     let route = format!("{} {pattern}", parts.method);
     match parts.extensions.get::<Result<Staff, Code>>() {
         Some(Ok(caller)) => {
-            let permitted = if FOR_MAINTENANCE.contains(&route.as_str()) {
-                permits_maintenance(&state, caller)
+            let permitted = if MAINTENANCE_ROUTES.contains(&route.as_str()) {
+                require_maintenance(&state, caller)
             } else {
-                permits(&state, caller, Permission::Administer)
+                require_permission(&state, caller, Permission::Administer)
             };
-            permitted
-                .inspect_err(|_| state.audit_access(&caller.event(REJECTED_REQUEST).detail(route), false))?;
+            permitted.inspect_err(|_| {
+                state.audit_access(&caller.audit_event(REJECTED_REQUEST_ACTION).detail(route), false)
+            })?;
         }
         Some(Err(code)) => {
-            state.audit_repeated(&Origin::of(&parts, &state).anonymous(REJECTED_REQUEST).detail(route));
+            state.audit_aggregated(
+                &Origin::from_parts(&parts, &state)
+                    .anonymous_audit_event(REJECTED_REQUEST_ACTION)
+                    .detail(route),
+            );
             return Err((*code).into());
         }
         None => return Err(Code::Internal.into()),
     }
     let query = parts.uri.query().unwrap_or_default().to_ascii_lowercase();
     let has_dry_run = query.split('&').any(|pair| pair.starts_with("dry"));
-    if has_dry_run && !parts.method.is_safe() && !WITH_DRY_RUN.contains(&pattern) {
+    if has_dry_run && !parts.method.is_safe() && !DRY_RUN_ROUTES.contains(&pattern) {
         let detail = "This route has no dry run. Nothing was changed.";
         return Err(Problem::field(Code::MalformedQuery, "dry_run", detail));
     }

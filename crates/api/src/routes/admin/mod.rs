@@ -48,6 +48,6 @@ pub fn ops_routes() -> Routes {
 
 /// Whether a path belongs to the admin API.
 #[must_use]
-pub fn contains(path: &str) -> bool {
+pub fn is_admin_path(path: &str) -> bool {
     path.strip_prefix("/v1/admin").is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }

@@ -12,21 +12,19 @@ use holdfast_knowledge::index::{Hit, Query, Scope};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::sessions::no_service;
+use super::sessions::unknown_service;
 use crate::http::Params;
 use crate::http::limiter::Limiter;
-use crate::policy::Address;
+use crate::policy::ClientAddress;
 use crate::policy::files::relay;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::staff::knowledge::problem;
 
-/// The maximum characters of a query.
-const QUERY_CHARS: usize = 200;
-/// The most articles in a response.
+const QUERY_CHARS_MAX: usize = 200;
 const ARTICLES_MAX: usize = 5;
 
 /// Anyone may search, so all searches together get one thread.
-static SEARCHES: Limiter = Limiter::new("article searches", 1, Duration::from_secs(5));
+static SEARCH_LIMITER: Limiter = Limiter::new("article searches", 1, Duration::from_secs(5));
 
 /// A node also serves it to edges.
 pub(crate) fn routes() -> Routes {
@@ -70,29 +68,30 @@ impl From<&Hit> for ArticleShown {
 async fn search_articles(
     state: SharedState,
     Path(name): Path<String>,
-    Address(address): Address,
+    ClientAddress(address): ClientAddress,
     uri: Uri,
     params: Params,
 ) -> Result<Response, Problem> {
     let center = state.center();
-    let service = center.services.get(&name).ok_or_else(no_service)?;
-    let text = params.words("q").ok_or_else(|| Problem::malformed("q", "`q` is required."))?.to_owned();
-    if text.chars().count() > QUERY_CHARS {
-        return Err(Problem::too_large("q", QUERY_CHARS as u64));
+    let service = center.services.get(&name).ok_or_else(unknown_service)?;
+    let text = params.form_text("q").ok_or_else(|| Problem::malformed("q", "`q` is required."))?.to_owned();
+    if text.chars().count() > QUERY_CHARS_MAX {
+        return Err(Problem::too_large("q", QUERY_CHARS_MAX as u64));
     }
     if !center.answers_from_articles(service) {
         return Ok(Json(ArticlesShown::default()).into_response());
     }
-    state.creations.count_lookup(address)?;
+    state.creation_limiter.count_lookup(address)?;
     if state.file_relay.get().is_some() {
         let path = uri.path_and_query().ok_or(Code::Internal)?.as_str();
         let request = Request::get(path).body(Body::empty()).map_err(|_| Code::Internal)?;
         return relay::forward(&state, request).await.map_err(|_| Code::Unknown.into());
     }
-    let language = params.text("language").and_then(holdfast_text::language::tag).unwrap_or_default();
+    let language =
+        params.text("language").and_then(holdfast_text::language::normalize_tag).unwrap_or_default();
     let scope = Scope { unit: Some(service.unit.clone()), service: Some(name), language, ..Scope::default() };
     let library = state.knowledge.get().ok_or(Code::Closing)?.library().await.map_err(problem)?;
-    let turn = SEARCHES.admit(&*state.runtime).await?;
+    let turn = SEARCH_LIMITER.admit(&*state.runtime).await?;
     let search = move || {
         let _turn = turn;
         let query = Query {
@@ -104,6 +103,6 @@ async fn search_articles(
         };
         library.index.search(&query).map(|hits| hits.iter().map(ArticleShown::from).collect())
     };
-    let articles = state.blocking(search).await?.map_err(problem)?;
+    let articles = state.run_blocking(search).await?.map_err(problem)?;
     Ok(Json(ArticlesShown { articles }).into_response())
 }

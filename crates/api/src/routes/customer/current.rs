@@ -10,14 +10,14 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::responses::Entered;
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::SessionId;
-use holdfast_config::center::meant;
+use holdfast_config::center::find_by_typed_name;
 use holdfast_shard_api::Receipt;
 
-use super::sessions::{entered, no_service, stays_open};
+use super::sessions::{entered, stays_open, unknown_service};
 use crate::auth::identity;
 use crate::http::Body;
 use crate::policy::files::relay;
-use crate::policy::{Address, ApiState};
+use crate::policy::{ApiState, ClientAddress};
 use crate::resource::{Routes, SharedState, handlers};
 
 /// A signed-in customer of a service.
@@ -75,29 +75,30 @@ pub(crate) fn routes() -> Routes {
         (status = 429, description = "too_many_sessions")))]
 async fn current(
     state: SharedState,
-    Address(address): Address,
+    ClientAddress(address): ClientAddress,
     Body(body): Body<FindCurrent>,
 ) -> Result<Response, Problem> {
     let center = state.center();
-    let (name, service) = meant(&center.services, &body.service).ok_or_else(no_service)?;
+    let (name, service) = find_by_typed_name(&center.services, &body.service).ok_or_else(unknown_service)?;
     let subject = identity::verify(service, &body.identity, state.runtime.now())?;
     if !center.resumes_by_identity(service) {
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
-    state.creations.count(address)?;
+    state.creation_limiter.count(address)?;
     if state.file_relay.get().is_some() {
-        return ask_node(&state, "/v1/sessions/current", &body).await;
+        return relay_to_node(&state, "/v1/sessions/current", &body).await;
     }
     let found = if let Some(session) = &body.session {
         let session = SessionId::parse(session)
             .ok_or_else(|| Problem::malformed("session", "`session` must be a session id."))?;
         let chats = state.earlier_chats(name, service, &subject, Some(session)).await?;
-        chats.first().map(|chat| (session, chat.seq))
+        chats.first().map(|chat| (session, chat.last_seq))
     } else {
         state.current_session(name, service, &subject).await?
     };
     let Some((session, seq)) = found else { return Ok(StatusCode::NO_CONTENT.into_response()) };
-    let receipt = Receipt { seq, at: state.runtime.now(), repeated: true, party: None, masked: 0 };
+    let receipt =
+        Receipt { seq, at: state.runtime.now(), is_duplicate: true, added_party: None, masked_count: 0 };
     Ok(entered(&state, session, &receipt, stays_open(&center, service)))
 }
 
@@ -109,31 +110,31 @@ async fn current(
     responses((status = 200, body = EarlierChats), (status = 429, description = "too_fast")))]
 async fn earlier(
     state: SharedState,
-    Address(address): Address,
+    ClientAddress(address): ClientAddress,
     Body(body): Body<FindEarlier>,
 ) -> Result<Response, Problem> {
     let center = state.center();
-    let (name, service) = meant(&center.services, &body.service).ok_or_else(no_service)?;
+    let (name, service) = find_by_typed_name(&center.services, &body.service).ok_or_else(unknown_service)?;
     let subject = identity::verify(service, &body.identity, state.runtime.now())?;
     if !center.resumes_by_identity(service) {
         return Ok(Json(EarlierChats::default()).into_response());
     }
-    state.creations.count_lookup(address)?;
+    state.creation_limiter.count_lookup(address)?;
     if state.file_relay.get().is_some() {
-        return ask_node(&state, "/v1/sessions/earlier", &body).await;
+        return relay_to_node(&state, "/v1/sessions/earlier", &body).await;
     }
     let chats =
         state.earlier_chats(name, service, &subject, None).await?.into_iter().map(|chat| EarlierChat {
             session: chat.head.id.to_string(),
             started_at: Moment(chat.head.started),
-            open: chat.head.ended.is_none(),
+            open: chat.head.closed_at.is_none(),
             preview: chat.preview,
         });
     Ok(Json(EarlierChats { chats: chats.collect() }).into_response())
 }
 
 /// An edge is not trusted to name a customer, so a node verifies the identity again.
-async fn ask_node(
+async fn relay_to_node(
     state: &Arc<ApiState>,
     path: &str,
     body: &(impl serde::Serialize + Sync),

@@ -31,8 +31,9 @@ async fn events(
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
-    let principal = caller.follower(&params)?;
-    let reader = Reader { principal, session: caller.session, until: Some(caller.expires), staff: false };
+    let principal = caller.follower_principal(&params)?;
+    let reader =
+        Reader { principal, session: caller.session, expires_at: Some(caller.expires_at), is_staff: false };
     stream::events_for(state.0, reader, caller.recipient, &headers, &params).await
 }
 
@@ -51,9 +52,9 @@ async fn transcript(
     let reader = Reader {
         principal: caller.principal(),
         session: caller.session,
-        until: Some(caller.expires),
-        staff: false,
+        expires_at: Some(caller.expires_at),
+        is_staff: false,
     };
     state.audit(format!("party:{}", caller.party.0), "transcript_read", caller.session.to_string(), true);
-    transcript::answer(state.0, reader, transcript::format(&headers, &params)?).await
+    transcript::respond(state.0, reader, transcript::format(&headers, &params)?).await
 }

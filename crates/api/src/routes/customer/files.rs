@@ -15,7 +15,7 @@ use holdfast_shard_api::Principal;
 
 use crate::http::Params;
 use crate::policy::files::{self, FileLimits, Link, NewFile};
-use crate::policy::{ApiState, Customer, Event, Key};
+use crate::policy::{ApiState, Customer, IdempotencyHeader, SeqPath};
 use crate::resource::{Binary, Routes, SharedState, handlers};
 
 pub(crate) fn routes() -> Routes {
@@ -49,12 +49,12 @@ async fn limits(state: SharedState, caller: Customer) -> Result<Json<FileLimits>
 async fn upload(
     state: SharedState,
     caller: Customer,
-    key: Key,
+    key: IdempotencyHeader,
     params: Params,
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
-    receive_upload(&state, (caller.principal(), caller.session), (&key, &params, &headers), body).await
+    receive_upload(&state, caller.principal(), caller.session, &key, &params, &headers, body).await
 }
 
 /// Get a file link, valid for five minutes
@@ -62,7 +62,7 @@ async fn upload(
     params(("seq" = u64, Path, description = "Seq of the event that shared the file")),
     responses((status = 200, body = Link), (status = 404, description = "no_file"),
         (status = 410, description = "file_gone")))]
-async fn link(state: SharedState, caller: Customer, Event(seq): Event) -> Result<Json<Link>, Problem> {
+async fn link(state: SharedState, caller: Customer, SeqPath(seq): SeqPath) -> Result<Json<Link>, Problem> {
     files::link(&state, caller.principal(), caller.session, seq, None, None).await.map(Json)
 }
 
@@ -73,11 +73,11 @@ async fn link(state: SharedState, caller: Customer, Event(seq): Event) -> Result
 async fn remove(
     state: SharedState,
     caller: Customer,
-    key: Key,
-    Event(seq): Event,
+    key: IdempotencyHeader,
+    SeqPath(seq): SeqPath,
 ) -> Result<StatusCode, Problem> {
-    let id = key.id(&state, None)?;
-    files::remove(&state, caller.principal(), caller.session, (seq, id)).await?;
+    let id = key.message_id(&state, None)?;
+    files::remove(&state, caller.principal(), caller.session, seq, id).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -102,8 +102,11 @@ async fn download(
 /// Stores the request body as a file of the session, for customers and staff.
 pub async fn receive_upload(
     state: &Arc<ApiState>,
-    (principal, session): (Principal, SessionId),
-    (key, params, headers): (&Key, &Params, &HeaderMap),
+    principal: Principal,
+    session: SessionId,
+    key: &IdempotencyHeader,
+    params: &Params,
+    headers: &HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
     let header = |name| headers.get(name).and_then(|value| value.to_str().ok());
@@ -111,16 +114,16 @@ pub async fn receive_upload(
         let detail = "The body must be the file itself, not a multipart form.";
         return Err(Problem { detail: detail.into(), ..Code::FileType.into() });
     }
-    let id = key.id(state, params.text("id"))?;
+    let id = key.message_id(state, params.text("id"))?;
     let new = NewFile {
         principal,
         session,
         id: id.clone(),
         after: params.number("after")?,
-        name: params.words("name").unwrap_or_default().to_owned(),
-        audience: acts::audience(params.number("to")?, params.text("audience"))?,
+        name: params.form_text("name").unwrap_or_default().to_owned(),
+        audience: acts::parse_audience(params.number("to")?, params.text("audience"))?,
         length: header(header::CONTENT_LENGTH).and_then(|length| length.parse().ok()),
     };
-    let receipt = files::upload_as_asked(state, new, params, body).await?;
+    let receipt = files::upload_with_params(state, new, params, body).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }

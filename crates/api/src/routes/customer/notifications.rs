@@ -14,17 +14,16 @@ use holdfast_domain::session::event::{
     Actor, DeliveryTarget, RemoveDeliveryTarget, TargetKind, TargetRemoval,
 };
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_domain::session::{PUSH_RECIPIENT, Rejection};
+use holdfast_domain::session::{PUSH_RECIPIENT_DETAIL, Rejection};
 use holdfast_shard_api::{Principal, RequestError};
 
 use crate::auth::token::{Claim, Purpose};
 use crate::http::{Body, Params};
 use crate::policy::recipient::{Recipient, check_recipient};
-use crate::policy::{ApiState, Customer, Session};
+use crate::policy::{ApiState, Customer, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 
-/// The lifetime of the token that a resume link gives, in milliseconds.
-const RESUMED_TOKEN: u64 = 7 * 24 * 3_600_000;
+const RESUMED_TOKEN_TTL_MS: u64 = 7 * 24 * 3_600_000;
 const DEVICE_BYTES: usize = 64;
 
 pub(super) fn routes() -> Routes {
@@ -42,12 +41,14 @@ pub(super) fn routes() -> Routes {
 async fn register_device(
     state: SharedState,
     caller: Customer,
-    Device(device): Device,
+    DevicePath(device): DevicePath,
     Body(body): Body<PushRegistration>,
 ) -> Result<StatusCode, Problem> {
     let mut target = push_target(&state, caller.party, device, body)?;
-    target.details.extend(caller.recipient.map(|it| (PUSH_RECIPIENT.to_owned(), it.address.to_string())));
-    ask(&state, caller.session, caller.party, Act::AddDeliveryTarget(Box::new(target))).await?;
+    target
+        .details
+        .extend(caller.recipient.map(|it| (PUSH_RECIPIENT_DETAIL.to_owned(), it.address_hash.to_string())));
+    submit_act(&state, caller.session, caller.party, Act::AddDeliveryTarget(Box::new(target))).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -65,14 +66,14 @@ pub(crate) fn push_target(
         let detail = format!("The server has no usable `[push.{name}]` configuration.");
         return Err(Problem::field(Code::PushNotConfigured, "kind", detail));
     }
-    let target = DeliveryTarget::new(TargetKind::Push, name, registration.address(&push.hosts)?);
+    let target =
+        DeliveryTarget::new(TargetKind::Push, name, registration.into_address(&push.web_push_hosts)?);
     Ok(DeliveryTarget { party: Some(party), device: Some(device), ..target })
 }
 
-/// The client's name for the device in the path.
-struct Device(String);
+struct DevicePath(String);
 
-impl<S: Send + Sync> FromRequestParts<S> for Device {
+impl<S: Send + Sync> FromRequestParts<S> for DevicePath {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
@@ -93,7 +94,7 @@ impl<S: Send + Sync> FromRequestParts<S> for Device {
 async fn remove_device(
     state: SharedState,
     caller: Customer,
-    Device(device): Device,
+    DevicePath(device): DevicePath,
 ) -> Result<StatusCode, Problem> {
     remove(&state, caller.session, caller.party, TargetKind::Push, Some(device)).await
 }
@@ -108,10 +109,10 @@ async fn remove_device(
         (status = 403, description = "wrong_session")))]
 async fn resume(
     state: SharedState,
-    Session(addressed): Session,
+    SessionPath(addressed): SessionPath,
     Body(body): Body<ResumeLink>,
 ) -> Result<Response, Problem> {
-    let (claim, _) = state.signer.open(&body.token, state.runtime.now_without_jumps())?;
+    let (claim, _) = state.signer.verify(&body.token, state.runtime.now_without_jumps())?;
     let (Claim::Resume { session, party } | Claim::Emailed { session, party, purpose: Purpose::Resume, .. }) =
         claim
     else {
@@ -120,11 +121,11 @@ async fn resume(
     if session != addressed {
         return Err(Code::WrongSession.into());
     }
-    resumed(&state, session, party, &claim).await
+    resumed_token(&state, session, party, &claim).await
 }
 
 /// A token that opens only this conversation, because a resume link may reach an unverified address.
-pub(super) async fn resumed(
+pub(super) async fn resumed_token(
     state: &ApiState,
     session: SessionId,
     party: PartyId,
@@ -137,7 +138,7 @@ pub(super) async fn resumed(
     } else {
         Claim::Resumed { session, party }
     };
-    let expires = state.runtime.now().plus(RESUMED_TOKEN);
+    let expires = state.runtime.now().plus(RESUMED_TOKEN_TTL_MS);
     let entered = Entered {
         session: session.to_string(),
         party: party.0,
@@ -160,12 +161,12 @@ pub(super) async fn resumed(
         (status = 403, description = "wrong_session")))]
 async fn unsubscribe(
     state: SharedState,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
     params: Params,
 ) -> Result<StatusCode, Problem> {
-    let (party, _, address) = subscriber(&state, session, &params)?;
+    let (party, _, address) = verify_unsubscribe_token(&state, session, &params)?;
     if let Some(address) = address {
-        let recipient = Recipient { session, party, address };
+        let recipient = Recipient { session, party, address_hash: address };
         match recipient.check(&state).await {
             // This address gets no more emails, and the corrected one has not unsubscribed.
             Err(problem) if problem.code == Code::TokenExpired => return Ok(StatusCode::NO_CONTENT),
@@ -186,10 +187,10 @@ async fn unsubscribe(
         (status = 403, description = "wrong_session")))]
 async fn unsubscribe_page(
     state: SharedState,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
     params: Params,
 ) -> Result<Redirect, Problem> {
-    let (party, token, _) = subscriber(&state, session, &params)?;
+    let (party, token, _) = verify_unsubscribe_token(&state, session, &params)?;
     let service = state.sessions().summary(customer(party), session).await?.head.service;
     let service: String = form_urlencoded::byte_serialize(service.as_bytes()).collect();
     // Relative, so that it keeps a prefix that a proxy adds.
@@ -197,13 +198,13 @@ async fn unsubscribe_page(
 }
 
 /// The party that a valid unsubscribe token names, the token, and the hash of its recipient's address.
-fn subscriber<'a>(
+fn verify_unsubscribe_token<'a>(
     state: &ApiState,
     addressed: SessionId,
     params: &'a Params,
 ) -> Result<(PartyId, &'a str, Option<u64>), Problem> {
     let token = params.text("token").ok_or(Code::TokenMissing)?;
-    let (session, party, address) = match state.signer.open(token, state.runtime.now_without_jumps())?.0 {
+    let (session, party, address) = match state.signer.verify(token, state.runtime.now_without_jumps())?.0 {
         Claim::Unsubscribe { session, party } => (session, party, None),
         Claim::Emailed { session, party, address, purpose: Purpose::Unsubscribe } => {
             (session, party, Some(address))
@@ -220,8 +221,8 @@ async fn remove(
     kind: TargetKind,
     device: Option<String>,
 ) -> Result<StatusCode, Problem> {
-    let removal = RemoveDeliveryTarget { kind, id: None, device, why: TargetRemoval::Requested };
-    match ask(state, session, party, Act::RemoveDeliveryTarget(removal)).await {
+    let removal = RemoveDeliveryTarget { kind, id: None, device, why: TargetRemoval::CustomerRequest };
+    match submit_act(state, session, party, Act::RemoveDeliveryTarget(removal)).await {
         // A conversation that has ended notifies nobody.
         Ok(()) | Err(RequestError::Rejected(Rejection::Stopped)) => Ok(StatusCode::NO_CONTENT),
         Err(error) => Err(error.into()),
@@ -229,16 +230,16 @@ async fn remove(
 }
 
 /// These acts state a result, so a retry needs no id of its own.
-pub(crate) async fn ask(
+pub(crate) async fn submit_act(
     state: &ApiState,
     session: SessionId,
     party: PartyId,
     act: Act,
 ) -> Result<(), RequestError> {
-    let request = ActRequest { by: Actor::Party(party), id: state.random_id(), after: None, act };
+    let request = ActRequest { by: Actor::Party(party), id: state.random_id(), known_seq: None, act };
     state.sessions().ask(customer(party), session, request).await.map(drop)
 }
 
 pub(super) const fn customer(party: PartyId) -> Principal {
-    Principal::of(Actor::Party(party))
+    Principal::from_actor(Actor::Party(party))
 }

@@ -5,7 +5,7 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{Audience, MessageId};
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::email::{
-    RATING_BEFORE_COMMENT_ID, RATING_CHECK_ID, RATING_COMMENT_ID, RATING_ID,
+    RATING_BEFORE_COMMENT_ID, RATING_CHECK_ID, RATING_COMMENT_ID, RATING_MESSAGE_ID,
 };
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 use super::notifications::customer;
 use crate::auth::token::Claim;
 use crate::http::Body;
-use crate::policy::Session;
+use crate::policy::SessionPath;
 use crate::policy::recipient::Recipient;
 use crate::resource::{Routes, SharedState, handlers};
 
@@ -50,10 +50,10 @@ struct LinkRating {
         (status = 410, description = "session_closed: it has been rated, or cannot be rated now")))]
 async fn rate(
     state: SharedState,
-    Session(addressed): Session,
+    SessionPath(addressed): SessionPath,
     Body(body): Body<LinkRating>,
 ) -> Result<StatusCode, Problem> {
-    let (claim, _) = state.signer.open(&body.token, state.runtime.now_without_jumps())?;
+    let (claim, _) = state.signer.verify(&body.token, state.runtime.now_without_jumps())?;
     let Claim::Rating { session, party, address } = claim else {
         return Err(Code::TokenInvalid.into());
     };
@@ -61,14 +61,14 @@ async fn rate(
         return Err(Code::WrongSession.into());
     }
     if address != 0 {
-        Recipient { session, party, address }.check(&state).await?;
+        Recipient { session, party, address_hash: address }.check(&state).await?;
     }
     let comment = body.comment.as_deref().map(str::trim).filter(|comment| !comment.is_empty());
     if comment.is_some_and(|comment| comment.chars().count() > COMMENT_CHARS) {
         return Err(Problem::malformed("comment", "The comment must have at most 1,000 characters."));
     }
     let first = match (body.score, comment) {
-        (Some(score @ 1..=5), None) => (RATING_ID, score.to_string()),
+        (Some(score @ 1..=5), None) => (RATING_MESSAGE_ID, score.to_string()),
         (Some(score @ 1..=5), Some(_)) => (RATING_BEFORE_COMMENT_ID, score.to_string()),
         (None, None) => (RATING_CHECK_ID, "0".to_owned()),
         _ => return Err(Problem::malformed("score", "The score must be from 1 to 5.")),
@@ -76,7 +76,8 @@ async fn rate(
     let answers = [Some(first), comment.map(|comment| (RATING_COMMENT_ID, comment.to_owned()))];
     for (id, text) in answers.into_iter().flatten() {
         let act = Act::Send { text, rich: None, audience: Audience::All, reply_to: None };
-        let request = ActRequest { by: Actor::Party(party), id: MessageId(id.to_owned()), after: None, act };
+        let request =
+            ActRequest { by: Actor::Party(party), id: MessageId(id.to_owned()), known_seq: None, act };
         match state.sessions().ask(customer(party), session, request).await {
             Ok(_) => {}
             Err(RequestError::Rejected(Rejection::IdReused | Rejection::Stopped | Rejection::NoSession)) => {

@@ -7,12 +7,12 @@ use axum::response::{IntoResponse, Response};
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::time::Moment;
 use holdfast_config::center::{Appearance, FIELD_KINDS, FormField};
-use holdfast_integrations::push::vapid_key;
+use holdfast_integrations::push::vapid_public_key;
 use serde::Serialize;
 use utoipa::ToSchema;
 use utoipa::openapi::{ObjectBuilder, Type};
 
-use super::sessions::no_service;
+use super::sessions::unknown_service;
 use crate::http::Params;
 use crate::resource::{Routes, SharedState, handlers};
 
@@ -132,12 +132,13 @@ async fn show(
 ) -> Result<Response, Problem> {
     let center = state.center();
     let now = state.runtime.now();
-    let (name, service) = center.services.get_key_value(&name).ok_or_else(no_service)?;
+    let (name, service) = center.services.get_key_value(&name).ok_or_else(unknown_service)?;
     let hours = center.hours_of(service);
     let leave_message = center.features(service).leave_message;
     let open = hours.is_none_or(|hours| hours.is_open(now));
     let accepted = headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
-    let languages: Vec<&str> = params.text("language").into_iter().chain(languages(accepted)).collect();
+    let languages: Vec<&str> =
+        params.text("language").into_iter().chain(accepted_languages(accepted)).collect();
     let body = ServiceJson {
         service: name,
         title: service.title.as_deref().unwrap_or(name),
@@ -149,20 +150,20 @@ async fn show(
         greeting: service.public_greeting(&languages),
         identity: !service.anonymous,
         is_async: service.asynchronous.enabled,
-        reopen: service.asynchronous.reopens(),
+        reopen: service.asynchronous.allows_reopening(),
         continues: center.can_continue(service),
         leave_message,
         reply_by_email: leave_message && center.can_email(name),
         resume_by_identity: center.resumes_by_identity(service),
         typing_preview: service.typing_preview,
         articles: center.answers_from_articles(service),
-        vapid_key: center.public_push(vapid_key).vapid_key,
+        vapid_key: center.public_push(vapid_public_key).vapid_key,
     };
     Ok(Json(body).into_response())
 }
 
 /// The languages of an `Accept-Language` header, which browsers list in order of preference.
-fn languages(accepted: Option<&str>) -> impl Iterator<Item = &str> {
+fn accepted_languages(accepted: Option<&str>) -> impl Iterator<Item = &str> {
     let ranges = accepted.unwrap_or_default().split(',');
     ranges.filter_map(|range| range.split(';').next()).map(str::trim)
 }

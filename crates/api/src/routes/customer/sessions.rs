@@ -12,20 +12,20 @@ use holdfast_api_types::responses::Entered;
 use holdfast_api_types::responses::session::SessionStatus;
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
-use holdfast_config::center::{Center, Service, meant};
+use holdfast_config::center::{Center, Service, find_by_typed_name};
 use holdfast_domain::contact::signed;
 use holdfast_domain::session::event::{Actor, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
 use holdfast_shard_api::request::FirstMessage;
 use holdfast_shard_api::{Principal, Receipt, RequestError};
-use holdfast_text::normalize::{line, lines};
+use holdfast_text::normalize::{multiline, single_line};
 
 use crate::auth::identity;
 use crate::auth::token::Claim;
 use crate::http::Body;
-use crate::policy::ids::{self, Caller};
-use crate::policy::{Address, ApiState, Customer, Key, Session};
+use crate::policy::ids::{self, Creator};
+use crate::policy::{ApiState, ClientAddress, Customer, IdempotencyHeader, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
@@ -42,57 +42,58 @@ pub(super) fn routes() -> Routes {
         (status = 429, description = "too_many_sessions")))]
 async fn create(
     state: SharedState,
-    Address(address): Address,
-    key: Key,
+    ClientAddress(address): ClientAddress,
+    key: IdempotencyHeader,
     Body(body): Body<bodies::Create>,
 ) -> Result<Response, Problem> {
     let center = state.center();
-    let (name, service) = meant(&center.services, &body.service).ok_or_else(no_service)?;
+    let (name, service) = find_by_typed_name(&center.services, &body.service).ok_or_else(unknown_service)?;
     let identity = read_identity(&state, service, body.identity.as_deref())?;
     let (subject, claims) = identity.map(|identity| (identity.subject, identity.identifiers)).unzip();
-    let caller = subject.as_deref().map_or(Caller::Anonymous, Caller::Identity);
-    let session = key.session(&state, name, &caller)?;
+    let caller = subject.as_deref().map_or(Creator::Anonymous, Creator::Identity);
+    let session = key.session_id(&state, name, &caller)?;
     if caller.is_anonymous() {
-        state.creations.count(address)?;
+        state.creation_limiter.count(address)?;
     }
     let customer = body.nick.unwrap_or_else(|| "Customer".to_owned());
     let contact = body.contact.unwrap_or_default();
     let mut data = body.data.unwrap_or_default();
-    let text = body.text.as_deref().map(lines);
-    let mut id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));
+    let text = body.text.as_deref().map(multiline);
+    let mut id = key.creation_id(&(single_line(&customer), normalized(&contact), normalized(&data), text));
     let mut claims = claims.filter(|claims| !claims.is_empty());
     if let Some(claims) = claims.take_if(|_| service.identity_claims == Some(true)) {
-        if data.keys().any(|key| signed::is_key(key)) {
+        if data.keys().any(|key| signed::is_signed_key(key)) {
             return Err(Rejection::WrongNamespace.into());
         }
         data.extend(claims);
-        id = MessageId(format!("{}{}", signed::ID_PREFIX, id.0));
+        id = MessageId(format!("{}{}", signed::MESSAGE_ID_PREFIX, id.0));
     }
     let by = Actor::Party(PartyId(1));
     let init = SessionInit {
         service: name.clone(),
         unit: service.unit.clone(),
-        config: center.version,
-        contact,
-        identity: subject,
+        config_version: center.version,
+        contact_attributes: contact,
+        signed_subject: subject,
         creator: by.clone(),
         data,
         reopened: None,
         channel: None,
         has_excerpt: false,
     };
-    let act = Act::Create { init: Box::new(init), customer: Some(customer), text: body.text }.normalized();
-    let principal = Principal::of(by);
+    let act = Act::Create { init: Box::new(init), customer_nick: Some(customer), first_message: body.text }
+        .normalized();
+    let principal = Principal::from_actor(by);
     let receipt = match claims {
-        Some(claims) => Box::pin(begin_with_claims(&state, &principal, session, id, act, claims)).await?,
-        None => begin(&state, &principal, session, id, act).await?,
+        Some(claims) => Box::pin(create_with_claims(&state, &principal, session, id, act, claims)).await?,
+        None => create_session(&state, &principal, session, id, act).await?,
     };
     Ok(entered(&state, session, &receipt, stays_open(&center, service)))
 }
 
-/// Like [`begin`], and stores claims that the service does not trust, for the privacy search. An owner of
+/// Like [`create_session`], and stores claims that the service does not trust, for the privacy search. An owner of
 /// 0.6.0 rejects their keys, and a session that it has created lacks them.
-async fn begin_with_claims(
+async fn create_with_claims(
     state: &ApiState,
     principal: &Principal,
     session: SessionId,
@@ -104,9 +105,9 @@ async fn begin_with_claims(
     if let Act::Create { init, .. } = &mut claiming {
         init.data.extend(claims.into_iter().map(|(key, value)| (signed::untrusted_key(&key), value)));
     }
-    match begin(state, principal, session, id.clone(), claiming).await {
+    match create_session(state, principal, session, id.clone(), claiming).await {
         Err(problem) if matches!(problem.code, Code::WrongNamespace | Code::CreationKeyReused) => {
-            begin(state, principal, session, id, act).await
+            create_session(state, principal, session, id, act).await
         }
         result => result,
     }
@@ -116,11 +117,11 @@ async fn begin_with_claims(
 /// retry across an upgrade would be rejected.
 #[must_use]
 pub fn normalized(values: &BTreeMap<String, String>) -> BTreeMap<&str, Cow<'_, str>> {
-    values.iter().map(|(key, value)| (key.as_str(), lines(value))).collect()
+    values.iter().map(|(key, value)| (key.as_str(), multiline(value))).collect()
 }
 
 /// Creates a session. `id` is derived from the normalized request.
-pub async fn begin(
+pub async fn create_session(
     state: &ApiState,
     principal: &Principal,
     session: SessionId,
@@ -128,7 +129,7 @@ pub async fn begin(
     act: Act,
 ) -> Result<Receipt, Problem> {
     act.check_size()?;
-    let request = ActRequest { by: principal.by.clone(), id, after: None, act };
+    let request = ActRequest { by: principal.by.clone(), id, known_seq: None, act };
     state.sessions().ask(principal.clone(), session, request).await.map_err(create_error)
 }
 
@@ -144,7 +145,7 @@ fn create_error(error: RequestError) -> Problem {
 }
 
 /// The error for a service that is not configured.
-pub fn no_service() -> Problem {
+pub fn unknown_service() -> Problem {
     Problem { field: Some("service".into()), ..Code::NoService.into() }
 }
 
@@ -154,14 +155,14 @@ fn read_identity(
     jwt: Option<&str>,
 ) -> Result<Option<identity::Identity>, Problem> {
     match jwt {
-        Some(jwt) => identity::read(service, jwt, state.runtime.now()).map(Some),
+        Some(jwt) => identity::verify_identity(service, jwt, state.runtime.now()).map(Some),
         None if service.anonymous => Ok(None),
         None => Err(Problem { field: Some("identity".into()), ..Code::IdentityRequired.into() }),
     }
 }
 
 pub(super) fn entered(state: &ApiState, session: SessionId, receipt: &Receipt, is_async: bool) -> Response {
-    let party = receipt.party.unwrap_or(PartyId(1));
+    let party = receipt.added_party.unwrap_or(PartyId(1));
     let (token, expires) = state.customer_token(session, party, is_async);
     let entered = Entered {
         session: session.to_string(),
@@ -169,8 +170,8 @@ pub(super) fn entered(state: &ApiState, session: SessionId, receipt: &Receipt, i
         token,
         seq: receipt.seq.0,
         expires_at: Moment(expires),
-        repeated: receipt.repeated,
-        masked: receipt.masked,
+        repeated: receipt.is_duplicate,
+        masked: receipt.masked_count,
     };
     (StatusCode::CREATED, Json(entered)).into_response()
 }
@@ -185,11 +186,11 @@ pub(super) fn entered(state: &ApiState, session: SessionId, receipt: &Receipt, i
         (status = 410, description = "invitation_used")))]
 async fn join(
     state: SharedState,
-    Session(addressed): Session,
-    key: Key,
+    SessionPath(addressed): SessionPath,
+    key: IdempotencyHeader,
     Body(body): Body<bodies::Join>,
 ) -> Result<Response, Problem> {
-    let (claim, _) = state.signer.open(&body.invitation, state.runtime.now_without_jumps())?;
+    let (claim, _) = state.signer.verify(&body.invitation, state.runtime.now_without_jumps())?;
     let Claim::Invitation { session, nick } = claim else {
         return Err(Problem { field: Some("invitation".into()), ..Code::TokenInvalid.into() });
     };
@@ -197,35 +198,41 @@ async fn join(
         return Err(Code::WrongSession.into());
     }
     let nick = body.nick.or(nick).unwrap_or_else(|| "Customer".to_owned());
-    let id = ids::hashed("invited-", &body.invitation);
-    let holder =
-        ids::hashed("join-", &format!("{} {}", body.invitation, key.0.as_deref().unwrap_or_default()));
+    let id = ids::hashed_message_id("invited-", &body.invitation);
+    let holder = ids::hashed_message_id(
+        "join-",
+        &format!("{} {}", body.invitation, key.0.as_deref().unwrap_or_default()),
+    );
     let act = Act::Join {
         role: Role::Customer,
         nick: nick.clone(),
         agent: None,
         audience: Audience::All,
-        holder: Some(holder),
+        invitation_holder: Some(holder),
     };
     // The customer has no party yet, so the system acts on the strength of the invitation.
-    let principal = Principal::of(Actor::System);
+    let principal = Principal::from_actor(Actor::System);
     // `after` 0 finds the first use of the invitation, however many events followed it.
-    let request = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
+    let request = ActRequest { by: Actor::System, id, known_seq: Some(Seq(0)), act };
     let receipt = state.sessions().ask(principal, session, request).await?;
-    let party = receipt.party.ok_or(Code::Internal)?;
-    if receipt.repeated && key.0.is_none() && !has_nick(&state, session, party, &nick).await? {
+    let party = receipt.added_party.ok_or(Code::Internal)?;
+    if receipt.is_duplicate && key.0.is_none() && !has_nick(&state, session, party, &nick).await? {
         return Err(Code::InvitationUsed.into());
     }
-    Ok(entered(&state, session, &receipt, joined_async(&state, session, party).await?))
+    Ok(entered(&state, session, &receipt, is_joined_session_async(&state, session, party).await?))
 }
 
 /// Whether the session that a customer has joined is asynchronous. Asks its owner only if it can be.
-async fn joined_async(state: &ApiState, session: SessionId, party: PartyId) -> Result<bool, Problem> {
+async fn is_joined_session_async(
+    state: &ApiState,
+    session: SessionId,
+    party: PartyId,
+) -> Result<bool, Problem> {
     let center = state.center();
     if !center.services.values().any(|service| stays_open(&center, service)) {
         return Ok(false);
     }
-    let principal = Principal::of(Actor::Party(party));
+    let principal = Principal::from_actor(Actor::Party(party));
     Ok(is_async(state, &state.sessions().summary(principal, session).await?.head.service))
 }
 
@@ -242,9 +249,9 @@ pub(super) fn stays_open(center: &Center, service: &Service) -> bool {
 /// Whether the party has this nickname or has left. Without an idempotency key, only the nickname
 /// distinguishes a retry from another person.
 async fn has_nick(state: &ApiState, session: SessionId, party: PartyId, nick: &str) -> Result<bool, Problem> {
-    let principal = Principal::of(Actor::Party(party));
+    let principal = Principal::from_actor(Actor::Party(party));
     let parties = state.sessions().summary(principal, session).await?.parties;
-    Ok(parties.iter().find(|known| known.id == party).is_none_or(|known| known.nick == line(nick)))
+    Ok(parties.iter().find(|known| known.id == party).is_none_or(|known| known.nick == single_line(nick)))
 }
 
 /// Get the session status
@@ -255,7 +262,7 @@ async fn show(state: SharedState, caller: Customer) -> Result<Response, Problem>
     let mut status = SessionStatus::new(caller.session, &summary, false);
     status.identity_hash =
         summary.identity_hash().filter(|_| caller.party == PartyId(1) && !caller.is_resumed);
-    Ok(Json(status.of_service_at(&state.center(), state.runtime.now())).into_response())
+    Ok(Json(status.with_service_at(&state.center(), state.runtime.now())).into_response())
 }
 
 /// Renew the customer token
@@ -270,16 +277,16 @@ async fn renew(
 ) -> Result<Response, Problem> {
     if caller.is_resumed {
         let token = crate::auth::bearer::token(&headers).ok_or(Code::TokenMissing)?;
-        let (claim, _) = state.signer.open(token, state.runtime.now_without_jumps())?;
-        return super::notifications::resumed(&state, caller.session, caller.party, &claim).await;
+        let (claim, _) = state.signer.verify(token, state.runtime.now_without_jumps())?;
+        return super::notifications::resumed_token(&state, caller.session, caller.party, &claim).await;
     }
     let summary = state.sessions().summary(caller.principal(), caller.session).await?;
     let receipt = Receipt {
         seq: summary.seq,
         at: state.runtime.now(),
-        repeated: true,
-        party: Some(caller.party),
-        masked: 0,
+        is_duplicate: true,
+        added_party: Some(caller.party),
+        masked_count: 0,
     };
     Ok(entered(&state, caller.session, &receipt, is_async(&state, &summary.head.service)))
 }
@@ -295,13 +302,13 @@ async fn renew(
         (status = 410, description = "reopen_expired"), (status = 429, description = "too_many_sessions")))]
 async fn reopen(
     state: SharedState,
-    Address(address): Address,
+    ClientAddress(address): ClientAddress,
     caller: Customer,
 ) -> Result<Response, Problem> {
     if caller.is_resumed {
         return Err(Code::NotAllowed.into());
     }
-    state.creations.count(address)?;
+    state.creation_limiter.count(address)?;
     let (session, receipt) = state.sessions().reopen(&caller).await?;
     Ok(entered(&state, session, &receipt, true))
 }
@@ -323,16 +330,16 @@ struct Continuation {
         (status = 409, description = "session_open"), (status = 429, description = "too_many_sessions")))]
 async fn continue_closed(
     state: SharedState,
-    Address(address): Address,
+    ClientAddress(address): ClientAddress,
     caller: Customer,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<Continuation>,
 ) -> Result<Response, Problem> {
-    state.creations.count(address)?;
-    Act::say(&body.text, Audience::All).normalized().check_size()?;
+    state.creation_limiter.count(address)?;
+    Act::message(&body.text, Audience::All).normalized().check_size()?;
     let first = FirstMessage {
-        key: key.session(&state, "", &Caller::Anonymous)?,
-        text: lines(&body.text).into_owned(),
+        key: key.session_id(&state, "", &Creator::Anonymous)?,
+        text: multiline(&body.text).into_owned(),
     };
     let (session, receipt) = state.sessions().continue_closed(&caller, first).await?;
     Ok(entered(&state, session, &receipt, true))
@@ -350,6 +357,12 @@ async fn follow_up(state: SharedState, caller: Customer) -> Result<Response, Pro
     let Some(session) = own.and_then(|entry| entry.replied_in) else {
         return Ok(StatusCode::NO_CONTENT.into_response());
     };
-    let receipt = Receipt { seq: Seq(1), at: state.runtime.now(), repeated: true, party: None, masked: 0 };
+    let receipt = Receipt {
+        seq: Seq(1),
+        at: state.runtime.now(),
+        is_duplicate: true,
+        added_party: None,
+        masked_count: 0,
+    };
     Ok(entered(&state, session, &receipt, true))
 }

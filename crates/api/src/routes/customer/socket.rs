@@ -6,7 +6,7 @@ use axum::response::Response;
 use holdfast_api_types::errors::{Code, Problem};
 
 use crate::http::Params;
-use crate::live::connection::{Peer, serve};
+use crate::live::connection::{Client, serve};
 use crate::live::socket::accept;
 use crate::policy::Customer;
 use crate::resource::{Routes, SharedState, handlers};
@@ -30,14 +30,14 @@ async fn socket(
     upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
 ) -> Result<Response, Problem> {
     let upgrade = upgrade.map_err(|_| Code::UpgradeRequired)?;
-    let from = params.from()?;
-    let peer = Peer {
-        principal: caller.follower(&params)?,
-        only: Some(caller.session),
+    let from = params.resume_seq()?;
+    let peer = Client {
+        principal: caller.follower_principal(&params)?,
+        only_session: Some(caller.session),
         agent: None,
         grant: None,
         recipient: caller.recipient.map(Box::new),
-        expires: Some(caller.expires),
+        expires_at: Some(caller.expires_at),
     };
     Ok(accept(upgrade, state.0, move |socket, state| serve(Box::new(socket), state, peer, from)))
 }

@@ -14,7 +14,7 @@ use super::events::Message;
 /// The response to an operation.
 #[derive(Clone, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Answer {
+pub struct GmsResponse {
     /// 0 for success, 1 for a temporary error, and 2 for a permanent error.
     pub status_code: u8,
     /// Whether the chat is over. This field is always sent, because clients treat a missing value as `true`.
@@ -35,17 +35,17 @@ pub struct Answer {
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub user_data: BTreeMap<&'static str, String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub errors: Vec<Fault>,
+    pub errors: Vec<GmsError>,
 }
 
 /// An error in a response.
 #[derive(Clone, Debug, Serialize)]
-pub struct Fault {
+pub struct GmsError {
     code: u16,
     advice: String,
 }
 
-impl Answer {
+impl GmsResponse {
     /// An error response. If a permanent error prevented the chat from starting, `chat_ended` is set.
     pub fn rejected(self, problem: &Problem) -> Self {
         let answer = self.rejected_in_chat(problem);
@@ -56,7 +56,7 @@ impl Answer {
     /// An error response for an existing chat. Unlike in `rejected`, an empty `chat_id` does not mean that
     /// the chat failed to start.
     pub fn rejected_in_chat(self, problem: &Problem) -> Self {
-        let code = code(problem);
+        let code = gms_error_code(problem);
         let status_code = if is_temporary(problem) { 1 } else { 2 };
         let chat_ended = matches!(
             problem.code,
@@ -71,11 +71,17 @@ impl Answer {
                 | Code::SessionErased
         );
         let advice = problem.detail.to_string();
-        Self { status_code, chat_ended, errors: vec![Fault { code, advice }], messages: Vec::new(), ..self }
+        Self {
+            status_code,
+            chat_ended,
+            errors: vec![GmsError { code, advice }],
+            messages: Vec::new(),
+            ..self
+        }
     }
 }
 
-impl IntoResponse for Answer {
+impl IntoResponse for GmsResponse {
     fn into_response(self) -> Response {
         // Web clients read an upload's error codes only from a response with status 400.
         let is_file = self.errors.iter().any(|fault| (201..=203).contains(&fault.code));
@@ -88,8 +94,7 @@ fn is_temporary(problem: &Problem) -> bool {
     matches!(problem.code.spec().status, 408 | 429 | 500..) || problem.code == Code::UploadIncomplete
 }
 
-/// The GMS error code for a problem.
-fn code(problem: &Problem) -> u16 {
+fn gms_error_code(problem: &Problem) -> u16 {
     match (problem.code, problem.field.as_deref()) {
         (Code::TooLarge, Some("text" | "preview" | "body" | "data" | "content")) => 204,
         (Code::Malformed, Some("firstName")) => 102,
@@ -125,7 +130,7 @@ mod tests {
     #[test]
     fn an_error_reports_whether_to_retry_and_whether_the_chat_has_ended() {
         let of = |code: Code| {
-            let running = Answer { chat_id: "c".into(), ..Answer::default() };
+            let running = GmsResponse { chat_id: "c".into(), ..GmsResponse::default() };
             let answer = running.rejected(&code.into());
             (answer.status_code, answer.chat_ended, answer.errors[0].code)
         };
@@ -134,7 +139,7 @@ mod tests {
         assert_eq!(of(Code::TokenInvalid), (2, true, 404));
         assert_eq!(of(Code::SessionClosed), (2, true, 249));
         assert_eq!(of(Code::Malformed), (2, false, 249));
-        let answer = Answer::default().rejected(&Code::NoService.into());
+        let answer = GmsResponse::default().rejected(&Code::NoService.into());
         assert_eq!((answer.status_code, answer.chat_ended, answer.errors[0].code), (2, true, 306));
     }
 }

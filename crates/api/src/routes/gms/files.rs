@@ -8,29 +8,29 @@ use axum::body::Body;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::WIRE_BYTES;
+use holdfast_base::limits::REQUEST_BYTES_MAX;
 use holdfast_base::types::{Audience, Seq};
 
-use super::answer::Answer;
+use super::answer::GmsResponse;
 use super::chat::Chat;
 use super::events::VisibleParties;
 use super::form::Form;
 use super::position;
 use crate::http::{Params, multipart};
 use crate::policy::files::{self, FileLimits, NewFile};
-use crate::policy::{ApiState, Key};
+use crate::policy::{ApiState, IdempotencyHeader};
 
 /// A file operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OfFile {
+pub enum FileOperation {
     Upload,
     Download(Seq),
     Delete(Seq),
 }
 
-impl OfFile {
+impl FileOperation {
     /// Parses an operation. The file's id is in the path or in the field `fileId`.
-    pub fn of(operation: &str, form: &Form) -> Option<Self> {
+    pub fn parse(operation: &str, form: &Form) -> Option<Self> {
         let named = |id: Option<&str>| Some(Seq(id?.parse().ok()?));
         match operation {
             "file" | "fileUpload" => return Some(Self::Upload),
@@ -48,11 +48,11 @@ impl OfFile {
 }
 
 /// The upload limits, as a synthetic event that is not part of the transcript.
-pub async fn limits(state: &Arc<ApiState>, chat: &Chat) -> Result<Answer, Problem> {
+pub async fn limits(state: &Arc<ApiState>, chat: &Chat) -> Result<GmsResponse, Problem> {
     let limits = files::limits(state, chat.principal(), chat.session).await?;
     let mut answer = chat.current_state(state).await?;
-    let last = position::seen(answer.next_position);
-    answer.messages.push(VisibleParties::default().file_limits(
+    let last = position::last_seen_seq(answer.next_position);
+    answer.messages.push(VisibleParties::default().file_limits_message(
         last,
         state.runtime.now(),
         user_data(&limits),
@@ -64,22 +64,24 @@ pub async fn limits(state: &Arc<ApiState>, chat: &Chat) -> Result<Answer, Proble
 pub async fn perform(
     state: &Arc<ApiState>,
     chat: &Chat,
-    what: OfFile,
+    what: FileOperation,
     form: &Form,
-    key: &Key,
+    key: &IdempotencyHeader,
     headers: &HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
     match what {
-        OfFile::Upload => upload(state, chat, form, key, headers, body).await.map(Answer::into_response),
-        OfFile::Download(seq) => {
+        FileOperation::Upload => {
+            upload(state, chat, form, key, headers, body).await.map(GmsResponse::into_response)
+        }
+        FileOperation::Download(seq) => {
             let link = files::link(state, chat.principal(), chat.session, seq, None, None).await?;
             let token = link.url.rsplit('/').next().unwrap_or_default();
             files::download(state, token, headers, &Params::default()).await
         }
-        OfFile::Delete(seq) => {
-            let id = key.id(state, None)?;
-            files::remove(state, chat.principal(), chat.session, (seq, id)).await?;
+        FileOperation::Delete(seq) => {
+            let id = key.message_id(state, None)?;
+            files::remove(state, chat.principal(), chat.session, seq, id).await?;
             Ok(chat.current_state(state).await?.into_response())
         }
     }
@@ -90,35 +92,34 @@ async fn upload(
     state: &Arc<ApiState>,
     chat: &Chat,
     form: &Form,
-    key: &Key,
+    key: &IdempotencyHeader,
     headers: &HeaderMap,
     body: Body,
-) -> Result<Answer, Problem> {
+) -> Result<GmsResponse, Problem> {
     let missing = || Problem::field(Code::Malformed, "file", "The form contains no file.");
-    let (file, boundary) = form.file.clone().zip(multipart::boundary(headers)).ok_or_else(missing)?;
+    let (file, boundary) = form.first_file.clone().zip(multipart::boundary(headers)).ok_or_else(missing)?;
     let mut parser = multipart::Parser::new(&boundary, body);
     let part = parser.next_file().await?.ok_or_else(missing)?;
-    // The rest of the form takes at most `WIRE_BYTES`, so the file has at least `Content-Length - WIRE_BYTES`
+    // The rest of the form takes at most `REQUEST_BYTES_MAX`, so the file has at least `Content-Length - WIRE_BYTES`
     // bytes.
     let declared = headers.get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse().ok());
-    let at_least = declared.unwrap_or(0_u64).saturating_sub(WIRE_BYTES as u64);
+    let at_least = declared.unwrap_or(0_u64).saturating_sub(REQUEST_BYTES_MAX as u64);
     let new = NewFile {
         principal: chat.principal(),
         session: chat.session,
-        id: key.id(state, None)?,
+        id: key.message_id(state, None)?,
         after: None,
         name: file.name,
         audience: Audience::All,
         length: file.bytes,
     };
     let receipt = files::upload(state, new, at_least, parser.stream(part)).await?;
-    let mut answer = chat.answer(position::after(receipt.seq));
+    let mut answer = chat.empty_response(position::next_after(receipt.seq));
     answer.user_data.insert("file-id", receipt.seq.to_string());
     Ok(answer)
 }
 
-/// File extensions and their media types.
-const EXTENSIONS: [(&str, &str); 26] = [
+const MIME_BY_EXTENSION: [(&str, &str); 26] = [
     ("jpg", "image/jpeg"),
     ("jpeg", "image/jpeg"),
     ("png", "image/png"),
@@ -173,6 +174,6 @@ fn extensions(types: &[String]) -> String {
         })
     };
     let known: Vec<&str> =
-        EXTENSIONS.iter().filter(|(_, mime)| fits(mime)).map(|(extension, _)| *extension).collect();
+        MIME_BY_EXTENSION.iter().filter(|(_, mime)| fits(mime)).map(|(extension, _)| *extension).collect();
     known.join(":")
 }

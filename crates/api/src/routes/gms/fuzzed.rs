@@ -8,7 +8,7 @@ use axum::http::{HeaderMap, HeaderValue, Request, header};
 use futures_util::{FutureExt as _, stream};
 
 use super::comet::{envelope, protocol};
-use super::files::OfFile;
+use super::files::FileOperation;
 use super::form::Form;
 use super::rest::Route;
 
@@ -17,8 +17,8 @@ pub fn form(bytes: &[u8]) {
     let form = Form::read(&HeaderMap::new(), Bytes::copy_from_slice(bytes)).now_or_never();
     assert!(form.is_some(), "parsing a complete body does not wait");
     let form = form.and_then(Result::ok).unwrap_or_default();
-    let route = Route::of(&String::from_utf8_lossy(bytes));
-    let _ = (form.position(), form.kept_data(), OfFile::of(route.operation(&form), &form));
+    let route = Route::parse(&String::from_utf8_lossy(bytes));
+    let _ = (form.position(), form.userdata_to_store(), FileOperation::parse(route.operation(&form), &form));
 }
 
 /// Parses a multipart form with the boundary `b`, whole and in small chunks.
@@ -44,14 +44,15 @@ pub fn bayeux(bytes: &[u8]) {
         Request::get([b"/?", bytes].concat()),
     ];
     for request in requests.into_iter().filter_map(|request| request.body(()).ok()) {
-        let Ok(envelope) = envelope::open(&request.into_parts().0, &Bytes::copy_from_slice(bytes)) else {
+        let Ok(envelope) = envelope::extract(&request.into_parts().0, &Bytes::copy_from_slice(bytes)) else {
             continue;
         };
-        let Ok(messages) = protocol::messages(&envelope.text) else { continue };
-        let _ = (protocol::sender(&messages.list), protocol::begins(&messages.list));
+        let Ok(messages) = protocol::parse_messages(&envelope.text) else { continue };
+        let _ = (protocol::sender_id(&messages.list), protocol::has_handshake(&messages.list));
         for message in &messages.list {
             assert!(message.is_object(), "every message is an object");
-            let _ = Form::of_data(&message["data"]).map(|form| (form.position(), form.kept_data()));
+            let _ = Form::from_comet_data(&message["data"])
+                .map(|form| (form.position(), form.userdata_to_store()));
         }
     }
 }

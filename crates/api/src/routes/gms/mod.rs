@@ -20,7 +20,7 @@ use axum::extract::{Request, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-pub use comet::{Clients, Relay, answer_relayed};
+pub use comet::{Clients, Relay, handle_relayed};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::gms::{events, position};
 use holdfast_config::center::Center;
@@ -28,7 +28,7 @@ use holdfast_config::center::Center;
 use crate::policy::ApiState;
 
 /// The rest of a path after the configured GMS prefix; `None` for any other path.
-fn below<'a>(center: &Center, path: &'a str) -> Option<&'a str> {
+fn strip_gms_prefix<'a>(center: &Center, path: &'a str) -> Option<&'a str> {
     let gms = center.gms.as_ref()?;
     path.strip_prefix('/')?.strip_prefix(gms.prefix.as_str())?.strip_prefix('/')
 }
@@ -37,20 +37,20 @@ fn below<'a>(center: &Center, path: &'a str) -> Option<&'a str> {
 pub async fn serve(State(state): State<Arc<ApiState>>, request: Request) -> Response {
     let center = state.center();
     let path = request.uri().path().to_owned();
-    let Some(rest) = below(&center, &path) else {
+    let Some(rest) = strip_gms_prefix(&center, &path) else {
         return Problem::from(Code::NotFound).into_response();
     };
     let (parts, body) = request.into_parts();
     if comet::is_comet(rest) {
-        return comet::answer(&state, (&center, rest), parts, body).await.into_response();
+        return comet::handle(&state, &center, rest, parts, body).await.into_response();
     }
-    rest::answer(&state, (&center, rest), parts, body).await
+    rest::handle(&state, &center, rest, parts, body).await
 }
 
 /// Like [`serve`], but only for file requests.
 pub async fn serve_files(State(state): State<Arc<ApiState>>, request: Request) -> Response {
-    let route = below(&state.center(), request.uri().path()).map(rest::Route::of);
-    if route.is_some_and(|route| route.is_of_files()) {
+    let route = strip_gms_prefix(&state.center(), request.uri().path()).map(rest::Route::parse);
+    if route.is_some_and(|route| route.is_file_operation()) {
         return serve(State(state), request).await;
     }
     Problem::from(Code::NotFound).into_response()
@@ -61,7 +61,7 @@ pub async fn serve_files(State(state): State<Arc<ApiState>>, request: Request) -
 /// safe because cookies are not used for authentication.
 pub async fn cross_origin(State(state): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
     let origin = request.headers().get(header::ORIGIN).cloned();
-    let (Some(origin), Some(_)) = (origin, below(&state.center(), request.uri().path())) else {
+    let (Some(origin), Some(_)) = (origin, strip_gms_prefix(&state.center(), request.uri().path())) else {
         return next.run(request).await;
     };
     let wanted = request.headers().get(header::ACCESS_CONTROL_REQUEST_HEADERS).cloned();

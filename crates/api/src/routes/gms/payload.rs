@@ -8,7 +8,7 @@
 use axum::body::{Body, Bytes};
 use axum::http::HeaderMap;
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::WIRE_BYTES;
+use holdfast_base::limits::REQUEST_BYTES_MAX;
 use holdfast_config::center::FileRejection;
 use tokio::sync::Semaphore;
 
@@ -19,15 +19,13 @@ use crate::http::buffer::{self, Reader};
 use crate::http::multipart;
 use crate::policy::ApiState;
 
-/// Bytes of the largest upload that is buffered.
-const BUFFERED_UPLOAD_BYTES: usize = 16 << 20;
+const BUFFERED_UPLOAD_BYTES_MAX: usize = 16 << 20;
 
 /// Bytes that all buffered uploads may take together.
-static BUFFERED_UPLOADS: Semaphore = Semaphore::const_new(128 << 20);
+static UPLOAD_BUFFER_BUDGET: Semaphore = Semaphore::const_new(128 << 20);
 
 /// A request body from its first byte, so that it can be forwarded unchanged.
 pub enum Payload {
-    /// The whole body.
     Buffered(Bytes),
     /// An authenticated upload that is still arriving.
     Streamed(Body),
@@ -45,28 +43,29 @@ impl From<Payload> for Body {
 /// Reads the form. Of a streamed upload it has only the fields before the file.
 pub async fn receive(
     state: &ApiState,
-    (route, has_upstream): (&Route, bool),
+    route: &Route,
+    has_upstream: bool,
     headers: &HeaderMap,
     body: Body,
 ) -> Result<(Form, Payload), Problem> {
     let Some(boundary) = multipart::boundary(headers).filter(|_| route.accepts_upload()) else {
-        return parse(headers, buffer::read(body, WIRE_BYTES).await?).await;
+        return parse(headers, buffer::read(body, REQUEST_BYTES_MAX).await?).await;
     };
     let mut reader = Reader::new(body);
     let mut leading = None;
-    for size in [buffer::UNMETERED_BYTES, WIRE_BYTES] {
-        if reader.fill(size, &buffer::REQUESTS).await? {
+    for size in [buffer::UNMETERED_BYTES, REQUEST_BYTES_MAX] {
+        if reader.fill(size, &buffer::REQUEST_BODY_BUDGET).await? {
             return parse(headers, reader.into_bytes()).await;
         }
-        leading = Form::before_file(&boundary, Bytes::copy_from_slice(reader.bytes())).await;
+        leading = Form::read_before_file(&boundary, Bytes::copy_from_slice(reader.bytes())).await;
         if leading.is_some() {
             break;
         }
     }
-    let form = leading.ok_or_else(|| Problem::too_large("body", WIRE_BYTES as u64))?;
-    match Chat::open(state, form.get("secureKey")) {
+    let form = leading.ok_or_else(|| Problem::too_large("body", REQUEST_BYTES_MAX as u64))?;
+    match Chat::authenticate(state, form.get("secureKey")) {
         Ok(_) if route.is_upload(&form) => Ok((form, Payload::Streamed(reader.into_body()))),
-        Err(problem) if is_final(&problem, has_upstream) => Err(problem),
+        Err(problem) if is_final_key_error(&problem, has_upstream) => Err(problem),
         Ok(_) | Err(_) => parse(headers, buffer_upload(reader).await?).await,
     }
 }
@@ -75,18 +74,18 @@ pub async fn receive(
 pub async fn receive_opaque(headers: &HeaderMap, body: Body) -> Result<Bytes, Problem> {
     match multipart::boundary(headers) {
         Some(_) => buffer_upload(Reader::new(body)).await,
-        None => buffer::read(body, WIRE_BYTES).await,
+        None => buffer::read(body, REQUEST_BYTES_MAX).await,
     }
 }
 
 /// Whether neither a later field nor the upstream server can make the key valid.
-fn is_final(problem: &Problem, has_upstream: bool) -> bool {
+fn is_final_key_error(problem: &Problem, has_upstream: bool) -> bool {
     problem.code != Code::TokenMissing && !(has_upstream && problem.code == Code::TokenInvalid)
 }
 
 async fn buffer_upload(reader: Reader) -> Result<Bytes, Problem> {
-    let whole = reader.finish(BUFFERED_UPLOAD_BYTES, &BUFFERED_UPLOADS).await?;
-    whole.ok_or_else(|| FileRejection::TooLarge { limit: BUFFERED_UPLOAD_BYTES as u64 }.into())
+    let whole = reader.finish(BUFFERED_UPLOAD_BYTES_MAX, &UPLOAD_BUFFER_BUDGET).await?;
+    whole.ok_or_else(|| FileRejection::TooLarge { limit: BUFFERED_UPLOAD_BYTES_MAX as u64 }.into())
 }
 
 async fn parse(headers: &HeaderMap, bytes: Bytes) -> Result<(Form, Payload), Problem> {

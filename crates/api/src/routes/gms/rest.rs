@@ -12,15 +12,15 @@ use axum::response::{IntoResponse, Response};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::{Center, Upstream};
 
-use super::answer::Answer;
+use super::answer::GmsResponse;
 use super::chat::Chat;
-use super::files::{self, OfFile};
+use super::files::{self, FileOperation};
 use super::form::Form;
 use super::operations::{self, Operation};
 use super::payload::{self, Payload};
 use super::upstream;
 use crate::policy::files::relay;
-use crate::policy::{Address, ApiState, Key};
+use crate::policy::{ApiState, ClientAddress, IdempotencyHeader};
 
 /// The response deadline in milliseconds. Web clients time out after three seconds, and may then treat the
 /// chat as ended.
@@ -29,10 +29,12 @@ const TIMEOUT_MS: u64 = 2_500;
 /// A parsed GMS path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
-    /// A new conversation with a service.
     Create(String),
-    /// An operation in a conversation.
-    Chat { service: String, chat: String, operation: String },
+    Chat {
+        service: String,
+        chat: String,
+        operation: String,
+    },
     /// The file operations of CometD clients.
     Files,
     /// A GMS API that Holdfast does not implement. Such requests go to the upstream GMS server, if one is
@@ -42,13 +44,13 @@ pub enum Route {
 
 impl Route {
     /// Parses the path after the GMS prefix, ignoring a trailing slash.
-    pub fn of(rest: &str) -> Self {
+    pub fn parse(rest: &str) -> Self {
         let rest = rest.trim_end_matches('/');
         if rest == "2/chat-ntf" {
             return Self::Files;
         }
         let Some(below) = rest.strip_prefix("2/chat/") else { return Self::Other };
-        let mut parts = below.splitn(3, '/').map(decoded);
+        let mut parts = below.splitn(3, '/').map(percent_decode);
         match (parts.next(), parts.next(), parts.next()) {
             (Some(service), None, _) if !service.is_empty() => Self::Create(service),
             (Some(service), Some(chat), Some(operation)) => Self::Chat { service, chat, operation },
@@ -57,10 +59,10 @@ impl Route {
     }
 
     /// Whether this route is a file operation.
-    pub fn is_of_files(&self) -> bool {
+    pub fn is_file_operation(&self) -> bool {
         match self {
             Self::Files => true,
-            Self::Chat { operation, .. } => Operation::of(operation) == Some(Operation::File),
+            Self::Chat { operation, .. } => Operation::parse(operation) == Some(Operation::File),
             Self::Create(_) | Self::Other => false,
         }
     }
@@ -72,7 +74,7 @@ impl Route {
 
     /// Whether sending this form to this route uploads a file.
     pub fn is_upload(&self, form: &Form) -> bool {
-        OfFile::of(self.operation(form), form) == Some(OfFile::Upload)
+        FileOperation::parse(self.operation(form), form) == Some(FileOperation::Upload)
     }
 
     /// The name of the operation, from the path or else from the form.
@@ -80,7 +82,9 @@ impl Route {
         match self {
             Self::Chat { operation, .. } => operation,
             // Some clients name no operation when they send a file.
-            Self::Files => form.get("operation").or(form.file.as_ref().map(|_| "file")).unwrap_or_default(),
+            Self::Files => {
+                form.get("operation").or(form.first_file.as_ref().map(|_| "file")).unwrap_or_default()
+            }
             Self::Create(_) | Self::Other => "",
         }
     }
@@ -95,36 +99,37 @@ impl Route {
 
 /// Percent-decodes a path segment. A `+` stays a plus sign, although form encoding would turn it into a
 /// space.
-fn decoded(part: &str) -> String {
+fn percent_decode(part: &str) -> String {
     let part = part.replace('+', "%2B");
     form_urlencoded::parse(part.as_bytes()).map(|(name, _)| name.into_owned()).next().unwrap_or_default()
 }
 
 /// Handles a request, or forwards it to the upstream server.
-pub async fn answer(
+pub async fn handle(
     state: &Arc<ApiState>,
-    (center, rest): (&Center, &str),
+    center: &Center,
+    rest: &str,
     parts: Parts,
     body: Body,
 ) -> Response {
-    let route = Route::of(rest);
-    let old = upstream::of(center, route.service());
+    let route = Route::parse(rest);
+    let old = upstream::for_service(center, route.service());
     if route == Route::Other {
         return other_api(old, rest, &parts, body).await.into_response();
     }
     if parts.method != Method::POST {
         return Problem::from(Code::WrongMethod).into_response();
     }
-    let (form, payload) = match payload::receive(state, (&route, old.is_some()), &parts.headers, body).await {
+    let (form, payload) = match payload::receive(state, &route, old.is_some(), &parts.headers, body).await {
         Ok(received) => received,
         Err(problem) if problem.code == Code::MediaType => return problem.into_response(),
-        Err(problem) => return rejected(&route, &Form::default(), &problem),
+        Err(problem) => return error_response(&route, &Form::default(), &problem),
     };
     // An edge relays a file request to a node only if the `secureKey` is valid. The edge rejects other file
     // requests itself, to avoid transferring the file.
     let is_relayed = state.file_relay.get().is_some()
-        && route.is_of_files()
-        && Chat::open(state, form.get("secureKey")).is_ok();
+        && route.is_file_operation()
+        && Chat::authenticate(state, form.get("secureKey")).is_ok();
     let forwarded = match (old, payload) {
         (Some(old), Payload::Buffered(body)) if belongs_upstream(state, old, &route, &form) => {
             upstream::forward(old, rest, &parts, body).await
@@ -132,7 +137,7 @@ pub async fn answer(
         (_, payload) if is_relayed => relay::forward(state, Request::from_parts(parts, payload.into())).await,
         (_, payload) => return answer_here(state, &route, &form, parts, payload.into()).await,
     };
-    forwarded.unwrap_or_else(|problem| rejected(&route, &form, &problem))
+    forwarded.unwrap_or_else(|problem| error_response(&route, &form, &problem))
 }
 
 async fn other_api(
@@ -152,30 +157,30 @@ async fn answer_here(
     mut parts: Parts,
     body: Body,
 ) -> Response {
-    let key = match Key::from_request_parts(&mut parts, state).await {
+    let key = match IdempotencyHeader::from_request_parts(&mut parts, state).await {
         Ok(key) => key,
-        Err(problem) => return rejected(route, form, &problem),
+        Err(problem) => return error_response(route, form, &problem),
     };
-    let Ok(Address(address)) = Address::from_request_parts(&mut parts, state).await;
+    let Ok(ClientAddress(address)) = ClientAddress::from_request_parts(&mut parts, state).await;
     if let Route::Create(service) = route {
-        let begun = in_time(state, operations::begin(state, service, form, address, key)).await;
+        let begun = with_deadline(state, operations::create_chat(state, service, form, address, key)).await;
         let answer = begun.map(|(_, answer)| answer);
-        return answer.unwrap_or_else(|problem| Answer::default().rejected(&problem)).into_response();
+        return answer.unwrap_or_else(|problem| GmsResponse::default().rejected(&problem)).into_response();
     }
     in_chat(state, route, form, &key, &parts.headers, body).await
 }
 
 /// Builds an error response. It echoes the client's ids, key and position, because clients copy these values
 /// from every response.
-fn rejected(route: &Route, form: &Form, problem: &Problem) -> Response {
+fn error_response(route: &Route, form: &Form, problem: &Problem) -> Response {
     let field = |name| form.get(name).unwrap_or_default().to_owned();
-    let known = Answer {
+    let known = GmsResponse {
         chat_id: if let Route::Chat { chat, .. } = route { chat.clone() } else { String::new() },
         alias: field("alias"),
         user_id: field("userId"),
         secure_key: field("secureKey"),
         next_position: field("transcriptPosition").parse().unwrap_or(1),
-        ..Answer::default()
+        ..GmsResponse::default()
     };
     let is_new = matches!(route, Route::Create(_));
     if is_new { known.rejected(problem) } else { known.rejected_in_chat(problem) }.into_response()
@@ -194,18 +199,18 @@ async fn in_chat(
     state: &Arc<ApiState>,
     route: &Route,
     form: &Form,
-    key: &Key,
+    key: &IdempotencyHeader,
     headers: &HeaderMap,
     body: Body,
 ) -> Response {
-    let chat = match Chat::open(state, form.get("secureKey")) {
+    let chat = match Chat::authenticate(state, form.get("secureKey")) {
         Ok(chat) => chat,
-        Err(problem) => return Answer::default().rejected(&problem).into_response(),
+        Err(problem) => return GmsResponse::default().rejected(&problem).into_response(),
     };
     let done = dispatch(state, &chat, route, form, key, headers, body).await;
     done.unwrap_or_else(|problem| {
         let from = form.position().and_then(|place| u64::try_from(place).ok()).unwrap_or(1);
-        chat.answer(from).rejected(&problem).into_response()
+        chat.empty_response(from).rejected(&problem).into_response()
     })
 }
 
@@ -214,7 +219,7 @@ async fn dispatch(
     chat: &Chat,
     route: &Route,
     form: &Form,
-    key: &Key,
+    key: &IdempotencyHeader,
     headers: &HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
@@ -222,18 +227,20 @@ async fn dispatch(
     if matches!(route, Route::Chat { chat: named, .. } if *named != chat.session.to_string()) {
         return Err(Code::WrongSession.into());
     }
-    if let Some(what) = OfFile::of(operation, form) {
+    if let Some(what) = FileOperation::parse(operation, form) {
         // File transfers have no deadline.
         return files::perform(state, chat, what, form, key, headers, body).await;
     }
-    let operation = Operation::of(operation).ok_or(Code::NotFound)?;
-    in_time(state, operations::perform(state, chat, operation, form, key)).await.map(Answer::into_response)
+    let operation = Operation::parse(operation).ok_or(Code::NotFound)?;
+    with_deadline(state, operations::perform(state, chat, operation, form, key))
+        .await
+        .map(GmsResponse::into_response)
 }
 
 /// Applies the response deadline. After a timeout the outcome is unknown, so the client retries. If the first
-/// attempt was stored, `operations::write` detects the duplicate by its idempotency key or transcript
+/// attempt was stored, `operations::submit_once` detects the duplicate by its idempotency key or transcript
 /// position.
-pub async fn in_time<T>(
+pub async fn with_deadline<T>(
     state: &ApiState,
     answer: impl Future<Output = Result<T, Problem>>,
 ) -> Result<T, Problem> {
@@ -252,17 +259,17 @@ mod tests {
     #[test]
     fn paths_are_parsed_with_and_without_a_trailing_slash() {
         let create = Route::Create("Customer Support".into());
-        assert_eq!(Route::of("2/chat/Customer%20Support"), create);
-        assert_eq!(Route::of("2/chat/Customer%20Support/"), create);
+        assert_eq!(Route::parse("2/chat/Customer%20Support"), create);
+        assert_eq!(Route::parse("2/chat/Customer%20Support/"), create);
         let chat = |operation: &str| Route::Chat {
             service: "s".into(),
             chat: "c".into(),
             operation: operation.into(),
         };
-        assert_eq!(Route::of("2/chat/s/c/send"), chat("send"));
-        assert_eq!(Route::of("2/chat/s/c/file/12/download/"), chat("file/12/download"));
-        assert_eq!(Route::of("2/chat-ntf"), Route::Files);
-        assert_eq!(Route::of("1/service/request-chat"), Route::Other);
-        assert_eq!(Route::of("2/chat/"), Route::Other);
+        assert_eq!(Route::parse("2/chat/s/c/send"), chat("send"));
+        assert_eq!(Route::parse("2/chat/s/c/file/12/download/"), chat("file/12/download"));
+        assert_eq!(Route::parse("2/chat-ntf"), Route::Files);
+        assert_eq!(Route::parse("1/service/request-chat"), Route::Other);
+        assert_eq!(Route::parse("2/chat/"), Route::Other);
     }
 }

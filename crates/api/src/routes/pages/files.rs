@@ -16,29 +16,29 @@ use rust_embed::Embed;
 #[cfg_attr(not(packaged), folder = "../../web/dist/")]
 struct Dist;
 
-/// An embedded file.
 #[derive(Debug)]
-pub(super) struct File {
+pub(super) struct EmbeddedFile {
     /// The path relative to `web/dist/`.
     path: String,
     kind: &'static str,
     plain: Bytes,
     /// The gzip encoding, computed on first use.
-    compressed: OnceLock<Bytes>,
+    gzipped: OnceLock<Bytes>,
     tag: HeaderValue,
 }
 
-static FILES: LazyLock<Vec<File>> = LazyLock::new(|| Dist::iter().filter_map(|path| read(&path)).collect());
+static FILES: LazyLock<Vec<EmbeddedFile>> =
+    LazyLock::new(|| Dist::iter().filter_map(|path| read(&path)).collect());
 
-fn read(path: &str) -> Option<File> {
+fn read(path: &str) -> Option<EmbeddedFile> {
     let found = Dist::get(path)?;
     let hash = found.metadata.sha256_hash();
     let tag = format!("\"{}\"", hex::encode(&hash[..16]));
-    Some(File {
+    Some(EmbeddedFile {
         path: path.to_owned(),
         kind: kind(path),
         plain: Bytes::from_owner(found.data),
-        compressed: OnceLock::new(),
+        gzipped: OnceLock::new(),
         tag: HeaderValue::try_from(tag).ok()?,
     })
 }
@@ -57,16 +57,16 @@ fn kind(path: &str) -> &'static str {
 
 /// The files that a listener serves, each with its URL. These are the files in the listener's own directory
 /// and the files in `docs/`, which both listeners serve.
-pub(super) fn of(listener: &'static str) -> impl Iterator<Item = (String, &'static File)> {
+pub(super) fn served_by(listener: &'static str) -> impl Iterator<Item = (String, &'static EmbeddedFile)> {
     FILES.iter().flat_map(move |file| {
         let own = file.path.strip_prefix(listener).or_else(|| file.path.strip_prefix("docs"));
-        own.map(addresses).into_iter().flatten().map(move |address| (address, file))
+        own.map(urls).into_iter().flatten().map(move |address| (address, file))
     })
 }
 
 /// The URLs of a file. For example, `/watch.html` is served at `/watch`. A listener's start page is also
 /// served at `/`.
-fn addresses(path: &str) -> Vec<String> {
+fn urls(path: &str) -> Vec<String> {
     match path.strip_suffix(".html") {
         Some(first @ ("/chat" | "/desk")) => vec!["/".to_owned(), first.to_owned()],
         Some(page) => vec![page.to_owned()],
@@ -74,9 +74,9 @@ fn addresses(path: &str) -> Vec<String> {
     }
 }
 
-impl File {
+impl EmbeddedFile {
     /// The response with the file, or 304 if the browser's copy is current.
-    pub(super) fn answer(&self, request_headers: &HeaderMap) -> Response {
+    pub(super) fn response(&self, request_headers: &HeaderMap) -> Response {
         let has = |name, what: &[u8]| {
             request_headers
                 .get_all(name)
@@ -105,15 +105,14 @@ impl File {
         response
     }
 
-    /// Returns a copy of a text file in which `from` is replaced with `to`.
-    pub(super) fn replacing(&self, from: &str, to: &str) -> Self {
+    pub(super) fn with_replaced(&self, from: &str, to: &str) -> Self {
         let text = String::from_utf8_lossy(&self.plain).replace(from, to);
         let tag = format!("\"{:.32}\"", holdfast_config::center::version::text_hash(&text));
         Self {
             path: self.path.clone(),
             kind: self.kind,
             plain: Bytes::from(text),
-            compressed: OnceLock::new(),
+            gzipped: OnceLock::new(),
             tag: HeaderValue::try_from(tag).expect("a hash has only hex digits"),
         }
     }
@@ -124,6 +123,6 @@ impl File {
             let compressed = encoder.write_all(&self.plain).and_then(|()| encoder.finish());
             Bytes::from(compressed.expect("writing to a `Vec` cannot fail"))
         };
-        self.compressed.get_or_init(compress).clone()
+        self.gzipped.get_or_init(compress).clone()
     }
 }

@@ -6,30 +6,30 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use holdfast_config::center::{Center, Side};
 
-use super::files::File;
+use super::files::EmbeddedFile;
 
 /// The text in the built script that the styles replace.
 const PLACEHOLDER: &str = "window.holdfastButtonStyles";
 
 /// The script for the last styles, so that it is compressed only once.
 #[derive(Default)]
-pub(super) struct Loader(Mutex<Option<(String, Arc<File>)>>);
+pub(super) struct Loader(Mutex<Option<(String, Arc<EmbeddedFile>)>>);
 
 impl Loader {
-    pub(super) fn script(&self, built: &File, center: &Center) -> Arc<File> {
-        let styles = styles(center);
+    pub(super) fn script(&self, built: &EmbeddedFile, center: &Center) -> Arc<EmbeddedFile> {
+        let styles = button_styles_json(center);
         let mut last = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((_, script)) = last.as_ref().filter(|(known, _)| *known == styles) {
             return Arc::clone(script);
         }
-        let script = Arc::new(built.replacing(PLACEHOLDER, &styles));
+        let script = Arc::new(built.with_replaced(PLACEHOLDER, &styles));
         *last = Some((styles, Arc::clone(&script)));
         script
     }
 }
 
 /// A JSON object. Its keys are hashes, because anonymous clients get no list of service names.
-fn styles(center: &Center) -> String {
+fn button_styles_json(center: &Center) -> String {
     let styles = center.services.iter().filter_map(|(name, service)| {
         let appearance = service.appearance.as_ref()?;
         let side = match appearance.side {

@@ -17,7 +17,7 @@ use axum::http::{HeaderMap, HeaderValue, Uri, header};
 use axum::response::Response;
 use axum::routing::get;
 
-use self::files::File;
+use self::files::EmbeddedFile;
 use self::loader::Loader;
 use super::admin::config::public_url;
 use crate::policy::ApiState;
@@ -25,34 +25,34 @@ use crate::policy::ApiState;
 /// The policy for public pages. Any site may embed the customer's page in a frame, as `chat.js` does. Scripts
 /// and connections are restricted to the page's own origin, but images in structured messages may come from
 /// any HTTPS origin.
-const PUBLIC_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
+const PUBLIC_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
                              img-src 'self' data: https:; form-action 'self'; base-uri 'none'; frame-ancestors *";
-/// The policy for staff pages. [`staff`] appends the origins that may embed the page in a frame.
-const STAFF_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
+/// The policy for staff pages. [`staff_pages`] appends the origins that may embed the page in a frame.
+const STAFF_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
                             img-src 'self' data:; media-src 'self'; manifest-src 'self'; form-action 'self'; \
                             base-uri 'none'; frame-ancestors";
 
 /// The pages of the public listener.
-pub fn public() -> Router<Arc<ApiState>> {
-    routes("public", |_| HeaderValue::from_static(PUBLIC_POLICY))
+pub fn public_pages() -> Router<Arc<ApiState>> {
+    routes("public", |_| HeaderValue::from_static(PUBLIC_CSP))
 }
 
 /// The pages of the staff listener. Only the agent's desk page may be embedded in a frame, and only by the
 /// origins in `frame_ancestors`.
-pub fn staff(frame_ancestors: &[String]) -> Router<Arc<ApiState>> {
+pub fn staff_pages(frame_ancestors: &[String]) -> Router<Arc<ApiState>> {
     routes("staff", |address| {
         let can_be_framed = matches!(address, "/" | "/desk") && !frame_ancestors.is_empty();
         let origins = if can_be_framed { frame_ancestors.join(" ") } else { "'none'".to_owned() };
         // The admin page shows no emails, and frames the widget instead.
         let frames = if address == "/admin" { "" } else { "frame-src 'self'; " };
-        HeaderValue::try_from(format!("{frames}{STAFF_POLICY} {origins}"))
+        HeaderValue::try_from(format!("{frames}{STAFF_CSP} {origins}"))
             .expect("the settings allow only ASCII origins")
     })
     .merge(email_frame::routes(frame_ancestors))
 }
 
 fn routes(folder: &'static str, policy: impl Fn(&str) -> HeaderValue) -> Router<Arc<ApiState>> {
-    files::of(folder).fold(Router::new(), |router, (address, file)| {
+    files::served_by(folder).fold(Router::new(), |router, (address, file)| {
         let policy = policy(&address);
         let shows_widget = address == "/admin";
         let loader = (address == "/chat.js").then(|| Arc::new(Loader::default()));
@@ -76,8 +76,8 @@ fn allow_frame(policy: &HeaderValue, url: &str) -> Option<HeaderValue> {
     HeaderValue::try_from(format!("{}; frame-src {}://{host}", policy.to_str().ok()?, url.scheme_str()?)).ok()
 }
 
-fn answer(file: &File, request_headers: &HeaderMap, policy: HeaderValue) -> Response {
-    let mut response = file.answer(request_headers);
+fn answer(file: &EmbeddedFile, request_headers: &HeaderMap, policy: HeaderValue) -> Response {
+    let mut response = file.response(request_headers);
     response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
     response
 }

@@ -8,7 +8,7 @@ use flate2::read::GzDecoder;
 use super::files;
 
 /// The assets that a page or script references with `src="…"`, `href="…"` or an import.
-fn references(path: &str, text: &str) -> Vec<String> {
+fn referenced_assets(path: &str, text: &str) -> Vec<String> {
     let mut out = Vec::new();
     for mark in ["src=\"assets/", "href=\"assets/", "from \"./", "import(\"./"] {
         for (at, _) in text.match_indices(mark) {
@@ -27,13 +27,13 @@ async fn body(response: axum::response::Response) -> Vec<u8> {
 #[tokio::test]
 async fn every_file_that_a_page_references_is_embedded() {
     for (listener, own) in [("public", "/chat"), ("staff", "/watch")] {
-        let served: Vec<_> = files::of(listener).collect();
+        let served: Vec<_> = files::served_by(listener).collect();
         for address in ["/", own, "/docs"] {
             assert!(served.iter().any(|(at, _)| at == address), "{listener}{address}");
         }
         for (address, file) in &served {
-            let text = String::from_utf8_lossy(&body(file.answer(&HeaderMap::new())).await).into_owned();
-            for name in references(address, &text) {
+            let text = String::from_utf8_lossy(&body(file.response(&HeaderMap::new())).await).into_owned();
+            for name in referenced_assets(address, &text) {
                 assert!(
                     served.iter().any(|(at, _)| *at == name),
                     "{listener}{address} references {name}, which is not embedded"
@@ -45,22 +45,22 @@ async fn every_file_that_a_page_references_is_embedded() {
 
 #[tokio::test]
 async fn a_page_is_compressed_and_revalidated() {
-    let (_, page) = files::of("public").find(|(at, _)| at == "/chat").unwrap();
-    let plain = page.answer(&HeaderMap::new());
+    let (_, page) = files::served_by("public").find(|(at, _)| at == "/chat").unwrap();
+    let plain = page.response(&HeaderMap::new());
     assert_eq!(plain.headers().get(header::CONTENT_ENCODING), None);
     let tag = plain.headers()[header::ETAG].clone();
     let text = body(plain).await;
 
     let mut request_headers = HeaderMap::new();
     request_headers.insert(header::ACCEPT_ENCODING, HeaderValue::from_static("gzip, br"));
-    let packed = page.answer(&request_headers);
+    let packed = page.response(&request_headers);
     assert_eq!(packed.headers()[header::CONTENT_ENCODING], "gzip");
     let mut unpacked = Vec::new();
     GzDecoder::new(&body(packed).await[..]).read_to_end(&mut unpacked).unwrap();
     assert_eq!(unpacked, text);
 
     request_headers.insert(header::IF_NONE_MATCH, tag);
-    let known = page.answer(&request_headers);
+    let known = page.response(&request_headers);
     assert_eq!(known.status(), StatusCode::NOT_MODIFIED);
     assert!(body(known).await.is_empty());
 }

@@ -7,16 +7,14 @@ use std::sync::Arc;
 use futures_util::stream::{self, StreamExt as _};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_channel_adapters::{Address, Context, InboundEvent, RawRequest, Response};
-use holdfast_integrations::channels::{Account, Channels, NoAccount};
+use holdfast_integrations::channels::{Account, AccountError, Channels};
 
 use crate::policy::ApiState;
-use crate::routes::staff::sessions::redact::remove_unsent_copies;
+use crate::routes::staff::sessions::redact::remove_retracted_copies;
 
-/// Customers of one request whose events are submitted at once.
-pub(super) const CONCURRENCY: usize = 32;
+pub(super) const CONCURRENT_CUSTOMERS: usize = 32;
 
-/// A verified request.
-pub(super) struct Post<'a> {
+pub(super) struct VerifiedRequest<'a> {
     pub(super) state: &'a ApiState,
     pub(super) channels: &'a Channels,
     /// The channel whose URL received it.
@@ -26,25 +24,25 @@ pub(super) struct Post<'a> {
 }
 
 /// One customer's events on one channel, in the provider's order.
-pub(super) struct Thread {
+pub(super) struct CustomerEvents {
     pub(super) account: Arc<Account>,
     pub(super) address: Address,
     pub(super) events: Vec<InboundEvent>,
 }
 
-impl Post<'_> {
+impl VerifiedRequest<'_> {
     /// Stores the events that are served here. Returns the upstream's response if others were forwarded.
     pub(super) async fn submit(&self, events: Vec<InboundEvent>) -> Result<Option<Response>, Problem> {
-        let (threads, unassigned) = self.assign(events)?;
+        let (threads, unassigned) = self.group_by_customer(events)?;
         if self.account.config.upstream.is_some() {
-            return self.share(threads, unassigned).await;
+            return self.store_or_forward(threads, unassigned).await;
         }
         count(&self.account, "ignored", unassigned);
         self.store(threads).await.map(|()| None)
     }
 
     /// Groups the events by customer, and counts those without a customer or a channel.
-    fn assign(&self, events: Vec<InboundEvent>) -> Result<(Vec<Thread>, usize), Problem> {
+    fn group_by_customer(&self, events: Vec<InboundEvent>) -> Result<(Vec<CustomerEvents>, usize), Problem> {
         let (mut accounts, mut threads, mut unassigned) = (BTreeMap::new(), BTreeMap::new(), 0);
         for event in events {
             if !accounts.contains_key(&event.account) {
@@ -56,7 +54,7 @@ impl Post<'_> {
                 continue;
             };
             let thread = threads.entry((account.name.clone(), address.clone()));
-            thread.or_insert(Thread { account, address, events: Vec::new() }).events.push(event);
+            thread.or_insert(CustomerEvents { account, address, events: Vec::new() }).events.push(event);
         }
         Ok((threads.into_values().collect(), unassigned))
     }
@@ -66,22 +64,23 @@ impl Post<'_> {
         if id.is_empty() || id == self.account.adapter.account() {
             return Ok(Some(self.account.clone()));
         }
-        let other = match self.channels.sibling(&self.channels.router().center(), &self.account, id) {
+        let other = match self.channels.sibling_account(&self.channels.router().center(), &self.account, id) {
             Ok(other) => other.adapter.parse_webhook(&self.context, &self.request).is_ok().then_some(other),
-            Err(NoAccount::NotConfigured) => None,
-            Err(NoAccount::Suspended) => return Err(Code::Unknown.into()),
+            Err(AccountError::NotConfigured) => None,
+            Err(AccountError::SecretsUnreadable) => return Err(Code::Unknown.into()),
         };
-        Ok(other.or_else(|| self.account.provider.keeps_other_accounts.then(|| self.account.clone())))
+        Ok(other.or_else(|| self.account.provider.accepts_unknown_accounts.then(|| self.account.clone())))
     }
 
     /// A failure stops only its customer's events, so a redelivery has less to do.
-    pub(super) async fn store(&self, threads: Vec<Thread>) -> Result<(), Problem> {
+    pub(super) async fn store(&self, threads: Vec<CustomerEvents>) -> Result<(), Problem> {
         let submissions: Vec<_> = threads.into_iter().map(|thread| self.store_thread(thread)).collect();
-        let results: Vec<_> = stream::iter(submissions).buffer_unordered(CONCURRENCY).collect().await;
+        let results: Vec<_> =
+            stream::iter(submissions).buffer_unordered(CONCURRENT_CUSTOMERS).collect().await;
         results.into_iter().collect()
     }
 
-    async fn store_thread(&self, thread: Thread) -> Result<(), Problem> {
+    async fn store_thread(&self, thread: CustomerEvents) -> Result<(), Problem> {
         for event in thread.events {
             let is_unsend = matches!(event.kind, holdfast_channel_adapters::InboundKind::Delete { .. });
             let received = self.channels.receive(&thread.account, event).await;
@@ -90,7 +89,7 @@ impl Post<'_> {
                 _ => Code::Unknown.into(),
             })?;
             if let Some(session) = session.filter(|_| is_unsend) {
-                Box::pin(remove_unsent_copies(self.state, session)).await.map_err(|_| Code::Unknown)?;
+                Box::pin(remove_retracted_copies(self.state, session)).await.map_err(|_| Code::Unknown)?;
             }
         }
         Ok(())
@@ -100,7 +99,7 @@ impl Post<'_> {
 pub(super) fn count(account: &Account, outcome: &str, events: usize) {
     if events > 0 {
         holdfast_metrics::messaging()
-            .inbound
+            .inbound_events
             .with_label_values(&[account.name.as_str(), outcome])
             .inc_by(events as u64);
     }

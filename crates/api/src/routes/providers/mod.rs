@@ -35,6 +35,6 @@ pub(crate) fn webhook_routes() -> Router<Arc<ApiState>> {
 pub fn start(state: &Arc<ApiState>, router: Arc<dyn StaffRouter>, rows: Arc<dyn Rows>) -> Arc<Channels> {
     state.node_router.get_or_init(|| router.clone());
     let file_host = Box::new(ChannelFiles(Arc::downgrade(state)));
-    let create = || Channels::new(state.runtime.clone(), (router, rows), state.files.clone(), file_host);
+    let create = || Channels::new(state.runtime.clone(), router, rows, state.files.clone(), file_host);
     state.channels.get_or_init(create).clone()
 }

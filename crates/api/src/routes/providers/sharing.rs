@@ -8,18 +8,20 @@ use holdfast_channel_adapters::{Address, Forward, InboundEvent, Job, Outcome, Re
 use holdfast_integrations::channels::has_our_correlation;
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::batch::{CONCURRENCY, Post, Thread, count};
+use super::batch::{CONCURRENT_CUSTOMERS, CustomerEvents, VerifiedRequest, count};
 
-impl Post<'_> {
+impl VerifiedRequest<'_> {
     /// Stores the events that are served here and forwards the rest. `unassigned` events, such as notices and
     /// those of other accounts, go to the upstream.
-    pub(super) async fn share(
+    pub(super) async fn store_or_forward(
         &self,
-        threads: Vec<Thread>,
+        threads: Vec<CustomerEvents>,
         unassigned: usize,
     ) -> Result<Option<Response>, Problem> {
-        let decisions: Vec<_> = threads.into_iter().map(|thread| self.decide(thread)).collect();
-        let decided: Vec<_> = stream::iter(decisions).buffer_unordered(CONCURRENCY).try_collect().await?;
+        let decisions: Vec<_> =
+            threads.into_iter().map(|thread| self.decide_if_served_here(thread)).collect();
+        let decided: Vec<_> =
+            stream::iter(decisions).buffer_unordered(CONCURRENT_CUSTOMERS).try_collect().await?;
         let mut here = Vec::new();
         let mut forwarded = unassigned;
         for (thread, is_here) in decided {
@@ -40,21 +42,25 @@ impl Post<'_> {
     }
 
     /// The thread, and whether it is served here.
-    async fn decide(&self, thread: Thread) -> Result<(Thread, bool), Problem> {
-        if bucket(&thread.address) < thread.account.config.share
+    async fn decide_if_served_here(&self, thread: CustomerEvents) -> Result<(CustomerEvents, bool), Problem> {
+        if percent_bucket(&thread.address) < thread.account.config.share
             || thread.events.iter().any(has_our_correlation)
         {
             return Ok((thread, true));
         }
         let known: Vec<String> = addresses(&thread).into_iter().map(|address| address.value).collect();
-        let open = self.channels.router().open_conversation(&thread.account.name, &known).await;
+        let open = self.channels.router().find_open_session(&thread.account.name, &known).await;
         Ok((thread, open.map_err(|_| Code::Unknown)?.is_some()))
     }
 
     async fn forward(&self, served_here: Vec<Address>) -> Result<Response, Problem> {
         let upstream = self.account.config.upstream.as_deref().unwrap_or_default().to_owned();
-        let job = Job::Forward(Box::new(Forward { request: self.request.clone(), upstream, served_here }));
-        match self.channels.run(&self.account, &job).await {
+        let job = Job::Forward(Box::new(Forward {
+            request: self.request.clone(),
+            upstream_url: upstream,
+            served_here,
+        }));
+        match self.channels.run_job(&self.account, &job).await {
             Ok(Outcome::Forwarded(response)) => return Ok(response),
             Ok(_) => {}
             Err(error) => {
@@ -67,7 +73,7 @@ impl Post<'_> {
 }
 
 /// The customer's addresses without duplicates, the primary one first.
-fn addresses(thread: &Thread) -> Vec<Address> {
+fn addresses(thread: &CustomerEvents) -> Vec<Address> {
     let mut all = Vec::new();
     for address in thread.events.iter().flat_map(InboundEvent::known_addresses) {
         if !all.contains(address) {
@@ -79,6 +85,6 @@ fn addresses(thread: &Thread) -> Vec<Address> {
 
 /// A number below 100 that is the same on every node and in every release, so that raising `share` only adds
 /// customers.
-fn bucket(address: &Address) -> u32 {
+fn percent_bucket(address: &Address) -> u32 {
     (xxh3_64(address.value.trim_start_matches('+').as_bytes()) % 100) as u32
 }

@@ -11,7 +11,7 @@ use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Channel;
-use holdfast_integrations::channels::{Channels, Fault, LatestActivity, Topic, is_expiring};
+use holdfast_integrations::channels::{ActivityTopic, ChannelFault, Channels, LatestActivity, is_expiring};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -177,10 +177,10 @@ async fn list_review_emails(
     params: Params,
 ) -> Result<Json<ReviewPage>, Problem> {
     let cursor = params.number("cursor")?;
-    let (emails, next) = caller.unread_emails(&name, cursor).await?;
+    let (emails, next) = caller.skipped_emails(&name, cursor).await?;
     let emails = emails.into_iter().map(|email| ReviewEmail {
         reason: email.reason,
-        id: email.id,
+        id: email.release_id,
         folder: email.folder,
         received_at: email.arrived.map(Moment),
         from: email.from,
@@ -213,7 +213,7 @@ fn with_bind(status: ChannelStatus, channels: &Channels, now: Time) -> ChannelSt
 
 fn webhook_url(channels: &Channels, center: &Center, name: &str) -> Option<String> {
     let account = channels.account(center, name).ok()?;
-    Some(account.adapter.setup(&channels.context(&account)).webhook_url).filter(|url| !url.is_empty())
+    Some(account.adapter.setup(&channels.adapter_context(&account)).webhook_url).filter(|url| !url.is_empty())
 }
 
 fn status(
@@ -224,12 +224,12 @@ fn status(
     latest: &LatestActivity,
 ) -> ChannelStatus {
     let at = |topic| latest.get(topic).map(|activity| Moment(Time(activity.at)));
-    let error = latest.fault().map(|(_, error)| error).or_else(|| latest.get(Topic::Failed));
+    let error = latest.fault().map(|(_, error)| error).or_else(|| latest.get(ActivityTopic::Failed));
     let templates = channel.templates.iter().map(|(key, template)| ChannelTemplateSummary {
         key: key.clone(),
         language: template.language.clone(),
         text: template.text.clone(),
-        placeholders: template.placeholders(),
+        placeholders: template.placeholder_count(),
     });
     ChannelStatus {
         name: name.to_owned(),
@@ -240,9 +240,9 @@ fn status(
         can_start: center.can_start(channel),
         templates: templates.collect(),
         status: health,
-        last_received_at: at(Topic::Received),
-        last_sent_at: at(Topic::Sent),
-        last_bad_signature_at: at(Topic::BadSignature),
+        last_received_at: at(ActivityTopic::Received),
+        last_sent_at: at(ActivityTopic::Sent),
+        last_bad_signature_at: at(ActivityTopic::BadSignature),
         last_error: error.cloned().map(|error| ChannelError {
             at: Moment(Time(error.at)),
             class: error.class,
@@ -256,8 +256,8 @@ fn status(
 fn health(center: &Center, name: &str, latest: &LatestActivity, now: Time) -> ChannelHealth {
     let Some(channel) = center.channels.get(name) else { return ChannelHealth::SecretsUnreadable };
     match latest.fault() {
-        Some((Fault::Credentials, _)) => ChannelHealth::CredentialsRejected,
-        Some((Fault::Outage, _)) => ChannelHealth::Failing,
+        Some((ChannelFault::Credentials, _)) => ChannelHealth::CredentialsRejected,
+        Some((ChannelFault::Outage, _)) => ChannelHealth::Failing,
         None if is_expiring(channel, now) => ChannelHealth::CredentialsExpiring,
         None => ChannelHealth::Ok,
     }

@@ -9,32 +9,31 @@ use axum::body::Body;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::REPEAT_AFTER;
+use holdfast_base::limits::RESEND_INTERVAL_MS;
 use holdfast_channel_adapters::{BodyError, RawRequest};
 use holdfast_integrations::channels::setup::PROBE_BODY;
-use holdfast_integrations::channels::{Account, Channels, NoAccount};
+use holdfast_integrations::channels::{Account, AccountError, Channels};
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 
-use super::batch::Post;
+use super::batch::VerifiedRequest;
 use crate::http::buffer::Reader;
-use crate::http::forward::without_own;
+use crate::http::forward::without_hop_by_hop;
 use crate::http::json_limits::JsonLimits;
 use crate::http::meter;
 use crate::policy::ApiState;
 use crate::policy::files::relay;
 
-/// Time to read a body.
-const READ_TIMEOUT: Duration = Duration::from_secs(10);
+const BODY_READ_TIMEOUT: Duration = Duration::from_secs(10);
 /// The response is sent this long before the provider's deadline.
 const DEADLINE_MARGIN: Duration = Duration::from_secs(1);
 /// Verified requests in progress per channel.
-const POSTS_MAX: usize = 256;
+const REQUESTS_PER_CHANNEL_MAX: usize = 256;
 
 /// Bytes that the bodies of webhook requests may take together.
-static BODIES: Semaphore = Semaphore::const_new(64 << 20);
+static BODY_BUDGET: Semaphore = Semaphore::const_new(64 << 20);
 /// Verified requests in progress, by channel.
-static POSTS: Mutex<BTreeMap<String, usize>> = Mutex::new(BTreeMap::new());
+static REQUESTS_IN_PROGRESS: Mutex<BTreeMap<String, usize>> = Mutex::new(BTreeMap::new());
 
 /// An isolated node tries too: it may only be slow, and some providers never repeat a request.
 pub(super) async fn handle(
@@ -52,8 +51,8 @@ pub(super) async fn handle(
             let served = channels.timeout(limit, serve(&state, channels, account, request)).await;
             served.unwrap_or_else(|| Err(Code::Unknown.into()))
         }
-        Err(NoAccount::NotConfigured) => return Err(Code::NoChannel.into()),
-        Err(NoAccount::Suspended) => Err(Code::Unknown.into()),
+        Err(AccountError::NotConfigured) => return Err(Code::NoChannel.into()),
+        Err(AccountError::SecretsUnreadable) => Err(Code::Unknown.into()),
     };
     let outcome = match result.as_ref().map_err(|problem| problem.code) {
         Ok(_) => "ok",
@@ -61,7 +60,7 @@ pub(super) async fn handle(
         Err(Code::TooLarge) => "too_large",
         Err(_) => "unavailable",
     };
-    holdfast_metrics::messaging().requests.with_label_values(&[name.as_str(), outcome]).inc();
+    holdfast_metrics::messaging().webhook_requests.with_label_values(&[name.as_str(), outcome]).inc();
     result
 }
 
@@ -71,9 +70,9 @@ async fn serve(
     account: Arc<Account>,
     request: Request,
 ) -> Result<Response, Problem> {
-    let request = read(channels, request, account.provider.body_limit).await?;
+    let request = read(channels, request, account.provider.body_bytes_max).await?;
     JsonLimits::DEFAULT.check(&request.body)?;
-    let context = channels.context(&account);
+    let context = channels.adapter_context(&account);
     let Ok(batch) = account.adapter.parse_webhook(&context, &request) else {
         // The set-up check is unsigned on purpose, and must not look like a wrong secret.
         if request.body != PROBE_BODY.as_bytes() {
@@ -82,41 +81,40 @@ async fn serve(
         return Err(Code::SignatureBad.into());
     };
     // Only an authentic body is decompressed.
-    let limit = account.provider.body_limit;
+    let limit = account.provider.body_bytes_max;
     if request.decoded_body(limit) == Err(BodyError::TooLarge) {
         return Err(Problem::too_large("body", limit as u64));
     }
-    let _slot = Slot::acquire(&account.name)?;
-    let post = Post { state, channels, account, context, request };
+    let _slot = InProgressGuard::acquire(&account.name)?;
+    let post = VerifiedRequest { state, channels, account, context, request };
     let reply = post.submit(batch.events).await?.unwrap_or(batch.response);
-    Ok((reply.status, without_own(&reply.headers), Body::from(reply.body)).into_response())
+    Ok((reply.status, without_hop_by_hop(&reply.headers), Body::from(reply.body)).into_response())
 }
 
 async fn read(channels: &Channels, request: Request, limit: usize) -> Result<RawRequest, Problem> {
     let (parts, body) = request.into_parts();
-    let body = channels.timeout(READ_TIMEOUT, Reader::new(body).finish(limit, &BODIES)).await;
+    let body = channels.timeout(BODY_READ_TIMEOUT, Reader::new(body).finish(limit, &BODY_BUDGET)).await;
     let body = body.ok_or(Code::BodyIncomplete)??.ok_or_else(|| Problem::too_large("body", limit as u64))?;
     let query = parts.uri.query().unwrap_or_default().to_owned();
     Ok(RawRequest { method: parts.method, query, headers: parts.headers, body })
 }
 
-/// Counts a request in [`POSTS`] until it is dropped.
-struct Slot(String);
+struct InProgressGuard(String);
 
-impl Slot {
+impl InProgressGuard {
     fn acquire(channel: &str) -> Result<Self, Problem> {
-        let mut posts = POSTS.lock();
+        let mut posts = REQUESTS_IN_PROGRESS.lock();
         let count = posts.entry(channel.to_owned()).or_default();
-        if *count >= POSTS_MAX {
-            return Err(meter::busy("webhooks", REPEAT_AFTER));
+        if *count >= REQUESTS_PER_CHANNEL_MAX {
+            return Err(meter::reject_as_busy("webhooks", RESEND_INTERVAL_MS));
         }
         *count += 1;
         Ok(Self(channel.to_owned()))
     }
 }
 
-impl Drop for Slot {
+impl Drop for InProgressGuard {
     fn drop(&mut self) {
-        POSTS.lock().get_mut(&self.0).into_iter().for_each(|count| *count -= 1);
+        REQUESTS_IN_PROGRESS.lock().get_mut(&self.0).into_iter().for_each(|count| *count -= 1);
     }
 }

@@ -7,12 +7,12 @@ use holdfast_api_types::time::Moment;
 use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_domain::session::{FollowUpReason, RecordState};
 use holdfast_shard_api::parking::Paging;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::http::Params;
-use crate::policy::{Caller, InboxCounts, InboxRow, InboxView, Session};
+use crate::policy::{Caller, InboxCounts, InboxRow, InboxView, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 
 const PAGE_DEFAULT: usize = 25;
@@ -167,7 +167,7 @@ enum InboxStatus {
     responses((status = 200, body = InboxPage), (status = 403, description = "not_allowed")))]
 async fn list_inbox(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let view = params.choice("view", &VIEWS)?.unwrap_or(InboxView::Mine);
-    let agent = params.text("agent").map(|name| AgentId(fold(name)));
+    let agent = params.text("agent").map(|name| AgentId(fold_name(name)));
     if agent.is_some() && matches!(view, InboxView::Waiting | InboxView::FollowUp) {
         let detail = "`agent` cannot be combined with the view `waiting` or `follow_up`.";
         return Err(Problem::field(Code::MalformedQuery, "agent", detail));
@@ -181,9 +181,9 @@ async fn list_inbox(state: SharedState, caller: Caller, params: Params) -> Resul
     let page = match params.text("contact_of") {
         Some(text) => caller.inbox_of_contact(SessionId::parse(text).ok_or_else(invalid)?, limit).await?,
         None if by_priority && is_ranked && paging.cursor.is_none() => {
-            caller.inbox_page_by_priority(view, (agent, queue), limit).await?
+            caller.inbox_page_by_priority(view, agent, queue, limit).await?
         }
-        None => caller.inbox_page(view, (agent, queue), paging).await?,
+        None => caller.inbox_page(view, agent, queue, paging).await?,
     };
     let entries = page.rows.iter().map(|row| entry(row, &caller, state.runtime.now())).collect();
     Ok(Json(InboxPage { entries, cursor: page.cursor.as_deref(), partial: page.is_partial }).into_response())
@@ -206,7 +206,7 @@ async fn count_inbox(caller: Caller, params: Params) -> Result<Json<InboxCounts>
 async fn show_inbox_entry(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
 ) -> Result<Response, Problem> {
     let row = caller.inbox_row(session).await?;
     Ok(Json(entry(&row, &caller, state.runtime.now())).into_response())
@@ -216,22 +216,23 @@ fn status(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {
     let head = &row.head;
     let live = row.live.as_ref();
     if let Some(inbox) = head.inbox.as_deref() {
-        let due = head.parking.as_ref().map_or(head.started, |parking| parking.due);
-        let (status, at) = inbox.open.map_or((InboxStatus::Parked, due), |it| (InboxStatus::Open, it.at));
+        let due = head.parking.as_ref().map_or(head.started, |parking| parking.due_at);
+        let (status, at) =
+            inbox.open_since.map_or((InboxStatus::Parked, due), |it| (InboxStatus::Open, it.at));
         return (status, at, inbox.assignee.as_ref());
     }
-    if let Some(since) = live.and_then(|line| line.waits) {
+    if let Some(since) = live.and_then(|line| line.waiting_since) {
         return (InboxStatus::Waiting, since, None);
     }
     if let Some(agent) = live.and_then(|line| line.agent.as_ref()) {
-        let status = if head.ended.is_some() { InboxStatus::WrapUp } else { InboxStatus::Active };
-        return (status, head.ended.unwrap_or(head.started), Some(agent));
+        let status = if head.closed_at.is_some() { InboxStatus::WrapUp } else { InboxStatus::Active };
+        return (status, head.closed_at.unwrap_or(head.started), Some(agent));
     }
     let last_agent = head.last_agent.as_ref().or(head.agents.last());
-    match (head.open_follow_up(), head.ended, head.parking.as_deref()) {
-        (Some(listed), _, _) => (InboxStatus::FollowUp, listed.since, last_agent),
+    match (head.open_follow_up(), head.closed_at, head.parking.as_deref()) {
+        (Some(listed), _, _) => (InboxStatus::FollowUp, listed.waiting_since, last_agent),
         (None, Some(ended), _) => (InboxStatus::Closed, ended, last_agent),
-        (None, None, Some(parking)) if parking.is_paused() => (InboxStatus::Parked, parking.due, None),
+        (None, None, Some(parking)) if parking.is_paused() => (InboxStatus::Parked, parking.due_at, None),
         // It has been dormant since its owner changed.
         (None, None, None) if live.is_none() && head.state == RecordState::Open => {
             (InboxStatus::Active, head.started, last_agent)
@@ -249,12 +250,13 @@ fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
     let excerpt = head.excerpt.as_deref();
     let wait = inbox.and_then(|it| it.wait);
     let preview = excerpt.and_then(|it| it.preview.as_ref());
-    let unread = inbox.map_or(parking.is_some_and(|it| it.unread), |it| it.unread.is_some());
+    let unread =
+        inbox.map_or(parking.is_some_and(|it| it.is_woken_by_customer), |it| it.last_unread.is_some());
     let (priority, priority_tag) = row.priority();
     InboxEntry {
         session: head.id.to_string(),
         seq: head.seq.0,
-        nick: row.name().unwrap_or_default(),
+        nick: row.customer_name().unwrap_or_default(),
         status,
         at: Moment(at),
         service: &head.service,
@@ -266,20 +268,25 @@ fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
         priority: Some(priority).filter(|priority| *priority != 0),
         priority_tag,
         language: head.language.as_deref(),
-        overdue: live.is_some_and(|line| line.overdue.is_some()) || wait.is_some_and(|it| it.due <= now),
+        overdue: live.is_some_and(|line| line.missed_deadline.is_some())
+            || wait.is_some_and(|it| it.due <= now),
         readable: row.is_readable,
         unread,
-        mentioned: head.mentions.iter().any(|mention| caller.rights().account() == Some(&mention.agent)),
+        mentioned: head
+            .unseen_mentions
+            .iter()
+            .any(|mention| caller.rights().account() == Some(&mention.agent)),
         undelivered: head.open_follow_up().is_some_and(|it| it.reason == FollowUpReason::Undelivered),
         action_unknown: head.open_follow_up().is_some_and(|it| it.reason == FollowUpReason::Action),
         subject: excerpt.and_then(|excerpt| excerpt.subject.as_deref()),
         preview: preview.map(|it| InboxPreview { text: &it.text, from_customer: it.is_from_customer }),
         inbox: inbox.map(|inbox| InboxAttention {
             unread,
-            unattended: inbox.unattended.is_some(),
+            unattended: inbox.unattended_since.is_some(),
             waiting_since: wait.map(|wait| Moment(wait.since)),
             reply_by: wait.map(|wait| Moment(wait.due)),
-            last_activity: (inbox.open.is_some() && wait.is_none()).then_some(Moment(head.last_at)),
+            last_activity: (inbox.open_since.is_some() && wait.is_none())
+                .then_some(Moment(head.last_event_at)),
             with_bot: head.is_with_bot().then_some(true),
         }),
     }

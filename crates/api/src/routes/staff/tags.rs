@@ -5,7 +5,7 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::Center;
 use holdfast_config::center::version::VersionSource;
 use holdfast_config_editor::{Edit, Proposal};
-use holdfast_text::normalize::{fold, line, searchable};
+use holdfast_text::normalize::{fold_name, searchable, single_line};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, json};
 use utoipa::ToSchema;
@@ -17,11 +17,10 @@ use crate::routes::RouteState;
 use crate::routes::admin::config::{ConfigError, ConsoleMode, Submission, submit};
 
 /// Attempts to store the tag while others change the configuration.
-const ATTEMPTS: usize = 3;
-/// Characters of the title that become the tag's name.
-const STEM_CHARS: usize = 48;
+const SAVE_ATTEMPTS_MAX: usize = 3;
+const NAME_CHARS_MAX: usize = 48;
 /// The storage level of `priority`. Storing the key would raise a lower one, which only an admin may do.
-const PRIORITY_LEVEL: u32 = 7;
+const PRIORITY_STORAGE_LEVEL: u32 = 7;
 
 pub(super) fn routes() -> Routes {
     handlers![create_tag]
@@ -47,10 +46,10 @@ struct CreatedTag {
 
 impl NewTag {
     /// The tag with this title in one of the units, if an earlier request has created it.
-    fn existing(&self, center: &Center, units: &[String]) -> Result<Option<String>, Problem> {
-        let title = fold(&self.title);
+    fn find_existing(&self, center: &Center, units: &[String]) -> Result<Option<String>, Problem> {
+        let title = fold_name(&self.title);
         let found = center.tags.iter().find(|(name, tag)| {
-            fold(tag.title.as_ref().unwrap_or(name)) == title
+            fold_name(tag.title.as_ref().unwrap_or(name)) == title
                 && (units.is_empty() || units.iter().any(|unit| tag.is_for(unit)))
         });
         if found.is_some_and(|(_, tag)| tag.priority != self.priority) {
@@ -62,7 +61,7 @@ impl NewTag {
 
     /// "Late delivery" becomes `late-delivery`, with a number if that is taken.
     fn unused_name(&self, center: &Center) -> String {
-        let start: String = searchable(&self.title).chars().take(STEM_CHARS).collect();
+        let start: String = searchable(&self.title).chars().take(NAME_CHARS_MAX).collect();
         let words = start.split(|one: char| !one.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
         let words: Vec<&str> = words.collect();
         let stem = if words.is_empty() { "tag".to_owned() } else { words.join("-") };
@@ -83,7 +82,7 @@ impl NewTag {
 }
 
 /// The error of the new tag, without those of other entries.
-fn own_problem(error: ConfigError) -> Problem {
+fn new_tag_problem(error: ConfigError) -> Problem {
     let ConfigError::Invalid { errors } = error else { return error.problem() };
     let Some(own) = errors.into_iter().find(|error| error.path.split('.').next() == Some("tag")) else {
         let detail = "The configuration has an error that an admin must fix first.";
@@ -108,35 +107,35 @@ async fn create_tag(
     Body(body): Body<NewTag>,
 ) -> Result<Json<CreatedTag>, Problem> {
     let permit = caller.tag_creator()?;
-    let new = NewTag { title: line(&body.title).trim().to_owned(), ..body };
+    let new = NewTag { title: single_line(&body.title).trim().to_owned(), ..body };
     if new.title.is_empty() {
         return Err(Problem::field(Code::Malformed, "title", "A tag must have a title."));
     }
-    if RouteState::of(&state).console.mode() != ConsoleMode::Edit {
+    if RouteState::get_or_init(&state).console.mode() != ConsoleMode::Edit {
         return Err(Code::ConfigReadOnly.into());
     }
-    for _ in 0..ATTEMPTS {
+    for _ in 0..SAVE_ATTEMPTS_MAX {
         permit.router.refresh_center().await;
         let center = permit.router.center();
-        if new.priority != 0 && center.level < PRIORITY_LEVEL {
+        if new.priority != 0 && center.level < PRIORITY_STORAGE_LEVEL {
             return Err(Code::LevelTooLow.into());
         }
-        if let Some(tag) = new.existing(&center, &permit.units)? {
+        if let Some(tag) = new.find_existing(&center, &permit.new_tag_units)? {
             return Ok(Json(CreatedTag { tag }));
         }
         let tag = new.unused_name(&center);
         let submission = Submission {
-            base: center.version,
-            proposal: Proposal::Edits(vec![new.edit(&tag, &permit.units)]),
+            base_version: center.version,
+            proposal: Proposal::Edits(vec![new.edit(&tag, &permit.new_tag_units)]),
             source: VersionSource::Console,
             note: String::new(),
-            key: state.random_id().0,
+            idempotency_key: state.random_id().0,
             dry_run: false,
         };
         match submit(&state, permit.router.as_ref(), &caller, submission).await {
             Ok(_) => return Ok(Json(CreatedTag { tag })),
             Err(ConfigError::Conflict { .. }) => {}
-            Err(error) => return Err(own_problem(error)),
+            Err(error) => return Err(new_tag_problem(error)),
         }
     }
     Err(Code::VersionConflict.into())

@@ -42,14 +42,14 @@ struct ThreadPage<'a> {
 async fn show_thread(caller: Caller, Path(named): Path<String>, params: Params) -> Result<Response, Problem> {
     caller.rights().require(Permission::OpenWorkbins)?;
     let named = SessionId::parse(&named).ok_or(Code::NoSession)?;
-    let conversation = caller.conversation(through_session(&params)?.unwrap_or(named)).await?;
+    let conversation = caller.session_permit(through_session(&params)?.unwrap_or(named)).await?;
     let readable = &conversation.summary().head;
     let first = readable.thread.unwrap_or(readable.id);
     if named != readable.id && named != first {
         let detail = "With `through`, `thread` must be the first conversation of that thread.";
         return Err(Problem::field(Code::NoSession, "thread", detail));
     }
-    let page = conversation.thread(paging(&params)?).await?;
+    let page = conversation.thread_page(paging(&params)?).await?;
     let records = page.heads.iter().map(|(session, head)| RecordHead::new(*session, head)).collect();
     let cursor = page.cursor.as_deref();
     Ok(Json(ThreadPage { thread: first.to_string(), records, cursor }).into_response())

@@ -7,7 +7,7 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::Center;
 use holdfast_shard_api::Summary;
-use holdfast_shard_api::messaging::replay::Replayed;
+use holdfast_shard_api::messaging::replay::ReplayProgress;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -62,8 +62,8 @@ async fn replay_webhook(
     let invalid = || Problem::malformed("session", "`session` must be a session ID.");
     let session = SessionId::parse(&body.session).ok_or_else(invalid)?;
     let replayed = replay(&state.center(), &caller, name, session, Seq(body.from.unwrap_or(1))).await;
-    state.audit_access(&caller.event("webhook_replay").object(session), replayed.is_ok());
-    let Replayed { sent, next, error } = replayed?;
+    state.audit_access(&caller.audit_event("webhook_replay").object(session), replayed.is_ok());
+    let ReplayProgress { sent_count: sent, next, error } = replayed?;
     let (reason, code) = error.map_or((None, None), |error| (Some(error.reason.into()), error.code));
     Ok(Json(WebhookReplayed { sent, next: next.map(|seq| seq.0), reason, code }))
 }
@@ -74,7 +74,7 @@ async fn replay(
     name: String,
     session: SessionId,
     from: Seq,
-) -> Result<Replayed, Problem> {
+) -> Result<ReplayProgress, Problem> {
     caller.rights().require(Permission::ReplayWebhook)?;
     let subscription = center.subscription(&name).ok_or(Code::NoWebhook)?;
     let check = |summary: &Summary| {
@@ -92,5 +92,5 @@ async fn replay(
         }
         Ok(())
     };
-    caller.replay(name.clone(), (session, from), check).await
+    caller.replay_to_webhook(name.clone(), session, from, check).await
 }

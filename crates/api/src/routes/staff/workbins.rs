@@ -8,7 +8,7 @@ use axum::response::{IntoResponse, Response};
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::responses::session::RecordHead;
 use holdfast_api_types::time::Moment;
-use holdfast_base::limits::PAGE_RECORDS;
+use holdfast_base::limits::RECORDS_PAGE_MAX_AND_DEFAULT;
 use holdfast_base::types::{SessionId, WorkbinId};
 use holdfast_domain::session::Head;
 use holdfast_shard_api::parking::Paging;
@@ -122,14 +122,13 @@ async fn list_workbins(state: SharedState, caller: Caller, params: Params) -> Re
         (status = 422, description = "no_target")))]
 async fn show_workbin(caller: Caller, Path(name): Path<String>, params: Params) -> Result<Response, Problem> {
     caller.rights().require(Permission::OpenWorkbins)?;
-    let page = caller.workbin(WorkbinId::parse(&name), paging(&params)?).await?;
+    let page = caller.workbin_page(WorkbinId::parse(&name), paging(&params)?).await?;
     let entries = page.heads.iter().filter_map(|(session, head)| item(*session, head)).collect();
     Ok(Json(WorkbinPage { workbin: name, entries, cursor: page.cursor.as_deref() }).into_response())
 }
 
-/// The parameters `limit` and `cursor`.
 pub(super) fn paging(params: &Params) -> Result<Paging, Problem> {
-    let (max, default) = PAGE_RECORDS;
+    let (max, default) = RECORDS_PAGE_MAX_AND_DEFAULT;
     let limit = params.number("limit")?.unwrap_or(default).clamp(1, max);
     Ok(Paging { limit, cursor: params.text("cursor").map(str::to_owned) })
 }
@@ -138,10 +137,10 @@ fn item(session: SessionId, head: &Head) -> Option<WorkbinItem<'_>> {
     let parking = head.parking.as_deref()?;
     Some(WorkbinItem {
         session: session.to_string(),
-        nick: &parking.nick,
+        nick: &parking.customer_nick,
         service: &head.service,
-        due: Moment(parking.due),
-        unread: parking.unread,
+        due: Moment(parking.due_at),
+        unread: parking.is_woken_by_customer,
         head: RecordHead::new(session, head),
     })
 }

@@ -10,7 +10,7 @@ pub(super) fn run(facts: &Facts) -> [Finding; 3] {
 
 fn shards(facts: &Facts) -> Finding {
     let configured = facts.config.shards;
-    match facts.cluster.as_ref().map(|cluster| cluster.shards) {
+    match facts.cluster.as_ref().map(|cluster| cluster.shard_count) {
         None => {
             Finding::ok("shards", format!("no node has started yet; the store will have {configured} shards"))
         }
@@ -28,7 +28,7 @@ fn shards(facts: &Facts) -> Finding {
 fn generation(facts: &Facts) -> Finding {
     let Some(cluster) = &facts.cluster else { return Finding::ok("generation", "no node has started yet") };
     let newest = cluster.generation;
-    if !cluster.is_begun_only() {
+    if !cluster.is_fencing_pending() {
         return Finding::ok("generation", format!("generation {newest}; all earlier ones are fenced"));
     }
     let message = format!(
@@ -42,16 +42,16 @@ fn fences(facts: &Facts) -> Finding {
         return Finding::ok("fences", "no generation has needed fencing");
     };
     let of = format!("of generation {}", fences.generation);
-    if fences.expiring > 0 {
+    if fences.rows_with_ttl > 0 {
         let message = format!(
             "{} fences {of} have a TTL: when they expire, an evicted owner could write again",
-            fences.expiring
+            fences.rows_with_ttl
         );
         return Finding::refuse("fences", message);
     }
-    if fences.missing.is_empty() {
+    if fences.missing_buckets.is_empty() {
         return Finding::ok("fences", format!("the fences {of} are present and permanent"));
     }
-    let missing = fences.missing.len();
+    let missing = fences.missing_buckets.len();
     Finding::refuse("fences", format!("{missing} fences {of} are missing: they were deleted"))
 }

@@ -2,7 +2,7 @@
 
 use super::super::facts::Facts;
 use super::super::finding::Finding;
-use super::list;
+use super::join_truncated;
 use crate::schema::Replication;
 
 pub(super) fn run(facts: &Facts) -> [Finding; 6] {
@@ -25,7 +25,8 @@ fn datacenter(facts: &Facts) -> Finding {
     let mut others: Vec<String> = facts.servers.iter().map(|server| server.datacenter.clone()).collect();
     others.sort_unstable();
     others.dedup();
-    let message = format!("no server is in datacenter {configured}; the cluster has: {}", list(&others));
+    let message =
+        format!("no server is in datacenter {configured}; the cluster has: {}", join_truncated(&others));
     Finding::refuse("datacenter", message)
 }
 
@@ -42,7 +43,7 @@ fn contact_points(facts: &Facts) -> Finding {
         return Finding::ok("contact_points", "no contact point is known to be in another datacenter");
     }
     let configured = &facts.config.datacenter;
-    Finding::warn("contact_points", format!("not in datacenter {configured}: {}", list(&found)))
+    Finding::warn("contact_points", format!("not in datacenter {configured}: {}", join_truncated(&found)))
 }
 
 fn strategy(facts: &Facts) -> Finding {
@@ -117,7 +118,7 @@ fn replication_changed(facts: &Facts) -> Finding {
 
 fn durable_writes(facts: &Facts) -> Finding {
     match &facts.keyspace {
-        Some(keyspace) if !keyspace.durable => Finding::refuse(
+        Some(keyspace) if !keyspace.durable_writes => Finding::refuse(
             "durable_writes",
             "durable_writes is false: acknowledged writes bypass the commit log and are lost in a crash",
         ),

@@ -12,7 +12,7 @@ use super::facts::Facts;
 use super::finding::Finding;
 
 /// Every code, in the order of the findings. Each is a heading in the runbook.
-pub const CODES: [&str; 23] = [
+pub const CHECK_CODES: [&str; 23] = [
     "quorum",
     "schema",
     "datacenter",
@@ -50,13 +50,13 @@ pub fn run(facts: &Facts) -> Vec<Finding> {
 }
 
 /// The code of the check whose failure may be temporary.
-pub const QUORUM: &str = "quorum";
+pub const QUORUM_CODE: &str = "quorum";
 
 fn quorum(facts: &Facts) -> Finding {
     if facts.read_errors.is_empty() {
-        return Finding::ok(QUORUM, "a quorum responds");
+        return Finding::ok(QUORUM_CODE, "a quorum responds");
     }
-    Finding::refuse(QUORUM, format!("could not read at quorum: {}", list(&facts.read_errors)))
+    Finding::refuse(QUORUM_CODE, format!("could not read at quorum: {}", join_truncated(&facts.read_errors)))
 }
 
 fn schema(facts: &Facts) -> Finding {
@@ -67,8 +67,7 @@ fn schema(facts: &Facts) -> Finding {
     }
 }
 
-/// Joins items for a message, truncating a long list.
-fn list(items: &[String]) -> String {
+fn join_truncated(items: &[String]) -> String {
     const SHOWN: usize = 5;
     let more = items.len().saturating_sub(SHOWN);
     let shown = items.get(..SHOWN.min(items.len())).unwrap_or_default().join(", ");

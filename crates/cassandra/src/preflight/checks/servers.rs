@@ -5,19 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::facts::{Facts, ServerInfo};
 use super::super::finding::Finding;
-use super::list;
+use super::join_truncated;
 
-/// The Cassandra versions that the test suites run against.
-const SUPPORTED: [&str; 2] = ["4.1", "5.0"];
+const TESTED_VERSIONS: [&str; 2] = ["4.1", "5.0"];
 
-/// Clock skew between servers above which the check warns.
-const MAX_SKEW_MS: u64 = 2_000;
+const CLOCK_SKEW_WARN_MS: u64 = 2_000;
 
 const MUTATION_KIB: u64 = 2_048;
 
 /// Each threshold's name, minimum value and unit. The minimums allow for the tombstones that one read may
 /// scan, and for the largest single-partition and multi-partition batches plus headroom.
-const fn minimums(mutation_kib: u64) -> [(&'static str, u64, &'static str); 3] {
+const fn threshold_minimums(mutation_kib: u64) -> [(&'static str, u64, &'static str); 3] {
     [
         ("tombstone_failure_threshold", 100_000, ""),
         ("max_mutation_size", mutation_kib, " KiB"),
@@ -48,7 +46,7 @@ fn servers(facts: &Facts) -> Finding {
     if silent.is_empty() {
         return Finding::ok("servers", format!("all {count} servers responded"));
     }
-    Finding::warn("servers", format!("no response from: {} (of {count})", list(&silent)))
+    Finding::warn("servers", format!("no response from: {} (of {count})", join_truncated(&silent)))
 }
 
 fn minor(version: &str) -> String {
@@ -56,14 +54,15 @@ fn minor(version: &str) -> String {
 }
 
 fn versions(facts: &Facts) -> Finding {
-    let all: BTreeSet<String> = facts.responding().map(|(_, info)| info.version.clone()).collect();
+    let all: BTreeSet<String> = facts.responding_servers().map(|(_, info)| info.version.clone()).collect();
     let minors: BTreeSet<String> = all.iter().map(|version| minor(version)).collect();
-    let listed = list(&all.into_iter().collect::<Vec<_>>());
+    let listed = join_truncated(&all.into_iter().collect::<Vec<_>>());
     if minors.is_empty() {
         return Finding::warn("versions", "no server reported its version");
     }
-    if let Some(other) = minors.iter().find(|minor| !SUPPORTED.contains(&minor.as_str())) {
-        let message = format!("{other} is not tested with this release (tested: {})", SUPPORTED.join(", "));
+    if let Some(other) = minors.iter().find(|minor| !TESTED_VERSIONS.contains(&minor.as_str())) {
+        let message =
+            format!("{other} is not tested with this release (tested: {})", TESTED_VERSIONS.join(", "));
         return Finding::warn("versions", message);
     }
     if minors.len() > 1 {
@@ -79,7 +78,7 @@ fn group_servers<T: Ord>(
     get: impl Fn(&ServerInfo) -> Option<T>,
 ) -> BTreeMap<Option<T>, Vec<String>> {
     let mut found: BTreeMap<Option<T>, Vec<String>> = BTreeMap::new();
-    for (server, info) in facts.responding() {
+    for (server, info) in facts.responding_servers() {
         found.entry(get(info)).or_default().push(server.address.clone());
     }
     found
@@ -88,7 +87,6 @@ fn group_servers<T: Ord>(
 /// How durable a write is when a server acknowledges it, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Durability {
-    /// On disk.
     Synced,
     /// In the page cache: survives a process crash, but not a power failure.
     Cached,
@@ -128,18 +126,18 @@ pub(in crate::preflight) fn commitlog(facts: &Facts) -> Finding {
         format!(
             "commitlog_sync is periodic with a compressed, encrypted or direct log (auto is direct on an SSD) \
              on {}: a killed process loses what it acknowledged in the last period; {SYNC}",
-            list(servers)
+            join_truncated(servers)
         )
     } else if let Some(servers) = found.get(&Some(Durability::Cached)) {
         format!(
             "commitlog_sync is periodic on {}: acknowledged messages survive a process crash, but not a \
              power failure; {SYNC}",
-            list(servers)
+            join_truncated(servers)
         )
     } else if let Some(servers) = found.get(&None) {
         format!(
             "commitlog_sync could not be read on {}: grant this role SELECT on the keyspace system_views",
-            list(servers)
+            join_truncated(servers)
         )
     } else if found.is_empty() {
         return Finding::warn(code, "commitlog_sync could not be read on any server");
@@ -153,7 +151,7 @@ pub(in crate::preflight) fn commitlog(facts: &Facts) -> Finding {
 }
 
 /// Parses a number with an optional size unit; sizes are converted to KiB.
-fn kib(text: &str) -> Option<u64> {
+fn parse_kib(text: &str) -> Option<u64> {
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
     let number: u64 = number.parse().ok()?;
@@ -171,9 +169,9 @@ fn kib(text: &str) -> Option<u64> {
 pub fn thresholds(facts: &Facts, configuration_bytes: usize) -> Finding {
     let mutation_kib = MUTATION_KIB.max(configuration_bytes as u64 * 5 / 4 / 1_024);
     let mut low = Vec::new();
-    for (server, info) in facts.responding() {
-        for (name, minimum, unit) in minimums(mutation_kib) {
-            let found = info.settings.get(name).and_then(|value| kib(value));
+    for (server, info) in facts.responding_servers() {
+        for (name, minimum, unit) in threshold_minimums(mutation_kib) {
+            let found = info.settings.get(name).and_then(|value| parse_kib(value));
             if let Some(found) = found.filter(|found| *found < minimum) {
                 low.push(format!(
                     "{name} = {found}{unit} on {}, must be at least {minimum}{unit}",
@@ -185,7 +183,7 @@ pub fn thresholds(facts: &Facts, configuration_bytes: usize) -> Finding {
     if low.is_empty() {
         return Finding::ok("thresholds", "batches and lists fit within the servers' thresholds");
     }
-    Finding::warn("thresholds", format!("too low: {}", list(&low)))
+    Finding::warn("thresholds", format!("too low: {}", join_truncated(&low)))
 }
 
 /// Cassandra's guardrails may reject the timestamps that Holdfast writes: most are small numbers, and those
@@ -206,7 +204,10 @@ fn timestamps(facts: &Facts) -> Finding {
         None => Finding::ok("timestamps", "the servers accept client timestamps"),
         Some(((guardrail, rejected), servers)) => Finding::warn(
             "timestamps",
-            format!("{guardrail} on {} rejects every {rejected} except a superuser's", list(servers)),
+            format!(
+                "{guardrail} on {} rejects every {rejected} except a superuser's",
+                join_truncated(servers)
+            ),
         ),
     }
 }
@@ -217,7 +218,10 @@ fn hints(facts: &Facts) -> Finding {
         None => Finding::ok("hints", "hinted handoff is enabled"),
         Some(servers) => Finding::warn(
             "hints",
-            format!("hinted handoff is off on {}: run a repair after every server outage", list(servers)),
+            format!(
+                "hinted handoff is off on {}: run a repair after every server outage",
+                join_truncated(servers)
+            ),
         ),
     }
 }
@@ -232,15 +236,16 @@ fn paxos(facts: &Facts) -> Finding {
 }
 
 fn clocks(facts: &Facts) -> Finding {
-    let ahead = facts.responding().map(|(server, info)| (info.ahead_ms, server.address.clone()));
+    let ahead =
+        facts.responding_servers().map(|(server, info)| (info.clock_ahead_ms, server.address.clone()));
     let mut ahead: Vec<(i64, String)> = ahead.collect();
     ahead.sort_unstable();
     let (Some((first, slow)), Some((last, fast))) = (ahead.first(), ahead.last()) else {
         return Finding::ok("clocks", "no server reported its time");
     };
     let skew = last.abs_diff(*first);
-    if skew <= MAX_SKEW_MS {
-        return Finding::ok("clocks", format!("the servers' clocks are within {MAX_SKEW_MS} ms"));
+    if skew <= CLOCK_SKEW_WARN_MS {
+        return Finding::ok("clocks", format!("the servers' clocks are within {CLOCK_SKEW_WARN_MS} ms"));
     }
     let message = format!(
         "the clock of {fast} is {skew} ms ahead of {slow}: no guarantee depends on clocks, but deletes and \

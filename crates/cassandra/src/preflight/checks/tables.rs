@@ -3,7 +3,7 @@
 use super::super::expected;
 use super::super::facts::{Facts, TableOptions};
 use super::super::finding::{Finding, Severity};
-use super::list;
+use super::join_truncated;
 
 pub(super) fn run(facts: &Facts) -> [Finding; 4] {
     [ttl(facts), read_repair(facts), gc_grace(facts), compaction(facts)]
@@ -14,7 +14,7 @@ fn deviations(
     facts: &Facts,
     describe: impl Fn(&TableOptions, &TableOptions) -> Option<String>,
 ) -> Vec<String> {
-    let expected = expected::tables();
+    let expected = expected::declared_tables();
     let both = facts.tables.iter().filter_map(|(name, actual)| Some((name, actual, expected.get(name)?)));
     both.filter_map(|(name, actual, declared)| Some(format!("{name} {}", describe(actual, declared)?)))
         .collect()
@@ -30,12 +30,13 @@ fn finding(
     if tables.is_empty() {
         return Finding::ok(code, ok_message);
     }
-    Finding::new(code, severity, format!("{}: {effect}", list(tables)))
+    Finding::new(code, severity, format!("{}: {effect}", join_truncated(tables)))
 }
 
 fn ttl(facts: &Facts) -> Finding {
     let tables = deviations(facts, |actual, declared| {
-        (actual.ttl != declared.ttl).then(|| format!("has default_time_to_live = {}", actual.ttl))
+        (actual.ttl_secs != declared.ttl_secs)
+            .then(|| format!("has default_time_to_live = {}", actual.ttl_secs))
     });
     let effect = "rows would expire, including fences and acknowledged messages";
     finding("ttl", Severity::Refuse, &tables, effect, "no table has a default TTL")
@@ -53,9 +54,10 @@ fn read_repair(facts: &Facts) -> Finding {
 
 fn gc_grace(facts: &Facts) -> Finding {
     let tables = deviations(facts, |actual, declared| {
-        let differs = actual.gc_grace != declared.gc_grace;
-        differs
-            .then(|| format!("has gc_grace_seconds = {} instead of {}", actual.gc_grace, declared.gc_grace))
+        let differs = actual.gc_grace_secs != declared.gc_grace_secs;
+        differs.then(|| {
+            format!("has gc_grace_seconds = {} instead of {}", actual.gc_grace_secs, declared.gc_grace_secs)
+        })
     });
     let effect =
         "a longer period makes takeovers read more tombstones; a shorter one lets deleted rows reappear";

@@ -7,16 +7,16 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use holdfast_encryption::rows::{MARKER, RowCipher};
+use holdfast_encryption::rows::{ENCRYPTED_MARKER, RowCipher};
 use holdfast_runtime::Runtime;
-use holdfast_store::cluster_rows::{Cluster, KEY};
+use holdfast_store::cluster_rows::{Cluster, ROW_KEY};
 use holdfast_store::rows::{FenceKey, Table, fences};
 use scylla::client::session::Session;
 use scylla::statement::{Consistency, Statement};
 
-use super::facts::{ClusterConfig, Facts, Fences, TableOptions};
+use super::facts::{ClusterConfig, Facts, FenceRows, TableOptions};
 use crate::schema::{self, SchemaError, keyspace, with_context};
-use crate::statements::columns;
+use crate::statements::table_and_key_names;
 
 /// Reads the current state of the cluster. An encrypted store's cluster row and fences need the cipher.
 ///
@@ -32,7 +32,7 @@ pub async fn gather(
     // Any single server can answer these.
     let keyspace = keyspace::read(session, &name).await?;
     let tables = read_tables(session, &name).await?;
-    let exists = |table: Table| tables.contains_key(columns(table).0);
+    let exists = |table: Table| tables.contains_key(table_and_key_names(table).0);
     // These need a quorum.
     let mut read_errors = Vec::new();
     let schema = ok_or_record(schema::status(session, &name).await, &mut read_errors);
@@ -56,7 +56,7 @@ pub async fn gather(
 }
 
 /// Reads only what the servers report about themselves, which needs no keyspace.
-pub(super) async fn servers_only(
+pub(super) async fn gather_servers(
     session: &Arc<Session>,
     runtime: &Arc<dyn Runtime>,
     config: ClusterConfig,
@@ -66,7 +66,6 @@ pub(super) async fn servers_only(
     Facts { config, schema: None, keyspace: None, tables, cluster: None, fences: None, servers, read_errors }
 }
 
-/// Returns the value, or appends the error to `read_errors`.
 fn ok_or_record<T>(read: Result<T, SchemaError>, read_errors: &mut Vec<String>) -> Option<T> {
     read.map_err(|error| read_errors.push(error.to_string())).ok()
 }
@@ -87,8 +86,8 @@ async fn read_tables(
         let number = |value: Option<i32>| value.and_then(|value| u32::try_from(value).ok()).unwrap_or(0);
         let class = compaction.and_then(|map| map.get("class").cloned()).unwrap_or_default();
         let options = TableOptions {
-            ttl: number(ttl),
-            gc_grace: number(gc_grace),
+            ttl_secs: number(ttl),
+            gc_grace_secs: number(gc_grace),
             read_repair: read_repair.unwrap_or_default(),
             compaction: class.rsplit('.').next().unwrap_or_default().to_owned(),
         };
@@ -114,7 +113,7 @@ impl RowReader<'_> {
         consistency: Option<Consistency>,
     ) -> Result<Option<Bytes>, SchemaError> {
         let operation = if table == Table::Cluster { "read the cluster row" } else { "read a row" };
-        let (keyspace, (name, partition, clustering)) = (self.keyspace, columns(table));
+        let (keyspace, (name, partition, clustering)) = (self.keyspace, table_and_key_names(table));
         let text = format!("SELECT body FROM {keyspace}.{name} WHERE {partition} = ? AND {clustering} = ?");
         let mut query = Statement::new(text);
         if let Some(consistency) = consistency {
@@ -139,8 +138,8 @@ async fn read_cluster_row(
     reader: RowReader<'_>,
     consistency: Consistency,
 ) -> Result<Option<Cluster>, SchemaError> {
-    let row = reader.read(Table::Cluster, KEY, Some(consistency)).await?;
-    let row = row.filter(|body| body.first() != Some(&MARKER));
+    let row = reader.read(Table::Cluster, ROW_KEY, Some(consistency)).await?;
+    let row = row.filter(|body| body.first() != Some(&ENCRYPTED_MARKER));
     row.map(|body| with_context("read the cluster row", Cluster::read(&body))).transpose()
 }
 
@@ -149,24 +148,24 @@ async fn read_fences(
     session: &Session,
     keyspace: &str,
     cluster: &Cluster,
-) -> Result<Option<Fences>, SchemaError> {
+) -> Result<Option<FenceRows>, SchemaError> {
     let operation = "read the fences";
     let Some(generation) = cluster.fenced_below.checked_sub(1).filter(|generation| *generation > 0) else {
         return Ok(None);
     };
-    let (table, partition, clustering) = columns(Table::Fences);
+    let (table, partition, clustering) = table_and_key_names(Table::Fences);
     let text = format!("SELECT TTL(body) FROM {keyspace}.{table} WHERE {partition} = ? AND {clustering} = ?");
     let query = with_context(operation, session.prepare(text).await)?;
-    let mut state = Fences { generation, ..Fences::default() };
-    for bucket in 0..fences::BUCKETS {
+    let mut state = FenceRows { generation, ..FenceRows::default() };
+    for bucket in 0..fences::PARTITIONS_PER_GENERATION {
         let key = fences::partition(FenceKey { generation, number: bucket });
         let values = (key.as_ref(), fences::clustering(0));
         let result =
             with_context(operation, session.execute_unpaged(&query, (values.0, values.1.as_ref())).await)?;
         let result = with_context(operation, result.into_rows_result())?;
         match with_context(operation, result.maybe_first_row::<(Option<i32>,)>())? {
-            None => state.missing.push(bucket),
-            Some((Some(_),)) => state.expiring += 1,
+            None => state.missing_buckets.push(bucket),
+            Some((Some(_),)) => state.rows_with_ttl += 1,
             Some((None,)) => {}
         }
     }

@@ -16,12 +16,9 @@ use scylla::value::CqlTimestamp;
 
 use crate::preflight::facts::{Server, ServerInfo};
 
-/// Servers queried concurrently.
-const CONCURRENCY: usize = 8;
-/// The maximum number of servers queried in one run.
-const MAX_SERVERS: usize = 64;
-/// Timeout of one query.
-const TIMEOUT: Duration = Duration::from_secs(5);
+const CONCURRENT_QUERIES: usize = 8;
+const SERVERS_MAX: usize = 64;
+const QUERY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The servers of all datacenters, sorted by address.
 pub(super) async fn query_all(
@@ -30,10 +27,10 @@ pub(super) async fn query_all(
     datacenter: &str,
 ) -> Vec<Server> {
     let state = session.get_cluster_state();
-    let nodes = state.get_nodes_info().iter().take(MAX_SERVERS).cloned();
+    let nodes = state.get_nodes_info().iter().take(SERVERS_MAX).cloned();
     let queries =
         nodes.map(|node| query_server(session.clone(), runtime.clone(), node, datacenter.to_owned()));
-    let mut servers: Vec<Server> = stream::iter(queries).buffer_unordered(CONCURRENCY).collect().await;
+    let mut servers: Vec<Server> = stream::iter(queries).buffer_unordered(CONCURRENT_QUERIES).collect().await;
     servers.sort_by(|a, b| a.address.cmp(&b.address));
     servers
 }
@@ -49,20 +46,19 @@ async fn query_server(
     Server { address: node.address.ip().to_string(), datacenter: location, info }
 }
 
-/// A statement that is routed only to `node`.
-fn targeted(node: &Arc<Node>, text: &str) -> Statement {
+fn statement_for_node(node: &Arc<Node>, text: &str) -> Statement {
     let mut statement = Statement::new(text);
     let policy = SingleTargetLoadBalancingPolicy::new(NodeIdentifier::Node(node.clone()), None);
     statement.set_load_balancing_policy(Some(policy));
     statement.set_consistency(Consistency::One);
-    statement.set_request_timeout(Some(TIMEOUT));
+    statement.set_request_timeout(Some(QUERY_TIMEOUT));
     statement
 }
 
 async fn read_info(session: &Session, runtime: &Arc<dyn Runtime>, node: &Arc<Node>) -> Option<ServerInfo> {
     let sent = runtime.now().0;
     let text = "SELECT release_version, toTimestamp(now()) FROM system.local";
-    let result = session.query_unpaged(targeted(node, text), ()).await.ok()?;
+    let result = session.query_unpaged(statement_for_node(node, text), ()).await.ok()?;
     let received = runtime.now().0;
     let (version, CqlTimestamp(server_time)) =
         result.into_rows_result().ok()?.first_row::<(String, CqlTimestamp)>().ok()?;
@@ -71,14 +67,14 @@ async fn read_info(session: &Session, runtime: &Arc<dyn Runtime>, node: &Arc<Nod
     Some(ServerInfo {
         version,
         settings: settings(session, node).await?,
-        ahead_ms: server_time.saturating_sub(local_time),
+        clock_ahead_ms: server_time.saturating_sub(local_time),
     })
 }
 
 /// The checked settings; empty if this role may not read them, and `None` if the server does not respond.
 async fn settings(session: &Session, node: &Arc<Node>) -> Option<BTreeMap<String, String>> {
     let text = "SELECT name, value FROM system_views.settings";
-    let rows = match session.query_unpaged(targeted(node, text), ()).await {
+    let rows = match session.query_unpaged(statement_for_node(node, text), ()).await {
         Err(ExecutionError::LastAttemptError(RequestAttemptError::DbError(
             DbError::Unauthorized | DbError::Invalid,
             _,
@@ -86,12 +82,12 @@ async fn settings(session: &Session, node: &Arc<Node>) -> Option<BTreeMap<String
         result => result.ok()?.into_rows_result().ok()?,
     };
     let read = rows.rows::<(String, Option<String>)>().ok()?;
-    let read = read.filter_map(Result::ok).filter(|(name, _)| is_checked(name));
+    let read = read.filter_map(Result::ok).filter(|(name, _)| is_checked_setting(name));
     Some(read.map(|(name, value)| (name, value.unwrap_or_else(|| "null".into()))).collect())
 }
 
 /// Other settings are discarded, because some contain keystore passwords.
-fn is_checked(name: &str) -> bool {
+fn is_checked_setting(name: &str) -> bool {
     let exact = [
         "batch_size_fail_threshold",
         "commitlog_sync",

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use holdfast_store::cluster_rows::Cluster;
 use holdfast_store::rows::Table;
 
-use super::checks::{CODES, run, thresholds};
-use super::facts::{ClusterConfig, Facts, Fences, Server, ServerInfo, TableOptions};
-use super::{Finding, Severity, expected, worst};
+use super::checks::{CHECK_CODES, run, thresholds};
+use super::facts::{ClusterConfig, Facts, FenceRows, Server, ServerInfo, TableOptions};
+use super::{Finding, Severity, expected, worst_severity};
 use crate::schema::SchemaStatus;
 use crate::schema::keyspace::Keyspace;
-use crate::statements::columns;
+use crate::statements::table_and_key_names;
 
 fn server(number: u8) -> Server {
     let settings = [
@@ -22,7 +22,7 @@ fn server(number: u8) -> Server {
         ("tombstone_failure_threshold", "100000"),
     ];
     let settings = settings.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-    let info = ServerInfo { version: "5.0.9".into(), settings, ahead_ms: i64::from(number) };
+    let info = ServerInfo { version: "5.0.9".into(), settings, clock_ahead_ms: i64::from(number) };
     Server { address: format!("10.0.0.{number}"), datacenter: "dc1".into(), info: Some(info) }
 }
 
@@ -36,28 +36,30 @@ fn healthy() -> Facts {
             allow_unsynced_commitlog: false,
         },
         schema: Some(SchemaStatus::Current { step: 1 }),
-        keyspace: Some(Keyspace { replication: "dc1:3".parse().expect("valid replication"), durable: true }),
-        tables: expected::tables(),
+        keyspace: Some(Keyspace {
+            replication: "dc1:3".parse().expect("valid replication"),
+            durable_writes: true,
+        }),
+        tables: expected::declared_tables(),
         cluster: Some(Cluster {
             generation: 4,
             fenced_below: 4,
-            shards: 256,
+            shard_count: 256,
             secret: [1; 32],
             replication: Some("dc1:3".into()),
         }),
-        fences: Some(Fences { generation: 3, ..Fences::default() }),
+        fences: Some(FenceRows { generation: 3, ..FenceRows::default() }),
         servers: vec![server(1), server(2), server(3)],
         read_errors: Vec::new(),
     }
 }
 
-/// The warnings and failures after `change` is applied to healthy facts.
 fn problems_after(change: impl FnOnce(&mut Facts)) -> Vec<Finding> {
     let mut facts = healthy();
     change(&mut facts);
     let findings = run(&facts);
     let codes: Vec<&str> = findings.iter().map(|finding| finding.code).collect();
-    assert_eq!(codes, CODES, "every run yields every code");
+    assert_eq!(codes, CHECK_CODES, "every run yields every code");
     findings.into_iter().filter(|finding| finding.severity > Severity::Ok).collect()
 }
 
@@ -71,7 +73,7 @@ fn assert_problem(code: &str, severity: Severity, expected_text: &str, change: i
 
 fn keyspace(facts: &mut Facts, replication: &str) {
     let replication = replication.parse().expect("valid replication");
-    facts.keyspace = Some(Keyspace { replication, durable: true });
+    facts.keyspace = Some(Keyspace { replication, durable_writes: true });
 }
 
 fn set(facts: &mut Facts, server: usize, name: &str, value: &str) {
@@ -82,7 +84,7 @@ fn set(facts: &mut Facts, server: usize, name: &str, value: &str) {
 #[test]
 fn a_healthy_cluster_passes() {
     assert_eq!(problems_after(|_| {}), []);
-    assert_eq!(worst(&run(&healthy())), Severity::Ok);
+    assert_eq!(worst_severity(&run(&healthy())), Severity::Ok);
 }
 
 #[test]
@@ -133,7 +135,7 @@ fn an_unsuitable_keyspace_fails() {
     let missing = problems_after(|facts| facts.keyspace = None);
     assert!(missing.iter().any(|finding| finding.message.contains("schema apply --replication \"dc1:3\"")));
     assert_problem("durable_writes", Severity::Refuse, "commit log", |facts| {
-        facts.keyspace.as_mut().expect("set by the fixture").durable = false;
+        facts.keyspace.as_mut().expect("set by the fixture").durable_writes = false;
     });
     let elsewhere = problems_after(|facts| facts.config.datacenter = "dc9".into());
     let found = elsewhere.iter().find(|finding| finding.code == "datacenter").expect("a datacenter finding");
@@ -147,13 +149,13 @@ fn altered_table_options_are_reported() {
         change(facts.tables.get_mut(table).expect("the table exists"));
     };
     assert_problem("ttl", Severity::Refuse, "fences has default_time_to_live = 60", |facts| {
-        alter(facts, "fences", |options| options.ttl = 60);
+        alter(facts, "fences", |options| options.ttl_secs = 60);
     });
     assert_problem("read_repair", Severity::Warn, "journal has read_repair = 'NONE'", |facts| {
         alter(facts, "journal", |options| options.read_repair = "NONE".into());
     });
     assert_problem("gc_grace", Severity::Warn, "active_sessions has gc_grace_seconds = 864000", |facts| {
-        alter(facts, "active_sessions", |options| options.gc_grace = 864_000);
+        alter(facts, "active_sessions", |options| options.gc_grace_secs = 864_000);
     });
     assert_problem("compaction", Severity::Warn, "journal has TimeWindow", |facts| {
         alter(facts, "journal", |options| options.compaction = "TimeWindowCompactionStrategy".into());
@@ -163,16 +165,16 @@ fn altered_table_options_are_reported() {
 #[test]
 fn the_cluster_row_and_fences_are_checked() {
     assert_problem("shards", Severity::Refuse, "created with 64 shards", |facts| {
-        facts.cluster.as_mut().expect("set by the fixture").shards = 64;
+        facts.cluster.as_mut().expect("set by the fixture").shard_count = 64;
     });
     assert_problem("generation", Severity::Warn, "not completed", |facts| {
         facts.cluster.as_mut().expect("set by the fixture").generation = 5;
     });
     assert_problem("fences", Severity::Refuse, "missing", |facts| {
-        facts.fences = Some(Fences { generation: 3, missing: vec![7], expiring: 0 });
+        facts.fences = Some(FenceRows { generation: 3, missing_buckets: vec![7], rows_with_ttl: 0 });
     });
     assert_problem("fences", Severity::Refuse, "TTL", |facts| {
-        facts.fences = Some(Fences { generation: 3, missing: vec![], expiring: 1 });
+        facts.fences = Some(FenceRows { generation: 3, missing_buckets: vec![], rows_with_ttl: 1 });
     });
 }
 
@@ -186,7 +188,7 @@ fn server_versions_clocks_and_settings_are_checked() {
         facts.servers[1].info.as_mut().expect("set by the fixture").version = "4.1.10-SNAPSHOT".into();
     });
     assert_problem("clocks", Severity::Warn, "10.0.0.3", |facts| {
-        facts.servers[2].info.as_mut().expect("set by the fixture").ahead_ms = 60_000;
+        facts.servers[2].info.as_mut().expect("set by the fixture").clock_ahead_ms = 60_000;
     });
     assert_problem("thresholds", Severity::Warn, "max_mutation_size = 1024 KiB", |facts| {
         set(facts, 0, "max_mutation_size", "1MiB");
@@ -251,7 +253,10 @@ fn an_incomplete_schema_fails_and_a_compatible_newer_one_passes() {
     assert_problem("schema", Severity::Refuse, "run holdfast schema apply", |facts| {
         facts.schema = Some(SchemaStatus::Missing { steps: vec![2] });
     });
-    assert_eq!(problems_after(|facts| facts.schema = Some(SchemaStatus::Newer { step: 3, known: 1 })), []);
+    assert_eq!(
+        problems_after(|facts| facts.schema = Some(SchemaStatus::Newer { applied_step: 3, known_step: 1 })),
+        []
+    );
 }
 
 #[test]
@@ -264,17 +269,20 @@ fn failed_quorum_reads_are_reported() {
 
 #[test]
 fn declared_table_options_are_parsed_from_the_schema() {
-    let tables = expected::tables();
+    let tables = expected::declared_tables();
     let names: Vec<&str> = tables.keys().map(String::as_str).collect();
-    let mut all: Vec<&str> = Table::ALL.iter().map(|table| columns(*table).0).collect();
+    let mut all: Vec<&str> = Table::ALL.iter().map(|table| table_and_key_names(*table).0).collect();
     all.sort_unstable();
     assert_eq!(names, all);
-    assert_eq!(tables["active_sessions"].gc_grace, 600);
-    assert_eq!(tables["journal"].gc_grace, 864_000);
-    assert!(tables.values().all(|options| options.ttl == 0 && options.read_repair == "BLOCKING"));
+    assert_eq!(tables["active_sessions"].gc_grace_secs, 600);
+    assert_eq!(tables["journal"].gc_grace_secs, 864_000);
+    assert!(tables.values().all(|options| options.ttl_secs == 0 && options.read_repair == "BLOCKING"));
     let text = "CREATE TABLE k.x(a int PRIMARY KEY) WITH compaction = {'class': 'a.b.LeveledCompactionStrategy'}\n AND default_time_to_live = 9";
-    let parsed =
-        TableOptions { ttl: 9, compaction: "LeveledCompactionStrategy".into(), ..TableOptions::default() };
+    let parsed = TableOptions {
+        ttl_secs: 9,
+        compaction: "LeveledCompactionStrategy".into(),
+        ..TableOptions::default()
+    };
     assert_eq!(expected::parse(text), BTreeMap::from([("x".to_owned(), parsed)]));
 }
 
@@ -282,10 +290,10 @@ fn declared_table_options_are_parsed_from_the_schema() {
 fn every_code_has_its_heading_in_the_runbook() {
     let path = format!("{}/../../docs/runbook/cassandra.md", env!("CARGO_MANIFEST_DIR"));
     let page = std::fs::read_to_string(path).expect("the runbook exists");
-    for code in CODES {
+    for code in CHECK_CODES {
         assert!(page.lines().any(|line| line == format!("### {code}")), "{code} has no heading");
     }
-    assert_eq!(Finding::warn("ttl", "x").runbook(), "docs/runbook/cassandra.md#ttl");
+    assert_eq!(Finding::warn("ttl", "x").runbook_link(), "docs/runbook/cassandra.md#ttl");
 }
 
 #[test]

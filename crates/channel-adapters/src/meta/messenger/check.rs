@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::{Messenger, Network};
 use crate::json::Lenient;
-use crate::meta::{failed_finding, result, secret_finding, secret_proof};
+use crate::meta::{failed_finding, secret_finding, secret_proof, success_body};
 use crate::{CheckReport, ErrorClass, Finding, Outcome, Reason, Response, Step};
 
 impl Messenger {
@@ -16,7 +16,7 @@ impl Messenger {
                 Network::Instagram => "me?fields=user_id,username",
             });
         };
-        let mut findings = vec![self.identity(&result(me)?)?];
+        let mut findings = vec![self.identity(&success_body(me)?)?];
         match (rest, self.network) {
             ([], _) => return get(&format!("{}/subscribed_apps", self.account_id)),
             ([_], Network::Facebook) => {
@@ -35,17 +35,17 @@ impl Messenger {
             Network::Facebook => ("page_id", "the page's own access token, not a user's"),
             Network::Instagram => ("account_id", "a token of that account"),
         };
-        let id = me["user_id"].string().or_else(|| me["id"].string()).unwrap_or_default();
-        let name = me["name"].string().or_else(|| me["username"].string()).unwrap_or_default();
+        let id = me["user_id"].non_blank().or_else(|| me["id"].non_blank()).unwrap_or_default();
+        let name = me["name"].non_blank().or_else(|| me["username"].non_blank()).unwrap_or_default();
         if id == self.account_id {
             return Ok(Finding::passed(format!("The token belongs to {name}.")));
         }
         let text = format!("The token belongs to the account {id}, which is not the channel's `{key}`.");
-        Err(Reason::new(ErrorClass::ConfigError, text).fix(format!("Correct `{key}`, or use {token}.")))
+        Err(Reason::new(ErrorClass::ConfigError, text).with_fix(format!("Correct `{key}`, or use {token}.")))
     }
 
     fn subscription(&self, response: &Response) -> Finding {
-        let apps = match result(response) {
+        let apps = match success_body(response) {
             Ok(apps) => apps,
             Err(reason) => return failed_finding(&reason),
         };
@@ -56,7 +56,7 @@ impl Messenger {
             .map(Value::text)
             .collect();
         let missing: Vec<&str> =
-            self.network.fields().iter().copied().filter(|it| !fields.contains(it)).collect();
+            self.network.webhook_fields().iter().copied().filter(|it| !fields.contains(it)).collect();
         if missing.is_empty() {
             return Finding::passed("The account is subscribed to all webhook fields.");
         }

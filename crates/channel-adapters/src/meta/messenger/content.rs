@@ -5,11 +5,10 @@ use serde_json::Value;
 use super::MEDIA_HOSTS;
 use crate::json::Lenient;
 use crate::render::payload;
-use crate::render::readable::{self, lines};
+use crate::render::readable::{self, join_lines};
 use crate::{InboundMessage, MediaKind, MediaRef};
 
-/// The like button's three sizes, which arrive as stickers.
-const THUMBS_UP: [u64; 3] = [369_239_263_222_822, 369_239_343_222_814, 369_239_383_222_810];
+const THUMBS_UP_STICKER_IDS: [u64; 3] = [369_239_263_222_822, 369_239_343_222_814, 369_239_383_222_810];
 
 /// What an attachment adds to its message. Neither field is set if it is unsupported.
 #[derive(Default)]
@@ -19,9 +18,9 @@ struct Attachment {
 }
 
 /// The message, or the name of its kind if nothing in it can be shown.
-pub(super) fn read(body: &Value) -> Result<InboundMessage, String> {
+pub(super) fn parse_message(body: &Value) -> Result<InboundMessage, String> {
     let mut message = InboundMessage {
-        reply_to: body["reply_to"]["mid"].string(),
+        reply_to: body["reply_to"]["mid"].non_blank(),
         answer: payload::decode(body["quick_reply"]["payload"].text()),
         ..InboundMessage::text(body["text"].text())
     };
@@ -29,11 +28,11 @@ pub(super) fn read(body: &Value) -> Result<InboundMessage, String> {
     for value in body["attachments"].list() {
         let Attachment { text, file } = attachment(value, &message.text);
         if text.is_empty() && file.is_none() {
-            unsupported.push(value["type"].string().unwrap_or_else(|| "unknown".to_owned()));
+            unsupported.push(value["type"].non_blank().unwrap_or_else(|| "unknown".to_owned()));
         }
         // A sticker can be listed twice, also as an image.
         if !message.text.contains(&text) {
-            message.text = lines([&message.text, &text]);
+            message.text = join_lines([&message.text, &text]);
         }
         let file = file.filter(|file| message.files.iter().all(|known| known.locator != file.locator));
         message.files.extend(file);
@@ -46,7 +45,7 @@ pub(super) fn read(body: &Value) -> Result<InboundMessage, String> {
         notes.push("(Reply to your story)".to_owned());
     }
     if !notes.is_empty() {
-        message.text = lines([message.text, lines(notes)]);
+        message.text = join_lines([message.text, join_lines(notes)]);
     }
     Ok(message)
 }
@@ -57,7 +56,7 @@ fn attachment(value: &Value, written: &str) -> Attachment {
     let file = |kind| Attachment { text: String::new(), file: media(&payload["url"], kind) };
     let sticker = payload["sticker_id"].number();
     match value["type"].text() {
-        _ if sticker.is_some_and(|id| THUMBS_UP.contains(&id)) => text("👍".to_owned()),
+        _ if sticker.is_some_and(|id| THUMBS_UP_STICKER_IDS.contains(&id)) => text("👍".to_owned()),
         "like_heart" => text("❤️".to_owned()),
         "image" if sticker.is_none() => file(MediaKind::Image),
         "image" | "sticker" => file(MediaKind::Sticker),
@@ -75,15 +74,15 @@ fn attachment(value: &Value, written: &str) -> Attachment {
         // Stories expire, and Meta does not allow keeping their media.
         "story_mention" => text("(Mentioned you in a story)".to_owned()),
         "story" | "ig_story" => text("(Shared a story)".to_owned()),
-        "template" => text(template(payload)),
-        "reel" | "ig_reel" => shared(value, MediaKind::Video, written),
-        "fallback" | "share" | "post" | "ig_post" => shared(value, MediaKind::File, written),
+        "template" => text(template_text(payload)),
+        "reel" | "ig_reel" => shared_attachment(value, MediaKind::Video, written),
+        "fallback" | "share" | "post" | "ig_post" => shared_attachment(value, MediaKind::File, written),
         _ => Attachment::default(),
     }
 }
 
 fn media(url: &Value, kind: MediaKind) -> Option<MediaRef> {
-    let locator = url.string()?;
+    let locator = url.non_blank()?;
     // Only the URL of a document has the name that the customer gave it.
     let name = || {
         let url = url::Url::parse(&locator).ok()?;
@@ -95,7 +94,7 @@ fn media(url: &Value, kind: MediaKind) -> Option<MediaRef> {
 }
 
 /// A shared link, post or reel: a file if Meta serves its media, and otherwise its title and link.
-fn shared(value: &Value, kind: MediaKind, written: &str) -> Attachment {
+fn shared_attachment(value: &Value, kind: MediaKind, written: &str) -> Attachment {
     let field = |key: &str| value["payload"].get(key).filter(|it| it.is_string()).unwrap_or(&value[key]);
     let title = field("title").text();
     let url = field("url");
@@ -106,21 +105,20 @@ fn shared(value: &Value, kind: MediaKind, written: &str) -> Attachment {
     }
     // The preview of a link that the customer typed adds nothing.
     let is_preview = value["type"] == "fallback" && written.contains("://");
-    let text = if is_preview { written.to_owned() } else { lines([title, url.text()]) };
+    let text = if is_preview { written.to_owned() } else { join_lines([title, url.text()]) };
     Attachment { text, file: None }
 }
 
-/// The texts, buttons and products of a template.
-fn template(payload: &Value) -> String {
+fn template_text(payload: &Value) -> String {
     let elements = [payload, &payload["product"], &payload["generic"]].map(|it| it["elements"].list());
     let mut text = Vec::new();
     for element in std::iter::once(payload).chain(elements.into_iter().flatten()) {
         text.extend(["text", "intro_message", "title", "subtitle"].map(|key| element[key].text().to_owned()));
-        text.extend(element["retailer_id"].string().map(|id| format!("Product: {id}")));
-        text.extend(element["buttons"].list().iter().map(|button| match button["url"].string() {
+        text.extend(element["retailer_id"].non_blank().map(|id| format!("Product: {id}")));
+        text.extend(element["buttons"].list().iter().map(|button| match button["url"].non_blank() {
             Some(url) => format!("{}: {url}", button["title"].text()),
             None => button["title"].text().to_owned(),
         }));
     }
-    lines(text)
+    join_lines(text)
 }

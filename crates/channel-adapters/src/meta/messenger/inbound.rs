@@ -2,40 +2,41 @@
 
 use serde_json::Value;
 
-use super::{USER_REF, content};
+use super::{USER_REF_PREFIX, content};
 use crate::json::Lenient;
-use crate::meta::{correlation, is_served_here, retain};
+use crate::meta::{is_served_here, own_correlation_id, retain_in_array};
 use crate::render::{payload, readable};
 use crate::{
-    Address, Echo, EntryPoint, Forward, Ignored, InboundEvent, InboundKind, InboundMessage, Profile, Receipt,
-    ReceiptStatus, ReceiptTarget, Time,
+    Address, Echo, EntryPoint, Forward, IgnoreReason, InboundEvent, InboundKind, InboundMessage, Profile,
+    Receipt, ReceiptStatus, ReceiptTarget, Time,
 };
 
-/// An event's provider id and kind.
-type Occurrence = (String, InboundKind);
+type IdAndKind = (String, InboundKind);
 
 /// Only `messaging` is read. `standby` has the conversations that another app controls, and `changes` has
 /// comments and posts.
 pub(super) fn read_entry(entry: &Value) -> Vec<InboundEvent> {
-    let account = entry["id"].string().unwrap_or_default();
+    let account = entry["id"].non_blank().unwrap_or_default();
     let ignored = |why| vec![InboundEvent::ignored(&account, why)];
     match entry["messaging"].list() {
-        [] => ignored(Ignored::Notice),
+        [] => ignored(IgnoreReason::Notice),
         items => items.iter().flat_map(|item| read_item(&account, item).unwrap_or_else(ignored)).collect(),
     }
 }
 
 /// Removes the events of customers who are served here. Returns whether anything is left.
-pub(super) fn prune(entry: &mut Value, forward: &Forward) -> bool {
-    let account = entry["id"].string().unwrap_or_default();
+pub(super) fn remove_served_here(entry: &mut Value, forward: &Forward) -> bool {
+    let account = entry["id"].non_blank().unwrap_or_default();
     let is_ours =
         |item: &Value| read_item(&account, item).iter().flatten().any(|it| is_served_here(forward, it));
-    !retain(entry, "messaging", |item| !is_ours(item)) || !entry["standby"].is_null()
+    !retain_in_array(entry, "messaging", |item| !is_ours(item)) || !entry["standby"].is_null()
 }
 
-fn read_item(account: &str, item: &Value) -> Result<Vec<InboundEvent>, Ignored> {
+fn read_item(account: &str, item: &Value) -> Result<Vec<InboundEvent>, IgnoreReason> {
     let id = |party: &Value| {
-        party["id"].string().or_else(|| Some(format!("{USER_REF}{}", party["user_ref"].string()?)))
+        party["id"]
+            .non_blank()
+            .or_else(|| Some(format!("{USER_REF_PREFIX}{}", party["user_ref"].non_blank()?)))
     };
     let sender = id(&item["sender"]);
     let recipient = id(&item["recipient"]);
@@ -43,7 +44,7 @@ fn read_item(account: &str, item: &Value) -> Result<Vec<InboundEvent>, Ignored> 
     let customer = recipient.filter(|recipient| from_business && recipient != account).or(sender);
 
     let occurrences = occurrences(item, customer.as_deref().unwrap_or_default(), from_business)?;
-    let customer = customer.ok_or(Ignored::Malformed)?;
+    let customer = customer.ok_or(IgnoreReason::Malformed)?;
     let event = |(provider_id, kind)| InboundEvent {
         account: account.to_owned(),
         addresses: vec![Address::user(&customer)],
@@ -60,43 +61,46 @@ fn entry_point(item: &Value) -> Option<Box<EntryPoint>> {
     let story = &item["message"]["reply_to"]["story"];
     if story.is_object() {
         let kind = Some("story".to_owned());
-        let id = story["id"].string();
-        let url = story["url"].string();
-        return EntryPoint { kind, id, url, ..EntryPoint::default() }.if_any();
+        let id = story["id"].non_blank();
+        let url = story["url"].non_blank();
+        return EntryPoint { kind, id, url, ..EntryPoint::default() }.non_empty();
     }
     let places = [&item["message"], &item["postback"], item];
     let referral = places.into_iter().map(|it| &it["referral"]).find(|it| it.is_object())?;
     let ad = &referral["ads_context_data"];
     let entry = EntryPoint {
-        kind: referral["source"].string().map(|source| source.to_ascii_lowercase()),
-        id: referral["ad_id"].string().or_else(|| referral["product"]["id"].string()),
-        reference: referral["ref"].string(),
-        title: ad["ad_title"].string(),
+        kind: referral["source"].non_blank().map(|source| source.to_ascii_lowercase()),
+        id: referral["ad_id"].non_blank().or_else(|| referral["product"]["id"].non_blank()),
+        reference: referral["ref"].non_blank(),
+        title: ad["ad_title"].non_blank(),
         url: [&referral["referer_uri"], &ad["photo_url"], &ad["video_url"]]
             .into_iter()
-            .find_map(Value::string),
+            .find_map(Value::non_blank),
         ..EntryPoint::default()
     };
-    entry.if_any()
+    entry.non_empty()
 }
 
-fn occurrences(item: &Value, customer: &str, from_business: bool) -> Result<Vec<Occurrence>, Ignored> {
-    let time = item["timestamp"].string().unwrap_or_default();
+fn occurrences(item: &Value, customer: &str, from_business: bool) -> Result<Vec<IdAndKind>, IgnoreReason> {
+    let time = item["timestamp"].non_blank().unwrap_or_default();
     let keys = ["message", "message_edit", "postback", "reaction", "delivery", "read", "referral"];
-    let key = keys.into_iter().find(|key| item[*key].is_object()).ok_or(Ignored::Notice)?;
+    let key = keys.into_iter().find(|key| item[*key].is_object()).ok_or(IgnoreReason::Notice)?;
     let body = &item[key];
-    let mid = || body["mid"].string().ok_or(Ignored::Malformed);
+    let mid = || body["mid"].non_blank().ok_or(IgnoreReason::Malformed);
     let occurrence = match key {
         "message" => message(body, mid()?, from_business),
         "message_edit" => {
             // Instagram also reports each new message as edit number 0, without text.
-            let text = body["text"].string().ok_or(Ignored::Notice)?;
-            let id = format!("{}:edit:{}", mid()?, body["num_edit"].string().unwrap_or(time));
+            let text = body["text"].non_blank().ok_or(IgnoreReason::Notice)?;
+            let id = format!("{}:edit:{}", mid()?, body["num_edit"].non_blank().unwrap_or(time));
             (id, InboundKind::Edit { target: mid()?, text })
         }
-        _ if from_business => return Err(Ignored::Notice),
+        _ if from_business => return Err(IgnoreReason::Notice),
         "postback" => {
-            let text = body["title"].string().or_else(|| body["payload"].string()).ok_or(Ignored::Notice)?;
+            let text = body["title"]
+                .non_blank()
+                .or_else(|| body["payload"].non_blank())
+                .ok_or(IgnoreReason::Notice)?;
             let answer = payload::decode(body["payload"].text());
             let id = mid().unwrap_or_else(|_| format!("{customer}:postback:{time}"));
             (id, InboundKind::Message(InboundMessage { answer, ..InboundMessage::text(text) }))
@@ -113,12 +117,13 @@ fn occurrences(item: &Value, customer: &str, from_business: bool) -> Result<Vec<
     Ok(vec![occurrence])
 }
 
-fn message(body: &Value, mid: String, from_business: bool) -> Occurrence {
+fn message(body: &Value, mid: String, from_business: bool) -> IdAndKind {
     if body["is_deleted"] == true {
         return (format!("{mid}:delete"), InboundKind::Delete { target: mid });
     }
-    let echo = |message| InboundKind::Echo(Echo { message, correlation: correlation(&body["metadata"]) });
-    match content::read(body) {
+    let echo =
+        |message| InboundKind::Echo(Echo { message, correlation: own_correlation_id(&body["metadata"]) });
+    match content::parse_message(body) {
         Ok(message) if from_business => (mid, echo(message)),
         Ok(message) => (mid, InboundKind::Message(message)),
         // An echo keeps its id, which is how one of our own messages is recognized.
@@ -138,7 +143,7 @@ fn emoji(reaction: &Value) -> String {
         "dislike" => "👎",
         _ => "❔",
     };
-    reaction["emoji"].string().unwrap_or_else(|| named.to_owned())
+    reaction["emoji"].non_blank().unwrap_or_else(|| named.to_owned())
 }
 
 /// Messenger names delivered messages or gives a watermark. Instagram names the message that was read.
@@ -147,15 +152,15 @@ fn receipts(
     customer: &str,
     name: &str,
     status: &ReceiptStatus,
-) -> Result<Vec<Occurrence>, Ignored> {
+) -> Result<Vec<IdAndKind>, IgnoreReason> {
     let receipt =
         |target| InboundKind::Receipt(Receipt { target, status: status.clone(), correlation: None });
-    let mids = body["mids"].list().iter().chain([&body["mid"]]).filter_map(Value::string);
-    let named: Vec<Occurrence> =
+    let mids = body["mids"].list().iter().chain([&body["mid"]]).filter_map(Value::non_blank);
+    let named: Vec<IdAndKind> =
         mids.map(|mid| (format!("{mid}:{name}"), receipt(ReceiptTarget::Message(mid)))).collect();
     if !named.is_empty() {
         return Ok(named);
     }
-    let watermark = body["watermark"].number().ok_or(Ignored::Malformed)?;
+    let watermark = body["watermark"].number().ok_or(IgnoreReason::Malformed)?;
     Ok(vec![(format!("{customer}:{name}:{watermark}"), receipt(ReceiptTarget::Watermark(Time(watermark))))])
 }

@@ -10,14 +10,13 @@ use std::time::Duration;
 
 use crate::{
     Capabilities, CardLimits, CardShape, ChannelAdapter, ChoiceLimits, Context, ConversationInfo, FileRule,
-    InboundBatch, InvalidSignature, Job, Outcome, Provider, RawRequest, Reason, Request, Response, Secret,
-    Setup, Step, Unit,
+    InboundBatch, InvalidSignature, Job, LengthUnit, Outcome, ProviderProfile, RawRequest, Reason, Request,
+    Response, Secret, Setup, Step,
 };
 
-/// The hosts from which Meta serves attachments.
 const MEDIA_HOSTS: &[&str] = &["*.fbsbx.com", "*.fbcdn.net", "*.cdninstagram.com"];
 /// Marks the address of a visitor whom Meta names by a `user_ref` instead of an id.
-const USER_REF: &str = "ref-";
+const USER_REF_PREFIX: &str = "ref-";
 const TOKEN_LIFETIME: Duration = Duration::from_secs(60 * 86_400);
 const IMAGE_BYTES_MAX: u64 = 8_000_000;
 const FILE_BYTES_MAX: u64 = 25_000_000;
@@ -39,8 +38,7 @@ impl Network {
         }
     }
 
-    /// The webhook fields that concern conversations.
-    const fn fields(self) -> &'static [&'static str] {
+    const fn webhook_fields(self) -> &'static [&'static str] {
         match self {
             Self::Facebook => &[
                 "messages",
@@ -76,7 +74,7 @@ pub struct Messenger {
     /// The current secret first.
     pub app_secrets: Vec<Secret>,
     /// Whether agents may reply for seven days with the `HUMAN_AGENT` tag.
-    pub human_agent: bool,
+    pub has_human_agent_tag: bool,
 }
 
 impl Messenger {
@@ -85,13 +83,13 @@ impl Messenger {
     }
 
     /// Exchanges a token that is at least a day old for one that lasts 60 days again.
-    fn refresh(&self, responses: &[Response]) -> Result<Step, Reason> {
+    fn refresh_token(&self, responses: &[Response]) -> Result<Step, Reason> {
         let Some(response) = responses.first() else {
             let query = [("grant_type", "ig_refresh_token"), ("access_token", self.token.expose())];
             let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(query).finish();
             return Ok(Step::Request(Request::get(format!("{}/refresh_access_token?{query}", self.api_url))));
         };
-        let token = Secret(super::result_id(response, "/access_token")?);
+        let token = Secret(super::id_in_response(response, "/access_token")?);
         Ok(Step::Done(Outcome::Token { token, expires_in: TOKEN_LIFETIME }))
     }
 
@@ -105,14 +103,14 @@ impl ChannelAdapter for Messenger {
         &self.account_id
     }
 
-    fn provider(&self) -> Provider {
-        Provider {
+    fn provider(&self) -> ProviderProfile {
+        ProviderProfile {
             response_deadline: Duration::from_secs(5),
             media_hosts: MEDIA_HOSTS,
-            receipts: true,
-            profile_lookup: true,
-            renewable_token: self.network == Network::Instagram,
-            ..Provider::default()
+            has_receipts: true,
+            needs_profile_lookup: true,
+            has_renewable_token: self.network == Network::Instagram,
+            ..ProviderProfile::default()
         }
     }
 
@@ -123,8 +121,8 @@ impl ChannelAdapter for Messenger {
         };
         Setup {
             webhook_url: cx.webhook_url.clone(),
-            verify_token: self.app_secrets.first().map(super::verify_token),
-            fields: self.network.fields().to_vec(),
+            verify_token: self.app_secrets.first().map(super::verification_token),
+            webhook_fields: self.network.webhook_fields().to_vec(),
             instructions: format!(
                 "In Meta's app dashboard, open {page}, enter the URL and the verify token, and subscribe to the \
                  fields."
@@ -143,18 +141,18 @@ impl ChannelAdapter for Messenger {
     fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
         let images = FileRule::new(&["image/jpeg", "image/png", "image/gif"], IMAGE_BYTES_MAX, 0);
         let (text, unit, types): (_, _, &[&str]) = match self.network {
-            Network::Facebook => (2000, Unit::Utf16, &["*"]),
-            Network::Instagram => (1000, Unit::Bytes, &outbound::INSTAGRAM_FILE_TYPES),
+            Network::Facebook => (2000, LengthUnit::Utf16, &["*"]),
+            Network::Instagram => (1000, LengthUnit::Bytes, &outbound::INSTAGRAM_FILE_TYPES),
         };
         Capabilities {
-            label_unit: Some(Unit::Utf16),
-            files: vec![images, FileRule::new(types, FILE_BYTES_MAX, 0)],
-            image_urls: Some(0),
+            label_unit: Some(LengthUnit::Utf16),
+            file_rules: vec![images, FileRule::new(types, FILE_BYTES_MAX, 0)],
+            url_image_caption_max: Some(0),
             quick_replies: Some(ChoiceLimits::new(13, text, 20)),
             cards: Some(CardLimits {
                 min_cards: 1,
                 max_cards: 10,
-                text: 0,
+                text_max: 0,
                 title: 80,
                 description: 80,
                 max_actions: 3,
@@ -164,7 +162,7 @@ impl ChannelAdapter for Messenger {
             link: Some(ChoiceLimits::new(1, 640, 20)),
             quotes: true,
             typing: true,
-            payload_bytes: 1000,
+            payload_bytes_max: 1000,
             ..Capabilities::text_only(text, unit)
         }
     }
@@ -179,13 +177,16 @@ impl ChannelAdapter for Messenger {
             Job::Typing { to, on, .. } => super::single_request(responses, || self.typing(to, *on)),
             Job::Check => self.check(responses),
             Job::Register => super::single_request(responses, || {
-                self.post("subscribed_apps").form(&[("subscribed_fields", &self.network.fields().join(","))])
+                self.post("subscribed_apps")
+                    .form(&[("subscribed_fields", &self.network.webhook_fields().join(","))])
             }),
             Job::Forward(forward) => Ok(forward.step(responses, |forward| {
-                super::forward(&self.app_secrets, forward, |entry| inbound::prune(entry, forward))
+                super::upstream_request(&self.app_secrets, forward, |entry| {
+                    inbound::remove_served_here(entry, forward)
+                })
             })),
-            Job::Resolve(event) => self.profile(event, responses),
-            Job::FetchToken if self.network == Network::Instagram => self.refresh(responses),
+            Job::Resolve(event) => self.fetch_profile(event, responses),
+            Job::FetchToken if self.network == Network::Instagram => self.refresh_token(responses),
             Job::FetchToken => Ok(Step::unsupported("renewable tokens")),
         };
         step.unwrap_or_else(Step::from)

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::{IMAGE_BYTES_MAX, Messenger, Network, USER_REF};
-use crate::meta::result_id;
+use super::{IMAGE_BYTES_MAX, Messenger, Network, USER_REF_PREFIX};
+use crate::meta::id_in_response;
 use crate::{
     Action, Address, Content, ContentKind, Context, Delivery, Download, ErrorClass, Item, MediaRef,
     OutgoingFile, PartBody, Reason, Request, Response, Step,
@@ -24,7 +24,7 @@ pub(super) const INSTAGRAM_FILE_TYPES: [&str; 10] = [
 ];
 
 /// The standard reply window in milliseconds, less a minute for the difference between clocks.
-const STANDARD_WINDOW: u64 = (24 * 60 - 1) * 60_000;
+const REPLY_WINDOW_MS: u64 = (24 * 60 - 1) * 60_000;
 
 impl Messenger {
     pub(super) fn send(
@@ -35,11 +35,11 @@ impl Messenger {
     ) -> Result<Step, Reason> {
         let (attachment_id, responses) = match (&delivery.part.body, responses) {
             (PartBody::File { file, .. }, []) => return Ok(Step::Request(self.upload(cx, file))),
-            (PartBody::File { .. }, [upload, rest @ ..]) => (result_id(upload, "/attachment_id")?, rest),
+            (PartBody::File { .. }, [upload, rest @ ..]) => (id_in_response(upload, "/attachment_id")?, rest),
             _ => (String::new(), responses),
         };
         let quoted = delivery.part.reply_to.as_deref();
-        let quoted = match responses.last().map(|response| result_id(response, "/message_id")) {
+        let quoted = match responses.last().map(|response| id_in_response(response, "/message_id")) {
             None => quoted,
             Some(Ok(id)) => return Ok(Step::sent(Some(id))),
             // The quoted message may be gone, which must not cost the reply.
@@ -62,7 +62,7 @@ impl Messenger {
             body["tag"] = json!("HUMAN_AGENT");
         }
         if self.network == Network::Facebook {
-            body["message"]["metadata"] = json!(delivery.correlation);
+            body["message"]["metadata"] = json!(delivery.correlation_id);
         }
         if let Some(mid) = quoted {
             body["reply_to"] = json!({"mid": mid});
@@ -72,9 +72,9 @@ impl Messenger {
 
     fn needs_human_agent_tag(&self, cx: &Context, delivery: &Delivery) -> bool {
         let last = delivery.conversation.last_inbound_at;
-        self.human_agent
-            && delivery.human
-            && last.is_none_or(|at| cx.now.0.saturating_sub(at.0) >= STANDARD_WINDOW)
+        self.has_human_agent_tag
+            && delivery.is_from_human
+            && last.is_none_or(|at| cx.now.0.saturating_sub(at.0) >= REPLY_WINDOW_MS)
     }
 
     fn upload(&self, cx: &Context, file: &OutgoingFile) -> Request {
@@ -104,7 +104,7 @@ pub(super) fn download(media: &MediaRef, responses: &[Response]) -> Step {
 }
 
 fn recipient(to: &Address) -> Value {
-    match to.value.strip_prefix(USER_REF) {
+    match to.value.strip_prefix(USER_REF_PREFIX) {
         Some(reference) => json!({"user_ref": reference}),
         None => json!({"id": to.value}),
     }
@@ -167,11 +167,11 @@ fn card(item: &Item) -> Value {
     };
     let mut card = json!({"title": item.title});
     // Meta rejects a card that has nothing but a title.
-    let is_bare = item.image.is_none() && item.actions.is_empty();
+    let is_bare = item.image_url.is_none() && item.actions.is_empty();
     if let Some(subtitle) = item.text.as_deref().or(is_bare.then_some("-")) {
         card["subtitle"] = json!(subtitle);
     }
-    if let Some(image) = &item.image {
+    if let Some(image) = &item.image_url {
         card["image_url"] = json!(image);
     }
     if !item.actions.is_empty() {

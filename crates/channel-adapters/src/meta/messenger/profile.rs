@@ -2,15 +2,20 @@
 
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
-use super::{Messenger, Network, USER_REF};
+use super::{Messenger, Network, USER_REF_PREFIX};
 use crate::json::Lenient;
-use crate::meta::result;
+use crate::meta::success_body;
 use crate::{InboundEvent, InboundKind, Outcome, Profile, Reason, Response, Step};
 
 impl Messenger {
     /// Ends with an event that has only the profile of the message's sender.
-    pub(super) fn profile(&self, message: &InboundEvent, responses: &[Response]) -> Result<Step, Reason> {
-        let Some(sender) = message.addresses.first().filter(|it| !it.value.starts_with(USER_REF)) else {
+    pub(super) fn fetch_profile(
+        &self,
+        message: &InboundEvent,
+        responses: &[Response],
+    ) -> Result<Step, Reason> {
+        let Some(sender) = message.addresses.first().filter(|it| !it.value.starts_with(USER_REF_PREFIX))
+        else {
             return Ok(Step::Done(Outcome::Finished));
         };
         let Some(response) = responses.first() else {
@@ -21,11 +26,11 @@ impl Messenger {
             let id = utf8_percent_encode(&sender.value, NON_ALPHANUMERIC);
             return Ok(Step::Request(self.get(&format!("{id}?fields={fields}"))));
         };
-        let found = result(response)?;
+        let found = success_body(response)?;
         let joined = format!("{} {}", found["first_name"].text(), found["last_name"].text());
         let name =
-            found["name"].string().or_else(|| Some(joined.trim().to_owned()).filter(|it| !it.is_empty()));
-        let profile = Profile { name, username: found["username"].string(), ..Profile::default() };
+            found["name"].non_blank().or_else(|| Some(joined.trim().to_owned()).filter(|it| !it.is_empty()));
+        let profile = Profile { name, username: found["username"].non_blank(), ..Profile::default() };
         let event = InboundEvent { profile, kind: InboundKind::Profile, ..message.clone() };
         Ok(Step::Done(Outcome::Resolved(Box::new(event))))
     }

@@ -4,12 +4,12 @@ use serde_json::Value;
 
 use super::WhatsApp;
 use crate::json::Lenient;
-use crate::meta::{failed_finding, result, secret_finding, secret_proof, wrong_id};
+use crate::meta::{failed_finding, secret_finding, secret_proof, success_body, with_wrong_id_fix};
 use crate::{ApprovedTemplate, CheckReport, Finding, Outcome, Reason, Response, Step};
 
 const PAGE_TEMPLATES: usize = 250;
 /// An account can have 6,000 templates.
-const PAGES_MAX: usize = 24;
+const TEMPLATE_PAGES_MAX: usize = 24;
 
 impl WhatsApp {
     pub(super) fn check(&self, responses: &[Response]) -> Result<Step, Reason> {
@@ -19,12 +19,12 @@ impl WhatsApp {
         let Some((first, rest)) = responses.split_first() else {
             return get(format!("{number}?fields=display_phone_number,verified_name"));
         };
-        let found = result(first).map_err(|reason| wrong_id(reason, "phone_number_id"))?;
+        let found = success_body(first).map_err(|reason| with_wrong_id_fix(reason, "phone_number_id"))?;
         match rest {
             [] => get(format!("{number}?fields=id&{}", secret_proof(&self.app_secrets, &self.token))),
             [_] => get(format!("{account}/subscribed_apps")),
             [secret, apps, pages @ ..] => {
-                if let Some(cursor) = next_page(pages) {
+                if let Some(cursor) = next_page_query(pages) {
                     return get(format!(
                         "{account}/message_templates?status=APPROVED&fields=name,language,status,components\
                          &limit={PAGE_TEMPLATES}{cursor}"
@@ -42,37 +42,38 @@ impl WhatsApp {
 }
 
 fn subscription(response: &Response) -> Finding {
-    match result(response) {
+    match success_body(response) {
         Ok(apps) if apps["data"].list().is_empty() => Finding::failed(
             "No app is subscribed to the business account, so Meta sends no webhooks.",
             "Run `holdfast channel try NAME --register`.",
         ),
         Ok(apps) => {
-            let name = |app: &Value| app["whatsapp_business_api_data"]["name"].string();
+            let name = |app: &Value| app["whatsapp_business_api_data"]["name"].non_blank();
             let names: Vec<String> = apps["data"].list().iter().filter_map(name).collect();
             Finding::passed(format!("Apps subscribed to the business account: {}.", names.join(", ")))
         }
-        Err(reason) => failed_finding(&wrong_id(reason, "business_account_id")),
+        Err(reason) => failed_finding(&with_wrong_id_fix(reason, "business_account_id")),
     }
 }
 
-/// The end of the query for the next page of templates; `None` after the last one.
-fn next_page(pages: &[Response]) -> Option<String> {
+fn next_page_query(pages: &[Response]) -> Option<String> {
     let Some(last) = pages.last() else { return Some(String::new()) };
     let paging = &last.json()["paging"];
-    let has_more = paging["next"].is_string() && pages.len() < PAGES_MAX;
+    let has_more = paging["next"].is_string() && pages.len() < TEMPLATE_PAGES_MAX;
     let in_link = || {
         let link = url::Url::parse(paging["next"].text()).ok()?;
         link.query_pairs().find(|(name, _)| name == "after").map(|(_, cursor)| cursor.into_owned())
     };
-    let cursor = paging["cursors"]["after"].string().or_else(in_link).filter(|_| has_more)?;
+    let cursor = paging["cursors"]["after"].non_blank().or_else(in_link).filter(|_| has_more)?;
     Some(format!("&after={}", form_urlencoded::byte_serialize(cursor.as_bytes()).collect::<String>()))
 }
 
 fn approved_templates(responses: &[Response]) -> (Finding, Vec<ApprovedTemplate>) {
-    let pages: Vec<Value> = match responses.iter().map(result).collect() {
+    let pages: Vec<Value> = match responses.iter().map(success_body).collect() {
         Ok(pages) => pages,
-        Err(reason) => return (failed_finding(&wrong_id(reason, "business_account_id")), Vec::new()),
+        Err(reason) => {
+            return (failed_finding(&with_wrong_id_fix(reason, "business_account_id")), Vec::new());
+        }
     };
     let listed = pages.iter().flat_map(|page| page["data"].list());
     let approved: Vec<&Value> = listed.filter(|it| it["status"] == "APPROVED").collect();
@@ -103,19 +104,22 @@ fn usable_template(template: &Value) -> Option<ApprovedTemplate> {
         _ => false,
     };
     let components = Some(template["components"].list()).filter(|all| all.iter().all(is_usable))?;
-    let body = components.iter().find(|component| component["type"] == "BODY")?["text"].string()?;
-    let (text, parameters) = numbered(&body)?;
+    let body = components.iter().find(|component| component["type"] == "BODY")?["text"].non_blank()?;
+    let (text, parameters) = number_placeholders(&body)?;
     Some(ApprovedTemplate {
-        name: template["name"].string()?,
-        language: template["language"].string()?,
+        name: template["name"].non_blank()?,
+        language: template["language"].non_blank()?,
         text,
-        parameters,
-        header: components.iter().find(|it| has_file(it)).map(|it| it["format"].text().to_ascii_lowercase()),
+        parameter_names: parameters,
+        header_kind: components
+            .iter()
+            .find(|it| has_file(it))
+            .map(|it| it["format"].text().to_ascii_lowercase()),
     })
 }
 
 /// The body with numbers in place of named placeholders, and their names.
-fn numbered(body: &str) -> Option<(String, Vec<String>)> {
+fn number_placeholders(body: &str) -> Option<(String, Vec<String>)> {
     let mut pieces = body.split("{{");
     let mut text = pieces.next()?.to_owned();
     let mut names = Vec::<String>::new();

@@ -4,15 +4,15 @@ use serde_json::Value;
 
 use crate::json::{self, Lenient, media_type};
 use crate::render::payload;
-use crate::render::readable::{self, OrderLine, lines};
+use crate::render::readable::{self, OrderLine, join_lines};
 use crate::{InboundMessage, MediaKind, MediaRef};
 
 /// The message; `None` if its kind is unknown or its content is missing.
-pub(super) fn read(item: &Value) -> Option<InboundMessage> {
+pub(super) fn parse_message(item: &Value) -> Option<InboundMessage> {
     let name = item["type"].text();
     let body = item.get(name)?;
     let message = match name {
-        "text" => InboundMessage::text(body["body"].string()?),
+        "text" => InboundMessage::text(body["body"].non_blank()?),
         "image" => media(body, MediaKind::Image)?,
         "video" => media(body, MediaKind::Video)?,
         "audio" if body["voice"] == true => media(body, MediaKind::Voice)?,
@@ -32,28 +32,28 @@ pub(super) fn read(item: &Value) -> Option<InboundMessage> {
         "interactive" => interactive(body)?,
         _ => return None,
     };
-    let product = item["context"]["referred_product"]["product_retailer_id"].string();
+    let product = item["context"]["referred_product"]["product_retailer_id"].non_blank();
     let text = match product {
-        Some(product) => lines([message.text, format!("Product: {product}")]),
+        Some(product) => join_lines([message.text, format!("Product: {product}")]),
         None => message.text,
     };
-    let message = InboundMessage { text, reply_to: item["context"]["id"].string(), ..message };
+    let message = InboundMessage { text, reply_to: item["context"]["id"].non_blank(), ..message };
     (!message.text.is_empty() || !message.files.is_empty()).then_some(message)
 }
 
 /// The most specific name of a message's kind.
 pub(super) fn kind_name(item: &Value) -> String {
     let name = item["type"].text();
-    let specific = item[name]["type"].string().or_else(|| item["type"].string());
+    let specific = item[name]["type"].non_blank().or_else(|| item["type"].non_blank());
     specific.filter(|name| name != "unsupported").unwrap_or_else(|| "unknown".to_owned())
 }
 
 fn media(body: &Value, kind: MediaKind) -> Option<InboundMessage> {
     // Newer payloads also have a URL, but it expires in minutes, whereas the id lasts for days.
     let file = MediaRef {
-        locator: body["id"].string()?,
+        locator: body["id"].non_blank()?,
         kind,
-        name: body["filename"].string(),
+        name: body["filename"].non_blank(),
         mime: media_type(&body["mime_type"]),
         size: body["file_size"].number(),
     };
@@ -61,7 +61,7 @@ fn media(body: &Value, kind: MediaKind) -> Option<InboundMessage> {
 }
 
 fn choice(id: &Value, title: &Value) -> Option<InboundMessage> {
-    let text = title.string().or_else(|| id.string())?;
+    let text = title.non_blank().or_else(|| id.non_blank())?;
     Some(InboundMessage { answer: payload::decode(id.text()), ..InboundMessage::text(text) })
 }
 
@@ -70,19 +70,19 @@ fn interactive(body: &Value) -> Option<InboundMessage> {
     let reply = &body[name];
     match name {
         "button_reply" | "list_reply" => choice(&reply["id"], &reply["title"]),
-        "nfm_reply" => Some(InboundMessage::text(form(reply))),
+        "nfm_reply" => Some(InboundMessage::text(form_reply_text(reply))),
         _ => None,
     }
 }
 
 /// The response to a WhatsApp Flow or an address request, one field a line.
-fn form(reply: &Value) -> String {
+fn form_reply_text(reply: &Value) -> String {
     let response = match &reply["response_json"] {
         Value::String(text) => json::parse(text.as_bytes()),
         other => other.clone(),
     };
     let fields = response.as_object().into_iter().flatten().filter(|(name, _)| *name != "flow_token");
-    let text = lines(fields.map(|(name, value)| format!("{name}: {}", field(value))));
+    let text = join_lines(fields.map(|(name, value)| format!("{name}: {}", field(value))));
     if text.is_empty() { reply["body"].text().trim().to_owned() } else { text }
 }
 
@@ -103,29 +103,29 @@ fn field(value: &Value) -> String {
 
 fn contact(card: &Value) -> String {
     let joined = |object: &Value, keys: &[&str], separator: &str| {
-        keys.iter().filter_map(|key| object[*key].string()).collect::<Vec<_>>().join(separator)
+        keys.iter().filter_map(|key| object[*key].non_blank()).collect::<Vec<_>>().join(separator)
     };
     let from_vcard =
         || card["vcard"].text().lines().find_map(|line| line.strip_prefix("FN:")).map(str::to_owned);
-    let name = card["name"]["formatted_name"].string().or_else(from_vcard);
+    let name = card["name"]["formatted_name"].non_blank().or_else(from_vcard);
     let name = name.unwrap_or_else(|| joined(&card["name"], &["first_name", "last_name"], " "));
 
     let mut details = vec![joined(&card["org"], &["title", "department", "company"], ", ")];
     for (list, key) in [("phones", "phone"), ("emails", "email"), ("urls", "url")] {
-        details.extend(card[list].list().iter().filter_map(|entry| entry[key].string()));
+        details.extend(card[list].list().iter().filter_map(|entry| entry[key].non_blank()));
     }
     let address = |entry| joined(entry, &["street", "city", "state", "zip", "country"], ", ");
     details.extend(card["addresses"].list().iter().map(address));
-    details.extend(card["birthday"].string().map(|date| format!("Birthday: {date}")));
+    details.extend(card["birthday"].non_blank().map(|date| format!("Birthday: {date}")));
     readable::contact(&name, &details)
 }
 
 fn order(body: &Value) -> String {
     let line = |item: &Value| OrderLine {
-        product: item["product_retailer_id"].string().unwrap_or_default(),
-        quantity: item["quantity"].string().unwrap_or_else(|| "1".to_owned()),
-        price: item["item_price"]
-            .string()
+        product: item["product_retailer_id"].non_blank().unwrap_or_default(),
+        quantity: item["quantity"].non_blank().unwrap_or_else(|| "1".to_owned()),
+        unit_price: item["item_price"]
+            .non_blank()
             .map(|it| format!("{it} {}", item["currency"].text()))
             .unwrap_or_default(),
     };

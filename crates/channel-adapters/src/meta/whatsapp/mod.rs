@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use crate::{
     AddressRate, Capabilities, CardLimits, CardShape, ChannelAdapter, ChoiceLimits, Context,
-    ConversationInfo, FileRule, InboundBatch, InvalidSignature, Job, Markup, Provider, RawRequest, Request,
-    Response, Secret, Setup, Step, Unit,
+    ConversationInfo, FileRule, InboundBatch, InvalidSignature, Job, LengthUnit, Markup, ProviderProfile,
+    RawRequest, Request, Response, Secret, Setup, Step,
 };
 
 /// The default of `api_url`.
@@ -63,22 +63,22 @@ impl ChannelAdapter for WhatsApp {
         &self.phone_number_id
     }
 
-    fn provider(&self) -> Provider {
-        Provider {
+    fn provider(&self) -> ProviderProfile {
+        ProviderProfile {
             response_deadline: Duration::from_secs(5),
             media_hosts: &["*.fbsbx.com", "*.fbcdn.net"],
-            address_rate: Some(AddressRate { interval: Duration::from_secs(6), burst: 45 }),
-            receipts: true,
+            address_rate: Some(AddressRate { refill_interval: Duration::from_secs(6), burst: 45 }),
+            has_receipts: true,
             markup: Markup::WhatsApp,
-            ..Provider::default()
+            ..ProviderProfile::default()
         }
     }
 
     fn setup(&self, cx: &Context) -> Setup {
         Setup {
             webhook_url: cx.webhook_url.clone(),
-            verify_token: self.app_secrets.first().map(super::verify_token),
-            fields: inbound::SUBSCRIPTIONS.to_vec(),
+            verify_token: self.app_secrets.first().map(super::verification_token),
+            webhook_fields: inbound::SUBSCRIBED_FIELDS.to_vec(),
             instructions:
                 "In Meta's app dashboard, open WhatsApp > Configuration, enter the URL and the verify \
                            token, and subscribe to the fields."
@@ -92,22 +92,22 @@ impl ChannelAdapter for WhatsApp {
 
     fn capabilities(&self, _: &Context, _: &ConversationInfo) -> Capabilities {
         Capabilities {
-            files: vec![
+            file_rules: vec![
                 FileRule::new(&["image/jpeg", "image/png"], 5_000_000, CAPTION_MAX),
                 FileRule::new(&["video/mp4", "video/3gpp"], 16_000_000, CAPTION_MAX),
                 FileRule::new(&AUDIO_TYPES, 16_000_000, 0),
                 FileRule::new(&DOCUMENT_TYPES, 100_000_000, CAPTION_MAX),
             ],
-            image_urls: Some(CAPTION_MAX),
+            url_image_caption_max: Some(CAPTION_MAX),
             undeliverable_images: &[
                 "webp", "gif", "svg", "avif", "heic", "heif", "bmp", "tif", "tiff", "jxl", "ico",
             ],
             quick_replies: Some(ChoiceLimits::new(3, 1024, 20)),
-            list: Some(ChoiceLimits { description: 72, ..ChoiceLimits::new(10, 1024, 24) }),
+            list: Some(ChoiceLimits { description_max: 72, ..ChoiceLimits::new(10, 1024, 24) }),
             cards: Some(CardLimits {
                 min_cards: 2,
                 max_cards: 10,
-                text: 1024,
+                text_max: 1024,
                 title: 160,
                 description: 160,
                 max_actions: 2,
@@ -118,7 +118,7 @@ impl ChannelAdapter for WhatsApp {
             templates: true,
             quotes: true,
             typing: true,
-            ..Capabilities::text_only(4096, Unit::Utf16)
+            ..Capabilities::text_only(4096, LengthUnit::Utf16)
         }
     }
 
@@ -126,13 +126,15 @@ impl ChannelAdapter for WhatsApp {
         let step = match job {
             Job::Send(delivery) => self.send(cx, delivery, responses),
             Job::Download(media) => self.download(media, responses),
-            Job::Typing { on, conversation, .. } => self.typing(*on, conversation, responses),
+            Job::Typing { on, conversation, .. } => self.send_typing(*on, conversation, responses),
             Job::Check => self.check(responses),
             Job::Register => {
                 super::single_request(responses, || self.post(&self.business_account_id, "subscribed_apps"))
             }
             Job::Forward(forward) => Ok(forward.step(responses, |forward| {
-                super::forward(&self.app_secrets, forward, |entry| inbound::prune(entry, forward))
+                super::upstream_request(&self.app_secrets, forward, |entry| {
+                    inbound::remove_served_here(entry, forward)
+                })
             })),
             Job::Resolve(_) => Ok(Step::unsupported("deferred content")),
             Job::FetchToken => Ok(Step::unsupported("renewable tokens")),

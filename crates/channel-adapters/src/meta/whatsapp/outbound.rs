@@ -7,12 +7,12 @@ use serde_json::{Value, json};
 
 use super::WhatsApp;
 use crate::json::{Lenient, media_type};
-use crate::meta::{result, result_id, single_request};
-use crate::render::readable::lines;
+use crate::meta::{id_in_response, single_request, success_body};
+use crate::render::readable::join_lines;
 use crate::render::text::truncate;
 use crate::{
-    Content, ContentKind, Context, ConversationInfo, Delivery, Download, ErrorClass, Item, MediaRef, Outcome,
-    OutgoingFile, PartBody, Reason, Request, Response, Scheme, Step, Template, Unit,
+    AddressScheme, Content, ContentKind, Context, ConversationInfo, Delivery, Download, ErrorClass, Item,
+    LengthUnit, MediaRef, Outcome, OutgoingFile, PartBody, Reason, Request, Response, Step, Template,
 };
 
 /// WhatsApp processes media before delivering it, so text that is sent meanwhile arrives first.
@@ -30,7 +30,7 @@ impl WhatsApp {
         let body = &delivery.part.body;
         let (media_id, responses) = match (body, responses) {
             (PartBody::File { file, .. }, []) => return Ok(Step::Request(self.upload(cx, file))),
-            (PartBody::File { .. }, [upload, rest @ ..]) => (result_id(upload, "/id")?, rest),
+            (PartBody::File { .. }, [upload, rest @ ..]) => (id_in_response(upload, "/id")?, rest),
             _ => (String::new(), responses),
         };
         let Some(response) = responses.first() else {
@@ -42,8 +42,8 @@ impl WhatsApp {
             PartBody::Content { content, .. } => content.kind == ContentKind::Cards,
             PartBody::Text(_) | PartBody::Template { .. } => false,
         };
-        let provider_id = Some(result_id(response, "/messages/0/id")?);
-        Ok(Step::Done(Outcome::Sent { provider_id, await_receipt: has_media.then_some(MEDIA_RECEIPT_WAIT) }))
+        let provider_id = Some(id_in_response(response, "/messages/0/id")?);
+        Ok(Step::Done(Outcome::Sent { provider_id, receipt_wait: has_media.then_some(MEDIA_RECEIPT_WAIT) }))
     }
 
     fn upload(&self, cx: &Context, file: &OutgoingFile) -> Request {
@@ -58,7 +58,7 @@ impl WhatsApp {
     }
 
     /// The indicator names the message being answered and marks it as read. It ends by itself.
-    pub(super) fn typing(
+    pub(super) fn send_typing(
         &self,
         on: bool,
         conversation: &ConversationInfo,
@@ -82,8 +82,8 @@ impl WhatsApp {
                 self.get(&utf8_percent_encode(&media.locator, NON_ALPHANUMERIC).to_string()),
             )),
             [lookup] => {
-                let found = result(lookup)?;
-                let request = Request::get(result_id(lookup, "/url")?).bearer(self.token.expose());
+                let found = success_body(lookup)?;
+                let request = Request::get(id_in_response(lookup, "/url")?).bearer(self.token.expose());
                 Ok(Step::Download(Download {
                     mime: media_type(&found["mime_type"]).or_else(|| media.mime.clone()),
                     size: found["file_size"].number().or(media.size),
@@ -94,7 +94,7 @@ impl WhatsApp {
             [.., failed] => Err(Reason {
                 retry_after: failed.retry_after(),
                 ..Reason::new(ErrorClass::Transient, "WhatsApp did not return the file.")
-                    .code(format!("HTTP {}", failed.status.as_u16()))
+                    .with_code(format!("HTTP {}", failed.status.as_u16()))
             }),
         }
     }
@@ -111,12 +111,12 @@ fn message(delivery: &Delivery, media_id: &str) -> Result<Value, Reason> {
     let mut message = json!({
         "messaging_product": "whatsapp",
         "recipient_type": "individual",
-        "biz_opaque_callback_data": delivery.correlation,
+        "biz_opaque_callback_data": delivery.correlation_id,
         "type": kind,
         kind: content,
     });
     // WhatsApp accepts a business-scoped id in `to` with a 200, and never delivers the message.
-    let field = if delivery.to.scheme == Scheme::Phone { "to" } else { "recipient" };
+    let field = if delivery.to.scheme == AddressScheme::Phone { "to" } else { "recipient" };
     message[field] = json!(delivery.to.value);
     if let Some(id) = delivery.part.reply_to.as_ref().and_then(|id| id.split(':').next()) {
         message["context"] = json!({"message_id": id});
@@ -135,7 +135,7 @@ fn uploaded(file: &OutgoingFile, id: &str, caption: &str) -> (&'static str, Valu
     let kind = ["image", "video", "audio"].into_iter().find(|kind| file.mime.starts_with(kind));
     let media = match kind {
         Some(_) => json!({"id": id}),
-        None => json!({"id": id, "filename": truncate(&file.name, FILE_NAME_MAX, Unit::Utf16)}),
+        None => json!({"id": id, "filename": truncate(&file.name, FILE_NAME_MAX, LengthUnit::Utf16)}),
     };
     (kind.unwrap_or("document"), captioned(media, caption))
 }
@@ -146,7 +146,7 @@ fn template(template: &Template) -> Value {
     if let Some((kind, url)) = &template.header {
         components.push(json!({"type": "header", "parameters": [{"type": kind, kind: {"link": url}}]}));
     }
-    let parameter = |(index, text): (usize, &String)| match template.parameters.get(index) {
+    let parameter = |(index, text): (usize, &String)| match template.parameter_names.get(index) {
         Some(name) => json!({"type": "text", "parameter_name": name, "text": text}),
         None => json!({"type": "text", "text": text}),
     };
@@ -169,7 +169,11 @@ fn interactive(text: &str, content: &Content) -> Result<Value, Reason> {
             ("button", json!({"buttons": buttons}))
         }
         (ContentKind::List, _) => {
-            let label = truncate(content.button.as_deref().unwrap_or("Choose"), LIST_BUTTON_MAX, Unit::Utf16);
+            let label = truncate(
+                content.button_label.as_deref().unwrap_or("Choose"),
+                LIST_BUTTON_MAX,
+                LengthUnit::Utf16,
+            );
             ("list", json!({"button": label, "sections": sections(items)}))
         }
         (ContentKind::Cards, _) => {
@@ -215,8 +219,8 @@ fn card((index, item): (usize, &Item)) -> Value {
     json!({
         "card_index": index,
         "type": "cta_url",
-        "header": {"type": "image", "image": {"link": item.image}},
-        "body": {"text": lines([&item.title, item.text.as_deref().unwrap_or_default()])},
+        "header": {"type": "image", "image": {"link": item.image_url}},
+        "body": {"text": join_lines([&item.title, item.text.as_deref().unwrap_or_default()])},
         "action": action,
     })
 }

@@ -31,7 +31,7 @@ pub fn messenger(network: Network) -> Messenger {
         account_id: "200".into(),
         token: "token".into(),
         app_secrets: vec!["new-secret".into(), "app-secret".into()],
-        human_agent: true,
+        has_human_agent_tag: true,
     }
 }
 
@@ -51,12 +51,11 @@ pub fn post(header: &'static str, value: &str, body: &[u8]) -> RawRequest {
 }
 
 /// A post that Meta signed with the older of the two secrets.
-pub fn signed(body: &[u8]) -> RawRequest {
+pub fn meta_webhook(body: &[u8]) -> RawRequest {
     post("x-hub-signature-256", &format!("sha256={}", hex(&hmac_sha256(b"app-secret", body))), body)
 }
 
-/// A post from Telegram.
-pub fn with_secret(body: &[u8]) -> RawRequest {
+pub fn telegram_webhook(body: &[u8]) -> RawRequest {
     post(
         "x-telegram-bot-api-secret-token",
         &telegram().setup(&context()).verify_token.expect("a secret"),
@@ -97,7 +96,10 @@ pub fn file(name: &str, mime: &str, size: u64, caption: &str) -> Outgoing {
 }
 
 pub fn content(kind: ContentKind, intro: &str, items: Vec<Item>) -> Outgoing {
-    Outgoing { content: Some(Content { kind, button: None, multiple: false, items }), ..text(intro) }
+    Outgoing {
+        content: Some(Content { kind, button_label: None, is_multi_select: false, items }),
+        ..text(intro)
+    }
 }
 
 /// Choices whose ids are their titles in lower case.
@@ -114,11 +116,11 @@ pub fn link() -> Outgoing {
 }
 
 /// Two cards, each with an image and one button that opens a page or answers.
-pub fn cards(links: bool) -> Outgoing {
+pub fn two_cards(links: bool) -> Outgoing {
     let card = |name: &str| Item {
         title: name.into(),
         text: Some("Monthly".into()),
-        image: Some(format!("https://example.com/{name}.png")),
+        image_url: Some(format!("https://example.com/{name}.png")),
         actions: vec![Action {
             id: name.to_lowercase(),
             title: "Select".into(),
@@ -129,23 +131,21 @@ pub fn cards(links: bool) -> Outgoing {
     content(ContentKind::Cards, "Plans", vec![card("Basic"), card("Pro")])
 }
 
-/// The delivery of each part of a message.
 pub fn deliveries(adapter: &dyn ChannelAdapter, to: &Address, message: &Outgoing) -> Vec<Delivery> {
     let conversation = ConversationInfo { last_inbound_at: Some(NOW), ..ConversationInfo::default() };
     let parts = split(message, &adapter.capabilities(&context(), &conversation));
     let delivery = |(index, part)| Delivery {
         to: to.clone(),
         part,
-        correlation: format!("S.7.{index}"),
+        correlation_id: format!("S.7.{index}"),
         written_at: NOW,
-        human: true,
+        is_from_human: true,
         conversation: conversation.clone(),
     };
     parts.into_iter().enumerate().map(delivery).collect()
 }
 
-/// The job that sends a message of one part.
-pub fn send(adapter: &dyn ChannelAdapter, to: &Address, message: &Outgoing) -> Job {
+pub fn send_job(adapter: &dyn ChannelAdapter, to: &Address, message: &Outgoing) -> Job {
     Job::Send(Box::new(only(deliveries(adapter, to, message))))
 }
 
@@ -164,7 +164,7 @@ pub fn first_request(adapter: &dyn ChannelAdapter, job: &Job) -> Request {
 }
 
 /// The body of the first request of each part.
-pub fn bodies(adapter: &dyn ChannelAdapter, to: &Address, message: &Outgoing) -> Vec<Value> {
+pub fn request_bodies(adapter: &dyn ChannelAdapter, to: &Address, message: &Outgoing) -> Vec<Value> {
     let first = |delivery| body(&first_request(adapter, &Job::Send(Box::new(delivery))));
     deliveries(adapter, to, message).into_iter().map(first).collect()
 }
@@ -175,7 +175,7 @@ pub fn body(request: &Request) -> Value {
 }
 
 /// A multipart body with `FILE` for the file's bytes and `B` for the boundary.
-pub fn multipart(request: &Request) -> String {
+pub fn multipart_text(request: &Request) -> String {
     let Body::File(body) = &request.body else { panic!("the request has no file") };
     let (_, boundary) =
         request.header_value("content-type").and_then(|it| it.split_once('=')).expect("a boundary");

@@ -8,7 +8,7 @@ use holdfast_channel_adapters::{
 use serde_json::{Value, json};
 
 use super::fixtures::*;
-use crate::samples::compact;
+use crate::samples::compact_json;
 
 fn page() -> Messenger {
     messenger(Network::Facebook)
@@ -19,7 +19,7 @@ fn customer() -> Address {
 }
 
 fn entry(entry: &Value) -> Vec<InboundEvent> {
-    events(&page(), &signed(json!({"object": "page", "entry": [entry]}).to_string().as_bytes()))
+    events(&page(), &meta_webhook(json!({"object": "page", "entry": [entry]}).to_string().as_bytes()))
 }
 
 fn event(key: &str, body: &Value) -> InboundEvent {
@@ -86,7 +86,7 @@ fn every_kind_of_event_is_read() {
         ("read", json!({"mid": "m"}), "m:read", receipt(json!({"message": "m"}), "read")),
     ] {
         let event = event(key, &body);
-        assert_eq!((compact(&event.kind), event.provider_id.as_str()), (kind, id));
+        assert_eq!((compact_json(&event.kind), event.provider_id.as_str()), (kind, id));
         assert_eq!(
             (event.account.as_str(), event.addresses, event.sent_at),
             ("200", vec![customer()], Some(Time(1000)))
@@ -137,11 +137,11 @@ fn attachments_become_files_or_text() {
         ),
     ] {
         let event = event("message", &json!({"mid": "m", "attachments": attachments}));
-        assert_eq!(compact(&event.kind), json!({"message": message}));
+        assert_eq!(compact_json(&event.kind), json!({"message": message}));
     }
     let preview = json!({"mid": "m", "text": "https://example.com", "attachments": [{"type": "fallback"}]});
     assert_eq!(
-        compact(&event("message", &preview).kind),
+        compact_json(&event("message", &preview).kind),
         json!({"message": {"text": "https://example.com"}})
     );
 }
@@ -155,14 +155,14 @@ fn an_echo_belongs_to_its_recipient_and_is_ours_only_with_our_metadata() {
         let message = json!({"mid": "m", "is_echo": true, "text": "hi", "metadata": metadata});
         let item = json!({"sender": {"id": "200"}, "recipient": {"id": "5"}, "message": message});
         let event = only(entry(&json!({"id": "200", "messaging": [item]})));
-        assert_eq!((compact(&event.kind), event.addresses), (json!({"echo": echo}), vec![customer()]));
+        assert_eq!((compact_json(&event.kind), event.addresses), (json!({"echo": echo}), vec![customer()]));
     }
 }
 
 #[test]
 fn standby_handovers_and_the_other_network_are_ignored() {
     let item = json!({"sender": {"id": "5"}, "message": {"mid": "m", "text": "hi"}});
-    let instagram = signed(
+    let instagram = meta_webhook(
         json!({"object": "instagram", "entry": [{"id": "200", "messaging": [item]}]}).to_string().as_bytes(),
     );
     for event in [
@@ -171,7 +171,7 @@ fn standby_handovers_and_the_other_network_are_ignored() {
         event("message_edit", &json!({"mid": "m", "num_edit": 0})),
         only(events(&page(), &instagram)),
     ] {
-        assert_eq!(compact(&event.kind), json!({"ignored": "notice"}));
+        assert_eq!(compact_json(&event.kind), json!({"ignored": "notice"}));
     }
     assert_eq!(only(events(&messenger(Network::Instagram), &instagram)).provider_id, "m");
 }
@@ -182,25 +182,28 @@ fn structured_messages_are_native() {
     let replies = json!([{"content_type": "text", "title": "Red", "payload": "hf:7:red"}]);
     let message = json!({"text": "Color?", "quick_replies": replies, "metadata": "S.7.0"});
     let expected = json!({"recipient": {"id": "5"}, "messaging_type": "RESPONSE", "message": message});
-    assert_eq!(only(bodies(&page(), &customer(), &list)), expected);
+    assert_eq!(only(request_bodies(&page(), &customer(), &list)), expected);
 
-    let parts = bodies(&page(), &customer(), &cards(false));
+    let parts = request_bodies(&page(), &customer(), &two_cards(false));
     assert_eq!(parts[0]["message"]["text"], "Plans");
     let card = json!({"title": "Pro", "subtitle": "Monthly", "image_url": "https://example.com/Pro.png",
         "buttons": [{"type": "postback", "title": "Select", "payload": "hf:7:pro"}]});
     assert_eq!(parts[1]["message"]["attachment"]["payload"]["elements"][1], card);
-    let link = only(bodies(&page(), &customer(), &link()));
+    let link = only(request_bodies(&page(), &customer(), &link()));
     assert_eq!(link["message"]["attachment"]["payload"]["buttons"][0]["url"], "https://example.com/o");
 }
 
 #[test]
 fn instagram_measures_text_in_bytes_and_titles_in_characters() {
     let instagram = messenger(Network::Instagram);
-    let parts = bodies(&instagram, &customer(), &text(&"я".repeat(501)));
+    let parts = request_bodies(&instagram, &customer(), &text(&"я".repeat(501)));
     assert_eq!(parts[1]["message"], json!({"text": "я"}));
     let title = "я".repeat(20);
-    let question =
-        only(bodies(&instagram, &customer(), &content(ContentKind::QuickReplies, "?", items(&[&title]))));
+    let question = only(request_bodies(
+        &instagram,
+        &customer(),
+        &content(ContentKind::QuickReplies, "?", items(&[&title])),
+    ));
     assert_eq!(question["message"]["quick_replies"][0]["title"], title);
 }
 
@@ -211,9 +214,15 @@ fn only_an_agents_late_reply_has_the_human_agent_tag() {
             last_inbound_at: Some(Time(NOW.0 - hours * 3_600_000)),
             ..ConversationInfo::default()
         };
-        let delivery =
-            Delivery { human, conversation, ..only(deliveries(&page(), &customer(), &text("hi"))) };
-        body(&first_request(&Messenger { human_agent, ..page() }, &Job::Send(Box::new(delivery))))["tag"]
+        let delivery = Delivery {
+            is_from_human: human,
+            conversation,
+            ..only(deliveries(&page(), &customer(), &text("hi")))
+        };
+        body(&first_request(
+            &Messenger { has_human_agent_tag: human_agent, ..page() },
+            &Job::Send(Box::new(delivery)),
+        ))["tag"]
             .clone()
     };
     assert_eq!(tag(true, true, 24), "HUMAN_AGENT");
@@ -222,7 +231,7 @@ fn only_an_agents_late_reply_has_the_human_agent_tag() {
 
 #[test]
 fn a_file_is_uploaded_and_a_rejected_quote_is_dropped() {
-    let job = send(
+    let job = send_job(
         &page(),
         &customer(),
         &Outgoing { reply_to: Some("q".into()), ..file("a.png", "image/png", 9, "") },
@@ -235,7 +244,7 @@ fn a_file_is_uploaded_and_a_rejected_quote_is_dropped() {
     ];
     let (requests, step) = run(&page(), &job, &responses);
     assert_eq!(requests[0].url, format!("{API}/200/message_attachments"));
-    assert!(multipart(&requests[0]).contains("name=\"filedata\"; filename=\"a.png\""));
+    assert!(multipart_text(&requests[0]).contains("name=\"filedata\"; filename=\"a.png\""));
     assert_eq!(body(&requests[1])["reply_to"], json!({"mid": "q"}));
     assert_eq!(
         body(&requests[2])["message"]["attachment"],
@@ -262,7 +271,7 @@ fn downloads_carry_no_token_and_typing_can_stop() {
 
 #[test]
 fn subcodes_take_precedence() {
-    let job = send(&page(), &customer(), &text("hi"));
+    let job = send_job(&page(), &customer(), &text("hi"));
     for (code, subcode, class) in [
         (10, 2_018_278, ErrorClass::WindowClosed),
         (10, 2_534_022, ErrorClass::WindowClosed),
@@ -288,7 +297,7 @@ fn the_check_finds_a_foreign_token_and_missing_fields() {
     assert_eq!(fixes(&page(), &[me("200"), apps(&["messages"]), me("200")]), 1);
     let instagram = messenger(Network::Instagram);
     let account = response(200, &json!({"id": "1", "user_id": "200", "username": "shop"}));
-    assert_eq!(fixes(&instagram, &[account, apps(&instagram.setup(&context()).fields)]), 0);
+    assert_eq!(fixes(&instagram, &[account, apps(&instagram.setup(&context()).webhook_fields)]), 0);
 }
 
 #[test]
@@ -302,9 +311,9 @@ fn a_referral_is_read_from_a_message_a_postback_or_an_event_of_its_own() {
     ];
     for event in &events {
         let expected = json!({"kind": "ads", "id": "42", "reference": "spring", "title": "Oak table"});
-        assert_eq!(compact(&event.profile.entry), expected);
+        assert_eq!(compact_json(&event.profile.entry), expected);
     }
-    assert_eq!(compact(&events[2].kind), "profile");
+    assert_eq!(compact_json(&events[2].kind), "profile");
 }
 
 #[test]
@@ -317,6 +326,6 @@ fn a_profile_has_a_name_its_parts_or_a_username() {
     ] {
         let (_, step) = run(&page(), &job, &[response(200, &found)]);
         let Step::Done(Outcome::Resolved(event)) = step else { panic!("{step:?}") };
-        assert_eq!(compact(&event.profile), expected);
+        assert_eq!(compact_json(&event.profile), expected);
     }
 }

@@ -8,7 +8,7 @@ use holdfast_channel_adapters::{
 use serde_json::{Value, json};
 
 use super::fixtures::*;
-use crate::samples::{compact, each_sample};
+use crate::samples::{check_samples, compact_json};
 
 const VECTORS: [(&str, &str); 3] = [
     (r#"{"object":"page","entry":[]}"#, "e6e9d7a842a48e17f43a34d6125d0d933e2aab92ee37f0993a4d493b50e3d438"),
@@ -64,7 +64,7 @@ fn the_challenge_needs_the_derived_token() {
 
 #[test]
 fn an_authentic_body_is_never_an_error() {
-    let kind = |body: &str| compact(&only(events(&whatsapp(), &signed(body.as_bytes()))).kind);
+    let kind = |body: &str| compact_json(&only(events(&whatsapp(), &meta_webhook(body.as_bytes()))).kind);
     assert_eq!(kind("not JSON"), json!({"ignored": "malformed"}));
     assert_eq!(kind(r#"{"object":"permissions","entry":[{}]}"#), json!({"ignored": "notice"}));
     let half_an_emoji = r#"{"object":"whatsapp_business_account","entry":[{"changes":[{"value":{"messages":
@@ -73,19 +73,21 @@ fn an_authentic_body_is_never_an_error() {
 }
 
 fn forward(adapter: &dyn ChannelAdapter, body: &Value, served_here: Vec<Address>) -> Request {
-    let mut request = signed(format!("{body:#}").as_bytes());
+    let mut request = meta_webhook(format!("{body:#}").as_bytes());
     request.headers.insert("host", "chat.example.com".parse().expect("a valid value"));
-    let job = Job::Forward(Box::new(Forward { request, upstream: format!("{API}/old"), served_here }));
+    let job = Job::Forward(Box::new(Forward { request, upstream_url: format!("{API}/old"), served_here }));
     let answer = response(500, &json!({}));
     let (requests, step) = run(adapter, &job, std::slice::from_ref(&answer));
     assert_eq!(step, Step::Done(Outcome::Forwarded(answer)));
     only(requests)
 }
 
-/// The JSON of a forwarded request, after checking its signature.
-fn verified(request: &Request) -> Value {
+fn verified_json(request: &Request) -> Value {
     let Body::Bytes(bytes) = &request.body else { panic!("no body") };
-    assert_eq!(request.header_value("x-hub-signature-256"), signed(bytes).header("x-hub-signature-256"));
+    assert_eq!(
+        request.header_value("x-hub-signature-256"),
+        meta_webhook(bytes).header("x-hub-signature-256")
+    );
     assert_eq!((request.url.strip_prefix(API), request.header_value("host")), (Some("/old"), None));
     body(request)
 }
@@ -108,12 +110,12 @@ fn a_mixed_whatsapp_batch_is_split_and_signed_again() {
     let rest =
         batch(json!([change(json!({"contacts": [{"wa_id": "2"}], "messages": [message("2")]})), notice]));
     let request = forward(&whatsapp(), &mixed, vec![Address::user("US.1")]);
-    assert_eq!(verified(&request), rest);
+    assert_eq!(verified_json(&request), rest);
     let signature = request.header_value("x-hub-signature-256");
     println!("oracle {}", json!({"name": "forwarded", "body": rest.to_string(), "signature": signature}));
 
     let unchanged = forward(&whatsapp(), &mixed, Vec::new());
-    assert_eq!(verified(&unchanged), mixed);
+    assert_eq!(verified_json(&unchanged), mixed);
     assert_eq!(unchanged.body, Body::Bytes(format!("{mixed:#}").into()));
 }
 
@@ -124,12 +126,12 @@ fn a_mixed_messenger_batch_is_split_and_signed_again() {
     let mixed =
         json!({"object": "page", "entry": [entry(json!([item("1")])), entry(json!([item("1"), item("2")]))]});
     let request = forward(&messenger(Network::Facebook), &mixed, vec![Address::user("1")]);
-    assert_eq!(verified(&request), json!({"object": "page", "entry": [entry(json!([item("2")]))]}));
+    assert_eq!(verified_json(&request), json!({"object": "page", "entry": [entry(json!([item("2")]))]}));
 }
 
 #[test]
 fn samples() {
     for (kind, adapter) in ["whatsapp", "messenger", "instagram"].into_iter().zip(adapters()) {
-        each_sample(kind, |_, body| events(adapter.as_ref(), &signed(body)));
+        check_samples(kind, |_, body| events(adapter.as_ref(), &meta_webhook(body)));
     }
 }

@@ -6,12 +6,12 @@ use holdfast_channel_adapters::{Address, ErrorClass, InboundEvent, InboundKind, 
 use serde_json::{Value, json};
 
 use super::fixtures::*;
-use crate::samples::compact;
+use crate::samples::compact_json;
 
 fn change(field: &str, mut value: Value) -> Vec<InboundEvent> {
     value["metadata"] = json!({"phone_number_id": "104", "display_phone_number": "15550111"});
     let body = json!({"object": "whatsapp_business_account", "entry": [{"changes": [{"field": field, "value": value}]}]});
-    events(&whatsapp(), &signed(body.to_string().as_bytes()))
+    events(&whatsapp(), &meta_webhook(body.to_string().as_bytes()))
 }
 
 fn item(kind: &str, body: &Value) -> Value {
@@ -24,7 +24,7 @@ fn message(kind: &str, body: &Value) -> InboundEvent {
 
 fn assert_kinds(cases: &[(&str, Value, Value)]) {
     for (kind, body, expected) in cases {
-        assert_eq!(&compact(&message(kind, body).kind), expected);
+        assert_eq!(&compact_json(&message(kind, body).kind), expected);
     }
 }
 
@@ -55,8 +55,8 @@ fn each_message_of_a_batch_gets_its_own_contact() {
     assert_eq!((first.account.as_str(), first.provider_id.as_str()), ("104", "wamid.1"));
     assert_eq!(first.sent_at, Some(Time(1_750_000_000_000)));
     assert_eq!(second.reply_address(), Some(&Address::user("US.2")));
-    assert_eq!(compact(&second.profile), json!({"name": "B", "username": "b"}));
-    assert_eq!(compact(&second.kind), json!({"message": {"text": "two", "reply_to": "wamid.0"}}));
+    assert_eq!(compact_json(&second.profile), json!({"name": "B", "username": "b"}));
+    assert_eq!(compact_json(&second.kind), json!({"message": {"text": "two", "reply_to": "wamid.0"}}));
     assert_eq!(addresses(status), ["phone:15550199"]);
     assert!(!format!("{events:?}").contains("15550100"));
 }
@@ -166,7 +166,7 @@ fn statuses_become_receipts() {
     {
         let expected =
             json!({"receipt": {"target": {"message": "m"}, "status": status, "correlation": "S.7.0"}});
-        assert_eq!(compact(&kind(name, "S.7.0")), expected);
+        assert_eq!(compact_json(&kind(name, "S.7.0")), expected);
     }
     let InboundKind::Receipt(receipt) = kind("failed", "campaign 7") else { panic!("no receipt") };
     let ReceiptStatus::Failed(reason) = receipt.status else { panic!("no failure") };
@@ -198,7 +198,7 @@ fn echoes_belong_to_their_recipient() {
     echo["to"] = json!("15550122");
     let event = only(change("smb_message_echoes", json!({"message_echoes": [echo]})));
     assert_eq!(addresses(&event), ["phone:15550122"]);
-    assert_eq!(compact(&event.kind), json!({"echo": says("From the app")}));
+    assert_eq!(compact_json(&event.kind), json!({"echo": says("From the app")}));
 }
 
 #[test]
@@ -251,6 +251,6 @@ fn groups_calls_and_notices_are_ignored() {
         ("calls", json!({"statuses": [{"id": "c", "status": "failed", "recipient_id": "1"}]}), "notice"),
         ("messages", json!({"messages": [{"id": "m", "type": "text"}]}), "malformed"),
     ] {
-        assert_eq!(compact(&only(change(field, value)).kind), json!({"ignored": why}));
+        assert_eq!(compact_json(&only(change(field, value)).kind), json!({"ignored": why}));
     }
 }

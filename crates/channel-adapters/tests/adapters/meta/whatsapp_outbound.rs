@@ -15,7 +15,7 @@ fn phone() -> Address {
 }
 
 fn sent(name: &str, to: &Address, message: &Outgoing) -> Value {
-    let body = only(bodies(&whatsapp(), to, message));
+    let body = only(request_bodies(&whatsapp(), to, message));
     println!("oracle {}", json!({"name": name, "body": body}));
     body
 }
@@ -33,9 +33,9 @@ fn text_carries_its_quote_and_correlation_id() {
         "context": {"message_id": "wamid.1"}, "biz_opaque_callback_data": "S.7.0",
     });
     assert_eq!(sent("text", &phone(), &message), expected);
-    let (requests, step) = run(&whatsapp(), &send(&whatsapp(), &phone(), &message), &[accepted()]);
+    let (requests, step) = run(&whatsapp(), &send_job(&whatsapp(), &phone(), &message), &[accepted()]);
     assert_eq!(requests[0].url, format!("{API}/104/messages"));
-    assert!(requests[0].delivers && requests[0].header_value("authorization") == Some("Bearer token"));
+    assert!(requests[0].is_delivery && requests[0].header_value("authorization") == Some("Bearer token"));
     assert_eq!(step, Step::sent(Some("wamid.9".into())));
 }
 
@@ -68,10 +68,10 @@ fn structured_messages_are_native() {
         json!({"display_text": "View", "url": "https://example.com/o"})
     );
     assert_eq!(
-        action("link_cards", &cards(true))["cards"][1]["action"]["parameters"]["url"],
+        action("link_cards", &two_cards(true))["cards"][1]["action"]["parameters"]["url"],
         "https://example.com/Pro"
     );
-    let card = &action("answer_cards", &cards(false))["cards"][1];
+    let card = &action("answer_cards", &two_cards(false))["cards"][1];
     assert_eq!(card["action"]["buttons"][0]["quick_reply"]["id"], "hf:7:pro");
     assert_eq!(card["body"]["text"], "Pro\nMonthly");
 }
@@ -95,11 +95,11 @@ fn template_values_have_their_white_space_collapsed() {
 #[test]
 fn a_file_is_uploaded_then_sent_and_awaits_its_receipt() {
     let responses = [response(200, &json!({"id": "55"})), accepted()];
-    let job = send(&whatsapp(), &phone(), &file("a\".pdf", "application/pdf", 9, "Invoice"));
+    let job = send_job(&whatsapp(), &phone(), &file("a\".pdf", "application/pdf", 9, "Invoice"));
     let (requests, step) = run(&whatsapp(), &job, &responses);
-    assert_eq!((requests[0].url.strip_prefix(API), requests[0].delivers), (Some("/104/media"), false));
+    assert_eq!((requests[0].url.strip_prefix(API), requests[0].is_delivery), (Some("/104/media"), false));
     assert_eq!(
-        multipart(&requests[0]),
+        multipart_text(&requests[0]),
         "--B\r\nContent-Disposition: form-data; name=\"messaging_product\"\r\n\r\nwhatsapp\r\n\
          --B\r\nContent-Disposition: form-data; name=\"type\"\r\n\r\napplication/pdf\r\n\
          --B\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a_.pdf\"\r\n\
@@ -111,11 +111,14 @@ fn a_file_is_uploaded_then_sent_and_awaits_its_receipt() {
     );
     println!("oracle {}", json!({"name": "document", "body": body(&requests[1])}));
     let await_receipt = Some(Duration::from_secs(3));
-    assert_eq!(step, Step::Done(Outcome::Sent { provider_id: Some("wamid.9".into()), await_receipt }));
+    assert_eq!(
+        step,
+        Step::Done(Outcome::Sent { provider_id: Some("wamid.9".into()), receipt_wait: await_receipt })
+    );
 
     let (requests, _) =
-        run(&whatsapp(), &send(&whatsapp(), &phone(), &file("v.opus", "audio/opus", 9, "")), &responses);
-    assert!(multipart(&requests[0]).contains("Content-Type: audio/ogg\r\n"));
+        run(&whatsapp(), &send_job(&whatsapp(), &phone(), &file("v.opus", "audio/opus", 9, "")), &responses);
+    assert!(multipart_text(&requests[0]).contains("Content-Type: audio/ogg\r\n"));
     assert_eq!(body(&requests[1])["audio"], json!({"id": "55"}));
 }
 
@@ -152,7 +155,7 @@ fn typing_names_the_latest_message() {
 
 #[test]
 fn errors_are_classified_by_code() {
-    let job = send(&whatsapp(), &phone(), &text("Hello"));
+    let job = send_job(&whatsapp(), &phone(), &text("Hello"));
     for (status, code, class, retried) in [
         (400, json!(130_429), ErrorClass::RateLimited, true),
         (400, json!(131_056), ErrorClass::RateLimited, true),
@@ -211,9 +214,9 @@ fn a_card_with_an_undeliverable_image_keeps_its_buttons_and_links_the_image() {
     for image in
         ["https://example.com/a.WebP?v=2", "https://example.com/a.gif", "https://example.com/a?fm=avif"]
     {
-        let mut message = cards(false);
-        message.content.as_mut().unwrap().items[0].image = Some(image.into());
-        let sent = bodies(&whatsapp(), &phone(), &message);
+        let mut message = two_cards(false);
+        message.content.as_mut().unwrap().items[0].image_url = Some(image.into());
+        let sent = request_bodies(&whatsapp(), &phone(), &message);
         let buttons: Vec<&Value> = sent.iter().filter(|it| it["interactive"]["type"] == "button").collect();
         assert_eq!(buttons.len(), 2, "{sent:?}");
         assert!(buttons[0]["interactive"]["body"]["text"].as_str().unwrap().contains(image));
@@ -235,7 +238,7 @@ fn the_check_follows_pages_and_lists_named_values_and_media_headers() {
     assert!(requests[4].url.starts_with(API) && requests[4].url.ends_with("&after=a%3Db"));
     let Step::Done(Outcome::Checked(report)) = step else { panic!("{step:?}") };
     let [one, two] = &report.templates[..] else { panic!("{report:?}") };
-    assert_eq!((&*one.text, one.parameters.len()), ("Hi {{1}}", 0));
-    assert_eq!((&*two.text, two.header.as_deref()), ("{{1}}: {{2}}, {{1}}", Some("image")));
-    assert_eq!(two.parameters, ["name", "order"]);
+    assert_eq!((&*one.text, one.parameter_names.len()), ("Hi {{1}}", 0));
+    assert_eq!((&*two.text, two.header_kind.as_deref()), ("{{1}}: {{2}}, {{1}}", Some("image")));
+    assert_eq!(two.parameter_names, ["name", "order"]);
 }

@@ -49,7 +49,7 @@ fn parse(fields: Value) -> InboundEvent {
 }
 
 /// The text and answer of an interactive reply.
-fn reply(data: &Value) -> Value {
+fn parsed_reply(data: &Value) -> Value {
     let event = parse(json!({"type": "interactive", "interactiveData": {"data": data}}));
     json!([message(&event).text, message(&event).answer])
 }
@@ -68,7 +68,7 @@ fn the_token_must_be_authentic_recent_and_for_us() {
         [NOW - 301, NOW + 300, NOW + 301].map(|now| accepts(&adapter(), now, &bearer)),
         [false, true, false]
     );
-    assert!((0..bearer.len() - 1).all(|index| !accepts(&adapter(), NOW, &flipped(&bearer, index))));
+    assert!((0..bearer.len() - 1).all(|index| !accepts(&adapter(), NOW, &flip_bit(&bearer, index))));
     assert!(!accepts(&Apple { msp_id: "other".into(), ..adapter() }, NOW, &bearer));
     assert!(accepts(
         &Apple { secrets: [vec!["AAAA".into()], adapter().secrets].concat(), ..adapter() },
@@ -136,7 +136,10 @@ fn an_attachment_is_located_then_decrypted() {
     let mut bytes = from_hex(CIPHERTEXT).unwrap();
     download.cipher.unwrap().apply(0, &mut bytes).unwrap();
     assert_eq!(bytes, b"hello apple attachment");
-    assert_eq!(failure(&adapter(), &job, &[located, response(403, &Value::Null)]), ErrorClass::Transient);
+    assert_eq!(
+        failure_class(&adapter(), &job, &[located, response(403, &Value::Null)]),
+        ErrorClass::Transient
+    );
 }
 
 #[test]
@@ -148,7 +151,7 @@ fn a_file_is_encrypted_uploaded_and_then_sent_with_its_key() {
     ];
     let [slot, upload, message] = [0, 1, 2].map(|done| request(&adapter(), &job, &responses[..done]));
     assert_eq!([slot.header_value("size"), slot.header_value("mmcs-size")], [Some("2444"); 2]);
-    assert_eq!([slot.delivers, upload.delivers, message.delivers], [false, false, true]);
+    assert_eq!([slot.is_delivery, upload.is_delivery, message.is_delivery], [false, false, true]);
     assert_eq!((upload.url.as_str(), upload.header_value("authorization")), (STORAGE, None));
     let Body::File(file) = upload.body else { panic!("not a file") };
     let attachment = json!({
@@ -185,10 +188,10 @@ fn a_retry_has_the_same_id_and_errors_are_classified() {
         (410, ErrorClass::OptedOut),
         (500, ErrorClass::Transient),
     ] {
-        assert_eq!(failure(&adapter(), &job, &[response(status, &Value::Null)]), class);
+        assert_eq!(failure_class(&adapter(), &job, &[response(status, &Value::Null)]), class);
     }
     let Job::Send(delivery) = &mut job else { panic!("not a send") };
-    (delivery.human, delivery.correlation) = (false, "s1.12.1".to_owned());
+    (delivery.is_from_human, delivery.correlation_id) = (false, "s1.12.1".to_owned());
     let automatic = request(&adapter(), &job, &[]);
     assert_eq!(automatic.header_value("auto-reply"), Some("true"));
     assert_ne!(automatic.header_value("id"), Some(id));
@@ -200,18 +203,22 @@ fn choices_come_back_as_answers() {
     let mut quick = sent(ContentKind::QuickReplies, "", yes_no())["interactiveData"]["data"].clone();
     assert_eq!(quick["quick-reply"]["summaryText"], "Yes / No");
     quick["quick-reply"]["selectedIndex"] = json!(1);
-    assert_eq!(reply(&quick), json!(["No", answer(json!([{"id": "no"}]))]));
+    assert_eq!(parsed_reply(&quick), json!(["No", answer(json!([{"id": "no"}]))]));
     quick["quick-reply"]["selectedIdentifier"] = json!("hf:12:yes");
-    assert_eq!(reply(&quick)[0], "Yes");
+    assert_eq!(parsed_reply(&quick)[0], "Yes");
 
     let list = sent(ContentKind::List, "Which?", yes_no())["interactiveData"].clone();
     assert_eq!(list["receivedMessage"], json!({"title": "Which?", "style": "icon"}));
-    assert_eq!(reply(&list["data"]), json!(["Yes, No", answer(json!([{"id": "yes"}, {"id": "no"}]))]));
+    assert_eq!(parsed_reply(&list["data"]), json!(["Yes, No", answer(json!([{"id": "yes"}, {"id": "no"}]))]));
 
-    let slot = Item { at: Some(Time::from_seconds(NOW)), minutes: Some(60), ..item("hf:12:t", "Late") };
+    let slot = Item {
+        starts_at: Some(Time::from_seconds(NOW)),
+        duration_minutes: Some(60),
+        ..item("hf:12:t", "Late")
+    };
     let time = sent(ContentKind::Time, "When?", vec![slot])["interactiveData"]["data"].clone();
     assert_eq!(time["event"]["timeslots"][0]["duration"], 3_600);
-    assert_eq!(reply(&time), json!(["2023-11-14T22:13+0000", answer(json!([{"id": "t"}]))]));
+    assert_eq!(parsed_reply(&time), json!(["2023-11-14T22:13+0000", answer(json!([{"id": "t"}]))]));
 }
 
 #[test]
@@ -228,7 +235,10 @@ fn a_form_has_a_page_per_field_and_returns_their_values() {
     ]);
     let filled =
         json!({"requestIdentifier": data["requestIdentifier"], "dynamic": {"selections": selections}});
-    assert_eq!(reply(&filled), json!(["Size: S", {"question": 12, "picked": [], "values": [["size", "S"]]}]));
+    assert_eq!(
+        parsed_reply(&filled),
+        json!(["Size: S", {"question": 12, "picked": [], "values": [["size", "S"]]}])
+    );
     assert_eq!(sent(ContentKind::Form, "Order", vec![item(&"x".repeat(20), "Long")])["body"], "Order");
 }
 
@@ -249,27 +259,33 @@ fn a_large_reply_is_fetched_decrypted_and_decoded() {
     responses.push(ok(&sent(ContentKind::List, "Which?", yes_no())["interactiveData"]));
     assert_eq!(resolved(&responses), ("m1".to_owned(), "Yes, No".to_owned()));
     assert_eq!(resolved(&[response(400, &Value::Null)]).1, "No");
-    assert_eq!(failure(&adapter(), &job, &[response(503, &Value::Null)]), ErrorClass::Transient);
+    assert_eq!(failure_class(&adapter(), &job, &[response(503, &Value::Null)]), ErrorClass::Transient);
 }
 
 #[test]
 fn typing_the_check_and_forwarding_work() {
     assert_eq!(body_json(&request(&adapter(), &typing("urn:mbid:1", false), &[]))["type"], "typing_end");
-    assert!(problems(&adapter(), ok(&json!({"upload-url": STORAGE}))).is_empty());
-    assert_eq!(failure(&adapter(), &Job::Check, &[response(403, &Value::Null)]), ErrorClass::AuthExpired);
+    assert!(failed_findings(&adapter(), ok(&json!({"upload-url": STORAGE}))).is_empty());
     assert_eq!(
-        failure(&Apple { secrets: vec!["?".into()], ..adapter() }, &Job::Check, &[]),
+        failure_class(&adapter(), &Job::Check, &[response(403, &Value::Null)]),
         ErrorClass::AuthExpired
     );
-    assert_eq!(received(&request(&adapter(), &forward(signed("{}"), &[]), &[])), signed("{}"));
+    assert_eq!(
+        failure_class(&Apple { secrets: vec!["?".into()], ..adapter() }, &Job::Check, &[]),
+        ErrorClass::AuthExpired
+    );
+    assert_eq!(as_received(&request(&adapter(), &forward(signed("{}"), &[]), &[])), signed("{}"));
 }
 
 #[test]
 fn a_link_is_sent_as_text_because_a_rich_link_requires_an_image() {
     let link = Item { url: Some(API.into()), ..item("a", "Help") };
     let message = crate::meta::fixtures::content(ContentKind::Link, "See", vec![link]);
-    let sent =
-        crate::meta::fixtures::bodies(&adapter(), &holdfast_channel_adapters::Address::user("a"), &message);
+    let sent = crate::meta::fixtures::request_bodies(
+        &adapter(),
+        &holdfast_channel_adapters::Address::user("a"),
+        &message,
+    );
     let [only] = &sent[..] else { panic!("{sent:?}") };
     assert_eq!((&only["type"], &only["body"]), (&json!("text"), &json!(format!("See\nHelp\n{API}"))));
 }
@@ -277,5 +293,8 @@ fn a_link_is_sent_as_text_because_a_rich_link_requires_an_image() {
 #[test]
 fn the_intent_and_group_are_the_entry_point() {
     let event = parse(json!({"type": "text", "body": "Hello", "intent": "billing", "group": "web"}));
-    assert_eq!(crate::samples::compact(&event.profile.entry), json!({"intent": "billing", "group": "web"}));
+    assert_eq!(
+        crate::samples::compact_json(&event.profile.entry),
+        json!({"intent": "billing", "group": "web"})
+    );
 }

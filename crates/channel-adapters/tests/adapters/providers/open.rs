@@ -1,6 +1,6 @@
 //! The open channel against its documented contract.
 
-use holdfast_channel_adapters::open::{NativeContent, Open, Signature};
+use holdfast_channel_adapters::open::{NativeContent, OpenChannel, SignatureScheme};
 use holdfast_channel_adapters::signature::{hex, hmac_sha1, hmac_sha256};
 use holdfast_channel_adapters::{
     Action, Address, ChannelAdapter, ContentKind, ConversationInfo, ErrorClass, FieldInput, InboundEvent,
@@ -14,14 +14,14 @@ use super::support::*;
 pub const SECRET: &str = "whsec_YWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFh";
 const KEY: &[u8] = b"aaaaaaaaaaaaaaaaaaaaaaaa";
 
-pub fn adapter() -> Open {
-    Open {
-        name: "main".to_owned(),
-        url: API.into(),
-        signature: Signature::Standard,
+pub fn adapter() -> OpenChannel {
+    OpenChannel {
+        channel_name: "main".to_owned(),
+        outbound_url: API.into(),
+        signature: SignatureScheme::Standard,
         secrets: vec![SECRET.into()],
         content: vec![NativeContent::Files, NativeContent::Typing],
-        max_length: 4_000,
+        text_chars_max: 4_000,
         receipts: true,
     }
 }
@@ -38,7 +38,7 @@ pub fn signed(body: impl AsRef<[u8]>) -> RawRequest {
 }
 
 /// An object from the customer `v1`.
-pub fn object(mut fields: Value) -> Value {
+pub fn customer_object(mut fields: Value) -> Value {
     fields["channel"] = json!({
         "messageId": "m1",
         "time": "2023-11-14T23:13:20+01:00",
@@ -48,7 +48,7 @@ pub fn object(mut fields: Value) -> Value {
 }
 
 fn parse(fields: Value) -> Vec<InboundEvent> {
-    events(&adapter(), &signed(object(fields).to_string()))
+    events(&adapter(), &signed(customer_object(fields).to_string()))
 }
 
 #[test]
@@ -59,34 +59,36 @@ fn a_standard_signature_covers_id_time_and_body() {
         [NOW - 301, NOW - 300, NOW + 300, NOW + 301].map(|now| accepts(now, &request)),
         [false, true, true, false]
     );
-    assert!(!accepts(NOW, &RawRequest { body: flipped("[]", 0).into(), ..request.clone() }));
+    assert!(!accepts(NOW, &RawRequest { body: flip_bit("[]", 0).into(), ..request.clone() }));
     for (name, index) in [("webhook-id", 1), ("webhook-timestamp", 9), ("webhook-signature", 25)] {
         let mut changed = request.clone();
-        changed.headers.insert(name, flipped(request.header(name).unwrap(), index).parse().unwrap());
+        changed.headers.insert(name, flip_bit(request.header(name).unwrap(), index).parse().unwrap());
         assert!(!accepts(NOW, &changed), "{name}");
         changed.headers.remove(name);
         assert!(!accepts(NOW, &changed), "{name}");
     }
-    let rotating = Open { secrets: vec!["whsec_AAAA".into(), SECRET.into()], ..adapter() };
+    let rotating = OpenChannel { secrets: vec!["whsec_AAAA".into(), SECRET.into()], ..adapter() };
     assert!(rotating.parse_webhook(&cx(), &request).is_ok());
 }
 
 #[test]
 fn the_genesys_signatures_work_in_both_directions() {
     for (signature, header, prefix) in [
-        (Signature::GenesysCloud, "x-hub-signature-256", "sha256="),
-        (Signature::Nexus, "x-hub-signature", "sha1="),
+        (SignatureScheme::GenesysCloud, "x-hub-signature-256", "sha256="),
+        (SignatureScheme::Nexus, "x-hub-signature", "sha1="),
     ] {
-        let adapter = Open { signature, secrets: vec!["new".into(), "old".into()], ..adapter() };
-        let mac = if signature == Signature::Nexus { hmac_sha1 } else { hmac_sha256 };
+        let adapter = OpenChannel { signature, secrets: vec!["new".into(), "old".into()], ..adapter() };
+        let mac = if signature == SignatureScheme::Nexus { hmac_sha1 } else { hmac_sha256 };
         let tag = mac(b"old", b"[]");
         for value in [hex(&tag), base64(&tag), format!("{prefix}{}", hex(&tag))] {
             assert!(adapter.parse_webhook(&cx(), &post("", &[(header, &value)], "[]")).is_ok());
-            assert!(adapter.parse_webhook(&cx(), &post("", &[(header, &flipped(&value, 9))], "[]")).is_err());
+            assert!(
+                adapter.parse_webhook(&cx(), &post("", &[(header, &flip_bit(&value, 9))], "[]")).is_err()
+            );
         }
         let sent = request(&adapter, &send("v1", text("Hi")), &[]);
         let tag = mac(b"new", body(&sent));
-        let expected = if signature == Signature::Nexus { hex(&tag) } else { base64(tag) };
+        let expected = if signature == SignatureScheme::Nexus { hex(&tag) } else { base64(tag) };
         assert_eq!(sent.header_value(header).unwrap(), format!("{prefix}{expected}"));
     }
 }
@@ -179,11 +181,11 @@ fn an_invalid_object_rejects_the_whole_request_and_is_named() {
             json!({"text": "Hi", "id": "m2", "channel": {"from": {"id": "v1"}, "time": "now"}}),
             "`channel.time`",
         ),
-        (object(json!({"text": " "})), "`text` or `content`"),
-        (object(json!({"content": [attachment]})), "`attachment.url`"),
-        (object(json!({"type": "Receipt", "status": "Lost"})), "`status`"),
+        (customer_object(json!({"text": " "})), "`text` or `content`"),
+        (customer_object(json!({"content": [attachment]})), "`attachment.url`"),
+        (customer_object(json!({"type": "Receipt", "status": "Lost"})), "`status`"),
     ] {
-        let body = json!([object(json!({"text": "Valid"})), invalid]).to_string();
+        let body = json!([customer_object(json!({"text": "Valid"})), invalid]).to_string();
         let batch = adapter().parse_webhook(&cx(), &signed(body)).unwrap();
         assert_eq!(batch.response.status, 400);
         assert!(batch.response.json()["message"].as_str().unwrap().contains(expected), "{expected}");
@@ -195,7 +197,7 @@ fn an_invalid_object_rejects_the_whole_request_and_is_named() {
 fn a_retry_has_the_same_id_and_body() {
     let job = send("v1", text("Hi"));
     let sent = request(&adapter(), &job, &[]);
-    assert!(sent.delivers);
+    assert!(sent.is_delivery);
     assert_eq!(sent.header_value("webhook-id"), Some("s1.12.0"));
     let channel = json!({
         "id": "main", "platform": "Open", "type": "Private", "messageId": "s1.12.0",
@@ -209,7 +211,7 @@ fn a_retry_has_the_same_id_and_body() {
     assert_eq!(body_json(&sent), expected);
     let Step::Request(again) = adapter().next_step(&at(NOW + 900), &job, &[]) else { panic!("no request") };
     assert_eq!(body(&again), body(&sent));
-    assert!(adapter().parse_webhook(&at(NOW + 900), &received(&again)).is_ok());
+    assert!(adapter().parse_webhook(&at(NOW + 900), &as_received(&again)).is_ok());
 }
 
 #[test]
@@ -232,7 +234,7 @@ fn every_kind_of_content_has_its_documented_form() {
     let link =
         first(content(ContentKind::Link, "See", vec![Item { url: Some(API.into()), ..item("", "Help") }]));
     assert_eq!(link["card"]["actions"], json!([{"type": "Link", "text": "Help", "url": API}]));
-    let slot = Item { at: Some(Time(0)), minutes: Some(30), ..item("t", "Early") };
+    let slot = Item { starts_at: Some(Time(0)), duration_minutes: Some(30), ..item("t", "Early") };
     let expected =
         json!([{"payload": "t", "title": "Early", "dateTime": "1970-01-01T00:00:00Z", "duration": 1800}]);
     assert_eq!(
@@ -263,7 +265,7 @@ fn responses_are_classified() {
         (429, ErrorClass::RateLimited),
         (503, ErrorClass::Transient),
     ] {
-        assert_eq!(failure(&adapter(), &job, &[response(status, &Value::Null)]), class);
+        assert_eq!(failure_class(&adapter(), &job, &[response(status, &Value::Null)]), class);
     }
 }
 
@@ -272,15 +274,18 @@ fn typing_and_the_check_are_events() {
     let event = |job| body_json(&request(&adapter(), &job, &[]))["events"][0].clone();
     assert_eq!(event(typing("v1", true)), json!({"eventType": "Typing", "typing": {"type": "On"}}));
     assert_eq!(event(Job::Check), json!({"eventType": "Ping"}));
-    assert!(problems(&adapter(), ok(&Value::Null)).is_empty());
-    assert_eq!(failure(&adapter(), &Job::Check, &[response(401, &Value::Null)]), ErrorClass::AuthExpired);
+    assert!(failed_findings(&adapter(), ok(&Value::Null)).is_empty());
+    assert_eq!(
+        failure_class(&adapter(), &Job::Check, &[response(401, &Value::Null)]),
+        ErrorClass::AuthExpired
+    );
 }
 
 #[test]
 fn a_mixed_batch_is_split_and_signed_again() {
     let from = |id| json!({"text": "Hi", "channel": {"messageId": "m1", "from": {"id": id}}});
     let original = signed(json!([from("here"), from("there")]).to_string());
-    assert_eq!(received(&request(&adapter(), &forward(original.clone(), &[]), &[])), original);
-    let rest = received(&request(&adapter(), &forward(original, &["here"]), &[]));
+    assert_eq!(as_received(&request(&adapter(), &forward(original.clone(), &[]), &[])), original);
+    let rest = as_received(&request(&adapter(), &forward(original, &["here"]), &[]));
     assert_eq!(only(events(&adapter(), &rest)).addresses, [Address::user("there")]);
 }

@@ -22,7 +22,7 @@ fn adapter(name: &str) -> Box<dyn ChannelAdapter> {
 }
 
 /// The events of a webhook; `null` if it is rejected.
-fn parsed(case: &Value) -> Value {
+fn parsed_events(case: &Value) -> Value {
     let text = |name: &str| case[name].as_str().expect("a string");
     let pairs: Vec<(String, String)> = serde_json::from_value(case["headers"].clone()).expect("header pairs");
     let request = RawRequest { headers: headers(&pairs), ..post(text("query"), &[], text("body")) };
@@ -42,7 +42,11 @@ fn requests_and_events_are_exported_for_the_sdks() {
         ("wechat", "menu", send("o1", content(ContentKind::QuickReplies, "Solved?", yes_no()))),
         ("x", "send", send("200", text("Hi"))),
         ("x", "upload", send("200", photo(""))),
-        ("x", "download", Job::Download(MediaRef::typed(format!("{API}/a%20b?c=d+e&f=%C3%A9"), ""))),
+        (
+            "x",
+            "download",
+            Job::Download(MediaRef::from_media_type(format!("{API}/a%20b?c=d+e&f=%C3%A9"), "")),
+        ),
     ];
     let export = |(name, label, job): (&str, &str, Job)| {
         let request = match job {
@@ -63,6 +67,6 @@ fn requests_and_events_are_exported_for_the_sdks() {
     let Some(folder) = std::env::var_os("HOLDFAST_ORACLE_DIR").map(PathBuf::from) else { return };
     let cases: Vec<Value> =
         serde_json::from_slice(&std::fs::read(folder.join("webhooks.json")).unwrap()).unwrap();
-    let results = json!({"requests": requests, "events": cases.iter().map(parsed).collect::<Value>()});
+    let results = json!({"requests": requests, "events": cases.iter().map(parsed_events).collect::<Value>()});
     std::fs::write(folder.join("results.json"), results.to_string()).unwrap();
 }

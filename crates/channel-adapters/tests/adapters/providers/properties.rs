@@ -11,8 +11,7 @@ use serde_json::{Value, json};
 use super::support::{cx, forward, photo, post, response, send};
 use super::{apple, open, twilio, wechat, x};
 
-/// The field names that the adapters read.
-const NAMES: &str = "type text content contentType attachment url location latitude longitude buttonResponse \
+const FIELD_NAMES: &str = "type text content contentType attachment url location latitude longitude buttonResponse \
     payload events eventType status direction body attachments interactiveData interactiveDataRef data items \
     dynamic selections quick-reply selectedIndex key media entities urls expanded_url video_info variants id \
     errcode code sid media_id video_url upload-url download-url";
@@ -25,7 +24,7 @@ fn words(list: &'static str) -> impl Strategy<Value = &'static str> + Clone {
 }
 
 fn object() -> impl Strategy<Value = Value> {
-    let fields = |inner| vec((words(NAMES), inner), 0..12).prop_map(Value::from_iter);
+    let fields = |inner| vec((words(FIELD_NAMES), inner), 0..12).prop_map(Value::from_iter);
     let leaf =
         prop_oneof![words(WORDS).prop_map(Value::from), any::<i64>().prop_map(Value::from), Just(json!(""))];
     let nest = move |inner: BoxedStrategy<Value>| {
@@ -70,7 +69,7 @@ proptest! {
             ["authorization", "webhook-signature", "x-twilio-signature", "x-twitter-webhooks-signature"];
         let request = post(&query, &names.map(|name| (name, header.as_str())), &body);
         prop_assert!(adapters().iter().all(|adapter| adapter.parse_webhook(&cx(), &request).is_err()));
-        prop_assert!(wechat::adapter().parse_webhook(&cx(), &wechat::signed(&body)).is_err());
+        prop_assert!(wechat::adapter().parse_webhook(&cx(), &wechat::signed_webhook(&body)).is_err());
     }
 
     #[test]
@@ -86,7 +85,7 @@ proptest! {
 
     #[test]
     fn authentic_json_of_any_shape_is_accepted(fields in object()) {
-        assert_usable(&open::adapter(), open::signed(open::object(fields.clone()).to_string()));
+        assert_usable(&open::adapter(), open::signed(open::customer_object(fields.clone()).to_string()));
         assert_usable(&apple::adapter(), apple::signed(apple::envelope(fields.clone()).to_string()));
         let payload = json!({"direct_message_events": [x::entry("200", "100", &fields), fields]});
         assert_usable(&x::adapter(), x::signed(x::activity("chat.received", &payload).to_string()));
@@ -95,7 +94,7 @@ proptest! {
     #[test]
     fn every_job_ends_whatever_the_responses(body in object(), status in select(vec![200, 400, 429, 500])) {
         let responses = vec![response(status, &body); 3];
-        let jobs = [send("1", photo("")), Job::Download(MediaRef::typed(body.to_string(), "")), Job::Check];
+        let jobs = [send("1", photo("")), Job::Download(MediaRef::from_media_type(body.to_string(), "")), Job::Check];
         for (adapter, job) in adapters().iter().flat_map(|it| jobs.iter().map(move |job| (it, job))) {
             let steps = [0, 1, 2, 3].map(|done| adapter.next_step(&cx(), job, &responses[..done]));
             prop_assert!(matches!(steps[3], Step::Done(_) | Step::Retry(_) | Step::Fail(_)));
@@ -106,7 +105,7 @@ proptest! {
     fn sms_segments_fit_and_join_to_the_text(text in "[a€é\n]{0,400}|[a€я🙂\u{301}\u{200D}]{0,200}") {
         let segments = sms::segments(&text);
         let is_single = segments.len() == 1;
-        let decoded = segments.iter().map(|segment| match Encoding::of(&text) {
+        let decoded = segments.iter().map(|segment| match Encoding::for_text(&text) {
             Encoding::Gsm7 => {
                 let septets = sms::encode_gsm7(segment).unwrap();
                 assert!(septets.len() <= if is_single { 160 } else { 153 });

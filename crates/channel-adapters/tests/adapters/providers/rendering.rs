@@ -9,7 +9,7 @@ use super::support::*;
 #[test]
 fn every_channel_shows_the_question_and_its_choices() {
     let choice = |title: &str| Item {
-        at: Some(Time::from_seconds(NOW)),
+        starts_at: Some(Time::from_seconds(NOW)),
         actions: vec![Action { id: format!("buy-{title}"), title: "Buy".to_owned(), url: None }],
         ..item(title, title)
     };
@@ -21,7 +21,7 @@ fn every_channel_shows_the_question_and_its_choices() {
         (ContentKind::Cards, two),
         (ContentKind::Link, link),
     ] {
-        let content = Some(Content { kind, button: None, multiple: false, items });
+        let content = Some(Content { kind, button_label: None, is_multi_select: false, items });
         let message = Outgoing { seq: 12, text: "Which".to_owned(), content, ..Outgoing::default() };
         for (adapter, device) in adapters().iter().flat_map(|it| [(it, ""), (it, "QUICK,LIST")]) {
             let conversation =

@@ -17,14 +17,14 @@ fn segment_counts_follow_the_encoding() {
         (a(70) + "я", Encoding::Ucs2, 2),
         (a(66) + "🙂" + &a(66), Encoding::Ucs2, 3),
     ] {
-        assert_eq!((Encoding::of(&text), sms::segment_count(&text)), (encoding, count), "{text}");
+        assert_eq!((Encoding::for_text(&text), sms::segment_count(&text)), (encoding, count), "{text}");
     }
     // Results of Twilio's calculator, one JSON object per line.
     let Ok(path) = std::env::var("HOLDFAST_SMS_SEGMENTS") else { return };
     for line in std::fs::read_to_string(path).unwrap().lines() {
         let case: Value = serde_json::from_str(line).unwrap();
         let text = case["text"].as_str().unwrap();
-        assert_eq!(case["encoding"] == "GSM-7", Encoding::of(text) == Encoding::Gsm7, "{text}");
+        assert_eq!(case["encoding"] == "GSM-7", Encoding::for_text(text) == Encoding::Gsm7, "{text}");
         assert_eq!(case["segments"], sms::segment_count(text), "{text}");
     }
 }

@@ -42,14 +42,12 @@ pub fn get(query: &str) -> RawRequest {
     RawRequest { query: query.to_owned(), ..RawRequest::default() }
 }
 
-/// A request of ours as its recipient sees it.
-pub fn received(request: &Request) -> RawRequest {
+pub fn as_received(request: &Request) -> RawRequest {
     let query = request.url.split_once('?').map_or("", |(_, query)| query);
     RawRequest { headers: headers(&request.headers), ..post(query, &[], body(request)) }
 }
 
-/// The ASCII text with the lowest bit of one byte flipped.
-pub fn flipped(text: &str, index: usize) -> String {
+pub fn flip_bit(text: &str, index: usize) -> String {
     let mut bytes = text.as_bytes().to_vec();
     bytes[index] ^= 1;
     String::from_utf8(bytes).expect("ASCII")
@@ -88,9 +86,9 @@ pub fn send(to: &str, body: PartBody) -> Job {
     Job::Send(Box::new(Delivery {
         to: Address::user(to),
         part: Part { seq: 12, body, reply_to: None, fallback: None },
-        correlation: "s1.12.0".to_owned(),
+        correlation_id: "s1.12.0".to_owned(),
         written_at: Time::from_seconds(NOW - 60),
-        human: true,
+        is_from_human: true,
         conversation: ConversationInfo::default(),
     }))
 }
@@ -101,7 +99,7 @@ pub fn typing(to: &str, on: bool) -> Job {
 
 pub fn forward(request: RawRequest, served_here: &[&str]) -> Job {
     let served_here = served_here.iter().copied().map(Address::user).collect();
-    Job::Forward(Box::new(Forward { request, upstream: UPSTREAM.to_owned(), served_here }))
+    Job::Forward(Box::new(Forward { request, upstream_url: UPSTREAM.to_owned(), served_here }))
 }
 
 pub fn text(text: &str) -> PartBody {
@@ -130,7 +128,7 @@ pub fn yes_no() -> Vec<Item> {
 pub fn content(kind: ContentKind, text: &str, items: Vec<Item>) -> PartBody {
     PartBody::Content {
         text: text.to_owned(),
-        content: Content { kind, button: None, multiple: false, items },
+        content: Content { kind, button_label: None, is_multi_select: false, items },
     }
 }
 
@@ -149,7 +147,7 @@ pub fn download(adapter: &dyn ChannelAdapter, job: &Job, responses: &[Response])
 }
 
 /// The class of a step that must be a retry exactly if the class is temporary.
-pub fn failure(adapter: &dyn ChannelAdapter, job: &Job, responses: &[Response]) -> ErrorClass {
+pub fn failure_class(adapter: &dyn ChannelAdapter, job: &Job, responses: &[Response]) -> ErrorClass {
     match adapter.next_step(&cx(), job, responses) {
         Step::Retry(reason) if reason.class.is_temporary() => reason.class,
         Step::Fail(reason) if !reason.class.is_temporary() => reason.class,
@@ -157,8 +155,7 @@ pub fn failure(adapter: &dyn ChannelAdapter, job: &Job, responses: &[Response]) 
     }
 }
 
-/// The findings of a check that need a fix.
-pub fn problems(adapter: &dyn ChannelAdapter, response: Response) -> Vec<String> {
+pub fn failed_findings(adapter: &dyn ChannelAdapter, response: Response) -> Vec<String> {
     let Step::Done(Outcome::Checked(report)) = adapter.next_step(&cx(), &Job::Check, &[response]) else {
         panic!("the check did not finish");
     };

@@ -68,9 +68,9 @@ fn the_published_signatures_verify_and_a_flipped_bit_does_not() {
         };
         let query = format!("foo=1&bar=2{more}");
         assert!(accepts(&query, body, signature), "{signature}");
-        assert!(!accepts(&flipped(&query, 4), body, signature));
-        assert!(!accepts(&query, &flipped(body, 9), signature));
-        assert!(!accepts(&query, body, &flipped(signature, 3)));
+        assert!(!accepts(&flip_bit(&query, 4), body, signature));
+        assert!(!accepts(&query, &flip_bit(body, 9), signature));
+        assert!(!accepts(&query, body, &flip_bit(signature, 3)));
         assert!(rotating.parse_webhook(&cx, &post(&query, &[], body)).is_err());
     }
 }
@@ -135,7 +135,7 @@ fn a_status_callback_returns_the_correlation_id() {
 fn a_send_is_normalized_and_carries_its_callback() {
     let sent = request(&adapter(), &send(CUSTOMER, text("cafe\u{301}")), &[]);
     assert_eq!(
-        (sent.url.as_str(), sent.delivers),
+        (sent.url.as_str(), sent.is_delivery),
         (format!("{API}/2010-04-01/Accounts/AC1/Messages.json").as_str(), true)
     );
     assert_eq!(sent.header_value("authorization").unwrap(), format!("Basic {}", base64("AC1:12345")));
@@ -155,7 +155,10 @@ fn a_send_is_normalized_and_carries_its_callback() {
         json!(["whatsapp:+15550100123", "MG1", "https://chat.example.com/files/f1", null])
     );
     assert!(
-        Twilio { mms: false, ..adapter() }.capabilities(&cx(), &ConversationInfo::default()).files.is_empty()
+        Twilio { mms: false, ..adapter() }
+            .capabilities(&cx(), &ConversationInfo::default())
+            .file_rules
+            .is_empty()
     );
 }
 
@@ -174,18 +177,21 @@ fn responses_are_classified() {
         (502, Value::Null, ErrorClass::Transient),
         (201, json!({"sid": "SM2", "status": "failed", "error_code": 30007}), ErrorClass::ContentRejected),
     ] {
-        assert_eq!(failure(&adapter(), &job, &[response(status, &body)]), class, "{body}");
+        assert_eq!(failure_class(&adapter(), &job, &[response(status, &body)]), class, "{body}");
     }
 }
 
 #[test]
 fn only_the_api_receives_credentials_for_a_download() {
-    let job = |url: String| Job::Download(MediaRef::typed(url, ""));
+    let job = |url: String| Job::Download(MediaRef::from_media_type(url, ""));
     let is_authorized =
         |url| download(&adapter(), &job(url), &[]).request.header_value("authorization").is_some();
     assert!(is_authorized(format!("{API}/media/1")));
     assert!(!is_authorized(format!("{API}.example.org/media/1")));
-    assert_eq!(failure(&adapter(), &job(API.into()), &[response(404, &Value::Null)]), ErrorClass::Transient);
+    assert_eq!(
+        failure_class(&adapter(), &job(API.into()), &[response(404, &Value::Null)]),
+        ErrorClass::Transient
+    );
 }
 
 #[test]
@@ -197,7 +203,7 @@ fn the_check_finds_a_missing_number_and_a_webhook_without_retries() {
     );
     let check = |number, url: &str, mms| {
         let number = json!({"phone_number": number, "sms_url": url, "capabilities": {"mms": mms}});
-        problems(&adapter(), ok(&json!({"incoming_phone_numbers": [number]})))
+        failed_findings(&adapter(), ok(&json!({"incoming_phone_numbers": [number]})))
     };
     assert!(check("+15550100123", &format!("{WEBHOOK}#rc=5&rp=all"), true).is_empty());
     assert_eq!(check("+1", WEBHOOK, true), ["The account does not own the number in `from`."]);
@@ -208,7 +214,7 @@ fn the_check_finds_a_missing_number_and_a_webhook_without_retries() {
 #[test]
 fn a_forwarded_request_is_signed_for_the_upstream() {
     let original = signed("a=1", &[("MessageSid", "SM1"), ("From", CUSTOMER), ("Body", "Hi")]);
-    let forwarded = received(&request(&adapter(), &forward(original.clone(), &[]), &[]));
+    let forwarded = as_received(&request(&adapter(), &forward(original.clone(), &[]), &[]));
     assert_eq!(forwarded.body, original.body);
     assert!(adapter().parse_webhook(&Context { webhook_url: UPSTREAM.into(), ..cx() }, &forwarded).is_ok());
     assert!(adapter().parse_webhook(&cx(), &forwarded).is_err());
@@ -217,5 +223,5 @@ fn a_forwarded_request_is_signed_for_the_upstream() {
 #[test]
 fn a_message_names_its_advertisement() {
     let event = only(incoming(&[("Body", "How much?"), ("ReferralHeadline", "Oak table")]));
-    assert_eq!(crate::samples::compact(&event.profile.entry), json!({"title": "Oak table"}));
+    assert_eq!(crate::samples::compact_json(&event.profile.entry), json!({"title": "Oak table"}));
 }

@@ -22,7 +22,7 @@ pub fn adapter() -> WeChat {
         app_id: APP_ID.to_owned(),
         account_id: "gh_1".to_owned(),
         app_secret: "secret".into(),
-        token: "wx-token".into(),
+        signing_token: "wx-token".into(),
         aes_keys: vec!["AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8".into()],
     }
 }
@@ -36,7 +36,7 @@ pub fn enveloped(query: &str, encrypted: &str) -> RawRequest {
 }
 
 /// A request with a valid signature for any ciphertext.
-pub fn signed(ciphertext: &[u8]) -> RawRequest {
+pub fn signed_webhook(ciphertext: &[u8]) -> RawRequest {
     let encrypted = base64(ciphertext);
     let timestamp = NOW.to_string();
     let mut parts = ["wx-token", &timestamp, "n", &encrypted];
@@ -56,7 +56,7 @@ pub fn encrypted(document: impl AsRef<[u8]>) -> RawRequest {
     let iv: [u8; 16] = std::array::from_fn(|n| n as u8);
     let key = UnboundCipherKey::new(&AES_256, &key).and_then(EncryptingKey::cbc).expect("a key");
     key.less_safe_encrypt(&mut bytes, EncryptionContext::Iv128(iv.into())).expect("whole blocks");
-    signed(&bytes)
+    signed_webhook(&bytes)
 }
 
 pub fn document(kind: &str, fields: &str) -> String {
@@ -75,7 +75,7 @@ fn the_challenge_is_answered_only_with_a_valid_recent_signature() {
     let query =
         "signature=41b055ff0aa7544c647f528b1500241c8c90f3fd&timestamp=1700000000&nonce=nonce42&echostr=77";
     assert_eq!(adapter().parse_webhook(&cx(), &get(query)).unwrap().response.body, "77");
-    assert!(adapter().parse_webhook(&cx(), &get(&flipped(query, 12))).is_err());
+    assert!(adapter().parse_webhook(&cx(), &get(&flip_bit(query, 12))).is_err());
     assert!(adapter().parse_webhook(&at(NOW + 301), &get(query)).is_err());
     // The challenge's signature is all that plaintext mode has.
     assert!(
@@ -90,7 +90,7 @@ fn the_vectors_decrypt_and_a_flipped_bit_does_not() {
     let query = "msg_signature=03ef5efdfd418cb72472ec04dbcaa6157a977b38&timestamp=1700000000&nonce=nonce42";
     let request = enveloped(query, ciphertext);
     assert_eq!(adapter().parse_webhook(&cx(), &request).unwrap().response.body, "success");
-    for changed in [enveloped(&flipped(query, 20), ciphertext), enveloped(query, &flipped(ciphertext, 5))] {
+    for changed in [enveloped(&flip_bit(query, 20), ciphertext), enveloped(query, &flip_bit(ciphertext, 5))] {
         assert!(adapter().parse_webhook(&cx(), &changed).is_err());
     }
     assert!(adapter().parse_webhook(&at(NOW + 301), &request).is_err());
@@ -99,7 +99,7 @@ fn the_vectors_decrypt_and_a_flipped_bit_does_not() {
     // The last digit of this key has unused bits set.
     let aes_keys = [adapter().aes_keys, vec!["kWxPEV2UEDyxWpmPdKC3F4dgPDmOvfKX1HGnEUDS1aR".into()]].concat();
     let rotating =
-        WeChat { app_id: "wx49f0ab532d5d035a".into(), token: "123456".into(), aes_keys, ..adapter() };
+        WeChat { app_id: "wx49f0ab532d5d035a".into(), signing_token: "123456".into(), aes_keys, ..adapter() };
     let request = enveloped(
         "msg_signature=dd6b9c95b495b3f7e2901bfbc76c664930ffdb96&timestamp=1411443780&nonce=437374425",
         "4ByGGj+sVCYcvGeQYhaKIk1o0pQRNbRjxybjTGblXrBaXlTXeOo1+bXFXDQQb1o6co6Yh9Bv41n7hOchLF6p+Q==",
@@ -184,8 +184,11 @@ fn the_token_is_stable_and_is_also_the_check() {
         adapter().next_step(&cx(), &Job::FetchToken, std::slice::from_ref(&issued)),
         Step::Done(token)
     );
-    assert!(problems(&adapter(), issued).is_empty());
-    assert_eq!(failure(&adapter(), &Job::Check, &[ok(&json!({"errcode": 40164}))]), ErrorClass::ConfigError);
+    assert!(failed_findings(&adapter(), issued).is_empty());
+    assert_eq!(
+        failure_class(&adapter(), &Job::Check, &[ok(&json!({"errcode": 40164}))]),
+        ErrorClass::ConfigError
+    );
 }
 
 #[test]
@@ -193,7 +196,7 @@ fn texts_menus_articles_and_typing_are_sent() {
     let sent = |part| request(&adapter(), &send("o1", part), &[]);
     let plain = sent(text("你好"));
     assert_eq!(plain.url, format!("{API}/cgi-bin/message/custom/send?access_token=ACCESS"));
-    assert!(plain.delivers && String::from_utf8_lossy(body(&plain)).contains("你好"));
+    assert!(plain.is_delivery && String::from_utf8_lossy(body(&plain)).contains("你好"));
     assert_eq!(body_json(&plain), json!({"touser": "o1", "msgtype": "text", "text": {"content": "你好"}}));
     let menu = body_json(&sent(content(ContentKind::QuickReplies, "Solved?", yes_no())));
     assert_eq!(menu["msgmenu"]["list"][1], json!({"id": "hf:12:no", "content": "No"}));
@@ -213,17 +216,17 @@ fn texts_menus_articles_and_typing_are_sent() {
 fn files_are_uploaded_first_and_a_video_is_downloaded_from_its_link() {
     let job = send("o1", photo(""));
     let upload = request(&adapter(), &job, &[]);
-    assert!(!upload.delivers && upload.url.ends_with("media/upload?access_token=ACCESS&type=image"));
+    assert!(!upload.is_delivery && upload.url.ends_with("media/upload?access_token=ACCESS&type=image"));
     assert!(String::from_utf8_lossy(body(&upload)).contains("name=\"media\"; filename=\"image.png\""));
     let message = request(&adapter(), &job, &[ok(&json!({"media_id": "M1"}))]);
     assert_eq!(body_json(&message), json!({"touser": "o1", "msgtype": "image", "image": {"media_id": "M1"}}));
 
-    let job = Job::Download(MediaRef::typed("a&b".into(), ""));
+    let job = Job::Download(MediaRef::from_media_type("a&b".into(), ""));
     assert!(
         download(&adapter(), &job, &[]).request.url.ends_with("media/get?access_token=ACCESS&media_id=a%26b")
     );
     assert_eq!(download(&adapter(), &job, &[ok(&json!({"video_url": UPSTREAM}))]).request.url, UPSTREAM);
-    assert_eq!(failure(&adapter(), &job, &[ok(&json!({"errcode": 42001}))]), ErrorClass::AuthExpired);
+    assert_eq!(failure_class(&adapter(), &job, &[ok(&json!({"errcode": 42001}))]), ErrorClass::AuthExpired);
 }
 
 #[test]
@@ -240,22 +243,22 @@ fn errors_arrive_with_status_200() {
         (45047, ErrorClass::QuotaExceeded),
         (48001, ErrorClass::ConfigError),
     ] {
-        assert_eq!(failure(&adapter(), &job, &[ok(&json!({"errcode": code}))]), class);
+        assert_eq!(failure_class(&adapter(), &job, &[ok(&json!({"errcode": code}))]), class);
     }
-    assert_eq!(failure(&adapter(), &job, &[ok(&Value::Null)]), ErrorClass::Unexpected);
+    assert_eq!(failure_class(&adapter(), &job, &[ok(&Value::Null)]), ErrorClass::Unexpected);
 }
 
 #[test]
 fn a_forwarded_request_keeps_its_query_and_body() {
     let original = encrypted(document("text", "<Content>Hi</Content>"));
-    assert_eq!(received(&request(&adapter(), &forward(original.clone(), &[]), &[])), original);
+    assert_eq!(as_received(&request(&adapter(), &forward(original.clone(), &[]), &[])), original);
 }
 
 #[test]
 fn a_scanned_code_is_the_entry_point() {
     let event = parse("event", "<Event>SCAN</Event><EventKey>store-7</EventKey>");
     assert_eq!(
-        crate::samples::compact(&event.profile.entry),
+        crate::samples::compact_json(&event.profile.entry),
         json!({"kind": "qr_code", "reference": "store-7"})
     );
 }
@@ -263,6 +266,8 @@ fn a_scanned_code_is_the_entry_point() {
 #[test]
 fn only_the_link_that_the_api_returns_may_have_an_unlisted_host() {
     let job = Job::Download(holdfast_channel_adapters::MediaRef::default());
-    assert!(!download(&adapter(), &job, &[]).is_unlisted);
-    assert!(download(&adapter(), &job, &[ok(&json!({"video_url": "http://video.example/a"}))]).is_unlisted);
+    assert!(!download(&adapter(), &job, &[]).allows_any_host);
+    assert!(
+        download(&adapter(), &job, &[ok(&json!({"video_url": "http://video.example/a"}))]).allows_any_host
+    );
 }

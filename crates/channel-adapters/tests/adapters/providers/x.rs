@@ -67,7 +67,7 @@ fn the_vectors_verify_and_a_flipped_bit_does_not() {
         rotating.parse_webhook(&cx(), &post("", &[(HEADER, signature)], body)).is_ok()
     };
     assert!(accepts(body, signature));
-    assert!(!accepts(&flipped(body, 16), signature) && !accepts(body, &flipped(signature, 9)));
+    assert!(!accepts(&flip_bit(body, 16), signature) && !accepts(body, &flip_bit(signature, 9)));
     assert!(rotating.parse_webhook(&cx(), &post("", &[], body)).is_err());
 }
 
@@ -185,9 +185,9 @@ fn an_image_is_uploaded_and_then_sent() {
     let responses =
         [ok(&json!({"data": {"id": "55"}})), response(201, &json!({"data": {"dm_event_id": "77"}}))];
     let [upload, message] = [0, 1].map(|done| request(&adapter(), &job, &responses[..done]));
-    assert_eq!((upload.url.as_str(), upload.delivers), (format!("{API}/2/media/upload").as_str(), false));
+    assert_eq!((upload.url.as_str(), upload.is_delivery), (format!("{API}/2/media/upload").as_str(), false));
     assert!(String::from_utf8_lossy(body(&upload)).contains("dm_image"));
-    assert!(message.delivers && message.url.ends_with("/2/dm_conversations/with/200/messages"));
+    assert!(message.is_delivery && message.url.ends_with("/2/dm_conversations/with/200/messages"));
     assert_eq!(body_json(&message), json!({"text": "Yours", "attachments": [{"media_id": "55"}]}));
     let nonce = |request: &Request| {
         request.header_value("authorization").unwrap().split('"').nth(1).unwrap().to_owned()
@@ -206,7 +206,7 @@ fn errors_are_classified_and_a_rate_limit_names_its_reset() {
         (403, json!({"type": "https://api.x.com/2/problems/oauth1-permissions"}), ErrorClass::ConfigError),
         (503, Value::Null, ErrorClass::Transient),
     ] {
-        assert_eq!(failure(&adapter(), &job, &[response(status, &body)]), class);
+        assert_eq!(failure_class(&adapter(), &job, &[response(status, &body)]), class);
     }
     for (remaining, seconds) in [("5", 60), ("0", 7_200)] {
         let headers = headers(&[
@@ -224,7 +224,7 @@ fn errors_are_classified_and_a_rate_limit_names_its_reset() {
 #[test]
 fn only_private_media_hosts_receive_a_signature() {
     let is_signed = |url: &str| {
-        let job = Job::Download(MediaRef::typed(url.to_owned(), ""));
+        let job = Job::Download(MediaRef::from_media_type(url.to_owned(), ""));
         download(&adapter(), &job, &[]).request.header_value("authorization").is_some()
     };
     assert_eq!(["https://ton.twitter.com/1", "https://video.twimg.com/1"].map(is_signed), [true, false]);
@@ -232,9 +232,12 @@ fn only_private_media_hosts_receive_a_signature() {
 
 #[test]
 fn the_check_finds_another_account_and_a_missing_permission() {
-    assert!(problems(&adapter(), ok(&json!({"data": {"id": "100"}}))).is_empty());
+    assert!(failed_findings(&adapter(), ok(&json!({"data": {"id": "100"}}))).is_empty());
     let headers = headers(&[("x-access-level", "read-write")]);
-    assert_eq!(problems(&adapter(), Response { headers, ..ok(&json!({"data": {"id": "7"}})) }).len(), 2);
+    assert_eq!(
+        failed_findings(&adapter(), Response { headers, ..ok(&json!({"data": {"id": "7"}})) }).len(),
+        2
+    );
 }
 
 #[test]
@@ -243,10 +246,10 @@ fn a_mixed_batch_is_split_and_signed_again() {
     let body =
         json!({"for_user_id": "100", "direct_message_events": entries, "users": {"200": {}, "300": {}}});
     let original = signed(format!("{body:#}"));
-    assert_eq!(received(&request(&adapter(), &forward(original.clone(), &[]), &[])), original);
+    assert_eq!(as_received(&request(&adapter(), &forward(original.clone(), &[]), &[])), original);
     let rest = request(&adapter(), &forward(original, &["200"]), &[]);
     assert_eq!(body_json(&rest)["users"], json!({"300": {}}));
-    assert_eq!(only(events(&adapter(), &received(&rest))).addresses, [Address::user("300")]);
+    assert_eq!(only(events(&adapter(), &as_received(&rest))).addresses, [Address::user("300")]);
 }
 
 #[test]

@@ -12,10 +12,9 @@ pub struct Findings {
     pub errors: Vec<Problem>,
     pub warnings: Vec<Problem>,
     /// The highest level above the floor that a key requires, and the first such key.
-    pub newest_key: Option<(u32, String)>,
+    pub highest_level_key: Option<(u32, String)>,
     pub references: References,
-    /// The location of every step, by flow.
-    pub steps: BTreeMap<String, Vec<SourceLocation>>,
+    pub step_locations: BTreeMap<String, Vec<SourceLocation>>,
     /// Bounds the trial runs of all templates in the current file.
     pub template_budget: Budget,
     /// Canonical forms of values in the current file: start offset to end offset and text.
@@ -29,9 +28,9 @@ impl Findings {
             origin,
             errors: Vec::new(),
             warnings: Vec::new(),
-            newest_key: None,
+            highest_level_key: None,
             references: References::default(),
-            steps: BTreeMap::new(),
+            step_locations: BTreeMap::new(),
             template_budget: Budget::default(),
             replacements: BTreeMap::new(),
         }

@@ -2,7 +2,7 @@
 
 use super::input::Input;
 use super::shape::Shape;
-use super::written::Written;
+use super::written::ExportedValue;
 use crate::center::values::Secret;
 
 /// A kind of value. A format that contains others must pass `visit_secrets` on to them.
@@ -13,12 +13,11 @@ pub trait Format: Sized {
     fn read(&self, input: &mut Input<'_>) -> Option<Self::Value>;
 
     /// Reading the result must yield the same value.
-    fn write(&self, value: &Self::Value) -> Written;
+    fn write(&self, value: &Self::Value) -> ExportedValue;
 
     fn shape(&self) -> Shape;
 
-    /// The error for a required key that is absent.
-    fn missing(&self) -> &'static str {
+    fn missing_message(&self) -> &'static str {
         "is missing"
     }
 
@@ -33,7 +32,7 @@ pub trait Format: Sized {
     }
 
     /// Checks or normalizes each value after it is read.
-    fn then<R>(self, refine: R) -> impl Format<Value = Self::Value>
+    fn refine<R>(self, refine: R) -> impl Format<Value = Self::Value>
     where
         R: Fn(Self::Value, &mut Input<'_>) -> Option<Self::Value>,
     {
@@ -50,7 +49,7 @@ impl<F: Format, R: Fn(F::Value, &mut Input<'_>) -> Option<F::Value>> Format for 
         self.1(self.0.read(input)?, input)
     }
 
-    fn write(&self, value: &F::Value) -> Written {
+    fn write(&self, value: &F::Value) -> ExportedValue {
         self.0.write(value)
     }
 
@@ -58,8 +57,8 @@ impl<F: Format, R: Fn(F::Value, &mut Input<'_>) -> Option<F::Value>> Format for 
         self.0.shape()
     }
 
-    fn missing(&self) -> &'static str {
-        self.0.missing()
+    fn missing_message(&self) -> &'static str {
+        self.0.missing_message()
     }
 
     fn merge(&self, old: &mut F::Value, new: F::Value) {

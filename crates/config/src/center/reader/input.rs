@@ -6,20 +6,19 @@ use std::fmt::Display;
 use std::ops::Range;
 
 use holdfast_base::limits;
-use holdfast_text::normalize::line;
+use holdfast_text::normalize::single_line;
 use toml::de::DeValue;
 
 use super::findings::Findings;
 use super::problem::{Origin, SourceLocation};
 use super::references::Requirement;
-use super::written::string;
+use super::written::toml_string;
 use crate::center::level::FLOOR;
 
 /// A text with an index of its lines, so that locating a value does not scan it.
 pub struct File<'a> {
     name: &'a str,
     text: &'a str,
-    /// The offset of every line feed.
     line_ends: Vec<usize>,
 }
 
@@ -32,12 +31,11 @@ impl<'a> File<'a> {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Position {
-    /// The value of a declared key.
     Key,
     /// An entry of a list or map.
     Entry,
     /// A single string that stands for a list of one.
-    Alone,
+    LoneString,
 }
 
 /// A value to read, and the means to report on it.
@@ -56,8 +54,7 @@ pub struct Input<'a> {
     file: &'a File<'a>,
 }
 
-/// Appends to a dotted path.
-pub(super) fn join(path: &str, name: &str) -> String {
+pub(super) fn join_path(path: &str, name: &str) -> String {
     if path.is_empty() { name.to_owned() } else { [path, name].join(".") }
 }
 
@@ -73,14 +70,13 @@ impl<'a> Input<'a> {
         Input { findings: self.findings, path: Cow::Borrowed(&self.path), span: self.span.clone(), ..*self }
     }
 
-    /// A value inside this one.
     pub(super) fn child<'b>(
         &'b mut self,
         name: &'b str,
         value: &'b DeValue<'b>,
         span: Range<usize>,
     ) -> Input<'b> {
-        let path = Cow::Owned(join(&self.path, name));
+        let path = Cow::Owned(join_path(&self.path, name));
         Input { name, value, path, span, position: Position::Entry, ..self.reborrow() }
     }
 
@@ -118,7 +114,7 @@ impl<'a> Input<'a> {
     }
 
     /// Reports a value of the wrong type, and returns no value.
-    pub fn expected<T>(&mut self, expected: impl Display) -> Option<T> {
+    pub fn wrong_type<T>(&mut self, expected: impl Display) -> Option<T> {
         let found = self.value.type_str();
         let article = if found.starts_with(['a', 'e', 'i', 'o', 'u']) { "an" } else { "a" };
         self.invalid(format!("must be {expected}, not {article} {found}"))
@@ -126,8 +122,8 @@ impl<'a> Input<'a> {
 
     /// Marks a value that releases below `level` would reject or misread.
     pub fn require_level(&mut self, level: u32) {
-        if level > self.findings.newest_key.as_ref().map_or(FLOOR, |(highest, _)| *highest) {
-            self.findings.newest_key = Some((level, self.path.to_string()));
+        if level > self.findings.highest_level_key.as_ref().map_or(FLOOR, |(highest, _)| *highest) {
+            self.findings.highest_level_key = Some((level, self.path.to_string()));
         }
     }
 
@@ -139,20 +135,20 @@ impl<'a> Input<'a> {
 
     /// Gives the canonical form of an alternative spelling. It is stored instead, for earlier releases.
     pub fn replace_with(&mut self, toml: String) {
-        let toml = if self.position == Position::Alone { format!("[{toml}]") } else { toml };
+        let toml = if self.position == Position::LoneString { format!("[{toml}]") } else { toml };
         self.findings.replacements.insert(self.span.start, (self.span.end, toml));
     }
 
     /// The start of the value as it was written, for messages. Not for secrets.
     pub fn excerpt(&self) -> String {
-        let written = line(self.file.text.get(self.span.clone()).unwrap_or_default()).into_owned();
+        let written = single_line(self.file.text.get(self.span.clone()).unwrap_or_default()).into_owned();
         let short: String = written.chars().take(48).collect();
         if short.len() < written.len() { format!("{short}…") } else { written }
     }
 
     /// The value as a string; any other type is an error.
     pub fn string(&mut self) -> Option<&'a str> {
-        self.value.as_str().or_else(|| self.expected("a string"))
+        self.value.as_str().or_else(|| self.wrong_type("a string"))
     }
 
     /// Reads a list of strings, and omits the invalid ones. Dates count as strings, and a single string as a
@@ -160,21 +156,21 @@ impl<'a> Input<'a> {
     pub fn list<T>(&mut self, mut read: impl FnMut(&mut Input<'_>) -> Option<T>) -> Vec<T> {
         let entries = match self.value {
             DeValue::String(single) if !single.contains(',') => {
-                let mut entry = Input { position: Position::Alone, ..self.reborrow() };
-                entry.replace_with(string(single));
+                let mut entry = Input { position: Position::LoneString, ..self.reborrow() };
+                entry.replace_with(toml_string(single));
                 return read(&mut entry).into_iter().collect();
             }
             DeValue::Array(entries) if entries.len() <= limits::CONFIG_LIST_MAX => Some(entries),
             DeValue::Array(_) => {
                 self.invalid(format!("must have at most {} entries", limits::CONFIG_LIST_MAX))
             }
-            _ => self.expected("a list of strings, such as [\"one\", \"two\"]"),
+            _ => self.wrong_type("a list of strings, such as [\"one\", \"two\"]"),
         };
         let strings = entries.into_iter().flatten().filter_map(|entry| match entry.get_ref() {
             DeValue::String(text) => Some((DeValue::String(Cow::Borrowed(text)), entry.span())),
             DeValue::Datetime(date) => Some((DeValue::String(date.to_string().into()), entry.span())),
             value => {
-                Input { value, span: entry.span(), ..self.reborrow() }.expected("a string in each entry")
+                Input { value, span: entry.span(), ..self.reborrow() }.wrong_type("a string in each entry")
             }
         });
         let strings: Vec<_> = strings.collect();

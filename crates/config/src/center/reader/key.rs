@@ -1,10 +1,10 @@
 //! The declaration of one key, and the trait that `#[derive(Section)]` implements by calling it.
 
 use super::format::{Format, SecretVisitor};
-use super::placement::{FormGroup, Placement};
+use super::placement::{FormGroup, FormPlacement};
 use super::shape::{KeyInfo, TableInfo};
 use super::table::Table;
-use super::written::{Keys, Written};
+use super::written::{ExportedValue, Keys};
 use crate::center::level::FLOOR;
 
 /// The keys of one table, or a part of them.
@@ -55,7 +55,7 @@ impl<T: Section> Section for Option<T> {
     }
 
     fn describe(info: &mut TableInfo) {
-        info.keys.extend(T::info().keys.into_iter().map(|key| KeyInfo { required: false, ..key }));
+        info.keys.extend(T::info().keys.into_iter().map(|key| KeyInfo { is_required: false, ..key }));
     }
 
     fn visit_secrets(&mut self, visitor: &mut SecretVisitor<'_>) -> bool {
@@ -129,7 +129,7 @@ pub struct Key<F, V> {
     format: F,
     default: fn() -> V,
     flags: Flags,
-    placement: Placement,
+    placement: FormPlacement,
     level: u32,
 }
 
@@ -142,7 +142,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
             format,
             default,
             flags: Flags::default(),
-            placement: Placement::default(),
+            placement: FormPlacement::default(),
             level: FLOOR,
         }
     }
@@ -221,7 +221,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
     /// Returns whether the key had a valid value.
     pub fn read(&self, table: &mut Table<'_>, slot: &mut V) -> bool {
         if self.flags.required && !table.has(self.name) {
-            table.at(self.name).error(self.format.missing());
+            table.input_at(self.name).error(self.format.missing_message());
         }
         let Some(mut input) = table.take(self.name) else { return false };
         input.require_level(self.level);
@@ -248,7 +248,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
     pub fn describe(&self, info: &mut TableInfo) {
         let Flags { required, computed_default, hidden, on_for_new, .. } = self.flags;
         let default = match (self.default)().get().map(|default| self.format.write(default)) {
-            Some(Written::Value(toml)) if !required && !computed_default => Some(toml.text),
+            Some(ExportedValue::Value(toml)) if !required && !computed_default => Some(toml.text),
             _ => None,
         };
         info.keys.push(KeyInfo {
@@ -256,11 +256,11 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
             doc: self.doc,
             shape: self.format.shape(),
             default: default.filter(|toml| !["\"\"", "[]", "{  }"].contains(&toml.as_str())),
-            required: self.is_always_required(),
-            hidden,
+            is_required: self.is_always_required(),
+            is_hidden: hidden,
             on_for_new,
             placement: self.placement,
-            level: self.level,
+            storage_level: self.level,
         });
     }
 

@@ -20,7 +20,7 @@
 //! | `fallback = …` | The same, but computed from earlier fields of `self`, or from `table` |
 //! | `when = …` | The key is allowed only if this condition on `self` or `table` holds |
 //! | `also = field` | The format yields a pair, whose second part goes to that `bool` field |
-//! | `group = Basics`, `order = 1` | The key's [`Placement`] in the console's form |
+//! | `group = Basics`, `order = 1` | The key's [`FormPlacement`] in the console's form |
 //! | `level = 7` | The storage level that the key requires. Every new key needs the newest. |
 //! | `read_last` | Reads the key after the others, which affects the order of warnings |
 //! | `required`, `always`, `hidden`, … | See the methods of [`Key`] |
@@ -51,9 +51,9 @@ pub use formats::Choice;
 pub use holdfast_derive::Section;
 pub use input::{File, Input};
 pub use key::{Key, Section};
-pub use placement::{FormGroup, Placement};
+pub use placement::{FormGroup, FormPlacement};
 pub use problem::{Origin, Problem, SourceLocation};
-pub use references::{Requirement, built_in};
+pub use references::{Requirement, built_in_names};
 pub use shape::{KeyInfo, Shape, TableInfo, VariantInfo};
 pub use table::Table;
-pub use written::{Keys, Toml, Written, quoted, string};
+pub use written::{ExportedValue, Keys, Toml, toml_key, toml_string};

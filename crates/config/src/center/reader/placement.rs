@@ -3,7 +3,7 @@
 /// The position of a key in its form.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Placement {
+pub struct FormPlacement {
     /// Without one, the key is shown with the advanced settings, unless it is required or its form is short.
     pub group: Option<FormGroup>,
     /// Keys with a number come first in their group, lowest first. The others follow in declaration order.
@@ -16,17 +16,14 @@ pub struct Placement {
 pub enum FormGroup {
     /// What most entries need.
     Basics,
-    /// How the widget looks.
     Appearance,
-    /// The pre-chat form.
-    Form,
+    PreChatForm,
     /// Opening hours, and what happens when no agent can reply.
     Availability,
     /// The survey and dispositions.
     AfterChat,
     /// Flows, articles and models.
     Automation,
-    /// Which agent gets a conversation.
     Routing,
     /// Reply deadlines, service levels and timeouts.
     Deadlines,
@@ -34,11 +31,9 @@ pub enum FormGroup {
     Asynchronous,
     /// Standard messages and files.
     Messages,
-    /// How customers and staff are identified.
     Identity,
     /// Masking and retention.
     Privacy,
-    /// What few entries need.
     Advanced,
 }
 
@@ -49,7 +44,7 @@ impl FormGroup {
         match self {
             Self::Basics => "basics",
             Self::Appearance => "appearance",
-            Self::Form => "form",
+            Self::PreChatForm => "form",
             Self::Availability => "availability",
             Self::AfterChat => "after_chat",
             Self::Automation => "automation",

@@ -5,7 +5,6 @@ use std::fmt;
 /// An error or warning.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Problem {
-    /// The file, as the caller named it.
     pub file: String,
     /// The line, counted from 1.
     pub line: usize,
@@ -17,7 +16,7 @@ pub struct Problem {
 
 impl Problem {
     /// The message of a warning that does not apply to an encrypted store.
-    pub const LITERAL_SECRET: &'static str = "this secret is stored and exported in plain text; put it in a file in \
+    pub const LITERAL_SECRET_WARNING: &'static str = "this secret is stored and exported in plain text; put it in a file in \
          secrets.directory and write \"file:NAME\"";
 }
 

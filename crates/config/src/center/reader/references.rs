@@ -4,16 +4,21 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits;
 use holdfast_text::masking;
-use holdfast_text::normalize::hint;
+use holdfast_text::normalize::did_you_mean;
 
 use super::problem::{Problem, SourceLocation};
 
 /// What a key needs from another section.
 pub enum Requirement {
-    /// The table `[section.name]`.
-    Name { section: &'static str, name: String },
+    NamedTable {
+        section: &'static str,
+        name: String,
+    },
     /// Any table of the section. Without one, `message` is the error.
-    Section { section: &'static str, message: &'static str },
+    AnyTable {
+        section: &'static str,
+        message: &'static str,
+    },
 }
 
 /// The top-level tables that are defined, and what keys require of them.
@@ -48,30 +53,32 @@ impl References {
     /// Whether the name has a table or is built in.
     pub fn is_defined(&self, section: &str, name: &str) -> bool {
         self.definitions.get(section).is_some_and(|tables| tables.contains_key(name))
-            || built_in(section).any(|known| known == name)
+            || built_in_names(section).any(|known| known == name)
     }
 
-    /// An error for each of the first [`limits::PROBLEMS_MAX`] requirements that are not met. A hint compares
+    /// An error for each of the first [`limits::CONFIG_PROBLEMS_MAX`] requirements that are not met. A hint compares
     /// a name with all defined ones, so describing every error would take quadratic time.
     pub fn check(&self) -> Vec<Problem> {
         let is_met = |requirement: &Requirement| match requirement {
-            Requirement::Name { section, name } => self.is_defined(section, name),
-            Requirement::Section { section, .. } => self.definitions.contains_key(section),
+            Requirement::NamedTable { section, name } => self.is_defined(section, name),
+            Requirement::AnyTable { section, .. } => self.definitions.contains_key(section),
         };
         let mut unmet: Vec<_> =
             self.requirements.iter().filter(|(requirement, _)| !is_met(requirement)).collect();
         unmet.sort_by(|(_, a), (_, b)| (&a.file, a.line).cmp(&(&b.file, b.line)));
         let errors = unmet.into_iter().map(|(requirement, location)| match requirement {
-            Requirement::Name { section, name } => location.problem(self.describe_missing(section, name)),
-            Requirement::Section { message, .. } => location.problem(*message),
+            Requirement::NamedTable { section, name } => {
+                location.problem(self.describe_missing(section, name))
+            }
+            Requirement::AnyTable { message, .. } => location.problem(*message),
         });
-        errors.take(limits::PROBLEMS_MAX).collect()
+        errors.take(limits::CONFIG_PROBLEMS_MAX).collect()
     }
 
     fn describe_missing(&self, section: &str, name: &str) -> String {
-        let mut known: Vec<&str> = built_in(section).collect();
+        let mut known: Vec<&str> = built_in_names(section).collect();
         known.splice(0..0, self.tables(section).map(|(name, _)| name.as_str()));
-        let hint = hint(name, known.iter().copied());
+        let hint = did_you_mean(name, known.iter().copied());
         let defined = match known.len() {
             0 => format!("none are defined; add a [{section}.{name}] table"),
             1..=10 => format!("defined: {}", known.join(", ")),
@@ -82,6 +89,6 @@ impl References {
 }
 
 /// The names that exist without a table.
-pub fn built_in(section: &str) -> impl Iterator<Item = &'static str> + use<> {
-    (section == "mask").then(masking::known_names).into_iter().flatten()
+pub fn built_in_names(section: &str) -> impl Iterator<Item = &'static str> + use<> {
+    (section == "mask").then(masking::builtin_names).into_iter().flatten()
 }

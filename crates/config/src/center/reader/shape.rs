@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use super::placement::Placement;
+use super::placement::FormPlacement;
 
 /// The keys of a table.
 #[derive(Debug, Default)]
@@ -12,7 +12,7 @@ pub struct TableInfo {
     /// Alternative sets of further keys. The first is the default.
     pub variants: Vec<VariantInfo>,
     /// The key whose value names the variant. Without one, the keys that are present select it.
-    pub tag: Option<&'static str>,
+    pub variant_key: Option<&'static str>,
 }
 
 impl TableInfo {
@@ -30,31 +30,26 @@ pub struct VariantInfo {
     pub name: &'static str,
     /// User documentation, in Markdown.
     pub doc: &'static str,
-    /// The keys that only this variant has.
     pub keys: Vec<KeyInfo>,
 }
 
 /// One key.
 #[derive(Debug)]
 pub struct KeyInfo {
-    /// As written in the file.
     pub name: &'static str,
     /// User documentation, in Markdown.
     pub doc: &'static str,
-    /// The values that it accepts.
     pub shape: Shape,
     /// The default as TOML, unless it is empty or depends on other keys.
     pub default: Option<String>,
-    /// Whether its table must have it.
-    pub required: bool,
+    pub is_required: bool,
     /// Whether diffs hide its value although it is not a [`Shape::Secret`].
-    pub hidden: bool,
+    pub is_hidden: bool,
     /// Whether the console switches this flag on in a new table.
     pub on_for_new: bool,
-    /// Where the console's form shows it.
-    pub placement: Placement,
+    pub placement: FormPlacement,
     /// The lowest storage level at which it can be used. Some values may need a higher one.
-    pub level: u32,
+    pub storage_level: u32,
 }
 
 /// The values that a key accepts. The reader may apply further rules.
@@ -68,15 +63,12 @@ pub enum Shape {
     Localized(Box<Shape>),
     /// A string of at most this many bytes, or a `file:NAME` reference.
     Secret(usize),
-    /// A Boolean.
     Flag,
-    /// An integer.
     Integer(RangeInclusive<i64>),
     /// A duration; the bounds are milliseconds.
     Duration(RangeInclusive<u64>),
     /// A size; the bounds are bytes.
     Size(RangeInclusive<u64>),
-    /// One of these words.
     Choice(Vec<&'static str>),
     /// The name of a table in this section.
     Reference(&'static str),
@@ -89,9 +81,9 @@ pub enum Shape {
     /// A table with declared keys.
     Table(TableInfo),
     /// A list of at most this many tables.
-    Items(TableInfo, usize),
+    TableList(TableInfo, usize),
     /// Tables or lists of tables by name, with a regular expression for the names.
-    Named(Box<Shape>, Option<String>),
+    NamedTables(Box<Shape>, Option<String>),
 }
 
 impl Shape {
@@ -99,8 +91,8 @@ impl Shape {
     #[must_use]
     pub fn table(&self) -> Option<&TableInfo> {
         match self {
-            Self::Table(table) | Self::Items(table, _) => Some(table),
-            Self::Named(entry, _) => entry.table(),
+            Self::Table(table) | Self::TableList(table, _) => Some(table),
+            Self::NamedTables(entry, _) => entry.table(),
             _ => None,
         }
     }

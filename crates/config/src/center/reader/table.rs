@@ -3,14 +3,13 @@
 use std::fmt::Display;
 
 use holdfast_text::lookalike::Lookalike;
-use holdfast_text::normalize::hint;
+use holdfast_text::normalize::did_you_mean;
 use toml::de::DeTable;
 
-use super::input::{Input, Position, join};
+use super::input::{Input, Position, join_path};
 
 /// A table that is being read.
 pub struct Table<'a> {
-    /// The table as a whole.
     pub input: Input<'a>,
     /// The selected variant, if the section has variants.
     pub variant: &'static str,
@@ -28,8 +27,8 @@ impl Table<'_> {
         expected: impl Display,
         read: impl FnOnce(&mut Table<'_>) -> T,
     ) -> Option<T> {
-        let entries = input.value.as_table().or_else(|| input.expected(expected))?;
-        let scope = join(input.scope, input.key);
+        let entries = input.value.as_table().or_else(|| input.wrong_type(expected))?;
+        let scope = join_path(input.scope, input.key);
         let mut table = Table {
             input: input.reborrow(),
             variant: "",
@@ -54,7 +53,7 @@ impl Table<'_> {
     }
 
     /// Where to report a problem with a key: at its value, or at the table if it is absent.
-    pub fn at(&mut self, key: &'static str) -> Input<'_> {
+    pub fn input_at(&mut self, key: &'static str) -> Input<'_> {
         let (value, span) = match self.entries.get(key) {
             Some(value) => (value.get_ref(), value.span()),
             None => (self.input.value, self.input.span.clone()),
@@ -67,7 +66,7 @@ impl Table<'_> {
     /// Allows a key, and returns its value if it is present.
     pub(super) fn take(&mut self, key: &'static str) -> Option<Input<'_>> {
         self.allowed.push(key);
-        self.has(key).then(|| self.at(key))
+        self.has(key).then(|| self.input_at(key))
     }
 
     fn report_unknown_keys(mut self) {
@@ -78,9 +77,9 @@ impl Table<'_> {
         for (key, value) in
             self.entries.iter().filter(|(key, _)| !self.allowed.contains(&key.get_ref().as_ref()))
         {
-            let hint = match Lookalike::within(key.get_ref()) {
+            let hint = match Lookalike::find_in(key.get_ref()) {
                 Some(lookalike) => format!("; {lookalike}."),
-                None => hint(key.get_ref(), self.allowed.iter().copied()),
+                None => did_you_mean(key.get_ref(), self.allowed.iter().copied()),
             };
             let stop = if hint.is_empty() { "." } else { "" };
             let message = format!("unknown key{hint}{stop} Allowed: {}", self.allowed.join(", "));

@@ -7,35 +7,35 @@ use std::fmt::Write as _;
 pub struct Toml {
     pub text: String,
     /// A diff must not show it.
-    pub hidden: bool,
+    pub is_hidden: bool,
 }
 
 /// All keys of a section in declaration order, with `None` for those that are not exported.
-pub type Keys = Vec<(&'static str, Option<Written>)>;
+pub type Keys = Vec<(&'static str, Option<ExportedValue>)>;
 
 /// The value of a key. A table stays structured, because its position decides how it is written.
-pub enum Written {
+pub enum ExportedValue {
     Value(Toml),
     Table(Keys),
     /// Tables by name.
     Tables(Vec<(String, Keys)>),
 }
 
-impl Written {
+impl ExportedValue {
     /// A number, a Boolean, or text that is TOML already.
     pub fn plain(value: impl ToString) -> Self {
-        Self::Value(Toml { text: value.to_string(), hidden: false })
+        Self::Value(Toml { text: value.to_string(), is_hidden: false })
     }
 
     /// A string.
     pub fn text(value: &str) -> Self {
-        Self::plain(string(value))
+        Self::plain(toml_string(value))
     }
 
     /// Hides the value in diffs.
     pub fn hide_if(self, hide: bool) -> Self {
-        let Toml { text, hidden } = self.inline();
-        Self::Value(Toml { text, hidden: hidden || hide })
+        let Toml { text, is_hidden: hidden } = self.inline();
+        Self::Value(Toml { text, is_hidden: hidden || hide })
     }
 
     /// An array, which is hidden if any entry is.
@@ -46,8 +46,8 @@ impl Written {
     /// An inline table, which is hidden if any value is.
     pub fn map<K: AsRef<str>>(entries: impl IntoIterator<Item = (K, Self)>) -> Self {
         let pairs = entries.into_iter().map(|(key, value)| {
-            let Toml { text, hidden } = value.inline();
-            Toml { text: format!("{} = {text}", quoted(key.as_ref())), hidden }
+            let Toml { text, is_hidden: hidden } = value.inline();
+            Toml { text: format!("{} = {text}", toml_key(key.as_ref())), is_hidden: hidden }
         });
         Self::Value(join(pairs, "{ ", " }"))
     }
@@ -67,22 +67,22 @@ impl Written {
 }
 
 fn join(parts: impl Iterator<Item = Toml>, open: &str, close: &str) -> Toml {
-    let mut all = Toml { text: open.to_owned(), hidden: false };
+    let mut all = Toml { text: open.to_owned(), is_hidden: false };
     for (index, part) in parts.enumerate() {
         all.text.extend([if index == 0 { "" } else { ", " }, &part.text]);
-        all.hidden |= part.hidden;
+        all.is_hidden |= part.is_hidden;
     }
     all.text.push_str(close);
     all
 }
 
 /// A TOML string.
-pub fn string(text: &str) -> String {
+pub fn toml_string(text: &str) -> String {
     toml::Value::String(text.to_owned()).to_string()
 }
 
 /// A TOML key. Unlike a string, it must stay on one line.
-pub fn quoted(name: &str) -> String {
+pub fn toml_key(name: &str) -> String {
     let bare = name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-' || b == b'_') && !name.is_empty();
     if bare {
         return name.to_owned();

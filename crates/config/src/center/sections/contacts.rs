@@ -14,18 +14,15 @@ pub enum IdentifyBy {
     Identity,
     /// The address that a messaging provider supplied.
     Channel,
-    /// The customer number.
-    Customer,
-    /// The email address.
+    CustomerNumber,
     Email,
-    /// The phone number.
     Phone,
 }
 
 const KINDS: [(&str, IdentifyBy); 5] = [
     ("identity", IdentifyBy::Identity),
     ("channel", IdentifyBy::Channel),
-    ("customer", IdentifyBy::Customer),
+    ("customer", IdentifyBy::CustomerNumber),
     ("email", IdentifyBy::Email),
     ("phone", IdentifyBy::Phone),
 ];
@@ -49,17 +46,17 @@ pub struct Contacts {
 impl Contacts {
     fn validate(&self, table: &mut Table<'_>) {
         if (1..self.identify.len()).any(|index| self.identify[..index].contains(&self.identify[index])) {
-            table.at("identify").error("must list each kind at most once");
+            table.input_at("identify").error("must list each kind at most once");
         }
         if self.ignore.len() > IGNORED_MAX {
-            table.at("ignore").error(format!("must list at most {IGNORED_MAX} values"));
+            table.input_at("ignore").error(format!("must list at most {IGNORED_MAX} values"));
         }
     }
 }
 
 /// An ISO 3166-1 country code in any case, which is read as upper case.
 pub(super) fn phone_region() -> impl Format<Value = String> {
-    TITLE.then(|written: String, input: &mut Input<'_>| {
+    TITLE.refine(|written: String, input: &mut Input<'_>| {
         let code = written.trim().to_ascii_uppercase();
         if phone::is_region(&code) {
             return Some(code);

@@ -4,7 +4,6 @@ use super::flow::formats::template;
 use crate::center::reader::formats::{List, Reference, TITLE};
 use crate::center::reader::{Format as _, Input, Section};
 
-/// Links that one unit may have.
 pub(in crate::center) const LINKS_PER_UNIT_MAX: usize = 8;
 
 /// A link that staff can open from a conversation.
@@ -17,7 +16,7 @@ pub struct CrmLink {
     #[key(List(Reference("unit")))]
     pub units: Vec<String>,
     /// The URL, as a flow template whose values are percent-encoded. Its scheme and host must be literal.
-    #[key(template().then(literal_origin), required)]
+    #[key(template().refine(require_literal_origin), required)]
     pub url: String,
 }
 
@@ -30,7 +29,7 @@ impl CrmLink {
 }
 
 /// A customer's value must not be able to choose the site that an agent opens.
-fn literal_origin(url: String, input: &mut Input<'_>) -> Option<String> {
+fn require_literal_origin(url: String, input: &mut Input<'_>) -> Option<String> {
     let rest = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://")).unwrap_or_default();
     let host = rest.split(['/', '?', '#']).next().unwrap_or_default();
     if !host.is_empty() && host.chars().all(|c| c.is_alphanumeric() || "-_.:[]".contains(c)) {

@@ -24,7 +24,7 @@ struct Mask {
 }
 
 fn is_custom(table: &Table<'_>) -> bool {
-    !masking::is_known(table.input.name)
+    !masking::is_builtin(table.input.name)
 }
 
 impl Section for Pattern {
@@ -32,12 +32,14 @@ impl Section for Pattern {
         let Mask { pattern, replace, keep, live } = Mask::from_table(table);
         *self = Self { pattern, replace, keep, live };
         if keep && (live || self.replace.is_some()) {
-            table.at("keep").error("cannot be combined with `replace` or `live`: it leaves matches unmasked");
+            table
+                .input_at("keep")
+                .error("cannot be combined with `replace` or `live`: it leaves matches unmasked");
         }
         if !self.pattern.is_empty()
             && let Err(why) = self.check()
         {
-            table.at("pattern").error(format!("is invalid: {why}"));
+            table.input_at("pattern").error(format!("is invalid: {why}"));
         }
     }
 

@@ -20,11 +20,11 @@ use std::collections::BTreeMap;
 use holdfast_base::types::AgentId;
 use holdfast_text::masking::Pattern;
 
-use self::flow::Flows;
+use self::flow::FlowsFormat;
 use self::flow::steps::Flow;
 use super::reader::Section;
 use super::reader::formats::{named, nested};
-use super::values::{ACTION_NAME, AGENT_NAME};
+use super::values::{ACTION_NAME_RULE, AGENT_NAME_RULE};
 
 /// One version of the configuration. An interaction remembers the version that it began with.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -51,7 +51,7 @@ pub struct Center {
     #[key(nested::<service::features::FeatureKeys>())]
     pub service_defaults: Option<service::features::FeatureKeys>,
     /// An agent, supervisor or admin. The name of the table is the sign-in name, and may be an email address.
-    #[key(named().names(Some(AGENT_NAME)), name = "agent")]
+    #[key(named().with_name_rule(Some(AGENT_NAME_RULE)), name = "agent")]
     pub agents: BTreeMap<AgentId, staff::agent::Agent>,
     /// Two-step verification, password resets and notifications for staff.
     #[key(nested::<staff::accounts::AccountRules>())]
@@ -66,7 +66,7 @@ pub struct Center {
     #[key(nested::<integrations::gms::Gms>())]
     pub gms: Option<integrations::gms::Gms>,
     /// The steps of a custom flow, in order. Each step has the keys of at most one action.
-    #[key(Flows, name = "flow", read_last)]
+    #[key(FlowsFormat, name = "flow", read_last)]
     pub flows: BTreeMap<String, Flow>,
     /// A bot that answers customers during a flow step, from your articles or through an HTTP service.
     #[key(named(), name = "bot")]
@@ -84,7 +84,7 @@ pub struct Center {
     #[key(named())]
     pub mcp: BTreeMap<String, integrations::McpServer>,
     /// A request that reads or changes data in another system. Bots propose it, and agents run it.
-    #[key(named().names(Some(ACTION_NAME)), name = "action")]
+    #[key(named().with_name_rule(Some(ACTION_NAME_RULE)), name = "action")]
     pub actions: BTreeMap<String, integrations::Action>,
     /// The SMTP server through which flow steps send transcripts.
     #[key(nested::<integrations::Mail>())]
@@ -109,7 +109,7 @@ pub struct Center {
     #[key(named(), name = "tag")]
     pub tags: BTreeMap<String, tag::Tag>,
     /// A rule that tags, assigns or answers conversations automatically. All of its conditions must hold.
-    #[key(rule::RuleTables, name = "rule")]
+    #[key(rule::RulesFormat, name = "rule")]
     pub rules: rule::Rules,
     /// A link from the contact panel to another system.
     #[key(named(), name = "crm_link")]
@@ -141,7 +141,7 @@ pub struct Center {
     pub relayed_email: std::collections::BTreeSet<String>,
     /// What this node cannot use at the moment.
     #[key(skip)]
-    pub suspended: Suspended,
+    pub suspended: SuspendedTables,
 }
 
 impl Center {
@@ -154,7 +154,7 @@ impl Center {
 
 /// Tables whose secret files this node cannot read. They are not removed, so their deliveries wait.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Suspended {
+pub struct SuspendedTables {
     pub(super) channels: BTreeMap<String, messaging::Channel>,
     pub(super) webhooks: BTreeMap<String, integrations::Webhook>,
 }

@@ -7,31 +7,30 @@ const SECOND: u64 = 1000;
 const DAY: u64 = 86_400 * SECOND;
 
 /// The longest retention period: ten years.
-const PERIOD_MAX: u64 = 3660 * DAY;
+const RETENTION_MAX_MS: u64 = 3660 * DAY;
 
-/// A retention period.
-pub(super) const PERIOD: Duration = Duration(SECOND..=PERIOD_MAX);
+pub(super) const RETENTION_FORMAT: Duration = Duration(SECOND..=RETENTION_MAX_MS);
 
 /// The default of `retention_delay`, which also applies without a `[privacy]` table.
-pub const RETENTION_DELAY: u64 = DAY;
+pub const RETENTION_DELAY_DEFAULT_MS: u64 = DAY;
 
 /// Retention settings. Nothing is deleted unless a period is set.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Privacy {
     /// How long a new or shorter retention period waits before it takes effect, so that a mistake can be undone.
-    #[key(Duration(0..=30 * DAY), default = RETENTION_DELAY)]
+    #[key(Duration(0..=30 * DAY), default = RETENTION_DELAY_DEFAULT_MS)]
     pub retention_delay: u64,
     /// How long a contact without conversations is kept after its last change. By default it is kept forever.
-    #[key(PERIOD)]
+    #[key(RETENTION_FORMAT)]
     pub contacts_keep: Option<u64>,
     /// How long the journals of agents' working days are kept. By default they are kept forever.
-    #[key(PERIOD)]
+    #[key(RETENTION_FORMAT)]
     pub agent_days_keep: Option<u64>,
     /// How long audit entries are kept. By default they are kept forever.
-    #[key(PERIOD)]
+    #[key(RETENTION_FORMAT)]
     pub audit_keep: Option<u64>,
     /// How long erased data can remain in your backups and uncompacted files. Erasure certificates quote it.
-    #[key(PERIOD)]
+    #[key(RETENTION_FORMAT)]
     pub residual_period: Option<u64>,
     /// Gives a customer a separate contact in each unit, unless one unit `reads` the other or both use the same
     /// `identity_realm`. It is on by default.

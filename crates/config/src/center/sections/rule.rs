@@ -5,34 +5,37 @@ use std::fmt;
 
 use holdfast_base::limits;
 use holdfast_base::types::AgentId;
-use holdfast_base::types::synthetic::CANARY;
-use holdfast_text::normalize::fold;
+use holdfast_base::types::synthetic::CANARY_NAME;
+use holdfast_text::normalize::fold_name;
 use holdfast_text::phrases::Phrases;
 
 use super::flow::formats::is_userdata_key;
-use super::service::asynchronous::PARK_FOR_MAX;
+use super::service::asynchronous::PARK_FOR_MAX_MS;
 use crate::center::reader::formats::{
     Choice, Duration, Flag, Integer, List, Localized, MINUTE, Map, Reference, Scalar, TITLE, Text, Verbatim,
     named, sorted,
 };
-use crate::center::reader::{Format, Input, Section, Shape, Table, Written};
-use crate::center::templates::{SPEAKS, Variables, arguments_of, check_rule_condition, check_text};
-use crate::center::values::Label;
+use crate::center::reader::{ExportedValue, Format, Input, Section, Shape, Table};
+use crate::center::templates::{
+    SPEAKS_FUNCTION, TemplateKind, arguments_of, check_rule_condition, check_text,
+};
+use crate::center::values::TranslatedText;
 
 /// The rules that may apply to one service.
 pub const RULES_PER_SERVICE_MAX: usize = 100;
-/// The entries of a rule's list.
-const ENTRIES_MAX: usize = 100;
-/// The agents whom one note can mention.
+const LIST_ENTRIES_MAX: usize = 100;
 const MENTIONS_MAX: usize = 16;
 const TRIGGERS: &[(&str, Trigger)] = &[
     ("message", Trigger::Message),
-    ("entered", Trigger::Entered),
+    ("entered", Trigger::EnteredInbox),
     ("unattended", Trigger::Unattended),
     ("overdue", Trigger::Overdue),
 ];
-const ASSIGNMENTS: &[(&str, Assignment)] =
-    &[("any", Assignment::Any), ("unassigned", Assignment::Unassigned), ("assigned", Assignment::Assigned)];
+const ASSIGNMENTS: &[(&str, AssigneeCondition)] = &[
+    ("any", AssigneeCondition::Any),
+    ("unassigned", AssigneeCondition::Unassigned),
+    ("assigned", AssigneeCondition::Assigned),
+];
 const SENDERS: &[(&str, SenderKind)] =
     &[("any", SenderKind::Any), ("machine", SenderKind::Machine), ("person", SenderKind::Person)];
 
@@ -42,8 +45,7 @@ pub enum Trigger {
     /// A customer wrote.
     #[default]
     Message,
-    /// The conversation entered the inbox.
-    Entered,
+    EnteredInbox,
     /// Its assignee has not replied within half of the reply target, or has gone away.
     Unattended,
     /// The reply target has passed.
@@ -52,7 +54,7 @@ pub enum Trigger {
 
 /// A condition on the assignee in the inbox.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Assignment {
+pub enum AssigneeCondition {
     #[default]
     Any,
     Unassigned,
@@ -89,10 +91,10 @@ pub struct Rule {
     #[key(List(Reference("service")))]
     pub services: Vec<String>,
     /// The message or the subject must have one of these phrases. Quotes and signatures do not count.
-    #[key(List(TITLE).then(bounded))]
+    #[key(List(TITLE).refine(bounded))]
     pub words: Vec<String>,
     /// The email must come from one of these addresses or domains. A domain includes its subdomains.
-    #[key(List(Text(320).then(sender_pattern)).then(bounded))]
+    #[key(List(Text(320).refine(sender_pattern)).refine(bounded))]
     pub from: Vec<String>,
     /// The email's sender must be authenticated, or the customer must have a signed identity.
     #[key(Flag)]
@@ -102,7 +104,7 @@ pub struct Rule {
     pub channels: Vec<String>,
     /// The customer must have one of these languages; `fr` includes `fr-FR`. With this condition, `queue` also
     /// routes a live chat that no agent has yet.
-    #[key(List(Text(20).then(language_tag)).then(bounded), level = 7)]
+    #[key(List(Text(20).refine(language_tag)).refine(bounded), level = 7)]
     pub languages: Vec<String>,
     /// The conversation must have one of these tags.
     #[key(List(Reference("tag")))]
@@ -112,12 +114,12 @@ pub struct Rule {
     pub lacks_tags: Vec<String>,
     /// Whether the conversation must have an assignee in the inbox.
     #[key(Choice(ASSIGNMENTS))]
-    pub assignment: Assignment,
+    pub assignment: AssigneeCondition,
     /// Who must have written. Only an email newsletter or a no-reply notice counts as a machine.
     #[key(Choice(SENDERS))]
     pub sender: SenderKind,
     /// A further condition, such as `not open('office')`.
-    #[key(Text(limits::SERVICE_TEXT_BYTES).then(checked_condition), name = "if")]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).refine(checked_condition), name = "if")]
     pub condition: Option<String>,
     /// Tags to add.
     #[key(List(Reference("tag")))]
@@ -126,25 +128,25 @@ pub struct Rule {
     #[key(List(Reference("tag")))]
     pub remove_tags: Vec<String>,
     /// Sets userdata from templates (`"staff.tier" = "gold"`). An empty value removes the key.
-    #[key(Map(Scalar(limits::SERVICE_TEXT_BYTES).then(userdata)))]
+    #[key(Map(Scalar(limits::SERVICE_TEXT_BYTES).refine(userdata)))]
     pub set: BTreeMap<String, String>,
     /// An internal note, as a template.
-    #[key(Text(limits::SERVICE_TEXT_BYTES).then(template))]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).refine(template))]
     pub note: Option<String>,
     /// The colleagues whom the note notifies. The default note is the rule's title.
-    #[key(List(Colleague).then(sorted))]
+    #[key(List(AgentNameFormat).refine(sorted))]
     pub mention: Vec<AgentId>,
     /// Shares conversations among these agents. Each gets about the same number, and none while away.
-    #[key(List(Colleague).then(sorted).then(bounded))]
+    #[key(List(AgentNameFormat).refine(sorted).refine(bounded))]
     pub assign: Vec<AgentId>,
     /// Moves the conversation to the team of this queue.
     #[key(Reference("queue"))]
     pub queue: Option<String>,
     /// An automatic reply, as a template. It is sent once in a conversation, and never to a machine.
-    #[key(Localized(limits::SERVICE_TEXT_BYTES).then(templates))]
-    pub say: Option<Label>,
+    #[key(Localized(limits::SERVICE_TEXT_BYTES).refine(templates))]
+    pub say: Option<TranslatedText>,
     /// Snoozes the conversation for this long.
-    #[key(Duration(MINUTE..=PARK_FOR_MAX))]
+    #[key(Duration(MINUTE..=PARK_FOR_MAX_MS))]
     pub snooze: Option<u64>,
     /// Closes the conversation without a reply or a follow-up. It requires `from`, or a machine as `sender`.
     #[key(Flag)]
@@ -155,12 +157,12 @@ impl Rule {
     /// Whether it runs in this service.
     #[must_use]
     pub fn covers(&self, service: &str) -> bool {
-        (self.services.is_empty() && service != CANARY) || self.services.iter().any(|own| own == service)
+        (self.services.is_empty() && service != CANARY_NAME) || self.services.iter().any(|own| own == service)
     }
 
     /// How many of its effects work only in the inbox.
     #[must_use]
-    pub fn inbox_effects(&self) -> usize {
+    pub fn inbox_effect_count(&self) -> usize {
         let effects = [
             self.note.is_some() || !self.mention.is_empty(),
             self.queue.is_some() || !self.assign.is_empty(),
@@ -183,7 +185,7 @@ impl Rule {
         let mistakes = [
             (
                 "when",
-                !has_labels && self.inbox_effects() == 0,
+                !has_labels && self.inbox_effect_count() == 0,
                 "the rule has no effect: choose an action, such as `assign`, `mention`, `add_tags` or `say`",
             ),
             (
@@ -205,7 +207,7 @@ impl Rule {
             ),
             (
                 "dismiss",
-                self.dismiss && self.trigger != Trigger::Entered,
+                self.dismiss && self.trigger != Trigger::EnteredInbox,
                 "works only in a rule that runs when the conversation enters the inbox",
             ),
             (
@@ -220,21 +222,21 @@ impl Rule {
             ),
         ];
         for (key, _, message) in mistakes.into_iter().filter(|(_, is_made, _)| *is_made) {
-            table.at(key).error(message);
+            table.input_at(key).error(message);
         }
     }
 }
 
 fn bounded<T>(entries: Vec<T>, input: &mut Input<'_>) -> Option<Vec<T>> {
-    if entries.len() > ENTRIES_MAX {
-        input.error(format!("must have at most {ENTRIES_MAX} entries, not {}", entries.len()));
+    if entries.len() > LIST_ENTRIES_MAX {
+        input.error(format!("must have at most {LIST_ENTRIES_MAX} entries, not {}", entries.len()));
     }
     Some(entries)
 }
 
 /// Received addresses are compared in lower case, with their domain in ASCII.
 fn sender_pattern(text: String, input: &mut Input<'_>) -> Option<String> {
-    let pattern = fold(&text).trim_start_matches('@').to_owned();
+    let pattern = fold_name(&text).trim_start_matches('@').to_owned();
     let (name, domain) = pattern.rsplit_once('@').unwrap_or(("", pattern.as_str()));
     let is_label =
         |part: &str| !part.is_empty() && part.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
@@ -248,7 +250,7 @@ fn sender_pattern(text: String, input: &mut Input<'_>) -> Option<String> {
 }
 
 fn language_tag(text: String, input: &mut Input<'_>) -> Option<String> {
-    let tag = holdfast_text::language::tag(&text);
+    let tag = holdfast_text::language::normalize_tag(&text);
     if tag.is_none() {
         input.error(format!("must be a language code such as \"fr\" or \"pt-BR\", not \"{text}\""));
     }
@@ -257,7 +259,7 @@ fn language_tag(text: String, input: &mut Input<'_>) -> Option<String> {
 
 /// Checks the languages that a condition passes to `speaks`.
 pub(super) fn check_languages(condition: &str, input: &mut Input<'_>) {
-    for name in arguments_of(SPEAKS, condition) {
+    for name in arguments_of(SPEAKS_FUNCTION, condition) {
         input.require_level(7);
         language_tag(name, input);
     }
@@ -272,7 +274,7 @@ fn checked_condition(text: String, input: &mut Input<'_>) -> Option<String> {
 }
 
 fn check_template(text: &str, input: &mut Input<'_>) {
-    if let Err(error) = check_text(text, Variables::Rule, &mut input.findings.template_budget) {
+    if let Err(error) = check_text(text, TemplateKind::Rule, &mut input.findings.template_budget) {
         input.reject_if_new(error.to_string());
     }
 }
@@ -282,7 +284,7 @@ fn template(text: String, input: &mut Input<'_>) -> Option<String> {
     Some(text)
 }
 
-fn templates(label: Label, input: &mut Input<'_>) -> Option<Label> {
+fn templates(label: TranslatedText, input: &mut Input<'_>) -> Option<TranslatedText> {
     label.0.values().for_each(|text| check_template(text, input));
     Some(label)
 }
@@ -297,17 +299,17 @@ fn userdata(text: String, input: &mut Input<'_>) -> Option<String> {
 }
 
 /// An agent's name. It needs no table, because single sign-on adds agents.
-struct Colleague;
+struct AgentNameFormat;
 
-impl Format for Colleague {
+impl Format for AgentNameFormat {
     type Value = AgentId;
 
     fn read(&self, input: &mut Input<'_>) -> Option<AgentId> {
-        Verbatim.read(input).map(|name| AgentId(fold(&name)))
+        Verbatim.read(input).map(|name| AgentId(fold_name(&name)))
     }
 
-    fn write(&self, agent: &AgentId) -> Written {
-        Written::text(&agent.0)
+    fn write(&self, agent: &AgentId) -> ExportedValue {
+        ExportedValue::text(&agent.0)
     }
 
     fn shape(&self) -> Shape {
@@ -320,7 +322,7 @@ impl Format for Colleague {
 pub struct Rules {
     ordered: Vec<(String, Rule)>,
     /// The positions of the rules without `words`.
-    wordless: Vec<(Trigger, usize)>,
+    rules_without_words: Vec<(Trigger, usize)>,
     /// Grouped by position.
     phrases: Phrases,
 }
@@ -335,7 +337,7 @@ impl Rules {
             words.extend(rule.words.iter().map(|phrase| (position, phrase.as_str())));
         }
         let phrases = Phrases::new(words);
-        Self { ordered, wordless, phrases }
+        Self { ordered, rules_without_words: wordless, phrases }
     }
 
     /// The rules with their names.
@@ -348,9 +350,11 @@ impl Rules {
     pub fn candidates<'a>(&self, trigger: Trigger, texts: impl IntoIterator<Item = &'a str>) -> Vec<usize> {
         let mut found = Vec::new();
         if trigger == Trigger::Message {
-            texts.into_iter().for_each(|text| self.phrases.find(text, &mut found));
+            texts.into_iter().for_each(|text| self.phrases.add_matching_groups(text, &mut found));
         }
-        found.extend(self.wordless.iter().filter(|(own, _)| *own == trigger).map(|(_, position)| *position));
+        found.extend(
+            self.rules_without_words.iter().filter(|(own, _)| *own == trigger).map(|(_, position)| *position),
+        );
         found.sort_unstable();
         found
     }
@@ -370,18 +374,17 @@ impl fmt::Debug for Rules {
     }
 }
 
-/// The format of the section `rule`.
-pub(super) struct RuleTables;
+pub(super) struct RulesFormat;
 
-impl Format for RuleTables {
+impl Format for RulesFormat {
     type Value = Rules;
 
     fn read(&self, input: &mut Input<'_>) -> Option<Rules> {
         named::<String, Rule>().read(input).map(|tables| Rules::new(tables.into_iter().collect()))
     }
 
-    fn write(&self, rules: &Rules) -> Written {
-        Written::Tables(rules.ordered.iter().map(|(name, rule)| (name.clone(), rule.keys())).collect())
+    fn write(&self, rules: &Rules) -> ExportedValue {
+        ExportedValue::Tables(rules.ordered.iter().map(|(name, rule)| (name.clone(), rule.keys())).collect())
     }
 
     fn shape(&self) -> Shape {

@@ -5,19 +5,19 @@ use crate::center::reader::formats::Integer;
 use crate::center::reader::{Section, Table};
 
 /// Files of earlier releases name levels from this one on.
-const LOWEST: u32 = 4;
+const ACCEPTED_LEVEL_MIN: u32 = 4;
 
 /// The storage level that the operator asks for.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 #[section(validate)]
 pub struct Storage {
     /// The lowest storage level to use. It never falls, and older releases can no longer open the store.
-    #[key(Integer(LOWEST..=NEWEST), default = LOWEST)]
+    #[key(Integer(ACCEPTED_LEVEL_MIN..=NEWEST), default = ACCEPTED_LEVEL_MIN)]
     pub level: u32,
 }
 
 impl Storage {
     fn validate(&self, table: &mut Table<'_>) {
-        table.at("level").require_level(self.level);
+        table.input_at("level").require_level(self.level);
     }
 }

@@ -4,7 +4,6 @@ use super::routing::deadlines::DEADLINE;
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Integer, List, Reference, TITLE};
 
-/// Tags in one configuration.
 pub(in crate::center) const TAGS_MAX: usize = 500;
 
 /// A tag.

@@ -8,21 +8,22 @@ use minijinja::machinery::Instruction;
 use regex::Regex;
 use serde_json::{Map, Value as Json};
 
-use super::check::{BUILT_IN, unknown_operation};
+use super::check::{BUILT_IN_NAMES, unknown_operation};
 use super::program::{Environments, Program};
-use super::{Budget, Context, TemplateError, Value, map};
+use super::{Budget, Context, TemplateError, Value, map_value};
 
 const ARGS: &str = "args";
 
 /// Checks a template or condition, and returns the arguments that it names.
 pub fn check(source: &str, is_condition: bool, budget: &mut Budget) -> Result<Vec<String>, TemplateError> {
     let program = if is_condition { Program::condition(source)? } else { Program::template(source)? };
-    let unknown = program.variables().into_iter().find(|name| *name != ARGS && !BUILT_IN.contains(name));
+    let unknown =
+        program.free_variables().into_iter().find(|name| *name != ARGS && !BUILT_IN_NAMES.contains(name));
     let unknown = unknown.map(|name| format!("unknown variable `{name}` (available: {ARGS})"));
     if let Some(message) = unknown.or_else(|| unknown_operation(&program)) {
         return Err(TemplateError::UnknownName(message));
     }
-    if let Err(error @ (TemplateError::Limit(_) | TemplateError::Unsupported(_))) =
+    if let Err(error @ (TemplateError::LimitExceeded(_) | TemplateError::Unsupported(_))) =
         program.run(&Environments::get().text, &context(&Map::new()), budget)
     {
         return Err(error);
@@ -38,13 +39,13 @@ pub fn check(source: &str, is_condition: bool, budget: &mut Budget) -> Result<Ve
 pub fn render(template: &str, arguments: &Map<String, Json>) -> Result<String, TemplateError> {
     let text = context(arguments).render_markdown(template, &mut Budget::default())?;
     if text.trim().is_empty() || text.len() > limits::TEXT_BYTES / 2 {
-        return Err(TemplateError::Limit("the message is empty or too long".to_owned()));
+        return Err(TemplateError::LimitExceeded("the message is empty or too long".to_owned()));
     }
-    Ok(with_cents(&text))
+    Ok(pad_cents(&text))
 }
 
 /// JSON does not tell 89.90 from 89.9, so an amount next to a currency gets its second decimal back.
-fn with_cents(text: &str) -> String {
+fn pad_cents(text: &str) -> String {
     static AMOUNT: LazyLock<Regex> = LazyLock::new(|| {
         Regex::new(r"((?:\p{Sc}|\b[A-Z]{3}\s)\s?\d+\.\d)\b|(\b\d+\.\d)(\s?(?:\p{Sc}|[A-Z]{3}\b))")
             .expect("the pattern is valid")
@@ -54,7 +55,7 @@ fn with_cents(text: &str) -> String {
 
 /// Evaluates a condition. Comparing an absent argument is an error, so that omitting an optional amount does
 /// not avoid a limit on it.
-pub fn holds(condition: &str, arguments: &Map<String, Json>) -> Result<bool, TemplateError> {
+pub fn evaluate(condition: &str, arguments: &Map<String, Json>) -> Result<bool, TemplateError> {
     let mut environment = Environments::get().text.clone();
     environment.set_undefined_behavior(UndefinedBehavior::SemiStrict);
     let context = context(arguments);
@@ -69,7 +70,9 @@ fn context(arguments: &Map<String, Json>) -> Context {
 
 /// A member that is `null` counts as absent.
 fn object(members: &Map<String, Json>) -> Value {
-    map(members.iter().filter(|(_, json)| !json.is_null()).map(|(key, json)| (key.clone(), value(json))))
+    map_value(
+        members.iter().filter(|(_, json)| !json.is_null()).map(|(key, json)| (key.clone(), value(json))),
+    )
 }
 
 fn value(json: &Json) -> Value {

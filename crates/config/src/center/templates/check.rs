@@ -2,37 +2,34 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_text::normalize::hint;
+use holdfast_text::normalize::did_you_mean;
 use minijinja::machinery::Instruction;
 use minijinja::tests::{is_filter, is_test};
 
 use super::program::{Environments, Program};
 use super::{Budget, Context, FUEL_MAX, TemplateError, is_template};
 
-/// Names that the template language defines.
-pub(super) const BUILT_IN: [&str; 4] = ["range", "dict", "namespace", "loop"];
+pub(super) const BUILT_IN_NAMES: [&str; 4] = ["range", "dict", "namespace", "loop"];
 /// The function of conditions that tests the customer's language: `speaks('fr')` also holds for `fr-FR`.
-pub const SPEAKS: &str = "speaks";
+pub const SPEAKS_FUNCTION: &str = "speaks";
 /// Variables whose keys are free.
-const MAPS: [&str; 4] = ["contact", "customer", "staff", "system"];
-/// Variables that are called with a name.
-const LOOKUPS: [&str; 2] = ["open", "queue"];
+const MAP_VARIABLES: [&str; 4] = ["contact", "customer", "staff", "system"];
+const LOOKUP_FUNCTIONS: [&str; 2] = ["open", "queue"];
 const NOW_FIELDS: [&str; 3] = ["hour", "weekday", "date"];
 const QUEUE_FIELDS: [&str; 4] = ["waiting", "staffed", "free", "wait_s"];
 const PREVIOUS_FIELDS: [&str; 3] = ["agent", "nick", "at"];
 
 /// The variables that a kind of template may use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Variables {
+pub enum TemplateKind {
     /// Flow steps and service texts.
     Flow,
-    /// Standard responses.
-    Response,
+    StandardResponse,
     /// Rules. They lack the live figures of queues, which a backtest could not reproduce.
     Rule,
 }
 
-impl Variables {
+impl TemplateKind {
     fn names(self) -> impl Iterator<Item = &'static str> + Clone {
         let own = match self {
             Self::Flow => {
@@ -43,17 +40,17 @@ impl Variables {
                 "nick identity service language disposition last_agent last_nick now open session contact_id \
                  previous tags contact_tags channel assignee bulk first_name"
             }
-            Self::Response => "nick first_name agent identity service",
+            Self::StandardResponse => "nick first_name agent identity service",
         };
-        own.split(' ').chain(MAPS)
+        own.split(' ').chain(MAP_VARIABLES)
     }
 
     /// Values for a trial run.
-    fn sample(self) -> Context {
+    fn sample_context(self) -> Context {
         let mut context = Context::default();
         self.names().for_each(|name| context.put(name, "x"));
-        MAPS.iter().for_each(|name| context.put_all::<String>(name, []));
-        LOOKUPS.iter().for_each(|name| context.put_table(name, Default::default()));
+        MAP_VARIABLES.iter().for_each(|name| context.put_map::<String>(name, []));
+        LOOKUP_FUNCTIONS.iter().for_each(|name| context.put_lookup(name, Default::default()));
         context
     }
 }
@@ -62,7 +59,7 @@ impl Variables {
 ///
 /// # Errors
 /// The first mistake.
-pub fn check_text(text: &str, variables: Variables, budget: &mut Budget) -> Result<(), TemplateError> {
+pub fn check_text(text: &str, variables: TemplateKind, budget: &mut Budget) -> Result<(), TemplateError> {
     if is_template(text) { check(&Program::template(text)?, variables, &[], budget) } else { Ok(()) }
 }
 
@@ -71,7 +68,7 @@ pub fn check_text(text: &str, variables: Variables, budget: &mut Budget) -> Resu
 /// # Errors
 /// The first mistake.
 pub fn check_condition(condition: &str, budget: &mut Budget) -> Result<(), TemplateError> {
-    check(&Program::condition(condition)?, Variables::Flow, &[SPEAKS], budget)
+    check(&Program::condition(condition)?, TemplateKind::Flow, &[SPEAKS_FUNCTION], budget)
 }
 
 /// Checks the condition of a rule.
@@ -79,7 +76,7 @@ pub fn check_condition(condition: &str, budget: &mut Budget) -> Result<(), Templ
 /// # Errors
 /// The first mistake.
 pub fn check_rule_condition(condition: &str, budget: &mut Budget) -> Result<(), TemplateError> {
-    check(&Program::condition(condition)?, Variables::Rule, &[SPEAKS], budget)
+    check(&Program::condition(condition)?, TemplateKind::Rule, &[SPEAKS_FUNCTION], budget)
 }
 
 /// The literal names that a template or condition passes to a function, such as `office` in `open('office')`.
@@ -101,16 +98,16 @@ pub fn arguments_of(function: &str, source: &str) -> Vec<String> {
 
 fn check(
     program: &Program<'_>,
-    variables: Variables,
+    variables: TemplateKind,
     functions: &[&str],
     budget: &mut Budget,
 ) -> Result<(), TemplateError> {
-    let used = program.variables();
+    let used = program.free_variables();
     let is_known = |name: &str| {
-        functions.contains(&name) || variables.names().chain(BUILT_IN).any(|known| known == name)
+        functions.contains(&name) || variables.names().chain(BUILT_IN_NAMES).any(|known| known == name)
     };
     if let Some(name) = used.iter().find(|name| !is_known(name)) {
-        let hint = hint(name, variables.names());
+        let hint = did_you_mean(name, variables.names());
         let all = variables.names().collect::<Vec<_>>().join(", ");
         return Err(TemplateError::UnknownName(format!(
             "unknown variable `{name}`{hint} (available: {all})"
@@ -121,8 +118,8 @@ fn check(
     }
     let has_all_fuel = budget.available() == FUEL_MAX;
     let before = *budget;
-    match program.run(&Environments::get().text, &variables.sample(), budget) {
-        Err(error @ (TemplateError::Limit(_) | TemplateError::Unsupported(_))) => Err(error),
+    match program.run(&Environments::get().text, &variables.sample_context(), budget) {
+        Err(error @ (TemplateError::LimitExceeded(_) | TemplateError::Unsupported(_))) => Err(error),
         Err(error @ TemplateError::OutOfFuel) if has_all_fuel => Err(error),
         // The sample lacks a value that a conversation may have. That must not use up the other trials.
         Err(TemplateError::Failed(_)) => {
@@ -152,7 +149,8 @@ pub(super) fn unknown_operation(program: &Program<'_>) -> Option<String> {
 
 /// Finds a field that can never have a value, such as `agent.name` or `now.hours`.
 fn unknown_field(program: &Program<'_>, used: &BTreeSet<&str>) -> Option<String> {
-    let is_free = |name: &str| !used.contains(name) || MAPS.contains(&name) || BUILT_IN.contains(&name);
+    let is_free =
+        |name: &str| !used.contains(name) || MAP_VARIABLES.contains(&name) || BUILT_IN_NAMES.contains(&name);
     program.instructions.windows(2).find_map(|pair| {
         let (name, field, fields): (_, _, &[&str]) = match pair {
             [Instruction::Lookup(name), Instruction::GetAttr(_)] if is_free(name) => return None,

@@ -11,17 +11,17 @@ use super::TemplateError;
 const PRECISION_MAX: usize = 65_000;
 
 /// The kind that marks errors of this module. Only the tokenizer produces it otherwise, before any run.
-pub(super) const UNSUPPORTED: ErrorKind = ErrorKind::BadEscape;
+pub(super) const UNSUPPORTED_ERROR_KIND: ErrorKind = ErrorKind::BadEscape;
 
 /// Calls the engine. Each call has its own state, so a panic leaves nothing half changed. The process's panic
 /// hook still logs the source location. The panic's message is dropped because it may quote customer data.
-pub(super) fn contain<T>(engine: impl FnOnce() -> T) -> Result<T, TemplateError> {
+pub(super) fn catch_panic<T>(engine: impl FnOnce() -> T) -> Result<T, TemplateError> {
     catch_unwind(AssertUnwindSafe(engine))
         .map_err(|_| TemplateError::Unsupported("the template engine cannot evaluate it".to_owned()))
 }
 
 /// The engine's `range`, whose arithmetic overflows when it counts down too far.
-pub(super) fn range(start: isize, end: Option<isize>, step: Option<isize>) -> Result<Value, Error> {
+pub(super) fn checked_range(start: isize, end: Option<isize>, step: Option<isize>) -> Result<Value, Error> {
     let (from, to) = end.map_or((0, start), |end| (start, end));
     let overflows = |step: isize| from.checked_sub(to).and_then(|span| span.checked_sub(step)).is_none();
     if from > to && step.is_some_and(|step| step < 0 && overflows(step)) {
@@ -31,7 +31,7 @@ pub(super) fn range(start: isize, end: Option<isize>, step: Option<isize>) -> Re
 }
 
 /// Checks the step of a slice, which the engine negates.
-pub(super) fn slice_step(step: Value) -> Result<Value, Error> {
+pub(super) fn checked_slice_step(step: Value) -> Result<Value, Error> {
     if i64::try_from(step.clone()).is_ok_and(|step| step == i64::MIN) {
         return Err(unsupported("the step of a slice is too large"));
     }
@@ -43,7 +43,6 @@ pub(super) fn empty_cycle(_: Value) -> Result<Value, Error> {
     Err(unsupported("`loop.cycle` needs at least one argument"))
 }
 
-/// Checks the input of the `format` filter.
 pub(super) fn check_format(format: &str) -> Result<(), Error> {
     for field in format.replace("%%", "").split('%').skip(1) {
         let (key, rest) =
@@ -61,5 +60,5 @@ pub(super) fn check_format(format: &str) -> Result<(), Error> {
 }
 
 fn unsupported(what: &'static str) -> Error {
-    Error::new(UNSUPPORTED, what)
+    Error::new(UNSUPPORTED_ERROR_KIND, what)
 }

@@ -6,7 +6,7 @@ use super::program::{Environments, Program};
 use super::{Budget, Context, TemplateError};
 
 /// Marks a missing value. The engine reports the same kind for an operation on an undefined value.
-const MISSING: ErrorKind = ErrorKind::UndefinedError;
+const MISSING_VALUE_KIND: ErrorKind = ErrorKind::UndefinedError;
 
 impl Context {
     /// Renders a URL like [`Self::render_url`]. Returns `None` if the template prints an empty value, or one
@@ -18,13 +18,13 @@ impl Context {
         let mut strict = Environments::get().text.clone();
         strict.set_formatter(|out, state, value| {
             if value.is_none() || matches!(value.to_string().trim(), "" | "." | "..") {
-                return Err(Error::from(MISSING));
+                return Err(Error::from(MISSING_VALUE_KIND));
             }
             escape_formatter(out, state, value)
         });
         match Program::template(template)?.run(&strict, self, &mut Budget::default()) {
             Ok(_) => self.render_url(template).map(Some),
-            Err(TemplateError::Failed(MISSING)) => Ok(None),
+            Err(TemplateError::Failed(MISSING_VALUE_KIND)) => Ok(None),
             Err(error) => Err(error),
         }
     }

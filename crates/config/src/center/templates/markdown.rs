@@ -1,15 +1,15 @@
 //! Renders the templates whose result is Markdown. No value can add a link, formatting or a line, however the
 //! template combines them: as in [URLs](super::url), the variables' marks are masked, and escaped at the end.
 
-use holdfast_text::normalize::lines;
+use holdfast_text::normalize::multiline;
 use minijinja::value::ValueKind;
 
 use super::program::{Environments, Program};
 use super::url::{encode, masked_char, unmasked};
-use super::{Budget, Context, TemplateError, Value, is_template, map};
+use super::{Budget, Context, TemplateError, Value, is_template, map_value};
 
 /// No emphasis marker is this long, so such a run of stars is a masked value.
-const MASK_RUN: &str = "****";
+const MASK_STARS: &str = "****";
 
 impl Context {
     /// Renders a message or a note. Each value appears as it was typed, on one line, unless it is `| safe`.
@@ -22,13 +22,15 @@ impl Context {
         }
         let used = self.0.iter().filter(|(name, _)| template.contains(name.as_str()));
         let masked = Self(used.map(|(name, value)| (name.clone(), mask_all(value))).collect());
-        Ok(escape(&Program::masked(template)?.run(&Environments::get().masked, &masked, budget)?.text))
+        Ok(escape(
+            &Program::compile_masked(template)?.run(&Environments::get().masked, &masked, budget)?.text,
+        ))
     }
 }
 
 /// Markdown that displays the text as it was typed, on one line.
 #[must_use]
-pub fn literal(text: &str) -> String {
+pub fn escape_markdown(text: &str) -> String {
     escape(&mask(text))
 }
 
@@ -42,7 +44,7 @@ fn mask_all(value: &Value) -> Value {
     match value.kind() {
         ValueKind::String => mask(value.as_str().unwrap_or_default()).into(),
         ValueKind::Seq => items().map(|item| mask_all(&item)).collect::<Vec<_>>().into(),
-        ValueKind::Map => map(items().map(member)),
+        ValueKind::Map => map_value(items().map(member)),
         _ => value.clone(),
     }
 }
@@ -50,7 +52,7 @@ fn mask_all(value: &Value) -> Value {
 /// Also removes the characters that reorder a line.
 fn mask(text: &str) -> String {
     let reorders = |c: &char| matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    let chars: Vec<char> = lines(text).chars().filter(|c| !reorders(c)).collect();
+    let chars: Vec<char> = multiline(text).chars().filter(|c| !reorders(c)).collect();
     let is_word = |at: usize| chars.get(at).is_some_and(|c| c.is_alphanumeric());
     let first = chars.iter().position(|c| !c.is_whitespace());
     let is_mark = |at: usize, c: char| match c {
@@ -70,7 +72,7 @@ fn escape(masked: &str) -> String {
 }
 
 fn escape_word(word: &str) -> String {
-    let word = word.replace(&mask(MASK_RUN), MASK_RUN);
+    let word = word.replace(&mask(MASK_STARS), MASK_STARS);
     let lower = word.to_ascii_lowercase();
     let url = ["http://", "https://", "www."].iter().filter_map(|start| lower.find(start)).min();
     let mut escaped = String::new();

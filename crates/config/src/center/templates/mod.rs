@@ -15,8 +15,10 @@ mod tests;
 mod url;
 mod values;
 
-pub use check::{SPEAKS, Variables, arguments_of, check_condition, check_rule_condition, check_text};
-pub use markdown::literal;
+pub use check::{
+    SPEAKS_FUNCTION, TemplateKind, arguments_of, check_condition, check_rule_condition, check_text,
+};
+pub use markdown::escape_markdown;
 pub use minijinja::value::Value;
 pub use names::first_name;
 
@@ -30,13 +32,11 @@ use self::program::{Environments, Program};
 const FUEL_MAX: u64 = 50_000;
 /// Work that a template still gets after a shared budget is spent. It is enough for ordinary placeholders.
 const FUEL_MIN: u64 = 200;
-/// Output of one template.
 const OUTPUT_BYTES_MAX: usize = 64 * 1024;
 
 /// Why a template is invalid or could not be rendered.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TemplateError {
-    /// It does not parse.
     #[error("invalid template: {0}")]
     Syntax(String),
     /// It uses a variable, field, filter or test that does not exist.
@@ -44,8 +44,7 @@ pub enum TemplateError {
     UnknownName(String),
     /// It exceeds a limit on length, depth or size.
     #[error("template limit exceeded: {0}")]
-    Limit(String),
-    /// It needs more work than allowed.
+    LimitExceeded(String),
     #[error("template limit exceeded: it needs more than {FUEL_MAX} steps or too much data")]
     OutOfFuel,
     /// The engine cannot evaluate it.
@@ -99,12 +98,12 @@ impl Context {
     }
 
     /// Sets a map, as in `customer.email`.
-    pub fn put_all<V: Into<Value>>(&mut self, name: &str, values: impl IntoIterator<Item = (String, V)>) {
-        self.put(name, map(values.into_iter().map(|(key, value)| (key, value.into()))));
+    pub fn put_map<V: Into<Value>>(&mut self, name: &str, values: impl IntoIterator<Item = (String, V)>) {
+        self.put(name, map_value(values.into_iter().map(|(key, value)| (key, value.into()))));
     }
 
     /// Sets a lookup function, as in `open('office')`.
-    pub fn put_table(&mut self, name: &str, table: BTreeMap<String, Value>) {
+    pub fn put_lookup(&mut self, name: &str, table: BTreeMap<String, Value>) {
         let look_up = move |key: String| table.get(&key).cloned().unwrap_or(Value::UNDEFINED);
         self.put(name, Value::from_function(look_up));
     }
@@ -132,20 +131,20 @@ impl Context {
     ///
     /// # Errors
     /// As [`Self::render`].
-    pub fn holds(&self, condition: &str) -> Result<bool, TemplateError> {
-        self.holds_within(condition, &mut Budget::default())
+    pub fn evaluate(&self, condition: &str) -> Result<bool, TemplateError> {
+        self.evaluate_within(condition, &mut Budget::default())
     }
 
     /// Evaluates one of many conditions that share a budget.
     ///
     /// # Errors
     /// As [`Self::render`].
-    pub fn holds_within(&self, condition: &str, budget: &mut Budget) -> Result<bool, TemplateError> {
+    pub fn evaluate_within(&self, condition: &str, budget: &mut Budget) -> Result<bool, TemplateError> {
         Ok(Program::condition(condition)?.run(&Environments::get().text, self, budget)?.is_true)
     }
 }
 
 /// A map as one value.
-pub fn map(values: impl IntoIterator<Item = (String, Value)>) -> Value {
+pub fn map_value(values: impl IntoIterator<Item = (String, Value)>) -> Value {
     Value::from_object(values.into_iter().collect::<BTreeMap<String, Value>>())
 }

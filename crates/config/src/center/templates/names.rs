@@ -27,13 +27,13 @@ impl Context {
 }
 
 /// Words before a name. Unless a given name follows, as in "Ms Li", the first name is unknown.
-const TITLES: [&str; 10] = ["mr", "mrs", "ms", "miss", "mx", "dr", "prof", "herr", "frau", "mme"];
+const HONORIFICS: [&str; 10] = ["mr", "mrs", "ms", "miss", "mx", "dr", "prof", "herr", "frau", "mme"];
 
 /// "Anna" for "Anna Li", "Li, Anna" and "Dr. Anna Li". `None` for an address, a number or an initial.
 #[must_use]
 pub fn first_name(name: &str) -> Option<&str> {
     let is_title =
-        |word: &&str| TITLES.iter().any(|title| word.trim_end_matches('.').eq_ignore_ascii_case(title));
+        |word: &&str| HONORIFICS.iter().any(|title| word.trim_end_matches('.').eq_ignore_ascii_case(title));
     let inverted = name.split_once(',').filter(|(last, _)| !last.trim().contains(' '));
     let words = inverted.map_or(name, |(_, given)| given).split_whitespace();
     let has_title = words.clone().any(|word| is_title(&word));

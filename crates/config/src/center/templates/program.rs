@@ -12,7 +12,7 @@ use minijinja::{AutoEscape, Environment, Error, ErrorKind, State, UndefinedBehav
 use super::{Budget, Context, OUTPUT_BYTES_MAX, TemplateError, guards, syntax, url, values};
 
 /// Names of the checking filters. A template cannot spell them.
-const BOUNDED: &str = "<bounded>";
+const SIZE_CHECK_FILTER: &str = "<bounded>";
 const BOUNDED_MEMBER: &str = "<bounded-member>";
 const SLICE_STEP: &str = "<slice-step>";
 const EMPTY_CYCLE: &str = "<empty-cycle>";
@@ -36,12 +36,12 @@ impl Environments {
             text.set_undefined_behavior(UndefinedBehavior::Chainable);
             // It prints every variable, however large.
             text.remove_global("debug");
-            text.add_filter(BOUNDED, values::bounded);
-            text.add_filter(BOUNDED_MEMBER, values::bounded_member);
-            text.add_filter(SLICE_STEP, guards::slice_step);
+            text.add_filter(SIZE_CHECK_FILTER, values::check_size);
+            text.add_filter(BOUNDED_MEMBER, values::check_member_size);
+            text.add_filter(SLICE_STEP, guards::checked_slice_step);
             text.add_filter(EMPTY_CYCLE, guards::empty_cycle);
-            text.add_function("range", guards::range);
-            text.add_function(super::SPEAKS, |state: &State<'_, '_>, wanted: String| {
+            text.add_function("range", guards::checked_range);
+            text.add_function(super::SPEAKS_FUNCTION, |state: &State<'_, '_>, wanted: String| {
                 let language = state.lookup("language").unwrap_or_default();
                 language.as_str().is_some_and(|it| holdfast_text::language::matches(it, &wanted))
             });
@@ -77,16 +77,16 @@ pub(super) struct Output {
 
 impl<'source> Program<'source> {
     pub(super) fn template(source: &'source str) -> Result<Self, TemplateError> {
-        guards::contain(|| Self::compile_template(source))?
+        guards::catch_panic(|| Self::compile_template(source))?
     }
 
     /// A template for [`Environments::masked`].
-    pub(super) fn masked(source: &'source str) -> Result<Self, TemplateError> {
+    pub(super) fn compile_masked(source: &'source str) -> Result<Self, TemplateError> {
         Ok(Self { is_masked: true, ..Self::template(source)? })
     }
 
     pub(super) fn condition(source: &'source str) -> Result<Self, TemplateError> {
-        guards::contain(|| Self::compile_condition(source))?
+        guards::catch_panic(|| Self::compile_condition(source))?
     }
 
     fn compile_template(source: &'source str) -> Result<Self, TemplateError> {
@@ -116,7 +116,7 @@ impl<'source> Program<'source> {
     }
 
     /// The variables that it reads and never sets.
-    pub(super) fn variables(&self) -> BTreeSet<&'source str> {
+    pub(super) fn free_variables(&self) -> BTreeSet<&'source str> {
         let mut read = BTreeSet::new();
         let mut set = BTreeSet::new();
         for instruction in &self.instructions {
@@ -138,12 +138,12 @@ impl<'source> Program<'source> {
         let fuel = budget.available();
         let mut environment = environment.clone();
         environment.set_fuel(Some(fuel));
-        let instructions = self.guarded();
+        let instructions = self.guarded_instructions();
         let blocks = BTreeMap::new();
         let mut text = String::new();
         let root = Value::from_object(context.0.clone());
         let mut output = machinery::make_string_output(&mut text);
-        let result = guards::contain(|| {
+        let result = guards::catch_panic(|| {
             machinery::eval(&environment, &instructions, root, &blocks, &mut output, AutoEscape::None)
                 .map(|(value, state)| (value, state.fuel_levels().map_or(fuel, |(used, _)| used)))
                 .map_err(|e| run_error(&e))
@@ -153,13 +153,15 @@ impl<'source> Program<'source> {
         budget.spend(result.as_ref().map_or(fuel, |(_, used)| *used));
         let (value, _) = result?;
         if text.len() > OUTPUT_BYTES_MAX {
-            return Err(TemplateError::Limit(format!("more than {OUTPUT_BYTES_MAX} bytes of output")));
+            return Err(TemplateError::LimitExceeded(format!(
+                "more than {OUTPUT_BYTES_MAX} bytes of output"
+            )));
         }
         Ok(Output { text, is_true: value.is_some_and(|value| value.is_true()) })
     }
 
     /// The instructions with the checks inserted and the jumps adjusted.
-    fn guarded(&self) -> Instructions<'source> {
+    fn guarded_instructions(&self) -> Instructions<'source> {
         let mut guarded = Instructions::new(NAME, self.source);
         let mut starts = Vec::with_capacity(self.instructions.len() + 1);
         let mut length = 0;
@@ -167,7 +169,7 @@ impl<'source> Program<'source> {
             starts.push(length);
             let mut checked = with_check(instruction.clone());
             if self.is_masked {
-                checked = checked.into_iter().flat_map(on_plain_text).collect();
+                checked = checked.into_iter().flat_map(with_unmasked_operands).collect();
             }
             for added in checked {
                 length = guarded.add(added) + 1;
@@ -200,10 +202,10 @@ fn with_check(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
         Instruction::ApplyFilter(name, arguments, id) => {
             let checked = values::MULTIPLYING_FILTERS.iter().find(|(known, _)| *known == name);
             let name = checked.map_or(name, |(_, checked)| *checked);
-            vec![Instruction::ApplyFilter(name, arguments, id), filter(BOUNDED)]
+            vec![Instruction::ApplyFilter(name, arguments, id), filter(SIZE_CHECK_FILTER)]
         }
         // The step is on top of the stack.
-        Instruction::Slice => vec![filter(SLICE_STEP), instruction, filter(BOUNDED)],
+        Instruction::Slice => vec![filter(SLICE_STEP), instruction, filter(SIZE_CHECK_FILTER)],
         // The only argument is the loop itself.
         Instruction::CallMethod("cycle", Some(1)) => vec![filter(EMPTY_CYCLE)],
         Instruction::BuildList(_)
@@ -215,17 +217,17 @@ fn with_check(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
         | Instruction::EndCapture
         | Instruction::CallFunction(..)
         | Instruction::CallMethod(..)
-        | Instruction::CallObject(_) => vec![instruction, filter(BOUNDED)],
+        | Instruction::CallObject(_) => vec![instruction, filter(SIZE_CHECK_FILTER)],
         _ => vec![instruction],
     }
 }
 
 /// Makes a filter, test, comparison or lookup see masked values as they were typed.
-fn on_plain_text(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
+fn with_unmasked_operands(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
     let plain = || Instruction::ApplyFilter(PLAIN, Some(1), UNCACHED);
     match instruction {
         Instruction::ApplyFilter(
-            BOUNDED | BOUNDED_MEMBER | SLICE_STEP | EMPTY_CYCLE | "safe" | "urlencode",
+            SIZE_CHECK_FILTER | BOUNDED_MEMBER | SLICE_STEP | EMPTY_CYCLE | "safe" | "urlencode",
             ..,
         ) => {
             vec![instruction]
@@ -246,7 +248,7 @@ fn syntax_error(error: &Error, source: &str) -> TemplateError {
     let detail = error.detail().map_or_else(|| error.kind().to_string(), str::to_owned);
     // Word processors replace the spaces and quotes inside a tag.
     let mut tags = source.split("{{").skip(1).filter_map(|tag| tag.split("}}").next());
-    match tags.find_map(Lookalike::within).filter(|_| detail.contains("unexpected character")) {
+    match tags.find_map(Lookalike::find_in).filter(|_| detail.contains("unexpected character")) {
         Some(lookalike) => TemplateError::Syntax(format!("{detail}; {lookalike}")),
         None => TemplateError::Syntax(detail),
     }
@@ -255,8 +257,12 @@ fn syntax_error(error: &Error, source: &str) -> TemplateError {
 fn run_error(error: &Error) -> TemplateError {
     match error.kind() {
         ErrorKind::OutOfFuel => TemplateError::OutOfFuel,
-        values::LIMIT => TemplateError::Limit(error.detail().unwrap_or_default().to_owned()),
-        guards::UNSUPPORTED => TemplateError::Unsupported(error.detail().unwrap_or_default().to_owned()),
+        values::LIMIT_ERROR_KIND => {
+            TemplateError::LimitExceeded(error.detail().unwrap_or_default().to_owned())
+        }
+        guards::UNSUPPORTED_ERROR_KIND => {
+            TemplateError::Unsupported(error.detail().unwrap_or_default().to_owned())
+        }
         kind => TemplateError::Failed(kind),
     }
 }

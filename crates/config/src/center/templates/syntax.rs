@@ -8,11 +8,10 @@ use super::TemplateError;
 
 const SOURCE_BYTES_MAX: usize = 64 * 1024;
 /// Operators, filters, lookups and brackets in one tag. Each can add a level to the syntax tree.
-const OPERATORS_MAX: usize = 200;
-/// Brackets open at once.
-const BRACKETS_MAX: usize = 16;
+const OPERATORS_PER_TAG_MAX: usize = 200;
+const BRACKET_DEPTH_MAX: usize = 16;
 /// Blocks open at once. Each `elif` nests in the previous branch.
-const BLOCKS_MAX: usize = 100;
+const BLOCK_DEPTH_MAX: usize = 100;
 
 const OPERATOR_WORDS: [&str; 7] = ["not", "and", "or", "if", "else", "is", "in"];
 const BLOCK_WORDS: [&str; 5] = ["if", "for", "with", "filter", "autoescape"];
@@ -23,15 +22,19 @@ pub(super) fn check_depth(source: &str, is_expression: bool) -> Result<(), Templ
     let mut depth = Depth::default();
     for (token, _) in tokenize(source, is_expression, SyntaxConfig::default()).map_while(Result::ok) {
         depth.count(&token);
-        at_most(depth.operators, OPERATORS_MAX, "operators and filters in one expression")?;
-        at_most(depth.brackets, BRACKETS_MAX, "nested brackets")?;
-        at_most(depth.blocks.iter().sum(), BLOCKS_MAX, "nested blocks and `elif` branches")?;
+        at_most(depth.operators, OPERATORS_PER_TAG_MAX, "operators and filters in one expression")?;
+        at_most(depth.brackets, BRACKET_DEPTH_MAX, "nested brackets")?;
+        at_most(depth.branch_counts.iter().sum(), BLOCK_DEPTH_MAX, "nested blocks and `elif` branches")?;
     }
     Ok(())
 }
 
 fn at_most(count: usize, limit: usize, what: &str) -> Result<(), TemplateError> {
-    if count > limit { Err(TemplateError::Limit(format!("more than {limit} {what}"))) } else { Ok(()) }
+    if count > limit {
+        Err(TemplateError::LimitExceeded(format!("more than {limit} {what}")))
+    } else {
+        Ok(())
+    }
 }
 
 #[derive(Default)]
@@ -39,7 +42,7 @@ struct Depth {
     operators: usize,
     brackets: usize,
     /// For each open block, its number of branches.
-    blocks: Vec<usize>,
+    branch_counts: Vec<usize>,
     expects_keyword: bool,
     /// Inside a `set` tag that has had no `=` or filter yet. Without `=` it opens a block.
     is_open_set: bool,
@@ -64,7 +67,7 @@ impl Depth {
             }
             Token::Assign if self.is_open_set => {
                 self.is_open_set = false;
-                self.blocks.pop();
+                self.branch_counts.pop();
             }
             Token::Pipe => {
                 self.is_open_set = false;
@@ -80,10 +83,10 @@ impl Depth {
     fn keyword(&mut self, word: &str) {
         self.is_open_set = word == "set";
         if self.is_open_set || BLOCK_WORDS.contains(&word) {
-            self.blocks.push(1);
+            self.branch_counts.push(1);
         } else if word.starts_with("end") {
-            self.blocks.pop();
-        } else if let ("elif", Some(branches)) = (word, self.blocks.last_mut()) {
+            self.branch_counts.pop();
+        } else if let ("elif", Some(branches)) = (word, self.branch_counts.last_mut()) {
             *branches += 1;
         }
     }

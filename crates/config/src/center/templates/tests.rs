@@ -5,13 +5,13 @@ use super::*;
 fn context() -> Context {
     let mut context = Context::default();
     context.put("nick", "Zoë Lee");
-    context.put_all("customer", [("order".to_owned(), "1&shop=2#"), ("topic".to_owned(), "A bill")]);
-    context.put_all("system", [("link".to_owned(), "https://example.com/a?b=1%202")]);
+    context.put_map("customer", [("order".to_owned(), "1&shop=2#"), ("topic".to_owned(), "A bill")]);
+    context.put_map("system", [("link".to_owned(), "https://example.com/a?b=1%202")]);
     context
 }
 
 fn check(template: &str) -> Result<(), TemplateError> {
-    check_text(template, Variables::Flow, &mut Budget::default())
+    check_text(template, TemplateKind::Flow, &mut Budget::default())
 }
 
 #[track_caller]
@@ -19,14 +19,14 @@ fn assert_exceeds_a_limit(template: &str) {
     let start: String = template.chars().take(80).collect();
     for result in [check(template), context().render(template).map(drop)] {
         assert!(
-            matches!(result, Err(TemplateError::Limit(_) | TemplateError::OutOfFuel)),
+            matches!(result, Err(TemplateError::LimitExceeded(_) | TemplateError::OutOfFuel)),
             "{start}: {result:?}"
         );
     }
 }
 
 /// Templates and expressions whose syntax tree has `depth` levels.
-fn deep(depth: usize) -> Vec<String> {
+fn nested_templates(depth: usize) -> Vec<String> {
     let chain = |start: &str, link: &str, end: &str| format!("{{{{ {start}{}{end} }}}}", link.repeat(depth));
     let block = |open: &str, close: &str| format!("{}x{}", open.repeat(depth), close.repeat(depth));
     vec![
@@ -49,20 +49,20 @@ fn deep(depth: usize) -> Vec<String> {
 #[test]
 fn deep_templates_are_rejected_before_they_are_parsed() {
     for depth in [201, 3_000, 7_200, 100_000] {
-        deep(depth).iter().for_each(|template| assert_exceeds_a_limit(template));
+        nested_templates(depth).iter().for_each(|template| assert_exceeds_a_limit(template));
         let open = "(".repeat(depth);
         let close = ")".repeat(depth);
         assert_exceeds_a_limit(&format!("{{{{ {open}1{close} }}}}"));
         assert_exceeds_a_limit(&format!("{{% for {open}a{close} in [] %}}{{% endfor %}}"));
         let condition = format!("{}1", "-".repeat(depth));
-        assert!(matches!(context().holds(&condition), Err(TemplateError::Limit(_))));
+        assert!(matches!(context().evaluate(&condition), Err(TemplateError::LimitExceeded(_))));
     }
 }
 
 #[test]
 fn the_deepest_accepted_templates_fit_the_stack() {
-    for template in deep(100) {
-        assert!(!matches!(context().render(&template), Err(TemplateError::Limit(_))), "{template}");
+    for template in nested_templates(100) {
+        assert!(!matches!(context().render(&template), Err(TemplateError::LimitExceeded(_))), "{template}");
     }
     let expression = format!("{}{}1{}", "(".repeat(16), "-".repeat(184), ")".repeat(16));
     let filters = format!("nick{}", "|trim".repeat(200));
@@ -216,7 +216,7 @@ fn a_panic_of_the_engine_is_an_ordinary_failure() {
             assert!(error.starts_with("template failed") && error.contains(message), "{template}: {error}");
         }
     }
-    assert!(matches!(context().holds("'%(é'|format(a=1)"), Err(TemplateError::Unsupported(_))));
+    assert!(matches!(context().evaluate("'%(é'|format(a=1)"), Err(TemplateError::Unsupported(_))));
     let valid = "{% for i in range(2, 0, -1) %}{{ loop.cycle('a', 'b') }}{% endfor %}{{ 'xy'[::-1] }}\
                  {{ '%.1f%%(é)'|format(0.5) }}";
     assert_eq!(context().render(valid).as_deref(), Ok("abyx0.5%(é)"));

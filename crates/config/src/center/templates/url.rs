@@ -10,13 +10,13 @@ use minijinja::{Error, State};
 use percent_encoding::{AsciiSet, CONTROLS, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::program::{Environments, Program};
-use super::{Budget, Context, TemplateError, is_template, map};
+use super::{Budget, Context, TemplateError, is_template, map_value};
 
 /// Everything but the unreserved characters of RFC 3986.
-const COMPONENT: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+const COMPONENT_ENCODE_SET: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 /// What is encoded after rendering. These characters have no role in a URL, and leaving them until then keeps
 /// comparisons such as `customer.topic == 'A bill'` working.
-const TEXT: &AsciiSet = &CONTROLS.add(b' ');
+const FINAL_ENCODE_SET: &AsciiSet = &CONTROLS.add(b' ');
 
 /// The masks are this far from their punctuation marks, in a private-use plane.
 const MASK_OFFSET: u32 = 0xF_0000;
@@ -33,9 +33,12 @@ impl Context {
         }
         let mut links = Vec::new();
         let encoded =
-            Self(self.0.iter().map(|(name, value)| (name.clone(), escape(value, &mut links))).collect());
-        let output =
-            Program::masked(template)?.run(&Environments::get().masked, &encoded, &mut Budget::default())?;
+            Self(self.0.iter().map(|(name, value)| (name.clone(), mask_value(value, &mut links))).collect());
+        let output = Program::compile_masked(template)?.run(
+            &Environments::get().masked,
+            &encoded,
+            &mut Budget::default(),
+        )?;
         let url = output.text.trim();
         // Two variables may share a prefix. The one that was inserted is a prefix of the plain rendering too.
         let plain = if links.is_empty() { String::new() } else { self.render(template)? };
@@ -49,12 +52,12 @@ impl Context {
                 None => url.push(c),
             }
         }
-        Ok(utf8_percent_encode(&url, TEXT).to_string())
+        Ok(utf8_percent_encode(&url, FINAL_ENCODE_SET).to_string())
     }
 }
 
 /// Masks a text or a map of texts, and collects those that are URLs themselves.
-fn escape(value: &Value, links: &mut Vec<String>) -> Value {
+fn mask_value(value: &Value, links: &mut Vec<String>) -> Value {
     if let Some(text) = value.as_str() {
         if text.starts_with("https://") || text.starts_with("http://") {
             links.push(text.to_owned());
@@ -62,9 +65,9 @@ fn escape(value: &Value, links: &mut Vec<String>) -> Value {
         return mask(text).into();
     }
     match value.try_iter() {
-        Ok(keys) if value.kind() == ValueKind::Map => {
-            map(keys.map(|key| (key.to_string(), escape(&value.get_item(&key).unwrap_or_default(), links))))
-        }
+        Ok(keys) if value.kind() == ValueKind::Map => map_value(
+            keys.map(|key| (key.to_string(), mask_value(&value.get_item(&key).unwrap_or_default(), links))),
+        ),
         _ => value.clone(),
     }
 }
@@ -138,5 +141,5 @@ pub(super) fn unmask(text: &str) -> String {
 }
 
 pub(super) fn encode(text: &str) -> String {
-    utf8_percent_encode(text, COMPONENT).to_string()
+    utf8_percent_encode(text, COMPONENT_ENCODE_SET).to_string()
 }

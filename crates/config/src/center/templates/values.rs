@@ -4,17 +4,13 @@
 use minijinja::value::{Rest, Tuple, Value, ValueKind, ValueOrKwargs};
 use minijinja::{Error, ErrorKind, State};
 
-/// Size of one value with all that it contains.
 const VALUE_BYTES_MAX: usize = 256 * 1024;
-/// What an item counts in addition to its text.
-const ITEM_BYTES: usize = 32;
-/// Lists and maps inside each other.
+const ITEM_OVERHEAD_BYTES: usize = 32;
 const VALUE_DEPTH_MAX: usize = 8;
-/// The engine's exchange rate.
 const BYTES_PER_FUEL: usize = 64;
 
 /// Size of a filter's input times the size of its arguments.
-const PRODUCT_MAX: usize = 4 * 1024 * 1024;
+const FILTER_SIZE_PRODUCT_MAX: usize = 4 * 1024 * 1024;
 const PRODUCT_PER_FUEL: usize = 256;
 
 /// Filters that use an argument once for each part of their input, each with the name of its checked form.
@@ -52,7 +48,7 @@ pub(super) fn apply_multiplying(
         measure(argument, 0, if at == 0 { &mut input } else { &mut others })?;
     }
     let product = input.saturating_mul(others);
-    if product > PRODUCT_MAX {
+    if product > FILTER_SIZE_PRODUCT_MAX {
         return Err(limit(format!("the input and arguments of `{filter}` are too large")));
     }
     state.consume_fuel((product / PRODUCT_PER_FUEL + (input + others) / BYTES_PER_FUEL) as u64)?;
@@ -60,12 +56,12 @@ pub(super) fn apply_multiplying(
 }
 
 /// Checks a new value and charges for its whole size.
-pub(super) fn bounded(state: &State<'_, '_>, value: Value) -> Result<Value, Error> {
+pub(super) fn check_size(state: &State<'_, '_>, value: Value) -> Result<Value, Error> {
     check(state, value, 0)
 }
 
 /// Checks a value that is about to be stored in a namespace.
-pub(super) fn bounded_member(state: &State<'_, '_>, value: Value) -> Result<Value, Error> {
+pub(super) fn check_member_size(state: &State<'_, '_>, value: Value) -> Result<Value, Error> {
     check(state, value, 1)
 }
 
@@ -87,7 +83,7 @@ fn check(state: &State<'_, '_>, value: Value, depth: usize) -> Result<Value, Err
 }
 
 fn measure(value: &Value, depth: usize, bytes: &mut usize) -> Result<(), Error> {
-    *bytes += ITEM_BYTES + value.as_bytes().map_or(0, <[u8]>::len);
+    *bytes += ITEM_OVERHEAD_BYTES + value.as_bytes().map_or(0, <[u8]>::len);
     if *bytes > VALUE_BYTES_MAX {
         return Err(limit(format!("a value of more than {VALUE_BYTES_MAX} bytes")));
     }
@@ -120,8 +116,8 @@ fn has_type(value: &Value, name: &str) -> bool {
 }
 
 /// The kind that marks errors of this module. Templates render into a string, so nothing else produces it.
-pub(super) const LIMIT: ErrorKind = ErrorKind::WriteFailure;
+pub(super) const LIMIT_ERROR_KIND: ErrorKind = ErrorKind::WriteFailure;
 
 fn limit(what: String) -> Error {
-    Error::new(LIMIT, what)
+    Error::new(LIMIT_ERROR_KIND, what)
 }

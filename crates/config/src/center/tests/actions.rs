@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::super::{Origin, Source, export, read};
-use super::{good, mistakes};
+use super::{error_lines, good};
 
 const BASE: &str = r#"
 unit.shop.title = "Shop"
@@ -59,7 +59,7 @@ fn mistakes_in_an_action_are_named() {
             "`webhook` or `llm`",
         ),
     ] {
-        let found = mistakes(&BASE.replace(from, to));
+        let found = error_lines(&BASE.replace(from, to));
         assert!(found.contains(expected), "{to}: {found}");
     }
 }
@@ -69,7 +69,7 @@ fn a_schema_cannot_refer_to_a_file() {
     let path = std::env::temp_dir().join(format!("holdfast-schema-{}.json", std::process::id()));
     std::fs::write(&path, "{}").unwrap();
     let reference = format!("\"amount\": {{\"$ref\": \"file://{}\"}}", path.display());
-    let found = mistakes(&BASE.replace("\"amount\": {}", &reference));
+    let found = error_lines(&BASE.replace("\"amount\": {}", &reference));
     std::fs::remove_file(path).unwrap();
     assert!(found.contains("without external references"), "{found}");
 }
@@ -139,7 +139,7 @@ fn a_schema_that_is_too_costly_to_compile_is_rejected_and_a_stored_one_accepts_n
         (nested(120, json!({}), |it| json!({"not": it})), "at most 32 levels"),
     ] {
         let text = with_amount(&schema);
-        assert!(mistakes(&text).contains(expected), "{}", mistakes(&text));
+        assert!(error_lines(&text).contains(expected), "{}", error_lines(&text));
         let stored = read(&[Source { name: "c.toml", text: &text }], Origin::Stored).unwrap().center;
         assert!(
             stored.action("pay_back", "shop").unwrap().check_arguments("{}").unwrap_err().contains(expected)

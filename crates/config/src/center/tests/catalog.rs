@@ -4,22 +4,23 @@ use std::collections::BTreeSet;
 
 use super::super::level::NEWEST;
 use super::super::reader::formats::{Duration, Integer, List, Reference, SECOND, named, nested, secret};
-use super::super::reader::{File, Findings, Input, SecretVisitor, Section, Table, Written};
+use super::super::reader::{ExportedValue, File, Findings, Input, SecretVisitor, Section, Table};
 use super::super::{KeyInfo, Origin, Secret, Shape, Source, keys, read};
 
 /// Calls `visit` with the header, tag line and keys of every table and variant.
 fn each_table(parent: &str, key: &KeyInfo, visit: &mut impl FnMut(&str, &str, &[&KeyInfo])) {
     let Some(table) = key.shape.table() else { return };
     let (path, shape) = match &key.shape {
-        Shape::Named(entry, _) => (format!("{parent}{}.x", key.name), &**entry),
+        Shape::NamedTables(entry, _) => (format!("{parent}{}.x", key.name), &**entry),
         shape => (format!("{parent}{}", key.name), shape),
     };
-    let header = if matches!(shape, Shape::Items(..)) { format!("[[{path}]]") } else { format!("[{path}]") };
+    let header =
+        if matches!(shape, Shape::TableList(..)) { format!("[[{path}]]") } else { format!("[{path}]") };
     if table.variants.is_empty() {
         visit(&header, "", &table.keys.iter().collect::<Vec<_>>());
     }
     for variant in &table.variants {
-        let tag = table.tag.map(|tag| format!("{tag} = \"{}\"", variant.name)).unwrap_or_default();
+        let tag = table.variant_key.map(|tag| format!("{tag} = \"{}\"", variant.name)).unwrap_or_default();
         visit(&header, &tag, &table.keys.iter().chain(&variant.keys).collect::<Vec<_>>());
     }
     let all = table.keys.iter().chain(table.variants.iter().flat_map(|variant| &variant.keys));
@@ -111,8 +112,8 @@ fn a_new_key_requires_the_newest_level_and_is_exported_only_when_set() {
         ("survey = { stars = 5 }", Some((NEWEST, "service.s.survey.stars")), "{ survey = {  } }"),
     ] {
         let (root, findings) = read_extended(keys);
-        assert_eq!(findings.newest_key, new_key.map(|(level, key)| (level, key.to_owned())));
-        assert_eq!(Written::Table(root.service["s"].keys()).inline().text, exported);
+        assert_eq!(findings.highest_level_key, new_key.map(|(level, key)| (level, key.to_owned())));
+        assert_eq!(ExportedValue::Table(root.service["s"].keys()).inline().text, exported);
     }
 }
 
@@ -127,11 +128,11 @@ fn a_new_key_has_its_bounds_and_references_checked() {
 #[test]
 fn a_new_secret_is_hidden_and_fails_closed() {
     let (mut root, _) = read_extended("tokens = ['literal', 'file:token']");
-    assert!(Written::Table(root.service["s"].keys()).inline().hidden);
+    assert!(ExportedValue::Table(root.service["s"].keys()).inline().is_hidden);
     let mut visited = Vec::new();
     root.visit_secrets(&mut SecretVisitor::new(&mut |key, secret| {
         visited.push(key.to_owned());
-        secret.file().is_none()
+        secret.file_name().is_none()
     }));
     assert_eq!(visited, ["service.s.tokens.1", "service.s.tokens.2"]);
     assert!(root.service.is_empty());

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::super::{OnMissed, Person, export};
-use super::{good, mistakes};
+use super::super::{OnMissedDeadline, SsoUser, export};
+use super::{error_lines, good};
 
 const BASE: &str = "[unit.u]\ntitle = 'U'\n[queue.general]\nunit = 'u'\n[skill.contracts]\n[tag.refund]\n";
 const SERVICE: &str = "[service.s]\nunit = 'u'\nqueue = 'general'\n";
@@ -66,10 +66,16 @@ fn the_keys_are_read_and_survive_an_export() {
     let service = &center.services["vip"];
     assert_eq!((service.timers.idle_alert_after, service.timers.idle_close_after), (86_400_000, 3_600_000));
     let deadlines = center.reply_deadlines(service, "vip");
-    assert_eq!((deadlines.first_reply, deadlines.on_missed), (Some(120_000), Some(OnMissed::Requeue)));
-    let person =
-        Person { nick: "Ann".into(), way: "work".into(), groups: vec!["senior".into(), "junior".into()] };
-    assert_eq!(person.agent(&center).unwrap().skills["contracts"], 4);
+    assert_eq!(
+        (deadlines.first_reply, deadlines.on_missed),
+        (Some(120_000), Some(OnMissedDeadline::Requeue))
+    );
+    let person = SsoUser {
+        nick: "Ann".into(),
+        provider: "work".into(),
+        groups: vec!["senior".into(), "junior".into()],
+    };
+    assert_eq!(person.to_agent(&center).unwrap().skills["contracts"], 4);
 }
 
 #[test]
@@ -92,7 +98,7 @@ fn mistakes_are_reported_with_what_is_expected() {
         (format!("{link}'https://crm.example.com{{{{ customer.x }}}}'"), "literal HTTP or HTTPS origin"),
         (format!("{link}'{{{{ customer.x }}}}'"), "literal HTTP or HTTPS origin"),
     ] {
-        let found = mistakes(&format!("{BASE}{text}"));
+        let found = error_lines(&format!("{BASE}{text}"));
         assert!(found.contains(expected), "{text}\n{found}");
     }
 }

@@ -47,7 +47,7 @@ fn a_pinned_text_behaves_as_before_the_raise_in_every_notation() {
     ] {
         let behavior = |text: &str, level| {
             let center = crate::center::Center { level, ..good(text) };
-            (center.features(&center.services["s"]), center.balances_load(), center.missed_max())
+            (center.features(&center.services["s"]), center.balances_load(), center.missed_offers_max())
         };
         let text = format!("{head}{BASE}");
         let before = behavior(&text, level::FLOOR);

@@ -6,7 +6,7 @@ const BASE: &str = "[unit.u]\ntitle = \"U\"\n[queue.q]\nunit = \"u\"\n";
 
 #[track_caller]
 fn wrong(flow: &str, expected: &str) {
-    let found = mistakes(&format!("{BASE}{flow}"));
+    let found = error_lines(&format!("{BASE}{flow}"));
     assert!(found.contains(expected), "{found}\n--- lacks\n{expected}");
 }
 
@@ -62,7 +62,7 @@ fn a_step_has_only_one_action() {
     wrong("[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nchoices = [\"y\"]\n", "flow.f.1.choices: unknown key");
 }
 
-fn read_as(origin: crate::center::Origin, text: &str) -> (crate::center::Parsed, String) {
+fn read_as(origin: crate::center::Origin, text: &str) -> (crate::center::ParsedConfig, String) {
     let parsed = crate::center::read(&[Source { name: "c.toml", text: &format!("{BASE}{text}") }], origin);
     let parsed = parsed.unwrap_or_else(|problems| panic!("{}", problems[0]));
     let warnings = parsed.warnings.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n");

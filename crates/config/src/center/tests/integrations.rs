@@ -1,7 +1,7 @@
 //! Bots, webhooks and email: what is accepted, and what it exports.
 
-use super::super::{Origin, Parsed, Source, export, read};
-use super::{good, mistakes};
+use super::super::{Origin, ParsedConfig, Source, export, read};
+use super::{error_lines, good};
 
 const BASE: &str = "[unit.shop]\ntitle = \"Shop\"\n[queue.desk]\nunit = \"shop\"\n";
 const SECRET: &str = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
@@ -11,7 +11,7 @@ const LEX_KEYS: &str = "access_key_id = \"a\"\nsecret_access_key = \"s\"\n";
 const MAIL: &str = "[mail]\nfrom = \"chat@example.com\"\nsmtp = \"smtp://mail.example.com\"\n";
 const WEBHOOK: &str = "[webhook.w]\nurl = \"https://example.com\"\n";
 
-fn stored(tables: &str) -> Parsed {
+fn stored(tables: &str) -> ParsedConfig {
     read(&[Source { name: "c.toml", text: &format!("{BASE}{tables}") }], Origin::Stored).expect("it is valid")
 }
 
@@ -50,7 +50,7 @@ fn settings_survive_an_export() {
 fn an_invalid_signing_secret_is_rejected_but_a_stored_one_still_loads() {
     for key in [format!("{}===", "A".repeat(33)), "=".repeat(32)] {
         let tables = format!("{WEBHOOK}secret = \"whsec_{key}\"\n");
-        let found = mistakes(&format!("{BASE}{tables}"));
+        let found = error_lines(&format!("{BASE}{tables}"));
         assert!(found.contains("webhook.w.secret: must be `whsec_`") && !found.contains(&key), "{found}");
         assert!(stored(&tables).warnings.iter().any(|warning| warning.to_string().contains("Base64")));
     }
@@ -64,7 +64,7 @@ fn incomplete_credentials_are_rejected() {
         (MAIL.replace("mail.example.com", "mail.example.com?tls=yes"), "`tls` must be"),
     ];
     for (tables, expected) in cases {
-        let found = mistakes(&format!("{BASE}{tables}"));
+        let found = error_lines(&format!("{BASE}{tables}"));
         assert!(found.contains(expected), "{found}");
     }
 }

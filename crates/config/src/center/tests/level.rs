@@ -1,6 +1,6 @@
 //! The level that a configuration requires, and how stored versions are read.
 
-use super::super::level::{FLOOR, NEWEST, applied, line, required};
+use super::super::level::{FLOOR, NEWEST, level_line, original_text_and_level, required};
 use super::super::{Origin, Source, parse, read};
 
 const CENTER: &str = "[unit.u]\ntitle = \"U\"\n[queue.q]\nunit = \"u\"\n";
@@ -12,8 +12,8 @@ fn level(text: &str) -> u32 {
 
 #[test]
 fn a_configuration_of_an_unknown_level_is_rejected() {
-    assert_eq!(applied(&(line(NEWEST) + CENTER)), (CENTER.to_owned(), NEWEST));
-    let (text, _) = applied(&(line(NEWEST + 1) + CENTER));
+    assert_eq!(original_text_and_level(&(level_line(NEWEST) + CENTER)), (CENTER.to_owned(), NEWEST));
+    let (text, _) = original_text_and_level(&(level_line(NEWEST + 1) + CENTER));
     let errors =
         parse(&[Source { name: "configuration", text: &text }]).expect_err("the marker is an unknown key");
     assert!(errors[0].to_string().contains("needs-a-later-release-of-holdfast"), "{errors:?}");
@@ -41,7 +41,7 @@ fn a_version_of_level_1_yields_the_text_in_its_comments_unless_it_was_edited() {
     let digest = xxhash_rust::xxh3::xxh3_64(CENTER.as_bytes());
     let stored =
         format!("{CENTER}# As applied, for releases that know all of it: {digest:016x}\n#|# Mine\n#|\n");
-    assert_eq!(applied(&stored), ("# Mine\n".to_owned(), 1));
+    assert_eq!(original_text_and_level(&stored), ("# Mine\n".to_owned(), 1));
     let edited = stored.replacen("title = \"U\"", "title = \"V\"", 1);
-    assert_eq!(applied(&edited), (edited.clone(), 1));
+    assert_eq!(original_text_and_level(&edited), (edited.clone(), 1));
 }

@@ -2,7 +2,7 @@
 
 use super::super::messaging::{ChannelKind, ReplyWindow};
 use super::super::{Origin, SecretFiles, Source, diff, export, read};
-use super::{good, mistakes};
+use super::{error_lines, good};
 
 const BASE: &str = r#"
 [unit.u]
@@ -70,7 +70,7 @@ fn channels_are_read_with_their_providers_defaults_and_survive_an_export() {
     let two_days = 48 * 3_600_000;
     assert_eq!(
         wechat.reply_window(),
-        Some(ReplyWindow { automatic: two_days, agent: two_days, quota: Some(5) })
+        Some(ReplyWindow { automated_ms: two_days, agent_ms: two_days, messages_max: Some(5) })
     );
     assert!(export(&center).contains("from = \"+15550100123\""));
 }
@@ -79,7 +79,7 @@ fn channels_are_read_with_their_providers_defaults_and_survive_an_export() {
 fn a_template_takes_values_literally() {
     let center = good(&[BASE, WHATSAPP, OTHERS].concat());
     let template = &center.channels["wa"].templates["follow-up"];
-    assert_eq!(template.placeholders(), 2);
+    assert_eq!(template.placeholder_count(), 2);
     assert_eq!(template.fill(&["{{2}}".into(), "7".into()]), "Hello {{2}}, order 7 is here.");
 }
 
@@ -118,14 +118,14 @@ fn mistakes_name_their_fix() {
         (with("[push.web]\nkey = 'file:k'\nsubject = 'mailto:me@localhost'"), "Safari"),
         (with(&(1..=5).map(webhook).collect::<String>()), "at most 4 may cover one service"),
     ] {
-        let found = mistakes(&text);
+        let found = error_lines(&text);
         assert!(found.contains(expected), "{expected}: {found}");
     }
 }
 
 #[test]
 fn a_misspelled_kind_is_the_only_error() {
-    let found = mistakes(&[BASE, WHATSAPP].concat().replace("\"whatsapp\"", "\"whatsap\""));
+    let found = error_lines(&[BASE, WHATSAPP].concat().replace("\"whatsapp\"", "\"whatsap\""));
     assert!(found.lines().count() == 1 && found.contains("`whatsap`"), "{found}");
 }
 

@@ -6,14 +6,14 @@ use super::*;
 
 #[test]
 fn a_file_that_is_not_toml() {
-    let found = mistakes("[unit.shop]\ntitle = \"Shop\n");
+    let found = error_lines("[unit.shop]\ntitle = \"Shop\n");
     assert!(found.starts_with("c.toml:2: invalid TOML: "), "{found}");
 }
 
 #[test]
 fn an_unknown_key_and_the_nearest_allowed_one() {
     let text = "[unit.shop]\ntitle = \"Shop\"\n[queue.shop]\nunit = \"shop\"\nlimt = 5\n[servise.x]\n";
-    let found = mistakes(text);
+    let found = error_lines(text);
     let (messages, allowed): (Vec<_>, Vec<_>) =
         found.lines().filter_map(|line| line.split_once(" Allowed: ")).unzip();
     assert_eq!(
@@ -32,7 +32,7 @@ fn an_unknown_key_and_the_nearest_allowed_one() {
 fn a_reference_to_an_undefined_table() {
     let text = "[unit.shop]\ntitle = \"Shop\"\n\n[service.web]\nunit = \"shpo\"\nqueue = \"web\"\n";
     assert_eq!(
-        mistakes(text),
+        error_lines(text),
         "c.toml:5: service.web.unit: there is no unit `shpo`; did you mean `shop`? (defined: shop)\n\
          c.toml:6: service.web.queue: there is no queue `web` (none are defined; add a [queue.web] table)"
     );
@@ -59,7 +59,7 @@ leave_after = \"1m\"
 burst = 1000001
 ";
     assert_eq!(
-        mistakes(text),
+        error_lines(text),
         "c.toml:3: queue.q.offer_timeout: must be a duration from 1s to 1h, such as \"30s\", \"5m\", \"24h\" or \"1h30m\", not \"30 parsecs\"\n\
          c.toml:4: queue.q.limit: must be an integer from 1 to 100000, not 0\n\
          c.toml:5: queue.q.priority: must be an integer from -1000000 to 1000000, not \"high\"\n\
@@ -78,7 +78,7 @@ burst = 1000001
 #[test]
 fn every_error_of_an_agent_is_reported_without_its_secret() {
     let text = "[agent.ann]\nnick = \"\"\nroles = [\"agnet\"]\npassword_hash = \"hunter2\"\npassword = \"hunter2\"\n";
-    let found = mistakes(text);
+    let found = error_lines(text);
     assert!(!found.contains("hunter2"));
     assert_eq!(
         found.split(" Allowed: ").next().unwrap(),
@@ -93,7 +93,7 @@ fn every_error_of_an_agent_is_reported_without_its_secret() {
 
 #[test]
 fn names_have_one_canonical_form() {
-    let found = mistakes("[unit.\"Shop 1\"]\ntitle = \"x\"\n[agent.\"Ann\"]\nnick = \"x\"\n");
+    let found = error_lines("[unit.\"Shop 1\"]\ntitle = \"x\"\n[agent.\"Ann\"]\nnick = \"x\"\n");
     assert_eq!(
         found,
         "c.toml:1: unit.Shop 1: must be a name of 1 to 64 characters a-z, 0-9, -, such as shop-1\n\
@@ -116,7 +116,7 @@ fn several_files_are_one_configuration_and_nothing_is_defined_twice() {
 fn the_number_of_mistakes_shown_is_bounded() {
     let text = "x1 = 1\n".to_owned() + &(2..500).map(|n| format!("x{n} = 1\n")).collect::<String>();
     let found = parse(&[Source { name: "c.toml", text: &text }]).unwrap_err();
-    assert_eq!(found.len(), limits::PROBLEMS_MAX);
+    assert_eq!(found.len(), limits::CONFIG_PROBLEMS_MAX);
 }
 
 proptest::proptest! {
@@ -141,7 +141,7 @@ fn an_invalid_form_is_rejected() {
         ("[{ name = \"a\", label = { en = 1 } }]", "for each language"),
         ("\"order\"", "must be a list of at most 30 tables"),
     ] {
-        let found = mistakes(&form(wrong));
+        let found = error_lines(&form(wrong));
         assert!(found.contains(expected_text), "{wrong}: {found}");
     }
 }

@@ -20,8 +20,7 @@ mod spellings;
 
 use super::{Center, Source, parse};
 
-/// The errors of one file, one per line.
-fn mistakes(text: &str) -> String {
+fn error_lines(text: &str) -> String {
     let found = parse(&[Source { name: "c.toml", text }]).expect_err("the text is invalid");
     found.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
 }

@@ -1,7 +1,7 @@
 //! The keys of reports.
 
 use super::super::Survey;
-use super::{good, mistakes};
+use super::{error_lines, good};
 
 const BASE: &str = "[unit.u]\ntitle = 'U'\n[queue.q]\nunit = 'u'\n[service.s]\nunit = 'u'\nqueue = 'q'\n";
 
@@ -30,7 +30,7 @@ fn an_unknown_zone_or_an_inconsistent_scale_is_rejected() {
         ("survey = { scores = ['no', 'yes'] }", "must be one of the scores (no, yes)"),
         ("survey = { scores = ['4'] }", "must list 2 to 11 answers"),
     ] {
-        let found = mistakes(&format!("{BASE}{keys}\n"));
+        let found = error_lines(&format!("{BASE}{keys}\n"));
         assert!(found.contains(expected), "{found}");
     }
 }

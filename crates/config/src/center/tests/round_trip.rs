@@ -4,7 +4,7 @@
 
 use holdfast_base::types::AgentId;
 use holdfast_text::masking::Pattern;
-use holdfast_text::normalize::lines;
+use holdfast_text::normalize::multiline;
 use proptest::prelude::*;
 
 use super::super::*;
@@ -16,7 +16,7 @@ fn name() -> impl Strategy<Value = String> {
 
 fn text() -> impl Strategy<Value = String> {
     // The parser converts every line break to a line feed.
-    prop_oneof!["[a-z]{1,5}", "[ \\PC\n\t\"'\\\\]{0,20}x"].prop_map(|text| lines(&text).into_owned())
+    prop_oneof!["[a-z]{1,5}", "[ \\PC\n\t\"'\\\\]{0,20}x"].prop_map(|text| multiline(&text).into_owned())
 }
 
 fn millis() -> impl Strategy<Value = u64> {
@@ -74,7 +74,7 @@ fn rate() -> impl Strategy<Value = Rate> {
 }
 
 /// The values of a service, except for its references to other tables.
-type Parts = (Option<String>, Vec<String>, bool, (Timers, Rate), Texts, Option<String>);
+type ServiceParts = (Option<String>, Vec<String>, bool, (Timers, Rate), Texts, Option<String>);
 
 fn unit() -> impl Strategy<Value = Unit> {
     let reasons = prop::sample::subsequence(vec!["break".to_owned(), "lunch \"long\"".to_owned()], 0..=2);
@@ -89,8 +89,9 @@ fn unit() -> impl Strategy<Value = Unit> {
 
 fn field() -> impl Strategy<Value = FormField> {
     let label = prop::collection::btree_map(prop::sample::select(vec!["", "de", "pt-br"]), text(), 1..3);
-    let label =
-        label.prop_map(|texts| Label(texts.into_iter().map(|(name, text)| (name.into(), text)).collect()));
+    let label = label.prop_map(|texts| {
+        TranslatedText(texts.into_iter().map(|(name, text)| (name.into(), text)).collect())
+    });
     let kind = prop::sample::select(FIELD_KINDS.to_vec());
     (label, kind, any::<bool>(), text()).prop_map(|(label, (name, kind), required, choice)| {
         let choices = if kind == FieldKind::Choice { vec![choice] } else { Vec::new() };
@@ -98,8 +99,7 @@ fn field() -> impl Strategy<Value = FormField> {
     })
 }
 
-/// A title for services and queues, and the fields of a service's form.
-fn shown() -> impl Strategy<Value = (Option<String>, Vec<FormField>)> {
+fn title_and_fields() -> impl Strategy<Value = (Option<String>, Vec<FormField>)> {
     (prop::option::of(text()), prop::collection::vec(field(), 0..2)).prop_map(|(title, mut fields)| {
         fields.dedup_by(|one, other| one.name == other.name);
         (title, fields)
@@ -122,7 +122,7 @@ fn way() -> impl Strategy<Value = SignIn> {
         name: "email".into(),
         groups: "groups".into(),
         scope: "openid".into(),
-        passwords: Passwords::Admins,
+        passwords: PasswordAccess::Admins,
         group,
         ..SignIn::default()
     })
@@ -130,7 +130,7 @@ fn way() -> impl Strategy<Value = SignIn> {
 
 /// A `[gms]` table without references to services.
 fn gms() -> impl Strategy<Value = Gms> {
-    let repeats = prop::sample::select(vec![Repeats::Guess, Repeats::Trust]);
+    let repeats = prop::sample::select(vec![DuplicatePolicy::TreatAsRetry, DuplicatePolicy::KeepAsNew]);
     ("[a-z]{2,9}x", repeats).prop_map(|(prefix, repeats)| Gms { prefix, repeats, ..Gms::default() })
 }
 
@@ -142,7 +142,7 @@ fn upstream() -> impl Strategy<Value = Upstream> {
     })
 }
 
-fn service() -> impl Strategy<Value = Parts> {
+fn service() -> impl Strategy<Value = ServiceParts> {
     let codes =
         prop::collection::btree_set("[a-z ]{0,5}x", 0..3).prop_map(|codes| codes.into_iter().collect());
     (prop::option::of(text()), codes, any::<bool>(), (timers(), rate()), texts(), prop::option::of(text()))
@@ -160,7 +160,7 @@ prop_compose! {
         services in prop::collection::btree_map(name(), service(), 0..3),
         agents in prop::collection::btree_map("[a-z0-9._@-]{1,8}", (text(), roles(), 0..9_u32), 0..3),
         keys in prop::collection::btree_map(name(), ("[0-9a-f]{64}", roles()), 0..2),
-        (title, fields) in shown(),
+        (title, fields) in title_and_fields(),
         sign_in in prop::collection::btree_map(name(), way(), 0..2),
         (gms, upstream) in (prop::option::of(gms()), prop::option::of(upstream())),
         (hides, live, keep) in any::<(bool, bool, bool)>(),
@@ -180,8 +180,8 @@ prop_compose! {
             let (unit, queue) = (unit.clone(), queue.clone());
             let (title, fields) = (title.clone(), fields.clone());
             let masks = hides.then(|| vec!["iban".to_owned(), "own".to_owned()]);
-            let files = anonymous.then(|| Files { count: Some(rate.burst % 200), keep: Some(7_200_000), scan: Some(Scan::Try), ..Files::default() });
-            (name, Service { title, fields, unit, queue, greeting: greeting.as_deref().map(Label::from), hours, at_closing, dispositions, bot_masks: masks.clone(), masks, anonymous, timers, texts, rate, identity_key: identity_key.map(Into::into), files, gms: upstream.clone(), ..Service::default() })
+            let files = anonymous.then(|| Files { count: Some(rate.burst % 200), keep: Some(7_200_000), scan: Some(Scan::BestEffort), ..Files::default() });
+            (name, Service { title, fields, unit, queue, greeting: greeting.as_deref().map(TranslatedText::from), hours, at_closing, dispositions, bot_masks: masks.clone(), masks, anonymous, timers, texts, rate, identity_key: identity_key.map(Into::into), files, gms: upstream.clone(), ..Service::default() })
         }).collect::<std::collections::BTreeMap<_, _>>();
         let gms = gms.map(|gms: Gms| Gms { later: services.keys().next().cloned(), ..gms });
         let agents = agents.into_iter().map(|(id, (nick, roles, capacity))| {
@@ -249,6 +249,6 @@ fn durations_are_exported_in_their_shortest_form() {
         assert!(export(&center).contains(&format!("offer_timeout = \"{exported}\"")), "{written}");
     }
     for wrong in ["", "5", "m", "-5m", "5w", "99999999999999999999d", "2h"] {
-        assert!(super::mistakes(&text(wrong)).contains("offer_timeout"), "{wrong}");
+        assert!(super::error_lines(&text(wrong)).contains("offer_timeout"), "{wrong}");
     }
 }

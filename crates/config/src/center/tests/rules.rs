@@ -1,7 +1,7 @@
 //! Rules: their order, their export, and what is rejected or warned of.
 
 use super::super::{Origin, Source, Trigger, export, read};
-use super::{good, mistakes};
+use super::{error_lines, good};
 
 const BASE: &str = r#"
 unit = { shop.title = "Shop", bank.title = "Bank" }
@@ -62,7 +62,7 @@ fn a_mistake_is_rejected_with_its_line() {
         ("when = 'entered', set = { tier = 'gold' }", "must be a quoted key"),
         (phrases.as_str(), "must have at most 100 entries"),
     ] {
-        let found = mistakes(&format!("{BASE}rule.r = {{ {keys} }}"));
+        let found = error_lines(&format!("{BASE}rule.r = {{ {keys} }}"));
         assert!(found.starts_with("c.toml:9") && found.contains(expected), "{keys}: {found}");
     }
 }
@@ -75,7 +75,7 @@ fn a_service_has_at_most_100_rules() {
         format!("{BASE}{}", (0..count).map(rule).collect::<String>())
     };
     good(&rules(100));
-    assert!(mistakes(&rules(101)).contains("may have at most 100 rules"));
+    assert!(error_lines(&rules(101)).contains("may have at most 100 rules"));
 }
 
 #[test]

@@ -2,8 +2,8 @@
 
 use holdfast_base::limits;
 
-use super::super::{Origin, Parsed, SecretFiles, Source, diff, export, read};
-use super::{good, mistakes};
+use super::super::{Origin, ParsedConfig, SecretFiles, Source, diff, export, read};
+use super::{error_lines, good};
 
 /// Every key that takes a reference. `<NAME>` stands for a value.
 const TEMPLATE: &str = r#"
@@ -55,8 +55,7 @@ smtp = "<smtp>"
 password = "<word>"
 "#;
 
-/// Part of every confidential value.
-const MARK: &str = "hunter22";
+const SECRET_MARKER: &str = "hunter22";
 
 const VALUES: [(&str, &str); 6] = [
     ("word", "hunter22"),
@@ -86,23 +85,23 @@ fn files() -> SecretFiles {
     VALUES.iter().map(|(name, value)| ((*name).to_owned(), Ok((*value).into()))).collect()
 }
 
-fn parsed(text: &str, origin: Origin) -> Parsed {
+fn parsed(text: &str, origin: Origin) -> ParsedConfig {
     read(&[Source { name: "c.toml", text }], origin).expect("it is valid")
 }
 
 #[test]
 fn every_secret_can_be_a_reference_which_an_export_keeps() {
-    let Parsed { mut center, warnings, .. } = parsed(&references(), Origin::New);
+    let ParsedConfig { mut center, warnings, .. } = parsed(&references(), Origin::New);
     let is_advice = |message: &str| message.contains("phone_region");
     assert!(warnings.iter().all(|warning| is_advice(&warning.message)), "{warnings:?}");
     assert_eq!(good(&export(&center)), center);
     assert_eq!(center.clone().resolve_secrets(&SecretFiles::new()).len(), TEMPLATE.matches('<').count());
 
     assert!(center.resolve_secrets(&files()).is_empty());
-    assert_eq!(center.services["s"].identity_key.as_deref(), Some(MARK));
-    assert_eq!(center.sign_in["p"].secret.as_deref(), Some(MARK));
+    assert_eq!(center.services["s"].identity_key.as_deref(), Some(SECRET_MARKER));
+    assert_eq!(center.sign_in["p"].secret.as_deref(), Some(SECRET_MARKER));
     assert_eq!(&*center.webhooks["w"].secrets.current, VALUES[3].1);
-    assert!(!format!("{center:?}{}", export(&center)).contains(MARK));
+    assert!(!format!("{center:?}{}", export(&center)).contains(SECRET_MARKER));
 }
 
 #[test]
@@ -112,7 +111,7 @@ fn an_oauth_client_secret_can_be_a_reference() {
     assert!(center.resolve_secrets(&files()).is_empty());
     assert_eq!(
         center.mail.and_then(|mail| mail.oauth).map(|client| client.client_secret.to_string()).as_deref(),
-        Some(MARK)
+        Some(SECRET_MARKER)
     );
 }
 
@@ -125,7 +124,7 @@ fn an_unavailable_secret_fails_closed() {
         errors["webhook.w.secret"].contains("`signing` is invalid: its content must be `whsec_`"),
         "{errors:?}"
     );
-    assert!(!format!("{errors:?}").contains(MARK));
+    assert!(!format!("{errors:?}").contains(SECRET_MARKER));
 
     center.resolve_secrets(&SecretFiles::new());
     assert!(center.bots.is_empty() && center.webhooks.is_empty() && center.mail.is_none());
@@ -137,8 +136,8 @@ fn an_unavailable_secret_fails_closed() {
 fn a_literal_works_with_a_warning_and_is_never_shown() {
     let old = parsed(&literals(), Origin::New);
     assert_eq!(old.warnings.len(), TEMPLATE.matches('<').count() - TEMPLATE.matches("<id>").count());
-    assert!(!format!("{old:?}").contains(MARK));
-    let others = [good(&references()), good(&literals().replace(MARK, "hunter33"))];
+    assert!(!format!("{old:?}").contains(SECRET_MARKER));
+    let others = [good(&references()), good(&literals().replace(SECRET_MARKER, "hunter33"))];
     for new in &others {
         let changes = [diff(&old.center, new), diff(new, &old.center)].concat();
         assert!(
@@ -168,7 +167,7 @@ fn a_reference_cannot_leave_the_directory_and_a_mistyped_one_is_not_a_literal() 
     for value in values {
         let text =
             references().replace("identity_key = \"file:word\"", &format!("identity_key = \"{value}\""));
-        let found = mistakes(&text);
+        let found = error_lines(&text);
         assert!(
             found.contains("service.s.identity_key") && found.contains("`file:NAME`"),
             "{value}: {found}"
@@ -199,8 +198,8 @@ fn a_syntax_error_does_not_repeat_a_secret() {
         "private_key = -----BEGIN PRIVATE KEY-----\nMIIhunter22\nMIIhunter22=\n",
     ];
     for line in lines {
-        let found = mistakes(&format!("[webhook.w]\n{line}\n"));
-        assert!(found.starts_with("c.toml:2: ") && !found.contains(MARK), "{found}");
+        let found = error_lines(&format!("[webhook.w]\n{line}\n"));
+        assert!(found.starts_with("c.toml:2: ") && !found.contains(SECRET_MARKER), "{found}");
     }
 }
 
@@ -217,7 +216,7 @@ fn many_errors_are_reported_from_the_top() {
     let dangling: String =
         (0..5_000).map(|n| format!("[unit.u{n}]\ntitle = \"U\"\n[queue.q{n}]\nunit = \"v{n}\"\n")).collect();
     for (text, first) in [(broken, "c.toml:2: "), (dangling, "c.toml:4: ")] {
-        let found = mistakes(&text);
-        assert!(found.starts_with(first) && found.lines().count() == limits::PROBLEMS_MAX, "{found}");
+        let found = error_lines(&text);
+        assert!(found.starts_with(first) && found.lines().count() == limits::CONFIG_PROBLEMS_MAX, "{found}");
     }
 }

@@ -1,7 +1,7 @@
 //! Alternative spellings mean the same as the canonical ones, and are stored in canonical form.
 
 use super::super::{Source, read};
-use super::{good, mistakes};
+use super::{error_lines, good};
 
 const PLAIN: &str = r#"
 # Who we are.
@@ -50,7 +50,7 @@ fn alternative_spellings_are_stored_in_canonical_form() {
         let text = PLAIN.replacen(one, other, 1);
         assert_ne!(text, PLAIN, "{one}");
         let source = Source { name: "c.toml", text: &text };
-        let crate::center::Parsed { center, texts, .. } = read(&[source], crate::center::Origin::New)
+        let crate::center::ParsedConfig { center, texts, .. } = read(&[source], crate::center::Origin::New)
             .unwrap_or_else(|found| panic!("{other}: {}", found[0]));
         assert_eq!(center, plain, "{other}");
         // Comments are preserved; only the value is rewritten.
@@ -67,16 +67,16 @@ fn alternative_spellings_are_stored_in_canonical_form() {
 
 #[test]
 fn a_lookalike_character_is_named() {
-    let found = mistakes(&PLAIN.replace("[queue.care]", "[queue.\"cаre\"]"));
+    let found = error_lines(&PLAIN.replace("[queue.care]", "[queue.\"cаre\"]"));
     assert!(found.contains("а (U+0430) is a Cyrillic letter: write a"), "{found}");
-    let found = mistakes(&PLAIN.replace("limit = 20", "\"lіmit\" = 20"));
+    let found = error_lines(&PLAIN.replace("limit = 20", "\"lіmit\" = 20"));
     assert!(found.contains("і (U+0456) is a Cyrillic letter: write i"), "{found}");
 }
 
 #[test]
 fn several_syntax_errors_are_reported_at_once() {
     assert_eq!(
-        mistakes("[a]\nb = “c”\n[d]\ne = f\n"),
+        error_lines("[a]\nb = “c”\n[d]\ne = f\n"),
         "c.toml:2: column 5: “ (U+201C) is a typographic quotation mark: write \"\n\
          c.toml:4: a string must be in quotes: write e = \"…\""
     );

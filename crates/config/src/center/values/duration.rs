@@ -3,11 +3,12 @@
 use jiff::{Span, SpanRelativeTo, Unit};
 
 /// Largest first.
-const UNITS: [(&str, u64); 5] = [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1_000), ("ms", 1)];
+const MILLIS_PER_UNIT: [(&str, u64); 5] =
+    [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1_000), ("ms", 1)];
 
 /// Parses a duration to milliseconds.
 #[must_use]
-pub fn read_duration(text: &str) -> Option<u64> {
+pub fn parse_duration_ms(text: &str) -> Option<u64> {
     let span: Span = text.trim().to_lowercase().parse().ok()?;
     let millis = span.total((Unit::Millisecond, SpanRelativeTo::days_are_24_hours())).ok()?;
     let whole = (0.0..1e15).contains(&millis) && millis.fract() == 0.0;
@@ -20,7 +21,7 @@ pub fn is_canonical_duration(text: &str) -> bool {
     while !rest.is_empty() {
         let number = rest.trim_start_matches(|c: char| c.is_ascii_digit());
         let unit = number.find(|c: char| c.is_ascii_digit()).unwrap_or(number.len());
-        if number.len() == rest.len() || !UNITS.iter().any(|(name, _)| *name == &number[..unit]) {
+        if number.len() == rest.len() || !MILLIS_PER_UNIT.iter().any(|(name, _)| *name == &number[..unit]) {
             return false;
         }
         rest = &number[unit..];
@@ -30,8 +31,8 @@ pub fn is_canonical_duration(text: &str) -> bool {
 
 /// The shortest form with one unit.
 #[must_use]
-pub fn write_duration(millis: u64) -> String {
-    let fits = UNITS.iter().find(|(_, unit)| millis != 0 && millis.is_multiple_of(*unit));
+pub fn format_duration_ms(millis: u64) -> String {
+    let fits = MILLIS_PER_UNIT.iter().find(|(_, unit)| millis != 0 && millis.is_multiple_of(*unit));
     fits.map_or_else(|| "0s".to_owned(), |(name, unit)| format!("{}{name}", millis / unit))
 }
 
@@ -57,10 +58,10 @@ mod tests {
             (" 7d ", 604_800_000),
             ("0s", 0),
         ] {
-            assert_eq!(read_duration(text), Some(millis), "{text}");
+            assert_eq!(parse_duration_ms(text), Some(millis), "{text}");
         }
         for text in ["", "5", "m", "-5m", "5 x", "1 month", "99999999999999999999d", "soon"] {
-            assert_eq!(read_duration(text), None, "{text}");
+            assert_eq!(parse_duration_ms(text), None, "{text}");
         }
     }
 

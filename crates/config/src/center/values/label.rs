@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 
 /// A text by language. The empty language holds the text for all others.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Label(pub BTreeMap<String, String>);
+pub struct TranslatedText(pub BTreeMap<String, String>);
 
-impl From<&str> for Label {
+impl From<&str> for TranslatedText {
     fn from(text: &str) -> Self {
         Self(BTreeMap::from([(String::new(), text.to_owned())]))
     }
 }
 
-impl Label {
+impl TranslatedText {
     /// The text for the first of these languages (`de-AT`, `en`) that has one. Otherwise the text for all
     /// languages, the English one, or the first.
     #[must_use]

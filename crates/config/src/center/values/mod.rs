@@ -12,11 +12,11 @@ mod size;
 mod syntax;
 
 pub use date::read_date;
-pub use duration::{is_canonical_duration, read_duration, write_duration};
-pub use label::Label;
-pub use names::{ACTION_NAME, AGENT_NAME, NAME, NameRule};
+pub use duration::{format_duration_ms, is_canonical_duration, parse_duration_ms};
+pub use label::TranslatedText;
+pub use names::{ACTION_NAME_RULE, AGENT_NAME_RULE, NameRule, TABLE_NAME_RULE};
 pub use nesting::check_nesting;
-pub use opening::{Range, read_open, write_open};
-pub use secret::{Check, REFERENCE, Secret, SecretFiles, is_secret_file_name};
-pub use size::{read_size, write_size};
-pub use syntax::explain;
+pub use opening::{OpeningRange, format_day_range, parse_opening_hours};
+pub use secret::{FILE_PREFIX, Secret, SecretFiles, SecretValidator, is_secret_file_name};
+pub use size::{format_size, parse_size};
+pub use syntax::explain_errors;

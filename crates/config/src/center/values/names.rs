@@ -1,18 +1,18 @@
 //! The rules for the names of tables.
 
 use holdfast_text::lookalike::Lookalike;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 
 /// Names of 1 to 64 characters: `a-z`, `0-9` and these, with `-` last.
 #[derive(Clone, Copy)]
 pub struct NameRule(&'static str);
 
 /// Units, services, queues and most other tables.
-pub const NAME: NameRule = NameRule("-");
+pub const TABLE_NAME_RULE: NameRule = NameRule("-");
 /// Actions, whose names are those of a model's tools.
-pub const ACTION_NAME: NameRule = NameRule("_-");
+pub const ACTION_NAME_RULE: NameRule = NameRule("_-");
 /// Agents: also the other characters that are common in email addresses and user principal names.
-pub const AGENT_NAME: NameRule = NameRule("._@'+#-");
+pub const AGENT_NAME_RULE: NameRule = NameRule("._@'+#-");
 
 impl NameRule {
     /// Whether a name is valid.
@@ -30,17 +30,18 @@ impl NameRule {
     }
 
     /// The error for an invalid name, with a suggestion.
-    pub fn explain(self, name: &str) -> String {
+    pub fn error_message(self, name: &str) -> String {
         let more = match (self.allows_char('@'), self.allows_char('_')) {
             (true, _) => " and . _ @",
             (false, true) => " and _",
             (false, false) => "",
         };
         let expected = format!("must be a name of 1 to 64 characters a-z, 0-9, -{more}");
-        if let Some(lookalike) = Lookalike::within(name) {
+        if let Some(lookalike) = Lookalike::find_in(name) {
             return format!("{expected}; {lookalike}");
         }
-        let near: String = fold(name).chars().map(|c| if self.allows_char(c) { c } else { '-' }).collect();
+        let near: String =
+            fold_name(name).chars().map(|c| if self.allows_char(c) { c } else { '-' }).collect();
         if self.allows(&near) && near.contains(|c: char| c.is_ascii_alphanumeric()) {
             return format!("{expected}, such as {near}");
         }

@@ -5,7 +5,7 @@ use toml_parser::Source;
 use toml_parser::lexer::TokenKind;
 
 /// Open brackets, and dots in one key. Above the parser's own limit of 80, so no valid text is rejected.
-const MAX_DEPTH: usize = 100;
+const DEPTH_MAX: usize = 100;
 
 /// Checks the nesting depth of a TOML text.
 ///
@@ -23,7 +23,7 @@ pub fn check_nesting(text: &str) -> Result<(), (usize, String)> {
             TokenKind::Equals | TokenKind::Comma | TokenKind::Newline => dots = 0,
             _ => {}
         }
-        if brackets.max(dots) > MAX_DEPTH {
+        if brackets.max(dots) > DEPTH_MAX {
             let line = 1 + text.bytes().take(token.span().start()).filter(|byte| *byte == b'\n').count();
             return Err((line, "tables, arrays or dotted keys are nested more than 80 levels deep".into()));
         }

@@ -2,30 +2,29 @@
 //! if it could mean either the morning or the afternoon.
 
 /// The names of the days. Day numbers start at 1 for Monday.
-const DAYS: [&str; 7] = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
+const DAY_NAMES: [&str; 7] = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
 
-/// The number of minutes in a day.
-const DAY: u16 = 1_440;
+const MINUTES_PER_DAY: u16 = 1_440;
 
 /// Opening times that apply to one or more consecutive days. If the end time is before the start time, the
 /// range ends on the next day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Range {
+pub struct OpeningRange {
     days: (u8, u8),
     from: u16,
     to: u16,
 }
 
-impl Range {
+impl OpeningRange {
     /// The opening times as tuples of day number, start and end. Times are minutes since midnight.
-    pub fn open(self) -> Vec<(u8, u16, u16)> {
+    pub fn daily_ranges(self) -> Vec<(u8, u16, u16)> {
         let mut open = Vec::new();
         let (mut day, last) = self.days;
         loop {
             if self.from < self.to {
                 open.push((day, self.from, self.to));
             } else {
-                open.push((day, self.from, DAY));
+                open.push((day, self.from, MINUTES_PER_DAY));
                 open.push((day % 7 + 1, 0, self.to));
             }
             if day == last {
@@ -36,7 +35,7 @@ impl Range {
     }
 }
 
-impl std::fmt::Display for Range {
+impl std::fmt::Display for OpeningRange {
     /// The canonical form.
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let (first, last) = self.days;
@@ -49,23 +48,21 @@ impl std::fmt::Display for Range {
 }
 
 /// The canonical form of one day's range.
-pub fn write_open((day, from, to): (u8, u16, u16)) -> String {
-    Range { days: (day, day), from, to }.to_string()
+pub fn format_day_range((day, from, to): (u8, u16, u16)) -> String {
+    OpeningRange { days: (day, day), from, to }.to_string()
 }
 
 fn short(day: u8) -> &'static str {
-    DAYS.get(usize::from(day).wrapping_sub(1)).map_or("?", |name| &name[..3])
+    DAY_NAMES.get(usize::from(day).wrapping_sub(1)).map_or("?", |name| &name[..3])
 }
 
 fn clock(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 
-/// A time as it was written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Time {
+struct WrittenTime {
     minute: u16,
-    /// Whether the time was written with `am` or `pm`.
     has_am_pm: bool,
     /// Whether the hour has two digits, which suggests the 24-hour clock.
     has_two_digits: bool,
@@ -75,7 +72,7 @@ struct Time {
 enum Token {
     Day(u8),
     Every,
-    At(Time),
+    At(WrittenTime),
     To,
     And,
 }
@@ -84,17 +81,17 @@ enum Token {
 ///
 /// # Errors
 /// A message that says what could not be parsed and what to write instead.
-pub fn read_open(text: &str) -> Result<Vec<Range>, String> {
+pub fn parse_opening_hours(text: &str) -> Result<Vec<OpeningRange>, String> {
     if text.trim() == "24/7" {
-        return Ok(vec![Range { days: (1, 7), from: 0, to: DAY }]);
+        return Ok(vec![OpeningRange { days: (1, 7), from: 0, to: MINUTES_PER_DAY }]);
     }
     let tokens = tokens(text)?;
     let mut rest = tokens.as_slice();
     let mut ranges = Vec::new();
     while !rest.is_empty() {
-        let days = days(&mut rest)?;
-        for (from, to) in times(&mut rest)? {
-            ranges.extend(days.iter().map(|days| Range { days: *days, from, to }));
+        let days = parse_days(&mut rest)?;
+        for (from, to) in parse_time_ranges(&mut rest)? {
+            ranges.extend(days.iter().map(|days| OpeningRange { days: *days, from, to }));
         }
     }
     if ranges.is_empty() { Err(String::from("is empty")) } else { Ok(ranges) }
@@ -107,7 +104,7 @@ fn tokens(text: &str) -> Result<Vec<Token>, String> {
     while let Some(first) = rest.chars().next() {
         let more = |is: fn(char) -> bool| rest.find(|c| !is(c)).unwrap_or(rest.len());
         if first.is_ascii_digit() {
-            let (time, after) = time(rest)?;
+            let (time, after) = parse_time(rest)?;
             tokens.push(Token::At(time));
             rest = after;
         } else if first.is_alphabetic() {
@@ -133,26 +130,27 @@ fn sign(sign: char) -> Result<Option<Token>, String> {
 }
 
 fn word(word: &str) -> Result<Option<Token>, String> {
-    let at = |minute| Token::At(Time { minute, has_am_pm: true, has_two_digits: true });
+    let at = |minute| Token::At(WrittenTime { minute, has_am_pm: true, has_two_digits: true });
     match word {
         "to" | "until" | "till" | "til" | "through" | "thru" => return Ok(Some(Token::To)),
         "and" => return Ok(Some(Token::And)),
         "from" | "on" | "h" => return Ok(None),
         "daily" | "every" | "everyday" => return Ok(Some(Token::Every)),
         "day" => return Ok(None),
-        "noon" => return Ok(Some(at(DAY / 2))),
+        "noon" => return Ok(Some(at(MINUTES_PER_DAY / 2))),
         "midnight" => return Ok(Some(at(0))),
         _ => {}
     }
-    let day =
-        DAYS.iter().position(|day| word.len() > 1 && (day.starts_with(word) || word == format!("{day}s")));
+    let day = DAY_NAMES
+        .iter()
+        .position(|day| word.len() > 1 && (day.starts_with(word) || word == format!("{day}s")));
     let day = day.or((word == "weds").then_some(2)).and_then(|at| u8::try_from(at + 1).ok());
     day.map(|day| Some(Token::Day(day))).ok_or_else(|| format!("`{word}` is neither a day nor a time"))
 }
 
 /// Parses a time at the start of `text`, and returns the time and the remaining text. Accepted forms include
 /// `8`, `08:00`, `8.30`, `0830`, `9am` and `23:59:59`.
-fn time(text: &str) -> Result<(Time, &str), String> {
+fn parse_time(text: &str) -> Result<(WrittenTime, &str), String> {
     let digits = |text: &str| text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (mut hour, mut rest) = text.split_at(digits(text));
     let wrong = || format!("`{}` is no time", text.split([' ', '-', '–', ',']).next().unwrap_or(text));
@@ -177,16 +175,16 @@ fn time(text: &str) -> Result<(Time, &str), String> {
         }
         (hour, rest) = (hour % 12 + more, after);
     }
-    let minute = if minute < 60 && hour <= 24 { hour * 60 + minute + u16::from(begun) } else { DAY + 1 };
-    if minute > DAY {
+    let minute =
+        if minute < 60 && hour <= 24 { hour * 60 + minute + u16::from(begun) } else { MINUTES_PER_DAY + 1 };
+    if minute > MINUTES_PER_DAY {
         Err(wrong())
     } else {
-        Ok((Time { minute, has_am_pm: am_pm.is_some(), has_two_digits }, rest))
+        Ok((WrittenTime { minute, has_am_pm: am_pm.is_some(), has_two_digits }, rest))
     }
 }
 
-/// Parses days and day ranges, and stops at the first time of day.
-fn days(rest: &mut &[Token]) -> Result<Vec<(u8, u8)>, String> {
+fn parse_days(rest: &mut &[Token]) -> Result<Vec<(u8, u8)>, String> {
     let mut days = Vec::new();
     loop {
         match **rest {
@@ -210,8 +208,7 @@ fn days(rest: &mut &[Token]) -> Result<Vec<(u8, u8)>, String> {
     }
 }
 
-/// Parses the time ranges up to the next day or the end of the text.
-fn times(rest: &mut &[Token]) -> Result<Vec<(u16, u16)>, String> {
+fn parse_time_ranges(rest: &mut &[Token]) -> Result<Vec<(u16, u16)>, String> {
     let mut times = Vec::new();
     loop {
         match **rest {
@@ -226,12 +223,12 @@ fn times(rest: &mut &[Token]) -> Result<Vec<(u16, u16)>, String> {
     }
 }
 
-fn between(from: Time, to: Time) -> Result<(u16, u16), String> {
-    let noon = DAY / 2;
+fn between(from: WrittenTime, to: WrittenTime) -> Result<(u16, u16), String> {
+    let noon = MINUTES_PER_DAY / 2;
     // As an end time, both 23:59 and 00:00 mean the end of the day.
-    let end = if to.minute == 0 || to.minute == DAY - 1 { DAY } else { to.minute };
-    let begin = from.minute % DAY;
-    let is_ambiguous = |time: Time| !time.has_am_pm && time.minute < noon;
+    let end = if to.minute == 0 || to.minute == MINUTES_PER_DAY - 1 { MINUTES_PER_DAY } else { to.minute };
+    let begin = from.minute % MINUTES_PER_DAY;
+    let is_ambiguous = |time: WrittenTime| !time.has_am_pm && time.minute < noon;
     // Reject ranges that probably do not mean what they say: `9-5` probably ends at 17:00 rather than 05:00,
     // and `1-5pm` probably starts at 13:00 rather than 01:00.
     let afternoon =
@@ -250,7 +247,7 @@ mod tests {
     use super::*;
 
     fn plain(text: &str) -> String {
-        let ranges = read_open(text).unwrap_or_else(|why| panic!("{text}: {why}"));
+        let ranges = parse_opening_hours(text).unwrap_or_else(|why| panic!("{text}: {why}"));
         ranges.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
     }
 
@@ -302,16 +299,16 @@ mod tests {
             ("mxn 8-17", "`mxn` is neither a day nor a time"),
             ("mon 8-17 ?", "`?` is not understood"),
         ] {
-            assert_eq!(read_open(text).unwrap_err(), why, "{text}");
+            assert_eq!(parse_opening_hours(text).unwrap_err(), why, "{text}");
         }
     }
 
     proptest::proptest! {
         #[test]
         fn nothing_panics(text in "([a-z:. –-]|[0-9]|mon|fri|am|pm| ){0,20}") {
-            if let Ok(ranges) = read_open(&text) {
+            if let Ok(ranges) = parse_opening_hours(&text) {
                 for range in ranges {
-                    proptest::prop_assert_eq!(read_open(&range.to_string()), Ok(vec![range]));
+                    proptest::prop_assert_eq!(parse_opening_hours(&range.to_string()), Ok(vec![range]));
                 }
             }
         }

@@ -5,10 +5,10 @@ use std::fmt;
 use std::ops::Deref;
 
 /// The prefix of a reference.
-pub const REFERENCE: &str = "file:";
+pub const FILE_PREFIX: &str = "file:";
 
 /// Validates the value of a secret. The error says what is expected and never contains the value.
-pub type Check = fn(&str) -> Result<(), &'static str>;
+pub type SecretValidator = fn(&str) -> Result<(), &'static str>;
 
 /// The content of each secret file, or why it cannot be read.
 pub type SecretFiles = BTreeMap<String, Result<Secret, String>>;
@@ -18,21 +18,20 @@ pub type SecretFiles = BTreeMap<String, Result<Secret, String>>;
 #[derive(Clone, Default)]
 pub struct Secret {
     value: String,
-    reference: Option<(String, Check)>,
+    reference: Option<(String, SecretValidator)>,
 }
 
 impl Secret {
-    pub(in crate::center) fn reference(name: &str, check: Check) -> Self {
+    pub(in crate::center) fn reference(name: &str, check: SecretValidator) -> Self {
         Self { value: String::new(), reference: Some((name.to_owned(), check)) }
     }
 
     /// The name of the file, if this is a reference.
     #[must_use]
-    pub fn file(&self) -> Option<&str> {
+    pub fn file_name(&self) -> Option<&str> {
         self.reference.as_ref().map(|(name, _)| name.as_str())
     }
 
-    /// Without surrounding whitespace.
     pub(in crate::center) fn trimmed(self) -> Self {
         Self { value: self.value.trim().to_owned(), ..self }
     }
@@ -72,7 +71,7 @@ impl From<&str> for Secret {
 
 impl PartialEq for Secret {
     fn eq(&self, other: &Self) -> bool {
-        self.value == other.value && self.file() == other.file()
+        self.value == other.value && self.file_name() == other.file_name()
     }
 }
 
@@ -80,8 +79,8 @@ impl Eq for Secret {}
 
 impl fmt::Debug for Secret {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.file() {
-            Some(name) => write!(f, "Secret({REFERENCE}{name})"),
+        match self.file_name() {
+            Some(name) => write!(f, "Secret({FILE_PREFIX}{name})"),
             None => f.write_str("Secret(redacted)"),
         }
     }

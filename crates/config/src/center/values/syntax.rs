@@ -7,9 +7,9 @@ use holdfast_base::limits;
 use holdfast_text::lookalike::Lookalike;
 use toml::de::Error;
 
-/// The first [`limits::PROBLEMS_MAX`] errors with their lines, at most one for each line.
+/// The first [`limits::CONFIG_PROBLEMS_MAX`] errors with their lines, at most one for each line.
 #[must_use]
-pub fn explain(text: &str, errors: &[Error]) -> Vec<(usize, String)> {
+pub fn explain_errors(text: &str, errors: &[Error]) -> Vec<(usize, String)> {
     if errors.is_empty() {
         return Vec::new();
     }
@@ -22,37 +22,40 @@ pub fn explain(text: &str, errors: &[Error]) -> Vec<(usize, String)> {
         let number = starts.partition_point(|start| *start <= at);
         seen.insert(number).then_some((number, error))
     });
-    let explained = lines.take(limits::PROBLEMS_MAX).map(|(number, error)| {
+    let explained = lines.take(limits::CONFIG_PROBLEMS_MAX).map(|(number, error)| {
         let line = text[starts[number - 1]..].lines().next().unwrap_or_default();
-        (number, Spot { number, line }.why(text, error.message()))
+        (number, ErrorLine { number, line }.why(text, error.message()))
     });
     explained.collect()
 }
 
-/// The line on which a parser stopped.
-struct Spot<'a> {
+struct ErrorLine<'a> {
     number: usize,
     line: &'a str,
 }
 
-impl Spot<'_> {
+impl ErrorLine<'_> {
     fn why(&self, text: &str, message: &str) -> String {
-        let found =
-            self.lookalike().or_else(|| self.duplicate(text, message)).or_else(|| self.escape(message));
-        found.or_else(|| self.value()).unwrap_or_else(|| format!("invalid TOML: {message}"))
+        let found = self
+            .explain_lookalike()
+            .or_else(|| self.explain_duplicate(text, message))
+            .or_else(|| self.escape(message));
+        found.or_else(|| self.explain_bad_value()).unwrap_or_else(|| format!("invalid TOML: {message}"))
     }
 
     /// A lookalike character outside of quotes, or a typographic quotation mark that was meant to close them.
-    fn lookalike(&self) -> Option<String> {
+    fn explain_lookalike(&self) -> Option<String> {
         let mut open = None;
         let mut within = None;
         for (column, letter) in (1..).zip(self.line.chars()) {
-            let found = Lookalike::of(letter).map(|found| (column, found));
+            let found = Lookalike::from_char(letter).map(|found| (column, found));
             match (open, letter) {
                 (None, '#') => break,
                 (None, '"' | '\'') => open = Some(letter),
                 (Some(quote), _) if quote == letter => (open, within) = (None, None),
-                (Some(quote), _) => within = within.or(found.filter(|(_, found)| found.meant == Some(quote))),
+                (Some(quote), _) => {
+                    within = within.or(found.filter(|(_, found)| found.replacement == Some(quote)))
+                }
                 (None, _) if found.is_some() => {
                     within = found;
                     break;
@@ -63,8 +66,7 @@ impl Spot<'_> {
         within.map(|(column, found)| format!("column {column}: {found}"))
     }
 
-    /// A duplicate key or table.
-    fn duplicate(&self, text: &str, message: &str) -> Option<String> {
+    fn explain_duplicate(&self, text: &str, message: &str) -> Option<String> {
         if !message.contains("duplicate") {
             return None;
         }
@@ -78,7 +80,7 @@ impl Spot<'_> {
             before.clone().skip(table.map_or(0, |(number, _)| number)).find(|(_, line)| key_of(line) == own)
         };
         let first = first.map_or_else(String::new, |(number, _)| format!(" in line {number}"));
-        Some(format!("duplicate key: {} is already defined{first}", shown(own)))
+        Some(format!("duplicate key: {} is already defined{first}", key_or_placeholder(own)))
     }
 
     fn escape(&self, message: &str) -> Option<String> {
@@ -87,13 +89,16 @@ impl Spot<'_> {
     }
 
     /// A value without quotes, or a line that is not TOML at all.
-    fn value(&self) -> Option<String> {
+    fn explain_bad_value(&self) -> Option<String> {
         if self.line.trim_start().starts_with("```") {
             return Some("``` is a Markdown code fence: delete the line".to_owned());
         }
         let Some((key, value)) = self.line.split_once('=') else {
             let (key, _) = self.line.split_once(':').filter(|(key, _)| !key.trim_start().starts_with('['))?;
-            return Some(format!("expected `=` between key and value: write {} = …", shown(key)));
+            return Some(format!(
+                "expected `=` between key and value: write {} = …",
+                key_or_placeholder(key)
+            ));
         };
         let items = value.trim().trim_start_matches('[').trim_end_matches(']').split(',');
         for item in items.map(str::trim).filter(|item| !item.starts_with(['"', '\'', '#', '{'])) {
@@ -105,18 +110,21 @@ impl Spot<'_> {
                     return Some(format!("write {item} as {word}"));
                 }
                 _ if item.starts_with(|c: char| c.is_alphabetic()) => {
-                    return Some(format!("a string must be in quotes: write {} = \"…\"", shown(key)));
+                    return Some(format!(
+                        "a string must be in quotes: write {} = \"…\"",
+                        key_or_placeholder(key)
+                    ));
                 }
                 _ => {}
             }
         }
-        value.trim().is_empty().then(|| format!("{} has no value", shown(key)))
+        value.trim().is_empty().then(|| format!("{} has no value", key_or_placeholder(key)))
     }
 }
 
 /// The key or table header to show in an error, or the placeholder `KEY` if the text does not look like one.
 /// This avoids echoing a pasted Base64 secret, which also has text before an `=`.
-fn shown(key: &str) -> &str {
+fn key_or_placeholder(key: &str) -> &str {
     let key = key.trim();
     let is_header = key.starts_with('[') && key.ends_with(']');
     let is_key = key.len() <= 32 && key.bytes().all(|b| b.is_ascii_lowercase() || b"_.".contains(&b));
@@ -134,7 +142,7 @@ mod tests {
     #[track_caller]
     fn assert_explains(text: &str, line: usize, why: &str) {
         let (_, errors) = DeTable::parse_recoverable(text);
-        let explained = super::explain(text, &errors);
+        let explained = super::explain_errors(text, &errors);
         assert_eq!(explained.first(), Some(&(line, why.to_owned())), "{text}: {explained:?}");
     }
 

@@ -58,96 +58,92 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// What a session knows of a reservation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Use {
+enum ReservationState {
     Offered { deadline: Time },
     Assigned,
     Over,
 }
 
-/// The session's side of the reservation protocol.
-pub(super) trait Side {
+pub(super) trait SessionSide {
     fn new(index: u8, forgets: bool) -> Self;
     fn seek(&mut self, seeks: bool);
     /// Simulates the loss of the session from the store, if the implementation supports that fault.
-    fn vanish(&mut self) {}
+    fn simulate_loss(&mut self) {}
     fn accept(&mut self, now: Time);
     /// Ends the assignment if `assigned` is true, and the offer otherwise.
     fn finish(&mut self, assigned: bool, now: Time);
     fn clock(&mut self, now: Time);
     fn receive(&mut self, message: &FromAgent, now: Time) -> ReservationReply;
     /// The current reservation, and whether the agent has accepted it.
-    fn current(&self) -> Option<(u128, bool)>;
+    fn current_reservation(&self) -> Option<(u128, bool)>;
     fn outbox(&self) -> Vec<(u128, ReservationCommand)>;
-    /// Whether the session is guaranteed to use only reservations that the agent's journal holds.
-    fn is_strict(&self) -> bool;
+    fn uses_only_held_reservations(&self) -> bool;
 }
 
 /// A minimal implementation of the session's side. If `forgets` is true, the stub keeps no record of denied
 /// or finished reservations.
 #[derive(Default)]
-struct Stub {
-    uses: BTreeMap<u128, Use>,
+struct StubSession {
+    uses: BTreeMap<u128, ReservationState>,
     denied: BTreeSet<u128>,
     outbox: BTreeSet<(u128, ReservationCommand)>,
-    /// Whether the stub currently rejects new reservations.
-    busy: bool,
-    /// Whether the stub forgets denied and finished reservations.
-    forgets: bool,
+    rejects_reservations: bool,
+    forgets_reservations: bool,
 }
 
-impl Stub {
+impl StubSession {
     fn end(&mut self, id: u128) {
-        self.uses.insert(id, Use::Over);
+        self.uses.insert(id, ReservationState::Over);
         // `Release` replaces a pending `Engage`.
         self.outbox.remove(&(id, ReservationCommand::Engage));
         self.outbox.insert((id, ReservationCommand::Release));
     }
 
     fn deny(&mut self, id: u128) -> ReservationReply {
-        if !self.forgets {
+        if !self.forgets_reservations {
             self.denied.insert(id);
         }
         ReservationReply::Denied
     }
 }
 
-impl Side for Stub {
+impl SessionSide for StubSession {
     fn new(_: u8, forgets: bool) -> Self {
-        Self { forgets, ..Self::default() }
+        Self { forgets_reservations: forgets, ..Self::default() }
     }
 
     fn seek(&mut self, seeks: bool) {
-        self.busy = !seeks;
+        self.rejects_reservations = !seeks;
     }
 
-    fn vanish(&mut self) {
-        *self = Self { forgets: true, ..Self::default() };
+    fn simulate_loss(&mut self) {
+        *self = Self { forgets_reservations: true, ..Self::default() };
     }
 
     fn accept(&mut self, _: Time) {
-        if let Some((id, false)) = self.current() {
-            self.uses.insert(id, Use::Assigned);
+        if let Some((id, false)) = self.current_reservation() {
+            self.uses.insert(id, ReservationState::Assigned);
             self.outbox.insert((id, ReservationCommand::Engage));
         }
     }
 
     fn finish(&mut self, assigned: bool, _: Time) {
-        if let Some((id, _)) = self.current().filter(|(_, is)| *is == assigned) {
+        if let Some((id, _)) = self.current_reservation().filter(|(_, is)| *is == assigned) {
             self.end(id);
         }
     }
 
     fn clock(&mut self, now: Time) {
-        let lapsed = |id: &u128| matches!(self.uses[id], Use::Offered { deadline } if deadline <= now);
-        if let Some(id) = self.current().map(|(id, _)| id).filter(lapsed) {
+        let lapsed =
+            |id: &u128| matches!(self.uses[id], ReservationState::Offered { deadline } if deadline <= now);
+        if let Some(id) = self.current_reservation().map(|(id, _)| id).filter(lapsed) {
             self.end(id);
         }
-        if self.forgets {
+        if self.forgets_reservations {
             // Forget finished reservations, so that a duplicate of an old message looks new.
             let open: BTreeSet<_> = self.outbox.iter().map(|(id, _)| *id).collect();
-            self.uses.retain(|id, used| *used != Use::Over || open.contains(id));
+            self.uses.retain(|id, used| *used != ReservationState::Over || open.contains(id));
         }
     }
 
@@ -156,55 +152,59 @@ impl Side for Stub {
         let known = self.uses.get(&id).copied();
         match (message, known) {
             (
-                FromAgent::Reserved { .. } | FromAgent::Holds { .. },
-                Some(Use::Offered { .. } | Use::Assigned),
+                FromAgent::Reserved { .. } | FromAgent::CheckHeld { .. },
+                Some(ReservationState::Offered { .. } | ReservationState::Assigned),
             ) => ReservationReply::Held,
-            (FromAgent::Reserved { .. }, Some(Use::Over)) => ReservationReply::Denied,
-            (FromAgent::Holds { .. }, Some(Use::Over) | None) => ReservationReply::NotHeld,
+            (FromAgent::Reserved { .. }, Some(ReservationState::Over)) => ReservationReply::Denied,
+            (FromAgent::CheckHeld { .. }, Some(ReservationState::Over) | None) => ReservationReply::NotHeld,
             (FromAgent::Reserved { deadline, .. }, None) => {
-                let fits = !self.busy && self.current().is_none() && now < *deadline;
+                let fits =
+                    !self.rejects_reservations && self.current_reservation().is_none() && now < *deadline;
                 if !fits || self.denied.contains(&id) {
                     return self.deny(id);
                 }
-                self.uses.insert(id, Use::Offered { deadline: *deadline });
+                self.uses.insert(id, ReservationState::Offered { deadline: *deadline });
                 ReservationReply::Held
             }
             (FromAgent::GaveUp { .. }, None) => self.deny(id),
             // The agent's journal has already confirmed `Engage`, so this `GaveUp` is outdated.
-            (FromAgent::GaveUp { .. }, Some(Use::Assigned))
+            (FromAgent::GaveUp { .. }, Some(ReservationState::Assigned))
                 if !self.outbox.contains(&(id, ReservationCommand::Engage)) =>
             {
                 ReservationReply::Held
             }
-            (FromAgent::GaveUp { .. }, Some(Use::Offered { .. } | Use::Assigned)) => {
+            (
+                FromAgent::GaveUp { .. },
+                Some(ReservationState::Offered { .. } | ReservationState::Assigned),
+            ) => {
                 self.end(id);
-                ReservationReply::Noted
+                ReservationReply::Acknowledged
             }
-            (FromAgent::GaveUp { .. }, Some(Use::Over)) => ReservationReply::Noted,
-            (FromAgent::Left { .. }, Some(Use::Assigned)) => {
+            (FromAgent::GaveUp { .. }, Some(ReservationState::Over)) => ReservationReply::Acknowledged,
+            (FromAgent::SignedOut { .. }, Some(ReservationState::Assigned)) => {
                 self.end(id);
-                ReservationReply::Noted
+                ReservationReply::Acknowledged
             }
-            (FromAgent::Left { .. }, _) => ReservationReply::NotHeld,
-            (FromAgent::Absent { .. }, _) => ReservationReply::Noted,
-            (FromAgent::Done { command, .. }, _) => {
+            (FromAgent::SignedOut { .. }, _) => ReservationReply::NotHeld,
+            (FromAgent::Absent { .. }, _) => ReservationReply::Acknowledged,
+            (FromAgent::CommandDone { command, .. }, _) => {
                 self.outbox.remove(&(id, *command));
-                ReservationReply::Noted
+                ReservationReply::Acknowledged
             }
         }
     }
 
-    fn current(&self) -> Option<(u128, bool)> {
-        let (id, used) = self.uses.iter().find(|(_, used)| **used != Use::Over)?;
-        Some((*id, *used == Use::Assigned))
+    fn current_reservation(&self) -> Option<(u128, bool)> {
+        let (id, used) = self.uses.iter().find(|(_, used)| **used != ReservationState::Over)?;
+        Some((*id, *used == ReservationState::Assigned))
     }
 
     fn outbox(&self) -> Vec<(u128, ReservationCommand)> {
         self.outbox.iter().copied().collect()
     }
 
-    fn is_strict(&self) -> bool {
-        !self.forgets
+    fn uses_only_held_reservations(&self) -> bool {
+        !self.forgets_reservations
     }
 }
 
@@ -215,32 +215,32 @@ enum Message {
 }
 
 struct World<S> {
-    play: Play,
+    play: Harness,
     sessions: [S; 3],
     net: Vec<Message>,
     drawn: u128,
 }
 
-impl<S: Side> World<S> {
+impl<S: SessionSide> World<S> {
     fn new(forgets: bool) -> Self {
         let sessions = [0, 1, 2].map(|index| S::new(index, forgets));
-        Self { play: Play::ready(CAPACITY), sessions, net: Vec::new(), drawn: 0 }
+        Self { play: Harness::with_ready_agent(CAPACITY), sessions, net: Vec::new(), drawn: 0 }
     }
 
     /// Runs the steps, lets the network recover, and checks that both sides agree.
-    fn run(steps: &[Step], forgets: bool) {
+    fn run_and_check(steps: &[Step], forgets: bool) {
         let mut world = Self::new(forgets);
         for step in steps {
             world.step(step);
         }
-        world.heal();
+        world.recover_network();
         world.agrees();
-        world.restart();
+        world.take_over();
         let now = world.play.now;
         world.sessions.iter_mut().for_each(|session| session.finish(true, now));
-        world.heal();
+        world.recover_network();
         world.agrees();
-        assert!(world.play.day.held().is_empty(), "capacity was not released");
+        assert!(world.play.day.reservations().is_empty(), "capacity was not released");
     }
 
     fn session(&mut self, index: u8) -> &mut S {
@@ -275,7 +275,7 @@ impl<S: Side> World<S> {
                 self.session(*session).finish(true, now);
             }
             Step::Seek(session, seeks) => self.session(*session).seek(*seeks),
-            Step::Vanish(session) => self.session(*session).vanish(),
+            Step::Vanish(session) => self.session(*session).simulate_loss(),
             Step::Wait(millis) => self.wait(*millis),
             Step::SignIn => {
                 if self.play.day.seq().0 == 0 {
@@ -283,18 +283,18 @@ impl<S: Side> World<S> {
                     self.play.write(None, first);
                 }
                 self.play.sign_in("desk", CAPACITY);
-                self.play.ask(AgentAct::State { ready: true, reason: None });
+                self.play.ask(AgentAct::SetReady { ready: true, reason: None });
             }
             Step::SignOut => {
                 self.play.sign_out("desk");
             }
             Step::Ready(ready) => {
-                self.play.ask(AgentAct::State { ready: *ready, reason: None });
+                self.play.ask(AgentAct::SetReady { ready: *ready, reason: None });
             }
             Step::Busy(weight) => {
                 self.play.ask(AgentAct::SetBusy { work: "call".into(), weight: Some(*weight), ttl: 10_000 });
             }
-            Step::Restart => self.restart(),
+            Step::Restart => self.take_over(),
         }
         self.next_day();
         self.check();
@@ -302,7 +302,11 @@ impl<S: Side> World<S> {
 
     fn propose(&mut self, id: u128, session: u8) {
         let weight = if session == 2 { 2 } else { 1 };
-        self.play.propose(id, session, Terms::new(weight, holdfast_base::types::Purpose::Offer));
+        self.play.propose(
+            id,
+            session,
+            ReservationTerms::new(weight, holdfast_base::types::ReservationPurpose::Offer),
+        );
     }
 
     fn wait(&mut self, millis: u64) {
@@ -314,26 +318,26 @@ impl<S: Side> World<S> {
 
     /// Simulates a takeover. Replaying the events and loading a checkpoint must both restore the previous
     /// owner's state.
-    fn restart(&mut self) {
-        let mut replayed = AgentDay::new(self.play.day.agent().clone(), self.play.day.run());
+    fn take_over(&mut self) {
+        let mut replayed = AgentDay::new(self.play.day.agent().clone(), self.play.day.day_number());
         self.play.events.iter().for_each(|event| replayed.apply(event));
         assert_eq!(replayed, self.play.day, "a replay must restore the state");
         assert_eq!(
-            AgentDay::open(self.play.day.save()),
+            AgentDay::from_checkpoint(self.play.day.to_checkpoint()),
             self.play.day,
             "a checkpoint must restore the state"
         );
-        self.play.presence = DevicePresence::opened(self.play.now, &replayed);
+        self.play.presence = DevicePresence::for_day(self.play.now, &replayed);
         self.play.day = replayed;
     }
 
     fn next_day(&mut self) {
-        if self.play.day.ended().is_none() {
+        if self.play.day.carried_reservations().is_none() {
             return;
         }
-        let begins = self.play.day.next_day();
+        let begins = self.play.day.next_day_events();
         let goes_on = begins.len() > 1 || !self.play.day.carried_over().is_empty();
-        self.play.day = AgentDay::new(self.play.day.agent().clone(), self.play.day.run() + 1);
+        self.play.day = AgentDay::new(self.play.day.agent().clone(), self.play.day.day_number() + 1);
         self.play.events.clear();
         for what in begins.into_iter().filter(|_| goes_on) {
             self.play.write(None, what);
@@ -359,13 +363,13 @@ impl<S: Side> World<S> {
             Message::ToSession(session, message) => {
                 let answer = self.sessions[session].receive(&message, self.play.now);
                 let reservation = message.reservation().expect("expected a message about a reservation");
-                self.net.push(Message::ToAgent(AgentInput::Reply { reservation, answer }, session));
+                self.net.push(Message::ToAgent(AgentInput::SessionReply { reservation, answer }, session));
             }
             Message::ToAgent(input, session) => {
                 let receipt =
                     self.play.day.decide(&mut self.play.presence, &input, &self.play.center, self.play.now);
-                self.play.put(&input);
-                if let Ok(AgentReceipt::Answer(answer)) = receipt.map(|decision| decision.receipt) {
+                self.play.apply(&input);
+                if let Ok(AgentReceipt::SessionResponse(answer)) = receipt.map(|decision| decision.receipt) {
                     self.net.push(Message::ToSession(session, answer));
                 }
             }
@@ -374,8 +378,8 @@ impl<S: Side> World<S> {
 
     fn pump_agent(&mut self) {
         for effect in self.play.day.effects(self.play.now) {
-            if let AgentEffect::Notify { session, message } | AgentEffect::Check { session, message } =
-                effect.want
+            if let AgentEffect::NotifySession { session, message }
+            | AgentEffect::CheckReservation { session, message } = effect.want
             {
                 self.net.push(Message::ToSession(usize::from(session.0[0]), message));
             }
@@ -385,22 +389,23 @@ impl<S: Side> World<S> {
     fn pump_sessions(&mut self) {
         for (index, session) in self.sessions.iter().enumerate() {
             for (id, command) in session.outbox() {
-                let input = AgentInput::Command { reservation: ReservationId(id), command, missed: false };
+                let input =
+                    AgentInput::SessionCommand { reservation: ReservationId(id), command, missed: false };
                 self.net.push(Message::ToAgent(input, index));
             }
         }
     }
 
     fn check(&self) {
-        let held = self.play.day.held();
+        let held = self.play.day.reservations();
         let weights: u32 = held.values().map(|known| known.held.terms.weight).sum();
         assert!(weights <= CAPACITY, "over capacity: {held:?}");
         for session in &self.sessions {
-            let Some((id, assigned)) = session.current() else { continue };
+            let Some((id, assigned)) = session.current_reservation() else { continue };
             let settled = assigned && !session.outbox().contains(&(id, ReservationCommand::Engage));
             let backed = held.contains_key(&ReservationId(id));
             assert!(
-                backed || !session.is_strict(),
+                backed || !session.uses_only_held_reservations(),
                 "the agent's journal must hold the used reservation {id}"
             );
             assert!(backed || !settled, "the agent's journal must hold the confirmed reservation {id}");
@@ -409,7 +414,7 @@ impl<S: Side> World<S> {
 
     /// Delivers and resends all messages for two minutes, during which no offer is proposed, accepted or
     /// concluded.
-    fn heal(&mut self) {
+    fn recover_network(&mut self) {
         for _ in 0..12 {
             self.wait(10_000);
             self.next_day();
@@ -426,9 +431,13 @@ impl<S: Side> World<S> {
 
     fn agrees(&self) {
         let engaged: BTreeSet<_> =
-            self.play.day.held().iter().map(|(id, held)| (id.0, held.held.stage)).collect();
-        let assigned =
-            self.sessions.iter().filter_map(S::current).map(|(id, _)| (id, Stage::Engaged)).collect();
+            self.play.day.reservations().iter().map(|(id, held)| (id.0, held.held.stage)).collect();
+        let assigned = self
+            .sessions
+            .iter()
+            .filter_map(S::current_reservation)
+            .map(|(id, _)| (id, Stage::Engaged))
+            .collect();
         assert_eq!(engaged, assigned, "the two sides disagree");
         assert!(
             self.sessions.iter().all(|session| session.outbox().is_empty()),
@@ -445,11 +454,11 @@ proptest! {
         steps in prop::collection::vec(step(), 1..100),
         forgets in any::<bool>(),
     ) {
-        World::<Stub>::run(&steps, forgets);
+        World::<StubSession>::run_and_check(&steps, forgets);
     }
 
     #[test]
     fn both_sides_also_agree_with_the_real_session(steps in prop::collection::vec(step(), 1..100)) {
-        World::<Chat>::run(&steps, true);
+        World::<Chat>::run_and_check(&steps, true);
     }
 }

@@ -4,7 +4,7 @@
 use holdfast_base::types::{PartyId, Seq};
 use holdfast_config::center::{Agent, Center, Queue, Service, StaffRole, Texts, Timers};
 
-use super::agreement::Side;
+use super::agreement::SessionSide;
 use super::*;
 use crate::session::event::{Actor, AfterLeave, Event, EventKind, SessionInit, Target};
 use crate::session::input::{Act, ActRequest, Input};
@@ -22,19 +22,19 @@ impl Chat {
     fn decide(&mut self, input: &Input, now: Time) -> Option<ReservationReply> {
         let rules = DecisionContext {
             service: &self.center.services["chat"],
-            queue: &self.center.queues["q"],
-            open: true,
-            closed_at: Time(0),
+            service_queue: &self.center.queues["q"],
+            is_service_open: true,
+            hours_ended_at: Time(0),
             restored_at: None,
-            staffed: true,
-            waiting: 0,
+            is_staffed: true,
+            others_waiting: 0,
             center: &self.center,
             queues: &(),
             masks: &holdfast_text::masking::Masks::default(),
         };
         let decision = self.session.decide(&mut self.presence, input, &rules, now).ok()?;
         for draft in decision.drafts {
-            let event = draft.at(self.session.seq().next(), now.max(self.session.last_at()));
+            let event = draft.into_event(self.session.seq().next(), now.max(self.session.last_event_at()));
             self.session.apply(&event);
             self.follow(&event);
         }
@@ -55,7 +55,7 @@ impl Chat {
     fn ask(&mut self, by: Actor, act: Act, now: Time) {
         self.asked += 1;
         let id = MessageId(format!("ask-{}", self.asked));
-        self.decide(&Input::Request(ActRequest { by, id, after: None, act }), now);
+        self.decide(&Input::Request(ActRequest { by, id, known_seq: None, act }), now);
     }
 }
 
@@ -95,28 +95,29 @@ fn center() -> Center {
     center
 }
 
-impl Side for Chat {
+impl SessionSide for Chat {
     fn new(index: u8, _: bool) -> Self {
         let session = Session::new(SessionId([index; 16]));
         let now = Time(1_000_000);
-        let presence = Presence::opened(now);
+        let presence = Presence::starting_at(now);
         let mut chat = Self { session, presence, center: center(), asked: 0, current: None };
         let init = SessionInit {
             service: "chat".into(),
             unit: "main".into(),
-            config: 1,
-            contact: std::collections::BTreeMap::new(),
-            identity: None,
+            config_version: 1,
+            contact_attributes: std::collections::BTreeMap::new(),
+            signed_subject: None,
             creator: Actor::Party(PartyId(1)),
             data: std::collections::BTreeMap::new(),
             reopened: None,
             channel: None,
             has_excerpt: false,
         };
-        let create = Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None };
+        let create =
+            Act::Create { init: Box::new(init), customer_nick: Some("Cleo".into()), first_message: None };
         chat.ask(Actor::Party(PartyId(1)), create, now);
-        chat.presence.connected(PartyId(1), now);
-        let seeks = chat.session.effects().iter().any(|effect| matches!(effect.what, Effect::Seek(_)));
+        chat.presence.on_connected(PartyId(1), now);
+        let seeks = chat.session.effects().iter().any(|effect| matches!(effect.what, Effect::FindAgent(_)));
         assert!(seeks && chat.session.seq() > Seq(1), "the chat waits for an agent");
         chat
     }
@@ -162,7 +163,7 @@ impl Side for Chat {
         self.decide(&Input::Agent(message.clone()), now).expect("every question of a journal has an answer")
     }
 
-    fn current(&self) -> Option<(u128, bool)> {
+    fn current_reservation(&self) -> Option<(u128, bool)> {
         self.current
     }
 
@@ -174,7 +175,7 @@ impl Side for Chat {
         errands.collect()
     }
 
-    fn is_strict(&self) -> bool {
+    fn uses_only_held_reservations(&self) -> bool {
         false
     }
 }

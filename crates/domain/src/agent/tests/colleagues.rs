@@ -10,7 +10,7 @@ use super::*;
 use crate::agent::event::{Pull, Stage};
 use crate::session::event::{self, Consult, ConsultTarget, PullReservation, Target};
 use crate::session::input::{Act, ActRequest, Input};
-use crate::session::tests::play::{Play as SessionPlay, Start};
+use crate::session::tests::play::{Harness as SessionPlay, StartState};
 use crate::session::{Decision, Effect, Rejection};
 
 const AGENTS: [&str; 2] = ["eve", "adam"];
@@ -67,7 +67,7 @@ enum Message {
 
 struct World {
     session: SessionPlay,
-    journals: [Play; 2],
+    journals: [Harness; 2],
     net: Vec<Message>,
     requests: u32,
 }
@@ -78,13 +78,13 @@ fn index(agent: &AgentId) -> usize {
 
 impl World {
     fn new() -> Self {
-        let mut session = SessionPlay::at(Start::Waiting);
+        let mut session = SessionPlay::at(StartState::Waiting);
         session.service.consult_weight = 1;
         session.center.queues.get_mut("support").unwrap().pull = true;
         let journals = AGENTS.map(|name| {
-            let mut journal = Play::ready(1);
+            let mut journal = Harness::with_ready_agent(1);
             journal.day.all.agent = AgentId(name.into());
-            journal.presence.connected("desk", journal.now);
+            journal.presence.on_connected("desk", journal.now);
             journal
         });
         Self { session, journals, net: Vec::new(), requests: 0 }
@@ -103,7 +103,7 @@ impl World {
             Step::Flush => self.flush(),
             Step::Resend => self.resend(),
             Step::Wait(millis) => {
-                self.session.pass(self.session.now.plus(millis));
+                self.session.advance_to(self.session.now.plus(millis));
                 self.journals.iter_mut().for_each(|journal| journal.now = self.session.now);
             }
             Step::Act(agent, verb) => self.act(agent, verb),
@@ -122,9 +122,12 @@ impl World {
         let reservation = offer.map_or(ReservationId(0), |known| known.reservation);
         let act = match verb {
             Verb::Pull => Act::Pull(event::Pull::default()),
-            Verb::Invite(mode) => {
-                Act::Consult(Consult { target: ConsultTarget::Agent(other), mode, note: None, checked: true })
-            }
+            Verb::Invite(mode) => Act::Consult(Consult {
+                target: ConsultTarget::Agent(other),
+                mode,
+                note: None,
+                is_agent_available: true,
+            }),
             Verb::Accept => Act::Accept { reservation },
             Verb::Decline => Act::Decline { reservation },
             Verb::Transfer => Act::Transfer { target: Target::Agent(other) },
@@ -132,38 +135,40 @@ impl World {
         };
         self.requests += 1;
         let id = MessageId(format!("request-{}", self.requests));
-        let request = ActRequest { by: self.session.by(AGENTS[agent]), id: id.clone(), after: None, act };
+        let request = ActRequest { by: self.session.by(AGENTS[agent]), id: id.clone(), known_seq: None, act };
         let Err(Rejection::NeedsCapacity(demand)) = self.preview(&Input::Request(request.clone())) else {
             return self.deliver(Message::Request(request));
         };
         let session = self.session.session.id();
         let queue = demand.queue;
-        let pull = Pull { session, request: id, queue, weight: demand.weight, allowance: 0 };
-        let id = pull.reservation(&demand.agent);
+        let pull = Pull { session, request_id: id, queue, weight: demand.weight, overload_allowance: 0 };
+        let id = pull.reservation_id(&demand.agent);
         let journal = &mut self.journals[index(&demand.agent)];
         journal.ask(AgentAct::Pull(pull));
-        if let Some(known) = journal.day.held().get(&id) {
-            let act = request.act.with_capacity(Some(PullReservation { id, deadline: known.held.deadline }));
+        if let Some(known) = journal.day.reservations().get(&id) {
+            let act =
+                request.act.with_capacity(Some(PullReservation { id, deadline: known.held.offer_deadline }));
             self.net.push(Message::Request(ActRequest { act, ..request }));
         }
     }
 
     fn deliver(&mut self, message: Message) {
         match message {
-            Message::Request(request) if self.session.events.iter().any(|event| request.is_of(event)) => {}
+            Message::Request(request) if self.session.events.iter().any(|event| request.has_id_of(event)) => {
+            }
             Message::Request(request) => self.session.input(&Input::Request(request)),
             Message::ToSession(agent, message) => {
                 let reservation = message.reservation().unwrap();
                 let input = Input::Agent(message);
                 let answer = self.preview(&input).unwrap().agent_reply.unwrap();
                 self.session.input(&input);
-                self.net.push(Message::ToAgent(agent, AgentInput::Reply { reservation, answer }));
+                self.net.push(Message::ToAgent(agent, AgentInput::SessionReply { reservation, answer }));
             }
             Message::ToAgent(agent, input) => {
                 let journal = &mut self.journals[agent];
                 let decided = journal.day.decide(&mut journal.presence, &input, &journal.center, journal.now);
-                journal.put(&input);
-                if let Ok(AgentReceipt::Answer(answer)) = decided.map(|decision| decision.receipt) {
+                journal.apply(&input);
+                if let Ok(AgentReceipt::SessionResponse(answer)) = decided.map(|decision| decision.receipt) {
                     self.net.push(Message::ToSession(agent, answer));
                 }
             }
@@ -175,7 +180,7 @@ impl World {
         for effect in self.session.session.effects() {
             let (agent, input) = match effect.what {
                 Effect::Reservation { agent, reservation, command, missed } => {
-                    (agent, AgentInput::Command { reservation, command, missed })
+                    (agent, AgentInput::SessionCommand { reservation, command, missed })
                 }
                 Effect::Invite { agent, invitation } => (agent, AgentInput::Invite { session, invitation }),
                 _ => continue,
@@ -185,7 +190,8 @@ impl World {
         for (agent, journal) in self.journals.iter().enumerate() {
             let messages =
                 journal.day.effects(journal.now).into_iter().filter_map(|effect| match effect.want {
-                    AgentEffect::Notify { message, .. } | AgentEffect::Check { message, .. } => Some(message),
+                    AgentEffect::NotifySession { message, .. }
+                    | AgentEffect::CheckReservation { message, .. } => Some(message),
                     _ => None,
                 });
             self.net.extend(messages.map(|message| Message::ToSession(agent, message)));
@@ -202,14 +208,13 @@ impl World {
         }
     }
 
-    /// Lets all offers and unused reservations expire, and returns what the journals then hold.
-    fn settled(&mut self) -> BTreeSet<(ReservationId, Stage)> {
+    fn held_after_expiry(&mut self) -> BTreeSet<(ReservationId, Stage)> {
         for _ in 0..4 {
             self.flush();
             self.step(&Step::Wait(15_000));
         }
         self.flush();
-        let held = self.journals.iter().flat_map(|journal| journal.day.held());
+        let held = self.journals.iter().flat_map(|journal| journal.day.reservations());
         held.map(|(id, known)| (*id, known.held.stage)).collect()
     }
 }
@@ -221,12 +226,12 @@ proptest! {
     fn both_sides_agree_about_pulls_consults_and_warm_transfers(steps in prop::collection::vec(step(), 1..80)) {
         let mut world = World::new();
         steps.iter().for_each(|step| world.step(step));
-        let held = world.settled();
+        let held = world.held_after_expiry();
         let session = &world.session.session;
-        let used = session.colleagues().map(|known| known.reservation).chain(session.assigned().map(|it| it.1));
+        let used = session.colleagues().map(|known| known.reservation).chain(session.assignment().map(|it| it.1));
         let used: BTreeSet<_> = used.map(|id| (id, Stage::Engaged)).collect();
         prop_assert_eq!(held, used, "{}", world.session.transcript());
         world.session.script("+0s sam closes\n+0s sam concludes");
-        prop_assert_eq!(world.settled(), BTreeSet::new(), "capacity did not return");
+        prop_assert_eq!(world.held_after_expiry(), BTreeSet::new(), "capacity did not return");
     }
 }

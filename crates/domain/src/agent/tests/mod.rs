@@ -11,7 +11,7 @@ mod weights;
 
 use std::fmt::Write as _;
 
-use holdfast_base::types::{AgentId, MessageId, ReservationId, SessionId, Terms, Time};
+use holdfast_base::types::{AgentId, MessageId, ReservationId, ReservationTerms, SessionId, Time};
 use holdfast_config::center::Center;
 
 use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
@@ -21,7 +21,7 @@ use crate::session::input::{FromAgent, ReservationReply};
 
 /// A minimal worker for one agent. The worker gives each event a seq and a time, and then immediately applies
 /// and records the event.
-struct Play {
+struct Harness {
     day: AgentDay,
     presence: DevicePresence,
     center: Center,
@@ -30,9 +30,8 @@ struct Play {
     asked: u32,
 }
 
-impl Play {
-    /// Creates a day that was opened at second 0 of the test.
-    fn opened() -> Self {
+impl Harness {
+    fn with_open_day() -> Self {
         let day = AgentDay::new(AgentId("ann".into()), 1);
         let mut play = Self {
             day,
@@ -49,10 +48,10 @@ impl Play {
     }
 
     /// Creates a day in which the agent is signed in to queue `q` on the device `desk`, and is ready.
-    fn ready(capacity: u32) -> Self {
-        let mut play = Self::opened();
+    fn with_ready_agent(capacity: u32) -> Self {
+        let mut play = Self::with_open_day();
         play.sign_in("desk", capacity);
-        play.ask(AgentAct::State { ready: true, reason: None });
+        play.ask(AgentAct::SetReady { ready: true, reason: None });
         play
     }
 
@@ -61,13 +60,18 @@ impl Play {
     }
 
     fn write(&mut self, id: Option<MessageId>, what: AgentEventKind) {
-        let event = AgentEvent { seq: self.day.seq().next(), at: self.now.max(self.day.last_at()), id, what };
+        let event = AgentEvent {
+            seq: self.day.seq().next(),
+            at: self.now.max(self.day.last_event_at()),
+            request_id: id,
+            what,
+        };
         self.day.apply(&event);
         self.events.push(event);
     }
 
     /// Applies an input, and describes the resulting events and response.
-    fn put(&mut self, input: &AgentInput) -> String {
+    fn apply(&mut self, input: &AgentInput) -> String {
         let decision = match self.day.decide(&mut self.presence, input, &self.center, self.now) {
             Ok(decision) => decision,
             Err(rejection) => return format!("refused: {rejection:?}"),
@@ -75,15 +79,15 @@ impl Play {
         let mut text = String::new();
         for draft in decision.drafts {
             let _ = write!(text, "{} ", show(&draft.what));
-            self.write(draft.id, draft.what);
+            self.write(draft.request_id, draft.what);
         }
         match decision.receipt {
             AgentReceipt::Done => {}
             AgentReceipt::Reserved => text.push_str("-> reserved"),
-            AgentReceipt::Answer(FromAgent::Done { command, .. }) => {
+            AgentReceipt::SessionResponse(FromAgent::CommandDone { command, .. }) => {
                 let _ = write!(text, "-> done {command:?}");
             }
-            AgentReceipt::Answer(other) => {
+            AgentReceipt::SessionResponse(other) => {
                 let _ = write!(text, "-> {}", describe(&other));
             }
         }
@@ -93,7 +97,7 @@ impl Play {
     fn ask(&mut self, act: AgentAct) -> String {
         self.asked += 1;
         let id = MessageId(format!("ask-{}", self.asked));
-        self.put(&AgentInput::Request { id, act })
+        self.apply(&AgentInput::Request { id, act })
     }
 
     fn sign_in(&mut self, device: &str, capacity: u32) -> String {
@@ -106,13 +110,13 @@ impl Play {
 
     /// Proposes a reservation for a session, with an offer timeout of 30 seconds.
     fn reserve(&mut self, reservation: u128, session: u8) -> String {
-        self.propose(reservation, session, Terms::default())
+        self.propose(reservation, session, ReservationTerms::default())
     }
 
-    fn propose(&mut self, reservation: u128, session: u8, terms: Terms) -> String {
+    fn propose(&mut self, reservation: u128, session: u8, terms: ReservationTerms) -> String {
         let session = SessionId([session; 16]);
         let deadline = self.now.plus(30_000);
-        self.put(&AgentInput::Reserve {
+        self.apply(&AgentInput::Reserve {
             reservation: ReservationId(reservation),
             session,
             queue: "q".into(),
@@ -122,32 +126,35 @@ impl Play {
     }
 
     fn replied(&mut self, reservation: u128, answer: ReservationReply) -> String {
-        self.put(&AgentInput::Reply { reservation: ReservationId(reservation), answer })
+        self.apply(&AgentInput::SessionReply { reservation: ReservationId(reservation), answer })
     }
 
     fn command(&mut self, reservation: u128, command: ReservationCommand) -> String {
-        self.put(&AgentInput::Command { reservation: ReservationId(reservation), command, missed: false })
+        self.apply(&AgentInput::SessionCommand {
+            reservation: ReservationId(reservation),
+            command,
+            missed: false,
+        })
     }
 
     fn clock(&mut self) -> String {
-        self.put(&AgentInput::Clock)
+        self.apply(&AgentInput::Clock)
     }
 
-    /// Describes the pending effects.
-    fn wants(&self) -> String {
+    fn pending_effects(&self) -> String {
         let wants = self.day.effects(self.now).into_iter().map(|effect| {
-            assert!(effect.after <= self.day.seq(), "an effect waits for an event that does not exist");
+            assert!(effect.after_seq <= self.day.seq(), "an effect waits for an event that does not exist");
             match effect.want {
-                AgentEffect::Announce(holdfast_base::types::routing::Availability {
-                    free,
+                AgentEffect::AnnounceSignedIn(holdfast_base::types::routing::Availability {
+                    free_capacity: free,
                     idle_since,
                     ..
                 }) => {
                     format!("announce free {free} idle since {}", idle_since.since(Time(1_000_000)) / 1_000)
                 }
-                AgentEffect::Gone => "gone".into(),
-                AgentEffect::Notify { message, .. } => describe(&message),
-                AgentEffect::Check { message, .. } => format!("rarely {}", describe(&message)),
+                AgentEffect::AnnounceSignedOut => "gone".into(),
+                AgentEffect::NotifySession { message, .. } => describe(&message),
+                AgentEffect::CheckReservation { message, .. } => format!("rarely {}", describe(&message)),
                 AgentEffect::ArchiveDay => "seal".into(),
             }
         });
@@ -184,9 +191,9 @@ fn describe(message: &FromAgent) -> String {
     match message {
         FromAgent::Reserved { reservation, .. } => format!("tell reserved {}", reservation.0),
         FromAgent::GaveUp { reservation, .. } => format!("tell gave up {}", reservation.0),
-        FromAgent::Left { reservation, .. } => format!("tell left {}", reservation.0),
-        FromAgent::Holds { reservation, .. } => format!("ask holds {}", reservation.0),
+        FromAgent::SignedOut { reservation, .. } => format!("tell left {}", reservation.0),
+        FromAgent::CheckHeld { reservation, .. } => format!("ask holds {}", reservation.0),
         FromAgent::Absent { alert, .. } => format!("tell absent {alert}"),
-        FromAgent::Done { reservation, .. } => format!("tell done {}", reservation.0),
+        FromAgent::CommandDone { reservation, .. } => format!("tell done {}", reservation.0),
     }
 }

@@ -5,7 +5,7 @@ use super::*;
 #[test]
 fn an_unopened_day_only_responds_to_commands_of_sessions() {
     let day = AgentDay::new(AgentId("ann".into()), 2);
-    let mut play = Play {
+    let mut play = Harness {
         day,
         presence: DevicePresence::default(),
         center: Center::default(),
@@ -17,25 +17,25 @@ fn an_unopened_day_only_responds_to_commands_of_sessions() {
     assert_eq!(play.reserve(1, 1), "refused: NotOpen");
     assert_eq!(play.command(1, ReservationCommand::Release), "-> done Release");
     assert_eq!(play.command(1, ReservationCommand::Engage), "-> tell gave up 1");
-    assert_eq!((play.wants(), play.clock()), (String::new(), String::new()));
+    assert_eq!((play.pending_effects(), play.clock()), (String::new(), String::new()));
 }
 
 #[test]
 fn a_request_that_changes_nothing_adds_no_event() {
-    let mut play = Play::ready(1);
+    let mut play = Harness::with_ready_agent(1);
     assert_eq!(play.sign_in("desk", 1), "");
-    assert_eq!(play.ask(AgentAct::State { ready: true, reason: None }), "");
+    assert_eq!(play.ask(AgentAct::SetReady { ready: true, reason: None }), "");
     assert_eq!(play.sign_out("phone"), "");
     assert_eq!(play.sign_in("phone", 1), "SignedIn(phone)");
     assert_eq!(play.sign_out("desk"), "SignedOut(desk)");
-    assert_eq!(play.wants(), "announce free 1 idle since 0", "still there on the phone");
+    assert_eq!(play.pending_effects(), "announce free 1 idle since 0", "still there on the phone");
 }
 
 #[test]
 fn an_inactive_device_is_signed_out_unless_it_has_a_stream() {
-    let mut play = Play::ready(1);
+    let mut play = Harness::with_ready_agent(1);
     play.sign_in("phone", 1);
-    play.presence.connected("phone", play.now);
+    play.presence.on_connected("phone", play.now);
     play.at(59);
     assert_eq!(play.clock(), "");
     assert_eq!(play.next_wake_second(), Some(60));
@@ -43,17 +43,17 @@ fn an_inactive_device_is_signed_out_unless_it_has_a_stream() {
     assert_eq!(play.clock(), "SignedOut(desk, absent)");
     play.at(600);
     assert_eq!(play.clock(), "");
-    play.presence.gone("phone", play.now);
+    play.presence.on_disconnected("phone", play.now);
     play.at(660);
     assert_eq!(play.clock(), "SignedOut(phone, absent) Ended(held 0)");
-    assert_eq!(play.wants(), "gone, seal");
+    assert_eq!(play.pending_effects(), "gone, seal");
 }
 
 #[test]
 fn a_takeover_does_not_count_as_absence() {
-    let mut play = Play::ready(1);
+    let mut play = Harness::with_ready_agent(1);
     play.at(500);
-    play.presence = DevicePresence::opened(play.now, &play.day);
+    play.presence = DevicePresence::for_day(play.now, &play.day);
     assert_eq!(play.clock(), "");
     play.at(559);
     assert_eq!(play.clock(), "");
@@ -63,18 +63,18 @@ fn a_takeover_does_not_count_as_absence() {
 
 #[test]
 fn a_sign_out_gives_up_offers_and_chats_but_only_their_sessions_release_them() {
-    let mut play = Play::ready(3);
+    let mut play = Harness::with_ready_agent(3);
     for id in 1..=3 {
         play.reserve(id, u8::try_from(id).unwrap());
     }
     play.replied(2, ReservationReply::Held);
     play.command(3, ReservationCommand::Engage);
     assert_eq!(play.sign_out("desk"), "SignedOut(desk)");
-    assert_eq!(play.wants(), "tell gave up 1, tell gave up 2, tell left 3, gone");
-    assert_eq!(play.replied(1, ReservationReply::Noted), "", "a release will follow");
+    assert_eq!(play.pending_effects(), "tell gave up 1, tell gave up 2, tell left 3, gone");
+    assert_eq!(play.replied(1, ReservationReply::Acknowledged), "", "a release will follow");
     assert_eq!(play.replied(1, ReservationReply::Denied), "Released(1, Denied)");
     assert_eq!(play.command(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
-    assert_eq!(play.wants(), "tell left 3, gone");
+    assert_eq!(play.pending_effects(), "tell left 3, gone");
     assert_eq!(
         play.command(3, ReservationCommand::Release),
         "Released(3, Session) Ended(held 0) -> done Release"
@@ -84,70 +84,70 @@ fn a_sign_out_gives_up_offers_and_chats_but_only_their_sessions_release_them() {
 
 #[test]
 fn chats_survive_a_lost_connection_and_another_devices_sign_out() {
-    let mut play = Play::ready(1);
+    let mut play = Harness::with_ready_agent(1);
     play.reserve(1, 1);
     play.command(1, ReservationCommand::Engage);
     play.sign_in("phone", 1);
     play.sign_out("phone");
-    assert_eq!(play.wants(), "announce free 0 idle since 0");
+    assert_eq!(play.pending_effects(), "announce free 0 idle since 0");
     play.at(20);
     play.clock();
     play.at(80);
     assert_eq!(play.clock(), "SignedOut(desk, absent)");
-    assert_eq!(play.wants(), "rarely ask holds 1, gone");
+    assert_eq!(play.pending_effects(), "rarely ask holds 1, gone");
     play.sign_in("desk", 1);
     assert_eq!(play.sign_out("desk"), "SignedOut(desk)");
-    assert_eq!(play.wants(), "tell left 1, gone", "an explicit sign-out leaves the chat");
+    assert_eq!(play.pending_effects(), "tell left 1, gone", "an explicit sign-out leaves the chat");
 }
 
 #[test]
 fn losing_a_queue_gives_up_its_offers_but_keeps_its_chats() {
-    let mut play = Play::ready(3);
+    let mut play = Harness::with_ready_agent(3);
     play.reserve(1, 1);
     play.command(1, ReservationCommand::Engage);
     play.reserve(2, 2);
     play.replied(2, ReservationReply::Held);
     let queues = vec!["other".into()];
     play.ask(AgentAct::SignIn { device: "desk".into(), capacity: 3, queues });
-    assert_eq!(play.wants(), "tell gave up 2, announce free 1 idle since 0");
+    assert_eq!(play.pending_effects(), "tell gave up 2, announce free 1 idle since 0");
     assert_eq!(play.reserve(3, 3), "refused: NotReady", "a proposal that was in flight");
 }
 
 #[test]
 fn an_agent_is_not_ready_after_signing_in_again() {
-    let mut play = Play::ready(1);
+    let mut play = Harness::with_ready_agent(1);
     play.reserve(1, 1);
     play.command(1, ReservationCommand::Engage);
     play.sign_out("desk");
     play.at(5);
     play.sign_in("desk", 2);
-    assert_eq!(play.wants(), "announce free 0 idle since 5");
+    assert_eq!(play.pending_effects(), "announce free 0 idle since 5");
     assert_eq!(play.reserve(2, 2), "refused: NotReady");
 }
 
 #[test]
 fn after_24_hours_reservations_and_sign_ins_carry_over_to_the_next_day() {
-    let mut play = Play::ready(3);
+    let mut play = Harness::with_ready_agent(3);
     play.reserve(1, 1);
     play.command(1, ReservationCommand::Engage);
-    play.presence.connected("desk", play.now);
+    play.presence.on_connected("desk", play.now);
     play.at(86_400);
     assert_eq!(play.clock(), "Ended(held 1)");
     assert_eq!(play.reserve(9, 9), "refused: Ended");
-    let next = play.day.next_day();
-    play.day = AgentDay::new(AgentId("ann".into()), play.day.run() + 1);
+    let next = play.day.next_day_events();
+    play.day = AgentDay::new(AgentId("ann".into()), play.day.day_number() + 1);
     let written: Vec<_> = next.iter().map(show).collect();
     assert_eq!(written.join(" "), "Opened SignedIn(desk) Ready");
     for what in next {
         play.write(None, what);
     }
-    assert_eq!(play.wants(), "rarely ask holds 1, announce free 2 idle since 86400");
+    assert_eq!(play.pending_effects(), "rarely ask holds 1, announce free 2 idle since 86400");
     assert_eq!(play.command(1, ReservationCommand::Release), "Released(1, Session) -> done Release");
 }
 
 #[test]
 fn a_day_ends_if_its_sign_in_never_arrives() {
-    let mut play = Play::opened();
+    let mut play = Harness::with_open_day();
     assert_eq!(play.clock(), "");
     assert_eq!(play.next_wake_second(), Some(60));
     play.at(60);
@@ -156,25 +156,25 @@ fn a_day_ends_if_its_sign_in_never_arrives() {
 
 #[test]
 fn the_id_of_an_input_is_on_its_first_event_only() {
-    let mut play = Play::ready(1);
+    let mut play = Harness::with_ready_agent(1);
     play.sign_out("desk");
-    let ids: Vec<_> = play.events.iter().rev().take(2).map(|event| event.id.is_some()).collect();
+    let ids: Vec<_> = play.events.iter().rev().take(2).map(|event| event.request_id.is_some()).collect();
     assert_eq!(ids, [false, true], "Ended without, SignedOut with the id");
 }
 
 #[test]
 fn a_clock_that_is_behind_is_clamped_to_the_last_event() {
-    let mut play = Play::ready(1);
+    let mut play = Harness::with_ready_agent(1);
     play.at(100);
-    play.ask(AgentAct::State { ready: false, reason: None });
+    play.ask(AgentAct::SetReady { ready: false, reason: None });
     play.at(50);
-    play.ask(AgentAct::State { ready: true, reason: None });
-    assert_eq!(play.wants(), "announce free 1 idle since 100");
+    play.ask(AgentAct::SetReady { ready: true, reason: None });
+    assert_eq!(play.pending_effects(), "announce free 1 idle since 100");
 }
 
 #[test]
 fn invalid_device_names_and_too_many_devices_are_rejected() {
-    let mut play = Play::opened();
+    let mut play = Harness::with_open_day();
     let rejected =
         "refused: Malformed { field: \"device\", wants: \"must be one line of 1 to 64 characters\" }";
     for device in ["", "a\nb", &"x".repeat(65)] {

@@ -1,25 +1,32 @@
 //! Weights, consults, pulls and external work, as examples and as a property (promise P9).
 
-use holdfast_base::types::{Alert, Invitation, Purpose, Seq};
+use holdfast_base::types::{Alert, Invitation, ReservationPurpose, Seq};
 use proptest::prelude::*;
 
 use super::*;
-use crate::agent::event::{Held, Pull, Stage, WorkbinAlert};
+use crate::agent::event::{HeldReservation, Pull, Stage, WorkbinAlert};
 
-impl Play {
+impl Harness {
     fn invite(&mut self, reservation: u128, session: u8, weight: u32) -> String {
         let reservation = ReservationId(reservation);
         let deadline = self.now.plus(30_000);
-        let invitation = Invitation { reservation, queue: "other".into(), deadline, weight, consult: Seq(7) };
-        self.put(&AgentInput::Invite { session: SessionId([session; 16]), invitation })
+        let invitation =
+            Invitation { reservation, queue: "other".into(), deadline, weight, consult_seq: Seq(7) };
+        self.apply(&AgentInput::Invite { session: SessionId([session; 16]), invitation })
     }
 
     /// The reservation's id, or the rejection.
     fn pull(&mut self, request: &str, session: u8, weight: u32, allowance: u32) -> Result<u128, String> {
         let session = SessionId([session; 16]);
         let request = MessageId(request.into());
-        let pull = Pull { session, request, queue: "other".into(), weight, allowance };
-        let id = pull.reservation(self.day.agent()).0;
+        let pull = Pull {
+            session,
+            request_id: request,
+            queue: "other".into(),
+            weight,
+            overload_allowance: allowance,
+        };
+        let id = pull.reservation_id(self.day.agent()).0;
         let result = self.ask(AgentAct::Pull(pull));
         if result.ends_with("-> reserved") { Ok(id) } else { Err(result) }
     }
@@ -29,28 +36,32 @@ impl Play {
     }
 
     fn offer(&mut self, reservation: u128, session: u8, weight: u32) -> String {
-        self.propose(reservation, session, Terms::new(weight, Purpose::Offer))
+        self.propose(reservation, session, ReservationTerms::new(weight, ReservationPurpose::Offer))
     }
 }
 
 #[test]
 fn capacity_is_counted_by_weight() {
-    let mut play = Play::ready(5);
+    let mut play = Harness::with_ready_agent(5);
     assert_eq!(play.offer(1, 1, 3), "Reserved(1) -> reserved");
     assert_eq!(play.offer(2, 2, 3), "refused: AtCapacity");
     assert_eq!(play.offer(3, 3, 2), "Reserved(3) -> reserved");
     play.command(1, ReservationCommand::Release);
-    assert_eq!(play.day.free(), 3);
+    assert_eq!(play.day.free_capacity(), 3);
 }
 
 #[test]
 fn a_named_colleague_only_has_to_be_signed_in_and_takes_four_free_consults() {
-    let mut play = Play::ready(0);
-    play.ask(AgentAct::State { ready: false, reason: None });
+    let mut play = Harness::with_ready_agent(0);
+    play.ask(AgentAct::SetReady { ready: false, reason: None });
     for id in 1..=4 {
         assert_eq!(play.invite(id.into(), id, 0), format!("Reserved({id})"));
     }
-    assert!(play.wants().starts_with("tell reserved 1, tell reserved 2"), "{}", play.wants());
+    assert!(
+        play.pending_effects().starts_with("tell reserved 1, tell reserved 2"),
+        "{}",
+        play.pending_effects()
+    );
     assert_eq!(play.invite(1, 1, 0), "", "a retry");
     assert_eq!(play.invite(5, 5, 0), "-> tell gave up 5");
     play.command(1, ReservationCommand::Release);
@@ -61,15 +72,15 @@ fn a_named_colleague_only_has_to_be_signed_in_and_takes_four_free_consults() {
 
 #[test]
 fn a_pull_is_idempotent_and_only_the_overdue_check_frees_it() {
-    let mut play = Play::ready(1);
-    play.ask(AgentAct::State { ready: false, reason: None });
+    let mut play = Harness::with_ready_agent(1);
+    play.ask(AgentAct::SetReady { ready: false, reason: None });
     let id = play.pull("p", 1, 1, 0).unwrap();
     assert_eq!(play.pull("p", 1, 1, 0), Ok(id));
     assert_eq!(play.pull("q", 2, 1, 0), Err("refused: AtCapacity".into()));
     play.at(14);
-    assert_eq!(play.wants(), "announce free 0 idle since 0");
+    assert_eq!(play.pending_effects(), "announce free 0 idle since 0");
     play.at(15);
-    assert!(play.wants().starts_with(&format!("ask holds {id}")));
+    assert!(play.pending_effects().starts_with(&format!("ask holds {id}")));
     play.replied(id, ReservationReply::NotHeld);
     assert_eq!(play.pull("p", 1, 1, 0), Err("refused: Over".into()));
     assert!(play.pull("q", 2, 1, 0).is_ok());
@@ -79,7 +90,7 @@ fn a_pull_is_idempotent_and_only_the_overdue_check_frees_it() {
 
 #[test]
 fn a_warm_transfer_replaces_the_weight_of_its_consult() {
-    let mut play = Play::ready(2);
+    let mut play = Harness::with_ready_agent(2);
     play.invite(1, 1, 1);
     play.command(1, ReservationCommand::Engage);
     assert!(play.pull("heavy", 1, 3, 0).is_err());
@@ -92,7 +103,7 @@ fn a_warm_transfer_replaces_the_weight_of_its_consult() {
 
 #[test]
 fn the_allowance_applies_to_pulls_only() {
-    let mut play = Play::ready(2);
+    let mut play = Harness::with_ready_agent(2);
     play.offer(1, 1, 2);
     assert!(play.pull("p", 2, 2, 1).is_ok());
     assert_eq!(play.pull("q", 3, 2, 1), Err("refused: AtCapacity".into()));
@@ -102,15 +113,15 @@ fn the_allowance_applies_to_pulls_only() {
 
 #[test]
 fn an_alert_is_answered_only_if_the_agent_is_signed_out() {
-    let alert = Alert { seq: Seq(9), until: Time(5), inbox: None };
+    let alert = Alert { seq: Seq(9), route_at: Time(5), inbox: None };
     let input = AgentInput::Alert(WorkbinAlert { session: SessionId([1; 16]), alert, nick: None });
-    assert_eq!(Play::ready(1).put(&input), "");
-    assert_eq!(Play::opened().put(&input), "-> tell absent 9");
+    assert_eq!(Harness::with_ready_agent(1).apply(&input), "");
+    assert_eq!(Harness::with_open_day().apply(&input), "-> tell absent 9");
 }
 
 #[test]
 fn external_work_displaces_the_offers_that_no_longer_fit_and_expires() {
-    let mut play = Play::ready(3);
+    let mut play = Harness::with_ready_agent(3);
     for id in 1..=3 {
         play.at(id.into());
         play.offer(id.into(), id, 1);
@@ -118,9 +129,9 @@ fn external_work_displaces_the_offers_that_no_longer_fit_and_expires() {
     }
     play.command(3, ReservationCommand::Engage);
     assert_eq!(play.busy("call", Some(1), 10), "BusySet(call, 1)");
-    assert_eq!(play.wants(), "tell gave up 2, announce free 0 idle since 3");
+    assert_eq!(play.pending_effects(), "tell gave up 2, announce free 0 idle since 3");
     assert_eq!(play.busy("call", None, 20), "BusySet(call, 3)");
-    assert_eq!(play.wants(), "tell gave up 1, tell gave up 2, announce free 0 idle since 3");
+    assert_eq!(play.pending_effects(), "tell gave up 1, tell gave up 2, announce free 0 idle since 3");
     assert_eq!(play.next_wake_second(), Some(23));
     play.at(23);
     assert_eq!(play.clock(), "BusyEnded(call, expired)");
@@ -129,7 +140,7 @@ fn external_work_displaces_the_offers_that_no_longer_fit_and_expires() {
 
 #[test]
 fn external_work_is_bounded_and_needs_a_signed_in_agent() {
-    let mut play = Play::ready(1);
+    let mut play = Harness::with_ready_agent(1);
     assert!(play.busy("call", Some(0), 10).contains("weight"));
     assert!(play.busy("call", None, 3_601).contains("ttl_s"));
     assert!(play.busy("", None, 10).contains("work"));
@@ -142,16 +153,16 @@ fn external_work_is_bounded_and_needs_a_signed_in_agent() {
 
 #[test]
 fn external_work_carries_over_into_the_next_day() {
-    let mut play = Play::ready(2);
-    play.presence.connected("desk", play.now);
+    let mut play = Harness::with_ready_agent(2);
+    play.presence.on_connected("desk", play.now);
     play.at(86_390);
     play.busy("call", Some(1), 60);
     play.at(86_400);
     assert_eq!(play.clock(), "Ended(held 0)");
-    let events = play.day.next_day();
+    let events = play.day.next_day_events();
     play.day = AgentDay::new(play.day.agent().clone(), 2);
     events.into_iter().for_each(|what| play.write(None, what));
-    assert_eq!(play.day.free(), 1);
+    assert_eq!(play.day.free_capacity(), 1);
     play.at(86_450);
     assert_eq!(play.clock(), "BusyEnded(call, expired)");
 }
@@ -193,27 +204,28 @@ fn step() -> impl Strategy<Value = Step> {
 }
 
 /// The load by its definition, without the code under test.
-fn expected_load<'a>(play: &Play, held: impl Iterator<Item = &'a Held> + Clone) -> u32 {
+fn expected_load<'a>(play: &Harness, held: impl Iterator<Item = &'a HeldReservation> + Clone) -> u32 {
     let of_session = |session: u8| {
         let own = || held.clone().filter(move |held| held.session == SessionId([session; 16]));
         let weights = |offers| {
             own()
-                .filter(move |held| (held.terms.purpose == Purpose::Offer) == offers)
+                .filter(move |held| (held.terms.purpose == ReservationPurpose::Offer) == offers)
                 .map(|held| held.terms.weight)
         };
         weights(true).sum::<u32>().max(weights(false).max().unwrap_or(0))
     };
-    (0..6).map(of_session).sum::<u32>() + play.day.work().values().map(|work| work.weight).sum::<u32>()
+    (0..6).map(of_session).sum::<u32>()
+        + play.day.external_work().values().map(|work| work.weight).sum::<u32>()
 }
 
 /// `known` has the ids of earlier reservations, to which replies and commands refer.
-fn run(play: &mut Play, known: &mut Vec<u128>, step: &Step) {
+fn run_step(play: &mut Harness, known: &mut Vec<u128>, step: &Step) {
     let id = known.len() as u128 + 1;
     let earlier = |at: &u8| known.iter().rev().nth(usize::from(*at) % 6).copied().unwrap_or(0);
     match step {
         Step::Offer(session, weight) => play.offer(id, *session, *weight),
         Step::QueueConsult(session, weight) => {
-            play.propose(id, *session, Terms::new(*weight, Purpose::Consult(Seq(3))))
+            play.propose(id, *session, ReservationTerms::new(*weight, ReservationPurpose::Consult(Seq(3))))
         }
         Step::Invite(session, weight) => play.invite(id, *session, *weight),
         Step::Pull(session, weight, extra) => {
@@ -228,26 +240,31 @@ fn run(play: &mut Play, known: &mut Vec<u128>, step: &Step) {
             play.clock()
         }
     };
-    let new: Vec<_> = play.day.held().keys().map(|id| id.0).filter(|id| !known.contains(id)).collect();
+    let new: Vec<_> =
+        play.day.reservations().keys().map(|id| id.0).filter(|id| !known.contains(id)).collect();
     known.extend(new);
 }
 
-/// The offers that the agent can still accept must fit beside the external work.
-fn assert_offers_fit(play: &Play) {
+fn assert_offers_fit(play: &Harness) {
     let ending: Vec<_> = (play.day.effects(play.now).into_iter())
         .filter_map(|effect| match effect.want {
-            AgentEffect::Notify {
-                message: FromAgent::GaveUp { reservation, .. } | FromAgent::Holds { reservation, .. },
+            AgentEffect::NotifySession {
+                message: FromAgent::GaveUp { reservation, .. } | FromAgent::CheckHeld { reservation, .. },
                 ..
             } => Some(reservation),
             _ => None,
         })
         .collect();
-    let kept = play.day.held().iter().filter(|(id, _)| !ending.contains(id)).map(|(_, known)| &known.held);
-    let has_offer =
-        kept.clone().any(|held| held.stage != Stage::Engaged && held.terms.purpose == Purpose::Offer);
+    let kept =
+        play.day.reservations().iter().filter(|(id, _)| !ending.contains(id)).map(|(_, known)| &known.held);
+    let has_offer = kept
+        .clone()
+        .any(|held| held.stage != Stage::Engaged && held.terms.purpose == ReservationPurpose::Offer);
     let load = expected_load(play, kept);
-    assert!(play.day.work().is_empty() || !has_offer || load <= CAPACITY, "an offer is open at load {load}");
+    assert!(
+        play.day.external_work().is_empty() || !has_offer || load <= CAPACITY,
+        "an offer is open at load {load}"
+    );
 }
 
 proptest! {
@@ -255,12 +272,12 @@ proptest! {
 
     #[test]
     fn only_external_work_and_the_allowance_exceed_the_capacity(steps in prop::collection::vec(step(), 1..60)) {
-        let (mut play, mut known) = (Play::ready(CAPACITY), Vec::new());
-        play.presence.connected("desk", play.now);
+        let (mut play, mut known) = (Harness::with_ready_agent(CAPACITY), Vec::new());
+        play.presence.on_connected("desk", play.now);
         for step in &steps {
             let before = play.day.load().total();
-            run(&mut play, &mut known, step);
-            let held = play.day.held().values().map(|known| &known.held);
+            run_step(&mut play, &mut known, step);
+            let held = play.day.reservations().values().map(|known| &known.held);
             let load = expected_load(&play, held.clone());
             let limit = match step {
                 Step::Busy(..) => u32::MAX,

@@ -2,15 +2,15 @@
 
 use holdfast_base::types::{Seq, SessionId, Time};
 
-use super::{REQUEST, Rows, contact, email, id, map};
+use super::{ProfileRows, REQUEST, contact, email, id, map};
 use crate::contact::merge::{merge, split};
-use crate::contact::provenance::{Supplied, Visit};
-use crate::contact::{Change, Contact, ContactError, ContactTags, Edit, NewItem, edit, limits};
+use crate::contact::provenance::{LinkedSession, SuppliedValues};
+use crate::contact::{Change, Contact, ContactError, ContactTagChange, Edit, NewItem, edit, limits};
 
 fn with(number: u8, attributes: &[(&str, &str)]) -> Contact {
     let new = contact(number, &[email(&format!("{number}@example.com"))]);
     let change = Edit { set: map(attributes), add_tags: vec![format!("tag{number}")], ..Edit::default() };
-    edit::apply(&new, new.version(), &change).unwrap()
+    edit::apply_edit(&new, new.version(), &change).unwrap()
 }
 
 fn rejected_field<T>(result: Result<T, ContactError>) -> &'static str {
@@ -24,7 +24,7 @@ fn rejected_field<T>(result: Result<T, ContactError>) -> &'static str {
 fn a_split_restores_both_contacts() {
     let one = with(1, &[("city", "Bonn"), ("plan", "gold")]);
     let two = with(2, &[("city", "Rome"), ("plan", "free"), ("pet", "cat")]);
-    let mut rows = Rows::of(&[one.clone(), two.clone()]);
+    let mut rows = ProfileRows::of(&[one.clone(), two.clone()]);
     rows.merge(1, 2, &[("city", "Rome")]);
     let merged = rows.read(1);
     assert_eq!(merged.attributes(), map(&[("city", "Rome"), ("plan", "gold"), ("pet", "cat")]));
@@ -42,7 +42,7 @@ fn a_split_restores_both_contacts() {
 
 #[test]
 fn a_merge_counts_only_when_both_rows_agree() {
-    let rows = Rows::of(&[with(1, &[("city", "Bonn")]), with(2, &[])]);
+    let rows = ProfileRows::of(&[with(1, &[("city", "Bonn")]), with(2, &[])]);
     for half in merge(&rows.read(1), &rows.read(2), &map(&[("city", "Rome")]), REQUEST).unwrap() {
         let mut rows = rows.clone();
         rows.write([half]);
@@ -53,7 +53,7 @@ fn a_merge_counts_only_when_both_rows_agree() {
 
 #[test]
 fn a_member_takes_its_own_members_along() {
-    let mut rows = Rows::of(&[with(1, &[]), with(2, &[]), with(3, &[])]);
+    let mut rows = ProfileRows::of(&[with(1, &[]), with(2, &[]), with(3, &[])]);
     rows.merge(2, 3, &[]);
     rows.merge(1, 2, &[]);
     let mut inner = rows.clone();
@@ -65,7 +65,7 @@ fn a_member_takes_its_own_members_along() {
 
 #[test]
 fn invalid_merges_and_splits_are_rejected() {
-    let mut rows = Rows::of(&(0..18).map(|number| with(number, &[])).collect::<Vec<_>>());
+    let mut rows = ProfileRows::of(&(0..18).map(|number| with(number, &[])).collect::<Vec<_>>());
     (1..=16).for_each(|number| rows.merge(0, number, &[]));
     let full = rows.read(0);
     let other = rows.read(17);
@@ -78,7 +78,8 @@ fn invalid_merges_and_splits_are_rejected() {
 
 #[test]
 fn an_edit_applies_to_what_staff_see_of_a_merged_contact() {
-    let mut rows = Rows::of(&[with(1, &[("city", "Bonn")]), with(2, &[("city", "Rome"), ("pet", "cat")])]);
+    let mut rows =
+        ProfileRows::of(&[with(1, &[("city", "Bonn")]), with(2, &[("city", "Rome"), ("pet", "cat")])]);
     rows.merge(1, 2, &[("city", "Rome")]);
     let merged = rows.read(1);
     let change = Edit {
@@ -89,8 +90,11 @@ fn an_edit_applies_to_what_staff_see_of_a_merged_contact() {
         ..Edit::default()
     };
     let current = merged.version();
-    assert_eq!(edit::apply(&merged, current - 1, &change), Err(ContactError::VersionConflict { current }));
-    let edited = edit::apply(&merged, current, &change).unwrap();
+    assert_eq!(
+        edit::apply_edit(&merged, current - 1, &change),
+        Err(ContactError::VersionConflict { current })
+    );
+    let edited = edit::apply_edit(&merged, current, &change).unwrap();
     assert_eq!(edited.attributes(), map(&[("city", "Oslo")]));
     assert_eq!(
         (edited.identifiers(), edited.tags()),
@@ -102,26 +106,31 @@ fn an_edit_applies_to_what_staff_see_of_a_merged_contact() {
 #[test]
 fn a_corrected_name_replaces_the_one_that_staff_set_before() {
     let mut known = with(1, &[("name", "An Le")]);
-    known.update(id(1), |profile| profile.add_name(Some("Annie")));
+    known.update_profile(id(1), |profile| profile.add_name(Some("Annie")));
     let change = Edit { set: map(&[("name", "Ann Lee")]), ..Edit::default() };
-    assert_eq!(edit::apply(&known, known.version(), &change).unwrap().names(), ["Ann Lee", "Annie"]);
+    assert_eq!(edit::apply_edit(&known, known.version(), &change).unwrap().names(), ["Ann Lee", "Annie"]);
 }
 
 #[test]
 fn limits_apply_to_the_result_of_an_edit() {
     let known = with(1, &[("bio", &"x".repeat(8_000))]);
-    let apply = |change: Edit| rejected_field(edit::apply(&known, known.version(), &change));
+    let apply = |change: Edit| rejected_field(edit::apply_edit(&known, known.version(), &change));
     let names = |count: usize| (0..count).map(|number| format!("n{number}")).collect::<Vec<_>>();
     assert_eq!(apply(Edit { set: map(&[("more", &"x".repeat(300))]), ..Edit::default() }), "set");
-    assert_eq!(apply(Edit { add_tags: names(limits::TAGS), ..Edit::default() }), "add_tags");
+    assert_eq!(apply(Edit { add_tags: names(limits::TAGS_MAX), ..Edit::default() }), "add_tags");
     let add_identifiers =
-        names(limits::IDENTIFIERS).iter().map(|name| email(&format!("{name}@example.com"))).collect();
+        names(limits::IDENTIFIERS_MAX).iter().map(|name| email(&format!("{name}@example.com"))).collect();
     assert_eq!(apply(Edit { add_identifiers, ..Edit::default() }), "add_identifiers");
 
     let mut tagged = known.clone();
-    let visit = Visit { session: SessionId([1; 16]), verified: true, supplied: Supplied::default() };
-    tagged.change_tags_for(id(1), &visit, &ContactTags { seq: Seq(1), add: names(20), remove: Vec::new() });
-    assert_eq!(tagged.survivor().tags.len(), limits::TAGS, "a flow's further tags are dropped");
+    let visit =
+        LinkedSession { session: SessionId([1; 16]), verified: true, supplied: SuppliedValues::default() };
+    tagged.change_tags_for(
+        id(1),
+        &visit,
+        &ContactTagChange { seq: Seq(1), add: names(20), remove: Vec::new() },
+    );
+    assert_eq!(tagged.survivor().tags.len(), limits::TAGS_MAX, "a flow's further tags are dropped");
 }
 
 #[test]

@@ -6,9 +6,9 @@ mod selection;
 
 use holdfast_base::types::ContactId;
 
-use super::{Applied, Contact, Identifier, IdentifierKind, Profile};
+use super::{AppliedRequest, Contact, Identifier, IdentifierKind, Profile};
 
-const REQUEST: Applied = Applied { id: 1, content: 1, decision: None };
+const REQUEST: AppliedRequest = AppliedRequest { id: 1, content_hash: 1, decision: None };
 
 fn email(value: &str) -> Identifier {
     Identifier::normalize(IdentifierKind::Email, value, None).unwrap()
@@ -30,9 +30,9 @@ fn contact(number: u8, identifiers: &[Identifier]) -> Contact {
 
 /// Profile rows, read as the store's reader combines them.
 #[derive(Clone)]
-struct Rows(Vec<Profile>);
+struct ProfileRows(Vec<Profile>);
 
-impl Rows {
+impl ProfileRows {
     fn of(contacts: &[Contact]) -> Self {
         Self(contacts.iter().flat_map(Contact::profiles).cloned().collect())
     }
@@ -48,7 +48,7 @@ impl Rows {
         let survivor = self.0.iter().find(|profile| profile.id == id(number)).unwrap();
         let mut contact = Contact::single(survivor.clone());
         for _ in &self.0 {
-            self.0.iter().for_each(|profile| contact.admit(profile.clone()));
+            self.0.iter().for_each(|profile| contact.add_confirmed_member(profile.clone()));
         }
         contact
     }

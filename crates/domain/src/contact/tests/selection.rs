@@ -2,8 +2,8 @@
 
 use holdfast_base::types::ContactId;
 
-use super::{Rows, contact, email, id, phone};
-use crate::contact::matching::{absorb, select};
+use super::{ProfileRows, contact, email, id, phone};
+use crate::contact::matching::{add_identifiers, select};
 use crate::contact::{Contact, Identifier, limits};
 
 fn selected(identifiers: &[Identifier], candidates: &[Contact]) -> Option<(ContactId, bool)> {
@@ -47,7 +47,7 @@ fn a_typed_email_never_leads_to_a_verified_link() {
     let mut ann = contact(1, &typed[1..]);
     for _ in 0..2 {
         assert_eq!(selected(&typed, std::slice::from_ref(&ann)), Some((id(1), false)));
-        absorb(&mut ann, id(1), &typed, false);
+        add_identifiers(&mut ann, id(1), &typed, false);
     }
     assert_eq!(ann.identifiers().iter().map(|held| held.verified).collect::<Vec<_>>(), [false, false]);
 }
@@ -56,12 +56,12 @@ fn a_typed_email_never_leads_to_a_verified_link() {
 fn a_conversation_links_to_the_member_that_matched() {
     let first = email("a@example.com");
     let second = email("b@example.com");
-    let mut rows = Rows::of(&[contact(1, &[first]), contact(2, std::slice::from_ref(&second))]);
+    let mut rows = ProfileRows::of(&[contact(1, &[first]), contact(2, std::slice::from_ref(&second))]);
     rows.merge(1, 2, &[]);
     let mut merged = rows.read(1);
     let identifiers = [second, phone("+49301234567")];
     assert_eq!(selected(&identifiers, std::slice::from_ref(&merged)), Some((id(2), false)));
-    absorb(&mut merged, id(2), &identifiers, false);
+    add_identifiers(&mut merged, id(2), &identifiers, false);
     assert_eq!(merged.members()[0].identifiers, identifiers);
     assert_eq!(merged.survivor().identifiers.len(), 1);
 }
@@ -70,6 +70,6 @@ fn a_conversation_links_to_the_member_that_matched() {
 fn identifiers_beyond_the_limit_are_not_kept() {
     let many: Vec<Identifier> = (0..40).map(|number| email(&format!("{number}@example.com"))).collect();
     let mut known = contact(1, &[]);
-    absorb(&mut known, id(1), &many, false);
-    assert_eq!(known.identifiers(), many[..limits::IDENTIFIERS]);
+    add_identifiers(&mut known, id(1), &many, false);
+    assert_eq!(known.identifiers(), many[..limits::IDENTIFIERS_MAX]);
 }

@@ -4,16 +4,21 @@ use holdfast_base::limits;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, PartyId, Role, Seq};
 
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
 use crate::session::event::{Actor, AfterLeave, Event, LeaveReason, Notice, Party};
-use crate::session::{Past, Present, Session, SharedFile, email};
+use crate::session::{PastParty, PresentParty, Session, SharedFile, email};
 
 impl Session {
     pub(super) fn apply_joined(&mut self, event: &Event, party: &Party) {
         self.next_party = self.next_party.max(party.id.0.saturating_add(1));
         self.customer_seen |= party.role == Role::Customer;
         self.present.retain(|here| here.party.id != party.id);
-        self.present.push(Present { party: party.clone(), since: event.at, away: None, read: Seq(0) });
+        self.present.push(PresentParty {
+            party: party.clone(),
+            since: event.at,
+            away: None,
+            read_seq: Seq(0),
+        });
         if party.role != Role::Flow {
             self.reset_idle(event);
         }
@@ -28,38 +33,38 @@ impl Session {
     ) {
         if let Some(at) = self.present.iter().position(|here| here.party.id == party) {
             let Party { id, role, agent, audience, .. } = self.present.remove(at).party;
-            if self.past.len() >= limits::PAST_PARTIES {
-                self.past.pop_front();
+            if self.past_parties.len() >= limits::PAST_PARTIES_MAX {
+                self.past_parties.pop_front();
             }
-            let chat_ended = matches!(reason, LeaveReason::Closed | LeaveReason::Idle);
-            self.past.push_back(Past {
+            let chat_ended = matches!(reason, LeaveReason::ChatClosed | LeaveReason::Idle);
+            self.past_parties.push_back(PastParty {
                 id,
                 role,
                 agent,
                 audience,
-                until: (!chat_ended).then_some(event.seq),
-                late_read: Seq(0),
+                readable_until: (!chat_ended).then_some(event.seq),
+                late_read_seq: Seq(0),
                 late_receipts: 0,
             });
         }
-        if let Some(own) = self.flow.as_mut().and_then(|at| at.own.as_mut()) {
+        if let Some(own) = self.flow.as_mut().and_then(|at| at.custom_step.as_mut()) {
             own.bot.take_if(|bot| bot.party == party);
         }
-        if reason == LeaveReason::Own {
+        if reason == LeaveReason::Requested {
             self.after_leave = then;
         }
     }
 
-    pub(super) fn apply_message(&mut self, event: &Event, rich: Option<&Rich>) {
+    pub(super) fn apply_message(&mut self, event: &Event, rich: Option<&RichPart>) {
         self.tally.messages += u64::from(event.audience != Audience::Nobody || !self.is_on_email());
         self.record_question(event, rich);
         self.record_activity(event);
-        if event.what.new_text().is_some() {
+        if event.what.unfolded_text().is_some() {
             self.queue_bot_turn(event);
         }
     }
 
-    pub(super) fn update_party(&mut self, party: PartyId, change: impl FnOnce(&mut Present)) {
+    pub(super) fn update_party(&mut self, party: PartyId, change: impl FnOnce(&mut PresentParty)) {
         if let Some(here) = self.present.iter_mut().find(|here| here.party.id == party) {
             change(here);
         }
@@ -73,24 +78,24 @@ impl Session {
         }
         let Actor::Party(party) = event.by else { return self.record_activity(event) };
         let is_signature =
-            event.what.meta().is_some_and(|meta| meta.facts.contains_key(email::SIGNATURE_FILE));
+            event.what.meta().is_some_and(|meta| meta.facts.contains_key(email::SIGNATURE_FILE_DETAIL));
         if matches!(notice, Notice::File { .. }) && !is_signature {
             self.queue_bot_turn(event);
         }
         match notice {
             // Clients send read receipts automatically, so they are not activity.
             Notice::Read(seq) => {
-                self.update_party(party, |here| here.read = here.read.max(*seq));
-                if let Some(gone) = self.past.iter_mut().find(|gone| gone.id == party) {
-                    gone.late_read = gone.late_read.max(*seq);
+                self.update_party(party, |here| here.read_seq = here.read_seq.max(*seq));
+                if let Some(gone) = self.past_parties.iter_mut().find(|gone| gone.id == party) {
+                    gone.late_read_seq = gone.late_read_seq.max(*seq);
                     gone.late_receipts = gone.late_receipts.saturating_add(1);
                 }
-                if let Some(bot) = self.bot().filter(|bot| bot.party == party) {
-                    bot.turns.retain(|turn| turn > seq);
-                    bot.since = event.at;
+                if let Some(bot) = self.step_bot().filter(|bot| bot.party == party) {
+                    bot.pending_turns.retain(|turn| turn > seq);
+                    bot.turn_started_at = event.at;
                 }
             }
-            Notice::Nick(nick) => {
+            Notice::NickChanged(nick) => {
                 self.update_party(party, |here| here.party.nick.clone_from(nick));
                 self.record_activity(event);
             }
@@ -99,8 +104,8 @@ impl Session {
     }
 
     /// A question to the customer stays open until the next one.
-    fn record_question(&mut self, event: &Event, rich: Option<&Rich>) {
-        if let Some(Rich::Content(content)) = rich
+    fn record_question(&mut self, event: &Event, rich: Option<&RichPart>) {
+        if let Some(RichPart::Content(content)) = rich
             && matches!(event.audience, Audience::All | Audience::Only(_))
             && let Some(question) = content.question(event.seq)
         {
@@ -109,13 +114,19 @@ impl Session {
     }
 
     fn record_file(&mut self, event: &Event, bytes: u64) {
-        if self.files.len() >= limits::SESSION_FILES {
+        if self.files.len() >= limits::SESSION_FILES_MAX {
             self.files.pop_front();
         }
-        let is_customers = matches!(event.by, Actor::Party(party) if !self.is_of_staff(party));
+        let is_customers = matches!(event.by, Actor::Party(party) if !self.is_staff_party(party));
         let by = event.by.clone();
         let audience = event.audience;
-        self.files.push_back(SharedFile { seq: event.seq, by, audience, bytes, is_customers });
+        self.files.push_back(SharedFile {
+            seq: event.seq,
+            by,
+            audience,
+            bytes,
+            is_from_customer: is_customers,
+        });
     }
 
     /// The flow's own messages do not reset the idle timer, but are recorded for its step.
@@ -128,10 +139,12 @@ impl Session {
         if !flow {
             self.reset_idle(event);
         } else if let Some(at) = &mut self.flow {
-            if let Some(own) = at.own.as_mut().filter(|_| at.has_sent && self.idle_closes.is_none()) {
-                own.repeats = own.repeats.saturating_add(1);
+            if let Some(own) =
+                at.custom_step.as_mut().filter(|_| at.has_sent_message && self.idle_close_at.is_none())
+            {
+                own.repeated_messages = own.repeated_messages.saturating_add(1);
             }
-            (at.has_sent, at.sent_at) = (true, event.at);
+            (at.has_sent_message, at.last_sent_at) = (true, event.at);
         }
     }
 }

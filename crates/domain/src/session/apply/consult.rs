@@ -18,8 +18,8 @@ impl Session {
             EventKind::ConsultOfferEnded(ended) => self.apply_consult_offer_ended(event, ended),
             EventKind::ConsultAccepted(accepted) => self.apply_consult_accepted(event, accepted),
             EventKind::ConsultEnded(ended) => self.apply_consult_ended(event, ended),
-            EventKind::Concluded { .. } => self.orphan_consults(true),
-            EventKind::Assigned { .. } => self.orphan_consults(false),
+            EventKind::Concluded { .. } => self.set_consults_orphaned(true),
+            EventKind::Assigned { .. } => self.set_consults_orphaned(false),
             _ => {}
         }
     }
@@ -30,17 +30,17 @@ impl Session {
             Actor::Party(_) | Actor::Integration(_) | Actor::System => None,
         };
         self.consults.open.push(OpenConsult {
-            seq: event.seq,
+            request_seq: event.seq,
             mode: request.mode,
             target: request.target.clone(),
-            from,
+            inviter: from,
             colleague: None,
             weight: request.weight,
-            priority: request.priority,
-            since: event.at,
+            priority: request.queue_priority,
+            requested_at: event.at,
             deadline: request.deadline,
-            changed: event.seq,
-            avoid: Vec::new(),
+            changed_seq: event.seq,
+            avoided_agents: Vec::new(),
             is_orphaned: false,
         });
     }
@@ -49,7 +49,8 @@ impl Session {
         if let Some(consult) = self.consult_mut(offered.consult) {
             let agent = offered.agent.clone();
             let reservation = offered.reservation;
-            consult.colleague = Some(Colleague { agent, reservation, deadline: Some(offered.deadline) });
+            consult.colleague =
+                Some(Colleague { agent, reservation, offer_deadline: Some(offered.deadline) });
         }
     }
 
@@ -59,12 +60,12 @@ impl Session {
         else {
             return;
         };
-        consult.changed = event.seq;
+        consult.changed_seq = event.seq;
         if matches!(ended.why, OfferEnd::Declined | OfferEnd::TimedOut) {
-            consult.avoid.retain(|agent| *agent != colleague.agent);
-            consult.avoid.push(colleague.agent.clone());
-            if consult.avoid.len() > limits::AVOIDED_AGENTS {
-                consult.avoid.remove(0);
+            consult.avoided_agents.retain(|agent| *agent != colleague.agent);
+            consult.avoided_agents.push(colleague.agent.clone());
+            if consult.avoided_agents.len() > limits::AVOIDED_AGENTS_MAX {
+                consult.avoided_agents.remove(0);
             }
         }
         self.add_to_outbox(event, colleague.reservation, colleague.agent, ReservationCommand::Release);
@@ -74,12 +75,13 @@ impl Session {
         let Some(consult) = self.consult_mut(accepted.consult) else { return };
         let agent = accepted.agent.clone();
         let reservation = accepted.reservation;
-        consult.colleague = Some(Colleague { agent: agent.clone(), reservation, deadline: None });
+        consult.colleague = Some(Colleague { agent: agent.clone(), reservation, offer_deadline: None });
         self.add_to_outbox(event, reservation, agent, ReservationCommand::Engage);
     }
 
     fn apply_consult_ended(&mut self, event: &Event, ended: &ConsultEnded) {
-        let Some(at) = self.consults.open.iter().position(|consult| consult.seq == ended.consult) else {
+        let Some(at) = self.consults.open.iter().position(|consult| consult.request_seq == ended.consult)
+        else {
             return;
         };
         let Some(Colleague { agent, reservation, .. }) = self.consults.open.remove(at).colleague else {
@@ -92,11 +94,11 @@ impl Session {
     }
 
     /// Records that the session has lost its assigned agent, or has a new one.
-    fn orphan_consults(&mut self, is_orphaned: bool) {
+    fn set_consults_orphaned(&mut self, is_orphaned: bool) {
         self.consults.open.iter_mut().for_each(|consult| consult.is_orphaned = is_orphaned);
     }
 
     fn consult_mut(&mut self, seq: Seq) -> Option<&mut OpenConsult> {
-        self.consults.open.iter_mut().find(|consult| consult.seq == seq)
+        self.consults.open.iter_mut().find(|consult| consult.request_seq == seq)
     }
 }

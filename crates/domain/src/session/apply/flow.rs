@@ -5,73 +5,82 @@ use std::collections::{BTreeMap, VecDeque};
 use holdfast_base::types::{Audience, PartyId, Seq, Time};
 
 use crate::session::event::{Actor, Event, StepState};
-use crate::session::outbound::BOT_TURNS;
-use crate::session::{BotState, CustomStep, FlowState, Phase, Present, Session};
+use crate::session::outbound::UNANSWERED_TURNS_MAX;
+use crate::session::{BotState, CustomStep, FlowState, Phase, PresentParty, Session};
 
 impl Session {
     pub(super) fn apply_step(&mut self, event: &Event, step: &str, state: &StepState) {
         let nick = self.customer_nick().to_owned();
         let before = self.flow.take();
-        let sent_at = before.as_ref().map_or(Time(0), |at| at.sent_at);
+        let sent_at = before.as_ref().map_or(Time(0), |at| at.last_sent_at);
         let own = match state {
-            StepState::Begun => None,
-            StepState::Entered(entered) => {
-                self.idle.alert_after = entered.idle_alert_after.or(self.idle.alert_after);
-                self.idle.close_after = entered.idle_close_after.or(self.idle.close_after);
-                if entered.prefer.is_some() {
-                    self.line.prefer.clone_from(&entered.prefer);
+            StepState::BuiltInEntered => None,
+            StepState::CustomEntered(entered) => {
+                self.idle_times.alert_after = entered.idle_alert_after.or(self.idle_times.alert_after);
+                self.idle_times.close_after = entered.idle_close_after.or(self.idle_times.close_after);
+                if entered.preferred_agent.is_some() {
+                    self.line.prefer.clone_from(&entered.preferred_agent);
                 }
                 let flow = entered.flow.clone();
                 let seq = event.seq;
-                let request = entered.request.clone();
+                let request = entered.outbound_request.clone();
                 let bot = entered.bot.clone().map(|name| BotState {
                     name,
                     party: PartyId(self.next_party),
-                    turns: VecDeque::from([Seq(event.seq.0.saturating_add(1))]),
-                    since: event.at,
+                    pending_turns: VecDeque::from([Seq(event.seq.0.saturating_add(1))]),
+                    turn_started_at: event.at,
                 });
                 Some(Box::new(CustomStep {
                     flow,
-                    seq,
+                    entered_seq: seq,
                     since: event.at,
-                    result: before.and_then(|at| at.own).map(|own| own.result).unwrap_or_default(),
-                    nick,
-                    request,
+                    result: before.and_then(|at| at.custom_step).map(|own| own.result).unwrap_or_default(),
+                    customer_nick: nick,
+                    outbound_request: request,
                     bot,
-                    repeats: 0,
+                    repeated_messages: 0,
                 }))
             }
-            StepState::Done(result) => before.and_then(|at| at.own).map(|own| {
+            StepState::Done(result) => before.and_then(|at| at.custom_step).map(|own| {
                 // Time spent waiting for a follow-up agent does not count against the later steps.
                 if self.phase == Phase::Offline && self.line.waiting {
-                    self.last_talk = event.at;
+                    self.last_activity_at = event.at;
                 }
                 // Leaving the step also leaves its queue.
                 self.line.waiting = false;
-                self.line.changed = event.seq;
-                Box::new(CustomStep { result: result.clone(), bot: None, request: BTreeMap::new(), ..*own })
+                self.line.changed_seq = event.seq;
+                Box::new(CustomStep {
+                    result: result.clone(),
+                    bot: None,
+                    outbound_request: BTreeMap::new(),
+                    ..*own
+                })
             }),
         };
         let begun = !matches!(state, StepState::Done(_));
-        self.flow = Some(FlowState { step: step.to_owned(), begun, has_sent: false, sent_at, own });
+        self.flow = Some(FlowState {
+            step: step.to_owned(),
+            begun,
+            has_sent_message: false,
+            last_sent_at: sent_at,
+            custom_step: own,
+        });
     }
 
-    /// The current step's bot.
-    pub(super) fn bot(&mut self) -> Option<&mut BotState> {
-        self.flow.as_mut()?.own.as_mut()?.bot.as_mut()
+    pub(super) fn step_bot(&mut self) -> Option<&mut BotState> {
+        self.flow.as_mut()?.custom_step.as_mut()?.bot.as_mut()
     }
 
-    /// Each public message or file of a person is a turn for the bot.
     pub(super) fn queue_bot_turn(&mut self, event: &Event) {
         let Actor::Party(party) = event.by else { return };
-        let is_person = self.find(party).is_some_and(Present::is_person);
-        if let Some(bot) = self.bot().filter(|_| is_person && event.audience == Audience::All) {
-            if bot.turns.is_empty() {
-                bot.since = event.at;
+        let is_person = self.find(party).is_some_and(PresentParty::is_person);
+        if let Some(bot) = self.step_bot().filter(|_| is_person && event.audience == Audience::All) {
+            if bot.pending_turns.is_empty() {
+                bot.turn_started_at = event.at;
             }
             // One turn above the limit marks the bot as failed.
-            if bot.turns.len() <= BOT_TURNS {
-                bot.turns.push_back(event.seq);
+            if bot.pending_turns.len() <= UNANSWERED_TURNS_MAX {
+                bot.pending_turns.push_back(event.seq);
             }
         }
     }

@@ -7,8 +7,8 @@ use holdfast_base::types::{AgentId, Seq, Time};
 use crate::session::event::{
     Actor, Event, EventKind, InboxChanged, InboxReason, InboxWait, OnDue, Target, UnparkReason,
 };
-use crate::session::waiting::{Trust, Wait};
-use crate::session::{Inbox, Mark, Mentioned, ParkStage, Parking, Phase, Session};
+use crate::session::waiting::{AnswerTrust, Wait};
+use crate::session::{EventMark, Inbox, ParkStage, Parking, Phase, Session, UnseenMention};
 
 /// What an event must change for the inbox to report it.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -24,63 +24,65 @@ impl Session {
             return InboxFacts::default();
         }
         InboxFacts {
-            wait: self.waits.wait(Trust::None),
+            wait: self.waits.wait(AnswerTrust::None),
             silent_since: self.waits.silent_since(),
-            failed_replies: self.failed_replies(),
+            failed_replies: self.failed_reply_count(),
         }
     }
 
     /// Runs last.
     pub(super) fn apply_inbox(&mut self, event: &Event, before: InboxFacts) {
-        let mark = Mark { at: event.at, seq: event.seq };
+        let mark = EventMark { at: event.at, seq: event.seq };
         if let EventKind::Note { mentions, .. } = &event.what {
             mentions.iter().for_each(|agent| self.add_mention(agent, mark));
         } else if let EventKind::RuleApplied(applied) = &event.what {
-            self.line.routed = self.line.routed.take().or_else(|| applied.queue.clone());
-            self.inbox.rule_replies.extend(applied.has_replied.then(|| applied.rule.clone()));
+            self.line.rule_queue = self.line.rule_queue.take().or_else(|| applied.language_queue.clone());
+            self.inbox.replied_rules.extend(applied.has_replied.then(|| applied.rule.clone()));
             self.inbox.deferred_rules.extend(applied.is_deferred.then(|| applied.rule.clone()));
-        } else if let EventKind::Data { set, removed } = &event.what
+        } else if let EventKind::UserdataChanged { set, removed } = &event.what
             && self.agent_behind(&event.by).is_some()
         {
-            let edited = &mut self.inbox.edited_keys;
+            let edited = &mut self.inbox.staff_edited_keys;
             edited.retain(|key| !set.contains_key(key) && !removed.contains(key));
             edited.splice(..0, set.keys().chain(removed).cloned());
-            edited.truncate(limits::DATA_KEYS);
+            edited.truncate(limits::USERDATA_KEYS_MAX);
         } else if let EventKind::Seen(seen) = &event.what {
             self.inbox.mentions.retain(|it| it.agent != seen.agent || it.mark.seq > seen.through);
         } else if let EventKind::InboxChanged(changed) = &event.what {
             if matches!(changed.why, InboxReason::Entered | InboxReason::Assigned) {
-                self.inbox.is_returned = changed.assignee.is_none() && matches!(event.by, Actor::Staff(_));
+                self.inbox.is_returned_to_queue =
+                    changed.assignee.is_none() && matches!(event.by, Actor::Staff(_));
             }
-            let with_bot = self.inbox.with_bot.take();
+            let with_bot = self.inbox.bot_listing.take();
             if changed.has_entered() {
                 self.apply_inbox_changed(changed, mark);
             } else if changed.why == InboxReason::WithBot {
                 self.inbox.deferred_rules.clear();
-                self.inbox.with_bot = Some(Box::new(Inbox::of_bot(with_bot.as_deref(), changed, mark)));
+                self.inbox.bot_listing =
+                    Some(Box::new(Inbox::while_with_bot(with_bot.as_deref(), changed, mark)));
             }
             return;
         } else if matches!(event.what, EventKind::Transferred(Target::Step { .. }) | EventKind::Closed { .. })
         {
-            self.inbox.with_bot = None;
+            self.inbox.bot_listing = None;
             self.inbox.deferred_rules.clear();
         }
         if self.is_bulk_reply_in_queue(event) {
-            self.note_reply(self.agent_behind(&event.by), event.seq);
+            self.record_reply(self.agent_behind(&event.by), event.seq);
         }
         let after = self.inbox_facts();
         let Some(mut inbox) = self.inbox.current.take() else { return };
-        if let EventKind::Transferred(Target::Step { returns, .. }) = &event.what {
+        if let EventKind::Transferred(Target::Step { returns_to_agent: returns, .. }) = &event.what {
             self.pull.return_to = inbox.assignee.take().filter(|_| *returns);
-            (self.park.current, self.inbox.unreported) = (None, None);
+            (self.park.current, self.inbox.unreported_change) = (None, None);
             return self.update_deadline_start();
         }
         if matches!(event.what, EventKind::Closed { .. }) {
-            (self.park.current, self.inbox.unreported) = (None, None);
-            self.count_agent(self.agent_behind(&event.by));
+            (self.park.current, self.inbox.unreported_change) = (None, None);
+            self.add_record_agent(self.agent_behind(&event.by));
         } else if self.phase == Phase::Online {
             let why = self.change_inbox(&mut inbox, event, before, after);
-            self.inbox.unreported = self.inbox.unreported.or(why);
+            self.inbox.unreported_change = self.inbox.unreported_change.or(why);
         }
         self.inbox.current = Some(inbox);
     }
@@ -93,16 +95,16 @@ impl Session {
         before: InboxFacts,
         after: InboxFacts,
     ) -> Option<InboxReason> {
-        let mark = Mark { at: event.at, seq: event.seq };
+        let mark = EventMark { at: event.at, seq: event.seq };
         if matches!(event.what, EventKind::Parked(_)) {
-            (inbox.open, inbox.wait, inbox.unread) = (None, None, None);
+            (inbox.open_since, inbox.wait, inbox.last_unread) = (None, None, None);
             return Some(InboxReason::Snoozed);
         }
         if let EventKind::Unparked(unparked) = &event.what {
-            (inbox.open, inbox.assigned) = (Some(mark), mark);
-            inbox.need_attention(mark);
+            (inbox.open_since, inbox.last_assignment) = (Some(mark), mark);
+            inbox.start_attention_wait(mark);
             if unparked.why != UnparkReason::Pull {
-                inbox.unread = Some(mark);
+                inbox.last_unread = Some(mark);
             }
             self.pause_as_open(mark);
             return Some(InboxReason::Woken);
@@ -110,174 +112,175 @@ impl Session {
         if let EventKind::Seen(seen) = &event.what {
             let is_assignee = inbox.assignee.as_ref() == Some(&seen.agent);
             return inbox
-                .unread
+                .last_unread
                 .take_if(|it| is_assignee && it.seq <= seen.through)
                 .map(|_| InboxReason::Read);
         }
         if matches!(event.what, EventKind::Queued { .. }) {
-            inbox.assigned = mark;
+            inbox.last_assignment = mark;
         }
-        let shown = (inbox.wait, inbox.unread.is_some(), inbox.assigned);
+        let shown = (inbox.wait, inbox.last_unread.is_some(), inbox.last_assignment);
         let has_grown = after.wait.is_some_and(|wait| before.wait.is_none_or(|it| wait.since < it.since))
             || after.silent_since.is_some_and(|since| before.silent_since.is_none_or(|it| since < it));
-        let is_reply = self.is_persons_reply(event);
+        let is_reply = self.is_human_reply(event);
         let is_resend = matches!(event.what, EventKind::ResendRequested(_));
         if is_reply || is_resend || before.wait.is_some() && after.wait.is_none() {
-            inbox.wait.take_if(|wait| !wait.is_customers);
+            inbox.wait.take_if(|wait| !wait.is_customer_waiting);
         }
         let why = if is_reply {
             self.apply_inbox_reply(inbox, event, mark);
             InboxReason::Replied
-        } else if self.is_customers_content(event) {
-            inbox.unread = Some(mark);
-            InboxReason::Message
+        } else if self.is_customer_content(event) {
+            inbox.last_unread = Some(mark);
+            InboxReason::CustomerMessage
         } else if has_grown || after.failed_replies > before.failed_replies {
-            inbox.unread = Some(mark);
-            InboxReason::Failed
+            inbox.last_unread = Some(mark);
+            InboxReason::ReplyFailed
         } else if is_resend || after.failed_replies < before.failed_replies {
             InboxReason::Replied
         } else if before.wait != after.wait {
-            InboxReason::Message
+            InboxReason::CustomerMessage
         } else {
             return None;
         };
         // This also ends a snooze.
-        if why == InboxReason::Failed || why == InboxReason::Message && has_grown {
-            inbox.need_attention(mark);
+        if why == InboxReason::ReplyFailed || why == InboxReason::CustomerMessage && has_grown {
+            inbox.start_attention_wait(mark);
         }
-        let has_changed = shown != (inbox.wait, inbox.unread.is_some(), inbox.assigned)
-            || inbox.open.is_some() && (before.wait, before.silent_since) != (after.wait, after.silent_since);
+        let has_changed = shown != (inbox.wait, inbox.last_unread.is_some(), inbox.last_assignment)
+            || inbox.open_since.is_some()
+                && (before.wait, before.silent_since) != (after.wait, after.silent_since);
         has_changed.then_some(why)
     }
 
-    fn apply_inbox_reply(&mut self, inbox: &mut Inbox, event: &Event, mark: Mark) {
+    fn apply_inbox_reply(&mut self, inbox: &mut Inbox, event: &Event, mark: EventMark) {
         let author = self.agent_behind(&event.by);
         if inbox.assignee.is_none() && author.is_some() {
-            (inbox.assignee, inbox.assigned) = (author.clone(), mark);
+            (inbox.assignee, inbox.last_assignment) = (author.clone(), mark);
         }
-        inbox.unread.take_if(|_| inbox.assignee == author);
-        self.note_reply(author.clone(), event.seq);
-        self.count_agent(author);
+        inbox.last_unread.take_if(|_| inbox.assignee == author);
+        self.record_reply(author.clone(), event.seq);
+        self.add_record_agent(author);
     }
 
     fn is_bulk_reply_in_queue(&self, event: &Event) -> bool {
         matches!(event.by, Actor::Staff(_))
             && self.inbox.current.is_none()
             && self.queue().is_some()
-            && self.is_persons_reply(event)
+            && self.is_human_reply(event)
     }
 
     /// Remembers what `unless_answered` compares.
-    fn note_reply(&mut self, author: Option<AgentId>, seq: Seq) {
-        if self.inbox.replier != author {
-            self.inbox.other_reply = self.inbox.reply;
+    fn record_reply(&mut self, author: Option<AgentId>, seq: Seq) {
+        if self.inbox.last_replier != author {
+            self.inbox.last_other_reply = self.inbox.reply;
         }
-        (self.inbox.replier, self.inbox.reply) = (author, Some(seq));
+        (self.inbox.last_replier, self.inbox.reply) = (author, Some(seq));
     }
 
-    fn apply_inbox_changed(&mut self, changed: &InboxChanged, mark: Mark) {
+    fn apply_inbox_changed(&mut self, changed: &InboxChanged, mark: EventMark) {
         let before = self.inbox.current.take();
         let before = before.as_deref();
-        let since = |holds: bool, earlier: Option<Mark>| holds.then(|| earlier.unwrap_or(mark));
+        let since = |holds: bool, earlier: Option<EventMark>| holds.then(|| earlier.unwrap_or(mark));
         let same_assignee = before.filter(|it| it.assignee == changed.assignee);
-        let unread = same_assignee.and_then(|it| it.unread).filter(|_| changed.why != InboxReason::Woken);
+        let unread =
+            same_assignee.and_then(|it| it.last_unread).filter(|_| changed.why != InboxReason::Woken);
         self.inbox.current = Some(Box::new(Inbox {
             assignee: changed.assignee.clone(),
             // A transfer to another queue also needs new list rows.
-            assigned: same_assignee
+            last_assignment: same_assignee
                 .filter(|_| changed.why != InboxReason::Assigned)
-                .map_or(mark, |it| it.assigned),
-            open: since(changed.is_open, before.and_then(|it| it.open)),
-            unattended: since(changed.is_unattended, before.and_then(|it| it.unattended)),
-            unread: since(changed.is_unread, unread),
+                .map_or(mark, |it| it.last_assignment),
+            open_since: since(changed.is_open, before.and_then(|it| it.open_since)),
+            unattended_since: since(changed.is_unattended, before.and_then(|it| it.unattended_since)),
+            last_unread: since(changed.is_unread, unread),
             wait: changed.wait,
             urgency: changed.urgency.clone(),
-            ranked: Inbox::ranked(before, changed, mark),
+            priority_changed_seq: Inbox::ranked(before, changed, mark),
         }));
-        self.inbox.unreported = None;
+        self.inbox.unreported_change = None;
         if before.is_none() && changed.is_open {
             self.pause_as_open(mark);
         }
         if before.is_none() {
-            self.waits.missed_from = None;
+            self.waits.missed_deadline_start = None;
             self.update_deadline_start();
         }
         if before.is_none() || changed.wait.is_none() {
-            (self.deadlines.overdue, self.deadlines.reported) = (None, false);
+            (self.deadlines.missed_deadline, self.deadlines.is_miss_reported) = (None, false);
         }
         if changed.wait.is_some() {
-            self.idle_closes = None;
+            self.idle_close_at = None;
         }
-        (self.line.waiting, self.line.prefer, self.line.changed) = (false, None, mark.seq);
-        self.count_agent(changed.assignee.clone());
+        (self.line.waiting, self.line.prefer, self.line.changed_seq) = (false, None, mark.seq);
+        self.add_record_agent(changed.assignee.clone());
     }
 
-    fn pause_as_open(&mut self, mark: Mark) {
+    fn pause_as_open(&mut self, mark: EventMark) {
         self.park.current = Some(Box::new(Parking {
             stage: ParkStage::Open,
             workbin: None,
-            due: mark.at,
+            due_at: mark.at,
             on_due: OnDue::Route,
             seq: mark.seq,
-            nick: self.customer_nick().to_owned(),
-            unread: false,
+            customer_nick: self.customer_nick().to_owned(),
+            is_woken_by_customer: false,
             alert_until: None,
         }));
     }
 
-    fn add_mention(&mut self, agent: &AgentId, mark: Mark) {
+    fn add_mention(&mut self, agent: &AgentId, mark: EventMark) {
         let state = &mut self.inbox;
         state.mentions.retain(|it| it.agent != *agent);
-        state.mentions.push(Mentioned { agent: agent.clone(), mark });
-        state.guests.retain(|guest| guest != agent);
-        state.guests.push(agent.clone());
-        if state.guests.len() > limits::PAST_PARTIES {
-            state.guests.remove(0);
+        state.mentions.push(UnseenMention { agent: agent.clone(), mark });
+        state.mentioned_agents.retain(|guest| guest != agent);
+        state.mentioned_agents.push(agent.clone());
+        if state.mentioned_agents.len() > limits::PAST_PARTIES_MAX {
+            state.mentioned_agents.remove(0);
         }
     }
 
     pub(super) fn agent_behind(&self, by: &Actor) -> Option<AgentId> {
         match by {
-            Actor::Party(party) => self.find(*party).filter(|here| here.serves())?.party.agent.clone(),
+            Actor::Party(party) => self.find(*party).filter(|here| here.is_serving())?.party.agent.clone(),
             Actor::Staff(agent) => Some(agent.clone()),
             Actor::Integration(_) | Actor::System => None,
         }
     }
 
-    /// Adds an agent to those of the record.
-    pub(super) fn count_agent(&mut self, agent: Option<AgentId>) {
+    pub(super) fn add_record_agent(&mut self, agent: Option<AgentId>) {
         let agents = &mut self.tally.agents;
-        let new = agent.filter(|agent| agents.len() < limits::PAST_PARTIES && !agents.contains(agent));
+        let new = agent.filter(|agent| agents.len() < limits::PAST_PARTIES_MAX && !agents.contains(agent));
         agents.extend(new);
     }
 }
 
 impl Inbox {
     /// The state of a conversation that is with the bot. It is unattended while its customer waits.
-    fn of_bot(before: Option<&Self>, changed: &InboxChanged, mark: Mark) -> Self {
+    fn while_with_bot(before: Option<&Self>, changed: &InboxChanged, mark: EventMark) -> Self {
         let (wait, urgency) = (changed.wait, changed.urgency.clone());
         let ranked = Self::ranked(before, changed, mark);
-        let listed = before.map_or(mark, |it| it.assigned);
-        let unattended = wait.map(|_| before.and_then(|it| it.unattended).unwrap_or(mark));
+        let listed = before.map_or(mark, |it| it.last_assignment);
+        let unattended = wait.map(|_| before.and_then(|it| it.unattended_since).unwrap_or(mark));
         Self {
             assignee: None,
-            assigned: listed,
-            open: Some(listed),
-            unattended,
-            unread: None,
+            last_assignment: listed,
+            open_since: Some(listed),
+            unattended_since: unattended,
+            last_unread: None,
             wait,
             urgency,
-            ranked,
+            priority_changed_seq: ranked,
         }
     }
 
-    fn ranked(before: Option<&Self>, changed: &InboxChanged, mark: Mark) -> Seq {
-        let (priority, ranked) = before.map_or((0, Seq(0)), |it| (it.priority(), it.ranked));
+    fn ranked(before: Option<&Self>, changed: &InboxChanged, mark: EventMark) -> Seq {
+        let (priority, ranked) = before.map_or((0, Seq(0)), |it| (it.priority(), it.priority_changed_seq));
         if priority == changed.urgency.as_ref().map_or(0, |it| it.priority) { ranked } else { mark.seq }
     }
 
     /// Starts a wait without a deadline. The next report replaces it if the customer waits.
-    fn need_attention(&mut self, mark: Mark) {
-        self.wait.get_or_insert(InboxWait::starting(mark.at, false));
+    fn start_attention_wait(&mut self, mark: EventMark) {
+        self.wait.get_or_insert(InboxWait::without_deadlines(mark.at, false));
     }
 }

@@ -14,12 +14,12 @@ mod routing;
 use holdfast_base::types::Seq;
 
 use crate::session::event::{
-    Actor, AfterLeave, Event, EventKind, Identified, InboxReason, LinkKind, Linked, Notice, SessionInit,
-    TAGS_MAX, TagChange, TagScope, Target, messaging_event,
+    Actor, AfterLeave, ContactIdentified, Event, EventKind, InboxReason, LinkKind, Notice, SessionInit,
+    SessionLinked, TAGS_MAX, TagChange, TagScope, Target, messaging_event,
 };
-use crate::session::state::contact::{ContactState, IDENTIFYING};
+use crate::session::state::contact::{ContactState, IDENTIFYING_ATTRIBUTES};
 use crate::session::state::corrections::Completion;
-use crate::session::{Ended, Mark, Offer, Phase, Session};
+use crate::session::{ChatEnd, EventMark, Offer, Phase, Session};
 
 impl Session {
     /// Applies an event to the state.
@@ -50,10 +50,10 @@ impl Session {
             EventKind::Joined(party) => self.apply_joined(event, party),
             EventKind::Left { party, reason, then } => self.apply_left(event, *party, *reason, *then),
             EventKind::Away { party, .. } => self.update_party(*party, |here| here.away = Some(event.at)),
-            EventKind::Back(party) => self.update_party(*party, |here| here.away = None),
+            EventKind::Returned(party) => self.update_party(*party, |here| here.away = None),
             EventKind::Message { rich, .. } => self.apply_message(event, rich.as_deref()),
             EventKind::Notice(notice) => self.apply_notice(event, notice),
-            EventKind::Data { set, removed } => {
+            EventKind::UserdataChanged { set, removed } => {
                 self.data.extend(set.iter().map(|(key, value)| (key.clone(), value.clone())));
                 self.data.retain(|key, _| !removed.contains(key));
             }
@@ -72,7 +72,7 @@ impl Session {
                 self.apply_concluded(event, *reservation, agent)
             }
             EventKind::Transferred(target) => self.apply_transferred(target),
-            EventKind::Settled { reservation, command } => {
+            EventKind::CommandAcknowledged { reservation, command } => {
                 self.line
                     .outbox
                     .retain(|entry| (entry.reservation, entry.command) != (*reservation, *command));
@@ -99,15 +99,15 @@ impl Session {
             | EventKind::RuleApplied(_)
             | messaging_event!()
             | EventKind::Unknown(_) => {}
-            EventKind::FileGone { file, .. } => self.files.retain(|shared| shared.seq != *file),
+            EventKind::FileDeleted { file, .. } => self.files.retain(|shared| shared.seq != *file),
             EventKind::IdleAlert { closes_at } => {
-                self.idle.alerted_twice = self.idle_closes.replace(*closes_at).is_some()
+                self.idle_times.has_alerted_twice = self.idle_close_at.replace(*closes_at).is_some()
             }
             EventKind::Closed { why, .. } => {
                 self.phase = self.phase.max(Phase::Offline);
-                self.closed = Some(Ended { at: event.at, why: *why });
+                self.closed = Some(ChatEnd { at: event.at, why: *why });
                 self.line.waiting = false;
-                self.idle_closes = None;
+                self.idle_close_at = None;
             }
             EventKind::Stopped { .. } => {
                 self.phase = Phase::Stopped;
@@ -122,13 +122,13 @@ impl Session {
         self.data = std::mem::take(&mut init.data);
         self.init = Some(Box::new(init));
         self.created_at = event.at;
-        self.last_talk = event.at;
+        self.last_activity_at = event.at;
         self.phase = Phase::Online;
     }
 
     const fn reset_idle(&mut self, event: &Event) {
-        self.last_talk = event.at;
-        self.idle_closes = None;
+        self.last_activity_at = event.at;
+        self.idle_close_at = None;
     }
 }
 
@@ -142,33 +142,34 @@ impl Session {
             && change.of == TagScope::Contact
         {
             contact.change_tags(event.seq, change);
-        } else if is_from_channel && matches!(event.what, EventKind::Notice(Notice::Nick(_))) {
-            contact.late_value = Some(event.seq);
-        } else if let EventKind::Data { set, .. } = &event.what
-            && IDENTIFYING.iter().any(|(_, key)| set.contains_key(*key))
+        } else if is_from_channel && matches!(event.what, EventKind::Notice(Notice::NickChanged(_))) {
+            contact.unseen_value_seq = Some(event.seq);
+        } else if let EventKind::UserdataChanged { set, .. } = &event.what
+            && IDENTIFYING_ATTRIBUTES.iter().any(|(_, key)| set.contains_key(*key))
         {
             if contact.link.as_ref().is_some_and(|link| link.is_linked()) {
-                contact.late_value = Some(event.seq);
+                contact.unseen_value_seq = Some(event.seq);
             } else {
-                contact.late_identifier = Some((event.at, event.seq));
+                contact.unseen_identifier_event = Some((event.at, event.seq));
             }
         }
     }
 }
 
 impl ContactState {
-    fn confirm(&mut self, link: &Identified) {
-        let settled = self.late_identifier.take_if(|(_, seq)| link.is_linked() || *seq <= link.covers);
-        self.late_value = self.late_value.max(settled.map(|(_, seq)| seq));
-        self.pending_tags.take_if(|tags| tags.seq <= link.covers);
-        self.late_value.take_if(|seq| *seq <= link.covers);
+    fn confirm(&mut self, link: &ContactIdentified) {
+        let settled =
+            self.unseen_identifier_event.take_if(|(_, seq)| link.is_linked() || *seq <= link.covered_seq);
+        self.unseen_value_seq = self.unseen_value_seq.max(settled.map(|(_, seq)| seq));
+        self.pending_tags.take_if(|tags| tags.last_seq <= link.covered_seq);
+        self.unseen_value_seq.take_if(|seq| *seq <= link.covered_seq);
         self.link = Some(Box::new(link.clone()));
     }
 
     fn change_tags(&mut self, seq: Seq, change: &TagChange) {
         let pending = self.pending_tags.get_or_insert_default();
         let is_untouched = |tag: &String| !change.add.contains(tag) && !change.remove.contains(tag);
-        pending.seq = seq;
+        pending.last_seq = seq;
         pending.add.retain(is_untouched);
         pending.add.extend_from_slice(&change.add);
         pending.remove.retain(is_untouched);
@@ -189,7 +190,7 @@ impl Session {
                 self.corrections.get_or_insert_default().completion = None;
                 // Its list rows were deleted, and a deleted key cannot be used again.
                 if let Some(inbox) = &mut self.inbox.current {
-                    inbox.assigned = Mark { at: event.at, seq: event.seq };
+                    inbox.last_assignment = EventMark { at: event.at, seq: event.seq };
                 }
             }
             EventKind::Linked(link) => self.apply_link(event, link),
@@ -203,13 +204,13 @@ impl Session {
         }
     }
 
-    fn apply_link(&mut self, event: &Event, link: &Linked) {
+    fn apply_link(&mut self, event: &Event, link: &SessionLinked) {
         match link.kind {
             LinkKind::MergedInto => self.corrections.get_or_insert_default().merged_into = Some(link.session),
             LinkKind::MergedFrom if !self.merged_from().contains(&link.session.to_string()) => {
                 self.corrections.get_or_insert_default().merged_from.push(link.session.to_string());
             }
-            LinkKind::Reopens => self.corrections.get_or_insert_default().is_reopened = true,
+            LinkKind::Reopens => self.corrections.get_or_insert_default().is_reopened_by_staff = true,
             LinkKind::MergedFrom
             | LinkKind::ForwardAnswered
             | LinkKind::ForwardFailed
@@ -217,10 +218,10 @@ impl Session {
         }
         // As after a message, staff must see it before they snooze, complete or merge the conversation.
         if !matches!(link.kind, LinkKind::MergedInto | LinkKind::Reopens) {
-            self.park.customer_wrote = event.seq;
+            self.park.last_customer_seq = event.seq;
         }
         if let Some(since) = link.waiting_since {
-            self.waits.demand_agent(since.min(event.at));
+            self.waits.add_agent_request(since.min(event.at));
         }
     }
 
@@ -230,21 +231,24 @@ impl Session {
             EventKind::InboxChanged(changed) => {
                 matches!(
                     changed.why,
-                    InboxReason::Assigned | InboxReason::Snoozed | InboxReason::Woken | InboxReason::Failed
+                    InboxReason::Assigned
+                        | InboxReason::Snoozed
+                        | InboxReason::Woken
+                        | InboxReason::ReplyFailed
                 )
             }
             EventKind::MessageDeleted(deleted) => deleted.retracted,
             EventKind::Transferred(_) | EventKind::Linked(_) => true,
-            _ => self.is_customers_content(event) || self.is_persons_reply(event),
+            _ => self.is_customer_content(event) || self.is_human_reply(event),
         }
     }
 }
 
 impl Session {
     fn apply_pull(&mut self, event: &Event) {
-        if let EventKind::Transferred(Target::Step { returns, .. }) = &event.what {
+        if let EventKind::Transferred(Target::Step { returns_to_agent: returns, .. }) = &event.what {
             // The agent is concluded by a later event of the same decision.
-            self.pull.return_to = self.assigned().filter(|_| *returns).map(|(agent, _)| agent.clone());
+            self.pull.return_to = self.assignment().filter(|_| *returns).map(|(agent, _)| agent.clone());
             self.line.waiting = false;
             self.reset_idle(event);
         } else if let EventKind::Assigned { .. } | EventKind::Queued { .. } | EventKind::Transferred(_) =
@@ -263,7 +267,7 @@ impl Session {
             self.tags.names.retain(|tag| !change.remove.contains(tag) && !change.add.contains(tag));
             self.tags.names.extend(change.add.iter().cloned());
             if self.agent_behind(&event.by).is_some() {
-                let rejected = &mut self.tags.rejected;
+                let rejected = &mut self.tags.removed_by_staff;
                 rejected.retain(|tag| !change.remove.contains(tag) && !change.add.contains(tag));
                 rejected.splice(..0, change.remove.iter().cloned());
                 rejected.truncate(TAGS_MAX);

@@ -3,12 +3,12 @@
 use holdfast_base::types::{Role, Seq};
 use holdfast_text::own_address::Mention;
 
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
 use crate::session::event::{
     Actor, Event, EventKind, InboxReason, Notice, Parked, Reaction, StepState, UnparkReason, Unparked,
 };
-use crate::session::waiting::returned_wait;
-use crate::session::{ParkStage, Parking, Present, Session};
+use crate::session::waiting::parse_returned_wait;
+use crate::session::{ParkStage, Parking, PresentParty, Session};
 
 impl Session {
     pub(super) fn apply_park(&mut self, event: &Event) {
@@ -16,12 +16,12 @@ impl Session {
             self.apply_parked(event, parked);
         } else if let EventKind::Unparked(unparked) = &event.what {
             self.apply_unparked(event, unparked);
-        } else if self.is_customer_writing(&event.by, &event.what) {
-            let is_first = self.park.customer_wrote == Seq(0) || self.park.lacks_message;
+        } else if self.is_customer_request(&event.by, &event.what) {
+            let is_first = self.park.last_customer_seq == Seq(0) || self.park.lacks_message;
             self.park.lacks_message = is_first && self.is_choice_or_address(&event.what);
-            self.park.customer_wrote = event.seq;
-        } else if self.is_customers_content(event) || self.is_news_for_staff(event) {
-            self.park.customer_wrote = event.seq;
+            self.park.last_customer_seq = event.seq;
+        } else if self.is_customer_content(event) || self.is_news_for_staff(event) {
+            self.park.last_customer_seq = event.seq;
         }
         if self.inbox.current.is_none() {
             self.advance_parking(event);
@@ -31,20 +31,20 @@ impl Session {
     /// Whether a write has failed, or another person has written. As after a message, staff must see that before
     /// they snooze, complete or merge the conversation.
     fn is_news_for_staff(&self, event: &Event) -> bool {
-        if let EventKind::Data { set, .. } = &event.what {
-            let mut waits = set.iter().filter_map(|(key, value)| returned_wait(key, value));
+        if let EventKind::UserdataChanged { set, .. } = &event.what {
+            let mut waits = set.iter().filter_map(|(key, value)| parse_returned_wait(key, value));
             return event.by == Actor::System && waits.any(|since| since >= event.at);
         }
         // The end of a snooze is reported in the same way.
-        let was_open = self.inbox().and_then(|inbox| inbox.open).is_some_and(|open| open.at < event.at);
+        let was_open = self.inbox().and_then(|inbox| inbox.open_since).is_some_and(|open| open.at < event.at);
         was_open
             && matches!(&event.what, EventKind::InboxChanged(changed) if changed.why == InboxReason::Woken)
     }
 
     pub(in crate::session) fn is_choice_or_address(&self, what: &EventKind) -> bool {
         let EventKind::Message { text, rich, .. } = what else { return false };
-        rich.as_deref().and_then(Rich::answer).is_some_and(|answer| answer.values.is_empty())
-            || self.question().is_some_and(|question| question.understand(text).is_some())
+        rich.as_deref().and_then(RichPart::answer).is_some_and(|answer| answer.field_values.is_empty())
+            || self.question().is_some_and(|question| question.parse_answer(text).is_some())
             || Mention::find(text).is_some_and(|mention| mention.is_alone())
     }
 
@@ -52,32 +52,32 @@ impl Session {
         self.park.current = Some(Box::new(Parking {
             stage: ParkStage::Parked,
             workbin: parked.workbin.clone(),
-            due: parked.due,
+            due_at: parked.due,
             on_due: parked.on_due,
             seq: event.seq,
-            nick: self.customer_nick().to_owned(),
-            unread: false,
+            customer_nick: self.customer_nick().to_owned(),
+            is_woken_by_customer: false,
             alert_until: None,
         }));
-        self.park.has_failure = false;
+        self.park.has_delivery_failure = false;
         self.line.waiting = false;
         self.line.prefer = None;
-        self.line.changed = event.seq;
+        self.line.changed_seq = event.seq;
         self.reset_idle(event);
     }
 
     fn apply_unparked(&mut self, event: &Event, unparked: &Unparked) {
         // With its old time, the conversation would overtake every queue.
-        if let Some(place) = &mut self.line.place {
+        if let Some(place) = &mut self.line.queue_entry {
             place.since = event.at;
         }
         self.reset_idle(event);
         let Some(parking) = &mut self.park.current else { return };
         match unparked.why {
             UnparkReason::Pull | UnparkReason::Staff => self.park.current = None,
-            UnparkReason::Message | UnparkReason::Due => {
-                (parking.stage, parking.due, parking.seq) = (ParkStage::Woken, event.at, event.seq);
-                parking.unread = unparked.why == UnparkReason::Message;
+            UnparkReason::CustomerMessage | UnparkReason::Due => {
+                (parking.stage, parking.due_at, parking.seq) = (ParkStage::Woken, event.at, event.seq);
+                parking.is_woken_by_customer = unparked.why == UnparkReason::CustomerMessage;
                 parking.alert_until = unparked.alert_until;
             }
         }
@@ -87,7 +87,7 @@ impl Session {
     fn advance_parking(&mut self, event: &Event) {
         let Some(stage) = self.park.current.as_ref().map(|parking| parking.stage) else { return };
         let is_taken = self.line.work.is_some()
-            || self.present.iter().any(Present::serves)
+            || self.present.iter().any(PresentParty::is_serving)
             || matches!(event.what, EventKind::Transferred(_));
         if self.closed.is_some() || stage != ParkStage::Parked && is_taken {
             self.park.current = None;
@@ -95,7 +95,7 @@ impl Session {
             if matches!(event.what, EventKind::Queued { .. }) {
                 parking.stage = ParkStage::Queued;
             } else if stage == ParkStage::Woken
-                && matches!(event.what, EventKind::Step { state: StepState::Entered(_), .. })
+                && matches!(event.what, EventKind::Step { state: StepState::CustomEntered(_), .. })
             {
                 parking.stage = ParkStage::InFlow;
             }
@@ -103,7 +103,7 @@ impl Session {
     }
 
     /// Whether the event is something that a customer wants an answer to. This is what wakes a conversation.
-    pub(in crate::session) fn is_customer_writing(&self, by: &Actor, what: &EventKind) -> bool {
+    pub(in crate::session) fn is_customer_request(&self, by: &Actor, what: &EventKind) -> bool {
         let is_content = matches!(
             what,
             EventKind::Message { .. }

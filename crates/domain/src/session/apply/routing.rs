@@ -5,7 +5,7 @@ use holdfast_base::types::routing::Requirements;
 use holdfast_base::types::{AgentId, ReservationId, Time};
 
 use crate::session::event::{Event, OfferEnd, ReservationCommand, Target};
-use crate::session::{Entry, Phase, QueueEntry, Session, Work};
+use crate::session::{AcceptedOffer, PendingCommand, Phase, QueueEntry, Session};
 
 impl Session {
     /// Must precede [`Self::apply_queued`]. Tiers keep their times while the wait continues in the same queue.
@@ -16,7 +16,8 @@ impl Session {
         requirements: Option<&Requirements>,
     ) {
         let continues = self.queue() == Some(queue);
-        let start = if continues { self.line.queued_at.unwrap_or(self.line.wait_from) } else { event.at };
+        let start =
+            if continues { self.line.queued_at.unwrap_or(self.line.unassigned_since) } else { event.at };
         self.line.queued_at = requirements.map(|_| start);
         self.line.requirements = requirements.cloned().map(Box::new);
     }
@@ -30,14 +31,14 @@ impl Session {
 
     pub(super) fn apply_queued(&mut self, event: &Event, queue: &str, priority: i32, since: Time) {
         if !self.line.waiting {
-            self.line.wait_from = event.at;
-            self.line.avoid.clear();
+            self.line.unassigned_since = event.at;
+            self.line.avoided_agents.clear();
         }
         // The place keeps the queue's or step's part, because the tags may change.
         let priority = priority.saturating_sub(self.queued_priority().1.map_or(0, |it| it.priority));
-        self.line.place = Some(QueueEntry { queue: queue.to_owned(), priority, since });
+        self.line.queue_entry = Some(QueueEntry { queue: queue.to_owned(), priority, since });
         self.line.waiting = matches!(self.phase, Phase::Online | Phase::Offline);
-        self.line.changed = event.seq;
+        self.line.changed_seq = event.seq;
         self.reset_idle(event);
     }
 
@@ -47,9 +48,9 @@ impl Session {
         self.line.prefer = None;
         self.line.requirements = None;
         self.line.queued_at = None;
-        self.line.avoid.clear();
-        self.line.work = Some(Work { reservation, agent: agent.clone() });
-        self.count_agent(Some(agent.clone()));
+        self.line.avoided_agents.clear();
+        self.line.work = Some(AcceptedOffer { reservation, agent: agent.clone() });
+        self.add_record_agent(Some(agent.clone()));
         self.add_to_outbox(event, reservation, agent.clone(), ReservationCommand::Engage);
         self.reset_idle(event);
     }
@@ -60,7 +61,7 @@ impl Session {
     }
 
     pub(super) fn apply_transferred(&mut self, target: &Target) {
-        self.line.sent = true;
+        self.line.is_transferred = true;
         self.end_preference(None);
         self.line.prefer = match target {
             Target::Agent(agent) => Some(agent.clone()),
@@ -70,21 +71,21 @@ impl Session {
 
     pub(super) fn apply_offer_ended(&mut self, event: &Event, reservation: ReservationId, why: OfferEnd) {
         let Some(offer) = self.line.offer.take_if(|offer| offer.reservation == reservation) else { return };
-        self.line.changed = event.seq;
+        self.line.changed_seq = event.seq;
         if self.line.prefer.as_ref() == Some(&offer.agent) {
             self.line.prefer = None;
         }
         self.end_preference(Some(&offer.agent));
         if matches!(why, OfferEnd::Declined | OfferEnd::TimedOut) {
-            self.line.avoid.retain(|agent| *agent != offer.agent);
-            self.line.avoid.push(offer.agent.clone());
-            if self.line.avoid.len() > limits::AVOIDED_AGENTS {
-                self.line.avoid.remove(0);
+            self.line.avoided_agents.retain(|agent| *agent != offer.agent);
+            self.line.avoided_agents.push(offer.agent.clone());
+            if self.line.avoided_agents.len() > limits::AVOIDED_AGENTS_MAX {
+                self.line.avoided_agents.remove(0);
             }
         }
         self.add_to_outbox(event, reservation, offer.agent, ReservationCommand::Release);
         if let Some(release) = self.line.outbox.last_mut() {
-            release.missed = why == OfferEnd::TimedOut;
+            release.is_offer_missed = why == OfferEnd::TimedOut;
         }
     }
 
@@ -97,12 +98,18 @@ impl Session {
         command: ReservationCommand,
     ) {
         self.line.outbox.retain(|entry| entry.reservation != reservation);
-        self.line.outbox.push(Entry { reservation, agent, command, seq: event.seq, missed: false });
-        if command == ReservationCommand::Release && !self.line.ended.contains(&reservation) {
-            if self.line.ended.len() >= limits::ENDED_RESERVATIONS {
-                self.line.ended.pop_front();
+        self.line.outbox.push(PendingCommand {
+            reservation,
+            agent,
+            command,
+            seq: event.seq,
+            is_offer_missed: false,
+        });
+        if command == ReservationCommand::Release && !self.line.ended_reservations.contains(&reservation) {
+            if self.line.ended_reservations.len() >= limits::ENDED_RESERVATIONS_MAX {
+                self.line.ended_reservations.pop_front();
             }
-            self.line.ended.push_back(reservation);
+            self.line.ended_reservations.push_back(reservation);
         }
     }
 }

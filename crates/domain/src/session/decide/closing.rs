@@ -2,7 +2,7 @@
 
 use holdfast_base::types::{Seq, Time};
 
-use super::{Caller, Rank};
+use super::{Caller, Privilege};
 use crate::session::event::{Actor, AfterLeave, CloseReason, Correction, EventKind};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{ActionStage, Decision, Draft, Phase, Presence, Rejection, Session};
@@ -10,10 +10,10 @@ use crate::session::{ActionStage, Decision, Draft, Phase, Presence, Rejection, S
 impl Session {
     /// Rejects a close that would drop unfinished work. `after` is the last event that its author has seen.
     pub(super) fn check_may_close(&self, after: Option<Seq>) -> Result<(), Rejection> {
-        let running = self.open_action().filter(|open| open.stage == ActionStage::Started);
+        let running = self.open_action().filter(|open| open.stage == ActionStage::AwaitingResponse);
         if self.awaits_approval() || running.is_some_and(|open| open.proposal.effect.is_write()) {
             Err(Rejection::ActionOpen)
-        } else if after.is_some_and(|after| self.park.customer_wrote > after) {
+        } else if after.is_some_and(|after| self.park.last_customer_seq > after) {
             Err(Rejection::UnreadMessages)
         } else {
             Ok(())
@@ -21,9 +21,10 @@ impl Session {
     }
 
     /// Applies that rule to any act whose decision closes the conversation, at once or after the time to undo.
-    pub(super) fn admit_close(
+    pub(super) fn check_closing_decision(
         &self,
-        (caller, request): (&Caller<'_>, &ActRequest),
+        caller: &Caller<'_>,
+        request: &ActRequest,
         decision: Decision,
         presence: &Presence,
         now: Time,
@@ -32,14 +33,14 @@ impl Session {
             matches!(
                 draft.what,
                 EventKind::Completing(_)
-                    | EventKind::Closed { why: CloseReason::Asked | CloseReason::AfterLeave, .. }
+                    | EventKind::Closed { why: CloseReason::Requested | CloseReason::AfterLeave, .. }
             )
         };
         // The dry run of a merge has no events.
         let is_merge = matches!(request.act, Act::Correct(Correction::Merge(_)));
-        let is_staff = caller.rank != Rank::Customer && caller.by != Actor::System;
+        let is_staff = caller.rank != Privilege::Customer && caller.by != Actor::System;
         if is_staff && (is_merge || decision.drafts.iter().any(closes)) {
-            self.check_may_close(request.after)?;
+            self.check_may_close(request.known_seq)?;
             if presence.has_upload(now) {
                 return Err(Rejection::UploadRunning);
             }
@@ -49,7 +50,7 @@ impl Session {
 
     /// Leaving twice or closing twice succeeds without events. So does leaving a left message with `Keep`:
     /// the chat would close without its customer, who stays a party in order to get the reply.
-    pub(super) fn changes_nothing(&self, request: &ActRequest) -> bool {
+    pub(super) fn is_no_op(&self, request: &ActRequest) -> bool {
         if let (Actor::Party(party), Act::Leave { then: AfterLeave::Keep }) = (&request.by, &request.act)
             && self.awaits_promised_reply(*party)
         {
@@ -59,7 +60,7 @@ impl Session {
             Actor::Party(party) => party.0 > 0 && party.0 < self.next_party && self.find(*party).is_none(),
             Actor::Staff(agent) => {
                 self.party_of(agent).is_none()
-                    && self.past.iter().any(|past| past.agent.as_ref() == Some(agent))
+                    && self.past_parties.iter().any(|past| past.agent.as_ref() == Some(agent))
             }
             Actor::Integration(_) | Actor::System => false,
         };
@@ -70,15 +71,16 @@ impl Session {
     /// A customer's upload does not count, because it could keep the conversation open for as long as they like.
     pub(super) fn track_upload(
         &self,
-        (caller, request): (&Caller<'_>, &ActRequest),
+        caller: &Caller<'_>,
+        request: &ActRequest,
         presence: &mut Presence,
         now: Time,
     ) -> Result<(), Rejection> {
-        if caller.rank == Rank::Customer {
+        if caller.rank == Privilege::Customer {
             return Ok(());
         }
-        if let Act::Upload { message, is_running } = &request.act {
-            self.may_edit(caller)?;
+        if let Act::UploadStatus { message, is_running } = &request.act {
+            self.check_may_edit(caller)?;
             if *is_running { presence.renew_upload(message, now) } else { presence.end_upload(message) }
         } else {
             presence.end_upload(&request.id);

@@ -1,30 +1,31 @@
 //! Links a conversation to its contact, and holds back a flow that depends on the result.
 
-use holdfast_base::types::{Audience, Previous, Time};
+use holdfast_base::types::{Audience, PreviousSession, Time};
 use holdfast_config::center::flow::steps::{Step, StepAction};
-use holdfast_config::center::flow::templates::{Context, SPEAKS, is_template};
+use holdfast_config::center::flow::templates::{Context, SPEAKS_FUNCTION, is_template};
 use holdfast_config::center::{Rule, ServiceText};
 use jiff::Timestamp;
 
-use crate::session::decide::custom_flow::Move;
-use crate::session::decide::settle::Next;
+use crate::session::decide::custom_flow::FlowMove;
+use crate::session::decide::settle::NextChange;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{Actor, EventKind, Identified};
+use crate::session::event::{Actor, ContactIdentified, EventKind};
 use crate::session::{DecisionContext, Phase, Rejection, Session};
 
-/// Milliseconds for which a flow waits for the contact directory.
-const WAIT_MAX: u64 = 500;
+const DIRECTORY_WAIT_MS_MAX: u64 = 500;
 
-/// The template variables that come from the contact.
-const VARIABLES: [&str; 4] = ["contact_id", "contact_tags", "previous", SPEAKS];
+const CONTACT_VARIABLES: [&str; 4] = ["contact_id", "contact_tags", "previous", SPEAKS_FUNCTION];
 
-/// The texts that the default flow can send before the customer is queued.
-const FIRST_TEXTS: [ServiceText; 4] =
+const TEXTS_BEFORE_QUEUE: [ServiceText; 4] =
     [ServiceText::Greeting, ServiceText::Closed, ServiceText::Full, ServiceText::Nobody];
 
 impl DecisionBuilder<'_> {
     /// Stores a result of the contact directory, unless it changes nothing.
-    pub(crate) fn identified(&mut self, caller: &Caller<'_>, result: &Identified) -> Result<(), Rejection> {
+    pub(crate) fn store_identification(
+        &mut self,
+        caller: &Caller<'_>,
+        result: &ContactIdentified,
+    ) -> Result<(), Rejection> {
         if caller.by != Actor::System {
             return Err(Rejection::NotAllowed);
         }
@@ -37,9 +38,10 @@ impl DecisionBuilder<'_> {
         }
         // Staff changed the link while this result was on its way.
         let newer = known.filter(|known| known.stamp > result.stamp);
-        let mut link = Identified { covers: result.covers, ..newer.unwrap_or(result).clone() };
+        let mut link =
+            ContactIdentified { covered_seq: result.covered_seq, ..newer.unwrap_or(result).clone() };
         let language = link.language.take();
-        let is_awaited = self.state.pending_identification().is_some_and(|seq| seq <= link.covers);
+        let is_awaited = self.state.pending_identification().is_some_and(|seq| seq <= link.covered_seq);
         if is_awaited || known.is_none_or(|known| known.stamp < link.stamp) {
             self.system(Audience::Staff, EventKind::Identified(link));
             self.store_language(language.as_deref());
@@ -61,16 +63,17 @@ impl Session {
         self.pending_identification().is_some()
     }
 
-    /// When the flow stops waiting for the directory, if it is waiting.
-    pub(in crate::session::decide) fn contact_deadline(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+    pub(in crate::session::decide) fn contact_wait_deadline(
+        &self,
+        rules: &DecisionContext<'_>,
+    ) -> Option<Time> {
         let until = self.link_expected_until()?;
-        self.depends_on_contact(&self.step(rules)?, rules).then_some(until)
+        self.depends_on_contact(&self.next_flow_command(rules)?, rules).then_some(until)
     }
 
-    /// Whether this move of the flow must wait for the directory.
     pub(in crate::session::decide) fn waits_for_contact(
         &self,
-        next: &Next<'_>,
+        next: &NextChange<'_>,
         rules: &DecisionContext<'_>,
     ) -> bool {
         self.link_expected_until().is_some() && self.depends_on_contact(next, rules)
@@ -81,44 +84,49 @@ impl Session {
             return None;
         }
         let (since, _) = self.pending_link()?;
-        Some(since.plus(WAIT_MAX)).filter(|until| self.last_at < *until)
+        Some(since.plus(DIRECTORY_WAIT_MS_MAX)).filter(|until| self.last_at < *until)
     }
 
     /// Whether the flow has yet to start, and can still be held for the rules that read the contact.
     pub(in crate::session::decide) fn is_before_flow(&self) -> bool {
-        self.flow.is_none() && self.paused().is_none()
+        self.flow.is_none() && self.paused_parking().is_none()
     }
 
     /// Whether the move enters a step of a flow that uses the contact or prefers the previous agent, or starts
     /// the flow of a service with a rule that reads the contact.
-    fn depends_on_contact(&self, next: &Next<'_>, rules: &DecisionContext<'_>) -> bool {
+    fn depends_on_contact(&self, next: &NextChange<'_>, rules: &DecisionContext<'_>) -> bool {
         if self.is_before_flow() && rules.first_contact_rule(self.service()).is_some() {
             return true;
         }
         if let Some(position) = self.flow_position(rules) {
             let uses_contact = |step| step_uses_contact(step, rules);
-            let greets = position.place.is_none();
+            let greets = position.step_index.is_none();
             let mut greetings = rules.service.greeting.iter().flat_map(|label| label.0.values());
-            return matches!(next, Next::CustomFlow(Move::On))
+            return matches!(next, NextChange::CustomFlow(FlowMove::Advance))
                 && (position.flow.steps.iter().any(uses_contact)
                     || greets && greetings.any(|text| is_template(text) && mentions_contact(text)));
         }
-        let labels = FIRST_TEXTS.iter().filter_map(|text| rules.service.text(*text));
+        let labels = TEXTS_BEFORE_QUEUE.iter().filter_map(|text| rules.service.text(*text));
         let mut texts = labels.flat_map(|label| label.0.values()).filter(|text| is_template(text));
-        self.flow.is_none() && (rules.queue.prefer_for.is_some() || texts.any(|text| mentions_contact(text)))
+        self.flow.is_none()
+            && (rules.service_queue.prefer_for.is_some() || texts.any(|text| mentions_contact(text)))
     }
 
     /// Adds the contact's variables. They are empty for an unverified customer, so that typing another
     /// person's address reveals nothing.
-    pub(in crate::session::decide) fn put_contact(&self, context: &mut Context, rules: &DecisionContext<'_>) {
+    pub(in crate::session::decide) fn add_contact_variables(
+        &self,
+        context: &mut Context,
+        rules: &DecisionContext<'_>,
+    ) {
         let link = self.contact.link.as_deref();
-        let previous = link.and_then(Identified::disclosed).and_then(|(previous, _)| previous);
+        let previous = link.and_then(ContactIdentified::disclosed_data).and_then(|(previous, _)| previous);
         put_link(context, link.filter(|link| link.verified), previous, rules);
         context.put("contact_tags", self.contact_tags());
     }
 
     /// Fills in the variables of an unverified link too. Only a step's `prefer` may see them.
-    pub(in crate::session::decide) fn put_unverified_contact(
+    pub(in crate::session::decide) fn add_unverified_variables(
         &self,
         context: &mut Context,
         rules: &DecisionContext<'_>,
@@ -136,17 +144,16 @@ impl DecisionContext<'_> {
         all.position(|(_, rule)| !rule.disabled && rule.covers(service) && self.reads_contact(rule))
     }
 
-    /// Whether the rule's condition needs the directory's result.
     pub(crate) fn reads_contact(&self, rule: &Rule) -> bool {
-        self.has_level(7)
+        self.has_storage_level(7)
             && (!rule.languages.is_empty() || rule.condition.as_deref().is_some_and(mentions_contact))
     }
 }
 
 fn put_link(
     context: &mut Context,
-    link: Option<&Identified>,
-    previous: Option<&Previous>,
+    link: Option<&ContactIdentified>,
+    previous: Option<&PreviousSession>,
     rules: &DecisionContext<'_>,
 ) {
     context.put("contact_id", link.map(|link| link.contact_id.to_string()).unwrap_or_default());
@@ -159,7 +166,7 @@ fn put_link(
             ("at", at.unwrap_or_default()),
         ]
     });
-    context.put_all("previous", fields.into_iter().flatten().map(|(name, value)| (name.to_owned(), value)));
+    context.put_map("previous", fields.into_iter().flatten().map(|(name, value)| (name.to_owned(), value)));
 }
 
 fn step_uses_contact(step: &Step, rules: &DecisionContext<'_>) -> bool {
@@ -172,5 +179,5 @@ fn step_uses_contact(step: &Step, rules: &DecisionContext<'_>) -> bool {
 
 /// This also matches plain text, which only costs a short wait.
 fn mentions_contact(source: &str) -> bool {
-    VARIABLES.iter().any(|name| source.contains(name))
+    CONTACT_VARIABLES.iter().any(|name| source.contains(name))
 }

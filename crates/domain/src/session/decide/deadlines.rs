@@ -1,7 +1,7 @@
 //! Reply deadlines, and the requeueing of a customer whose agent does not reply.
 
 use holdfast_base::types::{Audience, PartyId, Time};
-use holdfast_config::center::{OnMissed, OnUnanswered, Timers};
+use holdfast_config::center::{OnMissedDeadline, OnUnanswered, Timers};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{AfterLeave, DeadlineKind, EventKind, LeaveReason, ReplyDeadlineMissed};
@@ -10,11 +10,9 @@ use crate::session::{DecisionContext, Session};
 /// How often one conversation is taken from an agent who does not reply.
 const REQUEUES_MAX: u32 = 3;
 
-/// What a reply timer does.
 #[derive(Clone, Copy)]
 enum ReplyTimer {
-    /// A configured deadline is missed.
-    Missed(DeadlineKind),
+    DeadlineMissed(DeadlineKind),
     /// The agent has had an overdue conversation for the deadline's length.
     Requeue,
     /// The agent has sent nothing since the assignment.
@@ -27,55 +25,60 @@ impl Session {
     }
 
     fn reply_timer(&self, rules: &DecisionContext<'_>) -> Option<(Time, ReplyTimer)> {
-        let unanswered = self.unanswered_due(rules).map(|at| (at, ReplyTimer::Unanswered));
-        let first = self.configured_timer(rules).into_iter().chain(unanswered).min_by_key(|(at, _)| *at);
+        let unanswered = self.unanswered_deadline(rules).map(|at| (at, ReplyTimer::Unanswered));
+        let first =
+            self.configured_reply_timer(rules).into_iter().chain(unanswered).min_by_key(|(at, _)| *at);
         first.filter(|_| self.expects_agent())
     }
 
     /// The timer of `first_reply` or `next_reply`.
-    fn configured_timer(&self, rules: &DecisionContext<'_>) -> Option<(Time, ReplyTimer)> {
+    fn configured_reply_timer(&self, rules: &DecisionContext<'_>) -> Option<(Time, ReplyTimer)> {
         let state = &self.deadlines;
-        let wait_from = state.wait_from?;
-        let deadlines = rules.center.reply_deadlines(rules.service, self.place().unwrap_or_default());
-        let (kind, length) = if state.replied {
+        let wait_from = state.waiting_since?;
+        let deadlines = rules.center.reply_deadlines(rules.service, self.last_queue().unwrap_or_default());
+        let (kind, length) = if state.has_first_reply {
             (DeadlineKind::NextReply, deadlines.next_reply?)
         } else {
             (DeadlineKind::FirstReply, deadlines.first_reply?)
         };
-        if !state.reported {
-            return Some((self.after_open_time(rules, wait_from, length)?, ReplyTimer::Missed(kind)));
+        if !state.is_miss_reported {
+            return Some((self.add_reply_hours(rules, wait_from, length)?, ReplyTimer::DeadlineMissed(kind)));
         }
         // A bot cannot meet the deadline, so it keeps the conversation until it hands over.
-        let is_bot = self.assigned().is_some_and(|(agent, _)| rules.is_bot(agent));
-        if deadlines.on_missed != Some(OnMissed::Requeue) || is_bot || self.removable_agent().is_none() {
+        let is_bot = self.assignment().is_some_and(|(agent, _)| rules.is_bot(agent));
+        if deadlines.on_missed != Some(OnMissedDeadline::Requeue)
+            || is_bot
+            || self.removable_agent().is_none()
+        {
             return None;
         }
-        Some((self.after_open_time(rules, state.assigned_at?, length)?, ReplyTimer::Requeue))
+        Some((self.add_reply_hours(rules, state.assigned_at?, length)?, ReplyTimer::Requeue))
     }
 
     /// This is never later than the idle alert, because an assignment restarts the idle timer.
-    fn unanswered_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+    fn unanswered_deadline(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let timers = &rules.service.timers;
-        let assigned_at = self.deadlines.assigned_at.filter(|_| self.deadlines.unanswered)?;
-        let after = self.idle.alert_after.unwrap_or(timers.idle_alert_after);
+        let assigned_at =
+            self.deadlines.assigned_at.filter(|_| self.deadlines.is_unanswered_since_assignment)?;
+        let after = self.idle_times.alert_after.unwrap_or(timers.idle_alert_after);
         let is_on = timers.on_unanswered == OnUnanswered::Requeue && after != Timers::OFF;
-        (is_on && self.assigned().is_some()).then(|| assigned_at.plus(after))
+        (is_on && self.assignment().is_some()).then(|| assigned_at.plus(after))
     }
 
     /// The party of the assigned agent, unless the conversation was requeued too often.
     fn removable_agent(&self) -> Option<PartyId> {
-        let (agent, _) = self.assigned().filter(|_| self.deadlines.requeues < REQUEUES_MAX)?;
+        let (agent, _) = self.assignment().filter(|_| self.deadlines.requeue_count < REQUEUES_MAX)?;
         self.party_of(agent)
     }
 
     /// The time at which `length` milliseconds of its reply hours have passed since `from`.
-    pub(super) fn after_open_time(
+    pub(super) fn add_reply_hours(
         &self,
         rules: &DecisionContext<'_>,
         from: Time,
         length: u64,
     ) -> Option<Time> {
-        match rules.center.reply_hours(rules.service, self.place()) {
+        match rules.center.reply_hours(rules.service, self.last_queue()) {
             Some(hours) => hours.after_open_time(from, length),
             None => Some(from.plus(length)),
         }
@@ -85,7 +88,7 @@ impl Session {
 impl DecisionBuilder<'_> {
     pub(crate) fn on_reply_due(&mut self) {
         match self.state.reply_timer(self.rules) {
-            Some((_, ReplyTimer::Missed(kind))) => self.report_missed(kind),
+            Some((_, ReplyTimer::DeadlineMissed(kind))) => self.report_missed(kind),
             Some((_, ReplyTimer::Requeue)) => self.remove_silent_agent(),
             Some((_, ReplyTimer::Unanswered)) => {
                 self.report_missed(DeadlineKind::Idle);
@@ -96,8 +99,11 @@ impl DecisionBuilder<'_> {
     }
 
     pub(in crate::session::decide) fn report_missed(&mut self, kind: DeadlineKind) {
-        let agent = self.state.assigned().map(|(agent, _)| agent).or(self.state.inbox_assignee()).cloned();
-        self.system(Audience::Staff, EventKind::ReplyDeadlineMissed(ReplyDeadlineMissed { kind, agent }));
+        let agent = self.state.assignment().map(|(agent, _)| agent).or(self.state.inbox_assignee()).cloned();
+        self.system(
+            Audience::Staff,
+            EventKind::ReplyDeadlineMissed(ReplyDeadlineMissed { kind, assigned_agent: agent }),
+        );
     }
 
     /// `settle` then concludes the assignment and queues the customer, as for any agent who is lost.
@@ -105,7 +111,7 @@ impl DecisionBuilder<'_> {
         if let Some(party) = self.state.removable_agent() {
             let reason = LeaveReason::Removed;
             let then = AfterLeave::Keep;
-            self.party_event(party, EventKind::Left { party, reason, then });
+            self.push_party_event(party, EventKind::Left { party, reason, then });
         }
     }
 }

@@ -10,54 +10,58 @@ use holdfast_config::flow;
 use holdfast_text::own_address::{Correction, Mention};
 
 use super::DecisionBuilder;
-use super::custom_flow::Move;
+use super::custom_flow::FlowMove;
 use crate::session::event::{Actor, EventKind};
-use crate::session::{DEFERRED, Decision, DecisionContext, Deferral, Draft, Phase, Session};
+use crate::session::{DEFERRAL_KEY, Decision, DecisionContext, Deferral, Draft, Phase, Session};
 
 /// Milliseconds by which the longest wait is extended for a customer who was asked for a message.
-const WRITING_TIME: u64 = 5 * 60_000;
+const WRITING_GRACE_MS: u64 = 5 * 60_000;
 /// The userdata key that is set from an unclear correction of the address until the customer's next message.
-const ADDRESS_ASKED: &str = "system.address_asked";
+const ADDRESS_ASKED_KEY: &str = "system.address_asked";
 
 impl Session {
     /// Why the reply must be deferred now, if it must.
-    pub(super) fn deferral_due(&self, rules: &DecisionContext<'_>) -> Option<Deferral> {
+    pub(super) fn required_deferral(&self, rules: &DecisionContext<'_>) -> Option<Deferral> {
         if !self.may_defer(rules) {
             return None;
         }
         let step = self.custom_step(rules);
-        let world = self.world(rules);
-        let is_new = self.line.place.is_none();
+        let world = self.flow_environment(rules);
+        let is_new = self.line.queue_entry.is_none();
         let is_async = rules.service.asynchronous.enabled;
         let is_served_late = !is_new
             && !is_async
             && rules.service.at_closing == AtClosing::Serve
-            && (self.line.waiting || world.staffed);
-        if !world.open && !is_served_late {
-            Some(Deferral::Closed)
+            && (self.line.waiting || world.is_staffed);
+        if !world.is_service_open && !is_served_late {
+            Some(Deferral::ServiceClosed)
         } else if self.line.waiting {
             None
-        } else if is_new && !is_async && world.waiting >= world.queue.limit {
-            (!step.is_some_and(|step| step.on.contains_key("full"))).then_some(Deferral::Full)
+        } else if is_new && !is_async && world.others_waiting >= world.queue.limit {
+            (!step.is_some_and(|step| step.on.contains_key("full"))).then_some(Deferral::QueueFull)
         } else {
-            (!world.staffed && !step.is_some_and(Step::handles_timeout)).then_some(Deferral::Unstaffed)
+            (!world.is_staffed && !step.is_some_and(Step::handles_timeout)).then_some(Deferral::Unstaffed)
         }
     }
 
     /// When the wait in the queue becomes too slow.
-    pub(super) fn slow_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+    pub(super) fn slow_wait_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let timers = &rules.service.timers;
         let applies = self.line.waiting
             && self.may_defer(rules)
             && !self.custom_step(rules).is_some_and(Step::handles_timeout);
-        applies.then(|| self.line.wait_from.plus(timers.leave_message_after.min(timers.longest_wait)))
+        applies.then(|| self.line.unassigned_since.plus(timers.leave_message_after.min(timers.longest_wait)))
     }
 
     /// When the wait in the queue ends. `within` is the limit of the flow's step.
     pub(super) fn wait_ends_at(&self, within: Option<u64>, rules: &DecisionContext<'_>) -> Option<Time> {
         let default = (!rules.service.asynchronous.enabled).then_some(rules.service.timers.longest_wait);
         let limit = within.or(default).filter(|_| !self.is_left_message())?;
-        Some(self.line.wait_from.plus(limit).plus(if self.needs_message() { WRITING_TIME } else { 0 }))
+        Some(self.line.unassigned_since.plus(limit).plus(if self.needs_message() {
+            WRITING_GRACE_MS
+        } else {
+            0
+        }))
     }
 
     /// Whether the service takes messages, and the customer is in a queue or about to enter one.
@@ -67,11 +71,10 @@ impl Session {
                 matches!(&step.verb, StepAction::Queue(line) if rules.center.queues.contains_key(&line.queue))
             }
             None => {
-                self.has_queue(rules)
-                    && self
-                        .flow
-                        .as_ref()
-                        .is_some_and(|at| at.begun && at.own.is_none() && flow::is_queue(&at.step))
+                self.has_configured_queue(rules)
+                    && self.flow.as_ref().is_some_and(|at| {
+                        at.begun && at.custom_step.is_none() && flow::is_queue_step(&at.step)
+                    })
             }
         };
         rules.features().leave_message
@@ -80,9 +83,9 @@ impl Session {
             && self.has_customer()
             && self.line.offer.is_none()
             && self.line.work.is_none()
-            && !self.served_but(None)
-            && self.paused().is_none()
-            && !self.is_back_by_due_time()
+            && !self.has_serving_party_except(None)
+            && self.paused_parking().is_none()
+            && !self.was_woken_by_due_time()
             && is_at_queue()
     }
 
@@ -98,13 +101,13 @@ impl Session {
     fn correctable_address(&self, rules: &DecisionContext<'_>) -> Option<&str> {
         let is_open = self.can_email_reply(rules.center)
             && self.phase == Phase::Online
-            && self.first_reply().is_none()
+            && self.first_human_reply().is_none()
             && !self.has_had_guest();
         if is_open { self.email_address() } else { None }
     }
 
     /// Extends such a decision with its consequences.
-    pub(super) fn with_message(
+    pub(super) fn with_left_message(
         &self,
         decision: Decision,
         rules: &DecisionContext<'_>,
@@ -114,14 +117,14 @@ impl Session {
         let mut typed = None;
         for Draft { by, audience, what, .. } in decision.drafts {
             if let EventKind::Message { text, .. } = &what
-                && self.is_customer_writing(&by, &what)
+                && self.is_customer_request(&by, &what)
             {
                 typed = Some(text.clone());
             }
             builder.push(by, audience, what);
         }
         if let Some(text) = typed {
-            builder.take_address(&text);
+            builder.save_or_ask_address(&text);
         }
         builder.finish()
     }
@@ -129,14 +132,15 @@ impl Session {
 
 impl DecisionBuilder<'_> {
     /// Saves the customer's own address, or asks for it again if this one may be someone else's.
-    fn take_address(&mut self, text: &str) {
+    fn save_or_ask_address(&mut self, text: &str) {
         let mention = Mention::find(text);
         if let Some(saved) = self.state.correctable_address(self.rules) {
-            let answer = mention.filter(|it| it.is_alone() && self.state.data.contains_key(ADDRESS_ASKED));
+            let answer =
+                mention.filter(|it| it.is_alone() && self.state.data.contains_key(ADDRESS_ASKED_KEY));
             let correction =
                 answer.map(|it| Correction::Clear(it.address)).or_else(|| Correction::find(text, saved));
             let asked = if matches!(correction, Some(Correction::Unclear)) { "true" } else { "" };
-            self.keep(BTreeMap::from([(ADDRESS_ASKED.to_owned(), asked.to_owned())]));
+            self.store_userdata(BTreeMap::from([(ADDRESS_ASKED_KEY.to_owned(), asked.to_owned())]));
             match correction {
                 Some(Correction::Clear(address)) => self.save_address(address),
                 Some(Correction::Unclear) => {
@@ -147,14 +151,14 @@ impl DecisionBuilder<'_> {
         } else if let Some(mention) = mention.filter(|_| self.state.asks_email(self.rules.center)) {
             if mention.is_own() {
                 self.save_address(mention.address);
-            } else if !self.state.served_but(None) {
+            } else if !self.state.has_serving_party_except(None) {
                 self.send_service_text(ServiceText::AskEmail);
             }
         }
     }
 
     fn save_address(&mut self, address: String) {
-        self.keep(BTreeMap::from([("customer.email".to_owned(), address)]));
+        self.store_userdata(BTreeMap::from([("customer.email".to_owned(), address)]));
         if self.state.needs_message() {
             self.send_service_text(ServiceText::LeaveMessage);
         } else if self.state.email_address().is_some() {
@@ -163,30 +167,34 @@ impl DecisionBuilder<'_> {
     }
 
     /// Marks the conversation, and sends one message: why, until when, and what the customer should provide.
-    pub(super) fn defer(&mut self, why: Deferral) {
+    pub(super) fn defer_reply(&mut self, why: Deferral) {
         self.mark_deferred(why);
         let mut parts = match why {
-            Deferral::Closed => vec![self.closed_text()],
+            Deferral::ServiceClosed => vec![self.closed_text()],
             Deferral::Unstaffed if self.rules.service.is_customized(ServiceText::Nobody) => {
-                vec![self.service_text(ServiceText::Nobody)]
+                vec![self.render_service_text(ServiceText::Nobody)]
             }
-            Deferral::Unstaffed | Deferral::Full | Deferral::Slow | Deferral::Reply => {
-                vec![self.service_text(ServiceText::Unavailable)]
+            Deferral::Unstaffed | Deferral::QueueFull | Deferral::SlowWait | Deferral::CustomerAway => {
+                vec![self.render_service_text(ServiceText::Unavailable)]
             }
         };
         if self.state.needs_message() {
-            parts.push(self.service_text(ServiceText::LeaveMessage));
+            parts.push(self.render_service_text(ServiceText::LeaveMessage));
         }
         if self.state.asks_email(self.rules.center) {
-            parts.push(self.service_text(ServiceText::AskEmail));
+            parts.push(self.render_service_text(ServiceText::AskEmail));
         }
-        let which = if why == Deferral::Closed { ServiceText::ClosedReply } else { ServiceText::Unavailable };
+        let which =
+            if why == Deferral::ServiceClosed { ServiceText::ClosedReply } else { ServiceText::Unavailable };
         self.send_notice(which, &parts.join("\n"));
     }
 
-    /// Defers a conversation whose wait has become too slow.
-    pub(super) fn defer_slow(&mut self) {
-        self.defer(if self.state.world(self.rules).open { Deferral::Slow } else { Deferral::Closed });
+    pub(super) fn defer_slow_wait(&mut self) {
+        self.defer_reply(if self.state.flow_environment(self.rules).is_service_open {
+            Deferral::SlowWait
+        } else {
+            Deferral::ServiceClosed
+        });
     }
 
     /// Queues the message of a customer who has ignored the step at `place`. It becomes a left message if
@@ -195,15 +203,17 @@ impl DecisionBuilder<'_> {
         let state = &self.state;
         let is_here =
             state.present.iter().any(|here| here.party.role == Role::Customer && here.away.is_none());
-        if state.deferral().is_none() && (!is_here || state.line.place.is_some() || state.was_handed_over()) {
-            self.defer_slow();
+        if state.deferral().is_none()
+            && (!is_here || state.line.queue_entry.is_some() || state.was_handed_over())
+        {
+            self.defer_slow_wait();
         }
-        self.perform_move(Move::HandOver(place));
+        self.perform_move(FlowMove::HandOver(place));
     }
 
     /// Makes a new conversation wait for its absent customer, and emails them the messages that follow.
     pub(crate) fn await_absent_customer(&mut self) {
-        self.mark_deferred(Deferral::Reply);
+        self.mark_deferred(Deferral::CustomerAway);
         if let Some(next) = self.state.email_move(self.rules) {
             self.move_email(next);
         }
@@ -219,28 +229,31 @@ impl DecisionBuilder<'_> {
         let center = self.rules.center;
         let is_customized =
             service.is_customized(ServiceText::Closed) && !service.texts.closed.text([]).trim().is_empty();
-        let text =
-            self.service_text(if is_customized { ServiceText::Closed } else { ServiceText::ClosedReply });
+        let text = self.render_service_text(if is_customized {
+            ServiceText::Closed
+        } else {
+            ServiceText::ClosedReply
+        });
         let hours =
             center.hours_of(service).filter(|_| !is_customized || self.rules.features().leave_message);
         let language = service.language_of(ServiceText::NextOpening, self.state.language());
         match hours.and_then(|hours| hours.describe_next_open(self.now, language)) {
-            Some(time) => format!("{text}\n{} {time}", self.service_text(ServiceText::NextOpening)),
+            Some(time) => format!("{text}\n{} {time}", self.render_service_text(ServiceText::NextOpening)),
             None => text,
         }
     }
 
     /// Whether this decision has deferred the conversation, and so has told the customer already.
     pub(super) fn has_just_deferred(&self) -> bool {
-        self.state.deferral() != Some(Deferral::Reply)
+        self.state.deferral() != Some(Deferral::CustomerAway)
             && self
                 .drafts
                 .iter()
-                .any(|draft| matches!(&draft.what, EventKind::Data { set, .. } if set.contains_key(DEFERRED)))
+                .any(|draft| matches!(&draft.what, EventKind::UserdataChanged { set, .. } if set.contains_key(DEFERRAL_KEY)))
     }
 
     pub(super) fn mark_deferred(&mut self, why: Deferral) {
-        let set = BTreeMap::from([(DEFERRED.to_owned(), why.name().to_owned())]);
-        self.push(Actor::System, Audience::All, EventKind::Data { set, removed: Vec::new() });
+        let set = BTreeMap::from([(DEFERRAL_KEY.to_owned(), why.name().to_owned())]);
+        self.push(Actor::System, Audience::All, EventKind::UserdataChanged { set, removed: Vec::new() });
     }
 }

@@ -5,10 +5,10 @@ use holdfast_base::types::{Audience, Time};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, CloseReason, ConcludeReason, ConsultEnd, EventKind, OfferEnd, StopReason, TargetKind,
-    TargetRemoval, Verdict,
+    Actor, CloseReason, CloseVerdict, ConcludeReason, ConsultEnd, EventKind, OfferEnd, StopReason,
+    TargetKind, TargetRemoval,
 };
-use crate::session::{Decision, DecisionContext, Phase, Rejection, Session, Work};
+use crate::session::{AcceptedOffer, Decision, DecisionContext, Phase, Rejection, Session};
 
 impl Session {
     /// Decides [`crate::session::input::Act::StopForErasure`]. A conversation that has stopped only loses the
@@ -28,7 +28,7 @@ impl Session {
         let mut builder = DecisionBuilder::new(self, rules, now);
         let is_stopped = self.phase == Phase::Stopped;
         for state in self.targets().filter(|state| !is_stopped || state.target.kind == TargetKind::Webhook) {
-            builder.remove_target(state.id, TargetRemoval::Requested);
+            builder.remove_target(state.id, TargetRemoval::CustomerRequest);
         }
         if !is_stopped {
             builder.end_everything();
@@ -42,25 +42,25 @@ impl DecisionBuilder<'_> {
         self.fail_pending_attachments();
         if self.state.phase == Phase::Online {
             // A customer who is being erased gets no follow-up.
-            let verdict = Some(Verdict::Answered);
-            self.system(Audience::All, EventKind::Closed { why: CloseReason::Asked, verdict });
+            let verdict = Some(CloseVerdict::Answered);
+            self.system(Audience::All, EventKind::Closed { why: CloseReason::Requested, verdict });
         }
         while self.state.open_action().is_some() {
             self.abandon_action();
         }
-        self.withdraw(OfferEnd::Withdrawn);
-        let consults: Vec<_> = self.state.consults().iter().map(|consult| consult.seq).collect();
+        self.withdraw_offer(OfferEnd::Withdrawn);
+        let consults: Vec<_> = self.state.consults().iter().map(|consult| consult.request_seq).collect();
         for consult in consults {
             self.end_consult(&Actor::System, consult, ConsultEnd::Withdrawn);
         }
         let parties: Vec<_> = self.state.present.iter().map(|here| here.party.id).collect();
         for party in parties {
-            self.end_stay(party);
+            self.remove_after_close(party);
         }
-        if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
+        if let Some(AcceptedOffer { reservation, agent }) = self.state.line.work.clone() {
             self.system(
                 Audience::Staff,
-                EventKind::Concluded { reservation, agent, why: ConcludeReason::Left },
+                EventKind::Concluded { reservation, agent, why: ConcludeReason::AgentLeft },
             );
         }
         self.system(Audience::Staff, EventKind::Stopped { why: StopReason::Done });

@@ -28,7 +28,8 @@ impl Session {
         }
         // An answer in another thread says nothing about this one. That thread must have taken the wait over,
         // so the report names the entry that it has moved.
-        if resolved.is_other_thread && request.after < self.open_follow_up().map(|entry| entry.seq) {
+        if resolved.is_other_thread && request.known_seq < self.open_follow_up().map(|entry| entry.listed_seq)
+        {
             return Ok(Decision::default());
         }
         let known = self.follow_up.entry.as_ref().and_then(|entry| entry.replied_in);
@@ -40,7 +41,7 @@ impl Session {
                 Rejection::ActionUnresolved
             });
         }
-        if !is_dismissible && (resolved.continuation().is_none() || known.is_some()) {
+        if !is_dismissible && (resolved.reply_session().is_none() || known.is_some()) {
             return Ok(Decision::default());
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
@@ -52,10 +53,11 @@ impl Session {
 impl DecisionBuilder<'_> {
     /// Dismisses machine mail that staff have completed, or that a flow has closed without trying to reply.
     /// It waits like any email until then, so that a misjudged customer is still seen.
-    pub(in crate::session::decide) fn file_machine_mail(&mut self) {
+    pub(in crate::session::decide) fn dismiss_machine_mail(&mut self) {
         let Some(closed) = self.state.closed else { return };
-        let has_tried = self.state.messaging.email.as_ref().is_some_and(|email| email.has_skipped);
-        let is_deliberate = closed.why == CloseReason::Asked || closed.why == CloseReason::Flow && !has_tried;
+        let has_tried = self.state.messaging.email.as_ref().is_some_and(|email| email.has_skipped_auto_reply);
+        let is_deliberate =
+            closed.why == CloseReason::Requested || closed.why == CloseReason::Flow && !has_tried;
         if is_deliberate && self.state.waits.has_only_machine_mail() {
             self.drop_follow_up(Actor::System, None);
         }
@@ -64,7 +66,7 @@ impl DecisionBuilder<'_> {
     /// The event as it is stored: a close gets its verdict, unless it has one.
     pub(in crate::session::decide) fn with_verdict(&self, by: &Actor, mut what: EventKind) -> EventKind {
         if let EventKind::Closed { why, verdict } = &mut what {
-            verdict.get_or_insert_with(|| self.state.verdict(by, *why, self.rules));
+            verdict.get_or_insert_with(|| self.state.close_verdict(by, *why, self.rules));
         }
         what
     }

@@ -2,19 +2,19 @@
 //! never detects.
 
 use holdfast_config::center::Rule;
-use holdfast_config::center::templates::{SPEAKS, arguments_of};
+use holdfast_config::center::templates::{SPEAKS_FUNCTION, arguments_of};
 use holdfast_text::{date, language};
 
 use crate::session::decide::DecisionBuilder;
-use crate::session::email::SUBJECT;
+use crate::session::email::SUBJECT_KEY;
 use crate::session::event::{MessageMeta, Target};
-use crate::session::language::{CHOSEN, FOUND, GUESS};
+use crate::session::language::{CHOSEN_KEY, DETECTED_KEY, GUESS_KEY};
 use crate::session::{DecisionContext, Draft, Session};
 
 /// The level from which a conversation stores a language that nobody chose.
-pub(super) const LANGUAGE_LEVEL: u32 = 7;
+pub(super) const LANGUAGE_STORAGE_LEVEL: u32 = 7;
 /// Detection ends after this many messages of all parties, about five of them the customer's.
-const MESSAGES_MAX: u64 = 12;
+const DETECTION_MESSAGES_MAX: u64 = 12;
 
 impl Session {
     /// The language of the customer's message among these drafts. It reads no text once the language is known.
@@ -23,36 +23,37 @@ impl Session {
         drafts: &[Draft],
         rules: &DecisionContext<'_>,
     ) -> Option<&'static str> {
-        if self.tally.messages > MESSAGES_MAX
+        if self.tally.messages > DETECTION_MESSAGES_MAX
             || self.known_language().is_some()
-            || !rules.has_level(LANGUAGE_LEVEL)
+            || !rules.has_storage_level(LANGUAGE_STORAGE_LEVEL)
         {
             return None;
         }
-        let mut written = drafts.iter().filter(|it| self.is_customer_writing(&it.by, &it.what));
+        let mut written = drafts.iter().filter(|it| self.is_customer_request(&it.by, &it.what));
         let (message, text) = written.find_map(|it| Some((&it.what, it.what.main_text()?)))?;
-        let detect = |text: &str| language::detect(text, |code| is_named(code, rules));
+        let detect = |text: &str| language::detect(text, |code| is_language_configured(code, rules));
         let code = detect(text).or_else(|| {
-            let whole = message.new_text().filter(|_| message.meta().is_some_and(MessageMeta::is_email))?;
+            let whole =
+                message.unfolded_text().filter(|_| message.meta().is_some_and(MessageMeta::is_email))?;
             // Staff may have written the subject of a later email.
-            let subject = self.data.get(SUBJECT).filter(|_| self.tally.messages <= 1);
+            let subject = self.data.get(SUBJECT_KEY).filter(|_| self.tally.messages <= 1);
             detect(&format!("{}\n{whole}", subject.map_or("", String::as_str)))
         })?;
         // A language that neither the widget nor the configuration has is more likely a mistake.
-        (date::languages().any(|known| known == code) || is_named(code, rules)).then_some(code)
+        (date::languages().any(|known| known == code) || is_language_configured(code, rules)).then_some(code)
     }
 
     /// The queue that a rule's choice puts in the place of the service's own.
-    pub(super) fn routed<'a>(&self, queue: &'a str, rules: &DecisionContext<'a>) -> &'a str {
-        let chosen = self.line.routed.as_ref().filter(|_| queue == rules.service.queue);
+    pub(super) fn routed_queue<'a>(&self, queue: &'a str, rules: &DecisionContext<'a>) -> &'a str {
+        let chosen = self.line.rule_queue.as_ref().filter(|_| queue == rules.service.queue);
         chosen.and_then(|name| rules.center.queues.get_key_value(name)).map_or(queue, |(name, _)| name)
     }
 }
 
 /// Whether a rule or the flow names the language.
-fn is_named(code: &str, rules: &DecisionContext<'_>) -> bool {
+fn is_language_configured(code: &str, rules: &DecisionContext<'_>) -> bool {
     let is_named = |name: &String| language::is_same(name, code);
-    let is_asked = |source: &str| arguments_of(SPEAKS, source).iter().any(is_named);
+    let is_asked = |source: &str| arguments_of(SPEAKS_FUNCTION, source).iter().any(is_named);
     let in_rule =
         |rule: &Rule| rule.languages.iter().any(is_named) || rule.condition.as_deref().is_some_and(is_asked);
     let flow = rules.service.flow.as_ref().and_then(|name| rules.center.flows.get(name));
@@ -63,18 +64,24 @@ fn is_named(code: &str, rules: &DecisionContext<'_>) -> bool {
 impl DecisionBuilder<'_> {
     /// Stores a language that was detected, inherited or read from the contact. It replaces the browser's.
     pub(super) fn store_language(&mut self, found: Option<&str>) {
-        if let Some(tag) = found.and_then(language::tag).filter(|_| self.rules.has_level(LANGUAGE_LEVEL)) {
+        if let Some(tag) = found
+            .and_then(language::normalize_tag)
+            .filter(|_| self.rules.has_storage_level(LANGUAGE_STORAGE_LEVEL))
+        {
             let is_wrong = self.state.guessed_language().is_some_and(|guess| !language::is_same(guess, &tag));
-            let keys: &[&str] = if is_wrong { &[FOUND, CHOSEN, GUESS] } else { &[FOUND] };
-            self.keep(keys.iter().map(|key| ((*key).to_owned(), tag.clone())).collect());
+            let keys: &[&str] =
+                if is_wrong { &[DETECTED_KEY, CHOSEN_KEY, GUESS_KEY] } else { &[DETECTED_KEY] };
+            self.store_userdata(keys.iter().map(|key| ((*key).to_owned(), tag.clone())).collect());
         }
     }
 
     /// The queue that a matching rule chooses outside the inbox. Only the first such rule counts.
     pub(super) fn queue_by_language(&self, rule: &Rule) -> Option<String> {
         let line = &self.state.line;
-        let is_open =
-            line.routed.is_none() && !line.sent && line.work.is_none() && self.state.inbox().is_none();
+        let is_open = line.rule_queue.is_none()
+            && !line.is_transferred
+            && line.work.is_none()
+            && self.state.inbox().is_none();
         let queue = rule.queue.clone().filter(|_| is_open && !rule.languages.is_empty())?;
         self.destination(&Target::Queue(queue)).ok().map(|(queue, _)| queue)
     }

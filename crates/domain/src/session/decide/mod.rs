@@ -40,13 +40,12 @@ use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
 use crate::session::{
-    Decision, DecisionContext, Draft, MaskedParts, Phase, Presence, Present, Receipt, Rejection, Session,
-    TemplateFailure, email,
+    Decision, DecisionContext, Draft, MaskedParts, Phase, Presence, PresentParty, ReceiptDetail, Rejection,
+    Session, TemplateFailure, email,
 };
 
-/// A caller's privileges.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Rank {
+enum Privilege {
     Customer,
     Agent,
     Supervisor,
@@ -58,9 +57,9 @@ enum Rank {
 /// The sender of an act, resolved against the session.
 struct Caller<'a> {
     by: Actor,
-    here: Option<&'a Present>,
+    here: Option<&'a PresentParty>,
     agent: Option<&'a AgentId>,
-    rank: Rank,
+    rank: Privilege,
     /// Whether the conversation is in an inbox in which the caller may act.
     is_inbox_member: bool,
 }
@@ -71,10 +70,10 @@ struct DecisionBuilder<'a> {
     rules: &'a DecisionContext<'a>,
     now: Time,
     drafts: Vec<Draft>,
-    receipt: Receipt,
+    receipt: ReceiptDetail,
     template_failures: Vec<TemplateFailure>,
-    /// The customer who is marked as away if the chat closes; see [`Session::unreached`].
-    unreached: Option<(PartyId, Seq)>,
+    /// The customer who is marked as away if the chat closes; see [`Session::unreached_customer`].
+    unreached_customer: Option<(PartyId, Seq)>,
 }
 
 impl Session {
@@ -90,14 +89,14 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Rejection> {
-        self.decide_after(std::iter::empty(), presence, input, rules, now)
+        self.decide_with_recent(std::iter::empty(), presence, input, rules, now)
     }
 
     /// Like [`Self::decide`], and also masks what completes a number in the `recent` events, newest first.
     ///
     /// # Errors
     /// As for [`Self::decide`].
-    pub fn decide_after<'e>(
+    pub fn decide_with_recent<'e>(
         &self,
         mut recent: impl Iterator<Item = &'e Event>,
         presence: &mut Presence,
@@ -107,9 +106,13 @@ impl Session {
     ) -> Result<Decision, Rejection> {
         let now = now.max(self.last_at);
         match input {
-            Input::Request(request) => {
-                self.decide_request(presence, request, &self.earlier(request, &mut recent), rules, now)
-            }
+            Input::Request(request) => self.decide_request(
+                presence,
+                request,
+                &self.earlier_messages(request, &mut recent),
+                rules,
+                now,
+            ),
             Input::Agent(from) => Ok(self.on_agent_message(from, rules, now)),
             Input::Clock => Ok(self.tick(presence, rules, now)),
         }
@@ -123,67 +126,70 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Rejection> {
-        if self.changes_nothing(request) {
+        if self.is_no_op(request) {
             return Ok(Decision::default());
         }
-        let request = validate::bounded(request)?;
-        let (masked, report) = mask::apply(&request, rules.masks, earlier);
+        let request = validate::limit_size(request)?;
+        let (masked, report) = mask::mask_request(&request, rules.masks, earlier);
         let (written, request) = (&request.act, &*masked);
         let mut decision = if let Some(builder) = self.answer_after_chat(request, rules, now)? {
             builder.finish()
         } else if let Some(decided) = self.decide_in_any_phase(request, rules, now) {
             self.limit_late_events(&request.act, decided?)?
-        } else if let Act::Create { init, customer, text } = &request.act {
+        } else if let Act::Create { init, customer_nick: customer, first_message: text } = &request.act {
             let mut builder = DecisionBuilder::new(self, rules, now);
-            let is_signed = init.identity.is_some() && request.id.0.starts_with(signed::ID_PREFIX);
-            let may_link = request.id.0 == email::CONTINUE_ID || !matches!(request.by, Actor::Party(_));
+            let is_signed =
+                init.signed_subject.is_some() && request.id.0.starts_with(signed::MESSAGE_ID_PREFIX);
+            let may_link =
+                request.id.0 == email::CONTINUE_REQUEST_ID || !matches!(request.by, Actor::Party(_));
             let is_denied = |key: &String| {
-                !is_signed && signed::is_key(key) || !may_link && email::is_continuation_key(key)
+                !is_signed && signed::is_signed_key(key) || !may_link && email::is_continuation_key(key)
             };
             if init.data.keys().any(is_denied) {
                 return Err(Rejection::WrongNamespace);
             }
-            builder.create(&request.by, init, customer.as_deref(), text.as_deref())?;
+            builder.create_session(&request.by, init, customer.as_deref(), text.as_deref())?;
             builder.finish()
         } else {
             let caller = self.caller(&request.by, rules)?;
             self.check_phase(&caller, &request.act, rules)?;
-            self.check_collision(&caller, request)?;
-            self.track_upload((&caller, request), presence, now)?;
+            self.check_reply_collision(&caller, request)?;
+            self.track_upload(&caller, request, presence, now)?;
             if let Some(here) = caller.here {
-                presence.seen(here.party.id, now);
+                presence.on_request(here.party.id, now);
             }
             messages::check_rate(presence, &caller, &request.act, rules.service.rate, now)?;
-            let unreached =
-                self.unreached(&request.act, presence, rules, now).filter(|_| caller.rank != Rank::Customer);
-            let decision = match caller.joining_for(&request.act) {
+            let unreached = self
+                .unreached_customer(&request.act, presence, rules, now)
+                .filter(|_| caller.rank != Privilege::Customer);
+            let decision = match caller.agent_to_join_for(&request.act) {
                 _ if self.is_taken_from_bot(&caller, &request.act) => {
                     self.take_from_bot(request, rules, now)?
                 }
                 Some(agent) => DecisionBuilder::new(self, rules, now).join_and_reply(agent, request)?,
                 None => self.dispatch(&caller, request, presence, unreached, rules, now)?,
             };
-            self.admit_close((&caller, request), decision, presence, now)?
+            self.check_closing_decision(&caller, request, decision, presence, now)?
         };
         // An act on a channel may have given its events their ids itself, and the worker's reports have none.
-        if decision.drafts.iter().all(|draft| draft.id.is_none())
+        if decision.drafts.iter().all(|draft| draft.request_id.is_none())
             && !request.id.0.is_empty()
             && let Some(first) = decision.drafts.first_mut()
         {
-            first.id = Some(request.id.clone());
+            first.request_id = Some(request.id.clone());
         }
-        if report.places() > 0 {
+        if report.masked_count() > 0 {
             self.require_unaltered(written, request, &decision.drafts)?;
         }
-        self.address_email(&mut decision, request, rules)?;
-        decision.masked = report.places();
-        report.annotate(&mut decision.drafts);
+        self.add_email_cc(&mut decision, request, rules)?;
+        decision.masked_count = report.masked_count();
+        report.annotate_drafts(&mut decision.drafts);
         Ok(decision)
     }
 
     /// Whether a message can answer a custom flow's question: the customer sent it after seeing the question.
-    fn may_answer(&self, request: &ActRequest, rules: &DecisionContext<'_>) -> bool {
-        let Some(own) = self.flow.as_ref().and_then(|at| at.own.as_ref()) else { return false };
+    fn can_be_answer(&self, request: &ActRequest, rules: &DecisionContext<'_>) -> bool {
+        let Some(own) = self.flow.as_ref().and_then(|at| at.custom_step.as_ref()) else { return false };
         let Actor::Party(party) = request.by else { return false };
         let is_customer = self.find(party).is_none_or(|here| here.party.role == Role::Customer);
         let is_answer = matches!(
@@ -193,7 +199,7 @@ impl Session {
         );
         is_answer
             && is_customer
-            && request.after.is_none_or(|after| after > own.seq)
+            && request.known_seq.is_none_or(|after| after > own.entered_seq)
             && self.custom_step(rules).is_some()
     }
 
@@ -207,15 +213,15 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Decision {
-        if let Some(reply) = self.read_reply(request, &decision, presence) {
-            self.with_reply(decision, reply, rules, now)
+        if let Some(reply) = self.parse_confirmation_reply(request, &decision, presence) {
+            self.with_confirmation_reply(decision, reply, rules, now)
         } else if self.is_woken_by(&decision) {
             self.with_wake(decision, rules, now)
-        } else if self.completes_message(&decision, rules) && !self.asks(rules.center)
+        } else if self.completes_message(&decision, rules) && !self.is_asking(rules.center)
             || self.listing().is_some() && !decision.drafts.is_empty()
         {
-            self.with_message(decision, rules, now)
-        } else if self.may_answer(request, rules) && self.paused().is_none() {
+            self.with_left_message(decision, rules, now)
+        } else if self.can_be_answer(request, rules) && self.paused_parking().is_none() {
             self.with_answer(decision, rules, now)
         } else {
             self.with_rules(decision, rules, now)
@@ -251,20 +257,24 @@ impl Session {
     ) -> Option<Result<Decision, Rejection>> {
         Some(match act {
             Act::Send { text, rich, audience, reply_to } => {
-                self.send(caller, (text.as_str(), rich.as_deref(), *reply_to), *audience, rules, now)
+                self.decide_send(caller, (text.as_str(), rich.as_deref(), *reply_to), *audience, rules, now)
             }
-            Act::Reply { text, rich, reply_to, email: None, .. } => {
-                self.send(caller, (text.as_str(), rich.as_deref(), *reply_to), Audience::All, rules, now)
-            }
+            Act::Reply { text, rich, reply_to, email: None, .. } => self.decide_send(
+                caller,
+                (text.as_str(), rich.as_deref(), *reply_to),
+                Audience::All,
+                rules,
+                now,
+            ),
             Act::Notice { notice, audience } => self
                 .notice(caller, notice, *audience, rules)
-                .and_then(|decision| self.admit_to_channel(decision, rules, now)),
+                .and_then(|decision| self.check_channel_rules(decision, rules, now)),
             Act::GuardedNotice { notice } => self
                 .notice(caller, notice, Audience::All, rules)
-                .and_then(|decision| self.admit_to_channel(decision, rules, now)),
+                .and_then(|decision| self.check_channel_rules(decision, rules, now)),
             Act::Typing { on, preview } => self.typing(caller, *on, preview.as_deref(), rules),
-            Act::Upload { .. } => Ok(Decision::default()),
-            Act::Data { set, remove } => self.change_data(caller, set, remove),
+            Act::UploadStatus { .. } => Ok(Decision::default()),
+            Act::ChangeUserdata { set, remove } => self.change_userdata(caller, set, remove),
             _ => return None,
         })
     }
@@ -284,52 +294,55 @@ impl Session {
             let decided = decided.map(next::append_unknown_event);
             return Ok(self.with_consequences(decided?, request, presence, rules, now));
         }
-        let mut builder = DecisionBuilder { unreached, ..DecisionBuilder::new(self, rules, now) };
+        let mut builder =
+            DecisionBuilder { unreached_customer: unreached, ..DecisionBuilder::new(self, rules, now) };
         if matches!(request.act, Act::Transfer { .. }) {
             // First, so that the wait in the new queue starts now.
             builder.unpark(&caller.by, UnparkReason::Staff);
         }
         match &request.act {
-            Act::Join { role, nick, agent, audience, holder } => {
+            Act::Join { role, nick, agent, audience, invitation_holder: holder } => {
                 let who = (nick.as_str(), agent.as_ref(), holder.as_ref());
                 builder.join(caller, *role, who, *audience)?;
             }
             Act::Leave { then } => builder.leave(caller, *then)?,
-            Act::Remove { party } => builder.remove(caller, *party)?,
+            Act::RemoveParty { party } => builder.remove(caller, *party)?,
             Act::Close => builder.close(caller)?,
-            Act::Accept { reservation } => builder.accept(caller, *reservation)?,
+            Act::Accept { reservation } => builder.accept_offer(caller, *reservation)?,
             Act::Decline { reservation } => builder.decline(caller, *reservation)?,
             Act::Conclude { disposition, note } => {
                 builder.conclude(caller, disposition.as_deref(), note.as_deref())?;
             }
-            Act::Transfer { target: Target::Step { step, returns } } => {
+            Act::Transfer { target: Target::Step { step, returns_to_agent: returns } } => {
                 builder.transfer_to_step(caller, step, *returns)?
             }
             Act::Transfer { target } => builder.transfer(caller, target)?,
             Act::Note { text } => builder.note(caller, text, &[])?,
             Act::Mention { text, agents } => builder.note(caller, text, agents)?,
             Act::Dismiss { disposition, note, is_spam } => {
-                builder.dismiss(caller, (disposition.as_deref(), note.as_deref()), *is_spam)?;
+                builder.dismiss(caller, disposition.as_deref(), note.as_deref(), *is_spam)?;
             }
             Act::Disposition { code } => builder.disposition(caller, code)?,
-            Act::Answer { seq, result, keep } => builder.on_step_response(caller, *seq, result, keep)?,
-            Act::Turn { party, seq, acts, done } => {
+            Act::StepResponse { step_seq: seq, result, userdata: keep } => {
+                builder.on_step_response(caller, *seq, result, keep)?
+            }
+            Act::BotTurn { party, seq, acts, step_result: done } => {
                 builder.on_bot_turn(caller, *party, *seq, acts, done.as_deref())?;
             }
             Act::RemoveFile { file } => builder.remove_file(caller, *file)?,
-            Act::Identified(link) => builder.identified(caller, link)?,
-            Act::Consult(consult) => builder.consult(caller, consult)?,
+            Act::Identified(link) => builder.store_identification(caller, link)?,
+            Act::Consult(consult) => builder.request_consult(caller, consult)?,
             Act::EndConsult { consult } => builder.cancel_consult(caller, *consult)?,
             Act::Pull(pull) => builder.pull(caller, pull)?,
-            Act::Park(park) => builder.park(caller, park, request.after)?,
+            Act::Park(park) => builder.park(caller, park, request.known_seq)?,
             Act::Assign { agent, listed } => builder.assign_by_job(caller, agent, *listed)?,
-            Act::Tags(change) => builder.change_tags(caller, change)?,
+            Act::ChangeTags(change) => builder.change_tags(caller, change)?,
             Act::AddDeliveryTarget(target) => builder.add_device(caller, target)?,
             Act::Resend { seq } => builder.resend(caller, *seq)?,
-            Act::AttachmentStored(stored) => builder.attachment_stored(caller, stored)?,
+            Act::AttachmentStored(stored) => builder.on_attachment_stored(caller, stored)?,
             Act::AttachmentFailed(failed) => builder.attachment_failed(caller, failed)?,
             Act::Retract { seq } => builder.retract(caller, *seq)?,
-            Act::Correct(correction) => builder.correct(caller, correction, request.after)?,
+            Act::Correct(correction) => builder.apply_correction(caller, correction, request.known_seq)?,
             Act::Action(command) => builder.action_command(caller, command, &request.id)?,
             Act::Reply { .. } => builder.whole_reply(request)?,
             // Decided earlier.
@@ -337,15 +350,15 @@ impl Session {
             | Act::Notice { .. }
             | Act::GuardedNotice { .. }
             | Act::Typing { .. }
-            | Act::Data { .. }
+            | Act::ChangeUserdata { .. }
             | Act::Create { .. }
             | Act::ReceiveChannelEvent(_)
             | Act::RecordDelivery(_)
             | Act::Redact { .. }
             | Act::ResolveFollowUp(_)
             | Act::StopForErasure
-            | Act::Seen
-            | Act::Upload { .. }
+            | Act::MarkSeen
+            | Act::UploadStatus { .. }
             | Act::RemoveDeliveryTarget(_)
             | Act::StartOnChannel(_) => {}
         }
@@ -358,7 +371,7 @@ impl Session {
         }
         match by {
             Actor::Party(party) => {
-                let here = self.find(*party).ok_or_else(|| self.absent_error(*party))?;
+                let here = self.find(*party).ok_or_else(|| self.missing_party_error(*party))?;
                 Ok(Caller::present(here))
             }
             Actor::Staff(agent) => {
@@ -370,14 +383,13 @@ impl Session {
                 by: by.clone(),
                 here: None,
                 agent: None,
-                rank: Rank::Program,
+                rank: Privilege::Program,
                 is_inbox_member: false,
             }),
         }
     }
 
-    /// The error for a party that is not in the session.
-    const fn absent_error(&self, party: PartyId) -> Rejection {
+    const fn missing_party_error(&self, party: PartyId) -> Rejection {
         match self.phase {
             Phase::Stopped => Rejection::Stopped,
             Phase::Offline if party.0 < self.next_party => Rejection::Closed,
@@ -394,10 +406,12 @@ impl Session {
     ) -> Result<(), Rejection> {
         match self.phase {
             Phase::Stopped => Err(self.rejection_after_close(act)),
-            Phase::Offline if matches!(caller.rank, Rank::Customer | Rank::Bot) => Err(Rejection::Closed),
+            Phase::Offline if matches!(caller.rank, Privilege::Customer | Privilege::Bot) => {
+                Err(Rejection::Closed)
+            }
             Phase::Offline => match act.properties().after_close {
                 AfterClose::Allowed => Ok(()),
-                AfterClose::DuringFollowUp if self.follows_up(rules) => Ok(()),
+                AfterClose::DuringFollowUp if self.is_in_follow_up_step(rules) => Ok(()),
                 AfterClose::DuringFollowUp | AfterClose::Rejected => Err(self.rejection_after_close(act)),
             },
             Phase::NotCreated | Phase::Online => Ok(()),
@@ -406,14 +420,14 @@ impl Session {
 }
 
 impl<'a> Caller<'a> {
-    fn present(here: &'a Present) -> Self {
+    fn present(here: &'a PresentParty) -> Self {
         let rank = match here.party.role {
-            Role::Customer => Rank::Customer,
-            Role::Agent => Rank::Agent,
-            Role::Supervisor => Rank::Supervisor,
-            Role::Bot if here.is_bot_agent() => Rank::Agent,
-            Role::Bot => Rank::Bot,
-            Role::Flow | Role::System => Rank::Program,
+            Role::Customer => Privilege::Customer,
+            Role::Agent => Privilege::Agent,
+            Role::Supervisor => Privilege::Supervisor,
+            Role::Bot if here.is_bot_agent() => Privilege::Agent,
+            Role::Bot => Privilege::Bot,
+            Role::Flow | Role::System => Privilege::Program,
         };
         Self {
             by: Actor::Party(here.party.id),
@@ -426,17 +440,17 @@ impl<'a> Caller<'a> {
 
     fn absent(by: &Actor, agent: &'a AgentId, rules: &DecisionContext<'_>) -> Self {
         let roles = rules.center.agents.get(agent).map_or(&[][..], |agent| &agent.roles);
-        let rank = if roles.contains(&StaffRole::Supervisor) { Rank::Supervisor } else { Rank::Agent };
+        let rank =
+            if roles.contains(&StaffRole::Supervisor) { Privilege::Supervisor } else { Privilege::Agent };
         Self { by: by.clone(), here: None, agent: Some(agent), rank, is_inbox_member: false }
     }
 
     /// Whether the caller may act for others: remove them, close the chat or transfer it.
-    const fn can_manage(&self) -> bool {
-        matches!(self.rank, Rank::Supervisor | Rank::Program)
+    const fn can_act_for_others(&self) -> bool {
+        matches!(self.rank, Privilege::Supervisor | Privilege::Program)
     }
 
-    /// Whether the customer sees this caller.
-    fn is_visible(&self) -> bool {
+    fn is_visible_to_customer(&self) -> bool {
         self.here.is_none_or(|here| here.party.audience == Audience::All)
     }
 
@@ -458,9 +472,9 @@ impl<'a> DecisionBuilder<'a> {
             rules,
             now,
             drafts,
-            receipt: Receipt::None,
+            receipt: ReceiptDetail::None,
             template_failures,
-            unreached: None,
+            unreached_customer: None,
         }
     }
 
@@ -468,11 +482,19 @@ impl<'a> DecisionBuilder<'a> {
     fn push(&mut self, by: Actor, audience: Audience, what: EventKind) {
         let what = self.with_verdict(&by, self.fit_to_channel(&by, audience, what));
         let state = self.state.to_mut();
-        let event = Event { seq: state.seq.next(), at: self.now, by, audience, id: None, masked: 0, what };
+        let event = Event {
+            seq: state.seq.next(),
+            at: self.now,
+            by,
+            audience,
+            request_id: None,
+            masked_count: 0,
+            what,
+        };
         state.apply(&event);
-        let Event { by, audience, id, what, .. } = event;
-        let unreached = self.unreached.take_if(|_| matches!(what, EventKind::Closed { .. }));
-        self.drafts.push(Draft { by, audience, id, what, hidden: MaskedParts::default() });
+        let Event { by, audience, request_id: id, what, .. } = event;
+        let unreached = self.unreached_customer.take_if(|_| matches!(what, EventKind::Closed { .. }));
+        self.drafts.push(Draft { by, audience, request_id: id, what, hidden: MaskedParts::default() });
         if let Some((party, handed)) = unreached.filter(|(party, _)| self.state.find(*party).is_some()) {
             self.mark_away(party, handed);
         }

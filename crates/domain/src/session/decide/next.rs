@@ -4,7 +4,6 @@
 use crate::session::event::{EventKind, UnknownEvent};
 use crate::session::{Decision, Draft, MaskedParts};
 
-/// Appends an event of an unknown kind to `decision`, unless the decision has no events.
 pub(super) fn append_unknown_event(mut decision: Decision) -> Decision {
     if let Some(first) = decision.drafts.first() {
         let what = EventKind::Unknown(UnknownEvent(Vec::new()));

@@ -1,7 +1,7 @@
 //! The context of a decision, and its result.
 
 use holdfast_base::codec::Redacted;
-use holdfast_base::types::routing::Estimate;
+use holdfast_base::types::routing::WaitEstimate;
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
 use holdfast_config::center::flow::templates::TemplateError;
 use holdfast_config::center::{Center, Features, Queue, Service};
@@ -10,53 +10,47 @@ use holdfast_text::masking::Masks;
 use crate::session::MaskedParts;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::input::ReservationReply;
-use crate::session::waiting::RETURNED_WAIT;
+use crate::session::waiting::RETURNED_WAIT_KEY;
 
 /// The configuration and outside facts that a decision depends on. The worker builds it for each decision.
 #[derive(Clone, Copy, Debug)]
 pub struct DecisionContext<'a> {
-    /// The session's service in the active configuration.
     pub service: &'a Service,
-    /// The service's queue.
-    pub queue: &'a Queue,
-    /// Whether the service is within its opening hours.
-    pub open: bool,
+    pub service_queue: &'a Queue,
+    pub is_service_open: bool,
     /// When the opening hours last ended, if that was observed.
-    pub closed_at: Time,
-    /// When the store was last restored from a backup.
+    pub hours_ended_at: Time,
     pub restored_at: Option<Time>,
     /// Whether an agent is signed in for the queue, as far as routing knows.
-    pub staffed: bool,
-    /// The number of other sessions in the queue.
-    pub waiting: u32,
+    pub is_staffed: bool,
+    pub others_waiting: u32,
     /// The active configuration, for agents, their roles and transfer targets.
     pub center: &'a Center,
     /// All queues, for the conditions of a custom flow.
-    pub queues: &'a dyn Queues,
-    /// The service's masking rules.
+    pub queues: &'a dyn QueueLookup,
     pub masks: &'a Masks,
 }
 
 /// Queue statistics, which may be stale.
-pub trait Queues: std::fmt::Debug + Sync {
+pub trait QueueLookup: std::fmt::Debug + Sync {
     /// The length of a queue, and whether an agent is signed in for it.
-    fn queue(&self, name: &str) -> (u32, bool);
+    fn length_and_staffing(&self, name: &str) -> (u32, bool);
 
     /// The number of a queue's agents with free capacity, and the estimated wait in seconds of a conversation
     /// that enters it now. By default one agent is free if the queue is staffed and empty.
-    fn outlook(&self, name: &str) -> (u32, Option<u32>) {
-        if self.queue(name) == (0, true) { (1, Some(0)) } else { (0, None) }
+    fn free_agents_and_wait(&self, name: &str) -> (u32, Option<u32>) {
+        if self.length_and_staffing(name) == (0, true) { (1, Some(0)) } else { (0, None) }
     }
 
     /// The session's own position and estimated wait in a queue, if the matchmaker has reported them.
-    fn estimate(&self, _name: &str) -> Option<Estimate> {
+    fn estimate(&self, _name: &str) -> Option<WaitEstimate> {
         None
     }
 }
 
 /// Every queue is empty and staffed.
-impl Queues for () {
-    fn queue(&self, _: &str) -> (u32, bool) {
+impl QueueLookup for () {
+    fn length_and_staffing(&self, _: &str) -> (u32, bool) {
         (0, true)
     }
 }
@@ -68,12 +62,10 @@ impl DecisionContext<'_> {
         self.center.agents.get(agent).is_some_and(|agent| agent.is_bot)
     }
 
-    /// The switches that are in effect for the service.
     pub(crate) fn features(&self) -> Features {
         self.center.features(self.service)
     }
 
-    /// The role in which an agent joins.
     pub(crate) fn role_of(&self, agent: &AgentId) -> Role {
         if self.is_bot(agent) { Role::Bot } else { Role::Agent }
     }
@@ -81,7 +73,7 @@ impl DecisionContext<'_> {
     /// Whether all nodes support this storage level. Fields and event kinds of a level may be written only
     /// then; below it, events keep the form that earlier releases know.
     #[must_use]
-    pub const fn has_level(&self, level: u32) -> bool {
+    pub const fn has_storage_level(&self, level: u32) -> bool {
         self.center.level >= level
     }
 }
@@ -92,7 +84,7 @@ pub struct Draft {
     pub by: Actor,
     pub audience: Audience,
     /// The request's id, on the first draft of an [`crate::session::input::ActRequest`].
-    pub id: Option<MessageId>,
+    pub request_id: Option<MessageId>,
     pub what: EventKind,
     pub hidden: MaskedParts,
 }
@@ -100,44 +92,51 @@ pub struct Draft {
 impl Draft {
     /// The position of the event that a request's receipt names. It is the first, unless the author of a reply
     /// had to join before it, or the act first took the conversation from a bot or started a wait.
-    pub fn position_of_own(drafts: &[Self]) -> usize {
+    pub fn receipt_position(drafts: &[Self]) -> usize {
         let prepares = |first: &Self| {
             use EventKind::{Concluded, InboxChanged, Joined, Left, Queued, Step};
             matches!(
                 first.what,
                 Joined(_) | Left { .. } | Step { .. } | Queued { .. } | Concluded { .. } | InboxChanged(_)
-            ) || matches!(&first.what, EventKind::Data { set, .. } if set.contains_key(RETURNED_WAIT))
+            ) || matches!(&first.what, EventKind::UserdataChanged { set, .. } if set.contains_key(RETURNED_WAIT_KEY))
         };
-        let own = drafts.iter().position(|draft| draft.id.is_some());
+        let own = drafts.iter().position(|draft| draft.request_id.is_some());
         own.filter(|_| drafts.first().is_some_and(prepares)).unwrap_or(0)
     }
 
     /// The event with its number and time. `at` is the later of the owner's clock and the latest event's
     /// time.
     #[must_use]
-    pub fn at(self, seq: Seq, at: Time) -> Event {
-        let masked = self.hidden.places;
-        Event { seq, at, by: self.by, audience: self.audience, id: self.id, masked, what: self.what }
+    pub fn into_event(self, seq: Seq, at: Time) -> Event {
+        let masked = self.hidden.masked_count;
+        Event {
+            seq,
+            at,
+            by: self.by,
+            audience: self.audience,
+            request_id: self.request_id,
+            masked_count: masked,
+            what: self.what,
+        }
     }
 }
 
 /// A typing indicator. It has no `seq` and is never stored.
 #[derive(Clone, Redacted, PartialEq, Eq)]
-pub struct Ephemeral {
+pub struct TypingSignal {
     pub party: PartyId,
     /// An agent who types in the inbox without having joined. `party` is then 0.
     pub agent: Option<AgentId>,
     /// Who may see it, which need not include the sender.
     pub audience: Audience,
-    /// Whether typing started or stopped.
-    pub on: bool,
+    pub is_typing: bool,
     /// The text so far; only for readers who [`crate::session::Reader::may_preview`].
     pub preview: Option<String>,
 }
 
 /// What the caller gets besides the `seq` and time of the first event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Receipt {
+pub enum ReceiptDetail {
     #[default]
     None,
     /// The caller's party.
@@ -152,15 +151,12 @@ pub enum Receipt {
 /// describes a state, not a change.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Decision {
-    /// The events, in order.
     pub drafts: Vec<Draft>,
-    pub ephemeral: Vec<Ephemeral>,
+    pub ephemeral: Vec<TypingSignal>,
     /// The reply to an agent's journal, sent once all events up to here are published.
     pub agent_reply: Option<ReservationReply>,
-    pub receipt: Receipt,
-    /// The number of masked values in the input.
-    pub masked: u32,
-    /// Templates that failed, for the log and the metric.
+    pub receipt: ReceiptDetail,
+    pub masked_count: u32,
     pub template_failures: Vec<TemplateFailure>,
 }
 
@@ -168,6 +164,6 @@ pub struct Decision {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TemplateFailure {
     /// Where it is configured, such as `flow.shop.hello` or `service.shop.greeting`.
-    pub template: String,
+    pub config_path: String,
     pub error: TemplateError,
 }

@@ -1,28 +1,28 @@
 //! Parking a conversation, and who may resume it. `wake` brings it back.
 
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, Time, WorkbinId};
-use holdfast_config::center::{Center, PARK_FOR_MAX, Service};
+use holdfast_config::center::{Center, PARK_FOR_MAX_MS, Service};
 
-use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
+use crate::session::decide::{Caller, DecisionBuilder, Privilege, validate};
 use crate::session::event::{
     Actor, ConcludeReason, EventKind, InboxReason, LeaveReason, OfferEnd, Park, Parked, TargetKind,
 };
-use crate::session::{DecisionContext, Deferral, Parking, Phase, Present, Rejection, Session};
+use crate::session::{DecisionContext, Deferral, Parking, Phase, PresentParty, Rejection, Session};
 
 impl Session {
     /// By how many conversations an agent may exceed their capacity to resume this one. `None` unless it is
     /// parked.
-    pub(in crate::session::decide) fn resume_allowance(
+    pub(in crate::session::decide) fn resume_overload_allowance(
         &self,
         agent: &AgentId,
         is_supervisor: bool,
         rules: &DecisionContext<'_>,
     ) -> Option<Result<u32, Rejection>> {
-        let parking = self.paused()?;
+        let parking = self.paused_parking()?;
         if !parking.is_open_to(agent) && !is_supervisor && !self.is_orphaned(rules.center) {
             return Some(Err(Rejection::NotAllowed));
         }
-        let own = rules.center.agents.get(agent).filter(|_| parking.agent() == Some(agent));
+        let own = rules.center.agents.get(agent).filter(|_| parking.workbin_agent() == Some(agent));
         Some(Ok(own.map_or(0, |own| own.resume_allowance)))
     }
 
@@ -39,11 +39,10 @@ impl Session {
         let can_email = center.can_email(self.service()) && !center.lacks_resume_links(service);
         can_email && self.may_email_customer()
             || self.targets().any(|state| state.target.kind == TargetKind::Push)
-            || self.init.as_ref().is_some_and(|init| init.identity.is_some())
+            || self.init.as_ref().is_some_and(|init| init.signed_subject.is_some())
     }
 
-    /// Whether this party stays in the conversation however long it is away.
-    pub(in crate::session) fn never_leaves(&self, here: &Present, service: &Service) -> bool {
+    pub(in crate::session) fn stays_while_away(&self, here: &PresentParty, service: &Service) -> bool {
         here.party.role == Role::Customer
             && !self.is_queued_without_message()
             && (self.is_asynchronous(service)
@@ -61,7 +60,7 @@ impl DecisionBuilder<'_> {
         after: Option<Seq>,
     ) -> Result<(), Rejection> {
         let has_access = |agent| {
-            self.state.paused().is_some_and(|parking| parking.is_open_to(agent))
+            self.state.paused_parking().is_some_and(|parking| parking.is_open_to(agent))
                 || self.state.is_orphaned(self.rules.center)
         };
         if !caller.agent.is_some_and(has_access) {
@@ -78,13 +77,13 @@ impl DecisionBuilder<'_> {
         }
         let assignee = if snoozes { self.assignee_while_snoozed(caller, park)? } else { None };
         let workbin = if snoozes && park.workbin.is_none() {
-            assignee.clone().map(WorkbinId::Agent).filter(|workbin| self.is_usable(workbin))
+            assignee.clone().map(WorkbinId::Agent).filter(|workbin| self.is_workbin_in_unit(workbin))
         } else {
-            self.workbin_for(caller, park)?
+            self.requested_workbin(caller, park)?
         };
         let due = self.due_of(park)?;
-        park.note.as_deref().map_or(Ok(()), |note| validate::text("note", note))?;
-        if after.is_some_and(|after| self.state.park.customer_wrote > after) {
+        park.note.as_deref().map_or(Ok(()), |note| validate::check_text("note", note))?;
+        if after.is_some_and(|after| self.state.park.last_customer_seq > after) {
             return Err(Rejection::UnreadMessages);
         }
         self.park_as(&caller.by, Parked { workbin, due, on_due: park.on_due });
@@ -92,13 +91,13 @@ impl DecisionBuilder<'_> {
             self.push(caller.by.clone(), caller.staff_audience(), EventKind::note(text));
         }
         if is_live {
-            self.mark_deferred(Deferral::Reply);
+            self.mark_deferred(Deferral::CustomerAway);
         }
         if self.state.inbox().is_none() {
             self.release_staff(caller);
         }
         if snoozes {
-            self.assign_in_inbox(caller.by_name(), assignee, InboxReason::Snoozed);
+            self.assign_in_inbox(caller.named_actor(), assignee, InboxReason::Snoozed);
         }
         Ok(())
     }
@@ -110,12 +109,12 @@ impl DecisionBuilder<'_> {
             Some(WorkbinId::Agent(agent)) => self.require_team_member(agent).map(|()| Some(agent.clone())),
             Some(WorkbinId::Group(_)) => Ok(None),
             None => {
-                let live = self.state.assigned().map(|(agent, _)| agent);
-                let queue = self.state.place().and_then(|name| self.rules.center.queues.get(name));
+                let live = self.state.assignment().map(|(agent, _)| agent);
+                let queue = self.state.last_queue().and_then(|name| self.rules.center.queues.get(name));
                 let is_assigned_later =
                     self.state.inbox().is_some() && queue.is_some_and(|it| it.assign_up_to > 0);
                 let own = caller.agent.filter(|_| !is_assigned_later);
-                let others = [live, self.state.paused().and_then(Parking::agent), own];
+                let others = [live, self.state.paused_parking().and_then(Parking::workbin_agent), own];
                 let other = others.into_iter().flatten().find(|it| self.require_team_member(it).is_ok());
                 Ok(self.state.inbox_assignee().or(other).cloned())
             }
@@ -125,7 +124,7 @@ impl DecisionBuilder<'_> {
     /// Parks the conversation in any service, with or without a workbin, and takes it out of routing.
     pub(in crate::session::decide) fn park_as(&mut self, by: &Actor, parked: Parked) {
         self.push(by.clone(), Audience::Staff, EventKind::Parked(parked));
-        self.withdraw(OfferEnd::Withdrawn);
+        self.withdraw_offer(OfferEnd::Withdrawn);
         self.remove_bot();
     }
 
@@ -138,26 +137,26 @@ impl DecisionBuilder<'_> {
             let why = ConcludeReason::Parked;
             self.push(caller.by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, why });
         }
-        let serving = self.state.present.iter().filter(|here| here.serves());
+        let serving = self.state.present.iter().filter(|here| here.is_serving());
         for party in serving.map(|here| here.party.id).collect::<Vec<PartyId>>() {
-            self.remove_party(caller, party, LeaveReason::Own);
+            self.remove_party(caller, party, LeaveReason::Requested);
         }
     }
 
     /// The requested workbin. The default is the current one, else the assigned agent's, else the caller's.
-    fn workbin_for(&self, caller: &Caller<'_>, park: &Park) -> Result<Option<WorkbinId>, Rejection> {
+    fn requested_workbin(&self, caller: &Caller<'_>, park: &Park) -> Result<Option<WorkbinId>, Rejection> {
         if let Some(workbin) = &park.workbin {
-            return if self.is_usable(workbin) {
+            return if self.is_workbin_in_unit(workbin) {
                 Ok(Some(workbin.clone()))
             } else {
-                Err(Rejection::NoTarget)
+                Err(Rejection::UnknownTarget)
             };
         }
-        let current = self.state.paused().and_then(|parking| parking.workbin.clone());
+        let current = self.state.paused_parking().and_then(|parking| parking.workbin.clone());
         let assignee = self.state.line.work.as_ref().map(|work| &work.agent);
         let personal = assignee.into_iter().chain(caller.agent).cloned().map(WorkbinId::Agent);
-        match current.into_iter().chain(personal).find(|workbin| self.is_usable(workbin)) {
-            None if caller.rank != Rank::Program => Err(Rejection::Malformed {
+        match current.into_iter().chain(personal).find(|workbin| self.is_workbin_in_unit(workbin)) {
+            None if caller.rank != Privilege::Program => Err(Rejection::Malformed {
                 field: "workbin",
                 wants: "is required, because you have no personal workbin",
             }),
@@ -165,15 +164,14 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Whether the workbin exists in the conversation's unit.
-    fn is_usable(&self, workbin: &WorkbinId) -> bool {
+    fn is_workbin_in_unit(&self, workbin: &WorkbinId) -> bool {
         self.rules.center.has_workbin(workbin, self.state.unit())
     }
 
     fn due_of(&self, park: &Park) -> Result<Time, Rejection> {
-        match park.due {
+        match park.due_at {
             None => Ok(self.now.plus(self.rules.service.asynchronous.park_for)),
-            Some(due) if due > self.now && due <= self.now.plus(PARK_FOR_MAX) => Ok(due),
+            Some(due) if due > self.now && due <= self.now.plus(PARK_FOR_MAX_MS) => Ok(due),
             Some(_) => Err(Rejection::Malformed {
                 field: "due",
                 wants: "must be in the future, at most 30 days ahead",

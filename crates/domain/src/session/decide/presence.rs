@@ -14,9 +14,8 @@ use crate::session::{Decision, Rejection, Session};
 /// The end of a connection that is open.
 pub(super) const STILL_CONNECTED: Time = Time(u64::MAX);
 /// Milliseconds after which a running upload is reported again. It counts for three times as long.
-pub const UPLOAD_REPORT_EVERY: u64 = 5_000;
-/// The running uploads that are remembered.
-const UPLOADS_MAX: usize = 32;
+pub const UPLOAD_REPORT_INTERVAL_MS: u64 = 5_000;
+const TRACKED_UPLOADS_MAX: usize = 32;
 
 /// The soft state of one session.
 #[derive(Clone, Debug, Default)]
@@ -34,17 +33,17 @@ struct Activity {
     seen: Time,
     streams: u32,
     /// The last event that was handed to the party, as of its last page or closed stream.
-    handed: Seq,
+    last_sent_seq: Seq,
     /// Streams whose client does not show the conversation. They count neither in `streams` nor in `handed`.
     background_streams: u32,
     /// When such a client last closed a stream or polled.
-    background_seen: Time,
+    background_seen_at: Time,
     /// When the rate-limit bucket for stored events is full again, in microseconds.
-    events: u64,
+    event_bucket_full_at: u64,
     /// The same for typing indicators.
-    typing: u64,
+    typing_bucket_full_at: u64,
     /// Who may see that the party is typing, and when that expires.
-    types: Option<(Audience, Time)>,
+    typing_indicator: Option<(Audience, Time)>,
 }
 
 /// The part of a [`Presence`] that absence timers need, in compact form.
@@ -56,44 +55,56 @@ pub struct LastSeen {
 impl Presence {
     /// After a takeover, every party has the full `absent_after` from now.
     #[must_use]
-    pub fn opened(now: Time) -> Self {
+    pub fn starting_at(now: Time) -> Self {
         Self { opened: now, ..Self::default() }
     }
 
     /// What must be kept while the session is dormant.
     pub fn last_seen(&self) -> LastSeen {
-        let parties = self.parties.iter().map(|(party, it)| (*party, it.seen, it.handed, it.background_seen));
+        let parties =
+            self.parties.iter().map(|(party, it)| (*party, it.seen, it.last_sent_seq, it.background_seen_at));
         LastSeen { opened: self.opened, parties: parties.collect() }
     }
 
     /// Restores what [`Self::last_seen`] returned.
-    pub fn resumed(LastSeen { opened, parties }: LastSeen) -> Self {
+    pub fn from_last_seen(LastSeen { opened, parties }: LastSeen) -> Self {
         let entry = |(party, seen, handed, background_seen)| {
-            (party, Activity { seen, handed, background_seen, ..Activity::default() })
+            (
+                party,
+                Activity {
+                    seen,
+                    last_sent_seq: handed,
+                    background_seen_at: background_seen,
+                    ..Activity::default()
+                },
+            )
         };
-        Self { parties: parties.into_iter().map(entry).collect(), ..Self::opened(opened) }
+        Self { parties: parties.into_iter().map(entry).collect(), ..Self::starting_at(opened) }
     }
 
     /// Shifts all times after the session's clock was adjusted.
-    pub fn moved(&mut self, millis: i64) {
-        self.opened = self.opened.moved(millis);
-        self.typed_at = self.typed_at.map(|at| at.moved(millis));
-        self.uploads.iter_mut().for_each(|(_, until)| *until = until.moved(millis));
+    pub fn shift_times(&mut self, millis: i64) {
+        self.opened = self.opened.shifted(millis);
+        self.typed_at = self.typed_at.map(|at| at.shifted(millis));
+        self.uploads.iter_mut().for_each(|(_, until)| *until = until.shifted(millis));
         for activity in self.parties.values_mut() {
-            activity.seen = activity.seen.moved(millis);
-            if activity.background_seen > Time(0) {
-                activity.background_seen = activity.background_seen.moved(millis);
+            activity.seen = activity.seen.shifted(millis);
+            if activity.background_seen_at > Time(0) {
+                activity.background_seen_at = activity.background_seen_at.shifted(millis);
             }
-            activity.events = activity.events.saturating_add_signed(millis.saturating_mul(1_000));
-            activity.typing = activity.typing.saturating_add_signed(millis.saturating_mul(1_000));
-            activity.types = activity.types.map(|(before, until)| (before, until.moved(millis)));
+            activity.event_bucket_full_at =
+                activity.event_bucket_full_at.saturating_add_signed(millis.saturating_mul(1_000));
+            activity.typing_bucket_full_at =
+                activity.typing_bucket_full_at.saturating_add_signed(millis.saturating_mul(1_000));
+            activity.typing_indicator =
+                activity.typing_indicator.map(|(before, until)| (before, until.shifted(millis)));
         }
     }
 
     pub(super) fn renew_upload(&mut self, message: &MessageId, now: Time) {
         self.uploads.retain(|(other, until)| other != message && now < *until);
-        if self.uploads.len() < UPLOADS_MAX {
-            self.uploads.push((message.clone(), now.plus(3 * UPLOAD_REPORT_EVERY)));
+        if self.uploads.len() < TRACKED_UPLOADS_MAX {
+            self.uploads.push((message.clone(), now.plus(3 * UPLOAD_REPORT_INTERVAL_MS)));
         }
     }
 
@@ -106,95 +117,95 @@ impl Presence {
     }
 
     /// A stream of the party opened.
-    pub fn connected(&mut self, party: PartyId, now: Time) {
+    pub fn on_connected(&mut self, party: PartyId, now: Time) {
         let activity = self.parties.entry(party).or_default();
         activity.seen = now;
         activity.streams = activity.streams.saturating_add(1);
     }
 
     /// A stream of the party closed.
-    pub fn gone(&mut self, party: PartyId, now: Time) {
+    pub fn on_disconnected(&mut self, party: PartyId, now: Time) {
         let activity = self.parties.entry(party).or_default();
         activity.seen = now;
         activity.streams = activity.streams.saturating_sub(1);
     }
 
     /// The party sent a request.
-    pub fn seen(&mut self, party: PartyId, now: Time) {
+    pub fn on_request(&mut self, party: PartyId, now: Time) {
         let activity = self.parties.entry(party).or_default();
         activity.seen = activity.seen.max(now);
     }
 
     /// The party read a page. A polling client counts as present between its polls.
-    pub fn polled(&mut self, party: PartyId, now: Time) {
-        self.seen(party, now.plus(limits::BETWEEN_POLLS));
+    pub fn on_poll(&mut self, party: PartyId, now: Time) {
+        self.on_request(party, now.plus(limits::POLL_PRESENCE_TTL_MS));
     }
 
     /// A stream opened whose client does not show the conversation.
-    pub fn connected_in_background(&mut self, party: PartyId) {
+    pub fn on_background_connected(&mut self, party: PartyId) {
         let activity = self.parties.entry(party).or_default();
         activity.background_streams = activity.background_streams.saturating_add(1);
     }
 
     /// Such a stream closed.
-    pub fn gone_from_background(&mut self, party: PartyId, now: Time) {
+    pub fn on_background_disconnected(&mut self, party: PartyId, now: Time) {
         let activity = self.parties.entry(party).or_default();
-        activity.background_seen = activity.background_seen.max(now);
+        activity.background_seen_at = activity.background_seen_at.max(now);
         activity.background_streams = activity.background_streams.saturating_sub(1);
     }
 
     /// A client that does not show the conversation read a page.
-    pub fn polled_in_background(&mut self, party: PartyId, now: Time) {
-        self.parties.entry(party).or_default().background_seen = now.plus(limits::BETWEEN_POLLS);
+    pub fn on_background_poll(&mut self, party: PartyId, now: Time) {
+        self.parties.entry(party).or_default().background_seen_at = now.plus(limits::POLL_PRESENCE_TTL_MS);
     }
 
     /// Until when the party had a background connection: [`STILL_CONNECTED`], or `Time(0)` if it never had one.
     pub(crate) fn background_until(&self, party: PartyId) -> Time {
         let until =
-            |it: &Activity| if it.background_streams > 0 { STILL_CONNECTED } else { it.background_seen };
+            |it: &Activity| if it.background_streams > 0 { STILL_CONNECTED } else { it.background_seen_at };
         self.parties.get(&party).map_or(Time(0), until)
     }
 
     /// The party was handed the events up to `seq`, so no notification is sent about them.
-    pub fn handed(&mut self, party: PartyId, seq: Seq) {
+    pub fn mark_sent(&mut self, party: PartyId, seq: Seq) {
         let activity = self.parties.entry(party).or_default();
-        activity.handed = activity.handed.max(seq);
+        activity.last_sent_seq = activity.last_sent_seq.max(seq);
     }
 
     pub(crate) fn last_handed(&self, party: PartyId) -> Seq {
-        self.parties.get(&party).map_or(Seq(0), |activity| activity.handed)
+        self.parties.get(&party).map_or(Seq(0), |activity| activity.last_sent_seq)
     }
 
     /// Whether this owner has handed the event to the party's client, or streams to that client.
     pub(crate) fn was_sent(&self, party: PartyId, seq: Seq) -> bool {
-        self.parties.get(&party).is_some_and(|activity| activity.streams > 0 || activity.handed >= seq)
+        self.parties.get(&party).is_some_and(|activity| activity.streams > 0 || activity.last_sent_seq >= seq)
     }
 
     /// Records typing indicators for clients that poll. A message ends its sender's typing.
-    pub fn shown(&mut self, decision: &Decision, now: Time) {
+    pub fn track_typing(&mut self, decision: &Decision, now: Time) {
         for typing in &decision.ephemeral {
-            let until = now.plus(limits::TYPING_LASTS);
+            let until = now.plus(limits::TYPING_TTL_MS);
             let activity = self.parties.entry(typing.party).or_default();
-            activity.types = typing.on.then_some((typing.audience, until));
+            activity.typing_indicator = typing.is_typing.then_some((typing.audience, until));
         }
         for draft in &decision.drafts {
             if let (Actor::Party(party), EventKind::Message { .. }) = (&draft.by, &draft.what)
                 && let Some(activity) = self.parties.get_mut(party)
             {
-                activity.types = None;
+                activity.typing_indicator = None;
             }
         }
     }
 
     /// Who may see that the party is typing; `None` if it is not.
     #[must_use]
-    pub fn types(&self, party: PartyId, now: Time) -> Option<Audience> {
-        let (before, until) = self.parties.get(&party)?.types?;
+    pub fn typing_audience(&self, party: PartyId, now: Time) -> Option<Audience> {
+        let (before, until) = self.parties.get(&party)?.typing_indicator?;
         (until > now).then_some(before)
     }
 
     /// When the party's absence began; `None` while it has a stream. `since` is when it joined.
-    pub(crate) fn quiet_from(&self, party: PartyId, since: Time) -> Option<Time> {
+    pub(crate) fn disconnected_since(&self, party: PartyId, since: Time) -> Option<Time> {
         let start = self.opened.max(since);
         match self.parties.get(&party) {
             Some(activity) if activity.streams > 0 => None,
@@ -204,12 +215,11 @@ impl Presence {
     }
 
     /// Whether the party has been seen since it was marked away at `away`.
-    pub fn returned(&self, party: PartyId, away: Time) -> bool {
+    pub fn has_returned(&self, party: PartyId, away: Time) -> bool {
         self.parties.get(&party).is_some_and(|activity| activity.streams > 0 || activity.seen > away)
     }
 
-    /// Counts one event of a party against the service's rate.
-    pub(crate) fn spend(
+    pub(crate) fn consume_rate_limit(
         &mut self,
         party: PartyId,
         rate: Rate,
@@ -221,8 +231,8 @@ impl Presence {
         }
         let activity = self.parties.entry(party).or_default();
         let full = match bucket {
-            RateBucket::Events => &mut activity.events,
-            RateBucket::Typing => &mut activity.typing,
+            RateBucket::Events => &mut activity.event_bucket_full_at,
+            RateBucket::Typing => &mut activity.typing_bucket_full_at,
         };
         let cost = 1_000_000 / u64::from(rate.events_per_second);
         let micros = now.0.saturating_mul(1_000);
@@ -235,9 +245,8 @@ impl Presence {
         Ok(())
     }
 
-    /// Forgets parties that have left.
-    pub(crate) fn prune(&mut self, session: &Session) {
-        if self.parties.len() > session.present.len() + limits::PARTIES {
+    pub(crate) fn drop_left_parties(&mut self, session: &Session) {
+        if self.parties.len() > session.present.len() + limits::PARTIES_MAX {
             self.parties.retain(|party, it| {
                 it.streams > 0 || it.background_streams > 0 || session.find(*party).is_some()
             });

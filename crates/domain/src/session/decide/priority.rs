@@ -17,8 +17,7 @@ impl Session {
         tags
     }
 
-    /// The tag with the highest priority, if any has one.
-    pub(super) fn tag_priority(&self, center: &Center) -> Option<TagPriority> {
+    pub(super) fn highest_tag_priority(&self, center: &Center) -> Option<TagPriority> {
         let known = self
             .effective_tag_names(center)
             .into_iter()
@@ -27,8 +26,8 @@ impl Session {
     }
 
     /// The time for a reply in the inbox, in milliseconds of opening hours.
-    pub(super) fn reply_target(&self, rules: &DecisionContext<'_>) -> u64 {
-        let queue = self.place().unwrap_or(&rules.service.queue);
+    pub(super) fn reply_target_ms(&self, rules: &DecisionContext<'_>) -> u64 {
+        let queue = self.last_queue().unwrap_or(&rules.service.queue);
         let channel = self.channel().map(|channel| channel.name.as_str());
         rules.center.reply_target(
             rules.service,
@@ -40,20 +39,20 @@ impl Session {
 
     /// `None` if its queue and tags change nothing.
     pub(super) fn urgency(&self, rules: &DecisionContext<'_>) -> Option<Box<Urgency>> {
-        if !rules.has_level(7) {
+        if !rules.has_storage_level(7) {
             return None;
         }
         let center = rules.center;
         let channel = self.channel().map(|channel| channel.name.as_str());
         let default_target = center.reply_target(rules.service, channel, None, &[]);
-        let of_queue = self.line.place.as_ref().map_or(0, |place| place.priority);
-        let of_tag = self.tag_priority(center);
-        let queue = center.queues.get(self.place().unwrap_or(&rules.service.queue));
+        let of_queue = self.line.queue_entry.as_ref().map_or(0, |place| place.priority);
+        let of_tag = self.highest_tag_priority(center);
+        let queue = center.queues.get(self.last_queue().unwrap_or(&rules.service.queue));
         let urgency = Urgency {
             priority: of_queue.saturating_add(of_tag.as_ref().map_or(0, |it| it.priority)),
-            tag: of_tag.map(|it| it.tag),
-            target: Some(self.reply_target(rules)).filter(|target| *target != default_target),
-            hours: queue.and_then(|queue| queue.hours.clone()),
+            top_tag: of_tag.map(|it| it.tag),
+            reply_target_ms: Some(self.reply_target_ms(rules)).filter(|target| *target != default_target),
+            queue_hours: queue.and_then(|queue| queue.hours.clone()),
         };
         (urgency != Urgency::default()).then(|| Box::new(urgency))
     }
@@ -63,14 +62,14 @@ impl Session {
         self.phase == Phase::Online
             && self.line.waiting
             && self.line.offer.is_none()
-            && self.queued_priority().1 != self.tag_priority(rules.center).as_ref()
+            && self.queued_priority().1 != self.highest_tag_priority(rules.center).as_ref()
     }
 
     /// The priority with which it was queued, and the part that a tag gave.
     #[must_use]
     pub fn queued_priority(&self) -> (i32, Option<&TagPriority>) {
         let of_tag = self.line.requirements.as_ref().and_then(|it| it.tag_priority.as_ref());
-        let of_queue = self.line.place.as_ref().map_or(0, |place| place.priority);
+        let of_queue = self.line.queue_entry.as_ref().map_or(0, |place| place.priority);
         (of_queue.saturating_add(of_tag.map_or(0, |it| it.priority)), of_tag)
     }
 }
@@ -78,9 +77,9 @@ impl Session {
 impl DecisionBuilder<'_> {
     /// Queues a waiting conversation again with its current priority. Its wait continues.
     pub(super) fn requeue_with_priority(&mut self) {
-        let Some(place) = self.state.line.place.clone() else { return };
+        let Some(place) = self.state.line.queue_entry.clone() else { return };
         let prefer = self.state.line.requirements.as_ref().and_then(|it| it.prefer.clone());
-        let queued = self.queued(place.queue, place.priority, place.since, prefer);
+        let queued = self.queued_event(place.queue, place.priority, place.since, prefer);
         self.system(Audience::Staff, queued);
     }
 }

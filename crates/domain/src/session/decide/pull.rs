@@ -7,21 +7,20 @@
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Via};
 use holdfast_config::center::StaffRole;
 
-use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{
     Actor, AfterLeave, CapacityDemand, ConcludeReason, EventKind, LeaveReason, OfferEnd, Pull,
     PullReservation,
 };
-use crate::session::{Phase, Receipt, Rejection, Work};
+use crate::session::{AcceptedOffer, Phase, ReceiptDetail, Rejection};
 
 /// A valid request to assign the conversation.
 struct Handover {
     to: AgentId,
-    /// The agent who leaves.
-    from: Option<AgentId>,
+    previous_agent: Option<AgentId>,
     via: Via,
     /// By how many conversations the new agent's capacity may be exceeded.
-    allowance: u32,
+    overload_allowance: u32,
 }
 
 impl DecisionBuilder<'_> {
@@ -31,32 +30,32 @@ impl DecisionBuilder<'_> {
         pull: &Pull,
     ) -> Result<(), Rejection> {
         if self.state.inbox().is_some() {
-            return self.take(caller, pull);
+            return self.pull_in_inbox(caller, pull);
         }
-        let handover = match &pull.to {
+        let handover = match &pull.transfer_to {
             Some(colleague) => self.check_warm_transfer(caller, colleague)?,
             None => {
                 let agent = caller.agent.ok_or(Rejection::NotAllowed)?;
-                if self.state.assigned().is_some_and(|(assigned, _)| assigned == agent) {
+                if self.state.assignment().is_some_and(|(assigned, _)| assigned == agent) {
                     let party = self.state.party_of(agent);
-                    self.receipt = party.map_or(Receipt::None, |party| Receipt::Joined { party });
+                    self.receipt = party.map_or(ReceiptDetail::None, |party| ReceiptDetail::Joined { party });
                     return Ok(());
                 }
-                self.check_pull(caller, agent, pull.from.as_ref())?
+                self.check_pull(caller, agent, pull.expected_agent.as_ref())?
             }
         };
         let Some(reservation) = pull.reservation else {
-            let Handover { to: agent, allowance, .. } = handover;
+            let Handover { to: agent, overload_allowance: allowance, .. } = handover;
             let queue = self.queue_name();
             let weight = self.conversation_weight();
             return Err(Rejection::NeedsCapacity(Box::new(CapacityDemand {
                 agent,
                 queue,
                 weight,
-                allowance,
+                overload_allowance: allowance,
             })));
         };
-        self.assign_directly(&caller.by_name(), handover, reservation)
+        self.assign_directly(&caller.named_actor(), handover, reservation)
     }
 
     fn check_pull(
@@ -68,8 +67,9 @@ impl DecisionBuilder<'_> {
         if self.state.phase == Phase::Offline && !self.state.is_follow_up_queued(self.rules) {
             return Err(Rejection::Closed);
         }
-        let is_supervisor = caller.rank == Rank::Supervisor || self.has_role(agent, StaffRole::Supervisor);
-        let allowance = match self.state.assigned() {
+        let is_supervisor =
+            caller.rank == Privilege::Supervisor || self.has_role(agent, StaffRole::Supervisor);
+        let allowance = match self.state.assignment() {
             Some((assigned, _)) if from != Some(assigned) => return Err(Rejection::AlreadyAssigned),
             Some(_) if is_supervisor => 0,
             Some(_) => return Err(Rejection::NotAllowed),
@@ -77,13 +77,18 @@ impl DecisionBuilder<'_> {
         };
         // An agent who started the conversation has it without an assignment.
         let from = from.filter(|from| is_supervisor && *from != agent && self.state.has_served(from));
-        Ok(Handover { to: agent.clone(), from: from.cloned(), via: Via::Pull, allowance })
+        Ok(Handover {
+            to: agent.clone(),
+            previous_agent: from.cloned(),
+            via: Via::Pull,
+            overload_allowance: allowance,
+        })
     }
 
     /// Whether the agent may take a conversation that nobody is assigned. Returns by how many conversations
     /// their capacity may be exceeded.
     fn check_pull_source(&self, agent: &AgentId, is_supervisor: bool) -> Result<u32, Rejection> {
-        if let Some(allowance) = self.state.resume_allowance(agent, is_supervisor, self.rules) {
+        if let Some(allowance) = self.state.resume_overload_allowance(agent, is_supervisor, self.rules) {
             return allowance;
         }
         let is_open_to_agent = |queue| self.rules.center.allows_pull(agent, queue);
@@ -96,9 +101,15 @@ impl DecisionBuilder<'_> {
 
     fn check_warm_transfer(&self, caller: &Caller<'_>, colleague: &AgentId) -> Result<Handover, Rejection> {
         let assigned = self.assignment_for(caller)?.map(|(agent, _)| agent);
-        self.state.active_consult(colleague).ok_or(Rejection::NoTarget)?;
-        let own = caller.agent.filter(|agent| caller.rank == Rank::Agent && *agent != colleague).cloned();
-        Ok(Handover { to: colleague.clone(), from: assigned.or(own), via: Via::Warm, allowance: 0 })
+        self.state.active_consult(colleague).ok_or(Rejection::UnknownTarget)?;
+        let own =
+            caller.agent.filter(|agent| caller.rank == Privilege::Agent && *agent != colleague).cloned();
+        Ok(Handover {
+            to: colleague.clone(),
+            previous_agent: assigned.or(own),
+            via: Via::WarmTransfer,
+            overload_allowance: 0,
+        })
     }
 
     /// The new agent joins before the previous one leaves, so the customer is never without one.
@@ -108,11 +119,11 @@ impl DecisionBuilder<'_> {
         handover: Handover,
         reserved: PullReservation,
     ) -> Result<(), Rejection> {
-        let Handover { to: agent, from, via, .. } = handover;
+        let Handover { to: agent, previous_agent: from, via, .. } = handover;
         if self.now >= reserved.deadline || self.state.was_used(reserved.id) {
             return Err(Rejection::NoOffer);
         }
-        let leaving = self.state.assigned().map(|(agent, _)| agent.clone()).or(from);
+        let leaving = self.state.assignment().map(|(agent, _)| agent.clone()).or(from);
         if let Some(reservation) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
             self.push(
                 by.clone(),
@@ -120,7 +131,7 @@ impl DecisionBuilder<'_> {
                 EventKind::OfferEnded { reservation, why: OfferEnd::Withdrawn },
             );
         }
-        if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
+        if let Some(AcceptedOffer { reservation, agent }) = self.state.line.work.clone() {
             let why = ConcludeReason::Transferred;
             self.push(by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, why });
         }
@@ -129,9 +140,9 @@ impl DecisionBuilder<'_> {
         if self.state.phase == Phase::Online {
             self.join_as_staff(&agent, Audience::All);
         }
-        if via == Via::Warm {
+        if via == Via::WarmTransfer {
             // The receipt goes to the agent who transfers.
-            self.receipt = Receipt::None;
+            self.receipt = ReceiptDetail::None;
         }
         if let Some(party) = leaving.and_then(|agent| self.state.party_of(&agent)) {
             self.leave_transferred(party);
@@ -142,7 +153,7 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn leave_transferred(&mut self, party: PartyId) {
         let reason = LeaveReason::Transferred;
         let then = AfterLeave::Keep;
-        self.party_event(party, EventKind::Left { party, reason, then });
+        self.push_party_event(party, EventKind::Left { party, reason, then });
     }
 
     /// Gives the agent a party with this audience, in place of one with another.
@@ -151,11 +162,11 @@ impl DecisionBuilder<'_> {
         let here = self.state.party_of(agent).and_then(|party| self.state.find(party));
         match here.map(|here| (here.party.id, here.party.audience)) {
             Some((party, own)) if own == audience => {
-                self.receipt = Receipt::Joined { party };
+                self.receipt = ReceiptDetail::Joined { party };
                 return;
             }
             Some((party, own)) => {
-                let left = EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };
+                let left = EventKind::Left { party, reason: LeaveReason::Requested, then: AfterLeave::Keep };
                 self.push(by.clone(), own, left);
             }
             None => {}
@@ -172,7 +183,7 @@ impl DecisionBuilder<'_> {
 
     /// The current or last queue, or else the service's.
     pub(in crate::session::decide) fn queue_name(&self) -> String {
-        self.state.place().unwrap_or(&self.rules.service.queue).to_owned()
+        self.state.last_queue().unwrap_or(&self.rules.service.queue).to_owned()
     }
 
     pub(in crate::session::decide) fn conversation_weight(&self) -> u32 {
@@ -182,7 +193,7 @@ impl DecisionBuilder<'_> {
 
 impl Caller<'_> {
     /// The author for events whose audience may be wider than that of the caller's party.
-    pub(in crate::session::decide) fn by_name(&self) -> Actor {
+    pub(in crate::session::decide) fn named_actor(&self) -> Actor {
         self.agent.map_or_else(|| self.by.clone(), |agent| Actor::Staff(agent.clone()))
     }
 }

@@ -14,42 +14,38 @@ use holdfast_config::flow::{self, Command};
 use super::action::ActionMove;
 use super::consult::ConsultMove;
 use super::inbox::InboxMove;
-use super::messaging::notify::EmailMove;
+use super::messaging::notify::EmailTargetChange;
 use super::wake::WakeMove;
 use super::{DecisionBuilder, custom_flow};
 use crate::session::event::{
     Actor, AfterLeave, CloseReason, ConcludeReason, DeliveryRecorded, EventKind, LeaveReason, OfferEnd,
     Party, StepState, StopReason,
 };
-use crate::session::{DecisionContext, Deferral, Phase, Present, Session, Work};
+use crate::session::{AcceptedOffer, DecisionContext, Deferral, Phase, PresentParty, Session};
 
 /// The userdata key that is set while a supervisor monitors silently.
-const MONITORED: &str = "system.monitored";
+const MONITORED_KEY: &str = "system.monitored";
 
-/// The flow's nickname in the conversation.
 const FLOW_NICK: &str = "Service";
 
-/// One change that the current state requires.
-pub(super) enum Next<'a> {
+pub(super) enum NextChange<'a> {
     Action(ActionMove),
     Close(CloseReason),
     /// The assigned agent is not present, so their assignment ends.
-    Lose(Work),
+    EndAssignment(AcceptedOffer),
     Withdraw,
     Consult(ConsultMove),
     Leave(PartyId),
     /// The configuration now requires another queue or priority.
-    Move {
+    Requeue {
         queue: String,
         priority: i32,
     },
     /// The tags of a waiting conversation give another priority.
-    Prioritize,
-    /// Silent monitoring has started or stopped.
-    Watched(bool),
+    Reprioritize,
+    MonitoringChanged(bool),
     Flow(Command<'a>),
-    /// What a custom flow does next.
-    CustomFlow(custom_flow::Move),
+    CustomFlow(custom_flow::FlowMove),
     Wake(WakeMove),
     Inbox(InboxMove),
     CancelCompletion,
@@ -57,83 +53,88 @@ pub(super) enum Next<'a> {
     /// Too many outgoing messages are waiting for delivery on the channel, so the newest message is recorded
     /// as failed.
     Undeliverable(Box<DeliveryRecorded>),
-    Email(EmailMove),
+    Email(EmailTargetChange),
 }
 
 impl Session {
     /// The next change that the state requires. If a decision was only partly stored, a session may need
     /// changes even without new input.
-    pub(super) fn next_move<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
+    pub(super) fn next_move<'a>(&self, rules: &DecisionContext<'a>) -> Option<NextChange<'a>> {
         if let Some(next) = self.action_move(rules) {
-            return Some(Next::Action(next));
+            return Some(NextChange::Action(next));
         }
         let rule = match self.phase {
             Phase::NotCreated | Phase::Stopped => return None,
             Phase::Online => self
-                .turn_away_blocked()
-                .or_else(|| self.keep_alive(rules))
-                .or_else(|| self.consult_move().map(Next::Consult)),
-            Phase::Offline => self.consult_move().map(Next::Consult).or_else(|| self.wind_up(rules)),
+                .close_if_blocked()
+                .or_else(|| self.open_chat_change(rules))
+                .or_else(|| self.next_consult_move().map(NextChange::Consult)),
+            Phase::Offline => {
+                self.next_consult_move().map(NextChange::Consult).or_else(|| self.closed_chat_change(rules))
+            }
         };
-        rule.or_else(|| self.watched(rules))
-            .or_else(|| self.excess_message().map(|record| Next::Undeliverable(Box::new(record))))
-            .or_else(|| self.deferral_due(rules).map(Next::Defer))
-            .or_else(|| self.step(rules).filter(|next| !self.waits_for_contact(next, rules)))
-            .or_else(|| self.inbox_move(rules).map(Next::Inbox))
-            .or_else(|| self.has_outdated_priority(rules).then_some(Next::Prioritize))
+        rule.or_else(|| self.monitoring_change(rules))
+            .or_else(|| {
+                self.excess_message_failure().map(|record| NextChange::Undeliverable(Box::new(record)))
+            })
+            .or_else(|| self.required_deferral(rules).map(NextChange::Defer))
+            .or_else(|| self.next_flow_command(rules).filter(|next| !self.waits_for_contact(next, rules)))
+            .or_else(|| self.inbox_move(rules).map(NextChange::Inbox))
+            .or_else(|| self.has_outdated_priority(rules).then_some(NextChange::Reprioritize))
             .or_else(|| {
                 let is_outdated = self.completion()?.is_interrupted || self.check_may_close(None).is_err();
-                is_outdated.then_some(Next::CancelCompletion)
+                is_outdated.then_some(NextChange::CancelCompletion)
             })
-            .or_else(|| self.email_move(rules).map(Next::Email))
+            .or_else(|| self.email_move(rules).map(NextChange::Email))
     }
 
-    /// The next change that an open chat requires, if any.
-    fn keep_alive<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
+    fn open_chat_change<'a>(&self, rules: &DecisionContext<'a>) -> Option<NextChange<'a>> {
         let forced = match self.after_leave {
             AfterLeave::Keep => false,
-            AfterLeave::CloseIfNoAgent => !self.served_but(None),
+            AfterLeave::CloseIfNoAgent => !self.has_serving_party_except(None),
             AfterLeave::Close => true,
         };
         if forced {
-            return Some(Next::Close(CloseReason::AfterLeave));
+            return Some(NextChange::Close(CloseReason::AfterLeave));
         }
-        if self.empty() || self.is_canceled_forward() {
-            return Some(Next::Close(CloseReason::Empty));
+        if self.has_no_parties_left() || self.is_canceled_forward() {
+            return Some(NextChange::Close(CloseReason::NoPartiesLeft));
         }
         // End the assignment of an agent who is no longer in the chat, so that the customer is not stranded.
-        let is_lost = |work: &&Work| self.has_customer() && self.party_of(&work.agent).is_none();
+        let is_lost = |work: &&AcceptedOffer| self.has_customer() && self.party_of(&work.agent).is_none();
         let lost = self.line.work.as_ref().filter(is_lost);
         if lost.is_some() && self.is_unused_reopening() {
-            return Some(Next::Close(CloseReason::Empty));
+            return Some(NextChange::Close(CloseReason::NoPartiesLeft));
         }
-        lost.map(|work| Next::Lose(work.clone())).or_else(|| self.requeue_for_configuration(rules))
+        lost.map(|work| NextChange::EndAssignment(work.clone()))
+            .or_else(|| self.requeue_for_configuration(rules))
     }
 
     /// Moves a waiting customer to another queue or priority when the configuration changes. The customer
     /// belongs in the service's queue, unless they were transferred to another queue that still exists. The
     /// customer gets the priority of the queue in which they belong. The customer is not moved while an offer
     /// to an agent is open.
-    fn requeue_for_configuration<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
-        let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none())?;
+    fn requeue_for_configuration<'a>(&self, rules: &DecisionContext<'a>) -> Option<NextChange<'a>> {
+        let place =
+            self.line.queue_entry.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none())?;
         // A flow keeps the queue of its step, unless a rule has replaced it.
         if self.flow_position(rules).is_some()
-            && (self.line.sent || self.routed(&place.queue, rules) == place.queue)
+            && (self.line.is_transferred || self.routed_queue(&place.queue, rules) == place.queue)
         {
             return None;
         }
         let queues = &rules.center.queues;
-        let is_sent = self.line.sent && queues.contains_key(&place.queue);
-        let queue = if is_sent { &place.queue } else { self.routed(&rules.service.queue, rules) };
+        let is_sent = self.line.is_transferred && queues.contains_key(&place.queue);
+        let queue = if is_sent { &place.queue } else { self.routed_queue(&rules.service.queue, rules) };
         let priority = queues.get(queue)?.priority;
         let is_right =
             place.queue == queue && place.priority == priority && self.has_current_requirements(queue, rules);
-        (!is_right).then(|| Next::Move { queue: queue.to_owned(), priority })
+        (!is_right).then(|| NextChange::Requeue { queue: queue.to_owned(), priority })
     }
 
     /// Tells agents about silent monitoring, if the conversation's unit has the setting
     /// [`Monitoring::Shown`].
-    fn watched<'a>(&self, rules: &DecisionContext<'_>) -> Option<Next<'a>> {
+    fn monitoring_change<'a>(&self, rules: &DecisionContext<'_>) -> Option<NextChange<'a>> {
         let unit = rules.center.units.get(self.unit())?;
         if self.phase != Phase::Online || unit.monitoring != Monitoring::Shown {
             return None;
@@ -142,64 +143,68 @@ impl Session {
             .present
             .iter()
             .any(|here| here.party.role == Role::Supervisor && here.party.audience == Audience::Supervisors);
-        (is_watched != self.data.contains_key(MONITORED)).then_some(Next::Watched(is_watched))
+        (is_watched != self.data.contains_key(MONITORED_KEY))
+            .then_some(NextChange::MonitoringChanged(is_watched))
     }
 
-    /// The next change that a closed chat requires, if any.
-    fn wind_up<'a>(&self, rules: &DecisionContext<'_>) -> Option<Next<'a>> {
-        if self.line.offer.is_some() && !self.follows_up(rules) {
-            return Some(Next::Withdraw);
+    fn closed_chat_change<'a>(&self, rules: &DecisionContext<'_>) -> Option<NextChange<'a>> {
+        if self.line.offer.is_some() && !self.is_in_follow_up_step(rules) {
+            return Some(NextChange::Withdraw);
         }
         // A bot account has nothing to wrap up, so end its assignment at once to free its capacity.
-        let is_bots = |work: &&Work| rules.is_bot(&work.agent) && !self.follows_up(rules);
+        let is_bots = |work: &&AcceptedOffer| rules.is_bot(&work.agent) && !self.is_in_follow_up_step(rules);
         if let Some(work) = self.line.work.as_ref().filter(is_bots) {
-            return Some(Next::Lose(work.clone()));
+            return Some(NextChange::EndAssignment(work.clone()));
         }
         // All parties leave. The exception is an unfinished custom flow, because the flow may still send
         // messages.
-        let goes_on = self.flow_position(rules).is_some_and(|position| position.place.is_some())
-            || self.starts_after_chat(rules);
-        let leaves = |here: &&Present| !goes_on || here.party.role != Role::Flow;
-        self.present.iter().find(leaves).map(|here| Next::Leave(here.party.id))
+        let goes_on = self.flow_position(rules).is_some_and(|position| position.step_index.is_some())
+            || self.is_after_chat_flow_due(rules);
+        let leaves = |here: &&PresentParty| !goes_on || here.party.role != Role::Flow;
+        self.present.iter().find(leaves).map(|here| NextChange::Leave(here.party.id))
     }
 
     /// Whether the session's current queue or its service's queue still exists.
-    pub(super) fn has_queue(&self, rules: &DecisionContext<'_>) -> bool {
-        let place = self.line.place.as_ref().map(|place| &place.queue);
+    pub(super) fn has_configured_queue(&self, rules: &DecisionContext<'_>) -> bool {
+        let place = self.line.queue_entry.as_ref().map(|place| &place.queue);
         place.into_iter().chain([&rules.service.queue]).any(|queue| rules.center.queues.contains_key(queue))
     }
 
-    /// The flow's next command, if any.
-    pub(super) fn step<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
-        if self.paused().is_some() {
-            return self.wake_move().map(Next::Wake);
+    pub(super) fn next_flow_command<'a>(&self, rules: &DecisionContext<'a>) -> Option<NextChange<'a>> {
+        if self.paused_parking().is_some() {
+            return self.wake_move().map(NextChange::Wake);
         }
         if let Some(position) = self.flow_position(rules) {
             let closing = || {
-                let is_queued = self.phase == Phase::Online && self.line.waiting && !self.served_but(None);
-                is_queued.then(|| flow::at_closing(self.facts(rules), &self.world(rules))).flatten()
+                let is_queued =
+                    self.phase == Phase::Online && self.line.waiting && !self.has_serving_party_except(None);
+                is_queued
+                    .then(|| flow::after_hours_command(self.facts(rules), &self.flow_environment(rules)))
+                    .flatten()
             };
             return self
-                .custom_move(position, rules)
-                .map(Next::CustomFlow)
-                .or_else(|| closing().map(Next::Flow));
+                .next_flow_move(position, rules)
+                .map(NextChange::CustomFlow)
+                .or_else(|| closing().map(NextChange::Flow));
         }
-        if self.starts_after_chat(rules) {
-            return Some(Next::CustomFlow(custom_flow::Move::On));
+        if self.is_after_chat_flow_due(rules) {
+            return Some(NextChange::CustomFlow(custom_flow::FlowMove::Advance));
         }
-        let at = self.flow.as_ref().map(|at| match at.own {
-            None => flow::At { step: &at.step, begun: at.begun, has_sent: at.has_sent },
+        let at = self.flow.as_ref().map(|at| match at.custom_step {
+            None => {
+                flow::Position { step: &at.step, is_in_step: at.begun, has_sent_message: at.has_sent_message }
+            }
             // The step was removed from the configuration. Continue after the greeting of the built-in flow,
             // so that the customer is not stranded.
-            Some(_) => flow::At { step: "greet", begun: false, has_sent: false },
+            Some(_) => flow::Position { step: "greet", is_in_step: false, has_sent_message: false },
         });
-        flow::next(at, self.facts(rules), &self.world(rules)).map(Next::Flow)
+        flow::next(at, self.facts(rules), &self.flow_environment(rules)).map(NextChange::Flow)
     }
 
     /// The state of the service and of the queue that the conversation is heading for. With a custom flow,
     /// the opening hours apply unless the flow checks them itself.
     /// Where the hours do not apply, the service counts as open.
-    pub(super) fn world<'a>(&self, rules: &DecisionContext<'a>) -> flow::World<'a> {
+    pub(super) fn flow_environment<'a>(&self, rules: &DecisionContext<'a>) -> flow::Environment<'a> {
         let features = rules.features();
         let ignores_hours = |position: custom_flow::FlowPosition<'_>| {
             rules.service.hours.as_ref().is_some_and(|it| position.flow.checks_hours(it))
@@ -208,18 +213,18 @@ impl Session {
             Some(Step { verb: StepAction::Queue(line), .. }) => &line.queue,
             Some(_) | None => &rules.service.queue,
         };
-        let heading = rules.center.queues.get_key_value(self.routed(heading, rules));
+        let heading = rules.center.queues.get_key_value(self.routed_queue(heading, rules));
         let (queue, (waiting, staffed)) = match heading.filter(|(name, _)| **name != rules.service.queue) {
-            Some((name, queue)) => (queue, rules.queues.queue(name)),
-            None => (rules.queue, (rules.waiting, rules.staffed)),
+            Some((name, queue)) => (queue, rules.queues.length_and_staffing(name)),
+            None => (rules.service_queue, (rules.others_waiting, rules.is_staffed)),
         };
-        flow::World {
+        flow::Environment {
             service: rules.service,
             queue,
-            open: rules.open || self.flow_position(rules).is_some_and(ignores_hours),
-            staffed,
-            waiting,
-            gone: !self.has_queue(rules),
+            is_service_open: rules.is_service_open || self.flow_position(rules).is_some_and(ignores_hours),
+            is_staffed: staffed,
+            others_waiting: waiting,
+            is_queue_removed: !self.has_configured_queue(rules),
             takes_messages: features.leave_message,
         }
     }
@@ -227,72 +232,73 @@ impl Session {
 
 impl DecisionBuilder<'_> {
     pub(super) fn settle(&mut self) {
-        while self.drafts.len() < limits::DECISION_EVENTS {
-            self.file_machine_mail();
+        while self.drafts.len() < limits::DECISION_EVENTS_MAX {
+            self.dismiss_machine_mail();
             let Some(next) = self.state.next_move(self.rules) else { return };
             match next {
-                Next::Action(next) => self.move_action(next),
-                Next::Close(why) => self.system(Audience::All, EventKind::Closed { why, verdict: None }),
-                Next::Lose(Work { reservation, agent }) => {
-                    let why = ConcludeReason::Left;
+                NextChange::Action(next) => self.move_action(next),
+                NextChange::Close(why) => {
+                    self.system(Audience::All, EventKind::Closed { why, verdict: None })
+                }
+                NextChange::EndAssignment(AcceptedOffer { reservation, agent }) => {
+                    let why = ConcludeReason::AgentLeft;
                     self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why });
                 }
-                Next::Withdraw => self.withdraw(OfferEnd::Withdrawn),
-                Next::Consult(next) => self.move_consult(next),
-                Next::Leave(party) => self.end_stay(party),
-                Next::Move { queue, priority } => self.wait_in(queue, priority),
-                Next::Prioritize => self.requeue_with_priority(),
-                Next::Watched(is_watched) => self.record_monitoring(is_watched),
-                Next::Flow(command) => self.perform(command),
-                Next::CustomFlow(next) => self.perform_move(next),
-                Next::Wake(next) => self.perform_wake(next),
-                Next::Inbox(next) => self.move_inbox(next),
-                Next::CancelCompletion => self.cancel_completion(Actor::System),
-                Next::Defer(why) => self.defer(why),
-                Next::Undeliverable(record) => self.record_delivery(*record, None),
-                Next::Email(next) => self.move_email(next),
+                NextChange::Withdraw => self.withdraw_offer(OfferEnd::Withdrawn),
+                NextChange::Consult(next) => self.move_consult(next),
+                NextChange::Leave(party) => self.remove_after_close(party),
+                NextChange::Requeue { queue, priority } => self.enqueue_keeping_wait(queue, priority),
+                NextChange::Reprioritize => self.requeue_with_priority(),
+                NextChange::MonitoringChanged(is_watched) => self.record_monitoring(is_watched),
+                NextChange::Flow(command) => self.perform(command),
+                NextChange::CustomFlow(next) => self.perform_move(next),
+                NextChange::Wake(next) => self.perform_wake(next),
+                NextChange::Inbox(next) => self.move_inbox(next),
+                NextChange::CancelCompletion => self.cancel_completion(Actor::System),
+                NextChange::Defer(why) => self.defer_reply(why),
+                NextChange::Undeliverable(record) => self.record_delivery(*record, None),
+                NextChange::Email(next) => self.move_email(next),
             }
         }
     }
 
     /// Records the start or end of monitoring as userdata, so that participants who join later can see it.
     fn record_monitoring(&mut self, is_watched: bool) {
-        let key = MONITORED.to_owned();
+        let key = MONITORED_KEY.to_owned();
         let what = if is_watched {
-            EventKind::Data { set: BTreeMap::from([(key, "yes".to_owned())]), removed: Vec::new() }
+            EventKind::UserdataChanged { set: BTreeMap::from([(key, "yes".to_owned())]), removed: Vec::new() }
         } else {
-            EventKind::Data { set: BTreeMap::new(), removed: vec![key] }
+            EventKind::UserdataChanged { set: BTreeMap::new(), removed: vec![key] }
         };
         self.system(Audience::Staff, what);
     }
 
-    /// Removes a party from the closed chat.
-    pub(super) fn end_stay(&mut self, party: PartyId) {
+    pub(super) fn remove_after_close(&mut self, party: PartyId) {
         let idle = self.state.closed.is_some_and(|closed| closed.why == CloseReason::Idle);
-        let reason = if idle { LeaveReason::Idle } else { LeaveReason::Closed };
-        self.party_event(party, EventKind::Left { party, reason, then: AfterLeave::Keep });
+        let reason = if idle { LeaveReason::Idle } else { LeaveReason::ChatClosed };
+        self.push_party_event(party, EventKind::Left { party, reason, then: AfterLeave::Keep });
     }
 
     pub(super) fn perform(&mut self, command: Command<'_>) {
         match command {
-            Command::Begin(step) => self.at_step(step.to_owned(), StepState::Begun),
-            Command::Done(result) => {
+            Command::EnterStep(step) => self.at_step(step.to_owned(), StepState::BuiltInEntered),
+            Command::LeaveStep(result) => {
                 let step = self.state.flow.as_ref().map(|at| at.step.clone()).unwrap_or_default();
                 self.at_step(step, StepState::Done(result.to_owned()));
             }
-            Command::Say(text) => {
+            Command::SendText(text) => {
                 // If the greeting renders as an empty text, nothing is sent. End the step in that case.
                 // Otherwise the flow would retry the greeting forever.
                 if !self.send_service_text(text) && text == ServiceText::Greeting {
-                    self.perform(Command::Done("greeted"));
+                    self.perform(Command::LeaveStep("greeted"));
                 }
             }
             Command::PromiseReply => self.promise_reply(),
-            Command::Queue { queue, priority } => self.queue(queue, priority),
-            Command::Close => {
+            Command::Queue { queue, priority } => self.enqueue(queue, priority),
+            Command::CloseChat => {
                 self.system(Audience::All, EventKind::Closed { why: CloseReason::Flow, verdict: None })
             }
-            Command::LetGo(text) => {
+            Command::SendAndClose(text) => {
                 self.send_service_text(text);
                 self.system(Audience::All, EventKind::Closed { why: CloseReason::Flow, verdict: None });
             }
@@ -316,19 +322,24 @@ impl DecisionBuilder<'_> {
 
     /// Sends a message as the flow. The flow joins as a visible party before its first message, so that the
     /// message has a named author.
-    pub(super) fn say(&mut self, text: &str) {
+    pub(super) fn send_as_flow(&mut self, text: &str) {
         if !text.trim().is_empty() {
-            self.by_flow(Audience::All, EventKind::message(text));
+            self.push_as_flow(Audience::All, EventKind::message(text));
         }
     }
 
-    /// Adds an event whose author is the flow.
-    pub(super) fn by_flow(&mut self, audience: Audience, what: EventKind) {
+    pub(super) fn push_as_flow(&mut self, audience: Audience, what: EventKind) {
         let party = self.state.flow_party().unwrap_or_else(|| {
             let id = PartyId(self.state.next_party);
             let nick = FLOW_NICK.to_owned();
-            let party =
-                Party { id, role: Role::Flow, nick, agent: None, audience: Audience::All, holder: None };
+            let party = Party {
+                id,
+                role: Role::Flow,
+                nick,
+                agent: None,
+                audience: Audience::All,
+                invitation_holder: None,
+            };
             self.system(Audience::All, EventKind::Joined(party));
             id
         });
@@ -338,20 +349,20 @@ impl DecisionBuilder<'_> {
 
     /// Puts the customer in `queue`. A customer who has waited before gets their previous queue and priority
     /// instead.
-    fn queue(&mut self, queue: &str, priority: i32) {
-        let (queue, priority) = match &self.state.line.place {
+    fn enqueue(&mut self, queue: &str, priority: i32) {
+        let (queue, priority) = match &self.state.line.queue_entry {
             Some(place) => (place.queue.clone(), place.priority),
-            None => (self.state.routed(queue, self.rules).to_owned(), priority),
+            None => (self.state.routed_queue(queue, self.rules).to_owned(), priority),
         };
-        self.wait_in(queue, priority);
+        self.enqueue_keeping_wait(queue, priority);
     }
 
     /// Puts the customer in `queue`. The customer keeps their original wait start time, even after moving
     /// from another queue.
-    pub(super) fn wait_in(&mut self, queue: String, priority: i32) {
-        let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
+    pub(super) fn enqueue_keeping_wait(&mut self, queue: String, priority: i32) {
+        let since = self.state.line.queue_entry.as_ref().map_or(self.now, |place| place.since);
         let prefer = self.state.return_preference().or_else(|| self.state.returning_preference(self.rules));
-        let queued = self.queued(queue, priority, since, prefer);
+        let queued = self.queued_event(queue, priority, since, prefer);
         self.system(Audience::All, queued);
     }
 }
@@ -362,20 +373,20 @@ impl Session {
     }
 
     fn facts(&self, rules: &DecisionContext<'_>) -> flow::Facts {
-        let sent_at = self.flow.as_ref().map_or(Time(0), |at| at.sent_at);
+        let sent_at = self.flow.as_ref().map_or(Time(0), |at| at.last_sent_at);
         flow::Facts {
-            online: self.phase == Phase::Online,
-            customer: self.has_customer(),
-            queued: self.line.waiting,
-            offered: self.line.offer.is_some(),
-            was_notified: sent_at.plus(limits::CLOSING_NOTICE_GAP) >= rules.closed_at
-                || self.is_back_by_due_time(),
-            resumed: self.line.place.is_some(),
-            served: self.served_but(None),
-            assigned: self.line.work.is_some(),
-            deferred: self.deferral().is_some(),
-            needs_message: self.needs_message_to_queue(),
-            settled: self.line.outbox.is_empty()
+            is_chat_open: self.phase == Phase::Online,
+            has_customer: self.has_customer(),
+            is_queued: self.line.waiting,
+            has_open_offer: self.line.offer.is_some(),
+            was_notified: sent_at.plus(limits::CLOSING_NOTICE_GAP_MS) >= rules.hours_ended_at
+                || self.was_woken_by_due_time(),
+            was_queued: self.line.queue_entry.is_some(),
+            has_visible_agent: self.has_serving_party_except(None),
+            is_assigned: self.line.work.is_some(),
+            is_reply_promised: self.deferral().is_some(),
+            awaits_message: self.needs_message_to_queue(),
+            can_stop: self.line.outbox.is_empty()
                 && (self.phase == Phase::Online || self.open_action().is_none())
                 && (self.phase == Phase::Online || !self.awaits_deliveries())
                 && (self.phase == Phase::Online || self.stop_delayed_until(rules).is_none())

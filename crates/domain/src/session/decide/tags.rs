@@ -3,7 +3,7 @@
 use holdfast_base::types::Audience;
 use holdfast_config::center::Center;
 
-use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{Actor, EventKind, TAGS_MAX, TagChange, TagScope};
 use crate::session::{Rejection, Session};
 
@@ -13,23 +13,23 @@ impl Session {
         if change.add.iter().any(|tag| change.remove.contains(tag)) {
             return Err(Rejection::Malformed { field: "tag", wants: "cannot be both added and removed" });
         }
-        let is_known = |tag: &String| self.knows_tag(tag, change.of, center);
+        let is_known = |tag: &String| self.is_known_tag(tag, change.of, center);
         if change.add.iter().chain(&change.remove).all(is_known) { Ok(()) } else { Err(Rejection::NoTag) }
     }
 
     /// A tag that has left the configuration stays on the conversation, and can still be removed.
-    fn knows_tag(&self, tag: &String, of: TagScope, center: &Center) -> bool {
+    fn is_known_tag(&self, tag: &String, of: TagScope, center: &Center) -> bool {
         center.tags.get(tag).is_some_and(|known| known.is_for(self.unit()))
             || of == TagScope::Conversation && self.tags.names.contains(tag)
     }
 
     /// The part of a change that has an effect, and how many tags it may add. A contact's tags can change
     /// elsewhere, so the contact directory decides that for them.
-    fn effective_tags(&self, change: &TagChange, center: &Center) -> (TagChange, usize) {
+    fn effective_tag_change(&self, change: &TagChange, center: &Center) -> (TagChange, usize) {
         let is_contact = change.of == TagScope::Contact;
         let select = |tags: &[String], is_set: bool| {
             let mut selected = Vec::new();
-            for tag in tags.iter().filter(|tag| self.knows_tag(tag, change.of, center)) {
+            for tag in tags.iter().filter(|tag| self.is_known_tag(tag, change.of, center)) {
                 if (is_contact || self.tags.names.contains(tag) == is_set) && !selected.contains(tag) {
                     selected.push(tag.clone());
                 }
@@ -46,12 +46,12 @@ impl Session {
 impl DecisionBuilder<'_> {
     /// Staff and API keys tag the conversation here, and its contact through the contact directory.
     pub(crate) fn change_tags(&mut self, caller: &Caller<'_>, change: &TagChange) -> Result<(), Rejection> {
-        if matches!(caller.rank, Rank::Customer | Rank::Bot) || change.of == TagScope::Contact {
+        if matches!(caller.rank, Privilege::Customer | Privilege::Bot) || change.of == TagScope::Contact {
             return Err(Rejection::NotAllowed);
         }
-        self.state.may_edit(caller)?;
+        self.state.check_may_edit(caller)?;
         self.state.check_tags(change, self.rules.center)?;
-        let (change, room) = self.state.effective_tags(change, self.rules.center);
+        let (change, room) = self.state.effective_tag_change(change, self.rules.center);
         if change.add.len() > room {
             return Err(Rejection::TooLarge { field: "tags", limit: TAGS_MAX as u64 });
         }
@@ -62,11 +62,12 @@ impl DecisionBuilder<'_> {
     /// Tags for a flow or a bot, where nobody would receive a rejection. Tags of another unit and those
     /// beyond the limit are dropped, and a contact is tagged only for a verified customer.
     pub(crate) fn tag_automatically(&mut self, by: Actor, change: &TagChange) {
-        let is_verified = self.state.contact.link.as_ref().is_some_and(|link| link.disclosed().is_some());
+        let is_verified =
+            self.state.contact.link.as_ref().is_some_and(|link| link.disclosed_data().is_some());
         if change.of == TagScope::Contact && !is_verified {
             return;
         }
-        let (mut change, room) = self.state.effective_tags(change, self.rules.center);
+        let (mut change, room) = self.state.effective_tag_change(change, self.rules.center);
         change.add.truncate(room);
         self.push_tags(by, Audience::Staff, change);
     }

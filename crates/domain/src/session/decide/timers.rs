@@ -6,30 +6,29 @@ use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
 use holdfast_config::center::{OnUnanswered, ServiceText, Timers};
 
 use super::DecisionBuilder;
-use super::custom_flow::Move;
+use super::custom_flow::FlowMove;
 use super::inbox::InboxMove;
 use crate::session::event::{AfterLeave, CloseReason, ConcludeReason, EventKind, LeaveReason, OfferEnd};
-use crate::session::{Decision, DecisionContext, Phase, Presence, Present, Session};
+use crate::session::{Decision, DecisionContext, Phase, Presence, PresentParty, Session};
 
 /// Typing defers an idle deadline until this long after the last keystroke: `idle_close_after`, within these
 /// bounds in milliseconds.
-const TYPING_GRACE: (u64, u64) = (5_000, 60_000);
+const TYPING_GRACE_RANGE_MS: (u64, u64) = (5_000, 60_000);
 /// It defers each deadline by at most this multiple of the whole idle time, and this many milliseconds, so
 /// that a client cannot hold a chat open without sending anything.
 const TYPING_DEFERRAL_MAX: (u64, u64) = (5, 600_000);
 
-/// What a deadline is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Due {
+enum Timer {
     /// With the last event that the party was handed.
     Away(PartyId, Seq),
     Back(PartyId),
     Absent(PartyId),
     OfferLapse,
     /// The wait has become so long that a message is taken.
-    Slow,
+    SlowWait,
     /// The customer has ignored the flow's question or bot at this step, and their message goes to the queue.
-    Ignored(usize),
+    StepIgnored(usize),
     LongestWait,
     Invitation,
     IdleAlert,
@@ -37,25 +36,21 @@ enum Due {
     WrapUp,
     PostMax,
     /// A custom flow's step ends with this result.
-    Step(&'static str),
+    StepTimeout(&'static str),
     /// The flow stops waiting for the contact directory.
-    Contact,
-    /// A closed conversation stops waiting for its channel's receipts.
-    Receipts,
-    /// The queue announcement is repeated.
-    Announce,
-    /// The flow's bot did not respond in time.
-    Bot,
+    ContactTimeout,
+    ReceiptsTimeout,
+    QueueAnnouncement,
+    BotTimeout,
     /// The worker has not reported on the started action.
-    Action,
+    ActionTimeout,
     Consult,
     Park,
     Inbox(InboxMove),
-    /// A completion can no longer be undone.
-    Completion,
+    UndoExpired,
     Reply,
     /// The journal ends within a decision, whose remaining events are due.
-    Settle,
+    TornDecision,
 }
 
 impl Session {
@@ -78,11 +73,11 @@ impl Session {
     /// Whether only the idle timer is running. The next message resets it, so the clock may be corrected
     /// then.
     #[must_use]
-    pub fn is_at_ease(&self, rules: &DecisionContext<'_>) -> bool {
-        let times = self.line.waiting || self.line.offer.is_some() || self.idle_closes.is_some();
+    pub fn has_only_idle_timer(&self, rules: &DecisionContext<'_>) -> bool {
+        let times = self.line.waiting || self.line.offer.is_some() || self.idle_close_at.is_some();
         let all_here = self.present.iter().all(|here| here.away.is_none());
-        let flows = self.flow.as_ref().is_some_and(|at| at.own.is_some());
-        let due = self.park_due().or_else(|| self.consult_due()).or_else(|| self.reply_due(rules));
+        let flows = self.flow.as_ref().is_some_and(|at| at.custom_step.is_some());
+        let due = self.park_due_at().or_else(|| self.consult_due()).or_else(|| self.reply_due(rules));
         self.phase == Phase::Online
             && !self.awaits_customer()
             && !times
@@ -95,16 +90,16 @@ impl Session {
     }
 
     pub(super) fn tick(&self, presence: &mut Presence, rules: &DecisionContext<'_>, now: Time) -> Decision {
-        presence.prune(self);
+        presence.drop_left_parties(self);
         let mut builder = DecisionBuilder::new(self, rules, now);
         builder.settle();
         while let Some((_, due)) = builder.state.earliest(presence, rules).filter(|(at, _)| *at <= now) {
-            if builder.drafts.len() >= limits::DECISION_EVENTS {
+            if builder.drafts.len() >= limits::DECISION_EVENTS_MAX {
                 break;
             }
             builder.fire(due);
             // The rules that waited for the contact must run before the flow starts, which `finish` ensures.
-            if due == Due::Contact && builder.state.is_before_flow() {
+            if due == Timer::ContactTimeout && builder.state.is_before_flow() {
                 break;
             }
             builder.settle();
@@ -112,31 +107,31 @@ impl Session {
         builder.finish()
     }
 
-    fn earliest(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<(Time, Due)> {
-        let mut first: Option<(Time, Due)> = None;
-        let mut each = |at: Time, due: Due| {
+    fn earliest(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<(Time, Timer)> {
+        let mut first: Option<(Time, Timer)> = None;
+        let mut each = |at: Time, due: Timer| {
             if first.is_none_or(|(before, _)| at < before) {
                 first = Some((at, due));
             }
         };
         if self.next_move(rules).is_some() {
-            each(self.last_at, Due::Settle);
+            each(self.last_at, Timer::TornDecision);
         }
-        if let Some(at) = self.action_due() {
-            each(at, Due::Action);
+        if let Some(at) = self.action_deadline() {
+            each(at, Timer::ActionTimeout);
         }
         match self.phase {
             Phase::NotCreated | Phase::Stopped => {}
             Phase::Online => {
                 self.present.iter().for_each(|here| self.presence_deadline(here, presence, rules, &mut each));
                 if let Some((at, next)) = self.inbox_deadline(rules) {
-                    each(at, Due::Inbox(next));
+                    each(at, Timer::Inbox(next));
                 }
                 if let Some(completion) = self.completion() {
-                    each(completion.plan.closes_at, Due::Completion);
+                    each(completion.plan.closes_at, Timer::UndoExpired);
                 }
-                match (self.park_due(), self.inbox()) {
-                    (Some(at), _) => each(at, Due::Park),
+                match (self.park_due_at(), self.inbox()) {
+                    (Some(at), _) => each(at, Timer::Park),
                     (None, Some(inbox)) if inbox.wait.is_some() || self.completion().is_some() => {}
                     (None, Some(_)) => self.idle_deadlines(presence, rules, &mut each),
                     (None, None) => self.online_deadlines(presence, rules, &mut each),
@@ -149,10 +144,10 @@ impl Session {
 
     fn presence_deadline(
         &self,
-        here: &Present,
+        here: &PresentParty,
         presence: &Presence,
         rules: &DecisionContext<'_>,
-        each: &mut impl FnMut(Time, Due),
+        each: &mut impl FnMut(Time, Timer),
     ) {
         let timers = &rules.service.timers;
         let party = here.party.id;
@@ -161,29 +156,29 @@ impl Session {
             return;
         }
         // The author of a reply in the inbox stays, also after signing out.
-        if here.serves() && self.inbox().is_some() {
+        if here.is_serving() && self.inbox().is_some() {
             return;
         }
         // A page view is no return, except for a customer who would otherwise be dropped.
         let is_held =
-            |away| presence.background_until(party) > away && !self.never_leaves(here, rules.service);
-        if here.away.is_some_and(|away| presence.returned(party, away) || is_held(away)) {
-            each(self.last_at, Due::Back(party));
+            |away| presence.background_until(party) > away && !self.stays_while_away(here, rules.service);
+        if here.away.is_some_and(|away| presence.has_returned(party, away) || is_held(away)) {
+            each(self.last_at, Timer::Back(party));
             return;
         }
-        let Some(quiet) = self.absent_from(here, presence) else { return };
+        let Some(quiet) = self.absent_since(here, presence) else { return };
         if here.is_bot_agent() {
             // A bot gets no grace period as away.
-            each(quiet.plus(timers.absent_after), Due::Absent(party));
+            each(quiet.plus(timers.absent_after), Timer::Absent(party));
         } else if here.away.is_none() {
-            each(quiet.plus(timers.absent_after), Due::Away(party, presence.last_handed(party)));
-        } else if !self.never_leaves(here, rules.service) {
+            each(quiet.plus(timers.absent_after), Timer::Away(party, presence.last_handed(party)));
+        } else if !self.stays_while_away(here, rules.service) {
             let due = if here.party.role != Role::Customer {
-                Due::Absent(party)
-            } else if self.keeps_question(rules.center, rules.service) {
-                Due::Slow
+                Timer::Absent(party)
+            } else if self.keeps_question_on_disconnect(rules.center, rules.service) {
+                Timer::SlowWait
             } else {
-                self.blocking_step(rules).map_or(Due::Absent(party), Due::Ignored)
+                self.blocking_step(rules).map_or(Timer::Absent(party), Timer::StepIgnored)
             };
             each(quiet.plus(timers.leave_after), due);
         }
@@ -193,47 +188,50 @@ impl Session {
         &self,
         presence: &Presence,
         rules: &DecisionContext<'_>,
-        each: &mut impl FnMut(Time, Due),
+        each: &mut impl FnMut(Time, Timer),
     ) {
         let timers = &rules.service.timers;
         if let Some(offer) = &self.line.offer {
-            each(offer.deadline, Due::OfferLapse);
+            each(offer.deadline, Timer::OfferLapse);
         }
         // Before the other deadlines of the wait, because the first of two equal ones fires.
-        if let Some(at) = self.slow_at(rules) {
-            each(at, Due::Slow);
+        if let Some(at) = self.slow_wait_at(rules) {
+            each(at, Timer::SlowWait);
         }
         if let Some(place) = self.blocking_step(rules)
-            && let Some(own) = self.flow.as_ref().and_then(|at| at.own.as_ref())
+            && let Some(own) = self.flow.as_ref().and_then(|at| at.custom_step.as_ref())
         {
-            each(own.since.max(self.last_talk).plus(timers.leave_message_after), Due::Ignored(place));
+            each(
+                own.since.max(self.last_activity_at).plus(timers.leave_message_after),
+                Timer::StepIgnored(place),
+            );
         }
         let step = self.step_deadline(rules);
         if let Some((at, result)) = step {
-            each(at, Due::Step(result));
+            each(at, Timer::StepTimeout(result));
         }
-        if let Some(at) = self.bot_due(rules) {
-            each(at, Due::Bot);
+        if let Some(at) = self.bot_deadline(rules) {
+            each(at, Timer::BotTimeout);
         }
-        if let Some(at) = self.contact_deadline(rules) {
-            each(at, Due::Contact);
+        if let Some(at) = self.contact_wait_deadline(rules) {
+            each(at, Timer::ContactTimeout);
         }
-        if let Some(at) = self.announce_due(rules) {
-            each(at, Due::Announce);
+        if let Some(at) = self.announcement_due_at(rules) {
+            each(at, Timer::QueueAnnouncement);
         }
         if let Some(at) = self.consult_due() {
-            each(at, Due::Consult);
+            each(at, Timer::Consult);
         }
         if let Some(at) = self.reply_due(rules) {
-            each(at, Due::Reply);
+            each(at, Timer::Reply);
         }
         if self.awaits_customer() {
-            each(self.created_at.plus(timers.longest_wait), Due::Invitation);
-        } else if self.line.waiting && !self.served_but(None) {
+            each(self.created_at.plus(timers.longest_wait), Timer::Invitation);
+        } else if self.line.waiting && !self.has_serving_party_except(None) {
             // A queued customer is not idle. An open offer may expire first.
             let may_end = self.line.offer.is_none() && step.is_none();
             if let Some(at) = self.wait_ends_at(None, rules).filter(|_| may_end) {
-                each(at, Due::LongestWait);
+                each(at, Timer::LongestWait);
             }
         } else if !self.waits_for_person(rules) {
             self.idle_deadlines(presence, rules, each);
@@ -243,12 +241,12 @@ impl Session {
     /// Whether an asynchronous customer waits for a person who has the conversation. That is not idleness,
     /// unless `on_unanswered` says so.
     fn waits_for_person(&self, rules: &DecisionContext<'_>) -> bool {
-        let is_closed_by_rule =
-            self.deadlines.unanswered && rules.service.timers.on_unanswered == OnUnanswered::Close;
+        let is_closed_by_rule = self.deadlines.is_unanswered_since_assignment
+            && rules.service.timers.on_unanswered == OnUnanswered::Close;
         self.is_asynchronous(rules.service)
             && !is_closed_by_rule
             && self.has_customer()
-            && self.present.iter().any(|here| here.serves() && here.is_person())
+            && self.present.iter().any(|here| here.is_serving() && here.is_person())
             && self.awaits_answer(rules.service)
     }
 
@@ -257,98 +255,110 @@ impl Session {
         let timers = &rules.service.timers;
         let (alert_after, close_after) =
             if self.is_asynchronous(rules.service) && !rules.service.asynchronous.enabled {
-                timers.idle_of_message()
+                timers.left_message_idle_timers()
             } else {
                 (timers.idle_alert_after, timers.idle_close_after)
             };
-        (self.idle.alert_after.unwrap_or(alert_after), self.idle.close_after.unwrap_or(close_after))
+        (
+            self.idle_times.alert_after.unwrap_or(alert_after),
+            self.idle_times.close_after.unwrap_or(close_after),
+        )
     }
 
     fn idle_deadlines(
         &self,
         presence: &Presence,
         rules: &DecisionContext<'_>,
-        each: &mut impl FnMut(Time, Due),
+        each: &mut impl FnMut(Time, Timer),
     ) {
         let timers = &rules.service.timers;
         let (alert_after, close_after) = self.idle_times(rules);
-        let grace = close_after.clamp(TYPING_GRACE.0, TYPING_GRACE.1);
+        let grace = close_after.clamp(TYPING_GRACE_RANGE_MS.0, TYPING_GRACE_RANGE_MS.1);
         let (times, most) = TYPING_DEFERRAL_MAX;
         let most = alert_after.saturating_add(close_after).saturating_mul(times).min(most);
         // Typing that ended in a message is over.
-        let typing_until = presence.typed_at.filter(|at| *at > self.last_talk).map(|at| at.plus(grace));
+        let typing_until =
+            presence.typed_at.filter(|at| *at > self.last_activity_at).map(|at| at.plus(grace));
         let mut each =
             |at: Time, due| each(typing_until.map_or(at, |until| until.clamp(at, at.plus(most))), due);
-        match self.idle_closes {
+        match self.idle_close_at {
             None if alert_after == Timers::OFF => {}
-            None => each(self.idle_alert_time(self.last_talk.plus(alert_after), rules), Due::IdleAlert),
-            Some(closes) if timers.idle_alert2_after.is_some() && !self.idle.alerted_twice => {
-                each(Time(closes.0.saturating_sub(close_after)), Due::IdleAlert);
+            None => {
+                each(self.idle_alert_time(self.last_activity_at.plus(alert_after), rules), Timer::IdleAlert)
             }
-            Some(closes) => each(closes, Due::IdleClose),
+            Some(closes) if timers.idle_alert2_after.is_some() && !self.idle_times.has_alerted_twice => {
+                each(Time(closes.0.saturating_sub(close_after)), Timer::IdleAlert);
+            }
+            Some(closes) => each(closes, Timer::IdleClose),
         }
     }
 
-    fn offline_deadlines(&self, rules: &DecisionContext<'_>, each: &mut impl FnMut(Time, Due)) {
+    fn offline_deadlines(&self, rules: &DecisionContext<'_>, each: &mut impl FnMut(Time, Timer)) {
         let timers = &rules.service.timers;
         let closed = self.closed.map_or(self.created_at, |closed| closed.at);
-        let grace =
-            if self.line.work.is_none() && !self.line.outbox.is_empty() { limits::STOP_GRACE } else { 0 };
+        let grace = if self.line.work.is_none() && !self.line.outbox.is_empty() {
+            limits::SESSION_STOP_GRACE_MS
+        } else {
+            0
+        };
         if self.line.work.is_some() {
             // Follow-up work counts from its assignment.
-            let since = if self.is_follow_up_queued(rules) { self.last_talk } else { closed };
-            each(since.plus(timers.wrap_up_max), Due::WrapUp);
+            let since = if self.is_follow_up_queued(rules) { self.last_activity_at } else { closed };
+            each(since.plus(timers.wrap_up_max), Timer::WrapUp);
         }
         // A deadline must cause an event, or it would fire forever.
         let causes_move = |at: &Time| Self { last_at: *at, ..self.clone() }.next_move(rules).is_some();
         if let Some(at) = self.stop_delayed_until(rules).filter(causes_move) {
-            each(at, Due::Receipts);
+            each(at, Timer::ReceiptsTimeout);
         }
         if let Some((at, result)) = self.step_deadline(rules) {
-            each(at, Due::Step(result));
+            each(at, Timer::StepTimeout(result));
         }
         let is_awaiting = self.open_action().is_some() || self.line.work.is_none() && self.awaits_directory();
-        if !self.follows_up(rules) && !is_awaiting {
-            let survey = self.long_survey_wait(rules).unwrap_or(0);
-            each(closed.max(self.last_talk).plus(survey).plus(timers.post_max).plus(grace), Due::PostMax);
+        if !self.is_in_follow_up_step(rules) && !is_awaiting {
+            let survey = self.long_survey_wait_ms(rules).unwrap_or(0);
+            each(
+                closed.max(self.last_activity_at).plus(survey).plus(timers.post_max).plus(grace),
+                Timer::PostMax,
+            );
         }
     }
 }
 
 impl DecisionBuilder<'_> {
-    fn fire(&mut self, due: Due) {
+    fn fire(&mut self, due: Timer) {
         match due {
-            Due::Away(party, handed) => self.mark_away(party, handed),
-            Due::Back(party) => self.party_event(party, EventKind::Back(party)),
-            Due::Absent(party) => {
+            Timer::Away(party, handed) => self.mark_away(party, handed),
+            Timer::Back(party) => self.push_party_event(party, EventKind::Returned(party)),
+            Timer::Absent(party) => {
                 let reason = LeaveReason::Absent;
                 let then = AfterLeave::Keep;
-                self.party_event(party, EventKind::Left { party, reason, then });
+                self.push_party_event(party, EventKind::Left { party, reason, then });
             }
-            Due::OfferLapse => self.withdraw(OfferEnd::TimedOut),
-            Due::Slow => self.defer_slow(),
-            Due::Ignored(place) => self.queue_past_question(place),
-            Due::LongestWait => {
+            Timer::OfferLapse => self.withdraw_offer(OfferEnd::TimedOut),
+            Timer::SlowWait => self.defer_slow_wait(),
+            Timer::StepIgnored(place) => self.queue_past_question(place),
+            Timer::LongestWait => {
                 self.send_service_text(ServiceText::Waited);
                 self.system(
                     Audience::All,
                     EventKind::Closed { why: CloseReason::LongestWait, verdict: None },
                 );
             }
-            Due::Invitation => {
+            Timer::Invitation => {
                 self.system(Audience::All, EventKind::Closed { why: CloseReason::LongestWait, verdict: None })
             }
-            Due::IdleAlert => {
+            Timer::IdleAlert => {
                 // People ignore automatic email, and still expect an answer.
                 if let Some(place) = self.state.ignored_email_step(self.rules) {
-                    return self.perform_move(Move::HandOver(place));
+                    return self.perform_move(FlowMove::HandOver(place));
                 }
                 let timers = &self.rules.service.timers;
-                let second = timers.idle_alert2_after.filter(|_| self.state.idle_closes.is_none());
+                let second = timers.idle_alert2_after.filter(|_| self.state.idle_close_at.is_none());
                 let (alert_after, close_after) = self.state.idle_times(self.rules);
                 // An alert that was sent early, before the reply window closes, does not advance the close.
                 let planned =
-                    self.state.idle_closes.is_none().then(|| self.state.last_talk.plus(alert_after));
+                    self.state.idle_close_at.is_none().then(|| self.state.last_activity_at.plus(alert_after));
                 let closes_at =
                     self.now.max(planned.unwrap_or_default()).plus(second.unwrap_or(0)).plus(close_after);
                 self.system(Audience::All, EventKind::IdleAlert { closes_at });
@@ -356,36 +366,35 @@ impl DecisionBuilder<'_> {
                     self.send_service_text(ServiceText::Idle);
                 }
             }
-            Due::IdleClose => {
+            Timer::IdleClose => {
                 self.system(Audience::All, EventKind::Closed { why: CloseReason::Idle, verdict: None })
             }
-            Due::WrapUp => self.conclude_late(),
-            Due::Step(result) => self.end_step(result),
-            Due::Receipts => self.state.to_mut().last_at = self.now,
-            Due::Contact => self.end_contact_wait(),
-            Due::Announce => self.announce_again(),
-            Due::Bot => self.fail_bot(),
-            Due::Action => self.abandon_action(),
-            Due::Consult => self.on_consult_due(),
-            Due::Park => self.on_park_due(),
-            Due::Inbox(next) => self.move_inbox(next),
-            Due::Completion => self.finish_completion(),
-            Due::Reply => self.on_reply_due(),
+            Timer::WrapUp => self.conclude_late(),
+            Timer::StepTimeout(result) => self.end_step(result),
+            Timer::ReceiptsTimeout => self.state.to_mut().last_at = self.now,
+            Timer::ContactTimeout => self.end_contact_wait(),
+            Timer::QueueAnnouncement => self.repeat_queue_announcement(),
+            Timer::BotTimeout => self.fail_bot(),
+            Timer::ActionTimeout => self.abandon_action(),
+            Timer::Consult => self.on_consult_due(),
+            Timer::Park => self.on_park_due(),
+            Timer::Inbox(next) => self.move_inbox(next),
+            Timer::UndoExpired => self.finish_completion(),
+            Timer::Reply => self.on_reply_due(),
             // `settle` has done it.
-            Due::Settle => {}
-            Due::PostMax if self.state.line.work.is_some() => self.conclude_late(),
-            Due::PostMax => self.stop_at_post_max(),
+            Timer::TornDecision => {}
+            Timer::PostMax if self.state.line.work.is_some() => self.conclude_late(),
+            Timer::PostMax => self.stop_at_post_max(),
         }
     }
 
     /// Adds an event about a party, for the audience that may know of that party.
-    pub(super) fn party_event(&mut self, party: PartyId, what: EventKind) {
+    pub(super) fn push_party_event(&mut self, party: PartyId, what: EventKind) {
         let audience = self.state.find(party).map_or(Audience::Staff, |here| here.party.audience);
         self.system(audience, what);
     }
 
-    /// Ends the open offer, if there is one.
-    pub(super) fn withdraw(&mut self, why: OfferEnd) {
+    pub(super) fn withdraw_offer(&mut self, why: OfferEnd) {
         if let Some(reservation) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
             self.system(Audience::Staff, EventKind::OfferEnded { reservation, why });
         }
@@ -393,7 +402,7 @@ impl DecisionBuilder<'_> {
 
     fn conclude_late(&mut self) {
         if let Some(work) = self.state.line.work.clone() {
-            let why = ConcludeReason::TooLong;
+            let why = ConcludeReason::TimedOut;
             let what = EventKind::Concluded { reservation: work.reservation, agent: work.agent, why };
             self.system(Audience::Staff, what);
             self.requeue_follow_up();

@@ -24,21 +24,31 @@ pub struct PendingEffect {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
     /// Find an agent for the conversation, or for a consult with a queue.
-    Seek(Box<RoutingRequest>),
-    /// A command to an agent's journal, which confirms it with [`crate::session::input::FromAgent::Done`].
+    FindAgent(Box<RoutingRequest>),
+    /// A command to an agent's journal, which confirms it with [`crate::session::input::FromAgent::CommandDone`].
     /// `missed` marks the release of an offer that timed out.
-    Reservation { agent: AgentId, reservation: ReservationId, command: ReservationCommand, missed: bool },
+    Reservation {
+        agent: AgentId,
+        reservation: ReservationId,
+        command: ReservationCommand,
+        missed: bool,
+    },
     /// Reserve a named colleague for a consult. Their journal replies with `Reserved` or `GaveUp`.
-    Invite { agent: AgentId, invitation: Invitation },
+    Invite {
+        agent: AgentId,
+        invitation: Invitation,
+    },
     /// Alert the agent in whose workbin the session woke. Their journal replies only with `Absent`.
-    Alert { agent: AgentId, alert: Alert },
+    Alert {
+        agent: AgentId,
+        alert: Alert,
+    },
     /// A request to an external system.
     Outbound(OutboundId),
     /// Send the request of the action that this event proposed.
-    Action(Seq),
+    SendAction(Seq),
     /// Download the file of this `AttachmentPending` event.
     Download(Seq),
-    /// Archive the session as a record.
     Archive,
 }
 
@@ -65,7 +75,7 @@ impl Session {
                 agent: entry.agent.clone(),
                 reservation: entry.reservation,
                 command: entry.command,
-                missed: entry.missed,
+                missed: entry.is_offer_missed,
             },
         });
         let routing = commands.chain(self.seek()).chain(self.consult_effects()).chain(self.alert());
@@ -89,50 +99,56 @@ impl Session {
     }
 
     fn alert(&self) -> Option<PendingEffect> {
-        let parking = self.paused()?;
-        let alert = Alert { seq: parking.seq, until: parking.alert_until?, inbox: None };
+        let parking = self.paused_parking()?;
+        let alert = Alert { seq: parking.seq, route_at: parking.alert_until?, inbox: None };
         Some(PendingEffect {
             after: alert.seq,
-            what: Effect::Alert { agent: parking.agent()?.clone(), alert },
+            what: Effect::Alert { agent: parking.workbin_agent()?.clone(), alert },
         })
     }
 
     fn outbound_effect(&self) -> Option<PendingEffect> {
-        let own = self.flow.as_ref().filter(|at| at.begun && !self.is_bot_held())?.own.as_ref()?;
-        let turn = own.bot.as_ref().and_then(|bot| Some((bot.party, *bot.turns.front()?)));
+        let own = self
+            .flow
+            .as_ref()
+            .filter(|at| at.begun && !self.is_bot_awaiting_action())?
+            .custom_step
+            .as_ref()?;
+        let turn = own.bot.as_ref().and_then(|bot| Some((bot.party, *bot.pending_turns.front()?)));
         let (after, id) = match turn {
             Some((party, seq)) => (seq, OutboundId::Turn(party, seq)),
-            None if own.request.is_empty() => return None,
-            None => (own.seq, OutboundId::Step(own.seq)),
+            None if own.outbound_request.is_empty() => return None,
+            None => (own.entered_seq, OutboundId::Step(own.entered_seq)),
         };
         Some(PendingEffect { after, what: Effect::Outbound(id) })
     }
 
     fn seek(&self) -> Option<PendingEffect> {
         let line = &self.line;
-        let place = line.place.as_ref()?;
+        let place = line.queue_entry.as_ref()?;
         if !line.waiting || line.offer.is_some() {
             return None;
         }
-        let what = Effect::Seek(Box::new(RoutingRequest {
+        let what = Effect::FindAgent(Box::new(RoutingRequest {
             queue: place.queue.clone(),
             priority: self.queued_priority().0,
-            since: place.since,
-            prefer: line.prefer.clone(),
-            avoid: line.avoid.clone(),
+            waiting_since: place.since,
+            preferred_agent: line.prefer.clone(),
+            avoided_agents: line.avoided_agents.clone(),
             unit: Some(self.unit().to_owned()),
             requirements: line.requirements.as_deref().cloned().unwrap_or_default(),
             queued_at: line.queued_at,
             ..RoutingRequest::default()
         }));
-        Some(PendingEffect { after: line.changed, what })
+        Some(PendingEffect { after: line.changed_seq, what })
     }
 }
 
 impl Session {
     fn consult_effects(&self) -> impl Iterator<Item = PendingEffect> {
         let waiting = self.consults().iter().filter(|consult| consult.colleague.is_none());
-        waiting.map(|consult| PendingEffect { after: consult.changed, what: self.consult_effect(consult) })
+        waiting
+            .map(|consult| PendingEffect { after: consult.changed_seq, what: self.consult_effect(consult) })
     }
 
     fn consult_effect(&self, consult: &OpenConsult) -> Effect {
@@ -140,22 +156,22 @@ impl Session {
             ConsultTarget::Agent(agent) => {
                 let invitation = Invitation {
                     reservation: consult.named_reservation(self.id),
-                    queue: self.place().unwrap_or_default().to_owned(),
+                    queue: self.last_queue().unwrap_or_default().to_owned(),
                     deadline: consult.deadline,
                     weight: consult.weight,
-                    consult: consult.seq,
+                    consult_seq: consult.request_seq,
                 };
                 Effect::Invite { agent: agent.clone(), invitation }
             }
-            ConsultTarget::Queue(queue) => Effect::Seek(Box::new(RoutingRequest {
+            ConsultTarget::Queue(queue) => Effect::FindAgent(Box::new(RoutingRequest {
                 queue: queue.clone(),
                 priority: consult.priority,
-                since: consult.since,
-                avoid: consult.avoid.clone(),
-                consult: Some(consult.seq),
+                waiting_since: consult.requested_at,
+                avoided_agents: consult.avoided_agents.clone(),
+                consult_seq: Some(consult.request_seq),
                 unit: Some(self.unit().to_owned()),
                 requirements: Requirements { weight: consult.weight, ..Requirements::default() },
-                exclude: self.involved_agents(consult),
+                excluded_agents: self.involved_agents(consult),
                 ..RoutingRequest::default()
             })),
         }

@@ -10,56 +10,46 @@ use holdfast_config::center::flow::steps::{Step, StepAction};
 use holdfast_config::center::integrations::{Action, Bot, BotProtocol, Mail, Webhook};
 use holdfast_text::masking::Masks;
 
-use crate::session::content::{Answer, Rich};
+use crate::session::content::{Answer, RichPart};
 use crate::session::event::{ActionEnd, ActionOutcome};
 use crate::session::{DecisionContext, OutboundId, Session};
 
 /// A bot counts as failed if it has more unanswered turns than this.
-pub(crate) const BOT_TURNS: usize = 64;
-/// Maximum acts in one turn.
-pub(crate) const BOT_ACTS: usize = 16;
+pub(crate) const UNANSWERED_TURNS_MAX: usize = 64;
+pub(crate) const ACTS_PER_TURN_MAX: usize = 16;
 /// The key of a stored request that names the webhook.
-pub(crate) const CALL: &str = "call";
-/// The prefix of the keys that hold a call's data.
-pub(crate) const DATA: &str = "data.";
+pub(crate) const WEBHOOK_KEY: &str = "call";
+pub(crate) const DATA_KEY_PREFIX: &str = "data.";
 /// The key of a stored request that holds an email's recipient.
-pub(crate) const MAIL: &str = "mail";
+pub(crate) const RECIPIENT_KEY: &str = "mail";
 
 /// A key that is set in the turn data of a `knowledge` bot when the bot is replying to an email.
-pub const ANSWERS_EMAIL: &str = "answers_email";
+pub const ANSWERS_EMAIL_KEY: &str = "answers_email";
 
 /// A request to an external system.
 #[derive(Clone, Debug)]
 pub enum OutboundRequest {
-    /// A flow's webhook call.
-    Call {
-        /// The webhook's configured name.
+    WebhookCall {
         name: String,
         to: Box<Webhook>,
         data: BTreeMap<String, String>,
         /// Userdata keys, each with the path of its value in the response, such as `customer.tier`.
-        keep: BTreeMap<String, String>,
+        response_paths: BTreeMap<String, String>,
     },
-    /// A bot's turn.
-    Turn(Box<Turn>),
-    /// A transcript email.
-    Email(Box<Email>),
+    BotTurn(Box<TurnRequest>),
+    TranscriptEmail(Box<TranscriptEmail>),
 }
 
 /// What a bot receives for one turn.
 #[derive(Clone, Debug)]
-pub struct Turn {
-    /// The bot's configured name.
-    pub name: String,
+pub struct TurnRequest {
+    pub bot_name: String,
     pub bot: Bot,
-    /// Its party in the session.
     pub party: PartyId,
     /// The event to respond to: a message, the end of the bot's action, or its own invitation.
     pub seq: Seq,
-    /// The customer's nickname.
-    pub nick: String,
-    /// Number of turns queued behind this one.
-    pub waiting: usize,
+    pub customer_nick: String,
+    pub queued_turns: usize,
     /// The current userdata, without `staff.*`.
     pub data: BTreeMap<String, String>,
     /// The conversation up to and including `seq`.
@@ -72,13 +62,11 @@ pub struct Turn {
 
 /// A transcript email.
 #[derive(Clone, Debug)]
-pub struct Email {
-    /// The SMTP settings.
-    pub by: Mail,
+pub struct TranscriptEmail {
+    pub smtp: Mail,
     pub to: String,
     pub subject: String,
-    /// The text above the transcript.
-    pub text: String,
+    pub intro: String,
     /// The conversation as the customer saw it.
     pub transcript: Vec<TranscriptEntry>,
 }
@@ -101,15 +89,11 @@ pub struct TranscriptEntry {
 /// The kinds of transcript entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EntryKind {
-    /// A message, with its structured part if it has one.
-    Message(Option<Box<Rich>>),
-    /// A shared file.
+    Message(Option<Box<RichPart>>),
     File {
         bytes: u64,
-        /// Its media type.
         mime: String,
     },
-    /// A shared page.
     Url,
     /// An action that the reading bot proposed. The entry's `seq` is the event that ended it.
     Action(Box<EndedAction>),
@@ -118,23 +102,20 @@ pub enum EntryKind {
 /// What a bot may know of its own action. The bound arguments are not part of it.
 #[derive(Clone, Redacted, PartialEq, Eq)]
 pub struct EndedAction {
-    /// The event that proposed it.
-    pub proposal: Seq,
+    pub proposal_seq: Seq,
     #[show]
     pub name: String,
     /// A JSON object, unless it was redacted.
     pub arguments: String,
     /// Opaque data that a model needs back with its call.
-    pub extra: String,
-    /// Whether the customer was asked to confirm it.
-    pub was_asked: bool,
+    pub model_data: String,
+    pub needed_confirmation: bool,
     #[show]
     pub outcome: ActionOutcome,
     #[show]
     pub why: ActionEnd,
     pub result: String,
-    /// Whether the result is incomplete.
-    pub is_cut: bool,
+    pub is_truncated: bool,
 }
 
 impl TranscriptEntry {
@@ -160,7 +141,7 @@ impl TranscriptEntry {
     }
 }
 
-impl Turn {
+impl TurnRequest {
     /// The message or file to respond to. For the bot's first turn, this is the customer's last message or
     /// file, unless it already has a reply.
     #[must_use]
@@ -177,9 +158,9 @@ impl Turn {
     }
 
     /// Masks what staff may read but bots may not.
-    pub fn hide(&mut self, masks: &Masks) {
+    pub fn mask_for_bot(&mut self, masks: &Masks) {
         let hide = |text: &mut String| {
-            if let Cow::Owned(shown) = masks.hide(text).text {
+            if let Cow::Owned(shown) = masks.mask(text).text {
                 *text = shown;
             }
         };
@@ -193,20 +174,23 @@ impl Turn {
             let EntryKind::Message(Some(rich)) = &mut entry.kind else { continue };
             match &mut **rich {
                 // Leave the ids unmasked, because the bot generated them and must recognize them.
-                Rich::Answer(answer) => answer.values.iter_mut().for_each(|(_, value)| hide(value)),
-                other @ (Rich::Content(_) | Rich::Attributes(_) | Rich::Template(_)) => other.texts(hide),
+                RichPart::Answer(answer) => answer.field_values.iter_mut().for_each(|(_, value)| hide(value)),
+                other @ (RichPart::Content(_) | RichPart::Attributes(_) | RichPart::Template(_)) => {
+                    other.for_each_text(hide)
+                }
             }
         }
-        self.data.values_mut().chain([&mut self.nick]).for_each(hide);
+        self.data.values_mut().chain([&mut self.customer_nick]).for_each(hide);
     }
 }
 
 impl Session {
     /// The configured name of the destination of the current request.
-    pub fn outbound_name(&self) -> Option<&str> {
-        let own = self.flow.as_ref()?.own.as_ref()?;
-        let name = own.bot.as_ref().map(|bot| &bot.name).or_else(|| own.request.get(CALL));
-        name.map(String::as_str).or_else(|| own.request.contains_key(MAIL).then_some("mail"))
+    pub fn outbound_destination(&self) -> Option<&str> {
+        let own = self.flow.as_ref()?.custom_step.as_ref()?;
+        let name = own.bot.as_ref().map(|bot| &bot.name).or_else(|| own.outbound_request.get(WEBHOOK_KEY));
+        name.map(String::as_str)
+            .or_else(|| own.outbound_request.contains_key(RECIPIENT_KEY).then_some("mail"))
     }
 
     /// The request without its transcript, and the milliseconds until its deadline; `None` if the destination
@@ -218,55 +202,55 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<(OutboundRequest, u64)> {
-        let own = self.flow.as_ref()?.own.as_ref()?;
+        let own = self.flow.as_ref()?.custom_step.as_ref()?;
         if let OutboundId::Turn(party, seq) = outbound {
             let at = own.bot.as_ref()?;
             let bot = rules.center.bot(&at.name, rules.service)?.clone();
-            let within = at.since.plus(bot.answer_within).since(now);
+            let within = at.turn_started_at.plus(bot.answer_within).since(now);
             let mut data = self.data.clone();
             data.retain(|key, _| !key.starts_with("staff."));
             if matches!(bot.protocol, BotProtocol::Knowledge(_))
                 && self.is_on_email()
                 && self.is_bound_for_inbox(rules)
             {
-                data.insert(ANSWERS_EMAIL.to_owned(), String::new());
+                data.insert(ANSWERS_EMAIL_KEY.to_owned(), String::new());
             }
             let offered =
                 |name: &String| Some((name.clone(), rules.center.action(name, &rules.service.unit)?.clone()));
-            let turn = Turn {
+            let turn = TurnRequest {
                 actions: bot.actions.iter().filter_map(offered).collect(),
                 language: self.language().to_owned(),
-                name: at.name.clone(),
+                bot_name: at.name.clone(),
                 bot,
                 party,
                 seq,
-                nick: self.customer_nick().to_owned(),
-                waiting: at.turns.len().saturating_sub(1),
+                customer_nick: self.customer_nick().to_owned(),
+                queued_turns: at.pending_turns.len().saturating_sub(1),
                 data,
                 transcript: Vec::new(),
             };
-            return Some((OutboundRequest::Turn(Box::new(turn)), within));
+            return Some((OutboundRequest::BotTurn(Box::new(turn)), within));
         }
         let within = self.step_deadline(rules)?.0.since(now);
-        let part = |key: &str| own.request.get(key).cloned().unwrap_or_default();
-        if own.request.contains_key(MAIL) {
+        let part = |key: &str| own.outbound_request.get(key).cloned().unwrap_or_default();
+        if own.outbound_request.contains_key(RECIPIENT_KEY) {
             let by = rules.center.flow_mail(rules.service)?.clone();
-            let to = part(MAIL);
+            let to = part(RECIPIENT_KEY);
             let subject = part("subject");
             let text = part("text");
-            let email = Email { by, to, subject, text, transcript: Vec::new() };
-            return Some((OutboundRequest::Email(Box::new(email)), within));
+            let email = TranscriptEmail { smtp: by, to, subject, intro: text, transcript: Vec::new() };
+            return Some((OutboundRequest::TranscriptEmail(Box::new(email)), within));
         }
-        let name = part(CALL);
+        let name = part(WEBHOOK_KEY);
         let to = Box::new(rules.center.webhooks.get(&name)?.clone());
         let data = own
-            .request
+            .outbound_request
             .iter()
-            .filter_map(|(key, value)| Some((key.strip_prefix(DATA)?.to_owned(), value.clone())));
+            .filter_map(|(key, value)| Some((key.strip_prefix(DATA_KEY_PREFIX)?.to_owned(), value.clone())));
         let keep = match self.custom_step(rules) {
             Some(Step { verb: StepAction::Call(call), .. }) => call.keep.clone(),
             _ => BTreeMap::new(),
         };
-        Some((OutboundRequest::Call { name, to, data: data.collect(), keep }, within))
+        Some((OutboundRequest::WebhookCall { name, to, data: data.collect(), response_paths: keep }, within))
     }
 }

@@ -9,7 +9,7 @@ pub use holdfast_config::center::integrations::{ARGUMENTS_BYTES_MAX, ActionEffec
 /// The size of a stored result.
 pub const RESULT_BYTES_MAX: usize = 16 * 1024;
 /// The size of a proposal's `extra`, which may hold a model's reasoning.
-pub const EXTRA_BYTES_MAX: usize = 64 * 1024;
+pub const MODEL_DATA_BYTES_MAX: usize = 64 * 1024;
 /// The stored name of an action that its proposer does not have.
 pub const UNKNOWN_ACTION: &str = "unknown";
 
@@ -35,7 +35,6 @@ pub struct ActionEvent {
 pub enum ActionStep {
     #[store(1)]
     Proposed(#[store(4)] Proposal),
-    /// The customer agreed.
     #[store(2)]
     Confirmed,
     /// The event's author agreed.
@@ -51,7 +50,7 @@ pub enum ActionStep {
         /// The receiver's response, or the mistake in an invalid proposal.
         #[store(7)] result: String,
         /// Whether the result exceeded [`RESULT_BYTES_MAX`].
-        #[store(8)] #[show] is_cut: bool,
+        #[store(8)] #[show] is_truncated: bool,
     },
     /// A person recorded whether an action with an unknown outcome took effect.
     #[store(6)]
@@ -67,7 +66,7 @@ pub struct Proposal {
     pub arguments: String,
     /// The arguments that `bind` supplied. No bot may read them.
     #[store(2)]
-    pub bound: BTreeMap<String, String>,
+    pub bound_arguments: BTreeMap<String, String>,
     #[store(3)]
     #[show]
     pub effect: ActionEffect,
@@ -75,22 +74,20 @@ pub struct Proposal {
     #[store(4)]
     #[show]
     pub receiver: String,
-    /// The fingerprint of the action's configuration.
     #[store(5)]
-    pub fingerprint: u64,
+    pub config_fingerprint: u64,
     #[store(6)]
     pub needs_confirmation: bool,
     #[store(7)]
     pub needs_approval: bool,
     /// Whether the same write has already succeeded in this conversation.
     #[store(8)]
-    pub is_repeat: bool,
+    pub is_duplicate: bool,
     /// JSON that a model needs back with its call. Only that model may read it.
     #[store(9)]
-    pub extra: String,
-    /// Milliseconds from its start to its deadline.
+    pub model_data: String,
     #[store(10, default)]
-    pub within: u64,
+    pub timeout_ms: u64,
 }
 
 /// How an action ended.
@@ -99,7 +96,7 @@ pub struct Proposal {
 pub enum ActionOutcome {
     #[store(0)] Ok,
     /// It was invalid, was never delivered, or the receiver rejected it. Also a read without a response.
-    #[store(1)] Refused,
+    #[store(1)] Rejected,
     /// The customer or an agent did not agree.
     #[store(2)] Declined,
     #[store(3)] Expired,
@@ -111,20 +108,16 @@ pub enum ActionOutcome {
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum ActionEnd {
-    /// The receiver responded.
-    #[store(0)] Response,
-    /// A bot's proposal was invalid.
-    #[store(1)] Invalid,
+    #[store(0)] Responded,
+    #[store(1)] InvalidProposal,
     /// No connection was made in time.
     #[store(2)] NotSent,
     /// The request may have arrived, but no response says what it did.
     #[store(3)] NoResponse,
-    /// The customer answered no.
-    #[store(4)] Customer,
+    #[store(4)] CustomerDeclined,
     /// The customer wrote something other than an answer.
     #[store(5)] OtherMessage,
-    /// An agent declined.
-    #[store(6)] Staff,
+    #[store(6)] StaffDeclined,
     /// The chat closed, the question could not be delivered, or the bot left before the customer answered.
     #[store(7)] Abandoned,
     /// Its configuration changed, or its arguments were redacted.
@@ -132,7 +125,7 @@ pub enum ActionEnd {
     /// It was open in a restored backup.
     #[store(9)] Restored,
     /// Another conversation of the customer has an unknown outcome.
-    #[store(10)] EarlierUnknown,
+    #[store(10)] OtherOutcomeUnknown,
 }
 
 /// A request that concerns an action. `proposal` is the event that proposed it.
@@ -161,7 +154,7 @@ pub enum ActionCommand {
 pub enum CallOutcome {
     #[peer(0)] Ok,
     /// The receiver rejected it, and no earlier attempt may have arrived.
-    #[peer(1)] Refused,
+    #[peer(1)] Rejected,
     /// No attempt of any owner can have arrived.
     #[peer(2)] NotSent,
     /// An attempt may have arrived.
@@ -178,9 +171,8 @@ pub struct BotProposal {
     /// Expected to be a JSON object.
     #[peer(2)]
     pub arguments: String,
-    /// See [`Proposal::extra`].
     #[peer(3)]
-    pub extra: String,
+    pub model_data: String,
 }
 
 impl ActionOutcome {
@@ -189,7 +181,7 @@ impl ActionOutcome {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Ok => "ok",
-            Self::Refused => "refused",
+            Self::Rejected => "refused",
             Self::Declined => "declined",
             Self::Expired => "expired",
             Self::Unknown => "unknown",
@@ -202,17 +194,17 @@ impl ActionEnd {
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Response => "response",
-            Self::Invalid => "invalid",
+            Self::Responded => "response",
+            Self::InvalidProposal => "invalid",
             Self::NotSent => "not_sent",
             Self::NoResponse => "no_response",
-            Self::Customer => "customer",
+            Self::CustomerDeclined => "customer",
             Self::OtherMessage => "other_message",
-            Self::Staff => "staff",
+            Self::StaffDeclined => "staff",
             Self::Abandoned => "abandoned",
             Self::Changed => "changed",
             Self::Restored => "restored",
-            Self::EarlierUnknown => "earlier_unknown",
+            Self::OtherOutcomeUnknown => "earlier_unknown",
         }
     }
 }

@@ -18,13 +18,12 @@ pub enum OfferEnd {
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum ConcludeReason {
-    /// The agent concluded it.
     #[store(0)] Done,
     #[store(1)] Transferred,
     /// The agent left the session or was removed.
-    #[store(2)] Left,
+    #[store(2)] AgentLeft,
     /// `wrap_up_max` or `post_max` expired.
-    #[store(3)] TooLong,
+    #[store(3)] TimedOut,
     #[store(60)] Parked,
 }
 

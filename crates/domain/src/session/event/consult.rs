@@ -26,7 +26,7 @@ pub struct Consult {
     pub note: Option<String>,
     /// Whether a named agent was found to be signed in, with enough capacity.
     #[peer(4)]
-    pub checked: bool,
+    pub is_agent_available: bool,
 }
 
 /// A colleague was invited.
@@ -42,9 +42,8 @@ pub struct ConsultRequested {
     /// The capacity that it takes, which may be 0.
     #[store(4)]
     pub weight: u32,
-    /// The priority of a request to a queue.
     #[store(5, default)]
-    pub priority: i32,
+    pub queue_priority: i32,
     /// When the request ends, unless an offer is open.
     #[store(6)]
     pub deadline: Time,
@@ -103,7 +102,6 @@ pub enum ConsultEnd {
     /// Another party cancelled the request or removed the colleague.
     #[store(1)] Cancelled,
     #[store(2)] Declined,
-    /// Nobody accepted in time.
     #[store(3)] TimedOut,
     /// The named colleague is signed out or has no capacity.
     #[store(4)] Unavailable,

@@ -1,48 +1,46 @@
 //! The link between a conversation and its contact.
 
 use holdfast_base::codec::{Row, not_redacted};
-use holdfast_base::types::{ContactId, Disclosure, Previous, Seq, SessionId};
+use holdfast_base::types::{ContactId, DisclosedContact, PreviousSession, Seq, SessionId};
 
 use super::{Actor, Event, EventKind, SessionInit};
 
 /// The contact directory's result for a conversation. A later one replaces an earlier one.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Identified {
+pub struct ContactIdentified {
     #[row(1)]
     pub contact_id: ContactId,
     /// Whether a verified identifier or a staff member established the link.
     #[row(2)]
     pub verified: bool,
     #[row(3)]
-    pub previous: Option<Previous>,
-    /// The contact's tags.
+    pub previous: Option<PreviousSession>,
     #[row(4)]
     pub tags: Vec<String>,
     /// The last event of the conversation that the request to the directory reflected.
     #[row(5, default)]
-    pub covers: Seq,
+    pub covered_seq: Seq,
     /// The stamp of the link, which grows when staff change it; 0 without a link.
     #[row(6, default)]
     pub stamp: u64,
-    /// Whether a block of the contact applies to this conversation.
     #[row(70)]
-    pub blocked: bool,
+    pub is_blocked: bool,
     /// What the flow sees. Without it, a flow sees everything through a verified link, and otherwise nothing.
     #[store(7, default)]
     #[peer(7)]
-    pub disclosure: Option<Box<Disclosure>>,
+    pub disclosure: Option<Box<DisclosedContact>>,
     /// Whether a person chose the contact, which is then not bound to actions.
     #[row(8, default)]
-    pub is_chosen: bool,
+    pub is_manually_chosen: bool,
     /// The contact's language, for a verified or recognized customer. It is stored as userdata instead.
     #[store(skip)]
     #[peer(9)]
     pub language: Option<String>,
 }
 
-not_redacted!(Identified);
+not_redacted!(ContactIdentified);
 
-impl Identified {
+impl ContactIdentified {
     /// The result for a conversation whose values identify nobody. It is its own contact.
     #[must_use]
     pub fn unlinked(session: SessionId, covers: Seq) -> Self {
@@ -51,11 +49,11 @@ impl Identified {
             verified: false,
             previous: None,
             tags: Vec::new(),
-            covers,
+            covered_seq: covers,
             stamp: 0,
-            blocked: false,
+            is_blocked: false,
             disclosure: None,
-            is_chosen: false,
+            is_manually_chosen: false,
             language: None,
         }
     }
@@ -64,7 +62,7 @@ impl Identified {
     /// stamp.
     #[must_use]
     pub fn retagged(session: SessionId, tags: Vec<String>) -> Self {
-        let disclosure = Some(Box::new(Disclosure { previous: None, tags }));
+        let disclosure = Some(Box::new(DisclosedContact { previous: None, tags }));
         Self { disclosure, ..Self::unlinked(session, Seq(0)) }
     }
 
@@ -75,7 +73,7 @@ impl Identified {
 
     /// The link with these tags for its flow; `None` if it has them already, or discloses nothing.
     pub(crate) fn with_tags(&self, tags: &[String]) -> Option<Self> {
-        self.disclosed().filter(|(_, known)| *known != tags)?;
+        self.disclosed_data().filter(|(_, known)| *known != tags)?;
         let mut link = self.clone();
         match &mut link.disclosure {
             Some(part) => part.tags = tags.to_vec(),
@@ -91,7 +89,7 @@ impl Identified {
     }
 
     /// The previous conversation and the tags that the flow may see; `None` for an unverified customer.
-    pub(crate) fn disclosed(&self) -> Option<(Option<&Previous>, &[String])> {
+    pub(crate) fn disclosed_data(&self) -> Option<(Option<&PreviousSession>, &[String])> {
         match &self.disclosure {
             Some(part) => Some((part.previous.as_ref(), &part.tags[..])),
             None => self.verified.then_some((self.previous.as_ref(), &self.tags[..])),
@@ -116,13 +114,14 @@ impl Event {
     /// An `identified` event without its copy of the contact's data; `None` for any other event.
     pub fn without_contact_data(&self) -> Option<Self> {
         let EventKind::Identified(link) = &self.what else { return None };
-        let link = Identified { previous: None, tags: Vec::new(), ..link.clone() };
+        let link = ContactIdentified { previous: None, tags: Vec::new(), ..link.clone() };
         Some(Self { what: EventKind::Identified(link), ..self.clone() })
     }
 
     /// Whether it is an `identified` event with the contact's tags or previous conversation.
     pub fn shows_contact_data(&self) -> bool {
         let EventKind::Identified(link) = &self.what else { return false };
-        !link.tags.is_empty() || link.previous.as_ref().is_some_and(|it| it.session != Previous::WITHHELD)
+        !link.tags.is_empty()
+            || link.previous.as_ref().is_some_and(|it| it.session != PreviousSession::WITHHELD)
     }
 }

@@ -30,7 +30,7 @@ pub enum Correction {
     Reopen { #[peer(6)] start: Box<StartOnChannel>, #[peer(7)] tags: Vec<String> },
     /// The first write of a merge, or the report of what became of a forward.
     #[peer(5)]
-    Link(#[peer(8)] Linked),
+    Link(#[peer(8)] SessionLinked),
     /// The second write of a merge.
     #[peer(6)]
     Merge(#[peer(9)] Merge),
@@ -47,7 +47,6 @@ pub struct Merge {
     /// The wait that the target has taken over.
     #[peer(2)]
     pub waiting_since: Option<Time>,
-    /// Whether the request is only checked.
     #[peer(3)]
     pub is_dry_run: bool,
 }
@@ -64,7 +63,7 @@ pub enum CompleteAs {
 
 /// The conversation has left the lists, and closes unless that is canceled in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub struct Completing {
+pub struct CompletionStarted {
     #[store(1)]
     pub closes_at: Time,
     #[store(2)]
@@ -74,12 +73,12 @@ pub struct Completing {
     pub reply_after: Option<Seq>,
     /// The waiting message whose email asks for the rating, so that the survey sends none of its own.
     #[store(10)]
-    pub rating_with: Option<Seq>,
+    pub rating_message: Option<Seq>,
 }
 
 /// Another conversation belongs to this one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub struct Linked {
+pub struct SessionLinked {
     #[row(1)]
     pub session: SessionId,
     #[row(2)]
@@ -109,13 +108,13 @@ pub enum LinkKind {
 impl Correction {
     /// The form of an act that a stopped conversation accepts, if it has one.
     #[must_use]
-    pub fn late(act: &Act) -> Option<Self> {
+    pub fn from_late_act(act: &Act) -> Option<Self> {
         match act {
             Act::Note { text } => Some(Self::LateNote { text: text.clone() }),
-            Act::Tags(change) => Some(Self::LateTags(change.clone())),
+            Act::ChangeTags(change) => Some(Self::LateTags(change.clone())),
             _ => None,
         }
     }
 }
 
-not_redacted!(Merge, Completing, Linked);
+not_redacted!(Merge, CompletionStarted, SessionLinked);

@@ -8,9 +8,8 @@ use holdfast_base::types::AgentId;
 pub struct ReplyDeadlineMissed {
     #[store(1)]
     pub kind: DeadlineKind,
-    /// The assigned agent, if there is one.
     #[store(2)]
-    pub agent: Option<AgentId>,
+    pub assigned_agent: Option<AgentId>,
 }
 
 /// The deadline that was missed.

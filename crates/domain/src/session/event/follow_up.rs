@@ -6,17 +6,16 @@ use holdfast_base::types::{SessionId, Time};
 /// Whether a chat closed with a question that nobody dealt with. It is stored, so that neither an upgrade nor
 /// a later change of the rule lists old conversations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub enum CloseVerdict {
     Answered,
     /// Only in journals from below level 6.
     Unanswered,
     /// A later edit or the loss of the answer lists it after all.
     AnsweredSoFar,
-    /// With the start of the wait.
     UnansweredSince(Time),
 }
 
-impl Kinds<Store> for Verdict {
+impl Kinds<Store> for CloseVerdict {
     const KINDS: &'static [(u64, &'static str)] =
         &[(0, "Answered"), (1, "Unanswered"), (2, "AnsweredSoFar"), (3, "UnansweredSince")];
 
@@ -34,7 +33,7 @@ impl Kinds<Store> for Verdict {
 }
 
 /// A number, followed by the time if there is one.
-impl Field<Store> for Verdict {
+impl Field<Store> for CloseVerdict {
     const WIDTH: u64 = 2;
 
     fn put(&self, row: &mut Writer<'_, Store>, key: u64) {
@@ -67,10 +66,9 @@ pub struct FollowUpResolved {
 }
 
 impl FollowUpResolved {
-    /// The conversation in which the customer finds the reply.
-    pub(crate) fn continuation(self) -> Option<SessionId> {
+    pub(crate) fn reply_session(self) -> Option<SessionId> {
         self.replied_in.filter(|_| !self.is_other_thread)
     }
 }
 
-not_redacted!(FollowUpResolved, Verdict);
+not_redacted!(FollowUpResolved, CloseVerdict);

@@ -31,19 +31,18 @@ pub struct Urgency {
     pub priority: i32,
     /// The conversation's or contact's tag with the highest priority.
     #[store(2, level = 7)]
-    pub tag: Option<String>,
+    pub top_tag: Option<String>,
     /// The reply target, if they change it.
     #[store(3, level = 7)]
-    pub target: Option<u64>,
-    /// The queue's own hours.
+    pub reply_target_ms: Option<u64>,
     #[store(4, level = 7)]
-    pub hours: Option<String>,
+    pub queue_hours: Option<String>,
 }
 
 impl Urgency {
     /// The part on which deadlines depend.
     pub(crate) fn reply_terms(urgency: Option<&Self>) -> (Option<u64>, Option<&str>) {
-        urgency.map_or((None, None), |it| (it.target, it.hours.as_deref()))
+        urgency.map_or((None, None), |it| (it.reply_target_ms, it.queue_hours.as_deref()))
     }
 }
 
@@ -54,8 +53,7 @@ pub enum InboxReason {
     #[store(0)] Entered,
     /// It was taken, assigned or returned to a queue.
     #[store(1)] Assigned,
-    /// The customer wrote.
-    #[store(2)] Message,
+    #[store(2)] CustomerMessage,
     #[store(3)] Replied,
     #[store(4)] Snoozed,
     /// The snooze ended, or a third party wrote.
@@ -64,13 +62,13 @@ pub enum InboxReason {
     /// Half of the reply target has passed.
     #[store(7)] Unattended,
     /// A reply was not delivered, or was retracted.
-    #[store(8)] Failed,
+    #[store(8)] ReplyFailed,
     /// Its flow or a bot has it. It is listed for the team, but has not entered the inbox.
     #[store(9)] WithBot,
     /// It is no longer with the bot, because it was queued for offers or parked outside the inbox.
     #[store(10)] Routed,
     /// Its priority or its reply time changed.
-    #[store(11, level = 7)] Prioritized,
+    #[store(11, level = 7)] Reprioritized,
 }
 
 impl InboxChanged {
@@ -94,13 +92,13 @@ pub struct InboxWait {
     /// Whether the customer has heard nothing since their message, so that `due` is a deadline. Otherwise they
     /// were promised an answer, or a wake or a failed delivery started it.
     #[store(4)]
-    pub is_customers: bool,
+    pub is_customer_waiting: bool,
 }
 
 impl InboxWait {
     /// A wait whose deadlines the next [`InboxChanged`] sets.
-    pub(crate) const fn starting(since: Time, is_customers: bool) -> Self {
-        Self { since, unattended_at: since, due: since, is_customers }
+    pub(crate) const fn without_deadlines(since: Time, is_customers: bool) -> Self {
+        Self { since, unattended_at: since, due: since, is_customer_waiting: is_customers }
     }
 }
 
@@ -121,9 +119,8 @@ pub struct RuleApplied {
     /// Its title at that time.
     #[store(2)]
     pub title: String,
-    /// The effects that were not possible.
     #[store(3)]
-    pub skipped: Vec<String>,
+    pub skipped_effects: Vec<String>,
     /// Whether it sent its reply, which it does once in a conversation.
     #[store(4)]
     pub has_replied: bool,
@@ -133,7 +130,7 @@ pub struct RuleApplied {
     pub is_deferred: bool,
     /// The queue that it chose by the language, which takes the place of the service's own.
     #[store(6, level = 7)]
-    pub queue: Option<String>,
+    pub language_queue: Option<String>,
 }
 
 not_redacted!(InboxChanged, RuleApplied, Seen);

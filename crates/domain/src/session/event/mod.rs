@@ -20,10 +20,10 @@ mod tags;
 use std::collections::BTreeMap;
 
 use holdfast_base::codec::{Redacted, Row};
-use holdfast_base::types::routing::{Reasons, Requirements};
+use holdfast_base::types::routing::{MatchReasons, Requirements};
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time, Via};
 
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
 pub use action::*;
 pub use assignment::*;
 pub use consult::*;
@@ -47,16 +47,14 @@ pub struct Event {
     pub by: Actor,
     pub audience: Audience,
     /// The id of the request that caused it; set only on the request's first event.
-    pub id: Option<MessageId>,
-    /// The number of masked values.
-    pub masked: u32,
+    pub request_id: Option<MessageId>,
+    pub masked_count: u32,
     pub what: EventKind,
 }
 
 /// The author of an event or a request.
 #[derive(Clone, Redacted, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Actor {
-    /// A party of this session.
     Party(PartyId),
     /// An agent or supervisor who is not in the session, such as one who concludes it after the chat closed.
     Staff(AgentId),
@@ -85,25 +83,22 @@ pub enum EventKind {
         /// The last event that was handed to the party.
         #[store(70, default)] seen_seq: Option<Seq>,
     },
-    /// An away party returned.
     #[store(5)]
-    Back(#[store(11)] PartyId),
+    Returned(#[store(11)] PartyId),
     /// A text of 1 byte to 32 KiB.
     #[store(6)]
     Message {
         #[store(14)] text: String,
-        #[store(40, default)] rich: Option<Box<Rich>>,
+        #[store(40, default)] rich: Option<Box<RichPart>>,
         #[store(71, default)] meta: Option<Box<MessageMeta>>,
     },
     #[store(7)]
     Notice(#[store(flatten)] Notice),
-    /// Userdata changed.
     #[store(8)]
-    Data { #[store(22)] set: BTreeMap<String, String>, #[store(23)] removed: Vec<String> },
+    UserdataChanged { #[store(22)] set: BTreeMap<String, String>, #[store(23)] removed: Vec<String> },
     /// The flow entered or left a step.
     #[store(9)]
     Step { #[store(24)] #[show] step: String, #[store(flatten)] state: StepState },
-    /// The conversation entered a queue.
     #[store(10)]
     Queued {
         #[store(26)] #[show] queue: String,
@@ -120,12 +115,11 @@ pub enum EventKind {
         #[store(30)] agent: AgentId,
         #[store(26)] #[show] queue: String,
         #[store(31)] deadline: Time,
-        #[store(62, default)] reasons: Option<Box<Reasons>>,
+        #[store(62, default)] reasons: Option<Box<MatchReasons>>,
     },
     /// An offer ended without an assignment. The conversation returns to its queue unless it is closed.
     #[store(12)]
     OfferEnded { #[store(29)] reservation: ReservationId, #[store(12)] why: OfferEnd },
-    /// The agent got the conversation.
     #[store(13)]
     Assigned {
         #[store(29)] reservation: ReservationId,
@@ -141,7 +135,6 @@ pub enum EventKind {
     },
     #[store(15)]
     Transferred(#[store(flatten)] Target),
-    /// One of the service's disposition codes was set.
     #[store(16)]
     Disposition { #[store(32)] code: String },
     /// A staff note of 1 byte to 32 KiB.
@@ -159,19 +152,19 @@ pub enum EventKind {
     Closed {
         #[store(12)] why: CloseReason,
         /// The decision fills it in.
-        #[store(100, default)] verdict: Option<Verdict>,
+        #[store(100, default)] verdict: Option<CloseVerdict>,
     },
     /// The interaction ended and is archived.
     #[store(20)]
     Stopped { #[store(12)] why: StopReason },
     /// An agent's journal acknowledged a command from the outbox. The audience is always `Nobody`.
     #[store(21)]
-    Settled { #[store(29)] reservation: ReservationId, #[store(33)] command: ReservationCommand },
+    CommandAcknowledged { #[store(29)] reservation: ReservationId, #[store(33)] command: ReservationCommand },
     /// The content of the file that event `file` shared was deleted. Its notice remains.
     #[store(22)]
-    FileGone { #[store(45)] file: Seq, #[store(12)] why: DeletionReason },
+    FileDeleted { #[store(45)] file: Seq, #[store(12)] why: DeletionReason },
     #[store(60)]
-    Identified(#[store(60)] Identified),
+    Identified(#[store(60)] ContactIdentified),
     #[store(61)]
     ConsultRequested(#[store(60)] ConsultRequested),
     #[store(62)]
@@ -222,11 +215,11 @@ pub enum EventKind {
     #[store(131)]
     Seen(#[store(60)] Seen),
     #[store(160)]
-    Completing(#[store(60)] Completing),
+    Completing(#[store(60)] CompletionStarted),
     #[store(161)]
     CompletionCanceled,
     #[store(162)]
-    Linked(#[store(60)] Linked),
+    Linked(#[store(60)] SessionLinked),
     #[store(170)]
     RuleApplied(#[store(60)] Box<RuleApplied>),
     #[store(180)]
@@ -277,18 +270,16 @@ pub struct SessionInit {
     pub unit: String,
     /// The configuration version that was active at creation.
     #[row(3)]
-    pub config: u64,
+    pub config_version: u64,
     /// The customer's attributes, which the record's head keeps.
     #[row(4)]
-    pub contact: BTreeMap<String, String>,
-    /// The verified subject of a signed identity.
+    pub contact_attributes: BTreeMap<String, String>,
     #[row(5)]
-    pub identity: Option<String>,
+    pub signed_subject: Option<String>,
     /// `Party(1)` is a customer who joins with event 2.
     #[store(6)]
     #[peer(7)]
     pub creator: Actor,
-    /// Userdata.
     #[store(9)]
     #[peer(6)]
     pub data: BTreeMap<String, String>,
@@ -325,22 +316,18 @@ pub struct Party {
     /// For an invited customer: identifies the first client to use the invitation. Only the owner needs it.
     #[store(7)]
     #[peer(skip)]
-    pub holder: Option<MessageId>,
+    pub invitation_holder: Option<MessageId>,
 }
 
 /// Why a party left.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum LeaveReason {
-    /// It asked to.
-    #[store(0)] Own,
+    #[store(0)] Requested,
     /// It was not seen for `leave_after`.
     #[store(1)] Absent,
-    /// Another party removed it.
     #[store(2)] Removed,
-    /// The chat closed.
-    #[store(3)] Closed,
-    /// The chat was idle for too long.
+    #[store(3)] ChatClosed,
     #[store(4)] Idle,
     #[store(5)] Transferred,
 }
@@ -376,9 +363,8 @@ pub enum Notice {
         /// Only the session sets it.
         #[store(71, default)] #[peer(skip)] meta: Option<Box<MessageMeta>>,
     },
-    /// The sender's new nickname.
     #[row(4)]
-    Nick(#[store(16)] #[peer(3)] String),
+    NickChanged(#[store(16)] #[peer(3)] String),
     /// The sender has read everything up to this event.
     #[row(5)]
     Read(#[store(21)] #[peer(7)] Seq),
@@ -390,24 +376,20 @@ pub enum Notice {
 pub enum DeletionReason {
     #[store(0)] Sender,
     #[store(1)] Staff,
-    /// The service's retention period ended.
-    #[store(2)] Rule,
+    #[store(2)] Retention,
 }
 
 /// The state of a flow step.
 #[derive(Clone, Redacted, PartialEq, Eq)]
 pub enum StepState {
-    /// A step of the default flow started.
-    Begun,
-    /// A step of a custom flow started.
-    Entered(Box<Entered>),
-    /// The step ended with this result.
+    BuiltInEntered,
+    CustomEntered(Box<StepEntry>),
     Done(String),
 }
 
 /// The values that are fixed when a step of a custom flow starts.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
-pub struct Entered {
+pub struct StepEntry {
     #[store(50)]
     #[show]
     pub flow: String,
@@ -417,12 +399,11 @@ pub struct Entered {
     /// Milliseconds from the idle alert until the chat closes, for the rest of this chat.
     #[store(52)]
     pub idle_close_after: Option<u64>,
-    /// The agent who gets the first offer.
     #[store(53)]
-    pub prefer: Option<AgentId>,
+    pub preferred_agent: Option<AgentId>,
     /// The complete outbound request, so that a retry is identical whatever has changed since.
     #[store(54)]
-    pub request: BTreeMap<String, String>,
+    pub outbound_request: BTreeMap<String, String>,
     /// The step's bot, which joins with the next event.
     #[store(55)]
     pub bot: Option<String>,
@@ -439,7 +420,7 @@ pub enum Target {
         #[show]
         step: String,
         /// Whether the next `queue` step prefers the agent who transferred it.
-        returns: bool,
+        returns_to_agent: bool,
     },
 }
 
@@ -448,12 +429,11 @@ pub enum Target {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum CloseReason {
     /// A party or an integration closed it.
-    #[store(0)] Asked,
+    #[store(0)] Requested,
     /// A leaving party requested it.
     #[store(1)] AfterLeave,
     /// No party that keeps a session open remains.
-    #[store(2)] Empty,
-    /// No agent accepted within `longest_wait`.
+    #[store(2)] NoPartiesLeft,
     #[store(3)] LongestWait,
     /// Nobody wrote after the idle alert.
     #[store(4)] Idle,
@@ -465,8 +445,7 @@ pub enum CloseReason {
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum StopReason {
-    /// Post-processing and wrap-up finished.
     #[store(0)] Done,
     /// `post_max` expired.
-    #[store(1)] TooLong,
+    #[store(1)] TimedOut,
 }

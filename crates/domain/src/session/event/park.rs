@@ -11,7 +11,7 @@ pub struct Park {
     pub workbin: Option<WorkbinId>,
     /// The default follows from the service's `park_for`.
     #[peer(2)]
-    pub due: Option<Time>,
+    pub due_at: Option<Time>,
     #[peer(3, default)]
     pub on_due: OnDue,
     /// A staff note, which is stored as its own event.
@@ -53,8 +53,7 @@ pub struct Unparked {
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum UnparkReason {
-    /// The customer wrote.
-    #[store(0)] Message,
+    #[store(0)] CustomerMessage,
     #[store(1)] Due,
     #[store(2)] Pull,
     /// Staff transferred it or joined visibly.
@@ -66,7 +65,7 @@ impl UnparkReason {
     #[must_use]
     pub const fn label(self) -> &'static str {
         match self {
-            Self::Message => "message",
+            Self::CustomerMessage => "message",
             Self::Due => "due",
             Self::Pull => "pull",
             Self::Staff => "staff",
@@ -77,12 +76,10 @@ impl UnparkReason {
 /// What a conversation inherits from the closed one that it continues.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Reopened {
-    /// The first conversation of the thread.
     #[row(1)]
     pub thread: SessionId,
-    /// The conversation that this one continues.
     #[row(2)]
-    pub reopens: SessionId,
+    pub predecessor: SessionId,
     #[row(5)]
     pub last_agent: Option<AgentId>,
     /// Since when the customer has been waiting, if that conversation needs a follow-up.
@@ -99,7 +96,7 @@ impl Reopened {
     /// A link that inherits nothing.
     #[must_use]
     pub const fn new(thread: SessionId, reopens: SessionId) -> Self {
-        Self { thread, reopens, last_agent: None, waiting_since: None, language: None }
+        Self { thread, predecessor: reopens, last_agent: None, waiting_since: None, language: None }
     }
 }
 

@@ -11,10 +11,10 @@ use crate::session::input::Act;
 pub struct Pull {
     /// The agent who the caller believes has the conversation.
     #[peer(1)]
-    pub from: Option<AgentId>,
+    pub expected_agent: Option<AgentId>,
     /// The colleague who gets it in a warm transfer. Otherwise the caller gets it.
     #[peer(2)]
-    pub to: Option<AgentId>,
+    pub transfer_to: Option<AgentId>,
     /// Without a reservation, the session only checks the request.
     #[peer(3)]
     pub reservation: Option<PullReservation>,
@@ -42,7 +42,7 @@ pub struct CapacityDemand {
     pub weight: u32,
     /// By how many conversations the agent's capacity may be exceeded.
     #[peer(4)]
-    pub allowance: u32,
+    pub overload_allowance: u32,
 }
 
 not_redacted!(Pull, PullReservation);
@@ -67,9 +67,9 @@ impl Act {
         match self {
             Self::Pull(pull) => Self::Pull(Pull { reservation, ..pull }),
             Self::Transfer { target: Target::Agent(to) } => {
-                Self::Pull(Pull { from: None, to: Some(to), reservation })
+                Self::Pull(Pull { expected_agent: None, transfer_to: Some(to), reservation })
             }
-            Self::Consult(consult) => Self::Consult(Consult { checked: true, ..consult }),
+            Self::Consult(consult) => Self::Consult(Consult { is_agent_available: true, ..consult }),
             Self::StartOnChannel(start) => {
                 Self::StartOnChannel(Box::new(StartOnChannel { reservation, ..*start }))
             }

@@ -1,23 +1,22 @@
 //! Whether a bot has answered the customer, and whether the customer has confirmed it.
 
 use holdfast_base::codec::Row;
-use holdfast_config::center::flow::answers::SOLVED;
+use holdfast_config::center::flow::answers::SOLVED_RESULT;
 use holdfast_text::bot_reply::{BotReply, is_prompt};
 use holdfast_text::cues::is_thanks;
 use holdfast_text::topic;
 
 use super::Author;
-use super::requests::Requests;
+use super::requests::BotRequests;
 use super::wording::Wording;
 use crate::session::Session;
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
 use crate::session::event::{Event, EventKind, StepState};
-use crate::session::lookup::{self, Lookup, Outcome};
+use crate::session::lookup::{self, KnowledgeLookup, Outcome};
 
 /// The choices that the answer bot sends after an answer, and at no other time.
 const HELPED_CHOICES: [&str; 2] = ["yes", "no"];
 
-/// What became of the latest question to a bot.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
 pub(super) enum BotAnswer {
@@ -32,23 +31,22 @@ pub(super) struct BotDialog {
     /// `None` until one of them writes to a customer who needs a reply.
     #[store(1)]
     pub(super) answer: Option<BotAnswer>,
-    /// Whether the bot has sent a [`BotReply::Miss`] since the customer wrote.
+    /// Whether the bot has sent a [`BotReply::NonAnswer`] since the customer wrote.
     #[store(2)]
     has_missed: bool,
-    /// The customer's latest response to the bot.
     #[store(3)]
-    response: Option<Wording>,
+    customer_response: Option<Wording>,
     #[store(4)]
-    pub(super) requests: Option<Box<Requests>>,
+    pub(super) requests: Option<Box<BotRequests>>,
     /// Whether the bot's latest message asks for a value that its answer needs.
     #[store(5)]
-    is_prompting: bool,
+    is_asking_for_value: bool,
 }
 
 impl BotDialog {
     pub(super) fn on_customer(&mut self, text: Option<&str>, wording: Wording, pending: Option<Wording>) {
         let wording = pending.map_or(wording, |earlier| earlier.max(wording));
-        (self.has_missed, self.response) = (false, self.answer.map(|_| wording));
+        (self.has_missed, self.customer_response) = (false, self.answer.map(|_| wording));
         if self.answer == Some(BotAnswer::Given) && wording == Wording::Goodbye && text.is_some_and(is_thanks)
         {
             self.answer = Some(BotAnswer::Confirmed);
@@ -60,14 +58,14 @@ impl BotDialog {
     }
 
     fn on_reply(&mut self, reply: BotReply) {
-        self.has_missed |= reply == BotReply::Miss;
+        self.has_missed |= reply == BotReply::NonAnswer;
         // The response to "OK" answers nothing, and the response to thanks revokes nothing.
-        let may_answer = !self.has_missed && self.response != Some(Wording::Goodbye);
+        let may_answer = !self.has_missed && self.customer_response != Some(Wording::Goodbye);
         self.answer = self.answer.map(|known| match reply {
             _ if known == BotAnswer::Confirmed => known,
             BotReply::Answer if may_answer => BotAnswer::Given,
             BotReply::Answer | BotReply::Filler => known,
-            BotReply::Promise | BotReply::Miss => BotAnswer::Missing,
+            BotReply::Promise | BotReply::NonAnswer => BotAnswer::Missing,
         });
     }
 }
@@ -77,35 +75,34 @@ impl Session {
     #[must_use]
     pub fn is_solved_by_bot(&self) -> bool {
         let bot = &self.follow_up.exchange.bot;
-        bot.answer == Some(BotAnswer::Confirmed) && !bot.has_missed_request(self.has_lookup())
+        bot.answer == Some(BotAnswer::Confirmed) && !bot.has_missed_request(self.has_searched_articles())
     }
 
     /// Tracks what a customer's message, file or URL asks for, before it counts as pending.
     pub(super) fn track_request(&mut self, event: &Event, text: Option<&str>, wording: Wording) {
         // A person who is serving the customer reads every message.
-        if self.first_reply().is_some()
+        if self.first_human_reply().is_some()
             && self.follow_up.exchange.bot.answer.is_none()
-            && self.served_but(None)
+            && self.has_serving_party_except(None)
         {
             return;
         }
         let (topic, is_detail) = match text {
-            Some(text) if wording < Wording::Question => topic::read(text),
-            _ => (topic::of(text.unwrap_or("attachment")), false),
+            Some(text) if wording < Wording::Question => topic::analyze(text),
+            _ => (topic::bloom_filter(text.unwrap_or("attachment")), false),
         };
         let text = text.unwrap_or("attachment");
-        let is_choice = self.question().is_some_and(|question| question.understand(text).is_some())
-            || matches!(&event.what, EventKind::Message { rich: Some(rich), .. } if matches!(**rich, Rich::Answer(_)));
+        let is_choice = self.question().is_some_and(|question| question.parse_answer(text).is_some())
+            || matches!(&event.what, EventKind::Message { rich: Some(rich), .. } if matches!(**rich, RichPart::Answer(_)));
         let is_courtesy = wording == Wording::Goodbye || self.is_greeting(text);
         let exchange = &mut self.follow_up.exchange;
-        let adds_nothing = is_choice || is_courtesy || is_detail && exchange.bot.is_prompting;
+        let adds_nothing = is_choice || is_courtesy || is_detail && exchange.bot.is_asking_for_value;
         let topic = if adds_nothing { 0 } else { topic };
-        let answer = exchange.bot.answer.filter(|_| exchange.pending < Some(Wording::Statement));
-        exchange.bot.requests.get_or_insert_default().receive(topic, is_detail, answer);
+        let answer = exchange.bot.answer.filter(|_| exchange.pending_wording < Some(Wording::Statement));
+        exchange.bot.requests.get_or_insert_default().on_customer_message(topic, is_detail, answer);
     }
 
-    /// Whether the built-in answer bot has searched its articles.
-    pub(super) fn has_lookup(&self) -> bool {
+    pub(super) fn has_searched_articles(&self) -> bool {
         self.data.contains_key(lookup::KEY)
     }
 
@@ -113,20 +110,21 @@ impl Session {
     /// reads like.
     pub(super) fn track_bot_content(&mut self, event: &Event, text: Option<&str>) -> BotReply {
         let question = self.question().filter(|question| question.seq == event.seq);
-        let follows_article = self.has_lookup()
+        let follows_article = self.has_searched_articles()
             && question.is_some_and(|it| it.choices.iter().map(|(id, _)| id.as_str()).eq(HELPED_CHOICES));
         let names: Vec<_> = self.present.iter().map(|here| here.party.nick.as_str()).collect();
-        let reply = text.map_or(BotReply::Answer, |text| BotReply::of(text, question.is_some(), &names));
-        let is_prompting = reply == BotReply::Miss && question.is_none() && text.is_some_and(is_prompt);
+        let reply =
+            text.map_or(BotReply::Answer, |text| BotReply::classify(text, question.is_some(), &names));
+        let is_prompting = reply == BotReply::NonAnswer && question.is_none() && text.is_some_and(is_prompt);
         let exchange = &mut self.follow_up.exchange;
-        exchange.bot.is_prompting = is_prompting;
+        exchange.bot.is_asking_for_value = is_prompting;
         if let Some(requests) = &mut exchange.bot.requests {
-            requests.advance();
+            requests.make_incoming_current();
             if reply == BotReply::Answer {
                 requests.on_answer(text);
             }
         }
-        if exchange.pending >= Some(Wording::Statement) || !exchange.has_reply {
+        if exchange.pending_wording >= Some(Wording::Statement) || !exchange.has_reply {
             exchange.bot.answer = Some(BotAnswer::Missing);
         }
         if follows_article {
@@ -141,18 +139,20 @@ impl Session {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events report nothing")]
     pub(super) fn track_bot_result(&mut self, event: &Event) {
         let is_solved = match &event.what {
-            EventKind::Step { state: StepState::Done(result), .. } => result == SOLVED,
-            EventKind::Disposition { code } => code == SOLVED && self.author(&event.by) == Author::BotAgent,
+            EventKind::Step { state: StepState::Done(result), .. } => result == SOLVED_RESULT,
+            EventKind::Disposition { code } => {
+                code == SOLVED_RESULT && self.author(&event.by) == Author::BotAgent
+            }
             _ => false,
         };
-        let is_built_in = self.has_lookup();
+        let is_built_in = self.has_searched_articles();
         let bot = &mut self.follow_up.exchange.bot;
         // Dialogflow and Lex also end with this result after a fallback or a mere greeting.
         let is_plausible =
-            !bot.has_missed && (bot.answer >= Some(BotAnswer::Given) || bot.response.is_some());
+            !bot.has_missed && (bot.answer >= Some(BotAnswer::Given) || bot.customer_response.is_some());
         if is_solved && (is_built_in || is_plausible) {
             bot.answer = Some(BotAnswer::Confirmed);
-        } else if let Some(lookup) = Lookup::of(event) {
+        } else if let Some(lookup) = KnowledgeLookup::from_event(event) {
             bot.answer = Some(match lookup.outcome {
                 Outcome::Helpful => BotAnswer::Confirmed,
                 Outcome::Answered => BotAnswer::Given,

@@ -6,11 +6,11 @@ use holdfast_base::types::{Audience, Seq, SessionId};
 
 use super::Author;
 use crate::session::event::{DeliveryOutcome, Event, EventKind, Notice, ReceiptStatus, TargetId, TargetKind};
-use crate::session::waiting::Loss;
+use crate::session::waiting::LossReason;
 use crate::session::{Deferral, Session};
 
 /// The automatic messages and the failed replies that are remembered. An older message counts as a reply.
-const REMEMBERED: usize = 32;
+const TRACKED_MESSAGES_MAX: usize = 32;
 
 impl Session {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern deliveries")]
@@ -21,7 +21,7 @@ impl Session {
                     && self.author(&event.by) == Author::Automatic
                     && event.audience == Audience::All =>
             {
-                remember(&mut self.follow_up.automatic, event.seq);
+                remember(&mut self.follow_up.automatic_messages, event.seq);
             }
             EventKind::DeliveryRecorded(record) if record.outcome == DeliveryOutcome::Failed => {
                 self.track_failure(record.target, record.seq, event);
@@ -33,19 +33,21 @@ impl Session {
             EventKind::DeliveryStatus(_) => {
                 let outbox = self.messaging.delivery.outbox.as_deref();
                 let tracked = |seq: &Seq| outbox.and_then(|outbox| outbox.find(*seq));
-                self.follow_up.failed.retain(|seq| tracked(seq).is_none_or(|it| it.failed_part.is_some()));
+                self.follow_up
+                    .failed_replies
+                    .retain(|seq| tracked(seq).is_none_or(|it| it.failed_part.is_some()));
                 self.restore_answers();
             }
             EventKind::ResendRequested(resend) => {
-                self.follow_up.failed.retain(|seq| *seq != resend.seq);
+                self.follow_up.failed_replies.retain(|seq| *seq != resend.seq);
                 self.restore_answers();
             }
             EventKind::DeliveryRecorded(record)
                 if record.outcome == DeliveryOutcome::Skipped
                     && self.kind_of(record.target) == Some(TargetKind::Channel) =>
             {
-                self.waits.lose(record.seq, Loss::Withdrawn);
-                self.follow_up.last_loss = Some(event.seq);
+                self.waits.mark_lost(record.seq, LossReason::Withdrawn);
+                self.follow_up.last_loss_seq = Some(event.seq);
             }
             EventKind::DeliveryRecorded(record)
                 if record.outcome == DeliveryOutcome::Sent
@@ -54,7 +56,7 @@ impl Session {
                 self.follow_up.has_email_failed = false;
                 self.restore_answers();
             }
-            EventKind::Back(party) if self.follow_up.customer == Some(*party) => {
+            EventKind::Returned(party) if self.follow_up.first_customer == Some(*party) => {
                 (self.follow_up.has_email_failed, self.follow_up.has_unseen_reply) = (false, false);
                 self.restore_answers();
             }
@@ -64,7 +66,8 @@ impl Session {
         if let (EventKind::DeliveryRecorded(record), Audience::Staff) = (&event.what, event.audience) {
             let is_over = record.outcome == DeliveryOutcome::Sent || self.next_send().is_none();
             let state = &mut self.follow_up;
-            state.is_delayed = record.outcome == DeliveryOutcome::Retrying || state.is_delayed && !is_over;
+            state.is_send_delayed =
+                record.outcome == DeliveryOutcome::Retrying || state.is_send_delayed && !is_over;
         }
     }
 
@@ -72,9 +75,11 @@ impl Session {
     #[must_use]
     pub fn is_reply_delayed(&self) -> bool {
         let state = &self.follow_up;
-        state.is_delayed
+        state.is_send_delayed
             && match self.messaging.delivery.outbox.as_deref() {
-                Some(outbox) => outbox.queue.iter().any(|queued| !state.automatic.contains(&queued.message)),
+                Some(outbox) => {
+                    outbox.queue.iter().any(|queued| !state.automatic_messages.contains(&queued.message))
+                }
                 None => self.is_email_delayed() && state.exchange.has_reply,
             }
     }
@@ -82,7 +87,7 @@ impl Session {
     /// Whether this new event is a file of a whole email, whose first part counts for all of it.
     pub(super) fn is_attached_to_email(&self, seq: Seq) -> bool {
         let newest = self.messaging.delivery.outbox.as_ref().and_then(|outbox| outbox.queue.back());
-        newest.is_some_and(|it| it.message == seq && it.email.is_some_and(|(first, _)| first < seq))
+        newest.is_some_and(|it| it.message == seq && it.email_range.is_some_and(|(first, _)| first < seq))
     }
 
     /// Whether it is a forward whose only email was taken back, so that it has no content.
@@ -90,49 +95,49 @@ impl Session {
         self.is_forward()
             && self.predecessor().is_none()
             && self.waits.is_withdrawn()
-            && self.park.customer_wrote == Seq(0)
+            && self.park.last_customer_seq == Seq(0)
             && self.next_send().is_none()
     }
 
     /// The source of this forward, and the event after `after` with which its email failed or was canceled.
     #[must_use]
-    pub fn lost_forward(&self, after: Seq) -> Option<(SessionId, Seq)> {
-        let lost = self.follow_up.last_loss.filter(|seq| *seq > after);
+    pub fn failed_forward(&self, after: Seq) -> Option<(SessionId, Seq)> {
+        let lost = self.follow_up.last_loss_seq.filter(|seq| *seq > after);
         let lost = lost.filter(|_| self.has_failed_reply() || self.is_canceled_forward());
         self.channel()?.forwarded_from.zip(lost)
     }
 
     pub(crate) const fn is_customer_removed(&self) -> bool {
-        self.follow_up.exchange.is_removed
+        self.follow_up.exchange.is_customer_removed
     }
 
     fn restore_answers(&mut self) {
-        self.waits.restore(|seq| self.follow_up.failed.contains(&seq));
+        self.waits.restore_undelivered(|seq| self.follow_up.failed_replies.contains(&seq));
     }
 
     /// Whether the web customer is away and gets no notification. Staff who reply from the list know that.
-    pub(super) fn is_out_of_reach(&self) -> bool {
-        let customer = self.follow_up.customer.and_then(|party| self.find(party));
+    pub(super) fn is_customer_unreachable(&self) -> bool {
+        let customer = self.follow_up.first_customer.and_then(|party| self.find(party));
         customer.is_some_and(|here| here.away.is_some() && !self.can_be_notified(here.party.id))
             && self.channel().is_none()
-            && self.deferral() != Some(Deferral::Reply)
+            && self.deferral() != Some(Deferral::CustomerAway)
     }
 
     /// Whether a web customer never saw the reply. Without an address, the reply to a left message can only wait
     /// in the widget.
     pub(super) fn is_reply_unseen(&self) -> bool {
         self.follow_up.has_unseen_reply
-            && (self.follow_up.has_vanished || self.has_email_bounced() || self.may_email_customer())
+            && (self.follow_up.has_left_by_absence || self.has_email_bounced() || self.may_email_customer())
     }
 
     fn track_failure(&mut self, target: TargetId, message: Seq, event: &Event) {
         let kind = self.kind_of(target);
         let state = &mut self.follow_up;
         match kind {
-            Some(TargetKind::Channel) if !state.automatic.contains(&message) => {
-                remember(&mut state.failed, message);
-                state.last_loss = Some(event.seq);
-                self.waits.lose_or_restart(message, Loss::Undelivered, event.at);
+            Some(TargetKind::Channel) if !state.automatic_messages.contains(&message) => {
+                remember(&mut state.failed_replies, message);
+                state.last_loss_seq = Some(event.seq);
+                self.waits.mark_lost_or_restart(message, LossReason::Undelivered, event.at);
             }
             Some(TargetKind::Email) => {
                 state.has_email_failed = state.exchange.has_reply;
@@ -148,7 +153,7 @@ impl Session {
 }
 
 fn remember(messages: &mut VecDeque<Seq>, seq: Seq) {
-    if messages.len() >= REMEMBERED {
+    if messages.len() >= TRACKED_MESSAGES_MAX {
         messages.pop_front();
     }
     messages.push_back(seq);

@@ -5,18 +5,16 @@ use holdfast_base::types::Seq;
 
 use crate::session::Session;
 use crate::session::event::{
-    DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, EventKind, TargetKind,
+    DeliveryOutcome, DeliveryRecorded, Event, EventKind, TargetKind, UndeliveredReason,
 };
 
 /// The outcomes for the current address.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(super) struct EmailProgress {
-    /// The last event that an accepted email covered.
     #[store(1, default)]
-    accepted: Seq,
-    /// Why the latest email failed.
+    last_emailed_seq: Seq,
     #[store(2)]
-    pub(super) failure: Option<DeliveryReason>,
+    pub(super) last_failure: Option<UndeliveredReason>,
     /// Whether the waiting email has a record of its delay.
     #[store(3)]
     is_delayed: bool,
@@ -26,8 +24,8 @@ impl EmailProgress {
     fn record(&mut self, record: &DeliveryRecorded) {
         self.is_delayed = !record.outcome.is_final();
         match record.outcome {
-            DeliveryOutcome::Sent => (self.accepted, self.failure) = (record.seq, None),
-            DeliveryOutcome::Failed => self.failure = record.reason,
+            DeliveryOutcome::Sent => (self.last_emailed_seq, self.last_failure) = (record.seq, None),
+            DeliveryOutcome::Failed => self.last_failure = record.reason,
             DeliveryOutcome::Retrying | DeliveryOutcome::Unknown | DeliveryOutcome::Skipped => {}
         }
     }
@@ -36,13 +34,13 @@ impl EmailProgress {
 impl Session {
     /// The last event that was emailed to the customer's current address.
     #[must_use]
-    pub const fn last_emailed(&self) -> Seq {
-        self.follow_up.email.accepted
+    pub const fn last_emailed_seq(&self) -> Seq {
+        self.follow_up.email.last_emailed_seq
     }
 
     /// Whether the mail server reported that the customer's address does not exist.
     pub(crate) fn has_email_bounced(&self) -> bool {
-        self.follow_up.email.failure == Some(DeliveryReason::Unreachable)
+        self.follow_up.email.last_failure == Some(UndeliveredReason::Unreachable)
     }
 
     /// Whether the email to the customer is delayed.
@@ -59,12 +57,12 @@ impl Session {
             EventKind::DeliveryTargetAdded(added) if added.target.kind == TargetKind::Email => {
                 self.follow_up.email = EmailProgress::default();
             }
-            EventKind::Data { set, .. }
+            EventKind::UserdataChanged { set, .. }
                 if set.contains_key("customer.email") || set.contains_key("customer.mail") =>
             {
-                self.follow_up.email.failure = None;
+                self.follow_up.email.last_failure = None;
             }
-            EventKind::Back(party) if self.follow_up.customer == Some(*party) => {
+            EventKind::Returned(party) if self.follow_up.first_customer == Some(*party) => {
                 self.follow_up.email.is_delayed = false;
             }
             _ => {}

@@ -2,7 +2,7 @@
 
 use holdfast_base::codec::{Redacted, Row};
 
-use crate::session::{Level, Reader, Session};
+use crate::session::{Reader, Session, ViewLevel};
 
 /// What the next conversation of the thread needs to know about the first customer.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
@@ -11,11 +11,10 @@ pub struct Recipient {
     pub nick: String,
     /// Whether they gave an email address that has not bounced, and have not unsubscribed.
     #[peer(2)]
-    pub has_email: bool,
+    pub has_usable_email: bool,
     /// Whether the mail server reported that the address does not exist.
     #[peer(3)]
     pub has_bounced: bool,
-    /// Whether the latest email failed for any reason.
     #[peer(4)]
     pub has_email_failed: bool,
 }
@@ -23,11 +22,11 @@ pub struct Recipient {
 impl Session {
     /// Only for staff, and only once the chat has closed.
     pub fn recipient(&self, reader: &Reader) -> Option<Recipient> {
-        (reader.level() != Level::Customer && self.closed.is_some()).then(|| Recipient {
+        (reader.level() != ViewLevel::Customer && self.closed.is_some()).then(|| Recipient {
             nick: self.follow_up.nick.clone(),
-            has_email: self.may_email_customer(),
+            has_usable_email: self.may_email_customer(),
             has_bounced: self.has_email_bounced(),
-            has_email_failed: self.follow_up.email.failure.is_some(),
+            has_email_failed: self.follow_up.email.last_failure.is_some(),
         })
     }
 }

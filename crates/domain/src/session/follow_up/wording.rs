@@ -2,10 +2,10 @@
 
 use holdfast_base::codec::Row;
 use holdfast_text::courtesy::{has_question_mark, is_goodbye_to, is_greeting};
-use holdfast_text::cues::{is_promise, is_request};
+use holdfast_text::cues::{asks_to_wait, is_request};
 
 use crate::session::Session;
-use crate::session::waiting::Trust;
+use crate::session::waiting::AnswerTrust;
 
 /// How clearly a message needs a reply, in ascending order.
 #[rustfmt::skip]
@@ -20,7 +20,7 @@ pub(super) enum Wording {
 
 impl Wording {
     /// A goodbye may address an agent in the chat by name.
-    pub(super) fn of(text: &str, session: &Session) -> Self {
+    pub(super) fn classify(text: &str, session: &Session) -> Self {
         let staff = session.present.iter().filter(|here| here.party.agent.is_some());
         if is_goodbye_to(text, staff.map(|here| here.party.nick.as_str())) {
             Self::Goodbye
@@ -41,8 +41,8 @@ impl Session {
     /// one who has already said what they need.
     pub(super) fn postpones_answer(&self, text: &str) -> bool {
         let exchange = &self.follow_up.exchange;
-        let is_open = exchange.expects_answer() || self.waits.wait(Trust::All).is_some();
+        let is_open = exchange.expects_answer() || self.waits.wait(AnswerTrust::All).is_some();
         let is_due = self.waits.has_request && !exchange.has_only_greeted && is_open;
-        is_promise(text) || is_due && self.is_greeting(text)
+        asks_to_wait(text) || is_due && self.is_greeting(text)
     }
 }

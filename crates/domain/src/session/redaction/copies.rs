@@ -9,7 +9,9 @@ use holdfast_config::center::{Center, templates};
 use holdfast_text::masking::decoded_characters;
 use serde_json::Value;
 
-use super::{CONTENT, FIELD_REDACTIONS_MAX, Inheritable, RANGES_MAX, TEXT, may_hide};
+use super::{
+    CONTENT_FIELD, FIELD_REDACTIONS_MAX, InheritableValue, RANGES_MAX, TEXT_FIELD, is_masked_form_of,
+};
 use crate::contact::SessionFacts;
 use crate::session::Session;
 use crate::session::event::{ActionStep, Actor, CharRange, Event, EventKind, MessageMeta, MessageRedacted};
@@ -17,21 +19,21 @@ use crate::session::event::{ActionStep, Actor, CharRange, Event, EventKind, Mess
 /// Shorter texts would match by chance, and are removed only from a saved answer.
 const SECRET_CHARS_MIN: usize = 3;
 /// Shorter texts match only as whole words.
-const INSIDE_WORDS_FROM: usize = 8;
+const SUBSTRING_MATCH_CHARS_MIN: usize = 8;
 /// The most texts that one redaction searches for.
 const SECRETS_MAX: usize = 64;
 
 /// A redaction, and who is notified of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Planned {
+pub struct PlannedRedaction {
     pub redaction: MessageRedacted,
     pub audience: Audience,
 }
 
-impl Planned {
+impl PlannedRedaction {
     /// The redaction of a field of an event, and of the state's copies of its text.
     #[must_use]
-    pub fn of_field(
+    pub fn for_field(
         state: &Session,
         event: &Event,
         (field, text): (&str, &str),
@@ -41,9 +43,9 @@ impl Planned {
         let is_internal = field.contains('.') && !field.starts_with("data.customer.");
         let audience =
             if is_internal && event.audience == Audience::All { Audience::Staff } else { event.audience };
-        let state = state.fields_holding(field, text);
+        let state = state.state_fields_holding(field, text);
         let field = Some(field.to_owned());
-        Self { redaction: MessageRedacted { seq: event.seq, ranges, field, state }, audience }
+        Self { redaction: MessageRedacted { seq: event.seq, ranges, field, state_fields: state }, audience }
     }
 }
 
@@ -51,28 +53,27 @@ impl Planned {
 /// remove.
 pub struct CopyFinder<'a> {
     state: &'a Session,
-    originals: &'a [Planned],
-    /// The parties of flows and bots.
-    programs: BTreeSet<PartyId>,
+    originals: &'a [PlannedRedaction],
+    program_parties: BTreeSet<PartyId>,
     /// When a rule last acted. Its note has the same time, and no author.
-    rule_at: Option<Time>,
+    last_rule_at: Option<Time>,
     /// The removed texts, in lower case.
-    secrets: BTreeSet<String>,
+    removed_texts: BTreeSet<String>,
     quotes: QuoteFinder,
     /// The redacted message and its time, while the next event may be a question saving it.
-    answer: Option<(String, Time)>,
+    pending_answer: Option<(String, Time)>,
     /// Whether no person has written since the redacted message.
     is_same_turn: bool,
-    copies: Vec<Planned>,
+    copies: Vec<PlannedRedaction>,
     /// The name and whole text of each field that is to be redacted.
-    fields: BTreeSet<(String, String)>,
-    inheritable: Vec<Inheritable>,
+    fields_to_redact: BTreeSet<(String, String)>,
+    inheritable: Vec<InheritableValue>,
 }
 
 impl<'a> CopyFinder<'a> {
     /// `state` is the conversation's latest.
     #[must_use]
-    pub fn new(state: &'a Session, originals: &'a [Planned]) -> Self {
+    pub fn new(state: &'a Session, originals: &'a [PlannedRedaction]) -> Self {
         let programs = BTreeSet::new();
         let secrets = BTreeSet::new();
         let fields = BTreeSet::new();
@@ -81,14 +82,14 @@ impl<'a> CopyFinder<'a> {
         Self {
             state,
             originals,
-            programs,
-            rule_at: None,
-            secrets,
+            program_parties: programs,
+            last_rule_at: None,
+            removed_texts: secrets,
             quotes: QuoteFinder::default(),
-            answer: None,
+            pending_answer: None,
             is_same_turn: false,
             copies,
-            fields,
+            fields_to_redact: fields,
             inheritable,
         }
     }
@@ -98,18 +99,18 @@ impl<'a> CopyFinder<'a> {
         if let EventKind::Joined(party) = &event.what
             && matches!(party.role, Role::Flow | Role::Bot)
         {
-            self.programs.insert(party.id);
+            self.program_parties.insert(party.id);
         }
         if self.originals.first().is_some_and(|original| original.redaction.seq == event.seq) {
             return self.read_original(event);
         }
-        let is_program = matches!(event.by, Actor::Party(party) if self.programs.contains(&party))
-            || event.by == Actor::System && self.rule_at == Some(event.at);
-        self.answer.take_if(|(_, at)| {
-            event.id.is_some() || event.at != *at || matches!(event.what, EventKind::Step { .. })
+        let is_program = matches!(event.by, Actor::Party(party) if self.program_parties.contains(&party))
+            || event.by == Actor::System && self.last_rule_at == Some(event.at);
+        self.pending_answer.take_if(|(_, at)| {
+            event.request_id.is_some() || event.at != *at || matches!(event.what, EventKind::Step { .. })
         });
         match &event.what {
-            EventKind::Data { .. } => self.search_userdata(event),
+            EventKind::UserdataChanged { .. } => self.search_userdata(event),
             EventKind::Step { .. } => self.search(event),
             EventKind::Action(action) => {
                 if let ActionStep::Proposed(proposal) = &action.step {
@@ -117,9 +118,9 @@ impl<'a> CopyFinder<'a> {
                 }
                 self.search(event);
             }
-            EventKind::RuleApplied(_) => self.rule_at = Some(event.at),
+            EventKind::RuleApplied(_) => self.last_rule_at = Some(event.at),
             EventKind::DeliveryTargetAdded(added) => {
-                if self.is_extracted(&added.target.address) {
+                if self.is_extracted_value(&added.target.address) {
                     self.learn(&added.target.address);
                 }
                 self.search(event);
@@ -132,7 +133,7 @@ impl<'a> CopyFinder<'a> {
         }
         if let Some(text) = QuoteFinder::email_text(event).filter(|_| !is_program) {
             for ranges in self.quotes.find(text).chunks(RANGES_MAX) {
-                self.add(event, (TEXT, text), ranges.to_vec());
+                self.add(event, (TEXT_FIELD, text), ranges.to_vec());
             }
         }
         if let Some(cc) = event.what.meta().and_then(|meta| meta.cc.as_ref()) {
@@ -148,20 +149,23 @@ impl<'a> CopyFinder<'a> {
     /// The names and identifiers that the contact directory may have read from the redacted texts.
     #[must_use]
     pub fn contact_values(&self, center: &Center) -> Vec<SessionFacts> {
-        let values = self.fields.iter().filter_map(|(name, text)| self.state.supplied_by(center, name, text));
+        let values = self
+            .fields_to_redact
+            .iter()
+            .filter_map(|(name, text)| self.state.contact_facts_in(center, name, text));
         values.collect()
     }
 
     /// The redacted texts and copies that other conversations of the thread may share.
     #[must_use]
-    pub fn inheritable(&self) -> &[Inheritable] {
+    pub fn inheritable_values(&self) -> &[InheritableValue] {
         &self.inheritable
     }
 
     /// The copies, newest first, so that a retry after an interruption still finds the text that led to the
     /// remaining ones. The flag is false if there were too many to list.
     #[must_use]
-    pub fn finish(mut self) -> (Vec<Planned>, bool) {
+    pub fn finish(mut self) -> (Vec<PlannedRedaction>, bool) {
         let is_complete = self.copies.len() <= FIELD_REDACTIONS_MAX;
         self.copies.reverse();
         (self.copies, is_complete)
@@ -174,22 +178,22 @@ impl<'a> CopyFinder<'a> {
             match originals.iter().find(|original| original.redaction.field_name() == name) {
                 Some(original) => {
                     self.learn_ranges(&text, &original.redaction.ranges);
-                    self.inheritable.extend(Inheritable::of(original, &text));
-                    self.fields.insert((name, text));
+                    self.inheritable.extend(InheritableValue::from_redaction(original, &text));
+                    self.fields_to_redact.insert((name, text));
                 }
                 None => others.push((name, text)),
             }
         }
-        if let Some(Planned { redaction, .. }) = originals.first() {
-            let selected: Vec<_> = self.fields.iter().cloned().collect();
+        if let Some(PlannedRedaction { redaction, .. }) = originals.first() {
+            let selected: Vec<_> = self.fields_to_redact.iter().cloned().collect();
             self.quotes = QuoteFinder::new(event, &selected, &redaction.ranges);
         }
         others.iter().for_each(|(name, text)| self.search_field(event, name, text));
         if let EventKind::Message { text, rich, .. } = &event.what {
-            (self.answer, self.is_same_turn) = (Some((text.clone(), event.at)), true);
+            (self.pending_answer, self.is_same_turn) = (Some((text.clone(), event.at)), true);
             let is_whole = originals.iter().any(|original| original.redaction.ranges.is_empty());
             if let Some(form) = rich.as_ref().and_then(|rich| rich.answer()).filter(|_| is_whole) {
-                form.values.iter().for_each(|(_, value)| self.learn(value));
+                form.field_values.iter().for_each(|(_, value)| self.learn(value));
             }
         }
     }
@@ -199,29 +203,29 @@ impl<'a> CopyFinder<'a> {
     }
 
     fn learn(&mut self, text: &str) {
-        if let Some(secret) = secret(text).filter(|_| self.secrets.len() < SECRETS_MAX) {
+        if let Some(secret) = search_form(text).filter(|_| self.removed_texts.len() < SECRETS_MAX) {
             // The form that it has inside a JSON string.
-            self.secrets.insert(secret.replace('\\', "\\\\").replace('"', "\\\""));
+            self.removed_texts.insert(secret.replace('\\', "\\\\").replace('"', "\\\""));
             // The form that a template gives it in Markdown.
-            self.secrets.insert(templates::literal(&secret).to_lowercase());
-            self.secrets.insert(secret);
+            self.removed_texts.insert(templates::escape_markdown(&secret).to_lowercase());
+            self.removed_texts.insert(secret);
         }
     }
 
     fn search_userdata(&mut self, event: &Event) {
-        let answer = self.answer.take();
+        let answer = self.pending_answer.take();
         let originals = self.originals;
         for (name, value) in event.what.text_fields() {
             // This also finds the answer of a message that was redacted without its copies.
-            let is_saved = answer.as_ref().is_some_and(|(text, _)| may_hide(text, &value));
-            if let Some(Planned { redaction, .. }) = originals.first().filter(|_| is_saved) {
+            let is_saved = answer.as_ref().is_some_and(|(text, _)| is_masked_form_of(text, &value));
+            if let Some(PlannedRedaction { redaction, .. }) = originals.first().filter(|_| is_saved) {
                 self.learn_ranges(&value, &redaction.ranges);
                 if value.chars().zip(0..).any(|(shown, at)| shown != '*' && redaction.hides(at)) {
                     self.add(event, (&name, &value), redaction.ranges.clone());
                 }
                 continue;
             }
-            if self.is_same_turn && self.is_extracted(&value) {
+            if self.is_same_turn && self.is_extracted_value(&value) {
                 self.learn(&value);
             }
             self.search_field(event, &name, &value);
@@ -237,47 +241,48 @@ impl<'a> CopyFinder<'a> {
             Value::Number(number) => number.to_string(),
             Value::String(text) => text.clone(),
         };
-        if self.is_extracted(&text) {
+        if self.is_extracted_value(&text) {
             self.learn(&text);
         }
     }
 
     /// Whether a question or a bot took this value, such as an email address, out of the removed text.
-    fn is_extracted(&self, value: &str) -> bool {
-        secret(value)
-            .is_some_and(|part| self.secrets.iter().any(|known| matches(known, &part).next().is_some()))
+    fn is_extracted_value(&self, value: &str) -> bool {
+        search_form(value).is_some_and(|part| {
+            self.removed_texts.iter().any(|known| match_offsets(known, &part).next().is_some())
+        })
     }
 
     fn search(&mut self, event: &Event) {
-        if self.secrets.is_empty() {
+        if self.removed_texts.is_empty() {
             return;
         }
         event.what.text_fields().iter().for_each(|(name, text)| self.search_field(event, name, text));
         if let EventKind::Message { rich: Some(rich), .. } = &event.what {
             let mut has_copy = false;
-            rich.clone().texts(|text| has_copy |= !occurrences(&self.secrets, text).is_empty());
+            rich.clone().for_each_text(|text| has_copy |= !occurrences(&self.removed_texts, text).is_empty());
             if has_copy {
-                self.add(event, (CONTENT, ""), Vec::new());
+                self.add(event, (CONTENT_FIELD, ""), Vec::new());
             }
         }
     }
 
     fn search_field(&mut self, event: &Event, name: &str, text: &str) {
         // A model's reasoning may reword any removed text, and no person can read it to check.
-        if name == "extra" && text.starts_with('{') && !self.secrets.is_empty() {
+        if name == "extra" && text.starts_with('{') && !self.removed_texts.is_empty() {
             return self.add(event, (name, text), Vec::new());
         }
-        for ranges in occurrences(&self.secrets, text).chunks(RANGES_MAX) {
+        for ranges in occurrences(&self.removed_texts, text).chunks(RANGES_MAX) {
             self.add(event, (name, text), ranges.to_vec());
         }
     }
 
     fn add(&mut self, event: &Event, field: (&str, &str), ranges: Vec<CharRange>) {
         if self.copies.len() <= FIELD_REDACTIONS_MAX {
-            let copy = Planned::of_field(self.state, event, field, ranges);
-            self.inheritable.extend(Inheritable::of(&copy, field.1));
+            let copy = PlannedRedaction::for_field(self.state, event, field, ranges);
+            self.inheritable.extend(InheritableValue::from_redaction(&copy, field.1));
             self.copies.push(copy);
-            self.fields.insert((field.0.to_owned(), field.1.to_owned()));
+            self.fields_to_redact.insert((field.0.to_owned(), field.1.to_owned()));
         }
     }
 }
@@ -293,18 +298,19 @@ impl QuoteFinder {
     #[must_use]
     pub fn new(event: &Event, fields: &[(String, String)], ranges: &[CharRange]) -> Self {
         // Replies quote an email without its own quotes and signature.
-        let is_whole = ranges.is_empty() && fields.iter().any(|(name, _)| name == TEXT);
-        let new_text = event.what.new_text().filter(|_| is_whole).map(str::to_owned);
+        let is_whole = ranges.is_empty() && fields.iter().any(|(name, _)| name == TEXT_FIELD);
+        let new_text = event.what.unfolded_text().filter(|_| is_whole).map(str::to_owned);
         let parts = fields.iter().flat_map(|(_, text)| removed_parts(text, ranges)).chain(new_text);
-        let forms = parts.take(SECRETS_MAX).flat_map(|part| [Folded::unquoted(&part).text, part]);
-        Self { secrets: forms.filter_map(|form| secret(&form)).collect() }
+        let forms = parts.take(SECRETS_MAX).flat_map(|part| [LowercaseText::unquoted(&part).text, part]);
+        Self { secrets: forms.filter_map(|form| search_form(&form)).collect() }
     }
 
     /// The texts that it searches for, and their long parts between masked characters, which a quote of the
     /// original email has in clear.
     pub fn texts(&self) -> impl Iterator<Item = &str> {
         self.secrets.iter().flat_map(|secret| {
-            let parts = secret.split('*').filter(|part| part.trim().chars().count() >= INSIDE_WORDS_FROM);
+            let parts =
+                secret.split('*').filter(|part| part.trim().chars().count() >= SUBSTRING_MATCH_CHARS_MIN);
             parts.chain([secret.as_str()])
         })
     }
@@ -313,7 +319,7 @@ impl QuoteFinder {
     #[must_use]
     pub fn find(&self, text: &str) -> Vec<CharRange> {
         let mut found = occurrences(&self.secrets, text);
-        let mut rewrapped = Folded::unquoted(text).find(&self.secrets);
+        let mut rewrapped = LowercaseText::unquoted(text).find(&self.secrets);
         for known in &found {
             rewrapped.remove(&(known.start, known.end));
         }
@@ -336,21 +342,21 @@ fn removed_parts(text: &str, ranges: &[CharRange]) -> Vec<String> {
 
 /// Where the text has a secret, as written or behind percent encoding and backslash escapes.
 fn occurrences(secrets: &BTreeSet<String>, text: &str) -> Vec<CharRange> {
-    let literal = Folded::new(text.chars().map(|c| (1, c)));
-    let decoded = Folded::new(decoded_characters(text).map(|(bytes, c)| (text[bytes].chars().count(), c)));
+    let literal = LowercaseText::new(text.chars().map(|c| (1, c)));
+    let decoded =
+        LowercaseText::new(decoded_characters(text).map(|(bytes, c)| (text[bytes].chars().count(), c)));
     let mut found = literal.find(secrets);
     found.extend(decoded.find(secrets));
     found.into_iter().map(|(start, end)| CharRange { start, end }).collect()
 }
 
-/// A text in lower case.
-struct Folded {
+struct LowercaseText {
     text: String,
     /// For each byte and for the end: the position of its character in the original.
-    positions: Vec<u32>,
+    original_positions: Vec<u32>,
 }
 
-impl Folded {
+impl LowercaseText {
     /// Each character comes with the number of characters that encode it in the original.
     fn new(characters: impl Iterator<Item = (usize, char)>) -> Self {
         let (mut text, mut positions, mut at) = (String::new(), Vec::new(), 0);
@@ -360,7 +366,7 @@ impl Folded {
             at += width as u32;
         }
         positions.push(at);
-        Self { text, positions }
+        Self { text, original_positions: positions }
     }
 
     /// Each run of white space, with the quote marks that begin its lines, becomes one space.
@@ -381,21 +387,22 @@ impl Folded {
     /// The start and end of each secret in the original.
     fn find(&self, secrets: &BTreeSet<String>) -> BTreeSet<(u32, u32)> {
         let ranges = secrets.iter().flat_map(|secret| {
-            matches(&self.text, secret).map(|at| (self.positions[at], self.positions[at + secret.len()]))
+            match_offsets(&self.text, secret)
+                .map(|at| (self.original_positions[at], self.original_positions[at + secret.len()]))
         });
         ranges.collect()
     }
 }
 
 /// The form in which a text is searched for; `None` if too little of it is readable.
-fn secret(text: &str) -> Option<String> {
+fn search_form(text: &str) -> Option<String> {
     let readable = text.chars().filter(|c| *c != '*' && !c.is_whitespace()).count();
     (readable >= SECRET_CHARS_MIN).then(|| text.trim().chars().flat_map(char::to_lowercase).collect())
 }
 
 /// The byte offsets of a secret in a text. Only ASCII continues a word, because some scripts use no spaces.
-fn matches<'a>(text: &'a str, secret: &'a str) -> impl Iterator<Item = usize> + 'a {
-    let is_long = secret.chars().count() >= INSIDE_WORDS_FROM;
+fn match_offsets<'a>(text: &'a str, secret: &'a str) -> impl Iterator<Item = usize> + 'a {
+    let is_long = secret.chars().count() >= SUBSTRING_MATCH_CHARS_MIN;
     let is_word = |c: char| c.is_ascii_alphanumeric();
     let starts = text.match_indices(secret).map(|(at, _)| at);
     starts.filter(move |at| {

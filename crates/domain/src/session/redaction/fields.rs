@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::TEXT;
+use super::TEXT_FIELD;
 use crate::session::Session;
 use crate::session::event::{
     ActionStep, DeliveryTarget, Envelope, EventKind, MessageMeta, Notice, Proposal, StepState, TargetKind,
@@ -32,14 +32,14 @@ fn values<'a>(prefix: &str, map: &'a mut BTreeMap<String, String>) -> Fields<'a>
 }
 
 /// Only an email address is typed. Providers supply the addresses of channels and devices.
-fn address(target: &mut DeliveryTarget) -> Option<(String, &mut String)> {
+fn email_address_field(target: &mut DeliveryTarget) -> Option<(String, &mut String)> {
     (target.kind == TargetKind::Email).then(|| one("address", &mut target.address))
 }
 
 fn arguments(proposal: &mut Proposal) -> Fields<'_> {
     let mut fields = vec![one("arguments", &mut proposal.arguments)];
-    fields.extend(values("bound", &mut proposal.bound));
-    fields.extend((!proposal.extra.is_empty()).then(|| one("extra", &mut proposal.extra)));
+    fields.extend(values("bound", &mut proposal.bound_arguments));
+    fields.extend((!proposal.model_data.is_empty()).then(|| one("extra", &mut proposal.model_data)));
     fields
 }
 
@@ -66,16 +66,18 @@ impl EventKind {
 
     pub(super) fn text_fields_mut(&mut self) -> Fields<'_> {
         match self {
-            Self::Message { text, meta, .. } => with_cc(one(TEXT, text), meta.as_deref_mut()),
-            Self::Note { text, envelope, .. } => with_envelope([one(TEXT, text)], envelope.as_deref_mut()),
-            Self::MessageEdited(edit) => vec![one(TEXT, &mut edit.text)],
-            Self::Created(init) => values("contact", &mut init.contact)
+            Self::Message { text, meta, .. } => with_cc(one(TEXT_FIELD, text), meta.as_deref_mut()),
+            Self::Note { text, envelope, .. } => {
+                with_envelope([one(TEXT_FIELD, text)], envelope.as_deref_mut())
+            }
+            Self::MessageEdited(edit) => vec![one(TEXT_FIELD, &mut edit.text)],
+            Self::Created(init) => values("contact", &mut init.contact_attributes)
                 .into_iter()
                 .chain(values("data", &mut init.data))
                 .collect(),
-            Self::Data { set, .. } => values("data", set),
+            Self::UserdataChanged { set, .. } => values("data", set),
             Self::Joined(party) => vec![one("nick", &mut party.nick)],
-            Self::Notice(Notice::Nick(nick)) => vec![one("nick", nick)],
+            Self::Notice(Notice::NickChanged(nick)) => vec![one("nick", nick)],
             Self::Notice(Notice::Url(url)) => vec![one("url", url)],
             Self::Notice(Notice::Custom { name, data }) => vec![one("data", data), one("name", name)],
             Self::Notice(Notice::File { name, meta, .. }) => with_cc(one("name", name), meta.as_deref_mut()),
@@ -86,9 +88,11 @@ impl EventKind {
             Self::ConsultRequested(consult) => {
                 consult.note.iter_mut().map(|note| one("note", note)).collect()
             }
-            Self::DeliveryTargetAdded(added) => address(&mut added.target).into_iter().collect(),
+            Self::DeliveryTargetAdded(added) => email_address_field(&mut added.target).into_iter().collect(),
             Self::Disposition { code } => vec![one("code", code)],
-            Self::Step { state: StepState::Entered(entered), .. } => values("request", &mut entered.request),
+            Self::Step { state: StepState::CustomEntered(entered), .. } => {
+                values("request", &mut entered.outbound_request)
+            }
             Self::Action(action) => action_step(&mut action.step),
             Self::Notice(Notice::Read(_))
             | Self::Left { .. }
@@ -102,9 +106,9 @@ impl EventKind {
             | Self::IdleAlert { .. }
             | Self::Closed { .. }
             | Self::Stopped { .. }
-            | Self::Settled { .. }
-            | Self::FileGone { .. }
-            | Self::Back(_)
+            | Self::CommandAcknowledged { .. }
+            | Self::FileDeleted { .. }
+            | Self::Returned(_)
             | Self::Transferred(_)
             | Self::Identified(_)
             | Self::ConsultOffered(_)
@@ -140,7 +144,7 @@ impl EventKind {
 impl Session {
     /// The state's fields that still hold the text which an event has in `field`.
     #[must_use]
-    pub fn fields_holding(&self, field: &str, text: &str) -> Vec<String> {
+    pub fn state_fields_holding(&self, field: &str, text: &str) -> Vec<String> {
         let is_same_kind = |name: &str| name == field || field == "nick" && name.starts_with("nick.");
         let fields = owned(self.clone().text_fields_mut()).into_iter();
         fields.filter(|(name, own)| is_same_kind(name) && own == text).map(|(name, _)| name).collect()
@@ -149,25 +153,33 @@ impl Session {
     pub(super) fn text_fields_mut(&mut self) -> Fields<'_> {
         let mut fields = values("data", &mut self.data);
         if let Some(init) = &mut self.init {
-            fields.extend(values("contact", &mut init.contact));
+            fields.extend(values("contact", &mut init.contact_attributes));
         }
-        if let Some(step) = self.flow.as_mut().and_then(|flow| flow.own.as_deref_mut()) {
-            fields.extend(values("request", &mut step.request));
-            fields.push(one("nick.flow", &mut step.nick));
+        if let Some(step) = self.flow.as_mut().and_then(|flow| flow.custom_step.as_deref_mut()) {
+            fields.extend(values("request", &mut step.outbound_request));
+            fields.push(one("nick.flow", &mut step.customer_nick));
         }
-        for (prefix, open) in self.actions.iter_mut().flat_map(|actions| actions.unended()) {
+        for (prefix, open) in self.actions.iter_mut().flat_map(|actions| actions.unended_actions()) {
             let own = arguments(&mut open.proposal).into_iter();
             fields.extend(own.map(|(name, text)| (format!("{prefix}{name}"), text)));
         }
         for here in &mut self.present {
             fields.push((format!("nick.{}", here.party.id.0), &mut here.party.nick));
         }
-        fields.extend(self.park.current.iter_mut().map(|parking| one("nick.parked", &mut parking.nick)));
+        fields.extend(
+            self.park.current.iter_mut().map(|parking| one("nick.parked", &mut parking.customer_nick)),
+        );
         fields.push(one("nick.customer", &mut self.follow_up.nick));
-        fields.extend(self.follow_up.entry.iter_mut().map(|entry| one("nick.listed", &mut entry.nick)));
+        fields.extend(
+            self.follow_up.entry.iter_mut().map(|entry| one("nick.listed", &mut entry.customer_nick)),
+        );
         fields.extend(self.tally.disposition.iter_mut().map(|code| one("code", code)));
         fields.extend(
-            self.messaging.delivery.targets.iter_mut().filter_map(|state| address(&mut state.target)),
+            self.messaging
+                .delivery
+                .targets
+                .iter_mut()
+                .filter_map(|state| email_address_field(&mut state.target)),
         );
         fields
     }

@@ -3,7 +3,7 @@
 use holdfast_text::email;
 use holdfast_text::masking::Masks;
 
-use super::{Planned, may_hide};
+use super::{PlannedRedaction, is_masked_form_of};
 use crate::session::event::{CharRange, Event, EventKind};
 
 /// A reopened conversation stores a corrected address under another of these names.
@@ -12,7 +12,7 @@ const EMAIL_FIELDS: [&str; 4] =
 
 /// A redacted nickname, attribute or `customer.` value, which a later conversation may have begun with.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Inheritable {
+pub struct InheritableValue {
     field: String,
     text: String,
     ranges: Vec<CharRange>,
@@ -20,9 +20,12 @@ pub struct Inheritable {
     is_current: bool,
 }
 
-impl Inheritable {
+impl InheritableValue {
     /// `None` if no conversation inherits the field. `text` is its value before the redaction.
-    pub(super) fn of(Planned { redaction, .. }: &Planned, text: &str) -> Option<Self> {
+    pub(super) fn from_redaction(
+        PlannedRedaction { redaction, .. }: &PlannedRedaction,
+        text: &str,
+    ) -> Option<Self> {
         let field = redaction.field_name();
         let is_inherited =
             field == "nick" || field.starts_with("contact.") || field.starts_with("data.customer.");
@@ -30,7 +33,7 @@ impl Inheritable {
             field: field.to_owned(),
             text: text.to_owned(),
             ranges: redaction.ranges.clone(),
-            is_current: !redaction.state.is_empty(),
+            is_current: !redaction.state_fields.is_empty(),
         })
     }
 
@@ -44,22 +47,18 @@ impl Inheritable {
     /// conversation's. `is_heir` marks the creation of the direct successor, whose value is recognized even if
     /// an earlier redaction reached only one of the two.
     #[must_use]
-    pub fn ranges_in(
-        &self,
-        (field, text): (&str, &str),
-        masks: &Masks,
-        is_heir: bool,
-    ) -> Option<Vec<CharRange>> {
+    pub fn ranges_in(&self, field: &str, text: &str, masks: &Masks, is_heir: bool) -> Option<Vec<CharRange>> {
         let is_same_field = field == self.field;
-        let is_diverged =
-            is_heir && self.is_current && (may_hide(&self.text, text) || may_hide(text, &self.text));
+        let is_diverged = is_heir
+            && self.is_current
+            && (is_masked_form_of(&self.text, text) || is_masked_form_of(text, &self.text));
         if is_same_field && (text == self.text || is_diverged) {
             return Some(self.ranges.clone());
         }
         let key = field.split_once('.').map_or("", |(_, key)| key);
         let is_address = [field, self.field.as_str()].iter().all(|name| EMAIL_FIELDS.contains(name));
-        let is_rewritten = is_same_field && masks.hide_value(key, &self.text).text == text
-            || is_address && email::unwrapped(&self.text) == email::unwrapped(text);
+        let is_rewritten = is_same_field && masks.mask_value(key, &self.text).text == text
+            || is_address && email::bare_address(&self.text) == email::bare_address(text);
         // The positions may differ, so the whole value is removed.
         is_rewritten.then(Vec::new)
     }

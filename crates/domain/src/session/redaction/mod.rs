@@ -8,9 +8,9 @@ mod quotable;
 
 use std::sync::Arc;
 
-pub use self::copies::{CopyFinder, Planned, QuoteFinder};
-pub use self::inherited::Inheritable;
-pub use self::quotable::Quotable;
+pub use self::copies::{CopyFinder, PlannedRedaction, QuoteFinder};
+pub use self::inherited::InheritableValue;
+pub use self::quotable::QuotableContent;
 use holdfast_base::types::Seq;
 
 use crate::session::Session;
@@ -23,18 +23,18 @@ pub(crate) const REDACTIONS_MAX: usize = 100;
 /// Further redactions that name a field, as those of copies do.
 pub(crate) const FIELD_REDACTIONS_MAX: usize = 400;
 /// The field with the text of a message, edit or note.
-pub const TEXT: &str = "text";
+pub const TEXT_FIELD: &str = "text";
 /// The field that stands for the structured part of a message, which is dropped as a whole.
-pub const CONTENT: &str = "content";
+pub const CONTENT_FIELD: &str = "content";
 
 /// Whether a field holds the subject of an email.
 #[must_use]
-pub fn is_subject(field: &str) -> bool {
-    field == "envelope.subject" || field.strip_prefix("data.") == Some(super::email::SUBJECT)
+pub fn is_subject_field(field: &str) -> bool {
+    field == "envelope.subject" || field.strip_prefix("data.") == Some(super::email::SUBJECT_KEY)
 }
 
 /// Whether `shown` is `text` with any number of its characters replaced by `*`.
-pub(crate) fn may_hide(shown: &str, text: &str) -> bool {
+pub(crate) fn is_masked_form_of(shown: &str, text: &str) -> bool {
     let mut hidden = text.chars();
     shown.chars().all(|shown| hidden.next().is_some_and(|own| own == shown || shown == '*'))
         && hidden.next().is_none()
@@ -56,7 +56,7 @@ impl MessageRedacted {
     /// The redaction of a message, edit or note.
     #[must_use]
     pub const fn new(seq: Seq, ranges: Vec<CharRange>) -> Self {
-        Self { seq, ranges, field: None, state: Vec::new() }
+        Self { seq, ranges, field: None, state_fields: Vec::new() }
     }
 
     /// Redacts the event if it is the one named. The number of characters stays, so the ranges of other
@@ -74,11 +74,11 @@ impl MessageRedacted {
         }
         match event.what.text_fields_mut().into_iter().find(|(name, _)| name == self.field_name()) {
             Some((_, text)) => self.hide(text),
-            None if self.field_name() == CONTENT => {}
+            None if self.field_name() == CONTENT_FIELD => {}
             None => return,
         }
         // This tells a retry of the original request that a `*` may stand for any character.
-        event.masked = event.masked.max(1);
+        event.masked_count = event.masked_count.max(1);
     }
 
     /// Whether it removes everything that `other` does, as a repetition or a redaction of the whole text.
@@ -88,11 +88,11 @@ impl MessageRedacted {
     }
 
     fn field_name(&self) -> &str {
-        self.field.as_deref().unwrap_or(TEXT)
+        self.field.as_deref().unwrap_or(TEXT_FIELD)
     }
 
     fn drops_content(&self) -> bool {
-        self.field.as_deref().is_none_or(|field| field == CONTENT)
+        self.field.as_deref().is_none_or(|field| field == CONTENT_FIELD)
     }
 
     fn hide(&self, text: &mut String) {
@@ -111,7 +111,7 @@ pub struct Redactions(Vec<MessageRedacted>);
 impl Redactions {
     /// The redactions among these events.
     #[must_use]
-    pub fn among(events: &[Event]) -> Self {
+    pub fn from_events(events: &[Event]) -> Self {
         let redactions = events.iter().filter_map(|event| match &event.what {
             EventKind::MessageRedacted(redaction) => Some(redaction.clone()),
             _ => None,
@@ -121,7 +121,7 @@ impl Redactions {
 
     /// Whether this event is redacted.
     #[must_use]
-    pub fn names(&self, seq: Seq) -> bool {
+    pub fn is_redacted(&self, seq: Seq) -> bool {
         self.0.iter().any(|redaction| redaction.seq == seq)
     }
 
@@ -133,8 +133,8 @@ impl Redactions {
 
     /// Whether [`Self::apply`] may change this event.
     #[must_use]
-    pub fn concern(&self, event: &Event) -> bool {
-        !self.is_empty() && (self.names(event.seq) || event.what.html().is_some())
+    pub fn may_affect(&self, event: &Event) -> bool {
+        !self.is_empty() && (self.is_redacted(event.seq) || event.what.html().is_some())
     }
 
     /// Applies those that concern the event.
@@ -144,7 +144,7 @@ impl Redactions {
 
     /// The same for shared events. Only a redacted one is copied.
     pub fn apply_shared(&self, events: &mut [Arc<Event>]) {
-        for event in events.iter_mut().filter(|event| self.concern(event)) {
+        for event in events.iter_mut().filter(|event| self.may_affect(event)) {
             self.apply(Arc::make_mut(event));
         }
     }
@@ -169,12 +169,12 @@ impl Session {
         self.forget_topics();
         let had_digest = self.redact_actions(redaction);
         for (name, text) in self.text_fields_mut() {
-            if redaction.state.contains(&name) {
+            if redaction.state_fields.contains(&name) {
                 redaction.hide(text);
             }
         }
         (redaction.drops_content() && self.forget_question(redaction.seq))
-            || !redaction.state.is_empty()
+            || !redaction.state_fields.is_empty()
             || had_digest
     }
 

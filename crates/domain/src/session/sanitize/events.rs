@@ -11,9 +11,9 @@ fn visit_message(
     visit: &mut impl FnMut(TextField, Text<'_>),
 ) {
     let length = text.chars().count();
-    visit(TextField::Message, Text::Lines(text));
+    visit(TextField::Message, Text::Multiline(text));
     if let Some(meta) = meta.filter(|_| text.chars().count() != length) {
-        meta.facts.retain(|fact, _| email::RANGES.iter().all(|(_, chars)| fact != chars));
+        meta.facts.retain(|fact, _| email::RANGE_FACTS.iter().all(|(_, chars)| fact != chars));
     }
 }
 
@@ -22,7 +22,7 @@ impl ActionStep {
         match self {
             Self::Proposed(proposal) => {
                 visit(TextField::Other, Text::Data(&mut proposal.arguments));
-                visit(TextField::Other, Text::Attributes(&mut proposal.bound));
+                visit(TextField::Other, Text::Attributes(&mut proposal.bound_arguments));
             }
             Self::Ended { result, .. } => visit(TextField::Other, Text::Data(result)),
             Self::Confirmed | Self::Approved | Self::Started | Self::Resolved { .. } => {}
@@ -42,29 +42,33 @@ impl EventKind {
     fn own_texts_mut(&mut self, mut visit: impl FnMut(TextField, Text<'_>)) {
         match self {
             Self::Created(init) => init.texts_mut(&mut visit),
-            Self::Joined(party) => visit(TextField::Party, Text::Line(&mut party.nick)),
+            Self::Joined(party) => visit(TextField::Party, Text::SingleLine(&mut party.nick)),
             Self::Message { text, rich, meta } => {
                 visit_message(text, meta.as_deref_mut(), &mut visit);
                 rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
             }
             Self::Notice(notice) => notice.texts_mut(|text| visit(TextField::Notice, text)),
-            Self::Data { set, removed } => {
+            Self::UserdataChanged { set, removed } => {
                 visit(TextField::Userdata, Text::Userdata(set));
                 visit(TextField::Userdata, Text::RemovedKeys(removed));
             }
-            Self::Step { state: StepState::Entered(entered), .. } => {
-                visit(TextField::Other, Text::Attributes(&mut entered.request));
+            Self::Step { state: StepState::CustomEntered(entered), .. } => {
+                visit(TextField::Other, Text::Attributes(&mut entered.outbound_request));
             }
-            Self::Disposition { code } => visit(TextField::Disposition, Text::Line(code)),
-            Self::Note { text, .. } => visit(TextField::Note, Text::Lines(text)),
-            Self::MessageEdited(edit) => visit(TextField::Message, Text::Lines(&mut edit.text)),
+            Self::Disposition { code } => visit(TextField::Disposition, Text::SingleLine(code)),
+            Self::Note { text, .. } => visit(TextField::Note, Text::Multiline(text)),
+            Self::MessageEdited(edit) => visit(TextField::Message, Text::Multiline(&mut edit.text)),
             Self::AttachmentPending(pending) => {
-                pending.media.name.iter_mut().for_each(|name| visit(TextField::Notice, Text::Line(name)));
+                pending
+                    .media
+                    .name
+                    .iter_mut()
+                    .for_each(|name| visit(TextField::Notice, Text::SingleLine(name)));
             }
             Self::Action(action) => action.step.texts_mut(&mut visit),
             Self::Left { .. }
             | Self::Away { .. }
-            | Self::Back(_)
+            | Self::Returned(_)
             | Self::Step { .. }
             | Self::Queued { .. }
             | Self::Offered { .. }
@@ -75,8 +79,8 @@ impl EventKind {
             | Self::IdleAlert { .. }
             | Self::Closed { .. }
             | Self::Stopped { .. }
-            | Self::Settled { .. }
-            | Self::FileGone { .. }
+            | Self::CommandAcknowledged { .. }
+            | Self::FileDeleted { .. }
             | Self::Identified(_)
             | Self::ConsultRequested(_)
             | Self::ConsultOffered(_)

@@ -6,10 +6,12 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::Redacted;
 use holdfast_base::limits;
 use holdfast_base::types::Audience;
-use holdfast_text::masking::{EARLIER_MESSAGES, EarlierMessages, Keys, Masked, Masks, may_continue};
+use holdfast_text::masking::{
+    DistinctKeys, EARLIER_MESSAGES_MAX, EarlierMessages, Masked, Masks, may_continue,
+};
 
 use super::{Text, TextField};
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
 use crate::session::event::{Actor, ChannelEventKind, Correction, Event, EventKind, HtmlOmitted, Notice};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Draft, Rejection, Session, email, waiting};
@@ -23,13 +25,11 @@ const WOULD_BE_MASKED: Rejection = Rejection::Malformed {
 /// What was masked in an event.
 #[derive(Clone, Redacted, Default, PartialEq, Eq)]
 pub struct MaskedParts {
-    /// The number of masked values.
-    pub places: u32,
+    pub masked_count: u32,
     /// The message's text as staff in the session may briefly see it. Never stored.
-    pub live: Option<String>,
+    pub unmasked_text: Option<String>,
 }
 
-/// What was masked in an act.
 #[derive(Default)]
 pub(crate) struct MaskReport(Vec<(TextField, MaskedParts)>);
 
@@ -39,8 +39,7 @@ struct Masker<'a> {
     report: MaskReport,
 }
 
-/// The request with its sensitive values masked.
-pub(crate) fn apply<'a>(
+pub(crate) fn mask_request<'a>(
     request: &'a ActRequest,
     masks: &Masks,
     earlier: &EarlierMessages<'_>,
@@ -53,7 +52,7 @@ pub(crate) fn apply<'a>(
         && let ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, .. } = &mut event.kind
         && let Some(envelope) = &mut message.envelope
     {
-        envelope.check_html(&message.text, masks, earlier);
+        envelope.omit_html_if_sensitive(&message.text, masks, earlier);
     }
     let mut masker = Masker { masks, earlier, report: MaskReport::default() };
     masked.act.texts_mut(|field, text| masker.visit(field, text));
@@ -63,7 +62,7 @@ pub(crate) fn apply<'a>(
 impl Act {
     /// Whether it is a message whose masking can depend on earlier ones.
     #[must_use]
-    pub fn may_continue(&self) -> bool {
+    pub fn may_continue_earlier_text(&self) -> bool {
         if let Self::ReceiveChannelEvent(event) = self {
             return matches!(&event.kind, ChannelEventKind::Message(message) if may_continue(&message.text));
         }
@@ -74,7 +73,7 @@ impl Act {
 impl Act {
     /// What its recipient reads: the text or URL, the structured part and the subject.
     #[expect(clippy::wildcard_enum_match_arm, reason = "no other act is a message of staff")]
-    fn wording(&self) -> Option<(&str, Option<&Rich>, Option<&String>)> {
+    fn visible_content(&self) -> Option<(&str, Option<&RichPart>, Option<&String>)> {
         match self {
             Self::Send { text, rich, .. } | Self::Reply { text, rich, .. } => {
                 Some((text, rich.as_deref(), None))
@@ -82,7 +81,7 @@ impl Act {
             Self::Notice { notice: Notice::Url(url), .. }
             | Self::GuardedNotice { notice: Notice::Url(url) } => Some((url, None, None)),
             Self::StartOnChannel(start) | Self::Correct(Correction::Reopen { start, .. }) => {
-                Some((&start.text, start.rich.as_deref(), start.init.data.get(email::SUBJECT)))
+                Some((&start.text, start.rich.as_deref(), start.init.data.get(email::SUBJECT_KEY)))
             }
             _ => None,
         }
@@ -97,37 +96,38 @@ impl Session {
         masked: &ActRequest,
         drafts: &[Draft],
     ) -> Result<(), Rejection> {
-        let is_ours = !matches!(masked.by, Actor::Party(party) if !self.is_of_staff(party));
+        let is_ours = !matches!(masked.by, Actor::Party(party) if !self.is_staff_party(party));
         let is_sent = |draft: &Draft| {
             matches!(draft.what, EventKind::Message { .. } | EventKind::Notice(_))
                 && self.reaches_customer(draft.audience)
         };
-        if is_ours && written.wording() != masked.act.wording() && drafts.iter().any(is_sent) {
+        if is_ours && written.visible_content() != masked.act.visible_content() && drafts.iter().any(is_sent)
+        {
             return Err(WOULD_BE_MASKED);
         }
         Ok(())
     }
 
     /// The public messages that the request's message may continue. `recent` has the newest event first.
-    pub(crate) fn earlier<'e>(
+    pub(crate) fn earlier_messages<'e>(
         &self,
         request: &ActRequest,
         recent: &mut dyn Iterator<Item = &'e Event>,
     ) -> EarlierMessages<'e> {
-        let is_customer = |by: &Actor| matches!(by, Actor::Party(party) if !self.is_of_staff(*party));
+        let is_customer = |by: &Actor| matches!(by, Actor::Party(party) if !self.is_staff_party(*party));
         let is_from_customer = matches!(request.act, Act::ReceiveChannelEvent(_)) || is_customer(&request.by);
         let mut earlier = EarlierMessages::default();
-        if !request.act.may_continue() {
+        if !request.act.may_continue_earlier_text() {
             return earlier;
         }
         for event in recent.filter(|event| event.audience == Audience::All) {
             let EventKind::Message { text, .. } = &event.what else { continue };
             if is_customer(&event.by) == is_from_customer {
-                earlier.own.push(text);
-                if earlier.own.len() == EARLIER_MESSAGES {
+                earlier.same_side.push(text);
+                if earlier.same_side.len() == EARLIER_MESSAGES_MAX {
                     break;
                 }
-            } else if earlier.own.is_empty() {
+            } else if earlier.same_side.is_empty() {
                 earlier.question.get_or_insert(text);
             }
         }
@@ -141,33 +141,32 @@ impl Event {
     pub fn mask(&mut self, masks: &Masks) {
         if self.what.html().is_some() && !masks.is_empty() {
             self.what.omit_html(HtmlOmitted::Sensitive);
-            self.masked = self.masked.saturating_add(1);
+            self.masked_count = self.masked_count.saturating_add(1);
         }
         let mut masker =
             Masker { masks, earlier: &EarlierMessages::default(), report: MaskReport::default() };
         self.what.texts_mut(|field, text| masker.visit(field, text));
-        self.masked = self.masked.saturating_add(masker.report.places());
+        self.masked_count = self.masked_count.saturating_add(masker.report.masked_count());
     }
 }
 
 impl MaskReport {
-    /// The number of masked values.
-    pub(crate) fn places(&self) -> u32 {
-        self.0.iter().map(|(_, hidden)| hidden.places).sum()
+    pub(crate) fn masked_count(&self) -> u32 {
+        self.0.iter().map(|(_, hidden)| hidden.masked_count).sum()
     }
 
     /// Records in each event what was masked in it.
-    pub(crate) fn annotate(mut self, drafts: &mut [Draft]) {
+    pub(crate) fn annotate_drafts(mut self, drafts: &mut [Draft]) {
         for draft in &mut *drafts {
-            let field = draft.what.properties().text;
+            let field = draft.what.properties().text_field;
             if let Some(at) = self.0.iter().position(|(known, _)| Some(*known) == field) {
                 draft.hidden = self.0.swap_remove(at).1;
             }
         }
         // A retry is compared with the first event, so that one counts what belongs to no other.
-        let own = Draft::position_of_own(drafts);
+        let own = Draft::receipt_position(drafts);
         if let Some(first) = drafts.get_mut(own) {
-            first.hidden.places += self.places();
+            first.hidden.masked_count += self.masked_count();
         }
     }
 }
@@ -175,39 +174,39 @@ impl MaskReport {
 impl Masker<'_> {
     fn visit(&mut self, field: TextField, text: Text<'_>) {
         match text {
-            Text::Line(text)
-            | Text::Lines(text)
+            Text::SingleLine(text)
+            | Text::Multiline(text)
             | Text::Url(text)
             | Text::Data(text)
             | Text::Verbatim(text) => {
                 self.text(field, text);
             }
             // A preview is never stored, so nothing is counted. It may end in the first half of a number.
-            Text::Preview(preview) => {
-                if let Cow::Owned(shown) = self.masks.hide_unfinished(preview) {
+            Text::TypingPreview(preview) => {
+                if let Cow::Owned(shown) = self.masks.mask_preview(preview) {
                     *preview = shown;
                 }
             }
-            Text::Rich(rich) => rich.texts(|text| self.text(field, text)),
-            Text::Attributes(map) => self.map(map, |_| (field, 0)),
-            Text::Userdata(map) => self.map(map, |key| (field.for_keys([key]), namespace(key))),
-            Text::RemovedKeys(keys) => self.removals(keys),
+            Text::Rich(rich) => rich.for_each_text(|text| self.text(field, text)),
+            Text::Attributes(map) => self.mask_map(map, |_| (field, 0)),
+            Text::Userdata(map) => self.mask_map(map, |key| (field.for_keys([key]), namespace_len(key))),
+            Text::RemovedKeys(keys) => self.mask_removed_keys(keys),
         }
     }
 
     /// Masks keys and values. `of` returns a key's field, and the length of its prefix that is never masked.
-    fn map(&mut self, map: &mut BTreeMap<String, String>, of: impl Fn(&str) -> (TextField, usize)) {
-        let mut keys = Keys::default();
+    fn mask_map(&mut self, map: &mut BTreeMap<String, String>, of: impl Fn(&str) -> (TextField, usize)) {
+        let mut keys = DistinctKeys::default();
         for (mut key, mut value) in std::mem::take(map) {
-            if email::is_link(&key, &value) || waiting::returned_wait(&key, &value).is_some() {
+            if email::is_session_link(&key, &value) || waiting::parse_returned_wait(&key, &value).is_some() {
                 map.insert(key, value);
                 continue;
             }
             let (field, fixed) = of(&key);
-            if let Some(shown) = self.record(field, self.masks.hide_value(&key, &value)) {
+            if let Some(shown) = self.record_matches(field, self.masks.mask_value(&key, &value)) {
                 value = shown;
             }
-            if let Some(shown) = self.record(field, self.masks.hide(&key[fixed..])) {
+            if let Some(shown) = self.record_matches(field, self.masks.mask(&key[fixed..])) {
                 key = keys.distinct(&key, format!("{}{shown}", &key[..fixed]));
             }
             map.insert(key, value);
@@ -215,13 +214,13 @@ impl Masker<'_> {
     }
 
     /// A key is removed under its masked name, and under its own, by which an earlier release stored it.
-    fn removals(&mut self, remove: &mut Vec<String>) {
+    fn mask_removed_keys(&mut self, remove: &mut Vec<String>) {
         for at in 0..remove.len() {
-            let (fixed, name) = remove[at].split_at(namespace(&remove[at]));
-            if name.len() > limits::DATA_KEY_BYTES || remove.len() >= limits::DATA_KEYS {
+            let (fixed, name) = remove[at].split_at(namespace_len(&remove[at]));
+            if name.len() > limits::USERDATA_KEY_BYTES || remove.len() >= limits::USERDATA_KEYS_MAX {
                 continue;
             }
-            let shown = self.record(TextField::Userdata.for_keys([fixed]), self.masks.hide(name));
+            let shown = self.record_matches(TextField::Userdata.for_keys([fixed]), self.masks.mask(name));
             let shown = shown.map(|name| format!("{fixed}{name}")).filter(|key| !remove.contains(key));
             remove.extend(shown);
         }
@@ -230,19 +229,22 @@ impl Masker<'_> {
     fn text(&mut self, field: TextField, text: &mut String) {
         let masks = self.masks;
         let masked =
-            if field == TextField::Message { masks.hide_after(self.earlier, text) } else { masks.hide(text) };
-        if let Some(shown) = self.record(field, masked) {
+            if field == TextField::Message { masks.mask_after(self.earlier, text) } else { masks.mask(text) };
+        if let Some(shown) = self.record_matches(field, masked) {
             *text = shown;
         }
     }
 
     /// Counts the matches and returns the masked text, if there were any.
-    fn record(&mut self, field: TextField, masked: Masked<'_>) -> Option<String> {
+    fn record_matches(&mut self, field: TextField, masked: Masked<'_>) -> Option<String> {
         let Cow::Owned(shown) = masked.text else { return None };
-        let places = u32::try_from(masked.hits.len()).unwrap_or(u32::MAX);
-        let hidden = MaskedParts { places, live: masked.live.filter(|_| field == TextField::Message) };
+        let places = u32::try_from(masked.matched_rules.len()).unwrap_or(u32::MAX);
+        let hidden = MaskedParts {
+            masked_count: places,
+            unmasked_text: masked.revealable_text.filter(|_| field == TextField::Message),
+        };
         match self.report.0.iter_mut().find(|(known, _)| *known == field) {
-            Some((_, known)) => known.places = known.places.saturating_add(hidden.places),
+            Some((_, known)) => known.masked_count = known.masked_count.saturating_add(hidden.masked_count),
             None => self.report.0.push((field, hidden)),
         }
         Some(shown)
@@ -250,6 +252,6 @@ impl Masker<'_> {
 }
 
 /// The length of a userdata key's namespace, such as `customer.`.
-fn namespace(key: &str) -> usize {
+fn namespace_len(key: &str) -> usize {
     key.find('.').map_or(0, |dot| dot + 1)
 }

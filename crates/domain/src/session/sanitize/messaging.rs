@@ -5,12 +5,13 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits;
 
-use super::validate::Sizes;
+use super::validate::SizeLimits;
 use super::{Text, TextField};
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
 use crate::session::event::{
-    AfterSending, CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
-    ChannelEventKind, ChannelMessage, DeliveryTarget, EMAIL_FILES, Envelope, StartOnChannel, WholeEmail,
+    AfterSending, CHANNEL_EMOJI_CHARS_MAX, CHANNEL_FILES_MAX, CHANNEL_OPAQUE_BYTES_MAX,
+    CHANNEL_TEXT_BYTES_MAX, ChannelEvent, ChannelEventKind, ChannelMessage, DeliveryTarget, EMAIL_FILES_MAX,
+    Envelope, StartOnChannel, WholeEmail,
 };
 use crate::session::{Rejection, email};
 
@@ -19,35 +20,37 @@ impl ChannelEvent {
         if let Some(init) = &mut self.init {
             init.texts_mut(visit);
         }
-        self.nick.iter_mut().for_each(|nick| visit(TextField::Party, Text::Line(nick)));
+        self.nick.iter_mut().for_each(|nick| visit(TextField::Party, Text::SingleLine(nick)));
         visit(TextField::Userdata, Text::Userdata(&mut self.data));
         match &mut self.kind {
             ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, correlation: _ } => {
                 let lines = message.text.lines().count();
-                visit(TextField::Message, Text::Lines(&mut message.text));
+                visit(TextField::Message, Text::Multiline(&mut message.text));
                 // A mask that spans lines would move the fold.
                 if message.text.lines().count() != lines {
-                    self.facts.retain(|fact, _| email::RANGES.iter().all(|(lines, _)| fact != lines));
+                    self.facts.retain(|fact, _| email::RANGE_FACTS.iter().all(|(lines, _)| fact != lines));
                 }
                 let names = message.files.iter_mut().filter_map(|file| file.name.as_mut());
-                names.for_each(|name| visit(TextField::Notice, Text::Line(name)));
+                names.for_each(|name| visit(TextField::Notice, Text::SingleLine(name)));
                 message.envelope.iter_mut().for_each(|envelope| envelope.texts_mut(visit));
             }
             ChannelEventKind::Choice { text, answer } => {
-                visit(TextField::Message, Text::Lines(text));
-                let values = answer.values.iter_mut().flat_map(|(id, value)| [id, value]);
-                values.chain(&mut answer.picked).for_each(|text| visit(TextField::Other, Text::Lines(text)));
+                visit(TextField::Message, Text::Multiline(text));
+                let values = answer.field_values.iter_mut().flat_map(|(id, value)| [id, value]);
+                values
+                    .chain(&mut answer.picked_ids)
+                    .for_each(|text| visit(TextField::Other, Text::Multiline(text)));
             }
-            ChannelEventKind::Edit { text, of: _ } => visit(TextField::Message, Text::Lines(text)),
+            ChannelEventKind::Edit { text, of: _ } => visit(TextField::Message, Text::Multiline(text)),
             ChannelEventKind::Reaction { emoji, of: _ } => {
-                emoji.iter_mut().for_each(|emoji| visit(TextField::Other, Text::Line(emoji)));
+                emoji.iter_mut().for_each(|emoji| visit(TextField::Other, Text::SingleLine(emoji)));
             }
             ChannelEventKind::Unsend { of: _ }
             | ChannelEventKind::Receipt(_)
             | ChannelEventKind::Typing { on: _ }
             | ChannelEventKind::Consent
-            | ChannelEventKind::LookUp
-            | ChannelEventKind::Probe
+            | ChannelEventKind::FindDuplicate
+            | ChannelEventKind::CheckOpen
             | ChannelEventKind::Supersede => {}
         }
     }
@@ -58,16 +61,16 @@ impl Envelope {
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
         let Self { from, from_name, to, cc, bcc, subject, .. } = self;
         for text in [from, from_name, to, cc, bcc, subject] {
-            visit(TextField::Other, Text::Line(text));
+            visit(TextField::Other, Text::SingleLine(text));
         }
     }
 }
 
 impl StartOnChannel {
     pub(super) fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
-        let Self { init, nick, text, rich, email, reservation: _, is_follow_up: _ } = self;
+        let Self { init, customer_nick: nick, text, rich, email, reservation: _, is_follow_up: _ } = self;
         init.texts_mut(visit);
-        visit(TextField::Party, Text::Line(nick));
+        visit(TextField::Party, Text::SingleLine(nick));
         super::message_texts_mut(text, rich, visit);
         email.iter_mut().for_each(|email| email.texts_mut(visit));
     }
@@ -81,13 +84,13 @@ impl WholeEmail {
             file.texts_mut(|text| visit(TextField::Notice, text));
         }
         if let Some(AfterSending::Complete { disposition, note }) = then {
-            disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::Line(code)));
-            note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
+            disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::SingleLine(code)));
+            note.iter_mut().for_each(|text| visit(TextField::Note, Text::Multiline(text)));
         }
     }
 }
 
-impl Sizes {
+impl SizeLimits {
     pub(super) fn delivery_target(&self, target: &DeliveryTarget) -> Result<(), Rejection> {
         target.device.iter().try_for_each(|device| self.name("device", device, limits::NICK_CHARS))?;
         self.name("name", &target.name, limits::NAME_CHARS)?;
@@ -97,43 +100,43 @@ impl Sizes {
     pub(super) fn channel_event(&self, event: &ChannelEvent) -> Result<(), Rejection> {
         event.init.iter().try_for_each(|init| self.session_init(init))?;
         event.nick.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
-        self.at_most("id", event.provider_id.len(), CHANNEL_OPAQUE_BYTES)?;
-        self.opaque("address", &event.address, &event.facts)?;
+        self.at_most("id", event.provider_id.len(), CHANNEL_OPAQUE_BYTES_MAX)?;
+        self.opaque("address", &event.reply_address, &event.facts)?;
         self.data(&event.data)?;
         match &event.kind {
             ChannelEventKind::Message(message) | ChannelEventKind::Echo { message, .. } => {
                 self.channel_message(message)
             }
             ChannelEventKind::Choice { text, answer } => {
-                self.at_most("text", text.len(), CHANNEL_TEXT_BYTES)?;
-                self.rich(&Rich::Answer(answer.clone()))
+                self.at_most("text", text.len(), CHANNEL_TEXT_BYTES_MAX)?;
+                self.rich(&RichPart::Answer(answer.clone()))
             }
-            ChannelEventKind::Edit { text, .. } => self.at_most("text", text.len(), CHANNEL_TEXT_BYTES),
+            ChannelEventKind::Edit { text, .. } => self.at_most("text", text.len(), CHANNEL_TEXT_BYTES_MAX),
             ChannelEventKind::Reaction { emoji, .. } => {
-                emoji.iter().try_for_each(|emoji| self.name("emoji", emoji, CHANNEL_EMOJI_CHARS))
+                emoji.iter().try_for_each(|emoji| self.name("emoji", emoji, CHANNEL_EMOJI_CHARS_MAX))
             }
             ChannelEventKind::Unsend { .. }
             | ChannelEventKind::Receipt(_)
             | ChannelEventKind::Typing { .. }
             | ChannelEventKind::Consent
-            | ChannelEventKind::LookUp
-            | ChannelEventKind::Probe
+            | ChannelEventKind::FindDuplicate
+            | ChannelEventKind::CheckOpen
             | ChannelEventKind::Supersede => Ok(()),
         }
     }
 
     pub(super) fn start_on_channel(&self, start: &StartOnChannel) -> Result<(), Rejection> {
         self.session_init(&start.init)?;
-        self.name("nick", &start.nick, limits::NICK_CHARS)?;
+        self.name("nick", &start.customer_nick, limits::NICK_CHARS)?;
         self.text("text", &start.text)?;
         start.rich.iter().try_for_each(|rich| self.rich(rich))
     }
 
     pub(super) fn email(&self, email: &WholeEmail) -> Result<(), Rejection> {
         let Envelope { cc, bcc, signature, .. } = &email.envelope;
-        self.at_most("cc", cc.len() + bcc.len(), CHANNEL_OPAQUE_BYTES)?;
+        self.at_most("cc", cc.len() + bcc.len(), CHANNEL_OPAQUE_BYTES_MAX)?;
         self.at_most("signature", signature.len(), limits::TEXT_BYTES)?;
-        self.at_most("file", email.files.len(), EMAIL_FILES)?;
+        self.at_most("file", email.files.len(), EMAIL_FILES_MAX)?;
         if let Some(AfterSending::Complete { disposition, note }) = &email.then {
             disposition.iter().try_for_each(|code| self.name("disposition", code, limits::NAME_CHARS))?;
             note.iter().try_for_each(|note| self.text("note", note))?;
@@ -143,8 +146,8 @@ impl Sizes {
     }
 
     fn channel_message(&self, message: &ChannelMessage) -> Result<(), Rejection> {
-        self.at_most("text", message.text.len(), CHANNEL_TEXT_BYTES)?;
-        self.at_most("files", message.files.len(), CHANNEL_FILES)?;
+        self.at_most("text", message.text.len(), CHANNEL_TEXT_BYTES_MAX)?;
+        self.at_most("files", message.files.len(), CHANNEL_FILES_MAX)?;
         message.files.iter().try_for_each(|file| {
             let mut names = file.name.iter().chain(&file.mime);
             names.try_for_each(|name| self.name("name", name, limits::NAME_CHARS))?;
@@ -158,8 +161,8 @@ impl Sizes {
         value: &str,
         details: &BTreeMap<String, String>,
     ) -> Result<(), Rejection> {
-        self.at_most(field, value.len(), CHANNEL_OPAQUE_BYTES)?;
+        self.at_most(field, value.len(), CHANNEL_OPAQUE_BYTES_MAX)?;
         let bytes = details.iter().map(|(key, value)| key.len() + value.len()).sum();
-        self.at_most(field, bytes, CHANNEL_OPAQUE_BYTES)
+        self.at_most(field, bytes, CHANNEL_OPAQUE_BYTES_MAX)
     }
 }

@@ -11,31 +11,26 @@ pub(super) mod validate;
 
 use std::collections::BTreeMap;
 
-pub(super) use self::normalize::{canonical_arguments, storable};
-use crate::session::content::Rich;
+pub(super) use self::normalize::{canonical_arguments, make_storable};
+use crate::session::content::RichPart;
 use crate::session::event::Correction::{LateTags, Link, LinkCopy, Merge};
 use crate::session::event::{ActionCommand, Consult, Correction, Notice, Park, SessionInit};
 use crate::session::input::{Act, BotAct};
 
 /// A part of an act that contains text. Every variant is masked; the variant decides how it is normalized.
 enum Text<'a> {
-    /// A name or code on a single line.
-    Line(&'a mut String),
-    /// Prose, which may have several lines.
-    Lines(&'a mut String),
-    /// Prose that is still being typed.
-    Preview(&'a mut String),
+    SingleLine(&'a mut String),
+    Multiline(&'a mut String),
+    TypingPreview(&'a mut String),
     Url(&'a mut String),
     /// Data for programs, which is kept byte for byte if it can be stored.
     Data(&'a mut String),
-    /// Text that is never normalized.
     Verbatim(&'a mut String),
-    Rich(&'a mut Rich),
+    Rich(&'a mut RichPart),
     /// Data under arbitrary keys.
     Attributes(&'a mut BTreeMap<String, String>),
     /// Data under keys that start with a namespace.
     Userdata(&'a mut BTreeMap<String, String>),
-    /// Userdata keys to remove.
     RemovedKeys(&'a mut Vec<String>),
 }
 
@@ -58,12 +53,15 @@ pub(crate) enum TextField {
 impl TextField {
     /// Distinguishes the two userdata events by their keys. Other fields are returned unchanged.
     pub(super) fn for_keys<'a>(self, keys: impl IntoIterator<Item = &'a str>) -> Self {
-        if self == Self::Userdata && keys.into_iter().any(is_shared) { Self::SharedUserdata } else { self }
+        if self == Self::Userdata && keys.into_iter().any(is_customer_visible_key) {
+            Self::SharedUserdata
+        } else {
+            self
+        }
     }
 }
 
-/// Whether customers see this userdata key.
-pub(super) fn is_shared(key: &str) -> bool {
+pub(super) fn is_customer_visible_key(key: &str) -> bool {
     key.starts_with("customer.")
 }
 
@@ -72,47 +70,49 @@ impl Act {
     /// compile until it is classified here.
     fn texts_mut(&mut self, mut visit: impl FnMut(TextField, Text<'_>)) {
         match self {
-            Self::Create { init, customer, text } => {
+            Self::Create { init, customer_nick: customer, first_message: text } => {
                 init.texts_mut(&mut visit);
-                customer.iter_mut().for_each(|nick| visit(TextField::Party, Text::Line(nick)));
-                text.iter_mut().for_each(|text| visit(TextField::Message, Text::Lines(text)));
+                customer.iter_mut().for_each(|nick| visit(TextField::Party, Text::SingleLine(nick)));
+                text.iter_mut().for_each(|text| visit(TextField::Message, Text::Multiline(text)));
             }
-            Self::Join { nick, role: _, agent: _, audience: _, holder: _ } => {
-                visit(TextField::Party, Text::Line(nick))
+            Self::Join { nick, role: _, agent: _, audience: _, invitation_holder: _ } => {
+                visit(TextField::Party, Text::SingleLine(nick))
             }
             Self::Send { text, rich, audience: _, reply_to: _ } => message_texts_mut(text, rich, &mut visit),
-            Self::Reply { text, rich, email, reply_to: _, cc: _, is_unguarded: _ } => {
+            Self::Reply { text, rich, email, reply_to: _, cc: _, ignores_collision: _ } => {
                 message_texts_mut(text, rich, &mut visit);
                 email.iter_mut().for_each(|email| email.texts_mut(&mut visit));
             }
             Self::Notice { notice, audience: _ } | Self::GuardedNotice { notice } => {
                 notice.texts_mut(|text| visit(TextField::Notice, text));
             }
-            Self::Typing { preview: Some(text), on: _ } => visit(TextField::Other, Text::Preview(text)),
-            Self::Data { set, remove } => {
+            Self::Typing { preview: Some(text), on: _ } => visit(TextField::Other, Text::TypingPreview(text)),
+            Self::ChangeUserdata { set, remove } => {
                 visit(TextField::Userdata, Text::Userdata(set));
                 visit(TextField::Userdata, Text::RemovedKeys(remove));
             }
             Self::Conclude { disposition, note }
             | Self::Dismiss { disposition, note, is_spam: _ }
             | Self::Correct(Correction::Complete { disposition, note, outcome: _, reply_after: _ }) => {
-                disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::Line(code)));
-                note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
+                disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::SingleLine(code)));
+                note.iter_mut().for_each(|text| visit(TextField::Note, Text::Multiline(text)));
             }
             Self::Note { text }
             | Self::Mention { text, agents: _ }
-            | Self::Correct(Correction::LateNote { text }) => visit(TextField::Note, Text::Lines(text)),
-            Self::Disposition { code } => visit(TextField::Disposition, Text::Line(code)),
-            Self::Answer { keep, seq: _, result: _ } => visit(TextField::Userdata, Text::Userdata(keep)),
-            Self::Turn { acts, party: _, seq: _, done: _ } => turn_texts_mut(acts, &mut visit),
-            Self::Consult(Consult { note, target: _, mode: _, checked: _ })
-            | Self::Park(Park { note, workbin: _, due: _, on_due: _ }) => {
-                note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
+            | Self::Correct(Correction::LateNote { text }) => visit(TextField::Note, Text::Multiline(text)),
+            Self::Disposition { code } => visit(TextField::Disposition, Text::SingleLine(code)),
+            Self::StepResponse { userdata: keep, step_seq: _, result: _ } => {
+                visit(TextField::Userdata, Text::Userdata(keep))
+            }
+            Self::BotTurn { acts, party: _, seq: _, step_result: _ } => turn_texts_mut(acts, &mut visit),
+            Self::Consult(Consult { note, target: _, mode: _, is_agent_available: _ })
+            | Self::Park(Park { note, workbin: _, due_at: _, on_due: _ }) => {
+                note.iter_mut().for_each(|text| visit(TextField::Note, Text::Multiline(text)));
             }
             Self::ReceiveChannelEvent(event) => event.texts_mut(&mut visit),
             Self::StartOnChannel(start) => start.texts_mut(&mut visit),
             Self::Correct(Correction::Reopen { start, tags: _ }) => start.texts_mut(&mut visit),
-            Self::AttachmentStored(stored) => visit(TextField::Notice, Text::Line(&mut stored.name)),
+            Self::AttachmentStored(stored) => visit(TextField::Notice, Text::SingleLine(&mut stored.name)),
             Self::Action(ActionCommand::Report { result, .. }) => visit(TextField::Other, Text::Data(result)),
             // Arguments that need masking are rejected.
             Self::Action(_)
@@ -124,13 +124,13 @@ impl Act {
             | Self::Retract { seq: _ }
             | Self::ResolveFollowUp(_)
             | Self::StopForErasure
-            | Self::Seen
+            | Self::MarkSeen
             | Self::Assign { agent: _, listed: _ }
             | Self::Typing { preview: None, on: _ }
-            | Self::Upload { message: _, is_running: _ }
+            | Self::UploadStatus { message: _, is_running: _ }
             | Self::Redact { redaction: _, audience: _ }
             | Self::Leave { then: _ }
-            | Self::Remove { party: _ }
+            | Self::RemoveParty { party: _ }
             | Self::Close
             | Self::Accept { reservation: _ }
             | Self::Decline { reservation: _ }
@@ -138,7 +138,7 @@ impl Act {
             | Self::Identified(_)
             | Self::EndConsult { consult: _ }
             | Self::Pull(_)
-            | Self::Tags(_)
+            | Self::ChangeTags(_)
             | Self::Correct(LinkCopy { copy: _ } | LateTags(_) | Link(_) | Merge(_))
             | Self::RemoveFile { file: _ } => {}
         }
@@ -147,10 +147,10 @@ impl Act {
 
 fn message_texts_mut(
     text: &mut String,
-    rich: &mut Option<Box<Rich>>,
+    rich: &mut Option<Box<RichPart>>,
     visit: &mut impl FnMut(TextField, Text<'_>),
 ) {
-    visit(TextField::Message, Text::Lines(text));
+    visit(TextField::Message, Text::Multiline(text));
     rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
 }
 
@@ -160,19 +160,19 @@ fn turn_texts_mut(acts: &mut [BotAct], visit: &mut impl FnMut(TextField, Text<'_
 
 fn bot_texts_mut(act: &mut BotAct, visit: &mut impl FnMut(TextField, Text<'_>)) {
     match act {
-        BotAct::Say(text) => visit(TextField::Other, Text::Lines(text)),
-        BotAct::Show(text, rich) => {
-            visit(TextField::Other, Text::Lines(text));
+        BotAct::SendText(text) => visit(TextField::Other, Text::Multiline(text)),
+        BotAct::SendContent(text, rich) => {
+            visit(TextField::Other, Text::Multiline(text));
             visit(TextField::Other, Text::Rich(rich));
         }
-        BotAct::Set(set) => visit(TextField::Userdata, Text::Userdata(set)),
-        BotAct::Tags(_) | BotAct::Propose(_) => {}
+        BotAct::SetUserdata(set) => visit(TextField::Userdata, Text::Userdata(set)),
+        BotAct::ChangeTags(_) | BotAct::Propose(_) => {}
     }
 }
 
 impl SessionInit {
     fn texts_mut(&mut self, visit: &mut impl FnMut(TextField, Text<'_>)) {
-        visit(TextField::SessionInit, Text::Attributes(&mut self.contact));
+        visit(TextField::SessionInit, Text::Attributes(&mut self.contact_attributes));
         visit(TextField::SessionInit, Text::Userdata(&mut self.data));
     }
 }
@@ -182,15 +182,15 @@ impl Notice {
         match self {
             Self::Url(url) => visit(Text::Url(url)),
             Self::Custom { name, data } => {
-                visit(Text::Line(name));
+                visit(Text::SingleLine(name));
                 visit(Text::Data(data));
             }
             // The file's id is not text that a person wrote.
             Self::File { name, mime, file: _, bytes: _, meta: _ } => {
-                visit(Text::Line(name));
+                visit(Text::SingleLine(name));
                 visit(Text::Verbatim(mime));
             }
-            Self::Nick(nick) => visit(Text::Line(nick)),
+            Self::NickChanged(nick) => visit(Text::SingleLine(nick)),
             Self::Read(_) => {}
         }
     }

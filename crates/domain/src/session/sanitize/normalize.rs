@@ -5,12 +5,12 @@
 use std::borrow::Cow;
 
 use holdfast_text::masking::is_json;
-use holdfast_text::normalize::{line, lines};
+use holdfast_text::normalize::{multiline, single_line};
 use serde_json::{Map, Value};
 
 use super::Text;
-use super::validate::forbidden;
-use crate::session::content::{Rich, Template};
+use super::validate::has_control_character;
+use crate::session::content::{RichPart, Template};
 use crate::session::event::Notice;
 use crate::session::input::Act;
 
@@ -18,7 +18,7 @@ impl Act {
     /// The normalized act. One that is far too large is returned unread, to be rejected by its size.
     #[must_use]
     pub fn normalized(mut self) -> Self {
-        if !self.is_far_too_large() {
+        if !self.is_too_large_to_normalize() {
             self.texts_mut(|_, text| normalize(text));
         }
         self
@@ -27,17 +27,17 @@ impl Act {
     /// Passes every text that the sender wrote to `edit`, except the keys of data. An act that is far too large
     /// stays unread.
     pub fn edit_texts(&mut self, edit: fn(&mut String)) {
-        if self.is_far_too_large() {
+        if self.is_too_large_to_normalize() {
             return;
         }
         self.texts_mut(|_, text| match text {
-            Text::Line(text)
-            | Text::Lines(text)
-            | Text::Preview(text)
+            Text::SingleLine(text)
+            | Text::Multiline(text)
+            | Text::TypingPreview(text)
             | Text::Url(text)
             | Text::Data(text)
             | Text::Verbatim(text) => edit(text),
-            Text::Rich(rich) => rich.texts(edit),
+            Text::Rich(rich) => rich.for_each_text(edit),
             Text::Attributes(map) | Text::Userdata(map) => map.values_mut().for_each(edit),
             Text::RemovedKeys(_) => {}
         });
@@ -53,18 +53,23 @@ impl Notice {
 
 fn normalize(text: Text<'_>) {
     match text {
-        Text::Line(text) => rewrite(text, line),
-        Text::Lines(text) | Text::Preview(text) => rewrite(text, lines),
+        Text::SingleLine(text) => rewrite(text, single_line),
+        Text::Multiline(text) | Text::TypingPreview(text) => rewrite(text, multiline),
         Text::Url(url) => normalize_url(url),
-        Text::Data(data) => storable(data),
-        Text::Rich(Rich::Template(template)) => {
-            template.values.iter_mut().for_each(|value| *value = Template::collapse(&lines(value)));
+        Text::Data(data) => make_storable(data),
+        Text::Rich(RichPart::Template(template)) => {
+            template
+                .values
+                .iter_mut()
+                .for_each(|value| *value = Template::collapse_whitespace(&multiline(value)));
         }
         Text::Rich(rich) => {
-            let has_json = matches!(rich, Rich::Attributes(_));
-            rich.texts(|text| if has_json && is_json(text) { storable(text) } else { rewrite(text, lines) });
+            let has_json = matches!(rich, RichPart::Attributes(_));
+            rich.for_each_text(|text| {
+                if has_json && is_json(text) { make_storable(text) } else { rewrite(text, multiline) }
+            });
         }
-        Text::Attributes(map) | Text::Userdata(map) => map.values_mut().for_each(storable),
+        Text::Attributes(map) | Text::Userdata(map) => map.values_mut().for_each(make_storable),
         Text::Verbatim(_) | Text::RemovedKeys(_) => {}
     }
 }
@@ -87,13 +92,13 @@ fn rewrite(text: &mut String, with: impl Fn(&str) -> Cow<'_, str>) {
 /// The stored text of an action's parsed arguments.
 pub(in crate::session) fn canonical_arguments(arguments: Map<String, Value>) -> String {
     let mut text = Value::Object(arguments).to_string();
-    storable(&mut text);
+    make_storable(&mut text);
     text
 }
 
 /// Replaces the control characters that cannot be stored. In JSON they are escaped, so its value is the same.
-pub(in crate::session) fn storable(data: &mut String) {
-    if !forbidden(data) {
+pub(in crate::session) fn make_storable(data: &mut String) {
+    if !has_control_character(data) {
         return;
     }
     let in_json = is_json(data);

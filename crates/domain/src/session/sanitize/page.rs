@@ -3,8 +3,7 @@
 
 use crate::session::input::Act;
 
-/// The userdata key.
-pub(super) const PAGE: &str = "customer.page";
+pub(super) const PAGE_KEY: &str = "customer.page";
 const PAGE_CHARACTERS_MAX: usize = 512;
 
 impl Act {
@@ -12,12 +11,12 @@ impl Act {
     pub fn trim_page(&mut self, is_tracked: impl FnOnce(Option<&str>) -> bool) {
         let (data, service) = if let Self::Create { init, .. } = self {
             (&mut init.data, Some(init.service.as_str()))
-        } else if let Self::Data { set, .. } = self {
+        } else if let Self::ChangeUserdata { set, .. } = self {
             (set, None)
         } else {
             return;
         };
-        if let Some(page) = data.get_mut(PAGE)
+        if let Some(page) = data.get_mut(PAGE_KEY)
             && is_tracked(service)
         {
             *page = origin_and_path(page);

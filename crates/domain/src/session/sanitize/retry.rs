@@ -6,26 +6,29 @@ use std::collections::BTreeMap;
 use holdfast_text::masking::{EarlierMessages, Masks};
 
 use super::{mask, validate};
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
 use crate::session::event::{Correction, EventKind, Notice};
 use crate::session::input::{Act, ActRequest};
-use crate::session::redaction::may_hide;
+use crate::session::redaction::is_masked_form_of;
 
 impl ActRequest {
     /// Whether the request, as it is or under one of the masks, has the readable parts of the event.
-    pub(crate) fn could_become(&self, stored: &EventKind, masks: &[Masks]) -> bool {
+    pub(crate) fn matches_when_masked(&self, stored: &EventKind, masks: &[Masks]) -> bool {
         let request = Self { act: self.act.clone().normalized(), ..self.clone() };
-        let Ok(request) = validate::bounded(&request) else { return false };
-        agrees(&request.act, stored)
-            || masks
-                .iter()
-                .any(|masks| agrees(&mask::apply(&request, masks, &EarlierMessages::default()).0.act, stored))
+        let Ok(request) = validate::limit_size(&request) else { return false };
+        has_same_texts(&request.act, stored)
+            || masks.iter().any(|masks| {
+                has_same_texts(
+                    &mask::mask_request(&request, masks, &EarlierMessages::default()).0.act,
+                    stored,
+                )
+            })
     }
 }
 
 /// Compares the texts that are also compared for an event without hidden values.
 #[expect(clippy::wildcard_enum_match_arm, reason = "no text of another act is compared")]
-fn agrees(act: &Act, stored: &EventKind) -> bool {
+fn has_same_texts(act: &Act, stored: &EventKind) -> bool {
     if let Some(("", email)) = act.email() {
         return email.files.first().is_none_or(|file| same_notice(file, stored));
     }
@@ -38,32 +41,32 @@ fn agrees(act: &Act, stored: &EventKind) -> bool {
             same_fields(&EventKind::note(text), stored)
         }
         Act::Notice { notice, .. } | Act::GuardedNotice { notice } => same_notice(notice, stored),
-        Act::Data { set, .. } => {
-            matches!(stored, EventKind::Data { set: stored, .. } if has_values(set, stored))
+        Act::ChangeUserdata { set, .. } => {
+            matches!(stored, EventKind::UserdataChanged { set: stored, .. } if has_stored_values(set, stored))
         }
         Act::Create { init, .. } => matches!(stored, EventKind::Created(stored)
-            if has_values(&init.contact, &stored.contact)
-                && has_values(&init.data, &crate::session::reference::requested_data(init, stored))),
+            if has_stored_values(&init.contact_attributes, &stored.contact_attributes)
+                && has_stored_values(&init.data, &crate::session::reference::requested_data(init, stored))),
         Act::Consult(consult) => stored
             .text_fields()
             .iter()
-            .all(|(_, shown)| may_hide(shown, consult.note.as_deref().unwrap_or_default())),
+            .all(|(_, shown)| is_masked_form_of(shown, consult.note.as_deref().unwrap_or_default())),
         _ => true,
     }
 }
 
-fn same_message(text: &str, rich: Option<&Rich>, stored: &EventKind) -> bool {
+fn same_message(text: &str, rich: Option<&RichPart>, stored: &EventKind) -> bool {
     let EventKind::Message { text: shown, rich: stored_rich, .. } = stored else { return false };
     match (rich, stored_rich.as_deref()) {
         // The session wrote the text, and replaced empty values by their defaults.
-        (Some(Rich::Template(asked)), Some(Rich::Template(stored))) => {
-            let is_same = |(own, shown): (&String, &String)| own.is_empty() || may_hide(shown, own);
+        (Some(RichPart::Template(asked)), Some(RichPart::Template(stored))) => {
+            let is_same = |(own, shown): (&String, &String)| own.is_empty() || is_masked_form_of(shown, own);
             asked.key == stored.key && asked.values.iter().zip(&stored.values).all(is_same)
         }
         // A redaction drops the structured part.
-        (Some(Rich::Template(_)), None) => true,
-        (Some(rich), Some(stored)) => may_hide(shown, text) && rich == stored,
-        (None, _) | (_, None) => may_hide(shown, text),
+        (Some(RichPart::Template(_)), None) => true,
+        (Some(rich), Some(stored)) => is_masked_form_of(shown, text) && rich == stored,
+        (None, _) | (_, None) => is_masked_form_of(shown, text),
     }
 }
 
@@ -78,12 +81,16 @@ fn same_notice(notice: &Notice, stored: &EventKind) -> bool {
 }
 
 fn same_fields(asked: &EventKind, stored: &EventKind) -> bool {
-    asked.text_fields().iter().zip(stored.text_fields()).all(|((_, own), (_, shown))| may_hide(&shown, own))
+    asked
+        .text_fields()
+        .iter()
+        .zip(stored.text_fields())
+        .all(|((_, own), (_, shown))| is_masked_form_of(&shown, own))
 }
 
 /// An event lists only the values that changed. The page is trimmed under a setting that may have changed.
-fn has_values(asked: &BTreeMap<String, String>, stored: &BTreeMap<String, String>) -> bool {
+fn has_stored_values(asked: &BTreeMap<String, String>, stored: &BTreeMap<String, String>) -> bool {
     stored.iter().all(|(key, shown)| {
-        asked.get(key).is_some_and(|own| key == super::page::PAGE || may_hide(shown, own))
+        asked.get(key).is_some_and(|own| key == super::page::PAGE_KEY || is_masked_form_of(shown, own))
     })
 }

@@ -6,21 +6,21 @@ use std::collections::BTreeMap;
 use holdfast_base::limits;
 
 use crate::session::Rejection;
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
 use crate::session::event::ActionCommand::Run;
 use crate::session::event::{
     ActionCommand, Actor, Consult, Correction, Notice, Park, SessionInit, TAGS_MAX, TagChange,
 };
 use crate::session::input::{Act, ActRequest, BotAct};
-use crate::session::outbound::BOT_ACTS;
-use crate::session::sanitize::is_shared;
+use crate::session::outbound::ACTS_PER_TURN_MAX;
+use crate::session::sanitize::is_customer_visible_key;
 use crate::session::{language, reference};
 
 const EMPTY: &str = "is empty";
 const CONTROLS: &str = "contains control characters";
 
 /// How many times its limit an input may be and still be normalized, which can shorten it.
-const NORMALIZED_UP_TO: usize = 8;
+const NORMALIZE_SIZE_FACTOR_MAX: usize = 8;
 
 /// The size of an action's arguments or result before the decision rejects or cuts it.
 const ACTION_INPUT_BYTES_MAX: usize = 256 * 1024;
@@ -31,60 +31,64 @@ impl Act {
     /// # Errors
     /// [`Rejection::TooLarge`], with the field and its limit.
     pub fn check_size(&self) -> Result<(), Rejection> {
-        Sizes { slack: 1 }.act(self)
+        SizeLimits { slack: 1 }.act(self)
     }
 
-    /// Whether it is too large to be worth normalizing.
-    pub(super) fn is_far_too_large(&self) -> bool {
-        Sizes { slack: NORMALIZED_UP_TO }.act(self).is_err()
+    pub(super) fn is_too_large_to_normalize(&self) -> bool {
+        SizeLimits { slack: NORMALIZE_SIZE_FACTOR_MAX }.act(self).is_err()
     }
 }
 
 /// The input, if it is small enough to be masked. Nobody would receive the rejection of a response that the
 /// node fetched itself, so an oversized bot turn fails and oversized userdata from a webhook is dropped.
 #[expect(clippy::wildcard_enum_match_arm, reason = "any other oversized act is rejected")]
-pub(crate) fn bounded(request: &ActRequest) -> Result<Cow<'_, ActRequest>, Rejection> {
+pub(crate) fn limit_size(request: &ActRequest) -> Result<Cow<'_, ActRequest>, Rejection> {
     let Err(rejection) = request.act.check_size() else { return Ok(Cow::Borrowed(request)) };
     let act = match &request.act {
-        Act::Turn { party, seq, .. } if request.by == Actor::System => {
-            Act::Turn { party: *party, seq: *seq, acts: Vec::new(), done: Some("failed".into()) }
+        Act::BotTurn { party, seq, .. } if request.by == Actor::System => {
+            Act::BotTurn { party: *party, seq: *seq, acts: Vec::new(), step_result: Some("failed".into()) }
         }
-        Act::Answer { seq, result, keep } => {
+        Act::StepResponse { step_seq: seq, result, userdata: keep } => {
             // The customer's keys and the others are stored as separate events.
-            let (shared, other) = keep.clone().into_iter().partition(|(key, _)| is_shared(key));
-            let fits = |part: &BTreeMap<String, String>| Sizes { slack: 1 }.data(part).is_ok();
+            let (shared, other) = keep.clone().into_iter().partition(|(key, _)| is_customer_visible_key(key));
+            let fits = |part: &BTreeMap<String, String>| SizeLimits { slack: 1 }.data(part).is_ok();
             let keep = [shared, other].into_iter().filter(fits).flatten().collect();
-            Act::Answer { seq: *seq, result: result.clone(), keep }
+            Act::StepResponse { step_seq: *seq, result: result.clone(), userdata: keep }
         }
         _ => return Err(rejection),
     };
-    Ok(Cow::Owned(ActRequest { by: request.by.clone(), id: request.id.clone(), after: request.after, act }))
+    Ok(Cow::Owned(ActRequest {
+        by: request.by.clone(),
+        id: request.id.clone(),
+        known_seq: request.known_seq,
+        act,
+    }))
 }
 
 /// Size limits, each multiplied by `slack`.
-pub(super) struct Sizes {
+pub(super) struct SizeLimits {
     slack: usize,
 }
 
-impl Sizes {
+impl SizeLimits {
     fn act(&self, act: &Act) -> Result<(), Rejection> {
         act.email().iter().try_for_each(|(_, email)| self.email(email))?;
         match act {
-            Act::Create { init, customer, text } => {
+            Act::Create { init, customer_nick: customer, first_message: text } => {
                 customer.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
                 text.iter().try_for_each(|text| self.text("text", text))?;
                 self.session_init(init)
             }
             Act::Join { nick, .. } => self.name("nick", nick, limits::NICK_CHARS),
-            Act::Upload { message, .. } => self.text("id", &message.0),
+            Act::UploadStatus { message, .. } => self.text("id", &message.0),
             Act::Send { text, rich, .. } | Act::Reply { text, rich, .. } => {
                 self.text("text", text)?;
                 rich.iter().try_for_each(|rich| self.rich(rich))
             }
             Act::Notice { notice, .. } | Act::GuardedNotice { notice } => self.notice(notice),
             Act::Typing { preview, .. } => preview.iter().try_for_each(|text| self.text("preview", text)),
-            Act::Data { set, remove } => {
-                self.at_most("data", remove.len(), limits::DATA_KEYS)?;
+            Act::ChangeUserdata { set, remove } => {
+                self.at_most("data", remove.len(), limits::USERDATA_KEYS_MAX)?;
                 self.data(set)
             }
             Act::Conclude { disposition, note }
@@ -97,15 +101,15 @@ impl Sizes {
                 self.text("note", text)
             }
             Act::Disposition { code } => self.name("disposition", code, limits::NAME_CHARS),
-            Act::Answer { keep, .. } => self.data(keep),
-            Act::Turn { acts, .. } => {
-                self.at_most("acts", acts.len(), BOT_ACTS)?;
+            Act::StepResponse { userdata: keep, .. } => self.data(keep),
+            Act::BotTurn { acts, .. } => {
+                self.at_most("acts", acts.len(), ACTS_PER_TURN_MAX)?;
                 acts.iter().try_for_each(|act| self.bot_act(act))
             }
             Act::Consult(Consult { note, .. }) | Act::Park(Park { note, .. }) => {
                 note.iter().try_for_each(|note| self.text("note", note))
             }
-            Act::Tags(change) | Act::Correct(Correction::LateTags(change)) => self.tags(change),
+            Act::ChangeTags(change) | Act::Correct(Correction::LateTags(change)) => self.tags(change),
             Act::AddDeliveryTarget(target) => self.delivery_target(target),
             Act::ReceiveChannelEvent(event) => self.channel_event(event),
             Act::StartOnChannel(start) | Act::Correct(Correction::Reopen { start, .. }) => {
@@ -123,10 +127,10 @@ impl Sizes {
             | Act::Redact { .. }
             | Act::ResolveFollowUp(_)
             | Act::StopForErasure
-            | Act::Seen
+            | Act::MarkSeen
             | Act::Assign { .. }
             | Act::Leave { .. }
-            | Act::Remove { .. }
+            | Act::RemoveParty { .. }
             | Act::Close
             | Act::Accept { .. }
             | Act::Decline { .. }
@@ -140,9 +144,11 @@ impl Sizes {
     }
 
     pub(super) fn session_init(&self, init: &SessionInit) -> Result<(), Rejection> {
-        self.at_most("contact", init.contact.len(), limits::CONTACT_KEYS)?;
-        init.contact.keys().try_for_each(|key| self.name("contact key", key, limits::DATA_KEY_BYTES))?;
-        self.at_most("contact", measure(init.contact.iter()).1, limits::CONTACT_BYTES)?;
+        self.at_most("contact", init.contact_attributes.len(), limits::CONTACT_KEYS_MAX)?;
+        init.contact_attributes
+            .keys()
+            .try_for_each(|key| self.name("contact key", key, limits::USERDATA_KEY_BYTES))?;
+        self.at_most("contact", measure(init.contact_attributes.iter()).1, limits::CONTACT_BYTES)?;
         self.data(&init.data)
     }
 
@@ -157,24 +163,24 @@ impl Sizes {
                 self.name("name", name, limits::NAME_CHARS)?;
                 self.name("mime", mime, limits::NAME_CHARS)
             }
-            Notice::Nick(nick) => self.name("nick", nick, limits::NICK_CHARS),
+            Notice::NickChanged(nick) => self.name("nick", nick, limits::NICK_CHARS),
             Notice::Read(_) => Ok(()),
         }
     }
 
     pub(super) fn data(&self, set: &BTreeMap<String, String>) -> Result<(), Rejection> {
-        self.at_most("data", set.len(), limits::DATA_KEYS)?;
-        set.keys().try_for_each(|key| self.at_most("data key", key.len(), limits::DATA_KEY_BYTES))?;
-        self.at_most("data", measure(set.iter()).1, limits::DATA_BYTES)
+        self.at_most("data", set.len(), limits::USERDATA_KEYS_MAX)?;
+        set.keys().try_for_each(|key| self.at_most("data key", key.len(), limits::USERDATA_KEY_BYTES))?;
+        self.at_most("data", measure(set.iter()).1, limits::USERDATA_BYTES)
     }
 
     fn bot_act(&self, act: &BotAct) -> Result<(), Rejection> {
         match act {
-            BotAct::Say(text) => self.text("say", text),
-            BotAct::Show(text, rich) => self.text("say", text).and_then(|()| self.rich(rich)),
-            BotAct::Set(set) => self.data(set),
-            BotAct::Tags(change) => self.tags(change),
-            BotAct::Propose(it) => self.action("arguments", &[&it.action, &it.arguments, &it.extra]),
+            BotAct::SendText(text) => self.text("say", text),
+            BotAct::SendContent(text, rich) => self.text("say", text).and_then(|()| self.rich(rich)),
+            BotAct::SetUserdata(set) => self.data(set),
+            BotAct::ChangeTags(change) => self.tags(change),
+            BotAct::Propose(it) => self.action("arguments", &[&it.action, &it.arguments, &it.model_data]),
         }
     }
 
@@ -187,9 +193,9 @@ impl Sizes {
         change.add.iter().chain(&change.remove).try_for_each(|tag| self.name("tag", tag, limits::NAME_CHARS))
     }
 
-    pub(super) fn rich(&self, rich: &Rich) -> Result<(), Rejection> {
+    pub(super) fn rich(&self, rich: &RichPart) -> Result<(), Rejection> {
         let mut bytes = 0;
-        rich.clone().texts(|text| bytes += text.len());
+        rich.clone().for_each_text(|text| bytes += text.len());
         self.at_most(if rich.answer().is_some() { "answer" } else { "content" }, bytes, limits::CONTENT_BYTES)
     }
 
@@ -206,8 +212,7 @@ impl Sizes {
     }
 }
 
-/// Validates a message or note.
-pub(crate) fn text(field: &'static str, text: &str) -> Result<(), Rejection> {
+pub(crate) fn check_text(field: &'static str, text: &str) -> Result<(), Rejection> {
     size(field, text.len(), limits::TEXT_BYTES)?;
     if text.is_empty() {
         return Err(Rejection::Malformed { field, wants: EMPTY });
@@ -216,16 +221,16 @@ pub(crate) fn text(field: &'static str, text: &str) -> Result<(), Rejection> {
 }
 
 /// Validates a typing preview, which may be empty.
-pub(crate) fn preview(preview: &str) -> Result<(), Rejection> {
-    if preview.is_empty() { Ok(()) } else { text("preview", preview) }
+pub(crate) fn check_preview(preview: &str) -> Result<(), Rejection> {
+    if preview.is_empty() { Ok(()) } else { check_text("preview", preview) }
 }
 
 pub(crate) fn nick(nick: &str) -> Result<(), Rejection> {
-    name("nick", nick, limits::NICK_CHARS)
+    check_name("nick", nick, limits::NICK_CHARS)
 }
 
 /// Validates a single-line name of at most `chars` characters.
-pub(crate) fn name(field: &'static str, name: &str, chars: usize) -> Result<(), Rejection> {
+pub(crate) fn check_name(field: &'static str, name: &str, chars: usize) -> Result<(), Rejection> {
     // A character has at most 4 bytes, so huge inputs are rejected without counting.
     if name.len() > chars * 4 || name.chars().count() > chars {
         return Err(Rejection::TooLarge { field, limit: chars as u64 });
@@ -249,50 +254,49 @@ pub(crate) fn notice(notice: &Notice) -> Result<(), Rejection> {
             Ok(())
         }
         Notice::Custom { name: label, data } => {
-            name("name", label, limits::NICK_CHARS)?;
+            check_name("name", label, limits::NICK_CHARS)?;
             size("data", label.len() + data.len(), limits::TEXT_BYTES)?;
             no_controls("data", data)
         }
         Notice::File { file, name: label, mime, .. } => {
-            name("file", file, limits::NAME_CHARS)?;
-            name("name", label, limits::NAME_CHARS)?;
-            name("mime", mime, limits::NAME_CHARS)
+            check_name("file", file, limits::NAME_CHARS)?;
+            check_name("name", label, limits::NAME_CHARS)?;
+            check_name("mime", mime, limits::NAME_CHARS)
         }
-        Notice::Nick(label) => nick(label),
+        Notice::NickChanged(label) => nick(label),
         Notice::Read(_) => Ok(()),
     }
 }
 
 /// Validates a change to the userdata `old`, including its size afterwards.
-pub(crate) fn data(
+pub(crate) fn check_userdata(
     old: &BTreeMap<String, String>,
     set: &BTreeMap<String, String>,
     remove: &[String],
 ) -> Result<(), Rejection> {
-    size("data", remove.len(), limits::DATA_KEYS)?;
+    size("data", remove.len(), limits::USERDATA_KEYS_MAX)?;
     for (key, value) in set {
-        size("data key", key.len(), limits::DATA_KEY_BYTES)?;
-        name("data key", key, limits::DATA_KEY_BYTES)?;
+        size("data key", key.len(), limits::USERDATA_KEY_BYTES)?;
+        check_name("data key", key, limits::USERDATA_KEY_BYTES)?;
         no_controls("data", value)?;
     }
     let kept = old.iter().filter(|(key, _)| !set.contains_key(*key) && !remove.contains(key));
     let all = kept.chain(set.iter().filter(|(key, _)| !remove.contains(key)));
     // The short values that the server adds by itself take no room from clients.
     let is_automatic =
-        |key: &str, value: &str| [reference::KEY, language::FOUND].contains(&key) && value.len() <= 20;
+        |key: &str, value: &str| [reference::KEY, language::DETECTED_KEY].contains(&key) && value.len() <= 20;
     let (keys, bytes) = measure(all.filter(|(key, value)| !is_automatic(key, value)));
-    size("data", keys, limits::DATA_KEYS)?;
-    size("data", bytes, limits::DATA_BYTES)
+    size("data", keys, limits::USERDATA_KEYS_MAX)?;
+    size("data", bytes, limits::USERDATA_BYTES)
 }
 
-/// Validates contact attributes.
-pub(crate) fn contact(contact: &BTreeMap<String, String>) -> Result<(), Rejection> {
+pub(crate) fn check_contact_attributes(contact: &BTreeMap<String, String>) -> Result<(), Rejection> {
     for (key, value) in contact {
-        name("contact key", key, limits::DATA_KEY_BYTES)?;
+        check_name("contact key", key, limits::USERDATA_KEY_BYTES)?;
         no_controls("contact", value)?;
     }
     let (keys, bytes) = measure(contact.iter());
-    size("contact", keys, limits::CONTACT_KEYS)?;
+    size("contact", keys, limits::CONTACT_KEYS_MAX)?;
     size("contact", bytes, limits::CONTACT_BYTES)
 }
 
@@ -305,12 +309,12 @@ fn size(field: &'static str, actual: usize, limit: usize) -> Result<(), Rejectio
 }
 
 fn no_controls(field: &'static str, value: &str) -> Result<(), Rejection> {
-    if forbidden(value) { Err(Rejection::Malformed { field, wants: CONTROLS }) } else { Ok(()) }
+    if has_control_character(value) { Err(Rejection::Malformed { field, wants: CONTROLS }) } else { Ok(()) }
 }
 
 /// Whether the text has a control character other than tab, line feed and carriage return. Works on bytes:
 /// U+0080 to U+009F are C2 followed by a byte below A0, and all other control characters are one byte.
-pub(super) fn forbidden(text: &str) -> bool {
+pub(super) fn has_control_character(text: &str) -> bool {
     let bytes = text.as_bytes();
     let low = bytes.iter().fold(false, |found, byte| {
         found | (*byte < 0x20 && !matches!(byte, b'\n' | b'\t' | b'\r')) | (*byte == 0x7f)

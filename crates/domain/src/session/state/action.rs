@@ -7,9 +7,9 @@ use crate::session::Session;
 use crate::session::event::Proposal;
 
 /// The successful writes that are remembered. Beyond that, every write counts as a repetition.
-pub(crate) const WRITES_MAX: usize = 64;
+pub(crate) const TRACKED_WRITES_MAX: usize = 64;
 /// The actions that may run under an id with [`ONCE_ID_PREFIX`]. Beyond that, every one counts as done.
-const ONCE_MAX: usize = 64;
+const ONCE_ACTIONS_MAX: usize = 64;
 /// Marks the id of a run that several people may request, such as a desk's own lookup. Ids are per sender, so
 /// an equal id alone would not prevent a second run.
 const ONCE_ID_PREFIX: &str = "once-";
@@ -20,24 +20,23 @@ pub(crate) struct ActionState {
     pub(crate) open: Option<OpenAction>,
     /// The write whose outcome is unknown. It blocks further writes, so there is only one.
     #[store(2)]
-    pub(crate) unresolved: Option<PastWrite>,
+    pub(crate) unresolved_write: Option<PastWrite>,
     #[store(3)]
     pub(crate) succeeded: Vec<PastWrite>,
     /// The bots' proposals since the customer's last message.
     #[store(4, default)]
-    pub(crate) proposals: u32,
-    /// How many of them were invalid.
+    pub(crate) proposal_count: u32,
     #[store(5, default)]
-    pub(crate) mistakes: u32,
+    pub(crate) invalid_proposal_count: u32,
     /// The action that awaits approval while a read is open. It is the open one again afterward.
     #[store(6)]
-    pub(crate) paused: Option<OpenAction>,
+    pub(crate) paused_action: Option<OpenAction>,
     /// The latest event of the open conversation which reported that a write has failed, or may have.
     #[store(7, level = 7)]
     pub(crate) last_failure: Option<Seq>,
     /// The actions that have run under an id with [`ONCE_ID_PREFIX`].
     #[store(8, level = 7)]
-    pub(crate) ran_once: Vec<String>,
+    pub(crate) once_actions_run: Vec<String>,
 }
 
 pub(crate) fn is_once(id: &MessageId) -> bool {
@@ -47,9 +46,8 @@ pub(crate) fn is_once(id: &MessageId) -> bool {
 /// An action that has not ended.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct OpenAction {
-    /// The event that proposed it.
     #[store(1)]
-    pub seq: Seq,
+    pub proposal_seq: Seq,
     #[store(2)]
     #[show]
     pub name: String,
@@ -61,12 +59,11 @@ pub struct OpenAction {
     pub stage: ActionStage,
     #[store(5)]
     pub proposed_at: Time,
-    /// The bot that proposed it.
     #[store(6)]
-    pub(crate) bot: Option<PartyId>,
+    pub(crate) proposing_bot: Option<PartyId>,
     /// The message that asks for the confirmation, and when it was written or, on a channel, sent.
     #[store(7)]
-    pub(crate) question: Option<(Time, Seq)>,
+    pub(crate) confirmation_message: Option<(Time, Seq)>,
     /// Whether the customer has got another message since, to which a typed "yes" could refer.
     #[store(9)]
     pub(crate) is_interrupted: bool,
@@ -85,8 +82,7 @@ pub enum ActionStage {
     #[store(1)] Approval,
     /// Nothing; the same decision starts it.
     #[store(2)] Ready,
-    /// The receiver's response.
-    #[store(3)] Started,
+    #[store(3)] AwaitingResponse,
 }
 
 /// A write that took effect, or may have.
@@ -99,7 +95,7 @@ pub(crate) struct PastWrite {
     pub(crate) name: String,
     /// The hash of the proposer's arguments. A redaction removes it, and any arguments then count as the same.
     #[store(3)]
-    pub(crate) digest: Option<u64>,
+    pub(crate) arguments_hash: Option<u64>,
 }
 
 pub(crate) fn digest(arguments: &str) -> u64 {
@@ -115,16 +111,15 @@ impl Session {
 
     /// The action whose approval must wait for the open read.
     pub(crate) fn paused_action(&self) -> Option<&OpenAction> {
-        self.actions.as_ref()?.paused.as_ref()
+        self.actions.as_ref()?.paused_action.as_ref()
     }
 
     /// The proposal whose outcome is unknown, until a person records it.
     #[must_use]
     pub fn unresolved_action(&self) -> Option<Seq> {
-        Some(self.actions.as_ref()?.unresolved.as_ref()?.seq)
+        Some(self.actions.as_ref()?.unresolved_write.as_ref()?.seq)
     }
 
-    /// Whether an action waits for a person's approval or resolution.
     pub(crate) fn action_needs_person(&self) -> bool {
         self.unresolved_action().is_some() || self.awaits_approval()
     }
@@ -141,21 +136,20 @@ impl Session {
         self.paused_action().or(self.open_action()).is_some_and(is_reviewed)
     }
 
-    /// Whether the flow's bot waits for the end of its action, and so gets no turn.
-    pub(crate) fn is_bot_held(&self) -> bool {
-        self.open_action().is_some_and(|open| open.bot.is_some() && open.bot == self.flow_bot())
+    pub(crate) fn is_bot_awaiting_action(&self) -> bool {
+        self.open_action()
+            .is_some_and(|open| open.proposing_bot.is_some() && open.proposing_bot == self.flow_bot_party())
     }
 
     pub(crate) fn has_run_once(&self, name: &str) -> bool {
-        let names = self.actions.as_ref().map_or(&[][..], |actions| &actions.ran_once);
-        names.len() >= ONCE_MAX || names.iter().any(|it| it == name)
+        let names = self.actions.as_ref().map_or(&[][..], |actions| &actions.once_actions_run);
+        names.len() >= ONCE_ACTIONS_MAX || names.iter().any(|it| it == name)
     }
 
-    /// Whether the same write has already succeeded.
-    pub(crate) fn has_written(&self, name: &str, arguments: &str) -> bool {
+    pub(crate) fn has_same_write_succeeded(&self, name: &str, arguments: &str) -> bool {
         let writes = self.actions.as_ref().map_or(&[][..], |actions| &actions.succeeded);
         let is_same =
-            |it: &PastWrite| it.name == name && it.digest.is_none_or(|own| own == digest(arguments));
-        writes.len() >= WRITES_MAX || writes.iter().any(is_same)
+            |it: &PastWrite| it.name == name && it.arguments_hash.is_none_or(|own| own == digest(arguments));
+        writes.len() >= TRACKED_WRITES_MAX || writes.iter().any(is_same)
     }
 }

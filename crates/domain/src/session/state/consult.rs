@@ -16,16 +16,15 @@ pub(crate) struct ConsultState {
 /// A consult or conference that has not ended.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct OpenConsult {
-    /// The event that requested it.
     #[row(1)]
-    pub seq: Seq,
+    pub request_seq: Seq,
     #[row(2)]
     pub mode: ConsultMode,
     #[row(3)]
     pub target: ConsultTarget,
     /// Who sent the invitation; `None` for an API key.
     #[row(4)]
-    pub from: Option<AgentId>,
+    pub inviter: Option<AgentId>,
     /// The agent to whom it is offered, or who accepted it.
     #[row(5)]
     pub colleague: Option<Colleague>,
@@ -33,18 +32,16 @@ pub struct OpenConsult {
     pub(crate) weight: u32,
     #[row(7, default)]
     pub(crate) priority: i32,
-    /// When it was requested.
     #[row(8)]
-    pub(crate) since: Time,
+    pub(crate) requested_at: Time,
     /// When the request ends, unless an offer is open.
     #[row(9)]
     pub(crate) deadline: Time,
-    /// The event that last changed the request.
     #[row(10)]
-    pub(crate) changed: Seq,
+    pub(crate) changed_seq: Seq,
     /// Agents who declined or missed its offer.
     #[row(11)]
-    pub(crate) avoid: Vec<AgentId>,
+    pub(crate) avoided_agents: Vec<AgentId>,
     /// Whether the session has lost its assigned agent, and has no new one yet.
     #[row(12)]
     pub(crate) is_orphaned: bool,
@@ -59,14 +56,14 @@ pub struct Colleague {
     pub reservation: ReservationId,
     /// When the offer expires; `None` once it is accepted.
     #[row(3)]
-    pub deadline: Option<Time>,
+    pub offer_deadline: Option<Time>,
 }
 
 impl OpenConsult {
     /// The colleague, if they have accepted.
     #[must_use]
-    pub fn active(&self) -> Option<&Colleague> {
-        self.colleague.as_ref().filter(|colleague| colleague.deadline.is_none())
+    pub fn accepted_colleague(&self) -> Option<&Colleague> {
+        self.colleague.as_ref().filter(|colleague| colleague.offer_deadline.is_none())
     }
 
     /// The agent whom it concerns; `None` while a queue is searched.
@@ -81,7 +78,7 @@ impl OpenConsult {
     /// The reservation of a named invitation. It is derived, so that every owner requests the same one.
     pub(crate) fn named_reservation(&self, session: SessionId) -> ReservationId {
         const SPREAD: u128 = 0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835;
-        ReservationId(u128::from_be_bytes(session.0) ^ u128::from(self.seq.0).wrapping_mul(SPREAD))
+        ReservationId(u128::from_be_bytes(session.0) ^ u128::from(self.request_seq.0).wrapping_mul(SPREAD))
     }
 }
 
@@ -94,17 +91,19 @@ impl Session {
 
     /// The open consult that the event `seq` requested.
     pub fn find_consult(&self, seq: Seq) -> Option<&OpenConsult> {
-        self.consults.open.iter().find(|consult| consult.seq == seq)
+        self.consults.open.iter().find(|consult| consult.request_seq == seq)
     }
 
-    /// The consult or conference in which this agent takes part.
     pub(crate) fn active_consult(&self, agent: &AgentId) -> Option<&OpenConsult> {
         let is_theirs = |colleague: &Colleague| colleague.agent == *agent;
-        self.consults.open.iter().find(|consult| consult.active().is_some_and(is_theirs))
+        self.consults.open.iter().find(|consult| consult.accepted_colleague().is_some_and(is_theirs))
     }
 
-    /// The consult that is offered or active under this reservation.
-    pub(crate) fn consult_of(&self, reservation: ReservationId, agent: &AgentId) -> Option<&OpenConsult> {
+    pub(crate) fn consult_for_reservation(
+        &self,
+        reservation: ReservationId,
+        agent: &AgentId,
+    ) -> Option<&OpenConsult> {
         let is_theirs = |known: &Colleague| known.reservation == reservation && known.agent == *agent;
         self.consults.open.iter().find(|consult| consult.colleague.as_ref().is_some_and(is_theirs))
     }
@@ -116,10 +115,10 @@ impl Session {
 
     /// The agents who cannot answer a request to a queue, because they are involved already.
     pub(crate) fn involved_agents(&self, consult: &OpenConsult) -> Vec<AgentId> {
-        let serving = self.present.iter().filter(|here| here.serves());
+        let serving = self.present.iter().filter(|here| here.is_serving());
         let serving = serving.filter_map(|here| here.party.agent.as_ref());
         let invited = self.consults.open.iter().filter_map(OpenConsult::agent);
-        let mut agents: Vec<AgentId> = serving.chain(invited).chain(&consult.from).cloned().collect();
+        let mut agents: Vec<AgentId> = serving.chain(invited).chain(&consult.inviter).cloned().collect();
         agents.sort();
         agents.dedup();
         agents

@@ -6,10 +6,10 @@ use holdfast_base::codec::Row;
 use holdfast_base::types::{AgentId, Audience, Role, Seq, Time};
 
 use crate::session::Session;
-use crate::session::event::Identified;
+use crate::session::event::ContactIdentified;
 
 /// The attributes that can identify a customer, each with the userdata key that supplies it later.
-pub(crate) const IDENTIFYING: [(&str, &str); 4] = [
+pub(crate) const IDENTIFYING_ATTRIBUTES: [(&str, &str); 4] = [
     ("customer", "customer.customer"),
     ("email", "customer.email"),
     ("mail", "customer.mail"),
@@ -20,24 +20,23 @@ pub(crate) const IDENTIFYING: [(&str, &str); 4] = [
 pub(crate) struct ContactState {
     /// The contact directory's latest result.
     #[store(1)]
-    pub(crate) link: Option<Box<Identified>>,
+    pub(crate) link: Option<Box<ContactIdentified>>,
     /// The latest event that supplied an identifier which the directory has not seen.
     #[store(2)]
-    pub(crate) late_identifier: Option<(Time, Seq)>,
+    pub(crate) unseen_identifier_event: Option<(Time, Seq)>,
     #[store(4)]
     pub(crate) pending_tags: Option<Box<PendingTags>>,
     /// The event that named a channel's customer or gave a linked conversation an identifier, until the
     /// directory has seen it.
     #[store(150)]
-    pub(crate) late_value: Option<Seq>,
+    pub(crate) unseen_value_seq: Option<Seq>,
 }
 
 /// Changes to the contact's tags that the directory has not confirmed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct PendingTags {
-    /// The latest of their events.
     #[store(1)]
-    pub(crate) seq: Seq,
+    pub(crate) last_seq: Seq,
     #[store(2)]
     pub(crate) add: Vec<String>,
     #[store(3)]
@@ -48,34 +47,37 @@ impl Session {
     /// The event that a result of the contact directory must cover, if the session needs one.
     #[must_use]
     pub fn pending_identification(&self) -> Option<Seq> {
-        let tags = self.contact.pending_tags.as_ref().map(|tags| tags.seq);
+        let tags = self.contact.pending_tags.as_ref().map(|tags| tags.last_seq);
         self.pending_link()
             .map(|(_, seq)| seq)
             .max(tags)
-            .max(self.contact.late_value)
+            .max(self.contact.unseen_value_seq)
             .filter(|_| self.stopped.is_none())
     }
 
     /// The time and event from which the session has had identifiers that the directory has not seen. This
     /// only looks at keys: a value may still turn out to identify nobody.
     pub(crate) fn pending_link(&self) -> Option<(Time, Seq)> {
-        if self.contact.link.is_some() || self.contact.late_identifier.is_some() {
-            return self.contact.late_identifier;
+        if self.contact.link.is_some() || self.contact.unseen_identifier_event.is_some() {
+            return self.contact.unseen_identifier_event;
         }
         let init = self.init.as_deref()?;
-        let is_given =
-            |(name, key): &(&str, &str)| init.contact.contains_key(*name) || self.data.contains_key(*key);
-        let has_identifiers =
-            init.identity.is_some() || init.channel.is_some() || IDENTIFYING.iter().any(is_given);
+        let is_given = |(name, key): &(&str, &str)| {
+            init.contact_attributes.contains_key(*name) || self.data.contains_key(*key)
+        };
+        let has_identifiers = init.signed_subject.is_some()
+            || init.channel.is_some()
+            || IDENTIFYING_ATTRIBUTES.iter().any(is_given);
         (has_identifiers || init.reopened.is_some()).then_some((self.created_at, Seq(1)))
     }
 
     /// The customer's attributes, with identifiers from the userdata in place of earlier ones.
     #[must_use]
     pub fn identifying_attributes(&self) -> BTreeMap<String, String> {
-        let mut attributes = self.init.as_ref().map(|init| init.contact.clone()).unwrap_or_default();
+        let mut attributes =
+            self.init.as_ref().map(|init| init.contact_attributes.clone()).unwrap_or_default();
         let later = |(name, key): &(&str, &str)| Some(((*name).to_owned(), self.data.get(*key)?.clone()));
-        attributes.extend(IDENTIFYING.iter().filter_map(later));
+        attributes.extend(IDENTIFYING_ATTRIBUTES.iter().filter_map(later));
         attributes
     }
 
@@ -93,7 +95,8 @@ impl Session {
     /// The contact's tags that the flow may see, including this conversation's unconfirmed changes.
     #[must_use]
     pub fn contact_tags(&self) -> Vec<String> {
-        let Some((_, disclosed)) = self.contact.link.as_deref().and_then(Identified::disclosed) else {
+        let Some((_, disclosed)) = self.contact.link.as_deref().and_then(ContactIdentified::disclosed_data)
+        else {
             return Vec::new();
         };
         let mut tags = disclosed.to_vec();
@@ -120,7 +123,10 @@ impl Session {
         let assigned = self.line.work.as_ref().map(|work| &work.agent);
         let present = self.present.iter().map(|here| &here.party).filter(|party| party.role == Role::Agent);
         let mut present = present.filter_map(|party| party.agent.as_ref());
-        let past = self.past.iter().filter(|past| past.role == Role::Agent && past.audience == Audience::All);
+        let past = self
+            .past_parties
+            .iter()
+            .filter(|past| past.role == Role::Agent && past.audience == Audience::All);
         let mut past = past.filter_map(|past| past.agent.as_ref());
         present
             .find(|agent| Some(*agent) == assigned)

@@ -3,7 +3,7 @@
 use holdfast_base::codec::Row;
 use holdfast_base::types::SessionId;
 
-use crate::session::event::{Actor, Completing};
+use crate::session::event::{Actor, CompletionStarted};
 use crate::session::input::Act;
 use crate::session::{Phase, Rejection, Session};
 
@@ -19,13 +19,13 @@ pub(crate) struct CorrectionState {
     pub(crate) merged_from: Vec<String>,
     /// Whether staff reopened the previous conversation as this one, without a message.
     #[store(4)]
-    pub(crate) is_reopened: bool,
+    pub(crate) is_reopened_by_staff: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub(crate) struct Completion {
     #[store(1)]
-    pub(crate) plan: Completing,
+    pub(crate) plan: CompletionStarted,
     /// Whether something has happened since that its author has not seen, or that continues the work.
     #[store(2)]
     pub(crate) is_interrupted: bool,
@@ -35,7 +35,7 @@ pub(crate) struct Completion {
 
 impl Session {
     pub(crate) fn is_reopened_silently(&self) -> bool {
-        self.corrections.as_ref().is_some_and(|corrections| corrections.is_reopened)
+        self.corrections.as_ref().is_some_and(|corrections| corrections.is_reopened_by_staff)
     }
 
     /// Whether staff reopened the conversation, and nobody has asked or answered anything in it. It then ends

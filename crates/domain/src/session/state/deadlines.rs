@@ -9,45 +9,41 @@ use crate::session::event::DeadlineKind;
 /// The default starts no timer, so a checkpoint of an earlier release never causes a requeue.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct DeadlineState {
-    /// The number of missed deadlines.
     #[store(1, default)]
-    pub(crate) missed: u32,
+    pub(crate) missed_count: u32,
     /// How often an agent was removed for not replying.
     #[store(2, default)]
-    pub(crate) requeues: u32,
-    /// Whether the customer has had a first reply.
+    pub(crate) requeue_count: u32,
     #[store(3)]
-    pub(crate) replied: bool,
+    pub(crate) has_first_reply: bool,
     /// Since when the customer has been waiting for a reply.
     #[store(4)]
-    pub(crate) wait_from: Option<Time>,
+    pub(crate) waiting_since: Option<Time>,
     /// Whether this wait has missed its configured deadline.
     #[store(5)]
-    pub(crate) reported: bool,
+    pub(crate) is_miss_reported: bool,
     /// The deadline that was missed last, until the customer gets a reply.
     #[store(6)]
-    pub(crate) overdue: Option<DeadlineKind>,
-    /// The start of the latest assignment.
+    pub(crate) missed_deadline: Option<DeadlineKind>,
     #[store(7)]
     pub(crate) assigned_at: Option<Time>,
-    /// Whether the customer has received nothing since then.
     #[store(8)]
-    pub(crate) unanswered: bool,
+    pub(crate) is_unanswered_since_assignment: bool,
     /// An agent who was just removed for not replying, until the conversation is queued again.
     #[store(9)]
-    pub(crate) removed: Option<AgentId>,
+    pub(crate) removed_agent: Option<AgentId>,
 }
 
 impl Session {
     /// The reply deadline that the customer's current wait has missed.
     #[must_use]
-    pub fn overdue(&self) -> Option<DeadlineKind> {
-        self.deadlines.overdue.filter(|_| self.expects_agent())
+    pub fn missed_deadline(&self) -> Option<DeadlineKind> {
+        self.deadlines.missed_deadline.filter(|_| self.expects_agent())
     }
 
     /// Whether a customer is queued for an agent or has one. A flow's own steps have no reply deadlines.
     pub(crate) fn expects_agent(&self) -> bool {
         let is_queued = self.line.waiting && !self.is_queued_without_message();
-        self.has_customer() && (is_queued || self.served_but(None) || self.inbox().is_some())
+        self.has_customer() && (is_queued || self.has_serving_party_except(None) || self.inbox().is_some())
     }
 }

@@ -10,36 +10,34 @@ use holdfast_config::center::{Center, Service};
 use crate::session::{DecisionContext, Phase, Session};
 
 /// The userdata key that holds the name of a [`Deferral`]. It stays for the rest of the conversation.
-pub const DEFERRED: &str = "system.deferred";
+pub const DEFERRAL_KEY: &str = "system.deferred";
 
 /// Why the reply comes later.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum Deferral {
-    /// The service was outside its opening hours.
-    #[peer(0)] Closed,
-    /// No agent was signed in for the queue.
+    #[peer(0)] ServiceClosed,
     #[peer(1)] Unstaffed,
-    /// The queue was full.
-    #[peer(2)] Full,
+    #[peer(2)] QueueFull,
     /// The customer waited for `leave_message_after`, or disconnected while waiting.
-    #[peer(3)] Slow,
+    #[peer(3)] SlowWait,
     /// Staff wrote to a customer who was not there.
-    #[peer(4)] Reply,
+    #[peer(4)] CustomerAway,
 }
 
 impl Deferral {
-    const ALL: [Self; 5] = [Self::Closed, Self::Unstaffed, Self::Full, Self::Slow, Self::Reply];
+    const ALL: [Self; 5] =
+        [Self::ServiceClosed, Self::Unstaffed, Self::QueueFull, Self::SlowWait, Self::CustomerAway];
 
     /// Its value in the userdata.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Closed => "closed",
+            Self::ServiceClosed => "closed",
             Self::Unstaffed => "unstaffed",
-            Self::Full => "full",
-            Self::Slow => "slow",
-            Self::Reply => "reply",
+            Self::QueueFull => "full",
+            Self::SlowWait => "slow",
+            Self::CustomerAway => "reply",
         }
     }
 }
@@ -54,36 +52,35 @@ pub struct ReplyOutlook {
     pub needs_message: bool,
     /// The reply could be emailed, but no address is known.
     #[peer(3)]
-    pub asks_email: bool,
-    /// Unread messages are emailed.
+    pub needs_email_address: bool,
     #[peer(4)]
-    pub by_email: bool,
+    pub emails_unread: bool,
     #[peer(5)]
     pub is_parked: bool,
     /// The configured deadline of the next reply.
     #[peer(6)]
-    pub within: Option<u64>,
+    pub reply_within_ms: Option<u64>,
     /// How long the customer may be away; `None` is without limit.
     #[peer(7)]
-    pub leave_after: Option<u64>,
+    pub leave_after_ms: Option<u64>,
 }
 
 impl Session {
     /// Why the reply comes later, if it does.
     pub fn deferral(&self) -> Option<Deferral> {
-        let name = self.data.get(DEFERRED)?;
+        let name = self.data.get(DEFERRAL_KEY)?;
         Deferral::ALL.into_iter().find(|deferral| deferral.name() == name)
     }
 
     /// Whether it is deferred, and the customer has written nothing that an agent could answer.
     pub(crate) fn needs_message(&self) -> bool {
-        self.deferral().is_some_and(|why| why != Deferral::Reply) && !self.has_message()
+        self.deferral().is_some_and(|why| why != Deferral::CustomerAway) && !self.has_message()
     }
 
     /// Whether the customer enters the queue only with a message. An unstaffed queue takes them at once,
     /// because an agent may sign in while they wait.
     pub(crate) fn needs_message_to_queue(&self) -> bool {
-        self.needs_message() && self.line.place.is_none() && !self.met_unstaffed_queue()
+        self.needs_message() && self.line.queue_entry.is_none() && !self.met_unstaffed_queue()
     }
 
     /// Whether the customer is in such a queue without a message, so that nothing is kept if they go.
@@ -92,18 +89,19 @@ impl Session {
     }
 
     fn met_unstaffed_queue(&self) -> bool {
-        self.deferral() == Some(Deferral::Unstaffed) && self.first_reply().is_none()
+        self.deferral() == Some(Deferral::Unstaffed) && self.first_human_reply().is_none()
     }
 
     /// A choice is enough once it has led to a staffed queue, because the customer then waits for a person.
     fn has_message(&self) -> bool {
-        let is_enough = !self.park.lacks_message || self.line.place.is_some() && !self.met_unstaffed_queue();
-        self.park.customer_wrote > Seq(0) && is_enough || self.channel().is_some()
+        let is_enough =
+            !self.park.lacks_message || self.line.queue_entry.is_some() && !self.met_unstaffed_queue();
+        self.park.last_customer_seq > Seq(0) && is_enough || self.channel().is_some()
     }
 
     fn flow_step<'a>(&self, center: &'a Center) -> Option<(usize, &'a Step)> {
         let at = self.flow.as_ref()?;
-        let (_, flow) = center.flow(&at.own.as_ref()?.flow)?;
+        let (_, flow) = center.flow(&at.custom_step.as_ref()?.flow)?;
         let place = flow.find(&at.step)?;
         Some((place, flow.steps.get(place)?))
     }
@@ -117,13 +115,13 @@ impl Session {
 
     fn step_awaiting_customer(&self, center: &Center) -> Option<usize> {
         let (place, step) = self.flow_step(center)?;
-        let bot = self.flow.as_ref()?.own.as_ref()?.bot.as_ref();
+        let bot = self.flow.as_ref()?.custom_step.as_ref()?.bot.as_ref();
         let waits = matches!(step.verb, StepAction::Ask(_) | StepAction::Bot(_))
-            && bot.is_none_or(|bot| bot.turns.is_empty())
+            && bot.is_none_or(|bot| bot.pending_turns.is_empty())
             && step.within.is_none()
             && !self.line.waiting
             && self.has_customer()
-            && !self.served_but(None)
+            && !self.has_serving_party_except(None)
             && !self.is_on_email();
         waits.then_some(place)
     }
@@ -135,11 +133,11 @@ impl Session {
     }
 
     /// Whether the question of a queued customer becomes a left message if they disconnect.
-    pub(crate) fn keeps_question(&self, center: &Center, service: &Service) -> bool {
+    pub(crate) fn keeps_question_on_disconnect(&self, center: &Center, service: &Service) -> bool {
         self.line.waiting
             && self.deferral().is_none()
             && self.has_message()
-            && !self.served_but(None)
+            && !self.has_serving_party_except(None)
             && !self.flow_step(center).is_some_and(|(_, step)| step.handles_timeout())
             && center.features(service).leave_message
     }
@@ -155,7 +153,7 @@ impl Session {
         self.phase == Phase::Online
             && self.is_left_message()
             && (self.line.waiting
-                || !self.deadlines.replied
+                || !self.deadlines.has_first_reply
                 || self.inbox().is_some_and(|it| it.wait.is_some()))
             && customers.map(|here| here.party.id).eq([party])
     }
@@ -183,29 +181,29 @@ impl Session {
     pub fn reply_outlook(&self, center: &Center) -> Option<ReplyOutlook> {
         let service = center.services.get(self.service()).filter(|_| self.phase == Phase::Online)?;
         let customer = self.present.iter().find(|here| here.party.role == Role::Customer)?;
-        let deadlines = center.reply_deadlines(service, self.place().unwrap_or(&service.queue));
+        let deadlines = center.reply_deadlines(service, self.last_queue().unwrap_or(&service.queue));
         let emails = self.messaging.notify.email.as_deref();
         let stays = self.channel().is_some()
-            || self.never_leaves(customer, service)
+            || self.stays_while_away(customer, service)
             || self.step_awaiting_customer(center).is_some() && self.hands_over(center, service, false)
-            || self.keeps_question(center, service);
+            || self.keeps_question_on_disconnect(center, service);
         Some(ReplyOutlook {
             deferred: self.deferral(),
-            needs_message: self.needs_message() && !self.served_but(None),
-            asks_email: self.asks_email(center),
-            by_email: center.can_email(self.service())
+            needs_message: self.needs_message() && !self.has_serving_party_except(None),
+            needs_email_address: self.asks_email(center),
+            emails_unread: center.can_email(self.service())
                 && emails.is_some_and(|emails| self.target(emails.target).is_some()),
-            is_parked: self.paused().is_some(),
-            within: if self.inbox().is_some() {
+            is_parked: self.paused_parking().is_some(),
+            reply_within_ms: if self.inbox().is_some() {
                 // A tag's target is internal.
-                let queue = center.queues.get(self.place().unwrap_or(&service.queue));
+                let queue = center.queues.get(self.last_queue().unwrap_or(&service.queue));
                 queue.and_then(|queue| queue.reply_target).or(service.reply_target)
-            } else if self.deadlines.replied {
+            } else if self.deadlines.has_first_reply {
                 deadlines.next_reply
             } else {
                 deadlines.first_reply
             },
-            leave_after: (!stays).then_some(service.timers.leave_after),
+            leave_after_ms: (!stays).then_some(service.timers.leave_after),
         })
     }
 }

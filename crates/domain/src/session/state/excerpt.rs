@@ -4,20 +4,18 @@ use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{Audience, Role, Seq};
 
 use super::Session;
-use crate::session::email::SUBJECT;
+use crate::session::email::SUBJECT_KEY;
 use crate::session::event::{Actor, Event, EventKind};
 
-/// The length of a subject or preview.
-const EXCERPT_CHARS: usize = 120;
+const EXCERPT_CHARS_MAX: usize = 120;
 /// The userdata key of the subject of another system's ticket.
-const IMPORTED_SUBJECT: &str = "import.subject";
+const IMPORTED_SUBJECT_KEY: &str = "import.subject";
 
 /// The texts of a row, as the head stores them.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct Excerpt {
-    /// The customer's nickname.
     #[store(1, default)]
-    pub nick: String,
+    pub customer_nick: String,
     #[store(2, default)]
     pub subject: Option<String>,
     /// Only while the conversation is listed in the inbox.
@@ -38,29 +36,28 @@ pub struct Preview {
 pub(crate) struct ExcerptState {
     #[store(1, default)]
     preview: Option<Preview>,
-    /// The last event that changed the head's excerpt.
     #[store(2, default)]
-    pub(crate) changed: Seq,
+    pub(crate) changed_seq: Seq,
 }
 
 /// The start of a text, on one line and without quote marks.
 #[must_use]
-pub fn shortened(text: &str) -> Option<String> {
+pub fn one_line_excerpt(text: &str) -> Option<String> {
     let words = text.lines().flat_map(|line| line.split_whitespace().skip_while(|word| *word == ">"));
     let words = words.flat_map(|word| [' '].into_iter().chain(word.chars()));
-    Some(words.skip(1).take(EXCERPT_CHARS).collect::<String>()).filter(|line| !line.is_empty())
+    Some(words.skip(1).take(EXCERPT_CHARS_MAX).collect::<String>()).filter(|line| !line.is_empty())
 }
 
 impl Session {
     pub(super) fn head_excerpt(&self) -> Option<Box<Excerpt>> {
-        let imported = self.data.get(IMPORTED_SUBJECT);
+        let imported = self.data.get(IMPORTED_SUBJECT_KEY);
         if self.excerpt.is_none() && imported.is_none() {
             return None;
         }
         let preview =
             self.excerpt.as_ref().and_then(|it| it.preview.clone()).filter(|_| self.listing().is_some());
-        let subject = self.data.get(SUBJECT).or(imported).and_then(|subject| shortened(subject));
-        Some(Box::new(Excerpt { nick: self.follow_up.nick.clone(), subject, preview }))
+        let subject = self.data.get(SUBJECT_KEY).or(imported).and_then(|subject| one_line_excerpt(subject));
+        Some(Box::new(Excerpt { customer_nick: self.follow_up.nick.clone(), subject, preview }))
     }
 
     /// Runs before the event is applied, while a menu that it answers is still open.
@@ -82,11 +79,11 @@ impl Session {
         if is_replaced {
             state.preview = preview;
         }
-        let changes_subject = matches!(&event.what, EventKind::Data { set, removed }
-            if set.keys().chain(removed).any(|key| key == SUBJECT));
+        let changes_subject = matches!(&event.what, EventKind::UserdataChanged { set, removed }
+            if set.keys().chain(removed).any(|key| key == SUBJECT_KEY));
         let may_leave = matches!(event.what, EventKind::Transferred(_));
         if changes_subject || (is_replaced || may_leave) && self.listing().is_some() {
-            state.changed = event.seq;
+            state.changed_seq = event.seq;
         }
         self.excerpt = Some(state);
     }
@@ -101,6 +98,6 @@ impl Session {
         if self.closed.is_some() || is_from_customer && self.is_choice_or_address(&event.what) {
             return None;
         }
-        Some(Preview { text: shortened(event.what.main_text()?)?, is_from_customer })
+        Some(Preview { text: one_line_excerpt(event.what.main_text()?)?, is_from_customer })
     }
 }

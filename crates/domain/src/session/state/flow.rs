@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, VecDeque};
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{PartyId, Seq, Time};
 
-/// The current step of the flow.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub(crate) struct FlowState {
     #[store(1)]
@@ -14,24 +13,21 @@ pub(crate) struct FlowState {
     pub(crate) begun: bool,
     /// Whether the flow has sent a message in this step.
     #[store(3)]
-    pub(crate) has_sent: bool,
+    pub(crate) has_sent_message: bool,
     /// When the flow last sent a message, in any step.
     #[store(4, default)]
-    pub(crate) sent_at: Time,
-    /// Set in a custom flow.
+    pub(crate) last_sent_at: Time,
     #[store(skip)]
-    pub(crate) own: Option<Box<CustomStep>>,
+    pub(crate) custom_step: Option<Box<CustomStep>>,
 }
 
-/// The state of a custom flow's step.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub(crate) struct CustomStep {
     #[store(1)]
     #[show]
     pub(crate) flow: String,
-    /// The event with which the flow entered this step.
     #[store(2)]
-    pub(crate) seq: Seq,
+    pub(crate) entered_seq: Seq,
     #[store(3)]
     pub(crate) since: Time,
     /// The step's result. Until the step ends, this is the latest result of an earlier step.
@@ -39,16 +35,15 @@ pub(crate) struct CustomStep {
     pub(crate) result: String,
     /// The customer's nickname when the step started.
     #[store(5)]
-    pub(crate) nick: String,
-    /// Its outbound request.
+    pub(crate) customer_nick: String,
     #[store(6)]
-    pub(crate) request: BTreeMap<String, String>,
+    pub(crate) outbound_request: BTreeMap<String, String>,
     #[store(7, flatten)]
     #[show]
     pub(crate) bot: Option<BotState>,
     /// The number of further messages that the flow has sent in this step, excluding idle alerts.
     #[store(11, default)]
-    pub(crate) repeats: u32,
+    pub(crate) repeated_messages: u32,
 }
 
 /// The bot of the current step.
@@ -60,8 +55,7 @@ pub(crate) struct BotState {
     pub(crate) party: PartyId,
     /// The events that the bot has not answered, oldest first. The first is the bot's current turn.
     #[store(9)]
-    pub(crate) turns: VecDeque<Seq>,
-    /// When that turn started.
+    pub(crate) pending_turns: VecDeque<Seq>,
     #[store(10)]
-    pub(crate) since: Time,
+    pub(crate) turn_started_at: Time,
 }

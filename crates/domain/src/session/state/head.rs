@@ -10,10 +10,9 @@ use super::park::Parking;
 use super::{Excerpt, Phase, Session};
 use crate::session::email::EmailLinks;
 use crate::session::event::Reopened;
-use crate::session::{FollowUp, FollowUpReason, Inbox, Mentioned};
+use crate::session::{FollowUp, FollowUpReason, Inbox, UnseenMention};
 
-/// The longest language tag that a head stores.
-const LANGUAGE_BYTES: usize = 35;
+const LANGUAGE_TAG_BYTES_MAX: usize = 35;
 
 /// The state of a record.
 #[rustfmt::skip]
@@ -48,24 +47,20 @@ pub struct Head {
     pub unit: String,
     /// The configuration version that was active at creation.
     #[store(4)]
-    pub config: u64,
-    /// The customer's attributes.
+    pub config_version: u64,
     #[store(5)]
-    pub contact: BTreeMap<String, String>,
-    /// The verified subject of a signed identity.
+    pub contact_attributes: BTreeMap<String, String>,
     #[store(6)]
-    pub identity: Option<String>,
+    pub signed_subject: Option<String>,
     /// The first 64 assigned agents, in order.
     #[store(7)]
     pub agents: Vec<AgentId>,
     #[store(8)]
     pub started: Time,
-    /// When the chat closed.
     #[store(9)]
-    pub ended: Option<Time>,
-    /// The time of the latest event.
+    pub closed_at: Option<Time>,
     #[store(10)]
-    pub last_at: Time,
+    pub last_event_at: Time,
     #[store(11)]
     pub disposition: Option<String>,
     #[store(12)]
@@ -91,7 +86,6 @@ pub struct Head {
     #[store(65)]
     #[show]
     pub tags: Vec<String>,
-    /// The number of missed reply deadlines.
     #[store(66, default)]
     pub missed_deadlines: u32,
     /// The configured channel; `None` for a web chat.
@@ -100,7 +94,7 @@ pub struct Head {
     pub channel: Option<String>,
     /// Set if it has an email topic, or was forwarded or merged.
     #[store(150, default)]
-    pub email: Option<Box<EmailLinks>>,
+    pub email_links: Option<Box<EmailLinks>>,
     /// Its entry in the list "Needs follow-up", also after it is resolved.
     #[store(100)]
     pub follow_up: Option<Box<FollowUp>>,
@@ -114,14 +108,12 @@ pub struct Head {
     /// Whether the outcome of an action is unknown, and no person has recorded it.
     #[store(180, default)]
     pub has_unknown_action: bool,
-    /// The mentions that their agents have not seen.
     #[store(131)]
     #[show]
-    pub mentions: Vec<Mentioned>,
+    pub unseen_mentions: Vec<UnseenMention>,
     /// Set in a service with the inbox.
     #[store(139, default)]
     pub excerpt: Option<Box<Excerpt>>,
-    /// The customer's language, if it is known.
     #[store(140, default)]
     pub language: Option<String>,
     /// The channels and webhooks to which a delivery has failed.
@@ -136,7 +128,7 @@ pub struct Head {
 impl Head {
     /// The id of its thread, which is that of the thread's first conversation.
     #[must_use]
-    pub fn first_of_thread(&self) -> SessionId {
+    pub fn thread_id(&self) -> SessionId {
         self.thread.unwrap_or(self.id)
     }
 
@@ -149,13 +141,13 @@ impl Head {
     /// The topic of its email thread.
     #[must_use]
     pub fn topic(&self) -> Option<&str> {
-        self.email.as_ref()?.topic.as_deref()
+        self.email_links.as_ref()?.topic.as_deref()
     }
 
     /// The conversation whose messages it forwards.
     #[must_use]
     pub fn forwarded_from(&self) -> Option<SessionId> {
-        self.email.as_ref()?.forwarded_from
+        self.email_links.as_ref()?.forwarded_from
     }
 
     /// Whether it confirms the other's link to a forward. It may also quote the answer to another forward.
@@ -168,7 +160,7 @@ impl Head {
     /// The conversation into which it was merged.
     #[must_use]
     pub fn merged_into(&self) -> Option<SessionId> {
-        self.email.as_ref()?.merged_into
+        self.email_links.as_ref()?.merged_into
     }
 
     /// Whether it is listed in the inbox while its flow runs. Entering the inbox pauses the flow.
@@ -178,9 +170,9 @@ impl Head {
     }
 
     /// Whether staff would see a wait that it takes over: it is open, and not parked outside the inbox.
-    pub fn can_show_wait(&self) -> bool {
+    pub fn can_take_over_wait(&self) -> bool {
         let is_parked = self.parking.as_deref().is_some_and(Parking::is_paused);
-        self.ended.is_none() && !self.erased && (self.inbox.is_some() || !is_parked)
+        self.closed_at.is_none() && !self.erased && (self.inbox.is_some() || !is_parked)
     }
 
     /// What the next conversation of its thread inherits.
@@ -188,7 +180,7 @@ impl Head {
     pub fn continuation(&self) -> Reopened {
         Reopened {
             last_agent: self.last_agent.clone(),
-            waiting_since: self.follow_up_wait(),
+            waiting_since: self.follow_up_waiting_since(),
             language: self.language.clone(),
             ..Reopened::new(self.thread.unwrap_or(self.id), self.id)
         }
@@ -197,9 +189,10 @@ impl Head {
     /// Since when its customer waits in the inbox, a workbin or the follow-ups. The inbox's own wait adds a
     /// form's question, and is all that a head has below level 6.
     #[must_use]
-    pub fn listed_wait(&self) -> Option<Time> {
-        let in_inbox = self.inbox.as_ref().and_then(|inbox| inbox.wait).filter(|wait| wait.is_customers);
-        [self.waiting_since, in_inbox.map(|wait| wait.since), self.follow_up_wait()]
+    pub fn listed_waiting_since(&self) -> Option<Time> {
+        let in_inbox =
+            self.inbox.as_ref().and_then(|inbox| inbox.wait).filter(|wait| wait.is_customer_waiting);
+        [self.waiting_since, in_inbox.map(|wait| wait.since), self.follow_up_waiting_since()]
             .into_iter()
             .flatten()
             .min()
@@ -207,8 +200,10 @@ impl Head {
 
     /// Since when its customer waits in the follow-ups. An action's unknown outcome is listed without a wait.
     #[must_use]
-    pub fn follow_up_wait(&self) -> Option<Time> {
-        self.open_follow_up().filter(|entry| entry.reason != FollowUpReason::Action).map(|entry| entry.since)
+    pub fn follow_up_waiting_since(&self) -> Option<Time> {
+        self.open_follow_up()
+            .filter(|entry| entry.reason != FollowUpReason::Action)
+            .map(|entry| entry.waiting_since)
     }
 
     /// Its entry, if it is listed as needing a follow-up.
@@ -221,9 +216,9 @@ impl Head {
 impl Session {
     /// See [`Head::waiting_since`].
     #[must_use]
-    pub fn head_wait(&self) -> Option<Time> {
-        let is_listed = self.listing().is_some() || self.paused().is_some();
-        is_listed.then(|| self.folded_wait())?.map(|wait| wait.since)
+    pub fn head_waiting_since(&self) -> Option<Time> {
+        let is_listed = self.listing().is_some() || self.paused_parking().is_some();
+        is_listed.then(|| self.wait_without_form())?.map(|wait| wait.since)
     }
 
     /// The record's head.
@@ -241,16 +236,16 @@ impl Session {
             },
             service: self.service().to_owned(),
             unit: self.unit().to_owned(),
-            config: self.config(),
-            contact: init.map(|init| init.contact.clone()).unwrap_or_default(),
-            identity: init.and_then(|init| init.identity.clone()),
+            config_version: self.config_version(),
+            contact_attributes: init.map(|init| init.contact_attributes.clone()).unwrap_or_default(),
+            signed_subject: init.and_then(|init| init.signed_subject.clone()),
             agents: self.tally.agents.clone(),
             started: self.created_at,
-            ended: self.closed.map(|closed| closed.at),
-            last_at: self.last_at,
+            closed_at: self.closed.map(|closed| closed.at),
+            last_event_at: self.last_at,
             disposition: self.tally.disposition.clone(),
             messages: self.tally.messages,
-            queue: self.place().map(str::to_owned),
+            queue: self.last_queue().map(str::to_owned),
             last_agent: self.last_human_agent().cloned(),
             contact_id: self.contact.link.as_ref().map(|link| link.contact_id),
             contact_verified: self.has_verified_contact(),
@@ -258,17 +253,17 @@ impl Session {
             parking: self.park.current.clone(),
             tags: self.tags.names.clone(),
             undelivered: self.messaging.delivery.undelivered.clone(),
-            email: self.email_links(),
-            missed_deadlines: self.deadlines.missed,
+            email_links: self.email_links(),
+            missed_deadlines: self.deadlines.missed_count,
             channel: self.channel().map(|channel| channel.name.clone()),
             follow_up: self.follow_up.entry.clone(),
             inbox: self.listing().filter(|_| self.completion().is_none()).cloned().map(Box::new),
-            waiting_since: self.head_wait(),
+            waiting_since: self.head_waiting_since(),
             has_unknown_action: self.unresolved_action().is_some(),
-            mentions: self.inbox.mentions.clone(),
+            unseen_mentions: self.inbox.mentions.clone(),
             excerpt: self.head_excerpt(),
             language: Some(self.language())
-                .filter(|it| (1..=LANGUAGE_BYTES).contains(&it.len()))
+                .filter(|it| (1..=LANGUAGE_TAG_BYTES_MAX).contains(&it.len()))
                 .map(str::to_owned),
             erased: false,
         }

@@ -9,15 +9,14 @@ use crate::session::event::{InboxReason, InboxWait, Urgency};
 use crate::session::{Phase, Session};
 
 /// The userdata key of a conversation that was completed as spam.
-pub const SPAM: &str = "system.spam";
-/// How many agents may have a mention waiting in one conversation.
-pub(crate) const MENTIONS_MAX: usize = 16;
+pub const SPAM_KEY: &str = "system.spam";
+pub(crate) const UNSEEN_MENTIONS_MAX: usize = 16;
 /// For how long an alert is worth sending, in milliseconds. After that the agent's list shows it.
-const ALERT_FOR: u64 = 30_000;
+const ALERT_TTL_MS: u64 = 30_000;
 
 /// The event that started a condition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub struct Mark {
+pub struct EventMark {
     #[store(1)]
     pub at: Time,
     #[store(2)]
@@ -31,23 +30,22 @@ pub struct Inbox {
     pub assignee: Option<AgentId>,
     /// The last change of assignee or queue, or the end of the last snooze.
     #[store(2)]
-    pub assigned: Mark,
+    pub last_assignment: EventMark,
     /// `None` while it is snoozed.
     #[store(3)]
-    pub open: Option<Mark>,
+    pub open_since: Option<EventMark>,
     /// Set while it is open, and has no assignee or has waited for half of its reply target.
     #[store(4)]
-    pub unattended: Option<Mark>,
+    pub unattended_since: Option<EventMark>,
     /// The latest event that the assignee has not seen.
     #[store(5)]
-    pub unread: Option<Mark>,
+    pub last_unread: Option<EventMark>,
     #[store(6)]
     pub wait: Option<InboxWait>,
     #[store(7, level = 7)]
     pub urgency: Option<Box<Urgency>>,
-    /// The last change of its priority.
     #[store(8, level = 7)]
-    pub ranked: Seq,
+    pub priority_changed_seq: Seq,
 }
 
 impl Inbox {
@@ -60,11 +58,11 @@ impl Inbox {
 
 /// A mention that its agent has not seen.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Mentioned {
+pub struct UnseenMention {
     #[store(1)]
     pub agent: AgentId,
     #[store(2)]
-    pub mark: Mark,
+    pub mark: EventMark,
 }
 
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
@@ -75,39 +73,38 @@ pub(crate) struct InboxState {
     /// The cause of a change that no `InboxChanged` has reported yet.
     #[store(2)]
     #[show]
-    pub(crate) unreported: Option<InboxReason>,
+    pub(crate) unreported_change: Option<InboxReason>,
     #[store(3)]
-    pub(crate) mentions: Vec<Mentioned>,
+    pub(crate) mentions: Vec<UnseenMention>,
     /// The agents who were mentioned most recently. They may read it and write notes.
     #[store(4)]
-    pub(crate) guests: Vec<AgentId>,
+    pub(crate) mentioned_agents: Vec<AgentId>,
     /// The author of the latest reply; `None` if it came from the provider's own app.
     #[store(5)]
-    pub(crate) replier: Option<AgentId>,
+    pub(crate) last_replier: Option<AgentId>,
     #[store(6)]
     pub(crate) reply: Option<Seq>,
     /// The latest reply of any other author.
     #[store(7)]
-    pub(crate) other_reply: Option<Seq>,
+    pub(crate) last_other_reply: Option<Seq>,
     /// How it is listed while its flow or a bot has it.
     #[store(8, default)]
-    pub(crate) with_bot: Option<Box<Inbox>>,
-    /// The rules that have sent their reply.
+    pub(crate) bot_listing: Option<Box<Inbox>>,
     #[store(12, default)]
-    pub(crate) rule_replies: Vec<String>,
+    pub(crate) replied_rules: Vec<String>,
     /// The rules that act when it enters the inbox, unless a bot gets it first. From the first one that
     /// reads the contact, they need not have matched.
     #[store(13, default)]
     pub(crate) deferred_rules: Vec<String>,
     /// Whether staff have left it unassigned in a queue. Only an escalation then moves it.
     #[store(20, level = 7)]
-    pub(crate) is_returned: bool,
+    pub(crate) is_returned_to_queue: bool,
     /// The userdata keys that staff changed most recently. No rule sets them.
     #[store(21, level = 7)]
-    pub(crate) edited_keys: Vec<String>,
+    pub(crate) staff_edited_keys: Vec<String>,
 }
 
-not_redacted!(Mark, Inbox, Mentioned);
+not_redacted!(EventMark, Inbox, UnseenMention);
 
 impl Session {
     /// Its state in the inbox, until it is closed or transferred to a flow step.
@@ -117,24 +114,24 @@ impl Session {
     }
 
     /// How the team's lists show it while its flow or a bot has it.
-    pub(crate) fn with_bot(&self) -> Option<&Inbox> {
-        self.inbox.with_bot.as_deref().filter(|_| self.phase == Phase::Online)
+    pub(crate) fn bot_listing(&self) -> Option<&Inbox> {
+        self.inbox.bot_listing.as_deref().filter(|_| self.phase == Phase::Online)
     }
 
     /// Its state in the team's lists: in the inbox, or with the bot.
     pub(crate) fn listing(&self) -> Option<&Inbox> {
-        self.inbox().or_else(|| self.with_bot())
+        self.inbox().or_else(|| self.bot_listing())
     }
 
     /// Whether it is listed, and a close by someone who has read up to this event would be rejected.
     #[must_use]
     pub fn has_news_after(&self, seq: Seq) -> bool {
-        self.listing().is_some() && self.park.customer_wrote > seq
+        self.listing().is_some() && self.park.last_customer_seq > seq
     }
 
     /// The mentions that their agents have not seen.
     #[must_use]
-    pub fn mentions(&self) -> &[Mentioned] {
+    pub fn unseen_mentions(&self) -> &[UnseenMention] {
         &self.inbox.mentions
     }
 
@@ -152,13 +149,16 @@ impl Session {
     /// do not keep the conversation in memory.
     pub fn inbox_alerts(&self, now: Time) -> Vec<(AgentId, Alert)> {
         let unread =
-            self.inbox().and_then(|it| Some((it.assignee.as_ref()?, it.unread?, InboxAlert::Unread)));
-        let mentions = self.mentions().iter().map(|it| (&it.agent, it.mark, InboxAlert::Mention));
+            self.inbox().and_then(|it| Some((it.assignee.as_ref()?, it.last_unread?, InboxAlert::Unread)));
+        let mentions = self.unseen_mentions().iter().map(|it| (&it.agent, it.mark, InboxAlert::Mention));
         mentions
             .chain(unread)
-            .filter(|(_, mark, _)| now < mark.at.plus(ALERT_FOR))
+            .filter(|(_, mark, _)| now < mark.at.plus(ALERT_TTL_MS))
             .map(|(agent, mark, why)| {
-                (agent.clone(), Alert { seq: mark.seq, until: mark.at.plus(ALERT_FOR), inbox: Some(why) })
+                (
+                    agent.clone(),
+                    Alert { seq: mark.seq, route_at: mark.at.plus(ALERT_TTL_MS), inbox: Some(why) },
+                )
             })
             .collect()
     }

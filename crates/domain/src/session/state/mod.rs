@@ -17,10 +17,10 @@ pub(crate) mod pull;
 mod routing;
 pub(crate) mod tags;
 
-pub use excerpt::{Excerpt, Preview, shortened};
+pub use excerpt::{Excerpt, Preview, one_line_excerpt};
 pub(crate) use flow::{BotState, CustomStep, FlowState};
 pub use head::{Head, RecordState};
-pub(crate) use routing::{Entry, Offer, QueueEntry, RoutingState, Work};
+pub(crate) use routing::{AcceptedOffer, Offer, PendingCommand, QueueEntry, RoutingState};
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -37,13 +37,10 @@ use crate::session::waiting::Waits;
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
 pub enum Phase {
-    /// It has no event yet.
     #[row(0)] NotCreated,
-    /// The chat is open.
     #[row(1)] Online,
     /// The chat has ended; wrap-up and post-processing continue.
     #[row(2)] Offline,
-    /// The interaction has ended.
     #[row(3)] Stopped,
 }
 
@@ -68,11 +65,11 @@ pub struct Session {
     pub(crate) next_party: u32,
     #[store(8)]
     #[show]
-    pub(crate) present: Vec<Present>,
+    pub(crate) present: Vec<PresentParty>,
     /// The parties that left most recently, which determines who may still read.
     #[store(9)]
     #[show]
-    pub(crate) past: VecDeque<Past>,
+    pub(crate) past_parties: VecDeque<PastParty>,
     #[store(10)]
     pub(crate) customer_seen: bool,
     #[store(11)]
@@ -88,20 +85,19 @@ pub struct Session {
     pub(crate) after_leave: AfterLeave,
     /// The time of the last message or change of parties.
     #[store(15)]
-    pub(crate) last_talk: Time,
-    /// The time of an announced idle close.
+    pub(crate) last_activity_at: Time,
     #[store(16)]
-    pub(crate) idle_closes: Option<Time>,
+    pub(crate) idle_close_at: Option<Time>,
     #[store(17, flatten)]
     #[show]
-    pub(crate) closed: Option<Ended>,
+    pub(crate) closed: Option<ChatEnd>,
     #[store(19)]
     pub(crate) stopped: Option<(Time, Seq)>,
     /// The latest question with choices or fields that the customer was shown.
     #[store(26)]
     pub(crate) question: Option<Box<Question>>,
     #[store(21, flatten)]
-    pub(crate) tally: Tally,
+    pub(crate) tally: HeadTotals,
     /// The most recent uploaded files that are not deleted.
     #[store(28)]
     #[show]
@@ -109,7 +105,7 @@ pub struct Session {
     /// The idle times that the flow set for this chat.
     #[store(skip)]
     #[show]
-    pub(crate) idle: IdleTimes,
+    pub(crate) idle_times: IdleTimes,
     #[store(60, default)]
     #[show]
     pub(crate) contact: contact::ContactState,
@@ -156,26 +152,23 @@ pub(crate) struct IdleTimes {
     pub(crate) alert_after: Option<u64>,
     pub(crate) close_after: Option<u64>,
     /// Whether the current silence has had its second alert.
-    pub(crate) alerted_twice: bool,
+    pub(crate) has_alerted_twice: bool,
 }
 
-/// A party that is in the session.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub(crate) struct Present {
+pub(crate) struct PresentParty {
     #[store(1)]
     pub(crate) party: Party,
     #[store(2)]
     pub(crate) since: Time,
     #[store(3)]
     pub(crate) away: Option<Time>,
-    /// The last event that it has read.
     #[store(4)]
-    pub(crate) read: Seq,
+    pub(crate) read_seq: Seq,
 }
 
-/// A party that has left.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub(crate) struct Past {
+pub(crate) struct PastParty {
     #[store(1)]
     pub(crate) id: PartyId,
     #[store(2)]
@@ -186,26 +179,24 @@ pub(crate) struct Past {
     pub(crate) audience: Audience,
     /// The last event that a customer who left may read; `None` if the customer stayed until the chat closed.
     #[store(6)]
-    pub(crate) until: Option<Seq>,
+    pub(crate) readable_until: Option<Seq>,
     /// The highest read receipt since it left.
     #[store(7, default)]
-    pub(crate) late_read: Seq,
+    pub(crate) late_read_seq: Seq,
     #[store(8, default)]
     pub(crate) late_receipts: u32,
 }
 
-/// When and why the chat closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub(crate) struct Ended {
+pub(crate) struct ChatEnd {
     #[store(17)]
     pub(crate) at: Time,
     #[store(18)]
     pub(crate) why: CloseReason,
 }
 
-/// Totals for the record's head.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
-pub(crate) struct Tally {
+pub(crate) struct HeadTotals {
     #[store(21)]
     pub(crate) agents: Vec<AgentId>,
     #[store(22)]
@@ -214,7 +205,6 @@ pub(crate) struct Tally {
     pub(crate) messages: u64,
 }
 
-/// An uploaded file.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub(crate) struct SharedFile {
     /// The event that shared it.
@@ -228,7 +218,7 @@ pub(crate) struct SharedFile {
     pub(crate) bytes: u64,
     /// Whether a customer sent it, so that it counts against the limits.
     #[store(8)]
-    pub(crate) is_customers: bool,
+    pub(crate) is_from_customer: bool,
 }
 
 impl Session {
@@ -244,20 +234,20 @@ impl Session {
             created_at: Time(0),
             next_party: 1,
             present: Vec::new(),
-            past: VecDeque::new(),
+            past_parties: VecDeque::new(),
             customer_seen: false,
             data: BTreeMap::new(),
             line: RoutingState::default(),
             flow: None,
             after_leave: AfterLeave::Keep,
-            last_talk: Time(0),
-            idle_closes: None,
+            last_activity_at: Time(0),
+            idle_close_at: None,
             closed: None,
             stopped: None,
             question: None,
-            tally: Tally::default(),
+            tally: HeadTotals::default(),
             files: VecDeque::new(),
-            idle: IdleTimes::default(),
+            idle_times: IdleTimes::default(),
             contact: contact::ContactState::default(),
             consults: consult::ConsultState::default(),
             pull: pull::PullState::default(),
@@ -283,12 +273,12 @@ impl Session {
     /// Whether an event after `seq` changed the excerpt.
     #[must_use]
     pub fn excerpt_changed_after(&self, seq: Seq) -> bool {
-        self.excerpt.as_ref().is_some_and(|excerpt| excerpt.changed > seq)
+        self.excerpt.as_ref().is_some_and(|excerpt| excerpt.changed_seq > seq)
     }
 
     /// The parties that have left, with their roles and agents.
     pub fn past_parties(&self) -> impl Iterator<Item = (PartyId, Role, Option<&AgentId>)> {
-        self.past.iter().map(|past| (past.id, past.role, past.agent.as_ref()))
+        self.past_parties.iter().map(|past| (past.id, past.role, past.agent.as_ref()))
     }
 
     /// What the channel's provider reported about the customer's address.
@@ -311,7 +301,7 @@ impl Session {
 
     /// The time of the latest event.
     #[must_use]
-    pub const fn last_at(&self) -> Time {
+    pub const fn last_event_at(&self) -> Time {
         self.last_at
     }
 
@@ -323,8 +313,8 @@ impl Session {
 
     /// The configuration version that was active at creation; 0 before it.
     #[must_use]
-    pub fn config(&self) -> u64 {
-        self.init.as_ref().map_or(0, |init| init.config)
+    pub fn config_version(&self) -> u64 {
+        self.init.as_ref().map_or(0, |init| init.config_version)
     }
 
     /// The service; empty before creation.
@@ -335,9 +325,9 @@ impl Session {
 
     /// The closed conversation to which staff have replied with this one.
     #[must_use]
-    pub fn replied_to(&self) -> Option<SessionId> {
+    pub fn replied_session(&self) -> Option<SessionId> {
         let init = self.init.as_ref().filter(|init| init.creator == Actor::System)?;
-        init.reopened.as_ref().map(|reopened| reopened.reopens)
+        init.reopened.as_ref().map(|reopened| reopened.predecessor)
     }
 
     /// The unit; empty before creation.
@@ -349,13 +339,13 @@ impl Session {
     /// The queue that it is waiting in.
     #[must_use]
     pub fn queue(&self) -> Option<&str> {
-        self.line.place.as_ref().filter(|_| self.line.waiting).map(|place| place.queue.as_str())
+        self.line.queue_entry.as_ref().filter(|_| self.line.waiting).map(|place| place.queue.as_str())
     }
 
     /// The current or last queue.
     #[must_use]
-    pub fn place(&self) -> Option<&str> {
-        self.line.place.as_ref().map(|place| place.queue.as_str())
+    pub fn last_queue(&self) -> Option<&str> {
+        self.line.queue_entry.as_ref().map(|place| place.queue.as_str())
     }
 
     /// When it was created.
@@ -366,19 +356,19 @@ impl Session {
 
     /// The queue that it is waiting in, and since when.
     #[must_use]
-    pub fn waits_since(&self) -> Option<(&str, Time)> {
-        self.queue().map(|queue| (queue, self.line.wait_from))
+    pub fn queue_and_wait_start(&self) -> Option<(&str, Time)> {
+        self.queue().map(|queue| (queue, self.line.unassigned_since))
     }
 
     /// The assigned agent and the reservation.
     #[must_use]
-    pub fn assigned(&self) -> Option<(&AgentId, ReservationId)> {
+    pub fn assignment(&self) -> Option<(&AgentId, ReservationId)> {
         self.line.work.as_ref().map(|work| (&work.agent, work.reservation))
     }
 
     /// The agent, reservation and deadline of the open offer.
     #[must_use]
-    pub fn offered(&self) -> Option<(&AgentId, ReservationId, Time)> {
+    pub fn current_offer(&self) -> Option<(&AgentId, ReservationId, Time)> {
         self.line.offer.as_ref().map(|offer| (&offer.agent, offer.reservation, offer.deadline))
     }
 
@@ -408,12 +398,12 @@ impl Session {
     /// The totals of the customers' files that are not deleted.
     #[must_use]
     pub fn files_sent(&self) -> FilesSent {
-        self.files.iter().filter(|file| file.is_customers).fold(FilesSent::default(), |sent, file| {
+        self.files.iter().filter(|file| file.is_from_customer).fold(FilesSent::default(), |sent, file| {
             FilesSent { count: sent.count + 1, bytes: sent.bytes.saturating_add(file.bytes) }
         })
     }
 
-    pub(crate) fn find(&self, party: PartyId) -> Option<&Present> {
+    pub(crate) fn find(&self, party: PartyId) -> Option<&PresentParty> {
         self.present.iter().find(|here| here.party.id == party)
     }
 
@@ -421,9 +411,8 @@ impl Session {
         self.present.iter().any(|here| here.party.role == Role::Customer)
     }
 
-    /// Whether a serving party other than `but` is present.
-    pub(crate) fn served_but(&self, but: Option<PartyId>) -> bool {
-        self.present.iter().any(|here| Some(here.party.id) != but && here.serves())
+    pub(crate) fn has_serving_party_except(&self, but: Option<PartyId>) -> bool {
+        self.present.iter().any(|here| Some(here.party.id) != but && here.is_serving())
     }
 
     /// Whether the customer has yet to join a session that somebody else created.
@@ -432,15 +421,15 @@ impl Session {
     }
 
     /// Whether no party that keeps a session open is present.
-    pub(crate) fn empty(&self) -> bool {
-        let is_served = self.present.iter().any(|here| here.serves() && !here.is_bot_agent());
+    pub(crate) fn has_no_parties_left(&self) -> bool {
+        let is_served = self.present.iter().any(|here| here.is_serving() && !here.is_bot_agent());
         !self.awaits_customer() && !self.has_customer() && (!is_served || self.inbox().is_some())
     }
 }
 
-impl Present {
+impl PresentParty {
     /// Whether this is an agent or supervisor who is visible to the customer.
-    pub(crate) fn serves(&self) -> bool {
+    pub(crate) fn is_serving(&self) -> bool {
         (matches!(self.party.role, Role::Agent | Role::Supervisor) || self.is_bot_agent())
             && self.party.audience == Audience::All
     }

@@ -13,13 +13,13 @@ pub(crate) struct ParkState {
     pub(crate) current: Option<Box<Parking>>,
     /// The last event in which a customer wrote, or that staff must likewise see before a close.
     #[store(2, default)]
-    pub(crate) customer_wrote: Seq,
+    pub(crate) last_customer_seq: Seq,
     /// The customer has written, but only choices and an email address.
     #[store(110)]
     pub(crate) lacks_message: bool,
     /// A delivery to the customer failed during the latest parking.
     #[store(111)]
-    pub(crate) has_failure: bool,
+    pub(crate) has_delivery_failure: bool,
 }
 
 /// A conversation that is parked, or that has woken and has no agent yet.
@@ -32,7 +32,7 @@ pub struct Parking {
     pub workbin: Option<WorkbinId>,
     /// The due time or, once the conversation has woken, the time at which it woke.
     #[store(3)]
-    pub due: Time,
+    pub due_at: Time,
     #[store(4, default)]
     #[show]
     pub on_due: OnDue,
@@ -41,10 +41,9 @@ pub struct Parking {
     pub seq: Seq,
     /// The customer's nickname when it was parked.
     #[store(6)]
-    pub nick: String,
-    /// Whether the customer woke it.
+    pub customer_nick: String,
     #[store(7)]
-    pub unread: bool,
+    pub is_woken_by_customer: bool,
     /// The end of the alert. Until then, the workbin's agent may resume the conversation before it is routed.
     #[store(8)]
     pub alert_until: Option<Time>,
@@ -59,7 +58,6 @@ pub enum ParkStage {
     #[store(1)] Woken,
     /// The flow has continued at `wake_step`.
     #[store(2)] InFlow,
-    /// It has entered a queue.
     #[store(3)] Queued,
     /// It is open in the inbox, and in no workbin.
     #[store(4)] Open,
@@ -74,14 +72,14 @@ impl Parking {
 
     /// The row that lists the conversation in its workbin.
     #[must_use]
-    pub fn entry(&self) -> Option<WorkbinEntry> {
+    pub fn workbin_entry(&self) -> Option<WorkbinEntry> {
         let workbin = self.workbin.clone().filter(|_| self.is_paused())?;
-        Some(WorkbinEntry { workbin, due: self.due, seq: self.seq, unread: self.unread })
+        Some(WorkbinEntry { workbin, due: self.due_at, seq: self.seq, is_unread: self.is_woken_by_customer })
     }
 
     /// The agent whose personal workbin it was parked in.
     #[must_use]
-    pub const fn agent(&self) -> Option<&AgentId> {
+    pub const fn workbin_agent(&self) -> Option<&AgentId> {
         match &self.workbin {
             Some(WorkbinId::Agent(agent)) => Some(agent),
             Some(WorkbinId::Group(_)) | None => None,
@@ -90,7 +88,7 @@ impl Parking {
 
     /// Whether an agent of the conversation's unit may read and resume it.
     pub(crate) fn is_open_to(&self, agent: &AgentId) -> bool {
-        matches!(self.workbin, Some(WorkbinId::Group(_))) || self.agent() == Some(agent)
+        matches!(self.workbin, Some(WorkbinId::Group(_))) || self.workbin_agent() == Some(agent)
     }
 }
 
@@ -105,13 +103,13 @@ impl Session {
     /// workbin. All agents of the unit may then open the conversation, as in a group workbin.
     #[must_use]
     pub fn is_orphaned(&self, center: &Center) -> bool {
-        let workbin = self.paused().and_then(|parking| parking.workbin.as_ref());
+        let workbin = self.paused_parking().and_then(|parking| parking.workbin.as_ref());
         workbin.is_some_and(|workbin| !center.has_workbin(workbin, self.unit()))
     }
 
     /// The parking state, if the conversation is online and [`Parking::is_paused`] is true.
     #[must_use]
-    pub fn paused(&self) -> Option<&Parking> {
+    pub fn paused_parking(&self) -> Option<&Parking> {
         self.park.current.as_deref().filter(|parking| parking.is_paused() && self.phase == Phase::Online)
     }
 }

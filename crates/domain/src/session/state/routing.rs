@@ -8,37 +8,36 @@ use holdfast_base::types::{AgentId, ReservationId, Seq, Time};
 
 use crate::session::event::ReservationCommand;
 
-/// The queue, offer and assignment of a session.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct RoutingState {
     /// Kept after the wait, so that a conversation does not lose its queue position.
     #[store(1, flatten)]
-    pub(crate) place: Option<QueueEntry>,
+    pub(crate) queue_entry: Option<QueueEntry>,
     #[store(4)]
     pub(crate) waiting: bool,
     /// Since when it has had no agent; `longest_wait` counts from here.
     #[store(5)]
-    pub(crate) wait_from: Time,
+    pub(crate) unassigned_since: Time,
     /// The event that last changed the request for an agent.
     #[store(6)]
-    pub(crate) changed: Seq,
+    pub(crate) changed_seq: Seq,
     #[store(7)]
     pub(crate) prefer: Option<AgentId>,
     /// Agents who declined or missed an offer during this wait.
     #[store(8)]
-    pub(crate) avoid: Vec<AgentId>,
+    pub(crate) avoided_agents: Vec<AgentId>,
     #[store(10, flatten)]
     pub(crate) offer: Option<Offer>,
     #[store(13, flatten)]
-    pub(crate) work: Option<Work>,
+    pub(crate) work: Option<AcceptedOffer>,
     #[store(14)]
-    pub(crate) outbox: Vec<Entry>,
+    pub(crate) outbox: Vec<PendingCommand>,
     /// The reservations that ended most recently, oldest first. They are never offered again.
     #[store(15)]
-    pub(crate) ended: VecDeque<ReservationId>,
+    pub(crate) ended_reservations: VecDeque<ReservationId>,
     /// Whether it was transferred, which overrides the service's queue.
     #[store(16)]
-    pub(crate) sent: bool,
+    pub(crate) is_transferred: bool,
     /// Those of the last `Queued`, without a preference that has ended.
     #[store(160)]
     pub(crate) requirements: Option<Box<Requirements>>,
@@ -47,10 +46,9 @@ pub(crate) struct RoutingState {
     pub(crate) queued_at: Option<Time>,
     /// The queue that a rule chose in place of the service's own.
     #[store(170, level = 7)]
-    pub(crate) routed: Option<String>,
+    pub(crate) rule_queue: Option<String>,
 }
 
-/// A position in a queue.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub(crate) struct QueueEntry {
     #[store(1)]
@@ -61,7 +59,6 @@ pub(crate) struct QueueEntry {
     pub(crate) since: Time,
 }
 
-/// An open offer.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub(crate) struct Offer {
     #[store(9)]
@@ -72,9 +69,8 @@ pub(crate) struct Offer {
     pub(crate) deadline: Time,
 }
 
-/// An accepted offer.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub(crate) struct Work {
+pub(crate) struct AcceptedOffer {
     #[store(12)]
     pub(crate) reservation: ReservationId,
     #[store(13)]
@@ -83,7 +79,7 @@ pub(crate) struct Work {
 
 /// A command that an agent's journal has not acknowledged; at most one per reservation.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub(crate) struct Entry {
+pub(crate) struct PendingCommand {
     #[store(1)]
     pub(crate) reservation: ReservationId,
     #[store(2)]
@@ -92,7 +88,6 @@ pub(crate) struct Entry {
     pub(crate) command: ReservationCommand,
     #[store(4)]
     pub(crate) seq: Seq,
-    /// It releases an offer that timed out.
     #[store(180)]
-    pub(crate) missed: bool,
+    pub(crate) is_offer_missed: bool,
 }

@@ -9,5 +9,5 @@ pub(crate) struct TagState {
     pub(crate) names: Vec<String>,
     /// The tags that staff removed most recently. No rule adds them again.
     #[store(2, level = 7)]
-    pub(crate) rejected: Vec<String>,
+    pub(crate) removed_by_staff: Vec<String>,
 }

@@ -35,25 +35,25 @@ step = "bye"
 close = "Bye"
 "#;
 
-fn asked(play: &super::Play) -> Option<OutboundId> {
+fn asked(play: &super::Harness) -> Option<OutboundId> {
     play.session.effects().into_iter().find_map(|effect| match effect.what {
         Effect::Outbound(asked) => Some(asked),
         _ => None,
     })
 }
 
-fn turn(play: &mut super::Play, say: &str, done: Option<&str>) {
+fn turn(play: &mut super::Harness, say: &str, done: Option<&str>) {
     let Some(OutboundId::Turn(party, seq)) = asked(play) else {
         panic!("expected a pending turn of the bot")
     };
-    let acts = if say.is_empty() { Vec::new() } else { vec![BotAct::Say(say.into())] };
-    play.ask(Actor::System, Act::Turn { party, seq, acts, done: done.map(str::to_owned) });
+    let acts = if say.is_empty() { Vec::new() } else { vec![BotAct::SendText(say.into())] };
+    play.ask(Actor::System, Act::BotTurn { party, seq, acts, step_result: done.map(str::to_owned) });
 }
 
-fn answer(play: &mut super::Play, result: &str, tier: &str) {
+fn answer(play: &mut super::Harness, result: &str, tier: &str) {
     let Some(OutboundId::Step(seq)) = asked(play) else { panic!("expected a pending call") };
     let keep = [("system.tier".to_owned(), tier.to_owned())].into();
-    play.ask(Actor::System, Act::Answer { seq, result: result.into(), keep });
+    play.ask(Actor::System, Act::StepResponse { step_seq: seq, result: result.into(), userdata: keep });
 }
 
 #[test]
@@ -103,13 +103,16 @@ fn a_duplicate_or_late_response_changes_nothing() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates");
     answer(&mut play, "ok", "gold");
-    let late =
-        Act::Answer { seq: Seq(3), result: "ok".into(), keep: [("system.tier".into(), "tin".into())].into() };
+    let late = Act::StepResponse {
+        step_seq: Seq(3),
+        result: "ok".into(),
+        userdata: [("system.tier".into(), "tin".into())].into(),
+    };
     turn(&mut play, "Hello", None);
     let before = play.events.len();
     play.ask(Actor::System, late);
-    let acts = vec![BotAct::Say("Hello again".into())];
-    play.ask(Actor::System, Act::Turn { party: PartyId(2), seq: Seq(7), acts, done: None });
+    let acts = vec![BotAct::SendText("Hello again".into())];
+    play.ask(Actor::System, Act::BotTurn { party: PartyId(2), seq: Seq(7), acts, step_result: None });
     assert_eq!(play.events.len(), before);
 }
 
@@ -140,7 +143,8 @@ fn a_customer_cannot_respond_for_a_bot() {
     play.script("0:00 customer creates");
     answer(&mut play, "ok", "gold");
     let before = play.events.len();
-    let act = Act::Turn { party: PartyId(2), seq: Seq(7), acts: Vec::new(), done: Some("agent".into()) };
+    let act =
+        Act::BotTurn { party: PartyId(2), seq: Seq(7), acts: Vec::new(), step_result: Some("agent".into()) };
     play.ask(Actor::Party(PartyId(1)), act);
     assert_eq!(play.events.len(), before);
 }
@@ -155,7 +159,7 @@ fn the_customer_is_queued_at_once_when_a_bot_response_is_rejected() {
 }
 
 /// A conversation that is assigned to the bot account `eve`.
-fn with_bot_agent() -> super::Play {
+fn with_bot_agent() -> super::Harness {
     let mut play = with(
         "[flow]\nmain = [{ step = \"a\", queue = \"support\", within = \"5s\" }, { step = \"b\", queue = \"billing\" }]",
     );
@@ -174,15 +178,15 @@ fn a_chat_with_a_bot_account_stops_without_wrap_up_when_the_customer_leaves() {
 #[test]
 fn a_bot_can_retry_a_conclusion_whose_summary_was_masked() {
     let mut play = with_bot_agent();
-    play.masks = holdfast_text::masking::Masks::new(holdfast_text::masking::DEFAULT, |_| None);
+    play.masks = holdfast_text::masking::Masks::new(holdfast_text::masking::DEFAULT_RULES, |_| None);
     let first = play.events.len();
     play.script("0:02 eve concludes done Pays with 4111111111111111");
-    let id = play.events[first].id.clone().unwrap();
+    let id = play.events[first].request_id.clone().unwrap();
     let note = Some("Pays with 4111111111111111".into());
     let act = Act::Conclude { disposition: Some("done".into()), note };
-    let retry = crate::session::input::ActRequest { by: play.by("eve"), id, after: None, act };
-    let receipt = crate::session::idempotency::answer(&retry, &play.events[first]).unwrap();
-    assert_eq!((receipt.repeated, receipt.masked), (true, 1));
+    let retry = crate::session::input::ActRequest { by: play.by("eve"), id, known_seq: None, act };
+    let receipt = crate::session::idempotency::original_receipt(&retry, &play.events[first]).unwrap();
+    assert_eq!((receipt.is_duplicate, receipt.masked_count), (true, 1));
 }
 
 #[test]
@@ -190,7 +194,7 @@ fn the_flow_continues_when_a_bot_account_disconnects() {
     let mut play = with_bot_agent();
     play.take_over();
     play.script("+0s customer connects\n1:00 clock");
-    assert_eq!((play.session.assigned(), play.session.queue()), (None, Some("billing")));
+    assert_eq!((play.session.assignment(), play.session.queue()), (None, Some("billing")));
 }
 
 #[test]
@@ -213,7 +217,8 @@ fn a_file_from_the_customer_starts_a_turn_of_the_bot() {
 
 #[test]
 fn a_bot_is_announced_in_the_customers_language_and_again_only_after_a_person() {
-    let notices = |play: &super::Play| play.view("customer").matches("automatischer Assistent").count();
+    let notices =
+        |play: &super::Harness| play.transcript_for("customer").matches("automatischer Assistent").count();
     for (setting, expected) in [(None, [0, 0, 0]), (Some(true), [1, 1, 2])] {
         let mut play = with(FLOW);
         play.service.features.announce_bots = setting;
@@ -224,7 +229,10 @@ fn a_bot_is_announced_in_the_customers_language_and_again_only_after_a_person() 
         let second = notices(&play);
         play.script("0:02 eve reserved support\n0:03 eve accepts");
         let (role, audience) = (Role::Bot, Audience::All);
-        play.ask(play.by("crm"), Act::Join { role, nick: "Max".into(), agent: None, audience, holder: None });
+        play.ask(
+            play.by("crm"),
+            Act::Join { role, nick: "Max".into(), agent: None, audience, invitation_holder: None },
+        );
         assert_eq!([first, second, notices(&play)], expected, "{}", play.transcript());
     }
 }

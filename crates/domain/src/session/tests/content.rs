@@ -2,18 +2,18 @@
 
 use holdfast_base::types::{Audience, Seq};
 
-use super::{Play, Start};
+use super::{Harness, StartState};
 use crate::samples::content::{content, item, samples};
 use crate::session::Rejection;
-use crate::session::content::{Answer, Item, Kind, Rich};
+use crate::session::content::{Answer, Item, RichKind, RichPart};
 use crate::session::event::EventKind;
 use crate::session::input::Act;
 
-fn served() -> Play {
-    Play::at(Start::Served)
+fn served() -> Harness {
+    Harness::at(StartState::Served)
 }
 
-fn asks(play: &mut Play, who: &str, rich: Rich) {
+fn asks(play: &mut Harness, who: &str, rich: RichPart) {
     let act = Act::Send {
         text: "in words".into(),
         rich: Some(Box::new(rich)),
@@ -23,7 +23,7 @@ fn asks(play: &mut Play, who: &str, rich: Rich) {
     play.ask(play.by(who), act);
 }
 
-fn last(play: &Play) -> Option<&Rich> {
+fn last(play: &Harness) -> Option<&RichPart> {
     match play.events.last().map(|event| &event.what) {
         Some(EventKind::Message { rich, .. }) => rich.as_deref(),
         _ => None,
@@ -47,10 +47,10 @@ fn an_answer_is_checked_against_its_question_after_a_takeover() {
     let to = play.session.seq();
     play.take_over();
     let answer = |to, picked: &[&str]| {
-        Rich::Answer(Answer {
-            to,
-            picked: picked.iter().map(|id| (*id).into()).collect(),
-            values: Vec::new(),
+        RichPart::Answer(Answer {
+            question_seq: to,
+            picked_ids: picked.iter().map(|id| (*id).into()).collect(),
+            field_values: Vec::new(),
         })
     };
     let before = play.session.seq();
@@ -66,11 +66,11 @@ fn an_answer_is_checked_against_its_question_after_a_takeover() {
 #[test]
 fn a_form_answer_must_match_the_forms_fields() {
     let form = samples().remove(3).1;
-    let Rich::Content(form) = form else { panic!("a form") };
+    let RichPart::Content(form) = form else { panic!("a form") };
     let question = form.question(Seq(3)).expect("a form is answered");
     let answer = |values: &[(&str, &str)]| {
         let values = values.iter().map(|(id, value)| ((*id).into(), (*value).into())).collect();
-        question.check(&Answer { to: Seq(3), picked: Vec::new(), values })
+        question.check(&Answer { question_seq: Seq(3), picked_ids: Vec::new(), field_values: values })
     };
     assert_eq!(answer(&[("size", "L")]), Ok(()));
     let wants = |wants| Err(Rejection::Malformed { field: "answer", wants });
@@ -80,30 +80,32 @@ fn a_form_answer_must_match_the_forms_fields() {
 
 #[test]
 fn invalid_content_is_rejected_with_the_reason() {
-    let link = |url: &str| content(Kind::Link, vec![Item { url: Some(url.into()), ..item("", "x") }]);
+    let link = |url: &str| content(RichKind::Link, vec![Item { url: Some(url.into()), ..item("", "x") }]);
     let wrong = [
-        (content(Kind::List, Vec::new()), "has no `items`"),
-        (content(Kind::List, vec![item("", "x")]), "has an item without `id`"),
-        (content(Kind::List, vec![item("a", " ")]), "has an item without `title`"),
-        (content(Kind::List, vec![item("a", "x"), item("a", "y")]), "has a duplicate `id`"),
-        (content(Kind::List, vec![item("a", "\u{7}")]), "contains control characters"),
+        (content(RichKind::List, Vec::new()), "has no `items`"),
+        (content(RichKind::List, vec![item("", "x")]), "has an item without `id`"),
+        (content(RichKind::List, vec![item("a", " ")]), "has an item without `title`"),
+        (content(RichKind::List, vec![item("a", "x"), item("a", "y")]), "has a duplicate `id`"),
+        (content(RichKind::List, vec![item("a", "\u{7}")]), "contains control characters"),
         (link("http://example.org"), "has an address that does not begin with https://"),
         (link("javascript:alert(1)"), "has an address that does not begin with https://"),
-        (content(Kind::Link, vec![item("", "x")]), "is a link without `url`"),
-        (content(Kind::Time, vec![item("a", "x")]), "has a time without `at`"),
+        (content(RichKind::Link, vec![item("", "x")]), "is a link without `url`"),
+        (content(RichKind::TimeSlots, vec![item("a", "x")]), "has a time without `at`"),
     ];
     for (content, wants) in wrong {
-        assert_eq!(Rich::Content(content).check(), Err(Rejection::Malformed { field: "content", wants }));
+        assert_eq!(RichPart::Content(content).check(), Err(Rejection::Malformed { field: "content", wants }));
     }
     let many = (0..51).map(|at| item(&at.to_string(), "x")).collect();
-    let rejected = Rich::Content(content(Kind::List, many)).check();
+    let rejected = RichPart::Content(content(RichKind::List, many)).check();
     assert_eq!(rejected, Err(Rejection::TooLarge { field: "content", limit: 50 }));
 }
 
 #[test]
 fn typed_text_is_matched_to_a_choice() {
-    let list =
-        content(Kind::List, vec![item("a", "Today"), item("b", "2"), item("c", "Later"), item("d", "later")]);
+    let list = content(
+        RichKind::List,
+        vec![item("a", "Today"), item("b", "2"), item("c", "Later"), item("d", "later")],
+    );
     let question = list.question(Seq(3)).expect("a list is answered");
     for (typed, id) in [
         (" today! ", Some("a")),
@@ -115,7 +117,7 @@ fn typed_text_is_matched_to_a_choice() {
         ("9", None),
         ("maybe", None),
     ] {
-        let meant = question.understand(typed).and_then(|answer| answer.picked.into_iter().next());
+        let meant = question.parse_answer(typed).and_then(|answer| answer.picked_ids.into_iter().next());
         assert_eq!(meant.as_deref(), id, "{typed}");
     }
 }

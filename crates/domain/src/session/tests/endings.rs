@@ -1,12 +1,12 @@
 //! Each row of `docs/reference/endings.md` has a test that is named after the row. The tests for opening
 //! hours, queues and offers are in `endings_in_line.rs`.
 
-use super::{Play, Start, check};
+use super::{Harness, StartState, check};
 
 #[test]
 fn away_and_back() {
     check(
-        Start::Served,
+        StartState::Served,
         "0:05 customer disconnects
          0:40 clock
          0:50 customer connects
@@ -28,7 +28,7 @@ fn away_and_back() {
 #[test]
 fn an_absent_customer_leaves() {
     check(
-        Start::Served,
+        StartState::Served,
         "0:05 customer disconnects
          10:00 clock
          10:00 eve leaves",
@@ -42,7 +42,7 @@ fn an_absent_customer_leaves() {
 #[test]
 fn an_absent_agent_leaves() {
     check(
-        Start::Served,
+        StartState::Served,
         "0:05 eve disconnects
          6:00 clock",
         "0:25 - away 2
@@ -57,7 +57,7 @@ fn an_absent_agent_leaves() {
 #[test]
 fn the_agent_leaves() {
     check(
-        Start::Served,
+        StartState::Served,
         "1:00 eve leaves
          1:05 eve reserved
          1:06 eve accepts",
@@ -76,7 +76,7 @@ fn the_agent_leaves() {
 #[test]
 fn agent_signs_out() {
     check(
-        Start::Served,
+        StartState::Served,
         "1:00 eve signs out
          1:01 eve signs out
          1:05 adam reserved",
@@ -96,7 +96,7 @@ fn agent_signs_out() {
 #[test]
 fn agent_signs_out_after_the_chat() {
     check(
-        Start::Served,
+        StartState::Served,
         "1:00 customer closes
          1:01 eve signs out
          2:00 eve concludes solved
@@ -113,7 +113,7 @@ fn agent_signs_out_after_the_chat() {
 #[test]
 fn leaving_with_keep() {
     check(
-        Start::Served,
+        StartState::Served,
         "0:10 customer leaves
          1:00 clock",
         "0:10 1 left 1 Own",
@@ -124,7 +124,7 @@ fn leaving_with_keep() {
 #[test]
 fn leaving_with_close_if_no_agent_while_an_agent_is_present() {
     check(
-        Start::Served,
+        StartState::Served,
         "0:10 customer leaves unserved
          0:20 eve leaves",
         "0:10 1 left 1 Own
@@ -136,7 +136,7 @@ fn leaving_with_close_if_no_agent_while_an_agent_is_present() {
 #[test]
 fn leaving_with_close_if_no_agent_while_none_is_present() {
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "0:10 customer leaves unserved",
         "0:10 1 left 1 Own
          0:10 - closed AfterLeave
@@ -147,7 +147,7 @@ fn leaving_with_close_if_no_agent_while_none_is_present() {
 #[test]
 fn leaving_with_close() {
     check(
-        Start::Served,
+        StartState::Served,
         "0:10 customer leaves closing",
         "0:10 1 left 1 Own
          0:10 - closed AfterLeave
@@ -158,7 +158,7 @@ fn leaving_with_close() {
 #[test]
 fn empty_when_the_waiting_customer_leaves() {
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "0:01 eve reserved
          0:10 customer leaves
          0:11 journals answer",
@@ -174,7 +174,7 @@ fn empty_when_the_waiting_customer_leaves() {
 #[test]
 fn a_coach_and_a_silent_supervisor_do_not_keep_the_chat_open() {
     check(
-        Start::Served,
+        StartState::Served,
         "0:10 sam joins supervisors
          0:20 customer leaves
          0:30 eve leaves",
@@ -189,7 +189,7 @@ fn a_coach_and_a_silent_supervisor_do_not_keep_the_chat_open() {
 #[test]
 fn longest_wait() {
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "29:50 eve reserved
          29:55 eve declines
          30:10 clock",
@@ -207,7 +207,7 @@ fn longest_wait() {
 #[test]
 fn longest_wait_lets_an_open_offer_expire() {
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "29:50 eve reserved
          30:20 clock",
         "29:50 - offered eve until 30:10 [Staff]
@@ -224,7 +224,7 @@ fn longest_wait_lets_an_open_offer_expire() {
 #[test]
 fn longest_wait_counts_from_the_last_time_without_an_agent() {
     check(
-        Start::Served,
+        StartState::Served,
         "10:00 eve says a
          19:00 eve says b
          28:00 customer says c
@@ -248,7 +248,7 @@ fn longest_wait_counts_from_the_last_time_without_an_agent() {
 #[test]
 fn an_invitation_expires() {
     check(
-        Start::NotCreated,
+        StartState::NotCreated,
         "0:00 crm creates
          40:00 clock",
         "0:00 crm created [Staff]
@@ -260,7 +260,7 @@ fn an_invitation_expires() {
 #[test]
 fn an_invitation_is_accepted() {
     check(
-        Start::NotCreated,
+        StartState::NotCreated,
         "0:00 crm creates
          20:00 crm invites
          20:01 eve reserved
@@ -277,7 +277,7 @@ fn an_invitation_is_accepted() {
 #[test]
 fn activity_clears_an_idle_alert() {
     check(
-        Start::Served,
+        StartState::Served,
         "4:00 eve says hello
          5:00 customer says still here
          15:30 customer reads 5
@@ -296,7 +296,7 @@ fn activity_clears_an_idle_alert() {
 #[test]
 fn idle_close() {
     check(
-        Start::Served,
+        StartState::Served,
         "0:02 eve says hello
          12:30 clock",
         "0:02 2 : hello
@@ -312,13 +312,13 @@ fn idle_close() {
 
 #[test]
 fn no_idle_alert_in_the_queue() {
-    check(Start::Waiting, "29:59 clock", "");
+    check(StartState::Waiting, "29:59 clock", "");
 }
 
 #[test]
 fn closed_on_request() {
     check(
-        Start::Served,
+        StartState::Served,
         "1:00 customer closes
          1:01 customer closes
          1:02 customer says too late",
@@ -332,7 +332,7 @@ fn closed_on_request() {
 #[test]
 fn concluded() {
     check(
-        Start::Served,
+        StartState::Served,
         "1:00 eve concludes solved all fine
          1:01 journals answer
          1:02 eve notes too late",
@@ -350,7 +350,7 @@ fn concluded() {
 #[test]
 fn wrap_up() {
     check(
-        Start::Served,
+        StartState::Served,
         "1:00 customer leaves closing
          1:10 eve notes called back
          1:11 eve concludes solved
@@ -368,7 +368,7 @@ fn wrap_up() {
 #[test]
 fn wrap_up_max() {
     check(
-        Start::Served,
+        StartState::Served,
         "1:00 customer closes
          20:00 journals answer",
         "1:00 1 closed Asked
@@ -382,7 +382,7 @@ fn wrap_up_max() {
 #[test]
 fn post_max() {
     check(
-        Start::Served,
+        StartState::Served,
         "1:00 customer closes
          2:00 eve concludes
          24:03:00 clock",
@@ -397,7 +397,7 @@ fn post_max() {
 /// After a takeover or the loss of an edge, every party again has the full `absent_after` to reconnect.
 #[test]
 fn a_takeover_does_not_count_as_absence() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.script("0:05 customer disconnects\n 0:24 clock");
     play.take_over();
     play.script("0:43 clock").assert("");
@@ -409,7 +409,7 @@ fn a_takeover_does_not_count_as_absence() {
 /// Deadlines are derived from the journal, so a new owner computes the same deadlines.
 #[test]
 fn deadlines_survive_a_restart() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     play.script("29:30 eve reserved");
     play.take_over();
     play.script("29:31 customer connects\n 31:00 clock").assert(
@@ -427,7 +427,7 @@ fn deadlines_survive_a_restart() {
 /// If a deadline passed while the session had no owner, the new owner handles it immediately, and only once.
 #[test]
 fn overdue_deadlines_fire_at_once() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.script("0:02 eve says hello");
     play.now = play.now.plus(1_000_000);
     play.take_over();
@@ -441,16 +441,19 @@ fn overdue_deadlines_fire_at_once() {
 
 #[test]
 fn event_times_do_not_decrease_when_the_clock_goes_back() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.script("5:00 customer says late");
     play.now = holdfast_base::types::Time(1_000_000);
-    play.ask(play.by("eve"), crate::session::input::Act::say("early", holdfast_base::types::Audience::All));
+    play.ask(
+        play.by("eve"),
+        crate::session::input::Act::message("early", holdfast_base::types::Audience::All),
+    );
     play.assert("5:00 1 : late\n 5:00 2 : early");
 }
 
 #[test]
 fn two_idle_alerts() {
-    let mut play = super::Play::at(Start::Served);
+    let mut play = super::Harness::at(StartState::Served);
     play.service.timers.idle_alert2_after = Some(300_000);
     play.script("1:00 eve says hm\n1:00:00 clock");
     let transcript = play.transcript();
@@ -464,7 +467,7 @@ fn two_idle_alerts() {
 
 #[test]
 fn idle_control_off() {
-    let mut play = super::Play::at(Start::Served);
+    let mut play = super::Harness::at(StartState::Served);
     play.service.timers.idle_alert_after = holdfast_config::center::Timers::OFF;
     play.script("23:00:00 customer says still here").assert("23:00:00 1 : still here");
 }

@@ -3,11 +3,11 @@
 
 use holdfast_config::center::AtClosing;
 
-use super::{Play, Start, check};
+use super::{Harness, StartState, check};
 
 #[test]
 fn flow_closed_hours() {
-    let mut play = Play::at(Start::NotCreated);
+    let mut play = Harness::at(StartState::NotCreated);
     play.open = false;
     play.script(
         "0:00 customer creates hi
@@ -27,8 +27,8 @@ fn flow_closed_hours() {
 }
 
 /// A queued conversation whose service closes after one minute.
-fn closing(what: AtClosing) -> Play {
-    let mut play = Play::at(Start::Waiting);
+fn with_closing_service(what: AtClosing) -> Harness {
+    let mut play = Harness::at(StartState::Waiting);
     play.service.at_closing = what;
     play.script("0:50 eve reserved\n 1:00 clock");
     (play.open, play.closed_at) = (false, play.now);
@@ -37,7 +37,7 @@ fn closing(what: AtClosing) -> Play {
 
 #[test]
 fn queued_customers_are_served_after_closing_time() {
-    let mut play = closing(AtClosing::Serve);
+    let mut play = with_closing_service(AtClosing::Serve);
     play.script("1:05 eve declines\n 20:00 adam reserved\n 20:01 adam accepts").assert(
         "0:50 - offered eve until 1:10 [Staff]
          1:00 - joined 2 Flow Service
@@ -53,7 +53,7 @@ fn queued_customers_are_served_after_closing_time() {
 
 #[test]
 fn queued_customers_are_released_at_closing_time() {
-    let mut play = closing(AtClosing::Close);
+    let mut play = with_closing_service(AtClosing::Close);
     play.script("1:05 clock\n 1:06 eve declines").assert(
         "0:50 - offered eve until 1:10 [Staff]
          1:06 eve offer ended Declined [Staff]
@@ -69,7 +69,7 @@ fn queued_customers_are_released_at_closing_time() {
 /// A new configuration also applies to customers who are already queued.
 #[test]
 fn another_queue() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     play.script("1:00 clock");
     play.service.queue = "billing".into();
     play.script("1:01 clock");
@@ -96,7 +96,7 @@ fn another_queue() {
 
 #[test]
 fn flow_full_queue() {
-    let mut play = Play::at(Start::NotCreated);
+    let mut play = Harness::at(StartState::NotCreated);
     play.waiting = 100;
     play.script("0:00 customer creates hi").assert(
         "0:00 1 created [Staff]
@@ -113,7 +113,7 @@ fn flow_full_queue() {
 
 #[test]
 fn flow_nobody_signed_in() {
-    let mut play = Play::at(Start::NotCreated);
+    let mut play = Harness::at(StartState::NotCreated);
     play.staffed = false;
     play.script(
         "0:00 customer creates hi
@@ -134,7 +134,7 @@ fn flow_nobody_signed_in() {
 #[test]
 fn offer_times_out() {
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "0:01 eve reserved
          0:30 eve accepts
          0:31 adam reserved

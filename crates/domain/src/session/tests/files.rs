@@ -4,7 +4,7 @@ use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, Seq};
 use holdfast_config::center::{FileRejection, Files, FilesSent};
 
-use super::{Play, Start};
+use super::{Harness, StartState};
 use crate::session::event::{Actor, DeletionReason, EventKind, Notice};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Rejection};
@@ -17,17 +17,17 @@ fn share(file: String, bytes: u64, mime: &str, audience: Audience) -> Act {
 }
 
 fn photo(key: u128, bytes: u64) -> Act {
-    let id = FileId { key, sha256: [1; 32], scanned: true };
+    let id = FileId { key, sha256: [1; 32], is_scanned: true };
     share(id.to_string(), bytes, "image/jpeg", Audience::All)
 }
 
-fn answer(play: &Play, by: Actor, act: Act) -> Result<(), Rejection> {
-    let ask = Input::Request(ActRequest { by, id: MessageId("f".into()), after: None, act });
-    play.session.decide(&mut Presence::opened(play.now), &ask, &play.rules(), play.now).map(drop)
+fn answer(play: &Harness, by: Actor, act: Act) -> Result<(), Rejection> {
+    let ask = Input::Request(ActRequest { by, id: MessageId("f".into()), known_seq: None, act });
+    play.session.decide(&mut Presence::starting_at(play.now), &ask, &play.rules(), play.now).map(drop)
 }
 
-fn served(files: Option<Files>) -> Play {
-    let mut play = Play::at(Start::Served);
+fn served(files: Option<Files>) -> Harness {
+    let mut play = Harness::at(StartState::Served);
     play.service.files = files;
     play
 }
@@ -46,19 +46,23 @@ fn only_the_customers_files_count_against_the_quota() {
     play.ask(ann.clone(), photo(1, 100));
     play.ask(eve.clone(), photo(2, 100));
     assert_eq!(play.session.files_sent(), FilesSent { count: 1, bytes: 100 });
-    let rejected = |play: &Play, by: &Actor, act| match answer(play, by.clone(), act) {
+    let rejected = |play: &Harness, by: &Actor, act| match answer(play, by.clone(), act) {
         Err(Rejection::File(why)) => why,
         other => panic!("{other:?}"),
     };
-    assert_eq!(rejected(&play, &ann, photo(3, 60)), FileRejection::Together { limit: 150 });
+    assert_eq!(rejected(&play, &ann, photo(3, 60)), FileRejection::TotalTooLarge { limit: 150 });
     assert_eq!(rejected(&play, &ann, photo(3, 101)), FileRejection::TooLarge { limit: 100 });
     assert_eq!(rejected(&play, &eve, photo(3, 101)), FileRejection::TooLarge { limit: 100 });
     play.ask(ann.clone(), photo(3, 50));
     assert_eq!(rejected(&play, &ann, photo(4, 0)), FileRejection::TooMany { limit: 2 });
     assert_eq!(answer(&play, eve.clone(), photo(4, 1)), Ok(()));
-    let program =
-        share(FileId { key: 5, sha256: [1; 32], scanned: false }.to_string(), 1, "text/x-sh", Audience::All);
-    assert_eq!(rejected(&play, &eve, program), FileRejection::Type);
+    let program = share(
+        FileId { key: 5, sha256: [1; 32], is_scanned: false }.to_string(),
+        1,
+        "text/x-sh",
+        Audience::All,
+    );
+    assert_eq!(rejected(&play, &eve, program), FileRejection::TypeNotAllowed);
 }
 
 #[test]
@@ -72,14 +76,14 @@ fn people_may_share_external_files_only_without_file_settings() {
     assert_eq!(answer(&play, play.by("eve"), elsewhere()), Err(Rejection::NotAllowed));
     assert_eq!(answer(&play, play.by("crm"), elsewhere()), Ok(()), "integrations are trusted");
     play.service.files = Some(Files { count: Some(0), ..Files::default() });
-    let off = Err(Rejection::File(FileRejection::Off));
+    let off = Err(Rejection::File(FileRejection::Disabled));
     assert_eq!(answer(&play, play.by("customer"), photo(1, 1)), off);
     assert_eq!(answer(&play, play.by("eve"), photo(1, 1)), off);
 }
 
 #[test]
 fn a_customer_may_have_to_wait_for_an_agent() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     play.service.files = Some(Files { with_agent: true, ..Files::default() });
     let rejected = Err(Rejection::File(FileRejection::NoAgent));
     assert_eq!(answer(&play, play.by("customer"), photo(1, 1)), rejected);
@@ -96,7 +100,7 @@ fn the_sender_or_staff_can_delete_a_file_which_frees_its_quota() {
     let first = play.session.seq();
     play.ask(eve.clone(), photo(2, 100));
     let second = play.session.seq();
-    let hidden = FileId { key: 3, sha256: [1; 32], scanned: true }.to_string();
+    let hidden = FileId { key: 3, sha256: [1; 32], is_scanned: true }.to_string();
     play.ask(eve.clone(), share(hidden, 7, "image/png", Audience::Staff));
     let whispered = play.session.seq();
     assert_eq!(answer(&play, ann.clone(), Act::RemoveFile { file: second }), Err(Rejection::NotAllowed));
@@ -106,8 +110,8 @@ fn the_sender_or_staff_can_delete_a_file_which_frees_its_quota() {
     play.ask(ann.clone(), Act::RemoveFile { file: first });
     play.ask(eve.clone(), Act::RemoveFile { file: whispered });
     let gone: Vec<_> =
-        play.events.iter().filter(|event| matches!(event.what, EventKind::FileGone { .. })).collect();
-    assert_eq!(gone[0].what, EventKind::FileGone { file: first, why: DeletionReason::Sender });
+        play.events.iter().filter(|event| matches!(event.what, EventKind::FileDeleted { .. })).collect();
+    assert_eq!(gone[0].what, EventKind::FileDeleted { file: first, why: DeletionReason::Sender });
     assert_eq!(gone[1].audience, Audience::Staff, "a customer does not learn of what they never saw");
     assert_eq!(play.session.files_sent(), FilesSent::default());
     assert_eq!(answer(&play, ann, Act::RemoveFile { file: first }), Err(Rejection::NoFile));

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, MessageId, PartyId, Role, Seq};
-use holdfast_text::masking::{DEFAULT, Masks, Pattern};
+use holdfast_text::masking::{DEFAULT_RULES, Masks, Pattern};
 
 use super::play::session_init;
-use super::{Play, Start};
-use crate::session::content::Rich;
+use super::{Harness, StartState};
+use crate::session::content::RichPart;
 use crate::session::event::{Event, EventKind, Notice, SessionInit};
 use crate::session::input::{Act, ActRequest, BotAct, Input};
 use crate::session::{Presence, Rejection};
@@ -17,9 +17,9 @@ use crate::stored::encode_event;
 const CARD: &str = "4111111111111111";
 const IBAN: &str = "DE89 3704 0044 0532 0130 00";
 
-fn play(start: Start) -> Play {
-    let mut play = Play::at(start);
-    play.masks = Masks::new(DEFAULT, |_| None);
+fn play(start: StartState) -> Harness {
+    let mut play = Harness::at(start);
+    play.masks = Masks::new(DEFAULT_RULES, |_| None);
     play
 }
 
@@ -32,24 +32,33 @@ fn data(key: &str) -> BTreeMap<String, String> {
 }
 
 /// Pairs of a sender and an act. The free text of each act contains a value that must be masked.
-fn acts() -> Vec<(&'static str, Act)> {
+fn sensitive_acts() -> Vec<(&'static str, Act)> {
     let audience = Audience::All;
     let notice = |notice| Act::Notice { notice, audience };
     let custom = Notice::Custom { name: sentence(CARD), data: sentence(IBAN) };
     let file =
         Notice::File { file: "f1".into(), name: sentence(CARD), bytes: 9, mime: sentence(IBAN), meta: None };
     vec![
-        ("customer", Act::say(sentence(CARD), audience)),
-        ("eve", Act::say(sentence(IBAN), Audience::Staff)),
+        ("customer", Act::message(sentence(CARD), audience)),
+        ("eve", Act::message(sentence(IBAN), Audience::Staff)),
         ("customer", notice(Notice::Url(format!("https://example.com/?card={CARD}")))),
         ("customer", notice(custom)),
         ("eve", notice(file)),
-        ("customer", notice(Notice::Nick(sentence(CARD)))),
+        ("customer", notice(Notice::NickChanged(sentence(CARD)))),
         ("customer", Act::Typing { on: true, preview: Some(sentence(CARD)) }),
-        ("customer", Act::Data { set: data("customer.a"), remove: Vec::new() }),
-        ("eve", Act::Data { set: data("staff.a"), remove: Vec::new() }),
+        ("customer", Act::ChangeUserdata { set: data("customer.a"), remove: Vec::new() }),
+        ("eve", Act::ChangeUserdata { set: data("staff.a"), remove: Vec::new() }),
         ("eve", Act::Note { text: sentence(CARD) }),
-        ("crm", Act::Join { role: Role::Bot, nick: sentence(CARD), agent: None, audience, holder: None }),
+        (
+            "crm",
+            Act::Join {
+                role: Role::Bot,
+                nick: sentence(CARD),
+                agent: None,
+                audience,
+                invitation_holder: None,
+            },
+        ),
         ("eve", Act::Conclude { disposition: Some("solved".into()), note: Some(sentence(IBAN)) }),
     ]
 }
@@ -71,8 +80,8 @@ fn expect_clean(events: &[Event], output: &str) {
 
 #[test]
 fn no_act_stores_or_previews_an_unmasked_number() {
-    let mut play = play(Start::Served);
-    for (who, act) in acts() {
+    let mut play = play(StartState::Served);
+    for (who, act) in sensitive_acts() {
         let before = play.events.len();
         let printed = format!("{act:?}");
         assert!(!printed.contains("1111") && !printed.contains("DE89"), "{printed}");
@@ -80,8 +89,8 @@ fn no_act_stores_or_previews_an_unmasked_number() {
         play.ask(play.by(who), act);
         assert_eq!(play.events.len() > before, shown, "{printed} {}", play.output);
         if let Some(first) = play.events.get(before) {
-            let note = play.events[before..].iter().map(|event| event.masked).sum::<u32>();
-            assert!(note > 0 && (first.masked > 0 || printed.starts_with("Conclude")), "{printed}");
+            let note = play.events[before..].iter().map(|event| event.masked_count).sum::<u32>();
+            assert!(note > 0 && (first.masked_count > 0 || printed.starts_with("Conclude")), "{printed}");
         }
     }
     assert!(play.output.contains("it is *"), "{}", play.output);
@@ -90,14 +99,17 @@ fn no_act_stores_or_previews_an_unmasked_number() {
 
 #[test]
 fn the_creation_of_a_conversation_is_masked() {
-    let mut play = play(Start::NotCreated);
-    let init = SessionInit { contact: data("a"), data: data("customer.a"), ..session_init() };
+    let mut play = play(StartState::NotCreated);
+    let init = SessionInit { contact_attributes: data("a"), data: data("customer.a"), ..session_init() };
     let customer = Some(sentence(CARD));
     let text = Some(format!("{CARD} or {IBAN}"));
-    play.ask(play.by("customer"), Act::Create { init: Box::new(init), customer, text });
+    play.ask(
+        play.by("customer"),
+        Act::Create { init: Box::new(init), customer_nick: customer, first_message: text },
+    );
     expect_clean(&play.events, &play.output);
     let masked = |is: fn(&EventKind) -> bool| {
-        play.events.iter().find(|event| is(&event.what)).map(|event| event.masked)
+        play.events.iter().find(|event| is(&event.what)).map(|event| event.masked_count)
     };
     assert_eq!(masked(|what| matches!(what, EventKind::Created(_))), Some(4));
     assert_eq!(masked(|what| matches!(what, EventKind::Joined(_))), Some(1));
@@ -106,14 +118,14 @@ fn the_creation_of_a_conversation_is_masked() {
 
 #[test]
 fn masked_userdata_keys_stay_distinct_and_can_be_removed() {
-    let mut play = play(Start::Served);
+    let mut play = play(StartState::Served);
     let keys = ["customer.4000000000061111", "customer.4111111111111111"];
     let set = keys.iter().zip(["a", "b"]).map(|(key, value)| ((*key).to_owned(), value.to_owned())).collect();
-    play.ask(play.by("customer"), Act::Data { set, remove: Vec::new() });
-    let stored = |play: &Play, key: &str| play.session.data().get(key).cloned();
+    play.ask(play.by("customer"), Act::ChangeUserdata { set, remove: Vec::new() });
+    let stored = |play: &Harness, key: &str| play.session.data().get(key).cloned();
     assert_eq!(stored(&play, "customer.************1111").as_deref(), Some("a"));
     assert_eq!(stored(&play, "customer.************1111~2").as_deref(), Some("b"));
-    play.ask(play.by("customer"), Act::Data { set: BTreeMap::new(), remove: vec![keys[1].into()] });
+    play.ask(play.by("customer"), Act::ChangeUserdata { set: BTreeMap::new(), remove: vec![keys[1].into()] });
     assert_eq!(stored(&play, "customer.************1111"), None);
     expect_clean(&play.events, &play.output);
 }
@@ -123,40 +135,49 @@ fn masked_userdata_keys_stay_distinct_and_can_be_removed() {
 #[test]
 fn sizes_are_checked_before_masking() {
     let shrink = Pattern { pattern: "x+".into(), replace: Some("-".into()), ..Pattern::default() };
-    let long = || "x".repeat(limits::DATA_BYTES + 1);
+    let long = || "x".repeat(limits::USERDATA_BYTES + 1);
     let values = || BTreeMap::from([("customer.a".to_owned(), long())]);
     let audience = Audience::All;
     let notice = |notice| Act::Notice { notice, audience };
-    let create = |init, text| Act::Create { init: Box::new(init), customer: Some("Ann".into()), text };
+    let create = |init, text| Act::Create {
+        init: Box::new(init),
+        customer_nick: Some("Ann".into()),
+        first_message: text,
+    };
     for act in [
         create(SessionInit { data: values(), ..session_init() }, None),
-        create(SessionInit { contact: values(), ..session_init() }, None),
+        create(SessionInit { contact_attributes: values(), ..session_init() }, None),
         create(session_init(), Some(long())),
-        Act::Join { role: Role::Bot, nick: long(), agent: None, audience, holder: None },
-        Act::say(long(), audience),
+        Act::Join { role: Role::Bot, nick: long(), agent: None, audience, invitation_holder: None },
+        Act::message(long(), audience),
         Act::Send {
             text: "a".into(),
-            rich: Some(Box::new(Rich::Attributes(values()))),
+            rich: Some(Box::new(RichPart::Attributes(values()))),
             audience,
             reply_to: None,
         },
         notice(Notice::Url(format!("https://a/{}", long()))),
         notice(Notice::Custom { name: "a".into(), data: long() }),
         notice(Notice::File { file: "f".into(), name: long(), bytes: 1, mime: "a/b".into(), meta: None }),
-        notice(Notice::Nick(long())),
+        notice(Notice::NickChanged(long())),
         Act::Typing { on: true, preview: Some(long()) },
-        Act::Data { set: values(), remove: Vec::new() },
+        Act::ChangeUserdata { set: values(), remove: Vec::new() },
         Act::Note { text: long() },
         Act::Disposition { code: long() },
         Act::Conclude { disposition: None, note: Some(long()) },
-        Act::Turn { party: PartyId(2), seq: Seq(1), acts: vec![BotAct::Say(long())], done: None },
+        Act::BotTurn {
+            party: PartyId(2),
+            seq: Seq(1),
+            acts: vec![BotAct::SendText(long())],
+            step_result: None,
+        },
     ] {
         let mut play =
-            play(if matches!(act, Act::Create { .. }) { Start::NotCreated } else { Start::Served });
+            play(if matches!(act, Act::Create { .. }) { StartState::NotCreated } else { StartState::Served });
         play.masks = Masks::new(["shrink"], |_| Some(&shrink));
         let printed = format!("{act:?}");
-        let ask = ActRequest { by: play.by("crm"), id: MessageId("big".into()), after: None, act };
-        let mut presence = Presence::opened(play.now);
+        let ask = ActRequest { by: play.by("crm"), id: MessageId("big".into()), known_seq: None, act };
+        let mut presence = Presence::starting_at(play.now);
         let decided = play.session.decide(&mut presence, &Input::Request(ask), &play.rules(), play.now);
         assert!(matches!(decided, Err(Rejection::TooLarge { .. })), "{printed:.80}");
     }
@@ -166,7 +187,10 @@ fn sizes_are_checked_before_masking() {
 /// normalized, and the size check then applies to the shortened text.
 #[test]
 fn normalization_skips_a_huge_text_but_can_shrink_a_long_text_to_fit() {
-    let huge = Act::say("\r\n".repeat(limits::WIRE_BYTES), Audience::All);
+    let huge = Act::message("\r\n".repeat(limits::REQUEST_BYTES_MAX), Audience::All);
     assert!(huge.clone().normalized() == huge);
-    assert_eq!(Act::say("\r\n".repeat(limits::TEXT_BYTES), Audience::All).normalized().check_size(), Ok(()));
+    assert_eq!(
+        Act::message("\r\n".repeat(limits::TEXT_BYTES), Audience::All).normalized().check_size(),
+        Ok(())
+    );
 }

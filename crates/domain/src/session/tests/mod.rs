@@ -20,19 +20,19 @@ mod views;
 mod waiting;
 mod work;
 
-use play::{Play, Start, check};
+use play::{Harness, StartState, check};
 
 use crate::session::event::Event;
 use crate::session::input::{Act, Input};
 
 /// Runs for every event of every test: a retry of an accepted request must get the original result.
-fn expect_retry_is_recognized(input: &Input, event: &Event) {
+fn assert_retry_is_recognized(input: &Input, event: &Event) {
     // The scripts leave a creation's `creator` for the session to fill in, whereas the API sets it.
     if let Input::Request(request) = input
-        && event.id.is_some()
+        && event.request_id.is_some()
         && !matches!(request.act, Act::Create { .. })
     {
-        let retry = crate::session::idempotency::answer(request, event);
+        let retry = crate::session::idempotency::original_receipt(request, event);
         assert!(retry.is_ok(), "history/idempotency.rs rejects a retry of {request:?}: {event:?}");
     }
 }

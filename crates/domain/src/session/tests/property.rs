@@ -5,15 +5,15 @@ use holdfast_base::types::{Audience, PartyId, Role, Seq};
 use holdfast_config::center::Timers;
 use proptest::prelude::*;
 
-use super::Play;
-use super::features::collaboration::{COLLABORATION, consults_are_sound};
+use super::Harness;
+use super::features::collaboration::{COLLABORATION_LINES, assert_consult_invariants};
 use super::play::replay;
 use crate::session::event::{Actor, EventKind};
 use crate::session::{Phase, Presence};
 
 /// The actions from which random scripts are built. An action that is invalid in the current state is
 /// rejected. Such a rejection must be harmless.
-const ACTS: [&str; 58] = [
+const SCRIPT_LINES: [&str; 58] = [
     "customer creates hi",
     "crm creates",
     "eve creates hello",
@@ -78,7 +78,8 @@ const DELAYS: [u64; 8] = [0, 1, 100, 3_000, 15_000, 30_000, 310_000, 1_000_000];
 
 fn script() -> impl Strategy<Value = Vec<(usize, usize)>> {
     let first = (0..DELAYS.len(), 0..4_usize);
-    let then = prop::collection::vec((0..DELAYS.len(), 0..ACTS.len() + COLLABORATION.len()), 0..60);
+    let then =
+        prop::collection::vec((0..DELAYS.len(), 0..SCRIPT_LINES.len() + COLLABORATION_LINES.len()), 0..60);
     // Start many scripts with an assigned agent, because random actions rarely get past the queue.
     let served = prop::collection::vec(Just(()), 0..2).prop_map(|coin| match coin.len() {
         0 => Vec::new(),
@@ -92,7 +93,7 @@ fn script() -> impl Strategy<Value = Vec<(usize, usize)>> {
 }
 
 /// The default timers, or arbitrary timers that include extreme values.
-fn timers() -> impl Strategy<Value = Timers> {
+fn any_timers() -> impl Strategy<Value = Timers> {
     let millis = || prop::sample::select(vec![0, 1, 1_000, 60_000, 86_400_000]);
     let odd = prop::array::uniform7(millis()).prop_map(|[a, b, c, d, e, f, g]| Timers {
         absent_after: a,
@@ -107,13 +108,13 @@ fn timers() -> impl Strategy<Value = Timers> {
     prop_oneof![Just(Timers::default()), odd]
 }
 
-fn run_script(script: &[(usize, usize)], timers: Timers) -> Play {
-    let mut play = Play::new();
+fn run_script(script: &[(usize, usize)], timers: Timers) -> Harness {
+    let mut play = Harness::new();
     play.service.timers = timers;
     for (delay, act) in script {
-        match ACTS.iter().chain(COLLABORATION).nth(*act).copied().unwrap() {
+        match SCRIPT_LINES.iter().chain(COLLABORATION_LINES).nth(*act).copied().unwrap() {
             "everybody fails" => {
-                play.pass(play.now.plus(DELAYS[*delay]));
+                play.advance_to(play.now.plus(DELAYS[*delay]));
                 play.take_over();
             }
             act => drop(play.script(&format!("+{}ms {act}", DELAYS[*delay]))),
@@ -123,13 +124,12 @@ fn run_script(script: &[(usize, usize)], timers: Timers) -> Play {
     play
 }
 
-/// Checks the invariants that must hold after every input.
-fn check_invariants(play: &Play) {
+fn check_invariants(play: &Harness) {
     let session = &play.session;
     for effect in session.effects() {
         assert!(effect.after > Seq(0) && effect.after <= session.seq(), "{effect:?}");
     }
-    consults_are_sound(play);
+    assert_consult_invariants(play);
     let online = session.phase() == Phase::Online;
     let customer = session.parties().any(|(party, _)| party.role == Role::Customer);
     let serves = session.parties().any(|(party, _)| {
@@ -140,23 +140,25 @@ fn check_invariants(play: &Play) {
     }
     if online {
         assert!(
-            session.offered().is_none() || session.queue().is_some(),
+            session.current_offer().is_none() || session.queue().is_some(),
             "an offered session must be queued"
         );
     } else {
         assert!(
-            session.offered().is_none() && session.queue().is_none() && session.parties().next().is_none()
+            session.current_offer().is_none()
+                && session.queue().is_none()
+                && session.parties().next().is_none()
         );
     }
 }
 
 /// Advances the clock by 30 days, with no party connected.
-fn run_unattended(play: &mut Play) {
-    play.presence = Presence::opened(play.now);
-    play.pass(play.now.plus(30 * 86_400_000));
+fn run_unattended(play: &mut Harness) {
+    play.presence = Presence::starting_at(play.now);
+    play.advance_to(play.now.plus(30 * 86_400_000));
 }
 
-fn views_hold(play: &Play) {
+fn views_hold(play: &Harness) {
     let seqs: Vec<u64> = play.events.iter().map(|event| event.seq.0).collect();
     assert_eq!(seqs, (1..=play.events.len() as u64).collect::<Vec<_>>());
     assert!(play.events.is_sorted_by_key(|event| event.at));
@@ -183,7 +185,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(if cfg!(debug_assertions) { 300 } else { 3_000 }))]
 
     #[test]
-    fn replay_restores_the_state_and_views_keep_their_invariants(script in script(), timers in timers()) {
+    fn replay_restores_the_state_and_views_keep_their_invariants(script in script(), timers in any_timers()) {
         let play = run_script(&script, timers);
         prop_assert_eq!(replay(&play.events), play.session.clone());
         views_hold(&play);
@@ -193,12 +195,12 @@ proptest! {
     #[test]
     fn every_session_ends_by_the_clock_alone(
         script in script(),
-        timers in timers(),
+        timers in any_timers(),
         torn in any::<prop::sample::Index>(),
     ) {
         let mut play = run_script(&script, timers.clone());
         let cut = torn.index(play.events.len() + 1);
-        let mut other = Play::new();
+        let mut other = Harness::new();
         other.now = play.now;
         other.service.timers = timers;
         other.events = play.events[..cut].to_vec();
@@ -207,8 +209,8 @@ proptest! {
         prop_assert!(has_ended, "{}", play.transcript());
         // The torn session gets no input except its own timers.
         other.session = replay(&other.events);
-        other.presence = Presence::opened(other.now);
-        other.pass(other.now);
+        other.presence = Presence::starting_at(other.now);
+        other.advance_to(other.now);
         check_invariants(&other);
         run_unattended(&mut other);
         let has_ended = matches!(other.session.phase(), Phase::Stopped | Phase::NotCreated);

@@ -4,26 +4,26 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq};
 
 use super::play::session_init;
-use super::{Play, Start};
+use super::{Harness, StartState};
 use crate::session::event::{Actor, AfterLeave, Notice, Target};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Rejection};
 
 #[track_caller]
-fn rejected(play: &Play, by: Actor, act: Act) -> Rejection {
-    let ask = ActRequest { by, id: MessageId("r".into()), after: None, act };
-    let mut presence = Presence::opened(play.now);
+fn rejected(play: &Harness, by: Actor, act: Act) -> Rejection {
+    let ask = ActRequest { by, id: MessageId("r".into()), known_seq: None, act };
+    let mut presence = Presence::starting_at(play.now);
     play.session
         .decide(&mut presence, &Input::Request(ask), &play.rules(), play.now)
         .expect_err("must be rejected")
 }
 
 fn send(text: impl Into<String>) -> Act {
-    Act::say(text, Audience::All)
+    Act::message(text, Audience::All)
 }
 
 fn data(key: &str, value: impl Into<String>) -> Act {
-    Act::Data { set: [(key.to_owned(), value.into())].into(), remove: Vec::new() }
+    Act::ChangeUserdata { set: [(key.to_owned(), value.into())].into(), remove: Vec::new() }
 }
 
 fn join(role: Role, agent: Option<&str>, audience: Audience) -> Act {
@@ -32,7 +32,7 @@ fn join(role: Role, agent: Option<&str>, audience: Audience) -> Act {
         nick: "X".into(),
         agent: agent.map(|agent| AgentId(agent.into())),
         audience,
-        holder: None,
+        invitation_holder: None,
     }
 }
 
@@ -42,16 +42,16 @@ fn too_large(field: &'static str, limit: usize) -> Rejection {
 
 #[test]
 fn a_session_must_be_created_first_and_only_once() {
-    let play = Play::new();
+    let play = Harness::new();
     assert_eq!(rejected(&play, Actor::System, send("x")), Rejection::NoSession);
-    let play = Play::at(Start::Waiting);
-    let act = Act::Create { init: Box::new(session_init()), customer: None, text: None };
+    let play = Harness::at(StartState::Waiting);
+    let act = Act::Create { init: Box::new(session_init()), customer_nick: None, first_message: None };
     assert_eq!(rejected(&play, Actor::System, act), Rejection::AlreadyCreated);
 }
 
 #[test]
 fn non_participants_are_rejected() {
-    let play = Play::at(Start::Served);
+    let play = Harness::at(StartState::Served);
     assert_eq!(rejected(&play, Actor::Party(PartyId(0)), send("x")), Rejection::NotInSession);
     assert_eq!(rejected(&play, Actor::Party(PartyId(9)), send("x")), Rejection::NotInSession);
     let adam = || play.by("adam");
@@ -73,15 +73,15 @@ fn non_participants_are_rejected() {
         Rejection::NotAllowed
     );
     assert_eq!(rejected(&play, adam(), Act::Accept { reservation: ReservationId(1) }), Rejection::NoOffer);
-    assert_eq!(rejected(&play, adam(), Act::Remove { party: PartyId(1) }), Rejection::NotAllowed);
+    assert_eq!(rejected(&play, adam(), Act::RemoveParty { party: PartyId(1) }), Rejection::NotAllowed);
     assert!(play.session.reader(&adam(), false).is_err());
 }
 
 #[test]
 fn customers_cannot_perform_staff_acts() {
-    let play = Play::at(Start::Served);
+    let play = Harness::at(StartState::Served);
     let customer = || play.by("customer");
-    let staff = Act::say("x", Audience::Staff);
+    let staff = Act::message("x", Audience::Staff);
     for act in [
         staff,
         Act::Note { text: "x".into() },
@@ -90,7 +90,7 @@ fn customers_cannot_perform_staff_acts() {
         Act::Transfer { target: Target::Queue("billing".into()) },
         Act::Accept { reservation: ReservationId(1) },
         Act::Decline { reservation: ReservationId(1) },
-        Act::Remove { party: PartyId(2) },
+        Act::RemoveParty { party: PartyId(2) },
         join(Role::Customer, None, Audience::All),
         join(Role::Agent, Some("eve"), Audience::All),
     ] {
@@ -101,13 +101,13 @@ fn customers_cannot_perform_staff_acts() {
     assert_eq!(rejected(&play, customer(), data("a", "1")), Rejection::WrongNamespace);
     let mut own = session_init();
     own.data.insert("staff.vip".into(), "yes".into());
-    let act = Act::Create { init: Box::new(own), customer: Some("Ann".into()), text: None };
-    assert_eq!(rejected(&Play::new(), Actor::Party(PartyId(1)), act), Rejection::WrongNamespace);
+    let act = Act::Create { init: Box::new(own), customer_nick: Some("Ann".into()), first_message: None };
+    assert_eq!(rejected(&Harness::new(), Actor::Party(PartyId(1)), act), Rejection::WrongNamespace);
 }
 
 #[test]
 fn staff_cannot_act_as_the_system_and_integrations_cannot_accept_offers() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     play.script("0:01 eve reserved");
     assert_eq!(
         rejected(&play, play.by("crm"), Act::Accept { reservation: ReservationId(1) }),
@@ -123,17 +123,17 @@ fn staff_cannot_act_as_the_system_and_integrations_cannot_accept_offers() {
     );
     play.script("0:02 eve accepts");
     assert_eq!(rejected(&play, play.by("eve"), data("system.a", "1")), Rejection::WrongNamespace);
-    let nobody = Act::say("x", Audience::Nobody);
+    let nobody = Act::message("x", Audience::Nobody);
     assert_eq!(rejected(&play, play.by("eve"), nobody), Rejection::NotAllowed);
     let nowhere = Act::Transfer { target: Target::Queue("nowhere".into()) };
-    assert_eq!(rejected(&play, play.by("eve"), nowhere), Rejection::NoTarget);
+    assert_eq!(rejected(&play, play.by("eve"), nowhere), Rejection::UnknownTarget);
     let sam = Act::Transfer { target: Target::Agent(AgentId("sam".into())) };
-    assert_eq!(rejected(&play, play.by("eve"), sam), Rejection::NoTarget);
+    assert_eq!(rejected(&play, play.by("eve"), sam), Rejection::UnknownTarget);
     assert_eq!(
         rejected(&play, play.by("eve"), Act::Disposition { code: "odd".into() }),
         Rejection::NoDisposition
     );
-    assert_eq!(rejected(&play, play.by("eve"), Act::Remove { party: PartyId(9) }), Rejection::NoParty);
+    assert_eq!(rejected(&play, play.by("eve"), Act::RemoveParty { party: PartyId(9) }), Rejection::NoParty);
     assert_eq!(rejected(&play, play.by("crm"), join(Role::Flow, None, Audience::All)), Rejection::NotAllowed);
     assert_eq!(
         rejected(&play, play.by("crm"), join(Role::Customer, None, Audience::Staff)),
@@ -143,7 +143,7 @@ fn staff_cannot_act_as_the_system_and_integrations_cannot_accept_offers() {
 
 #[test]
 fn after_the_close_only_wrap_up_is_accepted() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.script("1:00 eve closes");
     assert_eq!(rejected(&play, play.by("customer"), send("x")), Rejection::Closed);
     assert_eq!(rejected(&play, play.by("crm"), send("x")), Rejection::Closed);
@@ -156,7 +156,7 @@ fn after_the_close_only_wrap_up_is_accepted() {
 
 #[test]
 fn texts_have_limits() {
-    let play = Play::at(Start::Served);
+    let play = Harness::at(StartState::Served);
     let customer = || play.by("customer");
     let malformed = |act: Act| matches!(rejected(&play, customer(), act), Rejection::Malformed { .. });
     for text in ["", "a\u{0}b", "a\u{7f}", "a\u{85}b", "\u{1b}[0m"] {
@@ -173,9 +173,9 @@ fn texts_have_limits() {
     let notice = |notice| Act::Notice { notice, audience: Audience::All };
     assert!(malformed(notice(Notice::Url("javascript:alert(1)".into()))));
     assert!(malformed(notice(Notice::Url("https://a b".into()))));
-    assert!(malformed(notice(Notice::Nick("a\nb".into()))));
+    assert!(malformed(notice(Notice::NickChanged("a\nb".into()))));
     assert!(malformed(notice(Notice::Read(Seq(1_000)))));
-    let nick = notice(Notice::Nick("ñ".repeat(129)));
+    let nick = notice(Notice::NickChanged("ñ".repeat(129)));
     assert_eq!(rejected(&play, customer(), nick), too_large("nick", limits::NICK_CHARS));
     let custom = Notice::Custom { name: "n".into(), data: "x".repeat(limits::TEXT_BYTES) };
     assert_eq!(rejected(&play, customer(), notice(custom)), too_large("data", limits::TEXT_BYTES));
@@ -183,50 +183,59 @@ fn texts_have_limits() {
 
 #[test]
 fn input_exactly_at_the_limits_is_accepted() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.ask(play.by("customer"), send("x".repeat(limits::TEXT_BYTES)));
     play.ask(
         play.by("customer"),
-        Act::Notice { notice: Notice::Nick("ñ".repeat(128)), audience: Audience::All },
+        Act::Notice { notice: Notice::NickChanged("ñ".repeat(128)), audience: Audience::All },
     );
-    for at in 0..limits::DATA_KEYS {
+    for at in 0..limits::USERDATA_KEYS_MAX {
         play.ask(play.by("eve"), data(&format!("staff.k{at:03}"), "x".repeat(600)));
-        play.pass(play.now.plus(50));
+        play.advance_to(play.now.plus(50));
     }
-    assert_eq!((play.output.as_str(), play.session.data().len()), ("", limits::DATA_KEYS));
-    assert_eq!(rejected(&play, play.by("eve"), data("staff.more", "")), too_large("data", limits::DATA_KEYS));
+    assert_eq!((play.output.as_str(), play.session.data().len()), ("", limits::USERDATA_KEYS_MAX));
+    assert_eq!(
+        rejected(&play, play.by("eve"), data("staff.more", "")),
+        too_large("data", limits::USERDATA_KEYS_MAX)
+    );
     let big = data("staff.k000", "x".repeat(10_000));
-    assert_eq!(rejected(&play, play.by("eve"), big), too_large("data", limits::DATA_BYTES));
-    let key = format!("staff.{}", "k".repeat(limits::DATA_KEY_BYTES));
+    assert_eq!(rejected(&play, play.by("eve"), big), too_large("data", limits::USERDATA_BYTES));
+    let key = format!("staff.{}", "k".repeat(limits::USERDATA_KEY_BYTES));
     assert_eq!(
         rejected(&play, play.by("eve"), data(&key, "")),
-        too_large("data key", limits::DATA_KEY_BYTES)
+        too_large("data key", limits::USERDATA_KEY_BYTES)
     );
 }
 
 #[test]
 fn the_number_of_parties_is_limited() {
-    let mut play = Play::at(Start::Served);
-    for _ in 2..limits::PARTIES {
+    let mut play = Harness::at(StartState::Served);
+    for _ in 2..limits::PARTIES_MAX {
         play.script("+1s crm invites");
     }
     assert_eq!(play.output, "");
     let one_more = join(Role::Customer, None, Audience::All);
-    assert_eq!(rejected(&play, play.by("crm"), one_more), too_large("parties", limits::PARTIES));
+    assert_eq!(rejected(&play, play.by("crm"), one_more), too_large("parties", limits::PARTIES_MAX));
 }
 
 #[test]
 fn creation_data_has_limits() {
-    let play = Play::new();
+    let play = Harness::new();
     let create = |change: fn(&mut crate::session::event::SessionInit), nick: &str| {
         let mut init = session_init();
         change(&mut init);
-        Act::Create { init: Box::new(init), customer: Some(nick.into()), text: None }
+        Act::Create { init: Box::new(init), customer_nick: Some(nick.into()), first_message: None }
     };
     let by = || Actor::Party(PartyId(1));
-    let many = create(|init| init.contact.extend((0..33).map(|n| (format!("k{n}"), String::new()))), "Ann");
-    assert_eq!(rejected(&play, by(), many), too_large("contact", limits::CONTACT_KEYS));
-    let big = create(|init| drop(init.contact.insert("k".into(), "x".repeat(limits::CONTACT_BYTES))), "Ann");
+    let many = create(
+        |init| init.contact_attributes.extend((0..33).map(|n| (format!("k{n}"), String::new()))),
+        "Ann",
+    );
+    assert_eq!(rejected(&play, by(), many), too_large("contact", limits::CONTACT_KEYS_MAX));
+    let big = create(
+        |init| drop(init.contact_attributes.insert("k".into(), "x".repeat(limits::CONTACT_BYTES))),
+        "Ann",
+    );
     assert_eq!(rejected(&play, by(), big), too_large("contact", limits::CONTACT_BYTES));
     assert!(matches!(rejected(&play, by(), create(|_| {}, "")), Rejection::Malformed { field: "nick", .. }));
 }

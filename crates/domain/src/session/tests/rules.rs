@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{AgentId, Audience, MessageId, SessionId};
 use holdfast_config::center::{Source, parse};
 
-use super::play::{Play, session_init};
+use super::play::{Harness, session_init};
 use crate::session::Session;
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, Input};
@@ -23,10 +23,10 @@ agent.adam = { nick = "Adam", units = ["main"], roles = ["agent"], password_hash
 "#;
 const SHARE: &str = "rule.share = { when = 'message', words = ['refund'], assign = ['eve', 'adam'] }";
 
-fn play_with(rules: &str) -> Play {
+fn play_with(rules: &str) -> Harness {
     let tags: String = (0..20).map(|number| format!("tag.t{number} = {{}}\n")).collect();
     let parsed = parse(&[Source { name: "center.toml", text: &format!("{CENTER}{tags}{rules}") }]).unwrap();
-    let mut play = Play::new();
+    let mut play = Harness::new();
     play.service = parsed.services["chat"].clone();
     let center = &mut play.center;
     (center.channels, center.tags, center.rules, center.level) =
@@ -34,45 +34,54 @@ fn play_with(rules: &str) -> Play {
     play
 }
 
-fn message(play: &Play, text: &str) -> Act {
+fn message(play: &Harness, text: &str) -> Act {
     let address = String::from("+4915112345678");
     let origin = ChannelOrigin { name: "sms".into(), address: address.clone(), ..ChannelOrigin::default() };
     let first = SessionInit { channel: Some(Box::new(origin)), ..session_init() };
     let init = (play.session.seq().0 == 0).then(|| Box::new(first));
     let message = ChannelMessage { text: text.into(), files: Vec::new(), reply_to: None, envelope: None };
     let event = ChannelEvent::new("sms", ChannelEventKind::Message(message));
-    Act::ReceiveChannelEvent(Box::new(ChannelEvent { address, init, is_checked: true, ..event }))
+    Act::ReceiveChannelEvent(Box::new(ChannelEvent {
+        reply_address: address,
+        init,
+        is_thread_searched: true,
+        ..event
+    }))
 }
 
-fn write(play: &mut Play, text: &str) {
+fn write(play: &mut Harness, text: &str) {
     let act = message(play, text);
     play.ask(Actor::System, act);
 }
 
 /// The number of failures that the decision on a message would report.
-fn failures(play: &Play, text: &str) -> usize {
-    let request =
-        ActRequest { by: Actor::System, id: MessageId("m".into()), after: None, act: message(play, text) };
+fn template_failure_count(play: &Harness, text: &str) -> usize {
+    let request = ActRequest {
+        by: Actor::System,
+        id: MessageId("m".into()),
+        known_seq: None,
+        act: message(play, text),
+    };
     let decided =
         play.session.decide(&mut play.presence.clone(), &Input::Request(request), &play.rules(), play.now);
     decided.unwrap().template_failures.len()
 }
 
 /// Each rule that staff see, with what it skipped.
-fn applied(play: &Play) -> Vec<String> {
+fn applied_rules(play: &Harness) -> Vec<String> {
     let line = |event: &Event| match &event.what {
         EventKind::RuleApplied(it) if event.audience == Audience::Staff => {
-            Some(format!("{} {}", it.rule, it.skipped.join(" ")).trim().to_owned())
+            Some(format!("{} {}", it.rule, it.skipped_effects.join(" ")).trim().to_owned())
         }
         _ => None,
     };
     play.events.iter().filter_map(line).collect()
 }
 
-fn shares(play: &mut Play, conversations: u128) -> BTreeMap<String, u32> {
+fn shares(play: &mut Harness, conversations: u128) -> BTreeMap<String, u32> {
     let mut shares = BTreeMap::new();
     for number in 0..conversations {
-        let mut next = Play::new();
+        let mut next = Harness::new();
         (next.center, next.service) = (play.center.clone(), play.service.clone());
         // Such ids differ only in a few bits, and all are even.
         next.session = Session::new(SessionId((number << 80).to_be_bytes()));
@@ -93,7 +102,7 @@ fn work_is_shared_evenly_among_those_who_are_at_work() {
     assert_eq!(shares(&mut play, 20), BTreeMap::from([("adam".to_owned(), 20)]));
     play.center.agents.get_mut(&AgentId("adam".into())).unwrap().units = vec!["other".into()];
     assert_eq!(shares(&mut play, 1), BTreeMap::from([(String::new(), 1)]));
-    assert_eq!(applied(&play), ["share assign"]);
+    assert_eq!(applied_rules(&play), ["share assign"]);
 }
 
 #[test]
@@ -106,20 +115,23 @@ fn a_rule_is_not_lost_while_the_flow_waits_for_the_contact() {
         assert!(play.session.inbox().is_none());
         play.take_over();
         if let Some(covers) = play.session.pending_identification().filter(|_| directory_responds) {
-            play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers).into()));
+            play.ask(
+                Actor::System,
+                Act::Identified(ContactIdentified::unlinked(play.session.id(), covers).into()),
+            );
         }
-        play.pass(play.now.plus(60_000));
+        play.advance_to(play.now.plus(60_000));
         assert!(play.session.inbox_assignee().is_some(), "{}", play.transcript());
-        assert_eq!(applied(&play), ["share"]);
+        assert_eq!(applied_rules(&play), ["share"]);
     }
 }
 
 #[test]
 fn a_condition_that_fails_is_false_and_is_counted() {
     let mut play = play_with("rule.odd = { when = 'message', if = 'nick + 1 > 2', add_tags = ['t0'] }");
-    assert_eq!(failures(&play, "Hello"), 1);
+    assert_eq!(template_failure_count(&play, "Hello"), 1);
     write(&mut play, "Hello");
-    assert!(applied(&play).is_empty());
+    assert!(applied_rules(&play).is_empty());
 }
 
 #[test]
@@ -129,7 +141,7 @@ fn a_tag_beyond_the_limit_is_skipped_and_reported() {
         play_with(&format!("rule.many = {{ when = 'message', add_tags = [{}] }}", tags.join(", ")));
     write(&mut play, "Hello");
     assert_eq!(play.session.tags.names.len(), TAGS_MAX);
-    assert_eq!(applied(&play), ["many tags"]);
+    assert_eq!(applied_rules(&play), ["many tags"]);
 }
 
 #[test]
@@ -138,9 +150,9 @@ fn rules_beyond_the_events_of_a_decision_are_skipped_and_the_message_is_stored()
         format!("rule.r{number} = {{ when = 'message', set = {{ 'staff.a' = '{number}' }} }}\n")
     };
     let mut play = play_with(&(100..200).map(rule).collect::<String>());
-    assert_eq!(failures(&play, "Hello"), 1);
+    assert_eq!(template_failure_count(&play, "Hello"), 1);
     write(&mut play, "Hello");
-    let applied = applied(&play);
+    let applied = applied_rules(&play);
     assert_eq!((applied.len(), applied[32].as_str()), (33, "r132 limit"));
     assert!(play.session.inbox().is_some_and(|inbox| inbox.wait.is_some()));
 }
@@ -156,11 +168,11 @@ fn a_backtest_finds_the_rules_that_would_have_acted() {
     let [live, recorded] = [rules, ""].map(|rules| {
         let mut play = play_with(rules);
         write(&mut play, "A refund, please");
-        play.pass(play.now.plus(2 * HOUR));
+        play.advance_to(play.now.plus(2 * HOUR));
         play
     });
     let mut replay = RuleReplay::new(recorded.session.id());
     recorded.events.iter().for_each(|event| replay.apply(&live.center, event));
-    assert_eq!(replay.matched(), [0, 1, 3]);
-    assert_eq!(applied(&live), ["a", "b", "d"]);
+    assert_eq!(replay.matched_rules(), [0, 1, 3]);
+    assert_eq!(applied_rules(&live), ["a", "b", "d"]);
 }

@@ -3,7 +3,7 @@
 use holdfast_base::types::{Audience, MessageId, Seq, Time};
 use holdfast_config::center::Rate;
 
-use super::{Play, Start, check};
+use super::{Harness, StartState, check};
 use crate::session::event::{EventKind, Notice};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Rejection};
@@ -11,7 +11,7 @@ use crate::session::{Presence, Rejection};
 #[test]
 fn messages_notices_and_userdata_become_events() {
     check(
-        Start::Served,
+        StartState::Served,
         "0:10 customer says hello
          0:11 eve tells staff is this the one?
          0:12 customer sets customer.order 17
@@ -35,10 +35,13 @@ fn messages_notices_and_userdata_become_events() {
 
 #[test]
 fn a_userdata_change_in_two_namespaces_causes_two_events() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     let set = [("customer.a", "1"), ("staff.b", "2")].map(|(key, value)| (key.to_owned(), value.to_owned()));
-    play.ask(play.by("eve"), Act::Data { set: set.into(), remove: Vec::new() });
-    play.ask(play.by("eve"), Act::Data { set: [].into(), remove: vec!["staff.b".into(), "staff.c".into()] });
+    play.ask(play.by("eve"), Act::ChangeUserdata { set: set.into(), remove: Vec::new() });
+    play.ask(
+        play.by("eve"),
+        Act::ChangeUserdata { set: [].into(), remove: vec!["staff.b".into(), "staff.c".into()] },
+    );
     play.assert(
         r#"0:02 2 data {"customer.a": "1"} []
            0:02 2 data {"staff.b": "2"} [] [Staff]
@@ -49,10 +52,10 @@ fn a_userdata_change_in_two_namespaces_causes_two_events() {
 
 #[test]
 fn a_nickname_notice_renames_the_party() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.ask(
         play.by("customer"),
-        Act::Notice { notice: Notice::Nick("Annie".into()), audience: Audience::All },
+        Act::Notice { notice: Notice::NickChanged("Annie".into()), audience: Audience::All },
     );
     assert_eq!(play.session.parties().next().map(|(party, _)| party.nick.as_str()), Some("Annie"));
 }
@@ -60,26 +63,26 @@ fn a_nickname_notice_renames_the_party() {
 /// Only the first event that a request causes carries the request's id.
 #[test]
 fn the_id_is_on_the_first_event() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     let ids: Vec<_> =
-        play.events.iter().filter_map(|event| event.id.clone().map(|id| (event.seq, id))).collect();
+        play.events.iter().filter_map(|event| event.request_id.clone().map(|id| (event.seq, id))).collect();
     assert_eq!(ids, [(Seq(1), MessageId("m1".into()))]);
     play.script("0:10 customer says x");
-    assert_eq!(play.events.last().and_then(|event| event.id.clone()), Some(MessageId("m2".into())));
+    assert_eq!(play.events.last().and_then(|event| event.request_id.clone()), Some(MessageId("m2".into())));
 }
 
 /// Text in any writing system and direction is stored unchanged.
 #[test]
 fn text_is_kept_byte_for_byte() {
     let text = "Zoë \u{202B}שלום\u{202C} \u{1F469}\u{200D}\u{1F680}\r\n\tनमस्ते \u{FEFF}e\u{301}";
-    let mut play = Play::at(Start::Served);
-    play.ask(play.by("customer"), Act::say(text, Audience::All));
+    let mut play = Harness::at(StartState::Served);
+    play.ask(play.by("customer"), Act::message(text, Audience::All));
     assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::message(text)));
 }
 
-fn send_at(play: &Play, presence: &mut Presence, at: u64) -> Result<usize, Rejection> {
-    let act = Act::say("x", Audience::All);
-    let ask = ActRequest { by: play.by("customer"), id: MessageId("x".into()), after: None, act };
+fn send_at(play: &Harness, presence: &mut Presence, at: u64) -> Result<usize, Rejection> {
+    let act = Act::message("x", Audience::All);
+    let ask = ActRequest { by: play.by("customer"), id: MessageId("x".into()), known_seq: None, act };
     let now = Time(2_000_000 + at);
     play.session
         .decide(presence, &Input::Request(ask), &play.rules(), now)
@@ -88,8 +91,8 @@ fn send_at(play: &Play, presence: &mut Presence, at: u64) -> Result<usize, Rejec
 
 #[test]
 fn a_party_is_rate_limited_after_a_burst() {
-    let play = Play::at(Start::Served);
-    let mut presence = Presence::opened(Time(0));
+    let play = Harness::at(StartState::Served);
+    let mut presence = Presence::starting_at(Time(0));
     for _ in 0..60 {
         assert_eq!(send_at(&play, &mut presence, 0), Ok(1));
     }
@@ -107,9 +110,9 @@ fn a_service_can_set_a_custom_rate_limit() {
     for (events_per_second, burst, expected) in
         [(1_000, 2_000, 2_000), (1_000_000, 1_000_000, 3_000), (1, 1, 1), (0, 5, 3_000), (5, 0, 3_000)]
     {
-        let mut play = Play::at(Start::Served);
+        let mut play = Harness::at(StartState::Served);
         play.service.rate = Rate { events_per_second, burst };
-        let mut presence = Presence::opened(Time(0));
+        let mut presence = Presence::starting_at(Time(0));
         let count = (0..3_000).take_while(|_| send_at(&play, &mut presence, 0).is_ok()).count();
         assert_eq!(count, expected, "{events_per_second} per second, burst of {burst}");
     }
@@ -119,10 +122,10 @@ fn a_service_can_set_a_custom_rate_limit() {
 /// characters for which `char::is_control` is true, apart from newline, tab and carriage return.
 #[test]
 fn exactly_the_control_characters_are_rejected() {
-    let play = Play::at(Start::Served);
+    let play = Harness::at(StartState::Served);
     for c in (0..=0xFFFF_u32).filter_map(char::from_u32) {
-        let act = Act::say(format!("a{c}b"), Audience::All);
-        let ask = ActRequest { by: play.by("crm"), id: MessageId("x".into()), after: None, act };
+        let act = Act::message(format!("a{c}b"), Audience::All);
+        let ask = ActRequest { by: play.by("crm"), id: MessageId("x".into()), known_seq: None, act };
         let decided =
             play.session.decide(&mut Presence::default(), &Input::Request(ask), &play.rules(), play.now);
         let allowed = !c.is_control() || matches!(c, '\n' | '\t' | '\r');
@@ -133,7 +136,7 @@ fn exactly_the_control_characters_are_rejected() {
 #[test]
 fn typing_delays_the_closing_of_an_idle_chat_by_a_limited_time() {
     let closes_after_typing = |who: &str, seconds: u64| {
-        let mut play = Play::at(Start::Served);
+        let mut play = Harness::at(StartState::Served);
         play.script("0:02 eve says hello\n0:02 sam joins supervisors");
         let start = play.now;
         while play.now.since(start) < seconds * 1000 && play.session.closed.is_none() {

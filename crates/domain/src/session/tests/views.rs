@@ -2,20 +2,20 @@
 
 use holdfast_base::types::{Audience, PartyId, Seq};
 
-use super::{Play, Start};
+use super::{Harness, StartState};
 use crate::session::event::{Actor, EventKind};
-use crate::session::{Ephemeral, Level};
+use crate::session::{TypingSignal, ViewLevel};
 
 #[track_caller]
-fn sees(play: &Play, who: &str, expected: &str) {
-    let view: Vec<_> = play.view(who).lines().map(str::to_owned).collect();
+fn sees(play: &Harness, who: &str, expected: &str) {
+    let view: Vec<_> = play.transcript_for(who).lines().map(str::to_owned).collect();
     let wanted: Vec<_> = expected.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
     assert_eq!(view, wanted, "{who}");
 }
 
 #[test]
 fn a_coach_is_seen_by_staff_only() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.script(
         "0:10 sam joins staff
          0:11 sam says ask for the number
@@ -39,7 +39,7 @@ fn a_coach_is_seen_by_staff_only() {
 
 #[test]
 fn a_silent_supervisor_is_seen_by_supervisors_only() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.script(
         "0:10 sam joins supervisors
          0:11 sam says nobody sees this
@@ -66,7 +66,7 @@ fn a_silent_supervisor_is_seen_by_supervisors_only() {
 
 #[test]
 fn a_direct_message_is_seen_only_by_its_sender_and_recipient() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.script(
         "0:10 sam joins open
          0:11 eve whispers customer one
@@ -95,7 +95,7 @@ fn a_direct_message_is_seen_only_by_its_sender_and_recipient() {
 /// to other parties.
 #[test]
 fn a_late_joiner_reads_from_the_start() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.script(
         "0:10 eve tells staff careful
          0:11 eve whispers customer one
@@ -108,7 +108,7 @@ fn a_late_joiner_reads_from_the_start() {
 
 #[test]
 fn an_agent_who_rejoins_still_sees_their_earlier_direct_messages() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.script(
         "0:10 customer whispers eve one
          0:11 eve leaves
@@ -117,34 +117,37 @@ fn an_agent_who_rejoins_still_sees_their_earlier_direct_messages() {
          0:14 customer whispers eve two
          0:15 customer closes",
     );
-    let view = play.view("eve");
+    let view = play.transcript_for("eve");
     assert!(view.contains(": one [only 2]") && view.contains(": two [only 4]"), "{view}");
-    assert!(!play.view("crm").contains("[only"));
+    assert!(!play.transcript_for("crm").contains("[only"));
 }
 
 #[test]
 fn an_agent_may_read_only_while_the_offer_is_open() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     assert!(play.session.reader(&play.by("eve"), false).is_err());
     play.script("0:01 eve reserved");
-    assert_eq!(play.session.reader(&play.by("eve"), false).map(|reader| reader.level()), Ok(Level::Staff));
+    assert_eq!(
+        play.session.reader(&play.by("eve"), false).map(|reader| reader.level()),
+        Ok(ViewLevel::Staff)
+    );
     play.script("0:02 eve declines");
     assert!(play.session.reader(&play.by("eve"), false).is_err());
     assert!(play.session.reader(&Actor::Party(PartyId(7)), false).is_err());
     assert_eq!(
         play.session.reader(&play.by("sam"), true).map(|reader| reader.level()),
-        Ok(Level::Supervisor)
+        Ok(ViewLevel::Supervisor)
     );
 }
 
 #[test]
 fn only_staff_see_previews_and_nobody_sees_their_own_typing() {
-    let play = Play::at(Start::Served);
-    let typing = Ephemeral {
+    let play = Harness::at(StartState::Served);
+    let typing = TypingSignal {
         party: PartyId(1),
         agent: None,
         audience: Audience::All,
-        on: true,
+        is_typing: true,
         preview: Some("he".into()),
     };
     let customer = play.session.reader(&play.by("customer"), false).unwrap();
@@ -157,7 +160,7 @@ fn only_staff_see_previews_and_nobody_sees_their_own_typing() {
 /// stream or read the events later.
 #[test]
 fn a_customer_who_left_reads_no_further() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.script(
         "0:10 crm invites
          0:11 eve says one
@@ -170,8 +173,12 @@ fn a_customer_who_left_reads_no_further() {
     let removed = play.session.reader(&Actor::Party(PartyId(3)), false).unwrap();
     let closed = play.events.iter().find(|event| matches!(event.what, EventKind::Closed { .. })).unwrap();
     assert!(first.may_see(closed) && !removed.may_see(closed));
-    assert_eq!(play.events.iter().filter(|event| removed.ends_with(event)).count(), 1);
-    assert_eq!(play.events.iter().filter(|event| first.ends_with(event)).count(), 0);
-    let left = play.events.iter().find(|event| removed.ends_with(event)).unwrap().seq;
-    assert!(removed.is_over(left) && !removed.is_over(Seq(left.0 - 1)) && !first.is_over(Seq(999)));
+    assert_eq!(play.events.iter().filter(|event| removed.loses_access_at(event)).count(), 1);
+    assert_eq!(play.events.iter().filter(|event| first.loses_access_at(event)).count(), 0);
+    let left = play.events.iter().find(|event| removed.loses_access_at(event)).unwrap().seq;
+    assert!(
+        removed.has_lost_access(left)
+            && !removed.has_lost_access(Seq(left.0 - 1))
+            && !first.has_lost_access(Seq(999))
+    );
 }

@@ -3,7 +3,7 @@
 
 use holdfast_base::types::{AgentId, Audience, ReservationId, Role, Time};
 
-use super::{Play, Start, check};
+use super::{Harness, StartState, check};
 use crate::session::event::{EventKind, ReservationCommand};
 use crate::session::input::{Act, FromAgent, Input};
 use crate::session::{Effect, PendingEffect, RecordState};
@@ -11,7 +11,7 @@ use crate::session::{Effect, PendingEffect, RecordState};
 #[test]
 fn an_offer_is_held_once_and_denied_to_others() {
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "0:01 eve reserved
          0:02 eve holds
          0:02 adam holds
@@ -29,7 +29,7 @@ fn an_offer_is_held_once_and_denied_to_others() {
 #[test]
 fn accepting_twice_is_one_assignment() {
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "0:01 eve reserved
          0:02 eve accepts
          0:03 eve accepts
@@ -45,7 +45,7 @@ fn accepting_twice_is_one_assignment() {
 #[test]
 fn an_offer_ends_when_the_agents_journal_gives_it_up() {
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "0:01 eve reserved
          0:02 eve gives up
          0:03 eve accepts
@@ -62,7 +62,7 @@ fn an_offer_ends_when_the_agents_journal_gives_it_up() {
 #[test]
 fn the_customer_is_requeued_when_an_assignment_is_given_up() {
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "0:01 eve reserved
          0:02 eve accepts
          0:10 eve gives up",
@@ -81,7 +81,7 @@ fn the_customer_is_requeued_when_an_assignment_is_given_up() {
 
 #[test]
 fn a_duplicate_reservation_is_denied_after_its_offer_has_ended() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     let question = FromAgent::Reserved {
         reservation: ReservationId(1),
         agent: AgentId("eve".into()),
@@ -114,19 +114,19 @@ fn a_duplicate_reservation_is_denied_after_its_offer_has_ended() {
 
 #[test]
 fn only_the_last_ended_reservations_are_remembered() {
-    let mut play = Play::at(Start::Waiting);
-    for _ in 0..holdfast_base::limits::ENDED_RESERVATIONS + 1 {
+    let mut play = Harness::at(StartState::Waiting);
+    for _ in 0..holdfast_base::limits::ENDED_RESERVATIONS_MAX + 1 {
         play.script("0:01 eve reserved\n 0:01 eve declines");
     }
-    let ended = &play.session.line.ended;
-    assert_eq!(ended.len(), holdfast_base::limits::ENDED_RESERVATIONS);
+    let ended = &play.session.line.ended_reservations;
+    assert_eq!(ended.len(), holdfast_base::limits::ENDED_RESERVATIONS_MAX);
     assert!(!ended.contains(&ReservationId(1)) && ended.contains(&ReservationId(17)));
 }
 
 #[test]
 fn an_outdated_give_up_does_not_end_a_confirmed_chat() {
     check(
-        Start::Served,
+        StartState::Served,
         "0:10 eve gives up\n 0:11 eve says still here",
         "0:11 2 : still here\n 0:10 told Held",
     );
@@ -135,7 +135,7 @@ fn an_outdated_give_up_does_not_end_a_confirmed_chat() {
 #[test]
 fn transfer_to_an_agent() {
     check(
-        Start::Served,
+        StartState::Served,
         "1:00 eve transfers adam
          1:01 journals answer
          1:02 adam reserved
@@ -156,7 +156,7 @@ fn transfer_to_an_agent() {
 #[test]
 fn transfer_to_a_queue() {
     check(
-        Start::Served,
+        StartState::Served,
         "1:00 eve transfers billing
          1:01 adam reserved billing
          1:02 adam accepts",
@@ -174,7 +174,7 @@ fn transfer_to_a_queue() {
 #[test]
 fn transfer_by_an_integration_while_queued() {
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "0:01 eve reserved
          0:02 crm transfers billing",
         "0:01 - offered eve until 0:21 [Staff]
@@ -188,7 +188,7 @@ fn transfer_by_an_integration_while_queued() {
 #[test]
 fn a_supervisor_who_stays_keeps_the_chat_open() {
     check(
-        Start::Served,
+        StartState::Served,
         "0:10 sam joins open
          0:20 eve concludes solved
          0:30 sam says I take over
@@ -209,7 +209,7 @@ fn a_supervisor_who_stays_keeps_the_chat_open() {
 #[test]
 fn an_agent_creates_and_serves_without_an_offer() {
     check(
-        Start::NotCreated,
+        StartState::NotCreated,
         "0:00 eve creates your order
          0:10 crm invites
          0:20 customer says thanks
@@ -230,7 +230,7 @@ fn an_agent_creates_and_serves_without_an_offer() {
 #[test]
 fn the_disposition_can_be_set_after_the_customer_has_left() {
     check(
-        Start::Served,
+        StartState::Served,
         "1:00 customer leaves
          1:05 eve files solved
          1:06 eve concludes
@@ -244,22 +244,22 @@ fn the_disposition_can_be_set_after_the_customer_has_left() {
     );
 }
 
-fn seek(play: &Play) -> Vec<Effect> {
+fn seek(play: &Harness) -> Vec<Effect> {
     play.session.effects().into_iter().map(|effect| effect.what).collect()
 }
 
 #[test]
 fn the_routing_request_lists_preferred_and_avoided_agents() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.script("1:00 eve transfers adam\n 1:00 journals answer");
     let agent = |name: &str| AgentId(name.into());
     let unit = play.session.unit().to_owned();
     let sought = |prefer: Option<&str>, avoid: &[&str]| {
-        Effect::Seek(Box::new(holdfast_base::types::routing::RoutingRequest {
+        Effect::FindAgent(Box::new(holdfast_base::types::routing::RoutingRequest {
             queue: "support".into(),
-            since: Time(1_000_000),
-            prefer: prefer.map(agent),
-            avoid: avoid.iter().copied().map(agent).collect(),
+            waiting_since: Time(1_000_000),
+            preferred_agent: prefer.map(agent),
+            avoided_agents: avoid.iter().copied().map(agent).collect(),
             unit: Some(unit.clone()),
             ..Default::default()
         }))
@@ -275,7 +275,7 @@ fn the_routing_request_lists_preferred_and_avoided_agents() {
 
 #[test]
 fn reservation_commands_wait_for_their_event_and_end_when_confirmed() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     play.script("0:01 eve reserved\n 0:02 eve accepts");
     let assigned =
         play.events.iter().find(|event| matches!(event.what, EventKind::Assigned { .. })).unwrap().seq;
@@ -292,7 +292,7 @@ fn reservation_commands_wait_for_their_event_and_end_when_confirmed() {
     // The release replaces the unconfirmed engage, whose late confirmation is ignored.
     play.script("0:10 eve concludes");
     assert_eq!(seek(&play), [command(ReservationCommand::Release)]);
-    play.input(&Input::Agent(FromAgent::Done {
+    play.input(&Input::Agent(FromAgent::CommandDone {
         reservation: ReservationId(1),
         command: ReservationCommand::Engage,
     }));
@@ -303,14 +303,14 @@ fn reservation_commands_wait_for_their_event_and_end_when_confirmed() {
 
 #[test]
 fn a_coach_who_accepts_the_offer_becomes_visible() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     play.script("0:01 eve reserved");
     let act = Act::Join {
         role: Role::Agent,
         nick: "Eve".into(),
         agent: Some(AgentId("eve".into())),
         audience: Audience::Staff,
-        holder: None,
+        invitation_holder: None,
     };
     play.ask(play.by("crm"), act);
     play.script("0:02 eve accepts\n 0:03 eve says hello").assert(
@@ -326,7 +326,7 @@ fn a_coach_who_accepts_the_offer_becomes_visible() {
 
 #[test]
 fn the_record_head_follows_the_sessions_state() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     assert_eq!(play.session.head().state, RecordState::New);
     play.script("0:01 eve reserved\n 0:02 eve accepts");
     assert_eq!(play.session.head().state, RecordState::Open);
@@ -337,5 +337,5 @@ fn the_record_head_follows_the_sessions_state() {
     assert_eq!(head.state, RecordState::Closed);
     assert_eq!(head.agents, [AgentId("eve".into())]);
     assert_eq!(head.disposition.as_deref(), Some("solved"));
-    assert_eq!((head.messages, head.ended, head.config), (2, Some(Time(1_020_000)), 7));
+    assert_eq!((head.messages, head.closed_at, head.config_version), (2, Some(Time(1_020_000)), 7));
 }

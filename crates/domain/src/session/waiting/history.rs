@@ -8,18 +8,18 @@ use holdfast_config::center::Service;
 
 use super::{TURNS_MAX, TurnKind};
 use crate::session::event::{Actor, DeliveryOutcome, Event, EventKind, TargetKind};
-use crate::session::{Phase, SPAM, Session};
+use crate::session::{Phase, SPAM_KEY, Session};
 
 /// Userdata of a reopened conversation: its request has not been counted, because it was marked as spam.
-const WAS_SPAM: &str = "system.was_spam";
+const WAS_SPAM_KEY: &str = "system.was_spam";
 /// Likewise: the first reply has been counted.
-const WAS_ANSWERED: &str = "system.was_answered";
+const WAS_ANSWERED_KEY: &str = "system.was_answered";
 /// Likewise: the inherited wait has been counted as a missed reply target.
-const WAS_LATE: &str = "system.was_late";
+const WAS_LATE_KEY: &str = "system.was_late";
 
 /// A person's answer to a request.
 #[derive(Clone, Copy, Debug)]
-pub struct PersonsAnswer<T> {
+pub struct PersonAnswer<T> {
     pub at: Time,
     pub author: T,
     stands: bool,
@@ -32,7 +32,7 @@ pub struct WaitHistory<T> {
     first_request: Option<Time>,
     /// Until then, a request may still be unsent or turn out to answer the flow.
     are_requests_final: bool,
-    answers: BTreeMap<Seq, PersonsAnswer<T>>,
+    answers: BTreeMap<Seq, PersonAnswer<T>>,
     is_answered: bool,
 }
 
@@ -43,12 +43,12 @@ impl<T: Copy> WaitHistory<T> {
         let is_open = session.phase == Phase::Online;
         self.are_requests_final |= !is_open;
         self.observe_requests(session, service);
-        for turn in waits.turns.iter().filter(|turn| turn.kind == TurnKind::Answer) {
+        for turn in waits.turns.iter().filter(|turn| turn.kind == TurnKind::PersonAnswer) {
             let stands = turn.loss.is_none();
             if let Some(answer) = self.answers.get_mut(&turn.seq) {
                 answer.stands = stands;
             } else if turn.seq == session.seq && self.first_request.is_some() {
-                self.answers.insert(turn.seq, PersonsAnswer { at: turn.at, author, stands });
+                self.answers.insert(turn.seq, PersonAnswer { at: turn.at, author, stands });
             }
         }
         // An answer that a dismissal has removed from the fold can still be skipped, or fail.
@@ -58,13 +58,13 @@ impl<T: Copy> WaitHistory<T> {
         {
             self.answers.entry(record.seq).and_modify(|answer| answer.stands = false);
         }
-        for seq in &session.follow_up.failed {
+        for seq in &session.follow_up.failed_replies {
             self.answers.entry(*seq).and_modify(|answer| answer.stands = false);
         }
         self.are_requests_final |= !self.answers.is_empty() || waits.turns.len() >= TURNS_MAX;
         // A dismissal empties the fold, but answers nothing.
         if is_open || !waits.turns.is_empty() {
-            let trust = session.trust(false);
+            let trust = session.reply_trust(false);
             let is_reopened =
                 session.follow_up.entry.as_ref().is_some_and(|entry| entry.replied_in.is_some());
             // The conversation that has taken over the wait is resolved instead.
@@ -93,45 +93,48 @@ impl<T: Copy> WaitHistory<T> {
 
     /// The first request that the customer made in this conversation.
     #[must_use]
-    pub const fn own_request(&self) -> Option<Time> {
+    pub const fn first_own_request_at(&self) -> Option<Time> {
         self.own_request
     }
 
     /// The first request, which may be inherited from an earlier conversation.
     #[must_use]
-    pub const fn first_request(&self) -> Option<Time> {
+    pub const fn first_request_at(&self) -> Option<Time> {
         self.first_request
     }
 
     /// When the conversation counts as received. A wait that staff have resumed counts where it started.
     #[must_use]
     pub fn received_at(&self, session: &Session) -> Option<Time> {
-        let resumed = session.resumed_wait();
-        if session.data.contains_key(WAS_SPAM) {
+        let resumed = session.resumed_wait_start();
+        if session.data.contains_key(WAS_SPAM_KEY) {
             resumed.or(Some(session.created_at))
         } else {
-            self.own_request().filter(|_| resumed.is_none())
+            self.first_own_request_at().filter(|_| resumed.is_none())
         }
     }
 
     /// The answer that counts as the first reply, unless an earlier conversation had it.
     #[must_use]
-    pub fn first_reply(&self, session: &Session) -> Option<&PersonsAnswer<T>> {
-        self.standing_answers().next().filter(|_| session.resumed_wait_with(WAS_ANSWERED).is_none())
+    pub fn first_reply(&self, session: &Session) -> Option<&PersonAnswer<T>> {
+        self.standing_answers().next().filter(|_| session.resumed_wait_with(WAS_ANSWERED_KEY).is_none())
     }
 
     /// The userdata with which staff reopen the conversation, so that reports count each figure once.
     #[must_use]
     pub fn reopening_data(&self, session: &Session) -> BTreeMap<String, String> {
-        let is_spam = session.data.contains_key(SPAM);
+        let is_spam = session.data.contains_key(SPAM_KEY);
         let entry = session.follow_up.entry.as_ref();
         let is_answered = entry.is_some() && self.standing_answers().next().is_some();
         let is_late = session.inbox.current.is_some()
-            && entry.is_some_and(|entry| session.waits.missed_from >= Some(entry.since));
+            && entry.is_some_and(|entry| session.waits.missed_deadline_start >= Some(entry.waiting_since));
         let flags = [
-            (WAS_SPAM, is_spam && self.received_at(session).is_some()),
-            (WAS_ANSWERED, is_answered && !is_spam || session.resumed_wait_with(WAS_ANSWERED).is_some()),
-            (WAS_LATE, is_late && !is_spam || session.resumed_late_wait().is_some()),
+            (WAS_SPAM_KEY, is_spam && self.received_at(session).is_some()),
+            (
+                WAS_ANSWERED_KEY,
+                is_answered && !is_spam || session.resumed_wait_with(WAS_ANSWERED_KEY).is_some(),
+            ),
+            (WAS_LATE_KEY, is_late && !is_spam || session.resumed_late_wait_start().is_some()),
         ];
         let set = flags.into_iter().filter(|(_, is_set)| *is_set);
         set.map(|(key, _)| (key.to_owned(), "true".to_owned())).collect()
@@ -145,7 +148,7 @@ impl<T: Copy> WaitHistory<T> {
     }
 
     /// The answers of people that still stand, oldest first.
-    pub fn standing_answers(&self) -> impl DoubleEndedIterator<Item = &PersonsAnswer<T>> {
+    pub fn standing_answers(&self) -> impl DoubleEndedIterator<Item = &PersonAnswer<T>> {
         self.answers.values().filter(|answer| answer.stands)
     }
 
@@ -163,16 +166,16 @@ impl Session {
     }
 
     /// The start of the wait that it has inherited, unless the customer started it.
-    fn resumed_wait(&self) -> Option<Time> {
+    fn resumed_wait_start(&self) -> Option<Time> {
         self.init.as_ref()?.reopened.as_ref()?.waiting_since.filter(|_| self.is_reopened_by_staff())
     }
 
     fn resumed_wait_with(&self, key: &str) -> Option<Time> {
-        self.resumed_wait().filter(|_| self.data.contains_key(key))
+        self.resumed_wait_start().filter(|_| self.data.contains_key(key))
     }
 
     /// The start of the inherited wait, if an earlier conversation counts its missed reply target.
-    pub fn resumed_late_wait(&self) -> Option<Time> {
-        self.resumed_wait_with(WAS_LATE)
+    pub fn resumed_late_wait_start(&self) -> Option<Time> {
+        self.resumed_wait_with(WAS_LATE_KEY)
     }
 }

@@ -12,15 +12,15 @@ use crate::stored::decode_session;
 pub(super) fn events() -> [(&'static str, Event); 6] {
     let proposal = Proposal {
         arguments: r#"{"order":"7"}"#.into(),
-        bound: [("customer".into(), "sub-1".into())].into(),
+        bound_arguments: [("customer".into(), "sub-1".into())].into(),
         effect: ActionEffect::Idempotent,
         receiver: "shop".into(),
-        fingerprint: 9,
+        config_fingerprint: 9,
         needs_confirmation: true,
         needs_approval: true,
-        is_repeat: true,
-        extra: "in words".into(),
-        within: 30_000,
+        is_duplicate: true,
+        model_data: "in words".into(),
+        timeout_ms: 30_000,
     };
     let (outcome, why) = (ActionOutcome::Unknown, ActionEnd::NoResponse);
     [
@@ -28,7 +28,7 @@ pub(super) fn events() -> [(&'static str, Event); 6] {
         ("action-confirmed", ActionStep::Confirmed),
         ("action-approved", ActionStep::Approved),
         ("action-started", ActionStep::Started),
-        ("action-ended", ActionStep::Ended { outcome, why, result: "total".into(), is_cut: true }),
+        ("action-ended", ActionStep::Ended { outcome, why, result: "total".into(), is_truncated: true }),
         ("action-resolved", ActionStep::Resolved { happened: true }),
     ]
     .map(|(name, step)| {

@@ -2,7 +2,7 @@
 
 use holdfast_base::codec::golden::assert_covers;
 use holdfast_base::codec::{DecodeError, Store};
-use holdfast_base::types::routing::Reasons;
+use holdfast_base::types::routing::MatchReasons;
 use holdfast_base::types::*;
 use proptest::collection::{btree_map, vec};
 use proptest::option;
@@ -10,7 +10,7 @@ use proptest::prelude::*;
 
 use super::assert_golden;
 use crate::agent::AgentDay;
-use crate::agent::event::{AgentEvent, AgentEventKind, ExternalWork, Held, ReleaseReason, Stage};
+use crate::agent::event::{AgentEvent, AgentEventKind, ExternalWork, HeldReservation, ReleaseReason, Stage};
 use crate::session::event::UnknownEvent;
 use crate::stored::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};
 
@@ -31,16 +31,20 @@ fn reservation() -> impl Strategy<Value = ReservationId> {
     prop_oneof![(0..4_u128), any::<u128>()].prop_map(ReservationId)
 }
 
-fn held() -> impl Strategy<Value = Held> {
-    let purpose = prop::sample::select(vec![Purpose::Offer, Purpose::Consult(Seq(4)), Purpose::Pull]);
-    let terms = (0..3_u32, purpose).prop_map(|(weight, purpose)| Terms::new(weight, purpose));
+fn held() -> impl Strategy<Value = HeldReservation> {
+    let purpose = prop::sample::select(vec![
+        ReservationPurpose::Offer,
+        ReservationPurpose::Consult(Seq(4)),
+        ReservationPurpose::Pull,
+    ]);
+    let terms = (0..3_u32, purpose).prop_map(|(weight, purpose)| ReservationTerms::new(weight, purpose));
     let stage = prop::sample::select(vec![Stage::Reserved, Stage::Offered, Stage::Engaged]);
     (any::<[u8; 16]>(), "\\PC{0,8}", any::<u64>(), stage, terms).prop_map(
-        |(session, queue, deadline, stage, terms)| Held {
+        |(session, queue, deadline, stage, terms)| HeldReservation {
             terms,
             session: SessionId(session),
             queue,
-            deadline: Time(deadline),
+            offer_deadline: Time(deadline),
             stage,
         },
     )
@@ -49,54 +53,53 @@ fn held() -> impl Strategy<Value = Held> {
 fn what() -> impl Strategy<Value = AgentEventKind> {
     let all = || btree_map(reservation(), held(), 0..3);
     let device = || "[a-c]|\\PC{0,8}";
-    let why = prop::sample::select(vec![ReleaseReason::Session, ReleaseReason::Denied]);
+    let why = prop::sample::select(vec![ReleaseReason::BySession, ReleaseReason::Denied]);
     prop_oneof![
         1 => ("[a-z]{1,4}", all()).prop_map(|(agent, held)| AgentEventKind::Opened { agent: AgentId(agent), held, work: Default::default() }),
         1 => (device(), any::<u32>(), vec("\\PC{0,8}", 0..3))
             .prop_map(|(device, capacity, queues)| AgentEventKind::SignedIn { device, capacity, queues }),
         1 => (device(), any::<bool>()).prop_map(|(device, absent)| AgentEventKind::SignedOut { device, absent }),
-        1 => (any::<bool>(), option::of("\\PC{0,8}")).prop_map(|(ready, reason)| AgentEventKind::State { ready, reason, by: None }),
+        1 => (any::<bool>(), option::of("\\PC{0,8}")).prop_map(|(ready, reason)| AgentEventKind::State { ready, reason, changed_by: None }),
         4 => (reservation(), held()).prop_map(|(reservation, held)| AgentEventKind::Reserved {
             reservation,
             session: held.session,
             queue: held.queue,
-            deadline: held.deadline,
+            deadline: held.offer_deadline,
             terms: held.terms,
         }),
         2 => reservation().prop_map(|reservation| AgentEventKind::Offered { reservation }),
         2 => reservation().prop_map(|reservation| AgentEventKind::Engaged { reservation }),
         3 => (reservation(), why, any::<bool>(), option::of(any::<u64>().prop_map(Time))).prop_map(
-            |(reservation, why, missed, cooldown_until)| AgentEventKind::Released { reservation, why, missed, cooldown_until }
+            |(reservation, why, missed, cooldown_until)| AgentEventKind::Released { reservation, why, is_offer_missed: missed, cooldown_until }
         ),
         1 => (device(), any::<u32>(), any::<u64>()).prop_map(|(work, weight, until)| AgentEventKind::BusySet {
             work,
-            details: ExternalWork { weight, until: Time(until) },
+            details: ExternalWork { weight, expires_at: Time(until) },
         }),
         1 => (device(), any::<bool>()).prop_map(|(work, expired)| AgentEventKind::BusyEnded { work, expired }),
         1 => all().prop_map(|held| AgentEventKind::Ended { held }),
     ]
 }
 
-/// An arbitrary event.
-fn event() -> impl Strategy<Value = AgentEvent> {
+fn any_event() -> impl Strategy<Value = AgentEvent> {
     let id = option::of("[!-~]{1,64}".prop_map(MessageId));
     (any::<u64>(), any::<u64>(), id, what()).prop_map(|(seq, at, id, what)| AgentEvent {
         seq: Seq(seq),
         at: Time(at),
-        id,
+        request_id: id,
         what,
     })
 }
 
 proptest! {
     #[test]
-    fn an_event_round_trips(event in event()) {
+    fn an_event_round_trips(event in any_event()) {
         prop_assert_eq!(decode_agent_event(event.seq, &bytes(&event)), Ok(event));
     }
 
     /// `apply` accepts events in any order, and every resulting state round-trips.
     #[test]
-    fn a_state_round_trips(run in any::<u32>(), events in vec(event(), 0..30)) {
+    fn a_state_round_trips(run in any::<u32>(), events in vec(any_event(), 0..30)) {
         let mut day = AgentDay::new(AgentId("ann".into()), run);
         for event in &events {
             day.apply(event);
@@ -114,7 +117,7 @@ proptest! {
     }
 
     #[test]
-    fn damage_never_panics(event in event(), at in any::<prop::sample::Index>(), byte in any::<u8>(), cut in any::<bool>()) {
+    fn damage_never_panics(event in any_event(), at in any::<prop::sample::Index>(), byte in any::<u8>(), cut in any::<bool>()) {
         let mut out = bytes(&event);
         let at = at.index(out.len());
         if cut { out.truncate(at) } else { out[at] = byte }
@@ -135,10 +138,10 @@ fn unknown_fields_are_ignored() {
 #[test]
 fn errors_name_their_cause() {
     assert_eq!(decode_agent_event(Seq(1), &[]), Err(DecodeError::Empty));
-    assert_eq!(decode_agent_event(Seq(1), &[9, 0xbf, 0xff]), Err(DecodeError::Version(9)));
-    assert_eq!(decode_agent_event(Seq(1), &[1, 0xbf, 0xff]), Err(DecodeError::Missing(2)));
-    assert_eq!(decode_agent(&[1, 0x80]), Err(DecodeError::Row));
-    assert_eq!(decode_agent(&[1, 0xbf, 0xff]), Err(DecodeError::Missing(1)));
+    assert_eq!(decode_agent_event(Seq(1), &[9, 0xbf, 0xff]), Err(DecodeError::NewerVersion(9)));
+    assert_eq!(decode_agent_event(Seq(1), &[1, 0xbf, 0xff]), Err(DecodeError::MissingField(2)));
+    assert_eq!(decode_agent(&[1, 0x80]), Err(DecodeError::NotARow));
+    assert_eq!(decode_agent(&[1, 0xbf, 0xff]), Err(DecodeError::MissingField(1)));
 }
 
 #[test]
@@ -150,14 +153,13 @@ fn unknown_kinds_are_kept_as_raw_bytes() {
 }
 
 fn sample(what: AgentEventKind) -> AgentEvent {
-    AgentEvent { seq: Seq(3), at: Time(1_700_000_000_123), id: Some(MessageId("m-1".into())), what }
+    AgentEvent { seq: Seq(3), at: Time(1_700_000_000_123), request_id: Some(MessageId("m-1".into())), what }
 }
 
-/// The events of storage level 3.
 fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
     let reservation = ReservationId(0xfeed_beef);
     let session = SessionId([9; 16]);
-    let details = ExternalWork { weight: 2, until: Time(77) };
+    let details = ExternalWork { weight: 2, expires_at: Time(77) };
     let reserved = |terms| AgentEventKind::Reserved {
         reservation,
         session,
@@ -165,24 +167,33 @@ fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
         deadline: Time(42),
         terms,
     };
-    let reasons = Some(Box::new(Reasons { tier: 1, eligible: 2, ..Reasons::default() }));
+    let reasons = Some(Box::new(MatchReasons { tier: 1, eligible_agents: 2, ..MatchReasons::default() }));
     let released = |missed, cooldown_until| AgentEventKind::Released {
         reservation,
-        why: ReleaseReason::Session,
-        missed,
+        why: ReleaseReason::BySession,
+        is_offer_missed: missed,
         cooldown_until,
     };
-    let terms = Terms::new(2, Purpose::Pull);
-    let pulled = Held { session, queue: "shop".into(), deadline: Time(42), stage: Stage::Engaged, terms };
+    let terms = ReservationTerms::new(2, ReservationPurpose::Pull);
+    let pulled = HeldReservation {
+        session,
+        queue: "shop".into(),
+        offer_deadline: Time(42),
+        stage: Stage::Engaged,
+        terms,
+    };
     let work = [("call-1".to_owned(), details)].into();
     vec![
         (
             "opened-with-work",
             AgentEventKind::Opened { agent: AgentId("ann".into()), held: Default::default(), work },
         ),
-        ("state-by", AgentEventKind::State { ready: false, reason: None, by: Some("agent:sam".into()) }),
-        ("reserved-with-reasons", reserved(Terms { reasons, ..Terms::default() })),
-        ("reserved-consult", reserved(Terms::new(0, Purpose::Consult(Seq(7))))),
+        (
+            "state-by",
+            AgentEventKind::State { ready: false, reason: None, changed_by: Some("agent:sam".into()) },
+        ),
+        ("reserved-with-reasons", reserved(ReservationTerms { reasons, ..ReservationTerms::default() })),
+        ("reserved-consult", reserved(ReservationTerms::new(0, ReservationPurpose::Consult(Seq(7))))),
         ("released-missed", released(true, None)),
         ("released-cooldown", released(false, Some(Time(88)))),
         ("busy-set", AgentEventKind::BusySet { work: "call-1".into(), details }),
@@ -194,12 +205,12 @@ fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
 /// At least one of each kind. Samples are added but never changed.
 fn samples() -> Vec<(&'static str, AgentEvent)> {
     let reservation = ReservationId(0xfeed_beef);
-    let one = |stage| Held {
+    let one = |stage| HeldReservation {
         session: SessionId([7; 16]),
         queue: "support".into(),
-        deadline: Time(99),
+        offer_deadline: Time(99),
         stage,
-        terms: Terms::default(),
+        terms: ReservationTerms::default(),
     };
     let held = [
         (ReservationId(1), one(Stage::Reserved)),
@@ -216,7 +227,7 @@ fn samples() -> Vec<(&'static str, AgentEvent)> {
         session: SessionId([9; 16]),
         queue: "shop".into(),
         deadline: Time(42),
-        terms: Terms::default(),
+        terms: ReservationTerms::default(),
     };
     let whats = vec![
         (
@@ -230,23 +241,22 @@ fn samples() -> Vec<(&'static str, AgentEvent)> {
         ("signed-in", signed_in),
         ("signed-out", AgentEventKind::SignedOut { device: "desk Zoë".into(), absent: false }),
         ("signed-out-absent", AgentEventKind::SignedOut { device: "phone".into(), absent: true }),
-        ("ready", AgentEventKind::State { ready: true, reason: None, by: None }),
-        ("not-ready", AgentEventKind::State { ready: false, reason: Some("lunch".into()), by: None }),
+        ("ready", AgentEventKind::State { ready: true, reason: None, changed_by: None }),
+        ("not-ready", AgentEventKind::State { ready: false, reason: Some("lunch".into()), changed_by: None }),
         ("reserved", reserved),
         ("offered", AgentEventKind::Offered { reservation }),
         ("engaged", AgentEventKind::Engaged { reservation }),
-        ("released", AgentEventKind::released(reservation, ReleaseReason::Session)),
+        ("released", AgentEventKind::released(reservation, ReleaseReason::BySession)),
         ("released-denied", AgentEventKind::released(reservation, ReleaseReason::Denied)),
         ("ended", AgentEventKind::Ended { held: held.into() }),
     ];
     let mut events: Vec<_> =
         whats.into_iter().chain(level_3_samples()).map(|(name, what)| (name, sample(what))).collect();
-    let bare = AgentEventKind::State { ready: true, reason: None, by: None };
-    events.push(("without-id", AgentEvent { id: None, ..sample(bare) }));
+    let bare = AgentEventKind::State { ready: true, reason: None, changed_by: None };
+    events.push(("without-id", AgentEvent { request_id: None, ..sample(bare) }));
     events
 }
 
-/// A state with something in every field.
 fn full_day() -> AgentDay {
     let mut day = AgentDay::new(AgentId("ann".into()), 5);
     let mut seq = Seq(0);
@@ -262,7 +272,7 @@ fn full_day() -> AgentDay {
     put(what("signed-in"));
     put(what("not-ready"));
     put(AgentEventKind::released(ReservationId(1), ReleaseReason::Denied));
-    put(AgentEventKind::released(ReservationId(2), ReleaseReason::Session));
+    put(AgentEventKind::released(ReservationId(2), ReleaseReason::BySession));
     put(what("ended"));
     day
 }

@@ -5,7 +5,7 @@ use holdfast_base::codec::{Kinds, Store};
 use holdfast_base::types::{ConsultMode, Role, Via};
 
 use crate::agent::event::{ReleaseReason, Stage};
-use crate::session::content::{FieldInput, Kind};
+use crate::session::content::{FieldInput, RichKind};
 use crate::session::event::*;
 use crate::session::{Phase, RecordState};
 
@@ -23,7 +23,7 @@ fn codes_keep_their_numbers() {
     assert_codes::<OfferEnd>("Declined=0 TimedOut=1 Withdrawn=2 AgentGone=3");
     assert_codes::<ConcludeReason>("Done=0 Transferred=1 Left=2 TooLong=3 Parked=60");
     assert_codes::<CloseReason>("Asked=0 AfterLeave=1 Empty=2 LongestWait=3 Idle=4 Flow=5");
-    assert_codes::<Verdict>("Answered=0 Unanswered=1 AnsweredSoFar=2 UnansweredSince=3");
+    assert_codes::<CloseVerdict>("Answered=0 Unanswered=1 AnsweredSoFar=2 UnansweredSince=3");
     assert_codes::<StopReason>("Done=0 TooLong=1");
     assert_codes::<DeletionReason>("Sender=0 Staff=1 Rule=2");
     assert_codes::<ReservationCommand>("Engage=0 Release=1");
@@ -42,7 +42,7 @@ fn codes_keep_their_numbers() {
     assert_codes::<DeadlineKind>("FirstReply=0 NextReply=1 Idle=2");
     assert_codes::<Phase>("NotCreated=0 Online=1 Offline=2 Stopped=3");
     assert_codes::<RecordState>("New=0 Open=1 Offline=2 Closed=3");
-    assert_codes::<Kind>("QuickReplies=1 List=2 Cards=3 Form=4 Time=5 Link=6 Media=7");
+    assert_codes::<RichKind>("QuickReplies=1 List=2 Cards=3 Form=4 Time=5 Link=6 Media=7");
     assert_codes::<FieldInput>("Text=1 Email=2 Phone=3 Number=4 Date=5 Choice=6");
     assert_codes::<Stage>("Reserved=0 Offered=1 Engaged=2");
     assert_codes::<ReleaseReason>("Session=0 Denied=1");

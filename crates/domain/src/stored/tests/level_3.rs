@@ -1,6 +1,8 @@
 //! Samples of the session events and fields that were added at feature level 3.
 
-use holdfast_base::types::routing::{Cause, Preference, Reasons, Requirements, Skipped, Tier};
+use holdfast_base::types::routing::{
+    AgentPreference, MatchReasons, NoOfferCause, Requirements, SkippedCandidate, Tier,
+};
 use holdfast_base::types::*;
 
 use super::samples::sample;
@@ -10,28 +12,28 @@ use crate::session::event::*;
 const RESERVATION: ReservationId = ReservationId(0xfeed_beef);
 
 /// Event kinds from earlier releases that have gained fields or values at level 3.
-fn extended() -> Vec<(&'static str, EventKind)> {
+fn extended_kinds() -> Vec<(&'static str, EventKind)> {
     let reservation = RESERVATION;
     let queue = || "support".to_owned();
     let skills = || [("contracts".to_owned(), 3)].into();
-    let prefer = Some(Preference { agent: eve(), duration: 120_000 });
-    let tiers = vec![Tier { after: 45_000, queue: queue(), skills: skills() }];
+    let prefer = Some(AgentPreference { agent: eve(), duration_ms: 120_000 });
+    let tiers = vec![Tier { opens_after_ms: 45_000, queue: queue(), min_skills: skills() }];
     let requirements = Some(Box::new(Requirements { weight: 2, prefer, tiers, tag_priority: None }));
-    let reasons = Some(Box::new(Reasons {
+    let reasons = Some(Box::new(MatchReasons {
         tier: 1,
-        ahead: 2,
-        eligible: 3,
-        idle: 4_000,
-        levels: skills(),
+        sessions_ahead: 2,
+        eligible_agents: 3,
+        idle_ms: 4_000,
+        skill_levels: skills(),
         runner_up: Some(AgentId("ann".into())),
-        skipped: vec![Skipped { agent: AgentId("bob".into()), cause: Cause::Skills }],
+        skipped: vec![SkippedCandidate { agent: AgentId("bob".into()), cause: NoOfferCause::LacksSkills }],
     }));
     let init = SessionInit {
         service: "chat".into(),
         unit: "main".into(),
-        config: 7,
-        contact: [].into(),
-        identity: None,
+        config_version: 7,
+        contact_attributes: [].into(),
+        signed_subject: None,
         creator: Actor::Party(PartyId(1)),
         data: [].into(),
         reopened: Some(reopened()),
@@ -53,7 +55,10 @@ fn extended() -> Vec<(&'static str, EventKind)> {
             "concluded-by-parking",
             EventKind::Concluded { reservation, agent: eve(), why: ConcludeReason::Parked },
         ),
-        ("transferred-step", EventKind::Transferred(Target::Step { step: "payment".into(), returns: true })),
+        (
+            "transferred-step",
+            EventKind::Transferred(Target::Step { step: "payment".into(), returns_to_agent: true }),
+        ),
     ]
 }
 
@@ -64,10 +69,10 @@ fn consults() -> Vec<(&'static str, EventKind)> {
     let target = ConsultTarget::Agent(eve());
     let mode = ConsultMode::Conference;
     let note = Some("called back".into());
-    let named = ConsultRequested { target, mode, note, weight: 2, priority: 0, deadline };
+    let named = ConsultRequested { target, mode, note, weight: 2, queue_priority: 0, deadline };
     let target = ConsultTarget::Queue("billing".into());
     let mode = ConsultMode::Consult;
-    let queued = ConsultRequested { target, mode, note: None, weight: 0, priority: 5, deadline };
+    let queued = ConsultRequested { target, mode, note: None, weight: 0, queue_priority: 5, deadline };
     let offered = ConsultOffered { consult, reservation, agent: eve(), deadline };
     let declined = ConsultOfferEnded { consult, reservation, why: OfferEnd::Declined };
     vec![
@@ -85,8 +90,8 @@ fn consults() -> Vec<(&'static str, EventKind)> {
 
 pub(super) fn events() -> Vec<(&'static str, Event)> {
     let parked = Parked { workbin: Some(WorkbinId::Agent(eve())), due: Time(99), on_due: OnDue::Close };
-    let unparked = Unparked { why: UnparkReason::Message, alert_until: Some(Time(88)) };
-    let missed = ReplyDeadlineMissed { kind: DeadlineKind::NextReply, agent: Some(eve()) };
+    let unparked = Unparked { why: UnparkReason::CustomerMessage, alert_until: Some(Time(88)) };
+    let missed = ReplyDeadlineMissed { kind: DeadlineKind::NextReply, assigned_agent: Some(eve()) };
     let others = [
         ("identified", EventKind::Identified(identified())),
         ("parked", EventKind::Parked(parked)),
@@ -94,6 +99,6 @@ pub(super) fn events() -> Vec<(&'static str, Event)> {
         ("tags-changed", EventKind::TagsChanged(tag_change())),
         ("reply-deadline-missed", EventKind::ReplyDeadlineMissed(missed)),
     ];
-    let all = extended().into_iter().chain(consults()).chain(others);
+    let all = extended_kinds().into_iter().chain(consults()).chain(others);
     all.map(|(name, what)| (name, sample(what))).collect()
 }

@@ -9,27 +9,27 @@ use crate::session::event::*;
 fn meta() -> MessageMeta {
     MessageMeta {
         provider_id: Some("wamid.1".into()),
-        sent_at: Some(Time(42)),
+        provider_sent_at: Some(Time(42)),
         reply_to: Some(SEQ),
-        external: true,
-        address: Some(ADDRESS.into()),
+        is_sent_externally: true,
+        reply_address: Some(ADDRESS.into()),
         facts: map("capabilities", "LIST"),
         ..MessageMeta::default()
     }
 }
 
-/// Earlier kinds with new fields.
-fn extended() -> Vec<(&'static str, EventKind)> {
+fn extended_kinds() -> Vec<(&'static str, EventKind)> {
     let message = |rich, meta: Option<MessageMeta>| EventKind::Message {
         text: "in words".into(),
         rich,
         meta: meta.map(Box::new),
     };
-    let skipped = MessageMeta { skip: Some(DeliveryReason::ReplyWindowClosed), ..MessageMeta::default() };
+    let skipped =
+        MessageMeta { skip_reason: Some(UndeliveredReason::ReplyWindowClosed), ..MessageMeta::default() };
     let file = "f1".into();
     let name = "a.pdf".into();
     let mime = "application/pdf".into();
-    let of_file = Some(Box::new(MessageMeta { attachment: Some(Seq(6)), ..meta() }));
+    let of_file = Some(Box::new(MessageMeta { attachment_seq: Some(Seq(6)), ..meta() }));
     vec![
         ("created-on-channel", EventKind::Created(session_init())),
         ("channel-message", message(None, Some(meta()))),
@@ -39,7 +39,7 @@ fn extended() -> Vec<(&'static str, EventKind)> {
         ("away-with-seen-seq", EventKind::Away { party: PartyId(1), seen_seq: Some(SEQ) }),
         (
             "identified-blocked",
-            EventKind::Identified(Identified { blocked: true, ..crate::samples::identified() }),
+            EventKind::Identified(ContactIdentified { is_blocked: true, ..crate::samples::identified() }),
         ),
     ]
 }
@@ -47,27 +47,27 @@ fn extended() -> Vec<(&'static str, EventKind)> {
 fn deliveries() -> Vec<(&'static str, EventKind)> {
     let added = |target| EventKind::DeliveryTargetAdded(Box::new(DeliveryTargetAdded { id: TARGET, target }));
     let webhook = DeliveryTarget::new(TargetKind::Webhook, "crm", "");
-    let reason = Some(DeliveryReason::Unreachable);
+    let reason = Some(UndeliveredReason::Unreachable);
     let code = || Some("131026".to_owned());
     let failed = DeliveryRecorded {
         reason,
-        code: code(),
+        error_code: code(),
         ..DeliveryRecorded::new(TARGET, SEQ, DeliveryOutcome::Failed)
     };
     let status = DeliveryStatus {
         target: TARGET,
         seq: SEQ,
-        up_to: true,
+        covers_earlier: true,
         status: ReceiptStatus::Failed,
         reason,
-        code: code(),
+        error_code: code(),
     };
     let removed = DeliveryTargetRemoved { target: TARGET, why: TargetRemoval::Gone };
     vec![
         ("target-added-device", added(device())),
         (
             "target-added-webhook",
-            added(DeliveryTarget { events: vec!["message".into()], staff: true, ..webhook }),
+            added(DeliveryTarget { event_types: vec!["message".into()], sees_staff_events: true, ..webhook }),
         ),
         ("target-removed", EventKind::DeliveryTargetRemoved(removed)),
         ("delivery-sent", EventKind::DeliveryRecorded(sent())),
@@ -79,7 +79,8 @@ fn deliveries() -> Vec<(&'static str, EventKind)> {
 
 pub(super) fn events() -> Vec<(&'static str, Event)> {
     let pending = Box::new(AttachmentPending { media: media(), meta: meta() });
-    let failed = AttachmentFailed { attachment: SEQ, why: AttachmentFailure::TooLarge, largest: None };
+    let failed =
+        AttachmentFailed { attachment: SEQ, why: AttachmentFailure::TooLarge, exceeded_limit_bytes: None };
     let others = [
         ("attachment-pending", EventKind::AttachmentPending(pending)),
         ("attachment-failed", EventKind::AttachmentFailed(failed)),
@@ -88,9 +89,12 @@ pub(super) fn events() -> Vec<(&'static str, Event)> {
         ("deleted", EventKind::MessageDeleted(MessageDeleted { seq: SEQ, retracted: true })),
         ("redacted", EventKind::MessageRedacted(redaction())),
         ("superseded", EventKind::Superseded),
-        ("opted-out", EventKind::OptOutChanged(OptOutChanged { opted_out: true, consent_at: Time(0) })),
+        (
+            "opted-out",
+            EventKind::OptOutChanged(OptOutChanged { opted_out: true, consent_changed_at: Time(0) }),
+        ),
     ];
-    let all = extended().into_iter().chain(deliveries()).chain(others);
+    let all = extended_kinds().into_iter().chain(deliveries()).chain(others);
     all.map(|(name, what)| (name, sample(what))).collect()
 }
 
@@ -103,8 +107,8 @@ pub(super) fn envelopes() -> [(&'static str, Event); 2] {
         bcc: "b".into(),
         subject: "s".into(),
         signature: "g".into(),
-        has_quote: true,
-        parts: 2,
+        quotes_history: true,
+        part_count: 2,
         html: Some(vec![1, 2].into()),
         html_omitted: Some(HtmlOmitted::Redacted),
         ..Envelope::default()
@@ -126,7 +130,8 @@ fn the_debug_output_of_acts_contains_no_addresses_ids_or_keys() {
 #[test]
 fn the_redaction_of_a_field_matches_its_golden_line() {
     let (field, state) = (Some("nick".into()), vec!["nick.1".into()]);
-    let event = sample(EventKind::MessageRedacted(MessageRedacted { field, state, ..redaction() }));
+    let event =
+        sample(EventKind::MessageRedacted(MessageRedacted { field, state_fields: state, ..redaction() }));
     let encode = |event: &Event| {
         let mut bytes = Vec::new();
         crate::stored::encode_event(event, &mut bytes);

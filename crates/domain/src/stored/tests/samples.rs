@@ -11,7 +11,8 @@ use crate::samples::content;
 use crate::session::content::Question;
 use crate::session::event::*;
 use crate::session::{
-    BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Phase, Session, Work,
+    AcceptedOffer, BotState, ChatEnd, CustomStep, FlowState, IdleTimes, Offer, PastParty, PendingCommand,
+    Phase, Session,
 };
 use crate::stored::{decode_event, decode_head, decode_session, encode_head};
 
@@ -21,8 +22,8 @@ pub(super) fn sample(what: EventKind) -> Event {
         at: Time(1_700_000_000_123),
         by: Actor::Party(PartyId(2)),
         audience: Audience::Staff,
-        id: Some(MessageId("m-1".into())),
-        masked: 0,
+        request_id: Some(MessageId("m-1".into())),
+        masked_count: 0,
         what,
     }
 }
@@ -34,7 +35,7 @@ fn supervisor() -> Party {
         nick: "Sam".into(),
         agent: Some(AgentId("sam".into())),
         audience: Audience::Supervisors,
-        holder: None,
+        invitation_holder: None,
     }
 }
 
@@ -46,9 +47,9 @@ fn samples() -> Vec<(&'static str, Event)> {
     let init = SessionInit {
         service: "chat".into(),
         unit: "main".into(),
-        config: 7,
-        contact: map("email", "ann@example.org"),
-        identity: Some("sub-1".into()),
+        config_version: 7,
+        contact_attributes: map("email", "ann@example.org"),
+        signed_subject: Some("sub-1".into()),
         creator: Actor::Integration("crm".into()),
         data: map("customer.topic", "billing"),
         reopened: None,
@@ -75,21 +76,27 @@ fn samples() -> Vec<(&'static str, Event)> {
     };
     let queued =
         EventKind::Queued { queue: "support".into(), priority: -3, since: Time(42), requirements: None };
-    let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::TooLong };
+    let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::TimedOut };
     let whats = vec![
         ("created", EventKind::Created(init)),
         ("joined", EventKind::Joined(party)),
         ("left", left),
         ("away", EventKind::Away { party: PartyId(1), seen_seq: None }),
-        ("back", EventKind::Back(PartyId(1))),
+        ("back", EventKind::Returned(PartyId(1))),
         ("message", EventKind::message("Zoë: \u{1F469}\u{200D}\u{1F680}\nשלום")),
         ("notice-url", EventKind::Notice(Notice::Url("https://example.org/a".into()))),
         ("notice-custom", EventKind::Notice(custom)),
         ("notice-file", EventKind::Notice(file)),
-        ("notice-nick", EventKind::Notice(Notice::Nick("Annie".into()))),
+        ("notice-nick", EventKind::Notice(Notice::NickChanged("Annie".into()))),
         ("notice-read", EventKind::Notice(Notice::Read(Seq(12)))),
-        ("data", EventKind::Data { set: map("staff.vip", "yes"), removed: vec!["customer.topic".into()] }),
-        ("step-begun", EventKind::Step { step: "queue".into(), state: StepState::Begun }),
+        (
+            "data",
+            EventKind::UserdataChanged {
+                set: map("staff.vip", "yes"),
+                removed: vec!["customer.topic".into()],
+            },
+        ),
+        ("step-begun", EventKind::Step { step: "queue".into(), state: StepState::BuiltInEntered }),
         ("step-done", EventKind::Step { step: "queue".into(), state: StepState::Done("served".into()) }),
         ("queued", queued),
         ("offered", offered),
@@ -102,15 +109,15 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("note", EventKind::note("called back")),
         ("idle-alert", EventKind::IdleAlert { closes_at: Time(77) }),
         ("closed", EventKind::Closed { why: CloseReason::LongestWait, verdict: None }),
-        ("stopped", EventKind::Stopped { why: StopReason::TooLong }),
-        ("settled", EventKind::Settled { reservation, command: ReservationCommand::Release }),
+        ("stopped", EventKind::Stopped { why: StopReason::TimedOut }),
+        ("settled", EventKind::CommandAcknowledged { reservation, command: ReservationCommand::Release }),
     ];
     whats.into_iter().map(|(name, what)| (name, sample(what))).chain(authors_and_audiences()).collect()
 }
 
 fn authors_and_audiences() -> Vec<(&'static str, Event)> {
     let message = || EventKind::message("x");
-    let bare = Event { by: Actor::System, audience: Audience::All, id: None, ..sample(message()) };
+    let bare = Event { by: Actor::System, audience: Audience::All, request_id: None, ..sample(message()) };
     vec![
         ("by-system-for-all", bare),
         ("by-staff", Event { by: Actor::Staff(AgentId("eve".into())), ..sample(message()) }),
@@ -121,44 +128,40 @@ fn authors_and_audiences() -> Vec<(&'static str, Event)> {
 }
 
 /// The join event of an invited customer, whose `holder` field is set.
-fn invited() -> (&'static str, Event) {
+fn invited_join_sample() -> (&'static str, Event) {
     let holder = Some(MessageId("join-1".into()));
     let id = PartyId(1);
     let role = Role::Customer;
     let audience = Audience::All;
-    let party = Party { id, role, nick: "Kim".into(), agent: None, audience, holder };
+    let party = Party { id, role, nick: "Kim".into(), agent: None, audience, invitation_holder: holder };
     ("joined-by-invitation", sample(EventKind::Joined(party)))
 }
 
-/// Structured messages.
-fn rich() -> Vec<(String, Event)> {
+fn rich_message_samples() -> Vec<(String, Event)> {
     let say =
         |rich| sample(EventKind::Message { text: "in words".into(), rich: Some(Box::new(rich)), meta: None });
     content::samples().into_iter().map(|(name, rich)| (format!("message-{name}"), say(rich))).collect()
 }
 
-/// A step of a custom flow.
-fn entered() -> (&'static str, Event) {
-    let entered = Entered {
+fn flow_step_sample() -> (&'static str, Event) {
+    let entered = StepEntry {
         flow: "main".into(),
         idle_alert_after: Some(60_000),
         idle_close_after: Some(30_000),
-        prefer: Some(AgentId("eve".into())),
-        request: [("call".to_owned(), "crm".to_owned())].into(),
+        preferred_agent: Some(AgentId("eve".into())),
+        outbound_request: [("call".to_owned(), "crm".to_owned())].into(),
         bot: Some("faq".into()),
     };
-    let state = StepState::Entered(Box::new(entered));
+    let state = StepState::CustomEntered(Box::new(entered));
     ("step-entered", sample(EventKind::Step { step: "queue".into(), state }))
 }
 
-/// A message with two masked values.
-fn masked() -> (&'static str, Event) {
-    ("masked", Event { masked: 2, ..sample(EventKind::message("x")) })
+fn masked_message_sample() -> (&'static str, Event) {
+    ("masked", Event { masked_count: 2, ..sample(EventKind::message("x")) })
 }
 
-/// A deleted file.
-fn gone() -> (&'static str, Event) {
-    ("file-gone", sample(EventKind::FileGone { file: Seq(4), why: DeletionReason::Staff }))
+fn deleted_file_sample() -> (&'static str, Event) {
+    ("file-gone", sample(EventKind::FileDeleted { file: Seq(4), why: DeletionReason::Staff }))
 }
 
 fn full_session() -> Session {
@@ -179,7 +182,7 @@ fn full_session() -> Session {
 }
 
 fn follow_up() -> [(&'static str, Event); 2] {
-    let closed = EventKind::Closed { why: CloseReason::Idle, verdict: Some(Verdict::Unanswered) };
+    let closed = EventKind::Closed { why: CloseReason::Idle, verdict: Some(CloseVerdict::Unanswered) };
     let resolved = FollowUpResolved { replied_in: Some(SessionId([8; 16])), is_other_thread: false };
     [
         ("closed-unanswered", sample(closed)),
@@ -212,9 +215,9 @@ fn a_listed_conversation_matches_its_golden_lines() {
 
 fn inbox() -> [(&'static str, Event); 3] {
     let eve = || AgentId("eve".into());
-    let wait = InboxWait { since: Time(1), unattended_at: Time(2), due: Time(3), is_customers: true };
+    let wait = InboxWait { since: Time(1), unattended_at: Time(2), due: Time(3), is_customer_waiting: true };
     let changed = InboxChanged {
-        why: InboxReason::Message,
+        why: InboxReason::CustomerMessage,
         is_open: true,
         assignee: Some(eve()),
         is_unread: true,
@@ -233,10 +236,17 @@ fn inbox() -> [(&'static str, Event); 3] {
 }
 
 fn corrections() -> [(&'static str, Event); 3] {
-    let link =
-        Linked { session: SessionId([2; 16]), kind: LinkKind::MergedFrom, waiting_since: Some(Time(5)) };
-    let completing =
-        Completing { closes_at: Time(99), outcome: CompleteAs::Spam, reply_after: None, rating_with: None };
+    let link = SessionLinked {
+        session: SessionId([2; 16]),
+        kind: LinkKind::MergedFrom,
+        waiting_since: Some(Time(5)),
+    };
+    let completing = CompletionStarted {
+        closes_at: Time(99),
+        outcome: CompleteAs::Spam,
+        reply_after: None,
+        rating_message: None,
+    };
     [
         ("completing", sample(EventKind::Completing(completing))),
         ("completion-canceled", sample(EventKind::CompletionCanceled)),
@@ -249,10 +259,10 @@ fn rule_applied() -> (&'static str, Event) {
     let applied = RuleApplied {
         rule,
         title,
-        skipped: vec!["assign".into()],
+        skipped_effects: vec!["assign".into()],
         has_replied: true,
         is_deferred: true,
-        queue: None,
+        language_queue: None,
     };
     ("rule-applied", sample(EventKind::RuleApplied(Box::new(applied))))
 }
@@ -261,7 +271,7 @@ fn rule_applied() -> (&'static str, Event) {
 fn all_samples() -> Vec<(String, Event)> {
     let plain = samples()
         .into_iter()
-        .chain([invited(), gone(), entered(), masked()])
+        .chain([invited_join_sample(), deleted_file_sample(), flow_step_sample(), masked_message_sample()])
         .chain(super::level_3::events())
         .chain(follow_up())
         .chain(inbox())
@@ -270,7 +280,7 @@ fn all_samples() -> Vec<(String, Event)> {
         .chain(super::actions::events())
         .chain(super::messaging::events())
         .chain(super::messaging::envelopes());
-    plain.map(|(name, event)| (name.to_owned(), event)).chain(rich()).collect()
+    plain.map(|(name, event)| (name.to_owned(), event)).chain(rich_message_samples()).collect()
 }
 
 #[test]
@@ -287,7 +297,7 @@ fn every_kind_of_event_and_notice_matches_its_golden_line() {
 
 #[test]
 fn a_checkpoint_keeps_the_open_question() {
-    for (name, event) in rich() {
+    for (name, event) in rich_message_samples() {
         let mut session = full_session();
         session.apply(&Event { seq: Seq(99), audience: Audience::All, ..event });
         assert_eq!(decode_session(&state_bytes(&session)), Ok(session), "{name}");
@@ -298,57 +308,66 @@ fn a_checkpoint_keeps_the_open_question() {
 fn session_with_optional_fields() -> Session {
     let mut session = full_session();
     let agent = AgentId("eve".into());
-    let bot =
-        BotState { name: "faq".into(), party: PartyId(5), turns: [Seq(8), Seq(9)].into(), since: Time(11) };
+    let bot = BotState {
+        name: "faq".into(),
+        party: PartyId(5),
+        pending_turns: [Seq(8), Seq(9)].into(),
+        turn_started_at: Time(11),
+    };
     let own = CustomStep {
         flow: "main".into(),
-        seq: Seq(7),
+        entered_seq: Seq(7),
         since: Time(10),
         result: "ok".into(),
-        nick: "Kim".into(),
-        request: [("call".to_owned(), "crm".to_owned())].into(),
+        customer_nick: "Kim".into(),
+        outbound_request: [("call".to_owned(), "crm".to_owned())].into(),
         bot: Some(bot),
-        repeats: 2,
+        repeated_messages: 2,
     };
     let own = Some(Box::new(own));
-    session.flow =
-        Some(FlowState { step: "ask".into(), begun: true, has_sent: true, sent_at: Time(12), own });
-    session.idle = IdleTimes { alert_after: Some(13), close_after: Some(14), alerted_twice: true };
-    session.idle_closes = Some(Time(15));
-    session.closed = Some(Ended { at: Time(16), why: CloseReason::Idle });
+    session.flow = Some(FlowState {
+        step: "ask".into(),
+        begun: true,
+        has_sent_message: true,
+        last_sent_at: Time(12),
+        custom_step: own,
+    });
+    session.idle_times = IdleTimes { alert_after: Some(13), close_after: Some(14), has_alerted_twice: true };
+    session.idle_close_at = Some(Time(15));
+    session.closed = Some(ChatEnd { at: Time(16), why: CloseReason::Idle });
     session.stopped = Some((Time(17), Seq(18)));
     let (choices, fields) = (vec![("y".into(), "Yes".into())], vec![("mail".into(), true)]);
-    session.question = Some(Box::new(Question { seq: Seq(19), choices, multiple: true, fields }));
+    session.question = Some(Box::new(Question { seq: Seq(19), choices, is_multi_select: true, fields }));
     session.present[0].away = Some(Time(20));
     let id = PartyId(6);
     let role = Role::Agent;
     let audience = Audience::Only(PartyId(4));
-    session.past.push_back(Past {
+    session.past_parties.push_back(PastParty {
         id,
         role,
         agent: Some(agent.clone()),
         audience,
-        until: Some(Seq(21)),
-        late_read: Seq(0),
+        readable_until: Some(Seq(21)),
+        late_read_seq: Seq(0),
         late_receipts: 0,
     });
     let reservation = ReservationId(22);
     let command = ReservationCommand::Engage;
-    session.line.outbox.push(Entry {
+    session.line.outbox.push(PendingCommand {
         reservation,
         agent: agent.clone(),
         command,
         seq: Seq(23),
-        missed: false,
+        is_offer_missed: false,
     });
     session.line.offer = Some(Offer { reservation, agent: agent.clone(), deadline: Time(24) });
-    session.line.work = Some(Work { reservation: ReservationId(25), agent: AgentId("sam".into()) });
-    (session.line.prefer, session.line.avoid) = (Some(agent), vec![AgentId("ann".into())]);
+    session.line.work = Some(AcceptedOffer { reservation: ReservationId(25), agent: AgentId("sam".into()) });
+    (session.line.prefer, session.line.avoided_agents) = (Some(agent), vec![AgentId("ann".into())]);
     session
 }
 
 fn session_with_files() -> Session {
-    let id = FileId { key: 9, sha256: [3; 32], scanned: true }.to_string();
+    let id = FileId { key: 9, sha256: [3; 32], is_scanned: true }.to_string();
     let mut session = full_session();
     for (seq, audience) in [(101, Audience::All), (102, Audience::Only(PartyId(9)))] {
         let name = "a.pdf".into();
@@ -360,7 +379,6 @@ fn session_with_files() -> Session {
     session
 }
 
-/// A state and a head with the fields of level 3.
 fn session_at_level_3() -> Session {
     let mut session = Session::new(SessionId([7; 16]));
     let tags = TagChange { of: TagScope::Conversation, ..crate::samples::tag_change() };
@@ -385,10 +403,10 @@ fn the_checkpoint_and_head_of_level_3_match_their_golden_lines() {
 fn checkpoints_match_their_golden_lines() {
     // Older checkpoints lack the fields that were added since.
     let mut older = full_session();
-    older.line.sent = false;
-    older.flow.iter_mut().for_each(|at| at.sent_at = Time(0));
+    older.line.is_transferred = false;
+    older.flow.iter_mut().for_each(|at| at.last_sent_at = Time(0));
     let mut oldest = older.clone();
-    oldest.line.ended.clear();
+    oldest.line.ended_reservations.clear();
     for (file, samples) in [
         (
             "session_state_v1.hex",

@@ -72,9 +72,9 @@ fn session_init() -> impl Strategy<Value = SessionInit> {
         |(service, unit, config, identity, creator, (contact, data))| SessionInit {
             service,
             unit,
-            config,
-            contact,
-            identity,
+            config_version: config,
+            contact_attributes: contact,
+            signed_subject: identity,
             creator,
             data,
             reopened: None,
@@ -89,7 +89,14 @@ fn party() -> impl Strategy<Value = Party> {
     let role = prop::sample::select(vec![Customer, Agent, Supervisor, Bot, Flow, System]);
     let holder = option::of("[!-~]{1,64}".prop_map(MessageId));
     (party_id(), role, text(), option::of(agent()), audience(), holder).prop_map(
-        |(id, role, nick, agent, audience, holder)| Party { id, role, nick, agent, audience, holder },
+        |(id, role, nick, agent, audience, holder)| Party {
+            id,
+            role,
+            nick,
+            agent,
+            audience,
+            invitation_holder: holder,
+        },
     )
 }
 
@@ -104,36 +111,36 @@ fn notice() -> impl Strategy<Value = Notice> {
             mime,
             meta: None
         }),
-        text().prop_map(Notice::Nick),
+        text().prop_map(Notice::NickChanged),
         any::<u64>().prop_map(|seq| Notice::Read(Seq(seq))),
     ]
 }
 
 fn talk() -> impl Strategy<Value = EventKind> {
     let left = prop::sample::select(vec![
-        LeaveReason::Own,
+        LeaveReason::Requested,
         LeaveReason::Absent,
         LeaveReason::Removed,
-        LeaveReason::Closed,
+        LeaveReason::ChatClosed,
         LeaveReason::Idle,
         LeaveReason::Transferred,
     ]);
     let then = prop::sample::select(vec![AfterLeave::Keep, AfterLeave::CloseIfNoAgent, AfterLeave::Close]);
     let gone =
-        prop::sample::select(vec![DeletionReason::Sender, DeletionReason::Staff, DeletionReason::Rule]);
+        prop::sample::select(vec![DeletionReason::Sender, DeletionReason::Staff, DeletionReason::Retention]);
     prop_oneof![
         session_init().prop_map(EventKind::Created),
         party().prop_map(EventKind::Joined),
         (party_id(), left, then).prop_map(|(party, reason, then)| EventKind::Left { party, reason, then }),
         party_id().prop_map(|party| EventKind::Away { party, seen_seq: None }),
-        party_id().prop_map(EventKind::Back),
+        party_id().prop_map(EventKind::Returned),
         text().prop_map(EventKind::message),
         notice().prop_map(EventKind::Notice),
         (btree_map(text(), text(), 0..4), vec(text(), 0..3))
-            .prop_map(|(set, removed)| EventKind::Data { set, removed }),
+            .prop_map(|(set, removed)| EventKind::UserdataChanged { set, removed }),
         text().prop_map(|code| EventKind::Disposition { code }),
         text().prop_map(EventKind::note),
-        (any::<u64>(), gone).prop_map(|(file, why)| EventKind::FileGone { file: Seq(file), why }),
+        (any::<u64>(), gone).prop_map(|(file, why)| EventKind::FileDeleted { file: Seq(file), why }),
     ]
 }
 
@@ -141,7 +148,7 @@ fn line() -> impl Strategy<Value = EventKind> {
     use ConcludeReason as C;
     use OfferEnd as O;
     let offer = prop::sample::select(vec![O::Declined, O::TimedOut, O::Withdrawn, O::AgentGone]);
-    let conclude = prop::sample::select(vec![C::Done, C::Transferred, C::Left, C::TooLong]);
+    let conclude = prop::sample::select(vec![C::Done, C::Transferred, C::AgentLeft, C::TimedOut]);
     let command = prop::sample::select(vec![ReservationCommand::Engage, ReservationCommand::Release]);
     let entered = (
         text(),
@@ -153,12 +160,19 @@ fn line() -> impl Strategy<Value = EventKind> {
     let entered = entered.prop_map(|(flow, idle, prefer, request, bot)| {
         let idle_alert_after = idle;
         let idle_close_after = idle.filter(|idle| idle % 2 == 0);
-        let entered = Entered { flow, idle_alert_after, idle_close_after, prefer, request, bot };
-        StepState::Entered(Box::new(entered))
+        let entered = StepEntry {
+            flow,
+            idle_alert_after,
+            idle_close_after,
+            preferred_agent: prefer,
+            outbound_request: request,
+            bot,
+        };
+        StepState::CustomEntered(Box::new(entered))
     });
     // Boxed, because the nested value trees would overflow the test's stack.
     let entered = entered.boxed();
-    let step = prop_oneof![Just(StepState::Begun), text().prop_map(StepState::Done), entered];
+    let step = prop_oneof![Just(StepState::BuiltInEntered), text().prop_map(StepState::Done), entered];
     let target = prop_oneof![agent().prop_map(Target::Agent), text().prop_map(Target::Queue)];
     prop_oneof![
         (text(), step).prop_map(|(step, state)| EventKind::Step { step, state }),
@@ -184,23 +198,22 @@ fn line() -> impl Strategy<Value = EventKind> {
         }),
         target.prop_map(EventKind::Transferred),
         (reservation(), command)
-            .prop_map(|(reservation, command)| EventKind::Settled { reservation, command }),
+            .prop_map(|(reservation, command)| EventKind::CommandAcknowledged { reservation, command }),
     ]
 }
 
 fn ending() -> impl Strategy<Value = EventKind> {
     use CloseReason as C;
-    let close = vec![C::Asked, C::AfterLeave, C::Empty, C::LongestWait, C::Idle, C::Flow];
+    let close = vec![C::Requested, C::AfterLeave, C::NoPartiesLeft, C::LongestWait, C::Idle, C::Flow];
     prop_oneof![
         time().prop_map(|closes_at| EventKind::IdleAlert { closes_at }),
         prop::sample::select(close).prop_map(|why| EventKind::Closed { why, verdict: None }),
-        prop::sample::select(vec![StopReason::Done, StopReason::TooLong])
+        prop::sample::select(vec![StopReason::Done, StopReason::TimedOut])
             .prop_map(|why| EventKind::Stopped { why }),
     ]
 }
 
-/// An arbitrary event.
-fn event() -> impl Strategy<Value = Event> {
+fn any_event() -> impl Strategy<Value = Event> {
     let what = prop_oneof![5 => talk(), 5 => line(), 1 => ending()];
     let id = option::of("[!-~]{1,64}".prop_map(MessageId));
     let masked = prop_oneof![Just(0), any::<u32>()];
@@ -210,8 +223,8 @@ fn event() -> impl Strategy<Value = Event> {
             at,
             by,
             audience,
-            id,
-            masked,
+            request_id: id,
+            masked_count: masked,
             what,
         },
     )
@@ -219,13 +232,13 @@ fn event() -> impl Strategy<Value = Event> {
 
 proptest! {
     #[test]
-    fn an_event_round_trips(event in event()) {
+    fn an_event_round_trips(event in any_event()) {
         prop_assert_eq!(decode_event(event.seq, &bytes(&event)), Ok(event));
     }
 
     /// `apply` accepts events in any order, and every resulting state round-trips.
     #[test]
-    fn a_state_round_trips(id in any::<[u8; 16]>(), events in vec(event(), 0..20)) {
+    fn a_state_round_trips(id in any::<[u8; 16]>(), events in vec(any_event(), 0..20)) {
         let mut session = Session::new(SessionId(id));
         for event in &events {
             session.apply(event);
@@ -243,7 +256,7 @@ proptest! {
     }
 
     #[test]
-    fn damage_never_panics(event in event(), at in any::<prop::sample::Index>(), byte in any::<u8>(), cut in any::<bool>()) {
+    fn damage_never_panics(event in any_event(), at in any::<prop::sample::Index>(), byte in any::<u8>(), cut in any::<bool>()) {
         let mut out = bytes(&event);
         let at = at.index(out.len());
         if cut { out.truncate(at) } else { out[at] = byte }
@@ -264,9 +277,9 @@ fn unknown_fields_are_ignored() {
 #[test]
 fn errors_name_their_cause() {
     assert_eq!(decode_event(Seq(1), &[]), Err(DecodeError::Empty));
-    assert_eq!(decode_event(Seq(1), &[9, 0xbf, 0xff]), Err(DecodeError::Version(9)));
-    assert_eq!(decode_event(Seq(1), &[1, 0xbf, 0xff]), Err(DecodeError::Missing(2)));
-    assert_eq!(decode_event(Seq(1), &[1, 0x80]), Err(DecodeError::Row));
+    assert_eq!(decode_event(Seq(1), &[9, 0xbf, 0xff]), Err(DecodeError::NewerVersion(9)));
+    assert_eq!(decode_event(Seq(1), &[1, 0xbf, 0xff]), Err(DecodeError::MissingField(2)));
+    assert_eq!(decode_event(Seq(1), &[1, 0x80]), Err(DecodeError::NotARow));
     let audience = [1, 0xbf, 0x01, 0x06, 0x02, 0x00, 0x06, 0x09, 0x0e, 0x61, 0x61, 0xff];
     assert_eq!(decode_event(Seq(1), &audience), Err(DecodeError::Unknown { field: 6, value: 9 }));
 }
@@ -281,7 +294,7 @@ fn unknown_kinds_are_kept_as_raw_bytes() {
         assert_eq!(bytes(&event), row);
     }
     // An unknown enum value in an event of a known kind is an error.
-    let mut closed = bytes(&sample(EventKind::Closed { why: CloseReason::Asked, verdict: None }));
+    let mut closed = bytes(&sample(EventKind::Closed { why: CloseReason::Requested, verdict: None }));
     let why = closed.len() - 2;
     closed[why] = 0x17;
     assert!(matches!(decode_event(Seq(1), &closed), Err(DecodeError::Unknown { value: 0x17, .. })));

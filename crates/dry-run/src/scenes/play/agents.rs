@@ -1,17 +1,18 @@
 //! The lines of a scene in which an agent acts. Agents always have free capacity.
 
-use holdfast_base::types::{AgentId, ConsultMode, Invitation, Purpose, ReservationId, Terms, WorkbinId};
+use holdfast_base::types::{
+    AgentId, ConsultMode, Invitation, ReservationId, ReservationPurpose, ReservationTerms, WorkbinId,
+};
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{
     Actor, Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, TagChange, Target,
 };
 use holdfast_domain::session::input::{Act, FromAgent, Input};
 
-use super::super::scene::{pairs, time};
+use super::super::scene::{parse_pairs, parse_time};
 use super::Play;
 
-/// Milliseconds for which an offer or a reservation lasts.
-const OFFER_TIMEOUT: u64 = 30_000;
+const OFFER_TIMEOUT_MS: u64 = 30_000;
 
 impl Play<'_> {
     pub(super) fn agent(&mut self, agent: AgentId, verb: &str, rest: &str) -> Result<(), String> {
@@ -24,12 +25,12 @@ impl Play<'_> {
             "closes" => Act::Close,
             "consults" => self.consult(rest, ConsultMode::Consult),
             "invites" => self.consult(rest, ConsultMode::Conference),
-            "cancels" => {
-                Act::EndConsult { consult: self.session.consults().last().ok_or("no consult is open")?.seq }
-            }
-            "pulls" => Act::Pull(Pull { from: word.map(AgentId), ..Pull::default() }),
+            "cancels" => Act::EndConsult {
+                consult: self.session.consults().last().ok_or("no consult is open")?.request_seq,
+            },
+            "pulls" => Act::Pull(Pull { expected_agent: word.map(AgentId), ..Pull::default() }),
             "parks" => Act::Park(self.park(rest)?),
-            "tags" => Act::Tags(tag_change(rest)),
+            "tags" => Act::ChangeTags(parse_tag_change(rest)),
             _ => {
                 return Err(format!(
                     "unknown action `{verb}`; expected one of accepts, declines, concludes, transfers, closes, \
@@ -45,14 +46,14 @@ impl Play<'_> {
     /// Reserves capacity if the session asks for it.
     fn with_capacity(&mut self, by: &Actor, act: Act) -> Act {
         let request = self.request(by.clone(), act.clone());
-        let mut presence = holdfast_domain::session::Presence::opened(self.now);
+        let mut presence = holdfast_domain::session::Presence::starting_at(self.now);
         let decided = self.session.decide(&mut presence, &request, &self.rules(), self.now);
         if !matches!(decided, Err(Rejection::NeedsCapacity(_))) {
             return act;
         }
         act.with_capacity(Some(PullReservation {
             id: self.new_reservation(),
-            deadline: self.now.plus(OFFER_TIMEOUT),
+            deadline: self.now.plus(OFFER_TIMEOUT_MS),
         }))
     }
 
@@ -66,30 +67,30 @@ impl Play<'_> {
         let consults = self.session.consults();
         let mut colleagues = consults.iter().filter_map(|consult| consult.colleague.as_ref());
         if let Some(invited) =
-            colleagues.find(|invited| invited.agent == *agent && invited.deadline.is_some())
+            colleagues.find(|invited| invited.agent == *agent && invited.offer_deadline.is_some())
         {
             return Ok(invited.reservation);
         }
         let consult = consults.iter().find_map(|consult| match &consult.target {
             ConsultTarget::Queue(queue) if consult.colleague.is_none() => {
-                Some((queue.as_str(), Purpose::Consult(consult.seq)))
+                Some((queue.as_str(), ReservationPurpose::Consult(consult.request_seq)))
             }
             _ => None,
         });
-        let request = consult.or_else(|| Some((self.session.queue()?, Purpose::Offer)));
+        let request = consult.or_else(|| Some((self.session.queue()?, ReservationPurpose::Offer)));
         let (queue, purpose) = request.ok_or("the customer is not in a queue")?;
         let queue = queue.to_owned();
-        let terms = Terms::new(1, purpose);
+        let terms = ReservationTerms::new(1, purpose);
         let reservation = self.new_reservation();
-        let deadline = self.now.plus(OFFER_TIMEOUT);
+        let deadline = self.now.plus(OFFER_TIMEOUT_MS);
         let reserved = FromAgent::Reserved { reservation, agent: agent.clone(), queue, deadline, terms };
         self.input(&Input::Agent(reserved)).map(|()| reservation)
     }
 
     /// A named colleague gets the offer at once.
     pub(super) fn offer_invitation(&mut self, agent: AgentId, invitation: Invitation) -> Result<(), String> {
-        let Invitation { reservation, queue, deadline, weight, consult } = invitation;
-        let terms = Terms::new(weight, Purpose::Consult(consult));
+        let Invitation { reservation, queue, deadline, weight, consult_seq: consult } = invitation;
+        let terms = ReservationTerms::new(weight, ReservationPurpose::Consult(consult));
         self.input(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))
     }
 
@@ -102,7 +103,7 @@ impl Play<'_> {
     fn consult(&self, name: &str, mode: ConsultMode) -> Act {
         let target =
             self.colleague(name).map_or_else(|| ConsultTarget::Queue(name.to_owned()), ConsultTarget::Agent);
-        Act::Consult(Consult { target, mode, note: None, checked: false })
+        Act::Consult(Consult { target, mode, note: None, is_agent_available: false })
     }
 
     fn transfer_target(&self, text: &str) -> Result<Target, String> {
@@ -111,22 +112,22 @@ impl Play<'_> {
         }
         let mut step = String::new();
         let mut returns = true;
-        for (key, value) in pairs(text)? {
+        for (key, value) in parse_pairs(text)? {
             match (key.as_str(), value.parse()) {
                 ("step", _) => step = value,
                 ("return", Ok(value)) => returns = value,
                 _ => return Err(format!("expected step=NAME or return=false, not `{key}={value}`")),
             }
         }
-        Ok(Target::Step { step, returns })
+        Ok(Target::Step { step, returns_to_agent: returns })
     }
 
     fn park(&self, options: &str) -> Result<Park, String> {
         let mut park = Park::default();
-        for (key, value) in pairs(options)? {
-            match (key.as_str(), value.as_str(), time(&value)) {
+        for (key, value) in parse_pairs(options)? {
+            match (key.as_str(), value.as_str(), parse_time(&value)) {
                 ("workbin", name, _) => park.workbin = Some(WorkbinId::parse(name)),
-                ("due", _, Some(at)) => park.due = Some(self.began.plus(at)),
+                ("due", _, Some(at)) => park.due_at = Some(self.began.plus(at)),
                 ("on_due", "route", _) => park.on_due = OnDue::Route,
                 ("on_due", "close", _) => park.on_due = OnDue::Close,
                 _ => {
@@ -141,7 +142,7 @@ impl Play<'_> {
 }
 
 /// `refund -urgent` adds one tag and removes another.
-fn tag_change(text: &str) -> TagChange {
+fn parse_tag_change(text: &str) -> TagChange {
     let mut change = TagChange::default();
     for word in text.split_whitespace() {
         match word.strip_prefix('-') {

@@ -1,21 +1,19 @@
 //! The contact directory of a scene, which responds at once with what the scene says about the customer.
 
-use holdfast_base::types::{AgentId, ContactId, Previous, Seq, SessionId};
+use holdfast_base::types::{AgentId, ContactId, PreviousSession, Seq, SessionId};
 use holdfast_config::center::Center;
-use holdfast_domain::session::event::{Actor, Identified};
+use holdfast_domain::session::event::{Actor, ContactIdentified};
 use holdfast_domain::session::input::Act;
 
-use super::super::scene::{Scene, pairs};
+use super::super::scene::{Scene, parse_pairs};
 use super::Play;
 
-/// Milliseconds from the previous conversation to the start of the scene.
-const PREVIOUS_AGE: u64 = 24 * 3_600_000;
+const PREVIOUS_SESSION_AGE_MS: u64 = 24 * 3_600_000;
 
-/// What the directory knows about the customer.
 #[derive(Debug, Default)]
 pub(super) struct Contact {
     /// How often the scene has linked the customer; 0 if they have no contact.
-    stamp: u64,
+    link_count: u64,
     verified: bool,
     previous: Option<AgentId>,
     tags: Vec<String>,
@@ -23,12 +21,12 @@ pub(super) struct Contact {
 
 impl Contact {
     /// Reads the `link.` keys of `begin`. A signed identity gives a verified link.
-    pub(super) fn at_begin(center: &Center, scene: &Scene) -> Result<Self, String> {
+    pub(super) fn from_begin_line(center: &Center, scene: &Scene) -> Result<Self, String> {
         let own =
             |(key, value): &(String, String)| Some((key.strip_prefix("link.")?.to_owned(), value.clone()));
-        let values: Vec<_> = scene.begin.iter().filter_map(own).collect();
-        let verified = scene.with("identity").is_some();
-        Self { stamp: (verified || !values.is_empty()).into(), verified, ..Self::default() }
+        let values: Vec<_> = scene.begin_pairs.iter().filter_map(own).collect();
+        let verified = scene.begin_value("identity").is_some();
+        Self { link_count: (verified || !values.is_empty()).into(), verified, ..Self::default() }
             .with(center, values)
     }
 
@@ -57,13 +55,14 @@ impl Contact {
 impl Play<'_> {
     /// `contact identified previous=ann`: staff link the conversation to a contact, which verifies it.
     pub(super) fn link_contact(&mut self, text: &str) -> Result<(), String> {
-        let linked = Contact { stamp: self.contact.stamp + 1, verified: true, ..Contact::default() };
-        self.contact = linked.with(self.center, pairs(text)?)?;
+        let linked =
+            Contact { link_count: self.contact.link_count + 1, verified: true, ..Contact::default() };
+        self.contact = linked.with(self.center, parse_pairs(text)?)?;
         self.send_link(self.session.seq())
     }
 
     /// Responds to the session's request, and stores its changes to the contact's tags.
-    pub(super) fn identify(&mut self, covers: Seq) -> Result<(), String> {
+    pub(super) fn respond_to_identify(&mut self, covers: Seq) -> Result<(), String> {
         if self.session.has_verified_contact() {
             self.contact.tags = self.session.contact_tags();
         }
@@ -71,20 +70,21 @@ impl Play<'_> {
     }
 
     fn send_link(&mut self, covers: Seq) -> Result<(), String> {
-        let Contact { stamp, verified, previous, tags } = &self.contact;
-        let at = holdfast_base::types::Time(self.began.0.saturating_sub(PREVIOUS_AGE));
-        let previous = previous.clone().map(|agent| Previous { session: SessionId([6; 16]), agent, at });
+        let Contact { link_count: stamp, verified, previous, tags } = &self.contact;
+        let at = holdfast_base::types::Time(self.began.0.saturating_sub(PREVIOUS_SESSION_AGE_MS));
+        let previous =
+            previous.clone().map(|agent| PreviousSession { session: SessionId([6; 16]), agent, at });
         let contact_id = ContactId::from(self.session.id());
-        let link = Identified {
+        let link = ContactIdentified {
             contact_id,
             verified: *verified,
             previous,
             tags: tags.clone(),
-            covers,
+            covered_seq: covers,
             stamp: *stamp,
-            blocked: false,
+            is_blocked: false,
             disclosure: None,
-            is_chosen: false,
+            is_manually_chosen: false,
             language: None,
         };
         self.ask(Actor::System, Act::Identified(link.into()))

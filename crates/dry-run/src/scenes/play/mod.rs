@@ -16,36 +16,36 @@ use holdfast_domain::session::event::{
 };
 use holdfast_domain::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
 use holdfast_domain::session::outbound::OutboundRequest;
-use holdfast_domain::session::{DecisionContext, Effect, OutboundId, Phase, Presence, Queues, Session};
+use holdfast_domain::session::{DecisionContext, Effect, OutboundId, Phase, Presence, QueueLookup, Session};
 use holdfast_text::masking::Masks;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 
 use self::contact::Contact;
 use self::email::Sender;
-use super::scene::{Line, Scene, What as Written, flat, stamp, unfold};
+use super::scene::{Line, LineContent as Written, Scene, escape_breaks, format_time, unescape_breaks};
 
 /// The maximum number of timer wake-ups between two lines of a scene. The limit stops a flow that loops
 /// forever.
 const WAKES_MAX: usize = 10_000;
 
 /// A line of output, with its time in milliseconds since the start of the scene.
-pub type Seen = (u64, String);
+pub type OutputLine = (u64, String);
 
 /// The result of running a scene.
-pub struct Played {
+pub struct SceneResult {
     /// The scene's lines, with the observed output in place of the expected output.
     pub lines: Vec<Line>,
     /// The flow steps that the conversation entered, as pairs of flow name and step name.
-    pub steps: BTreeSet<(String, String)>,
+    pub entered_steps: BTreeSet<(String, String)>,
 }
 
 /// The simulated queues: for each queue, the number of waiting customers and whether any agent is signed in.
 #[derive(Debug, Default)]
-struct World(BTreeMap<String, (u32, bool)>);
+struct SimulatedQueues(BTreeMap<String, (u32, bool)>);
 
-impl Queues for World {
-    fn queue(&self, name: &str) -> (u32, bool) {
+impl QueueLookup for SimulatedQueues {
+    fn length_and_staffing(&self, name: &str) -> (u32, bool) {
         self.0.get(name).copied().unwrap_or((0, true))
     }
 }
@@ -55,19 +55,18 @@ struct Play<'a> {
     service: String,
     session: Session,
     presence: Presence,
-    world: World,
+    world: SimulatedQueues,
     masks: Masks,
     began: Time,
     now: Time,
     asked: u32,
     nicks: BTreeMap<PartyId, String>,
-    seen: Vec<Seen>,
+    seen: Vec<OutputLine>,
     steps: BTreeSet<(String, String)>,
     /// The last outbound request that was added to the output.
     last_outbound: Option<OutboundId>,
     contact: Contact,
-    /// Set if the customer writes by email.
-    sender: Option<Sender>,
+    email_sender: Option<Sender>,
     events: Vec<Event>,
     template_errors: BTreeSet<String>,
 }
@@ -76,42 +75,42 @@ struct Play<'a> {
 ///
 /// # Errors
 /// A line cannot be performed. The error message starts with the line number.
-pub fn play(center: &Center, scene: &Scene) -> Result<Played, String> {
+pub fn play(center: &Center, scene: &Scene) -> Result<SceneResult, String> {
     let at_line = |number: usize| move |why: String| format!("{number}: {why}");
-    let mut play = Play::begin(center, scene).map_err(at_line(scene.number))?;
+    let mut play = Play::begin(center, scene).map_err(at_line(scene.title_line_number))?;
     let mut lines = Vec::new();
     for line in &scene.lines {
-        match (&line.what, line.at) {
-            (Written::Given(what), Some(at)) => {
-                if play.began.plus(at) > play.now && !play.is_answer(what) {
-                    play.skip_turns().map_err(at_line(line.number))?;
+        match (&line.what, line.at_ms) {
+            (Written::Action(what), Some(at)) => {
+                if play.began.plus(at) > play.now && !play.is_bot_response(what) {
+                    play.skip_bot_turns().map_err(at_line(line.number))?;
                 }
-                play.pass(at);
-                play.show(&mut lines, line.number);
+                play.advance_to(at);
+                play.flush_output(&mut lines, line.number);
                 lines.push(line.clone());
                 play.act(what).map_err(at_line(line.number))?;
             }
-            (Written::Seen(_), Some(at)) => {
+            (Written::Output(_), Some(at)) => {
                 if play.began.plus(at) > play.now {
-                    play.skip_turns().map_err(at_line(line.number))?;
+                    play.skip_bot_turns().map_err(at_line(line.number))?;
                 }
-                play.pass(at);
+                play.advance_to(at);
             }
             _ => {}
         }
     }
-    let last = scene.lines.last().map_or(scene.number, |line| line.number);
-    play.show(&mut lines, last);
-    Ok(Played { lines, steps: play.steps })
+    let last = scene.lines.last().map_or(scene.title_line_number, |line| line.number);
+    play.flush_output(&mut lines, last);
+    Ok(SceneResult { lines, entered_steps: play.steps })
 }
 
 impl<'a> Play<'a> {
     fn begin(center: &'a Center, scene: &Scene) -> Result<Self, String> {
-        let service = scene.with("service").ok_or("`begin` requires service=NAME")?;
+        let service = scene.begin_value("service").ok_or("`begin` requires service=NAME")?;
         let found = center.services.get(service).ok_or_else(|| format!("there is no service `{service}`"))?;
         let zone = found.hours.as_ref().and_then(|hours| center.hours.get(hours)).map(|hours| &hours.zone);
         let zone = zone.and_then(|zone| TimeZone::get(zone).ok()).unwrap_or(TimeZone::UTC);
-        let at = scene.with("at").unwrap_or("2026-06-03T12:00");
+        let at = scene.begin_value("at").unwrap_or("2026-06-03T12:00");
         let at: DateTime = at.parse().map_err(|_| format!("expected at=2026-12-24T23:10, not `{at}`"))?;
         let at = at.to_zoned_datetime(zone).map_err(|why| why.to_string())?.timestamp().as_millisecond();
         let began = Time(at.unsigned_abs());
@@ -119,8 +118,8 @@ impl<'a> Play<'a> {
             center,
             service: service.to_owned(),
             session: Session::new(SessionId([7; 16])),
-            presence: Presence::opened(began),
-            world: World::default(),
+            presence: Presence::starting_at(began),
+            world: SimulatedQueues::default(),
             masks: center.masks_of(found),
             began,
             now: began,
@@ -131,18 +130,18 @@ impl<'a> Play<'a> {
             last_outbound: None,
             events: Vec::new(),
             template_errors: BTreeSet::new(),
-            contact: Contact::at_begin(center, scene)?,
-            sender: None,
+            contact: Contact::from_begin_line(center, scene)?,
+            email_sender: None,
         };
         let under = |space: &str| {
             let of = |(key, value): &(String, String)| {
                 let (found, name) = key.split_once('.')?;
                 (found == space).then(|| (name.to_owned(), value.clone()))
             };
-            scene.begin.iter().filter_map(of).collect::<BTreeMap<_, _>>()
+            scene.begin_pairs.iter().filter_map(of).collect::<BTreeMap<_, _>>()
         };
         for (queue, how) in under("queue") {
-            play.queue(&queue, &how)?;
+            play.set_queue(&queue, &how)?;
         }
         let data = ["customer", "staff", "system"].into_iter().flat_map(|space| {
             under(space).into_iter().map(move |(key, value)| (format!("{space}.{key}"), value))
@@ -150,25 +149,28 @@ impl<'a> Play<'a> {
         let init = SessionInit {
             service: service.to_owned(),
             unit: found.unit.clone(),
-            config: center.version,
-            contact: under("contact"),
-            identity: scene.with("identity").map(str::to_owned),
+            config_version: center.version,
+            contact_attributes: under("contact"),
+            signed_subject: scene.begin_value("identity").map(str::to_owned),
             creator: Actor::System,
             data: data.collect(),
             reopened: None,
             channel: None,
             has_excerpt: false,
         };
-        play.sender = Sender::at_begin(center, scene, &init)?;
-        if play.sender.is_none() {
-            let customer = Some(scene.with("customer").unwrap_or("Customer").to_owned());
-            play.ask(Actor::System, Act::Create { init: Box::new(init), customer, text: None })?;
+        play.email_sender = Sender::from_begin_line(center, scene, &init)?;
+        if play.email_sender.is_none() {
+            let customer = Some(scene.begin_value("customer").unwrap_or("Customer").to_owned());
+            play.ask(
+                Actor::System,
+                Act::Create { init: Box::new(init), customer_nick: customer, first_message: None },
+            )?;
         }
         Ok(play)
     }
 
     /// Sets a queue's state: a number of waiting customers, or `nobody` if no agent is signed in.
-    fn queue(&mut self, queue: &str, how: &str) -> Result<(), String> {
+    fn set_queue(&mut self, queue: &str, how: &str) -> Result<(), String> {
         if !self.center.queues.contains_key(queue) {
             return Err(format!("there is no queue `{queue}`"));
         }
@@ -183,15 +185,15 @@ impl<'a> Play<'a> {
     fn rules(&self) -> DecisionContext<'_> {
         let service = &self.center.services[&self.service];
         let hours = service.hours.as_ref().and_then(|name| self.center.hours.get(name));
-        let (waiting, staffed) = self.world.queue(&service.queue);
+        let (waiting, staffed) = self.world.length_and_staffing(&service.queue);
         DecisionContext {
             service,
-            queue: &self.center.queues[&service.queue],
-            open: hours.is_none_or(|hours| hours.is_open(self.now)),
-            closed_at: Time(0),
+            service_queue: &self.center.queues[&service.queue],
+            is_service_open: hours.is_none_or(|hours| hours.is_open(self.now)),
+            hours_ended_at: Time(0),
             restored_at: None,
-            staffed,
-            waiting,
+            is_staffed: staffed,
+            others_waiting: waiting,
             center: self.center,
             queues: &self.world,
             masks: &self.masks,
@@ -199,7 +201,7 @@ impl<'a> Play<'a> {
     }
 
     /// Advances the clock, and fires each timer at its deadline.
-    fn pass(&mut self, until: u64) {
+    fn advance_to(&mut self, until: u64) {
         let until = self.began.plus(until);
         for _ in 0..WAKES_MAX {
             let wake = self.session.next_wake(&self.presence, &self.rules());
@@ -222,34 +224,35 @@ impl<'a> Play<'a> {
         let id = MessageId(format!("scene-{}", self.asked));
         // The customer of a scene has read the question of an open action.
         let after = self.session.open_action().map(|_| self.session.seq());
-        Input::Request(ActRequest { by, id, after, act: act.normalized() })
+        Input::Request(ActRequest { by, id, known_seq: after, act: act.normalized() })
     }
 
     fn input(&mut self, input: &Input) -> Result<(), String> {
-        let mut presence = std::mem::replace(&mut self.presence, Presence::opened(self.now));
+        let mut presence = std::mem::replace(&mut self.presence, Presence::starting_at(self.now));
         let decided = self.session.decide(&mut presence, input, &self.rules(), self.now);
         self.presence = presence;
         let decision = decided.map_err(|rejection| rejection.to_string())?;
         let at = self.now.since(self.began);
         for failure in &decision.template_failures {
-            let error = format!("{}: {}", failure.template, failure.error);
+            let error = format!("{}: {}", failure.config_path, failure.error);
             self.template_errors.insert(error.clone());
             self.seen.push((at, error));
         }
         for draft in decision.drafts {
-            let event = draft.at(self.session.seq().next(), self.now.max(self.session.last_at()));
+            let event =
+                draft.into_event(self.session.seq().next(), self.now.max(self.session.last_event_at()));
             self.session.apply(&event);
-            self.note(&event);
+            self.output_event(&event);
             self.events.push(event);
         }
-        self.settle()
+        self.complete_effects()
     }
 
     /// Completes the session's pending effects. A scene has no agent state machines, so this method takes
     /// their place and confirms each reservation command immediately.
-    fn settle(&mut self) -> Result<(), String> {
+    fn complete_effects(&mut self) -> Result<(), String> {
         if let Some(covers) = self.session.pending_identification() {
-            return self.identify(covers);
+            return self.respond_to_identify(covers);
         }
         if let Some(sent) = self.send_email() {
             return sent;
@@ -257,7 +260,7 @@ impl<'a> Play<'a> {
         for effect in self.session.effects() {
             match effect.what {
                 Effect::Reservation { reservation, command, .. } => {
-                    self.input(&Input::Agent(FromAgent::Done { reservation, command }))?;
+                    self.input(&Input::Agent(FromAgent::CommandDone { reservation, command }))?;
                 }
                 Effect::Invite { agent, invitation } => return self.offer_invitation(agent, invitation),
                 Effect::Outbound(asked) if self.last_outbound != Some(asked) => {
@@ -270,37 +273,35 @@ impl<'a> Play<'a> {
         Ok(())
     }
 
-    /// Adds an outbound request to the output.
     fn show_outbound(&mut self, asked: OutboundId) {
         let line = match self.session.outbound_request(asked, &self.rules(), self.now) {
-            Some((OutboundRequest::Call { name, data, .. }, _)) => {
-                let data: Vec<_> = data.iter().map(|(key, value)| format!("{key}={}", flat(value))).collect();
+            Some((OutboundRequest::WebhookCall { name, data, .. }, _)) => {
+                let data: Vec<_> =
+                    data.iter().map(|(key, value)| format!("{key}={}", escape_breaks(value))).collect();
                 format!("{name} <- {}", data.join(" "))
             }
-            Some((OutboundRequest::Email(email), _)) => {
-                format!("mail <- {}: {}", email.to, flat(&email.subject))
+            Some((OutboundRequest::TranscriptEmail(email), _)) => {
+                format!("mail <- {}: {}", email.to, escape_breaks(&email.subject))
             }
-            Some((OutboundRequest::Turn(_), _)) | None => return,
+            Some((OutboundRequest::BotTurn(_), _)) | None => return,
         };
         self.seen.push((self.now.since(self.began), line));
     }
 
-    /// Whether a line is a bot's response.
-    fn is_answer(&self, what: &str) -> bool {
+    fn is_bot_response(&self, what: &str) -> bool {
         let speaker = what.split([':', ' ']).next().unwrap_or_default();
         self.center.bots.contains_key(speaker)
     }
 
     /// Sends an empty response to each pending bot request that the scene does not answer.
-    fn skip_turns(&mut self) -> Result<(), String> {
-        while let Some(OutboundId::Turn(party, seq)) = self.open() {
-            self.ask(Actor::System, Act::Turn { party, seq, acts: Vec::new(), done: None })?;
+    fn skip_bot_turns(&mut self) -> Result<(), String> {
+        while let Some(OutboundId::Turn(party, seq)) = self.pending_outbound() {
+            self.ask(Actor::System, Act::BotTurn { party, seq, acts: Vec::new(), step_result: None })?;
         }
         Ok(())
     }
 
-    /// The pending outbound request.
-    fn open(&self) -> Option<OutboundId> {
+    fn pending_outbound(&self) -> Option<OutboundId> {
         self.session.effects().into_iter().find_map(|effect| match effect.what {
             Effect::Outbound(asked) => Some(asked),
             _ => None,
@@ -310,7 +311,7 @@ impl<'a> Play<'a> {
     /// Applies the response of an external system: `faq: words => result`, `crm answers system.tier=gold` or
     /// `crm refuses`.
     fn respond_externally(&mut self, speaker: &str, rest: &str) -> Result<(), String> {
-        let open = self.open().ok_or_else(|| format!("no request to `{speaker}` is pending"))?;
+        let open = self.pending_outbound().ok_or_else(|| format!("no request to `{speaker}` is pending"))?;
         let act = match open {
             OutboundId::Turn(party, seq) => {
                 let reply = rest.strip_prefix(':').ok_or("expected `NAME: words => result`")?;
@@ -318,9 +319,9 @@ impl<'a> Play<'a> {
                     Some((reply, done)) => (reply, Some(done.trim().to_owned())),
                     None => (reply, None),
                 };
-                let reply = unfold(reply.trim());
-                let acts = if reply.is_empty() { Vec::new() } else { vec![BotAct::Say(reply)] };
-                Act::Turn { party, seq, acts, done }
+                let reply = unescape_breaks(reply.trim());
+                let acts = if reply.is_empty() { Vec::new() } else { vec![BotAct::SendText(reply)] };
+                Act::BotTurn { party, seq, acts, step_result: done }
             }
             OutboundId::Step(seq) => {
                 let (verb, values) = rest.trim().split_once(' ').unwrap_or((rest.trim(), ""));
@@ -331,8 +332,8 @@ impl<'a> Play<'a> {
                         return Err(format!("expected `{speaker} answers KEY=VALUE` or `{speaker} refuses`"));
                     }
                 };
-                let keep = super::scene::pairs(values)?.into_iter().collect();
-                Act::Answer { seq, result: result.to_owned(), keep }
+                let keep = super::scene::parse_pairs(values)?.into_iter().collect();
+                Act::StepResponse { step_seq: seq, result: result.to_owned(), userdata: keep }
             }
         };
         self.ask(Actor::System, act)
@@ -354,19 +355,19 @@ impl<'a> Play<'a> {
             return received;
         }
         if let Some((speaker, text)) = what.split_once(": ")
-            && let Some(by) = self.party(speaker)
+            && let Some(by) = self.party_by_nick(speaker)
         {
-            return self.ask(by, Act::say(unfold(text), Audience::All));
+            return self.ask(by, Act::message(unescape_breaks(text), Audience::All));
         }
         let (speaker, verb) = what.split_once(' ').ok_or("expected `NAME: words` or `NAME verb`")?;
         let (verb, rest) = verb.split_once(' ').unwrap_or((verb, ""));
         if speaker == "queue" {
-            return self.queue(verb, rest);
+            return self.set_queue(verb, rest);
         }
         if (speaker, verb) == ("contact", "identified") {
             return self.link_contact(rest);
         }
-        if let (Some(by), "leaves") = (self.party(speaker), verb) {
+        if let (Some(by), "leaves") = (self.party_by_nick(speaker), verb) {
             return self.ask(by, Act::Leave { then: holdfast_domain::session::event::AfterLeave::Keep });
         }
         let (agent, _) =
@@ -375,7 +376,7 @@ impl<'a> Play<'a> {
     }
 
     /// A current or former participant, by nickname.
-    fn party(&self, nick: &str) -> Option<Actor> {
+    fn party_by_nick(&self, nick: &str) -> Option<Actor> {
         let found = self.nicks.iter().rev().find(|(_, known)| known.as_str() == nick);
         let (party, _) = found?;
         let agent = self.session.parties().find(|(here, _)| here.id == *party).map(|(here, _)| here);
@@ -384,7 +385,7 @@ impl<'a> Play<'a> {
     }
 
     /// Adds an event to the output, if participants would notice the event.
-    fn note(&mut self, event: &Event) {
+    fn output_event(&mut self, event: &Event) {
         let aside = if event.audience == Audience::All { "" } else { " (staff)" };
         let nick = match &event.by {
             Actor::Party(party) => self.nicks.get(party).cloned().unwrap_or_default(),
@@ -393,26 +394,29 @@ impl<'a> Play<'a> {
         };
         let given = matches!(&event.by, Actor::Party(party) if self.is_person(*party));
         let line = match &event.what {
-            EventKind::Message { text, .. } if !given => Some(format!("{nick}{aside}: {}", flat(text))),
+            EventKind::Message { text, .. } if !given => {
+                Some(format!("{nick}{aside}: {}", escape_breaks(text)))
+            }
             EventKind::Notice(Notice::Url(url)) => Some(format!("{nick}{aside} opens {url}")),
             EventKind::Joined(party) => {
                 self.nicks.insert(party.id, party.nick.clone());
                 if party.role != Role::Flow {
-                    self.presence.connected(party.id, self.now);
+                    self.presence.on_connected(party.id, self.now);
                 }
                 let is_news = !matches!(party.role, Role::Flow | Role::Customer);
                 is_news.then(|| format!("{} joined{aside}", party.nick))
             }
             EventKind::Left { party, reason, .. }
-                if !matches!(reason, LeaveReason::Closed | LeaveReason::Idle) =>
+                if !matches!(reason, LeaveReason::ChatClosed | LeaveReason::Idle) =>
             {
                 Some(format!("{} left", self.nicks.get(party).cloned().unwrap_or_default()))
             }
             EventKind::Queued { queue, .. } => Some(format!("queued {queue}")),
-            EventKind::Data { set, removed } => {
+            EventKind::UserdataChanged { set, removed } => {
                 // A scene shows what the configuration does, and the language is detected without any.
-                let set = set.iter().filter(|(key, _)| *key != holdfast_domain::session::language::FOUND);
-                let set = set.map(|(key, value)| format!("{key}={}", flat(value)));
+                let set =
+                    set.iter().filter(|(key, _)| *key != holdfast_domain::session::language::DETECTED_KEY);
+                let set = set.map(|(key, value)| format!("{key}={}", escape_breaks(value)));
                 let all: Vec<_> = set.chain(removed.iter().map(|key| format!("{key}="))).collect();
                 (!all.is_empty()).then(|| format!("noted {}", all.join(" ")))
             }
@@ -420,13 +424,13 @@ impl<'a> Play<'a> {
             EventKind::IdleAlert { .. } => Some("idle".to_owned()),
             EventKind::Closed { why, .. } => Some(format!("closed {}", closed(*why))),
             EventKind::Stopped { .. } => Some("over".to_owned()),
-            EventKind::Step { step, state: StepState::Entered(entered) } => {
+            EventKind::Step { step, state: StepState::CustomEntered(entered) } => {
                 self.steps.insert((entered.flow.clone(), step.clone()));
                 None
             }
             EventKind::Note { text, mentions, .. } if event.by == Actor::System => {
                 let mentions: String = mentions.iter().map(|agent| format!(" @{}", agent.0)).collect();
-                Some(format!("note{mentions}: {}", flat(text)))
+                Some(format!("note{mentions}: {}", escape_breaks(text)))
             }
             EventKind::InboxChanged(it) if it.why == InboxReason::Assigned && event.by == Actor::System => {
                 it.assignee.as_ref().map(|agent| format!("assigned {}", agent.0))
@@ -455,10 +459,16 @@ impl<'a> Play<'a> {
             }
             EventKind::Parked(parked) => {
                 let workbin = parked.workbin.as_ref().map(|workbin| format!(" in {workbin}"));
-                format!("parked{} until {}", workbin.unwrap_or_default(), stamp(parked.due.since(self.began)))
+                format!(
+                    "parked{} until {}",
+                    workbin.unwrap_or_default(),
+                    format_time(parked.due.since(self.began))
+                )
             }
-            EventKind::RuleApplied(it) if it.skipped.is_empty() => format!("rule {}", it.rule),
-            EventKind::RuleApplied(it) => format!("rule {} skipped {}", it.rule, it.skipped.join(" ")),
+            EventKind::RuleApplied(it) if it.skipped_effects.is_empty() => format!("rule {}", it.rule),
+            EventKind::RuleApplied(it) => {
+                format!("rule {} skipped {}", it.rule, it.skipped_effects.join(" "))
+            }
             EventKind::Unparked(woken) => format!("unparked {}", UnparkReasonJson::from(woken.why).as_str()),
             _ => return None,
         })
@@ -470,18 +480,17 @@ impl<'a> Play<'a> {
         here.map_or(self.session.phase() != Phase::Online, |(here, _)| person(here.role))
     }
 
-    /// Moves the output that was produced since the previous line into `lines`.
-    fn show(&mut self, lines: &mut Vec<Line>, number: usize) {
+    fn flush_output(&mut self, lines: &mut Vec<Line>, number: usize) {
         let seen = std::mem::take(&mut self.seen).into_iter();
-        lines.extend(seen.map(|(at, what)| Line { number, at: Some(at), what: Written::Seen(what) }));
+        lines.extend(seen.map(|(at, what)| Line { number, at_ms: Some(at), what: Written::Output(what) }));
     }
 }
 
 const fn closed(why: CloseReason) -> &'static str {
     match why {
-        CloseReason::Asked => "asked",
+        CloseReason::Requested => "asked",
         CloseReason::AfterLeave => "after_leave",
-        CloseReason::Empty => "empty",
+        CloseReason::NoPartiesLeft => "empty",
         CloseReason::LongestWait => "longest_wait",
         CloseReason::Idle => "idle",
         CloseReason::Flow => "flow",

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Time};
 use holdfast_config::center::{Agent, Center, StaffRole, level};
-use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, StepState};
 use holdfast_domain::session::input::{Act, BotAct};
 use holdfast_domain::session::outbound::OutboundRequest;
@@ -18,7 +18,6 @@ use super::Play;
 
 /// A trial accepts no further action once its conversation has this many events.
 const EVENTS_MAX: usize = 1_000;
-/// Timers without a visible effect that one `wait` skips.
 const SILENT_TIMERS_MAX: usize = 16;
 const AGENT: &str = "trial-agent";
 
@@ -129,12 +128,12 @@ pub fn run(
     script: FlowTrialScript,
     scrub: impl Fn(&str) -> String,
 ) -> Result<FlowTrial, TrialError> {
-    let service = prepare(&mut center, flow, script.service)?;
+    let service = prepare_service(&mut center, flow, script.service)?;
     let mut scene = Scene::default();
-    scene.begin.push(("service".to_owned(), service.clone()));
+    scene.begin_pairs.push(("service".to_owned(), service.clone()));
     let unstaffed = center.queues.keys().filter(|_| script.unstaffed);
-    scene.begin.extend(unstaffed.map(|queue| (format!("queue.{queue}"), "nobody".to_owned())));
-    scene.begin.extend(script.begin);
+    scene.begin_pairs.extend(unstaffed.map(|queue| (format!("queue.{queue}"), "nobody".to_owned())));
+    scene.begin_pairs.extend(script.begin);
     let mut trial = Trial { play: Play::begin(&center, &scene).map_err(TrialError::Begin)?, flow };
     let played = script.actions.into_iter().map_while(|action| trial.act(action).ok()).count();
     let entries = trial.play.events.iter().filter_map(|event| trial.entry(event));
@@ -149,7 +148,7 @@ pub fn run(
 }
 
 /// Gives the service the flow and an agent, and returns its name.
-fn prepare(center: &mut Center, flow: &str, service: Option<String>) -> Result<String, TrialError> {
+fn prepare_service(center: &mut Center, flow: &str, service: Option<String>) -> Result<String, TrialError> {
     if !center.flows.contains_key(flow) {
         return Err(TrialError::NoFlow);
     }
@@ -176,12 +175,12 @@ impl Trial<'_> {
     fn possible(&self) -> Vec<FlowTrialActionKind> {
         use FlowTrialActionKind as Kind;
         let session = &self.play.session;
-        let open = self.play.open();
+        let open = self.play.pending_outbound();
         let is_calling = matches!(open, Some(OutboundId::Step(_)));
         let all = [
-            (Kind::Say, session.phase() == Phase::Online || session.asks(self.play.center)),
+            (Kind::Say, session.phase() == Phase::Online || session.is_asking(self.play.center)),
             (Kind::Accept, session.queue().is_some()),
-            (Kind::End, session.assigned().is_some()),
+            (Kind::End, session.assignment().is_some()),
             (Kind::Bot, matches!(open, Some(OutboundId::Turn(..)))),
             (Kind::Respond, is_calling),
             (Kind::Reject, is_calling),
@@ -198,36 +197,38 @@ impl Trial<'_> {
         if !self.possible().contains(&kind) {
             return Err(impossible());
         }
-        match (kind, self.play.open()) {
+        match (kind, self.play.pending_outbound()) {
             (Kind::Say, _) => {
                 let customer = Actor::Party(self.customer().ok_or_else(impossible)?);
-                self.play.skip_turns()?;
-                self.play.ask(customer, Act::say(text.unwrap_or_default(), Audience::All))
+                self.play.skip_bot_turns()?;
+                self.play.ask(customer, Act::message(text.unwrap_or_default(), Audience::All))
             }
             (Kind::Wait, _) => self.wait(),
             (Kind::Accept, _) => self.play.agent(AgentId(AGENT.to_owned()), "accepts", ""),
-            (Kind::End, _) => self.end(),
+            (Kind::End, _) => self.close_and_conclude(),
             (Kind::Bot, Some(OutboundId::Turn(party, seq))) => {
-                let acts = text.into_iter().map(BotAct::Say).collect();
-                self.play.ask(Actor::System, Act::Turn { party, seq, acts, done: result })
+                let acts = text.into_iter().map(BotAct::SendText).collect();
+                self.play.ask(Actor::System, Act::BotTurn { party, seq, acts, step_result: result })
             }
             (Kind::Respond | Kind::Reject, Some(OutboundId::Step(seq))) => {
                 let result = if kind == Kind::Respond { "ok" } else { "refused" };
                 let keep = values.into_iter().flatten().collect();
-                self.play.ask(Actor::System, Act::Answer { seq, result: result.to_owned(), keep })
+                self.play.ask(
+                    Actor::System,
+                    Act::StepResponse { step_seq: seq, result: result.to_owned(), userdata: keep },
+                )
             }
             (Kind::Bot | Kind::Respond | Kind::Reject, _) => Err(impossible()),
         }
     }
 
-    /// The agent closes the chat and concludes it.
-    fn end(&mut self) -> Result<(), String> {
+    fn close_and_conclude(&mut self) -> Result<(), String> {
         let play = &mut self.play;
         let agent = AgentId(AGENT.to_owned());
         if play.session.phase() == Phase::Online {
             play.agent(agent.clone(), "closes", "")?;
         }
-        if play.session.assigned().is_none() {
+        if play.session.assignment().is_none() {
             return Ok(());
         }
         let disposition = play.rules().service.dispositions.first().cloned().unwrap_or_default();
@@ -239,13 +240,13 @@ impl Trial<'_> {
     }
 
     fn wait(&mut self) -> Result<(), String> {
-        self.play.skip_turns()?;
+        self.play.skip_bot_turns()?;
         let known = self.play.events.len();
         for _ in 0..SILENT_TIMERS_MAX {
             let is_silent = self.play.events[known..].iter().all(|event| self.entry(event).is_none());
             let Some(at) = self.next_timer().filter(|_| is_silent) else { break };
             let until = at.since(self.play.began);
-            self.play.pass(until);
+            self.play.advance_to(until);
         }
         Ok(())
     }
@@ -259,8 +260,13 @@ impl Trial<'_> {
 
     fn expected_values(&self) -> Vec<String> {
         let play = &self.play;
-        match play.open().and_then(|id| play.session.outbound_request(id, &play.rules(), play.now)) {
-            Some((OutboundRequest::Call { keep, .. }, _)) => keep.into_keys().collect(),
+        match play
+            .pending_outbound()
+            .and_then(|id| play.session.outbound_request(id, &play.rules(), play.now))
+        {
+            Some((OutboundRequest::WebhookCall { response_paths: keep, .. }, _)) => {
+                keep.into_keys().collect()
+            }
             _ => Vec::new(),
         }
     }
@@ -281,7 +287,9 @@ impl Trial<'_> {
             EventKind::Message { text, .. } if party == self.customer() => entry(Kind::Customer, nick, text),
             EventKind::Message { text, rich, .. } => {
                 let choices: Vec<String> = match rich.as_deref() {
-                    Some(Rich::Content(content)) => content.items.iter().map(|it| it.title.clone()).collect(),
+                    Some(RichPart::Content(content)) => {
+                        content.items.iter().map(|it| it.title.clone()).collect()
+                    }
                     _ => Vec::new(),
                 };
                 // The text repeats the choices for clients without buttons.
@@ -289,15 +297,17 @@ impl Trial<'_> {
                 FlowTrialEntry { choices, ..entry(sent, nick, question) }
             }
             EventKind::Notice(Notice::Url(url)) => entry(sent, nick, url),
-            EventKind::Step { step, state: StepState::Entered(entered) } if entered.flow == self.flow => {
+            EventKind::Step { step, state: StepState::CustomEntered(entered) }
+                if entered.flow == self.flow =>
+            {
                 entry(Kind::Step, step, "")
             }
             EventKind::Queued { queue, .. } => entry(Kind::Queued, queue, ""),
             EventKind::Joined(party) if matches!(party.role, Role::Agent | Role::Bot) => {
                 entry(Kind::Joined, &party.nick, "")
             }
-            EventKind::Data { set, .. }
-                if set.keys().any(|key| key != holdfast_domain::session::DEFERRED) =>
+            EventKind::UserdataChanged { set, .. }
+                if set.keys().any(|key| key != holdfast_domain::session::DEFERRAL_KEY) =>
             {
                 entry(Kind::Saved, "", &set.values().map(String::as_str).collect::<Vec<_>>().join(", "))
             }

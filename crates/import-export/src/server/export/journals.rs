@@ -13,24 +13,23 @@ use holdfast_store::addresses::StoredFlags;
 use holdfast_store::erasure::{Marker, Stub};
 use holdfast_store::reading;
 
-use super::Found;
+use super::Candidate;
 use super::large::Continuation;
 use crate::api::ExportPage;
 use crate::archive::Filter;
 use crate::body::{AddressFlags, ErasedBody, JournalBody};
 use crate::entry::{Entry, Kind};
-use crate::server::stored::{self, Stored};
-use crate::server::{Records, RecordsError, entry_id};
-use crate::{ImportedRecord, Invalid};
+use crate::server::stored::{self, StoredRecord};
+use crate::server::{RecordsError, RecordsService, entry_id};
+use crate::{ImportedRecord, InvalidJournal};
 
 /// A page has this many days of each of this many agents. An import takes one agent's days in order, so mixing
 /// agents lets it work on several at once.
-const PAGE_DAYS: u32 = 8;
+const PAGE_DAYS_AND_AGENTS: u32 = 8;
 const PAGE_AGENTS: usize = 32;
-/// The most addresses of one conversation whose flags are read.
-const ADDRESSES: usize = 16;
+const FLAGGED_ADDRESSES_MAX: usize = 16;
 
-impl Records {
+impl RecordsService {
     /// A record of more than `limit` bytes is not read.
     pub(super) async fn export_conversation(
         &self,
@@ -38,30 +37,32 @@ impl Records {
         started: Time,
         filter: &Filter,
         limit: usize,
-    ) -> Result<Found, RecordsError> {
+    ) -> Result<Candidate, RecordsError> {
         let id = JournalId::Session(session);
         let (Some(head), link) = self.router.contacts().stored_head_and_link(session).await? else {
-            return Ok(Found::Nothing);
+            return Ok(Candidate::Nothing);
         };
         // A creation that was never acknowledged may have left a list row with another time.
         if head.started != started || filter.service.as_ref().is_some_and(|service| *service != head.service)
         {
-            return Ok(Found::Nothing);
+            return Ok(Candidate::Nothing);
         }
         let problem =
-            |why: &dyn std::fmt::Display| Ok(Found::Problem(format!("conversation {session}: {why}")));
+            |why: &dyn std::fmt::Display| Ok(Candidate::Problem(format!("conversation {session}: {why}")));
         let body = match stored::read_up_to(&*self.rows, &id, limit).await? {
-            Stored::Large => return Ok(Found::Large(Continuation { session, started, piece: 0 })),
-            Stored::Nothing => return Ok(Found::Open),
-            Stored::Erased(marker) => return self.export_erased(id, marker, Some(&head)).await,
-            Stored::Unreadable(why) => return problem(&why),
-            Stored::Record(events) => JournalBody { link, ..JournalBody::new(id, events) },
+            StoredRecord::TooLarge => {
+                return Ok(Candidate::Large(Continuation { session, started, next_piece: 0 }));
+            }
+            StoredRecord::Nothing => return Ok(Candidate::Open),
+            StoredRecord::Erased(marker) => return self.export_erased(id, marker, Some(&head)).await,
+            StoredRecord::Damaged(why) => return problem(&why),
+            StoredRecord::Record(events) => JournalBody { link, ..JournalBody::new(id, events) },
         };
         let conversation = match ImportedRecord::decode(&body) {
             Ok(conversation) => conversation,
             Err(why) => return problem(&why),
         };
-        Ok(Found::Entry(self.final_entry(body, &conversation, &head).await?, started))
+        Ok(Candidate::Entry(self.final_entry(body, &conversation, &head).await?, started))
     }
 
     /// The only or last entry of a conversation, with its files and flags. An outline suffices.
@@ -81,10 +82,10 @@ impl Records {
         let files: Vec<_> = conversation.files().map(|(_, file, _)| file).collect();
         for file in files {
             if self.has_file(session, file).await? {
-                body.files.push(file.to_string());
+                body.file_ids.push(file.to_string());
             }
         }
-        body.flags = self.address_flags(conversation, head).await?;
+        body.address_flags = self.address_flags(conversation, head).await?;
         Ok(Entry::new(Kind::Conversation, session, &body))
     }
 
@@ -97,7 +98,7 @@ impl Records {
         let Some(channel) = &head.channel else { return Ok(Vec::new()) };
         let mut center = self.router.center();
         if !center.channels.contains_key(channel) {
-            center = self.source.center_version(head.config).await?.unwrap_or(center);
+            center = self.source.center_version(head.config_version).await?.unwrap_or(center);
         }
         let Some(kind) = center.channels.get(channel).map(|known| known.kind()) else {
             return Ok(Vec::new());
@@ -109,18 +110,18 @@ impl Records {
                     init.channel.iter().flat_map(|origin| origin.aliases.iter().chain([&origin.address])),
                 );
             }
-            written.extend(event.what.meta().and_then(|meta| meta.address.as_ref()));
+            written.extend(event.what.meta().and_then(|meta| meta.reply_address.as_ref()));
         }
         let addresses: Vec<_> = written
             .into_iter()
             .filter_map(|address| ChannelAddress::new(kind, address))
             .flat_map(|address| address.other_thread().into_iter().chain([address]))
-            .take(ADDRESSES)
+            .take(FLAGGED_ADDRESSES_MAX)
             .collect();
         let mut found = self.address_book().read(channel, &addresses).await?;
-        found.iter_mut().for_each(|rows| rows.flags.automatic.clear());
+        found.iter_mut().for_each(|rows| rows.flags.automatic_emails.clear());
         let flagged = found.into_iter().filter(|rows| rows.flags != StoredFlags::default()).map(|rows| {
-            let flags = StoredFlags { signals: Vec::new(), ..rows.flags };
+            let flags = StoredFlags { consent_signal_ids: Vec::new(), ..rows.flags };
             AddressFlags { channel: channel.clone(), address: rows.address.key().to_owned(), flags }
         });
         Ok(flagged.collect())
@@ -131,25 +132,25 @@ impl Records {
         id: JournalId,
         marker: Marker,
         head: Option<&Head>,
-    ) -> Result<Found, RecordsError> {
+    ) -> Result<Candidate, RecordsError> {
         let name = entry_id(&id);
         let statistics = match transfer::export(&*self.rows, &id).await {
             Err(SourceError::Unreadable(why)) => {
-                return Ok(Found::Problem(format!("statistics of {name}: {why}")));
+                return Ok(Candidate::Problem(format!("statistics of {name}: {why}")));
             }
             statistics => statistics?,
         };
         // During an erasure, the head is not a stub yet.
-        let stub = head.map(|head| encode_head(&Stub::of(head).head(head.id)).into());
+        let stub = head.map(|head| encode_head(&Stub::from_head(head).into_head(head.id)).into());
         let entry = Entry::new(Kind::Erased, name, &ErasedBody { id, marker, stub, statistics });
-        Ok(Found::Entry(entry, head.map_or(Time(0), |head| head.started)))
+        Ok(Candidate::Entry(entry, head.map_or(Time(0), |head| head.started)))
     }
 
     /// The cursor is the first day and the first agent of the page.
     pub(super) async fn export_days(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
         let (first, from) = cursor.unwrap_or("1/").split_once('/').ok_or(RecordsError::Cursor)?;
         let first: u32 = first.parse().ok().filter(|run| *run > 0).ok_or(RecordsError::Cursor)?;
-        let end = first.checked_add(PAGE_DAYS).ok_or(RecordsError::Cursor)?;
+        let end = first.checked_add(PAGE_DAYS_AND_AGENTS).ok_or(RecordsError::Cursor)?;
         let mut agents = self.source.agents().await?.split_off(&AgentId(from.to_owned())).into_iter();
         let some: Vec<_> = agents.by_ref().take(PAGE_AGENTS).collect();
         let ids =
@@ -165,16 +166,18 @@ impl Records {
         Ok(page)
     }
 
-    async fn export_day(&self, id: JournalId) -> Result<Found, RecordsError> {
+    async fn export_day(&self, id: JournalId) -> Result<Candidate, RecordsError> {
         Ok(match stored::read(&*self.rows, &id).await? {
-            Stored::Nothing if reading::heads(&*self.rows, &id).await?.epoch_starts.is_empty() => {
-                Found::Nothing
+            StoredRecord::Nothing if reading::heads(&*self.rows, &id).await?.epoch_starts.is_empty() => {
+                Candidate::Nothing
             }
-            Stored::Nothing => Found::Open,
-            Stored::Erased(marker) => self.export_erased(id, marker, None).await?,
-            Stored::Large => Found::Problem(format!("working day {}: {}", entry_id(&id), Invalid::Large)),
-            Stored::Unreadable(why) => Found::Problem(format!("working day {}: {why}", entry_id(&id))),
-            Stored::Record(events) => {
+            StoredRecord::Nothing => Candidate::Open,
+            StoredRecord::Erased(marker) => self.export_erased(id, marker, None).await?,
+            StoredRecord::TooLarge => {
+                Candidate::Problem(format!("working day {}: {}", entry_id(&id), InvalidJournal::Large))
+            }
+            StoredRecord::Damaged(why) => Candidate::Problem(format!("working day {}: {why}", entry_id(&id))),
+            StoredRecord::Record(events) => {
                 Entry::new(Kind::AgentDay, entry_id(&id), &JournalBody::new(id, events)).into()
             }
         })

@@ -2,18 +2,17 @@
 //! import too, and otherwise one piece for each part of its record.
 
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_store::reading::{Proof, proof};
+use holdfast_store::reading::{EndProof, end_proof};
 
-use super::Found;
+use super::Candidate;
 use crate::api::ExportPage;
 use crate::archive::Filter;
 use crate::body::{JournalBody, Piece};
-use crate::entry::{ENTRY_BYTES, Entry, Kind};
-use crate::server::stored::{self, Part};
-use crate::server::{Records, RecordsError};
+use crate::entry::{ENTRY_BYTES_MAX, Entry, Kind};
+use crate::server::stored::{self, RecordPart};
+use crate::server::{RecordsError, RecordsService};
 
-/// The largest record that is read concurrently with others.
-pub(super) const CONCURRENT_BYTES: usize = 1 << 20;
+pub(super) const CONCURRENT_RECORD_BYTES_MAX: usize = 1 << 20;
 
 /// Where the export of a large conversation continues.
 #[derive(Clone, Copy)]
@@ -21,13 +20,13 @@ pub(super) struct Continuation {
     pub session: SessionId,
     pub started: Time,
     /// The next piece; 0 until the conversation is known to need pieces.
-    pub piece: u32,
+    pub next_piece: u32,
 }
 
 impl Continuation {
     /// `walk` is the cursor that follows the conversation; empty if nothing does.
     pub(super) fn cursor(self, walk: &str) -> String {
-        format!("{walk}.{}.{}.{}", self.session, self.started.0, self.piece)
+        format!("{walk}.{}.{}.{}", self.session, self.started.0, self.next_piece)
     }
 
     /// Parses what follows `walk` and its dot.
@@ -36,31 +35,36 @@ impl Continuation {
         let (started, piece) = rest.split_once('.')?;
         let session = SessionId::parse(session)?;
         let started = Time(started.parse().ok()?);
-        Some(Self { session, started, piece: piece.parse().ok()? })
+        Some(Self { session, started, next_piece: piece.parse().ok()? })
     }
 }
 
-impl Records {
+impl RecordsService {
     pub(super) async fn export_large(
         &self,
         walk: &str,
         at: Continuation,
     ) -> Result<ExportPage, RecordsError> {
-        let Continuation { session, started, piece } = at;
+        let Continuation { session, started, next_piece: piece } = at;
         let (found, is_finished) = if piece == 0 {
-            match self.export_conversation(session, started, &Filter::default(), ENTRY_BYTES).await? {
-                Found::Entry(entry, _) if entry.data.len() > ENTRY_BYTES => (Found::Nothing, false),
-                Found::Large(_) => (Found::Nothing, false),
+            match self.export_conversation(session, started, &Filter::default(), ENTRY_BYTES_MAX).await? {
+                Candidate::Entry(entry, _) if entry.data.len() > ENTRY_BYTES_MAX => {
+                    (Candidate::Nothing, false)
+                }
+                Candidate::Large(_) => (Candidate::Nothing, false),
                 found => (found, true),
             }
         } else if let Some((entry, is_last)) = self.export_piece(session, piece).await? {
-            (Found::Entry(entry, started), is_last)
+            (Candidate::Entry(entry, started), is_last)
         } else {
             let why = "it is damaged, or was erased during the export; repeat the export";
-            (Found::Problem(format!("conversation {session}: {why}")), true)
+            (Candidate::Problem(format!("conversation {session}: {why}")), true)
         };
-        let next =
-            if is_finished { walk.to_owned() } else { Continuation { piece: piece + 1, ..at }.cursor(walk) };
+        let next = if is_finished {
+            walk.to_owned()
+        } else {
+            Continuation { next_piece: piece + 1, ..at }.cursor(walk)
+        };
         let mut page =
             ExportPage { cursor: Some(next).filter(|next| !next.is_empty()), ..ExportPage::default() };
         page.push(found);
@@ -74,18 +78,21 @@ impl Records {
         number: u32,
     ) -> Result<Option<(Entry, bool)>, RecordsError> {
         let rows = &*self.rows;
-        let Some(Proof::Record(record)) = proof(rows, &JournalId::Session(session)).await? else {
+        let Some(EndProof::Record(record)) = end_proof(rows, &JournalId::Session(session)).await? else {
             return Ok(None);
         };
-        let Some(Part { body, .. }) = stored::part(rows, session, number).await? else { return Ok(None) };
-        if number < record.parts {
+        let Some(RecordPart { body, .. }) = stored::part(rows, session, number).await? else {
+            return Ok(None);
+        };
+        if number < record.part_count {
             return Ok(Some((Entry::new(Kind::Conversation, session, &body), false)));
         }
         let (head, link) = self.router.contacts().stored_head_and_link(session).await?;
-        let Some((head, outline)) = head.zip(stored::outline(rows, session, record.parts).await?) else {
+        let Some((head, outline)) = head.zip(stored::read_outline(rows, session, record.part_count).await?)
+        else {
             return Ok(None);
         };
-        let piece = Some(Piece { number, first: body.first(), is_last: true });
+        let piece = Some(Piece { number, first: body.first_seq(), is_last: true });
         Ok(Some((self.final_entry(JournalBody { link, piece, ..body }, &outline, &head).await?, true)))
     }
 }

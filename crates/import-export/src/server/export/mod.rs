@@ -13,26 +13,23 @@ use holdfast_config_store::accounts::security::{self as account_security, Accoun
 use holdfast_config_store::passwords::password_overrides;
 use holdfast_domain::contact::Contact;
 use holdfast_domain::stored::access::{encode_binding, encode_person};
-use holdfast_store::changes::{List, ListWalk, Listed, Subject};
+use holdfast_store::changes::{ListEntry, ListWalk, MonthlyList, Subject};
 use holdfast_store::contacts::{keys, rows};
 use holdfast_store::rows::{Slice, Table};
 
-use self::large::{CONCURRENT_BYTES, Continuation};
-use super::{CONCURRENT_ENTRIES, Records, RecordsError};
+use self::large::{CONCURRENT_RECORD_BYTES_MAX, Continuation};
+use super::{CONCURRENT_ENTRIES, RecordsError, RecordsService};
 use crate::api::{ExportPage, Exported};
 use crate::archive::Filter;
 use crate::body::{ContactBody, PersonBody};
-use crate::entry::{ENTRY_BYTES, Entry, Kind, Section};
+use crate::entry::{ENTRY_BYTES_MAX, Entry, Kind, Section};
 
-/// The candidates that one page examines.
-const PAGE_ENTRIES: usize = 256;
-/// The bytes of entries after which a page ends.
-const PAGE_BYTES: usize = 4 << 20;
+const CANDIDATES_PER_PAGE: usize = 256;
+const PAGE_BYTES_MAX: usize = 4 << 20;
 /// An item's time, and that of an imported conversation, may be up to a day ahead.
-const AHEAD: u64 = 2 * 86_400_000;
+const FUTURE_MARGIN_MS: u64 = 2 * 86_400_000;
 
-/// What a candidate turned out to be.
-enum Found {
+enum Candidate {
     Entry(Entry, Time),
     /// A conversation that gets the following pages to itself.
     Large(Continuation),
@@ -41,7 +38,7 @@ enum Found {
     Nothing,
 }
 
-impl From<Entry> for Found {
+impl From<Entry> for Candidate {
     fn from(entry: Entry) -> Self {
         Self::Entry(entry, Time(0))
     }
@@ -55,20 +52,20 @@ struct ListedContact {
 }
 
 impl ExportPage {
-    fn push(&mut self, found: Found) {
+    fn push(&mut self, found: Candidate) {
         match found {
-            Found::Entry(entry, _) if entry.data.len() > ENTRY_BYTES => {
+            Candidate::Entry(entry, _) if entry.data.len() > ENTRY_BYTES_MAX => {
                 self.problems.push(format!(
                     "{} {}: {}",
-                    entry.kind.names().0,
+                    entry.kind.singular_and_plural().0,
                     entry.id,
-                    crate::Invalid::Large
+                    crate::InvalidJournal::Large
                 ));
             }
-            Found::Entry(entry, started) => self.entries.push(Exported { entry, started: started.0 }),
-            Found::Open => self.open += 1,
-            Found::Problem(problem) => self.problems.push(problem),
-            Found::Large(_) | Found::Nothing => {}
+            Candidate::Entry(entry, started) => self.entries.push(Exported { entry, started: started.0 }),
+            Candidate::Open => self.open += 1,
+            Candidate::Problem(problem) => self.problems.push(problem),
+            Candidate::Large(_) | Candidate::Nothing => {}
         }
     }
 
@@ -76,7 +73,7 @@ impl ExportPage {
     /// conversation if one has ended the page.
     async fn fill(
         &mut self,
-        reads: Vec<impl Future<Output = Result<Found, RecordsError>>>,
+        reads: Vec<impl Future<Output = Result<Candidate, RecordsError>>>,
         most: usize,
     ) -> Result<(usize, Option<Continuation>), RecordsError> {
         let mut reads = stream::iter(reads).buffered(CONCURRENT_ENTRIES);
@@ -85,10 +82,10 @@ impl ExportPage {
         while bytes <= most
             && let Some(found) = reads.next().await.transpose()?
         {
-            if let Found::Large(large) = found {
+            if let Candidate::Large(large) = found {
                 return Ok((taken + 1, Some(large)));
             }
-            if let Found::Entry(entry, _) = &found {
+            if let Candidate::Entry(entry, _) = &found {
                 bytes += entry.data.len();
             }
             self.push(found);
@@ -98,7 +95,7 @@ impl ExportPage {
     }
 }
 
-impl Records {
+impl RecordsService {
     /// One page of a section. The filter applies only to conversations.
     pub async fn export(
         &self,
@@ -110,8 +107,8 @@ impl Records {
             Section::Holds => self.export_privacy(Kind::Hold, cursor).await,
             Section::Accounts => self.export_accounts(cursor).await,
             Section::Contacts => self.export_contacts(cursor).await,
-            Section::Items => self.export_list(List::Items, &Filter::default(), cursor).await,
-            Section::Conversations => self.export_list(List::Records, filter, cursor).await,
+            Section::Items => self.export_list(MonthlyList::Items, &Filter::default(), cursor).await,
+            Section::Conversations => self.export_list(MonthlyList::Records, filter, cursor).await,
             Section::AgentDays => self.export_days(cursor).await,
             Section::Erasures => self.export_privacy(Kind::Erasure, cursor).await,
             Section::Audit => self.export_audit(cursor).await,
@@ -120,30 +117,30 @@ impl Records {
 
     async fn export_list(
         &self,
-        list: List,
+        list: MonthlyList,
         filter: &Filter,
         cursor: Option<&str>,
     ) -> Result<ExportPage, RecordsError> {
         if let Some((walk, large)) = cursor.and_then(|cursor| cursor.split_once('.')) {
             return self.export_large(walk, Continuation::parse(large).ok_or(RecordsError::Cursor)?).await;
         }
-        let latest = self.now().plus(AHEAD);
+        let latest = self.now().plus(FUTURE_MARGIN_MS);
         let mut walk = match cursor {
             Some(cursor) => {
                 ListWalk::from_bytes(&decode_cursor(cursor)?).map_err(|_| RecordsError::Cursor)?
             }
             None => {
-                let newest = filter.to.map_or(latest, |to| Time(to).moved(-1).min(latest));
+                let newest = filter.to.map_or(latest, |to| Time(to).shifted(-1).min(latest));
                 ListWalk::between(list, Time(filter.from.unwrap_or(0)), newest)
             }
         };
-        if walk.reached().is_some_and(|reached| reached > latest.plus(AHEAD)) {
+        if walk.reached_time().is_some_and(|reached| reached > latest.plus(FUTURE_MARGIN_MS)) {
             return Err(RecordsError::Cursor);
         }
-        let listed = walk.next(&*self.rows, PAGE_ENTRIES).await?;
+        let listed = walk.next(&*self.rows, CANDIDATES_PER_PAGE).await?;
         let mut page = ExportPage::default();
         let reads = listed.iter().map(|entry| self.export_listed(entry, filter)).collect();
-        let (taken, large) = page.fill(reads, PAGE_BYTES).await?;
+        let (taken, large) = page.fill(reads, PAGE_BYTES_MAX).await?;
         if taken < listed.len() {
             walk.resume_after(&listed[taken - 1]);
         }
@@ -154,16 +151,16 @@ impl Records {
         Ok(page)
     }
 
-    async fn export_listed(&self, listed: &Listed, filter: &Filter) -> Result<Found, RecordsError> {
+    async fn export_listed(&self, listed: &ListEntry, filter: &Filter) -> Result<Candidate, RecordsError> {
         Ok(match listed.subject {
             Subject::Journal(JournalId::Session(session)) => {
-                self.export_conversation(session, listed.at, filter, CONCURRENT_BYTES).await?
+                self.export_conversation(session, listed.at, filter, CONCURRENT_RECORD_BYTES_MAX).await?
             }
             Subject::Item(id) => {
                 let item = self.router.contacts().item(id).await?.filter(|item| item.at == listed.at);
-                item.map_or(Found::Nothing, |item| Entry::new(Kind::Item, id, &item).into())
+                item.map_or(Candidate::Nothing, |item| Entry::new(Kind::Item, id, &item).into())
             }
-            Subject::Journal(JournalId::Agent(..)) => Found::Nothing,
+            Subject::Journal(JournalId::Agent(..)) => Candidate::Nothing,
         })
     }
 
@@ -172,14 +169,14 @@ impl Records {
         let first = cursor.map(|cursor| u128::from_str_radix(cursor, 16).map_err(|_| RecordsError::Cursor));
         let mut next = Some(first.transpose()?.unwrap_or(0));
         let mut listed = Vec::new();
-        while let Some(from) = next.filter(|_| listed.len() < PAGE_ENTRIES) {
+        while let Some(from) = next.filter(|_| listed.len() < CANDIDATES_PER_PAGE) {
             let slice = Slice {
                 table: Table::Contacts,
                 partition: keys::list(ContactId(from.to_be_bytes())),
                 from: Bytes::copy_from_slice(&from.to_be_bytes()),
                 to: None,
-                limit: PAGE_ENTRIES,
-                bytes: PAGE_BYTES,
+                limit: CANDIDATES_PER_PAGE,
+                bytes_max: PAGE_BYTES_MAX,
                 reverse: false,
             };
             let found = self.rows.read(slice).await?;
@@ -187,25 +184,26 @@ impl Records {
                 let ListedContact { changed } = rows::decode(&row.value)?;
                 listed.extend(row.clustering.first_chunk().map(|id| (u128::from_be_bytes(*id), changed)));
             }
-            let last = listed.last().filter(|_| found.more).map_or(from | (u128::MAX >> 8), |(id, _)| *id);
+            let last =
+                listed.last().filter(|_| found.has_more).map_or(from | (u128::MAX >> 8), |(id, _)| *id);
             next = last.checked_add(1);
         }
         let mut page = ExportPage::default();
         let reads =
             listed.iter().map(|(id, changed)| self.export_contact(ContactId(id.to_be_bytes()), *changed));
-        let (taken, _) = page.fill(reads.collect(), PAGE_BYTES).await?;
+        let (taken, _) = page.fill(reads.collect(), PAGE_BYTES_MAX).await?;
         page.cursor = listed.get(taken).map(|(id, _)| *id).or(next).map(|next| format!("{next:x}"));
         Ok(page)
     }
 
-    async fn export_contact(&self, id: ContactId, changed: Time) -> Result<Found, RecordsError> {
+    async fn export_contact(&self, id: ContactId, changed: Time) -> Result<Candidate, RecordsError> {
         let reader = self.router.contacts();
         let Some(mut profile) = reader.profile(id).await?.filter(|profile| !profile.erased) else {
-            return Ok(Found::Nothing);
+            return Ok(Candidate::Nothing);
         };
         let notes = reader.notes(&Contact::single(profile.clone())).await?;
-        profile.requests.clear();
-        Ok(Entry::new(Kind::Contact, id, &ContactBody { profile, changed, notes }).into())
+        profile.recent_requests.clear();
+        Ok(Entry::new(Kind::Contact, id, &ContactBody { profile, changed_at: changed, notes }).into())
     }
 
     /// The cursor is the first agent of the page.
@@ -213,7 +211,7 @@ impl Records {
         let from = AgentId(cursor.unwrap_or_default().to_owned());
         let mut agents = self.source.agents().await?.split_off(&from).into_iter();
         let mut page = ExportPage::default();
-        let some: Vec<_> = agents.by_ref().take(PAGE_ENTRIES).collect();
+        let some: Vec<_> = agents.by_ref().take(CANDIDATES_PER_PAGE).collect();
         page.fill(some.iter().map(|agent| self.export_person(agent)).collect(), usize::MAX).await?;
         for password in password_overrides(&*self.rows).await? {
             if some.contains(&password.agent) {
@@ -225,14 +223,14 @@ impl Records {
         Ok(page)
     }
 
-    async fn export_person(&self, agent: &AgentId) -> Result<Found, RecordsError> {
-        let person = self.router.person(agent).map(|person| Bytes::from(encode_person(agent, &person)));
+    async fn export_person(&self, agent: &AgentId) -> Result<Candidate, RecordsError> {
+        let person = self.router.sso_user(agent).map(|person| Bytes::from(encode_person(agent, &person)));
         let binding = self.router.binding(agent.clone()).await?;
         let stored = account_security::read(&*self.rows, agent).await?;
         let mut moved = AccountSecurity::default();
         let security = moved.merge(&stored).then(|| Bytes::from(moved.to_bytes()));
         if person.is_none() && binding.is_none() && security.is_none() {
-            return Ok(Found::Nothing);
+            return Ok(Candidate::Nothing);
         }
         let body = PersonBody {
             agent: agent.clone(),
@@ -265,7 +263,7 @@ impl Records {
     async fn export_audit(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
         let cursor = cursor.map(|cursor| holdfast_audit::Cursor::parse(cursor).ok_or(RecordsError::Cursor));
         let all = holdfast_audit::Filter::default();
-        let limit = 4 * PAGE_ENTRIES;
+        let limit = 4 * CANDIDATES_PER_PAGE;
         let found = holdfast_audit::query(&*self.rows, &all, cursor.transpose()?, limit).await?;
         let mut page =
             ExportPage { cursor: found.next.map(|next| next.to_string()), ..ExportPage::default() };

@@ -5,24 +5,24 @@ use holdfast_config_store::accounts::security::{self as account_security, Accoun
 use holdfast_config_store::passwords::{password_overrides, restore_password_overrides};
 use holdfast_domain::stored::access::{decode_binding, decode_person};
 use holdfast_privacy::api::PrivacyRecord;
-use holdfast_privacy::{PrivacyError, Restore, Restored};
+use holdfast_privacy::{PrivacyError, RestoreMode, Restored};
 use holdfast_shard_api::access::PasswordOverride;
 
-use super::{Failure, Import, Imported, rejected};
-use crate::Invalid;
+use super::{BatchImport, EntryError, Imported, rejected};
+use crate::InvalidJournal;
 use crate::api::{EntryResult, Outcome};
 use crate::body::PersonBody;
-use crate::conversation::{NAME_BYTES, PLAUSIBLE};
+use crate::conversation::{NAME_BYTES_MAX, PLAUSIBLE_TIMES};
 use crate::entry::Entry;
 use crate::server::RecordsError;
 
 /// The most bytes of a password override or an audit entry, and of a person's groups and identity.
-const SMALL_BYTES: usize = 2 << 10;
+const SMALL_VALUE_BYTES_MAX: usize = 2 << 10;
 const PERSON_BYTES: usize = 32 << 10;
 
-impl Import<'_> {
+impl BatchImport<'_> {
     /// Imports the entries at these positions together, because each call reads all stored overrides.
-    pub(super) async fn passwords(
+    pub(super) async fn import_passwords(
         &self,
         entries: &[Entry],
         positions: &[usize],
@@ -36,14 +36,14 @@ impl Import<'_> {
         for &at in positions {
             let data = &entries[at].data;
             let Some(password) =
-                PasswordOverride::from_bytes(data).ok().filter(|_| data.len() <= SMALL_BYTES)
+                PasswordOverride::from_bytes(data).ok().filter(|_| data.len() <= SMALL_VALUE_BYTES_MAX)
             else {
                 results.push((at, Outcome::Rejected.because("its data cannot be decoded")));
                 continue;
             };
             let outcome = match stored.iter().find(|known| known.agent == password.agent) {
                 None => Outcome::Added,
-                Some(known) if known.at < password.at => Outcome::Updated,
+                Some(known) if known.changed_at < password.changed_at => Outcome::Updated,
                 Some(_) => Outcome::Unchanged,
             };
             results.push((at, outcome.into()));
@@ -57,17 +57,17 @@ impl Import<'_> {
     }
 
     /// What this store knows of an account stays, because it comes from a sign-in.
-    pub(super) async fn person(&self, body: PersonBody) -> Imported {
+    pub(super) async fn import_person(&self, body: PersonBody) -> Imported {
         let (PersonBody { agent, person, binding, security }, router) = (body, &self.records.router);
         let bytes = binding.len() + person.as_ref().map_or(0, |person| person.len());
-        if !(1..=NAME_BYTES).contains(&agent.0.len()) || bytes > PERSON_BYTES {
+        if !(1..=NAME_BYTES_MAX).contains(&agent.0.len()) || bytes > PERSON_BYTES {
             return Err(rejected("its name or its data is too long"));
         }
-        let invalid = |error| rejected(Invalid::Data(error));
+        let invalid = |error| rejected(InvalidJournal::Data(error));
         let binding = decode_binding(&binding).map_err(invalid)?;
         let person = person.map(|person| decode_person(&person)).transpose().map_err(invalid)?;
-        let is_secured = self.security(&agent, security.as_deref()).await?;
-        let person = person.filter(|_| router.person(&agent).is_none());
+        let is_secured = self.import_security(&agent, security.as_deref()).await?;
+        let person = person.filter(|_| router.sso_user(&agent).is_none());
         let binding = match (binding, router.binding(agent.clone()).await?) {
             (Some(new), Some(stored)) if new != stored => {
                 return Ok(Outcome::Conflict.because("the account is bound to another identity here"));
@@ -82,19 +82,20 @@ impl Import<'_> {
                 router.rebind(agent.clone(), None, binding).await?;
             }
             if let Some((_, person)) = person {
-                router.put_person(agent, person).await?;
+                router.put_sso_user(agent, person).await?;
             }
         }
         Ok(Outcome::Added.into())
     }
 
     /// Imports an account's second factor and language. Returns whether that changes anything.
-    async fn security(&self, agent: &AgentId, data: Option<&[u8]>) -> Result<bool, Failure> {
+    async fn import_security(&self, agent: &AgentId, data: Option<&[u8]>) -> Result<bool, EntryError> {
         let Some(data) = data else { return Ok(false) };
-        if data.len() > SMALL_BYTES {
+        if data.len() > SMALL_VALUE_BYTES_MAX {
             return Err(rejected("its data is too long"));
         }
-        let exported = AccountSecurity::from_bytes(data).map_err(|error| rejected(Invalid::Data(error)))?;
+        let exported =
+            AccountSecurity::from_bytes(data).map_err(|error| rejected(InvalidJournal::Data(error)))?;
         let rows = &*self.records.rows;
         if self.options.dry_run {
             return Ok(account_security::read(rows, agent).await?.merge(&exported));
@@ -112,7 +113,7 @@ impl Import<'_> {
                 .await
                 .map(|found| if found { Restored::Unchanged } else { Restored::Added })
         } else {
-            self.records.privacy.restore(&record, Restore::Move).await
+            self.records.privacy.restore(&record, RestoreMode::SkipExisting).await
         };
         match restored {
             Ok(Restored::Added) => Ok(Outcome::Added.into()),
@@ -127,8 +128,8 @@ impl Import<'_> {
 
     pub(super) async fn audit_entry(&self, data: &[u8]) -> Imported {
         let entry =
-            holdfast_audit::Entry::from_bytes(data).map_err(|error| rejected(Invalid::Data(error)))?;
-        if data.len() > SMALL_BYTES || !PLAUSIBLE.contains(&entry.at) {
+            holdfast_audit::Entry::from_bytes(data).map_err(|error| rejected(InvalidJournal::Data(error)))?;
+        if data.len() > SMALL_VALUE_BYTES_MAX || !PLAUSIBLE_TIMES.contains(&entry.at) {
             return Err(rejected("its size or its time is out of range"));
         }
         let rows = &*self.records.rows;

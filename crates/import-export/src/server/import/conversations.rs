@@ -6,7 +6,7 @@ use holdfast_base::types::{Audience, MessageId, SessionId};
 use holdfast_config::center::FileRules;
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_domain::contact::ChannelAddress;
-use holdfast_domain::contact::import::{ContactImport, ContactImported};
+use holdfast_domain::contact::import::{ContactImport, ContactImportOutcome};
 use holdfast_domain::session::event::{Actor, EventKind, MessageRedacted, Notice, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Session};
@@ -16,30 +16,27 @@ use holdfast_shard_api::background::import::RecordImport;
 use holdfast_store::addresses::StoredFlags;
 use holdfast_store::reading;
 
-use super::{Failure, IN_USE, Import, Imported, difference, rejected};
-use crate::api::{EXPIRED, EntryResult, Outcome};
+use super::{BatchImport, EntryError, IN_USE, Imported, difference, rejected};
+use crate::api::{EntryResult, FILE_EXPIRED_DETAIL, Outcome};
 use crate::body::{AddressFlags, JournalBody};
-use crate::conversation::{NAME_BYTES, encode};
-use crate::server::stored::{self, Stored};
-use crate::{ImportedRecord, Invalid};
+use crate::conversation::{NAME_BYTES_MAX, encode};
+use crate::server::stored::{self, StoredRecord};
+use crate::{ImportedRecord, InvalidJournal};
 
-/// Milliseconds by which an event may be ahead of this node's clock.
-const AHEAD: u64 = 86_400_000;
-/// The most addresses of one conversation.
-const ADDRESSES: usize = 64;
-/// The most files of one conversation.
-const FILES: usize = 10_000;
+const CLOCK_SKEW_MS_MAX: u64 = 86_400_000;
+const SESSION_ADDRESSES_MAX: usize = 64;
+const SESSION_FILES_MAX: usize = 10_000;
 
 pub(super) const UNREADABLE: &str = "this store's copy is unreadable";
 pub(super) const OTHER_EVENTS: &str = "this store has a conversation with its id and other events";
 
-impl Import<'_> {
+impl BatchImport<'_> {
     pub(super) async fn conversation(&self, body: JournalBody) -> Imported {
         let mut conversation = ImportedRecord::decode(&body).map_err(rejected)?;
         // An opt-out must be honored whatever becomes of the conversation.
-        let has_new_flags = self.address_flags(&body.flags).await?;
+        let has_new_flags = self.import_address_flags(&body.address_flags).await?;
         let mut result = match body.piece {
-            Some(piece) => self.piece(&body, piece, &mut conversation).await?,
+            Some(piece) => self.import_piece(&body, piece, &mut conversation).await?,
             None => self.whole(&body, &mut conversation).await?,
         };
         // A dry run has not stored the earlier pieces, so it does not know the conversation as a whole.
@@ -56,7 +53,7 @@ impl Import<'_> {
             result.detail = "its contact link or an opt-out differs".to_owned();
         }
         let init = creation(&conversation).map_err(rejected)?;
-        let events = body.first().0 as usize + body.events.len() - 1;
+        let events = body.first_seq().0 as usize + body.events.len() - 1;
         self.announce(body.id.clone(), events, &init.unit).await?;
         let keep = self.center.services.get(&init.service).and_then(|service| service.keep);
         let ended = conversation.events.iter().find(|event| matches!(event.what, EventKind::Closed { .. }));
@@ -66,7 +63,7 @@ impl Import<'_> {
         self.check_files(&conversation, &body, &mut result).await?;
         if let Some(started) = conversation.events.first().map(|created| created.at) {
             let mut followups = self.followups();
-            let oldest = followups.oldest.entry(init.service.clone()).or_insert(started);
+            let oldest = followups.oldest_by_service.entry(init.service.clone()).or_insert(started);
             *oldest = started.min(*oldest);
         }
         Ok(result)
@@ -74,11 +71,11 @@ impl Import<'_> {
 
     async fn whole(&self, body: &JournalBody, conversation: &mut ImportedRecord) -> Imported {
         Ok(match stored::read(&*self.records.rows, &body.id).await? {
-            Stored::Nothing => self.add_conversation(body, conversation).await?,
-            Stored::Erased(_) => Outcome::Erased.into(),
-            Stored::Unreadable(why) => Outcome::Conflict.because(format!("{UNREADABLE}: {why}")),
-            Stored::Large => Outcome::Conflict.because(OTHER_EVENTS),
-            Stored::Record(events) => {
+            StoredRecord::Nothing => self.add_conversation(body, conversation).await?,
+            StoredRecord::Erased(_) => Outcome::Erased.into(),
+            StoredRecord::Damaged(why) => Outcome::Conflict.because(format!("{UNREADABLE}: {why}")),
+            StoredRecord::TooLarge => Outcome::Conflict.because(OTHER_EVENTS),
+            StoredRecord::Record(events) => {
                 match ImportedRecord::decode(&JournalBody::new(body.id.clone(), events)) {
                     Ok(stored) => self.reconcile(conversation, stored).await?,
                     Err(_) => Outcome::Conflict.because(UNREADABLE),
@@ -88,8 +85,8 @@ impl Import<'_> {
     }
 
     /// The head under which a replayed conversation is listed.
-    pub(super) fn head_of(&self, session: &Session) -> Result<Head, Failure> {
-        if session.last_at() > self.records.now().plus(AHEAD) {
+    pub(super) fn head_of(&self, session: &Session) -> Result<Head, EntryError> {
+        if session.last_event_at() > self.records.now().plus(CLOCK_SKEW_MS_MAX) {
             return Err(rejected("its time is more than a day in the future"));
         }
         // A failed delivery belongs to the other store's channels and webhooks.
@@ -102,14 +99,14 @@ impl Import<'_> {
         conversation: &ImportedRecord,
         body: &JournalBody,
         result: &mut EntryResult,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), EntryError> {
         let records = self.records;
         let session = conversation.id;
         let mut warnings = Vec::new();
-        for id in body.files.iter().take(FILES) {
+        for id in body.file_ids.iter().take(SESSION_FILES_MAX) {
             let Some(file) = FileId::parse(id) else { continue };
             let Some(named) = records.named_file(conversation, file) else { continue };
-            let is_current = named.expires.is_none_or(|expires| expires > records.now());
+            let is_current = named.expires_at.is_none_or(|expires| expires > records.now());
             if records.has_file(session, file).await? {
                 continue;
             }
@@ -117,10 +114,10 @@ impl Import<'_> {
                 result.missing_files.push(id.clone());
                 warnings.extend(self.admit_file(conversation, file).err().map(|why| format!("{id}: {why}")));
             } else {
-                warnings.push(format!("{id}: {EXPIRED}"));
+                warnings.push(format!("{id}: {FILE_EXPIRED_DETAIL}"));
             }
         }
-        if body.identify && result.detail.is_empty() {
+        if body.needs_identification && result.detail.is_empty() {
             result.detail = warnings.join("\n");
         }
         Ok(())
@@ -130,7 +127,7 @@ impl Import<'_> {
     fn admit_file(&self, conversation: &ImportedRecord, file: FileId) -> Result<(), String> {
         let store = self.records.files.as_ref().ok_or("the node has no file store")?;
         let service = creation(conversation).ok().and_then(|init| self.center.services.get(&init.service));
-        let mut rules = FileRules::of(service.and_then(|service| service.files.as_ref()), false);
+        let mut rules = FileRules::with_defaults(service.and_then(|service| service.files.as_ref()), false);
         rules.largest = rules.largest.min(store.max_file_size());
         let Some(Notice::File { bytes, mime, .. }) = conversation.file_notice(file) else { return Ok(()) };
         let admitted = rules.admit_size(*bytes).and_then(|()| rules.admit_type(mime));
@@ -138,7 +135,7 @@ impl Import<'_> {
     }
 
     async fn add_conversation(&self, body: &JournalBody, conversation: &mut ImportedRecord) -> Imported {
-        let (events, masked) = self.adapt(body, conversation)?;
+        let (events, masked) = self.adapt_to_config(body, conversation)?;
         let (session, state) = conversation.replay().map_err(rejected)?;
         let head = self.head_of(&session)?;
         if self.options.dry_run {
@@ -146,7 +143,7 @@ impl Import<'_> {
                 return Ok(Outcome::Conflict.because(IN_USE));
             }
         } else {
-            let requests = RecordImport::all(&body.id, events, state.into(), Some(&head));
+            let requests = RecordImport::split_record(&body.id, events, state.into(), Some(&head));
             if let Some(result) = self.store_record(requests).await? {
                 return Ok(result);
             }
@@ -155,14 +152,14 @@ impl Import<'_> {
     }
 
     /// Fits the events to this store's configuration. Returns their stored forms, and whether any were masked.
-    pub(super) fn adapt(
+    pub(super) fn adapt_to_config(
         &self,
         body: &JournalBody,
         conversation: &mut ImportedRecord,
-    ) -> Result<(Vec<Bytes>, bool), Failure> {
+    ) -> Result<(Vec<Bytes>, bool), EntryError> {
         let Some(EventKind::Created(init)) = conversation.events.first_mut().map(|event| &mut event.what)
         else {
-            return Err(rejected(Invalid::Beginning));
+            return Err(rejected(InvalidJournal::Beginning));
         };
         let unknown = |what: &str, name: &str| {
             let name: String = name.chars().take(64).collect();
@@ -177,18 +174,18 @@ impl Import<'_> {
             return Err(unknown("unit", &init.unit));
         }
         // The version that the event names is one of the other store.
-        init.config = self.center.version;
+        init.config_version = self.center.version;
         let service = init.service.clone();
         self.mask(&service, body, conversation)
     }
 
-    /// Applies a service's masks if the import asks for that. Returns the same as [`Self::adapt`].
+    /// Applies a service's masks if the import asks for that. Returns the same as [`Self::adapt_to_config`].
     pub(super) fn mask(
         &self,
         service: &str,
         body: &JournalBody,
         conversation: &mut ImportedRecord,
-    ) -> Result<(Vec<Bytes>, bool), Failure> {
+    ) -> Result<(Vec<Bytes>, bool), EntryError> {
         let masks = self.masks.get(service).zip(self.center.services.get(service));
         if self.options.mask && masks.is_none() {
             return Err(rejected("its service was removed during the import"));
@@ -198,12 +195,12 @@ impl Import<'_> {
         let mut events = Vec::new();
         let mut is_masked = false;
         for (event, original) in conversation.events.iter_mut().zip(&body.events) {
-            let before = event.masked;
+            let before = event.masked_count;
             if let Some(masks) = masks {
                 event.mask(masks);
             }
-            is_masked |= event.masked != before;
-            let is_changed = event.masked != before || matches!(event.what, EventKind::Created(_));
+            is_masked |= event.masked_count != before;
+            let is_changed = event.masked_count != before || matches!(event.what, EventKind::Created(_));
             events.push(if is_changed {
                 encode(event).map_err(rejected)?.bytes
             } else {
@@ -219,12 +216,12 @@ impl Import<'_> {
         conversation: &mut ImportedRecord,
         stored: ImportedRecord,
     ) -> Imported {
-        let Ok(difference) = difference::between(&conversation.events, &stored.events) else {
+        let Ok(difference) = difference::compare(&conversation.events, &stored.events) else {
             return Ok(Outcome::Conflict.because(OTHER_EVENTS));
         };
         *conversation = stored;
         if difference.redactions.is_empty() {
-            return Ok(EntryResult { masked: difference.is_masked, ..Outcome::Unchanged.into() });
+            return Ok(EntryResult { masked: difference.is_record_masked, ..Outcome::Unchanged.into() });
         }
         if self.records.privacy.is_held(conversation.id).await? {
             return Ok(
@@ -239,43 +236,47 @@ impl Import<'_> {
         Ok(Outcome::Updated.because("the archive's copy is redacted"))
     }
 
-    async fn redact(&self, session: SessionId, redaction: MessageRedacted) -> Result<(), Failure> {
-        let who = Principal::of(Actor::System);
+    async fn redact(&self, session: SessionId, redaction: MessageRedacted) -> Result<(), EntryError> {
+        let who = Principal::from_actor(Actor::System);
         let id = MessageId(format!("import-{}", redaction.seq));
         holdfast_history::redaction::unlist_redacted(&*self.records.router, session, &redaction).await?;
         let act = Act::Redact { redaction, audience: Audience::Nobody };
-        self.records.router.ask(who, session, ActRequest { by: Actor::System, id, after: None, act }).await?;
+        self.records
+            .router
+            .act(who, session, ActRequest { by: Actor::System, id, known_seq: None, act })
+            .await?;
         Ok(())
     }
 
     /// Links the conversation, and returns whether that changes anything. If this store lacks the contact of
     /// the archive's link, as after a filtered export, the conversation is identified by its attributes.
-    async fn link(&self, session: SessionId, body: &JournalBody) -> Result<bool, Failure> {
+    async fn link(&self, session: SessionId, body: &JournalBody) -> Result<bool, EntryError> {
         if self.options.dry_run {
             let (Some(link), reader) = (&body.link, self.records.router.contacts()) else { return Ok(false) };
-            let is_outdated = reader.link(session).await?.is_none_or(|stored| link.replaces(&stored));
+            let is_outdated = reader.link(session).await?.is_none_or(|stored| link.should_replace(&stored));
             return Ok(is_outdated && reader.profile(link.contact).await?.is_some_and(|known| !known.erased));
         }
         let mut outcome = match &body.link {
             Some(link) => self.ask_directory(ContactImport::Link { session, link: link.clone() }).await?,
-            None if body.identify => ContactImported::NoContact,
+            None if body.needs_identification => ContactImportOutcome::NoContact,
             None => return Ok(false),
         };
-        if outcome == ContactImported::NoContact {
+        if outcome == ContactImportOutcome::NoContact {
             outcome = self.ask_directory(ContactImport::Identify(session)).await?;
         }
-        Ok(matches!(outcome, ContactImported::Added | ContactImported::Updated))
+        Ok(matches!(outcome, ContactImportOutcome::Added | ContactImportOutcome::Updated))
     }
 
     /// Stores later opt-outs, opt-ins and blocks, and returns whether there were any.
-    async fn address_flags(&self, all: &[AddressFlags]) -> Result<bool, Failure> {
+    async fn import_address_flags(&self, all: &[AddressFlags]) -> Result<bool, EntryError> {
         let book = self.records.address_book();
         let mut is_changed = false;
-        for AddressFlags { channel, address, flags } in all.iter().take(ADDRESSES) {
+        for AddressFlags { channel, address, flags } in all.iter().take(SESSION_ADDRESSES_MAX) {
             // The address is normalized already, and this kind of channel takes one as it is.
             let address = ChannelAddress::new(ChannelKind::Telegram, address);
-            let address =
-                address.filter(|_| flags.block.as_ref().is_none_or(|block| block.by.len() <= NAME_BYTES));
+            let address = address.filter(|_| {
+                flags.block.as_ref().is_none_or(|block| block.blocked_by.len() <= NAME_BYTES_MAX)
+            });
             let address = address.ok_or_else(|| rejected("the flags of one of its addresses are invalid"))?;
             for mut rows in book.read(channel, &[address]).await? {
                 let mut merged = rows.flags.clone();
@@ -304,9 +305,9 @@ fn merge_flags(stored: &mut StoredFlags, imported: &StoredFlags) {
     }
 }
 
-fn creation(conversation: &ImportedRecord) -> Result<&SessionInit, Invalid> {
+fn creation(conversation: &ImportedRecord) -> Result<&SessionInit, InvalidJournal> {
     match conversation.events.first().map(|event| &event.what) {
         Some(EventKind::Created(init)) => Ok(init),
-        _ => Err(Invalid::Beginning),
+        _ => Err(InvalidJournal::Beginning),
     }
 }

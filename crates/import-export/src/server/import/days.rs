@@ -7,32 +7,32 @@ use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::stored::{decode_agent_event, encode_agent};
 use holdfast_shard_api::background::import::RecordImport;
 
-use super::{Failure, Import, Imported, rejected};
-use crate::Invalid;
+use super::{BatchImport, EntryError, Imported, rejected};
+use crate::InvalidJournal;
 use crate::api::Outcome;
 use crate::body::JournalBody;
 use crate::conversation::replay_day;
-use crate::server::stored::{self, Stored};
+use crate::server::stored::{self, StoredRecord};
 
 pub(super) const WORKED_HERE: &str =
     "the agent has already worked on this store, so earlier days cannot be added";
 
-impl Import<'_> {
+impl BatchImport<'_> {
     pub(super) async fn day(&self, body: JournalBody) -> Imported {
-        let JournalId::Agent(agent, run) = &body.id else { return Err(rejected(Invalid::Kind)) };
+        let JournalId::Agent(agent, run) = &body.id else { return Err(rejected(InvalidJournal::Kind)) };
         let day = replay_day(agent, *run, &body.events).map_err(rejected)?;
         let outcome = match stored::read(&*self.records.rows, &body.id).await? {
-            Stored::Erased(_) => return Ok(Outcome::Erased.into()),
-            Stored::Record(events) if events == body.events => Outcome::Unchanged,
-            Stored::Record(_) | Stored::Large | Stored::Unreadable(_) => {
+            StoredRecord::Erased(_) => return Ok(Outcome::Erased.into()),
+            StoredRecord::Record(events) if events == body.events => Outcome::Unchanged,
+            StoredRecord::Record(_) | StoredRecord::TooLarge | StoredRecord::Damaged(_) => {
                 return Ok(Outcome::Conflict.because(WORKED_HERE));
             }
-            Stored::Nothing => {
-                if !self.may_follow(agent, *run, day.saved().opened_at).await? {
+            StoredRecord::Nothing => {
+                if !self.may_follow(agent, *run, day.as_checkpoint().opened_at).await? {
                     return Ok(Outcome::Conflict.because(WORKED_HERE));
                 }
                 let events = body.events.iter().map(|event| event.bytes.clone()).collect();
-                let requests = RecordImport::all(&body.id, events, final_state(&day).into(), None);
+                let requests = RecordImport::split_record(&body.id, events, final_state(&day).into(), None);
                 if !self.options.dry_run && self.store_record(requests).await?.is_some() {
                     return Ok(Outcome::Conflict.because(WORKED_HERE));
                 }
@@ -44,7 +44,12 @@ impl Import<'_> {
     }
 
     /// Whether a day that began at `opened` can be the agent's next one.
-    pub(super) async fn may_follow(&self, agent: &AgentId, run: u32, opened: Time) -> Result<bool, Failure> {
+    pub(super) async fn may_follow(
+        &self,
+        agent: &AgentId,
+        run: u32,
+        opened: Time,
+    ) -> Result<bool, EntryError> {
         // Exports and retention find an agent's days only through the configuration's versions.
         let is_known = self.center.agents.contains_key(agent)
             || self.records.source.agents().await?.contains(agent)
@@ -58,9 +63,14 @@ impl Import<'_> {
         }
         let Some(previous) = run.checked_sub(1).filter(|previous| *previous > 0) else { return Ok(run == 1) };
         match stored::read(&*self.records.rows, &JournalId::Agent(agent.clone(), previous)).await? {
-            Stored::Nothing if !self.options.dry_run => Err(rejected("the agent's previous day is missing")),
-            Stored::Nothing | Stored::Erased(_) | Stored::Large | Stored::Unreadable(_) => Ok(true),
-            Stored::Record(events) => {
+            StoredRecord::Nothing if !self.options.dry_run => {
+                Err(rejected("the agent's previous day is missing"))
+            }
+            StoredRecord::Nothing
+            | StoredRecord::Erased(_)
+            | StoredRecord::TooLarge
+            | StoredRecord::Damaged(_) => Ok(true),
+            StoredRecord::Record(events) => {
                 let first = events.first().and_then(|event| decode_agent_event(Seq(1), &event.bytes).ok());
                 Ok(first.is_none_or(|AgentEvent { at, .. }| at <= opened))
             }
@@ -70,10 +80,10 @@ impl Import<'_> {
 
 /// Nothing carries over to the agent's next day, because open conversations do not move.
 fn final_state(day: &AgentDay) -> Vec<u8> {
-    let mut saved = day.save();
+    let mut saved = day.to_checkpoint();
     let mut state = Vec::new();
-    saved.ended = Some(Default::default());
-    saved.work.clear();
-    encode_agent(&AgentDay::open(saved), &mut state);
+    saved.carried_reservations = Some(Default::default());
+    saved.external_work.clear();
+    encode_agent(&AgentDay::from_checkpoint(saved), &mut state);
     state
 }

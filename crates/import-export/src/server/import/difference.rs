@@ -9,19 +9,17 @@ use std::mem::discriminant;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::Session;
 use holdfast_domain::session::event::{CharRange, Event, EventKind, HtmlOmitted, MessageRedacted};
-use holdfast_domain::session::redaction::{CONTENT, RANGES_MAX, TEXT};
+use holdfast_domain::session::redaction::{CONTENT_FIELD, RANGES_MAX, TEXT_FIELD};
 
-/// How two copies of one conversation differ.
 #[derive(Debug, Default)]
 pub(super) struct Difference {
-    /// Whether the record hides text that the archive shows.
-    pub is_masked: bool,
+    pub is_record_masked: bool,
     /// What the archive hides and the record shows.
     pub redactions: Vec<MessageRedacted>,
 }
 
 /// Fails with the first event that differs in another way.
-pub(super) fn between(archived: &[Event], stored: &[Event]) -> Result<Difference, Seq> {
+pub(super) fn compare(archived: &[Event], stored: &[Event]) -> Result<Difference, Seq> {
     let mut difference = Difference::default();
     let state = LazyCell::new(|| final_state(stored));
     for (archived, stored) in archived.iter().zip(stored) {
@@ -33,11 +31,13 @@ pub(super) fn between(archived: &[Event], stored: &[Event]) -> Result<Difference
             return Err(archived.seq);
         }
         match missing_redactions(archived, stored, &state) {
-            Some(missing) if !missing.is_empty() && archived.masked > 0 => {
+            Some(missing) if !missing.is_empty() && archived.masked_count > 0 => {
                 difference.redactions.extend(missing)
             }
-            Some(missing) if missing.is_empty() && stored.masked > 0 => difference.is_masked = true,
-            None if stored.masked > archived.masked => difference.is_masked = true,
+            Some(missing) if missing.is_empty() && stored.masked_count > 0 => {
+                difference.is_record_masked = true
+            }
+            None if stored.masked_count > archived.masked_count => difference.is_record_masked = true,
             Some(_) | None => return Err(archived.seq),
         }
     }
@@ -69,13 +69,13 @@ fn missing_redactions(archived: &Event, stored: &Event, state: &Session) -> Opti
         redactions.extend(hidden_ranges(shown, text)?.chunks(RANGES_MAX).map(|ranges| MessageRedacted {
             seq: stored.seq,
             ranges: ranges.to_vec(),
-            field: (name != TEXT || has_content(archived)).then(|| name.clone()),
-            state: state.fields_holding(name, text),
+            field: (name != TEXT_FIELD || has_content(archived)).then(|| name.clone()),
+            state_fields: state.state_fields_holding(name, text),
         }));
     }
     if redactions.is_empty() && has_content(stored) && !has_content(archived) {
         redactions.push(MessageRedacted {
-            field: Some(CONTENT.to_owned()),
+            field: Some(CONTENT_FIELD.to_owned()),
             ..MessageRedacted::new(stored.seq, Vec::new())
         });
     }
@@ -88,7 +88,7 @@ fn is_same_creation(archived: &Event, stored: &Event) -> bool {
         return false;
     };
     let mut init = init.clone();
-    init.config = imported.config;
+    init.config_version = imported.config_version;
     if init.unit.is_empty() {
         init.unit.clone_from(&imported.unit);
     }

@@ -11,53 +11,53 @@ use holdfast_statistics::transfer;
 use holdfast_store::rows::Batch;
 
 use super::days::WORKED_HERE;
-use super::{Failure, IN_USE, Import, Imported, rejected};
-use crate::Invalid;
+use super::{BatchImport, EntryError, IN_USE, Imported, rejected};
+use crate::InvalidJournal;
 use crate::api::Outcome;
 use crate::body::{ErasedBody, StoredEvent};
-use crate::conversation::{NAME_BYTES, PLAUSIBLE};
+use crate::conversation::{NAME_BYTES_MAX, PLAUSIBLE_TIMES};
 use crate::server::RecordsError;
-use crate::server::stored::{self, Stored};
+use crate::server::stored::{self, StoredRecord};
 
 /// A batch waits a minute for its erasures. Then it fails, and the client's retry waits again.
-const ERASURE_POLLS: u32 = 600;
+const ERASURE_POLLS_MAX: u32 = 600;
 const POLL_EVERY: Duration = Duration::from_millis(100);
 
 /// Milliseconds by which the statistics of a working day may reach beyond its events.
-const DAY_MARGIN: i64 = 3_600_000;
+const DAY_MARGIN_MS: i64 = 3_600_000;
 
 /// The most events that an imported marker may count. An erasure reads every segment up to that number.
 const MARKER_EVENTS_MAX: u64 = 1 << 24;
 
 const HELD: &str = "it was erased, but a legal hold protects this store's copy";
 
-impl Import<'_> {
+impl BatchImport<'_> {
     pub(super) async fn erased(&self, body: ErasedBody) -> Imported {
         let stub = stub(&body)?;
         let eraser = self.records.router.eraser();
         let found = stored::read(&*self.records.rows, &body.id).await?;
         let is_other_day = match (&found, &body.id) {
-            (Stored::Record(events), JournalId::Agent(..)) => !is_same_day(&body, events),
-            (Stored::Large | Stored::Unreadable(_), JournalId::Agent(..)) => true,
-            (Stored::Nothing | Stored::Erased(_), _) | (_, JournalId::Session(_)) => false,
+            (StoredRecord::Record(events), JournalId::Agent(..)) => !is_same_day(&body, events),
+            (StoredRecord::TooLarge | StoredRecord::Damaged(_), JournalId::Agent(..)) => true,
+            (StoredRecord::Nothing | StoredRecord::Erased(_), _) | (_, JournalId::Session(_)) => false,
         };
         if is_other_day {
             return Ok(Outcome::Conflict.because(WORKED_HERE));
         }
         let ErasedBody { id, marker, statistics, .. } = body;
-        let statistics = statistics.map(|value| transfer::import(&id, value, &PLAUSIBLE)).transpose();
+        let statistics = statistics.map(|value| transfer::import(&id, value, &PLAUSIBLE_TIMES)).transpose();
         let statistics =
             statistics.map_err(|error| rejected(format!("its statistics are invalid: {error}")))?;
         let has_copy = match (found, &id) {
-            (Stored::Erased(_), _) if eraser.remnants(id.clone()).await?.is_empty() => {
+            (StoredRecord::Erased(_), _) if eraser.remnants(id.clone()).await?.is_empty() => {
                 return Ok(Outcome::Unchanged.into());
             }
-            (Stored::Erased(_), _) => false,
-            (Stored::Record(_) | Stored::Large | Stored::Unreadable(_), _) => true,
-            (Stored::Nothing, JournalId::Session(session)) => {
+            (StoredRecord::Erased(_), _) => false,
+            (StoredRecord::Record(_) | StoredRecord::TooLarge | StoredRecord::Damaged(_), _) => true,
+            (StoredRecord::Nothing, JournalId::Session(session)) => {
                 self.records.router.contacts().head(*session).await?.is_some()
             }
-            (Stored::Nothing, JournalId::Agent(agent, run)) => {
+            (StoredRecord::Nothing, JournalId::Agent(agent, run)) => {
                 self.may_follow(agent, *run, Time(u64::MAX)).await?;
                 false
             }
@@ -72,7 +72,7 @@ impl Import<'_> {
         }
         if let (&JournalId::Session(session), true) = (&id, has_copy) {
             let is_held = self.records.privacy.is_held(session).await?;
-            self.followups().erased.push(session);
+            self.followups().sessions_to_erase.push(session);
             return Ok(if is_held { Outcome::Conflict.because(HELD) } else { done });
         }
         if self.options.dry_run {
@@ -89,7 +89,7 @@ impl Import<'_> {
     /// are not held.
     pub(super) async fn erase_copies(&self, sessions: Vec<SessionId>) -> Result<(), RecordsError> {
         let records = self.records;
-        let mut polls = 0..ERASURE_POLLS;
+        let mut polls = 0..ERASURE_POLLS_MAX;
         if !sessions.is_empty() {
             records.privacy.erase_imported(sessions.clone()).await?;
         }
@@ -114,22 +114,23 @@ fn is_same_day(body: &ErasedBody, events: &[StoredEvent]) -> bool {
     let (Some(first), Some(last)) = (events.first().and_then(time), events.last().and_then(time)) else {
         return false;
     };
-    let period = first.moved(-DAY_MARGIN)..last.moved(DAY_MARGIN);
-    body.marker.events == events.len() as u64
+    let period = first.shifted(-DAY_MARGIN_MS)..last.shifted(DAY_MARGIN_MS);
+    body.marker.event_count == events.len() as u64
         && body.statistics.clone().is_none_or(|value| transfer::import(&body.id, value, &period).is_ok())
 }
 
-fn stub(body: &ErasedBody) -> Result<Option<Head>, Failure> {
-    if body.marker.events > MARKER_EVENTS_MAX {
+fn stub(body: &ErasedBody) -> Result<Option<Head>, EntryError> {
+    if body.marker.event_count > MARKER_EVENTS_MAX {
         return Err(rejected(format!("its marker counts more than {MARKER_EVENTS_MAX} events")));
     }
     let head = match (&body.id, &body.stub) {
         (JournalId::Session(session), Some(stub)) => decode_head(*session, stub).map_err(rejected)?,
         (JournalId::Agent(_, 1..), None) => return Ok(None),
-        _ => return Err(rejected(Invalid::Kind)),
+        _ => return Err(rejected(InvalidJournal::Kind)),
     };
     let longest = head.service.len().max(head.unit.len()).max(head.channel.as_ref().map_or(0, String::len));
-    let is_valid =
-        PLAUSIBLE.contains(&head.started) && longest <= NAME_BYTES && head.seq.0 <= MARKER_EVENTS_MAX;
+    let is_valid = PLAUSIBLE_TIMES.contains(&head.started)
+        && longest <= NAME_BYTES_MAX
+        && head.seq.0 <= MARKER_EVENTS_MAX;
     if is_valid { Ok(Some(head)) } else { Err(rejected("its time, length or a name is out of range")) }
 }

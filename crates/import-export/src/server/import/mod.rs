@@ -22,77 +22,71 @@ use holdfast_store::changes::{self, Change, ChangeState, Subject};
 use holdfast_store::rows::WriteRejection;
 use holdfast_text::masking::Masks;
 
-use super::{CONCURRENT_ENTRIES, Records, RecordsError};
-use crate::Invalid;
+use super::{CONCURRENT_ENTRIES, RecordsError, RecordsService};
+use crate::InvalidJournal;
 use crate::api::{EntryResult, Outcome};
-use crate::entry::{ENTRY_BYTES, Entry, Kind};
+use crate::entry::{ENTRY_BYTES_MAX, Entry, Kind};
 
-/// The pauses, in milliseconds, before an entry is tried again. After the last one the batch fails.
-const PAUSES: [u64; 5] = [10, 50, 200, 500, 1_000];
+const RETRY_DELAYS_MS: [u64; 5] = [10, 50, 200, 500, 1_000];
 
 /// How a batch is imported.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Options {
-    /// Only reports what an import would do.
     pub dry_run: bool,
     /// Applies the masking rules of each conversation's service.
     pub mask: bool,
 }
 
-/// Why an entry was not imported.
-enum Failure {
+enum EntryError {
     /// The cause is in the entry or the configuration.
     Rejected(String),
     Request(RecordsError),
 }
 
-impl<E: Into<RecordsError>> From<E> for Failure {
+impl<E: Into<RecordsError>> From<E> for EntryError {
     fn from(error: E) -> Self {
         Self::Request(error.into())
     }
 }
 
-fn rejected(why: impl ToString) -> Failure {
-    Failure::Rejected(why.to_string())
+fn rejected(why: impl ToString) -> EntryError {
+    EntryError::Rejected(why.to_string())
 }
 
-type Imported = Result<EntryResult, Failure>;
+type Imported = Result<EntryResult, EntryError>;
 
-/// The import of one batch.
-struct Import<'a> {
-    records: &'a Records,
+struct BatchImport<'a> {
+    records: &'a RecordsService,
     options: Options,
     center: Arc<Center>,
     /// By service.
     masks: BTreeMap<String, OnceLock<Masks>>,
-    followups: Mutex<Followups>,
+    followups: Mutex<AfterBatch>,
 }
 
-/// What is done once for the whole batch.
 #[derive(Default)]
-struct Followups {
+struct AfterBatch {
     /// The start of each service's oldest conversation, from which retention must read again.
-    oldest: BTreeMap<String, Time>,
-    /// Conversations that this store has and the other one has erased.
-    erased: Vec<SessionId>,
+    oldest_by_service: BTreeMap<String, Time>,
+    sessions_to_erase: Vec<SessionId>,
 }
 
-impl Records {
+impl RecordsService {
     /// Returns one result for each entry.
     pub async fn import(
         &self,
         entries: &[Entry],
         options: Options,
     ) -> Result<Vec<EntryResult>, RecordsError> {
-        if !options.dry_run && self.rows.admits() == Some(WriteRejection::Full) {
+        if !options.dry_run && self.rows.input_rejection() == Some(WriteRejection::Full) {
             return Err(RecordsError::Full);
         }
         let center = self.router.center();
         let masks = center.services.keys().map(|name| (name.clone(), OnceLock::new())).collect();
-        let import = Import { records: self, options, center, masks, followups: Mutex::default() };
+        let import = BatchImport { records: self, options, center, masks, followups: Mutex::default() };
         let mut sequences = BTreeMap::<&str, Vec<usize>>::new();
         for (at, entry) in entries.iter().enumerate() {
-            sequences.entry(sequence(entry)).or_default().push(at);
+            sequences.entry(ordering_key(entry)).or_default().push(at);
         }
         let work: Vec<_> = sequences.values().map(|sequence| import.in_order(entries, sequence)).collect();
         let done = stream::iter(work).buffer_unordered(CONCURRENT_ENTRIES).try_concat().await;
@@ -106,7 +100,7 @@ impl Records {
 
 /// Entries with the same sequence are imported in turn: the days of one agent, and those that would compete for
 /// one compare-and-set.
-fn sequence(entry: &Entry) -> &str {
+fn ordering_key(entry: &Entry) -> &str {
     match entry.kind {
         Kind::Hold | Kind::Erasure | Kind::Person | Kind::Password => "",
         Kind::AgentDay | Kind::Erased => entry.id.rsplit_once('/').map_or(&entry.id, |(agent, _)| agent),
@@ -114,15 +108,16 @@ fn sequence(entry: &Entry) -> &str {
     }
 }
 
-impl Import<'_> {
-    fn followups(&self) -> MutexGuard<'_, Followups> {
+impl BatchImport<'_> {
+    fn followups(&self) -> MutexGuard<'_, AfterBatch> {
         self.followups.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     async fn follow_up(&self) -> Result<(), RecordsError> {
-        let Followups { oldest, erased } = std::mem::take(&mut *self.followups());
+        let AfterBatch { oldest_by_service: oldest, sessions_to_erase: erased } =
+            std::mem::take(&mut *self.followups());
         for (service, oldest) in oldest {
-            self.records.privacy.note_import(&service, oldest).await?;
+            self.records.privacy.record_import(&service, oldest).await?;
         }
         self.erase_copies(erased).await
     }
@@ -134,7 +129,7 @@ impl Import<'_> {
     ) -> Result<Vec<(usize, EntryResult)>, RecordsError> {
         let (passwords, others): (Vec<_>, Vec<_>) =
             sequence.iter().copied().partition(|at| entries[*at].kind == Kind::Password);
-        let mut results = self.passwords(entries, &passwords).await?;
+        let mut results = self.import_passwords(entries, &passwords).await?;
         for at in others {
             results.push((at, self.with_retries(&entries[at]).await?));
         }
@@ -142,21 +137,21 @@ impl Import<'_> {
     }
 
     async fn with_retries(&self, entry: &Entry) -> Result<EntryResult, RecordsError> {
-        let mut pauses = PAUSES.into_iter();
+        let mut pauses = RETRY_DELAYS_MS.into_iter();
         loop {
             let pause = match (self.entry(entry).await, pauses.next()) {
                 (Ok(result), _) => return Ok(result),
-                (Err(Failure::Rejected(why)), _) => return Ok(Outcome::Rejected.because(why)),
-                (Err(Failure::Request(RecordsError::Unavailable(_))), Some(pause)) => pause,
-                (Err(Failure::Request(error)), _) => return Err(error),
+                (Err(EntryError::Rejected(why)), _) => return Ok(Outcome::Rejected.because(why)),
+                (Err(EntryError::Request(RecordsError::Unavailable(_))), Some(pause)) => pause,
+                (Err(EntryError::Request(error)), _) => return Err(error),
             };
             self.records.source.runtime().sleep(Duration::from_millis(pause)).await;
         }
     }
 
     async fn entry(&self, entry: &Entry) -> Imported {
-        if entry.data.len() > ENTRY_BYTES {
-            return Err(rejected(Invalid::Large));
+        if entry.data.len() > ENTRY_BYTES_MAX {
+            return Err(rejected(InvalidJournal::Large));
         }
         // Boxed, so that each entry in flight takes only the memory of its own kind.
         match entry.kind {
@@ -165,15 +160,15 @@ impl Import<'_> {
             Kind::Erased => Box::pin(self.erased(body(entry)?)).await,
             Kind::Contact => Box::pin(self.contact(body(entry)?)).await,
             Kind::Item => Box::pin(self.item(body(entry)?)).await,
-            Kind::Person => Box::pin(self.person(body(entry)?)).await,
+            Kind::Person => Box::pin(self.import_person(body(entry)?)).await,
             Kind::Hold | Kind::Erasure => Box::pin(self.privacy_record(&entry.data)).await,
             Kind::Audit => Box::pin(self.audit_entry(&entry.data)).await,
-            Kind::Password => Err(rejected(Invalid::Kind)),
+            Kind::Password => Err(rejected(InvalidJournal::Kind)),
         }
     }
 
     /// Has the owner store a record. Returns the result if it did not.
-    async fn store_record(&self, requests: Vec<RecordImport>) -> Result<Option<EntryResult>, Failure> {
+    async fn store_record(&self, requests: Vec<RecordImport>) -> Result<Option<EntryResult>, EntryError> {
         for request in requests {
             match self.records.router.send(Request::Import(Box::new(request))).await?.into_imported()? {
                 RecordImported::Stored => {}
@@ -191,7 +186,7 @@ impl Import<'_> {
     }
 
     /// Tells statistics and search about a record. An interrupted import may not have, so every import does.
-    async fn announce(&self, id: JournalId, events: usize, unit: &str) -> Result<(), Failure> {
+    async fn announce(&self, id: JournalId, events: usize, unit: &str) -> Result<(), EntryError> {
         let subject = Subject::Journal(id);
         let seq = Seq(events as u64);
         let change =
@@ -207,6 +202,6 @@ impl Import<'_> {
 
 const IN_USE: &str = "this store has an open conversation with its id, or the agent is at work";
 
-fn body<T: holdfast_base::codec::Row<holdfast_base::codec::Store>>(entry: &Entry) -> Result<T, Failure> {
-    entry.body().map_err(|error| rejected(Invalid::from(error)))
+fn body<T: holdfast_base::codec::Row<holdfast_base::codec::Store>>(entry: &Entry) -> Result<T, EntryError> {
+    entry.body().map_err(|error| rejected(InvalidJournal::from(error)))
 }

@@ -7,10 +7,10 @@ use holdfast_domain::session::{Head, RecordState};
 use holdfast_domain::stored::encode_head;
 use holdfast_shard_api::background::import::{RecordEnd, RecordImport, add_to_checksum};
 use holdfast_store::journal::record::{PART_BYTES, encode_part};
-use holdfast_store::reading::{self, Proof};
+use holdfast_store::reading::{self, EndProof};
 
 use super::conversations::{OTHER_EVENTS, UNREADABLE};
-use super::{Failure, IN_USE, Import, Imported, rejected};
+use super::{BatchImport, EntryError, IN_USE, Imported, rejected};
 use crate::ImportedRecord;
 use crate::api::{EntryResult, Outcome};
 use crate::body::{JournalBody, Piece};
@@ -19,9 +19,9 @@ use crate::server::stored;
 
 const MISSING: &str = "an earlier piece of it is missing";
 
-impl Import<'_> {
+impl BatchImport<'_> {
     /// `conversation` holds the piece's events. After the last piece, it is the outline of the stored record.
-    pub(super) async fn piece(
+    pub(super) async fn import_piece(
         &self,
         body: &JournalBody,
         piece: Piece,
@@ -33,18 +33,18 @@ impl Import<'_> {
         }
         let rows = &*self.records.rows;
         let session = conversation.id;
-        let parts = match reading::proof(rows, &body.id).await? {
+        let parts = match reading::end_proof(rows, &body.id).await? {
             None => return self.add_piece(body, piece, conversation).await,
-            Some(Proof::Erased(_)) => return Ok(Outcome::Erased.into()),
-            Some(Proof::Record(record)) => record.parts,
+            Some(EndProof::Erased(_)) => return Ok(Outcome::Erased.into()),
+            Some(EndProof::Record(record)) => record.part_count,
         };
         let part = stored::part(rows, session, piece.number).await?;
-        let part =
-            part.filter(|part| part.body.first() == piece.first && (piece.is_last || piece.number < parts));
+        let part = part
+            .filter(|part| part.body.first_seq() == piece.first && (piece.is_last || piece.number < parts));
         let Some(part) = part else { return Ok(Outcome::Conflict.because(OTHER_EVENTS)) };
         let result = self.reconcile(conversation, part.decoded).await?;
         if piece.is_last {
-            let Some(outline) = stored::outline(rows, session, parts).await? else {
+            let Some(outline) = stored::read_outline(rows, session, parts).await? else {
                 return Ok(Outcome::Conflict.because(UNREADABLE));
             };
             *conversation = outline;
@@ -62,7 +62,7 @@ impl Import<'_> {
             return Ok(Outcome::Conflict.because(IN_USE));
         }
         let ((events, masked), mut head) = match piece.number {
-            1 => (self.adapt(body, conversation)?, Some(self.provisional_head(conversation)?)),
+            1 => (self.adapt_to_config(body, conversation)?, Some(self.provisional_head(conversation)?)),
             _ if self.options.dry_run => return Ok(Outcome::Added.into()),
             _ => {
                 let service = self.service_before(conversation.id, piece).await?;
@@ -85,15 +85,15 @@ impl Import<'_> {
     }
 
     /// The head after the first piece. It counts as closed, so that retention removes an abandoned import.
-    fn provisional_head(&self, first: &ImportedRecord) -> Result<Head, Failure> {
+    fn provisional_head(&self, first: &ImportedRecord) -> Result<Head, EntryError> {
         let mut replay = Replay::new(first.id);
         replay.apply(&first.events).map_err(rejected)?;
         let head = self.head_of(&replay.session)?;
-        Ok(Head { state: RecordState::Closed, ended: Some(head.last_at), ..head })
+        Ok(Head { state: RecordState::Closed, closed_at: Some(head.last_event_at), ..head })
     }
 
     /// The conversation's service, if the stored parts end just before this piece.
-    async fn service_before(&self, session: SessionId, piece: Piece) -> Result<String, Failure> {
+    async fn service_before(&self, session: SessionId, piece: Piece) -> Result<String, EntryError> {
         let previous = stored::part(&*self.records.rows, session, piece.number - 1).await?;
         let next = previous.and_then(|part| Some(part.decoded.events.last()?.seq.next()));
         let head = self.records.router.contacts().head(session).await?;
@@ -105,7 +105,7 @@ impl Import<'_> {
         &self,
         piece: Piece,
         conversation: &mut ImportedRecord,
-    ) -> Result<(Head, RecordEnd), Failure> {
+    ) -> Result<(Head, RecordEnd), EntryError> {
         let id = conversation.id;
         let last = std::mem::take(&mut conversation.events);
         let mut replay = Replay::new(id);
@@ -120,6 +120,9 @@ impl Import<'_> {
         replay.apply(&last).map_err(rejected)?;
         conversation.extend_outline(last);
         let (session, state) = replay.finish().map_err(rejected)?;
-        Ok((self.head_of(&session)?, RecordEnd { last: session.seq(), state: state.into(), earlier_parts }))
+        Ok((
+            self.head_of(&session)?,
+            RecordEnd { last: session.seq(), state: state.into(), earlier_checksum: earlier_parts },
+        ))
     }
 }

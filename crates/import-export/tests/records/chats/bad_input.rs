@@ -6,7 +6,7 @@ use std::os::unix::fs::symlink;
 use holdfast_domain::session::event::EventKind;
 use serde_json::{Value, json};
 
-use super::{Folder, START, agent, customer, with};
+use super::{Fixture, START, agent, customer, with};
 
 fn chat(id: impl Into<Value>, message: Value) -> Value {
     json!({"id": id.into(), "messages": [message]})
@@ -46,7 +46,7 @@ fn an_invalid_line_is_named_and_the_others_are_converted() {
         (html("<div>".repeat(300)), "`messages[0].html`: the HTML is nested"),
         (html("a".repeat((2 << 20) + 1)), "`messages[0].html`: the HTML is larger than 2 MiB"),
     ] {
-        let folder = Folder::new();
+        let folder = Fixture::new();
         let (report, errors) = folder.convert(format!("{}\n\n{line}\n{}\n", valid(1), valid(3)));
         let [error] = &errors[..] else { panic!("{expected}: {errors:?}") };
         assert!(error.starts_with("in.jsonl, line 3: ") && error.contains(expected), "{expected}: {error}");
@@ -57,7 +57,7 @@ fn an_invalid_line_is_named_and_the_others_are_converted() {
 
 #[test]
 fn another_format_gets_one_error_and_replaces_no_archive() {
-    let folder = Folder::new();
+    let folder = Fixture::new();
     assert_eq!(folder.convert(" \n").1, ["in.jsonl: it is empty"]);
     assert!(!folder.path("out").exists());
     let (_, errors) = folder.convert(format!("garbage\n{}", valid(1)));
@@ -84,7 +84,7 @@ fn another_format_gets_one_error_and_replaces_no_archive() {
 
 #[test]
 fn encodings_and_line_endings_give_the_same_archive() {
-    let folder = Folder::new();
+    let folder = Fixture::new();
     let text = format!("{}\n{}\n", valid(1), valid(2));
     folder.convert(&text);
     let expected = folder.conversations();
@@ -107,7 +107,7 @@ fn encodings_and_line_endings_give_the_same_archive() {
 
 #[test]
 fn only_files_below_the_directory_are_copied() {
-    let folder = Folder::new();
+    let folder = Fixture::new();
     fs::write(folder.path("private.txt"), "private").unwrap();
     fs::write(folder.path("files/a.txt"), "shared").unwrap();
     symlink(folder.path("private.txt"), folder.path("files/link")).unwrap();
@@ -127,7 +127,7 @@ fn only_files_below_the_directory_are_copied() {
     let copies: Vec<_> = copies.map(|copy| fs::read_to_string(copy.unwrap().path()).unwrap()).collect();
     assert_eq!(copies, ["shared"; 3]);
     let deleted = folder.conversations().into_iter().map(|conversation| {
-        conversation.events.iter().filter(|event| matches!(event.what, EventKind::FileGone { .. })).count()
+        conversation.events.iter().filter(|event| matches!(event.what, EventKind::FileDeleted { .. })).count()
     });
     assert_eq!(deleted.collect::<Vec<_>>(), [0, 1]);
 }

@@ -18,9 +18,9 @@ const HOUR: u64 = 3_600;
 const DAY: u64 = 24 * HOUR;
 
 /// A directory with the input, `files` and the archive.
-struct Folder(tempfile::TempDir);
+struct Fixture(tempfile::TempDir);
 
-impl Folder {
+impl Fixture {
     fn new() -> Self {
         let folder = Self(tempfile::tempdir().unwrap());
         fs::create_dir(folder.path("files")).unwrap();
@@ -36,10 +36,12 @@ impl Folder {
         fs::write(self.path("in.jsonl"), input).unwrap();
         let settings = Settings {
             source: "old".to_owned(),
-            service: "support".to_owned(),
-            agents: [("1", "tom"), ("2", "ida")].map(|(id, name)| (id.into(), AgentId(name.into()))).into(),
-            drop_data: vec!["Secret".to_owned()],
-            files: Some(self.path("files")),
+            default_service: "support".to_owned(),
+            agents_by_author_id: [("1", "tom"), ("2", "ida")]
+                .map(|(id, name)| (id.into(), AgentId(name.into())))
+                .into(),
+            dropped_key_parts: vec!["Secret".to_owned()],
+            files_dir: Some(self.path("files")),
             detect_type: |_, _| Ok("text/plain"),
             render: None,
         };
@@ -71,7 +73,7 @@ fn with(mut object: Value, key: &str, value: Value) -> Value {
 
 #[track_caller]
 fn convert(chat: &Value) -> (Vec<ImportedRecord>, Report) {
-    let folder = Folder::new();
+    let folder = Fixture::new();
     let (report, errors) = folder.convert(chat.to_string());
     assert_eq!(errors, [""; 0]);
     (folder.conversations(), report)
@@ -123,7 +125,10 @@ fn fields_become_contact_attributes_and_staff_userdata() {
     let init = init(&conversations[0]);
     let events = &conversations[0].events;
     assert_eq!(init.service, "sales");
-    assert_eq!(json!(init.contact), json!({"name": "Kim", "email": "kim@example.com", "customer": "4711"}));
+    assert_eq!(
+        json!(init.contact_attributes),
+        json!({"name": "Kim", "email": "kim@example.com", "customer": "4711"})
+    );
     let data = json!({
         "import.source": "old", "import.id": "7", "import.subject": "Late parcel", "import.tags": "vip, late",
         "import.data.id": "1", "import.data.order.items.0.sku": "a",
@@ -171,7 +176,7 @@ fn a_thread_is_split_after_a_reply_and_a_day_of_silence_or_after_a_month() {
     assert_eq!(parts.iter().map(texts).collect::<Vec<_>>(), expected);
     assert_eq!((report.summary.converted, report.parts), (1, 3));
     let link = init(&parts[2]).reopened.as_ref().unwrap();
-    assert_eq!((link.thread, link.reopens), (session_id("old", "t", 1), parts[1].id));
+    assert_eq!((link.thread, link.predecessor), (session_id("old", "t", 1), parts[1].id));
     assert_eq!(init(&parts[2]).creator, Actor::System);
 
     let (earlier, _) = convert(&json!({"id": "t", "rating": 5, "messages": messages[..7]}));
@@ -196,7 +201,7 @@ fn long_texts_are_split_between_numbers_and_a_cut_is_reported() {
     let texts = texts(&parts[0]);
     assert_eq!((texts[..2].concat(), texts[1]), (text, " 4111 1111 1111 1111 end"));
     assert!(texts.iter().all(|text| text.len() <= limits::TEXT_BYTES));
-    assert_eq!(report.cut_texts, 1);
+    assert_eq!(report.truncated_texts, 1);
 }
 
 #[test]

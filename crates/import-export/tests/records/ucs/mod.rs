@@ -18,7 +18,7 @@ const MODERN: &str = include_str!("modern.xml");
 fn settings() -> Settings {
     let agents = [("2001", "tom"), ("2002", "ida")]
         .map(|(person, name)| (person.to_owned(), AgentId(name.to_owned())));
-    Settings { service: "support".to_owned(), agents: agents.into(), ..Settings::default() }
+    Settings { service: "support".to_owned(), agents_by_person_id: agents.into(), ..Settings::default() }
 }
 
 #[track_caller]
@@ -75,7 +75,7 @@ fn the_compact_dialect_becomes_a_finished_conversation() {
     let (conversation, summary) = convert(COMPACT);
     assert_eq!(conversation.id, session_id("0003BaCOMPACT001"));
     assert_eq!(conversation.events[0].at.0, 1_498_867_140_000);
-    assert_eq!(pairs(&init(&conversation).contact), ["email=mia@example.org", "name=Mia Test"]);
+    assert_eq!(pairs(&init(&conversation).contact_attributes), ["email=mia@example.org", "name=Mia Test"]);
     assert_eq!(
         pairs(&init(&conversation).data),
         ["TimeZone=120", "page=https://example.org/?x=1&y=2", "ucs.session_id=0003BaCOMPACT001"]
@@ -145,10 +145,10 @@ fn parties_visibility_and_notices_are_mapped() {
 fn userdata_is_flattened_filtered_and_hidden_from_customers() {
     let kept = ["order.id=77", "ucs.customer.tier=gold", "ucs.session_id=0007KaMODERN0001"];
     assert_eq!(pairs(&init(&convert(MODERN).0).data), kept);
-    let stricter = Settings { drop_data: vec!["ORDER".to_owned(), "phone".to_owned()], ..settings() };
+    let stricter = Settings { dropped_key_parts: vec!["ORDER".to_owned(), "phone".to_owned()], ..settings() };
     let (conversation, _) = convert_transcript(MODERN.as_bytes(), &stricter).unwrap();
     assert_eq!(pairs(&init(&conversation).data), kept[1..]);
-    assert_eq!(pairs(&init(&conversation).contact), ["name=Groß"]);
+    assert_eq!(pairs(&init(&conversation).contact_attributes), ["name=Groß"]);
 }
 
 #[test]
@@ -162,7 +162,7 @@ fn oversized_content_is_split_or_reported() {
     let parts: Vec<&str> = messages(&conversation).into_iter().map(|message| message.3).collect();
     assert!(parts.len() == 3 && parts.iter().all(|part| part.len() <= limits::TEXT_BYTES));
     assert_eq!(parts.concat(), text);
-    assert_eq!(replay(&conversation).data().len(), limits::DATA_KEYS);
+    assert_eq!(replay(&conversation).data().len(), limits::USERDATA_KEYS_MAX);
     assert_eq!(
         summary.dropped,
         [(Dropped::ExcessData, 51), (Dropped::ExcessText, 1), (Dropped::Sender, 1)].into()

@@ -10,7 +10,7 @@ use holdfast_import_export::ucs::{self, Dropped, Summary};
 use super::{COMPACT, MODERN, convert, init, pairs, settings};
 
 /// The archive's conversations by start, the summary, and the errors.
-fn run(source: &Path) -> (Vec<ImportedRecord>, Summary, Vec<String>) {
+fn convert_and_read(source: &Path) -> (Vec<ImportedRecord>, Summary, Vec<String>) {
     let out = tempfile::tempdir().expect("a directory");
     let mut errors = Vec::new();
     let report = |place: &str, error: Option<&ucs::TranscriptError>| {
@@ -42,7 +42,7 @@ fn a_bad_file_is_named_and_the_rest_of_the_folder_is_converted() {
     ] {
         fs::write(folder.path().join(name), text).unwrap();
     }
-    let (conversations, summary, errors) = run(folder.path());
+    let (conversations, summary, errors) = convert_and_read(folder.path());
     assert_eq!(conversations, [convert(COMPACT).0, convert(MODERN).0]);
     assert_eq!((summary.converted, summary.failed, summary.dropped[&Dropped::OtherFile]), (2, 3, 1));
     assert!(errors[0].starts_with("b.xml: it is not well-formed XML"), "{errors:?}");
@@ -67,7 +67,7 @@ fn an_export_gives_the_same_conversations_however_it_is_saved() {
             .collect(),
     ] {
         fs::write(&file, bytes).unwrap();
-        assert_eq!(run(&file).0, [convert(COMPACT).0, convert(MODERN).0]);
+        assert_eq!(convert_and_read(&file).0, [convert(COMPACT).0, convert(MODERN).0]);
     }
 }
 
@@ -77,8 +77,11 @@ fn contact_columns_win_and_bad_rows_are_named() {
     let file = folder.path().join("export.csv");
     let rows = format!("{},mia@example.com,4.9E+11,NULL\n,a@example.com\n\"<chat", quoted(COMPACT.trim()));
     fs::write(&file, format!("structured_text,EmailAddress,Phone,LastName\n{rows}")).unwrap();
-    let (conversations, summary, errors) = run(&file);
-    assert_eq!(pairs(&init(&conversations[0]).contact), ["email=mia@example.com", "name=Mia Test"]);
+    let (conversations, summary, errors) = convert_and_read(&file);
+    assert_eq!(
+        pairs(&init(&conversations[0]).contact_attributes),
+        ["email=mia@example.com", "name=Mia Test"]
+    );
     assert_eq!(summary.dropped, [(Dropped::DamagedIdentifier, 1)].into());
     assert_eq!(errors[0], "export.csv, row 3 (line 3): it is empty");
     assert!(
@@ -106,7 +109,10 @@ fn the_list_of_agents_is_checked() {
         fs::write(folder.path().join("agents.csv"), text).unwrap();
         ucs::read_agents(&folder.path().join("agents.csv")).map_err(|error| error.to_string())
     };
-    assert_eq!(read("Staff\nName;Person ID\nTom;2001\n ida ;'2002\n;2003\n"), Ok(settings().agents));
+    assert_eq!(
+        read("Staff\nName;Person ID\nTom;2001\n ida ;'2002\n;2003\n"),
+        Ok(settings().agents_by_person_id)
+    );
     assert!(read("personId,name\n1,Tom Lee\n").unwrap_err().contains("row 2: `name` must be"));
     assert!(
         read("personId,name\n1,a\n1,b\n")

@@ -8,57 +8,57 @@ use std::time::Duration;
 
 use holdfast_base::types::Role;
 use holdfast_config::center::integrations::KnowledgeBot;
-use holdfast_config::center::{Center, Label};
-use holdfast_domain::session::content::{Content, Question, Rich};
+use holdfast_config::center::{Center, TranslatedText};
+use holdfast_domain::session::content::{Content, Question, RichPart};
 use holdfast_domain::session::input::BotAct;
-use holdfast_domain::session::lookup::{self, Lookup, Outcome};
-use holdfast_domain::session::outbound::{ANSWERS_EMAIL, EntryKind, TranscriptEntry, Turn};
+use holdfast_domain::session::lookup::{self, KnowledgeLookup, Outcome};
+use holdfast_domain::session::outbound::{ANSWERS_EMAIL_KEY, EntryKind, TranscriptEntry, TurnRequest};
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::Scope;
 use holdfast_knowledge::texts::{self, Texts};
-use holdfast_shard_api::outbound::Answer;
+use holdfast_shard_api::outbound::OutboundResult;
 use holdfast_text::courtesy::{is_courtesy, is_greeting};
 use holdfast_text::matching::{Match, contains_phrase, match_choice, search_key};
 
-use crate::knowledge::search::{Found, Library, Search, generate};
+use crate::knowledge::search::{Library, SearchOptions, SearchResult, generate};
 use crate::model::{Feature, chat};
-use crate::{Context, Failure};
+use crate::{Failure, RequestContext};
 
 // The ids of choices. That of an article is its handle and the position of a passage, joined by a dot.
 const PERSON: &str = "person";
 /// The same choice below the request for more detail.
-const PERSON_AFTER_MISS: &str = "person-after-miss";
+const PERSON_AFTER_MISS_CHOICE: &str = "person-after-miss";
 const NONE: &str = "none";
 const YES: &str = "yes";
 const NO: &str = "no";
 
 /// Typed answers that confirm, besides the title of the choice.
-const CONFIRMATIONS: [&str; 5] = ["yes", "yep", "yeah", "yes it did", "yes it does"];
+const YES_PHRASES: [&str; 5] = ["yes", "yep", "yeah", "yes it did", "yes it does"];
 /// The messages before the bot's invitation that may hold the question.
-const OPENING_MESSAGES: usize = 4;
+const OPENING_MESSAGES_MAX: usize = 4;
 
 struct Dialog<'a> {
-    context: &'a Context<'a>,
+    context: &'a RequestContext<'a>,
     bot: &'a KnowledgeBot,
-    turn: &'a Turn,
+    turn: &'a TurnRequest,
     library: &'a Library,
     scope: Scope,
     texts: Texts<'a>,
     /// The choices of the bot's last message.
-    asked: Question,
+    last_question: Question,
     /// When the chat model must have replied, on the monotonic clock.
-    deadline: Duration,
+    model_deadline: Duration,
 }
 
 pub(super) async fn take_turn(
-    context: &Context<'_>,
+    context: &RequestContext<'_>,
     bot: &KnowledgeBot,
-    turn: &Turn,
-) -> Result<Answer, Failure> {
-    let Context { shared, request, .. } = *context;
+    turn: &TurnRequest,
+) -> Result<OutboundResult, Failure> {
+    let RequestContext { shared, request, .. } = *context;
     // The rest of the time is for storing the fallback.
-    let deadline = shared.clock() + request.within * 3 / 4;
-    let library = shared.timeout(request.within, library(context)).await.ok_or(Failure::NoResponse)??;
+    let deadline = shared.monotonic_now() + request.timeout * 3 / 4;
+    let library = shared.timeout(request.timeout, library(context)).await.ok_or(Failure::NoResponse)??;
     let language = turn.language.clone();
     let unit = library.center.services.get(&request.service).map(|service| service.unit.clone());
     let last = turn.transcript.iter().rfind(|entry| entry.party == Some(turn.party));
@@ -74,8 +74,8 @@ pub(super) async fn take_turn(
             language,
             includes_internal: false,
         },
-        asked: last.and_then(choices_of).unwrap_or_default(),
-        deadline,
+        last_question: last.and_then(choices_of).unwrap_or_default(),
+        model_deadline: deadline,
     };
     let answer = dialog.respond().await?;
     context.record_health(Ok(()));
@@ -83,7 +83,7 @@ pub(super) async fn take_turn(
 }
 
 /// A recovered conversation may need a turn while the node is still being assembled.
-pub(super) async fn library(context: &Context<'_>) -> Result<Library, Failure> {
+pub(super) async fn library(context: &RequestContext<'_>) -> Result<Library, Failure> {
     let mut slot = context.shared.knowledge.subscribe();
     loop {
         let started = slot.borrow_and_update().upgrade();
@@ -102,7 +102,7 @@ pub(super) fn unavailable(error: impl ToString) -> Failure {
 pub fn texts_of<'a>(center: &'a Center, language: &str) -> Texts<'a> {
     let default = texts::built_in(language);
     let Some(own) = center.knowledge.as_ref().map(|settings| &settings.texts) else { return default };
-    let text = |label: &'a Option<Label>, default: &'a str| {
+    let text = |label: &'a Option<TranslatedText>, default: &'a str| {
         label
             .as_ref()
             .map(|label| label.text([language]))
@@ -134,7 +134,7 @@ pub fn last_questions(transcript: &[TranscriptEntry]) -> [Option<&TranscriptEntr
 fn unanswered_questions(transcript: &[TranscriptEntry]) -> Vec<&TranscriptEntry> {
     let entries = transcript.iter().rev();
     let unanswered = entries.take_while(|it| matches!(it.role, Role::Customer | Role::Flow | Role::System));
-    unanswered.filter(|entry| is_question(entry)).take(OPENING_MESSAGES).collect()
+    unanswered.filter(|entry| is_question(entry)).take(OPENING_MESSAGES_MAX).collect()
 }
 
 fn is_question(entry: &TranscriptEntry) -> bool {
@@ -147,35 +147,36 @@ fn is_question(entry: &TranscriptEntry) -> bool {
 
 fn choices_of(entry: &TranscriptEntry) -> Option<Question> {
     let EntryKind::Message(Some(rich)) = &entry.kind else { return None };
-    let Rich::Content(content) = &**rich else { return None };
+    let RichPart::Content(content) = &**rich else { return None };
     content.question(entry.seq)
 }
 
 /// The text lists the choices too, for clients that show no buttons.
-fn ask(text: &str, choices: &[(&str, &str)]) -> BotAct {
+fn question_with_choices(text: &str, choices: &[(&str, &str)]) -> BotAct {
     let listed = choices.iter().zip(1_u32..).map(|((_, title), number)| format!("\n{number}. {title}"));
     let content =
         Content::quick_replies(choices.iter().map(|(id, title)| ((*id).to_owned(), (*title).to_owned())));
-    BotAct::Show(format!("{text}{}", listed.collect::<String>()), Box::new(Rich::Content(content)))
+    BotAct::SendContent(format!("{text}{}", listed.collect::<String>()), Box::new(RichPart::Content(content)))
 }
 
 /// What the bot says, and the result with which it ends its step.
 struct Reply(Vec<BotAct>, Option<&'static str>);
 
 impl Reply {
-    fn recording(mut self, lookup: Option<Lookup>) -> Self {
-        let set =
-            |lookup: Lookup| BotAct::Set(BTreeMap::from([(lookup::KEY.to_owned(), lookup.to_string())]));
+    fn recording(mut self, lookup: Option<KnowledgeLookup>) -> Self {
+        let set = |lookup: KnowledgeLookup| {
+            BotAct::SetUserdata(BTreeMap::from([(lookup::KEY.to_owned(), lookup.to_string())]))
+        };
         self.0.extend(lookup.map(set));
         self
     }
 }
 
 impl Dialog<'_> {
-    async fn respond(&self) -> Result<Answer, Failure> {
+    async fn respond(&self) -> Result<OutboundResult, Failure> {
         let Reply(acts, done) = match self.turn.message() {
-            _ if self.turn.data.contains_key(ANSWERS_EMAIL) => self.respond_to_email().await?,
-            None if self.turn.waiting == 0 => self.welcome(),
+            _ if self.turn.data.contains_key(ANSWERS_EMAIL_KEY) => self.respond_to_email().await?,
+            None if self.turn.queued_turns == 0 => self.welcome(),
             Some(message) if message.role == Role::Customer => {
                 let message = self.opening_question(message).await?.unwrap_or(message);
                 match self.without_lookup(message) {
@@ -185,7 +186,7 @@ impl Dialog<'_> {
             }
             None | Some(_) => Reply(Vec::new(), None),
         };
-        Ok(Answer::Turn(acts, done.map(str::to_owned)))
+        Ok(OutboundResult::BotTurn(acts, done.map(str::to_owned)))
     }
 
     /// At the invitation, the last message may answer a question of the flow, such as for an email address. This
@@ -198,12 +199,12 @@ impl Dialog<'_> {
         if questions.iter().all(|question| question.seq == last.seq) {
             return Ok(None);
         }
-        let mut search = Search::new(Feature::Lookup, self.scope.clone());
-        search.within = search.within.min(self.context.request.within / 16);
+        let mut search = SearchOptions::new(Feature::BotLookup, self.scope.clone());
+        search.embedding_timeout = search.embedding_timeout.min(self.context.request.timeout / 16);
         let mut nearest = None;
         for question in questions {
             let found = self.library.find(&search, &question.text).await.map_err(unavailable)?;
-            if found.passes() {
+            if found.reaches_threshold() {
                 return Ok(Some(question));
             }
             nearest = nearest.or(found.offered().first().map(|_| question));
@@ -220,7 +221,6 @@ impl Dialog<'_> {
             .any(|it| contains_phrase(text, it))
     }
 
-    /// Whether the bot's last message offered titles or an answer.
     fn has_offered(&self) -> bool {
         self.has_asked(NO) || self.has_asked(NONE)
     }
@@ -228,18 +228,18 @@ impl Dialog<'_> {
     /// The choice that a typed yes or no stands for. Yes accepts the answer, or the first title.
     fn implied_choice(&self, text: &str) -> Option<&str> {
         let says = |phrases: &[&str]| !matches!(match_choice(text, phrases), Match::None);
-        let (first, _) = self.asked.choices.first().filter(|_| self.has_offered())?;
+        let (first, _) = self.last_question.choices.first().filter(|_| self.has_offered())?;
         if text.contains('👎') || says(&[self.texts.no, self.texts.none, "none", "nope", "not really"]) {
             Some(NO)
         } else {
-            (says(&[self.texts.yes]) || says(&CONFIRMATIONS)).then_some(first.as_str())
+            (says(&[self.texts.yes]) || says(&YES_PHRASES)).then_some(first.as_str())
         }
     }
 
     fn without_lookup(&self, message: &TranscriptEntry) -> Option<Reply> {
         let (Self { bot, turn, .. }, text) = (self, message.text.as_str());
-        let answer = message.answer().cloned().or_else(|| self.asked.understand(text));
-        let picked = answer.as_ref().and_then(|answer| answer.picked.first()).map(String::as_str);
+        let answer = message.answer().cloned().or_else(|| self.last_question.parse_answer(text));
+        let picked = answer.as_ref().and_then(|answer| answer.picked_ids.first()).map(String::as_str);
         let is_own_question =
             |it: &&TranscriptEntry| it.party == Some(turn.party) && choices_of(it).is_some();
         let is_exhausted = turn.transcript.iter().filter(is_own_question).count() >= bot.turns as usize;
@@ -247,23 +247,25 @@ impl Dialog<'_> {
         let thanks = is_courtesy(text) && text.contains(|c: char| c.is_alphabetic() || c == '👍');
         Some(match picked.or_else(|| self.implied_choice(text)) {
             Some(YES) => self.solved(),
-            Some(NO | NONE) => self.hand_over().recording(self.verdict(Outcome::Rejected)),
-            Some(PERSON | PERSON_AFTER_MISS) => self.hand_over(),
+            Some(NO | NONE) => self.hand_over().recording(self.lookup_with_verdict(Outcome::Rejected)),
+            Some(PERSON | PERSON_AFTER_MISS_CHOICE) => self.hand_over(),
             // Otherwise it answers a question of the flow, which precedes the bot.
-            Some(id) if message.seq == turn.seq => self.article(id).unwrap_or_else(|| self.miss()),
+            Some(id) if message.seq == turn.seq => {
+                self.reply_with_article(id).unwrap_or_else(|| self.reply_to_miss())
+            }
             Some(_) => self.welcome(),
             None if self.wants_agent(text) || is_exhausted => self.hand_over(),
             None if is_question(message) => return None,
             None if self.has_asked(YES) && message.is_message() && thanks => self.solved(),
-            None if self.asked.choices.is_empty() && turn.waiting == 0 => self.welcome(),
-            None => self.miss(),
+            None if self.last_question.choices.is_empty() && turn.queued_turns == 0 => self.welcome(),
+            None => self.reply_to_miss(),
         })
     }
 
     async fn look_up(&self, question: &TranscriptEntry) -> Result<Reply, Failure> {
         let Self { context, library, turn, texts, .. } = *self;
-        let mut search = Search::new(Feature::Lookup, self.scope.clone());
-        search.within = search.within.min(context.request.within / 4);
+        let mut search = SearchOptions::new(Feature::BotLookup, self.scope.clone());
+        search.embedding_timeout = search.embedding_timeout.min(context.request.timeout / 4);
         let model = self.answer_model();
         let transcript = &turn.transcript[..turn.transcript.partition_point(|it| it.seq <= question.seq)];
         let denies =
@@ -272,29 +274,29 @@ impl Dialog<'_> {
         let needs_context = !denies && (model.is_some() || !self.has_offered());
         let previous = last_questions(transcript)[1].filter(|_| needs_context).map(|it| it.text.as_str());
         let found = library.look_up(&search, &question.text, previous).await.map_err(unavailable)?;
-        if denies && !found.passes() {
-            return Ok(self.hand_over().recording(self.verdict(Outcome::Rejected)));
+        if denies && !found.reaches_threshold() {
+            return Ok(self.hand_over().recording(self.lookup_with_verdict(Outcome::Rejected)));
         }
-        let (outcome, reply) = match library.outbound.model(&library.center, model, Feature::Answer) {
-            _ if !found.passes() && (found.offered().is_empty() || turn.waiting > 0) => {
-                (Outcome::NotFound, self.miss())
+        let (outcome, reply) = match library.outbound.model_client(&library.center, model, Feature::Answer) {
+            _ if !found.reaches_threshold() && (found.offered().is_empty() || turn.queued_turns > 0) => {
+                (Outcome::NotFound, self.reply_to_miss())
             }
-            Some(mut client) if found.passes() => {
-                client.within = self.deadline.saturating_sub(context.shared.clock());
+            Some(mut client) if found.reaches_threshold() => {
+                client.timeout = self.model_deadline.saturating_sub(context.shared.monotonic_now());
                 let history = chat::recent_history(transcript, client.model.context_chars as usize);
                 match generate(&client, &found.hits, history).await {
                     Ok(Generated::Reply(reply)) => {
                         (Outcome::Answered, self.answer(reply.with_sources(texts.source)))
                     }
-                    Ok(Generated::Declined) => (Outcome::Declined, self.hand_over()),
+                    Ok(Generated::Declined) => (Outcome::HandedOver, self.hand_over()),
                     // Nothing can be solved before an answer, and closing the chat would strand the customer.
                     Ok(Generated::Solved) if self.has_asked(YES) => return Ok(self.solved()),
                     Ok(Generated::Solved | Generated::Rejected(_)) | Err(_) => {
-                        (Outcome::Fallback, self.offer(&found))
+                        (Outcome::Fallback, self.offer_titles(&found))
                     }
                 }
             }
-            None | Some(_) => (Outcome::Offered, self.offer(&found)),
+            None | Some(_) => (Outcome::TitlesOffered, self.offer_titles(&found)),
         };
         Ok(reply.recording(Some(self.lookup(outcome, question, &found))))
     }
@@ -304,20 +306,25 @@ impl Dialog<'_> {
         self.bot.answer_model.as_ref().or(service.and_then(|service| service.answer_model.as_ref()))
     }
 
-    fn lookup(&self, outcome: Outcome, question: &TranscriptEntry, found: &Found) -> Lookup {
+    fn lookup(&self, outcome: Outcome, question: &TranscriptEntry, found: &SearchResult) -> KnowledgeLookup {
         let articles = found.hits.iter().map(|hit| (hit.article().id.clone(), hit.percent())).collect();
-        Lookup { outcome, question: question.seq, version: self.library.index.version(), articles }
+        KnowledgeLookup {
+            outcome,
+            question_seq: question.seq,
+            articles_version: self.library.index.version(),
+            articles,
+        }
     }
 
     fn has_asked(&self, id: &str) -> bool {
-        self.asked.choices.iter().any(|(choice, _)| choice == id)
+        self.last_question.choices.iter().any(|(choice, _)| choice == id)
     }
 
     /// The customer's verdict on the last lookup.
-    fn verdict(&self, outcome: Outcome) -> Option<Lookup> {
-        let last =
-            Lookup::parse(self.turn.data.get(lookup::KEY)?).filter(|last| !last.outcome.is_unanswered())?;
-        Some(Lookup { outcome, articles: Vec::new(), ..last })
+    fn lookup_with_verdict(&self, outcome: Outcome) -> Option<KnowledgeLookup> {
+        let last = KnowledgeLookup::parse(self.turn.data.get(lookup::KEY)?)
+            .filter(|last| !last.outcome.is_unanswered())?;
+        Some(KnowledgeLookup { outcome, articles: Vec::new(), ..last })
     }
 
     fn welcome(&self) -> Reply {
@@ -330,53 +337,63 @@ impl Dialog<'_> {
         {
             text = question.trim_start();
         }
-        Reply(vec![ask(text, &[(PERSON, self.texts.person)])], None)
+        Reply(vec![question_with_choices(text, &[(PERSON, self.texts.person)])], None)
     }
 
     /// Asks once for more detail, unless the customer's next message is already waiting or there are no articles.
-    fn miss(&self) -> Reply {
-        if self.turn.waiting > 0 {
+    fn reply_to_miss(&self) -> Reply {
+        if self.turn.queued_turns > 0 {
             Reply(Vec::new(), None)
-        } else if self.has_asked(PERSON_AFTER_MISS)
+        } else if self.has_asked(PERSON_AFTER_MISS_CHOICE)
             || !self.library.catalog.articles().any(|it| self.scope.admits(it))
         {
             self.hand_over()
         } else {
-            Reply(vec![ask(self.texts.clarify, &[(PERSON_AFTER_MISS, self.texts.person)])], None)
+            Reply(
+                vec![question_with_choices(
+                    self.texts.clarify,
+                    &[(PERSON_AFTER_MISS_CHOICE, self.texts.person)],
+                )],
+                None,
+            )
         }
     }
 
     /// The last choice rejects the titles and hands over. When the bot is unsure, it is labeled accordingly.
-    fn offer(&self, found: &Found) -> Reply {
+    fn offer_titles(&self, found: &SearchResult) -> Reply {
         let hits = found.offered();
-        let last = if found.passes() { self.texts.none } else { self.texts.person };
+        let last = if found.reaches_threshold() { self.texts.none } else { self.texts.person };
         let ids: Vec<_> =
-            hits.iter().map(|hit| format!("{}.{}", hit.article().handle(), hit.best_passage())).collect();
+            hits.iter().map(|hit| format!("{}.{}", hit.article().short_name(), hit.best_passage())).collect();
         let titles = ids.iter().zip(hits).map(|(id, hit)| (id.as_str(), hit.article().title.as_str()));
         let choices: Vec<_> = titles.chain([(NONE, last)]).collect();
-        Reply(vec![ask(self.texts.choose, &choices)], None)
+        Reply(vec![question_with_choices(self.texts.choose, &choices)], None)
     }
 
     /// A client can send any id, and the article may have changed since it was offered.
-    fn article(&self, id: &str) -> Option<Reply> {
+    fn reply_with_article(&self, id: &str) -> Option<Reply> {
         let (handle, passage) = id.split_once('.')?;
-        let article = self.library.catalog.by_handle(handle).filter(|article| self.scope.admits(article))?;
+        let article =
+            self.library.catalog.by_short_name(handle).filter(|article| self.scope.admits(article))?;
         Some(self.answer(article.excerpt(passage.parse().unwrap_or_default())))
     }
 
     fn answer(&self, text: String) -> Reply {
         Reply(
-            vec![BotAct::Say(text), ask(self.texts.helped, &[(YES, self.texts.yes), (NO, self.texts.no)])],
+            vec![
+                BotAct::SendText(text),
+                question_with_choices(self.texts.helped, &[(YES, self.texts.yes), (NO, self.texts.no)]),
+            ],
             None,
         )
     }
 
     fn hand_over(&self) -> Reply {
-        Reply(vec![BotAct::Say(self.texts.handover.to_owned())], Some("agent"))
+        Reply(vec![BotAct::SendText(self.texts.handover.to_owned())], Some("agent"))
     }
 
     fn solved(&self) -> Reply {
-        Reply(vec![BotAct::Say(self.texts.solved.to_owned())], Some("solved"))
-            .recording(self.verdict(Outcome::Helpful))
+        Reply(vec![BotAct::SendText(self.texts.solved.to_owned())], Some("solved"))
+            .recording(self.lookup_with_verdict(Outcome::Helpful))
     }
 }

@@ -11,14 +11,14 @@ use holdfast_mail::{AuthenticationResults, Dmarc, Email, Headers, TrustedServer}
 use super::imap::{Connection, timed_out};
 use super::{dmarc, trusted_server};
 use crate::channels::Channels;
-use crate::email::Progress;
-use crate::email::channel::{self, Parent, Reply};
+use crate::email::AttemptProgress;
+use crate::email::channel::{self, ParentEmail, ReplyEmail};
 use crate::{Failure, Shared};
 
 /// Less than the limit of the whole check, so that the error names the server.
 const SERVER_TIMEOUT: Duration = Duration::from_secs(11);
 /// The latest emails of each folder whose headers are read, and the bytes that are read of each.
-const SAMPLES: usize = 3;
+const SAMPLED_EMAILS: usize = 3;
 const SAMPLE_BYTES: usize = 32 << 10;
 pub(super) const TEST_SUBJECT: &str = "Holdfast connection test";
 
@@ -30,7 +30,7 @@ impl Channels {
         let smtp = self.timeout(SERVER_TIMEOUT, Box::pin(self.check_smtp(&shared, mailbox)));
         let (imap, smtp) = join(imap, smtp).await;
         let mut findings = imap.ok_or_else(timed_out)??;
-        findings.insert(1, smtp.ok_or_else(|| channel::reason(Failure::NoResponse))??);
+        findings.insert(1, smtp.ok_or_else(|| channel::classify_failure(Failure::NoResponse))??);
         Ok(CheckReport { findings, templates: Vec::new() })
     }
 
@@ -39,14 +39,18 @@ impl Channels {
         if !channel::needs_test_email(mailbox) {
             return channel::check(shared, mailbox).await.map(|()| signed_in);
         }
-        let mut email = Reply {
+        let mut email = ReplyEmail {
             to: mailbox.address().to_owned(),
             token: format!("{:032x}", self.runtime.random()),
-            parent: Parent { subject: TEST_SUBJECT.to_owned(), is_missing: true, ..Parent::default() },
-            ..Reply::default()
+            parent: ParentEmail {
+                subject: TEST_SUBJECT.to_owned(),
+                is_missing: true,
+                ..ParentEmail::default()
+            },
+            ..ReplyEmail::default()
         };
         email.body.push_plain("This email tests that the account may send. You can delete it.".to_owned());
-        match channel::send(shared, mailbox, email, &mut Progress::default()).await {
+        match channel::send(shared, mailbox, email, &mut AttemptProgress::default()).await {
             Ok(()) => Ok(Finding::passed("The SMTP server accepted a test email to the mailbox itself.")),
             // A relay may serve only outside recipients.
             Err(reason)
@@ -65,14 +69,14 @@ impl Channels {
         let mut samples: Vec<Headers> = Vec::new();
         for folder in [&mailbox.folder, &mailbox.processed_folder] {
             imap.select(folder).await?;
-            for uid in imap.search("ALL").await?.into_iter().rev().take(SAMPLES) {
+            for uid in imap.search("ALL").await?.into_iter().rev().take(SAMPLED_EMAILS) {
                 let raw = imap.try_fetch(uid, 0..SAMPLE_BYTES).await?;
                 samples.extend(raw.map(|raw| Email::read(&raw, usize::MAX).headers));
             }
         }
         // The test's own email has no results.
         samples.retain(|headers| !headers.subject.ends_with(TEST_SUBJECT));
-        let filter = check_filter(mailbox, &samples);
+        let filter = check_dmarc_failures(mailbox, &samples);
         let results: Vec<_> = samples.into_iter().map(|headers| headers.authentication).collect();
         let authentication = check_authentication(trusted_server(mailbox), &results);
         let findings = [Finding::passed("The IMAP server accepted the login."), moving, authentication];
@@ -106,7 +110,7 @@ async fn check_moving(imap: &mut Connection, mailbox: &Mailbox, random: u128) ->
 }
 
 /// A single failure is more likely a forgery.
-fn check_filter(mailbox: &Mailbox, samples: &[Headers]) -> Option<Finding> {
+fn check_dmarc_failures(mailbox: &Mailbox, samples: &[Headers]) -> Option<Finding> {
     let failures = samples.iter().filter(|headers| dmarc(mailbox, headers) == Dmarc::Fail).count();
     (!mailbox.behind_filter && failures > 1 && 2 * failures > samples.len()).then(|| {
         Finding::failed(

@@ -22,7 +22,6 @@ pub(super) trait Transport: AsyncRead + AsyncWrite + Debug + Send + Sync + Unpin
 
 impl<T: AsyncRead + AsyncWrite + Debug + Send + Sync + Unpin> Transport for T {}
 
-/// A plain or encrypted connection.
 pub(super) type Stream = Box<dyn Transport>;
 
 /// The first response of a SASL mechanism. A further challenge is an error report, and gets an empty one.
@@ -37,7 +36,7 @@ impl Authenticator for Sasl {
 }
 
 pub(super) async fn sign_in(shared: &Shared, mailbox: &Mailbox) -> Result<Session<Stream>, Reason> {
-    let login = channel::imap_login(mailbox).map_err(channel::reason)?;
+    let login = channel::imap_login(mailbox).map_err(channel::classify_failure)?;
     let mut client = connect(&mailbox.imap).await?;
     let result = match login {
         Auth::None => return Err(rejected()),
@@ -46,7 +45,7 @@ pub(super) async fn sign_in(shared: &Shared, mailbox: &Mailbox) -> Result<Sessio
             client.authenticate("PLAIN", Sasl(format!("\0{user}\0{password}"))).await
         }
         Auth::Bearer { user, grant } => loop {
-            let token = shared.smtp_token.get(shared, &grant).await.map_err(channel::reason)?;
+            let token = shared.smtp_token.get(shared, &grant).await.map_err(channel::classify_failure)?;
             let response = Sasl(format!("user={user}\x01auth=Bearer {}\x01\x01", token.value));
             let result = client.authenticate("XOAUTH2", response).await;
             if result.is_err() {
@@ -59,9 +58,9 @@ pub(super) async fn sign_in(shared: &Shared, mailbox: &Mailbox) -> Result<Sessio
             }
         },
     };
-    result.map_err(
-        |(error, _)| if matches!(error, Error::No(_) | Error::Bad(_)) { rejected() } else { lost(error) },
-    )
+    result.map_err(|(error, _)| {
+        if matches!(error, Error::No(_) | Error::Bad(_)) { rejected() } else { connection_lost(error) }
+    })
 }
 
 async fn connect(url: &str) -> Result<Client<Stream>, Reason> {
@@ -76,7 +75,7 @@ async fn connect(url: &str) -> Result<Client<Stream>, Reason> {
         stream = encrypt(host, stream).await.map_err(unavailable)?;
     }
     let mut client = Client::new(stream);
-    client.read_response().await.map_err(lost)?;
+    client.read_response().await.map_err(connection_lost)?;
     if is_implicit || url.query() == Some("tls=none") {
         return Ok(client);
     }
@@ -93,15 +92,16 @@ async fn encrypt(host: &str, stream: Stream) -> io::Result<Stream> {
 
 pub(super) fn unavailable(cause: impl std::fmt::Display) -> Reason {
     Reason::new(ErrorClass::Transient, format!("The IMAP server is unavailable: {cause}."))
-        .fix("Check `imap`, the firewall and the server's certificate.")
+        .with_fix("Check `imap`, the firewall and the server's certificate.")
 }
 
 /// The library's errors quote what the server sent, which may be an email.
-pub(super) fn lost<E>(_: E) -> Reason {
+pub(super) fn connection_lost<E>(_: E) -> Reason {
     unavailable("the connection ended, or a response was invalid")
 }
 
 pub(super) fn rejected() -> Reason {
-    Reason::new(ErrorClass::AuthExpired, "The IMAP server rejected the login.")
-        .fix("Check the user name and the credentials, and that the account may use IMAP for this mailbox.")
+    Reason::new(ErrorClass::AuthExpired, "The IMAP server rejected the login.").with_fix(
+        "Check the user name and the credentials, and that the account may use IMAP for this mailbox.",
+    )
 }

@@ -7,31 +7,30 @@ use holdfast_channel_adapters::Reason;
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::MediaRef;
-use holdfast_mail::{Attachment, Body, DecodedFiles, EMAIL_BYTES, FileLocation, Headers};
+use holdfast_mail::{Attachment, Body, DecodedFiles, EMAIL_BYTES_MAX, FileLocation, Headers};
 use holdfast_shard_api::outbound::Download;
 
 use super::imap::Connection;
-use super::receive::{Arrival, present};
+use super::receive::{Arrival, without_missing};
 use crate::channels::{Channels, ImportError, IncomingFile};
 
 /// Emails with the same `Message-ID` or size that are searched in one folder.
-const CANDIDATES_MAX: usize = 100;
+const CANDIDATE_EMAILS_MAX: usize = 100;
 const CHUNK_BYTES: usize = 256 << 10;
 /// A larger inline picture is a photo or a screenshot, not a logo.
-const SIGNATURE_FILE_BYTES: usize = 64 << 10;
+const LOGO_BYTES_MAX: usize = 64 << 10;
 
-/// What the downloads from one mailbox share.
 #[derive(Default)]
-pub(in crate::channels) struct Downloads {
+pub(in crate::channels) struct DownloadState {
     /// `None` at first, and after it has failed.
     connection: Option<Connection>,
     /// The files of the latest container, so that it is fetched and unpacked once for all of them.
-    unpacked: DecodedFiles,
+    unpacked_files: DecodedFiles,
 }
 
-impl Downloads {
+impl DownloadState {
     pub(in crate::channels) fn forget_files(&mut self) {
-        self.unpacked = DecodedFiles::default();
+        self.unpacked_files = DecodedFiles::default();
     }
 }
 
@@ -40,30 +39,30 @@ struct Locator {
     validity: u32,
     uid: u32,
     /// The search that finds the email without its UID.
-    criteria: String,
+    search_criteria: String,
     part: FileLocation,
 }
 
 pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, body: &Body, file: &Attachment) -> MediaRef {
-    let is_card = file.mime.ends_with("vcard")
+    let is_card = file.declared_mime.ends_with("vcard")
         || file.name.as_deref().is_some_and(|name| name.to_ascii_lowercase().ends_with(".vcf"));
     let is_signature = file.is_technical()
-        || !body.text.is_empty() && file.size <= SIGNATURE_FILE_BYTES && (file.is_inline || is_card);
+        || !body.text.is_empty() && file.size <= LOGO_BYTES_MAX && (file.is_inline || is_card);
     let listed = arrival.listed;
     let id = headers.message_id.as_deref().unwrap_or_default();
     MediaRef {
         location: format!("{} {} {} <{id}> {}", arrival.validity, listed.uid, listed.size, file.location),
-        details: present([
-            (email::CHANNEL, Some(arrival.channel.to_owned())),
-            (email::SHA256, Some(file.sha256.clone())),
-            (email::PICTURE, file.is_inline.then(|| file.location.digest.clone())),
-            (email::CONTAINER, file.is_text_email.then(String::new)),
+        details: without_missing([
+            (email::CHANNEL_DETAIL, Some(arrival.channel.to_owned())),
+            (email::SHA256_DETAIL, Some(file.sha256.clone())),
+            (email::PICTURE_HASH_DETAIL, file.is_inline.then(|| file.location.content_hash.clone())),
+            (email::CONTAINER_DETAIL, file.is_text_email.then(String::new)),
             // The files of a container are also stored one by one, so its sender is not asked for another
             // format.
-            (email::SIGNATURE_FILE, (is_signature || file.is_unpacked).then(String::new)),
+            (email::SIGNATURE_FILE_DETAIL, (is_signature || file.is_unpacked).then(String::new)),
         ]),
         name: file.name.clone(),
-        mime: Some(file.mime.clone()),
+        mime: Some(file.declared_mime.clone()),
         bytes: Some(file.size as u64),
     }
 }
@@ -82,7 +81,7 @@ impl Locator {
         Some(Self {
             validity: validity.parse().ok()?,
             uid: uid.parse().ok()?,
-            criteria,
+            search_criteria: criteria,
             part: FileLocation::parse(part)?,
         })
     }
@@ -93,12 +92,12 @@ impl Channels {
     pub(in crate::channels) async fn import_from_mailbox(
         &self,
         mailbox: &Mailbox,
-        downloads: &mut Downloads,
+        downloads: &mut DownloadState,
         download: &Download,
     ) -> Result<(), ImportError> {
-        let missing = || ImportError::Failed("the email is no longer in the mailbox".to_owned());
+        let missing = || ImportError::DownloadFailed("the email is no longer in the mailbox".to_owned());
         let locator = Locator::parse(&download.media.location).ok_or_else(missing)?;
-        let content = match downloads.unpacked.get(&locator.part) {
+        let content = match downloads.unpacked_files.get(&locator.part) {
             Some(content) => Some(content.to_vec()),
             None => self
                 .fetch_file(mailbox, downloads, &locator)
@@ -112,7 +111,7 @@ impl Channels {
     async fn fetch_file(
         &self,
         mailbox: &Mailbox,
-        downloads: &mut Downloads,
+        downloads: &mut DownloadState,
         locator: &Locator,
     ) -> Result<Option<Vec<u8>>, Reason> {
         let mut imap = match downloads.connection.take() {
@@ -124,8 +123,8 @@ impl Channels {
         if !files.has_several() {
             return Ok(files.take(&locator.part));
         }
-        downloads.unpacked = files;
-        Ok(downloads.unpacked.get(&locator.part).map(<[u8]>::to_vec))
+        downloads.unpacked_files = files;
+        Ok(downloads.unpacked_files.get(&locator.part).map(<[u8]>::to_vec))
     }
 
     /// The file and those that were decoded with it; empty if it is not in the mailbox.
@@ -139,17 +138,18 @@ impl Channels {
         if imap.select(&mailbox.folder).await? == locator.validity {
             let encoded = imap.fetch(locator.uid, locator.part.range.clone()).await?.unwrap_or_default();
             let part = locator.part.clone();
-            if let Some(files) = self.blocking(move || part.decode_all(&encoded)).await.filter(has_file) {
+            if let Some(files) = self.spawn_blocking(move || part.decode_all(&encoded)).await.filter(has_file)
+            {
                 return Ok(files);
             }
         }
         imap.create_folders(mailbox).await?;
         for folder in [&mailbox.folder, &mailbox.processed_folder] {
             imap.select(folder).await?;
-            for uid in imap.search(&locator.criteria).await?.into_iter().take(CANDIDATES_MAX) {
-                let raw = imap.fetch(uid, 0..EMAIL_BYTES).await?.unwrap_or_default();
+            for uid in imap.search(&locator.search_criteria).await?.into_iter().take(CANDIDATE_EMAILS_MAX) {
+                let raw = imap.fetch(uid, 0..EMAIL_BYTES_MAX).await?.unwrap_or_default();
                 if let Some(files) =
-                    self.blocking(move || DecodedFiles::of_email(&raw)).await.filter(has_file)
+                    self.spawn_blocking(move || DecodedFiles::of_email(&raw)).await.filter(has_file)
                 {
                     return Ok(files);
                 }
@@ -165,7 +165,7 @@ fn incoming(name: Option<String>, content: &Bytes) -> IncomingFile {
     IncomingFile {
         name,
         kind: "file".to_owned(),
-        size: Some(content.len() as u64),
+        declared_size: Some(content.len() as u64),
         chunks: stream::iter(chunks).boxed(),
     }
 }

@@ -6,11 +6,11 @@ use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::{Channel, Mailbox};
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::email as keys;
-use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES, Kind, find_tokens};
-use holdfast_privacy::Originals;
+use holdfast_mail::{EMAIL_BYTES_MAX, Email, HEADER_BYTES_MAX, Kind, find_tokens};
+use holdfast_privacy::EmailSelector;
 
-use super::imap::{Connection, Listed, UIDS_MAX, is_rejection};
-use super::reader::{day, since};
+use super::imap::{COMMAND_UIDS_MAX, Connection, ListedEmail, is_rejection};
+use super::reader::{day, since_criterion};
 use super::receive::Arrival;
 use super::review::store_failure;
 use crate::channels::Channels;
@@ -20,7 +20,7 @@ const FIELDS: &str =
 
 impl Channels {
     /// A mailbox that fails does not keep the others from being searched.
-    pub async fn delete_originals(&self, originals: &Originals) -> Result<(), String> {
+    pub async fn delete_originals(&self, originals: &EmailSelector) -> Result<(), String> {
         let center = self.router.center();
         let mut outcome = Ok(());
         for channel in &originals.mailboxes {
@@ -43,7 +43,7 @@ struct Sweep<'a> {
     channels: &'a Channels,
     channel: &'a str,
     mailbox: &'a Mailbox,
-    originals: &'a Originals,
+    originals: &'a EmailSelector,
 }
 
 impl Sweep<'_> {
@@ -53,7 +53,7 @@ impl Sweep<'_> {
         let (junk, folders) = (imap.junk_folder().await?, imap.folders().await?);
         let trash = folders.last().filter(|(is_trash, _)| *is_trash).map(|(_, name)| name.as_str());
         let Mailbox { processed_folder, review_folder, .. } = self.mailbox;
-        let period = &self.originals.period;
+        let period = &self.originals.arrival_period;
         for (is_trash, folder) in &folders {
             // These hold what was kept out of conversations. An email in the inbox may still start one.
             let has_strays = *is_trash
@@ -65,13 +65,13 @@ impl Sweep<'_> {
                 }
                 result => result?,
             };
-            let criteria = if has_strays && self.originals.strays_until.is_some() {
+            let criteria = if has_strays && self.originals.unlinked_emails_until.is_some() {
                 "ALL".to_owned()
             } else {
-                format!("{} BEFORE {}", since(period.start), day(period.end))
+                format!("{} BEFORE {}", since_criterion(period.start), day(period.end))
             };
-            for batch in imap.search_all(&criteria).await?.chunks(UIDS_MAX) {
-                let erased = self.select(&mut imap, batch, (folder, has_strays)).await?;
+            for batch in imap.search_with_deleted(&criteria).await?.chunks(COMMAND_UIDS_MAX) {
+                let erased = self.select_erased(&mut imap, batch, folder, has_strays).await?;
                 if !erased.is_empty() {
                     imap.purge(&erased, trash).await?;
                 }
@@ -80,28 +80,28 @@ impl Sweep<'_> {
         Ok(())
     }
 
-    /// Those of the emails that must be deleted.
-    async fn select(
+    async fn select_erased(
         &self,
         imap: &mut Connection,
         uids: &[u32],
-        (folder, has_strays): (&str, bool),
+        folder: &str,
+        has_strays: bool,
     ) -> Result<Vec<u32>, Reason> {
         let mut erased = Vec::new();
-        for (listed, head) in imap.headers(uids, FIELDS).await? {
+        for (listed, head) in imap.fetch_headers(uids, FIELDS).await? {
             if !self
-                .read(head, usize::MAX)
+                .parse_with_tokens(head, usize::MAX)
                 .await
                 .is_some_and(|(it, tokens)| self.is_candidate(listed, &it, &tokens))
             {
                 continue;
             }
             // The reader derived the email's id from the same bytes.
-            let wanted = if listed.size > EMAIL_BYTES { HEADER_BYTES } else { EMAIL_BYTES + 1 };
+            let wanted = if listed.size > EMAIL_BYTES_MAX { HEADER_BYTES_MAX } else { EMAIL_BYTES_MAX + 1 };
             let Some(raw) = imap.fetch(listed.uid, 0..wanted).await? else { continue };
             // Only a body that the reader has parsed is known to be harmless.
             let size = if folder == self.mailbox.processed_folder { listed.size } else { usize::MAX };
-            if self.is_erased((listed, &raw, size), has_strays).await? {
+            if self.is_erased(listed, &raw, size, has_strays).await? {
                 erased.push(listed.uid);
             }
         }
@@ -109,26 +109,31 @@ impl Sweep<'_> {
     }
 
     /// The email and the reply tokens anywhere in its start, which include that of a sent email's `Message-ID`.
-    async fn read(&self, raw: Vec<u8>, size: usize) -> Option<(Email, Vec<String>)> {
+    async fn parse_with_tokens(&self, raw: Vec<u8>, size: usize) -> Option<(Email, Vec<String>)> {
         let parse = move || {
-            let start = String::from_utf8_lossy(&raw[..raw.len().min(HEADER_BYTES)]);
+            let start = String::from_utf8_lossy(&raw[..raw.len().min(HEADER_BYTES_MAX)]);
             (Email::read(&raw, size), find_tokens(&start))
         };
-        self.channels.blocking(parse).await
+        self.channels.spawn_blocking(parse).await
     }
 
-    fn is_candidate(&self, listed: Listed, Email { headers, kind, .. }: &Email, tokens: &[String]) -> bool {
+    fn is_candidate(
+        &self,
+        listed: ListedEmail,
+        Email { headers, kind, .. }: &Email,
+        tokens: &[String],
+    ) -> bool {
         let senders = headers.from.iter().chain(&headers.reply_addresses).map(|sender| &sender.address);
         let arrived = listed.arrived.0.to_string();
         let mut clues = senders.chain(&headers.message_id).chain(&headers.references).chain([&arrived]);
-        let is_report = headers.is_from_server || *kind != Kind::Message;
-        is_report && self.originals.period.contains(&listed.arrived)
-            || clues.any(|clue| self.originals.has_clue(clue))
+        let is_report = headers.is_server_report || *kind != Kind::Message;
+        is_report && self.originals.arrival_period.contains(&listed.arrived)
+            || clues.any(|clue| self.originals.has_identifier(clue))
             || self.names_erased(tokens)
     }
 
     fn names_erased(&self, tokens: &[String]) -> bool {
-        let token = self.channels.reply_key(self.channel).latest(tokens, None);
+        let token = self.channels.reply_key(self.channel).latest_authentic(tokens, None);
         token.is_some_and(|token| self.originals.sessions.contains(&SessionId(token.session)))
     }
 
@@ -137,7 +142,9 @@ impl Sweep<'_> {
     /// account, and then share its other folders, so each of them must be able to spare it.
     async fn is_erased(
         &self,
-        (listed, raw, size): (Listed, &[u8], usize),
+        listed: ListedEmail,
+        raw: &[u8],
+        size: usize,
         by_sender: bool,
     ) -> Result<bool, Reason> {
         let Self { channels, channel: own, originals, .. } = *self;
@@ -146,8 +153,10 @@ impl Sweep<'_> {
         let others =
             Vec::from_iter(others.filter(|(name, it)| *name != own && account(it) == account(self.mailbox)));
         for (channel, mailbox) in [(own, self.mailbox)].into_iter().chain(others) {
-            let Some((mut email, tokens)) = self.read(raw.to_vec(), size).await else { return Ok(false) };
-            let is_about_erased = self.names_erased(&[&tokens[..], &email.tokens].concat());
+            let Some((mut email, tokens)) = self.parse_with_tokens(raw.to_vec(), size).await else {
+                return Ok(false);
+            };
+            let is_about_erased = self.names_erased(&[&tokens[..], &email.token_candidates].concat());
             let arrival = Arrival { center: &center, channel, mailbox, secret, validity: 0, listed };
             let Some(event) = arrival.intake(&mut email).event else {
                 if channel == own && !is_about_erased {
@@ -158,11 +167,12 @@ impl Sweep<'_> {
             let sender = event.addresses.first().map_or("", String::as_str);
             let was_stored = channel == own && originals.has_email(channel, &email.id);
             // The id does not cover the sender, so another person's copy has it too.
-            if was_stored && originals.has_clue(ChannelAddress::split_email(sender).0) {
+            if was_stored && originals.has_identifier(ChannelAddress::split_email(sender).0) {
                 continue;
             }
-            let has_customer = event.facts.get(keys::KIND).is_some_and(|kind| kind != keys::AUTOMATIC_REPLY)
-                && !event.facts.contains_key(keys::NO_CUSTOMER);
+            let has_customer =
+                event.reply_facts.get(keys::KIND_FACT).is_some_and(|kind| kind != keys::KIND_AUTOMATIC_REPLY)
+                    && !event.reply_facts.contains_key(keys::NO_CUSTOMER_FACT);
             let is_from_erased = by_sender && originals.has_sender(channel, sender, listed.arrived);
             let is_stray = if has_customer { is_from_erased } else { is_about_erased };
             if channel == own && !was_stored && !is_stray

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
 use holdfast_channel_adapters::{ContentKind, Fallback, Outgoing, PartBody, render};
 use holdfast_config::center::messaging::Mailbox;
@@ -12,30 +12,28 @@ use holdfast_config::center::{Center, Service};
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::Session;
 use holdfast_domain::session::amendments::Amendments;
-use holdfast_domain::session::email::{REPLY_CC, addresses};
+use holdfast_domain::session::email::{REPLY_CC_KEY, split_addresses};
 use holdfast_domain::session::event::{Actor, DeliveryOutcome, Event, EventKind, LinkKind};
 use holdfast_shard_api::messaging::delivery::OutgoingMessage;
 use holdfast_shard_api::{RequestError, Summary};
 
 use super::capabilities;
-use super::quoted::EARLIER_EVENTS;
-use crate::channels::outgoing::own_and_quoted;
+use super::quoted::EARLIER_EVENTS_MAX;
+use crate::channels::outgoing::split_quote;
 use crate::channels::{Channels, system};
 use crate::email::channel;
-use crate::email::template::{self, Body, Quoted};
+use crate::email::template::{self, Body, QuotedMessage};
 
-/// An empty email.
-pub(super) fn start(center: &Center, mailbox: &Mailbox, conversation: &Session) -> Body {
+pub(super) fn empty_body(center: &Center, mailbox: &Mailbox, conversation: &Session) -> Body {
     let deleted = Service::default();
     let service = center.services.get(conversation.service()).unwrap_or(&deleted);
     Body::new(channel::brand(center, service, mailbox, conversation.language()))
 }
 
-/// The merged conversations that are read for one quote.
-const MERGES_QUOTED: usize = 16;
+const QUOTED_MERGES_MAX: usize = 16;
 
 fn are_all_in(copied: &[String], cc: &str) -> bool {
-    copied.iter().all(|address| addresses(cc).any(|known| known.eq_ignore_ascii_case(address)))
+    copied.iter().all(|address| split_addresses(cc).any(|known| known.eq_ignore_ascii_case(address)))
 }
 
 /// The latest merge into a conversation whose Cc then lacked one of `copied`. They must not read what precedes
@@ -44,9 +42,11 @@ fn last_merge_without(copied: &[String], events: &[Arc<Event>]) -> Option<Seq> {
     let (mut cc, mut merge) = ("", None);
     for event in events {
         match &event.what {
-            EventKind::Created(init) => cc = init.data.get(REPLY_CC).map_or("", String::as_str),
-            EventKind::Data { removed, .. } if removed.iter().any(|key| key == REPLY_CC) => cc = "",
-            EventKind::Data { set, .. } => cc = set.get(REPLY_CC).map_or(cc, String::as_str),
+            EventKind::Created(init) => cc = init.data.get(REPLY_CC_KEY).map_or("", String::as_str),
+            EventKind::UserdataChanged { removed, .. } if removed.iter().any(|key| key == REPLY_CC_KEY) => {
+                cc = ""
+            }
+            EventKind::UserdataChanged { set, .. } => cc = set.get(REPLY_CC_KEY).map_or(cc, String::as_str),
             EventKind::Linked(link) if link.kind == LinkKind::MergedFrom && !are_all_in(copied, cc) => {
                 merge = Some(event.seq);
             }
@@ -58,11 +58,13 @@ fn last_merge_without(copied: &[String], events: &[Arc<Event>]) -> Option<Seq> {
 
 /// Whether the merge is complete, the target's recipient wrote the source too, and the others are in its Cc.
 fn may_quote(target: &Summary, source: &Summary, copied: &[String]) -> bool {
-    let cc = source.data.get(REPLY_CC).map_or("", String::as_str);
+    let cc = source.data.get(REPLY_CC_KEY).map_or("", String::as_str);
     let channels = target.staffing.channel.as_deref().zip(source.staffing.channel.as_deref());
     source.head.merged_into() == Some(target.head.id)
         && are_all_in(copied, cc)
-        && channels.is_some_and(|(one, other)| ChannelAddress::is_same_sender(&one.address, &other.address))
+        && channels.is_some_and(|(one, other)| {
+            ChannelAddress::is_same_sender(&one.reply_address, &other.reply_address)
+        })
 }
 
 /// Adds the HTML of a message. In `outgoing`, it names pasted pictures and reduces a rating to one sentence.
@@ -70,7 +72,7 @@ pub(super) fn add_html(body: &mut Body, outgoing: &mut Outgoing, message: &Outgo
     let mut shown = outgoing.clone();
     let mut forwarded = "";
     if let EventKind::Message { text, rich, .. } = &message.event.what {
-        let (own, quoted) = own_and_quoted(&message.conversation, text);
+        let (own, quoted) = split_quote(&message.session, text);
         (shown.text, forwarded) = (own.to_owned(), quoted);
         if let Some(sentence) = channel::rating_sentence(text, rich.as_deref()) {
             (shown.text, shown.content, outgoing.content) = (sentence, None, None);
@@ -87,68 +89,71 @@ pub(super) fn add_html(body: &mut Body, outgoing: &mut Outgoing, message: &Outgo
     }
     for part in render::split(&shown, &capabilities()) {
         if let PartBody::Text(text) = part.body {
-            body.html.extend(template::to_html(&text));
+            body.html_paragraphs.extend(template::to_html(&text));
         }
     }
     buttons.iter().for_each(|(label, url)| body.push_html_button(label, url));
-    body.html.extend(template::forward_to_html(forwarded));
+    body.html_paragraphs.extend(template::forward_to_html(forwarded));
 }
 
 impl Channels {
     /// Adds what follows the messages. `None` if the conversation cannot be read now.
-    pub(super) async fn frame(
+    pub(super) async fn add_footer_and_quote(
         &self,
-        (body, copied): (&mut Body, &[String]),
-        (center, mailbox): (&Center, &Mailbox),
+        body: &mut Body,
+        copied: &[String],
+        center: &Center,
+        mailbox: &Mailbox,
         message: &OutgoingMessage,
     ) -> Option<()> {
-        let conversation = &message.conversation;
+        let conversation = &message.session;
         let envelope = message.event.what.envelope();
-        let agent = message.author.as_ref().filter(|_| message.by_agent).map_or("", |it| it.nick.as_str());
+        let agent = message.author.as_ref().filter(|_| message.is_by_agent).map_or("", |it| it.nick.as_str());
         let signature = envelope.map(|it| it.signature.clone()).or_else(|| mailbox.signature_for(agent));
         let mut messages = conversation.joined_messages(center).unwrap_or_default();
         messages.push(message.event.seq);
         if conversation.asks_rating_in(&messages) {
-            body.push_scores(self.rating_url(center, conversation).as_deref());
+            body.push_score_links(self.rating_url(center, conversation).as_deref());
         }
         // Without the usual separator, because mail programs hide what follows it.
         body.push_markdown(&signature.unwrap_or_default());
         if conversation.adds_rating_to(&messages) {
             body.push_rating_question();
-            body.push_scores(self.rating_url(center, conversation).as_deref());
+            body.push_score_links(self.rating_url(center, conversation).as_deref());
         }
         body.push_reference(conversation);
         // A forger could use the quote of an automatic email to send spam.
-        if envelope.map_or(message.by_agent, |it| it.has_quote) {
-            body.push_quote(&self.history(conversation.id(), message.event.seq, copied).await.ok()?);
+        if envelope.map_or(message.is_by_agent, |it| it.quotes_history) {
+            body.push_quote(&self.quoted_history(conversation.id(), message.event.seq, copied).await.ok()?);
         }
         Some(())
     }
 
     fn rating_url(&self, center: &Center, conversation: &Session) -> Option<String> {
         let shared = self.shared().ok()?;
-        let rotated = shared.status.get().and_then(|it| it.get().customer_keys.signing(self.runtime.now()));
+        let rotated =
+            shared.status.get().and_then(|it| it.get().customer_keys.signing_secret(self.runtime.now()));
         let secret = rotated.unwrap_or_else(|| self.router.secret());
         let party = conversation.channel_target()?.target.party?;
-        template::rating_url(&shared, (center, &secret), conversation, (party, None))
+        template::rating_url(&shared, center, &secret, conversation, (party, None))
     }
 
     /// The public messages before an event as they are now, the newest first. A conversation that continues
     /// another, and in which the customer has not written, has that one's too, as it has those of merged ones.
     /// `copied` are the readers in Cc and Bcc.
-    pub(crate) async fn history(
+    pub(crate) async fn quoted_history(
         &self,
         session: SessionId,
         before: Seq,
         copied: &[String],
-    ) -> Result<Vec<Quoted>, RequestError> {
+    ) -> Result<Vec<QuotedMessage>, RequestError> {
         let (mut history, previous, mut merged) = self.public_messages(session, before, copied).await?;
         if let Some(previous) = previous.filter(|_| !history.iter().any(|it| it.by_customer))
             && let Some(summary) = self.summary_unless_erased(previous).await?
         {
             history.extend(self.public_messages(previous, summary.seq.next(), copied).await?.0);
         }
-        for _ in 0..MERGES_QUOTED {
+        for _ in 0..QUOTED_MERGES_MAX {
             let Some((target, source)) = merged.pop() else { break };
             let Some(target) = self.summary_unless_erased(target).await? else { continue };
             let source = self.summary_unless_erased(source).await?;
@@ -175,13 +180,13 @@ impl Channels {
         session: SessionId,
         before: Seq,
         copied: &[String],
-    ) -> Result<(Vec<Quoted>, Option<SessionId>, Vec<(SessionId, SessionId)>), RequestError> {
+    ) -> Result<(Vec<QuotedMessage>, Option<SessionId>, Vec<(SessionId, SessionId)>), RequestError> {
         let (mut events, mut parties) = (Vec::new(), BTreeMap::new());
-        let mut from = Some(Seq(before.0.saturating_sub(EARLIER_EVENTS)));
+        let mut from = Some(Seq(before.0.saturating_sub(EARLIER_EVENTS_MAX)));
         while let Some(start) = from {
-            let page = self.router.page(system(), session, start, PAGE_EVENTS).await?;
-            from = (page.more && page.next > start).then_some(page.next);
-            parties.extend(page.voices.into_iter().map(|it| (it.party, (it.role, it.nick))));
+            let page = self.router.page(system(), session, start, EVENTS_PER_PAGE).await?;
+            from = (page.has_more && page.next > start).then_some(page.next);
+            parties.extend(page.parties.into_iter().map(|it| (it.party, (it.role, it.nick))));
             events.extend(page.events);
         }
         let hidden = last_merge_without(copied, &events[..events.partition_point(|it| it.seq < before)]);
@@ -194,7 +199,7 @@ impl Channels {
             match &event.what {
                 EventKind::Created(init) => {
                     let reopened = init.reopened.as_ref().filter(|_| init.creator == Actor::System);
-                    previous = reopened.map(|it| it.reopens).filter(|_| hidden.is_none());
+                    previous = reopened.map(|it| it.predecessor).filter(|_| hidden.is_none());
                     in_forward = init.channel.as_ref().is_some_and(|it| it.forwarded_from.is_some());
                 }
                 EventKind::Joined(party) => _ = parties.insert(party.id, (party.role, party.nick.clone())),
@@ -235,8 +240,8 @@ impl Channels {
                 let is_shown =
                     by_customer || !matches!(role, Role::Flow | Role::System) && !unsent.contains(&event.seq);
                 let current = amendments.apply(event).filter(|_| is_shown)?;
-                let text = current.what.new_text()?.to_owned();
-                Some(Quoted { author, at: event.arrived_at(), text, by_customer, in_forward })
+                let text = current.what.unfolded_text()?.to_owned();
+                Some(QuotedMessage { author, at: event.arrived_at(), text, by_customer, in_forward })
             });
         Ok((quoted.collect(), previous, merged))
     }

@@ -16,19 +16,18 @@ use holdfast_config::center::messaging::Mailbox;
 use jiff::Timestamp;
 use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
 
-use super::connect::{Stream, lost, rejected, sign_in, unavailable};
+use super::connect::{Stream, connection_lost, rejected, sign_in, unavailable};
 use crate::Shared;
 
 const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(30);
 /// Enough for the largest email at 3 Mbit/s.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(120);
 /// The UIDs that fit the command line of any server.
-pub(super) const UIDS_MAX: usize = 500;
-/// The most that is fetched of an email's selected header fields.
-const FIELDS_BYTES: usize = 32 << 10;
+pub(super) const COMMAND_UIDS_MAX: usize = 500;
+const HEADER_BYTES_MAX: usize = 32 << 10;
 
 /// The usual names of a junk folder, for servers that do not flag it.
-const JUNK_NAMES: [&str; 7] =
+const JUNK_FOLDER_NAMES: [&str; 7] =
     ["Junk", "Spam", "Junk Email", "Junk E-mail", "Junk-E-Mail", "Junk Mail", "Bulk Mail"];
 
 /// A connection that is signed in.
@@ -39,14 +38,13 @@ pub(in crate::channels) struct Connection {
     capabilities: Vec<String>,
     mailbox: Mailbox,
     /// The folders that this server only accepts below the inbox.
-    nested: Vec<String>,
+    inbox_subfolders: Vec<String>,
     /// The selected folder and its `UIDVALIDITY`.
-    selected: (String, u32),
+    selected_folder: (String, u32),
 }
 
-/// An email in the selected folder.
 #[derive(Clone, Copy)]
-pub(super) struct Listed {
+pub(super) struct ListedEmail {
     pub(super) uid: u32,
     pub(super) arrived: Time,
     pub(super) size: usize,
@@ -70,8 +68,8 @@ impl Connection {
             shared,
             capabilities: Vec::new(),
             mailbox: mailbox.clone(),
-            nested: Vec::new(),
-            selected: (String::new(), 0),
+            inbox_subfolders: Vec::new(),
+            selected_folder: (String::new(), 0),
         };
         connection.capabilities = connection.query("CAPABILITY", capabilities).await?.concat();
         // Some providers open no folder for an anonymous client.
@@ -87,7 +85,7 @@ impl Connection {
         for folder in [&mailbox.processed_folder, &mailbox.review_folder] {
             match self.create(folder).await {
                 Err(error) if is_rejection(&error) => {
-                    self.nested.push(folder.clone());
+                    self.inbox_subfolders.push(folder.clone());
                     self.create(folder).await?;
                 }
                 result => result?,
@@ -113,7 +111,7 @@ impl Connection {
 
     /// The folder into which the server sorts spam, unless the channel uses it for another purpose.
     pub(super) async fn junk_folder(&mut self) -> Result<Option<String>, Reason> {
-        let mut found = unless_rejected(self.query("LIST \"\" \"*\"", junk).await)?;
+        let mut found = unless_rejected(self.query("LIST \"\" \"*\"", junk_candidate).await)?;
         let used = [&self.mailbox.folder, &self.mailbox.processed_folder, &self.mailbox.review_folder];
         found.retain(|(_, name)| used.iter().all(|it| self.path(it) != self.path(name)));
         Ok(found.into_iter().max().map(|(_, name)| name))
@@ -122,7 +120,8 @@ impl Connection {
     /// The account's folders, each with whether it is the trash: the channel's own first, and the trash last.
     pub(super) async fn folders(&mut self) -> Result<Vec<(bool, String)>, Reason> {
         let namespaces = self.namespaces().await?;
-        let mut others = self.query("LIST \"\" \"*\"", |it| selectable(it, &NameAttribute::Trash)).await?;
+        let mut others =
+            self.query("LIST \"\" \"*\"", |it| selectable_folder(it, &NameAttribute::Trash)).await?;
         others.retain(|(_, name)| is_personal(&namespaces, name));
         let own = [&self.mailbox.folder, &self.mailbox.processed_folder, &self.mailbox.review_folder];
         others.retain(|(_, name)| own.iter().all(|it| self.path(it) != self.path(name)));
@@ -139,41 +138,40 @@ impl Connection {
         let exchange = async move {
             stream.write_all(b"N NAMESPACE\r\n").await?;
             stream.flush().await?;
-            let (mut lines, mut found) = (stream.take(FIELDS_BYTES as u64).lines(), String::new());
+            let (mut lines, mut found) = (stream.take(HEADER_BYTES_MAX as u64).lines(), String::new());
             while let Some(line) = lines.next_line().await?.filter(|line| !line.starts_with("N ")) {
                 found.extend(line.strip_prefix("* NAMESPACE "));
             }
             io::Result::Ok(found)
         };
-        self.shared.timeout(COMMAND_TIMEOUT, exchange).await.ok_or_else(timed_out)?.map_err(lost)
+        self.shared.timeout(COMMAND_TIMEOUT, exchange).await.ok_or_else(timed_out)?.map_err(connection_lost)
     }
 
     fn path(&self, folder: &str) -> String {
-        let prefix = if self.nested.iter().any(|it| it == folder) { "INBOX." } else { "" };
+        let prefix = if self.inbox_subfolders.iter().any(|it| it == folder) { "INBOX." } else { "" };
         format!("\"{prefix}{folder}\"")
     }
 
     /// Returns the folder's `UIDVALIDITY`.
     pub(super) async fn select(&mut self, folder: &str) -> Result<u32, Reason> {
         let command = format!("SELECT {}", self.path(folder));
-        self.selected = (folder.to_owned(), self.query(&command, validity).await?.pop().unwrap_or(0));
-        Ok(self.selected.1)
+        self.selected_folder = (folder.to_owned(), self.query(&command, validity).await?.pop().unwrap_or(0));
+        Ok(self.selected_folder.1)
     }
 
     /// The UIDs that match, oldest first.
     pub(super) async fn search(&mut self, criteria: &str) -> Result<Vec<u32>, Reason> {
-        self.search_all(&format!("UNDELETED {criteria}")).await
+        self.search_with_deleted(&format!("UNDELETED {criteria}")).await
     }
 
-    /// Like [`Self::search`], including the emails that are only flagged as deleted.
-    pub(super) async fn search_all(&mut self, criteria: &str) -> Result<Vec<u32>, Reason> {
+    pub(super) async fn search_with_deleted(&mut self, criteria: &str) -> Result<Vec<u32>, Reason> {
         let mut uids = self.query(&format!("UID SEARCH {criteria}"), found).await?.concat();
         uids.sort_unstable();
         Ok(uids)
     }
 
     /// Those of the emails that the server lists, oldest first. One damaged email can make it list none.
-    pub(super) async fn list(&mut self, uids: &[u32]) -> Result<Vec<Listed>, Reason> {
+    pub(super) async fn list(&mut self, uids: &[u32]) -> Result<Vec<ListedEmail>, Reason> {
         if uids.is_empty() {
             return Ok(Vec::new());
         }
@@ -183,13 +181,13 @@ impl Connection {
         Ok(emails)
     }
 
-    /// These header fields of each email.
-    pub(super) async fn headers(
+    pub(super) async fn fetch_headers(
         &mut self,
         uids: &[u32],
         fields: &str,
-    ) -> Result<Vec<(Listed, Vec<u8>)>, Reason> {
-        let items = format!("INTERNALDATE RFC822.SIZE BODY.PEEK[HEADER.FIELDS ({fields})]<0.{FIELDS_BYTES}>");
+    ) -> Result<Vec<(ListedEmail, Vec<u8>)>, Reason> {
+        let items =
+            format!("INTERNALDATE RFC822.SIZE BODY.PEEK[HEADER.FIELDS ({fields})]<0.{HEADER_BYTES_MAX}>");
         self.query(&format!("UID FETCH {} ({items})", set(uids)), |it| listed(it).zip(content(it))).await
     }
 
@@ -230,7 +228,7 @@ impl Connection {
     async fn reconnect_without_move(&mut self) -> Result<(), Reason> {
         self.session = Self::open(self.shared.clone(), &self.mailbox).await?.session;
         self.capabilities.retain(|name| name != "MOVE");
-        let (folder, validity) = self.selected.clone();
+        let (folder, validity) = self.selected_folder.clone();
         if self.select(&folder).await? == validity {
             Ok(())
         } else {
@@ -249,23 +247,23 @@ impl Connection {
 
     /// Deletes the emails for good, and checks that they are gone. Gmail does that only in its trash.
     pub(super) async fn purge(&mut self, uids: &[u32], trash: Option<&str>) -> Result<(), Reason> {
-        if let Some(trash) = trash.filter(|it| self.supports("X-GM-EXT-1") && *it != self.selected.0) {
+        if let Some(trash) = trash.filter(|it| self.supports("X-GM-EXT-1") && *it != self.selected_folder.0) {
             return self.move_to(uids, trash).await;
         }
         self.delete(uids).await?;
         if !self.supports("UIDPLUS") {
             // `EXPUNGE` removes every flagged email, so the others lose their flag meanwhile (RFC 4315).
-            let others = self.search_all(&format!("DELETED NOT UID {}", set(uids))).await?;
+            let others = self.search_with_deleted(&format!("DELETED NOT UID {}", set(uids))).await?;
             self.flag_deleted(&others, '-').await?;
             self.run("EXPUNGE").await?;
             self.flag_deleted(&others, '+').await?;
         }
-        let left = self.search_all(&format!("UID {}", set(uids))).await?;
+        let left = self.search_with_deleted(&format!("UID {}", set(uids))).await?;
         if left.is_empty() { Ok(()) } else { Err(rejection("EXPUNGE")) }
     }
 
     async fn flag_deleted(&mut self, uids: &[u32], sign: char) -> Result<(), Reason> {
-        for uids in uids.chunks(UIDS_MAX) {
+        for uids in uids.chunks(COMMAND_UIDS_MAX) {
             self.run(&format!("UID STORE {} {sign}FLAGS.SILENT (\\Deleted)", set(uids))).await?;
         }
         Ok(())
@@ -296,7 +294,7 @@ impl Connection {
     ) -> Result<Vec<T>, Reason> {
         let session = &mut self.session;
         let exchange = async move {
-            let id = session.run_command(command.to_owned()).await.map_err(lost)?;
+            let id = session.run_command(command.to_owned()).await.map_err(connection_lost)?;
             let mut values = Vec::new();
             while let Some(response) = session.read_response().await.map_err(unreadable)? {
                 match response.parsed() {
@@ -330,13 +328,13 @@ fn invalid_response() -> Reason {
 }
 
 fn unreadable(error: io::Error) -> Reason {
-    if error.kind() == io::ErrorKind::Other { invalid_response() } else { lost(error) }
+    if error.kind() == io::ErrorKind::Other { invalid_response() } else { connection_lost(error) }
 }
 
 fn rejection(command: &str) -> Reason {
     Reason::new(ErrorClass::Transient, "The IMAP server rejected a command.")
-        .code(command.trim_start_matches("UID ").split(' ').next().unwrap_or_default())
-        .fix("Check the mailbox's quota and permissions, and `folder`, `processed_folder` and `review_folder`.")
+        .with_code(command.trim_start_matches("UID ").split(' ').next().unwrap_or_default())
+        .with_fix("Check the mailbox's quota and permissions, and `folder`, `processed_folder` and `review_folder`.")
 }
 
 fn set(uids: &[u32]) -> String {
@@ -359,7 +357,7 @@ fn found(response: &Response<'_>) -> Option<Vec<u32>> {
 }
 
 /// A folder that can be selected: whether it has this attribute, and its name.
-fn selectable(response: &Response<'_>, attribute: &NameAttribute<'_>) -> Option<(bool, String)> {
+fn selectable_folder(response: &Response<'_>, attribute: &NameAttribute<'_>) -> Option<(bool, String)> {
     let Response::MailboxData(MailboxDatum::List(folder)) = response else { return None };
     let name: &str = &folder.name;
     let is_usable = !folder.name_attributes.contains(&NameAttribute::NoSelect)
@@ -380,14 +378,14 @@ fn is_personal(namespaces: &str, folder: &str) -> bool {
 }
 
 /// Whether the folder is flagged as the junk folder and not only named so, and its name.
-fn junk(response: &Response<'_>) -> Option<(bool, String)> {
-    selectable(response, &NameAttribute::Junk).filter(|(is_flagged, name)| {
+fn junk_candidate(response: &Response<'_>) -> Option<(bool, String)> {
+    selectable_folder(response, &NameAttribute::Junk).filter(|(is_flagged, name)| {
         let short = name.strip_prefix("INBOX.").or_else(|| name.strip_prefix("INBOX/")).unwrap_or(name);
-        *is_flagged || JUNK_NAMES.iter().any(|it| it.eq_ignore_ascii_case(short))
+        *is_flagged || JUNK_FOLDER_NAMES.iter().any(|it| it.eq_ignore_ascii_case(short))
     })
 }
 
-fn listed(response: &Response<'_>) -> Option<Listed> {
+fn listed(response: &Response<'_>) -> Option<ListedEmail> {
     let Response::Fetch(_, attributes) = response else { return None };
     let mut uid = None;
     let mut date = None;
@@ -402,7 +400,7 @@ fn listed(response: &Response<'_>) -> Option<Listed> {
             _ => {}
         }
     }
-    Some(Listed { uid: uid?, arrived: Time(u64::try_from(date?.as_millisecond()).unwrap_or(0)), size })
+    Some(ListedEmail { uid: uid?, arrived: Time(u64::try_from(date?.as_millisecond()).unwrap_or(0)), size })
 }
 
 fn content(response: &Response<'_>) -> Option<Vec<u8>> {

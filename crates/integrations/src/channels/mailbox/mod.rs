@@ -47,21 +47,21 @@ use std::time::Duration;
 use futures_util::future::{join_all, pending};
 use holdfast_channel_adapters::{
     Capabilities, ChannelAdapter, Context, ConversationInfo, ErrorClass, FileRule, InboundBatch,
-    InvalidSignature, Job, Provider, RawRequest, Reason, Response, Setup, Step, Unit,
+    InvalidSignature, Job, LengthUnit, ProviderProfile, RawRequest, Reason, Response, Setup, Step,
 };
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_domain::session::email::CONTENT_BYTES;
-use holdfast_domain::session::event::CHANNEL_TEXT_BYTES;
+use holdfast_domain::session::email::CONTENT_BYTES_MAX;
+use holdfast_domain::session::event::CHANNEL_TEXT_BYTES_MAX;
 use holdfast_mail::{Dmarc, Headers, TrustedServer};
 use holdfast_runtime::oneshot;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use tokio::sync::RwLock;
 
-pub(super) use self::download::Downloads;
+pub(super) use self::download::DownloadState;
 use self::reader::Reader;
-pub use self::review::Unread;
+pub use self::review::ReviewEmail;
 pub(super) use self::send::CcDeferrals;
 use super::Channels;
 use crate::Shared;
@@ -70,15 +70,15 @@ use crate::Shared;
 const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 
 /// A mailbox's address as an adapter. It has no webhooks and no HTTP jobs.
-pub(super) struct Adapter(pub(super) String);
+pub(super) struct MailboxAdapter(pub(super) String);
 
-impl ChannelAdapter for Adapter {
+impl ChannelAdapter for MailboxAdapter {
     fn account(&self) -> &str {
         &self.0
     }
 
-    fn provider(&self) -> Provider {
-        Provider::default()
+    fn provider(&self) -> ProviderProfile {
+        ProviderProfile::default()
     }
 
     fn setup(&self, _: &Context) -> Setup {
@@ -99,8 +99,8 @@ impl ChannelAdapter for Adapter {
 }
 
 fn capabilities() -> Capabilities {
-    let files = vec![FileRule::new(&["*"], CONTENT_BYTES.into(), 0)];
-    Capabilities { files, ..Capabilities::text_only(CHANNEL_TEXT_BYTES, Unit::Bytes) }
+    let files = vec![FileRule::new(&["*"], CONTENT_BYTES_MAX.into(), 0)];
+    Capabilities { file_rules: files, ..Capabilities::text_only(CHANNEL_TEXT_BYTES_MAX, LengthUnit::Bytes) }
 }
 
 struct Polling(Weak<Channels>);
@@ -111,9 +111,9 @@ impl MaintenanceJob for Polling {
         let channels = self.0.upgrade();
         Box::pin(async move {
             let Some(channels) = channels else { return };
-            channels.restore_released().await;
+            channels.await_restore_release().await;
             loop {
-                let mailboxes = configured(&channels.router.center());
+                let mailboxes = usable_mailboxes(&channels.router.center());
                 tokio::select! {
                     () = channels.read_mailboxes(&mailboxes) => {}
                     () = channels.mailboxes_changed(&mailboxes) => {}
@@ -126,7 +126,7 @@ impl MaintenanceJob for Polling {
 impl Channels {
     /// The job that reads all mailboxes.
     pub fn mailbox_job(&self) -> Arc<dyn MaintenanceJob> {
-        Arc::new(Polling(self.own.clone()))
+        Arc::new(Polling(self.weak_self.clone()))
     }
 
     /// Never returns.
@@ -143,10 +143,10 @@ impl Channels {
     async fn mailboxes_changed(&self, known: &[(String, Mailbox)]) {
         loop {
             let center = self.router.center();
-            if configured(&center) != known {
+            if usable_mailboxes(&center) != known {
                 return;
             }
-            self.timeout(REFRESH_INTERVAL, self.router.renewed(center.version)).await;
+            self.timeout(REFRESH_INTERVAL, self.router.center_changed(center.version)).await;
         }
     }
 
@@ -156,7 +156,10 @@ impl Channels {
     }
 
     /// Parses or decodes outside the async threads; `None` after a panic.
-    async fn blocking<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
+    async fn spawn_blocking<T: Send + 'static>(
+        &self,
+        work: impl FnOnce() -> T + Send + 'static,
+    ) -> Option<T> {
         let (done, result) = oneshot::channel();
         self.runtime.spawn_blocking(Box::new(move || drop(done.send(work()))));
         result.await.ok()
@@ -164,7 +167,7 @@ impl Channels {
 }
 
 /// The email channels whose secrets this node can read.
-fn configured(center: &Center) -> Vec<(String, Mailbox)> {
+fn usable_mailboxes(center: &Center) -> Vec<(String, Mailbox)> {
     center
         .channels
         .iter()

@@ -6,24 +6,22 @@ use holdfast_mail::{
     Body, Dmarc, Email, Forward, Headers, Kind, ReplyToken, Sender, Thread, TokenKey, is_at_public_provider,
     is_no_reply,
 };
-use holdfast_text::email::unwrapped;
+use holdfast_text::email::bare_address;
 
 use super::receive::{Arrival, is_same};
-use crate::email::ascii_address;
+use crate::email::punycode_address;
 
 /// The accounts of web servers, which often send from their host's domain.
-const SERVER_ACCOUNTS: &str = "wordpress www-data wwwrun";
+const WEB_SERVER_ACCOUNTS: &str = "wordpress www-data wwwrun";
 /// Further names that are no person's in our own domain.
 const SITE_ACCOUNTS: &str = "apache nginx httpd nobody www drupal joomla typo3 website webform form forms \
     contactform contact-form formular kontaktformular";
-/// Names that both forms and people send from.
-const SHARED_ACCOUNTS: &str = "info contact kontakt hello mail shop store site web webmaster";
+const FORM_OR_PERSON_ACCOUNTS: &str = "info contact kontakt hello mail shop store site web webmaster";
 
 /// Who wrote an email, and how far that is proven.
 pub(super) struct Origin<'a> {
     pub(super) sender: Sender,
-    /// The other addresses through which it came.
-    pub(super) relays: Vec<&'a str>,
+    pub(super) relay_addresses: Vec<&'a str>,
     /// The email that a colleague has forwarded.
     pub(super) forward: Option<&'a Forward>,
     /// Whether the sender is a form, a group or a no-reply address that names nobody.
@@ -47,7 +45,9 @@ impl Arrival<'_> {
         let may_use_token = dmarc != Dmarc::Fail
             && !self.is_relay(headers, &author.address)
             && (is_same(&author.address, &from.address) || self.is_own_domain(&from.address));
-        let token_of = |sender: &Sender| key.latest(&email.tokens, Some(&ascii_address(&sender.address)));
+        let token_of = |sender: &Sender| {
+            key.latest_authentic(&email.token_candidates, Some(&punycode_address(&sender.address)))
+        };
         let token = token_of(author).filter(|_| may_use_token);
         let named = if token.is_none() { self.named_origin(email, &author.address) } else { None };
         let (mut sender, forward) = named.unwrap_or_else(|| (author.clone(), None));
@@ -58,11 +58,11 @@ impl Arrival<'_> {
         relays.dedup();
         relays.retain(|address| !is_same(address, &sender.address));
         let is_newsletter = email.kind == Kind::Bulk
-            && headers.relay.is_post
+            && headers.relay.is_group_post
             && !self.is_group_post(headers)
             && !self.is_relay(headers, &sender.address);
         // A server's reports concern different customers.
-        let is_report = email.kind == Kind::Bulk && headers.is_from_server && relays.is_empty();
+        let is_report = email.kind == Kind::Bulk && headers.is_server_report && relays.is_empty();
         let is_form = self.is_form_email(email, &author.address);
         let is_anonymous = token.is_none()
             && (is_report
@@ -78,7 +78,7 @@ impl Arrival<'_> {
         // A responder with a new `Reply-To` in each email would never reach the limit of automatic emails.
         let may_loop =
             sender != *author && forward.is_none() && headers.is_reply() && token_of(&sender).is_none();
-        let is_submission = is_form || sender != *author && !self.answers_us(email, key);
+        let is_submission = is_form || sender != *author && !self.is_reply_to_us(email, key);
         // A colleague may be asking about a vendor's or a phishing email.
         let needs_agent = is_anonymous
             || headers.is_spam()
@@ -87,15 +87,15 @@ impl Arrival<'_> {
         // Real automatic replies can fail DMARC too, but have their sender's token.
         let is_forged = dmarc == Dmarc::Fail && token_of(author).is_none();
         let kind = match email.kind {
-            Kind::AutomaticReply if !is_submission && !is_forged => keys::AUTOMATIC_REPLY,
+            Kind::AutomaticReply if !is_submission && !is_forged => keys::KIND_AUTOMATIC_REPLY,
             _ if dmarc == Dmarc::Fail || may_loop || needs_agent || is_no_reply(&sender.address) => {
-                keys::UNATTENDED
+                keys::KIND_UNATTENDED
             }
-            Kind::Message => keys::PERSONAL,
-            Kind::Bulk if self.is_group_post(headers) => keys::PERSONAL,
-            Kind::Bulk | Kind::AutomaticReply | Kind::Bounce { .. } | Kind::Delay => keys::UNATTENDED,
+            Kind::Message => keys::KIND_PERSONAL,
+            Kind::Bulk if self.is_group_post(headers) => keys::KIND_PERSONAL,
+            Kind::Bulk | Kind::AutomaticReply | Kind::Bounce { .. } | Kind::Delay => keys::KIND_UNATTENDED,
         };
-        Some(Origin { sender, relays, forward, is_anonymous, is_verified, kind, token })
+        Some(Origin { sender, relay_addresses: relays, forward, is_anonymous, is_verified, kind, token })
     }
 
     /// Whether it is a newsletter or a no-reply notice, and has no sign of a customer behind it. A help desk
@@ -107,9 +107,9 @@ impl Arrival<'_> {
             body.forwards.is_empty() && !body.has_form_fields() && body.form_senders().is_empty()
         };
         (headers.is_newsletter || is_no_reply(address))
-            && origin.kind == keys::UNATTENDED
-            && origin.relays.is_empty()
-            && email.tokens.is_empty()
+            && origin.kind == keys::KIND_UNATTENDED
+            && origin.relay_addresses.is_empty()
+            && email.token_candidates.is_empty()
             && !headers.is_reply()
             && !self.is_relay(headers, address)
             && !self.is_internal(address)
@@ -118,7 +118,7 @@ impl Arrival<'_> {
 
     /// Whether its sender is a colleague or authenticated, so that words alone must not make it a robot's
     /// email. A responder's subject is the exception, because a greeting would start a loop.
-    pub(super) fn outweighs_wording(&self, email: &Email, key: &TokenKey) -> bool {
+    pub(super) fn has_trusted_sender(&self, email: &Email, key: &TokenKey) -> bool {
         let Some(from) = &email.headers.from else { return false };
         let is_known = match super::dmarc(self.mailbox, &email.headers) {
             Dmarc::Pass => true,
@@ -126,10 +126,12 @@ impl Arrival<'_> {
             // Servers do not authenticate what their own users submit.
             Dmarc::Unknown => {
                 self.is_internal(&from.address) && self.is_person(&email.headers, &from.address)
-                    || key.latest(&email.tokens, Some(&ascii_address(&from.address))).is_some()
+                    || key
+                        .latest_authentic(&email.token_candidates, Some(&punycode_address(&from.address)))
+                        .is_some()
             }
         };
-        is_known && !email.headers.has_responder_subject(self.answers_us(email, key))
+        is_known && !email.headers.has_responder_subject(self.is_reply_to_us(email, key))
     }
 
     /// The other person whom the author names: in a forward, in `Reply-To`, or in a field of a contact form.
@@ -139,7 +141,7 @@ impl Arrival<'_> {
         let is_form = self.is_form_email(email, author);
         let is_person =
             |it: &&Sender| self.is_person(headers, &it.address) && !(is_form && is_same(&it.address, author));
-        if let Some((sender, forward)) = self.forwarded(email, author) {
+        if let Some((sender, forward)) = self.forwarded_sender(email, author) {
             return Some((sender.clone(), Some(forward)));
         }
         let reply_to: Vec<&Sender> = headers.reply_addresses.iter().filter(is_person).collect();
@@ -155,7 +157,7 @@ impl Arrival<'_> {
 
     /// The first outside sender in a colleague's forward. Without one, an agent forwards a colleague's request,
     /// or anyone a form's email.
-    fn forwarded<'e>(&self, email: &'e Email, author: &str) -> Option<(&'e Sender, &'e Forward)> {
+    fn forwarded_sender<'e>(&self, email: &'e Email, author: &str) -> Option<(&'e Sender, &'e Forward)> {
         let headers = &email.headers;
         let forwards = &email.body.as_ref().ok()?.forwards;
         // An unlisted form in our domain has its user in `Reply-To`.
@@ -197,8 +199,8 @@ impl Arrival<'_> {
     }
 
     /// Whether it answers an email of ours. Transcripts and account emails have no reply token.
-    pub(super) fn answers_us(&self, email: &Email, key: &TokenKey) -> bool {
-        key.latest(&email.tokens, None).is_some()
+    pub(super) fn is_reply_to_us(&self, email: &Email, key: &TokenKey) -> bool {
+        key.latest_authentic(&email.token_candidates, None).is_some()
             || email
                 .headers
                 .references
@@ -209,9 +211,10 @@ impl Arrival<'_> {
     /// Whether a person wrote it to a group that delivers to us.
     fn is_group_post(&self, headers: &Headers) -> bool {
         let relay = &headers.relay;
-        let names_author =
-            relay.original_from.is_some() || relay.original_sender.is_some() && !relay.group.is_empty();
-        relay.is_post && (names_author || relay.group.iter().any(|address| self.is_own_domain(address)))
+        let names_author = relay.original_from.is_some()
+            || relay.original_sender.is_some() && !relay.group_addresses.is_empty();
+        relay.is_group_post
+            && (names_author || relay.group_addresses.iter().any(|address| self.is_own_domain(address)))
     }
 
     /// Whether many people's email comes through this address: ours, an alias of it, a form or a group.
@@ -223,7 +226,7 @@ impl Arrival<'_> {
         is_alias
             || self.is_own(address)
             || self.is_form(address)
-            || headers.relay.group.iter().any(|it| is_same(it, address))
+            || headers.relay.group_addresses.iter().any(|it| is_same(it, address))
     }
 
     /// Whether a form sent it. A colleague may write such fields too, so the sender's address or a header
@@ -236,7 +239,8 @@ impl Arrival<'_> {
         };
         self.is_form(author)
             || self.is_internal(author)
-                && (is_no_reply(author) || email.headers.may_be_from_site(is_among(author, SHARED_ACCOUNTS)))
+                && (is_no_reply(author)
+                    || email.headers.may_be_from_site(is_among(author, FORM_OR_PERSON_ACCOUNTS)))
                 && !self.is_staff(author)
                 && email.headers.references.is_empty()
                 && email.body.as_ref().is_ok_and(is_filled_in)
@@ -252,7 +256,7 @@ impl Arrival<'_> {
 
     fn is_form(&self, address: &str) -> bool {
         self.is_listed_form(address)
-            || (is_among(address, SERVER_ACCOUNTS)
+            || (is_among(address, WEB_SERVER_ACCOUNTS)
                 || is_among(address, SITE_ACCOUNTS) && self.is_internal(address))
                 && !self.is_own(address)
     }
@@ -294,7 +298,7 @@ impl Arrival<'_> {
         channels
             .map(|mailbox| &mailbox.mail)
             .chain(self.center.mail.as_ref())
-            .map(|mail| unwrapped(&mail.from))
+            .map(|mail| bare_address(&mail.from))
     }
 }
 
@@ -304,5 +308,5 @@ fn is_among(address: &str, accounts: &str) -> bool {
 }
 
 fn domain(address: &str) -> Option<String> {
-    ascii_address(address).rsplit_once('@').map(|(_, it)| it.to_ascii_lowercase())
+    punycode_address(address).rsplit_once('@').map(|(_, it)| it.to_ascii_lowercase())
 }

@@ -7,7 +7,7 @@ use holdfast_shard_api::messaging::inbound::InboundEvent;
 
 use super::dmarc;
 use super::origin::Origin;
-use super::receive::{Arrival, Intake, Review, is_same};
+use super::receive::{Arrival, Intake, ReviewReason, is_same};
 use crate::channels::{Channels, system};
 
 impl Arrival<'_> {
@@ -22,31 +22,35 @@ impl Arrival<'_> {
         }
         let token = self.center.configured_channels().find_map(|(name, channel)| {
             channel.mailbox().filter(|it| is_same(it.address(), &from.address))?;
-            TokenKey::new(&self.secret, name).latest(&email.tokens, None)
+            TokenKey::new(&self.secret, name).latest_authentic(&email.token_candidates, None)
         })?;
         let origin = Origin {
             sender: from.clone(),
-            relays: Vec::new(),
+            relay_addresses: Vec::new(),
             forward: None,
             is_anonymous: false,
             is_verified: self.is_authentic(headers),
-            kind: keys::UNATTENDED,
+            kind: keys::KIND_UNATTENDED,
             token: None,
         };
         let mut intake = self.message(email, &origin);
         let event = intake.event.as_mut()?;
         let source = SessionId(token.session).to_string();
         let topic = TokenKey::new(&self.secret, self.channel).topic(&format!("conversation {source}"));
-        event.facts.retain(|fact, _| fact != keys::PARENT && fact != keys::CITES);
-        event.facts.extend([(keys::TOPIC.to_owned(), topic.encode()), (keys::SOURCE.to_owned(), source)]);
+        event
+            .reply_facts
+            .retain(|fact, _| fact != keys::PARENT_SESSION_FACT && fact != keys::CITED_SESSION_FACT);
+        event.reply_facts.extend([
+            (keys::TOPIC_FACT.to_owned(), topic.encode()),
+            (keys::SOURCE_SESSION_FACT.to_owned(), source),
+        ]);
         // The answer is for the colleagues, unless its author adds the customer.
-        event.data.remove(keys::REPLY_CC);
-        Some(Intake { unmatched: Some(Review::OwnAddress), ..intake })
+        event.data.remove(keys::REPLY_CC_KEY);
+        Some(Intake { review_if_unmatched: Some(ReviewReason::OwnAddress), ..intake })
     }
 
-    /// See [`Intake::copy_of`].
-    pub(super) fn copy_of(&self, email: &Email, origin: &Origin<'_>) -> Option<ReplyToken> {
-        let token = TokenKey::new(&self.secret, self.channel).latest(&email.tokens, None);
+    pub(super) fn answered_copy(&self, email: &Email, origin: &Origin<'_>) -> Option<ReplyToken> {
+        let token = TokenKey::new(&self.secret, self.channel).latest_authentic(&email.token_candidates, None);
         token.filter(|_| origin.is_verified && origin.token.is_none())
     }
 }
@@ -55,15 +59,16 @@ impl Channels {
     /// Notes whether the email of this token had the sender of its answer in Cc. If that cannot be read, the
     /// sender is only suggested.
     pub(super) async fn note_copied(&self, answer: &mut InboundEvent, token: ReplyToken) {
-        let Some(writer) = answer.data.get(keys::ASKED_BY).filter(|it| !it.is_empty()) else { return };
+        let Some(writer) = answer.data.get(keys::ASKED_BY_KEY).filter(|it| !it.is_empty()) else { return };
         let before = Seq(u64::from(token.seq).saturating_sub(1));
         let Ok(page) = self.router.page(system(), SessionId(token.session), before, 1).await else { return };
         let Some(sent) = page.events.first() else { return };
         let cc = sent.what.meta().and_then(|meta| meta.cc.as_deref());
-        if keys::addresses(cc.unwrap_or_default()).any(|it| is_same(it, writer)) {
-            answer
-                .facts
-                .insert(keys::WAS_COPIED.to_owned(), format!("{} {}", SessionId(token.session), sent.at.0));
+        if keys::split_addresses(cc.unwrap_or_default()).any(|it| is_same(it, writer)) {
+            answer.reply_facts.insert(
+                keys::WAS_IN_CC_FACT.to_owned(),
+                format!("{} {}", SessionId(token.session), sent.at.0),
+            );
         }
     }
 }

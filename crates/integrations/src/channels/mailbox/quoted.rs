@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{Audience, Role, Seq, SessionId};
 use holdfast_channel_adapters::{Outgoing, PartBody, render};
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{Actor, EventKind, Notice};
 use holdfast_domain::session::forward;
 use holdfast_mail::{Email, Thread};
@@ -18,29 +18,28 @@ use crate::channels::{Channels, system};
 use crate::email::template::{Brand, forward_to_plain, reference_line, to_plain};
 use crate::email::{channel, resume};
 
-/// Events before the answered email that are read.
-pub(super) const EARLIER_EVENTS: u64 = 300;
+pub(super) const EARLIER_EVENTS_MAX: u64 = 300;
 /// A customer may well write a shorter message twice.
-const REPEATED_BYTES: usize = 60;
+const REPEATED_BYTES_MIN: usize = 60;
 
 impl Channels {
     /// Folds or shows a quote by what the conversation holds. `None` after a panic.
-    pub(super) async fn compare_quote(
+    pub(super) async fn fold_known_quote(
         &self,
         name: &str,
         mailbox: &Mailbox,
         mut email: Email,
     ) -> Option<Email> {
-        let token = self.reply_key(name).latest(&email.tokens, None);
+        let token = self.reply_key(name).latest_authentic(&email.token_candidates, None);
         let body = email.body.as_mut().ok().filter(|body| body.has_quote());
         let Some((token, body)) = token.zip(body) else { return Some(email) };
         let session = SessionId(token.session);
-        let from = u64::from(token.seq).saturating_sub(EARLIER_EVENTS);
+        let from = u64::from(token.seq).saturating_sub(EARLIER_EVENTS_MAX);
         let read = async {
-            let page = self.router.page(system(), session, Seq(from), PAGE_EVENTS).await?;
+            let page = self.router.page(system(), session, Seq(from), EVENTS_PER_PAGE).await?;
             let (brand, reference) =
                 self.brand_of(session, (token.thread != Thread::Web).then_some(mailbox)).await?;
-            let history = self.history(session, Seq(token.seq.into()), &[]).await?;
+            let history = self.quoted_history(session, Seq(token.seq.into()), &[]).await?;
             Ok::<_, RequestError>((page, brand, reference, history))
         };
         let (page, brand, reference, history) = match read.await {
@@ -60,11 +59,11 @@ impl Channels {
             known.extend(mailbox.signature_for("").map(|it| to_plain(&it, "")));
             known.extend(reference);
             if let Ok(body) = &mut email.body {
-                body.compare_quote(&known, &email.headers);
+                body.fold_known_quote(&known, &email.headers);
             }
             email
         };
-        self.blocking(compare).await
+        self.spawn_blocking(compare).await
     }
 
     /// The template and the reference of a conversation's emails from this mailbox, or else of its resume emails.
@@ -87,7 +86,7 @@ impl Channels {
 /// The public messages, each with what an email may put before and after it.
 fn known_texts(page: &EventPage, mailbox: &Mailbox) -> Vec<String> {
     let mut parties: BTreeMap<_, _> =
-        page.voices.iter().map(|it| (it.party, (it.role, it.nick.as_str()))).collect();
+        page.parties.iter().map(|it| (it.party, (it.role, it.nick.as_str()))).collect();
     let (mut known, mut personal) = (Vec::new(), None);
     for event in &page.events {
         if let EventKind::Joined(party) = &event.what {
@@ -98,7 +97,7 @@ fn known_texts(page: &EventPage, mailbox: &Mailbox) -> Vec<String> {
         let (role, nick) = author.unwrap_or((Role::Flow, ""));
         let texts = if event.audience == Audience::All { renderings(&event.what) } else { Vec::new() };
         if role == Role::Customer {
-            known.extend(texts.into_iter().filter(|text| text.len() >= REPEATED_BYTES));
+            known.extend(texts.into_iter().filter(|text| text.len() >= REPEATED_BYTES_MIN));
         } else if !texts.is_empty() {
             known.push(nick.to_owned());
             known.extend(texts);
@@ -116,13 +115,13 @@ fn renderings(what: &EventKind) -> Vec<String> {
     if let EventKind::Message { text, rich, .. } = what {
         let plain = to_plain(text, "");
         let mut all = vec![text.clone(), plain.clone(), to_plain(text, "image: ")];
-        let (own, quoted) = forward::split(text);
+        let (own, quoted) = forward::split_remark_and_quote(text);
         if !quoted.is_empty() {
             let marked = forward_to_plain(quoted);
             let in_html = marked.replace("\n> ", "\n");
             all.extend([marked, in_html].map(|quoted| to_plain(own, "") + &quoted));
         }
-        if let Some(Rich::Content(shown)) = rich.as_deref() {
+        if let Some(RichPart::Content(shown)) = rich.as_deref() {
             let outgoing = Outgoing { text: plain, content: Some(content(shown)), ..Outgoing::default() };
             let text_of = |body: PartBody| if let PartBody::Text(text) = body { Some(text) } else { None };
             all.extend(

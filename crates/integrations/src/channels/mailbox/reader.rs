@@ -7,10 +7,10 @@ use std::time::Duration;
 use holdfast_base::types::{MessageId, SessionId, Time};
 use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_domain::session::event::{Actor, CHANNEL_FILES, Redirect};
+use holdfast_domain::session::event::{Actor, CHANNEL_FILES_MAX, Redirect};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, email};
-use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES};
+use holdfast_mail::{EMAIL_BYTES_MAX, Email, HEADER_BYTES_MAX};
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messaging::inbound::{
     Acknowledged, DropReason, InboundEvent, InboundKind, SpamStatus,
@@ -18,31 +18,28 @@ use holdfast_shard_api::messaging::inbound::{
 use jiff::Timestamp;
 use tokio::sync::RwLock;
 
-use super::imap::{Connection, Listed, is_rejection};
-use super::receive::{Arrival, Intake, Review};
-use super::tries::{TRIES_MAX, Tries};
+use super::imap::{Connection, ListedEmail, is_rejection};
+use super::receive::{Arrival, Intake, ReviewReason};
+use super::tries::{UNFINISHED_TRIES_MAX, UnfinishedTries};
 use crate::channels::activity::report_disconnected;
-use crate::channels::{Channels, Topic, system};
+use crate::channels::{ActivityTopic, Channels, system};
 
-/// Emails that are listed or moved with one command.
-pub(super) const BATCH: usize = 100;
+pub(super) const EMAILS_PER_COMMAND: usize = 100;
 /// Milliseconds of reading between two moves. After a failover, the next reader repeats that work.
-const MOVE_INTERVAL: u64 = 500;
+const MOVE_INTERVAL_MS: u64 = 500;
 /// Failed fetches after which an email no longer delays the others, and the polls between its further attempts.
-const FETCH_ATTEMPTS: u32 = 3;
+const FETCH_ATTEMPTS_MAX: u32 = 3;
 const RETRY_POLLS: u32 = 30;
 /// Polls that are left out after a rejected login, so that the provider does not lock the account.
-const LOGIN_BACKOFF: u32 = 6;
+const LOGIN_BACKOFF_POLLS: u32 = 6;
 /// How often, and at which interval, an email checks for room among its conversation's pending attachments.
-const ROOM_CHECKS: (usize, Duration) = (50, Duration::from_millis(100));
+const ATTACHMENT_SLOT_POLLS: (usize, Duration) = (50, Duration::from_millis(100));
 pub(super) const DAY: u64 = 86_400_000;
-/// An email that is read later than this after its arrival gets no automatic reply.
-const ANSWER_WITHIN: u64 = 2 * DAY;
+const AUTO_REPLY_WITHIN_MS: u64 = 2 * DAY;
 
-/// What is known about an email in the inbox.
-enum Progress {
+enum EmailState {
     /// It arrived before `since`.
-    Old,
+    TooOld,
     Waiting {
         failed_fetches: u32,
     },
@@ -52,8 +49,7 @@ enum Progress {
         sender: Vec<String>,
         files: usize,
     },
-    /// It only needs to be moved.
-    Done {
+    ReadyToMove {
         needs_review: bool,
     },
 }
@@ -63,14 +59,14 @@ pub(super) struct Reader<'a> {
     name: &'a str,
     mailbox: &'a Mailbox,
     /// Shared by all readers. A second try runs alone, so that no other mailbox's email is blamed for it.
-    turns: &'a RwLock<()>,
+    retry_lock: &'a RwLock<()>,
     /// `None` until the first email.
-    tries: Option<Tries>,
+    tries: Option<UnfinishedTries>,
     validity: u32,
     /// By UID, with the time of arrival.
-    emails: BTreeMap<u32, (Time, Progress)>,
+    emails: BTreeMap<u32, (Time, EmailState)>,
     /// The senders with an email that was not stored in this poll. Their later ones must not overtake it.
-    delayed: BTreeSet<Vec<String>>,
+    delayed_senders: BTreeSet<Vec<String>>,
     polls: u32,
     /// Whether the connection failed while it listed a batch.
     lists_singly: bool,
@@ -91,11 +87,11 @@ impl<'a> Reader<'a> {
             channels,
             name,
             mailbox,
-            turns,
+            retry_lock: turns,
             tries: None,
             validity: 0,
             emails,
-            delayed,
+            delayed_senders: delayed,
             polls: 0,
             lists_singly: false,
             is_failing: None,
@@ -117,7 +113,10 @@ impl<'a> Reader<'a> {
             self.report_health(result.as_ref().err());
             let is_rejected = result.as_ref().is_err_and(|error| error.class == ErrorClass::AuthExpired);
             kept = result.ok();
-            self.channels.runtime.sleep(if is_rejected { interval * LOGIN_BACKOFF } else { interval }).await;
+            self.channels
+                .runtime
+                .sleep(if is_rejected { interval * LOGIN_BACKOFF_POLLS } else { interval })
+                .await;
         }
     }
 
@@ -131,12 +130,12 @@ impl<'a> Reader<'a> {
             imap
         };
         let validity = imap.select(&self.mailbox.folder).await?;
-        let uids = imap.search(&since(self.mailbox.starts_at())).await?;
+        let uids = imap.search(&since_criterion(self.mailbox.since_time())).await?;
         let mut next_move = Time(0);
         if self.tries.is_none() && !uids.is_empty() {
-            self.tries = Tries::load(self.channels, self.name).await;
+            self.tries = UnfinishedTries::load(self.channels, self.name).await;
         }
-        'emails: for batch in self.begin_poll(validity, uids).chunks(BATCH) {
+        'emails: for batch in self.begin_poll(validity, uids).chunks(EMAILS_PER_COMMAND) {
             self.channels.router.journals().yield_to_chats().await;
             let listing = if self.lists_singly { Ok(Vec::new()) } else { imap.list(batch).await };
             self.lists_singly |= listing.is_err();
@@ -147,7 +146,7 @@ impl<'a> Reader<'a> {
                     break 'emails;
                 }
                 if self.channels.runtime.now() >= next_move {
-                    next_move = self.save_progress(&mut imap).await?;
+                    next_move = self.move_during_poll(&mut imap).await?;
                 }
             }
         }
@@ -157,7 +156,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Moves the finished emails during a poll, and returns when to do so again.
-    async fn save_progress(&mut self, imap: &mut Connection) -> Result<Time, Reason> {
+    async fn move_during_poll(&mut self, imap: &mut Connection) -> Result<Time, Reason> {
         let started = self.channels.runtime.now();
         match self.move_finished(imap).await {
             // A full folder must not stop the reading. The poll's last attempt reports it.
@@ -167,7 +166,7 @@ impl<'a> Reader<'a> {
         }
         // With a slow server or many pending downloads, moving still takes at most a fifth of the time.
         let now = self.channels.runtime.now();
-        Ok(now.plus(MOVE_INTERVAL.max(4 * now.since(started))))
+        Ok(now.plus(MOVE_INTERVAL_MS.max(4 * now.since(started))))
     }
 
     /// Forgets the emails that have left the inbox, and returns those to read.
@@ -175,12 +174,16 @@ impl<'a> Reader<'a> {
         let is_same_folder = std::mem::replace(&mut self.validity, validity) == validity;
         self.emails.retain(|uid, _| is_same_folder && uids.binary_search(uid).is_ok());
         self.tries.iter_mut().for_each(|tries| tries.retain(validity, &uids));
-        self.delayed.clear();
+        self.delayed_senders.clear();
         self.polls = (self.polls + 1) % RETRY_POLLS;
         uids.retain(|uid| match self.emails.get(uid).map(|(_, progress)| progress) {
             None => true,
-            Some(Progress::Waiting { failed_fetches }) => *failed_fetches < FETCH_ATTEMPTS || self.polls == 0,
-            Some(Progress::Old | Progress::Downloading { .. } | Progress::Done { .. }) => false,
+            Some(EmailState::Waiting { failed_fetches }) => {
+                *failed_fetches < FETCH_ATTEMPTS_MAX || self.polls == 0
+            }
+            Some(EmailState::TooOld | EmailState::Downloading { .. } | EmailState::ReadyToMove { .. }) => {
+                false
+            }
         });
         uids
     }
@@ -190,27 +193,27 @@ impl<'a> Reader<'a> {
         &mut self,
         imap: &mut Connection,
         uid: u32,
-        listed: Option<Listed>,
+        listed: Option<ListedEmail>,
     ) -> Result<bool, Reason> {
         let seen = listed.map_or_else(|| self.channels.runtime.now(), |it| it.arrived);
-        let entry = self.emails.entry(uid).or_insert((seen, Progress::Waiting { failed_fetches: 0 }));
-        if let (_, Progress::Waiting { failed_fetches }) = entry {
+        let entry = self.emails.entry(uid).or_insert((seen, EmailState::Waiting { failed_fetches: 0 }));
+        if let (_, EmailState::Waiting { failed_fetches }) = entry {
             *failed_fetches = failed_fetches.saturating_add(1);
         }
         let listed = if listed.is_some() { listed } else { imap.list(&[uid]).await?.pop() };
-        let Some(listed @ Listed { arrived, .. }) = listed else { return Ok(true) };
-        if arrived < self.mailbox.starts_at() {
-            self.emails.insert(uid, (arrived, Progress::Old));
+        let Some(listed @ ListedEmail { arrived, .. }) = listed else { return Ok(true) };
+        if arrived < self.mailbox.since_time() {
+            self.emails.insert(uid, (arrived, EmailState::TooOld));
             return Ok(true);
         }
         // While the store fails, a batch takes minutes.
         self.report_oldest();
-        let (channels, name, turns) = (self.channels, self.name, self.turns);
+        let (channels, name, turns) = (self.channels, self.name, self.retry_lock);
         let unfinished = self.tries.as_ref().map_or(0, |tries| tries.of(uid));
         let _turn = if unfinished == 0 { Ok(turns.read().await) } else { Err(turns.write().await) };
-        if unfinished >= TRIES_MAX {
+        if unfinished >= UNFINISHED_TRIES_MAX {
             if channels.set_aside(name, listed).await {
-                self.emails.insert(uid, (arrived, self.finish(Some(Review::Fatal))));
+                self.emails.insert(uid, (arrived, self.finish(Some(ReviewReason::CrashedReader))));
                 return Ok(true);
             }
         } else if let Some(tries) = &mut self.tries
@@ -218,13 +221,13 @@ impl<'a> Reader<'a> {
         {
             return self.read(imap, listed).await.map(|()| true);
         }
-        self.emails.insert(uid, (arrived, Progress::Waiting { failed_fetches: 0 }));
+        self.emails.insert(uid, (arrived, EmailState::Waiting { failed_fetches: 0 }));
         Ok(false)
     }
 
-    async fn read(&mut self, imap: &mut Connection, listed: Listed) -> Result<(), Reason> {
-        let Listed { uid, arrived, size } = listed;
-        let wanted = if size > EMAIL_BYTES { HEADER_BYTES } else { EMAIL_BYTES + 1 };
+    async fn read(&mut self, imap: &mut Connection, listed: ListedEmail) -> Result<(), Reason> {
+        let ListedEmail { uid, arrived, size } = listed;
+        let wanted = if size > EMAIL_BYTES_MAX { HEADER_BYTES_MAX } else { EMAIL_BYTES_MAX + 1 };
         let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(()) };
         let center = self.channels.router.center();
         let service =
@@ -233,13 +236,15 @@ impl<'a> Reader<'a> {
         let parse = move || {
             let mut email = Email::read(&raw, size);
             let mask = |text: &str| {
-                Some(masks.hide(text)).filter(|it| !it.hits.is_empty()).map(|it| it.text.into_owned())
+                Some(masks.mask(text))
+                    .filter(|it| !it.matched_rules.is_empty())
+                    .map(|it| it.text.into_owned())
             };
             email.body.iter_mut().for_each(|body| body.sanitize_html(mask));
             email
         };
-        let email = match self.channels.blocking(parse).await {
-            Some(email) => self.channels.compare_quote(self.name, self.mailbox, email).await,
+        let email = match self.channels.spawn_blocking(parse).await {
+            Some(email) => self.channels.fold_known_quote(self.name, self.mailbox, email).await,
             None => None,
         };
         let secret = self.channels.router.secret();
@@ -248,35 +253,45 @@ impl<'a> Reader<'a> {
         let validity = self.validity;
         let arrival = Arrival { center: &center, channel, mailbox, secret, validity, listed };
         let mut intake =
-            email.map_or_else(|| Review::Malformed.into(), |mut email| arrival.intake(&mut email));
-        if self.channels.runtime.now().since(arrived) > ANSWER_WITHIN {
-            let kind = intake.event.as_mut().and_then(|event| event.facts.get_mut(email::KIND));
+            email.map_or_else(|| ReviewReason::Malformed.into(), |mut email| arrival.intake(&mut email));
+        if self.channels.runtime.now().since(arrived) > AUTO_REPLY_WITHIN_MS {
+            let kind = intake.event.as_mut().and_then(|event| event.reply_facts.get_mut(email::KIND_FACT));
             kind.into_iter()
-                .filter(|it| it.as_str() == email::PERSONAL)
-                .for_each(|it| *it = email::UNATTENDED.to_owned());
+                .filter(|it| it.as_str() == email::KIND_PERSONAL)
+                .for_each(|it| *it = email::KIND_UNATTENDED.to_owned());
         }
         let progress = self.store(intake).await;
         self.emails.insert(uid, (arrived, progress));
         Ok(())
     }
 
-    async fn store(&mut self, mut intake: Intake) -> Progress {
+    async fn store(&mut self, mut intake: Intake) -> EmailState {
         self.channels.describe_bounce(&mut intake).await;
         if self.avoid_forgers_block(&mut intake).await.is_none() {
-            self.delayed.extend(intake.event.map(|event| event.addresses));
-            return Progress::Waiting { failed_fetches: 0 };
+            self.delayed_senders.extend(intake.event.map(|event| event.addresses));
+            return EmailState::Waiting { failed_fetches: 0 };
         }
-        let Intake { event, fallback, note, relays, review, unmatched, test_phrase, copy_of, .. } = intake;
+        let Intake {
+            event,
+            fallback,
+            staff_note: note,
+            relay_addresses: relays,
+            review,
+            review_if_unmatched: unmatched,
+            test_phrase,
+            answered_copy: copy_of,
+            ..
+        } = intake;
         let Some(mut event) = event else { return self.finish(review) };
         let sender = event.addresses.clone();
         // Email from our own address is never spam.
         if unmatched.is_none() {
             match self.channels.router.spam_status(self.name, &event).await {
                 Ok(SpamStatus::NeverMarked | SpamStatus::Admitted) => {}
-                Ok(SpamStatus::Diverted) => return self.finish(Some(Review::Spam)),
+                Ok(SpamStatus::Diverted) => return self.finish(Some(ReviewReason::Spam)),
                 Err(_) => {
-                    self.delayed.insert(sender);
-                    return Progress::Waiting { failed_fetches: 0 };
+                    self.delayed_senders.insert(sender);
+                    return EmailState::Waiting { failed_fetches: 0 };
                 }
             }
         }
@@ -286,23 +301,23 @@ impl<'a> Reader<'a> {
         let is_bounce = matches!(event.kind, InboundKind::Receipt(_));
         let Some((acknowledged, files)) = self.submit_email(event, fallback, note, &relays).await else {
             // A bounce has no sender, and needs no order.
-            self.delayed.extend((!is_bounce).then_some(sender));
-            return Progress::Waiting { failed_fetches: 0 };
+            self.delayed_senders.extend((!is_bounce).then_some(sender));
+            return EmailState::Waiting { failed_fetches: 0 };
         };
         if let (Acknowledged::Stored(Some(session)), false) = (acknowledged, is_bounce) {
-            self.channels.activity.note(self.name, Topic::Received);
+            self.channels.activity.note(self.name, ActivityTopic::Received);
             test_phrase
                 .iter()
                 .for_each(|phrase| self.channels.activity.note_test(self.name, phrase, session));
         }
         match acknowledged {
             Acknowledged::Stored(Some(session)) | Acknowledged::Duplicate(session) if files > 0 => {
-                Progress::Downloading { session, sender, files }
+                EmailState::Downloading { session, sender, files }
             }
-            Acknowledged::Dropped(DropReason::Rejected) => self.finish(Some(Review::Rejected)),
+            Acknowledged::Dropped(DropReason::Rejected) => self.finish(Some(ReviewReason::Rejected)),
             Acknowledged::Dropped(DropReason::Unmatched) if unmatched.is_some() => self.finish(unmatched),
             Acknowledged::Dropped(DropReason::Unmatched) if is_bounce => {
-                self.finish(Some(Review::UnknownBounce))
+                self.finish(Some(ReviewReason::UnknownBounce))
             }
             Acknowledged::Stored(_) | Acknowledged::Duplicate(_) | Acknowledged::Dropped(_) => {
                 self.finish(review)
@@ -333,7 +348,7 @@ impl<'a> Reader<'a> {
     ) -> Option<(Acknowledged, usize)> {
         for relay in relays {
             if self.channels.router.address_flags(self.name, relay).await.ok()?.block.is_some() {
-                holdfast_metrics::messaging().inbound.with_label_values(&[self.name, "blocked"]).inc();
+                holdfast_metrics::messaging().inbound_events.with_label_values(&[self.name, "blocked"]).inc();
                 return Some((Acknowledged::Dropped(DropReason::Blocked), 0));
             }
         }
@@ -350,15 +365,15 @@ impl<'a> Reader<'a> {
     /// The result and the number of files; `None` if it must be submitted again in the next poll.
     async fn submit(&mut self, event: InboundEvent) -> Option<(Acknowledged, usize)> {
         let files = if let InboundKind::Message(message) = &event.kind { message.files.len() } else { 0 };
-        if self.delayed.contains(&event.addresses) {
+        if self.delayed_senders.contains(&event.addresses) {
             return None;
         }
-        for _ in 0..ROOM_CHECKS.0 {
+        for _ in 0..ATTACHMENT_SLOT_POLLS.0 {
             // A conversation fails the attachments that exceed its limit of pending ones.
-            if files == 0 || self.pending_files(&event.addresses) <= CHANNEL_FILES.saturating_sub(files) {
+            if files == 0 || self.pending_files(&event.addresses) <= CHANNEL_FILES_MAX.saturating_sub(files) {
                 return self.channels.router.receive(self.name, event).await.ok().zip(Some(files));
             }
-            self.channels.runtime.sleep(ROOM_CHECKS.1).await;
+            self.channels.runtime.sleep(ATTACHMENT_SLOT_POLLS.1).await;
             self.check_downloads().await;
         }
         None
@@ -366,38 +381,38 @@ impl<'a> Reader<'a> {
 
     fn pending_files(&self, of: &[String]) -> usize {
         let counts = self.emails.values().map(|(_, progress)| match progress {
-            Progress::Downloading { sender, files, .. } if sender.as_slice() == of => *files,
+            EmailState::Downloading { sender, files, .. } if sender.as_slice() == of => *files,
             _ => 0,
         });
         counts.sum()
     }
 
-    fn finish(&self, review: Option<Review>) -> Progress {
+    fn finish(&self, review: Option<ReviewReason>) -> EmailState {
         if let Some(reason) = review {
             holdfast_metrics::messaging().count_email_review(self.name, reason.label());
         }
-        if let Some(reason) = review.filter(|reason| !matches!(reason, Review::Spam)) {
+        if let Some(reason) = review.filter(|reason| !matches!(reason, ReviewReason::Spam)) {
             tracing::warn!(
                 outside = self.name,
                 error = reason.label(),
                 "moving an email to the review folder"
             );
         }
-        Progress::Done { needs_review: review.is_some() }
+        EmailState::ReadyToMove { needs_review: review.is_some() }
     }
 
     /// Asks each conversation once whether its attachments are settled.
     async fn check_downloads(&mut self) {
         let mut settled = BTreeMap::new();
         for (_, progress) in self.emails.values_mut() {
-            let Progress::Downloading { session, .. } = *progress else { continue };
+            let EmailState::Downloading { session, .. } = *progress else { continue };
             let is_settled = match settled.get(&session).copied() {
                 Some(is_settled) => is_settled,
                 None => has_settled(self.channels, self.name, session).await,
             };
             settled.insert(session, is_settled);
             if is_settled {
-                *progress = Progress::Done { needs_review: false };
+                *progress = EmailState::ReadyToMove { needs_review: false };
             }
         }
     }
@@ -406,7 +421,7 @@ impl<'a> Reader<'a> {
         self.check_downloads().await;
         let mailbox = self.mailbox;
         for (is_review, folder) in [(false, &mailbox.processed_folder), (true, &mailbox.review_folder)] {
-            for batch in self.finished(is_review).chunks(BATCH) {
+            for batch in self.finished(is_review).chunks(EMAILS_PER_COMMAND) {
                 imap.move_to(batch, folder).await?;
                 self.emails.retain(|uid, _| batch.binary_search(uid).is_err());
             }
@@ -415,26 +430,28 @@ impl<'a> Reader<'a> {
     }
 
     fn finished(&self, is_review: bool) -> Vec<u32> {
-        let is_done =
-            |it: &Progress| matches!(it, Progress::Done { needs_review } if *needs_review == is_review);
+        let is_done = |it: &EmailState| matches!(it, EmailState::ReadyToMove { needs_review } if *needs_review == is_review);
         self.emails.iter().filter(|(_, (_, progress))| is_done(progress)).map(|(uid, _)| *uid).collect()
     }
 
     fn report_oldest(&self) {
-        let waiting = self.emails.values().filter(|(_, progress)| !matches!(progress, Progress::Old));
+        let waiting = self.emails.values().filter(|(_, progress)| !matches!(progress, EmailState::TooOld));
         let oldest = waiting.map(|(arrived, _)| arrived.0 / 1_000).min();
         holdfast_metrics::messaging().set_oldest_email(self.name, oldest.unwrap_or(0));
     }
 
     fn report_health(&mut self, fault: Option<&Reason>) {
         report_disconnected(self.name, fault.is_some());
-        let is_stuck = |it: &Progress| matches!(it, Progress::Waiting { failed_fetches: FETCH_ATTEMPTS.. });
+        let is_stuck =
+            |it: &EmailState| matches!(it, EmailState::Waiting { failed_fetches: FETCH_ATTEMPTS_MAX.. });
         let stuck = self.emails.values().any(|(_, progress)| is_stuck(progress)).then(|| {
             Reason::new(
                 ErrorClass::Transient,
                 "The IMAP server does not return one of the emails. The others are read.",
             )
-            .fix("Open the inbox in a mail program, and answer, move or delete the email that remains there.")
+            .with_fix(
+                "Open the inbox in a mail program, and answer, move or delete the email that remains there.",
+            )
         });
         let fault = fault.or(stuck.as_ref());
         let has_changed = self.is_failing.replace(fault.is_some()) != Some(fault.is_some());
@@ -459,16 +476,16 @@ impl Drop for Reader<'_> {
 
 async fn has_settled(channels: &Channels, name: &str, session: SessionId) -> bool {
     let act = Act::ReceiveChannelEvent(Box::new(email::download_probe(name)));
-    let request = ActRequest { by: Actor::System, id: MessageId("downloads".into()), after: None, act };
-    match channels.router.ask(system(), session, request).await {
-        Err(RequestError::Rejected(Rejection::Redirect(redirect))) => *redirect != Redirect::Sending,
+    let request = ActRequest { by: Actor::System, id: MessageId("downloads".into()), known_seq: None, act };
+    match channels.router.act(system(), session, request).await {
+        Err(RequestError::Rejected(Rejection::Redirect(redirect))) => *redirect != Redirect::SendInFlight,
         Err(RequestError::Rejected(Rejection::NoMessage | Rejection::NoSession)) => true,
         Ok(_) | Err(_) => false,
     }
 }
 
 /// A search compares days in the server's time zone, so it starts a day earlier.
-pub(super) fn since(start: Time) -> String {
+pub(super) fn since_criterion(start: Time) -> String {
     format!("SINCE {}", day(Time(start.0.saturating_sub(DAY))))
 }
 

@@ -8,11 +8,13 @@ use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::email as keys;
-use holdfast_domain::session::event::{CHANNEL_FILES, DeliveryReason, Envelope, HtmlOmitted, ReceiptStatus};
-use holdfast_mail::html::Withheld;
+use holdfast_domain::session::event::{
+    CHANNEL_FILES_MAX, Envelope, HtmlOmitted, ReceiptStatus, UndeliveredReason,
+};
+use holdfast_mail::html::WithholdReason;
 use holdfast_mail::{
-    Body, Dmarc, Email, Kind, REMOVED_ID, ReplyToken, ServiceHash, Thread, TokenKey, Unreadable, credentials,
-    lines_below_headers,
+    Body, Dmarc, Email, Kind, REMOVED_MESSAGE_ID, ReplyToken, ServiceHash, Thread, TokenKey, Unreadable,
+    credentials, lines_below_headers,
 };
 use holdfast_shard_api::messaging::inbound::{
     CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
@@ -20,13 +22,13 @@ use holdfast_shard_api::messaging::inbound::{
 
 use super::check::TEST_SUBJECT;
 use super::download;
-use super::imap::Listed;
+use super::imap::ListedEmail;
 use super::origin::Origin;
 use crate::channels::is_test_phrase;
-use crate::email::{ascii_address, is_bad_address};
+use crate::email::{is_bad_address_code, punycode_address};
 
 /// Seconds for which a reply to a resume email continues its web conversation.
-const RESUME_WITHIN: u64 = 7 * 24 * 3_600;
+const RESUME_WITHIN_SECS: u64 = 7 * 24 * 3_600;
 
 /// Where and when an email arrived.
 pub(super) struct Arrival<'a> {
@@ -35,7 +37,7 @@ pub(super) struct Arrival<'a> {
     pub(super) mailbox: &'a Mailbox,
     pub(super) secret: [u8; 32],
     pub(super) validity: u32,
-    pub(super) listed: Listed,
+    pub(super) listed: ListedEmail,
 }
 
 /// What to do with an email.
@@ -44,26 +46,23 @@ pub(super) struct Intake {
     pub(super) event: Option<InboundEvent>,
     /// What is stored instead if no open conversation takes the event as a note.
     pub(super) fallback: Option<InboundEvent>,
-    /// A note for staff that follows the event.
-    pub(super) note: Option<InboundEvent>,
+    pub(super) staff_note: Option<InboundEvent>,
     /// Further addresses whose block applies.
-    pub(super) relays: Vec<String>,
+    pub(super) relay_addresses: Vec<String>,
     /// The verified thread of an authenticated sender who answers in an unverified one. It takes the event if
     /// that one is blocked.
     pub(super) verified_thread: Option<String>,
-    pub(super) review: Option<Review>,
-    /// Applies if no conversation takes the event.
-    pub(super) unmatched: Option<Review>,
+    pub(super) review: Option<ReviewReason>,
+    pub(super) review_if_unmatched: Option<ReviewReason>,
     pub(super) test_phrase: Option<String>,
     /// Our email that a verified sender answers, although it was addressed to somebody else.
-    pub(super) copy_of: Option<ReplyToken>,
+    pub(super) answered_copy: Option<ReplyToken>,
     /// Our email that a bounce reports on, and its failed recipients other than the customer.
-    pub(super) bounced: Option<(ReplyToken, Vec<String>)>,
+    pub(super) cc_bounce: Option<(ReplyToken, Vec<String>)>,
 }
 
-/// Why an email goes to the review folder.
 #[derive(Clone, Copy)]
-pub(super) enum Review {
+pub(super) enum ReviewReason {
     TooLarge,
     TooComplex,
     Malformed,
@@ -72,11 +71,10 @@ pub(super) enum Review {
     UnknownBounce,
     Rejected,
     Spam,
-    /// It has ended the processes that read it.
-    Fatal,
+    CrashedReader,
 }
 
-impl Review {
+impl ReviewReason {
     pub(super) const fn label(self) -> &'static str {
         match self {
             Self::TooLarge => "too_large",
@@ -87,13 +85,13 @@ impl Review {
             Self::UnknownBounce => "unknown_bounce",
             Self::Rejected => "rejected",
             Self::Spam => "spam",
-            Self::Fatal => "fatal",
+            Self::CrashedReader => "fatal",
         }
     }
 }
 
-impl From<Review> for Intake {
-    fn from(reason: Review) -> Self {
+impl From<ReviewReason> for Intake {
+    fn from(reason: ReviewReason) -> Self {
         Self { review: Some(reason), ..Self::default() }
     }
 }
@@ -104,7 +102,7 @@ impl Arrival<'_> {
             return Intake::default();
         }
         let key = TokenKey::new(&self.secret, self.channel);
-        if self.outweighs_wording(email, &key) {
+        if self.has_trusted_sender(email, &key) {
             email.ignore_wording();
         }
         let email = &*email;
@@ -112,30 +110,33 @@ impl Arrival<'_> {
             return internal;
         }
         let origin = self.origin(email, &key);
-        if let Some(copy) = origin.as_ref().and_then(|origin| self.own_copy(email, origin)) {
+        if let Some(copy) = origin.as_ref().and_then(|origin| self.external_reply(email, origin)) {
             return copy;
         }
-        let has_our_id = email.headers.message_id.as_deref() == Some(REMOVED_ID);
+        let has_our_id = email.headers.message_id.as_deref() == Some(REMOVED_MESSAGE_ID);
         let is_report = matches!(email.kind, Kind::Bounce { .. } | Kind::Delay);
-        match (origin, key.latest(&email.tokens, None)) {
+        match (origin, key.latest_authentic(&email.token_candidates, None)) {
             (Some(origin), _)
-                if self.is_own(&origin.sender.address) || has_our_id && !origin.relays.is_empty() =>
+                if self.is_own(&origin.sender.address)
+                    || has_our_id && !origin.relay_addresses.is_empty() =>
             {
-                Review::OwnAddress.into()
+                ReviewReason::OwnAddress.into()
             }
-            (Some(origin), _) if origin.kind == keys::AUTOMATIC_REPLY && !self.answers_us(email, &key) => {
+            (Some(origin), _)
+                if origin.kind == keys::KIND_AUTOMATIC_REPLY && !self.is_reply_to_us(email, &key) =>
+            {
                 let intake = self.message(email, &origin);
                 Intake {
-                    fallback: self.message(email, &Origin { kind: keys::UNATTENDED, ..origin }).event,
+                    fallback: self.message(email, &Origin { kind: keys::KIND_UNATTENDED, ..origin }).event,
                     ..intake
                 }
             }
             (Some(origin), _) if !is_report || is_mistaken_for_report(email, &origin) => {
                 self.message(email, &origin)
             }
-            (None, _) if !is_report => Review::NoSender.into(),
-            (_, Some(token)) => self.with_cc_bounces(email, self.bounce(email, token)),
-            (_, None) => Review::UnknownBounce.into(),
+            (None, _) if !is_report => ReviewReason::NoSender.into(),
+            (_, Some(token)) => self.with_cc_bounces(email, self.bounce_event(email, token)),
+            (_, None) => ReviewReason::UnknownBounce.into(),
         }
     }
 
@@ -148,21 +149,21 @@ impl Arrival<'_> {
 
     /// Adds the service whose email this one answers. That holds for any sender, because it grants nothing.
     fn with_service(&self, email: &Email, address: &str) -> String {
-        let token = TokenKey::new(&self.secret, self.channel).latest(&email.tokens, None);
+        let token = TokenKey::new(&self.secret, self.channel).latest_authentic(&email.token_candidates, None);
         let hash = token.and_then(|token| token.service);
-        let name =
-            hash.and_then(|hash| self.center.services.keys().find(|name| ServiceHash::of(name) == hash));
-        name.map_or_else(|| address.to_owned(), |name| ChannelAddress::in_service(address, name))
+        let name = hash
+            .and_then(|hash| self.center.services.keys().find(|name| ServiceHash::from_name(name) == hash));
+        name.map_or_else(|| address.to_owned(), |name| ChannelAddress::service_scoped_email(address, name))
     }
 
     /// The thread whose block applies to an address through which the email came.
     fn thread_of_relay(&self, email: &Email, relay: &str) -> String {
-        let is_verified = self.is_proven_sender(email, relay);
-        ChannelAddress::of_email(&self.with_service(email, &ascii_address(relay)), is_verified)
+        let is_verified = self.is_authenticated_sender(email, relay);
+        ChannelAddress::email_thread(&self.with_service(email, &punycode_address(relay)), is_verified)
     }
 
     /// Our own website submits its forms without a DMARC check.
-    fn is_proven_sender(&self, email: &Email, address: &str) -> bool {
+    fn is_authenticated_sender(&self, email: &Email, address: &str) -> bool {
         let headers = &email.headers;
         headers.from.as_ref().is_some_and(|from| is_same(&from.address, address))
             && (super::dmarc(self.mailbox, headers) == Dmarc::Pass
@@ -170,9 +171,9 @@ impl Arrival<'_> {
     }
 
     fn verified_thread(&self, email: &Email, origin: &Origin<'_>) -> Option<String> {
-        let is_direct = origin.relays.is_empty() && !origin.is_anonymous;
+        let is_direct = origin.relay_addresses.is_empty() && !origin.is_anonymous;
         (is_direct && !origin.is_verified && super::dmarc(self.mailbox, &email.headers) == Dmarc::Pass)
-            .then(|| self.with_service(email, &ascii_address(&origin.sender.address)))
+            .then(|| self.with_service(email, &punycode_address(&origin.sender.address)))
     }
 
     pub(super) fn event(&self, email: &Email, kind: InboundKind) -> InboundEvent {
@@ -181,16 +182,16 @@ impl Arrival<'_> {
             provider_id: email.id.clone(),
             sent_at: Some(self.listed.arrived),
             nick: None,
-            facts: BTreeMap::new(),
+            reply_facts: BTreeMap::new(),
             data: BTreeMap::new(),
             kind,
         }
     }
 
     /// `None` for a delay.
-    fn bounce(&self, email: &Email, token: ReplyToken) -> Option<InboundEvent> {
+    fn bounce_event(&self, email: &Email, token: ReplyToken) -> Option<InboundEvent> {
         let Kind::Bounce { status } = &email.kind else { return None };
-        let is_unreachable = status.as_deref().is_some_and(is_bad_address);
+        let is_unreachable = status.as_deref().is_some_and(is_bad_address_code);
         let receipt = InboundReceipt {
             status: ReceiptStatus::Failed,
             target: None,
@@ -199,18 +200,23 @@ impl Arrival<'_> {
                 seq: Seq(token.seq.into()),
                 part: 0,
             }),
-            watermark: None,
-            reason: Some(if is_unreachable { DeliveryReason::Unreachable } else { DeliveryReason::Rejected }),
-            code: status.clone(),
-            retries: 0,
+            covers_until: None,
+            reason: Some(if is_unreachable {
+                UndeliveredReason::Unreachable
+            } else {
+                UndeliveredReason::Rejected
+            }),
+            error_code: status.clone(),
+            retries_max: 0,
         };
-        let facts = present([(keys::RESUMES, (token.thread == Thread::Web).then(String::new))]);
-        Some(InboundEvent { facts, ..self.event(email, InboundKind::Receipt(receipt)) })
+        let facts =
+            without_missing([(keys::MAY_RESUME_FACT, (token.thread == Thread::Web).then(String::new))]);
+        Some(InboundEvent { reply_facts: facts, ..self.event(email, InboundKind::Receipt(receipt)) })
     }
 
     pub(super) fn message(&self, email: &Email, origin: &Origin<'_>) -> Intake {
         let headers = &email.headers;
-        let address = ascii_address(&origin.sender.address);
+        let address = punycode_address(&origin.sender.address);
         let mut content = match &email.body {
             Ok(body) => self.content(email, body, origin),
             Err(why) => InboundKind::Unsupported(why.to_string()),
@@ -222,8 +228,11 @@ impl Arrival<'_> {
         let recipients =
             headers.to.iter().filter(|_| headers.to.len() > 1 || headers.cc.iter().any(|it| self.is_own(it)));
         // An agent must see who else expects the reply.
-        let senders =
-            headers.reply_addresses.iter().map(|it| it.address.as_str()).chain(origin.relays.iter().copied());
+        let senders = headers
+            .reply_addresses
+            .iter()
+            .map(|it| it.address.as_str())
+            .chain(origin.relay_addresses.iter().copied());
         let senders = senders.filter(|it| {
             (origin.forward.is_none() || !self.is_staff(it))
                 && !self.is_relay(headers, it)
@@ -236,53 +245,54 @@ impl Arrival<'_> {
             .filter(|it| !self.is_own(it) && !is_same(it, &address));
         let subject = origin.forward.map_or(&headers.subject, |forward| &forward.subject);
         let others = others.collect::<Vec<_>>().join(", ");
-        let sent_by = if origin.forward.is_none() { origin.relays.join(", ") } else { String::new() };
-        let mut relays = origin.relays.clone();
-        let is_proven = self.is_proven_sender(email, &origin.sender.address);
+        let sent_by =
+            if origin.forward.is_none() { origin.relay_addresses.join(", ") } else { String::new() };
+        let mut relays = origin.relay_addresses.clone();
+        let is_proven = self.is_authenticated_sender(email, &origin.sender.address);
         let thread = if origin.is_anonymous {
             relays.push(&origin.sender.address);
-            ChannelAddress::of_single_email(&address, &email.id, is_proven)
+            ChannelAddress::single_email_thread(&address, &email.id, is_proven)
         } else {
             self.with_service(email, &address)
         };
         let event = InboundEvent {
-            addresses: vec![ChannelAddress::of_email(&thread, origin.is_verified)],
+            addresses: vec![ChannelAddress::email_thread(&thread, origin.is_verified)],
             nick: origin.sender.name.clone().or(Some(address)),
-            facts: self.facts(email, origin),
-            data: present([
-                (keys::SUBJECT, Some(subject.clone())),
-                (keys::CC, Some(others)),
-                (keys::SENT_BY, Some(sent_by)),
+            reply_facts: self.facts(email, origin),
+            data: without_missing([
+                (keys::SUBJECT_KEY, Some(subject.clone())),
+                (keys::CC_KEY, Some(others)),
+                (keys::SENT_BY_KEY, Some(sent_by)),
             ]),
             ..self.event(email, content)
         };
-        let event = self.threaded(event, email, origin);
+        let event = self.with_thread_facts(event, email, origin);
         let review = email.body.as_ref().err().map(|why| match why {
-            Unreadable::TooLarge => Review::TooLarge,
-            Unreadable::TooComplex => Review::TooComplex,
-            Unreadable::Malformed => Review::Malformed,
+            Unreadable::TooLarge => ReviewReason::TooLarge,
+            Unreadable::TooComplex => ReviewReason::TooComplex,
+            Unreadable::Malformed => ReviewReason::Malformed,
         });
         let new_text = email.body.as_ref().map(Body::new_text).unwrap_or_default();
         let first_line = new_text.lines().next();
         let test_phrase =
             first_line.into_iter().chain([headers.subject.as_str()]).find(|it| is_test_phrase(it));
         Intake {
-            note: forwarding_note(&event, origin, &headers.subject),
+            staff_note: forwarding_note(&event, origin, &headers.subject),
             event: Some(event),
             fallback: None,
-            unmatched: None,
-            relays: relays.iter().map(|it| self.thread_of_relay(email, it)).collect(),
+            review_if_unmatched: None,
+            relay_addresses: relays.iter().map(|it| self.thread_of_relay(email, it)).collect(),
             verified_thread: self.verified_thread(email, origin),
             review,
             test_phrase: test_phrase.map(str::to_owned),
-            copy_of: self.copy_of(email, origin),
-            bounced: None,
+            answered_copy: self.answered_copy(email, origin),
+            cc_bounce: None,
         }
     }
 
     fn content(&self, email: &Email, body: &Body, origin: &Origin<'_>) -> InboundKind {
         let subject = origin.forward.map_or(&email.headers.subject, |forward| &forward.subject);
-        if origin.kind == keys::AUTOMATIC_REPLY {
+        if origin.kind == keys::KIND_AUTOMATIC_REPLY {
             let text = format!(
                 "Automatic reply: {}\n\n{}",
                 subject.trim_start_matches("Automatic reply: "),
@@ -297,7 +307,7 @@ impl Arrival<'_> {
             .iter_mut()
             .filter(|it| origin.forward.is_some() && it.mime.as_deref() == Some("message/rfc822"))
         {
-            file.details.insert(keys::SIGNATURE_FILE.to_owned(), String::new());
+            file.details.insert(keys::SIGNATURE_FILE_DETAIL.to_owned(), String::new());
         }
         let text = origin.forward.map_or(&body.text, |forward| &forward.text);
         let is_empty = text.is_empty() && files.is_empty();
@@ -310,44 +320,54 @@ impl Arrival<'_> {
 
     fn facts(&self, email: &Email, origin: &Origin<'_>) -> BTreeMap<String, String> {
         let web = origin.token.filter(|token| token.thread == Thread::Web);
-        let is_recent =
-            web.is_some_and(|it| self.listed.arrived.0 / 1_000 <= u64::from(it.issued) + RESUME_WITHIN);
+        let is_recent = web.is_some_and(|it| {
+            self.listed.arrived.0 / 1_000 <= u64::from(it.issued_unix_secs) + RESUME_WITHIN_SECS
+        });
         // A last line stands for the files above the limit, and must not be folded.
         let body = email
             .body
             .as_ref()
             .ok()
-            .filter(|body| body.files.len() <= CHANNEL_FILES && origin.forward.is_none());
+            .filter(|body| body.files.len() <= CHANNEL_FILES_MAX && origin.forward.is_none());
         let own_forward = body.filter(|body| !body.forwards.is_empty()).map(|body| body.text.as_str());
         let forwarded = origin.forward.map(|forward| forward.text.as_str()).or(own_forward);
         let main_lines = forwarded.and_then(lines_below_headers).or_else(|| body?.main_lines.clone());
         let is_machine = self.is_machine_mail(email, origin);
         let answers = origin.token.map(|token| format!("{} {}", SessionId(token.session), token.seq));
-        present([
-            (keys::KIND, Some(origin.kind.to_owned())),
-            (keys::ANSWERS, answers.or_else(|| (!email.headers.references.is_empty()).then(String::new))),
-            (keys::MACHINE, is_machine.then(String::new)),
-            (keys::MESSAGE_ID, Some(email.headers.message_id.clone().unwrap_or_default())),
-            (keys::REFERENCES, Some(email.headers.references.join(" "))),
-            (keys::NEW_LINES, body.and_then(|body| body.new_lines.as_ref()).map(keys::write_range)),
-            (keys::MAIN_LINES, main_lines.as_ref().map(keys::write_range)),
-            (keys::WEB_SESSION, web.map(|token| SessionId(token.session).to_string())),
-            (keys::RESUMES, (is_recent && origin.kind != keys::UNATTENDED).then(String::new)),
+        without_missing([
+            (keys::KIND_FACT, Some(origin.kind.to_owned())),
+            (
+                keys::ANSWERED_EMAIL_FACT,
+                answers.or_else(|| (!email.headers.references.is_empty()).then(String::new)),
+            ),
+            (keys::MACHINE_MAIL_FACT, is_machine.then(String::new)),
+            (keys::MESSAGE_ID_FACT, Some(email.headers.message_id.clone().unwrap_or_default())),
+            (keys::REFERENCES_FACT, Some(email.headers.references.join(" "))),
+            (
+                keys::UNFOLDED_LINES_FACT,
+                body.and_then(|body| body.new_lines.as_ref()).map(keys::format_range),
+            ),
+            (keys::MAIN_LINES_FACT, main_lines.as_ref().map(keys::format_range)),
+            (keys::WEB_SESSION_FACT, web.map(|token| SessionId(token.session).to_string())),
+            (keys::MAY_RESUME_FACT, (is_recent && origin.kind != keys::KIND_UNATTENDED).then(String::new)),
         ])
     }
 }
 
 /// A forwarder's subject and comment are for colleagues, and must not reach the customer. A conversation stores the
-/// kind [`keys::AUTOMATIC_REPLY`] as a note.
+/// kind [`keys::KIND_AUTOMATIC_REPLY`] as a note.
 fn forwarding_note(event: &InboundEvent, origin: &Origin<'_>, subject: &str) -> Option<InboundEvent> {
-    let text =
-        format!("Forwarded by {}\nSubject: {subject}\n\n{}", origin.relays.last()?, origin.forward?.comment);
+    let text = format!(
+        "Forwarded by {}\nSubject: {subject}\n\n{}",
+        origin.relay_addresses.last()?,
+        origin.forward?.comment
+    );
     Some(InboundEvent {
         provider_id: format!("{}.note", event.provider_id),
-        facts: present([
-            (keys::KIND, Some(keys::AUTOMATIC_REPLY.to_owned())),
-            (keys::TOPIC, event.facts.get(keys::TOPIC).cloned()),
-            (keys::CITES, event.facts.get(keys::CITES).cloned()),
+        reply_facts: without_missing([
+            (keys::KIND_FACT, Some(keys::KIND_AUTOMATIC_REPLY.to_owned())),
+            (keys::TOPIC_FACT, event.reply_facts.get(keys::TOPIC_FACT).cloned()),
+            (keys::CITED_SESSION_FACT, event.reply_facts.get(keys::CITED_SESSION_FACT).cloned()),
         ]),
         kind: InboundKind::Message(InboundMessage {
             text: text.trim_end().to_owned(),
@@ -361,16 +381,17 @@ fn forwarding_note(event: &InboundEvent, origin: &Origin<'_>, subject: &str) -> 
 /// different recipients must not share a conversation.
 fn is_mistaken_for_report(email: &Email, origin: &Origin<'_>) -> bool {
     email.kind == Kind::Bounce { status: None }
-        && !email.headers.is_from_server
-        && (email.tokens.is_empty() || origin.token.is_some())
+        && !email.headers.is_server_report
+        && (email.token_candidates.is_empty() || origin.token.is_some())
 }
 
 pub(super) fn is_same(one: &str, other: &str) -> bool {
-    ascii_address(one).eq_ignore_ascii_case(&ascii_address(other))
+    punycode_address(one).eq_ignore_ascii_case(&punycode_address(other))
 }
 
-/// The entries that have a value.
-pub(super) fn present<const N: usize>(entries: [(&str, Option<String>); N]) -> BTreeMap<String, String> {
+pub(super) fn without_missing<const N: usize>(
+    entries: [(&str, Option<String>); N],
+) -> BTreeMap<String, String> {
     entries.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))).collect()
 }
 
@@ -391,12 +412,12 @@ fn envelope_of(email: &Email, origin: &Origin<'_>) -> Envelope {
     match email.body.as_ref().ok().and_then(|body| body.html.as_ref()).filter(|_| is_own) {
         Some(Ok(html)) => {
             envelope.html = Some(Bytes::copy_from_slice(&html.deflated));
-            envelope.probe.clone_from(&html.probe);
+            envelope.html_probe_text.clone_from(&html.mask_probe);
         }
-        Some(Err(Withheld::TooLarge)) => envelope.html_omitted = Some(HtmlOmitted::TooLarge),
-        Some(Err(Withheld::Credential)) => envelope.html_omitted = Some(HtmlOmitted::Sensitive),
-        Some(Err(Withheld::Account)) => envelope.html_omitted = Some(HtmlOmitted::Account),
-        Some(Err(Withheld::Incomplete)) => envelope.html_omitted = Some(HtmlOmitted::Differs),
+        Some(Err(WithholdReason::TooLarge)) => envelope.html_omitted = Some(HtmlOmitted::TooLarge),
+        Some(Err(WithholdReason::Credential)) => envelope.html_omitted = Some(HtmlOmitted::Sensitive),
+        Some(Err(WithholdReason::ConcernsAccount)) => envelope.html_omitted = Some(HtmlOmitted::AccountEmail),
+        Some(Err(WithholdReason::Incomplete)) => envelope.html_omitted = Some(HtmlOmitted::DiffersFromText),
         None => {}
     }
     envelope

@@ -19,7 +19,7 @@ impl Channels {
             from: Bytes::new(),
             to: None,
             limit: 1,
-            bytes: holdfast_base::limits::STORE_PAGE_BYTES,
+            bytes_max: holdfast_base::limits::STORE_PAGE_BYTES,
             reverse: false,
         };
         let stored = self.activity.rows.read(slice).await.ok()?.rows.into_iter().next()?;

@@ -6,14 +6,14 @@ use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
 
 use super::imap::Connection;
-use super::reader::{BATCH, DAY, since};
-use super::tries::Tries;
+use super::reader::{DAY, EMAILS_PER_COMMAND, since_criterion};
+use super::tries::UnfinishedTries;
 use crate::channels::Channels;
 
 /// Milliseconds after which a restore no longer matters, even if no email has been read since.
-const RESTORED_WITHIN: u64 = 14 * DAY;
+const RESTORE_RELEVANT_MS: u64 = 14 * DAY;
 /// How long an email may have waited in the inbox when the backup was taken.
-const BACKLOG: u64 = DAY;
+const INBOX_BACKLOG_MS: u64 = DAY;
 
 impl Channels {
     /// Does nothing once an email has been read after the restore, so it needs no record of its own.
@@ -24,18 +24,20 @@ impl Channels {
         mailbox: &Mailbox,
     ) -> Result<(), Reason> {
         let status = self.router.journals().status().get();
-        let recent = status.lost.last().filter(|lost| self.runtime.now() < lost.to.plus(RESTORED_WITHIN));
+        let recent =
+            status.lost_periods.last().filter(|lost| self.runtime.now() < lost.to.plus(RESTORE_RELEVANT_MS));
         let Some(lost) = recent else { return Ok(()) };
         let unavailable = || Reason::new(ErrorClass::Transient, "The store is unavailable. Try again.");
-        let read_at = Tries::load(self, channel).await.ok_or_else(unavailable)?.latest();
+        let read_at = UnfinishedTries::load(self, channel).await.ok_or_else(unavailable)?.last_read_at();
         if read_at > Some(lost.to) {
             return Ok(());
         }
         // The period is empty if the restore did not know when the backup began.
         let backed_up = read_at.into_iter().chain((lost.from < lost.to).then_some(lost.from)).min();
-        let from = Time(backed_up.map_or(0, |at| at.0.saturating_sub(BACKLOG))).max(mailbox.starts_at());
+        let from =
+            Time(backed_up.map_or(0, |at| at.0.saturating_sub(INBOX_BACKLOG_MS))).max(mailbox.since_time());
         imap.select(&mailbox.processed_folder).await?;
-        for batch in imap.search(&since(from)).await?.chunks(BATCH) {
+        for batch in imap.search(&since_criterion(from)).await?.chunks(EMAILS_PER_COMMAND) {
             let listed = imap.list(batch).await?;
             let is_lost = |uid: &u32| !listed.iter().any(|it| it.uid == *uid && it.arrived < from);
             let uids: Vec<u32> = batch.iter().copied().filter(is_lost).collect();

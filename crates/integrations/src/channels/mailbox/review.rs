@@ -11,56 +11,55 @@ use holdfast_channel_adapters::{ErrorClass, Reason};
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::contact::{ChannelAddress, Identifier, IdentifierKind};
 use holdfast_domain::session::email as keys;
-use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES, Kind, REMOVED_ID};
+use holdfast_mail::{EMAIL_BYTES_MAX, Email, HEADER_BYTES_MAX, Kind, REMOVED_MESSAGE_ID};
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messaging::inbound::{InboundKind, SpamStatus};
 use holdfast_store::contacts::{ContactReader, Hasher};
 
 use super::imap::{Connection, timed_out};
-use super::reader::since;
-use super::receive::{Arrival, Intake, Review, is_same};
+use super::reader::since_criterion;
+use super::receive::{Arrival, Intake, ReviewReason, is_same};
 use super::spam::REVIEW;
 use crate::channels::Channels;
 
 const PAGE: usize = 20;
 pub(super) const TIMEOUT: Duration = Duration::from_secs(25);
-/// The entry's reason if the mail server fails to return the email.
-const UNAVAILABLE: &str = "unavailable";
+const UNAVAILABLE_REASON: &str = "unavailable";
 
 /// An email that a person must check.
 #[derive(Default)]
-pub struct Unread {
+pub struct ReviewEmail {
     pub reason: &'static str,
     pub folder: String,
     pub arrived: Option<Time>,
     pub from: Option<String>,
     pub subject: Option<String>,
     /// Set if it can be released.
-    pub id: Option<String>,
+    pub release_id: Option<String>,
 }
 
 impl Channels {
     /// Returns one page of the review folder and of the junk folder, each newest first, and the cursor of the
     /// next. A cursor has the lowest UID that was listed of each, or 0 at its end: the junk folder's in the
     /// upper half.
-    pub async fn unread_emails(
+    pub async fn review_emails(
         &self,
         name: &str,
         mailbox: &Mailbox,
         cursor: Option<u64>,
-    ) -> Result<(Vec<Unread>, Option<u64>), Reason> {
+    ) -> Result<(Vec<ReviewEmail>, Option<u64>), Reason> {
         let listing = async {
             let mut imap = Connection::open(self.shared()?, mailbox).await?;
             imap.create_folders(mailbox).await?;
             let mut emails =
                 if cursor.is_none() { unavailable_emails(&mut imap, mailbox).await? } else { Vec::new() };
             let validity = imap.select(&mailbox.review_folder).await?;
-            let (uids, next) = page(imap.search("ALL").await?, cursor.map(|it| it as u32));
+            let (uids, next) = page_of_uids(imap.search("ALL").await?, cursor.map(|it| it as u32));
             for uid in uids {
-                let unread = self.describe_unread(&mut imap, name, mailbox, uid).await?;
-                let id =
-                    (unread.reason == Review::Spam.label()).then(|| format!("{REVIEW}-{validity}-{uid}"));
-                emails.push(Unread { id, ..unread });
+                let unread = self.describe_for_review(&mut imap, name, mailbox, uid).await?;
+                let id = (unread.reason == ReviewReason::Spam.label())
+                    .then(|| format!("{REVIEW}-{validity}-{uid}"));
+                emails.push(ReviewEmail { release_id: id, ..unread });
             }
             let (junk, next_junk) =
                 self.junk_emails(&mut imap, mailbox, cursor.map(|it| (it >> 32) as u32)).await?;
@@ -73,51 +72,55 @@ impl Channels {
 
     /// Builds the list entry for one email. To find the reason for the review, this function parses the start
     /// of the email again.
-    async fn describe_unread(
+    async fn describe_for_review(
         &self,
         imap: &mut Connection,
         channel: &str,
         mailbox: &Mailbox,
         uid: u32,
-    ) -> Result<Unread, Reason> {
-        let mut unread =
-            Unread { reason: UNAVAILABLE, folder: mailbox.review_folder.clone(), ..Unread::default() };
+    ) -> Result<ReviewEmail, Reason> {
+        let mut unread = ReviewEmail {
+            reason: UNAVAILABLE_REASON,
+            folder: mailbox.review_folder.clone(),
+            ..ReviewEmail::default()
+        };
         let Some(listed) = imap.list(&[uid]).await?.pop() else { return Ok(unread) };
         unread.arrived = Some(listed.arrived);
         if self.is_set_aside(channel, listed).await? {
-            return Ok(Unread { reason: Review::Fatal.label(), ..unread });
+            return Ok(ReviewEmail { reason: ReviewReason::CrashedReader.label(), ..unread });
         }
         // For an oversized email, the mailbox reader derived the email's id from the first `HEADER_BYTES`
         // bytes. Fetch the same bytes, so that the id matches.
-        let wanted = if listed.size > EMAIL_BYTES { HEADER_BYTES } else { 2 * HEADER_BYTES };
+        let wanted = if listed.size > EMAIL_BYTES_MAX { HEADER_BYTES_MAX } else { 2 * HEADER_BYTES_MAX };
         let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(unread) };
-        let is_cut = raw.len() == 2 * HEADER_BYTES;
-        let Some(mut email) = self.blocking(move || Email::read(&raw, listed.size)).await else {
-            return Ok(Unread { reason: Review::Malformed.label(), ..unread });
+        let is_cut = raw.len() == 2 * HEADER_BYTES_MAX;
+        let Some(mut email) = self.spawn_blocking(move || Email::read(&raw, listed.size)).await else {
+            return Ok(ReviewEmail { reason: ReviewReason::Malformed.label(), ..unread });
         };
         let center = self.router.center();
         let secret = self.router.secret();
         let arrival = Arrival { center: &center, channel, mailbox, secret, validity: 0, listed };
         let intake = arrival.intake(&mut email);
-        if self.was_diverted(channel, &intake).await? {
-            let unread = Unread { reason: Review::Spam.label(), ..unread };
+        if self.was_diverted_as_spam(channel, &intake).await? {
+            let unread = ReviewEmail { reason: ReviewReason::Spam.label(), ..unread };
             if !self.has_contact(&intake).await.map_err(store_failure)? {
                 return Ok(unread);
             }
             return self.with_headers(unread, channel, email, Intake::default()).await;
         }
-        let reason = match intake.review.or(intake.unmatched) {
+        let reason = match intake.review.or(intake.review_if_unmatched) {
             Some(reason) => reason.label(),
-            None if matches!(email.kind, Kind::Bounce { .. }) => Review::UnknownBounce.label(),
+            None if matches!(email.kind, Kind::Bounce { .. }) => ReviewReason::UnknownBounce.label(),
             None if is_cut => "unreadable",
-            None => Review::Rejected.label(),
+            None => ReviewReason::Rejected.label(),
         };
-        self.with_headers(Unread { reason, ..unread }, channel, email, intake).await
+        self.with_headers(ReviewEmail { reason, ..unread }, channel, email, intake).await
     }
 
     /// Whether its sender is or was marked, and it has no other reason to be listed.
-    async fn was_diverted(&self, channel: &str, intake: &Intake) -> Result<bool, Reason> {
-        let Some(event) = intake.event.as_ref().filter(|_| intake.review.or(intake.unmatched).is_none())
+    async fn was_diverted_as_spam(&self, channel: &str, intake: &Intake) -> Result<bool, Reason> {
+        let Some(event) =
+            intake.event.as_ref().filter(|_| intake.review.or(intake.review_if_unmatched).is_none())
         else {
             return Ok(false);
         };
@@ -139,21 +142,23 @@ impl Channels {
     /// Adds the sender and the subject, unless they may have been redacted or erased.
     pub(super) async fn with_headers(
         &self,
-        unread: Unread,
+        unread: ReviewEmail,
         channel: &str,
         email: Email,
         intake: Intake,
-    ) -> Result<Unread, Reason> {
-        let Email { headers, tokens, .. } = email;
+    ) -> Result<ReviewEmail, Reason> {
+        let Email { headers, token_candidates: tokens, .. } = email;
         let from = headers.from.as_ref().map(|it| it.address.clone());
-        let is_customers =
-            |kind: &InboundKind| intake.unmatched.is_none() && !matches!(kind, InboundKind::Receipt(_));
+        let is_customers = |kind: &InboundKind| {
+            intake.review_if_unmatched.is_none() && !matches!(kind, InboundKind::Receipt(_))
+        };
         let Some(event) = intake.event.as_ref().filter(|event| is_customers(&event.kind)) else {
             // The email belongs to no conversation. However, a reply or a copy may repeat the subject of an
             // erased or redacted conversation, so omit the subject of such an email.
-            let is_copy =
-                headers.is_reply() || !tokens.is_empty() || headers.message_id.as_deref() == Some(REMOVED_ID);
-            return Ok(Unread { from, subject: (!is_copy).then_some(headers.subject), ..unread });
+            let is_copy = headers.is_reply()
+                || !tokens.is_empty()
+                || headers.message_id.as_deref() == Some(REMOVED_MESSAGE_ID);
+            return Ok(ReviewEmail { from, subject: (!is_copy).then_some(headers.subject), ..unread });
         };
         let stored = self.stored_userdata(channel, event).await.map_err(store_failure)?;
         let Some(mut stored) = stored else { return Ok(unread) };
@@ -161,12 +166,16 @@ impl Channels {
         // address that is now missing from that list has been redacted.
         let is_redacted = |from: &str| {
             let [received, kept] = [&event.data, &stored].map(|data| {
-                data.get(keys::CC).is_some_and(|cc| keys::addresses(cc).any(|it| is_same(it, from)))
+                data.get(keys::CC_KEY).is_some_and(|cc| keys::split_addresses(cc).any(|it| is_same(it, from)))
             });
             received && !kept
         };
         let from = from.filter(|from| !is_redacted(from));
-        Ok(Unread { from, subject: Some(stored.remove(keys::SUBJECT).unwrap_or_default()), ..unread })
+        Ok(ReviewEmail {
+            from,
+            subject: Some(stored.remove(keys::SUBJECT_KEY).unwrap_or_default()),
+            ..unread
+        })
     }
 }
 
@@ -175,7 +184,7 @@ pub(super) fn store_failure(_: RequestError) -> Reason {
 }
 
 /// The newest of these ascending UIDs below `before`, newest first, and the next page's `before` or else 0.
-pub(super) fn page(mut uids: Vec<u32>, before: Option<u32>) -> (Vec<u32>, u32) {
+pub(super) fn page_of_uids(mut uids: Vec<u32>, before: Option<u32>) -> (Vec<u32>, u32) {
     uids.retain(|uid| before.is_none_or(|before| *uid < before));
     let mut newest = uids.split_off(uids.len().saturating_sub(PAGE));
     let next = newest.first().copied().filter(|_| !uids.is_empty());
@@ -186,13 +195,13 @@ pub(super) fn page(mut uids: Vec<u32>, before: Option<u32>) -> (Vec<u32>, u32) {
 /// Lists the emails in the inbox that the mail server fails to return. The mailbox reader moves all other
 /// emails out of the inbox, so the unavailable emails become the oldest in the inbox. This function therefore
 /// checks only the oldest emails.
-async fn unavailable_emails(imap: &mut Connection, mailbox: &Mailbox) -> Result<Vec<Unread>, Reason> {
+async fn unavailable_emails(imap: &mut Connection, mailbox: &Mailbox) -> Result<Vec<ReviewEmail>, Reason> {
     imap.select(&mailbox.folder).await?;
-    let mut uids = imap.search(&since(mailbox.starts_at())).await?;
+    let mut uids = imap.search(&since_criterion(mailbox.since_time())).await?;
     uids.truncate(25 * PAGE);
     let listed = imap.list(&uids).await?;
     let arrived = |uid: u32| listed.iter().find(|it| it.uid == uid).map(|it| it.arrived);
-    uids.retain(|uid| arrived(*uid).is_none_or(|at| at >= mailbox.starts_at()));
+    uids.retain(|uid| arrived(*uid).is_none_or(|at| at >= mailbox.since_time()));
     let mut failed = Vec::new();
     for uid in uids.into_iter().take(PAGE) {
         if imap.list(&[uid]).await?.is_empty() || imap.try_fetch(uid, 0..1).await?.is_none() {
@@ -200,13 +209,13 @@ async fn unavailable_emails(imap: &mut Connection, mailbox: &Mailbox) -> Result<
         }
     }
     // The mailbox reader may have moved some of these emails out of the inbox in the meantime.
-    let present = imap.search(&since(mailbox.starts_at())).await?;
+    let present = imap.search(&since_criterion(mailbox.since_time())).await?;
     failed.retain(|uid| present.contains(uid));
-    let unread = |uid| Unread {
-        reason: UNAVAILABLE,
+    let unread = |uid| ReviewEmail {
+        reason: UNAVAILABLE_REASON,
         folder: mailbox.folder.clone(),
         arrived: arrived(uid),
-        ..Unread::default()
+        ..ReviewEmail::default()
     };
     Ok(failed.into_iter().map(unread).collect())
 }

@@ -10,7 +10,7 @@ use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::email;
-use holdfast_domain::session::event::{Actor, DeliveryReason, Event, EventKind};
+use holdfast_domain::session::event::{Actor, Event, EventKind, UndeliveredReason};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_mail::{Thread, TokenKey};
 use holdfast_shard_api::RequestError;
@@ -23,16 +23,16 @@ use xxhash_rust::xxh3::xxh3_64;
 use super::receive::{Intake, is_same};
 use super::{capabilities, frame};
 use crate::channels::activity::ErrorSource;
-use crate::channels::outgoing::file_copy;
-use crate::channels::send::outcome;
-use crate::channels::{Account, Channels, Topic, system};
-use crate::email::channel::{self, Parent, Reply};
-use crate::email::{Progress, ascii_address};
+use crate::channels::outgoing::parse_file_copy;
+use crate::channels::send::error_outcome;
+use crate::channels::{Account, ActivityTopic, Channels, system};
+use crate::email::channel::{self, ParentEmail, ReplyEmail};
+use crate::email::{AttemptProgress, punycode_address};
 
 /// Earlier conversations that are searched for the customer's latest email.
-const EARLIER_MAX: usize = 8;
+const EARLIER_SESSIONS_MAX: usize = 8;
 /// The attempts after which a Cc recipient with a temporary error is skipped.
-const CC_ATTEMPTS: u8 = 3;
+const CC_ATTEMPTS_MAX: u8 = 3;
 /// The emails for which those are counted.
 const DEFERRED_EMAILS_MAX: usize = 4_096;
 
@@ -68,29 +68,32 @@ impl Channels {
         &self,
         account: &Account,
         mailbox: &Mailbox,
-        (center, message): (&Center, &OutgoingMessage),
+        center: &Center,
+        message: &OutgoingMessage,
     ) -> Outcome {
-        let (reply, fallback) = match self.compose((account, mailbox), center, message).await {
+        let (reply, fallback) = match self.compose(account, mailbox, center, message).await {
             Ok(composed) => composed,
             Err(outcome) => return outcome,
         };
         let Ok(shared) = self.shared() else { return unavailable() };
         let id = message.correlation_id();
         let deferrals = self.cc_deferrals.take(&id);
-        let mut progress =
-            Progress { is_last_try_for_cc: deferrals + 1 >= CC_ATTEMPTS, ..Progress::default() };
+        let mut progress = AttemptProgress {
+            is_last_try_for_cc: deferrals + 1 >= CC_ATTEMPTS_MAX,
+            ..AttemptProgress::default()
+        };
         match channel::send(&shared, mailbox, reply, &mut progress).await {
             Ok(()) => {
-                self.activity.note(&account.name, Topic::Sent);
+                self.activity.note(&account.name, ActivityTopic::Sent);
                 self.note_skipped_cc(message, &progress.skipped_cc).await;
-                Outcome::Sent(Sent { fallback, ..Sent::default() })
+                Outcome::Sent(Sent { used_fallback: fallback, ..Sent::default() })
             }
             Err(reason) => {
                 self.cc_deferrals.put(id, deferrals + u8::from(progress.has_deferred_cc));
                 if !progress.has_deferred_cc {
                     self.activity.note_error(&account.name, &reason, ErrorSource::Response);
                 }
-                outcome(reason.into(), false)
+                error_outcome(reason.into(), false)
             }
         }
     }
@@ -105,13 +108,13 @@ impl Channels {
             name_recipients(Some(&message.event), addresses)
         );
         let id = MessageId(format!("rejected cc {}", message.position));
-        let request = ActRequest { by: Actor::System, id, after: None, act: Act::Note { text } };
-        let _ = self.router.ask(system(), message.conversation.id(), request).await;
+        let request = ActRequest { by: Actor::System, id, known_seq: None, act: Act::Note { text } };
+        let _ = self.router.act(system(), message.session.id(), request).await;
     }
 
     /// Writes the note for a bounce of Cc or Bcc recipients.
     pub(super) async fn describe_bounce(&self, intake: &mut Intake) {
-        let Some((token, addresses)) = &intake.bounced else { return };
+        let Some((token, addresses)) = &intake.cc_bounce else { return };
         let session = SessionId(token.session);
         let mut sent = self.event(session, Seq(token.seq.into())).await.ok();
         if let Some(EventKind::ResendRequested(resend)) = sent.as_ref().map(|event| &event.what) {
@@ -119,7 +122,7 @@ impl Channels {
         }
         let names = name_recipients(sent.as_deref(), addresses);
         if let Some(InboundKind::Message(note)) =
-            intake.note.as_mut().or(intake.event.as_mut()).map(|event| &mut event.kind)
+            intake.staff_note.as_mut().or(intake.event.as_mut()).map(|event| &mut event.kind)
         {
             note.text = format!("The email could not be delivered to {names}.");
         }
@@ -128,13 +131,14 @@ impl Channels {
     /// The email and whether it simplifies any content, or else the outcome of the attempt.
     async fn compose(
         &self,
-        (account, mailbox): (&Account, &Mailbox),
+        account: &Account,
+        mailbox: &Mailbox,
         center: &Center,
         message: &OutgoingMessage,
-    ) -> Result<(Reply, bool), Outcome> {
-        let conversation = &message.conversation;
+    ) -> Result<(ReplyEmail, bool), Outcome> {
+        let conversation = &message.session;
         let (to, is_verified) = ChannelAddress::split_email(&message.address);
-        let body = frame::start(center, mailbox, conversation);
+        let body = frame::empty_body(center, mailbox, conversation);
         let envelope = message.event.what.envelope();
         let cc = message.event.what.meta().and_then(|meta| meta.cc.as_deref());
         let bcc = envelope.map(|it| it.bcc.as_str()).filter(|bcc| !bcc.is_empty());
@@ -144,14 +148,14 @@ impl Channels {
             (true, true) => Thread::VerifiedWithCc,
             (false, true) => Thread::UnverifiedWithCc,
         };
-        let written = conversation.next_send().map_or(message.event.at, |next| next.since);
+        let written = conversation.next_send().map_or(message.event.at, |next| next.queued_at);
         let service = ChannelAddress::email_service(&message.address);
-        let mut token = channel::token(thread, service, conversation.id(), message.position, written);
+        let mut token = channel::reply_token(thread, service, conversation.id(), message.position, written);
         token.topic =
             conversation.channel().and_then(|origin| holdfast_mail::Topic::parse(origin.topic.as_ref()?));
-        let parent = match self.parent(message).await {
+        let parent = match self.parent_email(message).await {
             Ok(Some(parent)) => parent,
-            Ok(None) if token.topic.is_some() => Parent {
+            Ok(None) if token.topic.is_some() => ParentEmail {
                 is_missing: true,
                 // Mail programs group our emails by this common reference.
                 references: format!("{}@holdfast.invalid", conversation.id()),
@@ -160,57 +164,59 @@ impl Channels {
             Ok(None) | Err(RequestError::Rejected(_)) => parent_from(&BTreeMap::new(), conversation.data()),
             Err(_) => return Err(unavailable()),
         };
-        let bcc = recipients(bcc, to);
-        let mut reply = Reply {
+        let bcc = valid_recipients(bcc, to);
+        let mut reply = ReplyEmail {
             to: to.to_owned(),
-            cc: [recipients(cc, to), bcc.clone()].concat(),
+            cc: [valid_recipients(cc, to), bcc.clone()].concat(),
             bcc,
             token: self.reply_key(&account.name).sign(&token, to),
             parent,
             body,
-            by_agent: message.by_agent,
-            ..Reply::default()
+            by_agent: message.is_by_agent,
+            ..ReplyEmail::default()
         };
         let mut events = vec![message.event.clone()];
         for seq in conversation.joined_messages(center).unwrap_or_default() {
             events.push(self.event(conversation.id(), seq).await.map_err(|_| unavailable())?);
         }
         let is_from_key = events.iter().any(|event| matches!(event.by, Actor::Integration(_)));
-        let is_limited = !(message.by_agent || message.position != message.event.seq || is_from_key);
+        let is_limited = !(message.is_by_agent || message.position != message.event.seq || is_from_key);
         let fallback = self.add_events(&mut reply, account, message, events).await?;
-        let is_over_limit = if message.by_agent || is_limited && conversation.limits_automatic_email() {
+        let is_over_limit = if message.is_by_agent || is_limited && conversation.limits_automatic_email() {
             let id = is_limited.then(|| xxh3_64(reply.token.as_bytes()));
             !self.router.count_email(&account.name, to, id).await.map_err(|_| unavailable())?
         } else {
             false
         };
         if is_over_limit {
-            return Err(Outcome::Skipped(DeliveryReason::AutomaticLimit));
+            return Err(Outcome::Skipped(UndeliveredReason::AutomaticLimit));
         }
-        self.frame((&mut reply.body, &reply.cc), (center, mailbox), message).await.ok_or_else(unavailable)?;
+        self.add_footer_and_quote(&mut reply.body, &reply.cc, center, mailbox, message)
+            .await
+            .ok_or_else(unavailable)?;
         Ok((reply, fallback))
     }
 
     /// Returns whether any was simplified. A whole email fails unless it has all of its parts.
     async fn add_events(
         &self,
-        reply: &mut Reply,
+        reply: &mut ReplyEmail,
         account: &Account,
         first: &OutgoingMessage,
         events: Vec<Arc<Event>>,
     ) -> Result<bool, Outcome> {
-        let parts = first.event.what.envelope().map(|envelope| envelope.parts as usize);
+        let parts = first.event.what.envelope().map(|envelope| envelope.part_count as usize);
         if parts.is_some_and(|parts| parts != events.len()) {
             return Err(unsendable());
         }
-        let (mut fallback, mut position, mut room) = (false, 0, u64::from(email::CONTENT_BYTES));
+        let (mut fallback, mut position, mut room) = (false, 0, u64::from(email::CONTENT_BYTES_MAX));
         for event in events {
             let message = OutgoingMessage { event, ..first.clone() };
             if parts.is_none() || matches!(message.event.what, EventKind::Message { .. }) {
                 fallback |= self.add_content(reply, account, &message).await?;
                 continue;
             }
-            let file = match self.outgoing(account, &message).await {
+            let file = match self.build_outgoing(account, &message).await {
                 Err(Outcome::Skipped(_)) => return Err(unsendable()),
                 outgoing => outgoing?.file.ok_or_else(unsendable)?,
             };
@@ -226,8 +232,8 @@ impl Channels {
                 fallback = true;
             }
         }
-        if reply.body.plain.is_empty() && reply.files.is_empty() {
-            return Err(Outcome::Skipped(DeliveryReason::Cancelled));
+        if reply.body.text_paragraphs.is_empty() && reply.files.is_empty() {
+            return Err(Outcome::Skipped(UndeliveredReason::Cancelled));
         }
         Ok(fallback)
     }
@@ -235,11 +241,11 @@ impl Channels {
     /// Returns whether the message was simplified.
     async fn add_content(
         &self,
-        reply: &mut Reply,
+        reply: &mut ReplyEmail,
         account: &Account,
         message: &OutgoingMessage,
     ) -> Result<bool, Outcome> {
-        let mut outgoing = match self.outgoing(account, message).await {
+        let mut outgoing = match self.build_outgoing(account, message).await {
             // Its file was deleted.
             Err(Outcome::Skipped(_)) => return Ok(false),
             outgoing => outgoing?,
@@ -253,7 +259,7 @@ impl Channels {
         // The capabilities allow no other parts.
         for part in parts {
             if let PartBody::Text(text) = part.body {
-                reply.body.plain.push(text);
+                reply.body.text_paragraphs.push(text);
             } else if let PartBody::File { file, .. } = part.body {
                 let content = self.file_content(&file).await.ok_or_else(unavailable)?;
                 reply.files.push((file, content));
@@ -263,7 +269,7 @@ impl Channels {
     }
 
     async fn file_content(&self, file: &OutgoingFile) -> Option<Vec<u8>> {
-        let mut chunks = self.files.as_ref()?.read(file_copy(&file.id)?, (0, file.size));
+        let mut chunks = self.files.as_ref()?.read(parse_file_copy(&file.id)?, 0, file.size);
         let mut content = Vec::new();
         while let Some(chunk) = chunks.try_next().await.ok()? {
             content.extend_from_slice(&chunk);
@@ -272,21 +278,21 @@ impl Channels {
     }
 
     /// The customer's latest email. That of a follow-up is in an earlier conversation.
-    async fn parent(&self, message: &OutgoingMessage) -> Result<Option<Parent>, RequestError> {
-        if message.last_inbound.facts.contains_key(email::KIND) {
-            return Ok(Some(parent_from(&message.last_inbound.facts, message.conversation.data())));
+    async fn parent_email(&self, message: &OutgoingMessage) -> Result<Option<ParentEmail>, RequestError> {
+        if message.last_inbound.facts.contains_key(email::KIND_FACT) {
+            return Ok(Some(parent_from(&message.last_inbound.facts, message.session.data())));
         }
-        let mut session = message.conversation.id();
-        for _ in 0..EARLIER_MAX {
+        let mut session = message.session.id();
+        for _ in 0..EARLIER_SESSIONS_MAX {
             let first = self.event(session, Seq(1)).await?;
             let EventKind::Created(init) = &first.what else { break };
             let Some(reopened) = &init.reopened else { break };
-            session = reopened.reopens;
+            session = reopened.predecessor;
             let summary = self.router.summary(system(), session).await?;
             if let Some(state) =
-                summary.staffing.channel.as_ref().filter(|it| it.facts.contains_key(email::KIND))
+                summary.staffing.channel.as_ref().filter(|it| it.reply_facts.contains_key(email::KIND_FACT))
             {
-                return Ok(Some(parent_from(&state.facts, &summary.data)));
+                return Ok(Some(parent_from(&state.reply_facts, &summary.data)));
             }
         }
         Ok(None)
@@ -303,35 +309,36 @@ impl Channels {
 fn name_recipients(sent: Option<&Event>, addresses: &[String]) -> String {
     let cc = sent.and_then(|event| event.what.meta()?.cc.as_deref()).unwrap_or_default();
     let bcc = sent.and_then(|event| event.what.envelope()).map_or("", |envelope| envelope.bcc.as_str());
-    let name = |address: &String| match email::addresses(bcc).position(|it| is_same(it, address)) {
+    let name = |address: &String| match email::split_addresses(bcc).position(|it| is_same(it, address)) {
         Some(index) => format!("Bcc recipient {}", index + 1),
-        None if email::addresses(cc).any(|it| is_same(it, address)) => address.clone(),
+        None if email::split_addresses(cc).any(|it| is_same(it, address)) => address.clone(),
         None => "another recipient".to_owned(),
     };
     addresses.iter().map(name).collect::<Vec<_>>().join(", ")
 }
 
-fn parent_from(facts: &BTreeMap<String, String>, data: &BTreeMap<String, String>) -> Parent {
+fn parent_from(facts: &BTreeMap<String, String>, data: &BTreeMap<String, String>) -> ParentEmail {
     let fact = |key: &str| facts.get(key).cloned().unwrap_or_default();
-    let subject = data.get(email::SUBJECT).cloned().unwrap_or_default();
-    Parent {
+    let subject = data.get(email::SUBJECT_KEY).cloned().unwrap_or_default();
+    ParentEmail {
         subject,
-        message_id: fact(email::MESSAGE_ID),
-        references: fact(email::REFERENCES),
+        message_id: fact(email::MESSAGE_ID_FACT),
+        references: fact(email::REFERENCES_FACT),
         is_missing: false,
     }
 }
 
 /// An address may have been redacted since the email was written.
-fn recipients(list: Option<&str>, to: &str) -> Vec<String> {
-    let usable = email::addresses(list.unwrap_or_default()).filter(|it| is_recipient(it) && !is_same(it, to));
-    usable.map(ascii_address).collect()
+fn valid_recipients(list: Option<&str>, to: &str) -> Vec<String> {
+    let usable =
+        email::split_addresses(list.unwrap_or_default()).filter(|it| is_recipient(it) && !is_same(it, to));
+    usable.map(punycode_address).collect()
 }
 
 fn unsendable() -> Outcome {
-    Outcome::failed(DeliveryReason::Unsupported)
+    Outcome::failed(UndeliveredReason::Unsupported)
 }
 
 fn unavailable() -> Outcome {
-    Outcome::retry(DeliveryReason::Unavailable)
+    Outcome::retry(UndeliveredReason::Unavailable)
 }

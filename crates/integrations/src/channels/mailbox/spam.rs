@@ -3,44 +3,43 @@
 
 use holdfast_channel_adapters::Reason;
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_mail::{Email, HEADER_BYTES};
+use holdfast_mail::{Email, HEADER_BYTES_MAX};
 
 use super::imap::{Connection, timed_out};
-use super::reader::since;
+use super::reader::since_criterion;
 use super::receive::{Arrival, Intake};
-use super::review::{TIMEOUT, Unread, page, store_failure};
+use super::review::{ReviewEmail, TIMEOUT, page_of_uids, store_failure};
 use crate::channels::Channels;
 
 pub(super) const REVIEW: &str = "review";
 /// Also the reason of the folder's entries.
-const JUNK: &str = "junk";
-/// Enough for the headers that the list shows.
-const LISTED_BYTES: usize = 32 << 10;
+const JUNK_LABEL: &str = "junk";
+const LISTED_HEADER_BYTES: usize = 32 << 10;
 
 impl Channels {
-    /// One page, as [`page`]. It omits email from before `since`, which would not be read after a release.
+    /// One page, as [`page_of_uids`]. It omits email from before `since`, which would not be read after a release.
     pub(super) async fn junk_emails(
         &self,
         imap: &mut Connection,
         mailbox: &Mailbox,
         before: Option<u32>,
-    ) -> Result<(Vec<Unread>, u32), Reason> {
+    ) -> Result<(Vec<ReviewEmail>, u32), Reason> {
         let mut emails = Vec::new();
         let Some(folder) = imap.junk_folder().await? else { return Ok((emails, 0)) };
         let validity = imap.select(&folder).await?;
-        let (uids, next) = page(imap.search(&since(mailbox.starts_at())).await?, before);
+        let (uids, next) = page_of_uids(imap.search(&since_criterion(mailbox.since_time())).await?, before);
         let mut listing = imap.list(&uids).await?;
-        listing.retain(|listed| listed.arrived >= mailbox.starts_at());
+        listing.retain(|listed| listed.arrived >= mailbox.since_time());
         while let Some(listed) = listing.pop() {
-            let unread = Unread {
-                reason: JUNK,
+            let unread = ReviewEmail {
+                reason: JUNK_LABEL,
                 folder: folder.clone(),
                 arrived: Some(listed.arrived),
-                id: Some(format!("{JUNK}-{validity}-{}", listed.uid)),
-                ..Unread::default()
+                release_id: Some(format!("{JUNK_LABEL}-{validity}-{}", listed.uid)),
+                ..ReviewEmail::default()
             };
-            let raw = imap.try_fetch(listed.uid, 0..LISTED_BYTES).await?.unwrap_or_default();
-            emails.push(match self.blocking(move || Email::read(&raw, usize::MAX)).await {
+            let raw = imap.try_fetch(listed.uid, 0..LISTED_HEADER_BYTES).await?.unwrap_or_default();
+            emails.push(match self.spawn_blocking(move || Email::read(&raw, usize::MAX)).await {
                 Some(email) => self.with_headers(unread, "", email, Intake::default()).await?,
                 None => unread,
             });
@@ -54,8 +53,11 @@ impl Channels {
         let release = async {
             let mut imap = Connection::open(self.shared()?, mailbox).await?;
             imap.create_folders(mailbox).await?;
-            let folder =
-                if kind == JUNK { imap.junk_folder().await? } else { Some(mailbox.review_folder.clone()) };
+            let folder = if kind == JUNK_LABEL {
+                imap.junk_folder().await?
+            } else {
+                Some(mailbox.review_folder.clone())
+            };
             let Some(folder) = folder else { return Ok(false) };
             if imap.select(&folder).await? != validity
                 || !imap.search(&format!("UID {uid}")).await?.contains(&uid)
@@ -66,8 +68,8 @@ impl Channels {
             if self.is_set_aside(channel, listed).await? {
                 return Ok(false);
             }
-            let Some(raw) = imap.fetch(uid, 0..2 * HEADER_BYTES).await? else { return Ok(false) };
-            let email = self.blocking(move || Email::read(&raw, listed.size)).await;
+            let Some(raw) = imap.fetch(uid, 0..2 * HEADER_BYTES_MAX).await? else { return Ok(false) };
+            let email = self.spawn_blocking(move || Email::read(&raw, listed.size)).await;
             let (center, secret) = (self.router.center(), self.router.secret());
             let arrival = Arrival { center: &center, channel, mailbox, secret, validity, listed };
             let event = email.and_then(|mut email| arrival.intake(&mut email).event);
@@ -82,7 +84,7 @@ impl Channels {
 }
 
 fn parse(id: &str) -> Option<(&str, u32, u32)> {
-    let (kind, numbers) = id.split_once('-').filter(|(kind, _)| [JUNK, REVIEW].contains(kind))?;
+    let (kind, numbers) = id.split_once('-').filter(|(kind, _)| [JUNK_LABEL, REVIEW].contains(kind))?;
     let (validity, uid) = numbers.split_once('-')?;
     Some((kind, validity.parse().ok()?, uid.parse::<u32>().ok().filter(|uid| *uid > 0)?))
 }

@@ -3,13 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::limits::EVENTS_PER_PAGE;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::event::EventKind;
 use holdfast_domain::session::{Rejection, email as keys};
-use holdfast_history::threads::successor;
+use holdfast_history::threads::successor_id;
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messaging::inbound::InboundEvent;
 use holdfast_store::addresses::AddressBook;
@@ -18,7 +18,7 @@ use holdfast_store::contacts::Hasher;
 use crate::channels::{Channels, system};
 
 /// The latest conversations of a thread that are searched, and the pages of events in each.
-const CONVERSATIONS_MAX: usize = 16;
+const SEARCHED_SESSIONS_MAX: usize = 16;
 const PAGES_MAX: usize = 16;
 
 /// The userdata of a conversation when it received an email, with all later redactions.
@@ -31,7 +31,7 @@ impl Channels {
         channel: &str,
         event: &InboundEvent,
     ) -> Result<Option<Userdata>, RequestError> {
-        for session in self.thread_of(channel, event).await?.into_iter().take(CONVERSATIONS_MAX) {
+        for session in self.thread_sessions(channel, event).await?.into_iter().take(SEARCHED_SESSIONS_MAX) {
             match self.userdata_in(session, event).await {
                 Ok(None) | Err(RequestError::Rejected(_)) => {}
                 result => return result,
@@ -47,11 +47,12 @@ impl Channels {
         channel: &str,
         event: &InboundEvent,
     ) -> Result<bool, RequestError> {
-        let mut sessions = self.thread_of(channel, event).await?;
-        let named = [keys::CITES, keys::PARENT, keys::WEB_SESSION].map(|fact| event.facts.get(fact));
+        let mut sessions = self.thread_sessions(channel, event).await?;
+        let named = [keys::CITED_SESSION_FACT, keys::PARENT_SESSION_FACT, keys::WEB_SESSION_FACT]
+            .map(|fact| event.reply_facts.get(fact));
         sessions.extend(named.into_iter().filter_map(|id| SessionId::parse(id?)));
         let book = AddressBook::new(self.router.journals().rows(), Hasher::new(&self.router.secret()));
-        for id in event.facts.get(keys::REFERENCES).map_or("", String::as_str).split_whitespace() {
+        for id in event.reply_facts.get(keys::REFERENCES_FACT).map_or("", String::as_str).split_whitespace() {
             sessions.extend(book.parent(channel, id).await?);
         }
         for session in sessions {
@@ -65,14 +66,18 @@ impl Channels {
     }
 
     /// The conversations of the event's thread, newest first.
-    async fn thread_of(&self, channel: &str, event: &InboundEvent) -> Result<Vec<SessionId>, RequestError> {
+    async fn thread_sessions(
+        &self,
+        channel: &str,
+        event: &InboundEvent,
+    ) -> Result<Vec<SessionId>, RequestError> {
         let hasher = Hasher::new(&self.router.secret());
         let mut book = AddressBook::new(self.router.journals().rows(), hasher.clone());
-        book.set_topic(event.facts.get(keys::TOPIC).cloned());
+        book.set_topic(event.reply_facts.get(keys::TOPIC_FACT).cloned());
         let address = event.addresses.first().and_then(|it| ChannelAddress::new(ChannelKind::Email, it));
         let rows = book.read(channel, address.as_slice()).await?;
         let Some(latest) = rows.first().and_then(|rows| rows.latest) else { return Ok(Vec::new()) };
-        let thread = std::iter::successors(Some(latest.thread), |it| Some(successor(&hasher, *it)));
+        let thread = std::iter::successors(Some(latest.thread), |it| Some(successor_id(&hasher, *it)));
         let mut sessions: Vec<_> = thread.take(latest.position as usize + 1).collect();
         sessions.reverse();
         Ok(sessions)
@@ -86,16 +91,16 @@ impl Channels {
         let mut userdata = Userdata::new();
         let mut from = Seq(0);
         for _ in 0..PAGES_MAX {
-            let page = self.router.page(system(), session, from, PAGE_EVENTS).await?;
+            let page = self.router.page(system(), session, from, EVENTS_PER_PAGE).await?;
             for event in &page.events {
-                if let EventKind::Data { set, removed } = &event.what {
+                if let EventKind::UserdataChanged { set, removed } = &event.what {
                     userdata.retain(|key, _| !removed.contains(key));
                     userdata.extend(set.clone());
                 } else if is_message_of(&event.what, email) {
                     return Ok(Some(userdata));
                 }
             }
-            if !page.more {
+            if !page.has_more {
                 break;
             }
             from = page.next;
@@ -106,9 +111,9 @@ impl Channels {
 
 /// The id of a large email is unknown, because only its start is fetched again.
 fn is_message_of(what: &EventKind, email: &InboundEvent) -> bool {
-    let message_id = email.facts.get(keys::MESSAGE_ID).filter(|id| !id.is_empty());
+    let message_id = email.reply_facts.get(keys::MESSAGE_ID_FACT).filter(|id| !id.is_empty());
     what.meta().is_some_and(|meta| {
         meta.provider_id.as_ref() == Some(&email.provider_id)
-            || message_id.is_some() && meta.facts.get(keys::MESSAGE_ID) == message_id
+            || message_id.is_some() && meta.facts.get(keys::MESSAGE_ID_FACT) == message_id
     })
 }

@@ -13,17 +13,17 @@ use holdfast_store::reading;
 use holdfast_store::rows::{Batch, Mutation, Table};
 use serde::{Deserialize, Serialize};
 
-use super::imap::Listed;
+use super::imap::ListedEmail;
 use super::review::store_failure;
 use crate::channels::Channels;
 
 /// Unfinished tries after which an email is set aside. One may be an ordinary crash.
-pub(super) const TRIES_MAX: u32 = 2;
+pub(super) const UNFINISHED_TRIES_MAX: u32 = 2;
 const UNFINISHED_ROW: &str = "unfinished";
 
 /// The unfinished tries of one inbox. They are one row that is overwritten, so they leave no tombstones.
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(super) struct Tries {
+pub(super) struct UnfinishedTries {
     /// The row's timestamp. It grows even if the next owner's clock is behind.
     version: i64,
     validity: u32,
@@ -31,13 +31,13 @@ pub(super) struct Tries {
 }
 
 /// A try in progress. Dropping it withdraws the try, also when the reader is stopped.
-pub(super) struct Try<'a> {
+pub(super) struct TryGuard<'a> {
     channels: &'a Channels,
     channel: &'a str,
-    withdrawn: Tries,
+    withdrawn: UnfinishedTries,
 }
 
-impl Tries {
+impl UnfinishedTries {
     /// `None` if the store is unavailable.
     pub(super) async fn load(channels: &Channels, channel: &str) -> Option<Self> {
         let row = channels.read_tries(channel, UNFINISHED_ROW).await.ok()?;
@@ -51,7 +51,7 @@ impl Tries {
     }
 
     /// When an email was last read; `None` if none was.
-    pub(super) fn latest(&self) -> Option<Time> {
+    pub(super) fn last_read_at(&self) -> Option<Time> {
         (self.version > 0).then(|| Time(self.version.cast_unsigned() / 1_000))
     }
 
@@ -65,13 +65,13 @@ impl Tries {
         channels: &'a Channels,
         channel: &'a str,
         uid: u32,
-    ) -> Option<Try<'a>> {
+    ) -> Option<TryGuard<'a>> {
         self.version = (self.version + 1).max(channels.microseconds());
         let mut begun = self.clone();
         *begun.by_uid.entry(uid).or_default() += 1;
         self.version += 1;
         self.by_uid.remove(&uid);
-        let attempt = Try { channels, channel, withdrawn: self.clone() };
+        let attempt = TryGuard { channels, channel, withdrawn: self.clone() };
         begun.save(channels, channel).await.then_some(attempt)
     }
 
@@ -81,7 +81,7 @@ impl Tries {
     }
 }
 
-impl Drop for Try<'_> {
+impl Drop for TryGuard<'_> {
     /// If this write is lost, the one before the next email replaces it.
     fn drop(&mut self) {
         if !std::thread::panicking() {
@@ -93,12 +93,12 @@ impl Drop for Try<'_> {
 
 impl Channels {
     /// Records that nothing may fetch this email again. False if the store is unavailable.
-    pub(super) async fn set_aside(&self, channel: &str, listed: Listed) -> bool {
+    pub(super) async fn set_aside(&self, channel: &str, listed: ListedEmail) -> bool {
         self.write_tries(channel, &set_aside_row(listed), vec![1], self.microseconds()).await
     }
 
     /// Whether an email in the review folder has ended its readers.
-    pub(super) async fn is_set_aside(&self, channel: &str, listed: Listed) -> Result<bool, Reason> {
+    pub(super) async fn is_set_aside(&self, channel: &str, listed: ListedEmail) -> Result<bool, Reason> {
         Ok(self.read_tries(channel, &set_aside_row(listed)).await?.is_some())
     }
 
@@ -127,7 +127,7 @@ impl Channels {
 }
 
 /// A move changes an email's UID, but neither of these.
-fn set_aside_row(listed: Listed) -> String {
+fn set_aside_row(listed: ListedEmail) -> String {
     format!("aside {} {}", listed.arrived.0, listed.size)
 }
 

@@ -4,13 +4,13 @@ use holdfast_api_types::enums::{DeliveryReasonJson, ReceiptStatusJson};
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
 use holdfast_channel_adapters::Finding;
-use holdfast_domain::session::event::{Actor, DeliveryOutcome, DeliveryReason, EventKind, ReceiptStatus};
+use holdfast_domain::session::event::{Actor, DeliveryOutcome, EventKind, ReceiptStatus, UndeliveredReason};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::RequestError;
 use serde::{Deserialize, Serialize};
 
-use super::Checked;
-use crate::channels::{Channels, Topic, system};
+use super::AccountCheck;
+use crate::channels::{ActivityTopic, Channels, system};
 
 const REPLY: &str = "Holdfast received your test message.";
 
@@ -58,17 +58,17 @@ impl Channels {
         let Some(since) = request.since else { return Ok(progress) };
         let mut latest = self.activity(name).await.map_err(|_| RequestError::Unknown)?;
         latest.retain(|_, activity| activity.at > since);
-        progress.bad_signature = latest.contains_key(&Topic::BadSignature);
-        progress.any_message = latest.contains_key(&Topic::Received);
+        progress.bad_signature = latest.contains_key(&ActivityTopic::BadSignature);
+        progress.any_message = latest.contains_key(&ActivityTopic::Received);
         progress.session = latest
-            .remove(&Topic::Test)
+            .remove(&ActivityTopic::Test)
             .filter(|test| test.text == request.phrase)
             .and_then(|test| test.session);
         if let Some(session) = progress.session.as_deref().and_then(SessionId::parse) {
-            reply(self, session, since, &mut progress).await?;
+            reply_to_test(self, session, since, &mut progress).await?;
         }
         // The adapter's description says more than the stored reason.
-        if let (Some(failure), Some(error)) = (&mut progress.failure, latest.remove(&Topic::Failed)) {
+        if let (Some(failure), Some(error)) = (&mut progress.failure, latest.remove(&ActivityTopic::Failed)) {
             *failure = (error.text, error.fix);
         }
         Ok(progress)
@@ -76,7 +76,7 @@ impl Channels {
 }
 
 /// Replies once for each test, and reads what the conversation has recorded about the reply.
-async fn reply(
+async fn reply_to_test(
     channels: &Channels,
     session: SessionId,
     since: u64,
@@ -84,9 +84,9 @@ async fn reply(
 ) -> Result<(), RequestError> {
     let who = system();
     let id = MessageId(format!("channel-try-{since}"));
-    let act = Act::say(REPLY, Audience::All);
-    let request = ActRequest { by: Actor::System, id, after: None, act };
-    let seq = match channels.router().ask(who.clone(), session, request).await {
+    let act = Act::message(REPLY, Audience::All);
+    let request = ActRequest { by: Actor::System, id, known_seq: None, act };
+    let seq = match channels.router().act(who.clone(), session, request).await {
         Ok(receipt) => receipt.seq,
         Err(RequestError::Rejected(rejection)) => {
             let fix = "Check that the channel's service is open, and that its flow does not close the conversation.";
@@ -96,14 +96,14 @@ async fn reply(
         }
         Err(error) => return Err(error),
     };
-    let page = channels.router().page(who, session, seq, limits::PAGE_EVENTS).await?;
+    let page = channels.router().page(who, session, seq, limits::EVENTS_PER_PAGE).await?;
     page.events.iter().for_each(|event| progress.add(seq, &event.what));
     Ok(())
 }
 
 impl TestProgress {
     /// What to report if the test gets no further; `None` if it has passed.
-    pub fn problem(&self, checked: &Checked) -> Option<Finding> {
+    pub fn problem(&self, checked: &AccountCheck) -> Option<Finding> {
         if self.session.is_none() {
             return Some(Finding::failed(
                 "The test message did not arrive.",
@@ -140,15 +140,15 @@ impl TestProgress {
                 // An email's send delay has ended (rule D7).
                 DeliveryOutcome::Retrying if record.reason.is_none() => {}
                 DeliveryOutcome::Retrying | DeliveryOutcome::Failed | DeliveryOutcome::Skipped => {
-                    self.fail(record.reason, record.code.as_deref());
+                    self.fail(record.reason, record.error_code.as_deref());
                 }
             },
             EventKind::DeliveryStatus(status)
-                if status.seq == reply || (status.up_to && status.seq > reply) =>
+                if status.seq == reply || (status.covers_earlier && status.seq > reply) =>
             {
                 match status.status {
                     ReceiptStatus::Sent => {}
-                    ReceiptStatus::Failed => self.fail(status.reason, status.code.as_deref()),
+                    ReceiptStatus::Failed => self.fail(status.reason, status.error_code.as_deref()),
                     ReceiptStatus::Delivered | ReceiptStatus::Read => {
                         self.receipt = Some(ReceiptStatusJson::from(status.status).as_str().to_owned());
                     }
@@ -158,14 +158,14 @@ impl TestProgress {
         }
     }
 
-    fn fail(&mut self, reason: Option<DeliveryReason>, code: Option<&str>) {
+    fn fail(&mut self, reason: Option<UndeliveredReason>, code: Option<&str>) {
         let reason = reason.map_or("unknown", |reason| DeliveryReasonJson::from(reason).as_str());
         let code = code.map(|code| format!(" ({code})")).unwrap_or_default();
         self.failure = Some((format!("The reason is `{reason}`{code}."), None));
     }
 }
 
-fn missing_message_fix(checked: &Checked, progress: &TestProgress) -> &'static str {
+fn missing_message_fix(checked: &AccountCheck, progress: &TestProgress) -> &'static str {
     if progress.bad_signature {
         "Requests arrived with an invalid signature. Compare the channel's secret with the provider's, and \
          `messaging.public_url` with the URL that you entered there."

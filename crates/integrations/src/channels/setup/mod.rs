@@ -18,13 +18,12 @@ use crate::http_client::{self, LazyClient};
 /// The request that tests whether a webhook URL reaches its channel.
 pub const PROBE_BODY: &str = r#"{"holdfast":"probe"}"#;
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
-/// The probe stops reading a response after this many bytes.
-const PROBE_BYTES: usize = 8_192;
+const PROBE_RESPONSE_BYTES_MAX: usize = 8_192;
 static PROBE_CLIENT: LazyClient = LazyClient::new(|builder| builder.timeout(PROBE_TIMEOUT));
 
 /// The state of a channel's account, and what the operator must enter at the provider.
 #[derive(Deserialize, Serialize)]
-pub struct Checked {
+pub struct AccountCheck {
     /// Whether the provider accepted the credentials.
     pub is_usable: bool,
     /// Each step's description, and its fix if it failed.
@@ -34,7 +33,7 @@ pub struct Checked {
     /// The name, language and text of each approved template.
     pub templates: Vec<(String, String, String)>,
     /// The approved templates that need further keys.
-    pub further_templates: Vec<FurtherTemplate>,
+    pub further_templates: Vec<TemplateDetails>,
     /// Whether the provider sends receipts.
     pub receipts: bool,
     /// Whether some customers are forwarded to another system.
@@ -42,7 +41,7 @@ pub struct Checked {
 }
 
 /// The name, language and text of a template, the names of its values, and the kind of its header's file.
-pub type FurtherTemplate = ((String, String, String), Vec<String>, Option<String>);
+pub type TemplateDetails = ((String, String, String), Vec<String>, Option<String>);
 
 /// The webhook settings for the provider.
 #[derive(Deserialize, Serialize, ToSchema)]
@@ -76,50 +75,50 @@ pub struct TemplateTable {
 
 impl Channels {
     /// What is known about an account without contacting the provider.
-    pub fn unchecked(&self, account: &Account) -> Checked {
-        let setup = account.adapter.setup(&self.context(account));
+    pub fn offline_check(&self, account: &Account) -> AccountCheck {
+        let setup = account.adapter.setup(&self.adapter_context(account));
         let has_webhook = account.config.kind() != ChannelKind::Smpp && !setup.webhook_url.is_empty();
-        Checked {
+        AccountCheck {
             is_usable: false,
             findings: Vec::new(),
             webhook: has_webhook.then(|| WebhookSetup {
                 url: setup.webhook_url,
                 verify_token: setup.verify_token,
-                fields: setup.fields.into_iter().map(str::to_owned).collect(),
+                fields: setup.webhook_fields.into_iter().map(str::to_owned).collect(),
                 instructions: setup.instructions,
             }),
             templates: Vec::new(),
             further_templates: Vec::new(),
-            receipts: account.provider.receipts,
+            receipts: account.provider.has_receipts,
             is_shared: account.config.share < 100,
         }
     }
 
     /// Checks an account at its provider, optionally after registering it.
-    pub async fn inspect(&self, account: &Account, register: bool) -> Checked {
+    pub async fn inspect_account(&self, account: &Account, register: bool) -> AccountCheck {
         let mut findings = Vec::new();
         if register {
-            findings.push(self.register(account).await);
+            findings.push(self.register_webhook(account).await);
         }
-        let (report, error) = self.check(account).await;
+        let (report, error) = self.check_credentials(account).await;
         findings.extend(report.findings);
         let templates = report
             .templates
             .into_iter()
-            .map(|it| ((it.name, it.language, it.text), it.parameters, it.header));
+            .map(|it| ((it.name, it.language, it.text), it.parameter_names, it.header_kind));
         let (plain, further_templates): (Vec<_>, _) =
             templates.partition(|(_, parameters, header)| parameters.is_empty() && header.is_none());
-        Checked {
+        AccountCheck {
             is_usable: error.is_none(),
             findings: findings.into_iter().map(|finding| (finding.text, finding.fix)).collect(),
             templates: plain.into_iter().map(|(template, _, _)| template).collect(),
             further_templates,
-            ..self.unchecked(account)
+            ..self.offline_check(account)
         }
     }
 }
 
-impl Checked {
+impl AccountCheck {
     /// Adds a finding on whether the webhook URL reaches the channel from this process.
     pub async fn probe_webhook(&mut self) {
         let Some(webhook) = &self.webhook else { return };
@@ -159,10 +158,10 @@ fn table_name(name: &str) -> String {
 /// Posts an unsigned request, which only a Holdfast that knows the channel rejects as `signature_bad`.
 async fn probe(url: &str) -> Result<(), String> {
     let request = PROBE_CLIENT.get().map_err(|error| error.to_string())?.post(url).body(PROBE_BODY);
-    let mut response = request.send().await.map_err(http_client::describe)?;
+    let mut response = request.send().await.map_err(http_client::describe_error)?;
     let mut body: Vec<u8> = Vec::new();
-    while body.len() < PROBE_BYTES {
-        let Some(chunk) = response.chunk().await.map_err(http_client::describe)? else { break };
+    while body.len() < PROBE_RESPONSE_BYTES_MAX {
+        let Some(chunk) = response.chunk().await.map_err(http_client::describe_error)? else { break };
         body.extend_from_slice(&chunk);
     }
     let problem: serde_json::Value = serde_json::from_slice(&body).unwrap_or_default();

@@ -10,7 +10,7 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use holdfast_channel_adapters::{CheckReport, ErrorClass, Finding, Outcome, Part, PartBody, Reason, Secret};
 use holdfast_config::center::Center;
-use holdfast_config::center::messaging::{Channel, Provider, ReceiptIds, Smpp, SmsAlphabet};
+use holdfast_config::center::messaging::{Channel, Provider, ReceiptIdFormat, Smpp, SmsAlphabet};
 use holdfast_shard_api::messaging::delivery::OutgoingMessage;
 use holdfast_smpp::{Alphabet, Bind, Segment, Settings, Timing};
 use holdfast_store::rows::Rows;
@@ -19,7 +19,7 @@ use rustls::{ClientConfig, RootCertStore};
 use rustls_platform_verifier::ConfigVerifierExt as _;
 use tokio_util::sync::CancellationToken;
 
-use self::receive::Receiver;
+use self::receive::BindListener;
 use super::{Account, Channels, JobError};
 
 /// How often the binds are compared with the configuration, whose secret files change without a new version.
@@ -27,7 +27,6 @@ const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 /// Spreads the references of one conversation's messages. It is odd, so they repeat only after 256 events.
 const REFERENCE_STEP: u8 = 37;
 
-/// The binds of a node.
 pub(super) struct Binds {
     rows: Arc<dyn Rows>,
     /// By channel, with the keys that each was opened with.
@@ -45,8 +44,7 @@ impl Binds {
         bind.ok_or_else(|| Reason::new(ErrorClass::Transient, "This node has not opened the bind yet."))
     }
 
-    /// Unbinds those that `is_outdated` selects, and then forgets them.
-    async fn close(&self, is_outdated: impl Fn(&str, &Smpp) -> bool) {
+    async fn close_outdated(&self, is_outdated: impl Fn(&str, &Smpp) -> bool) {
         let mut outdated = self.open.lock().clone();
         outdated.retain(|name, (keys, _)| is_outdated(name, keys));
         let stops: Vec<_> = outdated.values().map(|(_, bind)| bind.stop()).collect();
@@ -72,7 +70,7 @@ impl Channels {
     /// Ends all binds, after their requests in progress.
     pub async fn unbind(&self) {
         self.binds.stop.cancel();
-        self.binds.close(|_, _| true).await;
+        self.binds.close_outdated(|_, _| true).await;
     }
 
     /// Why this node has no bind for a channel; `None` if it has one or needs none.
@@ -83,37 +81,38 @@ impl Channels {
 
     /// A changed bind ends before its successor starts, because providers limit their number.
     async fn follow_configuration(self: &Arc<Self>) {
-        self.restore_released().await;
+        self.await_restore_release().await;
         loop {
             let center = self.router.center();
-            self.binds.close(|name, own| center.channels.get(name).and_then(keys) != Some(own)).await;
+            self.binds
+                .close_outdated(|name, own| center.channels.get(name).and_then(keys) != Some(own))
+                .await;
             self.open_binds(&center);
-            self.timeout(REFRESH_INTERVAL, self.router.renewed(center.version)).await;
+            self.timeout(REFRESH_INTERVAL, self.router.center_changed(center.version)).await;
         }
     }
 
     fn open_binds(self: &Arc<Self>, center: &Center) {
         let mut open = self.binds.open.lock();
-        for (name, keys) in configured(center) {
+        for (name, keys) in usable_channels(center) {
             if open.contains_key(name) || self.binds.stop.is_cancelled() {
                 continue;
             }
             let bind = Arc::new(Bind::new(settings(keys)));
             open.insert(name.clone(), (keys.clone(), bind.clone()));
-            let receiver = Receiver { channels: self.clone(), name: name.clone() };
+            let receiver = BindListener { channels: self.clone(), name: name.clone() };
             self.runtime.spawn(Box::pin(async move { bind.run(&receiver).await }));
         }
     }
 
     /// The check of `holdfast channel try`.
     pub(super) async fn check_bind(&self, account: &Account) -> Result<Outcome, JobError> {
-        self.binds.get(&account.name).map_err(JobError::from)?.check().await.map_err(JobError::from)?;
+        self.binds.get(&account.name).map_err(JobError::from)?.await_bound().await.map_err(JobError::from)?;
         let findings = vec![Finding::passed("This node is bound to the SMS center as a transceiver.")];
         Ok(Outcome::Checked(CheckReport { findings, templates: Vec::new() }))
     }
 
-    /// Makes one `submit_sm`.
-    pub(super) async fn submit(
+    pub(super) async fn submit_sm(
         &self,
         account: &Account,
         to: &str,
@@ -121,14 +120,14 @@ impl Channels {
     ) -> Result<Outcome, JobError> {
         let adapter = adapter(keys(&account.config).ok_or_else(JobError::unexpected)?);
         let bind = self.binds.get(&account.name).map_err(JobError::from)?;
-        let id = bind.submit(&adapter.from, to, segment).await.map_err(JobError::from)?;
-        Ok(Outcome::Sent { provider_id: adapter.message_id(&id), await_receipt: None })
+        let id = bind.submit(&adapter.sender_address, to, segment).await.map_err(JobError::from)?;
+        Ok(Outcome::Sent { provider_id: adapter.message_id(&id), receipt_wait: None })
     }
 }
 
 /// One entry for each request of a message. Over SMPP that is each segment of each part, so that every segment
 /// is recorded, retried, rate-limited and matched with its receipt on its own.
-pub(super) fn requests(
+pub(super) fn split_into_requests(
     account: &Account,
     message: &OutgoingMessage,
     parts: Vec<Part>,
@@ -136,7 +135,7 @@ pub(super) fn requests(
     let Some(adapter) = keys(&account.config).map(adapter) else {
         return parts.into_iter().map(|part| (part, None)).collect();
     };
-    let ([.., session], [.., position]) = (message.conversation.id().0, message.position.0.to_be_bytes());
+    let ([.., session], [.., position]) = (message.session.id().0, message.position.0.to_be_bytes());
     let mut reference = session.wrapping_add(position.wrapping_mul(REFERENCE_STEP));
     let mut requests = Vec::new();
     for part in parts {
@@ -151,14 +150,14 @@ pub(super) fn requests(
 
 pub(super) fn adapter(keys: &Smpp) -> holdfast_smpp::Account {
     holdfast_smpp::Account {
-        from: keys.from.clone(),
+        sender_address: keys.from.clone(),
         alphabet: match keys.alphabet {
             SmsAlphabet::Gsm => Alphabet::Gsm,
             SmsAlphabet::Latin1 => Alphabet::Latin1,
         },
         receipt_ids: match keys.receipt_ids {
-            ReceiptIds::Same => holdfast_smpp::ReceiptIds::Same,
-            ReceiptIds::Decimal => holdfast_smpp::ReceiptIds::Decimal,
+            ReceiptIdFormat::Same => holdfast_smpp::ReceiptIdFormat::Same,
+            ReceiptIdFormat::Decimal => holdfast_smpp::ReceiptIdFormat::Decimal,
         },
     }
 }
@@ -168,7 +167,7 @@ fn keys(channel: &Channel) -> Option<&Smpp> {
 }
 
 /// The SMPP channels whose secrets this node can read.
-fn configured(center: &Center) -> impl Iterator<Item = (&String, &Smpp)> {
+fn usable_channels(center: &Center) -> impl Iterator<Item = (&String, &Smpp)> {
     center.channels.iter().filter_map(|(name, channel)| Some((name, keys(channel)?)))
 }
 

@@ -9,7 +9,7 @@ use holdfast_runtime::Backoff;
 use holdfast_smpp::{Inbox, Incoming, Listener, Unavailable};
 
 use super::rows::ChannelRows;
-use super::{adapter, configured, keys};
+use super::{adapter, keys, usable_channels};
 use crate::channels::Channels;
 use crate::channels::activity::report_disconnected;
 
@@ -17,17 +17,16 @@ use crate::channels::activity::report_disconnected;
 /// center waits about 30 seconds, and may then postpone the message for minutes.
 const STORE_TIMEOUT: Duration = Duration::from_secs(20);
 /// How long the acknowledgement of a message may delay the sender's next one.
-const FORGET_TIMEOUT: Duration = Duration::from_secs(3);
+const ACK_CLEANUP_TIMEOUT: Duration = Duration::from_secs(3);
 const BACKOFF: Backoff = Backoff::from_millis(50, 2_000);
 const SCAN_INTERVAL: Duration = Duration::from_secs(60);
 
-/// The listener of one channel's bind.
-pub(super) struct Receiver {
+pub(super) struct BindListener {
     pub(super) channels: Arc<Channels>,
     pub(super) name: String,
 }
 
-impl Receiver {
+impl BindListener {
     fn inbox(&self, incoming: &Incoming) -> Result<Inbox<ChannelRows<'_>>, Unavailable> {
         let center = self.channels.router.center();
         self.channels.inbox(&center, self.channel_of(&center, incoming).ok_or(Unavailable)?)
@@ -38,7 +37,7 @@ impl Receiver {
     }
 
     async fn forget(&self, incoming: &Incoming) -> Result<(), Unavailable> {
-        self.inbox(incoming)?.acknowledged(incoming).await
+        self.inbox(incoming)?.on_acknowledged(incoming).await
     }
 
     /// Retries with backoff. Returns whether it succeeded within `limit`.
@@ -59,7 +58,7 @@ impl Receiver {
     fn channel_of<'a>(&'a self, center: &'a Center, incoming: &Incoming) -> Option<&'a str> {
         let own = keys(center.channels.get(&self.name)?)?;
         let named = |address: &str| {
-            configured(center).find(|(_, other)| {
+            usable_channels(center).find(|(_, other)| {
                 (&other.server, &other.system_id) == (&own.server, &own.system_id)
                     && adapter(other).has_address(address)
             })
@@ -72,27 +71,30 @@ impl Receiver {
     }
 }
 
-impl Listener for Receiver {
+impl Listener for BindListener {
     async fn receive(&self, incoming: Incoming) -> Result<(), Unavailable> {
         if self.retry(STORE_TIMEOUT, || self.store(&incoming)).await {
             return Ok(());
         }
-        holdfast_metrics::messaging().inbound.with_label_values(&[self.name.as_str(), "failed"]).inc();
+        holdfast_metrics::messaging().inbound_events.with_label_values(&[self.name.as_str(), "failed"]).inc();
         Err(Unavailable)
     }
 
-    async fn acknowledged(&self, incoming: &Incoming) {
-        if !self.retry(FORGET_TIMEOUT, || self.forget(incoming)).await {
+    async fn on_acknowledged(&self, incoming: &Incoming) {
+        if !self.retry(ACK_CLEANUP_TIMEOUT, || self.forget(incoming)).await {
             tracing::warn!(outside = self.name, "cannot record that an SMS was acknowledged");
         }
     }
 
-    fn unreadable(&self) {
+    fn on_unreadable(&self) {
         tracing::warn!(outside = self.name, "rejected a truncated delivery from the SMS center");
-        holdfast_metrics::messaging().inbound.with_label_values(&[self.name.as_str(), "rejected"]).inc();
+        holdfast_metrics::messaging()
+            .inbound_events
+            .with_label_values(&[self.name.as_str(), "rejected"])
+            .inc();
     }
 
-    fn bind_changed(&self, state: Result<(), &Reason>) {
+    fn on_bind_changed(&self, state: Result<(), &Reason>) {
         report_disconnected(&self.name, state.is_err());
         match state {
             Ok(()) => tracing::info!(outside = self.name, "bound to the SMS center"),
@@ -106,7 +108,7 @@ impl Channels {
     pub(super) async fn scan_parts(&self) {
         loop {
             let center = self.router.center();
-            let names: Vec<String> = configured(&center).map(|(name, _)| name.clone()).collect();
+            let names: Vec<String> = usable_channels(&center).map(|(name, _)| name.clone()).collect();
             for name in names {
                 if let Err(error) = self.scan_channel(&center, &name).await {
                     tracing::warn!(outside = name, %error, "cannot scan for incomplete SMS messages");

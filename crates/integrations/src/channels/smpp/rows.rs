@@ -13,13 +13,12 @@ use holdfast_store::rows::{Batch, Mutation, Slice, Table};
 use crate::channels::{Account, Channels};
 
 const TABLE: Table = Table::SmsParts;
-/// The partition and the key of the scan's cursor.
-const CURSOR: &[u8] = holdfast_encryption::rows::SMS_CURSOR;
+const CURSOR_KEY: &[u8] = holdfast_encryption::rows::SMS_CURSOR_KEY;
 /// Rows are written once, so their timestamps are constant. That of the cursor is its hour.
-const WRITTEN: i64 = 1;
+const WRITE_TIMESTAMP: i64 = 1;
 const DELETED: i64 = 2;
 /// After a prefix, it is greater than the rest of any key.
-const KEY_END: [u8; 64] = [0xFF; 64];
+const MAX_KEY_SUFFIX: [u8; 64] = [0xFF; 64];
 
 pub(super) struct ChannelRows<'a> {
     channels: &'a Channels,
@@ -42,9 +41,15 @@ impl<'a> ChannelRows<'a> {
 
     /// The hour is inverted: at equal timestamps the larger value wins, and so the earlier hour.
     fn put_cursor(&self, hour: u64, timestamp: i64) -> Mutation {
-        let partition = self.partition(CURSOR);
+        let partition = self.partition(CURSOR_KEY);
         let value = Bytes::copy_from_slice(&(!hour).to_be_bytes());
-        Mutation::Put { table: TABLE, partition, clustering: Bytes::from_static(CURSOR), value, timestamp }
+        Mutation::Put {
+            table: TABLE,
+            partition,
+            clustering: Bytes::from_static(CURSOR_KEY),
+            value,
+            timestamp,
+        }
     }
 
     fn mutation(&self, change: Change) -> Mutation {
@@ -54,7 +59,7 @@ impl<'a> ChannelRows<'a> {
                 partition: self.hour(hour),
                 clustering: key.into(),
                 value: value.into(),
-                timestamp: WRITTEN,
+                timestamp: WRITE_TIMESTAMP,
             },
             Change::Delete { hour, key } => Mutation::Delete {
                 table: TABLE,
@@ -65,7 +70,7 @@ impl<'a> ChannelRows<'a> {
             Change::DeleteHour(hour) => {
                 Mutation::DeletePartition { table: TABLE, partition: self.hour(hour) }
             }
-            Change::Advance(hour) => self.put_cursor(hour, i64::try_from(hour).unwrap_or(i64::MAX)),
+            Change::AdvanceCursor(hour) => self.put_cursor(hour, i64::try_from(hour).unwrap_or(i64::MAX)),
         }
     }
 
@@ -74,16 +79,16 @@ impl<'a> ChannelRows<'a> {
             table: TABLE,
             partition,
             from: Bytes::copy_from_slice(prefix),
-            to: Some([prefix, &KEY_END].concat().into()),
+            to: Some([prefix, &MAX_KEY_SUFFIX].concat().into()),
             limit: limits::STORE_PAGE_ROWS,
-            bytes: limits::STORE_PAGE_BYTES,
+            bytes_max: limits::STORE_PAGE_BYTES,
             reverse: false,
         };
         let mut rows: Vec<StoredRow> = Vec::new();
         loop {
             let page = self.channels.binds.rows.read(slice.clone()).await.map_err(|_| Unavailable)?;
             rows.extend(page.rows.into_iter().map(|row| (row.clustering.into(), row.value.into())));
-            match rows.last().filter(|_| page.more) {
+            match rows.last().filter(|_| page.has_more) {
                 Some((last, _)) => slice.from = [&last[..], &[0]].concat().into(),
                 None => return Ok(rows),
             }
@@ -116,8 +121,8 @@ impl Host for ChannelRows<'_> {
         self.read_prefix(self.hour(hour), prefix).await
     }
 
-    async fn cursor(&self) -> Result<Option<u64>, Unavailable> {
-        let Some((_, value)) = self.read_prefix(self.partition(CURSOR), CURSOR).await?.pop() else {
+    async fn scan_cursor(&self) -> Result<Option<u64>, Unavailable> {
+        let Some((_, value)) = self.read_prefix(self.partition(CURSOR_KEY), CURSOR_KEY).await?.pop() else {
             return Ok(None);
         };
         Ok(Some(!u64::from_be_bytes(value.try_into().map_err(|_| Unavailable)?)))
@@ -126,9 +131,9 @@ impl Host for ChannelRows<'_> {
     async fn write(&self, changes: Vec<Change>) -> Result<(), Unavailable> {
         let written = changes.iter().filter_map(|change| match change {
             Change::Put { hour, .. } => Some(*hour),
-            Change::Delete { .. } | Change::DeleteHour(_) | Change::Advance(_) => None,
+            Change::Delete { .. } | Change::DeleteHour(_) | Change::AdvanceCursor(_) => None,
         });
-        let first_cursor = written.min().map(|hour| self.put_cursor(hour, WRITTEN));
+        let first_cursor = written.min().map(|hour| self.put_cursor(hour, WRITE_TIMESTAMP));
         let mutations = changes.into_iter().map(|change| self.mutation(change)).chain(first_cursor).collect();
         self.channels.binds.rows.write(Batch { mutations }).await.map_err(|_| Unavailable)
     }
@@ -148,14 +153,15 @@ mod tests {
     use super::*;
 
     /// Computed with the crypto module of Node.js.
-    const STORED: &[u8] = b"\xd4\x11\xb0\xf9\x83\x29\x47\xf9\x66\x58\xb0\xfb\x57\x5f\x5b\xb9\x23\x73";
+    const GOLDEN_CIPHERTEXT: &[u8] =
+        b"\xd4\x11\xb0\xf9\x83\x29\x47\xf9\x66\x58\xb0\xfb\x57\x5f\x5b\xb9\x23\x73";
 
     #[test]
     fn the_cipher_of_a_stored_part_never_changes() {
         let cipher = |channel, row| part_cipher(&Hasher::new(&[7; 32]), channel, row);
-        assert_eq!(cipher("sms", b"row").encrypt(b"Hi"), STORED);
-        assert_eq!(cipher("sms", b"row").decrypt(STORED).unwrap(), b"Hi");
-        assert_eq!(cipher("other", b"row").decrypt(STORED), None);
-        assert_eq!(cipher("sms", b"new").decrypt(STORED), None);
+        assert_eq!(cipher("sms", b"row").encrypt(b"Hi"), GOLDEN_CIPHERTEXT);
+        assert_eq!(cipher("sms", b"row").decrypt(GOLDEN_CIPHERTEXT).unwrap(), b"Hi");
+        assert_eq!(cipher("other", b"row").decrypt(GOLDEN_CIPHERTEXT), None);
+        assert_eq!(cipher("sms", b"new").decrypt(GOLDEN_CIPHERTEXT), None);
     }
 }

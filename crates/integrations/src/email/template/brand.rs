@@ -8,7 +8,7 @@ use holdfast_config::center::{Center, Service, ServiceText};
 use lettre::message::header::ContentType;
 use lettre::message::{Attachment, SinglePart};
 
-use super::layout::{WIDTH, direction};
+use super::layout::{COLUMN_WIDTH_PX, direction};
 
 const DEFAULT_ACCENT: [u8; 3] = [0x0b, 0x5f, 0x74];
 pub(super) const LOGO_ID: &str = "logo@holdfast";
@@ -68,7 +68,7 @@ impl Brand {
         let html = format!(
             r#"<!DOCTYPE html>
 <html><head><meta name="viewport" content="width=device-width,initial-scale=1"></head><body>
-<div style="max-width:{WIDTH}px;font-family:Arial,Helvetica,sans-serif;font-size:16px;line-height:1.5;word-wrap:break-word">
+<div style="max-width:{COLUMN_WIDTH_PX}px;font-family:Arial,Helvetica,sans-serif;font-size:16px;line-height:1.5;word-wrap:break-word">
 <div dir="auto" style="padding:8px 0 12px;border-bottom:3px solid {};font-size:20px;font-weight:bold">{heading}</div>
 {}
 </div></body></html>"#,
@@ -79,7 +79,7 @@ impl Brand {
     }
 
     /// A row of buttons, each with a label and a URL.
-    pub(super) fn buttons(&self, buttons: &[(String, String)]) -> String {
+    pub(super) fn button_row(&self, buttons: &[(String, String)]) -> String {
         let [red, green, blue] = self.accent.map(|channel| (f32::from(channel) / 255.0).powf(2.2));
         // At this luminance, black and white have the same contrast.
         let text = if 0.2126 * red + 0.7152 * green + 0.0722 * blue > 0.18 { "#000000" } else { "#ffffff" };

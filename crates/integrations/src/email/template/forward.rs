@@ -1,30 +1,29 @@
 //! The quoted part of a forward, as text and as HTML.
 
 use holdfast_channel_adapters::render::html;
-use holdfast_domain::session::forward::OURS;
+use holdfast_domain::session::forward::OUR_MESSAGE_MARK;
 
 use super::{MUTED, QUOTE, direction, marked, split_picture, to_plain};
 
-/// A forwarded message.
-struct Message<'a> {
+struct ForwardedMessage<'a> {
     heading: &'a str,
     text: String,
     is_markdown: bool,
 }
 
 /// `None` for the paragraph of a file.
-fn message(paragraph: &str) -> Option<Message<'_>> {
+fn parse_message(paragraph: &str) -> Option<ForwardedMessage<'_>> {
     let (heading, quote) = paragraph.split_once('\n')?;
     let lines = quote.lines().map(|line| line.strip_prefix("> ").unwrap_or(line.trim_start_matches('>')));
-    Some(Message {
-        heading: heading.strip_prefix(OURS).unwrap_or(heading),
+    Some(ForwardedMessage {
+        heading: heading.strip_prefix(OUR_MESSAGE_MARK).unwrap_or(heading),
         text: lines.collect::<Vec<_>>().join("\n"),
-        is_markdown: heading.starts_with(OURS),
+        is_markdown: heading.starts_with(OUR_MESSAGE_MARK),
     })
 }
 
 pub(crate) fn forward_to_plain(quoted: &str) -> String {
-    let plain = |paragraph: &str| match message(paragraph).filter(|it| it.is_markdown) {
+    let plain = |paragraph: &str| match parse_message(paragraph).filter(|it| it.is_markdown) {
         Some(message) => marked(message.heading, &to_plain(&message.text, "")),
         None => paragraph.to_owned(),
     };
@@ -34,7 +33,7 @@ pub(crate) fn forward_to_plain(quoted: &str) -> String {
 /// The messages are no citations, because mail programs would hide those.
 pub(crate) fn forward_to_html(quoted: &str) -> impl Iterator<Item = String> {
     quoted.split("\n\n").filter(|paragraph| !paragraph.is_empty()).map(|paragraph| {
-        let Some(Message { heading, text, is_markdown }) = message(paragraph) else {
+        let Some(ForwardedMessage { heading, text, is_markdown }) = parse_message(paragraph) else {
             return html::escape(paragraph);
         };
         let text =

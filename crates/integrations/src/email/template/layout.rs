@@ -1,7 +1,6 @@
 //! What mail programs do not work out themselves: the direction of a text, and the width of a picture.
 
-/// Pixels of an email's column.
-pub(super) const WIDTH: u32 = 600;
+pub(super) const COLUMN_WIDTH_PX: u32 = 600;
 const EMPTY_LINE: &str = "<br>\n<br>\n";
 
 /// The `dir` of a paragraph of our own HTML. `auto` follows the first letter, which is often a name's.
@@ -22,7 +21,7 @@ pub(super) fn direction(html: &str) -> &'static str {
 }
 
 /// Splits a message's HTML at the empty lines where its direction changes.
-pub(super) fn by_direction(html: &str) -> Vec<String> {
+pub(super) fn split_by_direction(html: &str) -> Vec<String> {
     let paragraphs: Vec<&str> = html.split(EMPTY_LINE).collect();
     let runs = paragraphs.chunk_by(|one, next| (direction(one) == "rtl") == (direction(next) == "rtl"));
     runs.map(|run| run.join(EMPTY_LINE)).collect()
@@ -30,15 +29,15 @@ pub(super) fn by_direction(html: &str) -> Vec<String> {
 
 /// The `width` attribute of a picture that must be scaled down. Classic Outlook ignores `max-width`.
 pub(crate) fn width_attribute(picture: &[u8]) -> String {
-    if width(picture).is_some_and(|width| width > WIDTH) {
-        format!(r#" width="{WIDTH}""#)
+    if picture_width(picture).is_some_and(|width| width > COLUMN_WIDTH_PX) {
+        format!(r#" width="{COLUMN_WIDTH_PX}""#)
     } else {
         String::new()
     }
 }
 
 /// `None` unless it is a PNG, GIF or JPEG file, the formats that Outlook displays.
-fn width(picture: &[u8]) -> Option<u32> {
+fn picture_width(picture: &[u8]) -> Option<u32> {
     let mut segments = match picture {
         [0x89, b'P', b'N', b'G', rest @ ..] => {
             return Some(u32::from_be_bytes(*rest.get(12..)?.first_chunk()?));

@@ -1,7 +1,7 @@
 //! The template's own words, in the languages of the chat page.
 
 /// The language, the subject of an answer to a web customer, and how to rate without links.
-const WORDS: [(&str, &str, &str); 12] = [
+const TEXTS_BY_LANGUAGE: [(&str, &str, &str); 12] = [
     ("en", "Your message to {}", "Please reply with a number from 1 to 5."),
     ("ar", "رسالتك إلى {}", "يرجى الرد برقم من 1 إلى 5."),
     ("de", "Ihre Nachricht an {}", "Bitte antworten Sie mit einer Zahl von 1 bis 5."),
@@ -18,7 +18,10 @@ const WORDS: [(&str, &str, &str); 12] = [
 
 fn words(language: &str) -> (&'static str, &'static str, &'static str) {
     let general = language.split(['-', '_']).next().unwrap_or_default();
-    WORDS.into_iter().find(|(known, ..)| known.eq_ignore_ascii_case(general)).unwrap_or(WORDS[0])
+    TEXTS_BY_LANGUAGE
+        .into_iter()
+        .find(|(known, ..)| known.eq_ignore_ascii_case(general))
+        .unwrap_or(TEXTS_BY_LANGUAGE[0])
 }
 
 pub(crate) fn subject(company: &str, language: &str) -> String {

@@ -20,10 +20,10 @@ pub(super) fn check(run: &Run, findings: &mut Findings) {
             ends.push(std::cmp::Reverse(new.until));
             if ends.len() > new.agent_capacity as usize {
                 let session = run.sessions.get(&new.session).map_or("?", |session| &session.id);
-                let name = run.name(*actor);
+                let name = run.actor_name(*actor);
                 let count = ends.len();
                 let limit = new.agent_capacity;
-                findings.add(Kind::Overloaded, || {
+                findings.add(Kind::OverCapacity, || {
                     format!(
                         "{name} had {count} conversations and a capacity of {limit} when session {session} \
                          was assigned"

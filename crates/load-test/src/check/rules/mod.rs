@@ -1,4 +1,4 @@
-//! The checks, one per module. `answers::settle` and `transcripts::index` first complete the model for the
+//! The checks, one per module. `answers::classify` and `transcripts::index_transcripts` first complete the model for the
 //! others.
 
 mod answers;
@@ -10,18 +10,17 @@ mod readers;
 mod transcripts;
 mod visible;
 
-use super::expect::Expect;
+use super::expect::RunThresholds;
 use super::findings::Findings;
 use super::model::Run;
 
-/// Runs all checks.
-pub(super) fn check(run: &mut Run, expect: &Expect, findings: &mut Findings) {
-    answers::settle(run, findings);
-    transcripts::index(run, findings);
+pub(super) fn check_all(run: &mut Run, expect: &RunThresholds, findings: &mut Findings) {
+    answers::classify(run, findings);
+    transcripts::index_transcripts(run, findings);
     let stored_seqs = transcripts::check(run, findings);
     order::check(run, &stored_seqs, findings);
     readers::check(run, findings);
-    readers::delivered(run, findings);
+    readers::check_delivery(run, findings);
     visible::check(run, findings);
     capacity::check(run, findings);
     owners::check(run, findings);

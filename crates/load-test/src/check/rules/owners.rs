@@ -3,7 +3,6 @@
 use crate::check::findings::{Findings, Kind};
 use crate::check::model::Run;
 
-/// Checks every observed epoch.
 pub(super) fn check(run: &Run, findings: &mut Findings) {
     for ((shard, epoch), names) in run.owners.iter().filter(|(_, names)| names.len() > 1) {
         let generation = epoch >> 32;

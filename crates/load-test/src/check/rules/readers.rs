@@ -4,15 +4,14 @@
 use std::collections::HashMap;
 
 use crate::check::findings::{Findings, Kind};
-use crate::check::model::{Named, Presence, Run, Seen, Session, View};
+use crate::check::model::{MessageRef, Presence, ReceivedEvent, Run, Session, TranscriptView};
 use crate::history::Side;
 
-/// Checks every reader of every session.
 pub(super) fn check(run: &Run, findings: &mut Findings) {
     for session in run.sessions.values() {
         for (actor, presence) in &session.present {
-            let (view, gaps) = view(run, session, *actor);
-            let reader = Reader { session, name: run.name(*actor), view, gaps };
+            let (view, gaps) = reference_view(run, session, *actor);
+            let reader = Reader { session, name: run.actor_name(*actor), view, must_see_all: gaps };
             reader.walk(presence, findings);
         }
     }
@@ -22,8 +21,8 @@ pub(super) fn check(run: &Run, findings: &mut Findings) {
 /// to see all of it. The reader's own transcript is preferred, then another from the same side. For a
 /// customer, the fallback is an agent's transcript. It includes staff-only events, so the check for gaps is
 /// skipped.
-fn view<'a>(run: &Run, session: &'a Session, actor: u32) -> (Option<&'a View>, bool) {
-    let whole = || session.present.iter().filter(|(_, presence)| presence.view.whole.is_some());
+fn reference_view<'a>(run: &Run, session: &'a Session, actor: u32) -> (Option<&'a TranscriptView>, bool) {
+    let whole = || session.present.iter().filter(|(_, presence)| presence.view.reported_count.is_some());
     let own = whole().find(|(other, _)| *other == actor);
     let same = own.or_else(|| whole().find(|(other, _)| run.side(*other) == run.side(actor)));
     let wider = if run.side(actor) == Some(Side::Customer) { whole().next() } else { None };
@@ -33,13 +32,11 @@ fn view<'a>(run: &Run, session: &'a Session, actor: u32) -> (Option<&'a View>, b
 struct Reader<'a> {
     session: &'a Session,
     name: &'a str,
-    view: Option<&'a View>,
-    /// Whether the reader must receive every event of `view`.
-    gaps: bool,
+    view: Option<&'a TranscriptView>,
+    must_see_all: bool,
 }
 
-/// A connection's position in the stream.
-struct Progress {
+struct StreamPosition {
     /// The last seq received, or the one that the stream resumed from.
     seq: u64,
     /// The transcript index of the next expected event, once known.
@@ -48,23 +45,24 @@ struct Progress {
 
 impl Reader<'_> {
     fn walk(&self, presence: &Presence, findings: &mut Findings) {
-        let mut connections: HashMap<u32, Progress> = HashMap::new();
-        for &(connection, from) in &presence.listens {
-            connections.insert(connection, Progress { seq: from, next: self.after(from) });
+        let mut connections: HashMap<u32, StreamPosition> = HashMap::new();
+        for &(connection, from) in &presence.connections {
+            connections.insert(connection, StreamPosition { seq: from, next: self.index_after(from) });
         }
         for seen in &presence.live {
-            let progress = connections.entry(seen.connection).or_insert(Progress { seq: 0, next: None });
+            let progress =
+                connections.entry(seen.connection).or_insert(StreamPosition { seq: 0, next: None });
             self.step(seen, progress, findings);
         }
     }
 
     /// The transcript index of the event after seq `from`. Returns `None` if `from` is 0, because the server
     /// decides where a late joiner's stream starts.
-    fn after(&self, from: u64) -> Option<u32> {
-        self.view.and_then(|view| view.places.get(&from)).map(|place| place + 1)
+    fn index_after(&self, from: u64) -> Option<u32> {
+        self.view.and_then(|view| view.index_by_seq.get(&from)).map(|place| place + 1)
     }
 
-    fn step(&self, seen: &Seen, progress: &mut Progress, findings: &mut Findings) {
+    fn step(&self, seen: &ReceivedEvent, progress: &mut StreamPosition, findings: &mut Findings) {
         let seq = seen.seq;
         if seq <= progress.seq {
             let kind = if seq == progress.seq { Kind::Duplicated } else { Kind::Reordered };
@@ -74,15 +72,15 @@ impl Reader<'_> {
         }
         progress.seq = seq;
         let Some(view) = self.view else { return };
-        let Some(&place) = view.places.get(&seq) else {
-            findings.add(Kind::Ghost, || self.say(seq, "delivered, but missing from the transcript"));
+        let Some(&place) = view.index_by_seq.get(&seq) else {
+            findings.add(Kind::Phantom, || self.say(seq, "delivered, but missing from the transcript"));
             return;
         };
         if view.events[place as usize].content != seen.content {
             findings
                 .add(Kind::Changed, || self.say(seq, "delivered with different content than the transcript"));
         }
-        if let Some(next) = progress.next.filter(|&next| self.gaps && next < place) {
+        if let Some(next) = progress.next.filter(|&next| self.must_see_all && next < place) {
             let missed = view.events[next as usize].seq;
             findings.add(Kind::Reordered, || {
                 self.say(seq, &format!("delivered without the preceding seq {missed}"))
@@ -97,23 +95,25 @@ impl Reader<'_> {
 }
 
 /// Marks the messages that the other side received live, and reports acknowledged ones that it did not.
-pub(super) fn delivered(run: &mut Run, findings: &mut Findings) {
+pub(super) fn check_delivery(run: &mut Run, findings: &mut Findings) {
     for session in run.sessions.values() {
         for (actor, presence) in &session.present {
             let side = run.actors.get(actor).map(|&(_, side)| side);
             for seen in &presence.live {
-                let Named::Typed(message) = seen.content.message else { continue };
+                let MessageRef::Own(message) = seen.content.message else { continue };
                 let message = &mut run.messages[message as usize];
                 let sender = run.actors.get(&message.actor).map(|&(_, side)| side);
                 if side != sender {
-                    message.shown = Some(message.shown.map_or(seen.at, |at| at.min(seen.at)));
+                    message.delivered_at = Some(message.delivered_at.map_or(seen.at, |at| at.min(seen.at)));
                 }
             }
         }
     }
-    for message in run.messages.iter().filter(|m| m.acked.is_some() && m.shown.is_none() && !m.staff_only) {
+    for message in
+        run.messages.iter().filter(|m| m.first_ack.is_some() && m.delivered_at.is_none() && !m.staff_only)
+    {
         findings.add(Kind::Undelivered, || {
-            format!("{}: never delivered live to the other side", run.place(message))
+            format!("{}: never delivered live to the other side", run.describe_message(message))
         });
     }
 }

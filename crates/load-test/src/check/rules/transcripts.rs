@@ -4,19 +4,21 @@
 use std::collections::{HashMap, HashSet};
 
 use crate::check::findings::{Findings, Kind};
-use crate::check::model::{MESSAGE, Message, MessageIndex, Named, Run, Session, View};
+use crate::check::model::{
+    MESSAGE_EVENT_TYPE, Message, MessageIndex, MessageRef, Run, Session, TranscriptView,
+};
 use crate::history::Side;
 
 /// The seq of each message that the transcripts contain.
 pub(super) type StoredSeqs = HashMap<MessageIndex, u64>;
 
 /// Indexes each transcript by seq, and checks its order. An incomplete transcript is discarded.
-pub(super) fn index(run: &mut Run, findings: &mut Findings) {
+pub(super) fn index_transcripts(run: &mut Run, findings: &mut Findings) {
     for session in run.sessions.values_mut() {
         for (actor, presence) in &mut session.present {
             let view = &mut presence.view;
-            if view.whole.is_none_or(|count| count != view.events.len() as u64) {
-                *view = View::default();
+            if view.reported_count.is_none_or(|count| count != view.events.len() as u64) {
+                *view = TranscriptView::default();
                 continue;
             }
             index_view(view, &session.id, *actor, findings);
@@ -24,11 +26,11 @@ pub(super) fn index(run: &mut Run, findings: &mut Findings) {
     }
 }
 
-fn index_view(view: &mut View, session: &str, actor: u32, findings: &mut Findings) {
+fn index_view(view: &mut TranscriptView, session: &str, actor: u32, findings: &mut Findings) {
     let mut last = 0;
     for (place, event) in view.events.iter().enumerate() {
         let seq = event.seq;
-        if view.places.insert(seq, u32::try_from(place).unwrap_or(u32::MAX)).is_some() {
+        if view.index_by_seq.insert(seq, u32::try_from(place).unwrap_or(u32::MAX)).is_some() {
             findings.add(Kind::Duplicated, || {
                 format!("session {session}: the transcript of actor {actor} has seq {seq} twice")
             });
@@ -45,9 +47,9 @@ fn index_view(view: &mut View, session: &str, actor: u32, findings: &mut Finding
 pub(super) fn check(run: &Run, findings: &mut Findings) -> StoredSeqs {
     let mut stored_seqs = StoredSeqs::new();
     let mut occurrences: HashMap<MessageIndex, Vec<Occurrence>> = HashMap::new();
-    let mut views: HashMap<u32, Views> = HashMap::new();
+    let mut views: HashMap<u32, ViewCounts> = HashMap::new();
     for (&number, session) in &run.sessions {
-        views.insert(number, collect(run, session, &mut occurrences));
+        views.insert(number, collect_occurrences(run, session, &mut occurrences));
         report_unsent(session, findings);
     }
     for (index, message) in (0..).zip(&run.messages) {
@@ -56,26 +58,24 @@ pub(super) fn check(run: &Run, findings: &mut Findings) -> StoredSeqs {
             stored_seqs.insert(index, occurrence.seq);
         }
         let whole = views.get(&message.session).copied().unwrap_or_default();
-        check_message(run, message, &found, whole.of(message), findings);
+        check_message(run, message, &found, whole.required_for(message), findings);
     }
     stored_seqs
 }
 
 /// How many complete transcripts a session has: in total, and read by staff.
 #[derive(Clone, Copy, Default)]
-struct Views {
+struct ViewCounts {
     all: u32,
     staff: u32,
 }
 
-impl Views {
-    /// How many of them must contain the message.
-    const fn of(self, message: &Message) -> u32 {
+impl ViewCounts {
+    const fn required_for(self, message: &Message) -> u32 {
         if message.staff_only { self.staff } else { self.all }
     }
 }
 
-/// Where and how many times a message occurs in one transcript.
 struct Occurrence {
     view: u32,
     seq: u64,
@@ -84,13 +84,17 @@ struct Occurrence {
 }
 
 /// Adds the occurrences of all messages of a session; returns how many complete transcripts it has.
-fn collect(run: &Run, session: &Session, occurrences: &mut HashMap<MessageIndex, Vec<Occurrence>>) -> Views {
-    let mut views = Views::default();
-    for (actor, presence) in session.present.iter().filter(|(_, p)| p.view.whole.is_some()) {
+fn collect_occurrences(
+    run: &Run,
+    session: &Session,
+    occurrences: &mut HashMap<MessageIndex, Vec<Occurrence>>,
+) -> ViewCounts {
+    let mut views = ViewCounts::default();
+    for (actor, presence) in session.present.iter().filter(|(_, p)| p.view.reported_count.is_some()) {
         for event in &presence.view.events {
-            let Named::Typed(message) = event.content.message else { continue };
+            let MessageRef::Own(message) = event.content.message else { continue };
             let typed = &run.messages[message as usize];
-            let same = [Some(typed.digest), typed.masked].contains(&Some(event.content.digest));
+            let same = [Some(typed.digest), typed.masked_digest].contains(&Some(event.content.digest));
             let found = occurrences.entry(message).or_default();
             match found.last_mut() {
                 Some(occurrence) if occurrence.view == views.all => {
@@ -107,7 +111,7 @@ fn collect(run: &Run, session: &Session, occurrences: &mut HashMap<MessageIndex,
 }
 
 fn check_message(run: &Run, message: &Message, found: &[Occurrence], views: u32, findings: &mut Findings) {
-    let here = || run.place(message);
+    let here = || run.describe_message(message);
     if found.iter().any(|occurrence| occurrence.times > 1) {
         findings.add(Kind::Duplicated, || format!("{}: more than once in a transcript", here()));
     }
@@ -117,7 +121,7 @@ fn check_message(run: &Run, message: &Message, found: &[Occurrence], views: u32,
     if found.iter().any(|occurrence| !occurrence.same) {
         findings.add(Kind::Changed, || format!("{}: the transcript has different text", here()));
     }
-    match message.acked {
+    match message.first_ack {
         Some(_) if views == 0 => {
             findings.add(Kind::Lost, || format!("{}: no transcript could be read back", here()));
         }
@@ -132,7 +136,7 @@ fn check_message(run: &Run, message: &Message, found: &[Occurrence], views: u32,
             }
         }
         None if message.refused && !found.is_empty() => {
-            findings.add(Kind::Ghost, || format!("{}: rejected, but present in the transcript", here()));
+            findings.add(Kind::Phantom, || format!("{}: rejected, but present in the transcript", here()));
         }
         None => {}
     }
@@ -143,13 +147,13 @@ fn report_unsent(session: &Session, findings: &mut Findings) {
     let views = || session.present.iter().map(|(_, presence)| &presence.view);
     let ours: HashSet<u32> = views()
         .flat_map(|view| &view.events)
-        .filter(|event| matches!(event.content.message, Named::Typed(_)))
+        .filter(|event| matches!(event.content.message, MessageRef::Own(_)))
         .map(|event| event.content.by)
         .collect();
     let mut reported = HashSet::new();
     for event in views().flat_map(|view| &view.events) {
-        let typed = matches!(event.content.message, Named::Typed(_));
-        if event.content.kind == MESSAGE
+        let typed = matches!(event.content.message, MessageRef::Own(_));
+        if event.content.kind == MESSAGE_EVENT_TYPE
             && !typed
             && ours.contains(&event.content.by)
             && reported.insert(event.seq)

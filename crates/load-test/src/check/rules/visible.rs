@@ -2,20 +2,19 @@
 //! that must be masked.
 
 use crate::check::findings::{Findings, Kind};
-use crate::check::model::{Named, Run, Seen};
+use crate::check::model::{MessageRef, ReceivedEvent, Run};
 use crate::history::Side;
 
-/// Checks all received events.
 pub(super) fn check(run: &Run, findings: &mut Findings) {
-    for (session, seq) in &run.unmasked {
+    for (session, seq) in &run.unmasked_events {
         let id = run.sessions.get(session).map_or("?", |session| &session.id);
         findings.add(Kind::Exposed, || {
             format!("session {id} seq {seq}: contains a value that should have been masked")
         });
     }
-    let is_typed_aside = |seen: &Seen| match seen.content.message {
-        Named::Typed(message) => run.messages[message as usize].staff_only,
-        Named::None | Named::Foreign(_) => false,
+    let is_typed_aside = |seen: &ReceivedEvent| match seen.content.message {
+        MessageRef::Own(message) => run.messages[message as usize].staff_only,
+        MessageRef::None | MessageRef::Foreign(_) => false,
     };
     for session in run.sessions.values() {
         for (actor, presence) in &session.present {
@@ -25,7 +24,7 @@ pub(super) fn check(run: &Run, findings: &mut Findings) {
             let shown = presence.live.iter().chain(&presence.view.events);
             for seen in shown.filter(|seen| seen.staff_only || is_typed_aside(seen)) {
                 let id = &session.id;
-                let reader = run.name(*actor);
+                let reader = run.actor_name(*actor);
                 findings.add(Kind::Exposed, || {
                     format!("session {id} seq {}: staff-only, but delivered to {reader}", seen.seq)
                 });

@@ -1,86 +1,81 @@
 //! Corrupts a valid history in various ways, and checks that each is reported as the right kind.
 
-use super::world::World;
+use super::world::HistoryBuilder;
 use super::{Kind, check_history, kinds};
 use crate::history::{Event, Line, Outcome, digest};
 
-/// A corruption of one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum Corruption {
     /// Missing from both transcripts and from the live streams.
     Lose,
-    /// Absent from the customer's transcript only.
-    LoseOneView,
-    /// Stored a second time at the end.
+    LoseFromCustomerView,
     StoreTwice,
     /// Shown twice on one connection.
     ShowTwice,
-    /// Acknowledged with the wrong seq.
-    AcknowledgeElsewhere,
+    AckWrongSeq,
     /// Shown after the event that follows it.
     ShowLate,
-    /// Not delivered to the other side.
-    Skip,
-    /// A different text in the transcripts.
-    ChangeKept,
-    /// A different text in a live event.
-    ChangeShown,
+    SkipDelivery,
+    ChangeStoredText,
+    ChangeLiveText,
     /// Delivered, but neither acknowledged nor stored.
-    Ghost,
-    /// The response is missing.
-    Unanswered,
-    /// Rejected, but stored.
-    RefuseYetKeep,
-    /// No transcript of the session.
-    Unread,
+    Phantom,
+    DropResponse,
+    RejectButStore,
+    DropTranscripts,
 }
 
-pub(super) const WAYS: [(Way, Kind); 13] = [
-    (Way::Lose, Kind::Lost),
-    (Way::LoseOneView, Kind::Lost),
-    (Way::StoreTwice, Kind::Duplicated),
-    (Way::ShowTwice, Kind::Duplicated),
-    (Way::AcknowledgeElsewhere, Kind::Reordered),
-    (Way::ShowLate, Kind::Reordered),
-    (Way::Skip, Kind::Reordered),
-    (Way::ChangeKept, Kind::Changed),
-    (Way::ChangeShown, Kind::Changed),
-    (Way::Ghost, Kind::Ghost),
-    (Way::Unanswered, Kind::Unknown),
-    (Way::RefuseYetKeep, Kind::Ghost),
-    (Way::Unread, Kind::Lost),
+pub(super) const WAYS: [(Corruption, Kind); 13] = [
+    (Corruption::Lose, Kind::Lost),
+    (Corruption::LoseFromCustomerView, Kind::Lost),
+    (Corruption::StoreTwice, Kind::Duplicated),
+    (Corruption::ShowTwice, Kind::Duplicated),
+    (Corruption::AckWrongSeq, Kind::Reordered),
+    (Corruption::ShowLate, Kind::Reordered),
+    (Corruption::SkipDelivery, Kind::Reordered),
+    (Corruption::ChangeStoredText, Kind::Changed),
+    (Corruption::ChangeLiveText, Kind::Changed),
+    (Corruption::Phantom, Kind::Phantom),
+    (Corruption::DropResponse, Kind::UnknownOutcome),
+    (Corruption::RejectButStore, Kind::Phantom),
+    (Corruption::DropTranscripts, Kind::Lost),
 ];
 
-/// Corrupts the history at message `id` of session `s`.
-pub(super) fn corrupt(lines: &mut Vec<Line<'static>>, way: Way, s: u32, id: &str) {
+pub(super) fn corrupt(lines: &mut Vec<Line<'static>>, way: Corruption, s: u32, id: &str) {
     match way {
-        Way::Lose => {
-            remove(lines, s, &|line| named(line, id) && !matches!(line, Line::Send(_) | Line::Answer(_)))
+        Corruption::Lose => remove_lines(lines, s, &|line| {
+            named(line, id) && !matches!(line, Line::Send(_) | Line::Answer(_))
+        }),
+        Corruption::LoseFromCustomerView => {
+            let reader = recipient_of(lines, s, id);
+            remove_lines(lines, s, &|line| matches!(line, Line::Kept(e) if e.a == reader) && named(line, id));
         }
-        Way::LoseOneView => {
-            let reader = reader(lines, s, id);
-            remove(lines, s, &|line| matches!(line, Line::Kept(e) if e.a == reader) && named(line, id));
-        }
-        Way::StoreTwice => store_twice(lines, s, id),
-        Way::ShowTwice => {
+        Corruption::StoreTwice => store_twice(lines, s, id),
+        Corruption::ShowTwice => {
             let at = shown(lines, s, id);
             lines.insert(at, lines[at].clone());
         }
-        Way::AcknowledgeElsewhere => outcome(lines, s, id, &|old| match old {
+        Corruption::AckWrongSeq => outcome(lines, s, id, &|old| match old {
             Outcome::Ack(seq) => Outcome::Ack(seq + 1),
             other => other,
         }),
-        Way::ShowLate => show_late(lines, s, id),
-        Way::Skip => {
+        Corruption::ShowLate => show_late(lines, s, id),
+        Corruption::SkipDelivery => {
             let at = shown(lines, s, id);
             lines.remove(at);
         }
-        Way::ChangeKept => change(lines, s, &|line| matches!(line, Line::Kept(_)) && named(line, id)),
-        Way::ChangeShown => change(lines, s, &|line| matches!(line, Line::Event(_)) && named(line, id)),
-        Way::Ghost => ghost(lines, s),
-        Way::Unanswered => remove(lines, s, &|line| matches!(line, Line::Answer(_)) && named(line, id)),
-        Way::RefuseYetKeep => outcome(lines, s, id, &|_| Outcome::Refused("text_too_long".into())),
-        Way::Unread => remove(lines, s, &|line| matches!(line, Line::Transcript(_))),
+        Corruption::ChangeStoredText => {
+            change(lines, s, &|line| matches!(line, Line::Kept(_)) && named(line, id))
+        }
+        Corruption::ChangeLiveText => {
+            change(lines, s, &|line| matches!(line, Line::Event(_)) && named(line, id))
+        }
+        Corruption::Phantom => ghost(lines, s),
+        Corruption::DropResponse => {
+            remove_lines(lines, s, &|line| matches!(line, Line::Answer(_)) && named(line, id))
+        }
+        Corruption::RejectButStore => outcome(lines, s, id, &|_| Outcome::Refused("text_too_long".into())),
+        Corruption::DropTranscripts => remove_lines(lines, s, &|line| matches!(line, Line::Transcript(_))),
     }
 }
 
@@ -107,7 +102,7 @@ fn session(line: &Line<'_>) -> u32 {
 }
 
 /// Removes lines of a session, and corrects its transcripts' counts.
-fn remove(lines: &mut Vec<Line<'static>>, s: u32, which: &dyn Fn(&Line<'_>) -> bool) {
+fn remove_lines(lines: &mut Vec<Line<'static>>, s: u32, which: &dyn Fn(&Line<'_>) -> bool) {
     lines.retain(|line| session(line) != s || !which(line));
     recount(lines);
 }
@@ -128,15 +123,14 @@ fn place(lines: &[Line<'static>], s: u32, which: impl Fn(&Line<'_>) -> bool) -> 
     lines.iter().position(|line| session(line) == s && which(line)).expect("a line should match")
 }
 
-/// The actor that receives a message.
-fn reader(lines: &[Line<'static>], s: u32, id: &str) -> u32 {
+fn recipient_of(lines: &[Line<'static>], s: u32, id: &str) -> u32 {
     let at = place(lines, s, |line| matches!(line, Line::Send(_)) && named(line, id));
     let Line::Send(send) = &lines[at] else { unreachable!() };
     if send.a % 2 == 1 { send.a + 1 } else { send.a - 1 }
 }
 
 fn shown(lines: &[Line<'static>], s: u32, id: &str) -> usize {
-    let reader = reader(lines, s, id);
+    let reader = recipient_of(lines, s, id);
     place(lines, s, |line| matches!(line, Line::Event(e) if e.a == reader) && named(line, id))
 }
 
@@ -197,15 +191,15 @@ fn outcome(
 }
 
 fn good() -> Vec<Line<'static>> {
-    let mut world = World::new(1);
+    let mut world = HistoryBuilder::new(1);
     for _ in 0..3 {
-        let talk = world.session();
-        (0..8).for_each(|turn| world.say(talk, turn % 3 != 1));
+        let talk = world.add_session();
+        (0..8).for_each(|turn| world.send_and_deliver(talk, turn % 3 != 1));
     }
     world.finish()
 }
 
-fn found(way: Way) {
+fn found(way: Corruption) {
     let mut lines = good();
     corrupt(&mut lines, way, 2, "t3");
     let report = check_history(&lines);
@@ -219,23 +213,23 @@ macro_rules! each_is_found {
     ($($test:ident: $way:ident),* $(,)?) => {$(
         #[test]
         fn $test() {
-            found(Way::$way);
+            found(Corruption::$way);
         }
     )*};
 }
 
 each_is_found! {
     lost_everywhere: Lose,
-    lost_in_one_transcript: LoseOneView,
+    lost_in_one_transcript: LoseFromCustomerView,
     stored_twice: StoreTwice,
     shown_twice: ShowTwice,
-    acknowledged_elsewhere: AcknowledgeElsewhere,
+    acknowledged_elsewhere: AckWrongSeq,
     shown_late: ShowLate,
-    skipped_on_a_screen: Skip,
-    changed_in_the_transcript: ChangeKept,
-    changed_on_a_screen: ChangeShown,
-    shown_and_in_no_transcript: Ghost,
-    without_an_answer: Unanswered,
-    refused_yet_there: RefuseYetKeep,
-    transcript_not_read_back: Unread,
+    skipped_on_a_screen: SkipDelivery,
+    changed_in_the_transcript: ChangeStoredText,
+    changed_on_a_screen: ChangeLiveText,
+    shown_and_in_no_transcript: Phantom,
+    without_an_answer: DropResponse,
+    refused_yet_there: RejectButStore,
+    transcript_not_read_back: DropTranscripts,
 }

@@ -8,12 +8,12 @@ mod silence;
 mod staff;
 mod world;
 
-use super::{Expect, Kind, Report, check};
-use crate::history::{Line, memory};
-use world::World;
+use super::{Kind, Report, RunThresholds, check};
+use crate::history::{Line, to_history_bytes};
+use world::HistoryBuilder;
 
 fn check_history(lines: &[Line<'static>]) -> Report {
-    check(&memory(lines)[..], 1).expect("the history is well formed")
+    check(&to_history_bytes(lines)[..], 1).expect("the history is well formed")
 }
 
 fn kinds(report: &Report) -> Vec<Kind> {
@@ -24,10 +24,10 @@ fn kinds(report: &Report) -> Vec<Kind> {
 
 #[test]
 fn a_valid_history_gets_the_documented_verdict_line() {
-    let mut world = World::new(1);
-    let talk = world.session();
+    let mut world = HistoryBuilder::new(1);
+    let talk = world.add_session();
     for turn in 0..6 {
-        world.say(talk, turn % 2 == 0);
+        world.send_and_deliver(talk, turn % 2 == 0);
     }
     let report = check_history(&world.finish());
     assert_eq!(
@@ -40,51 +40,51 @@ fn a_valid_history_gets_the_documented_verdict_line() {
 
 #[test]
 fn retries_reconnections_and_rejections_are_not_violations() {
-    let mut world = World::new(1);
-    let talk = world.session();
-    world.say(talk, true);
-    world.say_repeated(talk, true);
+    let mut world = HistoryBuilder::new(1);
+    let talk = world.add_session();
+    world.send_and_deliver(talk, true);
+    world.send_with_retry(talk, true);
     world.reconnect(talk, false);
-    world.say(talk, false);
-    world.say_refused(talk, true);
+    world.send_and_deliver(talk, false);
+    world.send_rejected(talk, true);
     let report = check_history(&world.finish());
     assert!(report.verdict.is_ok(), "{} {:?}", report.verdict, report.findings);
-    assert_eq!((report.verdict.retried, report.verdict.refused, report.verdict.typed), (1, 1, 4));
+    assert_eq!((report.verdict.retried, report.verdict.rejected_messages, report.verdict.sent), (1, 1, 4));
 }
 
 #[test]
 fn a_run_with_too_few_messages_fails() {
-    let mut world = World::new(1);
-    let talk = world.session();
-    world.say(talk, true);
+    let mut world = HistoryBuilder::new(1);
+    let talk = world.add_session();
+    world.send_and_deliver(talk, true);
     let lines = world.finish();
-    assert!(check(&memory(&lines)[..], 1).unwrap().verdict.is_ok());
-    assert!(!check(&memory(&lines)[..], 2).unwrap().verdict.is_ok());
-    assert!(!check(&memory(&[])[..], 1).unwrap().verdict.is_ok());
+    assert!(check(&to_history_bytes(&lines)[..], 1).unwrap().verdict.is_ok());
+    assert!(!check(&to_history_bytes(&lines)[..], 2).unwrap().verdict.is_ok());
+    assert!(!check(&to_history_bytes(&[])[..], 1).unwrap().verdict.is_ok());
 }
 
 #[test]
 fn gap_and_rejection_thresholds_are_enforced() {
-    let mut world = World::new(1);
-    let talk = world.session();
-    world.say(talk, true);
-    world.say_refused(talk, true);
+    let mut world = HistoryBuilder::new(1);
+    let talk = world.add_session();
+    world.send_and_deliver(talk, true);
+    world.send_rejected(talk, true);
     let lines = world.finish();
-    let judged = |expect: Expect| check(&memory(&lines)[..], expect).unwrap().verdict;
-    let most = judged(1.into()).gap_ms;
-    let gap = |longest_gap| judged(Expect { longest_gap: Some(longest_gap), ..1.into() });
+    let judged = |expect: RunThresholds| check(&to_history_bytes(&lines)[..], expect).unwrap().verdict;
+    let most = judged(1.into()).longest_silence_ms;
+    let gap = |longest_gap| judged(RunThresholds { longest_gap: Some(longest_gap), ..1.into() });
     assert!(gap(most).is_ok());
     assert!(!gap(most - 1).is_ok());
-    let refused = judged(Expect { no_refusals: true, ..1.into() });
-    assert_eq!((refused.is_ok(), refused.missed().len()), (false, 1));
+    let refused = judged(RunThresholds { no_refusals: true, ..1.into() });
+    assert_eq!((refused.is_ok(), refused.missed_thresholds().len()), (false, 1));
 }
 
 #[test]
 fn examples_are_bounded_and_counts_are_exact() {
-    let mut world = World::new(1);
-    let talk = world.session();
+    let mut world = HistoryBuilder::new(1);
+    let talk = world.add_session();
     for _ in 0..50 {
-        world.say(talk, true);
+        world.send_and_deliver(talk, true);
     }
     let lines: Vec<_> =
         world.finish().into_iter().filter(|line| !matches!(line, Line::Transcript(_))).collect();
@@ -96,14 +96,14 @@ fn examples_are_bounded_and_counts_are_exact() {
 
 #[test]
 fn two_texts_under_one_id_make_a_history_invalid() {
-    let mut world = World::new(1);
-    let talk = world.session();
-    world.say(talk, true);
+    let mut world = HistoryBuilder::new(1);
+    let talk = world.add_session();
+    world.send_and_deliver(talk, true);
     let mut lines = world.finish();
     let mut second = world::first_send(&lines);
     second.n = 2;
     second.h = crate::history::digest("other");
     second.x = Some("other".into());
     lines.push(Line::Send(second));
-    assert!(check(&memory(&lines)[..], 1).unwrap_err().to_string().contains("two messages"));
+    assert!(check(&to_history_bytes(&lines)[..], 1).unwrap_err().to_string().contains("two messages"));
 }

@@ -1,7 +1,9 @@
 //! The ordering rules for one sender: after an acknowledgement, and on one WebSocket.
 
 use super::{Kind, check_history, kinds};
-use crate::history::{Actor, Answer, Event, Line, Listen, Outcome, Send, Session, Side, Transcript, digest};
+use crate::history::{
+    Actor, Event, Line, Outcome, Response, Send, Session, Side, StreamStart, Transcript, digest,
+};
 
 /// A sender's step: `("send", id, attempt, connection)`, or `"ack"` or `"again"` with connection 0.
 type SenderStep = (&'static str, &'static str, u32, u32);
@@ -12,7 +14,7 @@ fn history(did: &[SenderStep], stored_seqs: &[&'static str]) -> Vec<Line<'static
         Line::Session(Session { s: 1, id: "0198".into() }),
         Line::Actor(Actor { a: 1, name: "customer".into(), side: Side::Customer }),
         Line::Actor(Actor { a: 2, name: "agent".into(), side: Side::Agent }),
-        Line::Listen(Listen { a: 2, s: 1, c: 9, from: 0, b: 0 }),
+        Line::Listen(StreamStart { a: 2, s: 1, c: 9, from: 0, b: 0 }),
     ];
     let seq = |id: &str| stored_seqs.iter().position(|stand| *stand == id).expect("unknown id") as u64 + 1;
     for (t, &(what, id, n, c)) in (1..).zip(did) {
@@ -23,8 +25,8 @@ fn history(did: &[SenderStep], stored_seqs: &[&'static str]) -> Vec<Line<'static
             "send" => {
                 Line::Send(Send { a, s, m, n, c, i: t, b: t, h: digest(id), k: None, x: None, v: false })
             }
-            "ack" => Line::Answer(Answer { a, s, m, n, e: t, r: Outcome::Ack(seq(id)) }),
-            _ => Line::Answer(Answer { a, s, m, n, e: t, r: Outcome::Again("unknown".into()) }),
+            "ack" => Line::Answer(Response { a, s, m, n, e: t, r: Outcome::Ack(seq(id)) }),
+            _ => Line::Answer(Response { a, s, m, n, e: t, r: Outcome::Again("unknown".into()) }),
         });
     }
     let event = |id: &&'static str| Event {

@@ -2,8 +2,8 @@
 
 use proptest::prelude::*;
 
-use super::corruptions::{WAYS, Way, corrupt};
-use super::world::World;
+use super::corruptions::{Corruption, WAYS, corrupt};
+use super::world::HistoryBuilder;
 use super::{check_history, kinds};
 use crate::history::Line;
 
@@ -25,21 +25,21 @@ fn acts() -> impl Strategy<Value = Vec<Act>> {
 }
 
 /// A valid history. Fixed messages surround the random ones, so that every corruption is observable.
-fn good(sessions: &[Vec<Act>]) -> Vec<Line<'static>> {
-    let mut world = World::new(1);
+fn valid_history(sessions: &[Vec<Act>]) -> Vec<Line<'static>> {
+    let mut world = HistoryBuilder::new(1);
     for acts in sessions {
-        let talk = world.session();
-        world.say(talk, true);
+        let talk = world.add_session();
+        world.send_and_deliver(talk, true);
         for act in acts {
             match *act {
-                Act::Say(customer) => world.say(talk, customer),
-                Act::Repeat(customer) => world.say_repeated(talk, customer),
+                Act::Say(customer) => world.send_and_deliver(talk, customer),
+                Act::Repeat(customer) => world.send_with_retry(talk, customer),
                 Act::Reconnect(customer) => world.reconnect(talk, customer),
             }
         }
-        world.say(talk, false);
-        world.say(talk, true);
-        world.say(talk, true);
+        world.send_and_deliver(talk, false);
+        world.send_and_deliver(talk, true);
+        world.send_and_deliver(talk, true);
     }
     world.finish()
 }
@@ -49,7 +49,7 @@ proptest! {
 
     #[test]
     fn a_random_good_history_is_ok(sessions in prop::collection::vec(acts(), 1..6)) {
-        let report = check_history(&good(&sessions));
+        let report = check_history(&valid_history(&sessions));
         prop_assert!(report.verdict.is_ok(), "{} {:?}", report.verdict, report.findings);
     }
 
@@ -60,14 +60,14 @@ proptest! {
         at in any::<prop::sample::Index>(),
     ) {
         let s = at.index(sessions.len()) as u32 + 1;
-        let mut lines = good(&sessions);
+        let mut lines = valid_history(&sessions);
         let typed = lines.iter().filter(|line| matches!(line, Line::Send(send) if send.s == s && send.n == 1));
         let id = format!("t{}", at.index(typed.count()));
         corrupt(&mut lines, way.0, s, &id);
         let report = check_history(&lines);
         prop_assert!(!report.verdict.is_ok(), "{:?}", way);
         // For a connection's last event, these corruptions are reported as undelivered instead.
-        if matches!(way.0, Way::ShowLate | Way::Skip) {
+        if matches!(way.0, Corruption::ShowLate | Corruption::SkipDelivery) {
             return Ok(());
         }
         prop_assert!(kinds(&report).contains(&way.1), "{:?}: {:?}", way, report.findings);

@@ -10,18 +10,18 @@ fn longest(messages: &[(Micros, Option<Micros>)]) -> (Micros, Micros) {
         session: 1,
         id: "m".into(),
         digest: digest(""),
-        masked: None,
+        masked_digest: None,
         intended: begun,
         begun,
-        retried: false,
-        acked: acked.map(|at| (1, at)),
+        was_retried: false,
+        first_ack: acked.map(|at| (1, at)),
         refused: false,
         staff_only: false,
-        shown: None,
+        delivered_at: None,
     };
     let run = Run { messages: messages.iter().map(message).collect(), ..Run::default() };
-    let silence = Silence::of(&run);
-    (silence.length, silence.began)
+    let silence = Silence::measure(&run);
+    (silence.length, silence.began_at)
 }
 
 #[test]

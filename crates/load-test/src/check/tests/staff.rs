@@ -1,14 +1,14 @@
 //! Checks of staff-only messages, capacity, timers and shard ownership.
 
-use super::world::World;
-use super::{Expect, Kind, check, check_history, kinds, memory};
+use super::world::HistoryBuilder;
+use super::{Kind, RunThresholds, check, check_history, kinds, to_history_bytes};
 use crate::history::{Assignment, Event, Line, Owner, Send};
 
 /// A history with one staff-only message, which the customer receives if `shown` is set.
-fn staff_only(shown: bool) -> Vec<Line<'static>> {
-    let mut world = World::new(1);
-    let talk = world.session();
-    (0..4).for_each(|turn| world.say(talk, turn % 2 == 0));
+fn staff_only_history(shown: bool) -> Vec<Line<'static>> {
+    let mut world = HistoryBuilder::new(1);
+    let talk = world.add_session();
+    (0..4).for_each(|turn| world.send_and_deliver(talk, turn % 2 == 0));
     let is_it = |id: &Option<std::borrow::Cow<'_, str>>| id.as_deref() == Some("t1");
     let lines = world.finish().into_iter().filter_map(|line| match line {
         Line::Send(send) if send.m == "t1" => Some(Line::Send(Send { v: true, ..send })),
@@ -24,19 +24,19 @@ fn staff_only(shown: bool) -> Vec<Line<'static>> {
 
 #[test]
 fn a_staff_only_message_must_not_reach_the_customer() {
-    let report = check_history(&staff_only(false));
+    let report = check_history(&staff_only_history(false));
     assert!(report.verdict.is_ok(), "{} {:?}", report.verdict, report.findings);
-    let report = check_history(&staff_only(true));
+    let report = check_history(&staff_only_history(true));
     assert_eq!(kinds(&report), [Kind::Exposed]);
     assert_eq!(report.verdict.exposed, 2, "the message is exposed both live and in the transcript");
 }
 
 #[test]
 fn an_agent_must_stay_within_capacity() {
-    let mut world = World::new(1);
+    let mut world = HistoryBuilder::new(1);
     for _ in 0..3 {
-        let talk = world.session();
-        world.say(talk, true);
+        let talk = world.add_session();
+        world.send_and_deliver(talk, true);
     }
     let lines = world.finish();
     let with = |assignments: [(u64, u64); 3]| {
@@ -50,14 +50,14 @@ fn an_agent_must_stay_within_capacity() {
         with([(0, 10), (5, 20), (10, 30)]).verdict.is_ok(),
         "the third assignment starts when the first ends"
     );
-    assert_eq!(kinds(&with([(0, 11), (5, 20), (10, 30)])), [Kind::Overloaded]);
+    assert_eq!(kinds(&with([(0, 11), (5, 20), (10, 30)])), [Kind::OverCapacity]);
 }
 
 #[test]
 fn timers_must_fire_on_time() {
-    let mut world = World::new(1);
-    let talk = world.session();
-    world.say(talk, true);
+    let mut world = HistoryBuilder::new(1);
+    let talk = world.add_session();
+    world.send_and_deliver(talk, true);
     let good = world.finish();
     let event = |q: u64, t: u64, y: &'static str, d: Option<u64>| {
         let Some(Line::Kept(last)) = good.iter().rfind(|line| matches!(line, Line::Kept(_))) else {
@@ -79,18 +79,18 @@ fn timers_must_fire_on_time() {
         lines.push(event(90, 1_000_000, "offered", Some(5_000_000)));
         lines.push(event(91, ended, "offer_ended", None));
         super::corruptions::recount(&mut lines);
-        check(&memory(&lines)[..], Expect { latest, ..1.into() }).unwrap()
+        check(&to_history_bytes(&lines)[..], RunThresholds { latest, ..1.into() }).unwrap()
     };
     assert!(judged(5_900_000, Some(1_000)).verdict.is_ok());
-    assert_eq!(kinds(&judged(6_100_000, Some(1_000))), [Kind::Late]);
+    assert_eq!(kinds(&judged(6_100_000, Some(1_000))), [Kind::LateTimer]);
     assert!(judged(6_100_000, None).verdict.is_ok(), "timers are not checked without --latest");
 }
 
 #[test]
 fn a_shard_has_one_owner_in_an_epoch() {
-    let mut world = World::new(1);
-    let talk = world.session();
-    world.say(talk, true);
+    let mut world = HistoryBuilder::new(1);
+    let talk = world.add_session();
+    world.send_and_deliver(talk, true);
     let mut lines = world.finish();
     let owner = |e: u64, n: &'static str| Line::Owner(Owner { g: 7, e: 1 << 32 | e, n: n.into(), t: e });
     lines.extend([owner(1, "n1"), owner(2, "n2"), owner(2, "n2")]);

@@ -1,43 +1,42 @@
 //! Builds valid histories for tests to corrupt.
 
-use crate::history::{Actor, Answer, Event, Line, Listen, Outcome, Send, Session, Side, Transcript, digest};
+use crate::history::{
+    Actor, Event, Line, Outcome, Response, Send, Session, Side, StreamStart, Transcript, digest,
+};
 
-/// One conversation.
 #[derive(Clone, Debug, Default)]
-struct Talk {
+struct TestSession {
     events: Vec<Event<'static>>,
     typed: u32,
     /// The customer's and the agent's connection, each with its number of delivered events.
     sockets: [(u32, usize); 2],
 }
 
-/// The history builder.
 #[derive(Debug, Default)]
-pub(super) struct World {
+pub(super) struct HistoryBuilder {
     lines: Vec<Line<'static>>,
-    talks: Vec<Talk>,
+    talks: Vec<TestSession>,
     clock: u64,
     connections: u32,
 }
 
-/// The outcome of a send.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Way {
+enum SendOutcome {
     Plain,
     Repeated,
     Refused,
 }
 
-impl World {
+impl HistoryBuilder {
     pub fn new(clock: u64) -> Self {
         Self { clock, ..Self::default() }
     }
 
     /// Adds a session with a customer, an agent and its initial events.
-    pub fn session(&mut self) -> usize {
+    pub fn add_session(&mut self) -> usize {
         let talk = self.talks.len();
         let number = talk as u32 + 1;
-        self.talks.push(Talk::default());
+        self.talks.push(TestSession::default());
         let id = format!("0198-{talk}").into();
         self.lines.push(Line::Session(Session { s: number, id }));
         for (side, name) in [(Side::Customer, "customer"), (Side::Agent, "agent")] {
@@ -81,7 +80,7 @@ impl World {
         let a = actor(talk, customer);
         let s = talk as u32 + 1;
         let c = self.connections;
-        self.lines.push(Line::Listen(Listen { a, s, c, from, b: 0 }));
+        self.lines.push(Line::Listen(StreamStart { a, s, c, from, b: 0 }));
         self.show(talk, customer);
     }
 
@@ -97,34 +96,32 @@ impl World {
         self.talks[talk].sockets[usize::from(!customer)].1 = self.talks[talk].events.len();
     }
 
-    /// Sends a message and delivers it to both sides.
-    pub fn say(&mut self, talk: usize, customer: bool) {
-        self.way(talk, customer, Way::Plain);
+    pub fn send_and_deliver(&mut self, talk: usize, customer: bool) {
+        self.way(talk, customer, SendOutcome::Plain);
     }
 
     /// Sends a message, loses the connection before the response, and retries.
-    pub fn say_repeated(&mut self, talk: usize, customer: bool) {
-        self.way(talk, customer, Way::Repeated);
+    pub fn send_with_retry(&mut self, talk: usize, customer: bool) {
+        self.way(talk, customer, SendOutcome::Repeated);
     }
 
-    /// Sends a message that is rejected permanently.
-    pub fn say_refused(&mut self, talk: usize, customer: bool) {
-        self.way(talk, customer, Way::Refused);
+    pub fn send_rejected(&mut self, talk: usize, customer: bool) {
+        self.way(talk, customer, SendOutcome::Refused);
     }
 
-    fn way(&mut self, talk: usize, customer: bool, way: Way) {
+    fn way(&mut self, talk: usize, customer: bool, way: SendOutcome) {
         let typed = self.talks[talk].typed;
         self.talks[talk].typed += 1;
         let id = format!("t{typed}");
         let text = format!("text {typed} of {talk}, \"quoted\" שלום");
-        self.send(talk, customer, (&id, &text), 1);
+        self.send(talk, customer, &id, &text, 1);
         let mut attempt = 1;
-        if way == Way::Repeated {
+        if way == SendOutcome::Repeated {
             self.reconnect(talk, customer);
             attempt = 2;
-            self.send(talk, customer, (&id, &text), 2);
+            self.send(talk, customer, &id, &text, 2);
         }
-        let outcome = if way == Way::Refused {
+        let outcome = if way == SendOutcome::Refused {
             Outcome::Refused("session_closed".into())
         } else {
             Outcome::Ack(self.event(talk, "message", 2 - u32::from(customer), Some((&id, &text))))
@@ -132,13 +129,13 @@ impl World {
         self.clock += 300;
         let a = actor(talk, customer);
         let s = talk as u32 + 1;
-        let answer = Answer { a, s, m: id.into(), n: attempt, e: self.clock, r: outcome };
+        let answer = Response { a, s, m: id.into(), n: attempt, e: self.clock, r: outcome };
         self.lines.push(Line::Answer(answer));
         self.show(talk, true);
         self.show(talk, false);
     }
 
-    fn send(&mut self, talk: usize, customer: bool, (id, text): (&str, &str), attempt: u32) {
+    fn send(&mut self, talk: usize, customer: bool, id: &str, text: &str, attempt: u32) {
         self.clock += 50;
         let line = Send {
             a: actor(talk, customer),
@@ -174,7 +171,6 @@ fn actor(talk: usize, customer: bool) -> u32 {
     talk as u32 * 2 + 2 - u32::from(customer)
 }
 
-/// The first send of a history.
 pub(super) fn first_send(lines: &[Line<'static>]) -> Send<'static> {
     let found = lines.iter().find_map(|line| match line {
         Line::Send(send) => Some(send.clone()),

@@ -19,9 +19,9 @@ use self::node::Node;
 use self::proxy::Proxy;
 use self::rules::Rule;
 use self::scenarios::{Drill, Scenario, Violation};
-use super::NOT_STARTED;
-use super::canaries::NAME;
-use super::report::BROKEN_OFF;
+use super::EXIT_NOT_STARTED;
+use super::canaries::CANARY_NAME;
+use super::report::EXIT_ABORTED;
 use crate::clock::Clock;
 
 const CHECK_EVERY: Duration = Duration::from_millis(40);
@@ -66,7 +66,7 @@ pub struct ClientDrillArgs {
 impl ClientDrillArgs {
     /// Runs the drill. `hash` computes the password hash of its agent.
     pub fn main(&self, hash: fn(&str) -> Result<String>) -> ExitCode {
-        let mut error_code = NOT_STARTED;
+        let mut error_code = EXIT_NOT_STARTED;
         let until_signal = async {
             let mut terminated = signal(SignalKind::terminate())?;
             tokio::select! {
@@ -95,11 +95,13 @@ impl ClientDrillArgs {
         let listener = listener.with_context(|| format!("cannot listen on {}", self.listen))?;
         let node = Node::start(hash).await?;
         println!("URL: http://{}", listener.local_addr()?);
-        println!("Start a chat in the service `{NAME}`, and send back the text of each agent message.");
+        println!(
+            "Start a chat in the service `{CANARY_NAME}`, and send back the text of each agent message."
+        );
         let proxy = Proxy::start(listener, node.public_address());
         let mut drill = Drill::new(node, proxy, self);
         drill.await_client().await?;
-        *error_code = BROKEN_OFF;
+        *error_code = EXIT_ABORTED;
         let has_passed = self.run_scenarios(&mut drill).await?;
         drill.close().await?;
         println!("{}", if has_passed { "PASSED" } else { "FAILED" });
@@ -125,14 +127,14 @@ impl ClientDrillArgs {
             }
             if let Err(error) = drill.run(scenario).await {
                 let violation = error.downcast::<Violation>()?;
-                let Rule { number, text, page } = violation.rule.unwrap_or(scenario.rule());
+                let Rule { number, text, docs_page: page } = violation.rule.unwrap_or(scenario.rule());
                 let cited = number.map(|number| format!(" (rule {number})")).unwrap_or_default();
                 println!("failed  {name}: {violation}{cited}\n  Rule: {text}\n  See docs/integration/{page}");
                 return Ok(false);
             }
             println!("passed  {name}");
         }
-        self.print_untested(&omitted, drill.has_read_echo());
+        self.print_untested(&omitted, drill.has_parsed_echo());
         Ok(true)
     }
 
@@ -149,12 +151,12 @@ impl ClientDrillArgs {
                 "  rules 2 to 4: `after`, parallel writes, Retry-After and early-ack; no request was parsed"
             );
         }
-        println!("  {}", rules::UNTESTED.join("\n  "));
+        println!("  {}", rules::UNTESTED_RULES.join("\n  "));
     }
 }
 
 /// Checks a condition until it holds. Returns false if it does not within `limit`.
-async fn within(limit: Duration, mut holds: impl AsyncFnMut() -> Result<bool>) -> Result<bool> {
+async fn poll_until(limit: Duration, mut holds: impl AsyncFnMut() -> Result<bool>) -> Result<bool> {
     let clock = Clock::start();
     while !holds().await? {
         if Duration::from_micros(clock.micros()) > limit {

@@ -11,11 +11,10 @@ use reqwest::{Method, RequestBuilder};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{NAME, within};
+use super::{CANARY_NAME, poll_until};
 use crate::clock::random;
 
-/// The longest wait for the node's start, or for one of its responses.
-const TIMEOUT: Duration = Duration::from_secs(60);
+const NODE_TIMEOUT: Duration = Duration::from_secs(60);
 
 #[derive(Default, Deserialize)]
 struct Addresses {
@@ -35,17 +34,17 @@ pub(super) struct Node {
 
 fn center(password_hash: &str) -> String {
     format!(
-        r#"unit.{NAME} = {{ title = "Drill" }}
-queue.{NAME} = {{ unit = "{NAME}" }}
-[service.{NAME}]
-unit = "{NAME}"
-queue = "{NAME}"
+        r#"unit.{CANARY_NAME} = {{ title = "Drill" }}
+queue.{CANARY_NAME} = {{ unit = "{CANARY_NAME}" }}
+[service.{CANARY_NAME}]
+unit = "{CANARY_NAME}"
+queue = "{CANARY_NAME}"
 retract_within = "1h"
 timers = {{ leave_after = "1h" }}
 limits = {{ events_per_second = 0 }}
-[agent.{NAME}]
+[agent.{CANARY_NAME}]
 nick = "Drill"
-units = ["{NAME}"]
+units = ["{CANARY_NAME}"]
 roles = ["agent", "supervisor", "admin"]
 password_hash = "{password_hash}"
 "#
@@ -57,7 +56,7 @@ impl Node {
     pub async fn start(hash: fn(&str) -> Result<String>) -> Result<Self> {
         // It fails only if a provider is installed already.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
-        let http = reqwest::Client::builder().no_proxy().timeout(TIMEOUT).build()?;
+        let http = reqwest::Client::builder().no_proxy().timeout(NODE_TIMEOUT).build()?;
         let directory = std::env::temp_dir().join(format!("holdfast-drill-{:032x}", random()));
         let created = fs::DirBuilder::new().mode(0o700).create(&directory);
         created.with_context(|| format!("cannot create {}", directory.display()))?;
@@ -66,7 +65,7 @@ impl Node {
         let password = format!("{:032x}", random());
         fs::write(node.directory.join("center.toml"), center(&hash(&password)?))?;
         node.restart().await?;
-        let credentials = json!({"agent": NAME, "password": password, "device": NAME});
+        let credentials = json!({"agent": CANARY_NAME, "password": password, "device": CANARY_NAME});
         let sign_in = node.http.post(format!("{}/v1/sign-in", node.addresses.staff)).json(&credentials);
         node.token = serde_json::from_value(send(sign_in).await?["token"].take())?;
         Ok(node)
@@ -87,7 +86,7 @@ impl Node {
         }
         command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(fs::File::create(&log)?);
         let process = self.process.insert(command.spawn()?);
-        within(TIMEOUT, async || Ok(file.exists() || process.try_wait()?.is_some())).await?;
+        poll_until(NODE_TIMEOUT, async || Ok(file.exists() || process.try_wait()?.is_some())).await?;
         ensure!(file.exists(), "the temporary node did not start: {}", fs::read_to_string(log)?);
         self.addresses = serde_json::from_slice(&fs::read(file)?)?;
         Ok(())
@@ -105,7 +104,7 @@ impl Node {
     }
 
     /// A request to the staff API. `path` follows `/v1/`.
-    pub async fn staff(&self, method: Method, path: &str, body: Option<Value>) -> Result<Value> {
+    pub async fn staff_request(&self, method: Method, path: &str, body: Option<Value>) -> Result<Value> {
         let url = format!("{}/v1/{path}", self.addresses.staff);
         let request = self.http.request(method, url).bearer_auth(&self.token);
         send(if let Some(body) = body { request.json(&body) } else { request }).await
@@ -114,7 +113,7 @@ impl Node {
     /// Makes the store reject writes, or accept them again.
     pub async fn set_store_full(&self, is_full: bool) -> Result<()> {
         let url = format!("{}/v1/drill", self.addresses.ops);
-        let fault = json!({"drill": NAME, "harm": "full_store", "for_ms": holdfast_base::limits::DRILL_MS});
+        let fault = json!({"drill": CANARY_NAME, "harm": "full_store", "for_ms": holdfast_base::limits::DRILL_FAULT_MAX_MS});
         let request = if is_full { self.http.post(url).json(&fault) } else { self.http.delete(url) };
         send(request.bearer_auth(&self.token)).await.map(drop)
     }

@@ -7,7 +7,7 @@ use tokio::net::tcp::{ReadHalf, WriteHalf};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 
-use super::tap::{Echo, MARK, Request, Tap, end_of, without_events};
+use super::tap::{Echo, MESSAGE_PREFIX, Request, Tap, offset_after, without_events};
 use crate::clock::Clock;
 
 const CHUNK_BYTES: usize = 64 * 1024;
@@ -16,7 +16,7 @@ const ECHOES_MAX: usize = 1024;
 
 /// What happens to the agent's messages, while acknowledgements still pass.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum Messages {
+pub(super) enum MessageFault {
     #[default]
     Passed,
     Delayed,
@@ -31,26 +31,22 @@ pub(super) struct State {
     pub connections: u64,
     pub chunks: u64,
     /// Connections up to this one are closed.
-    cut: u64,
+    cut_up_to: u64,
     /// Connections up to this one stay open, and carry nothing.
-    pub silent: u64,
-    /// Later chunks wait.
-    pub hold_after: Option<u64>,
+    pub silent_up_to: u64,
+    pub hold_after_chunk: Option<u64>,
     pub is_offline: bool,
     /// The agent's latest text, and whether a response has carried it to the client.
-    pub text: String,
+    pub latest_agent_text: String,
     pub is_delivered: bool,
     /// Whether requests are discarded once that text is delivered.
     pub discards_echo: bool,
     /// Whether a connection gets no further response once it has carried a creation.
     pub mutes_creations: bool,
-    /// Whether echoes wait.
     pub delays_echoes: bool,
-    pub messages: Messages,
-    /// Connections that were attempted while offline.
-    pub rejected: u64,
-    /// Attempts to create the session.
-    pub creations: u64,
+    pub messages: MessageFault,
+    pub offline_attempts: u64,
+    pub creation_attempts: u64,
     /// The attempts of the current scenario, and those of them that were discarded.
     pub echoes: Vec<Echo>,
     pub discarded: Vec<Echo>,
@@ -59,12 +55,12 @@ pub(super) struct State {
 
 impl State {
     /// Closes all connections with whatever they hold, and ends all faults.
-    pub fn cut(&mut self) {
-        self.cut = self.connections;
-        self.hold_after = None;
+    pub fn cut_all(&mut self) {
+        self.cut_up_to = self.connections;
+        self.hold_after_chunk = None;
         self.is_offline = false;
         self.discards_echo = false;
-        self.messages = Messages::Passed;
+        self.messages = MessageFault::Passed;
     }
 
     fn is_discarding(&self) -> bool {
@@ -73,7 +69,7 @@ impl State {
 
     fn record(&mut self, request: Request) {
         match request {
-            Request::Creation => self.creations += 1,
+            Request::Creation => self.creation_attempts += 1,
             Request::Echo(echo) if self.echoes.len() < ECHOES_MAX => {
                 self.has_read_echo = true;
                 if self.is_discarding() {
@@ -98,12 +94,12 @@ impl Proxy {
     }
 
     /// Reads the current faults and counts.
-    pub fn get<T>(&self, read: impl FnOnce(&State) -> T) -> T {
+    pub fn read_state<T>(&self, read: impl FnOnce(&State) -> T) -> T {
         read(&self.0.borrow())
     }
 
     /// Changes the faults.
-    pub fn set(&self, change: impl FnOnce(&mut State)) {
+    pub fn update_state(&self, change: impl FnOnce(&mut State)) {
         self.0.send_modify(change);
     }
 
@@ -115,28 +111,30 @@ impl Proxy {
     async fn accept(self, listener: TcpListener) {
         loop {
             let Ok((client, _)) = listener.accept().await else { continue };
-            if self.get(|state| state.is_offline) {
-                self.set(|state| state.rejected += 1);
+            if self.read_state(|state| state.is_offline) {
+                self.update_state(|state| state.offline_attempts += 1);
             } else if self.0.sender_count() < CONNECTIONS_MAX {
-                self.set(|state| state.connections += 1);
-                Clock::spawn(self.clone().relay(client, self.get(|state| state.connections)));
+                self.update_state(|state| state.connections += 1);
+                Clock::spawn(self.clone().relay(client, self.read_state(|state| state.connections)));
             }
         }
     }
 
     async fn relay(self, mut client: TcpStream, number: u64) {
-        let Ok(mut node) = TcpStream::connect(self.get(|state| state.node.clone())).await else { return };
+        let Ok(mut node) = TcpStream::connect(self.read_state(|state| state.node.clone())).await else {
+            return;
+        };
         let _ = (client.set_nodelay(true), node.set_nodelay(true));
         let (from_client, to_client) = client.split();
         let (from_node, to_node) = node.split();
         let is_muted = AtomicBool::new(false);
         tokio::select! {
             biased;
-            () = self.until(|state| number <= state.cut.max(state.silent)) => {}
+            () = self.until(|state| number <= state.cut_up_to.max(state.silent_up_to)) => {}
             _ = self.requests(from_client, to_node, &is_muted) => return,
             _ = self.responses(from_node, to_client, &is_muted) => return,
         }
-        self.until(|state| number <= state.cut).await;
+        self.until(|state| number <= state.cut_up_to).await;
     }
 
     async fn requests(
@@ -150,12 +148,12 @@ impl Proxy {
         loop {
             let length = from.read(&mut buffer).await.ok().filter(|length| *length > 0)?;
             for request in tap.read(&buffer[..length]) {
-                let mutes = request == Request::Creation && self.get(|state| state.mutes_creations);
+                let mutes = request == Request::Creation && self.read_state(|state| state.mutes_creations);
                 is_muted.fetch_or(mutes, Ordering::Relaxed);
-                self.set(|state| state.record(request));
+                self.update_state(|state| state.record(request));
                 self.until(|state| !state.delays_echoes).await;
             }
-            if !self.get(State::is_discarding) {
+            if !self.read_state(State::is_discarding) {
                 to.write_all(&buffer[..length]).await.ok()?;
             }
         }
@@ -174,21 +172,24 @@ impl Proxy {
             if is_muted.load(Ordering::Relaxed) {
                 continue;
             }
-            self.set(|state| state.chunks += 1);
-            let number = self.get(|state| state.chunks);
-            self.until(|state| state.hold_after.is_none_or(|last| number <= last)).await;
+            self.update_state(|state| state.chunks += 1);
+            let number = self.read_state(|state| state.chunks);
+            self.until(|state| state.hold_after_chunk.is_none_or(|last| number <= last)).await;
             let chunk = &buffer[..length];
             let is_upgrade = chunk.starts_with(b"HTTP/1.1 101");
             is_socket |= is_upgrade;
-            if is_socket && self.get(|state| state.messages == Messages::Dropped) {
-                let (head, frames) = chunk.split_at(if is_upgrade { end_of(chunk, "\r\n\r\n")? } else { 0 });
+            if is_socket && self.read_state(|state| state.messages == MessageFault::Dropped) {
+                let (head, frames) =
+                    chunk.split_at(if is_upgrade { offset_after(chunk, "\r\n\r\n")? } else { 0 });
                 to.write_all(&[head, &without_events(frames)].concat()).await.ok()?;
                 continue;
             }
-            if end_of(chunk, MARK).is_some() {
-                self.until(|state| state.messages == Messages::Passed).await;
+            if offset_after(chunk, MESSAGE_PREFIX).is_some() {
+                self.until(|state| state.messages == MessageFault::Passed).await;
             }
-            self.set(|state| state.is_delivered |= String::from_utf8_lossy(chunk).contains(&state.text));
+            self.update_state(|state| {
+                state.is_delivered |= String::from_utf8_lossy(chunk).contains(&state.latest_agent_text)
+            });
             to.write_all(chunk).await.ok()?;
         }
     }

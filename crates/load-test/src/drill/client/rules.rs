@@ -7,15 +7,18 @@ pub(super) struct Rule {
     pub number: Option<u8>,
     pub text: &'static str,
     /// In `docs/integration`.
-    pub page: &'static str,
+    pub docs_page: &'static str,
 }
 
 const fn rule(number: u8, text: &'static str) -> Rule {
-    Rule { number: Some(number), text, page: "client-drill.md#the-rules" }
+    Rule { number: Some(number), text, docs_page: "client-drill.md#the-rules" }
 }
 
-pub(super) const ECHO: Rule =
-    Rule { number: None, text: "Send back the text of each agent message, once.", page: "client-drill.md" };
+pub(super) const ECHO: Rule = Rule {
+    number: None,
+    text: "Send back the text of each agent message, once.",
+    docs_page: "client-drill.md",
+};
 pub(super) const SAME_KEY: Rule =
     rule(1, "Retry the creation with the same Idempotency-Key and body, and then echo the agent.");
 pub(super) const KEEP_WRITE: Rule = rule(2, "Keep a write until it is acknowledged, and resend it (rule 3).");
@@ -33,8 +36,7 @@ pub(super) const SILENCE: Rule = rule(5, "Replace a silent connection within 15 
 pub(super) const SAVE_KEY: Rule = rule(6, "Save the key before the creation, and use it after a restart.");
 pub(super) const SAVE_WRITE: Rule = rule(6, "Store the session and each write before you send it.");
 
-/// What no scenario tests.
-pub(super) const UNTESTED: [&str; 5] = [
+pub(super) const UNTESTED_RULES: [&str; 5] = [
     "rule 1: that the key is random",
     "rule 3: outages of more than 20 seconds, truncated responses, the statuses 408 and 429, and final errors",
     "rule 4: that the chat ends at `closed`",

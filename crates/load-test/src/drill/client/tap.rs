@@ -7,9 +7,9 @@ use serde::Deserialize;
 use tokio_tungstenite::tungstenite::protocol::frame::FrameHeader;
 
 /// The start of every message of the drill's agent. Three digits follow.
-pub(super) const MARK: &str = "drill-";
+pub(super) const MESSAGE_PREFIX: &str = "drill-";
 /// More than the server accepts in one request.
-const BUFFER_MAX: usize = 512 * 1024;
+const BUFFER_BYTES_MAX: usize = 512 * 1024;
 const ID_MAX: usize = 64;
 
 /// One attempt to send an echo.
@@ -31,8 +31,7 @@ pub(super) enum Request {
 
 /// An HTTP request, or a WebSocket frame, which has no head.
 struct Message {
-    /// Its size on the wire.
-    length: usize,
+    wire_bytes: usize,
     /// In lowercase, and without spaces.
     head: String,
     body: Vec<u8>,
@@ -47,12 +46,12 @@ pub(super) struct Tap {
 impl Tap {
     /// The requests that these bytes complete.
     pub fn read(&mut self, bytes: &[u8]) -> Vec<Request> {
-        if self.buffer.len() < BUFFER_MAX {
+        if self.buffer.len() < BUFFER_BYTES_MAX {
             self.buffer.extend_from_slice(bytes);
         }
         let mut requests = Vec::new();
         while let Some(message) = if self.is_socket { frame(&self.buffer) } else { request(&self.buffer) } {
-            self.buffer.drain(..message.length);
+            self.buffer.drain(..message.wire_bytes);
             self.is_socket |= message.head.contains("\nupgrade:websocket");
             if message.head.starts_with("post/v1/sessionshttp/") {
                 requests.push(Request::Creation);
@@ -66,27 +65,26 @@ impl Tap {
 
 fn echo(message: &Message) -> Option<Echo> {
     let Echo { text, id, after, .. } = serde_json::from_slice(&message.body).ok()?;
-    let text = text[text.find(MARK)?..].get(..MARK.len() + 3)?.to_owned();
+    let text = text[text.find(MESSAGE_PREFIX)?..].get(..MESSAGE_PREFIX.len() + 3)?.to_owned();
     Some(Echo { text, id: id.filter(|id| id.len() <= ID_MAX), after, is_http: !message.head.is_empty() })
 }
 
-/// The offset just after the first occurrence of `part`.
-pub(super) fn end_of(bytes: &[u8], part: &str) -> Option<usize> {
+pub(super) fn offset_after(bytes: &[u8], part: &str) -> Option<usize> {
     Some(bytes.windows(part.len()).position(|window| window == part.as_bytes())? + part.len())
 }
 
 fn request(bytes: &[u8]) -> Option<Message> {
-    let (head, rest) = bytes.split_at(end_of(bytes, "\r\n\r\n")?);
+    let (head, rest) = bytes.split_at(offset_after(bytes, "\r\n\r\n")?);
     let text = String::from_utf8_lossy(head).to_lowercase().replace(' ', "");
     if text.contains("\ntransfer-encoding:chunked") {
-        let end = end_of(&bytes[head.len() - 2..], "\r\n0\r\n\r\n")? - 2;
+        let end = offset_after(&bytes[head.len() - 2..], "\r\n0\r\n\r\n")? - 2;
         // Lines with a chunk's size alternate with its content.
         let body: String = String::from_utf8_lossy(&rest[..end]).split("\r\n").skip(1).step_by(2).collect();
-        return Some(Message { length: head.len() + end, head: text, body: body.into_bytes() });
+        return Some(Message { wire_bytes: head.len() + end, head: text, body: body.into_bytes() });
     }
     let size = text.lines().find_map(|line| line.strip_prefix("content-length:")?.parse().ok()).unwrap_or(0);
     let body = rest.get(..size)?.to_vec();
-    Some(Message { length: head.len() + size, head: text, body })
+    Some(Message { wire_bytes: head.len() + size, head: text, body })
 }
 
 fn frame(bytes: &[u8]) -> Option<Message> {
@@ -96,14 +94,14 @@ fn frame(bytes: &[u8]) -> Option<Message> {
     let payload = bytes[start..].get(..usize::try_from(size).ok()?)?;
     let mask = header.mask.unwrap_or_default().into_iter().cycle();
     let body = payload.iter().zip(mask).map(|(byte, mask)| byte ^ mask).collect();
-    Some(Message { length: start + payload.len(), head: String::new(), body })
+    Some(Message { wire_bytes: start + payload.len(), head: String::new(), body })
 }
 
 /// The server's complete WebSocket frames, except for events.
 pub(super) fn without_events(mut bytes: &[u8]) -> Vec<u8> {
     let mut kept = Vec::new();
-    while let Some(Message { length, body, .. }) = frame(bytes) {
-        if end_of(&body, "\"event\":").is_none() {
+    while let Some(Message { wire_bytes: length, body, .. }) = frame(bytes) {
+        if offset_after(&body, "\"event\":").is_none() {
             kept.extend_from_slice(&bytes[..length]);
         }
         bytes = &bytes[length..];

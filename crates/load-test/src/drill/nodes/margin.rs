@@ -7,7 +7,7 @@ use super::status::{DrillStatus, Node, Status};
 
 /// The reasons why a scenario must not start. The list is empty if the scenario is safe.
 #[must_use]
-pub fn refusals(scenario: Scenario, status: &Status, drill_statuses: &[DrillStatus]) -> Vec<String> {
+pub fn blockers(scenario: Scenario, status: &Status, drill_statuses: &[DrillStatus]) -> Vec<String> {
     let mut why = Vec::new();
     let away = status.members().filter(|node| node.state != "up");
     why.extend(
@@ -20,7 +20,7 @@ pub fn refusals(scenario: Scenario, status: &Status, drill_statuses: &[DrillStat
     if orphans > 0 {
         why.push(format!("{orphans} shards already have no owner"));
     }
-    why.extend(quorum(scenario, status));
+    why.extend(quorum_problem(scenario, status));
     for DrillStatus { name, allowed, by, .. } in drill_statuses {
         if !allowed {
             why.push(format!("drills are disabled on {name}: node.drills is false"));
@@ -32,8 +32,8 @@ pub fn refusals(scenario: Scenario, status: &Status, drill_statuses: &[DrillStat
 
 /// Checks that the scenario leaves a quorum of voters, and at least one node to take over the shards. Returns
 /// the reason if the check fails.
-fn quorum(scenario: Scenario, status: &Status) -> Option<String> {
-    let loses = scenario.loses();
+fn quorum_problem(scenario: Scenario, status: &Status) -> Option<String> {
+    let loses = scenario.unavailable_nodes();
     let voters = status.members().filter(|node| node.votes).count();
     let needed = voters / 2 + 1;
     let left = voters.saturating_sub(loses);
@@ -46,7 +46,7 @@ fn quorum(scenario: Scenario, status: &Status) -> Option<String> {
 /// Returns the nodes on which no process manager, such as systemd, was detected. The result is empty unless
 /// the scenario ends processes.
 #[must_use]
-pub fn skipped_nodes(scenario: Scenario, drill_statuses: &[DrillStatus]) -> Vec<&str> {
+pub fn unmanaged_nodes(scenario: Scenario, drill_statuses: &[DrillStatus]) -> Vec<&str> {
     let alone = drill_statuses.iter().filter(|drill_status| drill_status.restarted_by.is_none());
     if scenario.ends_processes() {
         alone.map(|drill_status| drill_status.name.as_str()).collect()
@@ -61,7 +61,7 @@ pub fn victims(scenario: Scenario, status: &Status) -> Vec<String> {
     let leader = status.raft.leader.as_deref();
     let mut nodes: Vec<&Node> = status.members().collect();
     let all = |nodes: &[&Node]| nodes.iter().map(|node| node.name.clone()).collect::<Vec<_>>();
-    if matches!(scenario.target_nodes(), TargetNodes::All | TargetNodes::Each) {
+    if matches!(scenario.target_nodes(), TargetNodes::AllAtOnce | TargetNodes::EachInTurn) {
         return all(&nodes);
     }
     nodes.sort_by_key(|node| (leader == Some(&node.name), Reverse(node.shards), node.name.clone()));
@@ -69,7 +69,7 @@ pub fn victims(scenario: Scenario, status: &Status) -> Vec<String> {
         TargetNodes::Owner => all(&nodes[..nodes.len().min(1)]),
         TargetNodes::TwoOwners => all(&nodes[..nodes.len().min(2)]),
         TargetNodes::Leader => leader.map(ToOwned::to_owned).into_iter().collect(),
-        TargetNodes::Nobody | TargetNodes::All | TargetNodes::Each => Vec::new(),
+        TargetNodes::Nobody | TargetNodes::AllAtOnce | TargetNodes::EachInTurn => Vec::new(),
     }
 }
 
@@ -100,10 +100,10 @@ mod tests {
 
     #[test]
     fn a_drill_needs_a_quorum_without_its_targets() {
-        assert!(refusals(Scenario::Kill, &cluster(3), &[]).is_empty());
-        assert_eq!(refusals(Scenario::KillTwo, &cluster(3), &[]).len(), 1);
-        assert_eq!(refusals(Scenario::Kill, &cluster(1), &[]).len(), 1);
-        assert!(refusals(Scenario::SlowStore, &cluster(1), &[]).is_empty());
+        assert!(blockers(Scenario::Kill, &cluster(3), &[]).is_empty());
+        assert_eq!(blockers(Scenario::KillTwo, &cluster(3), &[]).len(), 1);
+        assert_eq!(blockers(Scenario::Kill, &cluster(1), &[]).len(), 1);
+        assert!(blockers(Scenario::SlowStore, &cluster(1), &[]).is_empty());
     }
 
     #[test]
@@ -112,11 +112,11 @@ mod tests {
         status.nodes[1].state = "deposed".to_owned();
         status.shards[0].owner = None;
         status.raft.leader = None;
-        assert_eq!(refusals(Scenario::Noop, &status, &[]).len(), 3);
+        assert_eq!(blockers(Scenario::Noop, &status, &[]).len(), 3);
         let drill_statuses = [drill_status(false, None), drill_status(true, Some("ann"))];
-        assert_eq!(refusals(Scenario::Noop, &cluster(3), &drill_statuses).len(), 2);
-        assert_eq!(skipped_nodes(Scenario::Kill, &drill_statuses), ["n1", "n1"]);
-        assert!(skipped_nodes(Scenario::Freeze, &drill_statuses).is_empty());
+        assert_eq!(blockers(Scenario::Noop, &cluster(3), &drill_statuses).len(), 2);
+        assert_eq!(unmanaged_nodes(Scenario::Kill, &drill_statuses), ["n1", "n1"]);
+        assert!(unmanaged_nodes(Scenario::Freeze, &drill_statuses).is_empty());
     }
 
     #[test]

@@ -11,7 +11,7 @@ use secrecy::{ExposeSecret as _, SecretString};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use holdfast_base::limits::{DRILL_ANSWER_WAIT, DRILL_MS};
+use holdfast_base::limits::{DRILL_FAULT_MAX_MS, DRILL_REQUEST_TIMEOUT};
 use status::{DrillStatus, NodeEndpoints, Status};
 
 /// The nodes of the cluster.
@@ -20,10 +20,9 @@ pub struct Nodes {
     key: SecretString,
     /// `http` or `https`.
     scheme: &'static str,
-    /// The URL of the node from which the others are discovered.
-    first: String,
+    seed_url: String,
     /// This drill's id. Nodes use the id to lock out other drills.
-    drill: String,
+    drill_id: String,
     /// The members at the start of the drill.
     pub endpoints: Vec<NodeEndpoints>,
 }
@@ -40,12 +39,12 @@ impl Nodes {
     ///
     /// # Errors
     /// The node at `first` does not respond, or is not part of a cluster.
-    pub async fn find(first: &str, key: SecretString, drill: String) -> Result<(Self, Status)> {
-        let http = reqwest::Client::builder().timeout(DRILL_ANSWER_WAIT).build()?;
+    pub async fn discover(first: &str, key: SecretString, drill: String) -> Result<(Self, Status)> {
+        let http = reqwest::Client::builder().timeout(DRILL_REQUEST_TIMEOUT).build()?;
         let first = first.trim_end_matches('/').to_owned();
         let scheme = if first.starts_with("https:") { "https" } else { "http" };
-        let mut nodes = Self { http, key, scheme, first, drill, endpoints: Vec::new() };
-        let status = nodes.ask_status(&nodes.first).await?;
+        let mut nodes = Self { http, key, scheme, seed_url: first, drill_id: drill, endpoints: Vec::new() };
+        let status = nodes.ask_status(&nodes.seed_url).await?;
         nodes.endpoints = status.endpoints()?;
         Ok((nodes, status))
     }
@@ -76,8 +75,8 @@ impl Nodes {
     }
 
     /// Reads the cluster status, including the store's replication settings, from the node at `--ops`.
-    pub async fn probe(&self) -> Result<Value> {
-        let text = self.send(self.http.get(format!("{}/cluster.json?probe=true", self.first))).await?;
+    pub async fn probe_status(&self) -> Result<Value> {
+        let text = self.send(self.http.get(format!("{}/cluster.json?probe=true", self.seed_url))).await?;
         Ok(serde_json::from_str(&text)?)
     }
 
@@ -110,7 +109,7 @@ impl Nodes {
     pub async fn inject(&self, name: &str, fault: &Value, lasts: Duration) -> Result<()> {
         let url = format!("{}/v1/drill", self.ops(self.endpoints_of(name)?));
         let for_ms = u64::try_from(lasts.as_millis())?;
-        let asked = json!({ "drill": self.drill, "harm": fault, "for_ms": for_ms });
+        let asked = json!({ "drill": self.drill_id, "harm": fault, "for_ms": for_ms });
         self.send(self.http.post(url).json(&asked)).await.with_context(|| name.to_owned())?;
         Ok(())
     }
@@ -119,18 +118,18 @@ impl Nodes {
     ///
     /// # Errors
     /// Another drill is running, or a node does not respond.
-    pub async fn hold(&self) -> Result<()> {
+    pub async fn lock(&self) -> Result<()> {
         let hold = json!("hold");
         let asked = self.endpoints.iter().map(|node| {
             let hold = &hold;
-            async move { self.inject(&node.name, hold, Duration::from_millis(DRILL_MS)).await }
+            async move { self.inject(&node.name, hold, Duration::from_millis(DRILL_FAULT_MAX_MS)).await }
         });
         join_all(asked).await.into_iter().collect()
     }
 
     /// Ends this drill's faults and locks. If a node does not respond, its faults and locks expire by
     /// themselves.
-    pub async fn heal(&self) {
+    pub async fn end_faults_and_unlock(&self) {
         let asked = self.endpoints.iter().map(|node| async {
             let request = self.http.delete(format!("{}/v1/drill", self.ops(node)));
             self.send(request).await
@@ -148,7 +147,7 @@ impl Nodes {
     ///
     /// # Errors
     /// Every node rejects them, or does not respond.
-    pub async fn record(&self, verdicts: &[Value]) -> Result<()> {
+    pub async fn store_verdicts(&self, verdicts: &[Value]) -> Result<()> {
         let mut errors = Vec::new();
         'nodes: for node in &self.endpoints {
             let url = format!("{}/v1/drill/verdicts", self.ops(node));

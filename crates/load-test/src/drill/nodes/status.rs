@@ -80,7 +80,6 @@ pub struct Phase {
 /// The listener addresses of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeEndpoints {
-    /// The node's name.
     pub name: String,
     /// `host:port` of the public listener.
     pub public: String,
@@ -93,9 +92,7 @@ pub struct NodeEndpoints {
 /// A node's response to `GET /v1/drill`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DrillStatus {
-    /// The node's name.
     pub name: String,
-    /// Whether the node allows drills.
     pub allowed: bool,
     /// Who is running a drill on the node, if anyone.
     pub by: Option<String>,
@@ -128,7 +125,7 @@ impl Status {
 
     /// The reasons why the cluster is not fully healthy. In a healthy cluster, Raft has a leader, every node
     /// is up, and the shards are spread evenly.
-    pub fn missing(&self) -> impl Iterator<Item = String> {
+    pub fn health_problems(&self) -> impl Iterator<Item = String> {
         let share = self.shards.len() / self.members().count().max(1);
         let leader = self.raft.leader.is_none().then(|| "there is no Raft leader".to_owned());
         let orphans = self.shards.iter().any(|shard| shard.owner.is_none());
@@ -141,7 +138,6 @@ impl Status {
         leader.into_iter().chain(orphans).chain(nodes)
     }
 
-    /// The listener addresses of each member.
     pub(super) fn endpoints(&self) -> Result<Vec<NodeEndpoints>> {
         self.members().map(node_endpoints).collect()
     }
@@ -192,13 +188,16 @@ mod tests {
             shards: (0..5).map(shard).collect(),
             ..Status::default()
         };
-        assert_eq!(status.missing().count(), 0);
+        assert_eq!(status.health_problems().count(), 0);
         status.nodes[1].shards = 1;
-        assert_eq!(status.missing().collect::<Vec<_>>(), ["n2 is waiting for its share of the shards"]);
+        assert_eq!(
+            status.health_problems().collect::<Vec<_>>(),
+            ["n2 is waiting for its share of the shards"]
+        );
         status.nodes[1].state = "deposed".into();
         status.shards[0].owner = None;
         status.raft.leader = None;
-        assert_eq!(status.missing().count(), 3);
+        assert_eq!(status.health_problems().count(), 3);
     }
 
     #[test]

@@ -19,7 +19,7 @@ use holdfast_drill_analysis::limits::{Suite, checks};
 use holdfast_drill_analysis::window::{Percentiles, fault_pauses};
 use serde::Serialize;
 use serde_json::{Value, json};
-pub use subject::Subject;
+pub use subject::TestedCluster;
 pub use verdicts::is_scenario;
 
 use super::round::Round;
@@ -28,27 +28,28 @@ use crate::check::Verdict;
 
 /// A round and its impact on the canaries.
 #[derive(Debug)]
-pub struct Measured {
+pub struct MeasuredRound {
     pub round: Round,
     pub impact: Impact,
 }
 
-impl Measured {
+impl MeasuredRound {
     /// Measures a round's impact. The canary customers connect to the nodes in `homes`, in round-robin order.
     #[must_use]
-    pub fn of(round: Round, history: &History, homes: &[String]) -> Self {
+    pub fn measure(round: Round, history: &History, homes: &[String]) -> Self {
         let fault = Fault {
-            baseline: round.quiet,
-            window: round.fault,
+            baseline: round.baseline_window,
+            window: round.fault_window,
             victims: Victims::new(&round.victims, &round.owners, homes),
-            heartbeat_timeout_ms: round.suspected,
+            heartbeat_timeout_ms: round.heartbeat_timeout_ms,
             ..Fault::default()
         };
-        let mut impact = Impact::of(fault, history);
-        if impact.baseline.is_empty() {
+        let mut impact = Impact::measure(fault, history);
+        if impact.baseline_pauses.is_empty() {
             // No message was acknowledged in the baseline window before the fault. Measure the baseline from
             // the messages that were still waiting during that window.
-            impact.baseline = fault_pauses(&history.messages, round.quiet).into_values().collect();
+            impact.baseline_pauses =
+                fault_pauses(&history.customer_messages, round.baseline_window).into_values().collect();
         }
         Self { round, impact }
     }
@@ -57,7 +58,7 @@ impl Measured {
     /// conversations that the fault affected, and the unaffected conversations.
     fn pauses(&self) -> [Percentiles; 3] {
         let Self { impact, .. } = self;
-        let baseline = Percentiles::of(impact.baseline.iter().copied());
+        let baseline = Percentiles::of(impact.baseline_pauses.iter().copied());
         [baseline, impact.percentiles(Group::Affected), impact.percentiles(Group::Unaffected)]
     }
 
@@ -76,11 +77,11 @@ pub struct Load {
 impl Load {
     /// The average load from the first send to the last acknowledgement; `None` if no message was
     /// acknowledged.
-    pub fn of(history: &History) -> Option<Self> {
-        let acknowledged = history.messages.iter().filter_map(|message| message.acknowledged);
-        let first = history.messages.iter().map(|message| message.first_sent).min()?;
+    pub fn measure(history: &History) -> Option<Self> {
+        let acknowledged = history.customer_messages.iter().filter_map(|message| message.acknowledged);
+        let first = history.customer_messages.iter().map(|message| message.first_sent_at).min()?;
         let seconds = acknowledged.clone().max()?.saturating_sub(first).max(1) as f64 / 1e6;
-        let sessions: BTreeSet<_> = history.messages.iter().map(|message| message.session).collect();
+        let sessions: BTreeSet<_> = history.customer_messages.iter().map(|message| message.session).collect();
         Some(Self {
             conversations: sessions.len(),
             acknowledged_per_second: acknowledged.count() as f64 / seconds,
@@ -92,34 +93,31 @@ impl Load {
 #[derive(Debug, Default)]
 pub struct Report {
     /// When the drill began, in RFC 3339 format.
-    pub began: String,
+    pub began_at: String,
     pub ended: String,
-    pub subject: Subject,
+    pub subject: TestedCluster,
     pub scenarios: Vec<Scenario>,
     /// The operator's pause limit (`--most`), in milliseconds above the baseline.
-    pub most: Option<f64>,
+    pub pause_limit_ms: Option<f64>,
     /// The SHA-256 of the history file, if the history is complete.
-    pub checksum: Option<String>,
+    pub history_sha256: Option<String>,
     pub load: Option<Load>,
-    /// All rounds.
-    pub rounds: Vec<Measured>,
+    pub rounds: Vec<MeasuredRound>,
     /// Each limit with its measured value.
     pub findings: Vec<Finding>,
     /// Whether every message was stored exactly once and in order.
     pub verdict: Option<Verdict>,
-    /// Why the drill was aborted; `None` if the drill completed.
-    pub broken: Option<String>,
+    pub abort_reason: Option<String>,
 }
 
 /// The exit code of an aborted drill.
-pub const BROKEN_OFF: u8 = 4;
+pub const EXIT_ABORTED: u8 = 4;
 /// The exit code of a drill with an unhealthy baseline: the cluster was already slow before the fault.
-const INCONCLUSIVE: u8 = 5;
+const EXIT_INCONCLUSIVE: u8 = 5;
 /// The highest p99 pause that counts as a healthy baseline, in milliseconds. The value is the service level
 /// objective for send latency.
-const HEALTHY_BASELINE: f64 = 500.0;
+const HEALTHY_BASELINE_MS_MAX: f64 = 500.0;
 
-/// The result of a drill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Outcome {
     Passed,
@@ -142,7 +140,7 @@ impl Outcome {
 impl Report {
     /// Compares the rounds with their limits.
     pub fn evaluate(&mut self) -> Result<()> {
-        let evaluator = Evaluator { pause_limit: self.most, ..Evaluator::new(Suite::Operator) };
+        let evaluator = Evaluator { pause_limit_ms: self.pause_limit_ms, ..Evaluator::new(Suite::Operator) };
         for scenario in self.scenarios.iter().filter(|_| self.verdict.is_some()) {
             let findings = evaluator.evaluate(&scenario.name(), &self.impacts(*scenario))?;
             self.findings.extend(findings);
@@ -157,20 +155,20 @@ impl Report {
     /// Returns a scenario's findings, each with the name of the measured quantity.
     fn findings_of(&self, scenario: Scenario) -> impl Iterator<Item = (&str, &Finding)> {
         let prefix = format!("{}: ", scenario.name());
-        self.findings.iter().filter_map(move |one| Some((one.what.strip_prefix(prefix.as_str())?, one)))
+        self.findings.iter().filter_map(move |one| Some((one.label.strip_prefix(prefix.as_str())?, one)))
     }
 
     /// The p99 pause in a scenario's baseline window; NaN if that window had no messages.
-    fn baseline(&self, scenario: Scenario) -> f64 {
+    fn baseline_p99(&self, scenario: Scenario) -> f64 {
         pooled_baseline(&self.impacts(scenario)).p99
     }
 
     fn baseline_limit(&self) -> f64 {
-        self.most.map_or(HEALTHY_BASELINE, |most| most.max(HEALTHY_BASELINE))
+        self.pause_limit_ms.map_or(HEALTHY_BASELINE_MS_MAX, |most| most.max(HEALTHY_BASELINE_MS_MAX))
     }
 
     fn is_healthy(&self, scenario: Scenario) -> bool {
-        self.baseline(scenario) <= self.baseline_limit()
+        self.baseline_p99(scenario) <= self.baseline_limit()
     }
 
     /// Whether a scenario's result is meaningful. A scenario with limits needs a healthy baseline. A scenario
@@ -187,9 +185,10 @@ impl Report {
     /// Decides the result of some scenarios. A lost message fails all of them, even if a baseline is
     /// unhealthy. An exceeded limit fails only a scenario with a healthy baseline.
     fn outcome_of(&self, scenarios: &[Scenario]) -> Outcome {
-        let has_missed =
-            |one: &Scenario| self.is_healthy(*one) && self.findings_of(*one).any(|(_, found)| !found.holds());
-        if self.broken.is_some() {
+        let has_missed = |one: &Scenario| {
+            self.is_healthy(*one) && self.findings_of(*one).any(|(_, found)| !found.is_met())
+        };
+        if self.abort_reason.is_some() {
             Outcome::Aborted
         } else if !self.verdict.as_ref().is_some_and(Verdict::is_ok) || scenarios.iter().any(has_missed) {
             Outcome::Failed
@@ -209,15 +208,15 @@ impl Report {
         ExitCode::from(match self.outcome() {
             Outcome::Passed => 0,
             Outcome::Failed => 1,
-            Outcome::Aborted => BROKEN_OFF,
-            Outcome::Inconclusive => INCONCLUSIVE,
+            Outcome::Aborted => EXIT_ABORTED,
+            Outcome::Inconclusive => EXIT_INCONCLUSIVE,
         })
     }
 
     /// Prints the summary, whose last line is the result. With `verbose`, prints the table of rounds first.
     pub fn print(&self, verbose: bool) {
         if verbose {
-            print!("{}", table::rounds(self));
+            print!("{}", table::rounds_table(self));
         }
         print!("{}", table::summary(self));
     }
@@ -227,8 +226,10 @@ impl Report {
     /// # Errors
     /// A file cannot be written.
     pub fn write(&self, folder: &Path, history: &History) -> Result<()> {
-        let files =
-            [("report.json", format!("{:#}\n", self.json())), ("report.html", page::page(self, history))];
+        let files = [
+            ("report.json", format!("{:#}\n", self.to_json())),
+            ("report.html", page::render_html(self, history)),
+        ];
         for (name, text) in files {
             let file = folder.join(name);
             std::fs::write(&file, text).with_context(|| format!("cannot write {}", file.display()))?;
@@ -237,15 +238,15 @@ impl Report {
     }
 
     /// The report as JSON. A pause that never ended is null.
-    fn json(&self) -> Value {
+    fn to_json(&self) -> Value {
         let findings = self.findings.iter().map(|one| {
-            json!({ "what": one.what, "found": one.found, "most": one.most, "unit": one.unit, "holds": one.holds() })
+            json!({ "what": one.label, "found": one.found, "most": one.most, "unit": one.unit, "holds": one.is_met() })
         });
         json!({
-            "began": self.began, "passed": self.is_passed(), "broken_off": self.broken,
+            "began": self.began_at, "passed": self.is_passed(), "broken_off": self.abort_reason,
             "verdict": self.verdict.as_ref().map(ToString::to_string),
-            "result": self.outcome().word(), "summary": prose::result(self), "ended": self.ended,
-            "subject": self.subject, "objective_ms": self.most, "history_sha256": self.checksum,
+            "result": self.outcome().word(), "summary": prose::result_text(self), "ended": self.ended,
+            "subject": self.subject, "objective_ms": self.pause_limit_ms, "history_sha256": self.history_sha256,
             "load": self.load, "not_tested": prose::untested(self),
             "findings": findings.collect::<Vec<_>>(),
             "rounds": self.rounds.iter().map(round).collect::<Vec<_>>(),
@@ -253,28 +254,27 @@ impl Report {
     }
 }
 
-fn round(measured: &Measured) -> Value {
+fn round(measured: &MeasuredRound) -> Value {
     let round = &measured.round;
     let [quiet, hit, others] = measured.pauses().map(
         |Percentiles { count, p50, p99, max }| json!({ "conversations": count, "p50": p50, "p99": p99, "max": max }),
     );
     json!({
         "scenario": round.scenario.name(), "number": round.number, "victims": round.victims,
-        "began_unix_us": round.fault.from, "settled_ms": after(measured),
-        "steps_ms": round.steps.iter().cloned().collect::<std::collections::BTreeMap<_, _>>(),
+        "began_unix_us": round.fault_window.from, "settled_ms": recovery_ms(measured),
+        "steps_ms": round.takeover_phases.iter().cloned().collect::<std::collections::BTreeMap<_, _>>(),
         "pause_ms": { "quiet": quiet, "hit": hit, "others": others },
         "failed_requests": measured.failed_requests(),
     })
 }
 
-/// Milliseconds from the fault until full recovery.
-fn after(measured: &Measured) -> f64 {
-    measured.round.settled.saturating_sub(measured.round.fault.from) as f64 / 1e3
+fn recovery_ms(measured: &MeasuredRound) -> f64 {
+    measured.round.last_unhealthy_at.saturating_sub(measured.round.fault_window.from) as f64 / 1e3
 }
 
 #[cfg(test)]
 mod tests {
-    use holdfast_drill_analysis::window::{Message, Span};
+    use holdfast_drill_analysis::window::{MessageTiming, Span};
 
     use super::*;
 
@@ -283,17 +283,17 @@ mod tests {
             scenario: Scenario::Kill,
             number: 1,
             victims: vec!["n<2>".into()],
-            quiet: Span { from: 0, to: 1_000_000 },
-            fault: Span { from: 1_000_000, to: 2_000_000 },
-            settled: 4_500_000,
+            baseline_window: Span { from: 0, to: 1_000_000 },
+            fault_window: Span { from: 1_000_000, to: 2_000_000 },
+            last_unhealthy_at: 4_500_000,
             owners: Vec::new(),
-            suspected: 0.0,
-            steps: vec![("found".into(), 3.0), ("deposed".into(), 9.0)],
+            heartbeat_timeout_ms: 0.0,
+            takeover_phases: vec![("found".into(), 3.0), ("deposed".into(), 9.0)],
         };
-        let message = |session, scheduled, acknowledged| Message {
+        let message = |session, scheduled, acknowledged| MessageTiming {
             session,
-            scheduled,
-            first_sent: scheduled,
+            scheduled_at: scheduled,
+            first_sent_at: scheduled,
             acknowledged,
         };
         let messages = vec![
@@ -301,12 +301,12 @@ mod tests {
             message(1, 1_000_000, Some(1_120_000)),
             message(2, 1_000_000, None),
         ];
-        let history = History { messages, ..History::default() };
-        let rounds = vec![Measured::of(round, &history, &["n<2>".into(), "n3".into()])];
-        let finding = Finding { what: "kill: pause".into(), found: 120.0, most: 504.0, unit: "ms" };
-        let verdict = Some(Verdict { typed: 9, acknowledged: 9, delivered: 9, ..Verdict::default() });
+        let history = History { customer_messages: messages, ..History::default() };
+        let rounds = vec![MeasuredRound::measure(round, &history, &["n<2>".into(), "n3".into()])];
+        let finding = Finding { label: "kill: pause".into(), found: 120.0, most: 504.0, unit: "ms" };
+        let verdict = Some(Verdict { sent: 9, acknowledged: 9, delivered: 9, ..Verdict::default() });
         Report {
-            began: "2026-01-01T00:00:00Z".into(),
+            began_at: "2026-01-01T00:00:00Z".into(),
             rounds,
             findings: vec![finding],
             verdict,
@@ -317,7 +317,7 @@ mod tests {
 
     #[test]
     fn the_text_report_has_the_rounds_limits_and_result() {
-        let text = table::rounds(&report());
+        let text = table::rounds_table(&report());
         for part in ["kill", "n<2>", "120/120/120", "found 3 · deposed 9"] {
             assert!(text.contains(part), "{part}: {text}");
         }
@@ -337,21 +337,21 @@ mod tests {
     fn an_unhealthy_baseline_is_inconclusive_unless_a_message_is_lost() {
         let mut report = report();
         for baseline in [vec![], vec![f64::INFINITY], vec![1_762.0]] {
-            report.rounds[0].impact.baseline = baseline;
+            report.rounds[0].impact.baseline_pauses = baseline;
             assert!(table::summary(&report).ends_with("drill: INCONCLUSIVE\n"));
         }
-        report.most = Some(2_000.0);
+        report.pause_limit_ms = Some(2_000.0);
         assert!(report.is_passed());
-        (report.most, report.verdict) = (None, Some(Verdict { lost: 1, ..Verdict::default() }));
+        (report.pause_limit_ms, report.verdict) = (None, Some(Verdict { lost: 1, ..Verdict::default() }));
         assert_eq!(report.outcome(), Outcome::Failed);
-        assert!(prose::result(&report).ends_with("Violations: 1 lost."));
+        assert!(prose::result_text(&report).ends_with("Violations: 1 lost."));
     }
 
     #[test]
     fn a_scenario_without_limits_passes_on_a_slow_cluster() {
         let mut report = Report { scenarios: vec![Scenario::Custom], ..report() };
         report.rounds[0].round.scenario = Scenario::Custom;
-        report.rounds[0].impact.baseline = vec![1_762.0];
+        report.rounds[0].impact.baseline_pauses = vec![1_762.0];
         assert!(report.is_passed());
     }
 
@@ -369,10 +369,15 @@ mod tests {
     fn the_report_has_the_measured_load_and_the_addresses() {
         let message = |n: u32| {
             let first_sent = u64::from(n) * 20_000;
-            Message { session: n % 7, scheduled: 0, first_sent, acknowledged: Some(first_sent + 20_000) }
+            MessageTiming {
+                session: n % 7,
+                scheduled_at: 0,
+                first_sent_at: first_sent,
+                acknowledged: Some(first_sent + 20_000),
+            }
         };
-        let history = History { messages: (0..100).map(message).collect(), ..History::default() };
-        let mut report = Report { load: Load::of(&history), ..report() };
+        let history = History { customer_messages: (0..100).map(message).collect(), ..History::default() };
+        let mut report = Report { load: Load::measure(&history), ..report() };
         report.subject.urls = vec!["http://chat.example.com".into()];
         let text = table::summary(&report);
         for part in
@@ -380,14 +385,18 @@ mod tests {
         {
             assert!(text.contains(part), "{part}: {text}");
         }
-        assert!(Load::of(&History::default()).is_none());
+        assert!(Load::measure(&History::default()).is_none());
     }
 
     #[test]
     fn the_report_says_what_was_not_tested() {
         let mut report = report();
         let texts = |report: &Report| {
-            [table::summary(report), page::page(report, &History::default()), report.json().to_string()]
+            [
+                table::summary(report),
+                page::render_html(report, &History::default()),
+                report.to_json().to_string(),
+            ]
         };
         report.subject.replication = Some("dc1:3".into());
         for text in texts(&report) {
@@ -406,7 +415,7 @@ mod tests {
 
     #[test]
     fn an_aborted_drill_is_not_reported_as_failed() {
-        let report = Report { broken: Some("interrupted".into()), ..report() };
+        let report = Report { abort_reason: Some("interrupted".into()), ..report() };
         assert!(table::summary(&report).ends_with("drill: ABORTED\n"));
     }
 
@@ -423,11 +432,11 @@ mod tests {
         report.rounds.push(noop);
         report.findings[0].most = 100.0;
         assert_eq!(results(&report), ["failed", "passed"]);
-        report.rounds[0].impact.baseline = vec![1_762.0];
+        report.rounds[0].impact.baseline_pauses = vec![1_762.0];
         assert_eq!(results(&report), ["inconclusive", "passed"]);
         report.verdict = Some(Verdict { lost: 1, ..Verdict::default() });
         assert_eq!(results(&report), ["failed", "failed"]);
-        report.broken = Some("interrupted".into());
+        report.abort_reason = Some("interrupted".into());
         assert_eq!(report.verdicts(1).iter().map(|it| &it["scenario"]).collect::<Vec<_>>(), ["noop"]);
         report.rounds.clear();
         assert_eq!(
@@ -438,9 +447,11 @@ mod tests {
 
     #[test]
     fn the_html_report_has_the_chart_and_escapes_names() {
-        let message = Message { session: 1, scheduled: 1, first_sent: 1, acknowledged: Some(5_000) };
-        let page = page::page(&report(), &History { messages: vec![message], ..History::default() });
+        let message =
+            MessageTiming { session: 1, scheduled_at: 1, first_sent_at: 1, acknowledged: Some(5_000) };
+        let page =
+            page::render_html(&report(), &History { customer_messages: vec![message], ..History::default() });
         assert!(page.contains("<svg") && page.contains("n&lt;2&gt;") && !page.contains("n<2>"));
-        assert_eq!(report().json()["rounds"][0]["pause_ms"]["others"]["max"], Value::Null);
+        assert_eq!(report().to_json()["rounds"][0]["pause_ms"]["others"]["max"], Value::Null);
     }
 }

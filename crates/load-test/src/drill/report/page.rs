@@ -2,11 +2,11 @@
 
 use std::fmt::Write as _;
 
-use holdfast_drill_analysis::chart::{Mark, escape, render};
+use holdfast_drill_analysis::chart::{FaultBand, escape, render};
 use holdfast_drill_analysis::history::History;
 use holdfast_drill_analysis::window::Span;
 
-use super::{Report, after, prose};
+use super::{Report, prose, recovery_ms};
 
 const STYLE: &str = "body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;max-width:64rem;padding:0 1rem;\
     color:#1c2733}h2{font-size:1.15rem;margin:2rem 0 .5rem}table{border-collapse:collapse;width:100%}\
@@ -25,14 +25,14 @@ const METHOD: &str = "<h2>Method</h2>\n<p>The drill held test conversations on t
     injected.</p>\n";
 
 /// Renders the report as HTML.
-pub fn page(report: &Report, history: &History) -> String {
+pub fn render_html(report: &Report, history: &History) -> String {
     let word = report.outcome().word();
     let mut page = format!(
         "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Failover drill at {}</title>\
          <style>{STYLE}</style>\n<header class={word}><h1>Failover drill: {word}</h1><p>{}</p></header>\n\
          <h2>What was tested</h2>\n<table>\n",
-        escape(&report.began),
-        escape(&prose::result(report))
+        escape(&report.began_at),
+        escape(&prose::result_text(report))
     );
     for (label, fact) in prose::facts(report) {
         // Writing to a String does not fail.
@@ -42,14 +42,18 @@ pub fn page(report: &Report, history: &History) -> String {
     let _ =
         writeln!(page, "</table>\n<h2>What was not tested</h2>\n<ul><li>{}</ul>", untested.join("\n<li>"));
     for scenario in &report.scenarios {
-        let lines: Vec<_> = prose::scenario(report, *scenario).iter().map(|line| escape(line)).collect();
-        let _ =
-            writeln!(page, "<h2>{}</h2>\n<ul><li>{}</ul>", escape(&scenario.words()), lines.join("\n<li>"));
+        let lines: Vec<_> = prose::scenario_text(report, *scenario).iter().map(|line| escape(line)).collect();
+        let _ = writeln!(
+            page,
+            "<h2>{}</h2>\n<ul><li>{}</ul>",
+            escape(&scenario.description()),
+            lines.join("\n<li>")
+        );
     }
-    let marks: Vec<Mark> = report.rounds.iter().map(|measured| mark(&measured.round)).collect();
+    let marks: Vec<FaultBand> = report.rounds.iter().map(|measured| mark(&measured.round)).collect();
     let picture = render(
         "pause of each message over time; red: from the fault until full recovery",
-        &history.messages,
+        &history.customer_messages,
         &marks,
     );
     let _ = writeln!(page, "<h2>Pauses seen by clients</h2>\n{picture}");
@@ -57,9 +61,9 @@ pub fn page(report: &Report, history: &History) -> String {
     page + METHOD
 }
 
-fn mark(round: &super::super::round::Round) -> Mark {
-    let span = Span { from: round.fault.from, to: round.settled };
-    Mark { span, label: format!("{} {}", round.scenario.name(), round.number) }
+fn mark(round: &super::super::round::Round) -> FaultBand {
+    let span = Span { from: round.fault_window.from, to: round.last_unhealthy_at };
+    FaultBand { span, label: format!("{} {}", round.scenario.name(), round.number) }
 }
 
 fn rounds(page: &mut String, report: &Report) {
@@ -70,7 +74,8 @@ fn rounds(page: &mut String, report: &Report) {
     for measured in &report.rounds {
         let round = &measured.round;
         let [baseline, affected, others] = measured.pauses();
-        let steps: Vec<String> = round.steps.iter().map(|(step, ms)| format!("{step} {ms:.0}")).collect();
+        let steps: Vec<String> =
+            round.takeover_phases.iter().map(|(step, ms)| format!("{step} {ms:.0}")).collect();
         let _ = writeln!(
             page,
             "<tr><td>{} {}<td>{}<td class=n>{}<td class=n>{}<td class=n>{}<td class=n>{}<td class=n>{:.0}<td>{}",
@@ -81,7 +86,7 @@ fn rounds(page: &mut String, report: &Report) {
             affected,
             others,
             measured.failed_requests(),
-            after(measured),
+            recovery_ms(measured),
             escape(&steps.join(" · "))
         );
     }

@@ -2,11 +2,11 @@
 
 use clap::ValueEnum as _;
 use holdfast_drill_analysis::evaluate::Finding;
-use holdfast_drill_analysis::limits::{Check, Limit, Suite, checks};
+use holdfast_drill_analysis::limits::{Check, PauseLimit, Suite, checks};
 
-use super::super::canaries::RATE;
+use super::super::canaries::MESSAGES_PER_SECOND;
 use super::super::scenario::Scenario;
-use super::{Load, Outcome, Report, after};
+use super::{Load, Outcome, Report, recovery_ms};
 use crate::check::Verdict;
 
 /// What was tested, when and by whom, with a label for each fact.
@@ -15,7 +15,7 @@ pub fn facts(report: &Report) -> Vec<(&'static str, String)> {
     let releases: Vec<_> =
         subject.releases.iter().map(|(node, release)| format!("{node} (Holdfast {release})")).collect();
     let load = report.load.map(|Load { conversations, acknowledged_per_second: rate }| {
-        format!("{conversations} conversations, {rate:.0} acknowledged messages per second (target: {RATE})")
+        format!("{conversations} conversations, {rate:.0} acknowledged messages per second (target: {MESSAGES_PER_SECOND})")
     });
     let facts = [
         ("Cluster", subject.cluster.clone()),
@@ -24,11 +24,11 @@ pub fn facts(report: &Report) -> Vec<(&'static str, String)> {
         ("Replication (data center:copies)", subject.replication.clone()),
         ("Operator", subject.operator.clone()),
         ("Authenticated as", subject.authenticated_as.clone()),
-        ("Period", Some(format!("{} to {}", report.began, report.ended))),
+        ("Period", Some(format!("{} to {}", report.began_at, report.ended))),
         ("Test load", load),
         ("Customers' addresses", Some(subject.urls.join(", "))),
         ("Agents' addresses", Some(subject.staff_urls.join(", "))),
-        ("SHA-256 of history.jsonl", report.checksum.clone()),
+        ("SHA-256 of history.jsonl", report.history_sha256.clone()),
     ];
     facts
         .into_iter()
@@ -60,11 +60,13 @@ pub fn untested(report: &Report) -> Vec<String> {
 }
 
 /// The overall result, and what happened to the messages.
-pub fn result(report: &Report) -> String {
+pub fn result_text(report: &Report) -> String {
     let outcome = match report.outcome() {
         Outcome::Passed => "The cluster met every objective of the scenarios that ran.".to_owned(),
         Outcome::Failed => "The cluster missed at least one objective.".to_owned(),
-        Outcome::Aborted => format!("The drill did not finish: {}.", report.broken.as_deref().unwrap_or("")),
+        Outcome::Aborted => {
+            format!("The drill did not finish: {}.", report.abort_reason.as_deref().unwrap_or(""))
+        }
         Outcome::Inconclusive => {
             "The cluster was unhealthy before a fault, so the pauses prove nothing. Find \
                                   the cause, and repeat the drill."
@@ -82,32 +84,32 @@ fn messages(verdict: &Verdict) -> String {
         (verdict.reordered, "out of order"),
         (verdict.changed, "changed"),
         (verdict.exposed, "shown to the wrong audience"),
-        (verdict.ghosts, "that should not exist"),
-        (verdict.unknown, "without a response"),
-        (verdict.overloaded + verdict.late + verdict.two_owners, "of routing or ownership"),
+        (verdict.phantoms, "that should not exist"),
+        (verdict.unknown_outcomes, "without a response"),
+        (verdict.over_capacity + verdict.late_timers + verdict.two_owners, "of routing or ownership"),
     ];
     let found =
         violations.iter().filter(|(count, _)| *count > 0).map(|(count, what)| format!("{count} {what}"));
-    let found = found.chain(verdict.missed()).collect::<Vec<_>>().join(", ");
+    let found = found.chain(verdict.missed_thresholds()).collect::<Vec<_>>().join(", ");
     let violations = if found.is_empty() {
         "None was lost, duplicated, reordered, changed or shown to the wrong audience".to_owned()
     } else {
         format!("Violations: {found}")
     };
-    let Verdict { typed, acknowledged, delivered, .. } = verdict;
+    let Verdict { sent: typed, acknowledged, delivered, .. } = verdict;
     format!(
         "Of {typed} test messages, {acknowledged} were acknowledged and {delivered} delivered. {violations}."
     )
 }
 
 /// A scenario's objective, baseline, rounds and measurements.
-pub fn scenario(report: &Report, scenario: Scenario) -> Vec<String> {
+pub fn scenario_text(report: &Report, scenario: Scenario) -> Vec<String> {
     let checks = checks(Suite::Operator, &scenario.name()).into_iter().flatten();
-    let objectives: String = checks.filter_map(|check| objective(check, report.most)).collect();
-    let source = if report.most.is_some() { "set by the operator" } else { "Holdfast's default" };
+    let objectives: String = checks.filter_map(|check| objective(check, report.pause_limit_ms)).collect();
+    let source = if report.pause_limit_ms.is_some() { "set by the operator" } else { "Holdfast's default" };
     let mut lines =
         vec![format!("Objective ({source}): every message arrives once and in order{objectives}.")];
-    let baseline = report.baseline(scenario);
+    let baseline = report.baseline_p99(scenario);
     let limit = report.baseline_limit();
     lines.push(if baseline.is_finite() {
         let health = if report.is_healthy(scenario) { "healthy (at most" } else { "unhealthy (above" };
@@ -121,14 +123,14 @@ pub fn scenario(report: &Report, scenario: Scenario) -> Vec<String> {
         let round = &measured.round;
         let target = if round.victims.is_empty() { "no node".to_owned() } else { round.victims.join(", ") };
         let number = round.number;
-        let seconds = after(measured) / 1e3;
+        let seconds = recovery_ms(measured) / 1e3;
         lines.push(format!(
             "Round {number} targeted {target}. All nodes were in service after {seconds:.1} s."
         ));
     }
     lines.extend(report.findings_of(scenario).map(|(what, finding)| {
         let Finding { found, most, unit, .. } = finding;
-        let side = if finding.holds() { "within" } else { "ABOVE" };
+        let side = if finding.is_met() { "within" } else { "ABOVE" };
         let text = format!("The {what} came to {found:.0} {unit}");
         format!("{}, {side} the limit of {}.", text.trim_end(), format!("{most:.0} {unit}").trim_end())
     }));
@@ -136,13 +138,13 @@ pub fn scenario(report: &Report, scenario: Scenario) -> Vec<String> {
 }
 
 fn objective(check: Check, most: Option<f64>) -> Option<String> {
-    let Check::P99(group, limit) = check else {
+    let Check::P99Pause(group, limit) = check else {
         return matches!(check, Check::NoFailure(_)).then(|| "; no request fails".to_owned());
     };
-    let limit = match most.map_or(limit, Limit::AboveBaseline) {
-        Limit::Absolute(ms) => format!("{ms} ms"),
-        Limit::AboveBaseline(ms) => format!("{ms} ms plus the baseline"),
-        Limit::AboveTimeout(ms) => format!("{ms} ms plus the baseline and the heartbeat timeout"),
+    let limit = match most.map_or(limit, PauseLimit::AboveBaseline) {
+        PauseLimit::Absolute(ms) => format!("{ms} ms"),
+        PauseLimit::AboveBaseline(ms) => format!("{ms} ms plus the baseline"),
+        PauseLimit::AboveTimeout(ms) => format!("{ms} ms plus the baseline and the heartbeat timeout"),
     };
     Some(format!("; the p99 pause of {} is at most {limit}", group.label()))
 }

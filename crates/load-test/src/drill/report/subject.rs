@@ -11,7 +11,7 @@ use super::super::nodes::Nodes;
 
 /// The cluster before the first fault.
 #[derive(Debug, Default, Serialize)]
-pub struct Subject {
+pub struct TestedCluster {
     pub cluster: Option<String>,
     /// The release of each node.
     pub releases: BTreeMap<String, String>,
@@ -28,14 +28,14 @@ pub struct Subject {
     pub bypasses_load_balancer: bool,
 }
 
-impl Subject {
+impl TestedCluster {
     /// Asks the nodes, which this drill must already hold. The last argument has the canaries' addresses.
     pub async fn gather(
         args: &DrillArgs,
         nodes: &Nodes,
         (urls, staff_urls): &(Vec<String>, Vec<String>),
     ) -> Result<Self> {
-        let status = nodes.probe().await?;
+        let status = nodes.probe_status().await?;
         let text = |value: &Value| value.as_str().map(str::to_owned);
         Ok(Self {
             cluster: text(&status["cluster"]),

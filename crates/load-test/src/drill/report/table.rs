@@ -4,10 +4,10 @@ use std::fmt::Write as _;
 
 use holdfast_drill_analysis::evaluate::Finding;
 
-use super::{Measured, Outcome, Report, after, prose};
+use super::{MeasuredRound, Outcome, Report, prose, recovery_ms};
 
 /// A line for each round.
-pub fn rounds(report: &Report) -> String {
+pub fn rounds_table(report: &Report) -> String {
     let mut text = format!(
         "\n{:<12} {:>3}  {:<18} {:>14} {:>18} {:>18} {:>7} {:>11}\n",
         "scenario", "no.", "node", "baseline ms", "affected ms", "others ms", "failed", "recovery ms"
@@ -29,17 +29,21 @@ pub fn summary(report: &Report) -> String {
         let _ = writeln!(text, "{label}: {fact}");
     }
     for scenario in &report.scenarios {
-        let _ =
-            writeln!(text, "\n{}\n  {}", scenario.words(), prose::scenario(report, *scenario).join("\n  "));
+        let _ = writeln!(
+            text,
+            "\n{}\n  {}",
+            scenario.description(),
+            prose::scenario_text(report, *scenario).join("\n  ")
+        );
     }
     let _ = writeln!(text, "\nNot tested\n  {}", prose::untested(report).join("\n  "));
-    let _ = writeln!(text, "\n{}\n", prose::result(report));
+    let _ = writeln!(text, "\n{}\n", prose::result_text(report));
     for finding in &report.findings {
-        let Finding { what, found, most, unit } = finding;
-        let word = if finding.holds() { "ok    " } else { "MISSED" };
+        let Finding { label: what, found, most, unit } = finding;
+        let word = if finding.is_met() { "ok    " } else { "MISSED" };
         let _ = writeln!(text, "{word}  {what}: {found:.0} {unit} (limit {most:.0} {unit})");
     }
-    if let Some(why) = &report.broken {
+    if let Some(why) = &report.abort_reason {
         let _ = writeln!(text, "ABORTED  {why}");
     }
     if let Some(verdict) = &report.verdict {
@@ -55,7 +59,7 @@ pub fn summary(report: &Report) -> String {
     text
 }
 
-fn line(text: &mut String, measured: &Measured) {
+fn line(text: &mut String, measured: &MeasuredRound) {
     let round = &measured.round;
     let [baseline, affected, others] = measured.pauses();
     let _ = writeln!(
@@ -68,9 +72,10 @@ fn line(text: &mut String, measured: &Measured) {
         affected,
         others,
         measured.failed_requests(),
-        after(measured),
+        recovery_ms(measured),
     );
-    let steps: Vec<String> = round.steps.iter().map(|(step, ms)| format!("{step} {ms:.0}")).collect();
+    let steps: Vec<String> =
+        round.takeover_phases.iter().map(|(step, ms)| format!("{step} {ms:.0}")).collect();
     if !steps.is_empty() {
         let _ = writeln!(text, "{:<18}failover phases on the slowest node, ms: {}", "", steps.join(" · "));
     }

@@ -1,29 +1,28 @@
 //! Sends one staff-only message in some conversations, so that the checker can verify that no customer sees
 //! it (guarantee P7).
 
-use super::super::link::wire::{Ack, Refused, Say};
-use super::super::part::{masked, micros};
+use super::super::link::wire::{Ack, OutgoingMessage, Refused};
+use super::super::part::{masked_digest, micros};
 use super::super::run::Run;
-use super::super::strew::among;
-use crate::history::{ActorLog, Answer, Digest, Line, Micros, Outcome, Send, digest};
-use holdfast_base::limits::{LOAD_ANSWER_WAIT, LOAD_ASIDE_EVERY, LOAD_REPEAT_WAIT};
+use super::super::strew::insert_canary;
+use crate::history::{ActorLog, Digest, Line, Micros, Outcome, Response, Send, digest};
+use holdfast_base::limits::{LOAD_RESPONSE_TIMEOUT, LOAD_RETRY_DELAY, LOAD_SESSIONS_PER_STAFF_MESSAGE};
 
 const TEXT: &str = "Between us: has anybody seen this customer before?";
 
-/// An agent's staff-only message in one conversation.
 pub(super) struct StaffMessage {
     session: u32,
     attempts: u32,
     state: State,
     text: String,
     /// The digest of the masked text, if masking changes it.
-    masked: Option<Digest>,
+    masked_digest: Option<Digest>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum State {
     /// The message has its final response, or this conversation sends no such message.
-    Over,
+    Done,
     /// It is to be sent at this time.
     Due(Micros),
     /// It was sent at this time, and has no response yet.
@@ -32,49 +31,51 @@ enum State {
 
 impl StaffMessage {
     /// Prepares the message of conversation `number`, which is `session` in the history.
-    pub fn new(run: &Run, may_say: bool, (number, session): (usize, u32)) -> Self {
-        let says = may_say && number.is_multiple_of(LOAD_ASIDE_EVERY);
-        let text = if run.options.strew { among(TEXT, number) } else { TEXT.to_owned() };
-        let state = if says { State::Due(0) } else { State::Over };
-        let masked = masked(run, &text);
-        Self { session, attempts: 0, state, text, masked }
+    pub fn new(run: &Run, may_say: bool, number: usize, session: u32) -> Self {
+        let says = may_say && number.is_multiple_of(LOAD_SESSIONS_PER_STAFF_MESSAGE);
+        let text = if run.options.plants_canaries { insert_canary(TEXT, number) } else { TEXT.to_owned() };
+        let state = if says { State::Due(0) } else { State::Done };
+        let masked = masked_digest(run, &text);
+        Self { session, attempts: 0, state, text, masked_digest: masked }
     }
 
     /// Whether nothing remains to send or await.
-    pub fn is_over(&self) -> bool {
-        self.state == State::Over
+    pub fn is_done(&self) -> bool {
+        self.state == State::Done
     }
 
     /// Whether a response is pending.
-    pub fn waits(&self) -> bool {
+    pub fn awaits_response(&self) -> bool {
         matches!(self.state, State::Sent(_))
     }
 
     /// Schedules a retry if the connection was lost before the response arrived.
-    pub fn disconnected(&mut self) {
+    pub fn on_disconnect(&mut self) {
         if matches!(self.state, State::Sent(_)) {
             self.state = State::Due(0);
         }
     }
 
     /// The frame to send now, if it is time.
-    pub fn say(
+    pub fn due_frame(
         &mut self,
         log: &mut ActorLog,
-        (c, id, after): (u32, &str, u64),
+        c: u32,
+        id: &str,
+        after: u64,
         now: Micros,
     ) -> Option<String> {
         let at = match self.state {
-            State::Over => return None,
+            State::Done => return None,
             State::Due(at) => at,
-            State::Sent(at) => at + micros(LOAD_ANSWER_WAIT),
+            State::Sent(at) => at + micros(LOAD_RESPONSE_TIMEOUT),
         };
         if at > now {
             return None;
         }
         self.attempts += 1;
         self.state = State::Sent(now);
-        let name = name(log);
+        let name = message_id(log);
         let a = log.number();
         let s = self.session;
         let n = self.attempts;
@@ -88,11 +89,11 @@ impl StaffMessage {
             i: now,
             b: now,
             h,
-            k: self.masked,
+            k: self.masked_digest,
             x: None,
             v: true,
         }));
-        let say = Say {
+        let say = OutgoingMessage {
             op: Some("send"),
             session: Some(id),
             id: &name,
@@ -104,25 +105,25 @@ impl StaffMessage {
     }
 
     /// Handles an acknowledgement, if it is for this message.
-    pub fn acked(&mut self, log: &mut ActorLog, ack: &Ack<'_>, now: Micros) {
-        if ack.id.0 == name(log) {
+    pub fn on_ack(&mut self, log: &mut ActorLog, ack: &Ack<'_>, now: Micros) {
+        if ack.id.0 == message_id(log) {
             self.answer(log, Outcome::Ack(ack.seq), now);
-            self.state = State::Over;
+            self.state = State::Done;
         }
     }
 
     /// Handles a rejection, and returns whether it was for this message.
-    pub fn refused(&mut self, log: &mut ActorLog, refused: &Refused<'_>, now: Micros) -> bool {
-        if refused.id.as_ref().is_none_or(|id| id.0 != name(log)) {
+    pub fn on_rejection(&mut self, log: &mut ActorLog, refused: &Refused<'_>, now: Micros) -> bool {
+        if refused.id.as_ref().is_none_or(|id| id.0 != message_id(log)) {
             return false;
         }
         let code = refused.code().to_owned().into();
         if refused.is_retryable() {
             self.answer(log, Outcome::Again(code), now);
-            self.state = State::Due(now + micros(LOAD_REPEAT_WAIT));
+            self.state = State::Due(now + micros(LOAD_RETRY_DELAY));
         } else {
             self.answer(log, Outcome::Refused(code), now);
-            self.state = State::Over;
+            self.state = State::Done;
         }
         true
     }
@@ -133,13 +134,13 @@ impl StaffMessage {
             let a = log.number();
             let s = self.session;
             let n = self.attempts;
-            let m = name(log).into();
-            log.write(&Line::Answer(Answer { a, s, m, n, e, r }));
+            let m = message_id(log).into();
+            log.write(&Line::Answer(Response { a, s, m, n, e, r }));
         }
     }
 }
 
 /// The message's id, which differs between agents.
-fn name(log: &ActorLog) -> String {
+fn message_id(log: &ActorLog) -> String {
     format!("aside-{}", log.number())
 }

@@ -12,19 +12,18 @@ use super::super::run::Run;
 use super::wire::Page;
 use super::{Connection, ReadOutcome};
 use crate::clock::Clock;
-use holdfast_base::limits::{LOAD_CONNECT_WAIT, LOAD_INBOX_FRAMES};
+use holdfast_base::limits::{LOAD_CONNECT_TIMEOUT, LOAD_INBOX_FRAMES};
 
 /// How long the server may hold a poll. It is below the client's timeout.
-const POLL_SECONDS: u64 = 5;
+const POLL_HOLD_SECS: u64 = 5;
 /// The client's timeout for a poll: the server's wait plus the time to connect.
-const POLL_WAIT: Duration = Duration::from_secs(POLL_SECONDS).saturating_add(LOAD_CONNECT_WAIT);
+const POLL_TIMEOUT: Duration = Duration::from_secs(POLL_HOLD_SECS).saturating_add(LOAD_CONNECT_TIMEOUT);
 
-/// A customer's requests and stream.
 pub(in super::super) struct HttpLink {
     shared: Arc<Shared>,
     inbox: Receiver<ReadOutcome>,
     /// The number that identifies this connection in the history file.
-    pub number: u32,
+    pub connection_number: u32,
     writes: u32,
     /// Ends the tasks of this link when it is dropped.
     _stop: DropGuard,
@@ -32,10 +31,8 @@ pub(in super::super) struct HttpLink {
 
 struct Shared {
     run: Arc<Run>,
-    /// Address of the node.
-    base: String,
-    /// The session's URL on that node.
-    session: String,
+    node_url: String,
+    session_url: String,
     token: String,
     frames: Sender<ReadOutcome>,
     stop: CancellationToken,
@@ -43,13 +40,13 @@ struct Shared {
 
 impl HttpLink {
     /// Starts receiving a session's events after seq `from`, by long polling or server-sent events.
-    pub fn open(run: &Arc<Run>, (base, id, token): (&str, &str, &str), is_polled: bool, from: u64) -> Self {
+    pub fn open(run: &Arc<Run>, base: &str, id: &str, token: &str, is_polled: bool, from: u64) -> Self {
         let (frames, inbox) = channel(LOAD_INBOX_FRAMES);
         let stop = CancellationToken::new();
         let shared = Arc::new(Shared {
             run: Arc::clone(run),
-            base: base.to_owned(),
-            session: format!("{base}/v1/sessions/{id}"),
+            node_url: base.to_owned(),
+            session_url: format!("{base}/v1/sessions/{id}"),
             token: token.to_owned(),
             frames,
             stop: stop.clone(),
@@ -59,11 +56,11 @@ impl HttpLink {
             let end = if is_polled { listener.poll(from).await } else { listener.stream(from).await };
             let _ = listener.frames.send(end).await;
         });
-        Self { shared, inbox, number: run.connection(), writes: 0, _stop: stop.drop_guard() }
+        Self { shared, inbox, connection_number: run.next_connection(), writes: 0, _stop: stop.drop_guard() }
     }
 
     /// Whether the node at `base` responds to a request that does not use its store.
-    async fn responds(run: &Run, base: &str) -> bool {
+    async fn is_responsive(run: &Run, base: &str) -> bool {
         Self::succeeds(run.http.get(format!("{base}/v1/services/{}", run.options.service))).await
     }
 
@@ -73,9 +70,9 @@ impl HttpLink {
     /// respond to a ping, so pings cannot distinguish a hung node from a slow store. In that case the probe
     /// reads the session's state. This read waits for pending writes, so it succeeds only if the store
     /// responds.
-    pub async fn takes_over(run: &Run, (base, session, token): (&str, &str, &str)) -> bool {
+    pub async fn should_take_over(run: &Run, base: &str, session: &str, token: &str) -> bool {
         if run.options.urls.len() > 1 {
-            return Self::responds(run, base).await;
+            return Self::is_responsive(run, base).await;
         }
         Self::succeeds(run.http.get(format!("{base}/v1/sessions/{session}")).bearer_auth(token)).await
     }
@@ -114,13 +111,13 @@ impl Connection for HttpLink {
         }
         let shared = Arc::clone(&self.shared);
         self.shared.spawn(async move {
-            if Self::responds(&shared.run, &shared.base).await {
+            if Self::is_responsive(&shared.run, &shared.node_url).await {
                 let _ = shared.frames.send(ReadOutcome::Frame("{\"pong\":true}".into())).await;
             }
         });
     }
 
-    fn take_writes(&mut self) -> u32 {
+    fn take_write_count(&mut self) -> u32 {
         std::mem::take(&mut self.writes)
     }
 }
@@ -136,7 +133,7 @@ impl Shared {
 
     async fn request(&self, what: &str, body: String) -> Option<ReadOutcome> {
         let id = serde_json::from_str::<Id<'_>>(&body).map(|body| body.id.to_owned()).ok()?;
-        let request = self.run.http.post(format!("{}/{what}", self.session)).bearer_auth(&self.token);
+        let request = self.run.http.post(format!("{}/{what}", self.session_url)).bearer_auth(&self.token);
         let answer = request.header("content-type", "application/json").body(body).send().await.ok()?;
         let good = answer.status().is_success();
         let status = answer.status().as_u16();
@@ -156,10 +153,10 @@ impl Shared {
 
     async fn poll(&self, mut from: u64) -> ReadOutcome {
         loop {
-            let url = format!("{}/events?from={from}&wait={POLL_SECONDS}&limit=500", self.session);
-            let request = self.run.http.get(url).bearer_auth(&self.token).timeout(POLL_WAIT);
+            let url = format!("{}/events?from={from}&wait={POLL_HOLD_SECS}&limit=500", self.session_url);
+            let request = self.run.http.get(url).bearer_auth(&self.token).timeout(POLL_TIMEOUT);
             let Ok(answer) = request.send().await else { return ReadOutcome::Lost };
-            if let Some(end) = ended(answer.status().as_u16()) {
+            if let Some(end) = outcome_of_status(answer.status().as_u16()) {
                 return end;
             }
             let Ok(text) = answer.text().await else { return ReadOutcome::Lost };
@@ -176,11 +173,11 @@ impl Shared {
     }
 
     async fn stream(&self, from: u64) -> ReadOutcome {
-        let url = format!("{}/events?from={from}", self.session);
+        let url = format!("{}/events?from={from}", self.session_url);
         let request = self.run.http.get(url).bearer_auth(&self.token).timeout(Duration::MAX);
         let asked = request.header("accept", "text/event-stream").send();
-        let Ok(Ok(mut answer)) = timeout(LOAD_CONNECT_WAIT, asked).await else { return ReadOutcome::Lost };
-        if let Some(end) = ended(answer.status().as_u16()) {
+        let Ok(Ok(mut answer)) = timeout(LOAD_CONNECT_TIMEOUT, asked).await else { return ReadOutcome::Lost };
+        if let Some(end) = outcome_of_status(answer.status().as_u16()) {
             return end;
         }
         let mut buffer = Vec::new();
@@ -219,11 +216,11 @@ struct Id<'a> {
 }
 
 /// How an HTTP status ends the stream, or `None` if it continues.
-fn ended(status: u16) -> Option<ReadOutcome> {
+fn outcome_of_status(status: u16) -> Option<ReadOutcome> {
     match status {
         200..=299 => None,
-        401 | 403 => Some(ReadOutcome::Denied),
-        404 | 410 => Some(ReadOutcome::Over),
+        401 | 403 => Some(ReadOutcome::TokenRejected),
+        404 | 410 => Some(ReadOutcome::SessionEnded),
         _ => Some(ReadOutcome::Lost),
     }
 }

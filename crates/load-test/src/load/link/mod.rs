@@ -12,39 +12,31 @@ pub(super) mod wire;
 use tokio_tungstenite::tungstenite::Utf8Bytes;
 
 pub(super) use http::HttpLink;
-pub(super) use monitor::{Connecting, Monitor, Turn};
+pub(super) use monitor::{Connecting, Monitor, MonitorEvent};
 pub(super) use socket::SocketLink;
 
-/// The result of reading from a connection.
 #[derive(Debug)]
 pub(super) enum ReadOutcome {
-    /// A text frame.
     Frame(Utf8Bytes),
     /// The connection failed: reconnect and resume.
     Lost,
-    /// The session has ended.
-    Over,
-    /// The server does not accept the token.
-    Denied,
+    SessionEnded,
+    TokenRejected,
 }
 
-/// Why a connection attempt failed.
 #[derive(Debug)]
 pub(super) enum ConnectFailure {
-    /// A temporary failure.
     Temporary,
-    /// The session is over.
-    Over,
-    /// The token is not accepted.
-    Denied,
+    SessionEnded,
+    TokenRejected,
 }
 
 impl ConnectFailure {
     /// Classifies the HTTP status of a failed attempt.
-    pub fn of(status: u16) -> Self {
+    pub fn from_status(status: u16) -> Self {
         match status {
-            401 | 403 => Self::Denied,
-            404 | 410 => Self::Over,
+            401 | 403 => Self::TokenRejected,
+            404 | 410 => Self::SessionEnded,
             _ => Self::Temporary,
         }
     }
@@ -57,7 +49,7 @@ pub(super) trait Connection {
     /// Requests a pong, which a node sends without using its store.
     fn ping(&mut self);
     /// How many requests that expect an acknowledgement were sent since the last call.
-    fn take_writes(&mut self) -> u32;
+    fn take_write_count(&mut self) -> u32;
 }
 
 /// A customer's connection.
@@ -70,23 +62,23 @@ pub(super) enum Link {
 
 impl Link {
     /// The connection number that the history records for sends: the WebSocket's, or 0 for HTTP.
-    pub fn carrier(&self) -> u32 {
+    pub fn send_connection_number(&self) -> u32 {
         match self {
-            Self::Socket(socket) => socket.number,
+            Self::Socket(socket) => socket.connection_number,
             Self::Http(_) => 0,
         }
     }
 
     /// The connection number that the history records for received events.
-    pub fn number(&self) -> u32 {
+    pub fn connection_number(&self) -> u32 {
         match self {
-            Self::Socket(socket) => socket.number,
-            Self::Http(http) => http.number,
+            Self::Socket(socket) => socket.connection_number,
+            Self::Http(http) => http.connection_number,
         }
     }
 
     /// Sends a message: a frame on a socket, the body of a request otherwise.
-    pub fn say(&mut self, text: String) {
+    pub fn send(&mut self, text: String) {
         match self {
             Self::Socket(socket) => socket.write(text),
             Self::Http(http) => http.post("messages", text),
@@ -96,7 +88,7 @@ impl Link {
     /// Sends a close request with this id.
     pub fn close_session(&mut self, id: &str) {
         match self {
-            Self::Socket(socket) => socket.write(wire::json(&wire::Op::Close { id })),
+            Self::Socket(socket) => socket.write(wire::to_json(&wire::Op::Close { id })),
             Self::Http(http) => http.post("close", format!("{{\"id\":\"{id}\"}}")),
         }
     }
@@ -117,10 +109,10 @@ impl Connection for Link {
         }
     }
 
-    fn take_writes(&mut self) -> u32 {
+    fn take_write_count(&mut self) -> u32 {
         match self {
-            Self::Socket(socket) => socket.take_writes(),
-            Self::Http(http) => http.take_writes(),
+            Self::Socket(socket) => socket.take_write_count(),
+            Self::Http(http) => http.take_write_count(),
         }
     }
 }

@@ -10,17 +10,16 @@ use tokio::time::Sleep;
 
 use super::super::part::micros;
 use super::super::run::{Counts, Run};
-use super::watchdog::{Action, Received, Watchdog};
+use super::watchdog::{Action, FrameKind, Watchdog};
 use super::wire::Frame;
 use super::{ConnectFailure, Connection, ReadOutcome};
 use crate::clock::Clock;
 use crate::history::Micros;
 
-/// A connection that is being opened.
 pub(in super::super) type Connecting<C> = BoxFuture<'static, Result<C, ConnectFailure>>;
 
 /// Why [`Monitor::next`] returned.
-pub(in super::super) enum Turn<C> {
+pub(in super::super) enum MonitorEvent<C> {
     Got(ReadOutcome),
     /// The caller should check its timers.
     Timer,
@@ -41,11 +40,10 @@ struct Second<C> {
 pub(in super::super) struct Monitor<C> {
     run: Arc<Run>,
     watchdog: Watchdog,
-    /// How many addresses the client knows.
-    addresses: usize,
+    address_count: usize,
     second: Option<Second<C>>,
     /// The number of attempts to open a second connection since the current connection opened.
-    tries: usize,
+    second_attempts: usize,
     /// A running timer is never postponed, only moved earlier. This avoids resetting it for every received
     /// frame.
     timer: Pin<Box<Sleep>>,
@@ -58,53 +56,53 @@ impl<C: Connection> Monitor<C> {
         Self {
             run: Arc::clone(run),
             watchdog: Watchdog::new(run.random_up_to(Duration::from_secs(1)).as_secs_f64()),
-            addresses,
+            address_count: addresses,
             second: None,
-            tries: 0,
+            second_attempts: 0,
             timer: Box::pin(Clock::timer(Duration::ZERO)),
             timer_at: None,
         }
     }
 
     /// Records that the client switched to a new connection, which it began to open at `began`.
-    pub fn connected(&mut self, began: Micros) {
-        (self.second, self.tries) = (None, 0);
-        self.watchdog.connected(began, self.run.now());
+    pub fn on_connected(&mut self, began: Micros) {
+        (self.second, self.second_attempts) = (None, 0);
+        self.watchdog.on_connected(began, self.run.now());
     }
 
     /// The connection is lost. Returns whether the rate limit on new connections allows a reconnect without
     /// backoff.
-    pub fn lost(&mut self) -> bool {
+    pub fn on_lost(&mut self) -> bool {
         self.second = None;
-        self.watchdog.spend(self.run.now())
+        self.watchdog.try_spend_budget(self.run.now())
     }
 
     /// A frame arrived on the first connection, so a second one is not needed.
-    pub fn received(&mut self, frame: &Frame<'_>) {
+    pub fn on_frame(&mut self, frame: &Frame<'_>) {
         let kind = if frame.ack.is_some() || frame.refused.is_some() {
-            Received::Response
+            FrameKind::Response
         } else if frame.pong.is_some() {
-            Received::Pong
+            FrameKind::Pong
         } else {
-            Received::Other
+            FrameKind::Other
         };
         self.second = None;
-        self.watchdog.received(kind, self.run.now());
+        self.watchdog.on_received(kind, self.run.now());
     }
 
-    /// Registers the connection attempt that [`Turn::OpenSecond`] requested.
+    /// Registers the connection attempt that [`MonitorEvent::OpenSecond`] requested.
     pub fn race(&mut self, connecting: Connecting<C>, offset: usize) {
-        Counts::add(&self.run.counts.second_opened);
+        Counts::increment(&self.run.counts.second_opened);
         self.second = Some(Second { connecting, offset, began: self.run.now() });
     }
 
     /// Waits for a frame, for at most `wait`. A client without pending requests sends a ping after receiving
     /// nothing for `idle`.
-    pub async fn next(&mut self, link: &mut C, wait: Duration, idle: Duration) -> Turn<C> {
+    pub async fn next(&mut self, link: &mut C, wait: Duration, idle: Duration) -> MonitorEvent<C> {
         let now = self.run.now();
         let idle = micros(idle);
-        for _ in 0..link.take_writes() {
-            self.watchdog.written(now);
+        for _ in 0..link.take_write_count() {
+            self.watchdog.on_written(now);
         }
         let at = self.watchdog.due_at(idle).min(now + micros(wait));
         if self.timer_at.is_none_or(|running| at < running) {
@@ -116,36 +114,36 @@ impl<C: Connection> Monitor<C> {
         // Check for frames first. After this process stalls, the timer and the response may both be ready.
         tokio::select! {
             biased;
-            got = link.next() => Turn::Got(got),
-            Some(opened) = second, if is_racing => self.opened(opened),
+            got = link.next() => MonitorEvent::Got(got),
+            Some(opened) = second, if is_racing => self.on_second_opened(opened),
             () = &mut self.timer => self.elapsed(link, idle),
         }
     }
 
     /// Handles the result of opening a second connection. After a failure, the watchdog decides when to try
     /// again.
-    fn opened(&mut self, opened: Result<C, ConnectFailure>) -> Turn<C> {
-        let (Some(second), Ok(link)) = (self.second.take(), opened) else { return Turn::Timer };
-        Counts::add(&self.run.counts.second_used);
-        self.connected(second.began);
-        Turn::Moved(link, second.offset)
+    fn on_second_opened(&mut self, opened: Result<C, ConnectFailure>) -> MonitorEvent<C> {
+        let (Some(second), Ok(link)) = (self.second.take(), opened) else { return MonitorEvent::Timer };
+        Counts::increment(&self.run.counts.second_used);
+        self.on_connected(second.began);
+        MonitorEvent::Moved(link, second.offset)
     }
 
-    fn elapsed(&mut self, link: &mut C, idle: Micros) -> Turn<C> {
+    fn elapsed(&mut self, link: &mut C, idle: Micros) -> MonitorEvent<C> {
         self.timer_at = None;
         match self.watchdog.poll(idle, self.run.now()) {
-            None => Turn::Timer,
+            None => MonitorEvent::Timer,
             Some(Action::Ping) => {
                 link.ping();
-                Turn::Timer
+                MonitorEvent::Timer
             }
             Some(Action::OpenSecond) => {
                 // Rotate through the other addresses. If there is only one address, use it again.
-                let offset = 1 + self.tries % self.addresses.saturating_sub(1).max(1);
-                self.tries += 1;
-                Turn::OpenSecond(offset)
+                let offset = 1 + self.second_attempts % self.address_count.saturating_sub(1).max(1);
+                self.second_attempts += 1;
+                MonitorEvent::OpenSecond(offset)
             }
-            Some(Action::GiveUp) => Turn::Got(ReadOutcome::Lost),
+            Some(Action::GiveUp) => MonitorEvent::Got(ReadOutcome::Lost),
         }
     }
 }

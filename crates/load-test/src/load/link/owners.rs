@@ -8,7 +8,7 @@ use serde::Deserialize;
 use super::super::run::Run;
 use crate::clock::Clock;
 use crate::history::{Line, Owner, Side};
-use holdfast_base::limits::LOAD_OWNERS_EVERY;
+use holdfast_base::limits::LOAD_OWNERS_POLL_INTERVAL;
 
 /// A node's cluster status.
 #[derive(Deserialize)]
@@ -26,20 +26,20 @@ struct Shard {
 }
 
 /// Records each distinct shard, epoch and owner, until the future is dropped.
-pub(in super::super) async fn watch(run: Arc<Run>) {
-    let mut log = run.history.actor("operator", Side::Agent);
+pub(in super::super) async fn record_owners(run: Arc<Run>) {
+    let mut log = run.history.register_actor("operator", Side::Agent);
     let mut known = HashSet::new();
     loop {
         for url in &run.options.ops_urls {
             // Unreachable nodes are skipped. A stale map is harmless, because owners are compared per epoch.
             for Shard { shard, owner, epoch } in ask(&run, url).await.unwrap_or_default() {
-                let (Some(owner), Some(epoch)) = (owner, number(&epoch)) else { continue };
+                let (Some(owner), Some(epoch)) = (owner, epoch_number(&epoch)) else { continue };
                 if known.insert((shard, epoch, owner.clone())) {
                     log.write(&Line::Owner(Owner { g: shard, e: epoch, n: owner.into(), t: run.now() }));
                 }
             }
         }
-        Clock::sleep(LOAD_OWNERS_EVERY).await;
+        Clock::sleep(LOAD_OWNERS_POLL_INTERVAL).await;
     }
 }
 
@@ -50,7 +50,7 @@ async fn ask(run: &Run, url: &str) -> Option<Vec<Shard>> {
 }
 
 /// An epoch as one number: the generation in the upper 32 bits, and the counter in the lower.
-fn number(epoch: &str) -> Option<u64> {
+fn epoch_number(epoch: &str) -> Option<u64> {
     let (generation, counter) = epoch.split_once('.')?;
     Some(generation.parse::<u64>().ok()? << 32 | counter.parse::<u64>().ok()?)
 }

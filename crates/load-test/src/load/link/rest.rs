@@ -11,14 +11,14 @@ use super::super::options::Credential;
 use super::super::run::Run;
 use super::super::strew::canary;
 use crate::clock::Clock;
-use holdfast_base::limits::{LOAD_CREATE_WAIT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX};
+use holdfast_base::limits::{LOAD_CREATE_TIMEOUT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX};
 
 /// An account that was just added reaches the other nodes within a second or so.
 const NEW_ACCOUNT_DELAY: Duration = Duration::from_secs(3);
 
 /// A created session.
 #[derive(Debug, Deserialize)]
-pub(in super::super) struct Created {
+pub(in super::super) struct CreatedSession {
     pub session: String,
     pub token: String,
 }
@@ -30,12 +30,11 @@ struct SignedIn {
 
 /// An agent's profile.
 #[derive(Deserialize)]
-struct Me {
+struct AgentProfile {
     capacity: Option<u32>,
 }
 
-/// A final response.
-pub(in super::super) struct Answer {
+pub(in super::super) struct FinalResponse {
     pub status: u16,
     body: String,
 }
@@ -43,21 +42,21 @@ pub(in super::super) struct Answer {
 impl Run {
     /// Creates the session of conversation `number`. Retries use the same key, so they cannot create a second
     /// session.
-    pub async fn create(&self, number: usize) -> Result<Created> {
+    pub async fn create_session(&self, number: usize) -> Result<CreatedSession> {
         let mut body = json!({
             "service": self.options.service,
             "nick": self.nick(number),
             "data": { "customer.load": number.to_string() },
         });
-        if self.options.strew {
+        if self.options.plants_canaries {
             body["contact"] = json!({"account": canary(number + 1), "mail": canary(number + 2)});
             body["data"]["customer.card"] = canary(number).into();
         }
         let key = format!("{}-{number}", self.secret);
         let answer = self
-            .until_answered(&self.options.urls, number, |base| {
+            .retry_until_final(&self.options.urls, number, |base| {
                 let request = self.http.post(format!("{base}/v1/sessions"));
-                request.header("idempotency-key", &key).json(&body).timeout(LOAD_CREATE_WAIT)
+                request.header("idempotency-key", &key).json(&body).timeout(LOAD_CREATE_TIMEOUT)
             })
             .await?;
         ensure!(
@@ -72,10 +71,10 @@ impl Run {
     pub async fn sign_in(&self, who: &Credential, index: usize) -> Result<String> {
         let body = json!({ "agent": who.agent, "password": who.password, "device": self.name });
         let ask = |base: &str| self.http.post(format!("{base}/v1/sign-in")).json(&body);
-        let mut answer = self.until_answered(&self.options.staff_urls, index, ask).await?;
+        let mut answer = self.retry_until_final(&self.options.staff_urls, index, ask).await?;
         if answer.status == 401 {
             Clock::sleep(NEW_ACCOUNT_DELAY).await;
-            answer = self.until_answered(&self.options.staff_urls, index, ask).await?;
+            answer = self.retry_until_final(&self.options.staff_urls, index, ask).await?;
         }
         ensure!(answer.status == 200, "agent {} cannot sign in: {}", who.agent, answer.describe());
         Ok(serde_json::from_str::<SignedIn>(&answer.body)?.token)
@@ -84,8 +83,8 @@ impl Run {
     /// An agent's capacity, if the server reports it.
     pub async fn agent_capacity(&self, token: &str, index: usize) -> Option<u32> {
         let ask = |base: &str| self.http.get(format!("{base}/v1/agents/me")).bearer_auth(token);
-        let answer = self.until_answered(&self.options.staff_urls, index, ask).await.ok()?;
-        serde_json::from_str::<Me>(&answer.body).ok()?.capacity
+        let answer = self.retry_until_final(&self.options.staff_urls, index, ask).await.ok()?;
+        serde_json::from_str::<AgentProfile>(&answer.body).ok()?.capacity
     }
 
     /// Sets an agent to `not_ready` at the end of the run, so that no real customer is routed to that agent.
@@ -93,20 +92,20 @@ impl Run {
         let body = json!({ "id": format!("not-ready-{}", self.name), "state": "not_ready" });
         let set =
             |base: &str| self.http.post(format!("{base}/v1/agents/me/state")).bearer_auth(token).json(&body);
-        match self.until_answered(&self.options.staff_urls, index, set).await {
+        match self.retry_until_final(&self.options.staff_urls, index, set).await {
             Ok(answer) if answer.status < 300 => {}
-            Ok(answer) => self.counts.refused("an agent's status", &answer.describe()),
-            Err(error) => self.counts.refused("an agent's status", &error.to_string()),
+            Ok(answer) => self.counts.record_rejection("an agent's status", &answer.describe()),
+            Err(error) => self.counts.record_rejection("an agent's status", &error.to_string()),
         }
     }
 
     /// A transcript as JSON, from the first of `paths` that returns status 200; `None` if none does.
-    pub async fn transcript(&self, urls: &[String], paths: &[String], token: &str) -> Option<String> {
+    pub async fn fetch_transcript(&self, urls: &[String], paths: &[String], token: &str) -> Option<String> {
         for path in paths {
             let read = |base: &str| self.http.get(format!("{base}{path}")).bearer_auth(token);
-            match self.until_answered(urls, 0, read).await {
+            match self.retry_until_final(urls, 0, read).await {
                 Ok(answer) if answer.status == 200 => return Some(answer.body),
-                Ok(answer) => self.counts.refused("a transcript", &answer.describe()),
+                Ok(answer) => self.counts.record_rejection("a transcript", &answer.describe()),
                 Err(_) => {}
             }
         }
@@ -114,13 +113,13 @@ impl Run {
     }
 
     /// Tries the nodes in turn, with backoff, until one gives a final response.
-    pub async fn until_answered(
+    pub async fn retry_until_final(
         &self,
         urls: &[String],
         first: usize,
         make: impl Fn(&str) -> reqwest::RequestBuilder,
-    ) -> Result<Answer> {
-        let deadline = self.now() + super::super::part::micros(self.options.patience);
+    ) -> Result<FinalResponse> {
+        let deadline = self.now() + super::super::part::micros(self.options.stall_timeout);
         let mut wait = LOAD_RECONNECT_WAIT;
         for attempt in 0.. {
             let request = make(self.url(urls, first, attempt));
@@ -129,23 +128,25 @@ impl Run {
                 let body = answer.text().await;
                 match body {
                     Ok(body) if !matches!(status, 429 | 500 | 502..=504) => {
-                        return Ok(Answer { status, body });
+                        return Ok(FinalResponse { status, body });
                     }
-                    Ok(body) => self.counts.refused("a request", &Answer { status, body }.describe()),
+                    Ok(body) => {
+                        self.counts.record_rejection("a request", &FinalResponse { status, body }.describe())
+                    }
                     Err(_) => {}
                 }
             }
             if self.now() > deadline {
                 break;
             }
-            self.pause(wait).await;
+            self.sleep_with_jitter(wait).await;
             wait = (wait * 2).min(LOAD_RECONNECT_WAIT_MAX);
         }
-        bail!("no response from {} within {:?}", urls.join(", "), self.options.patience)
+        bail!("no response from {} within {:?}", urls.join(", "), self.options.stall_timeout)
     }
 }
 
-impl Answer {
+impl FinalResponse {
     /// The status and error for diagnostics. It omits the rest of the body, which may hold chat text.
     pub fn describe(&self) -> String {
         #[derive(Default, Deserialize)]

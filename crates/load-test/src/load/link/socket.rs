@@ -19,26 +19,25 @@ use tokio_tungstenite::tungstenite::{Error, Message};
 use tokio_tungstenite::{WebSocketStream, client_async_with_config};
 use tokio_util::either::Either;
 
-use super::wire::{Op, json};
+use super::wire::{Op, to_json};
 use super::{ConnectFailure, Connection, ReadOutcome};
-use holdfast_base::limits::LOAD_CONNECT_WAIT;
+use holdfast_base::limits::LOAD_CONNECT_TIMEOUT;
 
 /// The maximum number of frames to read before flushing queued writes. Delaying the flush sends the responses
 /// to several frames in one system call.
 const READS_PER_FLUSH: u32 = 16;
 
 /// Trusts the system's root certificates, as the HTTP client does. `None` if there are none.
-static TLS: LazyLock<Option<TlsConnector>> =
+static TLS_CONNECTOR: LazyLock<Option<TlsConnector>> =
     LazyLock::new(|| Some(Arc::new(ClientConfig::with_platform_verifier().ok()?).into()));
 
 /// Boxed, so that plain connections stay small.
 type Stream = Either<TcpStream, Box<TlsStream<TcpStream>>>;
 
-/// A WebSocket.
 pub(in super::super) struct SocketLink {
     stream: WebSocketStream<Stream>,
     /// The number that identifies this connection in the history file.
-    pub number: u32,
+    pub connection_number: u32,
     /// Frames to send at the next flush. The client's limit on unacknowledged writes bounds this queue.
     queue: VecDeque<String>,
     /// Frames read since the oldest unflushed frame was queued; `None` if all are flushed.
@@ -50,9 +49,15 @@ impl SocketLink {
     /// Opens the WebSocket at `path` of the HTTP address `base`. The timeout includes the upgrade, because a
     /// frozen node still accepts TCP connections.
     pub async fn connect(base: &str, path: &str, token: &str, number: u32) -> Result<Self, ConnectFailure> {
-        let opened = timeout(LOAD_CONNECT_WAIT, Self::open(base, path, token)).await;
+        let opened = timeout(LOAD_CONNECT_TIMEOUT, Self::open(base, path, token)).await;
         let stream = opened.unwrap_or(Err(ConnectFailure::Temporary))?;
-        Ok(Self { stream, number, queue: VecDeque::new(), unflushed_reads: None, writes: 0 })
+        Ok(Self {
+            stream,
+            connection_number: number,
+            queue: VecDeque::new(),
+            unflushed_reads: None,
+            writes: 0,
+        })
     }
 
     async fn open(base: &str, path: &str, token: &str) -> Result<WebSocketStream<Stream>, ConnectFailure> {
@@ -65,19 +70,21 @@ impl SocketLink {
         let _ = tcp.set_nodelay(true);
         let stream = if url.scheme() == "https" {
             let name = host.to_owned().try_into().map_err(|_| ConnectFailure::Temporary)?;
-            let tls = Box::pin(TLS.as_ref().ok_or(ConnectFailure::Temporary)?.connect(name, tcp)).await;
+            let tls =
+                Box::pin(TLS_CONNECTOR.as_ref().ok_or(ConnectFailure::Temporary)?.connect(name, tcp)).await;
             Either::Right(Box::new(tls.map_err(|_| ConnectFailure::Temporary)?))
         } else {
             Either::Left(tcp)
         };
         let address = format!("{}{path}", base.replacen("http", "ws", 1));
         let mut request = address.into_client_request().map_err(|_| ConnectFailure::Temporary)?;
-        let bearer = HeaderValue::from_str(&format!("Bearer {token}")).map_err(|_| ConnectFailure::Denied)?;
+        let bearer =
+            HeaderValue::from_str(&format!("Bearer {token}")).map_err(|_| ConnectFailure::TokenRejected)?;
         request.headers_mut().insert("authorization", bearer);
         let config = WebSocketConfig::default().read_buffer_size(8 * 1024).write_buffer_size(4 * 1024);
         match client_async_with_config(request, stream, Some(config)).await {
             Ok((stream, _)) => Ok(stream),
-            Err(Error::Http(response)) => Err(ConnectFailure::of(response.status().as_u16())),
+            Err(Error::Http(response)) => Err(ConnectFailure::from_status(response.status().as_u16())),
             Err(_) => Err(ConnectFailure::Temporary),
         }
     }
@@ -133,12 +140,12 @@ impl SocketLink {
     }
 
     /// Sends what is queued and closes, without waiting for a response.
-    pub async fn leave(&mut self) {
+    pub async fn flush_and_close(&mut self) {
         let close = async {
             poll_fn(|context| self.poll_flush(context)).await?;
             self.stream.close(None).await
         };
-        let _ = timeout(LOAD_CONNECT_WAIT, close).await;
+        let _ = timeout(LOAD_CONNECT_TIMEOUT, close).await;
     }
 }
 
@@ -148,18 +155,18 @@ impl Connection for SocketLink {
     }
 
     fn ping(&mut self) {
-        self.notify(json(&Op::Ping));
+        self.notify(to_json(&Op::Ping));
     }
 
-    fn take_writes(&mut self) -> u32 {
+    fn take_write_count(&mut self) -> u32 {
         std::mem::take(&mut self.writes)
     }
 }
 
 fn closed(frame: Option<&CloseFrame>) -> ReadOutcome {
     match frame.map(|frame| u16::from(frame.code)) {
-        Some(4001) => ReadOutcome::Denied,
-        Some(4002) => ReadOutcome::Over,
+        Some(4001) => ReadOutcome::TokenRejected,
+        Some(4002) => ReadOutcome::SessionEnded,
         _ => ReadOutcome::Lost,
     }
 }

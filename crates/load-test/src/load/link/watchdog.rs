@@ -10,39 +10,34 @@ const DELAY_MIN: Micros = 200_000;
 /// The longest delay, before jitter.
 const DELAY_MAX: Micros = 4_000_000;
 /// The delay as a multiple of the average response time. It allows for the round trips of a new connection.
-const RESPONSE_TIMES: u64 = 4;
+const RESPONSE_TIME_FACTOR: u64 = 4;
 /// The maximum backoff exponent, which is enough to grow `DELAY_MIN` to `DELAY_MAX`.
 const DOUBLINGS_MAX: u32 = 5;
 /// After an unanswered ping, the client tries at most this many times to open a second connection. It then
 /// treats the first connection as lost.
-const TRIES: u32 = 4;
-/// Connections that a client may open in a burst.
-const BUDGET: u64 = 4;
+const SECOND_CONNECTION_TRIES_MAX: u32 = 4;
+const CONNECTION_BURST_MAX: u64 = 4;
 /// The interval at which one connection is added to the budget, which is a token bucket.
-const BUDGET_REFILL: Micros = 5_000_000;
+const BUDGET_REFILL_INTERVAL: Micros = 5_000_000;
 
-/// The kinds of frames that the watchdog distinguishes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in super::super) enum Received {
+pub(in super::super) enum FrameKind {
     Pong,
     /// An acknowledgement or a rejection.
     Response,
     Other,
 }
 
-/// What the client must do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in super::super) enum Action {
     Ping,
     /// Open a second connection, in place of any earlier one that is still connecting.
     OpenSecond,
-    /// Treat the connection as lost.
     GiveUp,
 }
 
-/// A ping that is pending: no frame has arrived since it was sent.
 #[derive(Clone, Copy, Debug)]
-struct Probe {
+struct PendingPing {
     sent_at: Micros,
     next_at: Micros,
     tries: u32,
@@ -57,16 +52,15 @@ pub(in super::super) struct Watchdog {
     response_time: Micros,
     /// The backoff exponent: attempts to open a second connection since the last pong or response.
     doublings: u32,
-    /// When the budget is full again.
-    refilled_at: Micros,
+    budget_full_at: Micros,
     silent_since: Micros,
     /// The number of writes without a response. A pong resets the count, so that the client pings only once
     /// per write while the store is slow.
-    unanswered: u32,
+    unanswered_writes: u32,
     /// The send time of the write whose response time is being measured. A write is measured only if no
     /// earlier write is pending.
-    timed_write: Option<Micros>,
-    probe: Option<Probe>,
+    timed_write_at: Option<Micros>,
+    probe: Option<PendingPing>,
 }
 
 impl Watchdog {
@@ -76,43 +70,43 @@ impl Watchdog {
             jitter: 1.0 + random / 4.0,
             response_time: 0,
             doublings: 0,
-            refilled_at: 0,
+            budget_full_at: 0,
             silent_since: 0,
-            unanswered: 0,
-            timed_write: None,
+            unanswered_writes: 0,
+            timed_write_at: None,
             probe: None,
         }
     }
 
     /// Records that the client switched to a new connection, which it began to open at `began`.
-    pub fn connected(&mut self, began: Micros, now: Micros) {
+    pub fn on_connected(&mut self, began: Micros, now: Micros) {
         self.measure(began, now);
-        (self.silent_since, self.unanswered, self.timed_write, self.probe) = (now, 0, None, None);
+        (self.silent_since, self.unanswered_writes, self.timed_write_at, self.probe) = (now, 0, None, None);
     }
 
     /// The client sent a frame that the server acknowledges.
-    pub fn written(&mut self, now: Micros) {
-        if self.unanswered == 0 {
-            (self.silent_since, self.timed_write) = (now, Some(now));
+    pub fn on_written(&mut self, now: Micros) {
+        if self.unanswered_writes == 0 {
+            (self.silent_since, self.timed_write_at) = (now, Some(now));
         }
-        self.unanswered = self.unanswered.saturating_add(1);
+        self.unanswered_writes = self.unanswered_writes.saturating_add(1);
     }
 
     /// A frame arrived, so the connection is alive and the client closes any second one.
-    pub fn received(&mut self, frame: Received, now: Micros) {
+    pub fn on_received(&mut self, frame: FrameKind, now: Micros) {
         self.silent_since = now;
         match (frame, self.probe.take()) {
-            (Received::Pong, Some(probe)) => {
+            (FrameKind::Pong, Some(probe)) => {
                 self.measure(probe.sent_at, now);
-                (self.doublings, self.unanswered, self.timed_write) = (0, 0, None);
+                (self.doublings, self.unanswered_writes, self.timed_write_at) = (0, 0, None);
             }
-            (Received::Response, _) => {
-                if let Some(sent_at) = self.timed_write.take() {
+            (FrameKind::Response, _) => {
+                if let Some(sent_at) = self.timed_write_at.take() {
                     self.measure(sent_at, now);
                 }
-                (self.doublings, self.unanswered) = (0, self.unanswered.saturating_sub(1));
+                (self.doublings, self.unanswered_writes) = (0, self.unanswered_writes.saturating_sub(1));
             }
-            (Received::Pong, None) | (Received::Other, _) => {}
+            (FrameKind::Pong, None) | (FrameKind::Other, _) => {}
         }
     }
 
@@ -121,7 +115,7 @@ impl Watchdog {
     pub fn due_at(&self, idle: Micros) -> Micros {
         match self.probe {
             Some(probe) => probe.next_at,
-            None if self.unanswered > 0 => self.silent_since + self.delay(),
+            None if self.unanswered_writes > 0 => self.silent_since + self.delay(),
             None => self.silent_since.saturating_add(idle),
         }
     }
@@ -133,30 +127,30 @@ impl Watchdog {
         }
         let delay = self.delay();
         let Some(probe) = &mut self.probe else {
-            self.probe = Some(Probe { sent_at: now, next_at: now + delay, tries: 0 });
+            self.probe = Some(PendingPing { sent_at: now, next_at: now + delay, tries: 0 });
             return Some(Action::Ping);
         };
         probe.next_at = now + delay;
         probe.tries += 1;
         self.doublings = (self.doublings + 1).min(DOUBLINGS_MAX);
-        if probe.tries > TRIES {
+        if probe.tries > SECOND_CONNECTION_TRIES_MAX {
             return Some(Action::GiveUp);
         }
-        self.spend(now).then_some(Action::OpenSecond)
+        self.try_spend_budget(now).then_some(Action::OpenSecond)
     }
 
     /// Takes one connection from the budget; false if it is exhausted.
-    pub fn spend(&mut self, now: Micros) -> bool {
-        let refilled_at = self.refilled_at.max(now) + BUDGET_REFILL;
-        let is_allowed = refilled_at - now <= BUDGET * BUDGET_REFILL;
+    pub fn try_spend_budget(&mut self, now: Micros) -> bool {
+        let refilled_at = self.budget_full_at.max(now) + BUDGET_REFILL_INTERVAL;
+        let is_allowed = refilled_at - now <= CONNECTION_BURST_MAX * BUDGET_REFILL_INTERVAL;
         if is_allowed {
-            self.refilled_at = refilled_at;
+            self.budget_full_at = refilled_at;
         }
         is_allowed
     }
 
     fn delay(&self) -> Micros {
-        let base = (RESPONSE_TIMES * self.response_time).max(DELAY_MIN);
+        let base = (RESPONSE_TIME_FACTOR * self.response_time).max(DELAY_MIN);
         ((base << self.doublings).min(DELAY_MAX) as f64 * self.jitter) as Micros
     }
 

@@ -114,7 +114,7 @@ impl<'a> Event<'a> {
     }
 
     /// The deadline of the timer that this event starts.
-    pub fn due(&self) -> Option<&str> {
+    pub fn timer_deadline(&self) -> Option<&str> {
         self.deadline.as_ref().or(self.closes_at.as_ref()).map(|at| &*at.0)
     }
 
@@ -174,7 +174,7 @@ pub(in super::super) struct Page<'a> {
 
 /// A message to send. A WebSocket frame sets `op` and, for staff, `session`; an HTTP body sets neither.
 #[derive(Clone, Copy, Debug, Serialize)]
-pub(in super::super) struct Say<'a> {
+pub(in super::super) struct OutgoingMessage<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub op: Option<&'static str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -186,12 +186,11 @@ pub(in super::super) struct Say<'a> {
     pub audience: Option<&'static str>,
 }
 
-impl Say<'_> {
+impl OutgoingMessage<'_> {
     /// Its JSON, in one allocation unless the text has many escapes.
     pub fn json(&self) -> String {
-        /// The size of everything but the text.
-        const FIELDS_BYTES: usize = 160;
-        let mut bytes = Vec::with_capacity(self.text.len() + FIELDS_BYTES);
+        const NON_TEXT_BYTES: usize = 160;
+        let mut bytes = Vec::with_capacity(self.text.len() + NON_TEXT_BYTES);
         serde_json::to_writer(&mut bytes, self).expect("writing to a Vec cannot fail");
         String::from_utf8(bytes).expect("JSON is UTF-8")
     }
@@ -239,7 +238,6 @@ pub(in super::super) enum Op<'a> {
     },
 }
 
-/// The JSON of a frame or body.
-pub(in super::super) fn json(value: &impl Serialize) -> String {
+pub(in super::super) fn to_json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("requests are always serializable")
 }

@@ -21,17 +21,18 @@ use crate::clock::Clock;
 #[derive(Clone, Copy)]
 pub(super) struct Faults {
     /// Stores the message, and disconnects without responding.
-    pub lose_answer_every: u64,
+    pub lose_response_every: u64,
     /// Disconnects without storing the message.
     pub lose_send_every: u64,
     /// Stores the message, and responds with 503.
     pub busy_every: u64,
     /// Announces a shutdown before responding.
-    pub leave_every: u64,
+    pub shutdown_every: u64,
 }
 
 impl Faults {
-    pub const NONE: Self = Self { lose_answer_every: 0, lose_send_every: 0, busy_every: 0, leave_every: 0 };
+    pub const NONE: Self =
+        Self { lose_response_every: 0, lose_send_every: 0, busy_every: 0, shutdown_every: 0 };
 }
 
 #[derive(Default)]
@@ -39,8 +40,7 @@ struct Session {
     nick: String,
     events: Vec<Value>,
     ids: HashMap<String, u64>,
-    /// The agent to whom it is offered.
-    offered: Option<String>,
+    offered_to: Option<String>,
 }
 
 #[derive(Default)]
@@ -64,19 +64,18 @@ struct Inner {
 type Server = Arc<Inner>;
 
 /// A fake cluster: several listeners with shared state.
-pub(super) struct Fake {
+pub(super) struct FakeCluster {
     ports: Vec<u16>,
     server: Server,
 }
 
-/// The outcome of a send.
-enum Fate {
+enum SendOutcome {
     Acked(u64),
     Busy,
     Gone,
 }
 
-impl Fake {
+impl FakeCluster {
     pub async fn start(nodes: usize, faults: Faults) -> Self {
         let changed = watch::channel(()).0;
         let inner = Inner {
@@ -101,18 +100,15 @@ impl Fake {
         Self { ports, server }
     }
 
-    /// Counts the events of a type in all sessions.
-    pub fn counts(&self, kind: &str) -> usize {
+    pub fn count_events(&self, kind: &str) -> usize {
         let sessions: Vec<String> = self.server.world.lock().sessions.keys().cloned().collect();
         sessions.iter().map(|session| self.server.counts(session, kind)).sum()
     }
 
-    /// WebSockets that were opened.
-    pub fn sockets(&self) -> u64 {
+    pub fn sockets_opened(&self) -> u64 {
         self.server.sockets.load(Ordering::Relaxed)
     }
 
-    /// Makes sends wait, or lets them proceed.
     pub fn set_store_hangs(&self, hangs: bool) {
         self.server.store_hangs.store(hangs, Ordering::Relaxed);
         self.server.changed.send_replace(());
@@ -144,14 +140,15 @@ fn router(server: Server) -> Router {
 }
 
 impl Inner {
-    /// Whether this frame triggers a shutdown announcement (see `Faults::leave_every`).
-    fn leaves(&self, frame: &Value) -> bool {
+    fn triggers_shutdown(&self, frame: &Value) -> bool {
         let sends = self.sends.load(Ordering::Relaxed) + 1;
-        frame["op"] == "send" && self.faults.leave_every > 0 && sends.is_multiple_of(self.faults.leave_every)
+        frame["op"] == "send"
+            && self.faults.shutdown_every > 0
+            && sends.is_multiple_of(self.faults.shutdown_every)
     }
 
     /// Appends an event unless its id is known, and returns its seq.
-    fn add(&self, session: &str, mut event: Value) -> u64 {
+    fn append_event(&self, session: &str, mut event: Value) -> u64 {
         let mut world = self.world.lock();
         let session = world.sessions.get_mut(session).expect("the session exists");
         let id = event["id"].as_str().map(str::to_owned);
@@ -174,21 +171,20 @@ impl Inner {
         self.after(session, 0).iter().filter(|event| event["type"] == kind).count()
     }
 
-    /// The sessions that an agent has joined.
-    fn of(&self, agent: &str) -> Vec<String> {
+    fn sessions_of(&self, agent: &str) -> Vec<String> {
         let world = self.world.lock();
-        let is_in =
-            |session: &Session| session.offered.as_deref() == Some(agent) && session.ids.contains_key("join");
+        let is_in = |session: &Session| {
+            session.offered_to.as_deref() == Some(agent) && session.ids.contains_key("join")
+        };
         let sessions = world.sessions.iter().filter(|(_, session)| is_in(session));
         sessions.map(|(id, _)| id.clone()).collect()
     }
 
-    /// Makes a session available to any agent again.
     fn offer_again(&self, session: &str) {
         let mut world = self.world.lock();
         let session = world.sessions.get_mut(session).expect("the session exists");
         session.ids.remove("join");
-        session.offered = None;
+        session.offered_to = None;
         drop(world);
         self.changed.send_replace(());
     }
@@ -200,27 +196,27 @@ impl Inner {
     }
 
     /// The events after `from` that a customer may see, and the seq to continue from.
-    fn shown(&self, session: &str, from: u64) -> (Vec<Value>, u64) {
+    fn customer_events(&self, session: &str, from: u64) -> (Vec<Value>, u64) {
         let events = self.after(session, from);
         let next = from + events.len() as u64;
         (events.into_iter().filter(|event| event["audience"] == "all").collect(), next)
     }
 
-    fn send(&self, session: &str, by: u64, body: &Value) -> Fate {
+    fn send(&self, session: &str, by: u64, body: &Value) -> SendOutcome {
         let count = self.sends.fetch_add(1, Ordering::Relaxed) + 1;
         let hit = |every: u64| every > 0 && count.is_multiple_of(every);
         if hit(self.faults.lose_send_every) {
-            return Fate::Gone;
+            return SendOutcome::Gone;
         }
         let id = &body["id"];
         let text = &body["text"];
         let audience = &body["audience"];
         let event = json!({"type": "message", "by": by, "id": id, "text": text, "audience": audience});
-        let seq = self.add(session, event);
-        match (hit(self.faults.lose_answer_every), hit(self.faults.busy_every)) {
-            (true, _) => Fate::Gone,
-            (false, true) => Fate::Busy,
-            (false, false) => Fate::Acked(seq),
+        let seq = self.append_event(session, event);
+        match (hit(self.faults.lose_response_every), hit(self.faults.busy_every)) {
+            (true, _) => SendOutcome::Gone,
+            (false, true) => SendOutcome::Busy,
+            (false, false) => SendOutcome::Acked(seq),
         }
     }
 }
@@ -235,7 +231,7 @@ async fn create(State(server): State<Server>, headers: HeaderMap, Json(body): Js
         world.sessions.insert(id.clone(), Session { nick, ..Session::default() });
     }
     drop(world);
-    server.add(&id, json!({"type": "created", "id": "create"}));
+    server.append_event(&id, json!({"type": "created", "id": "create"}));
     (StatusCode::CREATED, Json(json!({"session": id, "token": "t", "party": 1, "seq": 1}))).into_response()
 }
 
@@ -253,7 +249,7 @@ async fn transcript(
     headers: HeaderMap,
 ) -> Json<Value> {
     let is_customer = headers["authorization"] == "Bearer t";
-    let events = if is_customer { server.shown(&session, 0).0 } else { server.after(&session, 0) };
+    let events = if is_customer { server.customer_events(&session, 0).0 } else { server.after(&session, 0) };
     Json(json!({"session": session, "events": events}))
 }
 
@@ -270,16 +266,18 @@ async fn state(State(server): State<Server>) -> &'static str {
 async fn message(State(server): State<Server>, Path(s): Path<String>, Json(body): Json<Value>) -> Response {
     until_store_responds(&server).await;
     match server.send(&s, 1, &body) {
-        Fate::Acked(seq) => Json(json!({"id": body["id"], "seq": seq, "repeated": false})).into_response(),
-        Fate::Busy => {
+        SendOutcome::Acked(seq) => {
+            Json(json!({"id": body["id"], "seq": seq, "repeated": false})).into_response()
+        }
+        SendOutcome::Busy => {
             (StatusCode::SERVICE_UNAVAILABLE, Json(json!({"status": 503, "code": "unknown"}))).into_response()
         }
-        Fate::Gone => StatusCode::BAD_GATEWAY.into_response(),
+        SendOutcome::Gone => StatusCode::BAD_GATEWAY.into_response(),
     }
 }
 
 async fn close(State(server): State<Server>, Path(session): Path<String>) -> Json<Value> {
-    Json(json!({"seq": server.add(&session, json!({"type": "closed", "by": 1, "id": "close"}))}))
+    Json(json!({"seq": server.append_event(&session, json!({"type": "closed", "by": 1, "id": "close"}))}))
 }
 
 async fn events(
@@ -290,10 +288,10 @@ async fn events(
 ) -> Response {
     let from = query["from"].parse().unwrap();
     let mut changed = server.changed.subscribe();
-    let (mut events, mut next) = server.shown(&session, from);
+    let (mut events, mut next) = server.customer_events(&session, from);
     while events.is_empty() {
         changed.changed().await.unwrap();
-        (events, next) = server.shown(&session, from);
+        (events, next) = server.customer_events(&session, from);
     }
     if headers.get("accept").is_some_and(|accept| accept == "text/event-stream") {
         // The stream ends after the current events, so the client must resume.
@@ -327,10 +325,10 @@ async fn staff_socket(
         let mut watched = HashMap::new();
         while watched.len() < query["watches"] {
             let Some(Ok(Message::Text(text))) = socket.recv().await else { return };
-            operate(&server, &mut watched, Some(&agent), &serde_json::from_str(&text).unwrap());
+            handle_frame(&server, &mut watched, Some(&agent), &serde_json::from_str(&text).unwrap());
         }
         // Like the real server, stream the agent's accepted sessions automatically.
-        for session in server.of(&agent) {
+        for session in server.sessions_of(&agent) {
             watched.entry(session).or_insert(0);
         }
         serve(&server, &mut socket, &mut watched, Some(&agent)).await;
@@ -350,7 +348,7 @@ async fn serve(
     let mut waiting = VecDeque::new();
     loop {
         if let Some(agent) = agent {
-            for offer in offers(server, agent, &mut announced) {
+            for offer in unsent_offers(server, agent, &mut announced) {
                 let _ = socket.send(Message::text(offer.to_string())).await;
             }
         }
@@ -385,10 +383,10 @@ async fn serve(
         if frame["op"] == "ping" && !waiting.is_empty() {
             server.pings.fetch_add(1, Ordering::Relaxed);
         }
-        if server.leaves(&frame) {
+        if server.triggers_shutdown(&frame) {
             let _ = socket.send(Message::text(r#"{"resume":{"within_ms":2000}}"#)).await;
         }
-        match operate(server, watched, agent, &frame) {
+        match handle_frame(server, watched, agent, &frame) {
             Some(Value::Null) => {}
             Some(answer) => drop(socket.send(Message::text(answer.to_string())).await),
             None => return hang_up(socket).await,
@@ -404,16 +402,15 @@ async fn hang_up(socket: &mut WebSocket) {
     while let Some(Ok(_)) = socket.recv().await {}
 }
 
-/// The offers for this agent that have not been sent on this socket yet.
-fn offers(server: &Server, agent: &str, announced: &mut HashSet<String>) -> Vec<Value> {
+fn unsent_offers(server: &Server, agent: &str, announced: &mut HashSet<String>) -> Vec<Value> {
     let mut world = server.world.lock();
     let waiting = world.sessions.iter_mut().filter(|(id, session)| {
         !session.ids.contains_key("join")
-            && session.offered.as_deref().is_none_or(|other| other == agent)
+            && session.offered_to.as_deref().is_none_or(|other| other == agent)
             && announced.insert((*id).clone())
     });
     let offer = |(id, session): (&String, &mut Session)| {
-        session.offered = Some(agent.to_owned());
+        session.offered_to = Some(agent.to_owned());
         let reservation = session.events.iter().filter(|event| event["type"] == "transferred").count();
         let reservation = format!("r{reservation}");
         json!({"offer": {"reservation": reservation, "session": id, "queue": "q", "nick": session.nick}})
@@ -422,7 +419,7 @@ fn offers(server: &Server, agent: &str, announced: &mut HashSet<String>) -> Vec<
 }
 
 /// Handles a frame. Returns the response, JSON null for no response, or `None` to disconnect.
-fn operate(
+fn handle_frame(
     server: &Server,
     watched: &mut HashMap<String, u64>,
     agent: Option<&str>,
@@ -434,15 +431,15 @@ fn operate(
     let ack = |seq: u64| Some(json!({"ack": {"id": id, "seq": seq, "session": session}}));
     match frame["op"].as_str().unwrap() {
         "send" => match server.send(&session, if agent.is_some() { 2 } else { 1 }, frame) {
-            Fate::Acked(seq) => ack(seq),
-            Fate::Busy => {
+            SendOutcome::Acked(seq) => ack(seq),
+            SendOutcome::Busy => {
                 Some(json!({"refused": {"id": id, "status": 503, "code": "unknown", "session": session}}))
             }
-            Fate::Gone => None,
+            SendOutcome::Gone => None,
         },
         "accept" => {
             let party = json!({"party": 2, "role": "agent", "agent": agent});
-            server.add(&session, json!({"type": "joined", "id": "join", "party": party}));
+            server.append_event(&session, json!({"type": "joined", "id": "join", "party": party}));
             watched.insert(session.clone(), 0);
             ack(2)
         }
@@ -454,18 +451,18 @@ fn operate(
             watched.remove(&session);
             Some(Value::Null)
         }
-        "close" => ack(server.add(&session, json!({"type": "closed", "by": 1, "id": "close"}))),
+        "close" => ack(server.append_event(&session, json!({"type": "closed", "by": 1, "id": "close"}))),
         "transfer" => {
             watched.remove(&session);
             let is_new = server.counts(&session, "transferred") == 0;
-            let seq = server.add(&session, json!({"type": "transferred", "id": "transfer"}));
+            let seq = server.append_event(&session, json!({"type": "transferred", "id": "transfer"}));
             if is_new {
                 server.offer_again(&session);
             }
             ack(seq)
         }
         "ping" => Some(json!({"pong": true})),
-        "conclude" => ack(server.add(&session, json!({"type": "concluded", "id": "conclude"}))),
+        "conclude" => ack(server.append_event(&session, json!({"type": "concluded", "id": "conclude"}))),
         _ => Some(Value::Null),
     }
 }

@@ -7,12 +7,12 @@ use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 
-use super::fake::{Fake, Faults};
+use super::fake::{FakeCluster, Faults};
 use super::options;
 use crate::clock::Clock;
 use crate::load::run::Run;
-use crate::load::{Content, Options, Pace, Report, Transport, check_file, finish, play, progress};
-use holdfast_base::limits::LOAD_GLANCE;
+use crate::load::{Content, Options, Pace, Report, Transport, check_file, close_history, play, progress};
+use holdfast_base::limits::LOAD_POLL_INTERVAL;
 
 const CUSTOMERS: u64 = 4;
 const AGENTS: u64 = 2;
@@ -57,39 +57,44 @@ async fn forward(mut client: TcpStream, node: String, number: u64, mut limit: wa
 async fn until(what: &str, holds: impl Fn() -> bool) {
     let wait = async {
         while !holds() {
-            Clock::sleep(LOAD_GLANCE).await;
+            Clock::sleep(LOAD_POLL_INTERVAL).await;
         }
     };
     tokio::time::timeout(Duration::from_secs(60), wait).await.expect(what);
 }
 
 /// Runs a load test whose customers have several sends pending, and applies `fault` once all are sending.
-async fn with_fault(fake: &Fake, change: impl FnOnce(&mut Options), fault: impl AsyncFnOnce(&Run)) -> Report {
+async fn run_with_fault(
+    fake: &FakeCluster,
+    change: impl FnOnce(&mut Options),
+    fault: impl AsyncFnOnce(&Run),
+) -> Report {
     let folder = tempfile::tempdir().unwrap();
     let mut options = options(fake, &folder);
-    options.content = Content::Synthetic { size: 20, outstanding: 3, talkers: usize::MAX };
+    options.content = Content::Synthetic { text_bytes: 20, sends_in_flight: 3, active_sessions: usize::MAX };
     (options.pace, options.duration) = (Pace::Rate(100.0), Some(Duration::from_secs(3_600)));
-    (options.conversations, options.expect) = (CUSTOMERS as usize, CUSTOMERS.into());
+    (options.total_sessions, options.thresholds) = (CUSTOMERS as usize, CUSTOMERS.into());
     change(&mut options);
     let run = Arc::new(Run::new(options.clone()).unwrap());
     let script = async {
-        until("all are sending", || run.talks.iter().all(|talk| talk.planned.load(Relaxed) > 0)).await;
+        until("all are sending", || run.sessions.iter().all(|talk| talk.last_planned_at.load(Relaxed) > 0))
+            .await;
         fault(&run).await;
         let acked = run.counts.acked.load(Relaxed);
         until("sends continue", || run.counts.acked.load(Relaxed) > acked + 20).await;
-        run.end();
+        run.stop_sending();
     };
     let (played, ()) = futures_util::join!(play(&run), script);
     played.unwrap();
-    finish(run).await.unwrap();
-    let report = check_file(&options.history, options.expect).unwrap();
+    close_history(run).await.unwrap();
+    let report = check_file(&options.history_path, options.thresholds).unwrap();
     assert!(report.verdict.is_ok(), "{} {:#?}", report.verdict, report.findings);
     report
 }
 
 /// Suspends the connections with numbers less than `below` until the given number of clients have
 /// reconnected. It then resumes them, so the node receives the old sends late.
-async fn hang(run: &Run, proxy: &Proxy, below: u64, clients: u64) {
+async fn hang_until_reconnected(run: &Run, proxy: &Proxy, below: u64, clients: u64) {
     proxy.hangs_below.send_replace(below);
     until("the clients switch connections", || run.counts.second_used.load(Relaxed) >= clients).await;
     proxy.hangs_below.send_replace(0);
@@ -97,63 +102,70 @@ async fn hang(run: &Run, proxy: &Proxy, below: u64, clients: u64) {
 
 #[tokio::test]
 async fn clients_of_a_hung_node_move_without_duplicates_or_reordering() {
-    let fake = Fake::start(1, Faults::NONE).await;
+    let fake = FakeCluster::start(1, Faults::NONE).await;
     let proxy = Proxy::start(&fake.urls()[0]).await;
     let change = |options: &mut Options| {
         options.urls.insert(0, proxy.url.clone());
         options.staff_urls.insert(0, proxy.url.clone());
     };
     // Half of the clients connect through the proxy first.
-    let fault = async |run: &Run| hang(run, &proxy, u64::MAX, u64::midpoint(CUSTOMERS, AGENTS)).await;
-    let report = with_fault(&fake, change, fault).await;
+    let fault = async |run: &Run| {
+        hang_until_reconnected(run, &proxy, u64::MAX, u64::midpoint(CUSTOMERS, AGENTS)).await
+    };
+    let report = run_with_fault(&fake, change, fault).await;
     assert!(report.verdict.retried >= CUSTOMERS / 2, "{}", report.verdict);
 }
 
 #[tokio::test]
 async fn behind_one_address_a_second_connection_that_hangs_too_is_replaced() {
-    let fake = Fake::start(1, Faults::NONE).await;
+    let fake = FakeCluster::start(1, Faults::NONE).await;
     let proxy = Proxy::start(&fake.urls()[0]).await;
     let fault = async |run: &Run| {
-        hang(run, &proxy, proxy.accepted.load(Relaxed) + CUSTOMERS, CUSTOMERS).await;
+        hang_until_reconnected(run, &proxy, proxy.accepted.load(Relaxed) + CUSTOMERS, CUSTOMERS).await;
         assert!(run.counts.second_opened.load(Relaxed) >= 2 * CUSTOMERS);
     };
-    with_fault(&fake, |options| options.urls = vec![proxy.url.clone()], fault).await;
+    run_with_fault(&fake, |options| options.urls = vec![proxy.url.clone()], fault).await;
 }
 
 #[tokio::test]
 async fn customers_without_a_websocket_leave_a_hung_node_too() {
-    let fake = Fake::start(1, Faults::NONE).await;
+    let fake = FakeCluster::start(1, Faults::NONE).await;
     let proxy = Proxy::start(&fake.urls()[0]).await;
     let change = |options: &mut Options| {
         options.urls.insert(0, proxy.url.clone());
         options.transport = Transport::Poll;
         // Concurrent requests have no order.
-        options.content = Content::Synthetic { size: 20, outstanding: 1, talkers: usize::MAX };
+        options.content =
+            Content::Synthetic { text_bytes: 20, sends_in_flight: 1, active_sessions: usize::MAX };
     };
-    with_fault(&fake, change, async |run: &Run| hang(run, &proxy, u64::MAX, CUSTOMERS / 2).await).await;
+    run_with_fault(&fake, change, async |run: &Run| {
+        hang_until_reconnected(run, &proxy, u64::MAX, CUSTOMERS / 2).await
+    })
+    .await;
 }
 
 #[tokio::test]
 async fn a_hung_store_moves_no_client() {
-    let fake = Fake::start(2, Faults::NONE).await;
+    let fake = FakeCluster::start(2, Faults::NONE).await;
     let fault = async |run: &Run| {
         fake.set_store_hangs(true);
         // Wait for several pings per customer. Pings are one idle timeout apart, so a client that wrongly
         // suspects the node has enough time to open a second connection.
         until("the customers ping", || fake.pings_behind_sends() >= 4 * CUSTOMERS).await;
         fake.set_store_hangs(false);
-        assert!(progress::second_connections(&run.counts).ends_with(", used 0"));
+        assert!(progress::second_connections_line(&run.counts).ends_with(", used 0"));
     };
-    let report = with_fault(&fake, |_| {}, fault).await;
-    assert_eq!((report.verdict.retried, fake.sockets()), (0, CUSTOMERS + AGENTS));
+    let report = run_with_fault(&fake, |_| {}, fault).await;
+    assert_eq!((report.verdict.retried, fake.sockets_opened()), (0, CUSTOMERS + AGENTS));
 }
 
 #[tokio::test]
 async fn a_hung_store_moves_no_polling_customer_behind_one_address() {
-    let fake = Fake::start(1, Faults::NONE).await;
+    let fake = FakeCluster::start(1, Faults::NONE).await;
     let change = |options: &mut Options| {
         options.transport = Transport::Poll;
-        options.content = Content::Synthetic { size: 20, outstanding: 1, talkers: usize::MAX };
+        options.content =
+            Content::Synthetic { text_bytes: 20, sends_in_flight: 1, active_sessions: usize::MAX };
     };
     let fault = async |run: &Run| {
         fake.set_store_hangs(true);
@@ -161,5 +173,5 @@ async fn a_hung_store_moves_no_polling_customer_behind_one_address() {
         assert_eq!(run.counts.second_used.load(Relaxed), 0);
         fake.set_store_hangs(false);
     };
-    with_fault(&fake, change, fault).await;
+    run_with_fault(&fake, change, fault).await;
 }

@@ -9,20 +9,20 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use super::part::{Carrier, Due, Part, micros};
+use super::part::{NextAction, SendChannel, SideProgress, micros};
 use super::run::Run;
-use super::{Content, Credential, Options, Pace, Transport, check_file, finish, play, run};
+use super::{Content, Credential, Options, Pace, Transport, check_file, close_history, play, run};
 use crate::clock::Clock;
 use crate::corpus::{Conversation, Turn};
 use crate::history::Side;
-use fake::{Fake, Faults};
-use holdfast_base::limits::{LOAD_ANSWER_WAIT, LOAD_GLANCE, LOAD_SILENCE};
+use fake::{FakeCluster, Faults};
+use holdfast_base::limits::{LOAD_PING_AFTER, LOAD_POLL_INTERVAL, LOAD_RESPONSE_TIMEOUT};
 
-const HERE: Carrier<'_> = Carrier { connection: 1, session: None };
+const HERE: SendChannel<'_> = SendChannel { connection: 1, session: None };
 
 /// The number of messages in ten conversations: six turns each, plus a staff-only message in every third
 /// conversation.
-const TYPED: u64 = 10 * 6 + 4;
+const EXPECTED_MESSAGES: u64 = 10 * 6 + 4;
 
 fn conversation(id: usize) -> Conversation {
     let sides = [Side::Customer, Side::Customer, Side::Agent, Side::Customer, Side::Agent, Side::Agent];
@@ -34,7 +34,7 @@ fn conversation(id: usize) -> Conversation {
     Conversation { id: id.to_string(), turns: sides.into_iter().enumerate().map(turn).collect() }
 }
 
-fn options(fake: &Fake, history: &tempfile::TempDir) -> Options {
+fn options(fake: &FakeCluster, history: &tempfile::TempDir) -> Options {
     let agent = |n| Credential { agent: format!("load-{n}"), password: "secret".into() };
     Options {
         urls: fake.urls(),
@@ -45,27 +45,27 @@ fn options(fake: &Fake, history: &tempfile::TempDir) -> Options {
         service: "default".into(),
         disposition: "resolved".into(),
         transfer_every: 0,
-        strew: false,
-        hesitation: Duration::ZERO,
+        plants_canaries: false,
+        agent_delay_max: Duration::ZERO,
         transport: Transport::Ws,
         pace: Pace::Fast,
         content: Content::Corpus((0..5).map(conversation).collect()),
-        sessions: 4,
-        conversations: 10,
+        concurrent_sessions: 4,
+        total_sessions: 10,
         duration: None,
-        ramp: Duration::ZERO,
-        patience: Duration::from_secs(20),
-        history: history.path().join("history.jsonl"),
-        expect: 60.into(),
-        progress: false,
+        ramp_up: Duration::ZERO,
+        stall_timeout: Duration::from_secs(20),
+        history_path: history.path().join("history.jsonl"),
+        thresholds: 60.into(),
+        shows_progress: false,
     }
 }
 
 async fn ok(faults: Faults, change: impl FnOnce(&mut Options)) -> super::Report {
-    ok_on(&Fake::start(2, faults).await, change).await
+    ok_on(&FakeCluster::start(2, faults).await, change).await
 }
 
-async fn ok_on(fake: &Fake, change: impl FnOnce(&mut Options)) -> super::Report {
+async fn ok_on(fake: &FakeCluster, change: impl FnOnce(&mut Options)) -> super::Report {
     let folder = tempfile::tempdir().unwrap();
     let mut options = options(fake, &folder);
     change(&mut options);
@@ -77,19 +77,22 @@ async fn ok_on(fake: &Fake, change: impl FnOnce(&mut Options)) -> super::Report 
 #[tokio::test]
 async fn conversations_run_to_completion() {
     let report = ok(Faults::NONE, |_| {}).await;
-    assert_eq!((report.verdict.typed, report.verdict.retried, report.figures.sessions), (TYPED, 0, 10));
+    assert_eq!(
+        (report.verdict.sent, report.verdict.retried, report.figures.sessions),
+        (EXPECTED_MESSAGES, 0, 10)
+    );
 }
 
 #[tokio::test]
 async fn transfers_duplicate_no_message() {
-    let fake = Fake::start(2, Faults { lose_answer_every: 7, ..Faults::NONE }).await;
+    let fake = FakeCluster::start(2, Faults { lose_response_every: 7, ..Faults::NONE }).await;
     let report = ok_on(&fake, |options| {
         options.transfer_every = 2;
-        options.hesitation = Duration::from_millis(10);
+        options.agent_delay_max = Duration::from_millis(10);
     })
     .await;
-    assert_eq!((report.verdict.typed, report.figures.sessions), (TYPED, 10));
-    assert_eq!(fake.counts("transferred"), 5);
+    assert_eq!((report.verdict.sent, report.figures.sessions), (EXPECTED_MESSAGES, 10));
+    assert_eq!(fake.count_events("transferred"), 5);
 }
 
 #[tokio::test]
@@ -104,37 +107,41 @@ async fn customers_can_use_long_polling() {
 
 #[tokio::test]
 async fn transports_can_be_mixed() {
-    let fake = Fake::start(1, Faults::NONE).await;
+    let fake = FakeCluster::start(1, Faults::NONE).await;
     ok_on(&fake, |options| options.transport = Transport::Mixed).await;
-    assert_eq!(fake.sockets(), 4 + 2, "4 of the 10 customers and both agents use WebSockets");
+    assert_eq!(fake.sockets_opened(), 4 + 2, "4 of the 10 customers and both agents use WebSockets");
 }
 
 #[tokio::test]
 async fn clients_leave_a_stopping_node_without_retries() {
-    let fake = Fake::start(2, Faults { leave_every: 4, ..Faults::NONE }).await;
+    let fake = FakeCluster::start(2, Faults { shutdown_every: 4, ..Faults::NONE }).await;
     let report = ok_on(&fake, |_| {}).await;
-    assert_eq!((report.verdict.typed, report.verdict.retried), (TYPED, 0));
+    assert_eq!((report.verdict.sent, report.verdict.retried), (EXPECTED_MESSAGES, 0));
     // Not every announcement causes a reconnect: two may coincide, or the client may be finished.
-    assert!(fake.sockets() >= 12 + 10, "{} sockets for 12 clients and 15 shutdown notices", fake.sockets());
+    assert!(
+        fake.sockets_opened() >= 12 + 10,
+        "{} sockets for 12 clients and 15 shutdown notices",
+        fake.sockets_opened()
+    );
 }
 
 #[tokio::test]
 async fn an_agent_with_an_unaccepted_offer_leaves_a_stopping_node() {
-    let faults = Faults { leave_every: 2, ..Faults::NONE };
-    let report = ok(faults, |options| options.hesitation = Duration::from_millis(100)).await;
-    assert_eq!((report.verdict.typed, report.verdict.retried), (TYPED, 0));
+    let faults = Faults { shutdown_every: 2, ..Faults::NONE };
+    let report = ok(faults, |options| options.agent_delay_max = Duration::from_millis(100)).await;
+    assert_eq!((report.verdict.sent, report.verdict.retried), (EXPECTED_MESSAGES, 0));
 }
 
 #[tokio::test]
 async fn lost_responses_and_connections_are_retried() {
-    let faults = Faults { lose_answer_every: 7, lose_send_every: 5, busy_every: 11, ..Faults::NONE };
+    let faults = Faults { lose_response_every: 7, lose_send_every: 5, busy_every: 11, ..Faults::NONE };
     let report = ok(faults, |_| {}).await;
     assert!(report.verdict.retried >= 10, "{}", report.verdict);
 }
 
 #[tokio::test]
 async fn lost_http_responses_are_retried() {
-    let faults = Faults { lose_answer_every: 7, lose_send_every: 5, busy_every: 11, ..Faults::NONE };
+    let faults = Faults { lose_response_every: 7, lose_send_every: 5, busy_every: 11, ..Faults::NONE };
     ok(faults, |options| options.transport = Transport::Poll).await;
 }
 
@@ -157,41 +164,41 @@ async fn a_frozen_node_is_skipped() {
         ok(Faults::NONE, move |options| {
             options.urls.insert(1, url);
             options.transport = transport;
-            options.conversations = 4;
-            options.expect = 24.into();
+            options.total_sessions = 4;
+            options.thresholds = 24.into();
         })
     };
     let began = Clock::start();
     futures_util::join!(play(Transport::Ws), play(Transport::Sse), play(Transport::Poll));
     // The attempts must fail at the connect timeout, which is far below the response timeout.
-    assert!(began.micros() < micros(LOAD_ANSWER_WAIT), "{} us", began.micros());
+    assert!(began.micros() < micros(LOAD_RESPONSE_TIMEOUT), "{} us", began.micros());
 }
 
 #[tokio::test]
 async fn a_run_that_is_ended_early_is_still_checked() {
-    let fake = Fake::start(1, Faults::NONE).await;
+    let fake = FakeCluster::start(1, Faults::NONE).await;
     let folder = tempfile::tempdir().unwrap();
     let mut options = options(&fake, &folder);
-    options.content = Content::Synthetic { size: 100, outstanding: 1, talkers: usize::MAX };
-    (options.duration, options.conversations, options.expect) =
+    options.content = Content::Synthetic { text_bytes: 100, sends_in_flight: 1, active_sessions: usize::MAX };
+    (options.duration, options.total_sessions, options.thresholds) =
         (Some(Duration::from_secs(3_600)), 4, 20.into());
     let run = Arc::new(Run::new(options.clone()).unwrap());
     let told = async {
         while run.counts.acked.load(Ordering::Relaxed) < 20 {
-            Clock::sleep(LOAD_GLANCE).await;
+            Clock::sleep(LOAD_POLL_INTERVAL).await;
         }
-        run.end();
+        run.stop_sending();
     };
     let (played, ()) = futures_util::join!(play(&run), told);
     played.unwrap();
-    finish(run).await.unwrap();
-    let report = check_file(&options.history, options.expect).unwrap();
+    close_history(run).await.unwrap();
+    let report = check_file(&options.history_path, options.thresholds).unwrap();
     assert!(report.verdict.is_ok(), "{} {:#?}", report.verdict, report.findings);
 }
 
 #[tokio::test]
 async fn an_early_end_does_not_wait_for_recorded_pauses() {
-    let fake = Fake::start(1, Faults::NONE).await;
+    let fake = FakeCluster::start(1, Faults::NONE).await;
     let folder = tempfile::tempdir().unwrap();
     let mut options = options(&fake, &folder);
     let Content::Corpus(conversations) = &mut options.content else { unreachable!("expected a corpus") };
@@ -199,40 +206,40 @@ async fn an_early_end_does_not_wait_for_recorded_pauses() {
         conversation.turns[3..].iter_mut().for_each(|turn| turn.at_ms = 3_600_000);
     }
     (options.pace, options.duration) = (Pace::Recorded(1.0), Some(Duration::from_secs(7_200)));
-    (options.patience, options.expect) = (Duration::from_secs(60), 12.into());
+    (options.stall_timeout, options.thresholds) = (Duration::from_secs(60), 12.into());
     let run = Arc::new(Run::new(options.clone()).unwrap());
     let told = async {
         while run.counts.acked.load(Ordering::Relaxed) < 12 {
-            Clock::sleep(LOAD_GLANCE).await;
+            Clock::sleep(LOAD_POLL_INTERVAL).await;
         }
-        run.end();
+        run.stop_sending();
     };
     let began = Clock::start();
     let (played, ()) = futures_util::join!(play(&run), told);
     played.unwrap();
-    finish(run).await.unwrap();
+    close_history(run).await.unwrap();
     // The run must finish without waiting for an idle timeout.
-    assert!(began.micros() < 2 * micros(LOAD_SILENCE), "{} us", began.micros());
-    let report = check_file(&options.history, options.expect).unwrap();
+    assert!(began.micros() < 2 * micros(LOAD_PING_AFTER), "{} us", began.micros());
+    let report = check_file(&options.history_path, options.thresholds).unwrap();
     assert!(report.verdict.is_ok(), "{} {:#?}", report.verdict, report.findings);
 }
 
 /// The customer must wait until the next agent has joined and received the pending messages.
 #[tokio::test]
 async fn an_agent_who_has_not_joined_does_not_truncate_the_script() {
-    let fake = Fake::start(1, Faults::NONE).await;
+    let fake = FakeCluster::start(1, Faults::NONE).await;
     let folder = tempfile::tempdir().unwrap();
     let run = Arc::new(Run::new(options(&fake, &folder)).unwrap());
-    let mut log = run.history.actor("colleague", Side::Agent);
-    let mut colleague = Part::new(&run, 0, Side::Agent, 1);
+    let mut log = run.history.register_actor("colleague", Side::Agent);
+    let mut colleague = SideProgress::new(&run, 0, Side::Agent, 1);
     colleague.resume_script((1, 1));
-    run.end();
-    let planned = run.talks[0].total(Side::Agent);
-    assert!(matches!(colleague.due(&mut log, HERE), Due::Nothing));
-    assert_eq!(run.talks[0].total(Side::Agent), planned);
-    colleague.open();
-    assert!(matches!(colleague.due(&mut log, HERE), Due::Nothing));
-    assert_eq!(run.talks[0].total(Side::Agent), Some(1));
+    run.stop_sending();
+    let planned = run.sessions[0].total(Side::Agent);
+    assert!(matches!(colleague.next_action(&mut log, HERE), NextAction::WaitForFrame));
+    assert_eq!(run.sessions[0].total(Side::Agent), planned);
+    colleague.allow_sending();
+    assert!(matches!(colleague.next_action(&mut log, HERE), NextAction::WaitForFrame));
+    assert_eq!(run.sessions[0].total(Side::Agent), Some(1));
 }
 
 #[tokio::test]
@@ -252,21 +259,22 @@ async fn a_recorded_pause_is_not_a_stall_and_ends_at_the_deadline() {
             conversation.turns[5].at_ms = 3_600_000;
         }
         options.pace = Pace::Recorded(1.0);
-        options.patience = Duration::from_millis(200);
+        options.stall_timeout = Duration::from_millis(200);
         options.duration = Some(Duration::from_secs(1));
-        options.expect = 12.into();
+        options.thresholds = 12.into();
     })
     .await;
-    assert_eq!((report.verdict.typed, report.figures.sessions), (12 + 2, 4));
+    assert_eq!((report.verdict.sent, report.figures.sessions), (12 + 2, 4));
 }
 
 #[tokio::test]
 async fn synthetic_senders_stop_after_the_duration() {
-    let report = ok(Faults { lose_answer_every: 97, ..Faults::NONE }, |options| {
-        options.content = Content::Synthetic { size: 100, outstanding: 4, talkers: usize::MAX };
+    let report = ok(Faults { lose_response_every: 97, ..Faults::NONE }, |options| {
+        options.content =
+            Content::Synthetic { text_bytes: 100, sends_in_flight: 4, active_sessions: usize::MAX };
         options.duration = Some(Duration::from_millis(600));
-        options.conversations = 4;
-        options.expect = 4.into();
+        options.total_sessions = 4;
+        options.thresholds = 4.into();
     })
     .await;
     assert!(report.verdict.acknowledged >= 4, "at least 4 messages are acknowledged, even on a slow machine");
@@ -274,7 +282,7 @@ async fn synthetic_senders_stop_after_the_duration() {
 
 #[tokio::test]
 async fn an_agent_with_a_wrong_password_ends_the_run() {
-    let fake = Fake::start(1, Faults::NONE).await;
+    let fake = FakeCluster::start(1, Faults::NONE).await;
     let folder = tempfile::tempdir().unwrap();
     let mut options = options(&fake, &folder);
     options.agents[1].password = "wrong".into();

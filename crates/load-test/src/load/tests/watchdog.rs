@@ -1,14 +1,14 @@
 //! Tests the watchdog's timing on a simulated clock. `web/client/src/watchdog.test.ts` has the same cases.
 
 use crate::load::link::watchdog::Action::{GiveUp, OpenSecond, Ping};
-use crate::load::link::watchdog::{Action, Received, Watchdog};
+use crate::load::link::watchdog::{Action, FrameKind, Watchdog};
 
 const MS: u64 = 1_000;
 const IDLE: u64 = 1_500 * MS;
 
 /// Runs the watchdog up to `until` without any incoming frame, and returns its actions with their times.
 /// Times are in milliseconds.
-fn silence(watchdog: &mut Watchdog, until: u64) -> Vec<(u64, Action)> {
+fn actions_in_silence(watchdog: &mut Watchdog, until: u64) -> Vec<(u64, Action)> {
     let mut actions = Vec::new();
     while watchdog.due_at(IDLE) < until * MS && !matches!(actions.last(), Some((_, GiveUp))) {
         let now = watchdog.due_at(IDLE);
@@ -20,23 +20,26 @@ fn silence(watchdog: &mut Watchdog, until: u64) -> Vec<(u64, Action)> {
 
 /// The actions between a write at `at` and its acknowledgement.
 fn round_trip(watchdog: &mut Watchdog, at: u64, takes: u64) -> Vec<(u64, Action)> {
-    watchdog.written(at * MS);
-    let actions = silence(watchdog, at + takes);
-    watchdog.received(Received::Response, (at + takes) * MS);
+    watchdog.on_written(at * MS);
+    let actions = actions_in_silence(watchdog, at + takes);
+    watchdog.on_received(FrameKind::Response, (at + takes) * MS);
     actions
 }
 
 #[test]
 fn a_hung_node_gets_a_ping_and_then_second_connections_with_backoff() {
     let mut watchdog = Watchdog::new(0.0);
-    watchdog.written(0);
+    watchdog.on_written(0);
     let seconds = [400, 600, 1_000, 1_800].map(|at| (at, OpenSecond));
-    assert_eq!(silence(&mut watchdog, 60_000), [&[(200, Ping)], &seconds[..], &[(3_400, GiveUp)]].concat());
+    assert_eq!(
+        actions_in_silence(&mut watchdog, 60_000),
+        [&[(200, Ping)], &seconds[..], &[(3_400, GiveUp)]].concat()
+    );
 }
 
 #[test]
 fn a_listener_pings_after_the_idle_time() {
-    assert_eq!(silence(&mut Watchdog::new(0.0), 1_800), [(1_500, Ping), (1_700, OpenSecond)]);
+    assert_eq!(actions_in_silence(&mut Watchdog::new(0.0), 1_800), [(1_500, Ping), (1_700, OpenSecond)]);
 }
 
 #[test]
@@ -47,20 +50,20 @@ fn jitter_adds_up_to_a_quarter() {
 #[test]
 fn a_write_behind_an_acknowledged_one_is_still_watched() {
     let mut watchdog = Watchdog::new(0.0);
-    watchdog.written(0);
+    watchdog.on_written(0);
     assert_eq!(round_trip(&mut watchdog, 0, 10), []);
-    assert_eq!(silence(&mut watchdog, 500), [(210, Ping), (410, OpenSecond)]);
+    assert_eq!(actions_in_silence(&mut watchdog, 500), [(210, Ping), (410, OpenSecond)]);
 }
 
 #[test]
 fn a_slow_store_causes_only_pings_and_does_not_lengthen_the_delay() {
     let mut watchdog = Watchdog::new(0.0);
-    watchdog.written(0);
+    watchdog.on_written(0);
     for at in (200..30_000).step_by(1_501) {
-        assert_eq!(silence(&mut watchdog, at + 1), [(at, Ping)]);
-        watchdog.received(Received::Pong, (at + 1) * MS);
+        assert_eq!(actions_in_silence(&mut watchdog, at + 1), [(at, Ping)]);
+        watchdog.on_received(FrameKind::Pong, (at + 1) * MS);
     }
-    watchdog.received(Received::Response, 30_000 * MS);
+    watchdog.on_received(FrameKind::Response, 30_000 * MS);
     assert_eq!(round_trip(&mut watchdog, 31_000, 300), [(31_200, Ping)]);
 }
 
@@ -69,8 +72,8 @@ fn a_node_that_accepts_connections_but_never_responds_is_retried_with_backoff() 
     let (mut watchdog, mut moves) = (Watchdog::new(0.0), vec![0]);
     for _ in 0..7 {
         let now = moves[moves.len() - 1] * MS;
-        watchdog.connected(now, now);
-        watchdog.written(now);
+        watchdog.on_connected(now, now);
+        watchdog.on_written(now);
         assert_eq!(watchdog.poll(IDLE, watchdog.due_at(IDLE)), Some(Ping));
         let at = watchdog.due_at(IDLE);
         assert_eq!(watchdog.poll(IDLE, at), Some(OpenSecond));
@@ -95,7 +98,7 @@ fn the_delay_adapts_to_a_slow_network_and_back() {
 #[test]
 fn the_delay_has_a_ceiling() {
     let mut watchdog = Watchdog::new(0.0);
-    (0..10).for_each(|_| watchdog.connected(0, 60_000 * MS));
+    (0..10).for_each(|_| watchdog.on_connected(0, 60_000 * MS));
     assert_eq!(round_trip(&mut watchdog, 60_000, 9_000), [(64_000, Ping), (68_000, OpenSecond)]);
 }
 

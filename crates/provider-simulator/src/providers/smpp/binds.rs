@@ -14,24 +14,23 @@ use tokio::sync::{mpsc, oneshot};
 use tokio_util::codec::Framed;
 
 use super::{Delivery, NUMBER, PASSWORD, SYSTEM_ID, submission};
-use crate::webhook::DEADLINE;
+use crate::webhook::RESPONSE_TIMEOUT;
 use crate::{Fault, Kind, Simulator, Webhook};
 
 /// A delivery, and who waits for the status of its response.
-type Request = (DeliverSm, oneshot::Sender<CommandStatus>);
+type PendingDelivery = (DeliverSm, oneshot::Sender<CommandStatus>);
 
-/// The state of the SMS center.
 #[derive(Default)]
-pub(crate) struct Center {
+pub(crate) struct SmsCenter {
     pub url: String,
-    binds: VecDeque<mpsc::UnboundedSender<Request>>,
+    binds: VecDeque<mpsc::UnboundedSender<PendingDelivery>>,
     unbinds: usize,
     /// The texts of incomplete messages, by phone, reference and total, and then by number.
     pub(super) segments: HashMap<(u32, u8, u8), BTreeMap<u8, String>>,
 }
 
-impl Center {
-    fn binds(&mut self) -> &mut VecDeque<mpsc::UnboundedSender<Request>> {
+impl SmsCenter {
+    fn binds(&mut self) -> &mut VecDeque<mpsc::UnboundedSender<PendingDelivery>> {
         self.binds.retain(|bind| !bind.is_closed());
         &mut self.binds
     }
@@ -39,7 +38,7 @@ impl Center {
 
 impl Simulator {
     /// The number of SMPP binds that are open, and the number that ended with `unbind`.
-    pub fn smpp_binds(&self) -> (usize, usize) {
+    pub fn smpp_bind_counts(&self) -> (usize, usize) {
         let center = &mut self.world().sms_center;
         (center.binds().len(), center.unbinds)
     }
@@ -62,7 +61,7 @@ impl Simulator {
         let (sender, response) = oneshot::channel();
         bind.send((pdu, sender)).ok()?;
         drop(bind);
-        Some(match u32::from(tokio::time::timeout(DEADLINE, response).await.ok()?.ok()?) {
+        Some(match u32::from(tokio::time::timeout(RESPONSE_TIMEOUT, response).await.ok()?.ok()?) {
             0 => 200,
             0x65 => 400,
             _ => 503,
@@ -163,7 +162,8 @@ impl Connection {
             Err(status) => return self.send(status, sequence, SubmitSmResp::default().into()).await,
         };
         self.simulator.send_receipts(receipt.into_iter().collect());
-        let fault = self.simulator.world().faults.first(Kind::Smpp, &[Fault::Disconnect, Fault::Timeout]);
+        let fault =
+            self.simulator.world().faults.first_occurring(Kind::Smpp, &[Fault::Disconnect, Fault::Timeout]);
         match fault {
             Some(Fault::Disconnect) => bail!("an injected disconnect"),
             Some(_) => Ok(()),

@@ -9,10 +9,10 @@ use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-pub(crate) use self::binds::{Center, serve};
-use super::{Event, Input, Provider, Reply, phone_number};
+pub(crate) use self::binds::{SmsCenter, serve};
+use super::{ApiReply, Input, InputMeta, Provider, phone_number};
 use crate::http::{Failure, Request, respond};
-use crate::webhook::Signed;
+use crate::webhook::SignedWebhook;
 use crate::world::{Thread, World};
 use crate::{Message, Webhook};
 
@@ -20,7 +20,7 @@ const SYSTEM_ID: &str = "holdfast";
 const PASSWORD: &str = "simulate";
 const NUMBER: &str = "12025550100";
 /// The bits of `esm_class`.
-const RECEIPT: u8 = 0x04;
+const RECEIPT_FLAG: u8 = 0x04;
 const HAS_HEADER: u8 = 0x40;
 
 pub(super) struct Smpp;
@@ -41,7 +41,7 @@ impl Delivery {
 }
 
 impl Provider for Smpp {
-    fn settings(&self, server: &str) -> String {
+    fn settings_toml(&self, server: &str) -> String {
         format!(
             "server = \"{server}\"\nsystem_id = \"{SYSTEM_ID}\"\npassword = \"{PASSWORD}\"\n\
              from = \"+{NUMBER}\"\nrate = 100\n"
@@ -56,8 +56,8 @@ impl Provider for Smpp {
         format!("{serial:X}")
     }
 
-    /// The text, which [`deliveries`] encodes.
-    fn inbound(&self, _: &Event<'_>, input: &Input<'_>) -> Option<String> {
+    /// The text, which [`part_webhooks`] encodes.
+    fn inbound_webhook(&self, _: &InputMeta<'_>, input: &Input<'_>) -> Option<String> {
         match input {
             Input::Text { text, .. } => Some(text.clone()),
             Input::Unknown => Some(String::new()),
@@ -67,15 +67,15 @@ impl Provider for Smpp {
     }
 
     /// The bind is authenticated, and a delivery is not.
-    fn sign(&self, _: &World, _: &Webhook) -> Signed {
-        Signed::default()
+    fn sign(&self, _: &World, _: &Webhook) -> SignedWebhook {
+        SignedWebhook::default()
     }
 
-    fn api(&self, _: &mut World, _: &Request) -> Result<Reply, Failure> {
+    fn handle_api(&self, _: &mut World, _: &Request) -> Result<ApiReply, Failure> {
         Err(Failure::NotFound)
     }
 
-    fn accepted(&self, _: &Thread, _: &Message) -> Response {
+    fn accepted_response(&self, _: &Thread, _: &Message) -> Response {
         self.error(&Failure::NotFound)
     }
 
@@ -85,7 +85,7 @@ impl Provider for Smpp {
 }
 
 /// The webhook body for each part of a text from a phone.
-pub(crate) fn deliveries(from: &str, text: &str, serial: u64) -> Vec<String> {
+pub(crate) fn part_webhooks(from: &str, text: &str, serial: u64) -> Vec<String> {
     let (data_coding, parts) = text::split(text, serial);
     let esm_class = if parts.len() > 1 { HAS_HEADER } else { 0 };
     let body = |message| Delivery { from: from.to_owned(), esm_class, data_coding, message }.body();

@@ -6,10 +6,10 @@ use rusmpp::values::Ton;
 use serde_json::json;
 
 use super::text::{self, GSM, UCS2};
-use super::{Delivery, HAS_HEADER, NUMBER, RECEIPT};
+use super::{Delivery, HAS_HEADER, NUMBER, RECEIPT_FLAG};
 use crate::http::{Failure, require};
 use crate::server::injected_failure;
-use crate::world::{World, now};
+use crate::world::{World, now_ms};
 use crate::{Fault, Kind, Message, Status, Webhook};
 
 /// The text of a segment, and its reference, total and number.
@@ -32,15 +32,15 @@ pub(super) fn accept(
         Some(Failure::Unreachable) => false,
         Some(failure) => return Err(status(&failure)),
     };
-    let id = world.next_id(Kind::Smpp, number);
-    let text = if is_delivered { join(world, number, &segment) } else { Some(segment.text) };
+    let id = world.next_message_id(Kind::Smpp, number);
+    let text = if is_delivered { reassemble(world, number, &segment) } else { Some(segment.text) };
     if let Some(text) = text {
         let status = if is_delivered { Status::Delivered } else { Status::Failed };
         let request = json!({"data_coding": u8::from(submit.data_coding), "segments": segment.place[1]});
         let message = Message { id: id.clone(), text, status, request, ..Message::default() };
         world.thread(Kind::Smpp, number).messages.push(Message {
             from_business: true,
-            time: now(),
+            time: now_ms(),
             ..message
         });
     }
@@ -68,7 +68,7 @@ fn validate(world: &mut World, submit: &SubmitSm) -> Result<(u32, Segment), Fail
         _ => return Err(Failure::Invalid("esm_class or the user data header is invalid".to_owned())),
     };
     require(
-        bytes.len() <= text::capacity(data_coding, whole.len() - bytes.len()),
+        bytes.len() <= text::segment_capacity(data_coding, whole.len() - bytes.len()),
         "the segment is too long",
     )?;
     let broken = || Failure::Invalid("the segment has a broken character".to_owned());
@@ -76,7 +76,7 @@ fn validate(world: &mut World, submit: &SubmitSm) -> Result<(u32, Segment), Fail
 }
 
 /// The whole text, if this segment completes it.
-fn join(world: &mut World, phone: u32, segment: &Segment) -> Option<String> {
+fn reassemble(world: &mut World, phone: u32, segment: &Segment) -> Option<String> {
     let [reference, total, number] = segment.place;
     let key = (phone, reference, total);
     let segments = world.sms_center.segments.entry(key).or_default();
@@ -94,8 +94,9 @@ fn receipt(submit: &SubmitSm, id: &str, is_delivered: bool) -> Webhook {
         "id:{id} sub:001 dlvrd:{count:03} submit date:{date} done date:{date} stat:{state} err:{error:03} text:"
     );
     let from = submit.destination_addr.as_str().to_owned();
-    let body = Delivery { from, esm_class: RECEIPT, data_coding: GSM, message: text.into_bytes() }.body();
-    Webhook { id: id.to_owned(), body, kind: Kind::Smpp, url: String::new(), forged: false }
+    let body =
+        Delivery { from, esm_class: RECEIPT_FLAG, data_coding: GSM, message: text.into_bytes() }.body();
+    Webhook { message_id: id.to_owned(), body, kind: Kind::Smpp, url: String::new(), forged: false }
 }
 
 fn status(failure: &Failure) -> CommandStatus {

@@ -4,14 +4,14 @@ pub(super) const GSM: u8 = 0;
 pub(super) const UCS2: u8 = 8;
 const ESCAPE: u8 = 0x1B;
 /// The default alphabet of 3GPP TS 23.038.
-const ALPHABET: &str = "@£$¥èéùìòÇ\nØø\rÅåΔ_ΦΓΛΩΠΨΣΘΞ\u{1B}ÆæßÉ !\"#¤%&'()*+,-./0123456789:;<=>?\
+const GSM_ALPHABET: &str = "@£$¥èéùìòÇ\nØø\rÅåΔ_ΦΓΛΩΠΨΣΘΞ\u{1B}ÆæßÉ !\"#¤%&'()*+,-./0123456789:;<=>?\
                         ¡ABCDEFGHIJKLMNOPQRSTUVWXYZÄÖÑÜ§¿abcdefghijklmnopqrstuvwxyzäöñüà";
 /// The characters that follow an escape, and their codes.
-const EXTENDED: &str = "\u{C}^{}\\[~]|€";
+const GSM_EXTENSION_CHARS: &str = "\u{C}^{}\\[~]|€";
 const EXTENDED_CODES: [u8; 10] = [10, 20, 40, 41, 47, 60, 61, 62, 64, 101];
 
 /// The bytes that fit into one segment, after a header of this length.
-pub(super) const fn capacity(data_coding: u8, header: usize) -> usize {
+pub(super) const fn segment_capacity(data_coding: u8, header: usize) -> usize {
     let free = 140_usize.saturating_sub(header);
     if data_coding == GSM { free * 8 / 7 } else { free / 2 * 2 }
 }
@@ -24,12 +24,12 @@ pub(super) fn split(text: &str, serial: u64) -> (u8, Vec<Vec<u8>>) {
         Some(septets) => (GSM, septets.concat()),
         None => (UCS2, text.encode_utf16().flat_map(u16::to_be_bytes).collect()),
     };
-    if bytes.len() <= capacity(data_coding, 0) {
+    if bytes.len() <= segment_capacity(data_coding, 0) {
         return (data_coding, vec![bytes]);
     }
     let [.., high, low] = serial.to_be_bytes();
     let start = if serial.is_multiple_of(2) { vec![5, 0, 3, low] } else { vec![6, 8, 4, high, low] };
-    let chunks = bytes.chunks(capacity(data_coding, 7));
+    let chunks = bytes.chunks(segment_capacity(data_coding, 7));
     let total = u8::try_from(chunks.len()).unwrap_or(u8::MAX);
     let part = |(number, chunk): (u8, &[u8])| [&start[..], &[total, number], chunk].concat();
     (data_coding, (1..=total).zip(chunks).map(part).collect())
@@ -37,9 +37,9 @@ pub(super) fn split(text: &str, serial: u64) -> (u8, Vec<Vec<u8>>) {
 
 fn septets(character: char) -> Option<Vec<u8>> {
     let position = |table: &str| table.chars().position(|known| known == character);
-    match position(ALPHABET) {
+    match position(GSM_ALPHABET) {
         Some(code) => Some(vec![code as u8]),
-        None => Some(vec![ESCAPE, EXTENDED_CODES[position(EXTENDED)?]]),
+        None => Some(vec![ESCAPE, EXTENDED_CODES[position(GSM_EXTENSION_CHARS)?]]),
     }
 }
 
@@ -54,9 +54,9 @@ pub(super) fn decode(data_coding: u8, bytes: &[u8]) -> Option<String> {
     while let Some(&code) = bytes.next() {
         let character = if code == ESCAPE {
             let code = bytes.next()?;
-            EXTENDED.chars().nth(EXTENDED_CODES.iter().position(|known| known == code)?)
+            GSM_EXTENSION_CHARS.chars().nth(EXTENDED_CODES.iter().position(|known| known == code)?)
         } else {
-            ALPHABET.chars().nth(code.into())
+            GSM_ALPHABET.chars().nth(code.into())
         };
         text.push(character?);
     }

@@ -1,7 +1,7 @@
 //! Converts between notes and the messages of workers and the matchmaker. A message that needs a reply is
 //! not a note, and is returned to the caller.
 
-use holdfast_base::types::routing::{Availability, RequestId};
+use holdfast_base::types::routing::{Availability, RoutingRequestId};
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_domain::agent::event::AgentInput;
 
@@ -28,7 +28,7 @@ impl PeerNote {
     #[expect(clippy::result_large_err, reason = "the caller needs its message back to answer it")]
     pub fn for_agent(agent: AgentId, what: ToAgent) -> Result<Self, ToAgent> {
         let note = match what {
-            ToAgent::Command(session, AgentInput::Command { reservation, command, missed }) => {
+            ToAgent::Command(session, AgentInput::SessionCommand { reservation, command, missed }) => {
                 AgentNote::Command { session, reservation, command, missed }
             }
             ToAgent::Command(_, AgentInput::Invite { session, invitation }) => {
@@ -58,11 +58,19 @@ impl PeerNote {
     /// Returns the message if it is not a note.
     pub fn for_matchmaker(what: ToMatchmaker) -> Result<Self, ToMatchmaker> {
         Ok(Self::Matchmaker(match what {
-            ToMatchmaker::Seek(session, seek) => MatchmakerNote::Seek(session, seek),
-            ToMatchmaker::Unseek(id) => MatchmakerNote::Unseek(id.session, id.consult),
+            ToMatchmaker::RequestAgent(session, seek) => MatchmakerNote::RequestAgent(session, seek),
+            ToMatchmaker::WithdrawRequest(id) => MatchmakerNote::WithdrawRequest(id.session, id.consult_seq),
             ToMatchmaker::Announce(
                 agent,
-                Availability { queues, ready, free, free_consults, idle_since, load, capacity },
+                Availability {
+                    queues,
+                    ready,
+                    free_capacity: free,
+                    free_consults,
+                    idle_since,
+                    load,
+                    capacity,
+                },
             ) => {
                 let is_full = ready && free == 0;
                 MatchmakerNote::Announce {
@@ -76,9 +84,11 @@ impl PeerNote {
                     capacity,
                 }
             }
-            ToMatchmaker::Gone(agent) => MatchmakerNote::Gone(agent),
-            ToMatchmaker::Answered(reservation, result) => MatchmakerNote::Answered(reservation, result),
-            ToMatchmaker::OwnersChanged | ToMatchmaker::Position(..) | ToMatchmaker::Report(..) => {
+            ToMatchmaker::SignedOut(agent) => MatchmakerNote::SignedOut(agent),
+            ToMatchmaker::ProposalResult(reservation, result) => {
+                MatchmakerNote::ProposalResult(reservation, result)
+            }
+            ToMatchmaker::OwnersChanged | ToMatchmaker::Position(..) | ToMatchmaker::WaitReport(..) => {
                 return Err(what);
             }
         }))
@@ -89,7 +99,7 @@ impl From<AgentNote> for ToAgent {
     fn from(note: AgentNote) -> Self {
         match note {
             AgentNote::Command { session, reservation, command, missed } => {
-                Self::Command(session, AgentInput::Command { reservation, command, missed })
+                Self::Command(session, AgentInput::SessionCommand { reservation, command, missed })
             }
             AgentNote::Reserve { reservation, session, queue, deadline, terms } => Self::Reserve(
                 reservation,
@@ -107,8 +117,10 @@ impl From<AgentNote> for ToAgent {
 impl From<MatchmakerNote> for ToMatchmaker {
     fn from(note: MatchmakerNote) -> Self {
         match note {
-            MatchmakerNote::Seek(session, seek) => Self::Seek(session, seek),
-            MatchmakerNote::Unseek(session, consult) => Self::Unseek(RequestId { session, consult }),
+            MatchmakerNote::RequestAgent(session, seek) => Self::RequestAgent(session, seek),
+            MatchmakerNote::WithdrawRequest(session, consult) => {
+                Self::WithdrawRequest(RoutingRequestId { session, consult_seq: consult })
+            }
             MatchmakerNote::Announce {
                 agent,
                 queues,
@@ -122,11 +134,19 @@ impl From<MatchmakerNote> for ToMatchmaker {
                 let ready = is_full || free > 0;
                 Self::Announce(
                     agent,
-                    Availability { queues, ready, free, free_consults, idle_since, load, capacity },
+                    Availability {
+                        queues,
+                        ready,
+                        free_capacity: free,
+                        free_consults,
+                        idle_since,
+                        load,
+                        capacity,
+                    },
                 )
             }
-            MatchmakerNote::Gone(agent) => Self::Gone(agent),
-            MatchmakerNote::Answered(reservation, result) => Self::Answered(reservation, result),
+            MatchmakerNote::SignedOut(agent) => Self::SignedOut(agent),
+            MatchmakerNote::ProposalResult(reservation, result) => Self::ProposalResult(reservation, result),
         }
     }
 }

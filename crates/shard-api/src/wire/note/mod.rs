@@ -5,20 +5,18 @@ mod convert;
 
 use bytes::Bytes;
 use holdfast_base::codec::{Decoded, Keys, Kinds, Peer, Row};
-use holdfast_base::types::routing::{Estimate, RoutingRequest};
-use holdfast_base::types::{AgentId, Invitation, ReservationId, Seq, SessionId, Terms, Time};
+use holdfast_base::types::routing::{RoutingRequest, WaitEstimate};
+use holdfast_base::types::{AgentId, Invitation, ReservationId, ReservationTerms, Seq, SessionId, Time};
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::WorkbinAlert;
 use holdfast_domain::session::event::ReservationCommand;
 use holdfast_domain::session::input::{FromAgent, ReservationReply};
 
-use super::frame::{Chunks, message};
-use super::{Fields, KIND, Writer};
+use super::frame::{Chunks, start_message};
+use super::{Fields, KIND_KEY, Writer};
 
-/// The key of the sender's time.
-const SENT: u64 = 15;
-/// The kind of [`PeerNote::Estimates`].
-const ESTIMATES: u64 = 160;
+const SENT_AT_KEY: u64 = 15;
+const ESTIMATES_KIND: u64 = 160;
 
 /// A note and its recipient. The variants share one range of kinds; kind 1 is `Session`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +26,7 @@ pub enum PeerNote {
     Agent(AgentId, AgentNote),
     Matchmaker(MatchmakerNote),
     /// From the matchmaker to the owner of these sessions, which are all in one shard.
-    Estimates(Vec<(SessionId, Estimate)>),
+    Estimates(Vec<(SessionId, WaitEstimate)>),
 }
 
 /// A note to an agent's journal. Key 3 holds the agent.
@@ -51,7 +49,7 @@ pub enum AgentNote {
         #[peer(2)] session: SessionId,
         #[peer(7)] queue: String,
         #[peer(8)] deadline: Time,
-        #[peer(181, default)] terms: Terms,
+        #[peer(181, default)] terms: ReservationTerms,
     },
     /// A session's reply.
     #[peer(4)]
@@ -68,12 +66,11 @@ pub enum AgentNote {
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 #[peer(tag = 1, reserved(15))]
 pub enum MatchmakerNote {
-    /// A session needs an agent.
     #[peer(5)]
-    Seek(#[peer(2)] SessionId, #[peer(10)] Box<RoutingRequest>),
+    RequestAgent(#[peer(2)] SessionId, #[peer(10)] Box<RoutingRequest>),
     /// A session no longer needs an agent, for itself or for one consult.
     #[peer(6)]
-    Unseek(#[peer(2)] SessionId, #[peer(160)] Option<Seq>),
+    WithdrawRequest(#[peer(2)] SessionId, #[peer(160)] Option<Seq>),
     /// An agent is signed in, with `free` unreserved capacity.
     #[peer(7)]
     Announce {
@@ -87,12 +84,10 @@ pub enum MatchmakerNote {
         #[peer(135, default)] load: u32,
         #[peer(136, default)] capacity: u32,
     },
-    /// An agent is no longer signed in.
     #[peer(8)]
-    Gone(#[peer(3)] AgentId),
-    /// An agent's journal accepted or rejected a proposal.
+    SignedOut(#[peer(3)] AgentId),
     #[peer(9)]
-    Answered(
+    ProposalResult(
         #[peer(4)] ReservationId,
         #[peer(14, put = put_error, get = get_error)] Result<(), AgentRejection>,
     ),
@@ -112,7 +107,7 @@ impl Row<Peer> for PeerNote {
     fn write(&self, row: &mut Writer<'_>) {
         match self {
             Self::Session(session, agent, note) => {
-                row.u64(KIND, 1);
+                row.u64(KIND_KEY, 1);
                 row.put(2, session);
                 row.put(3, agent);
                 row.put(5, note);
@@ -123,16 +118,16 @@ impl Row<Peer> for PeerNote {
             }
             Self::Matchmaker(note) => row.flatten(note),
             Self::Estimates(estimates) => {
-                row.u64(KIND, ESTIMATES);
+                row.u64(KIND_KEY, ESTIMATES_KIND);
                 row.put(161, estimates);
             }
         }
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
-        Ok(match row.get(KIND)? {
+        Ok(match row.get(KIND_KEY)? {
             1 => Self::Session(row.get(2)?, row.get(3)?, row.get(5)?),
-            ESTIMATES => Self::Estimates(row.get(161)?),
+            ESTIMATES_KIND => Self::Estimates(row.get(161)?),
             kind if AgentNote::has_kind(kind) => Self::Agent(row.get(3)?, row.flatten()?),
             _ => Self::Matchmaker(row.flatten()?),
         })
@@ -143,7 +138,7 @@ impl PeerNote {
     /// A note of a kind that no release has.
     #[cfg(feature = "next")]
     #[must_use]
-    pub fn of_later() -> Bytes {
+    pub fn encode_unknown_kind() -> Bytes {
         message(|head| head.u64(KIND, u64::MAX)).into()
     }
 
@@ -152,15 +147,15 @@ impl PeerNote {
     pub fn encode_at(&self, now: Time) -> Bytes {
         let fill = |head: &mut Writer<'_>| {
             head.flatten(self);
-            head.put(SENT, &now);
+            head.put(SENT_AT_KEY, &now);
         };
-        message(fill).into()
+        start_message(fill).into()
     }
 
     /// Decodes a note, and converts its times to the receiver's clock.
     pub fn decode_at(bytes: &[u8], now: Time) -> Decoded<Self> {
         let (head, _) = Chunks::open(bytes)?;
-        let offset = head.get::<Option<Time>>(SENT)?.map_or(0, |sent| now.ahead_of(sent));
+        let offset = head.get::<Option<Time>>(SENT_AT_KEY)?.map_or(0, |sent| now.ahead_of(sent));
         // Whole seconds, so that a repeated note is equal to the first despite a different latency.
         Ok(head.flatten::<Self>()?.shifted(offset / 1_000 * 1_000))
     }
@@ -170,14 +165,14 @@ impl PeerNote {
             Self::Session(_, _, FromAgent::Reserved { deadline, .. }) => deadline,
             Self::Agent(_, AgentNote::Reserve { deadline, .. }) => deadline,
             Self::Agent(_, AgentNote::Invite { invitation, .. }) => &mut invitation.deadline,
-            Self::Matchmaker(MatchmakerNote::Seek(_, request)) => {
-                request.shift(millis);
+            Self::Matchmaker(MatchmakerNote::RequestAgent(_, request)) => {
+                request.shift_times(millis);
                 return self;
             }
             Self::Matchmaker(MatchmakerNote::Announce { idle_since, .. }) => idle_since,
             Self::Session(..) | Self::Agent(..) | Self::Matchmaker(_) | Self::Estimates(_) => return self,
         };
-        *time = time.moved(millis);
+        *time = time.shifted(millis);
         self
     }
 }

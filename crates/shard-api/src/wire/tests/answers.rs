@@ -7,7 +7,7 @@ use holdfast_base::codec::Peer;
 use holdfast_base::codec::golden::assert_covers;
 use holdfast_base::types::*;
 use holdfast_config::center::FilesSent;
-use holdfast_domain::agent::event::{ExternalWork, Held, Stage};
+use holdfast_domain::agent::event::{ExternalWork, HeldReservation, Stage};
 use holdfast_domain::session::event::Party;
 use holdfast_domain::session::{Head, Phase, RecordState};
 use proptest::collection::{btree_map, vec};
@@ -18,39 +18,46 @@ use proptest::sample::select;
 use super::leaves::*;
 use super::rejections::*;
 use super::{covers, kinds, round_trips};
-use crate::overview::{AgentOverview, Overview, SessionOverview, Totals, Waiting};
+use crate::overview::{AgentOverview, Overview, QueueTotals, SessionOverview, UnitTotals};
 use crate::queues::QueueStatus;
 use crate::request::Response;
-use crate::wire::{Answer, PeerError};
+use crate::wire::{PeerError, PeerResponse};
 use crate::{AgentSummary, EventPage, PartyInfo, Receipt, RequestError, Summary};
 
-kinds!(kind, KINDS, Answer, {
-    Answer(Ok(Response::Receipt(_))) => "receipt",
-    Answer(Ok(Response::Page(_))) => "page",
-    Answer(Ok(Response::Summary(_))) => "summary",
-    Answer(Ok(Response::Agent(_))) => "agent",
-    Answer(Ok(Response::Position(..))) => "position",
-    Answer(Ok(Response::WaitReport(_))) => "wait-report",
-    Answer(Ok(Response::Queues(_))) => "queues",
-    Answer(Ok(Response::Contact(_))) => "contact",
-    Answer(Err(_)) => "refused",
-    Answer(Ok(Response::Imported(_))) => "imported",
-    Answer(Ok(Response::Yes)) => "yes",
-    Answer(Ok(Response::Health(_))) => "health",
-    Answer(Ok(Response::Overview(_))) => "overview",
-    Answer(Ok(Response::Reopened { .. })) => "reopened",
-    Answer(Ok(Response::Published(_))) => "published",
-    Answer(Ok(Response::Erased(_))) => "erased",
+kinds!(kind, KINDS, PeerResponse, {
+    PeerResponse(Ok(Response::Receipt(_))) => "receipt",
+    PeerResponse(Ok(Response::Page(_))) => "page",
+    PeerResponse(Ok(Response::Summary(_))) => "summary",
+    PeerResponse(Ok(Response::Agent(_))) => "agent",
+    PeerResponse(Ok(Response::Position(..))) => "position",
+    PeerResponse(Ok(Response::WaitReport(_))) => "wait-report",
+    PeerResponse(Ok(Response::Queues(_))) => "queues",
+    PeerResponse(Ok(Response::Contact(_))) => "contact",
+    PeerResponse(Err(_)) => "refused",
+    PeerResponse(Ok(Response::Imported(_))) => "imported",
+    PeerResponse(Ok(Response::Done)) => "yes",
+    PeerResponse(Ok(Response::Health(_))) => "health",
+    PeerResponse(Ok(Response::Overview(_))) => "overview",
+    PeerResponse(Ok(Response::Reopened { .. })) => "reopened",
+    PeerResponse(Ok(Response::PublishedRows(_))) => "published",
+    PeerResponse(Ok(Response::Erased(_))) => "erased",
 });
 
 fn page() -> impl Strategy<Value = EventPage> {
     let phase = select(vec![Phase::NotCreated, Phase::Online, Phase::Offline, Phase::Stopped]);
     let voice =
         (any::<u32>(), text(), any::<bool>(), any::<bool>()).prop_map(|(party, nick, is_here, types)| {
-            PartyInfo { party: PartyId(party), role: Role::Bot, nick, is_here, types }
+            PartyInfo { party: PartyId(party), role: Role::Bot, nick, is_here, is_typing: types }
         });
-    (vec(event().prop_map(Arc::new), 0..5), seq(), any::<bool>(), phase, vec(voice, 0..4))
-        .prop_map(|(events, next, more, phase, voices)| EventPage { events, next, more, phase, voices })
+    (vec(event().prop_map(Arc::new), 0..5), seq(), any::<bool>(), phase, vec(voice, 0..4)).prop_map(
+        |(events, next, more, phase, voices)| EventPage {
+            events,
+            next,
+            has_more: more,
+            phase,
+            parties: voices,
+        },
+    )
 }
 
 fn summary() -> impl Strategy<Value = Summary> {
@@ -59,8 +66,8 @@ fn summary() -> impl Strategy<Value = Summary> {
         id,
         seq,
         service,
-        ended,
-        contact,
+        closed_at: ended,
+        contact_attributes: contact,
         ..a_head()
     });
     let files = option::of((1..u32::MAX, any::<u64>()));
@@ -76,13 +83,13 @@ fn summary() -> impl Strategy<Value = Summary> {
             position,
             wait_s: None,
             data,
-            files,
-            asks,
+            files_sent: files,
+            awaits_answer: asks,
             recipient: None,
             address_hash: None,
             subject_hash: None,
-            reply: asks.then(|| holdfast_domain::session::ReplyOutlook {
-                leave_after: Some(9),
+            reply_outlook: asks.then(|| holdfast_domain::session::ReplyOutlook {
+                leave_after_ms: Some(9),
                 ..Default::default()
             }),
         },
@@ -99,7 +106,10 @@ fn agent_summary() -> impl Strategy<Value = AgentSummary> {
             reason,
             capacity,
             held,
-            work: BTreeMap::from([("call".into(), ExternalWork { weight: capacity, until: Time(5) })]),
+            external_work: BTreeMap::from([(
+                "call".into(),
+                ExternalWork { weight: capacity, expires_at: Time(5) },
+            )]),
         },
     )
 }
@@ -107,34 +117,34 @@ fn agent_summary() -> impl Strategy<Value = AgentSummary> {
 fn queues() -> impl Strategy<Value = BTreeMap<String, QueueStatus>> {
     let queue = (any::<u32>(), any::<bool>()).prop_map(|(waiting, staffed)| QueueStatus {
         waiting,
-        staffed,
-        free: waiting / 2,
+        is_staffed: staffed,
+        free_agents: waiting / 2,
         wait_s: staffed.then_some(waiting),
     });
     btree_map(text(), queue, 0..4)
 }
 
-fn answer() -> impl Strategy<Value = Answer> {
+fn answer() -> impl Strategy<Value = PeerResponse> {
     prop_oneof![
-        receipt().prop_map(|it| Answer(Ok(Response::Receipt(it)))),
-        page().boxed().prop_map(|it| Answer(Ok(Response::Page(it)))),
-        summary().boxed().prop_map(|summary| Answer(Ok(Response::Summary(summary.into())))),
-        agent_summary().boxed().prop_map(|it| Answer(Ok(Response::Agent(it)))),
-        option::of(any::<u32>()).prop_map(|it| Answer(Ok(Response::Position(it, it)))),
-        queues().boxed().prop_map(|it| Answer(Ok(Response::Queues(it)))),
-        why().boxed().prop_map(|why| Answer(Err(why))),
-        Just(Answer(Ok(Response::Yes))),
+        receipt().prop_map(|it| PeerResponse(Ok(Response::Receipt(it)))),
+        page().boxed().prop_map(|it| PeerResponse(Ok(Response::Page(it)))),
+        summary().boxed().prop_map(|summary| PeerResponse(Ok(Response::Summary(summary.into())))),
+        agent_summary().boxed().prop_map(|it| PeerResponse(Ok(Response::Agent(it)))),
+        option::of(any::<u32>()).prop_map(|it| PeerResponse(Ok(Response::Position(it, it)))),
+        queues().boxed().prop_map(|it| PeerResponse(Ok(Response::Queues(it)))),
+        why().boxed().prop_map(|why| PeerResponse(Err(why))),
+        Just(PeerResponse(Ok(Response::Done))),
         (session(), text(), time(), option::of(time())).prop_map(|(id, unit, since, waits)| {
             let mut overview = an_overview();
             overview.sessions.push(SessionOverview {
-                overdue: None,
+                missed_deadline: None,
                 id,
                 unit,
-                since,
-                waits,
+                created_at: since,
+                waiting_since: waits,
                 ..overview.sessions[0].clone()
             });
-            Answer(Ok(Response::Overview(overview.into())))
+            PeerResponse(Ok(Response::Overview(overview.into())))
         }),
     ]
 }
@@ -146,13 +156,13 @@ fn a_head() -> Head {
         state: RecordState::Closed,
         service: "chat".into(),
         unit: "main".into(),
-        config: 7,
-        contact: BTreeMap::from([("email".into(), "a@b.c".into())]),
-        identity: Some("sub-1".into()),
+        config_version: 7,
+        contact_attributes: BTreeMap::from([("email".into(), "a@b.c".into())]),
+        signed_subject: Some("sub-1".into()),
         agents: vec![ann()],
         started: Time(1_000),
-        ended: Some(Time(2_000)),
-        last_at: Time(2_500),
+        closed_at: Some(Time(2_000)),
+        last_event_at: Time(2_500),
         disposition: Some("solved".into()),
         messages: 6,
         queue: None,
@@ -166,12 +176,12 @@ fn a_head() -> Head {
         inbox: None,
         waiting_since: None,
         has_unknown_action: false,
-        mentions: Vec::new(),
+        unseen_mentions: Vec::new(),
         excerpt: None,
         language: None,
         undelivered: Vec::new(),
         channel: None,
-        email: None,
+        email_links: None,
         follow_up: None,
         erased: false,
     }
@@ -182,15 +192,20 @@ fn a_page() -> EventPage {
         Arc::new(an_event()),
         Arc::new(holdfast_domain::session::event::Event { seq: Seq(5), ..an_event() }),
     ];
-    EventPage { events, next: Seq(5), more: true, phase: Phase::Offline, voices: Vec::new() }
+    EventPage { events, next: Seq(5), has_more: true, phase: Phase::Offline, parties: Vec::new() }
 }
 
 fn a_page_with_voices() -> EventPage {
-    let ann =
-        PartyInfo { party: PartyId(4), role: Role::Agent, nick: "Ann".into(), is_here: true, types: true };
+    let ann = PartyInfo {
+        party: PartyId(4),
+        role: Role::Agent,
+        nick: "Ann".into(),
+        is_here: true,
+        is_typing: true,
+    };
     let gone =
-        PartyInfo { party: PartyId(3), nick: "Bo".into(), is_here: false, types: false, ..ann.clone() };
-    EventPage { events: Vec::new(), voices: vec![ann, gone], ..a_page() }
+        PartyInfo { party: PartyId(3), nick: "Bo".into(), is_here: false, is_typing: false, ..ann.clone() };
+    EventPage { events: Vec::new(), parties: vec![ann, gone], ..a_page() }
 }
 
 fn a_summary() -> Summary {
@@ -200,7 +215,7 @@ fn a_summary() -> Summary {
         nick: "Ann".into(),
         agent: Some(ann()),
         audience: Audience::Staff,
-        holder: None,
+        invitation_holder: None,
     };
     let data = BTreeMap::new();
     let files = FilesSent::default();
@@ -212,9 +227,9 @@ fn a_summary() -> Summary {
         wait_s: None,
         position: Some(2),
         data,
-        files,
-        asks: false,
-        reply: None,
+        files_sent: files,
+        awaits_answer: false,
+        reply_outlook: None,
         recipient: None,
         address_hash: None,
         subject_hash: None,
@@ -222,10 +237,10 @@ fn a_summary() -> Summary {
 }
 
 fn an_agent_summary() -> AgentSummary {
-    let one = |stage| Held {
+    let one = |stage| HeldReservation {
         session: SESSION,
         queue: "shop".into(),
-        deadline: Time(99),
+        offer_deadline: Time(99),
         stage,
         terms: Default::default(),
     };
@@ -240,34 +255,35 @@ fn an_agent_summary() -> AgentSummary {
             (ReservationId(2), one(Stage::Offered)),
             (ReservationId(3), one(Stage::Engaged)),
         ]),
-        work: BTreeMap::new(),
+        external_work: BTreeMap::new(),
     }
 }
 
 fn a_wait_report() -> holdfast_routing::WaitReport {
-    let tier = routing::Tier { after: 0, queue: "shop".into(), skills: [("law".into(), 3)].into() };
+    let tier =
+        routing::Tier { opens_after_ms: 0, queue: "shop".into(), min_skills: [("law".into(), 3)].into() };
     holdfast_routing::WaitReport {
         queue: "shop".into(),
-        estimate: routing::Estimate { position: 3, wait_s: Some(90) },
+        estimate: routing::WaitEstimate { position: 3, wait_s: Some(90) },
         weight: 2,
-        prefer: Some(routing::Preference { agent: AgentId("ann".into()), duration: 9_000 }),
+        preference: Some(routing::AgentPreference { agent: AgentId("ann".into()), duration_ms: 9_000 }),
         open_tiers: vec![tier.clone()],
         next_tier: Some((tier, 4_000)),
-        eligible: 1,
-        excluded: vec![(routing::Cause::Skills, 2)],
+        eligible_agents: 1,
+        excluded_by_cause: vec![(routing::NoOfferCause::LacksSkills, 2)],
     }
 }
 
 fn a_board() -> BTreeMap<String, QueueStatus> {
     BTreeMap::from([
-        ("shop".into(), QueueStatus { waiting: 3, staffed: true, ..QueueStatus::default() }),
+        ("shop".into(), QueueStatus { waiting: 3, is_staffed: true, ..QueueStatus::default() }),
         ("support".into(), QueueStatus::default()),
     ])
 }
 
 fn an_overview() -> Overview {
     let waits = SessionOverview {
-        overdue: None,
+        missed_deadline: None,
         channel: None,
         id: SESSION,
         unit: "main".into(),
@@ -275,48 +291,57 @@ fn an_overview() -> Overview {
         queue: Some("shop".into()),
         agent: None,
         nick: Some("Cora".into()),
-        since: Time(1_000),
-        waits: Some(Time(1_010)),
-        is_offline: false,
+        created_at: Time(1_000),
+        waiting_since: Some(Time(1_010)),
+        is_wrapping_up: false,
         priority: 0,
         priority_tag: None,
     };
-    let open =
-        SessionOverview { agent: Some(ann()), nick: None, waits: None, is_offline: true, ..waits.clone() };
+    let open = SessionOverview {
+        agent: Some(ann()),
+        nick: None,
+        waiting_since: None,
+        is_wrapping_up: true,
+        ..waits.clone()
+    };
     let works = AgentOverview {
         agent: ann(),
-        is_here: true,
+        is_signed_in: true,
         is_ready: true,
         reason: Some("back".into()),
-        since: Some(Time(900)),
+        state_since: Some(Time(900)),
         capacity: 3,
-        busy: 1,
-        weighted: None,
+        reservations: 1,
+        weighted_load: None,
         queues: vec!["shop".into()],
     };
     Overview {
         sessions: vec![waits, open],
         agents: vec![works],
-        queues: BTreeMap::from([("shop".into(), Waiting { count: 1, since: Some(Time(1_010)) })]),
-        units: BTreeMap::from([("main".into(), Totals { waiting: 1, open: 1 })]),
-        silent: Vec::new(),
-        shards: 0,
+        queues: BTreeMap::from([(
+            "shop".into(),
+            QueueTotals { count: 1, longest_wait_since: Some(Time(1_010)) },
+        )]),
+        units: BTreeMap::from([("main".into(), UnitTotals { waiting: 1, open: 1 })]),
+        silent_shards: Vec::new(),
+        shard_count: 0,
     }
 }
 
-/// One of each kind, and one refusal of each.
-pub(super) fn samples() -> Vec<(String, Answer)> {
-    let bare = Receipt { repeated: false, party: None, ..a_receipt() };
+pub(super) fn samples() -> Vec<(String, PeerResponse)> {
+    let bare = Receipt { is_duplicate: false, added_party: None, ..a_receipt() };
     let data = BTreeMap::from([("customer.language".to_owned(), "de".to_owned())]);
     let responses = [
         ("receipt", Response::Receipt(a_receipt())),
         ("receipt-bare", Response::Receipt(bare)),
         ("page", Response::Page(a_page())),
-        ("page-empty", Response::Page(EventPage { events: Vec::new(), more: false, ..a_page() })),
+        ("page-empty", Response::Page(EventPage { events: Vec::new(), has_more: false, ..a_page() })),
         ("summary", Response::Summary(a_summary().into())),
         (
             "summary-files",
-            Response::Summary(Summary { files: FilesSent { count: 2, bytes: 4_096 }, ..a_summary() }.into()),
+            Response::Summary(
+                Summary { files_sent: FilesSent { count: 2, bytes: 4_096 }, ..a_summary() }.into(),
+            ),
         ),
         ("agent", Response::Agent(an_agent_summary())),
         ("agent-bare", Response::Agent(AgentSummary::default())),
@@ -325,19 +350,19 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         ("wait-report", Response::WaitReport(Some(Box::new(a_wait_report())))),
         ("position-none", Response::Position(None, None)),
         ("queues", Response::Queues(a_board())),
-        ("yes", Response::Yes),
+        ("yes", Response::Done),
         ("health", Response::Health(crate::health::HealthReport { store_ms: 300, ..Default::default() })),
         ("imported", Response::Imported(crate::background::import::RecordImported::Exists)),
-        ("erased", Response::Erased(holdfast_store::erasure::Marker { events: 9, files: 2 })),
-        ("published", Response::Published(vec![(holdfast_store::journal::Epoch(806), Seq(9))])),
+        ("erased", Response::Erased(holdfast_store::erasure::Marker { event_count: 9, file_count: 2 })),
+        ("published", Response::PublishedRows(vec![(holdfast_store::journal::Epoch(806), Seq(9))])),
         ("reopened", Response::Reopened { session: SESSION, receipt: a_receipt() }),
         ("overview", Response::Overview(an_overview().into())),
         ("overview-bare", Response::Overview(Box::default())),
         ("summary-data", Response::Summary(Summary { data, ..a_summary() }.into())),
         ("page-voices", Response::Page(a_page_with_voices())),
-        ("receipt-masked", Response::Receipt(Receipt { masked: 2, ..a_receipt() })),
+        ("receipt-masked", Response::Receipt(Receipt { masked_count: 2, ..a_receipt() })),
         ("summary-address", Response::Summary(Summary { address_hash: Some(7), ..a_summary() }.into())),
-        ("summary-asks", Response::Summary(Summary { asks: true, ..a_summary() }.into())),
+        ("summary-asks", Response::Summary(Summary { awaits_answer: true, ..a_summary() }.into())),
     ];
     let named = |why: PeerError| {
         let name = match &why {
@@ -345,17 +370,17 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
             PeerError::Rejected(RequestError::AgentRejected(rejection)) => kebab_name(rejection),
             PeerError::Rejected(_) | PeerError::NotOwner { .. } | PeerError::Stale { .. } => String::new(),
         };
-        (format!("why-{}{name}", why_kind(&why)), Answer(Err(why)))
+        (format!("why-{}{name}", why_kind(&why)), PeerResponse(Err(why)))
     };
     let responses = responses.into_iter().chain(super::contacts::responses());
-    let answers = responses.map(|(name, response)| (name.to_owned(), Answer(Ok(response))));
-    answers.chain(whys().into_iter().map(named)).collect()
+    let answers = responses.map(|(name, response)| (name.to_owned(), PeerResponse(Ok(response))));
+    answers.chain(peer_errors().into_iter().map(named)).collect()
 }
 
 #[test]
 fn every_variant_has_a_sample() {
     covers(KINDS, samples().iter().map(|(_, answer)| kind(answer)));
-    covers(WHYS, whys().iter().map(why_kind));
+    covers(WHYS, peer_errors().iter().map(why_kind));
     assert_covers::<Peer, _>(&rejections());
     assert_covers::<Peer, _>(&agent_rejections());
 }
@@ -368,7 +393,7 @@ fn a_response_of_another_kind_leaves_the_outcome_unknown() {
     assert_eq!(Response::Position(None, None).into_receipt(), Err(RequestError::Unknown));
     assert_eq!(Response::Receipt(a_receipt()).into_page(), Err(RequestError::Unknown));
     assert_eq!(Response::Receipt(a_receipt()).into_summary(), Err(RequestError::Unknown));
-    assert_eq!(Response::Yes.into_agent(), Err(RequestError::Unknown));
+    assert_eq!(Response::Done.into_agent(), Err(RequestError::Unknown));
 }
 
 proptest! {

@@ -30,7 +30,7 @@ fn notice() -> impl Strategy<Value = Notice> {
             mime,
             meta: None
         }),
-        text().prop_map(Notice::Nick),
+        text().prop_map(Notice::NickChanged),
         seq().prop_map(Notice::Read),
     ]
 }
@@ -39,19 +39,23 @@ fn talk() -> impl Strategy<Value = Act> {
     let create = (session_init().boxed(), option::of(text()), option::of(text()));
     let join = (role(), text(), option::of(agent()), audience(), option::of(id()));
     prop_oneof![
-        create.prop_map(|(init, customer, text)| Act::Create { init: init.into(), customer, text }),
+        create.prop_map(|(init, customer, text)| Act::Create {
+            init: init.into(),
+            customer_nick: customer,
+            first_message: text
+        }),
         join.prop_map(|(role, nick, agent, audience, holder)| Act::Join {
             role,
             nick,
             agent,
             audience,
-            holder
+            invitation_holder: holder
         }),
-        (text(), audience()).prop_map(|(text, audience)| Act::say(text, audience)),
+        (text(), audience()).prop_map(|(text, audience)| Act::message(text, audience)),
         (notice().boxed(), audience()).prop_map(|(notice, audience)| Act::Notice { notice, audience }),
         (any::<bool>(), option::of(text())).prop_map(|(on, preview)| Act::Typing { on, preview }),
         (btree_map(text(), text(), 0..4), vec(text(), 0..3))
-            .prop_map(|(set, remove)| Act::Data { set, remove }),
+            .prop_map(|(set, remove)| Act::ChangeUserdata { set, remove }),
     ]
 }
 
@@ -60,7 +64,7 @@ fn work() -> impl Strategy<Value = Act> {
     let target = prop_oneof![agent().prop_map(Target::Agent), text().prop_map(Target::Queue)];
     prop_oneof![
         then.prop_map(|then| Act::Leave { then }),
-        party_id().prop_map(|party| Act::Remove { party }),
+        party_id().prop_map(|party| Act::RemoveParty { party }),
         Just(Act::Close),
         reservation().prop_map(|reservation| Act::Accept { reservation }),
         reservation().prop_map(|reservation| Act::Decline { reservation }),
@@ -69,28 +73,32 @@ fn work() -> impl Strategy<Value = Act> {
         target.prop_map(|target| Act::Transfer { target }),
         text().prop_map(|text| Act::Note { text }),
         text().prop_map(|code| Act::Disposition { code }),
-        (seq(), text(), btree_map(text(), text(), 0..3)).prop_map(|(seq, result, keep)| Act::Answer {
-            seq,
+        (seq(), text(), btree_map(text(), text(), 0..3)).prop_map(|(seq, result, keep)| Act::StepResponse {
+            step_seq: seq,
             result,
-            keep
+            userdata: keep
         }),
         (party_id(), seq(), vec(bot_act(), 0..3), option::of(text()))
-            .prop_map(|(party, seq, acts, done)| Act::Turn { party, seq, acts, done }),
+            .prop_map(|(party, seq, acts, done)| Act::BotTurn { party, seq, acts, step_result: done }),
         seq().prop_map(|file| Act::RemoveFile { file }),
     ]
 }
 
 fn bot_act() -> impl Strategy<Value = BotAct> {
     let show = (text(), proptest::sample::select(content::samples()))
-        .prop_map(|(text, (_, rich))| BotAct::Show(text, Box::new(rich)));
-    prop_oneof![show, text().prop_map(BotAct::Say), btree_map(text(), text(), 0..3).prop_map(BotAct::Set),]
+        .prop_map(|(text, (_, rich))| BotAct::SendContent(text, Box::new(rich)));
+    prop_oneof![
+        show,
+        text().prop_map(BotAct::SendText),
+        btree_map(text(), text(), 0..3).prop_map(BotAct::SetUserdata),
+    ]
 }
 
 pub(super) fn ask() -> impl Strategy<Value = ActRequest> {
     // Boxed, because the nested value trees would overflow the test's stack.
     let act = prop_oneof![talk().boxed(), work().boxed()];
     (by(), id(), option::of(seq()), act)
-        .prop_map(|(by, id, after, act)| ActRequest { by, id, after, act })
+        .prop_map(|(by, id, after, act)| ActRequest { by, id, known_seq: after, act })
         .boxed()
 }
 
@@ -103,7 +111,11 @@ fn acts() -> Vec<(&'static str, Act)> {
     vec![
         (
             "create",
-            Act::Create { init: an_init().into(), customer: Some("Ann".into()), text: Some("hello".into()) },
+            Act::Create {
+                init: an_init().into(),
+                customer_nick: Some("Ann".into()),
+                first_message: Some("hello".into()),
+            },
         ),
         (
             "join",
@@ -112,19 +124,22 @@ fn acts() -> Vec<(&'static str, Act)> {
                 nick: "Sam".into(),
                 agent: Some(AgentId("sam".into())),
                 audience: Audience::Staff,
-                holder: None,
+                invitation_holder: None,
             },
         ),
-        ("send", Act::say("Zo\u{eb}: \u{5E9}\u{5DC}", Audience::Only(PartyId(4)))),
+        ("send", Act::message("Zo\u{eb}: \u{5E9}\u{5DC}", Audience::Only(PartyId(4)))),
         ("notice-url", notice(Notice::Url("https://example.org/a".into()))),
         ("notice-custom", notice(Notice::Custom { name: "cart".into(), data: "{}".into() })),
         ("notice-file", notice(Notice::File { file, name, bytes: 1_234_567, mime, meta: None })),
-        ("notice-nick", notice(Notice::Nick("Annie".into()))),
+        ("notice-nick", notice(Notice::NickChanged("Annie".into()))),
         ("notice-read", notice(Notice::Read(Seq(12)))),
         ("typing", Act::Typing { on: true, preview: Some("he".into()) }),
         (
             "data",
-            Act::Data { set: [("vip".to_owned(), "yes".to_owned())].into(), remove: vec!["topic".into()] },
+            Act::ChangeUserdata {
+                set: [("vip".to_owned(), "yes".to_owned())].into(),
+                remove: vec!["topic".into()],
+            },
         ),
         ("leave-keep", Act::Leave { then: AfterLeave::Keep }),
         ("leave-close-if-no-agent", Act::Leave { then: AfterLeave::CloseIfNoAgent }),
@@ -137,7 +152,7 @@ fn acts() -> Vec<(&'static str, Act)> {
                 is_other_thread: false,
             }),
         ),
-        ("remove", Act::Remove { party: PartyId(2) }),
+        ("remove", Act::RemoveParty { party: PartyId(2) }),
         ("close", Act::Close),
         ("accept", Act::Accept { reservation: RESERVATION }),
         ("decline", Act::Decline { reservation: RESERVATION }),
@@ -162,17 +177,27 @@ fn contact_center_acts() -> Vec<(&'static str, Act)> {
     let reservation = Some(PullReservation { id: RESERVATION, deadline: Time(99) });
     let workbin = Some(WorkbinId::Group("returns".into()));
     let init = Box::new(SessionInit { reopened: Some(reopened()), ..an_init() });
-    let acts = vec![BotAct::Tags(tag_change())];
+    let acts = vec![BotAct::ChangeTags(tag_change())];
     vec![
-        ("create-reopened", Act::Create { init, customer: None, text: None }),
+        ("create-reopened", Act::Create { init, customer_nick: None, first_message: None }),
         ("identified", Act::Identified(identified().into())),
-        ("consult", Act::Consult(Consult { target, mode, note: note(), checked: true })),
+        ("consult", Act::Consult(Consult { target, mode, note: note(), is_agent_available: true })),
         ("end-consult", Act::EndConsult { consult: Seq(5) }),
-        ("pull", Act::Pull(Pull { from: Some(ann()), to: Some(AgentId("sam".into())), reservation })),
-        ("transfer-step", Act::Transfer { target: Target::Step { step: "payment".into(), returns: true } }),
-        ("park", Act::Park(Park { workbin, due: Some(Time(99)), on_due: OnDue::Close, note: note() })),
-        ("tags", Act::Tags(tag_change())),
-        ("turn-tags", Act::Turn { party: PartyId(3), seq: Seq(11), acts, done: None }),
+        (
+            "pull",
+            Act::Pull(Pull {
+                expected_agent: Some(ann()),
+                transfer_to: Some(AgentId("sam".into())),
+                reservation,
+            }),
+        ),
+        (
+            "transfer-step",
+            Act::Transfer { target: Target::Step { step: "payment".into(), returns_to_agent: true } },
+        ),
+        ("park", Act::Park(Park { workbin, due_at: Some(Time(99)), on_due: OnDue::Close, note: note() })),
+        ("tags", Act::ChangeTags(tag_change())),
+        ("turn-tags", Act::BotTurn { party: PartyId(3), seq: Seq(11), acts, step_result: None }),
     ]
 }
 
@@ -186,21 +211,21 @@ fn inbox_acts() -> [(&'static str, Act); 7] {
                 rich: None,
                 reply_to: Some(Seq(4)),
                 cc: None,
-                is_unguarded: false,
+                ignores_collision: false,
                 email: None,
             },
         ),
         ("mention", Act::Mention { text: text(), agents: vec![ann()] }),
         ("dismiss", Act::Dismiss { disposition: Some("solved".into()), note: Some(text()), is_spam: true }),
-        ("seen", Act::Seen),
+        ("seen", Act::MarkSeen),
         ("assign", Act::Assign { agent: ann(), listed: Seq(9) }),
-        ("upload", Act::Upload { message: MessageId("m".into()), is_running: true }),
+        ("upload", Act::UploadStatus { message: MessageId("m".into()), is_running: true }),
         ("guarded-notice", Act::GuardedNotice { notice: Notice::Url("https://example.org/a".into()) }),
     ]
 }
 
 fn corrections() -> [(&'static str, Act); 5] {
-    use holdfast_domain::session::event::{CompleteAs, Correction, LinkKind, Linked, Merge};
+    use holdfast_domain::session::event::{CompleteAs, Correction, LinkKind, Merge, SessionLinked};
 
     let session = holdfast_base::types::SessionId([2; 16]);
     let waiting_since = Some(Time(5));
@@ -212,7 +237,7 @@ fn corrections() -> [(&'static str, Act); 5] {
             Correction::Complete { disposition, note, outcome: CompleteAs::Spam, reply_after: None },
         ),
         ("late-note", Correction::LateNote { text: "called".into() }),
-        ("link", Correction::Link(Linked { session, kind: LinkKind::MergedFrom, waiting_since })),
+        ("link", Correction::Link(SessionLinked { session, kind: LinkKind::MergedFrom, waiting_since })),
         ("link-copy", Correction::LinkCopy { copy: session }),
         ("merge-into", Correction::Merge(Merge { into: session, waiting_since, is_dry_run: true })),
     ]
@@ -239,20 +264,20 @@ fn action_commands() -> [(&'static str, Act); 5] {
 fn whole_email() -> (&'static str, Act) {
     use holdfast_domain::session::event::{AfterSending, Envelope, WholeEmail};
 
-    let envelope = Envelope { bcc: "b@example.org".into(), has_quote: true, ..Envelope::default() };
+    let envelope = Envelope { bcc: "b@example.org".into(), quotes_history: true, ..Envelope::default() };
     let file = Notice::File { file: "f".into(), name: "a".into(), bytes: 1, mime: "m".into(), meta: None };
     let then = Some(AfterSending::Snooze { due: Some(Time(99)) });
     let email = Some(Box::new(WholeEmail { envelope, files: vec![file], then, ..WholeEmail::default() }));
     let text = "x".into();
-    ("whole-email", Act::Reply { text, rich: None, reply_to: None, cc: None, is_unguarded: true, email })
+    ("whole-email", Act::Reply { text, rich: None, reply_to: None, cc: None, ignores_collision: true, email })
 }
 
 pub(super) fn an_ask(act: Act) -> ActRequest {
-    ActRequest { by: Actor::Party(PartyId(1)), id: MessageId("m-1".into()), after: Some(Seq(8)), act }
+    ActRequest { by: Actor::Party(PartyId(1)), id: MessageId("m-1".into()), known_seq: Some(Seq(8)), act }
 }
 
 /// Every act, every kind of actor, and the optional fields.
-pub(super) fn asks() -> Vec<(String, ActRequest)> {
+pub(super) fn act_requests() -> Vec<(String, ActRequest)> {
     let mut asks: Vec<_> = acts()
         .into_iter()
         .chain(contact_center_acts())
@@ -266,12 +291,12 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
     let others = [Actor::Staff(ann()), Actor::Integration("crm".into()), Actor::System];
     asks.extend(others.map(|by| {
         let name = format!("ask-by-{}", by_kind(&by));
-        (name, ActRequest { by, after: None, ..an_ask(Act::Close) })
+        (name, ActRequest { by, known_seq: None, ..an_ask(Act::Close) })
     }));
     let bare = Act::Conclude { disposition: None, note: None };
     asks.push(("ask-conclude-bare".into(), an_ask(bare)));
-    asks.push(("ask-send-to-all".into(), an_ask(Act::say("x", Audience::All))));
-    let nobody = Act::say("x", Audience::Nobody);
+    asks.push(("ask-send-to-all".into(), an_ask(Act::message("x", Audience::All))));
+    let nobody = Act::message("x", Audience::Nobody);
     asks.push(("ask-send-to-nobody".into(), an_ask(nobody)));
     asks.extend(content::samples().into_iter().map(|(name, rich)| {
         let act = Act::Send {
@@ -283,18 +308,19 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
         (format!("ask-send-{name}"), an_ask(act))
     }));
     let map = |key: &str, value: &str| [(key.to_owned(), value.to_owned())].into();
-    let answer = Act::Answer { seq: Seq(11), result: "ok".into(), keep: map("system.tier", "gold") };
+    let answer =
+        Act::StepResponse { step_seq: Seq(11), result: "ok".into(), userdata: map("system.tier", "gold") };
     asks.push(("ask-answer".into(), an_ask(answer)));
-    let acts = vec![BotAct::Say("hi".into()), BotAct::Set(map("staff.a", "b"))];
-    let turn = Act::Turn { party: PartyId(3), seq: Seq(11), acts, done: Some("agent".into()) };
+    let acts = vec![BotAct::SendText("hi".into()), BotAct::SetUserdata(map("staff.a", "b"))];
+    let turn = Act::BotTurn { party: PartyId(3), seq: Seq(11), acts, step_result: Some("agent".into()) };
     asks.push(("ask-turn".into(), an_ask(turn)));
-    let show = BotAct::Show("x".into(), Box::new(content::samples().remove(0).1));
-    let turn = Act::Turn { party: PartyId(3), seq: Seq(11), acts: vec![show], done: None };
+    let show = BotAct::SendContent("x".into(), Box::new(content::samples().remove(0).1));
+    let turn = Act::BotTurn { party: PartyId(3), seq: Seq(11), acts: vec![show], step_result: None };
     asks.push(("ask-turn-show".into(), an_ask(turn)));
     let role = Role::Customer;
     let audience = Audience::All;
     let holder = Some(MessageId("join-1".into()));
-    let join = Act::Join { role, nick: "Kim".into(), agent: None, audience, holder };
+    let join = Act::Join { role, nick: "Kim".into(), agent: None, audience, invitation_holder: holder };
     asks.push(("ask-join-invited".into(), an_ask(join)));
     asks
 }

@@ -7,8 +7,8 @@ use proptest::prelude::*;
 
 use super::{Message, answers, calls, down, feeds, notes, streams};
 use crate::request::Request;
-use crate::wire::frame::{chunk, message};
-use crate::wire::{Answer, Feed, FromOwner, Open, PeerNote, ToOwner, Writer};
+use crate::wire::frame::{append_chunk, start_message};
+use crate::wire::{Feed, FromOwner, Open, PeerNote, PeerResponse, ToOwner, Writer};
 
 /// A decoded message is hardly larger than its input; only the encodings of numbers and maps may grow.
 #[track_caller]
@@ -22,7 +22,7 @@ fn assert_bounded<T: Message>(bytes: &[u8]) {
 /// Decodes every prefix of each sample, and the sample with each byte changed. Tries all byte values if
 /// `FULL_SWEEPS` is set, and otherwise every fifth.
 #[track_caller]
-fn survives<T: Message>(samples: Vec<(String, T)>) {
+fn assert_survives_damage<T: Message>(samples: Vec<(String, T)>) {
     // Damaged texts fill the process's bounded interner, so add the texts that other tests expect first.
     unknown_fields_and_bodies_are_ignored();
     let step = if std::env::var_os("FULL_SWEEPS").is_some() { 1 } else { 5 };
@@ -50,52 +50,52 @@ fn survives<T: Message>(samples: Vec<(String, T)>) {
 
 #[test]
 fn decoding_a_damaged_call_never_panics() {
-    survives(calls::samples());
+    assert_survives_damage(calls::samples());
 }
 
 #[test]
 fn decoding_a_damaged_response_never_panics() {
-    survives(answers::samples());
+    assert_survives_damage(answers::samples());
 }
 
 #[test]
 fn decoding_a_damaged_opening_never_panics() {
-    survives(streams::opens());
+    assert_survives_damage(streams::open_samples());
 }
 
 #[test]
 fn decoding_a_damaged_upstream_message_never_panics() {
-    survives(streams::ups());
+    assert_survives_damage(streams::to_owner_samples());
 }
 
 #[test]
 fn decoding_a_damaged_downstream_message_never_panics() {
-    survives(down::samples());
+    assert_survives_damage(down::samples());
 }
 
 #[test]
 fn decoding_a_damaged_feed_never_panics() {
-    survives(feeds::samples());
+    assert_survives_damage(feeds::samples());
 }
 
 #[test]
 fn decoding_a_damaged_note_never_panics() {
-    survives(notes::samples());
+    assert_survives_damage(notes::samples());
 }
 
 /// Adds a field to the head and a body after the others, as a newer release might.
-fn with_additions(bytes: &[u8]) -> Vec<u8> {
+fn with_unknown_parts(bytes: &[u8]) -> Vec<u8> {
     let start = 5;
     let length = u32::from_be_bytes(bytes[1..5].try_into().unwrap()) as usize;
     let (head, bodies) = bytes[start..].split_at(length);
     assert_eq!(head.last(), Some(&0xff), "the head is a map that ends with a break");
     let mut out = vec![bytes[0]];
-    chunk(&mut out, |out| {
+    append_chunk(&mut out, |out| {
         out.extend_from_slice(&head[..length - 1]);
         out.extend([0x18, 99, 0xa1, 0x01, 0x82, 0x02, 0x9f, 0xff, 0xff]);
     });
     out.extend_from_slice(bodies);
-    chunk(&mut out, |out| out.extend_from_slice(b"news"));
+    append_chunk(&mut out, |out| out.extend_from_slice(b"news"));
     out.extend_from_slice(b"and more");
     out
 }
@@ -103,7 +103,7 @@ fn with_additions(bytes: &[u8]) -> Vec<u8> {
 #[track_caller]
 fn ignores_additions<T: Message>(samples: Vec<(String, T)>) {
     for (name, value) in samples {
-        assert_eq!(T::read_all(&with_additions(&value.bytes())), Ok(value), "{name}");
+        assert_eq!(T::read_all(&with_unknown_parts(&value.bytes())), Ok(value), "{name}");
     }
 }
 
@@ -111,8 +111,8 @@ fn ignores_additions<T: Message>(samples: Vec<(String, T)>) {
 fn unknown_fields_and_bodies_are_ignored() {
     ignores_additions(calls::samples());
     ignores_additions(answers::samples());
-    ignores_additions(streams::opens());
-    ignores_additions(streams::ups());
+    ignores_additions(streams::open_samples());
+    ignores_additions(streams::to_owner_samples());
     ignores_additions(down::samples());
     ignores_additions(notes::samples());
     ignores_additions(feeds::samples());
@@ -121,18 +121,21 @@ fn unknown_fields_and_bodies_are_ignored() {
 #[track_caller]
 fn names_the_cause<T: Message>() {
     assert_eq!(T::read(&[]), Err(DecodeError::Empty));
-    assert_eq!(T::read(&[9, 0, 0, 0, 0]), Err(DecodeError::Version(9)));
-    assert_eq!(T::read(&[1, 0, 0]), Err(DecodeError::Row));
-    assert_eq!(T::read(&[1, 0xff, 0xff, 0xff, 0xff, 0]), Err(DecodeError::Row));
-    assert_eq!(T::read(&[1, 0, 0, 0, 2, 1, 0x80]), Err(DecodeError::Row));
-    assert_eq!(T::read(&message(|_| {})), Err(DecodeError::Missing(1)));
-    assert_eq!(T::read(&message(|head| head.u64(1, 77))), Err(DecodeError::Unknown { field: 1, value: 77 }));
+    assert_eq!(T::read(&[9, 0, 0, 0, 0]), Err(DecodeError::NewerVersion(9)));
+    assert_eq!(T::read(&[1, 0, 0]), Err(DecodeError::NotARow));
+    assert_eq!(T::read(&[1, 0xff, 0xff, 0xff, 0xff, 0]), Err(DecodeError::NotARow));
+    assert_eq!(T::read(&[1, 0, 0, 0, 2, 1, 0x80]), Err(DecodeError::NotARow));
+    assert_eq!(T::read(&start_message(|_| {})), Err(DecodeError::MissingField(1)));
+    assert_eq!(
+        T::read(&start_message(|head| head.u64(1, 77))),
+        Err(DecodeError::Unknown { field: 1, value: 77 })
+    );
 }
 
 #[test]
 fn errors_name_their_cause() {
     names_the_cause::<Request>();
-    names_the_cause::<Answer>();
+    names_the_cause::<PeerResponse>();
     names_the_cause::<Open>();
     names_the_cause::<ToOwner>();
     names_the_cause::<FromOwner>();
@@ -143,25 +146,25 @@ fn errors_name_their_cause() {
 /// A missing actor or audience is an error, because a default could grant rights.
 #[test]
 fn actor_and_audience_have_no_default() {
-    let nameless = message(|head| {
+    let nameless = start_message(|head| {
         head.u64(1, 3);
         head.put(2, &7_u128);
         head.nested(3, |_| {});
         head.u64(5, 0);
     });
-    assert_eq!(Request::decode(&nameless), Err(DecodeError::Missing(1)));
+    assert_eq!(Request::decode(&nameless), Err(DecodeError::MissingField(1)));
     let ask = |row: &mut Writer<'_>| {
         row.u64(1, 1);
         row.str(5, "m-1");
         row.u64(7, 3);
         row.str(10, "hi");
     };
-    let to_whom = message(|head| {
+    let to_whom = start_message(|head| {
         head.u64(1, 1);
         head.u64(7, 1);
         head.nested(8, ask);
     });
-    assert_eq!(ToOwner::decode(&to_whom), Err(DecodeError::Missing(11)));
+    assert_eq!(ToOwner::decode(&to_whom), Err(DecodeError::MissingField(11)));
 }
 
 /// Heads that declare the largest possible lengths, without the content.
@@ -170,7 +173,7 @@ fn a_declared_length_allocates_nothing() {
     // A response and a note whose lists of queues claim 2^62 entries, and a text that claims as many bytes.
     let endless = |before: &[u8], kind: u8| {
         let mut out = vec![1];
-        chunk(&mut out, |out| {
+        append_chunk(&mut out, |out| {
             out.push(1);
             out.push(0xbf);
             out.extend_from_slice(before);
@@ -179,24 +182,24 @@ fn a_declared_length_allocates_nothing() {
         });
         out
     };
-    assert_eq!(Answer::decode(&endless(&[1, 6, 12], 0x9b)), Err(DecodeError::Row));
-    assert_eq!(PeerNote::decode(&endless(&[1, 7, 3, 0x61, 0x61, 11], 0x9b)), Err(DecodeError::Row));
-    assert_eq!(Open::decode(&endless(&[1, 2, 5, 0x61, 0x61, 6], 0x7b)), Err(DecodeError::Row));
-    assert_eq!(ToOwner::decode(&endless(&[1, 2, 9], 0xbb)), Err(DecodeError::Row));
+    assert_eq!(PeerResponse::decode(&endless(&[1, 6, 12], 0x9b)), Err(DecodeError::NotARow));
+    assert_eq!(PeerNote::decode(&endless(&[1, 7, 3, 0x61, 0x61, 11], 0x9b)), Err(DecodeError::NotARow));
+    assert_eq!(Open::decode(&endless(&[1, 2, 5, 0x61, 0x61, 6], 0x7b)), Err(DecodeError::NotARow));
+    assert_eq!(ToOwner::decode(&endless(&[1, 2, 9], 0xbb)), Err(DecodeError::NotARow));
     // A page that claims the largest possible number of events.
-    let page = message(|head| {
+    let page = start_message(|head| {
         head.u64(1, 2);
         head.u64(3, 9);
         head.u64(5, 1);
         head.u64(6, u64::MAX);
     });
-    assert_eq!(Answer::decode(&page), Err(DecodeError::Row));
+    assert_eq!(PeerResponse::decode(&page), Err(DecodeError::NotARow));
 }
 
 #[track_caller]
 fn reads_all(bytes: &[u8]) {
     assert_bounded::<Request>(bytes);
-    assert_bounded::<Answer>(bytes);
+    assert_bounded::<PeerResponse>(bytes);
     assert_bounded::<Open>(bytes);
     assert_bounded::<ToOwner>(bytes);
     assert_bounded::<FromOwner>(bytes);
@@ -210,7 +213,7 @@ proptest! {
     fn random_bytes_never_panic(noise in vec(any::<u8>(), 0..200), kind in 1..10_u8) {
         reads_all(&noise);
         let mut out = vec![1];
-        chunk(&mut out, |out| {
+        append_chunk(&mut out, |out| {
             out.extend([1, 0xbf, 1, kind]);
             out.extend_from_slice(&noise);
         });

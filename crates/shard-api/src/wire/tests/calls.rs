@@ -12,7 +12,7 @@ use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 
-use super::asks::{BYS, ask, asks, by_kind};
+use super::asks::{BYS, act_requests, ask, by_kind};
 use super::leaves::*;
 use super::{covers, round_trips};
 use crate::background::erasure::ErasureRequest;
@@ -25,7 +25,8 @@ fn call() -> impl Strategy<Value = Request> {
             (text(), any::<u32>(), vec(text(), 0..3))
                 .prop_map(|(device, capacity, queues)| AgentAct::SignIn { device, capacity, queues }),
             text().prop_map(|device| AgentAct::SignOut { device }),
-            (any::<bool>(), option::of(text())).prop_map(|(ready, reason)| AgentAct::State { ready, reason }),
+            (any::<bool>(), option::of(text()))
+                .prop_map(|(ready, reason)| AgentAct::SetReady { ready, reason }),
         ];
     prop_oneof![
         6 => (principal(), session(), ask())
@@ -37,12 +38,12 @@ fn call() -> impl Strategy<Value = Request> {
         2 => (agent(), id(), act.boxed()).prop_map(|(agent, id, act)| Request::ChangeAgent { agent, id, act }),
         1 => agent().prop_map(|agent| Request::AgentSummary { agent }),
         1 => session().prop_map(|session| Request::QueuePosition { session }),
-        1 => session().prop_map(|id| Request::Published { journal: JournalId::Session(id), load: false }),
+        1 => session().prop_map(|id| Request::PublishedRows { journal: JournalId::Session(id), load: false }),
         1 => Just(Request::QueueStats),
-        1 => Just(Request::StoreAnswers),
+        1 => Just(Request::ProbeStore),
         1 => Just(Request::Overview),
         1 => (any::<u16>(), any::<u64>())
-            .prop_map(|(shard, epoch)| Request::Recovered { shard, epoch: Epoch(epoch) }),
+            .prop_map(|(shard, epoch)| Request::AwaitRecovery { shard, epoch: Epoch(epoch) }),
     ]
 }
 
@@ -51,15 +52,15 @@ fn agent_acts() -> Vec<(&'static str, AgentAct)> {
     let request = MessageId("p-1".into());
     let pull = holdfast_domain::agent::event::Pull {
         session: SESSION,
-        request,
+        request_id: request,
         queue: "shop".into(),
         weight: 2,
-        allowance: 1,
+        overload_allowance: 1,
     };
     vec![
         ("agent-sign-in", AgentAct::SignIn { device: device(), capacity: 3, queues: vec!["support".into()] }),
         ("agent-sign-out", AgentAct::SignOut { device: device() }),
-        ("agent-state", AgentAct::State { ready: true, reason: Some("back".into()) }),
+        ("agent-state", AgentAct::SetReady { ready: true, reason: Some("back".into()) }),
         ("agent-force-state", AgentAct::ForceState { ready: false, reason: None, by: "key:pbx".into() }),
         ("agent-set-busy", AgentAct::SetBusy { work: "call-1".into(), weight: Some(2), ttl: 60_000 }),
         ("agent-end-busy", AgentAct::EndBusy { work: "call-1".into() }),
@@ -68,7 +69,7 @@ fn agent_acts() -> Vec<(&'static str, AgentAct)> {
 }
 
 fn an_import() -> RecordImport {
-    let end = Some(RecordEnd { last: Seq(3), state: vec![4].into(), earlier_parts: 5 });
+    let end = Some(RecordEnd { last: Seq(3), state: vec![4].into(), earlier_checksum: 5 });
     let journal = JournalId::Agent(ann(), 4);
     RecordImport { journal, part: 1, value: vec![1].into(), head: Some(vec![2].into()), end }
 }
@@ -77,7 +78,7 @@ fn an_import() -> RecordImport {
 pub(super) fn samples() -> Vec<(String, Request)> {
     let asked = |request| Request::Change { principal: a_customer(), session: SESSION, request };
     let agent = |act| Request::ChangeAgent { agent: ann(), id: MessageId("s-1".into()), act };
-    let marker = Some(Marker { events: 9, files: 2 });
+    let marker = Some(Marker { event_count: 9, file_count: 2 });
     let stub = Some(Stub::default());
     let erasure = ErasureRequest { journal: JournalId::Session(SESSION), marker, stub };
     let calls = [
@@ -87,14 +88,14 @@ pub(super) fn samples() -> Vec<(String, Request)> {
         ("position", Request::QueuePosition { session: SESSION }),
         ("wait-report", Request::WaitReport { session: SESSION }),
         ("queues", Request::QueueStats),
-        ("recovered", Request::Recovered { shard: 171, epoch: Epoch(806) }),
-        ("store", Request::StoreAnswers),
+        ("recovered", Request::AwaitRecovery { shard: 171, epoch: Epoch(806) }),
+        ("store", Request::ProbeStore),
         ("health", Request::Health),
         ("erase", Request::Erase(Box::new(erasure))),
         ("purge-search", Request::PurgeSearch),
         ("overview", Request::Overview),
         ("import", Request::Import(Box::new(an_import()))),
-        ("published", Request::Published { journal: JournalId::Agent(ann(), 4), load: true }),
+        ("published", Request::PublishedRows { journal: JournalId::Agent(ann(), 4), load: true }),
         (
             "continue",
             Request::Continue {
@@ -107,13 +108,13 @@ pub(super) fn samples() -> Vec<(String, Request)> {
     ];
     let calls = calls.into_iter().chain(agent_acts().into_iter().map(|(name, act)| (name, agent(act))));
     let calls = calls.chain(super::contacts::requests());
-    let asks = asks().into_iter().map(|(name, request)| (name, asked(request)));
+    let asks = act_requests().into_iter().map(|(name, request)| (name, asked(request)));
     asks.chain(calls.map(|(name, call)| (name.to_owned(), call))).collect()
 }
 
 #[test]
 fn every_variant_has_a_sample() {
-    let requests = asks();
+    let requests = act_requests();
     let acts = || requests.iter().map(|(_, request)| &request.act);
     let notices =
         acts().filter_map(|act| if let Act::Notice { notice, .. } = act { Some(notice) } else { None });
@@ -121,7 +122,7 @@ fn every_variant_has_a_sample() {
     assert_covers::<Peer, Notice>(notices);
     assert_covers::<Peer, AgentAct>(agent_acts().iter().map(|(_, act)| act));
     assert_covers::<Peer, Request>(samples().iter().map(|(_, call)| call));
-    covers(BYS, asks().iter().map(|(_, request)| by_kind(&request.by)));
+    covers(BYS, act_requests().iter().map(|(_, request)| by_kind(&request.by)));
 }
 
 #[test]

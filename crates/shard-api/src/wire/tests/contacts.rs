@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::Peer;
 use holdfast_base::codec::golden::assert_covers;
-use holdfast_base::types::{ContactId, Disclosure, MessageId, Previous, Seq, Time};
+use holdfast_base::types::{ContactId, DisclosedContact, MessageId, PreviousSession, Seq, Time};
 use holdfast_domain::contact::{
-    Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactRow,
-    ContactTags, Edit, EntryId, Identification, Identifier, Identify, NewItem, Outcome, SessionFacts,
-    Written,
+    Change, ChangeRequest, ChangeResult, ContactErasure, ContactError, ContactRequest, ContactRow,
+    ContactTagChange, DirectoryResponse, Edit, EntryId, ErasureResult, Identification, Identifier,
+    IdentifyRequest, NewItem, SessionFacts,
 };
 
 use super::leaves::{SESSION, ann};
@@ -22,7 +22,13 @@ fn identifiers() -> Vec<Identifier> {
 
 fn conversation() -> SessionFacts {
     let name = Some("Kim".into());
-    SessionFacts { session: SESSION, unit: "main".into(), started: Time(9), identifiers: identifiers(), name }
+    SessionFacts {
+        session: SESSION,
+        unit: "main".into(),
+        started_at: Time(9),
+        identifiers: identifiers(),
+        name,
+    }
 }
 
 fn changes() -> Vec<(&'static str, Change)> {
@@ -37,7 +43,7 @@ fn changes() -> Vec<(&'static str, Change)> {
         remove_identifiers: identifiers(),
         add_tags: vec!["a".into()],
         remove_tags: vec!["b".into()],
-        through: None,
+        via_session: None,
     };
     let item = NewItem {
         unit: unit(),
@@ -90,8 +96,9 @@ fn errors() -> Vec<(&'static str, ContactError)> {
 }
 
 pub(super) fn requests() -> Vec<(&'static str, Request)> {
-    let tags = Some(ContactTags { seq: Seq(7), add: vec!["a".into()], remove: vec!["b".into()] });
-    let identify = Identify { conversation: conversation(), inherits: Some(SESSION), author: None, tags };
+    let tags = Some(ContactTagChange { seq: Seq(7), add: vec!["a".into()], remove: vec!["b".into()] });
+    let identify =
+        IdentifyRequest { conversation: conversation(), reopened_session: Some(SESSION), author: None, tags };
     let changes = changes().into_iter().map(|(name, change)| {
         (
             name,
@@ -104,7 +111,7 @@ pub(super) fn requests() -> Vec<(&'static str, Request)> {
     });
     let erasure = ContactErasure {
         contact: CONTACT,
-        keep: vec![SESSION],
+        held_sessions: vec![SESSION],
         unused_since: Some(Time(9)),
         excluded_before: None,
     };
@@ -119,12 +126,12 @@ pub(super) fn requests() -> Vec<(&'static str, Request)> {
 }
 
 pub(super) fn responses() -> Vec<(&'static str, Response)> {
-    let previous = Some(Previous { session: SESSION, agent: ann(), at: Time(9) });
-    let disclosure = Some(Box::new(Disclosure { previous: previous.clone(), tags: vec!["b".into()] }));
+    let previous = Some(PreviousSession { session: SESSION, agent: ann(), at: Time(9) });
+    let disclosure = Some(Box::new(DisclosedContact { previous: previous.clone(), tags: vec!["b".into()] }));
     let link = Identification {
-        blocked: false,
+        is_blocked: false,
         disclosure: None,
-        is_chosen: false,
+        is_manually_chosen: false,
         language: None,
         contact: CONTACT,
         verified: true,
@@ -132,20 +139,24 @@ pub(super) fn responses() -> Vec<(&'static str, Response)> {
         tags: vec!["a".into()],
         stamp: 11,
     };
-    let written = Written {
+    let written = ChangeResult {
         contact: CONTACT,
         version: 3,
-        created: true,
-        entry: Some(EntryId(5)),
+        was_created: true,
+        added_entry: Some(EntryId(5)),
         link: Some(link.clone()),
     };
     let results = [
-        ("contact-disclosed", Outcome::Identified(Identification { disclosure, ..link.clone() })),
-        ("contact-identified", Outcome::Identified(link)),
-        ("contact-written", Outcome::Written(written)),
-        ("contact-erased", Outcome::Erased(ContactErased { profiles: vec![CONTACT], notes: 1, items: 2 })),
+        ("contact-disclosed", DirectoryResponse::Identified(Identification { disclosure, ..link.clone() })),
+        ("contact-identified", DirectoryResponse::Identified(link)),
+        ("contact-written", DirectoryResponse::Written(written)),
+        (
+            "contact-erased",
+            DirectoryResponse::Erased(ErasureResult { emptied_profiles: vec![CONTACT], notes: 1, items: 2 }),
+        ),
     ];
-    let all = errors().into_iter().map(|(name, error)| (name, Outcome::Rejected(error))).chain(results);
+    let all =
+        errors().into_iter().map(|(name, error)| (name, DirectoryResponse::Rejected(error))).chain(results);
     all.map(|(name, outcome)| (name, Response::Contact(Box::new(outcome)))).collect()
 }
 

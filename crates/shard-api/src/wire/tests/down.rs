@@ -11,7 +11,7 @@ use super::leaves::*;
 use super::rejections::why;
 use super::{covers, kinds, round_trips};
 use crate::wire::{FromOwner, PeerError};
-use crate::{Delivery, Original, RequestError};
+use crate::{Delivery, RequestError, UnmaskedText};
 
 kinds!(kind, KINDS, FromOwner, {
     FromOwner::Attached(_) => "attached",
@@ -29,15 +29,15 @@ kinds!(kind, KINDS, FromOwner, {
 });
 
 kinds!(delivery_kind, DELIVERIES, Delivery, {
-    Delivery::Answer { result: Ok(_), .. } => "answer",
-    Delivery::Answer { result: Err(_), .. } => "answer-refused",
+    Delivery::ActResult { result: Ok(_), .. } => "answer",
+    Delivery::ActResult { result: Err(_), .. } => "answer-refused",
     Delivery::Event { .. } => "event",
     Delivery::Typing { .. } => "typing",
     Delivery::Ended { .. } => "ended",
-    Delivery::Agent(_) => "agent",
+    Delivery::AgentEvent(_) => "agent",
     Delivery::AgentEnded => "agent-ended",
-    Delivery::Original { .. } => "original",
-    Delivery::Alert(_) => "alert",
+    Delivery::Unmasked { .. } => "original",
+    Delivery::WorkbinAlert(_) => "alert",
 });
 
 fn down() -> impl Strategy<Value = FromOwner> {
@@ -58,19 +58,18 @@ fn down() -> impl Strategy<Value = FromOwner> {
         Just(FromOwner::Opened),
         Just(FromOwner::AgentEnded),
         why().boxed().prop_map(FromOwner::Rejected),
-        (seq(), time(), text()).prop_map(|(seq, until, text)| FromOwner::Original(Original {
+        (seq(), time(), text()).prop_map(|(seq, until, text)| FromOwner::Original(UnmaskedText {
             seq,
-            until,
+            expires_at: until,
             text: text.into()
         })),
     ]
 }
 
-fn an_original() -> Original {
-    Original { seq: Seq(3), until: Time(1_700_000_000_123), text: "hel".into() }
+fn an_original() -> UnmaskedText {
+    UnmaskedText { seq: Seq(3), expires_at: Time(1_700_000_000_123), text: "hel".into() }
 }
 
-/// One of each kind.
 pub(super) fn samples() -> Vec<(String, FromOwner)> {
     let rejected = || PeerError::NotOwner { epoch: Epoch::new(2, 9) };
     let samples = [
@@ -92,15 +91,15 @@ pub(super) fn samples() -> Vec<(String, FromOwner)> {
 
 fn deliveries() -> Vec<Delivery> {
     vec![
-        Delivery::Answer { tag: 300, result: Ok(a_receipt()) },
-        Delivery::Answer { tag: 301, result: Err(RequestError::Behind) },
+        Delivery::ActResult { tag: 300, result: Ok(a_receipt()) },
+        Delivery::ActResult { tag: 301, result: Err(RequestError::Behind) },
         Delivery::Event { session: SESSION, event: Arc::new(an_event()) },
         Delivery::Typing { session: SESSION, party: PartyId(2), agent: None, on: false, preview: None },
         Delivery::Ended { session: SESSION, resume: false },
-        Delivery::Agent(Arc::new(an_agent_event())),
+        Delivery::AgentEvent(Arc::new(an_agent_event())),
         Delivery::AgentEnded,
-        Delivery::Alert(an_alert().into()),
-        Delivery::Original { session: SESSION, original: an_original() },
+        Delivery::WorkbinAlert(an_alert().into()),
+        Delivery::Unmasked { session: SESSION, original: an_original() },
     ]
 }
 

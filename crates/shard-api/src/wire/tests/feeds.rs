@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_config::center::{Appearance, FieldKind, FormField, Gms, Hours, Label, Repeats, Side, Upstream};
+use holdfast_config::center::{
+    Appearance, DuplicatePolicy, FieldKind, FormField, Gms, Hours, Side, TranslatedText, Upstream,
+};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -14,21 +16,27 @@ use crate::wire::{Feed, OwnerTable, PublicCenter, PublicService};
 kinds!(kind, KINDS, Feed, {
     Feed::Chart(_) => "chart",
     Feed::Center(_) => "center",
-    Feed::Key(_) => "key",
-    Feed::Beat { .. } => "beat",
+    Feed::TokenKey(_) => "key",
+    Feed::Heartbeat { .. } => "beat",
 });
 
 fn chart() -> impl Strategy<Value = OwnerTable> {
     let shard = (option::of(0..u16::MAX), any::<u64>());
-    (any::<u32>(), any::<u64>(), vec((text(), text()), 0..4), vec(shard, 0..9))
-        .prop_map(|(generation, applied, nodes, shards)| OwnerTable { generation, applied, nodes, shards })
+    (any::<u32>(), any::<u64>(), vec((text(), text()), 0..4), vec(shard, 0..9)).prop_map(
+        |(generation, applied, nodes, shards)| OwnerTable {
+            generation,
+            applied_index: applied,
+            nodes,
+            shards,
+        },
+    )
 }
 
 fn offered() -> impl Strategy<Value = PublicService> {
     (text(), any::<bool>(), option::of(text()), option::of(text())).prop_map(
         |(name, anonymous, identity_key, title)| PublicService {
             name,
-            anonymous,
+            allows_anonymous: anonymous,
             identity_key: identity_key.map(Into::into),
             title,
             ..PublicService::default()
@@ -45,14 +53,15 @@ fn feed() -> impl Strategy<Value = Feed> {
             gms: None,
             push: None
         })),
-        any::<[u8; 32]>().prop_map(Feed::Key),
-        any::<bool>().prop_map(|isolated| Feed::Beat { isolated }),
+        any::<[u8; 32]>().prop_map(Feed::TokenKey),
+        any::<bool>().prop_map(|isolated| Feed::Heartbeat { isolated }),
     ]
 }
 
 #[test]
 fn a_greeting_keeps_its_languages() {
-    let greeting = Label(BTreeMap::from([("de".into(), "Hallo".into()), ("en".into(), "Hello".into())]));
+    let greeting =
+        TranslatedText(BTreeMap::from([("de".into(), "Hallo".into()), ("en".into(), "Hello".into())]));
     let services = vec![PublicService { greeting: Some(greeting), ..PublicService::default() }];
     let feed = Feed::Center(PublicCenter { services, ..PublicCenter::default() });
     assert!(Feed::decode(&feed.encode()).is_ok_and(|decoded| decoded == feed));
@@ -73,7 +82,7 @@ fn with_features() -> Feed {
     let service = PublicService {
         leave_message: true,
         reply_by_email: true,
-        identity_claims: true,
+        trusts_identity_claims: true,
         ask_rating: true,
         track_page: true,
         ..PublicService::default()
@@ -81,11 +90,11 @@ fn with_features() -> Feed {
     Feed::Center(PublicCenter { version: 7, services: vec![service], ..PublicCenter::default() })
 }
 
-/// One of each kind.
 pub(super) fn samples() -> Vec<(String, Feed)> {
     let nodes = vec![("n1".into(), "n1:7083".into()), ("n2".into(), "n2:7083".into())];
     let shards = vec![(Some(0), 1 << 32 | 4), (Some(1), 7), (None, 9)];
-    let support = PublicService { name: "support".into(), anonymous: true, ..PublicService::default() };
+    let support =
+        PublicService { name: "support".into(), allows_anonymous: true, ..PublicService::default() };
     let vip =
         PublicService { name: "vip".into(), identity_key: Some("a key".into()), ..PublicService::default() };
     let shown = PublicService {
@@ -96,9 +105,12 @@ pub(super) fn samples() -> Vec<(String, Feed)> {
             open: vec![(1, 480, 1_200)],
             closed: vec!["2026-12-25".into()],
         }),
-        fields: vec![FormField {
+        form_fields: vec![FormField {
             name: "topic".into(),
-            label: Label(BTreeMap::from([("de".into(), "Thema".into()), ("en".into(), "Topic".into())])),
+            label: TranslatedText(BTreeMap::from([
+                ("de".into(), "Thema".into()),
+                ("en".into(), "Topic".into()),
+            ])),
             kind: FieldKind::Choice,
             required: true,
             choices: vec!["order".into(), "other".into()],
@@ -108,22 +120,22 @@ pub(super) fn samples() -> Vec<(String, Feed)> {
     let mut key = [7; 32];
     key[31] = 8;
     let feeds = [
-        Feed::Chart(OwnerTable { generation: 1, applied: 40, nodes, shards }),
+        Feed::Chart(OwnerTable { generation: 1, applied_index: 40, nodes, shards }),
         Feed::Center(PublicCenter {
             version: 3,
             services: vec![support.clone(), vip],
             gms: None,
             push: None,
         }),
-        Feed::Key(key),
-        Feed::Beat { isolated: true },
+        Feed::TokenKey(key),
+        Feed::Heartbeat { isolated: true },
     ];
     let shown = Feed::Center(PublicCenter { version: 4, services: vec![shown], gms: None, push: None });
     let old = Upstream { url: "https://old.example/genesys".into(), share: 10 };
     let gms = Gms {
         services: BTreeMap::from([("Help".into(), "support".into())]),
         later: Some("support".into()),
-        repeats: Repeats::Trust,
+        repeats: DuplicatePolicy::KeepAsNew,
         ..Gms::default()
     };
     let beside = PublicService { gms: Some(old), ..support };

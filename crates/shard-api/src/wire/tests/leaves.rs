@@ -2,7 +2,9 @@
 
 use holdfast_base::types::*;
 use holdfast_config::center::StaffRole;
-use holdfast_domain::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseReason, Stage, WorkbinAlert};
+use holdfast_domain::agent::event::{
+    AgentEvent, AgentEventKind, HeldReservation, ReleaseReason, Stage, WorkbinAlert,
+};
 use holdfast_domain::session::event::*;
 use proptest::collection::{btree_map, vec};
 use proptest::option;
@@ -89,9 +91,9 @@ pub(super) fn session_init() -> impl Strategy<Value = SessionInit> {
         |(service, unit, config, identity, creator, (contact, data))| SessionInit {
             service,
             unit,
-            config,
-            contact,
-            identity,
+            config_version: config,
+            contact_attributes: contact,
+            signed_subject: identity,
             creator,
             data,
             reopened: None,
@@ -102,36 +104,51 @@ pub(super) fn session_init() -> impl Strategy<Value = SessionInit> {
 }
 
 pub(super) fn party() -> impl Strategy<Value = Party> {
-    (party_id(), role(), text(), option::of(agent()), audience())
-        .prop_map(|(id, role, nick, agent, audience)| Party { id, role, nick, agent, audience, holder: None })
+    (party_id(), role(), text(), option::of(agent()), audience()).prop_map(
+        |(id, role, nick, agent, audience)| Party {
+            id,
+            role,
+            nick,
+            agent,
+            audience,
+            invitation_holder: None,
+        },
+    )
 }
 
 pub(super) fn receipt() -> impl Strategy<Value = Receipt> {
-    (seq(), time(), any::<bool>(), option::of(party_id()), any::<u32>())
-        .prop_map(|(seq, at, repeated, party, masked)| Receipt { masked, seq, at, repeated, party })
+    (seq(), time(), any::<bool>(), option::of(party_id()), any::<u32>()).prop_map(
+        |(seq, at, repeated, party, masked)| Receipt {
+            masked_count: masked,
+            seq,
+            at,
+            is_duplicate: repeated,
+            added_party: party,
+        },
+    )
 }
 
-pub(super) fn terms() -> impl Strategy<Value = Terms> {
-    let purpose = prop_oneof![Just(Purpose::Offer), seq().prop_map(Purpose::Consult), Just(Purpose::Pull)];
-    (0..3_u32, purpose).prop_map(|(weight, purpose)| Terms::new(weight, purpose))
+pub(super) fn terms() -> impl Strategy<Value = ReservationTerms> {
+    let purpose = prop_oneof![
+        Just(ReservationPurpose::Offer),
+        seq().prop_map(ReservationPurpose::Consult),
+        Just(ReservationPurpose::Pull)
+    ];
+    (0..3_u32, purpose).prop_map(|(weight, purpose)| ReservationTerms::new(weight, purpose))
 }
 
 pub(super) fn an_alert() -> WorkbinAlert {
     WorkbinAlert {
         session: SESSION,
-        alert: Alert { seq: Seq(12), until: Time(99), inbox: None },
+        alert: Alert { seq: Seq(12), route_at: Time(99), inbox: None },
         nick: Some("Cora".into()),
     }
 }
 
-pub(super) fn held() -> impl Strategy<Value = Held> {
+pub(super) fn held() -> impl Strategy<Value = HeldReservation> {
     let stage = select(vec![Stage::Reserved, Stage::Offered, Stage::Engaged]);
-    (session(), text(), time(), stage, terms()).prop_map(|(session, queue, deadline, stage, terms)| Held {
-        terms,
-        session,
-        queue,
-        deadline,
-        stage,
+    (session(), text(), time(), stage, terms()).prop_map(|(session, queue, deadline, stage, terms)| {
+        HeldReservation { terms, session, queue, offer_deadline: deadline, stage }
     })
 }
 
@@ -144,11 +161,19 @@ pub(super) fn event() -> impl Strategy<Value = Event> {
         agent().prop_map(|agent| EventKind::Transferred(Target::Agent(agent))),
         reservation().prop_map(|reservation| EventKind::OfferEnded { reservation, why: OfferEnd::Withdrawn }),
     ];
-    (seq(), time(), by(), audience(), option::of(id()), what.boxed())
-        .prop_map(|(seq, at, by, audience, id, what)| Event { seq, at, by, audience, id, masked: 0, what })
+    (seq(), time(), by(), audience(), option::of(id()), what.boxed()).prop_map(
+        |(seq, at, by, audience, id, what)| Event {
+            seq,
+            at,
+            by,
+            audience,
+            request_id: id,
+            masked_count: 0,
+            what,
+        },
+    )
 }
 
-/// Some events of an agent's journal.
 pub(super) fn agent_event() -> impl Strategy<Value = AgentEvent> {
     let what = prop_oneof![
         (text(), any::<u32>(), vec(text(), 0..3))
@@ -156,11 +181,16 @@ pub(super) fn agent_event() -> impl Strategy<Value = AgentEvent> {
         (any::<bool>(), option::of(text())).prop_map(|(ready, reason)| AgentEventKind::State {
             ready,
             reason,
-            by: None
+            changed_by: None
         }),
         reservation().prop_map(|reservation| AgentEventKind::released(reservation, ReleaseReason::Denied)),
     ];
-    (seq(), time(), option::of(id()), what).prop_map(|(seq, at, id, what)| AgentEvent { seq, at, id, what })
+    (seq(), time(), option::of(id()), what).prop_map(|(seq, at, id, what)| AgentEvent {
+        seq,
+        at,
+        request_id: id,
+        what,
+    })
 }
 
 pub(super) fn ann() -> AgentId {
@@ -182,16 +212,22 @@ pub(super) fn a_supervisor() -> Principal {
 }
 
 pub(super) fn a_receipt() -> Receipt {
-    Receipt { seq: Seq(9), at: Time(1_700_000_000_123), repeated: true, party: Some(PartyId(3)), masked: 0 }
+    Receipt {
+        seq: Seq(9),
+        at: Time(1_700_000_000_123),
+        is_duplicate: true,
+        added_party: Some(PartyId(3)),
+        masked_count: 0,
+    }
 }
 
 pub(super) fn an_init() -> SessionInit {
     SessionInit {
         service: "chat".into(),
         unit: "main".into(),
-        config: 7,
-        contact: [("email".to_owned(), "a@b.c".to_owned())].into(),
-        identity: Some("sub-1".into()),
+        config_version: 7,
+        contact_attributes: [("email".to_owned(), "a@b.c".to_owned())].into(),
+        signed_subject: Some("sub-1".into()),
         creator: Actor::Integration("crm".into()),
         data: [("topic".to_owned(), "bill".to_owned())].into(),
         reopened: None,
@@ -206,13 +242,13 @@ pub(super) fn an_event() -> Event {
         at: Time(1_700_000_000_123),
         by: Actor::Party(PartyId(2)),
         audience: Audience::Staff,
-        id: Some(MessageId("m-1".into())),
-        masked: 0,
+        request_id: Some(MessageId("m-1".into())),
+        masked_count: 0,
         what: EventKind::message("Zo\u{eb}"),
     }
 }
 
 pub(super) fn an_agent_event() -> AgentEvent {
-    let what = AgentEventKind::State { ready: false, reason: Some("lunch".into()), by: None };
-    AgentEvent { seq: Seq(4), at: Time(1_700_000_000_123), id: Some(MessageId("s-1".into())), what }
+    let what = AgentEventKind::State { ready: false, reason: Some("lunch".into()), changed_by: None };
+    AgentEvent { seq: Seq(4), at: Time(1_700_000_000_123), request_id: Some(MessageId("s-1".into())), what }
 }

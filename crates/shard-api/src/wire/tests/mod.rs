@@ -21,7 +21,7 @@ use holdfast_base::codec::DecodeError;
 use proptest::test_runner::TestCaseError;
 
 use crate::request::Request;
-use crate::wire::{Answer, Feed, FromOwner, Open, PeerNote, ToOwner};
+use crate::wire::{Feed, FromOwner, Open, PeerNote, PeerResponse, ToOwner};
 
 /// The interface of all message types.
 trait Message: Sized + PartialEq + Debug {
@@ -45,7 +45,7 @@ macro_rules! message {
     })+ };
 }
 
-message!(Request, Answer, Open, ToOwner, PeerNote, Feed);
+message!(Request, PeerResponse, Open, ToOwner, PeerNote, Feed);
 
 impl Message for FromOwner {
     fn bytes(&self) -> Bytes {

@@ -1,7 +1,9 @@
 //! Generators and samples of notes, and their conversion to and from worker messages.
 
-use holdfast_base::types::routing::{Estimate, Preference, Requirements, RoutingRequest, Tier};
-use holdfast_base::types::{AgentId, Invitation, Purpose, ReservationId, Seq, Terms, Time};
+use holdfast_base::types::routing::{AgentPreference, Requirements, RoutingRequest, Tier, WaitEstimate};
+use holdfast_base::types::{
+    AgentId, Invitation, ReservationId, ReservationPurpose, ReservationTerms, Seq, Time,
+};
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::AgentInput;
 use holdfast_domain::session::event::ReservationCommand;
@@ -19,33 +21,33 @@ use crate::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::wire::note::{AgentNote, MatchmakerNote, PeerNote};
 
 kinds!(kind, KINDS, PeerNote, {
-    PeerNote::Session(_, _, FromAgent::Reserved { terms: Terms { weight: 2, .. }, .. }) => "session-reserved-terms",
+    PeerNote::Session(_, _, FromAgent::Reserved { terms: ReservationTerms { weight: 2, .. }, .. }) => "session-reserved-terms",
     PeerNote::Session(_, _, FromAgent::Absent { .. }) => "session-absent",
     PeerNote::Agent(_, AgentNote::Command { missed: true, .. }) => "agent-release-missed",
-    PeerNote::Agent(_, AgentNote::Reserve { terms: Terms { weight: 2, .. }, .. }) => "agent-reserve-terms",
+    PeerNote::Agent(_, AgentNote::Reserve { terms: ReservationTerms { weight: 2, .. }, .. }) => "agent-reserve-terms",
     PeerNote::Agent(_, AgentNote::Invite { .. }) => "agent-invite",
     PeerNote::Agent(_, AgentNote::Alert(_)) => "agent-alert",
     PeerNote::Matchmaker(MatchmakerNote::Announce { is_full: true, .. }) => "desk-announce-full",
     PeerNote::Session(_, _, FromAgent::Reserved { .. }) => "session-reserved",
     PeerNote::Session(_, _, FromAgent::GaveUp { .. }) => "session-gave-up",
-    PeerNote::Session(_, _, FromAgent::Holds { .. }) => "session-holds",
-    PeerNote::Session(_, _, FromAgent::Left { .. }) => "session-left",
-    PeerNote::Session(_, _, FromAgent::Done { .. }) => "session-done",
+    PeerNote::Session(_, _, FromAgent::CheckHeld { .. }) => "session-holds",
+    PeerNote::Session(_, _, FromAgent::SignedOut { .. }) => "session-left",
+    PeerNote::Session(_, _, FromAgent::CommandDone { .. }) => "session-done",
     PeerNote::Agent(_, AgentNote::Command { command: ReservationCommand::Engage, .. }) => "agent-engage",
     PeerNote::Agent(_, AgentNote::Command { command: ReservationCommand::Release, .. }) => "agent-release",
     PeerNote::Agent(_, AgentNote::Reserve { .. }) => "agent-reserve",
     PeerNote::Agent(_, AgentNote::Reply { answer: ReservationReply::Held, .. }) => "agent-told-held",
     PeerNote::Agent(_, AgentNote::Reply { answer: ReservationReply::Denied, .. }) => "agent-told-denied",
     PeerNote::Agent(_, AgentNote::Reply { answer: ReservationReply::NotHeld, .. }) => "agent-told-not-held",
-    PeerNote::Agent(_, AgentNote::Reply { answer: ReservationReply::Noted, .. }) => "agent-told-noted",
+    PeerNote::Agent(_, AgentNote::Reply { answer: ReservationReply::Acknowledged, .. }) => "agent-told-noted",
     PeerNote::Estimates(_) => "estimates",
-    PeerNote::Matchmaker(MatchmakerNote::Unseek(_, Some(_))) => "desk-unseek-consult",
-    PeerNote::Matchmaker(MatchmakerNote::Seek(..)) => "desk-seek",
-    PeerNote::Matchmaker(MatchmakerNote::Unseek(_, None)) => "desk-unseek",
+    PeerNote::Matchmaker(MatchmakerNote::WithdrawRequest(_, Some(_))) => "desk-unseek-consult",
+    PeerNote::Matchmaker(MatchmakerNote::RequestAgent(..)) => "desk-seek",
+    PeerNote::Matchmaker(MatchmakerNote::WithdrawRequest(_, None)) => "desk-unseek",
     PeerNote::Matchmaker(MatchmakerNote::Announce { .. }) => "desk-announce",
-    PeerNote::Matchmaker(MatchmakerNote::Gone(_)) => "desk-gone",
-    PeerNote::Matchmaker(MatchmakerNote::Answered(_, Ok(()))) => "desk-answered",
-    PeerNote::Matchmaker(MatchmakerNote::Answered(_, Err(_))) => "desk-answered-no",
+    PeerNote::Matchmaker(MatchmakerNote::SignedOut(_)) => "desk-gone",
+    PeerNote::Matchmaker(MatchmakerNote::ProposalResult(_, Ok(()))) => "desk-answered",
+    PeerNote::Matchmaker(MatchmakerNote::ProposalResult(_, Err(_))) => "desk-answered-no",
 });
 
 fn from_agent() -> impl Strategy<Value = FromAgent> {
@@ -56,10 +58,10 @@ fn from_agent() -> impl Strategy<Value = FromAgent> {
             }
         ),
         (reservation(), agent()).prop_map(|(reservation, agent)| FromAgent::GaveUp { reservation, agent }),
-        (reservation(), agent()).prop_map(|(reservation, agent)| FromAgent::Holds { reservation, agent }),
-        (reservation(), agent()).prop_map(|(reservation, agent)| FromAgent::Left { reservation, agent }),
+        (reservation(), agent()).prop_map(|(reservation, agent)| FromAgent::CheckHeld { reservation, agent }),
+        (reservation(), agent()).prop_map(|(reservation, agent)| FromAgent::SignedOut { reservation, agent }),
         (reservation(), command())
-            .prop_map(|(reservation, command)| FromAgent::Done { reservation, command }),
+            .prop_map(|(reservation, command)| FromAgent::CommandDone { reservation, command }),
     ]
 }
 
@@ -68,7 +70,7 @@ fn agent_note() -> impl Strategy<Value = AgentNote> {
         ReservationReply::Held,
         ReservationReply::Denied,
         ReservationReply::NotHeld,
-        ReservationReply::Noted,
+        ReservationReply::Acknowledged,
     ]);
     prop_oneof![
         (session(), reservation(), command(), any::<bool>()).prop_map(
@@ -94,10 +96,10 @@ fn seek() -> impl Strategy<Value = Box<RoutingRequest>> {
             Box::new(RoutingRequest {
                 queue,
                 priority,
-                since,
-                prefer,
-                avoid,
-                offer_timeout,
+                waiting_since: since,
+                preferred_agent: prefer,
+                avoided_agents: avoid,
+                offer_timeout_ms: offer_timeout,
                 ..RoutingRequest::default()
             })
         },
@@ -107,9 +109,9 @@ fn seek() -> impl Strategy<Value = Box<RoutingRequest>> {
 fn desk_note() -> impl Strategy<Value = MatchmakerNote> {
     let result = prop_oneof![Just(Ok(())), agent_rejection().prop_map(Err)];
     prop_oneof![
-        (session(), seek()).prop_map(|(session, seek)| MatchmakerNote::Seek(session, seek)),
+        (session(), seek()).prop_map(|(session, seek)| MatchmakerNote::RequestAgent(session, seek)),
         (session(), option::of(seq()))
-            .prop_map(|(session, consult)| MatchmakerNote::Unseek(session, consult)),
+            .prop_map(|(session, consult)| MatchmakerNote::WithdrawRequest(session, consult)),
         (agent(), vec(text(), 0..3), any::<u32>(), time()).prop_map(|(agent, queues, free, idle_since)| {
             MatchmakerNote::Announce {
                 agent,
@@ -122,9 +124,9 @@ fn desk_note() -> impl Strategy<Value = MatchmakerNote> {
                 capacity: free % 11,
             }
         }),
-        agent().prop_map(MatchmakerNote::Gone),
+        agent().prop_map(MatchmakerNote::SignedOut),
         (reservation(), result)
-            .prop_map(|(reservation, result)| MatchmakerNote::Answered(reservation, result)),
+            .prop_map(|(reservation, result)| MatchmakerNote::ProposalResult(reservation, result)),
     ]
 }
 
@@ -137,8 +139,8 @@ fn note() -> impl Strategy<Value = PeerNote> {
     ]
 }
 
-fn some_terms() -> Terms {
-    Terms::new(2, Purpose::Consult(Seq(7)))
+fn some_terms() -> ReservationTerms {
+    ReservationTerms::new(2, ReservationPurpose::Consult(Seq(7)))
 }
 
 fn for_sessions() -> [FromAgent; 7] {
@@ -150,7 +152,7 @@ fn for_sessions() -> [FromAgent; 7] {
             agent: ann(),
             queue: "shop".into(),
             deadline: Time(99),
-            terms: Terms::default(),
+            terms: ReservationTerms::default(),
         },
         FromAgent::Reserved {
             reservation,
@@ -161,9 +163,9 @@ fn for_sessions() -> [FromAgent; 7] {
         },
         FromAgent::Absent { agent: ann(), alert: Seq(12) },
         FromAgent::GaveUp { reservation, agent: ann() },
-        FromAgent::Holds { reservation, agent },
-        FromAgent::Left { reservation, agent: ann() },
-        FromAgent::Done { reservation, command: ReservationCommand::Release },
+        FromAgent::CheckHeld { reservation, agent },
+        FromAgent::SignedOut { reservation, agent: ann() },
+        FromAgent::CommandDone { reservation, command: ReservationCommand::Release },
     ]
 }
 
@@ -171,7 +173,7 @@ fn for_agents() -> [AgentNote; 11] {
     let session = SESSION;
     let reservation = RESERVATION;
     let invitation =
-        Invitation { reservation, queue: "shop".into(), deadline: Time(99), weight: 0, consult: Seq(7) };
+        Invitation { reservation, queue: "shop".into(), deadline: Time(99), weight: 0, consult_seq: Seq(7) };
     let told = |answer| AgentNote::Reply { reservation, answer };
     [
         AgentNote::Command { session, reservation, command: ReservationCommand::Engage, missed: false },
@@ -182,7 +184,7 @@ fn for_agents() -> [AgentNote; 11] {
             session,
             queue: "shop".into(),
             deadline: Time(99),
-            terms: Terms::default(),
+            terms: ReservationTerms::default(),
         },
         AgentNote::Reserve {
             reservation,
@@ -196,7 +198,7 @@ fn for_agents() -> [AgentNote; 11] {
         told(ReservationReply::Held),
         told(ReservationReply::Denied),
         told(ReservationReply::NotHeld),
-        told(ReservationReply::Noted),
+        told(ReservationReply::Acknowledged),
     ]
 }
 
@@ -204,10 +206,10 @@ fn for_the_desk() -> [MatchmakerNote; 8] {
     let seek = Box::new(RoutingRequest {
         queue: "shop".into(),
         priority: -3,
-        since: Time(42),
-        prefer: Some(ann()),
-        avoid: vec![AgentId("eve".into()), AgentId("sam".into())],
-        offer_timeout: 30_000,
+        waiting_since: Time(42),
+        preferred_agent: Some(ann()),
+        avoided_agents: vec![AgentId("eve".into()), AgentId("sam".into())],
+        offer_timeout_ms: 30_000,
         ..RoutingRequest::default()
     });
     let announce = |free, is_full, free_consults| MatchmakerNote::Announce {
@@ -222,39 +224,38 @@ fn for_the_desk() -> [MatchmakerNote; 8] {
     };
     let rejection = AgentRejection::Malformed { field: known()[1], wants: known()[3] };
     [
-        MatchmakerNote::Seek(SESSION, seek),
-        MatchmakerNote::Unseek(SESSION, None),
-        MatchmakerNote::Unseek(SESSION, Some(Seq(7))),
+        MatchmakerNote::RequestAgent(SESSION, seek),
+        MatchmakerNote::WithdrawRequest(SESSION, None),
+        MatchmakerNote::WithdrawRequest(SESSION, Some(Seq(7))),
         announce(2, false, 0),
         announce(0, true, 3),
-        MatchmakerNote::Gone(ann()),
-        MatchmakerNote::Answered(RESERVATION, Ok(())),
-        MatchmakerNote::Answered(RESERVATION, Err(rejection)),
+        MatchmakerNote::SignedOut(ann()),
+        MatchmakerNote::ProposalResult(RESERVATION, Ok(())),
+        MatchmakerNote::ProposalResult(RESERVATION, Err(rejection)),
     ]
 }
 
 fn a_full_request() -> RoutingRequest {
-    let tier = Tier { after: 45_000, queue: "shop".into(), skills: [("law".into(), 3)].into() };
-    let prefer = Some(Preference { agent: ann(), duration: 120_000 });
+    let tier = Tier { opens_after_ms: 45_000, queue: "shop".into(), min_skills: [("law".into(), 3)].into() };
+    let prefer = Some(AgentPreference { agent: ann(), duration_ms: 120_000 });
     RoutingRequest {
         queue: "shop".into(),
-        consult: Some(Seq(7)),
+        consult_seq: Some(Seq(7)),
         unit: Some("demo".into()),
         requirements: Requirements { weight: 2, prefer, tiers: vec![tier], tag_priority: None },
         queued_at: Some(Time(43)),
-        exclude: vec![ann()],
+        excluded_agents: vec![ann()],
         ..RoutingRequest::default()
     }
 }
 
-/// One of each kind.
 pub(super) fn samples() -> Vec<(String, PeerNote)> {
     let sessions =
         for_sessions().map(|agent_message| PeerNote::Session(SESSION, ann(), agent_message)).into_iter();
     let agents = for_agents().map(|note| PeerNote::Agent(ann(), note));
     let notes = sessions.chain(agents).chain(for_the_desk().map(PeerNote::Matchmaker));
-    let estimates = PeerNote::Estimates(vec![(SESSION, Estimate { position: 3, wait_s: Some(90) })]);
-    let full = PeerNote::Matchmaker(MatchmakerNote::Seek(SESSION, Box::new(a_full_request())));
+    let estimates = PeerNote::Estimates(vec![(SESSION, WaitEstimate { position: 3, wait_s: Some(90) })]);
+    let full = PeerNote::Matchmaker(MatchmakerNote::RequestAgent(SESSION, Box::new(a_full_request())));
     let named = notes.chain([estimates]).map(|note| (kind(&note).to_owned(), note));
     named.chain([("desk-seek-requirements".to_owned(), full)]).collect()
 }
@@ -308,7 +309,7 @@ fn a_message_that_is_not_a_note_is_returned() {
         session,
         queue,
         deadline,
-        terms: Terms::default(),
+        terms: ReservationTerms::default(),
     };
     let contradiction = ToAgent::Reserve(ReservationId(1), other);
     assert!(matches!(PeerNote::for_agent(ann(), contradiction), Err(ToAgent::Reserve(..))));
@@ -335,7 +336,7 @@ fn times_are_converted_to_the_receivers_clock() {
             agent: agent.clone(),
             queue: "shop".into(),
             deadline,
-            terms: Terms::default(),
+            terms: ReservationTerms::default(),
         };
         PeerNote::Session(holdfast_base::types::SessionId([7; 16]), ann(), agent_message)
     };

@@ -17,14 +17,14 @@ use crate::RequestError;
 use crate::wire::PeerError;
 
 /// Interned before the damage tests fill the interner up to its limit.
-static TEXTS: LazyLock<Vec<&'static str>> = LazyLock::new(|| {
+static INTERNED_TEXTS: LazyLock<Vec<&'static str>> = LazyLock::new(|| {
     ["text", "nick", "data key", "wants 1 or more characters and no control characters", ""]
         .map(|text| intern(text, "lost"))
         .to_vec()
 });
 
 pub(super) fn known() -> &'static [&'static str] {
-    &TEXTS
+    &INTERNED_TEXTS
 }
 
 /// The name of a rejection's variant as a suffix, such as `-file-too-many`.
@@ -39,7 +39,7 @@ kinds!(why_kind, WHYS, PeerError, {
     PeerError::Rejected(RequestError::AgentRejected(_)) => "agent-refused",
     PeerError::Rejected(RequestError::Unknown) => "unknown",
     PeerError::Rejected(RequestError::Busy { .. }) => "busy",
-    PeerError::Rejected(RequestError::Full) => "full",
+    PeerError::Rejected(RequestError::StoreFull) => "full",
     PeerError::Rejected(RequestError::Behind) => "behind",
     PeerError::Rejected(RequestError::Quarantined) => "quarantined",
     PeerError::Rejected(RequestError::Closing) => "closing",
@@ -47,10 +47,13 @@ kinds!(why_kind, WHYS, PeerError, {
     PeerError::Stale { .. } => "stale",
 });
 
-/// One of each.
 pub(super) fn rejections() -> Vec<Rejection> {
-    let demand =
-        CapacityDemand { agent: AgentId("ann".into()), queue: "support".into(), weight: 2, allowance: 1 };
+    let demand = CapacityDemand {
+        agent: AgentId("ann".into()),
+        queue: "support".into(),
+        weight: 2,
+        overload_allowance: 1,
+    };
     let field = known()[0];
     let wants = known()[3];
     vec![
@@ -67,17 +70,17 @@ pub(super) fn rejections() -> Vec<Rejection> {
         Rejection::NoParty,
         Rejection::NoOffer,
         Rejection::NotAssigned,
-        Rejection::NoTarget,
+        Rejection::UnknownTarget,
         Rejection::NoDisposition,
         Rejection::TooFast { retry_ms: 250 },
-        Rejection::Stale { known: Seq(12) },
-        Rejection::Rewound,
+        Rejection::StaleOwner { known: Seq(12) },
+        Rejection::LostInRestore,
         Rejection::InvitationUsed,
-        Rejection::File(FileRejection::Off),
+        Rejection::File(FileRejection::Disabled),
         Rejection::File(FileRejection::TooMany { limit: 5 }),
         Rejection::File(FileRejection::TooLarge { limit: 1 << 20 }),
-        Rejection::File(FileRejection::Together { limit: 1 << 21 }),
-        Rejection::File(FileRejection::Type),
+        Rejection::File(FileRejection::TotalTooLarge { limit: 1 << 21 }),
+        Rejection::File(FileRejection::TypeNotAllowed),
         Rejection::File(FileRejection::NoAgent),
         Rejection::NoFile,
         Rejection::LevelTooLow { required: 3 },
@@ -102,9 +105,9 @@ pub(super) fn rejections() -> Vec<Rejection> {
         Rejection::AlreadySent,
         Rejection::NoIdentifier,
         Rejection::Erased,
-        Rejection::Redirect(Box::new(Redirect::Continue {
+        Rejection::Redirect(Box::new(Redirect::UseSuccessor {
             reopened: Reopened::new(SessionId([1; 16]), SessionId([2; 16])),
-            history: SendHistory { sent: 2, ..SendHistory::default() },
+            history: SendHistory { sent_since_inbound: 2, ..SendHistory::default() },
         })),
         Rejection::NoAction,
         Rejection::InvalidArguments { problem: "a".into() },
@@ -115,7 +118,6 @@ pub(super) fn rejections() -> Vec<Rejection> {
     ]
 }
 
-/// One of each.
 pub(super) fn agent_rejections() -> Vec<AgentRejection> {
     let field = known()[1];
     let wants = known()[3];
@@ -135,14 +137,13 @@ pub(super) fn agent_rejections() -> Vec<AgentRejection> {
     ]
 }
 
-/// A sample of each error, including every rejection.
-pub(super) fn whys() -> Vec<PeerError> {
+pub(super) fn peer_errors() -> Vec<PeerError> {
     let rejected = rejections().into_iter().map(RequestError::Rejected);
     let agent_refused = agent_rejections().into_iter().map(RequestError::AgentRejected);
     let others = [
         RequestError::Unknown,
         RequestError::Busy { retry_ms: 1_000 },
-        RequestError::Full,
+        RequestError::StoreFull,
         RequestError::Behind,
         RequestError::Quarantined,
         RequestError::Closing,
@@ -168,13 +169,13 @@ fn rejection() -> impl Strategy<Value = Rejection> {
         1 => limit.prop_map(|(field, limit)| Rejection::TooLarge { field, limit }),
         1 => texts.prop_map(|(field, wants)| Rejection::Malformed { field, wants }),
         1 => any::<u64>().prop_map(|retry_ms| Rejection::TooFast { retry_ms }),
-        1 => any::<u64>().prop_map(|known| Rejection::Stale { known: Seq(known) }),
+        1 => any::<u64>().prop_map(|known| Rejection::StaleOwner { known: Seq(known) }),
     ]
 }
 
 pub(super) fn why() -> impl Strategy<Value = PeerError> {
     prop_oneof![
-        3 => select(whys()),
+        3 => select(peer_errors()),
         3 => rejection().prop_map(|rejection| PeerError::Rejected(RequestError::Rejected(rejection))),
         2 => agent_rejection().prop_map(|reason| PeerError::Rejected(RequestError::AgentRejected(reason))),
         1 => any::<u64>().prop_map(|retry_ms| PeerError::Rejected(RequestError::Busy { retry_ms })),
@@ -189,7 +190,7 @@ fn peer_errors_convert_to_safe_client_errors() {
     assert_eq!(error, RequestError::Unknown, "the request may have been stored");
     assert_eq!(
         RequestError::from(PeerError::Stale { seq: Seq(4) }),
-        RequestError::Rejected(Rejection::Stale { known: Seq(4) })
+        RequestError::Rejected(Rejection::StaleOwner { known: Seq(4) })
     );
-    assert_eq!(RequestError::from(PeerError::Rejected(RequestError::Full)), RequestError::Full);
+    assert_eq!(RequestError::from(PeerError::Rejected(RequestError::StoreFull)), RequestError::StoreFull);
 }

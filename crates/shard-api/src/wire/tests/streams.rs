@@ -3,7 +3,7 @@
 use holdfast_base::types::Seq;
 use proptest::prelude::*;
 
-use super::asks::{ask, asks};
+use super::asks::{act_requests, ask};
 use super::leaves::*;
 use super::{covers, kinds, round_trips};
 use crate::wire::{Open, ToOwner};
@@ -34,8 +34,7 @@ fn up() -> impl Strategy<Value = ToOwner> {
     ]
 }
 
-/// One of each kind.
-pub(super) fn opens() -> Vec<(String, Open)> {
+pub(super) fn open_samples() -> Vec<(String, Open)> {
     let opens = [
         Open::Session { principal: a_supervisor(), session: SESSION },
         Open::Agent { agent: ann(), device: "desk".into() },
@@ -43,9 +42,8 @@ pub(super) fn opens() -> Vec<(String, Open)> {
     opens.map(|open| (open_kind(&open).to_owned(), open)).into()
 }
 
-/// A sample of each kind of message, and of each request.
-pub(super) fn ups() -> Vec<(String, ToOwner)> {
-    let asks = asks()
+pub(super) fn to_owner_samples() -> Vec<(String, ToOwner)> {
+    let asks = act_requests()
         .into_iter()
         .map(|(name, request)| (format!("submit-{name}"), ToOwner::Submit { tag: 300, request }));
     let others = [("detach", ToOwner::Detach), ("attach", ToOwner::Attach { from: Seq(40) })];
@@ -54,8 +52,8 @@ pub(super) fn ups() -> Vec<(String, ToOwner)> {
 
 #[test]
 fn every_variant_has_a_sample() {
-    covers(OPENS, opens().iter().map(|(_, open)| open_kind(open)));
-    covers(UPS, ups().iter().map(|(_, up)| up_kind(up)));
+    covers(OPENS, open_samples().iter().map(|(_, open)| open_kind(open)));
+    covers(UPS, to_owner_samples().iter().map(|(_, up)| up_kind(up)));
 }
 
 proptest! {

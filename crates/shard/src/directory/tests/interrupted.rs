@@ -6,16 +6,18 @@ use std::pin::pin;
 
 use futures_util::future::{Either, select};
 use holdfast_base::types::{ContactId, MessageId};
-use holdfast_domain::contact::{Change, ChangeRequest, ContactRequest, Edit, NewItem, Outcome, SessionFacts};
+use holdfast_domain::contact::{
+    Change, ChangeRequest, ContactRequest, DirectoryResponse, Edit, NewItem, SessionFacts,
+};
 use holdfast_shard_api::request::Request;
 use holdfast_store::rows::doubles::Fault;
 
-use super::{Owner, UNIT, email, phone, plain};
-use crate::tests::harness::{live, session};
+use super::{TestNode, UNIT, email, phone, plain};
+use crate::tests::harness::{run_process, session};
 
 /// Contacts `a` (session 1) and `b` (session 2), `c` (session 3) merged into `b`, and the unlinked session 4.
 struct Setup {
-    owner: Owner,
+    owner: TestNode,
     a: ContactId,
     b: ContactId,
     c: ContactId,
@@ -27,26 +29,26 @@ struct Setup {
 
 impl Setup {
     async fn new() -> Self {
-        let owner = Owner::new().await;
-        let first = owner.conversation(1, &[email("a"), phone(1)]).await;
+        let owner = TestNode::new().await;
+        let first = owner.create_session(1, &[email("a"), phone(1)]).await;
         let a = owner.identify(plain(first.clone())).await.contact;
-        let b = owner.visit(2, &[email("b")]).await.contact;
-        let c = owner.visit(3, &[email("c")]).await.contact;
+        let b = owner.create_and_identify(2, &[email("b")]).await.contact;
+        let c = owner.create_and_identify(3, &[email("c")]).await.contact;
         owner.change("setup", Change::Merge { contact: b, from: c, values: BTreeMap::new() }).await.unwrap();
-        let unlinked = owner.conversation(4, &[]).await;
-        let mistyped = owner.conversation(5, &[email("b")]).await;
+        let unlinked = owner.create_session(4, &[]).await;
+        let mistyped = owner.create_session(5, &[email("b")]).await;
         owner.identify(plain(mistyped.clone())).await;
         Self { owner, a, b, c, first, unlinked, mistyped }
     }
 }
 
 /// Everything that readers see, without ids, which differ between stores.
-async fn visible(owner: &Owner) -> Vec<String> {
+async fn visible_state(owner: &TestNode) -> Vec<String> {
     let reader = owner.node.router.contacts();
     let mut lines = Vec::new();
     let mut contacts = Vec::new();
     for number in 1..=5 {
-        let link = reader.contact_of(session(number)).await.unwrap();
+        let link = reader.resolved_link(session(number)).await.unwrap();
         lines.push(format!("{number} is verified: {}", link.as_ref().is_some_and(|link| link.verified)));
         contacts.push(owner.contact(link.map_or(session(number).into(), |link| link.contact)).await);
     }
@@ -70,7 +72,7 @@ async fn visible(owner: &Owner) -> Vec<String> {
     lines
 }
 
-async fn perform(owner: &Owner, request: &ContactRequest) -> Option<Outcome> {
+async fn perform(owner: &TestNode, request: &ContactRequest) -> Option<DirectoryResponse> {
     let response = owner.node.router.send(Request::Contact(Box::new(request.clone()))).await;
     response.ok().map(|response| response.into_contact().unwrap())
 }
@@ -79,38 +81,45 @@ fn by_staff(change: Change) -> ContactRequest {
     ContactRequest::Change(ChangeRequest { author: "agent:ann".into(), id: MessageId("r".into()), change })
 }
 
-fn assert_succeeded(outcome: Option<Outcome>) {
+fn assert_succeeded(outcome: Option<DirectoryResponse>) {
     assert!(
-        matches!(outcome, Some(Outcome::Identified(_) | Outcome::Written(_) | Outcome::Erased(_))),
+        matches!(
+            outcome,
+            Some(
+                DirectoryResponse::Identified(_)
+                    | DirectoryResponse::Written(_)
+                    | DirectoryResponse::Erased(_)
+            )
+        ),
         "{outcome:?}"
     );
 }
 
 /// Asserts that a retry at the successor gives the same result as an uninterrupted request.
 fn assert_retry_completes(request: impl Fn(&Setup) -> ContactRequest) {
-    live(async {
+    run_process(async {
         let whole = Setup::new().await;
-        let before = visible(&whole.owner).await;
+        let before = visible_state(&whole.owner).await;
         assert_succeeded(perform(&whole.owner, &request(&whole)).await);
-        let expected = visible(&whole.owner).await;
+        let expected = visible_state(&whole.owner).await;
         assert_ne!(before, expected, "the request has an effect");
         for writes in 0.. {
             let setup = Setup::new().await;
             let old = &setup.owner;
             let request = request(&setup);
-            old.gate.after_writes(writes, Fault::Hold);
+            old.gate.fault_after_writes(writes, Fault::Hold);
             let first = pin!(perform(old, &request));
-            let Either::Right(((), first)) = select(first, pin!(old.gate.holds())).await else {
+            let Either::Right(((), first)) = select(first, pin!(old.gate.wait_until_held())).await else {
                 return assert!(writes > 0);
             };
             let new = old.successor().await;
             assert_succeeded(perform(&new, &request).await);
-            assert_eq!(visible(&new).await, expected, "stopped after {writes} writes");
+            assert_eq!(visible_state(&new).await, expected, "stopped after {writes} writes");
             old.gate.release().await;
             assert_eq!(first.await, None, "an evicted directory acknowledges nothing");
-            assert_eq!(visible(&new).await, expected, "late writes after {writes}");
+            assert_eq!(visible_state(&new).await, expected, "late writes after {writes}");
             assert_succeeded(perform(&new, &request).await);
-            assert_eq!(visible(&new).await, expected, "a second retry after {writes} writes");
+            assert_eq!(visible_state(&new).await, expected, "a second retry after {writes} writes");
         }
     });
 }
@@ -209,21 +218,21 @@ fn late_writes_do_not_replace_what_the_successor_acknowledged() {
         &|setup| Change::Merge { contact: setup.b, from: setup.a, values: BTreeMap::new() },
     ];
     for request in requests {
-        live(async {
+        run_process(async {
             let setup = Setup::new().await;
             let old = &setup.owner;
             let request = by_staff(request(&setup));
-            let expected = visible(old).await;
-            old.gate.after_writes(0, Fault::Hold);
+            let expected = visible_state(old).await;
+            old.gate.fault_after_writes(0, Fault::Hold);
             let first = pin!(perform(old, &request));
-            let Either::Right(((), first)) = select(first, pin!(old.gate.holds())).await else {
+            let Either::Right(((), first)) = select(first, pin!(old.gate.wait_until_held())).await else {
                 panic!("the request writes nothing");
             };
             let new = old.successor().await;
             assert_eq!(new.identify(plain(setup.first.clone())).await.contact, setup.a);
             old.gate.release().await;
             assert_eq!(first.await, None);
-            assert_eq!(visible(&new).await, expected);
+            assert_eq!(visible_state(&new).await, expected);
         });
     }
 }

@@ -10,11 +10,11 @@ use std::time::Duration;
 
 use holdfast_base::types::{ContactId, MessageId};
 use holdfast_domain::contact::{
-    Change, ChangeRequest, Contact, ContactRequest, Identification, Identifier, IdentifierKind, Identify,
-    SessionFacts, Written,
+    Change, ChangeRequest, ChangeResult, Contact, ContactRequest, Identification, Identifier, IdentifierKind,
+    IdentifyRequest, SessionFacts,
 };
 use holdfast_shard_api::StaffRouter;
-use holdfast_shard_api::contacts::{DirectoryError, identification};
+use holdfast_shard_api::contacts::{DirectoryError, into_identification};
 use holdfast_shard_api::request::Request;
 use holdfast_store::contacts::{HistoryEntry, HistoryQuery};
 use holdfast_store::rows::doubles::FaultyRows;
@@ -36,17 +36,16 @@ pub(crate) fn phone(number: u64) -> Identifier {
 
 pub(crate) async fn identify(
     router: &dyn StaffRouter,
-    request: Identify,
+    request: IdentifyRequest,
 ) -> Result<Identification, DirectoryError> {
     let request = Request::Contact(Box::new(ContactRequest::Identify(request)));
-    identification(router.send(request).await?.into_contact()?)
+    into_identification(router.send(request).await?.into_contact()?)
 }
 
-fn plain(conversation: SessionFacts) -> Identify {
-    Identify { conversation, inherits: None, author: None, tags: None }
+fn plain(conversation: SessionFacts) -> IdentifyRequest {
+    IdentifyRequest { conversation, reopened_session: None, author: None, tags: None }
 }
 
-/// Polls until there is a value.
 async fn eventually<T>(mut poll: impl AsyncFnMut() -> Option<T>) -> T {
     let found = async {
         loop {
@@ -60,23 +59,27 @@ async fn eventually<T>(mut poll: impl AsyncFnMut() -> Option<T>) -> T {
 }
 
 fn empty_store() -> Arc<Embedded> {
-    let options =
-        Options { reserve_bytes: 0, cache_bytes: 1 << 20, die: Arc::new(|_| ()), ..Options::new("unused") };
+    let options = Options {
+        reserve_bytes: 0,
+        cache_bytes: 1 << 20,
+        on_fatal: Arc::new(|_| ()),
+        ..Options::new("unused")
+    };
     open_at(Box::new(Disk::new()), options).unwrap()
 }
 
 /// A single node. Starting another on its store evicts it.
-struct Owner {
+struct TestNode {
     node: Node,
     gate: Arc<FaultyRows<Embedded>>,
     clock: Arc<Clock>,
 }
 
-impl Owner {
+impl TestNode {
     /// A new installation.
     async fn new() -> Self {
         let owner = Self::on(empty_store(), Clock::new()).await;
-        owner.node.router.apply_center(0, harness::center()).await.unwrap();
+        owner.node.router.apply_center(0, harness::center_with_agents()).await.unwrap();
         eventually(async || owner.node.router.contacts().backfill().await.unwrap()).await;
         let reader = owner.node.router.contacts();
         eventually(async || reader.prefix_progress().await.unwrap().is_finished().then_some(())).await;
@@ -84,7 +87,7 @@ impl Owner {
     }
 
     async fn on(store: Arc<Embedded>, clock: Arc<Clock>) -> Self {
-        let gate = Arc::new(FaultyRows::new(store.clone()).only(is_of_directory));
+        let gate = Arc::new(FaultyRows::new(store.clone()).with_fault_filter(is_of_directory));
         let router = start(clock.runtime(), gate.clone(), SHARDS).await.unwrap().router;
         Self { node: Node { router, store }, gate, clock }
     }
@@ -94,24 +97,23 @@ impl Owner {
     }
 
     /// Creates a session, later than any before it, and describes it with these identifiers.
-    async fn conversation(&self, number: u64, identifiers: &[Identifier]) -> SessionFacts {
+    async fn create_session(&self, number: u64, identifiers: &[Identifier]) -> SessionFacts {
         self.clock.advance(10);
         self.node.create(session(number)).await.unwrap();
         let reader = self.node.router.contacts();
         let head = eventually(async || reader.head(session(number)).await.unwrap()).await;
-        SessionFacts { identifiers: identifiers.to_vec(), ..reader.conversation(&head) }
+        SessionFacts { identifiers: identifiers.to_vec(), ..reader.session_facts(&head) }
     }
 
-    async fn identify(&self, request: Identify) -> Identification {
+    async fn identify(&self, request: IdentifyRequest) -> Identification {
         identify(&*self.node.router, request).await.unwrap()
     }
 
-    /// Creates and identifies a session.
-    async fn visit(&self, number: u64, identifiers: &[Identifier]) -> Identification {
-        self.identify(plain(self.conversation(number, identifiers).await)).await
+    async fn create_and_identify(&self, number: u64, identifiers: &[Identifier]) -> Identification {
+        self.identify(plain(self.create_session(number, identifiers).await)).await
     }
 
-    async fn change(&self, id: &str, change: Change) -> Result<Written, DirectoryError> {
+    async fn change(&self, id: &str, change: Change) -> Result<ChangeResult, DirectoryError> {
         let request = ChangeRequest { author: "agent:ann".into(), id: MessageId(id.into()), change };
         self.node.router.change_contact(request).await
     }
@@ -128,7 +130,8 @@ impl Owner {
     async fn history(&self, id: ContactId) -> Vec<String> {
         let contact = self.contact(id).await;
         let mut all = Vec::new();
-        let mut query = HistoryQuery { units: vec![UNIT.into()], limit: 2, cursor: None, items: true };
+        let mut query =
+            HistoryQuery { units: vec![UNIT.into()], limit: 2, cursor: None, include_items: true };
         loop {
             let page = self.node.router.contacts().history(&contact, &query).await.unwrap();
             assert!(!page.entries.is_empty() || query.cursor.is_none(), "the last page has no cursor");
@@ -147,7 +150,7 @@ fn is_of_directory(mutation: &holdfast_store::rows::Mutation) -> bool {
     use holdfast_store::rows::{Mutation, Table};
     match mutation {
         Mutation::Put { table: Table::RecordHeads, clustering, .. } => {
-            *clustering == holdfast_store::contacts::keys::LINK
+            *clustering == holdfast_store::contacts::keys::LINK_KEY
         }
         Mutation::Put { table, .. } | Mutation::Delete { table, .. } => *table == Table::Contacts,
         Mutation::DeletePartition { .. } => false,

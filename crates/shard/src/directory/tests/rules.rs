@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 use futures_util::future::join_all;
 use holdfast_base::types::{AgentId, ContactId, Seq, Time};
 use holdfast_domain::contact::{
-    Change, ContactError, ContactTags, Edit, Identifier, Identify, NewItem, SessionFacts, Written,
+    Change, ChangeResult, ContactError, ContactTagChange, Edit, Identifier, IdentifyRequest, NewItem,
+    SessionFacts,
 };
-use holdfast_store::changes::{FeedScan, List, ListWalk, Subject};
+use holdfast_store::changes::{FeedScan, ListWalk, MonthlyList, Subject};
 use holdfast_store::contacts::HistoryQuery;
 
-use super::{Owner, UNIT, email, eventually, phone, plain};
-use crate::tests::harness::{live, session};
+use super::{TestNode, UNIT, email, eventually, phone, plain};
+use crate::tests::harness::{run_process, session};
 
 fn merge(contact: ContactId, from: ContactId) -> Change {
     Change::Merge { contact, from, values: BTreeMap::new() }
@@ -27,11 +28,11 @@ fn rename(contact: ContactId, version: u64, name: &str) -> Change {
 
 #[test]
 fn concurrent_conversations_of_one_customer_share_one_contact() {
-    live(async {
-        let owner = Owner::new().await;
+    run_process(async {
+        let owner = TestNode::new().await;
         let mut conversations = Vec::new();
         for number in 1..=20 {
-            conversations.push(owner.conversation(number, &[email("a"), phone(number)]).await);
+            conversations.push(owner.create_session(number, &[email("a"), phone(number)]).await);
         }
         let results = join_all(conversations.into_iter().map(|one| owner.identify(plain(one)))).await;
         assert!(results.iter().all(|result| result.contact == results[0].contact));
@@ -43,13 +44,13 @@ fn concurrent_conversations_of_one_customer_share_one_contact() {
 
 #[test]
 fn a_widely_shared_phone_still_selects_one_contact() {
-    live(async {
-        let owner = Owner::new().await;
+    run_process(async {
+        let owner = TestNode::new().await;
         for number in 1..=30 {
-            owner.visit(number, &[email(&number.to_string()), phone(0)]).await;
+            owner.create_and_identify(number, &[email(&number.to_string()), phone(0)]).await;
         }
-        let first = owner.visit(31, &[phone(0)]).await.contact;
-        assert_eq!(owner.visit(32, &[phone(0)]).await.contact, first);
+        let first = owner.create_and_identify(31, &[phone(0)]).await.contact;
+        assert_eq!(owner.create_and_identify(32, &[phone(0)]).await.contact, first);
         assert_eq!(owner.history(first).await, ["32", "31"]);
         let reader = owner.node.router.contacts();
         let contact = owner.contact(first).await;
@@ -60,11 +61,11 @@ fn a_widely_shared_phone_still_selects_one_contact() {
 
 #[test]
 fn an_anonymous_conversation_gets_rows_only_when_staff_edit_it() {
-    live(async {
-        let owner = Owner::new().await;
+    run_process(async {
+        let owner = TestNode::new().await;
         let reader = owner.node.router.contacts();
         let own = ContactId::from(session(1));
-        assert_eq!(owner.visit(1, &[]).await.contact, own);
+        assert_eq!(owner.create_and_identify(1, &[]).await.contact, own);
         assert_eq!(owner.history(own).await, ["1"]);
         let conflict = ContactError::VersionConflict { current: 1 };
         assert_eq!(owner.change("stale", rename(own, 7, "Kim Lee")).await, Err(conflict.into()));
@@ -81,12 +82,12 @@ fn an_anonymous_conversation_gets_rows_only_when_staff_edit_it() {
 
 #[test]
 fn new_conversations_follow_their_member_through_a_split() {
-    live(async {
-        let owner = Owner::new().await;
-        let a = owner.visit(1, &[email("a")]).await.contact;
-        let b = owner.visit(2, &[email("b")]).await.contact;
+    run_process(async {
+        let owner = TestNode::new().await;
+        let a = owner.create_and_identify(1, &[email("a")]).await.contact;
+        let b = owner.create_and_identify(2, &[email("b")]).await.contact;
         owner.change("merge", merge(a, b)).await.unwrap();
-        assert_eq!(owner.visit(3, &[email("b")]).await.contact, a);
+        assert_eq!(owner.create_and_identify(3, &[email("b")]).await.contact, a);
         assert_eq!(owner.history(b).await, ["3", "2", "1"]);
         assert_eq!(owner.change("again", merge(b, a)).await, Err(ContactError::SameContact.into()));
 
@@ -105,54 +106,58 @@ fn new_conversations_follow_their_member_through_a_split() {
 
 #[test]
 fn previous_is_the_latest_served_conversation_of_the_unit() {
-    live(async {
-        let owner = Owner::new().await;
-        assert_eq!(owner.visit(1, &[email("a")]).await.previous, None);
-        owner.node.serve("ann", session(1)).await;
+    run_process(async {
+        let owner = TestNode::new().await;
+        assert_eq!(owner.create_and_identify(1, &[email("a")]).await.previous, None);
+        owner.node.accept_offer("ann", session(1)).await;
         let reader = owner.node.router.contacts();
         eventually(async || reader.head(session(1)).await.unwrap().filter(|head| !head.agents.is_empty()))
             .await;
         for number in 2..=9 {
-            let previous = owner.visit(number, &[email("a")]).await.previous.unwrap();
+            let previous = owner.create_and_identify(number, &[email("a")]).await.previous.unwrap();
             assert_eq!((previous.session, previous.agent), (session(1), AgentId("ann".into())));
             let elsewhere = SessionFacts {
                 unit: "other".into(),
-                ..owner.conversation(100 + number, &[email("a")]).await
+                ..owner.create_session(100 + number, &[email("a")]).await
             };
             assert_eq!(owner.identify(plain(elsewhere)).await.previous, None);
         }
-        assert_eq!(owner.visit(10, &[email("a")]).await.previous, None, "it is not among the last 8");
+        assert_eq!(
+            owner.create_and_identify(10, &[email("a")]).await.previous,
+            None,
+            "it is not among the last 8"
+        );
     });
 }
 
 #[test]
 fn a_verified_customer_learns_nothing_of_someone_who_typed_the_same_address() {
-    live(async {
-        let owner = Owner::new().await;
+    run_process(async {
+        let owner = TestNode::new().await;
         let signed = [Identifier::identity("shop", "7"), email("a")];
-        let contact = owner.visit(1, &signed).await.contact;
-        assert_eq!(owner.visit(2, &[email("a")]).await.contact, contact);
-        owner.node.serve("ann", session(2)).await;
+        let contact = owner.create_and_identify(1, &signed).await.contact;
+        assert_eq!(owner.create_and_identify(2, &[email("a")]).await.contact, contact);
+        owner.node.accept_offer("ann", session(2)).await;
         let reader = owner.node.router.contacts();
         eventually(async || reader.head(session(2)).await.unwrap().filter(|head| !head.agents.is_empty()))
             .await;
-        assert!(owner.visit(3, &[email("a")]).await.previous.is_some());
-        assert_eq!(owner.visit(4, &signed).await.previous, None);
+        assert!(owner.create_and_identify(3, &[email("a")]).await.previous.is_some());
+        assert_eq!(owner.create_and_identify(4, &signed).await.previous, None);
     });
 }
 
 #[test]
 fn a_flow_changes_tags_once_and_only_through_a_verified_link() {
-    live(async {
-        let owner = Owner::new().await;
-        let tagging = |conversation: &SessionFacts, tag: &str| Identify {
-            tags: Some(ContactTags { seq: Seq(5), add: vec![tag.into()], remove: Vec::new() }),
+    run_process(async {
+        let owner = TestNode::new().await;
+        let tagging = |conversation: &SessionFacts, tag: &str| IdentifyRequest {
+            tags: Some(ContactTagChange { seq: Seq(5), add: vec![tag.into()], remove: Vec::new() }),
             ..plain(conversation.clone())
         };
-        let signed = owner.conversation(1, &[Identifier::identity("shop", "7"), email("a")]).await;
+        let signed = owner.create_session(1, &[Identifier::identity("shop", "7"), email("a")]).await;
         let result = owner.identify(tagging(&signed, "vip")).await;
         assert_eq!((result.verified, result.tags), (true, vec!["vip".to_owned()]));
-        let typed = owner.conversation(2, &[email("a")]).await;
+        let typed = owner.create_session(2, &[email("a")]).await;
         assert_eq!(owner.identify(tagging(&typed, "fraud")).await.tags, ["vip"]);
 
         let edit = Edit { remove_tags: vec!["vip".into()], ..Edit::default() };
@@ -163,19 +168,22 @@ fn a_flow_changes_tags_once_and_only_through_a_verified_link() {
 
 #[test]
 fn a_link_that_staff_set_is_verified_and_inherited() {
-    live(async {
-        let owner = Owner::new().await;
-        let contact = owner.visit(1, &[email("a")]).await.contact;
+    run_process(async {
+        let owner = TestNode::new().await;
+        let contact = owner.create_and_identify(1, &[email("a")]).await.contact;
         let identity = [Identifier::identity("shop", "7"), email("a")];
-        let conversation = owner.conversation(2, &identity).await;
+        let conversation = owner.create_session(2, &identity).await;
         let before = owner.identify(plain(conversation.clone())).await;
         assert_eq!((before.contact, before.verified), (contact, false));
         let relink = Change::Relink { conversation, contact: Some(contact), identifiers: Vec::new() };
         let after = owner.change("confirm", relink).await.unwrap().link.unwrap();
         assert!(after.verified && after.stamp > before.stamp);
-        assert!(owner.visit(3, &identity).await.verified, "staff confirmed the identity");
+        assert!(owner.create_and_identify(3, &identity).await.verified, "staff confirmed the identity");
 
-        let reopened = Identify { inherits: Some(session(2)), ..plain(owner.conversation(4, &[]).await) };
+        let reopened = IdentifyRequest {
+            reopened_session: Some(session(2)),
+            ..plain(owner.create_session(4, &[]).await)
+        };
         let inherited = owner.identify(reopened).await;
         assert_eq!((inherited.contact, inherited.verified), (contact, true));
         assert_eq!(owner.history(contact).await, ["4", "3", "2", "1"]);
@@ -184,8 +192,8 @@ fn a_link_that_staff_set_is_verified_and_inherited() {
 
 #[test]
 fn items_of_several_years_and_units_share_the_history() {
-    live(async {
-        let owner = Owner::new().await;
+    run_process(async {
+        let owner = TestNode::new().await;
         let add = async |title: &str, unit: &str, years: u64| {
             let at = Some(Time(1_600_000_000_000 + years * 31_536_000_000));
             let item = NewItem {
@@ -199,35 +207,35 @@ fn items_of_several_years_and_units_share_the_history() {
             owner.change(title, Change::AddItem { identifiers: vec![email("a")], item }).await
         };
         let first = add("new", UNIT, 3).await.unwrap();
-        assert!(first.created);
+        assert!(first.was_created);
         for (title, unit, years) in [("old", UNIT, 0), ("hidden", "other", 1), ("middle", UNIT, 2)] {
-            assert!(!add(title, unit, years).await.unwrap().created);
+            assert!(!add(title, unit, years).await.unwrap().was_created);
         }
         assert_eq!(add("new", UNIT, 3).await.as_ref(), Ok(&first));
         assert_eq!(add("new", UNIT, 4).await, Err(ContactError::IdReused.into()));
-        owner.visit(1, &[email("a")]).await;
+        owner.create_and_identify(1, &[email("a")]).await;
         assert_eq!(owner.history(first.contact).await, ["1", "new", "middle", "old"]);
-        let query = HistoryQuery { units: vec![UNIT.into()], limit: 9, cursor: None, items: false };
+        let query = HistoryQuery { units: vec![UNIT.into()], limit: 9, cursor: None, include_items: false };
         let page = owner.node.router.contacts().history(&owner.contact(first.contact).await, &query).await;
         assert_eq!(page.unwrap().entries.len(), 1);
 
         let rows = &*owner.node.store;
         let now = owner.clock.runtime().now();
-        let listed = ListWalk::all(List::Items, now).next(rows, 9).await.unwrap();
-        assert_eq!((listed.len(), &listed[0].subject), (4, &Subject::Item(first.entry.unwrap())));
-        let changes = FeedScan::new(now.moved(-600_000), now.plus(1)).next(rows, 99).await.unwrap();
+        let listed = ListWalk::all(MonthlyList::Items, now).next(rows, 9).await.unwrap();
+        assert_eq!((listed.len(), &listed[0].subject), (4, &Subject::Item(first.added_entry.unwrap())));
+        let changes = FeedScan::new(now.shifted(-600_000), now.plus(1)).next(rows, 99).await.unwrap();
         assert!(listed.iter().all(|item| changes.iter().any(|change| change.subject == item.subject)));
     });
 }
 
 #[test]
 fn a_deleted_note_does_not_return_with_a_retry() {
-    live(async {
-        let owner = Owner::new().await;
-        let a = owner.visit(1, &[email("a")]).await.contact;
-        let b = owner.visit(2, &[email("b")]).await.contact;
+    run_process(async {
+        let owner = TestNode::new().await;
+        let a = owner.create_and_identify(1, &[email("a")]).await.contact;
+        let b = owner.create_and_identify(2, &[email("b")]).await.contact;
         let note = |contact, text: &str| Change::AddNote { contact, unit: UNIT.into(), text: text.into() };
-        let Written { entry, .. } = owner.change("n1", note(b, "first")).await.unwrap();
+        let ChangeResult { added_entry: entry, .. } = owner.change("n1", note(b, "first")).await.unwrap();
         owner.clock.advance(10);
         owner.change("n2", note(a, "second")).await.unwrap();
         owner.change("merge", merge(a, b)).await.unwrap();
@@ -237,18 +245,18 @@ fn a_deleted_note_does_not_return_with_a_retry() {
         };
         assert_eq!(texts().await, ["second", "first"]);
         owner.change("delete", Change::DeleteNote { contact: a, note: entry.unwrap() }).await.unwrap();
-        assert_eq!(owner.change("n1", note(b, "first")).await.unwrap().entry, entry);
+        assert_eq!(owner.change("n1", note(b, "first")).await.unwrap().added_entry, entry);
         assert_eq!(texts().await, ["second"]);
     });
 }
 
 #[test]
 fn a_name_is_found_in_all_of_its_partitions() {
-    live(async {
-        let owner = Owner::new().await;
+    run_process(async {
+        let owner = TestNode::new().await;
         let mut ids = Vec::new();
         for number in 0..12 {
-            let conversation = owner.conversation(number, &[phone(number)]).await;
+            let conversation = owner.create_session(number, &[phone(number)]).await;
             let named = SessionFacts { name: Some("Kim Lee".into()), ..conversation };
             ids.push(owner.identify(plain(named)).await.contact);
         }

@@ -6,13 +6,13 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use holdfast_config::center::level::NEWEST;
-use holdfast_ownership::{Addresses, Answer, Command, Incarnation, Join, Map, Nonce, Shard, State, apply};
+use holdfast_ownership::{Addresses, Command, Incarnation, Join, Map, Nonce, Outcome, Shard, State, apply};
 use holdfast_runtime::{Runtime, SystemRuntime, watch};
 use holdfast_shard_api::nodes::{Method, NoResponse, Peers};
 use holdfast_shard_api::outbound::NoOutbound;
 use holdfast_shard_api::ownership::{OwnershipLog, ProposalUnknown, View};
 use holdfast_shard_api::request::{Request, Response};
-use holdfast_shard_api::wire::Answer as Read;
+use holdfast_shard_api::wire::PeerResponse as Read;
 use holdfast_shard_api::{BoxFuture, StaffRouter};
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::embedded::{Embedded, Options, open_at};
@@ -20,7 +20,7 @@ use parking_lot::Mutex;
 
 use crate::fence::CheckPace;
 use crate::takeovers::TakeoverLog;
-use crate::tests::harness::{SHARDS, center};
+use crate::tests::harness::{SHARDS, center_with_agents};
 use crate::{ClusterNode, NodeIdentity, Ports, start_cluster_node};
 
 /// An ownership log that applies proposals immediately, without Raft.
@@ -28,29 +28,28 @@ pub struct LocalLog {
     view: Mutex<Arc<View>>,
     changed: watch::Sender<u64>,
     /// While set, joins fail with an unknown outcome.
-    pub closed: Mutex<bool>,
-    /// While set, nodes appear to reach no peer.
-    pub alone: Mutex<bool>,
+    pub fails_joins: Mutex<bool>,
+    pub lacks_quorum: Mutex<bool>,
 }
 
 impl LocalLog {
     pub fn new() -> Arc<Self> {
-        let view = Mutex::new(Arc::new(View { map: Arc::new(Map::default()), applied: 0 }));
+        let view = Mutex::new(Arc::new(View { map: Arc::new(Map::default()), applied_index: 0 }));
         let changed = watch::channel(0).0;
         let closed = Mutex::new(false);
         let alone = Mutex::new(false);
-        let agreed = Arc::new(Self { view, changed, closed, alone });
+        let agreed = Arc::new(Self { view, changed, fails_joins: closed, lacks_quorum: alone });
         agreed.apply_command(&Command::Found { generation: 1, shards: SHARDS });
         agreed
     }
 
     /// Applies a command. A rejection is returned as `Unchanged`.
-    pub fn apply_command(&self, command: &Command) -> Answer {
+    pub fn apply_command(&self, command: &Command) -> Outcome {
         let mut view = self.view.lock();
         let mut map = (*view.map).clone();
-        let applied = view.applied + 1;
-        let answer = apply(&mut map, command, applied).unwrap_or(Answer::Unchanged);
-        *view = Arc::new(View { map: Arc::new(map), applied });
+        let applied = view.applied_index + 1;
+        let answer = apply(&mut map, command, applied).unwrap_or(Outcome::Unchanged);
+        *view = Arc::new(View { map: Arc::new(map), applied_index: applied });
         drop(view);
         self.changed.send_replace(applied);
         answer
@@ -76,8 +75,7 @@ impl LocalLog {
             .unwrap_or_default()
     }
 
-    /// Waits until the map satisfies a condition.
-    pub async fn until(&self, what: &str, is_so: impl Fn(&Self) -> bool) {
+    pub async fn wait_until(&self, what: &str, is_so: impl Fn(&Self) -> bool) {
         let mut changed = self.changed.subscribe();
         let waiting = async {
             while !is_so(self) {
@@ -98,20 +96,19 @@ impl OwnershipLog for LocalLog {
         self.changed.subscribe()
     }
 
-    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
+    fn propose(&self, command: Command) -> BoxFuture<Result<Outcome, ProposalUnknown>> {
         let answer = match command {
-            Command::Join(_) if *self.closed.lock() => Err(ProposalUnknown("closed".into())),
+            Command::Join(_) if *self.fails_joins.lock() => Err(ProposalUnknown("closed".into())),
             command => Ok(self.apply_command(&command)),
         };
         Box::pin(std::future::ready(answer))
     }
 
-    fn is_alone(&self) -> bool {
-        *self.alone.lock()
+    fn lacks_quorum(&self) -> bool {
+        *self.lacks_quorum.lock()
     }
 }
 
-/// Peers that are all unreachable.
 struct NoPeers;
 
 impl Peers for NoPeers {
@@ -124,41 +121,41 @@ impl Peers for NoPeers {
     }
 }
 
-/// Holds back the responses to `Request::Recovered`, like a next owner that reads slowly.
-pub struct Slow {
+/// Holds back the responses to `Request::AwaitRecovery`, like a next owner that reads slowly.
+pub struct SlowRecovery {
     /// The current and the highest number of held requests.
-    pub waiting: Mutex<(usize, usize)>,
+    pub held_counts: Mutex<(usize, usize)>,
     gate: watch::Sender<bool>,
 }
 
-impl Slow {
+impl SlowRecovery {
     pub fn new() -> Arc<Self> {
-        Arc::new(Self { waiting: Mutex::default(), gate: watch::channel(false).0 })
+        Arc::new(Self { held_counts: Mutex::default(), gate: watch::channel(false).0 })
     }
 
     /// Responds to all held and future requests.
-    pub fn open(&self) {
+    pub fn release_all(&self) {
         self.gate.send_replace(true);
     }
 }
 
-/// Adapts `Slow` to `Peers`.
-struct SlowPeers(Arc<Slow>);
+/// Adapts `SlowRecovery` to `Peers`.
+struct SlowPeers(Arc<SlowRecovery>);
 
 impl Peers for SlowPeers {
     fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> BoxFuture<Result<Bytes, NoResponse>> {
-        let Ok(Request::Recovered { .. }) = Request::decode(&body) else {
+        let Ok(Request::AwaitRecovery { .. }) = Request::decode(&body) else {
             return Box::pin(std::future::ready(Err(NoResponse)));
         };
         let slow = Arc::clone(&self.0);
-        let mut waiting = slow.waiting.lock();
+        let mut waiting = slow.held_counts.lock();
         waiting.0 += 1;
         waiting.1 = waiting.1.max(waiting.0);
         drop(waiting);
         Box::pin(async move {
             slow.gate.subscribe().wait_for(|open| *open).await.map_err(|_| NoResponse)?;
-            slow.waiting.lock().0 -= 1;
-            Ok(Read(Ok(Response::Yes)).encode())
+            slow.held_counts.lock().0 -= 1;
+            Ok(Read(Ok(Response::Done)).encode())
         })
     }
 
@@ -167,10 +164,13 @@ impl Peers for SlowPeers {
     }
 }
 
-/// A store that all nodes of a test share.
-pub fn store() -> Arc<Embedded> {
-    let options =
-        Options { reserve_bytes: 0, cache_bytes: 1 << 20, die: Arc::new(|_| ()), ..Options::new("unused") };
+pub fn shared_store() -> Arc<Embedded> {
+    let options = Options {
+        reserve_bytes: 0,
+        cache_bytes: 1 << 20,
+        on_fatal: Arc::new(|_| ()),
+        ..Options::new("unused")
+    };
     open_at(Box::new(Disk::new()), options).expect("the store should open")
 }
 
@@ -182,16 +182,16 @@ pub struct Node {
 }
 
 /// Starts a node; it joins in the background.
-pub async fn node(name: &str, ownership_log: &Arc<LocalLog>, store: &Arc<Embedded>) -> Node {
+pub async fn start_node(name: &str, ownership_log: &Arc<LocalLog>, store: &Arc<Embedded>) -> Node {
     node_by(name, ownership_log, store, Arc::new(NoPeers)).await
 }
 
 /// Starts a node whose handovers wait for `slow`.
-pub async fn slow_node(
+pub async fn start_slow_node(
     name: &str,
     ownership_log: &Arc<LocalLog>,
     store: &Arc<Embedded>,
-    slow: &Arc<Slow>,
+    slow: &Arc<SlowRecovery>,
 ) -> Node {
     node_by(name, ownership_log, store, Arc::new(SlowPeers(slow.clone()))).await
 }
@@ -209,23 +209,23 @@ async fn node_by(
         ownership_log,
         peers,
         takeover_log: takeover_log.clone(),
-        outside: Arc::new(NoOutbound),
+        outbound: Arc::new(NoOutbound),
         local: crate::LocalSettings::default(),
     };
     let addresses = Addresses::default();
     let me = Join { node: name.into(), addresses, zone: String::new(), level: NEWEST, nonce: Nonce(0) };
     let member = NodeIdentity {
         shards: SHARDS,
-        secret: [7; 32],
-        customers: [9; 32],
-        me,
-        fence_checks: CheckPace::default(),
+        cluster_secret: [7; 32],
+        customer_token_key: [9; 32],
+        join_command: me,
+        fence_check_pace: CheckPace::default(),
     };
     let cluster_node =
-        start_cluster_node((runtime, store.clone()), ports, member).await.expect("the node should start");
+        start_cluster_node(runtime, store.clone(), ports, member).await.expect("the node should start");
     let router = cluster_node.router.clone();
     if router.center().version == 0 {
-        router.apply_center(0, center()).await.expect("the configuration should be valid");
+        router.apply_center(0, center_with_agents()).await.expect("the configuration should be valid");
     }
     Node { cluster_node, takeover_log, router }
 }

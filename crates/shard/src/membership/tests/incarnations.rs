@@ -3,30 +3,28 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_base::limits::{self, HANDED_OVER_AT_ONCE};
+use holdfast_base::limits::{self, CONCURRENT_HANDOVERS};
 use holdfast_base::types::SessionId;
 use holdfast_ownership::{Command, Reason, State};
 use holdfast_shard_api::place;
 
-use super::fixtures::{LocalLog, Node, Slow, node, slow_node, store};
+use super::fixtures::{LocalLog, Node, SlowRecovery, shared_store, start_node, start_slow_node};
 use crate::takeovers::{SeenTakeover, TakeoverKind};
-use crate::tests::harness::{self, SHARDS, accepted, live, session};
+use crate::tests::harness::{self, SHARDS, expect_accepted, run_process, session};
 
-/// Two nodes with half of the shards each.
-async fn two(ownership_log: &Arc<LocalLog>) -> (Node, Node) {
-    let store = store();
-    let one = node("one", ownership_log, &store).await;
+async fn two_balanced_nodes(ownership_log: &Arc<LocalLog>) -> (Node, Node) {
+    let store = shared_store();
+    let one = start_node("one", ownership_log, &store).await;
     let owns = |name: &'static str, count: u16| {
         move |ownership_log: &LocalLog| ownership_log.shards(name).len() == usize::from(count)
     };
-    ownership_log.until("node one owns all shards", owns("one", SHARDS)).await;
-    let two = node("two", ownership_log, &store).await;
-    ownership_log.until("node two owns half of the shards", owns("two", SHARDS / 2)).await;
+    ownership_log.wait_until("node one owns all shards", owns("one", SHARDS)).await;
+    let two = start_node("two", ownership_log, &store).await;
+    ownership_log.wait_until("node two owns half of the shards", owns("two", SHARDS / 2)).await;
     (one, two)
 }
 
-/// Creates a session in each shard that a node owns.
-async fn create_everywhere(node: &Node, ownership_log: &LocalLog, name: &str) {
+async fn create_in_each_shard(node: &Node, ownership_log: &LocalLog, name: &str) {
     let session_in = |shard: &holdfast_ownership::Shard| -> SessionId {
         let all = (1..10_000).map(session);
         let mut here = all.filter(|id| place::shard_of_session(*id, SHARDS) == shard.0);
@@ -36,15 +34,14 @@ async fn create_everywhere(node: &Node, ownership_log: &LocalLog, name: &str) {
         let asked = holdfast_domain::session::input::ActRequest {
             by: harness::customer().by,
             id: holdfast_base::types::MessageId("create".into()),
-            after: None,
+            known_seq: None,
             act: harness::create_act(),
         };
-        accepted(&node.router.ask(harness::customer(), id, asked).await);
+        expect_accepted(&node.router.act(harness::customer(), id, asked).await);
     }
 }
 
-/// Polls the takeover log for a matching entry.
-async fn until(node: &Node, what: &str, is_so: impl Fn(&SeenTakeover) -> bool) -> SeenTakeover {
+async fn wait_for_takeover(node: &Node, what: &str, is_so: impl Fn(&SeenTakeover) -> bool) -> SeenTakeover {
     let runtime = holdfast_runtime::SystemRuntime::start();
     let polling = async {
         loop {
@@ -60,25 +57,27 @@ async fn until(node: &Node, what: &str, is_so: impl Fn(&SeenTakeover) -> bool) -
 
 #[test]
 fn a_drained_node_hands_over_all_shards_and_returns_as_a_new_incarnation() {
-    live(async {
+    run_process(async {
         let ownership_log = LocalLog::new();
-        let (one, two) = two(&ownership_log).await;
+        let (one, two) = two_balanced_nodes(&ownership_log).await;
         let (drained, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         ownership_log.apply_command(&Command::Drain { incarnation: drained });
-        ownership_log.until("one is drained", |ownership_log| ownership_log.shards("one").is_empty()).await;
+        ownership_log
+            .wait_until("one is drained", |ownership_log| ownership_log.shards("one").is_empty())
+            .await;
         assert_eq!(
             ownership_log.incarnation_of("one"),
             Some((drained, State::Draining)),
             "the drained node remains a member"
         );
-        create_everywhere(&two, &ownership_log, "two").await;
-        let entry = until(&two, "the hand-over is acknowledged", |entry| {
-            entry.what == TakeoverKind::HandOver
+        create_in_each_shard(&two, &ownership_log, "two").await;
+        let entry = wait_for_takeover(&two, "the hand-over is acknowledged", |entry| {
+            entry.kind == TakeoverKind::HandOver
                 && entry.incarnation == drained
-                && entry.phases.acknowledged.is_some()
+                && entry.phases.first_ack.is_some()
         });
         let entry = entry.await;
-        assert!(entry.gained >= 1 && entry.phases.read.is_some(), "{entry:?}");
+        assert!(entry.gained_shards >= 1 && entry.phases.lists_read.is_some(), "{entry:?}");
 
         ownership_log.apply_command(&Command::Evict { incarnation: drained, reason: Reason::Operator });
         let back = |ownership_log: &LocalLog| {
@@ -86,84 +85,87 @@ fn a_drained_node_hands_over_all_shards_and_returns_as_a_new_incarnation() {
             incarnation.is_some_and(|(incarnation, state)| incarnation != drained && state == State::Up)
                 && ownership_log.shards("one").len() == usize::from(SHARDS / 2)
         };
-        ownership_log.until("node one owns half of the shards again", back).await;
+        ownership_log.wait_until("node one owns half of the shards again", back).await;
         drop((one, two));
     });
 }
 
 #[test]
 fn handovers_wait_for_the_next_owner_to_read_its_journals() {
-    live(async {
+    run_process(async {
         let ownership_log = LocalLog::new();
-        let store = store();
-        let slow = Slow::new();
-        let _one = slow_node("one", &ownership_log, &store, &slow).await;
+        let store = shared_store();
+        let slow = SlowRecovery::new();
+        let _one = start_slow_node("one", &ownership_log, &store, &slow).await;
         let all = |name: &'static str, count: usize| {
             move |ownership_log: &LocalLog| ownership_log.shards(name).len() == count
         };
-        ownership_log.until("node one owns all shards", all("one", usize::from(SHARDS))).await;
-        let _two = node("two", &ownership_log, &store).await;
-        ownership_log.until("node two owns the first shards", all("two", HANDED_OVER_AT_ONCE)).await;
+        ownership_log.wait_until("node one owns all shards", all("one", usize::from(SHARDS))).await;
+        let _two = start_node("two", &ownership_log, &store).await;
+        ownership_log.wait_until("node two owns the first shards", all("two", CONCURRENT_HANDOVERS)).await;
         let (drained, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         ownership_log.apply_command(&Command::Drain { incarnation: drained });
-        slow.open();
-        ownership_log.until("node two owns all shards", all("two", usize::from(SHARDS))).await;
-        assert_eq!(slow.waiting.lock().1, HANDED_OVER_AT_ONCE);
+        slow.release_all();
+        ownership_log.wait_until("node two owns all shards", all("two", usize::from(SHARDS))).await;
+        assert_eq!(slow.held_counts.lock().1, CONCURRENT_HANDOVERS);
     });
 }
 
 #[test]
 fn a_drained_node_can_still_be_stopped() {
-    live(async {
+    run_process(async {
         let ownership_log = LocalLog::new();
-        let (one, _two) = two(&ownership_log).await;
+        let (one, _two) = two_balanced_nodes(&ownership_log).await;
         let (drained, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
         ownership_log.apply_command(&Command::Drain { incarnation: drained });
         one.cluster_node.stop(Duration::from_secs(10)).await;
         let ended =
             |ownership_log: &LocalLog| ownership_log.incarnation_of("one") == Some((drained, State::Gone));
-        ownership_log.until("the incarnation is evicted and fenced", ended).await;
+        ownership_log.wait_until("the incarnation is evicted and fenced", ended).await;
         assert_eq!(ownership_log.shards("two").len(), usize::from(SHARDS));
     });
 }
 
 #[test]
 fn a_takeover_is_logged_from_detection_to_acknowledgement() {
-    live(async {
+    run_process(async {
         let ownership_log = LocalLog::new();
-        let (_one, two) = two(&ownership_log).await;
+        let (_one, two) = two_balanced_nodes(&ownership_log).await;
         let (lost, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
-        *ownership_log.closed.lock() = true;
-        two.takeover_log.found(lost);
+        *ownership_log.fails_joins.lock() = true;
+        two.takeover_log.record_suspicion(lost);
         ownership_log.apply_command(&Command::Evict { incarnation: lost, reason: Reason::Silent });
         let of =
-            move |entry: &SeenTakeover| entry.what == TakeoverKind::Takeover && entry.incarnation == lost;
-        until(&two, "all journals are read", |entry| of(entry) && entry.phases.read.is_some()).await;
-        create_everywhere(&two, &ownership_log, "two").await;
-        let done = |entry: &SeenTakeover| of(entry) && entry.phases.acknowledged.is_some();
-        let entry = until(&two, "the new owner acknowledges an event", done).await;
-        assert_eq!((entry.node.0.as_str(), entry.why), ("one", Some(Reason::Silent)));
-        assert!(entry.found_here);
-        assert_eq!((entry.shards, entry.gained), (2, 2));
-        let phases: Vec<_> = entry.phases.over().map(|(_, since)| since).collect();
+            move |entry: &SeenTakeover| entry.kind == TakeoverKind::Takeover && entry.incarnation == lost;
+        wait_for_takeover(&two, "all journals are read", |entry| {
+            of(entry) && entry.phases.lists_read.is_some()
+        })
+        .await;
+        create_in_each_shard(&two, &ownership_log, "two").await;
+        let done = |entry: &SeenTakeover| of(entry) && entry.phases.first_ack.is_some();
+        let entry = wait_for_takeover(&two, "the new owner acknowledges an event", done).await;
+        assert_eq!((entry.former_owner.0.as_str(), entry.reason), ("one", Some(Reason::Silent)));
+        assert!(entry.is_detected_here);
+        assert_eq!((entry.moved_shards, entry.gained_shards), (2, 2));
+        let phases: Vec<_> = entry.phases.completed().map(|(_, since)| since).collect();
         assert!(phases.len() == 4 && phases.is_sorted(), "{entry:?}");
     });
 }
 
 #[test]
 fn an_evicted_node_without_peers_is_isolated_immediately() {
-    live(async {
+    run_process(async {
         let ownership_log = LocalLog::new();
-        let (one, _two) = two(&ownership_log).await;
+        let (one, _two) = two_balanced_nodes(&ownership_log).await;
         let (lost, _) = ownership_log.incarnation_of("one").expect("the node should have joined");
-        (*ownership_log.closed.lock(), *ownership_log.alone.lock()) = (true, true);
+        (*ownership_log.fails_joins.lock(), *ownership_log.lacks_quorum.lock()) = (true, true);
         ownership_log.apply_command(&Command::Evict { incarnation: lost, reason: Reason::Silent });
         let mut isolated = one.cluster_node.isolated.clone();
         // Shorter than the grace period of a node that still reaches its peers.
-        let soon = Duration::from_millis(limits::ADRIFT_AFTER * 3 / 4);
+        let soon = Duration::from_millis(limits::REJOIN_GRACE_MS * 3 / 4);
         let notified = tokio::time::timeout(soon, isolated.wait_for(|isolated| *isolated)).await;
         assert!(notified.is_ok_and(|notified| notified.is_ok()));
-        *ownership_log.closed.lock() = false;
+        *ownership_log.fails_joins.lock() = false;
         assert!(isolated.wait_for(|isolated| !isolated).await.is_ok(), "rejoining should end the isolation");
     });
 }

@@ -25,8 +25,7 @@ use self::work::UnitWork;
 use super::{OwnerSearch, all_overviews};
 use crate::services::NodeServices;
 
-/// The shortest pause between two passes.
-const PAUSE: Duration = Duration::from_secs(5);
+const PASS_PAUSE_MIN: Duration = Duration::from_secs(5);
 /// The pause for each row that a pass has listed. This bounds the job's share of a core and of the store.
 const PAUSE_PER_ROW: Duration = Duration::from_micros(100);
 const CONCURRENT_ASSIGNMENTS: usize = 32;
@@ -35,7 +34,7 @@ const CONCURRENT_ASSIGNMENTS: usize = 32;
 pub(super) struct AssignmentJob {
     pub(super) services: Arc<NodeServices>,
     /// `None` on a single node.
-    pub(super) search: Option<OwnerSearch>,
+    pub(super) owner_search: Option<OwnerSearch>,
 }
 
 impl MaintenanceJob for AssignmentJob {
@@ -47,7 +46,7 @@ impl MaintenanceJob for AssignmentJob {
                 if is_on(&center) {
                     job.assign_while_on().await;
                 } else {
-                    job.services.centers.changed(&center).await;
+                    job.services.centers.wait_for_change(&center).await;
                 }
             }
         })
@@ -59,7 +58,7 @@ fn is_on(center: &Center) -> bool {
 }
 
 /// What the job remembers between passes.
-struct Memory {
+struct JobState {
     shift: Shift,
     units: BTreeMap<String, UnitWork>,
 }
@@ -68,38 +67,39 @@ impl AssignmentJob {
     async fn assign_while_on(&self) {
         let runtime = &self.services.runtime;
         let memory =
-            Arc::new(Mutex::new(Memory { shift: Shift::new(runtime.now()), units: BTreeMap::new() }));
+            Arc::new(Mutex::new(JobState { shift: Shift::new(runtime.now()), units: BTreeMap::new() }));
         while is_on(&self.services.centers.current()) {
-            self.services.overload.yield_to_chats().await;
+            self.services.overload.yield_to_sessions().await;
             if let Err(error) = self.pass(&memory).await {
                 tracing::debug!(%error, "cannot read the open conversations for assignment; retrying");
             }
             let rows = memory.lock().units.values().map(UnitWork::len).sum::<usize>();
-            runtime.sleep(PAUSE.max(PAUSE_PER_ROW * u32::try_from(rows).unwrap_or(u32::MAX))).await;
+            runtime.sleep(PASS_PAUSE_MIN.max(PAUSE_PER_ROW * u32::try_from(rows).unwrap_or(u32::MAX))).await;
         }
     }
 
-    async fn pass(&self, memory: &Arc<Mutex<Memory>>) -> Result<(), ReadError> {
-        let overview = all_overviews(&self.services, self.search.as_ref()).await;
-        let staffed = self.compute(memory, move |Memory { shift, units }, center, now| {
+    async fn pass(&self, memory: &Arc<Mutex<JobState>>) -> Result<(), ReadError> {
+        let overview = all_overviews(&self.services, self.owner_search.as_ref()).await;
+        let staffed = self.run_blocking(memory, move |JobState { shift, units }, center, now| {
             shift.update(overview, center, now);
             let staffed = shift.staffed_units(center);
             units.retain(|unit, _| staffed.contains(unit));
             staffed
         });
-        let reader = self.services.lists();
+        let reader = self.services.list_reader();
         for unit in staffed.await {
             let (rows, name) = (reader.open_rows(&unit).await?, unit.clone());
-            let unchecked = self.compute(memory, move |Memory { shift, units }, center, now| {
+            let unchecked = self.run_blocking(memory, move |JobState { shift, units }, center, now| {
                 let work = units.entry(name.clone()).or_default();
-                work.update(rows.latest(), now);
+                work.update(rows.latest_per_session(), now);
                 work.take_unchecked(&name, shift, center, now)
             });
             let keys = unchecked.await;
             let checked = reader.check_open(&unit, keys.clone()).await?;
             memory.lock().units.entry(unit).or_default().set_checked(&keys, checked);
         }
-        let assignments = self.compute(memory, |it, center, now| it.shift.plan(&it.units, center, now)).await;
+        let assignments =
+            self.run_blocking(memory, |it, center, now| it.shift.plan(&it.units, center, now)).await;
         let requests: Vec<_> = assignments.iter().map(|assignment| self.assign(assignment)).collect();
         let results: Vec<_> = stream::iter(requests).buffered(CONCURRENT_ASSIGNMENTS).collect().await;
         let (mut memory, now) = (memory.lock(), self.services.runtime.now());
@@ -114,10 +114,10 @@ impl AssignmentJob {
     }
 
     /// Runs a step on another thread, because with long lists it would delay the node's requests.
-    fn compute<T: Send + 'static>(
+    fn run_blocking<T: Send + 'static>(
         &self,
-        memory: &Arc<Mutex<Memory>>,
-        step: impl FnOnce(&mut Memory, &Arc<Center>, Time) -> T + Send + 'static,
+        memory: &Arc<Mutex<JobState>>,
+        step: impl FnOnce(&mut JobState, &Arc<Center>, Time) -> T + Send + 'static,
     ) -> BoxFuture<T> {
         let (memory, center, now) =
             (memory.clone(), self.services.centers.current(), self.services.runtime.now());
@@ -132,7 +132,7 @@ impl AssignmentJob {
         let (shards, key) = (self.services.local_shards.clone(), assignment.key);
         let act = Act::Assign { agent: assignment.agent.clone(), listed: key.seq };
         let id = MessageId(format!("assign-{}", key.seq.0));
-        let request = ActRequest { by: Actor::System, id, after: None, act };
+        let request = ActRequest { by: Actor::System, id, known_seq: None, act };
         Box::pin(async move {
             matches!(shards.ask_session(key.session, request).await, Err(RequestError::Rejected(_)))
         })

@@ -5,48 +5,46 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use holdfast_base::limits::PROPOSALS_MAX;
+use holdfast_base::limits::PROPOSALS_PER_ROUND;
 use holdfast_base::types::routing::{Availability, Requirements, RoutingRequest, Tier};
 use holdfast_base::types::{AgentId, ReservationId, Time};
 use holdfast_config::center::{Center, Queue};
 use holdfast_domain::session::queue_tiers;
-use holdfast_history::list_rows::Key;
+use holdfast_history::list_rows::RowKey;
 use holdfast_routing::Matchmaker;
 use holdfast_shard_api::overview::Overview;
 
-use super::work::{Item, UnitWork};
+use super::work::{OpenSession, UnitWork};
 
 /// Milliseconds after a sign-out at which an agent's waiting conversations go to colleagues.
-const RELEASE_AFTER: u64 = 300_000;
+const RELEASE_AFTER_MS: u64 = 300_000;
 
 pub(super) struct Assignment {
     pub(super) unit: String,
-    pub(super) key: Key,
+    pub(super) key: RowKey,
     pub(super) agent: AgentId,
 }
 
 #[derive(Clone, Copy, Default)]
 struct Attendance {
-    /// When the agent was last known to be signed in.
-    seen: Time,
+    last_seen_at: Time,
     /// When the job last gave them a conversation. Agents with the same load take turns by it.
-    assigned: Time,
+    last_assigned_at: Time,
 }
 
 /// What the job knows about the agents.
 pub(super) struct Shift {
     /// An agent whom the job has not seen counts as signed out since then.
-    started: Time,
+    started_at: Time,
     overview: Overview,
     attendance: BTreeMap<AgentId, Attendance>,
-    /// The Available people of each queue.
-    teams: BTreeMap<String, Vec<AgentId>>,
+    available_by_queue: BTreeMap<String, Vec<AgentId>>,
 }
 
 /// Open conversations by agent.
 type Loads<'a> = BTreeMap<&'a AgentId, u32>;
 /// The conversations to assign, by queue.
-type Backlogs<'a> = BTreeMap<&'a str, Vec<&'a Item>>;
+type Backlogs<'a> = BTreeMap<&'a str, Vec<&'a OpenSession>>;
 
 /// A queue, and those to which it overflows.
 fn with_overflow<'a>(name: &'a str, queue: &'a Queue) -> impl Iterator<Item = &'a str> {
@@ -70,15 +68,20 @@ fn unknown_language_queues(center: &Center) -> BTreeSet<&String> {
 
 impl Shift {
     pub(super) fn new(started: Time) -> Self {
-        Self { started, overview: Overview::default(), attendance: BTreeMap::new(), teams: BTreeMap::new() }
+        Self {
+            started_at: started,
+            overview: Overview::default(),
+            attendance: BTreeMap::new(),
+            available_by_queue: BTreeMap::new(),
+        }
     }
 
     pub(super) fn update(&mut self, overview: Overview, center: &Center, now: Time) {
         self.attendance.retain(|agent, _| center.agents.contains_key(agent));
-        for line in overview.agents.iter().filter(|line| line.is_here) {
-            self.attendance.entry(line.agent.clone()).or_default().seen = now;
+        for line in overview.agents.iter().filter(|line| line.is_signed_in) {
+            self.attendance.entry(line.agent.clone()).or_default().last_seen_at = now;
         }
-        self.teams = overview.available_by_queue(center, now);
+        self.available_by_queue = overview.available_by_queue(center, now);
         self.overview = overview;
         self.staff_empty_queues(center);
     }
@@ -88,20 +91,23 @@ impl Shift {
     fn staff_empty_queues(&mut self, center: &Center) {
         let assigning = || center.queues.iter().filter(|(_, queue)| queue.assign_up_to > 0);
         let mut empty: BTreeMap<_, _> = assigning()
-            .filter(|(name, queue)| queue.overflow.is_empty() && !self.teams.contains_key(*name))
+            .filter(|(name, queue)| queue.overflow.is_empty() && !self.available_by_queue.contains_key(*name))
             .collect();
         let of_unknown = unknown_language_queues(center);
-        for name in center.agents.values().flat_map(|agent| agent.serves().iter()) {
+        for name in center.agents.values().flat_map(|agent| agent.served_queues().iter()) {
             if !of_unknown.contains(name) {
                 empty.remove(name);
             }
         }
         for (name, Queue { unit, .. }) in empty {
             let others = assigning().filter(|(_, other)| other.unit == *unit);
-            let agents: BTreeSet<_> =
-                others.filter_map(|(other, _)| self.teams.get(other)).flatten().cloned().collect();
+            let agents: BTreeSet<_> = others
+                .filter_map(|(other, _)| self.available_by_queue.get(other))
+                .flatten()
+                .cloned()
+                .collect();
             if !agents.is_empty() {
-                self.teams.insert(name.clone(), agents.into_iter().collect());
+                self.available_by_queue.insert(name.clone(), agents.into_iter().collect());
             }
         }
     }
@@ -109,15 +115,16 @@ impl Shift {
     /// The units in which a queue assigns and has an Available agent.
     pub(super) fn staffed_units(&self, center: &Center) -> BTreeSet<String> {
         let staffed = center.queues.iter().filter(|(name, queue)| {
-            queue.assign_up_to > 0 && with_overflow(name, queue).any(|name| self.teams.contains_key(name))
+            queue.assign_up_to > 0
+                && with_overflow(name, queue).any(|name| self.available_by_queue.contains_key(name))
         });
         staffed.map(|(_, queue)| queue.unit.clone()).collect()
     }
 
-    /// Whether an assignee is absent, or has been signed out for [`RELEASE_AFTER`].
+    /// Whether an assignee is absent, or has been signed out for [`RELEASE_AFTER_MS`].
     pub(super) fn has_departed(&self, agent: &AgentId, unit: &str, center: &Center, now: Time) -> bool {
-        let seen = self.attendance.get(agent).map_or(self.started, |known| known.seen);
-        now.since(seen) >= RELEASE_AFTER && !self.overview.is_silent_about(agent)
+        let seen = self.attendance.get(agent).map_or(self.started_at, |known| known.last_seen_at);
+        now.since(seen) >= RELEASE_AFTER_MS && !self.overview.is_silent_about(agent)
             || !center.is_at_work(agent, unit, now)
     }
 
@@ -132,7 +139,7 @@ impl Shift {
         let mut by_limit = BTreeMap::<u32, Backlogs<'_>>::new();
         for (unit, work) in units {
             for item in work.items() {
-                let Some(queue) = item.candidate_in(unit, self, center, now) else { continue };
+                let Some(queue) = item.queue_to_assign(unit, self, center, now) else { continue };
                 let limit = center.queues[queue].assign_up_to;
                 by_limit.entry(limit).or_default().entry(queue).or_default().push(item);
             }
@@ -141,13 +148,13 @@ impl Shift {
             return Vec::new();
         }
         let mut loads = Loads::new();
-        for agent in units.values().flat_map(UnitWork::items).filter_map(Item::holder) {
+        for agent in units.values().flat_map(UnitWork::items).filter_map(OpenSession::holder) {
             *loads.entry(agent).or_default() += 1;
         }
         let mut assignments = Vec::<Assignment>::new();
         for (limit, backlogs) in by_limit {
             let matched = self.matches(backlogs, limit, &loads, center, now);
-            for assignment in matched.into_iter().take(PROPOSALS_MAX - assignments.len()) {
+            for assignment in matched.into_iter().take(PROPOSALS_PER_ROUND - assignments.len()) {
                 if let Some(line) = self.overview.agent(&assignment.agent) {
                     *loads.entry(&line.agent).or_default() += 1;
                 }
@@ -155,23 +162,26 @@ impl Shift {
             }
         }
         for assignment in &assignments {
-            self.attendance.entry(assignment.agent.clone()).or_default().assigned = now;
+            self.attendance.entry(assignment.agent.clone()).or_default().last_assigned_at = now;
         }
         assignments
     }
 
     /// A queue's Available agents of this unit who are below the limit, the next in turn first.
-    fn with_room(
+    fn agents_below_limit(
         &self,
-        (queue, unit): (&str, &str),
+        queue: &str,
+        unit: &str,
         limit: u32,
         loads: &Loads<'_>,
         center: &Center,
     ) -> Vec<(u32, Time, &AgentId)> {
-        let team = self.teams.get(queue).into_iter().flatten();
+        let team = self.available_by_queue.get(queue).into_iter().flatten();
         let mut agents: Vec<_> = (team.map(|agent| (loads.get(agent).copied().unwrap_or(0), agent)))
             .filter(|(load, agent)| *load < limit && center.is_team_member(agent, unit))
-            .map(|(load, agent)| (load, self.attendance.get(agent).map_or(Time(0), |it| it.assigned), agent))
+            .map(|(load, agent)| {
+                (load, self.attendance.get(agent).map_or(Time(0), |it| it.last_assigned_at), agent)
+            })
             .collect();
         agents.sort_unstable();
         agents
@@ -185,25 +195,35 @@ impl Shift {
         center: &Arc<Center>,
         now: Time,
     ) -> Vec<Assignment> {
-        let mut matchmaker = Matchmaker::new(center.clone()).balancing_load();
+        let mut matchmaker = Matchmaker::new(center.clone()).with_load_balancing();
         let mut agents = BTreeMap::<&AgentId, Availability>::new();
         let mut requests = BTreeMap::new();
         for (name, items) in backlogs {
             let (queue, tiers) = (&center.queues[name], queue_tiers(center, name));
             // Without skills, a pass cannot reach more agents than it makes assignments.
-            let most =
-                if tiers.iter().all(|tier| tier.skills.is_empty()) { PROPOSALS_MAX } else { usize::MAX };
+            let most = if tiers.iter().all(|tier| tier.min_skills.is_empty()) {
+                PROPOSALS_PER_ROUND
+            } else {
+                usize::MAX
+            };
             let mut room = 0;
             for served in with_overflow(name, queue) {
-                let team = self.with_room((served, &queue.unit), limit, loads, center);
+                let team = self.agents_below_limit(served, &queue.unit, limit, loads, center);
                 for (load, idle_since, agent) in team.into_iter().take(most) {
                     let (free, none) = (limit - load, Availability::default());
-                    let new = Availability { ready: true, free, idle_since, load, capacity: limit, ..none };
+                    let new = Availability {
+                        ready: true,
+                        free_capacity: free,
+                        idle_since,
+                        load,
+                        capacity: limit,
+                        ..none
+                    };
                     agents.entry(agent).or_insert(new).queues.push(served.to_owned());
                     room += free as usize;
                 }
             }
-            for item in shortlist(items, room.min(PROPOSALS_MAX)) {
+            for item in shortlist(items, room.min(PROPOSALS_PER_ROUND)) {
                 matchmaker.register(item.row.key.session, request(item, name, queue, &tiers), now);
                 requests.insert(item.row.key.session, (item.row.key, &queue.unit));
             }
@@ -214,7 +234,7 @@ impl Shift {
             matchmaker.announce(agent, availability);
         }
         let mut made = 0;
-        let proposals = matchmaker.matches(now, &mut || {
+        let proposals = matchmaker.make_matches(now, &mut || {
             made += 1;
             ReservationId(made)
         });
@@ -228,13 +248,13 @@ impl Shift {
 
 /// The conversations of a queue that can get one of `room` places: the most urgent, and the oldest, which have
 /// the most agents. One that excludes an agent does not keep the others off the list.
-fn shortlist(items: Vec<&Item>, room: usize) -> Vec<&Item> {
+fn shortlist(items: Vec<&OpenSession>, room: usize) -> Vec<&OpenSession> {
     if room == 0 {
         return Vec::new();
     }
     let (mut listed, mut others): (Vec<_>, Vec<_>) =
         items.into_iter().partition(|it| it.returned_by.is_some());
-    listed.truncate(PROPOSALS_MAX);
+    listed.truncate(PROPOSALS_PER_ROUND);
     if others.len() > room {
         others.select_nth_unstable_by_key(room, |item| item.row.key);
         listed.extend_from_slice(&others[..room]);
@@ -244,15 +264,15 @@ fn shortlist(items: Vec<&Item>, room: usize) -> Vec<&Item> {
     listed
 }
 
-fn request(item: &Item, name: &str, queue: &Queue, tiers: &[Tier]) -> RoutingRequest {
+fn request(item: &OpenSession, name: &str, queue: &Queue, tiers: &[Tier]) -> RoutingRequest {
     let placement = &item.row.placement;
     RoutingRequest {
         queue: name.to_owned(),
         priority: placement.priority,
-        since: item.row.key.at,
+        waiting_since: item.row.key.at,
         unit: Some(queue.unit.clone()),
         requirements: Requirements { tiers: tiers.to_vec(), ..Requirements::default() },
-        exclude: item.returned_by.iter().chain(&placement.assignee).cloned().collect(),
+        excluded_agents: item.returned_by.iter().chain(&placement.assignee).cloned().collect(),
         ..RoutingRequest::default()
     }
 }

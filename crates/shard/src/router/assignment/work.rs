@@ -2,29 +2,29 @@
 
 use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_config::center::Center;
-use holdfast_history::list_rows::Key;
-use holdfast_history::workbins::{Checked, OpenRow};
+use holdfast_history::list_rows::RowKey;
+use holdfast_history::workbins::{CheckedRow, OpenRow};
 
 use super::plan::Shift;
 
 /// Milliseconds for which the job waits for a list to show its attempt, before it tries again.
-const ATTEMPT_FOR: u64 = 30_000;
+const ATTEMPT_TIMEOUT_MS: u64 = 30_000;
 /// Milliseconds between two checks of whether a conversation of a departed assignee waits.
-const CHECK_DEPARTED_AFTER: u64 = 30_000;
+const DEPARTED_CHECK_INTERVAL_MS: u64 = 30_000;
 /// The same for the other assigned rows, while work is unassigned. A failover may leave the row of a finished
 /// conversation behind, which would count against its agent's limit.
-const CHECK_LOAD_AFTER: u64 = 600_000;
+const LOAD_CHECK_INTERVAL_MS: u64 = 600_000;
 /// The most heads that one pass reads for a unit.
-const CHECKS_MAX: usize = 256;
+const HEAD_READS_MAX: usize = 256;
 
 /// An open conversation. A new row starts a new item.
-pub(super) struct Item {
+pub(super) struct OpenSession {
     pub(super) row: OpenRow,
     /// The agent who had it before it was returned to the same queue, and who does not get it back.
     pub(super) returned_by: Option<AgentId>,
     attempt: Option<Attempt>,
     /// When its row was first seen, or its head was last read.
-    checked: Time,
+    checked_at: Time,
     /// Whether it waits for staff; `None` until its head is read.
     is_waiting: Option<bool>,
     /// Known once its head is read, unless a bot has it.
@@ -38,26 +38,25 @@ struct Attempt {
     agent: Option<AgentId>,
 }
 
-impl Item {
+impl OpenSession {
     /// The agent against whose limit it counts.
     pub(super) fn holder(&self) -> Option<&AgentId> {
         self.attempt.as_ref().and_then(|it| it.agent.as_ref()).or(self.row.placement.assignee.as_ref())
     }
 
     /// Its queue, unless the unit no longer has that.
-    fn own_queue(&self, unit: &str, center: &Center) -> Option<&str> {
+    fn valid_queue(&self, unit: &str, center: &Center) -> Option<&str> {
         center.team_queue(unit, self.row.placement.queue.as_deref(), None)
     }
 
     /// Its queue or else its service's, if that assigns.
     fn assigning_queue<'a>(&'a self, unit: &str, center: &'a Center) -> Option<&'a str> {
         let of_service = || Some(center.services.get(self.service.as_ref()?)?.queue.as_str());
-        let name = self.own_queue(unit, center).or_else(of_service)?;
+        let name = self.valid_queue(unit, center).or_else(of_service)?;
         center.queues.get(name).filter(|queue| queue.assign_up_to > 0 && queue.unit == unit).map(|_| name)
     }
 
-    /// Its queue, if the job should assign it.
-    pub(super) fn candidate_in<'a>(
+    pub(super) fn queue_to_assign<'a>(
         &'a self,
         unit: &str,
         shift: &Shift,
@@ -73,14 +72,14 @@ impl Item {
 
 /// The open conversations of a unit, ordered by id.
 #[derive(Default)]
-pub(super) struct UnitWork(Vec<Item>);
+pub(super) struct UnitWork(Vec<OpenSession>);
 
 impl UnitWork {
     pub(super) const fn len(&self) -> usize {
         self.0.len()
     }
 
-    pub(super) fn items(&self) -> &[Item] {
+    pub(super) fn items(&self) -> &[OpenSession] {
         &self.0
     }
 
@@ -90,9 +89,11 @@ impl UnitWork {
         for row in rows {
             while known.next_if(|item| item.row.key.session < row.key.session).is_some() {}
             let item = match known.next_if(|item| item.row.key.session == row.key.session) {
-                Some(item) if item.row.key == row.key => {
-                    Item { row, attempt: item.attempt.filter(|it| now.since(it.at) < ATTEMPT_FOR), ..item }
-                }
+                Some(item) if item.row.key == row.key => OpenSession {
+                    row,
+                    attempt: item.attempt.filter(|it| now.since(it.at) < ATTEMPT_TIMEOUT_MS),
+                    ..item
+                },
                 before => {
                     let placement = &row.placement;
                     let returned_by = before
@@ -100,7 +101,14 @@ impl UnitWork {
                             placement.assignee.is_none() && it.row.placement.queue == placement.queue
                         })
                         .and_then(|it| it.holder().or(it.returned_by.as_ref()).cloned());
-                    Item { row, returned_by, attempt: None, checked: now, is_waiting: None, service: None }
+                    OpenSession {
+                        row,
+                        returned_by,
+                        attempt: None,
+                        checked_at: now,
+                        is_waiting: None,
+                        service: None,
+                    }
                 }
             };
             self.0.push(item);
@@ -114,23 +122,25 @@ impl UnitWork {
         shift: &Shift,
         center: &Center,
         now: Time,
-    ) -> Vec<Key> {
-        let has_backlog = self.0.iter().any(|item| item.candidate_in(unit, shift, center, now).is_some());
-        let due_at = |item: &Item| {
-            if item.attempt.as_ref().is_some_and(|it| it.agent.is_none() && it.at >= item.checked) {
+    ) -> Vec<RowKey> {
+        let has_backlog = self.0.iter().any(|item| item.queue_to_assign(unit, shift, center, now).is_some());
+        let due_at = |item: &OpenSession| {
+            if item.attempt.as_ref().is_some_and(|it| it.agent.is_none() && it.at >= item.checked_at) {
                 return Some(Time(0));
             }
             let assignee = item.row.placement.assignee.as_ref();
             let is_free = assignee.is_none_or(|agent| shift.has_departed(agent, unit, center, now));
-            if is_free && item.is_waiting.is_none() && item.own_queue(unit, center).is_none() {
+            if is_free && item.is_waiting.is_none() && item.valid_queue(unit, center).is_none() {
                 return Some(Time(0));
             }
             assignee?;
             if is_free {
                 item.assigning_queue(unit, center)?;
-                return Some(item.is_waiting.map_or(Time(0), |_| item.checked.plus(CHECK_DEPARTED_AFTER)));
+                return Some(
+                    item.is_waiting.map_or(Time(0), |_| item.checked_at.plus(DEPARTED_CHECK_INTERVAL_MS)),
+                );
             }
-            has_backlog.then(|| item.checked.plus(CHECK_LOAD_AFTER))
+            has_backlog.then(|| item.checked_at.plus(LOAD_CHECK_INTERVAL_MS))
         };
         let items = self.0.iter().enumerate();
         let mut due: Vec<_> =
@@ -138,17 +148,17 @@ impl UnitWork {
         due.sort_unstable();
         let check = |(_, index): (Time, usize)| {
             let item = &mut self.0[index];
-            item.checked = now;
+            item.checked_at = now;
             item.row.key
         };
-        due.into_iter().take(CHECKS_MAX).map(check).collect()
+        due.into_iter().take(HEAD_READS_MAX).map(check).collect()
     }
 
-    pub(super) fn set_checked(&mut self, keys: &[Key], checked: Vec<Checked>) {
+    pub(super) fn set_checked(&mut self, keys: &[RowKey], checked: Vec<CheckedRow>) {
         for key in keys {
             self.change(key.session, |item| item.is_waiting = Some(false));
         }
-        for Checked { session, service, is_waiting } in checked {
+        for CheckedRow { session, service, waits_for_staff: is_waiting } in checked {
             self.change(session, |item| (item.is_waiting, item.service) = (Some(is_waiting), Some(service)));
         }
     }
@@ -157,7 +167,7 @@ impl UnitWork {
         self.change(session, |item| item.attempt = Some(Attempt { at, agent }));
     }
 
-    fn change(&mut self, session: SessionId, change: impl FnOnce(&mut Item)) {
+    fn change(&mut self, session: SessionId, change: impl FnOnce(&mut OpenSession)) {
         if let Ok(index) = self.0.binary_search_by_key(&session, |item| item.row.key.session) {
             change(&mut self.0[index]);
         }

@@ -5,64 +5,64 @@ use std::time::Duration;
 
 use futures_util::future::{Either, join, join_all, select};
 use holdfast_base::types::{ContactId, JournalId, MessageId, SessionId};
-use holdfast_domain::contact::{ContactErased, ContactErasure, ContactRequest, SessionFacts};
+use holdfast_domain::contact::{ContactErasure, ContactRequest, ErasureResult, SessionFacts};
 use holdfast_domain::session::event::Actor;
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Head, Rejection};
-use holdfast_shard_api::background::erasure::{Eraser, ErasureRequest, SearchPurged, Stopped};
+use holdfast_shard_api::background::erasure::{Eraser, ErasureRequest, SearchPurged, StopOutcome};
 use holdfast_shard_api::contacts::{self, DirectoryError};
 use holdfast_shard_api::nodes::Method;
 use holdfast_shard_api::request::{Request, Response};
-use holdfast_shard_api::wire::Answer;
+use holdfast_shard_api::wire::PeerResponse;
 use holdfast_shard_api::{BoxFuture, Principal, RequestError};
 use holdfast_store::erasure::{Inventory, Marker, Stub};
-use holdfast_store::reading::{self, Proof};
+use holdfast_store::reading::{self, EndProof};
 use holdfast_store::rows::{ReadError, Table};
 
 use crate::router::OwnerSearch;
-use crate::router::staff::Sender;
+use crate::router::staff::RequestSender;
 use crate::services::NodeServices;
 
 /// The pauses, in milliseconds, while an owner archives or loads a journal.
-const OWNER_PAUSES: [u64; 12] = [2, 5, 10, 20, 50, 100, 200, 400, 800, 1_500, 3_000, 4_000];
+const OWNER_BACKOFF_MS: [u64; 12] = [2, 5, 10, 20, 50, 100, 200, 400, 800, 1_500, 3_000, 4_000];
 /// The longest wait for a node's search index.
-pub const PURGE_WAIT: Duration = Duration::from_secs(60);
+pub const PURGE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The [`Eraser`] of a running node.
 #[derive(Clone)]
 pub struct NodeEraser {
     pub services: Arc<NodeServices>,
-    pub send: Sender,
+    pub send: RequestSender,
     /// `None` on a single node.
-    pub cluster: Option<OwnerSearch>,
+    pub owner_search: Option<OwnerSearch>,
 }
 
 impl NodeEraser {
-    async fn stop_and_archive(self, session: SessionId) -> Result<Stopped, RequestError> {
+    async fn stop_and_archive(self, session: SessionId) -> Result<StopOutcome, RequestError> {
         if let Some(over) = self.ending(session).await? {
             return Ok(over);
         }
-        let principal = Principal::of(Actor::System);
+        let principal = Principal::from_actor(Actor::System);
         let request = ActRequest {
             by: Actor::System,
             id: MessageId("stop".into()),
-            after: None,
+            known_seq: None,
             act: Act::StopForErasure,
         };
         match (self.send)(Request::Change { principal: principal.clone(), session, request }).await {
             Ok(_) | Err(RequestError::Rejected(Rejection::Stopped | Rejection::Erased)) => {}
-            Err(RequestError::Rejected(Rejection::NoSession)) => return Ok(Stopped::Empty),
+            Err(RequestError::Rejected(Rejection::NoSession)) => return Ok(StopOutcome::Empty),
             // An id without events has no service either.
             Err(error @ RequestError::Rejected(Rejection::Malformed { field: "service", .. })) => {
                 return match (self.send)(Request::Summary { session, principal }).await {
-                    Err(RequestError::Rejected(Rejection::NoSession)) => Ok(Stopped::Empty),
+                    Err(RequestError::Rejected(Rejection::NoSession)) => Ok(StopOutcome::Empty),
                     _ => Err(error),
                 };
             }
-            Err(RequestError::Quarantined) => return Ok(Stopped::Quarantined),
+            Err(RequestError::Quarantined) => return Ok(StopOutcome::Quarantined),
             Err(error) => return Err(error),
         }
-        for pause in OWNER_PAUSES {
+        for pause in OWNER_BACKOFF_MS {
             self.services.runtime.sleep(Duration::from_millis(pause)).await;
             if let Some(over) = self.ending(session).await? {
                 return Ok(over);
@@ -71,16 +71,16 @@ impl NodeEraser {
         Err(RequestError::Unknown)
     }
 
-    async fn ending(&self, session: SessionId) -> Result<Option<Stopped>, RequestError> {
-        let proof = reading::proof(&*self.services.rows, &JournalId::Session(session)).await;
+    async fn ending(&self, session: SessionId) -> Result<Option<StopOutcome>, RequestError> {
+        let proof = reading::end_proof(&*self.services.rows, &JournalId::Session(session)).await;
         Ok(proof.map_err(|_| RequestError::Unknown)?.map(|proof| match proof {
-            Proof::Record(_) => Stopped::Archived,
-            Proof::Erased(_) => Stopped::Erased,
+            EndProof::Record(_) => StopOutcome::Archived,
+            EndProof::Erased(_) => StopOutcome::Erased,
         }))
     }
 
     async fn erase_and_unlink(self, request: ErasureRequest) -> Result<Marker, RequestError> {
-        let mut pauses = OWNER_PAUSES.into_iter();
+        let mut pauses = OWNER_BACKOFF_MS.into_iter();
         let marker = loop {
             match ((self.send)(Request::Erase(Box::new(request.clone()))).await, pauses.next()) {
                 (Err(RequestError::Busy { .. }), Some(pause)) => {
@@ -99,45 +99,45 @@ impl NodeEraser {
         Ok(marker)
     }
 
-    async fn ask_directory(&self, request: ContactRequest) -> Result<ContactErased, DirectoryError> {
-        contacts::erased((self.send)(Request::Contact(Box::new(request))).await?.into_contact()?)
+    async fn ask_directory(&self, request: ContactRequest) -> Result<ErasureResult, DirectoryError> {
+        contacts::into_erased((self.send)(Request::Contact(Box::new(request))).await?.into_contact()?)
     }
 
     async fn purge_everywhere(self) -> SearchPurged {
-        let others = self.cluster.iter().flat_map(|cluster| {
-            cluster.owners.others().into_iter().map(|node| purge_node(cluster.clone(), node))
+        let others = self.owner_search.iter().flat_map(|cluster| {
+            cluster.owners.other_nodes().into_iter().map(|node| purge_node(cluster.clone(), node))
         });
         let others = join_all(others.collect::<Vec<_>>());
         let (own, others) = join(self.purge_here(), others).await;
         let mut result = SearchPurged::default();
         for (node, is_purged) in others.into_iter().chain([own]) {
-            if is_purged { &mut result.purged } else { &mut result.pending }.push(node);
+            if is_purged { &mut result.purged_nodes } else { &mut result.pending_nodes }.push(node);
         }
-        result.purged.sort();
-        result.pending.sort();
+        result.purged_nodes.sort();
+        result.pending_nodes.sort();
         result
     }
 
     async fn purge_here(&self) -> (String, bool) {
         self.services.overviews.expire();
         let Some(ports) = self.services.erasure_ports.get() else { return ("this node".to_owned(), false) };
-        let finished = select(ports.index.purge(), self.services.runtime.sleep(PURGE_WAIT)).await;
-        (ports.node.clone(), matches!(finished, Either::Left(_)))
+        let finished = select(ports.index.purge(), self.services.runtime.sleep(PURGE_TIMEOUT)).await;
+        (ports.node_name.clone(), matches!(finished, Either::Left(_)))
     }
 }
 
 async fn purge_node(cluster: OwnerSearch, node: Arc<str>) -> (String, bool) {
-    let answer = cluster.peers.call(&node, Method::Call, Request::PurgeSearch.encode(), PURGE_WAIT).await;
-    let response = answer.ok().and_then(|answer| Answer::decode(&answer).ok()?.0.ok());
-    (node.to_string(), response == Some(Response::Yes))
+    let answer = cluster.peers.call(&node, Method::Call, Request::PurgeSearch.encode(), PURGE_TIMEOUT).await;
+    let response = answer.ok().and_then(|answer| PeerResponse::decode(&answer).ok()?.0.ok());
+    (node.to_string(), response == Some(Response::Done))
 }
 
 impl Eraser for NodeEraser {
-    fn stop(&self, session: SessionId) -> BoxFuture<Result<Stopped, RequestError>> {
+    fn stop(&self, session: SessionId) -> BoxFuture<Result<StopOutcome, RequestError>> {
         Box::pin(self.clone().stop_and_archive(session))
     }
 
-    fn withdraw(&self, conversation: SessionFacts) -> BoxFuture<Result<(), DirectoryError>> {
+    fn withdraw_values(&self, conversation: SessionFacts) -> BoxFuture<Result<(), DirectoryError>> {
         let eraser = self.clone();
         Box::pin(async move { eraser.ask_directory(ContactRequest::Withdraw(conversation)).await.map(drop) })
     }
@@ -152,11 +152,12 @@ impl Eraser for NodeEraser {
         marker: Marker,
         stub: Option<Head>,
     ) -> BoxFuture<Result<Marker, RequestError>> {
-        let request = ErasureRequest { journal, marker: Some(marker), stub: stub.as_ref().map(Stub::of) };
+        let request =
+            ErasureRequest { journal, marker: Some(marker), stub: stub.as_ref().map(Stub::from_head) };
         Box::pin(self.clone().erase_and_unlink(request))
     }
 
-    fn erase_contact(&self, request: ContactErasure) -> BoxFuture<Result<ContactErased, DirectoryError>> {
+    fn erase_contact(&self, request: ContactErasure) -> BoxFuture<Result<ErasureResult, DirectoryError>> {
         let eraser = self.clone();
         Box::pin(async move { eraser.ask_directory(ContactRequest::Erase(request)).await })
     }
@@ -176,7 +177,7 @@ impl Eraser for NodeEraser {
         contact: ContactId,
         keep: Vec<SessionId>,
     ) -> BoxFuture<Result<bool, ReadError>> {
-        let reader = self.services.contacts();
+        let reader = self.services.contact_reader();
         Box::pin(async move { reader.has_remnants(contact, &keep).await })
     }
 

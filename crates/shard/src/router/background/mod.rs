@@ -3,5 +3,5 @@
 mod eraser;
 mod source;
 
-pub(super) use eraser::{NodeEraser, PURGE_WAIT};
+pub(super) use eraser::{NodeEraser, PURGE_TIMEOUT};
 pub(super) use source::NodeSource;

@@ -6,15 +6,17 @@ use std::time::Duration;
 
 use holdfast_base::types::{AgentId, JournalId, SessionId};
 use holdfast_config::center::Center;
-use holdfast_config_store::former::Wanted;
+use holdfast_config_store::former::FormerLookup;
 use holdfast_config_store::{people, versions};
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::stored::{decode_agent_event, decode_event};
-use holdfast_history::journals::{self, Archived, Collected, Decode, Location, Sink, Unarchived};
+use holdfast_history::journals::{
+    self, ArchivedState, Decode, EventCollector, Location, Sink, UnarchivedState,
+};
 use holdfast_history::scan::Replay;
-use holdfast_history::workbins::PAGE_AGE;
+use holdfast_history::workbins::PAGE_CACHE_MS;
 use holdfast_runtime::Runtime;
 use holdfast_shard_api::background::{Journal, JournalSource, Scan, SourceError, SourceResult};
 use holdfast_shard_api::request::{Request, Response};
@@ -25,23 +27,23 @@ use holdfast_store::rows::{Rows, Table};
 use holdfast_store::status::StatusCell;
 
 use crate::router::overviews::OVERVIEW_AGE_MAX;
-use crate::router::staff::Sender;
+use crate::router::staff::RequestSender;
 use crate::services::NodeServices;
 
 /// The pauses, in milliseconds, while an owner loads and claims a journal.
-const OWNER_PAUSES: [u64; 5] = [10, 40, 150, 500, 1_500];
+const OWNER_BACKOFF_MS: [u64; 5] = [10, 40, 150, 500, 1_500];
 
 /// Reads journals from their records, or else from their owners.
 #[derive(Clone)]
 pub struct NodeSource {
     pub services: Arc<NodeServices>,
-    pub send: Sender,
+    pub send: RequestSender,
 }
 
 impl NodeSource {
     async fn read<E>(self, id: JournalId, decode: Decode<E>) -> Result<Option<Journal<E>>, SourceError> {
-        let found = self.read_into(id, move || Collected::new(decode)).await?;
-        Ok(found.map(|(Collected { events, .. }, location)| Journal {
+        let found = self.read_into(id, move || EventCollector::new(decode)).await?;
+        Ok(found.map(|(EventCollector { events, .. }, location)| Journal {
             events,
             is_archived: matches!(location, Location::Record { .. }),
         }))
@@ -55,19 +57,19 @@ impl NodeSource {
     ) -> Result<Option<(S, Location)>, SourceError> {
         let rows = &*self.services.rows;
         // Archiving may overlap either read, so a failure or an absence counts only if the record confirms it.
-        let first = match journals::archived(rows, &id, sink()).await {
-            Ok(Archived::Events(sink, location)) => return Ok(Some((sink, location))),
-            Ok(Archived::Erased) => return Ok(None),
-            Ok(Archived::Missing) => self.read_open(&id, sink()).await,
+        let first = match journals::read_archived(rows, &id, sink()).await {
+            Ok(ArchivedState::Events(sink, location)) => return Ok(Some((sink, location))),
+            Ok(ArchivedState::Erased) => return Ok(None),
+            Ok(ArchivedState::Missing) => self.read_open(&id, sink()).await,
             Err(error) => Err(error),
         };
         if matches!(first, Ok(Some(_))) {
             return first;
         }
-        match journals::archived(rows, &id, sink()).await? {
-            Archived::Events(sink, location) => Ok(Some((sink, location))),
-            Archived::Erased => Ok(None),
-            Archived::Missing => first,
+        match journals::read_archived(rows, &id, sink()).await? {
+            ArchivedState::Events(sink, location) => Ok(Some((sink, location))),
+            ArchivedState::Erased => Ok(None),
+            ArchivedState::Missing => first,
         }
     }
 
@@ -76,17 +78,17 @@ impl NodeSource {
         id: &JournalId,
         sink: S,
     ) -> Result<Option<(S, Location)>, SourceError> {
-        let Some(chain) = self.published(id).await? else { return Ok(None) };
-        let sink = journals::along(&*self.services.rows, id, &chain, sink).await?;
+        let Some(chain) = self.published_chain(id).await? else { return Ok(None) };
+        let sink = journals::read_chain(&*self.services.rows, id, &chain, sink).await?;
         Ok(Some((sink, Location::Journal(chain))))
     }
 
     /// The chain of the published events; `None` if the journal has no rows.
-    async fn published(&self, id: &JournalId) -> Result<Option<Chain>, SourceError> {
-        let mut pauses = OWNER_PAUSES.into_iter();
+    async fn published_chain(&self, id: &JournalId) -> Result<Option<Chain>, SourceError> {
+        let mut pauses = OWNER_BACKOFF_MS.into_iter();
         let mut load = false;
         loop {
-            let sent = (self.send)(Request::Published { journal: id.clone(), load }).await;
+            let sent = (self.send)(Request::PublishedRows { journal: id.clone(), load }).await;
             match sent.and_then(Response::into_published) {
                 Ok(chain) if chain.is_empty() => {}
                 Ok(chain) => return Ok(Some(chain)),
@@ -95,10 +97,10 @@ impl NodeSource {
                 }
                 Err(error) => return Err(SourceError::Unavailable(error.to_string())),
             }
-            match journals::unarchived(&*self.services.rows, id).await? {
-                Unarchived::Empty => return Ok(None),
-                Unarchived::Final(chain) => return Ok(Some(chain)),
-                Unarchived::Undecided => load = true,
+            match journals::read_unarchived(&*self.services.rows, id).await? {
+                UnarchivedState::Empty => return Ok(None),
+                UnarchivedState::Final(chain) => return Ok(Some(chain)),
+                UnarchivedState::Undecided => load = true,
             }
             let late = || SourceError::Unavailable("the owner has not loaded the journal yet".to_owned());
             self.services.runtime.sleep(Duration::from_millis(pauses.next().ok_or_else(late)?)).await;
@@ -132,17 +134,17 @@ impl JournalSource for NodeSource {
     }
 
     fn yield_to_chats(&self) -> BoxFuture<()> {
-        self.services.overload.yield_to_chats()
+        self.services.overload.yield_to_sessions()
     }
 
-    fn forget_lists(&self) -> BoxFuture<()> {
+    fn invalidate_lists(&self) -> BoxFuture<()> {
         let services = self.services.clone();
         Box::pin(async move {
-            services.shared_lists.forget_pages();
+            services.shared_lists.invalidate_pages();
             services.overviews.expire();
             let has_peers = services.revisions.is_some();
             if has_peers {
-                services.runtime.sleep(OVERVIEW_AGE_MAX.max(Duration::from_millis(PAGE_AGE))).await;
+                services.runtime.sleep(OVERVIEW_AGE_MAX.max(Duration::from_millis(PAGE_CACHE_MS))).await;
             }
         })
     }
@@ -157,18 +159,18 @@ impl JournalSource for NodeSource {
     fn agents(&self) -> BoxFuture<Result<BTreeSet<AgentId>, SourceError>> {
         let services = self.services.clone();
         Box::pin(async move {
-            services.load_former(Wanted::AllAgents).await?;
+            services.load_earlier_center(FormerLookup::AllAgents).await?;
             people::load(&*services.rows, &services.centers).await?;
             Ok(services.centers.known_agents())
         })
     }
 
-    fn conversation(&self, id: SessionId) -> SourceResult<Journal<Event>> {
+    fn session_journal(&self, id: SessionId) -> SourceResult<Journal<Event>> {
         let read = self.clone().read(JournalId::Session(id), decode_event);
         Box::pin(async move {
             let mut journal = read.await?;
             if let Some(Journal { events, is_archived: false }) = &mut journal {
-                let redactions = Redactions::among(events);
+                let redactions = Redactions::from_events(events);
                 events.iter_mut().for_each(|event| redactions.apply(event));
             }
             Ok(journal)
@@ -186,14 +188,14 @@ impl JournalSource for NodeSource {
         Box::pin(async move {
             let journal = JournalId::Session(id);
             let rows = source.rows();
-            let sent = (source.send)(Request::Published { journal: journal.clone(), load: false }).await;
+            let sent = (source.send)(Request::PublishedRows { journal: journal.clone(), load: false }).await;
             let chain = match sent.and_then(Response::into_published) {
                 Ok(chain) => chain,
                 Err(RequestError::Quarantined) => Chain::new(),
                 Err(error) => return Err(SourceError::Unavailable(error.to_string())),
             };
             if !chain.is_empty() {
-                let read = journals::along(&*rows, &journal, &chain, Replay::new(id)).await;
+                let read = journals::read_chain(&*rows, &journal, &chain, Replay::new(id)).await;
                 if let Ok(replay) = read {
                     return Ok(Some(replay.into_scan(rows, Location::Journal(chain))));
                 }

@@ -16,7 +16,7 @@ use holdfast_ownership::{Map, State};
 use holdfast_runtime::{Runtime, mpsc};
 use holdfast_shard_api::ownership::OwnershipLog;
 use holdfast_shard_api::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
-use holdfast_store::status::{Phase, StatusCell};
+use holdfast_store::status::{RestorePhase, StatusCell};
 
 use crate::membership::Isolated;
 
@@ -46,14 +46,14 @@ impl EdgeFeed {
         let mut seen = None::<Arc<Center>>;
         let mut sent = None;
         let mut applied = None;
-        let (mut updates, mut keys_sent) = (vec![Feed::Key(self.customers).encode()], Time(0));
+        let (mut updates, mut keys_sent) = (vec![Feed::TokenKey(self.customers).encode()], Time(0));
         loop {
             changed.mark_unchanged();
             let status = self.status.get();
             // Until a restore is replayed, erased text is readable, so edges must turn clients away.
-            let cannot_serve = *isolated.borrow_and_update() || status.phase == Phase::Replaying;
+            let cannot_serve = *isolated.borrow_and_update() || status.phase == RestorePhase::Replaying;
             // The heartbeat goes first, because the edge weighs an update by which nodes it is hearing from.
-            updates.insert(0, Feed::Beat { isolated: cannot_serve }.encode());
+            updates.insert(0, Feed::Heartbeat { isolated: cannot_serve }.encode());
             if std::mem::replace(&mut keys_sent, status.changed_at) != status.changed_at {
                 updates.push(encode_rotated_keys(&status));
             }
@@ -66,15 +66,15 @@ impl EdgeFeed {
                     .extend((sent.as_ref() != Some(&public)).then(|| Feed::Center(public.clone()).encode()));
                 sent = Some(public);
             }
-            if applied.replace(view.applied) != Some(view.applied) {
-                updates.push(Feed::Chart(owner_table(&view.map, view.applied)).encode());
+            if applied.replace(view.applied_index) != Some(view.applied_index) {
+                updates.push(Feed::Chart(owner_table(&view.map, view.applied_index)).encode());
             }
             for feed in updates.drain(..) {
                 if to.send(feed).await.is_err() {
                     return;
                 }
             }
-            let beat = self.runtime.sleep(Duration::from_millis(limits::EDGE_BEAT));
+            let beat = self.runtime.sleep(Duration::from_millis(limits::EDGE_HEARTBEAT_MS));
             let map = Box::pin(changed.changed());
             let isolation = Box::pin(isolated.changed());
             // If a watched channel has closed, wait for the heartbeat, which continues while the edge is
@@ -92,7 +92,8 @@ impl EdgeFeed {
 }
 
 fn owner_table(map: &Map, applied: u64) -> OwnerTable {
-    let up = map.nodes().iter().filter(|(_, node)| map.state(node.incarnation).is_some_and(State::owns));
+    let up =
+        map.nodes().iter().filter(|(_, node)| map.state(node.incarnation).is_some_and(State::can_own_shards));
     let up: Vec<_> = up.collect();
     let index_of = |incarnation| {
         let owner = up.iter().position(|(_, node)| node.incarnation == incarnation)?;
@@ -100,7 +101,7 @@ fn owner_table(map: &Map, applied: u64) -> OwnerTable {
     };
     OwnerTable {
         generation: map.generation(),
-        applied,
+        applied_index: applied,
         nodes: up.iter().map(|(name, node)| (name.0.clone(), node.addresses.peer.clone())).collect(),
         shards: map
             .shards()
@@ -112,19 +113,19 @@ fn owner_table(map: &Map, applied: u64) -> OwnerTable {
 fn public_center(center: &Center, vapid_key: DeriveVapidKey) -> PublicCenter {
     let services = center.services.iter().map(|(name, service)| PublicService {
         name: name.clone(),
-        anonymous: service.anonymous,
+        allows_anonymous: service.anonymous,
         identity_key: service.identity_key.as_deref().map(Into::into),
         title: service.title.clone(),
         appearance: service.appearance.clone(),
         greeting: service.greeting.clone(),
         hours: service.hours.as_ref().and_then(|hours| center.hours.get(hours)).cloned(),
-        fields: service.fields.clone(),
+        form_fields: service.fields.clone(),
         gms: service.gms.clone(),
-        reopen_within: service.asynchronous.enabled.then_some(service.asynchronous.reopen_within),
+        reopen_within_ms: service.asynchronous.enabled.then_some(service.asynchronous.reopen_within),
         leave_message: center.features(service).leave_message,
-        inbox: center.features(service).inbox,
+        has_inbox: center.features(service).inbox,
         reply_by_email: center.features(service).leave_message && center.can_email(name),
-        identity_claims: service.identity_claims == Some(true),
+        trusts_identity_claims: service.identity_claims == Some(true),
         ask_rating: center.features(service).ask_rating,
         track_page: service.track_page,
         typing_preview: service.typing_preview,

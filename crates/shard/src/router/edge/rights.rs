@@ -18,7 +18,6 @@ use holdfast_shard_api::{Delivery, Principal, Summary};
 /// The kind of peer that sent a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PeerRights {
-    /// A node of the cluster.
     Node,
     Edge,
 }
@@ -29,16 +28,16 @@ pub struct Denied(pub &'static str);
 
 impl PeerRights {
     /// Authorizes a request. An edge does not know units, so a new session gets the unit of its service here.
-    pub(crate) fn request(self, request: &mut Request, center: &Center) -> Result<(), Denied> {
+    pub(crate) fn authorize_request(self, request: &mut Request, center: &Center) -> Result<(), Denied> {
         if self == Self::Node {
             return Ok(());
         }
         match request {
             Request::Change { principal, request: act_request, .. } => {
-                self.ask(principal, act_request)?;
+                self.authorize_act(principal, act_request)?;
                 let Act::Create { init, .. } = &mut act_request.act else { return Ok(()) };
                 let service = center.services.get(&init.service);
-                let service = service.filter(|service| service.anonymous || init.identity.is_some());
+                let service = service.filter(|service| service.anonymous || init.signed_subject.is_some());
                 init.unit.clone_from(&service.ok_or(Denied("service"))?.unit);
                 Ok(())
             }
@@ -47,21 +46,20 @@ impl PeerRights {
             Request::ChangeAgent { .. } | Request::AgentSummary { .. } => Err(Denied("agent")),
             Request::QueueStats | Request::WaitReport { .. } => Err(Denied("queues")),
             Request::Contact(_) => Err(Denied("contact")),
-            Request::Recovered { .. } => Err(Denied("recovered")),
-            Request::Published { .. } => Err(Denied("journal")),
+            Request::AwaitRecovery { .. } => Err(Denied("recovered")),
+            Request::PublishedRows { .. } => Err(Denied("journal")),
             Request::Import(_) | Request::Erase(_) | Request::PurgeSearch => Err(Denied("journal")),
-            Request::StoreAnswers | Request::Health => Err(Denied("store")),
+            Request::ProbeStore | Request::Health => Err(Denied("store")),
             Request::Overview => Err(Denied("overview")),
         }
     }
 
     /// Authorizes a note. Only journals and the matchmaker send notes, and an edge has neither.
-    pub(crate) fn note(self) -> Result<(), Denied> {
+    pub(crate) fn authorize_note(self) -> Result<(), Denied> {
         if self == Self::Node { Ok(()) } else { Err(Denied("note")) }
     }
 
-    /// Authorizes a stream.
-    pub(crate) fn open(self, open: &Open) -> Result<(), Denied> {
+    pub(crate) fn authorize_stream(self, open: &Open) -> Result<(), Denied> {
         match (self, open) {
             (Self::Node, _) => Ok(()),
             (Self::Edge, Open::Session { principal, .. }) => customer(principal),
@@ -71,9 +69,9 @@ impl PeerRights {
 
     /// The part of a response that the peer may see.
     #[must_use]
-    pub fn response(self, response: Response) -> Response {
+    pub fn filter_response(self, response: Response) -> Response {
         match response {
-            Response::Summary(summary) => Response::Summary(Box::new(self.shown(*summary))),
+            Response::Summary(summary) => Response::Summary(Box::new(self.filter_summary(*summary))),
             Response::Page(mut page) => {
                 page.events.iter_mut().for_each(|event| self.redact(event));
                 Response::Page(page)
@@ -85,10 +83,10 @@ impl PeerRights {
             | Response::Queues(_)
             | Response::Contact(_)
             | Response::Imported(_)
-            | Response::Yes
+            | Response::Done
             | Response::Health(_)
             | Response::Erased(_)
-            | Response::Published(_)
+            | Response::PublishedRows(_)
             | Response::Overview(_)
             | Response::Reopened { .. } => response,
         }
@@ -96,7 +94,7 @@ impl PeerRights {
 
     /// The part of a stream's delivery that the peer may see.
     #[must_use]
-    pub fn delivery(self, mut delivery: Delivery) -> Delivery {
+    pub fn filter_delivery(self, mut delivery: Delivery) -> Delivery {
         if let Delivery::Event { event, .. } = &mut delivery {
             self.redact(event);
         }
@@ -114,17 +112,27 @@ impl PeerRights {
     }
 
     /// The summary that the peer may see. An edge gets nothing that only staff know about the customer.
-    fn shown(self, summary: Summary) -> Summary {
+    fn filter_summary(self, summary: Summary) -> Summary {
         if self == Self::Node {
             return summary;
         }
         let subject_hash = summary.identity_hash();
-        let Summary { head, parties, seq, position, files, asks, reply, address_hash, .. } = summary;
+        let Summary {
+            head,
+            parties,
+            seq,
+            position,
+            files_sent: files,
+            awaits_answer: asks,
+            reply_outlook: reply,
+            address_hash,
+            ..
+        } = summary;
         let head = Head {
             unit: String::new(),
-            contact: BTreeMap::new(),
-            identity: None,
-            email: None,
+            contact_attributes: BTreeMap::new(),
+            signed_subject: None,
+            email_links: None,
             agents: Vec::new(),
             disposition: None,
             last_agent: None,
@@ -136,7 +144,7 @@ impl PeerRights {
             tags: Vec::new(),
             missed_deadlines: 0,
             inbox: None,
-            mentions: Vec::new(),
+            unseen_mentions: Vec::new(),
             excerpt: None,
             undelivered: Vec::new(),
             ..head
@@ -150,9 +158,9 @@ impl PeerRights {
             position,
             wait_s: None,
             data: BTreeMap::new(),
-            files,
-            asks,
-            reply,
+            files_sent: files,
+            awaits_answer: asks,
+            reply_outlook: reply,
             recipient: None,
             address_hash,
             subject_hash,
@@ -161,7 +169,7 @@ impl PeerRights {
 
     /// Authorizes an act, from a call or a stream. Only the session's owner knows whether the party is a
     /// customer, and it rejects any other party.
-    pub(crate) fn ask(self, principal: &Principal, request: &ActRequest) -> Result<(), Denied> {
+    pub(crate) fn authorize_act(self, principal: &Principal, request: &ActRequest) -> Result<(), Denied> {
         if self == Self::Node {
             return Ok(());
         }
@@ -175,13 +183,13 @@ impl PeerRights {
                 let is_allowed = principal.by == Actor::System && is_unprivileged(principal);
                 if is_allowed { Ok(()) } else { Err(Denied("who")) }
             }
-            Act::Create { init, customer: Some(_), .. }
+            Act::Create { init, customer_nick: Some(_), .. }
                 if init.creator == request.by && init.reopened.is_none() && init.channel.is_none() =>
             {
                 customer(principal)
             }
             // Only the node that received an upload may announce it.
-            Act::Notice { notice: Notice::File { file, .. }, .. } if FileId::is_claimed(file) => {
+            Act::Notice { notice: Notice::File { file, .. }, .. } if FileId::has_upload_prefix(file) => {
                 Err(Denied("file"))
             }
             Act::Send { .. }
@@ -191,19 +199,19 @@ impl PeerRights {
                     Notice::Url(_)
                     | Notice::Custom { .. }
                     | Notice::File { .. }
-                    | Notice::Nick(_)
+                    | Notice::NickChanged(_)
                     | Notice::Read(_),
                 ..
             }
             | Act::Typing { .. }
-            | Act::Data { .. }
+            | Act::ChangeUserdata { .. }
             | Act::Leave { .. }
             | Act::Close => customer(principal),
             Act::AddDeliveryTarget(target) if target.kind == TargetKind::Push => customer(principal),
             Act::RemoveDeliveryTarget(it) if is_notification(it.kind) => customer(principal),
             Act::Create { .. }
             | Act::Join { .. }
-            | Act::Remove { .. }
+            | Act::RemoveParty { .. }
             | Act::Accept { .. }
             | Act::Decline { .. }
             | Act::Conclude { .. }
@@ -213,9 +221,9 @@ impl PeerRights {
             | Act::Dismiss { .. }
             | Act::Correct(_)
             | Act::Action(_)
-            | Act::Seen
+            | Act::MarkSeen
             | Act::Assign { .. }
-            | Act::Upload { .. }
+            | Act::UploadStatus { .. }
             | Act::GuardedNotice { .. }
             | Act::Disposition { .. }
             | Act::RemoveFile { .. }
@@ -224,7 +232,7 @@ impl PeerRights {
             | Act::EndConsult { .. }
             | Act::Pull(_)
             | Act::Park(_)
-            | Act::Tags(_)
+            | Act::ChangeTags(_)
             | Act::AddDeliveryTarget(_)
             | Act::RemoveDeliveryTarget(_)
             | Act::RecordDelivery(_)
@@ -237,8 +245,8 @@ impl PeerRights {
             | Act::StartOnChannel(_)
             | Act::ResolveFollowUp(_)
             | Act::StopForErasure
-            | Act::Answer { .. }
-            | Act::Turn { .. } => Err(Denied("act")),
+            | Act::StepResponse { .. }
+            | Act::BotTurn { .. } => Err(Denied("act")),
         }
     }
 }
@@ -267,9 +275,9 @@ mod tests {
     use super::*;
 
     fn is_allowed(by: Actor, act: Act) -> bool {
-        let principal = Principal::of(by.clone());
+        let principal = Principal::from_actor(by.clone());
         PeerRights::Edge
-            .ask(&principal, &ActRequest { by, id: MessageId("m".into()), after: None, act })
+            .authorize_act(&principal, &ActRequest { by, id: MessageId("m".into()), known_seq: None, act })
             .is_ok()
     }
 

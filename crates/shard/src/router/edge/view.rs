@@ -24,7 +24,7 @@ use crate::membership::Isolated;
 use crate::router::CenterSource;
 
 /// A node and the number of one connection to it.
-type Source = (Arc<str>, u64);
+type NodeConnection = (Arc<str>, u64);
 
 /// An edge's view of the cluster.
 pub struct EdgeView {
@@ -32,15 +32,15 @@ pub struct EdgeView {
     owners: ArcSwap<OwnerTable>,
     center: ArcSwap<Center>,
     /// The connections with recent heartbeats, and whether each of those nodes is itself isolated.
-    heartbeats: Mutex<BTreeMap<Source, bool>>,
+    heartbeats: Mutex<BTreeMap<NodeConnection, bool>>,
     /// The last configuration from each connected node, the most recently received last.
-    centers: Mutex<Vec<(Source, PublicCenter)>>,
+    centers: Mutex<Vec<(NodeConnection, PublicCenter)>>,
     /// Incremented for each new owner table.
     owner_changes: watch::Sender<u64>,
     key: watch::Sender<Option<[u8; 32]>>,
     status: StatusCell,
     /// Whether a node that can serve clients is sending heartbeats.
-    reachable: watch::Sender<bool>,
+    is_reachable: watch::Sender<bool>,
     isolated: watch::Sender<bool>,
 }
 
@@ -57,7 +57,7 @@ impl EdgeView {
             owner_changes: watch::channel(0).0,
             key: watch::channel(None).0,
             status: StatusCell::default(),
-            reachable: watch::channel(false).0,
+            is_reachable: watch::channel(false).0,
             isolated: watch::channel(false).0,
         });
         let watcher = view.clone();
@@ -70,7 +70,7 @@ impl EdgeView {
         let number = u64::try_from(self.runtime.random() & u128::from(u64::MAX)).unwrap_or(0);
         let source = FeedSource { view: self, id: (node.into(), number) };
         loop {
-            let silent = self.runtime.sleep(Duration::from_millis(limits::EDGE_SILENT));
+            let silent = self.runtime.sleep(Duration::from_millis(limits::EDGE_HEARTBEAT_TIMEOUT_MS));
             let bytes = match select(stream.next(), silent).await {
                 Either::Left((Some(bytes), _)) => bytes,
                 Either::Left((None, _)) => return,
@@ -82,19 +82,21 @@ impl EdgeView {
             match Feed::decode(&bytes) {
                 Ok(Feed::Chart(table)) => self.on_owner_table(table, source.is_alone()),
                 Ok(Feed::Center(public)) => self.on_center(source.id.clone(), public, source.is_alone()),
-                Ok(Feed::Key(key)) => self.on_key(key),
-                Ok(Feed::Beat { isolated }) => source.on_heartbeat(isolated),
+                Ok(Feed::TokenKey(key)) => self.on_key(key),
+                Ok(Feed::Heartbeat { isolated }) => source.on_heartbeat(isolated),
                 // A later release may send messages that this one does not know.
-                Err(_) => decode_rotated_keys(&bytes).into_iter().for_each(|keys| self.status.offer(keys)),
+                Err(_) => {
+                    decode_rotated_keys(&bytes).into_iter().for_each(|keys| self.status.set_if_newer(keys))
+                }
             }
         }
     }
 
     /// Waits until the edge can serve clients, and returns the number of shards.
-    pub async fn ready(&self) -> u16 {
+    pub async fn wait_until_ready(&self) -> u16 {
         let mut changes = self.owner_changes.subscribe();
         let mut key = self.key.subscribe();
-        let mut reachable = self.reachable.subscribe();
+        let mut reachable = self.is_reachable.subscribe();
         // The senders live as long as the view.
         let _ = changes.wait_for(|count| *count > 0 && !self.owners.load().shards.is_empty()).await;
         let _ = key.wait_for(Option::is_some).await;
@@ -116,7 +118,7 @@ impl EdgeView {
 
     /// The customer token key, once it is known.
     #[must_use]
-    pub fn key(&self) -> watch::Receiver<Option<[u8; 32]>> {
+    pub fn token_key(&self) -> watch::Receiver<Option<[u8; 32]>> {
         self.key.subscribe()
     }
 
@@ -140,7 +142,7 @@ impl EdgeView {
 
     /// The number of nodes that are sending heartbeats.
     #[must_use]
-    pub fn count(&self) -> usize {
+    pub fn live_node_count(&self) -> usize {
         let heartbeats = self.heartbeats.lock();
         let mut names: Vec<&Arc<str>> = heartbeats.keys().map(|(name, _)| name).collect();
         names.dedup();
@@ -152,7 +154,7 @@ impl EdgeView {
     fn on_owner_table(&self, new: OwnerTable, alone: bool) {
         let mut taken = false;
         self.owners.rcu(|old| {
-            let is_newer = (new.generation, new.applied) > (old.generation, old.applied);
+            let is_newer = (new.generation, new.applied_index) > (old.generation, old.applied_index);
             taken = is_newer || alone;
             if taken { Arc::new(new.clone()) } else { old.clone() }
         });
@@ -161,21 +163,21 @@ impl EdgeView {
         }
     }
 
-    fn on_center(&self, source: Source, public: PublicCenter, alone: bool) {
+    fn on_center(&self, source: NodeConnection, public: PublicCenter, alone: bool) {
         let mut centers = self.centers.lock();
         centers.retain(|(known, _)| *known != source);
         centers.push((source, public));
-        self.merge(&centers, alone);
+        self.merge_centers(&centers, alone);
     }
 
     /// Nodes resolve secret files on their own, so one version can arrive with different identity keys. For
     /// each service the most recently received key counts; a node that cannot read its file does not erase
     /// it.
-    fn merge(&self, centers: &[(Source, PublicCenter)], alone: bool) {
+    fn merge_centers(&self, centers: &[(NodeConnection, PublicCenter)], alone: bool) {
         let active = self.center.load().version;
         let mut newest_first = centers.iter().rev().map(|(_, public)| public);
         let Some(latest) = newest_first.find(|public| alone || public.version >= active) else { return };
-        let mut new = center(latest);
+        let mut new = center_from_public(latest);
         for other in
             newest_first.filter(|other| other.version == latest.version).flat_map(|other| &other.services)
         {
@@ -188,10 +190,10 @@ impl EdgeView {
     }
 
     /// Drops a key that only the disconnected node had.
-    fn disconnected(&self, source: &Source) {
+    fn on_disconnected(&self, source: &NodeConnection) {
         let mut centers = self.centers.lock();
         centers.retain(|(known, _)| known != source);
-        self.merge(&centers, false);
+        self.merge_centers(&centers, false);
     }
 
     fn on_key(&self, key: [u8; 32]) {
@@ -206,10 +208,10 @@ impl EdgeView {
 
     /// Marks the edge as isolated after some time without heartbeats, until they resume.
     async fn watch_isolation(&self) {
-        let mut reachable = self.reachable.subscribe();
+        let mut reachable = self.is_reachable.subscribe();
         // The senders live as long as the view.
         while reachable.wait_for(|reachable| !reachable).await.is_ok() {
-            let late = self.runtime.sleep(Duration::from_millis(limits::ADRIFT_AFTER));
+            let late = self.runtime.sleep(Duration::from_millis(limits::REJOIN_GRACE_MS));
             let recovered = Box::pin(reachable.wait_for(|reachable| *reachable));
             if matches!(select(recovered, late).await, Either::Left(_)) {
                 continue;
@@ -227,16 +229,16 @@ impl EdgeView {
         }
     }
 
-    fn update_reachable(&self, heartbeats: &BTreeMap<Source, bool>) {
+    fn update_reachable(&self, heartbeats: &BTreeMap<NodeConnection, bool>) {
         let now = heartbeats.values().any(|isolated| !isolated);
-        self.reachable.send_if_modified(|reachable| std::mem::replace(reachable, now) != now);
+        self.is_reachable.send_if_modified(|reachable| std::mem::replace(reachable, now) != now);
     }
 }
 
 /// One connection to a node.
 struct FeedSource<'a> {
     view: &'a EdgeView,
-    id: Source,
+    id: NodeConnection,
 }
 
 impl FeedSource<'_> {
@@ -261,7 +263,7 @@ impl FeedSource<'_> {
 impl Drop for FeedSource<'_> {
     fn drop(&mut self) {
         self.on_silence();
-        self.view.disconnected(&self.id);
+        self.view.on_disconnected(&self.id);
     }
 }
 
@@ -277,7 +279,7 @@ impl SharedOwners for EdgeView {
         let table = self.owners.load();
         let Some((Some(owner), epoch)) = table.shards.get(usize::from(shard)) else { return Owner::Nobody };
         match table.nodes.get(usize::from(*owner)) {
-            Some((name, _)) => Owner::There(name.as_str().into(), *epoch),
+            Some((name, _)) => Owner::Remote(name.as_str().into(), *epoch),
             None => Owner::Nobody,
         }
     }
@@ -297,7 +299,7 @@ impl SharedOwners for EdgeView {
 }
 
 /// The configuration for the public router. Whatever it does not need has the default value.
-fn center(public: &PublicCenter) -> Center {
+fn center_from_public(public: &PublicCenter) -> Center {
     let mut center = Center { version: public.version, gms: public.gms.clone(), ..Center::default() };
     center.relayed_push.clone_from(&public.push);
     center.relayed_email =
@@ -312,24 +314,24 @@ fn center(public: &PublicCenter) -> Center {
             appearance: known.appearance.clone(),
             greeting: known.greeting.clone(),
             hours,
-            anonymous: known.anonymous,
+            anonymous: known.allows_anonymous,
             identity_key: known.identity_key.clone(),
-            fields: known.fields.clone(),
+            fields: known.form_fields.clone(),
             gms: known.gms.clone(),
             track_page: known.track_page,
             typing_preview: known.typing_preview,
             answer_bot: known.answer_bot,
-            identity_claims: known.identity_claims.then_some(true),
+            identity_claims: known.trusts_identity_claims.then_some(true),
             features: FeatureKeys {
                 leave_message: Some(known.leave_message),
-                inbox: Some(known.inbox),
+                inbox: Some(known.has_inbox),
                 ask_rating: Some(known.ask_rating),
                 resume_by_identity: known.resume_by_identity.then_some(true),
                 ..FeatureKeys::default()
             },
             asynchronous: Asynchronous {
-                enabled: known.reopen_within.is_some(),
-                reopen_within: known.reopen_within.unwrap_or(0),
+                enabled: known.reopen_within_ms.is_some(),
+                reopen_within: known.reopen_within_ms.unwrap_or(0),
                 ..Asynchronous::default()
             },
             ..Service::default()

@@ -11,14 +11,12 @@ use super::Inbox;
 const STOP: [&str; 8] = ["STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "OPTOUT", "REVOKE"];
 const START: [&str; 2] = ["START", "UNSTOP"];
 /// Twilio resumes on this word too. Like the others, it is a keyword only after an opt-out.
-const TWILIO_START: [&str; 1] = ["YES"];
-/// The ids of signals that an address remembers.
-const SIGNALS_MAX: usize = 8;
+const TWILIO_START_KEYWORDS: [&str; 1] = ["YES"];
+const REMEMBERED_SIGNALS_MAX: usize = 8;
 /// Providers state times in whole seconds, so an event may be this many milliseconds later than its time.
-const ROUNDING: u64 = 999;
+const PROVIDER_ROUNDING_MS: u64 = 999;
 
-/// An opt-out or opt-in.
-pub(super) struct Signal<'a> {
+pub(super) struct ConsentSignal<'a> {
     pub(super) id: &'a MessageId,
     pub(super) opted_out: bool,
     pub(super) at: Time,
@@ -26,38 +24,36 @@ pub(super) struct Signal<'a> {
 
 /// Whether an SMS is a stop keyword (true) or a start keyword (false). Case, spaces, hyphens and closing
 /// punctuation are ignored.
-pub(super) fn keyword(text: &str, kind: ChannelKind) -> Option<bool> {
+pub(super) fn parse_opt_out(text: &str, kind: ChannelKind) -> Option<bool> {
     let text = text.trim().trim_end_matches(['.', '!']);
     let letters = || text.chars().filter(|c| !matches!(c, ' ' | '-')).map(|c| c.to_ascii_uppercase());
     let is_among = |words: &[&str]| words.iter().any(|word| letters().eq(word.chars()));
-    let is_start = is_among(&START) || kind == ChannelKind::Twilio && is_among(&TWILIO_START);
+    let is_start = is_among(&START) || kind == ChannelKind::Twilio && is_among(&TWILIO_START_KEYWORDS);
     if is_among(&STOP) { Some(true) } else { is_start.then_some(false) }
 }
 
-/// Whether an event of this time may have happened after the last signal.
-pub(super) fn may_follow(at: Time, flags: &StoredFlags) -> bool {
-    at.plus(ROUNDING) >= flags.consent_at
+pub(super) fn may_follow_last_signal(at: Time, flags: &StoredFlags) -> bool {
+    at.plus(PROVIDER_ROUNDING_MS) >= flags.consent_at
 }
 
-/// The time of the customer's last opt-out or opt-in.
-pub(super) fn last_consent(rows: &[AddressRows]) -> Time {
+pub(super) fn last_consent_at(rows: &[AddressRows]) -> Time {
     rows.iter().map(|rows| rows.flags.consent_at).max().unwrap_or_default()
 }
 
 /// The time to store for a signal. It always grows, so that a conversation can tell outdated flags.
-pub(super) fn later_consent(at: Time, last: Time) -> Time {
+pub(super) fn next_consent_time(at: Time, last: Time) -> Time {
     at.max(last.plus(1))
 }
 
-impl Signal<'_> {
+impl ConsentSignal<'_> {
     fn apply(&self, flags: &mut StoredFlags) {
-        if flags.signals.contains(&self.id.0) || !may_follow(self.at, flags) {
+        if flags.consent_signal_ids.contains(&self.id.0) || !may_follow_last_signal(self.at, flags) {
             return;
         }
-        (flags.opted_out, flags.consent_at) = (self.opted_out, later_consent(self.at, flags.consent_at));
-        flags.signals.push(self.id.0.clone());
-        let excess = flags.signals.len().saturating_sub(SIGNALS_MAX);
-        flags.signals.drain(..excess);
+        (flags.opted_out, flags.consent_at) = (self.opted_out, next_consent_time(self.at, flags.consent_at));
+        flags.consent_signal_ids.push(self.id.0.clone());
+        let excess = flags.consent_signal_ids.len().saturating_sub(REMEMBERED_SIGNALS_MAX);
+        flags.consent_signal_ids.drain(..excess);
     }
 }
 
@@ -66,7 +62,7 @@ impl Inbox {
     pub(super) async fn store_signal(
         &self,
         rows: &mut [AddressRows],
-        signal: &Signal<'_>,
+        signal: &ConsentSignal<'_>,
     ) -> Result<(), RequestError> {
         for rows in rows {
             self.book.change_flags(rows, |flags| signal.apply(flags)).await?;
@@ -90,7 +86,7 @@ mod tests {
             ("Please stop the order", None),
             ("", None),
         ] {
-            assert_eq!(keyword(text, ChannelKind::Smpp), expected, "{text:?}");
+            assert_eq!(parse_opt_out(text, ChannelKind::Smpp), expected, "{text:?}");
         }
     }
 }

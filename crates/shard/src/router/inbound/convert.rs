@@ -5,24 +5,23 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits;
 use holdfast_base::types::MessageId;
-use holdfast_domain::session::content::Rich;
+use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{
-    CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
-    ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, MediaRef,
+    CHANNEL_EMOJI_CHARS_MAX, CHANNEL_FILES_MAX, CHANNEL_OPAQUE_BYTES_MAX, CHANNEL_TEXT_BYTES_MAX,
+    ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, MediaRef,
 };
 use holdfast_shard_api::messaging::inbound::{CorrelationId, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::addresses::{event_id, message_id};
-use holdfast_text::normalize::line;
+use holdfast_text::normalize::single_line;
 
 use super::Inbox;
 use super::thread::Submission;
 
 /// Milliseconds after which a message's id may have left the owner's memory.
-const SEARCH_ALL_AFTER: u64 = 60_000;
+const SEARCH_ALL_AFTER_MS: u64 = 60_000;
 /// Characters of a provider's name for a kind of message, and of its error code.
 const CODE_CHARS: usize = 64;
-/// Bytes of one value that describes an entry point.
-const DATA_VALUE_BYTES: usize = 2_048;
+const ENTRY_POINT_VALUE_BYTES: usize = 2_048;
 
 impl Inbox {
     /// The act for an event whose addresses are valid. It has no birth, and says that the customer has not
@@ -39,13 +38,13 @@ impl Inbox {
         };
         let now = self.node.runtime.now();
         let event = ChannelEvent {
-            address: address.cloned().unwrap_or_default(),
-            provider_id: provider_id[..provider_id.floor_char_boundary(CHANNEL_OPAQUE_BYTES)].to_owned(),
-            sent_at: event.sent_at,
-            nick: event.nick.map(|nick| name(&nick, limits::NICK_CHARS)),
-            facts: Some(event.facts).filter(fits).unwrap_or_default(),
+            reply_address: address.cloned().unwrap_or_default(),
+            provider_id: provider_id[..provider_id.floor_char_boundary(CHANNEL_OPAQUE_BYTES_MAX)].to_owned(),
+            provider_sent_at: event.sent_at,
+            nick: event.nick.map(|nick| clipped_line(&nick, limits::NICK_CHARS)),
+            facts: Some(event.reply_facts).filter(fits).unwrap_or_default(),
             data: event.data.into_iter().map(|(key, value)| (key, data_value(&value))).collect(),
-            search_all: event.sent_at.is_some_and(|at| now.since(at) > SEARCH_ALL_AFTER),
+            searches_stored_events: event.sent_at.is_some_and(|at| now.since(at) > SEARCH_ALL_AFTER_MS),
             ..ChannelEvent::new(&self.channel, self.kind_of(event.kind))
         };
         Submission { id, event }
@@ -76,7 +75,7 @@ impl Inbox {
                 let sent =
                     receipt.correlation.map(|id| format!("{}.{}", id.seq, id.part)).unwrap_or_default();
                 let detail =
-                    format!("{} {sent} {}", receipt.status as u8, receipt.watermark.unwrap_or_default().0);
+                    format!("{} {sent} {}", receipt.status as u8, receipt.covers_until.unwrap_or_default().0);
                 ("receipt", receipt.target.as_deref().unwrap_or_default(), detail)
             }
             InboundKind::OptOut => ("opt-out", "", String::new()),
@@ -101,27 +100,27 @@ impl Inbox {
         let message = |message: InboundMessage| ChannelMessage {
             reply_to: message.reply_to.as_deref().map(id),
             envelope: message.envelope.map(|mut envelope| {
-                envelope.clip();
+                envelope.clip_to_limits();
                 envelope
             }),
-            ..content(message.text, message.files)
+            ..clipped_message(message.text, message.files)
         };
         let within = |id: CorrelationId| Correlation { seq: id.seq, part: id.part };
         match kind {
             InboundKind::Message(inbound) => ChannelEventKind::Message(message(inbound)),
-            InboundKind::Choice { text, answer } if Rich::Answer(answer.clone()).check().is_ok() => {
+            InboundKind::Choice { text, answer } if RichPart::Answer(answer.clone()).check().is_ok() => {
                 ChannelEventKind::Choice { text: clipped(text), answer }
             }
-            InboundKind::Choice { text, .. } => ChannelEventKind::Message(content(text, Vec::new())),
+            InboundKind::Choice { text, .. } => ChannelEventKind::Message(clipped_message(text, Vec::new())),
             InboundKind::Unsupported(kind) => {
-                ChannelEventKind::Message(content(unsupported(&kind), Vec::new()))
+                ChannelEventKind::Message(clipped_message(unsupported(&kind), Vec::new()))
             }
             InboundKind::Echo { message: inbound, correlation } => {
                 ChannelEventKind::Echo { message: message(inbound), correlation: correlation.map(within) }
             }
             InboundKind::Reaction { target, emoji } => ChannelEventKind::Reaction {
                 of: id(&target),
-                emoji: emoji.map(|emoji| name(&emoji, CHANNEL_EMOJI_CHARS)),
+                emoji: emoji.map(|emoji| clipped_line(&emoji, CHANNEL_EMOJI_CHARS_MAX)),
             },
             InboundKind::Edit { target, text, .. } => {
                 ChannelEventKind::Edit { of: id(&target), text: clipped(text) }
@@ -131,10 +130,10 @@ impl Inbox {
                 status: receipt.status,
                 of: receipt.target.as_deref().map(id),
                 correlation: receipt.correlation.map(within),
-                watermark: receipt.watermark,
+                watermark: receipt.covers_until,
                 reason: receipt.reason,
-                code: receipt.code.map(|code| name(&code, CODE_CHARS)),
-                retries: receipt.retries,
+                error_code: receipt.error_code.map(|code| clipped_line(&code, CODE_CHARS)),
+                retries_max: receipt.retries_max,
             }),
             InboundKind::Typing(on) => ChannelEventKind::Typing { on },
             InboundKind::OptOut
@@ -146,14 +145,14 @@ impl Inbox {
 }
 
 /// A message within the limits. A line of text stands for the files that exceed them.
-fn content(text: String, files: Vec<MediaRef>) -> ChannelMessage {
+fn clipped_message(text: String, files: Vec<MediaRef>) -> ChannelMessage {
     let mut text = clipped(text);
     let count = files.len();
-    let short = |text: Option<String>| text.map(|text| name(&text, limits::NAME_CHARS));
+    let short = |text: Option<String>| text.map(|text| clipped_line(&text, limits::NAME_CHARS));
     let files: Vec<MediaRef> = files
         .into_iter()
-        .filter(|file| file.location.len() <= CHANNEL_OPAQUE_BYTES && fits(&file.details))
-        .take(CHANNEL_FILES)
+        .filter(|file| file.location.len() <= CHANNEL_OPAQUE_BYTES_MAX && fits(&file.details))
+        .take(CHANNEL_FILES_MAX)
         .map(|file| MediaRef { name: short(file.name), mime: short(file.mime), ..file })
         .collect();
     if files.len() < count {
@@ -163,15 +162,15 @@ fn content(text: String, files: Vec<MediaRef>) -> ChannelMessage {
 }
 
 fn unsupported(kind: &str) -> String {
-    format!("Unsupported message ({})", name(kind, CODE_CHARS))
+    format!("Unsupported message ({})", clipped_line(kind, CODE_CHARS))
 }
 
 fn data_value(value: &str) -> String {
-    clipped_to(line(value).into_owned(), DATA_VALUE_BYTES)
+    clipped_to(single_line(value).into_owned(), ENTRY_POINT_VALUE_BYTES)
 }
 
 pub(super) fn clipped(text: String) -> String {
-    clipped_to(text, CHANNEL_TEXT_BYTES)
+    clipped_to(text, CHANNEL_TEXT_BYTES_MAX)
 }
 
 /// Text within the limit. The cut is marked, and leaves no part of a number that masking would then miss.
@@ -186,12 +185,11 @@ fn clipped_to(mut text: String, bytes: usize) -> String {
     text
 }
 
-/// A single line of at most `chars` characters.
-fn name(text: &str, chars: usize) -> String {
+fn clipped_line(text: &str, chars: usize) -> String {
     let start: String = text.chars().take(chars * 2).collect();
-    line(&start).chars().take(chars).collect()
+    single_line(&start).chars().take(chars).collect()
 }
 
 fn fits(details: &BTreeMap<String, String>) -> bool {
-    details.iter().map(|(key, value)| key.len() + value.len()).sum::<usize>() <= CHANNEL_OPAQUE_BYTES
+    details.iter().map(|(key, value)| key.len() + value.len()).sum::<usize>() <= CHANNEL_OPAQUE_BYTES_MAX
 }

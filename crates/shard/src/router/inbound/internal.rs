@@ -12,7 +12,7 @@ use holdfast_shard_api::{Principal, RequestError};
 
 use super::Inbox;
 use super::email::UNMATCHED;
-use super::parent::note;
+use super::parent::into_note;
 use super::thread::Submission;
 
 impl Inbox {
@@ -24,17 +24,18 @@ impl Inbox {
     ) -> Result<Acknowledged, RequestError> {
         let Some(session) = source.forwarded_from() else { return Ok(UNMATCHED) };
         let channel = self.summary_of(session).await?.and_then(|summary| summary.head.channel);
-        let Some(asker) = self.parent(session).await?.filter(|_| channel.as_ref() == Some(&self.channel))
+        let Some(asker) =
+            self.read_parent(session).await?.filter(|_| channel.as_ref() == Some(&self.channel))
         else {
             return Ok(UNMATCHED);
         };
-        let acknowledged = if ChannelAddress::is_same_sender(&asker.address, &message.event.address) {
+        let acknowledged = if ChannelAddress::is_same_sender(&asker.address, &message.event.reply_address) {
             self.append_to(&asker, message.clone()).await?
         } else {
-            self.amend_open(session, &note(message.clone())).await?
+            self.amend_open(session, &into_note(message.clone())).await?
         };
         if let Acknowledged::Stored(Some(answered)) | Acknowledged::Duplicate(answered) = acknowledged
-            && let Some(origin) = asker.source
+            && let Some(origin) = asker.forward_source
         {
             self.report_answer(origin, answered, &message.id).await?;
         }
@@ -43,12 +44,12 @@ impl Inbox {
 
     /// Stores the link that erasure follows, which must precede the copy. False if the source rejects it.
     pub(super) async fn link_copy(&self, source: &Head, copy: SessionId) -> Result<bool, RequestError> {
-        if source.email.as_ref().is_some_and(|links| links.forwards.contains(&copy.to_string())) {
+        if source.email_links.as_ref().is_some_and(|links| links.forwards.contains(&copy.to_string())) {
             return Ok(true);
         }
-        let principal = Principal::of(Actor::System);
+        let principal = Principal::from_actor(Actor::System);
         let (id, act) = (MessageId(format!("forward {copy}")), Act::Correct(Correction::LinkCopy { copy }));
-        let request = ActRequest { by: Actor::System, id, after: None, act };
+        let request = ActRequest { by: Actor::System, id, known_seq: None, act };
         match (self.send)(Request::Change { principal, session: source.id, request }).await {
             Ok(_) => Ok(true),
             Err(RequestError::Rejected(_) | RequestError::Quarantined) => Ok(false),

@@ -32,17 +32,17 @@ use holdfast_config::center::messaging::ChannelKind;
 use holdfast_domain::contact::ChannelAddress;
 use holdfast_domain::session::Rejection;
 use holdfast_shard_api::messaging::inbound::{
-    Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
+    Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextSession,
     SpamStatus, ThreadState,
 };
 use holdfast_shard_api::{BoxFuture, RequestError};
-use holdfast_store::addresses::{AddressBook, AddressRows, Latest};
+use holdfast_store::addresses::{AddressBook, AddressRows, LatestSession};
 
-use super::staff::{NodeRouter, Sender, for_node_routers};
+use super::staff::{NodeRouter, RequestSender, for_node_routers};
 use crate::services::NodeServices;
 
 /// Addresses of one customer that are read; further ones are ignored.
-const ADDRESSES_MAX: usize = 8;
+const CUSTOMER_ADDRESSES_MAX: usize = 8;
 const BAD_ADDRESS: Rejection =
     Rejection::Malformed { field: "to", wants: "must have 1 to 320 bytes without control characters" };
 
@@ -50,14 +50,13 @@ const BAD_ADDRESS: Rejection =
 #[derive(Clone)]
 struct Inbox {
     node: NodeServices,
-    send: Sender,
+    send: RequestSender,
     book: AddressBook,
     channel: String,
     kind: ChannelKind,
     service: String,
     unit: String,
-    /// The merges through which the email has been passed on.
-    merges: usize,
+    merge_hops: usize,
     /// The conversation of another mailbox whose email starts the thread.
     source: Option<SessionId>,
 }
@@ -69,10 +68,10 @@ for_node_routers!(impl ChannelInbox for Router {
         mut event: InboundEvent,
     ) -> BoxFuture<Result<Acknowledged, RequestError>> {
         with_inbox(self, channel, |mut inbox| async move {
-            inbox.book.set_topic(event.facts.remove(holdfast_domain::session::email::TOPIC));
+            inbox.book.set_topic(event.reply_facts.remove(holdfast_domain::session::email::TOPIC_FACT));
             let result = inbox.receive(event).await;
-            let labels = [inbox.channel.as_str(), outcome(&result)];
-            holdfast_metrics::messaging().inbound.with_label_values(&labels).inc();
+            let labels = [inbox.channel.as_str(), outcome_label(&result)];
+            holdfast_metrics::messaging().inbound_events.with_label_values(&labels).inc();
             result
         })
     }
@@ -80,7 +79,7 @@ for_node_routers!(impl ChannelInbox for Router {
     fn address_flags(&self, channel: &str, address: &str) -> BoxFuture<Result<AddressFlags, RequestError>> {
         let address = address.to_owned();
         with_inbox(self, channel, |inbox| async move {
-            Ok(inbox.book.flags((&inbox.channel, inbox.kind), &address, inbox.node.runtime.now()).await?)
+            Ok(inbox.book.flags(&inbox.channel, inbox.kind, &address, inbox.node.runtime.now()).await?)
         })
     }
 
@@ -92,7 +91,7 @@ for_node_routers!(impl ChannelInbox for Router {
     ) -> BoxFuture<Result<(), RequestError>> {
         let addresses = addresses.to_vec();
         with_inbox(self, channel, |inbox| async move {
-            for mut rows in inbox.read(&inbox.with_other_threads(addresses, block.is_none())).await? {
+            for mut rows in inbox.read_address_rows(&inbox.with_other_threads(addresses, block.is_none())).await? {
                 inbox.book.change_flags(&mut rows, |flags| flags.block.clone_from(&block)).await?;
             }
             Ok(())
@@ -110,22 +109,22 @@ for_node_routers!(impl ChannelInbox for Router {
             provider_id: String::new(),
             sent_at: None,
             nick: None,
-            facts: Default::default(),
+            reply_facts: Default::default(),
             data: Default::default(),
             kind: if opted_out { InboundKind::OptOut } else { InboundKind::OptIn },
         };
         with_inbox(self, channel, |inbox| async move { inbox.receive(event).await.map(drop) })
     }
 
-    fn open_conversation(
+    fn find_open_session(
         &self,
         channel: &str,
         addresses: &[String],
     ) -> BoxFuture<Result<Option<SessionId>, RequestError>> {
         let addresses = addresses.to_vec();
         with_inbox(self, channel, |inbox| async move {
-            let Some(mut cursor) = inbox.start(&inbox.read(&addresses).await?) else { return Ok(None) };
-            Ok(inbox.probe(&mut cursor, false).await?.then_some(cursor.at.session))
+            let Some(mut cursor) = inbox.start_cursor(&inbox.read_address_rows(&addresses).await?) else { return Ok(None) };
+            Ok(inbox.seek_open(&mut cursor, false).await?.then_some(cursor.at.session))
         })
     }
 
@@ -148,13 +147,13 @@ for_node_routers!(impl ChannelInbox for Router {
         let (addresses, topic) = ([address.to_owned()], topic.map(str::to_owned));
         with_inbox(self, channel, |mut inbox| async move {
             inbox.book.set_topic(topic);
-            let mut cursor = inbox.start(&inbox.read(&addresses).await?).ok_or(BAD_ADDRESS)?;
-            if inbox.probe(&mut cursor, true).await? {
+            let mut cursor = inbox.start_cursor(&inbox.read_address_rows(&addresses).await?).ok_or(BAD_ADDRESS)?;
+            if inbox.seek_open(&mut cursor, true).await? {
                 return Ok(ThreadState::Open(cursor.at.session));
             }
             let init = inbox.session_init(&cursor, &addresses[0], &addresses).await?;
             let init = init.ok_or(RequestError::Unknown)?;
-            Ok(ThreadState::Next(NextConversation { session: cursor.at.session, init }))
+            Ok(ThreadState::Next(NextSession { session: cursor.at.session, init }))
         })
     }
 
@@ -163,7 +162,7 @@ for_node_routers!(impl ChannelInbox for Router {
         channel: &str,
         email: &InboundEvent,
     ) -> BoxFuture<Result<SpamStatus, RequestError>> {
-        let (addresses, facts) = (email.addresses.clone(), email.facts.clone());
+        let (addresses, facts) = (email.addresses.clone(), email.reply_facts.clone());
         with_inbox(self, channel, |inbox| async move { inbox.spam_status(&addresses, &facts).await })
     }
 
@@ -172,20 +171,19 @@ for_node_routers!(impl ChannelInbox for Router {
         with_inbox(self, channel, |inbox| async move { inbox.clear_spam_mark(&address).await })
     }
 
-    fn record_conversation(&self, created: &NextConversation) -> BoxFuture<Result<(), RequestError>> {
+    fn record_session(&self, created: &NextSession) -> BoxFuture<Result<(), RequestError>> {
         let origin = created.init.channel.as_deref().cloned().unwrap_or_default();
         let thread = created.init.reopened.as_ref().map_or(created.session, |reopened| reopened.thread);
-        let latest = Latest { thread, session: created.session, position: origin.position };
+        let latest = LatestSession { thread, session: created.session, position: origin.thread_position };
         let (addresses, topic) = ([origin.address], origin.topic);
         with_inbox(self, &origin.name, |mut inbox| async move {
             inbox.clear_spam_mark(&addresses[0]).await?;
             inbox.book.set_topic(topic);
-            inbox.store_latest(&inbox.read(&addresses).await?, &addresses, latest).await
+            inbox.store_latest(&inbox.read_address_rows(&addresses).await?, &addresses, latest).await
         })
     }
 });
 
-/// Runs a call on a configured channel.
 fn with_inbox<T: Send + 'static, F: Future<Output = Result<T, RequestError>> + Send + 'static>(
     router: &impl NodeRouter,
     channel: &str,
@@ -214,7 +212,7 @@ impl Inbox {
             kind,
             service,
             unit,
-            merges: 0,
+            merge_hops: 0,
             source: None,
         })
     }
@@ -224,9 +222,9 @@ impl Inbox {
     }
 
     /// The rows of the valid addresses and of their alternative forms, in one round of reads.
-    async fn read(&self, addresses: &[String]) -> Result<Vec<AddressRows>, RequestError> {
+    async fn read_address_rows(&self, addresses: &[String]) -> Result<Vec<AddressRows>, RequestError> {
         let valid: Vec<ChannelAddress> =
-            addresses.iter().filter_map(|address| self.parse(address)).take(ADDRESSES_MAX).collect();
+            addresses.iter().filter_map(|address| self.parse(address)).take(CUSTOMER_ADDRESSES_MAX).collect();
         Ok(self.book.read(&self.channel, &valid).await?)
     }
 
@@ -240,7 +238,7 @@ impl Inbox {
         &self,
         rows: &[AddressRows],
         addresses: &[String],
-        latest: Latest,
+        latest: LatestSession,
     ) -> Result<(), RequestError> {
         let is_due = |rows: &&AddressRows| match rows.latest {
             Some(known) => known.thread == latest.thread && known.position < latest.position,
@@ -251,8 +249,7 @@ impl Inbox {
     }
 }
 
-/// The metric's label.
-const fn outcome(result: &Result<Acknowledged, RequestError>) -> &'static str {
+const fn outcome_label(result: &Result<Acknowledged, RequestError>) -> &'static str {
     match result {
         Ok(Acknowledged::Stored(_)) => "stored",
         Ok(Acknowledged::Duplicate(_)) => "duplicate",

@@ -11,7 +11,7 @@ use holdfast_shard_api::{RequestError, Summary};
 
 use super::Inbox;
 use super::email::UNMATCHED;
-use super::removed::Quoted;
+use super::removed::QuoteSources;
 use super::thread::Submission;
 
 /// A conversation that has an email which the new one refers to.
@@ -19,14 +19,18 @@ pub(super) struct Parent {
     pub(super) session: SessionId,
     pub(super) address: String,
     pub(super) topic: Option<String>,
-    /// Set if it is a forward.
-    pub(super) source: Option<SessionId>,
+    pub(super) forward_source: Option<SessionId>,
 }
 
 impl Parent {
     fn of(Summary { head, staffing, .. }: Summary) -> Option<Self> {
         let (topic, source) = (head.topic().map(str::to_owned), head.forwarded_from());
-        Some(Self { session: head.id, address: staffing.channel?.address, topic, source })
+        Some(Self {
+            session: head.id,
+            address: staffing.channel?.reply_address,
+            topic,
+            forward_source: source,
+        })
     }
 
     fn has_customer(&self, address: &str) -> bool {
@@ -45,7 +49,7 @@ impl Inbox {
         message
             .event
             .facts
-            .get(email::MESSAGE_ID)
+            .get(email::MESSAGE_ID_FACT)
             .filter(|id| !id.is_empty() && !id.ends_with(".invalid"))
             .cloned()
     }
@@ -56,23 +60,26 @@ impl Inbox {
         message: &mut Submission,
         parents: &[Parent],
     ) -> Result<Option<Acknowledged>, RequestError> {
-        if message.event.facts.remove(email::PARENT).is_none() {
+        if message.event.facts.remove(email::PARENT_SESSION_FACT).is_none() {
             return Ok(None);
         }
-        let role = message.event.facts.remove(email::NO_CUSTOMER);
-        let recipients = message.event.data.get(email::CC).map_or("", String::as_str);
-        let answered =
-            parents.iter().find(|parent| email::addresses(recipients).any(|it| parent.has_customer(it)));
+        let role = message.event.facts.remove(email::NO_CUSTOMER_FACT);
+        let recipients = message.event.data.get(email::CC_KEY).map_or("", String::as_str);
+        let answered = parents
+            .iter()
+            .find(|parent| email::split_addresses(recipients).any(|it| parent.has_customer(it)));
         if let (Some(parent), Some(email::OWN_COPY)) = (answered, role.as_deref()) {
             return self.store_echo(parent, message.clone()).await.map(Some);
         }
         let is_verified = |address: &str| ChannelAddress::split_email(address).1;
-        let sender = &message.event.address;
+        let sender = &message.event.reply_address;
         let is_own =
             |it: &Parent| it.has_customer(sender) && (is_verified(sender) || !is_verified(&it.address));
         let is_customer = role.is_none() && parents.iter().any(is_own);
         let acknowledged = match parents.first() {
-            Some(parent) if !is_customer => self.amend_open(parent.session, &note(message.clone())).await?,
+            Some(parent) if !is_customer => {
+                self.amend_open(parent.session, &into_note(message.clone())).await?
+            }
             Some(_) | None => UNMATCHED,
         };
         Ok((acknowledged != UNMATCHED || role.is_some()).then_some(acknowledged))
@@ -80,15 +87,18 @@ impl Inbox {
 
     /// The conversation of the reply token. If the email may join another person's thread, those of its
     /// references follow, latest first. An answer to an erased conversation loses its quote.
-    pub(super) async fn parents(
+    pub(super) async fn find_parents(
         &self,
         message: &mut Submission,
-    ) -> Result<(Vec<Parent>, Quoted), RequestError> {
-        let cited = message.event.facts.remove(email::CITES);
+    ) -> Result<(Vec<Parent>, QuoteSources), RequestError> {
+        let cited = message.event.facts.remove(email::CITED_SESSION_FACT);
         let facts = &message.event.facts;
-        let named = cited.as_ref().or_else(|| facts.get(email::PARENT)).and_then(|id| SessionId::parse(id));
-        let may_join = facts.contains_key(email::PARENT);
-        let references = facts.get(email::REFERENCES).filter(|_| may_join || named.is_none());
+        let named = cited
+            .as_ref()
+            .or_else(|| facts.get(email::PARENT_SESSION_FACT))
+            .and_then(|id| SessionId::parse(id));
+        let may_join = facts.contains_key(email::PARENT_SESSION_FACT);
+        let references = facts.get(email::REFERENCES_FACT).filter(|_| may_join || named.is_none());
         let mut reads = Vec::new();
         for id in references.map_or("", String::as_str).split_whitespace().rev() {
             reads.push(self.book.parent(&self.channel, id));
@@ -96,22 +106,23 @@ impl Inbox {
         let stored = try_join_all(reads).await?;
         let mut sessions: Vec<SessionId> = named.into_iter().chain(stored.into_iter().flatten()).collect();
         sessions.dedup();
-        let (mut parents, mut quoted) = (Vec::new(), Quoted::default());
+        let (mut parents, mut quoted) = (Vec::new(), QuoteSources::default());
         for session in sessions {
-            match self.look_up(session).await? {
+            match self.summary_or_rejection(session).await? {
                 Ok(summary) => {
-                    quoted.threads.insert(summary.head.first_of_thread());
+                    quoted.threads.insert(summary.head.thread_id());
                     parents.extend(Parent::of(summary).filter(|_| may_join || named == Some(session)));
                 }
                 Err(Rejection::Erased) => {
-                    let stub = self.node.contacts().stub(session).await.map_err(|_| RequestError::Unknown)?;
-                    quoted.threads.extend(stub.as_ref().map(Head::first_of_thread));
-                    let erased = self.node.fingerprints().erased(session).await;
+                    let stub =
+                        self.node.contact_reader().stub(session).await.map_err(|_| RequestError::Unknown)?;
+                    quoted.threads.extend(stub.as_ref().map(Head::thread_id));
+                    let erased = self.node.fingerprints().read_erased(session).await;
                     // After retention, staff need the quote as context. Release 0.6.0 left no row to tell by.
                     let is_old = stub.is_some_and(|stub| self.node.has_expired(&stub));
                     let erased = erased.map_err(|_| RequestError::Unknown)?;
                     let Some(erased) = erased.filter(|it| !(it.is_empty() && is_old)) else { continue };
-                    quoted.erased.extend(erased);
+                    quoted.erased_content.extend(erased);
                     if parents.is_empty() {
                         message.event.remove_quote();
                     }
@@ -123,7 +134,7 @@ impl Inbox {
     }
 
     /// `None` if the conversation does not exist, was erased or is not on a channel.
-    pub(super) async fn parent(&self, session: SessionId) -> Result<Option<Parent>, RequestError> {
+    pub(super) async fn read_parent(&self, session: SessionId) -> Result<Option<Parent>, RequestError> {
         Ok(self.summary_of(session).await?.and_then(Parent::of))
     }
 
@@ -132,7 +143,7 @@ impl Inbox {
             echo.event.kind = ChannelEventKind::Echo { message, correlation: None };
         }
         echo.event.nick = None;
-        echo.event.data.retain(|key, _| key == email::SUBJECT);
+        echo.event.data.retain(|key, _| key == email::SUBJECT_KEY);
         self.append_to(parent, echo).await
     }
 
@@ -145,14 +156,14 @@ impl Inbox {
         let mut inbox = self.clone();
         let addresses = [parent.address.clone()];
         inbox.book.set_topic(parent.topic.clone());
-        let rows = inbox.read(&addresses).await?;
+        let rows = inbox.read_address_rows(&addresses).await?;
         let event = &mut message.event;
-        event.address.clone_from(&parent.address);
-        event.is_checked = false;
-        event.facts.remove(email::PARENT);
-        (event.opted_out, event.consent_at) =
+        event.reply_address.clone_from(&parent.address);
+        event.is_thread_searched = false;
+        event.facts.remove(email::PARENT_SESSION_FACT);
+        (event.opted_out, event.consent_changed_at) =
             rows.first().map(|it| (it.flags.opted_out, it.flags.consent_at)).unwrap_or_default();
-        let mut cursor = inbox.start(&rows).ok_or(RequestError::Unknown)?;
+        let mut cursor = inbox.start_cursor(&rows).ok_or(RequestError::Unknown)?;
         let acknowledged = inbox.append(&mut cursor, message, &addresses).await?;
         if !matches!(acknowledged, Acknowledged::Dropped(_)) {
             inbox.store_latest(&rows, &addresses, cursor.at).await?;
@@ -162,9 +173,9 @@ impl Inbox {
 }
 
 /// The email under a line that names its sender, unless it already is a note.
-pub(super) fn note(mut submission: Submission) -> Submission {
+pub(super) fn into_note(mut submission: Submission) -> Submission {
     let event = &mut submission.event;
-    let (address, is_verified) = ChannelAddress::split_email(&event.address);
+    let (address, is_verified) = ChannelAddress::split_email(&event.reply_address);
     if !event.is_note()
         && let ChannelEventKind::Message(message) = &mut event.kind
     {
@@ -172,8 +183,8 @@ pub(super) fn note(mut submission: Submission) -> Submission {
         message.text = super::convert::clipped(format!("Email from {address}{proof}\n\n{}", message.text));
     }
     if !event.is_automatic_reply() {
-        event.facts.insert(email::KIND.to_owned(), email::NOTE.to_owned());
+        event.facts.insert(email::KIND_FACT.to_owned(), email::KIND_NOTE.to_owned());
     }
-    event.is_checked = true;
+    event.is_thread_searched = true;
     submission
 }

@@ -2,7 +2,7 @@
 //! redelivery repeats whatever step failed.
 
 use holdfast_base::types::{SessionId, Time};
-use holdfast_domain::contact::{Change, ChangeRequest, ContactRequest, Policy};
+use holdfast_domain::contact::{Change, ChangeRequest, ContactRequest, IdentifierPolicy};
 use holdfast_domain::session::email;
 use holdfast_domain::session::event::ChannelEventKind;
 use holdfast_shard_api::RequestError;
@@ -10,17 +10,16 @@ use holdfast_shard_api::messaging::inbound::{
     Acknowledged, AddressFlags, DropReason, InboundEvent, InboundKind, InboundReceipt,
 };
 use holdfast_shard_api::request::Request;
-use holdfast_store::addresses::{AddressRows, Latest, event_id};
+use holdfast_store::addresses::{AddressRows, LatestSession, event_id};
 
-use super::consent::{self, Signal};
+use super::consent::{self, ConsentSignal};
 use super::email::UNMATCHED;
 use super::parent::Parent;
 use super::thread::Submission;
-use super::{ADDRESSES_MAX, Inbox};
+use super::{CUSTOMER_ADDRESSES_MAX, Inbox};
 
 /// The sender of an event, or the recipient of a message that it reports on.
 struct Customer {
-    /// The current addresses.
     addresses: Vec<String>,
     /// Their rows, followed by those of previous addresses.
     rows: Vec<AddressRows>,
@@ -30,7 +29,7 @@ struct Customer {
 impl Inbox {
     pub(super) async fn receive(&self, mut event: InboundEvent) -> Result<Acknowledged, RequestError> {
         event.addresses.retain(|address| self.parse(address).is_some());
-        event.addresses.truncate(ADDRESSES_MAX);
+        event.addresses.truncate(CUSTOMER_ADDRESSES_MAX);
         if let InboundKind::Echo { correlation: Some(id), .. }
         | InboundKind::Receipt(InboundReceipt { correlation: Some(id), .. }) = event.kind
         {
@@ -41,17 +40,18 @@ impl Inbox {
         }
         let previous =
             if let InboundKind::AddressChanged { previous } = &event.kind { &previous[..] } else { &[] };
-        let rows = self.read(&[&event.addresses[..], previous].concat()).await?;
-        let flags = AddressFlags::of(&rows, self.node.runtime.now());
+        let rows = self.read_address_rows(&[&event.addresses[..], previous].concat()).await?;
+        let flags = AddressFlags::from_rows(&rows, self.node.runtime.now());
         let customer = Customer { addresses: event.addresses.clone(), rows, flags };
-        let consent = self.consent_of(&event.kind);
+        let consent = self.opt_out_of(&event.kind);
         let is_blockable = is_blockable(&event.kind);
         let mut submission = self.submission(event);
         submission.event.opted_out = customer.flags.opted_out;
-        submission.event.consent_at = consent::last_consent(&customer.rows);
+        submission.event.consent_changed_at = consent::last_consent_at(&customer.rows);
         // A start keyword is an ordinary message unless it ends an opt-out, or did so when it first arrived.
         let is_signal = |opted_out: &bool| {
-            let is_known = customer.rows.iter().any(|rows| rows.flags.signals.contains(&submission.id.0));
+            let is_known =
+                customer.rows.iter().any(|rows| rows.flags.consent_signal_ids.contains(&submission.id.0));
             let is_keyword = matches!(submission.event.kind, ChannelEventKind::Message(_));
             *opted_out || customer.flags.opted_out || is_known || !is_keyword
         };
@@ -59,7 +59,7 @@ impl Inbox {
             self.receive_signal(customer, submission, opted_out).await
         } else if is_blockable && customer.flags.block.is_some() {
             Ok(Acknowledged::Dropped(DropReason::Blocked))
-        } else if submission.event.kind.starts_conversation() {
+        } else if submission.event.kind.starts_session() {
             self.receive_message(customer, submission).await
         } else {
             self.receive_change(customer, &submission).await
@@ -67,11 +67,13 @@ impl Inbox {
     }
 
     /// Whether the event opts out (true) or in (false).
-    fn consent_of(&self, kind: &InboundKind) -> Option<bool> {
+    fn opt_out_of(&self, kind: &InboundKind) -> Option<bool> {
         match kind {
             InboundKind::OptOut => Some(true),
             InboundKind::OptIn => Some(false),
-            InboundKind::Message(message) if self.kind.is_sms() => consent::keyword(&message.text, self.kind),
+            InboundKind::Message(message) if self.kind.is_sms() => {
+                consent::parse_opt_out(&message.text, self.kind)
+            }
             _ => None,
         }
     }
@@ -82,13 +84,13 @@ impl Inbox {
         mut submission: Submission,
         opted_out: bool,
     ) -> Result<Acknowledged, RequestError> {
-        let signal = Signal { id: &submission.id, opted_out, at: self.time_of(&submission) };
+        let signal = ConsentSignal { id: &submission.id, opted_out, at: self.time_of(&submission) };
         self.store_signal(&mut customer.rows, &signal).await?;
         let event = &mut submission.event;
         event.opted_out = customer.rows.iter().any(|rows| rows.flags.opted_out);
-        event.consent_at = consent::last_consent(&customer.rows);
-        (event.kind, event.address) = (ChannelEventKind::Consent, String::new());
-        let start = self.start(&customer.rows).ok_or(RequestError::Unknown)?;
+        event.consent_changed_at = consent::last_consent_at(&customer.rows);
+        (event.kind, event.reply_address) = (ChannelEventKind::Consent, String::new());
+        let start = self.start_cursor(&customer.rows).ok_or(RequestError::Unknown)?;
         Ok(match self.amend(start.at, &submission).await?.0 {
             stored @ Acknowledged::Stored(_) => stored,
             Acknowledged::Duplicate(_) | Acknowledged::Dropped(_) => Acknowledged::Stored(None),
@@ -100,17 +102,20 @@ impl Inbox {
         customer: Customer,
         mut message: Submission,
     ) -> Result<Acknowledged, RequestError> {
-        if let Some(source) = message.event.facts.remove(email::SOURCE).and_then(|id| SessionId::parse(&id)) {
+        if let Some(source) =
+            message.event.facts.remove(email::SOURCE_SESSION_FACT).and_then(|id| SessionId::parse(&id))
+        {
             return Box::pin(self.receive_internal(customer, message, source)).await;
         }
-        let (parents, mut quoted) = self.parents(&mut message).await?;
-        quoted.threads.extend(self.start(&customer.rows).map(|cursor| cursor.at.thread));
-        Box::pin(self.clean(&mut message.event, quoted)).await?;
-        if let Some(source) = parents.iter().find_map(|parent| parent.source) {
+        let (parents, mut quoted) = self.find_parents(&mut message).await?;
+        quoted.threads.extend(self.start_cursor(&customer.rows).map(|cursor| cursor.at.thread));
+        Box::pin(self.strip_removed(&mut message.event, quoted)).await?;
+        if let Some(source) = parents.iter().find_map(|parent| parent.forward_source) {
             Box::pin(self.omit_source_customers(source, &mut message)).await?;
         }
-        let answered = parents.first().filter(|_| !message.event.facts.contains_key(email::NO_CUSTOMER));
-        let Some((forward, source)) = answered.and_then(|parent| Some((parent, parent.source?))) else {
+        let answered = parents.first().filter(|_| !message.event.facts.contains_key(email::NO_CUSTOMER_FACT));
+        let Some((forward, source)) = answered.and_then(|parent| Some((parent, parent.forward_source?)))
+        else {
             return self.store_message(customer, message, &parents).await;
         };
         let id = message.id.clone();
@@ -142,8 +147,8 @@ impl Inbox {
         if acknowledged != UNMATCHED {
             return Ok(acknowledged);
         }
-        let is_linked = head.unit == self.service_and_unit(&message.event.address).1;
-        let copy = self.start(&customer.rows).ok_or(RequestError::Unknown)?.at.thread;
+        let is_linked = head.unit == self.service_and_unit(&message.event.reply_address).1;
+        let copy = self.start_cursor(&customer.rows).ok_or(RequestError::Unknown)?.at.thread;
         if is_linked && !self.link_copy(&head, copy).await? {
             return Ok(UNMATCHED);
         }
@@ -163,18 +168,18 @@ impl Inbox {
         let email_id = self.citable_id(&message);
         let id = message.id.clone();
         let at = self.time_of(&message);
-        let sent_at = message.event.sent_at;
+        let sent_at = message.event.provider_sent_at;
         // Except on SMS, a customer who writes again wants replies.
         let opts_in = customer.flags.opted_out
             && !self.kind.is_sms()
             && !matches!(message.event.kind, ChannelEventKind::Echo { .. })
-            && customer.rows.iter().all(|rows| consent::may_follow(at, &rows.flags));
-        let last_consent = message.event.consent_at;
+            && customer.rows.iter().all(|rows| consent::may_follow_last_signal(at, &rows.flags));
+        let last_consent = message.event.consent_changed_at;
         if opts_in {
-            (message.event.opted_out, message.event.consent_at) =
-                (false, consent::later_consent(at, last_consent));
+            (message.event.opted_out, message.event.consent_changed_at) =
+                (false, consent::next_consent_time(at, last_consent));
         }
-        let mut cursor = self.start(&customer.rows).ok_or(RequestError::Unknown)?;
+        let mut cursor = self.start_cursor(&customer.rows).ok_or(RequestError::Unknown)?;
         let acknowledged = self.append(&mut cursor, message, &customer.addresses).await?;
         let is_after_opt_out = match acknowledged {
             Acknowledged::Stored(_) => true,
@@ -182,11 +187,11 @@ impl Inbox {
             Acknowledged::Dropped(_) => return Ok(acknowledged),
         };
         if opts_in && is_after_opt_out {
-            self.store_signal(&mut customer.rows, &Signal { id: &id, opted_out: false, at }).await?;
+            self.store_signal(&mut customer.rows, &ConsentSignal { id: &id, opted_out: false, at }).await?;
         }
-        self.remember(&mut customer, cursor.at).await?;
+        self.point_addresses_at(&mut customer, cursor.at).await?;
         if let Some(id) = email_id {
-            self.book.store_parent((&self.channel, &id), cursor.at.session, self.node.runtime.now()).await?;
+            self.book.store_parent(&self.channel, &id, cursor.at.session, self.node.runtime.now()).await?;
         }
         Ok(acknowledged)
     }
@@ -196,7 +201,7 @@ impl Inbox {
         mut customer: Customer,
         change: &Submission,
     ) -> Result<Acknowledged, RequestError> {
-        let start = self.start(&customer.rows).ok_or(RequestError::Unknown)?;
+        let start = self.start_cursor(&customer.rows).ok_or(RequestError::Unknown)?;
         let (acknowledged, latest) = self.amend(start.at, change).await?;
         if !matches!(change.event.kind, ChannelEventKind::Consent) {
             return Ok(acknowledged);
@@ -204,13 +209,17 @@ impl Inbox {
         // The address has changed.
         self.copy_flags(&mut customer).await?;
         let Some(latest) = latest else { return Ok(acknowledged) };
-        self.remember(&mut customer, latest).await?;
+        self.point_addresses_at(&mut customer, latest).await?;
         Ok(Acknowledged::Stored(Some(latest.session)))
     }
 
     /// Points the customer's addresses at a conversation. A new address beside known ones first gets their flags
     /// and joins their contact, because its `latest` row ends the retries.
-    async fn remember(&self, customer: &mut Customer, latest: Latest) -> Result<(), RequestError> {
+    async fn point_addresses_at(
+        &self,
+        customer: &mut Customer,
+        latest: LatestSession,
+    ) -> Result<(), RequestError> {
         let is_new = |rows: &AddressRows| rows.latest.is_none() && self.is_among(rows, &customer.addresses);
         if customer.rows.iter().any(is_new) && customer.rows.iter().any(|rows| rows.latest.is_some()) {
             self.copy_flags(customer).await?;
@@ -221,8 +230,9 @@ impl Inbox {
 
     /// A customer keeps their opt-out and their block under a new address.
     async fn copy_flags(&self, customer: &mut Customer) -> Result<(), RequestError> {
-        let AddressFlags { opted_out, block } = AddressFlags::of(&customer.rows, self.node.runtime.now());
-        let consent_at = consent::last_consent(&customer.rows);
+        let AddressFlags { opted_out, block } =
+            AddressFlags::from_rows(&customer.rows, self.node.runtime.now());
+        let consent_at = consent::last_consent_at(&customer.rows);
         for rows in &mut customer.rows {
             let copied = self.book.change_flags(rows, |flags| {
                 flags.opted_out |= opted_out;
@@ -240,7 +250,11 @@ impl Inbox {
         addresses.extend_from_slice(&customer.addresses);
         let center = self.node.centers.current();
         let mut identifiers = Vec::new();
-        Policy::new(&center, Some(&self.service)).add_addresses(&mut identifiers, &self.channel, &addresses);
+        IdentifierPolicy::new(&center, Some(&self.service)).add_addresses(
+            &mut identifiers,
+            &self.channel,
+            &addresses,
+        );
         if identifiers.is_empty() {
             return Ok(());
         }
@@ -255,7 +269,7 @@ impl Inbox {
     /// The provider's time, but never one in the future.
     fn time_of(&self, submission: &Submission) -> Time {
         let now = self.node.runtime.now();
-        submission.event.sent_at.map_or(now, |at| at.min(now))
+        submission.event.provider_sent_at.map_or(now, |at| at.min(now))
     }
 }
 

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use holdfast_base::types::SessionId;
-use holdfast_domain::session::email::{KIND, SUBJECT};
+use holdfast_domain::session::email::{KIND_FACT, SUBJECT_KEY};
 use holdfast_domain::session::event::{ChannelEvent, ChannelEventKind, HtmlOmitted, MediaRef};
-use holdfast_domain::session::redaction::Quotable;
+use holdfast_domain::session::redaction::QuotableContent;
 use holdfast_history::fingerprints::{Boundary, Fingerprint};
 use holdfast_shard_api::RequestError;
 
@@ -14,26 +14,28 @@ use super::convert::clipped;
 
 const FILE_REMOVED: &str = "[File with erased or redacted content removed]";
 
-/// What an email may quote.
 #[derive(Default)]
-pub(super) struct Quoted {
+pub(super) struct QuoteSources {
     /// Its own thread, and those of the conversations that it answers.
     pub(super) threads: BTreeSet<SessionId>,
-    /// The content of the erased conversations that it answers.
-    pub(super) erased: BTreeSet<Fingerprint>,
+    pub(super) erased_content: BTreeSet<Fingerprint>,
 }
 
 impl Inbox {
     /// Hides the removed texts in its text, subject and file names, and drops the removed files.
-    pub(super) async fn clean(&self, event: &mut ChannelEvent, quoted: Quoted) -> Result<(), RequestError> {
+    pub(super) async fn strip_removed(
+        &self,
+        event: &mut ChannelEvent,
+        quoted: QuoteSources,
+    ) -> Result<(), RequestError> {
         let ChannelEventKind::Message(message) = &mut event.kind else { return Ok(()) };
-        if !event.facts.contains_key(KIND) {
+        if !event.facts.contains_key(KIND_FACT) {
             return Ok(());
         }
         let prints = self.node.fingerprints();
-        let (mut redacted, erased) = (BTreeSet::new(), quoted.erased);
+        let (mut redacted, erased) = (BTreeSet::new(), quoted.erased_content);
         for thread in &quoted.threads {
-            redacted.extend(prints.redacted(*thread).await.map_err(|_| RequestError::Unknown)?);
+            redacted.extend(prints.read_redacted(*thread).await.map_err(|_| RequestError::Unknown)?);
         }
         if redacted.is_empty() && erased.is_empty() {
             return Ok(());
@@ -41,26 +43,30 @@ impl Inbox {
         // An erased line may be known whole, or only in the parts around a redacted word.
         let hide = |text: &mut String, boundary| {
             let passes = [(&erased, boundary), (&redacted, Boundary::Word), (&erased, boundary)];
-            passes.map(|(known, boundary)| prints.hide(text, known, boundary)).contains(&true)
+            passes.map(|(known, boundary)| prints.mask_known(text, known, boundary)).contains(&true)
         };
         let has_quote = hide(&mut message.text, Boundary::Line);
         let count = message.files.len();
         let is_removed = |file: &MediaRef| {
             has_quote && file.mime.as_deref() == Some("message/rfc822")
-                || Quotable::keys_of(file).any(|key| prints.of(key).is_some_and(|it| erased.contains(&it)))
+                || QuotableContent::file_hashes(file)
+                    .any(|key| prints.compute(key).is_some_and(|it| erased.contains(&it)))
         };
         message.files.retain(|file| !is_removed(file));
         if message.files.len() < count {
             message.text = clipped(format!("{}\n{FILE_REMOVED}", message.text));
         }
-        for name in
-            message.files.iter_mut().filter_map(|file| file.name.as_mut()).chain(event.data.get_mut(SUBJECT))
+        for name in message
+            .files
+            .iter_mut()
+            .filter_map(|file| file.name.as_mut())
+            .chain(event.data.get_mut(SUBJECT_KEY))
         {
             hide(name, Boundary::Word);
         }
         if let Some(envelope) = &mut message.envelope {
             hide(&mut envelope.subject, Boundary::Word);
-            if has_quote || !erased.is_empty() || hide(&mut envelope.probe, Boundary::Word) {
+            if has_quote || !erased.is_empty() || hide(&mut envelope.html_probe_text, Boundary::Word) {
                 envelope.omit_html(HtmlOmitted::Redacted);
             }
         }

@@ -24,20 +24,21 @@ impl Inbox {
         let Some(mark) = self.book.spam_mark(&self.channel, address).await? else {
             return Ok(SpamStatus::NeverMarked);
         };
-        if !mark.is_active(self.node.runtime.now()) || facts.contains_key(email::RESUMES) {
+        if !mark.is_active(self.node.runtime.now()) || facts.contains_key(email::MAY_RESUME_FACT) {
             return Ok(SpamStatus::Admitted);
         }
-        self.book.set_topic(facts.get(email::TOPIC).cloned());
-        let Some(mut cursor) = self.start(&self.read(addresses).await?) else {
+        self.book.set_topic(facts.get(email::TOPIC_FACT).cloned());
+        let Some(mut cursor) = self.start_cursor(&self.read_address_rows(addresses).await?) else {
             return Ok(SpamStatus::Diverted);
         };
         let latest = cursor.at.session;
-        if self.probe(&mut cursor, false).await? {
+        if self.seek_open(&mut cursor, false).await? {
             return Ok(SpamStatus::Admitted);
         }
         let roots = Vec::from_iter(self.summary_of(latest).await?.map(|summary| summary.head));
-        let later = self.node.relations().of(roots, Relation::CONTINUATION).await?;
-        let is_open = later.iter().any(|it| it.relation == Relation::MergeTarget && it.head.ended.is_none());
+        let later = self.node.relations().find(roots, Relation::CONTINUATION).await?;
+        let is_open =
+            later.iter().any(|it| it.relation == Relation::MergeTarget && it.head.closed_at.is_none());
         Ok(if is_open { SpamStatus::Admitted } else { SpamStatus::Diverted })
     }
 

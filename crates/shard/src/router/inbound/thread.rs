@@ -5,29 +5,29 @@ use std::time::Duration;
 
 use holdfast_base::types::{AgentId, MessageId, SessionId};
 use holdfast_domain::session::Rejection;
-use holdfast_domain::session::email::PREVIOUS_AGENT;
+use holdfast_domain::session::email::PREVIOUS_AGENT_KEY;
 use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelOrigin, Redirect, Reopened, SendHistory, SessionInit,
 };
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_history::threads::successor;
+use holdfast_history::threads::successor_id;
 use holdfast_shard_api::messaging::inbound::{Acknowledged, DropReason};
 use holdfast_shard_api::request::Request;
 use holdfast_shard_api::{Principal, RequestError};
-use holdfast_store::addresses::{AddressRows, Latest};
+use holdfast_store::addresses::{AddressRows, LatestSession};
 use holdfast_store::erasure::message_ids;
 
 use super::Inbox;
 use super::email::UNMATCHED;
 
 /// Requests for one event in one direction. `latest` is rarely more than one conversation behind.
-pub(super) const STEPS_MAX: usize = 256;
+pub(super) const WALK_STEPS_MAX: usize = 256;
 /// Earlier conversations that are searched for the message of a receipt, an edit or an unsend.
-const EARLIER_MAX: usize = 16;
+const EARLIER_SESSIONS_MAX: usize = 16;
 /// How often, and after how many milliseconds, an event is submitted again while a send is in flight.
 const SENDING_RETRIES: (usize, u64) = (40, 50);
 /// The limits of a received message in release 0.6.0.
-const PREVIOUS_LIMITS: [(&str, u64); 2] = [("text", 128 * 1024), ("files", 32)];
+const PREVIOUS_RELEASE_LIMITS: [(&str, u64); 2] = [("text", 128 * 1024), ("files", 32)];
 
 /// An event with the id under which it is stored.
 #[derive(Clone)]
@@ -36,40 +36,37 @@ pub(super) struct Submission {
     pub(super) event: ChannelEvent,
 }
 
-/// A place in a thread.
-pub(super) struct Cursor {
-    pub(super) at: Latest,
+pub(super) struct ThreadCursor {
+    pub(super) at: LatestSession,
     /// What the conversation inherits if it must be created; `None` if it was acknowledged before.
     inherits: Option<(Option<Reopened>, SendHistory)>,
 }
 
-/// An owner's response.
-enum Step {
+enum OwnerResponse {
     Done(Acknowledged),
     Redirect(Redirect),
-    /// The conversation does not exist.
     Missing,
 }
 
 impl Inbox {
     /// Where the walk starts: at the `latest` row of the first address that has one, or else at the first
     /// conversation of the primary id. `None` without a valid address.
-    pub(super) fn start(&self, rows: &[AddressRows]) -> Option<Cursor> {
+    pub(super) fn start_cursor(&self, rows: &[AddressRows]) -> Option<ThreadCursor> {
         let known = || rows.iter().filter_map(|rows| rows.latest);
         if let Some(first) = known().next() {
             let at =
                 known().filter(|other| other.thread == first.thread).max_by_key(|other| other.position)?;
-            return Some(Cursor { at, inherits: None });
+            return Some(ThreadCursor { at, inherits: None });
         }
-        let session = self.book.first_conversation(&self.channel, &rows.first()?.address);
-        let at = Latest { thread: session, session, position: 0 };
-        Some(Cursor { at, inherits: Some((None, SendHistory::default())) })
+        let session = self.book.first_session(&self.channel, &rows.first()?.address);
+        let at = LatestSession { thread: session, session, position: 0 };
+        Some(ThreadCursor { at, inherits: Some((None, SendHistory::default())) })
     }
 
     /// The initial data of the conversation at the cursor, if it may be created. Replies go to `address`.
     pub(super) async fn session_init(
         &self,
-        cursor: &Cursor,
+        cursor: &ThreadCursor,
         address: &str,
         addresses: &[String],
     ) -> Result<Option<Box<SessionInit>>, RequestError> {
@@ -79,17 +76,17 @@ impl Inbox {
             name: self.channel.clone(),
             address: address.to_owned(),
             aliases: addresses.iter().filter(|other| *other != address).cloned().collect(),
-            position: cursor.at.position,
-            history,
+            thread_position: cursor.at.position,
+            send_history: history,
             topic: self.book.topic().map(str::to_owned),
             forwarded_from: self.forwarded_from(reopened.as_ref()).await?.or(self.source),
         };
         Ok(Some(Box::new(SessionInit {
             service,
             unit,
-            config: 0,
-            contact: BTreeMap::new(),
-            identity: None,
+            config_version: 0,
+            contact_attributes: BTreeMap::new(),
+            signed_subject: None,
             creator: Actor::System,
             data: BTreeMap::new(),
             reopened: reopened.map(Box::new),
@@ -101,7 +98,7 @@ impl Inbox {
     /// The source of the forward with which a thread began. Its later conversations are forwards too.
     async fn forwarded_from(&self, reopened: Option<&Reopened>) -> Result<Option<SessionId>, RequestError> {
         let Some(reopened) = reopened.filter(|_| self.book.topic().is_some()) else { return Ok(None) };
-        let principal = Principal::of(Actor::System);
+        let principal = Principal::from_actor(Actor::System);
         match (self.send)(Request::Summary { principal, session: reopened.thread }).await {
             Ok(response) => Ok(response.into_summary()?.head.forwarded_from()),
             Err(RequestError::Rejected(_) | RequestError::Quarantined) => Ok(None),
@@ -112,48 +109,50 @@ impl Inbox {
     /// Stores a message in the thread's open conversation, or in a new one, unless any conversation has it.
     pub(super) async fn append(
         &self,
-        cursor: &mut Cursor,
+        cursor: &mut ThreadCursor,
         mut message: Submission,
         addresses: &[String],
     ) -> Result<Acknowledged, RequestError> {
-        let agent = message.event.facts.remove(PREVIOUS_AGENT);
-        for step in 0..STEPS_MAX {
+        let agent = message.event.facts.remove(PREVIOUS_AGENT_KEY);
+        for step in 0..WALK_STEPS_MAX {
             // An open conversation that takes a message with a time at once has ruled out its predecessors.
-            let may_be_erased = cursor.at.position > 0 && (step > 0 || message.event.sent_at.is_none());
+            let may_be_erased =
+                cursor.at.position > 0 && (step > 0 || message.event.provider_sent_at.is_none());
             if may_be_erased && self.was_erased(cursor.at.thread, &message.id).await? {
                 return Ok(Acknowledged::Dropped(DropReason::Erased));
             }
-            message.event.init = self.session_init(cursor, &message.event.address, addresses).await?;
+            message.event.init = self.session_init(cursor, &message.event.reply_address, addresses).await?;
             if let Some((init, agent)) = message.event.init.as_deref_mut().zip(agent.clone()) {
                 match &mut init.reopened {
                     Some(reopened) => reopened.last_agent = Some(AgentId(agent)),
-                    None => init.data.extend([(PREVIOUS_AGENT.to_owned(), agent)]),
+                    None => init.data.extend([(PREVIOUS_AGENT_KEY.to_owned(), agent)]),
                 }
             }
             match self.submit(cursor.at.session, &message).await? {
-                Step::Done(acknowledged) => return Ok(acknowledged),
-                Step::Redirect(Redirect::CheckPrevious(previous)) => {
-                    if let Some(duplicate) = self.look_back(previous, &message).await? {
+                OwnerResponse::Done(acknowledged) => return Ok(acknowledged),
+                OwnerResponse::Redirect(Redirect::CheckPrevious(previous)) => {
+                    if let Some(duplicate) = self.search_earlier(previous, &message).await? {
                         return Ok(duplicate);
                     }
                 }
                 // The message is submitted again, because another node may have stored it in the meantime.
-                Step::Redirect(Redirect::Closed) => self.supersede(cursor.at.session).await?,
-                Step::Redirect(Redirect::Continue { reopened, history }) => {
+                OwnerResponse::Redirect(Redirect::Closed) => self.supersede(cursor.at.session).await?,
+                OwnerResponse::Redirect(Redirect::UseSuccessor { reopened, history }) => {
                     self.advance(cursor, reopened, history);
                 }
-                Step::Redirect(Redirect::Merged { into, reopened, history }) => {
+                OwnerResponse::Redirect(Redirect::Merged { into, reopened, history }) => {
                     let acknowledged = self.store_in_merged(cursor.at.session, into, message.clone()).await?;
                     if acknowledged != UNMATCHED {
                         return Ok(acknowledged);
                     }
                     self.advance(cursor, reopened, history);
                 }
-                Step::Missing if cursor.inherits.is_none() => self.skip_missing(cursor),
-                Step::Missing | Step::Redirect(Redirect::NotFound { .. } | Redirect::Sending) => break,
+                OwnerResponse::Missing if cursor.inherits.is_none() => self.skip_missing(cursor),
+                OwnerResponse::Missing
+                | OwnerResponse::Redirect(Redirect::NotFound { .. } | Redirect::SendInFlight) => break,
             }
             // Each earlier conversation has now been searched, or began too early to have the message.
-            message.event.is_checked = true;
+            message.event.is_thread_searched = true;
         }
         Err(RequestError::Unknown)
     }
@@ -165,20 +164,24 @@ impl Inbox {
 
     /// Whether the thread has an open conversation, at which the cursor then stands. Otherwise, if the last
     /// conversation is final or `may_supersede` is set, it stands at the next one.
-    pub(super) async fn probe(&self, cursor: &mut Cursor, may_supersede: bool) -> Result<bool, RequestError> {
-        let probe = self.internal(ChannelEventKind::Probe);
-        for _ in 0..STEPS_MAX {
+    pub(super) async fn seek_open(
+        &self,
+        cursor: &mut ThreadCursor,
+        may_supersede: bool,
+    ) -> Result<bool, RequestError> {
+        let probe = self.internal_submission(ChannelEventKind::CheckOpen);
+        for _ in 0..WALK_STEPS_MAX {
             match self.submit(cursor.at.session, &probe).await? {
-                Step::Done(Acknowledged::Stored(_)) => return Ok(true),
-                Step::Redirect(Redirect::Closed) if may_supersede => {
+                OwnerResponse::Done(Acknowledged::Stored(_)) => return Ok(true),
+                OwnerResponse::Redirect(Redirect::Closed) if may_supersede => {
                     self.supersede(cursor.at.session).await?
                 }
-                Step::Redirect(Redirect::Continue { reopened, history }) => {
+                OwnerResponse::Redirect(Redirect::UseSuccessor { reopened, history }) => {
                     self.advance(cursor, reopened, history);
                 }
-                Step::Missing if cursor.inherits.is_none() => self.skip_missing(cursor),
-                Step::Missing | Step::Redirect(Redirect::Closed) => return Ok(false),
-                Step::Done(_) | Step::Redirect(_) => break,
+                OwnerResponse::Missing if cursor.inherits.is_none() => self.skip_missing(cursor),
+                OwnerResponse::Missing | OwnerResponse::Redirect(Redirect::Closed) => return Ok(false),
+                OwnerResponse::Done(_) | OwnerResponse::Redirect(_) => break,
             }
         }
         Err(RequestError::Unknown)
@@ -188,33 +191,33 @@ impl Inbox {
     /// ones before. Also returns the latest conversation that exists.
     pub(super) async fn amend(
         &self,
-        start: Latest,
+        start: LatestSession,
         change: &Submission,
-    ) -> Result<(Acknowledged, Option<Latest>), RequestError> {
+    ) -> Result<(Acknowledged, Option<LatestSession>), RequestError> {
         let mut at = start;
         let mut existing = None;
         let mut before_start = None;
-        for _ in 0..STEPS_MAX {
+        for _ in 0..WALK_STEPS_MAX {
             let (previous, is_last) = match self.submit(at.session, change).await? {
-                Step::Done(acknowledged) => return Ok((acknowledged, Some(at))),
-                Step::Redirect(Redirect::NotFound { previous, is_last }) => (previous, is_last),
-                Step::Redirect(_) => return Err(RequestError::Unknown),
-                Step::Missing => break,
+                OwnerResponse::Done(acknowledged) => return Ok((acknowledged, Some(at))),
+                OwnerResponse::Redirect(Redirect::NotFound { previous, is_last }) => (previous, is_last),
+                OwnerResponse::Redirect(_) => return Err(RequestError::Unknown),
+                OwnerResponse::Missing => break,
             };
             if existing.replace(at).is_none() {
-                before_start = previous.filter(|_| change.event.kind.refers_to().is_some());
+                before_start = previous.filter(|_| change.event.kind.referenced_id().is_some());
             }
             if is_last {
                 break;
             }
             at = self.next(at);
         }
-        for _ in 0..if change.event.kind.may_follow_stop() { EARLIER_MAX } else { 1 } {
+        for _ in 0..if change.event.kind.may_follow_stop() { EARLIER_SESSIONS_MAX } else { 1 } {
             let Some(session) = before_start.take() else { break };
             match self.submit(session, change).await? {
-                Step::Done(acknowledged) => return Ok((acknowledged, existing)),
-                Step::Redirect(Redirect::NotFound { previous, .. }) => before_start = previous,
-                Step::Redirect(_) | Step::Missing => {}
+                OwnerResponse::Done(acknowledged) => return Ok((acknowledged, existing)),
+                OwnerResponse::Redirect(Redirect::NotFound { previous, .. }) => before_start = previous,
+                OwnerResponse::Redirect(_) | OwnerResponse::Missing => {}
             }
         }
         Ok((Acknowledged::Dropped(DropReason::Unmatched), existing))
@@ -226,109 +229,125 @@ impl Inbox {
         mut session: SessionId,
         change: &Submission,
     ) -> Result<Acknowledged, RequestError> {
-        for _ in 0..STEPS_MAX {
+        for _ in 0..WALK_STEPS_MAX {
             match self.submit(session, change).await? {
-                Step::Done(acknowledged) => return Ok(acknowledged),
-                Step::Redirect(Redirect::Continue { .. }) => session = successor(&self.node.hasher, session),
-                Step::Redirect(Redirect::Merged { into, .. }) => session = into,
-                Step::Redirect(_) | Step::Missing => break,
+                OwnerResponse::Done(acknowledged) => return Ok(acknowledged),
+                OwnerResponse::Redirect(Redirect::UseSuccessor { .. }) => {
+                    session = successor_id(&self.node.hasher, session)
+                }
+                OwnerResponse::Redirect(Redirect::Merged { into, .. }) => session = into,
+                OwnerResponse::Redirect(_) | OwnerResponse::Missing => break,
             }
         }
         Ok(Acknowledged::Dropped(DropReason::Unmatched))
     }
 
-    /// Submits an event to this conversation and no other.
     pub(super) async fn amend_one(
         &self,
         session: SessionId,
         change: &Submission,
     ) -> Result<Acknowledged, RequestError> {
         Ok(match self.submit(session, change).await? {
-            Step::Done(acknowledged) => acknowledged,
-            Step::Redirect(_) | Step::Missing => Acknowledged::Dropped(DropReason::Unmatched),
+            OwnerResponse::Done(acknowledged) => acknowledged,
+            OwnerResponse::Redirect(_) | OwnerResponse::Missing => {
+                Acknowledged::Dropped(DropReason::Unmatched)
+            }
         })
     }
 
     /// Searches this conversation for the message, and earlier ones as long as they may have it. An echo is
     /// submitted itself, because it may repeat a request whose id never became known.
-    async fn look_back(
+    async fn search_earlier(
         &self,
         mut session: SessionId,
         message: &Submission,
     ) -> Result<Option<Acknowledged>, RequestError> {
-        let mut lookup = Submission { id: message.id.clone(), ..self.internal(ChannelEventKind::LookUp) };
-        (lookup.event.sent_at, lookup.event.search_all) = (message.event.sent_at, message.event.search_all);
+        let mut lookup = Submission {
+            id: message.id.clone(),
+            ..self.internal_submission(ChannelEventKind::FindDuplicate)
+        };
+        (lookup.event.provider_sent_at, lookup.event.searches_stored_events) =
+            (message.event.provider_sent_at, message.event.searches_stored_events);
         let is_echo = matches!(message.event.kind, ChannelEventKind::Echo { .. });
         if is_echo {
-            lookup.event = ChannelEvent { init: None, is_checked: false, ..message.event.clone() };
+            lookup.event = ChannelEvent { init: None, is_thread_searched: false, ..message.event.clone() };
         }
-        for _ in 0..STEPS_MAX {
+        for _ in 0..WALK_STEPS_MAX {
             match self.submit(session, &lookup).await? {
-                Step::Done(
+                OwnerResponse::Done(
                     known @ (Acknowledged::Duplicate(_) | Acknowledged::Dropped(DropReason::Erased)),
                 ) => return Ok(Some(known)),
-                Step::Done(own) if is_echo => return Ok(Some(own)),
-                Step::Redirect(
+                OwnerResponse::Done(own) if is_echo => return Ok(Some(own)),
+                OwnerResponse::Redirect(
                     Redirect::NotFound { previous: Some(previous), .. } | Redirect::CheckPrevious(previous),
                 ) => session = previous,
-                Step::Redirect(
+                OwnerResponse::Redirect(
                     Redirect::NotFound { previous: None, .. }
-                    | Redirect::Continue { .. }
+                    | Redirect::UseSuccessor { .. }
                     | Redirect::Merged { .. },
                 )
-                | Step::Missing => break,
-                Step::Done(_) | Step::Redirect(_) => return Err(RequestError::Unknown),
+                | OwnerResponse::Missing => break,
+                OwnerResponse::Done(_) | OwnerResponse::Redirect(_) => return Err(RequestError::Unknown),
             }
         }
         Ok(None)
     }
 
     async fn supersede(&self, session: SessionId) -> Result<(), RequestError> {
-        self.submit(session, &self.internal(ChannelEventKind::Supersede)).await.map(drop)
+        self.submit(session, &self.internal_submission(ChannelEventKind::Supersede)).await.map(drop)
     }
 
-    pub(super) fn next(&self, at: Latest) -> Latest {
-        Latest { session: successor(&self.node.hasher, at.session), position: at.position + 1, ..at }
+    pub(super) fn next(&self, at: LatestSession) -> LatestSession {
+        LatestSession {
+            session: successor_id(&self.node.hasher, at.session),
+            position: at.position + 1,
+            ..at
+        }
     }
 
-    fn advance(&self, cursor: &mut Cursor, reopened: Reopened, history: SendHistory) {
-        *cursor = Cursor { at: self.next(cursor.at), inherits: Some((Some(reopened), history)) };
+    fn advance(&self, cursor: &mut ThreadCursor, reopened: Reopened, history: SendHistory) {
+        *cursor = ThreadCursor { at: self.next(cursor.at), inherits: Some((Some(reopened), history)) };
     }
 
     /// A conversation that existed is gone. Its id must not be used again (rule 14).
-    fn skip_missing(&self, cursor: &mut Cursor) {
+    fn skip_missing(&self, cursor: &mut ThreadCursor) {
         let reopened = Reopened::new(cursor.at.thread, cursor.at.session);
         self.advance(cursor, reopened, SendHistory::default());
     }
 
     /// A request of the node's own, which stores no provider's event.
-    fn internal(&self, kind: ChannelEventKind) -> Submission {
+    fn internal_submission(&self, kind: ChannelEventKind) -> Submission {
         Submission { id: MessageId("thread".into()), event: ChannelEvent::new(&self.channel, kind) }
     }
 
     /// Sends one request, and repeats it for a moment while the owner waits for the response to a send.
-    async fn submit(&self, session: SessionId, submission: &Submission) -> Result<Step, RequestError> {
+    async fn submit(
+        &self,
+        session: SessionId,
+        submission: &Submission,
+    ) -> Result<OwnerResponse, RequestError> {
         let (mut retries, pause) = SENDING_RETRIES;
         loop {
-            let event = Box::new(ChannelEvent { may_wait: retries > 0, ..submission.event.clone() });
+            let event =
+                Box::new(ChannelEvent { retries_after_sending: retries > 0, ..submission.event.clone() });
             let id = submission.id.clone();
             let act = Act::ReceiveChannelEvent(event);
-            let principal = Principal::of(Actor::System);
-            let request = ActRequest { by: Actor::System, id, after: None, act };
+            let principal = Principal::from_actor(Actor::System);
+            let request = ActRequest { by: Actor::System, id, known_seq: None, act };
             let step = match (self.send)(Request::Change { principal, session, request }).await {
-                Ok(response) if response.clone().into_receipt()?.repeated => {
-                    Step::Done(Acknowledged::Duplicate(session))
+                Ok(response) if response.clone().into_receipt()?.is_duplicate => {
+                    OwnerResponse::Done(Acknowledged::Duplicate(session))
                 }
-                Ok(_) => Step::Done(Acknowledged::Stored(Some(session))),
-                Err(RequestError::Rejected(rejection)) => rejected(rejection)?,
+                Ok(_) => OwnerResponse::Done(Acknowledged::Stored(Some(session))),
+                Err(RequestError::Rejected(rejection)) => classify_rejection(rejection)?,
                 Err(error) => return Err(error),
             };
             if let ChannelEventKind::Unsend { of } = &submission.event.kind
-                && matches!(step, Step::Done(Acknowledged::Stored(_) | Acknowledged::Duplicate(_)))
+                && matches!(step, OwnerResponse::Done(Acknowledged::Stored(_) | Acknowledged::Duplicate(_)))
             {
-                self.node.outside.unsent(session, &self.channel, &submission.id, of).await;
+                self.node.outbound.record_unsend(session, &self.channel, &submission.id, of).await;
             }
-            if retries == 0 || !matches!(step, Step::Redirect(Redirect::Sending)) {
+            if retries == 0 || !matches!(step, OwnerResponse::Redirect(Redirect::SendInFlight)) {
                 return Ok(step);
             }
             retries -= 1;
@@ -338,17 +357,17 @@ impl Inbox {
 }
 
 /// Only a rejection of the content is permanent. After any other, the provider must redeliver the event.
-fn rejected(rejection: Rejection) -> Result<Step, RequestError> {
-    let dropped = |why| Ok(Step::Done(Acknowledged::Dropped(why)));
+fn classify_rejection(rejection: Rejection) -> Result<OwnerResponse, RequestError> {
+    let dropped = |why| Ok(OwnerResponse::Done(Acknowledged::Dropped(why)));
     match rejection {
-        Rejection::Redirect(redirect) => Ok(Step::Redirect(*redirect)),
-        Rejection::NoSession => Ok(Step::Missing),
+        Rejection::Redirect(redirect) => Ok(OwnerResponse::Redirect(*redirect)),
+        Rejection::NoSession => Ok(OwnerResponse::Missing),
         Rejection::Erased => dropped(DropReason::Erased),
         Rejection::Stopped | Rejection::NoMessage => dropped(DropReason::Unmatched),
         // The owner may not have loaded the configuration that this node has.
         Rejection::Malformed { field: "service", .. } => Err(RequestError::Unknown),
         // An owner of the previous release has lower limits, until it is replaced.
-        Rejection::TooLarge { field, limit } if PREVIOUS_LIMITS.contains(&(field, limit)) => {
+        Rejection::TooLarge { field, limit } if PREVIOUS_RELEASE_LIMITS.contains(&(field, limit)) => {
             Err(RequestError::Unknown)
         }
         Rejection::Malformed { .. } | Rejection::TooLarge { .. } | Rejection::NotAllowed => {
@@ -364,9 +383,12 @@ mod tests {
 
     #[test]
     fn a_message_above_the_limits_of_an_older_owner_is_delivered_again() {
-        let step = |field, limit| rejected(Rejection::TooLarge { field, limit });
+        let step = |field, limit| classify_rejection(Rejection::TooLarge { field, limit });
         assert!(matches!(step("text", 131_072), Err(RequestError::Unknown)));
         assert!(matches!(step("files", 32), Err(RequestError::Unknown)));
-        assert!(matches!(step("text", 524_288), Ok(Step::Done(Acknowledged::Dropped(DropReason::Rejected)))));
+        assert!(matches!(
+            step("text", 524_288),
+            Ok(OwnerResponse::Done(Acknowledged::Dropped(DropReason::Rejected)))
+        ));
     }
 }

@@ -26,21 +26,18 @@ use super::owner_search::OwnerSearch;
 use super::streams::Streams;
 use crate::router::local_calls::CallFailure;
 
-/// The journal that a stream connects to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Target {
-    /// A session.
+pub(super) enum StreamTarget {
     Session(SessionId),
     /// An agent's journal, with the name of the subscribing device.
     Agent(AgentId, String),
 }
 
-/// The ordered stream from one connection to one journal.
-pub(super) struct SessionStream {
+pub(super) struct JournalStream {
     search: OwnerSearch,
     streams: Weak<Streams>,
     principal: Principal,
-    of: Target,
+    of: StreamTarget,
     shard: u16,
     to: Mailbox,
     state: Mutex<State>,
@@ -49,10 +46,8 @@ pub(super) struct SessionStream {
 #[derive(Default)]
 struct State {
     unanswered: VecDeque<Unanswered>,
-    /// The pending attach request, which subscribes the connection to the journal's events.
-    attaching: Option<Attaching>,
-    /// Whether the connection is subscribed.
-    attached: bool,
+    pending_attach: Option<Attaching>,
+    is_attached: bool,
     route: Route,
     /// Incremented for each new route, so that failures of earlier routes can be ignored.
     route_number: u64,
@@ -62,44 +57,38 @@ struct Unanswered {
     tag: u64,
     request: ActRequest,
     /// The monotonic time at which the request fails with `RequestError::Unknown`.
-    until: u64,
+    deadline: u64,
 }
 
 struct Attaching {
     from: Seq,
     reply: oneshot::Sender<Result<Seq, RequestError>>,
     /// How many times an owner has reported fewer events than the connection has already seen.
-    stale: u32,
+    stale_responses: u32,
 }
 
-/// The stream's current route to the owner.
 #[derive(Default)]
 enum Route {
     /// No route, because there is nothing to send.
     #[default]
     Idle,
-    /// The owner is being looked up.
-    Seeking,
-    /// The route leads to a local worker.
-    Here(Arc<StreamReplies>),
-    /// The route leads to another node.
-    There(RemoteSender),
+    FindingOwner,
+    Local(Arc<StreamReplies>),
+    Remote(RemoteSender),
 }
 
-/// The sending half of a stream to another node.
 struct RemoteSender {
     node: Arc<str>,
     token: u128,
     next: u64,
     /// Notified when the route must be closed, because the route has failed or the stream is finished.
-    over: Arc<Notify>,
+    close_signal: Arc<Notify>,
     /// Notified when a request is sent while no other request is pending.
-    asked: Arc<Notify>,
+    first_request_signal: Arc<Notify>,
 }
 
-/// Receives the results of the requests on one route.
 struct StreamReplies {
-    stream: Arc<SessionStream>,
+    stream: Arc<JournalStream>,
     route_number: u64,
 }
 
@@ -108,43 +97,44 @@ impl ReplySink for StreamReplies {
         self.stream.answered(tag, result);
     }
 
-    fn lost(&self, _tag: u64) {
+    fn on_lost(&self, _tag: u64) {
         // This method can be called during a send, while the stream's lock is held. Handle the loss in a new
         // task, to avoid a deadlock.
         let stream = self.stream.clone();
         let route_number = self.route_number;
-        self.stream.search.runtime.spawn(Box::pin(async move { stream.lost(route_number).await }));
+        self.stream.search.runtime.spawn(Box::pin(async move { stream.on_worker_ended(route_number).await }));
     }
 }
 
-impl SessionStream {
+impl JournalStream {
     pub(super) fn new(
         search: OwnerSearch,
         streams: Weak<Streams>,
-        (principal, of): (Principal, Target),
+        principal: Principal,
+        of: StreamTarget,
         to: Mailbox,
     ) -> Arc<Self> {
-        let count = search.local_shards.count();
+        let count = search.local_shards.shard_count();
         let shard = match &of {
-            Target::Session(session) => place::shard_of_session(*session, count),
-            Target::Agent(agent, _) => place::shard_of_agent(agent, count),
+            StreamTarget::Session(session) => place::shard_of_session(*session, count),
+            StreamTarget::Agent(agent, _) => place::shard_of_agent(agent, count),
         };
         Arc::new(Self { search, streams, principal, of, shard, to, state: Mutex::default() })
     }
 
     /// Whether the stream has no pending request and no subscription.
-    pub(super) fn is_done(&self) -> bool {
+    pub(super) fn is_idle(&self) -> bool {
         let state = self.state.lock();
-        state.unanswered.is_empty() && state.attaching.is_none() && !state.attached
+        state.unanswered.is_empty() && state.pending_attach.is_none() && !state.is_attached
     }
 
     /// Sends an act. Its result is delivered to the mailbox.
     pub(super) fn submit(self: &Arc<Self>, request: ActRequest, tag: u64) {
-        let now = self.search.runtime.monotonic();
-        let until = now.saturating_add(limits::REQUEST_WAIT * 1_000_000);
+        let now = self.search.runtime.monotonic_nanos();
+        let until = now.saturating_add(limits::ROUTER_TIMEOUT_MS * 1_000_000);
         let mut state = self.state.lock();
-        state.unanswered.push_back(Unanswered { tag, request, until });
-        self.send_on(&mut state, |stream, state| stream.send_last(state));
+        state.unanswered.push_back(Unanswered { tag, request, deadline: until });
+        self.send_or_find_route(&mut state, |stream, state| stream.send_last(state));
     }
 
     /// Subscribes to the events after `from`, and returns the seq of the last published event.
@@ -152,56 +142,59 @@ impl SessionStream {
         let (reply, answer) = oneshot::channel();
         {
             let mut state = self.state.lock();
-            state.attaching = Some(Attaching { from, reply, stale: 0 });
-            self.send_on(&mut state, |stream, state| stream.send_attach(state));
+            state.pending_attach = Some(Attaching { from, reply, stale_responses: 0 });
+            self.send_or_find_route(&mut state, |stream, state| stream.send_attach(state));
         }
-        let deadline = self.search.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT));
+        let deadline = self.search.runtime.sleep(Duration::from_millis(limits::ROUTER_TIMEOUT_MS));
         let stream = self.clone();
         Box::pin(async move {
             match select(answer, deadline).await {
                 Either::Left((Ok(result), _)) => result,
                 Either::Left((Err(_), _)) | Either::Right(_) => {
-                    stream.state.lock().attaching = None;
-                    stream.finish();
+                    stream.state.lock().pending_attach = None;
+                    stream.close_if_idle();
                     Err(RequestError::Unknown)
                 }
             }
         })
     }
 
-    /// Ends the subscription.
     pub(super) fn detach(self: &Arc<Self>) {
         let mut state = self.state.lock();
-        state.attaching = None;
-        state.attached = false;
+        state.pending_attach = None;
+        state.is_attached = false;
         match &state.route {
-            Route::Here(_) => match &self.of {
-                Target::Session(session) => self.search.local.detach(*session, &self.to),
-                Target::Agent(agent, _) => self.search.local.detach_agent(agent, &self.to),
+            Route::Local(_) => match &self.of {
+                StreamTarget::Session(session) => self.search.local_calls.detach(*session, &self.to),
+                StreamTarget::Agent(agent, _) => self.search.local_calls.detach_agent(agent, &self.to),
             },
-            Route::There(_) => self.send_up(&mut state, &wire::ToOwner::Detach),
-            Route::Idle | Route::Seeking => {}
+            Route::Remote(_) => self.send_frame(&mut state, &wire::ToOwner::Detach),
+            Route::Idle | Route::FindingOwner => {}
         }
         drop(state);
-        self.finish();
+        self.close_if_idle();
     }
 
     /// Records that the owner has ended the subscription.
-    pub(super) fn ended(&self) {
-        self.state.lock().attached = false;
-        self.finish();
+    pub(super) fn mark_detached(&self) {
+        self.state.lock().is_attached = false;
+        self.close_if_idle();
     }
 
     /// Calls `send` if the stream has a route. Otherwise finds a route, and then sends everything that is
     /// pending.
-    fn send_on(self: &Arc<Self>, state: &mut State, send: impl FnOnce(&Arc<Self>, &mut State) -> bool) {
+    fn send_or_find_route(
+        self: &Arc<Self>,
+        state: &mut State,
+        send: impl FnOnce(&Arc<Self>, &mut State) -> bool,
+    ) {
         let sent = match state.route {
-            Route::Seeking => return,
+            Route::FindingOwner => return,
             Route::Idle => self.use_local(state),
-            Route::Here(_) | Route::There(_) => send(self, state),
+            Route::Local(_) | Route::Remote(_) => send(self, state),
         };
         if !sent {
-            state.route = Route::Seeking;
+            state.route = Route::FindingOwner;
             let stream = self.clone();
             self.search.runtime.spawn(Box::pin(async move { stream.find_owner().await }));
         }
@@ -210,17 +203,17 @@ impl SessionStream {
     /// Routes the stream to the local worker, and sends everything that is pending. Returns false if this
     /// node does not own the shard or the send fails.
     fn use_local(self: &Arc<Self>, state: &mut State) -> bool {
-        if !matches!(self.search.owners.owner(self.shard), Owner::Here(_)) {
+        if !matches!(self.search.owners.owner(self.shard), Owner::Local(_)) {
             return false;
         }
         state.route_number += 1;
         state.route =
-            Route::Here(Arc::new(StreamReplies { stream: self.clone(), route_number: state.route_number }));
+            Route::Local(Arc::new(StreamReplies { stream: self.clone(), route_number: state.route_number }));
         self.send_all(state)
     }
 
     fn send_all(self: &Arc<Self>, state: &mut State) -> bool {
-        if state.attaching.is_some() && !self.send_attach(state) {
+        if state.pending_attach.is_some() && !self.send_attach(state) {
             return false;
         }
         // Send the oldest request first. Each index is computed from the number of unsent requests, because
@@ -239,39 +232,39 @@ impl SessionStream {
         let tag = next.tag;
         let request = next.request.clone();
         match (&state.route, &self.of) {
-            (Route::Here(replies), Target::Session(session)) => {
+            (Route::Local(replies), StreamTarget::Session(session)) => {
                 let to = (replies.clone() as Arc<dyn ReplySink>, tag);
-                match self.search.local.submit((self.principal.clone(), *session), request, to) {
+                match self.search.local_calls.submit(self.principal.clone(), *session, request, to) {
                     Ok(()) => true,
                     Err(CallFailure::NotOwner) => false,
                     Err(CallFailure::Rejected(error)) => {
                         state.unanswered.remove(at);
-                        self.to.put(Delivery::Answer { tag, result: Err(error) });
+                        self.to.put(Delivery::ActResult { tag, result: Err(error) });
                         true
                     }
                 }
             }
-            (Route::There(way), Target::Session(_)) => {
+            (Route::Remote(way), StreamTarget::Session(_)) => {
                 if at == 0 {
-                    way.asked.notify_one();
+                    way.first_request_signal.notify_one();
                 }
-                self.send_up(state, &wire::ToOwner::Submit { tag, request });
+                self.send_frame(state, &wire::ToOwner::Submit { tag, request });
                 true
             }
             // An agent's stream carries no requests.
-            (Route::Here(_) | Route::There(_), Target::Agent(..)) => true,
-            (Route::Idle | Route::Seeking, _) => false,
+            (Route::Local(_) | Route::Remote(_), StreamTarget::Agent(..)) => true,
+            (Route::Idle | Route::FindingOwner, _) => false,
         }
     }
 
     fn send_attach(self: &Arc<Self>, state: &mut State) -> bool {
-        let Some(attaching) = &state.attaching else { return true };
+        let Some(attaching) = &state.pending_attach else { return true };
         let from = attaching.from;
         match &state.route {
             // The worker has ended, but the ownership map still names this node as the owner. Report the
             // route as failed, because retrying the attach request without a pause would be a busy loop.
-            Route::Here(_) if !self.search.local_shards.is_here(self.shard) => false,
-            Route::Here(replies) => {
+            Route::Local(_) if !self.search.local_shards.has_worker(self.shard) => false,
+            Route::Local(replies) => {
                 let stream = self.clone();
                 let route_number = replies.route_number;
                 self.search
@@ -279,21 +272,21 @@ impl SessionStream {
                     .spawn(Box::pin(async move { stream.attach_here(from, route_number).await }));
                 true
             }
-            Route::There(_) => {
-                self.send_up(state, &wire::ToOwner::Attach { from });
+            Route::Remote(_) => {
+                self.send_frame(state, &wire::ToOwner::Attach { from });
                 true
             }
-            Route::Idle | Route::Seeking => false,
+            Route::Idle | Route::FindingOwner => false,
         }
     }
 
     async fn attach_here(self: Arc<Self>, from: Seq, route_number: u64) {
-        let local = &self.search.local;
+        let local = &self.search.local_calls;
         let result = match &self.of {
-            Target::Session(session) => {
+            StreamTarget::Session(session) => {
                 local.attach(self.principal.clone(), *session, from, self.to.clone()).await
             }
-            Target::Agent(agent, device) => {
+            StreamTarget::Agent(agent, device) => {
                 let attached = local.attach_agent(agent, device.clone(), self.to.clone()).await;
                 attached.map(|()| Seq(0))
             }
@@ -301,18 +294,18 @@ impl SessionStream {
         match result {
             Ok(seq) => self.attached(Ok(seq)),
             Err(CallFailure::Rejected(error)) => self.attached(Err(error)),
-            Err(CallFailure::NotOwner) => self.lost(route_number).await,
+            Err(CallFailure::NotOwner) => self.on_worker_ended(route_number).await,
         }
     }
 
     /// Sends one numbered frame to the remote owner. If the frame is lost, the route is closed.
-    fn send_up(self: &Arc<Self>, state: &mut State, up: &wire::ToOwner) {
-        let Route::There(way) = &mut state.route else { return };
-        let frame = StreamFrame { token: way.token, number: way.next, up: up.encode() };
+    fn send_frame(self: &Arc<Self>, state: &mut State, up: &wire::ToOwner) {
+        let Route::Remote(way) = &mut state.route else { return };
+        let frame = StreamFrame { stream_id: way.token, number: way.next, to_owner: up.encode() };
         way.next += 1;
-        let within = Duration::from_millis(limits::REQUEST_WAIT);
-        let sent = self.search.peers.call(&way.node, Method::Up, frame.encode(), within);
-        let over = way.over.clone();
+        let within = Duration::from_millis(limits::ROUTER_TIMEOUT_MS);
+        let sent = self.search.peers.call(&way.node, Method::StreamFrame, frame.encode(), within);
+        let over = way.close_signal.clone();
         self.search.runtime.spawn(Box::pin(async move {
             if sent.await.is_err() {
                 over.notify_one();
@@ -325,67 +318,69 @@ impl SessionStream {
             let mut state = self.state.lock();
             let Some(at) = state.unanswered.iter().position(|known| known.tag == tag) else { return };
             state.unanswered.remove(at);
-            self.to.put(Delivery::Answer { tag, result });
+            self.to.put(Delivery::ActResult { tag, result });
         }
-        self.finish();
+        self.close_if_idle();
     }
 
     /// Retries an attach request if the owner has fewer events than the connection has already seen. Such an
     /// owner may have been evicted and not have noticed yet. Returns whether a retry was scheduled.
-    fn is_stale(self: &Arc<Self>, result: &Result<Seq, RequestError>) -> bool {
-        if !matches!(result, Err(RequestError::Rejected(Rejection::Stale { .. }))) {
+    fn retry_if_stale(self: &Arc<Self>, result: &Result<Seq, RequestError>) -> bool {
+        if !matches!(result, Err(RequestError::Rejected(Rejection::StaleOwner { .. }))) {
             return false;
         }
         let mut state = self.state.lock();
-        let Some(attaching) = state.attaching.as_mut().filter(|asked| asked.stale < limits::STALE_TRIES)
+        let Some(attaching) = state
+            .pending_attach
+            .as_mut()
+            .filter(|asked| asked.stale_responses < limits::STALE_OWNER_RETRIES_MAX)
         else {
             return false;
         };
-        attaching.stale += 1;
+        attaching.stale_responses += 1;
         let stream = self.clone();
         let owner = self.search.owners.owner(self.shard);
         self.search.runtime.spawn(Box::pin(async move {
-            stream.search.pause(stream.shard, &owner, 0).await;
+            stream.search.wait_before_retry(stream.shard, &owner, 0).await;
             let mut state = stream.state.lock();
-            if state.attaching.is_some() {
-                stream.send_on(&mut state, |stream, state| stream.send_attach(state));
+            if state.pending_attach.is_some() {
+                stream.send_or_find_route(&mut state, |stream, state| stream.send_attach(state));
             }
         }));
         true
     }
 
     fn attached(self: &Arc<Self>, result: Result<Seq, RequestError>) {
-        if self.is_stale(&result) {
+        if self.retry_if_stale(&result) {
             return;
         }
         {
             let mut state = self.state.lock();
-            let Some(attaching) = state.attaching.take() else { return };
-            state.attached = result.is_ok();
+            let Some(attaching) = state.pending_attach.take() else { return };
+            state.is_attached = result.is_ok();
             // A failed send means that the connection has closed. No cleanup is needed here, because the
             // owner will notice that the connection's mailbox is closed.
             let _ = attaching.reply.send(result);
         }
-        self.finish();
+        self.close_if_idle();
     }
 
-    /// Closes the route and unregisters the stream, if the stream has no pending request and no subscription.
-    fn finish(&self) {
-        if !self.is_done() {
+    fn close_if_idle(&self) {
+        if !self.is_idle() {
             return;
         }
         {
             let mut state = self.state.lock();
             match &state.route {
-                Route::There(way) => way.over.notify_one(),
+                Route::Remote(way) => way.close_signal.notify_one(),
                 // The stream and its `StreamReplies` hold each other. Break the cycle, so that both are
                 // freed.
-                Route::Here(_) => state.route = Route::Idle,
-                Route::Idle | Route::Seeking => {}
+                Route::Local(_) => state.route = Route::Idle,
+                Route::Idle | Route::FindingOwner => {}
             }
         }
         if let Some(streams) = self.streams.upgrade() {
-            streams.forget(&self.of, &self.to);
+            streams.remove_if_idle(&self.of, &self.to);
         }
     }
 }

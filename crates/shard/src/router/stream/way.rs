@@ -14,11 +14,11 @@ use holdfast_shard_api::{Delivery, RequestError, wire};
 use tokio::sync::Notify;
 
 use super::super::StreamOpen;
-use super::{RemoteSender, Route, SessionStream, Target};
+use super::{JournalStream, RemoteSender, Route, StreamTarget};
 
-impl SessionStream {
+impl JournalStream {
     /// Looks for a new route after the local worker has ended.
-    pub(super) async fn lost(self: Arc<Self>, route_number: u64) {
+    pub(super) async fn on_worker_ended(self: Arc<Self>, route_number: u64) {
         if self.drop_route(route_number) {
             self.find_owner().await;
         }
@@ -27,16 +27,16 @@ impl SessionStream {
     /// Abandons a failed route. Returns false if the route was already abandoned or replaced.
     fn drop_route(&self, route_number: u64) -> bool {
         let mut state = self.state.lock();
-        if state.route_number != route_number || matches!(state.route, Route::Idle | Route::Seeking) {
+        if state.route_number != route_number || matches!(state.route, Route::Idle | Route::FindingOwner) {
             return false;
         }
-        let there = matches!(std::mem::replace(&mut state.route, Route::Seeking), Route::There(_));
+        let there = matches!(std::mem::replace(&mut state.route, Route::FindingOwner), Route::Remote(_));
         // Tell the subscriber that a remote stream has ended. On a local route, the worker sends that
         // notification.
-        if std::mem::take(&mut state.attached) && there {
+        if std::mem::take(&mut state.is_attached) && there {
             self.to.put(match &self.of {
-                Target::Session(session) => Delivery::Ended { session: *session, resume: true },
-                Target::Agent(..) => Delivery::AgentEnded,
+                StreamTarget::Session(session) => Delivery::Ended { session: *session, resume: true },
+                StreamTarget::Agent(..) => Delivery::AgentEnded,
             });
         }
         true
@@ -45,19 +45,19 @@ impl SessionStream {
     /// Tries to reach the owner until an attempt succeeds or nothing is left to send.
     pub(super) async fn find_owner(self: Arc<Self>) {
         for tries in 0_u32.. {
-            if !self.still_wanted() {
+            if !self.expire_and_check_pending() {
                 return;
             }
             let owner = self.search.owners.owner(self.shard);
             match &owner {
-                Owner::Here(_) => {
+                Owner::Local(_) => {
                     let mut state = self.state.lock();
                     if self.use_local(&mut state) {
                         return;
                     }
-                    state.route = Route::Seeking;
+                    state.route = Route::FindingOwner;
                 }
-                Owner::There(node, epoch) => {
+                Owner::Remote(node, epoch) => {
                     if let Some((down, token)) = self.open(node, *epoch)
                         && self.use_remote(node.clone(), token, &owner, down).await
                     {
@@ -66,34 +66,32 @@ impl SessionStream {
                 }
                 Owner::Nobody => {}
             }
-            self.search.pause(self.shard, &owner, tries).await;
+            self.search.wait_before_retry(self.shard, &owner, tries).await;
         }
     }
 
-    /// Responds to expired requests with an error, and returns whether anything is left to send.
-    fn still_wanted(&self) -> bool {
+    fn expire_and_check_pending(&self) -> bool {
         self.fail_expired();
         let wanted = {
             let mut state = self.state.lock();
-            let wanted = !state.unanswered.is_empty() || state.attaching.is_some();
+            let wanted = !state.unanswered.is_empty() || state.pending_attach.is_some();
             if !wanted {
                 state.route = Route::Idle;
             }
             wanted
         };
         if !wanted {
-            self.finish();
+            self.close_if_idle();
         }
         wanted
     }
 
-    /// Responds with `RequestError::Unknown` to each request whose deadline has passed.
     fn fail_expired(&self) {
-        let now = self.search.runtime.monotonic();
+        let now = self.search.runtime.monotonic_nanos();
         let mut state = self.state.lock();
-        while state.unanswered.front().is_some_and(|first| first.until <= now) {
+        while state.unanswered.front().is_some_and(|first| first.deadline <= now) {
             if let Some(late) = state.unanswered.pop_front() {
-                self.to.put(Delivery::Answer { tag: late.tag, result: Err(RequestError::Unknown) });
+                self.to.put(Delivery::ActResult { tag: late.tag, result: Err(RequestError::Unknown) });
             }
         }
     }
@@ -101,14 +99,14 @@ impl SessionStream {
     fn open(&self, node: &str, epoch: u64) -> Option<(BoxStream<'static, Bytes>, u128)> {
         let token = self.search.runtime.random();
         let open = match &self.of {
-            Target::Session(session) => {
+            StreamTarget::Session(session) => {
                 wire::Open::Session { principal: self.principal.clone(), session: *session }
             }
-            Target::Agent(agent, device) => {
+            StreamTarget::Agent(agent, device) => {
                 wire::Open::Agent { agent: agent.clone(), device: device.clone() }
             }
         };
-        let opening = StreamOpen { token, epoch, open: open.encode() };
+        let opening = StreamOpen { stream_id: token, epoch, open: open.encode() };
         let down = self.search.peers.open(node, opening.encode()).ok()?;
         Some((down, token))
     }
@@ -127,7 +125,7 @@ impl SessionStream {
         let mut changed = self.search.owners.changed(self.shard, owner.clone());
         let mut route_number = 0;
         loop {
-            let timeout = Box::pin(self.until_late(route_number != 0, &asked));
+            let timeout = Box::pin(self.wait_for_timeout(route_number != 0, &asked));
             let ended = Box::pin(over.notified());
             let frame = match select(select(down.next(), &mut changed), select(ended, timeout)).await {
                 Either::Left((Either::Left((Some(frame), _)), _)) => frame,
@@ -147,8 +145,14 @@ impl SessionStream {
                     route_number = state.route_number;
                     let over = over.clone();
                     let asked = asked.clone();
-                    let way = RemoteSender { node: node.clone(), token, next: 0, over, asked };
-                    state.route = Route::There(way);
+                    let way = RemoteSender {
+                        node: node.clone(),
+                        token,
+                        next: 0,
+                        close_signal: over,
+                        first_request_signal: asked,
+                    };
+                    state.route = Route::Remote(way);
                     self.send_all(&mut state);
                 }
                 Ok(frame) => {
@@ -165,15 +169,15 @@ impl SessionStream {
     /// Completes when a timeout may have expired: the timeout for opening the route, or the oldest request's
     /// timeout. Most subscribers never send a request, so an idle stream sets no timer and waits for a
     /// notification on `asked`.
-    async fn until_late(&self, is_open: bool, asked: &Notify) {
+    async fn wait_for_timeout(&self, is_open: bool, asked: &Notify) {
         let runtime = &self.search.runtime;
         if !is_open {
-            return runtime.sleep(Timeout::StreamOpen.on(&*self.search.peers)).await;
+            return runtime.sleep(Timeout::StreamOpen.duration(&*self.search.peers)).await;
         }
-        let first = self.state.lock().unanswered.front().map(|first| first.until);
+        let first = self.state.lock().unanswered.front().map(|first| first.deadline);
         match first {
             Some(until) => {
-                runtime.sleep(Duration::from_nanos(until.saturating_sub(runtime.monotonic()))).await;
+                runtime.sleep(Duration::from_nanos(until.saturating_sub(runtime.monotonic_nanos()))).await;
             }
             None => asked.notified().await,
         }
@@ -198,11 +202,11 @@ impl SessionStream {
     fn deliver(&self, delivery: Delivery) {
         let ends = matches!(delivery, Delivery::Ended { .. } | Delivery::AgentEnded);
         if ends {
-            self.state.lock().attached = false;
+            self.state.lock().is_attached = false;
         }
         self.to.put(delivery);
         if ends {
-            self.finish();
+            self.close_if_idle();
         }
     }
 
@@ -210,8 +214,8 @@ impl SessionStream {
     /// is a placeholder.
     fn session(&self) -> SessionId {
         match &self.of {
-            Target::Session(session) => *session,
-            Target::Agent(..) => SessionId([0; 16]),
+            StreamTarget::Session(session) => *session,
+            StreamTarget::Agent(..) => SessionId([0; 16]),
         }
     }
 }

@@ -13,20 +13,19 @@ use std::time::Duration;
 
 use holdfast_shard_api::health::HealthReport;
 
-/// How many probes the medians cover.
-const PROBES: usize = 7;
+const MEDIAN_PROBES: usize = 7;
 /// An outlier's delay or packet loss is at least this multiple of its peers' median.
 const OUTLIER_RATIO: u32 = 5;
 /// A node that loses fewer of its packets than this percentage is no outlier.
-pub const LOSSY_FROM: u32 = 3;
+pub const OUTLIER_LOSS_PERCENT_MIN: u32 = 3;
 /// Consecutive comparisons that must find an outlier. Peers that slow down too notice it meanwhile.
-const CONFIRMATIONS: u32 = 3;
+const OUTLIER_CONFIRMATIONS: u32 = 3;
 /// How many peers must be up to take the shards.
-const PEERS_NEEDED: usize = 2;
+const UP_PEERS_MIN: usize = 2;
 /// A stall of this length is an incident, as an eviction is.
-const HANG: Duration = Duration::from_secs(1);
+const INCIDENT_STALL_MIN: Duration = Duration::from_secs(1);
 /// Incidents this close together are one, such as a hang and the eviction that it causes.
-const SAME_INCIDENT: Duration = Duration::from_millis(1_500);
+const SAME_INCIDENT_WITHIN: Duration = Duration::from_millis(1_500);
 /// A node flaps if an incident follows another within this time.
 const FLAPPING_WITHIN: Duration = Duration::from_secs(60);
 /// How long a node must be healthy before it returns. Each relapse doubles it.
@@ -36,15 +35,13 @@ const MAX_DOUBLINGS: u32 = 5;
 const RELAPSE_WITHIN: Duration = Duration::from_secs(600);
 
 /// How many of its last probes must have been fast before a node tells a peer that the store works.
-const FAST_PROBES: usize = 4;
+const FAST_PROBES_MIN: usize = 4;
 
 /// The delays of one periodic fence check.
 #[derive(Clone, Copy, Debug)]
 pub struct Probe {
-    /// How late its timer fired.
-    pub stall: Duration,
-    /// How long the store took.
-    pub store: Duration,
+    pub timer_delay: Duration,
+    pub store_latency: Duration,
 }
 
 /// Another active node.
@@ -62,7 +59,7 @@ pub enum ServingState {
     #[default]
     Serving,
     /// It has announced its withdrawal, and must compare itself once more.
-    Announced,
+    WithdrawalAnnounced,
     /// It gives up its shards, and accepts none.
     Withdrawn,
     /// Its probation is over, and its incarnation must end so that it can accept shards again.
@@ -86,11 +83,11 @@ pub struct Health {
 impl Health {
     /// Records a probe, also one that timed out.
     pub fn record_probe(&mut self, probe: Probe, now: Duration) {
-        if self.probes.len() == PROBES {
+        if self.probes.len() == MEDIAN_PROBES {
             self.probes.pop_front();
         }
         self.probes.push_back(probe);
-        if probe.stall >= HANG {
+        if probe.timer_delay >= INCIDENT_STALL_MIN {
             self.record_incident(now);
         }
     }
@@ -104,11 +101,12 @@ impl Health {
     /// gives some fast answers, and one of those must not make a peer give up its shards.
     #[must_use]
     pub fn has_fast_store(&self, limit: Duration) -> bool {
-        self.probes.iter().rev().take(FAST_PROBES).filter(|probe| probe.store < limit).count() == FAST_PROBES
+        self.probes.iter().rev().take(FAST_PROBES_MIN).filter(|probe| probe.store_latency < limit).count()
+            == FAST_PROBES_MIN
     }
 
     /// Records the end of an incarnation. The next one starts with shards, unless the node withdraws again.
-    pub fn record_end(&mut self, was_planned: bool, now: Duration) {
+    pub fn record_incarnation_end(&mut self, was_planned: bool, now: Duration) {
         match std::mem::take(&mut self.standing) {
             ServingState::Returning => self.returned_at = Some(now),
             _ if was_planned => {}
@@ -118,7 +116,7 @@ impl Health {
 
     fn record_incident(&mut self, now: Duration) {
         let gap = self.last_incident.replace(now).map(|last| now.saturating_sub(last));
-        if gap.is_some_and(|gap| (SAME_INCIDENT..=FLAPPING_WITHIN).contains(&gap)) {
+        if gap.is_some_and(|gap| (SAME_INCIDENT_WITHIN..=FLAPPING_WITHIN).contains(&gap)) {
             self.flapped_at = Some(now);
         }
     }
@@ -128,7 +126,7 @@ impl Health {
     #[must_use]
     pub fn report_to_peers(&self, now: Duration) -> HealthReport {
         let own = self.report(now);
-        let last = self.probes.back().map_or(0, |probe| probe.store.as_millis());
+        let last = self.probes.back().map_or(0, |probe| probe.store_latency.as_millis());
         HealthReport { store_ms: own.store_ms.max(u32::try_from(last).unwrap_or(u32::MAX)), ..own }
     }
 
@@ -136,8 +134,8 @@ impl Health {
     #[must_use]
     pub fn report(&self, now: Duration) -> HealthReport {
         HealthReport {
-            store_ms: self.median_ms(|probe| probe.store),
-            stall_ms: self.median_ms(|probe| probe.stall),
+            store_ms: self.median_ms(|probe| probe.store_latency),
+            stall_ms: self.median_ms(|probe| probe.timer_delay),
             is_flapping: self.is_within_probation(self.flapped_at, now),
             is_withdrawing: self.standing != ServingState::Serving,
             loss_percent: self.loss_percent,
@@ -146,10 +144,10 @@ impl Health {
 
     /// Missing probes count as instant, so that the first few decide nothing.
     fn median_ms(&self, delay: impl Fn(&Probe) -> Duration) -> u32 {
-        let mut delays = [Duration::ZERO; PROBES];
+        let mut delays = [Duration::ZERO; MEDIAN_PROBES];
         delays.iter_mut().zip(&self.probes).for_each(|(slot, probe)| *slot = delay(probe));
         delays.sort_unstable();
-        u32::try_from(delays[PROBES / 2].as_millis()).unwrap_or(u32::MAX)
+        u32::try_from(delays[MEDIAN_PROBES / 2].as_millis()).unwrap_or(u32::MAX)
     }
 
     fn is_within_probation(&self, since: Option<Duration>, now: Duration) -> bool {
@@ -158,28 +156,28 @@ impl Health {
 
     /// Whether the peers' reports could change the standing. A healthy node sends no request.
     #[must_use]
-    pub fn needs_peers(&self, slow_from: Duration, now: Duration) -> bool {
+    pub fn needs_peer_reports(&self, slow_from: Duration, now: Duration) -> bool {
         let own = self.report(now);
         own.is_withdrawing
             || own.is_flapping
-            || own.loss_percent >= LOSSY_FROM
+            || own.loss_percent >= OUTLIER_LOSS_PERCENT_MIN
             || self.is_slow(&own, slow_from)
     }
 
     fn is_slow(&self, own: &HealthReport, slow_from: Duration) -> bool {
         Duration::from_millis(own.delay_ms().into()) >= slow_from
-            && self.probes.back().is_some_and(|last| last.stall + last.store >= slow_from)
+            && self.probes.back().is_some_and(|last| last.timer_delay + last.store_latency >= slow_from)
     }
 
     /// Compares this node with the reports that its peers gave after the previous call.
-    pub fn compare(&mut self, peers: &[Peer], slow_from: Duration, now: Duration) -> ServingState {
+    pub fn compare_with_peers(&mut self, peers: &[Peer], slow_from: Duration, now: Duration) -> ServingState {
         let own = self.report(now);
         let reports = || peers.iter().filter_map(|peer| peer.report);
         let is_most = |count: usize| 2 * count > reports().count();
         let faster = reports().filter(|peer| peer.delay_ms().saturating_mul(OUTLIER_RATIO) <= own.delay_ms());
         let more_reliable =
             reports().filter(|peer| peer.loss_percent.saturating_mul(OUTLIER_RATIO) <= own.loss_percent);
-        let is_lossy = own.loss_percent >= LOSSY_FROM && is_most(more_reliable.count());
+        let is_lossy = own.loss_percent >= OUTLIER_LOSS_PERCENT_MIN && is_most(more_reliable.count());
         if is_lossy || (self.is_slow(&own, slow_from) && is_most(faster.count())) {
             (self.confirmations, self.outlier_at) = (self.confirmations.saturating_add(1), Some(now));
         } else {
@@ -187,17 +185,17 @@ impl Health {
         }
         let flaps_alone = own.is_flapping && is_most(reports().filter(|peer| !peer.is_flapping).count());
         let peers_up = peers.iter().filter(|peer| peer.is_up).count();
-        let may_withdraw = (flaps_alone || self.confirmations >= CONFIRMATIONS)
-            && peers_up >= PEERS_NEEDED
+        let may_withdraw = (flaps_alone || self.confirmations >= OUTLIER_CONFIRMATIONS)
+            && peers_up >= UP_PEERS_MIN
             && peers.iter().all(|peer| peer.report.is_some_and(|report| !report.is_withdrawing));
         let is_on_probation = flaps_alone || self.is_within_probation(self.outlier_at, now);
         self.standing = match self.standing {
-            ServingState::Serving if may_withdraw => ServingState::Announced,
-            ServingState::Announced if may_withdraw => {
+            ServingState::Serving if may_withdraw => ServingState::WithdrawalAnnounced,
+            ServingState::WithdrawalAnnounced if may_withdraw => {
                 self.count_relapse(now);
                 ServingState::Withdrawn
             }
-            ServingState::Serving | ServingState::Announced => ServingState::Serving,
+            ServingState::Serving | ServingState::WithdrawalAnnounced => ServingState::Serving,
             ServingState::Withdrawn if is_on_probation && peers_up > 0 => ServingState::Withdrawn,
             ServingState::Withdrawn | ServingState::Returning => ServingState::Returning,
         };

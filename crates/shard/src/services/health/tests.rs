@@ -23,8 +23,8 @@ struct Node {
 impl Node {
     fn probe(&mut self, stall: u64, store: u64, peers: &[Peer]) -> ServingState {
         self.now += ms(250 + stall + store);
-        self.health.record_probe(Probe { stall: ms(stall), store: ms(store) }, self.now);
-        self.health.compare(peers, SLOW_FROM, self.now)
+        self.health.record_probe(Probe { timer_delay: ms(stall), store_latency: ms(store) }, self.now);
+        self.health.compare_with_peers(peers, SLOW_FROM, self.now)
     }
 
     /// The seconds until the node has this standing, unless that takes over two minutes.
@@ -46,7 +46,7 @@ fn an_outlier_withdraws_and_each_relapse_doubles_its_probation() {
         assert_eq!(node.seconds_until(ServingState::Withdrawn, 300, &peers), Some(3));
         assert_eq!(node.seconds_until(ServingState::Returning, 300, &peers), None);
         assert_eq!(node.seconds_until(ServingState::Returning, 2, &peers), Some(probation));
-        node.health.record_end(false, node.now);
+        node.health.record_incarnation_end(false, node.now);
     }
     node.now += RELAPSE_WITHIN;
     node.seconds_until(ServingState::Withdrawn, 300, &peers);
@@ -93,7 +93,7 @@ fn a_slow_node_returns_at_once_if_no_other_is_up() {
 fn a_second_hang_withdraws_a_node_until_it_is_steady() {
     let (mut node, peers) = (Node::default(), [peer(2), peer(2)]);
     node.probe(3_000, 2, &peers);
-    node.health.record_end(false, node.now);
+    node.health.record_incarnation_end(false, node.now);
     assert_eq!(node.probe(0, 2, &peers), ServingState::Serving, "a hang and its eviction are one incident");
     node.probe(3_000, 2, &peers);
     for _ in 0..20 {

@@ -13,17 +13,15 @@
 use std::time::Duration;
 
 /// The shortest period over which waits are averaged. Only a completion ends it, so a stall is one sample.
-const SAMPLE: Duration = Duration::from_millis(100);
+const SAMPLE_PERIOD_MIN: Duration = Duration::from_millis(100);
 /// A longer sample was mostly idle or stalled, and says little about the throughput.
-const SAMPLE_MAX: Duration = Duration::from_millis(500);
-/// The shortest time between the starts of two probes.
-const PROBE_EVERY: Duration = Duration::from_millis(20);
-/// Shorter waits are never a queue.
-const SLOW: Duration = Duration::from_millis(40);
+const SAMPLE_PERIOD_MAX: Duration = Duration::from_millis(500);
+const PROBE_INTERVAL_MIN: Duration = Duration::from_millis(20);
+const QUEUE_WAIT_MIN: Duration = Duration::from_millis(40);
 /// The slow samples that set the baseline. The first may include operations from before the slowdown.
 const BASELINE_SAMPLES: u32 = 2;
 /// Consecutive samples at twice the baseline that prove a queue.
-const CONFIRMATIONS: u32 = 3;
+const QUEUE_CONFIRMATIONS: u32 = 3;
 /// So few operations do not delay each other, and nothing is rejected.
 const BACKLOG_SMALL: u32 = 16;
 /// The smallest backlog that pauses background jobs.
@@ -31,21 +29,21 @@ const BACKLOG_CROWDED: u32 = 64;
 /// The smallest backlog that starts the rejections. A busy machine slows a few clients, but piles up nothing.
 const BACKLOG_OVERLOADED: u32 = 256;
 /// For how long that backlog may be a burst, which passes by itself.
-const BURST: Duration = Duration::from_secs(2);
+const BURST_DURATION_MAX: Duration = Duration::from_secs(2);
 /// With that backlog, a longer wait starts the rejections at once. It is half the objective for a send.
 const BURST_WAIT_MAX: Duration = Duration::from_millis(250);
 /// For how long a takeover has the room of new conversations.
-const TAKEOVER_ROOM: Duration = Duration::from_secs(1);
+const TAKEOVER_PRIORITY_FOR: Duration = Duration::from_secs(1);
 /// How long a state lasts after its last evidence.
-const HOLD: Duration = Duration::from_secs(5);
+const STATE_HELD_FOR: Duration = Duration::from_secs(5);
 /// How much longer than a new conversation a running one may have to wait.
-const RUNNING_MARGIN: Duration = Duration::from_secs(1);
+const RUNNING_WAIT_MARGIN: Duration = Duration::from_secs(1);
 /// How long rejecting new conversations gets to work before running ones are rejected.
 const RUNNING_GRACE: Duration = Duration::from_secs(3);
 
 /// What a request is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Demand {
+pub enum RequestClass {
     /// A new conversation, or a channel's event, which its provider or mailbox keeps.
     New,
     /// A change to a running conversation.
@@ -69,7 +67,7 @@ struct CpuQueue {
 
 /// A node's backlog and recent waits. Times are durations since the process started.
 #[derive(Debug, Default)]
-pub struct Judge {
+pub struct LoadEstimator {
     backlog: u32,
     sample: Sample,
     probe_began: Duration,
@@ -78,16 +76,16 @@ pub struct Judge {
     cpu: CpuQueue,
     cpu_known_until: Duration,
     /// Decaying sums of the completions and of the time that they took.
-    completed: u32,
+    completion_sum: u32,
     elapsed: Duration,
     /// The wait that is not caused by a queue.
-    baseline: Duration,
+    baseline_wait: Duration,
     slow_samples: u32,
     queued_samples: u32,
     /// The smallest backlog of the queued samples.
     least_backlog: u32,
     /// For how long the backlog has been large enough for rejections.
-    piled_for: Duration,
+    overloaded_for: Duration,
     crowded_until: Duration,
     overloaded_since: Duration,
     overloaded_until: Duration,
@@ -95,16 +93,16 @@ pub struct Judge {
     takeover_until: Duration,
 }
 
-impl Judge {
+impl LoadEstimator {
     /// Records the start of an operation.
-    pub fn begin(&mut self) {
+    pub fn begin_operation(&mut self) {
         self.backlog += 1;
         self.probe_backlog = self.probe_backlog.map(|backlog| backlog.saturating_add(1));
     }
 
     /// Whether the caller must queue a task that calls [`Self::end_probe`].
     pub fn begin_probe(&mut self, now: Duration) -> bool {
-        let is_due = self.probe_backlog.is_none() && now >= self.probe_began + PROBE_EVERY;
+        let is_due = self.probe_backlog.is_none() && now >= self.probe_began + PROBE_INTERVAL_MIN;
         if is_due {
             (self.probe_began, self.probe_backlog) = (now, Some(0));
         }
@@ -115,7 +113,7 @@ impl Judge {
     pub fn end_probe(&mut self, now: Duration) {
         let wait = now.saturating_sub(self.probe_began);
         self.cpu = CpuQueue { wait, backlog: self.probe_backlog.take().unwrap_or(0) };
-        self.cpu_known_until = now + SAMPLE;
+        self.cpu_known_until = now + SAMPLE_PERIOD_MIN;
     }
 
     /// The last probe's result, unless the node has been idle since.
@@ -126,58 +124,59 @@ impl Judge {
     }
 
     /// Records the end of an operation.
-    pub fn end(&mut self, began: Duration, now: Duration) {
+    pub fn end_operation(&mut self, began: Duration, now: Duration) {
         self.backlog -= 1;
         self.sample.count += 1;
         self.sample.waited += now.saturating_sub(began);
-        if now >= self.sample.began + SAMPLE {
+        if now >= self.sample.began + SAMPLE_PERIOD_MIN {
             let sample = std::mem::replace(&mut self.sample, Sample { began: now, ..Sample::default() });
-            self.completed = self.completed * 3 / 4 + sample.count;
-            let lasted = (now - sample.began).min(SAMPLE_MAX);
+            self.completion_sum = self.completion_sum * 3 / 4 + sample.count;
+            let lasted = (now - sample.began).min(SAMPLE_PERIOD_MAX);
             self.elapsed = self.elapsed * 3 / 4 + lasted;
             let cpu = self.cpu_queue(now);
             let backlog = self.backlog + cpu.backlog;
-            self.piled_for =
-                if backlog < BACKLOG_OVERLOADED { Duration::ZERO } else { self.piled_for + lasted };
+            self.overloaded_for =
+                if backlog < BACKLOG_OVERLOADED { Duration::ZERO } else { self.overloaded_for + lasted };
             self.assess(sample.waited / sample.count + cpu.wait, backlog, now);
         }
     }
 
     fn assess(&mut self, wait: Duration, backlog: u32, now: Duration) {
         let is_overloaded = now < self.overloaded_until;
-        self.slow_samples = if wait > SLOW { self.slow_samples.saturating_add(1) } else { 0 };
+        self.slow_samples = if wait > QUEUE_WAIT_MIN { self.slow_samples.saturating_add(1) } else { 0 };
         let ceiling = match is_overloaded {
             false if self.slow_samples <= BASELINE_SAMPLES => wait,
             // The store itself has become slower.
-            _ if backlog <= BACKLOG_SMALL => self.baseline * 5 / 4,
-            _ => self.baseline,
+            _ if backlog <= BACKLOG_SMALL => self.baseline_wait * 5 / 4,
+            _ => self.baseline_wait,
         };
-        self.baseline = wait.min(ceiling).max(SLOW);
-        if backlog <= BACKLOG_SMALL || wait <= SLOW {
+        self.baseline_wait = wait.min(ceiling).max(QUEUE_WAIT_MIN);
+        if backlog <= BACKLOG_SMALL || wait <= QUEUE_WAIT_MIN {
             self.draining_until = now;
         }
-        if wait < self.baseline * 2 {
+        if wait < self.baseline_wait * 2 {
             self.queued_samples = 0;
             return;
         }
         let least = if self.queued_samples == 0 { u32::MAX } else { self.least_backlog };
         self.least_backlog = least.min(backlog);
         self.queued_samples = self.queued_samples.saturating_add(1);
-        if self.queued_samples < CONFIRMATIONS || backlog < BACKLOG_CROWDED {
+        if self.queued_samples < QUEUE_CONFIRMATIONS || backlog < BACKLOG_CROWDED {
             return;
         }
-        self.crowded_until = now + HOLD;
-        let is_burst = backlog < BACKLOG_OVERLOADED || (self.piled_for < BURST && wait <= BURST_WAIT_MAX);
+        self.crowded_until = now + STATE_HELD_FOR;
+        let is_burst = backlog < BACKLOG_OVERLOADED
+            || (self.overloaded_for < BURST_DURATION_MAX && wait <= BURST_WAIT_MAX);
         if !is_overloaded && !is_burst && backlog >= self.least_backlog * 3 / 2 {
-            (self.overloaded_since, self.overloaded_until) = (now, now + HOLD);
-            self.draining_until = now + HOLD;
+            (self.overloaded_since, self.overloaded_until) = (now, now + STATE_HELD_FOR);
+            self.draining_until = now + STATE_HELD_FOR;
         }
     }
 
     /// Records that this node takes over a failed node's shards. Their conversations need many reads in sequence.
     pub fn begin_takeover(&mut self, now: Duration) {
         if now < self.overloaded_until {
-            self.takeover_until = now + TAKEOVER_ROOM;
+            self.takeover_until = now + TAKEOVER_PRIORITY_FOR;
         }
     }
 
@@ -188,8 +187,8 @@ impl Judge {
     }
 
     /// Whether to accept a request. A rejection prolongs the overload.
-    pub fn admits(&mut self, demand: Demand, now: Duration) -> bool {
-        if demand == Demand::New && now < self.takeover_until {
+    pub fn admits(&mut self, demand: RequestClass, now: Duration) -> bool {
+        if demand == RequestClass::New && now < self.takeover_until {
             return false;
         }
         let mut cpu = self.cpu_queue(now);
@@ -201,14 +200,14 @@ impl Judge {
             return true;
         }
         let limit = match demand {
-            Demand::New if now < self.draining_until => Duration::ZERO,
-            Demand::New => self.baseline * 3 / 2,
-            Demand::Running if now < self.overloaded_since + RUNNING_GRACE => return true,
-            Demand::Running => self.baseline * 3 / 2 + RUNNING_MARGIN,
+            RequestClass::New if now < self.draining_until => Duration::ZERO,
+            RequestClass::New => self.baseline_wait * 3 / 2,
+            RequestClass::Running if now < self.overloaded_since + RUNNING_GRACE => return true,
+            RequestClass::Running => self.baseline_wait * 3 / 2 + RUNNING_WAIT_MARGIN,
         };
-        let is_admitted = self.elapsed * self.backlog / self.completed.max(1) + cpu.wait <= limit;
+        let is_admitted = self.elapsed * self.backlog / self.completion_sum.max(1) + cpu.wait <= limit;
         if !is_admitted {
-            self.overloaded_until = now + HOLD;
+            self.overloaded_until = now + STATE_HELD_FOR;
         }
         is_admitted
     }

@@ -15,15 +15,13 @@ use holdfast_runtime::Runtime;
 use holdfast_shard_api::{BoxFuture, RequestError};
 use parking_lot::Mutex;
 
-pub use self::judge::Demand;
-use self::judge::Judge;
+use self::judge::LoadEstimator;
+pub use self::judge::RequestClass;
 
-/// The `Retry-After` of a new conversation, in milliseconds.
-const NEW_RETRY_MS: u64 = 2_000;
-/// How often a paused job checks whether it may continue.
-const PAUSE_STEP: Duration = Duration::from_millis(250);
+const NEW_SESSION_RETRY_MS: u64 = 2_000;
+const PAUSE_CHECK_INTERVAL: Duration = Duration::from_millis(250);
 /// After this time a paused job takes one step, so that erasure and retention never stop.
-const PAUSE_MAX: Duration = Duration::from_secs(10);
+const JOB_PAUSE_MAX: Duration = Duration::from_secs(10);
 
 /// The admission control that a node's workers share.
 #[derive(Clone)]
@@ -31,19 +29,18 @@ pub struct Overload(Arc<Shared>);
 
 struct Shared {
     runtime: Arc<dyn Runtime>,
-    judge: Mutex<Judge>,
+    judge: Mutex<LoadEstimator>,
 }
 
-/// Counts as part of the backlog until it is dropped.
-pub(crate) struct Operation {
+pub(crate) struct BacklogGuard {
     overload: Overload,
     began: Duration,
 }
 
-impl Drop for Operation {
+impl Drop for BacklogGuard {
     fn drop(&mut self) {
         let now = self.overload.now();
-        self.overload.0.judge.lock().end(self.began, now);
+        self.overload.0.judge.lock().end_operation(self.began, now);
     }
 }
 
@@ -53,18 +50,18 @@ impl Overload {
     }
 
     fn now(&self) -> Duration {
-        Duration::from_nanos(self.0.runtime.monotonic())
+        Duration::from_nanos(self.0.runtime.monotonic_nanos())
     }
 
-    pub(crate) fn begin(&self) -> Operation {
+    pub(crate) fn begin(&self) -> BacklogGuard {
         let began = self.now();
-        self.0.judge.lock().begin();
-        self.probe(began);
-        Operation { overload: self.clone(), began }
+        self.0.judge.lock().begin_operation();
+        self.probe_cpu(began);
+        BacklogGuard { overload: self.clone(), began }
     }
 
     /// Measures the wait for a CPU. Only work starts a probe, so an idle node runs none.
-    fn probe(&self, now: Duration) {
+    fn probe_cpu(&self, now: Duration) {
         if !self.0.judge.lock().begin_probe(now) {
             return;
         }
@@ -93,27 +90,27 @@ impl Overload {
     }
 
     /// Accepts a request, or counts its rejection.
-    pub(crate) fn admit(&self, demand: Demand) -> Result<(), RequestError> {
+    pub(crate) fn admit(&self, demand: RequestClass) -> Result<(), RequestError> {
         let now = self.now();
         if self.0.judge.lock().admits(demand, now) {
             return Ok(());
         }
-        self.probe(now);
+        self.probe_cpu(now);
         let (reason, retry_ms) = match demand {
-            Demand::New => ("overload_new", NEW_RETRY_MS),
-            Demand::Running => ("overload_running", limits::REPEAT_AFTER),
+            RequestClass::New => ("overload_new", NEW_SESSION_RETRY_MS),
+            RequestClass::Running => ("overload_running", limits::RESEND_INTERVAL_MS),
         };
-        holdfast_metrics::shed(reason);
+        holdfast_metrics::count_shed(reason);
         Err(RequestError::Busy { retry_ms })
     }
 
     /// Completes when a background job may take its next step.
-    pub(crate) fn yield_to_chats(&self) -> BoxFuture<()> {
+    pub(crate) fn yield_to_sessions(&self) -> BoxFuture<()> {
         let overload = self.clone();
         Box::pin(async move {
-            let until = overload.now() + PAUSE_MAX;
+            let until = overload.now() + JOB_PAUSE_MAX;
             while overload.is_crowded() && overload.now() < until {
-                overload.0.runtime.sleep(PAUSE_STEP).await;
+                overload.0.runtime.sleep(PAUSE_CHECK_INTERVAL).await;
             }
         })
     }

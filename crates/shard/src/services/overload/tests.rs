@@ -3,19 +3,18 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use super::judge::{Demand, Judge};
+use super::judge::{LoadEstimator, RequestClass};
 
 /// One second's conditions. Rates are per second.
 #[derive(Clone, Copy)]
-struct Second {
+struct Conditions {
     new: u64,
     running: u64,
     capacity: u64,
-    /// What the store takes without a queue, in milliseconds.
-    latency: u64,
+    base_latency_ms: u64,
 }
 
-const CALM: Second = Second { new: 300, running: 300, capacity: 1_000, latency: 3 };
+const CALM: Conditions = Conditions { new: 300, running: 300, capacity: 1_000, base_latency_ms: 3 };
 
 #[derive(Debug, Default)]
 struct Outcome {
@@ -28,24 +27,24 @@ struct Outcome {
 
 #[derive(Default)]
 struct Model {
-    judge: Judge,
+    judge: LoadEstimator,
     now: u64,
     /// When each pending operation began.
     queue: VecDeque<u64>,
 }
 
 impl Model {
-    fn run(&mut self, seconds: u64, second: Second) -> Outcome {
+    fn run(&mut self, seconds: u64, second: Conditions) -> Outcome {
         let mut outcome = Outcome::default();
         for _ in 0..seconds * 1_000 {
             self.now += 1;
             let (millis, now) = (self.now, Duration::from_millis(self.now));
             let due = |rate: u64| millis * rate / 1_000 - (millis - 1) * rate / 1_000;
-            outcome.rejected_new += self.offer(Demand::New, due(second.new));
-            outcome.rejected_running += self.offer(Demand::Running, due(second.running));
-            let ready = self.queue.partition_point(|began| began + second.latency <= millis);
+            outcome.rejected_new += self.submit(RequestClass::New, due(second.new));
+            outcome.rejected_running += self.submit(RequestClass::Running, due(second.running));
+            let ready = self.queue.partition_point(|began| began + second.base_latency_ms <= millis);
             for began in self.queue.drain(..ready.min(due(second.capacity) as usize)) {
-                self.judge.end(Duration::from_millis(began), now);
+                self.judge.end_operation(Duration::from_millis(began), now);
                 outcome.completed += 1;
                 outcome.longest_wait = outcome.longest_wait.max(millis - began);
             }
@@ -55,12 +54,12 @@ impl Model {
     }
 
     /// Returns how many were rejected.
-    fn offer(&mut self, demand: Demand, count: u64) -> u64 {
+    fn submit(&mut self, demand: RequestClass, count: u64) -> u64 {
         for admitted in 0..count {
             if !self.judge.admits(demand, Duration::from_millis(self.now)) {
                 return count - admitted;
             }
-            self.judge.begin();
+            self.judge.begin_operation();
             self.queue.push_back(self.now);
         }
         0
@@ -83,7 +82,7 @@ impl Outcome {
 fn too_many_new_conversations_are_rejected_and_running_ones_stay_fast() {
     for new in [800, 2_700] {
         let mut model = Model::calm();
-        let surge = Second { new, ..CALM };
+        let surge = Conditions { new, ..CALM };
         assert_eq!(model.run(6, surge).rejected_running, 0);
         let steady = model.run(20, surge);
         assert!(steady.rejected_new > 0 && steady.rejected_running == 0, "{steady:?}");
@@ -97,8 +96,8 @@ fn too_many_new_conversations_are_rejected_and_running_ones_stay_fast() {
 #[test]
 fn the_wait_at_the_start_of_a_surge_does_not_become_the_goal() {
     let mut model = Model::calm();
-    let surge = Second { new: 2_700, ..CALM };
-    model.run(1, Second { latency: 250, ..CALM });
+    let surge = Conditions { new: 2_700, ..CALM };
+    model.run(1, Conditions { base_latency_ms: 250, ..CALM });
     model.run(5, surge);
     let steady = model.run(10, surge);
     assert!(steady.completed > 9_500 && steady.longest_wait < 100, "{steady:?}");
@@ -106,9 +105,9 @@ fn the_wait_at_the_start_of_a_surge_does_not_become_the_goal() {
 
 #[test]
 fn a_slow_store_accepts_its_usual_load_again_after_a_surge() {
-    let (mut model, slow) = (Model::calm(), Second { latency: 300, ..CALM });
+    let (mut model, slow) = (Model::calm(), Conditions { base_latency_ms: 300, ..CALM });
     model.run(3, slow);
-    assert!(model.run(15, Second { new: 2_700, ..slow }).completed > 11_000);
+    assert!(model.run(15, Conditions { new: 2_700, ..slow }).completed > 11_000);
     model.run(3, slow);
     assert_eq!(model.run(10, slow).rejected(), 0);
 }
@@ -116,7 +115,7 @@ fn a_slow_store_accepts_its_usual_load_again_after_a_surge() {
 #[test]
 fn a_takeover_comes_before_new_conversations_only_under_overload() {
     for (new, rejected) in [(CALM.new, 0), (2_700, 2_700)] {
-        let (mut model, second) = (Model::calm(), Second { new, ..CALM });
+        let (mut model, second) = (Model::calm(), Conditions { new, ..CALM });
         model.run(8, second);
         model.judge.begin_takeover(Duration::from_millis(model.now + 1));
         let outcome = model.run(1, second);
@@ -127,7 +126,7 @@ fn a_takeover_comes_before_new_conversations_only_under_overload() {
 #[test]
 fn running_conversations_are_rejected_when_they_alone_are_too_much() {
     let mut model = Model::calm();
-    let flood = Second { running: 3_000, ..CALM };
+    let flood = Conditions { running: 3_000, ..CALM };
     model.run(15, flood);
     let steady = model.run(10, flood);
     assert_eq!(steady.rejected_new, 10 * CALM.new);
@@ -137,14 +136,14 @@ fn running_conversations_are_rejected_when_they_alone_are_too_much() {
 
 #[test]
 fn background_jobs_pause_before_anything_is_rejected() {
-    let outcome = Model::calm().run(3, Second { new: 750, ..CALM });
+    let outcome = Model::calm().run(3, Conditions { new: 750, ..CALM });
     assert!(outcome.was_crowded && outcome.rejected() == 0, "{outcome:?}");
 }
 
 #[test]
 fn a_store_that_is_slow_at_any_load_rejects_and_pauses_nothing() {
     for latency in [60, 300, 1_500] {
-        let outcome = Model::calm().run(30, Second { latency, ..CALM });
+        let outcome = Model::calm().run(30, Conditions { base_latency_ms: latency, ..CALM });
         assert!(outcome.rejected() == 0 && !outcome.was_crowded, "{latency} ms: {outcome:?}");
     }
 }
@@ -152,7 +151,7 @@ fn a_store_that_is_slow_at_any_load_rejects_and_pauses_nothing() {
 #[test]
 fn a_burst_that_passes_by_itself_rejects_nothing() {
     let mut model = Model::calm();
-    assert_eq!(model.run(1, Second { new: 1_000, ..CALM }).rejected(), 0);
+    assert_eq!(model.run(1, Conditions { new: 1_000, ..CALM }).rejected(), 0);
     assert_eq!(model.run(5, CALM).rejected(), 0);
 }
 
@@ -160,7 +159,7 @@ fn a_burst_that_passes_by_itself_rejects_nothing() {
 fn stalls_reject_nothing() {
     let mut model = Model::calm();
     for seconds in [1, 3, 1] {
-        assert_eq!(model.run(seconds, Second { capacity: 0, ..CALM }).rejected(), 0);
+        assert_eq!(model.run(seconds, Conditions { capacity: 0, ..CALM }).rejected(), 0);
         assert_eq!(model.run(6, CALM).rejected(), 0);
     }
 }
@@ -168,28 +167,31 @@ fn stalls_reject_nothing() {
 #[test]
 fn a_starved_machine_with_few_clients_rejects_nothing() {
     let mut model = Model::calm();
-    assert_eq!(model.run(10, Second { new: 15, running: 15, capacity: 10, latency: 50 }).rejected(), 0);
+    assert_eq!(
+        model.run(10, Conditions { new: 15, running: 15, capacity: 10, base_latency_ms: 50 }).rejected(),
+        0
+    );
 }
 
 #[test]
 fn requests_that_pile_up_before_the_cpu_are_an_overload_although_the_store_is_fast() {
-    let mut judge = Judge::default();
+    let mut judge = LoadEstimator::default();
     let mut now = Duration::from_secs(1);
     let mut rejected_at = None;
     // Each request takes a millisecond, and twice as many arrive meanwhile.
     for queued in [25, 50, 100, 200, 400, 800, 1_600] {
         assert!(judge.begin_probe(now));
         for _ in 0..queued {
-            if !judge.admits(Demand::New, now) {
+            if !judge.admits(RequestClass::New, now) {
                 rejected_at.get_or_insert(queued);
                 continue;
             }
-            judge.begin();
+            judge.begin_operation();
             now += Duration::from_millis(1);
-            judge.end(now, now);
+            judge.end_operation(now, now);
         }
         judge.end_probe(now);
     }
     assert_eq!(rejected_at, Some(800));
-    assert!(judge.admits(Demand::New, now + Duration::from_secs(1)), "an idle node forgets the queue");
+    assert!(judge.admits(RequestClass::New, now + Duration::from_secs(1)), "an idle node forgets the queue");
 }

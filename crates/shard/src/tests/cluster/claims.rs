@@ -8,19 +8,19 @@ use futures_util::future::{Either, join, select, select_all};
 use holdfast_base::limits;
 use holdfast_shard_api::RequestError;
 
-use super::super::harness::{accepted, customer, session};
-use super::{fleet, node, play};
+use super::super::harness::{customer, expect_accepted, session};
+use super::{node_of, run_test, start_fleet};
 
 #[test]
 fn the_first_write_is_sent_with_the_claim_and_acknowledged_after_it() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
-        let owner = node(&members[0], &store);
-        let lost: Vec<_> = (0..64).map(session).filter(|id| fleet.has("b", *id)).take(2).collect();
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
+        let owner = node_of(&members[0], &store);
+        let lost: Vec<_> = (0..64).map(session).filter(|id| fleet.is_owner("b", *id)).take(2).collect();
         let [silent, other] = lost[..] else { panic!("b owns some of them") };
         for id in [silent, other] {
-            accepted(&owner.create(id).await);
-            accepted(&owner.say(&customer(), id, ("m", None, "hello")).await);
+            expect_accepted(&owner.create(id).await);
+            expect_accepted(&owner.send_text(&customer(), id, ("m", None, "hello")).await);
         }
         let store_link = members[0].store_link();
         store_link.hold_responses(Some(silent));
@@ -28,15 +28,15 @@ fn the_first_write_is_sent_with_the_claim_and_acknowledged_after_it() {
         fleet.evict("b");
         // The duplicate needs only the claim. The new message is written before the claim is confirmed.
         let by = customer();
-        let repeat = owner.say(&by, silent, ("m", None, "hello")).boxed_local();
-        let new = owner.say(&by, silent, ("n", None, "still here")).boxed_local();
+        let repeat = owner.send_text(&by, silent, ("m", None, "hello")).boxed_local();
+        let new = owner.send_text(&by, silent, ("n", None, "still here")).boxed_local();
         let asking = select(repeat, new);
         let looking = async {
-            let both = tokio::time::timeout(Duration::from_secs(5), store_link.unanswered(2)).await;
+            let both = tokio::time::timeout(Duration::from_secs(5), store_link.until_responses_held(2)).await;
             both.expect("the message is written without waiting for the claim");
             // These acknowledgements prove that later fence checks have completed.
             for id in ["n", "o", "p"] {
-                accepted(&owner.say(&by, other, (id, None, "hello")).await);
+                expect_accepted(&owner.send_text(&by, other, (id, None, "hello")).await);
             }
         };
         let asking = match select(asking, looking.boxed_local()).await {
@@ -48,22 +48,22 @@ fn the_first_write_is_sent_with_the_claim_and_acknowledged_after_it() {
             Either::Left((repeat, new)) => (repeat, new.await),
             Either::Right((new, repeat)) => (repeat.await, new),
         };
-        assert!(accepted(&repeat).1, "it is a duplicate");
-        assert!(!accepted(&new).1, "it was new");
+        assert!(expect_accepted(&repeat).1, "it is a duplicate");
+        assert!(!expect_accepted(&new).1, "it was new");
     });
 }
 
 #[test]
 fn a_busy_next_owner_cannot_promise_that_nothing_was_stored() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
-        let (entry, by) = (node(&members[0], &store), customer());
-        let id = (0..64).map(session).find(|id| fleet.has("b", *id)).expect("b owns some of them");
-        accepted(&entry.create(id).await);
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
+        let (entry, by) = (node_of(&members[0], &store), customer());
+        let id = (0..64).map(session).find(|id| fleet.is_owner("b", *id)).expect("b owns some of them");
+        expect_accepted(&entry.create(id).await);
         members[0].store_link().hold_openings(true);
         members[1].kill();
-        let ids: Vec<_> = (0..=limits::SESSION_HELD).map(|number| number.to_string()).collect();
-        let sends = ids.iter().map(|number| entry.say(&by, id, (number, None, "hello")).boxed_local());
+        let ids: Vec<_> = (0..=limits::SESSION_WAITING_INPUTS_MAX).map(|number| number.to_string()).collect();
+        let sends = ids.iter().map(|number| entry.send_text(&by, id, (number, None, "hello")).boxed_local());
         let ((first, ..), ()) = join(select_all(sends), async { fleet.evict("b") }).await;
         assert_eq!(first, Err(RequestError::Unknown));
     });

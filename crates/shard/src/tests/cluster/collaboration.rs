@@ -3,7 +3,7 @@
 use futures_util::future::join;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, ConsultMode, MessageId, ReservationId, Seq, SessionId, Via};
-use holdfast_domain::agent::PULL_TIMEOUT;
+use holdfast_domain::agent::PULL_TIMEOUT_MS;
 use holdfast_domain::agent::event::{AgentAct, Stage};
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, Target};
@@ -11,39 +11,39 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::{Principal, RequestError, capacity};
 use holdfast_store::rows::embedded::disk::Disk;
 
-use super::super::harness::{Answer, Clock, Node, accepted, center, session, staff};
+use super::super::harness::{ActResult, Clock, Node, center_with_agents, expect_accepted, session, staff};
 use super::fleet::{Fleet, Member};
-use super::{fleet, node, play};
+use super::{node_of, run_test, start_fleet};
 
 /// Lets agents pull from the queue, and signs in two of them.
 async fn allow_pulls(node: &Node) {
-    let text = center().replace("[queue.support]\n", "[queue.support]\npull = true\n");
+    let text = center_with_agents().replace("[queue.support]\n", "[queue.support]\npull = true\n");
     node.router.apply_center(1, text).await.expect("applied");
     for agent in ["ann", "ben"] {
         let act = AgentAct::SignIn { device: "d".into(), capacity: 2, queues: vec!["support".into()] };
-        node.router.ask_agent(AgentId(agent.into()), MessageId("in".into()), act).await.unwrap();
+        node.router.act_as_agent(AgentId(agent.into()), MessageId("in".into()), act).await.unwrap();
     }
 }
 
 /// Three nodes, and a waiting customer on node `c`.
-async fn start() -> (Fleet, Vec<Member>, Node, SessionId) {
-    let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
-    let here = node(&members[0], &store);
+async fn start_with_waiting_customer() -> (Fleet, Vec<Member>, Node, SessionId) {
+    let (fleet, store, members) = start_fleet(&["a", "b", "c"]).await;
+    let here = node_of(&members[0], &store);
     allow_pulls(&here).await;
     while members.iter().any(|member| member.router.center().version < 2) {
         tokio::task::yield_now().await;
     }
-    let id = (0..).map(session).find(|id| fleet.has("c", *id)).expect("some session is");
-    accepted(&here.create(id).await);
+    let id = (0..).map(session).find(|id| fleet.is_owner("c", *id)).expect("some session is");
+    expect_accepted(&here.create(id).await);
     (fleet, members, here, id)
 }
 
 /// Performs an act as the API does, and retries as a client does.
-async fn perform(node: &Node, agent: &str, session: SessionId, (id, act): (&str, Act)) -> Answer {
+async fn perform(node: &Node, agent: &str, session: SessionId, (id, act): (&str, Act)) -> ActResult {
     let principal = staff(agent);
-    let request = ActRequest { by: principal.by.clone(), id: MessageId(id.into()), after: None, act };
+    let request = ActRequest { by: principal.by.clone(), id: MessageId(id.into()), known_seq: None, act };
     loop {
-        match capacity::ask(&*node.router, principal.clone(), session, request.clone()).await {
+        match capacity::perform_act(&*node.router, principal.clone(), session, request.clone()).await {
             Err(RequestError::Unknown | RequestError::Busy { .. }) => {}
             answer => return answer,
         }
@@ -55,21 +55,20 @@ async fn with_failover(
     fleet: &Fleet,
     owner: &Member,
     id: SessionId,
-    act: impl Future<Output = Answer>,
-) -> Answer {
+    act: impl Future<Output = ActResult>,
+) -> ActResult {
     owner.store_link().hold_responses(Some(id));
     let dies = async {
-        owner.store_link().unanswered(1).await;
+        owner.store_link().until_responses_held(1).await;
         owner.kill();
         fleet.evict(&owner.name);
     };
     join(act, dies).await.0
 }
 
-/// Waits until the agent's reservations are exactly in these stages.
-async fn holds(node: &Node, agent: &str, stages: &[Stage]) -> Option<ReservationId> {
+async fn wait_for_stages(node: &Node, agent: &str, stages: &[Stage]) -> Option<ReservationId> {
     loop {
-        let held = node.agent(agent).await.held;
+        let held = node.agent_summary(agent).await.held;
         if held.values().map(|held| held.stage).eq(stages.iter().copied()) {
             return held.keys().next().copied();
         }
@@ -78,13 +77,15 @@ async fn holds(node: &Node, agent: &str, stages: &[Stage]) -> Option<Reservation
 }
 
 /// Waits until the session has recorded this many confirmations, after which it writes nothing by itself.
-async fn settled(node: &Node, id: SessionId, count: usize) {
+async fn wait_for_confirmations(node: &Node, id: SessionId, count: usize) {
     // Only the system may read these events.
     let system =
         Principal { by: Actor::System, roles: Vec::new(), units: Vec::new(), is_in_background: false };
     loop {
         let events = node.router.page(system.clone(), id, Seq(0), 500).await.unwrap().events;
-        if events.iter().filter(|event| matches!(event.what, EventKind::Settled { .. })).count() >= count {
+        if events.iter().filter(|event| matches!(event.what, EventKind::CommandAcknowledged { .. })).count()
+            >= count
+        {
             return;
         }
         tokio::task::yield_now().await;
@@ -92,7 +93,7 @@ async fn settled(node: &Node, id: SessionId, count: usize) {
 }
 
 async fn assignments(node: &Node, id: SessionId) -> Vec<(String, Via)> {
-    let events = node.all(id).await.unwrap();
+    let events = node.events(id).await.unwrap();
     let assigned = events.iter().filter_map(|event| match &event.what {
         EventKind::Assigned { agent, via, .. } => Some((agent.0.clone(), *via)),
         _ => None,
@@ -106,88 +107,94 @@ fn pull() -> (&'static str, Act) {
 
 fn consult_ben() -> (&'static str, Act) {
     let target = ConsultTarget::Agent(AgentId("ben".into()));
-    ("consult", Act::Consult(Consult { target, mode: ConsultMode::Consult, note: None, checked: false }))
+    (
+        "consult",
+        Act::Consult(Consult { target, mode: ConsultMode::Consult, note: None, is_agent_available: false }),
+    )
 }
 
 async fn ben_accepts(node: &Node, id: SessionId) {
-    let reservation = holds(node, "ben", &[Stage::Offered]).await.unwrap();
-    accepted(&perform(node, "ben", id, ("accept", Act::Accept { reservation })).await);
-    holds(node, "ben", &[Stage::Engaged]).await;
+    let reservation = wait_for_stages(node, "ben", &[Stage::Offered]).await.unwrap();
+    expect_accepted(&perform(node, "ben", id, ("accept", Act::Accept { reservation })).await);
+    wait_for_stages(node, "ben", &[Stage::Engaged]).await;
 }
 
 #[test]
 fn a_pull_whose_owner_dies_assigns_once() {
-    play(async {
-        let (fleet, members, here, id) = start().await;
-        accepted(&with_failover(&fleet, &members[2], id, perform(&here, "ann", id, pull())).await);
-        holds(&here, "ann", &[Stage::Engaged]).await;
+    run_test(async {
+        let (fleet, members, here, id) = start_with_waiting_customer().await;
+        expect_accepted(&with_failover(&fleet, &members[2], id, perform(&here, "ann", id, pull())).await);
+        wait_for_stages(&here, "ann", &[Stage::Engaged]).await;
         assert_eq!(assignments(&here, id).await, [("ann".to_owned(), Via::Pull)]);
     });
 }
 
 #[test]
 fn a_consult_whose_owner_dies_is_offered_by_the_next_one() {
-    play(async {
-        let (fleet, members, here, id) = start().await;
-        accepted(&perform(&here, "ann", id, pull()).await);
-        settled(&here, id, 1).await;
+    run_test(async {
+        let (fleet, members, here, id) = start_with_waiting_customer().await;
+        expect_accepted(&perform(&here, "ann", id, pull()).await);
+        wait_for_confirmations(&here, id, 1).await;
         let invited = with_failover(&fleet, &members[2], id, perform(&here, "ann", id, consult_ben())).await;
         ben_accepts(&here, id).await;
         let consults = here.router.summary(staff("ann"), id).await.unwrap().staffing.consults;
-        assert_eq!(consults.iter().map(|consult| consult.seq.0).collect::<Vec<_>>(), [accepted(&invited).0]);
+        assert_eq!(
+            consults.iter().map(|consult| consult.request_seq.0).collect::<Vec<_>>(),
+            [expect_accepted(&invited).0]
+        );
     });
 }
 
 #[test]
 fn a_warm_transfer_whose_owner_dies_moves_the_capacity() {
-    play(async {
-        let (fleet, members, here, id) = start().await;
-        accepted(&perform(&here, "ann", id, pull()).await);
-        accepted(&perform(&here, "ann", id, consult_ben()).await);
+    run_test(async {
+        let (fleet, members, here, id) = start_with_waiting_customer().await;
+        expect_accepted(&perform(&here, "ann", id, pull()).await);
+        expect_accepted(&perform(&here, "ann", id, consult_ben()).await);
         ben_accepts(&here, id).await;
-        settled(&here, id, 2).await;
+        wait_for_confirmations(&here, id, 2).await;
         let transfer = ("transfer", Act::Transfer { target: Target::Agent(AgentId("ben".into())) });
-        accepted(&with_failover(&fleet, &members[2], id, perform(&here, "ann", id, transfer)).await);
-        holds(&here, "ann", &[]).await;
-        holds(&here, "ben", &[Stage::Engaged]).await;
+        expect_accepted(&with_failover(&fleet, &members[2], id, perform(&here, "ann", id, transfer)).await);
+        wait_for_stages(&here, "ann", &[]).await;
+        wait_for_stages(&here, "ben", &[Stage::Engaged]).await;
         assert_eq!(
             assignments(&here, id).await,
-            [("ann".to_owned(), Via::Pull), ("ben".to_owned(), Via::Warm)]
+            [("ann".to_owned(), Via::Pull), ("ben".to_owned(), Via::WarmTransfer)]
         );
     });
 }
 
 #[test]
 fn of_two_concurrent_pulls_one_wins_and_the_capacity_of_the_other_returns() {
-    play(async {
+    run_test(async {
         let clock = Clock::new();
         let id = session(0);
         let here = Node::start(&Disk::new(), &clock).await.unwrap();
         allow_pulls(&here).await;
-        accepted(&here.create(id).await);
+        expect_accepted(&here.create(id).await);
         // Both agents pass the session's check before either reserves capacity.
         let mut checked = Vec::new();
         for principal in [staff("ann"), staff("ben")] {
             let request = ActRequest {
                 by: principal.by.clone(),
                 id: MessageId("pull".into()),
-                after: None,
+                known_seq: None,
                 act: pull().1,
             };
             let Err(RequestError::Rejected(Rejection::NeedsCapacity(demand))) =
-                here.router.ask(principal.clone(), id, request.clone()).await
+                here.router.act(principal.clone(), id, request.clone()).await
             else {
                 panic!("a valid pull asks for capacity");
             };
-            checked.push(capacity::complete(&*here.router, principal, id, request, *demand));
+            checked.push(capacity::complete_act(&*here.router, principal, id, request, *demand));
         }
         let results = futures_util::future::join_all(checked).await;
         let lost = results.iter().position(Result::is_err).expect("one loses");
         assert_eq!(results[lost], Err(Rejection::AlreadyAssigned.into()));
         assert_eq!(assignments(&here, id).await, [(["ben", "ann"][lost].to_owned(), Via::Pull)]);
-        holds(&here, ["ben", "ann"][lost], &[Stage::Engaged]).await;
-        holds(&here, ["ann", "ben"][lost], &[Stage::Reserved]).await;
-        clock.advance(PULL_TIMEOUT + limits::AGENT_HOLDS_GRACE);
-        holds(&here, ["ann", "ben"][lost], &[]).await;
+        wait_for_stages(&here, ["ben", "ann"][lost], &[Stage::Engaged]).await;
+        wait_for_stages(&here, ["ann", "ben"][lost], &[Stage::Reserved]).await;
+        clock.advance(PULL_TIMEOUT_MS + limits::RESERVATION_GRACE_MS);
+        wait_for_stages(&here, ["ann", "ben"][lost], &[]).await;
     });
 }

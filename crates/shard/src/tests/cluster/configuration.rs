@@ -5,14 +5,14 @@ use std::time::Duration;
 use holdfast_config::center::level::{FLOOR, NEWEST};
 use holdfast_shard_api::ApplyError;
 
-use super::super::harness::center;
+use super::super::harness::center_with_agents;
 use super::fleet::{Fleet, Member};
-use super::{play, store};
+use super::{memory_store, run_test};
 
 const SERVICE: &str = "[service.support]\n";
 
 fn with_service_key(line: &str) -> String {
-    center().replace(SERVICE, &format!("{SERVICE}{line}\n"))
+    center_with_agents().replace(SERVICE, &format!("{SERVICE}{line}\n"))
 }
 
 /// Applies a configuration, and returns the new version's storage level. A node's view of the membership
@@ -23,12 +23,12 @@ async fn apply(member: &Member, text: String) -> Result<u32, ApplyError> {
 }
 
 /// Adds a node with its own secret directory. If `key` is given, it is written to a file in that directory.
-async fn join(fleet: &mut Fleet, name: &str, key: Option<&str>) -> (Member, tempfile::TempDir) {
+async fn join_with_secret(fleet: &mut Fleet, name: &str, key: Option<&str>) -> (Member, tempfile::TempDir) {
     let directory = tempfile::tempdir().unwrap();
     key.iter().for_each(|key| std::fs::write(directory.path().join("key"), key).unwrap());
-    fleet.secret_directory = Some(directory.path().to_owned());
+    fleet.next_secret_directory = Some(directory.path().to_owned());
     let member = fleet.join(name).await;
-    fleet.until(|shares| shares.contains_key(name)).await;
+    fleet.wait_for_counts(|shares| shares.contains_key(name)).await;
     (member, directory)
 }
 
@@ -42,52 +42,52 @@ async fn until(is_so: impl Fn() -> bool) {
 #[test]
 fn a_first_configuration_gets_the_highest_common_level() {
     for oldest in [FLOOR, NEWEST] {
-        play(async {
-            let mut fleet = Fleet::found(store()).await;
-            fleet.level = oldest;
-            let _old = join(&mut fleet, "old", None).await;
-            fleet.level = NEWEST;
-            let new = join(&mut fleet, "new", None).await;
-            assert_eq!(apply(&new.0, center()).await, Ok(oldest));
+        run_test(async {
+            let mut fleet = Fleet::bootstrap(memory_store()).await;
+            fleet.next_node_level = oldest;
+            let _old = join_with_secret(&mut fleet, "old", None).await;
+            fleet.next_node_level = NEWEST;
+            let new = join_with_secret(&mut fleet, "new", None).await;
+            assert_eq!(apply(&new.0, center_with_agents()).await, Ok(oldest));
         });
     }
 }
 
 #[test]
 fn the_newest_level_is_used_only_when_required_and_when_no_older_node_is_a_member() {
-    play(async {
-        let mut fleet = Fleet::found(store()).await;
-        fleet.level = FLOOR;
-        let old = join(&mut fleet, "old", None).await;
-        fleet.level = NEWEST;
-        let (new, _directory) = join(&mut fleet, "new", Some("one")).await;
-        assert_eq!(apply(&new, center()).await, Ok(FLOOR));
-        let raise = format!("{}[storage]\nlevel = {NEWEST}\n", center());
+    run_test(async {
+        let mut fleet = Fleet::bootstrap(memory_store()).await;
+        fleet.next_node_level = FLOOR;
+        let old = join_with_secret(&mut fleet, "old", None).await;
+        fleet.next_node_level = NEWEST;
+        let (new, _directory) = join_with_secret(&mut fleet, "new", Some("one")).await;
+        assert_eq!(apply(&new, center_with_agents()).await, Ok(FLOOR));
+        let raise = format!("{}[storage]\nlevel = {NEWEST}\n", center_with_agents());
         let Err(ApplyError::Invalid(errors)) = apply(&new, raise.clone()).await else { panic!("accepted") };
         assert!(errors[0].contains("storage") && errors[0].contains(": old."), "{errors:?}");
 
         old.0.kill();
         fleet.evict("old");
-        fleet.until(|shares| !shares.contains_key("old")).await;
-        let _upgraded = join(&mut fleet, "old", Some("one")).await;
-        let (new, _directory) = join(&mut fleet, "newest", Some("one")).await;
+        fleet.wait_for_counts(|shares| !shares.contains_key("old")).await;
+        let _upgraded = join_with_secret(&mut fleet, "old", Some("one")).await;
+        let (new, _directory) = join_with_secret(&mut fleet, "newest", Some("one")).await;
         assert_eq!(
             apply(&new, with_service_key("masks = [\"card\"]")).await,
             Ok(FLOOR),
             "a rollback stays possible"
         );
         assert_eq!(apply(&new, raise).await, Ok(NEWEST));
-        assert_eq!(apply(&new, center()).await, Ok(NEWEST), "a level is never lowered");
+        assert_eq!(apply(&new, center_with_agents()).await, Ok(NEWEST), "a level is never lowered");
     });
 }
 
 #[test]
 fn an_edge_follows_a_rotated_key_although_one_node_lacks_the_file() {
-    play(async {
-        let mut fleet = Fleet::found(store()).await;
-        let (a, directory) = join(&mut fleet, "a", Some("one")).await;
-        let (b, _empty) = join(&mut fleet, "b", None).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let mut fleet = Fleet::bootstrap(memory_store()).await;
+        let (a, directory) = join_with_secret(&mut fleet, "a", Some("one")).await;
+        let (b, _empty) = join_with_secret(&mut fleet, "b", None).await;
+        let edge = fleet.join_edge("dmz").await;
         let text = with_service_key("identity_key = \"file:key\"");
         assert!(matches!(apply(&b, text.clone()).await, Err(ApplyError::Invalid(_))));
         apply(&a, text).await.unwrap();
@@ -105,10 +105,10 @@ fn an_edge_follows_a_rotated_key_although_one_node_lacks_the_file() {
 
 #[test]
 fn an_edge_learns_the_keys_that_its_routes_read() {
-    play(async {
-        let mut fleet = Fleet::found(store()).await;
-        let (node, _directory) = join(&mut fleet, "a", None).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let mut fleet = Fleet::bootstrap(memory_store()).await;
+        let (node, _directory) = join_with_secret(&mut fleet, "a", None).await;
+        let edge = fleet.join_edge("dmz").await;
         apply(&node, with_service_key("identity_claims = true\nask_rating = true\ntrack_page = true"))
             .await
             .unwrap();

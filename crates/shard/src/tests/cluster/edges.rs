@@ -15,13 +15,13 @@ use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::mpsc;
 use holdfast_shard_api::nodes::{Method, Peers as _};
 use holdfast_shard_api::request::Request;
-use holdfast_shard_api::wire::{Answer, FromOwner, Open, PeerError, PeerNote, ToOwner};
+use holdfast_shard_api::wire::{FromOwner, Open, PeerError, PeerNote, PeerResponse, ToOwner};
 use holdfast_shard_api::{Delivery, Mailbox, Principal, Receipt, RequestError, place};
 use holdfast_store::journal::Epoch;
 
-use super::super::harness::{accepted, create_act, customer, session, staff};
+use super::super::harness::{create_act, customer, expect_accepted, session, staff};
 use super::fleet::{Edge, Fleet};
-use super::{fleet, node, play};
+use super::{node_of, run_test, start_fleet};
 use crate::router::{StreamFrame, StreamOpen};
 
 const WITHIN: std::time::Duration = std::time::Duration::from_secs(20);
@@ -34,24 +34,25 @@ fn owned_by(fleet: &Fleet, name: &str) -> SessionId {
 }
 
 fn asked(by: Actor, id: &str, act: Act) -> ActRequest {
-    ActRequest { by, id: MessageId(id.into()), after: None, act }
+    ActRequest { by, id: MessageId(id.into()), known_seq: None, act }
 }
 
 fn text_message(text: &str) -> Act {
-    Act::say(text, Audience::All)
+    Act::message(text, Audience::All)
 }
 
 async fn ask(
     edge: &Edge,
     principal: Principal,
     id: SessionId,
-    (name, act): (&str, Act),
+    name: &str,
+    act: Act,
 ) -> Result<Receipt, RequestError> {
-    edge.router.ask(principal.clone(), id, asked(principal.by, name, act)).await
+    edge.router.act(principal.clone(), id, asked(principal.by, name, act)).await
 }
 
 /// Forwards a session's messages to the channel `shown`, and attaches again whenever the stream ends.
-async fn follow(edge: &Edge, id: SessionId, shown: mpsc::Sender<String>) {
+async fn forward_messages(edge: &Edge, id: SessionId, shown: mpsc::Sender<String>) {
     let (mailbox, mut inbox) = Mailbox::open(1024);
     let mut last = Seq(0);
     edge.router.attach(customer(), id, last, mailbox.clone()).await.expect("the session must exist");
@@ -60,7 +61,7 @@ async fn follow(edge: &Edge, id: SessionId, shown: mpsc::Sender<String>) {
             Delivery::Event { event, .. } => {
                 assert!(event.seq > last, "events must be in order and unique");
                 last = event.seq;
-                if let (EventKind::Message { text, .. }, Some(_)) = (&event.what, &event.id)
+                if let (EventKind::Message { text, .. }, Some(_)) = (&event.what, &event.request_id)
                     && shown.send(text.clone()).await.is_err()
                 {
                     return;
@@ -76,11 +77,11 @@ async fn follow(edge: &Edge, id: SessionId, shown: mpsc::Sender<String>) {
 
 #[test]
 fn an_edges_customer_is_unaffected_by_node_failures() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b", "c"]).await;
+        let edge = fleet.join_edge("dmz").await;
         let id = owned_by(&fleet, "c");
-        accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
+        expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
             // Kill the session's owner, and later a second node. Every node streams the cluster's state to
@@ -95,58 +96,59 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
                     fleet.evict(&member.name);
                 }
                 let text = format!("m{number}");
-                accepted(&ask(&edge, customer(), id, (&text, text_message(&text))).await);
+                expect_accepted(&ask(&edge, customer(), id, &text, text_message(&text)).await);
                 assert_eq!(seen.recv().await, Some(text), "messages must arrive in order");
             }
         };
         tokio::select! {
             () = talk => {}
-            () = follow(&edge, id, shown) => panic!("the follower ended early"),
+            () = forward_messages(&edge, id, shown) => panic!("the follower ended early"),
         }
         assert!(!*edge.edge_view.isolated().borrow(), "the edge must still reach one node");
-        let all = node(&members[0], &store).all(id).await.expect("the read should succeed");
-        let outcome =
-            all.iter().filter(|event| matches!(&event.what, EventKind::Message { .. }) && event.id.is_some());
+        let all = node_of(&members[0], &store).events(id).await.expect("the read should succeed");
+        let outcome = all
+            .iter()
+            .filter(|event| matches!(&event.what, EventKind::Message { .. }) && event.request_id.is_some());
         assert_eq!(outcome.count(), 30, "each message must be stored once");
     });
 }
 
 #[test]
 fn a_pending_request_completes_after_its_frozen_owner_is_evicted() {
-    play(async {
-        let (fleet, _store, members) = fleet(&["a", "b", "c"]).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let (fleet, _store, members) = start_fleet(&["a", "b", "c"]).await;
+        let edge = fleet.join_edge("dmz").await;
         let id = owned_by(&fleet, "c");
-        accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
+        expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
-            accepted(&ask(&edge, customer(), id, ("m0", text_message("m0"))).await);
+            expect_accepted(&ask(&edge, customer(), id, "m0", text_message("m0")).await);
             assert_eq!(seen.recv().await.as_deref(), Some("m0"));
             members[2].freeze();
-            let mut outcome = Box::pin(ask(&edge, customer(), id, ("m1", text_message("m1"))));
+            let mut outcome = Box::pin(ask(&edge, customer(), id, "m1", text_message("m1")));
             assert!(futures_util::poll!(&mut outcome).is_pending(), "the frozen owner must not respond");
             fleet.evict("c");
             // The response must arrive well before the request times out.
             let answered = tokio::time::timeout(WITHIN / 4, outcome).await;
-            accepted(&answered.expect("the next owner must respond"));
+            expect_accepted(&answered.expect("the next owner must respond"));
             assert_eq!(seen.recv().await.as_deref(), Some("m1"), "the subscription must continue");
         };
         tokio::select! {
             () = talk => {}
-            () = follow(&edge, id, shown) => panic!("the follower ended early"),
+            () = forward_messages(&edge, id, shown) => panic!("the follower ended early"),
         }
     });
 }
 
 #[test]
 fn an_edge_knows_which_node_accepts_no_clients() {
-    play(async {
-        let (fleet, _store, members) = fleet(&["a", "b"]).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let (fleet, _store, members) = start_fleet(&["a", "b"]).await;
+        let edge = fleet.join_edge("dmz").await;
         for is_cut in [false, true, false] {
-            members[1].store_link().cut(is_cut);
+            members[1].store_link().set_partitioned(is_cut);
             while ["a", "b"].map(|node| edge.edge_view.accepts_clients(node)) != [true, !is_cut] {
-                members[0].pass(10).await;
+                members[0].sleep_ms(10).await;
             }
         }
     });
@@ -154,19 +156,19 @@ fn an_edge_knows_which_node_accepts_no_clients() {
 
 #[test]
 fn an_edge_is_isolated_while_it_reaches_no_node() {
-    play(async {
-        let (fleet, _store, members) = fleet(&["a", "b"]).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let (fleet, _store, members) = start_fleet(&["a", "b"]).await;
+        let edge = fleet.join_edge("dmz").await;
         let mut isolated = edge.edge_view.isolated();
-        members[0].cut(true);
-        accepted(&ask(&edge, customer(), owned_by(&fleet, "b"), ("create", create_act())).await);
+        members[0].set_partitioned(true);
+        expect_accepted(&ask(&edge, customer(), owned_by(&fleet, "b"), "create", create_act()).await);
         assert!(!*isolated.borrow(), "the edge must still reach one node");
-        edge.cut(true);
+        edge.set_partitioned(true);
         tokio::time::timeout(WITHIN, isolated.wait_for(|isolated| *isolated))
             .await
             .expect("the edge must become isolated in time")
             .expect("the edge must be running");
-        edge.cut(false);
+        edge.set_partitioned(false);
         tokio::time::timeout(WITHIN, isolated.wait_for(|isolated| !isolated))
             .await
             .expect("the edge must reconnect in time")
@@ -176,9 +178,9 @@ fn an_edge_is_isolated_while_it_reaches_no_node() {
 
 #[test]
 fn an_edge_receives_only_the_public_configuration() {
-    play(async {
-        let (fleet, _store, members) = fleet(&["a", "b"]).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let (fleet, _store, members) = start_fleet(&["a", "b"]).await;
+        let edge = fleet.join_edge("dmz").await;
         let known = members[0].router.center();
         let text = members[0]
             .router
@@ -198,8 +200,8 @@ fn an_edge_receives_only_the_public_configuration() {
             received.agents.is_empty() && received.keys.is_empty() && received.queues.is_empty(),
             "the edge must not receive agents, keys or queues"
         );
-        assert_eq!(*edge.edge_view.key().borrow(), Some([9; 32]));
-        assert_eq!(edge.edge_view.count(), 2);
+        assert_eq!(*edge.edge_view.token_key().borrow(), Some([9; 32]));
+        assert_eq!(edge.edge_view.live_node_count(), 2);
     });
 }
 
@@ -207,9 +209,9 @@ fn an_edge_receives_only_the_public_configuration() {
 fn an_edge_registers_devices_for_push_without_receiving_the_push_secrets() {
     const PUSH: &str = "[push.web]\nkey = '-----BEGIN PRIVATE KEY-----'\nsubject = 'mailto:ops@example.com'\n\
                         hosts = ['push.example.com']\n";
-    play(async {
-        let (fleet, _store, members) = fleet(&["a"]).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let (fleet, _store, members) = start_fleet(&["a"]).await;
+        let edge = fleet.join_edge("dmz").await;
         let (version, text) = members[0]
             .router
             .center_text(None)
@@ -224,34 +226,38 @@ fn an_edge_registers_devices_for_push_without_receiving_the_push_secrets() {
         let (services, hosts) = (vec!["web".into()], vec!["push.example.com".into()]);
         assert_eq!(
             center.public_push(|_| None),
-            PublicPush { services, hosts, vapid_key: Some("public".into()) }
+            PublicPush { services, web_push_hosts: hosts, vapid_key: Some("public".into()) }
         );
         assert!(center.push.is_none());
 
         let id = session(1);
         let device = Some("phone".to_owned());
-        let created = accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
+        let created = expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
         let target =
             DeliveryTarget { device: device.clone(), ..DeliveryTarget::new(TargetKind::Push, "web", "a") };
         let add = Act::AddDeliveryTarget(Box::new(target));
-        let added = accepted(&ask(&edge, customer(), id, ("add", add)).await);
-        let removal =
-            RemoveDeliveryTarget { kind: TargetKind::Push, id: None, device, why: TargetRemoval::Requested };
+        let added = expect_accepted(&ask(&edge, customer(), id, "add", add).await);
+        let removal = RemoveDeliveryTarget {
+            kind: TargetKind::Push,
+            id: None,
+            device,
+            why: TargetRemoval::CustomerRequest,
+        };
         let removed =
-            accepted(&ask(&edge, customer(), id, ("remove", Act::RemoveDeliveryTarget(removal))).await);
+            expect_accepted(&ask(&edge, customer(), id, "remove", Act::RemoveDeliveryTarget(removal)).await);
         assert!(created.0 < added.0 && added.0 < removed.0);
     });
 }
 
 /// Makes a raw call, as a compromised edge could.
-async fn call(edge: &Edge, node: &str, call: &Request) -> Answer {
+async fn raw_call(edge: &Edge, node: &str, call: &Request) -> PeerResponse {
     let answer =
         edge.network.call(node, Method::Call, call.encode(), WITHIN).await.expect("the node must respond");
-    Answer::decode(&answer).expect("the response must be valid")
+    PeerResponse::decode(&answer).expect("the response must be valid")
 }
 
-fn rejected(answer: &Answer, of: &str) {
-    let rejection = Answer(Err(PeerError::Rejected(Rejection::NotAllowed.into())));
+fn rejected(answer: &PeerResponse, of: &str) {
+    let rejection = PeerResponse(Err(PeerError::Rejected(Rejection::NotAllowed.into())));
     assert_eq!(*answer, rejection, "{of}");
 }
 
@@ -265,20 +271,20 @@ fn program() -> Principal {
 
 #[test]
 fn an_edge_cannot_make_staff_requests() {
-    play(async {
-        let (fleet, _store, _ships) = fleet(&["a"]).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let (fleet, _store, _ships) = start_fleet(&["a"]).await;
+        let edge = fleet.join_edge("dmz").await;
         let id = session(1);
-        let act = AgentAct::State { ready: true, reason: None };
+        let act = AgentAct::SetReady { ready: true, reason: None };
         for (of, asks) in [
             ("an agent", Request::AgentSummary { agent: ann() }),
             ("an agent's change", Request::ChangeAgent { agent: ann(), id: MessageId("1".into()), act }),
             ("queues", Request::QueueStats),
             ("a wait report", Request::WaitReport { session: id }),
-            ("the store", Request::StoreAnswers),
-            ("a hand-over", Request::Recovered { shard: 0, epoch: Epoch(1) }),
+            ("the store", Request::ProbeStore),
+            ("a hand-over", Request::AwaitRecovery { shard: 0, epoch: Epoch(1) }),
         ] {
-            rejected(&call(&edge, "a", &asks).await, of);
+            rejected(&raw_call(&edge, "a", &asks).await, of);
         }
         let note =
             PeerNote::Session(id, ann(), FromAgent::GaveUp { reservation: ReservationId(1), agent: ann() });
@@ -287,22 +293,22 @@ fn an_edge_cannot_make_staff_requests() {
             "a note from an edge must be rejected"
         );
         let open = Open::Agent { agent: ann(), device: "desk".into() }.encode();
-        let opening = StreamOpen { token: 7, epoch: 0, open }.encode();
+        let opening = StreamOpen { stream_id: 7, epoch: 0, open }.encode();
         let mut stream = edge.network.open("a", opening).expect("expected a link");
         assert!(stream.next().await.is_none(), "an edge must not get a stream to an agent's journal");
-        let up = StreamFrame { token: 7, number: 0, up: ToOwner::Attach { from: Seq(0) }.encode() };
-        assert!(edge.network.call("a", Method::Up, up.encode(), WITHIN).await.is_err());
+        let up = StreamFrame { stream_id: 7, number: 0, to_owner: ToOwner::Attach { from: Seq(0) }.encode() };
+        assert!(edge.network.call("a", Method::StreamFrame, up.encode(), WITHIN).await.is_err());
     });
 }
 
 #[test]
 fn an_edge_can_act_only_as_a_customer() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a"]).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a"]).await;
+        let edge = fleet.join_edge("dmz").await;
         let id = session(1);
-        accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
-        accepted(&node(&members[0], &store).join("ann", id, "join").await);
+        expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
+        expect_accepted(&node_of(&members[0], &store).join("ann", id, "join").await);
         let supervisor = Principal { roles: vec![StaffRole::Supervisor], ..customer() };
         let of_unit = Principal { units: vec!["demo".into()], ..customer() };
         let system = Principal { by: Actor::System, ..customer() };
@@ -314,15 +320,18 @@ fn an_edge_can_act_only_as_a_customer() {
                 session: id,
                 request: asked(by, "x", text_message("x")),
             };
-            rejected(&call(&edge, "a", &asks).await, &of);
+            rejected(&raw_call(&edge, "a", &asks).await, &of);
             let page = Request::Page { principal: principal.clone(), session: id, from: Seq(0), limit: 9 };
-            rejected(&call(&edge, "a", &page).await, &of);
+            rejected(&raw_call(&edge, "a", &page).await, &of);
             rejected(
-                &call(&edge, "a", &Request::Summary { principal: principal.clone(), session: id }).await,
+                &raw_call(&edge, "a", &Request::Summary { principal: principal.clone(), session: id }).await,
                 &of,
             );
-            let opening =
-                StreamOpen { token: 8, epoch: 0, open: Open::Session { principal, session: id }.encode() };
+            let opening = StreamOpen {
+                stream_id: 8,
+                epoch: 0,
+                open: Open::Session { principal, session: id }.encode(),
+            };
             assert!(
                 edge.network.open("a", opening.encode()).expect("expected a link").next().await.is_none(),
                 "{of}"
@@ -333,14 +342,14 @@ fn an_edge_can_act_only_as_a_customer() {
             nick: "x".into(),
             agent: Some(ann()),
             audience: Audience::All,
-            holder: None,
+            invitation_holder: None,
         };
         let silent = Act::Join {
             role: Role::Customer,
             nick: "x".into(),
             agent: None,
             audience: Audience::Supervisors,
-            holder: None,
+            invitation_holder: None,
         };
         for (by, act) in [
             (Actor::Staff(ann()), text_message("as another")),
@@ -348,12 +357,12 @@ fn an_edge_can_act_only_as_a_customer() {
             (Actor::System, silent),
             (customer().by, Act::Accept { reservation: ReservationId(1) }),
             (customer().by, Act::Note { text: "x".into() }),
-            (customer().by, Act::Remove { party: PartyId(2) }),
+            (customer().by, Act::RemoveParty { party: PartyId(2) }),
         ] {
             let principal = if by == Actor::System { system.clone() } else { customer() };
             let of = format!("{act:?}");
             let asks = Request::Change { principal, session: id, request: asked(by, "x", act) };
-            rejected(&call(&edge, "a", &asks).await, &of);
+            rejected(&raw_call(&edge, "a", &asks).await, &of);
         }
         // Joining by invitation is the only act that an edge may send without a party.
         let join = Act::Join {
@@ -361,26 +370,26 @@ fn an_edge_can_act_only_as_a_customer() {
             nick: "Di".into(),
             agent: None,
             audience: Audience::All,
-            holder: None,
+            invitation_holder: None,
         };
-        accepted(&ask(&edge, system, id, ("invited", join)).await);
+        expect_accepted(&ask(&edge, system, id, "invited", join).await);
     });
 }
 
 #[test]
 fn an_edge_cannot_use_an_agents_party_id() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a"]).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a"]).await;
+        let edge = fleet.join_edge("dmz").await;
         let id = session(1);
-        accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
-        let here = node(&members[0], &store);
+        expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
+        let here = node_of(&members[0], &store);
         let joined = here.join("ann", id, "join").await.expect("ann must be able to join");
-        let party = joined.party.expect("ann must have a party");
-        let whisper = Act::say("whisper", Audience::Staff);
-        accepted(&here.ask(&staff("ann"), id, ("whisper", None, whisper)).await);
+        let party = joined.added_party.expect("ann must have a party");
+        let whisper = Act::message("whisper", Audience::Staff);
+        expect_accepted(&here.submit(&staff("ann"), id, ("whisper", None, whisper)).await);
         let as_ann = Principal { by: Actor::Party(party), ..customer() };
-        let outcome = ask(&edge, as_ann.clone(), id, ("x", text_message("it is I"))).await;
+        let outcome = ask(&edge, as_ann.clone(), id, "x", text_message("it is I")).await;
         assert_eq!(outcome, Err(Rejection::NoSession.into()));
         let paged = edge.router.page(as_ann.clone(), id, Seq(0), 100).await;
         assert_eq!(paged, Err(Rejection::NoSession.into()));
@@ -400,39 +409,44 @@ fn an_edge_cannot_use_an_agents_party_id() {
 
 #[test]
 fn an_edge_cannot_choose_the_unit_or_read_contact_data() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a"]).await;
-        let edge = fleet.edge("dmz").await;
-        let Act::Create { mut init, customer: nick, text } = create_act() else {
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a"]).await;
+        let edge = fleet.join_edge("dmz").await;
+        let Act::Create { mut init, customer_nick: nick, first_message: text } = create_act() else {
             unreachable!("expected Act::Create")
         };
         init.unit = "another".into();
-        init.contact.insert("phone".into(), "1".into());
-        init.identity = Some("cleo".into());
-        let act = Act::Create { init: init.clone(), customer: nick.clone(), text: text.clone() };
-        accepted(&ask(&edge, customer(), session(1), ("create", act)).await);
+        init.contact_attributes.insert("phone".into(), "1".into());
+        init.signed_subject = Some("cleo".into());
+        let act =
+            Act::Create { init: init.clone(), customer_nick: nick.clone(), first_message: text.clone() };
+        expect_accepted(&ask(&edge, customer(), session(1), "create", act).await);
         let summary = members[0]
             .router
             .summary(super::super::harness::auditor(), session(1))
             .await
             .expect("the session must exist");
-        assert_eq!((summary.head.unit.as_str(), summary.head.contact.len()), ("demo", 1));
+        assert_eq!((summary.head.unit.as_str(), summary.head.contact_attributes.len()), ("demo", 1));
         let shown = edge.router.summary(customer(), session(1)).await.expect("the session must exist");
         assert_eq!(shown.identity_hash(), summary.identity_hash());
         let shown = shown.head;
         assert_eq!((shown.service.as_str(), shown.state), ("support", summary.head.state));
-        assert!(shown.contact.is_empty() && shown.identity.is_none() && shown.unit.is_empty(), "{shown:?}");
+        assert!(
+            shown.contact_attributes.is_empty() && shown.signed_subject.is_none() && shown.unit.is_empty(),
+            "{shown:?}"
+        );
         init.service = "nowhere".into();
-        let act = Act::Create { init: init.clone(), customer: nick.clone(), text: text.clone() };
+        let act =
+            Act::Create { init: init.clone(), customer_nick: nick.clone(), first_message: text.clone() };
         assert_eq!(
-            ask(&edge, customer(), session(2), ("create", act)).await,
+            ask(&edge, customer(), session(2), "create", act).await,
             Err(Rejection::NotAllowed.into())
         );
         init.service = "support".into();
         init.creator = Actor::Staff(ann());
-        let act = Act::Create { init, customer: nick, text };
+        let act = Act::Create { init, customer_nick: nick, first_message: text };
         assert_eq!(
-            ask(&edge, customer(), session(3), ("create", act)).await,
+            ask(&edge, customer(), session(3), "create", act).await,
             Err(Rejection::NotAllowed.into())
         );
         drop(store);
@@ -441,15 +455,15 @@ fn an_edge_cannot_choose_the_unit_or_read_contact_data() {
 
 #[test]
 fn requests_on_an_edges_stream_are_checked_too() {
-    play(async {
-        let (fleet, _store, _ships) = fleet(&["a"]).await;
-        let edge = fleet.edge("dmz").await;
+    run_test(async {
+        let (fleet, _store, _ships) = start_fleet(&["a"]).await;
+        let edge = fleet.join_edge("dmz").await;
         let id = session(1);
-        accepted(&ask(&edge, customer(), id, ("create", create_act())).await);
+        expect_accepted(&ask(&edge, customer(), id, "create", create_act()).await);
         let open = Open::Session { principal: customer(), session: id }.encode();
         let mut stream = edge
             .network
-            .open("a", StreamOpen { token: 9, epoch: 0, open }.encode())
+            .open("a", StreamOpen { stream_id: 9, epoch: 0, open }.encode())
             .expect("expected a link");
         let opened = stream.next().await.expect("the stream must open");
         assert_eq!(FromOwner::decode(&opened), Ok(FromOwner::Opened));
@@ -459,9 +473,13 @@ fn requests_on_an_edges_stream_are_checked_too() {
             asked(customer().by, "3", Act::Accept { reservation: ReservationId(1) }),
         ];
         for (tag, request) in (0..).zip(asks) {
-            let up = StreamFrame { token: 9, number: tag, up: ToOwner::Submit { tag, request }.encode() };
+            let up = StreamFrame {
+                stream_id: 9,
+                number: tag,
+                to_owner: ToOwner::Submit { tag, request }.encode(),
+            };
             edge.network
-                .call("a", Method::Up, up.encode(), WITHIN)
+                .call("a", Method::StreamFrame, up.encode(), WITHIN)
                 .await
                 .expect("the frame must be accepted");
             let answer: Bytes = stream.next().await.expect("the node must respond");
@@ -475,20 +493,21 @@ fn requests_on_an_edges_stream_are_checked_too() {
 /// Exactly one new session must be created, and every device must receive that session's id.
 #[test]
 fn reopening_concurrently_through_an_edge_and_two_nodes_creates_one_session() {
-    play(async {
-        let (fleet, _store, members) = fleet(&["a", "b"]).await;
-        let text = super::center().replace("[service.support]\n", "[service.support]\nasync = true\n");
+    run_test(async {
+        let (fleet, _store, members) = start_fleet(&["a", "b"]).await;
+        let text =
+            super::center_with_agents().replace("[service.support]\n", "[service.support]\nasync = true\n");
         members[0].router.apply_center(1, text).await.expect("expected success");
         members[1].router.refresh_center().await;
-        let edge = fleet.edge("dmz").await;
+        let edge = fleet.join_edge("dmz").await;
         let first = owned_by(&fleet, "b");
-        assert!(edge.router.center().services["support"].asynchronous.reopens());
-        accepted(&ask(&edge, customer(), first, ("create", create_act())).await);
+        assert!(edge.router.center().services["support"].asynchronous.allows_reopening());
+        expect_accepted(&ask(&edge, customer(), first, "create", create_act()).await);
         let reopen = || Request::Reopen { session: first, party: PartyId(1) };
         assert_eq!(edge.router.send(reopen()).await, Err(Rejection::SessionOpen.into()));
         let mut last = first;
         for _ in 0..3 {
-            accepted(&ask(&edge, customer(), last, ("bye", Act::Close)).await);
+            expect_accepted(&ask(&edge, customer(), last, "bye", Act::Close).await);
             let sent = [
                 edge.router.send(reopen()),
                 members[0].router.send(reopen()),
@@ -497,7 +516,7 @@ fn reopening_concurrently_through_an_edge_and_two_nodes_creates_one_session() {
             let responses = futures_util::future::join_all(sent).await.into_iter();
             let all: Vec<_> = responses.map(|it| it.and_then(|it| it.into_reopened()).unwrap()).collect();
             assert!(all.iter().all(|(session, _)| *session == all[0].0 && *session != last), "{all:?}");
-            assert_eq!(all.iter().filter(|(_, receipt)| !receipt.repeated).count(), 1, "{all:?}");
+            assert_eq!(all.iter().filter(|(_, receipt)| !receipt.is_duplicate).count(), 1, "{all:?}");
             last = all[0].0;
         }
         let summary = edge.router.summary(customer(), last).await.unwrap();
@@ -507,8 +526,9 @@ fn reopening_concurrently_through_an_edge_and_two_nodes_creates_one_session() {
         let created =
             members[0].router.page(super::harness::auditor(), last, Seq(0), 1).await.unwrap().events;
         let EventKind::Created(init) = created[0].what.clone() else { panic!("{created:?}") };
-        let create = Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None };
-        let denied = ask(&edge, customer(), session(77_777), ("create", create)).await;
+        let create =
+            Act::Create { init: Box::new(init), customer_nick: Some("Cleo".into()), first_message: None };
+        let denied = ask(&edge, customer(), session(77_777), "create", create).await;
         assert_eq!(denied, Err(Rejection::NotAllowed.into()));
     });
 }

@@ -15,7 +15,7 @@ use futures_util::stream::{self, BoxStream, StreamExt as _};
 use holdfast_base::types::{SessionId, Time};
 use holdfast_config::center::level::NEWEST;
 use holdfast_ownership::{
-    Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, State, View, apply,
+    Addresses, Command, Incarnation, Join, Map, NodeName, Nonce, Outcome, Reason, State, View, apply,
 };
 use holdfast_runtime::{Runtime, SystemRuntime, mpsc, watch};
 use holdfast_shard_api::nodes::{Method, NoResponse, Peers};
@@ -36,11 +36,9 @@ use crate::start::cluster::{ClusterNode, NodeIdentity, Ports, start_cluster_node
 use crate::start::edge::start_edge;
 use crate::takeovers::TakeoverLog;
 
-/// The number of shards.
 pub const SHARDS: u16 = 16;
 
-/// A runtime whose tasks end when its node is killed.
-struct Killable {
+struct KillableRuntime {
     real: Arc<dyn Runtime>,
     tasks: Mutex<Vec<AbortHandle>>,
     spawned: AtomicUsize,
@@ -48,7 +46,7 @@ struct Killable {
     gave_up: AtomicBool,
 }
 
-impl Killable {
+impl KillableRuntime {
     fn new() -> Arc<Self> {
         let tasks = Mutex::default();
         let spawned = AtomicUsize::new(0);
@@ -65,13 +63,13 @@ impl Killable {
     }
 }
 
-impl Runtime for Killable {
+impl Runtime for KillableRuntime {
     fn now(&self) -> Time {
         self.real.now()
     }
 
-    fn monotonic(&self) -> u64 {
-        self.real.monotonic()
+    fn monotonic_nanos(&self) -> u64 {
+        self.real.monotonic_nanos()
     }
 
     fn spawn(&self, task: Pin<Box<dyn Future<Output = ()> + Send + 'static>>) {
@@ -101,19 +99,19 @@ impl Runtime for Killable {
 }
 
 /// A substitute for Raft. It holds one ownership map and applies proposals immediately.
-struct Table {
+struct FakeRaft {
     now: Mutex<Arc<View>>,
     changed: watch::Sender<u64>,
 }
 
-impl Table {
-    fn propose(&self, command: &Command) -> Result<Answer, ProposalUnknown> {
+impl FakeRaft {
+    fn propose(&self, command: &Command) -> Result<Outcome, ProposalUnknown> {
         let (answer, index) = {
             let mut now = self.now.lock();
             let mut map = Map::clone(&now.map);
-            let index = now.applied + 1;
+            let index = now.applied_index + 1;
             let answer = apply(&mut map, command, index).map_err(|error| ProposalUnknown(error.to_string()));
-            *now = Arc::new(View { map: Arc::new(map), applied: index });
+            *now = Arc::new(View { map: Arc::new(map), applied_index: index });
             (answer, index)
         };
         // Notify after releasing the lock, because the woken tasks take that lock to read the map.
@@ -122,10 +120,10 @@ impl Table {
     }
 }
 
-/// One node's view of the [`Table`]. While the node is cut off or frozen, its view is not updated and its
+/// One node's view of the [`FakeRaft`]. While the node is cut off or frozen, its view is not updated and its
 /// proposals are blocked.
 struct MapView {
-    table: Arc<Table>,
+    table: Arc<FakeRaft>,
     cut: Arc<watch::Sender<bool>>,
     held: Arc<watch::Sender<bool>>,
     seen: Mutex<Arc<View>>,
@@ -133,16 +131,12 @@ struct MapView {
 }
 
 impl MapView {
-    fn new(
-        table: Arc<Table>,
-        (cut, held): (Arc<watch::Sender<bool>>, Arc<watch::Sender<bool>>),
-    ) -> Arc<Self> {
+    fn new(table: Arc<FakeRaft>, cut: Arc<watch::Sender<bool>>, held: Arc<watch::Sender<bool>>) -> Arc<Self> {
         let seen = Mutex::new(table.now.lock().clone());
         Arc::new(Self { table, cut, held, seen, changed: watch::channel(0).0 })
     }
 
-    /// Keeps the view current.
-    async fn follow(self: Arc<Self>) {
+    async fn keep_current(self: Arc<Self>) {
         let mut table = self.table.changed.subscribe();
         let mut cut = self.cut.subscribe();
         let mut held = self.held.subscribe();
@@ -152,7 +146,7 @@ impl MapView {
             }
             let now = self.table.now.lock().clone();
             *self.seen.lock() = now.clone();
-            self.changed.send_replace(now.applied);
+            self.changed.send_replace(now.applied_index);
             if table.changed().await.is_err() {
                 return;
             }
@@ -169,7 +163,7 @@ impl OwnershipLog for MapView {
         self.changed.subscribe()
     }
 
-    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
+    fn propose(&self, command: Command) -> BoxFuture<Result<Outcome, ProposalUnknown>> {
         let table = self.table.clone();
         let mut cut = self.cut.subscribe();
         let mut seen = self.changed.subscribe();
@@ -178,7 +172,7 @@ impl OwnershipLog for MapView {
             let _ = cut.wait_for(|cut| !cut).await;
             let _ = held.wait_for(|held| !held).await;
             let answer = table.propose(&command)?;
-            let index = table.now.lock().applied;
+            let index = table.now.lock().applied_index;
             let _ = seen.wait_for(|seen| *seen >= index).await;
             Ok(answer)
         })
@@ -188,7 +182,7 @@ impl OwnershipLog for MapView {
 /// The handle through which peers and edges reach a node.
 #[derive(Clone)]
 struct Endpoint {
-    runtime: Arc<Killable>,
+    runtime: Arc<KillableRuntime>,
     serve: PeerServer,
     for_edges: PeerServer,
     edge_feed: EdgeFeed,
@@ -197,8 +191,7 @@ struct Endpoint {
 }
 
 impl Endpoint {
-    /// Completes when the node is not frozen.
-    async fn unfrozen(&self) {
+    async fn until_unfrozen(&self) {
         let _ = self.held.subscribe().wait_for(|held| !held).await;
     }
 }
@@ -239,7 +232,7 @@ impl Peers for Network {
             let mut cut = endpoint.cut.subscribe();
             tokio::select! {
                 answer = tokio::time::timeout(within, async {
-                    endpoint.unfrozen().await;
+                    endpoint.until_unfrozen().await;
                     serve.call(&from, method, body).await
                 }) => answer.map_err(|_| NoResponse)?,
                 _ = cut.wait_for(|cut| *cut) => Err(NoResponse),
@@ -257,8 +250,8 @@ impl Peers for Network {
         endpoint.runtime.spawn(Box::pin(async move {
             tokio::select! {
                 () = async {
-                    held.unfrozen().await;
-                    serve.stream(&from, open, down).await;
+                    held.until_unfrozen().await;
+                    serve.serve_stream(&from, open, down).await;
                 } => {}
                 _ = cut.wait_for(|cut| *cut) => {}
             }
@@ -267,69 +260,71 @@ impl Peers for Network {
     }
 }
 
-/// A node of the test cluster.
 pub struct Member {
     pub name: String,
     pub router: Arc<dyn StaffRouter>,
     cluster_node: Option<ClusterNode>,
-    runtime: Arc<Killable>,
+    runtime: Arc<KillableRuntime>,
     cut: Arc<watch::Sender<bool>>,
     held: Arc<watch::Sender<bool>>,
     store_link: Arc<StoreLink>,
     isolated: Isolated,
 }
 
-/// An edge that is connected to the test cluster.
 pub struct Edge {
     pub router: Arc<dyn SessionRouter>,
-    /// The edge's view of the cluster.
     pub edge_view: Arc<EdgeView>,
     /// Raw access to the nodes, as a compromised edge would have.
     pub network: Arc<Network>,
     cut: Arc<watch::Sender<bool>>,
-    _runtime: Arc<Killable>,
+    _runtime: Arc<KillableRuntime>,
 }
 
 /// A test cluster whose nodes share one store.
 pub struct Fleet {
     store: Arc<Embedded>,
-    table: Arc<Table>,
+    table: Arc<FakeRaft>,
     nodes: Arc<Mutex<BTreeMap<String, Endpoint>>>,
     secret: [u8; 32],
-    /// The client for external systems, which all nodes share.
-    pub outside: Arc<dyn OutboundPort>,
+    pub outbound: Arc<dyn OutboundPort>,
     /// The highest storage level of the next node that joins.
-    pub level: u32,
-    /// The secret directory of the next node that joins.
-    pub secret_directory: Option<std::path::PathBuf>,
+    pub next_node_level: u32,
+    pub next_secret_directory: Option<std::path::PathBuf>,
 }
 
 impl Fleet {
-    /// Bootstraps a cluster that has no nodes yet.
-    pub async fn found(store: Arc<Embedded>) -> Self {
-        let cluster_row = generation::generation(&*store, SHARDS, [7; 32]).await.expect("expected success");
-        let view = Arc::new(View { map: Arc::default(), applied: 0 });
-        let table = Arc::new(Table { now: Mutex::new(view), changed: watch::channel(0).0 });
+    pub async fn bootstrap(store: Arc<Embedded>) -> Self {
+        let cluster_row =
+            generation::start_generation(&*store, SHARDS, [7; 32]).await.expect("expected success");
+        let view = Arc::new(View { map: Arc::default(), applied_index: 0 });
+        let table = Arc::new(FakeRaft { now: Mutex::new(view), changed: watch::channel(0).0 });
         let found = Command::Found { generation: cluster_row.generation, shards: SHARDS };
         table.propose(&found).expect("the bootstrap must succeed");
         let outside = Arc::new(NoOutbound);
         let nodes = Arc::default();
         let secret = cluster_row.secret;
-        Self { store, table, nodes, secret, outside, level: NEWEST, secret_directory: None }
+        Self {
+            store,
+            table,
+            nodes,
+            secret,
+            outbound: outside,
+            next_node_level: NEWEST,
+            next_secret_directory: None,
+        }
     }
 
-    /// Starts a node, which joins the cluster.
     pub async fn join(&self, name: &str) -> Member {
-        let runtime = Killable::new();
+        let runtime = KillableRuntime::new();
         let cut = Arc::new(watch::channel(false).0);
         let held = Arc::new(watch::channel(false).0);
-        let map_view = MapView::new(self.table.clone(), (cut.clone(), held.clone()));
-        runtime.spawn(Box::pin(map_view.clone().follow()));
+        let map_view = MapView::new(self.table.clone(), cut.clone(), held.clone());
+        runtime.spawn(Box::pin(map_view.clone().keep_current()));
         let me = Join {
             node: NodeName::from(name),
             addresses: Addresses::default(),
             zone: String::new(),
-            level: self.level,
+            level: self.next_node_level,
             nonce: Nonce(0),
         };
         let peers = Arc::new(Network {
@@ -338,21 +333,26 @@ impl Fleet {
             nodes: self.nodes.clone(),
             own: cut.clone(),
         });
-        let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };
-        let identity =
-            NodeIdentity { shards: SHARDS, secret: self.secret, customers: [9; 32], me, fence_checks };
+        let fence_checks = CheckPace { in_flight_max: 2, interval_min: Duration::ZERO };
+        let identity = NodeIdentity {
+            shards: SHARDS,
+            cluster_secret: self.secret,
+            customer_token_key: [9; 32],
+            join_command: me,
+            fence_check_pace: fence_checks,
+        };
         let takeover_log = TakeoverLog::new(runtime.clone());
-        let outside = self.outside.clone();
-        let secret_directory = self.secret_directory.clone();
+        let outside = self.outbound.clone();
+        let secret_directory = self.next_secret_directory.clone();
         let local = crate::LocalSettings { secret_directory, public_url: None };
-        let ports = Ports { ownership_log: map_view, peers, takeover_log, outside, local };
+        let ports = Ports { ownership_log: map_view, peers, takeover_log, outbound: outside, local };
         let store_link = StoreLink::new(self.store.clone());
-        let cluster_node = start_cluster_node((runtime.clone(), store_link.clone()), ports, identity).await;
+        let cluster_node = start_cluster_node(runtime.clone(), store_link.clone(), ports, identity).await;
         let cluster_node = cluster_node.expect("the node must start");
         let endpoint = Endpoint {
             runtime: runtime.clone(),
-            serve: cluster_node.serve.clone(),
-            for_edges: cluster_node.serve.for_edges(),
+            serve: cluster_node.peer_server.clone(),
+            for_edges: cluster_node.peer_server.for_edges(),
             edge_feed: cluster_node.edge_feed.clone().with_vapid_key(|_| Some("public".into())),
             cut: cut.clone(),
             held: held.clone(),
@@ -364,8 +364,8 @@ impl Fleet {
     }
 
     /// Starts an edge that follows all current nodes, and waits until the edge is ready.
-    pub async fn edge(&self, name: &str) -> Edge {
-        let runtime = Killable::new();
+    pub async fn join_edge(&self, name: &str) -> Edge {
+        let runtime = KillableRuntime::new();
         let edge_view = EdgeView::start(runtime.clone());
         let own = Arc::new(watch::channel(false).0);
         let network = Arc::new(Network {
@@ -375,15 +375,14 @@ impl Fleet {
             own: own.clone(),
         });
         for (node, endpoint) in &*self.nodes.lock() {
-            let listening = listen(edge_view.clone(), node.clone(), endpoint.clone(), own.clone());
+            let listening = follow_edge_feed(edge_view.clone(), node.clone(), endpoint.clone(), own.clone());
             runtime.spawn(Box::pin(listening));
         }
-        let shards = edge_view.ready().await;
-        let router = start_edge(runtime.clone(), shards, (&edge_view, network.clone()));
+        let shards = edge_view.wait_until_ready().await;
+        let router = start_edge(runtime.clone(), shards, &edge_view, network.clone());
         Edge { router, edge_view, network, cut: own, _runtime: runtime }
     }
 
-    /// Evicts a node's incarnation in the map.
     pub fn evict(&self, name: &str) {
         let incarnation = self.incarnation_of(name).expect("the node must have joined");
         let eviction = Command::Evict { incarnation, reason: Reason::Silent };
@@ -395,43 +394,47 @@ impl Fleet {
         map.nodes().get(&NodeName::from(name)).map(|node| node.incarnation)
     }
 
-    /// Whether a node owns a session's shard now.
-    pub fn has(&self, name: &str, session: SessionId) -> bool {
+    pub fn is_owner(&self, name: &str, session: SessionId) -> bool {
         self.owner(holdfast_shard_api::place::shard_of_session(session, SHARDS)).as_deref() == Some(name)
     }
 
-    /// The number of incarnations so far.
     pub fn incarnation_count(&self) -> usize {
         self.table.now.lock().map.incarnations().len()
     }
 
-    /// The number of shards that each live node owns, by node name.
-    pub fn shares(&self) -> BTreeMap<String, usize> {
+    pub fn shard_counts(&self) -> BTreeMap<String, usize> {
         let map = self.table.now.lock().map.clone();
-        let up = map.nodes().iter().filter(|(_, node)| map.state(node.incarnation).is_some_and(State::owns));
+        let up = map
+            .nodes()
+            .iter()
+            .filter(|(_, node)| map.state(node.incarnation).is_some_and(State::can_own_shards));
         up.map(|(name, node)| (name.0.clone(), map.owned_by(node.incarnation).count())).collect()
     }
 
-    /// Waits until the nodes' shard counts satisfy a condition.
-    pub async fn until(&self, so: impl Fn(&BTreeMap<String, usize>) -> bool) {
+    pub async fn wait_for_counts(&self, so: impl Fn(&BTreeMap<String, usize>) -> bool) {
         let mut changed = self.table.changed.subscribe();
-        let within = tokio::time::timeout(Duration::from_secs(30), changed.wait_for(|_| so(&self.shares())));
+        let within =
+            tokio::time::timeout(Duration::from_secs(30), changed.wait_for(|_| so(&self.shard_counts())));
         within
             .await
-            .unwrap_or_else(|_| panic!("the shard counts are still {:?}", self.shares()))
+            .unwrap_or_else(|_| panic!("the shard counts are still {:?}", self.shard_counts()))
             .expect("the table must exist");
     }
 
-    /// The node that owns a shard now.
     pub fn owner(&self, shard: u16) -> Option<String> {
         let map = self.table.now.lock().map.clone();
-        let owner = map.holding(holdfast_ownership::Shard(shard))?.owner?;
+        let owner = map.ownership(holdfast_ownership::Shard(shard))?.owner?;
         map.incarnations().get(&owner).map(|info| info.node.0.clone())
     }
 }
 
 /// Receives the cluster state that a node sends to edges, and reconnects whenever the node is reachable.
-async fn listen(edge_view: Arc<EdgeView>, node: String, endpoint: Endpoint, own: Arc<watch::Sender<bool>>) {
+async fn follow_edge_feed(
+    edge_view: Arc<EdgeView>,
+    node: String,
+    endpoint: Endpoint,
+    own: Arc<watch::Sender<bool>>,
+) {
     loop {
         let (mut off, mut own) = (endpoint.cut.subscribe(), own.subscribe());
         let _ = off.wait_for(|off| !off).await;
@@ -450,21 +453,19 @@ async fn listen(edge_view: Arc<EdgeView>, node: String, endpoint: Endpoint, own:
 }
 
 impl Edge {
-    /// Cuts the edge off from all nodes, or reconnects the edge.
-    pub fn cut(&self, off: bool) {
+    pub fn set_partitioned(&self, off: bool) {
         self.cut.send_replace(off);
     }
 }
 
 impl Member {
-    /// Aborts all of the node's tasks.
     pub fn kill(&self) {
         self.runtime.kill();
     }
 
     /// If `off` is true, cuts the node off from the ownership map and its peers, but not from the store.
     /// Otherwise reconnects the node.
-    pub fn cut(&self, off: bool) {
+    pub fn set_partitioned(&self, off: bool) {
         self.cut.send_replace(off);
     }
 
@@ -473,23 +474,19 @@ impl Member {
         self.held.send_replace(true);
     }
 
-    /// The node's connection to the store.
     pub fn store_link(&self) -> Arc<StoreLink> {
         self.store_link.clone()
     }
 
-    /// A receiver that tells whether the node is isolated.
     pub fn isolated(&self) -> Isolated {
         self.isolated.clone()
     }
 
-    /// Sleeps on this node's runtime.
-    pub async fn pass(&self, milliseconds: u64) {
+    pub async fn sleep_ms(&self, milliseconds: u64) {
         self.runtime.sleep(Duration::from_millis(milliseconds)).await;
     }
 
-    /// The number of tasks that the node has spawned.
-    pub fn spawned(&self) -> usize {
+    pub fn spawned_tasks(&self) -> usize {
         self.runtime.spawned.load(SeqCst)
     }
 
@@ -500,8 +497,7 @@ impl Member {
         }
     }
 
-    /// Whether the node has reported a fatal error.
-    pub fn gave_up(&self) -> bool {
+    pub fn has_fatal_error(&self) -> bool {
         self.runtime.gave_up.load(SeqCst)
     }
 }

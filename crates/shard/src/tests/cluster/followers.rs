@@ -13,16 +13,15 @@ use holdfast_domain::session::rejection::Rejection;
 use holdfast_runtime::mpsc;
 use holdfast_shard_api::{Delivery, Mailbox, RequestError, place};
 use holdfast_store::journal::keys;
-use holdfast_store::rows::contract::whole;
+use holdfast_store::rows::contract::whole_partition;
 use holdfast_store::rows::embedded::Embedded;
 use holdfast_store::rows::{Rows as _, Table};
 
-use super::super::harness::{accepted, customer, session, staff};
+use super::super::harness::{customer, expect_accepted, session, staff};
 use super::fleet::{Fleet, Member};
-use super::{fleet, node, play};
+use super::{node_of, run_test, start_fleet};
 
-/// Returns a session that the named node owns.
-fn owned_by(fleet: &Fleet, name: &str) -> SessionId {
+fn session_owned_by(fleet: &Fleet, name: &str) -> SessionId {
     let is = |id: &SessionId| {
         fleet.owner(place::shard_of_session(*id, super::fleet::SHARDS)).as_deref() == Some(name)
     };
@@ -62,14 +61,15 @@ impl<'f> Connection<'f> {
     }
 
     fn submit(&self, tag: u64) {
-        let act = Act::say(format!("t{tag}"), Audience::All);
-        let request = ActRequest { by: customer().by, id: MessageId(format!("m{tag}")), after: None, act };
+        let act = Act::message(format!("t{tag}"), Audience::All);
+        let request =
+            ActRequest { by: customer().by, id: MessageId(format!("m{tag}")), known_seq: None, act };
         self.member.router.submit(customer(), self.id, request, (self.mailbox.clone(), tag));
     }
 
     /// Receives deliveries until the connection has the given total numbers of responses (`answers`) and
     /// messages (`shown`).
-    async fn receive(&mut self, answers: usize, shown: usize) {
+    async fn receive_until(&mut self, answers: usize, shown: usize) {
         while self.answered.len() < answers || self.shown.len() < shown {
             match self.inbox.recv().await.expect("the mailbox must be open") {
                 Delivery::Event { event, .. } => {
@@ -77,12 +77,12 @@ impl<'f> Connection<'f> {
                     self.last = event.seq.0;
                     // Ignore the flow's messages.
                     if let (Actor::Party(_), EventKind::Message { text, .. }) = (&event.by, &event.what)
-                        && event.id.is_some()
+                        && event.request_id.is_some()
                     {
                         self.shown.push(text.clone());
                     }
                 }
-                Delivery::Answer { tag, result } => {
+                Delivery::ActResult { tag, result } => {
                     let receipt = result.unwrap_or_else(|error| panic!("{tag}: {error}"));
                     self.answered.push((tag, receipt.seq.0));
                 }
@@ -91,9 +91,9 @@ impl<'f> Connection<'f> {
                     self.attach().await;
                 }
                 Delivery::Typing { .. }
-                | Delivery::Original { .. }
-                | Delivery::Agent(_)
-                | Delivery::Alert(_)
+                | Delivery::Unmasked { .. }
+                | Delivery::AgentEvent(_)
+                | Delivery::WorkbinAlert(_)
                 | Delivery::AgentEnded => {}
             }
         }
@@ -102,17 +102,17 @@ impl<'f> Connection<'f> {
 
 #[test]
 fn pending_requests_reach_the_next_owner_in_order() {
-    play(async {
+    run_test(async {
         for kill in [true, false] {
-            let (fleet, store, mut members) = fleet(&["a", "b", "c"]).await;
-            let id = owned_by(&fleet, "c");
-            accepted(&node(&members[0], &store).create(id).await);
+            let (fleet, store, mut members) = start_fleet(&["a", "b", "c"]).await;
+            let id = session_owned_by(&fleet, "c");
+            expect_accepted(&node_of(&members[0], &store).create(id).await);
             let (first, rest) = members.split_at_mut(1);
             let mut connection = Connection::open(&first[0], id).await;
             for tag in 1..=20 {
                 connection.submit(tag);
             }
-            connection.receive(5, 5).await;
+            connection.receive_until(5, 5).await;
             for tag in 21..=40 {
                 connection.submit(tag);
             }
@@ -125,7 +125,7 @@ fn pending_requests_reach_the_next_owner_in_order() {
             for tag in 41..=60 {
                 connection.submit(tag);
             }
-            connection.receive(60, 60).await;
+            connection.receive_until(60, 60).await;
             let expected: Vec<_> = (1..=60).map(|tag| format!("t{tag}")).collect();
             assert_eq!(connection.shown, expected, "expected each message once, in order; kill: {kill}");
             let mut answered = connection.answered.clone();
@@ -144,19 +144,19 @@ fn pending_requests_reach_the_next_owner_in_order() {
 
 #[test]
 fn attaching_to_an_ended_worker_waits_without_spinning() {
-    play(async {
-        let (fleet, store, mut members) = fleet(&["a", "b"]).await;
+    run_test(async {
+        let (fleet, store, mut members) = start_fleet(&["a", "b"]).await;
         // Find the shard that the node will hand over first.
         let last = (0..super::fleet::SHARDS).rev().find(|shard| fleet.owner(*shard).as_deref() == Some("b"));
         let is_there = |id: &SessionId| Some(place::shard_of_session(*id, super::fleet::SHARDS)) == last;
         let id = (0..).map(session).find(is_there).expect("the node must own a session");
-        accepted(&node(&members[0], &store).create(id).await);
+        expect_accepted(&node_of(&members[0], &store).create(id).await);
         let mut owner = members.remove(1);
         let connection = Connection::open(&owner, id).await;
         let Connection { mut inbox, mailbox, .. } = connection;
         // The node's workers stop, but the node cannot record the handover in the ownership map. The map
         // therefore still lists the node as the owner.
-        owner.cut(true);
+        owner.set_partitioned(true);
         let router = owner.router.clone();
         let leaving = owner.drain();
         let following = async {
@@ -165,16 +165,16 @@ fn attaching_to_an_ended_worker_waits_without_spinning() {
         };
         let nobody = tokio::time::timeout(Duration::from_millis(500), join(leaving, following)).await;
         assert!(nobody.is_err(), "attaching must wait while the shard has no worker");
-        assert!(owner.spawned() < 1_000, "the node spawned too many tasks: {}", owner.spawned());
+        assert!(owner.spawned_tasks() < 1_000, "the node spawned too many tasks: {}", owner.spawned_tasks());
     });
 }
 
 #[test]
 fn subscriptions_on_any_node_continue_after_a_takeover() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
-        let id = owned_by(&fleet, "c");
-        accepted(&node(&members[0], &store).create(id).await);
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b", "c"]).await;
+        let id = session_owned_by(&fleet, "c");
+        expect_accepted(&node_of(&members[0], &store).create(id).await);
         let mut following =
             [Connection::open(&members[0], id).await, Connection::open(&members[1], id).await];
         for number in 0..20 {
@@ -183,19 +183,19 @@ fn subscriptions_on_any_node_continue_after_a_takeover() {
                 members[2].kill();
                 fleet.evict("c");
             }
-            let result = node(&members[number % 2], &store).say(&customer(), id, (&text, None, &text)).await;
-            accepted(&result);
+            let result =
+                node_of(&members[number % 2], &store).send_text(&customer(), id, (&text, None, &text)).await;
+            expect_accepted(&result);
             for connection in &mut following {
-                connection.receive(0, number + 1).await;
+                connection.receive_until(0, number + 1).await;
                 assert_eq!(connection.shown.last(), Some(&text));
             }
         }
     });
 }
 
-/// The number of owners that have claimed a session.
-async fn claims(store: &Arc<Embedded>, id: SessionId) -> usize {
-    let slice = whole(Table::Heads, &keys::journal(&JournalId::Session(id)).into());
+async fn claim_count(store: &Arc<Embedded>, id: SessionId) -> usize {
+    let slice = whole_partition(Table::Heads, &keys::journal(&JournalId::Session(id)).into());
     let rows = store.read(slice).await.expect("the store must respond").rows;
     rows.iter().filter(|row| !row.clustering.is_empty()).count()
 }
@@ -204,20 +204,20 @@ async fn claims(store: &Arc<Embedded>, id: SessionId) -> usize {
 /// their subscriptions without writing to the store.
 #[test]
 fn an_up_to_date_subscriber_resumes_without_a_write() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
-        let id = owned_by(&fleet, "b");
-        let here = node(&members[0], &store);
-        accepted(&here.create(id).await);
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
+        let id = session_owned_by(&fleet, "b");
+        let here = node_of(&members[0], &store);
+        expect_accepted(&here.create(id).await);
         let mut connection = Connection::open(&members[0], id).await;
-        accepted(&here.join("ann", id, "join").await);
-        accepted(&here.say(&customer(), id, ("m1", None, "first")).await);
-        connection.receive(0, 1).await;
-        let known = here.all(id).await.expect("the read should succeed").len() as u64;
+        expect_accepted(&here.join("ann", id, "join").await);
+        expect_accepted(&here.send_text(&customer(), id, ("m1", None, "first")).await);
+        connection.receive_until(0, 1).await;
+        let known = here.events(id).await.expect("the read should succeed").len() as u64;
         // Add an event that only staff can see. The customer never receives that event, but still counts as
         // up to date. The next owner must therefore resume the subscription without claiming the session.
-        let aside = Act::say("between us", Audience::Staff);
-        accepted(&here.ask(&staff("ann"), id, ("aside", None, aside)).await);
+        let aside = Act::message("between us", Audience::Staff);
+        expect_accepted(&here.submit(&staff("ann"), id, ("aside", None, aside)).await);
         while connection.last < known {
             let Some(Delivery::Event { event, .. }) = connection.inbox.recv().await else { continue };
             connection.last = event.seq.0;
@@ -226,20 +226,23 @@ fn an_up_to_date_subscriber_resumes_without_a_write() {
         fleet.evict("b");
         while !matches!(connection.inbox.recv().await, Some(Delivery::Ended { resume: true, .. })) {}
         connection.attach().await;
-        assert_eq!(claims(&store, id).await, 1, "the new owner must not claim the session");
-        accepted(&here.say(&customer(), id, ("m2", None, "second")).await);
-        connection.receive(0, 2).await;
-        assert_eq!((connection.shown, claims(&store, id).await), (vec!["first".into(), "second".into()], 2));
+        assert_eq!(claim_count(&store, id).await, 1, "the new owner must not claim the session");
+        expect_accepted(&here.send_text(&customer(), id, ("m2", None, "second")).await);
+        connection.receive_until(0, 2).await;
+        assert_eq!(
+            (connection.shown, claim_count(&store, id).await),
+            (vec!["first".into(), "second".into()], 2)
+        );
     });
 }
 
 /// An idle stream to another node has no timer, but a request on that stream must still time out.
 #[test]
 fn an_unanswered_request_times_out_on_an_open_stream() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
-        let id = owned_by(&fleet, "b");
-        accepted(&node(&members[0], &store).create(id).await);
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
+        let id = session_owned_by(&fleet, "b");
+        expect_accepted(&node_of(&members[0], &store).create(id).await);
         let mut connection = Connection::open(&members[0], id).await;
         // Make fence checks hang, so that the owner cannot respond. The checks must hang on every node.
         // Otherwise the owner would see that its peers still reach the store, and would give up its shards.
@@ -247,12 +250,12 @@ fn an_unanswered_request_times_out_on_an_open_stream() {
         connection.submit(1);
         let answered = async {
             loop {
-                if let Some(Delivery::Answer { tag: 1, result }) = connection.inbox.recv().await {
+                if let Some(Delivery::ActResult { tag: 1, result }) = connection.inbox.recv().await {
                     break result.expect_err("the request must fail while fence checks hang");
                 }
             }
         };
-        let wait = Duration::from_millis(limits::REQUEST_WAIT + 5_000);
+        let wait = Duration::from_millis(limits::ROUTER_TIMEOUT_MS + 5_000);
         let answer = tokio::time::timeout(wait, answered).await.expect("the request must time out");
         assert_eq!(answer, RequestError::Unknown);
     });
@@ -262,12 +265,12 @@ fn an_unanswered_request_times_out_on_an_open_stream() {
 /// therefore include every event that the previous owner may have shown.
 #[test]
 fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
-        let id = owned_by(&fleet, "b");
-        let here = node(&members[0], &store);
-        accepted(&here.create(id).await);
-        accepted(&here.say(&customer(), id, ("m1", None, "hello")).await);
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
+        let id = session_owned_by(&fleet, "b");
+        let here = node_of(&members[0], &store);
+        expect_accepted(&here.create(id).await);
+        expect_accepted(&here.send_text(&customer(), id, ("m1", None, "hello")).await);
         let read = async || {
             members[0].router.page(customer(), id, Seq(0), 100).await.expect("expected a page").events.len()
         };
@@ -276,7 +279,7 @@ fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
         members[1].kill();
         fleet.evict("b");
         let (first, ()) = join(read(), async {
-            while claims(&store, id).await < 2 {}
+            while claim_count(&store, id).await < 2 {}
             // The new owner's claim is stored, but no fence check has confirmed the claim yet. A response at
             // this point must still contain all earlier events.
             for _ in 0..20 {
@@ -295,21 +298,21 @@ fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
 /// request without waiting for a timeout.
 #[test]
 fn a_client_ahead_of_the_journal_is_rejected_quickly() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
         for owner in ["a", "b"] {
-            let id = owned_by(&fleet, owner);
-            let here = node(&members[0], &store);
-            accepted(&here.create(id).await);
-            let result = here.say(&customer(), id, ("m", Some(1_000), "hello")).await;
-            assert_eq!(result, Err(Rejection::Rewound.into()), "{owner}");
+            let id = session_owned_by(&fleet, owner);
+            let here = node_of(&members[0], &store);
+            expect_accepted(&here.create(id).await);
+            let result = here.send_text(&customer(), id, ("m", Some(1_000), "hello")).await;
+            assert_eq!(result, Err(Rejection::LostInRestore.into()), "{owner}");
             let (mailbox, _inbox) = Mailbox::open(1);
             let followed = members[0].router.attach(customer(), id, Seq(1_000), mailbox).await;
-            assert_eq!(followed, Err(Rejection::Rewound.into()), "{owner}");
+            assert_eq!(followed, Err(Rejection::LostInRestore.into()), "{owner}");
             let read = members[0].router.page(customer(), id, Seq(1_000), 10).await;
             assert_eq!(
                 read.expect_err("a seq beyond the journal must be rejected"),
-                Rejection::Rewound.into(),
+                Rejection::LostInRestore.into(),
                 "{owner}"
             );
         }
@@ -318,16 +321,16 @@ fn a_client_ahead_of_the_journal_is_rejected_quickly() {
 
 #[test]
 fn a_closed_connection_leaves_no_state() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
         for owner in ["a", "b"] {
-            let id = owned_by(&fleet, owner);
-            accepted(&node(&members[0], &store).create(id).await);
+            let id = session_owned_by(&fleet, owner);
+            expect_accepted(&node_of(&members[0], &store).create(id).await);
             let mut connection = Connection::open(&members[0], id).await;
             for tag in 1..=3 {
                 connection.submit(tag);
             }
-            connection.receive(3, 3).await;
+            connection.receive_until(3, 3).await;
             members[0].router.detach(id, &connection.mailbox);
             let Connection { mailbox, mut inbox, .. } = connection;
             drop(mailbox);
@@ -340,18 +343,18 @@ fn a_closed_connection_leaves_no_state() {
 
 #[test]
 fn assignments_and_routing_survive_the_loss_of_two_nodes() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b", "c"]).await;
         let id = session(1);
-        let here = node(&members[0], &store);
-        accepted(&here.create(id).await);
-        here.serve("ann", id).await;
+        let here = node_of(&members[0], &store);
+        expect_accepted(&here.create(id).await);
+        here.accept_offer("ann", id).await;
         // Kill two of the three nodes, regardless of which nodes own the agent, the session and the
         // matchmaker.
         for (member, name) in [(&members[1], "b"), (&members[2], "c")] {
             member.kill();
             fleet.evict(name);
-            let held = here.agent("ann").await.held;
+            let held = here.agent_summary("ann").await.held;
             assert_eq!(
                 held.values().map(|held| held.session).collect::<Vec<_>>(),
                 vec![id],
@@ -359,14 +362,14 @@ fn assignments_and_routing_survive_the_loss_of_two_nodes() {
             );
         }
         let second = session(2);
-        accepted(&here.create(second).await);
+        expect_accepted(&here.create(second).await);
         let offered = async {
-            while !here.agent("ann").await.held.values().any(|held| held.session == second) {
+            while !here.agent_summary("ann").await.held.values().any(|held| held.session == second) {
                 tokio::task::yield_now().await;
             }
         };
         tokio::time::timeout(Duration::from_secs(20), offered).await.expect("ann must be offered the chat");
-        let agents: BTreeMap<_, _> = here.agent("ann").await.held;
+        let agents: BTreeMap<_, _> = here.agent_summary("ann").await.held;
         assert_eq!(agents.len(), 2, "ann must hold both chats");
     });
 }

@@ -29,32 +29,41 @@ use holdfast_store::rows::embedded::{Embedded, Options, open_at};
 use parking_lot::Mutex;
 
 use self::fleet::{Fleet, Member};
-use super::harness::{self, Node, center};
+use super::harness::{self, Node, center_with_agents};
 
-/// A store in memory.
-fn store() -> Arc<Embedded> {
-    let options =
-        Options { reserve_bytes: 0, cache_bytes: 1 << 20, die: Arc::new(|_| ()), ..Options::new("unused") };
+fn memory_store() -> Arc<Embedded> {
+    let options = Options {
+        reserve_bytes: 0,
+        cache_bytes: 1 << 20,
+        on_fatal: Arc::new(|_| ()),
+        ..Options::new("unused")
+    };
     open_at(Box::new(Disk::new()), options).expect("the store must open on an empty disk")
 }
 
 /// Starts a cluster with nodes of these names, and applies the test configuration.
-async fn fleet(names: &[&str]) -> (Fleet, Arc<Embedded>, Vec<Member>) {
-    fleet_with(names, Arc::new(NoOutbound)).await
+async fn start_fleet(names: &[&str]) -> (Fleet, Arc<Embedded>, Vec<Member>) {
+    start_fleet_with(names, Arc::new(NoOutbound)).await
 }
 
-/// Like [`fleet`], with a client for external systems.
-async fn fleet_with(names: &[&str], outside: Arc<dyn OutboundPort>) -> (Fleet, Arc<Embedded>, Vec<Member>) {
-    let store = store();
-    let mut fleet = Fleet::found(store.clone()).await;
-    fleet.outside = outside;
+async fn start_fleet_with(
+    names: &[&str],
+    outside: Arc<dyn OutboundPort>,
+) -> (Fleet, Arc<Embedded>, Vec<Member>) {
+    let store = memory_store();
+    let mut fleet = Fleet::bootstrap(store.clone()).await;
+    fleet.outbound = outside;
     let mut members = Vec::new();
     for name in names {
         members.push(fleet.join(name).await);
     }
     let nodes = names.len();
-    fleet.until(|shares| shares.len() == nodes && even(shares)).await;
-    members[0].router.apply_center(0, center()).await.expect("the configuration must be accepted");
+    fleet.wait_for_counts(|shares| shares.len() == nodes && is_balanced(shares)).await;
+    members[0]
+        .router
+        .apply_center(0, center_with_agents())
+        .await
+        .expect("the configuration must be accepted");
     for member in &members {
         while member.router.center().version == 0 {
             tokio::task::yield_now().await;
@@ -64,24 +73,23 @@ async fn fleet_with(names: &[&str], outside: Arc<dyn OutboundPort>) -> (Fleet, A
 }
 
 /// Whether the shard counts differ by at most one.
-fn even(shares: &BTreeMap<String, usize>) -> bool {
+fn is_balanced(shares: &BTreeMap<String, usize>) -> bool {
     let most = shares.values().max();
     let least = shares.values().min();
     most.zip(least).is_some_and(|(most, least)| most - least <= 1)
 }
 
 /// Wraps a cluster node for the single-node helpers.
-fn node(member: &Member, store: &Arc<Embedded>) -> Node {
+fn node_of(member: &Member, store: &Arc<Embedded>) -> Node {
     Node { router: member.router.clone(), store: store.clone() }
 }
 
 /// The acknowledged messages, each with its session, id and seq.
 #[derive(Clone, Default)]
-struct Acked(Arc<Mutex<Vec<(SessionId, String, u64)>>>);
+struct AckedMessages(Arc<Mutex<Vec<(SessionId, String, u64)>>>);
 
-impl Acked {
-    /// Waits until `count` more messages are acknowledged.
-    async fn grows_by(&self, count: usize) {
+impl AckedMessages {
+    async fn wait_for_more(&self, count: usize) {
         let before = self.0.lock().len();
         while self.0.lock().len() < before + count {
             tokio::task::yield_now().await;
@@ -94,13 +102,13 @@ impl Acked {
 
     /// Asserts that the journals have no gaps, and that each acknowledged message appears exactly once, at
     /// the seq with which it was acknowledged.
-    async fn holds(&self, node: &Node, sessions: &[SessionId]) {
+    async fn assert_stored_once(&self, node: &Node, sessions: &[SessionId]) {
         for session in sessions {
-            let events = node.all(*session).await.expect("the read should succeed");
+            let events = node.events(*session).await.expect("the read should succeed");
             let seqs: Vec<u64> = events.iter().map(|event| event.seq.0).collect();
             assert_eq!(seqs, (1..=seqs.len() as u64).collect::<Vec<_>>(), "expected no gaps or duplicates");
             let at = |id: &str| -> Vec<u64> {
-                let is = |event: &&Arc<Event>| event.id == Some(MessageId(id.to_owned()));
+                let is = |event: &&Arc<Event>| event.request_id == Some(MessageId(id.to_owned()));
                 events.iter().filter(is).map(|event| event.seq.0).collect()
             };
             for (_, id, seq) in self.0.lock().iter().filter(|(of, ..)| of == session) {
@@ -115,35 +123,37 @@ impl Acked {
 }
 
 /// Sends `count` messages to each session through each node, and runs the future `meanwhile` concurrently.
-async fn talk_everywhere(
+async fn send_through_all(
     members: &[Member],
     store: &Arc<Embedded>,
     sessions: &[SessionId],
     count: u64,
-    acked: &Acked,
+    acked: &AckedMessages,
     meanwhile: impl Future<Output = ()>,
 ) {
     let all = members.iter().zip((0_u64..).step_by(1_000)).flat_map(|(member, from)| {
-        sessions
-            .iter()
-            .map(move |id| talk((member.router.clone(), store.clone()), *id, (from, count), acked.clone()))
+        sessions.iter().map(move |id| {
+            send_messages(member.router.clone(), store.clone(), *id, from, count, acked.clone())
+        })
     });
     futures_util::future::join(futures_util::future::join_all(all), meanwhile).await;
 }
 
 /// Sends `count` messages one after another. Retries each message until it is acknowledged, and records the
 /// acknowledgement in `acked`.
-async fn talk(
-    (router, store): (Arc<dyn StaffRouter>, Arc<Embedded>),
+async fn send_messages(
+    router: Arc<dyn StaffRouter>,
+    store: Arc<Embedded>,
     session: SessionId,
-    (from, count): (u64, u64),
-    acked: Acked,
+    from: u64,
+    count: u64,
+    acked: AckedMessages,
 ) {
     let node = Node { router, store };
     for number in from..from + count {
         let id = format!("m{number}");
         loop {
-            match node.say(&harness::customer(), session, (&id, None, &id)).await {
+            match node.send_text(&harness::customer(), session, (&id, None, &id)).await {
                 Ok(receipt) => {
                     acked.note(session, &id, receipt.seq.0);
                     break;
@@ -156,7 +166,7 @@ async fn talk(
 }
 
 /// Runs a test on two threads, with a time limit.
-fn play(test: impl Future<Output = ()>) {
+fn run_test(test: impl Future<Output = ()>) {
     let runtime = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(2)
         .enable_all()

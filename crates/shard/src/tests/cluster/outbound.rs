@@ -10,19 +10,17 @@ use std::time::Duration;
 use holdfast_base::types::{Audience, PartyId, SessionId};
 use holdfast_domain::session::event::{Actor, Event, EventKind, StepState};
 use holdfast_domain::session::input::{Act, BotAct};
-use holdfast_domain::session::outbound::{OutboundRequest, Turn};
-use holdfast_shard_api::outbound::{Answer, OutboundPort, Request};
+use holdfast_domain::session::outbound::{OutboundRequest, TurnRequest};
+use holdfast_shard_api::outbound::{OutboundPort, OutboundResult, Request};
 use holdfast_store::rows::BoxFuture;
 use parking_lot::Mutex;
 
-use super::super::harness::{accepted, auditor, center, customer, session};
-use super::{Fleet, Member, Node, fleet_with, node, play};
+use super::super::harness::{auditor, center_with_agents, customer, expect_accepted, session};
+use super::{Fleet, Member, Node, node_of, run_test, start_fleet_with};
 
-/// The number of owners that are killed.
-const KILLS: usize = 6;
+const OWNER_KILLS: usize = 6;
 const CONVERSATIONS: u64 = 24;
-/// The number of messages from each customer.
-const MESSAGES: usize = 4;
+const MESSAGES_PER_CUSTOMER: usize = 4;
 
 const FLOW: &str = r#"
 [service.shop]
@@ -58,7 +56,7 @@ queue = "support"
 struct Mock {
     received: Mutex<BTreeMap<String, (BTreeSet<String>, usize)>>,
     /// The bot turns that the test later answers a second time, through the API and with a different text.
-    again: Mutex<Vec<(SessionId, PartyId, holdfast_base::types::Seq)>>,
+    turns_to_answer_twice: Mutex<Vec<(SessionId, PartyId, holdfast_base::types::Seq)>>,
 }
 
 impl Mock {
@@ -76,43 +74,43 @@ impl Mock {
         assert!(received.values().all(|(bodies, _)| bodies.len() == 1), "retries must have the same body");
         let times: usize = received.values().map(|(_, times)| times).sum();
         println!(
-            "{KILLS} owners died; {steps} calls, {} distinct ids, {times} requests received",
+            "{OWNER_KILLS} owners died; {steps} calls, {} distinct ids, {times} requests received",
             received.len()
         );
     }
 
-    fn turn(&self, session: SessionId, turn: &Turn) -> Answer {
+    fn turn(&self, session: SessionId, turn: &TurnRequest) -> OutboundResult {
         let Some(message) = turn.transcript.last().filter(|message| message.seq == turn.seq) else {
-            return Answer::Turn(Vec::new(), None);
+            return OutboundResult::BotTurn(Vec::new(), None);
         };
         if message.text.ends_with("fail") {
-            return Answer::Refused;
+            return OutboundResult::Rejected;
         }
-        self.again.lock().push((session, turn.party, turn.seq));
-        Answer::Turn(vec![BotAct::Say(format!("re: {}", message.text))], None)
+        self.turns_to_answer_twice.lock().push((session, turn.party, turn.seq));
+        OutboundResult::BotTurn(vec![BotAct::SendText(format!("re: {}", message.text))], None)
     }
 }
 
 struct MockPort(Arc<Mock>);
 
 impl OutboundPort for MockPort {
-    fn ask(&self, request: Request) -> BoxFuture<Answer> {
+    fn send(&self, request: Request) -> BoxFuture<OutboundResult> {
         let mock = self.0.clone();
         Box::pin(async move {
             let slow =
                 u64::try_from(request.id.len() + request.id.bytes().map(usize::from).sum::<usize>()).unwrap();
             tokio::time::sleep(Duration::from_millis(slow % 40)).await;
             let answer = match &request.what {
-                OutboundRequest::Call { data, .. } => {
+                OutboundRequest::WebhookCall { data, .. } => {
                     let times = mock.record(&request.id, format!("{data:?}"));
                     let ticket = format!("{}-{times}", request.id);
-                    Answer::Done([("system.ticket".to_owned(), ticket)].into())
+                    OutboundResult::Done([("system.ticket".to_owned(), ticket)].into())
                 }
-                OutboundRequest::Turn(turn) => {
+                OutboundRequest::BotTurn(turn) => {
                     mock.record(&request.id, format!("{:?}", turn.transcript.last()));
                     mock.turn(request.session, turn)
                 }
-                OutboundRequest::Email(_) => Answer::Refused,
+                OutboundRequest::TranscriptEmail(_) => OutboundResult::Rejected,
             };
             tokio::time::sleep(Duration::from_millis(slow % 30)).await;
             answer
@@ -140,38 +138,38 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
     let init = holdfast_domain::session::event::SessionInit {
         service: "shop".into(),
         unit: "demo".into(),
-        config: 1,
-        contact: BTreeMap::new(),
-        identity: None,
+        config_version: 1,
+        contact_attributes: BTreeMap::new(),
+        signed_subject: None,
         creator: Actor::Party(PartyId(1)),
         data: BTreeMap::new(),
         reopened: None,
         channel: None,
         has_excerpt: false,
     };
-    let create = Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None };
+    let create =
+        Act::Create { init: Box::new(init), customer_nick: Some("Cleo".into()), first_message: None };
     ask_until_accepted(node, id, "create", create).await;
     // The bot joins after the `crm` webhook has responded to the flow's request.
-    while !node.all(id).await.is_ok_and(|events| events.iter().any(|event| is_bot(event))) {
+    while !node.events(id).await.is_ok_and(|events| events.iter().any(|event| is_bot(event))) {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
-    for number in 0..MESSAGES {
+    for number in 0..MESSAGES_PER_CUSTOMER {
         let text = if fails && number == 2 { "2 fail".to_owned() } else { number.to_string() };
-        let act = Act::say(text, Audience::All);
+        let act = Act::message(text, Audience::All);
         ask_until_accepted(node, id, &format!("m{number}"), act).await;
         tokio::time::sleep(Duration::from_millis(60)).await;
     }
 }
 
-/// Retries an act until it is accepted.
 async fn ask_until_accepted(node: &Node, id: SessionId, name: &str, act: Act) {
     loop {
-        match node.ask(&customer(), id, (name, None, act.clone())).await {
+        match node.submit(&customer(), id, (name, None, act.clone())).await {
             Err(
                 holdfast_shard_api::RequestError::Unknown | holdfast_shard_api::RequestError::Busy { .. },
             ) => {}
             answer => {
-                accepted(&answer);
+                expect_accepted(&answer);
                 return;
             }
         }
@@ -186,14 +184,13 @@ fn is_handed_over(events: &[Arc<Event>]) -> bool {
     events.iter().any(|event| matches!(event.what, EventKind::Queued { .. }))
 }
 
-/// Waits until the bot has answered every message, or the customer is queued for an agent.
-async fn ends(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
+async fn wait_for_bot_or_queue(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
     loop {
-        if let Ok(events) = node.all(id).await {
+        if let Ok(events) = node.events(id).await {
             let answers = events.iter().filter(
                 |event| matches!(&event.what, EventKind::Message { text, .. } if text.starts_with("re: ")),
             );
-            if answers.count() >= MESSAGES || is_handed_over(&events) {
+            if answers.count() >= MESSAGES_PER_CUSTOMER || is_handed_over(&events) {
                 return events;
             }
         }
@@ -203,7 +200,7 @@ async fn ends(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
 
 /// Asserts that the bot answered each message once and in order. Messages may remain unanswered only after a
 /// handover to an agent. Also asserts that exactly one webhook response was recorded.
-fn verify(events: &[Arc<Event>]) {
+fn assert_bot_answers(events: &[Arc<Event>]) {
     let message = |is: fn(&str) -> bool| -> Vec<String> {
         let text = events.iter().filter_map(|event| match &event.what {
             EventKind::Message { text, .. } if is(text) => Some(text.trim_start_matches("re: ").to_owned()),
@@ -215,49 +212,49 @@ fn verify(events: &[Arc<Event>]) {
     let answered = message(|text| text.starts_with("re: "));
     assert_eq!(asked[..answered.len()], answered, "each message must be answered once, in order");
     assert!(
-        answered.len() == MESSAGES || is_handed_over(events),
+        answered.len() == MESSAGES_PER_CUSTOMER || is_handed_over(events),
         "expected all answers, or a handover to an agent"
     );
     let tickets = events.iter().filter(
-        |event| matches!(&event.what, EventKind::Data { set, .. } if set.contains_key("system.ticket")),
+        |event| matches!(&event.what, EventKind::UserdataChanged { set, .. } if set.contains_key("system.ticket")),
     );
     assert_eq!(tickets.count(), 1, "expected exactly one recorded webhook response");
 }
 
 #[test]
 fn external_calls_survive_takeovers_and_retries_have_the_same_body() {
-    play(async {
+    run_test(async {
         let mock = Arc::new(Mock::default());
         let (fleet, store, members) =
-            fleet_with(&["a", "b", "c", "d"], Arc::new(MockPort(mock.clone()))).await;
+            start_fleet_with(&["a", "b", "c", "d"], Arc::new(MockPort(mock.clone()))).await;
         members[0]
             .router
-            .apply_center(1, format!("{}{FLOW}", center()))
+            .apply_center(1, format!("{}{FLOW}", center_with_agents()))
             .await
             .expect("the configuration must be accepted");
         for member in &members {
             member.router.refresh_center().await;
         }
-        let entry_node = node(&members[0], &store);
+        let entry_node = node_of(&members[0], &store);
         let members = Mutex::new(members);
         let talks = (0..CONVERSATIONS).map(|number| talk(&entry_node, session(number), number % 4 == 3));
         let talking = futures_util::future::join_all(talks);
-        futures_util::future::join(talking, kill_owners(&fleet, &members, KILLS)).await;
+        futures_util::future::join(talking, kill_owners(&fleet, &members, OWNER_KILLS)).await;
         let mut steps = 0;
         for number in 0..CONVERSATIONS {
-            let events = ends(&entry_node, session(number)).await;
-            verify(&events);
+            let events = wait_for_bot_or_queue(&entry_node, session(number)).await;
+            assert_bot_answers(&events);
             steps += count_received_calls(&mock, session(number), &events);
         }
         mock.verify(steps);
-        answered_twice(&mock, &entry_node).await;
+        assert_second_answer_ignored(&mock, &entry_node).await;
     });
 }
 
 /// Asserts that the mock has received all of the flow's calls, and returns the number of calls.
 fn count_received_calls(mock: &Mock, id: SessionId, events: &[Arc<Event>]) -> usize {
     let begun = events.iter().filter(|event| {
-        matches!(&event.what, EventKind::Step { state: StepState::Entered(step), .. } if !step.request.is_empty())
+        matches!(&event.what, EventKind::Step { state: StepState::CustomEntered(step), .. } if !step.outbound_request.is_empty())
     });
     let received = mock.received.lock();
     begun
@@ -265,13 +262,13 @@ fn count_received_calls(mock: &Mock, id: SessionId, events: &[Arc<Event>]) -> us
         .count()
 }
 
-/// Asserts that a bot's second response to a turn changes nothing.
-async fn answered_twice(mock: &Mock, entry_node: &Node) {
-    let again = mock.again.lock().clone();
+async fn assert_second_answer_ignored(mock: &Mock, entry_node: &Node) {
+    let again = mock.turns_to_answer_twice.lock().clone();
     for (number, (id, party, seq)) in again.into_iter().enumerate() {
-        let before = entry_node.all(id).await.expect("the read should succeed").len();
-        let act = Act::Turn { party, seq, acts: vec![BotAct::Say("again".into())], done: None };
-        accepted(&entry_node.ask(&auditor(), id, (&format!("again{number}"), None, act)).await);
-        assert_eq!(entry_node.all(id).await.expect("the read should succeed").len(), before);
+        let before = entry_node.events(id).await.expect("the read should succeed").len();
+        let act =
+            Act::BotTurn { party, seq, acts: vec![BotAct::SendText("again".into())], step_result: None };
+        expect_accepted(&entry_node.submit(&auditor(), id, (&format!("again{number}"), None, act)).await);
+        assert_eq!(entry_node.events(id).await.expect("the read should succeed").len(), before);
     }
 }

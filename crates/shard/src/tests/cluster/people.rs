@@ -2,17 +2,17 @@
 //! that join later.
 
 use holdfast_base::types::{AgentId, Time};
-use holdfast_config::center::Person;
-use holdfast_config::center::sign_in::{Binding, Revocation};
+use holdfast_config::center::SsoUser;
+use holdfast_config::center::sign_in::{IdentityBinding, Revocation};
 
-use super::super::harness::center;
-use super::{fleet, play};
+use super::super::harness::center_with_agents;
+use super::{run_test, start_fleet};
 
 #[test]
 fn a_single_sign_on_user_is_an_agent_on_every_node() {
-    play(async {
-        let (fleet, _store, members) = fleet(&["a", "b"]).await;
-        let unit = center()
+    run_test(async {
+        let (fleet, _store, members) = start_fleet(&["a", "b"]).await;
+        let unit = center_with_agents()
             .lines()
             .find_map(|line| line.strip_prefix("[unit.")?.strip_suffix(']'))
             .expect("a unit")
@@ -20,29 +20,29 @@ fn a_single_sign_on_user_is_an_agent_on_every_node() {
         let way = format!(
             "{}\n[sign_in.company]\nissuer = \"https://login.example.com\"\nclient = \"holdfast\"\n\
              [sign_in.company.group.sales]\nunits = [\"{unit}\"]\nroles = [\"agent\"]\ncapacity = 4\n",
-            center()
+            center_with_agents()
         );
         members[0].router.apply_center(1, way).await.expect("applied");
         let lea = AgentId("lea@example.com".into());
-        let person = Person { nick: "Lea".into(), way: "company".into(), groups: vec!["sales".into()] };
-        members[0].router.put_person(lea.clone(), person.clone()).await.expect("stored");
+        let person = SsoUser { nick: "Lea".into(), provider: "company".into(), groups: vec!["sales".into()] };
+        members[0].router.put_sso_user(lea.clone(), person.clone()).await.expect("stored");
         // Storing it again changes nothing.
-        members[0].router.put_person(lea.clone(), person).await.expect("known");
+        members[0].router.put_sso_user(lea.clone(), person).await.expect("known");
         members[1].router.refresh_center().await;
         let later = fleet.join("c").await;
         for member in [&members[0], &members[1], &later] {
             let center = member.router.center();
             let agent = center.agents.get(&lea).expect("an agent");
             assert_eq!((agent.nick.as_str(), agent.capacity, agent.password.as_str()), ("Lea", 4, ""));
-            assert!(member.router.is_person(&lea));
+            assert!(member.router.is_sso_user(&lea));
         }
     });
 }
 
 #[test]
 fn a_revocation_reaches_every_node_and_those_that_start_later() {
-    play(async {
-        let (fleet, _store, members) = fleet(&["a", "b"]).await;
+    run_test(async {
+        let (fleet, _store, members) = start_fleet(&["a", "b"]).await;
         let ann = AgentId("ann".into());
         let cutoff = Time(u64::MAX / 2);
         let revoke = |member: usize, device: &str| {
@@ -56,28 +56,31 @@ fn a_revocation_reaches_every_node_and_those_that_start_later() {
         let woken = remote.changed();
         revoke(0, "desk").await.expect("stored");
         woken.await;
-        assert_eq!(remote.cutoff(&ann, "desk"), Some(cutoff));
+        assert_eq!(remote.revocation_cutoff(&ann, "desk"), Some(cutoff));
 
         let (first, second) = futures_util::future::join(revoke(0, "laptop"), revoke(1, "tablet")).await;
         first.and(second).expect("concurrent writes are both stored");
         let later = fleet.join("c").await;
         for member in [&members[0], &members[1], &later] {
             let access = member.router.access().expect("a node");
-            while ["desk", "laptop", "tablet"].iter().any(|device| access.cutoff(&ann, device).is_none()) {
+            while ["desk", "laptop", "tablet"]
+                .iter()
+                .any(|device| access.revocation_cutoff(&ann, device).is_none())
+            {
                 tokio::task::yield_now().await;
             }
-            assert_eq!(access.cutoff(&ann, "phone"), None);
+            assert_eq!(access.revocation_cutoff(&ann, "phone"), None);
         }
     });
 }
 
 #[test]
 fn only_one_of_two_identities_can_bind_an_account() {
-    play(async {
-        let (_fleet, _store, members) = fleet(&["a", "b"]).await;
+    run_test(async {
+        let (_fleet, _store, members) = start_fleet(&["a", "b"]).await;
         let ann = AgentId("ann".into());
         let identity =
-            |subject: &str| Binding { issuer: "https://example.com".into(), subject: subject.into() };
+            |subject: &str| IdentityBinding { issuer: "https://example.com".into(), subject: subject.into() };
         let bind = |member: usize, subject| {
             members[member].router.rebind(ann.clone(), None, Some(identity(subject)))
         };

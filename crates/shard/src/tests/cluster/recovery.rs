@@ -11,20 +11,20 @@ use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::place::{shard_of_agent, shard_of_session};
 use holdfast_shard_api::{Delivery, Mailbox};
 
-use super::super::harness::{Node, accepted, customer, session};
+use super::super::harness::{Node, customer, expect_accepted, session};
 use super::fleet::SHARDS;
-use super::{fleet, node, play};
+use super::{node_of, run_test, start_fleet};
 
 const SESSIONS: u64 = 192;
 /// The number of recovery permits on a busy node with two processors.
-const PERMITS: usize = 2 * limits::RECOVERIES;
+const BUSY_NODE_PERMITS: usize = 2 * limits::RECOVERY_READS_PER_CPU;
 
 /// Runs `what` while a client keeps sending, because a node with traffic has few recovery permits.
 async fn with_traffic(owner: &Node, id: SessionId, what: impl Future<Output = ()>) {
     // With `after`, the owner need not search earlier events for a duplicate.
     let say = async |after: Option<u64>| {
         let name = format!("t{after:?}");
-        accepted(&owner.say(&customer(), id, (&name, after, "hello")).await).0
+        expect_accepted(&owner.send_text(&customer(), id, (&name, after, "hello")).await).0
     };
     let mut last = say(None).await;
     let talking = async {
@@ -38,33 +38,36 @@ async fn with_traffic(owner: &Node, id: SessionId, what: impl Future<Output = ()
 /// One connection both subscribes and sends to sessions that another node owns.
 #[test]
 fn a_send_does_not_wait_for_the_same_connections_subscriptions() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b", "c"]).await;
         let sessions: Vec<_> = (0..3 * SESSIONS).map(session).collect();
         for id in &sessions {
-            accepted(&node(&members[0], &store).create(*id).await);
+            expect_accepted(&node_of(&members[0], &store).create(*id).await);
         }
-        let own = sessions.iter().copied().find(|id| fleet.has("b", *id)).expect("b has some");
-        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("c", *id)).collect();
+        let own = sessions.iter().copied().find(|id| fleet.is_owner("b", *id)).expect("b has some");
+        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.is_owner("c", *id)).collect();
         let store_link = members[1].store_link();
         store_link.hold_openings(true);
         members[2].kill();
-        let owner = node(&members[1], &store);
+        let owner = node_of(&members[1], &store);
         with_traffic(&owner, own, async {
             fleet.evict("c");
         })
         .await;
-        let taken: Vec<_> = lost.into_iter().filter(|id| fleet.has("b", *id)).collect();
-        assert!(taken.len() > PERMITS + 1, "{} sessions of c are not enough", taken.len());
+        let taken: Vec<_> = lost.into_iter().filter(|id| fleet.is_owner("b", *id)).collect();
+        assert!(taken.len() > BUSY_NODE_PERMITS + 1, "{} sessions of c are not enough", taken.len());
         let (mailbox, mut inbox) = Mailbox::open(1024);
         let attach = |id: &SessionId| members[0].router.attach(customer(), *id, Seq(0), mailbox.clone());
         let following = join_all(taken.iter().map(attach));
         let sending = async {
-            store_link.held(PERMITS).await;
-            let asked =
-                taken.iter().copied().find(|id| !store_link.holds(*id)).expect("not all have a permit");
-            let act = Act::say("hello", Audience::All);
-            let request = ActRequest { by: customer().by, id: MessageId("m".into()), after: None, act };
+            store_link.until_openings_held(BUSY_NODE_PERMITS).await;
+            let asked = taken
+                .iter()
+                .copied()
+                .find(|id| !store_link.is_opening_held(*id))
+                .expect("not all have a permit");
+            let act = Act::message("hello", Audience::All);
+            let request = ActRequest { by: customer().by, id: MessageId("m".into()), known_seq: None, act };
             members[0].router.submit(customer(), asked, request, (mailbox.clone(), 7));
             store_link.until_held(asked).await;
             store_link.hold_openings(false);
@@ -74,7 +77,7 @@ fn a_send_does_not_wait_for_the_same_connections_subscriptions() {
         let (attached, ()) = join(following, with_traffic(&owner, own, sending)).await;
         assert!(attached.iter().all(Result::is_ok), "every subscriber attaches: {attached:?}");
         loop {
-            if let Delivery::Answer { tag, result } = inbox.recv().await.expect("the mailbox is open") {
+            if let Delivery::ActResult { tag, result } = inbox.recv().await.expect("the mailbox is open") {
                 break assert!(tag == 7 && result.is_ok(), "{tag}: {result:?}");
             }
         }
@@ -83,32 +86,36 @@ fn a_send_does_not_wait_for_the_same_connections_subscriptions() {
 
 #[test]
 fn a_request_does_not_wait_for_background_recovery() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
         let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
         for id in &sessions {
-            accepted(&node(&members[0], &store).create(*id).await);
+            expect_accepted(&node_of(&members[0], &store).create(*id).await);
         }
-        let own = sessions.iter().copied().find(|id| fleet.has("a", *id)).expect("a has some");
-        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("b", *id)).collect();
-        assert!(lost.len() > PERMITS + 1, "{} sessions of b are not enough", lost.len());
+        let own = sessions.iter().copied().find(|id| fleet.is_owner("a", *id)).expect("a has some");
+        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.is_owner("b", *id)).collect();
+        assert!(lost.len() > BUSY_NODE_PERMITS + 1, "{} sessions of b are not enough", lost.len());
         let store_link = members[0].store_link();
         store_link.hold_openings(true);
         members[1].kill();
-        with_traffic(&node(&members[0], &store), own, async {
+        with_traffic(&node_of(&members[0], &store), own, async {
             fleet.evict("b");
-            store_link.held(PERMITS).await;
+            store_link.until_openings_held(BUSY_NODE_PERMITS).await;
             // Many journals wait for a permit, but one with a request does not.
-            let asked = lost.into_iter().find(|id| !store_link.holds(*id)).expect("not all have a permit");
-            let owner = node(&members[0], &store);
-            let sending = async { owner.say(&customer(), asked, ("m", None, "hello")).await };
+            let asked =
+                lost.into_iter().find(|id| !store_link.is_opening_held(*id)).expect("not all have a permit");
+            let owner = node_of(&members[0], &store);
+            let sending = async { owner.send_text(&customer(), asked, ("m", None, "hello")).await };
             let opening = async {
                 store_link.until_held(asked).await;
                 store_link.hold_openings(false);
             };
             let (sent, ()) = join(sending, opening).await;
-            accepted(&sent);
-            assert!(store_link.most() < limits::RECOVERIES_UNASKED, "the others waited for permits");
+            expect_accepted(&sent);
+            assert!(
+                store_link.peak_held_openings() < limits::IDLE_RECOVERY_READS_MIN,
+                "the others waited for permits"
+            );
         })
         .await;
     });
@@ -116,16 +123,16 @@ fn a_request_does_not_wait_for_background_recovery() {
 
 #[test]
 fn recovery_concurrency_grows_with_store_latency() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
         for id in (0..2 * SESSIONS).map(session) {
-            accepted(&node(&members[0], &store).create(id).await);
+            expect_accepted(&node_of(&members[0], &store).create(id).await);
         }
         let store_link = members[0].store_link();
         store_link.delay_openings(30);
         members[1].kill();
         fleet.evict("b");
-        while store_link.most() < 4 * PERMITS {
+        while store_link.peak_held_openings() < 4 * BUSY_NODE_PERMITS {
             tokio::task::yield_now().await;
         }
     });
@@ -133,38 +140,44 @@ fn recovery_concurrency_grows_with_store_latency() {
 
 #[test]
 fn a_sender_does_not_wait_for_subscribers() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
         let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
         for id in &sessions {
-            accepted(&node(&members[0], &store).create(*id).await);
+            expect_accepted(&node_of(&members[0], &store).create(*id).await);
         }
-        let own = sessions.iter().copied().find(|id| fleet.has("a", *id)).expect("a has some");
-        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("b", *id)).collect();
+        let own = sessions.iter().copied().find(|id| fleet.is_owner("a", *id)).expect("a has some");
+        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.is_owner("b", *id)).collect();
         let store_link = members[0].store_link();
         store_link.hold_openings(true);
         members[1].kill();
-        with_traffic(&node(&members[0], &store), own, async {
+        with_traffic(&node_of(&members[0], &store), own, async {
             fleet.evict("b");
             // All subscribers reconnect at once.
             let (mailbox, _inbox) = Mailbox::open(1024);
             let attach = |id: &SessionId| members[0].router.attach(customer(), *id, Seq(0), mailbox.clone());
             let listening = join_all(lost.iter().map(attach));
             let asking = async {
-                store_link.held(PERMITS).await;
-                let asked =
-                    lost.iter().copied().find(|id| !store_link.holds(*id)).expect("not all have a permit");
-                let owner = node(&members[0], &store);
-                let sending = async { owner.say(&customer(), asked, ("m", None, "hello")).await };
+                store_link.until_openings_held(BUSY_NODE_PERMITS).await;
+                let asked = lost
+                    .iter()
+                    .copied()
+                    .find(|id| !store_link.is_opening_held(*id))
+                    .expect("not all have a permit");
+                let owner = node_of(&members[0], &store);
+                let sending = async { owner.send_text(&customer(), asked, ("m", None, "hello")).await };
                 let opening = async {
                     store_link.until_held(asked).await;
                     store_link.hold_openings(false);
                 };
-                accepted(&join(sending, opening).await.0);
+                expect_accepted(&join(sending, opening).await.0);
             };
             let (attached, ()) = join(listening, asking).await;
             assert!(attached.iter().all(Result::is_ok), "every subscriber attaches: {attached:?}");
-            assert!(store_link.most() < limits::RECOVERIES_UNASKED, "subscribers waited for permits");
+            assert!(
+                store_link.peak_held_openings() < limits::IDLE_RECOVERY_READS_MIN,
+                "subscribers waited for permits"
+            );
         })
         .await;
     });
@@ -172,38 +185,39 @@ fn a_sender_does_not_wait_for_subscribers() {
 
 #[test]
 fn reconnecting_desks_do_not_read_their_journals_ahead_of_a_sender() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
         let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
         for id in &sessions {
-            accepted(&node(&members[0], &store).create(*id).await);
+            expect_accepted(&node_of(&members[0], &store).create(*id).await);
         }
-        let own = sessions.iter().copied().find(|id| fleet.has("a", *id)).expect("a has some");
-        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("b", *id)).collect();
+        let own = sessions.iter().copied().find(|id| fleet.is_owner("a", *id)).expect("a has some");
+        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.is_owner("b", *id)).collect();
         let store_link = members[0].store_link();
         store_link.hold_openings(true);
         members[1].kill();
-        with_traffic(&node(&members[0], &store), own, async {
+        with_traffic(&node_of(&members[0], &store), own, async {
             fleet.evict("b");
-            store_link.held(PERMITS).await;
-            let asked = lost.into_iter().find(|id| !store_link.holds(*id)).expect("not all have a permit");
+            store_link.until_openings_held(BUSY_NODE_PERMITS).await;
+            let asked =
+                lost.into_iter().find(|id| !store_link.is_opening_held(*id)).expect("not all have a permit");
             // The agents are in the same shard as `asked`, so their shard is still recovering.
             let agents = (0..10_000).map(|number| AgentId(format!("desk-{number}")));
             let agents =
                 agents.filter(|agent| shard_of_agent(agent, SHARDS) == shard_of_session(asked, SHARDS));
-            let summaries = join_all(agents.take(30).map(|agent| members[0].router.agent(agent)));
-            let owner = node(&members[0], &store);
+            let summaries = join_all(agents.take(30).map(|agent| members[0].router.agent_summary(agent)));
+            let owner = node_of(&members[0], &store);
             let principal = customer();
             let opening = async {
                 store_link.until_held(asked).await;
-                members[0].pass(50).await;
-                let reads = store_link.most();
+                members[0].sleep_ms(50).await;
+                let reads = store_link.peak_held_openings();
                 store_link.hold_openings(false);
                 reads
             };
-            let sending = join(owner.say(&principal, asked, ("m", None, "hello")), opening);
+            let sending = join(owner.send_text(&principal, asked, ("m", None, "hello")), opening);
             let (summaries, (sent, reads)) = join(summaries, sending).await;
-            accepted(&sent);
+            expect_accepted(&sent);
             assert!(summaries.iter().all(Result::is_ok), "{summaries:?}");
             assert!(reads < summaries.len(), "{reads} journals were read at once");
         })
@@ -213,39 +227,39 @@ fn reconnecting_desks_do_not_read_their_journals_ahead_of_a_sender() {
 
 #[test]
 fn retries_after_an_overload_have_limited_concurrency() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b"]).await;
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b"]).await;
         let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
         for id in &sessions {
-            accepted(&node(&members[0], &store).create(*id).await);
+            expect_accepted(&node_of(&members[0], &store).create(*id).await);
         }
-        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("b", *id)).collect();
-        let capacity = limits::READ_AGAIN_AT_ONCE + limits::RECOVERIES_UNASKED;
+        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.is_owner("b", *id)).collect();
+        let capacity = limits::CONCURRENT_READ_RETRIES + limits::IDLE_RECOVERY_READS_MIN;
         assert!(lost.len() > 2 * capacity, "{} sessions are not too many", lost.len());
         let store_link = members[0].store_link();
         store_link.delay_openings(20);
         store_link.limit_openings(capacity);
         members[1].kill();
         fleet.evict("b");
-        let owner = node(&members[0], &store);
-        let say = async |id| accepted(&owner.say(&customer(), id, ("m", None, "hello")).await);
+        let owner = node_of(&members[0], &store);
+        let say = async |id| expect_accepted(&owner.send_text(&customer(), id, ("m", None, "hello")).await);
         let all = join_all(lost.iter().map(|id| say(*id)));
         tokio::time::timeout(Duration::from_secs(30), all).await.expect("all requests are answered");
-        assert!(store_link.most() > capacity, "the store was overloaded at first");
+        assert!(store_link.peak_held_openings() > capacity, "the store was overloaded at first");
     });
 }
 
 #[test]
 fn wakeups_are_read_only_after_active_journals_had_time_to_recover() {
-    play(async {
-        let (fleet, _store, members) = fleet(&["a", "b"]).await;
+    run_test(async {
+        let (fleet, _store, members) = start_fleet(&["a", "b"]).await;
         // Let the nodes finish reading the wake-ups of their initial shards.
-        members[0].pass(2 * limits::DORMANT_SCAN_DELAY).await;
+        members[0].sleep_ms(2 * limits::DORMANT_SCAN_DELAY_MS).await;
         let store_link = members[0].store_link();
         let before = store_link.wakeup_reads();
         members[1].kill();
         fleet.evict("b");
-        members[0].pass(limits::DORMANT_SCAN_DELAY / 2).await;
+        members[0].sleep_ms(limits::DORMANT_SCAN_DELAY_MS / 2).await;
         assert_eq!(store_link.wakeup_reads(), before, "it is too early");
         while store_link.wakeup_reads() == before {
             tokio::task::yield_now().await;

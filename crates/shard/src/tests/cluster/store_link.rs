@@ -13,33 +13,28 @@ use holdfast_base::types::SessionId;
 use holdfast_runtime::{SystemRuntime, watch};
 use holdfast_store::rows::embedded::Embedded;
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, SwapOutcome, Table,
+    WriteError, WriteRejection,
 };
 use parking_lot::Mutex;
 
-/// A node's view of the shared store.
 pub struct StoreLink {
     store: Arc<Embedded>,
     cut: watch::Sender<bool>,
     holding: watch::Sender<bool>,
     holding_checks: watch::Sender<bool>,
-    /// The minimum time that opening a journal takes, in milliseconds.
-    latency_ms: AtomicU64,
-    /// How many times the node has started to read the wake-up table.
+    open_latency_ms: AtomicU64,
     wakeup_reads: AtomicUsize,
     /// The journals whose opening is currently held back, and the highest number of openings that were held
     /// back at once.
-    held: Arc<Mutex<(BTreeSet<Bytes>, usize)>>,
+    held_openings: Arc<Mutex<(BTreeSet<Bytes>, usize)>>,
     /// The number of concurrent openings that the store can serve, and how many times that limit was
     /// exceeded.
-    capacity: Arc<(AtomicUsize, AtomicUsize)>,
+    opening_limit: Arc<(AtomicUsize, AtomicUsize)>,
     /// The journals for which this node has written a summary row to `Table::RecordHeads`.
     written_heads: Arc<Mutex<BTreeSet<Bytes>>>,
-    /// The session whose writes get no response.
-    silent: watch::Sender<Option<SessionId>>,
-    /// The number of writes whose response was held back because of `silent`.
-    unanswered: AtomicUsize,
+    held_session: watch::Sender<Option<SessionId>>,
+    held_responses: AtomicUsize,
 }
 
 impl StoreLink {
@@ -49,37 +44,34 @@ impl StoreLink {
             cut: watch::channel(false).0,
             holding: watch::channel(false).0,
             holding_checks: watch::channel(false).0,
-            latency_ms: AtomicU64::new(0),
+            open_latency_ms: AtomicU64::new(0),
             wakeup_reads: AtomicUsize::new(0),
-            held: Arc::default(),
-            capacity: Arc::new((AtomicUsize::new(usize::MAX), AtomicUsize::new(0))),
+            held_openings: Arc::default(),
+            opening_limit: Arc::new((AtomicUsize::new(usize::MAX), AtomicUsize::new(0))),
             written_heads: Arc::default(),
-            silent: watch::channel(None).0,
-            unanswered: AtomicUsize::new(0),
+            held_session: watch::channel(None).0,
+            held_responses: AtomicUsize::new(0),
         })
     }
 
     /// Holds back all responses, or releases them.
-    pub fn cut(&self, off: bool) {
+    pub fn set_partitioned(&self, off: bool) {
         self.cut.send_replace(off);
     }
 
-    /// Holds back or releases the openings of journals.
     pub fn hold_openings(&self, on: bool) {
         self.holding.send_replace(on);
     }
 
-    /// Delays each opening of a journal by `ms`.
     pub fn delay_openings(&self, ms: u64) {
-        self.latency_ms.store(ms, SeqCst);
+        self.open_latency_ms.store(ms, SeqCst);
     }
 
     /// Limits concurrent openings. If the limit is exceeded, all openings in progress time out.
     pub fn limit_openings(&self, openings: usize) {
-        self.capacity.0.store(openings, SeqCst);
+        self.opening_limit.0.store(openings, SeqCst);
     }
 
-    /// Holds back fence checks, or releases them.
     pub fn hold_fence_checks(&self, on: bool) {
         self.holding_checks.send_replace(on);
     }
@@ -87,24 +79,21 @@ impl StoreLink {
     /// Holds back the responses to this session's writes. The writes themselves are still stored. `None`
     /// releases the responses.
     pub fn hold_responses(&self, of: Option<SessionId>) {
-        self.silent.send_replace(of);
+        self.held_session.send_replace(of);
     }
 
-    /// Waits until the responses to `count` writes have been held back by [`Self::hold_responses`].
-    pub async fn unanswered(&self, count: usize) {
-        while self.unanswered.load(SeqCst) < count {
+    pub async fn until_responses_held(&self, count: usize) {
+        while self.held_responses.load(SeqCst) < count {
             tokio::task::yield_now().await;
         }
     }
 
-    /// Waits until `count` openings are held back.
-    pub async fn held(&self, count: usize) {
-        while self.held.lock().0.len() < count {
+    pub async fn until_openings_held(&self, count: usize) {
+        while self.held_openings.lock().0.len() < count {
             tokio::task::yield_now().await;
         }
     }
 
-    /// How many times this node has started to read the wake-up table.
     pub fn wakeup_reads(&self) -> usize {
         self.wakeup_reads.load(SeqCst)
     }
@@ -112,7 +101,7 @@ impl StoreLink {
     /// Waits until the opening of this session is held back.
     pub async fn until_held(&self, id: SessionId) {
         let held = async {
-            while !self.holds(id) {
+            while !self.is_opening_held(id) {
                 tokio::task::yield_now().await;
             }
         };
@@ -121,17 +110,14 @@ impl StoreLink {
             .expect("the opening must start without waiting for other openings");
     }
 
-    /// Whether the opening of this session is held back.
-    pub fn holds(&self, id: SessionId) -> bool {
-        self.held.lock().0.iter().any(|key| key.windows(16).any(|part| part == id.0))
+    pub fn is_opening_held(&self, id: SessionId) -> bool {
+        self.held_openings.lock().0.iter().any(|key| key.windows(16).any(|part| part == id.0))
     }
 
-    /// The highest number of openings that were held back at once.
-    pub fn most(&self) -> usize {
-        self.held.lock().1
+    pub fn peak_held_openings(&self) -> usize {
+        self.held_openings.lock().1
     }
 
-    /// Whether this node has written the session's summary row to `Table::RecordHeads`.
     pub fn has_written_head(&self, id: SessionId) -> bool {
         self.written_heads.lock().iter().any(|key| key.windows(16).any(|part| part == id.0))
     }
@@ -147,15 +133,14 @@ impl StoreLink {
     }
 }
 
-/// Whether the mutation writes a row of this session's journal.
-fn is_about(mutation: &Mutation, id: SessionId) -> bool {
+fn writes_journal_of(mutation: &Mutation, id: SessionId) -> bool {
     matches!(mutation, Mutation::Put { table: Table::Journal | Table::Heads, partition, .. }
         if partition.windows(16).any(|part| part == id.0))
 }
 
 impl Rows for StoreLink {
-    fn admits(&self) -> Option<WriteRejection> {
-        self.store.admits()
+    fn input_rejection(&self) -> Option<WriteRejection> {
+        self.store.input_rejection()
     }
 
     fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
@@ -165,9 +150,11 @@ impl Rows for StoreLink {
         });
         let heads = heads.collect::<Vec<_>>();
         let written_heads = self.written_heads.clone();
-        let mut silent = self.silent.subscribe();
-        let of = silent.borrow().filter(|id| batch.mutations.iter().any(|mutation| is_about(mutation, *id)));
-        self.unanswered.fetch_add(usize::from(of.is_some()), SeqCst);
+        let mut silent = self.held_session.subscribe();
+        let of = silent
+            .borrow()
+            .filter(|id| batch.mutations.iter().any(|mutation| writes_journal_of(mutation, *id)));
+        self.held_responses.fetch_add(usize::from(of.is_some()), SeqCst);
         let stored = self.once_open(self.store.write(batch));
         Box::pin(async move {
             let stored = stored.await;
@@ -183,11 +170,11 @@ impl Rows for StoreLink {
         self.wakeup_reads.fetch_add(usize::from(slice.table == Table::Wakeups), SeqCst);
         let opens = (slice.table == Table::Heads).then(|| slice.partition.clone());
         let answer = self.once_open(self.store.read(slice));
-        let latency_ms = self.latency_ms.load(SeqCst);
+        let latency_ms = self.open_latency_ms.load(SeqCst);
         let Some(journal) = opens.filter(|_| latency_ms > 0 || *self.holding.borrow()) else { return answer };
         let delay = SystemRuntime::start().sleep(Duration::from_millis(latency_ms));
-        let held = self.held.clone();
-        let capacity = self.capacity.clone();
+        let held = self.held_openings.clone();
+        let capacity = self.opening_limit.clone();
         let mut holding = self.holding.subscribe();
         Box::pin(async move {
             let before = {
@@ -224,7 +211,7 @@ impl Rows for StoreLink {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         self.once_open(self.store.compare_and_set(table, key, expected, value))
     }
 }

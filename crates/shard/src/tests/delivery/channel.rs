@@ -3,16 +3,16 @@
 use std::time::Duration;
 
 use holdfast_base::types::{Audience, Seq, SessionId};
-use holdfast_domain::session::event::{DeliveryReason, EventKind, ReceiptStatus};
+use holdfast_domain::session::event::{EventKind, ReceiptStatus, UndeliveredReason};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::messaging::delivery::{Outcome, OutgoingMessage, Payload, Sent};
 use holdfast_shard_api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
 
-use super::super::harness::{Node, accepted, auditor, live, staff};
-use super::{CHANNEL, Call, World, accept, configure, open_on_channel, receive, records};
+use super::super::harness::{Node, auditor, expect_accepted, run_process, staff};
+use super::{CHANNEL_CONFIG, Call, Fixture, accept, configure, delivery_records, open_on_channel, receive};
 
 pub(super) async fn reply(node: &Node, id: SessionId, text: &str) -> u64 {
-    accepted(&node.say(&auditor(), id, (&text.replace(' ', "-"), None, text)).await).0
+    expect_accepted(&node.send_text(&auditor(), id, (&text.replace(' ', "-"), None, text)).await).0
 }
 
 async fn receipt(node: &Node, session: SessionId, seq: u64, status: ReceiptStatus) {
@@ -21,10 +21,10 @@ async fn receipt(node: &Node, session: SessionId, seq: u64, status: ReceiptStatu
         status,
         target: None,
         correlation,
-        watermark: None,
+        covers_until: None,
         reason: None,
-        code: None,
-        retries: 0,
+        error_code: None,
+        retries_max: 0,
     };
     receive(&*node.router, 1, &format!("out-{seq}"), InboundKind::Receipt(receipt)).await;
 }
@@ -41,17 +41,17 @@ async fn report_failure(node: &Node, id: CorrelationId, is_correlated: bool) -> 
         status: ReceiptStatus::Failed,
         target: Some(provider_id.clone()),
         correlation: is_correlated.then_some(id),
-        watermark: None,
+        covers_until: None,
         reason: None,
-        code: None,
-        retries: 0,
+        error_code: None,
+        retries_max: 0,
     };
     receive(&*node.router, 1, &provider_id, InboundKind::Receipt(receipt)).await;
     statuses().await > before
 }
 
 async fn resend(node: &Node, id: SessionId, seq: u64) -> u64 {
-    accepted(&node.ask(&auditor(), id, ("again", None, Act::Resend { seq: Seq(seq) })).await).0
+    expect_accepted(&node.submit(&auditor(), id, ("again", None, Act::Resend { seq: Seq(seq) })).await).0
 }
 
 fn message(call: &Call) -> &OutgoingMessage {
@@ -59,34 +59,41 @@ fn message(call: &Call) -> &OutgoingMessage {
     message
 }
 
-impl World {
+impl Fixture {
     /// Waits for this number of records, and describes them. `+` is a part with a successor, `!` a possible
     /// duplicate.
-    pub(super) async fn outcomes(&self, node: &Node, id: SessionId, count: usize, step: u64) -> Vec<String> {
-        self.until("the records", step, async || records(node, id).await.len() >= count).await;
+    pub(super) async fn wait_for_outcomes(
+        &self,
+        node: &Node,
+        id: SessionId,
+        count: usize,
+        step: u64,
+    ) -> Vec<String> {
+        self.advance_until("the records", step, async || delivery_records(node, id).await.len() >= count)
+            .await;
         let describe = |record: &holdfast_domain::session::event::DeliveryRecorded| {
-            let more = if record.more { "+" } else { "" };
+            let more = if record.has_more_parts { "+" } else { "" };
             let doubt = if record.possibly_duplicated { "!" } else { "" };
             let reason = record.reason.map(|reason| format!(" {reason:?}")).unwrap_or_default();
             format!("{:?}{more}{doubt}{reason}", record.outcome)
         };
-        records(node, id).await.iter().map(describe).collect()
+        delivery_records(node, id).await.iter().map(describe).collect()
     }
 }
 
 #[test]
 fn parts_are_sent_in_order_with_stable_ids_and_a_permanent_error_lets_the_next_message_proceed() {
-    let world = World::new();
-    let retry = || Outcome::retry(DeliveryReason::Unavailable);
-    world.receiver.respond_first(vec![Outcome::failed(DeliveryReason::Rejected), retry(), retry()]);
-    live(async {
-        let (node, _) = world.start(CHANNEL).await;
+    let world = Fixture::new();
+    let retry = || Outcome::retry(UndeliveredReason::Unavailable);
+    world.receiver.respond_first(vec![Outcome::failed(UndeliveredReason::Rejected), retry(), retry()]);
+    run_process(async {
+        let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         let bad = reply(&node, id, "bad").await;
         let long = reply(&node, id, "a|b").await;
         let last = reply(&node, id, "c").await;
         let expected = ["Failed Rejected", "Retrying Unavailable", "Sent+", "Sent", "Sent"];
-        assert_eq!(world.outcomes(&node, id, 5, 200).await, expected);
+        assert_eq!(world.wait_for_outcomes(&node, id, 5, 200).await, expected);
         let ids = [(bad, 0), (long, 0), (long, 0), (long, 0), (long, 1), (last, 0)];
         let sent: Vec<_> = world.receiver.calls().into_iter().map(|call| call.id).collect();
         assert_eq!(sent, ids.map(|(seq, part)| format!("{id}.{seq}.{part}")));
@@ -95,14 +102,16 @@ fn parts_are_sent_in_order_with_stable_ids_and_a_permanent_error_lets_the_next_m
 
 #[test]
 fn an_attempt_names_the_author_the_quote_and_the_last_inbound_message() {
-    let world = World::new();
-    live(async {
-        let (node, _) = world.start(&CHANNEL.replace("flow = \"quiet\"\n", "")).await;
+    let world = Fixture::new();
+    run_process(async {
+        let (node, _) = world.start_node(&CHANNEL_CONFIG.replace("flow = \"quiet\"\n", "")).await;
         let id = open_on_channel(&*node.router, 1).await;
         let first = reply(&node, id, "first").await;
-        node.serve("ann", id).await;
+        node.accept_offer("ann", id).await;
         for (name, on) in [("t1", true), ("t2", true), ("t3", false)] {
-            accepted(&node.ask(&staff("ann"), id, (name, None, Act::Typing { on, preview: None })).await);
+            expect_accepted(
+                &node.submit(&staff("ann"), id, (name, None, Act::Typing { on, preview: None })).await,
+            );
         }
         let quote = Act::Send {
             text: "again".into(),
@@ -110,13 +119,15 @@ fn an_attempt_names_the_author_the_quote_and_the_last_inbound_message() {
             audience: Audience::All,
             reply_to: Some(Seq(first)),
         };
-        accepted(&node.ask(&staff("ann"), id, ("quote", None, quote)).await);
-        world.until("the quote", 0, async || world.receiver.texts().contains(&"again".to_owned())).await;
+        expect_accepted(&node.submit(&staff("ann"), id, ("quote", None, quote)).await);
+        world
+            .advance_until("the quote", 0, async || world.receiver.texts().contains(&"again".to_owned()))
+            .await;
         let mut calls = world.receiver.calls();
         calls.retain(|call| ["first", "again"].contains(&call.text.as_str()));
         let by_key = message(&calls[0]);
         let by_ann = message(&calls[1]);
-        assert!(!by_key.by_agent && by_key.author.is_none() && by_ann.by_agent);
+        assert!(!by_key.is_by_agent && by_key.author.is_none() && by_ann.is_by_agent);
         assert_eq!(by_ann.author.as_ref().unwrap().nick, "ann");
         assert_eq!(by_ann.quoted_provider_id, Some(format!("p-{}", calls[0].id)));
         assert_eq!(
@@ -129,20 +140,20 @@ fn an_attempt_names_the_author_the_quote_and_the_last_inbound_message() {
 
 #[test]
 fn an_unknown_outcome_is_resolved_by_a_receipt_or_else_sent_again_and_marked() {
-    let world = World::new();
-    live(async {
-        let (node, _) = world.start(CHANNEL).await;
+    let world = Fixture::new();
+    run_process(async {
+        let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         world.receiver.respond_first(vec![Outcome::Unknown]);
         let seq = reply(&node, id, "confirmed").await;
-        world.outcomes(&node, id, 1, 0).await;
+        world.wait_for_outcomes(&node, id, 1, 0).await;
         receipt(&node, id, seq, ReceiptStatus::Delivered).await;
-        assert_eq!(world.outcomes(&node, id, 3, 0).await, ["Unknown Timeout", "Sent+", "Sent"]);
+        assert_eq!(world.wait_for_outcomes(&node, id, 3, 0).await, ["Unknown Timeout", "Sent+", "Sent"]);
 
         world.receiver.respond_first(vec![Outcome::Unknown, Outcome::Unknown]);
         reply(&node, id, "repeated").await;
         assert_eq!(
-            world.outcomes(&node, id, 6, 500).await[3..],
+            world.wait_for_outcomes(&node, id, 6, 500).await[3..],
             ["Unknown Timeout", "Retrying! Timeout", "Sent!"]
         );
         let parts: Vec<_> = world.receiver.calls().iter().map(|call| message(call).part).collect();
@@ -152,9 +163,9 @@ fn an_unknown_outcome_is_resolved_by_a_receipt_or_else_sent_again_and_marked() {
 
 #[test]
 fn a_receipt_that_overtakes_the_response_causes_no_second_request() {
-    let world = World::new();
-    live(async {
-        let (node, _) = world.start(CHANNEL).await;
+    let world = Fixture::new();
+    run_process(async {
+        let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         world.receiver.hold(true);
         let seq = reply(&node, id, "quick").await;
@@ -169,13 +180,13 @@ fn a_receipt_that_overtakes_the_response_causes_no_second_request() {
 
 #[test]
 fn a_message_waits_for_the_receipt_of_one_that_it_could_overtake() {
-    let world = World::new();
+    let world = Fixture::new();
     world.receiver.respond_first(vec![Outcome::Sent(Sent { await_receipt: true, ..Sent::default() })]);
-    live(async {
-        let (node, _) = world.start(CHANNEL).await;
+    run_process(async {
+        let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         let picture = reply(&node, id, "picture").await;
-        world.outcomes(&node, id, 1, 0).await;
+        world.wait_for_outcomes(&node, id, 1, 0).await;
         reply(&node, id, "caption").await;
         assert_eq!(world.receiver.texts(), ["picture"]);
         receipt(&node, id, picture, ReceiptStatus::Delivered).await;
@@ -185,10 +196,10 @@ fn a_message_waits_for_the_receipt_of_one_that_it_could_overtake() {
 
 #[test]
 fn after_a_crash_only_the_first_unrecorded_message_is_in_doubt_and_an_agent_can_resend_it() {
-    let world = World::new();
+    let world = Fixture::new();
     world.receiver.hold(true);
-    let (id, first) = live(async {
-        let (node, _) = world.start(&[CHANNEL, "on_unknown = \"ask\""].concat()).await;
+    let (id, first) = run_process(async {
+        let (node, _) = world.start_node(&[CHANNEL_CONFIG, "on_unknown = \"ask\""].concat()).await;
         let id = open_on_channel(&*node.router, 1).await;
         let first = reply(&node, id, "first").await;
         reply(&node, id, "second").await;
@@ -197,9 +208,12 @@ fn after_a_crash_only_the_first_unrecorded_message_is_in_doubt_and_an_agent_can_
     });
     world.disk.kill();
     world.receiver.hold(false);
-    live(async {
-        let (node, _) = world.start("").await;
-        assert_eq!(world.outcomes(&node, id, 3, 500).await, ["Unknown Timeout", "Failed Timeout", "Sent"]);
+    run_process(async {
+        let (node, _) = world.start_node("").await;
+        assert_eq!(
+            world.wait_for_outcomes(&node, id, 3, 500).await,
+            ["Unknown Timeout", "Failed Timeout", "Sent"]
+        );
         let position = resend(&node, id, first).await;
         assert_eq!(world.calls(3, 0).await[2].id, format!("{id}.{position}.0"));
         assert_eq!(world.receiver.texts(), ["first", "second", "first"]);
@@ -209,18 +223,18 @@ fn after_a_crash_only_the_first_unrecorded_message_is_in_doubt_and_an_agent_can_
 #[test]
 fn a_late_failure_of_the_first_attempt_does_not_fail_the_resend() {
     for is_correlated in [true, false] {
-        let world = World::new();
-        live(async {
-            let (node, _) = world.start(CHANNEL).await;
+        let world = Fixture::new();
+        run_process(async {
+            let (node, _) = world.start_node(CHANNEL_CONFIG).await;
             let session = open_on_channel(&*node.router, 1).await;
             let fail = |seq, part| {
                 report_failure(&node, CorrelationId { session, seq: Seq(seq), part }, is_correlated)
             };
             let first = reply(&node, session, "a|b").await;
-            world.outcomes(&node, session, 2, 0).await;
+            world.wait_for_outcomes(&node, session, 2, 0).await;
             assert!(fail(first, 0).await);
             let second = resend(&node, session, first).await;
-            world.outcomes(&node, session, 4, 0).await;
+            world.wait_for_outcomes(&node, session, 4, 0).await;
             assert!(!fail(first, 1).await, "the resend has replaced this part");
             assert!(fail(second, 1).await, "the resend itself can fail");
         });
@@ -230,22 +244,25 @@ fn a_late_failure_of_the_first_attempt_does_not_fail_the_resend() {
 #[test]
 fn a_part_that_was_not_resent_can_still_fail() {
     for is_correlated in [true, false] {
-        let world = World::new();
+        let world = Fixture::new();
         let mut is_rejected = [false, true].into_iter();
         world.receiver.respond(move |call| {
             if is_rejected.next() == Some(true) {
-                Outcome::failed(DeliveryReason::Rejected)
+                Outcome::failed(UndeliveredReason::Rejected)
             } else {
                 accept(call)
             }
         });
-        live(async {
-            let (node, _) = world.start(CHANNEL).await;
+        run_process(async {
+            let (node, _) = world.start_node(CHANNEL_CONFIG).await;
             let session = open_on_channel(&*node.router, 1).await;
             let seq = reply(&node, session, "a|b").await;
-            world.outcomes(&node, session, 2, 0).await;
+            world.wait_for_outcomes(&node, session, 2, 0).await;
             resend(&node, session, seq).await;
-            assert_eq!(world.outcomes(&node, session, 3, 0).await, ["Sent+", "Failed Rejected", "Sent"]);
+            assert_eq!(
+                world.wait_for_outcomes(&node, session, 3, 0).await,
+                ["Sent+", "Failed Rejected", "Sent"]
+            );
             assert!(
                 report_failure(&node, CorrelationId { session, seq: Seq(seq), part: 0 }, is_correlated).await
             );
@@ -255,10 +272,10 @@ fn a_part_that_was_not_resent_can_still_fail() {
 
 #[test]
 fn a_release_waits_for_the_running_request_so_that_it_is_not_repeated() {
-    let world = World::new();
+    let world = Fixture::new();
     world.receiver.hold(true);
-    let id = live(async {
-        let (node, shards) = world.start(CHANNEL).await;
+    let id = run_process(async {
+        let (node, shards) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         reply(&node, id, "once").await;
         world.calls(1, 0).await;
@@ -272,52 +289,52 @@ fn a_release_waits_for_the_running_request_so_that_it_is_not_repeated() {
         id
     });
     world.disk.kill();
-    live(async {
-        let (node, _) = world.start("").await;
-        assert_eq!(world.outcomes(&node, id, 1, 0).await, ["Sent"]);
+    run_process(async {
+        let (node, _) = world.start_node("").await;
+        assert_eq!(world.wait_for_outcomes(&node, id, 1, 0).await, ["Sent"]);
     });
     assert_eq!(world.receiver.texts(), ["once"]);
 }
 
 #[test]
 fn a_message_fails_after_retry_for_or_when_its_channel_is_removed() {
-    let world = World::new();
+    let world = Fixture::new();
     world.receiver.respond(|call| {
-        if call.text == "fine" { accept(call) } else { Outcome::retry(DeliveryReason::Credentials) }
+        if call.text == "fine" { accept(call) } else { Outcome::retry(UndeliveredReason::BadCredentials) }
     });
-    live(async {
-        let (node, _) = world.start(&[CHANNEL, "retry_for = \"2m\""].concat()).await;
+    run_process(async {
+        let (node, _) = world.start_node(&[CHANNEL_CONFIG, "retry_for = \"2m\""].concat()).await;
         let id = open_on_channel(&*node.router, 1).await;
         reply(&node, id, "late").await;
         reply(&node, id, "fine").await;
-        world.outcomes(&node, id, 1, 0).await;
+        world.wait_for_outcomes(&node, id, 1, 0).await;
         assert_eq!(
-            world.outcomes(&node, id, 3, 2_000).await,
+            world.wait_for_outcomes(&node, id, 3, 2_000).await,
             ["Retrying Credentials", "Failed Expired", "Sent"]
         );
         reply(&node, id, "orphan").await;
-        world.outcomes(&node, id, 4, 0).await;
-        configure(&node, CHANNEL.split("[channel.sms]").next().unwrap()).await;
-        assert_eq!(world.outcomes(&node, id, 5, 0).await[4], "Failed Unconfigured");
+        world.wait_for_outcomes(&node, id, 4, 0).await;
+        configure(&node, CHANNEL_CONFIG.split("[channel.sms]").next().unwrap()).await;
+        assert_eq!(world.wait_for_outcomes(&node, id, 5, 0).await[4], "Failed Unconfigured");
     });
 }
 
 #[test]
 fn texts_that_a_flow_writes_at_once_share_a_request_on_a_channel_with_a_quota() {
-    let world = World::new();
-    let service = CHANNEL.split("kind = ").next().unwrap().replace("quiet", "chatty");
+    let world = Fixture::new();
+    let service = CHANNEL_CONFIG.split("kind = ").next().unwrap().replace("quiet", "chatty");
     let wechat = "kind = 'wechat'\nservice = 'inbox'\napi_url = 'http://127.0.0.1:9'\napp_id = 'wx1'\n\
         account_id = 'gh_1'\napp_secret = '0123456789abcdef0123456789abcdef'\ntoken = '0123456789abcdef'\n\
         aes_key = 'AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA'\n";
     let flow = "[[flow.chatty]]\nstep = 'a'\nsay = 'One'\n[[flow.chatty]]\nstep = 'b'\nsay = 'Two'\n\
         [[flow.chatty]]\nstep = 'hold'\nwait = '1d'\n[[flow.chatty]]\nstep = 'agent'\nqueue = 'support'\n";
-    live(async {
-        let (node, _) = world.start(&[&service, wechat, flow].concat()).await;
+    run_process(async {
+        let (node, _) = world.start_node(&[&service, wechat, flow].concat()).await;
         let id = open_on_channel(&*node.router, 1).await;
-        assert_eq!(world.outcomes(&node, id, 2, 0).await, ["Sent", "Sent"]);
+        assert_eq!(world.wait_for_outcomes(&node, id, 2, 0).await, ["Sent", "Sent"]);
         reply(&node, id, "Three").await;
         let calls = world.calls(2, 0).await;
         assert_eq!(world.receiver.texts(), ["One\n\nTwo", "Three"]);
-        assert_eq!(message(&calls[1]).conversation.send_history().sent, 2);
+        assert_eq!(message(&calls[1]).session.send_history().sent_since_inbound, 2);
     });
 }

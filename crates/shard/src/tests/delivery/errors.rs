@@ -3,7 +3,7 @@
 use futures_util::future::join;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::Rejection;
-use holdfast_domain::session::event::{DeliveryReason, EventKind, ReceiptStatus};
+use holdfast_domain::session::event::{EventKind, ReceiptStatus, UndeliveredReason};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::RecordQuery;
 use holdfast_shard_api::messaging::delivery::Outcome;
@@ -11,22 +11,22 @@ use holdfast_shard_api::messaging::inbound::{
     Acknowledged, DropReason, InboundKind, InboundMessage, InboundReceipt,
 };
 
-use super::super::harness::{Node, accepted, auditor, live};
+use super::super::harness::{Node, auditor, expect_accepted, run_process};
 use super::channel::reply;
-use super::{CHANNEL, World, accept, is_archived, open_on_channel, receive};
+use super::{CHANNEL_CONFIG, Fixture, accept, is_archived, open_on_channel, receive};
 
 /// A receipt that names only the provider's id of a request.
-async fn report(node: &Node, request: &str, status: ReceiptStatus, retries: u32) -> Acknowledged {
+async fn send_receipt(node: &Node, request: &str, status: ReceiptStatus, retries: u32) -> Acknowledged {
     let target = format!("p-{request}");
-    let reason = Some(DeliveryReason::RateLimited);
+    let reason = Some(UndeliveredReason::RateLimited);
     let receipt = InboundReceipt {
         status,
         target: Some(target.clone()),
         correlation: None,
-        watermark: None,
+        covers_until: None,
         reason,
-        code: None,
-        retries,
+        error_code: None,
+        retries_max: retries,
     };
     receive(&*node.router, 1, &target, InboundKind::Receipt(receipt)).await
 }
@@ -51,10 +51,10 @@ async fn write(node: &Node, id: &str) -> SessionId {
     }
 }
 
-impl World {
+impl Fixture {
     async fn archive(&self, node: &Node, id: SessionId) {
-        accepted(&node.ask(&auditor(), id, ("close", None, Act::Close)).await);
-        self.until("the record", 2_000, async || is_archived(node, id).await).await;
+        expect_accepted(&node.submit(&auditor(), id, ("close", None, Act::Close)).await);
+        self.advance_until("the record", 2_000, async || is_archived(node, id).await).await;
     }
 }
 
@@ -63,15 +63,15 @@ fn an_ambiguous_error_fails_the_message_after_four_attempts() {
     let rejected = ["Retrying Unavailable", "Failed Unavailable", "Sent"];
     let unknown = ["Unknown Unavailable", "Retrying! Timeout", "Failed Unavailable", "Sent"];
     for (may_be_sent, expected) in [(false, &rejected[..]), (true, &unknown[..])] {
-        let world = World::new();
-        let error = Outcome::Ambiguous { cause: DeliveryReason::Unavailable.into(), may_be_sent };
+        let world = Fixture::new();
+        let error = Outcome::Ambiguous { cause: UndeliveredReason::Unavailable.into(), may_be_sent };
         world.receiver.respond(move |call| if call.text == "bad" { error.clone() } else { accept(call) });
-        live(async {
-            let (node, _) = world.start(CHANNEL).await;
+        run_process(async {
+            let (node, _) = world.start_node(CHANNEL_CONFIG).await;
             let id = open_on_channel(&*node.router, 1).await;
             reply(&node, id, "bad").await;
             reply(&node, id, "good").await;
-            assert_eq!(world.outcomes(&node, id, expected.len(), 200).await, expected);
+            assert_eq!(world.wait_for_outcomes(&node, id, expected.len(), 200).await, expected);
             assert_eq!(world.receiver.texts(), ["bad", "bad", "bad", "bad", "good"]);
         });
     }
@@ -79,21 +79,21 @@ fn an_ambiguous_error_fails_the_message_after_four_attempts() {
 
 #[test]
 fn a_temporary_error_in_a_receipt_is_retried_up_to_its_limit_unless_the_message_was_split() {
-    let world = World::new();
-    live(async {
-        let (node, _) = world.start(CHANNEL).await;
+    let world = Fixture::new();
+    run_process(async {
+        let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         reply(&node, id, "throttled").await;
         for attempt in 0..3 {
-            world.outcomes(&node, id, 2 * attempt + 1, 200).await;
+            world.wait_for_outcomes(&node, id, 2 * attempt + 1, 200).await;
             assert_eq!(undelivered(&node).await, []);
-            report(&node, &world.receiver.calls()[attempt].id, ReceiptStatus::Failed, 2).await;
+            send_receipt(&node, &world.receiver.calls()[attempt].id, ReceiptStatus::Failed, 2).await;
         }
-        world.until("the failure", 0, async || undelivered(&node).await == [id]).await;
+        world.advance_until("the failure", 0, async || undelivered(&node).await == [id]).await;
         let split = reply(&node, id, "a|b").await;
-        world.outcomes(&node, id, 7, 0).await;
-        report(&node, &format!("{id}.{split}.1"), ReceiptStatus::Failed, 2).await;
-        let last = node.all(id).await.unwrap().pop().unwrap();
+        world.wait_for_outcomes(&node, id, 7, 0).await;
+        send_receipt(&node, &format!("{id}.{split}.1"), ReceiptStatus::Failed, 2).await;
+        let last = node.events(id).await.unwrap().pop().unwrap();
         assert!(matches!(&last.what, EventKind::DeliveryStatus(status) if status.seq == Seq(split)));
         assert_eq!(world.receiver.texts(), ["throttled", "throttled", "throttled", "a|b", "a|b"]);
     });
@@ -101,37 +101,38 @@ fn a_temporary_error_in_a_receipt_is_retried_up_to_its_limit_unless_the_message_
 
 #[test]
 fn a_waiting_message_can_be_canceled_but_not_one_that_is_being_sent() {
-    let world = World::new();
+    let world = Fixture::new();
     world.receiver.hold(true);
     world.receiver.respond(|call| match call.text.as_str() {
-        "stuck" => Outcome::retry(DeliveryReason::Unavailable),
+        "stuck" => Outcome::retry(UndeliveredReason::Unavailable),
         _ => accept(call),
     });
-    live(async {
-        let (node, _) = world.start(CHANNEL).await;
+    run_process(async {
+        let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         let cancel = async |seq: u64| {
-            node.ask(&auditor(), id, (&format!("cancel-{seq}"), None, Act::Retract { seq: Seq(seq) })).await
+            node.submit(&auditor(), id, (&format!("cancel-{seq}"), None, Act::Retract { seq: Seq(seq) }))
+                .await
         };
         let stuck = reply(&node, id, "stuck").await;
         let second = reply(&node, id, "second").await;
         reply(&node, id, "third").await;
         world.calls(1, 0).await;
         assert_eq!(cancel(stuck).await, Err(Rejection::AlreadySent.into()));
-        assert!(!accepted(&cancel(second).await).1 && accepted(&cancel(second).await).1);
+        assert!(!expect_accepted(&cancel(second).await).1 && expect_accepted(&cancel(second).await).1);
         world.receiver.hold(false);
-        world.until("the cancellation", 0, async || cancel(stuck).await.is_ok()).await;
+        world.advance_until("the cancellation", 0, async || cancel(stuck).await.is_ok()).await;
         let expected = ["Skipped Cancelled", "Retrying Unavailable", "Skipped Cancelled", "Sent"];
-        assert_eq!(world.outcomes(&node, id, 4, 0).await, expected);
+        assert_eq!(world.wait_for_outcomes(&node, id, 4, 0).await, expected);
         assert!(!world.receiver.texts().contains(&"second".to_owned()));
     });
 }
 
 #[test]
 fn a_late_failure_is_listed_although_the_address_has_newer_conversations() {
-    let world = World::new();
-    let (id, open) = live(async {
-        let (node, _) = world.start(CHANNEL).await;
+    let world = Fixture::new();
+    let (id, open) = run_process(async {
+        let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         let request = format!("{id}.{}.0", reply(&node, id, "answer").await);
         world.archive(&node, id).await;
@@ -140,22 +141,28 @@ fn a_late_failure_is_listed_although_the_address_has_newer_conversations() {
         }
         let open = write(&node, "fourth").await;
         world.clock.advance(72 * 3_600_000);
-        let delivered = report(&node, &request, ReceiptStatus::Delivered, 0).await;
+        let delivered = send_receipt(&node, &request, ReceiptStatus::Delivered, 0).await;
         assert_eq!(delivered, Acknowledged::Dropped(DropReason::Unmatched), "progress is not stored");
-        assert_eq!(report(&node, &request, ReceiptStatus::Failed, 8).await, Acknowledged::Stored(Some(id)));
+        assert_eq!(
+            send_receipt(&node, &request, ReceiptStatus::Failed, 8).await,
+            Acknowledged::Stored(Some(id))
+        );
         assert_eq!(undelivered(&node).await, [id]);
-        assert_eq!(report(&node, &request, ReceiptStatus::Failed, 8).await, Acknowledged::Duplicate(id));
+        assert_eq!(
+            send_receipt(&node, &request, ReceiptStatus::Failed, 8).await,
+            Acknowledged::Duplicate(id)
+        );
         let is_resolved = async || {
-            let last = node.all(id).await.unwrap().pop().unwrap();
+            let last = node.events(id).await.unwrap().pop().unwrap();
             matches!(last.what, EventKind::FollowUpResolved(_))
         };
-        world.until("the wait to move to the open conversation", 0, is_resolved).await;
+        world.advance_until("the wait to move to the open conversation", 0, is_resolved).await;
         (id, open)
     });
     world.disk.kill();
-    live(async {
-        let (node, _) = world.start("").await;
-        let events = node.all(id).await.unwrap();
+    run_process(async {
+        let (node, _) = world.start_node("").await;
+        let events = node.events(id).await.unwrap();
         let [failure, last] = events.last_chunk::<2>().unwrap().each_ref().map(|event| &event.what);
         assert!(matches!(failure, EventKind::DeliveryStatus(it) if it.status == ReceiptStatus::Failed));
         assert!(matches!(last, EventKind::FollowUpResolved(it) if it.replied_in == Some(open)));
@@ -166,14 +173,14 @@ fn a_late_failure_is_listed_although_the_address_has_newer_conversations() {
 #[test]
 fn a_late_echo_clears_an_unknown_outcome_and_is_no_message_of_the_next_conversation() {
     for has_successor in [false, true] {
-        let world = World::new();
+        let world = Fixture::new();
         world.receiver.respond_first(vec![Outcome::Unknown]);
-        live(async {
-            let (node, _) = world.start(&[CHANNEL, "on_unknown = \"ask\""].concat()).await;
+        run_process(async {
+            let (node, _) = world.start_node(&[CHANNEL_CONFIG, "on_unknown = \"ask\""].concat()).await;
             let id = open_on_channel(&*node.router, 1).await;
             reply(&node, id, "answer").await;
             world.archive(&node, id).await;
-            world.until("the failure", 0, async || undelivered(&node).await == [id]).await;
+            world.advance_until("the failure", 0, async || undelivered(&node).await == [id]).await;
             if has_successor {
                 write(&node, "next").await;
             }
@@ -188,16 +195,16 @@ fn a_late_echo_clears_an_unknown_outcome_and_is_no_message_of_the_next_conversat
 
 #[test]
 fn the_echo_of_a_repeated_request_is_no_external_message() {
-    let world = World::new();
+    let world = Fixture::new();
     world.receiver.respond_first(vec![Outcome::Unknown]);
-    live(async {
-        let (node, _) = world.start(CHANNEL).await;
+    run_process(async {
+        let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         reply(&node, id, "answer").await;
-        world.outcomes(&node, id, 3, 500).await;
-        let before = node.all(id).await.unwrap().len();
+        world.wait_for_outcomes(&node, id, 3, 500).await;
+        let before = node.events(id).await.unwrap().len();
         echo(&node, "first-copy", "answer").await;
-        assert_eq!(node.all(id).await.unwrap().len(), before);
+        assert_eq!(node.events(id).await.unwrap().len(), before);
     });
 }
 
@@ -206,20 +213,21 @@ fn an_unsend_is_stored_while_webhooks_are_pending_and_while_the_record_is_writte
     let pending = "[webhook.crm]\nurl = 'http://127.0.0.1:9/crm'\nevents = ['closed']\n\
         secret = 'whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA'\n";
     for webhook in ["", pending] {
-        let world = World::new();
+        let world = Fixture::new();
         world.receiver.hold(true);
-        live(async {
-            let (node, _) = world.start(&[CHANNEL, webhook].concat()).await;
+        run_process(async {
+            let (node, _) = world.start_node(&[CHANNEL_CONFIG, webhook].concat()).await;
             let id = open_on_channel(&*node.router, 1).await;
             let has_contact =
                 async || node.router.summary(auditor(), id).await.unwrap().head.contact_id.is_some();
-            world.until("the contact", 0, has_contact).await;
+            world.advance_until("the contact", 0, has_contact).await;
             let unsend = receive(&*node.router, 1, "u1", InboundKind::Unsend { target: "in-1".into() });
-            let (closed, unsent) = join(node.ask(&auditor(), id, ("close", None, Act::Close)), unsend).await;
+            let (closed, unsent) =
+                join(node.submit(&auditor(), id, ("close", None, Act::Close)), unsend).await;
             assert!(closed.is_ok() && unsent == Acknowledged::Stored(Some(id)), "{unsent:?}");
             world.receiver.hold(false);
-            world.until("the record", 500, async || is_archived(&node, id).await).await;
-            let last = node.all(id).await.unwrap().pop().unwrap();
+            world.advance_until("the record", 500, async || is_archived(&node, id).await).await;
+            let last = node.events(id).await.unwrap().pop().unwrap();
             assert!(matches!(last.what, EventKind::MessageDeleted(_)), "{last:?}");
         });
     }

@@ -15,7 +15,7 @@ use holdfast_domain::session::event::{DeliveryRecorded, EventKind};
 use holdfast_runtime::watch;
 use holdfast_shard_api::messaging::delivery::{Attempt, Outcome, Payload, Sent, TypingIndicator};
 use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
-use holdfast_shard_api::outbound::{Answer, OutboundPort, Request};
+use holdfast_shard_api::outbound::{OutboundPort, OutboundResult, Request};
 use holdfast_shard_api::{StaffRouter, place};
 use holdfast_store::reading;
 use holdfast_store::rows::BoxFuture;
@@ -23,12 +23,12 @@ use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::embedded::{Options, open_at};
 use parking_lot::Mutex;
 
-use super::harness::{Clock, Node, SHARDS, center};
+use super::harness::{Clock, Node, SHARDS, center_with_agents};
 use crate::fence::CheckPace;
 use crate::start::{self, Shards};
 
 /// An asynchronous service with the channel `sms`, whose further keys may follow.
-pub(super) const CHANNEL: &str = r#"
+pub(super) const CHANNEL_CONFIG: &str = r#"
 [messaging]
 public_url = "http://127.0.0.1:9"
 [service.inbox]
@@ -46,7 +46,7 @@ from = "+15550100123"
 "#;
 
 /// The webhook `crm`, whose further keys may follow.
-pub(super) const WEBHOOK: &str = r#"
+pub(super) const WEBHOOK_CONFIG: &str = r#"
 [webhook.crm]
 url = "http://127.0.0.1:9/crm"
 secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
@@ -66,13 +66,11 @@ pub(super) struct Call {
 
 type Script = Box<dyn FnMut(&Call) -> Outcome + Send>;
 
-/// Records attempts, and responds as its script says.
-pub(super) struct Receiver {
+pub(super) struct ScriptedPort {
     calls: Mutex<Vec<Call>>,
     typing: Mutex<Vec<bool>>,
     script: Mutex<Script>,
-    /// Responses wait while this is set.
-    held: watch::Sender<bool>,
+    hold_responses: watch::Sender<bool>,
 }
 
 /// Accepts a request. A text has one part per `|`-separated piece.
@@ -85,16 +83,16 @@ pub(super) fn accept(call: &Call) -> Outcome {
     }
     Outcome::Sent(Sent {
         provider_id: Some(format!("p-{}", call.id)),
-        more: part + 1 < parts,
+        has_more_parts: part + 1 < parts,
         ..Sent::default()
     })
 }
 
-impl Receiver {
+impl ScriptedPort {
     pub(super) fn new() -> Arc<Self> {
         let script = Mutex::new(Box::new(accept) as Script);
         let held = watch::channel(false).0;
-        Arc::new(Self { calls: Mutex::default(), typing: Mutex::default(), script, held })
+        Arc::new(Self { calls: Mutex::default(), typing: Mutex::default(), script, hold_responses: held })
     }
 
     fn respond(&self, script: impl FnMut(&Call) -> Outcome + Send + 'static) {
@@ -108,7 +106,7 @@ impl Receiver {
     }
 
     pub(super) fn hold(&self, is_held: bool) {
-        self.held.send_replace(is_held);
+        self.hold_responses.send_replace(is_held);
     }
 
     pub(super) fn calls(&self) -> Vec<Call> {
@@ -120,9 +118,9 @@ impl Receiver {
     }
 }
 
-impl OutboundPort for Receiver {
-    fn ask(&self, _: Request) -> BoxFuture<Answer> {
-        Box::pin(std::future::ready(Answer::Refused))
+impl OutboundPort for ScriptedPort {
+    fn send(&self, _: Request) -> BoxFuture<OutboundResult> {
+        Box::pin(std::future::ready(OutboundResult::Rejected))
     }
 
     fn deliver(&self, attempt: Attempt) -> BoxFuture<Outcome> {
@@ -136,42 +134,42 @@ impl OutboundPort for Receiver {
         let call = Call { id, seq: event.seq.0, text, attempt };
         let outcome = (self.script.lock())(&call);
         self.calls.lock().push(call);
-        let mut held = self.held.subscribe();
+        let mut held = self.hold_responses.subscribe();
         Box::pin(async move {
             let _ = held.wait_for(|is_held| !is_held).await;
             outcome
         })
     }
 
-    fn typing(&self, indicator: TypingIndicator) -> BoxFuture<()> {
+    fn show_typing(&self, indicator: TypingIndicator) -> BoxFuture<()> {
         self.typing.lock().push(indicator.on);
         Box::pin(std::future::ready(()))
     }
 }
 
 /// What outlives a node.
-struct World {
+struct Fixture {
     clock: Arc<Clock>,
     disk: Disk,
-    receiver: Arc<Receiver>,
+    receiver: Arc<ScriptedPort>,
 }
 
-impl World {
+impl Fixture {
     fn new() -> Self {
-        Self { clock: Clock::new(), disk: Disk::new(), receiver: Receiver::new() }
+        Self { clock: Clock::new(), disk: Disk::new(), receiver: ScriptedPort::new() }
     }
 
     /// Starts a node. The first applies these tables.
-    async fn start(&self, tables: &str) -> (Node, Shards) {
+    async fn start_node(&self, tables: &str) -> (Node, Shards) {
         let options = Options {
             reserve_bytes: 0,
             cache_bytes: 1 << 20,
-            die: Arc::new(|_| ()),
+            on_fatal: Arc::new(|_| ()),
             ..Options::new("unused")
         };
         let store = open_at(Box::new(self.disk.clone()), options).unwrap();
-        let options = start::Options { shards: SHARDS, fence_checks: CheckPace::default() };
-        let shards = start::start_reaching(
+        let options = start::Options { shards: SHARDS, fence_check_pace: CheckPace::default() };
+        let shards = start::start_with(
             self.clock.runtime(),
             store.clone(),
             options,
@@ -187,7 +185,7 @@ impl World {
     }
 
     /// Waits for a condition, and moves the clock forward by `step` milliseconds at each check.
-    async fn until(&self, what: &str, step: u64, condition: impl AsyncFn() -> bool) {
+    async fn advance_until(&self, what: &str, step: u64, condition: impl AsyncFn() -> bool) {
         until(what, async || {
             let holds = condition().await;
             self.clock.advance(if holds { 0 } else { step });
@@ -197,7 +195,7 @@ impl World {
     }
 
     async fn calls(&self, count: usize, step: u64) -> Vec<Call> {
-        self.until("the attempts", step, async || self.receiver.calls().len() >= count).await;
+        self.advance_until("the attempts", step, async || self.receiver.calls().len() >= count).await;
         self.receiver.calls()
     }
 }
@@ -216,7 +214,7 @@ pub(super) async fn until(what: &str, condition: impl AsyncFn() -> bool) {
 
 /// Applies these tables. The flow `quiet` sends no automatic message, which would disturb the counts.
 pub(super) async fn configure(node: &Node, tables: &str) {
-    let base = center()
+    let base = center_with_agents()
         .replace("[service.support]\n", "[service.support]\nflow = 'quiet'\nretract_within = '15m'\n");
     let text = base
         + "[[flow.quiet]]\nstep = 'hold'\nwait = '366d'\n[[flow.quiet]]\nstep = 'agent'\nqueue = 'support'\n"
@@ -236,14 +234,13 @@ pub(super) async fn receive(
         provider_id: id.to_owned(),
         sent_at: None,
         nick: None,
-        facts: [].into(),
+        reply_facts: [].into(),
         data: [].into(),
         kind,
     };
     router.receive("sms", event).await.unwrap()
 }
 
-/// Starts a conversation on the channel `sms`.
 pub(super) async fn open_on_channel(router: &dyn StaffRouter, customer: u64) -> SessionId {
     let hello = InboundKind::Message(InboundMessage { text: "Hello".into(), ..InboundMessage::default() });
     match receive(router, customer, &format!("in-{customer}"), hello).await {
@@ -253,7 +250,7 @@ pub(super) async fn open_on_channel(router: &dyn StaffRouter, customer: u64) -> 
 }
 
 /// The published records of all targets, including those that no client sees.
-pub(super) async fn records(node: &Node, session: SessionId) -> Vec<DeliveryRecorded> {
+pub(super) async fn delivery_records(node: &Node, session: SessionId) -> Vec<DeliveryRecorded> {
     let by = holdfast_domain::session::event::Actor::System;
     let system =
         holdfast_shard_api::Principal { by, roles: Vec::new(), units: Vec::new(), is_in_background: false };
@@ -272,5 +269,5 @@ async fn is_listed(node: &Node, session: SessionId) -> bool {
 }
 
 async fn is_archived(node: &Node, session: SessionId) -> bool {
-    reading::proof(&*node.store, &JournalId::Session(session)).await.unwrap().is_some()
+    reading::end_proof(&*node.store, &JournalId::Session(session)).await.unwrap().is_some()
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use holdfast_base::types::{Audience, JournalId, Seq, SessionId};
 use holdfast_domain::session::Rejection;
-use holdfast_domain::session::event::{CharRange, DeliveryReason, MessageRedacted};
+use holdfast_domain::session::event::{CharRange, MessageRedacted, UndeliveredReason};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::messaging::delivery::Outcome;
 use holdfast_shard_api::{Principal, Receipt, RequestError};
@@ -13,12 +13,12 @@ use holdfast_store::journal::keys;
 use holdfast_store::reading;
 use holdfast_store::rows::Table;
 
-use super::super::harness::{Node, accepted, auditor, customer, live, session};
+use super::super::harness::{Node, auditor, customer, expect_accepted, run_process, session};
 use super::channel::reply;
-use super::{CHANNEL, WEBHOOK, World, accept, is_archived, is_listed, open_on_channel};
+use super::{CHANNEL_CONFIG, Fixture, WEBHOOK_CONFIG, accept, is_archived, is_listed, open_on_channel};
 
 async fn say(node: &Node, id: SessionId, text: &str) -> (u64, bool) {
-    accepted(&node.say(&customer(), id, (&format!("id-{}", text.len()), None, text)).await)
+    expect_accepted(&node.send_text(&customer(), id, (&format!("id-{}", text.len()), None, text)).await)
 }
 
 async fn redact(
@@ -31,13 +31,13 @@ async fn redact(
 ) -> Result<Receipt, RequestError> {
     let redaction = MessageRedacted::new(Seq(seq), vec![CharRange { start, end }]);
     let act = Act::Redact { redaction, audience: Audience::All };
-    node.ask(principal, id, (&format!("redact-{seq}-{start}"), None, act)).await
+    node.submit(principal, id, (&format!("redact-{seq}-{start}"), None, act)).await
 }
 
 /// The text of an event, on which the owner and background readers must agree.
-async fn text(node: &Node, id: SessionId, seq: u64) -> String {
+async fn event_text(node: &Node, id: SessionId, seq: u64) -> String {
     let page = node.router.page(auditor(), id, Seq(seq - 1), 1).await.unwrap();
-    let journal = node.router.journals().conversation(id).await.unwrap().unwrap();
+    let journal = node.router.journals().session_journal(id).await.unwrap().unwrap();
     assert_eq!(*page.events[0], journal.events[usize::try_from(seq).unwrap() - 1]);
     page.events[0].what.redactable_text().unwrap().to_owned()
 }
@@ -50,36 +50,38 @@ async fn record_contains(node: &Node, id: SessionId, text: &str) -> bool {
 
 #[test]
 fn a_pending_webhook_and_the_record_get_redacted_text_also_after_a_restart() {
-    let world = World::new();
+    let world = Fixture::new();
     let id = session(1);
-    world.receiver.respond(|_| Outcome::retry(DeliveryReason::Unavailable));
-    let (old, recent) = live(async {
-        let (node, _) = world.start(WEBHOOK).await;
-        accepted(&node.create(id).await);
+    world.receiver.respond(|_| Outcome::retry(UndeliveredReason::Unavailable));
+    let (old, recent) = run_process(async {
+        let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
+        expect_accepted(&node.create(id).await);
         let (old, _) = say(&node, id, "old secret").await;
         // More than the owner keeps in memory.
         for number in 0..80 {
-            accepted(&node.say(&customer(), id, (&format!("filler-{number}"), None, "filler")).await);
+            expect_accepted(
+                &node.send_text(&customer(), id, (&format!("filler-{number}"), None, "filler")).await,
+            );
         }
         let (recent, _) = say(&node, id, "recent secret").await;
-        accepted(&redact(&node, &auditor(), id, old, 4, 10).await);
-        assert_eq!(text(&node, id, old).await, "old ******");
+        expect_accepted(&redact(&node, &auditor(), id, old, 4, 10).await);
+        assert_eq!(event_text(&node, id, old).await, "old ******");
         assert_eq!(say(&node, id, "old secret").await, (old, true), "a retry is still recognized");
-        accepted(&node.ask(&customer(), id, ("bye", None, Act::Close)).await);
-        accepted(&redact(&node, &auditor(), id, recent, 7, 13).await);
-        assert_eq!(text(&node, id, recent).await, "recent ******");
+        expect_accepted(&node.submit(&customer(), id, ("bye", None, Act::Close)).await);
+        expect_accepted(&redact(&node, &auditor(), id, recent, 7, 13).await);
+        assert_eq!(event_text(&node, id, recent).await, "recent ******");
         assert!(!is_archived(&node, id).await);
         (old, recent)
     });
     world.disk.kill();
     world.receiver.respond(accept);
     let before = world.receiver.calls().len();
-    live(async {
-        let (node, _) = world.start("").await;
-        world.until("the record", 500, async || is_archived(&node, id).await).await;
+    run_process(async {
+        let (node, _) = world.start_node("").await;
+        world.advance_until("the record", 500, async || is_archived(&node, id).await).await;
         let texts = &world.receiver.texts()[before..];
         assert_eq!((&texts[0][..], &texts[81][..]), ("old ******", "recent ******"));
-        assert_eq!(text(&node, id, old).await, "old ******");
+        assert_eq!(event_text(&node, id, old).await, "old ******");
         assert!(
             record_contains(&node, id, "recent ******").await && !record_contains(&node, id, "secret").await
         );
@@ -89,19 +91,19 @@ fn a_pending_webhook_and_the_record_get_redacted_text_also_after_a_restart() {
 
 #[test]
 fn loading_a_dormant_session_for_a_redaction_does_not_send_the_original() {
-    let world = World::new();
+    let world = Fixture::new();
     let after = Some(Duration::from_secs(600));
-    world.receiver.respond(move |_| Outcome::Retry { cause: DeliveryReason::Unavailable.into(), after });
-    live(async {
-        let (node, _) = world.start(CHANNEL).await;
+    world.receiver.respond(move |_| Outcome::Retry { cause: UndeliveredReason::Unavailable.into(), after });
+    run_process(async {
+        let (node, _) = world.start_node(CHANNEL_CONFIG).await;
         let id = open_on_channel(&*node.router, 1).await;
         let seq = reply(&node, id, "PIN 1234").await;
         world.calls(1, 0).await;
-        accepted(&node.ask(&auditor(), id, ("close", None, Act::Close)).await);
-        world.until("dormancy", 200, async || !is_listed(&node, id).await).await;
+        expect_accepted(&node.submit(&auditor(), id, ("close", None, Act::Close)).await);
+        world.advance_until("dormancy", 200, async || !is_listed(&node, id).await).await;
         world.receiver.respond(accept);
-        assert_eq!(text(&node, id, seq).await, "PIN 1234");
-        accepted(&redact(&node, &auditor(), id, seq, 4, 8).await);
+        assert_eq!(event_text(&node, id, seq).await, "PIN 1234");
+        expect_accepted(&redact(&node, &auditor(), id, seq, 4, 8).await);
         world.calls(2, 500).await;
         assert_eq!(world.receiver.texts(), ["PIN 1234", "PIN ****"]);
     });
@@ -109,14 +111,14 @@ fn loading_a_dormant_session_for_a_redaction_does_not_send_the_original() {
 
 #[test]
 fn concurrent_rewrites_of_one_record_all_take_effect() {
-    let world = World::new();
+    let world = Fixture::new();
     let id = session(1);
-    let seq = live(async {
-        let (node, _) = world.start(WEBHOOK).await;
-        accepted(&node.create(id).await);
+    let seq = run_process(async {
+        let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
+        expect_accepted(&node.create(id).await);
         let (seq, _) = say(&node, id, "0123456789").await;
-        accepted(&node.ask(&customer(), id, ("bye", None, Act::Close)).await);
-        world.until("the record", 500, async || is_archived(&node, id).await).await;
+        expect_accepted(&node.submit(&customer(), id, ("bye", None, Act::Close)).await);
+        world.advance_until("the record", 500, async || is_archived(&node, id).await).await;
         let own = auditor();
         let other = Principal { units: vec!["other".into()], ..auditor() };
         assert_eq!(redact(&node, &other, id, seq, 0, 9).await, Err(Rejection::NoSession.into()));
@@ -127,10 +129,10 @@ fn concurrent_rewrites_of_one_record_all_take_effect() {
         seq
     });
     world.disk.kill();
-    live(async {
-        let (node, _) = world.start("").await;
-        assert_eq!(text(&node, id, seq).await, "*1*3*5*789");
-        accepted(&redact(&node, &auditor(), id, seq, 8, 10).await);
+    run_process(async {
+        let (node, _) = world.start_node("").await;
+        assert_eq!(event_text(&node, id, seq).await, "*1*3*5*789");
+        expect_accepted(&redact(&node, &auditor(), id, seq, 8, 10).await);
         assert!(
             record_contains(&node, id, "*1*3*5*7**").await && !record_contains(&node, id, "012345").await
         );

@@ -3,29 +3,29 @@
 use std::sync::Arc;
 
 use holdfast_base::types::{Audience, Seq, SessionId};
-use holdfast_domain::session::event::{DeliveryOutcome, DeliveryReason};
+use holdfast_domain::session::event::{DeliveryOutcome, UndeliveredReason};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::RecordQuery;
 use holdfast_shard_api::messaging::delivery::Outcome;
 use parking_lot::Mutex;
 
-use super::super::harness::{Node, accepted, auditor, customer, live, session, staff};
-use super::{WEBHOOK, World, accept, configure, is_archived, is_listed, records};
-use crate::services::recovery::WOKEN_AT_ONCE;
+use super::super::harness::{Node, auditor, customer, expect_accepted, run_process, session, staff};
+use super::{Fixture, WEBHOOK_CONFIG, accept, configure, delivery_records, is_archived, is_listed};
+use crate::services::recovery::WOKEN_JOURNALS_MAX;
 
 fn down() -> Outcome {
-    Outcome::retry(DeliveryReason::Unavailable)
+    Outcome::retry(UndeliveredReason::Unavailable)
 }
 
 async fn say(node: &Node, id: SessionId, text: &str) -> u64 {
-    accepted(&node.say(&customer(), id, (text, None, text)).await).0
+    expect_accepted(&node.send_text(&customer(), id, (text, None, text)).await).0
 }
 
 /// A conversation with one message, which has stopped.
-async fn short_chat(node: &Node, id: SessionId) {
-    accepted(&node.create(id).await);
+async fn run_short_chat(node: &Node, id: SessionId) {
+    expect_accepted(&node.create(id).await);
     say(node, id, "only").await;
-    accepted(&node.ask(&customer(), id, ("bye", None, Act::Close)).await);
+    expect_accepted(&node.submit(&customer(), id, ("bye", None, Act::Close)).await);
 }
 
 async fn undelivered(node: &Node) -> Vec<SessionId> {
@@ -35,24 +35,26 @@ async fn undelivered(node: &Node) -> Vec<SessionId> {
 
 #[test]
 fn a_webhook_gets_a_backlog_in_order_and_its_progress_is_recorded_in_batches() {
-    let world = World::new();
+    let world = Fixture::new();
     let id = session(1);
-    live(async {
-        let (node, _) = world.start(WEBHOOK).await;
+    run_process(async {
+        let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
         world.receiver.hold(true);
-        accepted(&node.create(id).await);
+        expect_accepted(&node.create(id).await);
         let mut seqs = Vec::new();
         // More than the owner keeps in memory.
         for number in 0..80 {
             seqs.push(say(&node, id, &number.to_string()).await);
         }
-        accepted(&node.ask(&auditor(), id, ("aside", None, Act::say("internal", Audience::Staff))).await);
+        expect_accepted(
+            &node.submit(&auditor(), id, ("aside", None, Act::message("internal", Audience::Staff))).await,
+        );
         assert_eq!(world.calls(1, 0).await.len(), 1, "one request is in flight");
         world.receiver.hold(false);
         let recorded =
-            async || records(&node, id).await.iter().map(|record| record.seq.0).collect::<Vec<_>>();
+            async || delivery_records(&node, id).await.iter().map(|record| record.seq.0).collect::<Vec<_>>();
         world.calls(80, 0).await;
-        world.until("the last record", 500, async || recorded().await.last() == seqs.last()).await;
+        world.advance_until("the last record", 500, async || recorded().await.last() == seqs.last()).await;
         assert_eq!(world.receiver.calls().iter().map(|call| call.seq).collect::<Vec<_>>(), seqs);
         assert!(recorded().await.ends_with(&[seqs[31], seqs[63], seqs[79]]), "{:?}", recorded().await);
     });
@@ -60,13 +62,13 @@ fn a_webhook_gets_a_backlog_in_order_and_its_progress_is_recorded_in_batches() {
 
 #[test]
 fn a_stopped_session_is_dormant_while_its_webhook_is_down_and_archived_after_a_restart() {
-    let world = World::new();
+    let world = Fixture::new();
     let id = session(1);
     world.receiver.respond(|_| down());
-    live(async {
-        let (node, _) = world.start(WEBHOOK).await;
-        short_chat(&node, id).await;
-        world.until("dormancy", 100, async || !is_listed(&node, id).await).await;
+    run_process(async {
+        let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
+        run_short_chat(&node, id).await;
+        world.advance_until("dormancy", 100, async || !is_listed(&node, id).await).await;
         let before = world.receiver.calls().len();
         world.calls(before + 3, 500).await;
         assert!(
@@ -78,9 +80,9 @@ fn a_stopped_session_is_dormant_while_its_webhook_is_down_and_archived_after_a_r
     world.disk.kill();
     world.receiver.respond(accept);
     let before = world.receiver.calls().len();
-    live(async {
-        let (node, _) = world.start("").await;
-        world.until("the record", 500, async || is_archived(&node, id).await).await;
+    run_process(async {
+        let (node, _) = world.start_node("").await;
+        world.advance_until("the record", 500, async || is_archived(&node, id).await).await;
         assert_eq!(world.receiver.texts()[before..], ["only", ""]);
         assert_eq!(undelivered(&node).await, []);
     });
@@ -88,24 +90,24 @@ fn a_stopped_session_is_dormant_while_its_webhook_is_down_and_archived_after_a_r
 
 #[test]
 fn overdue_retries_are_loaded_a_few_at_a_time_and_hanging_ones_do_not_block_the_rest() {
-    let world = World::new();
-    let ids: Vec<_> = (0..WOKEN_AT_ONCE as u64 + 40).map(session).collect();
+    let world = Fixture::new();
+    let ids: Vec<_> = (0..WOKEN_JOURNALS_MAX as u64 + 40).map(session).collect();
     let after = Some(std::time::Duration::from_secs(600));
-    world.receiver.respond(move |_| Outcome::Retry { cause: DeliveryReason::Unavailable.into(), after });
-    live(async {
-        let (node, _) = world.start(WEBHOOK).await;
+    world.receiver.respond(move |_| Outcome::Retry { cause: UndeliveredReason::Unavailable.into(), after });
+    run_process(async {
+        let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
         for id in &ids {
-            short_chat(&node, *id).await;
+            run_short_chat(&node, *id).await;
         }
         for id in &ids {
-            world.until("dormancy", 100, async || !is_listed(&node, *id).await).await;
+            world.advance_until("dormancy", 100, async || !is_listed(&node, *id).await).await;
         }
     });
     world.disk.kill();
     world.clock.advance(3_600_000);
     world.receiver.hold(true);
     let before = world.receiver.calls().len();
-    live(async {
+    run_process(async {
         let times = Arc::new(Mutex::new(Vec::new()));
         let runtime = world.clock.runtime();
         let noted = times.clone();
@@ -114,80 +116,91 @@ fn overdue_retries_are_loaded_a_few_at_a_time_and_hanging_ones_do_not_block_the_
             noted.lock().push(runtime.now().since(began));
             accept(call)
         });
-        let (node, _) = world.start("").await;
-        world.calls(before + WOKEN_AT_ONCE, 0).await;
+        let (node, _) = world.start_node("").await;
+        world.calls(before + WOKEN_JOURNALS_MAX, 0).await;
         world.calls(before + ids.len(), 100).await;
-        let first_beyond = times.lock()[WOKEN_AT_ONCE];
+        let first_beyond = times.lock()[WOKEN_JOURNALS_MAX];
         assert!(first_beyond >= 4_900, "loaded after {first_beyond} ms, before any permit had expired");
         world.receiver.hold(false);
         for id in &ids {
-            world.until("the record", 100, async || is_archived(&node, *id).await).await;
+            world.advance_until("the record", 100, async || is_archived(&node, *id).await).await;
         }
     });
 }
 
 #[test]
 fn a_webhook_fails_after_retry_for_and_is_listed_until_it_is_replayed() {
-    let world = World::new();
+    let world = Fixture::new();
     let id = session(1);
     world.receiver.respond(|_| down());
-    live(async {
-        let (node, _) = world.start(&[WEBHOOK, "retry_for = \"20s\""].concat()).await;
-        short_chat(&node, id).await;
+    run_process(async {
+        let (node, _) = world.start_node(&[WEBHOOK_CONFIG, "retry_for = \"20s\""].concat()).await;
+        run_short_chat(&node, id).await;
         world
-            .until("the list", 500, async || is_archived(&node, id).await && undelivered(&node).await == [id])
+            .advance_until("the list", 500, async || {
+                is_archived(&node, id).await && undelivered(&node).await == [id]
+            })
             .await;
-        let last = records(&node, id).await.pop().unwrap();
-        assert_eq!((last.outcome, last.reason), (DeliveryOutcome::Failed, Some(DeliveryReason::Expired)));
+        let last = delivery_records(&node, id).await.pop().unwrap();
+        assert_eq!((last.outcome, last.reason), (DeliveryOutcome::Failed, Some(UndeliveredReason::Expired)));
 
         let head = node.router.summary(auditor(), id).await.unwrap().head;
         let first = world.receiver.calls().remove(0);
         let failed = node.router.clone().replay_webhook("crm".into(), head.clone(), Seq(1)).await.unwrap();
-        assert_eq!((failed.sent, failed.next, undelivered(&node).await), (0, Some(Seq(first.seq)), vec![id]));
+        assert_eq!(
+            (failed.sent_count, failed.next, undelivered(&node).await),
+            (0, Some(Seq(first.seq)), vec![id])
+        );
         world.receiver.respond(accept);
         let before = world.receiver.calls().len();
         let replayed = node.router.clone().replay_webhook("crm".into(), head, Seq(first.seq)).await.unwrap();
-        assert_eq!((replayed.sent, replayed.next, undelivered(&node).await), (2, None, vec![]));
+        assert_eq!((replayed.sent_count, replayed.next, undelivered(&node).await), (2, None, vec![]));
         assert_eq!(world.receiver.calls()[before].id, first.id);
     });
 }
 
 #[test]
 fn a_webhook_that_is_gone_or_removed_does_not_delay_archiving() {
-    let (world, [gone, removed]) = (World::new(), [session(1), session(2)]);
+    let (world, [gone, removed]) = (Fixture::new(), [session(1), session(2)]);
     world.receiver.respond(move |call| if call.attempt.session == gone { Outcome::Gone } else { down() });
-    live(async {
-        let (node, _) = world.start(WEBHOOK).await;
-        short_chat(&node, gone).await;
-        world.until("the first record", 0, async || is_archived(&node, gone).await).await;
+    run_process(async {
+        let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
+        run_short_chat(&node, gone).await;
+        world.advance_until("the first record", 0, async || is_archived(&node, gone).await).await;
         assert_eq!(world.receiver.texts(), ["only"]);
-        short_chat(&node, removed).await;
+        run_short_chat(&node, removed).await;
         world.calls(2, 0).await;
         configure(&node, "").await;
         world
-            .until("the list", 500, async || {
+            .advance_until("the list", 500, async || {
                 is_archived(&node, removed).await && undelivered(&node).await == [removed]
             })
             .await;
-        assert_eq!(records(&node, removed).await.pop().unwrap().reason, Some(DeliveryReason::Unconfigured));
+        assert_eq!(
+            delivery_records(&node, removed).await.pop().unwrap().reason,
+            Some(UndeliveredReason::Unconfigured)
+        );
     });
 }
 
 #[test]
 fn a_replay_withholds_a_retracted_message_from_the_customers_view() {
-    let world = World::new();
+    let world = Fixture::new();
     let id = session(1);
-    live(async {
-        let (node, _) = world.start("").await;
-        let without_flow =
-            super::center().replace("[service.support]\n", "[service.support]\nretract_within = '15m'\n");
+    run_process(async {
+        let (node, _) = world.start_node("").await;
+        let without_flow = super::center_with_agents()
+            .replace("[service.support]\n", "[service.support]\nretract_within = '15m'\n");
         node.router.apply_center(node.router.center().version, without_flow).await.unwrap();
-        accepted(&node.create(id).await);
-        node.serve("ann", id).await;
-        let (seq, _) = accepted(&node.say(&staff("ann"), id, ("oops", None, "wrong chat")).await);
+        expect_accepted(&node.create(id).await);
+        node.accept_offer("ann", id).await;
+        let (seq, _) =
+            expect_accepted(&node.send_text(&staff("ann"), id, ("oops", None, "wrong chat")).await);
         say(&node, id, "kept").await;
-        accepted(&node.ask(&staff("ann"), id, ("undo", None, Act::Retract { seq: Seq(seq) })).await);
-        configure(&node, WEBHOOK).await;
+        expect_accepted(
+            &node.submit(&staff("ann"), id, ("undo", None, Act::Retract { seq: Seq(seq) })).await,
+        );
+        configure(&node, WEBHOOK_CONFIG).await;
         let head = node.router.summary(auditor(), id).await.unwrap().head;
         node.router.clone().replay_webhook("crm".into(), head, Seq(1)).await.unwrap();
         let calls = world.receiver.calls();
@@ -198,17 +211,17 @@ fn a_replay_withholds_a_retracted_message_from_the_customers_view() {
 
 #[test]
 fn an_erasure_abandons_pending_webhooks_before_and_after_the_stop() {
-    let world = World::new();
-    world.receiver.respond(|_| Outcome::retry(DeliveryReason::Unavailable));
-    live(async {
-        let (node, _) = world.start(WEBHOOK).await;
+    let world = Fixture::new();
+    world.receiver.respond(|_| Outcome::retry(UndeliveredReason::Unavailable));
+    run_process(async {
+        let (node, _) = world.start_node(WEBHOOK_CONFIG).await;
         let open = session(1);
         let closed = session(2);
         for id in [open, closed] {
-            accepted(&node.create(id).await);
-            accepted(&node.say(&customer(), id, ("m1", None, "secret")).await);
+            expect_accepted(&node.create(id).await);
+            expect_accepted(&node.send_text(&customer(), id, ("m1", None, "secret")).await);
         }
-        accepted(&node.ask(&customer(), closed, ("bye", None, Act::Close)).await);
+        expect_accepted(&node.submit(&customer(), closed, ("bye", None, Act::Close)).await);
         world.calls(2, 0).await;
         for id in [open, closed] {
             assert!(!is_archived(&node, id).await);

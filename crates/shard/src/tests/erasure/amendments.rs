@@ -12,8 +12,8 @@ use holdfast_store::rows::doubles::Fault;
 use holdfast_store::rows::embedded::disk::SeededRng;
 
 use super::{CANARY, Owner};
-use crate::tests::delivery::{CHANNEL, configure, open_on_channel, receive, until};
-use crate::tests::harness::{accepted, auditor, live};
+use crate::tests::delivery::{CHANNEL_CONFIG, configure, open_on_channel, receive, until};
+use crate::tests::harness::{auditor, expect_accepted, run_process};
 
 async fn edit(owner: &Owner) -> Acknowledged {
     let edit = InboundKind::Edit { target: "in-1".into(), text: CANARY.into(), revision: Some(1) };
@@ -23,14 +23,17 @@ async fn edit(owner: &Owner) -> Acknowledged {
 /// Runs `check` with the evicted owner and its successor, once for each write of a late edit.
 fn after_each_write(check: impl AsyncFn(&Owner, &Owner, SessionId)) {
     for writes in 0.. {
-        let was_interrupted = live(async {
+        let was_interrupted = run_process(async {
             let old = Owner::new().await;
-            configure(&old.node, CHANNEL).await;
+            configure(&old.node, CHANNEL_CONFIG).await;
             let id = open_on_channel(&*old.node.router, 1).await;
-            accepted(&old.node.ask(&auditor(), id, ("close", None, Act::Close)).await);
+            expect_accepted(&old.node.submit(&auditor(), id, ("close", None, Act::Close)).await);
             until("the archiving", async || !old.is_listed(id).await).await;
-            old.connection.after_writes(writes, Fault::Hold);
-            if matches!(select(pin!(edit(&old)), pin!(old.connection.holds())).await, Either::Left(_)) {
+            old.connection.fault_after_writes(writes, Fault::Hold);
+            if matches!(
+                select(pin!(edit(&old)), pin!(old.connection.wait_until_held())).await,
+                Either::Left(_)
+            ) {
                 return false;
             }
             check(&old, &old.successor().await, id).await;
@@ -43,10 +46,10 @@ fn after_each_write(check: impl AsyncFn(&Owner, &Owner, SessionId)) {
 }
 
 /// Waits until the listed head is that of the record, and returns the record's edits and unsends.
-async fn settled(owner: &Owner, id: SessionId) -> (usize, usize) {
+async fn wait_for_amendments(owner: &Owner, id: SessionId) -> (usize, usize) {
     until("the active list", async || !owner.is_listed(id).await).await;
-    let events = owner.node.router.journals().conversation(id).await.unwrap().unwrap().events;
-    assert_eq!(owner.node.all(id).await.unwrap().last().unwrap().seq, events.last().unwrap().seq);
+    let events = owner.node.router.journals().session_journal(id).await.unwrap().unwrap().events;
+    assert_eq!(owner.node.events(id).await.unwrap().last().unwrap().seq, events.last().unwrap().seq);
     let head = owner.node.router.contacts().head(id).await.unwrap().unwrap();
     assert_eq!(head.seq, events.last().unwrap().seq);
     let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.what)).count();
@@ -59,15 +62,15 @@ async fn settled(owner: &Owner, id: SessionId) -> (usize, usize) {
 #[test]
 fn a_successor_completes_an_interrupted_amendment_and_stores_its_retry_once() {
     after_each_write(async |old, new, id| {
-        assert!(settled(new, id).await.0 <= 1);
+        assert!(wait_for_amendments(new, id).await.0 <= 1);
         let unsend = InboundKind::Unsend { target: "in-1".into() };
         assert_eq!(receive(&*new.node.router, 1, "unsend", unsend).await, Acknowledged::Stored(Some(id)));
         edit(new).await;
-        assert_eq!(settled(new, id).await, (1, 1));
+        assert_eq!(wait_for_amendments(new, id).await, (1, 1));
         old.connection.release().await;
         assert_eq!(edit(new).await, Acknowledged::Duplicate(id));
         // A late active-list row is found only by the next owner.
-        assert_eq!(settled(&new.successor().await, id).await, (1, 1));
+        assert_eq!(wait_for_amendments(&new.successor().await, id).await, (1, 1));
     });
 }
 
@@ -77,7 +80,7 @@ fn an_evicted_owners_amendment_does_not_survive_an_erasure() {
         new.eraser.erase(JournalId::Session(id)).await.unwrap();
         old.connection.release().await;
         assert!(matches!(edit(new).await, Acknowledged::Dropped(_)));
-        assert_eq!(new.store.find(CANARY).await, []);
+        assert_eq!(new.store.tables_containing(CANARY).await, []);
         assert_eq!(new.eraser.remnants(JournalId::Session(id)).await, Ok(Vec::new()));
     });
 }
@@ -95,15 +98,15 @@ async fn amend_through_takeovers(seed: u64) {
     let mut rng = SeededRng::new(seed);
     let mut owner = Owner::new().await;
     let mut evicted = Vec::new();
-    configure(&owner.node, CHANNEL).await;
+    configure(&owner.node, CHANNEL_CONFIG).await;
     let id = open_on_channel(&*owner.node.router, 1).await;
-    accepted(&owner.node.ask(&auditor(), id, ("close", None, Act::Close)).await);
+    expect_accepted(&owner.node.submit(&auditor(), id, ("close", None, Act::Close)).await);
     let mut unacknowledged = Vec::new();
     let mut confirmed = Vec::new();
     for number in 0..EDITS {
-        owner.connection.after_writes(rng.index(12), Fault::Hold);
+        owner.connection.fault_after_writes(rng.index(12), Fault::Hold);
         if matches!(
-            select(pin!(numbered_edit(&owner, number)), pin!(owner.connection.holds())).await,
+            select(pin!(numbered_edit(&owner, number)), pin!(owner.connection.wait_until_held())).await,
             Either::Right(_)
         ) {
             unacknowledged.push(number);
@@ -115,7 +118,7 @@ async fn amend_through_takeovers(seed: u64) {
         }
         if let Some(number) = unacknowledged.pop_if(|_| rng.one_in(2)) {
             numbered_edit(&owner, number).await;
-            confirmed.push(owner.node.all(id).await.unwrap());
+            confirmed.push(owner.node.events(id).await.unwrap());
         }
     }
     for number in unacknowledged {
@@ -129,14 +132,14 @@ async fn amend_through_takeovers(seed: u64) {
     }
     // An evicted owner can still write a claim, whose active-list row only a later owner would find.
     for old in evicted.iter().chain([&owner]) {
-        old.connection.after_writes(0, Fault::Hold);
+        old.connection.fault_after_writes(0, Fault::Hold);
     }
     let last = owner.successor().await;
-    assert_eq!(settled(&last, id).await, (EDITS, 0));
-    let events = last.node.all(id).await.unwrap();
+    assert_eq!(wait_for_amendments(&last, id).await, (EDITS, 0));
+    let events = last.node.events(id).await.unwrap();
     assert!(confirmed.iter().all(|earlier| events.starts_with(earlier)), "an acknowledged event changed");
     last.eraser.erase(JournalId::Session(id)).await.unwrap();
-    assert_eq!(last.store.find(CANARY).await, []);
+    assert_eq!(last.store.tables_containing(CANARY).await, []);
 }
 
 #[test]
@@ -144,6 +147,6 @@ fn each_amendment_is_stored_once_through_random_takeovers_and_late_writes() {
     let seeds = std::env::var("HOLDFAST_SIM_SEEDS").map_or(6, |seeds| seeds.parse().unwrap());
     for seed in 1..=seeds {
         eprintln!("seed {seed}");
-        live(amend_through_takeovers(seed));
+        run_process(amend_through_takeovers(seed));
     }
 }

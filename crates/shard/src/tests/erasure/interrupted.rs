@@ -11,27 +11,27 @@ use holdfast_shard_api::{RecordQuery, RequestError};
 use holdfast_store::rows::Table;
 use holdfast_store::rows::doubles::Fault;
 
-use super::store::Store;
+use super::store::TombstoneStore;
 use super::{CANARY, ERASED, FILE_KEY, Owner};
 use crate::tests::delivery::until;
-use crate::tests::harness::{auditor, live};
+use crate::tests::harness::{auditor, run_process};
 
 #[test]
 fn an_erasure_that_is_interrupted_after_any_write_is_completed() {
     for writes in 0.. {
-        let was_interrupted = live(async {
+        let was_interrupted = run_process(async {
             let old = Owner::new().await;
-            let id = old.conversation(1).await;
-            old.connection.after_writes(writes, Fault::Hold);
+            let id = old.create_with_canary(1).await;
+            old.connection.fault_after_writes(writes, Fault::Hold);
             if let Either::Left((result, _)) =
-                select(pin!(old.stop_and_erase(id)), pin!(old.connection.holds())).await
+                select(pin!(old.stop_and_erase(id)), pin!(old.connection.wait_until_held())).await
             {
                 result.unwrap();
                 return false;
             }
             let new = old.successor().await;
             let marker = new.stop_and_erase(id).await.unwrap();
-            assert!(marker.events > 5 && marker.files == 1, "{marker:?} after {writes} writes");
+            assert!(marker.event_count > 5 && marker.file_count == 1, "{marker:?} after {writes} writes");
             assert!(new.files.deleted.lock().contains(&(id, FILE_KEY)), "after {writes} writes");
             new.assert_erased(id, &format!("after {writes} writes")).await;
             old.connection.release().await;
@@ -48,26 +48,26 @@ fn an_erasure_that_is_interrupted_after_any_write_is_completed() {
 
 #[test]
 fn an_erasure_waits_for_a_delayed_write_on_a_store_without_tombstones() {
-    live(async {
-        let owner = Owner::install(Store::new(false)).await;
-        let id = owner.conversation(1).await;
+    run_process(async {
+        let owner = Owner::install(TombstoneStore::new(false)).await;
+        let id = owner.create_with_canary(1).await;
         owner.eraser.stop(id).await.unwrap();
         until("the archiving", async || !owner.is_listed(id).await).await;
         // An owner that loads a record for no request stores part 0 again.
-        owner.connection.after_writes(0, Fault::Hold);
+        owner.connection.fault_after_writes(0, Fault::Hold);
         let load = async {
             loop {
-                let request = Request::Published { journal: JournalId::Session(id), load: true };
+                let request = Request::PublishedRows { journal: JournalId::Session(id), load: true };
                 owner.node.router.send(request).await.unwrap();
                 tokio::task::yield_now().await;
             }
         };
-        select(pin!(owner.connection.holds()), pin!(load)).await;
-        owner.connection.recover();
+        select(pin!(owner.connection.wait_until_held()), pin!(load)).await;
+        owner.connection.clear_faults();
         let release = async {
             // These reads take far longer than an erasure that does not wait.
             for _ in 0..20 {
-                assert!(owner.store.find(CANARY).await.contains(&Table::Records));
+                assert!(owner.store.tables_containing(CANARY).await.contains(&Table::Records));
             }
             owner.connection.release().await;
         };
@@ -78,13 +78,13 @@ fn an_erasure_waits_for_a_delayed_write_on_a_store_without_tombstones() {
 
 #[test]
 fn an_unavailable_file_store_delays_the_deletion_but_not_its_effect() {
-    live(async {
+    run_process(async {
         let owner = Owner::new().await;
-        let id = owner.conversation(1).await;
+        let id = owner.create_with_canary(1).await;
         owner.files.is_down.store(true, Ordering::Relaxed);
         assert_eq!(owner.stop_and_erase(id).await, Err(RequestError::Unknown));
-        assert_eq!(owner.node.all(id).await, Err(ERASED));
-        assert_eq!(owner.node.router.journals().conversation(id).await, Ok(None));
+        assert_eq!(owner.node.events(id).await, Err(ERASED));
+        assert_eq!(owner.node.router.journals().session_journal(id).await, Ok(None));
         let listed = owner.node.router.records(auditor(), RecordQuery::default()).await.unwrap();
         assert_eq!(listed.heads, []);
         assert!(owner.eraser.remnants(JournalId::Session(id)).await.unwrap().contains(&Table::Records));

@@ -6,73 +6,80 @@ use holdfast_domain::session::event::Park;
 use holdfast_domain::session::input::Act;
 use holdfast_domain::session::{Head, Rejection, Session};
 use holdfast_domain::stored::encode_head;
-use holdfast_history::records::{clear_list, month};
-use holdfast_shard_api::background::erasure::Stopped;
+use holdfast_history::records::{clear_text_index_name, month_key};
+use holdfast_shard_api::background::erasure::StopOutcome;
 use holdfast_shard_api::parking::Paging;
 use holdfast_shard_api::request::Request;
 use holdfast_shard_api::{Delivery, Mailbox, Principal, RequestError};
 use holdfast_store::erasure::Marker;
-use holdfast_store::journal::record::{self, Parts};
+use holdfast_store::journal::record::{self, PartBuilder};
 use holdfast_store::reading;
 use holdfast_store::rows::{Batch, Rows as _, Table};
 
 use super::{CANARY, ERASED, FILE_KEY, Owner};
 use crate::tests::delivery::until;
-use crate::tests::harness::{accepted, auditor, customer, live, session, staff};
-use crate::tests::poison::POISON;
+use crate::tests::harness::{auditor, customer, expect_accepted, run_process, session, staff};
+use crate::tests::poison::POISON_TEXT;
 
 const OPEN: Result<Marker, RequestError> = Err(RequestError::Rejected(Rejection::SessionOpen));
 
 #[test]
 fn an_open_conversation_is_stopped_and_frees_its_agent_even_if_the_store_is_full() {
-    live(async {
+    run_process(async {
         let owner = Owner::new().await;
-        let id = owner.conversation(1).await;
-        owner.node.serve("ann", id).await;
+        let id = owner.create_with_canary(1).await;
+        owner.node.accept_offer("ann", id).await;
         let (mailbox, mut deliveries) = Mailbox::open(256);
         owner.node.router.attach(customer(), id, Seq(0), mailbox).await.unwrap();
         assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, OPEN);
-        let forged = owner.node.ask(&auditor(), id, ("stop", None, Act::StopForErasure)).await;
+        let forged = owner.node.submit(&auditor(), id, ("stop", None, Act::StopForErasure)).await;
         assert_eq!(forged, Err(Rejection::NotAllowed.into()));
-        assert!(owner.store.find(CANARY).await.contains(&Table::Journal));
+        assert!(owner.store.tables_containing(CANARY).await.contains(&Table::Journal));
 
-        owner.connection.fill();
-        assert_eq!(owner.eraser.stop(id).await, Ok(Stopped::Archived));
-        let events = owner.node.all(id).await.unwrap().last().unwrap().seq.0;
-        assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, Ok(Marker { events, files: 1 }));
+        owner.connection.simulate_full();
+        assert_eq!(owner.eraser.stop(id).await, Ok(StopOutcome::Archived));
+        let events = owner.node.events(id).await.unwrap().last().unwrap().seq.0;
+        assert_eq!(
+            owner.eraser.erase(JournalId::Session(id)).await,
+            Ok(Marker { event_count: events, file_count: 1 })
+        );
         while !matches!(deliveries.recv().await.unwrap(), Delivery::Ended { resume: false, .. }) {}
-        until("the release", async || owner.node.agent("ann").await.held.is_empty()).await;
+        until("the release", async || owner.node.agent_summary("ann").await.held.is_empty()).await;
         owner.assert_erased(id, "open").await;
-        assert_eq!(owner.eraser.stop(id).await, Ok(Stopped::Erased));
+        assert_eq!(owner.eraser.stop(id).await, Ok(StopOutcome::Erased));
         assert_eq!(owner.node.router.summary(staff("ann"), id).await.err(), Some(ERASED));
         let stranger = Principal { units: vec!["other".into()], ..auditor() };
         assert_eq!(owner.node.router.summary(stranger, id).await.err(), Some(Rejection::NoSession.into()));
-        assert_eq!(owner.eraser.purge_search().await.purged, ["one"]);
+        assert_eq!(owner.eraser.purge_search().await.purged_nodes, ["one"]);
     });
 }
 
 #[test]
 fn a_parked_and_dormant_conversation_leaves_its_workbin_and_never_wakes() {
-    live(async {
+    run_process(async {
         let owner = Owner::new().await;
-        let id = owner.conversation(1).await;
-        owner.node.serve("ann", id).await;
-        accepted(&owner.node.ask(&staff("ann"), id, ("park", None, Act::Park(Park::default()))).await);
+        let id = owner.create_with_canary(1).await;
+        owner.node.accept_offer("ann", id).await;
+        expect_accepted(
+            &owner.node.submit(&staff("ann"), id, ("park", None, Act::Park(Park::default()))).await,
+        );
         until("dormancy", async || {
             owner.clock.advance(5_000);
             !owner.is_listed(id).await
         })
         .await;
         // Its rows in the workbin and the unit's list, and that list's pointer, which names no conversation.
-        assert_eq!(owner.store.count(Table::Workbins, b"").await, 3);
+        assert_eq!(owner.store.count_live_rows(Table::Workbins, b"").await, 3);
         assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, OPEN);
 
         owner.stop_and_erase(id).await.unwrap();
-        assert_eq!(owner.store.count(Table::Workbins, b"").await, 1);
-        assert!(!owner.store.find(&String::from_utf8_lossy(&id.0)).await.contains(&Table::Workbins));
+        assert_eq!(owner.store.count_live_rows(Table::Workbins, b"").await, 1);
+        assert!(
+            !owner.store.tables_containing(&String::from_utf8_lossy(&id.0)).await.contains(&Table::Workbins)
+        );
         until("the wake-up to be deleted", async || {
             owner.clock.advance(3_600_000);
-            !owner.store.find(&String::from_utf8_lossy(&id.0)).await.contains(&Table::Wakeups)
+            !owner.store.tables_containing(&String::from_utf8_lossy(&id.0)).await.contains(&Table::Wakeups)
         })
         .await;
         owner.assert_erased(id, "dormant").await;
@@ -81,12 +88,12 @@ fn a_parked_and_dormant_conversation_leaves_its_workbin_and_never_wakes() {
 
 #[test]
 fn a_quarantined_conversation_is_erased_without_a_record() {
-    live(async {
+    run_process(async {
         let old = Owner::new().await;
-        let id = old.conversation(1).await;
-        accepted(&old.node.say(&customer(), id, ("m2", None, POISON)).await);
+        let id = old.create_with_canary(1).await;
+        expect_accepted(&old.node.send_text(&customer(), id, ("m2", None, POISON_TEXT)).await);
         let owner = old.successor().await;
-        assert_eq!(owner.eraser.stop(id).await, Ok(Stopped::Quarantined));
+        assert_eq!(owner.eraser.stop(id).await, Ok(StopOutcome::Quarantined));
         assert_eq!(owner.eraser.erase(JournalId::Session(id)).await, Ok(Marker::default()));
         assert!(owner.files.deleted.lock().contains(&(id, FILE_KEY)));
         owner.assert_erased(id, "quarantined").await;
@@ -96,27 +103,38 @@ fn a_quarantined_conversation_is_erased_without_a_record() {
 
 fn head(id: SessionId, started: Time) -> Head {
     let contact = [("order".to_owned(), CANARY.to_owned())].into();
-    Head { service: "support".into(), unit: "demo".into(), contact, started, ..Session::new(id).head() }
+    Head {
+        service: "support".into(),
+        unit: "demo".into(),
+        contact_attributes: contact,
+        started,
+        ..Session::new(id).head()
+    }
 }
 
 #[test]
 fn an_interrupted_import_is_erased_with_its_clear_text_index_row() {
-    live(async {
+    run_process(async {
         let owner = Owner::new().await;
         let id = session(1);
         let journal = JournalId::Session(id);
         let head = head(id, owner.clock.runtime().now());
-        let clear =
-            record::index(&clear_list("order", CANARY), &month(head.started), head.started, &journal, 1);
+        let clear = record::put_index_row(
+            &clear_text_index_name("order", CANARY),
+            &month_key(head.started),
+            head.started,
+            &journal,
+            1,
+        );
         let (mut rows, mut parts) =
-            (vec![record::put_head(&journal, encode_head(&head), 9), clear], Parts::default());
+            (vec![record::put_head(&journal, encode_head(&head), 9), clear], PartBuilder::default());
         for seq in 1..=3 {
             rows.extend(parts.push(&journal, Seq(seq), CANARY.into()));
             rows.extend(parts.close(&journal));
         }
         owner.store.write(Batch { mutations: rows }).await.unwrap();
-        assert_eq!(owner.store.find(CANARY).await.len(), 5);
-        assert_eq!(owner.eraser.stop(id).await, Ok(Stopped::Empty));
+        assert_eq!(owner.store.tables_containing(CANARY).await.len(), 5);
+        assert_eq!(owner.eraser.stop(id).await, Ok(StopOutcome::Empty));
         assert_eq!(owner.eraser.erase(journal).await, Ok(Marker::default()));
         owner.assert_erased(id, "half imported").await;
     });
@@ -124,10 +142,10 @@ fn an_interrupted_import_is_erased_with_its_clear_text_index_row() {
 
 #[test]
 fn an_imported_marker_keeps_its_counts_and_only_a_stub() {
-    live(async {
+    run_process(async {
         let owner = Owner::new().await;
         let id = session(1);
-        let marker = Marker { events: 9, files: 2 };
+        let marker = Marker { event_count: 9, file_count: 2 };
         let head = head(id, owner.clock.runtime().now());
         let imported = owner.eraser.import_marker(JournalId::Session(id), marker, Some(head.clone()));
         assert_eq!(imported.await, Ok(marker));
@@ -135,20 +153,20 @@ fn an_imported_marker_keeps_its_counts_and_only_a_stub() {
         assert_eq!(owner.stop_and_erase(id).await, Ok(marker));
         let stub = owner.node.router.contacts().stub(id).await.unwrap().unwrap();
         assert_eq!((stub.unit, stub.started), (head.unit, head.started));
-        assert_eq!(owner.store.count(Table::RecordIndex, b"all").await, 1);
+        assert_eq!(owner.store.count_live_rows(Table::RecordIndex, b"all").await, 1);
     });
 }
 
 #[test]
 fn reopening_and_threads_skip_an_erased_conversation() {
-    live(async {
+    run_process(async {
         let owner = Owner::new().await;
         let reopen = async |session| {
             let response = owner.node.router.send(Request::Reopen { session, party: PartyId(1) }).await;
             response.map(|response| response.into_reopened().unwrap().0)
         };
-        let first = owner.conversation(1).await;
-        accepted(&owner.node.ask(&customer(), first, ("bye", None, Act::Close)).await);
+        let first = owner.create_with_canary(1).await;
+        expect_accepted(&owner.node.submit(&customer(), first, ("bye", None, Act::Close)).await);
         let second = reopen(first).await.unwrap();
         owner.stop_and_erase(second).await.unwrap();
         assert_eq!(reopen(second).await, Err(ERASED));
@@ -164,7 +182,7 @@ fn reopening_and_threads_skip_an_erased_conversation() {
 
 #[test]
 fn an_agents_days_are_erased_except_the_newest() {
-    live(async {
+    run_process(async {
         let owner = Owner::new().await;
         let ann = || AgentId("ann".into());
         let day = |run| JournalId::Agent(ann(), run);
@@ -172,19 +190,19 @@ fn an_agents_days_are_erased_except_the_newest() {
             let sign_in =
                 AgentAct::SignIn { device: device.into(), capacity: 2, queues: vec!["support".into()] };
             for (id, act) in [("in", sign_in), ("out", AgentAct::SignOut { device: device.into() })] {
-                owner.node.router.ask_agent(ann(), MessageId(format!("{id}-{run}")), act).await.unwrap();
+                owner.node.router.act_as_agent(ann(), MessageId(format!("{id}-{run}")), act).await.unwrap();
             }
             until("the record", async || {
-                reading::proof(&*owner.store.rows, &day(run)).await.unwrap().is_some()
+                reading::end_proof(&*owner.store.rows, &day(run)).await.unwrap().is_some()
             })
             .await;
         };
         work(&owner, 1, CANARY).await;
         assert_eq!(owner.eraser.erase(day(1)).await, OPEN);
         work(&owner, 2, "desk").await;
-        assert!(owner.eraser.erase(day(1)).await.unwrap().events > 0);
+        assert!(owner.eraser.erase(day(1)).await.unwrap().event_count > 0);
         assert_eq!((owner.eraser.erase(day(2)).await, owner.eraser.erase(day(3)).await), (OPEN, OPEN));
-        assert_eq!(owner.store.find(CANARY).await, []);
+        assert_eq!(owner.store.tables_containing(CANARY).await, []);
         assert_eq!(owner.eraser.remnants(day(1)).await, Ok(Vec::new()));
         assert_eq!(owner.node.router.journals().agent_day(ann(), 1).await, Ok(None));
 

@@ -13,23 +13,22 @@ use parking_lot::Mutex;
 /// A table, a partition and a clustering key. A partition's tombstone has no clustering key.
 type TombstoneKey = (Table, Bytes, Option<Bytes>);
 
-/// What all owners share.
-pub(super) struct Store {
+pub(super) struct TombstoneStore {
     pub(super) rows: Arc<Embedded>,
     keeps_tombstones: bool,
     partitions: Mutex<BTreeSet<(Table, Bytes)>>,
     /// The timestamps of deletes.
     tombstones: Mutex<BTreeMap<TombstoneKey, i64>>,
     /// The timestamps of record parts, which the embedded store ignores.
-    parts: Mutex<BTreeMap<(Bytes, Bytes), i64>>,
+    part_timestamps: Mutex<BTreeMap<(Bytes, Bytes), i64>>,
 }
 
-impl Store {
+impl TombstoneStore {
     pub(super) fn new(keeps_tombstones: bool) -> Arc<Self> {
         let options = Options {
             reserve_bytes: 0,
             cache_bytes: 1 << 20,
-            die: Arc::new(|_| ()),
+            on_fatal: Arc::new(|_| ()),
             ..Options::new("unused")
         };
         Arc::new(Self {
@@ -37,7 +36,7 @@ impl Store {
             keeps_tombstones,
             partitions: Mutex::default(),
             tombstones: Mutex::default(),
-            parts: Mutex::default(),
+            part_timestamps: Mutex::default(),
         })
     }
 
@@ -47,7 +46,7 @@ impl Store {
             Mutation::Put { table, partition, clustering, timestamp, .. } => {
                 self.partitions.lock().insert((table, partition.clone()));
                 if self.keeps_tombstones && table == Table::Records {
-                    let mut parts = self.parts.lock();
+                    let mut parts = self.part_timestamps.lock();
                     let known = parts.entry((partition.clone(), clustering.clone())).or_insert(timestamp);
                     if timestamp < *known {
                         return false;
@@ -68,8 +67,7 @@ impl Store {
         true
     }
 
-    /// The table of every live row whose keys or value contain the text.
-    pub(super) async fn find(&self, text: &str) -> Vec<Table> {
+    pub(super) async fn tables_containing(&self, text: &str) -> Vec<Table> {
         let (partitions, mut found) = (self.partitions.lock().clone(), Vec::new());
         for (table, partition) in partitions {
             for row in reading::partition(&*self.rows, table, partition.clone(), Bytes::new()).await.unwrap()
@@ -81,8 +79,7 @@ impl Store {
         found
     }
 
-    /// The number of live rows in the partitions of a table that start with `prefix`.
-    pub(super) async fn count(&self, table: Table, prefix: &[u8]) -> usize {
+    pub(super) async fn count_live_rows(&self, table: Table, prefix: &[u8]) -> usize {
         let (partitions, mut count) = (self.partitions.lock().clone(), 0);
         for (_, partition) in
             partitions.into_iter().filter(|(of, key)| *of == table && key.starts_with(prefix))
@@ -93,7 +90,7 @@ impl Store {
     }
 }
 
-impl RowsLayer for Store {
+impl RowsLayer for TombstoneStore {
     fn inner(&self) -> &dyn Rows {
         &*self.rows
     }
@@ -103,7 +100,7 @@ impl RowsLayer for Store {
         if batch.mutations.is_empty() { Box::pin(std::future::ready(Ok(()))) } else { self.rows.write(batch) }
     }
 
-    fn on_admits(&self) -> Option<WriteRejection> {
+    fn on_input_rejection(&self) -> Option<WriteRejection> {
         None
     }
 }

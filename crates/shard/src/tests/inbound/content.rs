@@ -3,16 +3,16 @@
 use holdfast_base::limits;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::ParkStage;
-use holdfast_domain::session::content::{Answer, Rich};
-use holdfast_domain::session::event::{CHANNEL_TEXT_BYTES, Event, EventKind, MediaRef, Park};
+use holdfast_domain::session::content::{Answer, RichPart};
+use holdfast_domain::session::event::{CHANNEL_TEXT_BYTES_MAX, Event, EventKind, MediaRef, Park};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::messaging::inbound::{
     Acknowledged, DropReason, InboundEvent, InboundKind, InboundMessage,
 };
 use holdfast_shard_api::{Delivery, Mailbox};
 
-use super::super::harness::{accepted, auditor, staff};
-use super::{Inbox, stored, text, with_inbox};
+use super::super::harness::{auditor, expect_accepted, staff};
+use super::{ChannelNode, stored, text, with_channel_node};
 
 const CARD: &str = "4111 1111 1111 1111";
 const MASKED: &str = "**** **** **** 1111";
@@ -36,9 +36,9 @@ fn echo(text: &str) -> InboundKind {
     InboundKind::Echo { message: files(text, 0), correlation: None }
 }
 
-impl Inbox {
+impl ChannelNode {
     /// The events of the provider's message with this id.
-    async fn seqs(&self, session: SessionId, id: &str) -> Vec<Seq> {
+    async fn message_seqs(&self, session: SessionId, id: &str) -> Vec<Seq> {
         let has_id =
             |event: &Event| event.what.meta()?.provider_id.as_ref().filter(|own| *own == id).map(drop);
         self.pick(session, |event| has_id(event).map(|()| event.seq)).await
@@ -56,12 +56,12 @@ impl Inbox {
 
 #[test]
 fn channel_text_is_normalized_masked_and_then_split() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let session = stored(inbox.send("wa", "m1", text(&format!("card\r\n{CARD}\u{0}"))).await);
         let filler = "é".repeat(limits::TEXT_BYTES / 2 - 5);
         stored(inbox.send("wa", "m2", text(&format!("{filler} {CARD} end"))).await);
         stored(inbox.send("wa", "m3", InboundKind::Unsupported("poll".into())).await);
-        let texts = inbox.texts(session).await;
+        let texts = inbox.inbound_texts(session).await;
         assert_eq!([&texts[0], &texts[3]], [&format!("card\n{MASKED}"), "Unsupported message (poll)"]);
         assert_eq!(
             (texts[1].len(), texts[1..3].concat()),
@@ -69,8 +69,8 @@ fn channel_text_is_normalized_masked_and_then_split() {
         );
 
         stored(inbox.send("wa", "m4", text(&"x".repeat(3 << 20))).await);
-        let huge = inbox.texts(session).await[4..].concat();
-        assert!(huge.len() == CHANNEL_TEXT_BYTES && huge.ends_with('…'));
+        let huge = inbox.inbound_texts(session).await[4..].concat();
+        assert!(huge.len() == CHANNEL_TEXT_BYTES_MAX && huge.ends_with('…'));
         assert_eq!(inbox.send("wa", "m5", text(" \u{7}")).await, REJECTED);
         let nobody = InboundEvent { addresses: vec![String::new()], ..inbox.event("m6", text("Hello")) };
         assert_eq!(inbox.deliver("wa", &nobody).await, REJECTED);
@@ -79,10 +79,10 @@ fn channel_text_is_normalized_masked_and_then_split() {
 
 #[test]
 fn a_message_with_files_is_one_unit_for_duplicates_quotes_and_unsends() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let session = stored(inbox.send("wa", "m1", InboundKind::Message(files("Look", 2))).await);
         assert_eq!(inbox.send("wa", "m1", text("Look")).await, Acknowledged::Duplicate(session));
-        let parts = inbox.seqs(session, "m1").await;
+        let parts = inbox.message_seqs(session, "m1").await;
         let pending = |event: &Event| match &event.what {
             EventKind::AttachmentPending(pending) => Some(pending.media.clone()),
             _ => None,
@@ -110,7 +110,7 @@ fn a_message_with_files_is_one_unit_for_duplicates_quotes_and_unsends() {
 
 #[test]
 fn edits_are_masked_and_apply_only_to_the_customers_messages() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         assert_eq!(inbox.send("wa", "m1", edit("m1", "early", 1)).await, UNMATCHED);
         let session = stored(inbox.send("wa", "m1", text("Hello")).await);
         stored(inbox.send("wa", "e1", echo("From the app")).await);
@@ -120,10 +120,10 @@ fn edits_are_masked_and_apply_only_to_the_customers_messages() {
         assert_eq!(inbox.deliver("wa", &first).await, Acknowledged::Duplicate(session));
         assert_eq!(inbox.send("wa", "e1", edit("e1", "Forged", 1)).await, REJECTED);
         let edited = |event: &Event| match &event.what {
-            EventKind::MessageEdited(edited) => Some((edited.seq, edited.text.clone(), event.masked)),
+            EventKind::MessageEdited(edited) => Some((edited.seq, edited.text.clone(), event.masked_count)),
             _ => None,
         };
-        let seq = inbox.seqs(session, "m1").await[0];
+        let seq = inbox.message_seqs(session, "m1").await[0];
         assert_eq!(inbox.pick(session, edited).await, [(seq, MASKED.into(), 1), (seq, "Hi".into(), 0)]);
         inbox.archive(session).await;
         assert_eq!(stored(inbox.send("wa", "m1", edit("m1", CARD, 3)).await), session);
@@ -133,7 +133,7 @@ fn edits_are_masked_and_apply_only_to_the_customers_messages() {
 
 #[test]
 fn a_late_unsend_deletes_every_event_of_its_message() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let session = stored(inbox.send("wa", "m1", text(&"long ".repeat(limits::TEXT_BYTES / 2))).await);
         stored(inbox.send("wa", "m2", text("Stays")).await);
         inbox.archive(session).await;
@@ -146,19 +146,19 @@ fn a_late_unsend_deletes_every_event_of_its_message() {
             _ => None,
         };
         let deleted = inbox.pick(session, deleted).await;
-        assert_eq!((deleted.len(), deleted), (3, inbox.seqs(session, "m1").await));
+        assert_eq!((deleted.len(), deleted), (3, inbox.message_seqs(session, "m1").await));
     });
 }
 
 #[test]
 fn a_reaction_reaches_the_previous_conversation_and_creates_none() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let first = stored(inbox.send("wa", "m1", text("Hello")).await);
         // The agent's wrap-up keeps it from stopping.
-        inbox.node.serve("ann", first).await;
+        inbox.node.accept_offer("ann", first).await;
         inbox.close(first).await;
         assert_eq!(stored(inbox.send("wa", "r1", reaction("m1", Some("👍"))).await), first);
-        assert_eq!(inbox.node.router.open_conversation("wa", &[super::KIM.into()]).await, Ok(None));
+        assert_eq!(inbox.node.router.find_open_session("wa", &[super::KIM.into()]).await, Ok(None));
         assert_ne!(stored(inbox.send("wa", "m2", text("Hello again")).await), first);
         assert_eq!(stored(inbox.send("wa", "r2", reaction("m1", None)).await), first);
         assert_eq!(inbox.send("wa", "r3", reaction("unknown", Some("👍"))).await, UNMATCHED);
@@ -167,10 +167,10 @@ fn a_reaction_reaches_the_previous_conversation_and_creates_none() {
 
 #[test]
 fn a_flow_gets_the_title_of_a_typed_or_pressed_choice() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let choice = |to, picked: &str| InboundKind::Choice {
             text: "Inv…".into(),
-            answer: Answer { to, picked: vec![picked.into()], values: Vec::new() },
+            answer: Answer { question_seq: to, picked_ids: vec![picked.into()], field_values: Vec::new() },
         };
         for (address, picked) in [("1", None), ("2", Some("#1")), ("3", Some("Invoice"))] {
             let send = async |id: &str, kind| {
@@ -181,16 +181,16 @@ fn a_flow_gets_the_title_of_a_typed_or_pressed_choice() {
             assert_eq!(inbox.data(session, "customer.topic").await, None, "nothing was asked yet");
             let is_question = |event: &Event| {
                 matches!(&event.what, EventKind::Message { rich: Some(rich), .. }
-                if matches!(**rich, Rich::Content(_)))
+                if matches!(**rich, RichPart::Content(_)))
             };
             let question = inbox.pick(session, |event| is_question(event).then_some(event.seq)).await[0];
             send("m2", picked.map_or(text("2"), |picked| choice(question, picked))).await;
             send("m3", text("1")).await;
             assert_eq!(inbox.data(session, "customer.topic").await.as_deref(), Some("Invoice"));
             assert_eq!(inbox.data(session, "customer.count").await.as_deref(), Some("1"));
-            assert_eq!(inbox.texts(session).await, ["Order", picked.map_or("2", |_| "Invoice"), "1"]);
+            assert_eq!(inbox.inbound_texts(session).await, ["Order", picked.map_or("2", |_| "Invoice"), "1"]);
             send("m4", choice(Seq(1), "#7")).await;
-            assert_eq!(inbox.texts(session).await[3], "Inv…", "a stale button counts as its text");
+            assert_eq!(inbox.inbound_texts(session).await[3], "Inv…", "a stale button counts as its text");
         }
     });
 }
@@ -199,11 +199,11 @@ fn a_flow_gets_the_title_of_a_typed_or_pressed_choice() {
 fn a_message_a_file_and_a_reaction_wake_a_conversation_in_its_workbin() {
     let replies = [text("Here"), InboundKind::Message(files("", 1)), reaction("m1", Some("👍"))];
     for reply in replies {
-        with_inbox(async |inbox| {
+        with_channel_node(async |inbox| {
             let session = stored(inbox.send("wa", "m1", text("Hello")).await);
-            inbox.node.serve("ann", session).await;
-            accepted(
-                &inbox.node.ask(&staff("ann"), session, ("park", None, Act::Park(Park::default()))).await,
+            inbox.node.accept_offer("ann", session).await;
+            expect_accepted(
+                &inbox.node.submit(&staff("ann"), session, ("park", None, Act::Park(Park::default()))).await,
             );
             for (id, quiet) in [("q1", reaction("m1", None)), ("q2", edit("m1", "Hi", 1)), ("q3", echo("Hi"))]
             {
@@ -218,7 +218,7 @@ fn a_message_a_file_and_a_reaction_wake_a_conversation_in_its_workbin() {
 
 #[test]
 fn an_external_echo_opens_a_parked_conversation_whose_flow_waits_for_a_reply() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let session = stored(inbox.send("menu", "e1", echo("Your order is ready")).await);
         assert_eq!(
             inbox.send("menu", "e1", echo("Your order is ready")).await,
@@ -226,7 +226,9 @@ fn an_external_echo_opens_a_parked_conversation_whose_flow_waits_for_a_reply() {
         );
         assert!(inbox.is_parked(session).await);
         let external = |event: &Event| match &event.what {
-            EventKind::Message { meta, .. } => Some(meta.as_ref().is_some_and(|meta| meta.external)),
+            EventKind::Message { meta, .. } => {
+                Some(meta.as_ref().is_some_and(|meta| meta.is_sent_externally))
+            }
             _ => None,
         };
         assert_eq!(inbox.pick(session, external).await, [true]);
@@ -238,7 +240,7 @@ fn an_external_echo_opens_a_parked_conversation_whose_flow_waits_for_a_reply() {
 
 #[test]
 fn typing_on_a_channel_is_shown_and_never_stored() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         assert_eq!(inbox.send("wa", "", InboundKind::Typing(true)).await, UNMATCHED);
         let session = stored(inbox.send("wa", "m1", text("Hello")).await);
         let (to, mut from) = Mailbox::open(64);

@@ -4,11 +4,11 @@ use holdfast_base::types::SessionId;
 use holdfast_domain::session::event::{Event, EventKind};
 use holdfast_shard_api::messaging::inbound::{Acknowledged, Block, DropReason, InboundEvent, InboundKind};
 
-use super::{Inbox, KIM, stored, text, with_inbox};
+use super::{ChannelNode, KIM, stored, text, with_channel_node};
 
 const BLOCKED: Acknowledged = Acknowledged::Dropped(DropReason::Blocked);
 
-impl Inbox {
+impl ChannelNode {
     async fn is_opted_out(&self, channel: &str) -> bool {
         self.node.router.address_flags(channel, KIM).await.unwrap().opted_out
     }
@@ -24,7 +24,7 @@ impl Inbox {
 
 #[test]
 fn sms_keywords_change_the_opt_out_once_and_start_no_conversation() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let sms = async |id: &str, body: &str| {
             inbox.deliver("sms", &InboundEvent { sent_at: None, ..inbox.event(id, text(body)) }).await
         };
@@ -38,13 +38,13 @@ fn sms_keywords_change_the_opt_out_once_and_start_no_conversation() {
         stored(sms("m2", "start").await);
         stored(sms("s3", "STOP").await);
         assert_eq!(inbox.opt_outs(session).await, [true, false, true]);
-        assert_eq!(inbox.texts(session).await, ["One more question", "start"]);
+        assert_eq!(inbox.inbound_texts(session).await, ["One more question", "start"]);
     });
 }
 
 #[test]
 fn on_other_channels_only_a_new_message_ends_an_opt_out() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let old = inbox.event("m1", text("STOP"));
         let session = stored(inbox.deliver("wa", &old).await);
         assert!(!inbox.is_opted_out("wa").await);
@@ -62,10 +62,10 @@ fn on_other_channels_only_a_new_message_ends_an_opt_out() {
 
 #[test]
 fn a_blocked_sender_is_dropped_and_counted_until_the_block_ends() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let router = &inbox.node.router;
-        let counter = holdfast_metrics::messaging().inbound.with_label_values(&["wa", "blocked"]);
-        let block = Block { until: inbox.now().plus(60_000), by: "agent:ann".into() };
+        let counter = holdfast_metrics::messaging().inbound_events.with_label_values(&["wa", "blocked"]);
+        let block = Block { until: inbox.now().plus(60_000), blocked_by: "agent:ann".into() };
         router.set_block("wa", &[format!("+{KIM}")], Some(block.clone())).await.unwrap();
         assert_eq!(router.address_flags("wa", KIM).await.unwrap().block, Some(block.clone()));
         assert_eq!(inbox.send("wa", "m1", text("Spam")).await, BLOCKED);
@@ -74,7 +74,7 @@ fn a_blocked_sender_is_dropped_and_counted_until_the_block_ends() {
         inbox.deliver("wa", &renamed("c1", InboundKind::AddressChanged { previous: vec![KIM.into()] })).await;
         assert_eq!(inbox.deliver("wa", &renamed("m2", text("Spam"))).await, BLOCKED);
         assert_eq!(counter.get(), 2);
-        assert_eq!(router.open_conversation("wa", &[KIM.into()]).await, Ok(None));
+        assert_eq!(router.find_open_session("wa", &[KIM.into()]).await, Ok(None));
 
         router.set_block("wa", &["DE.2".into()], None).await.unwrap();
         stored(inbox.deliver("wa", &renamed("m3", text("Sorry"))).await);

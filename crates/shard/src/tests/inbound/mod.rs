@@ -15,12 +15,12 @@ use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_store::rows::embedded::disk::Disk;
 
-use super::harness::{Clock, Node, accepted, auditor, center, live};
+use super::harness::{Clock, Node, auditor, center_with_agents, expect_accepted, run_process};
 
 const KIM: &str = "4915155501234";
 
 /// The channels `wa` and `sms`, and `menu`, whose service has a flow.
-pub(super) const CHANNELS: &str = r#"
+pub(super) const CHANNELS_CONFIG: &str = r#"
 [messaging]
 public_url = "https://chat.example.com"
 [service.inbox]
@@ -68,15 +68,13 @@ choices = ["Good", "Bad"]
 save = "customer.rating"
 "#;
 
-/// A node with channels.
-struct Inbox {
+struct ChannelNode {
     node: Node,
     clock: Arc<Clock>,
 }
 
-/// Runs a test on a new node.
-fn with_inbox(test: impl AsyncFnOnce(&Inbox)) {
-    live(async { test(&Inbox::start(&Disk::new(), &Clock::new()).await).await });
+fn with_channel_node(test: impl AsyncFnOnce(&ChannelNode)) {
+    run_process(async { test(&ChannelNode::start(&Disk::new(), &Clock::new()).await).await });
 }
 
 pub(super) fn text(text: &str) -> InboundKind {
@@ -89,11 +87,11 @@ fn stored(acknowledged: Acknowledged) -> SessionId {
     session
 }
 
-impl Inbox {
+impl ChannelNode {
     async fn start(disk: &Disk, clock: &Arc<Clock>) -> Self {
         let node = Node::start(disk, clock).await.unwrap();
         if node.router.center().version == 1 {
-            node.router.apply_center(1, center() + CHANNELS).await.unwrap();
+            node.router.apply_center(1, center_with_agents() + CHANNELS_CONFIG).await.unwrap();
         }
         Self { node, clock: clock.clone() }
     }
@@ -109,7 +107,7 @@ impl Inbox {
             provider_id: id.into(),
             sent_at: Some(self.now()),
             nick: Some("Kim".into()),
-            facts: Default::default(),
+            reply_facts: Default::default(),
             data: Default::default(),
             kind,
         }
@@ -124,15 +122,14 @@ impl Inbox {
     }
 
     async fn events(&self, session: SessionId) -> Vec<Arc<Event>> {
-        self.node.all(session).await.unwrap()
+        self.node.events(session).await.unwrap()
     }
 
     async fn pick<T>(&self, session: SessionId, pick: impl Fn(&Event) -> Option<T>) -> Vec<T> {
         self.events(session).await.iter().filter_map(|event| pick(event)).collect()
     }
 
-    /// The texts that came from the channel.
-    async fn texts(&self, session: SessionId) -> Vec<String> {
+    async fn inbound_texts(&self, session: SessionId) -> Vec<String> {
         let text = |event: &Event| match &event.what {
             EventKind::Message { text, meta: Some(meta), .. } if meta.is_from_channel() => Some(text.clone()),
             _ => None,
@@ -141,7 +138,7 @@ impl Inbox {
     }
 
     async fn close(&self, session: SessionId) {
-        accepted(&self.node.ask(&auditor(), session, ("close", None, Act::Close)).await);
+        expect_accepted(&self.node.submit(&auditor(), session, ("close", None, Act::Close)).await);
     }
 
     /// Closes a conversation, and waits until only its record is left.

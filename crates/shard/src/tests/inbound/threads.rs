@@ -12,17 +12,17 @@ use holdfast_shard_api::messaging::inbound::{
     Acknowledged, DropReason, InboundEvent, InboundKind, ThreadState,
 };
 use holdfast_shard_api::request::Request;
-use holdfast_store::addresses::{AddressBook, Latest};
+use holdfast_store::addresses::{AddressBook, LatestSession};
 use holdfast_store::contacts::Hasher;
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::{Batch, Mutation, Rows as _, Table};
 
-use super::super::harness::{Clock, accepted, auditor, create_act, customer, live, session};
-use super::{Inbox, KIM, stored, text, until, with_inbox};
+use super::super::harness::{Clock, auditor, create_act, customer, expect_accepted, run_process, session};
+use super::{ChannelNode, KIM, stored, text, until, with_channel_node};
 
 const DAY: u64 = 86_400_000;
 
-impl Inbox {
+impl ChannelNode {
     async fn contact(&self, session: SessionId) -> (ContactId, bool) {
         let link = async || self.node.router.contacts().link(session).await.unwrap();
         until(async || link().await.is_some()).await;
@@ -38,8 +38,8 @@ impl Inbox {
 fn a_redelivered_channel_message_is_stored_once_across_a_restart() {
     let clock = Clock::new();
     let disk = Disk::new();
-    let first = live(async {
-        let inbox = Inbox::start(&disk, &clock).await;
+    let first = run_process(async {
+        let inbox = ChannelNode::start(&disk, &clock).await;
         let first = stored(inbox.send("wa", "m1", text("Hello")).await);
         assert_eq!(inbox.send("wa", "m1", text("Other content")).await, Acknowledged::Duplicate(first));
         assert_eq!(stored(inbox.send("wa", "m2", text("Hello")).await), first);
@@ -47,25 +47,25 @@ fn a_redelivered_channel_message_is_stored_once_across_a_restart() {
         first
     });
     disk.kill();
-    live(async {
-        let inbox = Inbox::start(&disk, &clock).await;
+    run_process(async {
+        let inbox = ChannelNode::start(&disk, &clock).await;
         assert_eq!(inbox.send("wa", "m1", text("Hello")).await, Acknowledged::Duplicate(first));
         assert_eq!(stored(inbox.send("wa", "m3", text("Bye")).await), first);
-        assert_eq!(inbox.texts(first).await, ["Hello", "Hello", "Bye"]);
+        assert_eq!(inbox.inbound_texts(first).await, ["Hello", "Hello", "Bye"]);
     });
 }
 
 #[test]
 fn concurrent_channel_messages_meet_in_one_conversation() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         for round in 0..3 {
             let ids: Vec<String> = (0..12).map(|n| format!("{round}.{}", n % 6)).collect();
             let results = join_all(ids.iter().map(|id| inbox.send("wa", id, text(id)))).await;
-            let session = inbox.node.router.open_conversation("wa", &[KIM.into()]).await.unwrap().unwrap();
+            let session = inbox.node.router.find_open_session("wa", &[KIM.into()]).await.unwrap().unwrap();
             let count = |wanted: Acknowledged| results.iter().filter(|result| **result == wanted).count();
             assert_eq!(count(Acknowledged::Stored(Some(session))), 6, "{results:?}");
             assert_eq!(count(Acknowledged::Duplicate(session)), 6, "{results:?}");
-            let mut texts = inbox.texts(session).await;
+            let mut texts = inbox.inbound_texts(session).await;
             texts.sort();
             assert_eq!(texts, ids[..6]);
             inbox.close(session).await;
@@ -75,7 +75,7 @@ fn concurrent_channel_messages_meet_in_one_conversation() {
 
 #[test]
 fn a_duplicate_is_found_days_later_in_any_earlier_conversation() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let mut earlier = Vec::new();
         for id in ["m1", "m2", "m3"] {
             let event = inbox.event(id, text(id));
@@ -89,7 +89,7 @@ fn a_duplicate_is_found_days_later_in_any_earlier_conversation() {
             for (event, session) in &earlier {
                 assert_eq!(inbox.deliver("wa", event).await, Acknowledged::Duplicate(*session));
             }
-            let open = inbox.node.router.open_conversation("wa", &[KIM.into()]).await.unwrap();
+            let open = inbox.node.router.find_open_session("wa", &[KIM.into()]).await.unwrap();
             assert_eq!(open.is_some(), is_open, "a duplicate must not create a conversation");
             assert_eq!(matches!(inbox.deliver("wa", &late).await, Acknowledged::Duplicate(_)), is_open);
         }
@@ -102,7 +102,7 @@ fn a_duplicate_is_found_days_later_in_any_earlier_conversation() {
 
 #[test]
 fn an_old_channel_id_is_found_beyond_the_ids_in_memory() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let old = inbox.event("old", text("Old"));
         let session = stored(inbox.deliver("wa", &old).await);
         for round in 0..44 {
@@ -114,13 +114,13 @@ fn an_old_channel_id_is_found_beyond_the_ids_in_memory() {
         assert_eq!(inbox.deliver("wa", &old).await, Acknowledged::Duplicate(session));
         stored(inbox.deliver("wa", &InboundEvent { provider_id: "delayed".into(), ..old }).await);
         stored(inbox.send("wa", "u", InboundKind::Unsend { target: "old".into() }).await);
-        assert_eq!(inbox.texts(session).await.len(), 1_102);
+        assert_eq!(inbox.inbound_texts(session).await.len(), 1_102);
     });
 }
 
 #[test]
 fn the_latest_row_may_lag_or_name_a_conversation_that_is_gone() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let first = stored(inbox.send("wa", "m1", text("1")).await);
         inbox.archive(first).await;
         let second = stored(inbox.send("wa", "m2", text("2")).await);
@@ -134,10 +134,10 @@ fn the_latest_row_may_lag_or_name_a_conversation_that_is_gone() {
         let read = async || book.read("wa", std::slice::from_ref(&address)).await.unwrap().remove(0);
         assert_eq!(read().await.latest, None);
         assert_eq!(stored(inbox.send("wa", "m3", text("3")).await), second);
-        assert_eq!(read().await.latest, Some(Latest { thread: first, session: second, position: 1 }));
+        assert_eq!(read().await.latest, Some(LatestSession { thread: first, session: second, position: 1 }));
 
-        let gone = Latest { thread: first, session: session(9), position: 5 };
-        for latest in [gone, Latest { thread: first, session: first, position: 0 }] {
+        let gone = LatestSession { thread: first, session: session(9), position: 5 };
+        for latest in [gone, LatestSession { thread: first, session: first, position: 0 }] {
             book.store_latest(&[&read().await], latest).await.unwrap();
         }
         assert_eq!(read().await.latest, Some(gone), "a late write must not move the row back");
@@ -149,7 +149,7 @@ fn the_latest_row_may_lag_or_name_a_conversation_that_is_gone() {
 
 #[test]
 fn a_customer_keeps_thread_and_contact_under_other_addresses() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let from = |addresses: &[&str], id: &str, kind| InboundEvent {
             addresses: addresses.iter().map(|address| (*address).to_owned()).collect(),
             ..inbox.event(id, kind)
@@ -166,7 +166,7 @@ fn a_customer_keeps_thread_and_contact_under_other_addresses() {
         ] {
             assert_eq!(stored(inbox.deliver("wa", &event).await), session, "{}", event.provider_id);
         }
-        let reply_to = inbox.pick(session, |event| event.what.meta()?.address.clone()).await;
+        let reply_to = inbox.pick(session, |event| event.what.meta()?.reply_address.clone()).await;
         assert_eq!(reply_to, ["+5511987650123", "551187650123", "551187650123", "BR.1", "BR.2"]);
         let contact = inbox.node.router.contacts().contact(contact).await.unwrap().unwrap();
         assert!(contact.identifiers().contains(&Identifier::channel("wa", "BR.2")));
@@ -176,11 +176,13 @@ fn a_customer_keeps_thread_and_contact_under_other_addresses() {
 
 #[test]
 fn a_channel_number_meets_the_contact_with_that_phone_number() {
-    with_inbox(async |inbox| {
-        let Act::Create { mut init, customer: nick, text: none } = create_act() else { unreachable!() };
-        init.contact.insert("phone".into(), "+49 151 5550 1234".into());
-        let create = Act::Create { init, customer: nick, text: none };
-        accepted(&inbox.node.ask(&customer(), session(1), ("create", None, create)).await);
+    with_channel_node(async |inbox| {
+        let Act::Create { mut init, customer_nick: nick, first_message: none } = create_act() else {
+            unreachable!()
+        };
+        init.contact_attributes.insert("phone".into(), "+49 151 5550 1234".into());
+        let create = Act::Create { init, customer_nick: nick, first_message: none };
+        expect_accepted(&inbox.node.submit(&customer(), session(1), ("create", None, create)).await);
         let (web, _) = inbox.contact(session(1)).await;
         for (channel, is_same) in [("wa", true), ("sms", true), ("menu", false)] {
             let session = stored(inbox.send(channel, "m1", text("Hello")).await);
@@ -191,11 +193,14 @@ fn a_channel_number_meets_the_contact_with_that_phone_number() {
 
 #[test]
 fn a_channels_customer_is_never_away_and_no_token_stands_for_them() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let router = &inbox.node.router;
         let denied = RequestError::Rejected(Rejection::NoSession);
         let session = stored(inbox.send("wa", "m1", text("Hello")).await);
-        assert_eq!(inbox.node.say(&customer(), session, ("x", None, "forged")).await, Err(denied.clone()));
+        assert_eq!(
+            inbox.node.send_text(&customer(), session, ("x", None, "forged")).await,
+            Err(denied.clone())
+        );
         assert_eq!(router.page(customer(), session, Default::default(), 9).await, Err(denied.clone()));
         inbox.clock.advance(DAY);
         assert_eq!(stored(inbox.send("wa", "m2", text("Still there?")).await), session);
@@ -210,7 +215,7 @@ fn a_channels_customer_is_never_away_and_no_token_stands_for_them() {
 
 #[test]
 fn a_closed_conversation_takes_a_survey_answer_until_it_is_superseded() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let rating = async |session| {
             inbox.node.router.summary(auditor(), session).await.unwrap().data.remove("customer.rating")
         };
@@ -234,7 +239,7 @@ fn a_closed_conversation_takes_a_survey_answer_until_it_is_superseded() {
 
 #[test]
 fn the_next_conversation_inherits_the_reply_window() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let router = &inbox.node.router;
         let first = stored(inbox.send("wa", "m1", text("Hello")).await);
         let formatted = format!("+{KIM}");
@@ -244,8 +249,8 @@ fn the_next_conversation_inherits_the_reply_window() {
             panic!("no conversation is open")
         };
         let origin = next.init.channel.unwrap();
-        assert_eq!((origin.position, next.init.reopened.unwrap().reopens), (1, first));
-        assert!(origin.history.last_inbound.is_some());
+        assert_eq!((origin.thread_position, next.init.reopened.unwrap().predecessor), (1, first));
+        assert!(origin.send_history.last_inbound_at.is_some());
         assert_eq!(stored(inbox.send("wa", "m2", text("Hello")).await), next.session);
         assert_eq!(router.prepare_thread("fax", KIM, None).await, Err(Rejection::NoChannel.into()));
     });
@@ -253,20 +258,20 @@ fn the_next_conversation_inherits_the_reply_window() {
 
 #[test]
 fn an_erased_conversation_drops_redeliveries_and_passes_new_messages_on() {
-    with_inbox(async |inbox| {
+    with_channel_node(async |inbox| {
         let eraser = inbox.node.router.eraser();
         let old = inbox.event("m1", text("secret"));
         let first = stored(inbox.deliver("wa", &old).await);
         eraser.stop(first).await.unwrap();
         eraser.erase(JournalId::Session(first)).await.unwrap();
         assert_eq!(inbox.deliver("wa", &old).await, Acknowledged::Dropped(DropReason::Erased));
-        assert_eq!(inbox.node.router.open_conversation("wa", &[KIM.into()]).await, Ok(None));
+        assert_eq!(inbox.node.router.find_open_session("wa", &[KIM.into()]).await, Ok(None));
 
         inbox.clock.advance(1_000);
         let second = stored(inbox.send("wa", "m2", text("new")).await);
-        assert_eq!(second, holdfast_history::threads::successor(&inbox.hasher(), first));
+        assert_eq!(second, holdfast_history::threads::successor_id(&inbox.hasher(), first));
         assert_eq!(inbox.deliver("wa", &old).await, Acknowledged::Dropped(DropReason::Erased));
         assert_eq!(stored(inbox.send("wa", "m3", text("more")).await), second);
-        assert_eq!(inbox.texts(second).await, ["new", "more"]);
+        assert_eq!(inbox.inbound_texts(second).await, ["new", "more"]);
     });
 }

@@ -8,17 +8,17 @@ use std::sync::Arc;
 use futures_util::future::{join, try_join_all};
 use holdfast_base::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId, Time};
 use holdfast_domain::agent::AgentDay;
-use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentEventKind, Held, Stage};
+use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentEventKind, HeldReservation, Stage};
 use holdfast_domain::stored;
 use holdfast_shard_api::{RequestError, place};
 use holdfast_store::journal::record::{RecordHead, put_head};
 use holdfast_store::rows::embedded::disk::Disk;
 use holdfast_store::rows::{Mutation, Table};
 
-use super::slow::{Faults, next_owner};
-use super::{reads, reads_list, row, sessions, write};
-use crate::tests::harness::{Clock, Node, SHARDS, accepted, customer, live};
-use crate::tests::list::until;
+use super::slow::{Faults, start_next_owner};
+use super::{active_list_row, reads, reads_list, sessions_in_shard, write};
+use crate::tests::harness::{Clock, Node, SHARDS, customer, expect_accepted, run_process};
+use crate::tests::list::wait_for_list;
 
 fn ann() -> AgentId {
     AgentId("ann".into())
@@ -35,32 +35,31 @@ fn shard() -> u16 {
 /// Starts a node, creates a session, and signs the agent in and out. Then writes the ended day's row to the
 /// active list again, as if the delete of that row had been lost.
 fn leave_ended_day_listed(clock: &Arc<Clock>, disk: &Disk, live_session: SessionId) {
-    live(async {
+    run_process(async {
         let node = Node::start(disk, clock).await.unwrap();
-        accepted(&node.create(live_session).await);
+        expect_accepted(&node.create(live_session).await);
         let (device, queues) = (String::from("d"), vec!["support".into()]);
         let sign_in = AgentAct::SignIn { device: device.clone(), capacity: 2, queues };
         for (id, act) in [("in", sign_in), ("out", AgentAct::SignOut { device })] {
-            node.router.ask_agent(ann(), MessageId(id.into()), act).await.unwrap();
+            node.router.act_as_agent(ann(), MessageId(id.into()), act).await.unwrap();
         }
         let only = JournalId::Session(live_session);
         until_listed(&node, &[only]).await;
-        write(&node, vec![row(shard(), &day(1))]).await;
+        write(&node, vec![active_list_row(shard(), &day(1))]).await;
     });
     disk.kill();
 }
 
-/// Waits until the active list of the agent's shard has exactly these journals.
 async fn until_listed(node: &Node, journals: &[JournalId]) {
     let wanted = journals.to_vec();
-    until((node, shard()), move |active, _| active.rows.iter().map(|(_, id)| id).eq(&wanted)).await;
+    wait_for_list((node, shard()), move |active, _| active.rows.iter().map(|(_, id)| id).eq(&wanted)).await;
 }
 
 #[test]
 fn an_ended_day_is_unlisted_even_if_a_request_arrives_first() {
     let clock = Clock::new();
     let disk = Disk::new();
-    let [live_session] = sessions(shard());
+    let [live_session] = sessions_in_shard(shard());
     leave_ended_day_listed(&clock, &disk, live_session);
     let live_session = JournalId::Session(live_session);
     let order = vec![
@@ -70,9 +69,9 @@ fn an_ended_day_is_unlisted_even_if_a_request_arrives_first() {
         (reads_list(shard()), reads(Table::RecordHeads, &day(0), 1)),
         (reads(Table::Heads, &day(2), 1), reads(Table::Heads, &live_session, 1)),
     ];
-    live(async {
-        let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
-        assert_eq!(node.agent("ann").await.devices, Vec::<String>::new());
+    run_process(async {
+        let (node, _) = start_next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
+        assert_eq!(node.agent_summary("ann").await.devices, Vec::<String>::new());
         until_listed(&node, &[live_session]).await;
     });
 }
@@ -81,43 +80,43 @@ fn an_ended_day_is_unlisted_even_if_a_request_arrives_first() {
 fn an_ended_day_is_unlisted_even_if_its_first_read_fails() {
     let clock = Clock::new();
     let disk = Disk::new();
-    let [live_session] = sessions(shard());
+    let [live_session] = sessions_in_shard(shard());
     leave_ended_day_listed(&clock, &disk, live_session);
-    live(async {
+    run_process(async {
         let fails = vec![reads(Table::Heads, &day(1), 1)];
-        let (node, _) = next_owner(&clock, &disk, Faults { fails, ..Faults::default() }).await;
+        let (node, _) =
+            start_next_owner(&clock, &disk, Faults { failing_steps: fails, ..Faults::default() }).await;
         until_listed(&node, &[JournalId::Session(live_session)]).await;
     });
 }
 
 #[test]
 fn a_sign_in_at_the_end_of_a_day_starts_the_next_one() {
-    live(async {
+    run_process(async {
         let node = Node::start(&Disk::new(), &Clock::new()).await.unwrap();
-        let ask = |id: &str, act| node.router.ask_agent(ann(), MessageId(id.into()), act);
+        let ask = |id: &str, act| node.router.act_as_agent(ann(), MessageId(id.into()), act);
         let sign_in = |device: &str| AgentAct::SignIn { device: device.into(), capacity: 2, queues: vec![] };
         ask("first", sign_in("laptop")).await.unwrap();
         // The sign-out ends the day. All three requests arrive before the sign-out is stored.
         let requests = [
             ask("out", AgentAct::SignOut { device: "laptop".into() }),
             ask("second", sign_in("phone")),
-            ask("ready", AgentAct::State { ready: true, reason: None }),
+            ask("ready", AgentAct::SetReady { ready: true, reason: None }),
         ];
         try_join_all(requests).await.unwrap();
-        let agent = node.agent("ann").await;
+        let agent = node.agent_summary("ann").await;
         assert_eq!((agent.devices, agent.ready), (vec!["phone".to_owned()], true));
     });
 }
 
 const RESERVATION: ReservationId = ReservationId(7);
 
-/// Builds the record of a day that ended while the agent was in a chat.
-fn ended_in_a_chat() -> Mutation {
+fn day_ended_in_chat() -> Mutation {
     let session = SessionId([3; 16]);
-    let held = Held {
+    let held = HeldReservation {
         session,
         queue: "support".into(),
-        deadline: Time(1),
+        offer_deadline: Time(1),
         stage: Stage::Engaged,
         terms: Default::default(),
     };
@@ -128,16 +127,15 @@ fn ended_in_a_chat() -> Mutation {
         AgentEventKind::Ended { held },
     ];
     for (seq, what) in (1..).zip(whats) {
-        ended.apply(&AgentEvent { seq: Seq(seq), at: Time(1), id: None, what });
+        ended.apply(&AgentEvent { seq: Seq(seq), at: Time(1), request_id: None, what });
     }
     let mut state = Vec::new();
     stored::encode_agent(&ended, &mut state);
-    RecordHead { parts: 0, last: Seq(2), state }.put(&day(1))
+    RecordHead { part_count: 0, last_seq: Seq(2), state }.put(&day(1))
 }
 
-/// Starts a node, writes these rows to its store, and kills the node.
-fn left_behind(clock: &Arc<Clock>, disk: &Disk, rows: Vec<Mutation>) {
-    live(async { write(&Node::start(disk, clock).await.unwrap(), rows).await });
+fn write_rows_and_kill(clock: &Arc<Clock>, disk: &Disk, rows: Vec<Mutation>) {
+    run_process(async { write(&Node::start(disk, clock).await.unwrap(), rows).await });
     disk.kill();
 }
 
@@ -147,10 +145,10 @@ fn reservations_carry_over_if_only_the_next_days_number_was_stored() {
     let clock = Clock::new();
     let disk = Disk::new();
     let note = put_head(&day(0), 2_u32.to_be_bytes().to_vec(), 2);
-    left_behind(&clock, &disk, vec![ended_in_a_chat(), note]);
-    live(async {
+    write_rows_and_kill(&clock, &disk, vec![day_ended_in_chat(), note]);
+    run_process(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        assert!(node.agent("ann").await.held.contains_key(&RESERVATION));
+        assert!(node.agent_summary("ann").await.held.contains_key(&RESERVATION));
     });
 }
 
@@ -159,16 +157,16 @@ fn reservations_carry_over_if_only_the_next_days_number_was_stored() {
 fn reservations_carry_over_if_only_the_next_days_list_row_was_stored() {
     let clock = Clock::new();
     let disk = Disk::new();
-    let [nobody] = sessions(shard());
-    left_behind(&clock, &disk, vec![ended_in_a_chat(), row(shard(), &day(2))]);
+    let [nobody] = sessions_in_shard(shard());
+    write_rows_and_kill(&clock, &disk, vec![day_ended_in_chat(), active_list_row(shard(), &day(2))]);
     // The new owner finds day 2 on the active list. The agent's request arrives while that day is being read.
     let order =
         vec![(reads(Table::Records, &day(2), 1), reads(Table::Heads, &JournalId::Session(nobody), 1))];
-    live(async {
-        let (node, done) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
+    run_process(async {
+        let (node, done) = start_next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         done.until(&reads(Table::Heads, &day(2), 1)).await;
-        let asks = async { node.say(&customer(), nobody, ("m", None, "hello?")).await };
-        let (agent, rejected) = join(node.agent("ann"), asks).await;
+        let asks = async { node.send_text(&customer(), nobody, ("m", None, "hello?")).await };
+        let (agent, rejected) = join(node.agent_summary("ann"), asks).await;
         assert!(matches!(rejected, Err(RequestError::Rejected(_))), "{rejected:?}");
         assert!(agent.held.contains_key(&RESERVATION), "expected the reservation among {:?}", agent.held);
     });

@@ -17,66 +17,62 @@ use crate::tests::harness::{Clock, Node, SHARDS};
 
 /// A store operation, with its table and partition key.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Step {
-    /// A read starts.
-    Reads(Table, Bytes),
+pub enum StoreStep {
+    ReadStarted(Table, Bytes),
     /// The deletion of individual rows starts.
-    Deletes(Table, Bytes),
+    DeleteStarted(Table, Bytes),
     /// The write of a row, or the deletion of a whole partition, completes.
-    Wrote(Table, Bytes),
+    WriteDone(Table, Bytes),
 }
 
-/// The nth occurrence of a step.
-pub type Nth = (Step, usize);
+pub type NthStep = (StoreStep, usize);
 
-/// The faults to inject.
 #[derive(Default)]
 pub struct Faults {
     /// In each pair, the first step waits until the second step has happened.
-    pub order: Vec<(Nth, Nth)>,
-    /// The steps that fail.
-    pub fails: Vec<Nth>,
+    pub order: Vec<(NthStep, NthStep)>,
+    pub failing_steps: Vec<NthStep>,
 }
 
 /// The steps that have happened so far. Clones share the log.
 #[derive(Clone)]
-pub struct Done(Arc<watch::Sender<Vec<Step>>>);
+pub struct StepLog(Arc<watch::Sender<Vec<StoreStep>>>);
 
-impl Done {
-    /// How often a step has happened.
-    pub fn times(&self, step: &Step) -> usize {
+impl StepLog {
+    pub fn count(&self, step: &StoreStep) -> usize {
         times(&self.0.borrow(), step)
     }
 
-    /// Completes when the nth occurrence of a step has happened.
-    pub async fn until(&self, (step, count): &Nth) {
+    pub async fn until(&self, (step, count): &NthStep) {
         self.0.subscribe().wait_for(|done| times(done, step) >= *count).await.unwrap();
     }
 }
 
-fn times(done: &[Step], step: &Step) -> usize {
+fn times(done: &[StoreStep], step: &StoreStep) -> usize {
     done.iter().filter(|known| *known == step).count()
 }
 
 struct Slow {
     inner: Arc<Embedded>,
     faults: Faults,
-    done: Done,
+    done: StepLog,
 }
 
-/// Starts a new node on this disk, with these faults.
-pub async fn next_owner(clock: &Arc<Clock>, disk: &Disk, faults: Faults) -> (Node, Done) {
-    let options =
-        Options { reserve_bytes: 0, cache_bytes: 1 << 20, die: Arc::new(|_| ()), ..Options::new("unused") };
+pub async fn start_next_owner(clock: &Arc<Clock>, disk: &Disk, faults: Faults) -> (Node, StepLog) {
+    let options = Options {
+        reserve_bytes: 0,
+        cache_bytes: 1 << 20,
+        on_fatal: Arc::new(|_| ()),
+        ..Options::new("unused")
+    };
     let store = open_at(Box::new(disk.clone()), options).unwrap();
-    let done = Done(Arc::new(watch::channel(Vec::new()).0));
+    let done = StepLog(Arc::new(watch::channel(Vec::new()).0));
     let rows = Arc::new(Slow { inner: store.clone(), faults, done: done.clone() });
     (Node { router: start(clock.runtime(), rows, SHARDS).await.unwrap().router, store }, done)
 }
 
 impl Slow {
-    /// Completes when these steps may proceed.
-    fn turn(&self, steps: &[Nth]) -> BoxFuture<()> {
+    fn wait_for_turn(&self, steps: &[NthStep]) -> BoxFuture<()> {
         let waits = self.faults.order.iter().filter(|(first, _)| steps.contains(first));
         let waits: Vec<_> = waits.map(|(_, then)| then.clone()).collect();
         let done = self.done.clone();
@@ -87,8 +83,8 @@ impl Slow {
         })
     }
 
-    fn fails(&self, steps: &[Nth]) -> bool {
-        self.faults.fails.iter().any(|step| steps.contains(step))
+    fn fails(&self, steps: &[NthStep]) -> bool {
+        self.faults.failing_steps.iter().any(|step| steps.contains(step))
     }
 }
 
@@ -103,17 +99,17 @@ impl RowsLayer for Slow {
         for mutation in &batch.mutations {
             match mutation {
                 Mutation::Delete { table, partition, .. } => {
-                    deletes.push(Step::Deletes(*table, partition.clone()));
+                    deletes.push(StoreStep::DeleteStarted(*table, partition.clone()));
                 }
                 Mutation::Put { table, partition, .. } | Mutation::DeletePartition { table, partition } => {
-                    wrote.push(Step::Wrote(*table, partition.clone()));
+                    wrote.push(StoreStep::WriteDone(*table, partition.clone()));
                 }
             }
         }
-        let nth = |step: &Step| (step.clone(), self.done.times(step) + 1);
-        let steps: Vec<Nth> = deletes.iter().chain(&wrote).map(nth).collect();
+        let nth = |step: &StoreStep| (step.clone(), self.done.count(step) + 1);
+        let steps: Vec<NthStep> = deletes.iter().chain(&wrote).map(nth).collect();
         self.done.0.send_modify(|done| done.extend(deletes));
-        let turn = self.turn(&steps);
+        let turn = self.wait_for_turn(&steps);
         let fails = self.fails(&steps);
         let inner = self.inner.clone();
         let done = self.done.clone();
@@ -127,10 +123,10 @@ impl RowsLayer for Slow {
     }
 
     fn on_read(&self, slice: Slice, read: ReadMethod) -> BoxFuture<Result<Page, ReadError>> {
-        let step = Step::Reads(slice.table, slice.partition.clone());
+        let step = StoreStep::ReadStarted(slice.table, slice.partition.clone());
         self.done.0.send_modify(|done| done.push(step.clone()));
-        let steps = [(step.clone(), self.done.times(&step))];
-        let turn = self.turn(&steps);
+        let steps = [(step.clone(), self.done.count(&step))];
+        let turn = self.wait_for_turn(&steps);
         let fails = self.fails(&steps);
         let inner = self.inner.clone();
         Box::pin(async move {

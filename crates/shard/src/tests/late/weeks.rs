@@ -19,17 +19,18 @@ use holdfast_store::rows::{Batch, Mutation, Rows as _, Slice, Table};
 use tokio::task::yield_now;
 use tokio::time::timeout;
 
-use crate::tests::harness::{Clock, Node, SHARDS, accepted, center, customer, live, session, staff};
-use crate::tests::list::listed;
+use crate::tests::harness::{
+    Clock, Node, SHARDS, center_with_agents, customer, expect_accepted, run_process, session, staff,
+};
+use crate::tests::list::read_active_list;
 
 const HOUR: u64 = 3_600_000;
 const TIMEOUT: Duration = Duration::from_secs(20);
 /// Each conversation is touched every second day. So it is due while no node runs, while one runs, or never.
-const PARKED_FOR: [u64; 3] = [30 * HOUR, 42 * HOUR, 240 * HOUR];
+const PARKED_FOR_MS: [u64; 3] = [30 * HOUR, 42 * HOUR, 240 * HOUR];
 
-/// What a conversation must contain.
 #[derive(Default)]
-struct Expected {
+struct ExpectedContent {
     messages: Vec<(u64, String)>,
     wakes: Vec<UnparkReason>,
     due: Time,
@@ -37,7 +38,7 @@ struct Expected {
 
 struct Story {
     clock: Arc<Clock>,
-    sessions: BTreeMap<SessionId, Expected>,
+    sessions: BTreeMap<SessionId, ExpectedContent>,
     requests: u64,
 }
 
@@ -51,28 +52,28 @@ impl Story {
         format!("r{}", self.requests)
     }
 
-    fn of(&mut self, session: SessionId) -> &mut Expected {
+    fn of(&mut self, session: SessionId) -> &mut ExpectedContent {
         self.sessions.entry(session).or_default()
     }
 
     async fn say(&mut self, node: &Node, principal: &Principal, session: SessionId) {
         let id = self.id();
-        let (seq, _) = accepted(&node.say(principal, session, (&id, None, &id)).await);
+        let (seq, _) = expect_accepted(&node.send_text(principal, session, (&id, None, &id)).await);
         self.of(session).messages.push((seq, id));
     }
 
     async fn reply_and_park(&mut self, node: &Node, session: SessionId) {
         self.say(node, &staff("ann"), session).await;
-        let due = self.clock.runtime().now().plus(PARKED_FOR[usize::from(session.0[15]) % 3]);
-        let park = Act::Park(Park { due: Some(due), ..Park::default() });
-        accepted(&node.ask(&staff("ann"), session, (&self.id(), None, park)).await);
+        let due = self.clock.runtime().now().plus(PARKED_FOR_MS[usize::from(session.0[15]) % 3]);
+        let park = Act::Park(Park { due_at: Some(due), ..Park::default() });
+        expect_accepted(&node.submit(&staff("ann"), session, (&self.id(), None, park)).await);
         self.of(session).due = due;
     }
 
     async fn sign_in(&mut self, node: &Node) -> Result<(), RequestError> {
         let sign_in = AgentAct::SignIn { device: "d".into(), capacity: 2, queues: vec!["support".into()] };
-        for act in [sign_in, AgentAct::State { ready: true, reason: None }] {
-            node.router.ask_agent(ann(), MessageId(self.id()), act).await?;
+        for act in [sign_in, AgentAct::SetReady { ready: true, reason: None }] {
+            node.router.act_as_agent(ann(), MessageId(self.id()), act).await?;
         }
         Ok(())
     }
@@ -81,7 +82,7 @@ impl Story {
     async fn serve(&mut self, node: &Node, mut waiting: BTreeSet<SessionId>) {
         self.sign_in(node).await.unwrap();
         loop {
-            let held = node.agent("ann").await.held;
+            let held = node.agent_summary("ann").await.held;
             if held.is_empty() && waiting.is_empty() {
                 return;
             }
@@ -89,7 +90,7 @@ impl Story {
             if let Some((reservation, held)) = offers.find(|(_, held)| waiting.contains(&held.session)) {
                 waiting.remove(&held.session);
                 let accept = (self.id(), Act::Accept { reservation });
-                accepted(&node.ask(&staff("ann"), held.session, (&accept.0, None, accept.1)).await);
+                expect_accepted(&node.submit(&staff("ann"), held.session, (&accept.0, None, accept.1)).await);
                 self.reply_and_park(node, held.session).await;
             }
             yield_now().await;
@@ -100,8 +101,8 @@ impl Story {
         let principal = staff("ann");
         let id = MessageId(self.id());
         let request =
-            ActRequest { by: principal.by.clone(), id, after: None, act: Act::Pull(Pull::default()) };
-        accepted(&capacity::ask(&*node.router, principal, session, request).await);
+            ActRequest { by: principal.by.clone(), id, known_seq: None, act: Act::Pull(Pull::default()) };
+        expect_accepted(&capacity::perform_act(&*node.router, principal, session, request).await);
         self.of(session).wakes.push(UnparkReason::Pull);
         self.reply_and_park(node, session).await;
     }
@@ -118,7 +119,7 @@ impl Story {
         for (number, session) in (day..).zip(self.sessions.keys().copied().collect::<Vec<_>>()) {
             if number % 4 == 0 {
                 self.say(node, &customer(), session).await;
-                self.of(session).wakes.push(UnparkReason::Message);
+                self.of(session).wakes.push(UnparkReason::CustomerMessage);
                 self.serve(node, BTreeSet::from([session])).await;
             } else if number % 4 == 2 {
                 self.resume(node, session).await;
@@ -128,11 +129,11 @@ impl Story {
     }
 
     /// Waits until all conversations are dormant, and checks that the workbin lists each once, by due time.
-    async fn rest(&self, node: &Node) {
+    async fn assert_all_parked(&self, node: &Node) {
         // A late confirmation from the agent's journal starts the time to dormancy again.
         loop {
-            self.clock.advance(limits::DORMANT_AFTER + 1_000);
-            if timeout(Duration::from_millis(200), all_dormant(node, self.clock.runtime().now()))
+            self.clock.advance(limits::DORMANT_AFTER_MS + 1_000);
+            if timeout(Duration::from_millis(200), until_all_dormant(node, self.clock.runtime().now()))
                 .await
                 .is_ok()
             {
@@ -141,15 +142,16 @@ impl Story {
         }
         let mut expected: Vec<_> = self.sessions.iter().map(|(id, expected)| (expected.due, *id)).collect();
         expected.sort();
-        assert_eq!(rows(node).await, expected.len(), "the owner deletes replaced rows");
+        assert_eq!(workbin_row_count(node).await, expected.len(), "the owner deletes replaced rows");
         assert_eq!(workbin(node).await, expected.into_iter().map(|(_, id)| id).collect::<Vec<_>>());
     }
 
     /// The agent's state and the latest events of each conversation.
     async fn describe(&self, node: &Node) -> String {
-        let mut lines = vec![format!("at {:?}: {:?}", self.clock.runtime().now(), node.agent("ann").await)];
+        let mut lines =
+            vec![format!("at {:?}: {:?}", self.clock.runtime().now(), node.agent_summary("ann").await)];
         for session in self.sessions.keys() {
-            let events = node.all(*session).await.unwrap();
+            let events = node.events(*session).await.unwrap();
             let latest = events[events.len().saturating_sub(6)..].iter();
             lines.extend(latest.map(|event| format!("{session} {:?} {:?}", event.at, event.what)));
         }
@@ -160,9 +162,9 @@ impl Story {
         for (session, expected) in &self.sessions {
             let mut messages = Vec::new();
             let mut wakes = Vec::new();
-            for event in node.all(*session).await.unwrap() {
+            for event in node.events(*session).await.unwrap() {
                 match &event.what {
-                    EventKind::Message { text, .. } if event.id.is_some() => {
+                    EventKind::Message { text, .. } if event.request_id.is_some() => {
                         messages.push((event.seq.0, text.clone()))
                     }
                     EventKind::Unparked(unparked) => wakes.push(unparked.why),
@@ -172,7 +174,7 @@ impl Story {
             }
             assert_eq!((&messages, &wakes), (&expected.messages, &expected.wakes));
         }
-        for why in [UnparkReason::Message, UnparkReason::Due, UnparkReason::Pull] {
+        for why in [UnparkReason::CustomerMessage, UnparkReason::Due, UnparkReason::Pull] {
             let wakes = self.sessions.values().flat_map(|expected| &expected.wakes);
             assert!(wakes.filter(|wake| **wake == why).count() >= 20, "{why:?} is exercised");
         }
@@ -180,12 +182,17 @@ impl Story {
 }
 
 /// A conversation that woke early leaves its wake-up behind. That loads it once more, without a request.
-async fn all_dormant(node: &Node, now: Time) {
+async fn until_all_dormant(node: &Node, now: Time) {
     for shard in 0..SHARDS {
-        while !reading::due(&*node.store, shard, reading::AFTER_MARK, now).await.unwrap().due.is_empty() {
+        while !reading::due_wakeups(&*node.store, shard, reading::KEY_AFTER_MARK, now)
+            .await
+            .unwrap()
+            .due
+            .is_empty()
+        {
             yield_now().await;
         }
-        while !listed((node, shard)).await.1.is_empty() {
+        while !read_active_list((node, shard)).await.1.is_empty() {
             yield_now().await;
         }
     }
@@ -206,25 +213,23 @@ async fn workbin(node: &Node) -> Vec<SessionId> {
     }
 }
 
-/// The number of rows in Ann's workbin.
-async fn rows(node: &Node) -> usize {
+async fn workbin_row_count(node: &Node) -> usize {
     let table = Table::Workbins;
     let partition = Bytes::from_static(b"agent:ann");
     let from = Bytes::new();
-    let slice = Slice { table, partition, from, to: None, limit: 500, bytes: usize::MAX, reverse: false };
+    let slice = Slice { table, partition, from, to: None, limit: 500, bytes_max: usize::MAX, reverse: false };
     node.store.read(slice).await.unwrap().rows.len()
 }
 
-/// Starts the first node, and parks these conversations.
-async fn begin(disk: &Disk, story: &mut Story, sessions: BTreeSet<SessionId>) -> Node {
+async fn start_and_park(disk: &Disk, story: &mut Story, sessions: BTreeSet<SessionId>) -> Node {
     let node = Node::start(disk, &story.clock).await.unwrap();
-    let text = center().replace("[service.support]\n", "[service.support]\nasync = true\n");
+    let text = center_with_agents().replace("[service.support]\n", "[service.support]\nasync = true\n");
     node.router.apply_center(1, text).await.unwrap();
     for session in &sessions {
-        accepted(&node.create(*session).await);
+        expect_accepted(&node.create(*session).await);
     }
     story.serve(&node, sessions).await;
-    story.rest(&node).await;
+    story.assert_all_parked(&node).await;
     node
 }
 
@@ -233,16 +238,18 @@ fn conversations_survive_three_weeks_with_a_takeover_each_day() {
     let disk = Disk::new();
     let mut story = Story { clock: Clock::new(), sessions: BTreeMap::new(), requests: 0 };
     let sessions = (0..6).map(session).collect();
-    live(async { timeout(TIMEOUT, begin(&disk, &mut story, sessions)).await.map(drop).unwrap() });
+    run_process(async {
+        timeout(TIMEOUT, start_and_park(&disk, &mut story, sessions)).await.map(drop).unwrap()
+    });
     for day in 1..=21 {
         disk.kill();
         story.clock.advance(12 * HOUR);
-        live(async {
+        run_process(async {
             let node = Node::start(&disk, &story.clock).await.unwrap();
             story.clock.advance(12 * HOUR);
             let task = async {
                 story.day(&node, day).await;
-                story.rest(&node).await;
+                story.assert_all_parked(&node).await;
             };
             if timeout(TIMEOUT, task).await.is_err() {
                 panic!("day {day} does not end\n{}", story.describe(&node).await);
@@ -250,7 +257,7 @@ fn conversations_survive_three_weeks_with_a_takeover_each_day() {
         });
     }
     disk.kill();
-    live(async { story.verify(&Node::start(&disk, &story.clock).await.unwrap()).await });
+    run_process(async { story.verify(&Node::start(&disk, &story.clock).await.unwrap()).await });
 }
 
 #[test]
@@ -258,16 +265,16 @@ fn a_reader_hides_rows_that_disagree_with_the_head_and_deletes_outdated_ones() {
     let disk = Disk::new();
     let mut story = Story { clock: Clock::new(), sessions: BTreeMap::new(), requests: 0 };
     let test = async {
-        let node = begin(&disk, &mut story, BTreeSet::from([session(1)])).await;
+        let node = start_and_park(&disk, &mut story, BTreeSet::from([session(1)])).await;
         let workbin_id = WorkbinId::Agent(ann());
         let due = story.clock.runtime().now();
         let stray = |seq| -> Vec<Mutation> {
-            let entry = WorkbinEntry { workbin: workbin_id.clone(), due, seq: Seq(seq), unread: false };
-            workbins::rows(session(1), (None, Some(&entry)), due)
+            let entry = WorkbinEntry { workbin: workbin_id.clone(), due, seq: Seq(seq), is_unread: false };
+            workbins::workbin_rows(session(1), (None, Some(&entry)), due)
         };
         node.store.write(Batch { mutations: [stray(1), stray(9_999)].concat() }).await.unwrap();
         assert_eq!(workbin(&node).await, [session(1)]);
-        assert_eq!(rows(&node).await, 2, "the head of the later row may still arrive");
+        assert_eq!(workbin_row_count(&node).await, 2, "the head of the later row may still arrive");
     };
-    live(async { timeout(TIMEOUT, test).await.unwrap() });
+    run_process(async { timeout(TIMEOUT, test).await.unwrap() });
 }

@@ -8,29 +8,32 @@ use holdfast_domain::session::event::{Event, EventKind, Notice};
 use holdfast_domain::session::input::Act;
 use holdfast_store::rows::embedded::disk::Disk;
 
-use super::super::harness::{Clock, Node, accepted, auditor, center, customer, live, session, staff};
+use super::super::harness::{
+    Clock, Node, auditor, center_with_agents, customer, expect_accepted, run_process, session, staff,
+};
 
-/// The time within which a change must apply.
-const SOON: Duration = Duration::from_secs(1);
+const APPLY_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Waits up to [`SOON`] for a condition.
-async fn soon(mut is_so: impl AsyncFnMut() -> bool) {
+async fn wait_until(mut is_so: impl AsyncFnMut() -> bool) {
     let so = async {
         while !is_so().await {
             tokio::task::yield_now().await;
         }
     };
-    assert!(tokio::time::timeout(SOON, so).await.is_ok(), "the change did not apply within a second");
+    assert!(
+        tokio::time::timeout(APPLY_TIMEOUT, so).await.is_ok(),
+        "the change did not apply within a second"
+    );
 }
 
 async fn apply(node: &Node, change: impl FnOnce(String) -> String) {
     let version = node.router.center().version;
-    let text = change(center());
+    let text = change(center_with_agents());
     node.router.apply_center(version, text).await.expect("the configuration must be accepted");
 }
 
 async fn has(node: &Node, id: SessionId, what: impl Fn(&Event) -> bool) -> bool {
-    node.all(id).await.unwrap().iter().any(|event| what(event))
+    node.events(id).await.unwrap().iter().any(|event| what(event))
 }
 
 /// Adds the queue `billing`, and a service that uses that queue.
@@ -40,10 +43,10 @@ fn with_billing(text: String) -> String {
 
 #[test]
 fn a_signed_in_agent_gets_the_new_capacity_and_queues() {
-    live(async {
+    run_process(async {
         let node = Node::start(&Disk::new(), &Clock::new()).await.unwrap();
-        accepted(&node.create(session(1)).await);
-        node.serve("ann", session(1)).await;
+        expect_accepted(&node.create(session(1)).await);
+        node.accept_offer("ann", session(1)).await;
         apply(&node, |text| {
             let ann = "[agent.ann]\nnick = \"ann\"\nunits = [\"demo\"]\nroles = [\"agent\"]\nqueues = [";
             let (before, after) = text.split_once(ann).expect("the configuration must contain ann");
@@ -52,30 +55,34 @@ fn a_signed_in_agent_gets_the_new_capacity_and_queues() {
             with_billing(format!("{before}{ann}{after}"))
         })
         .await;
-        soon(async || node.agent("ann").await.capacity == 5).await;
-        assert_eq!(node.agent("ann").await.held.len(), 1, "ann must keep her current chat");
-        accepted(&node.create(session(2)).await);
+        wait_until(async || node.agent_summary("ann").await.capacity == 5).await;
+        assert_eq!(node.agent_summary("ann").await.held.len(), 1, "ann must keep her current chat");
+        expect_accepted(&node.create(session(2)).await);
         apply(&node, |text| with_billing(text).replace("queue = \"support\"", "queue = \"billing\"")).await;
         let billing =
             |event: &Event| matches!(&event.what, EventKind::Queued { queue, .. } if queue == "billing");
-        soon(async || has(&node, session(2), billing).await).await;
+        wait_until(async || has(&node, session(2), billing).await).await;
     });
 }
 
 #[test]
 fn a_chat_keeps_its_queue_position_when_its_agent_signs_out_or_is_removed() {
-    live(async {
+    run_process(async {
         let node = Node::start(&Disk::new(), &Clock::new()).await.unwrap();
         let id = session(1);
-        accepted(&node.create(id).await);
-        node.serve("ann", id).await;
+        expect_accepted(&node.create(id).await);
+        node.accept_offer("ann", id).await;
         let out = AgentAct::SignOut { device: "d".into() };
-        node.router.ask_agent(AgentId("ann".into()), MessageId("out".into()), out).await.unwrap();
-        tokio::time::timeout(SOON, node.serve("ben", id)).await.expect("the next agent must get the chat");
-        accepted(&node.say(&staff("ben"), id, ("hi", None, "Ben here")).await);
+        node.router.act_as_agent(AgentId("ann".into()), MessageId("out".into()), out).await.unwrap();
+        tokio::time::timeout(APPLY_TIMEOUT, node.accept_offer("ben", id))
+            .await
+            .expect("the next agent must get the chat");
+        expect_accepted(&node.send_text(&staff("ben"), id, ("hi", None, "Ben here")).await);
         apply(&node, |text| text.replace("[agent.ben]", "[agent.bill]")).await;
-        tokio::time::timeout(SOON, node.serve("sue", id)).await.expect("the next agent must get the chat");
-        let events = node.all(id).await.unwrap();
+        tokio::time::timeout(APPLY_TIMEOUT, node.accept_offer("sue", id))
+            .await
+            .expect("the next agent must get the chat");
+        let events = node.events(id).await.unwrap();
         let since = events.iter().filter_map(|event| match &event.what {
             EventKind::Queued { since, .. } => Some(*since),
             _ => None,
@@ -90,12 +97,12 @@ fn a_chat_keeps_its_queue_position_when_its_agent_signs_out_or_is_removed() {
 
 #[test]
 fn an_open_conversation_uses_the_new_timers_texts_and_codes() {
-    live(async {
+    run_process(async {
         let node = Node::start(&Disk::new(), &Clock::new()).await.unwrap();
         let id = session(1);
-        accepted(&node.create(id).await);
-        node.serve("ann", id).await;
-        accepted(&node.say(&staff("ann"), id, ("a", None, "hello")).await);
+        expect_accepted(&node.create(id).await);
+        node.accept_offer("ann", id).await;
+        expect_accepted(&node.send_text(&staff("ann"), id, ("a", None, "hello")).await);
         apply(&node, |text| {
             let more = "dispositions = [\"sold\"]\ntimers = { idle_alert_after = \"1s\" }\ntexts = { idle = \"Hello?\" }\n";
             let service = "[service.support]\n";
@@ -103,17 +110,16 @@ fn an_open_conversation_uses_the_new_timers_texts_and_codes() {
                 .replace("nick = \"ann\"", "nick = \"Anna\"")
         })
         .await;
-        let is_named =
-            |event: &Event| matches!(&event.what, EventKind::Notice(Notice::Nick(nick)) if nick == "Anna");
-        soon(async || has(&node, id, is_named).await).await;
+        let is_named = |event: &Event| matches!(&event.what, EventKind::Notice(Notice::NickChanged(nick)) if nick == "Anna");
+        wait_until(async || has(&node, id, is_named).await).await;
         let says = |event: &Event| matches!(&event.what, EventKind::Message { text, .. } if text == "Hello?");
-        tokio::time::timeout(SOON * 3, async { until_event(&node, id, says).await })
+        tokio::time::timeout(APPLY_TIMEOUT * 3, async { until_event(&node, id, says).await })
             .await
             .expect("the new idle timer must fire");
         let file = |code: &str| Act::Disposition { code: code.into() };
-        assert!(node.ask(&staff("ann"), id, ("f1", None, file("odd"))).await.is_err());
-        accepted(&node.ask(&auditor(), id, ("f2", None, file("sold"))).await);
-        accepted(&node.say(&customer(), id, ("m", None, "still here")).await);
+        assert!(node.submit(&staff("ann"), id, ("f1", None, file("odd"))).await.is_err());
+        expect_accepted(&node.submit(&auditor(), id, ("f2", None, file("sold"))).await);
+        expect_accepted(&node.send_text(&customer(), id, ("m", None, "still here")).await);
     });
 }
 

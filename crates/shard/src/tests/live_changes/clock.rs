@@ -8,17 +8,19 @@ use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::event::{Event, EventKind, OfferEnd};
 use holdfast_store::rows::embedded::disk::Disk;
 
-use super::super::harness::{Clock, Node, accepted, center, customer, live, session, staff};
+use super::super::harness::{
+    Clock, Node, center_with_agents, customer, expect_accepted, run_process, session, staff,
+};
 
 const HOUR: i64 = 3_600_000;
 
-/// The offer timeout in these tests.
-const OFFER: Duration = Duration::from_secs(1);
+const OFFER_TIMEOUT: Duration = Duration::from_secs(1);
 
 async fn node(disk: &Disk, clock: &std::sync::Arc<Clock>) -> Node {
     let node = Node::start(disk, clock).await.unwrap();
     if node.router.center().version == 1 {
-        let text = center().replace("[queue.support]\n", "[queue.support]\noffer_timeout = \"1s\"\n");
+        let text =
+            center_with_agents().replace("[queue.support]\n", "[queue.support]\noffer_timeout = \"1s\"\n");
         node.router.apply_center(1, text).await.unwrap();
     }
     node
@@ -26,16 +28,16 @@ async fn node(disk: &Disk, clock: &std::sync::Arc<Clock>) -> Node {
 
 async fn waits_for(node: &Node, id: SessionId, what: impl Fn(&Event) -> bool) {
     let so = async {
-        while !node.all(id).await.unwrap().iter().any(|event| what(event)) {
+        while !node.events(id).await.unwrap().iter().any(|event| what(event)) {
             tokio::task::yield_now().await;
         }
     };
-    assert!(tokio::time::timeout(OFFER * 5, so).await.is_ok(), "the event did not arrive");
+    assert!(tokio::time::timeout(OFFER_TIMEOUT * 5, so).await.is_ok(), "the event did not arrive");
 }
 
 /// Asserts that no absence or idle timer has fired, and that event times are in order.
 async fn assert_undisturbed(node: &Node, id: SessionId) {
-    let events = node.all(id).await.unwrap();
+    let events = node.events(id).await.unwrap();
     assert!(events.is_sorted_by_key(|event| event.at), "time ran backward");
     let gone = |event: &&std::sync::Arc<Event>| {
         matches!(
@@ -55,36 +57,36 @@ async fn jump_clock(by: i64) {
     let node = node(&disk, &clock).await;
     let talks = session(1);
     let waits = session(2);
-    accepted(&node.create(talks).await);
-    node.serve("ann", talks).await;
-    let busy = AgentAct::State { ready: false, reason: None };
-    node.router.ask_agent(AgentId("ann".into()), MessageId("busy".into()), busy).await.unwrap();
-    accepted(&node.create(waits).await);
-    clock.set(by);
+    expect_accepted(&node.create(talks).await);
+    node.accept_offer("ann", talks).await;
+    let busy = AgentAct::SetReady { ready: false, reason: None };
+    node.router.act_as_agent(AgentId("ann".into()), MessageId("busy".into()), busy).await.unwrap();
+    expect_accepted(&node.create(waits).await);
+    clock.set_wall_offset(by);
     // Ten seconds is too short for a party to count as away.
     clock.advance(10_000);
-    accepted(&node.say(&staff("ann"), talks, ("a", None, "here I am")).await);
-    accepted(&node.say(&customer(), talks, ("c", None, "so am I")).await);
+    expect_accepted(&node.send_text(&staff("ann"), talks, ("a", None, "here I am")).await);
+    expect_accepted(&node.send_text(&customer(), talks, ("c", None, "so am I")).await);
     assert_undisturbed(&node, talks).await;
     assert_undisturbed(&node, waits).await;
     // An offer after the jump has the normal duration.
     node.router
-        .ask_agent(
+        .act_as_agent(
             AgentId("ben".into()),
             MessageId("in".into()),
             AgentAct::SignIn { device: "d".into(), capacity: 2, queues: vec!["support".into()] },
         )
         .await
         .unwrap();
-    let ready = AgentAct::State { ready: true, reason: None };
-    node.router.ask_agent(AgentId("ben".into()), MessageId("ready".into()), ready).await.unwrap();
+    let ready = AgentAct::SetReady { ready: true, reason: None };
+    node.router.act_as_agent(AgentId("ben".into()), MessageId("ready".into()), ready).await.unwrap();
     waits_for(&node, waits, |event| matches!(event.what, EventKind::Offered { .. })).await;
-    clock.set(0);
+    clock.set_wall_offset(0);
     waits_for(&node, waits, |event| {
         matches!(event.what, EventKind::OfferEnded { why: OfferEnd::TimedOut, .. })
     })
     .await;
-    let events = node.all(waits).await.unwrap();
+    let events = node.events(waits).await.unwrap();
     let at = |is: fn(&EventKind) -> bool| events.iter().find(|event| is(&event.what)).unwrap().at;
     let lasted = at(|what| matches!(what, EventKind::OfferEnded { .. }))
         .since(at(|what| matches!(what, EventKind::Offered { .. })));
@@ -96,12 +98,12 @@ async fn jump_clock(by: i64) {
 
 #[test]
 fn a_forward_clock_jump_removes_no_party() {
-    live(jump_clock(HOUR));
+    run_process(jump_clock(HOUR));
 }
 
 #[test]
 fn a_backward_clock_jump_delays_no_timer() {
-    live(jump_clock(-HOUR));
+    run_process(jump_clock(-HOUR));
 }
 
 /// A node starts with a clock that is an hour ahead, and restarts after the clock has been corrected.
@@ -110,30 +112,30 @@ fn timers_keep_running_in_a_session_created_under_a_fast_clock() {
     let clock = Clock::new();
     let disk = Disk::new();
     let id = session(1);
-    clock.set(HOUR);
-    let before = live(async {
+    clock.set_wall_offset(HOUR);
+    let before = run_process(async {
         let node = node(&disk, &clock).await;
-        accepted(&node.create(id).await);
-        node.all(id).await.unwrap().last().unwrap().at
+        expect_accepted(&node.create(id).await);
+        node.events(id).await.unwrap().last().unwrap().at
     });
     disk.kill();
-    clock.set(0);
-    live(async {
+    clock.set_wall_offset(0);
+    run_process(async {
         let node = node(&disk, &clock).await;
-        node.serve("ann", id).await;
-        accepted(&node.say(&staff("ann"), id, ("a", None, "hello")).await);
+        node.accept_offer("ann", id).await;
+        expect_accepted(&node.send_text(&staff("ann"), id, ("a", None, "hello")).await);
         clock.advance(700_000);
         waits_for(&node, id, |event| {
             matches!(event.what, EventKind::IdleAlert { .. } | EventKind::Away { .. })
         })
         .await;
-        let events = node.all(id).await.unwrap();
+        let events = node.events(id).await.unwrap();
         assert!(
             events.is_sorted_by_key(|event| event.at) && events.last().unwrap().at > before.plus(700_000)
         );
         let new = session(2);
-        accepted(&node.create(new).await);
-        let began = node.all(new).await.unwrap()[0].at;
+        expect_accepted(&node.create(new).await);
+        let began = node.events(new).await.unwrap()[0].at;
         assert!(began < before, "a new session must use the corrected time");
     });
 }
@@ -141,19 +143,19 @@ fn timers_keep_running_in_a_session_created_under_a_fast_clock() {
 /// When a slow clock is corrected, a conversation adopts the correct time with its next message.
 #[test]
 fn a_conversation_adopts_the_corrected_time_with_its_next_message() {
-    live(async {
+    run_process(async {
         let clock = Clock::new();
         let disk = Disk::new();
         let id = session(1);
-        clock.set(-HOUR);
+        clock.set_wall_offset(-HOUR);
         let node = node(&disk, &clock).await;
-        accepted(&node.create(id).await);
-        node.serve("ann", id).await;
-        accepted(&node.say(&staff("ann"), id, ("a", None, "hello")).await);
-        clock.set(0);
-        accepted(&node.say(&customer(), id, ("m0", None, "now?")).await);
-        accepted(&node.say(&customer(), id, ("m1", None, "now!")).await);
-        let events = node.all(id).await.unwrap();
+        expect_accepted(&node.create(id).await);
+        node.accept_offer("ann", id).await;
+        expect_accepted(&node.send_text(&staff("ann"), id, ("a", None, "hello")).await);
+        clock.set_wall_offset(0);
+        expect_accepted(&node.send_text(&customer(), id, ("m0", None, "now?")).await);
+        expect_accepted(&node.send_text(&customer(), id, ("m1", None, "now!")).await);
+        let events = node.events(id).await.unwrap();
         let first = events[0].at;
         let last = events.last().unwrap().at;
         assert!(last.since(first) >= 3_600_000, "{} ms", last.since(first));
@@ -166,20 +168,20 @@ fn a_conversation_adopts_the_corrected_time_with_its_next_message() {
 /// the corrected time yet, because the agent's reply would then be an hour overdue.
 #[test]
 fn a_corrected_clock_does_not_remove_an_agent_who_has_yet_to_reply() {
-    live(async {
+    run_process(async {
         let clock = Clock::new();
         let disk = Disk::new();
         let id = session(1);
-        clock.set(-HOUR);
+        clock.set_wall_offset(-HOUR);
         let node = node(&disk, &clock).await;
-        accepted(&node.create(id).await);
-        node.serve("ann", id).await;
-        clock.set(0);
-        accepted(&node.say(&customer(), id, ("m0", None, "now?")).await);
-        accepted(&node.say(&customer(), id, ("m1", None, "now!")).await);
-        let events = node.all(id).await.unwrap();
+        expect_accepted(&node.create(id).await);
+        node.accept_offer("ann", id).await;
+        clock.set_wall_offset(0);
+        expect_accepted(&node.send_text(&customer(), id, ("m0", None, "now?")).await);
+        expect_accepted(&node.send_text(&customer(), id, ("m1", None, "now!")).await);
+        let events = node.events(id).await.unwrap();
         assert!(events.last().unwrap().at.since(events[0].at) < 600_000, "{events:?}");
-        accepted(&node.say(&staff("ann"), id, ("a", None, "hello")).await);
+        expect_accepted(&node.send_text(&staff("ann"), id, ("a", None, "hello")).await);
         assert_undisturbed(&node, id).await;
     });
 }

@@ -6,7 +6,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use holdfast_base::codec::{Row, Store};
 use holdfast_base::types::{JournalId, SessionId};
-use holdfast_config_store::former::Wanted;
+use holdfast_config_store::former::FormerLookup;
 use holdfast_domain::session::event::{Event, EventKind, MessageRedacted};
 use holdfast_domain::session::input::{Act, ActRequest, Input};
 use holdfast_domain::session::redaction::Redactions;
@@ -20,12 +20,12 @@ use holdfast_store::journal::record::{RecordHead, rewrite_part};
 use holdfast_store::rows::Mutation;
 
 use super::feed::journal_change;
-use super::store;
+use super::write_until_stored;
 use crate::worker::append::record_metrics;
 use crate::worker::journal::{Journals, PendingInput};
-use crate::worker::read::in_units;
+use crate::worker::read::is_in_unit;
 use crate::worker::requests::{channel, recorded};
-use crate::worker::{Completion, Key, Worker, WorkerServices};
+use crate::worker::{Completion, JournalKey, Worker, WorkerServices};
 
 /// A request to an archived conversation, with the record as it was read.
 pub(in crate::worker) struct Amendment {
@@ -44,14 +44,12 @@ pub(in crate::worker) enum Finding {
     RedactedParts(Vec<Mutation>),
 }
 
-/// A completed phase of an amendment.
 pub(in crate::worker) enum AmendmentStep {
     Searched(Box<Amendment>, Result<Finding, RequestError>),
     Stored(SessionId),
 }
 
-/// The new content of a record.
-struct Revision {
+struct RecordRevision {
     /// The writes of its parts, in order.
     parts: Vec<Mutation>,
     state: ChangeState,
@@ -59,7 +57,7 @@ struct Revision {
 }
 
 /// The writes of one amendment, in the order of rule A2.
-struct Writes {
+struct AmendmentWrites {
     /// The active-list row, and part 0 as it was read.
     claim: Vec<Mutation>,
     parts: Vec<Mutation>,
@@ -84,11 +82,11 @@ impl Worker {
                 PendingInput::Session(ToSession::Act(principal, request, reply))
                     if request.act.may_follow_stop() =>
                 {
-                    if !in_units(&session, &principal) {
-                        reply.give(Err(Rejection::NoSession.into()));
+                    if !is_in_unit(&session, &principal) {
+                        reply.send(Err(Rejection::NoSession.into()));
                         continue;
                     }
-                    journals.reload(Key::Session(session.id()), waiting.collect());
+                    journals.reload(JournalKey::Session(session.id()), waiting.collect());
                     let request = ActRequest { act: request.act.normalized(), ..request };
                     return self.search_record(Box::new(Amendment {
                         session,
@@ -98,7 +96,9 @@ impl Worker {
                         reply,
                     }));
                 }
-                PendingInput::Session(input) => self.serve_from_record(session.clone(), head.parts, input),
+                PendingInput::Session(input) => {
+                    self.serve_from_record(session.clone(), head.part_count, input)
+                }
                 PendingInput::Agent(_) => {}
             }
         }
@@ -108,10 +108,10 @@ impl Worker {
         let services = self.services.clone();
         let writes = self.writes.clone();
         let stamp = self.stamps.next_stamp();
-        self.wait(async move {
+        self.spawn_completion(async move {
             // An archiver stores part 0 again, and the embedded store would let that replace a newer one.
-            writes.finished(&JournalId::Session(amendment.session.id())).await;
-            let finding = amendment.search(&services, stamp).await;
+            writes.until_idle(&JournalId::Session(amendment.session.id())).await;
+            let finding = amendment.read_finding(&services, stamp).await;
             Completion::Amendment(AmendmentStep::Searched(amendment, finding))
         });
     }
@@ -131,14 +131,14 @@ impl Worker {
                     Ok(finding) => match self.plan_writes(&mut amendment, finding) {
                         Ok((writes, receipt)) => {
                             // Its request to this conversation waits until the amendment is stored.
-                            self.pass_on_wait(&amendment.session, before);
+                            self.transfer_wait(&amendment.session, before);
                             return self.start_writes(*amendment, writes, receipt);
                         }
                         Err(error) => Err(error),
                     },
                     Err(error) => Err(error),
                 };
-                amendment.reply.give(result);
+                amendment.reply.send(result);
                 session
             }
             AmendmentStep::Stored(session) => {
@@ -146,7 +146,7 @@ impl Worker {
                 session
             }
         };
-        self.resume_inputs(journals, Key::Session(session));
+        self.resume_inputs(journals, JournalKey::Session(session));
     }
 
     /// Revises the amendment's session and part 0, and returns the writes that store them.
@@ -154,34 +154,35 @@ impl Worker {
         &mut self,
         amendment: &mut Amendment,
         finding: Finding,
-    ) -> Result<(Writes, Receipt), RequestError> {
+    ) -> Result<(AmendmentWrites, Receipt), RequestError> {
         let id = JournalId::Session(amendment.session.id());
         let before = amendment.session.head();
         let first_part = amendment.head.rewrite(&id, self.stamps.next_stamp());
         let stamp = self.stamps.next_stamp();
-        let Revision { parts, state, receipt } = match finding {
+        let RecordRevision { parts, state, receipt } = match finding {
             Finding::Duplicate(receipt) => {
-                Revision { parts: Vec::new(), state: ChangeState::Archived, receipt }
+                RecordRevision { parts: Vec::new(), state: ChangeState::Archived, receipt }
             }
-            Finding::RedactedParts(parts) => self.has_space().map(|()| amendment.redact(parts, stamp))?,
+            Finding::RedactedParts(parts) => self.check_space().map(|()| amendment.redact(parts, stamp))?,
             Finding::New => self
                 .decide_late(amendment)
                 .map(|(events, masked)| amendment.append(&events, masked, stamp))?,
         };
-        let change = journal_change(&id, (amendment.head.last, state), amendment.session.unit());
+        let change = journal_change(&id, amendment.head.last_seq, state, amendment.session.unit());
         let listing = self.amended_rows(&before, amendment.session.head());
-        let (_, listed) = self.list_row(&id);
-        let places = self.listing.begin_end(&id);
-        let unlists = self.unlists(&id, places);
-        Ok((Writes { claim: vec![listed, first_part], parts, listing, change, unlists }, receipt))
+        let (_, listed) = self.new_list_row(&id);
+        let places = self.active_list.flag_ending(&id);
+        let unlists = self.list_deletes(&id, places);
+        Ok((AmendmentWrites { claim: vec![listed, first_part], parts, listing, change, unlists }, receipt))
     }
 
     /// The events that the request causes, and the number of its masked values.
     fn decide_late(&self, amendment: &Amendment) -> Result<(Vec<Event>, u32), RequestError> {
         let Amendment { session, request, .. } = amendment;
-        let now = self.wall_clock().max(session.last_at());
-        let place = self.services.centers.place(session.service(), false, now).ok_or(Rejection::Stopped)?;
-        let rules = self.rules(&place, self.clock_offset);
+        let now = self.wall_clock().max(session.last_event_at());
+        let place =
+            self.services.centers.service_config(session.service(), false, now).ok_or(Rejection::Stopped)?;
+        let rules = self.decision_context(&place, self.clock_offset);
         let input = Input::Request(request.clone());
         let decide = || session.decide(&mut Presence::default(), &input, &rules, now);
         let decision = catch_unwind(AssertUnwindSafe(decide)).map_err(|_| RequestError::Quarantined)??;
@@ -189,29 +190,29 @@ impl Worker {
         if let Some(required) = levels.max().filter(|required| *required > rules.center.level) {
             return Err(Rejection::LevelTooLow { required }.into());
         }
-        self.has_space()?;
+        self.check_space()?;
         let seqs = std::iter::successors(Some(session.seq().next()), |seq| Some(seq.next()));
-        let events = decision.drafts.into_iter().zip(seqs).map(|(draft, seq)| draft.at(seq, now));
-        Ok((events.collect(), decision.masked))
+        let events = decision.drafts.into_iter().zip(seqs).map(|(draft, seq)| draft.into_event(seq, now));
+        Ok((events.collect(), decision.masked_count))
     }
 
-    fn start_writes(&mut self, amendment: Amendment, writes: Writes, receipt: Receipt) {
+    fn start_writes(&mut self, amendment: Amendment, writes: AmendmentWrites, receipt: Receipt) {
         let services = self.services.clone();
         let session = amendment.session.id();
         let reply = amendment.reply;
-        self.wait(async move {
+        self.spawn_completion(async move {
             let rows = &*services.rows;
             let runtime = &*services.runtime;
-            store(rows, runtime, writes.claim).await;
+            write_until_stored(rows, runtime, writes.claim).await;
             services.fence_checks.confirm().await;
             for part in writes.parts {
-                store(rows, runtime, vec![part]).await;
+                write_until_stored(rows, runtime, vec![part]).await;
             }
             services.fence_checks.confirm().await;
-            store(rows, runtime, writes.listing).await;
+            write_until_stored(rows, runtime, writes.listing).await;
             changes::announce(rows, runtime, writes.change).await;
-            store(rows, runtime, writes.unlists).await;
-            reply.give(Ok(receipt));
+            write_until_stored(rows, runtime, writes.unlists).await;
+            reply.send(Ok(receipt));
             Completion::Amendment(AmendmentStep::Stored(session))
         });
     }
@@ -219,35 +220,35 @@ impl Worker {
 
 impl Amendment {
     /// Reads what the decision needs. `stamp` is for a redacted part.
-    async fn search(&mut self, services: &WorkerServices, stamp: i64) -> Result<Finding, RequestError> {
+    async fn read_finding(&mut self, services: &WorkerServices, stamp: i64) -> Result<Finding, RequestError> {
         let Self { session, head, principal, request, .. } = self;
         let duplicate = if let Act::Redact { redaction, .. } = &request.act {
             redaction.check(&principal.by)?;
             return redacted_parts(services, session.id(), head, redaction, stamp).await;
         } else if let Act::ReceiveChannelEvent(event) = &mut request.act {
-            channel::search_record(services, (session, head.parts), (&request.id, event)).await?
+            channel::search_record(services, session, head.part_count, &request.id, event).await?
         } else {
-            recorded::original_result(services, session, head.parts, principal, request).await?
+            recorded::original_result(services, session, head.part_count, principal, request).await?
         };
-        let service = Wanted::Service(session.service().to_owned(), session.config());
-        if duplicate.is_none() && services.centers.unread_for(&service).is_some() {
-            services.load_former(service).await.map_err(|_| RequestError::Unknown)?;
+        let service = FormerLookup::Service(session.service().to_owned(), session.config_version());
+        if duplicate.is_none() && services.centers.unread_version_for(&service).is_some() {
+            services.load_earlier_center(service).await.map_err(|_| RequestError::Unknown)?;
         }
         Ok(duplicate.map_or(Finding::New, Finding::Duplicate))
     }
 
     /// Part 0 goes first, because a retry finds the copies in the state from the event's text.
-    fn redact(&mut self, parts: Vec<Mutation>, stamp: i64) -> Revision {
+    fn redact(&mut self, parts: Vec<Mutation>, stamp: i64) -> RecordRevision {
         let Self { session, request, .. } = self;
         let is_in_state =
             matches!(&request.act, Act::Redact { redaction, .. } if session.redact_state(redaction));
         let first_part = is_in_state.then(|| self.first_part(stamp));
         let parts = first_part.into_iter().chain(parts).collect();
-        Revision { parts, state: ChangeState::Redacted, receipt: self.receipt() }
+        RecordRevision { parts, state: ChangeState::Redacted, receipt: self.receipt() }
     }
 
     /// The events become a new part, which counts once part 0 names it.
-    fn append(&mut self, events: &[Event], masked: u32, stamp: i64) -> Revision {
+    fn append(&mut self, events: &[Event], masked: u32, stamp: i64) -> RecordRevision {
         let mut bodies = Vec::new();
         for event in events {
             record_metrics(&self.session, event);
@@ -258,13 +259,13 @@ impl Amendment {
         }
         let mut parts = Vec::new();
         let mut receipt = self.receipt();
-        if let Some(own) = events.iter().find(|event| event.id.is_some()).or(events.first()) {
-            (self.head.parts, self.head.last) = (self.head.parts + 1, self.session.seq());
+        if let Some(own) = events.iter().find(|event| event.request_id.is_some()).or(events.first()) {
+            (self.head.part_count, self.head.last_seq) = (self.head.part_count + 1, self.session.seq());
             let id = JournalId::Session(self.session.id());
-            parts = vec![rewrite_part(&id, self.head.parts, &bodies, stamp), self.first_part(stamp)];
-            receipt = Receipt { seq: own.seq, masked, ..receipt };
+            parts = vec![rewrite_part(&id, self.head.part_count, &bodies, stamp), self.first_part(stamp)];
+            receipt = Receipt { seq: own.seq, masked_count: masked, ..receipt };
         }
-        Revision { parts, state: ChangeState::Archived, receipt }
+        RecordRevision { parts, state: ChangeState::Archived, receipt }
     }
 
     /// The write of part 0 with the current state.
@@ -275,7 +276,13 @@ impl Amendment {
     }
 
     const fn receipt(&self) -> Receipt {
-        Receipt { seq: self.head.last, at: self.session.last_at(), repeated: false, party: None, masked: 0 }
+        Receipt {
+            seq: self.head.last_seq,
+            at: self.session.last_event_at(),
+            is_duplicate: false,
+            added_party: None,
+            masked_count: 0,
+        }
     }
 }
 
@@ -288,9 +295,9 @@ async fn redacted_parts(
 ) -> Result<Finding, RequestError> {
     let id = JournalId::Session(session);
     let redactions = Redactions::from(redaction.clone());
-    let part = rewritten_part(&*services.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
+    let part = rewritten_part(&*services.rows, &id, head, &redactions, redaction.seq, stamp).await;
     let part = part.map_err(|_| RequestError::Unknown)?.ok_or(Rejection::NoMessage)?;
-    let others = parts_without_html(&*services.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
+    let others = parts_without_html(&*services.rows, &id, head, &redactions, redaction.seq, stamp).await;
     let mut parts = others.map_err(|_| RequestError::Unknown)?;
     parts.push(part);
     Ok(Finding::RedactedParts(parts))

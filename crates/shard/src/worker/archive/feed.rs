@@ -5,23 +5,22 @@ use holdfast_base::types::{JournalId, Seq, Time};
 use holdfast_store::changes::{self, Change, ChangeState, Subject};
 
 use crate::worker::journal::{Journals, Machine, OpenJournal, Stage};
-use crate::worker::{Completion, Key, Worker};
+use crate::worker::{Completion, JournalKey, Worker};
 
 /// The most milliseconds for which an event stays unannounced, and between two rows of an agent's open day.
-const ANNOUNCE_WITHIN: u64 = 300_000;
+const ANNOUNCE_WITHIN_MS: u64 = 300_000;
 
 /// Milliseconds between a head and its row. The heads at the start of a conversation, or at its end, thus share
 /// one row, and every consumer reads the journal once for them.
-const AFTER_HEAD: u64 = 1_000;
+const DELAY_AFTER_HEAD_MS: u64 = 1_000;
 
-/// The most milliseconds before another attempt.
-const RETRY_WITHIN: u64 = 5_000;
+const RETRY_WITHIN_MS: u64 = 5_000;
 
 /// How current a journal's rows in the change feed are.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct FeedStatus {
     /// A row up to this event was confirmed in time.
-    covered: Seq,
+    announced_up_to: Seq,
     next: NextRow,
 }
 
@@ -39,7 +38,7 @@ enum NextRow {
 
 impl FeedStatus {
     /// When the next row is written.
-    pub const fn due(&self) -> Option<Time> {
+    pub const fn due_at(&self) -> Option<Time> {
         match self.next {
             NextRow::Planned(at) | NextRow::Retry(at) => Some(at),
             NextRow::Unneeded | NextRow::Writing { .. } => None,
@@ -48,7 +47,7 @@ impl FeedStatus {
 }
 
 /// The change to announce. The write sets its time.
-pub(super) fn journal_change(id: &JournalId, (seq, state): (Seq, ChangeState), unit: &str) -> Change {
+pub(super) fn journal_change(id: &JournalId, seq: Seq, state: ChangeState, unit: &str) -> Change {
     Change { at: Time(0), subject: Subject::Journal(id.clone()), seq, state, unit: unit.to_owned() }
 }
 
@@ -56,15 +55,15 @@ impl Worker {
     /// The status of a replayed journal. One that is not on the active list was announced before it became
     /// dormant, so loading it writes no row.
     pub(crate) fn adopted_feed_status(&self, journal: &OpenJournal) -> FeedStatus {
-        let was_dormant = self.is_listed && self.listing.places(&journal.id).is_empty();
+        let was_dormant = self.has_read_list && self.active_list.positions(&journal.id).is_empty();
         let covered = if was_dormant { journal.window.published() } else { Seq(0) };
-        FeedStatus { covered, next: NextRow::Unneeded }
+        FeedStatus { announced_up_to: covered, next: NextRow::Unneeded }
     }
 
     /// Whether the journal has events that no row covers, or is an agent's open day, whose time passes.
     pub(crate) fn is_unannounced(&self, journal: &OpenJournal) -> bool {
         let is_open_day = matches!(&journal.machine, Machine::Agent(day, _) if day.is_open());
-        (journal.window.last() > journal.feed.covered || is_open_day)
+        (journal.window.last_seq() > journal.feed.announced_up_to || is_open_day)
             && journal.stage != Stage::Archiving
             && !journal.gauge.is_quarantined()
     }
@@ -72,7 +71,7 @@ impl Worker {
     /// Sets the time of the next row, if one is needed and has none.
     pub(crate) fn plan_change_row(&self, journal: &mut OpenJournal) {
         if journal.feed.next == NextRow::Unneeded && self.is_unannounced(journal) {
-            journal.feed.next = NextRow::Planned(self.jittered(ANNOUNCE_WITHIN));
+            journal.feed.next = NextRow::Planned(self.jittered_time(ANNOUNCE_WITHIN_MS));
         }
     }
 
@@ -81,19 +80,18 @@ impl Worker {
         if !self.is_unannounced(journal) {
             return;
         }
-        let soon = self.now().plus(AFTER_HEAD);
+        let soon = self.now().plus(DELAY_AFTER_HEAD_MS);
         journal.feed.next = match journal.feed.next {
             NextRow::Unneeded => NextRow::Planned(soon),
             NextRow::Planned(at) => NextRow::Planned(at.min(soon)),
             NextRow::Writing { .. } => NextRow::Writing { is_outdated: true },
             retry @ NextRow::Retry(_) => retry,
         };
-        self.schedule(journal);
+        self.set_timer(journal);
     }
 
-    /// Writes the next row if its time has come.
     pub(crate) fn write_due_change_row(&mut self, journal: &mut OpenJournal) {
-        if journal.feed.due().is_some_and(|at| at <= self.now()) {
+        if journal.feed.due_at().is_some_and(|at| at <= self.now()) {
             journal.feed.next = NextRow::Unneeded;
             self.write_change_row(journal);
         }
@@ -113,36 +111,39 @@ impl Worker {
         if journal.window.is_behind() {
             // A former owner may have published more. The claim publishes it here too.
             self.ensure_claimed(journal);
-            journal.feed.next = NextRow::Retry(self.jittered(RETRY_WITHIN));
+            journal.feed.next = NextRow::Retry(self.jittered_time(RETRY_WITHIN_MS));
             return;
         }
         let session = journal.session();
-        if seq == Seq(0) || (session.is_some() && seq <= journal.feed.covered) {
+        if seq == Seq(0) || (session.is_some() && seq <= journal.feed.announced_up_to) {
             return;
         }
         let unit = session.map_or("", |session| session.unit());
-        let change = journal_change(&journal.id, (seq, ChangeState::Open), unit);
+        let change = journal_change(&journal.id, seq, ChangeState::Open, unit);
         journal.feed.next = NextRow::Writing { is_outdated: false };
         let id = journal.id.clone();
         let rows = self.services.rows.clone();
         let runtime = self.services.runtime.clone();
-        self.wait(async move {
+        self.spawn_completion(async move {
             let is_confirmed = changes::try_announce(&*rows, &*runtime, change).await;
-            Completion::ChangeRow(id, is_confirmed.then_some(seq))
+            Completion::ChangeRowEnded(id, is_confirmed.then_some(seq))
         });
     }
 
     /// The write of a row has ended. `confirmed` is its seq if the store confirmed it in time.
     pub(crate) fn on_change_row(&mut self, journals: &mut Journals, id: &JournalId, confirmed: Option<Seq>) {
-        let Some(journal) = journals.get_open(&Key::of(id)).filter(|journal| journal.id == *id) else {
+        let Some(journal) = journals.get_open(&JournalKey::of(id)).filter(|journal| journal.id == *id) else {
             return;
         };
         let is_outdated = journal.feed.next == NextRow::Writing { is_outdated: true };
         match confirmed {
             Some(seq) => {
-                journal.feed = FeedStatus { covered: journal.feed.covered.max(seq), next: NextRow::Unneeded };
+                journal.feed = FeedStatus {
+                    announced_up_to: journal.feed.announced_up_to.max(seq),
+                    next: NextRow::Unneeded,
+                };
             }
-            None => journal.feed.next = NextRow::Retry(self.jittered(RETRY_WITHIN)),
+            None => journal.feed.next = NextRow::Retry(self.jittered_time(RETRY_WITHIN_MS)),
         }
         if is_outdated {
             self.announce_head(journal);
@@ -151,7 +152,7 @@ impl Worker {
     }
 
     /// A time in the last fifth of `within`, so that the journals of a takeover do not all write at once.
-    fn jittered(&self, within: u64) -> Time {
+    fn jittered_time(&self, within: u64) -> Time {
         let jitter = self.services.runtime.random() % u128::from(within / 5);
         self.now().plus(within - u64::try_from(jitter).unwrap_or(0))
     }

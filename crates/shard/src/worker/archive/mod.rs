@@ -27,23 +27,22 @@ use holdfast_shard_api::messages::{Reply, ToAgent};
 use holdfast_store::changes::{self, Change, ChangeState};
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::journal::lists;
-use holdfast_store::journal::record::{Parts, RecordHead, delete_journal};
-use holdfast_store::journal::row::Stored;
-use holdfast_store::reading::{self, Proof};
+use holdfast_store::journal::record::{PartBuilder, RecordHead, delete_journal};
+use holdfast_store::journal::row::StoredEvent;
+use holdfast_store::reading::{self, EndProof};
 use holdfast_store::rows::{Batch, Mutation, Rows};
 use holdfast_store::status::StatusCell;
-pub(super) use projection::Projection;
+pub(super) use projection::HeadStatus;
 
-use super::journal::{Follower, Journals, Machine, OpenJournal, PendingInput, Stage, Trigger};
-use super::{Completion, Key, Worker, backoff};
+use super::journal::{Follower, Journals, Machine, OpenJournal, PendingInput, Stage, StageTrigger};
+use super::{Completion, JournalKey, Worker, backoff};
 
-/// Where the record comes from.
-enum Record {
+enum RecordSource {
     /// It is built from the journal, this final state and these redactions.
     New(Vec<u8>, Redactions),
     /// It already exists. Its writer may have failed before it reached a quorum, so it is stored again before
     /// anything is deleted; otherwise the next owner might find neither record nor journal.
-    Found(Box<RecordHead>),
+    Existing(Box<RecordHead>),
 }
 
 /// The rows by which readers find the record. They are stored before the journal is deleted.
@@ -63,23 +62,26 @@ struct Archiver {
     id: JournalId,
     chain: Chain,
     last: Seq,
-    record: Record,
+    record: RecordSource,
     listing: Listing,
     /// The deletes of its active-list rows. They go last, because an owner that finds it listed completes the
     /// work.
-    unlists: Vec<Mutation>,
+    list_deletes: Vec<Mutation>,
 }
 
 impl Worker {
     /// Starts archiving a journal whose last event is published.
-    pub(super) fn archive(&mut self, journal: &mut OpenJournal) {
-        if !journal.window.is_still() || !journal.due.is_empty() || !journal.stage.advance(Trigger::Archive) {
+    pub(super) fn start_archiving(&mut self, journal: &mut OpenJournal) {
+        if !journal.window.is_idle()
+            || !journal.after_publish.is_empty()
+            || !journal.stage.advance(StageTrigger::Archive)
+        {
             return;
         }
-        let record = Record::New(journal.machine.encode(), journal.redactions());
-        let last = journal.window.last();
+        let record = RecordSource::New(journal.machine.encode(), journal.redactions());
+        let last = journal.window.last_seq();
         let unit = journal.session().map_or("", |session| session.unit());
-        let change = Some(feed::journal_change(&journal.id, (last, ChangeState::Archived), unit));
+        let change = Some(feed::journal_change(&journal.id, last, ChangeState::Archived, unit));
         let listing = Listing { rows: self.head_rows(journal), change };
         journal.session().into_iter().for_each(|session| self.send_last_releases(session));
         journal.session().into_iter().for_each(|session| self.resolve_earlier(session, Seq(0)));
@@ -91,8 +93,11 @@ impl Worker {
     /// journal finds out with its next check.
     fn send_last_releases(&self, session: &Session) {
         for (agent, reservation) in session.unconfirmed_releases() {
-            let release =
-                AgentInput::Command { reservation, command: ReservationCommand::Release, missed: false };
+            let release = AgentInput::SessionCommand {
+                reservation,
+                command: ReservationCommand::Release,
+                missed: false,
+            };
             self.services.local_shards.notify_agent(agent, ToAgent::Command(session.id(), release));
         }
     }
@@ -106,21 +111,21 @@ impl Worker {
         remove: bool,
         waiting: Vec<PendingInput>,
     ) {
-        let key = Key::of(&id);
+        let key = JournalKey::of(&id);
         // During a backup, a journal outlives its archiving and already has a wake-up for its deletion.
         let is_paused = self.services.status.get().active_pause(self.wall_clock()).is_some();
-        let remove = remove && (!is_paused || self.wakeups.contains_key(&key));
+        let remove = remove && (!is_paused || self.fired_wakeups.contains_key(&key));
         if !remove {
-            self.forget_wakeups(&id, None);
+            self.delete_wakeups(&id, None);
         }
         // An owner that finds a record for a listed journal unlists it in its own epoch, even if a request
         // opened it.
-        if remove || !self.listing.unended_rows(&id).is_empty() {
+        if remove || !self.active_list.unended_rows(&id).is_empty() {
             self.finish_archiving(id.clone(), &head);
         } else if waiting.is_empty() {
             // Its journal is deleted, so its head and change row are stored.
-            let record = Record::Found(Box::new(head.clone()));
-            self.start_archiver(id.clone(), Vec::new(), head.last, record, Listing::default());
+            let record = RecordSource::Existing(Box::new(head.clone()));
+            self.start_archiver(id.clone(), Vec::new(), head.last_seq, record, Listing::default());
         }
         match stored::decode_session(&head.state) {
             Ok(session) if matches!(id, JournalId::Session(_)) => {
@@ -142,23 +147,40 @@ impl Worker {
             JournalId::Agent(..) => None,
         };
         let unit = session.as_ref().map_or("", |session| session.unit());
-        let change = Some(feed::journal_change(&id, (head.last, ChangeState::Archived), unit));
+        let change = Some(feed::journal_change(&id, head.last_seq, ChangeState::Archived, unit));
         let rows = session.map(|session| self.record_rows(session.head())).unwrap_or_default();
-        let record = Record::Found(Box::new(head.clone()));
-        self.start_archiver(id, Vec::new(), head.last, record, Listing { rows, change });
+        let record = RecordSource::Existing(Box::new(head.clone()));
+        self.start_archiver(id, Vec::new(), head.last_seq, record, Listing { rows, change });
     }
 
-    fn start_archiver(&mut self, id: JournalId, chain: Chain, last: Seq, record: Record, listing: Listing) {
-        let places = self.listing.begin_end(&id);
-        let unlists = self.unlists(&id, places);
+    fn start_archiver(
+        &mut self,
+        id: JournalId,
+        chain: Chain,
+        last: Seq,
+        record: RecordSource,
+        listing: Listing,
+    ) {
+        let places = self.active_list.flag_ending(&id);
+        let unlists = self.list_deletes(&id, places);
         let rows = self.services.rows.clone();
         let runtime = self.services.runtime.clone();
         let status = self.services.status.clone();
         let shard = self.shard;
-        let archiver =
-            Archiver { rows, runtime, status, shard, id: id.clone(), chain, last, record, listing, unlists };
+        let archiver = Archiver {
+            rows,
+            runtime,
+            status,
+            shard,
+            id: id.clone(),
+            chain,
+            last,
+            record,
+            listing,
+            list_deletes: unlists,
+        };
         let writer = self.writes.begin(&id);
-        self.wait(async move {
+        self.spawn_completion(async move {
             let deletion = archiver.run().await;
             drop(writer);
             Completion::Archived(id, deletion)
@@ -172,17 +194,17 @@ impl Worker {
         id: &JournalId,
         deletion: Option<Time>,
     ) {
-        self.forget_wakeups(id, deletion);
+        self.delete_wakeups(id, deletion);
         deletion.into_iter().for_each(|at| self.schedule_wakeup(at));
         self.on_archived(journals, id);
     }
 
     /// The record is stored and the journal is off the active list.
     pub(super) fn on_archived(&mut self, journals: &mut Journals, id: &JournalId) {
-        let key = Key::of(id);
+        let key = JournalKey::of(id);
         // The list may have been read during the archiving, and named the journal again.
-        let late = self.listing.unended_rows(id);
-        self.listing.remove_all(id);
+        let late = self.active_list.unended_rows(id);
+        self.active_list.remove_all(id);
         self.delete_list_rows(id, late);
         self.maintain_list();
         let Some(journal) =
@@ -194,7 +216,7 @@ impl Worker {
         };
         let next_day = match &journal.machine {
             Machine::Agent(day, _) => {
-                (!day.carried_over().is_empty() || !day.signed_in().is_empty()).then(|| day.next_day())
+                (!day.carried_over().is_empty() || !day.devices().is_empty()).then(|| day.next_day_events())
             }
             Machine::Session(..) => None,
         };
@@ -206,7 +228,7 @@ impl Worker {
             }
         };
         // Inputs that arrived during the archiving are newer than what the day carries over.
-        let held = std::mem::take(&mut journal.held);
+        let held = std::mem::take(&mut journal.held_inputs);
         self.unload(journals, &key);
         if next_day.is_none() && followers.is_empty() && held.is_empty() {
             return self.open_day(journals, key);
@@ -217,18 +239,17 @@ impl Worker {
 
     /// Ends an import or an amendment, during which the journal counted as loading. It is loaded if anything
     /// has asked for it meanwhile.
-    pub(super) fn resume_inputs(&mut self, journals: &mut Journals, key: Key) {
+    pub(super) fn resume_inputs(&mut self, journals: &mut Journals, key: JournalKey) {
         let waiting = journals.finish_loading(&key).unwrap_or_default();
-        let is_listed =
-            matches!(key, Key::Session(id) if !self.listing.unended_rows(&JournalId::Session(id)).is_empty());
-        if (is_listed || self.wakeups.contains_key(&key)) && self.stopping.is_none() {
+        let is_listed = matches!(key, JournalKey::Session(id) if !self.active_list.unended_rows(&JournalId::Session(id)).is_empty());
+        if (is_listed || self.fired_wakeups.contains_key(&key)) && self.stopping.is_none() {
             self.load(journals, key.clone(), None, None);
         }
         waiting.into_iter().for_each(|input| self.deliver(journals, key.clone(), input));
     }
 
-    fn open_day(&mut self, journals: &mut Journals, key: Key) {
-        if matches!(key, Key::Agent(_)) && journals.get(&key).is_none() {
+    fn open_day(&mut self, journals: &mut Journals, key: JournalKey) {
+        if matches!(key, JournalKey::Agent(_)) && journals.get(&key).is_none() {
             self.load(journals, key, None, None);
         }
     }
@@ -238,11 +259,11 @@ impl Worker {
     fn deliver_next_day(
         &mut self,
         journals: &mut Journals,
-        key: Key,
+        key: JournalKey,
         events: Vec<AgentEventKind>,
         followers: Vec<Follower>,
     ) {
-        let Key::Agent(_) = &key else { return };
+        let JournalKey::Agent(_) = &key else { return };
         for follower in followers {
             let device = follower.device.clone().unwrap_or_default();
             let (reply, _) = oneshot::channel();
@@ -257,7 +278,7 @@ impl Worker {
                 AgentEventKind::SignedIn { device, capacity, queues } => {
                     AgentAct::SignIn { device, capacity, queues }
                 }
-                AgentEventKind::State { ready, reason, .. } => AgentAct::State { ready, reason },
+                AgentEventKind::State { ready, reason, .. } => AgentAct::SetReady { ready, reason },
                 // Opening the new day writes its first event, from the reservations in the record.
                 _ => continue,
             };
@@ -267,22 +288,22 @@ impl Worker {
     }
 
     /// Replies to an agent's journal for an archived session, which holds no reservation and needs no update.
-    pub(super) fn deny_archived(&self, agent: &AgentId, message: &FromAgent) {
-        let Some((reservation, agent_reply)) = denial(message) else { return };
+    pub(super) fn reject_archived(&self, agent: &AgentId, message: &FromAgent) {
+        let Some((reservation, agent_reply)) = rejection_reply(message) else { return };
         self.services.local_shards.notify_agent(agent, ToAgent::Reply(reservation, agent_reply));
     }
 }
 
 /// The reply to an agent's journal for a session that has ended or never existed.
-pub(super) const fn denial(message: &FromAgent) -> Option<(ReservationId, ReservationReply)> {
+pub(super) const fn rejection_reply(message: &FromAgent) -> Option<(ReservationId, ReservationReply)> {
     Some(match message {
         FromAgent::Absent { .. } => return None,
         FromAgent::Reserved { reservation, .. } => (*reservation, ReservationReply::Denied),
-        FromAgent::Holds { reservation, .. } | FromAgent::Left { reservation, .. } => {
+        FromAgent::CheckHeld { reservation, .. } | FromAgent::SignedOut { reservation, .. } => {
             (*reservation, ReservationReply::NotHeld)
         }
-        FromAgent::GaveUp { reservation, .. } | FromAgent::Done { reservation, .. } => {
-            (*reservation, ReservationReply::Noted)
+        FromAgent::GaveUp { reservation, .. } | FromAgent::CommandDone { reservation, .. } => {
+            (*reservation, ReservationReply::Acknowledged)
         }
     })
 }
@@ -292,14 +313,14 @@ impl Archiver {
     /// Returns the time to which a backup has postponed the deletion (rule B7).
     async fn run(self) -> Option<Time> {
         let proof = match &self.record {
-            Record::New(state, redactions) => self.build(state.clone(), redactions).await,
-            Record::Found(head) => Proof::Record((**head).clone()),
+            RecordSource::New(state, redactions) => self.build_record(state.clone(), redactions).await,
+            RecordSource::Existing(head) => EndProof::Record((**head).clone()),
         };
         let head = match proof {
-            Proof::Record(head) => head,
-            Proof::Erased(marker) => {
+            EndProof::Record(head) => head,
+            EndProof::Erased(marker) => {
                 self.store(vec![marker.put(&self.id)]).await;
-                self.store(self.unlists.clone()).await;
+                self.store(self.list_deletes.clone()).await;
                 return None;
             }
         };
@@ -313,7 +334,7 @@ impl Archiver {
         let deletion =
             self.status.get().active_pause(now).map(|pause| now.plus(pause.until.since(pause.from)));
         if let Some(at) = deletion {
-            self.store(vec![lists::wake_at(self.shard, at, &self.id, 1)]).await;
+            self.store(vec![lists::put_wakeup(self.shard, at, &self.id, 1)]).await;
         } else {
             let (segments, heads) = delete_journal(&self.id, self.last);
             for segment in segments {
@@ -321,17 +342,17 @@ impl Archiver {
             }
             self.store(vec![heads]).await;
         }
-        self.store(self.unlists.clone()).await;
+        self.store(self.list_deletes.clone()).await;
         deletion
     }
 
     /// Writes the event parts and returns part 0. If a previous owner is concurrently deleting the journal,
     /// returns that owner's part 0 or marker.
-    async fn build(&self, state: Vec<u8>, redactions: &Redactions) -> Proof {
-        let mut parts = Parts::default();
+    async fn build_record(&self, state: Vec<u8>, redactions: &Redactions) -> EndProof {
+        let mut parts = PartBuilder::default();
         let mut at = Seq(0);
         while at < self.last {
-            let page = match self.page(at).await {
+            let page = match self.read_page(at).await {
                 Ok(page) => page,
                 Err(proof) => return proof,
             };
@@ -345,21 +366,29 @@ impl Archiver {
         if let Some(part) = parts.close(&self.id) {
             self.store(vec![part]).await;
         }
-        Proof::Record(RecordHead { parts: parts.count(), last: self.last, state })
+        EndProof::Record(RecordHead { part_count: parts.count(), last_seq: self.last, state })
     }
 
     /// Reads the next events with retries, so that one failed read does not restart a long record. If a
     /// published event is missing, a record must exist, because a journal is never deleted before that.
-    async fn page(&self, at: Seq) -> Result<Vec<(Seq, Stored)>, Proof> {
+    async fn read_page(&self, at: Seq) -> Result<Vec<(Seq, StoredEvent)>, EndProof> {
         let mut tries = 0;
         loop {
             let range = (at, self.last);
-            match reading::rows(&*self.rows, &self.id, &self.chain, range, limits::PAGE_EVENTS).await {
+            match reading::published_events(
+                &*self.rows,
+                &self.id,
+                &self.chain,
+                range,
+                limits::EVENTS_PER_PAGE,
+            )
+            .await
+            {
                 Ok(page) if !page.is_empty() => return Ok(page),
                 Ok(_) => tracing::warn!("cannot archive a record yet because an event is missing; retrying"),
                 Err(error) => tracing::warn!(error = %error, "could not archive a record; retrying"),
             }
-            if let Ok(Some(proof)) = reading::proof(&*self.rows, &self.id).await {
+            if let Ok(Some(proof)) = reading::end_proof(&*self.rows, &self.id).await {
                 return Err(proof);
             }
             tries += 1;
@@ -368,12 +397,11 @@ impl Archiver {
     }
 
     async fn store(&self, mutations: Vec<Mutation>) {
-        store(&*self.rows, &*self.runtime, mutations).await;
+        write_until_stored(&*self.rows, &*self.runtime, mutations).await;
     }
 }
 
-/// Writes until it is known to be stored.
-pub(super) async fn store(rows: &dyn Rows, runtime: &dyn Runtime, mutations: Vec<Mutation>) {
+pub(super) async fn write_until_stored(rows: &dyn Rows, runtime: &dyn Runtime, mutations: Vec<Mutation>) {
     if mutations.is_empty() {
         return;
     }

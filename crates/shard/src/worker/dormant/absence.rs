@@ -11,10 +11,10 @@ use crate::worker::journal::{Machine, OpenJournal};
 const ABSENCES_MAX: usize = 4_096;
 /// Milliseconds past the deadline after which a load restarts the timers, as a takeover does: the store was
 /// probably unavailable, so nobody could reconnect.
-const LATE_AFTER: u64 = 30_000;
+const RESTART_TIMERS_AFTER_MS: u64 = 30_000;
 
 /// What the owner remembers of a dormant session with a running absence timer.
-pub(crate) struct Absence {
+pub(crate) struct DormantAbsence {
     last_seen: LastSeen,
     /// In the journal's time.
     deadline: Time,
@@ -24,20 +24,21 @@ impl Worker {
     pub(super) fn remember_absence(&mut self, journal: &OpenJournal) {
         if let Machine::Session(session, presence) = &journal.machine
             && self.absences.len() < ABSENCES_MAX
-            && let Some(place) = self.services.centers.place(session.service(), false, self.wall_clock())
+            && let Some(place) =
+                self.services.centers.service_config(session.service(), false, self.wall_clock())
             && let Some(deadline) =
-                session.absence_deadline(presence, &self.rules(&place, journal.clock_offset))
+                session.absence_deadline(presence, &self.decision_context(&place, journal.clock_offset))
         {
-            self.absences.insert(journal.key(), Absence { last_seen: presence.last_seen(), deadline });
+            self.absences.insert(journal.key(), DormantAbsence { last_seen: presence.last_seen(), deadline });
         }
     }
 
     pub(crate) fn resume_absence(&mut self, journal: &mut OpenJournal) {
-        if let Some(Absence { last_seen, deadline }) = self.absences.remove(&journal.key())
-            && self.time_of(journal) <= deadline.plus(LATE_AFTER)
+        if let Some(DormantAbsence { last_seen, deadline }) = self.absences.remove(&journal.key())
+            && self.time_of(journal) <= deadline.plus(RESTART_TIMERS_AFTER_MS)
             && let Machine::Session(_, presence) = &mut journal.machine
         {
-            *presence = Presence::resumed(last_seen);
+            *presence = Presence::from_last_seen(last_seen);
         }
     }
 }

@@ -8,10 +8,10 @@ use holdfast_base::types::JournalId;
 use tokio::sync::OwnedSemaphorePermit;
 
 use crate::worker::journal::{JournalState, Journals};
-use crate::worker::{Completion, Key, Worker};
+use crate::worker::{Completion, JournalKey, Worker};
 
 /// The longest that a journal keeps a permit, so that one that stays open does not delay other wake-ups.
-const PERMIT_FOR: Duration = Duration::from_secs(5);
+const PERMIT_HOLD_MAX: Duration = Duration::from_secs(5);
 
 /// A shard's journals between their wake-up and their return to dormancy.
 #[derive(Default)]
@@ -19,7 +19,7 @@ pub(crate) struct WokenJournals {
     /// In the order of their wake-ups. No further page of wake-ups is read until it is empty.
     waiting: VecDeque<JournalId>,
     is_requesting: bool,
-    permits: BTreeMap<Key, Option<OwnedSemaphorePermit>>,
+    permits: BTreeMap<JournalKey, Option<OwnedSemaphorePermit>>,
 }
 
 impl WokenJournals {
@@ -27,7 +27,7 @@ impl WokenJournals {
         !self.waiting.is_empty()
     }
 
-    pub(crate) fn release(&mut self, key: &Key) {
+    pub(crate) fn release(&mut self, key: &JournalKey) {
         self.permits.remove(key);
     }
 }
@@ -35,7 +35,7 @@ impl WokenJournals {
 impl Worker {
     /// Handles a fired wake-up. Only a journal that is not in memory has to wait for a permit.
     pub(super) fn on_woken(&mut self, journals: &mut Journals, id: JournalId) {
-        let key = Key::of(&id);
+        let key = JournalKey::of(&id);
         match journals.get(&key) {
             None => {
                 self.woken.waiting.push_back(id);
@@ -51,7 +51,7 @@ impl Worker {
         if self.woken.has_backlog() && !self.woken.is_requesting {
             self.woken.is_requesting = true;
             let recovery = self.services.recovery.clone();
-            self.wait(async move { Completion::WakePermit(recovery.next_woken().await) });
+            self.spawn_completion(async move { Completion::WakePermit(recovery.wake_up_permit().await) });
         }
     }
 
@@ -62,14 +62,14 @@ impl Worker {
             return;
         }
         let Some(id) = self.woken.waiting.pop_front() else { return };
-        let key = Key::of(&id);
+        let key = JournalKey::of(&id);
         if journals.get(&key).is_some() {
             self.on_woken(journals, id);
-        } else if self.wakeups.contains_key(&key) {
+        } else if self.fired_wakeups.contains_key(&key) {
             self.woken.permits.insert(key.clone(), permit);
             self.load(journals, key.clone(), Some(id), None);
-            let expiry = self.services.runtime.sleep(PERMIT_FOR);
-            self.wait(async move {
+            let expiry = self.services.runtime.sleep(PERMIT_HOLD_MAX);
+            self.spawn_completion(async move {
                 expiry.await;
                 Completion::WakePermitExpired(key)
             });
@@ -78,7 +78,7 @@ impl Worker {
     }
 
     /// After a read, releases the permit of a journal that will not become dormant again at once.
-    pub(crate) fn review_wake_permit(&mut self, journals: &mut Journals, key: &Key) {
+    pub(crate) fn release_unneeded_wake_permit(&mut self, journals: &mut Journals, key: &JournalKey) {
         let keeps = match journals.get(key) {
             Some(JournalState::Open(journal)) => {
                 journal.session().is_some_and(|session| session.pending_deliveries().next().is_some())

@@ -5,44 +5,44 @@ mod absence;
 mod admission;
 mod wakeups;
 
-pub(super) use absence::Absence;
+pub(super) use absence::DormantAbsence;
 pub(super) use admission::WokenJournals;
 use holdfast_base::limits;
 use holdfast_base::types::{Seq, Time};
-use holdfast_store::journal::window::Part;
+use holdfast_store::journal::window::WriteProgress;
 use holdfast_store::rows::{Batch, WriteError};
 pub(super) use wakeups::WakeupPage;
 
-use super::journal::{Journals, Machine, OpenJournal, Stage, Trigger};
-use super::publish::Replaced;
-use super::{Completion, Key, Worker, archive};
+use super::journal::{Journals, Machine, OpenJournal, Stage, StageTrigger};
+use super::publish::Replacement;
+use super::{Completion, JournalKey, Worker, archive};
 
-/// A completed step of going dormant.
 pub(super) enum DormancyStep {
-    /// The wake-up is stored.
     WakeupStored(Option<Time>, Result<(), WriteError>),
     /// The active-list rows are deleted.
     Unlisted,
 }
 
 impl Worker {
-    /// Starts unloading a journal that has nothing to do.
     pub(super) fn unload_if_idle(&mut self, journal: &mut OpenJournal) {
         let now = self.now();
         if !journal.is_idle() || journal.stage != Stage::Active {
             return;
         }
-        if journal.window.last() == Seq(0) {
+        if journal.window.last_seq() == Seq(0) {
             // Nothing was ever written under this id. It is dropped once the current work on it is done.
-            journal.stage.advance(Trigger::Discard);
+            journal.stage.advance(StageTrigger::Discard);
             let key = journal.key();
-            return self.wait(async move { Completion::Dormancy(key, DormancyStep::Unlisted) });
+            return self.spawn_completion(async move { Completion::Dormancy(key, DormancyStep::Unlisted) });
         }
-        if now < journal.used.plus(limits::DORMANT_AFTER) && !Self::waits_only_for_webhooks(journal) {
+        if now < journal.last_used_at.plus(limits::DORMANT_AFTER_MS)
+            && !Self::waits_only_for_webhooks(journal)
+        {
             return;
         }
-        let wake = self.machine_wake(journal);
-        let soon = wake.is_some_and(|at| at < now.plus(limits::DORMANT_AHEAD)) || self.is_retry_near(journal);
+        let wake = self.machine_deadline(journal);
+        let soon = wake.is_some_and(|at| at < now.plus(limits::DORMANT_DURATION_MIN_MS))
+            || self.is_retry_near(journal);
         let is_needed = match &journal.machine {
             Machine::Session(session, _) => {
                 !session.effects().is_empty() || session.pending_identification().is_some()
@@ -52,12 +52,12 @@ impl Worker {
             Machine::Agent(day, _) => day.is_open(),
         };
         // The deadline is measured on the journal's clock, but a wake-up fires on the wall clock.
-        let clock_differs =
-            wake.is_some() && journal.clock_offset.abs_diff(self.clock_offset) > limits::CLOCK_ASLEEP;
+        let clock_differs = wake.is_some()
+            && journal.clock_offset.abs_diff(self.clock_offset) > limits::DORMANT_CLOCK_SKEW_MAX_MS;
         if soon || is_needed || clock_differs {
             return;
         }
-        if journal.window.claimed() != Part::Stored {
+        if journal.window.claim_progress() != WriteProgress::Stored {
             // A journal that is untouched since the takeover is claimed first, because only a claiming owner
             // may write its checkpoint and wake-up.
             return self.ensure_claimed(journal);
@@ -67,31 +67,38 @@ impl Worker {
             // longer on the active list.
             return self.write_change_row(journal);
         }
-        let retry = journal.deliveries.wake_at().map(|at| at.moved(self.clock_offset));
-        let wake = wake.map(|at| at.moved(journal.clock_offset)).into_iter().chain(retry).min();
+        let retry = journal.deliveries.wake_at().map(|at| at.shifted(self.clock_offset));
+        let wake = wake.map(|at| at.shifted(journal.clock_offset)).into_iter().chain(retry).min();
         let Some(wake) = self.wake_row_time(wake) else { return };
-        journal.stage.advance(Trigger::WakeupSent);
-        self.save_state(journal);
-        let mut mutations: Vec<_> =
-            journal.states.drain(..).next_back().map(|point| point.put(&journal.id)).into_iter().collect();
+        journal.stage.advance(StageTrigger::WakeupSent);
+        self.stage_checkpoint(journal);
+        let mut mutations: Vec<_> = journal
+            .staged_checkpoints
+            .drain(..)
+            .next_back()
+            .map(|point| point.put(&journal.id))
+            .into_iter()
+            .collect();
         mutations.extend(self.wake_rows(&journal.id, wake));
         mutations.extend(self.head_rows(journal));
         let key = journal.key();
         let write = self.services.rows.write(Batch { mutations });
-        self.wait(async move { Completion::Dormancy(key, DormancyStep::WakeupStored(wake, write.await)) });
+        self.spawn_completion(async move {
+            Completion::Dormancy(key, DormancyStep::WakeupStored(wake, write.await))
+        });
     }
 
-    pub(super) fn on_dormancy_step(&mut self, journals: &mut Journals, key: Key, step: DormancyStep) {
+    pub(super) fn on_dormancy_step(&mut self, journals: &mut Journals, key: JournalKey, step: DormancyStep) {
         match step {
             DormancyStep::WakeupStored(wake, Ok(())) => {
-                self.wake_marked |= wake.is_some();
+                self.has_stored_wake_mark |= wake.is_some();
                 wake.into_iter().for_each(|at| self.schedule_wakeup(at));
-                self.replaced.push(Replaced::ByWakeup(key, wake));
+                self.replacements.push(Replacement::ByWakeup(key, wake));
             }
             DormancyStep::WakeupStored(_, Err(_)) => {
                 let Some(journal) = journals.get_open(&key) else { return };
-                journal.stage.advance(Trigger::WakeupAbandoned);
-                journal.used = self.now();
+                journal.stage.advance(StageTrigger::WakeupAbandoned);
+                journal.last_used_at = self.now();
             }
             DormancyStep::Unlisted => self.on_unlisted(journals, key),
         }
@@ -99,15 +106,15 @@ impl Worker {
 
     /// The active-list rows are deleted, so the journal is unloaded unless it has changed since. Deadlines
     /// can pass while the store is unresponsive.
-    fn on_unlisted(&mut self, journals: &mut Journals, key: Key) {
+    fn on_unlisted(&mut self, journals: &mut Journals, key: JournalKey) {
         let Some(journal) = journals.get_open(&key).filter(|journal| journal.stage == Stage::Unlisting)
         else {
             return;
         };
-        let has_events = journal.window.last() > Seq(0);
+        let has_events = journal.window.last_seq() > Seq(0);
         self.remember_absence(journal);
         self.unload(journals, &key);
-        if has_events && self.wakeups.contains_key(&key) && journals.get(&key).is_none() {
+        if has_events && self.fired_wakeups.contains_key(&key) && journals.get(&key).is_none() {
             // The wake-up fired before the journal became dormant and will not fire again, so reload now.
             self.load(journals, key, None, None);
         }
@@ -116,43 +123,48 @@ impl Worker {
 
     /// Called once the wake-up is stored and has passed a fence check. Deletes the active-list rows if the
     /// journal is still idle.
-    pub(super) fn on_wakeup_confirmed(&mut self, journals: &mut Journals, key: &Key, wake: Option<Time>) {
+    pub(super) fn on_wakeup_confirmed(
+        &mut self,
+        journals: &mut Journals,
+        key: &JournalKey,
+        wake: Option<Time>,
+    ) {
         let Some(journal) = journals.get_open(key) else { return };
-        self.forget_wakeups(&journal.id, wake);
+        self.delete_wakeups(&journal.id, wake);
         // If a delivery retry is due, its wake-up may already have fired and would not fire again.
         let is_idle = journal.is_idle() && journal.deliveries.wake_at().is_none_or(|at| at > self.now());
-        let trigger = if is_idle { Trigger::WakeupConfirmed } else { Trigger::WakeupAbandoned };
+        let trigger = if is_idle { StageTrigger::WakeupConfirmed } else { StageTrigger::WakeupAbandoned };
         if journal.stage.advance(trigger) && journal.stage == Stage::Unlisting {
             self.unlist(journal);
         }
     }
 
     fn unlist(&mut self, journal: &mut OpenJournal) {
-        journal.window.unlisted();
-        let places = self.listing.remove_all(&journal.id);
-        let deletes = self.unlists(&journal.id, places);
+        journal.window.mark_unlisted();
+        let places = self.active_list.remove_all(&journal.id);
+        let deletes = self.list_deletes(&journal.id, places);
         let key = journal.key();
         let rows = self.services.rows.clone();
         let runtime = self.services.runtime.clone();
         // Until the rows are deleted, it is unknown whether the journal is on the active list, so its inputs
         // wait.
-        self.wait(async move {
-            archive::store(&*rows, &*runtime, deletes).await;
+        self.spawn_completion(async move {
+            archive::write_until_stored(&*rows, &*runtime, deletes).await;
             Completion::Dormancy(key, DormancyStep::Unlisted)
         });
     }
 
     /// Removes the journal from memory. Inputs that arrived in the meantime load it again.
-    pub(super) fn unload(&mut self, journals: &mut Journals, key: &Key) {
+    pub(super) fn unload(&mut self, journals: &mut Journals, key: &JournalKey) {
         self.woken.release(key);
         let Some(mut journal) = journals.remove(key) else { return };
-        if let Some(at) = journal.wake {
+        if let Some(at) = journal.wake_at {
             self.timers.remove(&(at, key.clone()));
         }
-        if let Key::Session(session) = key {
-            self.services.overviews.sleeps((self.shard, self.epoch), *session);
+        if let JournalKey::Session(session) = key {
+            self.services.overviews.remove_dormant(self.shard, self.epoch, *session);
         }
-        let held = std::mem::take(&mut journal.held);
+        let held = std::mem::take(&mut journal.held_inputs);
         // Dropping the journal updates the count of open journals before it is opened again.
         drop(journal);
         for input in held {

@@ -16,10 +16,10 @@ use holdfast_store::rows::ReadError;
 use super::delivery::report;
 use crate::services::NodeServices;
 use crate::worker::journal::{Journals, OpenJournal};
-use crate::worker::{Completion, Key, Worker};
+use crate::worker::{Completion, JournalKey, Worker};
 
 /// The newest entries of a contact's history that are examined. Each costs one read.
-const HISTORY_MAX: usize = 10;
+const HISTORY_ENTRIES_MAX: usize = 10;
 
 /// What this owner has done about the session's started action. It may be lost.
 #[derive(Debug)]
@@ -79,33 +79,33 @@ impl Worker {
         }
         journal.action = ActionRun::InFlight(proposal);
         let key = journal.key();
-        let (services, outside) = (self.services.node_services.clone(), self.services.outside.clone());
+        let (services, outside) = (self.services.node_services.clone(), self.services.outbound.clone());
         let is_new_write = call.request.action.effect.is_write() && !call.may_have_arrived;
         let head = journal.session().filter(|_| is_new_write).map(Session::head);
-        self.wait(async move {
-            let began = services.runtime.monotonic();
+        self.spawn_completion(async move {
+            let began = services.runtime.monotonic_nanos();
             let is_withheld = match &head {
-                Some(head) => has_unknown_elsewhere(&services, head).await,
+                Some(head) => has_unknown_outcome_elsewhere(&services, head).await,
                 None => Ok(false),
             };
-            let spent = (services.runtime.monotonic() - began) / 1_000_000;
-            call.request.within = call.request.within.saturating_sub(spent);
+            let spent = (services.runtime.monotonic_nanos() - began) / 1_000_000;
+            call.request.timeout_ms = call.request.timeout_ms.saturating_sub(spent);
             let (call, result) = match is_withheld {
                 Ok(true) => (CallOutcome::Withheld, String::new()),
-                Ok(false) if call.request.within > 0 => outside.run_action(call).await,
+                Ok(false) if call.request.timeout_ms > 0 => outside.run_action(call).await,
                 Ok(false) | Err(_) => (CallOutcome::NotSent, String::new()),
             };
-            Completion::Action(key, proposal, call, result)
+            Completion::ActionEnded(key, proposal, call, result)
         });
     }
 
     /// `None` if the session's clock is about to end the action.
     fn action_call(&self, journal: &OpenJournal) -> Option<ActionCall> {
         let session = journal.session()?;
-        let place = self.services.centers.place(session.service(), false, self.wall_clock())?;
-        let request =
-            session.action_request(&self.rules(&place, journal.clock_offset), self.time_of(journal))?;
-        let id = format!("{}.action.{}", session.id(), request.proposal.0);
+        let place = self.services.centers.service_config(session.service(), false, self.wall_clock())?;
+        let request = session
+            .action_request(&self.decision_context(&place, journal.clock_offset), self.time_of(journal))?;
+        let id = format!("{}.action.{}", session.id(), request.proposal_seq.0);
         Some(ActionCall {
             id: self.services.status.get().unique_id(&id, request.started_at),
             session: session.id(),
@@ -119,7 +119,7 @@ impl Worker {
     pub(crate) fn on_action_finished(
         &mut self,
         journals: &mut Journals,
-        key: &Key,
+        key: &JournalKey,
         proposal: Seq,
         call: CallOutcome,
         result: String,
@@ -135,12 +135,13 @@ impl Worker {
 
 /// Whether a related conversation, or another of the verified customer, has an unknown outcome, which a write
 /// could repeat.
-async fn has_unknown_elsewhere(services: &NodeServices, own: &Head) -> Result<bool, RequestError> {
-    let others = other_conversations(services, own.id, &own.unit).await;
+async fn has_unknown_outcome_elsewhere(services: &NodeServices, own: &Head) -> Result<bool, RequestError> {
+    let others = other_sessions(services, own.id, &own.unit).await;
     let mut heads = others.map_err(|_| RequestError::Unknown)?;
-    let has_merges = |head: &&Head| head.email.as_ref().is_some_and(|links| !links.merged_from.is_empty());
+    let has_merges =
+        |head: &&Head| head.email_links.as_ref().is_some_and(|links| !links.merged_from.is_empty());
     let roots = [own].into_iter().chain(heads.iter().filter(has_merges)).cloned().collect();
-    heads.extend(services.relations().of(roots, Relation::ALL).await?.into_iter().map(|it| it.head));
+    heads.extend(services.relations().find(roots, Relation::ALL).await?.into_iter().map(|it| it.head));
     Ok(heads.iter().any(|head| head.has_unknown_action && head.id != own.id))
 }
 
@@ -154,16 +155,16 @@ pub(crate) fn record_metrics(session: &Session, event: &ActionEvent) {
 }
 
 /// The same verified customer's other recent conversations in the unit.
-async fn other_conversations(
+async fn other_sessions(
     services: &NodeServices,
     session: SessionId,
     unit: &str,
 ) -> Result<Vec<Head>, ReadError> {
-    let reader = services.contacts();
+    let reader = services.contact_reader();
     let mut heads = Vec::new();
     let Some(own) = reader.link(session).await? else { return Ok(heads) };
     let Some(contact) = reader.stored_contact(own.contact).await? else { return Ok(heads) };
-    for (_, other) in reader.listed_conversations(&contact, &[unit.to_owned()], HISTORY_MAX).await? {
+    for (_, other) in reader.listed_sessions(&contact, &[unit.to_owned()], HISTORY_ENTRIES_MAX).await? {
         if other == session {
             continue;
         }
@@ -177,7 +178,7 @@ async fn other_conversations(
 
 /// Whether two links to one contact rest on more than typed identifiers.
 fn is_same_person(one: &Link, other: &Link) -> bool {
-    let supplied = one.supplied.as_ref().zip(other.supplied.as_ref());
+    let supplied = one.supplied_values.as_ref().zip(other.supplied_values.as_ref());
     one.verified && other.verified
-        || supplied.is_some_and(|(one, other)| one.proofs().any(|proof| other.proves(proof)))
+        || supplied.is_some_and(|(one, other)| one.proven_identifiers().any(|proof| other.has_proven(proof)))
 }

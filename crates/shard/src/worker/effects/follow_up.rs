@@ -13,8 +13,7 @@ use holdfast_shard_api::RequestError;
 use crate::services::NodeServices;
 use crate::worker::Worker;
 
-/// The most conversations of a thread that one reply resolves.
-const EARLIER_MAX: usize = 256;
+const RESOLVED_SESSIONS_MAX: usize = 256;
 const ATTEMPTS: u32 = 5;
 
 /// A person's reply. It counts once it is written, because its conversation has inherited the wait.
@@ -32,7 +31,8 @@ impl Worker {
     /// owner failed.
     pub(in crate::worker) fn resolve_earlier(&self, session: &Session, after: Seq) {
         let if_new = |(at, seq): (Time, Seq)| (seq > after).then_some(at);
-        let Some((previous, at)) = session.predecessor().zip(session.first_reply().and_then(if_new)) else {
+        let Some((previous, at)) = session.predecessor().zip(session.first_human_reply().and_then(if_new))
+        else {
             return;
         };
         let services = self.services.node_services.clone();
@@ -43,7 +43,11 @@ impl Worker {
                 if reply.resolve_thread().await.is_ok() {
                     return;
                 }
-                reply.services.runtime.sleep(Duration::from_millis(limits::REPEAT_AFTER) * attempt).await;
+                reply
+                    .services
+                    .runtime
+                    .sleep(Duration::from_millis(limits::RESEND_INTERVAL_MS) * attempt)
+                    .await;
             }
         }));
     }
@@ -52,20 +56,21 @@ impl Worker {
 impl Reply {
     /// Whether a reply at `at` resolves this conversation. What was listed later needs a reply of its own. An
     /// undelivered reply is listed with the start of its wait, so it may have failed at any time since.
-    fn covers(&self, head: &Head, at: Time) -> bool {
+    fn resolves(&self, head: &Head, at: Time) -> bool {
         head.open_follow_up().is_some_and(|entry| {
-            let is_known = entry.reason == FollowUpReason::Unanswered || self.is_recent || head.last_at <= at;
-            entry.since <= at && head.ended.is_some_and(|ended| ended <= at) && is_known
+            let is_known =
+                entry.reason == FollowUpReason::Unanswered || self.is_recent || head.last_event_at <= at;
+            entry.waiting_since <= at && head.closed_at.is_some_and(|ended| ended <= at) && is_known
         })
     }
 
     /// Walks back until a conversation that was never listed, or that an earlier reply resolved.
     async fn resolve_thread(&self) -> Result<(), RequestError> {
         let (mut session, at) = (self.previous, self.at);
-        let heads = self.services.contacts();
-        for _ in 0..EARLIER_MAX {
+        let heads = self.services.contact_reader();
+        for _ in 0..RESOLVED_SESSIONS_MAX {
             let head = heads.head(session).await.map_err(|_| RequestError::Unknown)?;
-            let is_covered = head.as_ref().is_some_and(|head| self.covers(head, at));
+            let is_covered = head.as_ref().is_some_and(|head| self.resolves(head, at));
             let entry = head.and_then(|head| head.follow_up);
             let Some(entry) = entry.filter(|entry| entry.replied_in.is_none_or(|id| id == self.session))
             else {
@@ -74,7 +79,7 @@ impl Reply {
             if is_covered {
                 self.resolve(session).await?;
             }
-            let Some(previous) = entry.previous else { break };
+            let Some(previous) = entry.predecessor else { break };
             session = previous;
         }
         Ok(())
@@ -84,7 +89,7 @@ impl Reply {
         let act =
             Act::ResolveFollowUp(FollowUpResolved { replied_in: Some(self.session), is_other_thread: false });
         let id = MessageId(format!("replied-{}", self.session));
-        let request = ActRequest { by: Actor::System, id, after: None, act };
+        let request = ActRequest { by: Actor::System, id, known_seq: None, act };
         self.services.local_shards.ask_session(session, request).await.map(drop)
     }
 }

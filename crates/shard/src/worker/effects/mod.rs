@@ -25,7 +25,7 @@ use super::journal::{Journals, Machine, NoteContent, NoteTopic, OpenJournal};
 
 impl Worker {
     /// Performs the pending effects whose events are published.
-    pub(super) fn effects(&mut self, journal: &mut OpenJournal) {
+    pub(super) fn run_effects(&mut self, journal: &mut OpenJournal) {
         if journal.gauge.is_quarantined() {
             return;
         }
@@ -46,12 +46,12 @@ impl Worker {
         let moves = self.services.local_shards.matchmaker_moves();
         let is_same_matchmaker = std::mem::replace(&mut self.matchmaker_moves, moves) == moves;
         for journal in journals.all_open() {
-            let has_alert = journal.sent.keys().any(|topic| matches!(topic, NoteTopic::Alert(..)));
+            let has_alert = journal.last_notes.keys().any(|topic| matches!(topic, NoteTopic::Alert(..)));
             journal
-                .sent
+                .last_notes
                 .retain(|_, (_, sent)| is_same_matchmaker && matches!(sent, NoteContent::Announce(_)));
-            if has_alert || self.next_resend(journal).is_some() {
-                self.effects(journal);
+            if has_alert || self.next_resend_at(journal).is_some() {
+                self.run_effects(journal);
                 self.after_change(journal);
             }
         }
@@ -59,13 +59,13 @@ impl Worker {
 
     /// Updates the supervisors' overview, if the state is published or unchanged since it was adopted.
     fn update_overview(&self, journal: &OpenJournal) {
-        if journal.window.published() < journal.window.last() && journal.adopted.is_none() {
+        if journal.window.published() < journal.window.last_seq() && journal.adopted.is_none() {
             return;
         }
         let at = (self.shard, self.epoch);
         match &journal.machine {
-            Machine::Session(session, _) => self.services.overviews.session(at, session),
-            Machine::Agent(day, _) => self.services.overviews.agent(at, day),
+            Machine::Session(session, _) => self.services.overviews.record_session(at, session),
+            Machine::Agent(day, _) => self.services.overviews.record_agent(at, day),
         }
     }
 
@@ -75,25 +75,25 @@ impl Worker {
         let effects = session.effects();
         let alerts = session.inbox_alerts(self.time_of(journal));
         for (agent, alert) in alerts {
-            if self.check_published(journal, alert.seq) {
+            if self.is_published_or_claim(journal, alert.seq) {
                 self.alert(journal, &agent, alert);
             }
         }
         let mut requests = Vec::new();
         let mut has_outbound = false;
         for effect in effects {
-            if !self.check_published(journal, effect.after) {
+            if !self.is_published_or_claim(journal, effect.after) {
                 continue;
             }
             match effect.what {
-                Effect::Seek(request) => {
-                    requests.push(request.consult);
+                Effect::FindAgent(request) => {
+                    requests.push(request.consult_seq);
                     self.register(journal, id, request);
                 }
                 Effect::Reservation { agent, reservation, command, missed } => {
                     if self.should_send(journal, NoteTopic::Command(reservation, command), NoteContent::Once)
                     {
-                        let input = AgentInput::Command { reservation, command, missed };
+                        let input = AgentInput::SessionCommand { reservation, command, missed };
                         self.services.local_shards.notify_agent(&agent, ToAgent::Command(id, input));
                     }
                 }
@@ -103,21 +103,26 @@ impl Worker {
                     has_outbound = true;
                     self.send_outbound(journal, outbound);
                 }
-                Effect::Action(proposal) => self.run_action(journal, proposal),
-                Effect::Download(attachment) => self.download(journal, attachment),
-                Effect::Archive => self.archive(journal),
+                Effect::SendAction(proposal) => self.run_action(journal, proposal),
+                Effect::Download(attachment) => self.start_download(journal, attachment),
+                Effect::Archive => self.start_archiving(journal),
             }
         }
-        journal.outbound.take_if(|_| !has_outbound);
-        self.withdraw_others(journal, id, &requests);
+        journal.outbound_in_flight.take_if(|_| !has_outbound);
+        self.withdraw_requests_except(journal, id, &requests);
     }
 
     /// Notifies the matchmaker, unless it was just sent the same.
-    fn announce(&mut self, journal: &mut OpenJournal, content: NoteContent, what: ToMatchmaker) {
+    fn announce_to_matchmaker(
+        &mut self,
+        journal: &mut OpenJournal,
+        content: NoteContent,
+        what: ToMatchmaker,
+    ) {
         if self.should_send(journal, NoteTopic::Matchmaker, content) {
-            journal.announced = self.notify_matchmaker(what);
-            if !journal.announced {
-                journal.sent.remove(&NoteTopic::Matchmaker);
+            journal.is_announced = self.notify_matchmaker(what);
+            if !journal.is_announced {
+                journal.last_notes.remove(&NoteTopic::Matchmaker);
             }
         }
     }
@@ -128,27 +133,32 @@ impl Worker {
         let agent = day.agent().clone();
         let effects = day.effects(now);
         for effect in effects {
-            if !self.check_published(journal, effect.after) {
+            if !self.is_published_or_claim(journal, effect.after_seq) {
                 continue;
             }
             match effect.want {
-                AgentEffect::Announce(mut available) => {
+                AgentEffect::AnnounceSignedIn(mut available) => {
                     available.idle_since =
-                        available.idle_since.moved(self.clock_offset - journal.clock_offset);
+                        available.idle_since.shifted(self.clock_offset - journal.clock_offset);
                     let content = NoteContent::Announce(available.clone());
-                    self.announce(journal, content, ToMatchmaker::Announce(agent.clone(), available));
+                    self.announce_to_matchmaker(
+                        journal,
+                        content,
+                        ToMatchmaker::Announce(agent.clone(), available),
+                    );
                 }
-                AgentEffect::Gone => {
-                    if journal.announced {
-                        journal.announced = !self.notify_matchmaker(ToMatchmaker::Gone(agent.clone()));
-                        journal.sent.remove(&NoteTopic::Matchmaker);
+                AgentEffect::AnnounceSignedOut => {
+                    if journal.is_announced {
+                        journal.is_announced =
+                            !self.notify_matchmaker(ToMatchmaker::SignedOut(agent.clone()));
+                        journal.last_notes.remove(&NoteTopic::Matchmaker);
                     }
                 }
-                AgentEffect::Notify { session, message } => {
+                AgentEffect::NotifySession { session, message } => {
                     let message = shift_deadline(message, self.clock_offset - journal.clock_offset);
                     if self.should_send(
                         journal,
-                        NoteTopic::Notify(session, message.reservation()),
+                        NoteTopic::Reservation(session, message.reservation()),
                         NoteContent::ToSession(message.clone()),
                     ) {
                         self.services
@@ -156,20 +166,22 @@ impl Worker {
                             .notify_session(session, ToSession::Agent(agent.clone(), message));
                     }
                 }
-                AgentEffect::Check { session, message } => {
-                    if self.should_send_check(journal, NoteTopic::Check(session, message.reservation())) {
+                AgentEffect::CheckReservation { session, message } => {
+                    if self
+                        .should_send_check(journal, NoteTopic::LivenessCheck(session, message.reservation()))
+                    {
                         self.services
                             .local_shards
                             .notify_session(session, ToSession::Agent(agent.clone(), message));
                     }
                 }
-                AgentEffect::ArchiveDay => self.archive(journal),
+                AgentEffect::ArchiveDay => self.start_archiving(journal),
             }
         }
     }
 
     /// Whether the event that an effect depends on is published. If it was only adopted, this sends the claim.
-    fn check_published(&mut self, journal: &mut OpenJournal, after: Seq) -> bool {
+    fn is_published_or_claim(&mut self, journal: &mut OpenJournal, after: Seq) -> bool {
         let is_published = after <= journal.window.published();
         if !is_published {
             self.ensure_claimed(journal);
@@ -183,46 +195,50 @@ impl Worker {
         let again = match topic {
             // The matchmaker never replies. It only loses its state with its node, and then its successor is
             // notified.
-            NoteTopic::Matchmaker | NoteTopic::Consult(_) => limits::ANNOUNCE_AFTER,
+            NoteTopic::Matchmaker | NoteTopic::Consult(_) => limits::ANNOUNCE_INTERVAL_MS,
             // An alert is answered only if the agent is signed out, and may last an hour.
-            NoteTopic::Alert(..) => limits::ANNOUNCE_AFTER,
-            NoteTopic::Command(..) | NoteTopic::Invite(_) | NoteTopic::Notify(..) | NoteTopic::Check(..) => {
-                limits::REPEAT_AFTER
-            }
+            NoteTopic::Alert(..) => limits::ANNOUNCE_INTERVAL_MS,
+            NoteTopic::Command(..)
+            | NoteTopic::Invite(_)
+            | NoteTopic::Reservation(..)
+            | NoteTopic::LivenessCheck(..) => limits::RESEND_INTERVAL_MS,
         };
-        if journal.sent.get(&topic).is_some_and(|(at, before)| *before == content && now < at.plus(again)) {
+        if journal
+            .last_notes
+            .get(&topic)
+            .is_some_and(|(at, before)| *before == content && now < at.plus(again))
+        {
             return false;
         }
-        if journal.sent.len() > limits::ASKED_MAX {
-            journal.sent.retain(|_, (at, _)| now < at.plus(limits::ANNOUNCE_AFTER));
+        if journal.last_notes.len() > limits::TRACKED_SENDS_MAX {
+            journal.last_notes.retain(|_, (at, _)| now < at.plus(limits::ANNOUNCE_INTERVAL_MS));
         }
-        journal.sent.insert(topic, (now, content));
+        journal.last_notes.insert(topic, (now, content));
         true
     }
 
     /// Like [`Self::should_send`] for a message that nothing waits for: rarely, and not immediately.
     fn should_send_check(&self, journal: &mut OpenJournal, topic: NoteTopic) -> bool {
         let now = self.now();
-        let (last, _) = journal.sent.entry(topic.clone()).or_insert((now, NoteContent::Once));
-        let due = now >= last.plus(limits::AGENT_ENGAGED_CHECK);
+        let (last, _) = journal.last_notes.entry(topic.clone()).or_insert((now, NoteContent::Once));
+        let due = now >= last.plus(limits::RESERVATION_CHECK_INTERVAL_MS);
         if due {
             *last = now;
         }
         due
     }
 
-    /// When an unanswered effect must be resent.
-    pub(super) fn next_resend(&self, journal: &OpenJournal) -> Option<Time> {
+    pub(super) fn next_resend_at(&self, journal: &OpenJournal) -> Option<Time> {
         let now = self.now();
         if journal.gauge.is_quarantined() {
             return None;
         }
         match &journal.machine {
             Machine::Session(session, _) => {
-                let pending = journal.announced
+                let pending = journal.is_announced
                     || !session.effects().is_empty()
                     || session.pending_identification().is_some();
-                pending.then(|| now.plus(limits::REPEAT_AFTER))
+                pending.then(|| now.plus(limits::RESEND_INTERVAL_MS))
             }
             Machine::Agent(day, _) => {
                 let effects = day.effects(self.time_of(journal));
@@ -243,31 +259,31 @@ impl Worker {
 /// The message with its deadline shifted by `millis`. Journals exchange deadlines in wall-clock time.
 pub(super) fn shift_deadline(mut message: FromAgent, millis: i64) -> FromAgent {
     match &mut message {
-        FromAgent::Reserved { deadline, .. } => *deadline = deadline.moved(millis),
+        FromAgent::Reserved { deadline, .. } => *deadline = deadline.shifted(millis),
         FromAgent::GaveUp { .. }
-        | FromAgent::Holds { .. }
-        | FromAgent::Left { .. }
+        | FromAgent::CheckHeld { .. }
+        | FromAgent::SignedOut { .. }
         | FromAgent::Absent { .. }
-        | FromAgent::Done { .. } => {}
+        | FromAgent::CommandDone { .. } => {}
     }
     message
 }
 
 /// When an effect of an agent's journal must be resent if it stays unanswered.
 fn resend_at(journal: &OpenJournal, effect: &PendingAgentEffect, now: Time) -> Option<Time> {
-    let soon = || now.plus(limits::REPEAT_AFTER);
+    let soon = || now.plus(limits::RESEND_INTERVAL_MS);
     match &effect.want {
-        AgentEffect::Notify { .. } | AgentEffect::ArchiveDay => Some(soon()),
-        AgentEffect::Check { session, message } => {
-            let last = journal.sent.get(&NoteTopic::Check(*session, message.reservation()));
-            Some(last.map_or_else(soon, |(at, _)| at.plus(limits::AGENT_ENGAGED_CHECK)))
+        AgentEffect::NotifySession { .. } | AgentEffect::ArchiveDay => Some(soon()),
+        AgentEffect::CheckReservation { session, message } => {
+            let last = journal.last_notes.get(&NoteTopic::LivenessCheck(*session, message.reservation()));
+            Some(last.map_or_else(soon, |(at, _)| at.plus(limits::RESERVATION_CHECK_INTERVAL_MS)))
         }
         // It may have been lost, and nothing else tells the matchmaker that the agent is available.
-        AgentEffect::Announce(_) => {
-            let last = journal.sent.get(&NoteTopic::Matchmaker);
-            Some(last.map_or_else(soon, |(at, _)| at.plus(limits::ANNOUNCE_AFTER)))
+        AgentEffect::AnnounceSignedIn(_) => {
+            let last = journal.last_notes.get(&NoteTopic::Matchmaker);
+            Some(last.map_or_else(soon, |(at, _)| at.plus(limits::ANNOUNCE_INTERVAL_MS)))
         }
-        AgentEffect::Gone => journal.announced.then(soon),
+        AgentEffect::AnnounceSignedOut => journal.is_announced.then(soon),
     }
 }
 
@@ -277,7 +293,7 @@ impl Worker {
     fn invite(&mut self, journal: &mut OpenJournal, agent: &AgentId, mut invitation: Invitation) {
         let Some(session) = journal.session().map(|session| session.id()) else { return };
         if self.should_send(journal, NoteTopic::Invite(invitation.reservation), NoteContent::Once) {
-            invitation.deadline = invitation.deadline.moved(self.clock_offset - journal.clock_offset);
+            invitation.deadline = invitation.deadline.shifted(self.clock_offset - journal.clock_offset);
             let input = AgentInput::Invite { session, invitation };
             self.services.local_shards.notify_agent(agent, ToAgent::Command(session, input));
         }
@@ -288,7 +304,7 @@ impl Worker {
             return;
         }
         let Some(session) = journal.session() else { return };
-        alert.until = alert.until.moved(self.clock_offset - journal.clock_offset);
+        alert.route_at = alert.route_at.shifted(self.clock_offset - journal.clock_offset);
         let customer = session.parties().find(|(party, _)| party.role == Role::Customer);
         let nick = customer.map(|(party, _)| party.nick.clone());
         let input = AgentInput::Alert(WorkbinAlert { session: session.id(), alert, nick });

@@ -6,42 +6,44 @@ use std::time::Duration;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
-use holdfast_config_store::centers::Place;
+use holdfast_config_store::centers::ServiceConfig;
 use holdfast_domain::session::event::{ActionEvent, ActionStep, Actor, Event, EventKind, Notice, Proposal};
 use holdfast_domain::session::input::Act;
 use holdfast_domain::session::outbound::{EndedAction, EntryKind, OutboundRequest, TranscriptEntry};
 use holdfast_domain::session::redaction::Redactions;
 use holdfast_domain::session::{OutboundId, Session};
 use holdfast_history::reading;
-use holdfast_shard_api::outbound::{Answer, Request};
+use holdfast_shard_api::outbound::{OutboundResult, Request};
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::rows::{ReadError, Rows};
 
 use crate::worker::journal::{Journals, Machine, OpenJournal, PendingInput};
-use crate::worker::{Completion, Key, Worker};
+use crate::worker::{Completion, JournalKey, Worker};
 
 /// Events before a bot's turn that are searched for its transcript.
-const TURN_EVENTS: u64 = 200;
+const TURN_EVENTS_MAX: u64 = 200;
 /// The same for a bot with actions, each of which takes up to eight events.
-const ACTION_TURN_EVENTS: u64 = 600;
+const ACTION_TURN_EVENTS_MAX: u64 = 600;
 /// Events that a transcript email covers.
-const EMAIL_EVENTS: usize = 20_000;
+const EMAIL_EVENTS_MAX: usize = 20_000;
 /// Bytes of text after which a transcript ends. Mail servers accept no more.
-const TRANSCRIPT_BYTES: usize = 32 << 20;
+const TRANSCRIPT_BYTES_MAX: usize = 32 << 20;
 
 impl Worker {
     /// Sends the request unless it is already in flight.
     pub(crate) fn send_outbound(&mut self, journal: &mut OpenJournal, outbound: OutboundId) {
-        if journal.outbound == Some(outbound) {
+        if journal.outbound_in_flight == Some(outbound) {
             return;
         }
-        journal.outbound = Some(outbound);
+        journal.outbound_in_flight = Some(outbound);
         let key = journal.key();
         let Some((request, place)) = self.request(journal, outbound) else {
             // A bot that is no longer configured fails by the clock, at once.
             if let (OutboundId::Step(_), Some(session)) = (outbound, journal.session()) {
                 log_failure(session, "the destination is no longer configured");
-                self.wait(async move { Completion::Outbound(key, outbound, Answer::Refused) });
+                self.spawn_completion(async move {
+                    Completion::OutboundEnded(key, outbound, OutboundResult::Rejected)
+                });
             }
             return;
         };
@@ -49,36 +51,38 @@ impl Worker {
         if self.services.status.get().is_held() {
             // It may have been sent before the restore, or contain what is about to be erased again.
             log_failure(session, "a restore has not been released yet");
-            self.wait(async move { Completion::Outbound(key, outbound, Answer::Timeout) });
+            self.spawn_completion(async move {
+                Completion::OutboundEnded(key, outbound, OutboundResult::Timeout)
+            });
             return;
         }
         let rows = self.services.rows.clone();
         let id = journal.id.clone();
         let chain = journal.chain.clone();
         let runtime = self.services.runtime.clone();
-        let outside = self.services.outside.clone();
+        let outside = self.services.outbound.clone();
         let builder = TranscriptBuilder::new(session, &request.what);
         let redactions = session.redactions();
-        self.wait(async move {
+        self.spawn_completion(async move {
             let mut request = request;
             let (OutboundId::Step(upto) | OutboundId::Turn(_, upto)) = outbound;
             let rows = &*rows;
             let stored = (&chain, &redactions);
             while read_transcript(rows, &id, stored, upto, builder.clone(), &mut request.what).await.is_err()
             {
-                runtime.sleep(Duration::from_millis(limits::REPEAT_AFTER)).await;
+                runtime.sleep(Duration::from_millis(limits::RESEND_INTERVAL_MS)).await;
             }
-            if let OutboundRequest::Turn(turn) = &mut request.what {
-                turn.hide(place.bot_masks());
+            if let OutboundRequest::BotTurn(turn) = &mut request.what {
+                turn.mask_for_bot(place.bot_masks());
             }
-            Completion::Outbound(key, outbound, outside.ask(request).await)
+            Completion::OutboundEnded(key, outbound, outside.send(request).await)
         });
     }
 
-    fn request(&self, journal: &OpenJournal, outbound: OutboundId) -> Option<(Request, Place)> {
+    fn request(&self, journal: &OpenJournal, outbound: OutboundId) -> Option<(Request, ServiceConfig)> {
         let Machine::Session(session, _) = &journal.machine else { return None };
-        let place = self.services.centers.place(session.service(), false, self.wall_clock())?;
-        let rules = self.rules(&place, journal.clock_offset);
+        let place = self.services.centers.service_config(session.service(), false, self.wall_clock())?;
+        let rules = self.decision_context(&place, journal.clock_offset);
         let (what, within) = session.outbound_request(outbound, &rules, self.time_of(journal))?;
         let (party, seq) = match outbound {
             OutboundId::Step(seq) => (0, seq),
@@ -89,10 +93,10 @@ impl Worker {
                 .services
                 .status
                 .get()
-                .unique_id(&format!("{}.{party}.{seq}", session.id()), session.last_at()),
+                .unique_id(&format!("{}.{party}.{seq}", session.id()), session.last_event_at()),
             session: session.id(),
             service: session.service().to_owned(),
-            within: Duration::from_millis(within),
+            timeout: Duration::from_millis(within),
             what,
         };
         Some((request, place))
@@ -100,15 +104,19 @@ impl Worker {
 
     /// Logs why the next clock input will fail the session's bot, if it will.
     pub(crate) fn report_overdue_bot(&self, journal: &OpenJournal, now: Time) {
-        let Some(session) = journal.session().filter(|session| session.outbound_name().is_some()) else {
+        let Some(session) = journal.session().filter(|session| session.outbound_destination().is_some())
+        else {
             return;
         };
-        let Some(place) = self.services.centers.place(session.service(), false, self.wall_clock()) else {
+        let Some(place) = self.services.centers.service_config(session.service(), false, self.wall_clock())
+        else {
             return;
         };
-        if let Some(cause) =
-            session.bot_overdue(journal.deferred, &self.rules(&place, journal.clock_offset), now)
-        {
+        if let Some(cause) = session.bot_failure_reason(
+            journal.deferred_turn,
+            &self.decision_context(&place, journal.clock_offset),
+            now,
+        ) {
             log_failure(session, cause);
         }
     }
@@ -117,34 +125,39 @@ impl Worker {
     pub(crate) fn on_outbound_response(
         &mut self,
         journals: &mut Journals,
-        key: Key,
+        key: JournalKey,
         outbound: OutboundId,
-        answer: Answer,
+        answer: OutboundResult,
     ) {
-        let Some(journal) = journals.get_open(&key).filter(|journal| journal.outbound == Some(outbound))
+        let Some(journal) =
+            journals.get_open(&key).filter(|journal| journal.outbound_in_flight == Some(outbound))
         else {
             return;
         };
         let act = match (outbound, answer) {
-            (_, Answer::Later) => {
-                journal.deferred = Some(outbound);
+            (_, OutboundResult::BotDeferred) => {
+                journal.deferred_turn = Some(outbound);
                 return;
             }
             (OutboundId::Step(seq), answer) => {
                 let (result, keep) = match answer {
-                    Answer::Done(keep) => ("ok", keep),
-                    Answer::Timeout => ("timeout", BTreeMap::new()),
-                    Answer::Refused | Answer::Turn(..) | Answer::Later => ("refused", BTreeMap::new()),
+                    OutboundResult::Done(keep) => ("ok", keep),
+                    OutboundResult::Timeout => ("timeout", BTreeMap::new()),
+                    OutboundResult::Rejected | OutboundResult::BotTurn(..) | OutboundResult::BotDeferred => {
+                        ("refused", BTreeMap::new())
+                    }
                 };
-                Act::Answer { seq, result: result.to_owned(), keep }
+                Act::StepResponse { step_seq: seq, result: result.to_owned(), userdata: keep }
             }
-            (OutboundId::Turn(party, seq), Answer::Turn(acts, done)) => Act::Turn { party, seq, acts, done },
+            (OutboundId::Turn(party, seq), OutboundResult::BotTurn(acts, done)) => {
+                Act::BotTurn { party, seq, acts, step_result: done }
+            }
             (OutboundId::Turn(party, seq), _) => {
-                Act::Turn { party, seq, acts: Vec::new(), done: Some("failed".to_owned()) }
+                Act::BotTurn { party, seq, acts: Vec::new(), step_result: Some("failed".to_owned()) }
             }
         };
         let act = act.normalized();
-        if let (Act::Turn { acts, done, .. }, Some(session)) = (&act, journal.session())
+        if let (Act::BotTurn { acts, step_result: done, .. }, Some(session)) = (&act, journal.session())
             && let Err(rejection) = session.check_turn(acts, done.as_deref(), &self.center)
         {
             log_failure(session, &format!("invalid response: {rejection}"));
@@ -155,7 +168,7 @@ impl Worker {
 }
 
 fn log_failure(session: &Session, error: &str) {
-    tracing::warn!(outside = session.outbound_name(), session = %session.id(), error, "outbound request failed");
+    tracing::warn!(outside = session.outbound_destination(), session = %session.id(), error, "outbound request failed");
 }
 
 /// Turns events into transcript entries, and tracks who is who on the way.
@@ -166,8 +179,7 @@ struct TranscriptBuilder {
     reader: Option<PartyId>,
     /// The bot whose actions are included.
     bot: Option<PartyId>,
-    /// Its latest proposal.
-    proposal: Option<(Seq, Proposal)>,
+    latest_proposal: Option<(Seq, Proposal)>,
 }
 
 impl TranscriptBuilder {
@@ -178,9 +190,9 @@ impl TranscriptBuilder {
         // An email is for the customer whose chat this is, who must not get an invited guest's direct
         // messages.
         let customer = authors.iter().find(|(_, (role, _))| *role == Role::Customer).map(|(id, _)| *id);
-        let reader = customer.filter(|_| matches!(request, OutboundRequest::Email(_)));
-        let bot = if let OutboundRequest::Turn(turn) = request { Some(turn.party) } else { None };
-        Self { authors, reader, bot, proposal: None }
+        let reader = customer.filter(|_| matches!(request, OutboundRequest::TranscriptEmail(_)));
+        let bot = if let OutboundRequest::BotTurn(turn) = request { Some(turn.party) } else { None };
+        Self { authors, reader, bot, latest_proposal: None }
     }
 
     /// Action events are for staff. A bot reads only its own actions, without their bound arguments.
@@ -188,13 +200,25 @@ impl TranscriptBuilder {
         if let ActionStep::Proposed(proposal) = &action.step
             && event.by == Actor::Party(self.bot?)
         {
-            self.proposal = Some((event.seq, proposal.clone()));
+            self.latest_proposal = Some((event.seq, proposal.clone()));
         }
-        let ActionStep::Ended { outcome, why, result, is_cut } = action.step.clone() else { return None };
-        let (proposal, Proposal { arguments, extra, needs_confirmation: was_asked, .. }) =
-            self.proposal.take_if(|(seq, _)| *seq == action.proposal)?;
+        let ActionStep::Ended { outcome, why, result, is_truncated: is_cut } = action.step.clone() else {
+            return None;
+        };
+        let (proposal, Proposal { arguments, model_data: extra, needs_confirmation: was_asked, .. }) =
+            self.latest_proposal.take_if(|(seq, _)| *seq == action.proposal)?;
         let name = action.action.clone();
-        let ended = EndedAction { proposal, name, arguments, extra, was_asked, outcome, why, result, is_cut };
+        let ended = EndedAction {
+            proposal_seq: proposal,
+            name,
+            arguments,
+            model_data: extra,
+            needed_confirmation: was_asked,
+            outcome,
+            why,
+            result,
+            is_truncated: is_cut,
+        };
         let (nick, text, kind) = (String::new(), String::new(), EntryKind::Action(Box::new(ended)));
         Some(TranscriptEntry {
             seq: event.seq,
@@ -209,7 +233,7 @@ impl TranscriptBuilder {
 
     /// A bot gets an email without its salutation and sign-off.
     fn text_of<'a>(&self, message: &'a EventKind) -> Option<&'a str> {
-        if self.reader.is_some() { message.new_text() } else { message.main_text() }
+        if self.reader.is_some() { message.unfolded_text() } else { message.main_text() }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events have no entry")]
@@ -221,7 +245,7 @@ impl TranscriptBuilder {
             EventKind::Notice(Notice::File { name, bytes, mime, .. }) => {
                 (name.as_str(), EntryKind::File { bytes: *bytes, mime: mime.clone() })
             }
-            EventKind::Notice(Notice::Nick(nick)) => {
+            EventKind::Notice(Notice::NickChanged(nick)) => {
                 self.authors.get_mut(&party?)?.1.clone_from(nick);
                 return None;
             }
@@ -250,21 +274,21 @@ impl TranscriptBuilder {
 struct Transcript {
     entries: Vec<TranscriptEntry>,
     /// An unsend names a file by its pending attachment, which this maps to the file's notice.
-    notices: BTreeMap<Seq, Seq>,
+    file_notices: BTreeMap<Seq, Seq>,
     /// The notice of a file may follow its unsend.
-    deleted: BTreeSet<Seq>,
+    unsent_seqs: BTreeSet<Seq>,
 }
 
 impl Transcript {
     fn add(&mut self, event: &Event, entry: Option<TranscriptEntry>) {
-        if let Some(attachment) = event.what.meta().and_then(|meta| meta.attachment) {
-            if self.deleted.contains(&attachment) {
+        if let Some(attachment) = event.what.meta().and_then(|meta| meta.attachment_seq) {
+            if self.unsent_seqs.contains(&attachment) {
                 return;
             }
-            self.notices.insert(attachment, event.seq);
+            self.file_notices.insert(attachment, event.seq);
         } else if let EventKind::MessageDeleted(deleted) = &event.what {
-            self.deleted.insert(deleted.seq);
-            let seq = self.notices.get(&deleted.seq).unwrap_or(&deleted.seq);
+            self.unsent_seqs.insert(deleted.seq);
+            let seq = self.file_notices.get(&deleted.seq).unwrap_or(&deleted.seq);
             self.entries.retain(|entry| entry.seq != *seq);
         } else if let EventKind::MessageEdited(edit) = &event.what
             && let Some(edited) = self.entries.iter_mut().rfind(|it| it.seq == edit.seq && it.is_message())
@@ -285,20 +309,22 @@ async fn read_transcript(
     request: &mut OutboundRequest,
 ) -> Result<(), ReadError> {
     let (transcript, mut at, max_events, max_entries) = match request {
-        OutboundRequest::Call { .. } => return Ok(()),
-        OutboundRequest::Turn(turn) => {
-            let events = if turn.actions.is_empty() { TURN_EVENTS } else { ACTION_TURN_EVENTS };
+        OutboundRequest::WebhookCall { .. } => return Ok(()),
+        OutboundRequest::BotTurn(turn) => {
+            let events = if turn.actions.is_empty() { TURN_EVENTS_MAX } else { ACTION_TURN_EVENTS_MAX };
             let from = Seq(to.0.saturating_sub(events));
             let max_entries = 1 + turn.bot.context as usize;
             (&mut turn.transcript, from, usize::MAX, max_entries)
         }
-        OutboundRequest::Email(email) => (&mut email.transcript, Seq(0), EMAIL_EVENTS, usize::MAX),
+        OutboundRequest::TranscriptEmail(email) => {
+            (&mut email.transcript, Seq(0), EMAIL_EVENTS_MAX, usize::MAX)
+        }
     };
     let mut amended = Transcript::default();
     let mut events = 0;
     let mut bytes = 0;
-    while at < to && events < max_events && bytes < TRANSCRIPT_BYTES {
-        let page = reading::events(rows, id, stored, (at, to), limits::PAGE_EVENTS).await?;
+    while at < to && events < max_events && bytes < TRANSCRIPT_BYTES_MAX {
+        let page = reading::read_events(rows, id, stored, (at, to), limits::EVENTS_PER_PAGE).await?;
         let Some(last) = page.last() else { break };
         (at, events) = (last.seq, events + page.len());
         for event in &page {
@@ -324,7 +350,7 @@ mod tests {
 
     fn notice(attachment: u64) -> EventKind {
         let meta =
-            Some(Box::new(MessageMeta { attachment: Some(Seq(attachment)), ..MessageMeta::default() }));
+            Some(Box::new(MessageMeta { attachment_seq: Some(Seq(attachment)), ..MessageMeta::default() }));
         let file = "file".to_owned();
         let name = format!("{attachment}.pdf");
         let mime = "text/plain".to_owned();
@@ -339,7 +365,7 @@ mod tests {
         for (seq, what) in (4..).map(Seq).zip([notice(1), unsend(1), unsend(2), notice(2), notice(3)]) {
             let by = Actor::Party(PartyId(1));
             let audience = Audience::All;
-            let event = Event { seq, at: Time(0), by, audience, id: None, masked: 0, what };
+            let event = Event { seq, at: Time(0), by, audience, request_id: None, masked_count: 0, what };
             transcript.add(&event, builder.entry(&event));
         }
         let names: Vec<&str> = transcript.entries.iter().map(|entry| entry.text.as_str()).collect();

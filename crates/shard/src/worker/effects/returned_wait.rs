@@ -3,9 +3,9 @@
 //! no wait. A forward that fails is reported to its source in the same way.
 
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
-use holdfast_domain::session::event::{Actor, Correction, FollowUpResolved, LinkKind, Linked};
+use holdfast_domain::session::event::{Actor, Correction, FollowUpResolved, LinkKind, SessionLinked};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_domain::session::{Head, Session, return_wait};
+use holdfast_domain::session::{Head, Session, return_wait_act};
 use holdfast_history::related::Relation;
 use holdfast_shard_api::RequestError;
 
@@ -22,11 +22,11 @@ struct ReturnedWait {
 
 impl Worker {
     /// Runs for the events that follow `after`.
-    pub(in crate::worker) fn pass_on_wait(&self, session: &Session, after: Seq) {
-        if let Some((source, seq)) = session.lost_forward(after).filter(|_| self.center.level >= 7) {
+    pub(in crate::worker) fn transfer_wait(&self, session: &Session, after: Seq) {
+        if let Some((source, seq)) = session.failed_forward(after).filter(|_| self.center.level >= 7) {
             let (services, forward) = (self.services.node_services.clone(), session.id());
             self.services.runtime.spawn(Box::pin(async move {
-                if let Err(error) = report_lost_forward(&services, source, (forward, seq)).await {
+                if let Err(error) = report_lost_forward(&services, source, forward, seq).await {
                     tracing::debug!(session = %forward, %error, "a failed forward did not wake its source");
                 }
             }));
@@ -37,8 +37,8 @@ impl Worker {
         let wait = ReturnedWait {
             services: self.services.node_services.clone(),
             head: session.head(),
-            since: entry.since,
-            seq: entry.seq,
+            since: entry.waiting_since,
+            seq: entry.listed_seq,
         };
         self.services.runtime.spawn(Box::pin(async move {
             if let Err(error) = wait.pass_on().await {
@@ -51,10 +51,10 @@ impl Worker {
 
 impl ReturnedWait {
     async fn pass_on(&self) -> Result<(), RequestError> {
-        let later = self.services.relations().of(vec![self.head.clone()], Relation::CONTINUATION).await?;
-        let open = later.iter().find(|it| it.head.can_show_wait() && it.head.unit == self.head.unit);
+        let later = self.services.relations().find(vec![self.head.clone()], Relation::CONTINUATION).await?;
+        let open = later.iter().find(|it| it.head.can_take_over_wait() && it.head.unit == self.head.unit);
         let Some(open) = open else { return Ok(()) };
-        self.ask(open.head.id, None, return_wait(self.since)).await?;
+        self.ask(open.head.id, None, return_wait_act(self.since)).await?;
         let is_other_thread = open.relation == Relation::MergeTarget;
         let resolved = FollowUpResolved { replied_in: Some(open.head.id), is_other_thread };
         self.ask(self.head.id, Some(self.seq), Act::ResolveFollowUp(resolved)).await
@@ -62,7 +62,7 @@ impl ReturnedWait {
 
     async fn ask(&self, session: SessionId, after: Option<Seq>, act: Act) -> Result<(), RequestError> {
         let id = MessageId(format!("wait-{}-{}", self.head.id, self.seq.0));
-        let request = ActRequest { by: Actor::System, id, after, act };
+        let request = ActRequest { by: Actor::System, id, known_seq: after, act };
         self.services.local_shards.ask_session(session, request).await.map(drop)
     }
 }
@@ -71,21 +71,22 @@ impl ReturnedWait {
 async fn report_lost_forward(
     services: &NodeServices,
     source: SessionId,
-    (forward, seq): (SessionId, Seq),
+    forward: SessionId,
+    seq: Seq,
 ) -> Result<(), RequestError> {
-    let Some(head) = services.contacts().head(source).await.map_err(|_| RequestError::Unknown)? else {
+    let Some(head) = services.contact_reader().head(source).await.map_err(|_| RequestError::Unknown)? else {
         return Ok(());
     };
-    let open = if head.ended.is_none() {
+    let open = if head.closed_at.is_none() {
         Some(source)
     } else {
-        let later = services.relations().of(vec![head], Relation::CONTINUATION).await?;
-        later.iter().find(|it| it.head.ended.is_none()).map(|it| it.head.id)
+        let later = services.relations().find(vec![head], Relation::CONTINUATION).await?;
+        later.iter().find(|it| it.head.closed_at.is_none()).map(|it| it.head.id)
     };
     let Some(open) = open else { return Ok(()) };
-    let link = Linked { session: forward, kind: LinkKind::ForwardFailed, waiting_since: None };
+    let link = SessionLinked { session: forward, kind: LinkKind::ForwardFailed, waiting_since: None };
     let id = MessageId(format!("lost-{forward}-{}", seq.0));
     let request =
-        ActRequest { by: Actor::System, id, after: None, act: Act::Correct(Correction::Link(link)) };
+        ActRequest { by: Actor::System, id, known_seq: None, act: Act::Correct(Correction::Link(link)) };
     services.local_shards.ask_session(open, request).await.map(drop)
 }

@@ -5,13 +5,12 @@ use holdfast_metrics::IntGauge;
 
 /// Counts one open journal until it is dropped.
 #[derive(Debug)]
-pub(crate) struct OpenGauge {
+pub(crate) struct OpenJournalGauge {
     gauges: [IntGauge; 2],
     quarantined: bool,
 }
 
-impl OpenGauge {
-    /// Counts a journal in the process's metrics.
+impl OpenJournalGauge {
     pub(crate) fn new() -> Self {
         let shard = holdfast_metrics::shard();
         Self::counted_in([shard.sessions_active.clone(), shard.sessions_quarantined.clone()])
@@ -35,7 +34,7 @@ impl OpenGauge {
     }
 }
 
-impl Drop for OpenGauge {
+impl Drop for OpenJournalGauge {
     fn drop(&mut self) {
         self.gauges[0].dec();
         if self.quarantined {
@@ -53,8 +52,8 @@ mod tests {
         let gauges = ["active", "quarantined"]
             .map(|name| IntGauge::new(name, name).expect("the gauge name should be valid"));
         let counts = || gauges.each_ref().map(IntGauge::get);
-        let _healthy = OpenGauge::counted_in(gauges.clone());
-        let mut failed = OpenGauge::counted_in(gauges.clone());
+        let _healthy = OpenJournalGauge::counted_in(gauges.clone());
+        let mut failed = OpenJournalGauge::counted_in(gauges.clone());
         failed.quarantine();
         failed.quarantine();
         assert_eq!(counts(), [2, 1]);

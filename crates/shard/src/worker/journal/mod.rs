@@ -7,7 +7,7 @@ mod state;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use gauge::OpenGauge;
+use gauge::OpenJournalGauge;
 use holdfast_base::limits;
 use holdfast_base::types::routing::{Availability, RoutingRequest};
 use holdfast_base::types::{AgentId, JournalId, MessageId, PartyId, ReservationId, Seq, SessionId, Time};
@@ -24,18 +24,18 @@ use holdfast_shard_api::{AgentSummary, Mailbox, Principal, Receipt, RequestError
 use holdfast_store::journal::adopt::Adopted;
 use holdfast_store::journal::checkpoint::Checkpoint;
 use holdfast_store::journal::epoch_start::Chain;
-use holdfast_store::journal::ids::Ids;
+use holdfast_store::journal::ids::RecentIds;
 use holdfast_store::journal::lists::ListPosition;
-use holdfast_store::journal::window::{Part, Window};
+use holdfast_store::journal::window::{PublishWindow, WriteProgress};
 use holdfast_store::rows::Batch;
-pub(super) use state::{JournalState, Journals, Stage, Trigger};
+pub(super) use state::{JournalState, Journals, Stage, StageTrigger};
 
-use crate::worker::Key;
-use crate::worker::archive::{FeedStatus, Projection};
+use crate::worker::JournalKey;
+use crate::worker::archive::{FeedStatus, HeadStatus};
 use crate::worker::effects::action::ActionRun;
 use crate::worker::effects::delivery::Deliveries;
 use crate::worker::effects::routing::Registrations;
-use crate::worker::read::Originals;
+use crate::worker::read::UnmaskedTexts;
 
 /// The state machine of a journal.
 #[derive(Debug)]
@@ -58,17 +58,16 @@ impl Machine {
 
 /// An event of either kind of journal.
 #[derive(Clone, Debug)]
-pub enum Item {
+pub enum JournalEvent {
     Session(Arc<Event>),
     Agent(Arc<AgentEvent>),
 }
 
 /// A recent event.
 #[derive(Clone, Debug)]
-pub struct Recent {
+pub struct RecentEvent {
     pub seq: Seq,
-    pub item: Item,
-    /// Its approximate size.
+    pub item: JournalEvent,
     pub bytes: usize,
 }
 
@@ -95,8 +94,7 @@ pub struct Follower {
     pub to: Mailbox,
     /// Who follows the session. For an agent's journal, this is always the system principal.
     pub principal: Principal,
-    /// The last event that it had when it attached.
-    pub known: Seq,
+    pub attached_seq: Seq,
     /// What it may see; only for a session.
     pub reader: Option<Reader>,
     /// The party that counts as connected while this follower is attached.
@@ -107,21 +105,21 @@ pub struct Follower {
 
 impl Follower {
     /// Records that its party has connected.
-    pub fn note_connected(&self, presence: &mut Presence, now: Time) {
+    pub fn record_connected(&self, presence: &mut Presence, now: Time) {
         match self.party {
-            Some(party) if self.principal.is_in_background => presence.connected_in_background(party),
-            Some(party) => presence.connected(party, now),
+            Some(party) if self.principal.is_in_background => presence.on_background_connected(party),
+            Some(party) => presence.on_connected(party, now),
             None => {}
         }
     }
 
     /// Records that its party has disconnected, after it was sent the events up to `sent`.
-    pub fn note_gone(&self, presence: &mut Presence, sent: Seq, now: Time) {
+    pub fn record_disconnected(&self, presence: &mut Presence, sent: Seq, now: Time) {
         match self.party {
-            Some(party) if self.principal.is_in_background => presence.gone_from_background(party, now),
+            Some(party) if self.principal.is_in_background => presence.on_background_disconnected(party, now),
             Some(party) => {
-                presence.handed(party, sent);
-                presence.gone(party, now);
+                presence.mark_sent(party, sent);
+                presence.on_disconnected(party, now);
             }
             None => {}
         }
@@ -138,15 +136,15 @@ pub enum PendingInput {
 impl PendingInput {
     /// An act that the worker itself requests, and whose result it does not wait for.
     pub fn internal(by: Actor, id: MessageId, act: Act) -> Self {
-        let principal = Principal::of(Actor::System);
-        Self::Session(ToSession::Act(principal, ActRequest { by, id, after: None, act }, Reply::Nobody))
+        let principal = Principal::from_actor(Actor::System);
+        Self::Session(ToSession::Act(principal, ActRequest { by, id, known_seq: None, act }, Reply::Nobody))
     }
 
     /// Sends an error to the caller, if one is waiting.
     pub fn reject(self, error: RequestError) {
         match self {
             Self::Session(ToSession::Act(_, _, reply)) | Self::Agent(ToAgent::Act(_, _, reply)) => {
-                reply.give(Err(error));
+                reply.send(Err(error));
             }
             Self::Session(ToSession::Query(_, query)) => query.reject(error),
             Self::Agent(ToAgent::Summary(reply)) => drop(reply.send(Err(error))),
@@ -174,15 +172,15 @@ impl PendingInput {
 
     /// Whether this kind of input comes from reconnecting clients. Thousands of these arrive during a
     /// takeover.
-    pub fn is_of_reconnect(&self) -> bool {
+    pub fn is_from_reconnect(&self) -> bool {
         match self {
-            Self::Session(input) => self.only_follows() || matches!(input, ToSession::Detach(_)),
+            Self::Session(input) => self.is_attach_only() || matches!(input, ToSession::Detach(_)),
             Self::Agent(_) => !self.is_change(),
         }
     }
 
     /// Whether it only attaches a follower to a session.
-    pub fn only_follows(&self) -> bool {
+    pub fn is_attach_only(&self) -> bool {
         matches!(self, Self::Session(ToSession::Query(_, Query::Attach { .. })))
     }
 }
@@ -193,14 +191,11 @@ pub struct WriteInFlight {
     pub batch: Batch,
     /// Its first and last event; it has none if `first > last`.
     pub events: (Seq, Seq),
-    /// Whether it contains the claim.
-    pub claim: bool,
-    /// The position of its active-list row, if it has one.
-    pub list: Option<ListPosition>,
+    pub has_claim: bool,
+    pub list_position: Option<ListPosition>,
     /// When it was first sent, by the monotonic clock of the runtime.
-    pub sent: u64,
-    /// The number of retries.
-    pub tries: u32,
+    pub first_sent_at: u64,
+    pub retries: u32,
 }
 
 /// The subject of a message to another component.
@@ -217,9 +212,9 @@ pub enum NoteTopic {
     /// To the journal of an agent whose workbin or inbox holds the session, about one event.
     Alert(Seq, AgentId),
     /// To a session, about one reservation.
-    Notify(SessionId, Option<ReservationId>),
+    Reservation(SessionId, Option<ReservationId>),
     /// To a session from which the agent's journal has not heard for a long time.
-    Check(SessionId, Option<ReservationId>),
+    LivenessCheck(SessionId, Option<ReservationId>),
 }
 
 /// The last message on a topic.
@@ -238,77 +233,67 @@ pub struct OpenJournal {
     pub id: JournalId,
     /// Its state, including in-flight events.
     pub machine: Machine,
-    pub window: Window,
-    /// Message ids of the last events.
-    pub ids: Ids,
+    pub window: PublishWindow,
+    pub recent_ids: RecentIds,
     /// Which epoch each seq belongs to, in-flight events included.
     pub chain: Chain,
     /// The events adopted from the store. They are kept here until the claim is sent.
     pub adopted: Option<Adopted>,
     /// The most recently published events, followed by all events in flight.
-    pub recent: VecDeque<Recent>,
-    /// The total size of the events in `recent`.
+    pub recent: VecDeque<RecentEvent>,
     pub recent_bytes: usize,
     /// Whether it was loaded from a checkpoint, and no earlier event was read since.
-    pub lacks_earlier: bool,
+    pub lacks_earlier_events: bool,
     /// The unmasked text of recent messages, for staff.
-    pub originals: Originals,
+    pub unmasked: UnmaskedTexts,
     pub followers: Vec<Follower>,
-    /// Actions that wait for an event to be published, in order.
-    pub due: VecDeque<(Seq, AfterPublish)>,
+    pub after_publish: VecDeque<(Seq, AfterPublish)>,
     /// Inputs that wait for room in the window or for the claim.
-    pub held: VecDeque<PendingInput>,
+    pub held_inputs: VecDeque<PendingInput>,
     /// In-flight writes, by ticket.
-    pub flights: BTreeMap<u64, WriteInFlight>,
+    pub writes_in_flight: BTreeMap<u64, WriteInFlight>,
     /// States that become checkpoints when their seq is published.
-    pub states: VecDeque<Checkpoint>,
-    /// The seq of the last checkpoint made.
-    pub checkpoint: Seq,
-    /// When its timer fires.
-    pub wake: Option<Time>,
-    /// When it was last used.
-    pub used: Time,
+    pub staged_checkpoints: VecDeque<Checkpoint>,
+    pub checkpoint_seq: Seq,
+    pub wake_at: Option<Time>,
+    pub last_used_at: Time,
     /// Milliseconds by which the journal's clock is ahead of the worker's. The journal's clock starts at the
     /// wall-clock time or the time of the last event, whichever is later, and then runs monotonically.
     pub clock_offset: i64,
-    /// Tracks how up to date the conversation's stored summary (its record head) is.
-    pub projection: Projection,
+    pub head_status: HeadStatus,
     pub feed: FeedStatus,
     /// Counts it in the metrics, and records whether it is quarantined.
-    pub gauge: OpenGauge,
+    pub gauge: OpenJournalGauge,
     /// Whether old rows are being searched for a message id. No later input is decided until that ends.
-    pub searching: bool,
+    pub is_searching_id: bool,
     pub stage: Stage,
     /// The last message on each topic and its time, to pace resending.
-    pub sent: BTreeMap<NoteTopic, (Time, NoteContent)>,
+    pub last_notes: BTreeMap<NoteTopic, (Time, NoteContent)>,
     /// Whether the matchmaker may have it listed as waiting or available.
-    pub announced: bool,
+    pub is_announced: bool,
     pub registrations: Registrations,
-    /// The attachments that are being downloaded.
-    pub downloads: Vec<Seq>,
-    /// Whether a request to the contact directory is in flight.
+    pub running_downloads: Vec<Seq>,
     pub is_identifying: bool,
-    /// The outbound request in flight.
-    pub outbound: Option<OutboundId>,
+    pub outbound_in_flight: Option<OutboundId>,
     /// The last turn that a bot accepted with status 202.
-    pub deferred: Option<OutboundId>,
+    pub deferred_turn: Option<OutboundId>,
     pub deliveries: Deliveries,
     pub action: ActionRun,
 }
 
 impl OpenJournal {
     /// A journal without events.
-    pub(super) fn new(id: JournalId, window: Window, (used, clock_offset): (Time, i64)) -> Self {
-        let now = used.moved(clock_offset);
+    pub(super) fn new(id: JournalId, window: PublishWindow, used: Time, clock_offset: i64) -> Self {
+        let now = used.shifted(clock_offset);
         let machine = match &id {
             JournalId::Session(id) => {
                 let session = Session::new(*id);
-                let presence = Presence::opened(now);
+                let presence = Presence::starting_at(now);
                 Machine::Session(Box::new(session), presence)
             }
             JournalId::Agent(agent, run) => {
                 let day = AgentDay::new(agent.clone(), *run);
-                let presence = DevicePresence::opened(now, &day);
+                let presence = DevicePresence::for_day(now, &day);
                 Machine::Agent(Box::new(day), presence)
             }
         };
@@ -316,34 +301,34 @@ impl OpenJournal {
             id,
             machine,
             window,
-            ids: Ids::default(),
+            recent_ids: RecentIds::default(),
             chain: Vec::new(),
             adopted: None,
             recent: VecDeque::new(),
             recent_bytes: 0,
-            lacks_earlier: false,
-            originals: Default::default(),
+            lacks_earlier_events: false,
+            unmasked: Default::default(),
             followers: Vec::new(),
-            due: VecDeque::new(),
-            held: VecDeque::new(),
-            flights: BTreeMap::new(),
-            states: VecDeque::new(),
-            checkpoint: Seq(0),
-            wake: None,
-            used,
+            after_publish: VecDeque::new(),
+            held_inputs: VecDeque::new(),
+            writes_in_flight: BTreeMap::new(),
+            staged_checkpoints: VecDeque::new(),
+            checkpoint_seq: Seq(0),
+            wake_at: None,
+            last_used_at: used,
             clock_offset,
-            projection: Projection::default(),
+            head_status: HeadStatus::default(),
             feed: FeedStatus::default(),
-            gauge: OpenGauge::new(),
-            searching: false,
+            gauge: OpenJournalGauge::new(),
+            is_searching_id: false,
             stage: Stage::Active,
-            sent: BTreeMap::new(),
-            announced: false,
+            last_notes: BTreeMap::new(),
+            is_announced: false,
             registrations: Registrations::default(),
-            downloads: Vec::new(),
+            running_downloads: Vec::new(),
             is_identifying: false,
-            outbound: None,
-            deferred: None,
+            outbound_in_flight: None,
+            deferred_turn: None,
             deliveries: Deliveries::default(),
             action: ActionRun::None,
         }
@@ -351,38 +336,38 @@ impl OpenJournal {
 
     pub(super) fn reset_presence(&mut self, now: Time) {
         match &mut self.machine {
-            Machine::Session(_, presence) => *presence = Presence::opened(now),
-            Machine::Agent(day, presence) => *presence = DevicePresence::opened(now, day),
+            Machine::Session(_, presence) => *presence = Presence::starting_at(now),
+            Machine::Agent(day, presence) => *presence = DevicePresence::for_day(now, day),
         }
     }
 
     /// Its key in the worker.
-    pub fn key(&self) -> Key {
-        Key::of(&self.id)
+    pub fn key(&self) -> JournalKey {
+        JournalKey::of(&self.id)
     }
 
     /// Whether all of this owner's writes are published.
-    pub fn is_settled(&self) -> bool {
-        self.window.is_still() || self.window.claimed() == Part::Missing
+    pub fn is_all_published(&self) -> bool {
+        self.window.is_idle() || self.window.claim_progress() == WriteProgress::Missing
     }
 
     /// Adds an event that was just decided or adopted.
-    pub fn remember(&mut self, seq: Seq, item: Item, bytes: usize) {
-        if let Item::Session(event) = &item
+    pub fn push_recent(&mut self, seq: Seq, item: JournalEvent, bytes: usize) {
+        if let JournalEvent::Session(event) = &item
             && let EventKind::MessageRedacted(redaction) = &event.what
         {
             self.redact(redaction);
         }
         self.recent_bytes += bytes;
-        self.recent.push_back(Recent { seq, item, bytes });
+        self.recent.push_back(RecentEvent { seq, item, bytes });
     }
 
     /// Removes the text from memory, so that readers of recent events need not apply redactions.
     fn redact(&mut self, redaction: &MessageRedacted) {
-        self.originals.forget(redaction.seq);
+        self.unmasked.remove(redaction.seq);
         let redactions = Redactions::from(redaction.clone());
         for recent in &mut self.recent {
-            if let Item::Session(event) = &mut recent.item {
+            if let JournalEvent::Session(event) = &mut recent.item {
                 redactions.apply_shared(std::slice::from_mut(event));
             }
         }
@@ -395,9 +380,11 @@ impl OpenJournal {
     }
 
     /// Drops published events that exceed the memory limit.
-    pub fn trim(&mut self) {
+    pub fn trim_recent(&mut self) {
         let published = self.window.published();
-        while self.recent.len() > limits::RECENT_EVENTS || self.recent_bytes > limits::RECENT_BYTES {
+        while self.recent.len() > limits::RECENT_EVENTS_MAX
+            || self.recent_bytes > limits::RECENT_EVENTS_BYTES_MAX
+        {
             match self.recent.front() {
                 Some(first) if first.seq <= published && self.recent.len() > 1 => {
                     self.recent_bytes -= first.bytes;
@@ -410,7 +397,7 @@ impl OpenJournal {
 
     /// A recent event.
     #[must_use]
-    pub fn recent_at(&self, seq: Seq) -> Option<&Recent> {
+    pub fn recent_at(&self, seq: Seq) -> Option<&RecentEvent> {
         let first = self.recent.front()?.seq;
         let place = usize::try_from(seq.0.checked_sub(first.0)?).ok()?;
         self.recent.get(place)
@@ -425,9 +412,9 @@ impl OpenJournal {
     /// The last event that readers may get. Normally this is the last published event. In a quarantined
     /// journal, it is capped at the last event that the state machine applied.
     #[must_use]
-    pub fn readable(&self) -> Seq {
+    pub fn readable_seq(&self) -> Seq {
         let published = self.window.published();
-        let applied = || self.recent.back().map_or(self.checkpoint, |recent| recent.seq);
+        let applied = || self.recent.back().map_or(self.checkpoint_seq, |recent| recent.seq);
         if self.gauge.is_quarantined() { applied().min(published) } else { published }
     }
 
@@ -453,11 +440,11 @@ impl OpenJournal {
 
     /// Whether no input, write or delivery is in progress. It may have followers.
     pub(super) fn has_no_work(&self) -> bool {
-        self.is_settled()
-            && self.due.is_empty()
-            && self.held.is_empty()
-            && self.flights.is_empty()
-            && !self.searching
+        self.is_all_published()
+            && self.after_publish.is_empty()
+            && self.held_inputs.is_empty()
+            && self.writes_in_flight.is_empty()
+            && !self.is_searching_id
             && !self.deliveries.is_busy()
             && !self.gauge.is_quarantined()
     }

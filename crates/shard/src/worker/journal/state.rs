@@ -10,7 +10,7 @@
 use std::collections::BTreeMap;
 
 use super::{OpenJournal, PendingInput};
-use crate::worker::Key;
+use crate::worker::JournalKey;
 
 /// The state of a journal. One that is dormant, archived or unknown has no entry in [`Journals`].
 #[derive(Debug)]
@@ -42,8 +42,7 @@ pub enum Stage {
 
 /// What can change the [`Stage`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trigger {
-    /// An input arrived.
+pub enum StageTrigger {
     Input,
     /// Events are about to be appended. A deadline can cause this without an input.
     Append,
@@ -61,8 +60,8 @@ pub enum Trigger {
 
 impl Stage {
     /// Performs the transition, and returns whether the stage changed.
-    pub fn advance(&mut self, trigger: Trigger) -> bool {
-        use Trigger::{Append, Archive, Discard, Input, WakeupAbandoned, WakeupConfirmed, WakeupSent};
+    pub fn advance(&mut self, trigger: StageTrigger) -> bool {
+        use StageTrigger::{Append, Archive, Discard, Input, WakeupAbandoned, WakeupConfirmed, WakeupSent};
         let next = match (*self, trigger) {
             (_, Archive) => Self::Archiving,
             (Self::Active, WakeupSent) => Self::GoingDormant,
@@ -82,7 +81,7 @@ impl Stage {
     }
 
     /// Whether the journal is being unloaded.
-    pub const fn is_leaving(self) -> bool {
+    pub const fn is_unloading(self) -> bool {
         match self {
             Self::Active | Self::DormancyCanceled => false,
             Self::GoingDormant | Self::Unlisting | Self::Archiving => true,
@@ -93,16 +92,16 @@ impl Stage {
 /// The journals of one shard. They are stored outside the worker, so a worker method that borrows a journal
 /// cannot also look up, replace or unload that journal.
 #[derive(Debug, Default)]
-pub struct Journals(BTreeMap<Key, JournalState>);
+pub struct Journals(BTreeMap<JournalKey, JournalState>);
 
 impl Journals {
     /// The journal's state; `None` if it is not loaded.
-    pub fn get(&mut self, key: &Key) -> Option<&mut JournalState> {
+    pub fn get(&mut self, key: &JournalKey) -> Option<&mut JournalState> {
         self.0.get_mut(key)
     }
 
     /// The journal, if it is open.
-    pub fn get_open(&mut self, key: &Key) -> Option<&mut OpenJournal> {
+    pub fn get_open(&mut self, key: &JournalKey) -> Option<&mut OpenJournal> {
         self.0.get_mut(key)?.as_open()
     }
 
@@ -112,13 +111,13 @@ impl Journals {
     }
 
     /// Marks a journal that is not loaded as `Queued`.
-    pub fn queue(&mut self, key: Key, waiting: Vec<PendingInput>) {
+    pub fn queue(&mut self, key: JournalKey, waiting: Vec<PendingInput>) {
         self.0.entry(key).or_insert(JournalState::Queued(waiting));
     }
 
     /// Marks an unloaded or queued journal as `Loading`. Returns false if the journal is already loading or
     /// open.
-    pub fn start_loading(&mut self, key: &Key) -> bool {
+    pub fn start_loading(&mut self, key: &JournalKey) -> bool {
         let waiting = match self.0.get_mut(key) {
             None => Vec::new(),
             Some(JournalState::Queued(waiting)) => std::mem::take(waiting),
@@ -129,7 +128,7 @@ impl Journals {
     }
 
     /// Removes a journal whose read has ended, and returns its waiting inputs; `None` if it is already open.
-    pub fn finish_loading(&mut self, key: &Key) -> Option<Vec<PendingInput>> {
+    pub fn finish_loading(&mut self, key: &JournalKey) -> Option<Vec<PendingInput>> {
         let waiting = match self.0.get_mut(key) {
             None => Vec::new(),
             Some(JournalState::Queued(waiting) | JournalState::Loading(waiting)) => std::mem::take(waiting),
@@ -140,7 +139,7 @@ impl Journals {
     }
 
     /// Marks a journal as `Loading` again, if it needs another read after [`Self::finish_loading`].
-    pub fn reload(&mut self, key: Key, waiting: Vec<PendingInput>) {
+    pub fn reload(&mut self, key: JournalKey, waiting: Vec<PendingInput>) {
         self.0.insert(key, JournalState::Loading(waiting));
     }
 
@@ -150,7 +149,7 @@ impl Journals {
     }
 
     /// Removes and returns the journal, if it is open.
-    pub fn remove(&mut self, key: &Key) -> Option<Box<OpenJournal>> {
+    pub fn remove(&mut self, key: &JournalKey) -> Option<Box<OpenJournal>> {
         self.get_open(key)?;
         let JournalState::Open(journal) = self.0.remove(key)? else { return None };
         Some(journal)
@@ -173,12 +172,14 @@ impl JournalState {
 
 #[cfg(test)]
 mod tests {
-    use super::Trigger::{Append, Archive, Discard, Input, WakeupAbandoned, WakeupConfirmed, WakeupSent};
+    use super::StageTrigger::{
+        Append, Archive, Discard, Input, WakeupAbandoned, WakeupConfirmed, WakeupSent,
+    };
     use super::*;
 
     #[test]
     fn only_an_uninterrupted_confirmed_wakeup_unlists_a_journal() {
-        let cases: [(&[Trigger], Stage); 9] = [
+        let cases: [(&[StageTrigger], Stage); 9] = [
             (&[WakeupSent, WakeupConfirmed], Stage::Unlisting),
             (&[WakeupSent, WakeupAbandoned], Stage::Active),
             (&[WakeupSent, Input, WakeupConfirmed], Stage::Active),

@@ -7,25 +7,25 @@ mod replay;
 use futures_util::future::Either;
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq};
-use holdfast_config_store::former::Wanted;
+use holdfast_config_store::former::FormerLookup;
 use holdfast_domain::session::input::Act;
-use holdfast_history::reading::{self, HeldBefore, Opened};
+use holdfast_history::reading::{self, HeldBefore, OpenedJournal};
 use holdfast_shard_api::messages::ToSession;
-use holdfast_store::journal::adopt::{Read, Verdict, adopt};
+use holdfast_store::journal::adopt::{AdoptOutcome, JournalRows, adopt};
 use holdfast_store::journal::claim;
-use holdfast_store::journal::window::{Part, Window};
+use holdfast_store::journal::window::{PublishWindow, WriteProgress};
 use holdfast_store::rows::{Batch, ReadError, Rows};
 pub(super) use list::Relisting;
 
 use super::journal::{JournalState, Journals, Machine, OpenJournal, PendingInput, WriteInFlight};
-use super::{Completion, Key, Worker, shed};
-use crate::services::overload::Demand;
+use super::{Completion, JournalKey, Worker, shed_request};
+use crate::services::overload::RequestClass;
 use crate::services::recovery::RecoveryPermit;
 
 impl Worker {
     /// Whether the input starts a conversation, or is a channel's event for a dormant one, and will come again.
     /// The retry of a creation that is in memory gets its original result.
-    fn can_come_later(&self, input: &PendingInput, is_open: bool) -> bool {
+    fn is_deferrable(&self, input: &PendingInput, is_open: bool) -> bool {
         let PendingInput::Session(ToSession::Act(_, request, _)) = input else { return false };
         let is_event = matches!(request.act, Act::ReceiveChannelEvent(_));
         !is_open
@@ -41,29 +41,30 @@ impl Worker {
     }
 
     /// Passes an input to its journal, and loads the journal first if necessary.
-    pub(super) fn deliver(&mut self, journals: &mut Journals, key: Key, input: PendingInput) {
+    pub(super) fn deliver(&mut self, journals: &mut Journals, key: JournalKey, input: PendingInput) {
         // Before the journal is read, so that a rejection costs the store nothing.
-        if self.can_come_later(&input, matches!(journals.get(&key), Some(JournalState::Open(_))))
-            && let Err(error) = self.services.overload.admit(Demand::New)
+        if self.is_deferrable(&input, matches!(journals.get(&key), Some(JournalState::Open(_))))
+            && let Err(error) = self.services.overload.admit(RequestClass::New)
         {
             return input.reject(error);
         }
         // When an owner fails, all followers of its sessions arrive here at once. Their journals wait for a
         // permit, so that senders are not delayed by them.
-        let is_urgent = if self.is_recovering() { !input.is_of_reconnect() } else { !input.only_follows() };
+        let is_urgent =
+            if self.is_recovering() { !input.is_from_reconnect() } else { !input.is_attach_only() };
         match journals.get(&key) {
             Some(JournalState::Open(journal)) => {
-                let last = journal.window.last();
-                self.input(journal, input);
+                let last = journal.window.last_seq();
+                self.on_input(journal, input);
                 // Publishing new events sets the timer, and no deadline can take effect before that.
-                if journal.window.last() == last || journal.wake.is_none() {
+                if journal.window.last_seq() == last || journal.wake_at.is_none() {
                     self.after_change(journal);
                 }
                 return;
             }
             Some(JournalState::Loading(waiting) | JournalState::Queued(waiting)) => {
-                if waiting.len() >= limits::SESSION_HELD {
-                    return input.reject(shed("session_queue"));
+                if waiting.len() >= limits::SESSION_WAITING_INPUTS_MAX {
+                    return input.reject(shed_request("session_queue"));
                 }
                 waiting.push(input);
             }
@@ -71,7 +72,7 @@ impl Worker {
                 journals.queue(key.clone(), vec![input]);
                 if !is_urgent {
                     let permit = self.follower_permit();
-                    return self.wait(async move { Completion::PermitGranted(key, permit.await) });
+                    return self.spawn_completion(async move { Completion::QueuedPermit(key, permit.await) });
                 }
             }
         }
@@ -85,28 +86,28 @@ impl Worker {
     pub(super) fn load(
         &mut self,
         journals: &mut Journals,
-        key: Key,
+        key: JournalKey,
         listed: Option<JournalId>,
         permit: Option<RecoveryPermit>,
     ) {
-        let archived = self.probably_archived(journals, &key);
+        let archived = self.likely_archived_id(journals, &key);
         if !journals.start_loading(&key) {
             return;
         }
         self.opening += 1;
-        holdfast_metrics::shard().opened_total.inc();
+        holdfast_metrics::shard().sessions_loaded.inc();
         let rows = self.services.rows.clone();
         let recovery = self.services.recovery.clone();
         // Reads with a permit are paced, and nobody waits for them.
         let operation = permit.is_none().then(|| self.services.overload.begin());
-        self.wait(async move {
+        self.spawn_completion(async move {
             let _operation = operation;
             let reading = match archived {
-                Some(id) => Either::Left(reading::record_or_journal(&*rows, id)),
+                Some(id) => Either::Left(reading::open_record_or_journal(&*rows, id)),
                 None => Either::Right(read(&*rows, &key, listed.clone())),
             };
             let read = match permit {
-                Some(permit) => recovery.open(permit, reading).await,
+                Some(permit) => recovery.open_journal(permit, reading).await,
                 None => reading.await,
             };
             Completion::Opened(key, listed, read)
@@ -114,64 +115,71 @@ impl Worker {
     }
 
     /// The id of a conversation that is not on the active list and that callers only want to read.
-    fn probably_archived(&self, journals: &mut Journals, key: &Key) -> Option<JournalId> {
-        let (Key::Session(session), Some(JournalState::Queued(waiting))) = (key, journals.get(key)) else {
+    fn likely_archived_id(&self, journals: &mut Journals, key: &JournalKey) -> Option<JournalId> {
+        let (JournalKey::Session(session), Some(JournalState::Queued(waiting))) = (key, journals.get(key))
+        else {
             return None;
         };
         let id = JournalId::Session(*session);
-        let is_read = waiting.iter().all(|input| !input.is_change() && !input.only_follows());
-        (is_read && self.is_listed && self.listing.places(&id).is_empty()).then_some(id)
+        let is_read = waiting.iter().all(|input| !input.is_change() && !input.is_attach_only());
+        (is_read && self.has_read_list && self.active_list.positions(&id).is_empty()).then_some(id)
     }
 
     pub(super) fn on_opened(
         &mut self,
         journals: &mut Journals,
-        key: Key,
+        key: JournalKey,
         listed: Option<JournalId>,
-        result: Result<Opened, ReadError>,
+        result: Result<OpenedJournal, ReadError>,
     ) {
         self.opening -= 1;
-        let Some(waiting) = journals.finish_loading(&key) else { return self.open_more() };
+        let Some(waiting) = journals.finish_loading(&key) else { return self.open_next_listed() };
         match result {
-            Ok(Opened::Journal(id, read, held)) => self.adopt(journals, id, listed, &read, held, waiting),
-            Ok(Opened::Record(id, proof, remove)) => {
+            Ok(OpenedJournal::Journal(id, read, held)) => {
+                self.adopt(journals, id, listed, &read, held, waiting)
+            }
+            Ok(OpenedJournal::Record(id, proof, remove)) => {
                 self.on_record_found(journals, id, proof, remove, waiting)
             }
-            Ok(Opened::Erased(id, marker)) => self.on_marker_found(journals, id, marker, waiting),
+            Ok(OpenedJournal::Erased(id, marker)) => self.on_marker_found(journals, id, marker, waiting),
             Err(error) => {
                 tracing::warn!(shard = self.shard, error = %error, "could not read a journal; retrying");
                 journals.reload(key.clone(), waiting);
                 let rows = self.services.rows.clone();
                 let recovery = self.services.recovery.clone();
                 self.opening += 1;
-                self.wait(async move {
-                    let _again = recovery.again().await;
+                self.spawn_completion(async move {
+                    let _again = recovery.retry_permit().await;
                     let read = read(&*rows, &key, listed.clone()).await;
                     Completion::Opened(key, listed, read)
                 });
             }
         }
-        self.open_more();
+        self.open_next_listed();
     }
 
     /// What a journal refers to that only an unread earlier version of the configuration may define.
-    fn unread_configuration(&self, journal: &OpenJournal) -> Option<Wanted> {
+    fn unread_configuration(&self, journal: &OpenJournal) -> Option<FormerLookup> {
         let wanted = match &journal.machine {
-            Machine::Session(session, _) if session.config() > 0 => {
-                Wanted::Service(session.service().to_owned(), session.config())
+            Machine::Session(session, _) if session.config_version() > 0 => {
+                FormerLookup::Service(session.service().to_owned(), session.config_version())
             }
-            Machine::Agent(day, _) if !day.signed_in().is_empty() => Wanted::Agent(day.agent().clone()),
+            Machine::Agent(day, _) if !day.devices().is_empty() => FormerLookup::Agent(day.agent().clone()),
             Machine::Session(..) | Machine::Agent(..) => return None,
         };
-        self.services.centers.unread_for(&wanted).map(|_| wanted)
+        self.services.centers.unread_version_for(&wanted).map(|_| wanted)
     }
 
-    /// Reads earlier versions of the configuration, then the journal again.
-    fn reopen_with(&mut self, wanted: Wanted, key: Key, listed: Option<JournalId>) {
+    fn reload_with_earlier_center(
+        &mut self,
+        wanted: FormerLookup,
+        key: JournalKey,
+        listed: Option<JournalId>,
+    ) {
         let rows = self.services.rows.clone();
-        let loading = self.services.load_former(wanted);
+        let loading = self.services.load_earlier_center(wanted);
         self.opening += 1;
-        self.wait(async move {
+        self.spawn_completion(async move {
             let read = match loading.await {
                 Ok(()) => read(&*rows, &key, listed.clone()).await,
                 Err(error) => Err(error),
@@ -185,13 +193,13 @@ impl Worker {
         journals: &mut Journals,
         id: JournalId,
         listed: Option<JournalId>,
-        read: &Read,
+        read: &JournalRows,
         held: HeldBefore,
         waiting: Vec<PendingInput>,
     ) {
-        let key = Key::of(&id);
+        let key = JournalKey::of(&id);
         let mut journal = match adopt(read, self.epoch) {
-            Verdict::Deposed => {
+            AdoptOutcome::Evicted => {
                 tracing::error!(
                     shard = self.shard,
                     "a newer owner wrote to this journal: this node was evicted"
@@ -199,23 +207,30 @@ impl Worker {
                 self.deposed = true;
                 return;
             }
-            Verdict::Empty => {
-                OpenJournal::new(id, Window::open(Seq(0), Seq(0), false), (self.now(), self.clock_offset))
-            }
-            Verdict::Damaged { last, promised } => {
-                tracing::error!(journal = %name(&id), last = last.0, promised = promised.0,
+            AdoptOutcome::Empty => OpenJournal::new(
+                id,
+                PublishWindow::open(Seq(0), Seq(0), false),
+                self.now(),
+                self.clock_offset,
+            ),
+            AdoptOutcome::Damaged { last_seq: last, watermark: promised } => {
+                tracing::error!(journal = %log_name(&id), last = last.0, promised = promised.0,
                     "published events are missing from the store; quarantining the session");
-                let mut journal =
-                    OpenJournal::new(id, Window::open(last, last, true), (self.now(), self.clock_offset));
+                let mut journal = OpenJournal::new(
+                    id,
+                    PublishWindow::open(last, last, true),
+                    self.now(),
+                    self.clock_offset,
+                );
                 journal.gauge.quarantine();
                 journal
             }
-            Verdict::Adopted(adopted) => self.replay(id, read, adopted),
+            AdoptOutcome::Adopted(adopted) => self.replay(id, read, adopted),
         };
         // Nothing was written or shown yet, so the journal can be dropped and read again.
         if let Some(wanted) = self.unread_configuration(&journal) {
             journals.reload(key.clone(), waiting);
-            return self.reopen_with(wanted, key, listed);
+            return self.reload_with_earlier_center(wanted, key, listed);
         }
         self.resume_absence(&mut journal);
         match &read.damage {
@@ -229,7 +244,7 @@ impl Worker {
             None => {}
         }
         if matches!(journal.machine, Machine::Agent(..))
-            && journal.window.last() == Seq(0)
+            && journal.window.last_seq() == Seq(0)
             && !held.is_empty()
         {
             self.begin_day(&mut journal, held);
@@ -237,8 +252,8 @@ impl Worker {
         if !waiting.is_empty() {
             self.postpone_channel_retry(&mut journal);
         }
-        if journal.window.last() > Seq(0) {
-            self.tick(&mut journal);
+        if journal.window.last_seq() > Seq(0) {
+            self.fire_deadlines(&mut journal);
         }
         if matches!(journal.machine, Machine::Agent(..)) {
             // The configuration may have changed while nobody owned the journal.
@@ -246,15 +261,15 @@ impl Worker {
         }
         self.skip_grace_after_wakeup(&mut journal);
         for input in waiting {
-            self.input(&mut journal, input);
+            self.on_input(&mut journal, input);
         }
-        self.effects(&mut journal);
+        self.run_effects(&mut journal);
         self.after_change(&mut journal);
         journals.insert(journal);
     }
 
     pub(super) fn quarantine(&self, journal: &mut OpenJournal, why: &dyn std::fmt::Display) {
-        tracing::error!(journal = %name(&journal.id), why = %why, "a session is quarantined");
+        tracing::error!(journal = %log_name(&journal.id), why = %why, "a session is quarantined");
         journal.gauge.quarantine();
     }
 
@@ -262,43 +277,62 @@ impl Worker {
     pub(super) fn ensure_claimed(&mut self, journal: &mut OpenJournal) {
         let Some(adopted) = journal.adopted.take() else { return };
         let mut mutations = claim::claim(&journal.id, self.epoch, &adopted);
-        let (place, row) = self.list_row(&journal.id);
+        let (place, row) = self.new_list_row(&journal.id);
         mutations.push(row);
-        journal.window.claim_sent();
-        journal.window.list_sent();
-        let events = (journal.window.published().next(), adopted.last);
+        journal.window.mark_claim_sent();
+        journal.window.mark_listing_sent();
+        let events = (journal.window.published().next(), adopted.last_seq);
         let batch = Batch { mutations };
-        self.send(
+        self.send_write(
             journal,
-            WriteInFlight { batch, events, claim: true, list: Some(place), sent: 0, tries: 0 },
+            WriteInFlight {
+                batch,
+                events,
+                has_claim: true,
+                list_position: Some(place),
+                first_sent_at: 0,
+                retries: 0,
+            },
         );
     }
 
     /// Whether the adopted events are claimed, so that they may be disclosed and built on.
     pub(super) fn is_claimed(journal: &OpenJournal) -> bool {
         journal.gauge.is_quarantined()
-            || journal.window.last() == Seq(0)
-            || journal.window.claimed() == Part::Stored
+            || journal.window.last_seq() == Seq(0)
+            || journal.window.claim_progress() == WriteProgress::Stored
     }
 }
 
 /// A journal's name for the log; contains only ids.
-fn name(id: &JournalId) -> String {
+fn log_name(id: &JournalId) -> String {
     match id {
         JournalId::Session(id) => id.to_string(),
         JournalId::Agent(agent, run) => format!("agent {} day {run}", agent.0),
     }
 }
 
-async fn read(rows: &dyn Rows, key: &Key, listed: Option<JournalId>) -> Result<Opened, ReadError> {
+async fn read(
+    rows: &dyn Rows,
+    key: &JournalKey,
+    listed: Option<JournalId>,
+) -> Result<OpenedJournal, ReadError> {
     match (key, listed) {
-        (Key::Session(id), _) => reading::journal(rows, JournalId::Session(*id), Default::default()).await,
-        (Key::Agent(agent), Some(id)) => match reading::journal(rows, id, Default::default()).await? {
-            // Its list row was stored but its first event was not. Starting the day requires the previous
-            // day's reservations.
-            Opened::Journal(_, read, _) if reading::never_began(&read) => reading::day(rows, agent).await,
-            found @ (Opened::Journal(..) | Opened::Record(..) | Opened::Erased(..)) => Ok(found),
-        },
-        (Key::Agent(agent), None) => reading::day(rows, agent).await,
+        (JournalKey::Session(id), _) => {
+            reading::open_journal(rows, JournalId::Session(*id), Default::default()).await
+        }
+        (JournalKey::Agent(agent), Some(id)) => {
+            match reading::open_journal(rows, id, Default::default()).await? {
+                // Its list row was stored but its first event was not. Starting the day requires the previous
+                // day's reservations.
+                OpenedJournal::Journal(_, read, _) if reading::never_began(&read) => {
+                    reading::open_day(rows, agent).await
+                }
+                found @ (OpenedJournal::Journal(..)
+                | OpenedJournal::Record(..)
+                | OpenedJournal::Erased(..)) => Ok(found),
+            }
+        }
+        (JournalKey::Agent(agent), None) => reading::open_day(rows, agent).await,
     }
 }

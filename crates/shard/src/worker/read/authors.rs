@@ -8,58 +8,60 @@ use holdfast_base::limits;
 use holdfast_base::types::{JournalId, PartyId, Seq, Time};
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice, Party};
 use holdfast_domain::session::redaction::Redactions;
-use holdfast_domain::session::{Ephemeral, Level, Reader};
+use holdfast_domain::session::{Reader, TypingSignal, ViewLevel};
 use holdfast_history::reading;
 use holdfast_shard_api::{EventPage, PartyInfo};
 use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::rows::{ReadError, Rows};
 
-use crate::worker::journal::{Item, Machine, OpenJournal};
+use crate::worker::journal::{JournalEvent, Machine, OpenJournal};
 
 /// Adds the present parties and whether they are typing, and the past ones that events in memory name.
-pub(super) fn add(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, now: Time) {
+pub(super) fn add_parties(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, now: Time) {
     let Machine::Session(session, presence) = &journal.machine else { return };
     let types = |party: PartyId| {
-        let shown = |audience| Ephemeral { party, agent: None, audience, on: true, preview: None };
-        presence.types(party, now).is_some_and(|audience| reader.may_see_typing(&shown(audience)))
+        let shown = |audience| TypingSignal { party, agent: None, audience, is_typing: true, preview: None };
+        presence.typing_audience(party, now).is_some_and(|audience| reader.may_see_typing(&shown(audience)))
     };
     let here = session.parties().map(|(party, _)| party).filter(|party| reader.admits(party.audience));
-    page.voices = here.map(|party| PartyInfo { types: types(party.id), ..voice(party, true) }).collect();
-    let published = journal.readable();
+    page.parties = here.map(|party| PartyInfo { is_typing: types(party.id), ..voice(party, true) }).collect();
+    let published = journal.readable_seq();
     let recent = journal.recent.iter().take_while(|recent| recent.seq <= published);
     add_names(
         page,
-        recent.filter_map(|recent| if let Item::Session(event) = &recent.item { Some(event) } else { None }),
+        recent.filter_map(
+            |recent| if let JournalEvent::Session(event) = &recent.item { Some(event) } else { None },
+        ),
     );
-    page.voices.iter_mut().for_each(|voice| reader.hide_nick(&mut voice.nick));
+    page.parties.iter_mut().for_each(|voice| reader.hide_nick(&mut voice.nick));
 }
 
 fn voice(party: &Party, is_here: bool) -> PartyInfo {
-    PartyInfo { party: party.id, role: party.role, nick: party.nick.clone(), is_here, types: false }
+    PartyInfo { party: party.id, role: party.role, nick: party.nick.clone(), is_here, is_typing: false }
 }
 
-/// The parties that wrote or left in a page's events and have no name yet.
-fn unnamed(page: &EventPage) -> BTreeSet<PartyId> {
+fn unnamed_parties(page: &EventPage) -> BTreeSet<PartyId> {
     let authors = page.events.iter().filter_map(|event| match (&event.what, &event.by) {
         (EventKind::Left { party, .. }, _) | (_, Actor::Party(party)) => Some(*party),
         _ => None,
     });
-    authors.filter(|party| !page.voices.iter().any(|voice| voice.party == *party)).collect()
+    authors.filter(|party| !page.parties.iter().any(|voice| voice.party == *party)).collect()
 }
 
-/// Adds the missing names that these events contain.
 fn add_names<'a>(page: &mut EventPage, events: impl Iterator<Item = &'a Arc<Event>>) {
-    let missing = unnamed(page);
+    let missing = unnamed_parties(page);
     if missing.is_empty() {
         return;
     }
     for event in events {
         match (&event.what, &event.by) {
             (EventKind::Joined(party), _) if missing.contains(&party.id) => {
-                page.voices.push(voice(party, false))
+                page.parties.push(voice(party, false))
             }
-            (EventKind::Notice(Notice::Nick(nick)), Actor::Party(party)) if missing.contains(party) => {
-                let known = page.voices.iter_mut().find(|voice| voice.party == *party);
+            (EventKind::Notice(Notice::NickChanged(nick)), Actor::Party(party))
+                if missing.contains(party) =>
+            {
+                let known = page.parties.iter_mut().find(|voice| voice.party == *party);
                 known.into_iter().for_each(|voice| voice.nick.clone_from(nick));
             }
             _ => {}
@@ -68,39 +70,44 @@ fn add_names<'a>(page: &mut EventPage, events: impl Iterator<Item = &'a Arc<Even
 }
 
 /// The published events of a conversation in the store.
-pub(super) struct Published {
+pub(super) struct StoredEvents {
     pub rows: Arc<dyn Rows>,
     pub id: JournalId,
     pub last: Seq,
-    pub storage: Storage,
+    pub storage: StorageForm,
 }
 
-/// How a conversation is stored.
-pub(super) enum Storage {
+pub(super) enum StorageForm {
     Journal(Chain, Redactions),
     /// A record with this number of parts.
     Record(u32),
 }
 
-impl Published {
+impl StoredEvents {
     /// Events above `from`, at most `limit`.
     pub(super) async fn events(&self, from: Seq, limit: usize) -> Result<Vec<Arc<Event>>, ReadError> {
         let range = (from, self.last);
         match &self.storage {
-            Storage::Journal(chain, redactions) => {
-                reading::events(&*self.rows, &self.id, (chain, redactions), range, limit).await
+            StorageForm::Journal(chain, redactions) => {
+                reading::read_events(&*self.rows, &self.id, (chain, redactions), range, limit).await
             }
-            Storage::Record(parts) => reading::recorded(&*self.rows, &self.id, *parts, range, limit).await,
+            StorageForm::Record(parts) => {
+                reading::read_record_page(&*self.rows, &self.id, *parts, range, limit).await
+            }
         }
     }
 
     /// Names the parties that left long before the page. Only customers get this, because their clients may
     /// have no other source.
-    pub(super) async fn name(&self, page: &mut EventPage, reader: &Reader) -> Result<(), ReadError> {
+    pub(super) async fn add_past_names(
+        &self,
+        page: &mut EventPage,
+        reader: &Reader,
+    ) -> Result<(), ReadError> {
         add_names(page, page.events.clone().iter());
         let mut from = Seq(0);
-        while reader.level() == Level::Customer && from < self.last && !unnamed(page).is_empty() {
-            let events = self.events(from, limits::PAGE_EVENTS).await?;
+        while reader.level() == ViewLevel::Customer && from < self.last && !unnamed_parties(page).is_empty() {
+            let events = self.events(from, limits::EVENTS_PER_PAGE).await?;
             let Some(last) = events.last() else { break };
             from = last.seq;
             add_names(page, events.iter());
@@ -111,5 +118,5 @@ impl Published {
 
 /// Whether a name must be looked up in the store.
 pub(super) fn lacks_names(page: &EventPage, reader: &Reader) -> bool {
-    reader.level() == Level::Customer && !unnamed(page).is_empty()
+    reader.level() == ViewLevel::Customer && !unnamed_parties(page).is_empty()
 }

@@ -17,14 +17,16 @@ impl Worker {
     ) {
         let applies = matches!(by, Actor::Party(_) | Actor::System);
         let mut summary = match summary {
-            Ok(summary) if applies && summary.may_be_readdressed() => summary,
+            Ok(summary) if applies && summary.may_have_reply_address() => summary,
             other => return drop(reply.send(other)),
         };
-        let contacts = self.services.contacts();
-        self.wait(async move {
+        let contacts = self.services.contact_reader();
+        self.spawn_completion(async move {
             let link = contacts.link(summary.head.id).await.map_err(|_| RequestError::Unknown);
             let _ = reply.send(link.map(|link| {
-                link.and_then(|link| link.reply_address).into_iter().for_each(|it| summary.readdress(it));
+                link.and_then(|link| link.reply_address)
+                    .into_iter()
+                    .for_each(|it| summary.set_reply_address(it));
                 summary
             }));
             Completion::Nothing

@@ -21,14 +21,14 @@ use holdfast_runtime::oneshot;
 use holdfast_shard_api::messages::{Query, ToSession};
 use holdfast_shard_api::{AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError};
 use holdfast_store::rows::ReadError;
-pub(super) use originals::Originals;
+pub(super) use originals::UnmaskedTexts;
 
-use self::authors::{Published, Storage};
+use self::authors::{StorageForm, StoredEvents};
 use self::contact_data::needs_page_after;
-use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, PendingInput};
+use super::journal::{AfterPublish, Follower, JournalEvent, Machine, OpenJournal, PendingInput};
 use super::publish::CallerAhead;
-use super::requests::channel::Incoming;
-use super::{Completion, Worker, shed};
+use super::requests::channel::IncomingEvent;
+use super::{Completion, Worker, shed_request};
 
 impl Worker {
     pub(super) fn query(&mut self, journal: &mut OpenJournal, principal: Principal, query: Query) {
@@ -45,7 +45,7 @@ impl Worker {
             Ok(reader) => reader,
             Err(rejection) => return query.reject(rejection.into()),
         };
-        if query.from() > journal.window.last() && !journal.gauge.is_quarantined() {
+        if query.after_seq() > journal.window.last_seq() && !journal.gauge.is_quarantined() {
             return self.reject_caller_ahead(journal, CallerAhead::Query(query));
         }
         match query {
@@ -54,17 +54,17 @@ impl Worker {
                 let _ = reply.send(result);
             }
             Query::Page { from, limit, reply } => {
-                self.polled(
+                self.record_poll(
                     journal,
                     &principal,
-                    Seq(from.0.saturating_add(limit.clamp(1, limits::PAGE_EVENTS) as u64)),
+                    Seq(from.0.saturating_add(limit.clamp(1, limits::EVENTS_PER_PAGE) as u64)),
                 );
-                self.page(journal, reader, (from, limit), reply);
+                self.page(journal, reader, from, limit, reply);
             }
             Query::Summary(reply) => {
                 let summary = summary::of_journal(journal, &reader, &self.center);
                 // The state includes the latest event, which must not be disclosed before it is published.
-                if journal.window.published() < journal.window.last() && !journal.gauge.is_quarantined() {
+                if journal.window.published() < journal.window.last_seq() && !journal.gauge.is_quarantined() {
                     self.reply_when_published(journal, AfterPublish::Summary(reply, Box::new(summary)));
                 } else {
                     self.send_summary(summary, &principal.by, reply);
@@ -78,9 +78,9 @@ impl Worker {
         if journal.gauge.is_quarantined() {
             // None of the events that this owner could read is known to be final.
             query.reject(RequestError::Quarantined);
-        } else if journal.window.last() > Seq(0) {
+        } else if journal.window.last_seq() > Seq(0) {
             Self::hold_query(journal, principal, query);
-        } else if query.from() > Seq(0) {
+        } else if query.after_seq() > Seq(0) {
             self.reject_caller_ahead(journal, CallerAhead::Query(query));
         } else {
             query.reject(Rejection::NoSession.into());
@@ -91,18 +91,18 @@ impl Worker {
     /// not yet, because its fence check is pending. A page reader does not state what it saw beyond the
     /// page's start.
     fn must_publish_first(journal: &OpenJournal, query: &Query) -> bool {
-        let from = query.from();
+        let from = query.after_seq();
         let is_page = matches!(query, Query::Page { .. });
-        let is_ahead = from > journal.readable() || is_page && journal.window.is_behind();
-        !journal.gauge.is_quarantined() && is_ahead && from <= journal.window.last()
+        let is_ahead = from > journal.readable_seq() || is_page && journal.window.is_behind();
+        !journal.gauge.is_quarantined() && is_ahead && from <= journal.window.last_seq()
     }
 
     /// Holds a query until the next publication.
     fn hold_query(journal: &mut OpenJournal, principal: Principal, query: Query) {
-        if journal.held.len() >= limits::SESSION_HELD {
-            query.reject(shed("session_queue"));
+        if journal.held_inputs.len() >= limits::SESSION_WAITING_INPUTS_MAX {
+            query.reject(shed_request("session_queue"));
         } else {
-            journal.held.push_back(PendingInput::Session(ToSession::Query(principal, query)));
+            journal.held_inputs.push_back(PendingInput::Session(ToSession::Query(principal, query)));
         }
     }
 
@@ -114,35 +114,37 @@ impl Worker {
         from: Seq,
         to: Mailbox,
     ) -> Result<Seq, RequestError> {
-        let published = journal.readable();
+        let published = journal.readable_seq();
         // The machine of a quarantined session has not applied everything that was published.
         if from > published && journal.gauge.is_quarantined() {
-            return Err(Rejection::Stale { known: published }.into());
+            return Err(Rejection::StaleOwner { known: published }.into());
         }
         if !journal.recent_covers(from) || needs_page_after(journal, &principal, from) {
             return Err(RequestError::Behind);
         }
-        if journal.followers.len() >= limits::SESSION_FOLLOWERS {
-            return Err(shed("followers"));
+        if journal.followers.len() >= limits::SESSION_SUBSCRIBERS_MAX {
+            return Err(shed_request("followers"));
         }
         let Some(session) = journal.session() else { return Err(RequestError::Closing) };
         let id = session.id();
         for recent in journal.recent.iter().filter(|recent| recent.seq > from && recent.seq <= published) {
-            if let Item::Session(event) = &recent.item
+            if let JournalEvent::Session(event) = &recent.item
                 && reader.may_see(event)
             {
-                to.put(Delivery::Event { session: id, event: reader.shown(event) });
+                to.put(Delivery::Event { session: id, event: reader.filtered_event(event) });
             }
         }
         let over = session.stopped_seq().is_some_and(|stopped| stopped <= published);
-        if over || reader.is_over(published) {
+        if over || reader.has_lost_access(published) {
             to.put(Delivery::Ended { session: id, resume: false });
             return Ok(published);
         }
         // Send all originals, because a resuming client does not state which ones it has.
-        journal.originals.show(
+        journal.unmasked.send_range(
             session,
-            (&principal, &reader, &to),
+            &principal,
+            &reader,
+            &to,
             (Seq(0), published),
             self.time_of(journal),
         );
@@ -166,10 +168,11 @@ impl Worker {
             Actor::Staff(agent) => session.party_of(agent),
             Actor::Integration(_) | Actor::System => None,
         };
-        let follower = Follower { to, principal, known, reader: Some(reader), party, device: None };
-        follower.note_connected(presence, now);
+        let follower =
+            Follower { to, principal, attached_seq: known, reader: Some(reader), party, device: None };
+        follower.record_connected(presence, now);
         journal.followers.push(follower);
-        self.tick(journal);
+        self.fire_deadlines(journal);
     }
 
     /// Removes a closed connection. Its party or device counts as unseen from now on.
@@ -178,54 +181,57 @@ impl Worker {
         let published = journal.window.published();
         let OpenJournal { followers, machine, .. } = journal;
         followers.retain(|follower| {
-            let is_gone = follower.to.is(mailbox) || follower.to.is_closed();
+            let is_gone = follower.to.is_same(mailbox) || follower.to.is_closed();
             match (is_gone, &mut *machine) {
-                (true, Machine::Session(_, presence)) => follower.note_gone(presence, published, now),
+                (true, Machine::Session(_, presence)) => {
+                    follower.record_disconnected(presence, published, now)
+                }
                 (true, Machine::Agent(_, presence)) => {
-                    follower.device.iter().for_each(|device| presence.gone(device, now))
+                    follower.device.iter().for_each(|device| presence.on_disconnected(device, now))
                 }
                 (false, _) => {}
             }
             !is_gone
         });
-        self.schedule(journal);
+        self.set_timer(journal);
     }
 
     fn page(
         &mut self,
         journal: &mut OpenJournal,
         reader: Reader,
-        (from, limit): (Seq, usize),
+        from: Seq,
+        limit: usize,
         reply: oneshot::Sender<Result<EventPage, RequestError>>,
     ) {
-        let limit = limit.clamp(1, limits::PAGE_EVENTS);
-        let published = journal.readable();
-        let phase = shown_phase(journal);
+        let limit = limit.clamp(1, limits::EVENTS_PER_PAGE);
+        let published = journal.readable_seq();
+        let phase = published_phase(journal);
         if from > published {
-            let _ = reply.send(Err(Rejection::Stale { known: published }.into()));
+            let _ = reply.send(Err(Rejection::StaleOwner { known: published }.into()));
             return;
         }
         let now = self.time_of(journal);
         if journal.recent_covers(from) {
             let recent = journal.recent.iter().filter(|recent| recent.seq > from && recent.seq <= published);
             let events = recent.take(limit).filter_map(|recent| match &recent.item {
-                Item::Session(event) => Some(event.clone()),
-                Item::Agent(_) => None,
+                JournalEvent::Session(event) => Some(event.clone()),
+                JournalEvent::Agent(_) => None,
             });
             let mut page = visible_page(&events.collect::<Vec<_>>(), &reader, from, published, phase);
-            authors::add(&mut page, journal, &reader, now);
+            authors::add_parties(&mut page, journal, &reader, now);
             if !authors::lacks_names(&page, &reader) {
                 let _ = reply.send(Ok(page));
                 return;
             }
             let source = self.published(journal);
-            let named = async move { source.name(&mut page, &reader).await.map(|()| page) };
+            let named = async move { source.add_past_names(&mut page, &reader).await.map(|()| page) };
             return self.send_stored_page(journal.id.clone(), named, reply);
         }
         let mut voices = visible_page(&[], &reader, from, published, phase);
-        authors::add(&mut voices, journal, &reader, now);
+        authors::add_parties(&mut voices, journal, &reader, now);
         let source = self.published(journal);
-        let page = async move { source.page(&reader, (from, limit), phase, voices.voices).await };
+        let page = async move { source.page(&reader, (from, limit), phase, voices.parties).await };
         self.send_stored_page(journal.id.clone(), page, reply);
     }
 
@@ -236,7 +242,7 @@ impl Worker {
         reply: oneshot::Sender<Result<EventPage, RequestError>>,
     ) {
         let reads = self.services.page_reads.clone();
-        self.wait(reads.in_turn(
+        self.spawn_completion(reads.read_in_turn(
             id,
             Box::pin(async move {
                 if !reply.is_closed() {
@@ -247,36 +253,36 @@ impl Worker {
         ));
     }
 
-    fn published(&self, journal: &OpenJournal) -> Published {
-        Published {
+    fn published(&self, journal: &OpenJournal) -> StoredEvents {
+        StoredEvents {
             rows: self.services.rows.clone(),
             id: journal.id.clone(),
-            last: journal.readable(),
-            storage: Storage::Journal(journal.chain.clone(), journal.redactions()),
+            last: journal.readable_seq(),
+            storage: StorageForm::Journal(journal.chain.clone(), journal.redactions()),
         }
     }
 
     /// A party who polls counts as present, and a customer as having received the page that ends at `last`.
-    fn polled(&mut self, journal: &mut OpenJournal, principal: &Principal, last: Seq) {
+    fn record_poll(&mut self, journal: &mut OpenJournal, principal: &Principal, last: Seq) {
         let now = self.time_of(journal);
-        let last = last.min(journal.readable());
+        let last = last.min(journal.readable_seq());
         let Machine::Session(session, presence) = &mut journal.machine else { return };
         let party = match &principal.by {
             Actor::Party(party) if principal.is_in_background => {
-                presence.polled_in_background(*party, now);
+                presence.on_background_poll(*party, now);
                 Some(*party)
             }
             Actor::Party(party) => {
-                presence.polled(*party, now);
-                presence.handed(*party, last);
+                presence.on_poll(*party, now);
+                presence.mark_sent(*party, last);
                 Some(*party)
             }
-            Actor::Staff(agent) => session.party_of(agent).inspect(|party| presence.seen(*party, now)),
+            Actor::Staff(agent) => session.party_of(agent).inspect(|party| presence.on_request(*party, now)),
             Actor::Integration(_) | Actor::System => None,
         };
         let is_away = session.parties().any(|(here, away)| away && Some(here.id) == party);
         if is_away && Self::is_claimed(journal) {
-            self.tick(journal);
+            self.fire_deadlines(journal);
         }
     }
 
@@ -286,17 +292,17 @@ impl Worker {
         reply: oneshot::Sender<Result<AgentSummary, RequestError>>,
     ) {
         let Machine::Agent(day, _) = &journal.machine else { return };
-        let (ready, reason) = day.state();
+        let (ready, reason) = day.readiness();
         let summary = AgentSummary {
             seq: day.seq(),
-            devices: day.signed_in().keys().cloned().collect(),
+            devices: day.devices().keys().cloned().collect(),
             ready,
             reason: reason.map(str::to_owned),
             capacity: day.capacity(),
-            held: day.held().iter().map(|(id, known)| (*id, known.held.clone())).collect(),
-            work: day.work().clone(),
+            held: day.reservations().iter().map(|(id, known)| (*id, known.held.clone())).collect(),
+            external_work: day.external_work().clone(),
         };
-        if journal.window.published() < journal.window.last() && !journal.gauge.is_quarantined() {
+        if journal.window.published() < journal.window.last_seq() && !journal.gauge.is_quarantined() {
             return self.reply_when_published(journal, AfterPublish::AgentSummary(reply, summary));
         }
         let _ = reply.send(Ok(summary));
@@ -309,20 +315,20 @@ impl Worker {
         to: Mailbox,
         reply: oneshot::Sender<Result<(), RequestError>>,
     ) {
-        if journal.followers.len() >= limits::SESSION_FOLLOWERS {
-            let _ = reply.send(Err(shed("followers")));
+        if journal.followers.len() >= limits::SESSION_SUBSCRIBERS_MAX {
+            let _ = reply.send(Err(shed_request("followers")));
             return;
         }
         let now = self.time_of(journal);
         if let Machine::Agent(_, presence) = &mut journal.machine {
-            presence.connected(&device, now);
+            presence.on_connected(&device, now);
         }
-        let principal = Principal::of(Actor::System);
+        let principal = Principal::from_actor(Actor::System);
         let known = journal.window.published();
         journal.followers.push(Follower {
             to,
             principal,
-            known,
+            attached_seq: known,
             reader: None,
             party: None,
             device: Some(device),
@@ -345,9 +351,9 @@ impl Worker {
                     }
                     (Query::Page { from, limit, reply }, Ok(reader)) => {
                         let last = session.seq();
-                        let storage = Storage::Record(parts);
-                        let source = Published { rows, id: id.clone(), last, storage };
-                        let range = (from, limit.clamp(1, limits::PAGE_EVENTS));
+                        let storage = StorageForm::Record(parts);
+                        let source = StoredEvents { rows, id: id.clone(), last, storage };
+                        let range = (from, limit.clamp(1, limits::EVENTS_PER_PAGE));
                         let page =
                             async move { source.page(&reader, range, Phase::Stopped, Vec::new()).await };
                         self.send_stored_page(id, page, reply);
@@ -356,15 +362,15 @@ impl Worker {
             }
             ToSession::Act(
                 _,
-                ActRequest { by, id, act: Act::ReceiveChannelEvent(event), after: _ },
+                ActRequest { by, id, act: Act::ReceiveChannelEvent(event), known_seq: _ },
                 reply,
             ) => {
-                self.serve_channel_event(session, parts, Incoming { by, id, event, reply });
+                self.serve_channel_event(session, parts, IncomingEvent { by, id, event, reply });
             }
             ToSession::Act(principal, request, reply) => {
                 self.serve_retry(session, parts, (principal, request, reply))
             }
-            ToSession::Agent(agent, message) => self.deny_archived(&agent, &message),
+            ToSession::Agent(agent, message) => self.reject_archived(&agent, &message),
             ToSession::Detach(_) => {}
         }
     }
@@ -373,24 +379,24 @@ impl Worker {
 /// Whether staff or an integration belongs to the session's unit; a customer's token names the session
 /// itself. Staff must identify by name, never as a party, because anyone with only the customer key can forge
 /// a party number. For the same reason nobody may be a channel's customer, except to rate an email.
-pub(super) fn in_units(session: &Session, principal: &Principal) -> bool {
+pub(super) fn is_in_unit(session: &Session, principal: &Principal) -> bool {
     match principal.by {
-        Actor::Party(party) => !session.is_of_staff(party) && session.channel_party() != Some(party),
+        Actor::Party(party) => !session.is_staff_party(party) && session.channel_party() != Some(party),
         Actor::System => true,
         Actor::Staff(_) | Actor::Integration(_) => principal.units.iter().any(|unit| unit == session.unit()),
     }
 }
 
 fn in_unit_reader(session: &Session, principal: &Principal, center: &Center) -> Result<Reader, Rejection> {
-    if !in_units(session, principal) {
+    if !is_in_unit(session, principal) {
         return Err(Rejection::NoSession);
     }
-    session.reader_in(center, &principal.by, principal.is_supervisor())
+    session.reader_with_center(center, &principal.by, principal.is_supervisor())
 }
 
 fn reader(journal: &OpenJournal, principal: &Principal, center: &Center) -> Result<Reader, Rejection> {
     let session = journal.session().ok_or(Rejection::NoSession)?;
-    Ok(in_unit_reader(session, principal, center)?.as_of(journal.readable()))
+    Ok(in_unit_reader(session, principal, center)?.as_of(journal.readable_seq()))
 }
 
 /// Whether a new follower would get none of the adopted, unpublished events. Attaching it then discloses
@@ -403,24 +409,23 @@ pub(super) fn has_nothing_new_for(
     center: &Center,
 ) -> bool {
     let Query::Attach { from, .. } = query else { return false };
-    let shown = journal.readable();
-    let last = journal.window.last();
+    let shown = journal.readable_seq();
+    let last = journal.window.last_seq();
     let is_open = journal.session().is_some_and(|session| session.phase() != Phase::Stopped);
     if shown == last || *from > last || !is_open || journal.gauge.is_quarantined() {
         return false;
     }
     let Ok(reader) = reader(journal, principal, center) else { return false };
     let mut news = journal.recent.iter().rev().take_while(|recent| recent.seq > shown.max(*from));
-    let is_news = |item: &Item| matches!(item, Item::Session(event) if reader.may_see(event));
-    journal.recent_covers(*from) && !reader.is_over(last) && !news.any(|recent| is_news(&recent.item))
+    let is_news = |item: &JournalEvent| matches!(item, JournalEvent::Session(event) if reader.may_see(event));
+    journal.recent_covers(*from) && !reader.has_lost_access(last) && !news.any(|recent| is_news(&recent.item))
 }
 
-/// The session's phase as of its published events.
-fn shown_phase(journal: &OpenJournal) -> Phase {
+fn published_phase(journal: &OpenJournal) -> Phase {
     let published = journal.window.published();
     let hides = |is: fn(&EventKind) -> bool| {
         let mut hidden = journal.recent.iter().rev().take_while(|recent| recent.seq > published);
-        hidden.any(|recent| matches!(&recent.item, Item::Session(event) if is(&event.what)))
+        hidden.any(|recent| matches!(&recent.item, JournalEvent::Session(event) if is(&event.what)))
     };
     if hides(|kind| matches!(kind, EventKind::Closed { .. })) {
         return Phase::Online;
@@ -440,12 +445,15 @@ fn visible_page(
     phase: Phase,
 ) -> EventPage {
     let next = events.last().map_or(from, |event| event.seq);
-    let events =
-        events.iter().filter(|event| reader.may_see(event)).map(|event| reader.shown(event)).collect();
-    EventPage { events, next, more: next < published, phase, voices: Vec::new() }
+    let events = events
+        .iter()
+        .filter(|event| reader.may_see(event))
+        .map(|event| reader.filtered_event(event))
+        .collect();
+    EventPage { events, next, has_more: next < published, phase, parties: Vec::new() }
 }
 
-impl Published {
+impl StoredEvents {
     /// Reads a page. `voices` are the authors that are already known.
     async fn page(
         &self,
@@ -455,8 +463,8 @@ impl Published {
         voices: Vec<PartyInfo>,
     ) -> Result<EventPage, ReadError> {
         let events = self.events(from, limit).await?;
-        let mut page = EventPage { voices, ..visible_page(&events, reader, from, self.last, phase) };
-        self.name(&mut page, reader).await?;
+        let mut page = EventPage { parties: voices, ..visible_page(&events, reader, from, self.last, phase) };
+        self.add_past_names(&mut page, reader).await?;
         Ok(page)
     }
 }

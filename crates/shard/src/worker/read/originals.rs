@@ -8,33 +8,38 @@ use holdfast_base::limits;
 use holdfast_base::types::{Role, Seq, Time};
 use holdfast_domain::session::event::{Actor, Event};
 use holdfast_domain::session::{Reader, Session};
-use holdfast_shard_api::{Delivery, Mailbox, Original, Principal};
+use holdfast_shard_api::{Delivery, Mailbox, Principal, UnmaskedText};
 
 /// The most recent originals, oldest first.
 #[derive(Debug, Default)]
-pub struct Originals(VecDeque<(Arc<Event>, Original)>);
+pub struct UnmaskedTexts(VecDeque<(Arc<Event>, UnmaskedText)>);
 
-impl Originals {
+impl UnmaskedTexts {
     /// Keeps the original text of an event, and drops expired ones.
-    pub fn keep(&mut self, event: &Arc<Event>, text: &str) {
-        self.0.retain(|(_, original)| original.until > event.at);
-        if self.0.len() >= limits::ORIGINALS {
+    pub fn insert(&mut self, event: &Arc<Event>, text: &str) {
+        self.0.retain(|(_, original)| original.expires_at > event.at);
+        if self.0.len() >= limits::UNMASKED_MESSAGES_MAX {
             self.0.pop_front();
         }
         let until = event.at.plus(limits::UNMASKED_VISIBLE_MS);
-        self.0.push_back((event.clone(), Original { seq: event.seq, until, text: text.into() }));
+        self.0.push_back((
+            event.clone(),
+            UnmaskedText { seq: event.seq, expires_at: until, text: text.into() },
+        ));
     }
 
     /// Drops the original text of a redacted event.
-    pub fn forget(&mut self, seq: Seq) {
+    pub fn remove(&mut self, seq: Seq) {
         self.0.retain(|(event, _)| event.seq != seq);
     }
 
     /// Sends the originals of the events in a range to a reader who may see them.
-    pub fn show(
+    pub fn send_range(
         &self,
         session: &Session,
-        (principal, reader, to): (&Principal, &Reader, &Mailbox),
+        principal: &Principal,
+        reader: &Reader,
+        to: &Mailbox,
         (from, upto): (Seq, Seq),
         now: Time,
     ) {
@@ -43,10 +48,10 @@ impl Originals {
             .parties()
             .any(|(party, _)| party.agent.as_ref() == Some(agent) && party.role != Role::Bot);
         let shown = self.0.iter().filter(|(event, original)| {
-            event.seq > from && event.seq <= upto && original.until > now && reader.may_see(event)
+            event.seq > from && event.seq <= upto && original.expires_at > now && reader.may_see(event)
         });
         for (_, original) in shown.filter(|_| is_here) {
-            to.put(Delivery::Original { session: session.id(), original: original.clone() });
+            to.put(Delivery::Unmasked { session: session.id(), original: original.clone() });
         }
     }
 }

@@ -7,11 +7,11 @@ use holdfast_shard_api::messages::PublishedQuery;
 use holdfast_store::journal::epoch_start::Chain;
 
 use crate::worker::journal::{Journals, OpenJournal};
-use crate::worker::{Key, Worker};
+use crate::worker::{JournalKey, Worker};
 
 impl Worker {
     pub(in crate::worker) fn report_published(&mut self, journals: &mut Journals, query: PublishedQuery) {
-        let key = Key::of(&query.journal);
+        let key = JournalKey::of(&query.journal);
         if query.load {
             self.load(journals, key.clone(), None, None);
         }

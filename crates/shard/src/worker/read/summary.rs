@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_config::center::Center;
-use holdfast_domain::session::{Level, Reader, Session};
+use holdfast_domain::session::{Reader, Session, ViewLevel};
 use holdfast_shard_api::staffing::Staffing;
 use holdfast_shard_api::{RequestError, Summary};
 
@@ -19,15 +19,15 @@ pub(super) fn of_journal(
     let summary = Summary {
         parties: parties.filter(|party| reader.admits(party.audience)).cloned().collect(),
         seq: if journal.gauge.is_quarantined() { journal.window.published() } else { session.seq() },
-        asks: session.asks(center),
-        reply: session.reply_outlook(center),
-        ..base(session, reader, Staffing::with_wait(session, reader, center))
+        awaits_answer: session.is_asking(center),
+        reply_outlook: session.reply_outlook(center),
+        ..base(session, reader, Staffing::for_reader_with_wait(session, reader, center))
     };
-    Ok(shown(summary, reader))
+    Ok(without_addresses_for_bot(summary, reader))
 }
 
 pub(super) fn of_record(session: &Session, reader: &Reader) -> Summary {
-    shown(base(session, reader, Staffing::of(session, reader)), reader)
+    without_addresses_for_bot(base(session, reader, Staffing::for_reader(session, reader)), reader)
 }
 
 fn base(session: &Session, reader: &Reader, staffing: Staffing) -> Summary {
@@ -39,22 +39,21 @@ fn base(session: &Session, reader: &Reader, staffing: Staffing) -> Summary {
         position: None,
         wait_s: None,
         // Customers read their own userdata in the events.
-        data: if reader.level() == Level::Customer { BTreeMap::new() } else { session.data().clone() },
-        files: session.files_sent(),
-        asks: false,
-        reply: None,
+        data: if reader.level() == ViewLevel::Customer { BTreeMap::new() } else { session.data().clone() },
+        files_sent: session.files_sent(),
+        awaits_answer: false,
+        reply_outlook: None,
         recipient: session.recipient(reader),
         address_hash: session.address_hash(),
         subject_hash: None,
     }
 }
 
-/// Removes the customer's addresses for a bot account.
-fn shown(mut summary: Summary, reader: &Reader) -> Summary {
+fn without_addresses_for_bot(mut summary: Summary, reader: &Reader) -> Summary {
     if reader.is_bot() {
         reader.hide_state(&mut summary.head, &mut summary.data);
         summary.parties.iter_mut().for_each(|party| reader.hide_nick(&mut party.nick));
-        summary.staffing.channel.iter_mut().for_each(|channel| channel.address.clear());
+        summary.staffing.channel.iter_mut().for_each(|channel| channel.reply_address.clear());
         summary.recipient = None;
     }
     summary

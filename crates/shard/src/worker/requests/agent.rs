@@ -23,11 +23,11 @@ impl Worker {
             ToAgent::Reserve(reservation, input) => match self.decide_with_deadline(journal, input) {
                 Ok(_) => self.reply_when_published(journal, AfterPublish::Reserved(reservation)),
                 Err(rejection) => {
-                    self.notify_matchmaker(ToMatchmaker::Answered(reservation, Err(rejection)));
+                    self.notify_matchmaker(ToMatchmaker::ProposalResult(reservation, Err(rejection)));
                 }
             },
             ToAgent::Reply(reservation, answer) => {
-                let _ = self.decide_agent(journal, &AgentInput::Reply { reservation, answer });
+                let _ = self.decide_agent(journal, &AgentInput::SessionReply { reservation, answer });
             }
             ToAgent::Summary(reply) => self.agent_summary(journal, reply),
             ToAgent::Attach(device, to, reply) => self.attach_agent(journal, device, to, reply),
@@ -38,12 +38,12 @@ impl Worker {
     fn on_session_message(&mut self, journal: &mut OpenJournal, session: SessionId, input: AgentInput) {
         let alert = if let AgentInput::Alert(alert) = &input { Some(Box::new(alert.clone())) } else { None };
         match (self.decide_with_deadline(journal, input), alert) {
-            (Ok(AgentReceipt::Answer(message)), _) => {
+            (Ok(AgentReceipt::SessionResponse(message)), _) => {
                 self.reply_when_published(journal, AfterPublish::ToSession(session, message));
             }
             (Ok(_), Some(alert)) => {
                 for follower in &journal.followers {
-                    follower.to.put(Delivery::Alert(alert.clone()));
+                    follower.to.put(Delivery::WorkbinAlert(alert.clone()));
                 }
             }
             (Ok(_) | Err(_), _) => {}
@@ -52,12 +52,19 @@ impl Worker {
 
     /// The reservation's id makes a pull idempotent, and tells a retry that the reservation has ended.
     fn on_pull(&mut self, journal: &mut OpenJournal, input: &AgentInput, pull: &Pull, reply: Reply) {
-        let before = journal.window.last();
+        let before = journal.window.last_seq();
         let result = self.decide_agent(journal, input).and_then(|_| {
             let Machine::Agent(day, _) = &journal.machine else { return Err(AgentRejection::Ended) };
-            let known = day.held().get(&pull.reservation(day.agent())).ok_or(AgentRejection::Over)?;
-            let at = known.held.deadline.moved(self.clock_offset - journal.clock_offset);
-            Ok(Receipt { seq: known.by, at, repeated: known.by <= before, party: None, masked: 0 })
+            let known =
+                day.reservations().get(&pull.reservation_id(day.agent())).ok_or(AgentRejection::Over)?;
+            let at = known.held.offer_deadline.shifted(self.clock_offset - journal.clock_offset);
+            Ok(Receipt {
+                seq: known.stage_seq,
+                at,
+                is_duplicate: known.stage_seq <= before,
+                added_party: None,
+                masked_count: 0,
+            })
         });
         self.reply_when_published(journal, AfterPublish::Reply(reply, result.map_err(RequestError::from)));
     }
@@ -67,18 +74,30 @@ impl Worker {
         if let AgentAct::Pull(pull) = act {
             return self.on_pull(journal, &input, pull, reply);
         }
-        if let IdLookup::Perhaps(seq) = journal.ids.look_up(hash("", &id.0), None) {
+        if let IdLookup::HashMatch(seq) = journal.recent_ids.look_up(hash("", &id.0), None) {
             // Callers generate a new id for each request, so the same id is the same request.
-            let receipt = Receipt { seq, at: self.time_of(journal), repeated: true, party: None, masked: 0 };
+            let receipt = Receipt {
+                seq,
+                at: self.time_of(journal),
+                is_duplicate: true,
+                added_party: None,
+                masked_count: 0,
+            };
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Ok(receipt)));
         }
-        if journal.window.last() == Seq(0) && matches!(act, AgentAct::SignIn { .. }) {
+        if journal.window.last_seq() == Seq(0) && matches!(act, AgentAct::SignIn { .. }) {
             self.begin_day(journal, HeldBefore::default());
         }
-        let before = journal.window.last();
+        let before = journal.window.last_seq();
         let result = self.decide_agent(journal, &input);
-        let seq = if journal.window.last() > before { before.next() } else { before };
-        let receipt = Receipt { seq, at: self.time_of(journal), repeated: false, party: None, masked: 0 };
+        let seq = if journal.window.last_seq() > before { before.next() } else { before };
+        let receipt = Receipt {
+            seq,
+            at: self.time_of(journal),
+            is_duplicate: false,
+            added_party: None,
+            masked_count: 0,
+        };
         let result = result.map(|_| receipt).map_err(RequestError::AgentRejected);
         self.reply_when_published(journal, AfterPublish::Reply(reply, result));
     }
@@ -120,7 +139,7 @@ impl Worker {
         if let AgentInput::Reserve { deadline, .. }
         | AgentInput::Invite { invitation: Invitation { deadline, .. }, .. } = &mut input
         {
-            *deadline = deadline.moved(journal.clock_offset - self.clock_offset);
+            *deadline = deadline.shifted(journal.clock_offset - self.clock_offset);
         }
         self.decide_agent(journal, &input)
     }
@@ -130,7 +149,7 @@ impl Worker {
         let now = self.time_of(journal);
         let Machine::Agent(day, _) = &journal.machine else { return };
         let what = day.open_event(held);
-        self.append_agent(journal, vec![AgentDraft { id: None, what }], now);
+        self.append_agent(journal, vec![AgentDraft { request_id: None, what }], now);
         self.store_current_day(journal);
     }
 }

@@ -4,7 +4,7 @@
 use holdfast_base::types::{JournalId, MessageId, Seq};
 use holdfast_domain::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, Event, EventKind,
-    Notice, Redirect, Referenced, following_id,
+    Notice, Redirect, ReferencedMessage, extra_event_id,
 };
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::rejection::Rejection;
@@ -19,15 +19,13 @@ use holdfast_store::rows::ReadError;
 
 use super::senders::channel_hash;
 use crate::worker::journal::{AfterPublish, Journals, OpenJournal};
-use crate::worker::{Completion, Key, Worker, WorkerServices};
+use crate::worker::{Completion, JournalKey, Worker, WorkerServices};
 
-/// Bytes that an echo must have to count as a fragment of our text.
-const ECHO_FRAGMENT_MIN: usize = 32;
+const ECHO_FRAGMENT_BYTES_MIN: usize = 32;
 /// More than the events of one provider message: its files, and the pieces of its text.
-const FOLLOWING_MAX: usize = 64;
+const FOLLOWING_EVENTS_MAX: usize = 64;
 
-/// A channel event on its way through the owner.
-pub(in crate::worker) struct Incoming {
+pub(in crate::worker) struct IncomingEvent {
     pub(in crate::worker) by: Actor,
     pub(in crate::worker) id: MessageId,
     pub(in crate::worker) event: Box<ChannelEvent>,
@@ -36,48 +34,50 @@ pub(in crate::worker) struct Incoming {
 
 /// The result of searching stored events for a channel event's ids.
 pub(in crate::worker) struct ChannelSearch {
-    key: Key,
-    incoming: Incoming,
+    key: JournalKey,
+    incoming: IncomingEvent,
     found: Result<ChannelIds, ReadError>,
 }
 
 impl Worker {
-    pub(super) fn on_channel_event(&mut self, journal: &mut OpenJournal, incoming: Incoming) {
+    pub(super) fn on_channel_event(&mut self, journal: &mut OpenJournal, incoming: IncomingEvent) {
         let Some(session) = journal.session() else { return };
-        let mut ids = ChannelIds::of(session, &incoming.id, &incoming.event);
+        let mut ids = ChannelIds::for_event(session, &incoming.id, &incoming.event);
         let mut ranges = Vec::new();
         let mut recent = Vec::new();
-        for seq in ids.unconfirmed.iter().copied() {
+        for seq in ids.unconfirmed_seqs.iter().copied() {
             match Self::event_at(journal, seq) {
                 Some(event) => recent.push(event),
                 None => ranges.push((Seq(seq.0 - 1), seq)),
             }
         }
-        for (id, is_own) in ids.missing() {
-            let after = (incoming.event.search_all || !is_own).then_some(Seq(0));
-            match journal.ids.look_up(channel_hash(id), after) {
+        for (id, is_own) in ids.missing_ids() {
+            let after = (incoming.event.searches_stored_events || !is_own).then_some(Seq(0));
+            match journal.recent_ids.look_up(channel_hash(id), after) {
                 IdLookup::New => {}
-                IdLookup::Perhaps(seq) => match Self::event_at(journal, seq) {
+                IdLookup::HashMatch(seq) => match Self::event_at(journal, seq) {
                     Some(event) => recent.push(event),
                     None => ranges.push((Seq(seq.0 - 1), seq)),
                 },
-                IdLookup::Before(after) => ranges.push((after, Seq(journal.ids.first().0 - 1))),
+                IdLookup::OutsideWindow(after) => {
+                    ranges.push((after, Seq(journal.recent_ids.first_seq().0 - 1)))
+                }
             }
         }
-        recent.into_iter().for_each(|event| ids.offer(event));
+        recent.into_iter().for_each(|event| ids.keep_if_matching(event));
         ranges.dedup();
-        if ranges.is_empty() || ids.own.is_some() {
+        if ranges.is_empty() || ids.duplicate_of.is_some() {
             return self.decide_channel_event(journal, incoming, &ids);
         }
         let rows = self.services.rows.clone();
         let id = journal.id.clone();
         let chain = journal.chain.clone();
         let key = journal.key();
-        journal.searching = true;
-        self.wait(async move {
+        journal.is_searching_id = true;
+        self.spawn_completion(async move {
             let mut searched = Ok(());
             for range in ranges {
-                searched = searched.and(ids.search_journal(&*rows, (&id, &chain), range).await);
+                searched = searched.and(ids.search_journal(&*rows, &id, &chain, range).await);
             }
             Completion::ChannelSearch(Box::new(ChannelSearch {
                 key,
@@ -90,10 +90,10 @@ impl Worker {
     pub(in crate::worker) fn on_channel_search(&mut self, journals: &mut Journals, search: ChannelSearch) {
         // A journal is not unloaded during a search.
         let Some(journal) = journals.get_open(&search.key) else { return };
-        journal.searching = false;
+        journal.is_searching_id = false;
         match search.found {
             Ok(ids) => self.decide_channel_event(journal, search.incoming, &ids),
-            Err(_) => search.incoming.reply.give(Err(RequestError::Unknown)),
+            Err(_) => search.incoming.reply.send(Err(RequestError::Unknown)),
         }
         self.release_held(journal);
         self.after_change(journal);
@@ -104,68 +104,79 @@ impl Worker {
         &mut self,
         session: Session,
         parts: u32,
-        incoming: Incoming,
+        incoming: IncomingEvent,
     ) {
-        let Incoming { id, mut event, reply, by: _ } = incoming;
+        let IncomingEvent { id, mut event, reply, by: _ } = incoming;
         let services = self.services.clone();
-        self.wait(async move {
-            let found = search_record(&services, (&session, parts), (&id, &mut event)).await;
-            reply.give(found.and_then(|receipt| receipt.ok_or(Rejection::Stopped.into())));
+        self.spawn_completion(async move {
+            let found = search_record(&services, &session, parts, &id, &mut event).await;
+            reply.send(found.and_then(|receipt| receipt.ok_or(Rejection::Stopped.into())));
             Completion::Nothing
         });
     }
 
-    fn decide_channel_event(&mut self, journal: &mut OpenJournal, incoming: Incoming, ids: &ChannelIds) {
-        let Incoming { by, id, mut event, reply } = incoming;
-        let result = match ids.own.as_deref() {
+    fn decide_channel_event(&mut self, journal: &mut OpenJournal, incoming: IncomingEvent, ids: &ChannelIds) {
+        let IncomingEvent { by, id, mut event, reply } = incoming;
+        let result = match ids.duplicate_of.as_deref() {
             Some(own) => Some(Ok(duplicate(own))),
-            None => resolve(journal, self.epoch, &mut event, ids).err().map(Err),
+            None => resolve_in_journal(journal, self.epoch, &mut event, ids).err().map(Err),
         };
         if let Some(result) = result {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, result));
         }
         self.decide_new(
             journal,
-            ActRequest { by, id, after: None, act: Act::ReceiveChannelEvent(event) },
+            ActRequest { by, id, known_seq: None, act: Act::ReceiveChannelEvent(event) },
             reply,
         );
     }
 }
 
 const fn duplicate(event: &Event) -> Receipt {
-    Receipt { seq: event.seq, at: event.at, repeated: true, party: None, masked: event.masked }
+    Receipt {
+        seq: event.seq,
+        at: event.at,
+        is_duplicate: true,
+        added_party: None,
+        masked_count: event.masked_count,
+    }
 }
 
 /// Fills in what an event for an archived conversation refers to. Returns the original result of a duplicate, and
 /// `None` if the event is new and belongs here.
 pub(in crate::worker) async fn search_record(
     services: &WorkerServices,
-    (session, parts): (&Session, u32),
-    (id, event): (&MessageId, &mut ChannelEvent),
+    session: &Session,
+    parts: u32,
+    id: &MessageId,
+    event: &mut ChannelEvent,
 ) -> Result<Option<Receipt>, RequestError> {
     let rows = &*services.rows;
     let record = JournalId::Session(session.id());
-    let mut ids = ChannelIds::of(session, id, event);
+    let mut ids = ChannelIds::for_event(session, id, event);
     ids.search_record(rows, &record, parts).await.map_err(|_| RequestError::Unknown)?;
-    if let Some(own) = ids.own.as_deref() {
+    if let Some(own) = ids.duplicate_of.as_deref() {
         return Ok(Some(duplicate(own)));
     }
     let mut following = 0;
-    if let (ChannelEventKind::Unsend { of }, Some(first)) = (&event.kind, &ids.referenced) {
-        let later = reading::recorded(rows, &record, parts, (first.seq, session.seq()), FOLLOWING_MAX).await;
+    if let (ChannelEventKind::Unsend { of }, Some(first)) = (&event.kind, &ids.referenced_event) {
+        let later =
+            reading::read_record_page(rows, &record, parts, (first.seq, session.seq()), FOLLOWING_EVENTS_MAX)
+                .await;
         let later = later.map_err(|_| RequestError::Unknown)?;
-        let parts =
-            (1_u32..).zip(later).take_while(|(index, it)| it.id == Some(following_id(of, *index as usize)));
+        let parts = (1_u32..)
+            .zip(later)
+            .take_while(|(index, it)| it.request_id == Some(extra_event_id(of, *index as usize)));
         following = parts.last().map_or(0, |(index, _)| index);
     }
     resolve_references(session, event, &ids, following);
-    session.admit_channel_event(event, false, services.runtime.now())?;
+    session.check_channel_event(event, false, services.runtime.now())?;
     Ok(None)
 }
 
 /// The same for an open journal. A receipt or an echo can overtake the response to our own request, so one that
 /// matches nothing must wait while a request is in flight.
-fn resolve(
+fn resolve_in_journal(
     journal: &OpenJournal,
     epoch: Epoch,
     event: &mut ChannelEvent,
@@ -175,7 +186,7 @@ fn resolve(
     if session.phase() == Phase::NotCreated && event.init.is_none() {
         return Err(Rejection::NoSession.into());
     }
-    let must_wait = event.may_wait && journal.is_sending();
+    let must_wait = event.retries_after_sending && journal.is_sending();
     let mut is_early = false;
     // Our own emails are recognized by their `Message-ID`, and many start with the same line.
     let is_email = session.is_on_email();
@@ -184,16 +195,16 @@ fn resolve(
     {
         (*correlation, is_early) = (echoed_part(journal, epoch, message), true);
     }
-    let following = ids.referenced.as_deref().map_or(0, |found| following(journal, found));
+    let following = ids.referenced_event.as_deref().map_or(0, |found| count_following_events(journal, found));
     resolve_references(session, event, ids, following);
     if let ChannelEventKind::Receipt(receipt) = &mut event.kind {
         is_early = receipt.correlation.is_none() && receipt.watermark.is_none();
-        if receipt.retries > 0 && !is_safe_to_retry(journal, receipt, ids) {
-            (receipt.retries, is_early) = (0, true);
+        if receipt.retries_max > 0 && !is_safe_to_retry(journal, receipt, ids) {
+            (receipt.retries_max, is_early) = (0, true);
         }
     }
     if is_early && must_wait {
-        return Err(Rejection::Redirect(Box::new(Redirect::Sending)).into());
+        return Err(Rejection::Redirect(Box::new(Redirect::SendInFlight)).into());
     }
     Ok(())
 }
@@ -205,7 +216,7 @@ fn is_safe_to_retry(journal: &OpenJournal, receipt: &ChannelReceipt, ids: &Chann
     if next.is_some_and(|next| receipt.correlation == Some(next.correlation())) {
         return !journal.is_sending();
     }
-    receipt.of.is_none() || ids.referenced.is_some()
+    receipt.of.is_none() || ids.referenced_event.is_some()
 }
 
 /// `following` is the number of further events of the referenced message.
@@ -214,23 +225,30 @@ fn resolve_references(session: &Session, event: &mut ChannelEvent, ids: &Channel
         // Or its masked values would be counted in every message.
         event.nick = None;
     }
-    let found = ids.referenced.as_deref();
-    event.referenced = found.and_then(|found| Some(Referenced { following, ..referenced(session, found)? }));
+    let found = ids.referenced_event.as_deref();
+    event.referenced_message = found.and_then(|found| {
+        Some(ReferencedMessage { extra_events: following, ..referenced_message(session, found)? })
+    });
     if let ChannelEventKind::Receipt(receipt) = &mut event.kind {
         receipt.correlation = receipt.correlation.or_else(|| attempted_part(session, found?));
     } else if let ChannelEventKind::Echo { message, correlation: correlation @ None } = &mut event.kind {
-        let sent = ids.sent.iter().filter(|sent| is_echo_of(message, sent)).map(|sent| sent.seq).max();
+        let sent =
+            ids.unconfirmed_events.iter().filter(|sent| is_echo_of(message, sent)).map(|sent| sent.seq).max();
         *correlation = sent.map(|seq| Correlation { seq, part: 0 });
     }
 }
 
 /// The message that an event with a channel's id stores, or whose sending it records.
-fn referenced(session: &Session, found: &Event) -> Option<Referenced> {
+fn referenced_message(session: &Session, found: &Event) -> Option<ReferencedMessage> {
     if let Some(sent) = sent_part(found) {
-        return Some(Referenced { seq: sent.seq, following: 0, is_customers: false });
+        return Some(ReferencedMessage { seq: sent.seq, extra_events: 0, is_from_customer: false });
     }
     let is_customers = session.channel_party().is_some_and(|party| found.by == Actor::Party(party));
-    found.what.meta().map(|_| Referenced { seq: found.seq, following: 0, is_customers })
+    found.what.meta().map(|_| ReferencedMessage {
+        seq: found.seq,
+        extra_events: 0,
+        is_from_customer: is_customers,
+    })
 }
 
 const fn sent_part(found: &Event) -> Option<Correlation> {
@@ -245,11 +263,11 @@ fn attempted_part(session: &Session, found: &Event) -> Option<Correlation> {
 }
 
 /// The number of further events of the same provider message, as far as their ids are in memory.
-fn following(journal: &OpenJournal, first: &Event) -> u32 {
-    let Some(id) = &first.id else { return 0 };
+fn count_following_events(journal: &OpenJournal, first: &Event) -> u32 {
+    let Some(id) = &first.request_id else { return 0 };
     let is_part = |index: &u32| {
-        let hash = channel_hash(&following_id(id, *index as usize));
-        journal.ids.look_up(hash, None) == IdLookup::Perhaps(Seq(first.seq.0 + u64::from(*index)))
+        let hash = channel_hash(&extra_event_id(id, *index as usize));
+        journal.recent_ids.look_up(hash, None) == IdLookup::HashMatch(Seq(first.seq.0 + u64::from(*index)))
     };
     (1..).take_while(is_part).last().unwrap_or(0)
 }
@@ -264,7 +282,10 @@ fn without_markup(text: &str) -> String {
 /// The unconfirmed request that an echo without a known id repeats.
 fn echoed_part(journal: &OpenJournal, epoch: Epoch, echo: &ChannelMessage) -> Option<Correlation> {
     let may_be_sent = |next: &NextSend| {
-        next.is_unknown || next.is_retrying || journal.is_sending() || journal.has_inherited(next, epoch)
+        next.is_outcome_unknown
+            || next.is_retrying
+            || journal.is_sending()
+            || journal.may_be_sent_already(next, epoch)
     };
     let next = journal.session()?.next_send().filter(may_be_sent)?;
     is_echo_of(echo, &*Worker::event_at(journal, next.message)?).then(|| next.correlation())
@@ -278,7 +299,7 @@ fn is_echo_of(echo: &ChannelMessage, sent: &Event) -> bool {
         let echoed = without_markup(echoed);
         let ours = text.trim().lines().next();
         let theirs = echoed.lines().next();
-        ours.is_some() && ours == theirs || echoed.len() >= ECHO_FRAGMENT_MIN && text.contains(&echoed)
+        ours.is_some() && ours == theirs || echoed.len() >= ECHO_FRAGMENT_BYTES_MIN && text.contains(&echoed)
     } else if let EventKind::Notice(Notice::Url(url)) = &sent.what {
         echoed.contains(url.as_str())
     } else {

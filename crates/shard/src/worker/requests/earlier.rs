@@ -9,30 +9,42 @@ use holdfast_shard_api::RequestError;
 use holdfast_shard_api::messages::ToSession;
 use holdfast_store::rows::ReadError;
 
-use crate::worker::journal::{Item, Journals, OpenJournal, PendingInput, Recent};
-use crate::worker::{Completion, Key, Worker};
+use crate::worker::journal::{JournalEvent, Journals, OpenJournal, PendingInput, RecentEvent};
+use crate::worker::{Completion, JournalKey, Worker};
 
 /// Four messages, with the receipts and notices between them.
-const EARLIER_EVENTS: usize = 32;
+const EARLIER_EVENTS_MAX: usize = 32;
 
 impl Worker {
     /// Returns the input, unless it has to wait for those events.
-    pub(super) fn await_earlier(&mut self, journal: &mut OpenJournal, input: ToSession) -> Option<ToSession> {
-        let may_continue = matches!(&input, ToSession::Act(_, request, _) if request.act.may_continue());
-        if !(may_continue && journal.lacks_earlier && journal.recent.len() < EARLIER_EVENTS) {
+    pub(super) fn await_earlier_events(
+        &mut self,
+        journal: &mut OpenJournal,
+        input: ToSession,
+    ) -> Option<ToSession> {
+        let may_continue =
+            matches!(&input, ToSession::Act(_, request, _) if request.act.may_continue_earlier_text());
+        if !(may_continue && journal.lacks_earlier_events && journal.recent.len() < EARLIER_EVENTS_MAX) {
             return Some(input);
         }
-        journal.searching = true;
-        journal.held.push_front(PendingInput::Session(input));
-        let last = Seq(journal.window.last().0 - journal.recent.len() as u64);
-        let range = (Seq(last.0.saturating_sub(EARLIER_EVENTS as u64)), last);
+        journal.is_searching_id = true;
+        journal.held_inputs.push_front(PendingInput::Session(input));
+        let last = Seq(journal.window.last_seq().0 - journal.recent.len() as u64);
+        let range = (Seq(last.0.saturating_sub(EARLIER_EVENTS_MAX as u64)), last);
         let (rows, id, chain) = (self.services.rows.clone(), journal.id.clone(), journal.chain.clone());
         let (key, redactions) = (journal.key(), journal.redactions());
-        self.wait(async move {
+        self.spawn_completion(async move {
             let mut events: Vec<Arc<Event>> = Vec::new();
             loop {
                 let after = events.last().map_or(range.0, |event| event.seq);
-                match reading::events(&*rows, &id, (&chain, &redactions), (after, last), EARLIER_EVENTS).await
+                match reading::read_events(
+                    &*rows,
+                    &id,
+                    (&chain, &redactions),
+                    (after, last),
+                    EARLIER_EVENTS_MAX,
+                )
+                .await
                 {
                     Ok(page) if page.last().is_some_and(|event| event.seq < last) => events.extend(page),
                     page => return Completion::Earlier(key, page.map(|page| [events, page].concat())),
@@ -45,19 +57,23 @@ impl Worker {
     pub(in crate::worker) fn on_earlier(
         &mut self,
         journals: &mut Journals,
-        key: Key,
+        key: JournalKey,
         read: Result<Vec<Arc<Event>>, ReadError>,
     ) {
         // A journal is not unloaded during a search.
         let Some(journal) = journals.get_open(&key) else { return };
-        (journal.searching, journal.lacks_earlier) = (false, read.is_err());
-        if let Some(input) = journal.held.pop_front_if(|_| read.is_err()) {
+        (journal.is_searching_id, journal.lacks_earlier_events) = (false, read.is_err());
+        if let Some(input) = journal.held_inputs.pop_front_if(|_| read.is_err()) {
             input.reject(RequestError::Unknown);
         }
         for event in read.into_iter().flatten().rev() {
-            let next = journal.window.last().0 - journal.recent.len() as u64;
+            let next = journal.window.last_seq().0 - journal.recent.len() as u64;
             if event.seq == Seq(next) {
-                journal.recent.push_front(Recent { seq: event.seq, item: Item::Session(event), bytes: 0 });
+                journal.recent.push_front(RecentEvent {
+                    seq: event.seq,
+                    item: JournalEvent::Session(event),
+                    bytes: 0,
+                });
             }
         }
         self.release_held(journal);

@@ -25,59 +25,61 @@ use holdfast_shard_api::{Principal, Receipt, RequestError};
 use holdfast_store::journal::ids::{IdLookup, hash};
 use holdfast_store::rows::WriteRejection;
 
-pub(super) use self::id_search::IdSearch;
-use self::id_search::Location;
-use self::senders::{authors, canonical, sender};
+use self::id_search::IdLocation;
+pub(super) use self::id_search::IdSearchResult;
+use self::senders::{canonical_actor, id_scope, possible_authors};
 use super::center::report_template_failures;
 use super::effects::shift_deadline;
-use super::journal::{AfterPublish, Item, Machine, OpenJournal, PendingInput, Trigger};
+use super::journal::{AfterPublish, JournalEvent, Machine, OpenJournal, PendingInput, StageTrigger};
 use super::publish::CallerAhead;
-use super::{BUSY, Worker, shed};
-use crate::services::overload::Demand;
+use super::{QUEUE_FULL_ERROR, Worker, shed_request};
+use crate::services::overload::RequestClass;
 use crate::worker::effects::routing::SessionQueues;
 
-/// On a crowded node, a journal with this many unpublished events gets no more.
-const FAIR_SHARE: u64 = 2;
+const CROWDED_UNPUBLISHED_MAX: u64 = 2;
 
 /// A request with its sender and reply channel.
 type Request = (Principal, ActRequest, Reply);
 
 /// Looks up a request's ids among those in memory.
-fn known(journal: &OpenJournal, session: &Session, request: &ActRequest, after: Option<Seq>) -> IdLookup {
-    let sender = sender(&canonical(session, &request.by));
-    let mut known = request.ids().map(|id| journal.ids.look_up(hash(&sender, &id.0), after));
+fn look_up_ids(
+    journal: &OpenJournal,
+    session: &Session,
+    request: &ActRequest,
+    after: Option<Seq>,
+) -> IdLookup {
+    let sender = id_scope(&canonical_actor(session, &request.by));
+    let mut known = request.ids().map(|id| journal.recent_ids.look_up(hash(&sender, &id.0), after));
     let first = known.next().unwrap_or(IdLookup::New);
-    if matches!(first, IdLookup::Perhaps(_)) {
+    if matches!(first, IdLookup::HashMatch(_)) {
         return first;
     }
-    known.find(|known| matches!(known, IdLookup::Perhaps(_))).unwrap_or(first)
+    known.find(|known| matches!(known, IdLookup::HashMatch(_))).unwrap_or(first)
 }
 
 impl Worker {
-    /// The entry point for all inputs of an open journal.
-    pub(super) fn input(&mut self, journal: &mut OpenJournal, input: PendingInput) {
-        journal.stage.advance(Trigger::Input);
-        journal.used = self.now();
-        let waits = journal.stage.is_leaving() || self.must_wait(journal, &input);
+    pub(super) fn on_input(&mut self, journal: &mut OpenJournal, input: PendingInput) {
+        journal.stage.advance(StageTrigger::Input);
+        journal.last_used_at = self.now();
+        let waits = journal.stage.is_unloading() || self.must_wait(journal, &input);
         if waits || input.is_change() {
             // Any result, even a rejection, may be disclosed only after the claim.
             self.ensure_claimed(journal);
         }
         if !waits {
-            return self.handle(journal, input);
+            return self.dispatch_input(journal, input);
         }
         Self::hold(journal, input);
     }
 
     fn hold(journal: &mut OpenJournal, input: PendingInput) {
-        if journal.held.len() >= limits::SESSION_HELD {
-            return input.reject(shed("session_queue"));
+        if journal.held_inputs.len() >= limits::SESSION_WAITING_INPUTS_MAX {
+            return input.reject(shed_request("session_queue"));
         }
-        journal.held.push_back(input);
+        journal.held_inputs.push_back(input);
     }
 
-    /// Passes an input to its state machine.
-    pub(super) fn handle(&mut self, journal: &mut OpenJournal, input: PendingInput) {
+    pub(super) fn dispatch_input(&mut self, journal: &mut OpenJournal, input: PendingInput) {
         match input {
             PendingInput::Session(input) => self.session_input(journal, input),
             PendingInput::Agent(input) => self.agent_input(journal, input),
@@ -105,35 +107,36 @@ impl Worker {
                 // New events may be pipelined behind the claim (rule 7), and every response waits for it. A
                 // sender that is ahead of the adopted events must wait.
                 PendingInput::Session(ToSession::Act(_, request, _)) => {
-                    request.after.is_some_and(|after| after > journal.window.last())
+                    request.known_seq.is_some_and(|after| after > journal.window.last_seq())
                         || !self.has_turn(journal)
-                        || journal.held.iter().any(PendingInput::is_change)
+                        || journal.held_inputs.iter().any(PendingInput::is_change)
                 }
                 PendingInput::Session(_) | PendingInput::Agent(_) => true,
             };
         }
         input.is_change()
             && !journal.gauge.is_quarantined()
-            && (!self.has_turn(journal) || !journal.held.is_empty())
+            && (!self.has_turn(journal) || !journal.held_inputs.is_empty())
     }
 
     /// Whether a client's change may be decided now. A client that floods its conversation waits for its own
     /// writes, instead of filling the queue that all conversations share.
     pub(super) fn has_turn(&self, journal: &OpenJournal) -> bool {
-        let unpublished = journal.window.last().0 - journal.window.published().0;
-        Self::accepts_changes(journal) && (unpublished < FAIR_SHARE || !self.services.overload.is_crowded())
+        let unpublished = journal.window.last_seq().0 - journal.window.published().0;
+        Self::accepts_changes(journal)
+            && (unpublished < CROWDED_UNPUBLISHED_MAX || !self.services.overload.is_crowded())
     }
 
     /// Whether a change may be decided now: the window has room, and no id search is running. After the end of
     /// an agent's day, changes wait until it is archived, and then go to the next day.
     pub(super) fn accepts_changes(journal: &OpenJournal) -> bool {
-        let awaits_next_day = matches!(&journal.machine, Machine::Agent(day, _) if day.ended().is_some())
+        let awaits_next_day = matches!(&journal.machine, Machine::Agent(day, _) if day.carried_reservations().is_some())
             && !journal.gauge.is_quarantined();
-        journal.window.has_room() && !journal.searching && !awaits_next_day
+        journal.window.has_room() && !journal.is_searching_id && !awaits_next_day
     }
 
     fn session_input(&mut self, journal: &mut OpenJournal, input: ToSession) {
-        let Some(input) = self.await_earlier(journal, input) else { return };
+        let Some(input) = self.await_earlier_events(journal, input) else { return };
         match input {
             ToSession::Act(principal, request, reply) => self.on_request(journal, principal, request, reply),
             ToSession::Query(principal, query) => self.query(journal, principal, query),
@@ -151,12 +154,12 @@ impl Worker {
     ) {
         let Machine::Session(session, _) = &journal.machine else { return };
         if journal.gauge.is_quarantined() {
-            return reply.give(Err(RequestError::Quarantined));
+            return reply.send(Err(RequestError::Quarantined));
         }
-        if let Err(rejection) = Self::admit(journal, &principal, &request) {
+        if let Err(rejection) = Self::check_unit(journal, &principal, &request) {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(rejection)));
         }
-        if request.after.is_some_and(|after| after > journal.window.last()) {
+        if request.known_seq.is_some_and(|after| after > journal.window.last_seq()) {
             return self.reject_caller_ahead(journal, CallerAhead::Request(reply));
         }
         if request.act.may_follow_stop() && session.is_ready_for_archiving() {
@@ -164,47 +167,52 @@ impl Worker {
             return Self::hold(journal, PendingInput::Session(ToSession::Act(principal, request, reply)));
         }
         let mut request = ActRequest { act: request.act.normalized(), ..request };
-        if let ActRequest { by, id, act: Act::ReceiveChannelEvent(event), after: _ } = request {
-            return self.on_channel_event(journal, channel::Incoming { by, id, event, reply });
+        if let ActRequest { by, id, act: Act::ReceiveChannelEvent(event), known_seq: _ } = request {
+            return self.on_channel_event(journal, channel::IncomingEvent { by, id, event, reply });
         }
         request.act.trim_page(|created| {
-            let place =
-                self.services.centers.place(created.unwrap_or(session.service()), false, self.wall_clock());
+            let place = self.services.centers.service_config(
+                created.unwrap_or(session.service()),
+                false,
+                self.wall_clock(),
+            );
             place.is_some_and(|place| place.service().track_page)
         });
         if self.needs_link_check(session, &request) {
             return self.check_links(journal, (principal, request, reply));
         }
-        self.look_up(journal, (principal, request, reply));
+        self.decide_unless_retry(journal, (principal, request, reply));
     }
 
-    /// Decides a request, unless it is a retry.
-    fn look_up(&mut self, journal: &mut OpenJournal, (principal, request, reply): Request) {
+    fn decide_unless_retry(&mut self, journal: &mut OpenJournal, (principal, request, reply): Request) {
         let Machine::Session(session, _) = &journal.machine else { return };
-        match known(journal, session, &request, request.after) {
+        match look_up_ids(journal, session, &request, request.known_seq) {
             IdLookup::New => self.decide_new(journal, request, reply),
-            IdLookup::Perhaps(seq) => match Self::event_at(journal, seq) {
+            IdLookup::HashMatch(seq) => match Self::event_at(journal, seq) {
                 Some(event) if self.needs_other_masks(session, &request, &event) => {
-                    self.search(journal, (principal, request, reply), Location::Memory(event));
+                    self.search(journal, (principal, request, reply), IdLocation::Memory(event));
                 }
-                Some(event) => self.decide_known(journal, (principal, request, reply), vec![event]),
+                Some(event) => self.decide_with_found(journal, (principal, request, reply), vec![event]),
                 None => {
-                    self.search(journal, (principal, request, reply), Location::Store(Seq(seq.0 - 1), seq))
+                    self.search(journal, (principal, request, reply), IdLocation::Store(Seq(seq.0 - 1), seq))
                 }
             },
-            IdLookup::Before(after) => {
-                let last = Seq(journal.ids.first().0 - 1);
-                self.search(journal, (principal, request, reply), Location::Store(after, last));
+            IdLookup::OutsideWindow(after) => {
+                let last = Seq(journal.recent_ids.first_seq().0 - 1);
+                self.search(journal, (principal, request, reply), IdLocation::Store(after, last));
             }
         }
     }
 
-    /// Rejects a caller from another unit.
-    fn admit(journal: &OpenJournal, principal: &Principal, request: &ActRequest) -> Result<(), RequestError> {
+    fn check_unit(
+        journal: &OpenJournal,
+        principal: &Principal,
+        request: &ActRequest,
+    ) -> Result<(), RequestError> {
         let Some(session) = journal.session() else { return Err(RequestError::Closing) };
         if session.phase() != Phase::NotCreated
-            && !super::read::in_units(session, principal)
-            && !session.is_email_rating(request)
+            && !super::read::is_in_unit(session, principal)
+            && !session.is_from_rating_page(request)
         {
             return Err(Rejection::NoSession.into());
         }
@@ -213,31 +221,32 @@ impl Worker {
 
     /// The first of `events` may have the request's id. Returns the original result, rejects different content,
     /// or decides the request if the id is another sender's.
-    fn decide_known(
+    fn decide_with_found(
         &mut self,
         journal: &mut OpenJournal,
         (principal, request, reply): Request,
         events: Vec<Arc<Event>>,
     ) {
         let Machine::Session(session, _) = &journal.machine else { return };
-        let authors = authors(session, &principal.by, &request.by);
+        let authors = possible_authors(session, &principal.by, &request.by);
         // The hash identifies the sender, even for a past party that the session has forgotten.
-        let known = known(journal, session, &request, None);
+        let known = look_up_ids(journal, session, &request, None);
         let same_sender =
-            |event: &Event| authors.contains(&event.by) || known == IdLookup::Perhaps(event.seq);
+            |event: &Event| authors.contains(&event.by) || known == IdLookup::HashMatch(event.seq);
         let mut events = events.into_iter();
-        match events.next().filter(|event| request.is_of(event) && same_sender(event)) {
+        match events.next().filter(|event| request.has_id_of(event) && same_sender(event)) {
             None => self.decide_new(journal, request, reply),
             Some(event) => {
                 let unread = event.seq.0 + 1 + events.len() as u64;
                 let later = events.chain((unread..).map_while(|seq| Self::event_at(journal, Seq(seq))));
                 let masks = self.services.centers.known_masks(session.service());
-                let result = idempotency::result(&request, &event, later, &masks).map_err(RequestError::from);
+                let result =
+                    idempotency::retry_result(&request, &event, later, &masks).map_err(RequestError::from);
                 let at = event.seq.max(journal.window.published());
                 let due = AfterPublish::Reply(reply, result);
                 if event.seq > journal.window.published() {
-                    let place = journal.due.partition_point(|(due_at, _)| *due_at <= at);
-                    journal.due.insert(place, (at, due));
+                    let place = journal.after_publish.partition_point(|(due_at, _)| *due_at <= at);
+                    journal.after_publish.insert(place, (at, due));
                 } else {
                     self.reply_when_published(journal, due);
                 }
@@ -246,19 +255,19 @@ impl Worker {
     }
 
     /// A full store accepts nothing new, but duplicates still get their result.
-    pub(super) fn has_space(&self) -> Result<(), RequestError> {
-        match self.services.rows.admits() {
+    pub(super) fn check_space(&self) -> Result<(), RequestError> {
+        match self.services.rows.input_rejection() {
             None => Ok(()),
-            Some(WriteRejection::Full) => Err(RequestError::Full),
-            Some(WriteRejection::Busy) => Err(shed("store")),
+            Some(WriteRejection::Full) => Err(RequestError::StoreFull),
+            Some(WriteRejection::Busy) => Err(shed_request("store")),
             Some(WriteRejection::Closing) => Err(RequestError::Closing),
         }
     }
 
     fn decide_new(&mut self, journal: &mut OpenJournal, mut request: ActRequest, reply: Reply) {
         // Erasure frees space, so it may use the reserve.
-        if let Err(error) = self.has_space()
-            && !(error == RequestError::Full && request.act == Act::StopForErasure)
+        if let Err(error) = self.check_space()
+            && !(error == RequestError::StoreFull && request.act == Act::StopForErasure)
         {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
         }
@@ -267,7 +276,7 @@ impl Worker {
             || (request.by == Actor::System && !matches!(request.act, Act::ReceiveChannelEvent(_)));
         if !is_own
             && !self.is_sent_only_once(&request.act)
-            && let Err(error) = self.services.overload.admit(Demand::Running)
+            && let Err(error) = self.services.overload.admit(RequestClass::Running)
         {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
         }
@@ -278,16 +287,16 @@ impl Worker {
                 Actor::Staff(agent) => session.party_of(agent),
                 Actor::Party(_) | Actor::Integration(_) | Actor::System => None,
             };
-            party.into_iter().for_each(|party| presence.seen(party, now));
+            party.into_iter().for_each(|party| presence.on_request(party, now));
         }
-        if let Err(error) = self.check_timing(journal, &request.act) {
+        if let Err(error) = self.check_conflicts(journal, &request.act) {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
         }
         if let Some(init) = request.act.session_init_mut() {
-            init.config = self.services.centers.current().version;
+            init.config_version = self.services.centers.current().version;
         }
         if let Act::Pull(Pull { reservation: Some(reservation), .. }) = &mut request.act {
-            reservation.deadline = reservation.deadline.moved(journal.clock_offset - self.clock_offset);
+            reservation.deadline = reservation.deadline.shifted(journal.clock_offset - self.clock_offset);
         }
         match self.decide(journal, &Input::Request(request), now) {
             Err(error) => self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error))),
@@ -295,35 +304,41 @@ impl Worker {
                 self.send_typing(journal, &decision);
                 self.send_channel_typing(journal, &decision);
                 let party = match decision.receipt {
-                    holdfast_domain::session::Receipt::Joined { party } => Some(party),
-                    holdfast_domain::session::Receipt::None => None,
+                    holdfast_domain::session::ReceiptDetail::Joined { party } => Some(party),
+                    holdfast_domain::session::ReceiptDetail::None => None,
                 };
                 if matches!(decision.drafts.first(), Some(draft) if matches!(draft.what, EventKind::Message { .. }))
                 {
                     self.catch_up_clock(journal);
                 }
                 let now = self.time_of(journal);
-                let own = Draft::position_of_own(&decision.drafts);
+                let own = Draft::receipt_position(&decision.drafts);
                 let (first, at) = self.append_session(journal, decision.drafts, now);
                 let seq = Seq(first.0 + own as u64);
-                let receipt = Receipt { seq, at, repeated: false, party, masked: decision.masked };
+                let receipt = Receipt {
+                    seq,
+                    at,
+                    is_duplicate: false,
+                    added_party: party,
+                    masked_count: decision.masked_count,
+                };
                 self.reply_when_published(journal, AfterPublish::Reply(reply, Ok(receipt)));
             }
         }
     }
 
     /// Rejects an act that conflicts with work in progress, which the state machine cannot see.
-    fn check_timing(&self, journal: &OpenJournal, act: &Act) -> Result<(), RequestError> {
+    fn check_conflicts(&self, journal: &OpenJournal, act: &Act) -> Result<(), RequestError> {
         let Some(session) = journal.session() else { return Ok(()) };
         if act.may_follow_stop() && session.is_ready_for_archiving() {
             // It became ready while the request's id was searched.
-            return Err(BUSY);
+            return Err(QUEUE_FULL_ERROR);
         }
         let (Act::Retract { seq }, Some(next)) = (act, session.next_send()) else { return Ok(()) };
         let joined = session.joined_messages(&self.center).unwrap_or_default();
-        match (next.message == *seq || joined.contains(seq), next.is_retrying || next.is_unknown) {
-            (true, true) if journal.is_sending() => Err(BUSY),
-            (true, false) if journal.is_sending() || journal.has_inherited(&next, self.epoch) => {
+        match (next.message == *seq || joined.contains(seq), next.is_retrying || next.is_outcome_unknown) {
+            (true, true) if journal.is_sending() => Err(QUEUE_FULL_ERROR),
+            (true, false) if journal.is_sending() || journal.may_be_sent_already(&next, self.epoch) => {
                 Err(Rejection::AlreadySent.into())
             }
             _ => Ok(()),
@@ -335,11 +350,12 @@ impl Worker {
     fn catch_up_clock(&self, journal: &mut OpenJournal) {
         let by = self.clock_offset - journal.clock_offset;
         if let Machine::Session(session, presence) = &mut journal.machine
-            && by > limits::CLOCK_NEAR.cast_signed()
-            && let Some(place) = self.services.centers.place(session.service(), false, self.wall_clock())
-            && session.is_at_ease(&self.rules(&place, journal.clock_offset))
+            && by > limits::CLOCK_TOLERANCE_MS.cast_signed()
+            && let Some(place) =
+                self.services.centers.service_config(session.service(), false, self.wall_clock())
+            && session.has_only_idle_timer(&self.decision_context(&place, journal.clock_offset))
         {
-            presence.moved(by);
+            presence.shift_times(by);
             journal.clock_offset = self.clock_offset;
         }
     }
@@ -360,16 +376,17 @@ impl Worker {
         };
         let begins = session.phase() == Phase::NotCreated;
         let service = init.filter(|_| begins).map_or(session.service(), |init| &init.service).to_owned();
-        let Some(place) = self.services.centers.place(&service, begins, self.wall_clock()) else {
+        let Some(place) = self.services.centers.service_config(&service, begins, self.wall_clock()) else {
             return Err(Rejection::Malformed { field: "service", wants: "names an unknown service" }.into());
         };
         let queues = SessionQueues(&self.services.queue_stats, &journal.registrations);
-        let rules = DecisionContext { queues: &queues, ..self.rules(&place, journal.clock_offset) };
+        let rules =
+            DecisionContext { queues: &queues, ..self.decision_context(&place, journal.clock_offset) };
         let recent = journal.recent.iter().rev().filter_map(|recent| match &recent.item {
-            Item::Session(event) => Some(&**event),
-            Item::Agent(_) => None,
+            JournalEvent::Session(event) => Some(&**event),
+            JournalEvent::Agent(_) => None,
         });
-        let decide = || session.decide_after(recent, presence, input, &rules, now);
+        let decide = || session.decide_with_recent(recent, presence, input, &rules, now);
         let decided = catch_unwind(AssertUnwindSafe(decide));
         let Ok(decision) = decided else {
             self.quarantine(journal, &"the state machine panicked on an input");
@@ -387,7 +404,7 @@ impl Worker {
     fn send_typing(&mut self, journal: &mut OpenJournal, decision: &Decision) {
         let now = self.time_of(journal);
         let Machine::Session(session, presence) = &mut journal.machine else { return };
-        presence.shown(decision, now);
+        presence.track_typing(decision, now);
         let session = session.id();
         for ephemeral in &decision.ephemeral {
             let preview: Option<Arc<str>> = ephemeral.preview.as_deref().map(Arc::from);
@@ -401,7 +418,7 @@ impl Worker {
                     session,
                     party: ephemeral.party,
                     agent: ephemeral.agent.clone().map(Box::new),
-                    on: ephemeral.on,
+                    on: ephemeral.is_typing,
                     preview,
                 });
             }
@@ -410,12 +427,12 @@ impl Worker {
 
     fn on_agent_message(&mut self, journal: &mut OpenJournal, agent: AgentId, message: FromAgent) {
         let now = self.time_of(journal);
-        let denial = super::archive::denial(&message);
+        let denial = super::archive::rejection_reply(&message);
         let message = shift_deadline(message, journal.clock_offset - self.clock_offset);
         if journal.gauge.is_quarantined() {
             return;
         }
-        if journal.window.last() == Seq(0) {
+        if journal.window.last_seq() == Seq(0) {
             // Nothing was ever stored under this id, so the request is denied after a fence check.
             let Some((reservation, agent_reply)) = denial else { return };
             return self
@@ -429,8 +446,7 @@ impl Worker {
         }
     }
 
-    /// Fires the deadlines that have passed.
-    pub(super) fn tick(&mut self, journal: &mut OpenJournal) {
+    pub(super) fn fire_deadlines(&mut self, journal: &mut OpenJournal) {
         let now = self.time_of(journal);
         if journal.gauge.is_quarantined() || !journal.window.has_room() {
             return;

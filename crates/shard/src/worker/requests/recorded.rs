@@ -9,8 +9,8 @@ use holdfast_shard_api::{Principal, Receipt, RequestError};
 
 use super::Request;
 use super::id_search::masks_for_retry;
-use super::senders::authors;
-use crate::worker::read::in_units;
+use super::senders::possible_authors;
+use crate::worker::read::is_in_unit;
 use crate::worker::{Completion, Worker, WorkerServices};
 
 impl Worker {
@@ -21,9 +21,9 @@ impl Worker {
         (principal, request, reply): Request,
     ) {
         let services = self.services.clone();
-        self.wait(async move {
+        self.spawn_completion(async move {
             let found = original_result(&services, &session, parts, &principal, &request).await;
-            reply.give(found.and_then(|receipt| {
+            reply.send(found.and_then(|receipt| {
                 receipt.ok_or_else(|| session.rejection_after_close(&request.act).into())
             }));
             Completion::Nothing
@@ -41,13 +41,15 @@ pub(in crate::worker) async fn original_result(
 ) -> Result<Option<Receipt>, RequestError> {
     let rows = &*services.rows;
     let id = JournalId::Session(session.id());
-    let authors = authors(session, &principal.by, &request.by);
-    let wanted = reading::Wanted { request, authors: &authors };
-    let found = reading::find_recorded(rows, &id, parts, &wanted).await.map_err(|_| RequestError::Unknown)?;
-    let Some(event) = found.filter(|_| in_units(session, principal)) else { return Ok(None) };
+    let authors = possible_authors(session, &principal.by, &request.by);
+    let wanted = reading::RetryLookup { request, authors: &authors };
+    let found =
+        reading::find_in_record(rows, &id, parts, &wanted).await.map_err(|_| RequestError::Unknown)?;
+    let Some(event) = found.filter(|_| is_in_unit(session, principal)) else { return Ok(None) };
     let range = (event.seq, session.seq());
-    let later = reading::recorded(rows, &id, parts, range, idempotency::LATER_EVENTS).await;
+    let later = reading::read_record_page(rows, &id, parts, range, idempotency::LATER_EVENTS_MAX).await;
     let later = later.map_err(|_| RequestError::Unknown)?.into_iter();
-    let masks = masks_for_retry(services, session.service(), session.config(), request, &event).await?;
-    Ok(Some(idempotency::result(request, &event, later, &masks)?))
+    let masks =
+        masks_for_retry(services, session.service(), session.config_version(), request, &event).await?;
+    Ok(Some(idempotency::retry_result(request, &event, later, &masks)?))
 }

@@ -8,10 +8,10 @@ use holdfast_store::journal::ids::hash;
 
 /// The hash under which a retry is looked up; 0 if the event has no id. Call it before the event is applied.
 pub fn event_hash(session: &Session, event: &Event) -> u64 {
-    match &event.id {
+    match &event.request_id {
         None => 0,
         Some(id) if is_channel_id(id) => channel_hash(id),
-        Some(id) => hash(&sender(&canonical(session, &event.by)), &id.0),
+        Some(id) => hash(&id_scope(&canonical_actor(session, &event.by)), &id.0),
     }
 }
 
@@ -22,7 +22,7 @@ pub fn channel_hash(id: &MessageId) -> u64 {
 
 /// Staff send by name but act as a party. Their ids belong to the name, so that they still match after a
 /// rejoin.
-pub fn canonical(session: &Session, by: &Actor) -> Actor {
+pub fn canonical_actor(session: &Session, by: &Actor) -> Actor {
     let Actor::Party(party) = by else { return by.clone() };
     let here =
         session.parties().find(|(known, _)| known.id == *party).and_then(|(known, _)| known.agent.as_ref());
@@ -32,8 +32,8 @@ pub fn canonical(session: &Session, by: &Actor) -> Actor {
 }
 
 /// The actors as which the sender of a request may have authored events of this session.
-pub fn authors(session: &Session, sender: &Actor, by: &Actor) -> Vec<Actor> {
-    let mut names = vec![by.clone(), canonical(session, by), sender.clone()];
+pub fn possible_authors(session: &Session, sender: &Actor, by: &Actor) -> Vec<Actor> {
+    let mut names = vec![by.clone(), canonical_actor(session, by), sender.clone()];
     let staff = names.iter().find_map(|name| match name {
         Actor::Staff(agent) => Some(agent.clone()),
         Actor::Party(_) | Actor::Integration(_) | Actor::System => None,
@@ -48,7 +48,7 @@ pub fn authors(session: &Session, sender: &Actor, by: &Actor) -> Vec<Actor> {
 }
 
 /// The scope of a sender's message ids. A party that rejoins is a different sender.
-pub fn sender(by: &Actor) -> String {
+pub fn id_scope(by: &Actor) -> String {
     match by {
         Actor::Party(party) => format!("p{}", party.0),
         Actor::Staff(agent) => format!("s{}", agent.0),

@@ -5,8 +5,8 @@
 
 mod tests;
 
-use holdfast_store::erasure::ERASED;
-use holdfast_store::journal::claim::CONSTANT;
+use holdfast_store::erasure::ERASURE_TIMESTAMP;
+use holdfast_store::journal::claim::IMMUTABLE_TIMESTAMP;
 use holdfast_store::journal::{Epoch, lists};
 use stateright::{Model, Property};
 
@@ -19,7 +19,6 @@ const NEVER_EMPTY: &str = "E1 an erased conversation is never found empty";
 const FINAL: &str = "E1 erased is final";
 const COMPLETE: &str = "E4 nothing remains";
 
-/// A mutation that breaks one rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Break {
     /// E1: readers skip the marker and start at part 0.
@@ -50,11 +49,10 @@ enum Write {
     Redaction,
 }
 
-/// A set of writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-struct Writes(u8);
+struct WriteSet(u8);
 
-impl Writes {
+impl WriteSet {
     const fn has(self, write: Write) -> bool {
         self.0 & (1 << write as u8) != 0
     }
@@ -66,32 +64,31 @@ impl Writes {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Owner {
-    /// The writes that it saw when it read the conversation's rows.
-    saw: Option<Writes>,
+    seen_writes: Option<WriteSet>,
     /// The number of writes that it has sent. All but the last are stored.
-    sent: usize,
+    sent_count: usize,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct State {
-    sent: Writes,
-    stored: Writes,
+    sent: WriteSet,
+    stored: WriteSet,
     owners: [Owner; OWNERS],
     is_acknowledged: bool,
 }
 
 impl State {
     /// What a quorum read may see: all stored writes, and any of the other sent ones.
-    fn views(&self) -> impl Iterator<Item = Writes> {
+    fn quorum_views(&self) -> impl Iterator<Item = WriteSet> {
         let sent = self.sent.0;
         let stored = self.stored.0;
-        (stored..=sent).filter(move |view| view & stored == stored && view & !sent == 0).map(Writes)
+        (stored..=sent).filter(move |view| view & stored == stored && view & !sent == 0).map(WriteSet)
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {
-    Read(usize, Writes),
+    Read(usize, WriteSet),
     /// The owner's pending write is stored. The owner then sends its next write, or responds if none remains.
     Continue(usize),
     Redact,
@@ -105,23 +102,28 @@ struct Erasure {
 }
 
 impl Erasure {
-    fn has_events(&self, view: Writes) -> bool {
-        let written = if view.has(Write::Redaction) { lists::stamp(Epoch::new(1, 1), 1) } else { CONSTANT };
-        let deleted = if self.broken == Some(Break::LowTimestamp) { CONSTANT + 1 } else { ERASED };
+    fn has_events(&self, view: WriteSet) -> bool {
+        let written =
+            if view.has(Write::Redaction) { lists::stamp(Epoch::new(1, 1), 1) } else { IMMUTABLE_TIMESTAMP };
+        let deleted = if self.broken == Some(Break::LowTimestamp) {
+            IMMUTABLE_TIMESTAMP + 1
+        } else {
+            ERASURE_TIMESTAMP
+        };
         !view.has(Write::DeleteEvents) || written > deleted
     }
 
-    const fn has_part_zero(&self, view: Writes) -> bool {
+    const fn has_part_zero(&self, view: WriteSet) -> bool {
         self.has_record && !view.has(Write::DeletePartZero)
     }
 
-    fn finds_marker(&self, view: Writes) -> bool {
+    fn finds_marker(&self, view: WriteSet) -> bool {
         view.has(Write::Marker) && self.broken != Some(Break::MarkerNotRead)
     }
 
     /// An owner's writes, in order. An owner can delete only data that is referenced by the rows that it
     /// read.
-    fn plan(&self, saw: Writes) -> Vec<Write> {
+    fn plan(&self, saw: WriteSet) -> Vec<Write> {
         use Write::{DeleteEvents, DeleteFile, DeleteIndex, DeletePartZero, Marker, Stub};
         let mut plan = match self.broken {
             Some(Break::MarkerLast) => {
@@ -148,20 +150,20 @@ impl Erasure {
 
     fn never_empty(&self, state: &State) -> bool {
         let is_found = |view| if self.has_record { self.has_part_zero(view) } else { self.has_events(view) };
-        state.views().all(|view| self.finds_marker(view) || is_found(view))
+        state.quorum_views().all(|view| self.finds_marker(view) || is_found(view))
     }
 
     fn is_final(&self, state: &State) -> bool {
-        !state.is_acknowledged || state.views().all(|view| self.finds_marker(view))
+        !state.is_acknowledged || state.quorum_views().all(|view| self.finds_marker(view))
     }
 
     fn is_complete(&self, state: &State) -> bool {
-        let is_clean = |view: Writes| {
+        let is_clean = |view: WriteSet| {
             let is_deleted =
                 [Write::DeleteIndex, Write::Stub, Write::DeleteFile].map(|write| view.has(write));
             is_deleted == [true; 3] && !self.has_events(view) && !self.has_part_zero(view)
         };
-        !state.is_acknowledged || state.views().all(is_clean)
+        !state.is_acknowledged || state.quorum_views().all(is_clean)
     }
 }
 
@@ -175,12 +177,12 @@ impl Model for Erasure {
 
     fn actions(&self, state: &State, out: &mut Vec<Act>) {
         for (e, owner) in state.owners.iter().enumerate() {
-            match owner.saw {
-                Some(saw) if owner.sent <= self.plan(saw).len() => out.push(Act::Continue(e)),
+            match owner.seen_writes {
+                Some(saw) if owner.sent_count <= self.plan(saw).len() => out.push(Act::Continue(e)),
                 Some(_) => {}
                 // Owners differ only in the order in which they read.
                 None => {
-                    out.extend(state.views().map(|view| Act::Read(e, view)));
+                    out.extend(state.quorum_views().map(|view| Act::Read(e, view)));
                     break;
                 }
             }
@@ -193,17 +195,17 @@ impl Model for Erasure {
     fn next_state(&self, state: &State, act: Act) -> Option<State> {
         let mut next = state.clone();
         match act {
-            Act::Read(e, view) => next.owners[e].saw = Some(view),
+            Act::Read(e, view) => next.owners[e].seen_writes = Some(view),
             Act::Redact => next.sent.add(Write::Redaction),
             Act::Continue(e) => {
-                let Owner { saw, sent } = state.owners[e];
+                let Owner { seen_writes: saw, sent_count: sent } = state.owners[e];
                 let plan = self.plan(saw?);
                 plan[..sent].iter().for_each(|write| next.stored.add(*write));
                 match plan.get(sent) {
                     Some(write) => next.sent.add(*write),
                     None => next.is_acknowledged = true,
                 }
-                next.owners[e].sent += 1;
+                next.owners[e].sent_count += 1;
             }
         }
         Some(next)
@@ -215,8 +217,8 @@ impl Model for Erasure {
             Property::always(FINAL, Self::is_final),
             Property::always(COMPLETE, Self::is_complete),
             Property::sometimes("a successor completes a half-deleted conversation", |_, state: &State| {
-                let saw_deletes = state.owners[1].saw.is_some_and(|saw| saw.has(Write::DeleteEvents));
-                state.is_acknowledged && saw_deletes && state.owners[0].sent < 6
+                let saw_deletes = state.owners[1].seen_writes.is_some_and(|saw| saw.has(Write::DeleteEvents));
+                state.is_acknowledged && saw_deletes && state.owners[0].sent_count < 6
             }),
         ]
     }
@@ -225,10 +227,10 @@ impl Model for Erasure {
 impl Traceable for Erasure {
     fn describe(&self, before: &State, act: &Act, _: &State) -> Vec<String> {
         vec![match *act {
-            Act::Read(e, Writes(view)) => format!("E{e} reads and sees the writes {view:07b}"),
+            Act::Read(e, WriteSet(view)) => format!("E{e} reads and sees the writes {view:07b}"),
             Act::Redact => "an evicted owner sends a redacted part".to_owned(),
             Act::Continue(e) => {
-                let Owner { saw, sent } = before.owners[e];
+                let Owner { seen_writes: saw, sent_count: sent } = before.owners[e];
                 let next = self.plan(saw.unwrap_or_default()).get(sent).copied();
                 next.map_or_else(|| format!("E{e} responds"), |write| format!("E{e} sends {write:?}"))
             }

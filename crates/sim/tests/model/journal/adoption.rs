@@ -2,24 +2,23 @@
 //! `adopt` and `claim`. Only mutations bypass them.
 
 use holdfast_base::types::{JournalId, Seq, SessionId};
-use holdfast_store::journal::adopt::{Adopted, Read, Verdict, adopt, epoch_of};
+use holdfast_store::journal::adopt::{AdoptOutcome, Adopted, JournalRows, adopt, epoch_of};
 use holdfast_store::journal::checkpoint::Checkpoint;
 use holdfast_store::journal::claim::{claim, first_claim};
 use holdfast_store::journal::epoch_start::{Chain, EpochStart};
-use holdfast_store::journal::row::Stored;
-use holdfast_store::journal::window::Window;
+use holdfast_store::journal::row::StoredEvent;
+use holdfast_store::journal::window::PublishWindow;
 use holdfast_store::journal::{Epoch, keys};
 use holdfast_store::rows::{Mutation, Table};
 
-use super::config::{Break, Journal};
+use super::config::{Break, JournalModel};
 use super::state::{
-    EpochStartRow, List, NONE, OWNERS, Phase, SEQS, SLOTS, State, checkpoint_item, epoch_start_item, segment,
-    tomb_item,
+    EPOCH_EVENTS_MAX, EpochStartRow, ItemList, JOURNAL_EVENTS_MAX, NONE, OWNERS_MAX, OwnerPhase, State,
+    checkpoint_item, epoch_start_item, segment, tombstone_item,
 };
 
 const ID: JournalId = JournalId::Session(SessionId([7; 16]));
 
-/// The epoch of an owner.
 pub fn epoch(e: u8) -> Epoch {
     Epoch::new(1, u32::from(e) + 1)
 }
@@ -37,71 +36,71 @@ fn chain(of: &EpochStartRow) -> Chain {
     parts.map(|(e, last)| (epoch(e), Seq(u64::from(last)))).collect()
 }
 
-impl Journal {
+impl JournalModel {
     /// Opens an empty journal, and prepares the claim that creates it.
-    pub fn empty(&self, s: &mut State, e: u8) {
-        self.open(s, e, List::default(), (0, false));
-        s.owner(e).claim = self.written(s, e, &[first_claim(&ID, epoch(e))]);
+    pub fn open_empty(&self, s: &mut State, e: u8) {
+        self.open(s, e, ItemList::default(), 0, false);
+        s.owner_mut(e).claim_items = self.record_claim(s, e, &[first_claim(&ID, epoch(e))]);
     }
 
     /// Adopts the journal once all reads are complete.
     pub fn adopt_now(&self, s: &mut State, e: u8) {
-        let seen = s.of(e).seen;
-        let read = self.gather(s, e);
-        if self.has(Break::NoCut) {
+        let seen = s.owner_at(e).seen_items;
+        let read = self.build_read(s, e);
+        if self.has_break(Break::NoEpochStart) {
             let list = highest_of_each(s, seen);
-            self.open(s, e, list, (0, false));
-            s.owner(e).claim = list.get().iter().map(|item| 1 << item).sum();
+            self.open(s, e, list, 0, false);
+            s.owner_mut(e).claim_items = list.as_slice().iter().map(|item| 1 << item).sum();
             return;
         }
-        let mine = if self.is_reader(e) { Epoch::new(9, 0) } else { epoch(e) };
+        let mine = if self.is_direct_reader(e) { Epoch::new(9, 0) } else { epoch(e) };
         match adopt(&read, mine) {
-            Verdict::Deposed => s.owner(e).end(),
-            Verdict::Damaged { .. } => {
+            AdoptOutcome::Evicted => s.owner_mut(e).end(),
+            AdoptOutcome::Damaged { .. } => {
                 // A reader that has not fenced can see gaps in a growing journal. That is not damage; it
                 // would retry.
-                s.damaged |= !self.is_reader(e);
-                s.owner(e).end();
+                s.found_damage |= !self.is_direct_reader(e);
+                s.owner_mut(e).end();
             }
-            Verdict::Empty => self.empty(s, e),
-            Verdict::Adopted(adopted) => self.take_up(s, e, &adopted),
+            AdoptOutcome::Empty => self.open_empty(s, e),
+            AdoptOutcome::Adopted(adopted) => self.take_up(s, e, &adopted),
         }
     }
 
     fn take_up(&self, s: &mut State, e: u8, adopted: &Adopted) {
-        let mut list = List::default();
-        for seq in 1..=small(adopted.last) {
+        let mut list = ItemList::default();
+        for seq in 1..=small(adopted.last_seq) {
             let of = epoch_of(&adopted.chain, Seq(u64::from(seq))).expect("the chain should cover this seq");
-            list.push(item(s, owner_of(of), seq, s.of(e).seen));
+            list.push(winning_item(s, owner_of(of), seq, s.owner_at(e).seen_items));
         }
-        self.open(s, e, list, (small(adopted.watermark), adopted.claimed));
-        if self.is_reader(e) {
-            let all = self.has(Break::ReaderShowsAll);
-            s.owner(e).published = if all { list.len } else { small(adopted.watermark) };
-        } else if !adopted.claimed {
-            s.owner(e).claim = self.written(s, e, &claim(&ID, epoch(e), adopted));
+        self.open(s, e, list, small(adopted.watermark), adopted.is_claimed);
+        if self.is_direct_reader(e) {
+            let all = self.has_break(Break::ReaderShowsAll);
+            s.owner_mut(e).published_seq = if all { list.len } else { small(adopted.watermark) };
+        } else if !adopted.is_claimed {
+            s.owner_mut(e).claim_items = self.record_claim(s, e, &claim(&ID, epoch(e), adopted));
         }
     }
 
-    fn open(&self, s: &mut State, e: u8, list: List, (watermark, taken): (u8, bool)) {
+    fn open(&self, s: &mut State, e: u8, list: ItemList, watermark: u8, taken: bool) {
         let from = Seq(u64::from(watermark));
         let last = Seq(u64::from(list.len));
-        let published = small(Window::open(from, last, taken).published());
+        let published = small(PublishWindow::open(from, last, taken).published());
         if self.with_lifecycle && !taken {
             s.listed[0][usize::from(e)] = s.listed[0][usize::from(e)].max(1);
         }
-        let before = s.of(e).list.items;
-        let known = usize::from(s.of(e).published);
-        s.changed |= known > usize::from(list.len) || before[..known] != list.items[..known];
-        let owner = s.owner(e);
-        owner.phase = Phase::Open;
-        (owner.seen, owner.step, owner.first, owner.fence_check) = (0, 0, NONE, NONE);
-        (owner.list, owner.adopted, owner.watermark) = (list, list.len, watermark);
-        (owner.published, owner.claim, owner.missed) = (published, 0, false);
+        let before = s.owner_at(e).items.items;
+        let known = usize::from(s.owner_at(e).published_seq);
+        s.found_changed_ack |= known > usize::from(list.len) || before[..known] != list.items[..known];
+        let owner = s.owner_mut(e);
+        owner.phase = OwnerPhase::Open;
+        (owner.seen_items, owner.responses, owner.first_replica, owner.checking_seq) = (0, 0, NONE, NONE);
+        (owner.items, owner.adopted_count, owner.watermark) = (list, list.len, watermark);
+        (owner.published_seq, owner.claim_items, owner.missed_record) = (published, 0, false);
     }
 
     /// Records a claim as sent, including its epoch start, and returns its items.
-    fn written(&self, s: &mut State, e: u8, mutations: &[Mutation]) -> u64 {
+    fn record_claim(&self, s: &mut State, e: u8, mutations: &[Mutation]) -> u64 {
         let mut items = 0;
         for mutation in mutations {
             let Mutation::Put { table, clustering, value, .. } = mutation else { continue };
@@ -109,45 +108,44 @@ impl Journal {
                 let epoch_start = EpochStart::read(value).expect("the claim's epoch start should decode");
                 let place = &mut s.epoch_starts[usize::from(e)];
                 place.watermark = small(epoch_start.watermark);
-                place.chain = [0; OWNERS];
+                place.chain = [0; OWNERS_MAX];
                 for (of, last) in epoch_start.chain {
                     place.chain[usize::from(owner_of(of))] = small(last);
                 }
                 items |= 1 << epoch_start_item(e);
-            } else if self.rewrite {
+            } else if self.rewrites_adopted {
                 let (of, seq) = keys::parse_event(clustering).expect("the key should be an event key");
-                items |= 1 << item(s, owner_of(of), small(seq), u64::MAX);
+                items |= 1 << winning_item(s, owner_of(of), small(seq), u64::MAX);
             }
         }
-        if !self.has(Break::LazyCut) || e == 0 {
-            s.sent |= items;
+        if !self.has_break(Break::LazyEpochStart) || e == 0 {
+            s.sent_items |= items;
         }
         items
     }
 
-    /// Converts the items that an owner has seen to a `Read`.
-    fn gather(&self, s: &State, e: u8) -> Read {
-        let mut read = Read::default();
-        let seen = s.of(e).seen;
+    fn build_read(&self, s: &State, e: u8) -> JournalRows {
+        let mut read = JournalRows::default();
+        let seen = s.owner_at(e).seen_items;
         let has = |item: u8| seen & (1 << item) != 0;
-        let heads = !has(tomb_item(2));
+        let heads = !has(tombstone_item(2));
         for of in (0..self.owners).filter(|of| heads && has(epoch_start_item(*of))) {
             let epoch_start = &s.epoch_starts[usize::from(of)];
             let watermark = Seq(u64::from(self.known_watermark(epoch_start.watermark)));
             read.epoch_starts.insert(epoch(of), EpochStart { chain: chain(epoch_start), watermark });
         }
-        read.checkpoint = if heads && self.points { self.point(s, e) } else { None };
+        read.checkpoint = if heads && self.with_checkpoints { self.latest_checkpoint(s, e) } else { None };
         let from = read.checkpoint.as_ref().map(|point| {
             (epoch_of(&point.chain, point.seq).expect("the chain should cover the seq"), point.seq.next())
         });
         for (item, row) in (0..).zip(&s.rows).filter(|(item, row)| has(*item) && row.seq > 0) {
-            let key = (epoch(item / SLOTS as u8), Seq(u64::from(row.seq)));
-            if has(tomb_item(segment(row.seq))) || from.is_some_and(|from| key < from) {
+            let key = (epoch(item / EPOCH_EVENTS_MAX as u8), Seq(u64::from(row.seq)));
+            if has(tombstone_item(segment(row.seq))) || from.is_some_and(|from| key < from) {
                 continue;
             }
-            let more = if self.has(Break::TornAdopted) { 0 } else { u32::from(row.more) };
+            let more = if self.has_break(Break::TornAdopted) { 0 } else { u32::from(row.rest_of_decision) };
             let row_watermark = Seq(u64::from(self.known_watermark(row.watermark)));
-            let stored = Stored::new(row_watermark, more, &[row.msg]);
+            let stored = StoredEvent::new(row_watermark, more, &[row.msg]);
             // Only a mutation can give one key two values. As in Cassandra, the larger one wins.
             let place = read.rows.entry(key).or_insert_with(|| stored.clone());
             if place.value < stored.value {
@@ -158,35 +156,41 @@ impl Journal {
     }
 
     fn known_watermark(&self, watermark: u8) -> u8 {
-        if self.has(Break::TornDroppedAnywhere) { 0 } else { watermark }
+        if self.has_break(Break::TornDroppedAnywhere) { 0 } else { watermark }
     }
 
-    /// Of the checkpoints that the owner has seen, the one with the highest seq.
-    fn point(&self, s: &State, e: u8) -> Option<Checkpoint> {
-        let all = (1..=SLOTS as u8).flat_map(|seq| (0..self.owners).map(move |of| (seq, of)));
-        let (seq, of) =
-            all.filter(|(seq, of)| s.of(e).seen & (1 << checkpoint_item(*of, *seq)) != 0).max()?;
+    fn latest_checkpoint(&self, s: &State, e: u8) -> Option<Checkpoint> {
+        let all = (1..=EPOCH_EVENTS_MAX as u8).flat_map(|seq| (0..self.owners).map(move |of| (seq, of)));
+        let (seq, of) = all
+            .filter(|(seq, of)| s.owner_at(e).seen_items & (1 << checkpoint_item(*of, *seq)) != 0)
+            .max()?;
         let mut chain = EpochStartRow::default();
-        for item in &s.of(of).list.items[..usize::from(seq)] {
-            chain.chain[usize::from(item / SLOTS as u8)] = s.row(*item).seq;
+        for item in &s.owner_at(of).items.items[..usize::from(seq)] {
+            chain.chain[usize::from(item / EPOCH_EVENTS_MAX as u8)] = s.row(*item).seq;
         }
-        let mine = self.has(Break::NewerPointUsed);
+        let mine = self.has_break(Break::NewerCheckpointUsed);
         let writer = epoch(if mine { of.min(e) } else { of });
         let chain = self::chain(&chain);
-        Some(Checkpoint { seq: Seq(u64::from(seq)), writer, chain, ids: Vec::new(), state: Vec::new() })
+        Some(Checkpoint {
+            seq: Seq(u64::from(seq)),
+            writer_epoch: writer,
+            chain,
+            id_hashes: Vec::new(),
+            state: Vec::new(),
+        })
     }
 }
 
 /// The item with this epoch and seq. If there are two, returns the one that wins in a read.
-fn item(s: &State, of: u8, seq: u8, seen: u64) -> u8 {
-    let slots = (of * SLOTS as u8..).take(SLOTS).filter(|item| s.row(*item).seq == seq);
+fn winning_item(s: &State, of: u8, seq: u8, seen: u64) -> u8 {
+    let slots = (of * EPOCH_EVENTS_MAX as u8..).take(EPOCH_EVENTS_MAX).filter(|item| s.row(*item).seq == seq);
     slots.max_by_key(|item| (seen & (1 << item) != 0, s.row(*item).msg)).expect("the row should exist")
 }
 
 /// Mutation of rule 6: takes each seq from the highest epoch, ignoring chains.
-fn highest_of_each(s: &State, seen: u64) -> List {
-    let mut list = List::default();
-    for seq in 1..=SEQS as u8 {
+fn highest_of_each(s: &State, seen: u64) -> ItemList {
+    let mut list = ItemList::default();
+    for seq in 1..=JOURNAL_EVENTS_MAX as u8 {
         let rows = (0..).zip(&s.rows).filter(|(item, row)| seen & (1 << item) != 0 && row.seq == seq);
         match rows.map(|(item, _)| item).max() {
             Some(item) => list.push(item),

@@ -2,8 +2,7 @@
 
 /// The events that a message produces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    /// One event.
+pub enum MessageKind {
     Single,
     /// One decision of two events.
     Double,
@@ -13,14 +12,11 @@ pub enum Kind {
 
 /// Which of the two reads of rule 5 comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Order {
-    /// Heads, then the segments.
+pub enum ReadOrder {
     HeadsFirst,
-    /// Segments, then the `heads` partition.
     JournalFirst,
 }
 
-/// A mutation that breaks one rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Break {
     /// Rule 4: no fence is written.
@@ -28,25 +24,25 @@ pub enum Break {
     /// Rule 4: only the previous owner is fenced.
     FenceLastOnly,
     /// Rule 4: the fences are taken from a map that predates the shard's assignment.
-    OldMap,
+    StaleMap,
     /// Rule 4: a fence is reported before it is stored.
     FencedEarly,
     /// Rule 5: the first of the two reads may begin before the fences are stored.
     EarlyRead,
     /// Rule 11: events are published as soon as they are stored, without a fence check.
-    NoLook,
+    NoFenceCheck,
     /// Rule 11: the fence check begins before the writes are stored.
-    EarlyLook,
+    EarlyFenceCheck,
     /// Rule 6: there are no epoch starts, and each seq is taken from its highest epoch.
-    NoCut,
+    NoEpochStart,
     /// Rule 7: the epoch start is deferred until the owner's first new event.
-    LazyCut,
+    LazyEpochStart,
     /// Rule 8: publishing does not wait for the epoch start.
     HeadsNotAwaited,
     /// Rule 8: publishing does not wait for the rewritten rows.
     JournalNotAwaited,
     /// Rule 8: adopted events are published without a fence check.
-    AdoptedNotLookedFor,
+    AdoptedNotChecked,
     /// Rule 13: an owner publishes its in-flight events after its release.
     ReleaseThenFinish,
     /// Rule 1: the shard moves without an eviction or a release.
@@ -54,7 +50,7 @@ pub enum Break {
     /// Trace F7: a worker that lost its memory continues in its epoch.
     RestartInEpoch,
     /// Rule 9: adopted events are not searched for a message id.
-    NoLookUp,
+    NoIdSearch,
     /// The store deletes fences.
     FencesVanish,
     /// Trace F11: a replica loses acknowledged writes.
@@ -76,9 +72,9 @@ pub enum Break {
     /// Rule 15: an unlisted session is created without being read.
     CreateUnread,
     /// Rule 19: a newer owner's checkpoint is used.
-    NewerPointUsed,
+    NewerCheckpointUsed,
     /// Rule 19: a checkpoint includes unpublished events.
-    UnpublishedPoint,
+    UnpublishedCheckpoint,
     /// Rule 9: adopted rows do not count in the window.
     AdoptedNotCounted,
     /// Rule 9: an id that is not in the window counts as new.
@@ -88,7 +84,7 @@ pub enum Break {
     /// Rule 9: a sender may overstate `after`, and an owner with fewer events accepts it.
     StaleAccepts,
     /// Rule 12: a client is told that it is ahead, based on a fence check that began before its request.
-    AheadByEarlierLook,
+    AheadByEarlierCheck,
     /// Rule 9: the search for an old id also matches ghosts.
     PagingOffChain,
     /// Rule 6: an incomplete decision is adopted.
@@ -111,84 +107,76 @@ pub enum Break {
     OldIncarnation,
 }
 
-/// The journal model.
 #[derive(Clone, Debug)]
-pub struct Journal {
+pub struct JournalModel {
     /// The number of successive owners, at most 4.
     pub owners: u8,
     /// The number of nodes in the ownership map, which runs the production code. With 0, owners take over
     /// without a map.
     pub nodes: u8,
     /// The kind of each message. Equal kinds must be adjacent.
-    pub kinds: Vec<Kind>,
-    /// Which read of rule 5 comes first.
-    pub order: Order,
+    pub kinds: Vec<MessageKind>,
+    pub read_order: ReadOrder,
     /// Whether reads perform Cassandra's `BLOCKING` read repair.
-    pub repair: bool,
+    pub with_read_repair: bool,
     /// Whether an owner may release the shard at any point.
-    pub handover: bool,
+    pub with_handover: bool,
     /// Whether the active list and archiving are modeled.
     pub with_lifecycle: bool,
     /// Whether tombstones may be purged before late rows arrive.
-    pub purge: bool,
+    pub with_purge: bool,
     /// Whether adopted rows above the watermark are written again.
-    pub rewrite: bool,
-    /// The maximum number of unpublished events.
-    pub window: Option<u8>,
-    /// How many message ids an owner keeps in memory.
-    pub ids: Option<u8>,
-    /// Whether checkpoints are written.
-    pub points: bool,
+    pub rewrites_adopted: bool,
+    pub unpublished_max: Option<u8>,
+    pub remembered_ids: Option<u8>,
+    pub with_checkpoints: bool,
     /// Whether the last owner is instead a direct reader of the store, which shows events up to the
     /// watermark.
-    pub reader: bool,
+    pub with_direct_reader: bool,
     /// Whether sessions are unloaded and loaded again in one epoch.
-    pub reload: bool,
+    pub with_reload: bool,
     /// Whether the state machine may panic, which quarantines the journal.
-    pub quarantine: bool,
+    pub with_quarantine: bool,
     /// Two owners that are incarnations of the same node.
     pub same_node: Option<(u8, u8)>,
     /// Each owner's generation. If empty, all have the same.
     pub generations: Vec<u8>,
-    /// The active mutations.
     pub breaks: Vec<Break>,
     /// The properties to check, or all if empty.
-    pub only: Vec<&'static str>,
+    pub checked_properties: Vec<&'static str>,
 }
 
-impl Journal {
+impl JournalModel {
     /// The basic protocol with `singles` one-event messages and no optional features.
-    pub fn of(owners: u8, singles: usize) -> Self {
+    pub fn basic(owners: u8, singles: usize) -> Self {
         Self {
             owners,
             nodes: 0,
-            kinds: vec![Kind::Single; singles],
-            order: Order::HeadsFirst,
-            repair: false,
-            handover: false,
+            kinds: vec![MessageKind::Single; singles],
+            read_order: ReadOrder::HeadsFirst,
+            with_read_repair: false,
+            with_handover: false,
             with_lifecycle: false,
-            purge: false,
-            rewrite: true,
-            window: None,
-            ids: None,
-            points: false,
-            reader: false,
-            reload: false,
-            quarantine: false,
+            with_purge: false,
+            rewrites_adopted: true,
+            unpublished_max: None,
+            remembered_ids: None,
+            with_checkpoints: false,
+            with_direct_reader: false,
+            with_reload: false,
+            with_quarantine: false,
             same_node: None,
             generations: Vec::new(),
             breaks: Vec::new(),
-            only: Vec::new(),
+            checked_properties: Vec::new(),
         }
     }
 
-    /// Adds mutations.
-    pub fn breaking(mut self, breaks: &[Break]) -> Self {
+    pub fn with_breaks(mut self, breaks: &[Break]) -> Self {
         self.breaks.extend_from_slice(breaks);
         self
     }
 
-    /// Changes parameters.
     pub fn with(mut self, set: impl FnOnce(&mut Self)) -> Self {
         set(&mut self);
         self
@@ -196,18 +184,16 @@ impl Journal {
 
     /// Adds a closing message, and enables the active list and archiving.
     pub fn with_archiving(mut self) -> Self {
-        self.kinds.push(Kind::Close);
+        self.kinds.push(MessageKind::Close);
         self.with_lifecycle = true;
         self
     }
 
-    /// Whether a mutation is active.
-    pub fn has(&self, rule: Break) -> bool {
+    pub fn has_break(&self, rule: Break) -> bool {
         self.breaks.contains(&rule)
     }
 
-    /// Whether `e` is the direct reader of the store.
-    pub fn is_reader(&self, e: u8) -> bool {
-        self.reader && e + 1 == self.owners
+    pub fn is_direct_reader(&self, e: u8) -> bool {
+        self.with_direct_reader && e + 1 == self.owners
     }
 }

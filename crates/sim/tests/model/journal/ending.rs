@@ -7,12 +7,12 @@ use holdfast_store::journal::lists::stamp;
 
 use super::Act;
 use super::adoption::epoch;
-use super::config::{Break, Journal, Kind};
-use super::state::{Phase, State, TOMBS, tomb_item};
+use super::config::{Break, JournalModel, MessageKind};
+use super::state::{OwnerPhase, State, TOMBSTONE_BITS, tombstone_item};
 
-impl Journal {
+impl JournalModel {
     /// Whether every read of the active list that begins now finds the session.
-    pub fn surely_listed(&self, s: &State) -> bool {
+    pub fn is_surely_listed(&self, s: &State) -> bool {
         let rows = |kind: usize, least: u8, k: u32| {
             (0..self.owners)
                 .filter(move |e| s.listed[kind][usize::from(*e)] >= least)
@@ -25,27 +25,27 @@ impl Journal {
         }
     }
 
-    /// The enabled archiving actions.
-    pub fn ending_acts(&self, s: &State, e: u8, out: &mut Vec<Act>) {
-        if !self.with_lifecycle || self.is_reader(e) {
+    pub fn archiving_acts(&self, s: &State, e: u8, out: &mut Vec<Act>) {
+        if !self.with_lifecycle || self.is_direct_reader(e) {
             return;
         }
-        let owner = s.of(e);
-        let closed = owner.list.get().iter().any(|item| self.kind(s.row(*item).msg) == Kind::Close);
-        let published = owner.published == owner.list.len || self.has(Break::EarlyRecord);
-        let wrote = s.writers & (1 << e) != 0;
-        if owner.phase == Phase::Open && closed && published && !wrote {
+        let owner = s.owner_at(e);
+        let closed =
+            owner.items.as_slice().iter().any(|item| self.kind(s.row(*item).msg) == MessageKind::Close);
+        let published = owner.published_seq == owner.items.len || self.has_break(Break::EarlyRecord);
+        let wrote = s.record_writers & (1 << e) != 0;
+        if owner.phase == OwnerPhase::Open && closed && published && !wrote {
             out.push(Act::SendRecord(e));
         }
-        if !wrote && owner.phase != Phase::Over {
+        if !wrote && owner.phase != OwnerPhase::FoundRecord {
             return;
         }
         if s.listed[1][usize::from(e)] == 0 {
             out.push(Act::Unlist(e));
         }
-        let next = (0..3).find(|part| s.sent & (1 << tomb_item(*part)) == 0);
-        if let Some(part) = next.filter(|_| !s.purged) {
-            let picks = self.picks_of(s, s.sent & TOMBS);
+        let next = (0..3).find(|part| s.sent_items & (1 << tombstone_item(*part)) == 0);
+        if let Some(part) = next.filter(|_| !s.is_purged) {
+            let picks = self.pick_count(s, s.sent_items & TOMBSTONE_BITS);
             out.extend((0..picks).map(|pick| Act::Delete { e, part, pick }));
         }
     }
@@ -58,18 +58,18 @@ impl Journal {
     }
 
     fn store_record(&self, s: &mut State, e: u8) {
-        let found = s.of(e).phase == Phase::Over && s.writers & (1 << e) == 0;
-        if !(found && self.has(Break::FoundRecordTrusted)) {
-            s.record = 2;
+        let found = s.owner_at(e).phase == OwnerPhase::FoundRecord && s.record_writers & (1 << e) == 0;
+        if !(found && self.has_break(Break::FoundRecordTrusted)) {
+            s.record_state = 2;
         }
     }
 
     /// Stores the record and all earlier deletes, and then sends the delete of the next partition.
-    pub fn delete(&self, s: &mut State, e: u8, part: u8, pick: u32) {
-        if !self.has(Break::EarlyDelete) {
+    pub fn delete_partition(&self, s: &mut State, e: u8, part: u8, pick: u32) {
+        if !self.has_break(Break::EarlyDelete) {
             self.store_record(s, e);
         }
-        self.store(s, s.sent & TOMBS, pick);
-        s.sent |= 1 << tomb_item(part);
+        self.store_on_quorums(s, s.sent_items & TOMBSTONE_BITS, pick);
+        s.sent_items |= 1 << tombstone_item(part);
     }
 }

@@ -9,17 +9,13 @@
 
 use std::hash::{Hash, Hasher};
 
-use super::config::{Break, Journal, Kind, Order};
+use super::config::{Break, JournalModel, MessageKind, ReadOrder};
 use super::owners::Log;
 
-/// The maximum number of owners.
-pub const OWNERS: usize = 4;
-/// The maximum number of events per epoch.
-pub const SLOTS: usize = 4;
-/// The maximum length of a journal.
-pub const SEQS: usize = 6;
-/// The maximum number of messages.
-pub const MESSAGES: usize = 5;
+pub const OWNERS_MAX: usize = 4;
+pub const EPOCH_EVENTS_MAX: usize = 4;
+pub const JOURNAL_EVENTS_MAX: usize = 6;
+pub const MESSAGES_MAX: usize = 5;
 /// The absent value of a `u8` field.
 pub const NONE: u8 = 0xff;
 
@@ -27,22 +23,20 @@ const EPOCH_START: u8 = 16;
 const CHECKPOINT: u8 = 20;
 const TOMB: u8 = 36;
 /// The bits of the tombstones for the two segments and the `heads` partition.
-pub const TOMBS: u64 = 0b111 << TOMB;
+pub const TOMBSTONE_BITS: u64 = 0b111 << TOMB;
 const JOURNAL: u64 = 0xffff | 0b11 << TOMB;
 const HEADS: u64 = 0xf_ffff << EPOCH_START | 0b100 << TOMB;
 
-/// The item of an epoch start.
 pub const fn epoch_start_item(e: u8) -> u8 {
     EPOCH_START + e
 }
 
-/// The item of a checkpoint.
 pub const fn checkpoint_item(e: u8, seq: u8) -> u8 {
-    CHECKPOINT + e * SLOTS as u8 + seq - 1
+    CHECKPOINT + e * EPOCH_EVENTS_MAX as u8 + seq - 1
 }
 
 /// The item of a tombstone. Parts 0 and 1 are the segments, and part 2 is the `heads` partition.
-pub const fn tomb_item(part: u8) -> u8 {
+pub const fn tombstone_item(part: u8) -> u8 {
     TOMB + part
 }
 
@@ -51,7 +45,7 @@ pub const fn segment(seq: u8) -> u8 {
     if seq <= 2 { 0 } else { 1 }
 }
 
-/// An event row. Its epoch is its item number divided by `SLOTS`.
+/// An event row. Its epoch is its item number divided by `EPOCH_EVENTS_MAX`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Row {
     /// 0 for an unused slot.
@@ -59,49 +53,41 @@ pub struct Row {
     /// The message's index.
     pub msg: u8,
     /// The number of later rows that belong to the same decision.
-    pub more: u8,
-    /// Its watermark.
+    pub rest_of_decision: u8,
     pub watermark: u8,
 }
 
-/// An epoch start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct EpochStartRow {
     /// The last adopted seq of each epoch, or 0 if it has none.
-    pub chain: [u8; OWNERS],
+    pub chain: [u8; OWNERS_MAX],
     pub watermark: u8,
 }
 
-/// A sequence of event items.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct List {
-    pub items: [u8; SEQS],
+pub struct ItemList {
+    pub items: [u8; JOURNAL_EVENTS_MAX],
     pub len: u8,
 }
 
-impl List {
-    /// The items.
-    pub fn get(&self) -> &[u8] {
+impl ItemList {
+    pub fn as_slice(&self) -> &[u8] {
         &self.items[..usize::from(self.len)]
     }
 
-    /// Appends an item.
     pub fn push(&mut self, item: u8) {
         self.items[usize::from(self.len)] = item;
         self.len += 1;
     }
 }
 
-/// An owner's progress.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Phase {
-    /// It has not finished reading.
+pub enum OwnerPhase {
     #[default]
-    Waiting,
+    Reading,
     /// It has read the journal and adopted its events.
     Open,
-    /// It found the record.
-    Over,
+    FoundRecord,
     /// It stopped because it found a later epoch or a damaged journal.
     Ended,
 }
@@ -109,197 +95,170 @@ pub enum Phase {
 /// The owner of one epoch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Owner {
-    pub phase: Phase,
+    pub phase: OwnerPhase,
     /// It has stored its predecessors' fences.
-    pub fenced: bool,
+    pub has_fenced: bool,
     /// The replica responses that it has received: two per table.
-    pub step: u8,
-    /// The replica that responded first to the current read.
-    pub first: u8,
-    /// The items that it has read.
-    pub seen: u64,
+    pub responses: u8,
+    pub first_replica: u8,
+    pub seen_items: u64,
     /// It read the record before the journal, and found none.
-    pub missed: bool,
+    pub missed_record: bool,
     /// The rows that it adopted, followed by those that it wrote.
-    pub list: List,
-    /// How many of them are adopted.
-    pub adopted: u8,
+    pub items: ItemList,
+    pub adopted_count: u8,
     /// Adopted rows up to and including this seq are final.
     pub watermark: u8,
     /// The items of its claim: the epoch start and the rewritten rows.
-    pub claim: u64,
-    /// The last published seq.
-    pub published: u8,
+    pub claim_items: u64,
+    pub published_seq: u8,
     /// The last seq that the fence check in flight covers, or `NONE`.
-    pub fence_check: u8,
-    /// Whether it accepts no further messages.
-    pub quarantined: bool,
-    /// The events that it had published before a restart in this epoch.
-    pub past: List,
+    pub checking_seq: u8,
+    pub is_quarantined: bool,
+    pub published_before_restart: ItemList,
 }
 
 impl Owner {
     /// Stops the owner, keeping its published events for the invariants.
     pub fn end(&mut self) {
-        (self.phase, self.seen, self.step, self.fence_check) = (Phase::Ended, 0, 0, NONE);
+        (self.phase, self.seen_items, self.responses, self.checking_seq) = (OwnerPhase::Ended, 0, 0, NONE);
     }
 }
 
 /// The progress of starting generations (trace F8).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Generations {
-    /// The last number that was taken.
-    pub taken: u8,
+    pub last_taken: u8,
     /// Per generation, the `fenced_below` that it read.
-    pub base: [u8; OWNERS],
+    pub read_fenced_below: [u8; OWNERS_MAX],
     /// Generations that have stored their fences.
     pub fenced: u8,
     /// Generations that have tried to raise `fenced_below`.
     pub raised: u8,
-    /// `fenced_below` of the cluster's row.
-    pub below: u8,
+    pub fenced_below: u8,
     /// Per generation, the buckets in which its row 0 is stored.
-    pub zero: [u8; OWNERS],
+    pub fenced_buckets: [u8; OWNERS_MAX],
 }
 
-/// The state of the store and all owners.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct State {
-    /// The events, in `SLOTS` slots per epoch.
-    pub rows: [Row; OWNERS * SLOTS],
-    /// The epoch starts.
-    pub epoch_starts: [EpochStartRow; OWNERS],
-    /// The items that have been sent.
-    pub sent: u64,
-    /// Items on each replica.
-    pub on: [u64; 3],
-    pub owners: [Owner; OWNERS],
+    pub rows: [Row; OWNERS_MAX * EPOCH_EVENTS_MAX],
+    pub epoch_starts: [EpochStartRow; OWNERS_MAX],
+    pub sent_items: u64,
+    pub replica_items: [u64; 3],
+    pub owners: [Owner; OWNERS_MAX],
     /// Fences that are stored, by epoch.
     pub fences: u8,
     pub generations: Generations,
     pub log: Log,
-    /// Epochs that were released.
-    pub released: u8,
-    /// The highest epoch that is known to be assigned.
-    pub granted: u8,
+    pub released_epochs: u8,
+    pub highest_granted: u8,
     /// Each message's `after` at its first attempt.
-    pub after: [u8; MESSAGES],
-    /// Per message, its kind.
-    pub kinds: [u8; MESSAGES],
+    pub after: [u8; MESSAGES_MAX],
+    pub kinds: [u8; MESSAGES_MAX],
     /// The state of each epoch's active-list insert (first array) and delete (second array): 0 not sent, 1
     /// sent, 2 stored.
-    pub listed: [[u8; OWNERS]; 2],
+    pub listed: [[u8; OWNERS_MAX]; 2],
     /// The record: 0 not sent, 1 sent, 2 stored.
-    pub record: u8,
-    /// The owners that have sent the record.
-    pub writers: u8,
-    /// A replica has lost its data.
-    pub forgot: bool,
+    pub record_state: u8,
+    pub record_writers: u8,
+    pub has_wiped_replica: bool,
     /// Tombstones are purged.
-    pub purged: bool,
-    /// A journal was found damaged.
-    pub damaged: bool,
+    pub is_purged: bool,
+    pub found_damage: bool,
     /// An acknowledged event was found to be missing or different.
-    pub changed: bool,
+    pub found_changed_ack: bool,
 }
 
 impl State {
-    /// The owner of epoch `e`, for modification.
-    pub fn owner(&mut self, e: u8) -> &mut Owner {
+    pub fn owner_mut(&mut self, e: u8) -> &mut Owner {
         &mut self.owners[usize::from(e)]
     }
 
-    /// The owner of epoch `e`.
-    pub fn of(&self, e: u8) -> &Owner {
+    pub fn owner_at(&self, e: u8) -> &Owner {
         &self.owners[usize::from(e)]
     }
 
-    /// A row by its item.
     pub fn row(&self, item: u8) -> &Row {
         &self.rows[usize::from(item)]
     }
 
     /// Whether an owner has adopted the journal and is still running.
     pub fn is_open(&self, e: u8) -> bool {
-        self.of(e).phase == Phase::Open
+        self.owner_at(e).phase == OwnerPhase::Open
     }
 
     /// Whether an owner has published all its events, and has no check in flight.
     pub fn is_quiet(&self, e: u8) -> bool {
-        let owner = self.of(e);
+        let owner = self.owner_at(e);
         self.is_open(e)
-            && owner.published == owner.list.len
-            && owner.fence_check == NONE
-            && owner.published > 0
+            && owner.published_seq == owner.items.len
+            && owner.checking_seq == NONE
+            && owner.published_seq > 0
     }
 
-    /// Whether an owner has published a new event.
-    pub fn answers(&self, e: u8) -> bool {
-        self.of(e).published > self.of(e).adopted
+    pub fn has_published_new(&self, e: u8) -> bool {
+        self.owner_at(e).published_seq > self.owner_at(e).adopted_count
     }
 
-    /// Whether an owner has released the shard.
     pub fn is_released(&self, e: u8) -> bool {
-        self.released & (1 << e) != 0
+        self.released_epochs & (1 << e) != 0
     }
 
-    /// Whether an owner has not finished reading.
-    pub fn waits(&self, e: u8) -> bool {
-        self.of(e).phase == Phase::Waiting
+    pub fn is_reading(&self, e: u8) -> bool {
+        self.owner_at(e).phase == OwnerPhase::Reading
     }
 
-    /// Items on at least two replicas.
-    pub fn quorum(&self) -> u64 {
-        let [a, b, c] = self.on;
+    pub fn quorum_items(&self) -> u64 {
+        let [a, b, c] = self.replica_items;
         a & b | a & c | b & c
     }
 
-    /// The items that an owner has published.
-    pub fn published(&self, e: u8) -> &[u8] {
-        let owner = self.of(e);
-        &owner.list.items[..usize::from(owner.published)]
+    pub fn published_items(&self, e: u8) -> &[u8] {
+        let owner = self.owner_at(e);
+        &owner.items.items[..usize::from(owner.published_seq)]
     }
 
     /// Copies items on a quorum to all replicas, unless a half-finished read could observe the difference.
-    pub fn settle(&mut self, config: &Journal) {
-        let done = |e: u8| !self.waits(e) && !config.reload && !config.has(Break::RestartInEpoch);
+    pub fn replicate_quorum_items(&mut self, config: &JournalModel) {
+        let done =
+            |e: u8| !self.is_reading(e) && !config.with_reload && !config.has_break(Break::RestartInEpoch);
         if (0..config.owners).all(done) {
             // No further read will happen.
-            self.on = [self.sent; 3];
+            self.replica_items = [self.sent_items; 3];
             return;
         }
-        let quorum = self.quorum();
+        let quorum = self.quorum_items();
         let half = [0, 1].map(|table| self.half_read(config, table));
         for (table, half) in [HEADS, JOURNAL].into_iter().zip(half) {
             if !half {
-                self.on.iter_mut().for_each(|on| *on |= quorum & table);
+                self.replica_items.iter_mut().for_each(|on| *on |= quorum & table);
             }
         }
     }
 
-    fn half_read(&self, config: &Journal, table: usize) -> bool {
+    fn half_read(&self, config: &JournalModel, table: usize) -> bool {
         let owners = &self.owners[..usize::from(config.owners)];
-        let step = 2 * usize::from((config.order == Order::JournalFirst) ^ (table == 1)) + 1;
-        owners.iter().any(|owner| owner.phase == Phase::Waiting && usize::from(owner.step) == step)
+        let step = 2 * usize::from((config.read_order == ReadOrder::JournalFirst) ^ (table == 1)) + 1;
+        owners.iter().any(|owner| owner.phase == OwnerPhase::Reading && usize::from(owner.responses) == step)
     }
 
-    /// Whether a read of the item's table is half done.
-    pub fn may_tell(&self, config: &Journal, item: u8) -> bool {
+    pub fn is_read_half_done(&self, config: &JournalModel, item: u8) -> bool {
         self.half_read(config, usize::from(JOURNAL & (1 << item) != 0))
     }
 
     fn columns(&self) -> [(u64, u8); 3] {
-        let firsts = |r: u8| (0..).zip(&self.owners).filter(move |(_, owner)| owner.first == r);
+        let firsts = |r: u8| (0..).zip(&self.owners).filter(move |(_, owner)| owner.first_replica == r);
         let mut columns =
-            [0, 1, 2].map(|r: u8| (self.on[usize::from(r)], firsts(r).map(|(e, _)| 1 << e).sum()));
+            [0, 1, 2].map(|r: u8| (self.replica_items[usize::from(r)], firsts(r).map(|(e, _)| 1 << e).sum()));
         columns.sort_unstable();
         columns
     }
 
     /// Renumbers the messages for hashing. The messages of each kind are numbered in order of first
     /// occurrence.
-    fn names(&self) -> [u8; MESSAGES] {
-        let mut names = [NONE; MESSAGES];
+    fn canonical_numbers(&self) -> [u8; MESSAGES_MAX] {
+        let mut names = [NONE; MESSAGES_MAX];
         let mut next = [0; 3];
         let written = self.rows.iter().filter(|row| row.seq > 0).map(|row| usize::from(row.msg));
         for msg in written {
@@ -314,67 +273,67 @@ impl State {
 }
 
 /// The bit set of a table's items. Table 0 is `heads`, and table 1 is `journal`.
-pub fn items(table: usize) -> u64 {
+pub fn table_items(table: usize) -> u64 {
     [HEADS, JOURNAL][table]
 }
 
 impl Hash for State {
     fn hash<H: Hasher>(&self, to: &mut H) {
         self.columns().hash(to);
-        let names = self.names();
+        let names = self.canonical_numbers();
         for row in &self.rows {
             let name = if row.seq > 0 { names[usize::from(row.msg)] } else { 0 };
-            to.write_u32(u32::from_be_bytes([row.seq, name, row.more, row.watermark]));
+            to.write_u32(u32::from_be_bytes([row.seq, name, row.rest_of_decision, row.watermark]));
         }
         for owner in &self.owners {
-            Owner { first: 0, ..*owner }.hash(to);
+            Owner { first_replica: 0, ..*owner }.hash(to);
         }
         let mut after = [0, 1, 2, 3, 4].map(|msg: usize| (names[msg], self.after[msg]));
         after.sort_unstable();
-        (self.epoch_starts, self.sent, after, self.listed).hash(to);
-        (self.fences, self.released, self.granted, self.record, self.writers).hash(to);
+        (self.epoch_starts, self.sent_items, after, self.listed).hash(to);
+        (self.fences, self.released_epochs, self.highest_granted, self.record_state, self.record_writers)
+            .hash(to);
         (self.generations, self.log).hash(to);
-        (self.forgot, self.purged, self.damaged, self.changed).hash(to);
+        (self.has_wiped_replica, self.is_purged, self.found_damage, self.found_changed_ack).hash(to);
     }
 }
 
-impl Journal {
+impl JournalModel {
     /// The initial state, in which the first owner has found an empty journal.
-    pub fn first(&self) -> State {
+    pub fn initial_state(&self) -> State {
         let mut first = State {
-            rows: [Row::default(); OWNERS * SLOTS],
-            epoch_starts: [EpochStartRow::default(); OWNERS],
-            sent: 0,
-            on: [0; 3],
-            owners: [Owner { fence_check: NONE, first: NONE, ..Owner::default() }; OWNERS],
+            rows: [Row::default(); OWNERS_MAX * EPOCH_EVENTS_MAX],
+            epoch_starts: [EpochStartRow::default(); OWNERS_MAX],
+            sent_items: 0,
+            replica_items: [0; 3],
+            owners: [Owner { checking_seq: NONE, first_replica: NONE, ..Owner::default() }; OWNERS_MAX],
             fences: 0,
             generations: Generations::default(),
-            log: self.joined(),
-            released: 0,
-            granted: 0,
-            after: [NONE; MESSAGES],
-            kinds: [0; MESSAGES],
-            listed: [[0; OWNERS]; 2],
-            record: 0,
-            writers: 0,
-            forgot: false,
-            purged: false,
-            damaged: false,
-            changed: false,
+            log: self.initial_log(),
+            released_epochs: 0,
+            highest_granted: 0,
+            after: [NONE; MESSAGES_MAX],
+            kinds: [0; MESSAGES_MAX],
+            listed: [[0; OWNERS_MAX]; 2],
+            record_state: 0,
+            record_writers: 0,
+            has_wiped_replica: false,
+            is_purged: false,
+            found_damage: false,
+            found_changed_ack: false,
         };
         for (place, kind) in first.kinds.iter_mut().zip(&self.kinds) {
             *place = *kind as u8;
         }
-        first.owner(0).fenced = true;
+        first.owner_mut(0).has_fenced = true;
         for e in 1..self.owners {
-            first.owner(e).fenced = self.has(Break::NoFence) || self.is_reader(e);
+            first.owner_mut(e).has_fenced = self.has_break(Break::NoFence) || self.is_direct_reader(e);
         }
-        self.empty(&mut first, 0);
+        self.open_empty(&mut first, 0);
         first
     }
 
-    /// A message's kind.
-    pub fn kind(&self, msg: u8) -> Kind {
+    pub fn kind(&self, msg: u8) -> MessageKind {
         self.kinds[usize::from(msg)]
     }
 }

@@ -7,17 +7,21 @@
 //! `delete`.
 
 use super::Act;
-use super::config::{Journal, Order};
-use super::state::{OWNERS, Phase, SLOTS, State};
+use super::config::{JournalModel, ReadOrder};
+use super::state::{EPOCH_EVENTS_MAX, OWNERS_MAX, OwnerPhase, State};
 use crate::search::Traceable;
 
 const REPLICAS: [&str; 3] = ["A", "B", "C"];
 
 fn item(s: &State, item: u8) -> String {
     match item {
-        0..16 => format!("row:E{}.{}", item / SLOTS as u8, s.row(item).seq),
+        0..16 => format!("row:E{}.{}", item / EPOCH_EVENTS_MAX as u8, s.row(item).seq),
         16..20 => format!("cut:E{}", item - 16),
-        20..36 => format!("point:E{}.{}", (item - 20) / SLOTS as u8, (item - 20) % SLOTS as u8 + 1),
+        20..36 => format!(
+            "point:E{}.{}",
+            (item - 20) / EPOCH_EVENTS_MAX as u8,
+            (item - 20) % EPOCH_EVENTS_MAX as u8 + 1
+        ),
         _ => format!("tomb:{}", ["segment0", "segment1", "heads"][usize::from(item) - 36]),
     }
 }
@@ -25,7 +29,7 @@ fn item(s: &State, item: u8) -> String {
 fn landed(before: &State, after: &State) -> Vec<String> {
     let mut lines = Vec::new();
     for bit in 0..u64::BITS as u8 {
-        let new = (0..3).filter(|r| after.on[*r] & !before.on[*r] & (1 << bit) != 0);
+        let new = (0..3).filter(|r| after.replica_items[*r] & !before.replica_items[*r] & (1 << bit) != 0);
         let new: Vec<&str> = new.map(|r| REPLICAS[r]).collect();
         if !new.is_empty() {
             lines.push(format!("land {} {}", item(after, bit), new.join(" ")));
@@ -35,7 +39,8 @@ fn landed(before: &State, after: &State) -> Vec<String> {
 }
 
 fn names(mask: u8) -> String {
-    let all: Vec<String> = (0..OWNERS).filter(|e| mask & (1 << e) != 0).map(|e| format!("E{e}")).collect();
+    let all: Vec<String> =
+        (0..OWNERS_MAX).filter(|e| mask & (1 << e) != 0).map(|e| format!("E{e}")).collect();
     if all.is_empty() { "-".into() } else { all.join(" ") }
 }
 
@@ -45,59 +50,67 @@ fn contents(s: &State, items: &[u8]) -> String {
     if all.is_empty() { "-".into() } else { all.join(" ") }
 }
 
-impl Traceable for Journal {
+impl Traceable for JournalModel {
     fn describe(&self, before: &State, act: &Act, after: &State) -> Vec<String> {
         let mut lines = landed(before, after);
         let line = match *act {
             Act::Fence(e) | Act::FenceAll { e, .. } => {
                 format!("E{e} fence {}", names(after.fences & !before.fences))
             }
-            Act::Agree(entry) => format!("M agree {entry:?}"),
+            Act::Commit(entry) => format!("M agree {entry:?}"),
             Act::Read { e, on, .. } => {
-                let heads = (before.of(e).step / 2 == 0) == (self.order == Order::HeadsFirst);
+                let heads =
+                    (before.owner_at(e).responses / 2 == 0) == (self.read_order == ReadOrder::HeadsFirst);
                 format!("E{e} read {} {}", if heads { "heads" } else { "journal" }, REPLICAS[usize::from(on)])
             }
-            Act::Record { e, seen } => format!("E{e} record {}", if seen { "found" } else { "absent" }),
+            Act::ReadRecord { e, seen } => format!("E{e} record {}", if seen { "found" } else { "absent" }),
             Act::Create(e) => format!("E{e} create"),
             Act::Send { e, msg, after: knew } => {
-                let new = after.of(e).list.get()[usize::from(before.of(e).list.len)..].to_vec();
+                let new =
+                    after.owner_at(e).items.as_slice()[usize::from(before.owner_at(e).items.len)..].to_vec();
                 let finals = new.first().map_or(0, |item| after.row(*item).watermark);
                 let knew = if knew == super::state::NONE { String::new() } else { format!(" after {knew}") };
                 format!("E{e} send m{msg} final {finals}{knew}: {}", contents(after, &new))
             }
             Act::BeginCheck { e, upto, .. } => format!("E{e} look upto {upto}"),
-            Act::Clean { e, .. } => format!("E{e} publish {}", contents(after, after.published(e))),
+            Act::CheckClean { e, .. } => {
+                format!("E{e} publish {}", contents(after, after.published_items(e)))
+            }
             Act::Release(e) => format!("E{e} release"),
             Act::Reload(e) => format!("E{e} reload"),
             Act::Restart(e) => format!("E{e} restart"),
             Act::Quarantine(e) => format!("E{e} quarantine"),
-            Act::Save(e) => format!("E{e} save {}", after.of(e).published),
-            Act::SendRecord(e) => format!("E{e} seal {}", contents(after, after.of(e).list.get())),
+            Act::SendCheckpoint(e) => format!("E{e} save {}", after.owner_at(e).published_seq),
+            Act::SendRecord(e) => {
+                format!("E{e} seal {}", contents(after, after.owner_at(e).items.as_slice()))
+            }
             Act::Unlist(e) => format!(
                 "E{e} unlist, the record being {}",
-                ["absent", "sent", "stored"][usize::from(after.record)]
+                ["absent", "sent", "stored"][usize::from(after.record_state)]
             ),
             Act::Delete { e, part, .. } => {
                 format!("E{e} delete {}", ["segment0", "segment1", "heads"][usize::from(part)])
             }
             Act::Purge => "S purge".into(),
-            Act::TakeGeneration(g) => format!("G{g} take, fenced below {}", after.generations.below),
+            Act::TakeGeneration(g) => format!("G{g} take, fenced below {}", after.generations.fenced_below),
             Act::FenceGenerations(g) => {
-                format!("G{g} fence generations {}..{g}", after.generations.base[usize::from(g)])
+                format!("G{g} fence generations {}..{g}", after.generations.read_fenced_below[usize::from(g)])
             }
-            Act::RaiseFencedBelow(g) => format!("G{g} raise, fenced below {}", after.generations.below),
-            Act::Vanish(e) => format!("S fence-vanishes E{e}"),
-            Act::Forget(r) => format!("S forget {}", REPLICAS[usize::from(r)]),
+            Act::RaiseFencedBelow(g) => {
+                format!("G{g} raise, fenced below {}", after.generations.fenced_below)
+            }
+            Act::LoseFence(e) => format!("S fence-vanishes E{e}"),
+            Act::WipeReplica(r) => format!("S forget {}", REPLICAS[usize::from(r)]),
         };
         lines.push(line);
         for e in 0..self.owners {
-            let old = before.of(e);
-            let new = after.of(e);
-            if old.phase == Phase::Waiting && new.phase != Phase::Waiting {
+            let old = before.owner_at(e);
+            let new = after.owner_at(e);
+            if old.phase == OwnerPhase::Reading && new.phase != OwnerPhase::Reading {
                 lines.push(format!(
                     "E{e} {:?} adopts {} final {}",
                     new.phase,
-                    contents(after, new.list.get()),
+                    contents(after, new.items.as_slice()),
                     new.watermark
                 ));
             }

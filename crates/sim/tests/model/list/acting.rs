@@ -1,107 +1,112 @@
 //! An owner's actions: listing, acknowledging, dormancy, waking, archiving and moving the *mark*, the stored
 //! position at which reads of the active list start.
 
-use super::state::{Kind, Need, OWNERS, Residency, State, WRITES, Write, place};
-use super::{Act, Break, List};
+use super::state::{
+    EPOCH_WRITES_MAX, OWNERS_MAX, RequiredListing, Residency, State, Write, WriteKind, position,
+};
+use super::{Act, Break, ListModel};
 
-impl List {
+impl ListModel {
     pub fn acting_acts(&self, s: &State, e: u8, out: &mut Vec<Act>) {
         let owner = s.of(e);
-        if owner.deposed {
+        if owner.is_evicted {
             return;
         }
-        let clean = s.fences & (1 << e) == 0;
-        let room = s.count(e) < self.writes;
-        if owner.fence_check {
-            out.push(Act::Clean { e, ack: true });
+        let clean = s.stored_fences & (1 << e) == 0;
+        let room = s.write_count(e) < self.writes_max;
+        if owner.is_checking {
+            out.push(Act::CheckClean { e, ack: true });
             if owner.residency != Residency::GoingDormant {
-                out.push(Act::Clean { e, ack: false });
+                out.push(Act::CheckClean { e, ack: false });
             }
         } else if clean && owner.residency != Residency::Idle {
             out.push(Act::BeginCheck(e));
         }
-        if matches!(owner.residency, Residency::Idle | Residency::Awake) && room && !owner.fence_check {
-            out.push(Act::List(e));
+        if matches!(owner.residency, Residency::Idle | Residency::Awake) && room && !owner.is_checking {
+            out.push(Act::SendListRow(e));
         }
         if self.has(Break::RelyOnFormer) && owner.residency == Residency::Idle && owner.found_active {
-            out.push(Act::Rely(e));
+            out.push(Act::RelyOnFormer(e));
         }
-        if self.has(Break::DeleteWithoutLook)
+        if self.has(Break::DeleteWithoutCheck)
             && matches!(owner.residency, Residency::Listing | Residency::GoingDormant)
-            && !owner.fence_check
+            && !owner.is_checking
         {
-            out.push(Act::Clean { e, ack: false });
+            out.push(Act::CheckClean { e, ack: false });
         }
-        if owner.residency == Residency::Awake && !owner.fence_check {
-            out.extend(room.then_some(Act::GoingDormant(e)));
-            let knows = owner.found_wake || s.all(Kind::Wake).any(|(of, _, _)| of == e);
-            out.extend((room && knows).then_some(Act::Forget(e)));
-            out.extend((owner.need == Need::Awake).then_some(Act::Close(e)));
+        if owner.residency == Residency::Awake && !owner.is_checking {
+            out.extend(room.then_some(Act::SendWakeup(e)));
+            let knows = owner.found_wake || s.writes_of_kind(WriteKind::Wakeup).any(|(of, _, _)| of == e);
+            out.extend((room && knows).then_some(Act::DeleteWakeup(e)));
+            out.extend((owner.need == RequiredListing::ActiveList).then_some(Act::Close(e)));
         }
-        if owner.residency == Residency::GoingDormant && !owner.fence_check {
-            out.push(Act::Cancel(e));
+        if owner.residency == Residency::GoingDormant && !owner.is_checking {
+            out.push(Act::CancelDormancy(e));
         }
-        let read = owner.rows_read == 2 || self.has(Break::MarkUnread);
-        if self.places && room && read && self.mark(s, e) > owner.mark {
-            out.push(Act::Mark(e));
+        let read = owner.read_progress == 2 || self.has(Break::MarkUnread);
+        if self.with_positions && room && read && self.safe_mark(s, e) > owner.mark {
+            out.push(Act::SendMark(e));
         }
     }
 
     /// The highest position at which reads may safely start: that of the first live row that the owner knows,
     /// or the next free position if it knows none.
-    fn mark(&self, s: &State, e: u8) -> u8 {
+    fn safe_mark(&self, s: &State, e: u8) -> u8 {
         let owner = s.of(e);
-        let known = (0..OWNERS as u8).flat_map(|of| (0..WRITES).map(move |at| (of, at)));
-        let alive = known.filter(|(of, at)| owner.known[usize::from(*of)] & (1 << at) != 0);
+        let known = (0..OWNERS_MAX as u8).flat_map(|of| (0..EPOCH_WRITES_MAX).map(move |at| (of, at)));
+        let alive = known.filter(|(of, at)| owner.known_rows[usize::from(*of)] & (1 << at) != 0);
         let passes =
             |of: u8| if of == e { self.has(Break::MarkPassesOwn) } else { self.has(Break::MarkPassesFound) };
-        let lowest = alive.filter(|(of, _)| !passes(*of)).map(|(of, at)| place(of, at)).min();
-        lowest.unwrap_or(place(e, s.count(e) + 1))
+        let lowest = alive.filter(|(of, _)| !passes(*of)).map(|(of, at)| position(of, at)).min();
+        lowest.unwrap_or(position(e, s.write_count(e) + 1))
     }
 
-    fn write(&self, s: &mut State, e: u8, kind: Kind, to: u8) {
-        let at = s.count(e);
+    fn write(&self, s: &mut State, e: u8, kind: WriteKind, to: u8) {
+        let at = s.write_count(e);
         let writes = &mut s.writes[usize::from(e)];
         let per_session = self.has(Break::CounterPerSession);
         // Under the mutation, the counter restarts when the session is unloaded.
-        let from =
-            (0..at).rev().find(|at| per_session && writes[*at].kind == Kind::Unlist).map_or(0, |at| at + 1);
-        writes[at] = Write { kind, to, k: (at - from) as u8 + 1, stored: false };
+        let from = (0..at)
+            .rev()
+            .find(|at| per_session && writes[*at].kind == WriteKind::Unlist)
+            .map_or(0, |at| at + 1);
+        writes[at] =
+            Write { kind, mark_position: to, stamp_counter: (at - from) as u8 + 1, is_stored: false };
     }
 
     pub fn act(&self, s: &mut State, act: Act) {
         match act {
-            Act::List(e) => {
-                let at = s.count(e);
-                self.write(s, e, Kind::List, 0);
+            Act::SendListRow(e) => {
+                let at = s.write_count(e);
+                self.write(s, e, WriteKind::ListRow, 0);
                 let owner = s.owner(e);
                 owner.residency = Residency::Listing;
-                owner.known[usize::from(e)] |= 1 << at;
+                owner.known_rows[usize::from(e)] |= 1 << at;
             }
-            Act::Rely(e) => s.owner(e).residency = Residency::Awake,
-            Act::BeginCheck(e) => self.fence_check(s, e),
-            Act::Clean { e, ack } => self.clean(s, e, ack),
-            Act::GoingDormant(e) => {
-                self.write(s, e, Kind::Wake, 0);
+            Act::RelyOnFormer(e) => s.owner(e).residency = Residency::Awake,
+            Act::BeginCheck(e) => self.begin_check(s, e),
+            Act::CheckClean { e, ack } => self.clean(s, e, ack),
+            Act::SendWakeup(e) => {
+                self.write(s, e, WriteKind::Wakeup, 0);
                 let owner = s.owner(e);
                 owner.residency = Residency::GoingDormant;
-                if owner.need == Need::Awake {
-                    owner.need = Need::Dormant;
+                if owner.need == RequiredListing::ActiveList {
+                    owner.need = RequiredListing::EitherList;
                 }
                 if self.has(Break::LastDeleteEarly) {
-                    owner.need = Need::Awake;
+                    owner.need = RequiredListing::ActiveList;
                     self.unlist(s, e);
                 }
             }
-            Act::Cancel(e) => s.owner(e).residency = Residency::Awake,
-            Act::Forget(e) => self.write(s, e, Kind::Woken, 0),
+            Act::CancelDormancy(e) => s.owner(e).residency = Residency::Awake,
+            Act::DeleteWakeup(e) => self.write(s, e, WriteKind::DeleteWakeup, 0),
             Act::Close(e) => {
-                s.over = true;
+                s.is_archived = true;
                 self.unlist(s, e);
             }
-            Act::Mark(e) => {
-                let to = self.mark(s, e);
-                self.write(s, e, Kind::Mark, to);
+            Act::SendMark(e) => {
+                let to = self.safe_mark(s, e);
+                self.write(s, e, WriteKind::Mark, to);
                 s.owner(e).mark = to;
             }
             Act::Fence(_) | Act::ReadMark { .. } | Act::ReadRows { .. } | Act::ReadWake { .. } => {}
@@ -109,27 +114,27 @@ impl List {
     }
 
     /// Stores the pending row or wake-up, and begins a fence check.
-    fn fence_check(&self, s: &mut State, e: u8) {
+    fn begin_check(&self, s: &mut State, e: u8) {
         let kind = match s.of(e).residency {
-            Residency::Listing if !self.has(Break::AckBeforeRow) => Kind::List,
-            Residency::GoingDormant => Kind::Wake,
-            _ => Kind::Nothing,
+            Residency::Listing if !self.has(Break::AckBeforeRow) => WriteKind::ListRow,
+            Residency::GoingDormant => WriteKind::Wakeup,
+            _ => WriteKind::Unused,
         };
         let writes = &mut s.writes[usize::from(e)];
-        if kind != Kind::Nothing
+        if kind != WriteKind::Unused
             && let Some(last) = writes.iter_mut().rfind(|write| write.kind == kind)
         {
-            last.stored = true;
+            last.is_stored = true;
         }
-        s.owner(e).fence_check = true;
+        s.owner(e).is_checking = true;
     }
 
     fn clean(&self, s: &mut State, e: u8, ack: bool) {
-        let has_checked = std::mem::replace(&mut s.owner(e).fence_check, false);
+        let has_checked = std::mem::replace(&mut s.owner(e).is_checking, false);
         if !has_checked {
             // Mutation: proceed once the write is stored, without a fence check.
-            self.fence_check(s, e);
-            s.owner(e).fence_check = false;
+            self.begin_check(s, e);
+            s.owner(e).is_checking = false;
         }
         match s.of(e).residency {
             Residency::GoingDormant => {
@@ -138,52 +143,52 @@ impl List {
                 if has_checked && !self.has(Break::LastDeleteEarly) {
                     // The session now counts as dormant, so a successor may find it in either the active list
                     // or the wake-up list.
-                    owner.need = Need::Dormant;
+                    owner.need = RequiredListing::EitherList;
                 }
                 self.unlist(s, e);
             }
             _ => {
                 let owner = s.owner(e);
                 if owner.residency == Residency::Listing {
-                    let own = owner.known[usize::from(e)];
-                    owner.settled = 8 - own.leading_zeros() as u8;
+                    let own = owner.known_rows[usize::from(e)];
+                    owner.confirmed_write = 8 - own.leading_zeros() as u8;
                 }
                 owner.residency = Residency::Awake;
                 if ack && has_checked {
-                    owner.need = Need::Awake;
+                    owner.need = RequiredListing::ActiveList;
                 }
-                self.supersede(s, e);
+                self.delete_superseded(s, e);
             }
         }
     }
 
     /// Deletes all of the session's rows that this owner knows.
     fn unlist(&self, s: &mut State, e: u8) {
-        if !self.places {
-            if s.count(e) < WRITES {
-                self.write(s, e, Kind::Unlist, 0);
+        if !self.with_positions {
+            if s.write_count(e) < EPOCH_WRITES_MAX {
+                self.write(s, e, WriteKind::Unlist, 0);
             }
-            s.owner(e).known = [0; OWNERS];
+            s.owner(e).known_rows = [0; OWNERS_MAX];
             return;
         }
-        for of in 0..OWNERS {
-            s.deleted[of] |= s.of(e).known[of];
+        for of in 0..OWNERS_MAX {
+            s.deleted_rows[of] |= s.of(e).known_rows[of];
         }
-        s.owner(e).known = [0; OWNERS];
-        s.owner(e).settled = 0;
+        s.owner(e).known_rows = [0; OWNERS_MAX];
+        s.owner(e).confirmed_write = 0;
     }
 
     /// Deletes the rows that are superseded, because a newer row is stored and a later fence check was clean.
-    pub fn supersede(&self, s: &mut State, e: u8) {
-        let settled = s.of(e).settled;
-        if !self.places || settled == 0 {
+    pub fn delete_superseded(&self, s: &mut State, e: u8) {
+        let settled = s.of(e).confirmed_write;
+        if !self.with_positions || settled == 0 {
             return;
         }
         let own = 1_u8 << (settled - 1);
         for of in 0..=usize::from(e) {
-            let old = s.of(e).known[of] & if of == usize::from(e) { own - 1 } else { 0xff };
-            s.deleted[of] |= old;
-            s.owner(e).known[of] &= !old;
+            let old = s.of(e).known_rows[of] & if of == usize::from(e) { own - 1 } else { 0xff };
+            s.deleted_rows[of] |= old;
+            s.owner(e).known_rows[of] &= !old;
         }
     }
 }

@@ -14,11 +14,10 @@ mod trace;
 
 use stateright::{Model, Property};
 
-pub use state::{Need, Residency, State};
+pub use state::{RequiredListing, Residency, State};
 
-use state::Kind;
+use state::WriteKind;
 
-/// A mutation that breaks one rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Break {
     /// An owner relies on its predecessor's active-list row.
@@ -32,7 +31,7 @@ pub enum Break {
     /// The last delete is sent before the last event is published.
     LastDeleteEarly,
     /// A row is deleted as soon as its replacement is stored, without a fence check.
-    DeleteWithoutLook,
+    DeleteWithoutCheck,
     /// The mark advances past rows that are in flight, so reads skip them.
     MarkPassesOwn,
     /// A mark is written by an owner that has not read the list.
@@ -41,52 +40,57 @@ pub enum Break {
     MarkPassesFound,
 }
 
-/// The list model.
 #[derive(Clone, Debug)]
-pub struct List {
+pub struct ListModel {
     owners: u8,
     /// The maximum number of writes per epoch.
-    writes: usize,
+    writes_max: usize,
     /// Whether rows have positions and a mark, as in production.
-    places: bool,
+    with_positions: bool,
     breaks: Vec<Break>,
 }
 
-/// One transition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Act {
     /// All older owners' fences are stored.
     Fence(u8),
     /// The mark is read, and the read of the rows begins.
-    ReadMark { e: u8, mark: u8 },
+    ReadMark {
+        e: u8,
+        mark: u8,
+    },
     /// The read of the rows ends with this result.
-    ReadRows { e: u8, seen: u32 },
-    /// The wake-up is read.
-    ReadWake { e: u8, found: bool },
-    /// An active-list row is sent.
-    List(u8),
+    ReadRows {
+        e: u8,
+        seen: u32,
+    },
+    ReadWake {
+        e: u8,
+        found: bool,
+    },
+    SendListRow(u8),
     /// Mutation: the owner relies on its predecessor's row.
-    Rely(u8),
+    RelyOnFormer(u8),
     /// The pending write is stored, and a fence check begins.
     BeginCheck(u8),
     /// The check returns clean, and a request is acknowledged if `ack` is set.
-    Clean { e: u8, ack: bool },
-    /// A wake-up is sent.
-    GoingDormant(u8),
-    /// An input cancels the dormancy.
-    Cancel(u8),
+    CheckClean {
+        e: u8,
+        ack: bool,
+    },
+    SendWakeup(u8),
+    CancelDormancy(u8),
     /// The wake-up is deleted, because an active-list row has replaced it.
-    Forget(u8),
+    DeleteWakeup(u8),
     /// The record is stored, then the rows are deleted.
     Close(u8),
-    /// A write that advances the mark is sent.
-    Mark(u8),
+    SendMark(u8),
 }
 
-impl List {
+impl ListModel {
     /// The single-row layout, with at most `writes` writes per owner.
-    pub fn of(owners: u8, writes: usize) -> Self {
-        Self { owners, writes, places: false, breaks: Vec::new() }
+    pub fn single_row(owners: u8, writes: usize) -> Self {
+        Self { owners, writes_max: writes, with_positions: false, breaks: Vec::new() }
     }
 
     fn has(&self, rule: Break) -> bool {
@@ -94,25 +98,25 @@ impl List {
     }
 }
 
-impl Model for List {
+impl Model for ListModel {
     type State = State;
     type Action = Act;
 
     fn init_states(&self) -> Vec<State> {
-        vec![State::first()]
+        vec![State::initial()]
     }
 
     fn actions(&self, s: &State, out: &mut Vec<Act>) {
         for e in 0..self.owners {
             self.reading_acts(s, e, out);
-            if !s.of(e).fenced || s.over {
+            if !s.of(e).has_fenced || s.is_archived {
                 continue;
             }
             // Writes matter only while a later owner is still reading. An acknowledgement always matters.
             if (e + 1..self.owners).any(|later| !s.of(later).has_read()) {
                 self.acting_acts(s, e, out);
-            } else if s.of(e).fence_check {
-                out.push(Act::Clean { e, ack: true });
+            } else if s.of(e).is_checking {
+                out.push(Act::CheckClean { e, ack: true });
             }
         }
     }
@@ -121,14 +125,14 @@ impl Model for List {
         let mut next = s.clone();
         match act {
             Act::Fence(e) => {
-                next.owner(e).fenced = true;
-                next.fences |= (1 << e) - 1;
+                next.owner(e).has_fenced = true;
+                next.stored_fences |= (1 << e) - 1;
             }
             Act::ReadMark { e, mark } => self.read_mark(&mut next, e, mark),
             Act::ReadRows { e, seen } => self.read_rows(&mut next, e, seen),
             Act::ReadWake { e, found } => {
                 let owner = next.owner(e);
-                (owner.wake_read, owner.found_wake) = (true, found);
+                (owner.has_read_wakeup, owner.found_wake) = (true, found);
             }
             other => self.act(&mut next, other),
         }
@@ -137,37 +141,40 @@ impl Model for List {
 
     fn properties(&self) -> Vec<Property<Self>> {
         vec![
-            Property::always("P6 the session is found", found),
+            Property::always("P6 the session is found", finds_acknowledged),
             Property::sometimes(
                 "a dormant session wakes, and the next owner finds it on the active list",
                 |list, s: &State| {
                     let (middle, last) = (s.of(list.owners - 2), s.of(list.owners - 1));
                     let slept = list.owners < 3 || middle.found_wake && !middle.found_active;
-                    middle.need == Need::Awake && slept && last.found_active
+                    middle.need == RequiredListing::ActiveList && slept && last.found_active
                 },
             ),
             Property::sometimes("a dormant session is found by its wake-up alone", |list, s: &State| {
                 let (middle, last) = (s.of(list.owners - 2), s.of(list.owners - 1));
-                middle.need == Need::Dormant && last.has_read() && last.found_wake && !last.found_active
+                middle.need == RequiredListing::EitherList
+                    && last.has_read()
+                    && last.found_wake
+                    && !last.found_active
             }),
         ]
     }
 }
 
 /// P6: an owner that has read both lists has found every unarchived session that a predecessor acknowledged.
-pub fn found(list: &List, s: &State) -> bool {
+pub fn finds_acknowledged(list: &ListModel, s: &State) -> bool {
     // A fenced owner is not required to find the session.
-    let mut owners = (1..list.owners).filter(|e| s.of(*e).has_read() && s.fences & (1 << e) == 0);
+    let mut owners = (1..list.owners).filter(|e| s.of(*e).has_read() && s.stored_fences & (1 << e) == 0);
     owners.all(|e| {
-        let needs = (0..e).rev().map(|old| s.of(old).need).find(|need| *need != Need::Nothing);
+        let needs = (0..e).rev().map(|old| s.of(old).need).find(|need| *need != RequiredListing::Nothing);
         let owner = s.of(e);
         // An owner that has listed the session itself knows it already.
-        let knows = s.all(Kind::List).any(|(of, _, _)| of == e);
+        let knows = s.writes_of_kind(WriteKind::ListRow).any(|(of, _, _)| of == e);
         match needs {
-            _ if s.over || owner.deposed || knows => true,
-            None | Some(Need::Nothing) => true,
-            Some(Need::Awake) => owner.found_active,
-            Some(Need::Dormant) => owner.found_active || owner.found_wake,
+            _ if s.is_archived || owner.is_evicted || knows => true,
+            None | Some(RequiredListing::Nothing) => true,
+            Some(RequiredListing::ActiveList) => owner.found_active,
+            Some(RequiredListing::EitherList) => owner.found_active || owner.found_wake,
         }
     })
 }

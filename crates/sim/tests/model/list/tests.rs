@@ -1,41 +1,41 @@
 //! The list model passes within its bounds, and fails under each mutation. The *mark* is the stored position
 //! at which reads of the active list start.
 
-use super::{Break, List};
-use crate::search::{fails, holds, huge, large};
+use super::{Break, ListModel};
+use crate::search::{assert_fails, assert_holds, is_huge, is_large};
 
 const FOUND: &[&str] = &["P6 the session is found"];
 
-fn list(owners: u8, writes: usize, places: bool) -> List {
-    List { places, ..List::of(owners, writes) }
+fn list(owners: u8, writes: usize, places: bool) -> ListModel {
+    ListModel { with_positions: places, ..ListModel::single_row(owners, writes) }
 }
 
 fn broken(name: &str, places: bool, rule: Break) {
     let size = if places { 4 } else { 5 };
-    let model = List { breaks: vec![rule], ..list(3, size, places) };
-    fails(&format!("list {name}"), model, FOUND);
+    let model = ListModel { breaks: vec![rule], ..list(3, size, places) };
+    assert_fails(&format!("list {name}"), model, FOUND);
 }
 
 #[test]
 fn rules_hold_with_a_single_row() {
-    holds("list 2 owners, 6 writes each", list(2, 6, false));
-    holds("list 3 owners, 2 writes each", list(3, 2, false));
-    if large() {
-        holds("list 3 owners, 3 writes each", list(3, 3, false));
+    assert_holds("list 2 owners, 6 writes each", list(2, 6, false));
+    assert_holds("list 3 owners, 2 writes each", list(3, 2, false));
+    if is_large() {
+        assert_holds("list 3 owners, 3 writes each", list(3, 3, false));
     }
-    if huge() {
-        holds("list 3 owners, 4 writes each", list(3, 4, false));
+    if is_huge() {
+        assert_holds("list 3 owners, 4 writes each", list(3, 4, false));
     }
 }
 
 #[test]
 fn rules_hold_with_positions_and_a_mark() {
-    holds("list with positions, 2 owners, 4 writes each", list(2, 4, true));
-    if large() {
-        holds("list with positions, 3 owners, 2 writes each", list(3, 2, true));
+    assert_holds("list with positions, 2 owners, 4 writes each", list(2, 4, true));
+    if is_large() {
+        assert_holds("list with positions, 3 owners, 2 writes each", list(3, 2, true));
     }
-    if huge() {
-        holds("list with positions, 3 owners, 3 writes each", list(3, 3, true));
+    if is_huge() {
+        assert_holds("list with positions, 3 owners, 3 writes each", list(3, 3, true));
     }
 }
 
@@ -68,8 +68,8 @@ fn the_last_delete_is_sent_early() {
 
 #[test]
 fn rows_are_deleted_without_a_fence_check() {
-    broken("delete without a fence check", false, Break::DeleteWithoutLook);
-    broken("delete without a fence check, with positions", true, Break::DeleteWithoutLook);
+    broken("delete without a fence check", false, Break::DeleteWithoutCheck);
+    broken("delete without a fence check, with positions", true, Break::DeleteWithoutCheck);
 }
 
 #[test]

@@ -1,17 +1,17 @@
 //! Steps of the list model as text. A row or mark (the position at which reads start) is named by its owner
 //! and counter.
 
-use super::state::{State, WRITES};
-use super::{Act, List};
+use super::state::{EPOCH_WRITES_MAX, State};
+use super::{Act, ListModel};
 use crate::search::Traceable;
 
 fn name(place: u8) -> String {
-    format!("E{}.{}", usize::from(place) / WRITES, usize::from(place) % WRITES + 1)
+    format!("E{}.{}", usize::from(place) / EPOCH_WRITES_MAX, usize::from(place) % EPOCH_WRITES_MAX + 1)
 }
 
-impl Traceable for List {
+impl Traceable for ListModel {
     fn describe(&self, before: &State, act: &Act, after: &State) -> Vec<String> {
-        let next = |e: u8| name(super::state::place(e, before.count(e)));
+        let next = |e: u8| name(super::state::position(e, before.write_count(e)));
         let line = match *act {
             Act::Fence(e) => format!("E{e} fences all earlier owners"),
             Act::ReadMark { e, mark } => {
@@ -24,26 +24,26 @@ impl Traceable for List {
             Act::ReadWake { e, found } => {
                 format!("E{e} reads the wake-up: {}", if found { "found" } else { "absent" })
             }
-            Act::List(e) => format!("E{e} sends the active row {}", next(e)),
-            Act::Rely(e) => format!("E{e} relies on its predecessor's row"),
+            Act::SendListRow(e) => format!("E{e} sends the active row {}", next(e)),
+            Act::RelyOnFormer(e) => format!("E{e} relies on its predecessor's row"),
             Act::BeginCheck(e) => format!("E{e} has stored its write and begins a fence check"),
-            Act::Clean { e, ack } => format!(
+            Act::CheckClean { e, ack } => format!(
                 "E{e} {:?} to {:?}, {}",
                 before.of(e).residency,
                 after.of(e).residency,
                 if ack { "acknowledges" } else { "acknowledges nothing" }
             ),
-            Act::GoingDormant(e) => format!("E{e} sends the wake-up {}", next(e)),
-            Act::Cancel(e) => format!("E{e} stays awake"),
-            Act::Forget(e) => format!("E{e} sends the delete of the wake-up {}", next(e)),
+            Act::SendWakeup(e) => format!("E{e} sends the wake-up {}", next(e)),
+            Act::CancelDormancy(e) => format!("E{e} stays awake"),
+            Act::DeleteWakeup(e) => format!("E{e} sends the delete of the wake-up {}", next(e)),
             Act::Close(e) => format!("E{e} stores the record and deletes its rows"),
-            Act::Mark(e) => format!("E{e} sends the mark {} to {}", next(e), name(self.told(after, e))),
+            Act::SendMark(e) => format!("E{e} sends the mark {} to {}", next(e), name(self.told(after, e))),
         };
         vec![line]
     }
 }
 
-impl List {
+impl ListModel {
     fn told(&self, s: &State, e: u8) -> u8 {
         s.of(e).mark
     }

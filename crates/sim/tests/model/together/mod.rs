@@ -6,20 +6,18 @@ mod tests;
 
 use stateright::{Model, Property};
 
-use crate::journal::{self, Journal};
-use crate::list::{self, List, Need, Residency};
+use crate::journal::{self, JournalModel};
+use crate::list::{self, ListModel, RequiredListing, Residency};
 use crate::search::Traceable;
 
-/// Both models of one session.
 #[derive(Clone, Debug)]
-struct Session {
-    journal: Journal,
-    list: List,
+struct CombinedModel {
+    journal: JournalModel,
+    list: ListModel,
     /// Mutation: an acknowledgement does not wait for the active-list row.
-    answers_unlisted: bool,
+    acks_unlisted: bool,
 }
 
-/// Both states.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct State {
     journal: journal::State,
@@ -33,14 +31,13 @@ enum Step {
     List(list::Act),
 }
 
-impl Session {
-    /// Whether the lists' state allows this action of the journal.
-    fn journal_may(&self, s: &State, act: journal::Act) -> bool {
+impl CombinedModel {
+    fn allows_journal_act(&self, s: &State, act: journal::Act) -> bool {
         match act {
             // Rules 14 and 20: this epoch's active-list row is stored before any acknowledgement.
-            journal::Act::Clean { e, .. } => {
+            journal::Act::CheckClean { e, .. } => {
                 let is_last = e + 1 == self.journal.owners;
-                self.answers_unlisted || is_last || s.list.of(e).residency == Residency::Awake
+                self.acks_unlisted || is_last || s.list.of(e).residency == Residency::Awake
             }
             // An input must first cancel a dormancy that is in progress.
             journal::Act::Send { e, .. } => s.list.of(e).residency != Residency::GoingDormant,
@@ -49,22 +46,22 @@ impl Session {
         }
     }
 
-    /// Whether the journal's state allows this action of the lists.
-    fn list_may(&self, s: &State, act: list::Act) -> bool {
+    fn allows_list_act(&self, s: &State, act: list::Act) -> bool {
         match act {
             // Fences are driven by the journal model, and archiving is not modeled here.
             list::Act::Fence(_) | list::Act::Close(_) => false,
-            list::Act::Clean { e, .. } => !s.journal.is_released(e),
-            list::Act::GoingDormant(e) => s.journal.is_quiet(e),
-            list::Act::List(e) | list::Act::BeginCheck(e) | list::Act::Cancel(e) | list::Act::Forget(e) => {
-                s.journal.is_open(e) && !s.journal.is_released(e)
-            }
+            list::Act::CheckClean { e, .. } => !s.journal.is_released(e),
+            list::Act::SendWakeup(e) => s.journal.is_quiet(e),
+            list::Act::SendListRow(e)
+            | list::Act::BeginCheck(e)
+            | list::Act::CancelDormancy(e)
+            | list::Act::DeleteWakeup(e) => s.journal.is_open(e) && !s.journal.is_released(e),
             _ => true,
         }
     }
 }
 
-impl Model for Session {
+impl Model for CombinedModel {
     type State = State;
     type Action = Step;
 
@@ -77,10 +74,10 @@ impl Model for Session {
     fn actions(&self, s: &State, out: &mut Vec<Step>) {
         let mut acts = Vec::new();
         self.journal.actions(&s.journal, &mut acts);
-        out.extend(acts.into_iter().filter(|act| self.journal_may(s, *act)).map(Step::Journal));
+        out.extend(acts.into_iter().filter(|act| self.allows_journal_act(s, *act)).map(Step::Journal));
         let mut acts = Vec::new();
         self.list.actions(&s.list, &mut acts);
-        out.extend(acts.into_iter().filter(|act| self.list_may(s, *act)).map(Step::List));
+        out.extend(acts.into_iter().filter(|act| self.allows_list_act(s, *act)).map(Step::List));
     }
 
     fn next_state(&self, s: &State, step: Step) -> Option<State> {
@@ -93,9 +90,11 @@ impl Model for Session {
                     journal::Act::Fence(e) => {
                         next.list = self.list.next_state(&s.list, list::Act::Fence(e))?
                     }
-                    journal::Act::Clean { e, .. } => next.list.owner(e).need = Need::Awake,
+                    journal::Act::CheckClean { e, .. } => {
+                        next.list.owner(e).need = RequiredListing::ActiveList
+                    }
                     // A released owner makes no more checks, so the list model treats it as fenced.
-                    journal::Act::Release(e) => next.list.fences |= 1 << e,
+                    journal::Act::Release(e) => next.list.stored_fences |= 1 << e,
                     _ => {}
                 }
             }
@@ -111,19 +110,19 @@ impl Model for Session {
                 promises.all(|promise| (promise.condition)(&session.journal, &s.journal))
             }),
             Property::always("P6 the session is found", |session, s: &State| {
-                list::found(&session.list, &s.list)
+                list::finds_acknowledged(&session.list, &s.list)
             }),
             Property::sometimes("the next owner appends to a dormant session", |session, s: &State| {
                 (1..session.journal.owners).any(|e| {
                     let owner = s.list.of(e);
-                    owner.found_wake && !owner.found_active && s.journal.answers(e)
+                    owner.found_wake && !owner.found_active && s.journal.has_published_new(e)
                 })
             }),
         ]
     }
 }
 
-impl Traceable for Session {
+impl Traceable for CombinedModel {
     fn describe(&self, before: &State, step: &Step, after: &State) -> Vec<String> {
         match step {
             Step::Journal(act) => self.journal.describe(&before.journal, act, &after.journal),

@@ -1,24 +1,24 @@
 //! Random walks of the composed model, with and without its mutation.
 
-use super::Session;
-use crate::journal::Journal;
-use crate::list::List;
-use crate::search::{fails_on_walks, holds_on_walks};
+use super::CombinedModel;
+use crate::journal::JournalModel;
+use crate::list::ListModel;
+use crate::search::{assert_fails_on_walks, assert_holds_on_walks};
 
-fn session() -> Session {
-    let journal = Journal::of(3, 3).with(|m| {
-        (m.handover, m.points, m.reload) = (true, true, true);
-        (m.ids, m.window) = (Some(2), Some(2));
+fn session() -> CombinedModel {
+    let journal = JournalModel::basic(3, 3).with(|m| {
+        (m.with_handover, m.with_checkpoints, m.with_reload) = (true, true, true);
+        (m.remembered_ids, m.unpublished_max) = (Some(2), Some(2));
     });
-    Session { journal, list: List::of(3, 6), answers_unlisted: false }
+    CombinedModel { journal, list: ListModel::single_row(3, 6), acks_unlisted: false }
 }
 
 #[test]
 fn rules_hold_through_dormancy_under_three_owners() {
-    holds_on_walks("journal and lists together", session());
+    assert_holds_on_walks("journal and lists together", session());
 }
 
 #[test]
 fn an_unlisted_session_is_acknowledged() {
-    fails_on_walks("acknowledged while unlisted", Session { answers_unlisted: true, ..session() });
+    assert_fails_on_walks("acknowledged while unlisted", CombinedModel { acks_unlisted: true, ..session() });
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use holdfast_ownership::{Command, Reason, Shard};
 
-use crate::breaks::{Break, Breaks};
+use crate::breaks::{ActiveBreak, Break};
 use crate::cluster::Cluster;
 use crate::net::Node;
 use crate::store::fault_rates::FaultRates;
@@ -15,29 +15,26 @@ use crate::world::{Rng, World};
 
 /// The largest injected clock offset, in milliseconds. Without this fault, a node's clock is up to three
 /// seconds ahead.
-const SET: u64 = 40_000;
-/// How long to wait, in milliseconds, for any session to start becoming dormant.
-const PATIENCE: u32 = 30_000;
+const CLOCK_OFFSET_MAX_MS: u64 = 40_000;
+const DORMANCY_WAIT_MS: u32 = 30_000;
 
-/// The fault injector.
 #[derive(Clone)]
-pub struct Faults {
+pub struct FaultInjector {
     pub world: World,
     pub rng: Rng,
     pub cluster: Cluster,
-    pub breaks: Breaks,
+    pub breaks: ActiveBreak,
     pub names: Vec<String>,
-    /// Whether a read repairs replicas, in this run.
-    pub repairs: bool,
+    pub with_read_repair: bool,
     pub over: Arc<AtomicBool>,
 }
 
-impl Faults {
+impl FaultInjector {
     /// Injects random faults until `over` is set.
     pub async fn inject_faults(self) {
-        self.fault_rates(FaultRates::ROUGH);
-        self.cluster.log().fault_rates((30, 60));
-        self.cluster.net().fault_rates((5, 3_000));
+        self.fault_rates(FaultRates::OCCASIONAL);
+        self.cluster.log().set_fault_rates(30, 60);
+        self.cluster.net().set_fault_rates(5, 3_000);
         loop {
             self.pause((500, 6_000)).await;
             if self.is_over() {
@@ -47,21 +44,20 @@ impl Faults {
                 0..=2 => self.kill(),
                 3 => self.evict(),
                 4 => self.drain(),
-                5 => self.cut_off(),
+                5 => self.isolate_node(),
                 6 => self.cut_store(),
                 7 => self.replica(),
                 8 => self.storm(),
                 9 => self.leader(),
                 10 => self.quick_takeovers(),
-                11 => self.silence(),
+                11 => self.store_outage(),
                 12 => self.evict_during_dormancy(),
-                13 => self.set_clock(),
-                _ => self.one_way(),
+                13 => self.step_clock(),
+                _ => self.cut_one_way(),
             }
         }
     }
 
-    /// Restarts processes that have exited by themselves.
     pub async fn restart_exited(self) {
         loop {
             self.pause((200, 400)).await;
@@ -80,14 +76,15 @@ impl Faults {
     }
 
     fn fault_rates(&self, fault_rates: FaultRates) {
-        self.cluster.store().fault_rates(FaultRates { repairs: self.repairs, ..fault_rates });
+        self.cluster
+            .store()
+            .set_fault_rates(FaultRates { with_read_repair: self.with_read_repair, ..fault_rates });
     }
 
     fn victim(&self) -> Option<Node> {
-        self.rng.pick(&self.cluster.nodes().living()).cloned()
+        self.rng.pick(&self.cluster.nodes().live()).cloned()
     }
 
-    /// Runs a fault in the background, concurrently with later ones.
     fn in_background<F: Future<Output = ()> + Send + 'static>(&self, what: impl FnOnce(Self) -> F) {
         let mine = Self { rng: self.rng.fork(), ..self.clone() };
         self.cluster.spawn(what(mine));
@@ -104,7 +101,7 @@ impl Faults {
     fn kill(&self) {
         let Some(node) = self.victim() else { return };
         self.cluster.kill(&node.name);
-        if self.rng.happens(800) {
+        if self.rng.per_mille(800) {
             self.noticed(node.name.clone(), 10, 1_500);
         }
         self.restart_later(node.name, 100, 9_000);
@@ -147,98 +144,97 @@ impl Faults {
     }
 
     /// Isolates a node from its peers and the log, but not from the store.
-    fn cut_off(&self) {
+    fn isolate_node(&self) {
         let Some(node) = self.victim() else { return };
-        self.world.note(&format!("{} is cut off", node.name));
+        self.world.trace_line(&format!("{} is cut off", node.name));
         self.ways(&node.name, true);
-        node.seat.cut(true);
+        node.seat.set_partitioned(true);
         self.noticed(node.name.clone(), 200, 1_500);
         self.in_background(|faults| async move {
             faults.pause((500, 8_000)).await;
-            node.seat.cut(false);
+            node.seat.set_partitioned(false);
             faults.ways(&node.name, false);
         });
     }
 
     fn ways(&self, name: &str, off: bool) {
         for other in self.names.iter().filter(|other| *other != name) {
-            self.cluster.net().cut(name, other, off);
-            self.cluster.net().cut(other, name, off);
+            self.cluster.net().set_blocked(name, other, off);
+            self.cluster.net().set_blocked(other, name, off);
         }
     }
 
-    /// Cuts one direction of a link.
-    fn one_way(&self) {
+    fn cut_one_way(&self) {
         let (Some(from), Some(to)) = (self.rng.pick(&self.names), self.rng.pick(&self.names)) else {
             return;
         };
         let from = from.clone();
         let to = to.clone();
-        self.cluster.net().cut(&from, &to, true);
+        self.cluster.net().set_blocked(&from, &to, true);
         self.in_background(|faults| async move {
             faults.pause((500, 6_000)).await;
-            faults.cluster.net().cut(&from, &to, false);
+            faults.cluster.net().set_blocked(&from, &to, false);
         });
     }
 
     /// Withholds the store's responses from a node, and sometimes evicts it.
     fn cut_store(&self) {
         let Some(node) = self.victim() else { return };
-        self.world.note(&format!("{} receives no responses from the store", node.name));
-        node.port.cut(true);
-        if self.rng.happens(500) {
+        self.world.trace_line(&format!("{} receives no responses from the store", node.name));
+        node.port.set_partitioned(true);
+        if self.rng.per_mille(500) {
             self.noticed(node.name.clone(), 100, 1_500);
         }
         self.in_background(|faults| async move {
             faults.pause((200, 6_000)).await;
-            node.port.cut(false);
+            node.port.set_partitioned(false);
         });
     }
 
     /// Makes the store unavailable, occasionally for longer than a session stays dormant.
-    fn silence(&self) {
-        let long = self.rng.happens(60);
+    fn store_outage(&self) {
+        let long = self.rng.per_mille(60);
         if long {
-            self.cluster.coverage().see("the store was silent for more than a minute");
+            self.cluster.coverage().count("the store was silent for more than a minute");
         }
-        self.world.note("the store is silent");
-        self.cluster.silence(true);
+        self.world.trace_line("the store is silent");
+        self.cluster.set_store_outage(true);
         self.in_background(move |faults| async move {
             faults.pause(if long { (62_000, 90_000) } else { (200, 3_000) }).await;
-            faults.cluster.silence(false);
+            faults.cluster.set_store_outage(false);
         });
     }
 
     /// Steps a node's clock forward or back, and usually corrects it later.
-    fn set_clock(&self) {
+    fn step_clock(&self) {
         let Some(node) = self.victim() else { return };
-        let ahead = self.rng.below(SET);
-        self.world.note(&format!("the clock of {} is set to {ahead} ms", node.name));
-        self.cluster.coverage().see("a clock was set");
-        node.process.set_clock(ahead);
+        let ahead = self.rng.below(CLOCK_OFFSET_MAX_MS);
+        self.world.trace_line(&format!("the clock of {} is set to {ahead} ms", node.name));
+        self.cluster.coverage().count("a clock was set");
+        node.process.set_clock_offset(ahead);
         self.in_background(|faults| async move {
             faults.pause((500, 20_000)).await;
-            node.process.set_clock(faults.rng.below(3_000));
+            node.process.set_clock_offset(faults.rng.below(3_000));
         });
     }
 
     fn replica(&self) {
         let at = self.rng.index(crate::store::REPLICAS);
-        if !self.cluster.store().down(at, true) {
+        if !self.cluster.store().set_replica_down(at, true) {
             return;
         }
         self.in_background(|faults| async move {
             faults.pause((300, 8_000)).await;
-            faults.cluster.store().down(at, false);
+            faults.cluster.store().set_replica_down(at, false);
         });
     }
 
     fn storm(&self) {
-        self.fault_rates(FaultRates::STORM);
+        self.fault_rates(FaultRates::FREQUENT);
         self.in_background(|faults| async move {
             faults.pause((300, 4_000)).await;
             if !faults.is_over() {
-                faults.fault_rates(FaultRates::ROUGH);
+                faults.fault_rates(FaultRates::OCCASIONAL);
             }
         });
     }
@@ -251,11 +247,11 @@ impl Faults {
     /// next owner finds both the session's active-list row and its wake-up.
     fn evict_during_dormancy(&self) {
         self.in_background(|faults| async move {
-            for _ in 0..PATIENCE {
+            for _ in 0..DORMANCY_WAIT_MS {
                 if faults.is_over() {
                     return;
                 }
-                if faults.cluster.store().witness(|witness| witness.is_any_going_dormant()) {
+                if faults.cluster.store().with_witness(|witness| witness.is_any_going_dormant()) {
                     return faults.strike().await;
                 }
                 faults.world.sleep(Duration::from_millis(1)).await;
@@ -264,19 +260,19 @@ impl Faults {
     }
 
     async fn strike(&self) {
-        let nodes = self.cluster.nodes().living();
+        let nodes = self.cluster.nodes().live();
         for node in &nodes {
-            node.port.cut(true);
+            node.port.set_partitioned(true);
             self.cluster.evict(&node.name, Reason::Silent);
         }
         self.pause((20, 500)).await;
-        nodes.iter().for_each(|node| node.port.cut(false));
+        nodes.iter().for_each(|node| node.port.set_partitioned(false));
     }
 
     /// Evicts a random node, and sometimes kills it too.
-    fn evict_somebody(&self) {
+    fn evict_random(&self) {
         let Some(node) = self.victim() else { return };
-        if self.rng.happens(300) && self.cluster.nodes().living().len() > 1 {
+        if self.rng.per_mille(300) && self.cluster.nodes().live().len() > 1 {
             self.cluster.kill(&node.name);
             self.restart_later(node.name.clone(), 500, 4_000);
         }
@@ -285,17 +281,17 @@ impl Faults {
 
     /// Evicts several owners in a row, each before its takeover is complete.
     fn quick_takeovers(&self) {
-        self.fault_rates(FaultRates::STORM);
+        self.fault_rates(FaultRates::FREQUENT);
         self.in_background(|faults| async move {
             for _ in 0..faults.rng.between(2, 5) {
                 if faults.is_over() {
                     return;
                 }
-                faults.evict_somebody();
+                faults.evict_random();
                 faults.pause((5, 700)).await;
             }
             if !faults.is_over() {
-                faults.fault_rates(FaultRates::ROUGH);
+                faults.fault_rates(FaultRates::OCCASIONAL);
             }
         });
     }

@@ -17,17 +17,16 @@ use holdfast_shard::takeovers::TakeoverLog;
 use holdfast_shard::{ClusterNode, NodeIdentity, Ports, generation, start_cluster_node};
 use parking_lot::Mutex;
 
-use self::shop::{Arrival, Shop};
-use crate::breaks::Breaks;
+use self::shop::{ActionArrival, FakeOutbound};
+use crate::breaks::ActiveBreak;
 use crate::coverage::Coverage;
 use crate::log::{Log, LogClient};
 use crate::net::{Net, Node, Nodes, PeerLinks};
 use crate::store::Store;
-use crate::store::port::Port;
+use crate::store::port::StoreLink;
 use crate::world::process::Process;
-use crate::world::{FOREVER, Group, Rng, World};
+use crate::world::{PERMANENT_GROUP, Rng, TaskGroup, World};
 
-/// The number of shards in every simulated cluster.
 pub const SHARDS: u16 = 8;
 
 /// A shared handle to the cluster.
@@ -41,7 +40,7 @@ struct Inner {
     log: Log,
     net: Net,
     nodes: Nodes,
-    shop: Arc<Shop>,
+    shop: Arc<FakeOutbound>,
     coverage: Coverage,
     secret: [u8; 32],
     groups: AtomicU64,
@@ -51,13 +50,12 @@ struct Inner {
 }
 
 impl Cluster {
-    /// Bootstraps a cluster without nodes.
-    pub async fn found(world: &World, (rng, breaks): (&Rng, Breaks), coverage: &Coverage) -> Self {
-        let store = Store::new(world, (rng, breaks), coverage);
-        let cluster_row = generation::generation(&*Port::new(&store).rows(), SHARDS, [7; 32])
+    pub async fn bootstrap(world: &World, rng: &Rng, breaks: ActiveBreak, coverage: &Coverage) -> Self {
+        let store = Store::new(world, rng, breaks, coverage);
+        let cluster_row = generation::start_generation(&*StoreLink::new(&store).rows(), SHARDS, [7; 32])
             .await
             .expect("taking the first generation should succeed");
-        let log = Log::found(world, (rng, coverage), (cluster_row.generation, SHARDS));
+        let log = Log::bootstrap(world, rng, coverage, cluster_row.generation, SHARDS);
         let inner = Inner {
             world: world.clone(),
             rng: rng.fork(),
@@ -65,7 +63,7 @@ impl Cluster {
             log,
             net: Net::new(world, rng),
             nodes: Nodes::default(),
-            shop: Shop::new(world, rng.fork()),
+            shop: FakeOutbound::new(world, rng.fork()),
             coverage: coverage.clone(),
             secret: cluster_row.secret,
             groups: AtomicU64::new(1),
@@ -79,8 +77,7 @@ impl Cluster {
         &self.0.store
     }
 
-    /// The log of the actions' receiver.
-    pub fn arrivals(&self) -> Vec<Arrival> {
+    pub fn action_arrivals(&self) -> Vec<ActionArrival> {
         self.0.shop.arrivals.lock().clone()
     }
 
@@ -88,9 +85,8 @@ impl Cluster {
         &self.0.coverage
     }
 
-    /// Starts or ends an outage of the store.
-    pub fn silence(&self, silent: bool) {
-        self.0.store.silence(silent);
+    pub fn set_store_outage(&self, silent: bool) {
+        self.0.store.set_outage(silent);
     }
 
     pub fn log(&self) -> &Log {
@@ -116,20 +112,20 @@ impl Cluster {
 
     async fn begin(&self, name: &str) {
         let inner = &self.0;
-        let group = Group(inner.groups.fetch_add(1, Ordering::Relaxed));
-        let process = Process::new(&inner.world, group, (inner.rng.below(3_000), inner.rng.fork()));
-        let seat = LogClient::take(&inner.log);
-        let port = Port::new(&inner.store);
-        inner.world.note(&format!("{name} starts"));
+        let group = TaskGroup(inner.groups.fetch_add(1, Ordering::Relaxed));
+        let process = Process::new(&inner.world, group, inner.rng.below(3_000), inner.rng.fork());
+        let seat = LogClient::connect(&inner.log);
+        let port = StoreLink::new(&inner.store);
+        inner.world.trace_line(&format!("{name} starts"));
         loop {
             let membership = self.membership(name);
             let ports = self.ports(name, &process, &seat);
             let runtime: Arc<dyn Runtime> = process.clone();
             let rows = port.rows();
-            let started = process.within(start_cluster_node((runtime, rows), ports, membership)).await;
+            let started = process.run_inside(start_cluster_node(runtime, rows, ports, membership)).await;
             match started {
                 Some(Ok(many)) => {
-                    let serve = many.serve.clone();
+                    let serve = many.peer_server.clone();
                     let router = many.router.clone();
                     let name = name.to_owned();
                     inner.running.lock().insert(name.clone(), many);
@@ -137,7 +133,7 @@ impl Cluster {
                     return;
                 }
                 Some(Err(_)) => inner.world.sleep(Duration::from_millis(250)).await,
-                None => return seat.leave(),
+                None => return seat.disconnect(),
             }
         }
     }
@@ -152,11 +148,11 @@ impl Cluster {
         };
         NodeIdentity {
             shards: SHARDS,
-            secret: self.0.secret,
+            cluster_secret: self.0.secret,
             // Unused, because the simulation has no edges.
-            customers: [0; 32],
-            me,
-            fence_checks: CheckPace { in_flight: 2, apart: Duration::ZERO },
+            customer_token_key: [0; 32],
+            join_command: me,
+            fence_check_pace: CheckPace { in_flight_max: 2, interval_min: Duration::ZERO },
         }
     }
 
@@ -167,7 +163,7 @@ impl Cluster {
             ownership_log: seat.clone(),
             peers,
             takeover_log: TakeoverLog::new(process.clone()),
-            outside,
+            outbound: outside,
             local: holdfast_shard::LocalSettings::default(),
         }
     }
@@ -177,18 +173,17 @@ impl Cluster {
         self.0.running.lock().get(name).is_some_and(|many| *many.isolated.borrow())
     }
 
-    /// Kills a process immediately.
     pub fn kill(&self, name: &str) {
         if let Some(node) = self.0.nodes.remove(name) {
-            self.0.world.note(&format!("{name} is killed"));
-            self.0.coverage.see("an owner was killed");
+            self.0.world.trace_line(&format!("{name} is killed"));
+            self.0.coverage.count("an owner was killed");
             self.clean_up(&node);
         }
     }
 
     fn clean_up(&self, node: &Node) {
         node.process.kill();
-        node.seat.leave();
+        node.seat.disconnect();
         let many = self.0.running.lock().remove(&node.name);
         drop(many);
     }
@@ -205,11 +200,10 @@ impl Cluster {
         remove_exited.into_iter().map(|node| node.name).collect()
     }
 
-    /// Evicts a node's current incarnation.
     pub fn evict(&self, name: &str, reason: Reason) {
         if let Some(incarnation) = self.0.log.incarnation_of(name) {
             if self.0.nodes.get(name).is_some_and(|node| !node.process.is_dead()) {
-                self.0.coverage.see("a running owner was evicted");
+                self.0.coverage.count("a running owner was evicted");
             }
             // The result is ignored, because the incarnation may already have ended.
             let _ = self.0.log.apply(&Command::Evict { incarnation, reason });
@@ -220,9 +214,9 @@ impl Cluster {
     pub async fn drain(&self, name: &str) {
         let Some(node) = self.0.nodes.get(name) else { return };
         let Some(many) = self.0.running.lock().remove(name) else { return };
-        self.0.world.note(&format!("{name} drains"));
-        self.0.coverage.see("a node was drained");
-        node.process.within(many.stop(Duration::from_secs(20))).await;
+        self.0.world.trace_line(&format!("{name} drains"));
+        self.0.coverage.count("a node was drained");
+        node.process.run_inside(many.stop(Duration::from_secs(20))).await;
         // It may have been killed and restarted meanwhile.
         let same = self.0.nodes.get(name).is_some_and(|now| Arc::ptr_eq(&now.process, &node.process));
         if same {
@@ -231,29 +225,28 @@ impl Cluster {
         self.clean_up(&node);
     }
 
-    /// Ends all faults.
-    pub fn calm(&self) {
+    pub fn end_faults(&self) {
         self.0.store.heal();
-        self.0.log.fault_rates((0, 0));
+        self.0.log.set_fault_rates(0, 0);
         self.0.net.heal();
         for node in self.0.nodes.all() {
-            node.seat.cut(false);
-            node.port.cut(false);
+            node.seat.set_partitioned(false);
+            node.port.set_partitioned(false);
             node.port.slow_down(Duration::ZERO);
         }
     }
 
     /// Stops everything, which breaks the reference cycles between nodes and their connections.
-    pub fn end(&self) {
+    pub fn shut_down(&self) {
         for node in self.0.nodes.all() {
             self.0.nodes.remove(&node.name);
             self.clean_up(&node);
         }
-        self.0.world.end();
+        self.0.world.shut_down();
     }
 
     /// Spawns a task that belongs to no process.
     pub fn spawn(&self, what: impl Future<Output = ()> + Send + 'static) {
-        self.0.world.spawn(FOREVER, what);
+        self.0.world.spawn(PERMANENT_GROUP, what);
     }
 }

@@ -7,33 +7,29 @@ use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
 
-use crate::breaks::Breaks;
-use crate::run::{Outcome, play};
+use crate::breaks::ActiveBreak;
+use crate::run::{Outcome, run_seed};
 
-/// The interval of progress reports.
-const REPORT_EVERY: Duration = Duration::from_secs(5);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(5);
 
-/// The seeds to run.
-pub struct Wanted {
+pub struct SeedSelection {
     pub from: u64,
     pub seeds: u64,
     /// The time after which no further seed is started.
-    pub minutes: Option<u64>,
-    /// Whether to stop at the first failure.
-    pub first: bool,
+    pub time_limit_minutes: Option<u64>,
+    pub stops_at_failure: bool,
 }
 
 struct Progress<'a> {
     name: &'a str,
-    wanted: &'a Wanted,
+    wanted: &'a SeedSelection,
     began: Instant,
     last_printed: Mutex<Duration>,
     played: AtomicU64,
     failed: AtomicU64,
 }
 
-/// Runs the seeds, and returns their outcomes.
-pub fn run_seeds(name: &str, wanted: &Wanted, breaks: Breaks) -> BTreeMap<u64, Outcome> {
+pub fn run_seeds(name: &str, wanted: &SeedSelection, breaks: ActiveBreak) -> BTreeMap<u64, Outcome> {
     let next = AtomicU64::new(0);
     let outcomes = Mutex::new(BTreeMap::new());
     let progress = Progress::new(name, wanted);
@@ -44,8 +40,8 @@ pub fn run_seeds(name: &str, wanted: &Wanted, breaks: Breaks) -> BTreeMap<u64, O
                 let left =
                     || Some(next.fetch_add(1, Ordering::Relaxed)).filter(|number| *number < wanted.seeds);
                 for number in std::iter::from_fn(left).take_while(|_| !progress.is_over()) {
-                    let outcome = played(wanted.from + number, breaks);
-                    progress.tells(&outcome, breaks.0.is_none());
+                    let outcome = run_seed_catching(wanted.from + number, breaks);
+                    progress.report(&outcome, breaks.0.is_none());
                     // Drop the trace, because keeping it for thousands of seeds would exhaust memory.
                     outcomes.lock().insert(outcome.seed, Outcome { notes: Vec::new(), ..outcome });
                 }
@@ -56,8 +52,8 @@ pub fn run_seeds(name: &str, wanted: &Wanted, breaks: Breaks) -> BTreeMap<u64, O
 }
 
 /// Runs one seed, and reports a panic as its failure.
-pub fn played(seed: u64, breaks: Breaks) -> Outcome {
-    std::panic::catch_unwind(|| play(seed, breaks)).unwrap_or_else(|_| Outcome {
+pub fn run_seed_catching(seed: u64, breaks: ActiveBreak) -> Outcome {
+    std::panic::catch_unwind(|| run_seed(seed, breaks)).unwrap_or_else(|_| Outcome {
         seed,
         hash: (0, 0),
         failures: vec!["something panicked, see above".into()],
@@ -65,7 +61,7 @@ pub fn played(seed: u64, breaks: Breaks) -> Outcome {
         inputs: 0,
         changes: 0,
         notes: Vec::new(),
-        seconds: 0,
+        simulated_secs: 0,
     })
 }
 
@@ -77,19 +73,22 @@ pub fn failure_report(outcome: &Outcome) -> String {
 
 impl<'a> Progress<'a> {
     #[expect(clippy::disallowed_methods, reason = "progress reports use real time, outside the simulation")]
-    fn new(name: &'a str, wanted: &'a Wanted) -> Self {
+    fn new(name: &'a str, wanted: &'a SeedSelection) -> Self {
         let played = AtomicU64::new(0);
         let failed = AtomicU64::new(0);
         Self { name, wanted, began: Instant::now(), last_printed: Mutex::default(), played, failed }
     }
 
     fn is_over(&self) -> bool {
-        let late = self.wanted.minutes.is_some_and(|minutes| self.began.elapsed().as_secs() >= 60 * minutes);
-        late || self.wanted.first && self.failed.load(Ordering::Relaxed) > 0
+        let late = self
+            .wanted
+            .time_limit_minutes
+            .is_some_and(|minutes| self.began.elapsed().as_secs() >= 60 * minutes);
+        late || self.wanted.stops_at_failure && self.failed.load(Ordering::Relaxed) > 0
     }
 
     /// Writes progress directly to stderr, because the test harness captures `eprintln!`.
-    fn tells(&self, outcome: &Outcome, names: bool) {
+    fn report(&self, outcome: &Outcome, names: bool) {
         let played = self.played.fetch_add(1, Ordering::Relaxed) + 1;
         let mut lines = String::new();
         if !outcome.failures.is_empty() {
@@ -100,7 +99,7 @@ impl<'a> Progress<'a> {
         }
         let elapsed = self.began.elapsed();
         let mut last = self.last_printed.lock();
-        if elapsed >= *last + REPORT_EVERY {
+        if elapsed >= *last + PROGRESS_INTERVAL {
             *last = elapsed;
             let of = if self.wanted.seeds == u64::MAX {
                 String::new()

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_ownership::{
-    Answer, Command, Incarnation, Map, NodeName, Rejection, Shard, State as IncarnationState, View, apply,
+    Command, Incarnation, Map, NodeName, Outcome, Rejection, Shard, State as IncarnationState, View, apply,
 };
 use holdfast_runtime::watch;
 use parking_lot::Mutex;
@@ -30,45 +30,38 @@ struct Inner {
 
 struct State {
     view: Arc<View>,
-    seats: BTreeMap<u64, Arc<Seen>>,
+    seats: BTreeMap<u64, Arc<MapView>>,
     seated: u64,
-    /// There is no leader until this time.
     leaderless_until: u64,
     /// `unsure` is the rate of unknown outcomes, and `stale` is the rate of delayed map updates. Both are per
     /// thousand.
-    unsure: u64,
+    unknown_per_mille: u64,
     stale: u64,
     changes: u64,
-    /// When each shard last changed its owner.
-    since: BTreeMap<u16, u64>,
+    owned_since: BTreeMap<u16, u64>,
 }
 
 /// One process's view of the map.
-struct Seen {
+struct MapView {
     view: Mutex<Arc<View>>,
     changed: watch::Sender<u64>,
     cut: Gate,
 }
 
 impl Log {
-    /// A log that is bootstrapped with this generation.
-    pub fn found(
-        world: &World,
-        (rng, coverage): (&Rng, &Coverage),
-        (generation, shards): (u32, u16),
-    ) -> Self {
+    pub fn bootstrap(world: &World, rng: &Rng, coverage: &Coverage, generation: u32, shards: u16) -> Self {
         let mut map = Map::default();
         let founded = apply(&mut map, &Command::Found { generation, shards }, 1);
-        assert_eq!(founded, Ok(Answer::Done), "bootstrapping a new map should succeed");
+        assert_eq!(founded, Ok(Outcome::Done), "bootstrapping a new map should succeed");
         let state = State {
-            view: Arc::new(View { map: Arc::new(map), applied: 1 }),
+            view: Arc::new(View { map: Arc::new(map), applied_index: 1 }),
             seats: BTreeMap::new(),
             seated: 0,
             leaderless_until: 0,
-            unsure: 0,
+            unknown_per_mille: 0,
             stale: 0,
             changes: 0,
-            since: BTreeMap::new(),
+            owned_since: BTreeMap::new(),
         };
         let world = world.clone();
         let rng = rng.fork();
@@ -76,7 +69,6 @@ impl Log {
         Self(Arc::new(Inner { world, rng, coverage, state: Mutex::new(state) }))
     }
 
-    /// Leaves the log without a leader for `pause`.
     pub fn lose_leader(&self, pause: Duration) {
         let until = self.0.world.now() + u64::try_from(pause.as_nanos()).unwrap_or(0);
         let mut state = self.0.state.lock();
@@ -84,17 +76,15 @@ impl Log {
     }
 
     /// Sets the rates of unknown outcomes and delayed map updates, per thousand.
-    pub fn fault_rates(&self, (unsure, stale): (u64, u64)) {
+    pub fn set_fault_rates(&self, unsure: u64, stale: u64) {
         let mut state = self.0.state.lock();
-        (state.unsure, state.stale) = (unsure, stale);
+        (state.unknown_per_mille, state.stale) = (unsure, stale);
     }
 
-    /// The number of ownership changes so far.
-    pub fn changes(&self) -> u64 {
+    pub fn ownership_changes(&self) -> u64 {
         self.0.state.lock().changes
     }
 
-    /// The latest map.
     pub fn map(&self) -> Arc<Map> {
         self.0.state.lock().view.map.clone()
     }
@@ -103,50 +93,48 @@ impl Log {
     pub fn incarnation_of(&self, node: &str) -> Option<Incarnation> {
         let map = self.map();
         let incarnation = map.nodes().get(&NodeName::from(node))?.incarnation;
-        map.state(incarnation).is_some_and(IncarnationState::owns).then_some(incarnation)
+        map.state(incarnation).is_some_and(IncarnationState::can_own_shards).then_some(incarnation)
     }
 
-    /// The epoch of a shard.
     pub fn epoch(&self, shard: u16) -> u64 {
-        self.map().holding(Shard(shard)).map_or(0, |holding| holding.epoch.0)
+        self.map().ownership(Shard(shard)).map_or(0, |holding| holding.epoch.0)
     }
 
-    /// When a shard last changed its owner.
-    pub fn since(&self, shard: u16) -> u64 {
-        self.0.state.lock().since.get(&shard).copied().unwrap_or_default()
+    pub fn owned_since(&self, shard: u16) -> u64 {
+        self.0.state.lock().owned_since.get(&shard).copied().unwrap_or_default()
     }
 
     /// Commits a command now. Nodes see it after a delay.
-    pub fn apply(&self, command: &Command) -> Result<Answer, Rejection> {
+    pub fn apply(&self, command: &Command) -> Result<Outcome, Rejection> {
         let mut state = self.0.state.lock();
-        let index = state.view.applied + 1;
+        let index = state.view.applied_index + 1;
         let mut map = Map::clone(&state.view.map);
         let answer = apply(&mut map, command, index);
         let moved = map.shards().zip(state.view.map.shards()).filter(|(now, before)| now != before);
         let moved: Vec<u16> = moved.map(|((shard, _), _)| shard.0).collect();
         state.changes += moved.len() as u64;
         let now = self.0.world.now();
-        state.since.extend(moved.into_iter().map(|shard| (shard, now)));
-        let view = Arc::new(View { map: Arc::new(map), applied: index });
+        state.owned_since.extend(moved.into_iter().map(|shard| (shard, now)));
+        let view = Arc::new(View { map: Arc::new(map), applied_index: index });
         state.view = view.clone();
         let seats = state.seats.clone();
         let stale = state.stale;
         drop(state);
-        self.0.world.note(&format!("log {index}: {command}: {answer:?}"));
+        self.0.world.trace_line(&format!("log {index}: {command}: {answer:?}"));
         for seen in seats.into_values() {
-            let late = self.0.rng.happens(stale);
+            let late = self.0.rng.per_mille(stale);
             let wait = if late { self.0.rng.between(50_000, 3_000_000) } else { self.0.rng.below(3_000) };
-            self.notify(seen, (view.clone(), wait));
+            self.notify(seen, view.clone(), wait);
         }
         answer
     }
 
-    fn notify(&self, seen: Arc<Seen>, (view, micros): (Arc<View>, u64)) {
+    fn notify(&self, seen: Arc<MapView>, view: Arc<View>, micros: u64) {
         let log = self.clone();
-        self.0.world.after(Duration::from_micros(micros), move || {
-            if seen.cut.is_shut() {
+        self.0.world.run_after(Duration::from_micros(micros), move || {
+            if seen.cut.is_closed() {
                 // Retry until the partition heals.
-                log.notify(seen.clone(), (view, 100_000));
+                log.notify(seen.clone(), view, 100_000);
                 return;
             }
             seen.see(&view);
@@ -154,14 +142,14 @@ impl Log {
     }
 }
 
-impl Seen {
+impl MapView {
     fn see(&self, view: &Arc<View>) {
         let mut now = self.view.lock();
-        if view.applied <= now.applied {
+        if view.applied_index <= now.applied_index {
             return;
         }
         *now = view.clone();
         drop(now);
-        self.changed.send_replace(view.applied);
+        self.changed.send_replace(view.applied_index);
     }
 }

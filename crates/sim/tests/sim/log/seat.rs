@@ -4,42 +4,43 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast_ownership::{Answer, Command, View};
+use holdfast_ownership::{Command, Outcome, View};
 use holdfast_runtime::watch;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::ownership::{OwnershipLog, ProposalUnknown};
 
-use super::{Log, Seen};
+use super::{Log, MapView};
 use crate::world::Gate;
 
 /// Implements `OwnershipLog` for one process.
 pub struct LogClient {
     log: Log,
-    seen: Arc<Seen>,
+    seen: Arc<MapView>,
     number: u64,
 }
 
 impl LogClient {
     /// Connects, starting with the latest map.
-    pub fn take(log: &Log) -> Arc<Self> {
+    pub fn connect(log: &Log) -> Arc<Self> {
         let mut state = log.0.state.lock();
         state.seated += 1;
         let number = state.seated;
         let view = parking_lot::Mutex::new(state.view.clone());
-        let seen =
-            Arc::new(Seen { view, changed: watch::channel(state.view.applied).0, cut: Gate::default() });
+        let seen = Arc::new(MapView {
+            view,
+            changed: watch::channel(state.view.applied_index).0,
+            cut: Gate::default(),
+        });
         state.seats.insert(number, seen.clone());
         drop(state);
         Arc::new(Self { log: log.clone(), seen, number })
     }
 
-    /// Starts or ends a network partition between this process and the log.
-    pub fn cut(&self, off: bool) {
-        self.seen.cut.shut(off);
+    pub fn set_partitioned(&self, off: bool) {
+        self.seen.cut.set_closed(off);
     }
 
-    /// Disconnects.
-    pub fn leave(&self) {
+    pub fn disconnect(&self) {
         self.log.0.state.lock().seats.remove(&self.number);
     }
 }
@@ -53,32 +54,32 @@ impl OwnershipLog for LogClient {
         self.seen.changed.subscribe()
     }
 
-    fn propose(&self, command: Command) -> BoxFuture<Result<Answer, ProposalUnknown>> {
+    fn propose(&self, command: Command) -> BoxFuture<Result<Outcome, ProposalUnknown>> {
         let log = self.log.clone();
         let seen = self.seen.clone();
         Box::pin(async move {
-            seen.cut.passes().await;
-            log.reached().await;
+            seen.cut.until_open().await;
+            log.wait_for_leader().await;
             if log.fails() {
-                log.perhaps_later(command);
+                log.maybe_commit_later(command);
                 return Err(ProposalUnknown("the proposal timed out".into()));
             }
             let joins = matches!(command, Command::Join(_));
             let answer = log.apply(&command);
-            let index = log.0.state.lock().view.applied;
+            let index = log.0.state.lock().view.applied_index;
             log.pause(3_000).await;
-            seen.cut.passes().await;
+            seen.cut.until_open().await;
             if log.fails() {
                 return Err(ProposalUnknown("its answer was lost".into()));
             }
             // As with Raft, a proposer sees its own change before it gets the response.
             let view = log.0.state.lock().view.clone();
-            if view.applied >= index {
+            if view.applied_index >= index {
                 seen.see(&view);
             }
             match answer {
                 // As in the production adapter, a rejection of anything but a join counts as `Unchanged`.
-                Err(_) if !joins => Ok(Answer::Unchanged),
+                Err(_) if !joins => Ok(Outcome::Unchanged),
                 answer => answer.map_err(|rejection| ProposalUnknown(rejection.to_string())),
             }
         })
@@ -87,7 +88,7 @@ impl OwnershipLog for LogClient {
 
 impl Log {
     /// Waits for the network delay, and until there is a leader.
-    async fn reached(&self) {
+    async fn wait_for_leader(&self) {
         self.pause(3_000).await;
         loop {
             let until = self.0.state.lock().leaderless_until;
@@ -99,12 +100,11 @@ impl Log {
         }
     }
 
-    /// Commits the command after a delay, or never.
-    fn perhaps_later(&self, command: Command) {
-        if self.0.rng.happens(500) {
+    fn maybe_commit_later(&self, command: Command) {
+        if self.0.rng.per_mille(500) {
             let log = self.clone();
             let wait = Duration::from_millis(self.0.rng.below(5_000));
-            self.0.world.after(wait, move || {
+            self.0.world.run_after(wait, move || {
                 // The proposer has already timed out.
                 let _ = log.apply(&command);
             });
@@ -112,10 +112,10 @@ impl Log {
     }
 
     fn fails(&self) -> bool {
-        let unsure = self.0.state.lock().unsure;
-        let fails = self.0.rng.happens(unsure);
+        let unsure = self.0.state.lock().unknown_per_mille;
+        let fails = self.0.rng.per_mille(unsure);
         if fails {
-            self.0.coverage.see("a proposal to the log had an unknown outcome");
+            self.0.coverage.count("a proposal to the log had an unknown outcome");
         }
         fails
     }

@@ -28,59 +28,55 @@ struct Inner {
 #[derive(Default)]
 struct State {
     /// The blocked directions, as `(from, to)`.
-    cuts: BTreeSet<(String, String)>,
-    /// Lost messages per thousand.
-    lost: u64,
-    /// The maximum one-way delay, in microseconds.
-    way: u64,
+    blocked_links: BTreeSet<(String, String)>,
+    loss_per_mille: u64,
+    delay_micros_max: u64,
 }
 
 impl Net {
     pub fn new(world: &World, rng: &Rng) -> Self {
-        let state = Mutex::new(State { way: 1_000, ..State::default() });
+        let state = Mutex::new(State { delay_micros_max: 1_000, ..State::default() });
         let changed = watch::channel(0).0;
         Self(Arc::new(Inner { world: world.clone(), rng: rng.fork(), state, changed }))
     }
 
     /// Sets the losses per thousand, and the maximum one-way delay in microseconds.
-    pub fn fault_rates(&self, (lost, way): (u64, u64)) {
+    pub fn set_fault_rates(&self, lost: u64, way: u64) {
         let mut state = self.0.state.lock();
-        (state.lost, state.way) = (lost, way);
+        (state.loss_per_mille, state.delay_micros_max) = (lost, way);
     }
 
-    /// Blocks or unblocks one direction.
-    pub fn cut(&self, from: &str, to: &str, off: bool) {
+    pub fn set_blocked(&self, from: &str, to: &str, off: bool) {
         let way = (from.to_owned(), to.to_owned());
         let mut state = self.0.state.lock();
         if off {
-            state.cuts.insert(way);
+            state.blocked_links.insert(way);
         } else {
-            state.cuts.remove(&way);
+            state.blocked_links.remove(&way);
         }
         drop(state);
         self.0.changed.send_modify(|changes| *changes += 1);
     }
 
-    /// Ends all network faults.
     pub fn heal(&self) {
         let mut state = self.0.state.lock();
-        state.cuts.clear();
-        (state.lost, state.way) = (0, 1_000);
+        state.blocked_links.clear();
+        (state.loss_per_mille, state.delay_micros_max) = (0, 1_000);
         drop(state);
         self.0.changed.send_modify(|changes| *changes += 1);
     }
 
     fn is_cut(&self, from: &str, to: &str) -> bool {
-        self.0.state.lock().cuts.contains(&(from.to_owned(), to.to_owned()))
+        self.0.state.lock().blocked_links.contains(&(from.to_owned(), to.to_owned()))
     }
 
     /// Decides whether a message is lost, and its delay in microseconds.
-    fn fate(&self) -> (bool, u64) {
+    fn random_loss_and_delay(&self) -> (bool, u64) {
         let state = self.0.state.lock();
-        let lost = state.lost;
-        let way = state.way;
+        let lost = state.loss_per_mille;
+        let way = state.delay_micros_max;
         drop(state);
-        (self.0.rng.happens(lost), self.0.rng.below(way))
+        (self.0.rng.per_mille(lost), self.0.rng.below(way))
     }
 
     async fn until_cut(&self, from: &str, to: &str) {

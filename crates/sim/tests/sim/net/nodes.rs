@@ -8,7 +8,7 @@ use holdfast_shard_api::StaffRouter;
 use parking_lot::Mutex;
 
 use crate::log::LogClient;
-use crate::store::port::Port;
+use crate::store::port::StoreLink;
 use crate::world::process::Process;
 
 /// A running process.
@@ -19,7 +19,7 @@ pub struct Node {
     pub serve: PeerServer,
     pub router: Arc<dyn StaffRouter>,
     pub seat: Arc<LogClient>,
-    pub port: Arc<Port>,
+    pub port: Arc<StoreLink>,
 }
 
 /// A shared handle to the registry.
@@ -45,7 +45,7 @@ impl Nodes {
     }
 
     /// The live processes, sorted by name.
-    pub fn living(&self) -> Vec<Node> {
+    pub fn live(&self) -> Vec<Node> {
         self.0.lock().values().filter(|node| !node.process.is_dead()).cloned().collect()
     }
 }

@@ -14,10 +14,8 @@ use holdfast_shard_api::nodes::{Method, NoResponse, Peers};
 
 use super::{Net, Node, Nodes};
 
-/// Items in flight per stream.
 const STREAM_CAPACITY: usize = 64;
 
-/// One node's connections to its peers.
 pub struct PeerLinks {
     net: Net,
     nodes: Nodes,
@@ -29,15 +27,14 @@ impl PeerLinks {
         Arc::new(Self { net: net.clone(), nodes: nodes.clone(), from: from.to_owned() })
     }
 
-    /// The live process with this name.
-    fn to(&self, node: &str) -> Result<Node, NoResponse> {
+    fn live_node(&self, node: &str) -> Result<Node, NoResponse> {
         self.nodes.get(node).filter(|node| !node.process.is_dead()).ok_or(NoResponse)
     }
 }
 
 /// Waits for a one-way trip. Returns false if the message is lost.
-async fn goes(net: &Net, from: &str, to: &str) -> bool {
-    let (lost, micros) = net.fate();
+async fn transmit(net: &Net, from: &str, to: &str) -> bool {
+    let (lost, micros) = net.random_loss_and_delay();
     net.0.world.sleep(Duration::from_micros(micros)).await;
     !lost && !net.is_cut(from, to)
 }
@@ -55,13 +52,13 @@ impl Peers for PeerLinks {
         within: Duration,
     ) -> BoxFuture<Result<Bytes, NoResponse>> {
         let net = self.net.clone();
-        let reached = self.to(node);
+        let reached = self.live_node(node);
         let from = self.from.clone();
         let to = node.to_owned();
         let late = self.net.0.world.sleep(within);
         let asked = async move {
             let reached = reached?;
-            if !goes(&net, &from, &to).await {
+            if !transmit(&net, &from, &to).await {
                 // A lost request shows only as a timeout.
                 return std::future::pending().await;
             }
@@ -69,8 +66,8 @@ impl Peers for PeerLinks {
             let asking = from.clone();
             let answer = async move { serve.call(&asking, method, body).await };
             // A dying process resets the connection.
-            let answer = reached.process.within(answer).await.ok_or(NoResponse)??;
-            if !goes(&net, &to, &from).await {
+            let answer = reached.process.run_inside(answer).await.ok_or(NoResponse)??;
+            if !transmit(&net, &to, &from).await {
                 return std::future::pending().await;
             }
             Ok(answer)
@@ -84,7 +81,7 @@ impl Peers for PeerLinks {
     }
 
     fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, NoResponse> {
-        let reached = self.to(node)?;
+        let reached = self.live_node(node)?;
         let (down, downs) = mpsc::channel(STREAM_CAPACITY);
         let net = self.net.clone();
         let from = self.from.clone();
@@ -99,7 +96,7 @@ impl Peers for PeerLinks {
         };
         let opener = from.clone();
         process.spawn(Box::pin(async move {
-            select(serve.stream(&opener, open, down).boxed(), cut.boxed()).await;
+            select(serve.serve_stream(&opener, open, down).boxed(), cut.boxed()).await;
         }));
         let next = move |mut downs: mpsc::Receiver<Bytes>| {
             let net = net.clone();
@@ -110,7 +107,7 @@ impl Peers for PeerLinks {
                 let Either::Left((Some(item), _)) = select(downs.recv().boxed(), cut).await else {
                     return None;
                 };
-                let (_, micros) = net.fate();
+                let (_, micros) = net.random_loss_and_delay();
                 net.0.world.sleep(Duration::from_micros(micros)).await;
                 (!net.is_cut(&to, &from)).then_some((item, downs))
             }

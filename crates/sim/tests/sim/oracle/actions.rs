@@ -7,7 +7,7 @@ use holdfast_base::types::{Seq, SessionId};
 use holdfast_domain::session::event::{ActionEnd, ActionEvent, ActionOutcome, ActionStep, Event, EventKind};
 
 use super::{Oracle, replay};
-use crate::cluster::shop::Arrival;
+use crate::cluster::shop::ActionArrival;
 use crate::coverage::Coverage;
 use crate::store::Store;
 
@@ -18,15 +18,17 @@ fn action(event: &Event) -> Option<&ActionEvent> {
 impl Oracle {
     /// The latest proposal that a reader has seen.
     pub fn latest_proposal(&self, id: SessionId) -> Option<Seq> {
-        self.with(id, |session| session.shown.values().rev().find_map(|event| Some(action(event)?.proposal)))
+        self.with(id, |session| {
+            session.shown_events.values().rev().find_map(|event| Some(action(event)?.proposal))
+        })
     }
 
     /// Compares the receiver's log with the records, after all sessions are archived.
-    pub fn audit_actions(&self, store: &Store, arrivals: &[Arrival], coverage: &Coverage) {
+    pub fn audit_actions(&self, store: &Store, arrivals: &[ActionArrival], coverage: &Coverage) {
         let sessions: Vec<SessionId> = self.0.sessions.lock().keys().copied().collect();
         for id in sessions {
-            let record = replay::record(store, id).unwrap_or_default();
-            let own: Vec<&Arrival> = arrivals.iter().filter(|arrival| arrival.session == id).collect();
+            let record = replay::read_record(store, id).unwrap_or_default();
+            let own: Vec<&ActionArrival> = arrivals.iter().filter(|arrival| arrival.session == id).collect();
             let found = audit(&record, &own, coverage);
             self.fails(found.into_iter().map(|what| format!("{id}: P15: {what}")));
         }
@@ -34,7 +36,7 @@ impl Oracle {
 }
 
 /// Each proposal of a conversation has its own arguments.
-fn audit(record: &[Event], arrivals: &[&Arrival], coverage: &Coverage) -> Vec<String> {
+fn audit(record: &[Event], arrivals: &[&ActionArrival], coverage: &Coverage) -> Vec<String> {
     let mut found = Vec::new();
     let mut unexplained = arrivals.to_vec();
     for first in record.iter().filter_map(action) {
@@ -68,7 +70,7 @@ fn audit(record: &[Event], arrivals: &[&Arrival], coverage: &Coverage) -> Vec<St
             (own.len() > 1, "an idempotent action was sent again after a takeover"),
         ] {
             if is_seen {
-                coverage.see(what);
+                coverage.count(what);
             }
         }
     }

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_base::types::{AgentId, JournalId, Purpose, ReservationId, Terms};
+use holdfast_base::types::{AgentId, JournalId, ReservationId, ReservationPurpose, ReservationTerms};
 use holdfast_domain::agent::event::AgentEventKind;
 use holdfast_domain::stored;
 use holdfast_shard_api::AgentSummary;
@@ -14,23 +14,20 @@ use super::replay;
 use crate::people::words::AGENTS;
 use crate::store::Store;
 
-/// Checks an agent's current summary.
-pub(super) fn stands(name: &str, capacity: u32, summary: &AgentSummary) -> Option<String> {
+pub(super) fn check_summary(name: &str, capacity: u32, summary: &AgentSummary) -> Option<String> {
     let held: u32 = summary.held.values().map(|held| offered(&held.terms)).sum();
     (held > capacity).then(|| format!("P9: {name} has load {held} but capacity {capacity}"))
 }
 
-fn offered(terms: &Terms) -> u32 {
-    if terms.purpose == Purpose::Offer { terms.weight } else { 0 }
+fn offered(terms: &ReservationTerms) -> u32 {
+    if terms.purpose == ReservationPurpose::Offer { terms.weight } else { 0 }
 }
 
-/// A summary of an archived working day.
 #[derive(Default)]
-struct Day {
-    /// The highest sum of offered weights.
-    most: u32,
+struct DaySummary {
+    peak_weight: u32,
     /// The reservations held at the start of the day. `ended` has those held at its end.
-    began: BTreeSet<ReservationId>,
+    held_at_start: BTreeSet<ReservationId>,
     ended: BTreeSet<ReservationId>,
 }
 
@@ -38,10 +35,10 @@ struct Day {
 pub(super) fn audit(store: &Store) -> Vec<String> {
     let mut found = Vec::new();
     for (name, _, capacity) in AGENTS {
-        let mut before = Day::default();
+        let mut before = DaySummary::default();
         for run in 1.. {
             let id = JournalId::Agent(AgentId(name.into()), run);
-            if store.all(Table::Records, &keys::journal(&id).into()).is_empty() {
+            if store.partition_rows(Table::Records, &keys::journal(&id).into()).is_empty() {
                 break;
             }
             let day = match day(store, &id) {
@@ -51,11 +48,14 @@ pub(super) fn audit(store: &Store) -> Vec<String> {
                     break;
                 }
             };
-            if day.most > capacity {
-                found.push(format!("P9: {name} had load {} but capacity {capacity} on day {run}", day.most));
+            if day.peak_weight > capacity {
+                found.push(format!(
+                    "P9: {name} had load {} but capacity {capacity} on day {run}",
+                    day.peak_weight
+                ));
             }
-            if day.began != before.ended {
-                let began = &day.began;
+            if day.held_at_start != before.ended {
+                let began = &day.held_at_start;
                 let ended = &before.ended;
                 found.push(format!("P9: day {run} of {name} begins with {began:?} after {ended:?}"));
             }
@@ -65,15 +65,15 @@ pub(super) fn audit(store: &Store) -> Vec<String> {
     found
 }
 
-fn day(store: &Store, id: &JournalId) -> Result<Day, String> {
+fn day(store: &Store, id: &JournalId) -> Result<DaySummary, String> {
     let mut held = BTreeMap::new();
-    let mut day = Day::default();
-    for (seq, body) in replay::parts(store, id)?.1 {
+    let mut day = DaySummary::default();
+    for (seq, body) in replay::read_parts(store, id)?.1 {
         let event = stored::decode_agent_event(seq, &body).map_err(|error| error.to_string())?;
         match event.what {
             AgentEventKind::Opened { held: before, .. } => {
                 held.extend(before.iter().map(|(id, held)| (*id, offered(&held.terms))));
-                day.began = before.into_keys().collect();
+                day.held_at_start = before.into_keys().collect();
             }
             AgentEventKind::Reserved { reservation, terms, .. } => {
                 held.insert(reservation, offered(&terms));
@@ -84,7 +84,7 @@ fn day(store: &Store, id: &JournalId) -> Result<Day, String> {
             AgentEventKind::Ended { held } => day.ended = held.into_keys().collect(),
             _ => {}
         }
-        day.most = day.most.max(held.values().sum());
+        day.peak_weight = day.peak_weight.max(held.values().sum());
     }
     Ok(day)
 }

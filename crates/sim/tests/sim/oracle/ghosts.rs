@@ -4,26 +4,26 @@ use std::sync::Arc;
 
 use holdfast_domain::session::event::Event;
 
-use super::Session;
+use super::ObservedSession;
 
 /// Checks that all readers see the same event at a seq.
-pub(super) fn shown(session: &Session, event: &Arc<Event>) -> Option<String> {
-    let before = session.shown.get(&event.seq.0)?;
+pub(super) fn check_shown(session: &ObservedSession, event: &Arc<Event>) -> Option<String> {
+    let before = session.shown_events.get(&event.seq.0)?;
     (before != event)
         .then(|| format!("P4: {} is shown as {:?} and was shown as {:?}", event.seq, event.what, before.what))
 }
 
 /// Checks that the record has every event that was shown, and no rejected request.
-pub(super) fn audit(session: &Session, record: &[Event]) -> Vec<String> {
+pub(super) fn audit(session: &ObservedSession, record: &[Event]) -> Vec<String> {
     let mut found = Vec::new();
-    for (seq, event) in &session.shown {
+    for (seq, event) in &session.shown_events {
         let stands = usize::try_from(*seq).ok().and_then(|seq| record.get(seq.checked_sub(1)?));
         if stands != Some(&**event) {
             found.push(format!("P4: {:?} was shown at {seq}, which holds {:?}", event.what, stands));
         }
     }
-    for (id, why) in session.refused.iter().filter(|(id, _)| !session.acked.contains_key(*id)) {
-        if let Some(event) = record.iter().find(|event| event.id.as_ref() == Some(id)) {
+    for (id, why) in session.rejected.iter().filter(|(id, _)| !session.acked_seqs.contains_key(*id)) {
+        if let Some(event) = record.iter().find(|event| event.request_id.as_ref() == Some(id)) {
             found.push(format!("P4: {} was rejected ({why}) but is stored at {}", id.0, event.seq));
         }
     }

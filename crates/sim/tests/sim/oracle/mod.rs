@@ -42,40 +42,32 @@ use parking_lot::Mutex;
 use crate::store::Store;
 use crate::world::World;
 
-/// The maximum number of recorded failures.
-const KEPT: usize = 20;
+const FAILURES_MAX: usize = 20;
 
-/// Everything that clients have observed of one session.
 #[derive(Default)]
-pub struct Session {
-    /// The events that any reader saw, by seq.
-    shown: BTreeMap<u64, Arc<Event>>,
-    /// The seq at which readers saw each message.
-    stands: BTreeMap<MessageId, u64>,
-    /// The requests, by id.
-    asked: BTreeMap<MessageId, ActRequest>,
-    /// The seq of each acknowledged message.
-    acked: BTreeMap<MessageId, u64>,
+pub struct ObservedSession {
+    shown_events: BTreeMap<u64, Arc<Event>>,
+    shown_seqs: BTreeMap<MessageId, u64>,
+    requests: BTreeMap<MessageId, ActRequest>,
+    acked_seqs: BTreeMap<MessageId, u64>,
     /// The requests that were rejected permanently.
-    refused: BTreeMap<MessageId, String>,
+    rejected: BTreeMap<MessageId, String>,
     /// Each pair of seqs that a reader saw in succession.
-    steps: Vec<(Level, u64, u64)>,
+    successive_seqs: Vec<(AccessLevel, u64, u64)>,
 }
 
-/// A reader's access level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Level {
+enum AccessLevel {
     Customer,
     Staff,
 }
 
-/// A shared handle to the oracle.
 #[derive(Clone)]
 pub struct Oracle(Arc<Inner>);
 
 struct Inner {
     world: World,
-    sessions: Mutex<BTreeMap<SessionId, Session>>,
+    sessions: Mutex<BTreeMap<SessionId, ObservedSession>>,
     failures: Mutex<Vec<String>>,
 }
 
@@ -91,41 +83,39 @@ impl Oracle {
         self.0.failures.lock().clone()
     }
 
-    /// Whether no violation has been found.
     pub fn has_no_failures(&self) -> bool {
         self.0.failures.lock().is_empty()
     }
 
     fn fails(&self, found: impl IntoIterator<Item = String>) {
         for failure in found {
-            self.0.world.note(&format!("FAILURE {failure}"));
+            self.0.world.trace_line(&format!("FAILURE {failure}"));
             let mut failures = self.0.failures.lock();
-            if failures.len() < KEPT {
+            if failures.len() < FAILURES_MAX {
                 failures.push(failure);
             }
         }
     }
 
-    fn with<R>(&self, id: SessionId, act: impl FnOnce(&mut Session) -> R) -> R {
+    fn with<R>(&self, id: SessionId, act: impl FnOnce(&mut ObservedSession) -> R) -> R {
         act(self.0.sessions.lock().entry(id).or_default())
     }
 
-    /// Records a request or its retry.
-    pub fn asks(&self, id: SessionId, _who: &Principal, ask: &ActRequest) {
-        self.with(id, |session| session.asked.insert(ask.id.clone(), ask.clone()));
+    pub fn record_request(&self, id: SessionId, _who: &Principal, ask: &ActRequest) {
+        self.with(id, |session| session.requests.insert(ask.id.clone(), ask.clone()));
     }
 
     /// Checks and records an acknowledgement.
-    pub fn acknowledged(&self, (id, _who): (SessionId, &Principal), ask: &ActRequest, receipt: &Receipt) {
-        self.0.world.note(&format!("{id}: {} is acknowledged at {}", ask.id.0, receipt.seq));
+    pub fn record_ack(&self, id: SessionId, _who: &Principal, ask: &ActRequest, receipt: &Receipt) {
+        self.0.world.trace_line(&format!("{id}: {} is acknowledged at {}", ask.id.0, receipt.seq));
         let found = self.with(id, |session| {
             let mut found = Vec::new();
             // Other acts may be no-ops that produce no event.
             if matches!(ask.act, Act::Send { .. } | Act::Create { .. }) {
-                found.extend(owners::acknowledged(session, &ask.id, receipt));
-                found.extend(once::acknowledged(session, &ask.id, receipt));
-                found.extend(durable::acknowledged(session, &ask.id, receipt));
-                session.acked.insert(ask.id.clone(), receipt.seq.0);
+                found.extend(owners::check_ack(session, &ask.id, receipt));
+                found.extend(once::check_ack(session, &ask.id, receipt));
+                found.extend(durable::check_ack(session, &ask.id, receipt));
+                session.acked_seqs.insert(ask.id.clone(), receipt.seq.0);
             }
             found
         });
@@ -133,51 +123,49 @@ impl Oracle {
     }
 
     /// Checks and records a permanent rejection.
-    pub fn rejected(&self, (id, _who): (SessionId, &Principal), ask: &ActRequest, error: &RequestError) {
-        self.0.world.note(&format!("{id}: {} is refused: {error}", ask.id.0));
+    pub fn record_rejection(&self, id: SessionId, _who: &Principal, ask: &ActRequest, error: &RequestError) {
+        self.0.world.trace_line(&format!("{id}: {} is refused: {error}", ask.id.0));
         let found = self.with(id, |session| {
-            session.refused.insert(ask.id.clone(), error.to_string());
-            durable::rejected(ask, error)
+            session.rejected.insert(ask.id.clone(), error.to_string());
+            durable::check_rejection(ask, error)
         });
         self.fails(found.map(|what| format!("{id}: {what}")));
     }
 
-    /// Checks a permanent rejection of a read.
-    pub fn unreadable(&self, id: SessionId, _who: &Principal, after: Seq, error: &RequestError) {
-        let why = durable::unsound(error);
+    pub fn check_read_rejection(&self, id: SessionId, _who: &Principal, after: Seq, error: &RequestError) {
+        let why = durable::describe_impossible(error);
         self.fails(why.map(|why| format!("{id}: P1: a read after {after} failed because the session {why}")));
     }
 
-    /// Checks the response to a duplicate of an acknowledged request.
-    pub fn repeated(
+    pub fn check_duplicate(
         &self,
-        (id, of): (SessionId, &MessageId),
+        id: SessionId,
+        of: &MessageId,
         first: &Receipt,
         again: &Result<Receipt, RequestError>,
     ) {
-        self.fails(once::repeated(of, first, again).map(|what| format!("{id}: {what}")));
+        self.fails(once::check_duplicate(of, first, again).map(|what| format!("{id}: {what}")));
     }
 
     /// Checks and records an event that a reader received after seq `after`.
-    pub fn shown(&self, (id, principal): (SessionId, &Principal), after: Seq, event: &Arc<Event>) {
-        let level = if principal.roles.is_empty() { Level::Customer } else { Level::Staff };
+    pub fn record_shown(&self, id: SessionId, principal: &Principal, after: Seq, event: &Arc<Event>) {
+        let level = if principal.roles.is_empty() { AccessLevel::Customer } else { AccessLevel::Staff };
         let found = self.with(id, |session| {
             let mut found = Vec::new();
-            found.extend(order::shown(after, event));
-            found.extend(views::shown(level, event));
-            found.extend(ghosts::shown(session, event));
-            found.extend(once::shown(session, event));
-            found.extend(durable::shown(session, event));
-            session.steps.push((level, after.0, event.seq.0));
-            session.shown.entry(event.seq.0).or_insert_with(|| event.clone());
+            found.extend(order::check_shown(after, event));
+            found.extend(views::check_shown(level, event));
+            found.extend(ghosts::check_shown(session, event));
+            found.extend(once::check_shown(session, event));
+            found.extend(durable::check_shown(session, event));
+            session.successive_seqs.push((level, after.0, event.seq.0));
+            session.shown_events.entry(event.seq.0).or_insert_with(|| event.clone());
             found
         });
         self.fails(found.into_iter().map(|what| format!("{id}: {what}")));
     }
 
-    /// Checks an agent's summary against their capacity.
-    pub fn capacity(&self, name: &str, capacity: u32, summary: &AgentSummary) {
-        self.fails(capacity::stands(name, capacity, summary));
+    pub fn check_capacity(&self, name: &str, capacity: u32, summary: &AgentSummary) {
+        self.fails(capacity::check_summary(name, capacity, summary));
     }
 
     /// The final check, after all sessions are archived: compares the records with everything that clients
@@ -186,7 +174,7 @@ impl Oracle {
         let sessions = self.0.sessions.lock();
         let mut found = Vec::new();
         for (id, session) in sessions.iter() {
-            let record = match replay::record(store, *id) {
+            let record = match replay::read_record(store, *id) {
                 Ok(record) => record,
                 Err(why) => {
                     found.push(format!("{id}: {why}"));

@@ -11,12 +11,11 @@ use holdfast_store::rows::Table;
 
 use crate::store::Store;
 
-/// The bytes of each event of a record.
-type Parts = Vec<(Seq, Vec<u8>)>;
+type EncodedEvents = Vec<(Seq, Vec<u8>)>;
 
 /// Reads a record's part 0 and its encoded events.
-pub(super) fn parts(store: &Store, id: &JournalId) -> Result<(RecordHead, Parts), String> {
-    let rows: Vec<(Bytes, Bytes)> = store.all(Table::Records, &keys::journal(id).into());
+pub(super) fn read_parts(store: &Store, id: &JournalId) -> Result<(RecordHead, EncodedEvents), String> {
+    let rows: Vec<(Bytes, Bytes)> = store.partition_rows(Table::Records, &keys::journal(id).into());
     let (first, rest) = rows.split_first().ok_or("there is no record")?;
     if first.0 != part_key(0) {
         return Err("the record has no part 0".into());
@@ -30,8 +29,8 @@ pub(super) fn parts(store: &Store, id: &JournalId) -> Result<(RecordHead, Parts)
 }
 
 /// All events of a session's record, for every audience.
-pub(super) fn record(store: &Store, id: SessionId) -> Result<Vec<Event>, String> {
-    let (_, events) = parts(store, &JournalId::Session(id))?;
+pub(super) fn read_record(store: &Store, id: SessionId) -> Result<Vec<Event>, String> {
+    let (_, events) = read_parts(store, &JournalId::Session(id))?;
     let read =
         |(seq, body): (Seq, Vec<u8>)| stored::decode_event(seq, &body).map_err(|error| error.to_string());
     events.into_iter().map(read).collect()
@@ -41,7 +40,7 @@ pub(super) fn record(store: &Store, id: SessionId) -> Result<Vec<Event>, String>
 pub(super) fn audit(store: &Store, id: SessionId, record: &[Event]) -> Vec<String> {
     let mut machine = Machine::new(id);
     record.iter().for_each(|event| machine.apply(event));
-    let archived = parts(store, &JournalId::Session(id)).and_then(|(proof, _)| {
+    let archived = read_parts(store, &JournalId::Session(id)).and_then(|(proof, _)| {
         stored::decode_session(&proof.state).map_err(|error| format!("its state cannot be read: {error}"))
     });
     match archived {

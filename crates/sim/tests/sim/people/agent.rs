@@ -2,7 +2,7 @@
 //! disappear.
 
 use holdfast_base::types::{AgentId, Audience, MessageId, ReservationId, SessionId};
-use holdfast_domain::agent::event::{AgentAct, Held, Stage};
+use holdfast_domain::agent::event::{AgentAct, HeldReservation, Stage};
 use holdfast_domain::session::input::Act;
 
 use super::ClientEnv;
@@ -16,13 +16,12 @@ struct Agent {
     asked: u64,
 }
 
-/// Runs one agent's successive working days.
-pub async fn live(env: ClientEnv, (name, queue, capacity): (&'static str, &'static str, u32)) {
+pub async fn run(env: ClientEnv, (name, queue, capacity): (&'static str, &'static str, u32)) {
     let mut agent = Agent { env, name, queue, capacity, asked: 0 };
-    agent.env.pause((0, 3_000)).await;
+    agent.env.sleep_between((0, 3_000)).await;
     while !agent.env.is_over() {
         agent.day().await;
-        agent.env.pause((1_000, 20_000)).await;
+        agent.env.sleep_between((1_000, 20_000)).await;
     }
 }
 
@@ -30,16 +29,16 @@ impl Agent {
     async fn day(&mut self) {
         let (device, queues) = (String::from("desk"), vec![self.queue.to_owned()]);
         self.act(AgentAct::SignIn { device, capacity: self.capacity, queues }).await;
-        self.act(AgentAct::State { ready: true, reason: None }).await;
+        self.act(AgentAct::SetReady { ready: true, reason: None }).await;
         let hours = self.env.rng.between(40, 400);
         for _ in 0..hours {
             if self.env.is_over() {
                 return;
             }
-            self.env.pause((50, 800)).await;
+            self.env.sleep_between((50, 800)).await;
             self.work_on_reservation().await;
         }
-        if self.env.rng.happens(500) {
+        if self.env.rng.per_mille(500) {
             self.act(AgentAct::SignOut { device: "desk".into() }).await;
         }
     }
@@ -53,30 +52,29 @@ impl Agent {
             let agent = agent.clone();
             let id = id.clone();
             let act = act.clone();
-            let answer = self.env.call(12_000, move |router| router.ask_agent(agent, id, act)).await;
+            let answer = self.env.call(12_000, move |router| router.act_as_agent(agent, id, act)).await;
             match answer {
-                Some(Err(error)) if super::is_retryable(&error) => self.env.pause((50, 300)).await,
+                Some(Err(error)) if super::is_retryable(&error) => self.env.sleep_between((50, 300)).await,
                 Some(Ok(_) | Err(_)) => return,
-                None => self.env.pause((50, 300)).await,
+                None => self.env.sleep_between((50, 300)).await,
             }
         }
     }
 
-    /// Reads the agent's reservations, and works on one.
     async fn work_on_reservation(&mut self) {
         let agent = AgentId(self.name.into());
-        let Some(Ok(summary)) = self.env.call(12_000, move |router| router.agent(agent)).await else {
+        let Some(Ok(summary)) = self.env.call(12_000, move |router| router.agent_summary(agent)).await else {
             return;
         };
-        self.env.oracle.capacity(self.name, self.capacity, &summary);
-        let held: Vec<(ReservationId, Held)> = summary.held.into_iter().collect();
+        self.env.oracle.check_capacity(self.name, self.capacity, &summary);
+        let held: Vec<(ReservationId, HeldReservation)> = summary.held.into_iter().collect();
         let Some((reservation, held)) = self.env.rng.pick(&held).cloned() else { return };
         match held.stage {
             Stage::Reserved => {}
-            Stage::Offered if self.env.rng.happens(800) => {
+            Stage::Offered if self.env.rng.per_mille(800) => {
                 self.ask(held.session, "accept", reservation, Act::Accept { reservation }).await;
             }
-            Stage::Offered if self.env.rng.happens(500) => {
+            Stage::Offered if self.env.rng.per_mille(500) => {
                 self.ask(held.session, "decline", reservation, Act::Decline { reservation }).await;
             }
             Stage::Offered => {}
@@ -86,11 +84,11 @@ impl Agent {
 
     async fn work(&mut self, session: SessionId, reservation: ReservationId) {
         let concludes = if self.queue == "slow" { 4 } else { 15 };
-        if self.env.rng.happens(concludes) {
+        if self.env.rng.per_mille(concludes) {
             let act = Act::Conclude { disposition: Some("done".into()), note: None };
             self.ask(session, "conclude", reservation, act).await;
-        } else if self.env.rng.happens(if self.queue == "slow" { 40 } else { 400 }) {
-            let audience = if self.env.rng.happens(200) { Audience::Staff } else { Audience::All };
+        } else if self.env.rng.per_mille(if self.queue == "slow" { 40 } else { 400 }) {
+            let audience = if self.env.rng.per_mille(200) { Audience::Staff } else { Audience::All };
             self.ask(session, "say", reservation, message("at your service", audience)).await;
         }
     }
@@ -104,7 +102,7 @@ impl Agent {
             _ => format!("{what}-{of}"),
         };
         let principal = staff(self.name);
-        let ask = ask(&principal, (&id, None), act);
+        let ask = ask(&principal, &id, None, act);
         self.env.retry_until_final(&principal, session, &ask).await;
     }
 }

@@ -9,61 +9,57 @@ use holdfast_shard_api::{Receipt, RequestError};
 use super::words::{ask, create_act, customer, message};
 use super::{ClientEnv, follower};
 
-/// A customer's behavior.
 #[derive(Clone, Copy, Debug)]
 pub struct Behavior {
-    /// The number of the session.
-    pub number: u64,
-    /// The number of messages to send.
+    pub session_number: u64,
     pub message_count: u64,
     /// Whether they sometimes pause until the session is dormant.
-    pub slow: bool,
+    pub is_slow: bool,
 }
 
 struct Customer {
     env: ClientEnv,
     session: SessionId,
-    /// The last seq that this customer knows.
-    known: u64,
+    known_seq: u64,
     said: Vec<(ActRequest, Receipt)>,
 }
 
 /// The maximum number of sessions per customer. An agent may close one before all messages are sent.
-const SESSIONS: u64 = 6;
+const SESSIONS_MAX: u64 = 6;
 
 /// Runs one customer, who starts a new session if the previous one ends early.
-pub async fn live(env: ClientEnv, manner: Behavior) {
-    env.pause((0, if manner.slow { 2_000 } else { 40_000 })).await;
+pub async fn run(env: ClientEnv, manner: Behavior) {
+    env.sleep_between((0, if manner.is_slow { 2_000 } else { 40_000 })).await;
     let mut left = manner.message_count;
-    for visit in 0..SESSIONS {
-        let session = super::words::session(env.seed, manner.number + visit * 100);
-        let mut customer = Customer { env: env.person(), session, known: 0, said: Vec::new() };
-        let service = if manner.slow { "slow" } else { "quick" };
-        if !customer.asks("create", create_act(service)).await {
+    for visit in 0..SESSIONS_MAX {
+        let session = super::words::session(env.seed, manner.session_number + visit * 100);
+        let mut customer = Customer { env: env.fork(), session, known_seq: 0, said: Vec::new() };
+        let service = if manner.is_slow { "slow" } else { "quick" };
+        if !customer.submit("create", create_act(service)).await {
             return;
         }
-        if !manner.slow {
-            follower::begin(&env, super::words::customer(), session);
-            follower::begin(&env, super::words::auditor(), session);
+        if !manner.is_slow {
+            follower::spawn(&env, super::words::customer(), session);
+            follower::spawn(&env, super::words::auditor(), session);
         }
-        left = customer.talk(manner, left).await;
+        left = customer.send_messages(manner, left).await;
         if left == 0 {
-            return customer.goes().await;
+            return customer.depart().await;
         }
     }
 }
 
 impl Customer {
     /// Sends up to `left` messages. Returns how many remain if the session ends first.
-    async fn talk(&mut self, manner: Behavior, left: u64) -> u64 {
+    async fn send_messages(&mut self, manner: Behavior, left: u64) -> u64 {
         for number in 0..left {
-            let rests = manner.slow && number > 0 && number % (manner.message_count / 3).max(1) == 0;
-            self.env.pause(if rests { (50_000, 70_000) } else { (5, 500) }).await;
+            let rests = manner.is_slow && number > 0 && number % (manner.message_count / 3).max(1) == 0;
+            self.env.sleep_between(if rests { (50_000, 70_000) } else { (5, 500) }).await;
             let id = format!("m{number}");
-            if !self.asks(&id, message(&format!("words {number}"), Audience::All)).await {
+            if !self.submit(&id, message(&format!("words {number}"), Audience::All)).await {
                 return left - number;
             }
-            if self.env.rng.happens(100) {
+            if self.env.rng.per_mille(100) {
                 self.send_duplicate().await;
             }
         }
@@ -71,22 +67,22 @@ impl Customer {
     }
 
     /// Closes, leaves or disappears.
-    async fn goes(&mut self) {
+    async fn depart(&mut self) {
         let way = self.env.rng.below(4);
         if way == 0 {
-            self.asks("close", Act::Close).await;
+            self.submit("close", Act::Close).await;
         } else if way == 1 {
-            self.asks("leave", Act::Leave { then: AfterLeave::CloseIfNoAgent }).await;
+            self.submit("leave", Act::Leave { then: AfterLeave::CloseIfNoAgent }).await;
         }
     }
 
     /// Retries an act until there is a result, and returns whether it was accepted.
-    async fn asks(&mut self, id: &str, act: Act) -> bool {
-        let after = (id != "create").then_some(self.known);
-        let ask = ask(&customer(), (id, after), act);
+    async fn submit(&mut self, id: &str, act: Act) -> bool {
+        let after = (id != "create").then_some(self.known_seq);
+        let ask = ask(&customer(), id, after, act);
         match self.env.retry_until_final(&customer(), self.session, &ask).await {
             Some(Ok(receipt)) => {
-                self.known = self.known.max(receipt.seq.0);
+                self.known_seq = self.known_seq.max(receipt.seq.0);
                 self.said.push((ask, receipt));
                 true
             }
@@ -100,7 +96,7 @@ impl Customer {
         let again: Option<Result<Receipt, RequestError>> =
             self.env.retry_until_final(&customer(), self.session, &ask).await;
         if let Some(again) = again {
-            self.env.oracle.repeated((self.session, &ask.id), &first, &again);
+            self.env.oracle.check_duplicate(self.session, &ask.id, &first, &again);
         }
     }
 }

@@ -13,12 +13,10 @@ use holdfast_shard_api::{Delivery, Mailbox, Principal, RequestError};
 use super::ClientEnv;
 use crate::net::Node;
 
-/// The capacity of a connection's mailbox.
-const PLACES: usize = 1_024;
+const MAILBOX_CAPACITY: usize = 1_024;
 
-/// Spawns a follower.
-pub fn begin(env: &ClientEnv, principal: Principal, session: SessionId) {
-    let follower = Follower { env: env.person(), principal, session, last: 0 };
+pub fn spawn(env: &ClientEnv, principal: Principal, session: SessionId) {
+    let follower = Follower { env: env.fork(), principal, session, last: 0 };
     env.spawn(follower.live());
 }
 
@@ -30,46 +28,43 @@ struct Follower {
 }
 
 /// What the reader does after a connection ends.
-enum End {
-    /// Reconnect and resume.
-    Again,
-    /// The stream has ended permanently.
-    Over,
+enum NextStep {
+    Reconnect,
+    Stop,
 }
 
 impl Follower {
     async fn live(mut self) {
         let mut before = None;
         while !self.env.is_over() {
-            let node = self.env.node().await;
+            let node = self.env.pick_node().await;
             if self.last > 0 && before.replace(node.name.clone()).is_some_and(|before| before != node.name) {
-                self.env.coverage.see("a follower resumed at another node");
+                self.env.coverage.count("a follower resumed at another node");
             }
-            match self.connect(&node).await {
-                End::Again => self.env.pause((5, 200)).await,
-                End::Over => return,
+            match self.run_connection(&node).await {
+                NextStep::Reconnect => self.env.sleep_between((5, 200)).await,
+                NextStep::Stop => return,
             }
         }
     }
 
-    /// Runs one connection until it ends.
-    async fn connect(&mut self, node: &Node) -> End {
-        let (mailbox, inbox) = Mailbox::open(PLACES);
+    async fn run_connection(&mut self, node: &Node) -> NextStep {
+        let (mailbox, inbox) = Mailbox::open(MAILBOX_CAPACITY);
         let router = node.router.clone();
         let principal = self.principal.clone();
         let session = self.session;
         let from = Seq(self.last);
         let to = mailbox.clone();
         let attached =
-            node.process.within(async move { router.attach(principal, session, from, to).await }).await;
+            node.process.run_inside(async move { router.attach(principal, session, from, to).await }).await;
         let end = match attached {
             Some(Ok(_)) => self.hear(inbox).await,
-            Some(Err(RequestError::Behind)) => self.page(node).await,
+            Some(Err(RequestError::Behind)) => self.read_page(node).await,
             Some(Err(error)) if !super::is_retryable(&error) => {
-                self.env.oracle.unreadable(self.session, &self.principal, Seq(self.last), &error);
-                End::Over
+                self.env.oracle.check_read_rejection(self.session, &self.principal, Seq(self.last), &error);
+                NextStep::Stop
             }
-            Some(Err(_)) | None => End::Again,
+            Some(Err(_)) | None => NextStep::Reconnect,
         };
         if !node.process.is_dead() {
             node.router.detach(session, &mailbox);
@@ -77,7 +72,7 @@ impl Follower {
         end
     }
 
-    async fn hear(&mut self, mut inbox: mpsc::Receiver<Delivery>) -> End {
+    async fn hear(&mut self, mut inbox: mpsc::Receiver<Delivery>) -> NextStep {
         // Connections also fail at random.
         let breaks = self.env.rng.between(500, 60_000);
         let mut broken = self.env.world.sleep(std::time::Duration::from_millis(breaks)).boxed();
@@ -87,39 +82,39 @@ impl Follower {
                     broken = rest;
                     delivery
                 }
-                Either::Left((None, _)) | Either::Right(_) => return End::Again,
+                Either::Left((None, _)) | Either::Right(_) => return NextStep::Reconnect,
             };
             match delivery {
                 Delivery::Event { event, .. } => self.shown(&event),
-                Delivery::Ended { resume: true, .. } => return End::Again,
-                Delivery::Ended { resume: false, .. } => return End::Over,
-                Delivery::Answer { .. }
+                Delivery::Ended { resume: true, .. } => return NextStep::Reconnect,
+                Delivery::Ended { resume: false, .. } => return NextStep::Stop,
+                Delivery::ActResult { .. }
                 | Delivery::Typing { .. }
-                | Delivery::Original { .. }
-                | Delivery::Agent(_)
-                | Delivery::Alert(_)
+                | Delivery::Unmasked { .. }
+                | Delivery::AgentEvent(_)
+                | Delivery::WorkbinAlert(_)
                 | Delivery::AgentEnded => {}
             }
         }
     }
 
-    /// Reads a page of events.
-    async fn page(&mut self, node: &Node) -> End {
+    async fn read_page(&mut self, node: &Node) -> NextStep {
         let router = node.router.clone();
         let principal = self.principal.clone();
         let session = self.session;
         let from = Seq(self.last);
-        let page = node.process.within(async move { router.page(principal, session, from, 50).await }).await;
-        let Some(Ok(page)) = page else { return End::Again };
+        let page =
+            node.process.run_inside(async move { router.page(principal, session, from, 50).await }).await;
+        let Some(Ok(page)) = page else { return NextStep::Reconnect };
         for event in &page.events {
             self.shown(event);
         }
         self.last = self.last.max(page.next.0);
-        if page.phase == Phase::Stopped && !page.more { End::Over } else { End::Again }
+        if page.phase == Phase::Stopped && !page.has_more { NextStep::Stop } else { NextStep::Reconnect }
     }
 
     fn shown(&mut self, event: &Arc<holdfast_domain::session::event::Event>) {
-        self.env.oracle.shown((self.session, &self.principal), Seq(self.last), event);
+        self.env.oracle.record_shown(self.session, &self.principal, Seq(self.last), event);
         self.last = self.last.max(event.seq.0);
     }
 }

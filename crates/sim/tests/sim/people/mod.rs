@@ -22,9 +22,8 @@ use crate::coverage::Coverage;
 use crate::log::Log;
 use crate::net::{Node, Nodes};
 use crate::oracle::Oracle;
-use crate::world::{FOREVER, Rng, World};
+use crate::world::{PERMANENT_GROUP, Rng, World};
 
-/// The environment that clients share.
 #[derive(Clone)]
 pub struct ClientEnv {
     pub world: World,
@@ -36,37 +35,35 @@ pub struct ClientEnv {
     pub seed: u64,
     pub shards: u16,
     pub inputs: Arc<AtomicU64>,
-    /// Set when all clients must stop.
-    pub over: Arc<AtomicBool>,
+    pub should_stop: Arc<AtomicBool>,
 }
 
 impl ClientEnv {
     /// A copy for a new client, with its own random stream.
-    pub fn person(&self) -> Self {
+    pub fn fork(&self) -> Self {
         Self { rng: self.rng.fork(), ..self.clone() }
     }
 
     pub fn is_over(&self) -> bool {
-        self.over.load(Ordering::Relaxed)
+        self.should_stop.load(Ordering::Relaxed)
     }
 
-    /// Spawns a client's task.
     pub fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
-        self.world.spawn(FOREVER, task);
+        self.world.spawn(PERMANENT_GROUP, task);
     }
 
     /// Sleeps for a random number of milliseconds in the range.
-    pub async fn pause(&self, (from, to): (u64, u64)) {
+    pub async fn sleep_between(&self, (from, to): (u64, u64)) {
         self.world.sleep(Duration::from_millis(self.rng.between(from, to))).await;
     }
 
     /// Picks a live node, as a load balancer would.
-    pub async fn node(&self) -> Node {
+    pub async fn pick_node(&self) -> Node {
         loop {
-            if let Some(node) = self.rng.pick(&self.nodes.living()) {
+            if let Some(node) = self.rng.pick(&self.nodes.live()) {
                 return node.clone();
             }
-            self.pause((50, 100)).await;
+            self.sleep_between((50, 100)).await;
         }
     }
 
@@ -76,10 +73,10 @@ impl ClientEnv {
         patience: u64,
         call: impl FnOnce(&dyn StaffRouter) -> BoxFuture<T> + Send + 'static,
     ) -> Option<T> {
-        let node = self.node().await;
+        let node = self.pick_node().await;
         let router = node.router.clone();
         let late = self.world.sleep(Duration::from_millis(patience));
-        let asked = node.process.within(async move { call(&*router).await });
+        let asked = node.process.run_inside(async move { call(&*router).await });
         match select(asked.boxed(), late).await {
             Either::Left((answer, _)) => answer,
             Either::Right(_) => None,
@@ -87,8 +84,8 @@ impl ClientEnv {
     }
 
     /// A random timeout in milliseconds. Some are so short that the retry overlaps the first attempt.
-    fn patience(&self) -> u64 {
-        if self.rng.happens(150) { self.rng.between(5, 400) } else { self.rng.between(4_000, 15_000) }
+    fn random_timeout_ms(&self) -> u64 {
+        if self.rng.per_mille(150) { self.rng.between(5, 400) } else { self.rng.between(4_000, 15_000) }
     }
 
     /// Retries an act until its result is final. Returns `None` if the run ends first.
@@ -100,41 +97,41 @@ impl ClientEnv {
     ) -> Option<Result<Receipt, RequestError>> {
         let epoch = self.log.epoch(place::shard_of_session(session, self.shards));
         let mut tries = 0_u32;
-        self.oracle.asks(session, principal, ask);
+        self.oracle.record_request(session, principal, ask);
         while !self.is_over() {
             self.inputs.fetch_add(1, Ordering::Relaxed);
             tries += 1;
             let by = principal.clone();
             let again = ask.clone();
-            let answer = self.call(self.patience(), move |router| router.ask(by, session, again)).await;
+            let answer =
+                self.call(self.random_timeout_ms(), move |router| router.act(by, session, again)).await;
             match answer {
                 Some(Ok(receipt)) => {
-                    self.oracle.acknowledged((session, principal), ask, &receipt);
+                    self.oracle.record_ack(session, principal, ask, &receipt);
                     let now = self.log.epoch(place::shard_of_session(session, self.shards));
-                    if receipt.repeated && tries > 1 && now != epoch {
-                        self.coverage.see("a retry was deduplicated after a takeover");
+                    if receipt.is_duplicate && tries > 1 && now != epoch {
+                        self.coverage.count("a retry was deduplicated after a takeover");
                     }
                     return Some(Ok(receipt));
                 }
                 Some(Err(error)) if !is_retryable(&error) => {
-                    self.oracle.rejected((session, principal), ask, &error);
+                    self.oracle.record_rejection(session, principal, ask, &error);
                     return Some(Err(error));
                 }
-                Some(Err(_)) | None => self.pause((5, 300)).await,
+                Some(Err(_)) | None => self.sleep_between((5, 300)).await,
             }
         }
         None
     }
 }
 
-/// Whether an error is worth retrying.
 pub fn is_retryable(error: &RequestError) -> bool {
     matches!(
         error,
         RequestError::Unknown
             | RequestError::Busy { .. }
-            | RequestError::Full
+            | RequestError::StoreFull
             | RequestError::Closing
-            | RequestError::Rejected(Rejection::Stale { .. } | Rejection::TooFast { .. })
+            | RequestError::Rejected(Rejection::StaleOwner { .. } | Rejection::TooFast { .. })
     )
 }

@@ -72,8 +72,7 @@ roles = ["supervisor"]
 password_hash = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA"
 "#;
 
-/// The keys that both actions have.
-const ACTION: &str = r#"
+const SHARED_ACTION_KEYS: &str = r#"
 description = "Pays money back."
 webhook = "shop"
 units = ["demo"]
@@ -96,8 +95,7 @@ pub const AGENTS: [(&str, &str, u32); 7] = [
     ("gil", "quick", 2),
 ];
 
-/// The configuration as TOML.
-pub fn center() -> String {
+pub fn center_toml() -> String {
     let agent = |(name, queue, capacity): &(&str, &str, u32)| {
         let hash = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA";
         format!(
@@ -105,7 +103,9 @@ pub fn center() -> String {
              capacity = {capacity}\npassword_hash = \"{hash}\"\n"
         )
     };
-    let actions = format!("[action.refund]{ACTION}[action.credit]{ACTION}effect = \"idempotent\"\n");
+    let actions = format!(
+        "[action.refund]{SHARED_ACTION_KEYS}[action.credit]{SHARED_ACTION_KEYS}effect = \"idempotent\"\n"
+    );
     format!("{CENTER}{actions}{}", AGENTS.iter().map(agent).collect::<String>())
 }
 
@@ -122,7 +122,6 @@ pub fn customer() -> Principal {
     Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new(), is_in_background: false }
 }
 
-/// A member of staff.
 pub fn staff(name: &str) -> Principal {
     Principal {
         by: Actor::Staff(AgentId(name.into())),
@@ -143,29 +142,27 @@ pub fn auditor() -> Principal {
     }
 }
 
-/// The act that creates a session with a customer.
 pub fn create_act(service: &str) -> Act {
     let init = SessionInit {
         service: service.into(),
         unit: "demo".into(),
-        config: 1,
-        contact: BTreeMap::new(),
-        identity: None,
+        config_version: 1,
+        contact_attributes: BTreeMap::new(),
+        signed_subject: None,
         creator: Actor::Party(PartyId(1)),
         data: BTreeMap::new(),
         reopened: None,
         channel: None,
         has_excerpt: false,
     };
-    Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None }
+    Act::Create { init: Box::new(init), customer_nick: Some("Cleo".into()), first_message: None }
 }
 
-/// A message.
 pub fn message(text: &str, audience: Audience) -> Act {
-    Act::say(text, audience)
+    Act::message(text, audience)
 }
 
 /// Builds a request with this id. `after` is the last seq that the sender knows.
-pub fn ask(principal: &Principal, (id, after): (&str, Option<u64>), act: Act) -> ActRequest {
-    ActRequest { by: principal.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act }
+pub fn ask(principal: &Principal, id: &str, after: Option<u64>, act: Act) -> ActRequest {
+    ActRequest { by: principal.by.clone(), id: MessageId(id.into()), known_seq: after.map(Seq), act }
 }

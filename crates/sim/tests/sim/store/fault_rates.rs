@@ -4,49 +4,50 @@
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultRates {
     /// Deliveries to a replica that take seconds.
-    pub late: u64,
-    /// Deliveries to a replica that are lost.
-    pub lost: u64,
+    pub late_deliveries: u64,
+    pub lost_deliveries: u64,
     /// Batches whose rows arrive separately.
-    pub torn: u64,
-    /// Responses that are lost.
-    pub silent: u64,
-    /// Writes that are rejected.
-    pub refused: u64,
-    /// Reads that fail.
-    pub failed: u64,
+    pub torn_batches: u64,
+    pub lost_responses: u64,
+    pub rejected_writes: u64,
+    pub failed_reads: u64,
     /// The maximum normal one-way delay, in microseconds.
-    pub way: u64,
-    /// Whether read repair is enabled.
-    pub repairs: bool,
+    pub delay_micros_max: u64,
+    pub with_read_repair: bool,
 }
 
 impl FaultRates {
-    /// No faults.
-    pub const CALM: Self =
-        Self { late: 0, lost: 0, torn: 0, silent: 0, refused: 0, failed: 0, way: 1_500, repairs: false };
+    pub const NONE: Self = Self {
+        late_deliveries: 0,
+        lost_deliveries: 0,
+        torn_batches: 0,
+        lost_responses: 0,
+        rejected_writes: 0,
+        failed_reads: 0,
+        delay_micros_max: 1_500,
+        with_read_repair: false,
+    };
 
-    /// Occasional faults of every kind.
-    pub const ROUGH: Self = Self {
-        late: 25,
-        lost: 15,
-        torn: 300,
-        silent: 15,
-        refused: 3,
-        failed: 15,
-        way: 4_000,
-        repairs: false,
+    pub const OCCASIONAL: Self = Self {
+        late_deliveries: 25,
+        lost_deliveries: 15,
+        torn_batches: 300,
+        lost_responses: 15,
+        rejected_writes: 3,
+        failed_reads: 15,
+        delay_micros_max: 4_000,
+        with_read_repair: false,
     };
 
     /// Frequent faults and high latency.
-    pub const STORM: Self = Self {
-        late: 200,
-        lost: 100,
-        torn: 700,
-        silent: 80,
-        refused: 20,
-        failed: 80,
-        way: 20_000,
-        repairs: false,
+    pub const FREQUENT: Self = Self {
+        late_deliveries: 200,
+        lost_deliveries: 100,
+        torn_batches: 700,
+        lost_responses: 80,
+        rejected_writes: 20,
+        failed_reads: 80,
+        delay_micros_max: 20_000,
+        with_read_repair: false,
     };
 }

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_encryption::rows::Encrypted;
+use holdfast_encryption::rows::EncryptedRows;
 use holdfast_store::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection, fences,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, SwapOutcome, Table,
+    WriteError, WriteRejection, fences,
 };
 use parking_lot::Mutex;
 
@@ -16,53 +16,51 @@ use super::{CIPHER, Store};
 use crate::breaks::Break;
 use crate::world::Gate;
 
-/// One process's connection to the store.
-pub struct Port {
+pub struct StoreLink {
     store: Store,
     cut: Gate,
-    /// The time that is added to each response.
-    delay: Mutex<Duration>,
-    /// The previous fence check's key and result, for `Break::LookTooEarly`.
+    response_delay: Mutex<Duration>,
+    /// The previous fence check's key and result, for `Break::StaleFenceCheck`.
     previous_check: Arc<Mutex<Option<(FenceKey, FenceState)>>>,
     /// The newest incarnation that this process has tried to fence.
-    newest: Mutex<u64>,
+    newest_fenced: Mutex<u64>,
 }
 
-impl Port {
+impl StoreLink {
     pub fn new(store: &Store) -> Arc<Self> {
         Arc::new(Self {
             store: store.clone(),
             cut: Gate::default(),
-            delay: Mutex::default(),
+            response_delay: Mutex::default(),
             previous_check: Arc::default(),
-            newest: Mutex::default(),
+            newest_fenced: Mutex::default(),
         })
     }
 
     /// The store as a node sees it.
     pub fn rows(self: &Arc<Self>) -> Arc<dyn Rows> {
-        Encrypted::around(self.clone(), CIPHER.clone())
+        EncryptedRows::wrap(self.clone(), CIPHER.clone())
     }
 
     /// Starts or ends a partition that withholds all responses.
-    pub fn cut(&self, off: bool) {
-        self.cut.shut(off);
+    pub fn set_partitioned(&self, off: bool) {
+        self.cut.set_closed(off);
     }
 
     pub fn slow_down(&self, by: Duration) {
-        *self.delay.lock() = by;
+        *self.response_delay.lock() = by;
     }
 
     /// Delays a response until the partition ends.
-    fn back<T: Send + 'static>(&self, answer: BoxFuture<T>) -> BoxFuture<T> {
+    fn when_connected<T: Send + 'static>(&self, answer: BoxFuture<T>) -> BoxFuture<T> {
         let cut = self.cut.clone();
-        let (world, delay) = (self.store.0.world.clone(), *self.delay.lock());
+        let (world, delay) = (self.store.0.world.clone(), *self.response_delay.lock());
         Box::pin(async move {
             let answer = answer.await;
             if !delay.is_zero() {
                 world.sleep(delay).await;
             }
-            cut.passes().await;
+            cut.until_open().await;
             answer
         })
     }
@@ -73,7 +71,7 @@ impl Port {
 
     /// Whether the store waits for this row to be stored before it confirms the write. Always true unless a
     /// `Break` is active.
-    fn counts(&self, mutation: &Mutation) -> bool {
+    fn is_awaited(&self, mutation: &Mutation) -> bool {
         let table = match mutation {
             Mutation::Put { table, clustering, .. } => {
                 if *table == Table::Heads && clustering.is_empty() {
@@ -84,7 +82,7 @@ impl Port {
             Mutation::Delete { .. } | Mutation::DeletePartition { .. } => return true,
         };
         match table {
-            Table::Heads => !self.breaks(Break::CutNotAwaited),
+            Table::Heads => !self.breaks(Break::EpochStartNotAwaited),
             Table::Journal => !self.breaks(Break::RowsNotAwaited),
             Table::ActiveSessions => !self.breaks(Break::ListNotAwaited),
             Table::Records => !self.breaks(Break::RecordNotAwaited),
@@ -96,11 +94,11 @@ impl Port {
     fn send_late(&self, batch: Batch) {
         let store = self.store.clone();
         let rng = &self.store.0.rng;
-        if batch.mutations.is_empty() || rng.happens(500) {
+        if batch.mutations.is_empty() || rng.per_mille(500) {
             return;
         }
         let wait = Duration::from_millis(rng.between(50, 10_000));
-        self.store.0.world.after(wait, move || drop(store.send(batch)));
+        self.store.0.world.run_after(wait, move || drop(store.send_write(batch)));
     }
 
     fn fence_checks(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
@@ -108,14 +106,22 @@ impl Port {
         let from = Bytes::new();
         let limit = 10_000;
         let bytes = usize::MAX;
-        let slice = Slice { table: Table::Fences, partition, from, to: None, limit, bytes, reverse: false };
-        let page = self.store.fetch(slice);
+        let slice = Slice {
+            table: Table::Fences,
+            partition,
+            from,
+            to: None,
+            limit,
+            bytes_max: bytes,
+            reverse: false,
+        };
+        let page = self.store.quorum_read(slice);
         let store = self.store.clone();
         Box::pin(async move {
             let rows = page.await?.rows;
             let is_one = |number: u64| rows.iter().any(|row| row.clustering == fences::clustering(number));
             if is_one(0) || is_one(of.number) {
-                store.witness(|witness| witness.fence_found());
+                store.with_witness(|witness| witness.record_fence_found());
                 return Ok(FenceState::Fenced);
             }
             Ok(FenceState::Clean)
@@ -134,43 +140,43 @@ impl Port {
     }
 }
 
-impl Rows for Port {
-    fn admits(&self) -> Option<WriteRejection> {
+impl Rows for StoreLink {
+    fn input_rejection(&self) -> Option<WriteRejection> {
         None
     }
 
     fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let Batch { mutations } = batch;
-        let (mutations, late) = mutations.into_iter().partition(|mutation| self.counts(mutation));
+        let (mutations, late) = mutations.into_iter().partition(|mutation| self.is_awaited(mutation));
         self.send_late(Batch { mutations: late });
-        self.back(self.store.send(Batch { mutations }))
+        self.when_connected(self.store.send_write(Batch { mutations }))
     }
 
     fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        if slice.table == Table::Records && self.breaks(Break::RecordNotLookedFor) && slice.limit == 1 {
+        if slice.table == Table::Records && self.breaks(Break::RecordNotRead) && slice.limit == 1 {
             return Box::pin(async { Ok(Page::default()) });
         }
-        self.back(self.store.fetch(slice))
+        self.when_connected(self.store.quorum_read(slice))
     }
 
     fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
-        if self.breaks(Break::NoLook) {
+        if self.breaks(Break::NoFenceCheck) {
             let pause = self.store.0.world.sleep(Duration::from_micros(200));
             return Box::pin(async move {
                 pause.await;
                 Ok(FenceState::Clean)
             });
         }
-        if self.breaks(Break::LookTooEarly) {
-            return self.back(self.stale_fence_check(of));
+        if self.breaks(Break::StaleFenceCheck) {
+            return self.when_connected(self.stale_fence_check(of));
         }
-        self.back(self.fence_checks(of))
+        self.when_connected(self.fence_checks(of))
     }
 
     fn fence(&self, of: FenceKey) -> BoxFuture<Result<(), WriteError>> {
         let batch = Batch { mutations: fences::mutations(of) };
         let is_newest = {
-            let mut newest = self.newest.lock();
+            let mut newest = self.newest_fenced.lock();
             *newest = of.number.max(*newest);
             of.number == *newest
         };
@@ -181,11 +187,11 @@ impl Rows for Port {
             self.send_late(batch);
             return Box::pin(async { Ok(()) });
         }
-        let stored = self.store.send(batch);
+        let stored = self.store.send_write(batch);
         if self.breaks(Break::FencesVanish) {
-            self.store.forget_fences();
+            self.store.expire_fences();
         }
-        self.back(stored)
+        self.when_connected(stored)
     }
 
     fn compare_and_set(
@@ -194,8 +200,10 @@ impl Rows for Port {
         (partition, clustering): (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         let store = self.store.clone();
-        self.back(Box::pin(async move { store.claims(table, partition, clustering, expected, value).await }))
+        self.when_connected(Box::pin(async move {
+            store.compare_and_set(table, partition, clustering, expected, value).await
+        }))
     }
 }

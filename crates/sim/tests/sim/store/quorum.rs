@@ -7,73 +7,73 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_runtime::oneshot;
 use holdfast_store::rows::{
-    Batch, BoxFuture, Mutation, Page, ReadError, Slice, Swap, Table, WriteError, WriteRejection,
+    Batch, BoxFuture, Mutation, Page, ReadError, Slice, SwapOutcome, Table, WriteError, WriteRejection,
 };
 use parking_lot::Mutex;
 
-use super::replica::Part;
+use super::replica::PartitionCopy;
 use super::{QUORUM, REPLICAS, Store};
 
-/// The request timeout, in microseconds.
-const TIME_OUT: u64 = 2_000_000;
+const TIMEOUT_MICROS: u64 = 2_000_000;
 
-/// A write in flight.
-struct Flight {
+struct WriteInFlight {
     mutations: Vec<Mutation>,
     /// The number of replicas that have each mutation.
-    landed: Vec<usize>,
+    replica_counts: Vec<usize>,
     answer: Option<oneshot::Sender<Result<(), WriteError>>>,
-    /// Whether the sender gets a response.
-    speaks: bool,
+    sends_response: bool,
 }
 
-impl Flight {
+impl WriteInFlight {
     fn is_stored(&self) -> bool {
-        self.landed.iter().all(|landed| *landed >= QUORUM)
+        self.replica_counts.iter().all(|landed| *landed >= QUORUM)
     }
 }
 
 impl Store {
-    /// Sends a write.
-    pub(super) fn send(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
+    pub(super) fn send_write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
         let rng = &self.0.rng;
         let (fault_rates, is_silent, number) = {
             let mut state = self.0.state.lock();
-            (state.fault_rates.clone(), state.is_silent, state.witness.sends(&batch.mutations))
+            (state.fault_rates.clone(), state.is_unavailable, state.witness.record_sent(&batch.mutations))
         };
         let (answer, answered) = oneshot::channel();
-        if rng.happens(fault_rates.refused) {
-            self.later(rng.below(fault_rates.way), move |_| {
+        if rng.per_mille(fault_rates.rejected_writes) {
+            self.later(rng.below(fault_rates.delay_micros_max), move |_| {
                 let _ = answer.send(Err(WriteError::Rejected(WriteRejection::Busy)));
             });
             return waits(answered);
         }
-        let groups = self.groups(&batch.mutations, rng.happens(fault_rates.torn));
-        let flight = Arc::new(Mutex::new(Flight {
-            landed: vec![0; batch.mutations.len()],
+        let groups = self.arrival_groups(&batch.mutations, rng.per_mille(fault_rates.torn_batches));
+        let flight = Arc::new(Mutex::new(WriteInFlight {
+            replica_counts: vec![0; batch.mutations.len()],
             mutations: batch.mutations,
             answer: Some(answer),
-            speaks: !rng.happens(fault_rates.silent),
+            sends_response: !rng.per_mille(fault_rates.lost_responses),
         }));
         for group in groups {
-            let out = rng.below(fault_rates.way);
+            let out = rng.below(fault_rates.delay_micros_max);
             let reached = if is_silent { QUORUM - 1 } else { REPLICAS };
             for replica in 0..reached {
                 let wait = match rng.below(1_000) {
-                    fate if fate < fault_rates.lost => continue,
-                    fate if fate < fault_rates.lost + fault_rates.late => rng.between(50_000, 20_000_000),
-                    _ => rng.below(fault_rates.way),
+                    fate if fate < fault_rates.lost_deliveries => continue,
+                    fate if fate < fault_rates.lost_deliveries + fault_rates.late_deliveries => {
+                        rng.between(50_000, 20_000_000)
+                    }
+                    _ => rng.below(fault_rates.delay_micros_max),
                 };
                 let flight = flight.clone();
                 let group = group.clone();
-                let back = rng.below(fault_rates.way);
-                self.later(out + wait, move |store| store.lands(&flight, replica, &group, number, back));
+                let back = rng.below(fault_rates.delay_micros_max);
+                self.later(out + wait, move |store| {
+                    store.apply_group(&flight, replica, &group, number, back)
+                });
             }
         }
-        self.later(TIME_OUT, move |store| {
+        self.later(TIMEOUT_MICROS, move |store| {
             let mut flight = flight.lock();
             if let Some(answer) = flight.answer.take() {
-                store.0.state.lock().witness.unknown(&flight.mutations, &flight.landed);
+                store.0.state.lock().witness.record_unknown(&flight.mutations, &flight.replica_counts);
                 let _ = answer.send(Err(WriteError::Unknown("no answer".into())));
             }
         });
@@ -81,16 +81,23 @@ impl Store {
     }
 
     /// The mutations that arrive together: all of them, or two random groups if the batch is torn.
-    fn groups(&self, mutations: &[Mutation], torn: bool) -> Vec<Vec<usize>> {
+    fn arrival_groups(&self, mutations: &[Mutation], torn: bool) -> Vec<Vec<usize>> {
         if !torn {
             return vec![(0..mutations.len()).collect()];
         }
-        let (one, other) = (0..mutations.len()).partition(|_| self.0.rng.happens(500));
+        let (one, other) = (0..mutations.len()).partition(|_| self.0.rng.per_mille(500));
         vec![one, other]
     }
 
     /// Applies part of a write to a replica, and acknowledges the write if that completes its quorum.
-    fn lands(&self, flight: &Arc<Mutex<Flight>>, replica: usize, group: &[usize], number: u64, back: u64) {
+    fn apply_group(
+        &self,
+        flight: &Arc<Mutex<WriteInFlight>>,
+        replica: usize,
+        group: &[usize],
+        number: u64,
+        back: u64,
+    ) {
         let mut state = self.0.state.lock();
         let mut known = flight.lock();
         for at in group {
@@ -98,12 +105,12 @@ impl Store {
             if state.down[replica] {
                 state.hints[replica].push(mutation);
             } else {
-                state.land(replica, mutation);
-                known.landed[*at] += 1;
+                state.apply(replica, mutation);
+                known.replica_counts[*at] += 1;
             }
         }
-        if known.is_stored() && known.speaks && known.answer.is_some() {
-            state.witness.stored(number, &known.mutations);
+        if known.is_stored() && known.sends_response && known.answer.is_some() {
+            state.witness.record_stored(number, &known.mutations);
             let answer = known.answer.take();
             self.later(back, move |_| {
                 if let Some(answer) = answer {
@@ -114,25 +121,25 @@ impl Store {
     }
 
     /// A linearizable compare-and-set, which is applied to all replicas at once or not at all.
-    pub(super) async fn claims(
+    pub(super) async fn compare_and_set(
         &self,
         table: Table,
         partition: Bytes,
         clustering: Bytes,
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Result<Swap, WriteError> {
+    ) -> Result<SwapOutcome, WriteError> {
         let fault_rates = self.0.state.lock().fault_rates.clone();
         let rng = &self.0.rng;
-        self.pause(rng.below(fault_rates.way * 4)).await;
-        if rng.happens(fault_rates.silent) {
-            self.pause(TIME_OUT).await;
+        self.pause(rng.below(fault_rates.delay_micros_max * 4)).await;
+        if rng.per_mille(fault_rates.lost_responses) {
+            self.pause(TIMEOUT_MICROS).await;
             return Err(WriteError::Unknown("no answer".into()));
         }
         let claim = self.claims_now(table, partition, clustering, expected, value);
-        self.pause(rng.below(fault_rates.way)).await;
-        if rng.happens(fault_rates.silent) {
-            self.pause(TIME_OUT).await;
+        self.pause(rng.below(fault_rates.delay_micros_max)).await;
+        if rng.per_mille(fault_rates.lost_responses) {
+            self.pause(TIMEOUT_MICROS).await;
             return Err(WriteError::Unknown("no answer".into()));
         }
         Ok(claim)
@@ -145,53 +152,53 @@ impl Store {
         clustering: Bytes,
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> Swap {
+    ) -> SwapOutcome {
         let mut state = self.0.state.lock();
         let cell =
             state.replicas[0].partition(table, &partition).and_then(|part| part.cells.get(&clustering));
         let (now, timestamp) = cell.map_or((None, 0), |cell| (cell.value.clone(), cell.timestamp + 1));
         if now != expected {
-            return Swap::Lost(now);
+            return SwapOutcome::Lost(now);
         }
         let put = Mutation::Put { table, partition, clustering, value, timestamp };
-        (0..REPLICAS).for_each(|replica| state.replicas[replica].land(put.clone()));
-        Swap::Won
+        (0..REPLICAS).for_each(|replica| state.replicas[replica].apply(put.clone()));
+        SwapOutcome::Won
     }
 
     /// Reads two replicas at different times.
-    pub(super) fn fetch(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
+    pub(super) fn quorum_read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
         let store = self.clone();
         Box::pin(async move {
             let rng = &store.0.rng;
             let fault_rates = store.0.state.lock().fault_rates.clone();
-            store.0.state.lock().begins(store.0.world.now(), &slice);
-            if store.0.state.lock().is_silent {
-                store.pause(TIME_OUT).await;
+            store.0.state.lock().record_list_read(store.0.world.now(), &slice);
+            if store.0.state.lock().is_unavailable {
+                store.pause(TIMEOUT_MICROS).await;
                 return Err(ReadError("too few replicas".into()));
             }
-            if rng.happens(fault_rates.failed) {
-                store.pause(rng.below(TIME_OUT)).await;
+            if rng.per_mille(fault_rates.failed_reads) {
+                store.pause(rng.below(TIMEOUT_MICROS)).await;
                 return Err(ReadError("no answer".into()));
             }
             let mut asked: Vec<usize> = (0..REPLICAS).filter(|at| !store.0.state.lock().down[*at]).collect();
-            let mut merged = Part::default();
+            let mut merged = PartitionCopy::default();
             for _ in 0..QUORUM {
                 if asked.is_empty() {
                     return Err(ReadError("too few replicas".into()));
                 }
                 let replica = asked.remove(rng.index(asked.len()));
-                store.pause(rng.below(fault_rates.way)).await;
+                store.pause(rng.below(fault_rates.delay_micros_max)).await;
                 let Some(part) = store.0.state.lock().read(replica, &slice) else {
-                    store.pause(TIME_OUT).await;
+                    store.pause(TIMEOUT_MICROS).await;
                     return Err(ReadError("no answer".into()));
                 };
                 merged.merge(part);
             }
-            if fault_rates.repairs {
+            if fault_rates.with_read_repair {
                 // Blocking read repair: the result is on a quorum before it is returned.
                 store.0.state.lock().replicas.iter_mut().for_each(|replica| replica.repair(&slice, &merged));
             }
-            store.pause(rng.below(fault_rates.way)).await;
+            store.pause(rng.below(fault_rates.delay_micros_max)).await;
             Ok(merged.page(&slice))
         })
     }
@@ -202,7 +209,7 @@ impl Store {
 
     fn later(&self, micros: u64, act: impl FnOnce(&Self) + Send + 'static) {
         let store = self.clone();
-        self.0.world.after(Duration::from_micros(micros), move || act(&store));
+        self.0.world.run_after(Duration::from_micros(micros), move || act(&store));
     }
 }
 

@@ -17,18 +17,17 @@ pub struct Cell {
 
 /// One replica's copy of a partition, or of a range of it.
 #[derive(Clone, Debug, Default)]
-pub struct Part {
+pub struct PartitionCopy {
     pub cells: BTreeMap<Bytes, Cell>,
     /// Whether the whole partition was deleted.
-    pub deleted: bool,
+    pub is_deleted: bool,
 }
 
 type Key = (Table, Bytes);
 
-/// One replica.
 #[derive(Clone, Debug, Default)]
 pub struct Replica {
-    partitions: BTreeMap<Key, Part>,
+    partitions: BTreeMap<Key, PartitionCopy>,
 }
 
 impl Cell {
@@ -39,19 +38,18 @@ impl Cell {
     }
 }
 
-impl Part {
+impl PartitionCopy {
     /// Stores a cell if it beats the existing one.
     pub fn put(&mut self, clustering: Bytes, cell: Cell) {
         let known = self.cells.get(&clustering);
-        if !self.deleted && known.is_none_or(|known| cell.beats(known)) {
+        if !self.is_deleted && known.is_none_or(|known| cell.beats(known)) {
             self.cells.insert(clustering, cell);
         }
     }
 
-    /// Merges another replica's copy.
     pub fn merge(&mut self, other: Self) {
-        if self.deleted || other.deleted {
-            *self = Self { cells: BTreeMap::new(), deleted: true };
+        if self.is_deleted || other.is_deleted {
+            *self = Self { cells: BTreeMap::new(), is_deleted: true };
             return;
         }
         other.cells.into_iter().for_each(|(clustering, cell)| self.put(clustering, cell));
@@ -68,9 +66,9 @@ impl Part {
         let mut bytes = 0;
         for row in rows {
             if page.rows.len() >= slice.limit.clamp(1, 10_000)
-                || (bytes >= slice.bytes && !page.rows.is_empty())
+                || (bytes >= slice.bytes_max && !page.rows.is_empty())
             {
-                page.more = true;
+                page.has_more = true;
                 break;
             }
             bytes += row.clustering.len() + row.value.len();
@@ -81,8 +79,7 @@ impl Part {
 }
 
 impl Replica {
-    /// Applies a mutation.
-    pub fn land(&mut self, mutation: Mutation) {
+    pub fn apply(&mut self, mutation: Mutation) {
         match mutation {
             Mutation::Put { table, partition, clustering, value, timestamp } => {
                 self.part((table, partition)).put(clustering, Cell { timestamp, value: Some(value) });
@@ -91,56 +88,54 @@ impl Replica {
                 self.part((table, partition)).put(clustering, Cell { timestamp, value: None });
             }
             Mutation::DeletePartition { table, partition } => {
-                *self.part((table, partition)) = Part { cells: BTreeMap::new(), deleted: true };
+                *self.part((table, partition)) = PartitionCopy { cells: BTreeMap::new(), is_deleted: true };
             }
         }
     }
 
-    fn part(&mut self, key: Key) -> &mut Part {
+    fn part(&mut self, key: Key) -> &mut PartitionCopy {
         self.partitions.entry(key).or_default()
     }
 
     /// All cells in a slice's range. The limits apply only after merging, which needs the tombstones.
-    pub fn read(&self, slice: &Slice) -> Part {
+    pub fn read(&self, slice: &Slice) -> PartitionCopy {
         let Some(part) = self.partitions.get(&(slice.table, slice.partition.clone())) else {
-            return Part::default();
+            return PartitionCopy::default();
         };
         let to = slice.to.clone().map_or(Bound::Unbounded, Bound::Excluded);
         let is_empty = slice.to.as_ref().is_some_and(|to| *to <= slice.from);
         if is_empty {
-            return Part { cells: BTreeMap::new(), deleted: part.deleted };
+            return PartitionCopy { cells: BTreeMap::new(), is_deleted: part.is_deleted };
         }
         let cells = part.cells.range((Bound::Included(slice.from.clone()), to));
         let cells = cells.map(|(clustering, cell)| (clustering.clone(), cell.clone())).collect();
-        Part { cells, deleted: part.deleted }
+        PartitionCopy { cells, is_deleted: part.is_deleted }
     }
 
     /// Stores the merged result of a read.
-    pub fn repair(&mut self, slice: &Slice, merged: &Part) {
-        if merged.deleted || !merged.cells.is_empty() {
+    pub fn repair(&mut self, slice: &Slice, merged: &PartitionCopy) {
+        if merged.is_deleted || !merged.cells.is_empty() {
             self.part((slice.table, slice.partition.clone())).merge(merged.clone());
         }
     }
 
     /// Loses a random half of the cells (trace F11).
-    pub fn forget(&mut self, rng: &Rng) {
+    pub fn lose_half(&mut self, rng: &Rng) {
         for part in self.partitions.values_mut() {
-            part.cells.retain(|_, _| rng.happens(500));
+            part.cells.retain(|_, _| rng.per_mille(500));
         }
     }
 
-    /// Loses a whole table.
-    pub fn vanish(&mut self, table: Table) {
+    pub fn lose_table(&mut self, table: Table) {
         self.partitions.retain(|(of, _), _| *of != table);
     }
 
-    /// A partition, if it exists.
-    pub fn partition(&self, table: Table, partition: &Bytes) -> Option<&Part> {
+    pub fn partition(&self, table: Table, partition: &Bytes) -> Option<&PartitionCopy> {
         self.partitions.get(&(table, partition.clone()))
     }
 
     /// Every partition of a table.
-    pub fn table(&self, table: Table) -> impl Iterator<Item = (&Bytes, &Part)> {
+    pub fn table(&self, table: Table) -> impl Iterator<Item = (&Bytes, &PartitionCopy)> {
         self.partitions.iter().filter(move |((of, _), _)| *of == table).map(|((_, key), part)| (key, part))
     }
 }

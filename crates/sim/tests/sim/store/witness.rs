@@ -8,7 +8,7 @@ use holdfast_base::types::{JournalId, Seq};
 use holdfast_domain::agent::event::{AgentEventKind, ReleaseReason};
 use holdfast_domain::stored;
 use holdfast_store::journal::epoch_start::EpochStart;
-use holdfast_store::journal::row::Stored;
+use holdfast_store::journal::row::StoredEvent;
 use holdfast_store::journal::{Epoch, keys};
 use holdfast_store::rows::{Mutation, Table};
 
@@ -22,11 +22,10 @@ type Row = (Bytes, Bytes);
 pub struct Witness {
     coverage: Coverage,
     number: u64,
-    /// Rows of journals that were sent and are not known to be stored.
-    unknown: BTreeSet<Row>,
+    unconfirmed_rows: BTreeSet<Row>,
     stored: BTreeSet<Row>,
     /// The seqs in flight, per journal and epoch.
-    flying: BTreeMap<(Bytes, u64), BTreeSet<u64>>,
+    seqs_in_flight: BTreeMap<(Bytes, u64), BTreeSet<u64>>,
     most: usize,
     /// The journals that are becoming dormant, with their epochs: the wake-up is sent, but they are still
     /// listed.
@@ -38,35 +37,41 @@ impl Witness {
         let unknown = BTreeSet::new();
         let stored = BTreeSet::new();
         let flying = BTreeMap::new();
-        Self { coverage, number: 0, unknown, stored, flying, most: 0, going_dormant: BTreeMap::new() }
+        Self {
+            coverage,
+            number: 0,
+            unconfirmed_rows: unknown,
+            stored,
+            seqs_in_flight: flying,
+            most: 0,
+            going_dormant: BTreeMap::new(),
+        }
     }
 
     /// The largest number of rows that an owner had in flight for one journal (P11).
-    pub fn most(&self) -> usize {
+    pub fn peak_in_flight(&self) -> usize {
         self.most
     }
 
-    /// Whether any journal is becoming dormant.
     pub fn is_any_going_dormant(&self) -> bool {
         !self.going_dormant.is_empty()
     }
 
-    /// Records that a write was sent.
-    pub fn sends(&mut self, mutations: &[Mutation]) -> u64 {
+    pub fn record_sent(&mut self, mutations: &[Mutation]) -> u64 {
         self.number += 1;
-        mutations.iter().filter_map(met_by).for_each(|what| self.coverage.see(what));
+        mutations.iter().filter_map(covered_situation).for_each(|what| self.coverage.count(what));
         mutations.iter().for_each(|mutation| self.track_dormancy(mutation));
         let taken = mutations.iter().find_map(epoch_start_of).map(|(_, epoch, _)| epoch);
-        for (row, epoch, seq) in mutations.iter().filter_map(row_of) {
+        for (row, epoch, seq) in mutations.iter().filter_map(row_key) {
             if taken.is_none() {
-                self.going_dormant.remove(&journal(&row.0));
+                self.going_dormant.remove(&journal_key(&row.0));
             }
-            if taken.is_some_and(|taken| taken > epoch) && self.unknown.contains(&row) {
-                self.coverage.see("a write with an unknown outcome was adopted");
+            if taken.is_some_and(|taken| taken > epoch) && self.unconfirmed_rows.contains(&row) {
+                self.coverage.count("a write with an unknown outcome was adopted");
             }
             if !self.stored.contains(&row) {
-                self.unknown.insert(row.clone());
-                let flying = self.flying.entry((journal(&row.0), epoch.0)).or_default();
+                self.unconfirmed_rows.insert(row.clone());
+                let flying = self.seqs_in_flight.entry((journal_key(&row.0), epoch.0)).or_default();
                 flying.insert(seq);
                 self.most = self.most.max(flying.len());
             }
@@ -82,15 +87,15 @@ impl Witness {
             self.going_dormant.insert(keys::journal(&id).into(), timestamp >> 22);
         }
         if let Some((journal, epoch, _)) = epoch_start_of(mutation)
-            && self.going_dormant.get(&journal).is_some_and(|by| *by < rank(epoch))
+            && self.going_dormant.get(&journal).is_some_and(|by| *by < epoch_bits(epoch))
         {
             self.going_dormant.remove(&journal);
-            self.coverage.see("a session was taken over while becoming dormant");
+            self.coverage.count("a session was taken over while becoming dormant");
         }
     }
 
     /// Records that a write has reached its quorum.
-    pub fn stored(&mut self, _number: u64, mutations: &[Mutation]) {
+    pub fn record_stored(&mut self, _number: u64, mutations: &[Mutation]) {
         for mutation in mutations {
             if let Mutation::Delete { table: Table::ActiveSessions, clustering, .. } = mutation
                 && let Ok((_, id)) = keys::parse_active(clustering)
@@ -98,9 +103,9 @@ impl Witness {
                 self.going_dormant.remove(&Bytes::from(keys::journal(&id)));
             }
         }
-        for (row, epoch, seq) in mutations.iter().filter_map(row_of) {
-            self.unknown.remove(&row);
-            if let Some(flying) = self.flying.get_mut(&(journal(&row.0), epoch.0)) {
+        for (row, epoch, seq) in mutations.iter().filter_map(row_key) {
+            self.unconfirmed_rows.remove(&row);
+            if let Some(flying) = self.seqs_in_flight.get_mut(&(journal_key(&row.0), epoch.0)) {
                 flying.remove(&seq);
             }
             self.stored.insert(row);
@@ -108,44 +113,41 @@ impl Witness {
     }
 
     /// Records an unknown outcome. `landed` counts the replicas that each mutation has reached.
-    pub fn unknown(&mut self, mutations: &[Mutation], landed: &[usize]) {
-        self.coverage.see("a write had an unknown outcome");
+    pub fn record_unknown(&mut self, mutations: &[Mutation], landed: &[usize]) {
+        self.coverage.count("a write had an unknown outcome");
         let least = landed.iter().min().copied();
         let most = landed.iter().max().copied();
         let torn = least.is_some_and(|least| least < QUORUM) && most.is_some_and(|most| most >= QUORUM);
         if torn && mutations.iter().any(|mutation| epoch_start_of(mutation).is_some()) {
-            self.coverage.see("a claim was partly stored");
+            self.coverage.count("a claim was partly stored");
         }
     }
 
-    /// A replica is up again.
-    pub fn replica_back(&self) {
-        self.coverage.see("a replica came back");
+    pub fn record_replica_up(&self) {
+        self.coverage.count("a replica came back");
     }
 
-    /// A fence check has found a fence.
-    pub fn fence_found(&self) {
-        self.coverage.see("a fence check found a fence");
+    pub fn record_fence_found(&self) {
+        self.coverage.count("a fence check found a fence");
     }
 
-    /// A mutation reaches a replica.
-    pub fn lands(&mut self, replica: &Replica, mutation: &Mutation) {
-        if let Some((row, epoch, seq)) = row_of(mutation)
-            && is_ghost(replica, &journal(&row.0), epoch, seq)
+    pub fn record_arrival(&mut self, replica: &Replica, mutation: &Mutation) {
+        if let Some((row, epoch, seq)) = row_key(mutation)
+            && is_ghost(replica, &journal_key(&row.0), epoch, seq)
         {
-            self.coverage.see("a late row arrived as a ghost");
+            self.coverage.count("a late row arrived as a ghost");
         }
         if let Mutation::Delete { table: Table::ActiveSessions, partition, clustering, timestamp } = mutation
             && is_listed_later(replica, partition, clustering, *timestamp)
         {
-            self.coverage.see("a list row's delete landed after a takeover");
+            self.coverage.count("a list row's delete landed after a takeover");
         }
     }
 }
 
 /// The coverage counter to increment for this mutation, if any. Handles only the cases that do not depend on
 /// earlier writes.
-fn met_by(mutation: &Mutation) -> Option<&'static str> {
+fn covered_situation(mutation: &Mutation) -> Option<&'static str> {
     if let Mutation::Delete { table: Table::Wakeups, clustering, .. } = mutation {
         let is_session = matches!(keys::parse_wakeup(clustering), Ok((_, JournalId::Session(_))));
         return is_session.then_some("a dormant session was woken");
@@ -156,7 +158,8 @@ fn met_by(mutation: &Mutation) -> Option<&'static str> {
             Some("a session became dormant")
         }
         Table::Journal if partition.first() == Some(&b'a') => {
-            let body = Stored::read(decrypted((*table, &partition[..], &clustering[..]), value)).ok()?.body;
+            let body =
+                StoredEvent::read(decrypted((*table, &partition[..], &clustering[..]), value)).ok()?.body;
             let event = stored::decode_agent_event(Seq(1), &body).ok()?;
             let denied = matches!(event.what, AgentEventKind::Released { why: ReleaseReason::Denied, .. });
             denied.then_some("a reservation was denied")
@@ -166,7 +169,7 @@ fn met_by(mutation: &Mutation) -> Option<&'static str> {
 }
 
 /// The key of a row of a journal.
-fn row_of(mutation: &Mutation) -> Option<(Row, Epoch, u64)> {
+fn row_key(mutation: &Mutation) -> Option<(Row, Epoch, u64)> {
     let Mutation::Put { table: Table::Journal, partition, clustering, .. } = mutation else { return None };
     let (epoch, seq) = keys::parse_event(clustering).ok()?;
     Some(((partition.clone(), clustering.clone()), epoch, seq.0))
@@ -181,18 +184,18 @@ fn epoch_start_of(mutation: &Mutation) -> Option<(Bytes, Epoch, EpochStart)> {
         return None;
     }
     let value = decrypted((Table::Heads, &partition[..], &clustering[..]), value);
-    Some((partition.clone(), Epoch(keys::number(clustering)), EpochStart::read(&value).ok()?))
+    Some((partition.clone(), Epoch(keys::parse_number(clustering)), EpochStart::read(&value).ok()?))
 }
 
 /// Extracts the journal's key from a segment's partition key.
-fn journal(partition: &Bytes) -> Bytes {
+fn journal_key(partition: &Bytes) -> Bytes {
     partition.slice(..partition.len().saturating_sub(4))
 }
 
 fn is_ghost(replica: &Replica, journal: &Bytes, epoch: Epoch, seq: u64) -> bool {
     let Some(heads) = replica.partition(Table::Heads, journal) else { return false };
     heads.cells.iter().any(|(key, cell)| {
-        let later = !key.is_empty() && keys::number(key) > epoch.0;
+        let later = !key.is_empty() && keys::parse_number(key) > epoch.0;
         let cut = cell.value.as_ref().filter(|_| later).and_then(|value| {
             EpochStart::read(&decrypted((Table::Heads, &journal[..], &key[..]), value)).ok()
         });
@@ -207,11 +210,11 @@ fn is_listed_later(replica: &Replica, shard: &Bytes, row: &Bytes, timestamp: i64
     let deleter = timestamp >> 22;
     list.cells.iter().filter(|(_, cell)| cell.value.is_some()).any(|(key, _)| {
         let Ok((place, of)) = keys::parse_active(key) else { return false };
-        of == id && rank(place.epoch) > deleter
+        of == id && epoch_bits(place.epoch) > deleter
     })
 }
 
 /// The epoch's bits in a list timestamp.
-fn rank(epoch: Epoch) -> i64 {
+fn epoch_bits(epoch: Epoch) -> i64 {
     (i64::from(epoch.generation()) << 21) | i64::from(epoch.counter())
 }

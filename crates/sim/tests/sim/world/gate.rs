@@ -18,7 +18,7 @@ struct State {
 
 impl Gate {
     /// Closes the gate, or opens it and wakes all waiters.
-    pub fn shut(&self, shut: bool) {
+    pub fn set_closed(&self, shut: bool) {
         let mut state = self.0.lock();
         state.shut = shut;
         let waiting = if shut { Vec::new() } else { std::mem::take(&mut state.waiting) };
@@ -27,13 +27,11 @@ impl Gate {
         waiting.into_iter().for_each(|bell| bell.send(()).unwrap_or_default());
     }
 
-    /// Whether the gate is closed.
-    pub fn is_shut(&self) -> bool {
+    pub fn is_closed(&self) -> bool {
         self.0.lock().shut
     }
 
-    /// Waits until the gate is open.
-    pub fn passes(&self) -> impl Future<Output = ()> + Send + 'static {
+    pub fn until_open(&self) -> impl Future<Output = ()> + Send + 'static {
         let gate = self.clone();
         async move {
             while let Some(rung) = gate.bell() {

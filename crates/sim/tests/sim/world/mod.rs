@@ -22,19 +22,18 @@ pub use self::sleep::Sleep;
 use self::trace::Trace;
 
 /// The nanoseconds that each poll takes, so that time advances even while tasks keep waking each other.
-const TURN: u64 = 1_000;
+const POLL_NANOS: u64 = 1_000;
 
-/// The number of polls that indicates a livelock.
-const TURNS: u64 = 5_000_000;
+const LIVELOCK_POLLS: u64 = 5_000_000;
 
 type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 
 /// Tasks that are killed together, such as those of one process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Group(pub u64);
+pub struct TaskGroup(pub u64);
 
 /// The group that is never killed: clients, the network and the store.
-pub const FOREVER: Group = Group(0);
+pub const PERMANENT_GROUP: TaskGroup = TaskGroup(0);
 
 /// A shared handle to the executor.
 #[derive(Clone)]
@@ -42,7 +41,7 @@ pub struct World(Arc<Inner>);
 
 struct Inner {
     state: Mutex<State>,
-    ready: Arc<Ready>,
+    ready: Arc<ReadyTasks>,
     order: Rng,
 }
 
@@ -51,25 +50,22 @@ struct State {
     now: u64,
     number: u64,
     /// Each task with its group. A task is `None` while it is being polled.
-    tasks: BTreeMap<u64, (Group, Option<Task>)>,
+    tasks: BTreeMap<u64, (TaskGroup, Option<Task>)>,
     timers: BTreeMap<(u64, u64), Timer>,
     trace: Trace,
 }
 
 enum Timer {
-    /// Wakes a sleeping task.
     Wake(Waker),
-    /// Runs a callback.
-    Act(Box<dyn FnOnce() + Send>),
+    Callback(Box<dyn FnOnce() + Send>),
 }
 
 /// The woken tasks. It is a set, so that the order of wake-ups within one poll does not matter.
 #[derive(Default)]
-struct Ready(Mutex<BTreeSet<u64>>);
+struct ReadyTasks(Mutex<BTreeSet<u64>>);
 
-/// One task's waker.
 struct TaskWaker {
-    ready: Arc<Ready>,
+    ready: Arc<ReadyTasks>,
     task: u64,
 }
 
@@ -93,7 +89,7 @@ impl World {
     }
 
     /// Runs a task until it ends or its group is killed.
-    pub fn spawn(&self, group: Group, task: impl Future<Output = ()> + Send + 'static) {
+    pub fn spawn(&self, group: TaskGroup, task: impl Future<Output = ()> + Send + 'static) {
         let mut state = self.0.state.lock();
         state.number += 1;
         let number = state.number;
@@ -102,8 +98,7 @@ impl World {
         self.0.ready.0.lock().insert(number);
     }
 
-    /// Drops all tasks of a group.
-    pub fn kill(&self, group: Group) {
+    pub fn kill(&self, group: TaskGroup) {
         let mut state = self.0.state.lock();
         let dead: Vec<u64> =
             state.tasks.iter().filter(|(_, (of, _))| *of == group).map(|(task, _)| *task).collect();
@@ -114,7 +109,7 @@ impl World {
     }
 
     /// Drops all tasks and timers, which breaks their reference cycles with the executor.
-    pub fn end(&self) {
+    pub fn shut_down(&self) {
         loop {
             let mut state = self.0.state.lock();
             let left = (std::mem::take(&mut state.tasks), std::mem::take(&mut state.timers));
@@ -126,33 +121,32 @@ impl World {
         }
     }
 
-    /// Sleeps in virtual time.
     pub fn sleep(&self, wait: Duration) -> Sleep {
         Sleep::new(self.clone(), nanos(wait))
     }
 
     /// Runs a callback after `wait`, even if its caller has been killed.
-    pub fn after(&self, wait: Duration, act: impl FnOnce() + Send + 'static) {
+    pub fn run_after(&self, wait: Duration, act: impl FnOnce() + Send + 'static) {
         let mut state = self.0.state.lock();
         state.number += 1;
         let at = (state.now + nanos(wait), state.number);
-        state.timers.insert(at, Timer::Act(Box::new(act)));
+        state.timers.insert(at, Timer::Callback(Box::new(act)));
     }
 
     /// Adds a line to the trace and its hash.
-    pub fn note(&self, what: &str) {
+    pub fn trace_line(&self, what: &str) {
         let mut state = self.0.state.lock();
         let now = state.now;
-        state.trace.line(now, what);
+        state.trace.record_line(now, what);
     }
 
     /// The trace's hash, and the number of polls.
-    pub fn hash(&self) -> (u64, u64) {
+    pub fn trace_hash(&self) -> (u64, u64) {
         self.0.state.lock().trace.hash()
     }
 
     /// The latest lines of the trace, oldest first.
-    pub fn notes(&self) -> Vec<String> {
+    pub fn trace_lines(&self) -> Vec<String> {
         self.0.state.lock().trace.notes()
     }
 
@@ -160,34 +154,32 @@ impl World {
     pub fn run_until(&self, limit: Duration, so: impl Fn() -> bool) -> bool {
         let end = self.now() + nanos(limit);
         while !so() {
-            if self.now() >= end || self.is_spinning() || !self.turn() {
+            if self.now() >= end || self.is_livelocked() || !self.step() {
                 return so();
             }
         }
         true
     }
 
-    /// Whether the number of polls indicates a livelock.
-    pub fn is_spinning(&self) -> bool {
-        self.hash().1 > TURNS
+    pub fn is_livelocked(&self) -> bool {
+        self.trace_hash().1 > LIVELOCK_POLLS
     }
 
     /// Polls one task or fires the next timer. Returns false if there is neither.
-    fn turn(&self) -> bool {
-        if self.is_due() {
-            return self.jump();
+    fn step(&self) -> bool {
+        if self.is_timer_due() {
+            return self.jump_to_timer();
         }
         match self.next() {
             Some(task) => {
                 self.run(task);
                 true
             }
-            None => self.jump(),
+            None => self.jump_to_timer(),
         }
     }
 
-    /// Whether a timer has come due while tasks ran.
-    fn is_due(&self) -> bool {
+    fn is_timer_due(&self) -> bool {
         let state = self.0.state.lock();
         state.timers.first_key_value().is_some_and(|((at, _), _)| *at <= state.now)
     }
@@ -204,9 +196,9 @@ impl World {
     fn run(&self, number: u64) {
         let mut state = self.0.state.lock();
         let Some(mut task) = state.tasks.get_mut(&number).and_then(|(_, task)| task.take()) else { return };
-        state.now += TURN;
+        state.now += POLL_NANOS;
         let now = state.now;
-        state.trace.turn(now, number);
+        state.trace.record_poll(now, number);
         drop(state);
         let bell = Waker::from(Arc::new(TaskWaker { ready: self.0.ready.clone(), task: number }));
         let done = task.as_mut().poll(&mut Context::from_waker(&bell));
@@ -223,15 +215,14 @@ impl World {
         drop(gone);
     }
 
-    /// Jumps to the next timer.
-    fn jump(&self) -> bool {
+    fn jump_to_timer(&self) -> bool {
         let mut state = self.0.state.lock();
         let Some(((at, _), timer)) = state.timers.pop_first() else { return false };
         state.now = state.now.max(at);
         drop(state);
         match timer {
             Timer::Wake(waker) => waker.wake(),
-            Timer::Act(act) => act(),
+            Timer::Callback(act) => act(),
         }
         true
     }

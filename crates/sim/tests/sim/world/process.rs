@@ -8,38 +8,38 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use holdfast_base::types::Time;
-use holdfast_runtime::{Runtime, TimeOfDay, oneshot, watch};
+use holdfast_runtime::{Runtime, WallClock, oneshot, watch};
 use parking_lot::Mutex;
 
-use super::{Group, Rng, World};
+use super::{Rng, TaskGroup, World};
 
 /// The initial wall-clock time in milliseconds, which is in 2026.
-const BEGAN: u64 = 1_770_000_000_000;
+const START_TIME_MS: u64 = 1_770_000_000_000;
 
 /// A process, from its start until it is killed.
 pub struct Process {
     world: World,
-    group: Group,
+    group: TaskGroup,
     /// Its wall-clock time at virtual time zero, in milliseconds.
-    clock: AtomicU64,
-    day: Mutex<TimeOfDay>,
+    clock_base_ms: AtomicU64,
+    day: Mutex<WallClock>,
     rng: Rng,
     dead: watch::Sender<bool>,
 }
 
 impl Process {
     /// Creates a process in its own task group, with a clock that is `ahead` milliseconds fast.
-    pub fn new(world: &World, group: Group, (ahead, rng): (u64, Rng)) -> Arc<Self> {
+    pub fn new(world: &World, group: TaskGroup, ahead: u64, rng: Rng) -> Arc<Self> {
         let dead = watch::channel(false).0;
-        let system = BEGAN + ahead + world.now() / 1_000_000;
-        let day = Mutex::new(TimeOfDay::new(Time(system), world.now()));
-        let clock = AtomicU64::new(BEGAN + ahead);
-        Arc::new(Self { world: world.clone(), group, clock, day, rng, dead })
+        let system = START_TIME_MS + ahead + world.now() / 1_000_000;
+        let day = Mutex::new(WallClock::new(Time(system), world.now()));
+        let clock = AtomicU64::new(START_TIME_MS + ahead);
+        Arc::new(Self { world: world.clone(), group, clock_base_ms: clock, day, rng, dead })
     }
 
     /// Sets the clock's offset, in milliseconds.
-    pub fn set_clock(&self, ahead: u64) {
-        self.clock.store(BEGAN + ahead, Ordering::Relaxed);
+    pub fn set_clock_offset(&self, ahead: u64) {
+        self.clock_base_ms.store(START_TIME_MS + ahead, Ordering::Relaxed);
     }
 
     /// Drops all its tasks.
@@ -54,7 +54,7 @@ impl Process {
     }
 
     /// Runs a future in this process. Returns `None` if the process dies first.
-    pub async fn within<T: Send + 'static>(
+    pub async fn run_inside<T: Send + 'static>(
         &self,
         act: impl Future<Output = T> + Send + 'static,
     ) -> Option<T> {
@@ -73,11 +73,11 @@ impl Process {
 impl Runtime for Process {
     fn now(&self) -> Time {
         let ticks = self.world.now();
-        let system = self.clock.load(Ordering::Relaxed) + ticks / 1_000_000;
+        let system = self.clock_base_ms.load(Ordering::Relaxed) + ticks / 1_000_000;
         self.day.lock().read(Time(system), ticks)
     }
 
-    fn monotonic(&self) -> u64 {
+    fn monotonic_nanos(&self) -> u64 {
         self.world.now()
     }
 
@@ -96,7 +96,7 @@ impl Runtime for Process {
     }
 
     fn terminate(&self, why: &str) {
-        self.world.note(&format!("a process gives up: {why}"));
+        self.world.trace_line(&format!("a process gives up: {why}"));
         self.kill();
     }
 

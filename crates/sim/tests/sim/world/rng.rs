@@ -9,7 +9,6 @@ use parking_lot::Mutex;
 pub struct Rng(Arc<Mutex<u64>>);
 
 impl Rng {
-    /// A generator with this seed.
     pub fn new(seed: u64) -> Self {
         let rng = Self(Arc::new(Mutex::new(seed ^ 0x5851_f42d_4c95_7f2d)));
         rng.next_u64();
@@ -41,17 +40,15 @@ impl Rng {
         from + self.below(to.saturating_sub(from))
     }
 
-    /// A random index below `length`.
     pub fn index(&self, length: usize) -> usize {
         usize::try_from(self.below(length as u64)).unwrap_or(0)
     }
 
     /// Returns true with probability `share` / 1000.
-    pub fn happens(&self, share: u64) -> bool {
+    pub fn per_mille(&self, share: u64) -> bool {
         self.below(1_000) < share
     }
 
-    /// A random element.
     pub fn pick<'a, T>(&self, of: &'a [T]) -> Option<&'a T> {
         of.get(self.index(of.len()))
     }

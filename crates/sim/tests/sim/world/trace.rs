@@ -2,10 +2,8 @@
 
 use std::collections::VecDeque;
 
-/// The number of lines that are kept.
-const KEPT: usize = 400;
+const LINES_MAX: usize = 400;
 
-/// The trace of a run.
 pub(super) struct Trace {
     hash: u64,
     turns: u64,
@@ -19,17 +17,15 @@ impl Default for Trace {
 }
 
 impl Trace {
-    /// Records a poll.
-    pub(super) fn turn(&mut self, now: u64, task: u64) {
+    pub(super) fn record_poll(&mut self, now: u64, task: u64) {
         self.turns += 1;
         self.mix(&now.to_le_bytes());
         self.mix(&task.to_le_bytes());
     }
 
-    /// Records a line.
-    pub(super) fn line(&mut self, now: u64, what: &str) {
+    pub(super) fn record_line(&mut self, now: u64, what: &str) {
         self.mix(what.as_bytes());
-        if self.lines.len() == KEPT {
+        if self.lines.len() == LINES_MAX {
             self.lines.pop_front();
         }
         self.lines.push_back(format!("{:>10.3} s  {what}", now as f64 / 1e9));

@@ -10,23 +10,21 @@ use crate::aggregate::{Engagement, EngagementKind};
 use crate::reports::Measure;
 
 /// The most ended engagements in a summary, which bounds its row. Further ones still count in reports.
-const LISTED_MAX: usize = 1_000;
+const LISTED_ENGAGEMENTS_MAX: usize = 1_000;
 
 /// What the event that ends an engagement refers to.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Key {
+enum EngagementKey {
     Reservation(ReservationId),
     Consult(Seq),
     Party(PartyId),
 }
 
 pub(super) struct OpenEngagement<'a> {
-    key: Key,
-    /// The event that started it.
-    seq: Seq,
+    key: EngagementKey,
+    start_seq: Seq,
     cell: Cell<'a>,
-    /// When the agent left the chat.
-    left: Option<Time>,
+    left_at: Option<Time>,
     /// Whether the agent accepted the conversation and has not yet written to the customer.
     pub owes_first_response: bool,
     pub record: Engagement,
@@ -50,12 +48,12 @@ pub(super) struct Engagements<'a> {
 
 impl<'a> Engagements<'a> {
     /// The open engagement of an agent or bot. A flow's bot may have the same name as an agent.
-    fn find(&mut self, name: &str, is_bot: bool) -> Option<&mut OpenEngagement<'a>> {
+    fn find_open(&mut self, name: &str, is_bot: bool) -> Option<&mut OpenEngagement<'a>> {
         self.open.iter_mut().find(|open| open.record.name == name && open.cell.bot.is_some() == is_bot)
     }
 
     pub(super) fn of(&mut self, sender: Sender<'_>) -> Option<&mut OpenEngagement<'a>> {
-        self.find(sender.name?, sender.role == Role::Bot)
+        self.find_open(sender.name?, sender.role == Role::Bot)
     }
 
     pub(super) fn has_bot(&self) -> bool {
@@ -67,13 +65,13 @@ impl<'a> Engagements<'a> {
     }
 
     fn list(&mut self, ended: OpenEngagement<'a>) {
-        if self.ended.len() < LISTED_MAX {
-            self.ended.push((ended.seq, ended.record));
+        if self.ended.len() < LISTED_ENGAGEMENTS_MAX {
+            self.ended.push((ended.start_seq, ended.record));
         }
     }
 
     pub(super) fn into_records(mut self) -> Vec<Engagement> {
-        self.ended.extend(self.open.into_iter().map(|open| (open.seq, open.record)));
+        self.ended.extend(self.open.into_iter().map(|open| (open.start_seq, open.record)));
         self.ended.sort_by_key(|(seq, _)| *seq);
         self.ended.into_iter().map(|(_, record)| record).collect()
     }
@@ -81,15 +79,20 @@ impl<'a> Engagements<'a> {
 
 impl<'a> Tracker<'a> {
     /// Starts an engagement in place of the one that this agent or bot has.
-    fn start(&mut self, key: Key, kind: EngagementKind, name: &'a str) -> OpenEngagement<'a> {
+    fn start_engagement(
+        &mut self,
+        key: EngagementKey,
+        kind: EngagementKind,
+        name: &'a str,
+    ) -> OpenEngagement<'a> {
         let is_bot = kind == EngagementKind::Bot;
         let cell = Cell { queue: self.queue, agent: (!is_bot).then_some(name), bot: is_bot.then_some(name) };
         let mut record = Engagement {
             kind,
             name: name.to_owned(),
             queue: self.queue.map(str::to_owned),
-            started: self.now,
-            ended: None,
+            started: self.event_time,
+            ended_at: None,
             chat_time: 0,
             wrap_up_time: 0,
             result: None,
@@ -101,7 +104,10 @@ impl<'a> Tracker<'a> {
         };
         match self.engagements.take(|open| (open.cell.agent, open.cell.bot) == (cell.agent, cell.bot)) {
             // An agent who starts a conversation on a channel joins and writes just before the assignment.
-            Some(joined) if matches!(joined.key, Key::Party(_)) && joined.record.started == self.now => {
+            Some(joined)
+                if matches!(joined.key, EngagementKey::Party(_))
+                    && joined.record.started == self.event_time =>
+            {
                 record = Engagement { kind, ..joined.record };
             }
             Some(previous) => self.end(previous, None),
@@ -116,73 +122,82 @@ impl<'a> Tracker<'a> {
                 EngagementKind::Unassigned | EngagementKind::Consult | EngagementKind::Conference => {}
             }
         }
-        OpenEngagement { key, seq: self.session.seq(), cell, left: None, owes_first_response: false, record }
+        OpenEngagement {
+            key,
+            start_seq: self.session.seq(),
+            cell,
+            left_at: None,
+            owes_first_response: false,
+            record,
+        }
     }
 
     pub(super) fn on_assigned(&mut self, reservation: ReservationId, account: &'a AgentId, via: Via) {
         let is_bot = self.settings.is_bot(account);
         let kind = if is_bot { EngagementKind::Bot } else { EngagementKind::Assignment };
         // A colleague who was already talking to the customer has responded before.
-        let has_written = self.engagements.find(&account.0, is_bot).is_some_and(|open| {
+        let has_written = self.engagements.find_open(&account.0, is_bot).is_some_and(|open| {
             open.record.kind != EngagementKind::Consult && open.record.messages + open.record.files > 0
         });
-        let mut started = self.start(Key::Reservation(reservation), kind, &account.0);
+        let mut started = self.start_engagement(EngagementKey::Reservation(reservation), kind, &account.0);
         started.owes_first_response = !is_bot && !has_written && via != Via::Promoted;
         if !is_bot && std::mem::take(&mut self.engagements.is_in_transfer) {
-            self.ledger.at(self.now, started.cell).add(Measure::TransfersReceived, 1);
+            self.ledger.at(self.event_time, started.cell).add(Measure::TransfersReceived, 1);
         }
         self.engagements.open.push(started);
     }
 
     pub(super) fn on_consult_accepted(&mut self, accepted: &'a ConsultAccepted) {
-        let consult = self.session.consults().iter().find(|consult| consult.seq == accepted.consult);
+        let consult = self.session.consults().iter().find(|consult| consult.request_seq == accepted.consult);
         let kind = match consult.map(|consult| consult.mode) {
             Some(ConsultMode::Consult) => EngagementKind::Consult,
             Some(ConsultMode::Conference) => EngagementKind::Conference,
             None => return,
         };
-        let started = self.start(Key::Consult(accepted.consult), kind, &accepted.agent.0);
+        let started =
+            self.start_engagement(EngagementKey::Consult(accepted.consult), kind, &accepted.agent.0);
         self.engagements.open.push(started);
     }
 
     /// An agent, supervisor or bot became visible to the customer.
     pub(super) fn on_staff_joined(&mut self, party: PartyId, name: &'a str, is_bot: bool) {
-        if let Some(open) = self.engagements.find(name, is_bot) {
-            open.left = None;
+        if let Some(open) = self.engagements.find_open(name, is_bot) {
+            open.left_at = None;
             return;
         }
         let kind = if is_bot { EngagementKind::Bot } else { EngagementKind::Unassigned };
-        let started = self.start(Key::Party(party), kind, name);
+        let started = self.start_engagement(EngagementKey::Party(party), kind, name);
         self.engagements.open.push(started);
     }
 
     pub(super) fn on_staff_left(&mut self, party: PartyId, sender: Sender<'_>) {
-        if let Some(open) = self.engagements.take(|open| open.key == Key::Party(party)) {
+        if let Some(open) = self.engagements.take(|open| open.key == EngagementKey::Party(party)) {
             self.end(open, None);
         } else if let Some(open) = self.engagements.of(sender) {
-            open.left = Some(self.now);
+            open.left_at = Some(self.event_time);
         }
     }
 
     pub(super) fn on_concluded(&mut self, reservation: ReservationId, why: ConcludeReason) {
-        if let Some(open) = self.engagements.take(|open| open.key == Key::Reservation(reservation)) {
+        if let Some(open) = self.engagements.take(|open| open.key == EngagementKey::Reservation(reservation))
+        {
             self.end(open, Some(why));
         }
     }
 
     pub(super) fn on_consult_ended(&mut self, consult: Seq) {
-        if let Some(open) = self.engagements.take(|open| open.key == Key::Consult(consult)) {
+        if let Some(open) = self.engagements.take(|open| open.key == EngagementKey::Consult(consult)) {
             self.end(open, None);
         }
     }
 
     fn end(&mut self, mut open: OpenEngagement<'a>, why: Option<ConcludeReason>) {
         let record = &mut open.record;
-        let now = self.now;
-        let chat_ends = open.left.into_iter().chain(self.closed.map(|(at, _)| at));
+        let now = self.event_time;
+        let chat_ends = open.left_at.into_iter().chain(self.closed.map(|(at, _)| at));
         // Work that is assigned after the close is all wrap-up.
         let chat_ended = chat_ends.min().unwrap_or(now).max(record.started);
-        record.ended = Some(now);
+        record.ended_at = Some(now);
         (record.chat_time, record.wrap_up_time) = (chat_ended.since(record.started), now.since(chat_ended));
         let vector = self.ledger.at(now, open.cell);
         let duration = now.since(record.started);
@@ -206,8 +221,8 @@ impl<'a> Tracker<'a> {
                 vector.add(Measure::ConferenceTime, duration);
             }
             (EngagementKind::Bot, _) => {
-                let why = why.unwrap_or(ConcludeReason::Left);
-                let result = if why == ConcludeReason::Left && self.closed.is_some() {
+                let why = why.unwrap_or(ConcludeReason::AgentLeft);
+                let result = if why == ConcludeReason::AgentLeft && self.closed.is_some() {
                     "closed"
                 } else {
                     result_of(why)
@@ -225,7 +240,7 @@ impl<'a> Tracker<'a> {
     pub(super) fn count_bot_result(&mut self, step_result: Option<&'a str>) {
         let Some((mut bot, default)) = self.engagements.finished_bot.take() else { return };
         let result = step_result.unwrap_or(default);
-        self.ledger.at(self.now, bot.cell).add_labeled(Measure::BotResults, result, 1);
+        self.ledger.at(self.event_time, bot.cell).add_labeled(Measure::BotResults, result, 1);
         bot.record.result = Some(result.to_owned());
         self.engagements.has_bot_given_up = matches!(result, "agent" | "failed");
         self.engagements.list(bot);
@@ -236,8 +251,8 @@ const fn result_of(why: ConcludeReason) -> &'static str {
     match why {
         ConcludeReason::Done => "done",
         ConcludeReason::Transferred => "transferred",
-        ConcludeReason::Left => "left",
-        ConcludeReason::TooLong => "too_long",
+        ConcludeReason::AgentLeft => "left",
+        ConcludeReason::TimedOut => "too_long",
         ConcludeReason::Parked => "parked",
     }
 }

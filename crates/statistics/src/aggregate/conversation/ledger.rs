@@ -54,11 +54,11 @@ impl<'a> Ledger<'a> {
 
 impl Elapsed {
     pub(super) fn add_to(self, vector: &mut Vector, measure: Measure) {
-        vector.add_timed(measure, self.clock, self.business);
+        vector.add_timed(measure, self.clock, self.business_ms);
     }
 
     /// Counts one under `measure` if this is at most `limit`.
     pub(super) fn count_within(self, limit: u64, vector: &mut Vector, measure: Measure) {
-        vector.add_timed(measure, u64::from(self.clock <= limit), u64::from(self.business <= limit));
+        vector.add_timed(measure, u64::from(self.clock <= limit), u64::from(self.business_ms <= limit));
     }
 }

@@ -12,9 +12,9 @@ use crate::reports::Measure;
 #[derive(Default)]
 pub(super) struct Exchange {
     /// The customer's oldest message that nobody has answered.
-    unanswered: Option<Time>,
+    customer_unanswered_at: Option<Time>,
     /// The oldest agent message that the customer has not answered.
-    asked: Option<Time>,
+    agent_unanswered_at: Option<Time>,
     /// Since when an agent who is still in the chat has been waiting for the customer.
     agent_waits_since: Option<Time>,
     first_message: Option<Time>,
@@ -28,7 +28,7 @@ pub(super) struct Exchange {
 impl Exchange {
     /// Somebody other than an agent has dealt with the customer's messages.
     pub(super) const fn mark_answered(&mut self) {
-        self.unanswered = None;
+        self.customer_unanswered_at = None;
     }
 }
 
@@ -40,7 +40,7 @@ impl<'a> Tracker<'a> {
             (0, 0)
         };
         let files = u64::from(matches!(event.what, EventKind::Notice(Notice::File { .. })));
-        let masked = u64::from(event.masked);
+        let masked = u64::from(event.masked_count);
         if messages + files + masked == 0 {
             return;
         }
@@ -64,7 +64,7 @@ impl<'a> Tracker<'a> {
                 [Measure::SystemMessages, Measure::SystemFiles, Measure::SystemMaskedValues]
             }
         };
-        let vector = self.ledger.at(self.now, cell);
+        let vector = self.ledger.at(self.event_time, cell);
         for (measure, count) in measures.into_iter().zip([messages, files, masked]) {
             vector.add(measure, count);
         }
@@ -97,8 +97,8 @@ impl<'a> Tracker<'a> {
             self.on_agent_message(sender);
         } else if reaches_customer && sender.role == Role::Bot {
             // On a channel, the customer's first message always precedes the bot.
-            self.exchange.wrote_to_bot |= self.exchange.unanswered.take().is_some();
-        } else if event.what.meta().is_some_and(|meta| meta.external) {
+            self.exchange.wrote_to_bot |= self.exchange.customer_unanswered_at.take().is_some();
+        } else if event.what.meta().is_some_and(|meta| meta.is_sent_externally) {
             self.exchange.mark_answered();
         }
     }
@@ -106,20 +106,21 @@ impl<'a> Tracker<'a> {
     fn on_customer_message(&mut self) {
         self.end_agent_wait();
         let exchange = &mut self.exchange;
-        exchange.unanswered.get_or_insert(self.now);
-        exchange.first_message.get_or_insert(self.now);
+        exchange.customer_unanswered_at.get_or_insert(self.event_time);
+        exchange.first_message.get_or_insert(self.event_time);
         exchange.wrote_to_bot |= self.engagements.has_bot();
-        self.facts.customer_reply_time += exchange.asked.take().map_or(0, |since| self.now.since(since));
+        self.facts.customer_reply_time +=
+            exchange.agent_unanswered_at.take().map_or(0, |since| self.event_time.since(since));
     }
 
     pub(super) fn end_agent_wait(&mut self) {
         if let Some(since) = self.exchange.agent_waits_since.take() {
-            self.facts.agent_wait_time += self.now.since(since);
+            self.facts.agent_wait_time += self.event_time.since(since);
         }
     }
 
     fn on_agent_message(&mut self, sender: Sender<'a>) {
-        let now = self.now;
+        let now = self.event_time;
         let exchange = &mut self.exchange;
         let (settings, queue) = (&self.settings, self.queue);
         let vector = self.ledger.at(now, Cell { queue: self.queue, agent: sender.name, bot: None });
@@ -129,10 +130,10 @@ impl<'a> Tracker<'a> {
             elapsed.add_to(vector, time);
             elapsed
         };
-        exchange.asked.get_or_insert(now);
+        exchange.agent_unanswered_at.get_or_insert(now);
         exchange.agent_waits_since.get_or_insert(now);
         self.facts.until_first_reply.get_or_insert(now.since(self.started));
-        if let Some(since) = self.waits.first_started().filter(|_| !exchange.has_answered_entry) {
+        if let Some(since) = self.waits.first_started_at().filter(|_| !exchange.has_answered_entry) {
             exchange.has_answered_entry = true;
             count((Measure::FirstResponses, Measure::FirstResponseTime), since);
         }
@@ -140,7 +141,7 @@ impl<'a> Tracker<'a> {
             exchange.has_answered_message = true;
             count((Measure::MessageFirstResponses, Measure::MessageFirstResponseTime), since);
         }
-        let unanswered = exchange.unanswered.take();
+        let unanswered = exchange.customer_unanswered_at.take();
         self.facts.customer_wait_time += unanswered.map_or(0, |since| now.since(since));
         if self.session.inbox().is_some() {
             self.inbox.agent = sender.name;
@@ -165,7 +166,7 @@ impl<'a> Tracker<'a> {
 /// Whether the event is a message, a link or a file. A channel's file counts when it is announced.
 fn is_content(what: &EventKind) -> bool {
     if matches!(what, EventKind::Notice(Notice::File { .. })) {
-        return what.meta().is_none_or(|meta| meta.attachment.is_none());
+        return what.meta().is_none_or(|meta| meta.attachment_seq.is_none());
     }
     matches!(
         what,

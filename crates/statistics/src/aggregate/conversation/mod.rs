@@ -33,8 +33,8 @@ use self::outcome::Outcomes;
 use self::parties::Parties;
 pub use self::parties::PartyTotals;
 pub use self::queue::{EntryEnd, QueueEntry};
-use self::queue::{Requeue, Waits};
-use super::settings::{Settings, Versions};
+use self::queue::{RequeueReason, Waits};
+use super::settings::{CenterVersions, Settings};
 use super::{Aggregate, ConversationSummary, SessionFacts, Summary};
 use crate::reports::{IntervalRow, Measure, Quarter};
 
@@ -45,18 +45,18 @@ pub struct Breakdown {
     /// In the order in which they joined.
     pub parties: Vec<PartyTotals>,
     /// The entries that count for the queue metrics, in order.
-    pub entries: Vec<QueueEntry>,
+    pub queue_entries: Vec<QueueEntry>,
 }
 
 /// Aggregates a conversation from its first event on. `None` if that is not `Created`.
 #[must_use]
-pub fn conversation(id: SessionId, events: &[Event], versions: Versions<'_>) -> Option<Aggregate> {
+pub fn aggregate_session(id: SessionId, events: &[Event], versions: CenterVersions<'_>) -> Option<Aggregate> {
     track(id, events, versions).map(Aggregate::of_conversation)
 }
 
-/// Like [`conversation`], for one reader: events that the reader may not see can be left out.
+/// Like [`aggregate_session`], for one reader: events that the reader may not see can be left out.
 #[must_use]
-pub fn breakdown(id: SessionId, events: &[Event], versions: Versions<'_>) -> Option<Breakdown> {
+pub fn breakdown(id: SessionId, events: &[Event], versions: CenterVersions<'_>) -> Option<Breakdown> {
     track(id, events, versions).map(|(breakdown, _)| breakdown)
 }
 
@@ -68,7 +68,7 @@ impl Aggregate {
 
 pub(crate) type Tracked = (Breakdown, BTreeMap<Quarter, IntervalRow>);
 
-fn track(id: SessionId, events: &[Event], versions: Versions<'_>) -> Option<Tracked> {
+fn track(id: SessionId, events: &[Event], versions: CenterVersions<'_>) -> Option<Tracked> {
     let mut names = Names::default();
     events.iter().for_each(|event| names.collect(event));
     let mut tracker = tracker(id, &names, versions)?;
@@ -77,7 +77,11 @@ fn track(id: SessionId, events: &[Event], versions: Versions<'_>) -> Option<Trac
 }
 
 /// A tracker for the events that `names` was collected from. `None` unless they start with `Created`.
-pub(crate) fn tracker<'a>(id: SessionId, names: &'a Names, versions: Versions<'a>) -> Option<Tracker<'a>> {
+pub(crate) fn tracker<'a>(
+    id: SessionId,
+    names: &'a Names,
+    versions: CenterVersions<'a>,
+) -> Option<Tracker<'a>> {
     let first = names.first()?;
     let EventKind::Created(init) = &first.what else { return None };
     let mut tracker = Tracker {
@@ -85,7 +89,7 @@ pub(crate) fn tracker<'a>(id: SessionId, names: &'a Names, versions: Versions<'a
         names,
         init,
         started: first.at,
-        now: first.at,
+        event_time: first.at,
         closed: None,
         session: Session::new(id),
         queue: None,
@@ -112,8 +116,7 @@ pub(crate) struct Tracker<'a> {
     settings: Settings<'a>,
     init: &'a SessionInit,
     started: Time,
-    /// The time of the current event.
-    now: Time,
+    event_time: Time,
     closed: Option<(Time, CloseReason)>,
     /// The state after the current event.
     session: Session,
@@ -142,16 +145,16 @@ impl<'a> Tracker<'a> {
     }
 
     pub(crate) fn apply(&mut self, event: &Event) {
-        if event.at > self.now {
+        if event.at > self.event_time {
             self.end_instant();
-            self.now = event.at;
+            self.event_time = event.at;
         }
         self.session.apply(event);
         let by = self.names.author(event);
         self.count_volume(event, by);
         self.track_lookup(event);
         match self.names.event(event.seq) {
-            Some(kept) => self.dispatch_kept(kept),
+            Some(kept) => self.dispatch_borrowed(kept),
             None => self.dispatch(event, by),
         }
         self.track_inbox(event);
@@ -163,7 +166,7 @@ impl<'a> Tracker<'a> {
 
     /// Handles the events whose names the tracker borrows.
     #[expect(clippy::wildcard_enum_match_arm, reason = "`dispatch` lists every kind")]
-    fn dispatch_kept(&mut self, event: &'a Event) {
+    fn dispatch_borrowed(&mut self, event: &'a Event) {
         match &event.what {
             EventKind::Joined(party) => self.on_joined(party),
             EventKind::Step { step, state } => self.on_step(step, state, event.audience),
@@ -183,15 +186,15 @@ impl<'a> Tracker<'a> {
     fn dispatch(&mut self, event: &Event, by: &'a Actor) {
         match &event.what {
             EventKind::Left { party, reason, .. } => self.on_left(*party, *reason),
-            EventKind::Away { party, .. } => self.parties.set_away(*party, Some(self.now)),
-            EventKind::Back(party) => self.parties.set_away(*party, None),
+            EventKind::Away { party, .. } => self.parties.set_away(*party, Some(self.event_time)),
+            EventKind::Returned(party) => self.parties.set_away(*party, None),
             EventKind::Message { .. } | EventKind::Notice(_) => self.on_content(event, by),
-            EventKind::Data { set, removed } => self.on_data(&event.by, set, removed),
+            EventKind::UserdataChanged { set, removed } => self.on_data(&event.by, set, removed),
             EventKind::OfferEnded { why, .. } => self.on_offer_ended(*why),
             EventKind::Concluded { reservation, why, .. } => self.on_concluded(*reservation, *why),
-            EventKind::Transferred(_) => self.waits.requeue = Some(Requeue::Transfer),
+            EventKind::Transferred(_) => self.waits.requeue_reason = Some(RequeueReason::Transfer),
             EventKind::Closed { why, .. } => self.on_closed(&event.by, *why),
-            EventKind::Identified(link) => self.waits.is_blocked = link.blocked,
+            EventKind::Identified(link) => self.waits.is_contact_blocked = link.is_blocked,
             EventKind::ConsultEnded(ended) => self.on_consult_ended(ended.consult),
             EventKind::Parked(_) => self.on_parked(),
             EventKind::Unparked(_) => self.end_parking(),
@@ -201,8 +204,8 @@ impl<'a> Tracker<'a> {
             | EventKind::Note { .. }
             | EventKind::IdleAlert { .. }
             | EventKind::Stopped { .. }
-            | EventKind::Settled { .. }
-            | EventKind::FileGone { .. }
+            | EventKind::CommandAcknowledged { .. }
+            | EventKind::FileDeleted { .. }
             | EventKind::ConsultRequested(_)
             | EventKind::ConsultOffered(_)
             | EventKind::ConsultOfferEnded(_)
@@ -222,8 +225,8 @@ impl<'a> Tracker<'a> {
         // Customers see only the steps that ask them something.
         let is_question = audience == Audience::All;
         match state {
-            StepState::Begun => self.step = None,
-            StepState::Entered(entered) => {
+            StepState::BuiltInEntered => self.step = None,
+            StepState::CustomEntered(entered) => {
                 self.count_bot_result(None);
                 self.step = Some((entered.flow.as_str(), step));
                 self.parties.next_bot = entered.bot.as_deref();
@@ -248,7 +251,7 @@ impl<'a> Tracker<'a> {
     fn on_action(&mut self, step: &ActionStep) {
         if let ActionStep::Ended { outcome, .. } = step {
             let cell = Cell { queue: self.queue, agent: None, bot: None };
-            self.ledger.at(self.now, cell).add_labeled(Measure::ActionOutcomes, outcome.name(), 1);
+            self.ledger.at(self.event_time, cell).add_labeled(Measure::ActionOutcomes, outcome.name(), 1);
         }
     }
 

@@ -4,37 +4,36 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::types::Time;
 use holdfast_config::center::Survey;
-use holdfast_config::center::flow::steps::ANSWERED;
+use holdfast_config::center::flow::steps::ANSWERED_RESULT;
 use holdfast_domain::session::event::{Actor, CloseReason, DeadlineKind, ReplyDeadlineMissed};
 
 use super::ledger::Cell;
-use super::queue::{EntryEnd, Requeue};
+use super::queue::{EntryEnd, RequeueReason};
 use super::{Breakdown, Tracked, Tracker};
-use crate::aggregate::{Closure, ConversationSummary, NONE, Outcome};
+use crate::aggregate::{Closure, ConversationSummary, NONE_LABEL, Outcome};
 use crate::reports::{Dimensions, Measure, Quarter, Vector};
 
 /// The channel of a conversation that has no configured one.
-const WEB: &str = "web";
+const WEB_CHANNEL: &str = "web";
 
 #[derive(Default)]
 pub(super) struct Outcomes<'a> {
     /// Whether it has been listed as needing a follow-up.
-    was_listed: bool,
+    needed_follow_up: bool,
     pub disposition: Option<&'a str>,
     /// Whether the flow asked a question before the close.
-    pub was_asked: bool,
+    pub had_question: bool,
     /// The last queue that a custom flow found full.
     pub full_queue: Option<&'a str>,
-    /// Whether work was queued after the close.
-    pub has_follow_up: bool,
+    pub has_work_after_close: bool,
     /// Whether the customer was asked for a rating.
     was_surveyed: bool,
     /// The last value under the survey's key that staff did not write.
-    answer: Option<String>,
+    survey_answer: Option<String>,
     missed_deadlines: BTreeSet<&'static str>,
     parked_since: Option<Time>,
     /// The last queue before the close.
-    queue: Option<&'a str>,
+    last_queue: Option<&'a str>,
 }
 
 impl<'a> Tracker<'a> {
@@ -43,12 +42,12 @@ impl<'a> Tracker<'a> {
         let key = &self.settings.survey().key;
         let value = set.get(key);
         if (value.is_some() || removed.contains(key)) && !self.sender(by).is_human_staff() {
-            self.outcomes.answer = value.cloned();
+            self.outcomes.survey_answer = value.cloned();
         }
     }
 
     pub(super) fn on_question_asked(&mut self) {
-        self.outcomes.was_asked |= self.closed.is_none();
+        self.outcomes.had_question |= self.closed.is_none();
         let ask = self.step.and_then(|step| self.settings.question_of_step(step));
         let saved = ask.and_then(|ask| ask.save.as_ref());
         self.outcomes.was_surveyed |= saved == Some(&self.settings.survey().key);
@@ -59,9 +58,9 @@ impl<'a> Tracker<'a> {
         self.exchange.mark_answered();
         let key = &self.settings.survey().key;
         let Some(ask) = self.step.and_then(|step| self.settings.question_of_step(step)) else { return };
-        let is_answered = result == ANSWERED || ask.choices.iter().any(|choice| choice == result);
+        let is_answered = result == ANSWERED_RESULT || ask.choices.iter().any(|choice| choice == result);
         if is_answered && ask.save.as_ref() == Some(key) {
-            self.outcomes.answer = self.session.data().get(key).cloned();
+            self.outcomes.survey_answer = self.session.data().get(key).cloned();
         }
     }
 
@@ -71,9 +70,9 @@ impl<'a> Tracker<'a> {
             DeadlineKind::NextReply => (Measure::MissedNextReply, "next"),
             DeadlineKind::Idle => (Measure::MissedIdle, "idle"),
         };
-        let cell = self.cell_of(missed.agent.as_ref());
+        let cell = self.cell_of(missed.assigned_agent.as_ref());
         self.inbox.agent = cell.agent;
-        self.ledger.at(self.now, cell).add(measure, 1);
+        self.ledger.at(self.event_time, cell).add(measure, 1);
         self.outcomes.missed_deadlines.insert(name);
     }
 
@@ -81,26 +80,26 @@ impl<'a> Tracker<'a> {
     /// shown, and a delayed reply may still arrive.
     pub(super) fn count_follow_up(&mut self) {
         let is_listed = self.session.open_follow_up().is_some() && !self.session.is_reply_delayed();
-        if is_listed && !std::mem::replace(&mut self.outcomes.was_listed, true) {
+        if is_listed && !std::mem::replace(&mut self.outcomes.needed_follow_up, true) {
             let cell = Cell { agent: self.engagements.last_agent, ..self.cell_of(None) };
-            self.ledger.at(self.now, cell).add(Measure::FollowUps, 1);
+            self.ledger.at(self.event_time, cell).add(Measure::FollowUps, 1);
         }
     }
 
     pub(super) fn on_parked(&mut self) {
-        self.end_entry(EntryEnd::FlowOut, self.now, None);
-        self.waits.requeue = Some(Requeue::Parking);
+        self.end_entry(EntryEnd::FlowOut, self.event_time, None);
+        self.waits.requeue_reason = Some(RequeueReason::Parking);
         self.engagements.is_in_transfer = false;
         // A parked conversation can be parked again, in another workbin.
         if self.outcomes.parked_since.is_none() {
-            self.outcomes.parked_since = Some(self.now);
-            self.facts.parked += 1;
+            self.outcomes.parked_since = Some(self.event_time);
+            self.facts.park_count += 1;
         }
     }
 
     pub(super) fn end_parking(&mut self) {
         if let Some(since) = self.outcomes.parked_since.take() {
-            self.facts.parked_time += self.now.since(since);
+            self.facts.parked_time += self.event_time.since(since);
         }
     }
 
@@ -112,8 +111,8 @@ impl<'a> Tracker<'a> {
         self.end_parking();
         self.end_service();
         self.engagements.is_in_transfer = false;
-        self.outcomes.queue = self.queue;
-        self.closed = Some((self.now, why));
+        self.outcomes.last_queue = self.queue;
+        self.closed = Some((self.event_time, why));
     }
 
     fn is_contained(&self) -> bool {
@@ -122,8 +121,8 @@ impl<'a> Tracker<'a> {
 
     fn needed_no_agent(&self) -> bool {
         !self.engagements.has_bot_given_up
-            && !self.outcomes.has_follow_up
-            && !self.outcomes.was_listed
+            && !self.outcomes.has_work_after_close
+            && !self.outcomes.needed_follow_up
             && self.outcomes.full_queue.is_none()
             && self.waits.entries.is_empty()
             && !self.inbox.has_entered
@@ -133,7 +132,7 @@ impl<'a> Tracker<'a> {
     fn outcome(&self, why: CloseReason) -> Outcome {
         let agent = self.engagements.last_agent;
         let bot = self.engagements.last_bot;
-        let was_admitted = self.outcomes.was_asked || self.outcomes.queue.or(agent).or(bot).is_some();
+        let was_admitted = self.outcomes.had_question || self.outcomes.last_queue.or(agent).or(bot).is_some();
         match self.waits.entries.last().and_then(|entry| entry.ended) {
             _ if why == CloseReason::Flow && !was_admitted => Outcome::TurnedAway,
             Some((EntryEnd::Abandoned, _)) => Outcome::Abandoned,
@@ -167,7 +166,7 @@ impl<'a> Tracker<'a> {
             vector.add(Measure::BotContained, u64::from(self.is_contained()));
             vector.add(Measure::BotHandovers, u64::from(!self.needed_no_agent()));
         }
-        vector.add_labeled(Measure::Dispositions, disposition.unwrap_or(NONE), 1);
+        vector.add_labeled(Measure::Dispositions, disposition.unwrap_or(NONE_LABEL), 1);
         // A client may ask for the rating itself, and then only its answer shows that it did.
         vector.add(Measure::ClosedWithoutSurvey, u64::from(!self.outcomes.was_surveyed && score.is_none()));
         if let Some(position) = score {
@@ -180,17 +179,20 @@ impl<'a> Tracker<'a> {
         self.count_open_entry(None);
         let init = self.init;
         let scores = &self.settings.survey().scores;
-        let score =
-            self.outcomes.answer.as_ref().and_then(|answer| scores.iter().position(|it| it == answer.trim()));
+        let score = self
+            .outcomes
+            .survey_answer
+            .as_ref()
+            .and_then(|answer| scores.iter().position(|it| it == answer.trim()));
         let disposition = self.outcomes.disposition.map(|code| self.settings.disposition_label(code));
         let closed = self.closed.map(|(at, why)| Closure { at, why, outcome: self.outcome(why) });
-        let queue = if closed.is_some() { self.outcomes.queue } else { self.queue };
+        let queue = if closed.is_some() { self.outcomes.last_queue } else { self.queue };
         let last = Cell { queue, agent: self.engagements.last_agent, bot: self.engagements.last_bot };
         if let Some(closure) = closed {
             self.count_close(closure, last, disposition, score);
         }
         self.count_requests(last);
-        let channel = init.channel.as_ref().map_or(WEB, |channel| channel.name.as_str());
+        let channel = init.channel.as_ref().map_or(WEB_CHANNEL, |channel| channel.name.as_str());
         let fixed = Dimensions {
             unit: init.unit.clone(),
             service: Some(init.service.clone()),
@@ -201,7 +203,7 @@ impl<'a> Tracker<'a> {
         let mut tags = self.session.head().tags;
         tags.sort_unstable();
         let missed: Vec<String> = self.outcomes.missed_deadlines.iter().copied().map(str::to_owned).collect();
-        let missed_deadlines = if missed.is_empty() { vec![NONE.to_owned()] } else { missed.clone() };
+        let missed_deadlines = if missed.is_empty() { vec![NONE_LABEL.to_owned()] } else { missed.clone() };
         let dimensions = Dimensions { tags: tags.clone(), missed_deadlines, ..last.dimensions(&fixed) };
         let counted_at = closed.map_or(self.started, |closure| closure.at);
         rows.entry(Quarter::containing(counted_at.0)).or_default().vector(&dimensions).merge(&totals);
@@ -223,7 +225,7 @@ impl<'a> Tracker<'a> {
             facts: self.facts,
             engagements: self.engagements.into_records(),
         };
-        (Breakdown { summary, parties: self.parties.into_totals(), entries: self.waits.entries }, rows)
+        (Breakdown { summary, parties: self.parties.into_totals(), queue_entries: self.waits.entries }, rows)
     }
 }
 

@@ -6,8 +6,8 @@ use holdfast_base::types::{AgentId, Audience, PartyId, Role, Time};
 use holdfast_domain::session::event::{Actor, LeaveReason, Party};
 
 use super::Tracker;
-use super::queue::Requeue;
-use crate::aggregate::OTHER;
+use super::queue::RequeueReason;
+use crate::aggregate::OTHER_LABEL;
 
 /// What one party did between joining and leaving.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,13 +61,13 @@ pub(super) struct Parties<'a> {
     /// If the last party to leave was a customer who was not removed: when they were last there.
     pub customer_left_at: Option<Time>,
     /// The number of human staff whom the customer sees, and since when there have been any.
-    serving: Option<(u32, Time)>,
+    visible_staff: Option<(u32, Time)>,
     agents: BTreeSet<&'a str>,
 }
 
 impl Parties<'_> {
     pub(super) const fn is_served(&self) -> bool {
-        self.serving.is_some()
+        self.visible_staff.is_some()
     }
 
     pub(super) fn is_customer(&self, party: PartyId) -> bool {
@@ -116,14 +116,14 @@ impl<'a> Tracker<'a> {
         let account = party.agent.as_ref().map(|account| account.0.as_str());
         // An integration can join as a bot that is not configured.
         let is_bot = party.role == Role::Bot;
-        let name = account.or_else(|| is_bot.then(|| self.parties.next_bot.take().unwrap_or(OTHER)));
+        let name = account.or_else(|| is_bot.then(|| self.parties.next_bot.take().unwrap_or(OTHER_LABEL)));
         let sender = Sender { role: party.role, name, is_visible: party.audience == Audience::All };
         let totals = PartyTotals {
             id: party.id,
             role: party.role,
             name: name.map(str::to_owned),
             audience: party.audience,
-            joined: self.now,
+            joined: self.event_time,
             left: None,
             messages: 0,
             characters: 0,
@@ -132,10 +132,10 @@ impl<'a> Tracker<'a> {
         };
         self.parties.members.insert(party.id, Member { sender, away_since: None, totals });
         if sender.serves() {
-            self.parties.serving.get_or_insert((0, self.now)).0 += 1;
+            self.parties.visible_staff.get_or_insert((0, self.event_time)).0 += 1;
             self.parties.agents.extend(name);
             self.facts.agents = self.parties.agents.len() as u64;
-            self.facts.until_first_agent.get_or_insert(self.now.since(self.started));
+            self.facts.until_first_agent.get_or_insert(self.event_time.since(self.started));
         }
         if let Some(name) = name.filter(|_| sender.is_visible) {
             self.on_staff_joined(party.id, name, is_bot);
@@ -144,22 +144,24 @@ impl<'a> Tracker<'a> {
 
     pub(super) fn on_left(&mut self, party: PartyId, reason: LeaveReason) {
         let Some(member) = self.parties.members.get_mut(&party) else { return };
-        member.totals.left = Some(self.now);
+        member.totals.left = Some(self.event_time);
         let sender = member.sender;
         let away_since = member.away_since;
         self.parties.customer_left_at = match reason {
             _ if sender.role != Role::Customer => None,
-            LeaveReason::Own => Some(self.now),
-            LeaveReason::Absent => Some(away_since.unwrap_or(self.now)),
-            LeaveReason::Removed | LeaveReason::Closed | LeaveReason::Idle | LeaveReason::Transferred => None,
+            LeaveReason::Requested => Some(self.event_time),
+            LeaveReason::Absent => Some(away_since.unwrap_or(self.event_time)),
+            LeaveReason::Removed | LeaveReason::ChatClosed | LeaveReason::Idle | LeaveReason::Transferred => {
+                None
+            }
         };
         if sender.serves() {
-            match &mut self.parties.serving {
+            match &mut self.parties.visible_staff {
                 Some((count @ 2.., _)) => *count -= 1,
                 Some(_) | None => self.end_service(),
             }
             if !self.parties.is_served() && self.session.queue().is_none() {
-                self.waits.requeue.get_or_insert(Requeue::AgentLoss);
+                self.waits.requeue_reason.get_or_insert(RequeueReason::AgentLoss);
             }
         }
         if sender.is_visible {
@@ -169,8 +171,8 @@ impl<'a> Tracker<'a> {
 
     /// The last agent has left, or the chat has closed.
     pub(super) fn end_service(&mut self) {
-        if let Some((_, since)) = self.parties.serving.take() {
-            self.facts.served_time += self.now.since(since);
+        if let Some((_, since)) = self.parties.visible_staff.take() {
+            self.facts.served_time += self.event_time.since(since);
         }
         self.end_agent_wait();
     }

@@ -38,9 +38,8 @@ impl EntryEnd {
     }
 }
 
-/// Why a conversation needs an agent again.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Requeue {
+pub(super) enum RequeueReason {
     Transfer,
     AgentLoss,
     Parking,
@@ -49,9 +48,9 @@ pub(super) enum Requeue {
 struct OpenEntry<'a> {
     queue: &'a str,
     started: Time,
-    requeue: Option<Requeue>,
+    requeue: Option<RequeueReason>,
     /// How it ends, unless the flow returns to the same queue at once.
-    interrupted: Option<EntryEnd>,
+    pending_end: Option<EntryEnd>,
 }
 
 #[derive(Default)]
@@ -60,15 +59,15 @@ pub(super) struct Waits<'a> {
     /// The entries that have been counted.
     pub entries: Vec<QueueEntry>,
     /// The cause of the next entry.
-    pub requeue: Option<Requeue>,
+    pub requeue_reason: Option<RequeueReason>,
     pub offered_to: Option<&'a AgentId>,
     /// Whether the contact is blocked, which also makes the flow close the chat.
-    pub is_blocked: bool,
+    pub is_contact_blocked: bool,
 }
 
 impl Waits<'_> {
     /// The start of the first entry that no bot answered.
-    pub(super) fn first_started(&self) -> Option<Time> {
+    pub(super) fn first_started_at(&self) -> Option<Time> {
         self.entries.first().map(|entry| entry.started).or(self.open.as_ref().map(|entry| entry.started))
     }
 }
@@ -77,12 +76,12 @@ impl<'a> Tracker<'a> {
     pub(super) fn on_queued(&mut self, queue: &'a str) {
         self.queue = Some(queue);
         if self.closed.is_some() {
-            self.outcomes.has_follow_up = true;
+            self.outcomes.has_work_after_close = true;
             return;
         }
-        let requeue = self.waits.requeue.take();
+        let requeue = self.waits.requeue_reason.take();
         if let Some(entry) = self.waits.open.as_mut().filter(|entry| entry.queue == queue) {
-            entry.interrupted = None;
+            entry.pending_end = None;
             return;
         }
         self.interrupt_entry(EntryEnd::FlowOut);
@@ -90,24 +89,24 @@ impl<'a> Tracker<'a> {
         // A bot's transfer, or the reply to an outbound message, leads to the customer's first wait.
         let is_repeat = !self.waits.entries.is_empty() || self.facts.until_first_agent.is_some();
         let requeue = requeue.filter(|_| is_repeat);
-        self.waits.open = Some(OpenEntry { queue, started: self.now, requeue, interrupted: None });
+        self.waits.open = Some(OpenEntry { queue, started: self.event_time, requeue, pending_end: None });
     }
 
     /// A conversation that enters the inbox at once has not waited in its queue.
     pub(super) fn end_entry_at_inbox(&mut self) {
-        self.waits.open.take_if(|entry| entry.started == self.now);
-        self.end_entry(EntryEnd::FlowOut, self.now, None);
+        self.waits.open.take_if(|entry| entry.started == self.event_time);
+        self.end_entry(EntryEnd::FlowOut, self.event_time, None);
     }
 
     pub(super) fn interrupt_entry(&mut self, end: EntryEnd) {
         if let Some(entry) = &mut self.waits.open {
-            entry.interrupted.get_or_insert(end);
+            entry.pending_end.get_or_insert(end);
         }
     }
 
     pub(super) fn end_interrupted_entry(&mut self) {
-        if let Some(end) = self.waits.open.as_ref().and_then(|entry| entry.interrupted) {
-            self.end_entry(end, self.now, None);
+        if let Some(end) = self.waits.open.as_ref().and_then(|entry| entry.pending_end) {
+            self.end_entry(end, self.event_time, None);
         }
     }
 
@@ -123,7 +122,7 @@ impl<'a> Tracker<'a> {
     fn count_offer(&mut self, account: Option<&'a AgentId>, measure: Measure) {
         let cell = self.cell_of(account);
         if cell.agent.is_some() {
-            self.ledger.at(self.now, cell).add(measure, 1);
+            self.ledger.at(self.event_time, cell).add(measure, 1);
         }
     }
 
@@ -135,27 +134,27 @@ impl<'a> Tracker<'a> {
         self.end_interrupted_entry();
         if self.settings.is_bot(account) {
             // The entry is dropped, and its cause passes to the next one.
-            self.waits.requeue = self.waits.open.take().and_then(|entry| entry.requeue);
+            self.waits.requeue_reason = self.waits.open.take().and_then(|entry| entry.requeue);
         } else {
-            self.waits.requeue = None;
-            self.end_entry(EntryEnd::Answered, self.now, Some(account.0.as_str()));
+            self.waits.requeue_reason = None;
+            self.end_entry(EntryEnd::Answered, self.event_time, Some(account.0.as_str()));
         }
     }
 
     pub(super) fn end_entry_at_close(&mut self, by: &Actor, why: CloseReason) {
         self.end_interrupted_entry();
         let gave_up_at = match why {
-            CloseReason::Asked => (self.sender(by).role == Role::Customer).then_some(self.now),
-            CloseReason::AfterLeave | CloseReason::Empty => self.parties.customer_left_at,
+            CloseReason::Requested => (self.sender(by).role == Role::Customer).then_some(self.event_time),
+            CloseReason::AfterLeave | CloseReason::NoPartiesLeft => self.parties.customer_left_at,
             CloseReason::LongestWait | CloseReason::Idle | CloseReason::Flow => None,
         };
         let has_timed_out =
-            why == CloseReason::LongestWait || why == CloseReason::Flow && !self.waits.is_blocked;
+            why == CloseReason::LongestWait || why == CloseReason::Flow && !self.waits.is_contact_blocked;
         // A supervisor who steps in leaves the conversation in its queue, but the customer is being served.
         match gave_up_at.filter(|_| !self.parties.is_served()) {
             Some(until) => self.end_entry(EntryEnd::Abandoned, until, None),
-            None if has_timed_out => self.end_entry(EntryEnd::TimedOut, self.now, None),
-            None => self.end_entry(EntryEnd::FlowOut, self.now, None),
+            None if has_timed_out => self.end_entry(EntryEnd::TimedOut, self.event_time, None),
+            None => self.end_entry(EntryEnd::FlowOut, self.event_time, None),
         }
     }
 
@@ -165,9 +164,9 @@ impl<'a> Tracker<'a> {
         let vector = self.ledger.at(started, Cell { queue: Some(queue), ..Cell::default() });
         vector.add(Measure::Offered, 1);
         match requeue {
-            Some(Requeue::Transfer) => vector.add(Measure::RequeuedAfterTransfer, 1),
-            Some(Requeue::AgentLoss) => vector.add(Measure::RequeuedAfterAgentLoss, 1),
-            Some(Requeue::Parking) => vector.add(Measure::RequeuedAfterParking, 1),
+            Some(RequeueReason::Transfer) => vector.add(Measure::RequeuedAfterTransfer, 1),
+            Some(RequeueReason::AgentLoss) => vector.add(Measure::RequeuedAfterAgentLoss, 1),
+            Some(RequeueReason::Parking) => vector.add(Measure::RequeuedAfterParking, 1),
             None => {}
         }
         self.waits.entries.push(QueueEntry { queue: queue.to_owned(), started, ended });
@@ -179,7 +178,7 @@ impl<'a> Tracker<'a> {
         let wait = self.settings.elapsed(started, until);
         let thresholds = self.settings.queue(queue);
         self.count_open_entry(Some((end, wait.clock)));
-        let vector = self.ledger.at(self.now, Cell { queue: Some(queue), agent, bot: None });
+        let vector = self.ledger.at(self.event_time, Cell { queue: Some(queue), agent, bot: None });
         wait.add_to(vector, Measure::WaitTime);
         wait.add_to(vector, Measure::LongestWait);
         match end {
@@ -188,7 +187,7 @@ impl<'a> Tracker<'a> {
                 wait.add_to(vector, Measure::AnsweredWait);
                 wait.count_within(thresholds.service_level, vector, Measure::AnsweredInTime);
                 vector.add_timed(Measure::wait_class(wait.clock), 1, 0);
-                vector.add_timed(Measure::wait_class(wait.business), 0, 1);
+                vector.add_timed(Measure::wait_class(wait.business_ms), 0, 1);
             }
             EntryEnd::Abandoned => {
                 vector.add(Measure::Abandoned, 1);

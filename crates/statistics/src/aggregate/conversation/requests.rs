@@ -1,7 +1,7 @@
 //! Received and resolved conversations and first replies, on all channels. The session's definition of a
 //! waiting customer decides what is a request and what answers it.
 
-use holdfast_domain::session::SPAM;
+use holdfast_domain::session::SPAM_KEY;
 use holdfast_domain::session::event::{Actor, Event};
 
 use super::Tracker;
@@ -30,14 +30,14 @@ impl<'a> Tracker<'a> {
         if let Some(at) = closed {
             self.ledger.at(at, last).add(Measure::Classified, 1);
         }
-        if self.is_forward() || self.session.data().contains_key(SPAM) {
+        if self.is_forward() || self.session.data().contains_key(SPAM_KEY) {
             return;
         }
         if let Some(at) = history.received_at(&self.session) {
             let agent = self.inbox.assignee.or(last.agent);
             self.ledger.at(at, Cell { agent, ..last }).add(Measure::Received, 1);
         }
-        if let Some((since, answer)) = history.first_request().zip(history.first_reply(&self.session)) {
+        if let Some((since, answer)) = history.first_request_at().zip(history.first_reply(&self.session)) {
             let vector = self.ledger.at(answer.at, answer.author);
             vector.add(Measure::FirstReplies, 1);
             self.settings

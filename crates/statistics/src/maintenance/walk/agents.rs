@@ -13,12 +13,12 @@ use holdfast_store::rows::{ReadError, Rows, Slice, Table};
 use super::{Days, Position};
 
 /// Working days per step. One has up to 96 interval rows.
-const RUNS_PER_STEP: usize = 100;
+const AGENT_DAYS_PER_STEP: usize = 100;
 /// Agents per step. Each takes about 40 small reads.
 const AGENTS_PER_STEP: usize = 25;
 
 /// The next journals that may overlap `days`, and where to continue unless they are the last.
-pub(super) async fn runs(
+pub(super) async fn next_agent_days(
     source: &dyn JournalSource,
     days: Days,
     from_agent: &AgentId,
@@ -32,12 +32,12 @@ pub(super) async fn runs(
             return Ok((journals, Some(Position::Agents(agent, 1))));
         }
         let from = if agent == *from_agent { from_run } else { 1 };
-        let ends_before = |day: Option<AgentDay>| day.is_some_and(|day| day.last_at() < days.start());
+        let ends_before = |day: Option<AgentDay>| day.is_some_and(|day| day.last_event_at() < days.start());
         let first = first_run_unless(rows, &agent, from, ends_before).await?;
-        let ends_within = |day: Option<AgentDay>| day.is_none_or(|day| day.last_at() < days.end());
+        let ends_within = |day: Option<AgentDay>| day.is_none_or(|day| day.last_event_at() < days.end());
         let last = first_run_unless(rows, &agent, first, ends_within).await?;
         for run in first..=last {
-            if journals.len() == RUNS_PER_STEP {
+            if journals.len() == AGENT_DAYS_PER_STEP {
                 return Ok((journals, Some(Position::Agents(agent, run))));
             }
             journals.push(JournalId::Agent(agent.clone(), run));
@@ -62,7 +62,7 @@ async fn first_run_unless(
             from: Bytes::new(),
             to: Some(part_key(1)),
             limit: 1,
-            bytes: usize::MAX,
+            bytes_max: usize::MAX,
             reverse: false,
         };
         let record = rows.read(slice).await?.rows.pop();

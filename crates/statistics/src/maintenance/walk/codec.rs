@@ -4,10 +4,10 @@ use bytes::Bytes;
 use holdfast_base::types::AgentId;
 use holdfast_store::changes::{FeedScan, ListWalk};
 
-use super::{Days, Position, Purpose, Walk, day_of};
+use super::{Days, Position, Walk, WalkPurpose, day_of};
 use crate::reports::encoding::{DecodeError, Reader, put_bytes, put_integer};
 use crate::reports::{Day, Quarter};
-use crate::stored::small;
+use crate::stored::read_u32;
 
 const VERSION: u8 = 1;
 const INVALID: DecodeError = DecodeError("the position of a walk is damaged");
@@ -16,10 +16,10 @@ impl Walk {
     /// A version byte, the purpose, the phase, and then numbers and the key within the phase.
     pub fn encode(&self) -> Vec<u8> {
         let (purpose, request) = match self.purpose {
-            Purpose::Backfill => (b'b', 0),
-            Purpose::Nightly => (b'n', 0),
-            Purpose::Rebuild(request) => (b'r', request),
-            Purpose::Check => (b'c', 0),
+            WalkPurpose::Backfill => (b'b', 0),
+            WalkPurpose::Nightly => (b'n', 0),
+            WalkPurpose::Rebuild(request) => (b'r', request),
+            WalkPurpose::Check => (b'c', 0),
         };
         let (phase, number, key) = match &self.position {
             Position::Conversations(list) => (b'c', 0, list.to_bytes()),
@@ -31,8 +31,10 @@ impl Walk {
         };
         let mut out = vec![VERSION, purpose, phase];
         put_integer(&mut out, request);
-        put_integer(&mut out, self.journals);
-        for small in [self.days.first.0, self.days.last.0, self.summed.first.0, self.summed.last.0, number] {
+        put_integer(&mut out, self.visited_journals);
+        for small in
+            [self.days.first.0, self.days.last.0, self.days_to_sum.first.0, self.days_to_sum.last.0, number]
+        {
             put_integer(&mut out, small.into());
         }
         put_bytes(&mut out, &key);
@@ -47,19 +49,19 @@ impl Walk {
         let request = row.integer()?;
         let journals = row.integer()?;
         let purpose = match purpose {
-            b'b' => Purpose::Backfill,
+            b'b' => WalkPurpose::Backfill,
             // Release 0.6.0 repeats the end of its backfill.
-            b'a' => Purpose::Nightly,
-            b'n' => Purpose::Nightly,
-            b'r' => Purpose::Rebuild(request),
-            b'c' => Purpose::Check,
+            b'a' => WalkPurpose::Nightly,
+            b'n' => WalkPurpose::Nightly,
+            b'r' => WalkPurpose::Rebuild(request),
+            b'c' => WalkPurpose::Check,
             _ => return Err(INVALID),
         };
-        let days = Days { first: Day(small(&mut row)?), last: Day(small(&mut row)?) };
-        let summed = Days { first: Day(small(&mut row)?), last: Day(small(&mut row)?) };
-        let number = small(&mut row)?;
+        let days = Days { first: Day(read_u32(&mut row)?), last: Day(read_u32(&mut row)?) };
+        let summed = Days { first: Day(read_u32(&mut row)?), last: Day(read_u32(&mut row)?) };
+        let number = read_u32(&mut row)?;
         let key = row.bytes()?;
-        let is_within = |list: &ListWalk| list.reached().is_some_and(|at| day_of(at) <= days.last);
+        let is_within = |list: &ListWalk| list.reached_time().is_some_and(|at| day_of(at) <= days.last);
         let quarter = Quarter(number);
         let position = match phase {
             b'c' => ListWalk::from_bytes(key).ok().filter(is_within).map(Position::Conversations),
@@ -69,11 +71,17 @@ impl Walk {
             b'i' if days.contains(quarter.day()) => {
                 Some(Position::Intervals(quarter, Bytes::copy_from_slice(key)))
             }
-            b'f' if purpose == Purpose::Nightly => FeedScan::resume(key, days.end()).map(Position::Feed),
+            b'f' if purpose == WalkPurpose::Nightly => FeedScan::resume(key, days.end()).map(Position::Feed),
             b'r' if summed.contains(quarter.day()) => Some(Position::Rollups(quarter)),
             b'e' => Some(Position::Finished),
             _ => None,
         };
-        Ok(Self { purpose, days, summed, position: position.ok_or(INVALID)?, journals })
+        Ok(Self {
+            purpose,
+            days,
+            days_to_sum: summed,
+            position: position.ok_or(INVALID)?,
+            visited_journals: journals,
+        })
     }
 }

@@ -16,20 +16,19 @@ use std::collections::btree_map::Entry;
 use bytes::Bytes;
 use holdfast_base::types::{AgentId, JournalId, Time};
 use holdfast_shard_api::background::{JournalSource, SourceError};
-use holdfast_store::changes::{Change, FeedScan, List, ListWalk, Subject};
+use holdfast_store::changes::{Change, FeedScan, ListWalk, MonthlyList, Subject};
 use holdfast_store::rows::Rows;
 
-use super::derive::{Reason, Target};
+use super::derive::{Reason, TargetJournal};
 use super::names::date;
 use crate::reports::{Day, Quarter};
 use crate::rows::{DayRollups, RollupChange};
 
-/// Journals per step.
 pub(crate) const JOURNALS_PER_STEP: usize = 2_000;
 /// Nanoseconds after which a step stops summing further quarter hours.
-const SUMMING_NANOS: u64 = 1_000_000_000;
+const SUMMING_NANOS_MAX: u64 = 1_000_000_000;
 /// Quarter hours that are summed between two looks at the clock.
-const QUARTERS_AT_ONCE: usize = 4;
+const QUARTERS_PER_BATCH: usize = 4;
 
 /// Whole UTC days, both inclusive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,9 +60,8 @@ pub(crate) fn day_of(at: Time) -> Day {
     Quarter::containing(at.0).day()
 }
 
-/// Why days are walked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub(crate) enum WalkPurpose {
     Backfill,
     Nightly,
     /// With the id of the request.
@@ -87,18 +85,16 @@ pub(crate) enum Position {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Walk {
-    pub purpose: Purpose,
+    pub purpose: WalkPurpose,
     pub days: Days,
-    /// The days of the phase that sums rollups.
-    pub summed: Days,
+    pub days_to_sum: Days,
     pub position: Position,
-    /// How many journals were visited.
-    pub journals: u64,
+    pub visited_journals: u64,
 }
 
 /// What a step found.
-pub(crate) enum Work {
-    Journals(Vec<Target>),
+pub(crate) enum StepWork {
+    Journals(Vec<TargetJournal>),
     /// The rollups of this day that differ from their sums, and the interval rows that cannot be decoded.
     Rollups(Day, Vec<RollupChange>, Vec<(Quarter, JournalId)>),
 }
@@ -114,30 +110,31 @@ pub struct WalkProgress {
 
 impl Walk {
     /// A walk before its first step.
-    pub fn new(purpose: Purpose, days: Days) -> Self {
-        let conversations = ListWalk::between(List::Records, days.start(), days.end().moved(-1));
+    pub fn new(purpose: WalkPurpose, days: Days) -> Self {
+        let conversations = ListWalk::between(MonthlyList::Records, days.start(), days.end().shifted(-1));
         let (position, summed) = match purpose {
-            Purpose::Nightly => (Position::Feed(FeedScan::new(days.start(), days.end())), days),
-            Purpose::Backfill => (Position::Conversations(conversations), Days::one(days.last)),
-            Purpose::Rebuild(_) | Purpose::Check => (Position::Conversations(conversations), days),
+            WalkPurpose::Nightly => (Position::Feed(FeedScan::new(days.start(), days.end())), days),
+            WalkPurpose::Backfill => (Position::Conversations(conversations), Days::one(days.last)),
+            WalkPurpose::Rebuild(_) | WalkPurpose::Check => (Position::Conversations(conversations), days),
         };
-        Self { purpose, days, summed, position, journals: 0 }
+        Self { purpose, days, days_to_sum: summed, position, visited_journals: 0 }
     }
 
     /// Whether this step leaves the rollups to the last phase. Agents are walked one after another, so summing
     /// at once would sum every day again for each of them.
-    pub const fn sums_later(&self) -> bool {
+    pub const fn defers_sums(&self) -> bool {
         matches!(
             (self.purpose, &self.position),
-            (Purpose::Backfill | Purpose::Rebuild(_), Position::Agents(..))
+            (WalkPurpose::Backfill | WalkPurpose::Rebuild(_), Position::Agents(..))
         )
     }
 
     /// Makes the last phase sum this day too.
-    pub fn sum_also(&mut self, day: Day) {
-        self.summed = Days { first: self.summed.first.min(day), last: self.summed.last.max(day) };
+    pub fn add_day_to_sum(&mut self, day: Day) {
+        self.days_to_sum =
+            Days { first: self.days_to_sum.first.min(day), last: self.days_to_sum.last.max(day) };
         if let Position::Rollups(next) = &mut self.position {
-            *next = self.summed.first.quarter(0);
+            *next = self.days_to_sum.first.quarter(0);
         }
     }
 
@@ -147,7 +144,7 @@ impl Walk {
             Position::Conversations(list) => {
                 format!(
                     "reading the conversations of {}",
-                    date(list.reached().map_or(self.days.first, day_of))
+                    date(list.reached_time().map_or(self.days.first, day_of))
                 )
             }
             Position::Agents(..) => "reading agents' working days".to_owned(),
@@ -158,34 +155,36 @@ impl Walk {
             Position::Rollups(quarter) => format!("summing the rollups of {}", date(quarter.day())),
             Position::Finished => "finished".to_owned(),
         };
-        WalkProgress { journals: self.journals, activity }
+        WalkProgress { journals: self.visited_journals, activity }
     }
 
     /// The work of the next step, and the walk after it.
-    pub async fn step(&self, source: &dyn JournalSource) -> Result<(Work, Self), SourceError> {
+    pub async fn step(&self, source: &dyn JournalSource) -> Result<(StepWork, Self), SourceError> {
         let rows = &*source.rows();
         let (targets, position) = match &self.position {
             Position::Conversations(list) => self.conversations(rows, list.clone()).await?,
             Position::Agents(agent, run) => {
-                let (journals, next) = agents::runs(source, self.days, agent, *run).await?;
-                let targets = journals.into_iter().map(|id| Target { id, reason: self.reason() }).collect();
+                let (journals, next) = agents::next_agent_days(source, self.days, agent, *run).await?;
+                let targets =
+                    journals.into_iter().map(|id| TargetJournal { id, reason: self.reason() }).collect();
                 (targets, next.unwrap_or_else(|| self.after_agents()))
             }
             Position::Intervals(quarter, from) => {
-                let (targets, next) = intervals::unaccounted(rows, self.days, *quarter, from.clone()).await?;
+                let (targets, next) =
+                    intervals::next_unaccounted(rows, self.days, *quarter, from.clone()).await?;
                 (targets, next.unwrap_or_else(|| self.rollups()))
             }
             Position::Feed(scan) => self.changes(rows, scan.clone()).await?,
-            Position::Rollups(quarter) => return self.sum(source, *quarter).await,
+            Position::Rollups(quarter) => return self.sum_quarters(source, *quarter).await,
             Position::Finished => (Vec::new(), Position::Finished),
         };
-        let journals = self.journals.saturating_add(targets.len() as u64);
-        Ok((Work::Journals(targets), Self { position, journals, ..self.clone() }))
+        let journals = self.visited_journals.saturating_add(targets.len() as u64);
+        Ok((StepWork::Journals(targets), Self { position, visited_journals: journals, ..self.clone() }))
     }
 
     fn reason(&self) -> Reason {
-        // A step that sums later must report its days to `sum_also` even when it is repeated.
-        if self.sums_later() || matches!(self.purpose, Purpose::Rebuild(_)) {
+        // A step that sums later must report its days to `add_day_to_sum` even when it is repeated.
+        if self.defers_sums() || matches!(self.purpose, WalkPurpose::Rebuild(_)) {
             Reason::Forced(Vec::new())
         } else {
             Reason::Listed
@@ -193,13 +192,13 @@ impl Walk {
     }
 
     const fn rollups(&self) -> Position {
-        Position::Rollups(self.summed.first.quarter(0))
+        Position::Rollups(self.days_to_sum.first.quarter(0))
     }
 
     const fn after_agents(&self) -> Position {
         match self.purpose {
-            Purpose::Backfill | Purpose::Nightly => self.rollups(),
-            Purpose::Rebuild(_) | Purpose::Check => {
+            WalkPurpose::Backfill | WalkPurpose::Nightly => self.rollups(),
+            WalkPurpose::Rebuild(_) | WalkPurpose::Check => {
                 Position::Intervals(self.days.first.quarter(0), Bytes::new())
             }
         }
@@ -209,10 +208,10 @@ impl Walk {
         &self,
         rows: &dyn Rows,
         mut list: ListWalk,
-    ) -> Result<(Vec<Target>, Position), SourceError> {
+    ) -> Result<(Vec<TargetJournal>, Position), SourceError> {
         let listed = list.next(rows, JOURNALS_PER_STEP).await?;
         let targets = listed.into_iter().filter_map(|entry| match entry.subject {
-            Subject::Journal(id) => Some(Target { id, reason: self.reason() }),
+            Subject::Journal(id) => Some(TargetJournal { id, reason: self.reason() }),
             Subject::Item(_) => None,
         });
         let first_agent = Position::Agents(AgentId(String::new()), 1);
@@ -223,7 +222,7 @@ impl Walk {
         &self,
         rows: &dyn Rows,
         mut scan: FeedScan,
-    ) -> Result<(Vec<Target>, Position), SourceError> {
+    ) -> Result<(Vec<TargetJournal>, Position), SourceError> {
         let mut merged = BTreeMap::<Subject, Change>::new();
         for change in scan.next(rows, JOURNALS_PER_STEP).await? {
             match merged.entry(change.subject.clone()) {
@@ -231,29 +230,33 @@ impl Walk {
                 Entry::Occupied(mut entry) => entry.get_mut().merge(change),
             }
         }
-        let targets = merged.into_values().filter_map(Target::changed).collect();
+        let targets = merged.into_values().filter_map(TargetJournal::from_change).collect();
         Ok((targets, if scan.is_finished() { self.rollups() } else { Position::Feed(scan) }))
     }
 
     /// Sums quarter hours from `first` to the end of its day, or as many as the time allows.
-    async fn sum(&self, source: &dyn JournalSource, first: Quarter) -> Result<(Work, Self), SourceError> {
+    async fn sum_quarters(
+        &self,
+        source: &dyn JournalSource,
+        first: Quarter,
+    ) -> Result<(StepWork, Self), SourceError> {
         let rows = &*source.rows();
         let runtime = source.runtime();
         let day = first.day();
         let mut rollups = DayRollups::read(rows, day).await?;
-        let deadline = runtime.monotonic().saturating_add(SUMMING_NANOS);
+        let deadline = runtime.monotonic_nanos().saturating_add(SUMMING_NANOS_MAX);
         let quarters: Vec<_> = day.quarters().filter(|quarter| *quarter >= first).collect();
         let mut undecodable = Vec::new();
         let mut next = first;
-        for some in quarters.chunks(QUARTERS_AT_ONCE) {
+        for some in quarters.chunks(QUARTERS_PER_BATCH) {
             undecodable.extend(rollups.refresh(rows, some).await?);
             next = some.last().map_or(next, |last| last.next());
-            if runtime.monotonic() >= deadline {
+            if runtime.monotonic_nanos() >= deadline {
                 break;
             }
         }
         let position =
-            if next.day() > self.summed.last { Position::Finished } else { Position::Rollups(next) };
-        Ok((Work::Rollups(day, rollups.take_changes(), undecodable), Self { position, ..self.clone() }))
+            if next.day() > self.days_to_sum.last { Position::Finished } else { Position::Rollups(next) };
+        Ok((StepWork::Rollups(day, rollups.take_changes(), undecodable), Self { position, ..self.clone() }))
     }
 }

@@ -4,7 +4,7 @@ mod catalog;
 
 pub use catalog::{BREAKDOWNS, METRICS};
 
-use crate::reports::{Basis, Measure, Vector, WAIT_CLASSES};
+use crate::reports::{Measure, TimeBasis, Vector, WAIT_CLASSES};
 
 /// What a metric's value means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ impl Threshold {
 /// The choices with which a report evaluates its metrics.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    pub basis: Basis,
+    pub basis: TimeBasis,
     /// Replaces each queue's configured `service_level`.
     pub threshold: Option<Threshold>,
 }
@@ -166,7 +166,7 @@ pub struct QueueFigures {
 impl QueueFigures {
     /// Uses each queue's configured threshold.
     #[must_use]
-    pub fn of(vector: &Vector) -> Self {
+    pub fn from_vector(vector: &Vector) -> Self {
         let options = Options::default();
         Self {
             offered: options.get(vector, Measure::Offered),

@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use super::{Cell, Column, TableError};
 
 /// The byte order mark. Without it, spreadsheets show UTF-8 text as `JÃ¼rgen`.
-pub const MARK: &[u8] = "\u{feff}".as_bytes();
+pub const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 
 /// Separators by name. Spreadsheets expect a semicolon in locales with a decimal comma.
 pub const SEPARATORS: [(&str, u8); 3] = [("comma", b','), ("semicolon", b';'), ("tab", b'\t')];
@@ -17,13 +17,12 @@ pub const SEPARATORS: [(&str, u8); 3] = [("comma", b','), ("semicolon", b';'), (
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CsvOptions {
     pub separator: u8,
-    /// Whether the file starts with [`MARK`].
-    pub bom: bool,
+    pub has_bom: bool,
 }
 
 impl Default for CsvOptions {
     fn default() -> Self {
-        Self { separator: b',', bom: false }
+        Self { separator: b',', has_bom: false }
     }
 }
 
@@ -34,14 +33,14 @@ pub(super) struct CsvWriter {
 
 impl CsvWriter {
     pub(super) fn new(columns: &[Column], options: CsvOptions) -> Result<Self, TableError> {
-        let start = if options.bom { MARK.to_vec() } else { Vec::new() };
+        let start = if options.has_bom { BYTE_ORDER_MARK.to_vec() } else { Vec::new() };
         let mut out = Box::new(lines(options.separator, start));
-        out.write_record(columns.iter().map(|column| guard(&column.name).into_owned()))?;
+        out.write_record(columns.iter().map(|column| escape_formulas(&column.name).into_owned()))?;
         Ok(Self { separator: options.separator, out })
     }
 
     pub(super) fn push(&mut self, row: Vec<Cell>) -> Result<(), TableError> {
-        let fields: Vec<_> = row.into_iter().map(field).collect::<Result<_, _>>()?;
+        let fields: Vec<_> = row.into_iter().map(encode_field).collect::<Result<_, _>>()?;
         Ok(self.out.write_record(fields)?)
     }
 
@@ -56,23 +55,23 @@ fn lines(separator: u8, start: Vec<u8>) -> csv::Writer<Vec<u8>> {
 }
 
 /// Only text is escaped, so a negative number stays a number.
-fn field(cell: Cell) -> Result<String, TableError> {
+fn encode_field(cell: Cell) -> Result<String, TableError> {
     Ok(match cell {
         Cell::Null => String::new(),
-        Cell::Text(text) => guard(&text).into_owned(),
+        Cell::Text(text) => escape_formulas(&text).into_owned(),
         Cell::Integer(number) => number.to_string(),
         Cell::Real(number) => number.to_string(),
         Cell::Boolean(value) => value.to_string(),
         Cell::Instant(millis) => format!("{:.3}", Timestamp::from_millisecond(millis)?),
         Cell::Date(date) => date.to_string(),
-        Cell::List(names) => guard(&names.join(" ")).into_owned(),
+        Cell::List(names) => escape_formulas(&names.join(" ")).into_owned(),
     })
 }
 
 /// The text with an apostrophe before each possible formula.
 #[must_use]
-pub fn guard(cell: &str) -> Cow<'_, str> {
-    let found = formulas(cell);
+pub fn escape_formulas(cell: &str) -> Cow<'_, str> {
+    let found = formula_starts(cell);
     if found.is_empty() {
         return Cow::Borrowed(cell);
     }
@@ -84,7 +83,7 @@ pub fn guard(cell: &str) -> Cow<'_, str> {
 /// The positions at which a formula could start: at the beginning, and after any possible separator. East
 /// Asian spreadsheets also accept the full-width characters.
 #[must_use]
-pub fn formulas(cell: &str) -> Vec<(usize, char)> {
+pub fn formula_starts(cell: &str) -> Vec<(usize, char)> {
     let ends = |c: char| matches!(c, ',' | ';' | '\t' | '\r' | '\n');
     let begins = |at: usize| cell[..at].trim_end_matches([' ', '"']).chars().next_back().is_none_or(ends);
     let signs =

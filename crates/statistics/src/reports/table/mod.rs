@@ -149,7 +149,7 @@ enum Encoder {
     Parquet(Box<ParquetWriter>),
 }
 
-/// Writes one file. The file is everything that [`take`](Self::take) returns, followed by the result of
+/// Writes one file. The file is everything that [`take_bytes`](Self::take_bytes) returns, followed by the result of
 /// [`finish`](Self::finish).
 pub struct TableWriter {
     columns: Vec<Column>,
@@ -183,10 +183,10 @@ impl TableWriter {
     }
 
     /// Removes the bytes that are ready. Parquet has none until a row group is full.
-    pub fn take(&mut self) -> Result<Vec<u8>, TableError> {
+    pub fn take_bytes(&mut self) -> Result<Vec<u8>, TableError> {
         match &mut self.encoder {
             Encoder::Csv(writer) => writer.take(),
-            Encoder::Parquet(writer) => Ok(writer.take()),
+            Encoder::Parquet(writer) => Ok(writer.take_bytes()),
         }
     }
 

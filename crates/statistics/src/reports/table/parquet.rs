@@ -13,13 +13,13 @@ use parquet::schema::types::{Type, TypePtr};
 use super::{Cell, Column, Kind, TableError};
 
 /// Cells in a row group. This bounds the writer's buffer to about 30 MB.
-const GROUP_CELLS: usize = 2_000_000;
+const GROUP_CELLS_MAX: usize = 2_000_000;
 /// Rows in a row group, for narrow tables of text.
-const GROUP_ROWS: usize = 50_000;
+const GROUP_ROWS_MAX: usize = 50_000;
 
 pub(super) struct ParquetWriter {
     file: SerializedFileWriter<Vec<u8>>,
-    buffers: Vec<Buffer>,
+    buffers: Vec<ColumnBuffer>,
     rows: usize,
 }
 
@@ -32,7 +32,11 @@ impl ParquetWriter {
             .set_statistics_enabled(EnabledStatistics::Chunk)
             .build();
         let file = SerializedFileWriter::new(Vec::new(), Arc::new(schema), Arc::new(properties))?;
-        Ok(Self { file, buffers: columns.iter().map(|column| Buffer::new(column.kind)).collect(), rows: 0 })
+        Ok(Self {
+            file,
+            buffers: columns.iter().map(|column| ColumnBuffer::new(column.kind)).collect(),
+            rows: 0,
+        })
     }
 
     pub(super) fn push(&mut self, row: Vec<Cell>) -> Result<(), TableError> {
@@ -40,14 +44,14 @@ impl ParquetWriter {
             buffer.push(cell)?;
         }
         self.rows += 1;
-        if self.rows >= GROUP_ROWS || self.rows * self.buffers.len() >= GROUP_CELLS {
+        if self.rows >= GROUP_ROWS_MAX || self.rows * self.buffers.len() >= GROUP_CELLS_MAX {
             self.write_group()?;
         }
         Ok(())
     }
 
     /// The file writer counts offsets itself, so removing written bytes does not disturb the footer.
-    pub(super) fn take(&mut self) -> Vec<u8> {
+    pub(super) fn take_bytes(&mut self) -> Vec<u8> {
         std::mem::take(self.file.inner_mut())
     }
 
@@ -63,7 +67,7 @@ impl ParquetWriter {
         for buffer in &mut self.buffers {
             let missing = || ParquetError::General("the schema has too few columns".to_owned());
             let mut column = group.next_column()?.ok_or_else(missing)?;
-            std::mem::replace(buffer, Buffer::new(buffer.kind)).write(&mut column)?;
+            std::mem::replace(buffer, ColumnBuffer::new(buffer.kind)).write(&mut column)?;
             column.close()?;
         }
         group.close()?;
@@ -105,12 +109,12 @@ fn list_field(name: &str) -> Result<TypePtr, ParquetError> {
 }
 
 /// One column of a row group. Only the value list of its kind is used.
-struct Buffer {
+struct ColumnBuffer {
     kind: Kind,
     /// 0 for null, 1 for a value or an empty list, 2 for an element of a list.
-    definitions: Vec<i16>,
+    definition_levels: Vec<i16>,
     /// For lists: 0 starts a row, 1 continues it.
-    repetitions: Vec<i16>,
+    repetition_levels: Vec<i16>,
     texts: Vec<ByteArray>,
     integers: Vec<i64>,
     reals: Vec<f64>,
@@ -118,12 +122,12 @@ struct Buffer {
     days: Vec<i32>,
 }
 
-impl Buffer {
+impl ColumnBuffer {
     fn new(kind: Kind) -> Self {
         Self {
             kind,
-            definitions: Vec::new(),
-            repetitions: Vec::new(),
+            definition_levels: Vec::new(),
+            repetition_levels: Vec::new(),
             texts: Vec::new(),
             integers: Vec::new(),
             reals: Vec::new(),
@@ -149,9 +153,9 @@ impl Buffer {
                 self.texts.extend(names.into_iter().map(|name| ByteArray::from(name.into_bytes())))
             }
         }
-        self.definitions.extend(std::iter::repeat_n(definition, entries));
+        self.definition_levels.extend(std::iter::repeat_n(definition, entries));
         if self.kind == Kind::List {
-            self.repetitions.extend((0..entries).map(|index| i16::from(index > 0)));
+            self.repetition_levels.extend((0..entries).map(|index| i16::from(index > 0)));
         }
         Ok(())
     }
@@ -171,7 +175,7 @@ impl Buffer {
         column: &mut SerializedColumnWriter<'_>,
         values: &[T::T],
     ) -> Result<usize, ParquetError> {
-        let repetitions = (self.kind == Kind::List).then_some(self.repetitions.as_slice());
-        column.typed::<T>().write_batch(values, Some(&self.definitions), repetitions)
+        let repetitions = (self.kind == Kind::List).then_some(self.repetition_levels.as_slice());
+        column.typed::<T>().write_batch(values, Some(&self.definition_levels), repetitions)
     }
 }

@@ -1,31 +1,31 @@
 //! Signed-in time, from the events of the agent's state machine.
 
-use holdfast_base::types::{AgentId, MessageId, ReservationId, SessionId, Terms};
+use holdfast_base::types::{AgentId, MessageId, ReservationId, ReservationTerms, SessionId};
 use holdfast_domain::agent::event::{AgentAct, AgentEvent, AgentInput};
 use holdfast_domain::agent::{AgentDay, CarriedOver, DevicePresence};
 use holdfast_domain::session::event::ReservationCommand;
 use holdfast_statistics::aggregate::{AgentContext, agent_day};
 use holdfast_statistics::reports::Dimension::{Agent, Unit};
-use holdfast_statistics::reports::{Basis, Measure};
+use holdfast_statistics::reports::{Measure, TimeBasis};
 
-use super::script::{Figures, START, center};
+use super::script::{Figures, START_TIME, center};
 
 /// The journal that a list of `SECONDS VERB ARGUMENT` produces for an agent with a capacity of 2.
-pub fn journal(agent: &str, script: &str) -> Vec<AgentEvent> {
+pub fn scripted_journal(agent: &str, script: &str) -> Vec<AgentEvent> {
     let center = center("");
     let mut presence = DevicePresence::default();
     let mut day = AgentDay::new(AgentId(agent.into()), 1);
     let opened = AgentEvent {
         seq: day.seq().next(),
-        at: START,
-        id: None,
+        at: START_TIME,
+        request_id: None,
         what: day.open_event(CarriedOver::default()),
     };
     day.apply(&opened);
     let mut events = vec![opened];
     for (index, line) in script.split(';').enumerate() {
         let mut words = line.split_whitespace();
-        let at = START.plus(words.next().unwrap().parse::<u64>().unwrap() * 1000);
+        let at = START_TIME.plus(words.next().unwrap().parse::<u64>().unwrap() * 1000);
         let verb = words.next().unwrap();
         let argument = words.next();
         let number = argument.and_then(|text| text.parse::<u8>().ok()).unwrap_or(0);
@@ -37,8 +37,8 @@ pub fn journal(agent: &str, script: &str) -> Vec<AgentEvent> {
         let input = match verb {
             "in" => request(AgentAct::SignIn { device, capacity: 2, queues: vec![queue] }),
             "out" => request(AgentAct::SignOut { device }),
-            "ready" => request(AgentAct::State { ready: true, reason: None }),
-            "pause" => request(AgentAct::State { ready: false, reason: argument.map(str::to_owned) }),
+            "ready" => request(AgentAct::SetReady { ready: true, reason: None }),
+            "pause" => request(AgentAct::SetReady { ready: false, reason: argument.map(str::to_owned) }),
             "call" => {
                 request(AgentAct::SetBusy { work: "call".into(), weight: Some(number.into()), ttl: 600_000 })
             }
@@ -48,18 +48,21 @@ pub fn journal(agent: &str, script: &str) -> Vec<AgentEvent> {
                 session,
                 queue,
                 deadline: at.plus(30_000),
-                terms: Terms::default(),
+                terms: ReservationTerms::default(),
             },
             "engage" => {
-                AgentInput::Command { reservation, command: ReservationCommand::Engage, missed: false }
+                AgentInput::SessionCommand { reservation, command: ReservationCommand::Engage, missed: false }
             }
-            "release" => {
-                AgentInput::Command { reservation, command: ReservationCommand::Release, missed: false }
-            }
+            "release" => AgentInput::SessionCommand {
+                reservation,
+                command: ReservationCommand::Release,
+                missed: false,
+            },
             _ => panic!("unknown verb `{verb}`"),
         };
         for draft in day.decide(&mut presence, &input, &center, at).unwrap().drafts {
-            let event = AgentEvent { seq: day.seq().next(), at, id: draft.id, what: draft.what };
+            let event =
+                AgentEvent { seq: day.seq().next(), at, request_id: draft.request_id, what: draft.what };
             day.apply(&event);
             events.push(event);
         }
@@ -68,8 +71,12 @@ pub fn journal(agent: &str, script: &str) -> Vec<AgentEvent> {
 }
 
 pub fn figures(script: &str, until_seconds: u64) -> Figures {
-    let context = AgentContext { center: &center(""), unit: None, until: START.plus(until_seconds * 1000) };
-    Figures(agent_day(&journal("eve", script), context).unwrap())
+    let context = AgentContext {
+        center: &center(""),
+        previous_unit: None,
+        until: START_TIME.plus(until_seconds * 1000),
+    };
+    Figures(agent_day(&scripted_journal("eve", script), context).unwrap())
 }
 
 #[test]
@@ -104,7 +111,7 @@ fn an_open_day_is_split_at_quarter_hours_up_to_the_given_time() {
     let figures = figures("0 in; 600 ready", 2_000);
     let cells = figures.0.intervals.values().flat_map(|row| row.cells());
     let available: Vec<u64> =
-        cells.map(|(_, it)| it.get(Measure::AvailableTime, Basis::Clock) / 1000).collect();
+        cells.map(|(_, it)| it.get(Measure::AvailableTime, TimeBasis::Clock) / 1000).collect();
     assert_eq!(available, [300, 900, 200]);
 }
 
@@ -115,9 +122,10 @@ fn a_day_that_outlasts_an_outage_is_cut_off() {
 
 #[test]
 fn the_first_home_unit_stays_and_bots_have_no_agent_time() {
-    let context = AgentContext { center: &center(""), unit: Some("former"), until: START.plus(5_000) };
-    Figures(agent_day(&journal("eve", "0 in"), context).unwrap())
+    let context =
+        AgentContext { center: &center(""), previous_unit: Some("former"), until: START_TIME.plus(5_000) };
+    Figures(agent_day(&scripted_journal("eve", "0 in"), context).unwrap())
         .expect_of(Unit, "former", "not_ready=5")
         .expect("not_ready=0");
-    assert_eq!(agent_day(&journal("max", "0 in"), context), None);
+    assert_eq!(agent_day(&scripted_journal("max", "0 in"), context), None);
 }

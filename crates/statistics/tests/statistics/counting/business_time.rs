@@ -1,11 +1,11 @@
 //! Durations within opening hours.
 
-use holdfast_statistics::reports::{Basis, Vector};
+use holdfast_statistics::reports::{TimeBasis, Vector};
 
-use super::script::{Chat, center, expect, time};
+use super::script::{Chat, assert_measures, center, time};
 
 /// The figures of a customer who starts at `from` and is answered at `to`.
-fn waited(hours: &str, from: &str, to: &str) -> Vector {
+fn wait_figures(hours: &str, from: &str, to: &str) -> Vector {
     let center =
         center(&format!("async = true\nhours = 'own'\n[hours.own]\nzone = 'Europe/Berlin'\n{hours}"));
     let seconds = time(to).since(time(from)) / 1000;
@@ -17,29 +17,33 @@ fn waited(hours: &str, from: &str, to: &str) -> Vector {
 #[test]
 fn a_weekend_and_a_holiday_do_not_count() {
     let hours = "open = ['mon-fri 09:00-17:00']\nclosed = ['2026-03-09']";
-    let figures = waited(hours, "2026-03-06T16:59:50+01:00", "2026-03-10T09:00:15+01:00");
-    expect(
+    let figures = wait_figures(hours, "2026-03-06T16:59:50+01:00", "2026-03-10T09:00:15+01:00");
+    assert_measures(
         &figures,
-        Basis::Clock,
+        TimeBasis::Clock,
         "answered_wait=316825 answered_in_time=0 wait_over_600s=1 wait_up_to_30s=0",
     );
-    expect(
+    assert_measures(
         &figures,
-        Basis::Business,
+        TimeBasis::Business,
         "answered_wait=25 answered_in_time=1 wait_over_600s=0 wait_up_to_30s=1",
     );
-    expect(&figures, Basis::Business, "answered=1 longest_wait=25 first_response=25 resolution=25");
+    assert_measures(
+        &figures,
+        TimeBasis::Business,
+        "answered=1 longest_wait=25 first_response=25 resolution=25",
+    );
 }
 
 #[test]
 fn opening_hours_follow_the_offset_of_each_date() {
     let hours = "open = ['daily 09:00-17:00']";
     // The office closes at 16:00 UTC on Saturday, and opens at 07:00 UTC on Sunday.
-    let spring = waited(hours, "2026-03-28T15:00:00Z", "2026-03-29T07:30:00Z");
-    expect(&spring, Basis::Business, "answered_wait=5400");
+    let spring = wait_figures(hours, "2026-03-28T15:00:00Z", "2026-03-29T07:30:00Z");
+    assert_measures(&spring, TimeBasis::Business, "answered_wait=5400");
     // It closes at 15:00 UTC, and opens at 08:00 UTC.
-    let autumn = waited(hours, "2026-10-24T14:00:00Z", "2026-10-25T08:30:00Z");
-    expect(&autumn, Basis::Business, "answered_wait=5400");
+    let autumn = wait_figures(hours, "2026-10-24T14:00:00Z", "2026-10-25T08:30:00Z");
+    assert_measures(&autumn, TimeBasis::Business, "answered_wait=5400");
 }
 
 #[test]
@@ -49,10 +53,10 @@ fn a_range_across_the_change_is_an_hour_shorter_or_longer() {
         ("open = ['sun 00:00-24:00']", 23, 25),
         ("open = ['sat 22:00-06:00', 'sun 05:00-07:00']", 8, 10),
     ] {
-        let spring = waited(hours, "2026-03-28T12:00:00Z", "2026-03-30T12:00:00Z");
-        expect(&spring, Basis::Business, &format!("answered_wait={}", in_spring * 3600));
-        let autumn = waited(hours, "2026-10-24T12:00:00Z", "2026-10-26T12:00:00Z");
-        expect(&autumn, Basis::Business, &format!("answered_wait={}", in_autumn * 3600));
+        let spring = wait_figures(hours, "2026-03-28T12:00:00Z", "2026-03-30T12:00:00Z");
+        assert_measures(&spring, TimeBasis::Business, &format!("answered_wait={}", in_spring * 3600));
+        let autumn = wait_figures(hours, "2026-10-24T12:00:00Z", "2026-10-26T12:00:00Z");
+        assert_measures(&autumn, TimeBasis::Business, &format!("answered_wait={}", in_autumn * 3600));
     }
 }
 
@@ -72,6 +76,10 @@ fn an_email_that_moves_to_a_team_on_holiday_is_due_after_it() {
         (90_000 + 60, "inbox_in_time=0 inbox_late=1 inbox_reply=7260"),
     ] {
         let script = format!("0 phone texts Where?; 60 sam transfers france; {seconds} eve says");
-        expect(&Chat::new(&center, from).run(&script).figures().total(), Basis::Business, expected);
+        assert_measures(
+            &Chat::new(&center, from).run(&script).figures().total(),
+            TimeBasis::Business,
+            expected,
+        );
     }
 }

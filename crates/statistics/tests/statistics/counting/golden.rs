@@ -4,7 +4,7 @@ use holdfast_statistics::aggregate::Summary;
 use holdfast_statistics::reports::Measure;
 
 use super::agent_time;
-use super::script::play;
+use super::script::run_script;
 
 const SERVICE: &str = r#"async = true
 dispositions = ["solved"]
@@ -28,7 +28,7 @@ fn expect_lines(lines: &[String]) {
 
 #[test]
 fn summaries_keep_their_stored_form() {
-    let conversation = play(SERVICE, SCRIPT).0.summary;
+    let conversation = run_script(SERVICE, SCRIPT).0.summary;
     let day = agent_time::figures("0 in; 5 pause lunch; 10 ready; 20 offer 1; 30 engage 1", 60).0.summary;
     let lines = [("agent_day", day), ("conversation", conversation)].map(|(name, summary)| {
         let bytes = summary.encode();

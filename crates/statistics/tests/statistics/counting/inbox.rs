@@ -3,13 +3,13 @@
 use holdfast_config::center::Center;
 use holdfast_statistics::reports::Dimension::{Agent, Channel};
 
-use super::script::{Chat, Figures, START, center};
+use super::script::{Chat, Figures, START_TIME, center};
 
 fn play(script: &str) -> Figures {
     let mut center = Center { level: 5, ..center("async = true\ninbox = true\nreply_target = '1h'") };
     // A queue with a bot account has no inbox.
     center.agents.retain(|_, agent| !agent.is_bot);
-    Chat::new(&center, START).run(script).figures()
+    Chat::new(&center, START_TIME).run(script).figures()
 }
 
 #[test]

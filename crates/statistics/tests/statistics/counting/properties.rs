@@ -2,7 +2,7 @@
 
 use holdfast_domain::session::event::EventKind;
 use holdfast_statistics::aggregate::Summary;
-use holdfast_statistics::reports::{Basis, Measure, Vector, WAIT_CLASSES};
+use holdfast_statistics::reports::{Measure, TimeBasis, Vector, WAIT_CLASSES};
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
@@ -27,25 +27,25 @@ const SERVICES: [&str; 3] = [
      { step = 'c', queue = 'billing', within = '40s' }, { step = 'closed', queue = 'support' }]",
 ];
 
-fn sum(vector: &Vector, basis: Basis, measures: &[Measure]) -> u64 {
+fn sum(vector: &Vector, basis: TimeBasis, measures: &[Measure]) -> u64 {
     measures.iter().map(|measure| vector.get(*measure, basis)).sum()
 }
 
 fn check(chat: &Chat<'_>, figures: &Figures) {
     use Measure::*;
     let total = figures.total();
-    let count = |measures: &[Measure]| sum(&total, Basis::Clock, measures);
+    let count = |measures: &[Measure]| sum(&total, TimeBasis::Clock, measures);
     let is_open = figures.summary().closed.is_none();
     for queue in ["support", "billing"] {
-        let vector = figures.of(holdfast_statistics::reports::Dimension::Queue, queue);
+        let vector = figures.for_value(holdfast_statistics::reports::Dimension::Queue, queue);
         let waiting = u64::from(is_open && chat.session.queue() == Some(queue));
-        let ended = sum(&vector, Basis::Clock, &[Answered, Abandoned, TimedOut, FlowOut]);
-        assert_eq!(vector.get(Offered, Basis::Clock), ended + waiting, "the balance of {queue}");
+        let ended = sum(&vector, TimeBasis::Clock, &[Answered, Abandoned, TimedOut, FlowOut]);
+        assert_eq!(vector.get(Offered, TimeBasis::Clock), ended + waiting, "the balance of {queue}");
     }
     let classes: Vec<Measure> = WAIT_CLASSES.iter().map(|(_, class)| *class).chain([WaitOver600]).collect();
     assert_eq!(count(&classes), count(&[Answered]));
-    assert_eq!(sum(&total, Basis::Business, &classes), count(&[Answered]));
-    assert!(sum(&total, Basis::Business, &[WaitTime]) <= count(&[WaitTime]));
+    assert_eq!(sum(&total, TimeBasis::Business, &classes), count(&[Answered]));
+    assert!(sum(&total, TimeBasis::Business, &[WaitTime]) <= count(&[WaitTime]));
     let requeued = count(&[RequeuedAfterTransfer, RequeuedAfterAgentLoss, RequeuedAfterParking]);
     assert!(requeued <= count(&[Offered]) && count(&[TransfersReceived]) <= count(&[Transfers]));
     let concluded = chat

@@ -7,7 +7,7 @@ use holdfast_domain::session::{Session, WaitHistory};
 use holdfast_statistics::reports::Dimension::{Agent, Queue};
 use holdfast_statistics::reports::Quarter;
 
-use super::script::{Chat, Figures, ID, START, center};
+use super::script::{Chat, Figures, ID, START_TIME, center};
 
 const INBOX: &str = "async = true\ninbox = true\nreply_target = '1h'";
 const BOT: &str =
@@ -21,7 +21,7 @@ fn at_level(level: u32, service: &str) -> Center {
 
 #[track_caller]
 fn play(service: &str, script: &str) -> Figures {
-    Chat::new(&at_level(6, service), START).run(script).figures()
+    Chat::new(&at_level(6, service), START_TIME).run(script).figures()
 }
 
 /// The conversation with which staff continue a closed one at this time.
@@ -32,7 +32,7 @@ fn reopen<'a>(center: &'a Center, closed: &Chat<'_>, at: Time) -> Chat<'a> {
         session.apply(event);
         history.observe(&session, event, None, ());
     }
-    let waiting_since = session.head().follow_up.map(|entry| entry.since);
+    let waiting_since = session.head().follow_up.map(|entry| entry.waiting_since);
     let mut chat = Chat::new(center, at);
     chat.init.reopened = Some(Box::new(Reopened { waiting_since, ..Reopened::new(ID, ID) }));
     chat.init.data = history.reopening_data(&session);
@@ -66,7 +66,7 @@ fn only_a_request_is_received() {
     play("", "0 customer starts; 5 eve answers; 6 eve says We are open until five.; 9 customer closes")
         .expect("received=0 resolved=0 first_replies=0 classified=2");
     let center = at_level(6, "");
-    let mut chat = Chat::new(&center, START);
+    let mut chat = Chat::new(&center, START_TIME);
     chat.init.data.insert("customer.question".into(), "Where is my parcel?".into());
     chat.run("0 customer starts; 5 eve answers; 6 eve says It arrives today.; 9 customer closes");
     chat.figures().expect("received=1 resolved=1 first_reply=6");
@@ -97,7 +97,7 @@ fn spam_does_not_count_and_an_open_question_is_not_resolved() {
 #[test]
 fn a_forward_does_not_count() {
     let center = at_level(6, INBOX);
-    let mut chat = Chat::new(&center, START);
+    let mut chat = Chat::new(&center, START_TIME);
     chat.run("0 phone texts Which parcel?; 5 eve says Number 4711.; 9 eve concludes");
     let EventKind::Created(init) = &mut chat.events[0].what else { panic!("not the first event") };
     init.channel.as_mut().unwrap().forwarded_from = Some(ID);
@@ -115,8 +115,9 @@ fn a_bots_answer_resolves_but_is_no_first_reply() {
 #[test]
 fn an_inherited_wait_is_resolved_without_being_received_again() {
     let center = at_level(6, INBOX);
-    let mut chat = Chat::new(&center, START.plus(600_000));
-    chat.init.reopened = Some(Box::new(Reopened { waiting_since: Some(START), ..Reopened::new(ID, ID) }));
+    let mut chat = Chat::new(&center, START_TIME.plus(600_000));
+    chat.init.reopened =
+        Some(Box::new(Reopened { waiting_since: Some(START_TIME), ..Reopened::new(ID, ID) }));
     chat.run("0 eve reaches It arrives today.; 9 eve concludes");
     chat.figures().expect("received=0 resolved=1 first_replies=1 first_reply=600");
 }
@@ -124,20 +125,20 @@ fn an_inherited_wait_is_resolved_without_being_received_again() {
 #[test]
 fn reopened_spam_is_received_at_the_time_of_its_request() {
     let center = at_level(6, INBOX);
-    let mut spam = Chat::new(&center, START);
+    let mut spam = Chat::new(&center, START_TIME);
     spam.run("0 phone texts Where?; 9 eve discards");
-    let mut next = reopen(&center, &spam, START.plus(7_200_000));
+    let mut next = reopen(&center, &spam, START_TIME.plus(7_200_000));
     let figures = next.run("0 eve reaches It arrives today.; 9 eve concludes").figures();
     figures.expect("received=1 resolved=1 first_reply=7200");
-    assert_eq!(figures.0.intervals.keys().next(), Some(&Quarter::containing(START.0)));
+    assert_eq!(figures.0.intervals.keys().next(), Some(&Quarter::containing(START_TIME.0)));
 }
 
 #[test]
 fn a_follow_up_and_its_reply_count_once() {
     let center = at_level(6, INBOX);
-    let mut first = Chat::new(&center, START);
+    let mut first = Chat::new(&center, START_TIME);
     first.run("0 phone texts Where?; 5 eve says Today.; 7 phone texts When exactly?; 9 eve concludes");
-    let mut next = reopen(&center, &first, START.plus(600_000));
+    let mut next = reopen(&center, &first, START_TIME.plus(600_000));
     next.run("0 eve reaches It arrives at noon.; 5 phone texts Which door?; 7 eve says The front door.");
     next.run("9 eve concludes").figures().expect("received=0 resolved=1 first_replies=0");
 
@@ -148,9 +149,9 @@ fn a_follow_up_and_its_reply_count_once() {
 #[test]
 fn a_resolved_conversation_stays_resolved_once_when_it_is_reopened() {
     let center = at_level(6, INBOX);
-    let mut first = Chat::new(&center, START);
+    let mut first = Chat::new(&center, START_TIME);
     first.run("0 phone texts Where?; 5 eve says Today.; 9 eve concludes");
-    let mut next = reopen(&center, &first, START.plus(600_000));
+    let mut next = reopen(&center, &first, START_TIME.plus(600_000));
     next.run("0 eve reopens; 9 eve concludes").figures().expect("received=0 resolved=0");
     mark_as_reopened(&mut first);
     first.figures().expect("received=1 resolved=1");
@@ -159,16 +160,16 @@ fn a_resolved_conversation_stays_resolved_once_when_it_is_reopened() {
 #[test]
 fn a_reopened_wait_misses_its_target_once() {
     let center = at_level(6, INBOX);
-    let mut first = Chat::new(&center, START);
+    let mut first = Chat::new(&center, START_TIME);
     first.run("0 phone texts Where?; 4000 eve concludes").figures().expect("inbox_late=1");
-    let mut next = reopen(&center, &first, START.plus(5_000_000));
+    let mut next = reopen(&center, &first, START_TIME.plus(5_000_000));
     next.run("0 eve reopens; 60 eve says Today.").figures().expect("inbox_late=0 inbox_replies=1");
 }
 
 #[test]
 fn reopening_does_not_repeat_the_question_of_a_form() {
     let center = at_level(6, INBOX);
-    let mut chat = Chat::new(&center, START);
+    let mut chat = Chat::new(&center, START_TIME);
     chat.init.reopened = Some(Box::new(Reopened::new(ID, ID)));
     chat.init.data.insert("customer.question".into(), "Where is my parcel?".into());
     chat.run("0 eve reaches It has arrived.; 9 eve concludes");
@@ -192,7 +193,7 @@ fn the_first_reply_outlasts_what_the_session_remembers() {
 fn a_conversation_from_below_level_6_gets_the_figures_too() {
     let old = at_level(5, INBOX);
     let new = at_level(6, INBOX);
-    let mut chat = Chat::new(&old, START);
+    let mut chat = Chat::new(&old, START_TIME);
     chat.run("0 phone texts Where?; 60 eve says Today.; 70 eve concludes");
     let after = chat.figures_with(&new);
     after.expect("classified=2 received=1 resolved=1 first_reply=60");

@@ -6,8 +6,8 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{
-    AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Role, Seq, SessionId, Terms,
-    Time,
+    AgentId, Audience, ConsultMode, MessageId, PartyId, ReservationId, ReservationPurpose, ReservationTerms,
+    Role, Seq, SessionId, Time,
 };
 use holdfast_config::center::{Center, Source, parse};
 use holdfast_domain::session::event::{
@@ -16,16 +16,18 @@ use holdfast_domain::session::event::{
     SessionInit, StartOnChannel, TagChange, TagScope, Target,
 };
 use holdfast_domain::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
-use holdfast_domain::session::{DecisionContext, Effect, Presence, Queues, Rejection, Session};
-use holdfast_statistics::aggregate::{Aggregate, ConversationSummary, Summary, Versions, conversation};
-use holdfast_statistics::reports::{Basis, Dimension, Measure, Vector};
+use holdfast_domain::session::{DecisionContext, Effect, Presence, QueueLookup, Rejection, Session};
+use holdfast_statistics::aggregate::{
+    Aggregate, CenterVersions, ConversationSummary, Summary, aggregate_session,
+};
+use holdfast_statistics::reports::{Dimension, Measure, TimeBasis, Vector};
 use holdfast_text::masking::Masks;
 
 pub const ID: SessionId = SessionId([7; 16]);
 const CUSTOMER: PartyId = PartyId(1);
 
 /// Monday, 2 March 2026, at 10:00 UTC.
-pub const START: Time = Time(1_772_445_600_000);
+pub const START_TIME: Time = Time(1_772_445_600_000);
 
 const BASE: &str = r#"
 [service_defaults]
@@ -78,16 +80,15 @@ pub fn time(text: &str) -> Time {
 
 /// Runs a script in a service with these keys.
 #[track_caller]
-pub fn play(service: &str, script: &str) -> Figures {
-    Chat::new(&center(service), START).run(script).figures()
+pub fn run_script(service: &str, script: &str) -> Figures {
+    Chat::new(&center(service), START_TIME).run(script).figures()
 }
 
-/// The number of other customers in each queue.
 #[derive(Debug)]
-pub struct Backlog(pub u32);
+pub struct QueueLengths(pub u32);
 
-impl Queues for Backlog {
-    fn queue(&self, _: &str) -> (u32, bool) {
+impl QueueLookup for QueueLengths {
+    fn length_and_staffing(&self, _: &str) -> (u32, bool) {
         (self.0, true)
     }
 }
@@ -95,7 +96,7 @@ impl Queues for Backlog {
 pub struct Chat<'a> {
     center: &'a Center,
     pub init: SessionInit,
-    pub backlog: Backlog,
+    pub backlog: QueueLengths,
     pub session: Session,
     pub events: Vec<Event>,
     presence: Presence,
@@ -114,19 +115,19 @@ impl<'a> Chat<'a> {
             init: SessionInit {
                 service: "chat".into(),
                 unit: "main".into(),
-                config: 1,
-                contact: BTreeMap::new(),
-                identity: None,
+                config_version: 1,
+                contact_attributes: BTreeMap::new(),
+                signed_subject: None,
                 creator: Actor::System,
                 data: BTreeMap::new(),
                 reopened: None,
                 channel: None,
                 has_excerpt: false,
             },
-            backlog: Backlog(0),
+            backlog: QueueLengths(0),
             session: Session::new(ID),
             events: Vec::new(),
-            presence: Presence::opened(start),
+            presence: Presence::starting_at(start),
             masks: center.masks_of(&center.services["chat"]),
             start,
             now: start,
@@ -151,7 +152,10 @@ impl<'a> Chat<'a> {
 
     /// The figures while another configuration is active.
     pub fn figures_with(&self, current: &Center) -> Figures {
-        Figures(conversation(ID, &self.events, Versions { created: self.center, current }).unwrap())
+        Figures(
+            aggregate_session(ID, &self.events, CenterVersions { at_creation: self.center, current })
+                .unwrap(),
+        )
     }
 
     pub fn line(&mut self, line: &str) -> Result<(), Rejection> {
@@ -162,12 +166,14 @@ impl<'a> Chat<'a> {
         let deadline = self.now.plus(30_000);
         match verb {
             "" => {}
-            "disconnects" => self.presence.gone(self.session.party_of(&agent).unwrap_or(CUSTOMER), self.now),
-            "reconnects" => self.presence.connected(CUSTOMER, self.now),
+            "disconnects" => {
+                self.presence.on_disconnected(self.session.party_of(&agent).unwrap_or(CUSTOMER), self.now)
+            }
+            "reconnects" => self.presence.on_connected(CUSTOMER, self.now),
             "offered" => {
                 let queue = Some(argument).filter(|queue| !queue.is_empty()).or(self.session.queue());
                 let queue = queue.unwrap_or_default().to_owned();
-                let terms = Terms::default();
+                let terms = ReservationTerms::default();
                 let reservation = self.fresh_reservation();
                 self.feed(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))?;
             }
@@ -176,9 +182,9 @@ impl<'a> Chat<'a> {
                 self.line(&format!("{seconds} {who} accepts"))?;
             }
             "helps" => {
-                let consult = self.session.consults().last().ok_or(Rejection::NoConsult)?.seq;
+                let consult = self.session.consults().last().ok_or(Rejection::NoConsult)?.request_seq;
                 let queue = "support".to_owned();
-                let terms = Terms::new(0, Purpose::Consult(consult));
+                let terms = ReservationTerms::new(0, ReservationPurpose::Consult(consult));
                 let reservation = self.fresh_reservation();
                 self.feed(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))?;
                 self.request(who, Act::Accept { reservation })?;
@@ -192,28 +198,31 @@ impl<'a> Chat<'a> {
         let text = argument.to_owned();
         let named = AgentId(argument.into());
         let given = Some(text.clone()).filter(|text| !text.is_empty());
-        let reservation = self.session.offered().map_or(ReservationId(0), |(_, reservation, _)| reservation);
+        let reservation =
+            self.session.current_offer().map_or(ReservationId(0), |(_, reservation, _)| reservation);
         let consult = |mode| {
             Act::Consult(Consult {
                 target: ConsultTarget::Agent(named.clone()),
                 mode,
                 note: None,
-                checked: true,
+                is_agent_available: true,
             })
         };
         let join = |audience| {
             let role = Role::Supervisor;
             let agent = Some(AgentId(who.into()));
-            Act::Join { role, nick: who.into(), agent, audience, holder: None }
+            Act::Join { role, nick: who.into(), agent, audience, invitation_holder: None }
         };
         let (party, seq) = self.bot_turn;
         match verb {
-            "starts" => {
-                Act::Create { init: self.init.clone().into(), customer: Some("Cleo".into()), text: given }
-            }
+            "starts" => Act::Create {
+                init: self.init.clone().into(),
+                customer_nick: Some("Cleo".into()),
+                first_message: given,
+            },
             "texts" | "reaches" | "reopens" => self.channel_act(verb, text),
-            "says" => Act::say(given.unwrap_or("Hello".into()), Audience::All),
-            "whispers" => Act::say(given.unwrap_or("Look at this".into()), Audience::Staff),
+            "says" => Act::message(given.unwrap_or("Hello".into()), Audience::All),
+            "whispers" => Act::message(given.unwrap_or("Look at this".into()), Audience::Staff),
             "shares" => {
                 let file = "f1".into();
                 let name = "bill.pdf".into();
@@ -221,11 +230,13 @@ impl<'a> Chat<'a> {
                 let notice = Notice::File { file, name, bytes: 9, mime, meta: None };
                 Act::Notice { notice, audience: Audience::All }
             }
-            "rates" => Act::Data { set: [("customer.stars".into(), text)].into(), remove: Vec::new() },
+            "rates" => {
+                Act::ChangeUserdata { set: [("customer.stars".into(), text)].into(), remove: Vec::new() }
+            }
             "leaves" => {
                 Act::Leave { then: if given.is_some() { AfterLeave::Close } else { AfterLeave::Keep } }
             }
-            "removes" => Act::Remove { party: CUSTOMER },
+            "removes" => Act::RemoveParty { party: CUSTOMER },
             "closes" => Act::Close,
             "accepts" => Act::Accept { reservation },
             "declines" => Act::Decline { reservation },
@@ -233,8 +244,8 @@ impl<'a> Chat<'a> {
             "discards" => Act::Dismiss { disposition: None, note: None, is_spam: true },
             "transfers" => Act::Transfer { target: Target::Queue(text) },
             "hands" => Act::Transfer { target: Target::Agent(named) },
-            "sends" => Act::Transfer { target: Target::Step { step: text, returns: false } },
-            "pulls" => Act::Pull(Pull { from: given.map(AgentId), ..Pull::default() }),
+            "sends" => Act::Transfer { target: Target::Step { step: text, returns_to_agent: false } },
+            "pulls" => Act::Pull(Pull { expected_agent: given.map(AgentId), ..Pull::default() }),
             "consults" => consult(ConsultMode::Consult),
             "confers" => consult(ConsultMode::Conference),
             "joins" => join(Audience::All),
@@ -246,9 +257,11 @@ impl<'a> Chat<'a> {
                 Act::RecordDelivery(DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Failed))
             }
             "tags" => {
-                Act::Tags(TagChange { of: TagScope::Conversation, add: vec![text], remove: Vec::new() })
+                Act::ChangeTags(TagChange { of: TagScope::Conversation, add: vec![text], remove: Vec::new() })
             }
-            "replies" => Act::Turn { party, seq, done: given, acts: vec![BotAct::Say("Beep".into())] },
+            "replies" => {
+                Act::BotTurn { party, seq, step_result: given, acts: vec![BotAct::SendText("Beep".into())] }
+            }
             _ => panic!("unknown verb `{verb}`"),
         }
     }
@@ -262,7 +275,7 @@ impl<'a> Chat<'a> {
         if verb != "texts" {
             let start = StartOnChannel {
                 init,
-                nick: "Cleo".into(),
+                customer_nick: "Cleo".into(),
                 text,
                 rich: None,
                 reservation: None,
@@ -277,8 +290,8 @@ impl<'a> Chat<'a> {
         let kind = ChannelEventKind::Message(ChannelMessage { text, ..ChannelMessage::default() });
         let provider_id = format!("p{}", self.requests);
         let init = Some(init);
-        let checked = ChannelEvent { is_checked: true, ..ChannelEvent::new("partner", kind) };
-        let event = ChannelEvent { address, provider_id, init, ..checked };
+        let checked = ChannelEvent { is_thread_searched: true, ..ChannelEvent::new("partner", kind) };
+        let event = ChannelEvent { reply_address: address, provider_id, init, ..checked };
         Act::ReceiveChannelEvent(event.into())
     }
 
@@ -294,7 +307,7 @@ impl<'a> Chat<'a> {
             "robin" | "phone" => Actor::System,
             agent => Actor::Staff(AgentId(agent.into())),
         };
-        let request = ActRequest { by, id: MessageId(format!("m{}", self.requests)), after: None, act };
+        let request = ActRequest { by, id: MessageId(format!("m{}", self.requests)), known_seq: None, act };
         match self.feed(&Input::Request(request.clone())) {
             Err(Rejection::NeedsCapacity(_)) => {
                 let reserved =
@@ -306,7 +319,7 @@ impl<'a> Chat<'a> {
         }
     }
 
-    fn rules<'m>(&self, masks: &'m Masks, backlog: &'m Backlog) -> DecisionContext<'m>
+    fn rules<'m>(&self, masks: &'m Masks, backlog: &'m QueueLengths) -> DecisionContext<'m>
     where
         'a: 'm,
     {
@@ -314,12 +327,12 @@ impl<'a> Chat<'a> {
         let service = &self.center.services["chat"];
         DecisionContext {
             service,
-            queue: &center.queues["support"],
-            open: service.hours.as_ref().is_none_or(|name| center.hours[name].is_open(self.now)),
-            closed_at: Time(0),
+            service_queue: &center.queues["support"],
+            is_service_open: service.hours.as_ref().is_none_or(|name| center.hours[name].is_open(self.now)),
+            hours_ended_at: Time(0),
             restored_at: None,
-            staffed: true,
-            waiting: backlog.0,
+            is_staffed: true,
+            others_waiting: backlog.0,
             center,
             queues: backlog,
             masks,
@@ -344,13 +357,13 @@ impl<'a> Chat<'a> {
     fn feed(&mut self, input: &Input) -> Result<(), Rejection> {
         let rules = self.rules(&self.masks, &self.backlog);
         for draft in self.session.decide(&mut self.presence, input, &rules, self.now)?.drafts {
-            let event = draft.at(self.session.seq().next(), self.now);
+            let event = draft.into_event(self.session.seq().next(), self.now);
             self.session.apply(&event);
             match &event.what {
                 EventKind::Joined(party) if party.role == Role::Bot && party.agent.is_none() => {
                     self.bot_turn = (party.id, event.seq);
                 }
-                EventKind::Joined(party) => self.presence.connected(party.id, self.now),
+                EventKind::Joined(party) => self.presence.on_connected(party.id, self.now),
                 EventKind::Message { .. } if event.by == Actor::Party(CUSTOMER) => {
                     self.bot_turn.1 = event.seq
                 }
@@ -360,7 +373,7 @@ impl<'a> Chat<'a> {
         }
         let acknowledgement = self.session.effects().into_iter().find_map(|effect| match effect.what {
             Effect::Reservation { reservation, command, .. } => {
-                Some(FromAgent::Done { reservation, command })
+                Some(FromAgent::CommandDone { reservation, command })
             }
             _ => None,
         });
@@ -382,7 +395,7 @@ impl Figures {
     }
 
     /// What a report shows for one value of a dimension.
-    pub fn of(&self, dimension: Dimension, value: &str) -> Vector {
+    pub fn for_value(&self, dimension: Dimension, value: &str) -> Vector {
         let mut sum = Vector::default();
         for (dimensions, vector) in self.0.intervals.values().flat_map(|row| row.cells()) {
             let has_value = dimensions.values(dimension).iter().any(|own| own == value);
@@ -394,7 +407,7 @@ impl Figures {
     }
 
     pub fn total(&self) -> Vector {
-        self.of(Dimension::Unit, "main")
+        self.for_value(Dimension::Unit, "main")
     }
 
     #[track_caller]
@@ -404,7 +417,7 @@ impl Figures {
 
     #[track_caller]
     pub fn expect_of(&self, dimension: Dimension, value: &str, expected: &str) -> &Self {
-        expect(&self.of(dimension, value), Basis::Clock, expected);
+        assert_measures(&self.for_value(dimension, value), TimeBasis::Clock, expected);
         self
     }
 
@@ -421,7 +434,7 @@ impl Figures {
 
 /// Checks a list of `measure=value` and `measure.label=value`. Durations omit `_ms`, and are in seconds.
 #[track_caller]
-pub fn expect(vector: &Vector, basis: Basis, expected: &str) {
+pub fn assert_measures(vector: &Vector, basis: TimeBasis, expected: &str) {
     let actual = |item: &str| {
         let key = item.split_once('=').unwrap().0;
         let (name, label) = key.split_once('.').map_or((key, None), |(name, label)| (name, Some(label)));

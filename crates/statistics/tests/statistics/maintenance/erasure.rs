@@ -8,7 +8,7 @@ use holdfast_store::erasure::Marker;
 use holdfast_store::journal::keys;
 use holdfast_store::rows::Table;
 
-use super::world::{History, View, days};
+use super::world::{History, JournalOverride, history_days};
 
 #[tokio::test(start_paused = true)]
 async fn journals_that_the_task_has_not_reached_are_counted_before_they_are_erased() {
@@ -24,29 +24,29 @@ async fn journals_that_the_task_has_not_reached_are_counted_before_they_are_eras
     }
     let task = world.start(1);
     world.catch_up().await;
-    assert!(world.figures() != expected.figures());
-    let journals = world.journals();
+    assert!(world.statistics_rows() != expected.statistics_rows());
+    let journals = world.archived_journals();
     let unreachable = world.sessions()[0];
-    world.views.lock().insert(unreachable, View::Unreachable);
+    world.views.lock().insert(unreachable, JournalOverride::Unreachable);
     let finalize = async || task.finalizer.clone().finalize(journals.iter().cloned().collect()).await;
     assert_eq!(&journals - &finalize().await, [JournalId::Session(unreachable)].into());
-    world.views.lock().insert(unreachable, View::Half);
+    world.views.lock().insert(unreachable, JournalOverride::OpenFirstHalf);
     assert_eq!(&journals - &finalize().await, [JournalId::Session(unreachable)].into());
     world.views.lock().clear();
     assert_eq!(finalize().await, journals);
-    assert!(world.figures() == expected.figures());
+    assert!(world.statistics_rows() == expected.statistics_rows());
 
-    world.views.lock().extend(world.sessions().into_iter().map(|session| (session, View::Erased)));
+    world.views.lock().extend(world.sessions().into_iter().map(|session| (session, JournalOverride::Erased)));
     assert_eq!(finalize().await, journals);
-    world.rebuild(days()).await;
-    assert!(world.figures() == expected.figures());
-    assert_eq!(world.check(days()).await, BTreeSet::new());
+    world.rebuild(history_days()).await;
+    assert!(world.statistics_rows() == expected.statistics_rows());
+    assert_eq!(world.check(history_days()).await, BTreeSet::new());
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_backfill_finds_an_agents_days_after_erased_ones() {
     let history = History::generate().await;
-    let first = history.world().journals().pop_last().unwrap();
+    let first = history.world().archived_journals().pop_last().unwrap();
     let JournalId::Agent(agent, 1) = first.clone() else { panic!("{first:?} is no first day") };
     let second = JournalId::Agent(agent, 2);
     let records = history.store.table(Table::Records).into_iter();

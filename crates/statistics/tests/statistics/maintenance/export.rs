@@ -7,41 +7,42 @@ use std::sync::atomic::Ordering::SeqCst;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicUsize};
 
 use holdfast_runtime::Runtime as _;
-use holdfast_runtime::paused::Clock;
+use holdfast_runtime::paused::PausedClock;
 use holdfast_shard_api::BoxFuture;
 use holdfast_shard_api::background::{Lease, MaintenanceJob as _};
-use holdfast_statistics::export::{Location, NightlyExport};
+use holdfast_statistics::export::{ExportLocation, NightlyExport};
 use holdfast_store::changes::ChangeState;
 use parking_lot::Mutex;
 
-use super::world::{END, History, View, World};
+use super::world::{HISTORY_END, History, JournalOverride, World};
 
 const HOUR: u64 = 3_600_000;
 
 /// A location in memory, which is also the job's lease.
 #[derive(Default)]
-struct Folder {
+struct MemoryLocation {
     files: Mutex<BTreeMap<String, Vec<u8>>>,
-    /// The dates for which files were written.
-    written: Mutex<BTreeSet<String>>,
+    written_dates: Mutex<BTreeSet<String>>,
     is_down: AtomicBool,
     is_fenced: AtomicBool,
     /// Failed requests, and fence checks that never ended.
-    refusals: AtomicUsize,
+    failures: AtomicUsize,
     stamp: AtomicI64,
 }
 
-impl Location for Folder {
+impl ExportLocation for MemoryLocation {
     fn name(&self) -> &str {
         "memory"
     }
 
     fn put(&self, path: &str, content: Vec<u8>) -> BoxFuture<Result<(), String>> {
         if self.is_down.load(SeqCst) {
-            self.refusals.fetch_add(1, SeqCst);
+            self.failures.fetch_add(1, SeqCst);
             return Box::pin(ready(Err("unavailable".to_owned())));
         }
-        self.written.lock().extend(path.split('/').nth(1).map(|folder| folder.replace("date=2026-", "")));
+        self.written_dates
+            .lock()
+            .extend(path.split('/').nth(1).map(|folder| folder.replace("date=2026-", "")));
         self.files.lock().insert(path.to_owned(), content);
         Box::pin(ready(Ok(())))
     }
@@ -58,7 +59,7 @@ impl Location for Folder {
     }
 }
 
-impl Lease for Folder {
+impl Lease for MemoryLocation {
     fn stamp(&self) -> BoxFuture<i64> {
         Box::pin(ready(self.stamp.fetch_add(1, SeqCst) + 1))
     }
@@ -67,66 +68,68 @@ impl Lease for Folder {
         if !self.is_fenced.load(SeqCst) {
             return Box::pin(ready(()));
         }
-        self.refusals.fetch_add(1, SeqCst);
+        self.failures.fetch_add(1, SeqCst);
         Box::pin(pending())
     }
 }
 
 /// Moves the clock to some hours after the end of the history, and brings the statistics up to date.
-async fn advance(world: &mut World, hours: u32) {
-    world.clock = Clock::starting(END.plus(u64::from(hours) * HOUR));
+async fn advance_and_catch_up(world: &mut World, hours: u32) {
+    world.clock = PausedClock::starting_at(HISTORY_END.plus(u64::from(hours) * HOUR));
     let _task = world.start(hours + 1);
     world.catch_up().await;
 }
 
 /// Runs a new job until the condition holds, and returns the dates that it wrote.
-async fn export(world: &World, folder: &Arc<Folder>, is_done: impl Fn() -> bool) -> Vec<String> {
+async fn run_export(world: &World, folder: &Arc<MemoryLocation>, is_done: impl Fn() -> bool) -> Vec<String> {
     let job = NightlyExport::new(Arc::new(world.clone()), folder.clone()).run(folder.clone());
     tokio::select! {
         () = job => panic!("the job ended"),
-        () = world.clock.until("the export", async || is_done()) => {}
+        () = world.clock.wait_until("the export", async || is_done()) => {}
     }
-    std::mem::take(&mut *folder.written.lock()).into_iter().collect()
+    std::mem::take(&mut *folder.written_dates.lock()).into_iter().collect()
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_nightly_export_catches_up_and_rewrites_only_changed_days() {
     let mut world = History::generate().await.world();
-    let folder = Arc::<Folder>::default();
+    let folder = Arc::<MemoryLocation>::default();
     let age = || holdfast_metrics::reports().export_age.get();
     let is_current = || (1..60).contains(&age());
     let late = world.sessions()[0];
-    world.views.lock().insert(late, View::Half);
+    world.views.lock().insert(late, JournalOverride::OpenFirstHalf);
 
     // It is 00:50 on 5 March in Berlin, so 4 March is not due yet. A day without rows has files too.
-    advance(&mut world, 0).await;
-    assert_eq!(export(&world, &folder, is_current).await, ["03-03"]);
+    advance_and_catch_up(&mut world, 0).await;
+    assert_eq!(run_export(&world, &folder, is_current).await, ["03-03"]);
     assert_eq!((folder.files.lock().len(), age()), (8, 0));
 
     // Two nights later: an evicted node changes nothing, and an unavailable location is retried.
-    advance(&mut world, 27).await;
+    advance_and_catch_up(&mut world, 27).await;
     let stale = "conversations/date=2026-03-04/part-7.parquet";
     folder.files.lock().insert(stale.to_owned(), Vec::new());
     folder.is_fenced.store(true, SeqCst);
-    assert!(export(&world, &folder, || folder.refusals.load(SeqCst) == 1).await.is_empty());
+    assert!(run_export(&world, &folder, || folder.failures.load(SeqCst) == 1).await.is_empty());
     folder.is_fenced.store(false, SeqCst);
     folder.is_down.store(true, SeqCst);
     assert!(
-        export(&world, &folder, || folder.refusals.load(SeqCst) > 3 && age() > 26 * 3_600).await.is_empty()
+        run_export(&world, &folder, || folder.failures.load(SeqCst) > 3 && age() > 26 * 3_600)
+            .await
+            .is_empty()
     );
     folder.is_down.store(false, SeqCst);
-    assert_eq!(export(&world, &folder, is_current).await, ["03-04", "03-05"]);
+    assert_eq!(run_export(&world, &folder, is_current).await, ["03-04", "03-05"]);
     assert!(!folder.files.lock().contains_key(stale));
     assert!(folder.files.lock().contains_key("chat_session_fact/date=2026-03-04/_SUCCESS"));
-    assert!(export(&world, &folder, is_current).await.is_empty(), "a successor repeats nothing");
+    assert!(run_export(&world, &folder, is_current).await.is_empty(), "a successor repeats nothing");
 
     // A conversation of 4 March is counted late.
     let conversations = || folder.files.lock()["conversations/date=2026-03-04/part-0.parquet"].clone();
     let before = conversations();
     world.views.lock().clear();
     world.announce(late, ChangeState::Archived, world.clock.now()).await;
-    advance(&mut world, 51).await;
-    let written = export(&world, &folder, is_current).await;
+    advance_and_catch_up(&mut world, 51).await;
+    let written = run_export(&world, &folder, is_current).await;
     assert!(
         written.iter().any(|date| date == "03-04") && written.iter().any(|date| date == "03-06"),
         "{written:?}"

@@ -10,30 +10,38 @@ use holdfast_statistics::progress::{day_revisions, status};
 use holdfast_statistics::stored::read_summary;
 use holdfast_store::changes::ChangeState;
 use holdfast_store::rows::Table;
-use holdfast_store::rows::doubles::{Fault, FaultyRows, Memory};
+use holdfast_store::rows::doubles::{Fault, FaultyRows, MemoryRows};
 
-use super::world::{CONVERSATIONS, END, History, Running, View, World, days};
+use super::world::{CONVERSATIONS, HISTORY_END, History, JournalOverride, RunningTask, World, history_days};
 
 /// Backfills half of each conversation and then follows their ends, until a write is held. Half of it is stored.
-async fn run_until_held(history: &History, passing: usize) -> (World, Arc<FaultyRows<Memory>>, Running) {
+async fn run_until_held(
+    history: &History,
+    passing: usize,
+) -> (World, Arc<FaultyRows<MemoryRows>>, RunningTask) {
     let world = history.world();
-    world.views.lock().extend(world.sessions().into_iter().map(|id| (id, View::Half)));
+    world.views.lock().extend(world.sessions().into_iter().map(|id| (id, JournalOverride::OpenFirstHalf)));
     let gate = Arc::new(FaultyRows::new(world.store.clone()));
     let mut gated = world.clone();
-    gate.after_writes(passing, Fault::Hold);
+    gate.fault_after_writes(passing, Fault::Hold);
     gated.rows = gate.clone();
     let task = gated.start(1);
     world
         .clock
-        .until("the backfill", async || !gate.held().is_empty() || world.has_passed(END.moved(-1)).await)
+        .wait_until("the backfill", async || {
+            !gate.held_writes().is_empty() || world.has_passed(HISTORY_END.shifted(-1)).await
+        })
         .await;
     world.views.lock().clear();
     let now = world.clock.now();
     for id in world.sessions() {
         world.announce(id, ChangeState::Archived, now).await;
     }
-    world.clock.until("the feed", async || !gate.held().is_empty() || world.has_passed(now).await).await;
-    let mutations = gate.held().into_iter().take(1).flat_map(|batch| batch.mutations);
+    world
+        .clock
+        .wait_until("the feed", async || !gate.held_writes().is_empty() || world.has_passed(now).await)
+        .await;
+    let mutations = gate.held_writes().into_iter().take(1).flat_map(|batch| batch.mutations);
     mutations.skip(1).step_by(2).for_each(|mutation| world.store.apply(mutation));
     (world, gate, task)
 }
@@ -53,13 +61,16 @@ async fn a_successor_completes_a_task_that_was_dropped_or_evicted_at_any_write()
     assert!(expected.summaries().await.iter().flatten().count() > CONVERSATIONS, "working days count too");
     for passing in 0.. {
         let (world, gate, evicted) = run_until_held(&history, passing).await;
-        let was_held = !gate.held().is_empty();
+        let was_held = !gate.held_writes().is_empty();
         evicted.fence();
         let _successor = world.start(2);
         world.catch_up().await;
         // So far the first task is as good as dead. Now its writes arrive, and it runs until its fence check.
         for when in ["without", "with"] {
-            assert!(world.figures() == expected.figures(), "{when} the late writes after write {passing}");
+            assert!(
+                world.statistics_rows() == expected.statistics_rows(),
+                "{when} the late writes after write {passing}"
+            );
             assert_eq!(
                 world.summaries().await,
                 expected.summaries().await,
@@ -87,10 +98,11 @@ async fn an_evicted_task_stores_no_summary_and_no_progress() {
     evicted.fence();
     world.announce(id, ChangeState::Redacted, world.clock.now()).await;
     let is_writing = async || {
-        let revisions = day_revisions(&*world.store, days().first, days().last).await.unwrap();
+        let revisions =
+            day_revisions(&*world.store, history_days().first, history_days().last).await.unwrap();
         revisions.values().any(|revision| *revision < 0)
     };
-    world.clock.until("the pass", is_writing).await;
+    world.clock.wait_until("the pass", is_writing).await;
     world.clock.sleep(Duration::from_secs(30)).await;
     assert_eq!(status(&*world.store).await.unwrap(), before);
     assert_eq!(read_summary(&*world.store, &JournalId::Session(id)).await.unwrap(), summary);
@@ -112,7 +124,7 @@ async fn repeated_changes_and_restarts_rewrite_nothing() {
         world.announce(id, ChangeState::Archived, world.clock.now().plus(3_000)).await;
     }
     // This includes the second reading of each row.
-    world.clock.until("five minutes", async || world.has_passed(END.plus(300_000)).await).await;
+    world.clock.wait_until("five minutes", async || world.has_passed(HISTORY_END.plus(300_000)).await).await;
     assert!(rows() == before);
 }
 
@@ -122,10 +134,10 @@ async fn an_unreachable_journal_or_store_delays_the_figures_and_loses_nothing() 
     let expected = undisturbed(&history).await;
     let world = history.world();
     let id = world.sessions()[0];
-    world.views.lock().insert(id, View::Half);
+    world.views.lock().insert(id, JournalOverride::OpenFirstHalf);
     let first = world.start(1);
     world.catch_up().await;
-    world.views.lock().insert(id, View::Unreachable);
+    world.views.lock().insert(id, JournalOverride::Unreachable);
     let announced = world.clock.now();
     world.announce(id, ChangeState::Archived, announced).await;
     world.clock.sleep(Duration::from_secs(300)).await;
@@ -137,5 +149,5 @@ async fn an_unreachable_journal_or_store_delays_the_figures_and_loses_nothing() 
     world.clock.sleep(Duration::from_secs(30)).await;
     world.store.is_down.store(false, SeqCst);
     world.catch_up().await;
-    assert!(world.figures() == expected.figures());
+    assert!(world.statistics_rows() == expected.statistics_rows());
 }

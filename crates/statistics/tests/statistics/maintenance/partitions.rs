@@ -9,46 +9,42 @@ use bytes::Bytes;
 use holdfast_audit::{Class, Entry, Outcome, restore};
 use holdfast_base::types::{ContactId, JournalId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
 use holdfast_domain::contact::{Profile, SessionFacts};
-use holdfast_history::records::month as record_month;
-use holdfast_history::workbins::rows as dated_workbin_rows;
+use holdfast_history::records::month_key as record_month;
+use holdfast_history::workbins::workbin_rows as dated_workbin_rows;
 use holdfast_statistics::reports::{Dimension, Quarter};
 use holdfast_statistics::rows::{DayRollups, Resolution, RollupChange, interval_mutation, read_intervals};
 use holdfast_store::changes::{Change, ChangeState, Subject};
 use holdfast_store::contacts::{Hasher, rows as contact_rows};
 use holdfast_store::journal::{lists, record};
-use holdfast_store::monthly::{BUSY_AFTER, ListWriter, TRACKED_LISTS};
-use holdfast_store::rows::doubles::Memory;
+use holdfast_store::monthly::{BUSY_WRITES_PER_DAY, ListWriter, TRACKED_LISTS_MAX};
+use holdfast_store::rows::doubles::MemoryRows;
 use holdfast_store::rows::{Mutation, Table};
 
-use super::world::{END, History};
+use super::world::{HISTORY_END, History};
 
 const LIMIT: u64 = 100_000_000;
 /// What an uncompressed SSTable adds to a row: flags, lengths and a timestamp of up to nine bytes.
-const ROW_OVERHEAD: u64 = 18;
+const ROW_OVERHEAD_BYTES: u64 = 18;
 
 const AGENTS: u64 = 10_000;
-/// Conversations a day.
-const DAILY: u64 = 1_000_000;
+const SESSIONS_PER_DAY: u64 = 1_000_000;
 const CONTACTS: u64 = 200_000_000;
-const PARKED: u64 = 7 * DAILY;
-/// Starts of each node in one month.
-const STARTS: u64 = 5;
-/// Writes to monthly lists for one conversation.
-const LIST_WRITES: u64 = 30;
+const PARKED: u64 = 7 * SESSIONS_PER_DAY;
+const NODE_STARTS_PER_MONTH: u64 = 5;
+const LIST_WRITES_PER_SESSION: u64 = 30;
 
 /// 2026-03-01 at 00:00 UTC.
-const MARCH: Time = Time(1_772_323_200_000);
+const MONTH_START: Time = Time(1_772_323_200_000);
 const SESSION: JournalId = JournalId::Session(SessionId([7; 16]));
 const UNIT: &str = "customer-service";
 
-/// Bytes by partition.
 #[derive(Default)]
-struct Sizes(BTreeMap<Bytes, u64>);
+struct PartitionBytes(BTreeMap<Bytes, u64>);
 
-impl Sizes {
+impl PartitionBytes {
     fn add(&mut self, row: &Mutation, count: u64) {
         let Mutation::Put { partition, clustering, value, .. } = row else { panic!("{row:?} is no row") };
-        let bytes = (clustering.len() + value.len()) as u64 + ROW_OVERHEAD;
+        let bytes = (clustering.len() + value.len()) as u64 + ROW_OVERHEAD_BYTES;
         *self.0.entry(partition.clone()).or_default() += bytes * count;
     }
 
@@ -58,45 +54,49 @@ impl Sizes {
 }
 
 fn largest(rows: impl IntoIterator<Item = (Mutation, u64)>) -> u64 {
-    let mut sizes = Sizes::default();
+    let mut sizes = PartitionBytes::default();
     rows.into_iter().for_each(|(row, count)| sizes.add(&row, count));
     sizes.largest()
 }
 
 /// The quarter hours of a month, each with its share of a daily number. One hour has three times the mean.
-fn month(daily: u64) -> impl Iterator<Item = (Time, u64)> {
+fn spread_over_month(daily: u64) -> impl Iterator<Item = (Time, u64)> {
     (0..31 * 96).map(move |quarter| {
         let share = if quarter % 96 / 4 == 12 { daily * 3 / 96 } else { daily * 21 / 23 / 96 };
-        (MARCH.plus(quarter * Quarter::MILLIS), share)
+        (MONTH_START.plus(quarter * Quarter::MILLIS), share)
     })
 }
 
 /// Ids with every value of a byte, each with its share of a total.
-fn ids(total: u64) -> impl Iterator<Item = ([u8; 16], u64)> {
+fn spread_over_ids(total: u64) -> impl Iterator<Item = ([u8; 16], u64)> {
     (0..=u8::MAX).map(move |byte| ([byte; 16], total / 256))
 }
 
 fn list_entry(at: Time) -> Mutation {
-    record::index("all", &record_month(at), at, &SESSION, 1)
+    record::put_index_row("all", &record_month(at), at, &SESSION, 1)
 }
 
 /// The month's own partition and the largest bucket of a list that holds every conversation.
-fn record_list(nodes: u64) -> (u64, u64) {
+fn record_list_bytes(nodes: u64) -> (u64, u64) {
     let writer = ListWriter::default();
-    let mut own = Sizes::default();
-    let mut buckets = Sizes::default();
+    let mut own = PartitionBytes::default();
+    let mut buckets = PartitionBytes::default();
     writer.set_nodes(nodes as usize);
     for day in 0..31 {
-        let entries = vec![list_entry(MARCH.plus(day * 96 * Quarter::MILLIS)); BUSY_AFTER as usize];
-        let starts = if day == 0 { STARTS } else { 0 };
+        let entries =
+            vec![list_entry(MONTH_START.plus(day * 96 * Quarter::MILLIS)); BUSY_WRITES_PER_DAY as usize];
+        let starts = if day == 0 { NODE_STARTS_PER_MONTH } else { 0 };
         let entry = entries[0].clone();
-        let in_month = writer.place(entries).iter().filter(|row| **row == entry).count() as u64;
+        let in_month = writer.route_to_buckets(entries).iter().filter(|row| **row == entry).count() as u64;
         own.add(&entry, in_month * nodes * (1 + starts));
     }
     // The writes that the writers may fail to count.
-    own.add(&list_entry(MARCH), 31 * DAILY * LIST_WRITES / TRACKED_LISTS as u64);
-    for (at, count) in month(DAILY) {
-        let mut rows = writer.place([list_entry(at)]);
+    own.add(
+        &list_entry(MONTH_START),
+        31 * SESSIONS_PER_DAY * LIST_WRITES_PER_SESSION / TRACKED_LISTS_MAX as u64,
+    );
+    for (at, count) in spread_over_month(SESSIONS_PER_DAY) {
+        let mut rows = writer.route_to_buckets([list_entry(at)]);
         buckets.add(&rows.pop().expect("the entry"), count);
         rows.iter().for_each(|pointer| own.add(pointer, 1));
     }
@@ -104,8 +104,8 @@ fn record_list(nodes: u64) -> (u64, u64) {
 }
 
 /// Twelve rows for each conversation, and one for each agent every five minutes.
-fn change_feed() -> u64 {
-    largest(month(12 * DAILY).map(|(at, count)| {
+fn change_feed_bytes() -> u64 {
+    largest(spread_over_month(12 * SESSIONS_PER_DAY).map(|(at, count)| {
         let subject = Subject::Journal(SESSION);
         let state = ChangeState::Open;
         (Change { at, subject, seq: Seq(1), state, unit: UNIT.into() }.put(), count + 3 * AGENTS)
@@ -113,15 +113,15 @@ fn change_feed() -> u64 {
 }
 
 async fn audit(class: Class, daily: u64) -> u64 {
-    let mut sizes = Sizes::default();
-    for (at, count) in month(daily) {
+    let mut sizes = PartitionBytes::default();
+    for (at, count) in spread_over_month(daily) {
         let entry = Entry {
             class,
             at,
             id: u64::MAX,
             node: "holdfast-0".into(),
             actor: "agent:firstname.lastname".into(),
-            address: "192.168.100.100".into(),
+            client_address: "192.168.100.100".into(),
             action: "transcript_read".into(),
             object: SessionId([7; 16]).to_string(),
             detail: String::new(),
@@ -129,7 +129,7 @@ async fn audit(class: Class, daily: u64) -> u64 {
             request_id: "0".repeat(32),
             count: 1,
         };
-        let store = Memory::default();
+        let store = MemoryRows::default();
         restore(&store, &[entry]).await.unwrap();
         for ((partition, clustering), (timestamp, value)) in store.table(Table::Audit) {
             // The others are the copy under the conversation's id, and the row that lists the period.
@@ -145,16 +145,17 @@ async fn audit(class: Class, daily: u64) -> u64 {
 }
 
 /// The list of all contacts, and that of a name which one in ten has.
-fn contacts() -> (u64, u64) {
+fn contact_list_bytes() -> (u64, u64) {
     let hasher = Hasher::new(&[7; 32]);
-    let mut all = Sizes::default();
-    let mut named = Sizes::default();
+    let mut all = PartitionBytes::default();
+    let mut named = PartitionBytes::default();
     let session = SessionId([7; 16]);
     let name = Some("Kim".to_owned());
-    let first = SessionFacts { session, unit: UNIT.into(), started: MARCH, identifiers: Vec::new(), name };
-    for (id, count) in ids(CONTACTS) {
-        let profile = Profile { id: ContactId(id), ..Profile::of_conversation(&first) };
-        all.add(&contact_rows::put_listed(&profile, MARCH), count);
+    let first =
+        SessionFacts { session, unit: UNIT.into(), started_at: MONTH_START, identifiers: Vec::new(), name };
+    for (id, count) in spread_over_ids(CONTACTS) {
+        let profile = Profile { id: ContactId(id), ..Profile::for_session(&first) };
+        all.add(&contact_rows::put_list_row(&profile, MONTH_START), count);
         for term in hasher.terms(&profile) {
             named.add(&contact_rows::put_term(term, &profile), count / 10);
         }
@@ -166,33 +167,40 @@ fn contacts() -> (u64, u64) {
 }
 
 fn workbin() -> u64 {
-    let entry =
-        WorkbinEntry { workbin: WorkbinId::Group("all".into()), due: MARCH, seq: Seq(9), unread: false };
-    largest(ids(PARKED).map(|(id, count)| {
+    let entry = WorkbinEntry {
+        workbin: WorkbinId::Group("all".into()),
+        due: MONTH_START,
+        seq: Seq(9),
+        is_unread: false,
+    };
+    largest(spread_over_ids(PARKED).map(|(id, count)| {
         (dated_workbin_rows(SessionId(id), (None, Some(&entry)), entry.due).remove(0), count)
     }))
 }
 
 /// Each parked conversation has a current wake-up and an outdated one.
-fn wakeups() -> u64 {
-    largest(ids(2 * PARKED).map(|(id, count)| (lists::wake_at(id[0].into(), MARCH, &SESSION, 1), count)))
+fn wakeup_bytes() -> u64 {
+    largest(
+        spread_over_ids(2 * PARKED)
+            .map(|(id, count)| (lists::put_wakeup(id[0].into(), MONTH_START, &SESSION, 1), count)),
+    )
 }
 
 /// Interval rows, and the agents' quarter-hour and daily rollups. All are as long as the longest in a
 /// generated history. A conversation has rows in three quarter hours, and an agent in all of them.
-async fn statistics() -> (u64, u64, u64) {
+async fn statistics_bytes() -> (u64, u64, u64) {
     let world = History::generate().await.world();
     let _task = world.start(1);
     world.catch_up().await;
     let store = &*world.store;
-    let day = Quarter::containing(END.0).day();
+    let day = Quarter::containing(HISTORY_END.0).day();
     let quarters = day.quarters().collect::<Vec<_>>();
     let mut bodies = Vec::new();
     for quarter in &quarters {
         bodies.extend(read_intervals(store, *quarter).await.unwrap().into_iter().map(|(_, body)| body));
     }
     let body = bodies.into_iter().max_by_key(Bytes::len).expect("interval rows");
-    let intervals = largest(month(3 * DAILY).map(|(at, count)| {
+    let intervals = largest(spread_over_month(3 * SESSIONS_PER_DAY).map(|(at, count)| {
         (interval_mutation(Quarter::containing(at.0), &SESSION, body.clone(), 1), count + AGENTS)
     }));
     let mut rollups = DayRollups::empty(day);
@@ -219,25 +227,26 @@ async fn statistics() -> (u64, u64, u64) {
 
 #[tokio::test(start_paused = true)]
 async fn no_partition_passes_100_mb_at_a_million_conversations_a_day() {
-    let (own, bucket) = record_list(30);
-    let (all_contacts, name) = contacts();
-    let (intervals, quarter_rollups, daily_rollups) = statistics().await;
+    let (own, bucket) = record_list_bytes(30);
+    let (all_contacts, name) = contact_list_bytes();
+    let (intervals, quarter_rollups, daily_rollups) = statistics_bytes().await;
     let sizes = [
-        ("record list, month, 7 nodes", record_list(7).0),
+        ("record list, month, 7 nodes", record_list_bytes(7).0),
         ("record list, month, 30 nodes", own),
         ("record list, bucket", bucket),
-        ("change feed", change_feed()),
+        ("change feed", change_feed_bytes()),
         ("interval rows", intervals),
         ("agents' quarter-hour rollups", quarter_rollups),
         ("agents' daily rollups", daily_rollups),
-        ("audit log, access", audit(Class::Access, 5 * DAILY).await),
-        ("audit log, changes", audit(Class::Change, DAILY / 10).await),
+        ("audit log, access", audit(Class::Access, 5 * SESSIONS_PER_DAY).await),
+        ("audit log, changes", audit(Class::Change, SESSIONS_PER_DAY / 10).await),
         ("list of all contacts", all_contacts),
         ("contacts with one name", name),
         ("group workbin", workbin()),
-        ("wake-ups", wakeups()),
+        ("wake-ups", wakeup_bytes()),
     ];
-    let without_buckets = largest(month(DAILY).map(|(at, count)| (list_entry(at), count)));
+    let without_buckets =
+        largest(spread_over_month(SESSIONS_PER_DAY).map(|(at, count)| (list_entry(at), count)));
     for (kind, bytes) in sizes.into_iter().chain([("record list below level 3", without_buckets)]) {
         println!("{kind}: {:.1} MB", bytes as f64 / 1e6);
     }

@@ -10,19 +10,19 @@ use holdfast_domain::agent::event::AgentAct;
 use holdfast_domain::session::event::{Actor, SessionInit};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_runtime::Runtime;
-use holdfast_runtime::paused::Clock;
+use holdfast_runtime::paused::PausedClock;
 use holdfast_shard::{Shards, start};
 use holdfast_shard_api::background::{Lease, MaintenanceJob};
 use holdfast_shard_api::{BoxFuture, Principal, StaffRouter};
 use holdfast_statistics::maintenance::MaintenanceTask;
 use holdfast_statistics::stored::read_summary;
-use holdfast_store::journal::lists::K_MAX;
+use holdfast_store::journal::lists::COUNTER_MAX;
 use holdfast_store::reading;
 use holdfast_store::rows::Table;
-use holdfast_store::rows::doubles::Memory;
+use holdfast_store::rows::doubles::MemoryRows;
 use parking_lot::Mutex;
 
-use super::world::END;
+use super::world::HISTORY_END;
 
 const SESSION: SessionId = SessionId([7; 16]);
 const PATIENCE: Duration = Duration::from_secs(5);
@@ -52,7 +52,7 @@ fn ann() -> AgentId {
     AgentId("ann".into())
 }
 
-async fn node(clock: &Arc<Clock>, store: &Arc<Memory>) -> Shards {
+async fn node(clock: &Arc<PausedClock>, store: &Arc<MemoryRows>) -> Shards {
     let shards = start(clock.clone(), store.clone(), 1).await.unwrap();
     if shards.router.center().version == 0 {
         shards.router.apply_center(0, with_agent("ann")).await.unwrap();
@@ -63,11 +63,15 @@ async fn node(clock: &Arc<Clock>, store: &Arc<Memory>) -> Shards {
 async fn act(router: &dyn StaffRouter, by: Actor, id: &str, act: Act) -> Seq {
     let who =
         Principal { by: by.clone(), roles: Vec::new(), units: vec!["demo".into()], is_in_background: false };
-    router.ask(who, SESSION, ActRequest { by, id: MessageId(id.into()), after: None, act }).await.unwrap().seq
+    router
+        .act(who, SESSION, ActRequest { by, id: MessageId(id.into()), known_seq: None, act })
+        .await
+        .unwrap()
+        .seq
 }
 
 async fn agent_act(router: &dyn StaffRouter, id: &str, act: AgentAct) -> Seq {
-    router.ask_agent(ann(), MessageId(id.into()), act).await.unwrap().seq
+    router.act_as_agent(ann(), MessageId(id.into()), act).await.unwrap().seq
 }
 
 async fn sign_in(router: &dyn StaffRouter) -> Seq {
@@ -77,38 +81,39 @@ async fn sign_in(router: &dyn StaffRouter) -> Seq {
         AgentAct::SignIn { device: "d".into(), capacity: 1, queues: vec!["support".into()] },
     )
     .await;
-    agent_act(router, "ready", AgentAct::State { ready: true, reason: None }).await
+    agent_act(router, "ready", AgentAct::SetReady { ready: true, reason: None }).await
 }
 
 /// Creates a conversation in which the customer has written, and returns the seq of that message.
-async fn create(router: &dyn StaffRouter) -> Seq {
+async fn create_with_message(router: &dyn StaffRouter) -> Seq {
     let customer = Actor::Party(PartyId(1));
     let init = SessionInit {
         service: "support".into(),
         unit: "demo".into(),
-        config: 1,
-        contact: Default::default(),
-        identity: None,
+        config_version: 1,
+        contact_attributes: Default::default(),
+        signed_subject: None,
         creator: customer.clone(),
         data: Default::default(),
         reopened: None,
         channel: None,
         has_excerpt: false,
     };
-    let create = Act::Create { init: Box::new(init), customer: Some("Cleo".into()), text: None };
+    let create =
+        Act::Create { init: Box::new(init), customer_nick: Some("Cleo".into()), first_message: None };
     act(router, customer.clone(), "create", create).await;
-    act(router, customer, "m1", Act::say("hello", Audience::All)).await
+    act(router, customer, "m1", Act::message("hello", Audience::All)).await
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_source_has_every_published_event_before_and_right_after_a_takeover() {
-    let clock = Clock::starting(END);
-    let store = Arc::<Memory>::default();
+    let clock = PausedClock::starting_at(HISTORY_END);
+    let store = Arc::<MemoryRows>::default();
     let first = node(&clock, &store).await;
     let source = first.router.journals();
-    assert_eq!(source.conversation(SESSION).await, Ok(None));
-    let acknowledged = create(&*first.router).await;
-    let journal = source.conversation(SESSION).await.unwrap().unwrap();
+    assert_eq!(source.session_journal(SESSION).await, Ok(None));
+    let acknowledged = create_with_message(&*first.router).await;
+    let journal = source.session_journal(SESSION).await.unwrap().unwrap();
     assert!(!journal.is_archived && journal.replay(SESSION).seq() >= acknowledged);
     let ready = sign_in(&*first.router).await;
     assert!(source.agent_day(ann(), 1).await.unwrap().unwrap().events.len() as u64 >= ready.0);
@@ -116,28 +121,28 @@ async fn the_source_has_every_published_event_before_and_right_after_a_takeover(
     first.stop(PATIENCE).await;
 
     let source = node(&clock, &store).await.router.journals();
-    assert!(source.conversation(SESSION).await.unwrap().unwrap().events.starts_with(&journal.events));
+    assert!(source.session_journal(SESSION).await.unwrap().unwrap().events.starts_with(&journal.events));
     assert!(source.agent_day(ann(), 1).await.unwrap().unwrap().events.len() as u64 >= ready.0);
 }
 
 #[tokio::test(start_paused = true)]
 async fn reading_neither_keeps_a_conversation_in_memory_nor_wakes_it() {
-    let clock = Clock::starting(END);
-    let store = Arc::<Memory>::default();
+    let clock = PausedClock::starting_at(HISTORY_END);
+    let store = Arc::<MemoryRows>::default();
     let first = node(&clock, &store).await;
     let router = &*first.router;
     let source = first.router.journals();
     sign_in(router).await;
-    create(router).await;
-    let held = async || router.agent(ann()).await.unwrap().held.into_keys().next();
-    clock.until("an offer", async || held().await.is_some()).await;
+    create_with_message(router).await;
+    let held = async || router.agent_summary(ann()).await.unwrap().held.into_keys().next();
+    clock.wait_until("an offer", async || held().await.is_some()).await;
     act(router, Actor::Staff(ann()), "take", Act::Accept { reservation: held().await.unwrap() }).await;
     let is_dormant = async || {
-        source.conversation(SESSION).await.unwrap().unwrap();
-        reading::active(&*store, 0).await.unwrap().sessions() == 0
+        source.session_journal(SESSION).await.unwrap().unwrap();
+        reading::active(&*store, 0).await.unwrap().session_count() == 0
     };
-    clock.until("dormancy", is_dormant).await;
-    let journal = source.conversation(SESSION).await.unwrap();
+    clock.wait_until("dormancy", is_dormant).await;
+    let journal = source.session_journal(SESSION).await.unwrap();
     first.stop(PATIENCE).await;
 
     // A new owner that loaded it would claim it before unloading it, which adds a row to `heads`.
@@ -145,15 +150,15 @@ async fn reading_neither_keeps_a_conversation_in_memory_nor_wakes_it() {
         || store.table(Table::Heads).into_keys().filter(|(partition, _)| partition[0] == b's').count();
     let before = heads();
     let second = node(&clock, &store).await;
-    assert_eq!(second.router.journals().conversation(SESSION).await.unwrap(), journal);
+    assert_eq!(second.router.journals().session_journal(SESSION).await.unwrap(), journal);
     clock.sleep(Duration::from_secs(45)).await;
     assert_eq!(heads(), before);
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_backfill_counts_the_time_of_an_agent_who_is_no_longer_configured() {
-    let clock = Clock::starting(END);
-    let store = Arc::<Memory>::default();
+    let clock = PausedClock::starting_at(HISTORY_END);
+    let store = Arc::<MemoryRows>::default();
     let first = node(&clock, &store).await;
     sign_in(&*first.router).await;
     clock.sleep(Duration::from_secs(5)).await;
@@ -167,26 +172,26 @@ async fn the_backfill_counts_the_time_of_an_agent_who_is_no_longer_configured() 
     let source = router.journals();
     assert_eq!(source.agents().await, Ok([ann(), AgentId("ben".into())].into()));
     assert_eq!(source.center_version(3).await.map(|center| center.is_some()), Ok(false));
-    router.maintain(Arc::new(MaintenanceTask::new(source)));
+    router.register_job(Arc::new(MaintenanceTask::new(source)));
     let summary = async || read_summary(&*store, &JournalId::Agent(ann(), 1)).await.unwrap();
-    clock.until("the backfill", async || summary().await.is_some()).await;
+    clock.wait_until("the backfill", async || summary().await.is_some()).await;
     let stored = summary().await.unwrap();
-    assert_eq!((stored.summary.unit(), stored.config, stored.hashes.len()), ("demo", 1, 1));
+    assert_eq!((stored.summary.unit(), stored.config_version, stored.interval_hashes.len()), ("demo", 1, 1));
 }
 
 /// Panics in its first run, uses up the timestamps in its second, and then waits.
 #[derive(Default)]
-struct Troublesome {
+struct FailingJob {
     first_stamps: Arc<Mutex<Vec<i64>>>,
     /// Each run holds a clone.
-    alive: Arc<()>,
+    run_token: Arc<()>,
     runs: AtomicUsize,
 }
 
-impl MaintenanceJob for Troublesome {
+impl MaintenanceJob for FailingJob {
     fn run(&self, lease: Arc<dyn Lease>) -> BoxFuture<()> {
         let run = self.runs.fetch_add(1, SeqCst);
-        let alive = self.alive.clone();
+        let alive = self.run_token.clone();
         let stamps = self.first_stamps.clone();
         Box::pin(async move {
             let _alive = alive;
@@ -194,7 +199,7 @@ impl MaintenanceJob for Troublesome {
             lease.confirm().await;
             stamps.lock().push(stamp);
             assert!(run > 0, "an intended panic");
-            for _ in 0..if run == 1 { K_MAX } else { 0 } {
+            for _ in 0..if run == 1 { COUNTER_MAX } else { 0 } {
                 lease.stamp().await;
             }
             std::future::pending().await
@@ -204,21 +209,21 @@ impl MaintenanceJob for Troublesome {
 
 #[tokio::test(start_paused = true)]
 async fn a_job_survives_a_panic_and_the_end_of_its_timestamps_and_ends_before_its_shard() {
-    let clock = Clock::starting(END);
-    let store = Arc::<Memory>::default();
+    let clock = PausedClock::starting_at(HISTORY_END);
+    let store = Arc::<MemoryRows>::default();
     let shards = node(&clock, &store).await;
-    let job = Arc::<Troublesome>::default();
-    shards.router.maintain(job.clone());
-    clock.until("the panic", async || job.first_stamps.lock().len() == 1).await;
-    let acknowledged = create(&*shards.router).await;
-    clock.until("a new epoch", async || job.first_stamps.lock().len() == 3).await;
+    let job = Arc::<FailingJob>::default();
+    shards.router.register_job(job.clone());
+    clock.wait_until("the panic", async || job.first_stamps.lock().len() == 1).await;
+    let acknowledged = create_with_message(&*shards.router).await;
+    clock.wait_until("a new epoch", async || job.first_stamps.lock().len() == 3).await;
     let stamps = job.first_stamps.lock().clone();
-    assert!(stamps[0] < stamps[1] && stamps[2] > stamps[0] + i64::from(K_MAX), "{stamps:?}");
+    assert!(stamps[0] < stamps[1] && stamps[2] > stamps[0] + i64::from(COUNTER_MAX), "{stamps:?}");
     assert!(
-        act(&*shards.router, Actor::Party(PartyId(1)), "m2", Act::say("again", Audience::All)).await
+        act(&*shards.router, Actor::Party(PartyId(1)), "m2", Act::message("again", Audience::All)).await
             > acknowledged
     );
-    assert_eq!(Arc::strong_count(&job.alive), 2);
+    assert_eq!(Arc::strong_count(&job.run_token), 2);
     shards.stop(PATIENCE).await;
-    assert_eq!(Arc::strong_count(&job.alive), 1);
+    assert_eq!(Arc::strong_count(&job.run_token), 1);
 }

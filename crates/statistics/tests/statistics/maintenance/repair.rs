@@ -7,24 +7,26 @@ use std::time::Duration;
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, SessionId};
 use holdfast_runtime::Runtime;
-use holdfast_runtime::paused::Clock;
-use holdfast_statistics::maintenance::{Check, CheckError, Days, Difference, RebuildError, request_rebuild};
+use holdfast_runtime::paused::PausedClock;
+use holdfast_statistics::maintenance::{
+    CheckCursor, CheckError, Days, Difference, RebuildError, request_rebuild,
+};
 use holdfast_statistics::progress::day_revisions;
 use holdfast_statistics::reports::{Day, Quarter};
 use holdfast_statistics::stored::{StoredSummary, read_summary};
-use holdfast_store::changes::{ChangeState, RETENTION};
+use holdfast_store::changes::{ChangeState, RETENTION_MS};
 use holdfast_store::journal::keys;
 use holdfast_store::journal::record::part_key;
 use holdfast_store::rows::Table;
-use holdfast_store::rows::doubles::Memory;
+use holdfast_store::rows::doubles::MemoryRows;
 
-use super::world::{CONVERSATIONS, END, History, View, World, days};
+use super::world::{CONVERSATIONS, HISTORY_END, History, JournalOverride, World, history_days};
 
 /// The key and the quarter hour of a journal's first interval row.
 fn first_interval(world: &World, id: &JournalId) -> ((Bytes, Bytes), Quarter) {
     let is_own =
         |(partition, clustering): &(Bytes, Bytes)| partition[0] == b'i' && *clustering == keys::journal(id);
-    let key = world.figures().into_keys().find(is_own).expect("an interval row");
+    let key = world.statistics_rows().into_keys().find(is_own).expect("an interval row");
     let quarter = Quarter(u32::from_be_bytes(key.0[1..].try_into().unwrap()));
     (key, quarter)
 }
@@ -34,23 +36,23 @@ fn summary_key(id: &JournalId) -> (Bytes, Bytes) {
 }
 
 fn first_rollup(world: &World, kind: u8) -> (Bytes, Bytes) {
-    world.figures().into_keys().find(|(partition, _)| partition[0] == kind).expect("a rollup")
+    world.statistics_rows().into_keys().find(|(partition, _)| partition[0] == kind).expect("a rollup")
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_check_names_each_kind_of_damage_and_a_rebuild_repairs_it() {
     let history = History::generate().await;
     let world = history.world();
-    let early = Check::new(days()).page(Arc::new(world.clone())).await;
+    let early = CheckCursor::new(history_days()).check_page(Arc::new(world.clone())).await;
     assert!(matches!(early, Err(CheckError::Backfilling)));
     let _task = world.start(1);
     world.catch_up().await;
-    assert_eq!(world.check(days()).await, BTreeSet::new());
-    let figures = world.figures();
+    assert_eq!(world.check(history_days()).await, BTreeSet::new());
+    let figures = world.statistics_rows();
     let summaries = world.summaries().await;
 
     let ids: Vec<_> = world.sessions().into_iter().map(JournalId::Session).collect();
-    let day = world.journals().pop_last().unwrap();
+    let day = world.archived_journals().pop_last().unwrap();
     let stray = JournalId::Session(SessionId([9; 16]));
     let damage = |key: &(Bytes, Bytes), value| world.store.damage(Table::Statistics, key, value);
     let [lost, garbled, lost_time] = [&ids[0], &ids[1], &day].map(|id| first_interval(&world, id));
@@ -61,12 +63,12 @@ async fn a_check_names_each_kind_of_damage_and_a_rebuild_repairs_it() {
     damage(&summary_key(&ids[2]), Some(Bytes::from_static(b"junk")));
     damage(&summary_key(&ids[3]), None);
     let old = read_summary(&*world.store, &ids[4]).await.unwrap().unwrap();
-    world.store.apply(StoredSummary { definition: 0, stamp: old.stamp + 1, ..old }.mutation(&ids[4]));
+    world.store.apply(StoredSummary { definition_version: 0, stamp: old.stamp + 1, ..old }.mutation(&ids[4]));
     damage(&first_rollup(&world, b'q'), Some(Bytes::from_static(b"junk")));
     damage(&first_rollup(&world, b'd'), None);
 
     let (rollups, others): (BTreeSet<_>, BTreeSet<_>) = world
-        .check(days())
+        .check(history_days())
         .await
         .into_iter()
         .partition(|difference| matches!(difference, Difference::Rollup(..)));
@@ -84,12 +86,13 @@ async fn a_check_names_each_kind_of_damage_and_a_rebuild_repairs_it() {
         assert!(rollups.iter().any(|difference| difference.to_string().starts_with(kind)), "{rollups:?}");
     }
 
-    let revisions = async || day_revisions(&*world.store, days().first, days().last).await.unwrap();
+    let revisions =
+        async || day_revisions(&*world.store, history_days().first, history_days().last).await.unwrap();
     let before = revisions().await;
-    world.rebuild(days()).await;
+    world.rebuild(history_days()).await;
     assert!(revisions().await[&lost.1.day()] > before[&lost.1.day()]);
-    assert_eq!(world.check(days()).await, BTreeSet::new());
-    assert!(world.figures() == figures);
+    assert_eq!(world.check(history_days()).await, BTreeSet::new());
+    assert!(world.statistics_rows() == figures);
     assert_eq!(world.summaries().await, summaries);
 }
 
@@ -104,7 +107,7 @@ async fn an_undecodable_record_is_skipped_and_named() {
     world.catch_up().await;
     let counted = world.summaries().await.into_iter().take(CONVERSATIONS).map(|summary| summary.is_some());
     assert_eq!(counted.collect::<Vec<_>>(), (0..CONVERSATIONS).map(|index| index > 0).collect::<Vec<_>>());
-    let named: Vec<_> = world.check(days()).await.iter().map(ToString::to_string).collect();
+    let named: Vec<_> = world.check(history_days()).await.iter().map(ToString::to_string).collect();
     assert!(
         named.len() == 1 && named[0].starts_with(&format!("conversation {session} cannot be read")),
         "{named:?}"
@@ -117,17 +120,20 @@ async fn the_rows_of_an_erased_conversation_stay() {
     let world = history.world();
     let _task = world.start(1);
     world.catch_up().await;
-    let figures = world.figures();
+    let figures = world.statistics_rows();
     let sessions = world.sessions();
     // The change row of the second has not been written yet.
-    world.views.lock().extend([(sessions[0], View::Erased), (sessions[1], View::Erased)]);
+    world
+        .views
+        .lock()
+        .extend([(sessions[0], JournalOverride::Erased), (sessions[1], JournalOverride::Erased)]);
     world.announce(sessions[0], ChangeState::Erased, world.clock.now()).await;
     world.catch_up().await;
     let summary = read_summary(&*world.store, &JournalId::Session(sessions[0])).await.unwrap();
     assert_eq!(summary.map(|summary| summary.state), Some(ChangeState::Erased));
-    world.rebuild(days()).await;
-    assert_eq!(world.check(days()).await, BTreeSet::new());
-    assert!(world.figures() == figures);
+    world.rebuild(history_days()).await;
+    assert_eq!(world.check(history_days()).await, BTreeSet::new());
+    assert!(world.statistics_rows() == figures);
 }
 
 #[tokio::test(start_paused = true)]
@@ -136,26 +142,30 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
     let expected = history.world();
     let world = history.world();
     let id = world.sessions()[0];
-    world.views.lock().insert(id, View::Half);
+    world.views.lock().insert(id, JournalOverride::OpenFirstHalf);
     let tasks = (expected.start(1), world.start(1));
-    world.clock.until("the backfill", async || world.has_passed(END.plus(180_000)).await).await;
+    world.clock.wait_until("the backfill", async || world.has_passed(HISTORY_END.plus(180_000)).await).await;
     drop(tasks);
     // A node whose clock is an hour behind announces the end, so the task has passed that time.
     world.views.lock().clear();
-    world.announce(id, ChangeState::Archived, END.moved(-3_600_000)).await;
-    let today = Quarter::containing(END.0).day().0.to_be_bytes();
+    world.announce(id, ChangeState::Archived, HISTORY_END.shifted(-3_600_000)).await;
+    let today = Quarter::containing(HISTORY_END.0).day().0.to_be_bytes();
     let is_todays =
         |(partition, clustering): &(Bytes, Bytes)| partition[0] == b'd' && clustering.starts_with(&today);
-    world.store.damage(Table::Statistics, &world.figures().into_keys().rfind(is_todays).unwrap(), None);
+    world.store.damage(
+        Table::Statistics,
+        &world.statistics_rows().into_keys().rfind(is_todays).unwrap(),
+        None,
+    );
 
     // The history's zone is Berlin, where it is 02:00 at 01:00 UTC.
-    let night = END.plus(70 * 60_000);
+    let night = HISTORY_END.plus(70 * 60_000);
     let repairs = holdfast_metrics::reports().statistics_repairs.get();
-    world.clock.skip(night.since(world.clock.now()) - 20_000);
+    world.clock.skip_ms(night.since(world.clock.now()) - 20_000);
     let task = world.start(2);
     world.catch_up().await;
-    assert!(world.figures() != expected.figures());
-    world.clock.until("the night", async || world.figures() == expected.figures()).await;
+    assert!(world.statistics_rows() != expected.statistics_rows());
+    world.clock.wait_until("the night", async || world.statistics_rows() == expected.statistics_rows()).await;
     assert!(world.clock.now() >= night);
     world.catch_up().await;
     assert!(holdfast_metrics::reports().statistics_repairs.get() > repairs);
@@ -163,16 +173,16 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
 
     let has_change =
         || world.store.table(Table::Changes).keys().any(|(_, clustering)| !clustering.is_empty());
-    world.clock.skip(RETENTION);
+    world.clock.skip_ms(RETENTION_MS);
     assert!(has_change());
     let _task = world.start(3);
-    world.clock.until("the expiry", async || !has_change()).await;
+    world.clock.wait_until("the expiry", async || !has_change()).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn requests_for_rebuilds_and_cursors_of_checks_are_bounded() {
-    let store = Memory::default();
-    let clock = Clock::starting(END);
+    let store = MemoryRows::default();
+    let clock = PausedClock::starting_at(HISTORY_END);
     let request =
         async |first| request_rebuild(&store, &*clock, Days { first: Day(first), last: Day(9) }).await;
     let first = request(0).await.unwrap();
@@ -183,7 +193,7 @@ async fn requests_for_rebuilds_and_cursors_of_checks_are_bounded() {
     }
     assert!(matches!(request(8).await, Err(RebuildError::TooMany)));
 
-    let cursor = Check::new(days()).to_bytes();
-    assert!(Check::resume(Days { first: Day(0), ..days() }, &cursor).is_none());
-    assert!((0..cursor.len()).all(|length| Check::resume(days(), &cursor[..length]).is_none()));
+    let cursor = CheckCursor::new(history_days()).to_bytes();
+    assert!(CheckCursor::resume(Days { first: Day(0), ..history_days() }, &cursor).is_none());
+    assert!((0..cursor.len()).all(|length| CheckCursor::resume(history_days(), &cursor[..length]).is_none()));
 }

@@ -14,7 +14,7 @@ use holdfast_config::center::Center;
 use holdfast_domain::agent::event::AgentEvent;
 use holdfast_domain::session::event::Event;
 use holdfast_runtime::Runtime;
-use holdfast_runtime::paused::Clock;
+use holdfast_runtime::paused::PausedClock;
 use holdfast_sample_data::{Plan, fill};
 use holdfast_shard::start;
 use holdfast_shard_api::background::{
@@ -23,7 +23,7 @@ use holdfast_shard_api::background::{
 use holdfast_shard_api::{BoxFuture, StaffRouter};
 use holdfast_statistics::aggregate::Summary;
 use holdfast_statistics::maintenance::{
-    Check, Days, Difference, Finalizer, MaintenanceTask, backlog, request_rebuild,
+    CheckCursor, Days, Difference, Finalizer, MaintenanceTask, backlog, request_rebuild,
 };
 use holdfast_statistics::progress::status;
 use holdfast_statistics::reports::{Day, Quarter};
@@ -31,38 +31,37 @@ use holdfast_statistics::stored::read_summary;
 use holdfast_store::changes::{Change, ChangeState, Subject};
 use holdfast_store::journal::lists::ListClock;
 use holdfast_store::journal::{Epoch, keys};
-use holdfast_store::rows::doubles::Memory;
+use holdfast_store::rows::doubles::MemoryRows;
 use holdfast_store::rows::{Rows, Table};
 use parking_lot::Mutex;
 
 /// 2026-03-04 at 23:50 UTC.
-pub const END: Time = Time(1_772_668_200_000);
+pub const HISTORY_END: Time = Time(1_772_668_200_000);
 pub const CONVERSATIONS: usize = 8;
 
 /// Rows by partition and clustering key.
-pub type Figures = BTreeMap<(Bytes, Bytes), Bytes>;
+pub type RowsByKey = BTreeMap<(Bytes, Bytes), Bytes>;
 
-/// The days of the history.
-pub fn days() -> Days {
-    let last = Quarter::containing(END.0).day();
+pub fn history_days() -> Days {
+    let last = Quarter::containing(HISTORY_END.0).day();
     Days { first: Day(last.0 - 1), last: Day(last.0 + 1) }
 }
 
 /// Archived conversations and working days, without any statistics.
 pub struct History {
-    pub clock: Arc<Clock>,
-    pub store: Arc<Memory>,
+    pub clock: Arc<PausedClock>,
+    pub store: Arc<MemoryRows>,
     pub router: Arc<dyn StaffRouter>,
 }
 
 impl History {
     pub async fn generate() -> Self {
-        let clock = Clock::starting(END);
-        let store = Arc::<Memory>::default();
+        let clock = PausedClock::starting_at(HISTORY_END);
+        let store = Arc::<MemoryRows>::default();
         let router = start(clock.clone(), store.clone(), 1).await.unwrap().router;
-        let plan = Plan::new(CONVERSATIONS as u64, 1, END).unwrap();
+        let plan = Plan::new(CONVERSATIONS as u64, 1, HISTORY_END).unwrap();
         let filled = fill(&*store, &*clock, &router.secret(), plan, |_| {}).await.unwrap();
-        router.apply_center(0, filled.center).await.unwrap();
+        router.apply_center(0, filled.center_toml).await.unwrap();
         Self { clock, store, router }
     }
 
@@ -77,20 +76,19 @@ impl History {
 
 /// How a conversation appears instead of its record.
 #[derive(Clone, Copy)]
-pub enum View {
-    /// Open, with the first half of its events.
-    Half,
+pub enum JournalOverride {
+    OpenFirstHalf,
     Unreachable,
     Erased,
 }
 
 #[derive(Clone)]
 pub struct World {
-    pub clock: Arc<Clock>,
-    pub store: Arc<Memory>,
+    pub clock: Arc<PausedClock>,
+    pub store: Arc<MemoryRows>,
     /// What a task uses to reach `store`.
     pub rows: Arc<dyn Rows>,
-    pub views: Arc<Mutex<BTreeMap<SessionId, View>>>,
+    pub views: Arc<Mutex<BTreeMap<SessionId, JournalOverride>>>,
     journals: Arc<dyn JournalSource>,
 }
 
@@ -115,14 +113,14 @@ impl JournalSource for World {
         self.journals.agents()
     }
 
-    fn conversation(&self, id: SessionId) -> SourceResult<Journal<Event>> {
-        let (view, read) = (self.views.lock().get(&id).copied(), self.journals.conversation(id));
+    fn session_journal(&self, id: SessionId) -> SourceResult<Journal<Event>> {
+        let (view, read) = (self.views.lock().get(&id).copied(), self.journals.session_journal(id));
         Box::pin(async move {
             match (view, read.await?) {
                 (None, journal) => Ok(journal),
-                (Some(View::Unreachable), _) => Err(SourceError::Unavailable("no owner".into())),
-                (Some(View::Erased), _) | (Some(View::Half), None) => Ok(None),
-                (Some(View::Half), Some(Journal { mut events, .. })) => {
+                (Some(JournalOverride::Unreachable), _) => Err(SourceError::Unavailable("no owner".into())),
+                (Some(JournalOverride::Erased), _) | (Some(JournalOverride::OpenFirstHalf), None) => Ok(None),
+                (Some(JournalOverride::OpenFirstHalf), Some(Journal { mut events, .. })) => {
                     events.truncate(events.len() / 2);
                     Ok(Some(Journal { events, is_archived: false }))
                 }
@@ -151,36 +149,35 @@ impl Lease for TestLease {
 }
 
 /// A running task, which ends when this is dropped.
-pub struct Running {
+pub struct RunningTask {
     lease: Arc<TestLease>,
     abort: AbortHandle,
     pub finalizer: Finalizer,
 }
 
-impl Running {
+impl RunningTask {
     pub fn fence(&self) {
         self.lease.is_fenced.store(true, SeqCst);
     }
 }
 
-impl Drop for Running {
+impl Drop for RunningTask {
     fn drop(&mut self) {
         self.abort.abort();
     }
 }
 
 impl World {
-    pub fn start(&self, epoch: u32) -> Running {
+    pub fn start(&self, epoch: u32) -> RunningTask {
         let stamps = Mutex::new(ListClock::new(Epoch::new(1, epoch)));
         let lease = Arc::new(TestLease { stamps, is_fenced: AtomicBool::new(false) });
         let job = MaintenanceTask::new(Arc::new(self.clone()));
         let (task, abort) = abortable(job.run(lease.clone()));
         self.clock.spawn(Box::pin(task.map(drop)));
-        Running { lease, abort, finalizer: job.finalizer() }
+        RunningTask { lease, abort, finalizer: job.finalizer() }
     }
 
-    /// Every journal that has a record.
-    pub fn journals(&self) -> BTreeSet<JournalId> {
+    pub fn archived_journals(&self) -> BTreeSet<JournalId> {
         self.store
             .table(Table::Records)
             .keys()
@@ -189,7 +186,7 @@ impl World {
     }
 
     pub fn sessions(&self) -> Vec<SessionId> {
-        let sessions = self.journals().into_iter().filter_map(|id| match id {
+        let sessions = self.archived_journals().into_iter().filter_map(|id| match id {
             JournalId::Session(session) => Some(session),
             JournalId::Agent(..) => None,
         });
@@ -198,7 +195,7 @@ impl World {
 
     /// Stores the change row of a conversation's last event.
     pub async fn announce(&self, id: SessionId, state: ChangeState, at: Time) {
-        let seq = Seq(self.journals.conversation(id).await.unwrap().unwrap().events.len() as u64);
+        let seq = Seq(self.journals.session_journal(id).await.unwrap().unwrap().events.len() as u64);
         let subject = Subject::Journal(JournalId::Session(id));
         self.store.apply(Change { at, subject, seq, state, unit: String::new() }.put());
     }
@@ -209,18 +206,18 @@ impl World {
 
     pub async fn catch_up(&self) {
         let now = self.clock.now();
-        self.clock.until("the task to catch up", async || self.has_passed(now).await).await;
+        self.clock.wait_until("the task to catch up", async || self.has_passed(now).await).await;
     }
 
     /// The interval and rollup rows that are not empty.
-    pub fn figures(&self) -> Figures {
+    pub fn statistics_rows(&self) -> RowsByKey {
         let rows = self.store.table(Table::Statistics).into_iter().map(|(key, (_, value))| (key, value));
         rows.filter(|((partition, _), value)| b"iqd".contains(&partition[0]) && value.len() > 1).collect()
     }
 
     pub async fn summaries(&self) -> Vec<Option<(Seq, ChangeState, Summary)>> {
         let mut summaries = Vec::new();
-        for id in self.journals() {
+        for id in self.archived_journals() {
             let stored = read_summary(&*self.store, &id).await.unwrap();
             summaries.push(stored.map(|stored| (stored.seq, stored.state, stored.summary)));
         }
@@ -229,10 +226,10 @@ impl World {
 
     pub async fn check(&self, days: Days) -> BTreeSet<Difference> {
         let mut differences = BTreeSet::new();
-        let mut next = Some(Check::new(days));
+        let mut next = Some(CheckCursor::new(days));
         while let Some(check) = next {
-            let check = Check::resume(days, &check.to_bytes()).unwrap();
-            let page = check.page(Arc::new(self.clone())).await.unwrap();
+            let check = CheckCursor::resume(days, &check.to_bytes()).unwrap();
+            let page = check.check_page(Arc::new(self.clone())).await.unwrap();
             differences.extend(page.differences);
             next = page.next;
         }
@@ -242,7 +239,7 @@ impl World {
     pub async fn rebuild(&self, days: Days) {
         request_rebuild(&*self.store, &*self.clock, days).await.unwrap();
         self.clock
-            .until("the rebuild", async || backlog(&*self.store).await.unwrap().rebuilds.is_empty())
+            .wait_until("the rebuild", async || backlog(&*self.store).await.unwrap().rebuilds.is_empty())
             .await;
     }
 }

@@ -30,7 +30,7 @@ async fn one_conversation() -> (Store, Mutation) {
 }
 
 fn grouped(of: Option<Dimension>) -> Selection {
-    Selection { units: set(&["u"]), of, ..Selection::default() }
+    Selection { units: set(&["u"]), group_by: of, ..Selection::default() }
 }
 
 fn agents_of_a_queue() -> Selection {

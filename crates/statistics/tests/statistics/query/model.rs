@@ -7,7 +7,7 @@ use holdfast_statistics::query::{Cursor, DrillDown, Selection, report, totals_by
 use holdfast_statistics::reports::local::{Intervals, Period, Step};
 use holdfast_statistics::reports::metric::{Metric, Options, Subject};
 use holdfast_statistics::reports::{
-    Basis, Day, Dimension, Dimensions, IntervalRow, Measure, Quarter, Vector,
+    Day, Dimension, Dimensions, IntervalRow, Measure, Quarter, TimeBasis, Vector,
 };
 use proptest::collection::{btree_map, btree_set, vec};
 use proptest::prelude::*;
@@ -60,8 +60,8 @@ fn selection() -> impl Strategy<Value = Selection> {
     (btree_set(name(), 2..5), filters, of, ids).prop_map(|(units, filters, of, ids)| Selection {
         units,
         filters,
-        of,
-        ids: if of.is_some() { ids } else { BTreeSet::new() },
+        group_by: of,
+        group_ids: if of.is_some() { ids } else { BTreeSet::new() },
     })
 }
 
@@ -87,9 +87,9 @@ async fn stored(facts: &[Fact]) -> Store {
 }
 
 /// The ids of the rows in which a fact counts.
-fn ids(selection: &Selection, period: &Period, fact: &Fact) -> Vec<Option<String>> {
+fn group_ids(selection: &Selection, period: &Period, fact: &Fact) -> Vec<Option<String>> {
     let values = |dimension| fact.dimensions.values(dimension).iter().cloned().collect::<BTreeSet<_>>();
-    let wants_totals = selection.filters.keys().chain(&selection.of).any(|each| each.is_multivalued());
+    let wants_totals = selection.filters.keys().chain(&selection.group_by).any(|each| each.is_multivalued());
     let passes = selection.filters.iter().all(|(dimension, wanted)| match dimension {
         Dimension::Tag => wanted.is_subset(&values(*dimension)),
         _ => !wanted.is_disjoint(&values(*dimension)),
@@ -99,10 +99,10 @@ fn ids(selection: &Selection, period: &Period, fact: &Fact) -> Vec<Option<String
     if !(passes && is_in_period && is_allowed && wants_totals == fact.dimensions.is_conversation_total()) {
         return Vec::new();
     }
-    let Some(of) = selection.of else { return vec![None] };
+    let Some(of) = selection.group_by else { return vec![None] };
     values(of)
         .into_iter()
-        .filter(|id| selection.ids.is_empty() || selection.ids.contains(id))
+        .filter(|id| selection.group_ids.is_empty() || selection.group_ids.contains(id))
         .map(Some)
         .collect()
 }
@@ -117,11 +117,11 @@ async fn check_report(
     let intervals = Intervals::new(period, step);
     let mut rows = BTreeMap::<_, Vector>::new();
     let mut total = Vector::default();
-    if selection.of.is_none() {
+    if selection.group_by.is_none() {
         rows.extend((0..intervals.all().len()).map(|position| ((None, position), Vector::default())));
     }
     for fact in facts {
-        let ids = ids(selection, period, fact);
+        let ids = group_ids(selection, period, fact);
         if !ids.is_empty() {
             total.merge(&fact.vector);
         }
@@ -138,9 +138,9 @@ async fn check_report(
 
 async fn check_drill_down(store: &Store, facts: &[Fact], selection: Selection, period: Period) {
     let mut expected = BTreeMap::<JournalId, u64>::new();
-    for fact in facts.iter().filter(|fact| !ids(&selection, &period, fact).is_empty()) {
+    for fact in facts.iter().filter(|fact| !group_ids(&selection, &period, fact).is_empty()) {
         *expected.entry(session(fact.session)).or_default() +=
-            fact.vector.get(Measure::Offered, Basis::Clock);
+            fact.vector.get(Measure::Offered, TimeBasis::Clock);
     }
     expected.retain(|_, offered| *offered > 0);
     let subject = Subject::Metric(Metric::named("offered").unwrap());
@@ -153,7 +153,9 @@ async fn check_drill_down(store: &Store, facts: &[Fact], selection: Selection, p
         let distinct: BTreeSet<_> = page.contributions.iter().map(|each| each.session).collect();
         assert!(distinct.len() == page.contributions.len() && distinct.len() <= query.limit);
         for contribution in page.contributions {
-            assert!(contribution.quarter <= std::mem::replace(&mut latest, contribution.quarter));
+            assert!(
+                contribution.latest_quarter <= std::mem::replace(&mut latest, contribution.latest_quarter)
+            );
             *found.entry(JournalId::Session(contribution.session)).or_default() +=
                 contribution.figure.numerator;
         }
@@ -164,10 +166,10 @@ async fn check_drill_down(store: &Store, facts: &[Fact], selection: Selection, p
 }
 
 async fn check_totals_by_unit(store: &Store, facts: &[Fact], units: BTreeSet<String>, period: &Period) {
-    let selection = Selection { units, of: Some(Dimension::Queue), ..Selection::default() };
+    let selection = Selection { units, group_by: Some(Dimension::Queue), ..Selection::default() };
     let mut expected = BTreeMap::<(String, String), Vector>::new();
     for fact in facts {
-        for queue in ids(&selection, period, fact).into_iter().flatten() {
+        for queue in group_ids(&selection, period, fact).into_iter().flatten() {
             expected.entry((queue, fact.dimensions.unit.clone())).or_default().merge(&fact.vector);
         }
     }

@@ -43,7 +43,7 @@ async fn rows_match_their_golden_lines() {
     let intervals = [session(1), JournalId::Agent(AgentId("ann".into()), 3)];
     let intervals =
         intervals.map(|id| interval_mutation(quarters[0], &id, handled_by("ann").encode().into(), 1));
-    let rollups = store.changes(&quarters).await.into_iter().map(|change| change.mutation(1));
+    let rollups = store.rollup_changes(&quarters).await.into_iter().map(|change| change.mutation(1));
     let lines: Vec<String> = intervals.into_iter().chain(rollups).map(hex).collect();
     assert_eq!(lines, include_str!("golden.txt").lines().collect::<Vec<_>>(), "\n{}", lines.join("\n"));
 }
@@ -54,11 +54,11 @@ async fn only_changed_rollups_are_written_and_vanished_ones_are_emptied() {
     let quarter = FIRST_DAY.quarter(40);
     store.put(quarter, &session(1), &handled_by("ann"));
     assert_eq!(values(&store.roll_up(&[quarter]).await), ["u", "u", "ann", "ann"]);
-    assert_eq!(store.changes(&[quarter]).await, []);
+    assert_eq!(store.rollup_changes(&[quarter]).await, []);
 
     store.put(quarter, &session(1), &handled_by("ben"));
     assert_eq!(values(&store.roll_up(&[quarter]).await), ["ann", "ann", "ben", "ben"]);
-    let by_agent = Selection { units: set(&["u"]), of: Some(Dimension::Agent), ..Selection::default() };
+    let by_agent = Selection { units: set(&["u"]), group_by: Some(Dimension::Agent), ..Selection::default() };
     let rows =
         report(&store, &by_agent, &period("UTC", "2026-03-27", "2026-03-27"), None).await.unwrap().rows;
     assert_eq!(rows.iter().map(|row| row.id.as_deref()).collect::<Vec<_>>(), [Some("ben")]);
@@ -70,11 +70,11 @@ async fn the_next_pass_completes_an_interrupted_one() {
         let store = paged(2);
         let quarter = FIRST_DAY.quarter(40);
         store.put(quarter, &session(1), &handled_by("ann"));
-        let changes = store.changes(&[quarter]).await;
+        let changes = store.rollup_changes(&[quarter]).await;
         let (written, lost): (Vec<_>, Vec<_>) =
             changes.into_iter().partition(|change| change.resolution == stored);
         written.iter().for_each(|change| store.apply(change.mutation(1)));
-        assert_eq!(store.changes(&[quarter]).await, lost);
+        assert_eq!(store.rollup_changes(&[quarter]).await, lost);
     }
 }
 

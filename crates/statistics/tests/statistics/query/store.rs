@@ -6,12 +6,12 @@ use holdfast_base::types::JournalId;
 use holdfast_statistics::reports::{IntervalRow, Quarter};
 use holdfast_statistics::rows::{DayRollups, RollupChange, interval_mutation};
 use holdfast_store::rows::Mutation;
-use holdfast_store::rows::doubles::{FaultyRows, Memory};
+use holdfast_store::rows::doubles::{FaultyRows, MemoryRows};
 
-pub type Store = FaultyRows<Memory>;
+pub type Store = FaultyRows<MemoryRows>;
 
 pub fn paged(page_rows: usize) -> Store {
-    FaultyRows::new(Arc::new(Memory::with_page_rows(page_rows)))
+    FaultyRows::new(Arc::new(MemoryRows::with_page_rows(page_rows)))
 }
 
 pub trait Statistics {
@@ -19,7 +19,7 @@ pub trait Statistics {
     fn apply(&self, mutation: Mutation);
     fn put(&self, quarter: Quarter, journal: &JournalId, row: &IntervalRow);
     /// The rollups that must change after interval rows of one day have changed.
-    async fn changes(&self, quarters: &[Quarter]) -> Vec<RollupChange>;
+    async fn rollup_changes(&self, quarters: &[Quarter]) -> Vec<RollupChange>;
     /// Stores those changes.
     async fn roll_up(&self, quarters: &[Quarter]) -> Vec<RollupChange>;
 }
@@ -36,14 +36,14 @@ impl Statistics for Store {
         self.apply(interval_mutation(quarter, journal, row.encode().into(), 1));
     }
 
-    async fn changes(&self, quarters: &[Quarter]) -> Vec<RollupChange> {
+    async fn rollup_changes(&self, quarters: &[Quarter]) -> Vec<RollupChange> {
         let mut rollups = DayRollups::read(self, quarters[0].day()).await.unwrap();
         assert_eq!(rollups.refresh(self, quarters).await.unwrap(), []);
         rollups.take_changes()
     }
 
     async fn roll_up(&self, quarters: &[Quarter]) -> Vec<RollupChange> {
-        let changes = self.changes(quarters).await;
+        let changes = self.rollup_changes(quarters).await;
         changes.iter().for_each(|change| self.apply(change.mutation(1)));
         changes
     }

@@ -3,22 +3,21 @@
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq, Time};
 
-use super::{Owner, land};
+use super::{Owner, try_deliver};
 use crate::journal::lists::{self, ListPosition};
-use crate::journal::record::{Parts, RecordHead, delete_journal};
+use crate::journal::record::{PartBuilder, RecordHead, delete_journal};
 use crate::reading;
 use crate::rows::{Mutation, ReadError};
 
-/// How many times a failed page read is retried while building a record.
-const READS: usize = 20;
+const READ_RETRIES_MAX: usize = 20;
 
 impl Owner {
     /// Deletes the active-list rows that the new row at `place` replaces. The new row must be stored and
     /// covered by a fence check.
-    pub(super) async fn replaced(&mut self, id: &JournalId, place: ListPosition) {
-        let old = self.listing.replaced_rows(id, place);
+    pub(super) async fn delete_replaced_rows(&mut self, id: &JournalId, place: ListPosition) {
+        let old = self.listing.remove_replaced(id, place);
         let deletes = self.unlists(id, old);
-        self.write(deletes).await;
+        self.try_write(deletes).await;
     }
 
     /// Dormancy, step 1: returns the mutation that stores the wake-up row. The first call in an epoch adds a
@@ -26,13 +25,17 @@ impl Owner {
     ///
     /// # Errors
     /// The wake-up mark could not be read.
-    pub async fn drowse(&mut self, id: &JournalId, due: Time) -> Result<(Time, Vec<Mutation>), ReadError> {
+    pub async fn prepare_wakeup(
+        &mut self,
+        id: &JournalId,
+        due: Time,
+    ) -> Result<(Time, Vec<Mutation>), ReadError> {
         if self.wake_mark.is_none() {
-            self.due(Time(0)).await?;
+            self.due_wakeups(Time(0)).await?;
         }
         let mark = self.wake_mark.unwrap_or_default();
         let due = due.max(mark);
-        let mut rows = vec![lists::wake_at(self.shard, due, id, self.stamps.next_stamp())];
+        let mut rows = vec![lists::put_wakeup(self.shard, due, id, self.stamps.next_stamp())];
         if !self.wake_marked {
             rows.push(lists::mark_wakeups(self.shard, mark, self.stamps.next_stamp()));
             self.wake_marked = true;
@@ -43,7 +46,7 @@ impl Owner {
     /// Dormancy, step 2: returns the deletes of the active-list rows. The wake-up must be stored and covered
     /// by a fence check.
     pub fn unlist(&mut self, id: &JournalId) -> Vec<Mutation> {
-        self.journal_mut(id).window.unlisted();
+        self.journal_mut(id).window.mark_unlisted();
         let places = self.listing.remove_all(id);
         self.unlists(id, places)
     }
@@ -52,24 +55,24 @@ impl Owner {
     ///
     /// # Errors
     /// A read or fence check failed.
-    pub async fn sleep(&mut self, id: &JournalId, due: Time) -> Result<bool, ReadError> {
-        let (_, rows) = self.drowse(id, due).await?;
-        if !self.write(rows).await {
+    pub async fn make_dormant(&mut self, id: &JournalId, due: Time) -> Result<bool, ReadError> {
+        let (_, rows) = self.prepare_wakeup(id, due).await?;
+        if !self.try_write(rows).await {
             return Ok(false);
         }
         if self.rules.delete_after_fence_check && !self.check_fence().await? {
             return Ok(false);
         }
         let deletes = self.unlist(id);
-        let gone = self.write(deletes).await;
+        let gone = self.try_write(deletes).await;
         self.journals.remove(id);
         Ok(gone)
     }
 
     /// The delete of a wake-up. The journal's active-list row for this epoch must be stored and covered by a
     /// fence check.
-    pub fn woken(&mut self, due: Time, id: &JournalId) -> Mutation {
-        lists::woken(self.shard, due, id, self.stamps.next_stamp())
+    pub fn delete_wakeup(&mut self, due: Time, id: &JournalId) -> Mutation {
+        lists::delete_wakeup(self.shard, due, id, self.stamps.next_stamp())
     }
 
     /// Advances the wake-up mark. All earlier wake-ups must have been handled.
@@ -81,12 +84,12 @@ impl Owner {
 
     /// Adds the oldest journals to the end of the active list again, so that reads can start at a later
     /// position and skip tombstones. Returns their new positions and the writes.
-    pub fn tend(&mut self) -> (Vec<(JournalId, ListPosition)>, Vec<Mutation>) {
+    pub fn relist_oldest(&mut self) -> (Vec<(JournalId, ListPosition)>, Vec<Mutation>) {
         let mut anew = Vec::new();
         let mut writes = Vec::new();
-        for id in self.listing.entries_to_relist(limits::LIST_ANEW) {
-            let at = self.stamps.place();
-            self.listing.listed(at.0, &id);
+        for id in self.listing.entries_to_relist(limits::RELISTS_PER_DELETE) {
+            let at = self.stamps.allocate_position();
+            self.listing.insert(at.0, &id);
             writes.push(lists::list(self.shard, &id, at));
             anew.push((id, at.0));
         }
@@ -95,14 +98,14 @@ impl Owner {
 
     /// The write of a new active-list mark, if it would skip enough tombstones.
     pub fn mark_active(&mut self) -> Option<Mutation> {
-        let mark = self.listing.advance(self.stamps.next())?;
+        let mark = self.listing.advance_mark(self.stamps.next())?;
         Some(lists::mark_active(self.shard, mark, self.stamps.next_stamp()))
     }
 
     /// Deletes the old rows of relisted journals, once the new ones are stored and covered by a fence check.
-    pub async fn settle(&mut self, anew: Vec<(JournalId, ListPosition)>) {
+    pub async fn finish_relisting(&mut self, anew: Vec<(JournalId, ListPosition)>) {
         for (id, place) in anew {
-            self.replaced(&id, place).await;
+            self.delete_replaced_rows(&id, place).await;
         }
     }
 
@@ -110,16 +113,24 @@ impl Owner {
     ///
     /// # Errors
     /// The journal could not be read.
-    pub async fn record(&self, id: &JournalId) -> Result<RecordHead, ReadError> {
+    pub async fn write_record(&self, id: &JournalId) -> Result<RecordHead, ReadError> {
         let journal = self.journal(id);
         let published = journal.window.published();
-        let last = if self.rules.record_of_published { published } else { journal.window.last() };
-        let mut parts = Parts::default();
+        let last = if self.rules.record_of_published { published } else { journal.window.last_seq() };
+        let mut parts = PartBuilder::default();
         let mut at = Seq(0);
         while at < last {
-            let read = || reading::rows(&*self.rows, id, &journal.chain, (at, last), limits::PAGE_EVENTS);
+            let read = || {
+                reading::published_events(
+                    &*self.rows,
+                    id,
+                    &journal.chain,
+                    (at, last),
+                    limits::EVENTS_PER_PAGE,
+                )
+            };
             let mut page = read().await;
-            for _ in 0..READS {
+            for _ in 0..READ_RETRIES_MAX {
                 if page.is_ok() {
                     break;
                 }
@@ -133,44 +144,47 @@ impl Owner {
                 }
             }
         }
-        assert!(self.write(parts.close(id).into_iter().collect()).await, "the last part should be stored");
-        let proof = RecordHead { parts: parts.count(), last, state: b"state".to_vec() };
-        assert!(self.write(vec![proof.put(id)]).await, "part 0 of the record should be stored");
+        assert!(
+            self.try_write(parts.close(id).into_iter().collect()).await,
+            "the last part should be stored"
+        );
+        let proof = RecordHead { part_count: parts.count(), last_seq: last, state: b"state".to_vec() };
+        assert!(self.try_write(vec![proof.put(id)]).await, "part 0 of the record should be stored");
         Ok(proof)
     }
 
     /// Archiving, step 2: deletes the segments, then the `heads` partition.
-    pub async fn bury(&mut self, id: &JournalId, last: Seq) {
+    pub async fn delete_journal(&mut self, id: &JournalId, last: Seq) {
         let (segments, heads) = delete_journal(id, last);
         for segment in segments {
-            assert!(self.write(vec![segment]).await, "the segment should be deleted");
+            assert!(self.try_write(vec![segment]).await, "the segment should be deleted");
         }
-        assert!(self.write(vec![heads]).await, "the `heads` partition should be deleted");
+        assert!(self.try_write(vec![heads]).await, "the `heads` partition should be deleted");
         self.journals.remove(id);
     }
 
     /// Archiving, step 3: unlists the journal. Until then, a successor finds it and completes the work.
-    pub async fn strike(&mut self, id: &JournalId) -> bool {
+    pub async fn unlist_archived(&mut self, id: &JournalId) -> bool {
         let places = self.listing.remove_all(id);
         let deletes = self.unlists(id, places);
-        self.write(deletes).await
+        self.try_write(deletes).await
     }
 
     /// Lists and then unlists these journals without writing events, to produce tombstones quickly.
-    pub async fn pass_through(&mut self, ids: &[JournalId]) {
+    pub async fn leave_tombstones(&mut self, ids: &[JournalId]) {
         let mut active_rows = Vec::new();
         for id in ids {
-            let at = self.stamps.place();
-            self.listing.listed(at.0, id);
+            let at = self.stamps.allocate_position();
+            self.listing.insert(at.0, id);
             active_rows.push(lists::list(self.shard, id, at));
         }
-        assert!(land(&*self.rows, active_rows).await, "the active-list rows should be stored");
+        assert!(try_deliver(&*self.rows, active_rows).await, "the active-list rows should be stored");
         let mut ends = Vec::new();
         for id in ids {
             let places = self.listing.remove_all(id);
             ends.extend(self.unlists(id, places));
         }
-        assert!(land(&*self.rows, ends).await, "the active-list rows should be deleted");
+        assert!(try_deliver(&*self.rows, ends).await, "the active-list rows should be deleted");
     }
 
     fn unlists(&mut self, id: &JournalId, places: Vec<ListPosition>) -> Vec<Mutation> {

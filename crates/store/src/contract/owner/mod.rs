@@ -12,13 +12,13 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq, Time};
 pub use opening::Opened;
-pub use writing::Covers;
+pub use writing::CoveredWrites;
 
 use crate::journal::Epoch;
-use crate::journal::adopt::{Adopted, Read};
+use crate::journal::adopt::{Adopted, JournalRows};
 use crate::journal::epoch_start::Chain;
 use crate::journal::lists::{ActiveList, ListClock, ListPosition};
-use crate::journal::window::Window;
+use crate::journal::window::PublishWindow;
 use crate::rows::{Batch, FenceKey, Mutation, Rows};
 
 /// Protocol rules that a test can disable, to show what each prevents. All are enabled by default.
@@ -32,7 +32,7 @@ pub struct Rules {
     /// Rule 7: the adopted rows above the watermark are written again.
     pub rewrite_tail: bool,
     /// Rule 8: adopted events are published only after this epoch's claim is stored.
-    pub take_before_ack: bool,
+    pub claim_before_ack: bool,
     /// Rule 11: a clean fence check comes between storing and publishing.
     pub check_fence_before_ack: bool,
     /// Rules 14 and 20: this epoch's active-list row is stored before anything is published.
@@ -51,7 +51,7 @@ impl Default for Rules {
             fence_first: true,
             record_last: true,
             rewrite_tail: true,
-            take_before_ack: true,
+            claim_before_ack: true,
             check_fence_before_ack: true,
             active_row_before_ack: true,
             record_of_published: true,
@@ -63,13 +63,12 @@ impl Default for Rules {
 
 /// The kind of a prepared write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum WriteKind {
     /// The claim's epoch start, which is empty for a new journal.
     EpochStart,
     /// The claim's copies of the adopted rows above the watermark, up to this seq.
     Tail(Seq),
-    /// The active-list row.
-    Active(ListPosition),
+    ActiveRow(ListPosition),
     /// The first and last event of one decision.
     Events(Seq, Seq),
 }
@@ -77,19 +76,17 @@ pub enum What {
 /// A prepared write. Every retry sends the same bytes.
 #[derive(Clone, Debug)]
 pub struct Write {
-    pub what: What,
+    pub what: WriteKind,
     pub mutations: Vec<Mutation>,
-    /// Whether the store has confirmed it.
-    pub stored: bool,
+    pub is_stored: bool,
 }
 
 /// A journal as its owner knows it.
 #[derive(Debug)]
 pub struct Journal {
-    /// The rows that were read when it was opened.
-    read: Read,
+    opening_rows: JournalRows,
     adopted: Option<Adopted>,
-    window: Window,
+    window: PublishWindow,
     chain: Chain,
     /// Every event from the checkpoint on, whether adopted or written by this owner.
     events: BTreeMap<Seq, Bytes>,
@@ -102,7 +99,6 @@ pub struct Owner {
     of: FenceKey,
     epoch: Epoch,
     shard: u16,
-    /// The enabled rules.
     pub rules: Rules,
     stamps: ListClock,
     listing: ActiveList,
@@ -125,7 +121,7 @@ impl std::fmt::Debug for Owner {
 impl Owner {
     /// Creates an owner. `number` is both its incarnation and its epoch counter.
     #[must_use]
-    pub fn new(rows: Arc<dyn Rows>, shard: u16, (generation, number): (u32, u32)) -> Self {
+    pub fn new(rows: Arc<dyn Rows>, shard: u16, generation: u32, number: u32) -> Self {
         let epoch = Epoch::new(generation, number);
         Self {
             rows,
@@ -144,7 +140,7 @@ impl Owner {
 
     /// Changes the enabled rules.
     #[must_use]
-    pub fn with(mut self, change: impl FnOnce(&mut Rules)) -> Self {
+    pub fn with_rules(mut self, change: impl FnOnce(&mut Rules)) -> Self {
         change(&mut self.rules);
         self
     }
@@ -178,12 +174,12 @@ impl Owner {
     /// The last seq that it knows, published or not.
     #[must_use]
     pub fn last_seq(&self, id: &JournalId) -> Seq {
-        self.journal(id).window.last()
+        self.journal(id).window.last_seq()
     }
 
     /// Every event that it knows, published or not.
     #[must_use]
-    pub fn known(&self, id: &JournalId) -> Vec<Bytes> {
+    pub fn known_events(&self, id: &JournalId) -> Vec<Bytes> {
         self.journal(id).events.values().cloned().collect()
     }
 
@@ -192,7 +188,7 @@ impl Owner {
         let journal = self.journal_mut(id);
         let published = journal.window.published();
         journal.events = journal.events.split_off(&published.next());
-        journal.writes.retain(|write| !matches!(write.what, What::Events(_, last) if last <= published));
+        journal.writes.retain(|write| !matches!(write.what, WriteKind::Events(_, last) if last <= published));
     }
 
     /// A journal's prepared writes, in order.
@@ -203,8 +199,8 @@ impl Owner {
 
     /// The journal's active-list positions, as far as this owner knows.
     #[must_use]
-    pub fn places(&self, id: &JournalId) -> &[ListPosition] {
-        self.listing.places(id)
+    pub fn positions(&self, id: &JournalId) -> &[ListPosition] {
+        self.listing.positions(id)
     }
 
     fn journal(&self, id: &JournalId) -> &Journal {
@@ -218,20 +214,19 @@ impl Owner {
     /// Retries a write with the same bytes until it is stored.
     async fn write_until_stored(&self, mutations: Vec<Mutation>) {
         for _ in 0..100 {
-            if self.write(mutations.clone()).await {
+            if self.try_write(mutations.clone()).await {
                 return;
             }
         }
         panic!("the write failed in every attempt");
     }
 
-    /// Makes one attempt, and returns whether the write is stored.
-    async fn write(&self, mutations: Vec<Mutation>) -> bool {
-        land(&*self.rows, mutations).await
+    async fn try_write(&self, mutations: Vec<Mutation>) -> bool {
+        try_deliver(&*self.rows, mutations).await
     }
 }
 
 /// Makes one attempt to deliver a prepared write, and returns whether it is stored.
-pub async fn land(rows: &dyn Rows, mutations: Vec<Mutation>) -> bool {
+pub async fn try_deliver(rows: &dyn Rows, mutations: Vec<Mutation>) -> bool {
     mutations.is_empty() || rows.write(Batch { mutations }).await.is_ok()
 }

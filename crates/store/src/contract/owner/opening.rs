@@ -4,26 +4,23 @@ use holdfast_base::types::{JournalId, Seq, Time};
 
 use super::{Journal, Owner};
 use crate::erasure::Marker;
-use crate::journal::adopt::{Read, Verdict, adopt};
+use crate::journal::adopt::{AdoptOutcome, JournalRows, adopt};
 use crate::journal::keys;
 use crate::journal::record::RecordHead;
-use crate::journal::window::Window;
-use crate::reading::{self, Proof};
+use crate::journal::window::PublishWindow;
+use crate::reading::{self, EndProof};
 use crate::rows::{FenceKey, ReadError, Table};
 
 /// The result of opening a journal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Opened {
-    /// The journal does not exist.
     Empty,
     /// The journal was adopted up to this seq.
-    Journal(Seq),
-    /// The journal is archived.
-    Over(RecordHead),
-    /// The journal is erased.
+    Adopted(Seq),
+    Archived(RecordHead),
     Erased(Marker),
     /// A row of a later epoch shows that this owner was evicted.
-    Deposed,
+    Evicted,
     /// The store has lost published events.
     Damaged,
 }
@@ -60,7 +57,7 @@ impl Owner {
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn read_heads(&self, id: &JournalId) -> Result<Read, ReadError> {
+    pub async fn read_heads(&self, id: &JournalId) -> Result<JournalRows, ReadError> {
         reading::heads(&*self.rows, id).await
     }
 
@@ -68,7 +65,7 @@ impl Owner {
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn read_segments(&self, id: &JournalId, read: &mut Read) -> Result<(), ReadError> {
+    pub async fn read_segments(&self, id: &JournalId, read: &mut JournalRows) -> Result<(), ReadError> {
         reading::segments(&*self.rows, id, read).await
     }
 
@@ -76,41 +73,41 @@ impl Owner {
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn read_record(&self, id: &JournalId) -> Result<Option<Proof>, ReadError> {
-        reading::proof(&*self.rows, id).await
+    pub async fn read_record(&self, id: &JournalId) -> Result<Option<EndProof>, ReadError> {
+        reading::end_proof(&*self.rows, id).await
     }
 
     /// Rule 6: adopts the rows that were read.
-    pub fn adopt(&mut self, id: &JournalId, read: Read, record: Option<Proof>) -> Opened {
+    pub fn adopt(&mut self, id: &JournalId, read: JournalRows, record: Option<EndProof>) -> Opened {
         match record {
-            Some(Proof::Record(head)) => return Opened::Over(head),
-            Some(Proof::Erased(marker)) => return Opened::Erased(marker),
+            Some(EndProof::Record(head)) => return Opened::Archived(head),
+            Some(EndProof::Erased(marker)) => return Opened::Erased(marker),
             None => {}
         }
         let mut journal = Journal {
             adopted: None,
-            window: Window::open(Seq(0), Seq(0), false),
+            window: PublishWindow::open(Seq(0), Seq(0), false),
             chain: Vec::new(),
             events: std::collections::BTreeMap::new(),
             writes: Vec::new(),
-            read,
+            opening_rows: read,
         };
-        let opened = match adopt(&journal.read, self.epoch) {
-            Verdict::Deposed => return Opened::Deposed,
-            Verdict::Damaged { .. } => return Opened::Damaged,
-            Verdict::Empty => Opened::Empty,
-            Verdict::Adopted(adopted) => {
-                journal.window = Window::open(adopted.watermark, adopted.last, adopted.claimed);
+        let opened = match adopt(&journal.opening_rows, self.epoch) {
+            AdoptOutcome::Evicted => return Opened::Evicted,
+            AdoptOutcome::Damaged { .. } => return Opened::Damaged,
+            AdoptOutcome::Empty => Opened::Empty,
+            AdoptOutcome::Adopted(adopted) => {
+                journal.window = PublishWindow::open(adopted.watermark, adopted.last_seq, adopted.is_claimed);
                 journal.chain = adopted.chain.clone();
                 let rows = adopted.rows.iter();
                 journal.events.extend(rows.map(|(_, seq, stored)| (*seq, stored.body.clone())));
-                let last = adopted.last;
-                journal.adopted = (!adopted.claimed).then_some(adopted);
-                Opened::Journal(last)
+                let last = adopted.last_seq;
+                journal.adopted = (!adopted.is_claimed).then_some(adopted);
+                Opened::Adopted(last)
             }
         };
-        if !self.rules.take_before_ack {
-            journal.window.publish(journal.window.last());
+        if !self.rules.claim_before_ack {
+            journal.window.publish(journal.window.last_seq());
         }
         self.journals.insert(id.clone(), journal);
         opened
@@ -120,13 +117,13 @@ impl Owner {
     ///
     /// # Errors
     /// The store does not respond, or a later owner has written to the list.
-    pub async fn list(&mut self) -> Result<Vec<JournalId>, String> {
+    pub async fn read_active(&mut self) -> Result<Vec<JournalId>, String> {
         let active = reading::active(&*self.rows, self.shard).await.map_err(|error| error.to_string())?;
         let later = active.rows.iter().any(|(place, _)| place.epoch > self.epoch);
         if later || active.mark.epoch > self.epoch {
             return Err("deposed".into());
         }
-        self.listing.found(active.mark, &active.rows, active.unread == 0);
+        self.listing.add_stored_rows(active.mark, &active.rows, active.undecodable_rows == 0);
         let mut ids: Vec<_> = active.rows.into_iter().map(|(_, id)| id).collect();
         ids.sort();
         ids.dedup();
@@ -137,18 +134,18 @@ impl Owner {
     ///
     /// # Errors
     /// The store does not respond.
-    pub async fn due(&mut self, now: Time) -> Result<Vec<(Time, JournalId)>, ReadError> {
+    pub async fn due_wakeups(&mut self, now: Time) -> Result<Vec<(Time, JournalId)>, ReadError> {
         let mark = reading::mark(&*self.rows, Table::Wakeups, self.shard).await?;
-        self.wake_mark = Some(mark.as_ref().map_or(Time(0), keys::due_of));
-        let mut from = mark.unwrap_or(reading::AFTER_MARK);
+        self.wake_mark = Some(mark.as_ref().map_or(Time(0), keys::wakeup_time));
+        let mut from = mark.unwrap_or(reading::KEY_AFTER_MARK);
         let mut all = Vec::new();
         loop {
-            let found = reading::due(&*self.rows, self.shard, from, now).await?;
+            let found = reading::due_wakeups(&*self.rows, self.shard, from, now).await?;
             if found.due.is_empty() {
                 return Ok(all);
             }
             all.extend(found.due);
-            from = found.from;
+            from = found.next_key;
         }
     }
 }

@@ -3,93 +3,93 @@
 use bytes::Bytes;
 use holdfast_base::types::{JournalId, Seq};
 
-use super::{Owner, What, Write};
+use super::{Owner, Write, WriteKind};
 use crate::journal::adopt::extend;
 use crate::journal::checkpoint::Checkpoint;
-use crate::journal::row::Stored;
-use crate::journal::window::Part;
+use crate::journal::row::StoredEvent;
+use crate::journal::window::WriteProgress;
 use crate::journal::{claim, lists};
 use crate::rows::{FenceState, Mutation, ReadError, Table};
 
 /// The writes that a fence check covers: those known to be stored when it began (rule 10).
 #[derive(Clone, Debug, Default)]
-pub struct Covers {
+pub struct CoveredWrites {
     publish: Vec<(JournalId, Seq)>,
     settled: Vec<(JournalId, crate::journal::lists::ListPosition)>,
 }
 
 impl Owner {
     /// Rule 7: prepares this epoch's claim, at most once, without sending it.
-    pub fn take(&mut self, id: &JournalId) {
+    pub fn prepare_claim(&mut self, id: &JournalId) {
         let epoch = self.epoch;
         let rewrites = self.rules.rewrite_tail;
         let Some(adopted) = self.journal_mut(id).adopted.take() else { return };
         let (epoch_starts, tail): (Vec<_>, Vec<_>) = claim::claim(id, epoch, &adopted)
             .into_iter()
             .partition(|mutation| matches!(mutation, Mutation::Put { table: Table::Heads, .. }));
-        self.decide(id, What::EpochStart, epoch_starts);
-        self.decide(id, What::Tail(adopted.last), if rewrites { tail } else { Vec::new() });
+        self.decide(id, WriteKind::EpochStart, epoch_starts);
+        self.decide(id, WriteKind::Tail(adopted.last_seq), if rewrites { tail } else { Vec::new() });
         self.list_it(id);
-        self.journal_mut(id).window.claim_sent();
+        self.journal_mut(id).window.mark_claim_sent();
     }
 
     /// Prepares the events of one decision, and the claim and active-list row if they are missing. Sends
     /// nothing.
     pub fn append(&mut self, id: &JournalId, bodies: &[&[u8]]) {
-        self.take(id);
+        self.prepare_claim(id);
         let epoch = self.epoch;
-        if self.journal(id).window.claimed() == Part::Missing {
-            self.decide(id, What::EpochStart, vec![claim::first_claim(id, epoch)]);
-            self.decide(id, What::Tail(Seq(0)), Vec::new());
-            self.journal_mut(id).window.claim_sent();
+        if self.journal(id).window.claim_progress() == WriteProgress::Missing {
+            self.decide(id, WriteKind::EpochStart, vec![claim::first_claim(id, epoch)]);
+            self.decide(id, WriteKind::Tail(Seq(0)), Vec::new());
+            self.journal_mut(id).window.mark_claim_sent();
         }
-        if self.journal(id).window.listed() == Part::Missing {
+        if self.journal(id).window.listing_progress() == WriteProgress::Missing {
             self.list_it(id);
         }
         let journal = self.journal_mut(id);
-        let first = journal.window.last().next();
+        let first = journal.window.last_seq().next();
         let mut rows = Vec::new();
         for (body, more) in bodies.iter().zip((0..bodies.len()).rev()) {
             let more = u32::try_from(more).unwrap_or(u32::MAX);
-            let stored = Stored::new(journal.window.published(), more, body);
+            let stored = StoredEvent::new(journal.window.published(), more, body);
             let seq = journal.window.push(stored.value.len(), more == 0);
             extend(&mut journal.chain, epoch, seq);
             rows.push(claim::put_event(id, epoch, seq, &stored));
             journal.events.insert(seq, Bytes::copy_from_slice(body));
         }
-        let last = journal.window.last();
-        self.decide(id, What::Events(first, last), rows);
+        let last = journal.window.last_seq();
+        self.decide(id, WriteKind::Events(first, last), rows);
     }
 
     fn list_it(&mut self, id: &JournalId) {
-        let at = self.stamps.place();
-        self.listing.listed(at.0, id);
+        let at = self.stamps.allocate_position();
+        self.listing.insert(at.0, id);
         let row = lists::list(self.shard, id, at);
-        self.decide(id, What::Active(at.0), vec![row]);
-        self.journal_mut(id).window.list_sent();
+        self.decide(id, WriteKind::ActiveRow(at.0), vec![row]);
+        self.journal_mut(id).window.mark_listing_sent();
     }
 
-    fn decide(&mut self, id: &JournalId, what: What, mutations: Vec<Mutation>) {
+    fn decide(&mut self, id: &JournalId, what: WriteKind, mutations: Vec<Mutation>) {
         let stored = mutations.is_empty();
-        self.journal_mut(id).writes.push(Write { what, mutations, stored });
+        self.journal_mut(id).writes.push(Write { what, mutations, is_stored: stored });
         if stored {
-            self.note(id, what);
+            self.mark_stored(id, what);
         }
     }
 
     /// Makes one attempt at each unconfirmed write that `chosen` selects. Returns whether all of those are
     /// stored.
-    pub async fn send(&mut self, id: &JournalId, chosen: impl Fn(&What) -> bool) -> bool {
+    pub async fn send(&mut self, id: &JournalId, chosen: impl Fn(&WriteKind) -> bool) -> bool {
         let open = self.journal(id).writes.iter().enumerate();
         let open: Vec<_> = open
-            .filter(|(_, write)| !write.stored && chosen(&write.what))
+            .filter(|(_, write)| !write.is_stored && chosen(&write.what))
             .map(|(at, write)| (at, write.what, write.mutations.clone()))
             .collect();
         let mut all = true;
         for (at, what, mutations) in open {
-            if self.write(mutations).await {
-                self.journal_mut(id).writes[at].stored = true;
-                self.note(id, what);
+            if self.try_write(mutations).await {
+                self.journal_mut(id).writes[at].is_stored = true;
+                self.mark_stored(id, what);
             } else {
                 all = false;
             }
@@ -107,23 +107,23 @@ impl Owner {
         panic!("the prepared writes failed in every attempt");
     }
 
-    /// Updates the window for a confirmed write.
-    fn note(&mut self, id: &JournalId, what: What) {
+    fn mark_stored(&mut self, id: &JournalId, what: WriteKind) {
         let journal = self.journal_mut(id);
         match what {
-            What::Active(_) => journal.window.list_stored(),
-            What::Events(first, last) => journal.window.stored(first, last),
-            What::EpochStart | What::Tail(_) => {
-                let is_claim = |what: &What| matches!(what, What::EpochStart | What::Tail(_));
+            WriteKind::ActiveRow(_) => journal.window.mark_listing_stored(),
+            WriteKind::Events(first, last) => journal.window.mark_stored(first, last),
+            WriteKind::EpochStart | WriteKind::Tail(_) => {
+                let is_claim = |what: &WriteKind| matches!(what, WriteKind::EpochStart | WriteKind::Tail(_));
                 let parts = journal.writes.iter().filter(|write| is_claim(&write.what));
                 let last = journal.writes.iter().find_map(|write| match write.what {
-                    What::Tail(last) => Some(last),
-                    What::EpochStart | What::Active(_) | What::Events(..) => None,
+                    WriteKind::Tail(last) => Some(last),
+                    WriteKind::EpochStart | WriteKind::ActiveRow(_) | WriteKind::Events(..) => None,
                 });
                 // The claim counts as stored only when both its parts are.
-                if let (Some(last), true, 2) = (last, parts.clone().all(|write| write.stored), parts.count())
+                if let (Some(last), true, 2) =
+                    (last, parts.clone().all(|write| write.is_stored), parts.count())
                 {
-                    journal.window.claim_stored(last);
+                    journal.window.mark_claim_stored(last);
                 }
             }
         }
@@ -131,20 +131,23 @@ impl Owner {
 
     /// What a fence check that begins now covers.
     #[must_use]
-    pub fn covers(&self) -> Covers {
-        let mut covers = Covers::default();
+    pub fn covered_writes(&self) -> CoveredWrites {
+        let mut covers = CoveredWrites::default();
         for (id, journal) in &self.journals {
-            let listed =
-                if self.rules.active_row_before_ack { journal.window.listed() } else { Part::Stored };
+            let listed = if self.rules.active_row_before_ack {
+                journal.window.listing_progress()
+            } else {
+                WriteProgress::Stored
+            };
             let mut window = journal.window.clone();
-            if listed == Part::Stored {
-                window.list_stored();
+            if listed == WriteProgress::Stored {
+                window.mark_listing_stored();
             }
             covers.publish.extend(window.publishable().map(|upto| (id.clone(), upto)));
-            let stored = journal.writes.iter().filter(|write| write.stored);
+            let stored = journal.writes.iter().filter(|write| write.is_stored);
             let mut places = stored.filter_map(|write| match write.what {
-                What::Active(place) => Some(place),
-                What::EpochStart | What::Tail(_) | What::Events(..) => None,
+                WriteKind::ActiveRow(place) => Some(place),
+                WriteKind::EpochStart | WriteKind::Tail(_) | WriteKind::Events(..) => None,
             });
             covers.settled.extend(places.next_back().map(|place| (id.clone(), place)));
         }
@@ -157,7 +160,7 @@ impl Owner {
     /// # Errors
     /// The check failed, so nothing was published.
     pub async fn check_fence(&mut self) -> Result<bool, ReadError> {
-        let covers = self.covers();
+        let covers = self.covered_writes();
         self.finish_fence_check(covers).await
     }
 
@@ -165,7 +168,7 @@ impl Owner {
     ///
     /// # Errors
     /// The check failed, so nothing was published.
-    pub async fn finish_fence_check(&mut self, covers: Covers) -> Result<bool, ReadError> {
+    pub async fn finish_fence_check(&mut self, covers: CoveredWrites) -> Result<bool, ReadError> {
         if self.rules.check_fence_before_ack && self.rows.check_fence(self.of).await? == FenceState::Fenced {
             self.fenced = true;
         }
@@ -176,7 +179,7 @@ impl Owner {
             self.journal_mut(&id).window.publish(upto);
         }
         for (id, place) in covers.settled {
-            self.replaced(&id, place).await;
+            self.delete_replaced_rows(&id, place).await;
         }
         Ok(true)
     }
@@ -185,7 +188,7 @@ impl Owner {
     ///
     /// # Errors
     /// The fence check failed.
-    pub async fn say(&mut self, id: &JournalId, bodies: &[&[u8]]) -> Result<bool, ReadError> {
+    pub async fn commit(&mut self, id: &JournalId, bodies: &[&[u8]]) -> Result<bool, ReadError> {
         self.append(id, bodies);
         self.store(id).await;
         self.check_fence().await
@@ -196,25 +199,31 @@ impl Owner {
     pub fn checkpoint(&self, id: &JournalId) -> Mutation {
         let journal = self.journal(id);
         let published = journal.window.published();
-        let seq = if self.rules.checkpoint_of_published { published } else { journal.window.last() };
+        let seq = if self.rules.checkpoint_of_published { published } else { journal.window.last_seq() };
         let mut chain = journal.chain.clone();
         chain.retain(|(_, last)| *last < seq);
         if let Some((epoch, _)) = journal.chain.iter().find(|(_, last)| *last >= seq) {
             chain.push((*epoch, seq));
         }
-        Checkpoint { seq, writer: self.epoch, chain, ids: Vec::new(), state: seq.0.to_be_bytes().to_vec() }
-            .put(id)
+        Checkpoint {
+            seq,
+            writer_epoch: self.epoch,
+            chain,
+            id_hashes: Vec::new(),
+            state: seq.0.to_be_bytes().to_vec(),
+        }
+        .put(id)
     }
 
     /// The seq of the checkpoint that a journal was opened from.
     #[must_use]
-    pub fn opened_from(&self, id: &JournalId) -> Option<Seq> {
-        self.journal(id).read.checkpoint.as_ref().map(|point| point.seq)
+    pub fn checkpoint_seq(&self, id: &JournalId) -> Option<Seq> {
+        self.journal(id).opening_rows.checkpoint.as_ref().map(|point| point.seq)
     }
 
     /// How many rows above the checkpoint were read.
     #[must_use]
     pub fn rows_read(&self, id: &JournalId) -> usize {
-        self.journal(id).read.rows.len()
+        self.journal(id).opening_rows.rows.len()
     }
 }

@@ -26,13 +26,13 @@ struct Owner {
 impl Owner {
     fn new(found: &[(ListPosition, JournalId)]) -> Self {
         let mut listing = ActiveList::new(epoch(2));
-        listing.found(ListPosition::default(), found, true);
+        listing.add_stored_rows(ListPosition::default(), found, true);
         Self { stamps: ListClock::new(epoch(2)), listing }
     }
 
     fn list(&mut self, id: &JournalId) -> ListPosition {
-        let (place, _) = self.stamps.place();
-        self.listing.listed(place, id);
+        let (place, _) = self.stamps.allocate_position();
+        self.listing.insert(place, id);
         place
     }
 
@@ -44,10 +44,10 @@ impl Owner {
 
     /// Relists journals as the worker does whenever a journal ends. Returns how many were relisted.
     fn relist(&mut self) -> usize {
-        let relisted = self.listing.entries_to_relist(limits::LIST_ANEW);
+        let relisted = self.listing.entries_to_relist(limits::RELISTS_PER_DELETE);
         for id in &relisted {
             let place = self.list(id);
-            for _ in self.listing.replaced_rows(id, place) {
+            for _ in self.listing.remove_replaced(id, place) {
                 self.stamps.next_stamp();
             }
         }
@@ -57,34 +57,34 @@ impl Owner {
 
 #[test]
 fn a_row_replaces_only_lower_rows_of_its_journal() {
-    let old = ListPosition { epoch: epoch(1), k: 7 };
-    let mut owner = Owner::new(&[(old, id(1)), (ListPosition { epoch: epoch(1), k: 9 }, id(2))]);
+    let old = ListPosition { epoch: epoch(1), counter: 7 };
+    let mut owner = Owner::new(&[(old, id(1)), (ListPosition { epoch: epoch(1), counter: 9 }, id(2))]);
     let first = owner.list(&id(1));
     let second = owner.list(&id(1));
-    assert_eq!(owner.listing.own(&id(1)), Some(second));
+    assert_eq!(owner.listing.own_position(&id(1)), Some(second));
     assert_eq!(
-        owner.listing.replaced_rows(&id(1), first),
+        owner.listing.remove_replaced(&id(1), first),
         [old],
         "only rows below the confirmed position are replaced"
     );
-    assert_eq!(owner.listing.replaced_rows(&id(1), second), [first]);
-    assert_eq!(owner.listing.replaced_rows(&id(1), second), []);
-    assert_eq!(owner.listing.places(&id(2)).len(), 1, "other journals keep their rows");
+    assert_eq!(owner.listing.remove_replaced(&id(1), second), [first]);
+    assert_eq!(owner.listing.remove_replaced(&id(1), second), []);
+    assert_eq!(owner.listing.positions(&id(2)).len(), 1, "other journals keep their rows");
     assert_eq!(owner.listing.remove_all(&id(1)), [second]);
-    assert_eq!(owner.listing.own(&id(1)), None);
+    assert_eq!(owner.listing.own_position(&id(1)), None);
 }
 
 #[test]
 fn rows_of_earlier_epochs_are_relisted_unless_ending_or_already_relisted() {
-    let at = |k| ListPosition { epoch: epoch(1), k };
+    let at = |k| ListPosition { epoch: epoch(1), counter: k };
     let found: Vec<_> = (1..=5).map(|n| (at(u32::try_from(n).unwrap()), id(n))).collect();
     let mut owner = Owner::new(&found);
-    owner.listing.begin_end(&id(1));
+    owner.listing.flag_ending(&id(1));
     owner.list(&id(2));
     assert_eq!(owner.listing.entries_to_relist(9), [id(3), id(4), id(5)]);
     assert_eq!(owner.listing.entries_to_relist(2), [id(3), id(4)]);
     let mut unread = ActiveList::new(epoch(2));
-    unread.found(ListPosition::default(), &found, false);
+    unread.add_stored_rows(ListPosition::default(), &found, false);
     assert_eq!(unread.entries_to_relist(9), [], "nothing is relisted if some rows cannot be decoded");
     assert_eq!(
         ActiveList::new(epoch(2)).entries_to_relist(9),
@@ -98,8 +98,8 @@ fn rows_deleted_during_the_read_of_the_list_are_not_restored() {
     let mut owner = Owner::new(&[]);
     let place = owner.list(&id(1));
     owner.end(&id(1));
-    owner.listing.found(ListPosition::default(), &[(place, id(1))], true);
-    assert_eq!(owner.listing.places(&id(1)), []);
+    owner.listing.add_stored_rows(ListPosition::default(), &[(place, id(1))], true);
+    assert_eq!(owner.listing.positions(&id(1)), []);
 }
 
 #[test]
@@ -116,22 +116,22 @@ fn the_mark_never_passes_a_row_and_leaves_few_tombstones_above_it() {
         let place = owner.list(&session);
         owner.end(&session);
         tombstones.insert(place, ());
-        for id in owner.listing.entries_to_relist(limits::LIST_ANEW) {
-            tombstones.insert(owner.listing.places(&id)[0], ());
+        for id in owner.listing.entries_to_relist(limits::RELISTS_PER_DELETE) {
+            tombstones.insert(owner.listing.positions(&id)[0], ());
             let place = owner.list(&id);
-            assert_eq!(owner.listing.replaced_rows(&id, place).len(), 1);
+            assert_eq!(owner.listing.remove_replaced(&id, place).len(), 1);
             relisted += 1;
         }
-        if let Some(next) = owner.listing.advance(owner.stamps.next()) {
+        if let Some(next) = owner.listing.advance_mark(owner.stamps.next()) {
             assert!(next > mark, "the mark must only advance");
             (mark, marks) = (next, marks + 1);
             tombstones = tombstones.split_off(&mark);
         }
-        let bound = limits::LIST_TOMBSTONES.max(2 * 200) + limits::LIST_MARK_EVERY + 500;
+        let bound = limits::ACTIVE_LIST_TOMBSTONES_MAX.max(2 * 200) + limits::ACTIVE_LIST_MARK_STEP_MIN + 500;
         assert!(tombstones.len() <= bound, "{} tombstones after {n} journals ended", tombstones.len());
     }
     for n in 0..old {
-        assert!(owner.listing.places(&id(n))[0] >= mark, "a live row must not be below the mark");
+        assert!(owner.listing.positions(&id(n))[0] >= mark, "a live row must not be below the mark");
     }
     assert!((10..=150).contains(&marks), "the mark advanced {marks} times");
     assert!(relisted < 30_000 / 2, "{relisted} journals were relisted");
@@ -149,7 +149,7 @@ fn relisting_costs_less_than_one_row_per_ended_journal() {
         owner.list(&session);
         owner.end(&session);
         relisted += owner.relist();
-        let _ = owner.listing.advance(owner.stamps.next());
+        let _ = owner.listing.advance_mark(owner.stamps.next());
     }
     assert!(relisted > 0 && relisted <= 15_000, "{relisted} journals were relisted");
 }
@@ -162,21 +162,24 @@ fn the_mark_advances_when_the_oldest_journal_ends_last() {
     }
     for n in (0..300).rev() {
         owner.end(&id(n));
-        assert_eq!(owner.listing.advance(owner.stamps.next()).is_some(), n == 0);
+        assert_eq!(owner.listing.advance_mark(owner.stamps.next()).is_some(), n == 0);
     }
 }
 
 #[test]
 fn marks_round_trip() {
-    let place = ListPosition { epoch: Epoch::new(7, 9), k: 70_000 };
+    let place = ListPosition { epoch: Epoch::new(7, 9), counter: 70_000 };
     let Mutation::Put { value, clustering, .. } = mark_active(3, place, 5) else { panic!("expected a put") };
     assert!(clustering.is_empty(), "the mark sorts before all other rows");
-    assert_eq!(keys::parse_place(&read_mark(&value).unwrap()).unwrap(), place);
+    assert_eq!(keys::parse_position(&read_mark(&value).unwrap()).unwrap(), place);
     let Mutation::Put { value, .. } = mark_wakeups(3, Time(1 << 40), 5) else { panic!("expected a put") };
-    assert_eq!(keys::due_of(&read_mark(&value).unwrap()), Time(1 << 40));
+    assert_eq!(keys::wakeup_time(&read_mark(&value).unwrap()), Time(1 << 40));
     assert!(read_mark(&[1, 0xa0]).is_err() && read_mark(&[2]).is_err() && read_mark(&[]).is_err());
     let key = keys::active(place, &id(5));
     assert_eq!(keys::parse_active(&key).unwrap(), (place, id(5)));
-    assert!(key > keys::place(place) && key < keys::place(ListPosition { k: place.k + 1, ..place }));
+    assert!(
+        key > keys::position(place)
+            && key < keys::position(ListPosition { counter: place.counter + 1, ..place })
+    );
     assert!(keys::parse_active(&key[..11]).is_err());
 }

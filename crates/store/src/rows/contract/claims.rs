@@ -4,10 +4,10 @@ use bytes::Bytes;
 use futures_util::future::join_all;
 
 use super::{Fixture, row};
-use crate::rows::{FenceKey, FenceState, Swap, Table, fences};
+use crate::rows::{FenceKey, FenceState, SwapOutcome, Table, fences};
 
 /// A compare-and-set succeeds only against the expected value, and otherwise returns the current one.
-pub async fn won_and_lost(fixture: &Fixture) {
+pub async fn swap_needs_expected_value(fixture: &Fixture) {
     for table in [Table::Cluster, Table::Config] {
         let one = Bytes::from_static(b"one");
         let two = Bytes::from_static(b"two");
@@ -15,37 +15,41 @@ pub async fn won_and_lost(fixture: &Fixture) {
             let key = (fixture.partition("claim"), Bytes::from_static(b"c"));
             fixture.rows.compare_and_set(table, key, expected.cloned(), value.clone())
         };
-        assert_eq!(claim(Some(&two), &one).await, Ok(Swap::Lost(None)), "the row does not exist yet");
-        assert_eq!(claim(None, &one).await, Ok(Swap::Won), "the insert succeeds if the row is absent");
+        assert_eq!(claim(Some(&two), &one).await, Ok(SwapOutcome::Lost(None)), "the row does not exist yet");
+        assert_eq!(claim(None, &one).await, Ok(SwapOutcome::Won), "the insert succeeds if the row is absent");
         assert_eq!(
             claim(None, &two).await,
-            Ok(Swap::Lost(Some(one.clone()))),
+            Ok(SwapOutcome::Lost(Some(one.clone()))),
             "the insert fails if the row exists"
         );
         assert_eq!(
             claim(Some(&two), &two).await,
-            Ok(Swap::Lost(Some(one.clone()))),
+            Ok(SwapOutcome::Lost(Some(one.clone()))),
             "the update fails if the value differs"
         );
         let rows = fixture.rows_of(table, &fixture.partition("claim")).await;
         assert_eq!(rows, [row(b"c", b"one")], "a failed compare-and-set changes nothing");
-        assert_eq!(claim(Some(&one), &two).await, Ok(Swap::Won), "the update succeeds if the value matches");
+        assert_eq!(
+            claim(Some(&one), &two).await,
+            Ok(SwapOutcome::Won),
+            "the update succeeds if the value matches"
+        );
         let rows = fixture.rows_of(table, &fixture.partition("claim")).await;
         assert_eq!(rows, [row(b"c", b"two")], "a read returns the updated value");
     }
 }
 
 /// Exactly one of many concurrent compare-and-set operations succeeds.
-pub async fn one_of_many(fixture: &Fixture) {
+pub async fn one_swap_wins(fixture: &Fixture) {
     let key = || (fixture.partition("one-of-many"), Bytes::new());
     let claims = (0_u8..20).map(|i| fixture.rows.compare_and_set(Table::Config, key(), None, vec![i].into()));
     let answers = join_all(claims).await;
-    let won: Vec<usize> = (0..20).filter(|i| answers[*i] == Ok(Swap::Won)).collect();
+    let won: Vec<usize> = (0..20).filter(|i| answers[*i] == Ok(SwapOutcome::Won)).collect();
     assert_eq!(won.len(), 1, "exactly one compare-and-set should succeed: {answers:?}");
     let winner = Bytes::from(vec![u8::try_from(won[0]).expect("the index is below 20")]);
-    let lost = Ok(Swap::Lost(Some(winner)));
+    let lost = Ok(SwapOutcome::Lost(Some(winner)));
     assert!(
-        answers.iter().all(|a| *a == Ok(Swap::Won) || *a == lost),
+        answers.iter().all(|a| *a == Ok(SwapOutcome::Won) || *a == lost),
         "the losers should get the winner's value: {answers:?}"
     );
 }
@@ -53,8 +57,8 @@ pub async fn one_of_many(fixture: &Fixture) {
 /// A fence check reports an incarnation as fenced only if that incarnation or its whole generation has a
 /// fence. Also checks that fences are stored under the documented keys.
 pub async fn fences(fixture: &Fixture) {
-    let generation =
-        u32::try_from(xxhash_rust::xxh3::xxh3_64(fixture.salt.as_bytes()) >> 33).expect("31 bits fit in u32");
+    let generation = u32::try_from(xxhash_rust::xxh3::xxh3_64(fixture.key_prefix.as_bytes()) >> 33)
+        .expect("31 bits fit in u32");
     let of = |number| FenceKey { generation, number };
     let check_fence = |number| fixture.rows.check_fence(of(number));
     for number in [1, 16, 17, 33] {

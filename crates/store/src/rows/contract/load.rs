@@ -6,11 +6,9 @@ use futures_util::future::join_all;
 use super::{Fixture, put, row};
 use crate::rows::Table;
 
-/// Rows per writer.
-const ROWS: u16 = 20;
+const ROWS_PER_WRITER: u16 = 20;
 const WRITERS: u16 = 100;
-/// The sizes of the partitions that are read concurrently, in rows.
-const READ: [u16; 7] = [0, 1, 7, 63, 64, 65, 300];
+const PARTITION_ROW_COUNTS: [u16; 7] = [0, 1, 7, 63, 64, 65, 300];
 
 /// A read that begins after a write's success finds the row.
 pub async fn read_your_writes(fixture: &Fixture) {
@@ -35,18 +33,18 @@ pub async fn many_writers(fixture: &Fixture) {
     for i in 0..10 {
         total += fixture.rows_of(Table::Journal, &place(fixture, i)).await.len();
     }
-    assert_eq!(total, usize::from(ROWS * WRITERS), "every writer's rows are stored");
+    assert_eq!(total, usize::from(ROWS_PER_WRITER * WRITERS), "every writer's rows are stored");
 }
 
 /// Concurrent readers of small and large partitions each get exactly their own rows, in order.
 pub async fn many_readers(fixture: &Fixture) {
     let name = |rows: u16| fixture.partition(&format!("readers {rows}"));
-    for rows in READ {
+    for rows in PARTITION_ROW_COUNTS {
         let puts = (0..rows).map(|i| put(Table::Journal, &name(rows), &i.to_be_bytes(), &rows.to_be_bytes()));
         fixture.write(puts.collect()).await;
     }
     let readers = (0..WRITERS).map(|reader| async move {
-        let rows = READ[usize::from(reader) % READ.len()];
+        let rows = PARTITION_ROW_COUNTS[usize::from(reader) % PARTITION_ROW_COUNTS.len()];
         let found = fixture.rows_of(Table::Journal, &name(rows)).await;
         let expected = (0..rows).map(|i| row(&i.to_be_bytes(), &rows.to_be_bytes()));
         assert_eq!(found, expected.collect::<Vec<_>>(), "reader {reader} of {rows} rows");
@@ -56,7 +54,7 @@ pub async fn many_readers(fixture: &Fixture) {
 
 async fn write_and_read(fixture: &Fixture, writer: u16) {
     let partition = place(fixture, writer % 10);
-    for i in 0..ROWS {
+    for i in 0..ROWS_PER_WRITER {
         let key = [writer.to_be_bytes(), i.to_be_bytes()].concat();
         fixture.write(vec![put(Table::Journal, &partition, &key, &key)]).await;
         let rows = fixture.rows_of(Table::Journal, &partition).await;

@@ -15,31 +15,31 @@ pub mod slices;
 pub mod timestamps;
 
 /// Attempts per operation, because a loaded store on a busy machine may time out.
-const TRIES: usize = 10;
+const ATTEMPTS_MAX: usize = 10;
 
 /// The fixture: a store, and a key prefix that isolates this run.
 #[derive(Clone)]
 pub struct Fixture {
     pub rows: Arc<dyn Rows>,
     /// The prefix of every key. Each run on a shared store needs a new one.
-    pub salt: String,
+    pub key_prefix: String,
 }
 
 /// Runs all checks in sequence.
-pub async fn all(fixture: &Fixture) {
+pub async fn run_all(fixture: &Fixture) {
     slices::order(fixture).await;
     slices::bounds(fixture).await;
     slices::limits(fixture).await;
     slices::reverse(fixture).await;
     slices::empty_keys(fixture).await;
-    slices::partitions_are_apart(fixture).await;
+    slices::partitions_are_isolated(fixture).await;
     slices::big_values(fixture).await;
     slices::partition_delete(fixture).await;
-    timestamps::larger_wins(fixture).await;
+    timestamps::higher_timestamp_wins(fixture).await;
     timestamps::equal_timestamps(fixture).await;
-    timestamps::repeats(fixture).await;
-    claims::won_and_lost(fixture).await;
-    claims::one_of_many(fixture).await;
+    timestamps::writes_are_idempotent(fixture).await;
+    claims::swap_needs_expected_value(fixture).await;
+    claims::one_swap_wins(fixture).await;
     claims::fences(fixture).await;
     load::read_your_writes(fixture).await;
     load::many_writers(fixture).await;
@@ -48,7 +48,7 @@ pub async fn all(fixture: &Fixture) {
 
 impl std::fmt::Debug for Fixture {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Fixture").field("salt", &self.salt).finish_non_exhaustive()
+        f.debug_struct("Fixture").field("salt", &self.key_prefix).finish_non_exhaustive()
     }
 }
 
@@ -56,13 +56,13 @@ impl Fixture {
     /// A partition key of this run.
     #[must_use]
     pub fn partition(&self, name: &str) -> Bytes {
-        format!("{}/{name}", self.salt).into()
+        format!("{}/{name}", self.key_prefix).into()
     }
 
     /// Writes a batch, retrying unknown outcomes. Panics if it is not stored.
     pub async fn write(&self, mutations: Vec<Mutation>) {
         let mut stored = Err(WriteError::Unknown(String::new()));
-        for _ in 0..TRIES {
+        for _ in 0..ATTEMPTS_MAX {
             stored = self.rows.write(Batch { mutations: mutations.clone() }).await;
             if !matches!(stored, Err(WriteError::Unknown(_))) {
                 break;
@@ -74,7 +74,7 @@ impl Fixture {
     /// Reads a slice, retrying errors. Panics if all attempts fail.
     pub async fn read(&self, slice: Slice) -> Page {
         let mut failed = None;
-        for _ in 0..TRIES {
+        for _ in 0..ATTEMPTS_MAX {
             match self.rows.read(slice.clone()).await {
                 Ok(page) => return page,
                 Err(error) => failed = Some(error),
@@ -85,22 +85,22 @@ impl Fixture {
 
     /// All rows of a partition.
     pub async fn rows_of(&self, table: Table, partition: &Bytes) -> Vec<Row> {
-        let page = self.read(whole(table, partition)).await;
-        assert!(!page.more, "the whole partition should fit in one page");
+        let page = self.read(whole_partition(table, partition)).await;
+        assert!(!page.has_more, "the whole partition should fit in one page");
         page.rows
     }
 }
 
 /// The slice that reads a whole partition.
 #[must_use]
-pub fn whole(table: Table, partition: &Bytes) -> Slice {
+pub fn whole_partition(table: Table, partition: &Bytes) -> Slice {
     Slice {
         table,
         partition: partition.clone(),
         from: Bytes::new(),
         to: None,
         limit: 10_000,
-        bytes: 64 << 20,
+        bytes_max: 64 << 20,
         reverse: false,
     }
 }

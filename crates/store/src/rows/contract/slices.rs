@@ -2,11 +2,11 @@
 
 use bytes::Bytes;
 
-use super::{Fixture, delete_at, put, row, whole};
+use super::{Fixture, delete_at, put, row, whole_partition};
 use crate::rows::{Batch, Mutation, Row, Slice, Table};
 
 /// The largest tested value, which is the size of a record part.
-const BIG: usize = 1 << 20;
+const BIG_VALUE_BYTES: usize = 1 << 20;
 
 /// Rows are sorted by the bytes of their clustering keys, regardless of write order.
 pub async fn order(fixture: &Fixture) {
@@ -41,13 +41,15 @@ pub async fn bounds(fixture: &Fixture) {
         for reverse in [false, true] {
             let from = Bytes::from(vec![from]);
             let to = to.map(|to| Bytes::from(vec![to]));
-            let page = fixture.read(Slice { from, to, reverse, ..whole(Table::Journal, &partition) }).await;
+            let page = fixture
+                .read(Slice { from, to, reverse, ..whole_partition(Table::Journal, &partition) })
+                .await;
             let mut keys: Vec<u8> = expected.clone().collect();
             if reverse {
                 keys.reverse();
             }
             assert_eq!(keys_of(&page.rows), keys, "the slice {expected:?}, reverse {reverse}");
-            assert!(!page.more, "`more` should be false for {expected:?}");
+            assert!(!page.has_more, "`more` should be false for {expected:?}");
         }
     }
 }
@@ -66,9 +68,11 @@ pub async fn limits(fixture: &Fixture) {
         (100, 20, 10, false),
     ];
     for (limit, bytes, count, more) in cases {
-        let page = fixture.read(Slice { limit, bytes, ..whole(Table::Journal, &partition) }).await;
+        let page = fixture
+            .read(Slice { limit, bytes_max: bytes, ..whole_partition(Table::Journal, &partition) })
+            .await;
         assert_eq!(keys_of(&page.rows), (0..count).collect::<Vec<_>>(), "limit {limit}, bytes {bytes}");
-        assert_eq!(page.more, more, "wrong `more` flag with limit {limit}, bytes {bytes}");
+        assert_eq!(page.has_more, more, "wrong `more` flag with limit {limit}, bytes {bytes}");
     }
 }
 
@@ -76,11 +80,18 @@ pub async fn limits(fixture: &Fixture) {
 pub async fn reverse(fixture: &Fixture) {
     let partition = fixture.partition("reverse");
     fill(fixture, &partition, 10).await;
-    let page = fixture.read(Slice { limit: 3, reverse: true, ..whole(Table::Journal, &partition) }).await;
-    assert_eq!((keys_of(&page.rows), page.more), (vec![9, 8, 7], true), "the last three rows");
+    let page =
+        fixture.read(Slice { limit: 3, reverse: true, ..whole_partition(Table::Journal, &partition) }).await;
+    assert_eq!((keys_of(&page.rows), page.has_more), (vec![9, 8, 7], true), "the last three rows");
     let to = Some(Bytes::from_static(&[2]));
-    let page = fixture.read(Slice { limit: 3, to, reverse: true, ..whole(Table::Journal, &partition) }).await;
-    assert_eq!((keys_of(&page.rows), page.more), (vec![1, 0], false), "keys below 2, in descending order");
+    let page = fixture
+        .read(Slice { limit: 3, to, reverse: true, ..whole_partition(Table::Journal, &partition) })
+        .await;
+    assert_eq!(
+        (keys_of(&page.rows), page.has_more),
+        (vec![1, 0], false),
+        "keys below 2, in descending order"
+    );
 }
 
 /// Empty clustering keys and empty values are valid.
@@ -102,7 +113,7 @@ pub async fn empty_keys(fixture: &Fixture) {
 }
 
 /// Partitions and tables are isolated, even if their concatenated keys are equal.
-pub async fn partitions_are_apart(fixture: &Fixture) {
+pub async fn partitions_are_isolated(fixture: &Fixture) {
     let short = fixture.partition("apart");
     let long = fixture.partition("apart2");
     fixture
@@ -120,11 +131,12 @@ pub async fn partitions_are_apart(fixture: &Fixture) {
 /// A value of 1 MiB round-trips, and is returned even if it exceeds the byte limit.
 pub async fn big_values(fixture: &Fixture) {
     let partition = fixture.partition("big");
-    let value: Vec<u8> = (0..BIG).map(|i| u8::try_from(i % 251).expect("the value is below 251")).collect();
+    let value: Vec<u8> =
+        (0..BIG_VALUE_BYTES).map(|i| u8::try_from(i % 251).expect("the value is below 251")).collect();
     fixture.write(vec![put(Table::Records, &partition, b"1", &value)]).await;
     fixture.write(vec![put(Table::Records, &partition, b"2", &value)]).await;
-    let page = fixture.read(Slice { bytes: 1_000, ..whole(Table::Records, &partition) }).await;
-    assert!(page.rows == [row(b"1", &value)] && page.more, "the page holds only the first large row");
+    let page = fixture.read(Slice { bytes_max: 1_000, ..whole_partition(Table::Records, &partition) }).await;
+    assert!(page.rows == [row(b"1", &value)] && page.has_more, "the page holds only the first large row");
     let rows = fixture.rows_of(Table::Records, &partition).await;
     assert!(rows == [row(b"1", &value), row(b"2", &value)], "both large rows should be read back unchanged");
 }

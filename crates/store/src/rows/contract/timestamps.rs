@@ -4,8 +4,8 @@ use super::{Fixture, delete_at, put_at, row};
 use crate::rows::Table;
 
 /// The higher timestamp wins in either order of arrival, for both puts and deletes.
-pub async fn larger_wins(fixture: &Fixture) {
-    for table in Table::ALL.into_iter().filter(|table| table.rewritten() && *table != Table::Cluster) {
+pub async fn higher_timestamp_wins(fixture: &Fixture) {
+    for table in Table::ALL.into_iter().filter(|table| table.is_overwritable() && *table != Table::Cluster) {
         let partition = fixture.partition("larger");
         fixture.write(vec![put_at(table, &partition, b"k", (b"five", 5))]).await;
         fixture.write(vec![put_at(table, &partition, b"k", (b"three", 3))]).await;
@@ -55,7 +55,7 @@ pub async fn equal_timestamps(fixture: &Fixture) {
 }
 
 /// Writes are idempotent, also in tables that keep no timestamps.
-pub async fn repeats(fixture: &Fixture) {
+pub async fn writes_are_idempotent(fixture: &Fixture) {
     let partition = fixture.partition("repeats");
     for table in [Table::Journal, Table::Records, Table::Heads, Table::Wakeups] {
         for _ in 0..3 {

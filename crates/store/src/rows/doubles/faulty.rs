@@ -8,8 +8,8 @@ use parking_lot::Mutex;
 use tokio::sync::watch;
 
 use crate::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, SwapOutcome, Table,
+    WriteError, WriteRejection,
 };
 
 /// What happens to a write.
@@ -27,7 +27,6 @@ pub enum Fault {
 struct State {
     /// How many more writes succeed, and the fault that applies to later ones.
     fault: Option<(usize, Fault)>,
-    /// How many more reads succeed before one fails.
     reads_until_failure: Option<usize>,
     is_full: bool,
     reads: Vec<Slice>,
@@ -44,7 +43,7 @@ struct State {
 pub struct FaultyRows<R: ?Sized = dyn Rows> {
     pub inner: Arc<R>,
     /// Faults apply only to batches in which a mutation matches this predicate.
-    affects: fn(&Mutation) -> bool,
+    fault_filter: fn(&Mutation) -> bool,
     state: Mutex<State>,
     held: watch::Sender<Vec<Batch>>,
 }
@@ -52,17 +51,17 @@ pub struct FaultyRows<R: ?Sized = dyn Rows> {
 impl<R: Rows + ?Sized> FaultyRows<R> {
     /// Forwards every call to `inner` until a fault is set.
     pub fn new(inner: Arc<R>) -> Self {
-        Self { inner, affects: |_| true, state: Mutex::default(), held: watch::Sender::default() }
+        Self { inner, fault_filter: |_| true, state: Mutex::default(), held: watch::Sender::default() }
     }
 
     /// Restricts faults to some writes. The others are always forwarded, and are not counted.
     #[must_use]
-    pub fn only(self, affects: fn(&Mutation) -> bool) -> Self {
-        Self { affects, ..self }
+    pub fn with_fault_filter(self, affects: fn(&Mutation) -> bool) -> Self {
+        Self { fault_filter: affects, ..self }
     }
 
     /// Lets `passing` more writes succeed, and applies the fault to all later ones.
-    pub fn after_writes(&self, passing: usize, fault: Fault) {
+    pub fn fault_after_writes(&self, passing: usize, fault: Fault) {
         self.state.lock().fault = Some((passing, fault));
     }
 
@@ -101,30 +100,30 @@ impl<R: Rows + ?Sized> FaultyRows<R> {
 
     /// Simulates a full store, which rejects new input. Writes still succeed, because a full store has space
     /// reserved for them.
-    pub fn fill(&self) {
+    pub fn simulate_full(&self) {
         self.state.lock().is_full = true;
     }
 
     /// Ends all faults. Held writes stay held.
-    pub fn recover(&self) {
+    pub fn clear_faults(&self) {
         let mut state = self.state.lock();
         (state.fault, state.reads_until_failure, state.is_full) = (None, None, false);
     }
 
     /// The writes that are held.
-    pub fn held(&self) -> Vec<Batch> {
+    pub fn held_writes(&self) -> Vec<Batch> {
         self.held.borrow().clone()
     }
 
     /// Completes when a write is held.
-    pub async fn holds(&self) {
+    pub async fn wait_until_held(&self) {
         self.held.subscribe().wait_for(|held| !held.is_empty()).await.expect("`self` keeps the channel open");
     }
 
     /// Ends all faults, stores the held writes (even if their callers were canceled), and wakes the callers.
     pub async fn release(&self) {
-        self.recover();
-        for batch in self.held() {
+        self.clear_faults();
+        for batch in self.held_writes() {
             self.inner.write(batch).await.expect("the inner store accepts writes");
         }
         self.held.send_replace(Vec::new());
@@ -143,7 +142,8 @@ impl<R: Rows + ?Sized> FaultyRows<R> {
     fn next_fault(&self, batch: &Batch) -> Option<Fault> {
         let mut state = self.state.lock();
         state.written.extend(batch.mutations.iter().cloned());
-        let (passing, fault) = state.fault.as_mut().filter(|_| batch.mutations.iter().any(self.affects))?;
+        let (passing, fault) =
+            state.fault.as_mut().filter(|_| batch.mutations.iter().any(self.fault_filter))?;
         let is_due = *passing == 0;
         *passing = passing.saturating_sub(1);
         is_due.then_some(*fault)
@@ -151,8 +151,8 @@ impl<R: Rows + ?Sized> FaultyRows<R> {
 }
 
 impl<R: Rows + ?Sized> Rows for FaultyRows<R> {
-    fn admits(&self) -> Option<WriteRejection> {
-        if self.state.lock().is_full { Some(WriteRejection::Full) } else { self.inner.admits() }
+    fn input_rejection(&self) -> Option<WriteRejection> {
+        if self.state.lock().is_full { Some(WriteRejection::Full) } else { self.inner.input_rejection() }
     }
 
     fn write(&self, batch: Batch) -> BoxFuture<Result<(), WriteError>> {
@@ -210,7 +210,7 @@ impl<R: Rows + ?Sized> Rows for FaultyRows<R> {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         let mut state = self.state.lock();
         let hangs = state.hanging_swap == Some(state.swaps);
         state.swaps += 1;

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use parking_lot::Mutex;
 
 use crate::rows::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Row, Rows, Slice, Swap, Table,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Row, Rows, Slice, SwapOutcome, Table,
     WriteError, WriteRejection, tie_break,
 };
 
@@ -20,15 +20,14 @@ type Partition = BTreeMap<Bytes, (i64, Option<Bytes>)>;
 
 /// An in-memory store whose calls complete immediately.
 #[derive(Default)]
-pub struct Memory {
+pub struct MemoryRows {
     partitions: Mutex<BTreeMap<(Table, Bytes), Partition>>,
     fences: Mutex<BTreeSet<FenceKey>>,
     page_rows: Option<usize>,
-    /// Whether reads and writes fail.
     pub is_down: AtomicBool,
 }
 
-impl Memory {
+impl MemoryRows {
     /// A store that returns at most `rows` rows per page.
     pub fn with_page_rows(rows: usize) -> Self {
         Self { page_rows: Some(rows), ..Self::default() }
@@ -82,8 +81,8 @@ impl Memory {
     }
 }
 
-impl Rows for Memory {
-    fn admits(&self) -> Option<WriteRejection> {
+impl Rows for MemoryRows {
+    fn input_rejection(&self) -> Option<WriteRejection> {
         None
     }
 
@@ -114,7 +113,7 @@ impl Rows for Memory {
             if slice.reverse { live.rev().take(one_more).collect() } else { live.take(one_more).collect() };
         let more = rows.len() > limit;
         rows.truncate(limit);
-        Box::pin(ready(Ok(Page { rows, more })))
+        Box::pin(ready(Ok(Page { rows, has_more: more })))
     }
 
     fn check_fence(&self, of: FenceKey) -> BoxFuture<Result<FenceState, ReadError>> {
@@ -134,12 +133,12 @@ impl Rows for Memory {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         let found = self.table(table).remove(&key).map(|(_, value)| value);
         if found != expected {
-            return Box::pin(ready(Ok(Swap::Lost(found))));
+            return Box::pin(ready(Ok(SwapOutcome::Lost(found))));
         }
         self.damage(table, &key, Some(value));
-        Box::pin(ready(Ok(Swap::Won)))
+        Box::pin(ready(Ok(SwapOutcome::Won)))
     }
 }

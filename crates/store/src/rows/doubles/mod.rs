@@ -4,7 +4,7 @@ mod faulty;
 mod memory;
 
 pub use faulty::{Fault, FaultyRows};
-pub use memory::Memory;
+pub use memory::MemoryRows;
 
 /// See [`super::tie_break`].
 pub(super) static REVERSE_TIES: std::sync::LazyLock<bool> =

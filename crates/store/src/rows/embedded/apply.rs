@@ -6,9 +6,9 @@
 use bytes::Bytes;
 use redb::{Error, ReadableTable as _, StorageError};
 
-use super::memory::{Base, Changes, Layers, Range, Walk, overlay, walk};
+use super::memory::{Changes, Layers, Range, Snapshot, WalkControl, overlay, visit_live_rows};
 use super::{key, reader};
-use crate::rows::{Mutation, Swap, Table, tie_break};
+use crate::rows::{Mutation, SwapOutcome, Table, tie_break};
 
 /// How many more rows this commit may remove for partition deletes.
 #[derive(Debug)]
@@ -19,7 +19,7 @@ pub(super) struct View<'a> {
     pub(super) own: Changes,
     layers: &'a Layers,
     database: Option<&'a redb::Database>,
-    base: Option<Base>,
+    base: Option<Snapshot>,
     key: Vec<u8>,
 }
 
@@ -29,25 +29,25 @@ impl<'a> View<'a> {
     }
 
     /// Applies a mutation. If a partition delete exceeds the budget, returns the partition's prefix.
-    pub(super) fn mutation(
+    pub(super) fn apply_mutation(
         &mut self,
         change: &Mutation,
         budget: &mut Budget,
     ) -> Result<Option<Vec<u8>>, Error> {
         match change {
             Mutation::Put { table, partition, clustering, value, timestamp } => {
-                key::row(&mut self.key, *table, partition, clustering);
+                key::write_row_key(&mut self.key, *table, partition, clustering);
                 self.put(*table, value, *timestamp)?;
                 Ok(None)
             }
             Mutation::Delete { table, partition, clustering, timestamp } => {
-                key::row(&mut self.key, *table, partition, clustering);
+                key::write_row_key(&mut self.key, *table, partition, clustering);
                 self.delete(*table, *timestamp)?;
                 Ok(None)
             }
             Mutation::DeletePartition { table, partition } => {
                 let mut prefix = Vec::new();
-                key::prefix(&mut prefix, *table, partition);
+                key::write_prefix(&mut prefix, *table, partition);
                 let done = self.delete_partition(&prefix, budget)?;
                 Ok((!done).then_some(prefix))
             }
@@ -60,13 +60,13 @@ impl<'a> View<'a> {
             return Ok(false);
         }
         let limit = budget.0;
-        let range = Range { from: prefix, to: &key::behind(prefix), reverse: false };
+        let range = Range { from: prefix, to: &key::prefix_end(prefix), reverse: false };
         let older = self.layers.flushing.as_ref().map(|frozen| &frozen.changes);
         let changes = overlay([Some(&self.own), Some(&self.layers.active), older], range, limit);
         let mut gone = Vec::new();
-        walk(changes, self.base()?, range, |key, _| {
+        visit_live_rows(changes, self.base()?, range, |key, _| {
             gone.push(Bytes::copy_from_slice(key));
-            Ok(if gone.len() == limit { Walk::Stop } else { Walk::On })
+            Ok(if gone.len() == limit { WalkControl::Stop } else { WalkControl::On })
         })?;
         budget.0 -= gone.len();
         self.own.extend(gone.into_iter().map(|key| (key, None)));
@@ -78,8 +78,8 @@ impl<'a> View<'a> {
         &mut self,
         (table, partition, clustering): (Table, &[u8], &[u8]),
         (expected, value): (Option<&[u8]>, &[u8]),
-    ) -> Result<Swap, Error> {
-        key::row(&mut self.key, table, partition, clustering);
+    ) -> Result<SwapOutcome, Error> {
+        key::write_row_key(&mut self.key, table, partition, clustering);
         let current = self.current()?;
         let (content, timestamp) = match &current {
             None => (None, 0),
@@ -89,14 +89,14 @@ impl<'a> View<'a> {
             }
         };
         if content != expected {
-            return Ok(Swap::Lost(content.map(Bytes::copy_from_slice)));
+            return Ok(SwapOutcome::Lost(content.map(Bytes::copy_from_slice)));
         }
         self.store(table, value, timestamp);
-        Ok(Swap::Won)
+        Ok(SwapOutcome::Won)
     }
 
     fn put(&mut self, table: Table, value: &[u8], timestamp: i64) -> Result<(), Error> {
-        if table.rewritten()
+        if table.is_overwritable()
             && let Some(stored) = self.current()?
         {
             let (content, stands) = unstamp(table, &stored)?;
@@ -109,7 +109,7 @@ impl<'a> View<'a> {
     }
 
     fn delete(&mut self, table: Table, timestamp: i64) -> Result<(), Error> {
-        if table.rewritten() {
+        if table.is_overwritable() {
             let Some(stored) = self.current()? else { return Ok(()) };
             if unstamp(table, &stored)?.1 > timestamp {
                 return Ok(());
@@ -121,9 +121,9 @@ impl<'a> View<'a> {
 
     /// The value is copied: a slice of a network buffer would keep the whole buffer in memory.
     fn store(&mut self, table: Table, value: &[u8], timestamp: i64) {
-        let stored = if table.rewritten() {
+        let stored = if table.is_overwritable() {
             let mut stored = Vec::new();
-            key::stamp(&mut stored, value, timestamp);
+            key::encode_value(&mut stored, value, timestamp);
             stored.into()
         } else {
             Bytes::copy_from_slice(value)
@@ -141,14 +141,14 @@ impl<'a> View<'a> {
     }
 
     /// Opens a database snapshot lazily, because most groups only append to journals and read nothing.
-    fn base(&mut self) -> Result<&Base, Error> {
+    fn base(&mut self) -> Result<&Snapshot, Error> {
         if self.base.is_none() {
-            self.base = Some(reader::view(self.database.ok_or(Error::DatabaseClosed)?)?);
+            self.base = Some(reader::snapshot(self.database.ok_or(Error::DatabaseClosed)?)?);
         }
         self.base.as_ref().ok_or(Error::DatabaseClosed)
     }
 }
 
 fn unstamp(table: Table, stored: &[u8]) -> Result<(&[u8], i64), StorageError> {
-    key::unstamp(table, stored).ok_or_else(|| StorageError::Corrupted("a row has no timestamp".into()))
+    key::decode_value(table, stored).ok_or_else(|| StorageError::Corrupted("a row has no timestamp".into()))
 }

@@ -7,13 +7,13 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 use redb::{BackendError, StorageBackend};
 
-use crate::rows::embedded::{OpenError, Place};
+use crate::rows::embedded::{OpenError, StoreFiles};
 
 /// The unit of atomic writes.
-const SECTOR: usize = 512;
+const SECTOR_BYTES: usize = 512;
 /// The size of the write-ahead log in bytes. Each half holds only four pages, so that checkpoints are
 /// frequent and some group commits do not fit in one half.
-pub const LOG: usize = 32 << 10;
+pub const LOG_BYTES: usize = 32 << 10;
 
 /// A seeded random number generator.
 #[derive(Clone, Debug)]
@@ -91,9 +91,9 @@ impl Bytes {
             match (rng.below(3), write) {
                 (0, _) => {}
                 (1, Write::Data(at, data)) => {
-                    let sectors = data.chunks(SECTOR).enumerate().filter(|_| rng.one_in(2));
+                    let sectors = data.chunks(SECTOR_BYTES).enumerate().filter(|_| rng.one_in(2));
                     for (i, sector) in sectors {
-                        let at = at + (i * SECTOR) as u64;
+                        let at = at + (i * SECTOR_BYTES) as u64;
                         Self::apply(&mut self.durable, &Write::Data(at, sector.to_vec()));
                     }
                 }
@@ -106,7 +106,7 @@ impl Bytes {
 
 /// A hook that runs before each write or sync of the log. Tests use it to check that unsynced writes are
 /// invisible.
-pub type Peek = Box<dyn FnMut() + Send>;
+pub type LogHook = Box<dyn FnMut() + Send>;
 
 #[derive(Default)]
 struct State {
@@ -114,14 +114,13 @@ struct State {
     stores: [Bytes; 2],
     database: usize,
     /// The index into `stores` whose syncs fail.
-    unsyncable: Option<usize>,
+    failing_sync_store: Option<usize>,
     log: Bytes,
-    /// Accesses until the current process dies.
-    left: u64,
+    accesses_until_death: u64,
     /// The number of the current process. Earlier ones may not write.
-    process: u64,
+    current_process: u64,
     /// The capacity for all files together.
-    room: Option<usize>,
+    capacity_bytes: Option<usize>,
     on_death: Option<Arc<tokio::sync::Notify>>,
 }
 
@@ -139,7 +138,7 @@ impl State {
 #[derive(Clone, Default)]
 pub struct Disk {
     state: Arc<Mutex<State>>,
-    peek: Arc<Mutex<Option<Peek>>>,
+    peek: Arc<Mutex<Option<LogHook>>>,
 }
 
 impl std::fmt::Debug for Disk {
@@ -153,25 +152,25 @@ impl Disk {
     pub fn new() -> Self {
         let disk = Self::default();
         let mut state = disk.state.lock();
-        state.log.durable = vec![0; LOG];
-        state.log.cached = vec![0; LOG];
-        state.left = u64::MAX;
+        state.log.durable = vec![0; LOG_BYTES];
+        state.log.cached = vec![0; LOG_BYTES];
+        state.accesses_until_death = u64::MAX;
         drop(state);
         disk
     }
 
     fn file(&self, store: Option<usize>) -> File {
-        File { disk: self.clone(), store, process: self.state.lock().process }
+        File { disk: self.clone(), store_index: store, process: self.state.lock().current_process }
     }
 
     /// Makes the process die after this many more accesses.
-    pub fn die_in(&self, accesses: u64) {
-        self.state.lock().left = accesses;
+    pub fn die_after(&self, accesses: u64) {
+        self.state.lock().accesses_until_death = accesses;
     }
 
     /// Whether the disk has stopped working.
-    pub fn dead(&self) -> bool {
-        self.state.lock().left == 0
+    pub fn is_dead(&self) -> bool {
+        self.state.lock().accesses_until_death == 0
     }
 
     /// Notifies when the disk stops working.
@@ -180,7 +179,7 @@ impl Disk {
     }
 
     /// Sets or removes the hook.
-    pub fn peek(&self, peek: Option<Peek>) {
+    pub fn set_log_hook(&self, peek: Option<LogHook>) {
         *self.peek.lock() = peek;
     }
 
@@ -194,32 +193,32 @@ impl Disk {
     /// Makes the syncs of the file that is now the draft fail, or work again.
     pub fn fail_draft_syncs(&self, fails: bool) {
         let mut state = self.state.lock();
-        state.unsyncable = fails.then_some(1 - state.database);
+        state.failing_sync_store = fails.then_some(1 - state.database);
     }
 
     /// Limits the available space, in bytes.
-    pub fn set_room(&self, room: Option<usize>) {
-        self.state.lock().room = room;
+    pub fn set_capacity(&self, room: Option<usize>) {
+        self.state.lock().capacity_bytes = room;
     }
 
     /// Simulates a power failure, which keeps all synced data and a random subset of the unsynced data.
-    pub fn cut(&self, rng: &mut SeededRng) {
+    pub fn cut_power(&self, rng: &mut SeededRng) {
         let mut state = self.state.lock();
         state.stores.iter_mut().for_each(|store| store.cut(rng));
         state.log.cut(rng);
-        state.left = u64::MAX;
-        state.process += 1;
+        state.accesses_until_death = u64::MAX;
+        state.current_process += 1;
     }
 
     /// Simulates a process kill, which preserves the page cache.
     pub fn kill(&self) {
         let mut state = self.state.lock();
-        state.left = u64::MAX;
-        state.process += 1;
+        state.accesses_until_death = u64::MAX;
+        state.current_process += 1;
     }
 }
 
-impl Place for Disk {
+impl StoreFiles for Disk {
     fn database(&self) -> Result<Box<dyn StorageBackend>, OpenError> {
         let database = self.state.lock().database;
         Ok(Box::new(self.file(Some(database))))
@@ -231,7 +230,7 @@ impl Place for Disk {
 
     fn free_bytes(&self) -> io::Result<u64> {
         let state = self.state.lock();
-        Ok(state.room.map_or(u64::MAX, |room| room.saturating_sub(state.used()) as u64))
+        Ok(state.capacity_bytes.map_or(u64::MAX, |room| room.saturating_sub(state.used()) as u64))
     }
 
     fn name(&self) -> String {
@@ -262,27 +261,27 @@ impl Place for Disk {
 struct File {
     disk: Disk,
     /// An index into `State::stores`; `None` for the log.
-    store: Option<usize>,
+    store_index: Option<usize>,
     process: u64,
 }
 
 impl File {
     fn access<T>(&self, act: impl FnOnce(&mut Bytes) -> T) -> io::Result<T> {
         let mut state = self.disk.state.lock();
-        if state.process != self.process || state.left == 0 {
+        if state.current_process != self.process || state.accesses_until_death == 0 {
             return Err(io::Error::other("this process is dead"));
         }
-        state.left -= 1;
-        if state.left == 0 {
+        state.accesses_until_death -= 1;
+        if state.accesses_until_death == 0 {
             state.on_death.iter().for_each(|notify| notify.notify_one());
             return Err(io::Error::other("this process has just died"));
         }
-        Ok(act(state.file(self.store)))
+        Ok(act(state.file(self.store_index)))
     }
 
     /// Runs the hook without the disk's lock, because the hook reads from the disk.
-    fn peek(&self) {
-        if self.store.is_none() {
+    fn run_log_hook(&self) {
+        if self.store_index.is_none() {
             let peek = self.disk.peek.lock().take();
             if let Some(mut peek) = peek {
                 peek();
@@ -293,8 +292,8 @@ impl File {
 
     fn room_for(&self, end: usize) -> io::Result<()> {
         let mut state = self.disk.state.lock();
-        let growth = end.saturating_sub(state.file(self.store).cached.len());
-        if state.room.is_some_and(|room| growth > 0 && state.used() + growth > room) {
+        let growth = end.saturating_sub(state.file(self.store_index).cached.len());
+        if state.capacity_bytes.is_some_and(|room| growth > 0 && state.used() + growth > room) {
             return Err(io::Error::from(io::ErrorKind::StorageFull));
         }
         Ok(())
@@ -303,15 +302,15 @@ impl File {
 
 impl StorageBackend for File {
     fn len(&self) -> Result<u64, BackendError> {
-        Ok(self.disk.state.lock().file(self.store).cached.len() as u64)
+        Ok(self.disk.state.lock().file(self.store_index).cached.len() as u64)
     }
 
     fn read(&self, offset: u64, out: &mut [u8]) -> Result<(), BackendError> {
         let mut state = self.disk.state.lock();
-        if state.process != self.process || state.left == 0 {
+        if state.current_process != self.process || state.accesses_until_death == 0 {
             return Err(io::Error::other("this process is dead").into());
         }
-        let bytes = &state.file(self.store).cached;
+        let bytes = &state.file(self.store_index).cached;
         let at = usize::try_from(offset).expect("the value fits in usize");
         let found = bytes.get(at..at + out.len()).ok_or(io::Error::from(io::ErrorKind::UnexpectedEof))?;
         out.copy_from_slice(found);
@@ -325,15 +324,15 @@ impl StorageBackend for File {
     }
 
     fn sync_data(&self) -> Result<(), BackendError> {
-        self.peek();
-        if self.store.is_some() && self.store == self.disk.state.lock().unsyncable {
+        self.run_log_hook();
+        if self.store_index.is_some() && self.store_index == self.disk.state.lock().failing_sync_store {
             return Err(io::Error::other("the sync failed").into());
         }
         Ok(self.access(Bytes::sync)?)
     }
 
     fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
-        self.peek();
+        self.run_log_hook();
         self.room_for(usize::try_from(offset).expect("the value fits in usize") + data.len())?;
         Ok(self.access(|bytes| bytes.write(Write::Data(offset, data.to_vec())))?)
     }

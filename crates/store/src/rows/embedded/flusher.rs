@@ -21,7 +21,7 @@ use super::{OpenError, Shared, key, now};
 
 /// Passes finished laps from the writer to the flusher, one at a time.
 #[derive(Debug, Default)]
-pub(super) struct Handover {
+pub(super) struct LapHandover {
     state: Mutex<State>,
     changed: Condvar,
 }
@@ -34,7 +34,7 @@ struct State {
     closed: bool,
 }
 
-impl Handover {
+impl LapHandover {
     pub(super) fn put(&self, lap: Arc<FrozenLap>) {
         let before = self.state.lock().lap.replace(lap);
         assert!(before.is_none(), "the previous lap must be flushed before the next is handed over");
@@ -120,13 +120,13 @@ fn flush_until_stored(shared: &Shared, lap: &FrozenLap, draft: &mut DraftSlot) -
         if !shared.is_transient(&error) {
             return false;
         }
-        outage.get_or_insert_with(|| shared.outage(&error));
+        outage.get_or_insert_with(|| shared.begin_outage(&error));
         if !reopen(shared, draft) {
             return false;
         }
     }
     drop(outage);
-    *draft = draft.take().map(|draft| draft.and_then(|draft| draft.follow(shared, lap).map(|()| draft)));
+    *draft = draft.take().map(|draft| draft.and_then(|draft| draft.apply_lap(shared, lap).map(|()| draft)));
     // New database snapshots now include the lap, so its copy in memory can be dropped. A reader holds this
     // lock while it takes a snapshot and reads the in-memory changes, so it finds the lap in at least one of
     // them.
@@ -138,22 +138,21 @@ fn flush_until_stored(shared: &Shared, lap: &FrozenLap, draft: &mut DraftSlot) -
 
 fn flush(shared: &Shared, lap: &FrozenLap) -> Result<(), Error> {
     let guard = shared.database.read();
-    write(guard.as_ref().ok_or(Error::DatabaseClosed)?, &lap.changes, lap.lap)
+    commit_lap(guard.as_ref().ok_or(Error::DatabaseClosed)?, &lap.changes, lap.lap)
 }
 
-/// Commits changes durably, together with their lap's number.
-pub(super) fn write(database: &Database, changes: &Changes, lap: u64) -> Result<(), Error> {
+pub(super) fn commit_lap(database: &Database, changes: &Changes, lap: u64) -> Result<(), Error> {
     let mut txn = database.begin_write()?;
     txn.set_durability(Durability::Immediate)?;
     {
-        let mut rows = txn.open_table(database::ROWS)?;
+        let mut rows = txn.open_table(database::ROWS_TABLE)?;
         let mut changes = changes.iter().peekable();
         while let Some((key, change)) = changes.next() {
             match change {
                 Some(value) => drop(rows.insert(&key[..], &value[..])?),
                 None => drop(rows.remove(&key[..])?),
             }
-            if changes.peek().is_some_and(|(next, value)| value.is_some() && key::is_in_journal(next)) {
+            if changes.peek().is_some_and(|(next, value)| value.is_some() && key::is_event_key(next)) {
                 insert_run(rows.lower_bound_mut(Bound::Excluded(&key[..]))?, &mut changes)?;
             }
         }
@@ -192,11 +191,11 @@ fn reopen(shared: &Shared, draft: &mut DraftSlot) -> bool {
                 // Clear the flag first, so that a request to reopen the new database cannot be lost.
                 shared.handover.state.lock().needs_reopen = false;
                 *shared.database.write() = Some(database);
-                shared.stats.reopened.fetch_add(1, Ordering::Relaxed);
+                shared.stats.reopens.fetch_add(1, Ordering::Relaxed);
                 return true;
             }
-            Err(e @ (OpenError::Damaged { .. } | OpenError::Format { .. })) => {
-                (shared.options.die)(&e.to_string());
+            Err(e @ (OpenError::Damaged { .. } | OpenError::UnsupportedFormat { .. })) => {
+                (shared.options.on_fatal)(&e.to_string());
                 return false;
             }
             Err(e) => tracing::error!(error = %e, "store.reopen failed; retrying"),

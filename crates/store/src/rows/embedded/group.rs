@@ -8,24 +8,22 @@ use tokio::sync::oneshot;
 
 use super::apply::{Budget, View};
 use super::queue::Weight;
-use crate::rows::{Batch, Mutation, Swap, Table, WriteError, WriteRejection};
+use crate::rows::{Batch, Mutation, SwapOutcome, Table, WriteError, WriteRejection};
 
-/// The reply channel of a batch.
-pub(super) type Written = oneshot::Sender<Result<(), WriteError>>;
+pub(super) type WriteReply = oneshot::Sender<Result<(), WriteError>>;
 
 /// A queued write with its reply channel.
 #[derive(Debug)]
 pub(super) enum Job {
     Write {
         batch: Batch,
-        reply: Written,
+        reply: WriteReply,
     },
     CompareAndSet {
         /// Table, partition key, clustering key.
-        at: (Table, Bytes, Bytes),
-        /// Expected content, new content.
-        values: (Option<Bytes>, Bytes),
-        reply: oneshot::Sender<Result<Swap, WriteError>>,
+        row_key: (Table, Bytes, Bytes),
+        expected_and_new: (Option<Bytes>, Bytes),
+        reply: oneshot::Sender<Result<SwapOutcome, WriteError>>,
     },
 }
 
@@ -44,24 +42,24 @@ impl Job {
 
 /// A partition delete that spans several commits.
 #[derive(Debug)]
-pub(super) struct Deletion {
+pub(super) struct PartitionDelete {
     prefixes: VecDeque<Vec<u8>>,
-    reply: Written,
+    reply: WriteReply,
 }
 
 /// A group's tentative results. They are separate from the jobs, so that a failed attempt can be retried.
 #[derive(Debug, Default)]
-pub(super) struct Progress {
+pub(super) struct GroupResults {
     outcomes: Vec<Outcome>,
     /// For each entry of `Group::deletions`, the number of partitions that are now fully deleted.
-    gone: Vec<usize>,
+    deleted_partitions: Vec<usize>,
 }
 
 #[derive(Debug)]
 enum Outcome {
     Done,
     Unfinished(VecDeque<Vec<u8>>),
-    CompareAndSet(Swap),
+    CompareAndSet(SwapOutcome),
 }
 
 /// The work of the next commit.
@@ -69,7 +67,7 @@ enum Outcome {
 pub(super) struct Group {
     pub(super) jobs: Vec<Job>,
     /// Deletions that earlier commits began, oldest first.
-    pub(super) deletions: VecDeque<Deletion>,
+    pub(super) deletions: VecDeque<PartitionDelete>,
 }
 
 impl Group {
@@ -77,13 +75,14 @@ impl Group {
         self.jobs.is_empty() && self.deletions.is_empty()
     }
 
-    /// The total operations and bytes of the jobs.
     pub(super) fn weight(&self) -> Weight {
         let mut sum = Weight::default();
         for job in &self.jobs {
             let weight = match job {
-                Job::Write { batch, .. } => weigh(&batch.mutations),
-                Job::CompareAndSet { values, .. } => Weight { ops: 1, bytes: values.1.len() },
+                Job::Write { batch, .. } => batch_weight(&batch.mutations),
+                Job::CompareAndSet { expected_and_new: values, .. } => {
+                    Weight { ops: 1, bytes: values.1.len() }
+                }
             };
             sum.ops += weight.ops;
             sum.bytes += weight.bytes;
@@ -96,10 +95,10 @@ impl Group {
         &self,
         view: &mut View<'_>,
         mut budget: Budget,
-        progress: &mut Progress,
+        progress: &mut GroupResults,
     ) -> Result<(), Error> {
         progress.outcomes.clear();
-        progress.gone.clear();
+        progress.deleted_partitions.clear();
         for deletion in &self.deletions {
             let mut gone = 0;
             for prefix in &deletion.prefixes {
@@ -108,12 +107,12 @@ impl Group {
                 }
                 gone += 1;
             }
-            progress.gone.push(gone);
+            progress.deleted_partitions.push(gone);
         }
         for job in &self.jobs {
             let outcome = match job {
                 Job::Write { batch, .. } => write(view, batch, &mut budget)?,
-                Job::CompareAndSet { at, values, .. } => {
+                Job::CompareAndSet { row_key: at, expected_and_new: values, .. } => {
                     let at = (at.0, &at.1[..], &at.2[..]);
                     let values = (values.0.as_deref(), &values.1[..]);
                     Outcome::CompareAndSet(view.compare_and_set(at, values)?)
@@ -125,9 +124,11 @@ impl Group {
     }
 
     /// Acknowledges the finished jobs, and keeps unfinished deletions for the next commit.
-    pub(super) fn complete(&mut self, progress: &mut Progress) {
+    pub(super) fn complete(&mut self, progress: &mut GroupResults) {
         let mut open = VecDeque::new();
-        for (mut deletion, gone) in std::mem::take(&mut self.deletions).into_iter().zip(&progress.gone) {
+        for (mut deletion, gone) in
+            std::mem::take(&mut self.deletions).into_iter().zip(&progress.deleted_partitions)
+        {
             deletion.prefixes.drain(..gone);
             if deletion.prefixes.is_empty() {
                 let _ = deletion.reply.send(Ok(()));
@@ -139,7 +140,7 @@ impl Group {
         for (job, outcome) in self.jobs.drain(..).zip(progress.outcomes.drain(..)) {
             match (job, outcome) {
                 (Job::Write { reply, .. }, Outcome::Unfinished(prefixes)) => {
-                    self.deletions.push_back(Deletion { prefixes, reply });
+                    self.deletions.push_back(PartitionDelete { prefixes, reply });
                 }
                 (Job::Write { reply, .. }, _) => drop(reply.send(Ok(()))),
                 (Job::CompareAndSet { reply, .. }, Outcome::CompareAndSet(claim)) => {
@@ -164,13 +165,12 @@ impl Group {
 fn write(view: &mut View<'_>, batch: &Batch, budget: &mut Budget) -> Result<Outcome, Error> {
     let mut unfinished = VecDeque::new();
     for change in &batch.mutations {
-        unfinished.extend(view.mutation(change, budget)?);
+        unfinished.extend(view.apply_mutation(change, budget)?);
     }
     Ok(if unfinished.is_empty() { Outcome::Done } else { Outcome::Unfinished(unfinished) })
 }
 
-/// The operations and bytes that a batch counts against the queue's limits.
-pub(super) fn weigh(mutations: &[Mutation]) -> Weight {
+pub(super) fn batch_weight(mutations: &[Mutation]) -> Weight {
     let bytes = |change: &Mutation| match change {
         Mutation::Put { partition, clustering, value, .. } => {
             partition.len() + clustering.len() + value.len()

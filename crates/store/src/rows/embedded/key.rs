@@ -8,9 +8,8 @@
 use crate::rows::Table;
 
 /// The size of the tag and the length.
-const HEAD: usize = 3;
-/// The size of the timestamp.
-const STAMP: usize = 8;
+const HEADER_BYTES: usize = 3;
+const TIMESTAMP_BYTES: usize = 8;
 
 /// A table's tag. Tags are part of the storage format, and are never reused.
 pub(super) const fn tag(table: Table) -> u8 {
@@ -36,18 +35,17 @@ pub(super) const fn tag(table: Table) -> u8 {
     }
 }
 
-/// Whether this is the key of a journal's event.
-pub(super) fn is_in_journal(key: &[u8]) -> bool {
+pub(super) fn is_event_key(key: &[u8]) -> bool {
     key.first() == Some(&tag(Table::Journal))
 }
 
 /// Whether a partition key can be stored; its length must fit in two bytes.
-pub(super) fn fits(partition: &[u8]) -> bool {
+pub(super) fn partition_fits(partition: &[u8]) -> bool {
     u16::try_from(partition.len()).is_ok()
 }
 
 /// Replaces `out` with the prefix that all rows of a partition share.
-pub(super) fn prefix(out: &mut Vec<u8>, table: Table, partition: &[u8]) {
+pub(super) fn write_prefix(out: &mut Vec<u8>, table: Table, partition: &[u8]) {
     out.clear();
     out.push(tag(table));
     let length = u16::try_from(partition.len()).expect("the key length was validated before queueing");
@@ -56,13 +54,13 @@ pub(super) fn prefix(out: &mut Vec<u8>, table: Table, partition: &[u8]) {
 }
 
 /// Replaces `out` with the key of a row.
-pub(super) fn row(out: &mut Vec<u8>, table: Table, partition: &[u8], clustering: &[u8]) {
-    prefix(out, table, partition);
+pub(super) fn write_row_key(out: &mut Vec<u8>, table: Table, partition: &[u8], clustering: &[u8]) {
+    write_prefix(out, table, partition);
     out.extend_from_slice(clustering);
 }
 
 /// The smallest key after all keys that start with `prefix`.
-pub(super) fn behind(prefix: &[u8]) -> Vec<u8> {
+pub(super) fn prefix_end(prefix: &[u8]) -> Vec<u8> {
     let mut end = prefix.to_vec();
     while let Some(last) = end.pop() {
         if last < u8::MAX {
@@ -74,29 +72,28 @@ pub(super) fn behind(prefix: &[u8]) -> Vec<u8> {
     end
 }
 
-/// The keys of a whole table.
 pub(super) fn table_range(table: Table) -> std::ops::Range<[u8; 1]> {
     [tag(table)]..[tag(table) + 1]
 }
 
 /// Splits a database key into its partition and clustering keys; `None` if it is damaged.
 pub(super) fn split(key: &[u8]) -> Option<(&[u8], &[u8])> {
-    let length = u16::from_be_bytes(key.get(1..HEAD)?.try_into().ok()?);
-    key.get(HEAD..)?.split_at_checked(usize::from(length))
+    let length = u16::from_be_bytes(key.get(1..HEADER_BYTES)?.try_into().ok()?);
+    key.get(HEADER_BYTES..)?.split_at_checked(usize::from(length))
 }
 
 /// Replaces `out` with the stored form of a row's content.
-pub(super) fn stamp(out: &mut Vec<u8>, value: &[u8], timestamp: i64) {
+pub(super) fn encode_value(out: &mut Vec<u8>, value: &[u8], timestamp: i64) {
     out.clear();
     out.extend_from_slice(value);
     out.extend_from_slice(&timestamp.to_be_bytes());
 }
 
 /// Splits a stored value into content and timestamp. The timestamp is 0 in tables that keep none.
-pub(super) fn unstamp(table: Table, stored: &[u8]) -> Option<(&[u8], i64)> {
-    if !table.rewritten() {
+pub(super) fn decode_value(table: Table, stored: &[u8]) -> Option<(&[u8], i64)> {
+    if !table.is_overwritable() {
         return Some((stored, 0));
     }
-    let (value, stamp) = stored.split_at_checked(stored.len().checked_sub(STAMP)?)?;
+    let (value, stamp) = stored.split_at_checked(stored.len().checked_sub(TIMESTAMP_BYTES)?)?;
     Some((value, i64::from_be_bytes(stamp.try_into().ok()?)))
 }

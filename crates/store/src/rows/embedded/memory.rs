@@ -13,17 +13,16 @@ use std::sync::Arc;
 use bytes::Bytes;
 use redb::{AccessGuard, ReadOnlyTable, ReadableTable as _, StorageError};
 
-use super::file::wal::Half;
+use super::file::wal::LogHalf;
 
 /// Changes by database key. `None` is a delete.
 pub(super) type Changes = BTreeMap<Bytes, Option<Bytes>>;
 
-/// The changes of a finished lap of the log.
 #[derive(Debug)]
 pub(super) struct FrozenLap {
     pub(super) changes: Changes,
     pub(super) lap: u64,
-    pub(super) half: Half,
+    pub(super) half: LogHalf,
 }
 
 /// The layers over the database, newest first.
@@ -33,8 +32,7 @@ pub(super) struct Layers {
     pub(super) flushing: Option<Arc<FrozenLap>>,
 }
 
-/// A snapshot of the database.
-pub(super) type Base = ReadOnlyTable<&'static [u8], &'static [u8]>;
+pub(super) type Snapshot = ReadOnlyTable<&'static [u8], &'static [u8]>;
 
 type Pair<'a> = (AccessGuard<'a, &'static [u8]>, AccessGuard<'a, &'static [u8]>);
 
@@ -46,9 +44,8 @@ pub(super) struct Range<'a> {
     pub(super) reverse: bool,
 }
 
-/// Whether an iteration continues.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Walk {
+pub(super) enum WalkControl {
     On,
     Stop,
 }
@@ -59,7 +56,7 @@ impl Layers {
     }
 
     /// The changes in a range that can affect its first `limit` rows, in the range's direction.
-    pub(super) fn within(&self, range: Range<'_>, limit: usize) -> Vec<(Bytes, Option<Bytes>)> {
+    pub(super) fn changes_in(&self, range: Range<'_>, limit: usize) -> Vec<(Bytes, Option<Bytes>)> {
         let older = self.flushing.as_ref().map(|frozen| &frozen.changes);
         overlay([Some(&self.active), older], range, limit)
     }
@@ -79,7 +76,7 @@ pub(super) fn overlay<'a>(
         let mut take = |(key, value): (&Bytes, &Option<Bytes>)| {
             let behind = |last: &Bytes| if range.reverse { key < last } else { key > last };
             if last.as_ref().is_some_and(behind) {
-                return Walk::Stop;
+                return WalkControl::Stop;
             }
             // A row that a newer layer overrides is not counted, because it may be deleted.
             if let Entry::Vacant(entry) = found.entry(key.clone()) {
@@ -88,13 +85,13 @@ pub(super) fn overlay<'a>(
             }
             if live > limit {
                 last = Some(key.clone());
-                return Walk::Stop;
+                return WalkControl::Stop;
             }
-            Walk::On
+            WalkControl::On
         };
         let mut entries = layer.range::<[u8], _>((Bound::Included(range.from), Bound::Excluded(range.to)));
         while let Some(entry) = if range.reverse { entries.next_back() } else { entries.next() } {
-            if take(entry) == Walk::Stop {
+            if take(entry) == WalkControl::Stop {
                 break;
             }
         }
@@ -103,11 +100,11 @@ pub(super) fn overlay<'a>(
 }
 
 /// Visits the live rows of a range, merging `changes` with the snapshot.
-pub(super) fn walk(
+pub(super) fn visit_live_rows(
     changes: Vec<(Bytes, Option<Bytes>)>,
-    base: &Base,
+    base: &Snapshot,
     range: Range<'_>,
-    each: impl FnMut(&[u8], &[u8]) -> Result<Walk, StorageError>,
+    each: impl FnMut(&[u8], &[u8]) -> Result<WalkControl, StorageError>,
 ) -> Result<(), StorageError> {
     let rows = base.range((Bound::Included(range.from), Bound::Excluded(range.to)))?;
     if range.reverse { merge(changes, rows.rev(), true, each) } else { merge(changes, rows, false, each) }
@@ -117,7 +114,7 @@ fn merge<'a>(
     changes: Vec<(Bytes, Option<Bytes>)>,
     rows: impl Iterator<Item = Result<Pair<'a>, StorageError>>,
     reverse: bool,
-    mut each: impl FnMut(&[u8], &[u8]) -> Result<Walk, StorageError>,
+    mut each: impl FnMut(&[u8], &[u8]) -> Result<WalkControl, StorageError>,
 ) -> Result<(), StorageError> {
     let mut rows = rows;
     let mut row = rows.next().transpose()?;
@@ -134,10 +131,10 @@ fn merge<'a>(
             (Some((key, value)), Ordering::Greater) => each(key.value(), value.value())?,
             _ => match changes.next() {
                 Some((key, Some(value))) => each(&key, &value)?,
-                _ => Walk::On,
+                _ => WalkControl::On,
             },
         };
-        if step == Walk::Stop {
+        if step == WalkControl::Stop {
             return Ok(());
         }
         if order != Ordering::Less {

@@ -19,18 +19,18 @@ use parking_lot::{Condvar, Mutex, RwLock};
 use redb::{Database, StorageBackend};
 use tokio::sync::oneshot;
 
-use self::file::directory::Directory;
+use self::file::directory::LockedDirectory;
 use self::file::wal::Wal;
 use self::file::{FailStopBackend, database};
-use self::flusher::Handover;
-use self::group::{Job, weigh};
+use self::flusher::LapHandover;
+use self::group::{Job, batch_weight};
 use self::memory::{Changes, Layers};
 use self::queue::{Queue, Weight};
-use self::reader::Read;
+use self::reader::QueuedRead;
 use self::rewrite::DraftSlot;
 use super::{
-    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, Swap, Table, WriteError,
-    WriteRejection, fences,
+    Batch, BoxFuture, FenceKey, FenceState, Mutation, Page, ReadError, Rows, Slice, SwapOutcome, Table,
+    WriteError, WriteRejection, fences,
 };
 
 mod apply;
@@ -53,7 +53,7 @@ mod tests;
 
 pub use self::file::compact::{CompactError, Compacted, compact};
 pub use self::file::untouched::{ReadOnlyStore, ScannedRow};
-pub use self::file::{EXIT_STORE_FAILED, FatalHandler, Place, die};
+pub use self::file::{EXIT_STORE_FAILED, FatalHandler, StoreFiles, default_fatal_handler};
 pub use self::rewrite::RewriteError;
 pub use self::stats::{COMMIT_BUCKETS_MICROS, Stats};
 
@@ -64,15 +64,12 @@ pub struct Options {
     pub dir: PathBuf,
     /// Free bytes below which new input is rejected.
     pub reserve_bytes: u64,
-    /// The size of the database's page cache.
     pub cache_bytes: usize,
-    /// Reader threads.
-    pub readers: usize,
-    /// The fatal error handler.
-    pub die: FatalHandler,
+    pub reader_threads: usize,
+    pub on_fatal: FatalHandler,
     /// Starts no threads, so that a test can run the writer, flusher and readers step by step.
     #[cfg(test)]
-    pub(crate) by_hand: bool,
+    pub(crate) manual_stepping: bool,
 }
 
 impl Options {
@@ -83,10 +80,10 @@ impl Options {
             dir: dir.into(),
             reserve_bytes: limits::STORE_RESERVE_BYTES,
             cache_bytes: limits::STORE_CACHE_BYTES,
-            readers: limits::STORE_READ_THREADS,
-            die: die(),
+            reader_threads: limits::STORE_READ_THREADS,
+            on_fatal: default_fatal_handler(),
             #[cfg(test)]
-            by_hand: false,
+            manual_stepping: false,
         }
     }
 }
@@ -104,14 +101,12 @@ impl std::fmt::Debug for Options {
 /// Why a store could not be opened. Its data was not overwritten.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
-    /// Another process has locked the directory.
     #[error("{dir} is in use by process {pid}: stop that process or use a different directory")]
     Locked {
         dir: String,
         /// The process id from the lock file; may be empty.
         pid: String,
     },
-    /// A file is missing or corrupt.
     #[error(
         "{name} is damaged ({detail}): keep the file for analysis, move it away and restore a backup into its place; nothing was overwritten"
     )]
@@ -120,11 +115,10 @@ pub enum OpenError {
         name: String,
         detail: String,
     },
-    /// The file has a format of another release.
     #[error(
         "{name} has store format {found}, but this release supports {known}: start the release that wrote it"
     )]
-    Format {
+    UnsupportedFormat {
         /// The file.
         name: String,
         /// Its format; 0 when it has none.
@@ -132,7 +126,6 @@ pub enum OpenError {
         /// The format of this release.
         known: u32,
     },
-    /// A file operation failed.
     #[error("cannot open {name}: {source}; check its permissions, the mount and free space")]
     Io {
         /// The file or directory.
@@ -158,18 +151,17 @@ pub struct Embedded {
     threads: Mutex<Vec<JoinHandle<()>>>,
 }
 
-/// The state that the store's threads and its callers share.
 #[derive(Debug)]
 struct Shared {
     options: Options,
-    place: Box<dyn Place>,
+    place: Box<dyn StoreFiles>,
     /// `None` while the file is being opened again.
     database: RwLock<Option<Database>>,
     /// The unflushed changes. Lock `database` first if both are needed.
     layers: RwLock<Layers>,
-    handover: Handover,
+    handover: LapHandover,
     /// Held for a whole rewrite.
-    rewriting: Mutex<()>,
+    rewrite_lock: Mutex<()>,
     /// Its lock is the right to write to the database or to replace it. Take it before `database`.
     draft: Mutex<DraftSlot>,
     /// The laps that must still end early and be overwritten in the log. It changes under the lock of `draft`.
@@ -177,7 +169,7 @@ struct Shared {
     /// A copy of all stored fences, for [`Rows::check_fence`].
     fences: RwLock<BTreeSet<FenceKey>>,
     writes: Queue<Job>,
-    reads: Queue<Read>,
+    reads: Queue<QueuedRead>,
     stats: Arc<Stats>,
     closing: (Mutex<bool>, Condvar),
 }
@@ -187,7 +179,7 @@ struct Shared {
 /// # Errors
 /// The store is locked or damaged, or a file operation failed.
 pub fn open(options: Options) -> Result<Arc<Embedded>, OpenError> {
-    let place = Directory::take(&options.dir)?;
+    let place = LockedDirectory::take(&options.dir)?;
     open_at(Box::new(place), options)
 }
 
@@ -195,24 +187,24 @@ pub fn open(options: Options) -> Result<Arc<Embedded>, OpenError> {
 ///
 /// # Errors
 /// The files cannot be opened, or are damaged.
-pub fn open_at(place: Box<dyn Place>, options: Options) -> Result<Arc<Embedded>, OpenError> {
+pub fn open_at(place: Box<dyn StoreFiles>, options: Options) -> Result<Arc<Embedded>, OpenError> {
     let (shared, wal) = Shared::open(place, options)?;
     Embedded::start(shared, wal)
 }
 
 impl Shared {
     /// Opens and recovers the files, without starting any threads.
-    fn open(place: Box<dyn Place>, options: Options) -> Result<(Arc<Self>, Wal), OpenError> {
+    fn open(place: Box<dyn StoreFiles>, options: Options) -> Result<(Arc<Self>, Wal), OpenError> {
         let shared = Self {
             place,
             database: RwLock::new(None),
             fences: RwLock::default(),
             writes: Queue::new(Weight { ops: limits::STORE_QUEUE_OPS, bytes: limits::STORE_QUEUE_BYTES }),
-            reads: Queue::new(Weight { ops: limits::STORE_READ_QUEUE, bytes: usize::MAX }),
+            reads: Queue::new(Weight { ops: limits::STORE_QUEUED_READS_MAX, bytes: usize::MAX }),
             stats: Arc::default(),
             layers: RwLock::default(),
-            handover: Handover::default(),
-            rewriting: Mutex::default(),
+            handover: LapHandover::default(),
+            rewrite_lock: Mutex::default(),
             draft: Mutex::default(),
             laps_to_wipe: AtomicU8::new(0),
             closing: (Mutex::new(false), Condvar::new()),
@@ -236,7 +228,7 @@ impl Shared {
     fn open_log(&self, database: &Database) -> Result<Wal, OpenError> {
         let log = self.guarded(self.place.log()?);
         let catch_up = || {
-            let applied = database::applied(database)?;
+            let applied = database::applied_lap(database)?;
             let mut wal = Wal::open(Arc::new(log), applied)?;
             let mut changes = Changes::new();
             // The lap that was being flushed, and the one that was being written.
@@ -244,7 +236,7 @@ impl Shared {
                 wal.begin_lap();
                 wal.replay(&mut changes)?;
             }
-            flusher::write(database, &changes, wal.lap())?;
+            flusher::commit_lap(database, &changes, wal.lap())?;
             wal.begin_lap();
             Ok(wal)
         };
@@ -252,7 +244,7 @@ impl Shared {
     }
 
     fn guarded(&self, inner: Box<dyn StorageBackend>) -> FailStopBackend {
-        FailStopBackend { inner, die: self.options.die.clone() }
+        FailStopBackend { inner, die: self.options.on_fatal.clone() }
     }
 
     /// Asks the flusher to reopen the database, which redb requires after a failed read.
@@ -266,7 +258,7 @@ impl Shared {
             matches!(error, redb::Error::Io(_) | redb::Error::PreviousIo | redb::Error::DatabaseClosed);
         if !is_transient {
             let name = self.place.name();
-            (self.options.die)(&format!(
+            (self.options.on_fatal)(&format!(
                 "{name} is damaged: {error}. Restore a backup; the file was left unchanged."
             ));
         }
@@ -274,10 +266,10 @@ impl Shared {
     }
 
     /// Rejects new input until the returned guard is dropped. Accepted writes are retried meanwhile.
-    fn outage(&self, error: &dyn std::fmt::Display) -> Outage<'_> {
+    fn begin_outage(&self, error: &dyn std::fmt::Display) -> OutageGuard<'_> {
         tracing::error!(error = %error, "store.access failed; retrying until it succeeds");
         self.stats.outages.fetch_add(1, Ordering::Relaxed);
-        Outage(&self.stats)
+        OutageGuard(&self.stats)
     }
 
     /// Waits up to `time`, and returns whether the store is closing.
@@ -292,16 +284,16 @@ impl Shared {
     fn enqueue(&self, job: Job, weight: Weight) -> Result<(), WriteRejection> {
         self.writes.push(job, weight).inspect_err(|why| {
             if *why == WriteRejection::Busy {
-                self.stats.refused_busy.fetch_add(1, Ordering::Relaxed);
+                self.stats.rejected_busy.fetch_add(1, Ordering::Relaxed);
             }
         })
     }
 }
 
 /// A guard that is held while a file's reads or writes are failing.
-struct Outage<'a>(&'a Stats);
+struct OutageGuard<'a>(&'a Stats);
 
-impl Drop for Outage<'_> {
+impl Drop for OutageGuard<'_> {
     fn drop(&mut self) {
         self.0.outages.fetch_sub(1, Ordering::Relaxed);
     }
@@ -312,7 +304,7 @@ impl Embedded {
         let store = Arc::new(Self { shared: shared.clone(), threads: Mutex::default() });
         let writer = writer::Writer::new(shared.clone(), wal);
         store.spawn("store-write", move |_| writer.run())?;
-        for _ in 0..shared.options.readers.max(1) {
+        for _ in 0..shared.options.reader_threads.max(1) {
             store.spawn("store-read", reader::run)?;
         }
         store.spawn("store-flush", flusher::run)?;
@@ -347,7 +339,7 @@ impl Embedded {
             }
             let _ = thread.join();
         }
-        let _no_rewrite = self.shared.rewriting.lock();
+        let _no_rewrite = self.shared.rewrite_lock.lock();
         drop(self.shared.database.write().take());
     }
 }
@@ -369,19 +361,19 @@ fn now() -> std::time::Instant {
 /// Makes a panic in a store thread fatal, because all callers would otherwise hang.
 fn guard_against_panic(shared: &Shared, run: impl FnOnce()) {
     if std::panic::catch_unwind(std::panic::AssertUnwindSafe(run)).is_err() {
-        (shared.options.die)("an assertion failed in a store thread");
+        (shared.options.on_fatal)("an assertion failed in a store thread");
         shared.writes.close();
         shared.reads.close();
         shared.handover.close();
-        drop(shared.writes.extract(|_| true));
-        drop(shared.reads.extract(|_| true));
+        drop(shared.writes.remove_matching(|_| true));
+        drop(shared.reads.remove_matching(|_| true));
     }
 }
 
 impl Rows for Embedded {
-    fn admits(&self) -> Option<WriteRejection> {
+    fn input_rejection(&self) -> Option<WriteRejection> {
         let is_full = self.shared.stats.refuses_input();
-        self.shared.stats.refused_full.fetch_add(u64::from(is_full), Ordering::Relaxed);
+        self.shared.stats.rejected_full.fetch_add(u64::from(is_full), Ordering::Relaxed);
         is_full.then_some(WriteRejection::Full)
     }
 
@@ -389,11 +381,11 @@ impl Rows for Embedded {
         let fits = |change: &Mutation| match change {
             Mutation::Put { partition, .. }
             | Mutation::Delete { partition, .. }
-            | Mutation::DeletePartition { partition, .. } => key::fits(partition),
+            | Mutation::DeletePartition { partition, .. } => key::partition_fits(partition),
         };
         assert!(batch.mutations.iter().all(fits), "a partition key must be shorter than 64 KiB");
         let (reply, answer) = oneshot::channel();
-        let weight = weigh(&batch.mutations);
+        let weight = batch_weight(&batch.mutations);
         assert!(weight.bytes <= limits::STORE_QUEUE_BYTES, "a batch must fit in the write queue");
         let queued = self.shared.enqueue(Job::Write { batch, reply }, weight);
         Box::pin(async move {
@@ -403,10 +395,10 @@ impl Rows for Embedded {
     }
 
     fn read(&self, slice: Slice) -> BoxFuture<Result<Page, ReadError>> {
-        assert!(key::fits(&slice.partition), "a partition key must be shorter than 64 KiB");
+        assert!(key::partition_fits(&slice.partition), "a partition key must be shorter than 64 KiB");
         let (reply, answer) = oneshot::channel();
         self.shared.stats.reads.fetch_add(1, Ordering::Relaxed);
-        let queued = self.shared.reads.push(Read { slice, reply }, Weight { ops: 1, bytes: 0 });
+        let queued = self.shared.reads.push(QueuedRead { slice, reply }, Weight { ops: 1, bytes: 0 });
         Box::pin(async move {
             queued.map_err(|why| ReadError(why.to_string()))?;
             answer.await.unwrap_or_else(|_| Err(ReadError("the store has shut down".into())))
@@ -430,14 +422,15 @@ impl Rows for Embedded {
         key: (Bytes, Bytes),
         expected: Option<Bytes>,
         value: Bytes,
-    ) -> BoxFuture<Result<Swap, WriteError>> {
+    ) -> BoxFuture<Result<SwapOutcome, WriteError>> {
         let is_claimed =
             matches!(table, Table::Cluster | Table::Config | Table::ChannelAddresses | Table::Privacy);
         assert!(is_claimed, "this table does not support compare-and-set");
-        assert!(key::fits(&key.0), "a partition key must be shorter than 64 KiB");
+        assert!(key::partition_fits(&key.0), "a partition key must be shorter than 64 KiB");
         let (reply, answer) = oneshot::channel();
         let weight = Weight { ops: 1, bytes: value.len() };
-        let job = Job::CompareAndSet { at: (table, key.0, key.1), values: (expected, value), reply };
+        let job =
+            Job::CompareAndSet { row_key: (table, key.0, key.1), expected_and_new: (expected, value), reply };
         let queued = self.shared.enqueue(job, weight);
         Box::pin(async move {
             queued.map_err(WriteError::Rejected)?;

@@ -7,7 +7,6 @@ use parking_lot::{Condvar, Mutex};
 
 use crate::rows::WriteRejection;
 
-/// A size in operations and bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Weight {
     pub(super) ops: usize,
@@ -37,8 +36,7 @@ struct State<T> {
     entries: VecDeque<(T, Weight)>,
     weight: Weight,
     waiters: usize,
-    /// The number of entries that wakes a waiting thread.
-    wanted: usize,
+    wake_threshold: usize,
     closed: bool,
 }
 
@@ -46,9 +44,8 @@ struct State<T> {
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Taken<T> {
     /// Entries, at least one.
-    Some(Vec<T>),
-    /// The wait ended without an entry.
-    Nothing,
+    Entries(Vec<T>),
+    TimedOut,
     /// The queue is closed and empty.
     Closed,
 }
@@ -57,7 +54,7 @@ impl<T> Queue<T> {
     pub(super) fn new(bound: Weight) -> Self {
         let entries = VecDeque::new();
         let weight = Weight::default();
-        let state = State { entries, weight, waiters: 0, wanted: 1, closed: false };
+        let state = State { entries, weight, waiters: 0, wake_threshold: 1, closed: false };
         Self { state: Mutex::new(state), filled: Condvar::new(), bound }
     }
 
@@ -73,7 +70,7 @@ impl<T> Queue<T> {
         }
         state.entries.push_back((entry, weight));
         state.weight = after;
-        let wake = state.waiters > 0 && state.entries.len() >= state.wanted;
+        let wake = state.waiters > 0 && state.entries.len() >= state.wake_threshold;
         drop(state);
         if wake {
             self.filled.notify_one();
@@ -83,16 +80,15 @@ impl<T> Queue<T> {
 
     /// Waits until `wanted` entries are queued, but no longer than `within`. The queue must have only one
     /// consumer.
-    pub(super) fn gather(&self, wanted: usize, within: Duration) {
+    pub(super) fn wait_for_entries(&self, wanted: usize, within: Duration) {
         let mut state = self.state.lock();
         if state.entries.len() < wanted && !state.closed {
-            (state.waiters, state.wanted) = (1, wanted);
+            (state.waiters, state.wake_threshold) = (1, wanted);
             self.filled.wait_for(&mut state, within);
-            (state.waiters, state.wanted) = (0, 1);
+            (state.waiters, state.wake_threshold) = (0, 1);
         }
     }
 
-    /// The number of queued entries.
     pub(super) fn count(&self) -> usize {
         self.state.lock().entries.len()
     }
@@ -124,14 +120,13 @@ impl<T> Queue<T> {
         state.weight.ops -= weight.ops;
         state.weight.bytes -= weight.bytes;
         match (taken.is_empty(), state.closed) {
-            (false, _) => Taken::Some(taken),
+            (false, _) => Taken::Entries(taken),
             (true, true) => Taken::Closed,
-            (true, false) => Taken::Nothing,
+            (true, false) => Taken::TimedOut,
         }
     }
 
-    /// Removes and returns all entries that match `which`.
-    pub(super) fn extract(&self, which: impl Fn(&T) -> bool) -> Vec<T> {
+    pub(super) fn remove_matching(&self, which: impl Fn(&T) -> bool) -> Vec<T> {
         let mut state = self.state.lock();
         let mut out = Vec::new();
         for (entry, weight) in std::mem::take(&mut state.entries) {

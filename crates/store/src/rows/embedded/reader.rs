@@ -8,14 +8,13 @@ use redb::{Error, ReadableDatabase, ReadableTable as _, StorageError};
 use tokio::sync::oneshot;
 
 use super::file::database;
-use super::memory::{Base, Range, Walk, walk};
+use super::memory::{Range, Snapshot, WalkControl, visit_live_rows};
 use super::queue::{Taken, Weight};
 use super::{Shared, key};
 use crate::rows::{FenceKey, Page, ReadError, Row, Slice, Table, fences};
 
-/// A read that waits for a thread.
 #[derive(Debug)]
-pub(super) struct Read {
+pub(super) struct QueuedRead {
     pub(super) slice: Slice,
     pub(super) reply: oneshot::Sender<Result<Page, ReadError>>,
 }
@@ -27,16 +26,16 @@ pub(super) fn run(shared: &Shared) {
 
 /// Serves one batch of reads. Returns false when the queue is closed.
 pub(super) fn step(shared: &Shared, max_wait: Option<Duration>) -> bool {
-    let most = Weight { ops: limits::STORE_READS_PER_VIEW, bytes: usize::MAX };
+    let most = Weight { ops: limits::STORE_READS_PER_SNAPSHOT, bytes: usize::MAX };
     match shared.reads.take(most, max_wait) {
-        Taken::Some(reads) => answer(shared, reads),
-        Taken::Nothing => {}
+        Taken::Entries(reads) => answer(shared, reads),
+        Taken::TimedOut => {}
         Taken::Closed => return false,
     }
     true
 }
 
-fn answer(shared: &Shared, reads: Vec<Read>) {
+fn answer(shared: &Shared, reads: Vec<QueuedRead>) {
     let guard = shared.database.read();
     let Some(database) = guard.as_ref() else {
         return reject(reads, &ReadError("the store is being reopened".into()));
@@ -45,12 +44,12 @@ fn answer(shared: &Shared, reads: Vec<Read>) {
     // they must see. The in-memory layers stay locked meanwhile. Otherwise, changes that are being flushed
     // could be missing from both the snapshot and the layers.
     let layers = shared.layers.read();
-    let view = view(database);
-    let ranges: Vec<_> = reads.iter().map(|read| Keys::of(&read.slice)).collect();
+    let view = snapshot(database);
+    let ranges: Vec<_> = reads.iter().map(|read| SliceKeys::of(&read.slice)).collect();
     let over: Vec<_> = reads
         .iter()
         .zip(&ranges)
-        .map(|(read, keys)| layers.within(keys.range(), limit(&read.slice)))
+        .map(|(read, keys)| layers.changes_in(keys.range(), limit(&read.slice)))
         .collect();
     drop(layers);
     let view = match view {
@@ -73,21 +72,20 @@ fn answer(shared: &Shared, reads: Vec<Read>) {
     }
 }
 
-fn reject(reads: Vec<Read>, why: &ReadError) {
+fn reject(reads: Vec<QueuedRead>, why: &ReadError) {
     for read in reads {
         let _ = read.reply.send(Err(why.clone()));
     }
 }
 
-/// Takes a snapshot of the database.
-pub(super) fn view(database: &redb::Database) -> Result<Base, Error> {
-    Ok(database.begin_read()?.open_table(database::ROWS)?)
+pub(super) fn snapshot(database: &redb::Database) -> Result<Snapshot, Error> {
+    Ok(database.begin_read()?.open_table(database::ROWS_TABLE)?)
 }
 
 /// Loads all fences. A single node has very few.
 pub(super) fn all_fences(database: &redb::Database) -> Result<Vec<FenceKey>, Error> {
     let range = key::table_range(Table::Fences);
-    let rows = view(database)?;
+    let rows = snapshot(database)?;
     let mut found = Vec::new();
     for row in rows.range(&range.start[..]..&range.end[..])? {
         let (at, _) = row?;
@@ -97,20 +95,19 @@ pub(super) fn all_fences(database: &redb::Database) -> Result<Vec<FenceKey>, Err
     Ok(found)
 }
 
-/// The keys of a slice in the database.
-struct Keys {
+struct SliceKeys {
     prefix: usize,
     from: Vec<u8>,
     to: Vec<u8>,
     reverse: bool,
 }
 
-impl Keys {
+impl SliceKeys {
     fn of(slice: &Slice) -> Self {
         let mut prefix = Vec::new();
-        key::prefix(&mut prefix, slice.table, &slice.partition);
+        key::write_prefix(&mut prefix, slice.table, &slice.partition);
         let from = [&prefix[..], &slice.from].concat();
-        let to = slice.to.as_ref().map_or_else(|| key::behind(&prefix), |to| [&prefix[..], to].concat());
+        let to = slice.to.as_ref().map_or_else(|| key::prefix_end(&prefix), |to| [&prefix[..], to].concat());
         // A slice that ends before it begins is empty.
         Self { prefix: prefix.len(), to: to.max(from.clone()), from, reverse: slice.reverse }
     }
@@ -125,26 +122,26 @@ fn limit(slice: &Slice) -> usize {
 }
 
 fn page(
-    view: &Base,
+    view: &Snapshot,
     slice: &Slice,
-    keys: &Keys,
+    keys: &SliceKeys,
     over: Vec<(Bytes, Option<Bytes>)>,
 ) -> Result<Page, StorageError> {
     let mut page = Page::default();
     let mut bytes = 0;
-    walk(over, view, keys.range(), |at, stored| {
-        let (value, _) = key::unstamp(slice.table, stored)
+    visit_live_rows(over, view, keys.range(), |at, stored| {
+        let (value, _) = key::decode_value(slice.table, stored)
             .ok_or_else(|| StorageError::Corrupted("a row has no timestamp".into()))?;
         let clustering = &at[keys.prefix..];
         bytes += clustering.len() + value.len();
-        if page.rows.len() == limit(slice) || (!page.rows.is_empty() && bytes > slice.bytes) {
-            page.more = true;
-            return Ok(Walk::Stop);
+        if page.rows.len() == limit(slice) || (!page.rows.is_empty() && bytes > slice.bytes_max) {
+            page.has_more = true;
+            return Ok(WalkControl::Stop);
         }
         let clustering = Bytes::copy_from_slice(clustering);
         let value = Bytes::copy_from_slice(value);
         page.rows.push(Row { clustering, value });
-        Ok(Walk::On)
+        Ok(WalkControl::On)
     })?;
     Ok(page)
 }

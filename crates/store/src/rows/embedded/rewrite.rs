@@ -15,16 +15,16 @@ use std::time::Duration;
 use bytes::Bytes;
 use redb::{Database, Error, ReadableTable as _, ReadableTableMetadata};
 
-use super::file::database::{self, ROWS};
+use super::file::database::{self, ROWS_TABLE};
 use super::file::{FailStopBackend, FatalHandler};
 use super::memory::FrozenLap;
 use super::{Embedded, OpenError, Shared, flusher, reader};
 use crate::rows::{Batch, Rows};
 
 /// The bytes of rows that one step copies, which is the longest that a flush waits.
-const STEP_BYTES: usize = if cfg!(test) { 64 } else { 2 << 20 };
+const COPY_BYTES_PER_STEP: usize = if cfg!(test) { 64 } else { 2 << 20 };
 /// How often an idle writer is woken to end a lap.
-const WAKE_EVERY: Duration = Duration::from_millis(5);
+const IDLE_WAKE_INTERVAL: Duration = Duration::from_millis(5);
 
 /// Why the files were not rewritten. The store still has all its rows.
 #[derive(Debug, thiserror::Error)]
@@ -43,19 +43,18 @@ pub(super) type DraftSlot = Option<Result<Draft, Error>>;
 #[derive(Debug)]
 pub(super) struct Draft {
     database: Database,
-    /// The last key that is copied.
-    copied_to: Bytes,
+    last_copied_key: Bytes,
 }
 
 impl Draft {
     /// Called by the flusher when the database has the lap, and before the writer can reuse its half.
-    pub(super) fn follow(&self, shared: &Shared, lap: &FrozenLap) -> Result<(), Error> {
+    pub(super) fn apply_lap(&self, shared: &Shared, lap: &FrozenLap) -> Result<(), Error> {
         if shared.laps_to_wipe.load(Ordering::SeqCst) > 0 {
             lap.half.wipe()?;
             shared.laps_to_wipe.fetch_sub(1, Ordering::SeqCst);
         }
-        let copied = lap.changes.range::<Bytes, _>(..=&self.copied_to);
-        flusher::write(
+        let copied = lap.changes.range::<Bytes, _>(..=&self.last_copied_key);
+        flusher::commit_lap(
             &self.database,
             &copied.map(|(key, row)| (key.clone(), row.clone())).collect(),
             lap.lap,
@@ -64,24 +63,24 @@ impl Draft {
 
     /// Copies the next rows, and returns whether they were the last.
     fn copy_next(&mut self, source: &Database, progress: &mut dyn FnMut(u64, u64)) -> Result<bool, Error> {
-        let rows = reader::view(source)?;
-        let mut rest = rows.range((Bound::Excluded(&self.copied_to[..]), Bound::Unbounded))?;
+        let rows = reader::snapshot(source)?;
+        let mut rest = rows.range((Bound::Excluded(&self.last_copied_key[..]), Bound::Unbounded))?;
         let transaction = self.database.begin_write()?;
-        let mut target = transaction.open_table(ROWS)?;
+        let mut target = transaction.open_table(ROWS_TABLE)?;
         let mut end = target.upper_bound_mut(Bound::<&[u8]>::Unbounded)?;
         let mut bytes = 0;
-        while bytes < STEP_BYTES
+        while bytes < COPY_BYTES_PER_STEP
             && let Some((key, value)) = rest.next().transpose()?
         {
             end.insert_before(key.value(), value.value())?;
             bytes += key.value().len() + value.value().len();
-            self.copied_to = Bytes::copy_from_slice(key.value());
+            self.last_copied_key = Bytes::copy_from_slice(key.value());
         }
         end.close()?;
         progress(target.len()?, rows.len()?);
         drop(target);
-        database::checkpoint(transaction, database::applied(source)?)?;
-        Ok(bytes < STEP_BYTES)
+        database::checkpoint(transaction, database::applied_lap(source)?)?;
+        Ok(bytes < COPY_BYTES_PER_STEP)
     }
 }
 
@@ -91,7 +90,7 @@ impl Embedded {
     /// # Errors
     /// A second database would not fit beside the reserve, a file operation failed, or the store has closed.
     pub fn rewrite(&self) -> Result<(), RewriteError> {
-        let _alone = self.shared.rewriting.lock();
+        let _alone = self.shared.rewrite_lock.lock();
         let place = &self.shared.place;
         let free = place.free_bytes().map_err(Error::from)?;
         // A store that is already in its reserve must still be able to erase.
@@ -125,7 +124,7 @@ impl Embedded {
         let die: FatalHandler = Arc::new(move |message| armed.get().into_iter().for_each(|die| die(message)));
         let file = FailStopBackend { inner: shared.place.create_draft().map_err(Error::from)?, die };
         let database = database::open(file, &shared.place.name(), shared.options.cache_bytes)?;
-        *draft = Some(Ok(Draft { database, copied_to: Bytes::new() }));
+        *draft = Some(Ok(Draft { database, last_copied_key: Bytes::new() }));
         // Two successive laps cover the whole log, and include every write so far.
         shared.laps_to_wipe.store(2, Ordering::SeqCst);
         Ok(())
@@ -144,14 +143,14 @@ impl Embedded {
                 *slot = Some(Ok(draft));
                 drop(slot);
                 drop(self.write(Batch { mutations: Vec::new() }));
-                shared.wait_for_close(WAKE_EVERY);
+                shared.wait_for_close(IDLE_WAKE_INTERVAL);
                 continue;
             }
             if !draft.copy_next(shared.database.read().as_ref().ok_or(Error::DatabaseClosed)?, progress)? {
                 *slot = Some(Ok(draft));
                 continue;
             }
-            let die = armed.get_or_init(|| shared.options.die.clone());
+            let die = armed.get_or_init(|| shared.options.on_fatal.clone());
             // After a failure, it is unknown which database a restart would open.
             let installed = shared.place.install_draft();
             installed.inspect_err(|error| die(&format!("cannot replace the database: {error}")))?;

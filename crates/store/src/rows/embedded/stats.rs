@@ -19,26 +19,22 @@ pub struct Stats {
     /// Commits per bucket of [`COMMIT_BUCKETS_MICROS`], not cumulative. The last entry is the overflow
     /// bucket.
     pub commit_buckets: [AtomicU64; COMMIT_BUCKETS_MICROS.len() + 1],
-    /// Total duration of all commits, in microseconds.
     pub commit_micros: AtomicU64,
     /// Checkpoints: flushes of the write-ahead log's changes to the database.
     pub checkpoints: AtomicU64,
-    /// Total duration of all checkpoints, in microseconds.
     pub checkpoint_micros: AtomicU64,
-    /// Queued operations.
     pub queue_depth: AtomicU64,
     /// The file system's free space at the last check.
     pub free_bytes: AtomicU64,
     /// Whether new input is rejected because free space is below the reserve.
-    pub full: AtomicBool,
+    pub is_full: AtomicBool,
     /// Nonzero while file operations are failing and being retried. New input is rejected meanwhile.
     pub outages: AtomicU64,
     /// Inputs rejected because of `full` or `outages`.
-    pub refused_full: AtomicU64,
+    pub rejected_full: AtomicU64,
     /// Batches rejected because the queue was full.
-    pub refused_busy: AtomicU64,
-    /// How many times the database was reopened after an error.
-    pub reopened: AtomicU64,
+    pub rejected_busy: AtomicU64,
+    pub reopens: AtomicU64,
     /// Reads, each of one partition.
     pub reads: AtomicU64,
 }
@@ -62,6 +58,6 @@ impl Stats {
     }
 
     pub(super) fn refuses_input(&self) -> bool {
-        self.full.load(Ordering::Relaxed) || self.outages.load(Ordering::Relaxed) > 0
+        self.is_full.load(Ordering::Relaxed) || self.outages.load(Ordering::Relaxed) > 0
     }
 }

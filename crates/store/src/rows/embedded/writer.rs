@@ -9,9 +9,9 @@ use holdfast_base::limits;
 use redb::Error;
 
 use super::apply::{Budget, View};
-use super::file::space::Space;
-use super::file::wal::{Fit, Wal};
-use super::group::{Group, Job, Progress};
+use super::file::space::SpaceMonitor;
+use super::file::wal::{LapFit, Wal};
+use super::group::{Group, GroupResults, Job};
 use super::memory::{Changes, FrozenLap};
 use super::queue::{Taken, Weight};
 use super::{Shared, now, pace};
@@ -19,19 +19,16 @@ use crate::rows::{FenceKey, Mutation, Table, WriteRejection, fences};
 
 const MOST: Weight = Weight { ops: limits::STORE_COMMIT_OPS, bytes: limits::STORE_COMMIT_BYTES };
 
-/// The state of the writer thread.
 #[derive(Debug)]
 pub(super) struct Writer {
     shared: Arc<Shared>,
     group: Group,
-    progress: Progress,
-    space: Space,
+    progress: GroupResults,
+    space: SpaceMonitor,
     wal: Wal,
-    /// The number of writes that the next commit waits for.
-    wanted: usize,
+    writes_to_await: usize,
 }
 
-/// Whether the writer continues.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Step {
     Next,
@@ -39,25 +36,34 @@ pub(super) enum Step {
 }
 
 /// The store failed permanently, or was closed during an outage.
-struct Ended;
+struct StoreStopped;
 
 impl Writer {
     pub(super) fn new(shared: Arc<Shared>, wal: Wal) -> Self {
-        let space = Space::new(shared.options.reserve_bytes);
-        Self { shared, group: Group::default(), progress: Progress::default(), space, wal, wanted: 0 }
+        let space = SpaceMonitor::new(shared.options.reserve_bytes);
+        Self {
+            shared,
+            group: Group::default(),
+            progress: GroupResults::default(),
+            space,
+            wal,
+            writes_to_await: 0,
+        }
     }
 
     /// Runs until the queue is closed and empty, or the store has failed permanently.
     pub(super) fn run(mut self) {
         while self.step() == Step::Next {
-            if self.wanted > 1 && self.group.deletions.is_empty() {
-                self.shared.writes.gather(std::mem::take(&mut self.wanted), pace::GATHER_WITHIN);
+            if self.writes_to_await > 1 && self.group.deletions.is_empty() {
+                self.shared
+                    .writes
+                    .wait_for_entries(std::mem::take(&mut self.writes_to_await), pace::GATHER_TIMEOUT);
             }
         }
         // Later writes must fail immediately instead of waiting forever.
         self.shared.writes.close();
         self.group.fail("the store has shut down");
-        for job in self.shared.writes.extract(|_| true) {
+        for job in self.shared.writes.remove_matching(|_| true) {
             job.reject(WriteRejection::Closing);
         }
     }
@@ -66,7 +72,7 @@ impl Writer {
     pub(super) fn step(&mut self) -> Step {
         let taken = self.shared.writes.take(MOST, self.max_wait());
         let closed = matches!(taken, Taken::Closed);
-        if let Taken::Some(jobs) = taken {
+        if let Taken::Entries(jobs) = taken {
             self.group.jobs = jobs;
         }
         self.refresh_space();
@@ -74,12 +80,12 @@ impl Writer {
             return if closed { Step::Stop } else { Step::Next };
         }
         let began = now();
-        match self.store() {
+        match self.commit_group() {
             Ok(()) => {
                 self.answer(began);
                 Step::Next
             }
-            Err(Ended) => {
+            Err(StoreStopped) => {
                 self.group.fail("the store has shut down");
                 Step::Stop
             }
@@ -91,7 +97,7 @@ impl Writer {
     fn max_wait(&self) -> Option<Duration> {
         if !self.group.deletions.is_empty() {
             Some(Duration::ZERO)
-        } else if self.shared.stats.full.load(Ordering::Relaxed) {
+        } else if self.shared.stats.is_full.load(Ordering::Relaxed) {
             Some(Duration::from_millis(limits::STORE_SPACE_CHECK_MS))
         } else {
             None
@@ -105,7 +111,7 @@ impl Writer {
 
     /// Makes the group's changes durable and only then visible, so that a power failure cannot undo what a
     /// reader saw.
-    fn store(&mut self) -> Result<(), Ended> {
+    fn commit_group(&mut self) -> Result<(), StoreStopped> {
         if self.shared.laps_to_wipe.load(Ordering::SeqCst) > 0 && self.shared.handover.is_flushed() {
             self.rotate_lap()?;
         }
@@ -113,17 +119,17 @@ impl Writer {
         if changes.is_empty() {
             return Ok(());
         }
-        match self.wal.fits(&changes) {
-            Fit::Here => {}
-            Fit::NextLap => self.rotate_lap()?,
-            Fit::Never => return self.store_without_log(changes),
+        match self.wal.fit_for(&changes) {
+            LapFit::CurrentLap => {}
+            LapFit::NextLap => self.rotate_lap()?,
+            LapFit::Never => return self.commit_without_log(changes),
         }
         self.append(&changes)?;
         self.shared.layers.write().active.extend(changes);
         Ok(())
     }
 
-    fn decide(&mut self) -> Result<Changes, Ended> {
+    fn decide(&mut self) -> Result<Changes, StoreStopped> {
         let shared = self.shared.clone();
         let mut outage = None;
         loop {
@@ -132,10 +138,10 @@ impl Writer {
                 Err(error) => error,
             };
             if !shared.is_transient(&error) {
-                return Err(Ended);
+                return Err(StoreStopped);
             }
             shared.request_reopen();
-            outage.get_or_insert_with(|| shared.outage(&error));
+            outage.get_or_insert_with(|| shared.begin_outage(&error));
             self.pause()?;
         }
     }
@@ -150,11 +156,11 @@ impl Writer {
     }
 
     /// Appends to the log, retrying with the same bytes. Unlike a failed sync, a failed write is recoverable.
-    fn append(&mut self, changes: &Changes) -> Result<(), Ended> {
+    fn append(&mut self, changes: &Changes) -> Result<(), StoreStopped> {
         let shared = self.shared.clone();
         let mut outage = None;
         while let Err(error) = self.wal.append(changes) {
-            outage.get_or_insert_with(|| shared.outage(&error));
+            outage.get_or_insert_with(|| shared.begin_outage(&error));
             self.pause()?;
         }
         Ok(())
@@ -162,7 +168,7 @@ impl Writer {
 
     /// Waits for the previous flush, hands the current *lap* (one pass over half of the log) to the flusher,
     /// and starts the next.
-    fn rotate_lap(&mut self) -> Result<(), Ended> {
+    fn rotate_lap(&mut self) -> Result<(), StoreStopped> {
         self.wait_for_flusher()?;
         let mut layers = self.shared.layers.write();
         let frozen = self.freeze(std::mem::take(&mut layers.active));
@@ -175,7 +181,7 @@ impl Writer {
 
     /// Commits changes that are too large for the log directly to the database. They use up a lap number, but
     /// nothing is written to the log for that lap.
-    fn store_without_log(&mut self, changes: Changes) -> Result<(), Ended> {
+    fn commit_without_log(&mut self, changes: Changes) -> Result<(), StoreStopped> {
         self.rotate_lap()?;
         self.wait_for_flusher()?;
         self.shared.handover.put(self.freeze(changes));
@@ -184,32 +190,32 @@ impl Writer {
     }
 
     fn freeze(&self, changes: Changes) -> Arc<FrozenLap> {
-        Arc::new(FrozenLap { changes, lap: self.wal.lap(), half: self.wal.half() })
+        Arc::new(FrozenLap { changes, lap: self.wal.lap(), half: self.wal.current_half() })
     }
 
-    fn wait_for_flusher(&self) -> Result<(), Ended> {
+    fn wait_for_flusher(&self) -> Result<(), StoreStopped> {
         #[cfg(test)]
-        if self.shared.options.by_hand && !self.shared.handover.is_flushed() {
+        if self.shared.options.manual_stepping && !self.shared.handover.is_flushed() {
             super::flusher::step_or_close(&self.shared);
         }
-        if self.shared.handover.wait_until_flushed() { Ok(()) } else { Err(Ended) }
+        if self.shared.handover.wait_until_flushed() { Ok(()) } else { Err(StoreStopped) }
     }
 
-    fn pause(&self) -> Result<(), Ended> {
+    fn pause(&self) -> Result<(), StoreStopped> {
         let closing = self.shared.wait_for_close(Duration::from_millis(limits::STORE_RETRY_MS));
-        if closing { Err(Ended) } else { Ok(()) }
+        if closing { Err(StoreStopped) } else { Ok(()) }
     }
 
     fn answer(&mut self, began: Instant) {
         let weight = self.group.weight();
         self.shared.stats.committed(weight.ops as u64, weight.bytes as u64, now() - began);
-        self.note_fences();
-        self.wanted = pace::wanted(self.group.jobs.len(), self.shared.writes.count());
+        self.cache_fences();
+        self.writes_to_await = pace::writes_to_await(self.group.jobs.len(), self.shared.writes.count());
         self.group.complete(&mut self.progress);
     }
 
     /// Updates the in-memory fences before the write is acknowledged, because fence checks read only those.
-    fn note_fences(&self) {
+    fn cache_fences(&self) {
         for job in &self.group.jobs {
             let Job::Write { batch, .. } = job else { continue };
             for fence in batch.mutations.iter().filter_map(fence) {

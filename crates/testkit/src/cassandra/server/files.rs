@@ -14,16 +14,15 @@ const MODULES: &str = include_str!("../templates/modules.args");
 const SERVER: &str = include_str!("../templates/server.args");
 const NODETOOL: &str = include_str!("../templates/nodetool.args");
 
-/// The JMX port of a server in a container.
-const JMX: u16 = 7199;
+const CONTAINER_JMX_PORT: u16 = 7199;
 
 /// Writes all configuration files of a node. The node's data is not changed.
 pub fn write_all(layout: ClusterLayout, node: u8, settings: &Settings, library: &Path) -> anyhow::Result<()> {
-    let folder = std::path::absolute(layout.node(node))?;
+    let folder = std::path::absolute(layout.node_folder(node))?;
     std::fs::create_dir_all(folder.join("tmp"))
         .with_context(|| format!("cannot create {}", folder.display()))?;
     let mut yaml = yaml(layout, node, settings);
-    if layout == sites::LAYOUT {
+    if layout == sites::CASSANDRA_LAYOUT {
         yaml = yaml.replace("SimpleSnitch", "GossipingPropertyFileSnitch") + "paxos_variant: v2\n";
         write(&folder.join("rack.properties"), &format!("dc=datacenter1\nrack={}\n", sites::name(node)))?;
     }
@@ -33,13 +32,12 @@ pub fn write_all(layout: ClusterLayout, node: u8, settings: &Settings, library: 
     let jars = artifacts::jars(library)?;
     let jmx = layout.jmx(node).port();
     let render =
-        |template: &str| arguments(template, &folder, &jars, jmx, &settings.heap, settings.compilers);
+        |template: &str| jvm_arguments(template, &folder, &jars, jmx, &settings.heap, settings.compilers);
     write(&folder.join("server.args"), &render(SERVER))?;
     write(&folder.join("nodetool.args"), &render(NODETOOL))
 }
 
-/// The JVM's argument file for a server whose files are in `folder`.
-fn arguments(
+fn jvm_arguments(
     template: &str,
     folder: &Path,
     jars: &[PathBuf],
@@ -50,25 +48,31 @@ fn arguments(
     let filled = template
         .replace("%FOLDER%", &folder.to_string_lossy())
         .replace("%CLASSPATH%", &classpath(jars))
-        .replace("%JAMM%", &jamm(jars))
+        .replace("%JAMM%", &jamm_path(jars))
         .replace("%JMX%", &jmx.to_string())
         .replace("%HEAP%", heap)
-        .replace("%LEVEL%", compilers.level());
+        .replace("%LEVEL%", compilers.tiered_stop_level());
     format!("{MODULES}{filled}")
 }
 
 /// Generates the files for one server in a cluster of containers. `node` is the server's number, and `nodes`
 /// is the cluster's size. Returns each file's path (relative to `folder`) and content. Hosts are named
 /// `cassandra-0` and so on, like the pods of a StatefulSet, and each server listens on its host's address.
-pub fn packed(folder: &Path, jars: &[PathBuf], heap: &str, (node, nodes): (u8, u8)) -> [(String, String); 3] {
+pub fn container_files(
+    folder: &Path,
+    jars: &[PathBuf],
+    heap: &str,
+    (node, nodes): (u8, u8),
+) -> [(String, String); 3] {
     let own = format!("cassandra-{}", node - 1);
     // The server's own name is the first seed, because that name resolves immediately. The other hosts' names
     // resolve only once those hosts exist.
     let others = (0..nodes).map(|other| format!("cassandra-{other}.cassandra"));
     let seeds: Vec<_> = std::iter::once(own.clone()).chain(others).collect();
-    let yaml = fill("packed", "", &seeds, node, &Settings::of(nodes, Version::V5_0)).replace("%TLS%", "");
+    let yaml =
+        fill("packed", "", &seeds, node, &Settings::with_nodes(nodes, Version::V5_0)).replace("%TLS%", "");
     let file = format!("of-{nodes}/{own}");
-    let server = arguments(SERVER, folder, jars, JMX, heap, Compilers::First)
+    let server = jvm_arguments(SERVER, folder, jars, CONTAINER_JMX_PORT, heap, Compilers::First)
         .replace("/cassandra.yaml", &format!("/{file}.yaml"));
     [
         (format!("{file}.yaml"), yaml),
@@ -82,7 +86,7 @@ fn classpath(jars: &[PathBuf]) -> String {
 }
 
 /// The path of jamm, the Java agent with which Cassandra measures its memtables.
-fn jamm(jars: &[PathBuf]) -> String {
+fn jamm_path(jars: &[PathBuf]) -> String {
     let named =
         |jar: &&PathBuf| jar.file_name().is_some_and(|name| name.to_string_lossy().starts_with("jamm-"));
     jars.iter().find(named).map_or(String::new(), |jar| jar.to_string_lossy().into_owned())
@@ -95,13 +99,13 @@ fn logback(target: &str, level: &str) -> String {
 fn yaml(layout: ClusterLayout, node: u8, settings: &Settings) -> String {
     let seeds: Vec<String> = (1..=settings.nodes).map(|node| layout.ip(node).to_string()).collect();
     let tls = if settings.tls { tls::yaml(layout) } else { String::new() };
-    fill(&layout.first.to_string(), &layout.ip(node).to_string(), &seeds, node, settings)
+    fill(&layout.first_octet.to_string(), &layout.ip(node).to_string(), &seeds, node, settings)
         .replace("%TLS%", &tls)
 }
 
 fn fill(name: &str, address: &str, seeds: &[String], node: u8, settings: &Settings) -> String {
     YAML.replace("%FIRST%", name)
-        .replace("%TOKEN%", &token(node, settings.nodes).to_string())
+        .replace("%TOKEN%", &initial_token(node, settings.nodes).to_string())
         .replace("%ADDRESS%", address)
         .replace("%SEEDS%", &seeds.join(","))
         .replace("%HINTS%", if settings.hints == Switch::On { "true" } else { "false" })
@@ -122,7 +126,7 @@ fn commitlog(mode: CommitLog) -> &'static str {
 }
 
 /// A node's initial token. The tokens divide the ring evenly.
-fn token(node: u8, nodes: u8) -> i128 {
+fn initial_token(node: u8, nodes: u8) -> i128 {
     let ring = 1_i128 << 64;
     i128::from(i64::MIN) + i128::from(node - 1) * (ring / i128::from(nodes))
 }
@@ -133,15 +137,15 @@ mod tests {
 
     #[test]
     fn three_tokens_divide_the_ring_evenly() {
-        let tokens = [1, 2, 3].map(|node| token(node, 3));
+        let tokens = [1, 2, 3].map(|node| initial_token(node, 3));
         assert_eq!(tokens, [-9223372036854775808, -3074457345618258603, 3074457345618258602]);
-        assert_eq!(token(1, 1), i128::from(i64::MIN));
+        assert_eq!(initial_token(1, 1), i128::from(i64::MIN));
     }
 
     #[test]
     fn a_server_in_a_container_lists_itself_as_the_first_seed() {
         let jars = [PathBuf::from("/cassandra/jars/jamm-0.4.0.jar")];
-        let [(name, yaml), (_, server), _] = packed(Path::new("/cassandra"), &jars, "384m", (2, 3));
+        let [(name, yaml), (_, server), _] = container_files(Path::new("/cassandra"), &jars, "384m", (2, 3));
         assert!(!yaml.contains('%') && !server.contains('%'), "{yaml}\n{server}");
         assert!(yaml.contains("seeds: \"cassandra-1,cassandra-0.cassandra,"), "{yaml}");
         assert!(yaml.contains("listen_address: \n"), "{yaml}");
@@ -151,8 +155,8 @@ mod tests {
     #[test]
     fn no_placeholder_is_left() {
         for (auth, tls) in [(false, false), (true, true)] {
-            let settings = Settings { auth, tls, ..Settings::of(3, Version::V5_0) };
-            let text = yaml(ClusterLayout { first: 4 }, 2, &settings);
+            let settings = Settings { auth, tls, ..Settings::with_nodes(3, Version::V5_0) };
+            let text = yaml(ClusterLayout { first_octet: 4 }, 2, &settings);
             assert!(!text.contains('%'), "{text}");
             assert!(text.contains("listen_address: 127.0.0.5\n"), "{text}");
             assert!(text.contains("\"127.0.0.4,127.0.0.5,127.0.0.6\""), "{text}");

@@ -10,22 +10,19 @@ use std::time::Duration;
 use anyhow::{Context as _, bail, ensure};
 
 use crate::process::{Process, State};
-pub use files::packed;
+pub use files::container_files;
 
-use super::settings::{ClusterLayout, LINK, Settings};
+use super::settings::{ClusterLayout, INTERNODE_PORT, Settings};
 use super::{artifacts, tls};
 use crate::sites;
 use crate::wait::{now, pause};
 
-/// How long a graceful stop may take before the server is killed.
 const STOP_TIMEOUT: Duration = Duration::from_secs(30);
-/// How long a signal may take to have its effect.
 const SIGNAL_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A handle to a Cassandra server, which may or may not be running.
 #[derive(Debug, Clone, Copy)]
 pub struct Server {
-    /// The layout of the server's cluster.
     pub layout: ClusterLayout,
     /// The server's number in its cluster, starting at 1.
     pub node: u8,
@@ -33,11 +30,11 @@ pub struct Server {
 
 impl Server {
     fn folder(self) -> PathBuf {
-        self.layout.node(self.node)
+        self.layout.node_folder(self.node)
     }
 
     fn site(self) -> Option<u8> {
-        (self.layout == sites::LAYOUT).then_some(self.node)
+        (self.layout == sites::CASSANDRA_LAYOUT).then_some(self.node)
     }
 
     fn pid_file(self) -> PathBuf {
@@ -45,12 +42,12 @@ impl Server {
     }
 
     /// The path of the server's log.
-    pub fn log(self) -> PathBuf {
+    pub fn log_path(self) -> PathBuf {
         self.folder().join("out.log")
     }
 
     fn process(self) -> Option<Process> {
-        Process::kept(&self.pid_file())
+        Process::load(&self.pid_file())
     }
 
     /// The state of the server's process.
@@ -59,9 +56,9 @@ impl Server {
     }
 
     /// The server's process id, and its resident memory in MiB.
-    pub fn about(self) -> Option<(u32, u64)> {
+    pub fn pid_and_memory(self) -> Option<(u32, u64)> {
         let process = self.process()?;
-        Some((process.pid, process.memory()?))
+        Some((process.pid, process.memory_mib()?))
     }
 
     /// Writes the server's configuration and starts the server. Does nothing if the server is already
@@ -70,12 +67,12 @@ impl Server {
         if self.state() != State::Gone {
             return Ok(());
         }
-        let (java, library) = artifacts::ensure(settings.version)?;
+        let (java, library) = artifacts::ensure_installed(settings.version)?;
         if settings.tls {
             tls::ensure(self.layout)?;
         }
         files::write_all(self.layout, self.node, settings, &library)?;
-        let log = std::fs::File::options().create(true).append(true).open(self.log())?;
+        let log = std::fs::File::options().create(true).append(true).open(self.log_path())?;
         let child = self
             .command(ours)
             .arg(java)
@@ -85,7 +82,7 @@ impl Server {
             .stderr(log)
             .spawn()
             .context("cannot run setsid and setpriv (package util-linux)")?;
-        Process::of(child.id())?.keep(&self.pid_file())
+        Process::from_pid(child.id())?.save(&self.pid_file())
     }
 
     /// Builds the wrapper command that runs Java in a new Unix session. If this process is root, the wrapper
@@ -95,7 +92,7 @@ impl Server {
         let mut command = sites::command(self.site(), "setsid");
         command.arg("setpriv");
         if artifacts::is_root() {
-            command.args(["--regid", &self.layout.group(self.node).to_string(), "--clear-groups"]);
+            command.args(["--regid", &self.layout.group_id(self.node).to_string(), "--clear-groups"]);
             command.arg("--bounding-set=-ipc_lock");
         }
         command.args(["--pdeathsig", if ours { "KILL" } else { "clear" }]);
@@ -103,11 +100,11 @@ impl Server {
     }
 
     /// Fails if the server is stopped and another process uses one of its ports.
-    pub fn ports_are_free(self) -> anyhow::Result<()> {
+    pub fn check_ports_free(self) -> anyhow::Result<()> {
         if self.state() != State::Gone || self.site().is_some() {
             return Ok(());
         }
-        let link = (self.layout.ip(self.node), LINK).into();
+        let link = (self.layout.ip(self.node), INTERNODE_PORT).into();
         for address in [self.layout.cql(self.node), link, self.layout.jmx(self.node)] {
             TcpListener::bind(address).with_context(|| {
                 format!("{address} is in use by another process; choose other addresses with --first K")
@@ -117,7 +114,7 @@ impl Server {
     }
 
     /// Whether this server has undelivered hints for another server.
-    pub fn keeps_hints(self) -> bool {
+    pub fn has_pending_hints(self) -> bool {
         let entries = std::fs::read_dir(self.folder().join("data/hints"));
         entries.is_ok_and(|files| {
             files.flatten().any(|file| file.path().extension().is_some_and(|kind| kind == "hints"))
@@ -132,8 +129,8 @@ impl Server {
         std::fs::remove_file(self.pid_file()).context("cannot remove a stale pid file")
     }
 
-    /// Sends SIGTERM. Call [`Self::stopped`] to wait for the exit.
-    pub fn ask_to_stop(self) -> anyhow::Result<()> {
+    /// Sends SIGTERM. Call [`Self::wait_until_stopped`] to wait for the exit.
+    pub fn request_stop(self) -> anyhow::Result<()> {
         let Some(process) = self.process() else { return Ok(()) };
         process.signal("TERM")?;
         // A frozen process handles the signal only after the process is resumed.
@@ -141,7 +138,7 @@ impl Server {
     }
 
     /// Waits until the server has stopped. Kills the server if it does not stop in time.
-    pub fn stopped(self) -> anyhow::Result<()> {
+    pub fn wait_until_stopped(self) -> anyhow::Result<()> {
         if self.process().is_some_and(|process| !gone_within(process, STOP_TIMEOUT)) {
             eprintln!("    node {} did not stop within {STOP_TIMEOUT:?}; killing it", self.node);
         }
@@ -179,7 +176,7 @@ impl Server {
 
     /// The program and arguments that run `nodetool` against this server.
     pub fn nodetool_command(self) -> anyhow::Result<[String; 6]> {
-        let java = artifacts::java().context("Java 17 is missing")?.display().to_string();
+        let java = artifacts::find_java().context("Java 17 is missing")?.display().to_string();
         let arguments = format!("@{}", std::path::absolute(self.folder().join("nodetool.args"))?.display());
         let jmx = self.layout.jmx(self.node);
         Ok([java, arguments, "-h".into(), jmx.ip().to_string(), "-p".into(), jmx.port().to_string()])
@@ -187,7 +184,7 @@ impl Server {
 
     /// The last errors in the server's log, or the last lines if the log has no errors.
     pub fn log_excerpt(self) -> String {
-        let text = std::fs::read(self.log()).unwrap_or_default();
+        let text = std::fs::read(self.log_path()).unwrap_or_default();
         let text = String::from_utf8_lossy(&text);
         let last = |lines: Vec<&str>| lines[lines.len().saturating_sub(8)..].join("\n");
         let errors: Vec<&str> = text.lines().filter(|line| line.starts_with("ERROR")).collect();

@@ -6,23 +6,22 @@ use std::ops::{Range, RangeInclusive};
 
 use super::security_code::is_expiry;
 use crate::masking::labels::Label;
-use crate::masking::numbers::{Gap, Scan, has_form};
+use crate::masking::numbers::{Gap, Scan, has_lengths};
 
 const FEWEST_DIGITS: usize = 12;
 const MOST_DIGITS: usize = 19;
 
 /// Groupings that cards are printed in, besides groups of four.
-const PRINTED: [&[usize]; 5] = [&[4, 6, 5], &[4, 6, 4], &[4, 5, 6], &[4, 3, 3, 3], &[6, 13]];
+const PRINTED_GROUPINGS: [&[usize]; 5] = [&[4, 6, 5], &[4, 6, 4], &[4, 5, 6], &[4, 3, 3, 3], &[6, 13]];
 
-/// The ranges of all card numbers in the text.
 pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut digits = Vec::new();
     let mut first = 0;
     let mut follows_card = false;
     while first < scan.pieces.len() {
-        let last = best(scan, first, follows_card, &mut digits);
-        found.extend(last.map(|last| scan.place(first, last)));
+        let last = best_last_piece(scan, first, follows_card, &mut digits);
+        found.extend(last.map(|last| scan.byte_range(first, last)));
         (first, follows_card) = (last.unwrap_or(first) + 1, last.is_some());
     }
     found
@@ -31,14 +30,14 @@ pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
 /// The last piece of the card number that starts at `first`. Among several candidates, one from a known
 /// network wins over one from a merely possible network. Ties go to the longer number, because masking it
 /// leaves fewer digits readable.
-fn best(scan: Scan<'_>, first: usize, follows_card: bool, digits: &mut Vec<u8>) -> Option<usize> {
+fn best_last_piece(scan: Scan<'_>, first: usize, follows_card: bool, digits: &mut Vec<u8>) -> Option<usize> {
     digits.clear();
     let mut best = None;
     for last in first..scan.pieces.len() {
         let more = scan.digits(last);
         if more.is_empty()
             || digits.len() + more.len() > MOST_DIGITS
-            || (last > first && scan.gap(last) == Gap::Text)
+            || (last > first && scan.gap_before(last) == Gap::Text)
         {
             break;
         }
@@ -48,7 +47,7 @@ fn best(scan: Scan<'_>, first: usize, follows_card: bool, digits: &mut Vec<u8>) 
         }
         let candidate = Candidate { scan, first, last, follows_card, digits, network: classify(digits) };
         if candidate.is_card() {
-            best = best.max(Some((candidate.network >= Network::Regional, last)));
+            best = best.max(Some((candidate.network >= NetworkClass::Regional, last)));
         }
     }
     best.map(|(_, last)| last)
@@ -61,16 +60,16 @@ struct Candidate<'a> {
     last: usize,
     follows_card: bool,
     digits: &'a [u8],
-    network: Network,
+    network: NetworkClass,
 }
 
 impl Candidate<'_> {
     fn is_card(&self) -> bool {
-        if self.network == Network::None || self.is_in_code() {
+        if self.network == NetworkClass::None || self.is_in_code() {
             false
         } else if self.first == self.last {
             self.is_unbroken_card()
-        } else if self.swallows_expiry() {
+        } else if self.ends_in_other_number() {
             false
         } else if self.is_printed() {
             self.is_printed_card()
@@ -81,44 +80,48 @@ impl Candidate<'_> {
 
     fn is_unbroken_card(&self) -> bool {
         let next = self.last + 1;
-        let is_amount = self.scan.before(next) == "." && !self.scan.digits(next).is_empty();
-        let is_phone = self.digits.len() <= 15 && self.scan.before(self.first).ends_with('+');
+        let is_amount = self.scan.text_before(next) == "." && !self.scan.digits(next).is_empty();
+        let is_phone = self.digits.len() <= 15 && self.scan.text_before(self.first).ends_with('+');
         let is_other = is_amount || is_phone;
         !self.is_fraction()
             && match self.network {
-                Network::Major => true,
-                Network::Regional => self.is_announced() || (!is_other && self.label() != Label::Reference),
-                Network::Possible => !is_other && self.is_announced(),
-                Network::None => false,
+                NetworkClass::Major => true,
+                NetworkClass::Regional => {
+                    self.has_label_or_expiry() || (!is_other && self.label() != Label::Reference)
+                }
+                NetworkClass::Possible => !is_other && self.has_label_or_expiry(),
+                NetworkClass::None => false,
             }
     }
 
     fn is_printed_card(&self) -> bool {
         let scan = self.scan;
         let first = self.first;
-        let is_marked = self.gaps().any(|at| scan.gap(at) == Gap::Mark);
+        let is_marked = self.pieces_after_gaps().any(|at| scan.gap_before(at) == Gap::ListMark);
         // Two phone numbers (`2612 3456 / 9123 4567`) or two decimals (`4111.1111 1111.1111`).
         let is_pair = self.has_form(&[4, 4, 4, 4]) && {
-            let outer = scan.before(first + 1);
-            let middle = scan.before(first + 2);
-            outer != middle && scan.gap(first + 2) != Gap::Line && (outer == "." || middle.contains('/'))
+            let outer = scan.text_before(first + 1);
+            let middle = scan.text_before(first + 2);
+            outer != middle
+                && scan.gap_before(first + 2) != Gap::LineBreak
+                && (outer == "." || middle.contains('/'))
         };
         let continues = self.left_groups() > 0 || self.right_groups() > 0;
         if is_marked || is_pair {
-            let is_grouped = scan.before(first + 1).len() == 1 || !self.is_list();
-            let is_plain = !is_pair && self.is_uniform() && is_grouped && self.network == Network::Major;
-            return self.stands_alone() && (is_plain || self.is_announced());
+            let is_grouped = scan.text_before(first + 1).len() == 1 || !self.is_list();
+            let is_plain = !is_pair && self.is_uniform() && is_grouped && self.network == NetworkClass::Major;
+            return self.stands_alone() && (is_plain || self.has_label_or_expiry());
         }
         match self.network {
-            Network::Major | Network::Regional if continues => self.is_card_among_groups(),
-            Network::Major | Network::Regional => true,
-            Network::Possible => {
+            NetworkClass::Major | NetworkClass::Regional if continues => self.is_card_among_groups(),
+            NetworkClass::Major | NetworkClass::Regional => true,
+            NetworkClass::Possible => {
                 let is_usual = (13..=16).contains(&self.digits.len())
                     && self.is_uniform()
                     && self.label() != Label::Reference;
-                !continues && self.stands_alone() && (is_usual || self.is_announced())
+                !continues && self.stands_alone() && (is_usual || self.has_label_or_expiry())
             }
-            Network::None => false,
+            NetworkClass::None => false,
         }
     }
 
@@ -130,7 +133,9 @@ impl Candidate<'_> {
             let own = scan.digits(at);
             previous < own && previous[..1] == own[..1]
         };
-        self.label() == Label::Reference || scan.before(self.last).contains('+') || self.gaps().all(ascends)
+        self.label() == Label::Reference
+            || scan.text_before(self.last).contains('+')
+            || self.pieces_after_gaps().all(ascends)
     }
 
     /// Whether a card number appears among further groups of four digits. One extra group may be a PIN, a
@@ -144,7 +149,7 @@ impl Candidate<'_> {
         let ends_run = self.scan.digits(self.last + 1).is_empty() || self.has_expiry();
         let is_likely = match (left, self.network) {
             (0, _) => right == 1,
-            (_, Network::Major) => ends_run || left + right == 1,
+            (_, NetworkClass::Major) => ends_run || left + right == 1,
             _ => false,
         };
         (is_likely && !is_usps && label != Label::Reference) || label == Label::Card
@@ -155,35 +160,37 @@ impl Candidate<'_> {
     fn is_irregular_card(&self) -> bool {
         let scan = self.scan;
         let first = self.first;
-        if self.network < Network::Regional || !self.stands_alone() || self.has_another_form() {
+        if self.network < NetworkClass::Regional || !self.stands_alone() || self.has_non_card_grouping() {
             return false;
         }
-        let separator = |at: usize| scan.before(at).trim();
-        let mut inline = self.gaps().filter(|at| scan.gap(*at) != Gap::Line).map(separator);
+        let separator = |at: usize| scan.text_before(at).trim();
+        let mut inline =
+            self.pieces_after_gaps().filter(|at| scan.gap_before(*at) != Gap::LineBreak).map(separator);
         let usual = inline.next().unwrap_or_default();
         if !inline.all(|other| other == usual) || !matches!(usual, "" | "-" | "." | "_") {
             return false;
         }
-        let lines = self.gaps().filter(|at| scan.gap(*at) == Gap::Line).count();
+        let lines = self.pieces_after_gaps().filter(|at| scan.gap_before(*at) == Gap::LineBreak).count();
         let size = |at: usize| scan.digits(at).len();
-        let is_even = self.gaps().all(|at| size(at) == size(first));
+        let is_even = self.pieces_after_gaps().all(|at| size(at) == size(first));
         let is_column = lines == self.last - first && is_even;
         // A range, or a decimal.
         let is_span = self.last == first + 1 && !usual.is_empty();
         let is_tidy = is_even || (first..self.last).all(|at| size(at).is_multiple_of(4));
         let is_plain = lines <= 1 && !is_column && !is_span && usual != ".";
-        let is_likely = is_plain && (self.network == Network::Major || (is_tidy && self.digits.len() == 16));
-        self.is_announced() || (is_likely && self.label() == Label::None)
+        let is_likely =
+            is_plain && (self.network == NetworkClass::Major || (is_tidy && self.digits.len() == 16));
+        self.has_label_or_expiry() || (is_likely && self.label() == Label::None)
     }
 
     /// Whether the grouping is that of an amount, a phone number, a marketplace order or two dates.
-    fn has_another_form(&self) -> bool {
+    fn has_non_card_grouping(&self) -> bool {
         let scan = self.scan;
         let first = self.first;
         let size = |at: usize| scan.digits(at).len();
-        let is_amount = size(first) <= 3 && self.gaps().all(|at| size(at) == 3);
-        let is_phone =
-            scan.before(first).ends_with('+') || [size(first), size(first + 1), size(first + 2)] == [3, 3, 4];
+        let is_amount = size(first) <= 3 && self.pieces_after_gaps().all(|at| size(at) == 3);
+        let is_phone = scan.text_before(first).ends_with('+')
+            || [size(first), size(first + 1), size(first + 2)] == [3, 3, 4];
         let is_date = |day: &[u8]| {
             matches!(
                 day,
@@ -197,21 +204,20 @@ impl Candidate<'_> {
     fn is_printed(&self) -> bool {
         let size = |at: usize| self.scan.digits(at).len();
         let in_fours = (self.first..self.last).all(|at| size(at) == 4) && size(self.last) <= 4;
-        let is_decimal = self.last == self.first + 1 && matches!(self.scan.before(self.last), "." | ",");
-        in_fours || (!is_decimal && PRINTED.iter().any(|form| self.has_form(form)))
+        let is_decimal = self.last == self.first + 1 && matches!(self.scan.text_before(self.last), "." | ",");
+        in_fours || (!is_decimal && PRINTED_GROUPINGS.iter().any(|form| self.has_form(form)))
     }
 
     /// Whether the last piece is the month of an expiry date, or an amount or a time, after the number.
-    fn swallows_expiry(&self) -> bool {
-        let own = self.scan.before(self.last);
-        let next = self.scan.before(self.last + 1);
+    fn ends_in_other_number(&self) -> bool {
+        let own = self.scan.text_before(self.last);
+        let next = self.scan.text_before(self.last + 1);
         let goes_on =
             matches!(next, "/" | "." | "," | ":" | "-") && !self.scan.digits(self.last + 1).is_empty();
         self.scan.digits(self.last).len() <= 2 && goes_on && own != next
     }
 
-    /// Whether a label before the number or an expiry date after it says that it is a card.
-    fn is_announced(&self) -> bool {
+    fn has_label_or_expiry(&self) -> bool {
         self.has_expiry() || self.label() == Label::Card
     }
 
@@ -222,16 +228,16 @@ impl Candidate<'_> {
         let is_word = ["exp", "expires", "expiry", "cvv", "cvc"]
             .iter()
             .any(|word| scan.piece(next).eq_ignore_ascii_case(word));
-        scan.gap(next) != Gap::Text && (is_word || is_expiry(scan, next))
+        scan.gap_before(next) != Gap::Text && (is_word || is_expiry(scan, next))
     }
 
     /// How many groups of four continue the grouping on the left, up to two.
     fn left_groups(&self) -> usize {
         let scan = self.scan;
-        let separator = self.scan.before(self.first + 1);
+        let separator = self.scan.text_before(self.first + 1);
         let is_group = |at: &usize| {
-            let is_year = matches!(scan.before(*at), "/" | ".") && scan.before(*at) != separator;
-            scan.digits(*at).len() == 4 && scan.before(at + 1) == separator && !is_year
+            let is_year = matches!(scan.text_before(*at), "/" | ".") && scan.text_before(*at) != separator;
+            scan.digits(*at).len() == 4 && scan.text_before(at + 1) == separator && !is_year
         };
         if self.follows_card { 0 } else { (0..self.first).rev().take(2).take_while(is_group).count() }
     }
@@ -241,7 +247,8 @@ impl Candidate<'_> {
     fn right_groups(&self) -> usize {
         let scan = self.scan;
         let next = self.last + 1;
-        let continues = |at: usize| scan.before(at) == scan.before(self.last) && !scan.digits(at).is_empty();
+        let continues =
+            |at: usize| scan.text_before(at) == scan.text_before(self.last) && !scan.digits(at).is_empty();
         let size = |at: usize| if continues(at) { scan.digits(at).len() } else { 0 };
         let is_expiry =
             scan.value(next).is_some_and(|value| matches!((value / 100, value % 100), (1..=12, 20..=49)));
@@ -251,7 +258,7 @@ impl Candidate<'_> {
         let second: Vec<u8> =
             (next..next + 4).flat_map(|at| scan.digits(at).bytes().take(MOST_DIGITS)).collect();
         let lengths = [14, 15, 16].into_iter().filter_map(|length| second.get(..length));
-        let is_card = lengths.map(classify).any(|network| network >= Network::Regional);
+        let is_card = lengths.map(classify).any(|network| network >= NetworkClass::Regional);
         if is_card { 0 } else { 1 + usize::from(matches!(size(next + 1), 2 | 4)) }
     }
 
@@ -259,14 +266,16 @@ impl Candidate<'_> {
     fn stands_alone(&self) -> bool {
         let scan = self.scan;
         let next = self.last + 1;
-        let is_linked =
-            |at: usize| scan.gap(at) == Gap::Separator || scan.before(at) == scan.before(self.last);
+        let is_linked = |at: usize| {
+            scan.gap_before(at) == Gap::Separator || scan.text_before(at) == scan.text_before(self.last)
+        };
         let left = self.first > 0 && !scan.digits(self.first - 1).is_empty() && is_linked(self.first);
         let right = !scan.digits(next).is_empty() && is_linked(next);
         let is_code =
-            scan.digits(next).len() == 3 && scan.digits(next + 1).is_empty() && scan.before(next) == " ";
-        let is_dashed = scan.before(next) == "-" && !scan.piece(next).is_empty();
-        let follows_date = left && scan.before(self.first - 1) == "/" && scan.before(self.first) != "/";
+            scan.digits(next).len() == 3 && scan.digits(next + 1).is_empty() && scan.text_before(next) == " ";
+        let is_dashed = scan.text_before(next) == "-" && !scan.piece(next).is_empty();
+        let follows_date =
+            left && scan.text_before(self.first - 1) == "/" && scan.text_before(self.first) != "/";
         (!left || follows_date || self.follows_card)
             && ((!right && !is_dashed) || is_code || self.has_expiry())
     }
@@ -275,12 +284,12 @@ impl Candidate<'_> {
     fn is_fraction(&self) -> bool {
         let (scan, Some(whole)) = (self.scan, self.first.checked_sub(1)) else { return false };
         let is_number = (1..=9).contains(&scan.digits(whole).len())
-            && scan.gap(whole) != Gap::Joined
-            && !matches!(scan.before(whole), "/" | ".");
-        let is_list = scan.before(whole) == "," || scan.before(self.last + 1) == ",";
+            && scan.gap_before(whole) != Gap::Joined
+            && !matches!(scan.text_before(whole), "/" | ".");
+        let is_list = scan.text_before(whole) == "," || scan.text_before(self.last + 1) == ",";
         is_number
             && !self.has_expiry()
-            && (scan.before(self.first) == "." || (scan.before(self.first) == "," && !is_list))
+            && (scan.text_before(self.first) == "." || (scan.text_before(self.first) == "," && !is_list))
     }
 
     /// Whether the digits are part of a hash or another code that mixes digits and letters.
@@ -289,41 +298,40 @@ impl Candidate<'_> {
         let next = self.last + 1;
         let is_mixed = |letters: usize, beyond: usize| {
             let letters = scan.piece(letters);
-            scan.gap(beyond) == Gap::Joined
+            scan.gap_before(beyond) == Gap::Joined
                 && (letters.len() <= 2 || letters.bytes().all(|c| c.is_ascii_hexdigit()))
         };
-        let left = scan.gap(self.first) == Gap::Joined;
-        let right = scan.gap(next) == Gap::Joined;
+        let left = scan.gap_before(self.first) == Gap::Joined;
+        let right = scan.gap_before(next) == Gap::Joined;
         (left && is_mixed(self.first - 1, self.first - 1))
             || (right && is_mixed(next, next + 1))
             || (left
-                && self.network < Network::Major
+                && self.network < NetworkClass::Major
                 && scan.piece(self.first - 1).len() <= 3
-                && !self.is_announced())
+                && !self.has_label_or_expiry())
     }
 
     fn is_uniform(&self) -> bool {
-        self.gaps().all(|at| self.scan.before(at) == self.scan.before(self.last))
+        self.pieces_after_gaps().all(|at| self.scan.text_before(at) == self.scan.text_before(self.last))
     }
 
     /// The indexes of all pieces of this number except the first, which are those preceded by an inner gap.
-    fn gaps(&self) -> Range<usize> {
+    fn pieces_after_gaps(&self) -> Range<usize> {
         self.first + 1..self.last + 1
     }
 
     fn has_form(&self, form: &[usize]) -> bool {
-        has_form(&self.scan.pieces[self.first..=self.last], form)
+        has_lengths(&self.scan.pieces[self.first..=self.last], form)
     }
 
     fn label(&self) -> Label {
-        self.scan.label(self.first)
+        self.scan.label_before(self.first)
     }
 }
 
 /// How strongly the prefix and length of a number suggest a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Network {
-    /// No card has this prefix and length.
+pub(super) enum NetworkClass {
     None,
     /// A card may have them, but so do many other numbers: 13-digit Visa, UATP, fuel and store cards.
     Possible,
@@ -334,45 +342,45 @@ pub(super) enum Network {
 }
 
 /// The first four digits, the lengths, and the class. The first row that matches counts.
-const RANGES: [(RangeInclusive<u16>, RangeInclusive<usize>, Network); 29] = [
-    (4000..=4999, 16..=16, Network::Major),    // Visa
-    (5100..=5599, 16..=16, Network::Major),    // Mastercard
-    (2221..=2720, 16..=16, Network::Major),    // Mastercard
-    (3400..=3499, 15..=15, Network::Major),    // American Express
-    (3700..=3799, 15..=15, Network::Major),    // American Express
-    (3528..=3589, 16..=16, Network::Major),    // JCB, LankaPay
-    (6011..=6011, 16..=16, Network::Major),    // Discover
-    (6440..=6599, 16..=16, Network::Major),    // Discover, Elo, RuPay, Troy, Verve
-    (6200..=6299, 16..=16, Network::Major),    // UnionPay
-    (4000..=4999, 19..=19, Network::Regional), // Visa, V Pay
-    (2200..=2205, 16..=19, Network::Regional), // Mir, Borica, PayPak
-    (3000..=3059, 14..=14, Network::Regional), // Diners Club
-    (3095..=3095, 14..=14, Network::Regional), // Diners Club
-    (3600..=3699, 14..=15, Network::Regional), // Diners Club
-    (3800..=3999, 14..=14, Network::Regional), // Diners Club
-    (3000..=3399, 16..=19, Network::Regional), // Diners Club, JCB, T-Union
-    (3500..=3699, 16..=19, Network::Regional), // JCB, RuPay, Diners Club
-    (3800..=3999, 16..=19, Network::Regional), // Diners Club, Hipercard
-    (5000..=5099, 16..=19, Network::Regional), // Maestro, Elo, Aura, Dankort, Meeza, RuPay, Verve
-    (5600..=6999, 16..=19, Network::Regional), // Maestro, UnionPay, RuPay, Hipercard, Shetab, girocard
-    (8100..=8299, 16..=19, Network::Regional), // UnionPay, RuPay
-    (8600..=8600, 16..=16, Network::Regional), // Uzcard
-    (9000..=9999, 16..=16, Network::Regional), // National schemes: Troy, Humo, Napas, Belkart, Mada
-    (9704..=9704, 19..=19, Network::Regional), // Napas
-    (1946..=1946, 16..=19, Network::Regional), // GPN
-    (1000..=1999, 15..=15, Network::Possible), // UATP, early JCB
-    (2131..=2131, 15..=15, Network::Possible), // Early JCB
-    (4000..=6999, 12..=13, Network::Possible), // Early Visa, short Maestro
-    (3000..=9999, 14..=19, Network::Possible),
+const ISSUER_RANGES: [(RangeInclusive<u16>, RangeInclusive<usize>, NetworkClass); 29] = [
+    (4000..=4999, 16..=16, NetworkClass::Major),    // Visa
+    (5100..=5599, 16..=16, NetworkClass::Major),    // Mastercard
+    (2221..=2720, 16..=16, NetworkClass::Major),    // Mastercard
+    (3400..=3499, 15..=15, NetworkClass::Major),    // American Express
+    (3700..=3799, 15..=15, NetworkClass::Major),    // American Express
+    (3528..=3589, 16..=16, NetworkClass::Major),    // JCB, LankaPay
+    (6011..=6011, 16..=16, NetworkClass::Major),    // Discover
+    (6440..=6599, 16..=16, NetworkClass::Major),    // Discover, Elo, RuPay, Troy, Verve
+    (6200..=6299, 16..=16, NetworkClass::Major),    // UnionPay
+    (4000..=4999, 19..=19, NetworkClass::Regional), // Visa, V Pay
+    (2200..=2205, 16..=19, NetworkClass::Regional), // Mir, Borica, PayPak
+    (3000..=3059, 14..=14, NetworkClass::Regional), // Diners Club
+    (3095..=3095, 14..=14, NetworkClass::Regional), // Diners Club
+    (3600..=3699, 14..=15, NetworkClass::Regional), // Diners Club
+    (3800..=3999, 14..=14, NetworkClass::Regional), // Diners Club
+    (3000..=3399, 16..=19, NetworkClass::Regional), // Diners Club, JCB, T-Union
+    (3500..=3699, 16..=19, NetworkClass::Regional), // JCB, RuPay, Diners Club
+    (3800..=3999, 16..=19, NetworkClass::Regional), // Diners Club, Hipercard
+    (5000..=5099, 16..=19, NetworkClass::Regional), // Maestro, Elo, Aura, Dankort, Meeza, RuPay, Verve
+    (5600..=6999, 16..=19, NetworkClass::Regional), // Maestro, UnionPay, RuPay, Hipercard, Shetab, girocard
+    (8100..=8299, 16..=19, NetworkClass::Regional), // UnionPay, RuPay
+    (8600..=8600, 16..=16, NetworkClass::Regional), // Uzcard
+    (9000..=9999, 16..=16, NetworkClass::Regional), // National schemes: Troy, Humo, Napas, Belkart, Mada
+    (9704..=9704, 19..=19, NetworkClass::Regional), // Napas
+    (1946..=1946, 16..=19, NetworkClass::Regional), // GPN
+    (1000..=1999, 15..=15, NetworkClass::Possible), // UATP, early JCB
+    (2131..=2131, 15..=15, NetworkClass::Possible), // Early JCB
+    (4000..=6999, 12..=13, NetworkClass::Possible), // Early Visa, short Maestro
+    (3000..=9999, 14..=19, NetworkClass::Possible),
 ];
 
 /// The class of a number of at least four ASCII digits; `None` if its Luhn check digit is wrong.
-fn classify(digits: &[u8]) -> Network {
+fn classify(digits: &[u8]) -> NetworkClass {
     let prefix = digits.iter().take(4).fold(0, |sum, digit| sum * 10 + u16::from(digit - b'0'));
-    let row = RANGES
+    let row = ISSUER_RANGES
         .iter()
         .find(|(prefixes, lengths, _)| prefixes.contains(&prefix) && lengths.contains(&digits.len()));
-    row.filter(|_| luhn(digits)).map_or(Network::None, |(_, _, network)| *network)
+    row.filter(|_| luhn(digits)).map_or(NetworkClass::None, |(_, _, network)| *network)
 }
 
 fn luhn(digits: &[u8]) -> bool {

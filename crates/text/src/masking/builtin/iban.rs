@@ -9,7 +9,7 @@ const MOST_CHARACTERS: usize = 34;
 
 /// Countries and territories that the `iban` crate's registry lacks, by IBAN length. Brazil is listed because
 /// the crate allows no letters in its bank code.
-const OTHER_COUNTRIES: [(usize, &str); 8] = [
+const UNREGISTERED_COUNTRIES: [(usize, &str); 8] = [
     (18, "AX"),
     (22, "GG IM JE"),
     (24, "PK"),
@@ -20,13 +20,12 @@ const OTHER_COUNTRIES: [(usize, &str); 8] = [
     (29, "BR"),
 ];
 
-/// The ranges of all IBANs in the text.
 pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut characters = String::new();
     let mut first = 0;
     while first < scan.pieces.len() {
-        let hit = starting_at(scan, first, &mut characters);
+        let hit = iban_starting_at(scan, first, &mut characters);
         found.extend(hit.map(|(start, last)| start..scan.pieces[last].place.end));
         first = hit.map_or(first, |(_, last)| last) + 1;
     }
@@ -34,14 +33,14 @@ pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
 }
 
 /// The start offset and the last piece of the IBAN that begins in piece `first`.
-fn starting_at(scan: Scan<'_>, first: usize, characters: &mut String) -> Option<(usize, usize)> {
+fn iban_starting_at(scan: Scan<'_>, first: usize, characters: &mut String) -> Option<(usize, usize)> {
     let piece = &scan.pieces[first];
     let word = scan.piece(first);
     // The country code may be attached to a word: `IBANDE89`.
     let country = &word[word.len().saturating_sub(2)..];
     if piece.is_digits
         || piece.before == Gap::Joined
-        || (word.len() > 2 && scan.gap(first + 1) != Gap::Joined)
+        || (word.len() > 2 && scan.gap_before(first + 1) != Gap::Joined)
     {
         return None;
     }
@@ -49,7 +48,8 @@ fn starting_at(scan: Scan<'_>, first: usize, characters: &mut String) -> Option<
     characters.push_str(country);
     for last in first + 1..scan.pieces.len() {
         let more = scan.piece(last);
-        if matches!(scan.gap(last), Gap::Text | Gap::Mark) || characters.len() + more.len() > MOST_CHARACTERS
+        if matches!(scan.gap_before(last), Gap::Text | Gap::ListMark)
+            || characters.len() + more.len() > MOST_CHARACTERS
         {
             return None;
         }
@@ -58,7 +58,7 @@ fn starting_at(scan: Scan<'_>, first: usize, characters: &mut String) -> Option<
             return None;
         }
         characters.make_ascii_uppercase();
-        let is_in_code = scan.gap(last + 1) == Gap::Joined && scan.gap(last + 2) == Gap::Joined;
+        let is_in_code = scan.gap_before(last + 1) == Gap::Joined && scan.gap_before(last + 2) == Gap::Joined;
         if characters.len() >= FEWEST_CHARACTERS && !is_in_code && is_iban(characters) {
             return Some((piece.place.end - country.len(), last));
         }
@@ -70,5 +70,7 @@ fn is_iban(text: &str) -> bool {
     let is_other =
         |(length, countries): &(usize, &str)| *length == text.len() && countries.contains(&text[..2]);
     let checked = text.parse::<iban::BaseIban>();
-    checked.is_ok_and(|checked| iban::Iban::try_from(checked).is_ok() || OTHER_COUNTRIES.iter().any(is_other))
+    checked.is_ok_and(|checked| {
+        iban::Iban::try_from(checked).is_ok() || UNREGISTERED_COUNTRIES.iter().any(is_other)
+    })
 }

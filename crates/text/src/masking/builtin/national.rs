@@ -1,11 +1,10 @@
 //! Recognizes national ID numbers by their check digits. Formats without check digits are recognized by how
 //! their characters are grouped.
 
-use crate::masking::numbers::{CharacterSet, Piece, has_form};
+use crate::masking::numbers::{CharacterSet, Piece, has_lengths};
 
-/// One country's ID format.
 #[derive(Debug)]
-pub(in crate::masking) struct National {
+pub(in crate::masking) struct IdFormat {
     /// The name in the configuration.
     pub(in crate::masking) name: &'static str,
     pub(in crate::masking) made: CharacterSet,
@@ -14,18 +13,17 @@ pub(in crate::masking) struct National {
     pub(in crate::masking) is_valid: fn(&[u8], &[Piece]) -> bool,
 }
 
-/// All supported formats.
-pub(in crate::masking) const ALL: [National; 10] = [
-    National { name: "id-de", made: CharacterSet::OfDigits, length: 11, is_valid: germany },
-    National { name: "id-es", made: CharacterSet::OfBoth, length: 9, is_valid: spain },
-    National { name: "id-fr", made: CharacterSet::OfBoth, length: 15, is_valid: france },
-    National { name: "id-it", made: CharacterSet::OfBoth, length: 16, is_valid: italy },
-    National { name: "id-nl", made: CharacterSet::OfDigits, length: 9, is_valid: netherlands },
-    National { name: "id-pl", made: CharacterSet::OfDigits, length: 11, is_valid: poland },
-    National { name: "id-uk", made: CharacterSet::OfBoth, length: 9, is_valid: britain },
-    National { name: "id-us", made: CharacterSet::OfDigits, length: 9, is_valid: america },
-    National { name: "id-br", made: CharacterSet::OfDigits, length: 11, is_valid: brazil },
-    National { name: "id-in", made: CharacterSet::OfDigits, length: 12, is_valid: india },
+pub(in crate::masking) const ID_FORMATS: [IdFormat; 10] = [
+    IdFormat { name: "id-de", made: CharacterSet::Digits, length: 11, is_valid: is_german_id },
+    IdFormat { name: "id-es", made: CharacterSet::Alphanumeric, length: 9, is_valid: is_spanish_id },
+    IdFormat { name: "id-fr", made: CharacterSet::Alphanumeric, length: 15, is_valid: is_french_id },
+    IdFormat { name: "id-it", made: CharacterSet::Alphanumeric, length: 16, is_valid: is_italian_id },
+    IdFormat { name: "id-nl", made: CharacterSet::Digits, length: 9, is_valid: is_dutch_id },
+    IdFormat { name: "id-pl", made: CharacterSet::Digits, length: 11, is_valid: is_polish_id },
+    IdFormat { name: "id-uk", made: CharacterSet::Alphanumeric, length: 9, is_valid: is_british_id },
+    IdFormat { name: "id-us", made: CharacterSet::Digits, length: 9, is_valid: is_us_id },
+    IdFormat { name: "id-br", made: CharacterSet::Digits, length: 11, is_valid: is_brazilian_id },
+    IdFormat { name: "id-in", made: CharacterSet::Digits, length: 12, is_valid: is_indian_id },
 ];
 
 fn value(digit: u8) -> u32 {
@@ -41,7 +39,7 @@ fn number(digits: &[u8]) -> Option<u64> {
 }
 
 /// Steueridentifikationsnummer: one digit occurs two or three times; the check digit is ISO 7064 MOD 11,10.
-fn germany(digits: &[u8], _: &[Piece]) -> bool {
+fn is_german_id(digits: &[u8], _: &[Piece]) -> bool {
     let mut times = [0; 10];
     digits[..10].iter().for_each(|digit| times[value(*digit) as usize] += 1);
     let repeated = times.iter().filter(|times| **times > 1).count();
@@ -56,7 +54,7 @@ fn germany(digits: &[u8], _: &[Piece]) -> bool {
 }
 
 /// DNI and NIE: the last character is a check letter.
-fn spain(characters: &[u8], _: &[Piece]) -> bool {
+fn is_spanish_id(characters: &[u8], _: &[Piece]) -> bool {
     let mut digits = characters[..8].to_vec();
     if let Some(first) = b"XYZ".iter().position(|letter| *letter == digits[0]) {
         digits[0] = b'0' + first as u8;
@@ -67,7 +65,7 @@ fn spain(characters: &[u8], _: &[Piece]) -> bool {
 
 /// Numéro de sécurité sociale: two check digits. Corsica's department codes, `2A` and `2B`, count as 19 and
 /// 18 in the checksum.
-fn france(characters: &[u8], _: &[Piece]) -> bool {
+fn is_french_id(characters: &[u8], _: &[Piece]) -> bool {
     let mut digits = characters.to_vec();
     match &characters[5..7] {
         b"2A" => digits[5..7].copy_from_slice(b"19"),
@@ -81,7 +79,7 @@ fn france(characters: &[u8], _: &[Piece]) -> bool {
 }
 
 /// Codice fiscale: letters and digits at fixed positions, and a check letter.
-fn italy(characters: &[u8], _: &[Piece]) -> bool {
+fn is_italian_id(characters: &[u8], _: &[Piece]) -> bool {
     const ODD: [u32; 26] =
         [1, 0, 5, 7, 9, 13, 15, 17, 19, 21, 2, 4, 18, 20, 11, 3, 6, 8, 12, 14, 16, 10, 22, 25, 24, 23];
     // If two people would get the same code, letters replace some digits in one person's code.
@@ -98,13 +96,13 @@ fn italy(characters: &[u8], _: &[Piece]) -> bool {
 }
 
 /// Burgerservicenummer: a weighted checksum modulo 11.
-fn netherlands(digits: &[u8], _: &[Piece]) -> bool {
+fn is_dutch_id(digits: &[u8], _: &[Piece]) -> bool {
     let sum = weighted_sum(&digits[..8], (2..=9).rev());
     sum > 0 && sum % 11 == value(digits[8])
 }
 
 /// PESEL: a date of birth and a check digit.
-fn poland(digits: &[u8], _: &[Piece]) -> bool {
+fn is_polish_id(digits: &[u8], _: &[Piece]) -> bool {
     let month = (value(digits[2]) * 10 + value(digits[3])) % 20;
     let day = value(digits[4]) * 10 + value(digits[5]);
     let sum = weighted_sum(digits, [1, 3, 7, 9, 1, 3, 7, 9, 1, 3, 1]);
@@ -112,30 +110,30 @@ fn poland(digits: &[u8], _: &[Piece]) -> bool {
 }
 
 /// National Insurance number: it has no check digit, so only the grouping `QQ 12 34 56 C` matches.
-fn britain(characters: &[u8], pieces: &[Piece]) -> bool {
+fn is_british_id(characters: &[u8], pieces: &[Piece]) -> bool {
     let prefix = &characters[..2];
     let is_excluded =
         [b"BG", b"GB", b"KN", b"NK", b"NT", b"TN", b"ZZ"].iter().any(|pair| prefix == pair.as_slice());
     let letters =
         prefix.iter().all(|c| c.is_ascii_uppercase() && !b"DFIQUV".contains(c)) && prefix[1] != b'O';
-    letters && !is_excluded && has_form(pieces, &[2, 2, 2, 2, 1]) && b"ABCD".contains(&characters[8])
+    letters && !is_excluded && has_lengths(pieces, &[2, 2, 2, 2, 1]) && b"ABCD".contains(&characters[8])
 }
 
 /// Social Security number: it has no check digit, so only the grouping `123-45-6789` matches.
-fn america(digits: &[u8], pieces: &[Piece]) -> bool {
+fn is_us_id(digits: &[u8], pieces: &[Piece]) -> bool {
     let is_excluded = digits.starts_with(b"000") || digits.starts_with(b"666") || digits[0] == b'9';
-    has_form(pieces, &[3, 2, 4]) && !is_excluded && &digits[3..5] != b"00" && &digits[5..] != b"0000"
+    has_lengths(pieces, &[3, 2, 4]) && !is_excluded && &digits[3..5] != b"00" && &digits[5..] != b"0000"
 }
 
 /// CPF: two check digits.
-fn brazil(digits: &[u8], _: &[Piece]) -> bool {
+fn is_brazilian_id(digits: &[u8], _: &[Piece]) -> bool {
     let check = |upto: usize| weighted_sum(&digits[..upto], (2..=upto as u32 + 1).rev()) * 10 % 11 % 10;
     let alike = digits.iter().all(|digit| *digit == digits[0]);
     !alike && check(9) == value(digits[9]) && check(10) == value(digits[10])
 }
 
 /// Aadhaar: Verhoeff's check digit.
-fn india(digits: &[u8], _: &[Piece]) -> bool {
+fn is_indian_id(digits: &[u8], _: &[Piece]) -> bool {
     const PERMUTATION: [usize; 10] = [1, 5, 7, 6, 2, 8, 3, 0, 9, 4];
     // Multiplication in the dihedral group D5: 0 to 4 are rotations, and 5 to 9 are reflections.
     let product = |a: usize, b: usize| match (a < 5, b < 5) {

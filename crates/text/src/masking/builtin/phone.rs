@@ -4,36 +4,35 @@
 use std::ops::Range;
 
 use crate::masking::labels::Label;
-use crate::masking::numbers::{Gap, Scan, has_form};
+use crate::masking::numbers::{Gap, Scan, has_lengths};
 
 const FEWEST_DIGITS: usize = 7;
 /// Digits of a national number with its trunk prefix.
-const NATIONAL_DIGITS: usize = 13;
+const NATIONAL_DIGITS_MAX: usize = 13;
 /// Digits of an international number, by E.164.
-const INTERNATIONAL_DIGITS: usize = 15;
+const INTERNATIONAL_DIGITS_MAX: usize = 15;
 
-/// The ranges of all phone numbers in the text.
 pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
-    let words = words(scan);
+    let words = digit_words(scan);
     let mut found = Vec::new();
     let mut at = 0;
     let mut follows_phone = false;
     while at < words.len() {
         let is_inside = !follows_phone && at > 0 && continues_grouping(scan, &words[at - 1], &words[at]);
-        let taken = if is_inside { None } else { number(scan, &words[at..]) };
-        found.extend(taken.map(|count| scan.place(words[at].start, words[at + count - 1].end - 1)));
+        let taken = if is_inside { None } else { number_word_count(scan, &words[at..]) };
+        found.extend(taken.map(|count| scan.byte_range(words[at].start, words[at + count - 1].end - 1)));
         (at, follows_phone) = (at + taken.unwrap_or(1), taken.is_some());
     }
     found
 }
 
 /// Runs of digit pieces without whitespace between them, except those that are clearly something else.
-fn words(scan: Scan<'_>) -> Vec<Range<usize>> {
+fn digit_words(scan: Scan<'_>) -> Vec<Range<usize>> {
     let is_linked = |at: usize| {
         let left = scan.digits(at - 1);
         let right = scan.digits(at);
         !right.is_empty()
-            && match scan.before(at) {
+            && match scan.text_before(at) {
                 "-" | "." | ":" | "_" => true,
                 // Between two complete numbers, a slash or a comma makes a list.
                 "/" => left.len() < FEWEST_DIGITS || right.len() < FEWEST_DIGITS,
@@ -50,7 +49,7 @@ fn words(scan: Scan<'_>) -> Vec<Range<usize>> {
         }
         let word = first..first + 1 + (first + 1..).take_while(|at| is_linked(*at)).count();
         first = word.end;
-        if !is_date_or_time(scan, &word) && !is_decimal(scan, &word) && !is_code(scan, &word) {
+        if !is_date_or_time(scan, &word) && !is_decimal(scan, &word) && !has_attached_letters(scan, &word) {
             words.push(word);
         }
     }
@@ -65,13 +64,14 @@ fn is_date_or_time(scan: Scan<'_>, word: &Range<usize>) -> bool {
     let is_year = |text: &str| text.len() == 4 && (text.starts_with("19") || text.starts_with("20"));
     let day_and_month = (small(0, 31) && small(1, 12)) || (small(0, 12) && small(1, 31));
     let is_hour = |at: usize| part(at).len() == 4 && part(at) <= "2400" && part(at).ends_with(['0', '5']);
-    let is_clock = |at: usize| small(at, 24) && small(at + 1, 59) && scan.before(first + at + 1) == ".";
-    let follows_country =
-        first > 0 && scan.before(first - 1).ends_with('+') && (1..=3).contains(&scan.digits(first - 1).len());
-    if scan.before(first).ends_with('+') || follows_country {
-        return word.len() == 2 && scan.before(first + 1) == ":";
+    let is_clock = |at: usize| small(at, 24) && small(at + 1, 59) && scan.text_before(first + at + 1) == ".";
+    let follows_country = first > 0
+        && scan.text_before(first - 1).ends_with('+')
+        && (1..=3).contains(&scan.digits(first - 1).len());
+    if scan.text_before(first).ends_with('+') || follows_country {
+        return word.len() == 2 && scan.text_before(first + 1) == ":";
     }
-    (first + 1..word.end).any(|at| scan.before(at) == ":")
+    (first + 1..word.end).any(|at| scan.text_before(at) == ":")
         || (day_and_month && is_year(part(2)))
         || (is_year(part(0)) && small(1, 12) && small(2, 31))
         || match word.len() {
@@ -82,15 +82,15 @@ fn is_date_or_time(scan: Scan<'_>, word: &Range<usize>) -> bool {
                     && &part(0)[..2] <= "31"
             }
             2 => {
-                (small(0, 12) && is_year(part(1)) && scan.before(first + 1) != "-")
-                    || (day_and_month && scan.before(first + 1) != "-")
+                (small(0, 12) && is_year(part(1)) && scan.text_before(first + 1) != "-")
+                    || (day_and_month && scan.text_before(first + 1) != "-")
                     || (is_hour(0) && is_hour(1))
                     || is_clock(0)
             }
             3 | 6 => day_and_month && (2..word.len()).all(|at| small(at, 99)),
             4 => {
-                scan.before(first + 2) == "-"
-                    && scan.before(first + 1) != "-"
+                scan.text_before(first + 2) == "-"
+                    && scan.text_before(first + 1) != "-"
                     && (0..4).all(|at| small(at, 59))
             }
             _ => false,
@@ -102,28 +102,29 @@ fn is_decimal(scan: Scan<'_>, word: &Range<usize>) -> bool {
     let whole = scan.digits(word.start);
     let fraction = scan.digits(word.start + 1);
     let is_short = !whole.starts_with('0') && fraction.len() <= FEWEST_DIGITS;
-    (word.start + 1..word.end).any(|at| scan.before(at) == ",")
-        || (word.len() == 2 && scan.before(word.start + 1) == "." && (whole == "0" || is_short))
+    (word.start + 1..word.end).any(|at| scan.text_before(at) == ",")
+        || (word.len() == 2 && scan.text_before(word.start + 1) == "." && (whole == "0" || is_short))
 }
 
 /// Whether letters are attached, other than a label before the number or an extension after it.
-fn is_code(scan: Scan<'_>, word: &Range<usize>) -> bool {
-    let is_attached = |at: usize| scan.gap(at) == Gap::Joined || matches!(scan.before(at), "-" | "_");
+fn has_attached_letters(scan: Scan<'_>, word: &Range<usize>) -> bool {
+    let is_attached =
+        |at: usize| scan.gap_before(at) == Gap::Joined || matches!(scan.text_before(at), "-" | "_");
     let left = word.start > 0
         && is_attached(word.start)
-        && Label::before(scan.piece(word.start - 1)) != Label::Phone;
+        && Label::nearest_at_end(scan.piece(word.start - 1)) != Label::Phone;
     let is_extension =
         ["x", "ext"].iter().any(|word_after| scan.piece(word.end).eq_ignore_ascii_case(word_after));
     let has_more_digits = is_attached(word.end + 1) && !scan.digits(word.end + 1).is_empty();
     let right =
         is_attached(word.end) && !is_extension && (has_more_digits || scan.piece(word.end).len() <= 2);
-    left || right || scan.before(word.start).ends_with(['#', '$', '€', '£'])
+    left || right || scan.text_before(word.start).ends_with(['#', '$', '€', '£'])
 }
 
 /// Whether a word is one more group of a tracking number (fours) or of an amount (threes).
 fn continues_grouping(scan: Scan<'_>, before: &Range<usize>, word: &Range<usize>) -> bool {
     let size = |at: usize| scan.digits(at).len();
-    let is_adjacent = before.end == word.start && before.len() == 1 && scan.before(word.start) == " ";
+    let is_adjacent = before.end == word.start && before.len() == 1 && scan.text_before(word.start) == " ";
     let left = size(before.start);
     let own = size(word.start);
     let next = size(word.start + 1);
@@ -133,20 +134,20 @@ fn continues_grouping(scan: Scan<'_>, before: &Range<usize>, word: &Range<usize>
 }
 
 /// The number of words in the phone number that starts at `words[0]`; `None` if no phone number starts there.
-fn number(scan: Scan<'_>, words: &[Range<usize>]) -> Option<usize> {
+fn number_word_count(scan: Scan<'_>, words: &[Range<usize>]) -> Option<usize> {
     let first = words[0].start;
-    let plus = scan.before(first).trim_end_matches([' ', '(']).ends_with('+')
+    let plus = scan.text_before(first).trim_end_matches([' ', '(']).ends_with('+')
         && !scan.digits(first).starts_with('0');
     let most = match scan.digits(first).as_bytes() {
-        [b'0', b'0', ..] | [b'0', b'1', b'1'] => INTERNATIONAL_DIGITS + 2,
-        _ if plus => INTERNATIONAL_DIGITS,
-        _ => NATIONAL_DIGITS,
+        [b'0', b'0', ..] | [b'0', b'1', b'1'] => INTERNATIONAL_DIGITS_MAX + 2,
+        _ if plus => INTERNATIONAL_DIGITS_MAX,
+        _ => NATIONAL_DIGITS_MAX,
     };
     let mut digits = 0;
     let mut best = None;
     let mut label = None;
     for (at, word) in words.iter().enumerate() {
-        if at > 0 && (words[at - 1].end != word.start || scan.gap(word.start) != Gap::Separator) {
+        if at > 0 && (words[at - 1].end != word.start || scan.gap_before(word.start) != Gap::Separator) {
             break;
         }
         digits += word.clone().map(|piece| scan.digits(piece).len()).sum::<usize>();
@@ -156,11 +157,11 @@ fn number(scan: Scan<'_>, words: &[Range<usize>]) -> Option<usize> {
             break;
         }
         if digits >= FEWEST_DIGITS {
-            let label = *label.get_or_insert_with(|| scan.label(first));
+            let label = *label.get_or_insert_with(|| scan.label_before(first));
             // If two phone numbers are adjacent, prefer to end the first one where the second one's leading 0
             // begins.
             let next = scan.digits(word.end);
-            let is_boundary = next.is_empty() || scan.gap(word.end) != Gap::Separator;
+            let is_boundary = next.is_empty() || scan.gap_before(word.end) != Gap::Separator;
             let rank = (is_boundary, next.starts_with('0') && digits >= 10, at + 1);
             best = best.max((plus || is_national(scan, first..word.end, label)).then_some(rank));
         }
@@ -171,16 +172,16 @@ fn number(scan: Scan<'_>, words: &[Range<usize>]) -> Option<usize> {
 fn is_national(scan: Scan<'_>, number: Range<usize>, label: Label) -> bool {
     let start = scan.digits(number.start);
     let pieces = &scan.pieces[number.clone()];
-    let is = |form: &[usize]| has_form(pieces, form);
+    let is = |form: &[usize]| has_lengths(pieces, form);
     let is_date = is(&[2, 2, 4]) && matches!(scan.value(number.end - 1), Some(1900..=2099));
-    let is_zip = is(&[5, 4]) && scan.before(number.start + 1) == "-";
+    let is_zip = is(&[5, 4]) && scan.text_before(number.start + 1) == "-";
     let has_prefix = start.starts_with('0') && !start.starts_with("000") && !is_zip;
     let is_american = is(&[3, 3, 4]) || (is(&[1, 3, 3, 4]) && start == "1");
     // Russia, Kazakhstan and Belarus dial 8 first, which is left out before an area code in parentheses.
     let has_prefix_8 = (start == "8"
         && (is(&[1, 3, 3, 2, 2]) || is(&[1, 4, 2, 2, 2]) || is(&[1, 3, 3, 4]) || is(&[1, 3, 7])))
         || (is(&[11]) && start.starts_with("89"))
-        || (is(&[3, 3, 2, 2]) && scan.before(number.start + 1).starts_with(')'));
+        || (is(&[3, 3, 2, 2]) && scan.text_before(number.start + 1).starts_with(')'));
     match label {
         Label::Phone => !is_date,
         Label::Reference => false,

@@ -7,7 +7,7 @@ use super::*;
 const SAMPLES: usize = 200;
 
 /// Prefix and length of the numbers of worldwide and regional networks.
-const NETWORKS: [(&str, usize); 20] = [
+const CARD_PREFIXES: [(&str, usize); 20] = [
     ("4", 16),
     ("4", 19),
     ("52", 16),
@@ -31,7 +31,7 @@ const NETWORKS: [(&str, usize); 20] = [
 ];
 
 /// `#` is a digit and `A` a letter of the account number.
-const ACCOUNTS: [(&str, &str); 8] = [
+const IBAN_TEMPLATES: [(&str, &str); 8] = [
     ("NO", "###########"),
     ("BE", "############"),
     ("NL", "AAAA##########"),
@@ -43,7 +43,7 @@ const ACCOUNTS: [(&str, &str); 8] = [
 ];
 
 /// `@` stands for the number.
-const SENTENCES: [&str; 8] = [
+const SENTENCE_TEMPLATES: [&str; 8] = [
     "@",
     "it is @, thanks",
     "(@)",
@@ -55,7 +55,7 @@ const SENTENCES: [&str; 8] = [
 ];
 
 /// `#` is a digit, `N` a digit other than 0, `D`, `M` and `Y` a day, a month and a year, `H` an hour.
-const OTHERS: [&str; 26] = [
+const HARMLESS_TEMPLATES: [&str; 26] = [
     "away D.M.Y - D.M.Y",
     "D/M/Y D/M/Y",
     "D-M-Y D-M-Y",
@@ -84,8 +84,8 @@ const OTHERS: [&str; 26] = [
     "N###############",
 ];
 
-/// The last two kinds of [`OTHERS`] are 16 random digits, which no rule can tell from a card.
-const AMBIGUOUS: usize = 2;
+/// The last two kinds of [`HARMLESS_TEMPLATES`] are 16 random digits, which no rule can tell from a card.
+const AMBIGUOUS_TEMPLATE_COUNT: usize = 2;
 
 const PHONES: [&str; 8] = [
     "+49 30 ######## / 0171 #######",
@@ -129,7 +129,7 @@ impl Random {
     }
 
     fn card(&mut self) -> String {
-        let (prefix, length) = self.pick(&NETWORKS);
+        let (prefix, length) = self.pick(&CARD_PREFIXES);
         let body = format!("{prefix}{}", self.fill(&"#".repeat(length - prefix.len() - 1)));
         let doubled = |(at, digit): (usize, u8)| u32::from(digit - b'0') * if at % 2 == 0 { 2 } else { 1 };
         let sum: u32 = body.bytes().rev().enumerate().map(doubled).map(|value| value / 10 + value % 10).sum();
@@ -137,7 +137,7 @@ impl Random {
     }
 
     fn iban(&mut self) -> String {
-        let (country, form) = self.pick(&ACCOUNTS);
+        let (country, form) = self.pick(&IBAN_TEMPLATES);
         let account = self.fill(form);
         let append = |rest: u32, value: u32| (rest * if value > 9 { 100 } else { 10 } + value) % 97;
         let rest = format!("{account}{country}00").chars().filter_map(|c| c.to_digit(36)).fold(0, append);
@@ -145,14 +145,14 @@ impl Random {
     }
 
     /// A number as somebody might type it, in a sentence, in JSON or in a URL.
-    fn typed(&mut self, number: &str) -> String {
+    fn type_in_context(&mut self, number: &str) -> String {
         let separator = self.pick(&["", "", " ", " ", "-", ".", "  ", " - ", "\n", "\u{a0}"]);
         let groups: Vec<_> = number.as_bytes().chunks(4).map(String::from_utf8_lossy).collect();
         let zero = self.pick(&['0', '0', '0', '\u{660}', '\u{966}', '\u{ff10}']);
         let digit =
             |c: char| c.to_digit(10).and_then(|digit| char::from_u32(u32::from(zero) + digit)).unwrap_or(c);
         let number: String = groups.join(separator).chars().map(digit).collect();
-        let text = self.pick(&SENTENCES).replace('@', &number);
+        let text = self.pick(&SENTENCE_TEMPLATES).replace('@', &number);
         let encode = |byte: u8| {
             if byte.is_ascii_alphanumeric() { char::from(byte).into() } else { format!("%{byte:02X}") }
         };
@@ -169,7 +169,7 @@ impl Random {
 #[test]
 fn precision_and_recall_on_generated_text() {
     let mut random = Random(42);
-    let stored = masks(&DEFAULT);
+    let stored = masks(&DEFAULT_RULES);
     let for_bots = masks(&["email", "phone"]);
     let mut found = 0;
     let mut positives = 0;
@@ -177,9 +177,9 @@ fn precision_and_recall_on_generated_text() {
         let card = random.card();
         let iban = random.iban();
         for (number, hidden) in [(&card, card.len() - CARD_VISIBLE_DIGITS), (&iban, iban.len())] {
-            let text = random.typed(number);
-            let shown = stored.hide(&text).text;
-            let is_found = shown.matches(HIDDEN).count() >= hidden;
+            let text = random.type_in_context(number);
+            let shown = stored.mask(&text).text;
+            let is_found = shown.matches(MASK_CHAR).count() >= hidden;
             if !is_found {
                 println!("missed: {shown:?}");
             }
@@ -187,21 +187,22 @@ fn precision_and_recall_on_generated_text() {
         }
     }
     let mut changed = |masks: &Masks, form: &str| {
-        (0..SAMPLES).filter(|_| !masks.hide(&random.fill(form)).hits.is_empty()).count()
+        (0..SAMPLES).filter(|_| !masks.mask(&random.fill(form)).matched_rules.is_empty()).count()
     };
     let mut wrong = 0;
     let mut avoidable = 0;
     let mut eaten = 0;
-    for (at, form) in OTHERS.iter().chain(&PHONES).enumerate() {
+    for (at, form) in HARMLESS_TEMPLATES.iter().chain(&PHONES).enumerate() {
         let as_card = changed(&stored, form);
         let as_phone = changed(&for_bots, form);
         println!("{form}: of {SAMPLES}, {as_card} masked as a card and {as_phone} as a phone number");
-        let is_ambiguous = (OTHERS.len() - AMBIGUOUS..OTHERS.len()).contains(&at);
+        let is_ambiguous =
+            (HARMLESS_TEMPLATES.len() - AMBIGUOUS_TEMPLATE_COUNT..HARMLESS_TEMPLATES.len()).contains(&at);
         wrong += as_card;
         avoidable += if is_ambiguous { 0 } else { as_card };
-        eaten += if at < OTHERS.len() { as_phone } else { SAMPLES - as_phone };
+        eaten += if at < HARMLESS_TEMPLATES.len() { as_phone } else { SAMPLES - as_phone };
     }
-    let negatives = SAMPLES * (OTHERS.len() + PHONES.len());
+    let negatives = SAMPLES * (HARMLESS_TEMPLATES.len() + PHONES.len());
     println!("cards and IBANs: {found} of {positives} found; {wrong} of {negatives} other texts masked");
     println!(
         "precision {:.4}, recall {:.4}",

@@ -32,7 +32,7 @@ fn a_security_code_is_masked_in_each_language_of_the_widget() {
     hides("card", "4111111111111111,12/2028,737\n", "************1111,12/2028,***\n");
     hides("card", "4111 1111 1111 1111 737 12/28", "**** **** **** 1111 *** 12/28");
     hides("card", "4111 1111 1111 1111 12/28", "**** **** **** 1111 12/28");
-    assert_eq!(masks(&["card"]).hide_value("customer.cvc", "737").text, "***");
+    assert_eq!(masks(&["card"]).mask_value("customer.cvc", "737").text, "***");
 }
 
 #[test]
@@ -52,13 +52,14 @@ fn other_short_numbers_are_no_security_codes() {
 }
 
 /// The last of a customer's messages as it is stored.
-fn last_of(messages: &[&str], question: Option<&str>) -> String {
+fn last_masked(messages: &[&str], question: Option<&str>) -> String {
     let masks = masks(&["card", "iban"]);
     let mut stored: Vec<String> = Vec::new();
     for text in messages {
-        let own = stored.iter().rev().take(crate::masking::EARLIER_MESSAGES).map(String::as_str).collect();
-        let earlier = EarlierMessages { own, question };
-        stored.push(masks.hide_after(&earlier, text).text.into_owned());
+        let own =
+            stored.iter().rev().take(crate::masking::EARLIER_MESSAGES_MAX).map(String::as_str).collect();
+        let earlier = EarlierMessages { same_side: own, question };
+        stored.push(masks.mask_after(&earlier, text).text.into_owned());
     }
     stored.pop().unwrap()
 }
@@ -75,7 +76,7 @@ fn the_part_that_completes_a_number_is_masked() {
         (&["from 26.06.2026", "to 17.06.2027"], "to 17.06.2027"),
         (&["order 41111111", "11111111"], "11111111"),
     ] {
-        assert_eq!(last_of(messages, None), shown, "{messages:?}");
+        assert_eq!(last_masked(messages, None), shown, "{messages:?}");
     }
 }
 
@@ -93,7 +94,7 @@ fn a_code_on_its_own_is_masked_after_a_card_or_a_question() {
         (&[card, "thanks", "737"], None, "737"),
         (&["737"], Some("Which room?"), "737"),
     ] {
-        assert_eq!(last_of(messages, question), shown, "{messages:?}");
+        assert_eq!(last_masked(messages, question), shown, "{messages:?}");
     }
 }
 

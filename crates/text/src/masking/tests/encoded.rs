@@ -15,7 +15,7 @@ fn json_values_and_keys_are_decoded_and_the_rest_stays() {
         ("[4111 1111 1111 1111]", "[**** **** **** 1111]"),
         (r#"{"a":"4111 1111\n1111 1111"#, r#"{"a":"**** ****\n**** 1111"#),
     ] {
-        assert_eq!(masks(&DEFAULT).hide(typed).text, shown);
+        assert_eq!(masks(&DEFAULT_RULES).mask(typed).text, shown);
     }
     leaves("card", r#"{"ratio":0.4111111111111111,"rooms":[4111,1111,1111,1111]}"#);
 }
@@ -29,7 +29,7 @@ fn custom_patterns_keep_json_valid() {
     let own = |name: &str| all.iter().find(|(known, _)| *known == name).map(|(_, pattern)| *pattern);
     let masks = Masks::new(["card", "word", "pin", "order"], own);
     assert_eq!(
-        masks.hide(r#"{"a":"KD-1","pin":1234,"order":"4111111111111111"}"#).text,
+        masks.mask(r#"{"a":"KD-1","pin":1234,"order":"4111111111111111"}"#).text,
         r#"{"a":"\"gone\"","***":"****","order":"4111111111111111"}"#
     );
 }
@@ -46,8 +46,8 @@ fn urls_are_decoded_and_keep_their_escapes() {
         ("?i=pay%20DE89+3704+0044+0532+0130+00", "?i=pay%20****+****+****+****+****+**"),
         ("50%4111 1111 1111 1111", "50%**** **** **** 1111"),
     ] {
-        let masked = masks(&DEFAULT).hide(typed);
-        assert_eq!((masked.text.as_ref(), masked.hits.len()), (shown, 1));
+        let masked = masks(&DEFAULT_RULES).mask(typed);
+        assert_eq!((masked.text.as_ref(), masked.matched_rules.len()), (shown, 1));
     }
     hides("email", "?to=ann%40example.com", "?to=***%40*******.***");
 }
@@ -84,7 +84,7 @@ fn markup_within_a_value_does_not_hide_it() {
 fn an_exception_also_covers_its_formatted_value() {
     let ours = Pattern { pattern: "DE89 3704 0044 0532 0130 00".into(), keep: true, ..Pattern::default() };
     let masks = Masks::new(["iban", "ours"], |name| (name == "ours").then_some(&ours));
-    assert!(masks.hide("DE89 **3704** 0044 0532 0130 00").hits.is_empty());
+    assert!(masks.mask("DE89 **3704** 0044 0532 0130 00").matched_rules.is_empty());
 }
 
 proptest! {
@@ -94,8 +94,8 @@ proptest! {
     ) {
         let masks = masks(&["card", "iban", "phone", "email", "id-es"]);
         let quoted = format!("[\"{}\"]", text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n"));
-        prop_assert!(is_json(&masks.hide(&quoted).text));
-        prop_assert!(!is_json(&text) || is_json(&masks.hide(&text).text));
-        drop(masks.hide(&text));
+        prop_assert!(is_json(&masks.mask(&quoted).text));
+        prop_assert!(!is_json(&text) || is_json(&masks.mask(&text).text));
+        drop(masks.mask(&text));
     }
 }

@@ -14,14 +14,17 @@ fn masks(names: &[&str]) -> Masks {
 
 #[track_caller]
 fn hides(rule: &str, text: &str, shown: &str) {
-    let masked = masks(&[rule]).hide(text);
+    let masked = masks(&[rule]).mask(text);
     assert_eq!(masked.text, shown);
-    assert!(!masked.hits.is_empty());
+    assert!(!masked.matched_rules.is_empty());
 }
 
 #[track_caller]
 fn leaves(rule: &str, text: &str) {
-    assert_eq!(masks(&[rule]).hide(text), Masked { text: Cow::Borrowed(text), hits: Vec::new(), live: None });
+    assert_eq!(
+        masks(&[rule]).mask(text),
+        Masked { text: Cow::Borrowed(text), matched_rules: Vec::new(), revealable_text: None }
+    );
 }
 
 #[test]
@@ -214,9 +217,9 @@ fn custom_patterns_replace_or_exempt_matches_and_are_validated() {
         _ => None,
     };
     let masks = Masks::new(["card", "customer", "order"], of);
-    let masked = masks.hide("KD-١٢٣٤٥٦٧٨ has order 4111111111111111 and card 5555555555554444");
+    let masked = masks.mask("KD-١٢٣٤٥٦٧٨ has order 4111111111111111 and card 5555555555554444");
     assert_eq!(masked.text, "[customer number] has order 4111111111111111 and card ************4444");
-    let names: Vec<&str> = masked.hits.iter().map(|rule| masks.name(*rule)).collect();
+    let names: Vec<&str> = masked.matched_rules.iter().map(|rule| masks.rule_name(*rule)).collect();
     assert_eq!(names, ["customer", "card"]);
     let rejected = |pattern: &str| own(pattern, None, false).check();
     assert!(rejected("(").unwrap_err().to_string().contains("unclosed"));
@@ -228,24 +231,24 @@ fn custom_patterns_replace_or_exempt_matches_and_are_validated() {
 fn the_staff_view_reveals_only_matches_of_live_rules() {
     let live = Pattern { live: true, ..Pattern::default() };
     let masks = Masks::new(["card", "iban"], |name| (name == "iban").then_some(&live));
-    let masked = masks.hide("from DE89370400440532013000, not 4111111111111111");
+    let masked = masks.mask("from DE89370400440532013000, not 4111111111111111");
     assert_eq!(masked.text, "from **********************, not ************1111");
-    assert_eq!(masked.live.unwrap(), "from DE89370400440532013000, not ************1111");
-    assert_eq!(masks.hide("4111111111111111").live, None);
+    assert_eq!(masked.revealable_text.unwrap(), "from DE89370400440532013000, not ************1111");
+    assert_eq!(masks.mask("4111111111111111").revealable_text, None);
 }
 
 #[test]
 fn a_typing_preview_masks_incomplete_numbers() {
-    let masks = masks(&DEFAULT);
-    assert_eq!(masks.hide_unfinished("my card is 4111 11"), "my card is **** **");
-    assert_eq!(masks.hide_unfinished("my card is"), "my card is");
+    let masks = masks(&DEFAULT_RULES);
+    assert_eq!(masks.mask_preview("my card is 4111 11"), "my card is **** **");
+    assert_eq!(masks.mask_preview("my card is"), "my card is");
 }
 
 #[test]
 fn decimal_digits_of_every_script_are_recognized() {
     let digits = regex::Regex::new(r"^\d$").unwrap();
     for c in ('\0'..=char::MAX).filter(|c| digits.is_match(c.encode_utf8(&mut [0; 4]))) {
-        let value = fold::digit(c);
+        let value = fold::digit_value(c);
         assert!(value.is_some_and(|value| value < 10), "{c:?}");
     }
 }
@@ -254,11 +257,11 @@ proptest! {
     #[test]
     fn masking_only_replaces_characters_with_stars(text in "(\\PC|[0-9 ]{1,6}){0,40}") {
         prop_assume!(!is_json(&text) && !escapes::has_escapes(&text));
-        let masked = masks(&["card", "iban", "phone", "id-nl"]).hide(&text);
+        let masked = masks(&["card", "iban", "phone", "id-nl"]).mask(&text);
         prop_assert_eq!(masked.text.chars().count(), text.chars().count());
-        let changed = masked.text.chars().zip(text.chars()).all(|(now, was)| now == was || now == HIDDEN);
+        let changed = masked.text.chars().zip(text.chars()).all(|(now, was)| now == was || now == MASK_CHAR);
         prop_assert!(changed);
-        if masked.hits.is_empty() {
+        if masked.matched_rules.is_empty() {
             prop_assert_eq!(masked.text.as_ref(), text.as_str());
         }
     }

@@ -9,26 +9,26 @@ use anyhow::ensure;
 use clap::Args;
 use rcgen::{Issuer, KeyPair};
 
-use super::certificates::{authority, issue};
-use super::files::{Files, PRIVATE, PUBLIC};
-use super::{ENCRYPTION_KEY_FILE, SECRET_DIRECTORY, STORE_KEY_FILE, encryption_text, secrets, shell_word};
+use super::certificates::{issue_certificate, new_authority};
+use super::files::{CreatedFiles, PRIVATE, PUBLIC};
+use super::{ENCRYPTION_KEY_FILE, SECRET_DIRECTORY, STORE_KEY_FILE, encryption_text, secrets, shell_quote};
 use crate::cli::UsageError;
 
 /// A node's directory of settings, below a machine's folder.
-const SETTINGS: &str = "etc/holdfast";
+const SETTINGS_DIRECTORY: &str = "etc/holdfast";
 /// No machine needs it; it signs renewed certificates.
 const CA_KEY_FILE: &str = "ca.key";
 /// The lifetime of every certificate except the CA's. They expire together, so the alert on a node's
 /// certificate also covers Cassandra's.
 const CERTIFICATE_DAYS: u32 = 730;
 /// Its path below `etc`.
-const HAPROXY_CERTIFICATE: &str = "haproxy/holdfast.pem";
+const HAPROXY_CERTIFICATE_PATH: &str = "haproxy/holdfast.pem";
 /// The API key of the backup and repair timers, which run as the user `cassandra`.
 const MAINTENANCE_KEY_FILE: &str = "maintenance.key";
 /// The folder for the Prometheus server, which is not one of the three machines.
-const PROMETHEUS: &str = "prometheus";
+const PROMETHEUS_FOLDER: &str = "prometheus";
 /// The longest name of a network interface on Linux.
-const INTERFACE_MAX: usize = 15;
+const INTERFACE_NAME_BYTES_MAX: usize = 15;
 
 /// The path below `etc`, the mode and the template of each file that has one.
 const TEMPLATES: [(&str, u32, &str); 11] = [
@@ -45,8 +45,8 @@ const TEMPLATES: [(&str, u32, &str); 11] = [
     ("systemd/system/holdfast-repair.timer", PUBLIC, include_str!("holdfast-repair.timer")),
 ];
 
-/// The path below [`PROMETHEUS`] and the template of each file there.
-const MONITORING: [(&str, &str); 4] = [
+/// The path below [`PROMETHEUS_FOLDER`] and the template of each file there.
+const PROMETHEUS_TEMPLATES: [(&str, &str); 4] = [
     ("prometheus.yml", include_str!("prometheus.yml")),
     ("holdfast/alerts.yaml", include_str!("../../../../../helm/holdfast/rules/alerts.yaml")),
     ("holdfast/machines.yaml", include_str!("../../../../../helm/holdfast/rules/machines.yaml")),
@@ -89,7 +89,7 @@ fn machines(typed: &str) -> Result<[Ipv4Addr; 3], String> {
 
 fn interfaces(typed: &str) -> Result<[String; 3], &'static str> {
     let is_name = |name: &&str| {
-        (1..=INTERFACE_MAX).contains(&name.len())
+        (1..=INTERFACE_NAME_BYTES_MAX).contains(&name.len())
             && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
     };
     let names: Vec<_> = typed.split(',').map(str::trim).collect();
@@ -102,7 +102,6 @@ fn interfaces(typed: &str) -> Result<[String; 3], &'static str> {
 }
 
 impl Options {
-    /// The cluster, if the options describe one.
     pub(super) fn cluster(&self) -> anyhow::Result<Option<Cluster>> {
         let (Some(machines), Some(address), Some(interfaces)) = (self.cluster, self.address, &self.interface)
         else {
@@ -124,9 +123,8 @@ pub(super) struct Cluster {
 }
 
 impl Cluster {
-    /// What is created in the output directory.
-    pub(super) fn names(&self) -> Vec<String> {
-        let others = [CA_KEY_FILE, PROMETHEUS].map(str::to_owned);
+    pub(super) fn output_names(&self) -> Vec<String> {
+        let others = [CA_KEY_FILE, PROMETHEUS_FOLDER].map(str::to_owned);
         self.machines.iter().map(Ipv4Addr::to_string).chain(others).collect()
     }
 
@@ -139,7 +137,7 @@ impl Cluster {
     ) -> anyhow::Result<()> {
         let passwords =
             [("%PASSWORD%", secrets::random_hex()?), ("%SUPERUSER_PASSWORD%", secrets::random_hex()?)];
-        let authority = authority()?;
+        let authority = new_authority()?;
         common.push(("ca.pem".into(), authority.pem()));
         common.push(("cassandra.password".into(), format!("{}\n", passwords[0].1)));
         let accounts_key = Path::new(SECRET_DIRECTORY).join(ENCRYPTION_KEY_FILE);
@@ -148,43 +146,42 @@ impl Cluster {
         }
         let mut settings = include_str!("holdfast.toml").to_owned();
         if encrypt {
-            settings += &encryption_text(&Path::new("/").join(SETTINGS).join(STORE_KEY_FILE));
+            settings += &encryption_text(&Path::new("/").join(SETTINGS_DIRECTORY).join(STORE_KEY_FILE));
         }
         let temporary = haproxy_certificate(self.address, &authority)?;
 
-        let mut files = Files::default();
+        let mut files = CreatedFiles::default();
         for (index, machine) in self.machines.into_iter().enumerate() {
             let folder = directory.join(machine.to_string());
-            let (etc, own) = (folder.join("etc"), folder.join(SETTINGS));
-            let values: Vec<_> = self.values(index).into_iter().chain(passwords.clone()).collect();
+            let (etc, own) = (folder.join("etc"), folder.join(SETTINGS_DIRECTORY));
+            let values: Vec<_> = self.template_values(index).into_iter().chain(passwords.clone()).collect();
             for private in [&folder, &own, &own.join(SECRET_DIRECTORY), &etc.join("holdfast-cassandra")] {
                 files.private_directory(private)?;
             }
-            files.write(&own.join("holdfast.toml"), PRIVATE, &fill(&settings, &values))?;
+            files.write_new(&own.join("holdfast.toml"), PRIVATE, &fill(&settings, &values))?;
             for (name, text) in &common {
-                files.write(&own.join(name), PRIVATE, text)?;
+                files.write_new(&own.join(name), PRIVATE, text)?;
             }
             for (path, mode, template) in TEMPLATES {
-                files.write(&etc.join(path), mode, &fill(template, &values))?;
+                files.write_new(&etc.join(path), mode, &fill(template, &values))?;
             }
             for (path, text) in machine_certificates(machine, &authority)? {
-                files.write(&etc.join(path), PRIVATE, &text)?;
+                files.write_new(&etc.join(path), PRIVATE, &text)?;
             }
-            files.write(&etc.join(HAPROXY_CERTIFICATE), PRIVATE, &temporary)?;
-            files.write(&etc.join("haproxy/holdfast-ca.pem"), PUBLIC, &authority.pem())?;
+            files.write_new(&etc.join(HAPROXY_CERTIFICATE_PATH), PRIVATE, &temporary)?;
+            files.write_new(&etc.join("haproxy/holdfast-ca.pem"), PUBLIC, &authority.pem())?;
         }
-        let prometheus = directory.join(PROMETHEUS);
-        for (path, template) in MONITORING {
-            files.write(&prometheus.join(path), PUBLIC, &fill(template, &self.values(0)))?;
+        let prometheus = directory.join(PROMETHEUS_FOLDER);
+        for (path, template) in PROMETHEUS_TEMPLATES {
+            files.write_new(&prometheus.join(path), PUBLIC, &fill(template, &self.template_values(0)))?;
         }
-        files.write(&prometheus.join("holdfast/ca.pem"), PUBLIC, &authority.pem())?;
-        files.write(&directory.join(CA_KEY_FILE), PRIVATE, &authority.key().serialize_pem())?;
+        files.write_new(&prometheus.join("holdfast/ca.pem"), PUBLIC, &authority.pem())?;
+        files.write_new(&directory.join(CA_KEY_FILE), PRIVATE, &authority.key().serialize_pem())?;
         files.keep();
         Ok(())
     }
 
-    /// The placeholders of the templates, for one machine.
-    fn values(&self, index: usize) -> [(&'static str, String); 13] {
+    fn template_values(&self, index: usize) -> [(&'static str, String); 13] {
         let machine = |index: usize| self.machines[index % 3].to_string();
         [
             ("%A%", machine(0)),
@@ -207,9 +204,12 @@ impl Cluster {
     pub(super) fn print_next_steps(&self, directory: &Path, admin: &str) {
         println!("Created a folder for each machine. Copy it there, and install it as root:\n");
         for machine in self.machines {
-            println!("  {}", shell_word(&directory.join(machine.to_string())));
+            println!("  {}", shell_quote(&directory.join(machine.to_string())));
         }
-        println!("\nThe files for your Prometheus are in {}.", shell_word(&directory.join(PROMETHEUS)));
+        println!(
+            "\nThe files for your Prometheus are in {}.",
+            shell_quote(&directory.join(PROMETHEUS_FOLDER))
+        );
         println!("The steps are in the manual: docs/runbook/three-machines.md");
         println!("Then open https://{}:8443/admin and sign in as {admin}.", self.address);
         println!(
@@ -243,8 +243,8 @@ fn machine_certificates(
     issuer: &Issuer<'_, KeyPair>,
 ) -> anyhow::Result<[(&'static str, String); 3]> {
     let names = [machine.to_string()];
-    let (node_key, node) = issue(&names, issuer, CERTIFICATE_DAYS)?;
-    let (cassandra_key, cassandra) = issue(&names, issuer, CERTIFICATE_DAYS)?;
+    let (node_key, node) = issue_certificate(&names, issuer, CERTIFICATE_DAYS)?;
+    let (cassandra_key, cassandra) = issue_certificate(&names, issuer, CERTIFICATE_DAYS)?;
     Ok([
         ("holdfast/peer.key", node_key),
         ("holdfast/peer.pem", node),
@@ -254,6 +254,6 @@ fn machine_certificates(
 
 /// The certificate and key that HAProxy uses until the operator installs their own.
 fn haproxy_certificate(address: Ipv4Addr, issuer: &Issuer<'_, KeyPair>) -> anyhow::Result<String> {
-    let (key, certificate) = issue(&[address.to_string()], issuer, CERTIFICATE_DAYS)?;
+    let (key, certificate) = issue_certificate(&[address.to_string()], issuer, CERTIFICATE_DAYS)?;
     Ok(certificate + &key)
 }

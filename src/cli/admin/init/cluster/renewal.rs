@@ -13,7 +13,8 @@ use x509_parser::extensions::{GeneralName, ParsedExtension};
 use x509_parser::parse_x509_certificate;
 
 use super::{
-    CA_KEY_FILE, CERTIFICATE_DAYS, HAPROXY_CERTIFICATE, SETTINGS, haproxy_certificate, machine_certificates,
+    CA_KEY_FILE, CERTIFICATE_DAYS, HAPROXY_CERTIFICATE_PATH, SETTINGS_DIRECTORY, haproxy_certificate,
+    machine_certificates,
 };
 use crate::cli::UsageError;
 use crate::cli::admin::init::certificates;
@@ -22,7 +23,7 @@ use crate::exit::Exit;
 
 /// Copying the whole folder would undo the machine's own edits and its own HAProxy certificate. Cassandra
 /// reads its certificate only at startup, and so does the node's client for Cassandra.
-const INSTALL: &str = "\
+const INSTALL_COMMANDS: &str = "\
 cd 10.0.0.1/etc
 cp --parents holdfast/peer.key holdfast/peer.pem holdfast-cassandra/server.pem /etc
 if openssl verify -no_check_time -trusted holdfast/ca.pem /etc/haproxy/holdfast.pem >/dev/null 2>&1; then
@@ -51,11 +52,11 @@ impl Renewal {
     pub fn run(&self) -> anyhow::Result<Exit> {
         let key_file = self.directory.join(CA_KEY_FILE);
         let key = std::fs::read_to_string(&key_file).map_err(|error| unusable(&key_file, &error))?;
-        let machines = self.machines()?;
+        let machines = self.machine_addresses()?;
         let mut renewed = Vec::new();
         for machine in &machines {
             let folder = self.directory.join(machine.to_string());
-            let (etc, ca_file) = (folder.join("etc"), folder.join(SETTINGS).join("ca.pem"));
+            let (etc, ca_file) = (folder.join("etc"), folder.join(SETTINGS_DIRECTORY).join("ca.pem"));
             let ca = CertificateDer::from_pem_file(&ca_file).map_err(|error| unusable(&ca_file, &error))?;
             let (_, ca) = parse_x509_certificate(&ca).map_err(|error| unusable(&ca_file, &error))?;
             let pair = KeyPair::from_pem(&key).map_err(|error| unusable(&key_file, &error))?;
@@ -63,8 +64,8 @@ impl Renewal {
                 UsageError(format!("{} is not the key of {}", key_file.display(), ca_file.display()))
             })?;
             let mut texts = Vec::from(machine_certificates(*machine, &issuer)?);
-            if let Some(address) = temporary_address(&etc.join(HAPROXY_CERTIFICATE), &ca) {
-                texts.push((HAPROXY_CERTIFICATE, haproxy_certificate(address, &issuer)?));
+            if let Some(address) = temporary_address(&etc.join(HAPROXY_CERTIFICATE_PATH), &ca) {
+                texts.push((HAPROXY_CERTIFICATE_PATH, haproxy_certificate(address, &issuer)?));
             }
             for (name, text) in texts {
                 let path = etc.join(name);
@@ -79,15 +80,15 @@ impl Renewal {
         }
         println!("\nCopy each folder to its machine. On one machine at a time, run this as root, with that");
         println!("machine's folder in the first line:\n");
-        println!("{}", INSTALL.replace("10.0.0.1", &machines[0].to_string()));
+        println!("{}", INSTALL_COMMANDS.replace("10.0.0.1", &machines[0].to_string()));
         println!(
             "\nBefore the next machine, wait until `holdfast cluster status` lists three nodes as `up`."
         );
-        Ok(Exit::Stopped)
+        Ok(Exit::Success)
     }
 
     /// The addresses that name the folders. The certificates of a forgotten machine would expire.
-    fn machines(&self) -> anyhow::Result<Vec<Ipv4Addr>> {
+    fn machine_addresses(&self) -> anyhow::Result<Vec<Ipv4Addr>> {
         let cannot = || format!("cannot list {}", self.directory.display());
         let mut machines = Vec::new();
         for entry in self.directory.read_dir().with_context(cannot)? {

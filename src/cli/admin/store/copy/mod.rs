@@ -15,31 +15,29 @@ use futures_util::stream::{self, Stream};
 use futures_util::{StreamExt as _, TryStreamExt as _};
 use holdfast_decision_log::is_log_row;
 use holdfast_encryption::rows::RowCipher;
-use holdfast_files::transfer::Contents;
+use holdfast_files::transfer::FileContents;
 use holdfast_files::{FileCopy, is_file_row};
 use holdfast_runtime::SystemRuntime;
 use holdfast_shard::generation;
-use holdfast_store::cluster_rows::{Cluster, KEY};
+use holdfast_store::cluster_rows::{Cluster, ROW_KEY};
 use holdfast_store::rows::embedded::ScannedRow;
-use holdfast_store::rows::{Batch, Mutation, Rows, Swap, Table, WriteRejection};
+use holdfast_store::rows::{Batch, Mutation, Rows, SwapOutcome, Table, WriteRejection};
 use holdfast_store::status::StoreStatus;
 use indicatif::{HumanBytes, ProgressBar, ProgressStyle};
 use xxhash_rust::xxh3::{xxh3_128, xxh3_128_with_seed};
 
-use self::stores::Scanner;
-use super::Local;
+use self::stores::TableScanner;
+use super::LocalOptions;
 use crate::cli::UsageError;
-use crate::encryption::{self, Keys, OpenStore, UNFINISHED_COPY};
+use crate::encryption::{self, OpenStore, StoreKeys, UNFINISHED_COPY_MARKER};
 use crate::exit::Exit;
-use crate::settings::{FilesAt, Settings, Sources, StoreKind, load};
+use crate::settings::{FilesLocation, Settings, Sources, StoreKind, load};
 use crate::startup::{files, restore, unprepared};
 
-/// The most rows and bytes of one write.
-const BATCH: (usize, usize) = (256, 1 << 20);
-/// Writes or files that are copied at once.
-const CONCURRENCY: usize = 4;
+const BATCH_ROWS_AND_BYTES: (usize, usize) = (256, 1 << 20);
+const CONCURRENT_COPIES: usize = 4;
 /// A write is tried this often, a second apart.
-const ATTEMPTS: usize = 10;
+const WRITE_ATTEMPTS_MAX: usize = 10;
 const FILE_TIMEOUT: Duration = Duration::from_secs(600);
 const NOT_EMPTY: &str = "the target is not empty; use a new store.directory, or a keyspace that `holdfast \
      schema apply` has just created";
@@ -57,7 +55,7 @@ pub struct CopyStore {
     #[arg(long, value_name = "FILE")]
     from: PathBuf,
     #[command(flatten)]
-    local: Local,
+    local: LocalOptions,
 }
 
 /// The number of rows, and a hash of them that is independent of their order.
@@ -67,9 +65,8 @@ struct Digest {
     hash: u128,
 }
 
-/// One side of the copy.
-struct Side<'a> {
-    scanner: &'a Scanner,
+struct CopySide<'a> {
+    scanner: &'a TableScanner,
     cipher: Option<RowCipher>,
     /// Whether the source stores its files as rows. Otherwise, files are verified separately.
     with_file_rows: bool,
@@ -81,24 +78,27 @@ impl CopyStore {
             .map_err(|findings| UsageError(format!("invalid configuration of the source\n{findings}")))?;
         let to = self.local.settings()?;
         let has_files = check_locations(&from, &to)?;
-        let (scanner, rows) = Scanner::open(&from).await.context("cannot open the source")?;
+        let (scanner, rows) = TableScanner::open(&from).await.context("cannot open the source")?;
         let store = encryption::open(&from.encryption, rows).await.context("cannot open the source")?;
         let cluster = check_source(&from, &to, &*store.rows).await?;
-        let with_file_rows = from.files_at() == FilesAt::Store;
-        let source =
-            Side { scanner: &scanner, cipher: store.keys.as_ref().map(Keys::cipher), with_file_rows };
+        let with_file_rows = from.files_location() == FilesLocation::Store;
+        let source = CopySide {
+            scanner: &scanner,
+            cipher: store.keys.as_ref().map(StoreKeys::cipher),
+            with_file_rows,
+        };
         let digest = source.digest("Reading the source", None).await?;
         let files = if has_files { contents(&from, &store)? } else { None };
         let listed = if let Some(files) = &files { files.list().await? } else { Vec::new() };
 
-        let placeholder = Bytes::from([UNFINISHED_COPY, &digest.hash.to_be_bytes()].concat());
-        let Some(target) = begin(&to, &source, &placeholder, &cluster).await? else {
-            let (scanner, rows) = Scanner::open(&to).await?;
-            let cipher = encryption::open(&to.encryption, rows).await?.keys.as_ref().map(Keys::cipher);
-            let copy = Side { scanner: &scanner, cipher, with_file_rows };
+        let placeholder = Bytes::from([UNFINISHED_COPY_MARKER, &digest.hash.to_be_bytes()].concat());
+        let Some(target) = open_target(&to, &source, &placeholder, &cluster).await? else {
+            let (scanner, rows) = TableScanner::open(&to).await?;
+            let cipher = encryption::open(&to.encryption, rows).await?.keys.as_ref().map(StoreKeys::cipher);
+            let copy = CopySide { scanner: &scanner, cipher, with_file_rows };
             ensure!(copy.digest("Verifying", Some(digest)).await? == digest, NOT_EMPTY);
             println!("The copy was already complete. Start the new nodes.");
-            return Ok(Exit::Stopped);
+            return Ok(Exit::Success);
         };
         source.copy_to(&*target.rows, digest.rows).await?;
         if let Some(files) = &files
@@ -106,11 +106,11 @@ impl CopyStore {
         {
             copy_files(files, &new, &listed).await?;
         }
-        let cipher = target.keys.as_ref().map(Keys::cipher);
+        let cipher = target.keys.as_ref().map(StoreKeys::cipher);
         // An embedded store closes here, so the verification reads its files.
         drop(target);
-        let (scanner, _) = Scanner::open(&to).await?;
-        let copy = Side { scanner: &scanner, cipher: cipher.clone(), with_file_rows };
+        let (scanner, _) = TableScanner::open(&to).await?;
+        let copy = CopySide { scanner: &scanner, cipher: cipher.clone(), with_file_rows };
         let mut is_equal = copy.digest("Verifying", Some(digest)).await? == digest;
         if from.store.kind == StoreKind::Cassandra {
             is_equal &= source.digest("Reading the source again", Some(digest)).await? == digest;
@@ -118,22 +118,23 @@ impl CopyStore {
         ensure!(is_equal, "the copy differs from its source; stop all nodes, and copy into an empty target");
         drop(scanner);
 
-        let row = cluster.bytes();
-        let row = cipher.map_or(row.clone(), |cipher| cipher.encrypt((Table::Cluster, KEY.0, KEY.1), &row));
-        swap_cluster_row(&*stores::writable(&to).await?, Some(placeholder), row).await?;
+        let row = cluster.to_bytes();
+        let row =
+            cipher.map_or(row.clone(), |cipher| cipher.encrypt((Table::Cluster, ROW_KEY.0, ROW_KEY.1), &row));
+        swap_cluster_row(&*stores::open_writable(&to).await?, Some(placeholder), row).await?;
         let bytes = HumanBytes(listed.iter().map(|(_, size)| size).sum());
         let files = if has_files { format!(" and {} files ({bytes})", listed.len()) } else { String::new() };
         println!(
             "Copied and verified {} rows{files}. Start the new nodes, and not the old ones.",
             digest.rows
         );
-        Ok(Exit::Stopped)
+        Ok(Exit::Success)
     }
 }
 
 /// Returns the target's cluster row. Its generation is incomplete, so that new nodes bootstrap the next one.
 async fn check_source(from: &Settings, to: &Settings, rows: &dyn Rows) -> anyhow::Result<Cluster> {
-    let cluster = generation::stored(rows).await?.context("the source is empty; check --from")?;
+    let cluster = generation::read_cluster(rows).await?.context("the source is empty; check --from")?;
     if let Some(found) = unprepared::check(from, &*SystemRuntime::start(), rows).await? {
         bail!("the source cannot be copied: {found}");
     }
@@ -141,7 +142,7 @@ async fn check_source(from: &Settings, to: &Settings, rows: &dyn Rows) -> anyhow
     ensure!(!is_held, "the source's restore is unfinished; start it, and run `holdfast store release`");
     if let Some(location) = restore::existing_location(to)? {
         ensure!(
-            !location.of_store(&cluster.secret).exists().await?,
+            !location.store_log(&cluster.secret).exists().await?,
             "the target's decision_log.url already has a log of this store; the copy needs a new location"
         );
     }
@@ -149,27 +150,27 @@ async fn check_source(from: &Settings, to: &Settings, rows: &dyn Rows) -> anyhow
 }
 
 /// Marks the target as unfinished, and opens it. Returns `None` if it may be a finished copy.
-async fn begin(
+async fn open_target(
     to: &Settings,
-    source: &Side<'_>,
+    source: &CopySide<'_>,
     placeholder: &Bytes,
     finished: &Cluster,
 ) -> anyhow::Result<Option<OpenStore>> {
-    let rows = stores::writable(to).await.context("cannot open the target")?;
+    let rows = stores::open_writable(to).await.context("cannot open the target")?;
     match encryption::cluster_row(&*rows).await? {
         Some(row) if row == *placeholder => {}
-        Some(row) if row.starts_with(UNFINISHED_COPY) => {
+        Some(row) if row.starts_with(UNFINISHED_COPY_MARKER) => {
             bail!("the source has changed since the interrupted copy, and {NOT_EMPTY}")
         }
         Some(_) => {
             let store = encryption::open(&to.encryption, rows).await.context(NOT_EMPTY)?;
-            ensure!(generation::stored(&*store.rows).await?.as_ref() == Some(finished), NOT_EMPTY);
+            ensure!(generation::read_cluster(&*store.rows).await?.as_ref() == Some(finished), NOT_EMPTY);
             return Ok(None);
         }
         None => {
             // An embedded store has no rows before its cluster row, but a keyspace may be half imported.
             if to.store.kind == StoreKind::Cassandra {
-                let side = Side { scanner: &Scanner::open(to).await?.0, cipher: None, ..*source };
+                let side = CopySide { scanner: &TableScanner::open(to).await?.0, cipher: None, ..*source };
                 ensure!(side.digest("Checking the target", None).await?.rows == 0, NOT_EMPTY);
             }
             encryption::open_or_create(&to.encryption, &rows).await?;
@@ -180,25 +181,25 @@ async fn begin(
 }
 
 async fn swap_cluster_row(rows: &dyn Rows, old: Option<Bytes>, new: Bytes) -> anyhow::Result<()> {
-    let swap = rows.compare_and_set(Table::Cluster, (KEY.0.into(), KEY.1.into()), old, new).await?;
-    ensure!(swap == Swap::Won, "another process is using the target; stop it");
+    let swap = rows.compare_and_set(Table::Cluster, (ROW_KEY.0.into(), ROW_KEY.1.into()), old, new).await?;
+    ensure!(swap == SwapOutcome::Won, "another process is using the target; stop it");
     Ok(())
 }
 
-fn contents(settings: &Settings, store: &OpenStore) -> anyhow::Result<Option<Contents>> {
+fn contents(settings: &Settings, store: &OpenStore) -> anyhow::Result<Option<FileContents>> {
     let backend = files::backend(settings, &SystemRuntime::start(), store.rows.clone())?;
-    Ok(backend.map(|backend| Contents::new(backend, store.keys.as_ref().map(|keys| &keys.data_key))))
+    Ok(backend.map(|backend| FileContents::new(backend, store.keys.as_ref().map(|keys| &keys.data_key))))
 }
 
 /// Names a stage, which also shows in a log, and draws its progress on a terminal.
-fn stage(name: &str, total: Option<u64>) -> anyhow::Result<ProgressBar> {
+fn begin_stage(name: &str, total: Option<u64>) -> anyhow::Result<ProgressBar> {
     eprintln!("{name}{}", total.map(|total| format!(" ({total})")).unwrap_or_default());
     let template = if total.is_some() { "{bar:30} {pos}/{len}, {eta} left" } else { "{pos}" };
     let bar = total.map_or_else(ProgressBar::no_length, ProgressBar::new);
     Ok(bar.with_style(ProgressStyle::with_template(template)?))
 }
 
-impl Side<'_> {
+impl CopySide<'_> {
     /// The rows that are copied. `cluster` describes its own store, and the copy begins a new decision log.
     fn rows(&self) -> impl Stream<Item = anyhow::Result<(Table, ScannedRow)>> {
         let tables = stream::iter(Table::ALL.into_iter().filter(|table| *table != Table::Cluster));
@@ -210,10 +211,10 @@ impl Side<'_> {
     }
 
     async fn digest(&self, name: &str, expected: Option<Digest>) -> anyhow::Result<Digest> {
-        let bar = stage(name, expected.map(|digest| digest.rows))?;
+        let bar = begin_stage(name, expected.map(|digest| digest.rows))?;
         let add = |sum: Digest, (table, row): (Table, ScannedRow)| {
             bar.inc(1);
-            let timestamp = if table.rewritten() { row.timestamp } else { 0 };
+            let timestamp = if table.is_overwritable() { row.timestamp } else { 0 };
             let parts =
                 [&row.partition, &row.clustering, &row.value].map(|part| xxh3_128(part).to_be_bytes());
             let bytes = [parts.as_flattened(), &timestamp.to_be_bytes()].concat();
@@ -224,11 +225,11 @@ impl Side<'_> {
     }
 
     async fn copy_to(&self, target: &dyn Rows, total: u64) -> anyhow::Result<()> {
-        let bar = &stage("Copying rows", Some(total))?;
+        let bar = &begin_stage("Copying rows", Some(total))?;
         let batches = stream::try_unfold(Box::pin(self.rows().fuse()), |mut rows| async move {
             let (mut mutations, mut bytes) = (Vec::new(), 0);
-            while mutations.len() < BATCH.0
-                && bytes < BATCH.1
+            while mutations.len() < BATCH_ROWS_AND_BYTES.0
+                && bytes < BATCH_ROWS_AND_BYTES.1
                 && let Some((table, row)) = rows.try_next().await?
             {
                 let ScannedRow { partition, clustering, value, timestamp } = row;
@@ -239,8 +240,8 @@ impl Side<'_> {
         });
         let runtime = &SystemRuntime::start();
         let write = |batch: Batch| async move {
-            ensure!(target.admits() != Some(WriteRejection::Full), "the target's disk is full");
-            let mut attempts = 1..ATTEMPTS;
+            ensure!(target.input_rejection() != Some(WriteRejection::Full), "the target's disk is full");
+            let mut attempts = 1..WRITE_ATTEMPTS_MAX;
             while let Err(error) = target.write(batch.clone()).await {
                 attempts.next().ok_or(error).context("cannot write to the target; run the command again")?;
                 runtime.sleep(Duration::from_secs(1)).await;
@@ -248,12 +249,16 @@ impl Side<'_> {
             bar.inc(batch.mutations.len() as u64);
             anyhow::Ok(())
         };
-        batches.try_for_each_concurrent(CONCURRENCY, write).await
+        batches.try_for_each_concurrent(CONCURRENT_COPIES, write).await
     }
 }
 
-async fn copy_files(from: &Contents, to: &Contents, listed: &[(FileCopy, u64)]) -> anyhow::Result<()> {
-    let bar = &stage("Copying files", Some(listed.len() as u64))?;
+async fn copy_files(
+    from: &FileContents,
+    to: &FileContents,
+    listed: &[(FileCopy, u64)],
+) -> anyhow::Result<()> {
+    let bar = &begin_stage("Copying files", Some(listed.len() as u64))?;
     let runtime = &SystemRuntime::start();
     let copy = |(copy, size): (FileCopy, u64)| async move {
         let failed = || format!("cannot copy the file {}/{:032x}", copy.session, copy.key);
@@ -264,7 +269,7 @@ async fn copy_files(from: &Contents, to: &Contents, listed: &[(FileCopy, u64)]) 
         bar.inc(1);
         Ok(())
     };
-    stream::iter(listed.iter().copied().map(Ok)).try_for_each_concurrent(CONCURRENCY, copy).await
+    stream::iter(listed.iter().copied().map(Ok)).try_for_each_concurrent(CONCURRENT_COPIES, copy).await
 }
 
 /// The absolute path without symbolic links, also if its last parts do not exist.
@@ -281,18 +286,18 @@ fn check_locations(from: &Settings, to: &Settings) -> Result<bool, UsageError> {
     if new.kind == StoreKind::Embedded && resolve(&new.directory).starts_with(resolve(&old.directory)) {
         return wrong("the target's store.directory must be outside the source's");
     }
-    let is_shared = match (from.files_at(), to.files_at()) {
-        (FilesAt::Nowhere, _) | (FilesAt::Store, FilesAt::Store) => return Ok(false),
-        (FilesAt::Store, _) => {
+    let is_shared = match (from.files_location(), to.files_location()) {
+        (FilesLocation::Disabled, _) | (FilesLocation::Store, FilesLocation::Store) => return Ok(false),
+        (FilesLocation::Store, _) => {
             return wrong("the source's files are in the store; set files.url = \"store\"");
         }
-        (_, FilesAt::Nowhere) => {
+        (_, FilesLocation::Disabled) => {
             return wrong("the source has files, so the target's files.url must not be off");
         }
-        (FilesAt::Directory(old), _) if !old.is_dir() => {
+        (FilesLocation::Directory(old), _) if !old.is_dir() => {
             return wrong(&format!("the source's files.url, {}, does not exist; mount it", old.display()));
         }
-        (FilesAt::Directory(old), FilesAt::Directory(new)) => {
+        (FilesLocation::Directory(old), FilesLocation::Directory(new)) => {
             let (old, new) = (resolve(&old), resolve(&new));
             if old != new && new.starts_with(&old) {
                 return wrong("the target's files.url must be outside the source's");
@@ -300,15 +305,15 @@ fn check_locations(from: &Settings, to: &Settings) -> Result<bool, UsageError> {
             old == new
         }
         // Endpoints are not compared, because one server can have several names.
-        (FilesAt::Bucket(old), FilesAt::Bucket(new)) if old == new => {
+        (FilesLocation::Bucket(old), FilesLocation::Bucket(new)) if old == new => {
             if from.files.endpoint != to.files.endpoint {
                 return wrong("two buckets of one name may be the same; give the target's another name");
             }
             true
         }
-        (FilesAt::Directory(_) | FilesAt::Bucket(_), _) => false,
+        (FilesLocation::Directory(_) | FilesLocation::Bucket(_), _) => false,
     };
-    if is_shared && (from.encryption.is_on() || to.encryption.is_on()) {
+    if is_shared && (from.encryption.is_enabled() || to.encryption.is_enabled()) {
         return wrong("the copy has its own data key, so it needs its own files.url");
     }
     Ok(!is_shared)

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use anyhow::{Context as _, ensure};
 use futures_util::stream::{self, LocalBoxStream};
 use futures_util::{StreamExt as _, TryStreamExt as _};
-use holdfast_cassandra::statements::columns;
-use holdfast_cassandra::{Cassandra, connect, schema, unchecked};
+use holdfast_cassandra::statements::table_and_key_names;
+use holdfast_cassandra::{Cassandra, connect, no_check, schema};
 use holdfast_encryption::rows::RowCipher;
 use holdfast_runtime::SystemRuntime;
 use holdfast_store::rows::embedded::{self, Options, ReadOnlyStore, ScannedRow};
@@ -14,28 +14,26 @@ use holdfast_store::rows::{Rows, Table};
 use scylla::client::session::Session;
 use scylla::statement::Consistency;
 
-use super::super::backup::{RANGES, token_ranges};
+use super::super::backup::{TOKEN_RANGE_COUNT, token_ranges};
 use crate::settings::{Settings, StoreKind};
 use crate::startup::cassandra::options;
 
-/// Token ranges that are read at once.
-const CONCURRENCY: usize = 8;
+const CONCURRENT_RANGE_READS: usize = 8;
 
-/// A store whose tables can be listed.
-pub(super) enum Scanner {
+pub(super) enum TableScanner {
     Embedded(ReadOnlyStore),
     Cassandra(Box<Session>, String),
 }
 
 /// Opens a store for writing, without decryption. A missing embedded store is created.
-pub(super) async fn writable(settings: &Settings) -> anyhow::Result<Arc<dyn Rows>> {
+pub(super) async fn open_writable(settings: &Settings) -> anyhow::Result<Arc<dyn Rows>> {
     match settings.store.kind {
         StoreKind::Embedded => Ok(embedded::open(Options::new(&settings.store.directory))?),
-        StoreKind::Cassandra => Ok(Scanner::open(settings).await?.1),
+        StoreKind::Cassandra => Ok(TableScanner::open(settings).await?.1),
     }
 }
 
-impl Scanner {
+impl TableScanner {
     /// Also returns the store, without decryption.
     pub async fn open(settings: &Settings) -> anyhow::Result<(Self, Arc<dyn Rows>)> {
         if settings.store.kind == StoreKind::Embedded {
@@ -44,11 +42,11 @@ impl Scanner {
             return Ok((Self::Embedded(store), rows));
         }
         let options = options(settings);
-        let (session, keyspace) = (connect::upkeep(&options).await?, options.keyspace.clone());
+        let (session, keyspace) = (connect::maintenance_session(&options).await?, options.keyspace.clone());
         let schema = schema::status(&session, &keyspace).await?;
         ensure!(schema.is_usable(), "keyspace {keyspace}: {schema}");
-        let rows = Cassandra::open(SystemRuntime::start(), options, unchecked());
-        rows.reachable().await;
+        let rows = Cassandra::open(SystemRuntime::start(), options, no_check());
+        rows.wait_until_available().await;
         Ok((Self::Cassandra(Box::new(session), keyspace), rows))
     }
 
@@ -87,7 +85,7 @@ async fn scan<'a>(
     keyspace: &str,
     table: Table,
 ) -> anyhow::Result<LocalBoxStream<'a, anyhow::Result<ScannedRow>>> {
-    let (name, p, c) = columns(table);
+    let (name, p, c) = table_and_key_names(table);
     let text = format!(
         "SELECT {p}, {c}, body, WRITETIME(body) FROM {keyspace}.{name} WHERE token({p}) >= ? AND token({p}) <= ?"
     );
@@ -100,16 +98,22 @@ async fn scan<'a>(
         table,
         Table::Heads | Table::Journal | Table::ActiveSessions | Table::Wakeups | Table::Workbins
     );
-    let ranges = stream::iter(token_ranges(if is_mostly_deleted { RANGES } else { 16 })).map(move |range| {
-        let pages = session.execute_iter(query.clone(), range);
-        async move {
-            anyhow::Ok(
-                pages.await?.rows_stream::<(Vec<u8>, Vec<u8>, Vec<u8>, i64)>()?.err_into::<anyhow::Error>(),
-            )
-        }
-    });
-    let rows = ranges.buffer_unordered(CONCURRENCY).try_flatten().map_ok(|(p, c, value, timestamp)| {
-        ScannedRow { partition: p.into(), clustering: c.into(), value: value.into(), timestamp }
-    });
+    let ranges = stream::iter(token_ranges(if is_mostly_deleted { TOKEN_RANGE_COUNT } else { 16 })).map(
+        move |range| {
+            let pages = session.execute_iter(query.clone(), range);
+            async move {
+                anyhow::Ok(
+                    pages
+                        .await?
+                        .rows_stream::<(Vec<u8>, Vec<u8>, Vec<u8>, i64)>()?
+                        .err_into::<anyhow::Error>(),
+                )
+            }
+        },
+    );
+    let rows =
+        ranges.buffer_unordered(CONCURRENT_RANGE_READS).try_flatten().map_ok(|(p, c, value, timestamp)| {
+            ScannedRow { partition: p.into(), clustering: c.into(), value: value.into(), timestamp }
+        });
     Ok(rows.boxed_local())
 }

@@ -7,7 +7,7 @@ use super::{
     finish, get, post, start,
 };
 use crate::support::Agent;
-use crate::support::node::{KEY, Plan};
+use crate::support::node::{API_KEY, NodePlan};
 use crate::support::wait::until;
 
 type Route = (&'static str, String, Value);
@@ -30,11 +30,11 @@ fn writes(contact: &str, other: &str) -> Vec<Route> {
 }
 
 /// Sends each request, and expects the error code, or success if it is empty.
-async fn expect(caller: &Agent, routes: &[Route], (query, version): (&str, &str), code: &str) {
+async fn expect_on_routes(caller: &Agent, routes: &[Route], (query, version): (&str, &str), code: &str) {
     for (method, path, body) in routes {
         let request = caller.request(method, &format!("{path}{query}")).header("if-match", version);
         let answer = if body.is_null() { request } else { request.json(body) }.send().await;
-        assert_eq!(answer.code(), code, "{method} {path}{query}: {}", answer.text);
+        assert_eq!(answer.error_code(), code, "{method} {path}{query}: {}", answer.text);
         assert_eq!(answer.status < 300, code.is_empty(), "{method} {path}{query}");
     }
 }
@@ -62,26 +62,26 @@ async fn each_route_checks_the_role_and_the_unit() {
     let all = [&reads[..], &writes, &of_session, &general].concat();
     let [other, audit, admin, visitor] =
         [OTHER_KEY, AUDIT_KEY, ADMIN_KEY, &chat.token].map(|token| Agent::with_token(&node, token));
-    expect(&visitor, &all, plain, "token_bad").await;
-    expect(&admin, &all, plain, "not_allowed").await;
+    expect_on_routes(&visitor, &all, plain, "token_bad").await;
+    expect_on_routes(&admin, &all, plain, "not_allowed").await;
 
-    expect(&other, &[&reads[..], &writes].concat(), plain, "no_contact").await;
-    expect(&other, &self::reads(&chat.session), plain, "no_contact").await;
-    expect(&other, &of_session, plain, "no_session").await;
+    expect_on_routes(&other, &[&reads[..], &writes].concat(), plain, "no_contact").await;
+    expect_on_routes(&other, &self::reads(&chat.session), plain, "no_contact").await;
+    expect_on_routes(&other, &of_session, plain, "no_session").await;
     assert_eq!(get(&other, search).await["contacts"], json!([]));
     assert_eq!(get(&other, &format!("/v1/records?contact_id={contact}")).await["records"], json!([]));
 
-    expect(&audit, &reads, plain, "").await;
-    expect(&audit, &writes, plain, "not_allowed").await;
-    expect(&audit, &of_session, plain, "no_session").await;
+    expect_on_routes(&audit, &reads, plain, "").await;
+    expect_on_routes(&audit, &writes, plain, "not_allowed").await;
+    expect_on_routes(&audit, &of_session, plain, "no_session").await;
     let transcript = format!("/v1/records/{}/transcript", chat.session);
     get(&audit, &transcript).await;
-    assert_eq!(other.request("GET", &transcript).send().await.code(), "no_session");
+    assert_eq!(other.request("GET", &transcript).send().await.error_code(), "no_session");
 
     let ann = Agent::sign_in(&node, "ann").await;
-    expect(&ann, &[&reads[..], &writes, &general[..1]].concat(), plain, "not_allowed").await;
-    expect(&ann, &of_session, plain, "not_in_session").await;
-    expect(&ann, &general[1..], plain, "").await;
+    expect_on_routes(&ann, &[&reads[..], &writes, &general[..1]].concat(), plain, "not_allowed").await;
+    expect_on_routes(&ann, &of_session, plain, "not_in_session").await;
+    expect_on_routes(&ann, &general[1..], plain, "").await;
     let found = get(&ann, search).await["contacts"][0].clone();
     assert_eq!((&found["contact_id"], &found["attributes"]), (&json!(contact), &Value::Null));
     for action in ["contact_read", "contact_search", "contact_edit", "contact_merge", "contact_identify"] {
@@ -100,48 +100,54 @@ async fn through_covers_one_whole_contact_until_the_conversation_stops() {
     let stranger = create(&staff, "stranger@example.com", json!({})).await;
     let duplicate = create(&staff, "duplicate@example.com", json!({})).await;
     let notes = format!("/v1/contacts/{contact}/notes");
-    let note = post(&staff, &notes, json!({"text": "By a supervisor"})).await.good()["note_id"].clone();
+    let note = post(&staff, &notes, json!({"text": "By a supervisor"})).await.ok_json()["note_id"].clone();
     let chat = customer(&node, "support", json!({"phone": "030 901820"})).await;
     assert_eq!(contact_of(&staff, &chat.session).await, contact);
     let ann = Agent::sign_in(&node, "ann").await;
     let ben = Agent::sign_in(&node, "ben").await;
-    let mut socket = ann.ready().await;
+    let mut socket = ann.go_ready().await;
     ann.accept(&mut socket, &chat.session).await;
 
     let query = format!("?through={}", chat.session);
-    let version = ann.request("GET", &format!("/v1/contacts/{contact}{query}")).send().await.tag;
+    let version = ann.request("GET", &format!("/v1/contacts/{contact}{query}")).send().await.etag;
     let through = (query.as_str(), version.as_str());
-    expect(&ann, &[reads(&contact), writes(&contact, &duplicate)].concat(), through, "").await;
-    expect(&ann, &[reads(&stranger), writes(&stranger, &duplicate)].concat(), through, "not_allowed").await;
-    expect(&ben, &reads(&contact), through, "not_in_session").await;
+    expect_on_routes(&ann, &[reads(&contact), writes(&contact, &duplicate)].concat(), through, "").await;
+    expect_on_routes(
+        &ann,
+        &[reads(&stranger), writes(&stranger, &duplicate)].concat(),
+        through,
+        "not_allowed",
+    )
+    .await;
+    expect_on_routes(&ben, &reads(&contact), through, "not_in_session").await;
     get(&ann, &format!("/v1/records/{}/transcript{query}", earlier.session)).await;
     let records = get(&ann, &format!("/v1/records{query}&contact_id={contact}")).await;
     assert_eq!(column(&records["records"], "/session"), [earlier.session.as_str()]);
     let foreign = ann.request("GET", &format!("/v1/records{query}&contact_id={stranger}")).send().await;
-    assert_eq!(foreign.code(), "not_allowed");
+    assert_eq!(foreign.error_code(), "not_allowed");
     let delete =
         ann.request("DELETE", &format!("{notes}/{}{query}", note.as_str().expect("an id"))).send().await;
-    assert_eq!(delete.code(), "not_allowed");
+    assert_eq!(delete.error_code(), "not_allowed");
 
     let identify = format!("/v1/sessions/{}/identify", chat.session);
-    post(&ann, &identify, json!({"contact_id": duplicate})).await.good();
-    expect(&ann, &reads(&contact), through, "not_allowed").await;
-    expect(&ann, &reads(&duplicate), through, "").await;
+    post(&ann, &identify, json!({"contact_id": duplicate})).await.ok_json();
+    expect_on_routes(&ann, &reads(&contact), through, "not_allowed").await;
+    expect_on_routes(&ann, &reads(&duplicate), through, "").await;
     finish(&staff, &chat, Some(&ann)).await;
-    expect(&ann, &reads(&duplicate), through, "session_stopped").await;
+    expect_on_routes(&ann, &reads(&duplicate), through, "session_stopped").await;
 }
 
 #[tokio::test]
 async fn a_shared_contact_shows_each_unit_only_its_own_history_and_notes() {
-    let node = Plan::new().center(&(center() + "[privacy]\nseparate_units = false\n")).start().await;
-    let staff = Agent::with_token(&node, KEY);
+    let node = NodePlan::new().center(&(center() + "[privacy]\nseparate_units = false\n")).start().await;
+    let staff = Agent::with_token(&node, API_KEY);
     let other = Agent::with_token(&node, OTHER_KEY);
     let ours = customer(&node, "support", json!({"email": "cleo@example.com", "order": "1"})).await;
     let contact = contact_of(&staff, &ours.session).await;
     let theirs = customer(&node, "other", json!({"email": "cleo@example.com", "order": "2"})).await;
     assert_eq!(contact_of(&other, &theirs.session).await, contact);
     let notes = format!("/v1/contacts/{contact}/notes");
-    let note = post(&other, &notes, json!({"text": "Theirs"})).await.good()["note_id"].clone();
+    let note = post(&other, &notes, json!({"text": "Theirs"})).await.ok_json()["note_id"].clone();
     staff.request("DELETE", &format!("{notes}/{}", note.as_str().expect("an id"))).send().await;
     assert_eq!(get(&staff, &notes).await["notes"], json!([]));
     assert_eq!(column(&get(&other, &notes).await["notes"], "/text"), ["Theirs"]);

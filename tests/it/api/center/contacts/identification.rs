@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::{IDENTITY_KEY, column, contact_of, customer, expect_history, finish, get, post, start};
 use crate::support::customer::texts;
-use crate::support::node::{KEY, Plan};
+use crate::support::node::{API_KEY, NodePlan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -37,7 +37,10 @@ async fn a_returning_customer_has_one_history_across_services_and_in_records() {
     let page = get(&staff, &history).await;
     let next = get(&staff, &format!("{history}&cursor={}", page["cursor"].as_str().expect("more"))).await;
     assert_eq!(column(&next["entries"], "/record/session"), [first.session.as_str()]);
-    assert_eq!(staff.request("GET", &format!("{history}&cursor=x")).send().await.code(), "malformed_query");
+    assert_eq!(
+        staff.request("GET", &format!("{history}&cursor=x")).send().await.error_code(),
+        "malformed_query"
+    );
 
     let profile = get(&staff, &format!("/v1/contacts/{contact}")).await;
     assert_eq!(profile["conversation_attributes"]["name"], "Cleo Park");
@@ -51,7 +54,7 @@ async fn a_returning_customer_has_one_history_across_services_and_in_records() {
     let csv = staff.request("GET", &format!("/v1/records?contact_id={contact}&format=csv")).send().await.text;
     assert!(csv.contains(",messages,identity,contact,contact_id"), "{csv}");
     assert_eq!(csv.matches(&contact).count(), 2, "{csv}");
-    assert_eq!(staff.request("GET", "/v1/records?contact_id=x").send().await.code(), "malformed_query");
+    assert_eq!(staff.request("GET", "/v1/records?contact_id=x").send().await.error_code(), "malformed_query");
 }
 
 #[tokio::test]
@@ -77,7 +80,7 @@ async fn a_flow_knows_a_verified_customer_and_reveals_nothing_for_a_typed_identi
     let address = json!({"email": "cleo@example.com"});
     let first = signed_in_customer(&node, "cleo", address.clone()).await;
     let contact = contact_of(&staff, &first.session).await;
-    ann.accept(&mut ann.ready().await, &first.session).await;
+    ann.accept(&mut ann.go_ready().await, &first.session).await;
     finish(&staff, &first, Some(&ann)).await;
     assert_eq!(get(&staff, &format!("/v1/contacts/{contact}")).await["tags"], json!(["vip"]));
     until("the stored record", || async {
@@ -104,8 +107,8 @@ async fn a_flows_tag_reaches_the_contacts_other_open_conversation() {
         "[service.account]\nunit = 'demo'\nqueue = 'support'\nidentity_realm = 'portal'\n\
          identity_key = '{IDENTITY_KEY}'\n"
     );
-    let node = Plan::new().center(&(super::center() + &service)).start().await;
-    let staff = Agent::with_token(&node, KEY);
+    let node = NodePlan::new().center(&(super::center() + &service)).start().await;
+    let staff = Agent::with_token(&node, API_KEY);
     let first =
         Customer::create_with(&node, &json!({"service": "account", "identity": identity("cleo")})).await;
     contact_of(&staff, &first.session).await;
@@ -128,14 +131,14 @@ async fn an_identifier_that_arrives_as_userdata_links_the_conversation() {
     let contact = contact_of(&staff, &known.session).await;
     let late = customer(&node, "support", json!({"email": "not an address"})).await;
     let body = json!({"set": {"customer.email": "cleo@example.com"}});
-    late.request("POST", "/data").json(&body).send().await.good();
+    late.request("POST", "/data").json(&body).send().await.ok_json();
     assert_eq!(contact_of(&staff, &late.session).await, contact);
 }
 
 #[tokio::test]
 async fn records_written_at_level_2_are_linked_after_the_migration() {
-    let node = Plan::new().migrated_from_level_2().start().await;
-    let staff = Agent::with_token(&node, KEY);
+    let node = NodePlan::new().migrated_from_level_2().start().await;
+    let staff = Agent::with_token(&node, API_KEY);
     until("the backfill", || async {
         node.log().contains("the contact backfill has finished").then_some(())
     })
@@ -165,7 +168,7 @@ async fn crm_links_encode_their_values_and_are_omitted_without_one() {
 
     let guest = customer(&node, "support", json!({})).await;
     let body = json!({"identifiers": [{"kind": "customer", "value": "42"}]});
-    post(&staff, &format!("/v1/sessions/{}/identify", guest.session), body).await.good();
+    post(&staff, &format!("/v1/sessions/{}/identify", guest.session), body).await.ok_json();
     let found = get(&staff, &links(&guest)).await;
     assert_eq!(found["links"][0]["url"], "https://crm.example.com/accounts/42?from=support");
     assert_eq!(found["verified"], true);
@@ -176,8 +179,8 @@ async fn the_csv_has_the_address_that_a_flow_asked_for_until_it_is_redacted() {
     let flow = "[service.ask]\nunit = 'demo'\nqueue = 'support'\nflow = 'ask'\n\
                 [[flow.ask]]\nstep = 'email'\nask = 'Your email?'\nsave = 'customer.email'\n\
                 [[flow.ask]]\nstep = 'agent'\nqueue = 'support'\n";
-    let node = Plan::new().center(&(super::center() + flow)).start().await;
-    let staff = Agent::with_token(&node, KEY);
+    let node = NodePlan::new().center(&(super::center() + flow)).start().await;
+    let staff = Agent::with_token(&node, API_KEY);
     let is_listed = async || {
         let csv = staff.request("GET", "/v1/records?format=csv").send().await.text;
         csv.contains(r#"""email"":""cleo@example.com"""#)
@@ -186,12 +189,14 @@ async fn the_csv_has_the_address_that_a_flow_asked_for_until_it_is_redacted() {
     for (attributes, ends) in [(json!({}), true), (json!({"phone": "030 901820"}), false)] {
         let chat = customer(&node, "ask", attributes).await;
         greeting(&chat).await;
-        let seq = chat.send("answer", "cleo@example.com").await.good()["seq"].clone();
+        let seq = chat.send("answer", "cleo@example.com").await.ok_json()["seq"].clone();
         if ends {
             finish(&staff, &chat, None).await;
         }
         until("the address", || async { is_listed().await.then_some(()) }).await;
-        post(&staff, &format!("/v1/sessions/{}/messages/{seq}/redact", chat.session), json!({})).await.good();
+        post(&staff, &format!("/v1/sessions/{}/messages/{seq}/redact", chat.session), json!({}))
+            .await
+            .ok_json();
         assert!(!is_listed().await);
     }
 }

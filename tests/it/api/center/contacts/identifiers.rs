@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::json;
 
-use super::search::{add, found};
+use super::search::{add_contact, found};
 use super::{contact_of, customer, get, post, start};
 use crate::support::wait::until;
 
@@ -14,12 +14,12 @@ async fn placeholders_do_not_link_unrelated_customers() {
     let numbers = ["n/a", "none", "?", "-", "000", "(null)", "k. A.", "XXX", "4,91512E+11"];
     for (case, number) in numbers.into_iter().enumerate() {
         let address = |name: &str| format!("{name}{case}@example.com");
-        let known = add(&staff, "Ida", &[("customer", number), ("email", &address("ida"))]).await;
+        let known = add_contact(&staff, "Ida", &[("customer", number), ("email", &address("ida"))]).await;
         let chat = customer(&node, "support", json!({"customer": number, "email": address("jo")})).await;
         assert_ne!(contact_of(&staff, &chat.session).await, known, "{number}");
     }
-    let ida = add(&staff, "Ida", &[("email", "na@na.com"), ("phone", "0171 3920071")]).await;
-    assert_ne!(add(&staff, "Jo", &[("email", "na@na.com"), ("phone", "0171 3920072")]).await, ida);
+    let ida = add_contact(&staff, "Ida", &[("email", "na@na.com"), ("phone", "0171 3920071")]).await;
+    assert_ne!(add_contact(&staff, "Jo", &[("email", "na@na.com"), ("phone", "0171 3920072")]).await, ida);
 }
 
 #[tokio::test]
@@ -35,15 +35,18 @@ async fn a_request_with_only_a_placeholder_gets_a_contact_of_its_own() {
         ] {
             body["id"] = json!(format!("request-{}", contacts.len()));
             body["identifiers"] = json!([{"kind": kind, "value": value}]);
-            let contact = post(&staff, path, body.clone()).await.good()["contact_id"].clone();
-            assert_eq!(post(&staff, path, body).await.good()["contact_id"], contact, "a retry of {path}");
+            let contact = post(&staff, path, body.clone()).await.ok_json()["contact_id"].clone();
+            assert_eq!(post(&staff, path, body).await.ok_json()["contact_id"], contact, "a retry of {path}");
             let contact = contact.as_str().expect("an id").to_owned();
             assert_eq!(get(&staff, &format!("/v1/contacts/{contact}")).await["duplicates"], json!([]));
             assert!(contacts.insert(contact), "{value} joins two people in {path}");
         }
     }
     assert_eq!(found(&staff, "/v1/contacts", "ida").await.len(), 3);
-    assert_eq!(post(&staff, "/v1/contacts", json!({"identifiers": []})).await.code(), "malformed_field");
+    assert_eq!(
+        post(&staff, "/v1/contacts", json!({"identifiers": []})).await.error_code(),
+        "malformed_field"
+    );
 }
 
 #[tokio::test]
@@ -53,7 +56,7 @@ async fn words_in_place_of_a_customer_number_do_not_outweigh_an_address() {
         let chat = customer(&node, "support", json!({"customer": number, "email": address})).await;
         contact_of(&staff, &chat.session).await
     };
-    let known = add(&staff, "Kim", &[("customer", "kimlee"), ("email", "kim@example.com")]).await;
+    let known = add_contact(&staff, "Kim", &[("customer", "kimlee"), ("email", "kim@example.com")]).await;
     assert_ne!(chat("no idea", "ida@example.com").await, chat("no idea", "jo@example.com").await);
     assert_eq!(chat("no idea", "kim@example.com").await, known);
     assert_eq!(chat("kimlee", "new@example.com").await, known, "staff entered this one");
@@ -91,7 +94,7 @@ async fn all_forms_of_an_identifier_lead_to_one_contact() {
         ("phone", "+49491713920057", "491713920057"),
         ("phone", "+49447400123457", "447400123457"),
     ] {
-        let contact = add(&staff, "Ida", &[(kind, stored)]).await;
+        let contact = add_contact(&staff, "Ida", &[(kind, stored)]).await;
         assert_eq!(found(&staff, "/v1/contacts", typed).await, [contact.as_str()], "{typed}");
         let chat = customer(&node, "support", json!({kind: typed})).await;
         assert_eq!(contact_of(&staff, &chat.session).await, contact, "{typed}");
@@ -109,7 +112,7 @@ async fn similar_identifiers_stay_apart() {
         ("phone", "+54 11 5550-1987", "+54 9 11 5550-1987"),
         ("phone", "+1 512 345 6789", "15123456789"),
     ] {
-        let first = add(&staff, "Ida", &[(kind, one)]).await;
-        assert_ne!(add(&staff, "Jo", &[(kind, other)]).await, first, "{other}");
+        let first = add_contact(&staff, "Ida", &[(kind, one)]).await;
+        assert_ne!(add_contact(&staff, "Jo", &[(kind, other)]).await, first, "{other}");
     }
 }

@@ -11,8 +11,8 @@ mod units;
 
 use serde_json::{Value, json};
 
-use crate::support::http::Answer;
-use crate::support::node::{self, KEY, Plan};
+use crate::support::http::HttpResponse;
+use crate::support::node::{self, API_KEY, NodePlan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -93,8 +93,8 @@ fn center() -> String {
 
 /// A node, and a supervisor's key in the unit `demo`.
 async fn start() -> (Node, Agent) {
-    let node = Plan::new().center(&center()).start().await;
-    let supervisor = Agent::with_token(&node, KEY);
+    let node = NodePlan::new().center(&center()).start().await;
+    let supervisor = Agent::with_token(&node, API_KEY);
     (node, supervisor)
 }
 
@@ -103,10 +103,10 @@ async fn customer(node: &Node, service: &str, attributes: Value) -> Customer {
 }
 
 async fn get(caller: &Agent, path: &str) -> Value {
-    caller.request("GET", path).send().await.good()
+    caller.request("GET", path).send().await.ok_json()
 }
 
-async fn post(caller: &Agent, path: &str, body: Value) -> Answer {
+async fn post(caller: &Agent, path: &str, body: Value) -> HttpResponse {
     caller.request("POST", path).json(&body).send().await
 }
 
@@ -123,8 +123,8 @@ async fn contact_of(staff: &Agent, session: &str) -> String {
 async fn finish(staff: &Agent, customer: &Customer, agent: Option<&Agent>) {
     let path = format!("/v1/sessions/{}", customer.session);
     match agent {
-        Some(agent) => post(agent, &format!("{path}/conclude"), json!({})).await.good(),
-        None => post(staff, &format!("{path}/close"), json!({})).await.good(),
+        Some(agent) => post(agent, &format!("{path}/conclude"), json!({})).await.ok_json(),
+        None => post(staff, &format!("{path}/close"), json!({})).await.ok_json(),
     };
     until("the stop", || async { (get(staff, &path).await["state"] == "stopped").then_some(()) }).await;
 }
@@ -133,10 +133,9 @@ fn email(address: &str) -> Value {
     json!([{"kind": "email", "value": address}])
 }
 
-/// Creates a contact and returns its id.
 async fn create(staff: &Agent, address: &str, attributes: Value) -> String {
     let body = json!({"identifiers": email(address), "attributes": attributes});
-    post(staff, "/v1/contacts", body).await.good()["contact_id"].as_str().expect("an id").to_owned()
+    post(staff, "/v1/contacts", body).await.ok_json()["contact_id"].as_str().expect("an id").to_owned()
 }
 
 /// One field of each element of a list.
@@ -145,7 +144,6 @@ fn column(list: &Value, pointer: &str) -> Vec<String> {
     fields.map(str::to_owned).collect()
 }
 
-/// Waits until a contact's history lists exactly these conversations.
 async fn expect_history(staff: &Agent, contact: &str, sessions: &[&str]) {
     until("the contact's history", || async {
         let history = staff.request("GET", &format!("/v1/contacts/{contact}/history")).send().await;

@@ -7,15 +7,14 @@ use super::{
     finish, get, post, start,
 };
 use crate::support::http::http_request;
-use crate::support::node::{KEY, Plan};
+use crate::support::node::{API_KEY, NodePlan};
 use crate::support::wait::until;
 use crate::support::{Agent, Node, Socket};
 
-/// The password of all tests, at the lowest cost.
-const HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
+const CHEAP_PASSWORD_HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
 
 async fn code(caller: &Agent, path: &str) -> String {
-    caller.request("GET", path).send().await.code()
+    caller.request("GET", path).send().await.error_code()
 }
 
 async fn listed(caller: &Agent, query: &str) -> Vec<String> {
@@ -24,20 +23,22 @@ async fn listed(caller: &Agent, query: &str) -> Vec<String> {
 
 async fn closed(node: &Node, attributes: Value) -> String {
     let chat = customer(node, "sales", attributes).await;
-    finish(&Agent::with_token(node, KEY), &chat, None).await;
+    finish(&Agent::with_token(node, API_KEY), &chat, None).await;
     chat.session
 }
 
 async fn held(node: &Node, attributes: Value) -> (Agent, String, Socket) {
     let ann = Agent::sign_in(node, "ann").await;
     let chat = customer(node, "support", attributes).await;
-    let mut socket = ann.ready().await;
+    let mut socket = ann.go_ready().await;
     ann.accept(&mut socket, &chat.session).await;
     (ann, chat.session, socket)
 }
 
 fn account(name: &str, roles: &str) -> String {
-    format!("[agent.{name}]\nnick = '{name}'\nunits = ['demo']\nroles = {roles}\npassword_hash = '{HASH}'\n")
+    format!(
+        "[agent.{name}]\nnick = '{name}'\nunits = ['demo']\nroles = {roles}\npassword_hash = '{CHEAP_PASSWORD_HASH}'\n"
+    )
 }
 
 #[tokio::test]
@@ -87,7 +88,7 @@ async fn a_typed_identifier_opens_no_contact_of_another_unit() {
     ];
     for (address, path, body) in requests {
         let ours = create(&staff, address, json!({"plan": "gold"})).await;
-        if let Some(session) = post(&other, path, body).await.good()["session"].as_str() {
+        if let Some(session) = post(&other, path, body).await.ok_json()["session"].as_str() {
             contact_of(&other, session).await;
         }
         assert_eq!(code(&other, &format!("/v1/contacts/{ours}")).await, "no_contact", "{path}");
@@ -107,7 +108,7 @@ async fn a_unit_that_reads_a_contact_finds_it_without_changing_it() {
     let contact = create(&staff, "a@example.com", json!({})).await;
     assert_eq!(create(&audit, "a@example.com", json!({})).await, contact);
     assert_eq!(
-        post(&audit, &format!("/v1/contacts/{contact}/notes"), json!({"text": "A"})).await.code(),
+        post(&audit, &format!("/v1/contacts/{contact}/notes"), json!({"text": "A"})).await.error_code(),
         "not_allowed"
     );
 }
@@ -115,9 +116,9 @@ async fn a_unit_that_reads_a_contact_finds_it_without_changing_it() {
 #[tokio::test]
 async fn an_agent_learns_nothing_of_a_contact_by_creating_a_chat_with_its_address() {
     let keys = center().replace("roles = [\"admin\"]", "roles = [\"agent\"]");
-    for plan in [Plan::new(), Plan::new().at_level_6()] {
+    for plan in [NodePlan::new(), NodePlan::new().at_level_6()] {
         let node = plan.center(&keys).start().await;
-        let staff = Agent::with_token(&node, KEY);
+        let staff = Agent::with_token(&node, API_KEY);
         let attributes = json!({"email": "cleo@example.com"});
         let (ann, earlier, _socket) = held(&node, attributes.clone()).await;
         let path = format!("/v1/contacts/{}", contact_of(&staff, &earlier).await);
@@ -127,8 +128,8 @@ async fn an_agent_learns_nothing_of_a_contact_by_creating_a_chat_with_its_addres
             .json(&json!({"add_tags": ["vip"]}))
             .send()
             .await
-            .good();
-        post(&ann, &format!("/v1/sessions/{earlier}/conclude"), json!({})).await.good();
+            .ok_json();
+        post(&ann, &format!("/v1/sessions/{earlier}/conclude"), json!({})).await.ok_json();
         until("the record", || async {
             listed(&staff, "state=closed").await.contains(&earlier).then_some(())
         })
@@ -138,7 +139,7 @@ async fn an_agent_learns_nothing_of_a_contact_by_creating_a_chat_with_its_addres
         let key = Agent::with_token(&node, ADMIN_KEY);
         for (creator, may_read) in [(&ben, false), (&key, false), (&staff, true)] {
             let body = json!({"service": "sales", "contact": attributes});
-            let created = post(creator, "/v1/sessions", body).await.good();
+            let created = post(creator, "/v1/sessions", body).await.ok_json();
             let events = format!("/v1/sessions/{}/events", created["session"].as_str().expect("an id"));
             let link = until("the link", || async {
                 let page = get(&staff, &events).await;
@@ -162,7 +163,7 @@ async fn an_agent_who_finds_a_contact_adds_no_identifier_to_it() {
         json!([{"kind": "email", "value": "vera@example.com"}, {"kind": "phone", "value": "+4930901820"}]);
     for (caller, count) in [(&Agent::sign_in(&node, "ann").await, 1), (&staff, 2)] {
         assert_eq!(
-            post(caller, "/v1/contacts", json!({"identifiers": both})).await.good()["contact_id"],
+            post(caller, "/v1/contacts", json!({"identifiers": both})).await.ok_json()["contact_id"],
             contact
         );
         let profile = get(&staff, &format!("/v1/contacts/{contact}")).await;
@@ -173,7 +174,7 @@ async fn an_agent_who_finds_a_contact_adds_no_identifier_to_it() {
 #[tokio::test]
 async fn the_role_admin_neither_reads_nor_enters_a_conversation() {
     let accounts = account("root", "['admin']") + &account("both", "['agent', 'admin']");
-    let node = Plan::new().center(&(center() + &accounts)).start().await;
+    let node = NodePlan::new().center(&(center() + &accounts)).start().await;
     let past = closed(&node, json!({})).await;
     let open = customer(&node, "support", json!({})).await.session;
     let callers = [
@@ -193,7 +194,7 @@ async fn the_role_admin_neither_reads_nor_enters_a_conversation() {
 #[tokio::test]
 async fn an_agent_key_reads_a_closed_conversation_only_if_it_acted_in_it() {
     let node =
-        Plan::new().center(&center().replace("roles = [\"admin\"]", "roles = [\"agent\"]")).start().await;
+        NodePlan::new().center(&center().replace("roles = [\"admin\"]", "roles = [\"agent\"]")).start().await;
     let key = Agent::with_token(&node, ADMIN_KEY);
     for (writes, error) in [(false, "no_session"), (true, "")] {
         let chat = customer(&node, "support", json!({})).await;
@@ -201,9 +202,9 @@ async fn an_agent_key_reads_a_closed_conversation_only_if_it_acted_in_it() {
         if writes {
             post(&key, &format!("/v1/sessions/{}/messages", chat.session), json!({"text": "Hi"}))
                 .await
-                .good();
+                .ok_json();
         }
-        finish(&Agent::with_token(&node, KEY), &chat, None).await;
+        finish(&Agent::with_token(&node, API_KEY), &chat, None).await;
         for route in ["sessions", "records"] {
             assert_eq!(code(&key, &format!("/v1/{route}/{}/transcript", chat.session)).await, error);
         }
@@ -212,7 +213,7 @@ async fn an_agent_key_reads_a_closed_conversation_only_if_it_acted_in_it() {
 
 #[tokio::test]
 async fn a_bot_cannot_search_contacts() {
-    let node = Plan::new().center(&(center() + &account("robot", "['bot']"))).start().await;
+    let node = NodePlan::new().center(&(center() + &account("robot", "['bot']"))).start().await;
     assert_eq!(code(&Agent::sign_in(&node, "robot").await, "/v1/contacts?q=cleo").await, "not_allowed");
 }
 
@@ -223,7 +224,7 @@ async fn an_agent_sees_no_attributes_of_a_duplicate() {
         json!([{"kind": "email", "value": "twin@example.com"}, {"kind": "phone", "value": "+4930901820"}]);
     post(&staff, "/v1/contacts", json!({"identifiers": identifiers, "attributes": {"plan": "gold"}}))
         .await
-        .good();
+        .ok_json();
     let (ann, own, _socket) = held(&node, json!({"email": "cleo@example.com", "phone": "+4930901820"})).await;
     let path = format!("/v1/contacts/{}?through={own}", contact_of(&staff, &own).await);
     assert_eq!(get(&staff, &path).await["duplicates"][0]["attributes"]["plan"], "gold");
@@ -236,7 +237,7 @@ async fn an_unknown_sign_in_name_is_not_logged() {
     let node = Node::start().await;
     let body = json!({"agent": "my-secret-password", "password": "x"});
     assert_eq!(
-        http_request("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.status,
+        http_request("POST", &format!("{}/v1/sign-in", node.staff_url())).json(&body).send().await.status,
         401
     );
     let find = || node.log().lines().find(|line| line.contains("sign_in")).map(str::to_owned);

@@ -3,16 +3,16 @@
 use serde_json::{Value, json};
 
 use super::{OTHER_KEY, column, contact_of, finish, get, post, start};
-use crate::support::node::{KEY, Plan};
+use crate::support::node::{API_KEY, NodePlan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 /// Finds or creates a contact, and returns its id.
-pub(super) async fn add(staff: &Agent, name: &str, identifiers: &[(&str, &str)]) -> String {
+pub(super) async fn add_contact(staff: &Agent, name: &str, identifiers: &[(&str, &str)]) -> String {
     let identifiers: Vec<Value> =
         identifiers.iter().map(|(kind, value)| json!({"kind": kind, "value": value})).collect();
     let body = json!({"identifiers": identifiers, "attributes": {"name": name}});
-    post(staff, "/v1/contacts", body).await.good()["contact_id"].as_str().expect("an id").to_owned()
+    post(staff, "/v1/contacts", body).await.ok_json()["contact_id"].as_str().expect("an id").to_owned()
 }
 
 fn with_query(path: &str, typed: &str) -> String {
@@ -31,7 +31,7 @@ async fn history(staff: &Agent, typed: &str) -> Vec<String> {
 }
 
 /// An indexed conversation in which the customer gives only an email address.
-async fn chat(node: &Node, staff: &Agent, address: &str, text: &str) -> String {
+async fn indexed_chat(node: &Node, staff: &Agent, address: &str, text: &str) -> String {
     let body = json!({"service": "support", "nick": "Sky", "text": text, "contact": {"email": address}});
     let customer = Customer::create_with(node, &body).await;
     contact_of(staff, &customer.session).await;
@@ -56,7 +56,7 @@ async fn names_are_found_without_accents_and_by_their_start() {
         ("أَحْمَد 🌻", &["احمد", "🌻"], &["🌵"]),
     ];
     for (number, (name, hits, misses)) in cases.into_iter().enumerate() {
-        let contact = add(&staff, name, &[("email", &format!("p{number}@example.com"))]).await;
+        let contact = add_contact(&staff, name, &[("email", &format!("p{number}@example.com"))]).await;
         for path in ["/v1/contacts", "/v1/admin/contacts"] {
             for typed in hits {
                 assert_eq!(found(&staff, path, typed).await, [contact.as_str()], "{typed}");
@@ -72,9 +72,9 @@ async fn names_are_found_without_accents_and_by_their_start() {
 async fn whole_words_come_before_prefixes() {
     let (_node, staff) = start().await;
     for number in 1..=55 {
-        add(&staff, "Annabel Roth", &[("customer", &format!("a{number}"))]).await;
+        add_contact(&staff, "Annabel Roth", &[("customer", &format!("a{number}"))]).await;
     }
-    let ann = add(&staff, "Änn Roth", &[("customer", "b1")]).await;
+    let ann = add_contact(&staff, "Änn Roth", &[("customer", "b1")]).await;
     let all = found(&staff, "/v1/contacts", "ann").await;
     assert_eq!((all.len(), &all[0]), (50, &ann));
 }
@@ -88,8 +88,8 @@ async fn a_conversation_is_found_by_its_contact_within_the_callers_rights() {
         ("phone", "+491713920061"),
         ("customer", "KD-31-0077"),
     ];
-    let contact = add(&staff, "Renée Vogt", &identifiers).await;
-    let session = chat(&node, &staff, "rv@example.com", "toaster").await;
+    let contact = add_contact(&staff, "Renée Vogt", &identifiers).await;
+    let session = indexed_chat(&node, &staff, "rv@example.com", "toaster").await;
     let other = Agent::with_token(&node, OTHER_KEY);
     let agent = Agent::sign_in(&node, "ann").await;
     for typed in [
@@ -122,16 +122,17 @@ async fn a_conversation_is_found_by_its_contact_within_the_callers_rights() {
 #[tokio::test]
 async fn the_history_follows_merges_links_and_erasures() {
     let (node, staff) = start().await;
-    let vogt = add(&staff, "Vogt", &[("email", "vogt@example.org"), ("email", "one@example.com")]).await;
-    let roth = add(&staff, "Roth", &[("email", "two@example.com")]).await;
-    let session = chat(&node, &staff, "one@example.com", "toaster").await;
+    let vogt =
+        add_contact(&staff, "Vogt", &[("email", "vogt@example.org"), ("email", "one@example.com")]).await;
+    let roth = add_contact(&staff, "Roth", &[("email", "two@example.com")]).await;
+    let session = indexed_chat(&node, &staff, "one@example.com", "toaster").await;
     let counts = async || (history(&staff, "vogt").await.len(), history(&staff, "roth").await.len());
     assert_eq!(counts().await, (1, 0));
-    post(&staff, &format!("/v1/contacts/{roth}/merge"), json!({"from": vogt})).await.good();
+    post(&staff, &format!("/v1/contacts/{roth}/merge"), json!({"from": vogt})).await.ok_json();
     assert_eq!(counts().await, (1, 1));
-    post(&staff, &format!("/v1/contacts/{roth}/split"), json!({"member": vogt})).await.good();
+    post(&staff, &format!("/v1/contacts/{roth}/split"), json!({"member": vogt})).await.ok_json();
     assert_eq!(counts().await, (1, 0));
-    post(&staff, &format!("/v1/sessions/{session}/identify"), json!({"contact_id": roth})).await.good();
+    post(&staff, &format!("/v1/sessions/{session}/identify"), json!({"contact_id": roth})).await.ok_json();
     assert_eq!(counts().await, (0, 1));
 
     let body = json!({"contact_id": roth, "reference": "case-1", "confirmed_count": 1});
@@ -141,7 +142,7 @@ async fn the_history_follows_merges_links_and_erasures() {
         .json(&body)
         .send()
         .await
-        .good();
+        .ok_json();
     until("the erasure", || async { found(&staff, "/v1/contacts", "rot").await.is_empty().then_some(()) })
         .await;
     assert_eq!(counts().await, (0, 0));
@@ -150,7 +151,7 @@ async fn the_history_follows_merges_links_and_erasures() {
 #[tokio::test]
 async fn a_reference_is_found_with_any_separators() {
     let (node, staff) = start().await;
-    let session = chat(&node, &staff, "one@example.com", "See RE-2031-00982 and GS203100417").await;
+    let session = indexed_chat(&node, &staff, "one@example.com", "See RE-2031-00982 and GS203100417").await;
     for typed in ["RE203100982", "GS-2031-00417", "GS 2031 00417"] {
         assert_eq!(history(&staff, typed).await, [session.as_str()], "{typed}");
     }
@@ -160,9 +161,10 @@ async fn a_reference_is_found_with_any_separators() {
 async fn all_searches_accept_digraphs_titles_and_a_name_with_an_identifier() {
     let (node, staff) = start().await;
     let contact =
-        add(&staff, "Jürgen Müller", &[("email", "jm@example.com"), ("phone", "+491713920010")]).await;
-    let other = add(&staff, "Anna Koehler", &[("email", "ak@example.com")]).await;
-    let session = chat(&node, &staff, "jm@example.com", "Toaster für Schröder und Baecker").await;
+        add_contact(&staff, "Jürgen Müller", &[("email", "jm@example.com"), ("phone", "+491713920010")])
+            .await;
+    let other = add_contact(&staff, "Anna Koehler", &[("email", "ak@example.com")]).await;
+    let session = indexed_chat(&node, &staff, "jm@example.com", "Toaster für Schröder und Baecker").await;
     for typed in [
         "Mueller",
         "Juergen Müller",
@@ -192,10 +194,10 @@ async fn all_searches_accept_digraphs_titles_and_a_name_with_an_identifier() {
 #[tokio::test]
 async fn a_filter_on_an_identifier_finds_the_conversations_of_its_contact() {
     let (node, staff) = start().await;
-    add(&staff, "Lena", &[("email", "lena@example.com"), ("phone", "+491713920099")]).await;
-    let older = chat(&node, &staff, "lena@example.com", "toaster").await;
-    let newer = chat(&node, &staff, "Lena@Example.com", "blender").await;
-    chat(&node, &staff, "other@example.com", "kettle").await;
+    add_contact(&staff, "Lena", &[("email", "lena@example.com"), ("phone", "+491713920099")]).await;
+    let older = indexed_chat(&node, &staff, "lena@example.com", "toaster").await;
+    let newer = indexed_chat(&node, &staff, "Lena@Example.com", "blender").await;
+    indexed_chat(&node, &staff, "other@example.com", "kettle").await;
     let listed = async |who: &Agent, query: &str| {
         column(&get(who, &format!("/v1/records?{query}")).await["records"], "/session")
     };
@@ -222,11 +224,11 @@ async fn every_search_finds_a_phone_number_without_its_country_code() {
     let mut identifiers = numbers.map(|number| ("phone", number)).to_vec();
     identifiers.push(("email", "rv@example.com"));
     let text = super::center().replace("phone_region = \"DE\"", "");
-    let node = Plan::new().center(&text).start().await;
-    let staff = Agent::with_token(&node, KEY);
+    let node = NodePlan::new().center(&text).start().await;
+    let staff = Agent::with_token(&node, API_KEY);
     let other = Agent::with_token(&node, OTHER_KEY);
-    let contact = add(&staff, "Vogt", &identifiers).await;
-    let session = chat(&node, &staff, "rv@example.com", "toaster").await;
+    let contact = add_contact(&staff, "Vogt", &identifiers).await;
+    let session = indexed_chat(&node, &staff, "rv@example.com", "toaster").await;
     let by_phone = async |caller: &Agent, typed: &str| {
         column(&get(caller, &format!("/v1/contacts?phone={typed}")).await["contacts"], "/contact_id")
     };
@@ -241,7 +243,7 @@ async fn every_search_finds_a_phone_number_without_its_country_code() {
         let page = get(&staff, &format!("/v1/records?contact.phone={typed}")).await;
         assert_eq!(column(&page["records"], "/session"), [session.as_str()], "{typed}");
     }
-    add(&staff, "Roth", &[("customer", "1713920062")]).await;
+    add_contact(&staff, "Roth", &[("customer", "1713920062")]).await;
     for typed in ["+1713920061", "001713920061", "0171392006", "01713920062", "0"] {
         assert!(by_phone(&staff, typed).await.is_empty(), "{typed}");
     }

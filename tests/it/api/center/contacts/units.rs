@@ -7,8 +7,8 @@ use super::{
     ADMIN_KEY, AUDIT_KEY, IDENTITY_KEY, OTHER_KEY, center, contact_of, create, customer, expect_history,
     finish, get, post,
 };
-use crate::admin::privacy::{erase, reaches};
-use crate::support::node::{KEY, Plan};
+use crate::admin::privacy::{reaches, request_erasure};
+use crate::support::node::{API_KEY, NodePlan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -32,15 +32,14 @@ fn configuration() -> String {
     format!("{}{SERVICES}identity_key = \"{IDENTITY_KEY}\"\n", center())
 }
 
-/// Supervisors of the units `demo`, `other` and `audit`.
 fn supervisors(node: &Node) -> [Agent; 3] {
-    [KEY, OTHER_KEY, AUDIT_KEY].map(|key| Agent::with_token(node, key))
+    [API_KEY, OTHER_KEY, AUDIT_KEY].map(|key| Agent::with_token(node, key))
 }
 
 async fn patch(caller: &Agent, contact: &str, body: Value) -> String {
     let path = format!("/v1/contacts/{contact}");
     let version = get(caller, &path).await["version"].to_string();
-    caller.request("PATCH", &path).header("if-match", &version).json(&body).send().await.code()
+    caller.request("PATCH", &path).header("if-match", &version).json(&body).send().await.error_code()
 }
 
 fn token(mut claims: Value) -> String {
@@ -60,7 +59,7 @@ async fn signed(node: &Node, service: &str, subject: &str, address: &str) -> Cus
 
 #[tokio::test]
 async fn an_address_that_a_customer_types_shows_nothing_that_another_unit_stored() {
-    for plan in [Plan::new(), Plan::new().at_level_6()] {
+    for plan in [NodePlan::new(), NodePlan::new().at_level_6()] {
         let node = plan.center(&configuration()).start().await;
         let [staff, other, _] = supervisors(&node);
         let edits = [
@@ -74,7 +73,7 @@ async fn an_address_that_a_customer_types_shows_nothing_that_another_unit_stored
             assert_eq!(patch(&staff, &ours, edit).await, "");
             let theirs = contact_of(&other, &customer(&node, "other", typed.clone()).await.session).await;
             assert_eq!(
-                other.request("GET", &format!("/v1/contacts/{ours}")).send().await.code(),
+                other.request("GET", &format!("/v1/contacts/{ours}")).send().await.error_code(),
                 "no_contact"
             );
             for (caller, service, contact) in [(&staff, "support", ours), (&other, "other", theirs)] {
@@ -89,7 +88,7 @@ async fn an_address_that_a_customer_types_shows_nothing_that_another_unit_stored
 
 #[tokio::test]
 async fn separate_units_share_a_contact_only_by_a_common_realm_or_by_reads() {
-    let node = Plan::new().center(&configuration()).start().await;
+    let node = NodePlan::new().center(&configuration()).start().await;
     let [staff, other, audit] = supervisors(&node);
     let typed = json!({"email": "cleo@example.com"});
     let first = json!({"email": "ida@example.com"});
@@ -110,7 +109,7 @@ async fn separate_units_share_a_contact_only_by_a_common_realm_or_by_reads() {
 #[tokio::test]
 async fn a_contact_that_units_shared_before_level_7_is_still_found_and_erased() {
     let at_level = |level: u32| format!("{}[storage]\nlevel = {level}\n", configuration());
-    let node = Plan::new().at_level_6().center(&at_level(6)).start().await;
+    let node = NodePlan::new().at_level_6().center(&at_level(6)).start().await;
     let [staff, other, _] = supervisors(&node);
     let contacts = async |address: &str| {
         let typed = json!({"email": address});
@@ -120,15 +119,20 @@ async fn a_contact_that_units_shared_before_level_7_is_still_found_and_erased() 
     let (shared, same) = contacts("cleo@example.com").await;
     assert_eq!(shared, same);
 
-    let version = node.admin("GET", "/v1/config").send().await.tag;
-    node.admin("PUT", "/v1/config").header("if-match", &version).text(at_level(7)).send().await.good();
+    let version = node.ops_request("GET", "/v1/config").send().await.etag;
+    node.ops_request("PUT", "/v1/config")
+        .header("if-match", &version)
+        .text(at_level(7))
+        .send()
+        .await
+        .ok_json();
     let (ours, theirs) = contacts("ida@example.com").await;
     assert_ne!(ours, theirs);
     assert_eq!(contacts("cleo@example.com").await, (shared.clone(), shared.clone()));
     for caller in [&staff, &other] {
         assert_eq!(found(caller, "/v1/contacts", "cleo@example.com").await, [shared.as_str()]);
     }
-    let request = erase(&node, json!({"contact_id": shared})).await;
+    let request = request_erasure(&node, json!({"contact_id": shared})).await;
     reaches(&node, &request, "complete").await;
     for caller in [&staff, &other] {
         assert!(found(caller, "/v1/contacts", "cleo@example.com").await.is_empty());
@@ -137,7 +141,7 @@ async fn a_contact_that_units_shared_before_level_7_is_still_found_and_erased() 
 
 #[tokio::test]
 async fn a_link_does_not_let_a_unit_change_a_contact_that_it_only_reads() {
-    let node = Plan::new().center(&configuration()).start().await;
+    let node = NodePlan::new().center(&configuration()).start().await;
     let [staff, _, audit] = supervisors(&node);
     let contact = create(&staff, "a@example.com", json!({})).await;
     let path = format!("/v1/contacts/{contact}");
@@ -146,12 +150,12 @@ async fn a_link_does_not_let_a_unit_change_a_contact_that_it_only_reads() {
     contact_of(&audit, &chat.session).await;
     post(&audit, &format!("/v1/sessions/{}/identify", chat.session), json!({"contact_id": contact}))
         .await
-        .good();
+        .ok_json();
     expect_history(&audit, &contact, &[&chat.session]).await;
     assert_eq!(patch(&audit, &contact, json!({"set": {"plan": "free"}})).await, "not_allowed");
 
     finish(&audit, &chat, None).await;
-    let reopened = chat.request("POST", "/reopen").send().await.good();
+    let reopened = chat.request("POST", "/reopen").send().await.ok_json();
     expect_history(&audit, &contact, &[reopened["session"].as_str().expect("an id"), &chat.session]).await;
     assert_eq!(patch(&audit, &contact, json!({"set": {"plan": "free"}})).await, "not_allowed");
     assert_eq!(get(&staff, &path).await, before);
@@ -159,13 +163,13 @@ async fn a_link_does_not_let_a_unit_change_a_contact_that_it_only_reads() {
 
 #[tokio::test]
 async fn a_customer_number_alone_shares_no_contact_between_units() {
-    let node = Plan::new().center(&(configuration() + "identity_claims = true\n")).start().await;
+    let node = NodePlan::new().center(&(configuration() + "identity_claims = true\n")).start().await;
     let [staff, other, _] = supervisors(&node);
     let typed = json!({"customer": "KD-20577"});
     let ours = contact_of(&staff, &customer(&node, "support", typed.clone()).await.session).await;
     assert_ne!(contact_of(&other, &customer(&node, "other", typed).await.session).await, ours);
 
-    let alma = super::search::add(&staff, "Alma", &[("customer", "KD-31688")]).await;
+    let alma = super::search::add_contact(&staff, "Alma", &[("customer", "KD-31688")]).await;
     let identity = token(json!({"sub": "berta", "customer": "KD-31688"}));
     let berta = Customer::create_with(&node, &json!({"service": "other-portal", "identity": identity})).await;
     assert_ne!(contact_of(&other, &berta.session).await, alma);
@@ -174,7 +178,7 @@ async fn a_customer_number_alone_shares_no_contact_between_units() {
 #[tokio::test]
 async fn a_signed_in_customer_is_found_by_subject_and_by_a_confirmed_address() {
     let text = configuration().replace("[service.portal]", "[service.portal]\nidentity_claims = true");
-    let node = Plan::new().center(&text).start().await;
+    let node = NodePlan::new().center(&text).start().await;
     let ([staff, other, _], admin) = (supervisors(&node), Agent::with_token(&node, ADMIN_KEY));
     let mut contacts = Vec::new();
     for claims in [
@@ -194,7 +198,7 @@ async fn a_signed_in_customer_is_found_by_subject_and_by_a_confirmed_address() {
 
 #[tokio::test]
 async fn only_the_privacy_search_finds_the_claims_that_a_service_does_not_trust() {
-    let node = Plan::new().center(&configuration()).start().await;
+    let node = NodePlan::new().center(&configuration()).start().await;
     let ([staff, ..], admin) = (supervisors(&node), Agent::with_token(&node, ADMIN_KEY));
     let claims = json!({
         "sub": "u-81", "email": "Cora@example.com", "phone_number": "+4915123456789", "customer": "KD-77",

@@ -12,17 +12,17 @@ use holdfast_domain::session::event::{Actor, CompleteAs, Correction, Pull};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_domain::session::{Rejection, email};
 use holdfast_runtime::Runtime;
-use holdfast_runtime::paused::Clock;
+use holdfast_runtime::paused::PausedClock;
 use holdfast_shard_api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
 use holdfast_shard_api::{Principal, Receipt, RequestError};
-use holdfast_store::rows::doubles::{Fault, FaultyRows, Memory};
+use holdfast_store::rows::doubles::{Fault, FaultyRows, MemoryRows};
 use serde_json::{Value, json};
 
 use super::{Api, post, send};
 use crate::support::in_process::InProcess;
 
 /// Nothing connects to these servers.
-const TABLES: &str = r#"
+const CENTER_TOML: &str = r#"
 [service.team]
 unit = "demo"
 queue = "support"
@@ -41,28 +41,28 @@ const START: Time = Time(1_800_000_000_000);
 
 struct Owner {
     api: Api,
-    clock: Arc<Clock>,
-    store: Arc<FaultyRows<Memory>>,
+    clock: Arc<PausedClock>,
+    store: Arc<FaultyRows<MemoryRows>>,
 }
 
 impl Owner {
     async fn new() -> Self {
-        let clock = Clock::starting(START);
-        let store = Arc::new(FaultyRows::new(Arc::new(Memory::default())));
-        let api = Api::on(InProcess::start_on(clock.clone(), store.clone()).await, TABLES).await;
+        let clock = PausedClock::starting_at(START);
+        let store = Arc::new(FaultyRows::new(Arc::new(MemoryRows::default())));
+        let api = Api::on(InProcess::start_on(clock.clone(), store.clone()).await, CENTER_TOML).await;
         Self { api, clock, store }
     }
 
     /// Runs `work` and the writes that follow its response. Returns false if it needed more than `writes`.
     async fn completes_within(&self, writes: usize, work: impl Future<Output = ()>) -> bool {
-        self.store.after_writes(writes, Fault::Hold);
+        self.store.fault_after_writes(writes, Fault::Hold);
         let work = async {
             work.await;
             self.pass(1).await;
         };
         tokio::select! {
             biased;
-            () = self.store.holds() => false,
+            () = self.store.wait_until_held() => false,
             () = work => true,
         }
     }
@@ -76,8 +76,8 @@ impl Owner {
         let router = node.shards.router.clone();
         Self {
             api: Api {
-                public: holdfast_api::public(state.clone()),
-                staff: holdfast_api::staff(state, router, &[]),
+                public: holdfast_api::public_router(state.clone()),
+                staff: holdfast_api::staff_router(state, router, &[]),
                 node,
             },
             clock,
@@ -90,13 +90,13 @@ impl Owner {
     }
 
     async fn receive(&self, from: &str, topic: &str, text: &str) -> SessionId {
-        let facts = [(email::KIND, email::PERSONAL), (email::TOPIC, topic)];
+        let facts = [(email::KIND_FACT, email::KIND_PERSONAL), (email::TOPIC_FACT, topic)];
         let event = InboundEvent {
             addresses: vec![from.to_owned()],
             provider_id: text.to_owned(),
             sent_at: Some(self.clock.now()),
             nick: None,
-            facts: facts.into_iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect(),
+            reply_facts: facts.into_iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect(),
             data: BTreeMap::new(),
             kind: InboundKind::Message(InboundMessage { text: text.to_owned(), ..InboundMessage::default() }),
         };
@@ -118,7 +118,7 @@ impl Owner {
     }
 
     /// The start of each wait in the lists of open conversations and follow-ups.
-    async fn waits(&self) -> BTreeMap<String, Value> {
+    async fn wait_starts(&self) -> BTreeMap<String, Value> {
         let mut waits = BTreeMap::new();
         for (view, since) in [("open", "/inbox/waiting_since"), ("follow_up", "/at")] {
             for entry in
@@ -141,8 +141,8 @@ impl Owner {
             units: vec!["demo".into()],
             is_in_background: false,
         };
-        let request = ActRequest { by, id: MessageId(id.into()), after: None, act };
-        self.api.node.shards.router.ask(who, session, request).await
+        let request = ActRequest { by, id: MessageId(id.into()), known_seq: None, act };
+        self.api.node.shards.router.act(who, session, request).await
     }
 
     async fn complete_and_undo(&self, session: SessionId) {
@@ -167,7 +167,7 @@ async fn a_merge_loses_no_message_or_wait_whenever_its_owner_is_killed() {
         let target = old.receive("cleo@example.org", "pot", "The pot").await;
         let stranger = old.receive("kim@example.org", "lid", "My lid").await;
         old.pass(5).await;
-        let before = old.waits().await;
+        let before = old.wait_starts().await;
         let after = old.get(&format!("/v1/sessions/{source}")).await["seq"].clone();
         let path = format!("/v1/sessions/{source}/merge");
         let request =
@@ -180,7 +180,7 @@ async fn a_merge_loses_no_message_or_wait_whenever_its_owner_is_killed() {
         let new = old.successor().await;
         new.pass(5).await;
         let since = &before[&source.to_string()];
-        let waits = new.waits().await;
+        let waits = new.wait_starts().await;
         let is_listed = |session: SessionId| waits.get(&session.to_string()) == Some(since);
         assert!(is_listed(source) || is_listed(target), "after {writes} writes: {waits:?}");
         let wrong = Body::from(request(stranger).to_string());
@@ -192,7 +192,7 @@ async fn a_merge_loses_no_message_or_wait_whenever_its_owner_is_killed() {
         new.pass(5).await;
         let expected = [(target, since), (stranger, &before[&stranger.to_string()])];
         let expected = BTreeMap::from(expected.map(|(session, since)| (session.to_string(), since.clone())));
-        assert_eq!(new.waits().await, expected, "after {writes} writes");
+        assert_eq!(new.wait_starts().await, expected, "after {writes} writes");
         for (session, text) in [(source, "The lid"), (target, "The pot"), (target, "The red lid")] {
             assert!(new.has_once(session, text).await, "{text} after {writes} writes");
         }
@@ -205,7 +205,7 @@ async fn an_undo_loses_no_message_or_wait_whenever_its_owner_is_killed() {
         let old = Owner::new().await;
         let session = old.receive("cleo@example.org", "lid", "The lid").await;
         old.pass(5).await;
-        let before = old.waits().await;
+        let before = old.wait_starts().await;
         assert_eq!(before.len(), 1);
         if old.completes_within(writes, old.complete_and_undo(session)).await {
             return assert!(writes >= 4, "only {writes} writes were interrupted");
@@ -216,7 +216,7 @@ async fn an_undo_loses_no_message_or_wait_whenever_its_owner_is_killed() {
         retried.complete_and_undo(session).await;
         retried.pass(30).await;
         for new in [&retried, &abandoned] {
-            assert_eq!(new.waits().await, before, "after {writes} writes");
+            assert_eq!(new.wait_starts().await, before, "after {writes} writes");
             assert!(new.has_once(session, "The lid").await, "after {writes} writes");
         }
         assert_eq!(
@@ -238,10 +238,10 @@ async fn an_undo_after_the_close_is_too_late() {
     )
     .await;
     owner.pass(2).await;
-    assert_eq!(owner.waits().await, BTreeMap::new());
+    assert_eq!(owner.wait_starts().await, BTreeMap::new());
     assert_eq!(owner.get(&format!("/v1/sessions/{session}")).await["state"], "online");
     owner.pass(60).await;
-    assert_eq!(owner.waits().await, BTreeMap::new());
+    assert_eq!(owner.wait_starts().await, BTreeMap::new());
     let undo = owner.as_ann(session, "undo", Act::Pull(Pull::default())).await;
     assert_eq!(undo, Err(RequestError::Rejected(Rejection::AlreadyClosed)));
 }

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
 use crate::support::in_process::InProcess;
-use crate::support::node::{KEY, center};
+use crate::support::node::{API_KEY, center};
 use crate::support::wait::until;
 
 const CONSECUTIVE_READS: usize = 6;
@@ -46,7 +46,7 @@ struct Api {
 async fn send(router: &Router, method: &str, path: &str, body: Body) -> (u16, Value) {
     let mut request = Request::builder().method(method).uri(path).header("content-type", "application/json");
     if path != "/v1/sessions" {
-        request = request.header("authorization", format!("Bearer {KEY}"));
+        request = request.header("authorization", format!("Bearer {API_KEY}"));
     }
     let response = router.clone().oneshot(request.body(body).expect("a request")).await.expect("a response");
     let status = response.status().as_u16();
@@ -71,7 +71,7 @@ fn sorted(mut ids: Vec<String>) -> Vec<String> {
 
 impl Api {
     async fn start() -> Self {
-        Self::on(InProcess::start_behind(rounds::lockstep).await, TABLES).await
+        Self::on(InProcess::start_wrapped(rounds::lockstep).await, TABLES).await
     }
 
     async fn on(node: InProcess, tables: &str) -> Self {
@@ -79,8 +79,8 @@ impl Api {
         router.apply_center(0, center() + tables).await.expect("a configuration");
         let state = node.api();
         Self {
-            public: holdfast_api::public(state.clone()),
-            staff: holdfast_api::staff(state, router, &[]),
+            public: holdfast_api::public_router(state.clone()),
+            staff: holdfast_api::staff_router(state, router, &[]),
             node,
         }
     }
@@ -98,7 +98,8 @@ impl Api {
     }
 
     async fn page(&self, path: &str) -> Value {
-        let ((status, page), rounds) = rounds::count(send(&self.staff, "GET", path, Body::empty())).await;
+        let ((status, page), rounds) =
+            rounds::count_read_rounds(send(&self.staff, "GET", path, Body::empty())).await;
         assert_eq!(status, 200, "{path}: {page}");
         println!("{path}: {rounds:?}");
         assert!(rounds.len() <= CONSECUTIVE_READS, "{path} read in these rounds: {rounds:?}");
@@ -106,7 +107,7 @@ impl Api {
     }
 
     /// One field of the entries of all pages.
-    async fn all(&self, path: &str, list: &str, field: &str) -> Vec<String> {
+    async fn collect_field(&self, path: &str, list: &str, field: &str) -> Vec<String> {
         let mut found = Vec::new();
         let mut cursor = Some(String::new());
         while let Some(next) = cursor {
@@ -118,7 +119,7 @@ impl Api {
     }
 
     /// Searches scan all contacts until the backfill of the prefix rows has finished.
-    async fn await_prefixes(&self) {
+    async fn await_prefix_backfill(&self) {
         let reader = self.node.shards.router.contacts();
         until("the prefix rows", || async {
             reader.prefix_progress().await.ok().filter(|it| it.is_finished())
@@ -126,11 +127,10 @@ impl Api {
         .await;
     }
 
-    /// Waits until a view has this many entries.
-    async fn view(&self, view: &str, field: &str, count: usize) -> Vec<String> {
+    async fn wait_for_view(&self, view: &str, field: &str, count: usize) -> Vec<String> {
         let path = format!("/v1/inbox?view={view}");
         until(view, || async {
-            Some(self.all(&path, "entries", field).await).filter(|all| all.len() == count)
+            Some(self.collect_field(&path, "entries", field).await).filter(|all| all.len() == count)
         })
         .await
     }
@@ -143,9 +143,10 @@ async fn waiting_lists_more_conversations_than_the_board() {
     for _ in 0..7 {
         sessions.extend(join_all((0..30).map(|_| api.customer())).await);
     }
-    assert_eq!(sorted(api.view("waiting", "session", 210).await), sorted(sessions));
-    assert!(api.view("waiting", "at", 210).await.is_sorted());
-    let (_, rounds) = rounds::count(send(&api.staff, "GET", "/v1/inbox?view=waiting", Body::empty())).await;
+    assert_eq!(sorted(api.wait_for_view("waiting", "session", 210).await), sorted(sessions));
+    assert!(api.wait_for_view("waiting", "at", 210).await.is_sorted());
+    let (_, rounds) =
+        rounds::count_read_rounds(send(&api.staff, "GET", "/v1/inbox?view=waiting", Body::empty())).await;
     assert_eq!(rounds, [25]);
 }
 
@@ -153,8 +154,8 @@ async fn waiting_lists_more_conversations_than_the_board() {
 async fn all_shows_the_current_state_of_each_conversation() {
     let api = Api::start().await;
     let sessions = join_all((0..30).map(|_| api.customer())).await;
-    assert_eq!(sorted(api.view("all", "session", 30).await), sorted(sessions));
-    assert_eq!(api.view("all", "status", 30).await, ["waiting"; 30]);
+    assert_eq!(sorted(api.wait_for_view("all", "session", 30).await), sorted(sessions));
+    assert_eq!(api.wait_for_view("all", "status", 30).await, ["waiting"; 30]);
 }
 
 #[tokio::test]
@@ -164,7 +165,7 @@ async fn all_skips_the_records_of_other_units_in_few_rounds() {
     for _ in 0..10 {
         join_all((0..30).map(|_| post(&api.public, "/v1/sessions", json!({"service": "other"})))).await;
     }
-    assert_eq!(api.view("all", "session", 1).await, [own]);
+    assert_eq!(api.wait_for_view("all", "session", 1).await, [own]);
 }
 
 #[tokio::test]
@@ -175,7 +176,7 @@ async fn a_cursor_names_no_conversation() {
         post(&api.staff, &format!("/v1/sessions/{session}/park"), json!({"workbin": "returns"})).await;
     }
     for (view, count) in [("waiting", 2), ("parked", 2), ("all", 4)] {
-        api.view(&format!("{view}&limit=1"), "session", count).await;
+        api.wait_for_view(&format!("{view}&limit=1"), "session", count).await;
         let path = format!("/v1/inbox?view={view}&limit=1");
         let cursor =
             until("a cursor", || async { api.page(&path).await["cursor"].as_str().map(str::to_owned) }).await;
@@ -196,7 +197,7 @@ async fn the_workbin_of_an_agent_in_another_unit_has_no_cursor() {
     for session in [api.customer().await, api.customer().await] {
         post(&api.staff, &format!("/v1/sessions/{session}/park"), json!({"workbin": "agent:ann"})).await;
     }
-    api.view("mine&agent=ann", "session", 2).await;
+    api.wait_for_view("mine&agent=ann", "session", 2).await;
     let router = &api.node.shards.router;
     let text = center() + TABLES;
     let (before, ann) = text.split_once("[agent.ann]").unwrap();
@@ -215,8 +216,8 @@ async fn parked_merges_workbins_by_due_time_and_the_board_omits_them() {
         post(&api.staff, &format!("/v1/sessions/{session}/park"), json!({"workbin": workbin, "due": due}))
             .await;
     }
-    assert_eq!(api.view("parked", "session", 40).await, sessions);
-    assert_eq!(api.view("mine&agent=ann", "status", 10).await, ["parked"; 10]);
+    assert_eq!(api.wait_for_view("parked", "session", 40).await, sessions);
+    assert_eq!(api.wait_for_view("mine&agent=ann", "status", 10).await, ["parked"; 10]);
     assert_eq!(api.page("/v1/inbox?view=follow_up").await["entries"], json!([]));
     assert_eq!(api.page("/v1/board").await["open"], json!([]));
 }
@@ -227,12 +228,13 @@ async fn the_directory_lists_each_contact_once() {
     let contacts = sorted(join_all((0..60).map(|number| api.contact(number))).await);
     for limit in [7, 60, 250] {
         assert_eq!(
-            api.all(&format!("/v1/contacts/directory?limit={limit}"), "contacts", "contact_id").await,
+            api.collect_field(&format!("/v1/contacts/directory?limit={limit}"), "contacts", "contact_id")
+                .await,
             contacts
         );
     }
     assert!(!contacts.contains(&text(&api.page("/v1/contacts/directory?limit=1").await["cursor"])));
-    api.await_prefixes().await;
+    api.await_prefix_backfill().await;
     for (query, count) in [
         ("Ida%20Weber", 0),
         ("Murphy%20ida7@murphy.ie", 1),
@@ -258,10 +260,13 @@ async fn merged_contacts_and_long_searches_take_few_rounds() {
         post(&api.staff, "/v1/contacts/items", item).await;
         post(&api.staff, &format!("/v1/contacts/{}/merge", pair[1]), json!({"from": pair[0]})).await;
     }
-    api.await_prefixes().await;
+    api.await_prefix_backfill().await;
     for id in [&contacts[0], &contacts[8]] {
         assert_eq!(api.page(&format!("/v1/contacts/{id}")).await["contact_id"], contacts[8]);
-        assert_eq!(api.all(&format!("/v1/contacts/{id}/history?limit=5"), "entries", "at").await.len(), 8);
+        assert_eq!(
+            api.collect_field(&format!("/v1/contacts/{id}/history?limit=5"), "entries", "at").await.len(),
+            8
+        );
         api.page(&format!("/v1/contacts/{id}/notes")).await;
     }
     for query in ["ida0@murphy.ie", "Murph", "Ida+I+M+Mu+Mur+M+Murph+Murphy"] {
@@ -269,7 +274,7 @@ async fn merged_contacts_and_long_searches_take_few_rounds() {
         assert_eq!(found["contacts"][0]["contact_id"], contacts[8], "{query}");
     }
     post(&api.staff, &format!("/v1/contacts/{}/split", contacts[8]), json!({"member": contacts[4]})).await;
-    let listed = api.all("/v1/contacts/directory?limit=250", "contacts", "contact_id").await;
+    let listed = api.collect_field("/v1/contacts/directory?limit=250", "contacts", "contact_id").await;
     assert_eq!(listed, sorted(vec![contacts[4].clone(), contacts[8].clone()]));
 }
 

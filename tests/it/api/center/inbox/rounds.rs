@@ -12,14 +12,14 @@ tokio::task_local! {
     static HELD: mpsc::Sender<BoxFuture<()>>;
 }
 
-/// A store that holds the reads of the task in [`count`].
-struct Lockstep(Arc<dyn Rows>);
+/// A store that holds the reads of the task in [`count_read_rounds`].
+struct LockstepStore(Arc<dyn Rows>);
 
 pub fn lockstep(rows: Arc<dyn Rows>) -> Arc<dyn Rows> {
-    Arc::new(Lockstep(rows))
+    Arc::new(LockstepStore(rows))
 }
 
-impl RowsLayer for Lockstep {
+impl RowsLayer for LockstepStore {
     fn inner(&self) -> &dyn Rows {
         &*self.0
     }
@@ -35,7 +35,7 @@ impl RowsLayer for Lockstep {
 }
 
 /// The result of a request, and the number of reads in each of its rounds.
-pub async fn count<T>(request: impl Future<Output = T>) -> (T, Vec<usize>) {
+pub async fn count_read_rounds<T>(request: impl Future<Output = T>) -> (T, Vec<usize>) {
     let (sender, mut held) = mpsc::channel::<BoxFuture<()>>(READS_MAX);
     let mut request = pin!(tokio::task::unconstrained(HELD.scope(sender, request)));
     let mut rounds = Vec::new();

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use holdfast_base::types::Time;
 use holdfast_runtime::Runtime;
-use holdfast_runtime::paused::Clock;
-use holdfast_store::rows::doubles::Memory;
+use holdfast_runtime::paused::PausedClock;
+use holdfast_store::rows::doubles::MemoryRows;
 
 use super::Api;
 use crate::support::in_process::InProcess;
@@ -29,11 +29,11 @@ zone = "UTC"
 open = ["mon 09:00-17:00"]
 "#;
 
-async fn timers_in_a_minute(clock: &Clock) -> usize {
+async fn timers_in_a_minute(clock: &PausedClock) -> usize {
     let minute = clock.sleep(Duration::from_secs(60));
-    let before = clock.timers();
+    let before = clock.timer_count();
     minute.await;
-    clock.timers() - before
+    clock.timer_count() - before
 }
 
 fn waiting(api: &Api) -> u32 {
@@ -42,8 +42,8 @@ fn waiting(api: &Api) -> u32 {
 
 #[tokio::test(start_paused = true)]
 async fn a_queued_chat_wakes_rarely_and_a_backlog_once_a_minute() {
-    let clock = Clock::starting(START);
-    let node = InProcess::start_on(clock.clone(), Arc::new(Memory::default())).await;
+    let clock = PausedClock::starting_at(START);
+    let node = InProcess::start_on(clock.clone(), Arc::new(MemoryRows::default())).await;
     let api = Api::on(node, &format!("{SERVICE}async = true")).await;
     let mut before = timers_in_a_minute(&clock).await;
     // A wake-up sets the worker's timer and the matchmaker's.
@@ -62,11 +62,11 @@ async fn a_queued_chat_wakes_rarely_and_a_backlog_once_a_minute() {
 
 #[tokio::test(start_paused = true)]
 async fn a_queued_chat_ends_at_closing_time() {
-    let clock = Clock::starting(START);
-    let node = InProcess::start_on(clock.clone(), Arc::new(Memory::default())).await;
+    let clock = PausedClock::starting_at(START);
+    let node = InProcess::start_on(clock.clone(), Arc::new(MemoryRows::default())).await;
     let api = Api::on(node, &format!("{SERVICE}{HOURS}")).await;
     api.customer().await;
-    clock.until("the queued chat", async || waiting(&api) == 1).await;
-    clock.until("an empty queue", async || waiting(&api) == 0).await;
+    clock.wait_until("the queued chat", async || waiting(&api) == 1).await;
+    clock.wait_until("an empty queue", async || waiting(&api) == 0).await;
     assert_eq!(clock.now().since(START) / 1_000, 58);
 }

@@ -35,7 +35,7 @@ queue = "side"
 "#;
 
 pub fn configuration(simulator: &Simulator) -> anyhow::Result<String> {
-    let channel = simulator.text(&format!("config?service=channel&channel={CHANNEL}"), None)?;
+    let channel = simulator.request_text(&format!("config?service=channel&channel={CHANNEL}"), None)?;
     Ok(format!("{SERVICE}\n[messaging]\npublic_url = \"http://{}\"\n\n{channel}\n", simulator.address))
 }
 
@@ -44,15 +44,15 @@ fn simulator<'a>(clients: &Clients<'a>) -> anyhow::Result<&'a Simulator> {
 }
 
 /// Returns when a node has acknowledged the provider's webhook.
-fn write(simulator: &Simulator, phone: &str, word: &str) -> anyhow::Result<()> {
-    simulator.text(&format!("phones/{phone}"), Some(&json!({"type": "text", "text": word}))).map(drop)
+fn send_as_customer(simulator: &Simulator, phone: &str, word: &str) -> anyhow::Result<()> {
+    simulator.request_text(&format!("phones/{phone}"), Some(&json!({"type": "text", "text": word}))).map(drop)
 }
 
 pub fn open(clients: &Clients<'_>) -> anyhow::Result<Chat> {
     let phone = format!("{CHANNEL}/{}", clients.next_number());
-    let opening = format!("{}{phone}", bot::OPENING);
+    let opening = format!("{}{phone}", bot::OPENING_PREFIX);
     let mut session = None;
-    write(simulator(clients)?, &phone, &opening)?;
+    send_as_customer(simulator(clients)?, &phone, &opening)?;
     wait_until(|| {
         session = clients.side.bot.session(&opening);
         Ok(session.is_none().then(|| format!("the bot has not received {opening}")))
@@ -65,13 +65,13 @@ pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
     let phone = &chat.customer;
     let mut evidence = Evidence::default();
     let mut written = Vec::new();
-    for number in (1..=TURNS_MAX).take_while(|_| !clients.is_over.load(Relaxed)) {
+    for number in (1..=TURNS_MAX).take_while(|_| !clients.has_recovered.load(Relaxed)) {
         if number == TURNS_MAX {
             clients.wait_for_recovery();
         }
         let word = format!("in:{phone}:{number}");
         let reply = format!("out:{phone}:{number}");
-        write(simulator, phone, &word)?;
+        send_as_customer(simulator, phone, &word)?;
         wait_until(|| {
             let has_arrived = received_words(simulator, phone)?.contains(&reply);
             Ok((!has_arrived).then(|| format!("the phone has not received {reply}")))
@@ -85,12 +85,12 @@ pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
         Ok(pending_reply(&events).map(|reply| format!("{reply} has no recorded outcome")))
     })?;
     clients.close(chat)?;
-    evidence.sent.phones.insert(phone.clone(), written);
-    evidence.received.insert(phone.clone(), received_words(simulator, phone)?);
+    evidence.sent.by_phone.insert(phone.clone(), written);
+    evidence.received_by_phone.insert(phone.clone(), received_words(simulator, phone)?);
     evidence.journals.push((chat.session.clone(), events));
     let mut report = Report::new("channel");
     check_messages(&evidence, &mut report);
-    ensure!(!report.is_missed(), "a message was lost, reordered, or duplicated without a mark");
+    ensure!(!report.has_missed_bound(), "a message was lost, reordered, or duplicated without a mark");
     Ok(())
 }
 

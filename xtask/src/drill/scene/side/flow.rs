@@ -39,7 +39,7 @@ close = "Saved {{ customer.first }} and {{ customer.last }}."
 "#;
 
 /// The customer's messages after the fault, each with the response that it must get.
-const ENDING: [(&str, &str); 2] = [(bot::END, "Last?"), ("omega", "Saved alpha and omega.")];
+const FINAL_EXCHANGES: [(&str, &str); 2] = [(bot::END_MESSAGE, "Last?"), ("omega", "Saved alpha and omega.")];
 
 /// A message to the bot, and its answer.
 fn turn(number: u32) -> (String, String) {
@@ -61,13 +61,13 @@ pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
     };
     receive("First?")?;
     send("alpha")?;
-    while !clients.is_over.load(Relaxed) {
+    while !clients.has_recovered.load(Relaxed) {
         turns += 1;
         let (message, response) = turn(turns);
         send(&message)?;
         receive(&response)?;
     }
-    for (message, response) in ENDING {
+    for (message, response) in FINAL_EXCHANGES {
         send(message)?;
         receive(response)?;
     }
@@ -80,7 +80,7 @@ fn verify(events: &[Value], turns: u32) -> anyhow::Result<()> {
     let stored: Vec<_> = of_type("message").map(|event| text(&event["text"])).collect();
     let turns: Vec<_> = (1..=turns).map(turn).collect();
     let pairs = turns.iter().map(|(message, response)| (message.as_str(), response.as_str()));
-    let pairs = [("First?", "alpha")].into_iter().chain(pairs).chain(ENDING);
+    let pairs = [("First?", "alpha")].into_iter().chain(pairs).chain(FINAL_EXCHANGES);
     let expected: Vec<_> = pairs.flat_map(<[&str; 2]>::from).collect();
     ensure!(stored == expected, "expected the messages {expected:?}, found {stored:?}");
     let expected = [("first", "answered"), ("talk", "solved"), ("last", "answered")];

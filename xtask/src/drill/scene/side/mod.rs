@@ -22,8 +22,8 @@ use holdfast_testkit::config::Config;
 use holdfast_testkit::wait::pause;
 use serde_json::json;
 
-use super::round::Fact;
-use crate::drill::observe::owners::{Owners, shard};
+use super::round::Measurement;
+use crate::drill::observe::owners::{Owners, session_shard};
 use crate::drill::reports::traffic;
 use crate::providers::Simulator;
 use crate::report::Bound;
@@ -31,9 +31,8 @@ use bot::Bot;
 
 /// The maximum number of conversations to create while trying to get one on each node. With eight nodes, the
 /// probability that this is not enough is 1 in 10^10.
-const ATTEMPTS: usize = 200;
+const CREATE_ATTEMPTS_MAX: usize = 200;
 
-/// A kind of conversation.
 #[derive(Debug, Clone, Copy)]
 enum Kind {
     Flow,
@@ -52,27 +51,26 @@ impl Kind {
 }
 
 /// The configuration and external systems of the side traffic.
-pub struct Side {
+pub struct SideTraffic {
     /// The tables to add to `center.toml`.
     pub configuration: String,
     /// What is skipped, and why.
     pub skipped: Vec<String>,
     kinds: Vec<Kind>,
-    /// A supervisor's API key.
-    key: String,
+    supervisor_key: String,
     bot: Bot,
     simulator: Option<Simulator>,
     /// Makes idempotency keys and phone numbers unique.
-    created: AtomicU32,
+    id_counter: AtomicU32,
 }
 
-impl Side {
+impl SideTraffic {
     /// Starts the bot and the provider simulator. A kind of conversation that an older `binary` cannot
     /// configure is skipped.
     pub fn start(simulator: &Path, binary: &Path, folder: &Path) -> anyhow::Result<Self> {
         let (key, hash) = key::generate(binary)?;
         let bot = Bot::start()?;
-        let configuration = Config::of("side")
+        let configuration = Config::for_unit("side")
             .unit("Side traffic")
             .queue("side", "")
             .key("side", &["supervisor"], &hash)
@@ -88,7 +86,8 @@ impl Side {
             tables.push((Kind::Channel, channel::configuration(simulator)?));
         }
         let (kinds, created) = Default::default();
-        let mut side = Self { configuration, skipped, kinds, key, bot, simulator, created };
+        let mut side =
+            Self { configuration, skipped, kinds, supervisor_key: key, bot, simulator, id_counter: created };
         for (kind, tables) in tables {
             side.enable(kind, &tables, binary, &folder.join("side.toml"))?;
         }
@@ -126,18 +125,18 @@ impl Side {
 
     /// Keeps the conversations open while `fault` runs. Returns the result of `fault`, and for each kind of
     /// conversation the number that passed verification.
-    pub fn during<T>(
+    pub fn run_during<T>(
         &self,
         plan: &Plan,
         owners: &Owners,
         fault: impl FnOnce() -> anyhow::Result<T>,
-    ) -> anyhow::Result<(T, Vec<Fact>)> {
+    ) -> anyhow::Result<(T, Vec<Measurement>)> {
         let public: Vec<_> = plan.nodes.iter().map(|node| node.public()).collect();
         if let Some(simulator) = &self.simulator {
-            simulator.connect(public.iter().copied())?;
+            simulator.set_webhook_targets(public.iter().copied())?;
         }
-        let staff = Api::staff(plan, &self.key);
-        let clients = &Clients { side: self, public, staff, is_over: AtomicBool::new(false) };
+        let staff = Api::staff(plan, &self.supervisor_key);
+        let clients = &Clients { side: self, public, staff, has_recovered: AtomicBool::new(false) };
         let open = |kind: &Kind| {
             let opened = clients.open_on_each_node(*kind, owners);
             opened.with_context(|| format!("cannot start the {}", kind.label()))
@@ -150,49 +149,46 @@ impl Side {
             };
             let threads: Vec<_> = self.kinds.iter().zip(opened).map(spawn).collect();
             let result = fault();
-            clients.is_over.store(true, Relaxed);
+            clients.has_recovered.store(true, Relaxed);
             let result = result?;
             let mut facts = Vec::new();
             for (kind, threads) in threads {
-                let all = Bound::Least(threads.len() as f64);
+                let all = Bound::AtLeast(threads.len() as f64);
                 let correct =
                     threads.into_iter().filter_map(|thread| thread.join().ok()?.then_some(())).count();
                 let name = format!("{} verified in the worst round", kind.label());
-                facts.push(Fact { name, value: correct as f64, unit: "chats", bound: all });
+                facts.push(Measurement { name, value: correct as f64, unit: "chats", bound: all });
             }
             Ok((result, facts))
         })
     }
 }
 
-/// An open conversation.
 struct Chat {
     session: String,
     /// The customer's token, or on a channel the simulator's `CHANNEL/NUMBER`.
     customer: String,
 }
 
-/// The API clients of one round.
 struct Clients<'a> {
-    side: &'a Side,
+    side: &'a SideTraffic,
     public: Vec<SocketAddr>,
     staff: Api,
-    /// Set when the cluster has recovered from the fault.
-    is_over: AtomicBool,
+    has_recovered: AtomicBool,
 }
 
 impl Clients<'_> {
     /// Creates conversations until each owner has one, and closes the surplus.
     fn open_on_each_node(&self, kind: Kind, owners: &Owners) -> anyhow::Result<Vec<Chat>> {
-        let mut missing: BTreeSet<u8> = owners.all().iter().flatten().copied().collect();
+        let mut missing: BTreeSet<u8> = owners.by_shard().iter().flatten().copied().collect();
         let mut chats = Vec::new();
-        for _ in 0..ATTEMPTS {
+        for _ in 0..CREATE_ATTEMPTS_MAX {
             let chat = match kind {
                 Kind::Flow => self.create(flow::SERVICE)?,
                 Kind::Parked => parked::open(self)?,
                 Kind::Channel => channel::open(self)?,
             };
-            let owner = shard(&chat.session).and_then(|shard| owners.owner(shard));
+            let owner = session_shard(&chat.session).and_then(|shard| owners.owner(shard));
             if owner.is_some_and(|owner| missing.remove(&owner)) {
                 chats.push(chat);
             } else {
@@ -202,7 +198,7 @@ impl Clients<'_> {
                 return Ok(chats);
             }
         }
-        bail!("none of {ATTEMPTS} conversations is owned by nodes {missing:?}")
+        bail!("none of {CREATE_ATTEMPTS_MAX} conversations is owned by nodes {missing:?}")
     }
 
     /// Takes a conversation through the fault to its end. Returns whether it was correct.
@@ -215,21 +211,21 @@ impl Clients<'_> {
         result.inspect_err(|error| eprintln!("    {}: {}: {error:#}", kind.label(), chat.session)).is_ok()
     }
 
-    /// Waits until the cluster has recovered. This needs no timeout, because `is_over` is set when the fault
+    /// Waits until the cluster has recovered. This needs no timeout, because `has_recovered` is set when the fault
     /// injection returns.
     fn wait_for_recovery(&self) {
-        while !self.is_over.load(Relaxed) {
+        while !self.has_recovered.load(Relaxed) {
             pause(Duration::from_millis(250));
         }
     }
 
     fn next_number(&self) -> u32 {
-        self.side.created.fetch_add(1, Relaxed) + 1
+        self.side.id_counter.fetch_add(1, Relaxed) + 1
     }
 
     fn create(&self, service: &str) -> anyhow::Result<Chat> {
         let body = json!({"service": service, "nick": "Customer"});
-        let created = traffic::create(&Api::new(self.public.clone(), ""), self.next_number(), &body)?;
+        let created = traffic::create_session(&Api::new(self.public.clone(), ""), self.next_number(), &body)?;
         Ok(Chat { session: created.session, customer: created.token })
     }
 

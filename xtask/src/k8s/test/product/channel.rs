@@ -8,7 +8,7 @@ use anyhow::{Context as _, ensure};
 use aws_lc_rs::hmac;
 use holdfast_testkit::api::Api;
 use holdfast_testkit::config::Config;
-use holdfast_testkit::http::head;
+use holdfast_testkit::http::read_head;
 use serde_json::{Value, json};
 
 use super::{Args, eventually};
@@ -25,7 +25,7 @@ const READ_WITHIN: Duration = Duration::from_secs(10);
 /// The channel, with a queue that has no agents.
 pub(super) fn configuration(provider: SocketAddr) -> String {
     let tables =
-        Config::of("load").queue("messages", "").service("messages", "messages", "async = true").text();
+        Config::for_unit("load").queue("messages", "").service("messages", "messages", "async = true").text();
     format!(
         "{tables}\n[channel.partner]\nkind = \"open\"\nservice = \"messages\"\nurl = \"http://{provider}/\"\n\
          signature = \"genesys-cloud\"\nsecret = \"file:{SECRET_NAME}\"\n"
@@ -62,7 +62,7 @@ pub(super) fn round_trip(args: &Args, staff: &Api) -> anyhow::Result<String> {
 fn receive(mut stream: &TcpStream) -> anyhow::Result<Value> {
     stream.set_read_timeout(Some(READ_WITHIN))?;
     let mut reader = BufReader::new(stream);
-    let head = head(&mut reader)?.to_lowercase();
+    let head = read_head(&mut reader)?.to_lowercase();
     let length =
         head.lines().find_map(|line| line.strip_prefix("content-length:")?.trim().parse::<u64>().ok());
     let mut body = Vec::new();

@@ -16,14 +16,12 @@ use serde_json::json;
 
 pub use channel::{CHANNEL_SECRET, SECRET_NAME};
 
-/// The longest wait for background work.
-const PATIENCE: Duration = Duration::from_secs(120);
+const BACKGROUND_TIMEOUT: Duration = Duration::from_secs(120);
 /// Consecutive searches that must agree. Each has a new connection, so together they reach every node.
-const SEARCHES: usize = 20;
+const AGREEING_SEARCHES: usize = 20;
 /// The first word of every conversation of `holdfast load --synthetic`.
 const FIRST_WORD: &str = "0000000000";
-/// Selects the conversations of the load runs.
-const OF_LOAD: &str = "service=default";
+const LOAD_FILTER: &str = "service=default";
 
 /// The listeners of a release with the tables of [`configuration`].
 #[derive(Debug, clap::Args)]
@@ -47,7 +45,7 @@ pub struct Args {
 
 /// The tables that the checks need, in addition to those of the load runs.
 pub fn configuration(key_hash: &str, provider: SocketAddr) -> String {
-    Config::of("load").key("product", &["supervisor", "admin"], key_hash).text()
+    Config::for_unit("load").key("product", &["supervisor", "admin"], key_hash).text()
         + &channel::configuration(provider)
 }
 
@@ -76,25 +74,25 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 
 /// Retries until `attempt` succeeds, and otherwise fails with its last error.
 fn eventually<T>(attempt: impl FnMut() -> anyhow::Result<T>) -> anyhow::Result<T> {
-    Wait::within(PATIENCE).every(500).retry("the product check", attempt)
+    Wait::within(BACKGROUND_TIMEOUT).every(500).retry("the product check", attempt)
 }
 
 fn load_sessions(staff: &Api) -> anyhow::Result<Vec<String>> {
-    staff.sessions(&format!("&{OF_LOAD}"))
+    staff.sessions(&format!("&{LOAD_FILTER}"))
 }
 
 /// The number of the load's conversations that a complete index finds.
-fn indexed(staff: &Api, query: &str) -> anyhow::Result<u64> {
-    let page = staff.get(&format!("/v1/records?{OF_LOAD}&limit=1&{query}"))?;
+fn indexed_count(staff: &Api, query: &str) -> anyhow::Result<u64> {
+    let page = staff.get(&format!("/v1/records?{LOAD_FILTER}&limit=1&{query}"))?;
     ensure!(page["complete_from"].is_null(), "the index is being rebuilt");
     page["total"].as_u64().with_context(|| format!("{query} has no total: {page}"))
 }
 
 /// Checks that every node's index has exactly the conversations of the records list, and returns their number.
-fn all_are_indexed(staff: &Api) -> anyhow::Result<u64> {
+fn check_all_indexed(staff: &Api) -> anyhow::Result<u64> {
     let listed = load_sessions(staff)?.len() as u64;
-    for _ in 0..SEARCHES {
-        let found = indexed(staff, "channel=web")?;
+    for _ in 0..AGREEING_SEARCHES {
+        let found = indexed_count(staff, "channel=web")?;
         ensure!(found == listed, "an index has {found} of {listed} conversations");
     }
     Ok(listed)
@@ -102,8 +100,8 @@ fn all_are_indexed(staff: &Api) -> anyhow::Result<u64> {
 
 fn search(args: &Args, staff: &Api) -> anyhow::Result<String> {
     eventually(|| {
-        let listed = all_are_indexed(staff)?;
-        let found = indexed(staff, &format!("q={FIRST_WORD}"))?;
+        let listed = check_all_indexed(staff)?;
+        let found = indexed_count(staff, &format!("q={FIRST_WORD}"))?;
         ensure!(
             found >= args.conversations,
             "the text is in {found} of {} conversations",
@@ -125,7 +123,7 @@ fn report(args: &Args, staff: &Api) -> anyhow::Result<String> {
         let sessions = load_sessions(staff)?;
         let from = start_date(staff, sessions.last())?;
         let to = start_date(staff, sessions.first())?;
-        let query = format!("from={from}&to={to}&zone=UTC&{OF_LOAD}&metrics=started,answered");
+        let query = format!("from={from}&to={to}&zone=UTC&{LOAD_FILTER}&metrics=started,answered");
         let metrics = staff.get(&format!("/v1/statistics?{query}"))?["total"]["metrics"].take();
         let is_complete =
             metrics["started"] == sessions.len() && metrics["answered"].as_u64() >= Some(args.conversations);
@@ -150,7 +148,7 @@ fn console(args: &Args, staff: &Api) -> anyhow::Result<String> {
 fn erasure(_: &Args, staff: &Api) -> anyhow::Result<String> {
     let session = load_sessions(staff)?.pop().context("there is no conversation")?;
     let body = json!({"session": session, "reference": "k8s-test", "confirmed_count": 1});
-    let request = staff.post_once("/v1/admin/erasures", &body, Some(&format!("erase-{session}")))?;
+    let request = staff.post_idempotent("/v1/admin/erasures", &body, Some(&format!("erase-{session}")))?;
     let path = format!("/v1/admin/erasures/{}", field(&request, "id")?);
     eventually(|| {
         let progress = staff.get(&path)?;
@@ -160,6 +158,6 @@ fn erasure(_: &Args, staff: &Api) -> anyhow::Result<String> {
     ensure!(staff.get(&format!("{path}/certificate"))?["certificate"].is_string(), "there is no certificate");
     let (status, _) = staff.request(&format!("/v1/records/{session}/transcript"), None)?;
     ensure!(status == 410, "the erased transcript has status {status} instead of 410");
-    let left = eventually(|| all_are_indexed(staff))?;
+    let left = eventually(|| check_all_indexed(staff))?;
     Ok(format!("one conversation is erased and certified, and {left} remain in the indexes"))
 }

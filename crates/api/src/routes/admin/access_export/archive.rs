@@ -17,7 +17,7 @@ use crate::http::download::BodySender;
 use crate::policy::ApiState;
 
 /// Bytes of an uploaded file's name that are kept, so that paths stay within the limit of Windows.
-const NAME_BYTES: usize = 80;
+const NAME_BYTES_MAX: usize = 80;
 const EXTENSION_BYTES: usize = 16;
 
 type Zip = ZipWriter<StreamWriter<UnsentBytes>>;
@@ -58,8 +58,11 @@ impl<'a> Archive<'a> {
         Self { state, zip, unsent, sender, modified: zip_time(state.runtime.now()).unwrap_or_default() }
     }
 
-    /// Starts a file with these bytes.
-    pub(super) async fn add(&mut self, path: String, content: impl Into<Bytes>) -> Result<(), Problem> {
+    pub(super) async fn start_file(
+        &mut self,
+        path: String,
+        content: impl Into<Bytes>,
+    ) -> Result<(), Problem> {
         let content: Bytes = content.into();
         let modified = self.modified;
         self.compress(move |zip| {
@@ -71,7 +74,6 @@ impl<'a> Archive<'a> {
         .await
     }
 
-    /// Adds bytes to the latest file.
     pub(super) async fn append(&mut self, content: impl Into<Bytes>) -> Result<(), Problem> {
         let content: Bytes = content.into();
         self.compress(move |zip| Ok(zip.write_all(&content)?)).await
@@ -80,7 +82,7 @@ impl<'a> Archive<'a> {
     /// Sends the directory, without which the archive cannot be opened.
     pub(super) async fn finish(mut self) -> Result<(), Problem> {
         let zip = self.zip.take().ok_or(Code::Internal)?;
-        self.state.blocking(move || zip.finish().map(drop)).await?.map_err(internal)?;
+        self.state.run_blocking(move || zip.finish().map(drop)).await?.map_err(internal)?;
         self.sender.finish(&self.unsent.take()).await.then_some(()).ok_or_else(disconnected)
     }
 
@@ -89,7 +91,8 @@ impl<'a> Archive<'a> {
         write: impl FnOnce(&mut Zip) -> ZipResult<()> + Send + 'static,
     ) -> Result<(), Problem> {
         let mut zip = self.zip.take().ok_or(Code::Internal)?;
-        self.zip = Some(self.state.blocking(move || write(&mut zip).map(|()| zip)).await?.map_err(internal)?);
+        self.zip =
+            Some(self.state.run_blocking(move || write(&mut zip).map(|()| zip)).await?.map_err(internal)?);
         self.sender.send(&self.unsent.take()).await.then_some(()).ok_or_else(disconnected)
     }
 }
@@ -118,7 +121,7 @@ pub(super) fn safe_name(name: &str) -> String {
     let name = name.trim_end_matches('.');
     let dot = name.rfind('.').filter(|dot| name.len() - dot <= EXTENSION_BYTES);
     let (stem, extension) = name.split_at(dot.unwrap_or(name.len()));
-    let stem = &stem[..stem.floor_char_boundary(NAME_BYTES - extension.len())];
+    let stem = &stem[..stem.floor_char_boundary(NAME_BYTES_MAX - extension.len())];
     format!("{}{extension}", stem.replace('.', "_"))
 }
 

@@ -21,7 +21,7 @@ pub(super) const JSON_END: &str = "\n  ]\n}";
 pub(super) struct Transcript {
     pub session: Session,
     pub is_internal: bool,
-    views: Arc<Views>,
+    views: Arc<PartSelector>,
     /// The role and first name of every party.
     pub parties: BTreeMap<PartyId, (Role, String)>,
     /// The uploaded files that were not deleted, by the event that shared them.
@@ -52,14 +52,13 @@ struct TranscriptJson<'a> {
     files: BTreeMap<u64, &'a UploadedFile>,
 }
 
-/// Decides which part an event belongs to.
-struct Views {
+struct PartSelector {
     /// `None` in a forward.
     customer: Option<Reader>,
     supervisor: Option<Reader>,
     amendments: Amendments,
     /// The events of the customer's emails that a merge has stored for staff only.
-    redirected: BTreeSet<Seq>,
+    redirected_events: BTreeSet<Seq>,
 }
 
 /// What must be known of all events before the first one is written.
@@ -69,24 +68,23 @@ pub(super) struct Outline {
     parties: BTreeMap<PartyId, (Role, String)>,
     uploads: Vec<Event>,
     deleted: BTreeSet<Seq>,
-    /// The time and the events of the latest email.
-    email: (Time, Range<u64>),
+    latest_email: (Time, Range<u64>),
     /// The events of each email that became a note, with the conversation that it was meant for.
-    redirected: Vec<(SessionId, Range<u64>)>,
+    redirected_emails: Vec<(SessionId, Range<u64>)>,
 }
 
 impl Outline {
     pub(super) fn collect(&mut self, event: &Event) {
         self.amendments.collect(event);
         if let Some(envelope) = event.what.envelope() {
-            self.email = (event.at, event.seq.0..event.seq.0 + u64::from(envelope.parts));
+            self.latest_email = (event.at, event.seq.0..event.seq.0 + u64::from(envelope.part_count));
         }
         if let EventKind::Linked(link) = &event.what {
-            let is_redirected = link.kind == LinkKind::Redirected && event.at == self.email.0;
-            self.redirected.extend(is_redirected.then(|| (link.session, self.email.1.clone())));
+            let is_redirected = link.kind == LinkKind::Redirected && event.at == self.latest_email.0;
+            self.redirected_emails.extend(is_redirected.then(|| (link.session, self.latest_email.1.clone())));
         } else if let EventKind::Joined(party) = &event.what {
             self.parties.insert(party.id, (party.role, party.nick.clone()));
-        } else if let EventKind::FileGone { file, .. } = &event.what {
+        } else if let EventKind::FileDeleted { file, .. } = &event.what {
             self.deleted.insert(*file);
         } else if uploaded(event).is_some() {
             self.uploads.push(event.clone());
@@ -101,12 +99,13 @@ impl Outline {
         is_forward: bool,
         exported: &[SessionId],
     ) -> [Transcript; 2] {
-        let Self { amendments, parties, uploads, deleted, redirected, .. } = self;
+        let Self { amendments, parties, uploads, deleted, redirected_emails: redirected, .. } = self;
         let own = redirected.into_iter().filter(|(meant_for, _)| !is_forward && exported.contains(meant_for));
         let redirected = own.flat_map(|(_, events)| events.map(Seq)).collect();
         let supervisor = session.reader(&Actor::Integration(String::new()), true).ok();
         let customer = (!is_forward).then(|| customer_reader(session, &parties));
-        let views = Arc::new(Views { customer, supervisor, amendments, redirected });
+        let views =
+            Arc::new(PartSelector { customer, supervisor, amendments, redirected_events: redirected });
         [false, true].map(|is_internal| {
             let session = session.clone();
             let views = views.clone();
@@ -134,7 +133,6 @@ fn uploaded(event: &Event) -> Option<(Seq, UploadedFile)> {
 }
 
 impl Transcript {
-    /// Its folder in the archive.
     pub(super) fn folder(&self) -> String {
         let root = if self.is_internal { "internal/" } else { "" };
         let started = Moment(self.session.created_at());
@@ -145,16 +143,17 @@ impl Transcript {
     pub(super) fn userdata(&self) -> BTreeMap<&str, &str> {
         let all = self.session.data().iter().map(|(key, value)| (key.as_str(), value.as_str()));
         all.filter(|(key, _)| {
-            let is_shared = key.starts_with("customer.") || *key == holdfast_domain::session::email::REPLY_CC;
+            let is_shared =
+                key.starts_with("customer.") || *key == holdfast_domain::session::email::REPLY_CC_KEY;
             (is_shared && self.views.customer.is_some()) != self.is_internal
         })
         .collect()
     }
 
     pub(super) fn includes(&self, event: &Event) -> bool {
-        let Views { customer, supervisor, amendments, redirected } = &*self.views;
+        let PartSelector { customer, supervisor, amendments, redirected_events: redirected } = &*self.views;
         // A downloaded file names the event that announced it.
-        let seq = event.what.meta().and_then(|meta| meta.attachment).unwrap_or(event.seq);
+        let seq = event.what.meta().and_then(|meta| meta.attachment_seq).unwrap_or(event.seq);
         let is_own =
             redirected.contains(&seq) || customer.as_ref().is_some_and(|reader| reader.may_see(event));
         if is_own && amendments.apply(event).is_some() {
@@ -179,8 +178,8 @@ impl Transcript {
             session: head.id.to_string(),
             service: self.session.service(),
             started: Moment(head.started),
-            attributes: head.contact,
-            identity: head.identity,
+            attributes: head.contact_attributes,
+            identity: head.signed_subject,
             address: self.session.channel().map(|channel| channel.address.as_str()),
             userdata: self.userdata(),
             files: self.files.iter().map(|(seq, file)| (seq.0, file)).collect(),

@@ -7,7 +7,7 @@ use futures_util::TryStreamExt as _;
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::SessionId;
-use holdfast_domain::contact::{Contact, Item, limits};
+use holdfast_domain::contact::{Contact, ExternalItem, limits};
 use holdfast_domain::session::event::Event;
 use holdfast_files::FileCopy;
 use holdfast_shard_api::StaffRouter;
@@ -50,7 +50,8 @@ impl Export {
     pub(super) async fn write(&self, sender: BodySender) -> Result {
         let mut archive = Archive::new(&self.state, sender);
         let now = self.state.runtime.now();
-        let page = html::page("Your data") + &html::paragraph(&format!("Exported on {}.", html::time(now)));
+        let page =
+            html::page_start("Your data") + &html::paragraph(&format!("Exported on {}.", html::time(now)));
         let mut index = Index { page, conversations: Vec::new() };
         if let Some(contact) = &self.contact {
             index.page += &html::profile(contact);
@@ -62,24 +63,24 @@ impl Export {
             self.write_conversation(&mut archive, *session, &mut index).await?;
         }
         let manifest = json!({"format": 1, "exported_at": Moment(now), "conversations": index.conversations});
-        archive.add("manifest.json".into(), format!("{manifest:#}")).await?;
-        archive.add("index.html".into(), index.page).await?;
+        archive.start_file("manifest.json".into(), format!("{manifest:#}")).await?;
+        archive.start_file("index.html".into(), index.page).await?;
         archive.finish().await
     }
 
     async fn write_contact(&self, archive: &mut Archive<'_>, contact: &Contact) -> Result {
         let profile = serde_json::to_vec_pretty(&ContactSummary::new(contact, true)).map_err(internal)?;
-        archive.add("profile.json".into(), profile).await?;
-        archive.add("items.json".into(), "[").await?;
+        archive.start_file("profile.json".into(), profile).await?;
+        archive.start_file("items.json".into(), "[").await?;
         let mut separator = "\n";
-        let as_json = |item: &Item| {
-            let Item { kind, at, title, text, url, .. } = item;
+        let as_json = |item: &ExternalItem| {
+            let ExternalItem { kind, at, title, text, url, .. } = item;
             let item = json!({"kind": kind, "at": Moment(*at), "title": title, "text": text, "url": url});
             format!("{}{item:#}", std::mem::replace(&mut separator, ",\n"))
         };
         self.append_items(archive, contact, as_json).await?;
         archive.append("\n]\n").await?;
-        archive.add("items.html".into(), html::page("Interactions in other systems")).await?;
+        archive.start_file("items.html".into(), html::page_start("Interactions in other systems")).await?;
         self.append_items(archive, contact, html::item).await?;
         if self.internal { self.write_notes(archive, contact).await } else { Ok(()) }
     }
@@ -88,12 +89,17 @@ impl Export {
         &self,
         archive: &mut Archive<'_>,
         contact: &Contact,
-        mut render: impl FnMut(&Item) -> String + Send,
+        mut render: impl FnMut(&ExternalItem) -> String + Send,
     ) -> Result {
         // A profile also names the units that are no longer configured.
         let mut units: Vec<String> = self.state.center().units.keys().cloned().collect();
         units.extend(contact.profiles().iter().flat_map(|profile| profile.units.clone()));
-        let mut query = HistoryQuery { units, limit: limits::HISTORY_PAGE, cursor: None, items: true };
+        let mut query = HistoryQuery {
+            units,
+            limit: limits::HISTORY_ENTRIES_PER_PAGE,
+            cursor: None,
+            include_items: true,
+        };
         let reader = self.router.contacts();
         loop {
             let page = reader.history(contact, &query).await.map_err(unavailable)?;
@@ -111,20 +117,20 @@ impl Export {
 
     async fn write_notes(&self, archive: &mut Archive<'_>, contact: &Contact) -> Result {
         let mut notes = self.router.contacts().notes(contact).await.map_err(unavailable)?;
-        notes.retain(|note| note.conversation.is_none_or(|session| !self.excluded.contains(&session)));
-        let mut page = html::page("Notes about the contact");
+        notes.retain(|note| note.session.is_none_or(|session| !self.excluded.contains(&session)));
+        let mut page = html::page_start("Notes about the contact");
         page += &html::paragraph(&format!("Tags: {}", contact.tags().join(", ")));
         page += &html::heading("Notes");
         let mut listed = Vec::new();
         for note in notes {
-            page += &(html::entry(&note.author, note.at) + &html::paragraph(&note.text));
+            page += &(html::entry_heading(&note.author, note.at) + &html::paragraph(&note.text));
             listed.push(
                 json!({"author": note.author, "unit": note.unit, "at": Moment(note.at), "text": note.text}),
             );
         }
         let json = json!({"tags": contact.tags(), "notes": listed});
-        archive.add("internal/contact.json".into(), format!("{json:#}")).await?;
-        archive.add("internal/contact.html".into(), page).await
+        archive.start_file("internal/contact.json".into(), format!("{json:#}")).await?;
+        archive.start_file("internal/contact.html".into(), page).await
     }
 
     async fn write_conversation(
@@ -179,12 +185,14 @@ impl Export {
             }
         }
         let transcript = Arc::new(transcript);
-        archive.add(format!("{folder}/transcript.json"), transcript.json_start().map_err(internal)?).await?;
+        archive
+            .start_file(format!("{folder}/transcript.json"), transcript.json_start().map_err(internal)?)
+            .await?;
         self.append_events(archive, scan, &transcript, ",", Transcript::json_event).await?;
         archive.append(JSON_END).await?;
-        archive.add(format!("{folder}/transcript.html"), html::transcript_start(&transcript)).await?;
+        archive.start_file(format!("{folder}/transcript.html"), html::transcript_start(&transcript)).await?;
         self.append_events(archive, scan, &transcript, "", |transcript, event| {
-            Ok(html::event(transcript, event))
+            Ok(html::event_html(transcript, event))
         })
         .await
     }
@@ -207,7 +215,7 @@ impl Export {
                 included.map(|event| render(&transcript, event)).collect()
             };
             let mut text = String::new();
-            for rendered in self.state.blocking(work).await?.map_err(internal)? {
+            for rendered in self.state.run_blocking(work).await?.map_err(internal)? {
                 text.extend([std::mem::replace(&mut before, separator), &rendered]);
             }
             archive.append(text).await?;
@@ -227,11 +235,11 @@ impl Export {
         if !files.is_available(copy).await? {
             return Ok(false);
         }
-        archive.add(path, "").await?;
+        archive.start_file(path, "").await?;
         let content = if file.may_have_links {
-            text_for_staff(files.clone(), copy, (0, file.bytes), file.bytes)
+            text_for_staff(files.clone(), copy, 0, file.bytes, file.bytes)
         } else {
-            axum::body::Body::from_stream(files.read(copy, (0, file.bytes)))
+            axum::body::Body::from_stream(files.read(copy, 0, file.bytes))
         };
         let mut pieces = content.into_data_stream();
         let mut written = 0;

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use holdfast_api_types::enums::RoleJson;
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::{PartyId, Role, Time};
-use holdfast_domain::contact::{Contact, Item};
-use holdfast_domain::session::content::Rich;
+use holdfast_domain::contact::{Contact, ExternalItem};
+use holdfast_domain::session::content::RichPart;
 use holdfast_domain::session::event::{Actor, Event, EventKind, Notice};
 use quick_xml::escape::escape;
 
@@ -18,7 +18,7 @@ const STYLE: &str = "body{font:1rem/1.5 system-ui,sans-serif;max-width:48rem;mar
     time{font-weight:400}";
 
 /// The start of a page. HTML needs no closing tags for it, so more can be appended.
-pub(super) fn page(title: &str) -> String {
+pub(super) fn page_start(title: &str) -> String {
     let title = escape(title);
     format!(
         "<!DOCTYPE html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n\
@@ -36,13 +36,11 @@ pub(super) fn paragraph(text: &str) -> String {
     format!("<p dir=\"auto\">{}</p>\n", escape(text))
 }
 
-/// A link to another file of the archive.
 pub(super) fn link(path: &str, text: &str) -> String {
     format!("<p><a href=\"./{}\" dir=\"auto\">{}</a></p>\n", escape(path), escape(text))
 }
 
-/// The heading of one message, note or item.
-pub(super) fn entry(title: &str, at: Time) -> String {
+pub(super) fn entry_heading(title: &str, at: Time) -> String {
     format!("<h3><bdi>{}</bdi> <time datetime=\"{}\">{}</time></h3>\n", escape(title), Moment(at), time(at))
 }
 
@@ -71,27 +69,28 @@ pub(super) fn profile(contact: &Contact) -> String {
     heading("Profile") + &facts(names.chain(identifiers).chain(pairs(&attributes)))
 }
 
-pub(super) fn item(item: &Item) -> String {
+pub(super) fn item(item: &ExternalItem) -> String {
     let texts = [Some(&item.title), item.text.as_ref(), item.url.as_ref()];
-    entry(&item.kind, item.at) + &texts.into_iter().flatten().map(|text| paragraph(text)).collect::<String>()
+    entry_heading(&item.kind, item.at)
+        + &texts.into_iter().flatten().map(|text| paragraph(text)).collect::<String>()
 }
 
 /// The page up to the first event.
 pub(super) fn transcript_start(transcript: &Transcript) -> String {
     let head = transcript.session.head();
     let kind = if transcript.is_internal { "Internal data of the conversation" } else { "Conversation" };
-    let mut out = page(&format!("{kind} of {}", time(head.started)));
+    let mut out = page_start(&format!("{kind} of {}", time(head.started)));
     let address = transcript.session.channel().map(|channel| ("Address", channel.address.as_str()));
-    let identity = head.identity.as_deref().map(|identity| ("Identity", identity));
+    let identity = head.signed_subject.as_deref().map(|identity| ("Identity", identity));
     let known = [("Service", head.service.as_str())].into_iter().chain(address).chain(identity);
-    out += &facts(known.chain(pairs(&head.contact)).chain(transcript.userdata()));
+    out += &facts(known.chain(pairs(&head.contact_attributes)).chain(transcript.userdata()));
     out + &heading("Messages")
 }
 
 /// Empty for an event without text.
-pub(super) fn event(transcript: &Transcript, event: &Event) -> String {
+pub(super) fn event_html(transcript: &Transcript, event: &Event) -> String {
     let Some(content) = content(event, transcript) else { return String::new() };
-    entry(&author(&event.by, &transcript.parties), event.at) + &content
+    entry_heading(&author(&event.by, &transcript.parties), event.at) + &content
 }
 
 fn author(by: &Actor, parties: &BTreeMap<PartyId, (Role, String)>) -> String {
@@ -106,9 +105,9 @@ fn author(by: &Actor, parties: &BTreeMap<PartyId, (Role, String)>) -> String {
 fn content(event: &Event, transcript: &Transcript) -> Option<String> {
     Some(match &event.what {
         EventKind::Message { text, rich, .. } => match rich.as_deref() {
-            Some(Rich::Answer(answer)) if !answer.values.is_empty() => {
+            Some(RichPart::Answer(answer)) if !answer.field_values.is_empty() => {
                 paragraph(text)
-                    + &facts(answer.values.iter().map(|(key, value)| (key.as_str(), value.as_str())))
+                    + &facts(answer.field_values.iter().map(|(key, value)| (key.as_str(), value.as_str())))
             }
             _ => paragraph(text),
         },

@@ -29,13 +29,13 @@ use utoipa::ToSchema;
 use self::export::Export;
 use super::{LargeBody, unavailable};
 use crate::http::download::BodySender;
-use crate::http::limiter::{EXPORTS, Turn};
+use crate::http::limiter::{EXPORT_LIMITER, LimiterPermit};
 use crate::policy::audit::outcome;
 use crate::policy::{AdminAccess, Staff, privacy};
 use crate::resource::{Binary, Routes, SharedState, handlers};
 
 /// Enough for 25,000 excluded conversations.
-const BODY_BYTES: usize = 1 << 20;
+const BODY_BYTES_MAX: usize = 1 << 20;
 
 pub(super) fn routes() -> Routes {
     handlers![create_access_export]
@@ -69,10 +69,10 @@ async fn create_access_export(
     state: SharedState,
     router: AdminAccess,
     caller: Staff,
-    LargeBody(body): LargeBody<NewAccessExport, BODY_BYTES>,
+    LargeBody(body): LargeBody<NewAccessExport, BODY_BYTES_MAX>,
 ) -> Result<Response, Problem> {
     let NewAccessExport { contact_id, session, exclude, internal } = body;
-    let permit = EXPORTS.admit(&*state.runtime).await?;
+    let permit = EXPORT_LIMITER.admit(&*state.runtime).await?;
     let request = NewErasure { contact_id, session, exclude, ..NewErasure::default() };
     let (preview, forwards) = privacy(&*router.0).preview_with_forwards(&request).await?;
     let subject = request.contact_id.or(request.session).as_deref().and_then(SessionId::parse);
@@ -87,7 +87,7 @@ async fn create_access_export(
     sessions.retain(|session| internal || !forwards.contains(session));
     let scope = if internal { "with" } else { "without" };
     let detail = format!("{} conversations, {scope} internal data", sessions.len());
-    let event = caller.event("access_export").object(subject).detail(detail);
+    let event = caller.audit_event("access_export").object(subject).detail(detail);
     let excluded = request.exclude.iter().filter_map(|text| SessionId::parse(text.trim())).collect();
     let export = Export { state: state.0, router: router.0, contact, sessions, forwards, excluded, internal };
     let body = start(export, event, permit).await?;
@@ -112,11 +112,11 @@ async fn profile(
             excluded.push(supplied_by(&*journals, &reader, &head).await.map_err(unavailable)?);
         }
     }
-    reader.without(contact, &excluded).await.map(Some).map_err(unavailable)
+    reader.without_sessions(contact, &excluded).await.map(Some).map_err(unavailable)
 }
 
 /// Stores the `requested` entry, and writes the archive in a task that then records the outcome.
-async fn start(export: Export, event: Event, permit: Turn) -> Result<Body, Problem> {
+async fn start(export: Export, event: Event, permit: LimiterPermit) -> Result<Body, Problem> {
     let runtime = export.state.runtime.clone();
     let (sender, body) = BodySender::channel(runtime.clone());
     let (started, has_started) = oneshot::channel();

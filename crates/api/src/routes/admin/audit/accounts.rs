@@ -6,7 +6,7 @@ use holdfast_audit::Event;
 use holdfast_config::center::{Agent, ApiKey, Center, StaffRole};
 
 /// The action of these entries.
-pub const ACCOUNT_CHANGE: &str = "account_change";
+pub const ACCOUNT_CHANGE_ACTION: &str = "account_change";
 
 /// What decides the access of an account or a key.
 #[derive(Clone, Copy, Default)]

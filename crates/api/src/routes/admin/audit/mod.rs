@@ -3,6 +3,6 @@
 mod accounts;
 mod read;
 
-pub use accounts::{ACCOUNT_CHANGE, account_changes};
+pub use accounts::{ACCOUNT_CHANGE_ACTION, account_changes};
 pub use holdfast_audit::{Event, Outcome};
 pub(super) use read::routes;

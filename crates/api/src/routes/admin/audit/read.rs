@@ -10,14 +10,14 @@ use futures_util::{StreamExt as _, stream};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::time::Moment;
 use holdfast_audit::{Cursor, Entry, Filter, Outcome, Page, query};
-use holdfast_statistics::reports::table::csv::{MARK, SEPARATORS, guard};
+use holdfast_statistics::reports::table::csv::{BYTE_ORDER_MARK, SEPARATORS, escape_formulas};
 use holdfast_store::rows::{ReadError, Rows};
 use jiff::tz::TimeZone;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::http::Params;
-use crate::http::params::FLAG;
+use crate::http::params::BOOL_VALUES;
 use crate::policy::{AdminAccess, Staff};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::unavailable;
@@ -96,8 +96,19 @@ impl AuditOutcome {
 
 impl From<Entry> for AuditEntry {
     fn from(entry: Entry) -> Self {
-        let Entry { at, actor, action, object, detail, outcome, count, address, node, request_id, .. } =
-            entry;
+        let Entry {
+            at,
+            actor,
+            action,
+            object,
+            detail,
+            outcome,
+            count,
+            client_address: address,
+            node,
+            request_id,
+            ..
+        } = entry;
         let outcome = match outcome {
             Outcome::Requested => AuditOutcome::Requested,
             Outcome::Done => AuditOutcome::Done,
@@ -135,7 +146,7 @@ async fn read_audit_log(
     let limit = limit(&params)?;
     let as_csv = params.choice("format", &[("json", false), ("csv", true)])?.unwrap_or(false);
     let separator = params.choice("separator", &SEPARATORS)?.unwrap_or(b',');
-    let bom = if params.choice("bom", &FLAG)? == Some(true) { MARK } else { &[] };
+    let bom = if params.choice("bom", &BOOL_VALUES)? == Some(true) { BYTE_ORDER_MARK } else { &[] };
     let is_whole = as_csv && limit.is_none() && cursor.is_none();
     let limit = limit.unwrap_or(if is_whole { MAX_ENTRIES } else { DEFAULT_ENTRIES });
     let rows = router.journals().rows();
@@ -152,12 +163,13 @@ async fn read_audit_log(
         let cursor = next.map(|next| next.to_string());
         return Ok(Json(AuditPage { entries, cursor }).into_response());
     }
-    let Page { entries, next } = state.audit_change(caller.event("audit_export"), first).await?;
+    let Page { entries, next } = state.audit_change(caller.audit_event("audit_export"), first).await?;
     let start =
-        [bom, &lines([COLUMNS.map(String::from)], separator), &lines(cells(entries), separator)].concat();
+        [bom, &csv_lines([COLUMNS.map(String::from)], separator), &csv_lines(cells(entries), separator)]
+            .concat();
     Ok(match next {
         Some(next) if is_whole => {
-            (CSV_HEADERS, whole_csv(start, rows, filter, next, separator)).into_response()
+            (CSV_HEADERS, stream_csv(start, rows, filter, next, separator)).into_response()
         }
         Some(next) => (CSV_HEADERS, [(NEXT_CURSOR, next.to_string())], start).into_response(),
         None => (CSV_HEADERS, start).into_response(),
@@ -170,7 +182,8 @@ fn filter(params: &Params) -> Result<Filter, Problem> {
     if from.zip(to).is_some_and(|(from, to)| to < from) {
         return Err(Problem::field(Code::MalformedQuery, "to", "`to` must not be before `from`"));
     }
-    let text = |name| params.words(name).map(str::trim).filter(|text| !text.is_empty()).map(str::to_owned);
+    let text =
+        |name| params.form_text(name).map(str::trim).filter(|text| !text.is_empty()).map(str::to_owned);
     Ok(Filter { from, to, actor: text("actor"), action: text("action"), object: text("object") })
 }
 
@@ -191,14 +204,14 @@ fn limit(params: &Params) -> Result<Option<usize>, Problem> {
 }
 
 /// Streams the remaining pages. A failed read aborts the body, so a truncated file never looks complete.
-fn whole_csv(start: Vec<u8>, rows: Arc<dyn Rows>, filter: Filter, next: Cursor, separator: u8) -> Body {
+fn stream_csv(start: Vec<u8>, rows: Arc<dyn Rows>, filter: Filter, next: Cursor, separator: u8) -> Body {
     let rest = stream::try_unfold(Some(next), move |cursor| {
         let rows = Arc::clone(&rows);
         let filter = filter.clone();
         async move {
             let Some(cursor) = cursor else { return Ok(None) };
             let page = query(&*rows, &filter, Some(cursor), MAX_ENTRIES).await?;
-            Ok::<_, ReadError>(Some((lines(cells(page.entries), separator), page.next)))
+            Ok::<_, ReadError>(Some((csv_lines(cells(page.entries), separator), page.next)))
         }
     });
     Body::from_stream(stream::iter([Ok(start)]).chain(rest))
@@ -216,11 +229,11 @@ fn cells(entries: Vec<Entry>) -> impl Iterator<Item = [String; 10]> {
 }
 
 /// Clients choose device names and request ids, so every cell is escaped for spreadsheets.
-fn lines(rows: impl IntoIterator<Item = [String; 10]>, separator: u8) -> Vec<u8> {
+fn csv_lines(rows: impl IntoIterator<Item = [String; 10]>, separator: u8) -> Vec<u8> {
     let mut out = csv::WriterBuilder::new().delimiter(separator).from_writer(Vec::new());
     for row in rows {
         // Writing to memory does not fail.
-        let _ = out.write_record(row.iter().map(|cell| guard(cell).into_owned()));
+        let _ = out.write_record(row.iter().map(|cell| escape_formulas(cell).into_owned()));
     }
     out.into_inner().unwrap_or_default()
 }

@@ -10,13 +10,13 @@ use futures_util::{StreamExt as _, stream};
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::time::{self, Moment};
 use holdfast_audit::Outcome;
-use holdfast_base::limits::CENTER_BYTES;
-use holdfast_base::types::synthetic::CANARY;
+use holdfast_base::limits::CENTER_CONFIG_BYTES;
+use holdfast_base::types::synthetic::CANARY_NAME;
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_config_editor::{Caller, Edit, Finding, Proposal, Snapshot};
 use holdfast_domain::session::rules::RuleReplay;
 use holdfast_shard_api::background::JournalSource;
-use holdfast_store::changes::{List, ListWalk, Listed, Subject};
+use holdfast_store::changes::{ListEntry, ListWalk, MonthlyList, Subject};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -29,16 +29,15 @@ use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::{LargeBody, unavailable};
 
 /// A page ends after this many batches of this many conversations, or after these milliseconds.
-const PAGE_BATCHES: usize = 16;
+const BATCHES_PER_PAGE: usize = 16;
 const BATCH: usize = 64;
 const PAGE_TIME: u64 = 2_000;
-/// The conversations that are read at once.
-const CONCURRENT: usize = 8;
+const CONCURRENT_READS: usize = 8;
 const EXAMPLES_MAX: usize = 10;
 /// An imported conversation may start a little in the future.
-const AHEAD: u64 = 2 * 86_400_000;
+const FUTURE_START_MAX_MS: u64 = 2 * 86_400_000;
 /// A configuration, with room for JSON's escapes.
-const BODY_BYTES: usize = CENTER_BYTES + CENTER_BYTES / 2;
+const BODY_BYTES_MAX: usize = CENTER_CONFIG_BYTES + CENTER_CONFIG_BYTES / 2;
 
 pub(super) fn routes() -> Routes {
     handlers![backtest_rules]
@@ -87,8 +86,7 @@ struct RuleBacktestCount {
     examples: Vec<String>,
 }
 
-/// A conversation that has been replayed.
-struct Examined {
+struct ReplayedSession {
     id: SessionId,
     replay: RuleReplay,
     is_answered: bool,
@@ -105,7 +103,7 @@ async fn backtest_rules(
     state: SharedState,
     router: AdminAccess,
     caller: Staff,
-    LargeBody(body): LargeBody<RuleBacktestRequest, BODY_BYTES>,
+    LargeBody(body): LargeBody<RuleBacktestRequest, BODY_BYTES_MAX>,
 ) -> Result<Json<RuleBacktestPage>, ConfigError> {
     let RuleBacktestRequest { edits, center, from, to, cursor } = body;
     let from = parse_time("from", &from)?;
@@ -113,15 +111,15 @@ async fn backtest_rules(
     if to <= from {
         return Err(Problem::malformed("to", "`to` must be later than `from`.").into());
     }
-    let latest = state.runtime.now().plus(AHEAD);
+    let latest = state.runtime.now().plus(FUTURE_START_MAX_MS);
     let walk = match &cursor {
-        Some(cursor) => parse_cursor(cursor, latest.plus(AHEAD))?,
-        None => ListWalk::between(List::Records, from, to.min(latest).moved(-1)),
+        Some(cursor) => parse_cursor(cursor, latest.plus(FUTURE_START_MAX_MS))?,
+        None => ListWalk::between(MonthlyList::Records, from, to.min(latest).shifted(-1)),
     };
     let version = tested_version(Versions { state: &state, router: router.as_ref() }, center, edits).await?;
-    let event = caller.event("rules_backtest").detail(format!("{} to {}", Moment(from), Moment(to)));
+    let event = caller.audit_event("rules_backtest").detail(format!("{} to {}", Moment(from), Moment(to)));
     let source = router.journals();
-    let page = read_page(&state, &*source, &version, walk, (from, to.min(latest)));
+    let page = read_page(&state, &*source, &version, walk, from, to.min(latest));
     if cursor.is_none() {
         return Ok(Json(state.audit_change(event, page).await?));
     }
@@ -138,7 +136,7 @@ fn parse_time(field: &'static str, text: &str) -> Result<Time, Problem> {
 /// A position far in the future would make one page read thousands of empty months.
 fn parse_cursor(cursor: &str, latest: Time) -> Result<ListWalk, Problem> {
     let walk = URL_SAFE_NO_PAD.decode(cursor).ok().and_then(|bytes| ListWalk::from_bytes(&bytes).ok());
-    let walk = walk.filter(|walk| walk.reached().is_some_and(|reached| reached <= latest));
+    let walk = walk.filter(|walk| walk.reached_time().is_some_and(|reached| reached <= latest));
     walk.ok_or_else(|| Problem::malformed("cursor", "`cursor` must be the one of the previous page."))
 }
 
@@ -149,10 +147,12 @@ async fn tested_version(
 ) -> Result<Arc<Snapshot>, ConfigError> {
     check_count("edits", edits.len())?;
     let base = match text {
-        Some(text) => Arc::new(versions.run(move || Snapshot::parse(&text)).await?.map_err(|line| {
-            let message = format!("`center` has an error on line {line}; run `holdfast config check`");
-            ConfigError::Invalid { errors: vec![Finding { message, ..Finding::default() }] }
-        })?),
+        Some(text) => {
+            Arc::new(versions.run_blocking(move || Snapshot::parse(&text)).await?.map_err(|line| {
+                let message = format!("`center` has an error on line {line}; run `holdfast config check`");
+                ConfigError::Invalid { errors: vec![Finding { message, ..Finding::default() }] }
+            })?)
+        }
         None => versions.active().await?.1,
     };
     if edits.is_empty() {
@@ -160,10 +160,11 @@ async fn tested_version(
     }
     hash_passwords(versions.state, &mut edits, true).await?;
     // The caller matters only for a warning about their own access.
-    let review =
-        versions.run(move || Proposal::Edits(edits).review(&base, &Caller::Key(String::new()))).await?;
+    let review = versions
+        .run_blocking(move || Proposal::Edits(edits).review(&base, &Caller::ApiKey(String::new())))
+        .await?;
     let errors = review.report.errors;
-    review.result.map(Arc::new).ok_or(ConfigError::Invalid { errors })
+    review.new_version.map(Arc::new).ok_or(ConfigError::Invalid { errors })
 }
 
 async fn read_page(
@@ -171,7 +172,8 @@ async fn read_page(
     source: &dyn JournalSource,
     version: &Arc<Snapshot>,
     mut walk: ListWalk,
-    (from, to): (Time, Time),
+    from: Time,
+    to: Time,
 ) -> Result<RuleBacktestPage, Problem> {
     let mut rules = Vec::new();
     for (name, _) in version.center().rules.all() {
@@ -180,14 +182,14 @@ async fn read_page(
     let mut conversations = 0;
     let rows = source.rows();
     let deadline = state.runtime.now().plus(PAGE_TIME);
-    for _ in 0..PAGE_BATCHES {
+    for _ in 0..BATCHES_PER_PAGE {
         let listed = walk.next(&*rows, BATCH).await.map_err(unavailable)?;
         let reads: Vec<_> = listed.into_iter().map(|entry| examine(state, source, version, entry)).collect();
-        let mut reads = stream::iter(reads).buffered(CONCURRENT);
+        let mut reads = stream::iter(reads).buffered(CONCURRENT_READS);
         while let Some(read) = reads.next().await {
             let Some(examined) = read? else { continue };
             conversations += 1;
-            for position in examined.replay.matched() {
+            for position in examined.replay.matched_rules() {
                 rules[*position].add(&examined);
             }
         }
@@ -197,11 +199,11 @@ async fn read_page(
     }
     let share = |reached: Time| (to.since(reached) as f64 / to.since(from).max(1) as f64).min(1.0);
     let cursor = (!walk.is_finished()).then(|| URL_SAFE_NO_PAD.encode(walk.to_bytes()));
-    Ok(RuleBacktestPage { conversations, progress: walk.reached().map_or(1.0, share), cursor, rules })
+    Ok(RuleBacktestPage { conversations, progress: walk.reached_time().map_or(1.0, share), cursor, rules })
 }
 
 impl RuleBacktestCount {
-    fn add(&mut self, examined: &Examined) {
+    fn add(&mut self, examined: &ReplayedSession) {
         self.matched += 1;
         self.answered += u64::from(examined.is_answered);
         if self.examples.len() < EXAMPLES_MAX {
@@ -215,15 +217,15 @@ async fn examine(
     state: &ApiState,
     source: &dyn JournalSource,
     version: &Arc<Snapshot>,
-    listed: Listed,
-) -> Result<Option<Examined>, Problem> {
+    listed: ListEntry,
+) -> Result<Option<ReplayedSession>, Problem> {
     let Subject::Journal(JournalId::Session(id)) = listed.subject else { return Ok(None) };
     // A creation that was never acknowledged may have left a list row with another time.
     let Some(scan) = readable(source.scan(id).await)?.filter(|scan| scan.state.created_at() == listed.at)
     else {
         return Ok(None);
     };
-    if scan.state.service() == CANARY {
+    if scan.state.service() == CANARY_NAME {
         return Ok(None);
     }
     let mut replay = RuleReplay::new(id);
@@ -234,7 +236,7 @@ async fn examine(
             page.iter().for_each(|event| replay.apply(version.center(), event));
             replay
         };
-        replay = state.blocking(apply).await?;
+        replay = state.run_blocking(apply).await?;
     }
-    Ok(Some(Examined { id, replay, is_answered: scan.state.first_reply().is_some() }))
+    Ok(Some(ReplayedSession { id, replay, is_answered: scan.state.first_human_reply().is_some() }))
 }

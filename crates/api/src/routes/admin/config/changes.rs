@@ -6,7 +6,7 @@ use axum::extract::FromRequestParts;
 use axum::http::header;
 use axum::http::request::Parts;
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::CENTER_BYTES;
+use holdfast_base::limits::CENTER_CONFIG_BYTES;
 use holdfast_config::center::version::{VersionSource, text_hash};
 use holdfast_config_editor::{Edit, Proposal, Snapshot};
 use holdfast_privacy::api::RetentionEstimate;
@@ -67,7 +67,14 @@ impl BaseVersion {
         proposal: Proposal,
         note: String,
     ) -> Submission {
-        Submission { base: self.base, proposal, source, note, key: key.0, dry_run: self.dry_run }
+        Submission {
+            base_version: self.base,
+            proposal,
+            source,
+            note,
+            idempotency_key: key.0,
+            dry_run: self.dry_run,
+        }
     }
 }
 
@@ -102,7 +109,7 @@ async fn change_config(
     router: AdminAccess,
     caller: Staff,
     (base, key): (BaseVersion, IdempotencyKey),
-    LargeBody(body): LargeBody<ConfigEdits, CENTER_BYTES>,
+    LargeBody(body): LargeBody<ConfigEdits, CENTER_CONFIG_BYTES>,
 ) -> Result<Json<Outcome>, ConfigError> {
     check_count("edits", body.edits.len())?;
     let submission = base.submission(key, VersionSource::Console, Proposal::Edits(body.edits), body.note);
@@ -180,7 +187,7 @@ async fn reapply_config(
 ) -> Result<Json<Outcome>, ConfigError> {
     let versions = Versions { state: &state, router: router.as_ref() };
     let info = versions.info(version).await?.ok_or_else(|| no_version(version))?;
-    let (_, overwrite) = versions.overwrite(&info).await?.ok_or_else(|| {
+    let (_, overwrite) = versions.overwritten_by(&info).await?.ok_or_else(|| {
         Problem::malformed("version", "`version` must be an applied file that followed console versions")
     })?;
     let note = if note.is_empty() { format!("Restore what version {version} overwrote") } else { note };
@@ -228,15 +235,15 @@ async fn reset_passwords(
     router: AdminAccess,
     caller: Staff,
     (base, key): (BaseVersion, IdempotencyKey),
-    LargeBody(PasswordResets { agents, note }): LargeBody<PasswordResets, CENTER_BYTES>,
+    LargeBody(PasswordResets { agents, note }): LargeBody<PasswordResets, CENTER_CONFIG_BYTES>,
 ) -> Result<Json<PasswordResetOutcome>, ConfigError> {
     check_count("agents", agents.len())?;
     let secret = hmac::Key::new(hmac::HMAC_SHA256, &router.secret());
-    let request = json!(["password-reset", caller.name(), key.0, base.base]).to_string();
+    let request = json!(["password-reset", caller.audit_name(), key.0, base.base]).to_string();
     let reset = move |name: String| {
         let tag = hmac::sign(&secret, [request.as_str(), name.as_str()].concat().as_bytes());
         let bits = tag.as_ref().iter().take(16).fold(0, |bits: u128, byte| bits << 8 | u128::from(*byte));
-        let password::TemporaryPassword { password, hash } = password::temporary(bits);
+        let password::TemporaryPassword { password, hash } = password::derive_temporary(bits);
         let set = Map::from_iter([
             ("password_hash".into(), hash.into()),
             ("temporary_password".into(), true.into()),
@@ -248,7 +255,7 @@ async fn reset_passwords(
     };
     let versions = Versions { state: &state, router: router.as_ref() };
     let (edits, passwords): (Vec<_>, Vec<_>) =
-        versions.run(move || agents.into_iter().map(reset).unzip()).await?;
+        versions.run_blocking(move || agents.into_iter().map(reset).unzip()).await?;
     let submission = base.submission(key, VersionSource::Console, Proposal::Edits(edits), note);
     let outcome = submit(&state, router.as_ref(), &caller, submission).await?;
     Ok(Json(PasswordResetOutcome {
@@ -294,17 +301,17 @@ pub struct RetentionEstimates {
 async fn estimate_retention(
     state: SharedState,
     router: AdminAccess,
-    RawBody(body): RawBody<CENTER_BYTES>,
+    RawBody(body): RawBody<CENTER_CONFIG_BYTES>,
 ) -> Result<Json<RetentionEstimates>, Problem> {
     let versions = Versions { state: &state, router: router.as_ref() };
-    let parse = move || Snapshot::parse(&encoding::text(&body).map_err(|error| error.line)?);
-    let new = versions.run(parse).await?.map_err(|line| {
+    let parse = move || Snapshot::parse(&encoding::decode(&body).map_err(|error| error.line)?);
+    let new = versions.run_blocking(parse).await?.map_err(|line| {
         let detail = format!("Line {line} is invalid; `holdfast config check` describes the error.");
         Problem { detail: detail.into(), ..Code::InvalidConfig.into() }
     })?;
     let retention = versions.estimate_retention(new.center()).await?;
     let warning = holdfast_config_editor::retention_delay_warning(&router.center(), new.center());
-    let listed = versions.consequences(new.center()).await;
+    let listed = versions.impact_warnings(new.center()).await;
     let mut warnings: Vec<String> =
         warning.iter().chain(&listed).map(|found| format!("{}: {}", found.path, found.message)).collect();
     // A store without a configuration has nothing to roll back to.

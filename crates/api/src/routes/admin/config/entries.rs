@@ -57,7 +57,7 @@ async fn get_config_overview(
     Ok(Json(ConfigOverview {
         version,
         level: center.level,
-        mode: RouteState::of(&state).console.mode(),
+        mode: RouteState::get_or_init(&state).console.mode(),
         public_url: public_url(&state, &uri, &headers),
         sections: snapshot.sections(),
         without_mailbox,
@@ -95,7 +95,7 @@ async fn list_config_entries(
     Path(section): Path<String>,
     params: Params,
 ) -> Result<Json<ConfigEntryPage>, Problem> {
-    let query = params.words("q").unwrap_or_default().to_owned();
+    let query = params.form_text("q").unwrap_or_default().to_owned();
     if query.len() > QUERY_BYTES {
         return Err(Problem::too_large("q", QUERY_BYTES as u64));
     }
@@ -103,7 +103,8 @@ async fn list_config_entries(
     let limit = params.number("limit")?.unwrap_or(PAGE_ENTRIES).clamp(1, PAGE_ENTRIES);
     let versions = Versions { state: &state, router: router.as_ref() };
     let (version, snapshot) = versions.active().await?;
-    let page = versions.run(move || snapshot.search(&section, &query, cursor.as_deref(), limit)).await?;
+    let page =
+        versions.run_blocking(move || snapshot.search(&section, &query, cursor.as_deref(), limit)).await?;
     let unknown = || Problem::field(Code::NotFound, "section", "The configuration has no such section.");
     Ok(Json(ConfigEntryPage { version, page: page.ok_or_else(unknown)? }))
 }
@@ -126,7 +127,7 @@ async fn get_config_entry(
 ) -> Result<Json<ActiveConfigEntry>, Problem> {
     let versions = Versions { state: &state, router: router.as_ref() };
     let (version, snapshot) = versions.active().await?;
-    let entry = versions.run(move || snapshot.entry(&section, &name)).await?;
+    let entry = versions.run_blocking(move || snapshot.entry(&section, &name)).await?;
     let unknown = || Problem::field(Code::NotFound, "name", "The configuration has no such entry.");
     Ok(Json(ActiveConfigEntry { version, entry: entry.ok_or_else(unknown)? }))
 }

@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::extract::Path;
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::CENTER_BYTES;
+use holdfast_base::limits::CENTER_CONFIG_BYTES;
 use holdfast_config_editor::{Caller, ConfigTable, Edit, FlowText, Proposal};
 use holdfast_dry_run::scenes::play::trial::{self, FlowTrial, FlowTrialScript, TrialError};
 use serde::Deserialize;
@@ -17,8 +17,7 @@ use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::LargeBody;
 
-/// The actions of one trial.
-const ACTIONS_MAX: usize = 200;
+const TRIAL_ACTIONS_MAX: usize = 200;
 
 pub(super) fn routes() -> Routes {
     handlers![convert_flow, try_flow]
@@ -43,10 +42,11 @@ async fn convert_flow(
     state: SharedState,
     router: AdminAccess,
     Path(name): Path<String>,
-    LargeBody(body): LargeBody<FlowConversion, CENTER_BYTES>,
+    LargeBody(body): LargeBody<FlowConversion, CENTER_CONFIG_BYTES>,
 ) -> Result<Json<FlowText>, ConfigError> {
     let versions = Versions { state: &state, router: router.as_ref() };
-    let merged = versions.run(move || FlowText::merge(&name, &body.toml, body.steps.as_ref())).await?;
+    let merged =
+        versions.run_blocking(move || FlowText::merge(&name, &body.toml, body.steps.as_ref())).await?;
     merged.map(Json).map_err(|error| ConfigError::Invalid { errors: vec![error] })
 }
 
@@ -72,21 +72,21 @@ async fn try_flow(
     state: SharedState,
     router: AdminAccess,
     Path(name): Path<String>,
-    LargeBody(body): LargeBody<FlowTrialRequest, CENTER_BYTES>,
+    LargeBody(body): LargeBody<FlowTrialRequest, CENTER_CONFIG_BYTES>,
 ) -> Result<Json<FlowTrial>, ConfigError> {
     let FlowTrialRequest { mut edits, script } = body;
     check_count("edits", edits.len())?;
-    if script.actions.len() > ACTIONS_MAX {
-        let detail = format!("A trial must have at most {ACTIONS_MAX} actions.");
+    if script.actions.len() > TRIAL_ACTIONS_MAX {
+        let detail = format!("A trial must have at most {TRIAL_ACTIONS_MAX} actions.");
         return Err(Problem::field(Code::Malformed, "actions", detail).into());
     }
     hash_passwords(&state, &mut edits, true).await?;
     let versions = Versions { state: &state, router: router.as_ref() };
     let (_, active) = versions.active().await?;
-    let play = versions.run(move || {
+    let play = versions.run_blocking(move || {
         // The caller matters only for a warning about their own access.
-        let review = Proposal::Edits(edits).review(&active, &Caller::Key(String::new()));
-        let Some(new) = review.result else { return Err(review.report.errors) };
+        let review = Proposal::Edits(edits).review(&active, &Caller::ApiKey(String::new()));
+        let Some(new) = review.new_version else { return Err(review.report.errors) };
         Ok(trial::run(new.center().clone(), &name, script, |text| new.scrub(text)))
     });
     let played = play.await?.map_err(|errors| ConfigError::Invalid { errors })?;

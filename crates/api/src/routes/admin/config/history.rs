@@ -16,7 +16,7 @@ use crate::resource::{Routes, SharedState, handlers};
 
 const PAGE_VERSIONS: usize = 100;
 /// The most consecutive console versions that are examined for overwritten changes.
-const OVERWRITTEN_MAX: usize = 5_000;
+const OVERWRITTEN_VERSIONS_MAX: usize = 5_000;
 
 pub(super) fn routes() -> Routes {
     handlers![list_config_versions, get_config_changes]
@@ -121,11 +121,11 @@ async fn get_config_changes(
     let info = versions.info(version).await?.ok_or_else(|| no_version(version))?;
     let old = versions.get(version - 1).await?;
     let new = versions.get(version).await?;
-    let overwrite = versions.overwrite(&info).await?;
-    let detail = versions.run(move || {
+    let overwrite = versions.overwritten_by(&info).await?;
+    let detail = versions.run_blocking(move || {
         let overwritten = overwrite.map(|(console, overwrite)| OverwrittenChanges {
             versions: console.iter().take(PAGE_VERSIONS).map(Into::into).collect(),
-            changes: overwrite.lost(),
+            changes: overwrite.lost_changes(),
         });
         ConfigVersionDetail {
             summary: (&info).into(),
@@ -144,7 +144,7 @@ impl Versions<'_> {
     }
 
     /// If a version came from a file and follows console versions: those, newest first, and the texts to compare.
-    pub(super) async fn overwrite(
+    pub(super) async fn overwritten_by(
         self,
         file: &VersionInfo,
     ) -> Result<Option<(Vec<VersionInfo>, Overwrite)>, Problem> {
@@ -155,7 +155,7 @@ impl Versions<'_> {
         let file = migrated.as_ref().unwrap_or(file);
         let mut console: Vec<VersionInfo> = Vec::new();
         let mut continues = source(file) == Some(VersionSource::Apply);
-        while continues && console.len() < OVERWRITTEN_MAX {
+        while continues && console.len() < OVERWRITTEN_VERSIONS_MAX {
             let page =
                 self.router.center_history(console.last().unwrap_or(file).version, PAGE_VERSIONS).await?;
             let is_console = |info: &&VersionInfo| source(info).is_some_and(VersionSource::is_console);
@@ -166,9 +166,9 @@ impl Versions<'_> {
         console.retain(|info| !is_upgrade(info));
         let Some(first) = console.last().map(|first| first.version) else { return Ok(None) };
         let overwrite = Overwrite {
-            start: self.get(first - 1).await?,
-            console: self.get(file.version - 1).await?,
-            file: self.get(file.version).await?,
+            before_console: self.get(first - 1).await?,
+            last_console: self.get(file.version - 1).await?,
+            applied_file: self.get(file.version).await?,
         };
         Ok(Some((console, overwrite)))
     }

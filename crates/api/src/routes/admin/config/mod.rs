@@ -36,7 +36,7 @@ const CACHED_VERSIONS: usize = 4;
 /// A version, and the storage level when it was read. A raise adds keys to the texts.
 type CacheKey = (u64, u32);
 /// Threads that may parse or compare versions at once, and requests that may wait for one.
-const JOBS_RUNNING: usize = 2;
+const CONCURRENT_JOBS: usize = 2;
 const JOBS_WAITING: usize = 64;
 
 pub(super) fn routes() -> Routes {
@@ -67,7 +67,7 @@ pub struct Console {
     /// The most recently used first.
     snapshots: Mutex<VecDeque<(CacheKey, Arc<Snapshot>)>>,
     /// Held while a version is read, so that concurrent requests parse it once.
-    reading: tokio::sync::Mutex<()>,
+    read_lock: tokio::sync::Mutex<()>,
     running: Arc<Semaphore>,
     admitted: Semaphore,
 }
@@ -78,9 +78,9 @@ impl Default for Console {
             mode: OnceLock::new(),
             listeners: OnceLock::new(),
             snapshots: Mutex::default(),
-            reading: tokio::sync::Mutex::default(),
-            running: Arc::new(Semaphore::new(JOBS_RUNNING)),
-            admitted: Semaphore::new(JOBS_RUNNING + JOBS_WAITING),
+            read_lock: tokio::sync::Mutex::default(),
+            running: Arc::new(Semaphore::new(CONCURRENT_JOBS)),
+            admitted: Semaphore::new(CONCURRENT_JOBS + JOBS_WAITING),
         }
     }
 }
@@ -110,7 +110,7 @@ impl Console {
     }
 
     /// Returns the version that it displaces.
-    fn cache(&self, key: CacheKey, snapshot: Arc<Snapshot>) -> Option<Arc<Snapshot>> {
+    fn insert_cached(&self, key: CacheKey, snapshot: Arc<Snapshot>) -> Option<Arc<Snapshot>> {
         let mut snapshots = self.snapshots.lock();
         snapshots.push_front((key, snapshot));
         snapshots.remove(CACHED_VERSIONS).map(|(_, displaced)| displaced)
@@ -126,7 +126,9 @@ pub async fn hide_if_off(
     let path = request.uri().path();
     let is_page =
         path.strip_prefix("/admin").is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '.']));
-    if RouteState::of(&state).console.mode() == ConsoleMode::Off && (is_page || super::contains(path)) {
+    if RouteState::get_or_init(&state).console.mode() == ConsoleMode::Off
+        && (is_page || super::is_admin_path(path))
+    {
         return Err(Code::NotFound.into());
     }
     Ok(next.run(request).await)
@@ -153,12 +155,13 @@ impl Versions<'_> {
 
     /// Version 0 is the empty configuration.
     async fn get(self, version: u64) -> Result<Arc<Snapshot>, Problem> {
-        let (console, key) = (&RouteState::of(self.state).console, (version, self.router.center().level));
+        let (console, key) =
+            (&RouteState::get_or_init(self.state).console, (version, self.router.center().level));
         if let Some(snapshot) = console.cached(key) {
             return Ok(snapshot);
         }
         let _admitted = self.admit()?;
-        let _turn = console.reading.lock().await;
+        let _turn = console.read_lock.lock().await;
         if let Some(snapshot) = console.cached(key) {
             return Ok(snapshot);
         }
@@ -166,33 +169,37 @@ impl Versions<'_> {
             0 => String::new(),
             _ => self.router.center_text(Some(version)).await?.ok_or_else(|| no_version(version))?.1,
         };
-        let snapshot = Arc::new(self.run(move || Snapshot::parse(&text)).await?.map_err(|line| {
-            let detail = format!("This release cannot read line {line} of version {version}.");
-            Problem { detail: detail.into(), ..Code::InvalidConfig.into() }
-        })?);
+        let snapshot =
+            Arc::new(self.run_blocking(move || Snapshot::parse(&text)).await?.map_err(|line| {
+                let detail = format!("This release cannot read line {line} of version {version}.");
+                Problem { detail: detail.into(), ..Code::InvalidConfig.into() }
+            })?);
         self.cache(key, snapshot.clone());
         Ok(snapshot)
     }
 
     fn cache(self, key: CacheKey, snapshot: Arc<Snapshot>) {
-        if let Some(displaced) = RouteState::of(self.state).console.cache(key, snapshot) {
+        if let Some(displaced) = RouteState::get_or_init(self.state).console.insert_cached(key, snapshot) {
             // Freeing a large version takes milliseconds.
             self.state.runtime.spawn_blocking(Box::new(move || drop(displaced)));
         }
     }
 
     fn admit(&self) -> Result<tokio::sync::SemaphorePermit<'_>, Problem> {
-        RouteState::of(self.state)
+        RouteState::get_or_init(self.state)
             .console
             .admitted
             .try_acquire()
-            .map_err(|_| crate::http::meter::busy("turns", 1_000))
+            .map_err(|_| crate::http::meter::reject_as_busy("turns", 1_000))
     }
 
     /// Runs work whose cost grows with the size of the configuration.
-    async fn run<T: Send + 'static>(self, work: impl FnOnce() -> T + Send + 'static) -> Result<T, Problem> {
+    async fn run_blocking<T: Send + 'static>(
+        self,
+        work: impl FnOnce() -> T + Send + 'static,
+    ) -> Result<T, Problem> {
         let _admitted = self.admit()?;
-        let running = RouteState::of(self.state)
+        let running = RouteState::get_or_init(self.state)
             .console
             .running
             .clone()
@@ -200,7 +207,7 @@ impl Versions<'_> {
             .await
             .map_err(|_| Code::Closing)?;
         // The thread keeps the permit, because it continues when the client disconnects.
-        self.state.blocking(move || (work(), running).0).await
+        self.state.run_blocking(move || (work(), running).0).await
     }
 }
 

@@ -11,11 +11,8 @@ use crate::routes::RouteState;
 /// The node's listeners, as its settings have them.
 #[derive(Clone, Copy, Debug)]
 pub struct Listeners {
-    /// The address of the public listener.
-    pub public: SocketAddr,
-    /// Whether the public listener uses TLS.
+    pub public_addr: SocketAddr,
     pub public_tls: bool,
-    /// The port of the staff listener.
     pub staff_port: u16,
 }
 
@@ -24,9 +21,9 @@ impl Listeners {
     /// the staff listener's port, it came through a proxy, and the public address is unknown.
     fn url(self, requested: Option<Authority>) -> Option<String> {
         let scheme = if self.public_tls { "https" } else { "http" };
-        let port = Some(self.public.port()).filter(|port| *port != 0)?;
-        if !self.public.ip().is_unspecified() {
-            return Some(format!("{scheme}://{}", self.public));
+        let port = Some(self.public_addr.port()).filter(|port| *port != 0)?;
+        if !self.public_addr.ip().is_unspecified() {
+            return Some(format!("{scheme}://{}", self.public_addr));
         }
         let direct = requested.filter(|authority| authority.port_u16() == Some(self.staff_port))?;
         Some(format!("{scheme}://{}:{port}", direct.host()))
@@ -39,7 +36,7 @@ pub fn public_url(state: &ApiState, uri: &Uri, headers: &HeaderMap) -> Option<St
         return Some(configured.to_owned());
     }
     let host = || Authority::try_from(headers.get(header::HOST)?.as_bytes()).ok();
-    RouteState::of(state).console.listeners.get()?.url(uri.authority().cloned().or_else(host))
+    RouteState::get_or_init(state).console.listeners.get()?.url(uri.authority().cloned().or_else(host))
 }
 
 #[cfg(test)]
@@ -55,7 +52,7 @@ mod tests {
             ("127.0.0.1:0", "127.0.0.1:7081", None),
         ] {
             let listeners =
-                Listeners { public: public.parse().unwrap(), public_tls: false, staff_port: 7081 };
+                Listeners { public_addr: public.parse().unwrap(), public_tls: false, staff_port: 7081 };
             assert_eq!(listeners.url(requested.parse().ok()).as_deref(), expected, "{public}, {requested}");
         }
     }

@@ -13,7 +13,7 @@ use holdfast_config_editor::{Caller, Change, Changes, Edit, Finding, Proposal, R
 use holdfast_domain::session::event::Actor;
 use holdfast_privacy::api::RetentionEstimate;
 use holdfast_shard_api::{ApplyError, StaffRouter};
-use holdfast_text::normalize::line;
+use holdfast_text::normalize::single_line;
 use serde::Serialize;
 use serde_json::json;
 use utoipa::ToSchema;
@@ -30,18 +30,16 @@ const NOTE_BYTES: usize = 400;
 const PASSWORDS_MAX: usize = 20;
 const PASSWORD_BYTES: usize = 1_024;
 /// Entries that an audit entry names.
-const AUDITED_ENTRIES: usize = 5;
+const AUDITED_ENTRIES_MAX: usize = 5;
 
 /// A change of the configuration.
 pub struct Submission {
-    /// The version that it is based on.
-    pub base: u64,
+    pub base_version: u64,
     pub proposal: Proposal,
     pub source: VersionSource,
     pub note: String,
     /// The idempotency key. A retry is recognized if its caller, base, note and edits are the same too.
-    pub key: String,
-    /// Validates it, and stores nothing.
+    pub idempotency_key: String,
     pub dry_run: bool,
 }
 
@@ -127,8 +125,8 @@ pub async fn submit(
     submission: Submission,
 ) -> Result<Outcome, ConfigError> {
     let provenance = submission.provenance(caller)?;
-    let Submission { base, mut proposal, dry_run, .. } = submission;
-    if !dry_run && RouteState::of(state).console.mode() == ConsoleMode::ReadOnly {
+    let Submission { base_version: base, mut proposal, dry_run, .. } = submission;
+    if !dry_run && RouteState::get_or_init(state).console.mode() == ConsoleMode::ReadOnly {
         return Err(Code::ConfigReadOnly.into());
     }
     let versions = Versions { state, router };
@@ -141,7 +139,8 @@ pub async fn submit(
     };
     let proposal = Arc::new(proposal);
     let old = versions.get(base).await?;
-    let Review { mut report, result } = versions.review(&proposal, &old, caller, provenance.source).await?;
+    let Review { mut report, new_version: result } =
+        versions.review(&proposal, &old, caller, provenance.source).await?;
     report.errors.splice(0..0, password_errors);
     if !dry_run && !report.errors.is_empty() {
         return Err(ConfigError::Invalid { errors: report.errors });
@@ -157,8 +156,9 @@ pub async fn submit(
         return Ok(outcome);
     }
     let change = state.begin_change(event(caller, provenance.source, base, &outcome.report.changes)).await?;
-    let accounts = audit::account_changes(&caller.event(audit::ACCOUNT_CHANGE), old.center(), new.center());
-    let result = versions.store((base, new), (proposal, &provenance), outcome).await;
+    let accounts =
+        audit::account_changes(&caller.audit_event(audit::ACCOUNT_CHANGE_ACTION), old.center(), new.center());
+    let result = versions.store(base, new, proposal, &provenance, outcome).await;
     change.finish(crate::policy::audit::outcome(&result.as_ref().map_err(ConfigError::problem)), None).await;
     if result.as_ref().is_ok_and(|outcome| !outcome.replayed) {
         accounts.iter().for_each(|event| state.audit_entry(Class::Change, event, audit::Outcome::Done));
@@ -168,15 +168,21 @@ pub async fn submit(
 
 impl Submission {
     fn provenance(&self, caller: &Staff) -> Result<Provenance, Problem> {
-        let author = caller.name();
-        let note = line(&self.note).into_owned();
+        let author = caller.audit_name();
+        let note = single_line(&self.note).into_owned();
         if note.len() > NOTE_BYTES {
             return Err(Problem::too_large("note", NOTE_BYTES as u64));
         }
-        let request =
-            json!([author, self.key, self.base, self.source.name(), note, self.proposal.fingerprint()]);
+        let request = json!([
+            author,
+            self.idempotency_key,
+            self.base_version,
+            self.source.name(),
+            note,
+            self.proposal.fingerprint()
+        ]);
         let request = text_hash(&request.to_string());
-        Ok(Provenance { author, source: self.source, note, request, ..Provenance::default() })
+        Ok(Provenance { author, source: self.source, note, request_digest: request, ..Provenance::default() })
     }
 }
 
@@ -184,9 +190,9 @@ fn event(caller: &Staff, source: VersionSource, base: u64, changes: &Changes) ->
     let name =
         |change: &Change| format!("{}:{}", change.section, change.name).trim_end_matches(':').to_owned();
     let entries: BTreeSet<String> = changes.changes.iter().map(name).collect();
-    let named: Vec<&str> = entries.iter().take(AUDITED_ENTRIES).map(String::as_str).collect();
+    let named: Vec<&str> = entries.iter().take(AUDITED_ENTRIES_MAX).map(String::as_str).collect();
     let more = if entries.len() > named.len() { ", …" } else { "" };
-    let event = caller.event("config_change");
+    let event = caller.audit_event("config_change");
     let version = format!("version {} ({})", base + 1, source.name());
     match named[..] {
         [] => event.detail(version),
@@ -208,13 +214,13 @@ pub(super) async fn hash_passwords(
     let mut errors = Vec::new();
     for (index, edit) in edits.iter_mut().enumerate().filter(|(_, edit)| edit.section == "agent") {
         let Some(typed) = edit.password.take() else { continue };
-        let is_valid = typed.chars().count() >= password::MIN_CHARS && typed.len() <= PASSWORD_BYTES;
+        let is_valid = typed.chars().count() >= password::PASSWORD_CHARS_MIN && typed.len() <= PASSWORD_BYTES;
         if !is_valid {
             errors.push(Finding {
                 path: format!("agent.{}.password_hash", edit.name),
                 message: format!(
                     "the password must have at least {} characters, and at most {PASSWORD_BYTES} bytes",
-                    password::MIN_CHARS
+                    password::PASSWORD_CHARS_MIN
                 ),
                 edit: Some(index),
                 key: Some("password_hash".to_owned()),
@@ -224,7 +230,7 @@ pub(super) async fn hash_passwords(
         // A hash that is never stored need not be slow.
         let hash = match is_valid && !dry_run {
             true => state.passwords.hash(typed).await?,
-            false => password::temporary(state.runtime.random()).hash,
+            false => password::derive_temporary(state.runtime.random()).hash,
         };
         edit.set.insert("password_hash".to_owned(), hash.into());
     }
@@ -233,7 +239,7 @@ pub(super) async fn hash_passwords(
 
 /// The errors of `apply`, which start with their key if they have one.
 fn findings(proposal: &Proposal, errors: Vec<String>) -> Vec<Finding> {
-    proposal.findings(errors.into_iter().map(|error| match error.split_once(": ") {
+    proposal.assign_findings(errors.into_iter().map(|error| match error.split_once(": ") {
         Some((key, message)) if !key.contains(' ') => (key.to_owned(), message.to_owned()),
         _ => (String::new(), error),
     }))
@@ -250,40 +256,42 @@ impl Versions<'_> {
     ) -> Result<Review, Problem> {
         let caller = match caller.actor() {
             Actor::Staff(agent) => Caller::Agent(agent.clone()),
-            Actor::Integration(key) => Caller::Key(key.to_string()),
+            Actor::Integration(key) => Caller::ApiKey(key.to_string()),
             Actor::Party(_) | Actor::System => return Err(Code::NotAllowed.into()),
         };
         let work = proposal.clone();
         let old = old.clone();
-        let review = self.run(move || {
+        let review = self.run_blocking(move || {
             let review = work.review(&old, &caller);
-            (review.result.as_ref().map(|new| new.center().clone()), review)
+            (review.new_version.as_ref().map(|new| new.center().clone()), review)
         });
         let (center, mut review) = review.await?;
         if let Some(center) = center {
             review.report.errors = findings(proposal, self.router.check_center(center, source).await?);
         }
         if self.router.journals().rows().is_encrypted() {
-            review
-                .report
-                .warnings
-                .retain(|warning| warning.message != holdfast_config::center::Problem::LITERAL_SECRET);
+            review.report.warnings.retain(|warning| {
+                warning.message != holdfast_config::center::Problem::LITERAL_SECRET_WARNING
+            });
         }
         let level = self.router.center().level;
-        review.report.warnings.extend(review.result.as_ref().and_then(|new| new.level_warning(level)));
-        if let Some(new) = &review.result {
-            review.report.warnings.extend(self.consequences(new.center()).await);
+        review.report.warnings.extend(review.new_version.as_ref().and_then(|new| new.level_warning(level)));
+        if let Some(new) = &review.new_version {
+            review.report.warnings.extend(self.impact_warnings(new.center()).await);
         }
         Ok(review)
     }
 
     /// Warnings about the follow-ups and the macros that a change affects.
-    pub(super) async fn consequences(self, new: &Center) -> Vec<Finding> {
-        let (old, responses) = (self.router.center(), self.state.responses.of(&self.router.responses()));
+    pub(super) async fn impact_warnings(self, new: &Center) -> Vec<Finding> {
+        let (old, responses) =
+            (self.router.center(), self.state.responses.get_or_parse(&self.router.standard_responses()));
         let mut warnings = follow_ups::config_warnings(self.router, new).await;
         for (name, response) in &responses.1 {
-            let known = response.effects.missing(&old);
-            for path in response.effects.missing(new).into_iter().filter(|path| !known.contains(path)) {
+            let known = response.effects.missing_references(&old);
+            for path in
+                response.effects.missing_references(new).into_iter().filter(|path| !known.contains(path))
+            {
                 let message =
                     format!("the macro `{name}` needs it; change the macro, or agents must skip that step");
                 warnings.push(Finding { path, message, ..Finding::default() });
@@ -294,8 +302,10 @@ impl Versions<'_> {
 
     async fn store(
         self,
-        (base, new): (u64, Snapshot),
-        (proposal, provenance): (Arc<Proposal>, &Provenance),
+        base: u64,
+        new: Snapshot,
+        proposal: Arc<Proposal>,
+        provenance: &Provenance,
         outcome: Outcome,
     ) -> Result<Outcome, ConfigError> {
         let level = self.router.center().level;
@@ -335,9 +345,12 @@ impl Versions<'_> {
         }
         let old = self.get(base).await?;
         let next = self.info(base + 1).await?;
-        if next.and_then(|next| next.row).is_some_and(|row| row.provenance.request == provenance.request) {
+        if next
+            .and_then(|next| next.row)
+            .is_some_and(|row| row.provenance.request_digest == provenance.request_digest)
+        {
             let new = self.get(base + 1).await?;
-            let report = self.run(move || Report {
+            let report = self.run_blocking(move || Report {
                 changes: old.changes_to(&new),
                 diff: old.diff_to(&new),
                 ..Report::default()
@@ -351,7 +364,7 @@ impl Versions<'_> {
             });
         }
         let current = self.get(version).await?;
-        let conflict = self.run(move || ConfigError::Conflict {
+        let conflict = self.run_blocking(move || ConfigError::Conflict {
             version,
             changes: old.changes_to(&current),
             conflicts: proposal.conflicts(&old, &current),

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 
 use holdfast_base::limits::AGENT_QUEUES_MAX;
 use holdfast_base::types::AgentId;
-use holdfast_config::center::{AGENT_NAME, Center};
+use holdfast_config::center::{AGENT_NAME_RULE, Center};
 use holdfast_spreadsheet::{Options, Row, Sheet, SheetColumn, header_key, shorten};
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 
-use super::plan::{Planned, Warnings};
+use super::plan::{PlannedRow, Warnings};
 
 /// The mapping in which agents sign in with their email address, if the column "Name" holds people's names.
-pub(super) fn by_email(center: &Center, sheet: &Sheet, mut options: Options) -> Option<Options> {
+pub(super) fn email_sign_in_mapping(center: &Center, sheet: &Sheet, mut options: Options) -> Option<Options> {
     let mapped = |field| sheet.columns.iter().find(|column| column.field.as_deref() == Some(field));
     let is_detected = |column: &&SheetColumn| {
         !options.columns.keys().any(|letter| letter.eq_ignore_ascii_case(&column.letter))
@@ -26,8 +26,9 @@ pub(super) fn by_email(center: &Center, sheet: &Sheet, mut options: Options) -> 
         let is_generic =
             matches!(header_key(&name.header).as_str(), "name" | "agentname" | "user" | "benutzer");
         let works = |row: &&Row| {
-            let name = AgentId(fold(row.get("name").unwrap_or_default()));
-            center.agents.contains_key(&name) || (AGENT_NAME.allows(&name.0) && row.get("nick").is_some())
+            let name = AgentId(fold_name(row.get("name").unwrap_or_default()));
+            center.agents.contains_key(&name)
+                || (AGENT_NAME_RULE.allows(&name.0) && row.get("nick").is_some())
         };
         if !is_generic
             || !is_detected(&name)
@@ -48,19 +49,19 @@ pub(super) fn by_email(center: &Center, sheet: &Sheet, mut options: Options) -> 
 
 /// Skips the rows of new accounts that are inactive, and adds the display name, queues, unit and role that a new
 /// agent's row leaves out. Returns warnings.
-pub(super) fn fill_defaults(center: &Center, rows: &mut Vec<Planned>, unit: &str) -> Vec<String> {
+pub(super) fn fill_defaults(center: &Center, rows: &mut Vec<PlannedRow>, unit: &str) -> Vec<String> {
     let teams = teams(center);
     let mut warnings = Warnings::default();
     let is_new =
-        |row: &Row| row.get("name").is_none_or(|name| !center.agents.contains_key(&AgentId(fold(name))));
-    for Planned { row, .. } in
+        |row: &Row| row.get("name").is_none_or(|name| !center.agents.contains_key(&AgentId(fold_name(name))));
+    for PlannedRow { row, .. } in
         rows.extract_if(.., |planned| planned.row.is_inactive() && is_new(&planned.row))
     {
         let why = "skipped, because the account is suspended or inactive; to create it anyway, ignore the status column";
         warnings.add(row.number, why.to_owned());
     }
-    for Planned { row, .. } in rows {
-        if row.get("name").is_none_or(|name| center.agents.contains_key(&AgentId(fold(name)))) {
+    for PlannedRow { row, .. } in rows {
+        if row.get("name").is_none_or(|name| center.agents.contains_key(&AgentId(fold_name(name)))) {
             continue;
         }
         let mut units = Vec::new();

@@ -3,22 +3,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_base::limits::{AGENT_CAPACITY_MAX, RESUME_ALLOWANCE_MAX, TITLE_MAX};
+use holdfast_base::limits::{AGENT_CAPACITY_MAX, RESUME_ALLOWANCE_MAX, TITLE_CHARS_MAX};
 use holdfast_base::types::AgentId;
-use holdfast_config::center::{AGENT_NAME, Agent, Center, SKILL_LEVEL_MAX, StaffRole};
+use holdfast_config::center::{AGENT_NAME_RULE, Agent, Center, SKILL_LEVEL_MAX, StaffRole};
 use holdfast_config_editor::Edit;
 use holdfast_spreadsheet::{Cause, Row, RowProblem};
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use serde_json::{Map, Value, json};
 
 use super::json::ImportPasswords;
-use super::plan::{Planned, References, reject_duplicate_names};
+use super::plan::{PlannedRow, ReferenceChecker, reject_duplicate_names};
 
 const ROLES: [&str; 4] = ["agent", "supervisor", "admin", "bot"];
 
 /// The keys of an agent that a row can set.
 #[derive(Clone, Default)]
-struct Keys {
+struct AgentKeys {
     nick: Option<String>,
     units: Vec<String>,
     roles: BTreeSet<String>,
@@ -29,7 +29,7 @@ struct Keys {
     disabled: bool,
 }
 
-impl Keys {
+impl AgentKeys {
     fn of(agent: &Agent) -> Self {
         let role = |role: &StaffRole| if agent.is_bot { "bot" } else { role.name() };
         Self {
@@ -45,7 +45,7 @@ impl Keys {
     }
 
     /// A list replaces the old one, and a column such as `queue.sales` then adds or removes one entry.
-    fn with(mut self, row: &Row) -> Self {
+    fn with_row(mut self, row: &Row) -> Self {
         let number = |field| row.get(field).and_then(|text| text.parse().ok());
         self.nick = row.get("nick").map(str::to_owned).or(self.nick);
         self.units = row.list("units").unwrap_or(self.units);
@@ -86,30 +86,30 @@ impl Keys {
         ]
     }
 
-    fn check(&self, planned: &mut Planned, center: &Center, references: &mut References) {
+    fn check(&self, planned: &mut PlannedRow, center: &Center, references: &mut ReferenceChecker) {
         let row = &mut planned.row;
         let field = |row: &Row, noun: &str, name: &str| {
             Some(format!("{noun}.{name}")).filter(|own| row.get(own).is_some()).unwrap_or(format!("{noun}s"))
         };
-        self.units.iter().for_each(|unit| references.check(row, ("units", "unit"), unit, &center.units));
+        self.units.iter().for_each(|unit| references.check(row, "units", "unit", unit, &center.units));
         for queue in &self.queues {
-            references.check(row, (field(row, "queue", queue).as_str(), "queue"), queue, &center.queues);
+            references.check(row, field(row, "queue", queue).as_str(), "queue", queue, &center.queues);
         }
         for (skill, level) in &self.skills {
             let field = field(row, "skill", skill);
-            references.check(row, (&field, "skill"), skill, &center.skills);
+            references.check(row, &field, "skill", skill, &center.skills);
             if *level > u32::from(SKILL_LEVEL_MAX) {
                 let message = format!("the level must be from 1 to {SKILL_LEVEL_MAX}, or 0 for none");
-                row.reject(RowProblem::invalid(Some(&field), &level.to_string(), message));
+                row.add_problem(RowProblem::invalid(Some(&field), &level.to_string(), message));
             }
         }
         for role in self.roles.iter().filter(|role| !ROLES.contains(&role.as_str())) {
             let problem = RowProblem::new(Some(&field(row, "role", role)), Cause::UnknownName, role);
             let message = format!("unknown role `{}`; expected {}", problem.value, ROLES.join(", "));
-            row.reject(RowProblem { message, ..problem });
+            row.add_problem(RowProblem { message, ..problem });
         }
         if self.roles.contains("bot") && self.roles.len() > 1 {
-            row.reject(RowProblem::invalid(
+            row.add_problem(RowProblem::invalid(
                 Some("roles"),
                 "bot",
                 "cannot combine `bot` with other roles".to_owned(),
@@ -117,10 +117,10 @@ impl Keys {
         }
         match &self.nick {
             None if row.get("nick").is_none() => {
-                row.reject(RowProblem::new(Some("nick"), Cause::Required, ""))
+                row.add_problem(RowProblem::new(Some("nick"), Cause::Required, ""))
             }
-            Some(nick) if nick.chars().count() > TITLE_MAX => {
-                planned.reject(Some("nick"), format!("must have at most {TITLE_MAX} characters"));
+            Some(nick) if nick.chars().count() > TITLE_CHARS_MAX => {
+                planned.reject(Some("nick"), format!("must have at most {TITLE_CHARS_MAX} characters"));
             }
             Some(_) | None => {}
         }
@@ -145,24 +145,25 @@ impl ImportPasswords {
 /// hash of an agent's temporary password.
 pub(super) fn edits(
     center: &Center,
-    rows: &mut [Planned],
+    rows: &mut [PlannedRow],
     passwords: ImportPasswords,
     hash: impl Fn(&str) -> String,
 ) -> Vec<(usize, Edit)> {
     reject_duplicate_names(rows);
-    let mut references = References::default();
+    let mut references = ReferenceChecker::default();
     let mut edits = Vec::new();
     for (index, planned) in rows.iter_mut().enumerate() {
-        let Some(usable) = planned.row.usable() else { continue };
-        let name = fold(planned.row.get("name").unwrap_or_default());
-        if AGENT_NAME.allows(&name) {
+        let Some(usable) = planned.row.valid_part() else { continue };
+        let name = fold_name(planned.row.get("name").unwrap_or_default());
+        if AGENT_NAME_RULE.allows(&name) {
             planned.row.values.insert("name".to_owned(), name.clone());
         } else if usable.get("name").is_some() {
-            planned.reject(Some("name"), AGENT_NAME.explain(&holdfast_spreadsheet::shorten(&name)));
+            planned
+                .reject(Some("name"), AGENT_NAME_RULE.error_message(&holdfast_spreadsheet::shorten(&name)));
         }
         let existing = center.agents.get(&AgentId(name.clone()));
-        let old = existing.map(Keys::of).unwrap_or_default();
-        let new = old.clone().with(&usable);
+        let old = existing.map(AgentKeys::of).unwrap_or_default();
+        let new = old.clone().with_row(&usable);
         new.check(planned, center, &mut references);
         if !planned.row.is_valid() {
             continue;
@@ -171,16 +172,16 @@ pub(super) fn edits(
         let mut set: Map<String, Value> =
             differing.map(|((key, value), _)| (key.to_owned(), value)).collect();
         planned.is_new = existing.is_none();
-        planned.changed = set.keys().filter(|_| existing.is_some()).cloned().collect();
+        planned.changed_fields = set.keys().filter(|_| existing.is_some()).cloned().collect();
         let hash = passwords.applies_to(existing).then(|| hash(&name));
         if let Some(hash) = hash.filter(|hash| existing.is_none_or(|agent| agent.password != *hash)) {
             set.extend([
                 ("password_hash".to_owned(), json!(hash)),
                 ("temporary_password".to_owned(), json!(true)),
             ]);
-            planned.changed.extend(existing.map(|_| "password".to_owned()));
+            planned.changed_fields.extend(existing.map(|_| "password".to_owned()));
         }
-        if planned.writes() {
+        if planned.is_write() {
             let edit =
                 Edit { section: "agent".to_owned(), name, create: planned.is_new, set, ..Edit::default() };
             edits.push((index, edit));

@@ -16,28 +16,27 @@ use holdfast_spreadsheet::Row;
 use super::agent_layout::fill_defaults;
 use super::agent_rows::edits;
 use super::json::{ImportPassword, ImportPasswords, ImportResult};
-use super::plan::{Plan, Planned};
+use super::plan::{Plan, PlannedRow};
 use super::{Import, outdated};
-use crate::auth::password::temporary;
+use crate::auth::password::derive_temporary;
 use crate::routes::RouteState;
 use crate::routes::admin::config::{ConfigError, ConsoleMode, Outcome, Submission, submit};
 
-/// What one request asks for.
-pub(super) struct Request {
+pub(super) struct ImportRequest {
     pub rows: Vec<Row>,
     pub passwords: ImportPasswords,
     /// The version of the preview.
-    pub base: u64,
+    pub base_version: u64,
     pub key: String,
 }
 
 /// A request, planned on one version.
-struct Attempt {
+struct PlannedImport {
     plan: Plan,
     edits: Vec<Edit>,
     passwords: Vec<ImportPassword>,
     /// The passwords among those that this version already has.
-    active: usize,
+    stored_passwords: usize,
 }
 
 async fn newest(import: &Import) -> Arc<Center> {
@@ -45,7 +44,7 @@ async fn newest(import: &Import) -> Arc<Center> {
     import.state.center()
 }
 
-fn plan_of(center: &Center, rows: Vec<Planned>, passwords: ImportPasswords) -> Plan {
+fn plan_of(center: &Center, rows: Vec<PlannedRow>, passwords: ImportPasswords) -> Plan {
     let lacks_provider = passwords == ImportPasswords::SingleSignOn && center.sign_in.is_empty();
     let errors = lacks_provider.then(|| "single sign-on requires a sign-in provider".to_owned());
     Plan { version: center.version, rows, errors: errors.into_iter().collect(), warnings: Vec::new() }
@@ -58,11 +57,11 @@ async fn submit_edits(
     key: Option<&str>,
 ) -> Result<Outcome, ConfigError> {
     let submission = Submission {
-        base: plan.version,
+        base_version: plan.version,
         proposal: Proposal::Edits(edits),
         source: VersionSource::Import,
         note: format!("Agents: {}", plan.summary()),
-        key: key.unwrap_or_default().to_owned(),
+        idempotency_key: key.unwrap_or_default().to_owned(),
         dry_run: key.is_none(),
     };
     submit(&import.state, import.router.as_ref(), &import.caller, submission).await
@@ -70,20 +69,20 @@ async fn submit_edits(
 
 pub(super) async fn preview(
     import: &Import,
-    mut rows: Vec<Planned>,
+    mut rows: Vec<PlannedRow>,
     unit: &str,
     passwords: ImportPasswords,
 ) -> Result<Plan, Problem> {
     let center = newest(import).await;
     let unit = unit.to_owned();
-    let placeholder = temporary(import.state.runtime.random()).hash;
+    let placeholder = derive_temporary(import.state.runtime.random()).hash;
     let work = move || {
         let warnings = fill_defaults(&center, &mut rows, &unit);
         let edits = edits(&center, &mut rows, passwords, |_| placeholder.clone());
         (Plan { warnings, ..plan_of(&center, rows, passwords) }, edits.into_iter().unzip())
     };
-    let (mut plan, (indexes, edits)): (Plan, (Vec<usize>, Vec<Edit>)) = import.compute(work).await?;
-    if RouteState::of(&import.state).console.mode() == ConsoleMode::ReadOnly {
+    let (mut plan, (indexes, edits)): (Plan, (Vec<usize>, Vec<Edit>)) = import.run_blocking(work).await?;
+    if RouteState::get_or_init(&import.state).console.mode() == ConsoleMode::ReadOnly {
         plan.warnings.push("the configuration is read-only, so agents cannot be imported".to_owned());
     }
     if edits.is_empty() || !plan.errors.is_empty() {
@@ -105,20 +104,19 @@ fn describe(Finding { path, message, .. }: Finding) -> String {
     if path.is_empty() { message } else { format!("{path}: {message}") }
 }
 
-async fn attempt(import: &Import, request: &Arc<Request>) -> Result<Attempt, Problem> {
+async fn attempt(import: &Import, request: &Arc<ImportRequest>) -> Result<PlannedImport, Problem> {
     let center = newest(import).await;
     let state = import.state.clone();
     let request = request.clone();
-    let author = import.caller.name();
+    let author = import.caller.audit_name();
     let work = move || {
         let derive = |name: &str| {
-            temporary(
-                state
-                    .signer
-                    .derive("imported password", &[&author, &request.key, &request.base.to_string(), name]),
-            )
+            derive_temporary(state.signer.derive(
+                "imported password",
+                &[&author, &request.key, &request.base_version.to_string(), name],
+            ))
         };
-        let mut rows: Vec<Planned> = request.rows.iter().cloned().map(Planned::new).collect();
+        let mut rows: Vec<PlannedRow> = request.rows.iter().cloned().map(PlannedRow::new).collect();
         let edits = edits(&center, &mut rows, request.passwords, |name| derive(name).hash);
         let mut passwords = Vec::new();
         let mut active = 0;
@@ -128,17 +126,22 @@ async fn attempt(import: &Import, request: &Arc<Request>) -> Result<Attempt, Pro
             let agent = center.agents.get(&AgentId(name.to_owned()));
             let is_active = agent.is_some_and(|agent| agent.password == own.hash);
             active += usize::from(is_active);
-            if is_active || (center.version == request.base && request.passwords.applies_to(agent)) {
+            if is_active || (center.version == request.base_version && request.passwords.applies_to(agent)) {
                 passwords.push(ImportPassword { name: name.to_owned(), password: own.password });
             }
         }
         let edits = edits.into_iter().map(|(_, edit)| edit).collect();
-        Attempt { plan: plan_of(&center, rows, request.passwords), edits, passwords, active }
+        PlannedImport {
+            plan: plan_of(&center, rows, request.passwords),
+            edits,
+            passwords,
+            stored_passwords: active,
+        }
     };
-    import.compute(work).await
+    import.run_blocking(work).await
 }
 
-pub(super) async fn apply(import: &Import, request: Request) -> Result<ImportResult, Problem> {
+pub(super) async fn apply(import: &Import, request: ImportRequest) -> Result<ImportResult, Problem> {
     let request = Arc::new(request);
     let done = |version, passwords| ImportResult {
         version: Some(version),
@@ -147,8 +150,8 @@ pub(super) async fn apply(import: &Import, request: Request) -> Result<ImportRes
         passwords,
     };
     let mut current = attempt(import, &request).await?;
-    if current.plan.version == request.base {
-        let Attempt { plan, edits, passwords, .. } = current;
+    if current.plan.version == request.base_version {
+        let PlannedImport { plan, edits, passwords, .. } = current;
         plan.require_valid()?;
         if edits.is_empty() {
             return Ok(done(plan.version, passwords));
@@ -160,7 +163,7 @@ pub(super) async fn apply(import: &Import, request: Request) -> Result<ImportRes
         }
     }
     // An earlier attempt stored the rows if nothing is left to do, or if agents have this request's passwords.
-    let Attempt { plan, edits, passwords, active } = current;
+    let PlannedImport { plan, edits, passwords, stored_passwords: active } = current;
     let has_all = plan.rows.iter().all(|planned| planned.row.is_valid() && !planned.is_new);
     if has_all && (edits.is_empty() || active > 0) {
         Ok(done(plan.version, passwords))

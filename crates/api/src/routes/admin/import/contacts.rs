@@ -13,10 +13,10 @@ use holdfast_domain::contact::{
 };
 use holdfast_shard_api::contacts::DirectoryError;
 use holdfast_spreadsheet::{Cause, Row, RowProblem, addresses};
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 
 use super::json::ImportResult;
-use super::plan::{Plan, Planned, References, Warnings, reject_pair};
+use super::plan::{Plan, PlannedRow, ReferenceChecker, Warnings, reject_pair};
 use super::{Import, identifiers};
 use crate::http::json_limits::JsonLimits;
 use crate::policy::audit::outcome;
@@ -24,30 +24,28 @@ use crate::policy::privacy;
 use crate::routes::admin::unavailable;
 use crate::routes::staff::contacts::input::Sanitizer;
 
-/// The most rows of one request.
-pub(super) const BATCH_ROWS: usize = 500;
+pub(super) const BATCH_ROWS_MAX: usize = 500;
 /// JSON limits that allow a full batch of rows and the other fields of a preview.
-pub(super) const BATCH_JSON: JsonLimits =
-    JsonLimits { containers: 20 * BATCH_ROWS, values: 200 * BATCH_ROWS };
+pub(super) const BATCH_JSON_LIMITS: JsonLimits =
+    JsonLimits { containers: 20 * BATCH_ROWS_MAX, values: 200 * BATCH_ROWS_MAX };
 /// The most rows that are looked up or written concurrently. The limit leaves most of the contact directory's
 /// capacity to live conversations.
-const IN_FLIGHT: usize = 32;
+const CONCURRENT_ROWS: usize = 32;
 
 /// The plan with all rows, and the index and contact data of each valid row.
 type Checked = (Plan, Vec<(usize, ContactRow)>);
 
-/// Runs the checks that do not need to read stored contacts.
-fn check(center: &Center, mut rows: Vec<Planned>, default_unit: &str) -> Checked {
+fn check_without_reads(center: &Center, mut rows: Vec<PlannedRow>, default_unit: &str) -> Checked {
     let units: Vec<String> = center.units.keys().cloned().collect();
     let mut sanitizers = BTreeMap::new();
-    let mut references = References::default();
+    let mut references = ReferenceChecker::default();
     let mut contacts = Vec::new();
     let mut warnings = Warnings::default();
     let order = &center.contact_rules().identify;
     for (index, planned) in rows.iter_mut().enumerate() {
-        let Some(usable) = planned.row.usable() else { continue };
-        let unit = usable.get("unit").map_or_else(|| default_unit.to_owned(), fold);
-        references.check(&mut planned.row, ("unit", "unit"), &unit, &center.units);
+        let Some(usable) = planned.row.valid_part() else { continue };
+        let unit = usable.get("unit").map_or_else(|| default_unit.to_owned(), fold_name);
+        references.check(&mut planned.row, "unit", "unit", &unit, &center.units);
         let own = units.binary_search(&unit).map_or(&units[..0], |position| &units[position..=position]);
         let sanitizer = sanitizers.entry(own).or_insert_with(|| Sanitizer::new(center, own));
         let mut identifiers = identifiers::read(sanitizer, &usable, &mut planned.row, &mut warnings);
@@ -56,7 +54,7 @@ fn check(center: &Center, mut rows: Vec<Planned>, default_unit: &str) -> Checked
         });
         let contact = sanitizer.attributes("attributes", Some(attributes(&usable))).and_then(|attributes| {
             let contact = ContactRow { identifiers, attributes, unit };
-            contact.create(ContactId([0; 16])).map(|_| contact)
+            contact.create_contact(ContactId([0; 16])).map(|_| contact)
         });
         match contact {
             Ok(contact) => contacts.extend(planned.row.is_valid().then_some((index, contact))),
@@ -97,7 +95,7 @@ fn attributes(row: &Row) -> BTreeMap<String, String> {
 
 /// Rejects pairs of rows that describe the same person: rows in the same unit that share an identifier,
 /// unless a stronger identifier distinguishes them.
-fn reject_same_person(rows: &mut [Planned], contacts: &[(usize, ContactRow)]) {
+fn reject_same_person(rows: &mut [PlannedRow], contacts: &[(usize, ContactRow)]) {
     let mut holders: HashMap<_, Vec<&(usize, ContactRow)>> = HashMap::new();
     for entry @ (index, contact) in contacts {
         for (rank, shared) in contact.identifiers.iter().enumerate() {
@@ -113,16 +111,16 @@ fn reject_same_person(rows: &mut [Planned], contacts: &[(usize, ContactRow)]) {
             {
                 reject_pair(rows, None, [*other, *index]);
             }
-            earlier.extend((earlier.len() < limits::CANDIDATES).then_some(entry));
+            earlier.extend((earlier.len() < limits::CANDIDATES_MAX).then_some(entry));
         }
     }
 }
 
-fn reject(planned: &mut Planned, error: &ContactError) {
+fn reject(planned: &mut PlannedRow, error: &ContactError) {
     match error {
-        ContactError::Ambiguous => planned.row.reject(RowProblem::new(None, Cause::SeveralContacts, "")),
+        ContactError::Ambiguous => planned.row.add_problem(RowProblem::new(None, Cause::SeveralContacts, "")),
         ContactError::TooLarge { field: "attributes" | "set", .. } => {
-            let count = limits::ATTRIBUTES;
+            let count = limits::ATTRIBUTES_MAX;
             let kib = limits::ATTRIBUTE_BYTES >> 10;
             planned.reject(
                 None,
@@ -137,11 +135,12 @@ fn reject(planned: &mut Planned, error: &ContactError) {
 }
 
 /// Compares a row with the contacts that hold its identifiers, and returns the one that it describes.
-fn compare(
-    planned: &mut Planned,
+fn match_contact(
+    planned: &mut PlannedRow,
     mut row: ContactRow,
     holders: &[Contact],
-    (center, is_unit_chosen): (&Center, bool),
+    center: &Center,
+    is_unit_chosen: bool,
 ) -> Result<Option<ContactId>, ContactError> {
     let has_unit = planned.row.get("unit").is_some();
     let found =
@@ -164,7 +163,7 @@ fn compare(
     {
         row.attributes.remove(NAME_ATTRIBUTE);
     }
-    if row.update(contact)?.is_some() {
+    if row.updated_contact(contact)?.is_some() {
         let held = contact.attributes();
         let is_changed = |(field, value): &(&String, &String)| match field.as_str() {
             "unit" => !contact.is_visible_in(std::slice::from_ref(value)),
@@ -176,11 +175,11 @@ fn compare(
                 None => row
                     .identifiers
                     .iter()
-                    .filter(|one| !contact.holds(one))
+                    .filter(|one| !contact.has_identifier(one))
                     .any(|one| one.value == **value || addresses(value).any(|entry| entry == one.value)),
             },
         };
-        planned.changed =
+        planned.changed_fields =
             planned.row.values.iter().filter(is_changed).map(|(field, _)| field.clone()).collect();
     }
     Ok(Some(contact.id()))
@@ -190,23 +189,24 @@ fn compare(
 /// caller chose it explicitly (`is_unit_chosen`), those rows match contacts in any unit.
 pub(super) async fn preview(
     import: &Import,
-    rows: Vec<Planned>,
-    (unit, is_unit_chosen): (&str, bool),
+    rows: Vec<PlannedRow>,
+    unit: &str,
+    is_unit_chosen: bool,
 ) -> Result<Plan, Problem> {
     let center = import.state.center();
     let unit = unit.to_owned();
     let rules = center.clone();
-    let (mut plan, contacts) = import.compute(move || check(&rules, rows, &unit)).await?;
-    let contacts = without_held(import, &mut plan, contacts).await?;
+    let (mut plan, contacts) = import.run_blocking(move || check_without_reads(&rules, rows, &unit)).await?;
+    let contacts = reject_held_rows(import, &mut plan, contacts).await?;
     let reader = Arc::new(import.router.contacts());
     let look_up = |(index, row): (usize, ContactRow)| {
         let reader = reader.clone();
         async move { reader.holders(&row.identifiers).await.map(|holders| (index, row, holders)) }
     };
-    let mut found = stream::iter(contacts).map(look_up).buffered(IN_FLIGHT);
+    let mut found = stream::iter(contacts).map(look_up).buffered(CONCURRENT_ROWS);
     let mut matched = BTreeMap::new();
     while let Some((index, row, holders)) = found.try_next().await.map_err(unavailable)? {
-        match compare(&mut plan.rows[index], row, &holders, (&*center, is_unit_chosen))
+        match match_contact(&mut plan.rows[index], row, &holders, &*center, is_unit_chosen)
             .map(|id| id.map(|id| *matched.entry(id).or_insert(index)))
         {
             Ok(Some(earlier)) if earlier != index => reject_pair(&mut plan.rows, None, [earlier, index]),
@@ -216,7 +216,7 @@ pub(super) async fn preview(
         // Yield to other tasks, because reads from the embedded store may always complete immediately.
         tokio::task::coop::consume_budget().await;
     }
-    let event = import.caller.event("contact_import_preview").detail(plan.summary());
+    let event = import.caller.audit_event("contact_import_preview").detail(plan.summary());
     import.state.audit_access(&event, true);
     Ok(plan)
 }
@@ -224,10 +224,10 @@ pub(super) async fn preview(
 pub(super) async fn apply(import: &Import, rows: Vec<Row>, key: &str) -> Result<ImportResult, Problem> {
     let center = import.state.center();
     // A preview gives every row a unit.
-    let check = move || check(&center, rows.into_iter().map(with_unit).collect(), "");
-    let (mut plan, contacts) = import.compute(check).await?;
+    let check = move || check_without_reads(&center, rows.into_iter().map(with_unit).collect(), "");
+    let (mut plan, contacts) = import.run_blocking(check).await?;
     plan.require_valid()?;
-    let event = import.caller.event("contact_import").detail(format!("{} rows", contacts.len()));
+    let event = import.caller.audit_event("contact_import").detail(format!("{} rows", contacts.len()));
     let change = import.state.begin_change(event).await?;
     let stored = store(import, &mut plan, contacts, key).await;
     let counts = plan.counts();
@@ -240,7 +240,7 @@ pub(super) async fn apply(import: &Import, rows: Vec<Row>, key: &str) -> Result<
 }
 
 /// Rejects the rows that would overwrite a value on legal hold, and returns the others.
-async fn without_held(
+async fn reject_held_rows(
     import: &Import,
     plan: &mut Plan,
     contacts: Vec<(usize, ContactRow)>,
@@ -250,7 +250,7 @@ async fn without_held(
         let holds = holds.clone();
         async move { holds.forbids(&Change::ImportRow(row.clone())).await.map(|is_held| (index, row, is_held)) }
     };
-    let mut checked = stream::iter(contacts).map(check).buffered(IN_FLIGHT);
+    let mut checked = stream::iter(contacts).map(check).buffered(CONCURRENT_ROWS);
     let mut allowed = Vec::new();
     while let Some((index, row, is_held)) = checked.try_next().await? {
         if is_held {
@@ -264,11 +264,11 @@ async fn without_held(
     Ok(allowed)
 }
 
-fn with_unit(mut row: Row) -> Planned {
+fn with_unit(mut row: Row) -> PlannedRow {
     if row.get("unit").is_none() {
-        row.reject(RowProblem::new(Some("unit"), Cause::Required, ""));
+        row.add_problem(RowProblem::new(Some("unit"), Cause::Required, ""));
     }
-    Planned::new(row)
+    PlannedRow::new(row)
 }
 
 async fn store(
@@ -277,9 +277,9 @@ async fn store(
     contacts: Vec<(usize, ContactRow)>,
     key: &str,
 ) -> Result<(), Problem> {
-    let contacts = without_held(import, plan, contacts).await?;
+    let contacts = reject_held_rows(import, plan, contacts).await?;
     let batch = import.state.signer.derive("contact import", &[key]);
-    let author = import.caller.name();
+    let author = import.caller.audit_name();
     let send = |(index, row): (usize, ContactRow)| {
         let id = MessageId(format!("import-{batch:032x}-{index}"));
         let written = import.router.change_contact(ChangeRequest {
@@ -289,10 +289,10 @@ async fn store(
         });
         async move { (index, written.await) }
     };
-    let mut results = stream::iter(contacts).map(send).buffer_unordered(IN_FLIGHT);
+    let mut results = stream::iter(contacts).map(send).buffer_unordered(CONCURRENT_ROWS);
     while let Some((index, written)) = results.next().await {
         match written {
-            Ok(written) => plan.rows[index].is_new = written.created,
+            Ok(written) => plan.rows[index].is_new = written.was_created,
             Err(DirectoryError::Rejected(ContactError::IdReused)) => return Err(Code::MessageIdReused.into()),
             Err(DirectoryError::Rejected(error)) => reject(&mut plan.rows[index], &error),
             Err(DirectoryError::Request(error)) => return Err(error.into()),

@@ -3,20 +3,21 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use holdfast_domain::contact::{
-    ContactRow, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading, SharedNumbers, limits,
+    ContactRow, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, ParsedIdentifier,
+    SharedNumbers, limits,
 };
 use holdfast_spreadsheet::{ADDRESS_SEPARATOR, Cause, Kind, Row, RowProblem, addresses, shorten};
 
-use super::plan::{Planned, Warnings};
+use super::plan::{PlannedRow, Warnings};
 use crate::routes::staff::contacts::input::Sanitizer;
 
 /// The maximum number of identifier values in one row. It exceeds a contact's limit because some values may
 /// be duplicates or placeholders.
-const ENTRIES_MAX: usize = 2 * limits::IDENTIFIERS;
+const IDENTIFIERS_PER_ROW_MAX: usize = 2 * limits::IDENTIFIERS_MAX;
 /// The fields that hold identifiers. A name that ends in a dot stands for the numbered fields with additional
 /// addresses, such as `email.2`.
-const FIELDS: [(&str, IdentifierKind); 6] = [
-    ("customer", IdentifierKind::Customer),
+const IDENTIFIER_FIELDS: [(&str, IdentifierKind); 6] = [
+    ("customer", IdentifierKind::CustomerNumber),
     ("email", IdentifierKind::Email),
     ("email.", IdentifierKind::Email),
     ("phone", IdentifierKind::Phone),
@@ -32,9 +33,9 @@ pub(super) fn read(
     row: &mut Row,
     warnings: &mut Warnings,
 ) -> Vec<Identifier> {
-    let entries = entries(usable);
-    if entries.len() > ENTRIES_MAX {
-        row.reject(RowProblem::invalid(None, "", too_many()));
+    let entries = identifier_cells(usable);
+    if entries.len() > IDENTIFIERS_PER_ROW_MAX {
+        row.add_problem(RowProblem::invalid(None, "", too_many()));
         return Vec::new();
     }
     let mut identifiers = Vec::new();
@@ -42,8 +43,8 @@ pub(super) fn read(
     let mut cells: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (field, kind, typed) in entries {
         let cell = cells.entry(field).or_default();
-        match sanitizer.read(kind, typed) {
-            Ok(Reading { identifier, doubt }) => {
+        match sanitizer.imported_identifier(kind, typed) {
+            Ok(ParsedIdentifier { identifier, warning: doubt }) => {
                 doubt.into_iter().for_each(|doubt| warnings.add(row.number, format!("`{field}` {doubt}")));
                 cell.push(identifier.value.clone());
                 identifiers.extend(Some(identifier).filter(|new| !identifiers.contains(new)));
@@ -54,13 +55,13 @@ pub(super) fn read(
                     format!("`{field}` is ignored, because it is a placeholder such as n/a"),
                 );
             }
-            Err(why) if kind != IdentifierKind::Customer => skipped.push((field, typed, why)),
-            Err(why) => row.reject(problem(field, typed, why)),
+            Err(why) if kind != IdentifierKind::CustomerNumber => skipped.push((field, typed, why)),
+            Err(why) => row.add_problem(problem(field, typed, why)),
         }
     }
     for (field, typed, why) in skipped {
         if identifiers.is_empty() {
-            row.reject(problem(field, typed, why));
+            row.add_problem(problem(field, typed, why));
         } else {
             warnings.add(row.number, format!("a value of `{field}` is ignored: it {why}"));
         }
@@ -75,20 +76,23 @@ pub(super) fn read(
 }
 
 pub(super) fn too_many() -> String {
-    format!("a contact can have at most {} identifiers", limits::IDENTIFIERS)
+    format!("a contact can have at most {} identifiers", limits::IDENTIFIERS_MAX)
 }
 
 /// Each typed value with its field.
-fn entries(row: &Row) -> Vec<(&str, IdentifierKind, &str)> {
+fn identifier_cells(row: &Row) -> Vec<(&str, IdentifierKind, &str)> {
     let mut entries = Vec::new();
-    for (name, kind) in FIELDS {
+    for (name, kind) in IDENTIFIER_FIELDS {
         let is_named = |field: &str| field.trim_end_matches(|c: char| c.is_ascii_digit()) == name;
         for (field, cell) in row.values.iter().filter(|(field, _)| is_named(field)) {
-            if kind == IdentifierKind::Customer {
+            if kind == IdentifierKind::CustomerNumber {
                 entries.push((field.as_str(), kind, cell.as_str()));
             } else {
-                entries
-                    .extend(addresses(cell).take(ENTRIES_MAX + 1).map(|typed| (field.as_str(), kind, typed)));
+                entries.extend(
+                    addresses(cell)
+                        .take(IDENTIFIERS_PER_ROW_MAX + 1)
+                        .map(|typed| (field.as_str(), kind, typed)),
+                );
             }
         }
     }
@@ -109,13 +113,14 @@ fn values(contact: &ContactRow, kind: IdentifierKind) -> impl Iterator<Item = &s
 
 /// Warns about customer numbers that many people share, such as a single number used for all guest orders.
 pub(super) fn warn_of_shared_numbers(
-    rows: &[Planned],
+    rows: &[PlannedRow],
     contacts: &[(usize, ContactRow)],
     warnings: &mut Warnings,
 ) {
     let mut shared = SharedNumbers::default();
     for (index, contact) in contacts {
-        let mut pairs = values(contact, IdentifierKind::Customer).zip(values(contact, IdentifierKind::Email));
+        let mut pairs =
+            values(contact, IdentifierKind::CustomerNumber).zip(values(contact, IdentifierKind::Email));
         if let Some((number, _)) = pairs.find(|(number, email)| shared.add(number, email)) {
             let message = format!(
                 "the customer number `{}` has many email addresses; if it identifies nobody, clear those cells",
@@ -132,7 +137,7 @@ fn shared_addresses(contacts: &[(usize, ContactRow)]) -> HashSet<String> {
     let mut holders = HashMap::new();
     for (_, contact) in contacts {
         let name = contact.attributes.get(NAME_ATTRIBUTE);
-        for one in contact.identifiers.iter().filter(|one| one.kind != IdentifierKind::Customer) {
+        for one in contact.identifiers.iter().filter(|one| one.kind != IdentifierKind::CustomerNumber) {
             let (first, names_differ, is_strongest) =
                 holders.entry(&one.value).or_insert((name, false, false));
             *names_differ |= *first != name;
@@ -146,14 +151,15 @@ fn shared_addresses(contacts: &[(usize, ContactRow)]) -> HashSet<String> {
 /// Drops an additional address that several people share, such as a switchboard number, because it would
 /// merge them into one contact. A row that has no other identifier keeps the address.
 pub(super) fn drop_shared_addresses(
-    rows: &mut [Planned],
+    rows: &mut [PlannedRow],
     contacts: &mut [(usize, ContactRow)],
     warnings: &mut Warnings,
 ) {
     let shared = shared_addresses(contacts);
     for (index, ContactRow { identifiers, .. }) in contacts {
         let row = &mut rows[*index].row;
-        let main: Vec<_> = entries(row).into_iter().filter(|(field, ..)| !is_further(field)).collect();
+        let main: Vec<_> =
+            identifier_cells(row).into_iter().filter(|(field, ..)| !is_further(field)).collect();
         let is_kept =
             |one: &Identifier| !shared.contains(&one.value) || main.iter().any(|(.., own)| *own == one.value);
         if identifiers.iter().all(is_kept) || !identifiers.iter().any(is_kept) {

@@ -18,23 +18,23 @@ use axum::http::HeaderMap;
 use axum::http::request::Parts;
 use axum::response::Response;
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_config::center::{Center, meant};
+use holdfast_config::center::{Center, find_by_typed_name};
 use holdfast_shard_api::StaffRouter;
-use holdfast_spreadsheet::{BYTES_MAX, Encoding, Kind, Options, ROWS_MAX, Row, Sheet, SheetError};
+use holdfast_spreadsheet::{Encoding, FILE_BYTES_MAX, Kind, Options, ROWS_MAX, Row, Sheet, SheetError};
 
 use self::json::{ImportPasswords, ImportPreview, ImportRequest, ImportResult};
-use self::plan::{Plan, Planned};
+use self::plan::{Plan, PlannedRow};
 use super::{IdempotencyKey, RawBody};
 use crate::http::download::json_response;
 use crate::http::json_limits::JsonLimits;
-use crate::http::limiter::{IMPORTS, LARGE_IMPORTS, Turn};
+use crate::http::limiter::{IMPORT_LIMITER, LARGE_IMPORT_LIMITER, LimiterPermit};
 use crate::http::{Params, body};
 use crate::policy::{AdminAccess, ApiState, Staff};
 use crate::resource::{Binary, Routes, handlers};
 use crate::routes::staff::contacts::profile::if_match;
 
 /// The largest body of rows. It leaves room for the largest configuration as JSON.
-const ROWS_BYTES: usize = 16 << 20;
+const ROWS_BODY_BYTES_MAX: usize = 16 << 20;
 const KINDS: [(&str, Kind); 3] =
     [("agents", Kind::Agents), ("contacts", Kind::Contacts), ("responses", Kind::Responses)];
 const PASSWORDS: [(&str, ImportPasswords); 3] = [
@@ -44,7 +44,7 @@ const PASSWORDS: [(&str, ImportPasswords); 3] = [
 ];
 
 /// A larger body is a large import, because rows take up to 200 times the memory of their file.
-const SMALL_BYTES: usize = 256 << 10;
+const SMALL_IMPORT_BYTES_MAX: usize = 256 << 10;
 
 pub(super) fn routes() -> Routes {
     handlers![preview_import, apply_import]
@@ -56,7 +56,7 @@ struct Import {
     router: Arc<dyn StaffRouter>,
     caller: Staff,
     kind: Kind,
-    permit: Option<Turn>,
+    permit: Option<LimiterPermit>,
 }
 
 impl FromRequestParts<Arc<ApiState>> for Import {
@@ -77,28 +77,28 @@ impl FromRequestParts<Arc<ApiState>> for Import {
 
 impl Import {
     /// The budget for request bodies bounds the imports that wait.
-    async fn admit(&mut self, body: &[u8]) -> Result<Turn, Problem> {
+    async fn admit(&mut self, body: &[u8]) -> Result<LimiterPermit, Problem> {
         // A workbook is a ZIP file, so even a small one can have many rows.
-        let is_large = body.len() > SMALL_BYTES || body.starts_with(b"PK");
-        let limiter = if is_large { &LARGE_IMPORTS } else { &IMPORTS };
+        let is_large = body.len() > SMALL_IMPORT_BYTES_MAX || body.starts_with(b"PK");
+        let limiter = if is_large { &LARGE_IMPORT_LIMITER } else { &IMPORT_LIMITER };
         let turn = limiter.admit(&*self.state.runtime).await?;
         Ok(self.permit.insert(turn).clone())
     }
 
     /// Runs on another thread, and keeps the permit even if the client disconnects.
-    async fn compute<T: Send + 'static>(
+    async fn run_blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, Problem> {
         let permit = self.permit.clone();
-        self.state.blocking(move || (work(), permit).0).await
+        self.state.run_blocking(move || (work(), permit).0).await
     }
 
     /// The unit that `chosen` names, or else the caller's home unit.
-    fn unit(&self, center: &Center, chosen: Option<&str>) -> Result<String, Problem> {
+    fn resolve_unit(&self, center: &Center, chosen: Option<&str>) -> Result<String, Problem> {
         let name = chosen.or(self.caller.units().first().map(String::as_str)).unwrap_or_default();
         let unknown = || Problem::field(Code::MalformedQuery, "unit", "`unit` must name a configured unit.");
-        meant(&center.units, name).map(|(name, _)| name.clone()).ok_or_else(unknown)
+        find_by_typed_name(&center.units, name).map(|(name, _)| name.clone()).ok_or_else(unknown)
     }
 }
 
@@ -130,37 +130,40 @@ fn file_problem(error: &SheetError) -> Problem {
 async fn preview_import(
     mut import: Import,
     params: Params,
-    RawBody(file): RawBody<BYTES_MAX>,
+    RawBody(file): RawBody<FILE_BYTES_MAX>,
 ) -> Result<Response, Problem> {
     let center = import.state.center();
     let kind = import.kind;
-    let unit = import.unit(&center, params.text("unit"))?;
+    let unit = import.resolve_unit(&center, params.text("unit"))?;
     let passwords = params.choice("passwords", &PASSWORDS)?.unwrap_or_default();
     let encoding =
         params.text("encoding").map(Encoding::named).transpose().map_err(|why| file_problem(&why))?;
     let columns = params
-        .below("column.")
-        .map(|(letter, field)| (letter.to_owned(), field.form.trim().to_owned()))
+        .with_prefix("column.")
+        .map(|(letter, field)| (letter.to_owned(), field.form_decoded.trim().to_owned()))
         .collect();
     let turn = import.admit(&file).await?;
     let options = Options { encoding, country: center.contact_rules().phone_region.clone(), columns };
     let known = center.clone();
-    let chosen = params.words("sheet").map(str::to_owned);
+    let chosen = params.form_text("sheet").map(str::to_owned);
     let read = move || {
         let read =
             |options: &Options| holdfast_spreadsheet::read_sheet(&file, kind, options, chosen.as_deref());
         let sheet = read(&options)?;
-        match (kind == Kind::Agents).then(|| agent_layout::by_email(&known, &sheet, options)).flatten() {
+        match (kind == Kind::Agents)
+            .then(|| agent_layout::email_sign_in_mapping(&known, &sheet, options))
+            .flatten()
+        {
             Some(options) => read(&options),
             None => Ok(sheet),
         }
     };
-    let mut sheet = import.compute(read).await?.map_err(|why| file_problem(&why))?;
-    let rows = sheet.rows.drain(..).map(Planned::new).collect();
+    let mut sheet = import.run_blocking(read).await?.map_err(|why| file_problem(&why))?;
+    let rows = sheet.rows.drain(..).map(PlannedRow::new).collect();
     let plan = match kind {
         Kind::Agents => agents::preview(&import, rows, &unit, passwords).await?,
         Kind::Contacts => {
-            contacts::preview(&import, rows, (unit.as_str(), params.text("unit").is_some())).await?
+            contacts::preview(&import, rows, unit.as_str(), params.text("unit").is_some()).await?
         }
         Kind::Responses => responses::preview(&import, rows).await?,
     };
@@ -175,10 +178,10 @@ fn describe(kind: Kind, sheet: Sheet, plan: Plan, center: &Center, unit: String)
         version: plan.version,
         encoding: sheet.encoding.name(),
         encoding_guessed: sheet.is_encoding_guessed,
-        samples: sheet.samples,
+        samples: sheet.encoding_samples,
         separator: sheet.separator.to_string(),
-        sheet: sheet.name,
-        sheets: sheet.names,
+        sheet: sheet.sheet_name,
+        sheets: sheet.sheet_names,
         header_row: sheet.header_row,
         fields: kind.field_names().collect(),
         unit,
@@ -206,16 +209,16 @@ async fn apply_import(
     mut import: Import,
     IdempotencyKey(key): IdempotencyKey,
     headers: HeaderMap,
-    RawBody(bytes): RawBody<ROWS_BYTES>,
+    RawBody(bytes): RawBody<ROWS_BODY_BYTES_MAX>,
 ) -> Result<Json<ImportResult>, Problem> {
     let kind = import.kind;
     let is_json = body::is_json(&headers);
     import.admit(&bytes).await?;
-    let (rows, passwords) = import.compute(move || read_rows(kind, &bytes, is_json)).await??;
+    let (rows, passwords) = import.run_blocking(move || read_rows(kind, &bytes, is_json)).await??;
     let result = match kind {
         Kind::Agents => {
             let base = if_match(&headers).ok_or(Code::IfMatchRequired)?;
-            agents::apply(&import, agents::Request { rows, passwords, base, key }).await
+            agents::apply(&import, agents::ImportRequest { rows, passwords, base_version: base, key }).await
         }
         Kind::Contacts => contacts::apply(&import, rows, &key).await,
         Kind::Responses => responses::apply(&import, rows, &headers).await,
@@ -224,12 +227,12 @@ async fn apply_import(
 }
 
 fn read_rows(kind: Kind, bytes: &[u8], is_json: bool) -> Result<(Vec<Row>, ImportPasswords), Problem> {
-    let limit = if kind == Kind::Contacts { contacts::BATCH_ROWS } else { ROWS_MAX };
+    let limit = if kind == Kind::Contacts { contacts::BATCH_ROWS_MAX } else { ROWS_MAX };
     let too_many = || {
         let detail = format!("`rows` must have at most {limit} rows of a preview; send several requests.");
         Problem { detail: detail.into(), ..Problem::too_large("rows", limit as u64) }
     };
-    let limits = if kind == Kind::Contacts { contacts::BATCH_JSON } else { JsonLimits::DEFAULT };
+    let limits = if kind == Kind::Contacts { contacts::BATCH_JSON_LIMITS } else { JsonLimits::DEFAULT };
     let ImportRequest { rows, passwords } = body::decode(bytes, is_json, limits)
         .map_err(|problem| if problem.code == Code::TooLarge { too_many() } else { problem })?;
     if rows.len() > limit {

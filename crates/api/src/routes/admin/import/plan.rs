@@ -15,21 +15,19 @@ const HINTS_MAX: usize = 200;
 const WARNINGS_MAX: usize = 50;
 const WARNED_ROWS: usize = 10;
 
-/// A row, and what it would do.
-pub(super) struct Planned {
+pub(super) struct PlannedRow {
     pub row: Row,
     pub is_new: bool,
-    /// The fields that differ from the existing entry.
-    pub changed: Vec<String>,
+    pub changed_fields: Vec<String>,
 }
 
-impl Planned {
+impl PlannedRow {
     pub(super) const fn new(row: Row) -> Self {
-        Self { row, is_new: false, changed: Vec::new() }
+        Self { row, is_new: false, changed_fields: Vec::new() }
     }
 
     pub(super) const fn status(&self) -> ImportStatus {
-        match (self.row.is_valid(), self.is_new, self.changed.is_empty()) {
+        match (self.row.is_valid(), self.is_new, self.changed_fields.is_empty()) {
             (false, ..) => ImportStatus::Invalid,
             (true, true, _) => ImportStatus::New,
             (true, false, false) => ImportStatus::Changed,
@@ -37,22 +35,21 @@ impl Planned {
         }
     }
 
-    /// Whether importing it stores something.
-    pub(super) const fn writes(&self) -> bool {
+    pub(super) const fn is_write(&self) -> bool {
         matches!(self.status(), ImportStatus::New | ImportStatus::Changed)
     }
 
     /// Rejects the value of a field, or without a field the row.
     pub(super) fn reject(&mut self, field: Option<&str>, message: String) {
         let value = field.and_then(|field| self.row.get(field)).unwrap_or_default();
-        self.row.reject(RowProblem::invalid(field, value, message));
+        self.row.add_problem(RowProblem::invalid(field, value, message));
     }
 
     pub(super) fn into_json(self, columns: &[SheetColumn]) -> ImportRow {
         let status = self.status();
         let Row { number, values, mut problems } = self.row;
-        problems.iter_mut().for_each(|problem| problem.locate(columns));
-        ImportRow { row: number, status, values, changed: self.changed, problems }
+        problems.iter_mut().for_each(|problem| problem.set_column(columns));
+        ImportRow { row: number, status, values, changed: self.changed_fields, problems }
     }
 }
 
@@ -60,7 +57,7 @@ impl Planned {
 #[derive(Default)]
 pub(super) struct Plan {
     pub version: u64,
-    pub rows: Vec<Planned>,
+    pub rows: Vec<PlannedRow>,
     pub errors: Vec<String>,
     pub warnings: Vec<String>,
 }
@@ -78,7 +75,7 @@ impl Plan {
 
     /// Rejects a request that has an error or an invalid row.
     pub(super) fn require_valid(&self) -> Result<(), Problem> {
-        let of_row = self.rows.iter().find_map(|Planned { row, .. }| {
+        let of_row = self.rows.iter().find_map(|PlannedRow { row, .. }| {
             let problem = row.problems.first()?;
             let field = problem.field.as_ref().map(|field| format!(", `{field}`")).unwrap_or_default();
             Some(format!("row {}{field}: {}", row.number, problem.message))
@@ -129,20 +126,20 @@ impl Warnings {
 }
 
 /// Rejects two rows that describe the same entry. Neither wins, because nothing says which is right.
-pub(super) fn reject_pair(rows: &mut [Planned], field: Option<&str>, pair: [usize; 2]) {
+pub(super) fn reject_pair(rows: &mut [PlannedRow], field: Option<&str>, pair: [usize; 2]) {
     for [own, other] in [pair, [pair[1], pair[0]]] {
         let other = rows[other].row.number.to_string();
         if rows[own].row.problems.iter().all(|problem| problem.cause != Cause::Duplicate) {
-            rows[own].row.reject(RowProblem::new(field, Cause::Duplicate, &other));
+            rows[own].row.add_problem(RowProblem::new(field, Cause::Duplicate, &other));
         }
     }
 }
 
 /// Rejects the rows whose `name` has the same key as another's.
-pub(super) fn reject_duplicate_names(rows: &mut [Planned]) {
+pub(super) fn reject_duplicate_names(rows: &mut [PlannedRow]) {
     let mut first = HashMap::new();
     for index in 0..rows.len() {
-        let Some(name) = rows[index].row.get("name").map(holdfast_text::normalize::fold) else {
+        let Some(name) = rows[index].row.get("name").map(holdfast_text::normalize::fold_name) else {
             continue;
         };
         let earlier = *first.entry(name).or_insert(index);
@@ -152,18 +149,18 @@ pub(super) fn reject_duplicate_names(rows: &mut [Planned]) {
     }
 }
 
-/// Checks that names are defined in the configuration.
 #[derive(Default)]
-pub(super) struct References {
+pub(super) struct ReferenceChecker {
     hints: usize,
 }
 
-impl References {
+impl ReferenceChecker {
     /// `noun` says what `defined` holds, such as `queue`.
     pub(super) fn check<T>(
         &mut self,
         row: &mut Row,
-        (field, noun): (&str, &str),
+        field: &str,
+        noun: &str,
         name: &str,
         defined: &BTreeMap<String, T>,
     ) {
@@ -177,6 +174,6 @@ impl References {
         let advice =
             meant.map_or_else(|| "add it first".to_owned(), |meant| format!("did you mean `{meant}`?"));
         problem.message = format!("unknown {noun} `{}`; {advice}", problem.value);
-        row.reject(problem);
+        row.add_problem(problem);
     }
 }

@@ -10,12 +10,12 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::SessionId;
 use holdfast_config::center::integrations::Action;
 use holdfast_integrations::Failure;
-use holdfast_integrations::actions::{Reply, request_body};
+use holdfast_integrations::actions::{ActionReply, request_body};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
-use super::test::{RUNNING, TIMEOUT};
+use super::test::{TEST_PERMITS, TEST_TIMEOUT};
 use crate::http::Body;
 use crate::policy::Staff;
 use crate::resource::{Routes, SharedState, handlers};
@@ -89,18 +89,19 @@ async fn test_action(
     test.request["test"] = true.into();
     test.sent = true;
     let outbound = state.outbound.get().ok_or(Code::Closing)?;
-    let _permit = RUNNING.try_acquire().map_err(|_| crate::http::meter::busy("turns", 2_000))?;
-    state.audit_access(&caller.event("integration_test").object(format!("action:{name}")), true);
-    let started = state.runtime.monotonic();
+    let _permit =
+        TEST_PERMITS.try_acquire().map_err(|_| crate::http::meter::reject_as_busy("turns", 2_000))?;
+    state.audit_access(&caller.audit_event("integration_test").object(format!("action:{name}")), true);
+    let started = state.runtime.monotonic_nanos();
     let reply = tokio::select! {
         reply = outbound.test_action(&center, &name, &test.request) => reply,
-        () = state.runtime.sleep(TIMEOUT) => Err(Failure::NoResponse),
+        () = state.runtime.sleep(TEST_TIMEOUT) => Err(Failure::NoResponse),
     };
-    test.duration_ms = state.runtime.monotonic().saturating_sub(started) / 1_000_000;
+    test.duration_ms = state.runtime.monotonic_nanos().saturating_sub(started) / 1_000_000;
     (test.outcome, test.result, test.error) = match reply {
-        Ok(Reply::Ok(result)) => (Some(ActionOutcomeJson::Ok), Some(result), None),
-        Ok(Reply::Refused(result) | Reply::Failed(result)) => {
-            (Some(ActionOutcomeJson::Refused), Some(result), None)
+        Ok(ActionReply::Ok(result)) => (Some(ActionOutcomeJson::Ok), Some(result), None),
+        Ok(ActionReply::Rejected(result) | ActionReply::Failed(result)) => {
+            (Some(ActionOutcomeJson::Rejected), Some(result), None)
         }
         Err(failure) => (None, None, Some(failure.to_string())),
     };

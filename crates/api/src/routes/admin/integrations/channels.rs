@@ -6,11 +6,11 @@ use axum::Json;
 use axum::extract::Path;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_integrations::channels::setup::{self, TemplateTable, TestRequest, WebhookSetup};
-use holdfast_integrations::channels::{Account, Channels, NoAccount, is_test_phrase};
+use holdfast_integrations::channels::{Account, AccountError, Channels, is_test_phrase};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::test::{IntegrationFinding, RUNNING};
+use super::test::{IntegrationFinding, TEST_PERMITS};
 use crate::policy::{ApiState, Staff};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::LargeBody;
@@ -55,11 +55,12 @@ async fn check_channel(
     LargeBody(body): LargeBody<ChannelCheckRequest, BODY_BYTES>,
 ) -> Result<Json<ChannelCheck>, Problem> {
     let (channels, account) = account(&state, &name)?;
-    let _permit = RUNNING.try_acquire().map_err(|_| crate::http::meter::busy("turns", 2_000))?;
+    let _permit =
+        TEST_PERMITS.try_acquire().map_err(|_| crate::http::meter::reject_as_busy("turns", 2_000))?;
     let action = if body.register { "register" } else { "check" };
-    let event = caller.event("integration_test").object(format!("channel:{name}")).detail(action);
+    let event = caller.audit_event("integration_test").object(format!("channel:{name}")).detail(action);
     state.audit_access(&event, true);
-    let mut checked = channels.inspect(&account, body.register).await;
+    let mut checked = channels.inspect_account(&account, body.register).await;
     checked.probe_webhook().await;
     Ok(Json(ChannelCheck {
         usable: checked.is_usable,
@@ -120,7 +121,7 @@ async fn test_channel(
     };
     let (channels, account) = account(&state, &name)?;
     let progress = channels.test_progress(&name, &request).await?;
-    let problem = progress.problem(&channels.unchecked(&account));
+    let problem = progress.problem(&channels.offline_check(&account));
     Ok(Json(ChannelTest {
         since: request.since.unwrap_or(progress.now),
         phrase: request.phrase,
@@ -136,10 +137,10 @@ fn account(state: &ApiState, name: &str) -> Result<(Arc<Channels>, Arc<Account>)
     let channels = state.channels.get().ok_or(Code::Closing)?;
     let detail = match channels.account(&state.center(), name) {
         Ok(account) => return Ok((channels.clone(), account)),
-        Err(NoAccount::NotConfigured) => {
+        Err(AccountError::NotConfigured) => {
             "The active configuration has no such channel. Apply the change first."
         }
-        Err(NoAccount::Suspended) => {
+        Err(AccountError::SecretsUnreadable) => {
             "This node cannot read the channel's secret files. Its log names the file."
         }
     };

@@ -19,7 +19,7 @@ use holdfast_store::rows::{Batch, Mutation, ReadError, Rows, Table};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::configured;
+use super::active_integrations;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::unavailable;
@@ -27,7 +27,7 @@ use crate::routes::admin::unavailable;
 /// A node writes its row at most once in this time.
 const PUBLISH_INTERVAL: Duration = Duration::from_secs(5);
 /// Older rows are ignored, because their node may have been removed. In milliseconds.
-const ROW_LIFETIME: u64 = 7 * 24 * 3_600_000;
+const ROW_LIFETIME_MS: u64 = 7 * 24 * 3_600_000;
 
 pub(super) fn routes() -> Routes {
     handlers![list_integrations]
@@ -35,7 +35,7 @@ pub(super) fn routes() -> Routes {
 
 /// A node's row.
 #[derive(Serialize, Deserialize)]
-struct Published {
+struct NodeHealthRow {
     at: u64,
     integrations: Snapshot,
 }
@@ -54,10 +54,10 @@ pub async fn publish(outbound: Arc<Outbound>, source: Arc<dyn JournalSource>, no
         runtime.sleep(PUBLISH_INTERVAL).await;
         let revision = Some(health.revision());
         let center = source.center();
-        if revision == stored || configured(&center).is_empty() {
+        if revision == stored || active_integrations(&center).is_empty() {
             continue;
         }
-        let row = Published { at: runtime.now().0, integrations: health.snapshot() };
+        let row = NodeHealthRow { at: runtime.now().0, integrations: health.snapshot() };
         let put = Mutation::Put {
             table: Table::RecordIndex,
             partition: partition(),
@@ -75,9 +75,9 @@ pub async fn publish(outbound: Arc<Outbound>, source: Arc<dyn JournalSource>, no
 async fn published(rows: &dyn Rows, now: Time) -> Result<BTreeMap<String, Snapshot>, ReadError> {
     let stored = reading::partition(rows, Table::RecordIndex, partition(), Bytes::new()).await?;
     let nodes = stored.iter().filter_map(|row| {
-        let Published { at, integrations } = serde_json::from_slice(&row.value).ok()?;
+        let NodeHealthRow { at, integrations } = serde_json::from_slice(&row.value).ok()?;
         let node = String::from_utf8_lossy(&row.clustering).into_owned();
-        (now.since(Time(at)) < ROW_LIFETIME).then_some((node, integrations))
+        (now.since(Time(at)) < ROW_LIFETIME_MS).then_some((node, integrations))
     });
     Ok(nodes.collect())
 }
@@ -153,7 +153,9 @@ async fn list_integrations(
         let nodes = seen.map(|(node, health)| on_node(node, health, now)).collect();
         IntegrationHealth { kind, name: name.to_owned(), status, nodes }
     };
-    Ok(Json(IntegrationList { integrations: configured(&center).into_iter().map(describe).collect() }))
+    Ok(Json(IntegrationList {
+        integrations: active_integrations(&center).into_iter().map(describe).collect(),
+    }))
 }
 
 fn on_node(node: &str, health: &Health, now: Time) -> IntegrationOnNode {

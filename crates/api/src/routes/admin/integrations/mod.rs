@@ -7,7 +7,7 @@ mod test;
 
 pub use health::publish;
 use holdfast_config::center::Center;
-use holdfast_integrations::health::{Kind, MAIL};
+use holdfast_integrations::health::{Kind, MAIL_SERVER_NAME};
 
 use crate::resource::Routes;
 
@@ -17,7 +17,7 @@ pub(super) fn routes() -> Routes {
 
 /// The active integrations. Of those whose secret files this node cannot read, only channels and identity
 /// providers are included.
-fn configured(center: &Center) -> Vec<(Kind, &str)> {
+fn active_integrations(center: &Center) -> Vec<(Kind, &str)> {
     fn named<'a>(
         kind: Kind,
         names: impl Iterator<Item = &'a String>,
@@ -35,7 +35,7 @@ fn configured(center: &Center) -> Vec<(Kind, &str)> {
     });
     let mut all: Vec<_> = named(Kind::Bot, center.bots.keys())
         .chain(named(Kind::Webhook, center.webhooks.keys()))
-        .chain(center.mail.as_ref().map(|_| (Kind::Mail, MAIL)))
+        .chain(center.mail.as_ref().map(|_| (Kind::Mail, MAIL_SERVER_NAME)))
         .chain(named(Kind::Channel, center.configured_channels().map(|(name, _)| name)))
         .chain(named(Kind::Model, center.models.keys()))
         .chain(push)

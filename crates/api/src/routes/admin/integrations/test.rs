@@ -13,14 +13,12 @@ use serde::Serialize;
 use tokio::sync::Semaphore;
 use utoipa::ToSchema;
 
-use super::configured;
+use super::active_integrations;
 use crate::policy::{ApiState, Staff};
 use crate::resource::{Routes, SharedState, handlers};
 
-/// The longest test.
-pub(super) const TIMEOUT: Duration = Duration::from_secs(20);
-/// The tests that a node runs at once.
-pub(super) static RUNNING: Semaphore = Semaphore::const_new(8);
+pub(super) const TEST_TIMEOUT: Duration = Duration::from_secs(20);
+pub(super) static TEST_PERMITS: Semaphore = Semaphore::const_new(8);
 
 pub(super) fn routes() -> Routes {
     handlers![test_integration]
@@ -66,14 +64,15 @@ async fn test_integration(
 ) -> Result<Json<IntegrationTest>, Problem> {
     let (outbound, log) = state.outbound.get().zip(state.audit_log.get()).ok_or(Code::Closing)?;
     let center = state.center();
-    let kind = find(&center, &word, &name)?;
-    let _permit = RUNNING.try_acquire().map_err(|_| crate::http::meter::busy("turns", 2_000))?;
-    state.audit_access(&caller.event("integration_test").object(format!("{word}:{name}")), true);
-    let started = state.runtime.monotonic();
+    let kind = find_kind(&center, &word, &name)?;
+    let _permit =
+        TEST_PERMITS.try_acquire().map_err(|_| crate::http::meter::reject_as_busy("turns", 2_000))?;
+    state.audit_access(&caller.audit_event("integration_test").object(format!("{word}:{name}")), true);
+    let started = state.runtime.monotonic_nanos();
     let mut findings = Vec::new();
     let result = tokio::select! {
         result = run(&state, outbound, &center, kind, &name, &mut findings) => result,
-        () = state.runtime.sleep(TIMEOUT) => Err(TestFailure::new(Stage::Connection, "timed out waiting for a response")),
+        () = state.runtime.sleep(TEST_TIMEOUT) => Err(TestFailure::new(Stage::Connection, "timed out waiting for a response")),
     };
     // The test of Web Push contacts nobody, so passing it says nothing about deliveries.
     if result.is_err() || (kind, name.as_str()) != (Kind::Push, "web") {
@@ -86,7 +85,7 @@ async fn test_integration(
     Ok(Json(IntegrationTest {
         ok: stage.is_none(),
         node: log.node().to_owned(),
-        duration_ms: state.runtime.monotonic().saturating_sub(started) / 1_000_000,
+        duration_ms: state.runtime.monotonic_nanos().saturating_sub(started) / 1_000_000,
         stage,
         detail,
         findings: findings
@@ -97,7 +96,7 @@ async fn test_integration(
 }
 
 /// The kind of the integration that a path names, if it is configured.
-fn find(center: &Center, word: &str, name: &str) -> Result<Kind, Problem> {
+fn find_kind(center: &Center, word: &str, name: &str) -> Result<Kind, Problem> {
     let kind: Kind = serde_json::from_value(word.into()).map_err(|_| {
         Problem::field(
             Code::NotFound,
@@ -105,7 +104,7 @@ fn find(center: &Center, word: &str, name: &str) -> Result<Kind, Problem> {
             "The kind must be bot, model, webhook, mail, channel, push or sign_in.",
         )
     })?;
-    if !configured(center).contains(&(kind, name)) {
+    if !active_integrations(center).contains(&(kind, name)) {
         let detail = "The active configuration has no such integration, or this node cannot read its secret \
                       files. Apply a change before you test it.";
         return Err(Problem::field(Code::NotFound, "name", detail));
@@ -126,15 +125,17 @@ async fn run(
         Kind::Bot => {
             return outbound.test_bot(center, name, center.bots.get(name).ok_or_else(unreadable)?).await;
         }
-        Kind::Model => outbound.test_model(center, name).await.map_err(TestFailure::of_model),
+        Kind::Model => outbound.test_model(center, name).await.map_err(TestFailure::from_model_failure),
         Kind::Webhook => outbound.test_webhook(name, center.webhooks.get(name).ok_or_else(unreadable)?).await,
         Kind::Mail => outbound.test_mail(center.mail.as_ref().ok_or_else(unreadable)?).await,
         Kind::Push => outbound.test_push(name, center.push.as_ref().ok_or_else(unreadable)?).await,
-        Kind::SignIn => state.providers.check(center.sign_in.get(name).ok_or_else(unreadable)?).await,
+        Kind::SignIn => {
+            state.identity_providers.check(center.sign_in.get(name).ok_or_else(unreadable)?).await
+        }
         Kind::Channel => {
             let channels = state.channels.get().ok_or_else(unreadable)?;
             let account = channels.account(center, name).map_err(|_| unreadable())?;
-            let (report, error) = channels.check(&account).await;
+            let (report, error) = channels.check_credentials(&account).await;
             *findings = report.findings;
             match findings.iter().find(|finding| finding.fix.is_some()) {
                 Some(failed) => {

@@ -9,7 +9,7 @@ use holdfast_privacy::api::{
     Erasure, ErasureCertificate, ErasureKey, ErasurePage, ErasurePreview, NewErasure, PrivacyRecord,
     PrivacyRecords, Replayed,
 };
-use holdfast_privacy::{Requester, Restore};
+use holdfast_privacy::{Requester, RestoreMode};
 
 use super::audited_id;
 use crate::http::Params;
@@ -19,7 +19,7 @@ use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::{DryRun, IdempotencyKey, LargeBody};
 
 /// The most bytes of a body, which can list 10,000 conversations.
-const BODY_BYTES: usize = 1 << 20;
+const BODY_BYTES_MAX: usize = 1 << 20;
 
 pub(super) fn routes() -> Routes {
     handlers![list_erasures, request_erasure, get_erasure, get_erasure_certificate, get_erasure_key]
@@ -55,19 +55,21 @@ async fn request_erasure(
     caller: Staff,
     DryRun(is_dry_run): DryRun,
     IdempotencyKey(key): IdempotencyKey,
-    LargeBody(body): LargeBody<NewErasure, BODY_BYTES>,
+    LargeBody(body): LargeBody<NewErasure, BODY_BYTES_MAX>,
 ) -> Result<Response, Problem> {
     let privacy = state.privacy(router.as_ref());
-    let name = caller.name();
+    let name = caller.audit_name();
     let object = audited_id([&body.contact_id, &body.session]).unwrap_or_default();
     if is_dry_run {
         let preview = privacy.preview(&body).await;
-        state.audit_access(&caller.event("erasure_preview").object(object), preview.is_ok());
+        state.audit_access(&caller.audit_event("erasure_preview").object(object), preview.is_ok());
         return Ok(Json(preview?).into_response());
     }
-    let change = state.begin_change(caller.event("erasure_request").object(object)).await?;
-    let accepted =
-        privacy.request_erasure(Requester { name: &name, key: &key }, &body).await.map_err(Problem::from);
+    let change = state.begin_change(caller.audit_event("erasure_request").object(object)).await?;
+    let accepted = privacy
+        .request_erasure(Requester { name: &name, idempotency_key: &key }, &body)
+        .await
+        .map_err(Problem::from);
     let detail = accepted.as_ref().ok().map(|erasure| {
         format!(
             "request {}, {} conversations, {} excluded",
@@ -118,7 +120,7 @@ async fn export_erasures(
     let cursor = params.text("cursor");
     let page = async { Ok(Json(privacy(router.as_ref()).export(cursor).await?)) };
     match cursor {
-        None => state.audit_change(caller.event("erasure_export"), page).await,
+        None => state.audit_change(caller.audit_event("erasure_export"), page).await,
         Some(_) => page.await,
     }
 }
@@ -134,7 +136,7 @@ async fn replay_erasure(
     state: SharedState,
     router: AdminAccess,
     caller: Staff,
-    LargeBody(record): LargeBody<PrivacyRecord, BODY_BYTES>,
+    LargeBody(record): LargeBody<PrivacyRecord, BODY_BYTES_MAX>,
 ) -> Result<Json<Replayed>, Problem> {
     record.validate()?;
     let hold =
@@ -144,7 +146,7 @@ async fn replay_erasure(
         request.map(|request| (format!("request {}", request.id), [&request.session, &request.contact_id]));
     let (detail, object) =
         hold.or(request).map(|(detail, ids)| (detail, audited_id(ids))).unwrap_or_default();
-    let event = caller.event("erasure_replay").object(object.unwrap_or_default()).detail(detail);
-    let replay = async { Ok(state.privacy(router.as_ref()).restore(&record, Restore::Replay).await?) };
+    let event = caller.audit_event("erasure_replay").object(object.unwrap_or_default()).detail(detail);
+    let replay = async { Ok(state.privacy(router.as_ref()).restore(&record, RestoreMode::Replay).await?) };
     Ok(Json(Replayed { outcome: state.audit_change(event, replay).await? }))
 }

@@ -44,12 +44,16 @@ async fn place_hold(
     Body(body): Body<NewLegalHold>,
 ) -> Result<(StatusCode, Json<PlacedHold>), Problem> {
     let center = state.center();
-    let name = caller.name();
+    let name = caller.audit_name();
     let service = body.service.as_ref().filter(|service| center.services.contains_key(*service));
     let object =
         audited_id([&body.session, &body.contact_id]).or(service.map(|name| format!("service:{name}")));
-    let change = state.begin_change(caller.event("hold_place").object(object.unwrap_or_default())).await?;
-    let placed = state.privacy(router.as_ref()).place_hold(Requester { name: &name, key: &key }, &body).await;
+    let change =
+        state.begin_change(caller.audit_event("hold_place").object(object.unwrap_or_default())).await?;
+    let placed = state
+        .privacy(router.as_ref())
+        .place_hold(Requester { name: &name, idempotency_key: &key }, &body)
+        .await;
     let placed = placed.map_err(Problem::from);
     change.finish(outcome(&placed), placed.as_ref().ok().map(|placed| describe(&placed.hold))).await;
     Ok((StatusCode::CREATED, Json(placed?)))
@@ -70,7 +74,7 @@ async fn release_hold(
     let hold = privacy.holds().await?.holds.into_iter().find(|hold| hold.id == id).ok_or(Code::NoHold)?;
     let service = hold.service.as_ref().map(|name| format!("service:{name}"));
     let object = audited_id([&hold.session, &hold.contact_id]).or(service).unwrap_or_default();
-    let event = caller.event("hold_release").object(object).detail(describe(&hold));
+    let event = caller.audit_event("hold_release").object(object).detail(describe(&hold));
     state.audit_change(event, async { Ok(privacy.release_hold(&id).await?) }).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -17,7 +17,7 @@ pub(super) fn routes() -> Routes {
 #[utoipa::path(get, path = "/v1/admin/retention", tag = "admin",
     responses((status = 200, body = RetentionStatus)))]
 async fn get_retention(router: AdminAccess) -> Result<Json<RetentionStatus>, Problem> {
-    Ok(Json(privacy(router.as_ref()).retention().await?))
+    Ok(Json(privacy(router.as_ref()).retention_status().await?))
 }
 
 /// Start a retention pass now
@@ -32,8 +32,10 @@ async fn start_retention_pass(
     caller: Staff,
 ) -> Result<(StatusCode, Json<RetentionStatus>), Problem> {
     let privacy = privacy(router.as_ref());
-    state.audit_change(caller.event("retention_start"), async { Ok(privacy.request_pass().await?) }).await?;
-    Ok((StatusCode::ACCEPTED, Json(privacy.retention().await?)))
+    state
+        .audit_change(caller.audit_event("retention_start"), async { Ok(privacy.request_pass().await?) })
+        .await?;
+    Ok((StatusCode::ACCEPTED, Json(privacy.retention_status().await?)))
 }
 
 /// Confirm the date after a clock jump
@@ -52,6 +54,6 @@ async fn confirm_retention_date(
 ) -> Result<Json<RetentionStatus>, Problem> {
     let privacy = privacy(router.as_ref());
     let confirm = async { Ok(privacy.confirm_date(&body.date).await?) };
-    state.audit_change(caller.event("retention_confirm_date"), confirm).await?;
-    Ok(Json(privacy.retention().await?))
+    state.audit_change(caller.audit_event("retention_confirm_date"), confirm).await?;
+    Ok(Json(privacy.retention_status().await?))
 }

@@ -11,11 +11,11 @@ use holdfast_base::types::SessionId;
 use holdfast_base::types::file::FileId;
 use holdfast_files::{FileCopy, Upload};
 use holdfast_import_export::api::Action;
-use holdfast_import_export::server::{NamedFile, Records};
+use holdfast_import_export::server::{NamedFile, RecordsService};
 
-use super::{records, run_action};
+use super::{action_of_run, records};
 use crate::http::Params;
-use crate::http::params::FLAG;
+use crate::http::params::BOOL_VALUES;
 use crate::policy::files::converted;
 use crate::policy::{AdminAccess, Staff};
 use crate::resource::{Binary, Routes, SharedState, handlers};
@@ -24,7 +24,10 @@ pub(super) fn routes() -> Routes {
     handlers![export_record_file, import_record_file]
 }
 
-async fn named(records: &Records, path: &(String, String)) -> Result<(FileCopy, FileId, NamedFile), Problem> {
+async fn named(
+    records: &RecordsService,
+    path: &(String, String),
+) -> Result<(FileCopy, FileId, NamedFile), Problem> {
     let (session, id) = SessionId::parse(&path.0).zip(FileId::parse(&path.1)).ok_or(Code::NoFile)?;
     let file = records.file(session, id).await?.ok_or(Code::NoFile)?;
     Ok((FileCopy { session, key: id.key }, id, file))
@@ -43,17 +46,17 @@ async fn export_record_file(
     params: Params,
 ) -> Result<Response, Problem> {
     let records = records(&state, &router)?;
-    run_action(&records, &caller, &params, &[Action::Export])?;
+    action_of_run(&records, &caller, &params, &[Action::Export])?;
     let (copy, _, file) = named(&records, &path).await?;
     let files = state.files.as_ref().ok_or(Code::NoFile)?;
-    if !files.has(copy).await? {
+    if !files.exists(copy).await? {
         return Err(Code::NoFile.into());
     }
     let headers = [
         (header::CONTENT_TYPE, "application/octet-stream".to_owned()),
         (header::CONTENT_LENGTH, file.bytes.to_string()),
     ];
-    Ok((headers, Body::from_stream(files.read(copy, (0, file.bytes)))).into_response())
+    Ok((headers, Body::from_stream(files.read(copy, 0, file.bytes))).into_response())
 }
 
 /// Import a file that a record names
@@ -74,19 +77,19 @@ async fn import_record_file(
     body: Body,
 ) -> Result<StatusCode, Problem> {
     // The extractor would know only the parameters of this path's GET.
-    let params = Params::read(uri.query().unwrap_or_default(), &["run", "check"].map(String::from))?;
+    let params = Params::parse(uri.query().unwrap_or_default(), &["run", "check"].map(String::from))?;
     let records = records(&state, &router)?;
-    run_action(&records, &caller, &params, &[Action::Import])?;
+    action_of_run(&records, &caller, &params, &[Action::Import])?;
     let (copy, id, file) = named(&records, &path).await?;
     let files = state.files.as_ref().ok_or(Code::NoFileStore)?;
     if file.bytes > files.backend.max_file_size() {
         let problem = Problem::too_large("body", files.backend.max_file_size());
         return Err(Problem { field: Some("file".into()), ..problem });
     }
-    if files.has(copy).await? {
+    if files.exists(copy).await? {
         return Ok(StatusCode::NO_CONTENT);
     }
-    let is_checked = params.choice("check", &FLAG)? == Some(true);
+    let is_checked = params.choice("check", &BOOL_VALUES)? == Some(true);
     let mut upload = files.begin_copy(copy).await?;
     let stored = async {
         if is_checked {
@@ -104,7 +107,7 @@ async fn import_record_file(
         upload.discard().await;
         return Err(problem);
     }
-    upload.keep_until(file.expires).await?;
+    upload.keep_until(file.expires_at).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

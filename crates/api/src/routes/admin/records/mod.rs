@@ -10,16 +10,16 @@ use axum::http::StatusCode;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_audit::{Class, Event, Outcome};
 use holdfast_import_export::api::{
-    Action, BATCH_BODY_BYTES, BATCH_ENTRIES, Batch, BatchResults, ExportPage, NewRecordsRun, RecordsRun,
-    RecordsRunEnd,
+    Action, BATCH_BODY_BYTES_MAX, BATCH_ENTRIES_MAX, Batch, BatchResults, ExportPage, NewRecordsRun,
+    RecordsRun, RecordsRunEnd,
 };
 use holdfast_import_export::archive::Filter;
 use holdfast_import_export::entry::Section;
-use holdfast_import_export::server::{FileStore, Options, Records};
+use holdfast_import_export::server::{FileStore, Options, RecordsService};
 use holdfast_shard_api::StaffRouter;
 
 use super::LargeBody;
-use crate::http::params::{FLAG, choice};
+use crate::http::params::{BOOL_VALUES, choice};
 use crate::http::{Body, Params};
 use crate::policy::{AdminAccess, ApiState, Staff};
 use crate::resource::{Routes, SharedState, handlers};
@@ -28,19 +28,19 @@ pub(super) fn routes() -> Routes {
     handlers![start_records_run, finish_records_run, export_records, import_records].merge(files::routes())
 }
 
-fn records(state: &ApiState, router: &Arc<dyn StaffRouter>) -> Result<Records, Problem> {
+fn records(state: &ApiState, router: &Arc<dyn StaffRouter>) -> Result<RecordsService, Problem> {
     let files = state.files.clone().map(|files| Box::new(files) as Box<dyn FileStore>);
-    Ok(Records::new(router.clone(), files))
+    Ok(RecordsService::new(router.clone(), files))
 }
 
 /// The action of the request's run, which must be one of `allowed`.
-fn run_action(
-    records: &Records,
+fn action_of_run(
+    records: &RecordsService,
     caller: &Staff,
     params: &Params,
     allowed: &[Action],
 ) -> Result<Action, Problem> {
-    let action = params.text("run").and_then(|run| records.action_of(&caller.name(), run));
+    let action = params.text("run").and_then(|run| records.action_of(&caller.audit_name(), run));
     action.filter(|action| allowed.contains(action)).ok_or_else(|| {
         let detail = "`run` must be a run of the caller for this action, from `POST /v1/admin/records/runs`";
         Problem::field(Code::MalformedQuery, "run", detail)
@@ -48,13 +48,13 @@ fn run_action(
 }
 
 /// The object is the run's start time, which its two entries share.
-fn event(caller: &Staff, action: Action, run: &str) -> Event {
+fn audit_event(caller: &Staff, action: Action, run: &str) -> Event {
     let name = match action {
         Action::Export => "records_export",
         Action::Import => "records_import",
         Action::Compare => "records_compare",
     };
-    caller.event(name).object(format!("run:{}", run.split('.').next().unwrap_or_default()))
+    caller.audit_event(name).object(format!("run:{}", run.split('.').next().unwrap_or_default()))
 }
 
 /// Start an export, import or comparison
@@ -68,8 +68,8 @@ async fn start_records_run(
     caller: Staff,
     Body(NewRecordsRun { action }): Body<NewRecordsRun>,
 ) -> Result<Json<RecordsRun>, Problem> {
-    let run = records(&state, &router)?.start_run(&caller.name(), action).await?;
-    let event = event(&caller, action, &run.run).detail("started");
+    let run = records(&state, &router)?.start_run(&caller.audit_name(), action).await?;
+    let event = audit_event(&caller, action, &run.run).detail("started");
     state.audit_change(event, async { Ok(Json(run)) }).await
 }
 
@@ -85,8 +85,8 @@ async fn finish_records_run(
     Body(RecordsRunEnd { entries, problems }): Body<RecordsRunEnd>,
 ) -> Result<StatusCode, Problem> {
     let all = [Action::Export, Action::Import, Action::Compare];
-    let action = run_action(&records(&state, &router)?, &caller, &params, &all)?;
-    let event = event(&caller, action, params.text("run").unwrap_or_default());
+    let action = action_of_run(&records(&state, &router)?, &caller, &params, &all)?;
+    let event = audit_event(&caller, action, params.text("run").unwrap_or_default());
     let event = event.detail(format!("finished with {entries} entries and {problems} problems"));
     state.audit_entry(Class::Change, &event, Outcome::Done);
     Ok(StatusCode::NO_CONTENT)
@@ -109,9 +109,9 @@ async fn export_records(
     params: Params,
 ) -> Result<Json<ExportPage>, Problem> {
     let records = records(&state, &router)?;
-    run_action(&records, &caller, &params, &[Action::Export])?;
+    action_of_run(&records, &caller, &params, &[Action::Export])?;
     let section = choice("section", &section, &Section::ALL.map(|section| (section.name(), section)))?;
-    let service = params.words("service").map(str::to_owned);
+    let service = params.form_text("service").map(str::to_owned);
     let filter = Filter { from: params.number("from")?, to: params.number("to")?, service };
     Ok(Json(records.export(section, &filter, params.text("cursor")).await?))
 }
@@ -128,14 +128,16 @@ async fn import_records(
     router: AdminAccess,
     caller: Staff,
     params: Params,
-    LargeBody(Batch { entries }): LargeBody<Batch, BATCH_BODY_BYTES>,
+    LargeBody(Batch { entries }): LargeBody<Batch, BATCH_BODY_BYTES_MAX>,
 ) -> Result<Json<BatchResults>, Problem> {
     let records = records(&state, &router)?;
-    let action = run_action(&records, &caller, &params, &[Action::Import, Action::Compare])?;
-    if entries.len() > BATCH_ENTRIES {
-        return Err(Problem::too_large("entries", BATCH_ENTRIES as u64));
+    let action = action_of_run(&records, &caller, &params, &[Action::Import, Action::Compare])?;
+    if entries.len() > BATCH_ENTRIES_MAX {
+        return Err(Problem::too_large("entries", BATCH_ENTRIES_MAX as u64));
     }
-    let options =
-        Options { dry_run: action == Action::Compare, mask: params.choice("mask", &FLAG)? == Some(true) };
+    let options = Options {
+        dry_run: action == Action::Compare,
+        mask: params.choice("mask", &BOOL_VALUES)? == Some(true),
+    };
     Ok(Json(BatchResults { results: records.import(&entries, options).await? }))
 }

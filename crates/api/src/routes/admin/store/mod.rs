@@ -5,8 +5,8 @@ pub mod verify;
 use axum::Json;
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::time::Moment;
-use holdfast_config::center::{read_duration, write_duration};
-use holdfast_store::status::{Phase, StoreStatus};
+use holdfast_config::center::{format_duration_ms, parse_duration_ms};
+use holdfast_store::status::{RestorePhase, StoreStatus};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -18,7 +18,7 @@ use crate::resource::{Routes, SharedState, handlers};
 
 const DAY: u64 = 86_400_000;
 /// It exceeds the lifetime of every token.
-const DEFAULT_OVERLAP: u64 = 31 * DAY;
+const DEFAULT_KEY_OVERLAP_MS: u64 = 31 * DAY;
 const OVERLAP_MAX: u64 = 366 * DAY;
 const PAUSE_MAX: u64 = DAY / 2;
 
@@ -92,7 +92,7 @@ fn report(state: &ApiState, router: &AdminAccess) -> Json<StoreReport> {
         encrypted: router.journals().rows().is_encrypted(),
         level: state.center().level,
         restored_at: status.restored_at.map(Moment),
-        overlap_ends_at: status.customer_keys.overlap_ends().map(Moment),
+        overlap_ends_at: status.customer_keys.overlap_ends_at().map(Moment),
         backed_up_at: status.backed_up_at.map(Moment),
         repaired_at: status.repaired_at.map(Moment),
         backup_pause_ends_at: status.active_pause(state.runtime.now()).map(|pause| Moment(pause.until)),
@@ -132,11 +132,11 @@ async fn release_restore(
     caller: Staff,
 ) -> Result<Json<StoreReport>, Problem> {
     let release = |status: &mut StoreStatus| {
-        if status.phase == Phase::Held {
-            status.phase = Phase::Normal;
+        if status.phase == RestorePhase::Held {
+            status.phase = RestorePhase::Normal;
         }
     };
-    update(&state, &router, caller.event("restore_release"), release).await
+    update(&state, &router, caller.audit_event("restore_release"), release).await
 }
 
 /// Rotate the keys that sign tokens and links
@@ -151,7 +151,7 @@ async fn rotate_keys(
     caller: Staff,
     Body(body): Body<KeyRotation>,
 ) -> Result<Json<StoreReport>, Problem> {
-    let overlap = body.overlap.map_or(Some(DEFAULT_OVERLAP), |text| read_duration(&text));
+    let overlap = body.overlap.map_or(Some(DEFAULT_KEY_OVERLAP_MS), |text| parse_duration_ms(&text));
     let overlap = overlap.filter(|overlap| *overlap <= OVERLAP_MAX).ok_or_else(|| {
         Problem::malformed("overlap", "`overlap` must be a duration from 0s to 366d, such as \"12h\".")
     })?;
@@ -160,7 +160,7 @@ async fn rotate_keys(
         status.staff_keys.rotate(random_secret(), runtime.now(), overlap);
         status.customer_keys.rotate(random_secret(), runtime.now(), overlap);
     };
-    let event = caller.event("keys_rotate").detail(format!("overlap {}", write_duration(overlap)));
+    let event = caller.audit_event("keys_rotate").detail(format!("overlap {}", format_duration_ms(overlap)));
     update(&state, &router, event, rotate).await
 }
 
@@ -176,11 +176,11 @@ async fn pause_for_backup(
     caller: Staff,
     Body(body): Body<BackupPauseRequest>,
 ) -> Result<Json<StoreReport>, Problem> {
-    let millis = read_duration(&body.expires).filter(|millis| *millis <= PAUSE_MAX).ok_or_else(|| {
+    let millis = parse_duration_ms(&body.expires).filter(|millis| *millis <= PAUSE_MAX).ok_or_else(|| {
         Problem::malformed("expires", "`expires` must be a duration from 0s to 12h, such as \"2h\".")
     })?;
     let now = state.runtime.now();
-    let event = caller.event("backup_pause").detail(write_duration(millis));
+    let event = caller.audit_event("backup_pause").detail(format_duration_ms(millis));
     update(&state, &router, event, move |status: &mut StoreStatus| status.pause_for(now, millis)).await
 }
 
@@ -205,5 +205,5 @@ async fn record_maintenance(
         StoreTask::Backup => "backup_record",
         StoreTask::Repair => "repair_record",
     };
-    update(&state, &router, caller.event(action), record).await
+    update(&state, &router, caller.audit_event(action), record).await
 }

@@ -13,7 +13,7 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{JournalId, SessionId, Time};
 use holdfast_shard_api::background::erasure::Eraser;
 use holdfast_shard_api::background::{JournalSource, SourceError};
-use holdfast_store::changes::{List, ListWalk, Subject};
+use holdfast_store::changes::{ListWalk, MonthlyList, Subject};
 use holdfast_store::journal::keys;
 use holdfast_store::rows::Table;
 use holdfast_store::{erasure, reading};
@@ -26,7 +26,7 @@ use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::unavailable;
 
 /// Conversations per request, and how many of them are read at once.
-const PAGE: usize = 128;
+const SESSIONS_PER_PAGE: usize = 128;
 const CONCURRENCY: usize = 8;
 /// Attempts to read all replicas, after which the rest of the page is read at quorum.
 const REPLICA_ATTEMPTS: usize = 2;
@@ -99,14 +99,14 @@ async fn verify_store(
         is_replica_down: AtomicBool::new(false),
     };
     let Some(cursor) = body.cursor else {
-        let page = verifier.page(ListWalk::all(List::Records, state.runtime.now()));
+        let page = verifier.page(ListWalk::all(MonthlyList::Records, state.runtime.now()));
         let action = if body.repair { "store_repair" } else { "store_verify" };
-        return state.audit_change(caller.event(action), page).await.map(Json);
+        return state.audit_change(caller.audit_event(action), page).await.map(Json);
     };
     let walk = URL_SAFE_NO_PAD.decode(cursor).ok().and_then(|bytes| ListWalk::from_bytes(&bytes).ok());
     // A position in the far future would make the request read millions of empty months.
-    let start = ListWalk::all(List::Records, state.runtime.now()).reached();
-    let walk = walk.filter(|walk| walk.reached() <= start);
+    let start = ListWalk::all(MonthlyList::Records, state.runtime.now()).reached_time();
+    let walk = walk.filter(|walk| walk.reached_time() <= start);
     let walk =
         walk.ok_or_else(|| Problem::malformed("cursor", "`cursor` must be that of the previous page."))?;
     verifier.page(walk).await.map(Json)
@@ -121,7 +121,7 @@ struct Verifier {
 
 impl Verifier {
     async fn page(&self, mut walk: ListWalk) -> Result<VerifiedPage, Problem> {
-        let listed = walk.next(&*self.source.rows(), PAGE).await.map_err(|error| {
+        let listed = walk.next(&*self.source.rows(), SESSIONS_PER_PAGE).await.map_err(|error| {
             if !error.is_damage() {
                 return unavailable(error);
             }
@@ -146,7 +146,7 @@ impl Verifier {
         let (condition, detail) = match self.read(session).await {
             Ok(()) => (StoredCondition::Intact, String::new()),
             Err(SourceError::Unavailable(error)) => return Err(unavailable(error)),
-            Err(SourceError::Unreadable(error)) => self.explain(session, started, error).await?,
+            Err(SourceError::Unreadable(error)) => self.diagnose(session, started, error).await?,
         };
         Ok(VerifiedConversation { session: session.to_string(), condition, detail })
     }
@@ -166,7 +166,7 @@ impl Verifier {
     }
 
     /// Why a conversation cannot be read.
-    async fn explain(
+    async fn diagnose(
         &self,
         session: SessionId,
         started: Time,
@@ -178,8 +178,13 @@ impl Verifier {
             found => found.map_err(unavailable)?,
         };
         if marker.is_none() {
-            let is_lost =
-                self.source.status().get().lost.iter().any(|lost| (lost.from..lost.to).contains(&started));
+            let is_lost = self
+                .source
+                .status()
+                .get()
+                .lost_periods
+                .iter()
+                .any(|lost| (lost.from..lost.to).contains(&started));
             return Ok((
                 if is_lost { StoredCondition::AfterBackup } else { StoredCondition::Damaged },
                 error,

@@ -11,27 +11,27 @@ use std::time::Duration;
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
 use holdfast_api_types::errors::Problem;
-use holdfast_base::limits::REPEAT_AFTER;
+use holdfast_base::limits::RESEND_INTERVAL_MS;
 use serde_json::{Value, json};
 use tokio::sync::{Mutex, Semaphore, SemaphorePermit};
 
 use super::clients::Client;
 use super::envelope;
-use super::protocol::CHAT_CHANNEL;
-use crate::http::forward::without_own;
+use super::protocol::CHAT_CHANNEL_PREFIX;
+use crate::http::forward::without_hop_by_hop;
 use crate::http::meter;
 use crate::policy::ApiState;
 use crate::routes::RouteState;
 use crate::routes::gms::{operations, upstream};
 
 /// Upstream sessions of this process. Each holds one outbound connection.
-static SESSIONS: Semaphore = Semaphore::const_new(10_000);
+static SESSION_PERMITS: Semaphore = Semaphore::const_new(10_000);
 /// Shortest and longest pause after a poll that brought nothing, in milliseconds.
-const PAUSE_MS: (u64, u64) = (50, 10_000);
+const POLL_BACKOFF_RANGE_MS: (u64, u64) = (50, 10_000);
 
 /// A client's upstream sessions, by server URL.
 #[derive(Debug, Default)]
-pub struct Sessions(Mutex<BTreeMap<String, Arc<Session>>>);
+pub struct UpstreamSessions(Mutex<BTreeMap<String, Arc<Session>>>);
 
 #[derive(Debug)]
 struct Session {
@@ -46,7 +46,7 @@ type Credentials = (Vec<(String, String)>, Value);
 
 /// Serializes the credentials of a handshake.
 pub fn credentials(headers: &HeaderMap, handshake: &Value) -> String {
-    let mut headers = without_own(headers);
+    let mut headers = without_hop_by_hop(headers);
     for name in [header::ACCEPT, header::ACCEPT_ENCODING, header::CONTENT_TYPE] {
         headers.remove(name);
     }
@@ -68,17 +68,17 @@ pub fn has_local_key(state: &ApiState, messages: &[Value]) -> bool {
 
 /// The URL of the upstream server that must handle a publish or a subscription; `None` if Holdfast handles
 /// it.
-pub fn target(state: &ApiState, channel: &str, message: &Value) -> Option<String> {
+pub fn upstream_url(state: &ApiState, channel: &str, message: &Value) -> Option<String> {
     let center = state.center();
-    let first = upstream::of(&center, None)?;
-    let is_local = |name: &Value| name.as_str().is_none_or(|name| name.starts_with(CHAT_CHANNEL));
-    let old = match (channel.strip_prefix(CHAT_CHANNEL), &message["subscription"]) {
+    let first = upstream::for_service(&center, None)?;
+    let is_local = |name: &Value| name.as_str().is_none_or(|name| name.starts_with(CHAT_CHANNEL_PREFIX));
+    let old = match (channel.strip_prefix(CHAT_CHANNEL_PREFIX), &message["subscription"]) {
         (Some(service), _) if message["data"]["operation"] != "requestChat" => {
-            let old = upstream::of(&center, Some(service)).unwrap_or(first);
+            let old = upstream::for_service(&center, Some(service)).unwrap_or(first);
             upstream::owns_key(state, key(message)).then_some(old)
         }
-        (Some(service), _) if operations::service(&center, service, false).is_some() => {
-            upstream::of(&center, Some(service)).filter(|old| upstream::starts_upstream(state, old))
+        (Some(service), _) if operations::resolve_service(&center, service, false).is_some() => {
+            upstream::for_service(&center, Some(service)).filter(|old| upstream::starts_upstream(state, old))
         }
         // Services and channels that this server does not know may exist on the upstream server.
         _ if !channel.starts_with("/meta/") => Some(first),
@@ -92,13 +92,14 @@ pub fn target(state: &ApiState, channel: &str, message: &Value) -> Option<String
 pub async fn forward(
     state: &Arc<ApiState>,
     client: &Arc<Client>,
-    (url, channel): (&str, &str),
+    url: &str,
+    channel: &str,
     message: &Value,
 ) -> Result<Value, Problem> {
     let session = session(state, client, url, Some(channel)).await?;
     let mut reply = session.exchange(client, message.clone()).await?.0;
     if reply["error"].as_str().is_some_and(|error| error.starts_with("402")) {
-        RouteState::of(state).comet.forget(client);
+        RouteState::get_or_init(state).comet_clients.remove(client);
     }
     if let Some(id) = reply.get_mut("clientId") {
         *id = client.id.as_str().into();
@@ -109,7 +110,7 @@ pub async fn forward(
 /// Opens the upstream session in advance. Version 1 of the API pushes to the user that a handshake names in
 /// its `gms_user` header, without any publish.
 pub fn open_for_user(state: &Arc<ApiState>, client: &Arc<Client>) {
-    let Some(url) = upstream::of(&state.center(), None).map(|old| old.url.clone()) else { return };
+    let Some(url) = upstream::for_service(&state.center(), None).map(|old| old.url.clone()) else { return };
     let own = Arc::clone(state);
     let client = Arc::clone(client);
     // After a failure, the first message that needs the session tries again and reports the error.
@@ -140,7 +141,7 @@ async fn session(
     }
     let session = Arc::new(Session::open(url, client).await?);
     // Any earlier subscription to this chat channel was handled locally, so subscribe upstream too.
-    if let Some(channel) = channel.filter(|channel| channel.starts_with(CHAT_CHANNEL)) {
+    if let Some(channel) = channel.filter(|channel| channel.starts_with(CHAT_CHANNEL_PREFIX)) {
         session.exchange(client, json!({"channel": "/meta/subscribe", "subscription": channel})).await?;
     }
     sessions.insert(url.to_owned(), Arc::clone(&session));
@@ -151,17 +152,19 @@ async fn session(
         tokio::select! {
             () = polled.poll(&own, &client) => {}
             () = client.ended() => {}
-            () = client.falls_silent(&own) => {}
+            () = client.expired(&own) => {}
             () = own.streams.ended() => {}
         }
-        RouteState::of(&own).comet.forget(&client);
+        RouteState::get_or_init(&own).comet_clients.remove(&client);
     }));
     Ok(session)
 }
 
 impl Session {
     async fn open(url: &str, client: &Client) -> Result<Self, Problem> {
-        let permit = SESSIONS.try_acquire().map_err(|_| meter::busy("connections", REPEAT_AFTER))?;
+        let permit = SESSION_PERMITS
+            .try_acquire()
+            .map_err(|_| meter::reject_as_busy("connections", RESEND_INTERVAL_MS))?;
         // No credentials were saved if the upstream server was configured after the client's handshake.
         let saved = client.credentials().and_then(|text| serde_json::from_str::<Credentials>(text).ok());
         let (pairs, ext) = saved.unwrap_or_else(|| (Vec::new(), json!({})));
@@ -176,7 +179,7 @@ impl Session {
         let accepted = replies.iter().find(|reply| reply["successful"] == true);
         let client_id = accepted.and_then(|reply| reply["clientId"].as_str());
         let client_id =
-            client_id.ok_or_else(|| upstream::failed("it rejected the CometD handshake"))?.to_owned();
+            client_id.ok_or_else(|| upstream::report_failure("it rejected the CometD handshake"))?.to_owned();
         merge_cookies(&mut headers, &response);
         Ok(Self { url: url.to_owned(), headers, client_id, _permit: permit })
     }
@@ -188,10 +191,10 @@ impl Session {
         let (_, received) = upstream::send_bayeux(&self.url, &self.headers, &message).await?;
         let (replies, deliveries): (Vec<_>, Vec<_>) =
             received.into_iter().partition(|received| received["successful"].is_boolean());
-        deliveries.iter().for_each(|delivery| client.say(delivery.to_string()));
+        deliveries.iter().for_each(|delivery| client.enqueue(delivery.to_string()));
         let reply = replies.into_iter().find(|reply| reply["channel"] == message["channel"]);
         Ok((
-            reply.ok_or_else(|| upstream::failed("its response has no Bayeux reply"))?,
+            reply.ok_or_else(|| upstream::report_failure("its response has no Bayeux reply"))?,
             !deliveries.is_empty(),
         ))
     }
@@ -209,8 +212,11 @@ impl Session {
                 return;
             }
             interval = reply["advice"]["interval"].as_u64().unwrap_or(interval);
-            let shortest = if delivered { 0 } else { PAUSE_MS.0 };
-            state.runtime.sleep(Duration::from_millis(interval.clamp(shortest, PAUSE_MS.1))).await;
+            let shortest = if delivered { 0 } else { POLL_BACKOFF_RANGE_MS.0 };
+            state
+                .runtime
+                .sleep(Duration::from_millis(interval.clamp(shortest, POLL_BACKOFF_RANGE_MS.1)))
+                .await;
         }
     }
 }

@@ -14,9 +14,9 @@ use serde_json::{Value, json};
 use super::clients::Client;
 use crate::http::paging::{self, SMALL_PAGE_BYTES};
 use crate::policy::follow::{Follower, SessionUpdate};
-use crate::policy::{ApiState, Key};
+use crate::policy::{ApiState, IdempotencyHeader};
 use crate::routes::RouteState;
-use crate::routes::gms::answer::Answer;
+use crate::routes::gms::answer::GmsResponse;
 use crate::routes::gms::chat::Chat;
 use crate::routes::gms::events::{self, Message, VisibleParties};
 use crate::routes::gms::form::Form;
@@ -30,74 +30,80 @@ const RETRY_DELAY: Duration = Duration::from_millis(250);
 
 /// A client and the Bayeux channel of its chat.
 #[derive(Clone)]
-pub struct Line {
+pub struct ClientChannel {
     pub client: Arc<Client>,
     pub channel: String,
 }
 
-impl Line {
-    fn send(&self, answer: &Answer) {
-        self.client.say(json!({"channel": self.channel, "data": answer}).to_string());
+impl ClientChannel {
+    fn send(&self, answer: &GmsResponse) {
+        self.client.enqueue(json!({"channel": self.channel, "data": answer}).to_string());
     }
 }
 
 /// Handles a message that a client published to a service's channel.
 pub async fn publish(
     state: &Arc<ApiState>,
-    line: &Line,
+    line: &ClientChannel,
     service: &str,
     data: &Value,
     address: Option<IpAddr>,
 ) {
-    let form = match Form::of_data(data) {
+    let form = match Form::from_comet_data(data) {
         Ok(form) => form,
         Err(problem) if data["operation"] == "requestChat" => {
-            return line.send(&Answer::default().rejected(&problem));
+            return line.send(&GmsResponse::default().rejected(&problem));
         }
-        Err(problem) => return line.send(&Answer::default().rejected_in_chat(&problem)),
+        Err(problem) => return line.send(&GmsResponse::default().rejected_in_chat(&problem)),
     };
     let operation = form.get("operation").unwrap_or_default().to_owned();
-    let key = Key(Some(state.random_id().0));
+    let key = IdempotencyHeader(Some(state.random_id().0));
     if operation == "requestChat" {
         return match begin(state, service, &form, address, key).await {
             Ok((chat, answer)) => {
                 line.send(&answer);
                 follow(state, line, chat, answer.next_position, false);
             }
-            Err(problem) => line.send(&Answer::default().rejected(&problem)),
+            Err(problem) => line.send(&GmsResponse::default().rejected(&problem)),
         };
     }
-    let chat = match Chat::open(state, form.get("secureKey")) {
+    let chat = match Chat::authenticate(state, form.get("secureKey")) {
         Ok(chat) => chat,
-        Err(problem) => return line.send(&Answer::default().rejected(&problem)),
+        Err(problem) => return line.send(&GmsResponse::default().rejected(&problem)),
     };
-    in_chat(state, line, chat, &operation, form, key).await;
+    handle_chat_operation(state, line, chat, &operation, form, key).await;
 }
 
-/// Handles an operation in an existing conversation.
-async fn in_chat(state: &Arc<ApiState>, line: &Line, chat: Chat, operation: &str, mut form: Form, key: Key) {
+async fn handle_chat_operation(
+    state: &Arc<ApiState>,
+    line: &ClientChannel,
+    chat: Chat,
+    operation: &str,
+    mut form: Form,
+    key: IdempotencyHeader,
+) {
     let from = form.position().and_then(|position| u64::try_from(position).ok());
     if operation == "requestNotifications" {
-        if form.data().next().is_some() {
+        if form.userdata().next().is_some() {
             // Clients resend or update their userdata with this operation, and expect no response to the
             // update.
             let _ = operations::perform(state, &chat, Operation::UpdateData, &form, &key).await;
         }
         return follow(state, line, chat, from.unwrap_or(1), true);
     }
-    let Some(operation) = Operation::of(operation) else {
-        return line.send(&chat.answer(from.unwrap_or(1)).rejected(&Code::NotFound.into()));
+    let Some(operation) = Operation::parse(operation) else {
+        return line.send(&chat.empty_response(from.unwrap_or(1)).rejected(&Code::NotFound.into()));
     };
     let reads = matches!(operation, Operation::Refresh | Operation::FileLimits | Operation::File);
     if !reads {
-        if !line.client.follows(chat.session) {
+        if !line.client.is_subscribed_to(chat.session) {
             let from = match from {
                 Some(from) => from,
                 None => chat.current_state(state).await.map_or(1, |answer| answer.next_position),
             };
             follow(state, line, chat.clone(), from, false);
         }
-        form.forget_position();
+        form.clear_position();
     }
     match perform(state, &chat, operation, &form, &key).await {
         Ok(answer) if reads => line.send(&answer),
@@ -112,7 +118,7 @@ async fn in_chat(state: &Arc<ApiState>, line: &Line, chat: Chat, operation: &str
         }
         // The client receives the resulting event through its subscription.
         Ok(_) => {}
-        Err(problem) => line.send(&chat.answer(from.unwrap_or(1)).rejected(&problem)),
+        Err(problem) => line.send(&chat.empty_response(from.unwrap_or(1)).rejected(&problem)),
     }
 }
 
@@ -121,11 +127,11 @@ async fn begin(
     service: &str,
     form: &Form,
     address: Option<IpAddr>,
-    key: Key,
-) -> Result<(Chat, Answer), Problem> {
-    let began = state.runtime.monotonic();
+    key: IdempotencyHeader,
+) -> Result<(Chat, GmsResponse), Problem> {
+    let began = state.runtime.monotonic_nanos();
     loop {
-        match operations::begin(state, service, form, address, key.clone()).await {
+        match operations::create_chat(state, service, form, address, key.clone()).await {
             Err(problem) if should_retry(state, &problem, began) => state.runtime.sleep(RETRY_DELAY).await,
             done => return done,
         }
@@ -137,9 +143,9 @@ async fn perform(
     chat: &Chat,
     operation: Operation,
     form: &Form,
-    key: &Key,
-) -> Result<Answer, Problem> {
-    let began = state.runtime.monotonic();
+    key: &IdempotencyHeader,
+) -> Result<GmsResponse, Problem> {
+    let began = state.runtime.monotonic_nanos();
     loop {
         match operations::perform(state, chat, operation, form, key).await {
             Err(problem) if should_retry(state, &problem, began) => state.runtime.sleep(RETRY_DELAY).await,
@@ -149,15 +155,15 @@ async fn perform(
 }
 
 fn should_retry(state: &ApiState, problem: &Problem, began: u64) -> bool {
-    let is_late = state.runtime.monotonic().saturating_sub(began) > RETRY_FOR_NANOS;
+    let is_late = state.runtime.monotonic_nanos().saturating_sub(began) > RETRY_FOR_NANOS;
     problem.code.spec().status == 503 && !is_late && !state.streams.has_ended()
 }
 
 /// Pushes a conversation's events to the client, starting at position `from`. With `at_once`, the first
 /// notification is sent even without events.
-fn follow(state: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: bool) {
-    let Some(stop) = line.client.begin_chat(chat.session) else {
-        return line.send(&chat.answer(from).rejected(&Code::TooMany.into()));
+fn follow(state: &Arc<ApiState>, line: &ClientChannel, chat: Chat, from: u64, at_once: bool) {
+    let Some(stop) = line.client.subscribe(chat.session) else {
+        return line.send(&chat.empty_response(from).rejected(&Code::TooMany.into()));
     };
     let state = Arc::clone(state);
     let line = line.clone();
@@ -168,10 +174,10 @@ fn follow(state: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: bo
             biased;
             () = stop.cancelled() => return,
             () = line.client.account.clone().scope(push_events(&state, &line, &chat, from, at_once)) => {}
-            () = line.client.falls_silent(&state) => RouteState::of(&state).comet.forget(&line.client),
+            () = line.client.expired(&state) => RouteState::get_or_init(&state).comet_clients.remove(&line.client),
             // This node is draining. The client must handshake again at another node.
-            () = state.streams.requests.turn(&*state.runtime, state.runtime.random()) => {
-                RouteState::of(&state).comet.forget(&line.client);
+            () = state.streams.requests.wait_for_turn(&*state.runtime, state.runtime.random()) => {
+                RouteState::get_or_init(&state).comet_clients.remove(&line.client);
             }
         }
         line.client.end_chat(session, &stop);
@@ -179,7 +185,13 @@ fn follow(state: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: bo
 }
 
 /// Sends the stored events page by page, and then sends live events until the chat ends.
-async fn push_events(state: &Arc<ApiState>, line: &Line, chat: &Chat, mut from: u64, mut at_once: bool) {
+async fn push_events(
+    state: &Arc<ApiState>,
+    line: &ClientChannel,
+    chat: &Chat,
+    mut from: u64,
+    mut at_once: bool,
+) {
     let mut rest = None;
     loop {
         let read = if let Some(page) = rest.take() {
@@ -187,14 +199,14 @@ async fn push_events(state: &Arc<ApiState>, line: &Line, chat: &Chat, mut from: 
         } else {
             // A long transcript is read only as fast as the client consumes it.
             line.client.caught_up().await;
-            chat.page(state, position::seen(from)).await
+            chat.page(state, position::last_seen_seq(from)).await
         };
         let mut page = match read {
             Ok(page) => page,
             Err(error) => {
                 let problem = Problem::from(error);
                 if problem.code.spec().status != 503 {
-                    return line.send(&chat.answer(from).rejected(&problem));
+                    return line.send(&chat.empty_response(from).rejected(&problem));
                 }
                 state.runtime.sleep(RETRY_DELAY).await;
                 continue;
@@ -202,19 +214,19 @@ async fn push_events(state: &Arc<ApiState>, line: &Line, chat: &Chat, mut from: 
         };
         // Split the page, because a socket's buffer grows to fit the largest frame and never shrinks.
         rest = paging::split_off(&mut page, SMALL_PAGE_BYTES);
-        let (messages, next) = events::shown(&page, chat.party, from, state.runtime.now());
-        let chat_ended = !page.more && chat.is_over(&page);
+        let (messages, next) = events::page_messages(&page, chat.party, from, state.runtime.now());
+        let chat_ended = !page.has_more && chat.is_over(&page);
         if at_once || chat_ended || !messages.is_empty() {
-            line.send(&Answer { messages, chat_ended, ..chat.answer(next) });
+            line.send(&GmsResponse { messages, chat_ended, ..chat.empty_response(next) });
             at_once = false;
         }
         from = next;
         if chat_ended {
             return;
         }
-        if !page.more {
+        if !page.has_more {
             drop(page.events);
-            let subscription = Subscription { cast: VisibleParties(page.voices), from, has_ended: false };
+            let subscription = Subscription { cast: VisibleParties(page.parties), from, has_ended: false };
             let follower = Follower::new(Arc::clone(state), chat.principal(), chat.session, page.next);
             return subscription.run(state, line, chat, follower).await;
         }
@@ -229,33 +241,37 @@ struct Subscription {
 }
 
 impl Subscription {
-    async fn run(mut self, state: &Arc<ApiState>, line: &Line, chat: &Chat, mut follower: Follower) {
+    async fn run(mut self, state: &Arc<ApiState>, line: &ClientChannel, chat: &Chat, mut follower: Follower) {
         while !self.has_ended {
             let messages = match follower.next().await {
                 Ok(SessionUpdate::Events(events)) => self.events(&events, chat, state),
-                Ok(SessionUpdate::Typing { party, on, .. }) => {
-                    self.cast.types_now(party, on);
-                    let last = position::seen(self.from);
+                Ok(SessionUpdate::Typing { party, is_typing: on, .. }) => {
+                    self.cast.set_typing(party, on);
+                    let last = position::last_seen_seq(self.from);
                     self.typing(last, chat, state)
                 }
-                Ok(SessionUpdate::Ended { resume }) => {
+                Ok(SessionUpdate::Ended { should_resume: resume }) => {
                     self.has_ended = !resume;
                     if resume {
-                        return RouteState::of(state).comet.forget(&line.client);
+                        return RouteState::get_or_init(state).comet_clients.remove(&line.client);
                     }
                     Vec::new()
                 }
                 Err(error) => {
                     let problem = Problem::from(error);
                     if problem.code.spec().status != 503 {
-                        return line.send(&chat.answer(self.from).rejected(&problem));
+                        return line.send(&chat.empty_response(self.from).rejected(&problem));
                     }
                     state.runtime.sleep(RETRY_DELAY).await;
                     continue;
                 }
             };
             if self.has_ended || !messages.is_empty() {
-                line.send(&Answer { messages, chat_ended: self.has_ended, ..chat.answer(self.from) });
+                line.send(&GmsResponse {
+                    messages,
+                    chat_ended: self.has_ended,
+                    ..chat.empty_response(self.from)
+                });
             }
         }
     }
@@ -263,9 +279,9 @@ impl Subscription {
     fn events(&mut self, events: &[Arc<Event>], chat: &Chat, state: &ApiState) -> Vec<Message> {
         let mut messages = Vec::new();
         for event in events {
-            self.cast.learn(event);
-            messages.extend(self.cast.message(event));
-            self.has_ended |= ends(event, chat);
+            self.cast.apply(event);
+            messages.extend(self.cast.to_message(event));
+            self.has_ended |= ends_chat(event, chat);
         }
         if let Some(last) = events.last() {
             messages.extend(self.typing(last.seq, chat, state));
@@ -274,18 +290,18 @@ impl Subscription {
     }
 
     fn typing(&mut self, last: Seq, chat: &Chat, state: &ApiState) -> Vec<Message> {
-        let typing = position::typing(self.from, last, self.cast.types(chat.party).is_some());
-        self.from = typing.next;
-        let shown = typing.shown.map(|shown| self.cast.typing(chat.party, shown, state.runtime.now()));
+        let typing = position::typing_update(self.from, last, self.cast.typing_party(chat.party).is_some());
+        self.from = typing.next_position;
+        let shown =
+            typing.entry.map(|shown| self.cast.typing_message(chat.party, shown, state.runtime.now()));
         shown.into_iter().collect()
     }
 }
 
-/// Whether this event ends the chat for this customer.
-fn ends(event: &Event, chat: &Chat) -> bool {
+fn ends_chat(event: &Event, chat: &Chat) -> bool {
     match &event.what {
         EventKind::Closed { .. } | EventKind::Stopped { .. } => true,
-        EventKind::Left { party, reason, .. } => *party == chat.party && *reason != LeaveReason::Closed,
+        EventKind::Left { party, reason, .. } => *party == chat.party && *reason != LeaveReason::ChatClosed,
         _ => false,
     }
 }

@@ -19,18 +19,16 @@ use crate::http::unread::{Account, Charge};
 use crate::policy::ApiState;
 
 /// A client expires after this many nanoseconds without an open poll or socket.
-const EXPIRY_NANOS: u64 = 15_000_000_000;
+const IDLE_EXPIRY_NANOS: u64 = 15_000_000_000;
 /// The maximum number of messages queued for one client. Beyond that, the client's Bayeux session ends.
-const MAX_QUEUED: usize = 512;
+const QUEUED_MESSAGES_MAX: usize = 512;
 /// The maximum number of bytes queued for one client. Beyond that, the client's Bayeux session ends, and the
 /// client resumes in a new session.
-const CLIENT_BYTES: usize = 8 << 20;
+const QUEUED_BYTES_MAX: usize = 8 << 20;
 /// The server stops reading transcript pages for a client while more than this many bytes are queued.
 const BACKLOG_BYTES: usize = 16 * 1024;
-/// The maximum number of clients on one node.
-const MAX_CLIENTS: usize = 100_000;
-/// The maximum number of conversations that one client may subscribe to.
-const MAX_CHATS: usize = 16;
+const CLIENTS_MAX: usize = 100_000;
+const CHATS_PER_CLIENT_MAX: usize = 16;
 /// The prefix that distinguishes Holdfast's client ids from those of an upstream GMS server.
 const ID_PREFIX: &str = "hf";
 
@@ -55,14 +53,13 @@ impl<Share> std::fmt::Debug for BufferedText<Share> {
 #[derive(Default)]
 pub struct Clients {
     all: Mutex<BTreeMap<String, Arc<Client>>>,
-    /// The time of the last scan for expired clients.
-    swept: Mutex<u64>,
+    last_sweep_at: Mutex<u64>,
     relay: OnceLock<Box<dyn Relay>>,
 }
 
 impl Clients {
     /// Enables relaying, so that this node can serve the clients of other nodes.
-    pub fn relay_by(&self, relay: Box<dyn Relay>) {
+    pub fn set_relay(&self, relay: Box<dyn Relay>) {
         // A process joins only one cluster, so the relay is set only once.
         let _ = self.relay.set(relay);
     }
@@ -72,32 +69,32 @@ impl Clients {
     }
 
     /// Registers a new client; `None` if the node has reached its client limit or memory budget.
-    pub fn begin(
+    pub fn register(
         &self,
         runtime: &dyn Runtime,
         acknowledges: bool,
         credentials: Option<String>,
     ) -> Option<Arc<Client>> {
-        let now = runtime.monotonic();
+        let now = runtime.monotonic_nanos();
         self.sweep(now);
         let credentials = match credentials {
             Some(text) => Some(BufferedText { _share: buffer::reserve(text.len()).ok()?, text }),
             None => None,
         };
         let mut all = self.all.lock();
-        if all.len() >= MAX_CLIENTS {
+        if all.len() >= CLIENTS_MAX {
             return None;
         }
-        let prefix = prefix_of(self.relay().map_or("", Relay::me));
+        let prefix = prefix_of(self.relay().map_or("", Relay::node_name));
         let id = format!("{prefix}{:032x}{:032x}", runtime.random(), runtime.random());
-        let waiting = Waiting { seen: now, acknowledges, ..Waiting::default() };
+        let waiting = Waiting { last_closed_at: now, acknowledges, ..Waiting::default() };
         let client = Arc::new_cyclic(|client| Client {
             account: Client::account(client.clone()),
             id: id.clone(),
             waiting: Mutex::new(waiting),
-            news: watch::channel(0).0,
+            poll_wakeup: watch::channel(0).0,
             credentials,
-            upstream: bridge::Sessions::default(),
+            upstream: bridge::UpstreamSessions::default(),
         });
         all.insert(id, Arc::clone(&client));
         Some(client)
@@ -114,7 +111,7 @@ impl Clients {
     }
 
     /// Removes a client and ends its subscriptions.
-    pub fn forget(&self, client: &Client) {
+    pub fn remove(&self, client: &Client) {
         self.all.lock().remove(&client.id);
         client.end();
     }
@@ -122,14 +119,14 @@ impl Clients {
     /// Removes expired clients. If a client has a subscription, the subscription's task removes the client on
     /// expiry. This scan is for the clients that have no subscription.
     pub(super) fn sweep(&self, now: u64) {
-        let mut swept = self.swept.lock();
-        if now.saturating_sub(*swept) < EXPIRY_NANOS {
+        let mut swept = self.last_sweep_at.lock();
+        if now.saturating_sub(*swept) < IDLE_EXPIRY_NANOS {
             return;
         }
         *swept = now;
         let silent: Vec<Arc<Client>> =
             self.all.lock().values().filter(|client| client.expires_in(now) == Some(0)).cloned().collect();
-        silent.iter().for_each(|client| self.forget(client));
+        silent.iter().for_each(|client| self.remove(client));
     }
 }
 
@@ -139,12 +136,11 @@ pub struct Client {
     /// The client id. The id authenticates the client, so it must be unguessable.
     pub id: String,
     waiting: Mutex<Waiting>,
-    /// Changes whenever a waiting poll should wake up.
-    news: watch::Sender<u64>,
+    poll_wakeup: watch::Sender<u64>,
     credentials: Option<BufferedText<SemaphorePermit<'static>>>,
     /// Charges the queued messages to the memory budget for unread output.
     pub(super) account: Account,
-    pub(super) upstream: bridge::Sessions,
+    pub(super) upstream: bridge::UpstreamSessions,
 }
 
 #[derive(Debug, Default)]
@@ -154,14 +150,13 @@ struct Waiting {
     batch: u64,
     /// Whether the client uses the acknowledgement extension.
     acknowledges: bool,
-    /// Whether the client has ever sent a long poll.
-    has_waited: bool,
+    has_long_polled: bool,
     /// When the client's last poll or socket closed.
-    seen: u64,
+    last_closed_at: u64,
     /// The number of open polls and sockets.
-    open: u32,
+    open_connections: u32,
     /// The number of the newest poll. A new poll supersedes all older polls.
-    poll: u64,
+    newest_poll: u64,
     has_ended: bool,
     chats: BTreeMap<SessionId, CancellationToken>,
 }
@@ -187,14 +182,14 @@ impl Client {
 
     /// Queues a message. If the queue is full, the Bayeux session ends. This message and all later messages
     /// are then dropped, so that the client never sees a gap.
-    pub fn say(&self, mut message: String) {
+    pub fn enqueue(&self, mut message: String) {
         message.shrink_to_fit();
         // Charge the account before taking the lock, because the charge may evict this client, and the
         // eviction takes the same lock.
         let message = BufferedText { _share: self.account.charge(message.len()), text: message };
         let mut waiting = self.waiting.lock();
-        let is_open = !waiting.has_ended && waiting.messages.len() < MAX_QUEUED;
-        if is_open && waiting.bytes() + message.text.len() <= CLIENT_BYTES {
+        let is_open = !waiting.has_ended && waiting.messages.len() < QUEUED_MESSAGES_MAX;
+        if is_open && waiting.bytes() + message.text.len() <= QUEUED_BYTES_MAX {
             waiting.messages.push_back((0, message));
         } else {
             waiting.has_ended = true;
@@ -210,7 +205,7 @@ impl Client {
 
     /// Completes when the client is no longer backlogged.
     pub async fn caught_up(&self) {
-        let mut news = self.news();
+        let mut news = self.poll_wakeup();
         while self.is_backlogged() && news.changed().await.is_ok() {}
     }
 
@@ -221,21 +216,21 @@ impl Client {
 
     /// Completes when the Bayeux session ends.
     pub async fn ended(&self) {
-        let mut news = self.news();
+        let mut news = self.poll_wakeup();
         while !self.has_ended() && news.changed().await.is_ok() {}
     }
 
     fn touch(&self) {
-        self.news.send_modify(|count| *count = count.wrapping_add(1));
+        self.poll_wakeup.send_modify(|count| *count = count.wrapping_add(1));
     }
 
     /// A receiver that changes whenever a waiting poll should wake up.
-    pub fn news(&self) -> watch::Receiver<u64> {
-        self.news.subscribe()
+    pub fn poll_wakeup(&self) -> watch::Receiver<u64> {
+        self.poll_wakeup.subscribe()
     }
 
     /// Whether there are unsent messages.
-    pub fn has_news(&self) -> bool {
+    pub fn has_unsent(&self) -> bool {
         self.waiting.lock().messages.back().is_some_and(|(batch, _)| *batch == 0)
     }
 
@@ -250,12 +245,12 @@ impl Client {
     /// acknowledgements.
     pub fn may_have_missed(&self, at_once: bool) -> bool {
         let mut waiting = self.waiting.lock();
-        waiting.has_waited |= !at_once;
-        at_once && waiting.has_waited && !waiting.acknowledges
+        waiting.has_long_polled |= !at_once;
+        at_once && waiting.has_long_polled && !waiting.acknowledges
     }
 
     /// Drops the messages up to the acknowledged `batch`, and marks later messages as unsent.
-    pub fn received(&self, batch: u64) {
+    pub fn acknowledge(&self, batch: u64) {
         let mut waiting = self.waiting.lock();
         waiting.messages.retain(|(sent, _)| *sent == 0 || *sent > batch);
         waiting.messages.iter_mut().for_each(|(sent, _)| *sent = 0);
@@ -264,11 +259,11 @@ impl Client {
 
     /// Returns the queued messages and their batch number. If the client uses acknowledgements, the messages
     /// stay queued until the batch is acknowledged.
-    pub fn take(&self) -> (Vec<String>, u64) {
+    pub fn take_batch(&self) -> (Vec<String>, u64) {
         let mut waiting = self.waiting.lock();
         waiting.batch += 1;
         let batch = waiting.batch;
-        self.account.note_progress();
+        self.account.record_progress();
         if !waiting.acknowledges {
             self.touch();
             return (waiting.messages.drain(..).map(|(_, message)| message.text).collect(), batch);
@@ -282,26 +277,26 @@ impl Client {
 
     /// Records that a poll or socket opened, and returns a number for [`Self::is_newest`]. The client does
     /// not expire while a poll or socket is open.
-    pub fn opened(&self) -> u64 {
+    pub fn record_open(&self) -> u64 {
         let mut waiting = self.waiting.lock();
-        waiting.open += 1;
-        waiting.poll += 1;
-        let poll = waiting.poll;
+        waiting.open_connections += 1;
+        waiting.newest_poll += 1;
+        let poll = waiting.newest_poll;
         drop(waiting);
         self.touch();
         poll
     }
 
     /// Records that a poll or socket closed.
-    pub fn closed(&self, runtime: &dyn Runtime) {
+    pub fn record_close(&self, runtime: &dyn Runtime) {
         let mut waiting = self.waiting.lock();
-        waiting.open = waiting.open.saturating_sub(1);
-        waiting.seen = runtime.monotonic();
+        waiting.open_connections = waiting.open_connections.saturating_sub(1);
+        waiting.last_closed_at = runtime.monotonic_nanos();
     }
 
     /// Whether this is the newest poll.
     pub fn is_newest(&self, poll: u64) -> bool {
-        self.waiting.lock().poll == poll
+        self.waiting.lock().newest_poll == poll
     }
 
     /// Whether the Bayeux session has ended.
@@ -323,18 +318,19 @@ impl Client {
         if waiting.has_ended {
             return Some(0);
         }
-        (waiting.open == 0).then(|| (waiting.seen + EXPIRY_NANOS).saturating_sub(now))
+        (waiting.open_connections == 0)
+            .then(|| (waiting.last_closed_at + IDLE_EXPIRY_NANOS).saturating_sub(now))
     }
 
     /// Completes when the client expires.
-    pub async fn falls_silent(&self, state: &ApiState) {
+    pub async fn expired(&self, state: &ApiState) {
         loop {
-            match self.expires_in(state.runtime.monotonic()) {
+            match self.expires_in(state.runtime.monotonic_nanos()) {
                 Some(0) => return,
                 left => {
                     state
                         .runtime
-                        .sleep(Duration::from_nanos(left.unwrap_or(EXPIRY_NANOS).max(1_000_000)))
+                        .sleep(Duration::from_nanos(left.unwrap_or(IDLE_EXPIRY_NANOS).max(1_000_000)))
                         .await
                 }
             }
@@ -342,15 +338,17 @@ impl Client {
     }
 
     /// Whether the client is subscribed to this conversation.
-    pub fn follows(&self, session: SessionId) -> bool {
+    pub fn is_subscribed_to(&self, session: SessionId) -> bool {
         self.waiting.lock().chats.contains_key(&session)
     }
 
     /// Subscribes the client to a conversation, and cancels any earlier subscription to that conversation.
     /// Returns `None` if the client has too many subscriptions or the Bayeux session has ended.
-    pub fn begin_chat(&self, session: SessionId) -> Option<CancellationToken> {
+    pub fn subscribe(&self, session: SessionId) -> Option<CancellationToken> {
         let mut waiting = self.waiting.lock();
-        if waiting.has_ended || (waiting.chats.len() >= MAX_CHATS && !waiting.chats.contains_key(&session)) {
+        if waiting.has_ended
+            || (waiting.chats.len() >= CHATS_PER_CLIENT_MAX && !waiting.chats.contains_key(&session))
+        {
             return None;
         }
         let chat = CancellationToken::new();
@@ -386,22 +384,22 @@ mod tests {
     async fn unacknowledged_messages_are_resent() {
         let clients = Clients::default();
         let runtime = SystemRuntime::start();
-        let client = clients.begin(&*runtime, true, None).unwrap();
-        client.say("one".into());
-        let (messages, first) = client.take();
+        let client = clients.register(&*runtime, true, None).unwrap();
+        client.enqueue("one".into());
+        let (messages, first) = client.take_batch();
         assert_eq!(messages, ["one"]);
-        client.say("two".into());
-        assert_eq!(client.take().0, ["one", "two"]);
-        client.received(first);
-        let (messages, second) = client.take();
+        client.enqueue("two".into());
+        assert_eq!(client.take_batch().0, ["one", "two"]);
+        client.acknowledge(first);
+        let (messages, second) = client.take_batch();
         assert_eq!(messages, ["one", "two"], "the unacknowledged second batch must be resent in full");
-        client.received(second);
-        assert!(client.take().0.is_empty());
-        let other = clients.begin(&*runtime, false, None).unwrap();
-        other.say("one".into());
-        assert_eq!((other.take().0.len(), other.take().0.len()), (1, 0));
+        client.acknowledge(second);
+        assert!(client.take_batch().0.is_empty());
+        let other = clients.register(&*runtime, false, None).unwrap();
+        other.enqueue("one".into());
+        assert_eq!((other.take_batch().0.len(), other.take_batch().0.len()), (1, 0));
         assert!(Clients::is_ours(&other.id) && clients.find(&other.id).is_some());
-        clients.forget(&other);
+        clients.remove(&other);
         assert!(other.has_ended() && clients.find(&other.id).is_none());
     }
 }

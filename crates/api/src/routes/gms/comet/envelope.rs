@@ -7,22 +7,19 @@ use axum::http::{HeaderMap, HeaderValue, Method, header};
 use axum::response::{IntoResponse, Response};
 use holdfast_api_types::errors::{Code, Problem};
 
-/// The cookie by which a CometD server recognizes a browser.
-const BROWSER: &str = "BAYEUX_BROWSER";
+const BROWSER_COOKIE: &str = "BAYEUX_BROWSER";
 /// The value that release 0.2.0 gave every client.
-const SHARED_VALUE: &str = "any";
+const LEGACY_COOKIE_VALUE: &str = "any";
 
 /// The messages of a request, unparsed.
 #[derive(Debug)]
 pub struct Envelope {
-    /// The JSON text.
     pub text: Bytes,
-    /// The JSONP function to call with the response.
-    pub callback: Option<String>,
+    pub jsonp_callback: Option<String>,
 }
 
 /// Extracts the messages from a request.
-pub fn open(parts: &Parts, body: &Bytes) -> Result<Envelope, Problem> {
+pub fn extract(parts: &Parts, body: &Bytes) -> Result<Envelope, Problem> {
     if parts.method == Method::GET {
         let query = parts.uri.query().unwrap_or_default().as_bytes();
         let is_name = |name: &String| {
@@ -33,7 +30,7 @@ pub fn open(parts: &Parts, body: &Bytes) -> Result<Envelope, Problem> {
         let callback = field(query, "jsonp").filter(is_name).ok_or_else(invalid)?;
         return Ok(Envelope {
             text: field(query, "message").unwrap_or_default().into(),
-            callback: Some(callback),
+            jsonp_callback: Some(callback),
         });
     }
     if parts.method != Method::POST {
@@ -42,7 +39,7 @@ pub fn open(parts: &Parts, body: &Bytes) -> Result<Envelope, Problem> {
     let kind = parts.headers.get(header::CONTENT_TYPE).map(HeaderValue::as_bytes).unwrap_or_default();
     let is_form = kind.starts_with(b"application/x-www-form-urlencoded");
     let text = if is_form { field(body, "message").unwrap_or_default().into() } else { body.clone() };
-    Ok(Envelope { text, callback: None })
+    Ok(Envelope { text, jsonp_callback: None })
 }
 
 fn field(form: &[u8], wanted: &str) -> Option<String> {
@@ -71,10 +68,10 @@ pub fn cookies(headers: &HeaderMap) -> impl Iterator<Item = (&str, &str)> {
 /// returns the `Set-Cookie` value. Holdfast ignores the cookie, but an upstream server throttles clients that
 /// share a value.
 pub fn identify_browser(headers: &mut HeaderMap, random: u128) -> Option<HeaderValue> {
-    if cookies(headers).any(|(name, value)| name == BROWSER && value != SHARED_VALUE) {
+    if cookies(headers).any(|(name, value)| name == BROWSER_COOKIE && value != LEGACY_COOKIE_VALUE) {
         return None;
     }
-    let cookie = format!("{BROWSER}={random:032x}");
+    let cookie = format!("{BROWSER_COOKIE}={random:032x}");
     headers.append(header::COOKIE, HeaderValue::from_str(&cookie).ok()?);
     HeaderValue::from_str(&format!("{cookie}; Path=/; HttpOnly")).ok()
 }
@@ -87,7 +84,7 @@ mod tests {
     fn a_callback_poll_must_name_a_function() {
         let callback = |uri: &str| {
             let (parts, ()) = axum::http::Request::get(uri).body(()).unwrap().into_parts();
-            open(&parts, &Bytes::new()).map(|envelope| envelope.callback)
+            extract(&parts, &Bytes::new()).map(|envelope| envelope.jsonp_callback)
         };
         assert_eq!(callback("/c?jsonp=jQuery_1.f&message=%5B%5D"), Ok(Some("jQuery_1.f".into())));
         assert_eq!(callback("/c?jsonp=alert(1)//&message=%5B%5D").unwrap_err().code, Code::MalformedQuery);

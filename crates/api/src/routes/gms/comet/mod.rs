@@ -22,16 +22,16 @@ use axum::http::{HeaderValue, header};
 use axum::response::Response;
 pub use clients::Clients;
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::{POLL_SECONDS, WIRE_BYTES};
+use holdfast_base::limits::{LONG_POLL_MAX_SECS, REQUEST_BYTES_MAX};
 use holdfast_config::center::Center;
-pub use relay::{Relay, answer_relayed};
+pub use relay::{Relay, handle_relayed};
 
 use self::clients::Client;
-use self::protocol::{Caller, Messages, Poll, Reply};
+use self::protocol::{Messages, Poll, Reply, RequestInfo};
 use super::upstream;
 use crate::http::buffer;
 use crate::live::socket::accept;
-use crate::policy::{Address, ApiState};
+use crate::policy::{ApiState, ClientAddress};
 use crate::routes::RouteState;
 
 /// Whether a path is a CometD endpoint. Clients may append the message type.
@@ -43,40 +43,42 @@ pub fn is_comet(rest: &str) -> bool {
 }
 
 /// Handles a request.
-pub async fn answer(
+pub async fn handle(
     state: &Arc<ApiState>,
-    (center, rest): (&Center, &str),
+    center: &Center,
+    rest: &str,
     mut parts: Parts,
     body: Body,
 ) -> Result<Response, Problem> {
-    let old = upstream::of(center, None);
-    let Ok(Address(address)) = Address::from_request_parts(&mut parts, state).await;
+    let old = upstream::for_service(center, None);
+    let Ok(ClientAddress(address)) = ClientAddress::from_request_parts(&mut parts, state).await;
     if parts.headers.contains_key(header::UPGRADE) {
         // Reject WebSockets if there is an upstream server, because the bridge needs the headers and cookies
         // of a polling handshake. Clients then fall back to polling.
         return if old.is_some() { Err(Code::NotFound.into()) } else { upgrade(state, parts, address).await };
     }
-    let body = buffer::read(body, WIRE_BYTES).await?;
-    let envelope = envelope::open(&parts, &body)?;
+    let body = buffer::read(body, REQUEST_BYTES_MAX).await?;
+    let envelope = envelope::extract(&parts, &body)?;
     // Parsed messages are much larger than their text, so they are dropped before every long wait.
-    let mut messages = protocol::messages(&envelope.text)?;
-    let begins = protocol::begins(&messages.list);
-    let is_foreign = !begins && protocol::sender(&messages.list).is_some_and(|id| !Clients::is_ours(id));
+    let mut messages = protocol::parse_messages(&envelope.text)?;
+    let begins = protocol::has_handshake(&messages.list);
+    let is_foreign = !begins && protocol::sender_id(&messages.list).is_some_and(|id| !Clients::is_ours(id));
     // Forward requests for a session that the upstream server created, unless they refer to a Holdfast chat.
     if let Some(old) = old.filter(|_| is_foreign && !bridge::has_local_key(state, &messages.list)) {
         drop(messages);
         return upstream::forward(old, rest, &parts, body).await;
     }
-    if let Some(request) = relay::Request::of(state, &messages.list, address) {
+    if let Some(request) = relay::Request::for_other_node(state, &messages.list, address) {
         drop(messages);
         if let Some(answers) = request.send(state).await {
-            return Ok(envelope::response(&answers, envelope.callback, None));
+            return Ok(envelope::response(&answers, envelope.jsonp_callback, None));
         }
-        messages = protocol::messages(&envelope.text)?;
+        messages = protocol::parse_messages(&envelope.text)?;
     }
     let cookie = begins.then(|| envelope::identify_browser(&mut parts.headers, state.runtime.random()));
-    let answers = dispatch(state, messages, Caller { address, headers: old.map(|_| &parts.headers) }).await;
-    let mut response = envelope::response(&answers, envelope.callback, cookie.flatten());
+    let answers =
+        dispatch(state, messages, RequestInfo { address, headers: old.map(|_| &parts.headers) }).await;
+    let mut response = envelope::response(&answers, envelope.jsonp_callback, cookie.flatten());
     if protocol::is_unavailable(state) {
         // A new connection lets the load balancer choose another node.
         response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
@@ -95,57 +97,57 @@ async fn upgrade(
 }
 
 /// The replies to the messages of a request. If one of them is a poll, waits for news.
-async fn dispatch(state: &Arc<ApiState>, messages: Messages, caller: Caller<'_>) -> Vec<String> {
+async fn dispatch(state: &Arc<ApiState>, messages: Messages, caller: RequestInfo<'_>) -> Vec<String> {
     let mut answers: Vec<String> = Vec::new();
     let mut poll = None;
     for message in &messages.list {
         match protocol::dispatch(state, message, caller).await {
-            Reply::Now(answer) => answers.push(answer.to_string()),
+            Reply::Immediate(answer) => answers.push(answer.to_string()),
             Reply::Poll(asked) => poll = Some(asked),
         }
     }
     drop(messages);
     if let Some(poll) = poll {
-        wait(state, poll, !answers.is_empty(), &mut answers).await;
+        wait_for_messages(state, poll, !answers.is_empty(), &mut answers).await;
     }
     answers
 }
 
 /// Marks a poll as closed when dropped, which also covers a client that disconnects.
-struct Open<'a>(&'a Client, &'a ApiState);
+struct OpenPollGuard<'a>(&'a Client, &'a ApiState);
 
-impl Drop for Open<'_> {
+impl Drop for OpenPollGuard<'_> {
     fn drop(&mut self) {
-        self.0.closed(&*self.1.runtime);
+        self.0.record_close(&*self.1.runtime);
     }
 }
 
 /// Waits for messages until the poll times out, then appends them and the poll's response to `answers`.
-async fn wait(state: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut Vec<String>) {
+async fn wait_for_messages(state: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut Vec<String>) {
     let client = Arc::clone(&poll.client);
-    let number = client.opened();
-    let _open = Open(&client, state);
-    let mut news = client.news();
+    let number = client.record_open();
+    let _open = OpenPollGuard(&client, state);
+    let mut news = client.poll_wakeup();
     let come = async {
-        while !client.has_news() && client.is_newest(number) && !client.has_ended() {
+        while !client.has_unsent() && client.is_newest(number) && !client.has_ended() {
             // This cannot fail, because `client` owns the watch channel's sender.
             let _ = news.changed().await;
         }
     };
-    if !poll.at_once && !at_once {
+    if !poll.is_immediate && !at_once {
         tokio::select! {
             biased;
             () = come => {}
-            () = state.runtime.sleep(Duration::from_secs(POLL_SECONDS)) => {}
+            () = state.runtime.sleep(Duration::from_secs(LONG_POLL_MAX_SECS)) => {}
             // End the session, because after a successful reply the client would immediately poll this node
             // again.
-            () = state.streams.ended() => RouteState::of(state).comet.forget(&client),
+            () = state.streams.ended() => RouteState::get_or_init(state).comet_clients.remove(&client),
         }
     }
     // A poll that a newer one has replaced returns no messages.
-    let (messages, batch) = if client.is_newest(number) { client.take() } else { (Vec::new(), 0) };
+    let (messages, batch) = if client.is_newest(number) { client.take_batch() } else { (Vec::new(), 0) };
     answers.extend(messages);
-    answers.push(poll.answer(batch).to_string());
+    answers.push(poll.into_reply(batch).to_string());
 }
 
 #[cfg(test)]
@@ -162,7 +164,9 @@ mod tests {
 
     #[test]
     fn messages_are_objects_alone_or_in_a_list() {
-        assert!(protocol::messages(b"{\"channel\":\"/meta/connect\"}").is_ok_and(|one| one.list.len() == 1));
-        assert!(protocol::messages(b"[1]").is_err());
+        assert!(
+            protocol::parse_messages(b"{\"channel\":\"/meta/connect\"}").is_ok_and(|one| one.list.len() == 1)
+        );
+        assert!(protocol::parse_messages(b"[1]").is_err());
     }
 }

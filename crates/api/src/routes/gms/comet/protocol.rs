@@ -6,32 +6,30 @@ use std::sync::Arc;
 
 use axum::http::HeaderMap;
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::POLL_SECONDS;
+use holdfast_base::limits::LONG_POLL_MAX_SECS;
 use serde_json::{Map, Value, json};
 use tokio::sync::SemaphorePermit;
 
 use super::bridge;
-use super::chats::{self, Line};
+use super::chats::{self, ClientChannel};
 use super::clients::Client;
 use crate::http::buffer;
 use crate::policy::ApiState;
 use crate::routes::RouteState;
 use crate::routes::gms::form::json;
 
-/// The maximum number of messages in one request.
-const MAX_MESSAGES: usize = 64;
+const MESSAGES_PER_REQUEST_MAX: usize = 64;
 /// The error for an unknown client id. Clients look for exactly this text.
-const UNKNOWN: &str = "402::Unknown client";
+const UNKNOWN_CLIENT_ERROR: &str = "402::Unknown client";
 /// How long a client waits after a rejected handshake, in milliseconds.
 const HANDSHAKE_RETRY_MS: u64 = 1_000;
 
 /// Prefix of the channels of the chat API; the service name follows.
-pub const CHAT_CHANNEL: &str = "/service/chatV2/";
+pub const CHAT_CHANNEL_PREFIX: &str = "/service/chatV2/";
 
 /// The request that carried a message.
 #[derive(Clone, Copy)]
-pub struct Caller<'a> {
-    /// The client's address.
+pub struct RequestInfo<'a> {
     pub address: Option<IpAddr>,
     /// The request's headers, if an upstream server may need them.
     pub headers: Option<&'a HeaderMap>,
@@ -40,14 +38,12 @@ pub struct Caller<'a> {
 /// Parsed messages. They count against the memory budget for request bodies until they are dropped.
 pub struct Messages {
     pub list: Vec<Value>,
-    /// The permit from [`reserve`]. Dropping the permit releases the reserved memory.
-    pub _memory: SemaphorePermit<'static>,
+    pub _memory_permit: SemaphorePermit<'static>,
 }
 
 /// The result of handling a message.
 pub enum Reply {
-    /// An immediate reply.
-    Now(Value),
+    Immediate(Value),
     /// A reply that may wait until there are messages to deliver.
     Poll(Poll),
 }
@@ -55,16 +51,15 @@ pub enum Reply {
 /// A pending `/meta/connect`.
 pub struct Poll {
     pub client: Arc<Client>,
-    /// Whether the client asked for an immediate reply.
-    pub at_once: bool,
+    pub is_immediate: bool,
     answer: Map<String, Value>,
 }
 
 impl Poll {
     /// The reply, with the number of the batch that it delivers.
-    pub fn answer(mut self, batch: u64) -> Value {
+    pub fn into_reply(mut self, batch: u64) -> Value {
         if self.client.has_ended() {
-            return unknown(self.answer);
+            return unknown_client_reply(self.answer);
         }
         if self.client.acknowledges() {
             self.answer.insert("ext".into(), json!({"ack": batch}));
@@ -76,7 +71,7 @@ impl Poll {
 }
 
 fn advice() -> Value {
-    json!({"reconnect": "retry", "interval": 0, "timeout": POLL_SECONDS * 1_000})
+    json!({"reconnect": "retry", "interval": 0, "timeout": LONG_POLL_MAX_SECS * 1_000})
 }
 
 /// Reserves the memory that is needed to parse `text`.
@@ -85,68 +80,71 @@ pub fn reserve(text: &[u8]) -> Result<SemaphorePermit<'static>, Problem> {
 }
 
 /// Parses a request, which is an array of messages or a single message.
-pub fn messages(text: &[u8]) -> Result<Messages, Problem> {
+pub fn parse_messages(text: &[u8]) -> Result<Messages, Problem> {
     let memory = reserve(text)?;
     let messages = match serde_json::from_slice(text) {
         Ok(Value::Array(messages)) => Some(messages),
         Ok(one) => Some(vec![one]),
         Err(_) => None,
     };
-    let messages = messages.filter(|all| all.len() <= MAX_MESSAGES && all.iter().all(Value::is_object));
-    messages.map(|list| Messages { list, _memory: memory }).ok_or_else(|| {
-        let detail =
-            format!("The body must be a Bayeux message or a JSON array of at most {MAX_MESSAGES} of them.");
+    let messages =
+        messages.filter(|all| all.len() <= MESSAGES_PER_REQUEST_MAX && all.iter().all(Value::is_object));
+    messages.map(|list| Messages { list, _memory_permit: memory }).ok_or_else(|| {
+        let detail = format!(
+            "The body must be a Bayeux message or a JSON array of at most {MESSAGES_PER_REQUEST_MAX} of them."
+        );
         Problem { detail: detail.into(), ..Code::MalformedJson.into() }
     })
 }
 
 /// The client id of the messages' sender.
-pub fn sender(messages: &[Value]) -> Option<&str> {
+pub fn sender_id(messages: &[Value]) -> Option<&str> {
     messages.iter().find_map(|message| message["clientId"].as_str())
 }
 
 /// Whether the messages include a handshake.
-pub fn begins(messages: &[Value]) -> bool {
+pub fn has_handshake(messages: &[Value]) -> bool {
     messages.iter().any(|message| message["channel"] == "/meta/handshake")
 }
 
 /// Handles one message.
-pub async fn dispatch(state: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -> Reply {
+pub async fn dispatch(state: &Arc<ApiState>, message: &Value, caller: RequestInfo<'_>) -> Reply {
     let channel = message["channel"].as_str().unwrap_or_default();
     let mut answer = reply_to(channel, &message["id"]);
     if channel == "/meta/handshake" {
-        return Reply::Now(handshake(state, message, caller, answer));
+        return Reply::Immediate(handshake(state, message, caller, answer));
     }
     if channel.is_empty() {
-        return Reply::Now(failed(answer, "400::channel_missing"));
+        return Reply::Immediate(failed(answer, "400::channel_missing"));
     }
-    RouteState::of(state).comet.sweep(state.runtime.monotonic());
-    let known = message["clientId"].as_str().and_then(|id| RouteState::of(state).comet.find(id));
+    RouteState::get_or_init(state).comet_clients.sweep(state.runtime.monotonic_nanos());
+    let known =
+        message["clientId"].as_str().and_then(|id| RouteState::get_or_init(state).comet_clients.find(id));
     let Some(client) = known.filter(|client| !client.has_ended()) else {
-        return Reply::Now(unknown(answer));
+        return Reply::Immediate(unknown_client_reply(answer));
     };
-    if let Some(url) = bridge::target(state, channel, message) {
-        let reply = bridge::forward(state, &client, (&url, channel), message).await;
-        return Reply::Now(reply.unwrap_or_else(|_| failed(answer, "503::upstream_unavailable")));
+    if let Some(url) = bridge::upstream_url(state, channel, message) {
+        let reply = bridge::forward(state, &client, &url, channel, message).await;
+        return Reply::Immediate(reply.unwrap_or_else(|_| failed(answer, "503::upstream_unavailable")));
     }
     match channel {
         "/meta/connect" => return connect(state, client, message, answer),
         "/meta/disconnect" => {
             bridge::disconnect(state, &client, message).await;
-            RouteState::of(state).comet.forget(&client);
+            RouteState::get_or_init(state).comet_clients.remove(&client);
         }
         "/meta/subscribe" | "/meta/unsubscribe" => {
             answer.insert("subscription".into(), message["subscription"].clone());
         }
         _ => {
-            if let Some(service) = channel.strip_prefix(CHAT_CHANNEL) {
-                let line = Line { client, channel: channel.to_owned() };
+            if let Some(service) = channel.strip_prefix(CHAT_CHANNEL_PREFIX) {
+                let line = ClientChannel { client, channel: channel.to_owned() };
                 chats::publish(state, &line, service, &message["data"], caller.address).await;
             }
         }
     }
     answer.insert("successful".into(), true.into());
-    Reply::Now(Value::Object(answer))
+    Reply::Immediate(Value::Object(answer))
 }
 
 fn reply_to(channel: &str, id: &Value) -> Map<String, Value> {
@@ -162,20 +160,20 @@ fn reply_to(channel: &str, id: &Value) -> Map<String, Value> {
 
 fn connect(state: &ApiState, client: Arc<Client>, message: &Value, answer: Map<String, Value>) -> Reply {
     if let Some(batch) = message["ext"]["ack"].as_u64() {
-        client.received(batch);
+        client.acknowledge(batch);
     }
     let at_once = message["advice"]["timeout"] == 0;
     if client.may_have_missed(at_once) {
-        RouteState::of(state).comet.forget(&client);
-        return Reply::Now(unknown(answer));
+        RouteState::get_or_init(state).comet_clients.remove(&client);
+        return Reply::Immediate(unknown_client_reply(answer));
     }
-    Reply::Poll(Poll { client, at_once, answer })
+    Reply::Poll(Poll { client, is_immediate: at_once, answer })
 }
 
 fn handshake(
     state: &Arc<ApiState>,
     message: &Value,
-    caller: Caller<'_>,
+    caller: RequestInfo<'_>,
     mut answer: Map<String, Value>,
 ) -> Value {
     if is_unavailable(state) {
@@ -184,7 +182,9 @@ fn handshake(
     let wanted = &message["ext"]["ack"];
     let acknowledges = *wanted == true || wanted["enabled"] == true;
     let credentials = caller.headers.map(|headers| bridge::credentials(headers, message));
-    let Some(client) = RouteState::of(state).comet.begin(&*state.runtime, acknowledges, credentials) else {
+    let Some(client) =
+        RouteState::get_or_init(state).comet_clients.register(&*state.runtime, acknowledges, credentials)
+    else {
         return retry_handshake(answer, "503::too_many_clients");
     };
     if caller.headers.is_some_and(|headers| headers.contains_key("gms_user")) {
@@ -220,7 +220,7 @@ fn failed(mut answer: Map<String, Value>, error: &str) -> Value {
 }
 
 /// The reply that tells an unknown client to handshake again immediately.
-fn unknown(mut answer: Map<String, Value>) -> Value {
+fn unknown_client_reply(mut answer: Map<String, Value>) -> Value {
     answer.insert("advice".into(), json!({"reconnect": "handshake", "interval": 0}));
-    failed(answer, UNKNOWN)
+    failed(answer, UNKNOWN_CLIENT_ERROR)
 }

@@ -7,29 +7,27 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use holdfast_base::limits::POLL_SECONDS;
+use holdfast_base::limits::LONG_POLL_MAX_SECS;
 use holdfast_shard_api::BoxFuture;
 use serde_json::Value;
 
 use super::clients::prefix_of;
-use super::protocol::{self, Caller, Messages};
+use super::protocol::{self, Messages, RequestInfo};
 use crate::policy::ApiState;
 use crate::routes::RouteState;
 
 /// The timeout of a relayed request. The value is longer than a poll's duration, and shorter than the
 /// clients' own timeout.
-const TIMEOUT: Duration = Duration::from_secs(POLL_SECONDS + 5);
+const TIMEOUT: Duration = Duration::from_secs(LONG_POLL_MAX_SECS + 5);
 
 /// Sends CometD requests to other nodes.
 pub trait Relay: Send + Sync + 'static {
-    /// The name of this node.
-    fn me(&self) -> &str;
+    fn node_name(&self) -> &str;
 
-    /// The names of the other nodes.
-    fn others(&self) -> Vec<String>;
+    fn other_nodes(&self) -> Vec<String>;
 
-    /// Calls [`answer_relayed`] on `node`. Dropping the future cancels the remote call.
-    fn ask(&self, node: &str, request: Bytes) -> BoxFuture<Option<Bytes>>;
+    /// Calls [`handle_relayed`] on `node`. Dropping the future cancels the remote call.
+    fn call(&self, node: &str, request: Bytes) -> BoxFuture<Option<Bytes>>;
 }
 
 /// Messages that must be relayed to the node that holds the sender's Bayeux session.
@@ -40,22 +38,26 @@ pub(super) struct Request {
 
 impl Request {
     /// Builds a request to relay. Returns `None` if no other node holds the sender's Bayeux session.
-    pub(super) fn of(state: &ApiState, messages: &[Value], address: Option<IpAddr>) -> Option<Self> {
-        let relay = RouteState::of(state).comet.relay()?;
-        let sender = protocol::sender(messages)?;
-        if sender.starts_with(&prefix_of(relay.me())) || protocol::begins(messages) {
+    pub(super) fn for_other_node(
+        state: &ApiState,
+        messages: &[Value],
+        address: Option<IpAddr>,
+    ) -> Option<Self> {
+        let relay = RouteState::get_or_init(state).comet_clients.relay()?;
+        let sender = protocol::sender_id(messages)?;
+        if sender.starts_with(&prefix_of(relay.node_name())) || protocol::has_handshake(messages) {
             return None;
         }
-        let node = relay.others().into_iter().find(|node| sender.starts_with(&prefix_of(node)))?;
+        let node = relay.other_nodes().into_iter().find(|node| sender.starts_with(&prefix_of(node)))?;
         Some(Self { node, body: serde_json::to_vec(&(messages, address)).ok()?.into() })
     }
 
     /// Sends the request to the node that holds the Bayeux session. Returns the replies, or `None` if the
     /// node does not respond.
     pub(super) async fn send(self, state: &ApiState) -> Option<Vec<String>> {
-        let relay = RouteState::of(state).comet.relay()?;
+        let relay = RouteState::get_or_init(state).comet_clients.relay()?;
         tokio::select! {
-            answer = relay.ask(&self.node, self.body) => serde_json::from_slice(&answer?).ok(),
+            answer = relay.call(&self.node, self.body) => serde_json::from_slice(&answer?).ok(),
             () = state.runtime.sleep(TIMEOUT) => None,
             () = state.streams.ended() => None,
         }
@@ -63,11 +65,11 @@ impl Request {
 }
 
 /// Handles a request that another node has relayed.
-pub async fn answer_relayed(state: &Arc<ApiState>, request: &[u8]) -> Option<Bytes> {
+pub async fn handle_relayed(state: &Arc<ApiState>, request: &[u8]) -> Option<Bytes> {
     let memory = protocol::reserve(request).ok()?;
     let (list, address): (Vec<Value>, Option<IpAddr>) = serde_json::from_slice(request).ok()?;
-    let messages = Messages { list, _memory: memory };
-    serde_json::to_vec(&super::dispatch(state, messages, Caller { address, headers: None }).await)
+    let messages = Messages { list, _memory_permit: memory };
+    serde_json::to_vec(&super::dispatch(state, messages, RequestInfo { address, headers: None }).await)
         .ok()
         .map(Bytes::from)
 }

@@ -10,13 +10,13 @@ use std::time::Duration;
 use axum::extract::ws::{Message, WebSocket};
 use futures_util::StreamExt as _;
 use holdfast_api_types::errors::{Code, Problem};
-use holdfast_base::limits::{POLL_SECONDS, SILENT_AFTER};
+use holdfast_base::limits::{LONG_POLL_MAX_SECS, SOCKET_IDLE_TIMEOUT_MS};
 use holdfast_runtime::watch;
 
 use super::clients::Client;
-use super::protocol::{self, Caller, Poll, Reply};
+use super::protocol::{self, Poll, Reply, RequestInfo};
 use crate::http::paging::SMALL_PAGE_BYTES;
-use crate::live::socket::{self, End};
+use crate::live::socket::{self, CloseCause};
 use crate::policy::ApiState;
 use crate::routes::RouteState;
 
@@ -32,8 +32,8 @@ struct Socket {
 pub async fn serve(api: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAddr>) {
     let jitter = api.runtime.random();
     let mut state = Socket::default();
-    let caller = Caller { address, headers: None };
-    let first_poll_by = api.runtime.monotonic() + SILENT_AFTER * 1_000_000;
+    let caller = RequestInfo { address, headers: None };
+    let first_poll_by = api.runtime.monotonic_nanos() + SOCKET_IDLE_TIMEOUT_MS * 1_000_000;
     let end = loop {
         let mut frames = Vec::new();
         let by = state.poll.as_ref().map(|(_, by)| *by);
@@ -42,19 +42,19 @@ pub async fn serve(api: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAd
             frame = wire.next() => match frame {
                 Some(Ok(Message::Text(text))) => {
                     if let Err(problem) = state.receive(&api, &text, caller, &mut frames).await {
-                        break if problem.code == Code::Busy { End::Resume } else { End::Protocol };
+                        break if problem.code == Code::Busy { CloseCause::Reconnect } else { CloseCause::ProtocolViolation };
                     }
                 }
-                Some(Ok(Message::Close(_)) | Err(_)) | None => break End::Gone,
+                Some(Ok(Message::Close(_)) | Err(_)) | None => break CloseCause::ClientGone,
                 Some(Ok(_)) => {}
             },
-            () = state.news() => {}
+            () = state.woken() => {}
             () = sleep_until(&api, by) => {}
             // The first poll is overdue. Close the socket, so that an anonymous client cannot hold the
             // connection forever.
-            () = sleep_until(&api, unused_by) => break End::Protocol,
-            () = api.streams.ended() => break End::Resume,
-            () = api.streams.sockets.turn(&*api.runtime, jitter) => break End::Resume,
+            () = sleep_until(&api, unused_by) => break CloseCause::ProtocolViolation,
+            () = api.streams.ended() => break CloseCause::Reconnect,
+            () = api.streams.sockets.wait_for_turn(&*api.runtime, jitter) => break CloseCause::Reconnect,
         }
         state.flush(&api, &mut frames);
         if let Err(end) = socket::write(&mut wire, &mut frames, &api).await {
@@ -62,9 +62,9 @@ pub async fn serve(api: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAd
         }
     };
     if let Some((client, _)) = &state.client {
-        client.closed(&*api.runtime);
-        if end == End::Resume {
-            RouteState::of(&api).comet.forget(client);
+        client.record_close(&*api.runtime);
+        if end == CloseCause::Reconnect {
+            RouteState::get_or_init(&api).comet_clients.remove(client);
         }
     }
     socket::close(&mut wire, end, &api).await;
@@ -74,7 +74,7 @@ pub async fn serve(api: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAd
 async fn sleep_until(state: &ApiState, by: Option<u64>) {
     match by {
         Some(by) => {
-            let left = by.saturating_sub(state.runtime.monotonic());
+            let left = by.saturating_sub(state.runtime.monotonic_nanos());
             state.runtime.sleep(Duration::from_nanos(left)).await;
         }
         None => std::future::pending().await,
@@ -86,7 +86,7 @@ fn list(messages: &[String]) -> Message {
 }
 
 /// Packs the messages into frames of limited size, and appends each frame to `frames`.
-fn push_lists(mut messages: &[String], frames: &mut Vec<Message>) {
+fn push_frames(mut messages: &[String], frames: &mut Vec<Message>) {
     while !messages.is_empty() {
         let mut bytes = 0;
         let fitting = messages.iter().take_while(|message| {
@@ -105,10 +105,10 @@ impl Socket {
         &mut self,
         state: &Arc<ApiState>,
         text: &str,
-        caller: Caller<'_>,
+        caller: RequestInfo<'_>,
         frames: &mut Vec<Message>,
     ) -> Result<(), Problem> {
-        let messages = protocol::messages(text.as_bytes())?;
+        let messages = protocol::parse_messages(text.as_bytes())?;
         for message in &messages.list {
             self.handle_reply(state, protocol::dispatch(state, message, caller).await, frames);
         }
@@ -118,23 +118,23 @@ impl Socket {
     /// Sends an immediate reply, or holds a poll.
     fn handle_reply(&mut self, state: &ApiState, reply: Reply, frames: &mut Vec<Message>) {
         match reply {
-            Reply::Now(answer) => frames.push(list(&[answer.to_string()])),
+            Reply::Immediate(answer) => frames.push(list(&[answer.to_string()])),
             Reply::Poll(poll) => {
                 let is_known =
                     self.client.as_ref().is_some_and(|(client, _)| Arc::ptr_eq(client, &poll.client));
                 if !is_known {
-                    let before = self.client.replace((Arc::clone(&poll.client), poll.client.news()));
-                    before.into_iter().for_each(|(before, _)| before.closed(&*state.runtime));
-                    poll.client.opened();
+                    let before = self.client.replace((Arc::clone(&poll.client), poll.client.poll_wakeup()));
+                    before.into_iter().for_each(|(before, _)| before.record_close(&*state.runtime));
+                    poll.client.record_open();
                 }
-                let wait = if poll.at_once { 0 } else { POLL_SECONDS * 1_000_000_000 };
-                self.poll = Some((poll, state.runtime.monotonic() + wait));
+                let wait = if poll.is_immediate { 0 } else { LONG_POLL_MAX_SECS * 1_000_000_000 };
+                self.poll = Some((poll, state.runtime.monotonic_nanos() + wait));
             }
         }
     }
 
     /// Completes when the client may have new messages.
-    async fn news(&mut self) {
+    async fn woken(&mut self) {
         match &mut self.client {
             // `changed` cannot fail, because the `Client` owns the watch channel's sender.
             Some((_, news)) => drop(news.changed().await),
@@ -145,16 +145,16 @@ impl Socket {
     /// Adds the frames that are due now.
     fn flush(&mut self, state: &ApiState, frames: &mut Vec<Message>) {
         let Some((client, _)) = &self.client else { return };
-        let has_news = client.has_news();
+        let has_news = client.has_unsent();
         if has_news && !client.acknowledges() {
-            push_lists(&client.take().0, frames);
+            push_frames(&client.take_batch().0, frames);
         }
-        let is_due = |by: u64| by <= state.runtime.monotonic();
+        let is_due = |by: u64| by <= state.runtime.monotonic_nanos();
         let answers = client.has_ended() || (has_news && client.acknowledges());
         if let Some((poll, _)) = self.poll.take_if(|(_, by)| answers || is_due(*by)) {
-            let (mut messages, batch) = client.take();
-            messages.push(poll.answer(batch).to_string());
-            push_lists(&messages, frames);
+            let (mut messages, batch) = client.take_batch();
+            messages.push(poll.into_reply(batch).to_string());
+            push_frames(&messages, frames);
         }
     }
 }

@@ -5,7 +5,7 @@
 use holdfast_api_types::errors::{Code, Problem};
 
 /// Values in one document: more than fit into the largest text that a conversation stores.
-const MAX_VALUES: usize = 20_000;
+const VALUES_MAX: usize = 20_000;
 
 /// Bytes of a parsed value, with the spare capacity of its array.
 const VALUE_BYTES: usize = 64;
@@ -25,10 +25,10 @@ pub fn check_size(field: &'static str, text: &[u8]) -> Result<usize, Problem> {
             b'{' if !in_string => (values, objects) = (values + 1, objects + 1),
             _ => {}
         }
-        if values > MAX_VALUES {
-            let detail = format!("The JSON is too large: the limit is {MAX_VALUES} values.");
+        if values > VALUES_MAX {
+            let detail = format!("The JSON is too large: the limit is {VALUES_MAX} values.");
             return Err(Problem {
-                limit: Some(MAX_VALUES as u64),
+                limit: Some(VALUES_MAX as u64),
                 ..Problem::field(Code::TooLarge, field, detail)
             });
         }

@@ -10,20 +10,18 @@ use axum::http::{HeaderMap, header};
 use holdfast_api_types::errors::{Code, Problem};
 use serde_json::Value;
 
-use crate::http::multipart::{self, MAX_FIELDS, too_many_fields};
+use crate::http::multipart::{self, FIELDS_MAX, too_many_fields};
 
 /// Fields by name, in the order in which they arrived.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Form {
     fields: Vec<(String, String)>,
-    /// The first file in it.
-    pub file: Option<File>,
+    pub first_file: Option<File>,
 }
 
 /// What is known of a file without its content.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {
-    /// Its name.
     pub name: String,
     /// Its size, unless it is still arriving.
     pub bytes: Option<u64>,
@@ -57,19 +55,22 @@ impl Form {
             let bytes = Some(parser.skip(part).await?);
             file.get_or_insert(File { name, bytes });
         }
-        Ok(Self { file, ..Self::of(parser.fields.into_iter())? })
+        Ok(Self { first_file: file, ..Self::of(parser.text_fields.into_iter())? })
     }
 
     /// Parses the fields that precede the first file of a multipart form. Returns `None` if no file starts
     /// within `beginning`.
-    pub async fn before_file(boundary: &str, beginning: Bytes) -> Option<Self> {
+    pub async fn read_before_file(boundary: &str, beginning: Bytes) -> Option<Self> {
         let mut parser = multipart::Parser::new(boundary, beginning.into());
         let name = parser.next_file().await.ok()??.name().to_owned();
-        Some(Self { file: Some(File { name, bytes: None }), ..Self::of(parser.fields.into_iter()).ok()? })
+        Some(Self {
+            first_file: Some(File { name, bytes: None }),
+            ..Self::of(parser.text_fields.into_iter()).ok()?
+        })
     }
 
     /// The `data` of a CometD message, where userdata and attributes are objects.
-    pub fn of_data(data: &Value) -> Result<Self, Problem> {
+    pub fn from_comet_data(data: &Value) -> Result<Self, Problem> {
         let mut fields = Vec::new();
         for (name, value) in data.as_object().into_iter().flatten() {
             match value {
@@ -84,12 +85,12 @@ impl Form {
     }
 
     fn of(fields: impl Iterator<Item = (String, String)>) -> Result<Self, Problem> {
-        let mut fields: Vec<_> = fields.take(MAX_FIELDS + 1).collect();
-        if fields.len() > MAX_FIELDS {
+        let mut fields: Vec<_> = fields.take(FIELDS_MAX + 1).collect();
+        if fields.len() > FIELDS_MAX {
             return Err(too_many_fields());
         }
         fields.retain(|(_, value)| !value.is_empty());
-        let form = Self { fields, file: None };
+        let form = Self { fields, first_file: None };
         json::check_size("data", form.get("eventAttributes").unwrap_or_default().as_bytes())?;
         Ok(form)
     }
@@ -105,12 +106,12 @@ impl Form {
     }
 
     /// Removes the position, so that the response contains no events.
-    pub fn forget_position(&mut self) {
+    pub fn clear_position(&mut self) {
         self.fields.retain(|(name, _)| name != "transcriptPosition");
     }
 
     /// The `userData[…]` fields, by key.
-    pub fn data(&self) -> impl Iterator<Item = (&str, &str)> {
+    pub fn userdata(&self) -> impl Iterator<Item = (&str, &str)> {
         self.fields.iter().filter_map(|(name, value)| {
             let key = name.strip_prefix("userData[")?.strip_suffix(']')?;
             (!key.is_empty()).then_some((key, value.as_str()))
@@ -119,9 +120,9 @@ impl Form {
 
     /// The userdata to store, under `customer.` keys. Push settings are omitted, because device tokens must
     /// not appear in a transcript.
-    pub fn kept_data(&self) -> BTreeMap<String, String> {
+    pub fn userdata_to_store(&self) -> BTreeMap<String, String> {
         const PUSH: [&str; 3] = ["push_notification_", "GCTI_GMS_", "GCTI_Chat_Push"];
-        let kept = self.data().filter(|(key, _)| !PUSH.iter().any(|push| key.starts_with(push)));
+        let kept = self.userdata().filter(|(key, _)| !PUSH.iter().any(|push| key.starts_with(push)));
         kept.map(|(key, value)| (format!("customer.{key}"), value.to_owned())).collect()
     }
 }
@@ -157,13 +158,16 @@ mod tests {
         for form in [
             read(plain, typed).await.unwrap(),
             read("multipart/form-data; boundary=x", parts).await.unwrap(),
-            Form::of_data(&data).unwrap(),
+            Form::from_comet_data(&data).unwrap(),
         ] {
             assert_eq!(
                 (form.get("nickname"), form.get("subject"), form.position()),
                 (Some("Ada"), None, Some(7))
             );
-            assert_eq!(form.kept_data(), BTreeMap::from([("customer.Tier".into(), "gold & more".into())]));
+            assert_eq!(
+                form.userdata_to_store(),
+                BTreeMap::from([("customer.Tier".into(), "gold & more".into())])
+            );
         }
         assert_eq!(read("text/plain", "a=b").await.unwrap_err().code, Code::MediaType);
         assert!(read("multipart/form-data; boundary=x", "--x\r\nnonsense").await.is_err());

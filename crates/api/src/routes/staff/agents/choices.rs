@@ -193,7 +193,7 @@ async fn list(state: SharedState, roster: Roster, caller: Caller, params: Params
     // Single sign-on adds accounts and changes rights without a new version. Absences need none either.
     let absences: Vec<_> =
         center.agents.iter().filter_map(|(id, agent)| Some((id, agent.away_until.as_ref()?))).collect();
-    let caller = (caller.rights().account(), caller.grant.rights);
+    let caller = (caller.rights().account(), caller.grant.rights_fingerprint);
     let inputs =
         (env!("CARGO_PKG_VERSION"), center.version, center.level, center.agents.len(), caller, absences);
     let revision = format!("{:016x}", xxh3_64(format!("{inputs:?}").as_bytes()));

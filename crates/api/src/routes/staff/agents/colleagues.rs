@@ -10,20 +10,20 @@ use holdfast_api_types::responses::board::AgentRowState;
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
-use holdfast_text::normalize::{fold, searchable};
+use holdfast_text::normalize::{fold_name, searchable};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::http::Params;
-use crate::http::params::FLAG;
-use crate::policy::{ApiState, Caller, Index, Roster};
+use crate::http::params::BOOL_VALUES;
+use crate::policy::{ApiState, Caller, OverviewIndex, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::RouteState;
 
 const PAGE_DEFAULT: usize = 100;
 const PAGE_MAX: usize = 500;
 /// The rest of a longer query is ignored.
-const QUERY_CHARS: usize = 100;
+const QUERY_CHARS_MAX: usize = 100;
 
 pub(super) fn routes() -> Routes {
     handlers![list_colleagues]
@@ -77,7 +77,7 @@ struct ColleagueStatus<'a> {
 }
 
 impl<'a> AgentChoice<'a> {
-    pub(super) fn new(id: &'a AgentId, agent: &'a Agent, index: &Index) -> Self {
+    pub(super) fn new(id: &'a AgentId, agent: &'a Agent, index: &OverviewIndex) -> Self {
         let (state, load) = index.status(id);
         let status = ColleagueStatus { state, load, capacity: agent.capacity, skills: &agent.skills };
         Self {
@@ -100,7 +100,7 @@ struct Entry {
     /// The nickname and the account name.
     names: [String; 2],
     /// The names, queues and skills.
-    text: String,
+    search_text: String,
 }
 
 /// The accounts of one configuration, sorted by name.
@@ -108,16 +108,16 @@ struct Entries(Arc<Center>, Vec<Entry>);
 
 /// The entries of the configuration that was searched last.
 #[derive(Default)]
-pub(crate) struct Directory(tokio::sync::Mutex<Option<Arc<Entries>>>);
+pub(crate) struct DirectoryCache(tokio::sync::Mutex<Option<Arc<Entries>>>);
 
 impl Entries {
     async fn current(state: &ApiState) -> Result<Arc<Self>, Problem> {
-        let mut cached = RouteState::of(state).directory.0.lock().await;
+        let mut cached = RouteState::get_or_init(state).directory.0.lock().await;
         let center = state.center();
         if let Some(entries) = cached.as_ref().filter(|entries| Arc::ptr_eq(&entries.0, &center)) {
             return Ok(Arc::clone(entries));
         }
-        let entries = state.blocking(move || Self::new(center)).await?;
+        let entries = state.run_blocking(move || Self::new(center)).await?;
         Ok(Arc::clone(cached.insert(Arc::new(entries))))
     }
 
@@ -130,7 +130,7 @@ impl Entries {
             texts.extend(agent.skills.iter().map(|(skill, level)| format!("{skill} {level}")));
             let names = [searchable(&agent.nick), searchable(&id.0)];
             let text = searchable(&texts.join(" "));
-            entries.push(Entry { id: id.clone(), units: agent.units.clone(), names, text });
+            entries.push(Entry { id: id.clone(), units: agent.units.clone(), names, search_text: text });
         }
         entries.sort_by(|one, other| one.names.cmp(&other.names));
         Self(center, entries)
@@ -138,16 +138,17 @@ impl Entries {
 
     /// The caller's colleagues who match, each with whether the query is their whole name.
     fn find(&self, units: &[String], params: &Params) -> Vec<(&AgentId, bool)> {
-        let query =
-            searchable(&String::from_iter(params.words("q").unwrap_or_default().chars().take(QUERY_CHARS)));
+        let query = searchable(&String::from_iter(
+            params.form_text("q").unwrap_or_default().chars().take(QUERY_CHARS_MAX),
+        ));
         let words: Vec<&str> = query.split_whitespace().collect();
         let ids: BTreeSet<String> =
-            params.all("agent").into_iter().flat_map(|ids| ids.split(',')).map(fold).collect();
+            params.all("agent").into_iter().flat_map(|ids| ids.split(',')).map(fold_name).collect();
         let unit = params.text("unit");
         let matches = |entry: &&Entry| {
             (ids.is_empty() || ids.contains(&entry.id.0))
                 && entry.units.iter().any(|own| units.contains(own) && unit.is_none_or(|unit| unit == own))
-                && words.iter().all(|word| entry.text.contains(*word))
+                && words.iter().all(|word| entry.search_text.contains(*word))
         };
         let mut found: Vec<&Entry> = self.1.iter().filter(matches).collect();
         if !query.is_empty() {
@@ -179,7 +180,7 @@ async fn list_colleagues(
 ) -> Result<Response, Problem> {
     let limit = params.number("limit")?.unwrap_or(PAGE_DEFAULT).clamp(1, PAGE_MAX);
     let skipped: usize = params.number("cursor")?.unwrap_or(0);
-    let has_availability = params.choice("availability", &FLAG)? == Some(true);
+    let has_availability = params.choice("availability", &BOOL_VALUES)? == Some(true);
     let index = roster.availability(&state).await;
     let entries = Entries::current(&state).await?;
     let center = &*entries.0;
@@ -197,7 +198,7 @@ async fn list_colleagues(
     let own = caller.rights().account();
     let next = skipped.saturating_add(limit);
     let queues = center.queues.iter().filter(|(_, queue)| caller.units().contains(&queue.unit));
-    let available = queues.map(|(queue, _)| (queue.clone(), index.available(queue, own)));
+    let available = queues.map(|(queue, _)| (queue.clone(), index.available_agents(queue, own)));
     let page = ColleaguePage {
         agents: agents.collect(),
         cursor: (next < found.len()).then(|| next.to_string()),

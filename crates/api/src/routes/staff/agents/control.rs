@@ -11,14 +11,14 @@ use holdfast_base::types::{AgentId, MessageId};
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_shard_api::{Receipt, RequestError};
-use holdfast_text::normalize::line;
+use holdfast_text::normalize::single_line;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use crate::acts::lookup::unknown_agent;
 use crate::http::Body;
-use crate::policy::ids::hashed;
-use crate::policy::{Caller, Key, Permission, Roster};
+use crate::policy::ids::hashed_message_id;
+use crate::policy::{Caller, IdempotencyHeader, Permission, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
@@ -47,21 +47,21 @@ async fn set_agent_state(
     roster: Roster,
     caller: Caller,
     Path(name): Path<String>,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<bodies::State>,
 ) -> Result<Response, Problem> {
-    let id = key.id(&state, body.id.as_deref())?;
-    let ready = acts::state(Some(&body.state))?;
-    let reason = body.reason.map(|reason| line(&reason).into_owned());
+    let id = key.message_id(&state, body.id.as_deref())?;
+    let ready = acts::parse_is_ready(Some(&body.state))?;
+    let reason = body.reason.map(|reason| single_line(&reason).into_owned());
     let result = async {
         caller.rights().require(Permission::SetAgentState)?;
         let agent = find(&roster, &caller, &name)?;
-        let act = AgentAct::ForceState { ready, reason, by: caller.name() };
-        ask(&roster, agent, scoped(&caller, "state", &id), act).await
+        let act = AgentAct::ForceState { ready, reason, by: caller.audit_name() };
+        ask(&roster, agent, caller_scoped_id(&caller, "state", &id), act).await
     }
     .await;
-    let whom: String = name.chars().take(holdfast_base::limits::AGENT_NAME_MAX).collect();
-    state.audit_access(&caller.event("agent_state").object(whom).detail(&body.state), result.is_ok());
+    let whom: String = name.chars().take(holdfast_base::limits::AGENT_LABEL_CHARS_MAX).collect();
+    state.audit_access(&caller.audit_event("agent_state").object(whom).detail(&body.state), result.is_ok());
     Ok(Json(Written::new(&id, None, &result?)).into_response())
 }
 
@@ -76,13 +76,13 @@ async fn set_busy(
     roster: Roster,
     caller: Caller,
     Path((name, work)): Path<(String, String)>,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<SetBusy>,
 ) -> Result<Response, Problem> {
     caller.rights().require(Permission::ReportWork)?;
     let agent = find(&roster, &caller, &name)?;
-    let id = key.id(&state, body.id.as_deref())?;
-    let scoped = scoped(&caller, &format!("busy/{work}"), &id);
+    let id = key.message_id(&state, body.id.as_deref())?;
+    let scoped = caller_scoped_id(&caller, &format!("busy/{work}"), &id);
     let act = AgentAct::SetBusy { work, weight: body.weight, ttl: u64::from(body.ttl_s) * 1_000 };
     let receipt = ask(&roster, agent, scoped, act).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
@@ -113,12 +113,12 @@ fn find(roster: &Roster, caller: &Caller, name: &str) -> Result<AgentId, Problem
 }
 
 /// An agent's journal has one space of ids, which the agent and all other callers share.
-fn scoped(caller: &Caller, subject: &str, id: &MessageId) -> MessageId {
-    hashed("c-", &format!("{}\n{subject}\n{}", caller.name(), id.0))
+fn caller_scoped_id(caller: &Caller, subject: &str, id: &MessageId) -> MessageId {
+    hashed_message_id("c-", &format!("{}\n{subject}\n{}", caller.audit_name(), id.0))
 }
 
 async fn ask(roster: &Roster, agent: AgentId, id: MessageId, act: AgentAct) -> Result<Receipt, Problem> {
-    roster.ask_agent(agent, id, act).await.map_err(|error| match error {
+    roster.act_as_agent(agent, id, act).await.map_err(|error| match error {
         RequestError::AgentRejected(AgentRejection::NotOpen | AgentRejection::NotSignedIn) => {
             Problem { detail: "The agent is not signed in.".into(), ..Code::NotSignedIn.into() }
         }

@@ -17,18 +17,18 @@ use holdfast_api_types::errors::Problem;
 use holdfast_api_types::frames::{AgentState, OfferDetails};
 use holdfast_api_types::responses::Written;
 use holdfast_api_types::{acts, bodies};
-use holdfast_base::limits::{MAILBOX_PLACES, POLL_SECONDS};
+use holdfast_base::limits::{LONG_POLL_MAX_SECS, MAILBOX_CAPACITY};
 use holdfast_base::types::AgentId;
 use holdfast_domain::agent::event::{AgentAct, Stage};
 use holdfast_runtime::mpsc;
 use holdfast_shard_api::{AgentSummary, Delivery, Mailbox, Principal};
-use holdfast_text::normalize::line;
+use holdfast_text::normalize::single_line;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::http::{Body, Params};
 use crate::live::{agent_side, jobs};
-use crate::policy::{ApiState, Caller, Key, Permission, Roster};
+use crate::policy::{ApiState, Caller, IdempotencyHeader, Permission, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
@@ -56,8 +56,8 @@ struct AgentStatus<'a> {
 #[utoipa::path(get, path = "/v1/agents/me", tag = "agents", responses((status = 200, body = AgentStatus)))]
 async fn show(state: SharedState, roster: Roster, caller: Caller) -> Result<Response, Problem> {
     let (agent, _) = caller.agent()?;
-    let summary = roster.agent(agent.clone()).await?;
-    Ok(Json(snapshot(&state, &caller.acting(Permission::Connect)?, &summary).await).into_response())
+    let summary = roster.agent_summary(agent.clone()).await?;
+    Ok(Json(snapshot(&state, &caller.acting_principal(Permission::Connect)?, &summary).await).into_response())
 }
 
 /// Set the agent's availability
@@ -67,16 +67,16 @@ async fn state(
     state: SharedState,
     roster: Roster,
     caller: Caller,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<bodies::State>,
 ) -> Result<Response, Problem> {
     let (agent, _) = caller.agent()?;
-    let id = key.id(&state, body.id.as_deref())?;
-    let act = AgentAct::State {
-        ready: acts::state(Some(&body.state))?,
-        reason: body.reason.map(|reason| line(&reason).into_owned()),
+    let id = key.message_id(&state, body.id.as_deref())?;
+    let act = AgentAct::SetReady {
+        ready: acts::parse_is_ready(Some(&body.state))?,
+        reason: body.reason.map(|reason| single_line(&reason).into_owned()),
     };
-    let receipt = roster.ask_agent(agent.clone(), id.clone(), act).await?;
+    let receipt = roster.act_as_agent(agent.clone(), id.clone(), act).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
@@ -94,11 +94,11 @@ async fn events(
     params: Params,
 ) -> Result<Response, Problem> {
     let (agent, device) = caller.agent()?;
-    let from = params.from()?;
-    let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
-    let (mailbox, mut inbox) = Mailbox::open(MAILBOX_PLACES);
-    let _attached = Attached { roster: roster.clone(), agent: agent.clone(), mailbox: mailbox.clone() };
-    let mut summary = roster.present(&state, agent.clone(), device.to_owned(), mailbox).await?;
+    let from = params.resume_seq()?;
+    let wait = params.number::<u64>("wait")?.unwrap_or(0).min(LONG_POLL_MAX_SECS);
+    let (mailbox, mut inbox) = Mailbox::open(MAILBOX_CAPACITY);
+    let _attached = DetachOnDrop { roster: roster.clone(), agent: agent.clone(), mailbox: mailbox.clone() };
+    let mut summary = roster.sign_in_and_attach(&state, agent.clone(), device.to_owned(), mailbox).await?;
     // The seq restarts at 1 with each working day, so any other value is a change.
     if summary.seq == from && wait > 0 {
         tokio::select! {
@@ -106,24 +106,24 @@ async fn events(
             () = state.streams.ended() => {}
             () = state.runtime.sleep(Duration::from_secs(wait)) => {}
         }
-        summary = roster.agent(agent.clone()).await?;
+        summary = roster.agent_summary(agent.clone()).await?;
     }
-    Ok(Json(snapshot(&state, &caller.acting(Permission::Connect)?, &summary).await).into_response())
+    Ok(Json(snapshot(&state, &caller.acting_principal(Permission::Connect)?, &summary).await).into_response())
 }
 
 /// Alerts are repeated, and do not change the status.
 async fn next_change(inbox: &mut mpsc::Receiver<Delivery>) {
-    while let Some(Delivery::Alert(_)) = inbox.recv().await {}
+    while let Some(Delivery::WorkbinAlert(_)) = inbox.recv().await {}
 }
 
 /// Detaches the device when the poll ends, also if the client disconnects.
-struct Attached {
+struct DetachOnDrop {
     roster: Roster,
     agent: AgentId,
     mailbox: Mailbox,
 }
 
-impl Drop for Attached {
+impl Drop for DetachOnDrop {
     fn drop(&mut self) {
         self.roster.detach_agent(&self.agent, &self.mailbox);
     }
@@ -140,9 +140,14 @@ async fn snapshot<'a>(
         match held.stage {
             Stage::Engaged => sessions.push(held.session.to_string()),
             Stage::Offered => {
-                let about =
-                    jobs::about(Arc::clone(state), principal.clone(), held.session, held.terms.purpose).await;
-                offers.push(agent_side::offer(*reservation, held, about.as_ref()));
+                let about = jobs::read_offered_session(
+                    Arc::clone(state),
+                    principal.clone(),
+                    held.session,
+                    held.terms.purpose,
+                )
+                .await;
+                offers.push(agent_side::offer_json(*reservation, held, about.as_ref()));
             }
             Stage::Reserved => {}
         }

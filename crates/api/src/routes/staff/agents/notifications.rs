@@ -5,8 +5,8 @@ use axum::http::StatusCode;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_channel_adapters::push::web::Subscription;
 use holdfast_config_store::accounts::preferences::{NotificationSettings, PushDevice, QuietTimes};
-use holdfast_config_store::passwords::password_mark;
-use holdfast_integrations::push::staff::hosts;
+use holdfast_config_store::passwords::password_fingerprint;
+use holdfast_integrations::push::staff::allowed_hosts;
 use jiff::civil::Time;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
@@ -39,9 +39,10 @@ struct QuietHours {
 
 impl QuietHours {
     fn of(quiet: &QuietTimes) -> Self {
-        let [from, until] = [quiet.from, quiet.until].map(|it| format!("{:02}:{:02}", it / 60, it % 60));
-        let days = (1..=7_u32).filter(|day| quiet.days & (1 << *day) != 0).collect();
-        Self { zone: quiet.zone.clone(), from, until, days }
+        let [from, until] =
+            [quiet.from_minute, quiet.until_minute].map(|it| format!("{:02}:{:02}", it / 60, it % 60));
+        let days = (1..=7_u32).filter(|day| quiet.quiet_days_mask & (1 << *day) != 0).collect();
+        Self { zone: quiet.time_zone.clone(), from, until, days }
     }
 
     fn parse(self) -> Result<QuietTimes, Problem> {
@@ -63,7 +64,7 @@ impl QuietHours {
             return Err(Problem::malformed("days", "At most six days can be quiet, from 1 (Monday) to 7."));
         }
         let days = self.days.iter().fold(0_u32, |bits, day| bits | (1 << *day));
-        Ok(QuietTimes { zone: self.zone, from, until, days })
+        Ok(QuietTimes { time_zone: self.zone, from_minute: from, until_minute: until, quiet_days_mask: days })
     }
 }
 
@@ -81,8 +82,8 @@ struct OwnNotifications {
 #[utoipa::path(get, path = "/v1/agents/me/notifications", tag = "agents",
     responses((status = 200, body = OwnNotifications)))]
 async fn show_notifications(state: SharedState, caller: Caller) -> Result<Json<OwnNotifications>, Problem> {
-    let quiet_hours = caller.notifications(|row| row.quiet.as_ref().map(QuietHours::of)).await?;
-    let push_key = hosts(&state.center()).and_then(|_| caller.push_key());
+    let quiet_hours = caller.with_notification_settings(|row| row.quiet.as_ref().map(QuietHours::of)).await?;
+    let push_key = allowed_hosts(&state.center()).and_then(|_| caller.push_key());
     Ok(Json(OwnNotifications { quiet_hours, push_key }))
 }
 
@@ -101,7 +102,7 @@ struct QuietHoursChange {
     responses((status = 204)))]
 async fn set_quiet_hours(caller: Caller, Body(body): Body<QuietHoursChange>) -> Result<StatusCode, Problem> {
     let quiet = body.quiet_hours.map(QuietHours::parse).transpose()?;
-    caller.notifications(|row| row.quiet.clone_from(&quiet)).await?;
+    caller.with_notification_settings(|row| row.quiet.clone_from(&quiet)).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -131,21 +132,25 @@ async fn subscribe_staff_device(
     let center = state.center();
     let off =
         || Problem::malformed("endpoint", "Push notifications for staff require `accounts.staff_push`.");
-    let allowed = hosts(&center).ok_or_else(off)?;
+    let allowed = allowed_hosts(&center).ok_or_else(off)?;
     let address = Subscription::new(&body.endpoint, &body.p256dh, &body.auth, &allowed)
         .map(|subscription| subscription.address())
         .map_err(|invalid| Problem::field(Code::Malformed, invalid.field, invalid.to_string()))?;
-    let password = password_mark(center.agents.get(agent).ok_or(Code::TokenExpired)?.effective_password());
-    let device = PushDevice { name: name.to_owned(), address, password };
+    let password =
+        password_fingerprint(center.agents.get(agent).ok_or(Code::TokenExpired)?.effective_password_hash());
+    let device =
+        PushDevice { device_name: name.to_owned(), subscription: address, password_fingerprint: password };
     let subscribe = |row: &mut NotificationSettings| {
         if !row.devices.contains(&device) {
-            row.devices.retain(|known| known.name != device.name && known.address != device.address);
+            row.devices.retain(|known| {
+                known.device_name != device.device_name && known.subscription != device.subscription
+            });
             row.devices.push(device.clone());
             let excess = row.devices.len().saturating_sub(DEVICES_MAX);
             row.devices.drain(..excess);
         }
     };
-    caller.notifications(subscribe).await?;
+    caller.with_notification_settings(subscribe).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -154,6 +159,6 @@ async fn subscribe_staff_device(
     responses((status = 204)))]
 async fn unsubscribe_staff_device(caller: Caller) -> Result<StatusCode, Problem> {
     let (_, name) = caller.agent()?;
-    caller.notifications(|row| row.devices.retain(|device| device.name != name)).await?;
+    caller.with_notification_settings(|row| row.devices.retain(|device| device.device_name != name)).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -7,7 +7,7 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::Seq;
 
 use crate::http::Params;
-use crate::live::connection::{Peer, serve};
+use crate::live::connection::{Client, serve};
 use crate::live::socket::accept;
 use crate::policy::Caller;
 use crate::resource::{Routes, SharedState, handlers};
@@ -33,6 +33,6 @@ async fn socket(
 ) -> Result<Response, Problem> {
     let upgrade = upgrade.map_err(|_| Code::UpgradeRequired)?;
     let watches = params.number("watches")?.unwrap_or(0);
-    let peer = Peer::of_staff(&caller, watches)?;
+    let peer = Client::for_staff(&caller, watches)?;
     Ok(accept(upgrade, state.0, move |socket, state| serve(Box::new(socket), state, peer, Seq(0))))
 }

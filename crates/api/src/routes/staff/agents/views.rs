@@ -7,7 +7,7 @@ use axum::http::StatusCode;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::limits::NAME_CHARS;
 use holdfast_config_store::accounts::preferences::StoredView;
-use holdfast_text::normalize::line;
+use holdfast_text::normalize::single_line;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -19,7 +19,7 @@ use crate::resource::{Routes, handlers};
 const VIEWS_MAX: usize = 30;
 const TITLE_CHARS: usize = 60;
 /// Search text is not among them, because it may name a customer.
-const FILTERS: [&str; 8] = ["view", "state", "queue", "service", "channel", "agent", "unit", "tag"];
+const SAVED_FILTERS: [&str; 8] = ["view", "state", "queue", "service", "channel", "agent", "unit", "tag"];
 
 pub(super) fn routes() -> Routes {
     handlers![list_views, save_view, delete_view]
@@ -60,14 +60,14 @@ async fn list_views(caller: Caller) -> Result<Json<SavedViews>, Problem> {
 #[utoipa::path(post, path = "/v1/agents/me/views", tag = "inbox", request_body = SavedView,
     responses((status = 204), (status = 403, description = "not_allowed")))]
 async fn save_view(caller: Caller, Body(body): Body<SavedView>) -> Result<StatusCode, Problem> {
-    let view = StoredView { name: line(&body.name).trim().to_owned(), filters: body.filters };
+    let view = StoredView { name: single_line(&body.name).trim().to_owned(), filters: body.filters };
     if !(1..=TITLE_CHARS).contains(&view.name.chars().count()) {
         return Err(Problem::malformed("name", "The name must have 1 to 60 characters."));
     }
     if view
         .filters
         .iter()
-        .any(|(key, value)| !FILTERS.contains(&key.as_str()) || value.chars().count() > NAME_CHARS)
+        .any(|(key, value)| !SAVED_FILTERS.contains(&key.as_str()) || value.chars().count() > NAME_CHARS)
     {
         let detail = "The filters must be among view, state, queue, service, channel, agent, unit and tag, \
                       with at most 255 characters each.";
@@ -95,7 +95,7 @@ async fn save_view(caller: Caller, Body(body): Body<SavedView>) -> Result<Status
     responses((status = 204), (status = 403, description = "not_allowed")))]
 async fn delete_view(caller: Caller, params: Params) -> Result<StatusCode, Problem> {
     let missing = || Problem::field(Code::MalformedQuery, "name", "`name` is required.");
-    let name = params.words("name").ok_or_else(missing)?;
+    let name = params.form_text("name").ok_or_else(missing)?;
     let delete = |views: &mut Vec<StoredView>| {
         views.retain(|view| view.name != name);
         Ok(())

@@ -3,18 +3,17 @@
 use axum::Json;
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::time::Moment;
-use holdfast_config::center::read_duration;
+use holdfast_config::center::parse_duration_ms;
 use holdfast_store::addresses::Block;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::http::Body;
-use crate::policy::{Caller, Session};
+use crate::policy::{Caller, SessionPath};
 use crate::resource::{Routes, handlers};
 
 const DAY: u64 = 24 * 3_600_000;
-/// How long a block lasts unless the request says otherwise, in milliseconds.
-const DEFAULT_LENGTH: u64 = 7 * DAY;
+const DEFAULT_DURATION_MS: u64 = 7 * DAY;
 const LENGTH_MAX: u64 = 366 * DAY;
 
 pub(super) fn routes() -> Routes {
@@ -46,7 +45,7 @@ struct BlockStatus {
 
 impl From<Option<Block>> for BlockStatus {
     fn from(block: Option<Block>) -> Self {
-        let (until, by) = block.map(|block| (Moment(block.until), block.by)).unzip();
+        let (until, by) = block.map(|block| (Moment(block.until), block.blocked_by)).unzip();
         Self { blocked: until.is_some(), until, by }
     }
 }
@@ -54,7 +53,7 @@ impl From<Option<Block>> for BlockStatus {
 /// Get the block of a conversation's customer
 #[utoipa::path(get, path = "/v1/sessions/{session}/block", tag = "contacts",
     responses((status = 200, body = BlockStatus), (status = 404, description = "no_session")))]
-async fn get_block(caller: Caller, Session(session): Session) -> Result<Json<BlockStatus>, Problem> {
+async fn get_block(caller: Caller, SessionPath(session): SessionPath) -> Result<Json<BlockStatus>, Problem> {
     Ok(Json(caller.block_of(session).await?.into()))
 }
 
@@ -67,10 +66,10 @@ async fn get_block(caller: Caller, Session(session): Session) -> Result<Json<Blo
         (status = 409, description = "no_identifier"), (status = 422, description = "malformed_field")))]
 async fn block_customer(
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
     Body(body): Body<BlockCustomer>,
 ) -> Result<Json<BlockStatus>, Problem> {
-    let length = body.length.map_or(Some(DEFAULT_LENGTH), |text| read_duration(&text));
+    let length = body.length.map_or(Some(DEFAULT_DURATION_MS), |text| parse_duration_ms(&text));
     let length = length.filter(|length| (1_000..=LENGTH_MAX).contains(length)).ok_or_else(|| {
         Problem::malformed("for", "`for` must be a duration from 1s to 366d, such as \"12h\" or \"30d\".")
     })?;
@@ -81,6 +80,9 @@ async fn block_customer(
 #[utoipa::path(delete, path = "/v1/sessions/{session}/block", tag = "contacts",
     responses((status = 200, body = BlockStatus), (status = 404, description = "no_session"),
         (status = 409, description = "no_identifier")))]
-async fn unblock_customer(caller: Caller, Session(session): Session) -> Result<Json<BlockStatus>, Problem> {
+async fn unblock_customer(
+    caller: Caller,
+    SessionPath(session): SessionPath,
+) -> Result<Json<BlockStatus>, Problem> {
     Ok(Json(caller.set_block(session, None).await?.into()))
 }

@@ -16,11 +16,10 @@ use super::responses::{self, ContactHistory, ItemWritten};
 use crate::http::{Body, Params};
 use crate::policy::contacts::{ContactPath, ContactUser, OpenContact};
 use crate::policy::records::contact_links::fill_last_agent;
-use crate::policy::{Key, Permission};
+use crate::policy::{IdempotencyHeader, Permission};
 use crate::resource::{Routes, handlers};
 
-/// Entries in a page of history, unless `limit` is given.
-const PAGE_DEFAULT: usize = 20;
+const DEFAULT_PAGE_SIZE: usize = 20;
 
 pub(super) fn routes() -> Routes {
     handlers![get_contact_history, add_contact_item]
@@ -41,7 +40,8 @@ async fn get_contact_history(
     let invalid = || Problem::field(Code::MalformedQuery, "cursor", detail);
     let cursor =
         params.text("cursor").map(|text| HistoryCursor::parse(text).ok_or_else(invalid)).transpose()?;
-    let limit = params.number("limit")?.unwrap_or(PAGE_DEFAULT).clamp(1, limits::HISTORY_PAGE);
+    let limit =
+        params.number("limit")?.unwrap_or(DEFAULT_PAGE_SIZE).clamp(1, limits::HISTORY_ENTRIES_PER_PAGE);
     let contact = user.read(id, &params).await?;
     let mut page = user.history(&contact, limit, cursor, true).await?;
     for entry in &mut page.entries {
@@ -70,7 +70,7 @@ pub(super) async fn newest_attributes(
 ) -> Result<BTreeMap<String, String>, Problem> {
     let page = user.history(contact, 1, None, false).await?;
     Ok(match page.entries.into_iter().next() {
-        Some(HistoryEntry::Conversation { head, .. }) => head.contact,
+        Some(HistoryEntry::Conversation { head, .. }) => head.contact_attributes,
         Some(HistoryEntry::Item(_)) | None => BTreeMap::new(),
     })
 }
@@ -83,17 +83,17 @@ pub(super) async fn newest_attributes(
         (status = 422, description = "malformed_field")))]
 async fn add_contact_item(
     user: ContactUser,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<AddItem>,
 ) -> Result<Json<ItemWritten>, Problem> {
     user.staff.rights().require(Permission::AddItems)?;
-    let id = key.id(&user.state, body.id.as_deref())?;
-    let unit = user.unit(body.unit.as_deref())?;
+    let id = key.message_id(&user.state, body.id.as_deref())?;
+    let unit = user.resolve_unit(body.unit.as_deref())?;
     let input = Sanitizer::new(&user.center, std::slice::from_ref(&unit));
     let identifiers = input.required_identifiers(&body.identifiers)?;
     let item = input.item(&body, &unit)?;
-    let written = user.change(id, Change::AddItem { identifiers, item }).await?;
-    let item_id = written.entry.ok_or(Code::Internal)?.to_string();
+    let written = user.submit_change(id, Change::AddItem { identifiers, item }).await?;
+    let item_id = written.added_entry.ok_or(Code::Internal)?.to_string();
     user.audited(
         "contact_item",
         written.contact,

@@ -6,12 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::time;
 use holdfast_base::types::ContactId;
-use holdfast_config::center::{Center, Service, meant};
+use holdfast_config::center::{Center, Service, find_by_typed_name};
 use holdfast_domain::contact::{
-    self, ContactError, Edit, Identifier, InvalidIdentifier, NewItem, Policy, Reading, limits,
+    self, ContactError, Edit, Identifier, IdentifierPolicy, InvalidIdentifier, NewItem, ParsedIdentifier,
+    limits,
 };
 use holdfast_text::masking::Masks;
-use holdfast_text::normalize::{fold, hint, line, lines};
+use holdfast_text::normalize::{did_you_mean, fold_name, multiline, single_line};
 
 use super::bodies::{AddItem, EditContact, IdentifierInput};
 use crate::policy::contacts::errors::too_large;
@@ -19,13 +20,12 @@ use crate::policy::contacts::summary::IdentifierKind;
 
 /// An input of up to this multiple of its size limit is masked instead of rejected early, because masking can
 /// shorten it to within the limit.
-const MASKED_UP_TO: usize = 2;
+const MASKABLE_SIZE_FACTOR: usize = 2;
 
 /// The rules for input in some units.
 pub struct Sanitizer<'a> {
     center: &'a Center,
     units: &'a [String],
-    /// The masks of the units' services.
     masks: Vec<Masks>,
 }
 
@@ -44,12 +44,11 @@ impl<'a> Sanitizer<'a> {
 
     /// Masks a value. The masking rules use `key` as a hint to what the value is, such as `card_number`.
     fn mask(&self, key: &str, text: &str) -> String {
-        self.masks.iter().fold(text.to_owned(), |text, masks| masks.hide_value(key, &text).text.into_owned())
+        self.masks.iter().fold(text.to_owned(), |text, masks| masks.mask_value(key, &text).text.into_owned())
     }
 
-    /// The text of a note.
-    pub(super) fn text(&self, text: &str) -> Result<String, ContactError> {
-        let text = lines(text);
+    pub(super) fn note_text(&self, text: &str) -> Result<String, ContactError> {
+        let text = multiline(text);
         maskable("text", text.trim().len(), limits::NOTE_BYTES)?;
         Ok(self.mask("", text.trim()))
     }
@@ -61,19 +60,24 @@ impl<'a> Sanitizer<'a> {
         attributes: Option<BTreeMap<String, String>>,
     ) -> Result<BTreeMap<String, String>, ContactError> {
         let attributes = attributes.unwrap_or_default();
-        maskable(field, attributes.len(), limits::ATTRIBUTES)?;
-        let cleaned: Vec<_> = attributes.iter().map(|(key, value)| (line(key), lines(value))).collect();
+        maskable(field, attributes.len(), limits::ATTRIBUTES_MAX)?;
+        let cleaned: Vec<_> =
+            attributes.iter().map(|(key, value)| (single_line(key), multiline(value))).collect();
         let bytes = cleaned.iter().map(|(key, value)| key.len() + value.len()).sum();
         maskable(field, bytes, limits::ATTRIBUTE_BYTES)?;
         Ok(cleaned.iter().map(|(key, value)| (self.mask("", key), self.mask(key, value))).collect())
     }
 
     /// One identifier from a file.
-    pub fn read(&self, kind: contact::IdentifierKind, typed: &str) -> Result<Reading, InvalidIdentifier> {
+    pub fn imported_identifier(
+        &self,
+        kind: contact::IdentifierKind,
+        typed: &str,
+    ) -> Result<ParsedIdentifier, InvalidIdentifier> {
         if typed.len() > limits::IDENTIFIER_BYTES {
             return Err(InvalidIdentifier::Length);
         }
-        Policy::new(self.center, None).read(kind, &self.mask(kind.name(), typed))
+        IdentifierPolicy::new(self.center, None).parse_imported(kind, &self.mask(kind.name(), typed))
     }
 
     /// The identifiers by which a contact is found, strongest first. The request must list one, but the result
@@ -93,7 +97,7 @@ impl<'a> Sanitizer<'a> {
         field: &'static str,
         typed: &[IdentifierInput],
     ) -> Result<Vec<Identifier>, Problem> {
-        bounded(field, typed.len(), limits::IDENTIFIERS)?;
+        bounded(field, typed.len(), limits::IDENTIFIERS_MAX)?;
         if typed.iter().any(|input| input.value.len() > limits::IDENTIFIER_BYTES) {
             return Err(invalid_identifier(field, InvalidIdentifier::Length));
         }
@@ -102,22 +106,22 @@ impl<'a> Sanitizer<'a> {
             (kind, self.mask(kind.name(), &input.value))
         };
         let masked: Vec<_> = typed.iter().map(mask).collect();
-        let parsed = Policy::new(self.center, None)
+        let parsed = IdentifierPolicy::new(self.center, None)
             .parse_all(masked.iter().map(|(kind, value)| (*kind, value.as_str())));
         parsed.map_err(|why| invalid_identifier(field, why))
     }
 
     pub(super) fn edit(&self, body: EditContact) -> Result<Edit, Problem> {
-        let policy = Policy::new(self.center, None);
+        let policy = IdentifierPolicy::new(self.center, None);
         let removed = body.remove_identifiers.unwrap_or_default();
-        bounded("remove_identifiers", removed.len(), limits::IDENTIFIERS)?;
+        bounded("remove_identifiers", removed.len(), limits::IDENTIFIERS_MAX)?;
         let removed = removed.iter().map(|input| policy.parse_removal(input.kind.into(), &input.value));
         let add_tags = body.add_tags.unwrap_or_default();
         let remove_tags = body.remove_tags.unwrap_or_default();
-        bounded("add_tags", add_tags.len(), limits::TAGS)?;
-        bounded("remove_tags", remove_tags.len(), limits::TAGS)?;
+        bounded("add_tags", add_tags.len(), limits::TAGS_MAX)?;
+        bounded("remove_tags", remove_tags.len(), limits::TAGS_MAX)?;
         Ok(Edit {
-            through: None,
+            via_session: None,
             set: self.attributes("set", body.set)?,
             remove: body.remove.unwrap_or_default(),
             add_identifiers: self
@@ -132,10 +136,12 @@ impl<'a> Sanitizer<'a> {
 
     fn tag(&self, field: &'static str, typed: &str) -> Result<String, Problem> {
         let is_own = |name: &str| self.units.iter().any(|unit| self.center.tags[name].is_for(unit));
-        let found = meant(&self.center.tags, typed).map(|(name, _)| name).filter(|name| is_own(name));
+        let found =
+            find_by_typed_name(&self.center.tags, typed).map(|(name, _)| name).filter(|name| is_own(name));
         found.cloned().ok_or_else(|| {
             let shown: String = typed.chars().take(limits::KEY_CHARS).collect();
-            let hint = hint(&shown, self.center.tags.keys().map(String::as_str).filter(|name| is_own(name)));
+            let hint =
+                did_you_mean(&shown, self.center.tags.keys().map(String::as_str).filter(|name| is_own(name)));
             let stop = if hint.is_empty() { "." } else { "" };
             Problem::field(Code::NoTag, field, format!("Unknown tag `{shown}`{hint}{stop}"))
         })
@@ -144,19 +150,19 @@ impl<'a> Sanitizer<'a> {
     /// Resolves a tag to remove. A tag that is no longer configured can be removed, but a tag of another unit
     /// cannot.
     fn removed_tag(&self, typed: &str) -> Result<String, Problem> {
-        if meant(&self.center.tags, typed).is_some() {
+        if find_by_typed_name(&self.center.tags, typed).is_some() {
             self.tag("remove_tags", typed)
         } else {
-            Ok(fold(typed))
+            Ok(fold_name(typed))
         }
     }
 
     pub(super) fn item(&self, body: &AddItem, unit: &str) -> Result<NewItem, Problem> {
         let invalid = || Problem::malformed("at", "`at` must be a time such as 2026-11-24T13:00:00Z.");
         let at = body.at.as_deref().map(|text| time::parse(text).ok_or_else(invalid));
-        let kind = line(&body.kind);
-        let title = line(&body.title);
-        let text = lines(body.text.as_deref().unwrap_or_default());
+        let kind = single_line(&body.kind);
+        let title = single_line(&body.title);
+        let text = multiline(body.text.as_deref().unwrap_or_default());
         let url = body.url.as_deref().map(str::trim);
         let texts = [kind.trim(), title.trim(), text.trim(), url.unwrap_or_default()];
         maskable("text", texts.iter().map(|text| text.len()).sum(), limits::ITEM_BYTES)?;
@@ -171,14 +177,13 @@ impl<'a> Sanitizer<'a> {
     }
 }
 
-/// Parses a field that holds a contact's id.
-pub(super) fn contact_id(field: &'static str, text: &str) -> Result<ContactId, Problem> {
+pub(super) fn parse_contact_id(field: &'static str, text: &str) -> Result<ContactId, Problem> {
     let invalid = || Problem::field(Code::Malformed, field, format!("`{field}` must be a contact ID."));
     ContactId::parse(text.trim()).ok_or_else(invalid)
 }
 
 const fn maskable(field: &'static str, size: usize, limit: usize) -> Result<(), ContactError> {
-    if size > MASKED_UP_TO * limit {
+    if size > MASKABLE_SIZE_FACTOR * limit {
         Err(ContactError::TooLarge { field, limit: limit as u64 })
     } else {
         Ok(())
@@ -198,7 +203,7 @@ impl From<IdentifierKind> for contact::IdentifierKind {
         match kind {
             IdentifierKind::Identity => Self::Identity,
             IdentifierKind::Channel => Self::Channel,
-            IdentifierKind::Customer => Self::Customer,
+            IdentifierKind::Customer => Self::CustomerNumber,
             IdentifierKind::Email => Self::Email,
             IdentifierKind::Phone => Self::Phone,
         }

@@ -13,8 +13,8 @@ use utoipa::ToSchema;
 use super::responses::ContactItem;
 use crate::http::Params;
 use crate::policy::contacts::ContactUser;
-use crate::policy::search::params::{is_bounded, period, require_order, text_query};
-use crate::policy::search::{PAGE, Results, run};
+use crate::policy::search::params::{may_stop_counting, period, require_order, text_query};
+use crate::policy::search::{PAGE_SIZE_MAX_AND_DEFAULT, Results, run};
 use crate::resource::{Routes, handlers};
 
 pub(super) fn routes() -> Routes {
@@ -67,7 +67,7 @@ struct FoundItem {
 async fn search_contact_items(user: ContactUser, params: Params) -> Result<Json<FoundItems>, Problem> {
     let outcome = search(&user, &params).await;
     let Results { entries: items, cursor, coverage } =
-        user.audited("item_search", user.readable().join(","), outcome)?;
+        user.audited("item_search", user.readable_units().join(","), outcome)?;
     Ok(Json(FoundItems {
         items,
         total: coverage.total,
@@ -84,22 +84,26 @@ async fn search(user: &ContactUser, params: &Params) -> Result<Results<FoundItem
     let query = text_query(&user.center, params)?;
     let (from, to) = period(params)?;
     require_order(from, to)?;
-    let limit = params.number("limit")?.unwrap_or(PAGE.1).clamp(1, PAGE.0);
+    let limit =
+        params.number("limit")?.unwrap_or(PAGE_SIZE_MAX_AND_DEFAULT.1).clamp(1, PAGE_SIZE_MAX_AND_DEFAULT.0);
 
     let from = from.map(|from| from.0);
     let to = to.map(|to| to.0);
-    let bounded = is_bounded(params)?;
+    let bounded = may_stop_counting(params)?;
     let request = Request { query: query.clone(), from, to, after, limit, bounded, ..Request::default() };
     let search = user.item_search(params, request).await?;
     let query = query.as_ref();
-    run(&user.state, search, |id| check(user, query, EntryId(u128::from_be_bytes(id)))).await
+    run(&user.state, search, |id| visible_match(user, query, EntryId(u128::from_be_bytes(id)))).await
 }
 
-/// The stored item of a hit, if the caller may read it and it matches.
-async fn check(user: &ContactUser, query: Option<&Query>, id: EntryId) -> Result<Option<FoundItem>, Problem> {
+async fn visible_match(
+    user: &ContactUser,
+    query: Option<&Query>,
+    id: EntryId,
+) -> Result<Option<FoundItem>, Problem> {
     let Some((item, contact)) = user.item(id).await? else { return Ok(None) };
     let snippets = match query.map(|query| item_excerpts(query, &item, &user.center)) {
-        Some(Some(excerpts)) => Snippet::of_item(excerpts),
+        Some(Some(excerpts)) => Snippet::for_item(excerpts),
         Some(None) => return Ok(None),
         None => Vec::new(),
     };

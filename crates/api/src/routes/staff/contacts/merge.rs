@@ -5,10 +5,10 @@ use holdfast_api_types::errors::Problem;
 use holdfast_domain::contact::Change;
 
 use super::bodies::{MergeContact, SplitContact};
-use super::input::{Sanitizer, contact_id};
+use super::input::{Sanitizer, parse_contact_id};
 use super::responses::ContactWritten;
 use crate::http::{Body, Params};
-use crate::policy::Key;
+use crate::policy::IdempotencyHeader;
 use crate::policy::contacts::{ContactPath, ContactUser};
 use crate::resource::{Routes, handlers};
 
@@ -26,16 +26,16 @@ pub(super) fn routes() -> Routes {
 async fn merge_contacts(
     user: ContactUser,
     ContactPath(contact): ContactPath,
-    key: Key,
+    key: IdempotencyHeader,
     params: Params,
     Body(body): Body<MergeContact>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let id = key.id(&user.state, body.id.as_deref())?;
-    let from = contact_id("from", &body.from)?;
+    let id = key.message_id(&user.state, body.id.as_deref())?;
+    let from = parse_contact_id("from", &body.from)?;
     let outcome = async {
         let [target, source] = user.editable_pair([contact, from], &params).await?;
         let values = Sanitizer::new(&user.center, &target.units).attributes("values", body.values)?;
-        user.change(id, Change::Merge { contact: target.id, from: source.id, values }).await
+        user.submit_change(id, Change::Merge { contact: target.id, from: source.id, values }).await
     };
     Ok(Json(user.audited("contact_merge", format!("{from} into {contact}"), outcome.await)?.into()))
 }
@@ -50,15 +50,15 @@ async fn merge_contacts(
 async fn split_contact(
     user: ContactUser,
     ContactPath(contact): ContactPath,
-    key: Key,
+    key: IdempotencyHeader,
     params: Params,
     Body(body): Body<SplitContact>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let id = key.id(&user.state, body.id.as_deref())?;
-    let member = contact_id("member", &body.member)?;
+    let id = key.message_id(&user.state, body.id.as_deref())?;
+    let member = parse_contact_id("member", &body.member)?;
     let outcome = async {
         let [target, _] = user.editable_pair([contact, member], &params).await?;
-        user.change(id, Change::Split { contact: target.id, member }).await
+        user.submit_change(id, Change::Split { contact: target.id, member }).await
     };
     Ok(Json(user.audited("contact_split", format!("{member} from {contact}"), outcome.await)?.into()))
 }

@@ -12,7 +12,7 @@ use super::bodies::AddNote;
 use super::input::Sanitizer;
 use super::responses::{ContactNote, ContactNotes, NoteWritten};
 use crate::http::{Body, Params};
-use crate::policy::Key;
+use crate::policy::IdempotencyHeader;
 use crate::policy::contacts::{ContactPath, ContactUser};
 use crate::resource::{Routes, handlers};
 
@@ -49,14 +49,14 @@ async fn list_contact_notes(
 async fn add_contact_note(
     user: ContactUser,
     ContactPath(contact): ContactPath,
-    key: Key,
+    key: IdempotencyHeader,
     params: Params,
     Body(body): Body<AddNote>,
 ) -> Result<Json<NoteWritten>, Problem> {
-    let id = key.id(&user.state, body.id.as_deref())?;
+    let id = key.message_id(&user.state, body.id.as_deref())?;
     let outcome = async {
         let target = user.editable(contact, &params).await?;
-        let text = Sanitizer::new(&user.center, &target.units).text(&body.text)?;
+        let text = Sanitizer::new(&user.center, &target.units).note_text(&body.text)?;
         let unit = target.units.first().ok_or(Code::Internal)?.clone();
         let contact = user.member_through(&target, &params).await?;
         let through = params.text("through").and_then(SessionId::parse);
@@ -64,10 +64,10 @@ async fn add_contact_note(
             Some(through) => Change::AddNoteThrough { contact, unit, text, through },
             None => Change::AddNote { contact, unit, text },
         };
-        user.change(id, change).await
+        user.submit_change(id, change).await
     };
     let written = user.audited("contact_note", contact, outcome.await)?;
-    let note_id = written.entry.ok_or(Code::Internal)?.to_string();
+    let note_id = written.added_entry.ok_or(Code::Internal)?.to_string();
     Ok(Json(NoteWritten { contact_id: written.contact.to_string(), note_id }))
 }
 
@@ -94,7 +94,9 @@ async fn delete_contact_note(
             let detail = "Only the author or a supervisor of the note's unit can delete it.";
             return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
         }
-        user.change(user.state.random_id(), Change::DeleteNote { contact: target.id, note }).await.map(drop)
+        user.submit_change(user.state.random_id(), Change::DeleteNote { contact: target.id, note })
+            .await
+            .map(drop)
     };
     user.audited("contact_note_delete", contact, outcome.await)?;
     Ok(StatusCode::NO_CONTENT)

@@ -12,7 +12,7 @@ use super::history::newest_attributes;
 use super::input::Sanitizer;
 use super::responses::{Contact, ContactList, ContactWritten};
 use crate::http::{Body, Params};
-use crate::policy::Key;
+use crate::policy::IdempotencyHeader;
 use crate::policy::contacts::{ContactPath, ContactUser};
 use crate::resource::{Routes, handlers};
 
@@ -38,15 +38,15 @@ async fn search_contacts(user: ContactUser, params: Params) -> Result<Json<Conta
     responses((status = 200, body = ContactWritten), (status = 422, description = "malformed_field")))]
 async fn create_contact(
     user: ContactUser,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<CreateContact>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let id = key.id(&user.state, body.id.as_deref())?;
-    let unit = user.unit(body.unit.as_deref())?;
+    let id = key.message_id(&user.state, body.id.as_deref())?;
+    let unit = user.resolve_unit(body.unit.as_deref())?;
     let input = Sanitizer::new(&user.center, std::slice::from_ref(&unit));
     let identifiers = input.required_identifiers(&body.identifiers)?;
     let attributes = input.attributes("attributes", body.attributes)?;
-    let written = user.change(id, Change::FindOrCreate { identifiers, attributes, unit }).await?;
+    let written = user.submit_change(id, Change::FindOrCreate { identifiers, attributes, unit }).await?;
     user.audited("contact_create", written.contact, Ok(Json(written.into())))
 }
 
@@ -80,20 +80,20 @@ async fn get_contact(
 async fn edit_contact(
     user: ContactUser,
     ContactPath(contact): ContactPath,
-    key: Key,
+    key: IdempotencyHeader,
     params: Params,
     headers: HeaderMap,
     Body(body): Body<EditContact>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let id = key.id(&user.state, body.id.as_deref())?;
+    let id = key.message_id(&user.state, body.id.as_deref())?;
     let outcome = async {
         let target = user.editable(contact, &params).await?;
         let version = if_match(&headers).ok_or(Code::IfMatchRequired)?;
         let mut edit = Sanitizer::new(&user.center, &target.units).edit(body)?;
-        edit.through = params.text("through").and_then(SessionId::parse);
+        edit.via_session = params.text("through").and_then(SessionId::parse);
         let change = Change::Edit { contact: target.id, version, edit: edit.clone() };
-        let written = user.change(id.clone(), change).await?;
-        user.staff.redirect_after_edit(&id, &target.contact, &edit).await?;
+        let written = user.submit_change(id.clone(), change).await?;
+        user.staff.readdress_after_edit(&id, &target.contact, &edit).await?;
         Ok::<_, Problem>(written)
     };
     Ok(Json(user.audited("contact_edit", contact, outcome.await)?.into()))

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use holdfast_api_types::responses::session::RecordHead;
 use holdfast_api_types::time::Moment;
-use holdfast_domain::contact::{self, Item, Profile, Written};
+use holdfast_domain::contact::{self, ChangeResult, ExternalItem, Profile};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -156,14 +156,18 @@ impl Contact {
     }
 }
 
-impl From<Written> for ContactWritten {
-    fn from(written: Written) -> Self {
-        Self { contact_id: written.contact.to_string(), version: written.version, created: written.created }
+impl From<ChangeResult> for ContactWritten {
+    fn from(written: ChangeResult) -> Self {
+        Self {
+            contact_id: written.contact.to_string(),
+            version: written.version,
+            created: written.was_created,
+        }
     }
 }
 
-impl From<&Item> for ContactItem {
-    fn from(item: &Item) -> Self {
+impl From<&ExternalItem> for ContactItem {
+    fn from(item: &ExternalItem) -> Self {
         Self {
             item_id: item.id.to_string(),
             unit: item.unit.clone(),

@@ -6,17 +6,17 @@ use axum::Json;
 use holdfast_api_types::errors::Problem;
 use holdfast_base::types::{MessageId, SessionId};
 use holdfast_config::center::flow::templates::Context;
-use holdfast_domain::contact::{Contact, Written};
+use holdfast_domain::contact::{ChangeResult, Contact};
 use holdfast_shard_api::Summary;
 
 use super::bodies::IdentifySession;
-use super::input::{Sanitizer, contact_id};
+use super::input::{Sanitizer, parse_contact_id};
 use super::responses::{ContactWritten, CrmLinkJson, CrmLinks};
 use crate::http::Body;
 use crate::policy::contacts::ContactUser;
-use crate::policy::{Caller, Key, Session};
+use crate::policy::{Caller, IdempotencyHeader, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::responses::Known;
+use crate::responses::TemplateVars;
 
 pub(super) fn routes() -> Routes {
     handlers![identify_session, list_crm_links]
@@ -31,11 +31,11 @@ pub(super) fn routes() -> Routes {
         (status = 409, description = "on_hold"), (status = 422, description = "malformed_field")))]
 async fn identify_session(
     user: ContactUser,
-    Session(session): Session,
-    key: Key,
+    SessionPath(session): SessionPath,
+    key: IdempotencyHeader,
     Body(body): Body<IdentifySession>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let id = key.id(&user.state, body.id.as_deref())?;
+    let id = key.message_id(&user.state, body.id.as_deref())?;
     let outcome = relink(&user, session, id, body).await;
     let target = match &outcome {
         Ok(written) => format!("{session} to {}", written.contact),
@@ -49,11 +49,11 @@ async fn relink(
     session: SessionId,
     id: MessageId,
     body: IdentifySession,
-) -> Result<Written, Problem> {
+) -> Result<ChangeResult, Problem> {
     let target = user.linkable(session).await?;
     let (contact, identifiers) = match (body.contact_id, body.identifiers) {
         (Some(text), None) => {
-            let requested = contact_id("contact_id", &text)?;
+            let requested = parse_contact_id("contact_id", &text)?;
             (Some(requested), Vec::new())
         }
         (None, Some(typed)) => (
@@ -76,11 +76,11 @@ async fn relink(
 async fn list_crm_links(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
 ) -> Result<Json<CrmLinks>, Problem> {
     caller.require_contact_features()?;
-    let mut conversation = caller.conversation(session).await?;
-    conversation.link().await?;
+    let mut conversation = caller.session_permit(session).await?;
+    conversation.apply_contact_link().await?;
     let center = state.center();
     let summary = conversation.summary();
     let context = link_context(summary, conversation.contact().await?);
@@ -99,10 +99,10 @@ fn link_context(summary: &Summary, contact: Option<Contact>) -> Context {
     let head = &summary.head;
     let contact_id = head.contact_id.unwrap_or_else(|| head.id.into());
 
-    let known = Known::of(summary, "");
+    let known = TemplateVars::for_session(summary, "");
     let language = known.language.clone();
     let mut context = known.into_context();
-    context.put_all("contact", link_attributes(&head.contact, contact.as_ref()));
+    context.put_map("contact", link_attributes(&head.contact_attributes, contact.as_ref()));
     context.put("contact_id", contact_id.to_string());
     context.put("contact_tags", contact.map(|contact| contact.tags()).unwrap_or_default());
     context.put("tags", head.tags.clone());

@@ -18,10 +18,10 @@ use utoipa::ToSchema;
 
 use self::reach::FollowUpReach;
 pub(crate) use self::service::config_warnings;
-use super::sessions::start::located;
+use super::sessions::start::error_with_session;
 use super::workbins::paging;
 use crate::http::Params;
-use crate::policy::{Caller, Session};
+use crate::policy::{Caller, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
@@ -70,7 +70,7 @@ struct FollowUpDetail<'a> {
     entry: FollowUpItem<'a>,
     reach: FollowUpReach<'a>,
     /// The userdata in the namespace `customer`, such as the answers to the pre-chat form.
-    #[serde(serialize_with = "holdfast_api_types::event::stored_texts")]
+    #[serde(serialize_with = "holdfast_api_types::event::without_private_links")]
     data: BTreeMap<&'a str, &'a str>,
 }
 
@@ -98,12 +98,12 @@ async fn list_follow_ups(caller: Caller, params: Params) -> Result<Response, Pro
 async fn show_follow_up(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
 ) -> Result<Response, Problem> {
-    let listed = caller.listed(session).await?;
+    let listed = caller.follow_up_permit(session).await?;
     let center = state.center();
     let head = &listed.summary().head;
-    let Some(entry) = item(head) else { return Ok(resolved(head)) };
+    let Some(entry) = item(head) else { return Ok(not_listed_error(head)) };
     let end = listed.thread_end().await?;
     let reach = reach::of(&center, &caller, &listed, &end, state.runtime.now()).await?;
     let entered = listed.summary().data.iter().filter(|(key, _)| key.starts_with("customer."));
@@ -118,9 +118,9 @@ async fn show_follow_up(
 async fn show_reach(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
 ) -> Result<Response, Problem> {
-    let closed = caller.reopenable(session).await?;
+    let closed = caller.reopen_permit(session).await?;
     let center = state.center();
     let end = closed.thread_end().await?;
     let reach = reach::of(&center, &caller, &closed, &end, state.runtime.now()).await?;
@@ -133,8 +133,8 @@ async fn show_reach(
 #[utoipa::path(post, path = "/v1/follow-ups/{session}/dismiss", tag = "follow-ups",
     responses((status = 204, description = "Dismissed"), (status = 404, description = "no_session"),
         (status = 409, description = "action_open or action_unresolved")))]
-async fn dismiss_follow_up(caller: Caller, Session(session): Session) -> Result<StatusCode, Problem> {
-    caller.listed(session).await?.dismiss().await?;
+async fn dismiss_follow_up(caller: Caller, SessionPath(session): SessionPath) -> Result<StatusCode, Problem> {
+    caller.follow_up_permit(session).await?.dismiss().await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -142,23 +142,22 @@ fn item(head: &Head) -> Option<FollowUpItem<'_>> {
     let entry = head.open_follow_up()?;
     Some(FollowUpItem {
         session: head.id.to_string(),
-        nick: &entry.nick,
+        nick: &entry.customer_nick,
         service: &head.service,
         reason: match entry.reason {
             FollowUpReason::Unanswered => ReasonJson::Unanswered,
             FollowUpReason::Undelivered => ReasonJson::Undelivered,
             FollowUpReason::Action => ReasonJson::Action,
         },
-        since: Moment(entry.since),
+        since: Moment(entry.waiting_since),
         head: RecordHead::new(head.id, head),
     })
 }
 
-/// The error for a conversation that is no longer listed.
-fn resolved(head: &Head) -> Response {
+fn not_listed_error(head: &Head) -> Response {
     let problem = Problem::from(Code::FollowUpResolved);
     match head.follow_up.as_ref().and_then(|entry| entry.replied_in) {
-        Some(session) => located(session, problem),
+        Some(session) => error_with_session(session, problem),
         None => problem.into_response(),
     }
 }

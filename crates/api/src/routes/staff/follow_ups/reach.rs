@@ -10,7 +10,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::service;
-use crate::policy::{Caller, ListedConversation, ThreadEnd};
+use crate::policy::{Caller, FollowUpPermit, ThreadEnd};
 use crate::routes::staff::sessions::channel::templates;
 
 /// How a reply reaches the customer.
@@ -59,24 +59,24 @@ pub(super) enum Obstacle {
 pub(super) async fn of<'a>(
     center: &'a Center,
     caller: &Caller,
-    listed: &ListedConversation<'_>,
+    listed: &FollowUpPermit<'_>,
     end: &ThreadEnd,
     now: Time,
 ) -> Result<FollowUpReach<'a>, Problem> {
     let head = &listed.summary().head;
     let plain = |(via, obstacle)| Ok(FollowUpReach { via, obstacle, templates: Vec::new() });
     let impossible = |obstacle| plain((Via::None, Some(obstacle)));
-    if end.last.head.ended.is_none() {
+    if end.last.head.closed_at.is_none() {
         return impossible(Obstacle::SessionOpen);
     }
-    if service::for_reply(center, caller, head).is_none() {
+    if service::reply_service(center, caller, head).is_none() {
         return impossible(Obstacle::Unconfigured);
     }
     let Some((name, state)) = head.channel.as_deref().zip(end.last.staffing.channel.as_deref()) else {
         return plain(on_web(center, caller, listed.summary()));
     };
     let Some(channel) = center.configured_channel(name) else { return impossible(Obstacle::Unconfigured) };
-    let flags = listed.address_flags(name, &state.address).await?;
+    let flags = listed.address_flags(name, &state.reply_address).await?;
     if flags.opted_out {
         return impossible(Obstacle::OptedOut);
     }
@@ -93,10 +93,12 @@ pub(super) async fn of<'a>(
 
 pub(super) fn on_web(center: &Center, caller: &Caller, summary: &Summary) -> (Via, Option<Obstacle>) {
     let service =
-        service::for_reply(center, caller, &summary.head).and_then(|name| center.services.get(name));
+        service::reply_service(center, caller, &summary.head).and_then(|name| center.services.get(name));
     match &summary.recipient {
         Some(Recipient { has_bounced: true, .. }) => (Via::Widget, Some(Obstacle::EmailBounced)),
-        Some(Recipient { has_email: false, .. }) | None => (Via::Widget, Some(Obstacle::NoEmailAddress)),
+        Some(Recipient { has_usable_email: false, .. }) | None => {
+            (Via::Widget, Some(Obstacle::NoEmailAddress))
+        }
         Some(_) if service.is_some_and(|service| center.lacks_resume_links(service)) => {
             (Via::Widget, Some(Obstacle::NoPublicUrl))
         }

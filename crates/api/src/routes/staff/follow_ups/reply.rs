@@ -11,7 +11,7 @@ use holdfast_api_types::acts::messaging;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_config::center::Center;
 use holdfast_domain::contact::signed;
-use holdfast_domain::session::email::STARTED_BY;
+use holdfast_domain::session::email::STARTED_BY_KEY;
 use holdfast_domain::session::event::{Actor, Reopened, SessionInit, StartOnChannel};
 use holdfast_domain::session::input::Act;
 use holdfast_shard_api::Summary;
@@ -19,14 +19,15 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::reach::{self, Via};
-use super::{resolved, service};
-use crate::acts::email::{EmailForm, OrEmail, Route};
-use crate::policy::{ApiState, Caller, Key, ListedConversation, Permission, Session, ThreadEnd};
+use super::{not_listed_error, service};
+use crate::acts::email::{EmailForm, EmailRoute, JsonOrEmail};
+use crate::policy::{
+    ApiState, Caller, FollowUpPermit, IdempotencyHeader, Permission, SessionPath, ThreadEnd,
+};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::routes::staff::sessions::compose::EmailThread;
-use crate::routes::staff::sessions::start::{Request, Started, located};
+use crate::routes::staff::sessions::compose::ThreadChoice;
+use crate::routes::staff::sessions::start::{StartOutcome, StartRequest, error_with_session};
 
-/// The attributes and userdata keys that hold an email address.
 const EMAIL_KEYS: [&str; 4] = ["email", "mail", "customer.email", "customer.mail"];
 
 pub(super) fn routes() -> Routes {
@@ -66,20 +67,20 @@ struct FollowUpReplied {
 async fn reply_to_follow_up(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
-    key: Key,
-    body: OrEmail<FollowUpReply>,
+    SessionPath(session): SessionPath,
+    key: IdempotencyHeader,
+    body: JsonOrEmail<FollowUpReply>,
 ) -> Result<Response, Problem> {
-    let listed = caller.listed(session).await?;
+    let listed = caller.follow_up_permit(session).await?;
     let center = state.center();
     let request = prepare(&state, &caller, listed.summary(), &key, body).await?;
-    if request.silent_tags.is_some() {
+    if request.reopened_tags.is_some() {
         return Err(Problem::malformed("text", "A reply needs `text` or `template`."));
     }
     let work = Box::pin(reply(&center, &caller, &listed, &request));
-    state.audit_change(caller.event("follow_up_reply").object(session), work).await.or_else(|problem| {
+    state.audit_change(caller.audit_event("follow_up_reply").object(session), work).await.or_else(|problem| {
         if problem.code == Code::FollowUpResolved {
-            Ok(resolved(&listed.summary().head))
+            Ok(not_listed_error(&listed.summary().head))
         } else {
             Err(problem)
         }
@@ -98,14 +99,14 @@ async fn reply_to_follow_up(
 async fn reopen_record(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
-    key: Key,
-    body: OrEmail<FollowUpReply>,
+    SessionPath(session): SessionPath,
+    key: IdempotencyHeader,
+    body: JsonOrEmail<FollowUpReply>,
 ) -> Result<Response, Problem> {
     // An agent who may reply to a follow-up may also take it without a message.
-    let (closed, denial) = match caller.reopenable(session).await {
+    let (closed, denial) = match caller.reopen_permit(session).await {
         Err(denial) if matches!(denial.code, Code::NotAllowed | Code::NotInSession | Code::NoSession) => {
-            match caller.listed(session).await {
+            match caller.follow_up_permit(session).await {
                 Ok(listed) => (listed, Some(denial)),
                 Err(_) => return Err(denial),
             }
@@ -116,64 +117,72 @@ async fn reopen_record(
     let mut request = prepare(&state, &caller, closed.summary(), &key, body).await?;
     if let Some(denial) = denial {
         let work = Box::pin(reply(&center, &caller, &closed, &request));
-        let result = state.audit_change(caller.event("record_reopen").object(session), work).await;
+        let result = state.audit_change(caller.audit_event("record_reopen").object(session), work).await;
         return result
             .map_err(|problem| if problem.code == Code::FollowUpResolved { denial } else { problem });
     }
     let end = closed.thread_end().await?;
     if let Some(target) = closed.merge_target(&end).await? {
         let detail = "This conversation was merged into another one, which continues it.";
-        return Ok(located(target, Problem { detail: detail.into(), ..Code::SessionOpen.into() }));
+        return Ok(error_with_session(target, Problem { detail: detail.into(), ..Code::SessionOpen.into() }));
     }
     if end.last.head.id == session {
-        request.waiting_since = request.waiting_since.or(closed.dismissed_wait().await?);
+        request.waiting_since = request.waiting_since.or(closed.dismissed_wait_start().await?);
     }
     let work = Box::pin(continue_thread(&center, &caller, &closed, &end, &request));
-    state.audit_change(caller.event("record_reopen").object(session), work).await
+    state.audit_change(caller.audit_event("record_reopen").object(session), work).await
 }
 
 async fn prepare<'a>(
     state: &'a Arc<ApiState>,
     caller: &Caller,
     summary: &Summary,
-    key: &Key,
-    body: OrEmail<FollowUpReply>,
-) -> Result<Request<'a>, Problem> {
+    key: &IdempotencyHeader,
+    body: JsonOrEmail<FollowUpReply>,
+) -> Result<StartRequest<'a>, Problem> {
     if caller.rights().account().is_none() {
         let detail = "A reply is assigned to its sender, so an API key cannot send one.";
         return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
     }
-    let principal = caller.acting(Permission::Write)?;
-    let id = key.id(state, None)?;
+    let principal = caller.acting_principal(Permission::Write)?;
+    let id = key.message_id(state, None)?;
     let (body, outgoing) = match body {
-        OrEmail::Json(body) => (body, None),
-        OrEmail::Email(email) => {
+        JsonOrEmail::Json(body) => (body, None),
+        JsonOrEmail::Email(email) => {
             let body = FollowUpReply { text: Some(email.text()), template: None, values: None };
-            (body, Some(email.prepare(caller, Route::Reopen, summary.head.channel.as_deref()).await?))
+            (body, Some(email.prepare(caller, EmailRoute::Reopen, summary.head.channel.as_deref()).await?))
         }
     };
     let silent_tags = (body.text.is_none() && body.template.is_none()).then(|| summary.head.tags.clone());
     let start = first_message(&state.center(), caller, summary, body)?;
-    let waiting_since = summary.head.follow_up_wait();
+    let waiting_since = summary.head.follow_up_waiting_since();
     let may_be_retry = key.0.is_some();
-    let mut request =
-        Request { state, principal, id, may_be_retry, start, waiting_since, silent_tags, files: None };
-    outgoing.into_iter().for_each(|outgoing| request.send_as(outgoing));
+    let mut request = StartRequest {
+        state,
+        principal,
+        id,
+        may_be_retry,
+        start,
+        waiting_since,
+        reopened_tags: silent_tags,
+        files: None,
+    };
+    outgoing.into_iter().for_each(|outgoing| request.set_email(outgoing));
     Ok(request)
 }
 
 async fn reply(
     center: &Center,
     caller: &Caller,
-    listed: &ListedConversation<'_>,
-    request: &Request<'_>,
+    listed: &FollowUpPermit<'_>,
+    request: &StartRequest<'_>,
 ) -> Result<Response, Problem> {
     match listed.summary().head.follow_up.as_ref().map(|entry| (entry.is_open, entry.replied_in)) {
         Some((true, _)) => {
             continue_thread(center, caller, listed, &listed.thread_end().await?, request).await
         }
         Some((false, Some(session))) => {
-            let started = request.find_in(session).await?.ok_or(Code::FollowUpResolved)?;
+            let started = request.earlier_outcome(session).await?.ok_or(Code::FollowUpResolved)?;
             Ok(response(center, caller, listed.summary(), &started))
         }
         Some((false, None)) | None => Err(Code::FollowUpResolved.into()),
@@ -183,38 +192,39 @@ async fn reply(
 async fn continue_thread(
     center: &Center,
     caller: &Caller,
-    listed: &ListedConversation<'_>,
+    listed: &FollowUpPermit<'_>,
     end: &ThreadEnd,
-    request: &Request<'_>,
+    request: &StartRequest<'_>,
 ) -> Result<Response, Problem> {
     let mut request = request.clone();
     if let Some(agent) = listed.started_by(end).await? {
-        request.start.init.data.insert(STARTED_BY.to_owned(), agent.0);
+        request.start.init.data.insert(STARTED_BY_KEY.to_owned(), agent.0);
     }
     if end.last.head.id == listed.summary().head.id {
         request.start.init.data.extend(listed.reopening_data().await?);
     }
     let started = start_next(center, caller, end, &request).await?;
-    if let Started::New(session, _) = started {
-        listed.replied(end.last.head.id, session).await?;
+    if let StartOutcome::New(session, _) = started {
+        listed.mark_replied(end.last.head.id, session).await?;
     }
     Ok(response(center, caller, listed.summary(), &started))
 }
 
-fn response(center: &Center, caller: &Caller, summary: &Summary, started: &Started) -> Response {
+fn response(center: &Center, caller: &Caller, summary: &Summary, started: &StartOutcome) -> Response {
     match started {
-        Started::New(session, receipt) => {
+        StartOutcome::New(session, receipt) => {
             let via = if summary.head.channel.is_some() {
                 Via::Channel
             } else {
                 reach::on_web(center, caller, summary).0
             };
-            let replied = FollowUpReplied { session: session.to_string(), via, repeated: receipt.repeated };
+            let replied =
+                FollowUpReplied { session: session.to_string(), via, repeated: receipt.is_duplicate };
             (StatusCode::CREATED, Json(replied)).into_response()
         }
-        Started::Open(session) => {
+        StartOutcome::AlreadyOpen(session) => {
             let detail = "The customer or a colleague has continued this thread in an open conversation.";
-            located(*session, Problem { detail: detail.into(), ..Code::SessionOpen.into() })
+            error_with_session(*session, Problem { detail: detail.into(), ..Code::SessionOpen.into() })
         }
     }
 }
@@ -222,23 +232,23 @@ fn response(center: &Center, caller: &Caller, summary: &Summary, started: &Start
 async fn start_next(
     center: &Center,
     caller: &Caller,
-    ThreadEnd { last, next }: &ThreadEnd,
-    request: &Request<'_>,
-) -> Result<Started, Problem> {
+    ThreadEnd { last, next_id: next }: &ThreadEnd,
+    request: &StartRequest<'_>,
+) -> Result<StartOutcome, Problem> {
     let head = &last.head;
     if let Some((name, state)) = head.channel.as_deref().zip(last.staffing.channel.as_deref()) {
         let channel = center.configured_channel(name).ok_or(Code::NoChannel)?;
         let inbox = caller.inbox(&request.start.init.unit)?;
-        let thread = EmailThread { topic: head.topic().map(str::to_owned), forward: None };
-        return request.on_channel(inbox, (name, channel), &state.address, &thread).await;
+        let thread = ThreadChoice { topic: head.topic().map(str::to_owned), forward: None };
+        return request.start_on_channel(inbox, name, channel, &state.reply_address, &thread).await;
     }
     if request.may_be_retry
-        && let Some(started) = request.find_in(head.id).await?
+        && let Some(started) = request.earlier_outcome(head.id).await?
     {
         return Ok(started);
     }
-    if head.ended.is_none() {
-        return Ok(Started::Open(head.id));
+    if head.closed_at.is_none() {
+        return Ok(StartOutcome::AlreadyOpen(head.id));
     }
     let reopened = Reopened { last_agent: None, ..head.continuation() };
     caller.inbox(&request.start.init.unit)?;
@@ -252,27 +262,27 @@ fn first_message(
     listed: &Summary,
     body: FollowUpReply,
 ) -> Result<StartOnChannel, Problem> {
-    let rich = messaging::template(body.template, body.values, body.text.is_some())?;
+    let rich = messaging::parse_template(body.template, body.values, body.text.is_some())?;
     let head = &listed.head;
     let missing = if head.channel.is_some() { Code::NoChannel } else { Code::NoService };
-    let service = service::for_reply(center, caller, head).ok_or(missing)?;
+    let service = service::reply_service(center, caller, head).ok_or(missing)?;
     let customer = listed.recipient.as_ref().ok_or(Code::NoSession)?;
     let inherit = |values: &BTreeMap<String, String>, prefix: &str| -> BTreeMap<String, String> {
         let is_inherited = |key: &str| {
             key.starts_with(prefix)
-                && !signed::is_key(key)
-                && key != holdfast_domain::session::WRONG_ADDRESS
-                && (customer.has_email || !EMAIL_KEYS.contains(&key))
+                && !signed::is_signed_key(key)
+                && key != holdfast_domain::session::REMOVED_EMAIL_KEY
+                && (customer.has_usable_email || !EMAIL_KEYS.contains(&key))
         };
         values.clone().into_iter().filter(|(key, _)| is_inherited(key)).collect()
     };
     let init = Box::new(SessionInit {
         service: service.to_owned(),
         unit: center.services.get(service).ok_or(Code::NoService)?.unit.clone(),
-        config: center.version,
-        contact: inherit(&head.contact, ""),
+        config_version: center.version,
+        contact_attributes: inherit(&head.contact_attributes, ""),
         // In another service, the same subject may be another person.
-        identity: head.identity.clone().filter(|_| service == head.service),
+        signed_subject: head.signed_subject.clone().filter(|_| service == head.service),
         creator: Actor::System,
         data: inherit(&listed.data, "customer."),
         reopened: None,
@@ -281,7 +291,15 @@ fn first_message(
     });
     let nick = if customer.nick.trim().is_empty() { "Customer".to_owned() } else { customer.nick.clone() };
     let text = body.text.unwrap_or_default();
-    let start = StartOnChannel { init, nick, text, rich, reservation: None, is_follow_up: true, email: None };
+    let start = StartOnChannel {
+        init,
+        customer_nick: nick,
+        text,
+        rich,
+        reservation: None,
+        is_follow_up: true,
+        email: None,
+    };
     Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;
     Ok(start)
 }

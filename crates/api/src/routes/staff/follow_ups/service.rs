@@ -11,14 +11,17 @@ use holdfast_shard_api::parking::Paging;
 
 use crate::policy::Caller;
 
-/// The service in which the caller's reply starts.
-pub(super) fn for_reply<'a>(center: &'a Center, caller: &Caller, head: &'a Head) -> Option<&'a str> {
-    select(center, head, |unit| unit == head.unit || caller.inbox(unit).is_ok())
+pub(super) fn reply_service<'a>(center: &'a Center, caller: &Caller, head: &'a Head) -> Option<&'a str> {
+    select_service(center, head, |unit| unit == head.unit || caller.inbox(unit).is_ok())
 }
 
 /// The conversation's or its channel's service. If that is gone or its unit is not allowed, the most similar
 /// service of the unit that lists the conversation takes its place.
-fn select<'a>(center: &'a Center, head: &'a Head, is_allowed: impl Fn(&str) -> bool) -> Option<&'a str> {
+fn select_service<'a>(
+    center: &'a Center,
+    head: &'a Head,
+    is_allowed: impl Fn(&str) -> bool,
+) -> Option<&'a str> {
     let own = own_service(center, head)?;
     if unit_of(center, own).is_some_and(is_allowed) {
         return Some(own);
@@ -60,11 +63,14 @@ pub(crate) async fn config_warnings(router: &dyn StaffRouter, new: &Center) -> V
         if !loses_service_or_channel(unit, &old, new) {
             continue;
         }
-        let page =
-            router.follow_ups(vec![unit.clone()], Paging { limit: limits::RECORDS_PAGE, cursor: None }).await;
+        let page = router
+            .follow_ups(vec![unit.clone()], Paging { limit: limits::RECORDS_PER_PAGE, cursor: None })
+            .await;
         let mut counts = BTreeMap::<_, u32>::new();
         for (_, head) in page.iter().flat_map(|page| &page.heads) {
-            consequence(&old, new, head).into_iter().for_each(|found| *counts.entry(found).or_default() += 1);
+            effect_on_reply(&old, new, head)
+                .into_iter()
+                .for_each(|found| *counts.entry(found).or_default() += 1);
         }
         warnings.extend(counts.into_iter().map(|((path, consequence), count)| {
             let message =
@@ -81,8 +87,8 @@ pub(crate) async fn config_warnings(router: &dyn StaffRouter, new: &Center) -> V
 }
 
 /// The key of the conversation's service or channel, and what changes for a reply.
-fn consequence(old: &Center, new: &Center, head: &Head) -> Option<(String, String)> {
-    let [before, after] = [old, new].map(|center| select(center, head, |unit| unit == head.unit));
+fn effect_on_reply(old: &Center, new: &Center, head: &Head) -> Option<(String, String)> {
+    let [before, after] = [old, new].map(|center| select_service(center, head, |unit| unit == head.unit));
     let consequence = match after {
         _ if after == before => return None,
         Some(service) => format!("that unit's replies will use the service `{service}`"),

@@ -18,12 +18,11 @@ use utoipa::ToSchema;
 
 use super::problem;
 use crate::http::Params;
-use crate::http::limiter::EXPORTS;
+use crate::http::limiter::EXPORT_LIMITER;
 use crate::policy::{ArticleEditor, Caller};
 use crate::resource::{Binary, Routes, SharedState, handlers};
 
-/// Versions in one page.
-const VERSIONS_PAGE: usize = 20;
+const VERSIONS_PER_PAGE: usize = 20;
 
 pub(super) fn routes() -> Routes {
     handlers![list_articles, get_article, export_articles, list_article_versions]
@@ -112,9 +111,9 @@ enum ArticleSearchState {
     responses((status = 200, body = ArticleList), (status = 403, description = "not_allowed")))]
 async fn list_articles(state: SharedState, caller: Caller) -> Result<Json<ArticleList>, Problem> {
     let editor = caller.article_editor()?;
-    let catalog = editor.knowledge.latest().await.map_err(problem)?;
+    let catalog = editor.knowledge.latest_catalog().await.map_err(problem)?;
     let center = state.center();
-    let pass = editor.knowledge.pass();
+    let pass = editor.knowledge.last_pass();
     let last_failure = || {
         let name = center.knowledge.as_ref()?.embeddings.as_ref()?;
         let health = editor.knowledge.outbound.health().snapshot().remove(&Kind::Model)?.remove(name)?;
@@ -146,9 +145,9 @@ async fn list_articles(state: SharedState, caller: Caller) -> Result<Json<Articl
 
 /// A version, or else the active one.
 pub(super) async fn catalog(editor: &ArticleEditor, version: Option<u64>) -> Result<Arc<Catalog>, Problem> {
-    let latest = editor.knowledge.latest().await.map_err(problem)?;
+    let latest = editor.knowledge.latest_catalog().await.map_err(problem)?;
     let Some(version) = version.filter(|version| *version != latest.version) else { return Ok(latest) };
-    let found = editor.knowledge.version(version).await.map_err(problem)?;
+    let found = editor.knowledge.catalog_at(version).await.map_err(problem)?;
     found.map(Arc::new).ok_or_else(|| Problem::field(Code::NotFound, "version", "There is no such version."))
 }
 
@@ -189,7 +188,7 @@ async fn get_article(
 async fn export_articles(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let editor = caller.article_editor()?;
     let version = params.number::<u64>("version")?;
-    let turn = EXPORTS.admit(&*state.runtime).await?;
+    let turn = EXPORT_LIMITER.admit(&*state.runtime).await?;
     let catalog = catalog(&editor, version).await?;
     let headers = [
         (header::CONTENT_TYPE, "application/x-ndjson".to_owned()),
@@ -242,7 +241,7 @@ async fn list_article_versions(caller: Caller, params: Params) -> Result<Json<Ar
     let before = params.number::<u64>("before")?.unwrap_or(u64::MAX);
     let next = catalog(&editor, None).await?.version + 1;
     let mut versions = Vec::new();
-    for version in (1..before.min(next)).rev().take(VERSIONS_PAGE) {
+    for version in (1..before.min(next)).rev().take(VERSIONS_PER_PAGE) {
         let manifest = editor.knowledge.manifest(version).await.map_err(problem)?;
         versions.push(ArticleVersion { version, at: Moment(Time(manifest.time)), author: manifest.author });
     }

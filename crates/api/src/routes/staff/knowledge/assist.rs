@@ -14,7 +14,7 @@ use holdfast_config::center::{Center, Service};
 use holdfast_integrations::bots::knowledge::texts_of;
 use holdfast_integrations::knowledge::Knowledge;
 use holdfast_integrations::knowledge::assist::{ModelMasks, Transcript, translate};
-use holdfast_integrations::knowledge::search::Search;
+use holdfast_integrations::knowledge::search::SearchOptions;
 use holdfast_integrations::model::{Client, Feature};
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::{Hit, Scope};
@@ -23,13 +23,12 @@ use utoipa::ToSchema;
 
 use super::problem;
 use crate::http::{Body, meter};
-use crate::policy::{ApiState, Caller, Permission, Session, SessionPermit};
+use crate::policy::{ApiState, Caller, Permission, SessionPath, SessionPermit};
 use crate::resource::{Routes, handlers};
 use crate::routes::RouteState;
 
 /// Assist requests per minute, for each caller on each node.
-const PER_MINUTE: NonZeroU32 = NonZeroU32::new(120).expect("it is not zero");
-/// The most articles in a response.
+const REQUESTS_PER_MINUTE: NonZeroU32 = NonZeroU32::new(120).expect("it is not zero");
 const ARTICLES_MAX: usize = 10;
 
 pub(super) fn routes() -> Routes {
@@ -41,12 +40,12 @@ pub struct AssistLimit(DefaultKeyedRateLimiter<String>);
 
 impl Default for AssistLimit {
     fn default() -> Self {
-        Self(RateLimiter::keyed(Quota::per_minute(PER_MINUTE)))
+        Self(RateLimiter::keyed(Quota::per_minute(REQUESTS_PER_MINUTE)))
     }
 }
 
 /// A conversation that the caller may read, and whose service has `assist`.
-struct Assisted {
+struct AssistedSession {
     conversation: SessionPermit,
     knowledge: Arc<Knowledge>,
     center: Arc<Center>,
@@ -55,32 +54,32 @@ struct Assisted {
     reads_internal: bool,
 }
 
-impl FromRequestParts<Arc<ApiState>> for Assisted {
+impl FromRequestParts<Arc<ApiState>> for AssistedSession {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &Arc<ApiState>) -> Result<Self, Problem> {
         let caller = Caller::from_request_parts(parts, state).await?;
-        let Session(session) = Session::from_request_parts(parts, state).await?;
-        let conversation = caller.conversation(session).await?;
+        let SessionPath(session) = SessionPath::from_request_parts(parts, state).await?;
+        let conversation = caller.session_permit(session).await?;
         let center = state.center();
         caller.rights().require(Permission::UseAssist)?;
         let unit = &conversation.summary().head.unit;
         let reads_internal = caller.rights().covers(Permission::ReadInternal, unit, false);
         let service = center.services.get(&conversation.summary().head.service);
         let service: &Service = service.filter(|service| service.assist).ok_or(Code::AssistOff)?;
-        if let Err(until) = RouteState::of(state).assist_limit.0.check_key(&caller.name()) {
-            meter::shed("assist");
+        if let Err(until) = RouteState::get_or_init(state).assist_limit.0.check_key(&caller.audit_name()) {
+            meter::count_shed("assist");
             let wait = until.wait_time_from(DefaultClock::default().now());
             return Err(Problem::retry_after(Code::TooFast, wait.as_millis() as u64));
         }
-        let masks = ModelMasks::of(&center, service);
+        let masks = ModelMasks::for_service(&center, service);
         let model = service.assist_model.clone();
         let knowledge = state.knowledge.get().ok_or(Code::Closing)?.clone();
         Ok(Self { conversation, knowledge, center, masks, model, reads_internal })
     }
 }
 
-impl Assisted {
+impl AssistedSession {
     fn customer_language(&self) -> &str {
         self.conversation.summary().language()
     }
@@ -92,17 +91,20 @@ impl Assisted {
     }
 
     fn client(&self, feature: Feature) -> Result<Client, Code> {
-        self.knowledge.outbound.model(&self.center, self.model.as_ref(), feature).ok_or(Code::AssistOff)
+        self.knowledge
+            .outbound
+            .model_client(&self.center, self.model.as_ref(), feature)
+            .ok_or(Code::AssistOff)
     }
 
     async fn transcript(&self, client: &Client) -> Result<Transcript, Problem> {
-        self.conversation.for_model(&self.masks, client.model.context_chars as usize).await
+        self.conversation.transcript_for_model(&self.masks, client.model.context_chars as usize).await
     }
 }
 
 /// It becomes part of a prompt, and a customer can choose it, so it must be a code.
-fn language(typed: &str) -> Result<String, Problem> {
-    holdfast_text::language::tag(typed)
+fn language_code(typed: &str) -> Result<String, Problem> {
+    holdfast_text::language::normalize_tag(typed)
         .ok_or_else(|| Problem::malformed("language", "`language` must be a code such as de or pt-BR"))
 }
 
@@ -167,14 +169,14 @@ fn suggested(hit: &Hit) -> SuggestedArticle {
 #[utoipa::path(post, path = "/v1/sessions/{session}/assist/articles", tag = "knowledge", request_body = AssistQuery,
     responses((status = 200, body = SuggestedArticles), (status = 409, description = "assist_off")))]
 async fn suggest_articles(
-    assisted: Assisted,
+    assisted: AssistedSession,
     Body(body): Body<AssistQuery>,
 ) -> Result<Json<SuggestedArticles>, Problem> {
     check_text("query", &body.query)?;
-    let mut search = Search::new(Feature::Search, assisted.scope(assisted.reads_internal));
+    let mut search = SearchOptions::new(Feature::AgentSearch, assisted.scope(assisted.reads_internal));
     search.limit = body.limit.unwrap_or(search.limit).clamp(1, ARTICLES_MAX);
     let library = assisted.knowledge.library().await.map_err(problem)?;
-    let found = library.find(&search, &assisted.masks.hide(&body.query)).await.map_err(problem)?;
+    let found = library.find(&search, &assisted.masks.apply(&body.query)).await.map_err(problem)?;
     Ok(Json(SuggestedArticles { articles: found.hits.iter().map(suggested).collect() }))
 }
 
@@ -194,7 +196,7 @@ struct AssistDraft {
 #[utoipa::path(post, path = "/v1/sessions/{session}/assist/draft", tag = "knowledge",
     responses((status = 200, body = AssistDraft), (status = 409, description = "assist_off"),
         (status = 424, description = "model_failed")))]
-async fn draft_reply(assisted: Assisted) -> Result<Json<AssistDraft>, Problem> {
+async fn draft_reply(assisted: AssistedSession) -> Result<Json<AssistDraft>, Problem> {
     let client = assisted.client(Feature::Draft)?;
     let transcript = assisted.transcript(&client).await?;
     let library = assisted.knowledge.library().await.map_err(problem)?;
@@ -239,15 +241,15 @@ struct AssistSummary {
     responses((status = 200, body = AssistSummary), (status = 409, description = "assist_off"),
         (status = 424, description = "model_failed")))]
 async fn summarize_conversation(
-    assisted: Assisted,
+    assisted: AssistedSession,
     Body(body): Body<AssistSummaryOptions>,
 ) -> Result<Json<AssistSummary>, Problem> {
     let client = assisted.client(Feature::Summary)?;
-    let language = language(body.language.as_deref().unwrap_or("en"))?;
+    let language = language_code(body.language.as_deref().unwrap_or("en"))?;
     let transcript = assisted.transcript(&client).await?;
     let mut text = transcript.summarize(&client, &language).await.map_err(problem)?;
     text.truncate(text.floor_char_boundary(TEXT_BYTES / 4));
-    Ok(Json(AssistSummary { text, cut: transcript.is_cut }))
+    Ok(Json(AssistSummary { text, cut: transcript.is_truncated }))
 }
 
 /// A text and its language.
@@ -268,12 +270,12 @@ struct AssistTranslation {
     responses((status = 200, body = AssistTranslation), (status = 409, description = "assist_off"),
         (status = 424, description = "model_failed")))]
 async fn translate_text(
-    assisted: Assisted,
+    assisted: AssistedSession,
     Body(body): Body<AssistTranslation>,
 ) -> Result<Json<AssistTranslation>, Problem> {
     check_text("text", &body.text)?;
     let client = assisted.client(Feature::Translation)?;
-    let language = language(body.language.as_deref().unwrap_or(assisted.customer_language()))?;
+    let language = language_code(body.language.as_deref().unwrap_or(assisted.customer_language()))?;
     let text = translate(&client, &assisted.masks, &body.text, &language).await.map_err(problem)?;
     Ok(Json(AssistTranslation { text, language: Some(language) }))
 }

@@ -26,9 +26,8 @@ use crate::resource::{Routes, handlers};
 use crate::routes::admin::{DryRun, LargeBody};
 
 /// The largest import: its files in Base64, and their names.
-const IMPORT_BYTES: usize = import::BYTES_MAX / 3 * 4 + (1 << 20);
-/// The imports that a node parses at once.
-static IMPORTS: Semaphore = Semaphore::const_new(2);
+const IMPORT_BYTES_MAX: usize = import::IMPORT_BYTES_MAX / 3 * 4 + (1 << 20);
+static IMPORT_SLOTS: Semaphore = Semaphore::const_new(2);
 
 pub(super) fn routes() -> Routes {
     handlers![put_article, delete_article, import_articles, restore_articles]
@@ -119,14 +118,12 @@ impl FromRequestParts<Arc<ApiState>> for Edit {
     }
 }
 
-/// The articles that a change removes.
 enum Removal {
     Nothing,
     One(String),
     /// All that the caller may change and the request lacks.
-    Others,
-    /// Of those, the ones that belong only to these units.
-    OthersOf(Vec<String>),
+    Omitted,
+    OmittedInUnits(Vec<String>),
 }
 
 impl Edit {
@@ -136,14 +133,15 @@ impl Edit {
         let removes = move |article: &Article| match &removal {
             Removal::Nothing => false,
             Removal::One(id) => article.id == *id,
-            Removal::Others => editor.may_change(article),
-            Removal::OthersOf(units) => editor.may_change(article) && article.belongs_only_to(units),
+            Removal::Omitted => editor.may_change(article),
+            Removal::OmittedInUnits(units) => editor.may_change(article) && article.belongs_only_to(units),
         };
         let center = self.state.center();
         // Masking is slow, so the limits are checked first.
-        let prepare =
-            move || base.with(articles, removes).map(|next| (masked_ids(&center, &base, &next), next));
-        let prepared = self.state.blocking(prepare).await?;
+        let prepare = move || {
+            base.next_version(articles, removes).map(|next| (masked_article_ids(&center, &base, &next), next))
+        };
+        let prepared = self.state.run_blocking(prepare).await?;
         let (masked, next) = prepared.map_err(|error| unchanged(Code::TooLarge, "articles", &error))?;
         let changes: Vec<ArticleChange> = self
             .base
@@ -157,8 +155,8 @@ impl Edit {
         }
         let mut version = self.base.version;
         if !self.is_dry_run && !changes.is_empty() {
-            let event = self.caller.event("articles_change").detail(format!("on version {version}"));
-            let commit = self.editor.knowledge.commit(&self.base, next, self.caller.name());
+            let event = self.caller.audit_event("articles_change").detail(format!("on version {version}"));
+            let commit = self.editor.knowledge.commit(&self.base, next, self.caller.audit_name());
             self.state.audit_change(event, async { commit.await.map_err(problem) }).await?;
             version += 1;
         }
@@ -181,7 +179,7 @@ impl Edit {
             };
             if new.units.is_empty() {
                 new.units.clone_from(&old.units);
-            } else if !new.units.iter().any(|unit| old.is_for(unit)) {
+            } else if !new.units.iter().any(|unit| old.is_for_unit(unit)) {
                 let why = format!("another unit has an article `{}`; use another file name or `id`", new.id);
                 return Err(unchanged(Code::Malformed, "files", &why));
             }
@@ -204,7 +202,7 @@ impl Edit {
     }
 
     fn check(&self, change: Change<'_>, masked: &BTreeSet<String>) -> Result<ArticleChange, Problem> {
-        let [old, new] = change.sides();
+        let [old, new] = change.old_and_new();
         let center = self.state.center();
         let id = new.id.clone();
         let title = new.title.clone();
@@ -229,7 +227,7 @@ impl Edit {
             if center.level < 7 {
                 return Err(Code::LevelTooLow.into());
             }
-            if !center.services.get(name).is_some_and(|service| new.is_for(&service.unit)) {
+            if !center.services.get(name).is_some_and(|service| new.is_for_unit(&service.unit)) {
                 let why =
                     format!("the article `{id}` names the service `{name}`, which its units do not have");
                 return Err(unchanged(Code::Malformed, "services", &why));
@@ -241,13 +239,13 @@ impl Edit {
             change: kind,
             internal: new.internal,
             masked: masked.contains(&new.id),
-            fields: change.fields().into_iter().map(String::from).collect(),
+            fields: change.changed_fields().into_iter().map(String::from).collect(),
         })
     }
 }
 
 /// The new and changed public articles that a service would not send as they are written.
-fn masked_ids(center: &Center, base: &Catalog, next: &Catalog) -> BTreeSet<String> {
+fn masked_article_ids(center: &Center, base: &Catalog, next: &Catalog) -> BTreeSet<String> {
     let mut by_rules = BTreeMap::new();
     for service in center.services.values() {
         by_rules.entry(&service.masks).or_insert((service, BTreeSet::new())).1.insert(service.unit.as_str());
@@ -256,7 +254,7 @@ fn masked_ids(center: &Center, base: &Catalog, next: &Catalog) -> BTreeSet<Strin
     for (service, units) in by_rules.into_values() {
         let masks = center.masks_of(service);
         let changed = next.articles().filter(|it| !it.internal && base.get(&it.id) != Some(*it));
-        let sent = changed.filter(|it| units.iter().any(|unit| it.is_for(unit)));
+        let sent = changed.filter(|it| units.iter().any(|unit| it.is_for_unit(unit)));
         ids.extend(sent.filter(|it| !masks.matches(&it.text).is_empty()).map(|it| it.id.clone()));
     }
     ids
@@ -285,8 +283,9 @@ async fn put_article(
         let why = format!("the id must be lower-case words joined by hyphens, such as `{}`", article.id);
         return Err(unchanged(Code::Malformed, "id", &why));
     }
-    let warnings =
-        Vec::from_iter(article.screen().map(|it| ArticleWarning { source: id, message: it.to_string() }));
+    let warnings = Vec::from_iter(
+        article.enforce_public_rules().map(|it| ArticleWarning { source: id, message: it.to_string() }),
+    );
     Ok(Json(ArticleChanges { warnings, ..edit.apply(vec![article], Removal::Nothing).await? }))
 }
 
@@ -323,7 +322,7 @@ async fn restore_articles(
 ) -> Result<Json<ArticleChanges>, Problem> {
     let earlier = catalog(&edit.editor, Some(body.version)).await?;
     let articles = earlier.articles().filter(|article| edit.editor.may_change(article)).cloned().collect();
-    edit.apply(articles, Removal::Others).await.map(Json)
+    edit.apply(articles, Removal::Omitted).await.map(Json)
 }
 
 /// Files of up to 24 MiB in total.
@@ -363,9 +362,9 @@ impl ArticleImport {
         if !self.prune {
             Removal::Nothing
         } else if self.units.is_empty() || center.real_units().iter().all(|unit| self.units.contains(unit)) {
-            Removal::Others
+            Removal::Omitted
         } else {
-            Removal::OthersOf(self.units.clone())
+            Removal::OmittedInUnits(self.units.clone())
         }
     }
 
@@ -391,12 +390,13 @@ impl ArticleImport {
         (status = 413, description = "too_large"), (status = 422, description = "malformed_field")))]
 async fn import_articles(
     edit: Edit,
-    LargeBody(body): LargeBody<ArticleImport, IMPORT_BYTES>,
+    LargeBody(body): LargeBody<ArticleImport, IMPORT_BYTES_MAX>,
 ) -> Result<Json<ArticleChanges>, Problem> {
-    let permit = IMPORTS.try_acquire().map_err(|_| crate::http::meter::busy("turns", 2_000))?;
+    let permit =
+        IMPORT_SLOTS.try_acquire().map_err(|_| crate::http::meter::reject_as_busy("turns", 2_000))?;
     let removal = body.removal(&edit.state.center());
     let overwrites = body.overwrite;
-    let (read, _permit) = edit.state.blocking(move || (body.read(), permit)).await?;
+    let (read, _permit) = edit.state.run_blocking(move || (body.read(), permit)).await?;
     let (Imported { mut articles, skipped }, warnings, prune_limit) = read.map_err(|error| match error {
         ImportError::BaseUrl => unchanged(Code::Malformed, "base_url", &error),
         ImportError::TooLarge => unchanged(Code::TooLarge, "files", &error),
@@ -431,7 +431,7 @@ async fn import_articles(
         (status = 413, description = "too_large"), (status = 422, description = "malformed_field")))]
 async fn import_all_articles(
     edit: Edit,
-    body: LargeBody<ArticleImport, IMPORT_BYTES>,
+    body: LargeBody<ArticleImport, IMPORT_BYTES_MAX>,
 ) -> Result<Json<ArticleChanges>, Problem> {
     import_articles(edit, body).await
 }

@@ -26,7 +26,7 @@ pub(in crate::routes) fn problem(error: impl Into<Error>) -> Problem {
     match error {
         Error::Conflict => Code::VersionConflict.into(),
         Error::Request(error) => error.into(),
-        Error::Write(WriteError::Rejected(WriteRejection::Full)) => RequestError::Full.into(),
+        Error::Write(WriteError::Rejected(WriteRejection::Full)) => RequestError::StoreFull.into(),
         Error::Model(failure) => {
             let detail = format!("The model gave no usable result: {failure}.");
             Problem { detail: detail.into(), ..Code::ModelFailed.into() }

@@ -14,7 +14,7 @@ use futures_util::stream::{self, StreamExt as _};
 use holdfast_api_types::errors::Problem;
 use holdfast_api_types::responses::search::Snippet;
 use holdfast_api_types::responses::session::{RecordHead, Transcript};
-use holdfast_base::limits::PAGE_RECORDS;
+use holdfast_base::limits::RECORDS_PAGE_MAX_AND_DEFAULT;
 use holdfast_base::types::{AgentId, SessionId};
 use holdfast_config::center::Center;
 use holdfast_domain::session::RecordState;
@@ -22,25 +22,25 @@ use holdfast_history::record_pages::is_cursor;
 use holdfast_search::Hit;
 use holdfast_shard_api::{RecordPage, RecordQuery};
 use holdfast_store::contacts::HistoryCursor;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 
 use self::search::Criteria;
 use crate::http::Params;
 use crate::http::download::StreamError;
-use crate::http::params::{FLAG, ParamValue, choice};
+use crate::http::params::{BOOL_VALUES, ParamValue, choice};
 use crate::policy::records::changed;
 use crate::policy::records::list::RecordList;
 use crate::policy::search::params::{period, require_order};
-use crate::policy::search::{Coverage, PAGE as SEARCH_PAGE};
+use crate::policy::search::{Coverage, PAGE_SIZE_MAX_AND_DEFAULT as SEARCH_PAGE};
 pub use crate::policy::through as related_sessions;
 use crate::policy::through::through_session;
-use crate::policy::{ApiState, Caller, ListUse, Read, Records, Session};
+use crate::policy::{ApiState, Caller, ListPurpose, ReadKind, RecordScope, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::transcript as transcripts;
 use crate::transcript::csv;
 
 /// Values of the `state` filter. Session states are accepted too.
-const STATES: [(&str, &[RecordState]); 6] = [
+const STATE_FILTERS: [(&str, &[RecordState]); 6] = [
     ("new", &[RecordState::New]),
     ("open", &[RecordState::Open]),
     ("offline", &[RecordState::Offline]),
@@ -97,15 +97,17 @@ async fn list(state: SharedState, caller: Caller, params: Params) -> Result<Resp
     if changed::is_requested(&params) {
         require_order(query.from, query.to)?;
         changed::reject_combinations(&params)?;
-        let records = caller.records(&params, &query, ListUse::Changes).await?;
-        records.add_linked(&mut query, &params).await?;
+        let records = caller.record_scope(&params, &query, ListPurpose::Changes).await?;
+        records.add_linked_sessions(&mut query, &params).await?;
         return records.changes(&query, &params).await;
     }
     let criteria = Criteria::parse(&state.center(), caller.rights(), &params)?;
     let response = respond(&state.0, &caller, &params, query, criteria);
     match params.choice("format", &FORMATS) {
         Ok(Some(true)) => {
-            state.audit_change(caller.event("record_export").detail(caller.units().join(",")), response).await
+            state
+                .audit_change(caller.audit_event("record_export").detail(caller.units().join(",")), response)
+                .await
         }
         Ok(Some(false) | None) | Err(_) => response.await,
     }
@@ -118,30 +120,30 @@ async fn respond(
     mut query: RecordQuery,
     mut criteria: Criteria,
 ) -> Result<Response, Problem> {
-    let usage = if criteria.needs_index() { ListUse::Search } else { ListUse::List };
-    let records = caller.records(params, &query, usage).await?;
+    let usage = if criteria.needs_index() { ListPurpose::Search } else { ListPurpose::List };
+    let records = caller.record_scope(params, &query, usage).await?;
     require_order(query.from, query.to)?;
     let as_csv = params.choice("format", &FORMATS)?.unwrap_or(false);
     let records = if as_csv { records.for_export()? } else { records };
     // CSV has no total.
     criteria.is_bounded |= as_csv;
     let separator = params.choice("separator", &csv::SEPARATORS)?.unwrap_or(b',');
-    let bom = if params.choice("bom", &FLAG)? == Some(true) { csv::MARK } else { &[] };
+    let bom = if params.choice("bom", &BOOL_VALUES)? == Some(true) { csv::BYTE_ORDER_MARK } else { &[] };
     let is_paged = params.text("limit").or(params.text("cursor")).is_some();
-    let (max, default) = if criteria.has_text() { SEARCH_PAGE } else { PAGE_RECORDS };
+    let (max, default) = if criteria.has_text() { SEARCH_PAGE } else { RECORDS_PAGE_MAX_AND_DEFAULT };
     query.limit =
         params.number("limit")?.unwrap_or(if as_csv && !is_paged { max } else { default }).clamp(1, max);
     query.cursor = cursor(params, &criteria, records.is_by_contact());
     let mut list = List { state: Arc::clone(state), records, query, criteria };
-    let mut listed = list.first(params).await?;
-    let stamps = list.records.link(&mut listed.page).await?;
+    let mut listed = list.first_page(params).await?;
+    let stamps = list.records.link_contacts(&mut listed.page).await?;
     if as_csv {
         list.records.add_late_identifiers(&mut listed.page).await?;
     }
     Ok(match (as_csv, is_paged) {
         (false, _) => json_page(&listed, &stamps),
         (true, true) => csv_page(&listed.page, bom, separator),
-        (true, false) => csv_whole(list, listed.page, bom, separator),
+        (true, false) => stream_csv(list, listed.page, bom, separator),
     })
 }
 
@@ -159,25 +161,28 @@ fn cursor(params: &Params, criteria: &Criteria, by_contact: bool) -> Option<Stri
 
 /// The filters. They are not checked against the configuration: records outlive the agents and services in them.
 fn query(center: &Center, params: &Params) -> Result<RecordQuery, Problem> {
-    let named = |ParamValue { typed, .. }: &ParamValue| {
-        center.agent(typed).map_or_else(|| AgentId(fold(typed)), |(id, _)| id.clone())
+    let named = |ParamValue { literal: typed, .. }: &ParamValue| {
+        center.agent(typed).map_or_else(|| AgentId(fold_name(typed)), |(id, _)| id.clone())
     };
     // With `through`, released clients may send an empty `agent` for no filter.
     let has_agent = params.text("through").is_none() || params.text("agent").is_some();
-    let agent = params.given("agent").filter(|_| has_agent).map(named);
+    let agent = params.raw_value("agent").filter(|_| has_agent).map(named);
     let words = params.text("state").into_iter().flat_map(|words| words.split(','));
-    let states: Vec<_> = words.map(|word| choice("state", word, &STATES)).collect::<Result<_, _>>()?;
+    let states: Vec<_> = words.map(|word| choice("state", word, &STATE_FILTERS)).collect::<Result<_, _>>()?;
     let (from, to) = period(params)?;
     Ok(RecordQuery {
         from,
         to,
         agent,
-        service: params.given("service").map(|given| fold(&given.form)),
-        queue: params.words("queue").map(fold),
+        service: params.raw_value("service").map(|given| fold_name(&given.form_decoded)),
+        queue: params.form_text("queue").map(fold_name),
         disposition: params.text("disposition").map(str::to_owned),
         states: states.concat(),
-        contact: params.below("contact.").map(|(key, given)| (key.to_owned(), given.typed.clone())).collect(),
-        undelivered: params.text("undelivered").map(fold),
+        contact: params
+            .with_prefix("contact.")
+            .map(|(key, given)| (key.to_owned(), given.literal.clone()))
+            .collect(),
+        undelivered: params.text("undelivered").map(fold_name),
         ..RecordQuery::default()
     })
 }
@@ -185,27 +190,26 @@ fn query(center: &Center, params: &Params) -> Result<RecordQuery, Problem> {
 /// A list that is read page by page.
 struct List {
     state: Arc<ApiState>,
-    records: Records,
+    records: RecordScope,
     query: RecordQuery,
     criteria: Criteria,
 }
 
-/// A page of a list, with what a search adds to it.
-struct Listed {
+struct ListPage {
     page: RecordPage,
     snippets: BTreeMap<SessionId, Vec<Snippet>>,
     /// Set if the search index answered.
     coverage: Option<Coverage>,
 }
 
-impl From<RecordPage> for Listed {
+impl From<RecordPage> for ListPage {
     fn from(page: RecordPage) -> Self {
         Self { page, snippets: BTreeMap::new(), coverage: None }
     }
 }
 
 impl List {
-    async fn page(&self) -> Result<Listed, Problem> {
+    async fn page(&self) -> Result<ListPage, Problem> {
         if self.criteria.is_empty() {
             Ok(self.records.page(&self.query).await?.into())
         } else {
@@ -214,25 +218,26 @@ impl List {
     }
 
     /// The first page. The exact values decide what a `+` means, before contacts add their conversations.
-    async fn first(&mut self, params: &Params) -> Result<Listed, Problem> {
+    async fn first_page(&mut self, params: &Params) -> Result<ListPage, Problem> {
         let as_form = RecordQuery {
             contact: params
-                .below("contact.")
-                .map(|(key, given)| (key.replace('+', " "), given.form.clone()))
+                .with_prefix("contact.")
+                .map(|(key, given)| (key.replace('+', " "), given.form_decoded.clone()))
                 .collect(),
-            disposition: params.words("disposition").map(str::to_owned),
+            disposition: params.form_text("disposition").map(str::to_owned),
             ..self.query.clone()
         };
-        let exact = if as_form == self.query { None } else { Some(self.page_in_either_form(as_form).await?) };
-        self.records.add_linked(&mut self.query, params).await?;
-        match exact.filter(|_| self.query.linked.is_empty()) {
+        let exact =
+            if as_form == self.query { None } else { Some(self.page_with_plus_fallback(as_form).await?) };
+        self.records.add_linked_sessions(&mut self.query, params).await?;
+        match exact.filter(|_| self.query.linked_matches.is_empty()) {
             Some(listed) => Ok(listed),
             None => self.page().await,
         }
     }
 
     /// A `+` in a filter is literal; if no record matches, it is tried as a form-encoded space.
-    async fn page_in_either_form(&mut self, as_form: RecordQuery) -> Result<Listed, Problem> {
+    async fn page_with_plus_fallback(&mut self, as_form: RecordQuery) -> Result<ListPage, Problem> {
         let listed = self.page().await?;
         if !listed.page.heads.is_empty() {
             return Ok(listed);
@@ -250,13 +255,16 @@ impl List {
     async fn streamed_page(&self) -> Result<RecordPage, StreamError> {
         let failed = |problem: Problem| StreamError::from(problem.detail.into_owned());
         let mut page = self.page().await.map_err(failed)?.page;
-        self.records.link(&mut page).await.map_err(failed)?;
+        self.records.link_contacts(&mut page).await.map_err(failed)?;
         self.records.add_late_identifiers(&mut page).await.map_err(failed)?;
         Ok(page)
     }
 }
 
-fn json_page(Listed { page, snippets, coverage }: &Listed, stamps: &BTreeMap<SessionId, u128>) -> Response {
+fn json_page(
+    ListPage { page, snippets, coverage }: &ListPage,
+    stamps: &BTreeMap<SessionId, u128>,
+) -> Response {
     let records = page.heads.iter().map(|(id, head)| {
         let snippets = snippets.get(id).map(Vec::as_slice);
         RecordHead::new(*id, head).with_stamp(stamps.get(id).copied()).with_snippets(snippets)
@@ -288,7 +296,7 @@ fn csv_page(page: &RecordPage, bom: &[u8], separator: u8) -> Response {
 }
 
 /// Streams the whole list page by page. A failure aborts the body, which the client notices.
-fn csv_whole(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -> Response {
+fn stream_csv(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -> Response {
     let bom = stream::iter([Ok::<_, StreamError>(Bytes::from_static(bom))]);
     let pages = stream::try_unfold((list, Some(first), true), move |(mut list, next, is_first)| async move {
         let page = match (next, &list.query.cursor) {
@@ -307,9 +315,13 @@ fn csv_whole(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -
 #[utoipa::path(get, path = "/v1/records/{session}", tag = "records",
     params(("through" = Option<String>, Query)),
     responses((status = 200, body = RecordHead), (status = 404, description = "no_session")))]
-async fn show(caller: Caller, Session(session): Session, params: Params) -> Result<Response, Problem> {
-    let mut record = caller.record(session, through_session(&params)?, Read::Summary).await?;
-    let stamp = record.link().await?;
+async fn show(
+    caller: Caller,
+    SessionPath(session): SessionPath,
+    params: Params,
+) -> Result<Response, Problem> {
+    let mut record = caller.record_permit(session, through_session(&params)?, ReadKind::Summary).await?;
+    let stamp = record.apply_contact_link().await?;
     Ok(Json(RecordHead::new(session, &record.summary().head).with_stamp(stamp)).into_response())
 }
 
@@ -321,11 +333,12 @@ async fn transcript(
     state: SharedState,
 
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
     let format = transcripts::format(&headers, &params)?;
-    let reader = caller.record(session, through_session(&params)?, Read::Transcript).await?.reader();
-    transcripts::answer(state.0, reader, format).await
+    let reader =
+        caller.record_permit(session, through_session(&params)?, ReadKind::Transcript).await?.reader();
+    transcripts::respond(state.0, reader, format).await
 }

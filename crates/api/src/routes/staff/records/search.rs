@@ -7,30 +7,29 @@ use holdfast_base::types::SessionId;
 use holdfast_config::center::Center;
 use holdfast_domain::session::Head;
 use holdfast_domain::session::event::DeadlineKind;
-use holdfast_search::indexer::{Key, state_filter};
+use holdfast_search::indexer::{FilterKey, state_filter};
 use holdfast_search::{Filter, Hit, Query, Request};
 use holdfast_shard_api::{RecordPage, RecordQuery};
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{List, Listed};
+use super::{List, ListPage};
 use crate::http::Params;
 use crate::http::params::ParamValue;
 use crate::policy::records::by_contact::TextQuery;
-use crate::policy::search::params::{TAGS_MAX, is_bounded};
+use crate::policy::search::params::{TAGS_MAX, may_stop_counting};
 use crate::policy::search::run;
 use crate::policy::through::through_session;
-use crate::policy::{Caller, Read, Rights, Session};
+use crate::policy::{Caller, ReadKind, Rights, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 
-/// The channel of a conversation that has none.
-const WEB: &str = "web";
+const DEFAULT_CHANNEL: &str = "web";
 
 /// A value of the `missed_deadline` filter: its name, and the kind of deadline unless it is `none`.
-type Missed = (&'static str, Option<DeadlineKind>);
+type MissedDeadlineFilter = (&'static str, Option<DeadlineKind>);
 
-const MISSED: [Missed; 4] = [
+const MISSED: [MissedDeadlineFilter; 4] = [
     ("first", Some(DeadlineKind::FirstReply)),
     ("next", Some(DeadlineKind::NextReply)),
     ("idle", Some(DeadlineKind::Idle)),
@@ -47,24 +46,24 @@ pub(super) struct Criteria {
     channel: Option<String>,
     data: Vec<(String, ParamValue)>,
     tags: Vec<String>,
-    missed: Option<Missed>,
+    missed: Option<MissedDeadlineFilter>,
     pub(super) is_bounded: bool,
 }
 
 impl Criteria {
     pub(super) fn parse(center: &Center, rights: Rights<'_>, params: &Params) -> Result<Self, Problem> {
         let tags = params.all("tag").into_iter().flat_map(|tags| tags.split(','));
-        let tags: Vec<_> = tags.map(fold).filter(|tag| !tag.is_empty()).collect();
+        let tags: Vec<_> = tags.map(fold_name).filter(|tag| !tag.is_empty()).collect();
         if tags.len() > TAGS_MAX {
             let detail = format!("`tag` must name at most {TAGS_MAX} tags.");
             return Err(Problem::field(Code::MalformedQuery, "tag", detail));
         }
         Ok(Self {
             text: TextQuery::parse(center, rights, params)?,
-            channel: params.text("channel").map(fold),
-            data: params.below("data.").map(|(key, given)| (key.to_owned(), given.clone())).collect(),
+            channel: params.text("channel").map(fold_name),
+            data: params.with_prefix("data.").map(|(key, given)| (key.to_owned(), given.clone())).collect(),
             tags,
-            is_bounded: is_bounded(params)?,
+            is_bounded: may_stop_counting(params)?,
             missed: params.choice("missed_deadline", &MISSED.map(|missed| (missed.0, missed)))?,
         })
     }
@@ -82,34 +81,36 @@ impl Criteria {
     }
 
     /// Checks what a head can tell. It has no userdata, and only the number of missed deadlines.
-    fn admits(&self, head: &Head) -> bool {
-        self.channel.as_deref().is_none_or(|channel| channel == head.channel.as_deref().unwrap_or(WEB))
+    fn matches_head(&self, head: &Head) -> bool {
+        self.channel
+            .as_deref()
+            .is_none_or(|channel| channel == head.channel.as_deref().unwrap_or(DEFAULT_CHANNEL))
             && self.tags.iter().all(|tag| head.tags.contains(tag))
             && self.missed.is_none_or(|(_, kind)| kind.is_some() == (head.missed_deadlines > 0))
     }
 
     fn filters(&self, query: &RecordQuery) -> Vec<Filter> {
         let optional = [
-            (Key::Agent, query.agent.as_ref().map(|agent| agent.0.as_str())),
-            (Key::Service, query.service.as_deref()),
-            (Key::Queue, query.queue.as_deref()),
-            (Key::Disposition, query.disposition.as_deref()),
-            (Key::Undelivered, query.undelivered.as_deref()),
-            (Key::Channel, self.channel.as_deref()),
-            (Key::MissedDeadline, self.missed.map(|(name, _)| name)),
+            (FilterKey::Agent, query.agent.as_ref().map(|agent| agent.0.as_str())),
+            (FilterKey::Service, query.service.as_deref()),
+            (FilterKey::Queue, query.queue.as_deref()),
+            (FilterKey::Disposition, query.disposition.as_deref()),
+            (FilterKey::Undelivered, query.undelivered.as_deref()),
+            (FilterKey::Channel, self.channel.as_deref()),
+            (FilterKey::MissedDeadline, self.missed.map(|(name, _)| name)),
         ];
         let mut filters: Vec<_> =
-            optional.into_iter().filter_map(|(key, value)| Some(key.is(value?))).collect();
+            optional.into_iter().filter_map(|(key, value)| Some(key.equals(value?))).collect();
         for attribute @ (key, value) in &query.contact {
-            let linked = query.linked.get(attribute).into_iter().flatten();
+            let linked = query.linked_matches.get(attribute).into_iter().flatten();
             let granted = linked.map(|(_, session)| session.0).collect();
-            filters.push(Filter { granted, ..Key::Contact(key).is(value) });
+            filters.push(Filter { granted, ..FilterKey::Contact(key).equals(value) });
         }
-        filters.extend(self.tags.iter().map(|tag| Key::Tag.is(tag)));
+        filters.extend(self.tags.iter().map(|tag| FilterKey::Tag.equals(tag)));
         for (key, given) in &self.data {
             // A plus may be meant literally or as a space.
-            let mut filter = Key::Data(key).is(&given.typed);
-            filter.any_of.push(given.form.clone());
+            let mut filter = FilterKey::Userdata(key).equals(&given.literal);
+            filter.any_of.push(given.form_decoded.clone());
             filters.push(filter);
         }
         if !query.states.is_empty() {
@@ -122,7 +123,7 @@ impl Criteria {
 impl List {
     /// A page for criteria that are not empty. Tags and missed deadlines do not depend on the index: without a
     /// complete one, they filter the store's list. The cursor keeps later pages on the same source.
-    pub(super) async fn searched_page(&self) -> Result<Listed, Problem> {
+    pub(super) async fn searched_page(&self) -> Result<ListPage, Problem> {
         let after = self.query.cursor.as_deref().and_then(Hit::from_cursor);
         if self.criteria.needs_index() || after.is_some() {
             return self.indexed_page(after).await;
@@ -138,7 +139,7 @@ impl List {
         }
         let mut page = self.records.page(&self.query).await?;
         for (session, head) in std::mem::take(&mut page.heads) {
-            if self.criteria.admits(&head) && self.has_missed_the_kind(&head).await? {
+            if self.criteria.matches_head(&head) && self.has_missed_the_kind(&head).await? {
                 page.heads.push((session, head));
             }
         }
@@ -150,7 +151,7 @@ impl List {
         self.records.has_missed(head, kind).await
     }
 
-    async fn indexed_page(&self, after: Option<Hit>) -> Result<Listed, Problem> {
+    async fn indexed_page(&self, after: Option<Hit>) -> Result<ListPage, Problem> {
         let query = match &self.criteria.text {
             Some(text) => {
                 let _turn = self.state.indexes.admit(&*self.state.runtime).await?;
@@ -169,8 +170,9 @@ impl List {
             ..Request::default()
         };
         let search = self.records.search(request).await?;
-        let results = run(&self.state, search, |id| self.check(SessionId(id), query.as_ref())).await?;
-        let mut listed = Listed::from(RecordPage { heads: Vec::new(), cursor: results.cursor });
+        let results =
+            run(&self.state, search, |id| self.visible_match(SessionId(id), query.as_ref())).await?;
+        let mut listed = ListPage::from(RecordPage { heads: Vec::new(), cursor: results.cursor });
         listed.coverage = Some(results.coverage);
         for (head, snippets) in results.entries {
             listed.snippets.extend(snippets.map(|snippets| (head.id, snippets)));
@@ -180,18 +182,18 @@ impl List {
     }
 
     /// The head and snippets of a hit, if it still passes the filters and the caller can see a match.
-    async fn check(
+    async fn visible_match(
         &self,
         session: SessionId,
         searched: Option<&Query>,
     ) -> Result<Option<(Head, Option<Vec<Snippet>>)>, Problem> {
-        let head = self.records.hit(&self.query, session).await?;
-        let Some(head) = head.filter(|head| self.criteria.admits(head)) else { return Ok(None) };
+        let head = self.records.head_of_hit(&self.query, session).await?;
+        let Some(head) = head.filter(|head| self.criteria.matches_head(head)) else { return Ok(None) };
         let Some((text, searched)) = self.criteria.text.as_ref().zip(searched) else {
             return Ok(Some((head, None)));
         };
         let excerpts = self.records.excerpts(&head, text, searched).await?;
-        Ok(excerpts.map(|excerpts| (head, Some(Snippet::of_conversation(excerpts)))))
+        Ok(excerpts.map(|excerpts| (head, Some(Snippet::for_session(excerpts)))))
     }
 }
 
@@ -214,13 +216,13 @@ async fn list_matches(
     state: SharedState,
 
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
     params: Params,
 ) -> Result<Json<RecordMatches>, Problem> {
     let missing = || Problem::field(Code::MalformedQuery, "q", "`q` is required: the words to search for.");
     let query = TextQuery::parse(&state.center(), caller.rights(), &params)?.ok_or_else(missing)?;
-    let record = caller.record(session, through_session(&params)?, Read::Matches).await?;
+    let record = caller.record_permit(session, through_session(&params)?, ReadKind::Matches).await?;
     let _turn = state.indexes.admit(&*state.runtime).await?;
-    let found = record.matches(&query).await?.unwrap_or_default();
+    let found = record.excerpts(&query).await?.unwrap_or_default();
     Ok(Json(RecordMatches { seqs: found.matching, words: found.words }))
 }

@@ -10,7 +10,7 @@ use holdfast_base::limits::NAME_CHARS;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{apply, base, edits_all, malformed, may_read, not_own};
+use super::{activate_if_permitted, base_document, edits_all, malformed, may_read, not_own};
 use crate::http::{Body, Params};
 use crate::policy::{ApiState, Caller, Permission, Roster};
 use crate::resource::{Routes, SharedState, handlers};
@@ -81,7 +81,7 @@ async fn list_entries(
     caller: Caller,
 ) -> Result<Json<ResponseEntries>, Problem> {
     caller.rights().require(Permission::EditResponses)?;
-    let latest = state.responses.of(&roster.responses());
+    let latest = state.responses.get_or_parse(&roster.standard_responses());
     let entries =
         latest.1.iter().filter(|(_, response)| may_read(&caller, response)).map(|(name, response)| {
             ResponseEntry {
@@ -137,13 +137,13 @@ async fn change(
     body: Option<Editable>,
 ) -> Result<Json<NewVersion>, Problem> {
     caller.rights().require(Permission::EditResponses)?;
-    let name = params.words("name").unwrap_or_default();
+    let name = params.form_text("name").unwrap_or_default();
     if name.trim().is_empty() || name.chars().count() > NAME_CHARS {
         let detail = format!("The name of a response must have 1 to {NAME_CHARS} characters.");
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
-    let base = base(roster, headers).await?;
-    let latest = state.responses.of(&base);
+    let base = base_document(roster, headers).await?;
+    let latest = state.responses.get_or_parse(&base);
     if latest.1.get(name).is_some_and(|response| !may_read(caller, response)) {
         return Err(Problem { detail: not_own(name).into(), ..Code::NotAllowed.into() });
     }
@@ -162,5 +162,5 @@ async fn change(
         let prefix = format!("response.{name}: ");
         malformed(message.split_once(&prefix).map_or(message.as_str(), |(_, why)| why).to_owned())
     })?;
-    apply(state, roster, caller, &base, text, &new).await
+    activate_if_permitted(state, roster, caller, &base, text, &new).await
 }

@@ -14,7 +14,7 @@ use holdfast_api_types::responses::{NewVersion, Written};
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, SessionId};
 use holdfast_domain::session::event::Actor;
-use holdfast_shard_api::{ApplyError, Document};
+use holdfast_shard_api::{ApplyError, VersionedText};
 use holdfast_text::encoding;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -22,10 +22,11 @@ use utoipa::ToSchema;
 use crate::http::Params;
 use crate::policy::audit::outcome;
 use crate::policy::files::{self, NewFile};
-use crate::policy::{ApiState, Caller, Key, Permission, Reach, Roster, Session};
+use crate::policy::{ApiState, Caller, IdempotencyHeader, Permission, Reach, Roster, SessionPath};
 use crate::resource::{Binary, Routes, SharedState, handlers};
 use crate::responses::{
-    Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
+    Found, Responses, TemplateVars, find, read_change, read_stored, removal_warning, visible_text,
+    with_hidden,
 };
 
 pub(super) fn routes() -> Routes {
@@ -59,7 +60,7 @@ async fn list(
     caller: Caller,
     params: Params,
 ) -> Result<Response, Problem> {
-    let document = roster.responses();
+    let document = roster.standard_responses();
     let (session, channel) = (params.text("session"), params.text("channel"));
     if session.is_none() && channel.is_none() {
         caller.rights().require(Permission::EditResponses)?;
@@ -70,16 +71,16 @@ async fn list(
         let text = if edits_all(&caller) {
             document.text.to_string()
         } else {
-            let latest = state.responses.of(&document);
+            let latest = state.responses.get_or_parse(&document);
             visible_text(&document.text, &latest.1, caller.units()).ok_or(Code::Internal)?
         };
         return Ok((headers, text).into_response());
     }
     let session = session.map(|session| SessionId::parse(session).ok_or(Code::NoSession)).transpose()?;
-    let (max, default) = limits::PAGE_RESPONSES;
+    let (max, default) = limits::RESPONSES_PAGE_MAX_AND_DEFAULT;
     let limit = params.number("limit")?.unwrap_or(default).clamp(1, max);
     let conversation = match session {
-        Some(session) => Some(caller.conversation(session).await?),
+        Some(session) => Some(caller.session_permit(session).await?),
         None => None,
     };
     let center = state.center();
@@ -88,7 +89,7 @@ async fn list(
         _ => None,
     };
     let mut known = if let Some(conversation) = &conversation {
-        Known::of(conversation.summary(), nick.unwrap_or_default())
+        TemplateVars::for_session(conversation.summary(), nick.unwrap_or_default())
     } else {
         let channel = channel.and_then(|name| center.configured_channel(name)).ok_or(Code::NoChannel)?;
         let service = center.services.get(&channel.service);
@@ -97,18 +98,18 @@ async fn list(
         {
             return Err(Code::NoChannel.into());
         }
-        Known::of_first_message(channel.service.as_str(), nick.unwrap_or_default())
+        TemplateVars::for_first_message(channel.service.as_str(), nick.unwrap_or_default())
     };
     if let Some(language) = params.text("language") {
         let detail = "`language` must be a code such as `de` or `pt-BR`.";
-        known.language = holdfast_text::language::tag(language)
+        known.language = holdfast_text::language::normalize_tag(language)
             .ok_or_else(|| Problem::field(Code::MalformedQuery, "language", detail))?;
     }
-    let latest = state.responses.of(&document);
+    let latest = state.responses.get_or_parse(&document);
     let query = params.text("q").unwrap_or_default();
-    let listing = find(&latest.1, caller.units(), query, (&known, limit));
+    let listing = find(&latest.1, caller.units(), query, &known, limit);
     listing.failures.iter().for_each(|(name, error)| state.responses.report_failure(name, error));
-    Ok(Json(FoundResponses { version: latest.0, responses: listing.found }).into_response())
+    Ok(Json(FoundResponses { version: latest.0, responses: listing.matches }).into_response())
 }
 
 /// Replace the standard responses
@@ -129,10 +130,10 @@ async fn change(
     body: Body,
 ) -> Result<Json<NewVersion>, Problem> {
     caller.rights().require(Permission::EditResponses)?;
-    let base = base(&roster, &headers).await?;
+    let base = base_document(&roster, &headers).await?;
     let body = crate::http::buffer::read(body, limits::RESPONSES_BYTES).await?;
-    let mut text = encoding::text(&body).map_err(|why| malformed(why.to_string()))?;
-    let latest = state.responses.of(&base);
+    let mut text = encoding::decode(&body).map_err(|why| malformed(why.to_string()))?;
+    let latest = state.responses.get_or_parse(&base);
     let units = caller.units();
     let invalid = |findings: Vec<String>| malformed(findings.join("\n"));
     let mut new = read_change("responses", &text, &latest.1).map_err(invalid)?;
@@ -142,7 +143,7 @@ async fn change(
         text = with_hidden(&text, &base.text, &latest.1, units).ok_or(Code::Internal)?;
         new = read_stored(&text).map_err(invalid)?;
     }
-    let mut applied = apply(&state, &roster, &caller, &base, text, &new).await?;
+    let mut applied = activate_if_permitted(&state, &roster, &caller, &base, text, &new).await?;
     if warning.is_some() {
         tracing::warn!(
             version = applied.version,
@@ -155,18 +156,21 @@ async fn change(
 }
 
 /// The version in `If-Match`, which may be newer than the one that this node has loaded.
-pub(crate) async fn base(roster: &Roster, headers: &HeaderMap) -> Result<Arc<Document>, Problem> {
+pub(crate) async fn base_document(
+    roster: &Roster,
+    headers: &HeaderMap,
+) -> Result<Arc<VersionedText>, Problem> {
     let version = headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
     let version: u64 =
         version.and_then(|text| text.trim_matches('"').parse().ok()).ok_or(Code::IfMatchRequired)?;
-    let known = roster.responses();
+    let known = roster.standard_responses();
     if version == known.version {
         return Ok(known);
     }
     let is_later = (known.version..u64::MAX).contains(&version);
     let text = if is_later { roster.responses_text(version).await? } else { None };
     let text = text.ok_or_else(|| conflict(known.version))?;
-    Ok(Arc::new(Document { version, text: text.into() }))
+    Ok(Arc::new(VersionedText { version, text: text.into() }))
 }
 
 fn conflict(current: u64) -> Problem {
@@ -174,21 +178,21 @@ fn conflict(current: u64) -> Problem {
     Problem { detail: detail.into(), ..Code::VersionConflict.into() }
 }
 
-/// Activates a document if the caller may change every response in which it differs from `base`.
-async fn apply(
+async fn activate_if_permitted(
     state: &ApiState,
     roster: &Roster,
     caller: &Caller,
-    base: &Document,
+    base: &VersionedText,
     text: String,
     new: &Responses,
 ) -> Result<Json<NewVersion>, Problem> {
     if !edits_all(caller) {
-        check_ownership(caller.units(), &state.responses.of(base).1, new)?;
+        check_ownership(caller.units(), &state.responses.get_or_parse(base).1, new)?;
     }
     let base = base.version;
-    let change =
-        state.begin_change(caller.event("responses_change").detail(format!("on version {base}"))).await?;
+    let change = state
+        .begin_change(caller.audit_event("responses_change").detail(format!("on version {base}")))
+        .await?;
     let result = match roster.apply_responses(base, text).await {
         Ok(version) => Ok(Json(NewVersion { version, warnings: Vec::new() })),
         Err(ApplyError::Conflict { current }) => Err(conflict(current)),
@@ -212,18 +216,18 @@ async fn apply(
 async fn send_file(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
-    key: Key,
+    SessionPath(session): SessionPath,
+    key: IdempotencyHeader,
     params: Params,
 ) -> Result<Response, Problem> {
-    let principal = caller.acting(Permission::Write)?;
-    let (copy, name, bytes) = caller.response_file(params.words("response").ok_or(Code::NoFile)?).await?;
-    let body = Body::from_stream(files::store(&state)?.read(copy, (0, bytes)));
-    let id = key.id(&state, params.text("id"))?;
+    let principal = caller.acting_principal(Permission::Write)?;
+    let (copy, name, bytes) = caller.response_file(params.form_text("response").ok_or(Code::NoFile)?).await?;
+    let body = Body::from_stream(files::file_store(&state)?.read(copy, 0, bytes));
+    let id = key.message_id(&state, params.text("id"))?;
     let length = Some(bytes);
     let after = params.number("after")?;
     let file = NewFile { principal, session, id: id.clone(), after, name, audience: Audience::All, length };
-    let receipt = files::upload_as_asked(&state, file, &params, body).await?;
+    let receipt = files::upload_with_params(&state, file, &params, body).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
@@ -233,7 +237,7 @@ fn edits_all(caller: &Caller) -> bool {
 
 /// Admins read every response, and supervisors the shared ones and those of their units.
 fn may_read(caller: &Caller, response: &crate::responses::Response) -> bool {
-    edits_all(caller) || response.is_for(caller.units())
+    edits_all(caller) || response.is_usable_by(caller.units())
 }
 
 fn malformed(detail: String) -> Problem {
@@ -243,7 +247,7 @@ fn malformed(detail: String) -> Problem {
 /// Checks that every changed response belongs only to these units, and has a file that they already have.
 fn check_ownership(units: &[String], old: &Responses, new: &Responses) -> Result<(), Problem> {
     let reject = |detail: String| Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
-    let readable = old.values().filter(|response| response.is_for(units));
+    let readable = old.values().filter(|response| response.is_usable_by(units));
     let files: BTreeSet<String> =
         readable.filter_map(|response| Some(response.file.as_ref()?.1.to_string())).collect();
     let names: BTreeSet<&String> = old.keys().chain(new.keys()).collect();

@@ -17,7 +17,7 @@ use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use crate::http::Body;
-use crate::policy::{ApiState, Caller, Key, Permission, Session};
+use crate::policy::{ApiState, Caller, IdempotencyHeader, Permission, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 
 type Result<T = Response> = std::result::Result<T, Problem>;
@@ -51,8 +51,8 @@ struct ActionChoice<'a> {
 /// The list is empty for a caller without the permission to run actions.
 #[utoipa::path(get, path = "/v1/sessions/{session}/actions", tag = "work",
     responses((status = 200, body = ActionList)))]
-async fn list_actions(state: SharedState, caller: Caller, Session(session): Session) -> Result {
-    let conversation = caller.conversation(session).await?;
+async fn list_actions(state: SharedState, caller: Caller, SessionPath(session): SessionPath) -> Result {
+    let conversation = caller.session_permit(session).await?;
     let unit = &conversation.summary().head.unit;
     let center = state.center();
     let is_permitted = caller.rights().covers(Permission::RunActions, unit, true);
@@ -93,12 +93,12 @@ struct RunAction {
 async fn run_action(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
-    key: Key,
+    SessionPath(session): SessionPath,
+    key: IdempotencyHeader,
     Body(RunAction { id, action, arguments }): Body<RunAction>,
 ) -> Result {
     let command = ActionCommand::Run { action, arguments: Value::Object(arguments).to_string() };
-    submit(&state, &caller, session, (key, id), command).await
+    submit(&state, &caller, session, key, id, command).await
 }
 
 /// Approve an action that a bot has proposed
@@ -108,12 +108,12 @@ async fn run_action(
 async fn approve_action(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
     Proposal(proposal): Proposal,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<Bare>,
 ) -> Result {
-    submit(&state, &caller, session, (key, body.id), ActionCommand::Approve { proposal }).await
+    submit(&state, &caller, session, key, body.id, ActionCommand::Approve { proposal }).await
 }
 
 /// Decline an action that a bot has proposed
@@ -123,12 +123,12 @@ async fn approve_action(
 async fn decline_action(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
     Proposal(proposal): Proposal,
-    key: Key,
+    key: IdempotencyHeader,
     Body(body): Body<Bare>,
 ) -> Result {
-    submit(&state, &caller, session, (key, body.id), ActionCommand::Decline { proposal }).await
+    submit(&state, &caller, session, key, body.id, ActionCommand::Decline { proposal }).await
 }
 
 /// What a person found in the other system.
@@ -151,27 +151,27 @@ struct RecordActionOutcome {
 async fn record_action_outcome(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
     Proposal(proposal): Proposal,
-    key: Key,
+    key: IdempotencyHeader,
     Body(RecordActionOutcome { id, happened }): Body<RecordActionOutcome>,
 ) -> Result {
-    submit(&state, &caller, session, (key, id), ActionCommand::Resolve { proposal, happened }).await
+    submit(&state, &caller, session, key, id, ActionCommand::Resolve { proposal, happened }).await
 }
 
 async fn submit(
     state: &Arc<ApiState>,
     caller: &Caller,
     session: SessionId,
-    (key, id): (Key, Option<String>),
+    key: IdempotencyHeader,
+    id: Option<String>,
     command: ActionCommand,
 ) -> Result {
-    let id = key.id(state, id.as_deref())?;
-    let receipt = Box::pin(caller.command_action(session, id.clone(), command)).await?;
+    let id = key.message_id(state, id.as_deref())?;
+    let receipt = Box::pin(caller.submit_action_command(session, id.clone(), command)).await?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
-/// The proposal in the path.
 struct Proposal(Seq);
 
 impl<S: Send + Sync> FromRequestParts<S> for Proposal {

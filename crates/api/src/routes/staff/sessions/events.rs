@@ -7,7 +7,7 @@ use holdfast_api_types::frames::StreamPayload;
 use holdfast_api_types::responses::session::{PageJson, Transcript};
 
 use crate::http::Params;
-use crate::policy::{Caller, Read, Session};
+use crate::policy::{Caller, ReadKind, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::transcript as transcripts;
 
@@ -22,7 +22,7 @@ pub(super) fn routes() -> Routes {
     responses((status = 200, content((PageJson = "application/json"), (StreamPayload = "text/event-stream")))))]
 async fn events(
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
@@ -36,11 +36,11 @@ async fn events(
 async fn transcript(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
     let format = transcripts::format(&headers, &params)?;
-    let reader = caller.record(session, None, Read::Transcript).await?.reader();
-    transcripts::answer(state.0, reader, format).await
+    let reader = caller.record_permit(session, None, ReadKind::Transcript).await?.reader();
+    transcripts::respond(state.0, reader, format).await
 }

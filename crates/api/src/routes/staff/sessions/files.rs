@@ -10,7 +10,7 @@ use holdfast_api_types::responses::Written;
 use crate::http::Params;
 use crate::policy::files::{self, FileLimits, Link};
 use crate::policy::through::through_session;
-use crate::policy::{Caller, Event, Key, Permission, Session};
+use crate::policy::{Caller, IdempotencyHeader, Permission, SeqPath, SessionPath};
 use crate::resource::{Binary, Routes, SharedState, handlers};
 use crate::routes::customer::files::{download_route, receive_upload};
 
@@ -24,9 +24,9 @@ pub(super) fn routes() -> Routes {
 async fn limits(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
 ) -> Result<Json<FileLimits>, Problem> {
-    files::limits(&state, caller.conversation(session).await?.reader().principal, session).await.map(Json)
+    files::limits(&state, caller.session_permit(session).await?.reader().principal, session).await.map(Json)
 }
 
 /// Send a file
@@ -44,14 +44,14 @@ async fn limits(
 async fn upload(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
-    key: Key,
+    SessionPath(session): SessionPath,
+    key: IdempotencyHeader,
     params: Params,
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
-    let principal = caller.acting(Permission::Write)?;
-    receive_upload(&state, (principal, session), (&key, &params, &headers), body).await
+    let principal = caller.acting_principal(Permission::Write)?;
+    receive_upload(&state, principal, session, &key, &params, &headers, body).await
 }
 
 /// Get a file link, valid for five minutes
@@ -64,8 +64,8 @@ async fn upload(
         (status = 410, description = "file_gone")))]
 async fn link(
     caller: Caller,
-    Session(session): Session,
-    Event(seq): Event,
+    SessionPath(session): SessionPath,
+    SeqPath(seq): SeqPath,
     params: Params,
 ) -> Result<Json<Link>, Problem> {
     let through = through_session(&params)?;
@@ -81,14 +81,14 @@ async fn link(
 async fn remove(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
-    key: Key,
-    Event(seq): Event,
+    SessionPath(session): SessionPath,
+    key: IdempotencyHeader,
+    SeqPath(seq): SeqPath,
 ) -> Result<StatusCode, Problem> {
-    let principal = caller.acting(Permission::Write)?;
-    let id = key.id(&state, None)?;
-    let event = caller.event("file_delete").object(session);
-    let removed = files::remove(&state, principal, session, (seq, id)).await;
+    let principal = caller.acting_principal(Permission::Write)?;
+    let id = key.message_id(&state, None)?;
+    let event = caller.audit_event("file_delete").object(session);
+    let removed = files::remove(&state, principal, session, seq, id).await;
     state.audit_access(&event, removed.is_ok());
     removed.map(|()| StatusCode::NO_CONTENT)
 }

@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 
 use crate::http::Params;
 use crate::policy::through::through_session;
-use crate::policy::{Caller, Event, Session};
+use crate::policy::{Caller, SeqPath, SessionPath};
 use crate::resource::{Routes, handlers};
 
 pub(super) fn routes() -> Routes {
@@ -31,8 +31,8 @@ struct EmailHtml {
     responses((status = 200, body = EmailHtml), (status = 404, description = "no_message")))]
 async fn email_html(
     caller: Caller,
-    Session(session): Session,
-    Event(seq): Event,
+    SessionPath(session): SessionPath,
+    SeqPath(seq): SeqPath,
     params: Params,
 ) -> Result<Json<EmailHtml>, Problem> {
     let html = caller.email_html(session, seq, through_session(&params)?).await?;

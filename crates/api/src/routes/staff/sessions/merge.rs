@@ -9,7 +9,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use crate::http::Body;
-use crate::policy::{Caller, Key, MergeRequest, Session};
+use crate::policy::{Caller, IdempotencyHeader, MergeRequest, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
@@ -40,17 +40,17 @@ struct MergeSession {
 async fn merge_session(
     state: SharedState,
     caller: Caller,
-    Session(source): Session,
-    key: Key,
+    SessionPath(source): SessionPath,
+    key: IdempotencyHeader,
     Body(body): Body<MergeSession>,
 ) -> Result<Response, Problem> {
     let request = MergeRequest {
-        id: key.id(&state, body.id.as_deref())?,
+        id: key.message_id(&state, body.id.as_deref())?,
         source,
         target: SessionId::parse(&body.into)
             .ok_or_else(|| Problem::malformed("into", "`into` must be a session ID."))?,
-        after: Seq(body.after),
-        confirmed: body.confirm.unwrap_or_default(),
+        last_read_seq: Seq(body.after),
+        confirmed_addresses: body.confirm.unwrap_or_default(),
     };
     let receipt = caller.merge(&request).await?;
     Ok(Json(Written::new(&request.id, None, &receipt)).into_response())

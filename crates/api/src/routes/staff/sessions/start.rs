@@ -10,24 +10,23 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{MessageId, SessionId};
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::{Channel, ChannelKind};
-use holdfast_domain::contact::{ChannelAddress, InvalidIdentifier, Policy};
+use holdfast_domain::contact::{ChannelAddress, IdentifierPolicy, InvalidIdentifier};
 use holdfast_domain::session::Rejection;
-use holdfast_domain::session::email::REPLY_CC;
+use holdfast_domain::session::email::REPLY_CC_KEY;
 use holdfast_domain::session::event::{ChannelOrigin, Correction, Reopened, SessionInit, StartOnChannel};
 use holdfast_domain::session::input::{Act, ActRequest};
 use holdfast_shard_api::messaging::inbound::{ChannelInbox, ThreadState};
 use holdfast_shard_api::{Principal, Receipt, RequestError};
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use holdfast_text::phone;
 
-use super::compose::{self, EmailThread};
+use super::compose::{self, ThreadChoice};
 use super::invited;
-use crate::acts::email::{EmailRequest, Outgoing, Route};
+use crate::acts::email::{CheckedEmail, EmailRequest, EmailRoute};
 use crate::policy::files::email::EmailFiles;
-use crate::policy::{ApiState, Caller, Forwarded, Key, Permission};
+use crate::policy::{ApiState, Caller, ForwardContent, IdempotencyHeader, Permission};
 
-/// Whether the request has any field of a conversation on a channel.
-pub(super) const fn is_requested(body: &StaffCreate) -> bool {
+pub(super) const fn is_for_channel(body: &StaffCreate) -> bool {
     let StaffCreate { channel, to, text, template, values, subject, cc, forward, .. } = body;
     channel.is_some()
         || to.is_some()
@@ -43,43 +42,43 @@ pub(super) async fn on_channel(
     state: &Arc<ApiState>,
 
     caller: Caller,
-    key: &Key,
+    key: &IdempotencyHeader,
     mut body: StaffCreate,
     email: Option<EmailRequest>,
 ) -> Result<Response, Problem> {
-    let principal = caller.acting(Permission::Write)?;
+    let principal = caller.acting_principal(Permission::Write)?;
     let center = state.center();
     let name = required("channel", body.channel.clone())?;
     let (channel, unit) = find_channel(&center, &principal, &name)?;
-    let mut address = address(&center, channel, &required("to", body.to.clone())?)?;
+    let mut address = normalized_address(&center, channel, &required("to", body.to.clone())?)?;
     let outgoing = match email {
-        Some(email) => Some(email.prepare(&caller, Route::Start, Some(&name)).await?),
+        Some(email) => Some(email.prepare(&caller, EmailRoute::Start, Some(&name)).await?),
         None => None,
     };
-    let thread = compose::prepare(&caller, &center, &name, channel, &mut address, &mut body).await?;
+    let thread = compose::prepare_email(&caller, &center, &name, channel, &mut address, &mut body).await?;
     let start = parse(body, channel, unit, &principal)?;
-    let mut request = Request {
+    let mut request = StartRequest {
         state,
         principal,
-        id: key.id(state, None)?,
+        id: key.message_id(state, None)?,
         may_be_retry: key.0.is_some(),
         start,
         waiting_since: None,
-        silent_tags: None,
+        reopened_tags: None,
         files: None,
     };
     if let Some(mut outgoing) = outgoing {
         // The decision stores the Cc addresses without the Bcc.
-        request.start.init.data.remove(REPLY_CC);
-        outgoing.files.copied.extend(thread.forward.iter().flat_map(Forwarded::files));
-        request.send_as(outgoing);
+        request.start.init.data.remove(REPLY_CC_KEY);
+        outgoing.files.copied_files.extend(thread.forward.iter().flat_map(ForwardContent::files));
+        request.set_email(outgoing);
     }
-    let started = request.on_channel(caller.inbox(unit)?, (&name, channel), &address, &thread).await?;
-    if let (Started::New(session, _), Some(forward)) = (&started, &thread.forward)
+    let started = request.start_on_channel(caller.inbox(unit)?, &name, channel, &address, &thread).await?;
+    if let (StartOutcome::New(session, _), Some(forward)) = (&started, &thread.forward)
         && request.files.is_none()
         && let Err(problem) = forward.copy_files(&request.principal, *session).await
     {
-        return Ok(located(*session, problem));
+        return Ok(error_with_session(*session, problem));
     }
     Ok(started.response(state))
 }
@@ -98,7 +97,7 @@ fn find_channel<'a>(
 }
 
 /// The address as the provider expects it. A phone number may be typed in any common form.
-fn address(center: &Center, channel: &Channel, typed: &str) -> Result<String, Problem> {
+fn normalized_address(center: &Center, channel: &Channel, typed: &str) -> Result<String, Problem> {
     let kind = channel.kind();
     let typed = typed.trim();
     if ChannelAddress::new(kind, typed).is_none() {
@@ -118,9 +117,9 @@ fn address(center: &Center, channel: &Channel, typed: &str) -> Result<String, Pr
     if !is_phone {
         return Ok(typed.to_owned());
     }
-    let region = Policy::new(center, Some(&channel.service)).phone_region();
+    let region = IdentifierPolicy::new(center, Some(&channel.service)).phone_region();
     let invalid = || Problem::field(Code::Malformed, "to", format!("`to` {}.", InvalidIdentifier::Phone));
-    phone::recipient(&fold(typed), region).ok_or_else(invalid)
+    phone::recipient(&fold_name(typed), region).ok_or_else(invalid)
 }
 
 /// The act, still without its place in the thread.
@@ -136,16 +135,16 @@ fn parse(
     if body.invite == Some(true) {
         return Err(Problem::malformed("invite", "`invite` cannot be combined with `channel`."));
     }
-    let rich = messaging::template(body.template, body.values, body.text.is_some())?;
+    let rich = messaging::parse_template(body.template, body.values, body.text.is_some())?;
     if rich.is_none() && body.text.is_none() {
         return Err(Problem::malformed("text", "A conversation on a channel needs `text` or `template`."));
     }
     let init = Box::new(SessionInit {
         service: channel.service.clone(),
         unit: unit.to_owned(),
-        config: 0,
-        contact: body.contact.unwrap_or_default(),
-        identity: None,
+        config_version: 0,
+        contact_attributes: body.contact.unwrap_or_default(),
+        signed_subject: None,
         creator: principal.by.clone(),
         data: body.data.unwrap_or_default(),
         reopened: None,
@@ -154,8 +153,15 @@ fn parse(
     });
     let nick = body.nick.filter(|nick| !nick.trim().is_empty()).unwrap_or_else(|| "Customer".to_owned());
     let text = body.text.unwrap_or_default();
-    let start =
-        StartOnChannel { init, nick, text, rich, reservation: None, is_follow_up: false, email: None };
+    let start = StartOnChannel {
+        init,
+        customer_nick: nick,
+        text,
+        rich,
+        reservation: None,
+        is_follow_up: false,
+        email: None,
+    };
     Act::StartOnChannel(Box::new(start.clone())).normalized().check_size()?;
     Ok(start)
 }
@@ -173,33 +179,29 @@ async fn require_consent(
     flags.block.map_or(Ok(()), |_| Err(Problem::field(Code::NotAllowed, "to", detail)))
 }
 
-/// The result of a request to start a conversation.
-pub(in crate::routes::staff) enum Started {
+pub(in crate::routes::staff) enum StartOutcome {
     New(SessionId, Receipt),
-    /// The thread already has this open conversation.
-    Open(SessionId),
+    AlreadyOpen(SessionId),
 }
 
-impl Started {
+impl StartOutcome {
     pub(in crate::routes::staff) fn response(&self, state: &ApiState) -> Response {
         match self {
             Self::New(session, receipt) => invited(state, *session, None, Some(receipt)),
-            Self::Open(session) => {
+            Self::AlreadyOpen(session) => {
                 let detail = "This customer already has an open conversation on this channel.";
-                located(*session, Problem::field(Code::SessionOpen, "to", detail))
+                error_with_session(*session, Problem::field(Code::SessionOpen, "to", detail))
             }
         }
     }
 }
 
-/// An error that names a conversation.
-pub(in crate::routes::staff) fn located(session: SessionId, problem: Problem) -> Response {
+pub(in crate::routes::staff) fn error_with_session(session: SessionId, problem: Problem) -> Response {
     ([(LOCATION, format!("/v1/sessions/{session}"))], problem).into_response()
 }
 
-/// A valid request to start a conversation.
 #[derive(Clone)]
-pub(in crate::routes::staff) struct Request<'a> {
+pub(in crate::routes::staff) struct StartRequest<'a> {
     pub state: &'a ApiState,
     pub principal: Principal,
     pub id: MessageId,
@@ -209,34 +211,38 @@ pub(in crate::routes::staff) struct Request<'a> {
     /// The wait of the follow-up that it replies to, which need not be the last conversation of the thread.
     pub waiting_since: Option<holdfast_base::types::Time>,
     /// Set if it reopens a conversation without a message: the tags of that one.
-    pub silent_tags: Option<Vec<String>>,
+    pub reopened_tags: Option<Vec<String>>,
     /// Set for a whole email.
     pub files: Option<EmailFiles>,
 }
 
-impl Request<'_> {
+impl StartRequest<'_> {
     /// Makes the first message a whole email.
-    pub fn send_as(&mut self, Outgoing { email, files }: Outgoing) {
+    pub fn set_email(&mut self, CheckedEmail { email, files }: CheckedEmail) {
         (self.start.email, self.files) = (Some(email), Some(files));
     }
 
     /// Starts the next conversation in the thread of an address.
-    pub async fn on_channel(
+    pub async fn start_on_channel(
         &self,
         inbox: &(dyn ChannelInbox + Sync),
-        (name, channel): (&str, &Channel),
+        name: &str,
+        channel: &Channel,
         address: &str,
-        thread: &EmailThread,
-    ) -> Result<Started, Problem> {
+        thread: &ThreadChoice,
+    ) -> Result<StartOutcome, Problem> {
         let mut next = match inbox.prepare_thread(name, address, thread.topic.as_deref()).await? {
             ThreadState::Open(session) => {
-                return Ok(self.find_in(session).await?.unwrap_or(Started::Open(session)));
+                return Ok(self
+                    .earlier_outcome(session)
+                    .await?
+                    .unwrap_or(StartOutcome::AlreadyOpen(session)));
             }
             ThreadState::Next(next) => next,
         };
-        let previous = next.init.reopened.as_ref().map(|reopened| reopened.reopens);
+        let previous = next.init.reopened.as_ref().map(|reopened| reopened.predecessor);
         if let Some(previous) = previous.filter(|_| self.may_be_retry)
-            && let Some(started) = self.find_in(previous).await?
+            && let Some(started) = self.earlier_outcome(previous).await?
         {
             return Ok(started);
         }
@@ -250,17 +256,17 @@ impl Request<'_> {
         }
         let started =
             self.create(next.session, next.init.reopened.clone(), next.init.channel.clone()).await?;
-        if matches!(started, Started::New(..)) {
+        if matches!(started, StartOutcome::New(..)) {
             // The row is only a shortcut: without it, the conversation is found from its predecessor.
-            let _ = inbox.record_conversation(&next).await;
+            let _ = inbox.record_session(&next).await;
         }
         Ok(started)
     }
 
     /// The original result, if an earlier attempt of this request started that conversation.
-    pub async fn find_in(&self, session: SessionId) -> Result<Option<Started>, Problem> {
+    pub async fn earlier_outcome(&self, session: SessionId) -> Result<Option<StartOutcome>, Problem> {
         match self.ask(session, self.start.clone()).await {
-            Ok(receipt) => Ok(Some(Started::New(session, receipt))),
+            Ok(receipt) => Ok(Some(StartOutcome::New(session, receipt))),
             Err(RequestError::Rejected(rejection)) if rejection != Rejection::IdReused => Ok(None),
             Err(error) => Err(error.into()),
         }
@@ -272,7 +278,7 @@ impl Request<'_> {
         session: SessionId,
         reopened: Option<Box<Reopened>>,
         channel: Option<Box<ChannelOrigin>>,
-    ) -> Result<Started, Problem> {
+    ) -> Result<StartOutcome, Problem> {
         let mut start = self.start.clone();
         (start.init.reopened, start.init.channel) = (reopened, channel);
         if let Some(reopened) = &mut start.init.reopened {
@@ -286,20 +292,20 @@ impl Request<'_> {
         }
         let result = self.ask(session, start).await;
         if let Some(attached) = attached {
-            attached.settle(&result).await;
+            attached.keep_or_delete(&result).await;
         }
         match result {
-            Err(RequestError::Rejected(Rejection::SessionOpen)) => Ok(Started::Open(session)),
-            result => Ok(Started::New(session, result?)),
+            Err(RequestError::Rejected(Rejection::SessionOpen)) => Ok(StartOutcome::AlreadyOpen(session)),
+            result => Ok(StartOutcome::New(session, result?)),
         }
     }
 
     async fn ask(&self, session: SessionId, start: StartOnChannel) -> Result<Receipt, RequestError> {
-        let act = match self.silent_tags.clone() {
+        let act = match self.reopened_tags.clone() {
             Some(tags) => Act::Correct(Correction::Reopen { start: Box::new(start), tags }),
             None => Act::StartOnChannel(Box::new(start)),
         };
-        let request = ActRequest { by: self.principal.by.clone(), id: self.id.clone(), after: None, act };
+        let request = ActRequest { by: self.principal.by.clone(), id: self.id.clone(), known_seq: None, act };
         self.state.sessions().perform(self.principal.clone(), session, request).await
     }
 }

@@ -3,43 +3,43 @@
 
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
-use holdfast_config::center::sign_in::Binding;
-use holdfast_config::center::{Person, SignIn};
+use holdfast_config::center::sign_in::IdentityBinding;
+use holdfast_config::center::{SignIn, SsoUser};
 
 use crate::auth::oidc::{Groups, Identity};
 use crate::policy::Roster;
 
 /// The maximum number of groups that an error lists, and the maximum length of each name in characters.
-const LISTED_GROUPS: usize = 10;
+const LISTED_GROUPS_MAX: usize = 10;
 const GROUP_CHARS: usize = 80;
 
 /// Returns the account of a user whom the identity provider `name` has authenticated. On the first sign-in,
 /// binds the account to that user.
-pub async fn resolve(
+pub async fn resolve_account(
     roster: &Roster,
     name: &str,
     provider: &SignIn,
     identity: Identity,
 ) -> Result<AgentId, Problem> {
     let center = roster.center();
-    let binding = Binding::new(provider, &identity.subject);
-    let agent = own_account(roster, binding.clone()).await?.unwrap_or(identity.agent);
+    let binding = IdentityBinding::new(provider, &identity.subject);
+    let agent = bound_account(roster, binding.clone()).await?.unwrap_or(identity.agent);
     let stored = roster.binding(agent.clone()).await?;
     let is_own = stored.as_ref() == Some(&binding);
     // Ignore a binding whose provider is no longer configured. Such a binding would lock the user out.
-    let is_current = |old: &Binding| center.sign_in.values().any(|provider| old.is_from(provider));
+    let is_current = |old: &IdentityBinding| center.sign_in.values().any(|provider| old.is_from(provider));
     if !is_own && stored.as_ref().is_some_and(is_current) {
         return Err(already_bound(provider, &agent));
     }
-    let is_configured = !roster.is_person(&agent);
+    let is_configured = !roster.is_sso_user(&agent);
     let groups = known_groups(provider, &identity.groups);
-    let person = Person { nick: identity.nick, way: name.to_owned(), groups };
+    let person = SsoUser { nick: identity.nick, provider: name.to_owned(), groups };
     if !is_configured && person.groups.is_empty() {
         // Store the empty group list, so that the user's other devices lose access too. An ID token without
         // the `groups` claim counts as having an empty list, because Keycloak omits the claim for a user
         // without groups.
         if is_own && matches!(identity.groups, Groups::Listed(_) | Groups::Absent) {
-            roster.put_person(agent.clone(), person).await?;
+            roster.put_sso_user(agent.clone(), person).await?;
         }
         return Err(no_group(provider, &agent, &identity.groups));
     }
@@ -47,14 +47,14 @@ pub async fn resolve(
         return Err(already_bound(provider, &agent));
     }
     if !is_configured {
-        roster.put_person(agent.clone(), person).await?;
+        roster.put_sso_user(agent.clone(), person).await?;
     }
     Ok(agent)
 }
 
 /// The account that is bound to this user, if the account still exists. Looking up the binding lets a user
 /// keep their account when their email address changes.
-async fn own_account(roster: &Roster, binding: Binding) -> Result<Option<AgentId>, Problem> {
+async fn bound_account(roster: &Roster, binding: IdentityBinding) -> Result<Option<AgentId>, Problem> {
     Ok(roster.bound_account(binding).await?.filter(|own| roster.center().agents.contains_key(own)))
 }
 
@@ -87,8 +87,8 @@ fn no_group(provider: &SignIn, agent: &AgentId, groups: &Groups) -> Problem {
         Groups::Listed(all) => {
             let short =
                 |group: &String| group.chars().filter(|c| !c.is_control()).take(GROUP_CHARS).collect();
-            let first: Vec<String> = all.iter().take(LISTED_GROUPS).map(short).collect();
-            let more = if all.len() > LISTED_GROUPS { ", …" } else { "" };
+            let first: Vec<String> = all.iter().take(LISTED_GROUPS_MAX).map(short).collect();
+            let more = if all.len() > LISTED_GROUPS_MAX { ", …" } else { "" };
             format!("None of your groups has access: {}{more}.", first.join(", "))
         }
     };

@@ -6,19 +6,18 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::responses::SignedIn;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config_store::accounts::security::AccountSecurity;
-use holdfast_config_store::passwords::password_mark;
-use holdfast_text::normalize::fold;
+use holdfast_config_store::passwords::password_fingerprint;
+use holdfast_text::normalize::fold_name;
 
-use super::{CREDENTIAL_BYTES, device, record_sign_in, sign_in_end, verify_password};
+use super::{CREDENTIAL_BYTES_MAX, device, record_sign_in, sign_in_end, verify_password};
 use crate::auth::app_secret::SecretCipher;
-use crate::auth::attempts::{Attempt, SignInAttempt};
+use crate::auth::attempts::{PendingAttempt, SignInAttempt};
 use crate::auth::renewal::Renewal;
 use crate::auth::second_factor;
 use crate::policy::request::Origin;
 use crate::policy::staff::issue_token;
 use crate::policy::{ApiState, Roster};
 
-/// What the client sent.
 pub(super) struct Credentials {
     /// A sign-in name or an email address.
     pub name: String,
@@ -26,8 +25,7 @@ pub(super) struct Credentials {
     pub device: Option<String>,
 }
 
-/// An account whose password was correct.
-pub(super) struct Verified {
+pub(super) struct VerifiedAccount {
     pub agent: AgentId,
     pub device: String,
     mark: u64,
@@ -38,21 +36,24 @@ pub(super) async fn verify<'a>(
     state: &'a ApiState,
     origin: &Origin,
     credentials: Credentials,
-) -> Result<(Verified, Attempt<'a>), Problem> {
+) -> Result<(VerifiedAccount, PendingAttempt<'a>), Problem> {
     let Credentials { name: typed, password, device: named_device } = credentials;
-    if typed.len().max(password.len()) > CREDENTIAL_BYTES || typed.trim().is_empty() || password.is_empty() {
+    if typed.len().max(password.len()) > CREDENTIAL_BYTES_MAX
+        || typed.trim().is_empty()
+        || password.is_empty()
+    {
         return Err(Code::SignInFailed.into());
     }
     // Use the configured spelling, so that all variants of a name share one rate limit.
     let center = state.center();
     let account = center.account(&typed).map(|(agent, _)| agent);
-    let name = account.map_or_else(|| fold(&typed), |agent| agent.0.clone());
+    let name = account.map_or_else(|| fold_name(&typed), |agent| agent.0.clone());
     let sign_in = SignInAttempt { agent: &name, device: named_device.as_deref(), address: origin.address };
     let device = device(state, sign_in.device)?;
     let (attempt, hash) = verify_password(state, sign_in, password)
         .await
         .inspect_err(|_| record_sign_in(state, origin, account, "password", &device, false))?;
-    Ok((Verified { agent: AgentId(name), device, mark: password_mark(&hash) }, attempt))
+    Ok((VerifiedAccount { agent: AgentId(name), device, mark: password_fingerprint(&hash) }, attempt))
 }
 
 /// Signs in with a password, and with a code if the account has a second factor.
@@ -72,16 +73,16 @@ pub(super) async fn sign_in(
                 device: named_device.as_deref(),
                 address: origin.address,
             };
-            attempt.good(sign_in, state.runtime.monotonic());
+            attempt.record_success(sign_in, state.runtime.monotonic_nanos());
             verified.record(state, origin, has_factor, true);
-            verified.start(state, roster, until).await
+            verified.start_sign_in(state, roster, until).await
         }
         Err(problem) => {
             if matches!(problem.code, Code::WrongCode | Code::TooManyAttempts) {
-                attempt.wrong(state.runtime.monotonic());
+                attempt.record_failure(state.runtime.monotonic_nanos());
                 verified.record(state, origin, true, false);
             } else {
-                attempt.untried();
+                attempt.cancel();
             }
             Err(problem)
         }
@@ -94,7 +95,7 @@ pub(super) fn requires_second_factor(state: &ApiState, agent: &AgentId) -> bool 
         && !center.is_drill_agent(&agent.0)
 }
 
-impl Verified {
+impl VerifiedAccount {
     /// Returns when the sign-in ends, and whether a code was used.
     async fn check_second_factor(
         &self,
@@ -108,7 +109,7 @@ impl Verified {
         let cipher = SecretCipher::new(state.center(), &self.agent, &*state.runtime);
         let now = state.runtime.now();
         let check = |row: &mut AccountSecurity| {
-            second_factor::consume(row, &cipher, code, now).map(|()| row.secret.is_some())
+            second_factor::consume_code(row, &cipher, code, now).map(|()| row.totp_secret.is_some())
         };
         let has_factor = roster.update_security(&self.agent, check).await??;
         if !has_factor && requires_second_factor(state, &self.agent) {
@@ -123,13 +124,18 @@ impl Verified {
     }
 
     /// Signs the device in. The caller has checked the second factor.
-    pub(super) async fn start(
+    pub(super) async fn start_sign_in(
         &self,
         state: &Arc<ApiState>,
         roster: &Roster,
         until: Time,
     ) -> Result<SignedIn, Problem> {
         roster.sign_in(state, &self.agent, &self.device).await?;
-        issue_token(state, &self.agent, &self.device, Renewal { mark: self.mark, until, is_short: false })
+        issue_token(
+            state,
+            &self.agent,
+            &self.device,
+            Renewal { fingerprint: self.mark, renewable_until: until, is_short_lived: false },
+        )
     }
 }

@@ -6,13 +6,13 @@ use axum::extract::Path;
 use axum::http::StatusCode;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
-use holdfast_config::center::sign_in::{Binding, is_sign_in_name};
+use holdfast_config::center::sign_in::{IdentityBinding, is_sign_in_name};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::providers::find_provider;
 use super::revoke;
-use crate::auth::oidc::SUBJECT_BYTES;
+use crate::auth::oidc::SUBJECT_BYTES_MAX;
 use crate::http::Body;
 use crate::policy::{ApiState, Caller, Permission, Roster};
 use crate::resource::{Routes, SharedState, handlers};
@@ -69,10 +69,11 @@ async fn bind_identity(
     Body(body): Body<NewIdentity>,
 ) -> Result<StatusCode, Problem> {
     let agent = account(&caller, &name)?;
-    if !(1..=SUBJECT_BYTES).contains(&body.subject.len()) {
+    if !(1..=SUBJECT_BYTES_MAX).contains(&body.subject.len()) {
         return Err(Problem::malformed("subject", "`subject` must have 1 to 255 bytes."));
     }
-    let binding = Binding::new(find_provider(&roster.center(), body.provider.as_deref())?.1, &body.subject);
+    let binding =
+        IdentityBinding::new(find_provider(&roster.center(), body.provider.as_deref())?.1, &body.subject);
     replace(&state, &roster, &caller, agent, Some(binding)).await
 }
 
@@ -108,7 +109,7 @@ async fn replace(
     roster: &Roster,
     caller: &Caller,
     agent: AgentId,
-    new: Option<Binding>,
+    new: Option<IdentityBinding>,
 ) -> Result<StatusCode, Problem> {
     let change = async {
         let old = roster.binding(agent.clone()).await?;
@@ -121,5 +122,7 @@ async fn replace(
         }
         Ok(StatusCode::NO_CONTENT)
     };
-    state.audit_change(caller.event("identity_change").object(format!("agent:{}", agent.0)), change).await
+    state
+        .audit_change(caller.audit_event("identity_change").object(format!("agent:{}", agent.0)), change)
+        .await
 }

@@ -19,17 +19,17 @@ use holdfast_api_types::bodies;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::responses::SignedIn;
 use holdfast_audit::{Class, Outcome};
-use holdfast_base::limits::{DEVICE_BYTES, STAFF_TOKEN};
+use holdfast_base::limits::{DEVICE_NAME_BYTES, STAFF_TOKEN_TTL_MS};
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::sign_in::Revocation;
 use holdfast_domain::agent::AgentRejection;
 use holdfast_domain::agent::event::AgentAct;
 use holdfast_shard_api::RequestError;
-use holdfast_text::normalize::line;
+use holdfast_text::normalize::single_line;
 
 use self::by_password::Credentials;
 pub(crate) use self::profile::find_agent;
-use crate::auth::attempts::{Attempt, SignInAttempt};
+use crate::auth::attempts::{PendingAttempt, SignInAttempt};
 use crate::http::Body;
 use crate::policy::request::Origin;
 use crate::policy::staff::issue_token;
@@ -37,7 +37,7 @@ use crate::policy::{ApiState, Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 
 /// Maximum length of a name or password; thousands of attempts may be waiting for verification.
-const CREDENTIAL_BYTES: usize = 4_096;
+const CREDENTIAL_BYTES_MAX: usize = 4_096;
 
 pub(super) fn routes() -> Routes {
     let routes = handlers![sign_in, renew, sign_out];
@@ -50,7 +50,6 @@ pub(super) fn routes() -> Routes {
         .merge(second_factor::routes())
 }
 
-/// The routes under `/v1/admin`.
 pub(crate) fn admin_routes() -> Routes {
     links::admin_routes().merge(profile::admin_routes()).merge(second_factor::admin_routes())
 }
@@ -79,7 +78,6 @@ async fn sign_in(
     Ok(Json(by_password::sign_in(&state, &roster, &origin, credentials, None).await?).into_response())
 }
 
-/// Signs in with an identity provider's authorization code.
 async fn sign_in_with_provider(
     state: &Arc<ApiState>,
     roster: &Roster,
@@ -106,8 +104,8 @@ fn record_sign_in(
     allowed: bool,
 ) {
     let event = match account {
-        Some(agent) => origin.event(format!("agent:{}", agent.0), "sign_in"),
-        None => origin.anonymous("sign_in"),
+        Some(agent) => origin.audit_event(format!("agent:{}", agent.0), "sign_in"),
+        None => origin.anonymous_audit_event("sign_in"),
     };
     state.audit(event.actor.clone(), event.action, device.to_owned(), allowed);
     let event = event.detail(method);
@@ -126,8 +124,9 @@ async fn sign_in_end(
     device: &str,
 ) -> Result<Time, Problem> {
     roster.refresh_revocations_of(agent).await?;
-    let cutoff = roster.access().and_then(|access| access.cutoff(agent, device)).unwrap_or(Time(0));
-    Ok(state.runtime.now().plus(STAFF_TOKEN).max(cutoff.plus(1)))
+    let cutoff =
+        roster.access().and_then(|access| access.revocation_cutoff(agent, device)).unwrap_or(Time(0));
+    Ok(state.runtime.now().plus(STAFF_TOKEN_TTL_MS).max(cutoff.plus(1)))
 }
 
 /// Revokes on all nodes every token issued so far: those of one device, whose current sign-in ends at the
@@ -139,7 +138,7 @@ pub(crate) async fn revoke(
     device: Option<(&str, Time)>,
 ) -> Result<(), Problem> {
     let (device, until) = device.map(|(device, until)| (device.to_owned(), until)).unzip();
-    let cutoff = state.runtime.now().plus(STAFF_TOKEN).max(until.unwrap_or(Time(0)));
+    let cutoff = state.runtime.now().plus(STAFF_TOKEN_TTL_MS).max(until.unwrap_or(Time(0)));
     Ok(roster.revoke(Revocation { agent: agent.clone(), device, cutoff }).await?)
 }
 
@@ -149,20 +148,20 @@ async fn verify_password<'a>(
     state: &'a ApiState,
     sign_in: SignInAttempt<'_>,
     password: String,
-) -> Result<(Attempt<'a>, String), Problem> {
-    let attempt = state.attempts.begin(sign_in, state.runtime.monotonic())?;
+) -> Result<(PendingAttempt<'a>, String), Problem> {
+    let attempt = state.sign_in_limiter.begin(sign_in, state.runtime.monotonic_nanos())?;
     let center = state.center();
     let known =
         center.agents.get(&AgentId(sign_in.agent.to_owned())).filter(|known| center.takes_password(known));
-    let hash = known.map(|known| known.effective_password().to_owned());
+    let hash = known.map(|known| known.effective_password_hash().to_owned());
     match state.passwords.verify(hash.clone(), password).await.map(|is_match| hash.filter(|_| is_match)) {
         Ok(Some(hash)) => Ok((attempt, hash)),
         Ok(None) => {
-            attempt.wrong(state.runtime.monotonic());
+            attempt.record_failure(state.runtime.monotonic_nanos());
             Err(Code::SignInFailed.into())
         }
         Err(busy) => {
-            attempt.untried();
+            attempt.cancel();
             Err(busy)
         }
     }
@@ -171,8 +170,10 @@ async fn verify_password<'a>(
 fn device(state: &ApiState, given: Option<&str>) -> Result<String, Problem> {
     match given {
         None => Ok(format!("device-{:08x}", state.runtime.random() & 0xffff_ffff)),
-        Some(device) if device.len() > DEVICE_BYTES => Err(Problem::too_large("device", DEVICE_BYTES as u64)),
-        Some(device) => match line(device).into_owned() {
+        Some(device) if device.len() > DEVICE_NAME_BYTES => {
+            Err(Problem::too_large("device", DEVICE_NAME_BYTES as u64))
+        }
+        Some(device) => match single_line(device).into_owned() {
             device if device.is_empty() => {
                 Err(Problem::malformed("device", "The device name must not be empty."))
             }
@@ -202,13 +203,13 @@ async fn sign_out(state: SharedState, roster: Roster, caller: Caller) -> Result<
     let (agent, device) = caller.agent()?;
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
     // Revoke first: a client that still has a valid token signs its device in again when it reconnects.
-    let revoked = revoke(&state, &roster, agent, Some((device, renewal.until))).await;
+    let revoked = revoke(&state, &roster, agent, Some((device, renewal.renewable_until))).await;
     let act = AgentAct::SignOut { device: device.to_owned() };
-    match roster.ask_agent(agent.clone(), state.random_id(), act).await {
+    match roster.act_as_agent(agent.clone(), state.random_id(), act).await {
         // The agent's last device has gone offline, or this is a retry.
         Ok(_) | Err(RequestError::AgentRejected(AgentRejection::NotOpen | AgentRejection::Ended)) => revoked?,
         Err(error) => return Err(error.into()),
     }
-    state.audit_access(&caller.event("sign_out").object(device), true);
+    state.audit_access(&caller.audit_event("sign_out").object(device), true);
     Ok(StatusCode::NO_CONTENT.into_response())
 }

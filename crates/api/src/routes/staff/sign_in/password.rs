@@ -4,14 +4,14 @@ use axum::Json;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::responses::SignedIn;
 use holdfast_base::types::AgentId;
-use holdfast_config_store::passwords::password_mark;
-use holdfast_text::normalize::composed;
+use holdfast_config_store::passwords::password_fingerprint;
+use holdfast_text::normalize::to_nfc;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::{CREDENTIAL_BYTES, verify_password};
+use super::{CREDENTIAL_BYTES_MAX, verify_password};
 use crate::auth::attempts::SignInAttempt;
-use crate::auth::password::MIN_CHARS;
+use crate::auth::password::PASSWORD_CHARS_MIN;
 use crate::auth::renewal::Renewal;
 use crate::http::Body;
 use crate::policy::staff::issue_token;
@@ -35,11 +35,11 @@ struct PasswordChange {
 
 impl PasswordChange {
     fn validate(&self) -> Result<(), Problem> {
-        if self.current.len() > CREDENTIAL_BYTES {
-            return Err(Problem::too_large("current", CREDENTIAL_BYTES as u64));
+        if self.current.len() > CREDENTIAL_BYTES_MAX {
+            return Err(Problem::too_large("current", CREDENTIAL_BYTES_MAX as u64));
         }
         validate_new(&self.new)?;
-        if composed(&self.new) == composed(&self.current) {
+        if to_nfc(&self.new) == to_nfc(&self.current) {
             return Err(Problem::malformed("new", "The new password must differ from the current one."));
         }
         Ok(())
@@ -47,11 +47,11 @@ impl PasswordChange {
 }
 
 pub(super) fn validate_new(new: &str) -> Result<(), Problem> {
-    if new.len() > CREDENTIAL_BYTES {
-        return Err(Problem::too_large("new", CREDENTIAL_BYTES as u64));
+    if new.len() > CREDENTIAL_BYTES_MAX {
+        return Err(Problem::too_large("new", CREDENTIAL_BYTES_MAX as u64));
     }
-    if composed(new).chars().count() < MIN_CHARS {
-        let detail = format!("The new password must have at least {MIN_CHARS} characters.");
+    if to_nfc(new).chars().count() < PASSWORD_CHARS_MIN {
+        let detail = format!("The new password must have at least {PASSWORD_CHARS_MIN} characters.");
         return Err(Problem::field(Code::Malformed, "new", detail));
     }
     Ok(())
@@ -77,25 +77,25 @@ async fn change_password(
     let known =
         center.agents.get(agent).filter(|known| center.takes_password(known)).ok_or(Code::NoPassword)?;
     body.validate()?;
-    let event = caller.event(ACTION).object(caller.name());
+    let event = caller.audit_event(ACTION).object(caller.audit_name());
     let sign_in = SignInAttempt { agent: &agent.0, device: Some(device), address: caller.origin.address };
     // A successful attempt stays counted too, because each change stores a row.
     let (_, old) = verify_password(&state, sign_in, body.current).await.map_err(|problem| {
-        state.audit_repeated(&event);
+        state.audit_aggregated(&event);
         match problem.code {
             Code::SignInFailed => Problem { field: Some("current".into()), ..Code::WrongPassword.into() },
             _ => problem,
         }
     })?;
     let new = state.passwords.hash(body.new).await?;
-    let mark = if renewal.is_by_password(known) { password_mark(&new) } else { renewal.mark };
+    let mark = if renewal.is_by_password(known) { password_fingerprint(&new) } else { renewal.fingerprint };
     let change = async {
         let is_changed = roster.change_password(agent.clone(), old, new).await?;
         if is_changed { Ok(()) } else { Err(Code::TokenExpired.into()) }
     };
     state.audit_change(event, change).await?;
     sign_out_after_change(&state, &roster, agent, Some(device)).await;
-    issue_token(&state, agent, device, Renewal { mark, ..renewal }).map(Json)
+    issue_token(&state, agent, device, Renewal { fingerprint: mark, ..renewal }).map(Json)
 }
 
 /// The devices' tokens have ended, so a failure only leaves them listed as signed in until they time out.

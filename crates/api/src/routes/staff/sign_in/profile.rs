@@ -7,7 +7,7 @@ use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
 use holdfast_config_store::accounts::security::AccountSecurity;
-use holdfast_text::normalize::lines;
+use holdfast_text::normalize::multiline;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -115,9 +115,9 @@ async fn describe(roster: &Roster, name: &str) -> Result<Json<StaffAccount>, Pro
             (true, false) => PasswordState::Set,
         },
         disabled: known.disabled,
-        second_factor: row.secret.is_some(),
+        second_factor: row.totp_secret.is_some(),
         second_factor_required: center.requires_second_factor(known),
-        recovery_codes: row.recovery_codes.len(),
+        recovery_codes: row.recovery_code_hashes.len(),
         password_reset: can_request_reset(&center, agent, known),
         share_sign_in: center.accounts.as_ref().is_some_and(|rules| rules.share_sign_in),
     }))
@@ -165,20 +165,20 @@ async fn set_signature(
     Body(body): Body<SignaturePreference>,
 ) -> Result<StatusCode, Problem> {
     let (agent, _) = caller.agent()?;
-    let signature = body.signature.map(|text| lines(&text).trim().to_owned());
+    let signature = body.signature.map(|text| multiline(&text).trim().to_owned());
     if signature.as_ref().is_some_and(|text| text.len() > SIGNATURE_BYTES) {
         return Err(Problem::malformed("signature", "`signature` must have at most 2,000 bytes."));
     }
-    let mailboxes = caller.mailboxes();
+    let mailboxes = caller.mailbox_channels();
     if body.channel.as_ref().is_some_and(|name| !mailboxes.contains(name)) {
         return Err(Problem::malformed("channel", "`channel` must be an email channel of your units."));
     }
     let channel = body.channel.filter(|_| roster.center().level >= 7);
     let is_only = mailboxes.len() == 1;
     let change = |row: &mut AccountSecurity| {
-        row.signatures
+        row.mailbox_signatures
             .retain(|name, _| !is_only && mailboxes.contains(name) && Some(name) != channel.as_ref());
-        row.signatures.extend(channel.clone().zip(signature.clone()));
+        row.mailbox_signatures.extend(channel.clone().zip(signature.clone()));
         if is_only || channel.is_none() {
             row.signature = signature.clone().filter(|_| channel.is_none());
         }
@@ -187,7 +187,6 @@ async fn set_signature(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// The agent that a path names.
 pub(crate) fn find_agent<'a>(center: &'a Center, name: &str) -> Result<(&'a AgentId, &'a Agent), Problem> {
     let unknown = || Problem::field(Code::NotFound, "agent", "There is no agent with this sign-in name.");
     center.agent(name).ok_or_else(unknown)

@@ -7,19 +7,19 @@ use futures_util::future::join_all;
 use holdfast_api_types::bodies;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::AgentId;
-use holdfast_config::center::{Center, Passwords, SignIn};
+use holdfast_config::center::{Center, PasswordAccess, SignIn};
 use holdfast_integrations::health::Kind;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{accounts, links, sign_in_end};
-use crate::auth::oidc::Return;
+use crate::auth::oidc::AuthCallback;
 use crate::auth::renewal::Renewal;
 use crate::policy::{ApiState, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 
 /// Longest parameter that is passed on to a provider. The codes of Entra ID have about 2 KiB.
-const PARAMETER_BYTES: usize = 16 * 1024;
+const PARAMETER_BYTES_MAX: usize = 16 * 1024;
 
 pub(super) fn routes() -> Routes {
     handlers![methods]
@@ -75,14 +75,18 @@ async fn methods(state: SharedState) -> Response {
                 provider: name,
                 title: provider.title.as_deref().unwrap_or(name),
                 issuer: &provider.issuer,
-                authorize: state.providers.authorization_endpoint(provider, &*state.runtime).await.ok(),
+                authorize: state
+                    .identity_providers
+                    .authorization_endpoint(provider, &*state.runtime)
+                    .await
+                    .ok(),
                 client: &provider.client,
                 scope: &provider.scope,
             }
         });
     }
     let providers = join_all(pending).await;
-    let only_admins = center.sign_in.values().any(|provider| provider.passwords == Passwords::Admins);
+    let only_admins = center.sign_in.values().any(|provider| provider.passwords == PasswordAccess::Admins);
     let passwords = if only_admins { PasswordUsers::Admins } else { PasswordUsers::All };
     let password_reset = links::can_email_resets(&center).then_some(true);
     Json(SignInMethods { passwords, providers, password_reset }).into_response()
@@ -98,27 +102,27 @@ pub async fn complete_sign_in(
     let center = state.center();
     let (name, provider) = find_provider(&center, body.provider.as_deref())?;
     let required = |field: &'static str, value: Option<String>| match value {
-        Some(value) if value.len() > PARAMETER_BYTES => {
-            Err(Problem::too_large(field, PARAMETER_BYTES as u64))
+        Some(value) if value.len() > PARAMETER_BYTES_MAX => {
+            Err(Problem::too_large(field, PARAMETER_BYTES_MAX as u64))
         }
         Some(value) => Ok(value),
         None => Err(Problem::malformed(field, "`code` requires `verifier`, `nonce` and `redirect`.")),
     };
-    let callback = Return {
+    let callback = AuthCallback {
         code: required("code", body.code)?,
-        verifier: required("verifier", body.verifier)?,
+        pkce_verifier: required("verifier", body.verifier)?,
         nonce: required("nonce", body.nonce)?,
-        redirect: required("redirect", body.redirect)?,
+        redirect_uri: required("redirect", body.redirect)?,
     };
-    let identity = state.providers.exchange(provider, &callback, &*state.runtime).await;
+    let identity = state.identity_providers.exchange_code(provider, &callback, &*state.runtime).await;
     record_health(state, name, identity.as_ref().err());
-    let agent = accounts::resolve(roster, name, provider, identity?).await?;
+    let agent = accounts::resolve_account(roster, name, provider, identity?).await?;
     if state.center().agents.get(&agent).is_some_and(|known| known.disabled) {
         let detail = "This account is disabled. Ask an admin to enable it.";
         return Err(Problem { detail: detail.into(), ..Code::SignInFailed.into() });
     }
     let until = sign_in_end(state, roster, &agent, device).await?;
-    Ok((agent, Renewal::by_way(name, until)))
+    Ok((agent, Renewal::by_provider(name, until)))
 }
 
 /// Anyone can send an invalid code, so a rejection says nothing about the provider.

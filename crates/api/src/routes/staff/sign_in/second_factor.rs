@@ -98,7 +98,7 @@ async fn create_second_factor_secret(
 ) -> Result<Json<SecondFactorSecret>, Problem> {
     let credentials = Credentials { name: body.agent, password: body.password, device: body.device };
     let (verified, attempt) = by_password::verify(&state, &origin, credentials).await?;
-    attempt.untried();
+    attempt.cancel();
     let secret = rules::new_secret(&*state.runtime);
     let name: String = form_urlencoded::byte_serialize(verified.agent.0.as_bytes()).collect();
     let uri = format!("otpauth://totp/Holdfast:{name}?secret={secret}&issuer=Holdfast");
@@ -149,7 +149,7 @@ async fn enable_second_factor(
     let (verified, _) = by_password::verify(&state, &origin, Credentials { name, password, device }).await?;
     let agent = &verified.agent;
     let now = state.runtime.now();
-    let step = rules::time_step(&secret, &code, now)
+    let step = rules::matching_time_step(&secret, &code, now)
         .ok_or_else(|| Problem { field: Some("code".into()), ..Code::WrongCode.into() })?;
     let recovery_codes = rules::new_recovery_codes(&*state.runtime);
     let cipher = SecretCipher::new(state.center(), agent, &*state.runtime);
@@ -157,8 +157,8 @@ async fn enable_second_factor(
     let enable = |row: &mut AccountSecurity| -> Result<(), Problem> {
         let is_retry = rules::has_secret(row, &cipher, &secret);
         let proof = if is_retry { Some(code.as_str()) } else { current_code.as_deref() };
-        rules::consume(row, &cipher, proof, now)?;
-        (row.secret, row.last_step) = (Some(stored.clone()), step);
+        rules::consume_code(row, &cipher, proof, now)?;
+        (row.totp_secret, row.last_totp_step) = (Some(stored.clone()), step);
         rules::set_recovery_codes(row, &recovery_codes, now);
         Ok(())
     };
@@ -167,11 +167,13 @@ async fn enable_second_factor(
         revoke(&state, &roster, agent, None).await
     };
     let actor = format!("agent:{}", agent.0);
-    state.audit_change(origin.event(actor.clone(), ACTION).object(actor).detail("enabled"), change).await?;
+    state
+        .audit_change(origin.audit_event(actor.clone(), ACTION).object(actor).detail("enabled"), change)
+        .await?;
     roster.sign_out_others(&state, agent, Some(&verified.device)).await?;
     let until = sign_in_end(&state, &roster, agent, &verified.device).await?;
     verified.record(&state, &origin, true, true);
-    let signed_in = verified.start(&state, &roster, until).await?;
+    let signed_in = verified.start_sign_in(&state, &roster, until).await?;
     Ok(Json(SecondFactorEnabled { signed_in, recovery_codes }))
 }
 
@@ -242,10 +244,10 @@ async fn change_own(
     let ((agent, _), now) = (caller.agent()?, state.runtime.now());
     let cipher = SecretCipher::new(state.center(), agent, &*state.runtime);
     let apply = |row: &mut AccountSecurity| -> Result<(), Problem> {
-        if row.secret.is_none() {
+        if row.totp_secret.is_none() {
             return Err(Problem::field(Code::WrongCode, "code", "This account has no second factor."));
         }
-        rules::consume(row, &cipher, Some(code), now)?;
+        rules::consume_code(row, &cipher, Some(code), now)?;
         match change {
             OwnChange::RecoveryCodes(codes) => rules::set_recovery_codes(row, codes, now),
             OwnChange::Remove => rules::remove(row, now),
@@ -256,7 +258,7 @@ async fn change_own(
         OwnChange::RecoveryCodes(_) => "new recovery codes",
         OwnChange::Remove => "removed",
     };
-    let event = caller.event(ACTION).object(caller.name()).detail(detail);
+    let event = caller.audit_event(ACTION).object(caller.audit_name()).detail(detail);
     state.audit_change(event, async { roster.update_security(agent, apply).await? }).await
 }
 
@@ -280,5 +282,7 @@ async fn reset_second_factor(
         roster.sign_out_others(&state, agent, None).await?;
         Ok(StatusCode::NO_CONTENT)
     };
-    state.audit_change(caller.event(ACTION).object(format!("agent:{}", agent.0)).detail("reset"), reset).await
+    state
+        .audit_change(caller.audit_event(ACTION).object(format!("agent:{}", agent.0)).detail("reset"), reset)
+        .await
 }

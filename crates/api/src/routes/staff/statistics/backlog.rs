@@ -36,5 +36,5 @@ async fn show_backlog(caller: Caller, params: Params) -> Result<Json<Backlog>, P
     }
     filters.retain(|_, values| !values.is_empty());
     let units = filters.remove(&Dimension::Unit).unwrap_or_default();
-    caller.backlog(Selection { units, filters, of, ..Selection::default() }).await.map(Json)
+    caller.backlog(Selection { units, filters, group_by: of, ..Selection::default() }).await.map(Json)
 }

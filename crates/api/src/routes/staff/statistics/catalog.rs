@@ -64,7 +64,7 @@ impl MetricInfo {
     responses((status = 200, body = MetricCatalog)))]
 async fn list_metrics(state: SharedState, caller: Caller) -> Result<Response, Problem> {
     let center = state.center();
-    let reports = caller.reports()?;
+    let reports = caller.report_permit()?;
     let sample = reports.is_sample().await?;
     let catalog = MetricCatalog {
         zone: center.report_zone(),

@@ -9,21 +9,20 @@ use holdfast_api_types::time::Moment;
 use holdfast_base::types::Time;
 use holdfast_statistics::query::{ContributionPage, Cursor, DrillDown};
 use holdfast_statistics::reports::metric::{Breakdown, Metric, Subject};
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::params::{self, malformed};
 use crate::http::Params;
-use crate::http::limiter::REPORTS;
-use crate::http::params::FLAG;
+use crate::http::limiter::REPORT_LIMITER;
+use crate::http::params::BOOL_VALUES;
 use crate::policy::{Caller, Contributor};
 use crate::resource::{Routes, SharedState, handlers};
 
 const PAGE_DEFAULT: usize = 50;
 /// Each conversation of a page takes several reads.
-const PAGE_MAX: usize = 100;
-/// Heads that are read at the same time.
+const PAGE_ROWS_MAX: usize = 100;
 const CONCURRENT_READS: usize = 25;
 
 pub(super) fn routes() -> Routes {
@@ -83,20 +82,20 @@ struct Contribution<'a> {
     responses((status = 200, body = ContributionList)))]
 async fn list_conversations(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let center = state.center();
-    let reports = caller.reports()?;
+    let reports = caller.report_permit()?;
     let selection = params::selection(&params)?;
     let query = DrillDown {
         selection,
         period: params::period(&center, &params)?,
         subject: subject(&params)?,
         options: params::options(&params)?,
-        limit: params.number("limit")?.unwrap_or(PAGE_DEFAULT).clamp(1, PAGE_MAX),
+        limit: params.number("limit")?.unwrap_or(PAGE_DEFAULT).clamp(1, PAGE_ROWS_MAX),
     };
     let invalid = || malformed("cursor", "`cursor` must be the cursor of the previous page".into());
     let cursor = params.text("cursor").map(|text| Cursor::parse(text).ok_or_else(invalid)).transpose()?;
-    let has_comments = params.choice("comments", &FLAG)?.unwrap_or(false);
+    let has_comments = params.choice("comments", &BOOL_VALUES)?.unwrap_or(false);
 
-    let _permit = REPORTS.admit(&*state.runtime).await?;
+    let _permit = REPORT_LIMITER.admit(&*state.runtime).await?;
     let page = reports.drill_down(query, cursor).await?;
     let mut heads = Vec::with_capacity(page.contributions.len());
     for chunk in page.contributions.chunks(CONCURRENT_READS) {
@@ -106,7 +105,7 @@ async fn list_conversations(state: SharedState, caller: Caller, params: Params) 
     let mut comments = Vec::new();
     if has_comments {
         for chunk in heads.chunks(CONCURRENT_READS) {
-            let reads: Vec<_> = chunk.iter().map(|head| reports.comment(head)).collect();
+            let reads: Vec<_> = chunk.iter().map(|head| reports.survey_comment(head)).collect();
             comments.extend(try_join_all(reads).await?);
         }
     }
@@ -127,7 +126,7 @@ fn list<'a>(
             Contributor::Hidden => list.hidden += 1,
             Contributor::Visible(head, stamp) => list.conversations.push(Contribution {
                 record: RecordHead::new(found.session, head).with_stamp(*stamp),
-                at: Moment(Time(found.quarter.start_millis())),
+                at: Moment(Time(found.latest_quarter.start_millis())),
                 value: found.figure.value(),
                 numerator: found.figure.numerator,
                 denominator: found.figure.denominator,
@@ -140,7 +139,7 @@ fn list<'a>(
 
 fn subject(params: &Params) -> Result<Subject, Problem> {
     let missing = || malformed("metric", "`metric` is required: a name such as `abandoned`".into());
-    let name = params.text("metric").map(fold).ok_or_else(missing)?;
+    let name = params.text("metric").map(fold_name).ok_or_else(missing)?;
     let part = params.text("part");
     let (subject, has_conversations) = match (Metric::named(&name), Breakdown::named(&name)) {
         (Some(_), _) if part.is_some() => {

@@ -9,13 +9,12 @@ use holdfast_statistics::reports::table::{Format, TableWriter};
 use super::params;
 use crate::http::Params;
 use crate::http::download::BodySender;
-use crate::http::limiter::{EXPORTS, Turn};
+use crate::http::limiter::{EXPORT_LIMITER, LimiterPermit};
 use crate::policy::reports::errors::{query_problem, unavailable};
 use crate::policy::{Caller, Permission};
 use crate::resource::{Binary, Routes, SharedState, handlers};
 
-/// The word for an export in the audit log.
-const AUDITED: &str = "statistics_export";
+const AUDIT_ACTION: &str = "statistics_export";
 
 pub(super) fn routes() -> Routes {
     handlers![export]
@@ -35,25 +34,26 @@ pub(super) fn routes() -> Routes {
     responses((status = 200, content((String = "text/csv"), (Binary = "application/vnd.apache.parquet")))))]
 async fn export(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let units = caller.report_units(Permission::ExportReports, params::names(&params, "unit")?);
-    let units = units.inspect_err(|_| state.audit_access(&caller.event(AUDITED), false))?;
+    let units = units.inspect_err(|_| state.audit_access(&caller.audit_event(AUDIT_ACTION), false))?;
     let center = state.center();
     let dataset = dataset(&params)?;
     let period = params::period(&center, &params)?;
     let csv = params::csv_format(&params)?;
     let format = params.choice("format", &[("csv", csv), ("parquet", Format::Parquet)])?.unwrap_or(csv);
 
-    let permit = EXPORTS.admit(&*state.runtime).await?;
+    let permit = EXPORT_LIMITER.admit(&*state.runtime).await?;
     let zone = period.zone();
     let listed = units.iter().map(String::as_str).collect::<Vec<_>>().join(",");
     let from = zone.format(period.start());
     let to = zone.format(period.end());
-    let event = caller.event(AUDITED).object(dataset.name()).detail(format!("{from}/{to} {listed}"));
+    let event =
+        caller.audit_event(AUDIT_ACTION).object(dataset.name()).detail(format!("{from}/{to} {listed}"));
     let name = format!("{}-{}", dataset.name(), zone.date(period.start()));
     let writer = TableWriter::new(dataset.columns(), format).map_err(|error| problem(error.into()))?;
     let reader = caller.dataset(dataset, period, units)?;
     let mut download = Download { reader, writer, _permit: permit };
     // The first read precedes the headers, so that an unavailable store is an ordinary error.
-    state.audit_change(event, async { download.read().await.map_err(problem) }).await?;
+    state.audit_change(event, async { download.write_next_rows().await.map_err(problem) }).await?;
     let (sender, body) = BodySender::channel(state.runtime.clone());
     state.runtime.spawn(Box::pin(async move {
         if let Err(error) = download.send(sender).await {
@@ -85,20 +85,20 @@ fn problem(error: ExportError) -> Problem {
 struct Download {
     reader: DatasetReader,
     writer: TableWriter,
-    _permit: Turn,
+    _permit: LimiterPermit,
 }
 
 impl Download {
     /// Passes the next rows to the writer. Returns `false` at the end.
-    async fn read(&mut self) -> Result<bool, ExportError> {
+    async fn write_next_rows(&mut self) -> Result<bool, ExportError> {
         let Some(rows) = self.reader.next_rows().await? else { return Ok(false) };
         rows.into_iter().try_for_each(|row| self.writer.push(row))?;
         Ok(true)
     }
 
     async fn send(mut self, sender: BodySender) -> Result<(), ExportError> {
-        while self.read().await? {
-            if !sender.send(&self.writer.take()?).await {
+        while self.write_next_rows().await? {
+            if !sender.send(&self.writer.take_bytes()?).await {
                 return Ok(());
             }
         }

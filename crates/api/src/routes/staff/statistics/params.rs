@@ -12,17 +12,15 @@ use holdfast_statistics::reports::local::{Period, PeriodError, Zone};
 use holdfast_statistics::reports::metric::{BREAKDOWNS, METRICS, Options, Threshold};
 use holdfast_statistics::reports::table::Format;
 use holdfast_statistics::reports::table::csv::{CsvOptions, SEPARATORS};
-use holdfast_statistics::reports::{Basis, Dimension, WAIT_CLASSES};
-use holdfast_text::normalize::{fold, hint};
+use holdfast_statistics::reports::{Dimension, TimeBasis, WAIT_CLASSES};
+use holdfast_text::normalize::{did_you_mean, fold_name};
 
 use crate::http::Params;
-use crate::http::params::{FLAG, choice};
+use crate::http::params::{BOOL_VALUES, choice};
 use crate::policy::search::params::TAGS_MAX;
 
-/// Values of one filter.
-const VALUES_MAX: usize = 200;
-/// Characters of an invalid value that an error repeats.
-const SHOWN_CHARS: usize = 64;
+const FILTER_VALUES_MAX: usize = 200;
+const ERROR_VALUE_CHARS_MAX: usize = 64;
 
 const MISSED_DEADLINES: [(&str, ()); 4] = [("first", ()), ("next", ()), ("idle", ()), ("none", ())];
 
@@ -50,9 +48,9 @@ pub(super) fn period(center: &Center, params: &Params) -> Result<Period, Problem
 
 /// The values of a parameter that may be repeated or separated by commas, in the form of configured names.
 pub(super) fn names(params: &Params, parameter: &'static str) -> Result<BTreeSet<String>, Problem> {
-    let all = params.all(parameter).into_iter().flat_map(|text| text.split(',')).map(fold);
+    let all = params.all(parameter).into_iter().flat_map(|text| text.split(',')).map(fold_name);
     let names: BTreeSet<String> = all.filter(|name| !name.is_empty()).collect();
-    let most = if parameter == Dimension::Tag.name() { TAGS_MAX } else { VALUES_MAX };
+    let most = if parameter == Dimension::Tag.name() { TAGS_MAX } else { FILTER_VALUES_MAX };
     if names.len() > most {
         return Err(malformed(parameter, format!("`{parameter}` may have at most {most} values")));
     }
@@ -85,12 +83,11 @@ pub(super) fn selection(params: &Params) -> Result<Selection, Problem> {
         filters.insert(dimension, values(params, dimension.name(), dimension)?);
     }
     filters.retain(|_, values| !values.is_empty());
-    Ok(Selection { units: names(params, "unit")?, filters, of, ids })
+    Ok(Selection { units: names(params, "unit")?, filters, group_by: of, group_ids: ids })
 }
 
-/// The options from `time` and `service_level`.
 pub(super) fn options(params: &Params) -> Result<Options, Problem> {
-    let basis = params.choice("time", &[("clock", Basis::Clock), ("business", Basis::Business)])?;
+    let basis = params.choice("time", &[("clock", TimeBasis::Clock), ("business", TimeBasis::Business)])?;
     let threshold = params.text("service_level").map(|text| {
         let seconds = text.strip_suffix('s').unwrap_or(text).parse().ok();
         seconds.and_then(Threshold::from_seconds).ok_or_else(|| {
@@ -101,21 +98,20 @@ pub(super) fn options(params: &Params) -> Result<Options, Problem> {
     Ok(Options { basis: basis.unwrap_or_default(), threshold: threshold.transpose()? })
 }
 
-/// The error for a name that is neither a metric nor a breakdown.
 pub(super) fn unknown_metric(parameter: &'static str, name: &str) -> Problem {
     let metrics = METRICS.iter().map(|metric| metric.description.name);
-    let hint = hint(name, metrics.chain(BREAKDOWNS.iter().map(|breakdown| breakdown.description.name)));
-    let name: String = name.chars().take(SHOWN_CHARS).collect();
+    let hint =
+        did_you_mean(name, metrics.chain(BREAKDOWNS.iter().map(|breakdown| breakdown.description.name)));
+    let name: String = name.chars().take(ERROR_VALUE_CHARS_MAX).collect();
     malformed(
         parameter,
         format!("`{parameter}` must be listed in /v1/statistics/metrics, but `{name}` is not{hint}"),
     )
 }
 
-/// The CSV format with the options in `separator` and `bom`.
 pub(super) fn csv_format(params: &Params) -> Result<Format, Problem> {
     let separator = params.choice("separator", &SEPARATORS)?.unwrap_or(b',');
-    Ok(Format::Csv(CsvOptions { separator, bom: params.choice("bom", &FLAG)?.unwrap_or(false) }))
+    Ok(Format::Csv(CsvOptions { separator, has_bom: params.choice("bom", &BOOL_VALUES)?.unwrap_or(false) }))
 }
 
 /// A download. `name` is the file's name without an extension, and must not contain the client's text.

@@ -9,16 +9,16 @@ use holdfast_api_types::errors::Problem;
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::{Seq, SessionId};
 use holdfast_statistics::aggregate::{Breakdown, DEFINITION_VERSION, Engagement, PartyTotals, QueueEntry};
-use holdfast_statistics::reports::Basis;
+use holdfast_statistics::reports::TimeBasis;
 use holdfast_statistics::reports::metric::{METRICS, Options};
 use serde::Serialize;
 use serde_json::Number;
 use utoipa::ToSchema;
 
 use crate::http::Params;
-use crate::http::limiter::REPORTS;
+use crate::http::limiter::REPORT_LIMITER;
 use crate::policy::through::through_session;
-use crate::policy::{Caller, Read, Session};
+use crate::policy::{Caller, ReadKind, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
@@ -124,12 +124,12 @@ async fn statistics(
     state: SharedState,
 
     caller: Caller,
-    Session(session): Session,
+    SessionPath(session): SessionPath,
     params: Params,
 ) -> Result<Response, Problem> {
-    let basis = params.choice("time", &[("clock", Basis::Clock), ("business", Basis::Business)])?;
-    let record = caller.record(session, through_session(&params)?, Read::Summary).await?;
-    let _turn = REPORTS.admit(&*state.runtime).await?;
+    let basis = params.choice("time", &[("clock", TimeBasis::Clock), ("business", TimeBasis::Business)])?;
+    let record = caller.record_permit(session, through_session(&params)?, ReadKind::Summary).await?;
+    let _turn = REPORT_LIMITER.admit(&*state.runtime).await?;
     let (breakdown, seq) = record.figures().await?;
     let options = Options { basis: basis.unwrap_or_default(), threshold: None };
     Ok(Json(RecordStatistics::new(session, seq, &breakdown, options)).into_response())
@@ -156,7 +156,7 @@ impl<'a> RecordStatistics<'a> {
             outcome: summary.closed.map(|closure| closure.outcome.name()),
             score: summary.score.as_deref(),
             metrics: metrics.collect(),
-            queue_entries: breakdown.entries.iter().map(QueueEntryStatistics::from).collect(),
+            queue_entries: breakdown.queue_entries.iter().map(QueueEntryStatistics::from).collect(),
             engagements: summary.engagements.iter().map(EngagementStatistics::from).collect(),
             parties: breakdown.parties.iter().map(PartyStatistics::from).collect(),
         }
@@ -181,9 +181,9 @@ impl<'a> From<&'a Engagement> for EngagementStatistics<'a> {
             name: &engagement.name,
             queue: engagement.queue.as_deref(),
             started: Moment(engagement.started),
-            ended: engagement.ended.map(Moment),
-            chat_ms: engagement.ended.map(|_| engagement.chat_time),
-            wrap_up_ms: engagement.ended.map(|_| engagement.wrap_up_time),
+            ended: engagement.ended_at.map(Moment),
+            chat_ms: engagement.ended_at.map(|_| engagement.chat_time),
+            wrap_up_ms: engagement.ended_at.map(|_| engagement.wrap_up_time),
             result: engagement.result.as_deref(),
             messages: engagement.messages,
             files: engagement.files,

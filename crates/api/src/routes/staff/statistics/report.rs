@@ -22,15 +22,15 @@ use utoipa::ToSchema;
 use super::params;
 use crate::http::Params;
 use crate::http::download::{BodyWriter, json_response};
-use crate::http::limiter::{LARGE_REPORTS, REPORTS};
+use crate::http::limiter::{LARGE_REPORT_LIMITER, REPORT_LIMITER};
 use crate::policy::Caller;
 use crate::policy::reports::errors::query_problem;
 use crate::resource::{Binary, Routes, SharedState, handlers};
 
 /// A report with more values may be streamed, and then keeps its turn for as long as its client takes.
-const LARGE_VALUES: usize = 30_000;
+const UNSTREAMED_VALUES_MAX: usize = 30_000;
 /// A row's id and interval take as much space as this many values.
-const KEY_VALUES: usize = 6;
+const ROW_KEY_WEIGHT: usize = 6;
 
 pub(super) fn routes() -> Routes {
     handlers![report]
@@ -172,7 +172,7 @@ impl Serialize for Breakdowns<'_> {
         (Binary = "application/vnd.apache.parquet")))))]
 async fn report(state: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
     let center = state.center();
-    let reports = caller.reports()?;
+    let reports = caller.report_permit()?;
     let selection = params::selection(&params)?;
     let period = params::period(&center, &params)?;
     let step = params.choice("step", &Step::NAMES)?;
@@ -181,19 +181,21 @@ async fn report(state: SharedState, caller: Caller, params: Params) -> Result<Re
         [("json", None), ("csv", Some(params::csv_format(&params)?)), ("parquet", Some(Format::Parquet))];
     let format = params.choice("format", &formats)?.flatten();
 
-    let mut turn = REPORTS.admit(&*state.runtime).await?;
+    let mut turn = REPORT_LIMITER.admit(&*state.runtime).await?;
     // The status is read first, so that the rows are at least as current as it claims.
     let status = reports.status().await?;
     let is_sample = reports.is_sample().await?;
     let mut report = reports.report(selection.clone(), &period, step).await?;
     report.check_size(&columns).map_err(query_problem)?;
-    if report.rows.len() * (KEY_VALUES + columns.metrics.len() + columns.breakdowns.len()) > LARGE_VALUES {
-        if let Some(free) = LARGE_REPORTS.try_admit() {
+    if report.rows.len() * (ROW_KEY_WEIGHT + columns.metrics.len() + columns.breakdowns.len())
+        > UNSTREAMED_VALUES_MAX
+    {
+        if let Some(free) = LARGE_REPORT_LIMITER.try_admit() {
             turn = free;
         } else {
             // A waiting request must hold no rows.
             drop((report, turn));
-            turn = LARGE_REPORTS.admit(&*state.runtime).await?;
+            turn = LARGE_REPORT_LIMITER.admit(&*state.runtime).await?;
             report = reports.report(selection, &period, step).await?;
         }
     }
@@ -216,7 +218,6 @@ fn columns(params: &Params) -> Result<Columns, Problem> {
     }
 }
 
-/// Everything that the response is made from.
 struct Output {
     center: Arc<Center>,
     report: query::Report,

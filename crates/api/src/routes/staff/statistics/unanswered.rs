@@ -8,8 +8,8 @@ use axum::Json;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::time::Moment;
 use holdfast_base::types::{Audience, Seq, SessionId};
-use holdfast_domain::session::lookup::Lookup;
-use holdfast_search::indexer::{Key, unanswered_filter};
+use holdfast_domain::session::lookup::KnowledgeLookup;
+use holdfast_search::indexer::{FilterKey, unanswered_filter};
 use holdfast_search::{Filter, Request};
 use holdfast_shard_api::RecordQuery;
 use holdfast_shard_api::background::{Scan, SourceError};
@@ -19,7 +19,7 @@ use utoipa::ToSchema;
 use super::params::{names, period};
 use crate::http::Params;
 use crate::policy::search::run;
-use crate::policy::{Caller, ListUse, Permission, Records};
+use crate::policy::{Caller, ListPurpose, Permission, RecordScope};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::staff::knowledge::problem;
 
@@ -70,30 +70,34 @@ async fn list_unanswered_questions(
 ) -> Result<Json<UnansweredQuestions>, Problem> {
     let units = caller.report_units(Permission::ReadReports, names(&params, "unit")?)?;
     let (period, mut filters) = (period(&state.center(), &params)?, vec![unanswered_filter()]);
-    for (key, parameter) in [(Key::Service, "service"), (Key::Channel, "channel")] {
+    for (key, parameter) in [(FilterKey::Service, "service"), (FilterKey::Channel, "channel")] {
         let any_of = Vec::from_iter(names(&params, parameter)?);
-        filters.extend((!any_of.is_empty()).then(|| Filter { any_of, ..key.is("") }));
+        filters.extend((!any_of.is_empty()).then(|| Filter { any_of, ..key.equals("") }));
     }
     let from = Some(period.start().start_millis());
     let to = Some(period.end().start_millis());
-    let records = caller.records(&params, &RecordQuery::default(), ListUse::Search).await?.within(&units);
+    let records =
+        caller.record_scope(&params, &RecordQuery::default(), ListPurpose::Search).await?.narrowed_to(&units);
     let search =
         records.search(Request { filters, from, to, limit: QUESTIONS_MAX, ..Request::default() }).await?;
     let results = run(&state, search, |id| questions_of(&records, SessionId(id))).await?;
     let mut questions: Vec<UnansweredQuestion> = results.entries.into_iter().flatten().collect();
     questions.sort_by_key(|question| Reverse((question.at.0.0, question.seq)));
     questions.truncate(QUESTIONS_MAX);
-    let catalog = state.knowledge.get().ok_or(Code::Closing)?.latest().await.map_err(problem)?;
+    let catalog = state.knowledge.get().ok_or(Code::Closing)?.latest_catalog().await.map_err(problem)?;
     for question in &mut questions {
-        let article =
-            question.article.as_ref().and_then(|id| catalog.get(id)).filter(|it| it.is_for(&question.unit));
+        let article = question
+            .article
+            .as_ref()
+            .and_then(|id| catalog.get(id))
+            .filter(|it| it.is_for_unit(&question.unit));
         (question.article, question.title) = article.map(|it| (it.id.clone(), it.title.clone())).unzip();
     }
     Ok(Json(UnansweredQuestions { questions }))
 }
 
 async fn questions_of(
-    records: &Records,
+    records: &RecordScope,
     session: SessionId,
 ) -> Result<Option<Vec<UnansweredQuestion>>, Problem> {
     let Some(scan) = records.scan(session).await? else { return Ok(None) };
@@ -102,11 +106,11 @@ async fn questions_of(
 }
 
 async fn read(scan: &Scan) -> Result<Vec<UnansweredQuestion>, SourceError> {
-    let mut lookups = BTreeMap::<Seq, Lookup>::new();
+    let mut lookups = BTreeMap::<Seq, KnowledgeLookup>::new();
     let collecting = scan.for_each(|event| {
-        if let Some(lookup) = Lookup::of(event) {
+        if let Some(lookup) = KnowledgeLookup::from_event(event) {
             let outcome = lookup.outcome;
-            lookups.entry(lookup.question).or_insert(lookup).outcome = outcome;
+            lookups.entry(lookup.question_seq).or_insert(lookup).outcome = outcome;
         }
     });
     collecting.await?;
@@ -116,7 +120,7 @@ async fn read(scan: &Scan) -> Result<Vec<UnansweredQuestion>, SourceError> {
     let reading = scan.for_each(|event| {
         if let Some(lookup) = lookups.get(&event.seq).filter(|_| event.audience == Audience::All)
             && let Some(event) = amendments.apply(event).filter(|_| questions.len() < QUESTIONS_MAX)
-            && let Some(text) = event.what.new_text().filter(|text| text.contains(char::is_alphanumeric))
+            && let Some(text) = event.what.unfolded_text().filter(|text| text.contains(char::is_alphanumeric))
         {
             questions.push(UnansweredQuestion {
                 session: scan.state.id().to_string(),

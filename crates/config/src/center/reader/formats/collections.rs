@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::center::reader::format::{Format, SecretVisitor};
 use crate::center::reader::input::Input;
 use crate::center::reader::shape::Shape;
-use crate::center::reader::written::Written;
+use crate::center::reader::written::ExportedValue;
 
 /// A list of strings in the format `F`.
 pub struct List<F>(pub F);
@@ -17,8 +17,8 @@ impl<F: Format> Format for List<F> {
         Some(input.list(|entry| self.0.read(entry)))
     }
 
-    fn write(&self, entries: &Self::Value) -> Written {
-        Written::list(entries.iter().map(|entry| self.0.write(entry)))
+    fn write(&self, entries: &Self::Value) -> ExportedValue {
+        ExportedValue::list(entries.iter().map(|entry| self.0.write(entry)))
     }
 
     fn shape(&self) -> Shape {
@@ -40,7 +40,7 @@ impl<F: Format> Format for NonEmpty<F> {
         self.0.read(input).filter(|entries| !entries.is_empty()).or_else(|| input.invalid(self.1))
     }
 
-    fn write(&self, entries: &Self::Value) -> Written {
+    fn write(&self, entries: &Self::Value) -> ExportedValue {
         self.0.write(entries)
     }
 
@@ -48,7 +48,7 @@ impl<F: Format> Format for NonEmpty<F> {
         self.0.shape()
     }
 
-    fn missing(&self) -> &'static str {
+    fn missing_message(&self) -> &'static str {
         self.1
     }
 
@@ -57,14 +57,14 @@ impl<F: Format> Format for NonEmpty<F> {
     }
 }
 
-/// Sorts a list and removes duplicates, as an argument of [`Format::then`].
+/// Sorts a list and removes duplicates, as an argument of [`Format::refine`].
 pub fn sorted<T: Ord>(mut entries: Vec<T>, _: &mut Input<'_>) -> Option<Vec<T>> {
     entries.sort_unstable();
     entries.dedup();
     Some(entries)
 }
 
-/// Takes an empty list to mean the default, as an argument of [`Format::then`].
+/// Takes an empty list to mean the default, as an argument of [`Format::refine`].
 pub fn or_default<T>(entries: Vec<T>, _: &mut Input<'_>) -> Option<Vec<T>> {
     (!entries.is_empty()).then_some(entries)
 }
@@ -77,7 +77,7 @@ impl<F: Format> Format for Map<F> {
 
     fn read(&self, input: &mut Input<'_>) -> Option<Self::Value> {
         let Some(table) = input.value.as_table() else {
-            return input.expected(match self.0.shape() {
+            return input.wrong_type(match self.0.shape() {
                 Shape::Reference(_) => "a table such as { theirs = \"ours\" }",
                 Shape::Integer(_) => "a table such as { key = 1 }",
                 _ => "a table such as { key = \"text\" }",
@@ -90,8 +90,8 @@ impl<F: Format> Format for Map<F> {
         Some(entries.collect())
     }
 
-    fn write(&self, entries: &Self::Value) -> Written {
-        Written::map(entries.iter().map(|(key, value)| (key, self.0.write(value))))
+    fn write(&self, entries: &Self::Value) -> ExportedValue {
+        ExportedValue::map(entries.iter().map(|(key, value)| (key, self.0.write(value))))
     }
 
     fn shape(&self) -> Shape {

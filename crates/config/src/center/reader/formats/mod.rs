@@ -7,7 +7,7 @@ mod tables;
 mod texts;
 
 pub use collections::{List, Map, NonEmpty, or_default, sorted};
-pub use numbers::{Duration, Flag, HOUR, Integer, MINUTE, OrWord, SECOND, Size};
-pub use secrets::{secret, trimmed};
-pub use tables::{Items, named, nested, read_items, read_named};
-pub use texts::{Choice, Codes, Localized, Reference, Scalar, TITLE, Text, Translatable, Verbatim};
+pub use numbers::{Duration, DurationOrWord, Flag, HOUR, Integer, MINUTE, SECOND, Size};
+pub use secrets::{secret, trim_secret};
+pub use tables::{TableList, named, nested, read_items, read_named};
+pub use texts::{Choice, CodeList, Localized, Reference, Scalar, TITLE, Text, Translatable, Verbatim};

@@ -2,14 +2,16 @@
 
 use std::ops::RangeInclusive;
 
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use toml::de::DeValue;
 
 use crate::center::reader::format::Format;
 use crate::center::reader::input::Input;
 use crate::center::reader::shape::Shape;
-use crate::center::reader::written::{Written, string};
-use crate::center::values::{is_canonical_duration, read_duration, read_size, write_duration, write_size};
+use crate::center::reader::written::{ExportedValue, toml_string};
+use crate::center::values::{
+    format_duration_ms, format_size, is_canonical_duration, parse_duration_ms, parse_size,
+};
 
 /// In milliseconds.
 pub const SECOND: u64 = 1_000;
@@ -25,17 +27,17 @@ impl Format for Flag {
     type Value = bool;
 
     fn read(&self, input: &mut Input<'_>) -> Option<bool> {
-        let flag = match input.value.as_str().map(fold).as_deref() {
+        let flag = match input.value.as_str().map(fold_name).as_deref() {
             Some("true" | "yes") => true,
             Some("false" | "no") => false,
-            _ => return input.value.as_bool().or_else(|| input.expected("true or false")),
+            _ => return input.value.as_bool().or_else(|| input.wrong_type("true or false")),
         };
         input.replace_with(flag.to_string());
         Some(flag)
     }
 
-    fn write(&self, value: &bool) -> Written {
-        Written::plain(value)
+    fn write(&self, value: &bool) -> ExportedValue {
+        ExportedValue::plain(value)
     }
 
     fn shape(&self) -> Shape {
@@ -71,8 +73,8 @@ impl<T: Copy + Into<i64> + TryFrom<i64>> Format for Integer<T> {
         T::try_from(number).ok()
     }
 
-    fn write(&self, value: &T) -> Written {
-        Written::plain(Into::<i64>::into(*value))
+    fn write(&self, value: &T) -> ExportedValue {
+        ExportedValue::plain(Into::<i64>::into(*value))
     }
 
     fn shape(&self) -> Shape {
@@ -88,22 +90,22 @@ impl Format for Duration {
 
     fn read(&self, input: &mut Input<'_>) -> Option<u64> {
         let text = input.value.as_str().unwrap_or_default();
-        let Some(millis) = read_duration(text).filter(|millis| self.0.contains(millis)) else {
-            let from = write_duration(*self.0.start());
-            let to = write_duration(*self.0.end());
+        let Some(millis) = parse_duration_ms(text).filter(|millis| self.0.contains(millis)) else {
+            let from = format_duration_ms(*self.0.start());
+            let to = format_duration_ms(*self.0.end());
             let found = input.excerpt();
             let examples = "\"30s\", \"5m\", \"24h\" or \"1h30m\"";
             return input
                 .invalid(format!("must be a duration from {from} to {to}, such as {examples}, not {found}"));
         };
         if !is_canonical_duration(text) {
-            input.replace_with(string(&write_duration(millis)));
+            input.replace_with(toml_string(&format_duration_ms(millis)));
         }
         Some(millis)
     }
 
-    fn write(&self, millis: &u64) -> Written {
-        Written::text(&write_duration(*millis))
+    fn write(&self, millis: &u64) -> ExportedValue {
+        ExportedValue::text(&format_duration_ms(*millis))
     }
 
     fn shape(&self) -> Shape {
@@ -118,16 +120,16 @@ impl Format for Size {
     type Value = u64;
 
     fn read(&self, input: &mut Input<'_>) -> Option<u64> {
-        input.value.as_str().and_then(read_size).filter(|bytes| self.0.contains(bytes)).or_else(|| {
-            let from = write_size(*self.0.start());
-            let to = write_size(*self.0.end());
+        input.value.as_str().and_then(parse_size).filter(|bytes| self.0.contains(bytes)).or_else(|| {
+            let from = format_size(*self.0.start());
+            let to = format_size(*self.0.end());
             let found = input.excerpt();
             input.invalid(format!("must be a size from {from} to {to}, such as \"10MiB\", not {found}"))
         })
     }
 
-    fn write(&self, bytes: &u64) -> Written {
-        Written::text(&write_size(*bytes))
+    fn write(&self, bytes: &u64) -> ExportedValue {
+        ExportedValue::text(&format_size(*bytes))
     }
 
     fn shape(&self) -> Shape {
@@ -136,9 +138,9 @@ impl Format for Size {
 }
 
 /// A duration, or a word such as `"off"` that stands for a special value.
-pub struct OrWord(pub Duration, pub &'static str, pub u64);
+pub struct DurationOrWord(pub Duration, pub &'static str, pub u64);
 
-impl Format for OrWord {
+impl Format for DurationOrWord {
     type Value = u64;
 
     fn read(&self, input: &mut Input<'_>) -> Option<u64> {
@@ -146,8 +148,8 @@ impl Format for OrWord {
         if is_word { Some(self.2) } else { self.0.read(input) }
     }
 
-    fn write(&self, value: &u64) -> Written {
-        if *value == self.2 { Written::text(self.1) } else { self.0.write(value) }
+    fn write(&self, value: &u64) -> ExportedValue {
+        if *value == self.2 { ExportedValue::text(self.1) } else { self.0.write(value) }
     }
 
     fn shape(&self) -> Shape {

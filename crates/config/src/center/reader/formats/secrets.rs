@@ -5,23 +5,23 @@ use crate::center::reader::format::{Format, SecretVisitor};
 use crate::center::reader::input::Input;
 use crate::center::reader::problem::Problem;
 use crate::center::reader::shape::Shape;
-use crate::center::reader::written::Written;
-use crate::center::values::{Check, REFERENCE, Secret, is_secret_file_name};
+use crate::center::reader::written::ExportedValue;
+use crate::center::values::{FILE_PREFIX, Secret, SecretValidator, is_secret_file_name};
 
 /// A secret of at most `limit` bytes. `check` applies to a literal value and to the content of a file.
-pub fn secret(limit: usize, check: Check) -> SecretText {
+pub fn secret(limit: usize, check: SecretValidator) -> SecretText {
     SecretText { limit, check, warn_if: |_| true, hide_if: |_| true }
 }
 
-/// Removes surrounding whitespace, as an argument of [`Format::then`].
-pub fn trimmed(secret: Secret, _: &mut Input<'_>) -> Option<Secret> {
+/// Removes surrounding whitespace, as an argument of [`Format::refine`].
+pub fn trim_secret(secret: Secret, _: &mut Input<'_>) -> Option<Secret> {
     Some(secret.trimmed())
 }
 
 /// The format that [`secret`] returns.
 pub struct SecretText {
     limit: usize,
-    check: Check,
+    check: SecretValidator,
     warn_if: fn(&str) -> bool,
     hide_if: fn(&str) -> bool,
 }
@@ -43,7 +43,7 @@ impl Format for SecretText {
 
     fn read(&self, input: &mut Input<'_>) -> Option<Secret> {
         let text = Text(self.limit).read(input)?;
-        if let Some(name) = text.strip_prefix(REFERENCE) {
+        if let Some(name) = text.strip_prefix(FILE_PREFIX) {
             if is_secret_file_name(name) {
                 return Some(Secret::reference(name, self.check));
             }
@@ -57,15 +57,15 @@ impl Format for SecretText {
         } else if let Err(expected) = (self.check)(&text) {
             input.reject_if_new(expected);
         } else if (self.warn_if)(&text) {
-            input.warn(Problem::LITERAL_SECRET);
+            input.warn(Problem::LITERAL_SECRET_WARNING);
         }
         Some(text.into())
     }
 
-    fn write(&self, secret: &Secret) -> Written {
-        match secret.file() {
-            Some(name) => Written::text(&format!("{REFERENCE}{name}")),
-            None => Written::text(secret).hide_if((self.hide_if)(secret)),
+    fn write(&self, secret: &Secret) -> ExportedValue {
+        match secret.file_name() {
+            Some(name) => ExportedValue::text(&format!("{FILE_PREFIX}{name}")),
+            None => ExportedValue::text(secret).hide_if((self.hide_if)(secret)),
         }
     }
 

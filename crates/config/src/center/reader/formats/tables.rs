@@ -11,8 +11,8 @@ use crate::center::reader::input::Input;
 use crate::center::reader::key::Section;
 use crate::center::reader::shape::Shape;
 use crate::center::reader::table::Table;
-use crate::center::reader::written::Written;
-use crate::center::values::{NAME, NameRule};
+use crate::center::reader::written::ExportedValue;
+use crate::center::values::{NameRule, TABLE_NAME_RULE};
 
 /// One table, such as `[gms]` or `[service.NAME.timers]`.
 pub const fn nested<T>() -> Nested<T> {
@@ -39,8 +39,8 @@ impl<T: Section> Format for Nested<T> {
         Some(section)
     }
 
-    fn write(&self, section: &T) -> Written {
-        Written::Table(section.keys())
+    fn write(&self, section: &T) -> ExportedValue {
+        ExportedValue::Table(section.keys())
     }
 
     fn shape(&self) -> Shape {
@@ -80,7 +80,7 @@ impl TableName for AgentId {
 
 /// Tables by name, such as `[queue.NAME]`.
 pub const fn named<K, T>() -> Named<K, T> {
-    Named { rule: Some(NAME), types: PhantomData }
+    Named { rule: Some(TABLE_NAME_RULE), types: PhantomData }
 }
 
 /// The format that [`named`] returns.
@@ -91,7 +91,7 @@ pub struct Named<K, T> {
 
 impl<K, T> Named<K, T> {
     /// Sets the rule for the names; `None` allows any.
-    pub const fn names(self, rule: Option<NameRule>) -> Self {
+    pub const fn with_name_rule(self, rule: Option<NameRule>) -> Self {
         Self { rule, ..self }
     }
 }
@@ -107,12 +107,14 @@ impl<K: TableName, T: Section> Format for Named<K, T> {
         read_named(input, &format!("tables such as [{key}.name]"), self.rule, |value| value.is_table(), read)
     }
 
-    fn write(&self, tables: &Self::Value) -> Written {
-        Written::Tables(tables.iter().map(|(name, table)| (name.as_str().to_owned(), table.keys())).collect())
+    fn write(&self, tables: &Self::Value) -> ExportedValue {
+        ExportedValue::Tables(
+            tables.iter().map(|(name, table)| (name.as_str().to_owned(), table.keys())).collect(),
+        )
     }
 
     fn shape(&self) -> Shape {
-        Shape::Named(Box::new(Shape::Table(T::info())), self.rule.map(NameRule::pattern))
+        Shape::NamedTables(Box::new(Shape::Table(T::info())), self.rule.map(NameRule::pattern))
     }
 
     fn merge(&self, old: &mut Self::Value, new: Self::Value) {
@@ -134,7 +136,7 @@ pub fn read_named<K: TableName, T>(
     has_right_type: fn(&DeValue<'_>) -> bool,
     mut read: impl FnMut(&mut Input<'_>) -> Option<T>,
 ) -> Option<BTreeMap<K, T>> {
-    let entries = input.value.as_table().or_else(|| input.expected(expected))?;
+    let entries = input.value.as_table().or_else(|| input.wrong_type(expected))?;
     let entries = entries.iter().filter_map(|(name, value)| {
         let mut entry = input.child(name.get_ref(), value.get_ref(), name.span());
         if has_right_type(entry.value) {
@@ -147,7 +149,7 @@ pub fn read_named<K: TableName, T>(
 
 fn define(entry: &mut Input<'_>, rule: Option<NameRule>) -> Option<()> {
     if let Some(rule) = rule.filter(|rule| !rule.allows(entry.name)) {
-        return entry.invalid(rule.explain(entry.name));
+        return entry.invalid(rule.error_message(entry.name));
     }
     // A nested table belongs to a top-level one, which is unique.
     if entry.scope.is_empty() {
@@ -161,28 +163,28 @@ fn define(entry: &mut Input<'_>, rule: Option<NameRule>) -> Option<()> {
 }
 
 /// A list of at most `max` tables.
-pub struct Items<T> {
+pub struct TableList<T> {
     pub max: usize,
     /// Checks an item against the earlier ones.
     pub check: fn(&T, &[T], &mut Table<'_>),
 }
 
-impl<T: Section> Format for Items<T> {
+impl<T: Section> Format for TableList<T> {
     type Value = Vec<T>;
 
     fn read(&self, input: &mut Input<'_>) -> Option<Vec<T>> {
         if input.value.as_array().is_none_or(|items| items.len() > self.max) {
-            return input.expected(format!("a list of at most {} tables", self.max));
+            return input.wrong_type(format!("a list of at most {} tables", self.max));
         }
         Some(read_items(input, self.check))
     }
 
-    fn write(&self, items: &Vec<T>) -> Written {
-        Written::list(items.iter().map(|item| Written::Table(item.keys())))
+    fn write(&self, items: &Vec<T>) -> ExportedValue {
+        ExportedValue::list(items.iter().map(|item| ExportedValue::Table(item.keys())))
     }
 
     fn shape(&self) -> Shape {
-        Shape::Items(T::info(), self.max)
+        Shape::TableList(T::info(), self.max)
     }
 
     fn visit_secrets(&self, items: &mut Vec<T>, visitor: &mut SecretVisitor<'_>) -> bool {

@@ -3,18 +3,18 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_text::normalize::{fold, hint, lines};
+use holdfast_text::normalize::{did_you_mean, fold_name, multiline};
 use toml::de::DeValue;
 
 use crate::center::reader::format::Format;
 use crate::center::reader::input::{Input, Position};
 use crate::center::reader::references::Requirement;
 use crate::center::reader::shape::Shape;
-use crate::center::reader::written::{Written, string};
-use crate::center::values::Label;
+use crate::center::reader::written::{ExportedValue, toml_string};
+use crate::center::values::TranslatedText;
 
 /// A title, a name or another short text.
-pub const TITLE: Text = Text(limits::TITLE_MAX);
+pub const TITLE: Text = Text(limits::TITLE_CHARS_MAX);
 
 /// A string that is not blank and has at most this many bytes. Control characters are then removed, which
 /// can leave it empty.
@@ -23,7 +23,7 @@ pub struct Text(pub usize);
 impl Text {
     /// Reports the error that `check` returns.
     pub fn check(self, check: fn(&str) -> Result<(), &'static str>) -> impl Format<Value = String> {
-        self.then(move |text, input| {
+        self.refine(move |text, input| {
             check(&text).unwrap_or_else(|expected| input.error(expected));
             Some(text)
         })
@@ -39,12 +39,12 @@ impl Format for Text {
                 input.invalid(format!("must be 1 to {} bytes long, not {}", self.0, text.len()))
             }
             text if text.trim().is_empty() => input.invalid(format!("must be 1 to {} bytes long", self.0)),
-            text => Some(lines(text).into_owned()),
+            text => Some(multiline(text).into_owned()),
         }
     }
 
-    fn write(&self, value: &String) -> Written {
-        Written::text(value)
+    fn write(&self, value: &String) -> ExportedValue {
+        ExportedValue::text(value)
     }
 
     fn shape(&self) -> Shape {
@@ -62,8 +62,8 @@ impl Format for Verbatim {
         input.string().map(str::to_owned)
     }
 
-    fn write(&self, value: &String) -> Written {
-        Written::text(value)
+    fn write(&self, value: &String) -> ExportedValue {
+        ExportedValue::text(value)
     }
 
     fn shape(&self) -> Shape {
@@ -80,7 +80,7 @@ impl Format for Scalar {
     fn read(&self, input: &mut Input<'_>) -> Option<String> {
         let text = match input.value {
             DeValue::Integer(_) | DeValue::Float(_) | DeValue::Boolean(_) => input.excerpt(),
-            _ => lines(input.string()?).into_owned(),
+            _ => multiline(input.string()?).into_owned(),
         };
         if text.len() > self.0 {
             return input.invalid(format!("must be at most {} bytes long, not {}", self.0, text.len()));
@@ -88,8 +88,8 @@ impl Format for Scalar {
         Some(text)
     }
 
-    fn write(&self, value: &String) -> Written {
-        Written::text(value)
+    fn write(&self, value: &String) -> ExportedValue {
+        ExportedValue::text(value)
     }
 
     fn shape(&self) -> Shape {
@@ -98,9 +98,9 @@ impl Format for Scalar {
 }
 
 /// A list of distinct codes, such as dispositions.
-pub struct Codes;
+pub struct CodeList;
 
-impl Format for Codes {
+impl Format for CodeList {
     type Value = Vec<String>;
 
     fn read(&self, input: &mut Input<'_>) -> Option<Vec<String>> {
@@ -119,8 +119,8 @@ impl Format for Codes {
         Some(codes)
     }
 
-    fn write(&self, codes: &Vec<String>) -> Written {
-        Written::list(codes.iter().map(|code| Written::text(code)))
+    fn write(&self, codes: &Vec<String>) -> ExportedValue {
+        ExportedValue::list(codes.iter().map(|code| ExportedValue::text(code)))
     }
 
     fn shape(&self) -> Shape {
@@ -132,16 +132,16 @@ impl Format for Codes {
 pub struct Localized(pub usize);
 
 impl Format for Localized {
-    type Value = Label;
+    type Value = TranslatedText;
 
-    fn read(&self, input: &mut Input<'_>) -> Option<Label> {
+    fn read(&self, input: &mut Input<'_>) -> Option<TranslatedText> {
         let given: Vec<(String, &DeValue<'_>)> = match input.value {
             DeValue::String(_) => vec![(String::new(), input.value)],
             DeValue::Table(table) => table
                 .iter()
                 .map(|(language, text)| (language.get_ref().to_ascii_lowercase(), text.get_ref()))
                 .collect(),
-            _ => return input.expected("a string, or a table with one for each language"),
+            _ => return input.wrong_type("a string, or a table with one for each language"),
         };
         let count = given.len();
         let limit = self.0;
@@ -156,13 +156,15 @@ impl Format for Localized {
                 "must be a string of 1 to {limit} bytes, or one for each language, such as {example}"
             ));
         }
-        (!texts.is_empty()).then_some(Label(texts))
+        (!texts.is_empty()).then_some(TranslatedText(texts))
     }
 
-    fn write(&self, label: &Label) -> Written {
+    fn write(&self, label: &TranslatedText) -> ExportedValue {
         match label.0.get("") {
-            Some(text) if label.0.len() == 1 => Written::text(text),
-            _ => Written::map(label.0.iter().map(|(language, text)| (language, Written::text(text)))),
+            Some(text) if label.0.len() == 1 => ExportedValue::text(text),
+            _ => ExportedValue::map(
+                label.0.iter().map(|(language, text)| (language, ExportedValue::text(text))),
+            ),
         }
     }
 
@@ -175,16 +177,16 @@ impl Format for Localized {
 pub struct Translatable<F>(pub F);
 
 impl<F: Format<Value = String>> Format for Translatable<F> {
-    type Value = Label;
+    type Value = TranslatedText;
 
-    fn read(&self, input: &mut Input<'_>) -> Option<Label> {
+    fn read(&self, input: &mut Input<'_>) -> Option<TranslatedText> {
         if input.value.is_table() {
             return Localized(limits::SERVICE_TEXT_BYTES).read(input);
         }
         self.0.read(input).map(|text| text.as_str().into())
     }
 
-    fn write(&self, label: &Label) -> Written {
+    fn write(&self, label: &TranslatedText) -> ExportedValue {
         Localized(limits::SERVICE_TEXT_BYTES).write(label)
     }
 
@@ -194,7 +196,7 @@ impl<F: Format<Value = String>> Format for Translatable<F> {
 }
 
 /// A word that is looked up. In a list or map, the lookup alone reports one that is blank or too long.
-fn word(input: &mut Input<'_>) -> Option<String> {
+fn lookup_word(input: &mut Input<'_>) -> Option<String> {
     if input.position == Position::Key { TITLE.read(input) } else { Verbatim.read(input) }
 }
 
@@ -205,22 +207,22 @@ impl<T: Copy + PartialEq> Format for Choice<T> {
     type Value = T;
 
     fn read(&self, input: &mut Input<'_>) -> Option<T> {
-        let written = word(input)?;
-        let folded = fold(&written);
+        let written = lookup_word(input)?;
+        let folded = fold_name(&written);
         let Some((name, value)) = self.0.iter().find(|(name, _)| *name == folded) else {
             let names: Vec<_> = self.0.iter().map(|(name, _)| *name).collect();
-            let hint = hint(&written, names.iter().copied());
+            let hint = did_you_mean(&written, names.iter().copied());
             return input.invalid(format!("must be one of {}, not `{written}`{hint}", names.join(", ")));
         };
         if *name != written {
-            input.replace_with(string(name));
+            input.replace_with(toml_string(name));
         }
         Some(*value)
     }
 
-    fn write(&self, value: &T) -> Written {
+    fn write(&self, value: &T) -> ExportedValue {
         let (name, _) = self.0.iter().find(|(_, known)| known == value).expect("every value has a word");
-        Written::text(name)
+        ExportedValue::text(name)
     }
 
     fn shape(&self) -> Shape {
@@ -235,17 +237,17 @@ impl Format for Reference {
     type Value = String;
 
     fn read(&self, input: &mut Input<'_>) -> Option<String> {
-        let written = word(input)?;
-        let name = fold(&written);
+        let written = lookup_word(input)?;
+        let name = fold_name(&written);
         if name != written {
-            input.replace_with(string(&name));
+            input.replace_with(toml_string(&name));
         }
-        input.require(Requirement::Name { section: self.0, name: name.clone() });
+        input.require(Requirement::NamedTable { section: self.0, name: name.clone() });
         Some(name)
     }
 
-    fn write(&self, name: &String) -> Written {
-        Written::text(name)
+    fn write(&self, name: &String) -> ExportedValue {
+        ExportedValue::text(name)
     }
 
     fn shape(&self) -> Shape {

@@ -3,23 +3,24 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_base::limits;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 
 use super::formats::{check_template, email_text, is_userdata_key, message, template};
 use crate::center::reader::formats::{
     Choice, Duration, List, MINUTE, Map, Reference, SECOND, Scalar, TITLE, Text, Verbatim,
 };
-use crate::center::reader::{Format, Input, Requirement, Section, Shape, Table, Written};
+use crate::center::reader::{ExportedValue, Format, Input, Requirement, Section, Shape, Table};
 use crate::center::sections::routing::queue::{OVERFLOW, Overflow, PREFER_FOR, RELAX_EVERY, check_overflow};
 use crate::center::sections::routing::skill::{SKILL_LEVEL_MAX, required_skills};
 use crate::center::sections::service::timers::Timers;
 use crate::center::templates::is_template;
-use crate::center::values::{Label, read_duration, write_duration};
+use crate::center::values::{TranslatedText, format_duration_ms, parse_duration_ms};
 
 /// The key that selects each action, which is also the name of its variant.
-pub(super) const ACTIONS: [&str; 9] = ["say", "set", "ask", "queue", "bot", "call", "mail", "wait", "close"];
+pub(super) const ACTION_KEYS: [&str; 9] =
+    ["say", "set", "ask", "queue", "bot", "call", "mail", "wait", "close"];
 const CHOICES_MAX: usize = 20;
-const TIMER: Duration = Duration(SECOND..=limits::CONFIG_DURATION_MAX);
+const TIMER: Duration = Duration(SECOND..=limits::CONFIG_DURATION_MAX_MS);
 
 /// What a step does.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -43,11 +44,11 @@ pub enum StepAction {
     /// Sends the transcript by email. It requires the `[mail]` table.
     Mail(Mail),
     /// Waits for a duration or, after the chat, for the end of the agent's `wrap-up`.
-    #[key(Wait, required, default = Pause::For(SECOND))]
-    Wait(Pause),
+    #[key(WaitFormat, required, default = WaitFor::Millis(SECOND))]
+    Wait(WaitFor),
     /// Sends this message and closes the chat.
     #[key(message(), required)]
-    Close(Label),
+    Close(TranslatedText),
 }
 
 impl StepAction {
@@ -63,7 +64,7 @@ impl StepAction {
 }
 
 fn select_action(table: &mut Table<'_>) -> &'static str {
-    let mut present = ACTIONS.into_iter().filter(|action| match *action {
+    let mut present = ACTION_KEYS.into_iter().filter(|action| match *action {
         "say" => table.has("say") || table.has("url"),
         "set" => ["set", "add_tags", "remove_tags"].iter().any(|key| table.has(key)),
         // In a `queue` step, `bot` is an option.
@@ -73,7 +74,7 @@ fn select_action(table: &mut Table<'_>) -> &'static str {
     let action = present.next().unwrap_or("pass");
     let other = present.next();
     if let Some(other) = other {
-        table.at(other).error(format!("cannot be combined with `{action}`: a step has one action"));
+        table.input_at(other).error(format!("cannot be combined with `{action}`: a step has one action"));
     }
     action
 }
@@ -83,7 +84,7 @@ fn select_action(table: &mut Table<'_>) -> &'static str {
 pub struct Say {
     /// The message, as a template.
     #[key(message(), name = "say")]
-    pub text: Label,
+    pub text: TranslatedText,
     /// Who sees it. `staff` hides it from the customer.
     #[key(Choice(&[("all", false), ("staff", true)]), name = "to")]
     pub to_staff: bool,
@@ -97,7 +98,7 @@ pub struct Say {
 pub struct Set {
     /// Sets userdata (`"system.tier" = "gold"`; an empty value removes the key), `disposition`, or this
     /// chat's `idle_alert_after` and `idle_close_after`.
-    #[key(Assignments, name = "set", always)]
+    #[key(SetFormat, name = "set", always)]
     pub values: SetValues,
     /// Tags to add.
     #[key(List(Reference("tag")))]
@@ -129,26 +130,25 @@ pub struct SetValues {
 pub struct Ask {
     /// The question, as a template.
     #[key(message(), name = "ask", required)]
-    pub text: Label,
+    pub text: TranslatedText,
     /// Up to 20 answers, shown as buttons. Without them, any text is an answer.
     #[key(List(Verbatim))]
     pub choices: Vec<String>,
     /// The userdata key that stores the answer, such as `customer.topic`.
-    #[key(Text(limits::DATA_KEY_BYTES).then(save_key))]
+    #[key(Text(limits::USERDATA_KEY_BYTES).refine(save_key))]
     pub save: Option<String>,
     /// The kind of answer, for a question without choices. By default `email` if the answer is saved or used
     /// as an email address.
-    #[key(Choice(&[("text", Expect::Text), ("email", Expect::Email)]))]
-    pub expect: Option<Expect>,
+    #[key(Choice(&[("text", AnswerKind::Text), ("email", AnswerKind::Email)]))]
+    pub expect: Option<AnswerKind>,
     /// Sent after an unrecognized answer, as a template. By default the question is repeated.
     #[key(message())]
-    pub retry: Label,
+    pub retry: TranslatedText,
 }
 
 /// The kind of answer to a question without choices.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Expect {
-    /// Any text.
+pub enum AnswerKind {
     Text,
     /// A text that contains one email address.
     Email,
@@ -156,14 +156,16 @@ pub enum Expect {
 
 impl Ask {
     fn validate(&self, table: &mut Table<'_>) {
-        let distinct: BTreeSet<_> = self.choices.iter().map(|choice| fold(choice)).collect();
+        let distinct: BTreeSet<_> = self.choices.iter().map(|choice| fold_name(choice)).collect();
         let is_valid =
-            |choice: &String| !choice.trim().is_empty() && choice.chars().count() <= limits::TITLE_MAX;
+            |choice: &String| !choice.trim().is_empty() && choice.chars().count() <= limits::TITLE_CHARS_MAX;
         if self.choices.len() > distinct.len().min(CHOICES_MAX) || !self.choices.iter().all(is_valid) {
-            table.at("choices").error(format!("must be at most {CHOICES_MAX} distinct, non-empty strings"));
+            table
+                .input_at("choices")
+                .error(format!("must be at most {CHOICES_MAX} distinct, non-empty strings"));
         }
         if self.expect.is_some() && !self.choices.is_empty() {
-            table.at("expect").error("cannot be combined with `choices`");
+            table.input_at("expect").error("cannot be combined with `choices`");
         }
     }
 }
@@ -190,15 +192,15 @@ pub struct QueueStep {
     pub prefer: Option<String>,
     /// A message that is sent at the start of the wait and then repeated, as a template.
     #[key(message())]
-    pub announce: Label,
+    pub announce: TranslatedText,
     /// The interval between announcements.
-    #[key(Duration(10 * SECOND..=limits::CONFIG_DURATION_MAX), default = MINUTE, always)]
+    #[key(Duration(10 * SECOND..=limits::CONFIG_DURATION_MAX_MS), default = MINUTE, always)]
     pub every: u64,
     /// A bot that talks with the customer until an agent joins.
     #[key(Reference("bot"))]
     pub bot: Option<String>,
     /// Overrides the queue's `skills`. A level may be a template, and 0 means that the skill is not required.
-    #[key(required_skills(template().then(skill_level)))]
+    #[key(required_skills(template().refine(skill_level)))]
     pub skills: Option<BTreeMap<String, String>>,
     /// Overrides the queue's `relax_every`.
     #[key(RELAX_EVERY)]
@@ -235,7 +237,7 @@ pub struct Call {
     pub send: BTreeMap<String, String>,
     /// Userdata to take from the JSON response, each with its path there: `{ "system.tier" = "customer.tier"
     /// }`.
-    #[key(Map(Scalar(limits::TITLE_MAX).then(response_path)))]
+    #[key(Map(Scalar(limits::TITLE_CHARS_MAX).refine(response_path)))]
     pub keep: BTreeMap<String, String>,
 }
 
@@ -256,42 +258,40 @@ pub struct Mail {
     pub to: String,
     /// The subject, as a template.
     #[key(email_text())]
-    pub subject: Label,
+    pub subject: TranslatedText,
     /// The text above the transcript, as a template.
     #[key(email_text())]
-    pub text: Label,
+    pub text: TranslatedText,
 }
 
 impl Mail {
     fn validate(&self, table: &mut Table<'_>) {
         let message = "requires a [mail] table with `smtp` and `from`";
-        table.input.require(Requirement::Section { section: "mail", message });
+        table.input.require(Requirement::AnyTable { section: "mail", message });
     }
 }
 
 /// What a `wait` step waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pause {
-    /// This many milliseconds.
-    For(u64),
+pub enum WaitFor {
+    Millis(u64),
     /// The end of all agents' wrap-up.
     WrapUp,
 }
 
 fn read_timer(text: &str) -> Option<u64> {
-    read_duration(text).filter(|millis| TIMER.0.contains(millis))
+    parse_duration_ms(text).filter(|millis| TIMER.0.contains(millis))
 }
 
-/// The format of `wait`.
-struct Wait;
+struct WaitFormat;
 
-impl Format for Wait {
-    type Value = Pause;
+impl Format for WaitFormat {
+    type Value = WaitFor;
 
-    fn read(&self, input: &mut Input<'_>) -> Option<Pause> {
+    fn read(&self, input: &mut Input<'_>) -> Option<WaitFor> {
         match TITLE.read(input)?.as_str() {
-            "wrap-up" => Some(Pause::WrapUp),
-            text => read_timer(text).map(Pause::For).or_else(|| {
+            "wrap-up" => Some(WaitFor::WrapUp),
+            text => read_timer(text).map(WaitFor::Millis).or_else(|| {
                 input.invalid(format!(
                     "must be a duration of at least 1s, such as \"30s\", or \"wrap-up\", not \"{text}\""
                 ))
@@ -299,10 +299,10 @@ impl Format for Wait {
         }
     }
 
-    fn write(&self, pause: &Pause) -> Written {
+    fn write(&self, pause: &WaitFor) -> ExportedValue {
         match pause {
-            Pause::For(millis) => TIMER.write(millis),
-            Pause::WrapUp => Written::text("wrap-up"),
+            WaitFor::Millis(millis) => TIMER.write(millis),
+            WaitFor::WrapUp => ExportedValue::text("wrap-up"),
         }
     }
 
@@ -311,22 +311,22 @@ impl Format for Wait {
     }
 }
 
-/// The format of `set`.
-struct Assignments;
+struct SetFormat;
 
-impl Format for Assignments {
+impl Format for SetFormat {
     type Value = SetValues;
 
     fn read(&self, input: &mut Input<'_>) -> Option<SetValues> {
-        let mut data = Map(Scalar(limits::SERVICE_TEXT_BYTES).then(assignment)).read(input)?;
+        let mut data = Map(Scalar(limits::SERVICE_TEXT_BYTES).refine(assignment)).read(input)?;
         let mut timer = |key| data.remove(key).and_then(|text| idle_timer(key, &text));
         let idle_alert_after = timer("idle_alert_after");
         let idle_close_after = timer("idle_close_after");
         Some(SetValues { disposition: data.remove("disposition"), idle_alert_after, idle_close_after, data })
     }
 
-    fn write(&self, set: &SetValues) -> Written {
-        let timer = |millis| if millis == Timers::OFF { "off".to_owned() } else { write_duration(millis) };
+    fn write(&self, set: &SetValues) -> ExportedValue {
+        let timer =
+            |millis| if millis == Timers::OFF { "off".to_owned() } else { format_duration_ms(millis) };
         let special = [
             ("disposition", set.disposition.clone()),
             ("idle_alert_after", set.idle_alert_after.map(timer)),
@@ -343,7 +343,7 @@ impl Format for Assignments {
 }
 
 fn idle_timer(key: &str, text: &str) -> Option<u64> {
-    if key == "idle_alert_after" && fold(text) == "off" { Some(Timers::OFF) } else { read_timer(text) }
+    if key == "idle_alert_after" && fold_name(text) == "off" { Some(Timers::OFF) } else { read_timer(text) }
 }
 
 fn assignment(value: String, input: &mut Input<'_>) -> Option<String> {

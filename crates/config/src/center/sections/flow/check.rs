@@ -2,20 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holdfast_text::normalize::hint;
+use holdfast_text::normalize::did_you_mean;
 
-use super::steps::{ANSWERED, CLOSED, Flow, OTHER, Pause, Step, StepAction};
+use super::steps::{ANSWERED_RESULT, CLOSED_STEP, Flow, OTHER_RESULT, Step, StepAction, WaitFor};
 use crate::center::reader::{Findings, Problem, SourceLocation};
 use crate::center::templates::{arguments_of, is_template};
 
 /// The template functions that take the name of a table, with its section.
-const LOOKUPS: [(&str, &str); 2] = [("open", "hours"), ("queue", "queue")];
+const LOOKUP_FUNCTIONS: [(&str, &str); 2] = [("open", "hours"), ("queue", "queue")];
 
 /// Checks all flows, after the last file is read.
 pub(in crate::center) fn check(flows: &BTreeMap<String, Flow>, findings: &mut Findings) {
-    for (name, locations) in std::mem::take(&mut findings.steps) {
-        findings.errors.extend(errors(&flows[&name], &locations));
-        let warnings = warnings(&flows[&name], &locations, findings);
+    for (name, locations) in std::mem::take(&mut findings.step_locations) {
+        findings.errors.extend(order_errors(&flows[&name], &locations));
+        let warnings = misspelling_warnings(&flows[&name], &locations, findings);
         findings.warnings.extend(warnings);
     }
 }
@@ -24,8 +24,7 @@ fn problem(at: &SourceLocation, key: &str, message: String) -> Problem {
     SourceLocation { key: format!("{}.{key}", at.key), ..at.clone() }.problem(message)
 }
 
-/// Errors in how the steps follow each other.
-fn errors(flow: &Flow, locations: &[SourceLocation]) -> Vec<Problem> {
+fn order_errors(flow: &Flow, locations: &[SourceLocation]) -> Vec<Problem> {
     let mut problems = Vec::new();
     for (index, (step, at)) in flow.steps.iter().zip(locations).enumerate() {
         let mut report = |key: &str, message: String| problems.push(problem(at, key, message));
@@ -35,36 +34,38 @@ fn errors(flow: &Flow, locations: &[SourceLocation]) -> Vec<Problem> {
         let names = flow.steps.iter().map(|step| step.name.as_str());
         for to in step.on.values().chain(&step.next) {
             match flow.find(to) {
-                None => report("next", format!("there is no step `{to}`{}", hint(to, names.clone()))),
-                Some(target) if flow.is_after(index) && target <= index => {
+                None => report("next", format!("there is no step `{to}`{}", did_you_mean(to, names.clone()))),
+                Some(target) if flow.is_after_chat(index) && target <= index => {
                     report(
                         "next",
                         format!("`{to}` is an earlier step; after the chat a flow can only jump forward"),
                     );
                 }
-                Some(target) if !flow.is_after(index) && flow.is_after(target) && to != CLOSED => {
+                Some(target)
+                    if !flow.is_after_chat(index) && flow.is_after_chat(target) && to != CLOSED_STEP =>
+                {
                     report(
                         "next",
-                        format!("`{to}` runs after the chat; use `next = \"{CLOSED}\"` to end the chat"),
+                        format!("`{to}` runs after the chat; use `next = \"{CLOSED_STEP}\"` to end the chat"),
                     );
                 }
                 Some(_) => {}
             }
         }
-        let is_misplaced = if flow.is_after(index) {
+        let is_misplaced = if flow.is_after_chat(index) {
             matches!(step.verb, StepAction::Bot(_) | StepAction::Close(_))
         } else {
-            step.verb == StepAction::Wait(Pause::WrapUp)
+            step.verb == StepAction::Wait(WaitFor::WrapUp)
         };
         if is_misplaced {
-            let side = if flow.is_after(index) { "before" } else { "after" };
-            report("step", format!("is allowed only {side} the step `{CLOSED}`"));
+            let side = if flow.is_after_chat(index) { "before" } else { "after" };
+            report("step", format!("is allowed only {side} the step `{CLOSED_STEP}`"));
         }
-        if step.title.is_some() && flow.is_after(index) {
+        if step.title.is_some() && flow.is_after_chat(index) {
             report("title", "is not allowed after the chat, where no customer can be transferred".into());
         }
         let talks = matches!(&step.verb, StepAction::Queue(queue) if queue.bot.is_some() || !queue.announce.0.is_empty());
-        if talks && flow.is_after(index) {
+        if talks && flow.is_after_chat(index) {
             report("queue", "`announce` and `bot` are not allowed after the chat".into());
         }
         if loops_without_waiting(flow, index) {
@@ -96,7 +97,7 @@ fn loops_without_waiting(flow: &Flow, from: usize) -> bool {
 }
 
 /// Names that are probably misspelled. Earlier releases accepted them, and the flow still runs.
-fn warnings(flow: &Flow, locations: &[SourceLocation], findings: &Findings) -> Vec<Problem> {
+fn misspelling_warnings(flow: &Flow, locations: &[SourceLocation], findings: &Findings) -> Vec<Problem> {
     let mut warnings = Vec::new();
     for (step, at) in flow.steps.iter().zip(locations) {
         warnings.extend(unreachable_branches(step).into_iter().map(|message| problem(at, "on", message)));
@@ -111,7 +112,7 @@ fn warnings(flow: &Flow, locations: &[SourceLocation], findings: &Findings) -> V
             warnings.push(problem(at, "url", message.into()));
         }
         for (source, (function, section)) in
-            step.templates().flat_map(|source| LOOKUPS.map(|lookup| (source, lookup)))
+            step.templates().flat_map(|source| LOOKUP_FUNCTIONS.map(|lookup| (source, lookup)))
         {
             let mut names = arguments_of(function, source);
             names.retain(|name| !findings.references.is_defined(section, name));
@@ -142,12 +143,16 @@ fn has_variable_in_path(url: &str) -> bool {
 
 fn unreachable_branches(step: &Step) -> Vec<String> {
     let StepAction::Ask(ask) = &step.verb else { return Vec::new() };
-    let answers = ask.choices.iter().map(String::as_str).chain(ask.choices.is_empty().then_some(ANSWERED));
-    let results: Vec<&str> = answers.chain([OTHER, "timeout", "left"]).collect();
+    let answers =
+        ask.choices.iter().map(String::as_str).chain(ask.choices.is_empty().then_some(ANSWERED_RESULT));
+    let results: Vec<&str> = answers.chain([OTHER_RESULT, "timeout", "left"]).collect();
     let unknown = step.on.keys().filter(|result| !results.contains(&result.as_str()));
     unknown
         .map(|result| {
-            format!("`{result}` is never a result of this step{}", hint(result, results.iter().copied()))
+            format!(
+                "`{result}` is never a result of this step{}",
+                did_you_mean(result, results.iter().copied())
+            )
         })
         .collect()
 }

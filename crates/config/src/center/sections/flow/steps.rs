@@ -3,24 +3,24 @@
 
 use std::collections::BTreeMap;
 
-use super::actions::ACTIONS;
-pub use super::actions::{Ask, Call, Expect, Mail, Pause, QueueStep, Say, Set, SetValues, StepAction};
+use super::actions::ACTION_KEYS;
+pub use super::actions::{AnswerKind, Ask, Call, Mail, QueueStep, Say, Set, SetValues, StepAction, WaitFor};
 use holdfast_base::limits;
 
 use crate::center::reader::formats::{Duration, Map, SECOND, Scalar, TITLE, Text};
 use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::templates::{arguments_of, check_condition};
-use crate::center::values::NAME;
+use crate::center::values::TABLE_NAME_RULE;
 
 /// The step at which a flow continues after the chat.
-pub const CLOSED: &str = "closed";
+pub const CLOSED_STEP: &str = "closed";
 /// The result of a question without choices.
-pub const ANSWERED: &str = "answered";
+pub const ANSWERED_RESULT: &str = "answered";
 /// The result of a question whose answer was not recognized.
-pub const OTHER: &str = "other";
+pub const OTHER_RESULT: &str = "other";
 
-/// Userdata names that hold an email address.
-const EMAIL_NAMES: [&str; 6] = ["email", "e_mail", "e-mail", "mail", "email_address", "emailaddress"];
+const EMAIL_USERDATA_NAMES: [&str; 6] =
+    ["email", "e_mail", "e-mail", "mail", "email_address", "emailaddress"];
 
 /// A custom flow.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -34,26 +34,26 @@ pub struct Flow {
 #[section(validate)]
 pub struct Step {
     /// The step's name, unique in its flow. After the chat, the flow continues at the step named `closed`.
-    #[key(TITLE.then(step_name), name = "step", required)]
+    #[key(TITLE.refine(step_name), name = "step", required)]
     pub name: String,
     /// Makes the step a target to which agents can transfer a customer, with this label.
     #[key(TITLE)]
     pub title: Option<String>,
     /// A condition such as `open('office')`. If it is false, the step is skipped.
-    #[key(Text(limits::SERVICE_TEXT_BYTES).then(condition), name = "if")]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).refine(condition), name = "if")]
     pub condition: Option<String>,
     /// What the step does.
     #[key(flatten)]
     pub verb: StepAction,
     /// Time limit of an `ask`, `queue`, `bot`, `call` or `mail` step, which then ends with `timeout`. The
     /// default depends on the action.
-    #[key(Duration(SECOND..=limits::CONFIG_DURATION_MAX), when = self.verb.can_time_out())]
+    #[key(Duration(SECOND..=limits::CONFIG_DURATION_MAX_MS), when = self.verb.can_time_out())]
     pub within: Option<u64>,
     /// The channel's template that is sent instead of the step's message when the reply window is closed.
     #[key(TITLE)]
     pub template: Option<String>,
     /// The step to continue at, by result: `{ timeout = "bye" }`.
-    #[key(Map(Scalar(limits::TITLE_MAX)))]
+    #[key(Map(Scalar(limits::TITLE_CHARS_MAX)))]
     pub on: BTreeMap<String, String>,
     /// The step to continue at after any other result. By default the step below.
     #[key(TITLE)]
@@ -63,8 +63,8 @@ pub struct Step {
 fn step_name(name: String, input: &mut Input<'_>) -> Option<String> {
     if name == "woken" {
         input.error("`woken` is a reserved name");
-    } else if !name.is_empty() && !NAME.allows(&name) {
-        input.error(NAME.explain(&name));
+    } else if !name.is_empty() && !TABLE_NAME_RULE.allows(&name) {
+        input.error(TABLE_NAME_RULE.error_message(&name));
     }
     Some(name)
 }
@@ -81,8 +81,8 @@ impl Step {
     fn validate(&self, table: &mut Table<'_>) {
         if self.verb == StepAction::Pass && self.next.is_none() {
             table
-                .at("step")
-                .error(format!("has no action: expected one of {}, or `next`", ACTIONS.join(", ")));
+                .input_at("step")
+                .error(format!("has no action: expected one of {}, or `next`", ACTION_KEYS.join(", ")));
         }
     }
 
@@ -122,10 +122,10 @@ impl Flow {
             let name = key.split_once('.').map_or("", |(_, name)| name).to_ascii_lowercase();
             let sends_to_it =
                 |step: &Step| matches!(&step.verb, StepAction::Mail(mail) if is_variable(&mail.to, key));
-            EMAIL_NAMES.contains(&name.as_str()) || self.steps.iter().any(sends_to_it)
+            EMAIL_USERDATA_NAMES.contains(&name.as_str()) || self.steps.iter().any(sends_to_it)
         };
         match ask.expect {
-            Some(expect) => expect == Expect::Email,
+            Some(expect) => expect == AnswerKind::Email,
             None => ask.choices.is_empty() && ask.save.as_ref().is_some_and(is_address),
         }
     }
@@ -136,34 +136,34 @@ impl Flow {
         let StepAction::Ask(ask) = &step.verb else { return false };
         let all_branch =
             || step.next.is_none() && ask.choices.iter().all(|choice| step.on.contains_key(choice));
-        !step.on.contains_key(OTHER)
+        !step.on.contains_key(OTHER_RESULT)
             && if ask.choices.is_empty() { self.expects_email(ask) } else { all_branch() }
     }
 
-    /// Whether a question ended without an answer, and [`Self::after`] would act as if one had been given.
+    /// Whether a question ended without an answer, and [`Self::next_step`] would act as if one had been given.
     #[must_use]
     pub fn is_unanswered(&self, index: usize, result: &str) -> bool {
         let Some(step) = self.steps.get(index).filter(|step| self.requires_answer(step)) else {
             return false;
         };
-        let falls_into_branch = !step.on.contains_key(result) && self.branches(step).contains(&(index + 1));
-        result == OTHER || falls_into_branch
+        let falls_into_branch =
+            !step.on.contains_key(result) && self.branch_targets(step).contains(&(index + 1));
+        result == OTHER_RESULT || falls_into_branch
     }
 
     /// The first step that the branches of all choices lead to; `None` if they never meet.
     #[must_use]
-    pub fn after_branches(&self, index: usize) -> Option<usize> {
-        let branches = self.branches(self.steps.get(index)?);
-        let Some(first) = branches.first() else { return self.after(index, OTHER) };
+    pub fn merge_step(&self, index: usize) -> Option<usize> {
+        let branches = self.branch_targets(self.steps.get(index)?);
+        let Some(first) = branches.first() else { return self.next_step(index, OTHER_RESULT) };
         let path = |start: usize| {
-            std::iter::successors(Some(start), |index| self.after(*index, "")).take(self.steps.len())
+            std::iter::successors(Some(start), |index| self.next_step(*index, "")).take(self.steps.len())
         };
         let paths: Vec<Vec<usize>> = branches.iter().map(|start| path(*start).collect()).collect();
         path(*first).find(|index| paths.iter().all(|path| path.contains(index)))
     }
 
-    /// The steps that the choices of a question jump to.
-    fn branches(&self, step: &Step) -> Vec<usize> {
+    fn branch_targets(&self, step: &Step) -> Vec<usize> {
         let StepAction::Ask(ask) = &step.verb else { return Vec::new() };
         ask.choices.iter().filter_map(|choice| self.find(step.on.get(choice)?)).collect()
     }
@@ -176,33 +176,35 @@ impl Flow {
 
     /// Whether a step runs after the chat.
     #[must_use]
-    pub fn is_after(&self, index: usize) -> bool {
-        self.find(CLOSED).is_some_and(|closed| index >= closed)
+    pub fn is_after_chat(&self, index: usize) -> bool {
+        self.find(CLOSED_STEP).is_some_and(|closed| index >= closed)
     }
 
     /// The steps that run after the chat.
     #[must_use]
-    pub fn after_chat(&self) -> &[Step] {
-        self.find(CLOSED).map_or(&[], |closed| &self.steps[closed..])
+    pub fn steps_after_chat(&self) -> &[Step] {
+        self.find(CLOSED_STEP).map_or(&[], |closed| &self.steps[closed..])
     }
 
     /// Whether a step after the chat waits for staff or for time to pass.
     #[must_use]
     pub fn waits_after_chat(&self) -> bool {
-        self.after_chat().iter().any(|step| matches!(step.verb, StepAction::Wait(_) | StepAction::Queue(_)))
+        self.steps_after_chat()
+            .iter()
+            .any(|step| matches!(step.verb, StepAction::Wait(_) | StepAction::Queue(_)))
     }
 
     /// Whether a condition before the end of the chat uses `open(…)` with these opening hours.
     #[must_use]
     pub fn checks_hours(&self, hours: &str) -> bool {
-        let during_chat = self.steps.iter().take_while(|step| step.name != CLOSED);
+        let during_chat = self.steps.iter().take_while(|step| step.name != CLOSED_STEP);
         let mut conditions = during_chat.filter_map(|step| step.condition.as_ref());
         conditions.any(|condition| arguments_of("open", condition).iter().any(|name| *name == hours))
     }
 
     /// The next step after one has ended with a result; `None` at the end of the flow.
     #[must_use]
-    pub fn after(&self, index: usize, result: &str) -> Option<usize> {
+    pub fn next_step(&self, index: usize, result: &str) -> Option<usize> {
         let step = self.steps.get(index)?;
         match step.on.get(result).or(step.next.as_ref()) {
             Some(name) => self.find(name),
@@ -213,9 +215,10 @@ impl Flow {
     /// The step that a conversation moves to when an agent joins during another one: the next `queue` step
     /// below, or else the last one above.
     #[must_use]
-    pub fn rest(&self, index: usize) -> Option<usize> {
-        let is_queue =
-            |index: &usize| matches!(self.steps[*index].verb, StepAction::Queue(_)) && !self.is_after(*index);
+    pub fn step_on_agent_join(&self, index: usize) -> Option<usize> {
+        let is_queue = |index: &usize| {
+            matches!(self.steps[*index].verb, StepAction::Queue(_)) && !self.is_after_chat(*index)
+        };
         let below = index.min(self.steps.len())..self.steps.len();
         below.into_iter().find(is_queue).or_else(|| (0..index.min(self.steps.len())).rev().find(is_queue))
     }

@@ -3,23 +3,22 @@
 
 use std::sync::LazyLock;
 
-use super::steps::{ANSWERED, Ask, CLOSED, Expect, Flow, Say, Step, StepAction};
+use super::steps::{ANSWERED_RESULT, AnswerKind, Ask, CLOSED_STEP, Flow, Say, Step, StepAction};
 use crate::center::sections::reports::Survey;
 use crate::center::sections::service::texts::ServiceText;
 
 /// The flow's name.
-pub const NAME: &str = "built-in.survey";
+pub const FLOW_NAME: &str = "built-in.survey";
 /// The step that asks for the rating.
-pub const STARS: &str = "survey.stars";
+pub const STARS_STEP: &str = "survey.stars";
 /// The step that asks for the comment.
-pub const COMMENT: &str = "survey.comment";
+pub const COMMENT_STEP: &str = "survey.comment";
 const THANKS: &str = "survey.thanks";
 /// The userdata key of the comment.
 pub const COMMENT_KEY: &str = "customer.comment";
 /// The userdata key that a client sets to `false` if it cannot show the survey.
-pub const ASK_KEY: &str = "customer.ask_rating";
-/// How long a customer who has rated the chat may add a comment, in milliseconds.
-const COMMENT_WITHIN: u64 = 600_000;
+pub const ASK_RATING_KEY: &str = "customer.ask_rating";
+const COMMENT_TIMEOUT_MS: u64 = 600_000;
 
 /// The survey's steps.
 #[must_use]
@@ -30,18 +29,18 @@ pub fn flow() -> &'static Flow {
         let is_rated = format!("result in {scores:?}");
         let stars = Ask { choices: scores, save: Some(key), ..Ask::default() };
         let comment =
-            Ask { save: Some(COMMENT_KEY.to_owned()), expect: Some(Expect::Text), ..Ask::default() };
+            Ask { save: Some(COMMENT_KEY.to_owned()), expect: Some(AnswerKind::Text), ..Ask::default() };
         let steps = vec![
             // It only marks the others as steps after the chat.
-            Step { condition: Some("false".to_owned()), ..step(CLOSED, StepAction::Pass) },
-            step(STARS, StepAction::Ask(stars)),
+            Step { condition: Some("false".to_owned()), ..step(CLOSED_STEP, StepAction::Pass) },
+            step(STARS_STEP, StepAction::Ask(stars)),
             Step {
                 condition: Some(is_rated),
-                within: Some(COMMENT_WITHIN),
-                ..step(COMMENT, StepAction::Ask(comment))
+                within: Some(COMMENT_TIMEOUT_MS),
+                ..step(COMMENT_STEP, StepAction::Ask(comment))
             },
             Step {
-                condition: Some(format!("result == '{ANSWERED}'")),
+                condition: Some(format!("result == '{ANSWERED_RESULT}'")),
                 ..step(THANKS, StepAction::Say(Say::default()))
             },
         ];
@@ -54,8 +53,8 @@ pub fn flow() -> &'static Flow {
 #[must_use]
 pub fn text(step: &str) -> Option<ServiceText> {
     match step {
-        STARS => Some(ServiceText::Survey),
-        COMMENT => Some(ServiceText::SurveyComment),
+        STARS_STEP => Some(ServiceText::Survey),
+        COMMENT_STEP => Some(ServiceText::SurveyComment),
         THANKS => Some(ServiceText::SurveyThanks),
         _ => None,
     }
@@ -63,7 +62,7 @@ pub fn text(step: &str) -> Option<ServiceText> {
 
 /// The number in a rating that is typed as `⭐⭐⭐⭐`, `4/5` or `4 stars`.
 #[must_use]
-pub fn typed_stars(text: &str) -> Option<String> {
+pub fn parse_stars(text: &str) -> Option<String> {
     let text: String = text.chars().filter(|c| !c.is_whitespace() && !"\u{fe0f}.!☆".contains(*c)).collect();
     let is_star = |c: char| "⭐★🌟*".contains(c);
     if !text.is_empty() && text.chars().all(is_star) {

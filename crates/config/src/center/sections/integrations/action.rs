@@ -5,20 +5,20 @@ use std::collections::BTreeMap;
 
 use holdfast_base::codec::Row;
 use holdfast_base::limits;
-use holdfast_text::normalize::hint;
+use holdfast_text::normalize::did_you_mean;
 use serde_json::{Map as Object, Value};
 
-use super::credentials::{KEY_BYTES, endpoint, secret_token};
-use super::parameters::{Parameters, Schema};
+use super::credentials::{CREDENTIAL_BYTES_MAX, endpoint, secret_token};
+use super::parameters::{Parameters, ParametersFormat};
 use crate::center::reader::formats::{
     Choice, Duration, List, Localized, Map, NonEmpty, Reference, SECOND, TITLE, Text,
 };
 use crate::center::reader::{Section, Table};
 use crate::center::templates::{TemplateError, arguments};
-use crate::center::values::{Label, Secret};
+use crate::center::values::{Secret, TranslatedText};
 
 /// Names that mean something else to a bot.
-const RESERVED: [&str; 2] = ["unknown", "search_articles"];
+const RESERVED_NAMES: [&str; 2] = ["unknown", "search_articles"];
 
 const EFFECTS: &[(&str, ActionEffect)] =
     &[("write", ActionEffect::Write), ("idempotent", ActionEffect::Idempotent), ("read", ActionEffect::Read)];
@@ -26,9 +26,9 @@ const EFFECTS: &[(&str, ActionEffect)] =
 const SOURCES: &[(&str, BindSource)] = &[
     ("identity", BindSource::Identity),
     ("contact_id", BindSource::ContactId),
-    ("proven.email", BindSource::ProvenEmail),
-    ("proven.phone", BindSource::ProvenPhone),
-    ("proven.customer", BindSource::ProvenCustomer),
+    ("proven.email", BindSource::VerifiedEmail),
+    ("proven.phone", BindSource::VerifiedPhone),
+    ("proven.customer", BindSource::VerifiedCustomer),
 ];
 
 /// A declared action. Durations are milliseconds.
@@ -55,7 +55,7 @@ pub struct Action {
     pub units: Vec<String>,
     /// The JSON Schema of the arguments, as JSON text. Only the arguments in its `properties` are accepted. By
     /// default there are none.
-    #[key(Schema, group = Basics)]
+    #[key(ParametersFormat, group = Basics)]
     pub parameters: Parameters,
     /// Arguments that come from the verified customer, such as `{ customer = "identity" }`. Nobody can set
     /// them, and bots do not see them.
@@ -68,7 +68,7 @@ pub struct Action {
     /// The question that the customer must confirm when a bot proposes the action: a template with `args`, such
     /// as `Refund {{ args.amount }}?`.
     #[key(Localized(limits::SERVICE_TEXT_BYTES), group = Basics)]
-    pub confirm: Option<Label>,
+    pub confirm: Option<TranslatedText>,
     /// A condition on `args`, such as `args.amount > 50`. If it holds or cannot be evaluated, a person must
     /// approve the bot's proposal.
     #[key(Text(limits::SERVICE_TEXT_BYTES), group = Basics)]
@@ -85,7 +85,7 @@ pub struct McpServer {
     #[key(endpoint(), required)]
     pub url: Secret,
     /// The bearer token, if the server needs one.
-    #[key(secret_token(KEY_BYTES), group = Basics)]
+    #[key(secret_token(CREDENTIAL_BYTES_MAX), group = Basics)]
     pub key: Secret,
 }
 
@@ -108,11 +108,11 @@ pub enum BindSource {
     /// The contact, if the link to it is verified.
     ContactId,
     /// A signed claim, or the verified sender of an email.
-    ProvenEmail,
+    VerifiedEmail,
     /// A signed claim, or the number that a provider reports.
-    ProvenPhone,
+    VerifiedPhone,
     /// A signed claim.
-    ProvenCustomer,
+    VerifiedCustomer,
 }
 
 fn word<T: PartialEq>(words: &[(&'static str, T)], value: &T) -> &'static str {
@@ -149,18 +149,18 @@ impl BindSource {
 
 impl Action {
     fn validate(&mut self, table: &mut Table<'_>) {
-        if RESERVED.contains(&table.input.name) {
+        if RESERVED_NAMES.contains(&table.input.name) {
             table.input.error("is a reserved name; choose another");
         }
         if table.has("webhook") == table.has("mcp") {
             table.input.error("must have either `webhook` or `mcp`");
         } else if self.tool.is_some() && !table.has("mcp") {
-            table.at("tool").error("requires `mcp`");
+            table.input_at("tool").error("requires `mcp`");
         }
         self.bind.keys().for_each(|name| self.parameters.remove(name));
         let questions = self.confirm.iter().flat_map(|label| label.0.values()).map(|text| ("confirm", text));
         for (key, source) in questions.chain(self.approve_if.iter().map(|source| ("approve_if", source))) {
-            let mut input = table.at(key);
+            let mut input = table.input_at(key);
             let used = arguments::check(source, key == "approve_if", &mut input.findings.template_budget);
             let known = || self.parameters.names();
             match used.map(|used| used.into_iter().find(|name| known().all(|known| known != name))) {
@@ -169,8 +169,10 @@ impl Action {
                     input.error(format!("cannot use `args.{name}`, because it is bound"));
                 }
                 Ok(Some(name)) => {
-                    input
-                        .error(format!("`{name}` is not a property in `parameters`{}", hint(&name, known())));
+                    input.error(format!(
+                        "`{name}` is not a property in `parameters`{}",
+                        did_you_mean(&name, known())
+                    ));
                 }
                 Err(error) => input.error(error.to_string()),
             }
@@ -219,6 +221,8 @@ impl Action {
     /// Whether `approve_if` holds, or cannot be evaluated.
     #[must_use]
     pub fn needs_approval(&self, arguments: &Object<String, Value>) -> bool {
-        self.approve_if.as_ref().is_some_and(|condition| arguments::holds(condition, arguments) != Ok(false))
+        self.approve_if
+            .as_ref()
+            .is_some_and(|condition| arguments::evaluate(condition, arguments) != Ok(false))
     }
 }

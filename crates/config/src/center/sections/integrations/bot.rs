@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 
-use super::credentials::{KEY_BYTES, check_line, check_private_key, endpoint, key_id, secret_token, token};
+use super::credentials::{
+    CREDENTIAL_BYTES_MAX, check_line, check_private_key, endpoint, key_id, secret_token, token,
+};
 use super::knowledge::KnowledgeBot;
 use super::request_fields::RequestField;
 use super::webhook::SigningSecrets;
@@ -73,14 +75,14 @@ pub struct Llm {
     #[key(Text(limits::SERVICE_TEXT_BYTES), required)]
     pub prompt: String,
     /// The API key, if the server needs one.
-    #[key(secret(KEY_BYTES, check_line).then(|key, _| Some(key.trimmed())), group = Basics)]
+    #[key(secret(CREDENTIAL_BYTES_MAX, check_line).refine(|key, _| Some(key.trimmed())), group = Basics)]
     pub key: Secret,
     /// The header that carries the key. By default `Authorization: Bearer`, or `api-key` if the URL has an
     /// `api-version` parameter.
     #[key(TITLE.check(check_header))]
     pub key_header: Option<String>,
     /// A customer who writes one of these words is handed over to an agent.
-    #[key(List(Verbatim).then(or_default), default = vec!["agent".into(), "human".into()], always)]
+    #[key(List(Verbatim).refine(or_default), default = vec!["agent".into(), "human".into()], always)]
     pub words: Vec<String>,
     /// The customer is handed over when the last `context` entries hold this many answers of the model.
     #[key(Integer(1..=1_000), default = 20, always)]
@@ -104,16 +106,16 @@ pub struct Llm {
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Dialogflow {
     /// The agent's languages. The customer's language is used if it is listed, and otherwise the first.
-    #[key(List(Verbatim).then(or_default), default = vec!["en".into()], always)]
+    #[key(List(Verbatim).refine(or_default), default = vec!["en".into()], always)]
     pub languages: Vec<String>,
     /// The email address of the service account.
-    #[key(token(limits::TITLE_MAX), required)]
+    #[key(token(limits::TITLE_CHARS_MAX), required)]
     pub client_email: String,
     /// The ID of the service account's key.
     #[key(key_id(), required)]
     pub private_key_id: Secret,
     /// That key in PEM, not the whole JSON file.
-    #[key(secret(KEY_BYTES, check_private_key), required)]
+    #[key(secret(CREDENTIAL_BYTES_MAX, check_private_key), required)]
     pub private_key: Secret,
 }
 
@@ -122,14 +124,14 @@ pub struct Dialogflow {
 #[section(validate)]
 pub struct Lex {
     /// The AWS region, such as `eu-central-1`.
-    #[key(token(limits::TITLE_MAX), required)]
+    #[key(token(limits::TITLE_CHARS_MAX), required)]
     pub region: String,
     /// `None` if the credentials come from the node's environment.
     #[key(flatten)]
     pub credentials: Option<AwsKey>,
     /// The intents that end the step, with their results: `{ Goodbye = "solved" }`. After any other fulfilled
     /// intent, the conversation continues.
-    #[key(Map(Scalar(limits::NAME_CHARS).then(step_result)))]
+    #[key(Map(Scalar(limits::NAME_CHARS).refine(step_result)))]
     pub ends: BTreeMap<String, String>,
 }
 
@@ -140,10 +142,10 @@ pub struct AwsKey {
     #[key(key_id(), required)]
     pub access_key_id: Secret,
     /// The secret of that key. Required with `access_key_id`.
-    #[key(secret_token(limits::TITLE_MAX), required)]
+    #[key(secret_token(limits::TITLE_CHARS_MAX), required)]
     pub secret_access_key: Secret,
     /// The session token of temporary credentials.
-    #[key(secret_token(KEY_BYTES))]
+    #[key(secret_token(CREDENTIAL_BYTES_MAX))]
     pub session_token: Option<Secret>,
 }
 
@@ -151,12 +153,12 @@ impl Bot {
     fn validate(&self, table: &mut Table<'_>) {
         if matches!(self.protocol, BotProtocol::Knowledge(_)) && self.context < KNOWLEDGE_CONTEXT_MIN {
             table
-                .at("context")
+                .input_at("context")
                 .error(format!("must be at least {KNOWLEDGE_CONTEXT_MIN} for a `knowledge` bot"));
         }
         if !self.actions.is_empty() && !matches!(self.protocol, BotProtocol::Webhook(_) | BotProtocol::Llm(_))
         {
-            table.at("actions").error("requires a bot of the kind `webhook` or `llm`");
+            table.input_at("actions").error("requires a bot of the kind `webhook` or `llm`");
         }
         let is_draft = !self.url.is_empty() && !self.url.contains("/environments/");
         if is_draft && matches!(self.protocol, BotProtocol::Dialogflow(_)) {
@@ -178,7 +180,7 @@ impl Lex {
 }
 
 fn has_url(table: &mut Table<'_>) -> bool {
-    table.at("kind").value.as_str().is_none_or(|kind| fold(kind) != "knowledge")
+    table.input_at("kind").value.as_str().is_none_or(|kind| fold_name(kind) != "knowledge")
 }
 
 pub(super) fn check_header(name: &str) -> Result<(), &'static str> {

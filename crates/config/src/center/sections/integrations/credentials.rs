@@ -4,11 +4,10 @@
 use holdfast_base::limits;
 
 use crate::center::reader::Format;
-use crate::center::reader::formats::{Text, secret, trimmed};
+use crate::center::reader::formats::{Text, secret, trim_secret};
 use crate::center::values::Secret;
 
-/// Maximum size of a key, token or password, in bytes.
-pub(in crate::center) const KEY_BYTES: usize = 8 * 1024;
+pub(in crate::center) const CREDENTIAL_BYTES_MAX: usize = 8 * 1024;
 
 type Checked = Result<(), &'static str>;
 
@@ -64,12 +63,11 @@ pub(super) fn check_smtp_url(url: &str) -> Checked {
     let valid =
         ["smtps://", "smtp://"].iter().any(|scheme| url.len() > scheme.len() && url.starts_with(scheme));
     require(valid, "must be an SMTP URL, such as \"smtp://mail.example.com:587\"")?;
-    let valid = matches!(smtp_tls(url), None | Some("required" | "opportunistic" | "none"));
+    let valid = matches!(smtp_tls_parameter(url), None | Some("required" | "opportunistic" | "none"));
     require(valid, "has an invalid query: `tls` must be required, opportunistic or none")
 }
 
-/// The `tls` parameter of an `smtp://` URL.
-fn smtp_tls(url: &str) -> Option<&str> {
+fn smtp_tls_parameter(url: &str) -> Option<&str> {
     let (_, query) = url.strip_prefix("smtp://")?.split_once('?')?;
     query.split('&').find_map(|pair| pair.strip_prefix("tls="))
 }
@@ -82,15 +80,15 @@ pub(in crate::center) fn endpoint() -> impl Format<Value = Secret> {
 
 /// An identifier that a provider issued. It becomes part of a header.
 pub(in crate::center) fn token(limit: usize) -> impl Format<Value = String> {
-    Text(limit).check(check_token).then(|token, _| Some(token.trim().to_owned()))
+    Text(limit).check(check_token).refine(|token, _| Some(token.trim().to_owned()))
 }
 
 /// The same for a confidential value.
 pub(in crate::center) fn secret_token(limit: usize) -> impl Format<Value = Secret> {
-    secret(limit, check_token).then(trimmed)
+    secret(limit, check_token).refine(trim_secret)
 }
 
 /// The id of a key. It is not confidential, but it may be a reference, because it is rotated with the key.
 pub(in crate::center) fn key_id() -> impl Format<Value = Secret> {
-    secret(limits::TITLE_MAX, check_token).warn_if(|_| false).hide_if(|_| false).then(trimmed)
+    secret(limits::TITLE_CHARS_MAX, check_token).warn_if(|_| false).hide_if(|_| false).refine(trim_secret)
 }

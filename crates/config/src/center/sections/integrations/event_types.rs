@@ -8,7 +8,7 @@ macro_rules! webhook_events {
         $define! {
             customer {
                 AttachmentFailed = "attachment_failed", AttachmentPending = "attachment_pending",
-                Away = "away", Back = "back", Closed = "closed", Data = "data", FileGone = "file_gone",
+                Away = "away", Returned = "back", Closed = "closed", UserdataChanged = "data", FileDeleted = "file_gone",
                 Step = "flow", IdleAlert = "idle_alert", Joined = "joined", Left = "left",
                 Message = "message", MessageDeleted = "message_deleted", MessageEdited = "message_edited",
                 MessageRedacted = "message_redacted", Notice = "notice", Queued = "queued",

@@ -18,8 +18,8 @@ pub struct Gms {
     pub later: Option<String>,
     /// GMS messages have no IDs. `guess` treats an identical message at the same position as a retry for two
     /// minutes; `trust` never does.
-    #[key(Choice(&[("guess", Repeats::Guess), ("trust", Repeats::Trust)]), always)]
-    pub repeats: Repeats,
+    #[key(Choice(&[("guess", DuplicatePolicy::TreatAsRetry), ("trust", DuplicatePolicy::KeepAsNew)]), always)]
+    pub repeats: DuplicatePolicy,
     /// Service names that clients use, if they differ from yours: `{ "Customer Support" = "support" }`.
     #[key(Map(Reference("service")), name = "service")]
     pub services: BTreeMap<String, String>,
@@ -27,19 +27,18 @@ pub struct Gms {
 
 /// How an identical message at the same position of a conversation is treated.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Repeats {
+pub enum DuplicatePolicy {
     /// As a retry, for two minutes.
     #[default]
-    Guess,
-    /// As a new message.
-    Trust,
+    TreatAsRetry,
+    KeepAsNew,
 }
 
 /// A Genesys Mobile Services server that runs in parallel.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Upstream {
     /// The server's URL including its prefix, such as `https://gms.example.com/genesys`.
-    #[key(Text(limits::SERVICE_TEXT_BYTES).then(upstream_url), name = "upstream", required)]
+    #[key(Text(limits::SERVICE_TEXT_BYTES).refine(upstream_url), name = "upstream", required)]
     pub url: String,
     /// Percentage of new chats that start on Holdfast. The others are forwarded to that server.
     #[key(Integer(0..=100), default = 100, always)]

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use holdfast_base::limits;
 
 use super::bot::check_header;
-use super::credentials::{KEY_BYTES, check_line, endpoint};
+use super::credentials::{CREDENTIAL_BYTES_MAX, check_line, endpoint};
 use super::request_fields::RequestField;
 use crate::center::reader::formats::{
     Duration, Integer, List, MINUTE, Map, Reference, SECOND, Scalar, TITLE, Text, Translatable, Verbatim,
-    nested, or_default, secret, trimmed,
+    nested, or_default, secret, trim_secret,
 };
 use crate::center::reader::{Format, Section};
-use crate::center::values::{Label, Secret};
+use crate::center::values::{Secret, TranslatedText};
 
 /// A chat or embedding model behind an OpenAI-compatible API.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -24,7 +24,7 @@ pub struct Model {
     #[key(TITLE, required)]
     pub model: String,
     /// The API key, if the server needs one.
-    #[key(secret(KEY_BYTES, check_line).then(trimmed))]
+    #[key(secret(CREDENTIAL_BYTES_MAX, check_line).refine(trim_secret))]
     pub key: Secret,
     /// The header that carries the key. By default `Authorization: Bearer`, or `api-key` if the URL has an
     /// `api-version` parameter.
@@ -55,10 +55,10 @@ pub struct KnowledgeSettings {
     #[key(Integer(0..=100), default = 45)]
     pub hybrid_threshold: u32,
     /// Put before each question that is embedded. E5 models need "query: ".
-    #[key(Scalar(limits::TITLE_MAX))]
+    #[key(Scalar(limits::TITLE_CHARS_MAX))]
     pub query_prefix: String,
     /// Put before each passage that is embedded. E5 models need "passage: ".
-    #[key(Scalar(limits::TITLE_MAX))]
+    #[key(Scalar(limits::TITLE_CHARS_MAX))]
     pub passage_prefix: String,
     /// Replaces the answer bot's built-in messages. Each may be given per language.
     #[key(nested::<AnswerTexts>())]
@@ -70,37 +70,37 @@ pub struct KnowledgeSettings {
 pub struct AnswerTexts {
     /// Asks for the question, if the customer has not written yet.
     #[key(message())]
-    pub welcome: Option<Label>,
+    pub welcome: Option<TranslatedText>,
     /// Asks for more detail when no article fits.
     #[key(message())]
-    pub clarify: Option<Label>,
+    pub clarify: Option<TranslatedText>,
     /// Precedes the titles of articles.
     #[key(message())]
-    pub choose: Option<Label>,
+    pub choose: Option<TranslatedText>,
     /// The choice that rejects all titles.
     #[key(Translatable(TITLE))]
-    pub none: Option<Label>,
+    pub none: Option<TranslatedText>,
     /// Asks whether the answer helped.
     #[key(message())]
-    pub helped: Option<Label>,
+    pub helped: Option<TranslatedText>,
     /// The choice that confirms it.
     #[key(Translatable(TITLE))]
-    pub yes: Option<Label>,
+    pub yes: Option<TranslatedText>,
     /// The choice that denies it.
     #[key(Translatable(TITLE))]
-    pub no: Option<Label>,
+    pub no: Option<TranslatedText>,
     /// The choice that asks for an agent.
     #[key(Translatable(TITLE))]
-    pub person: Option<Label>,
+    pub person: Option<TranslatedText>,
     /// Sent when the bot hands over.
     #[key(message())]
-    pub handover: Option<Label>,
+    pub handover: Option<TranslatedText>,
     /// Sent when the question is answered.
     #[key(message())]
-    pub solved: Option<Label>,
+    pub solved: Option<TranslatedText>,
     /// Precedes the sources of a generated answer.
     #[key(Translatable(TITLE))]
-    pub source: Option<Label>,
+    pub source: Option<TranslatedText>,
 }
 
 /// A bot that answers from articles.
@@ -110,14 +110,14 @@ pub struct KnowledgeBot {
     #[key(Reference("model"))]
     pub answer_model: Option<String>,
     /// A customer who writes one of these words is handed over to an agent.
-    #[key(List(Verbatim).then(or_default), default = handover_words())]
+    #[key(List(Verbatim).refine(or_default), default = handover_words())]
     pub words: Vec<String>,
     /// The customer is handed over when the last `context` entries hold this many answers of the bot.
     #[key(Integer(1..=1_000), default = 10)]
     pub turns: u32,
 }
 
-fn message() -> impl Format<Value = Label> {
+fn message() -> impl Format<Value = TranslatedText> {
     Translatable(Text(limits::SERVICE_TEXT_BYTES))
 }
 

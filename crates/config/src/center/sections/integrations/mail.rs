@@ -2,7 +2,7 @@
 
 use holdfast_base::limits;
 
-use super::credentials::{KEY_BYTES, check_line, check_smtp_url, check_url, secret_token, token};
+use super::credentials::{CREDENTIAL_BYTES_MAX, check_line, check_smtp_url, check_url, secret_token, token};
 use crate::center::reader::formats::{Integer, TITLE, Text, secret};
 use crate::center::reader::{Format, Section, Table};
 use crate::center::values::Secret;
@@ -22,7 +22,7 @@ pub struct Mail {
     #[key(Text(limits::URL_BYTES), group = Basics)]
     pub username: Option<String>,
     /// The password. It overrides the one in the URL, and cannot be combined with OAuth.
-    #[key(secret(KEY_BYTES, check_line), group = Basics)]
+    #[key(secret(CREDENTIAL_BYTES_MAX, check_line), group = Basics)]
     pub password: Option<Secret>,
     /// Authenticates with XOAUTH2 instead of a password.
     #[key(flatten)]
@@ -43,7 +43,7 @@ pub struct OAuthClient {
     #[key(token(limits::URL_BYTES), name = "oauth_client_id", required)]
     pub client_id: String,
     /// The OAuth client's secret.
-    #[key(secret_token(KEY_BYTES), name = "oauth_client_secret", required)]
+    #[key(secret_token(CREDENTIAL_BYTES_MAX), name = "oauth_client_secret", required)]
     pub client_secret: Secret,
     /// The requested OAuth scope. The default is for Exchange Online.
     #[key(
@@ -58,7 +58,7 @@ pub struct OAuthClient {
 impl Mail {
     fn validate(&self, table: &mut Table<'_>) {
         if self.password.is_some() && self.oauth.is_some() {
-            table.at("password").error("cannot be combined with `oauth_client_id`; remove one of them");
+            table.input_at("password").error("cannot be combined with `oauth_client_id`; remove one of them");
         }
     }
 }

@@ -19,5 +19,5 @@ pub use event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
 pub use knowledge::{AnswerTexts, KnowledgeBot, KnowledgeSettings, Model};
 pub use mail::{Mail, OAuthClient};
 pub use parameters::{ARGUMENTS_BYTES_MAX, Parameters, parse_arguments};
-pub(in crate::center) use webhook::{RETRY_FOR, RETRY_FOR_DEFAULT};
+pub(in crate::center) use webhook::{RETRY_FOR_DEFAULT_MS, RETRY_FOR_FORMAT};
 pub use webhook::{SigningSecrets, Subscription, Webhook};

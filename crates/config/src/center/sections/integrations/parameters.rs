@@ -3,14 +3,13 @@
 use boon::{Compiler, ErrorKind, SchemaIndex, Schemas, SchemeUrlLoader, ValidationError};
 use serde_json::{Map, Value};
 
-use super::schema_cost::{can_validate, check_schema};
+use super::schema_cost::{check_compile_cost, is_validation_affordable};
 use crate::center::reader::formats::Text;
-use crate::center::reader::{Format, Input, Shape, Written};
+use crate::center::reader::{ExportedValue, Format, Input, Shape};
 
 /// The size of a proposer's arguments, as JSON text.
 pub const ARGUMENTS_BYTES_MAX: usize = 8 * 1024;
 const SCHEMA_BYTES_MAX: usize = 16 * 1024;
-/// The size of a message about a mistake.
 const PROBLEM_BYTES_MAX: usize = 512;
 /// Up to here, a floating-point number represents every integer.
 const EXACT_INTEGER_MAX: f64 = (1u64 << 53) as f64;
@@ -22,24 +21,23 @@ pub struct Parameters {
     text: String,
     json: Value,
     /// Why a stored schema is not compiled. It then accepts no arguments.
-    excess: Option<String>,
+    over_limit_reason: Option<String>,
 }
 
-/// The format of [`Parameters`].
-pub(super) struct Schema;
+pub(super) struct ParametersFormat;
 
-impl Format for Schema {
+impl Format for ParametersFormat {
     type Value = Parameters;
 
     fn read(&self, input: &mut Input<'_>) -> Option<Parameters> {
         let text = Text(SCHEMA_BYTES_MAX).read(input)?;
         let parameters = Parameters::parse(text).map_or_else(|problem| input.invalid(clip(problem)), Some)?;
-        parameters.excess.iter().for_each(|problem| input.reject_if_new(problem));
+        parameters.over_limit_reason.iter().for_each(|problem| input.reject_if_new(problem));
         Some(parameters)
     }
 
-    fn write(&self, value: &Parameters) -> Written {
-        Written::text(&value.text)
+    fn write(&self, value: &Parameters) -> ExportedValue {
+        ExportedValue::text(&value.text)
     }
 
     fn shape(&self) -> Shape {
@@ -50,7 +48,7 @@ impl Format for Schema {
 impl Default for Parameters {
     fn default() -> Self {
         let json = serde_json::json!({"properties": {}, "type": "object"});
-        Self { text: json.to_string(), json, excess: None }
+        Self { text: json.to_string(), json, over_limit_reason: None }
     }
 }
 
@@ -60,11 +58,11 @@ impl Parameters {
         if json["type"] != "object" {
             return Err("must be a JSON Schema with \"type\": \"object\"".to_owned());
         }
-        let excess = check_schema(&json).err();
+        let excess = check_compile_cost(&json).err();
         if excess.is_none() {
             compile(&json)?;
         }
-        Ok(Self { text, json, excess })
+        Ok(Self { text, json, over_limit_reason: excess })
     }
 
     /// The schema as it is configured.
@@ -98,17 +96,17 @@ impl Parameters {
             let names: Vec<_> = self.names().collect();
             return Err(clip(format!("unknown argument; expected only [{}]", names.join(", "))));
         }
-        let compiled = self.excess.clone().map_or_else(|| compile(&self.json), Err);
+        let compiled = self.over_limit_reason.clone().map_or_else(|| compile(&self.json), Err);
         let (schemas, index) = compiled.map_err(|problem| format!("the schema {problem}"))?;
         let instance = Value::Object(arguments.clone());
-        if !can_validate(&self.json, &instance) {
+        if !is_validation_affordable(&self.json, &instance) {
             return Err(
                 "the arguments take too many steps to validate; send fewer or flatter values".to_owned()
             );
         }
         schemas.validate(&instance, index).map_err(|error| {
             let mut problems = Vec::new();
-            describe(&error, &mut problems);
+            collect_problems(&error, &mut problems);
             // The validator's order is random.
             problems.sort();
             problems.dedup();
@@ -132,9 +130,9 @@ fn compile(schema: &Value) -> Result<(Schemas, SchemaIndex), String> {
 }
 
 /// Lists the innermost errors. The validator's own message is used only where it quotes no value.
-fn describe(error: &ValidationError<'_, '_>, problems: &mut Vec<String>) {
+fn collect_problems(error: &ValidationError<'_, '_>, problems: &mut Vec<String>) {
     if !error.causes.is_empty() {
-        return error.causes.iter().for_each(|cause| describe(cause, problems));
+        return error.causes.iter().for_each(|cause| collect_problems(cause, problems));
     }
     let problem = match &error.kind {
         ErrorKind::Required { .. } | ErrorKind::Type { .. } | ErrorKind::Enum { .. } => {

@@ -3,10 +3,10 @@
 use toml::de::DeValue;
 
 use crate::center::reader::formats::Scalar;
-use crate::center::reader::{Format, Input, Shape, Written};
+use crate::center::reader::{ExportedValue, Format, Input, Shape};
 
 /// The fields that Holdfast sets, and those that would change the format of the response.
-const RESERVED: [&str; 5] = ["model", "messages", "input", "stream", "encoding_format"];
+const RESERVED_FIELDS: [&str; 5] = ["model", "messages", "input", "stream", "encoding_format"];
 const VALUE: Scalar = Scalar(4096);
 
 /// One field's value as text. A request has it as JSON if it is valid JSON, and otherwise as a string.
@@ -16,12 +16,13 @@ impl Format for RequestField {
     type Value = String;
 
     fn read(&self, input: &mut Input<'_>) -> Option<String> {
-        if RESERVED.contains(&input.name) {
-            return input.invalid(format!("cannot be set; the reserved fields are {}", RESERVED.join(", ")));
+        if RESERVED_FIELDS.contains(&input.name) {
+            return input
+                .invalid(format!("cannot be set; the reserved fields are {}", RESERVED_FIELDS.join(", ")));
         }
         match input.value {
             DeValue::Table(_) | DeValue::Array(_) => {
-                input.expected(r#"a single value, or JSON in quotes such as '{"effort": "low"}'"#)
+                input.wrong_type(r#"a single value, or JSON in quotes such as '{"effort": "low"}'"#)
             }
             // JSON has neither digit separators nor a leading plus.
             DeValue::Integer(_) | DeValue::Float(_) => Some(VALUE.read(input)?.replace(['_', '+'], "")),
@@ -29,7 +30,7 @@ impl Format for RequestField {
         }
     }
 
-    fn write(&self, value: &String) -> Written {
+    fn write(&self, value: &String) -> ExportedValue {
         VALUE.write(value)
     }
 

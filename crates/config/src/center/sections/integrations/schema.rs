@@ -3,8 +3,7 @@
 
 use serde_json::{Map, Value, json};
 
-/// The keywords whose value is a schema or a list of schemas.
-const SUBSCHEMAS: [&str; 12] = [
+const SUBSCHEMA_KEYWORDS: [&str; 12] = [
     "allOf",
     "anyOf",
     "oneOf",
@@ -18,11 +17,10 @@ const SUBSCHEMAS: [&str; 12] = [
     "propertyNames",
     "additionalProperties",
 ];
-/// The keywords whose value maps names to schemas.
-const NAMED_SUBSCHEMAS: [&str; 5] =
+const SCHEMA_MAP_KEYWORDS: [&str; 5] =
     ["properties", "patternProperties", "dependentSchemas", "$defs", "definitions"];
 /// With one of these at the top level, OpenAI or Gemini rejects the whole request.
-const REJECTED_AT_TOP: [&str; 7] = ["allOf", "anyOf", "oneOf", "not", "enum", "const", "$schema"];
+const REJECTED_ROOT_KEYWORDS: [&str; 7] = ["allOf", "anyOf", "oneOf", "not", "enum", "const", "$schema"];
 /// The references and branches that are followed for one value.
 const ALTERNATIVES_MAX: usize = 64;
 /// From here on, a server that computes with floating-point numbers may have rounded an integer.
@@ -36,9 +34,9 @@ fn visit(schema: &mut Value, change: &mut impl FnMut(&mut Map<String, Value>)) {
     let Value::Object(keywords) = schema else { return };
     change(keywords);
     for (keyword, value) in keywords {
-        if SUBSCHEMAS.contains(&keyword.as_str()) {
+        if SUBSCHEMA_KEYWORDS.contains(&keyword.as_str()) {
             visit(value, change);
-        } else if NAMED_SUBSCHEMAS.contains(&keyword.as_str()) {
+        } else if SCHEMA_MAP_KEYWORDS.contains(&keyword.as_str()) {
             value.as_object_mut().into_iter().flatten().for_each(|(_, schema)| visit(schema, change));
         }
     }
@@ -48,11 +46,11 @@ fn visit(schema: &mut Value, change: &mut impl FnMut(&mut Map<String, Value>)) {
 #[must_use]
 pub fn for_model(schema: &Value) -> Value {
     let mut top = schema.as_object().cloned().unwrap_or_default();
-    top.retain(|keyword, _| !REJECTED_AT_TOP.contains(&keyword.as_str()));
+    top.retain(|keyword, _| !REJECTED_ROOT_KEYWORDS.contains(&keyword.as_str()));
     top.entry("properties").or_insert_with(|| json!({}));
     let mut schema = Value::Object(top);
     visit(&mut schema, &mut |keywords| {
-        if keywords.get("type").is_some_and(|types| names_type(types, "array"))
+        if keywords.get("type").is_some_and(|types| includes_type(types, "array"))
             && !keywords.get("items").is_some_and(Value::is_object)
         {
             keywords.insert("items".to_owned(), json!({}));
@@ -100,14 +98,14 @@ pub fn restore_strings(arguments: &mut Value, schema: &Value) {
 }
 
 fn restore_within<'a>(value: &mut Value, schemas: Vec<&'a Value>, root: &'a Value) {
-    let schemas = alternatives(schemas, root);
+    let schemas = with_alternatives(schemas, root);
     let below = |select: &dyn Fn(&'a Value) -> Option<&'a Value>| -> Vec<&'a Value> {
         schemas.iter().copied().filter_map(select).collect()
     };
     let allows = |name: &str, is_kind: fn(&Value) -> bool| {
         schemas.iter().any(|schema| {
             let mut values = schema["enum"].as_array().into_iter().flatten().chain(schema.get("const"));
-            names_type(&schema["type"], name) || values.any(is_kind)
+            includes_type(&schema["type"], name) || values.any(is_kind)
         })
     };
     match value {
@@ -134,7 +132,7 @@ fn restore_within<'a>(value: &mut Value, schemas: Vec<&'a Value>, root: &'a Valu
 }
 
 /// Adds the schemas that these refer to or combine.
-fn alternatives<'a>(mut schemas: Vec<&'a Value>, root: &'a Value) -> Vec<&'a Value> {
+fn with_alternatives<'a>(mut schemas: Vec<&'a Value>, root: &'a Value) -> Vec<&'a Value> {
     for index in 0..ALTERNATIVES_MAX {
         let Some(schema) = schemas.get(index).copied() else { break };
         let referenced = schema["$ref"].as_str().and_then(|path| root.pointer(path.strip_prefix('#')?));
@@ -147,7 +145,7 @@ fn alternatives<'a>(mut schemas: Vec<&'a Value>, root: &'a Value) -> Vec<&'a Val
 }
 
 /// `types` is one name or a list.
-fn names_type(types: &Value, name: &str) -> bool {
+fn includes_type(types: &Value, name: &str) -> bool {
     types == name || types.as_array().is_some_and(|types| types.iter().any(|one| one == name))
 }
 

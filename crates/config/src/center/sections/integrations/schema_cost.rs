@@ -18,8 +18,7 @@ const DEPTH_MAX: usize = 100;
 const FOR_ITEMS: [&str; 4] = ["items", "additionalItems", "unevaluatedItems", "contains"];
 const FOR_MEMBERS: [&str; 2] = ["additionalProperties", "unevaluatedProperties"];
 
-/// Checks that compiling a schema is affordable.
-pub(super) fn check_schema(schema: &Value) -> Result<(), String> {
+pub(super) fn check_compile_cost(schema: &Value) -> Result<(), String> {
     if nesting(schema) > NESTING_MAX {
         return Err(format!("must be nested at most {NESTING_MAX} levels deep"));
     }
@@ -45,18 +44,17 @@ fn pattern_bytes(pattern: &str) -> usize {
     compiled.unwrap_or(PATTERN_BYTES_MAX) + 32 * rewrites * pattern.len()
 }
 
-/// Whether validating a value is affordable.
-pub(super) fn can_validate(schema: &Value, value: &Value) -> bool {
+pub(super) fn is_validation_affordable(schema: &Value, value: &Value) -> bool {
     let is_named = |it: &&Value| std::ptr::eq(*it, schema) || names(it).next().is_some();
     let named = descendants(schema).into_iter().filter(is_named).collect();
-    Walk { named, open: Vec::new(), left: WORK_MAX }.visit(schema, value, 0).is_some()
+    Walk { ref_targets: named, in_progress: Vec::new(), left: WORK_MAX }.visit(schema, value, 0).is_some()
 }
 
 struct Walk<'a> {
     /// The root, and the subschemas with an id or an anchor.
-    named: Vec<&'a Value>,
+    ref_targets: Vec<&'a Value>,
     /// The subschemas that are being applied, each with its value.
-    open: Vec<(&'a Value, *const Value)>,
+    in_progress: Vec<(&'a Value, *const Value)>,
     left: usize,
 }
 
@@ -64,12 +62,12 @@ impl<'a> Walk<'a> {
     /// `None` if it exceeds a limit. `path` is the size of the value's location.
     fn visit(&mut self, schema: &'a Value, value: &Value, path: usize) -> Option<()> {
         let Some(keywords) = schema.as_object() else { return self.spend(VISIT_WORK + path) };
-        self.spend(VISIT_WORK + path + size(value))?;
-        if self.open.iter().any(|open| std::ptr::eq(open.0, schema) && std::ptr::eq(open.1, value)) {
+        self.spend(VISIT_WORK + path + approx_json_bytes(value))?;
+        if self.in_progress.iter().any(|open| std::ptr::eq(open.0, schema) && std::ptr::eq(open.1, value)) {
             // The validator reports the cycle, with the way to it.
-            return self.spend(VISIT_WORK * self.open.len());
+            return self.spend(VISIT_WORK * self.in_progress.len());
         }
-        (self.open.len() < DEPTH_MAX).then(|| self.open.push((schema, value)))?;
+        (self.in_progress.len() < DEPTH_MAX).then(|| self.in_progress.push((schema, value)))?;
         for (keyword, own) in keywords {
             self.spend(1)?;
             self.apply(keyword, own, value, path)?;
@@ -81,7 +79,7 @@ impl<'a> Walk<'a> {
                 self.visit(own, member, path + 8 + name.len())?;
             }
         }
-        self.open.pop().map(drop)
+        self.in_progress.pop().map(drop)
     }
 
     fn apply(&mut self, keyword: &str, own: &'a Value, value: &Value, path: usize) -> Option<()> {
@@ -100,27 +98,30 @@ impl<'a> Walk<'a> {
             }
             ("not" | "if" | "then" | "else", _) => self.visit(own, value, path),
             ("$ref" | "$dynamicRef" | "$recursiveRef", Value::String(reference)) => {
-                self.follow(reference, value, path)
+                self.follow_reference(reference, value, path)
             }
-            ("enum" | "const" | "required" | "dependentRequired" | "pattern", _) => self.spend(size(own)),
+            ("enum" | "const" | "required" | "dependentRequired" | "pattern", _) => {
+                self.spend(approx_json_bytes(own))
+            }
             _ => Some(()),
         }
     }
 
     /// Visits everything that a reference may mean, whatever its base is.
-    fn follow(&mut self, reference: &str, value: &Value, path: usize) -> Option<()> {
+    fn follow_reference(&mut self, reference: &str, value: &Value, path: usize) -> Option<()> {
         let (document, fragment) = reference.split_once('#').unwrap_or((reference, ""));
         // Another document may be one of the standard's own schemas.
         if !document.is_empty() {
-            self.spend(VISIT_WORK * size(value)).filter(|()| nesting(value) <= NESTING_MAX / 2)?;
+            self.spend(VISIT_WORK * approx_json_bytes(value))
+                .filter(|()| nesting(value) <= NESTING_MAX / 2)?;
         }
-        self.spend(reference.len() * self.named.len())?;
+        self.spend(reference.len() * self.ref_targets.len())?;
         let fragment = percent_decode_str(fragment).decode_utf8_lossy();
         let target = |it: &&'a Value| {
             let has_anchor = names(it).any(|name| name.rsplit('#').next() == Some(&*fragment));
             it.pointer(&fragment).or(has_anchor.then_some(*it))
         };
-        let targets: Vec<&'a Value> = self.named.iter().filter_map(target).collect();
+        let targets: Vec<&'a Value> = self.ref_targets.iter().filter_map(target).collect();
         targets.into_iter().try_for_each(|target| self.visit(target, value, path))
     }
 
@@ -146,12 +147,13 @@ fn nesting(value: &Value) -> usize {
     children(value).map(|child| nesting(child) + 1).max().unwrap_or(0)
 }
 
-/// About the length of its JSON.
-fn size(value: &Value) -> usize {
+fn approx_json_bytes(value: &Value) -> usize {
     match value {
         Value::String(text) => 4 + text.len(),
-        Value::Array(items) => 4 + items.iter().map(size).sum::<usize>(),
-        Value::Object(members) => 4 + members.iter().map(|(name, it)| name.len() + size(it)).sum::<usize>(),
+        Value::Array(items) => 4 + items.iter().map(approx_json_bytes).sum::<usize>(),
+        Value::Object(members) => {
+            4 + members.iter().map(|(name, it)| name.len() + approx_json_bytes(it)).sum::<usize>()
+        }
         Value::Null | Value::Bool(_) | Value::Number(_) => 4,
     }
 }

@@ -1,8 +1,8 @@
 //! `[webhook.NAME]`: an endpoint that flows call, or that receives the events of conversations.
 
 use holdfast_base::limits;
-use holdfast_base::types::synthetic::CANARY;
-use holdfast_text::normalize::hint;
+use holdfast_base::types::synthetic::CANARY_NAME;
+use holdfast_text::normalize::did_you_mean;
 
 use super::credentials::{check_signing_secret, endpoint};
 use super::event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
@@ -13,9 +13,8 @@ use crate::center::reader::{Section, Table};
 use crate::center::values::Secret;
 
 /// How long a delivery may be retried.
-pub(in crate::center) const RETRY_FOR: Duration = Duration(SECOND..=7 * 24 * HOUR);
-/// The default of `retry_for`, in milliseconds.
-pub(in crate::center) const RETRY_FOR_DEFAULT: u64 = 24 * HOUR;
+pub(in crate::center) const RETRY_FOR_FORMAT: Duration = Duration(SECOND..=7 * 24 * HOUR);
+pub(in crate::center) const RETRY_FOR_DEFAULT_MS: u64 = 24 * HOUR;
 
 /// An endpoint that flows call, or that receives events.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -45,7 +44,7 @@ pub struct Subscription {
     #[key(Choice(&[("customer", false), ("staff", true)]), name = "audience")]
     pub for_staff: bool,
     /// How long an event is retried before it fails.
-    #[key(RETRY_FOR, default = RETRY_FOR_DEFAULT)]
+    #[key(RETRY_FOR_FORMAT, default = RETRY_FOR_DEFAULT_MS)]
     pub retry_for: u64,
 }
 
@@ -54,11 +53,11 @@ impl Subscription {
         for name in self.events.iter().map(String::as_str).filter(|name| !CUSTOMER_EVENT_TYPES.contains(name))
         {
             if !STAFF_EVENT_TYPES.contains(&name) {
-                let hint = hint(name, CUSTOMER_EVENT_TYPES.into_iter().chain(STAFF_EVENT_TYPES));
-                table.at("events").error(format!("`{name}` is not an event type{hint}"));
+                let hint = did_you_mean(name, CUSTOMER_EVENT_TYPES.into_iter().chain(STAFF_EVENT_TYPES));
+                table.input_at("events").error(format!("`{name}` is not an event type{hint}"));
             } else if !self.for_staff {
                 table
-                    .at("events")
+                    .input_at("events")
                     .error(format!("only staff see `{name}`; set audience = \"staff\" or remove it"));
             }
         }
@@ -67,7 +66,7 @@ impl Subscription {
     /// Whether it receives the conversations of this service.
     #[must_use]
     pub fn covers(&self, service: &str) -> bool {
-        (self.services.is_empty() && service != CANARY) || self.services.iter().any(|own| own == service)
+        (self.services.is_empty() && service != CANARY_NAME) || self.services.iter().any(|own| own == service)
     }
 }
 
@@ -75,9 +74,9 @@ impl Subscription {
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct SigningSecrets {
     /// Signs every request: `whsec_` followed by 24 to 64 random bytes in Base64.
-    #[key(secret(limits::TITLE_MAX, check_signing_secret), name = "secret", required)]
+    #[key(secret(limits::TITLE_CHARS_MAX, check_signing_secret), name = "secret", required)]
     pub current: Secret,
     /// The old secret during a rotation. Requests then carry both signatures.
-    #[key(secret(limits::TITLE_MAX, check_signing_secret), name = "previous_secret")]
+    #[key(secret(limits::TITLE_CHARS_MAX, check_signing_secret), name = "previous_secret")]
     pub previous: Option<Secret>,
 }

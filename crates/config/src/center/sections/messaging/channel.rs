@@ -12,12 +12,11 @@ use crate::center::reader::formats::{Choice, Flag, HOUR, Integer, List, Referenc
 use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::sections::flow::formats::template;
 use crate::center::sections::integrations::credentials::{check_url, endpoint, token};
-use crate::center::sections::integrations::{RETRY_FOR, RETRY_FOR_DEFAULT};
+use crate::center::sections::integrations::{RETRY_FOR_DEFAULT_MS, RETRY_FOR_FORMAT};
 use crate::center::sections::routing::deadlines::DEADLINE;
 use crate::center::values::Secret;
 
 const DAY: u64 = 24 * HOUR;
-/// Placeholders that a template may have.
 const TEMPLATE_VALUES_MAX: usize = 20;
 
 /// An account at a messaging provider. Durations are milliseconds.
@@ -50,12 +49,12 @@ pub struct Channel {
     #[key(Flag)]
     pub paid: Option<bool>,
     /// How long a message is retried before it fails.
-    #[key(RETRY_FOR, default = RETRY_FOR_DEFAULT)]
+    #[key(RETRY_FOR_FORMAT, default = RETRY_FOR_DEFAULT_MS)]
     pub retry_for: u64,
     /// If it is unknown whether the provider accepted a message, `resend` sends it again and marks it as
     /// possibly duplicated, and `ask` marks it as failed.
-    #[key(Choice(&[("resend", OnUnknown::Resend), ("ask", OnUnknown::Ask)]))]
-    pub on_unknown: OnUnknown,
+    #[key(Choice(&[("resend", OnUnknownDelivery::Resend), ("ask", OnUnknownDelivery::Ask)]))]
+    pub on_unknown: OnUnknownDelivery,
     /// The webhook URL of another system that shares this account during a migration.
     #[key(endpoint())]
     pub upstream: Option<Secret>,
@@ -63,7 +62,7 @@ pub struct Channel {
     #[key(Integer(0..=100), default = 100)]
     pub share: u32,
     /// The day on which the access token expires, such as `"2027-03-01"`. An alert fires 14 days earlier.
-    #[key(TITLE.then(date))]
+    #[key(TITLE.refine(date))]
     pub token_expires: Option<String>,
     /// A message that the provider has approved for use outside the reply window.
     #[key(named(), name = "template", group = Messages)]
@@ -116,7 +115,7 @@ pub enum ChannelKind {
 
 /// What happens to a message whose delivery is unknown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum OnUnknown {
+pub enum OnUnknownDelivery {
     /// It is sent again and marked as possibly duplicated.
     #[default]
     Resend,
@@ -128,11 +127,10 @@ pub enum OnUnknown {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplyWindow {
     /// For flows, bots and API keys.
-    pub automatic: u64,
+    pub automated_ms: u64,
     /// For agents; never shorter.
-    pub agent: u64,
-    /// The number of messages that it allows.
-    pub quota: Option<u32>,
+    pub agent_ms: u64,
+    pub messages_max: Option<u32>,
 }
 
 /// An approved message.
@@ -143,7 +141,7 @@ pub struct ChannelTemplate {
     #[key(token(limits::URL_BYTES), fallback = table.input.name.to_owned())]
     pub name: String,
     /// The language code under which it was approved.
-    #[key(token(limits::TITLE_MAX), default = "en", always)]
+    #[key(token(limits::TITLE_CHARS_MAX), default = "en", always)]
     pub language: String,
     /// Its text, with the placeholders `{{1}}`, `{{2}}` and so on. The transcript stores it with its values.
     #[key(Text(limits::SERVICE_TEXT_BYTES), required)]
@@ -152,11 +150,11 @@ pub struct ChannelTemplate {
     #[key(List(template()))]
     pub values: Vec<String>,
     /// For a WhatsApp template with named values: the name of each placeholder, in the order of their numbers.
-    #[key(List(token(limits::TITLE_MAX)))]
+    #[key(List(token(limits::TITLE_CHARS_MAX)))]
     pub parameters: Vec<String>,
     /// For a WhatsApp template with a media header: the kind of file. Requires `header_url`.
-    #[key(Choice(&[("image", Header::Image), ("video", Header::Video), ("document", Header::Document)]))]
-    pub header: Option<Header>,
+    #[key(Choice(&[("image", TemplateHeaderKind::Image), ("video", TemplateHeaderKind::Video), ("document", TemplateHeaderKind::Document)]))]
+    pub header: Option<TemplateHeaderKind>,
     /// The public URL of the header's file.
     #[key(Text(limits::URL_BYTES).check(check_url))]
     pub header_url: Option<String>,
@@ -164,7 +162,7 @@ pub struct ChannelTemplate {
 
 /// The kind of file in a template's header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Header {
+pub enum TemplateHeaderKind {
     Image,
     Video,
     Document,
@@ -214,13 +212,13 @@ impl Channel {
             table.input.error("`web` is reserved for web chat; choose another name");
         }
         if self.upstream.is_some() && self.kind() == ChannelKind::Smpp {
-            table.at("upstream").error("is not allowed: an SMPP account cannot be shared");
+            table.input_at("upstream").error("is not allowed: an SMPP account cannot be shared");
         }
         if self.upstream.is_some() && self.kind() == ChannelKind::Email {
-            table.at("upstream").error("is not allowed: a mailbox cannot be shared");
+            table.input_at("upstream").error("is not allowed: a mailbox cannot be shared");
         }
         if self.upstream.is_none() && self.share < 100 {
-            table.at("share").error("requires `upstream`, which serves the other customers");
+            table.input_at("share").error("requires `upstream`, which serves the other customers");
         }
     }
 
@@ -258,7 +256,7 @@ impl Channel {
     /// Whether a request may simply be repeated, because the receiver drops duplicates by their id.
     #[must_use]
     pub fn drops_duplicates(&self) -> bool {
-        self.kind() == ChannelKind::Open && self.on_unknown == OnUnknown::Resend
+        self.kind() == ChannelKind::Open && self.on_unknown == OnUnknownDelivery::Resend
     }
 
     /// Whether a receipt can report that an accepted message has failed.
@@ -286,15 +284,15 @@ impl Channel {
     /// `None` if replies are accepted at any time.
     #[must_use]
     pub fn reply_window(&self) -> Option<ReplyWindow> {
-        let fixed = |length| ReplyWindow { automatic: length, agent: length, quota: None };
+        let fixed = |length| ReplyWindow { automated_ms: length, agent_ms: length, messages_max: None };
         match &self.provider {
             Provider::Open(open) => open.reply_window.map(fixed),
             Provider::Whatsapp(_) => Some(fixed(DAY)),
             Provider::Messenger(Messenger { human_agent, .. })
             | Provider::Instagram(Instagram { human_agent, .. }) => {
-                Some(ReplyWindow { agent: if *human_agent { 7 * DAY } else { DAY }, ..fixed(DAY) })
+                Some(ReplyWindow { agent_ms: if *human_agent { 7 * DAY } else { DAY }, ..fixed(DAY) })
             }
-            Provider::Wechat(_) => Some(ReplyWindow { quota: Some(5), ..fixed(2 * DAY) }),
+            Provider::Wechat(_) => Some(ReplyWindow { messages_max: Some(5), ..fixed(2 * DAY) }),
             Provider::Twilio(_)
             | Provider::Telegram(_)
             | Provider::Apple(_)
@@ -313,27 +311,29 @@ impl Channel {
 
 impl ChannelTemplate {
     fn validate(&self, table: &mut Table<'_>) {
-        let placeholders = self.placeholders();
+        let placeholders = self.placeholder_count();
         if self.text.matches("{{").count() != self.pieces().filter(|(number, _)| number.is_some()).count() {
             let expected =
                 format!("may only have the placeholders {{{{1}}}} to {{{{{TEMPLATE_VALUES_MAX}}}}}");
-            table.at("text").error(format!("{expected}; put variables into `values`"));
+            table.input_at("text").error(format!("{expected}; put variables into `values`"));
         } else if self.values.len() > placeholders {
             table
-                .at("values")
+                .input_at("values")
                 .error(format!("has more entries than `text` has placeholders ({placeholders})"));
         }
         if !self.parameters.is_empty() && self.parameters.len() != placeholders {
-            table.at("parameters").error(format!("must name each placeholder of `text` ({placeholders})"));
+            table
+                .input_at("parameters")
+                .error(format!("must name each placeholder of `text` ({placeholders})"));
         }
         if self.header.is_some() != self.header_url.is_some() {
-            table.at("header").error("and `header_url` must be set together");
+            table.input_at("header").error("and `header_url` must be set together");
         }
     }
 
     /// The number of values that it takes.
     #[must_use]
-    pub fn placeholders(&self) -> usize {
+    pub fn placeholder_count(&self) -> usize {
         self.pieces().filter_map(|(number, _)| number).max().unwrap_or(0)
     }
 

@@ -9,7 +9,7 @@ use crate::center::values::Secret;
 
 /// A URL to which paths are appended. A trailing slash is removed.
 pub(in crate::center::sections) fn base_url() -> impl Format<Value = String> {
-    Text(limits::URL_BYTES).check(check_url).then(|url, input| {
+    Text(limits::URL_BYTES).check(check_url).refine(|url, input| {
         if url.contains(['?', '#', '@']) {
             input.error("must have no query, fragment or credentials");
         }
@@ -18,21 +18,21 @@ pub(in crate::center::sections) fn base_url() -> impl Format<Value = String> {
 }
 
 pub(super) fn warn_if_unencrypted(url: String, input: &mut Input<'_>) -> Option<String> {
-    if url.strip_prefix("http://").is_some_and(|rest| !is_local(rest)) {
+    if url.strip_prefix("http://").is_some_and(|rest| !is_loopback(rest)) {
         input.warn("providers and browsers require https://");
     }
     Some(url)
 }
 
 /// Whether a host, perhaps followed by a port or path, is the loopback interface.
-pub(super) fn is_local(host: &str) -> bool {
+pub(super) fn is_loopback(host: &str) -> bool {
     let name = host.split([':', '/']).next().unwrap_or_default().to_ascii_lowercase();
     name == "localhost" || name.ends_with(".localhost") || name == "127.0.0.1" || host.starts_with("[::1]")
 }
 
 /// An id that a provider issued. Numeric ids need no quotes.
 pub(super) fn provider_id() -> impl Format<Value = String> {
-    Scalar(limits::TITLE_MAX).then(|id, input| {
+    Scalar(limits::TITLE_CHARS_MAX).refine(|id, input| {
         let id = id.trim();
         if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)) {
             input.error("must be the ID as the provider shows it: letters, digits, `-`, `_` and `.`");
@@ -42,8 +42,8 @@ pub(super) fn provider_id() -> impl Format<Value = String> {
 }
 
 /// One secret, or the new and the old one during a rotation. The first signs, and all verify.
-pub(super) fn rotating(secret: impl Format<Value = Secret>) -> impl Format<Value = Vec<Secret>> {
-    NonEmpty(List(secret), "is required: one secret, or the new and the old one during a rotation").then(
+pub(super) fn rotating_secrets(secret: impl Format<Value = Secret>) -> impl Format<Value = Vec<Secret>> {
+    NonEmpty(List(secret), "is required: one secret, or the new and the old one during a rotation").refine(
         |secrets, input| {
             if secrets.len() > 2 {
                 input.error("must be at most two secrets: the new and the old one");
@@ -55,7 +55,7 @@ pub(super) fn rotating(secret: impl Format<Value = Secret>) -> impl Format<Value
 
 /// Host names, each with an optional port. `*.example.com` matches all subdomains.
 pub(super) fn hosts() -> impl Format<Value = Vec<String>> {
-    List(Text(limits::NAME_CHARS).then(|host, input| {
+    List(Text(limits::NAME_CHARS).refine(|host, input| {
         let host = host.trim().to_ascii_lowercase();
         let name = host.strip_prefix("*.").unwrap_or(&host);
         if name.is_empty()
@@ -71,7 +71,7 @@ pub(super) fn hosts() -> impl Format<Value = Vec<String>> {
 
 /// The sender of SMS: a number, a short code or a name. Spaces and punctuation in a number are removed.
 pub(super) fn sms_sender() -> impl Format<Value = String> {
-    Scalar(limits::TITLE_MAX).then(|sender, input| {
+    Scalar(limits::TITLE_CHARS_MAX).refine(|sender, input| {
         let is_name = sender.contains(|c: char| c.is_ascii_alphabetic());
         let sender =
             if is_name { sender.trim().to_owned() } else { sender.replace([' ', '-', '(', ')'], "") };

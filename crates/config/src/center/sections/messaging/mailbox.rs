@@ -8,7 +8,9 @@ use super::channel::start_of_day;
 use crate::center::integrations::Mail;
 use crate::center::reader::formats::{Duration, Flag, List, MINUTE, SECOND, TITLE, Text, secret};
 use crate::center::reader::{Section, Table};
-use crate::center::sections::integrations::credentials::{KEY_BYTES, check_line, secret_token, token};
+use crate::center::sections::integrations::credentials::{
+    CREDENTIAL_BYTES_MAX, check_line, secret_token, token,
+};
 use crate::center::values::Secret;
 
 /// A mailbox that is read over IMAP and answered over SMTP. Durations are milliseconds.
@@ -41,13 +43,13 @@ pub struct Mailbox {
     #[key(Flag)]
     pub behind_filter: bool,
     /// The OAuth refresh token, as Gmail requires. Without it, the client credentials grant is used.
-    #[key(secret_token(KEY_BYTES))]
+    #[key(secret_token(CREDENTIAL_BYTES_MAX))]
     pub oauth_refresh_token: Option<Secret>,
     /// The user name for IMAP, if it differs from the one for SMTP.
     #[key(Text(limits::URL_BYTES))]
     pub imap_username: Option<String>,
     /// The password for IMAP, if SMTP has another login or none.
-    #[key(secret(KEY_BYTES, check_line))]
+    #[key(secret(CREDENTIAL_BYTES_MAX, check_line))]
     pub imap_password: Option<Secret>,
     /// The addresses of contact forms. Without a `Reply-To`, a line such as `Email:` names the customer.
     #[key(List(TITLE.check(check_address)))]
@@ -89,19 +91,23 @@ impl Mailbox {
     fn validate(&self, table: &mut Table<'_>) {
         let has_oauth = self.mail.oauth.is_some();
         if !has_oauth && !table.has("password") && !table.has("imap_password") {
-            table.at("password").error("is required, unless `imap_password` or `oauth_client_id` is set");
+            table
+                .input_at("password")
+                .error("is required, unless `imap_password` or `oauth_client_id` is set");
         }
         if !has_oauth && self.oauth_refresh_token.is_some() {
-            table.at("oauth_refresh_token").error("requires `oauth_client_id`");
+            table.input_at("oauth_refresh_token").error("requires `oauth_client_id`");
         }
         if self.microsoft_authentication && self.authentication_server.is_some() {
-            table.at("authentication_server").error("cannot be combined with `microsoft_authentication`");
+            table
+                .input_at("authentication_server")
+                .error("cannot be combined with `microsoft_authentication`");
         }
         for (key, name) in
             [("processed_folder", &self.processed_folder), ("review_folder", &self.review_folder)]
         {
             if name.eq_ignore_ascii_case(&self.folder) {
-                table.at(key).error("must differ from `folder`");
+                table.input_at(key).error("must differ from `folder`");
             }
         }
     }
@@ -124,12 +130,12 @@ impl Mailbox {
     /// The mailbox's address, without its display name.
     #[must_use]
     pub fn address(&self) -> &str {
-        email::unwrapped(&self.mail.from)
+        email::bare_address(&self.mail.from)
     }
 
     /// The time that `since` names.
     #[must_use]
-    pub fn starts_at(&self) -> Time {
+    pub fn since_time(&self) -> Time {
         parse_day_or_time(&self.since).unwrap_or(Time(u64::MAX))
     }
 }

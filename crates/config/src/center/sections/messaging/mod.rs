@@ -6,15 +6,17 @@ mod mailbox;
 mod providers;
 mod push;
 
-pub use channel::{Channel, ChannelKind, ChannelTemplate, Header, OnUnknown, Provider, ReplyWindow};
+pub use channel::{
+    Channel, ChannelKind, ChannelTemplate, OnUnknownDelivery, Provider, ReplyWindow, TemplateHeaderKind,
+};
 pub use mailbox::Mailbox;
 pub(super) use mailbox::{check_day_or_time, parse_day_or_time};
 pub use providers::{
-    Apple, Instagram, Messenger, MetaApp, NativeContent, Open, OpenSignature, ReceiptIds, Smpp, SmsAlphabet,
-    Telegram, Twilio, TwilioApiKey, Wechat, Whatsapp, X,
+    Apple, Instagram, Messenger, MetaApp, NativeContent, Open, OpenSignature, ReceiptIdFormat, Smpp,
+    SmsAlphabet, Telegram, Twilio, TwilioApiKey, Wechat, Whatsapp, X,
 };
 pub use push::{
-    Apns, BROWSER_SERVICES, CustomPush, DeriveVapidKey, Fcm, PublicPush, Push, PushContent, WebPush,
+    Apns, BROWSER_PUSH_HOSTS, CustomPush, DeriveVapidKey, Fcm, PublicPush, Push, PushContent, WebPush,
 };
 
 use crate::center::reader::{Format as _, Section};
@@ -24,6 +26,6 @@ use crate::center::reader::{Format as _, Section};
 pub struct Messaging {
     /// Where providers and customers reach the public listener, such as
     /// `https://chat.example.com`. Webhook URLs, file links and resume links start with it.
-    #[key(formats::base_url().then(formats::warn_if_unencrypted), required)]
+    #[key(formats::base_url().refine(formats::warn_if_unencrypted), required)]
     pub public_url: String,
 }

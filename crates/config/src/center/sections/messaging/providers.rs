@@ -2,13 +2,13 @@
 
 use holdfast_base::limits;
 
-use super::formats::{provider_id, rotating, sms_sender};
+use super::formats::{provider_id, rotating_secrets, sms_sender};
 use crate::center::reader::formats::{
-    Choice, Duration, Flag, HOUR, Integer, List, SECOND, Scalar, Text, secret, sorted, trimmed,
+    Choice, Duration, Flag, HOUR, Integer, List, SECOND, Scalar, Text, secret, sorted, trim_secret,
 };
 use crate::center::reader::{Format, Input, Section, Table};
 use crate::center::sections::integrations::credentials::{
-    KEY_BYTES, check_line, check_signing_secret, endpoint, key_id, secret_token, token,
+    CREDENTIAL_BYTES_MAX, check_line, check_signing_secret, endpoint, key_id, secret_token, token,
 };
 use crate::center::values::Secret;
 
@@ -29,10 +29,10 @@ pub struct Open {
     pub signature: OpenSignature,
     /// The shared secret, or the new and the old one during a rotation. For `standard` it is `whsec_` followed
     /// by 24 to 64 random bytes in Base64.
-    #[key(rotating(open_secret()), name = "secret", required)]
+    #[key(rotating_secrets(open_secret()), name = "secret", required)]
     pub secrets: Vec<Secret>,
     /// The content that the partner displays itself. The rest is sent as text. By default only `files`.
-    #[key(List(Choice(NATIVE_CONTENT)).then(sorted), default = vec![NativeContent::Files])]
+    #[key(List(Choice(NATIVE_CONTENT)).refine(sorted), default = vec![NativeContent::Files])]
     pub content: Vec<NativeContent>,
     /// The longest text that the partner accepts, in characters. Longer messages are split.
     #[key(Integer(100..=32_768), default = 4_000)]
@@ -85,10 +85,10 @@ const NATIVE_CONTENT: &[(&str, NativeContent)] = &[
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct MetaApp {
     /// The access token that sends messages.
-    #[key(secret_token(KEY_BYTES), required)]
+    #[key(secret_token(CREDENTIAL_BYTES_MAX), required)]
     pub token: Secret,
     /// The app secret, which verifies webhooks; or the new and the old one during a rotation.
-    #[key(rotating(secret_token(KEY_BYTES)), name = "app_secret", required)]
+    #[key(rotating_secrets(secret_token(CREDENTIAL_BYTES_MAX)), name = "app_secret", required)]
     pub app_secrets: Vec<Secret>,
 }
 
@@ -141,7 +141,7 @@ pub struct Twilio {
     #[key(provider_id(), required)]
     pub account_sid: String,
     /// The account's auth token, which verifies webhooks; or the new and the old one during a rotation.
-    #[key(rotating(secret_token(KEY_BYTES)), name = "auth_token", required)]
+    #[key(rotating_secrets(secret_token(CREDENTIAL_BYTES_MAX)), name = "auth_token", required)]
     pub auth_tokens: Vec<Secret>,
     /// The number that customers write to, such as `+15550100123`.
     #[key(sms_sender(), required)]
@@ -164,7 +164,7 @@ pub struct TwilioApiKey {
     #[key(key_id(), name = "api_key", required)]
     pub sid: Secret,
     /// The secret of that key. Required with `api_key`.
-    #[key(secret_token(KEY_BYTES), name = "api_secret", required)]
+    #[key(secret_token(CREDENTIAL_BYTES_MAX), name = "api_secret", required)]
     pub secret: Secret,
 }
 
@@ -172,7 +172,7 @@ pub struct TwilioApiKey {
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Telegram {
     /// The bot's token from BotFather. The secret of the webhook is derived from it.
-    #[key(secret(KEY_BYTES, check_bot_token).then(trimmed), required)]
+    #[key(secret(CREDENTIAL_BYTES_MAX, check_bot_token).refine(trim_secret), required)]
     pub token: Secret,
 }
 
@@ -186,7 +186,7 @@ pub struct Apple {
     #[key(provider_id(), required)]
     pub business_id: String,
     /// The API secret in Base64, as Apple issued it; or the new and the old one during a rotation.
-    #[key(rotating(secret_token(KEY_BYTES)), name = "secret", required)]
+    #[key(rotating_secrets(secret_token(CREDENTIAL_BYTES_MAX)), name = "secret", required)]
     pub secrets: Vec<Secret>,
 }
 
@@ -200,13 +200,13 @@ pub struct Wechat {
     #[key(provider_id(), required)]
     pub account_id: String,
     /// The AppSecret, which obtains access tokens.
-    #[key(secret_token(KEY_BYTES), required)]
+    #[key(secret_token(CREDENTIAL_BYTES_MAX), required)]
     pub app_secret: Secret,
     /// The token of the server configuration, which verifies webhooks.
-    #[key(secret_token(KEY_BYTES), required)]
+    #[key(secret_token(CREDENTIAL_BYTES_MAX), required)]
     pub token: Secret,
     /// The EncodingAESKey of 43 characters; or the new and the old one during a rotation.
-    #[key(rotating(secret(KEY_BYTES, check_aes_key).then(trimmed)), name = "aes_key", required)]
+    #[key(rotating_secrets(secret(CREDENTIAL_BYTES_MAX, check_aes_key).refine(trim_secret)), name = "aes_key", required)]
     pub aes_keys: Vec<Secret>,
 }
 
@@ -220,13 +220,13 @@ pub struct X {
     #[key(key_id(), required)]
     pub consumer_key: Secret,
     /// The app's API key secret; or the new and the old one during a rotation.
-    #[key(rotating(secret_token(KEY_BYTES)), name = "consumer_secret", required)]
+    #[key(rotating_secrets(secret_token(CREDENTIAL_BYTES_MAX)), name = "consumer_secret", required)]
     pub consumer_secrets: Vec<Secret>,
     /// The account's access token.
-    #[key(secret_token(KEY_BYTES), required)]
+    #[key(secret_token(CREDENTIAL_BYTES_MAX), required)]
     pub token: Secret,
     /// The secret of that token.
-    #[key(secret_token(KEY_BYTES), required)]
+    #[key(secret_token(CREDENTIAL_BYTES_MAX), required)]
     pub token_secret: Secret,
 }
 
@@ -240,7 +240,7 @@ pub struct Smpp {
     #[key(token(15), required)]
     pub system_id: String,
     /// The password of the bind. SMPP allows 8 characters, but some providers issue longer ones.
-    #[key(secret(limits::NAME_CHARS, check_smpp_password).then(trimmed).then(warn_if_long), required)]
+    #[key(secret(limits::NAME_CHARS, check_smpp_password).refine(trim_secret).refine(warn_if_long), required)]
     pub password: Secret,
     /// The system type of the bind, if the SMS center requires one.
     #[key(Scalar(12))]
@@ -256,8 +256,8 @@ pub struct Smpp {
     pub alphabet: SmsAlphabet,
     /// How receipts name a message: `same` as the response to the submission, or `decimal` if that response was
     /// hexadecimal.
-    #[key(Choice(&[("same", ReceiptIds::Same), ("decimal", ReceiptIds::Decimal)]))]
-    pub receipt_ids: ReceiptIds,
+    #[key(Choice(&[("same", ReceiptIdFormat::Same), ("decimal", ReceiptIdFormat::Decimal)]))]
+    pub receipt_ids: ReceiptIdFormat,
 }
 
 /// The alphabet of data coding 0.
@@ -272,7 +272,7 @@ pub enum SmsAlphabet {
 
 /// The message ids in SMPP receipts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum ReceiptIds {
+pub enum ReceiptIdFormat {
     /// As in `submit_sm_resp`.
     #[default]
     Same,
@@ -282,11 +282,11 @@ pub enum ReceiptIds {
 
 impl Open {
     fn validate(&self, table: &mut Table<'_>) {
-        let mut literals = self.secrets.iter().filter(|secret| secret.file().is_none());
+        let mut literals = self.secrets.iter().filter(|secret| secret.file_name().is_none());
         if self.signature == OpenSignature::Standard
             && let Err(expected) = literals.try_for_each(|secret| check_signing_secret(secret))
         {
-            table.at("secret").error(expected);
+            table.input_at("secret").error(expected);
         }
     }
 }
@@ -296,7 +296,7 @@ fn open_secret() -> impl Format<Value = Secret> {
     let check = |secret: &str| {
         if secret.starts_with("whsec_") { check_signing_secret(secret.trim()) } else { check_line(secret) }
     };
-    secret(KEY_BYTES, check).then(trimmed)
+    secret(CREDENTIAL_BYTES_MAX, check).refine(trim_secret)
 }
 
 fn check_bot_token(token: &str) -> Result<(), &'static str> {
@@ -325,7 +325,7 @@ fn check_smpp_password(password: &str) -> Result<(), &'static str> {
 }
 
 fn warn_if_long(password: Secret, input: &mut Input<'_>) -> Option<Secret> {
-    if password.file().is_none() && password.len() > 8 {
+    if password.file_name().is_none() && password.len() > 8 {
         input.warn("is longer than the 8 characters that SMPP allows, so some SMS centers reject it");
     }
     Some(password)

@@ -2,11 +2,13 @@
 
 use holdfast_base::limits;
 
-use super::formats::{base_url, hosts, is_local, provider_id};
+use super::formats::{base_url, hosts, is_loopback, provider_id};
 use crate::center::reader::formats::{Flag, Localized, Text, nested, secret};
 use crate::center::reader::{Format, Section};
-use crate::center::sections::integrations::credentials::{KEY_BYTES, check_signing_secret, endpoint, token};
-use crate::center::values::{Label, Secret};
+use crate::center::sections::integrations::credentials::{
+    CREDENTIAL_BYTES_MAX, check_signing_secret, endpoint, token,
+};
+use crate::center::values::{Secret, TranslatedText};
 
 /// The push services. A device can register only with one that is configured.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -28,10 +30,8 @@ pub struct Push {
 /// The part of [`Push`] that the public API needs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PublicPush {
-    /// The names of the configured services.
     pub services: Vec<String>,
-    /// The hosts that Web Push endpoints may have.
-    pub hosts: Vec<String>,
+    pub web_push_hosts: Vec<String>,
     /// The public VAPID key, in base64url.
     pub vapid_key: Option<String>,
 }
@@ -47,7 +47,7 @@ pub struct PushContent {
     pub text: bool,
     /// What it shows otherwise. It may be given per language.
     #[key(Localized(limits::NAME_CHARS), default = "You have a new message.")]
-    pub message: Label,
+    pub message: TranslatedText,
 }
 
 /// Web Push with VAPID.
@@ -60,7 +60,7 @@ pub struct WebPush {
     #[key(Text(limits::NAME_CHARS).check(check_subject), required)]
     pub subject: String,
     /// The only hosts to which notifications are sent. By default the services of the browser vendors.
-    #[key(hosts(), default = BROWSER_SERVICES.map(String::from).to_vec())]
+    #[key(hosts(), default = BROWSER_PUSH_HOSTS.map(String::from).to_vec())]
     pub hosts: Vec<String>,
     /// What a notification says.
     #[key(flatten)]
@@ -68,7 +68,7 @@ pub struct WebPush {
 }
 
 /// The push services of the browser vendors.
-pub const BROWSER_SERVICES: [&str; 5] = [
+pub const BROWSER_PUSH_HOSTS: [&str; 5] = [
     "fcm.googleapis.com",
     "jmt17.google.com",
     "*.push.services.mozilla.com",
@@ -80,7 +80,7 @@ pub const BROWSER_SERVICES: [&str; 5] = [
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Fcm {
     /// The JSON key file of a service account of the Firebase project.
-    #[key(secret(KEY_BYTES, check_service_account), required)]
+    #[key(secret(CREDENTIAL_BYTES_MAX, check_service_account), required)]
     pub account: Secret,
     /// The base URL of the API, for a proxy or a simulator. By default Google's.
     #[key(base_url())]
@@ -123,7 +123,7 @@ pub struct CustomPush {
     #[key(endpoint(), required)]
     pub url: Secret,
     /// Signs every request as Standard Webhooks. By default they are unsigned.
-    #[key(secret(limits::TITLE_MAX, check_signing_secret))]
+    #[key(secret(limits::TITLE_CHARS_MAX, check_signing_secret))]
     pub secret: Option<Secret>,
     /// Whether to post each chat event in the format of Genesys Mobile Services, instead of one notification.
     #[key(Flag)]
@@ -134,7 +134,7 @@ pub struct CustomPush {
 }
 
 fn private_key() -> impl Format<Value = Secret> {
-    secret(KEY_BYTES, |key| {
+    secret(CREDENTIAL_BYTES_MAX, |key| {
         let expected = "must be a PKCS #8 key in PEM, which starts with -----BEGIN PRIVATE KEY-----; convert \
                         another form with: openssl pkcs8 -topk8 -nocrypt -in FILE";
         if key.contains("-----BEGIN PRIVATE KEY-----") { Ok(()) } else { Err(expected) }
@@ -151,7 +151,7 @@ fn check_service_account(json: &str) -> Result<(), &'static str> {
 fn check_subject(subject: &str) -> Result<(), &'static str> {
     let domain = subject.strip_prefix("mailto:").and_then(|address| Some(address.split_once('@')?.1));
     match domain.or_else(|| subject.strip_prefix("https://")) {
-        Some(host) if is_local(host) => {
+        Some(host) if is_loopback(host) => {
             Err("must not be at localhost, because Safari's push service rejects that")
         }
         Some(host) if !host.is_empty() && !subject.contains(char::is_whitespace) => Ok(()),

@@ -18,13 +18,13 @@ pub struct ReplyDeadlines {
     pub next_reply: Option<u64>,
     /// What a missed reply deadline does: `alert` (the default) alerts the agent and supervisors, and
     /// `requeue` also gives the conversation to another agent.
-    #[key(Choice(&[("alert", OnMissed::Alert), ("requeue", OnMissed::Requeue)]), group = Deadlines)]
-    pub on_missed: Option<OnMissed>,
+    #[key(Choice(&[("alert", OnMissedDeadline::Alert), ("requeue", OnMissedDeadline::Requeue)]), group = Deadlines)]
+    pub on_missed: Option<OnMissedDeadline>,
 }
 
 /// The consequence of a missed reply deadline.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum OnMissed {
+pub enum OnMissedDeadline {
     /// The agent and supervisors are alerted.
     #[default]
     Alert,

@@ -1,31 +1,31 @@
 //! `[hours.NAME]`: weekly opening hours. The time zone database is compiled in.
 
 use holdfast_base::types::Time;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use jiff::civil::{Date, Weekday};
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan as _, ZonedDateTime};
 
 use crate::center::reader::formats::{List, TITLE, Verbatim, sorted};
-use crate::center::reader::{Format, Input, Section, Shape, Written, string};
-use crate::center::values::{Range, read_date, read_open, write_open};
+use crate::center::reader::{ExportedValue, Format, Input, Section, Shape, toml_string};
+use crate::center::values::{OpeningRange, format_day_range, parse_opening_hours, read_date};
 
 /// How many days ahead the next opening is searched for.
-const SEARCH_DAYS: u32 = 400;
+const LOOKAHEAD_DAYS: u32 = 400;
 
 /// Weekly opening hours.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Hours {
     /// An IANA time zone, such as `Europe/Berlin`.
-    #[key(TITLE.then(zone), required)]
+    #[key(TITLE.refine(zone), required)]
     pub zone: String,
     /// Ranges such as `mon-fri 08:00-17:30`. A day may have several, and `fri 22:00-02:00` ends on Saturday.
     ///
     /// Each entry is a day from 1 (Monday) to 7, and the start and exclusive end in minutes.
-    #[key(Ranges.then(sorted), always)]
+    #[key(OpenRangesFormat.refine(sorted), always)]
     pub open: Vec<(u8, u16, u16)>,
     /// Holidays and other dates that are closed all day, such as `2026-12-25`.
-    #[key(List(Verbatim.then(date)).then(sorted), always)]
+    #[key(List(Verbatim.refine(date)).refine(sorted), always)]
     pub closed: Vec<String>,
 }
 
@@ -44,7 +44,7 @@ impl Hours {
             return Some(now);
         }
         let mut date = local.date();
-        for _ in 0..SEARCH_DAYS {
+        for _ in 0..LOOKAHEAD_DAYS {
             if let Some(at) = self.first_opening(date, now) {
                 return Some(at);
             }
@@ -57,7 +57,7 @@ impl Hours {
     #[must_use]
     pub fn describe_next_open(&self, now: Time, language: &str) -> Option<String> {
         let local = self.local(self.next_open(now).filter(|at| *at > now)?)?;
-        Some(holdfast_text::date::describe(&local, language))
+        Some(holdfast_text::date::format_date(&local, language))
     }
 
     /// The moment at which it has been open for `millis` since `from`; `None` if that is over a year later.
@@ -66,7 +66,7 @@ impl Hours {
         let mut date = self.local(from)?.date();
         let mut counted_to = from;
         let mut left = millis;
-        for _ in 0..SEARCH_DAYS {
+        for _ in 0..LOOKAHEAD_DAYS {
             for (start, end) in self.ranges_on(date) {
                 // Ranges may overlap.
                 let start = start.max(counted_to);
@@ -83,7 +83,7 @@ impl Hours {
 
     /// The milliseconds between `from` and `to` during which it is open.
     #[must_use]
-    pub fn open_time(&self, from: Time, to: Time) -> u64 {
+    pub fn open_ms_between(&self, from: Time, to: Time) -> u64 {
         let (Some(first), Some(last)) = (self.local(from), self.local(to)) else { return 0 };
         let dates = first.date().series(1.day()).take_while(|date| *date <= last.date());
         let mut counted_to = from;
@@ -146,7 +146,7 @@ impl Hours {
 
 /// The canonical name of a time zone. Case is ignored, a space means `_`, and a city stands for its zone.
 fn find_zone(text: &str) -> Option<String> {
-    let wanted = fold(text).replace(' ', "_");
+    let wanted = fold_name(text).replace(' ', "_");
     let names = || jiff::tz::db().available().map(|name| name.as_str().to_owned());
     if let Some(name) = names().find(|name| name.eq_ignore_ascii_case(&wanted)) {
         return Some(name);
@@ -168,7 +168,7 @@ pub(in crate::center) fn zone(written: String, input: &mut Input<'_>) -> Option<
         return input.invalid(format!("{expected}, not \"{written}\""));
     };
     if zone != written {
-        input.replace_with(string(&zone));
+        input.replace_with(toml_string(&zone));
     }
     Some(zone)
 }
@@ -176,36 +176,37 @@ pub(in crate::center) fn zone(written: String, input: &mut Input<'_>) -> Option<
 fn date(written: String, input: &mut Input<'_>) -> Option<String> {
     let date = read_date(&written).map_err(|why| input.error(why)).ok()?;
     if date != written {
-        input.replace_with(string(&date));
+        input.replace_with(toml_string(&date));
     }
     Some(date)
 }
 
 /// The format of `open`. One string may hold several ranges.
-struct Ranges;
+struct OpenRangesFormat;
 
-impl Format for Ranges {
+impl Format for OpenRangesFormat {
     type Value = Vec<(u8, u16, u16)>;
 
     fn read(&self, input: &mut Input<'_>) -> Option<Self::Value> {
         let ranges = input.list(|entry| {
             let written = entry.string()?;
             let expected = "expected ranges such as \"mon-fri 09:00-17:30\"";
-            let ranges = read_open(written)
+            let ranges = parse_opening_hours(written)
                 .map_err(|why| entry.error(format!("\"{written}\" {why}; {expected}")))
                 .ok()?;
             let canonical: Vec<String> = ranges.iter().map(ToString::to_string).collect();
             if canonical != [written] {
-                entry
-                    .replace_with(canonical.iter().map(|range| string(range)).collect::<Vec<_>>().join(", "));
+                entry.replace_with(
+                    canonical.iter().map(|range| toml_string(range)).collect::<Vec<_>>().join(", "),
+                );
             }
             Some(ranges)
         });
-        Some(ranges.into_iter().flatten().flat_map(Range::open).collect())
+        Some(ranges.into_iter().flatten().flat_map(OpeningRange::daily_ranges).collect())
     }
 
-    fn write(&self, ranges: &Self::Value) -> Written {
-        Written::list(ranges.iter().map(|range| Written::text(&write_open(*range))))
+    fn write(&self, ranges: &Self::Value) -> ExportedValue {
+        ExportedValue::list(ranges.iter().map(|range| ExportedValue::text(&format_day_range(*range))))
     }
 
     fn shape(&self) -> Shape {

@@ -6,9 +6,9 @@ use crate::center::reader::formats::HOUR;
 use crate::center::{Agent, Center, Hours, Service, StaffRole};
 
 /// The default reply target of emails and left messages.
-const TARGET: u64 = 8 * HOUR;
+const EMAIL_REPLY_TARGET_MS: u64 = 8 * HOUR;
 /// The default reply target on other channels.
-const MESSENGER_TARGET: u64 = HOUR;
+const MESSENGER_REPLY_TARGET_MS: u64 = HOUR;
 
 impl Center {
     /// Whether this is a human agent or supervisor of the unit, and not disabled.
@@ -40,8 +40,11 @@ impl Center {
         tags: &[String],
     ) -> u64 {
         let channel = channel.and_then(|name| self.configured_channel(name));
-        let default =
-            if channel.is_some_and(|it| it.mailbox().is_none()) { MESSENGER_TARGET } else { TARGET };
+        let default = if channel.is_some_and(|it| it.mailbox().is_none()) {
+            MESSENGER_REPLY_TARGET_MS
+        } else {
+            EMAIL_REPLY_TARGET_MS
+        };
         let of_queue = queue.and_then(|name| self.queues.get(name)?.reply_target);
         let target = channel.and_then(|it| it.reply_target).or(of_queue).or(service.reply_target);
         let of_tags = tags.iter().filter_map(|name| self.tags.get(name)?.reply_target);

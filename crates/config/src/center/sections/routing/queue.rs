@@ -4,12 +4,12 @@ use holdfast_base::limits;
 
 use super::deadlines::{DEADLINE, ReplyDeadlines};
 use super::skill::{SKILL_LEVEL_MAX, SkillLevels, required_skills};
-use crate::center::reader::formats::{Duration, Flag, HOUR, Integer, Items, Reference, SECOND, TITLE};
+use crate::center::reader::formats::{Duration, Flag, HOUR, Integer, Reference, SECOND, TITLE, TableList};
 use crate::center::reader::{Section, Table};
 
 pub(in crate::center) const RELAX_EVERY: Duration = Duration(SECOND..=24 * HOUR);
 pub(in crate::center) const PREFER_FOR: Duration = Duration(0..=24 * HOUR);
-pub(in crate::center) const OVERFLOW: Items<Overflow> = Items { max: 3, check: check_distinct };
+pub(in crate::center) const OVERFLOW: TableList<Overflow> = TableList { max: 3, check: check_distinct };
 
 /// A queue. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -22,7 +22,7 @@ pub struct Queue {
     #[key(TITLE, group = Basics, order = 1)]
     pub title: Option<String>,
     /// Time that an agent has to accept an offer.
-    #[key(Duration(SECOND..=limits::OFFER_TIMEOUT_MAX), default = 30 * SECOND, always, group = Basics)]
+    #[key(Duration(SECOND..=limits::OFFER_TIMEOUT_MAX_MS), default = 30 * SECOND, always, group = Basics)]
     pub offer_timeout: u64,
     /// Maximum number of waiting conversations. Beyond it, new chats are closed with the service's
     /// `texts.full`.
@@ -90,7 +90,7 @@ pub struct Overflow {
     #[key(Reference("queue"), required)]
     pub queue: String,
     /// The wait after which its agents are included.
-    #[key(Duration(0..=limits::CONFIG_DURATION_MAX), required)]
+    #[key(Duration(0..=limits::CONFIG_DURATION_MAX_MS), required)]
     pub after: u64,
     /// The skills that they need; `{}` for none. By default the lowest levels that the first queue relaxes
     /// to.
@@ -108,13 +108,13 @@ impl Queue {
 pub(in crate::center) fn check_overflow(queue: &str, overflow: &[Overflow], table: &mut Table<'_>) {
     if overflow.iter().any(|entry| entry.queue == queue) {
         table
-            .at("overflow")
+            .input_at("overflow")
             .error(format!("must name other queues than `{queue}`; `relax_every` lowers its levels"));
     }
 }
 
 fn check_distinct(entry: &Overflow, earlier: &[Overflow], table: &mut Table<'_>) {
     if earlier.iter().any(|other| other.queue == entry.queue) {
-        table.at("queue").error(format!("`{}` is already an overflow queue above", entry.queue));
+        table.input_at("queue").error(format!("`{}` is already an overflow queue above", entry.queue));
     }
 }

@@ -7,8 +7,7 @@ use crate::center::reader::{Format, Input, Requirement, Section};
 
 /// The highest level of a skill. The lowest is 1.
 pub const SKILL_LEVEL_MAX: u8 = 5;
-/// Skills that one routing request may require.
-const REQUIRED_MAX: usize = 8;
+const REQUIRED_SKILLS_MAX: usize = 8;
 
 /// Levels from 1 to [`SKILL_LEVEL_MAX`], by skill.
 pub type SkillLevels = BTreeMap<String, u8>;
@@ -21,24 +20,23 @@ pub struct Skill {
     pub title: Option<String>,
 }
 
-/// The skills that an agent has.
 pub(in crate::center) fn skill_levels() -> impl Format<Value = SkillLevels> {
-    Map(Integer(1..=SKILL_LEVEL_MAX).then(defined_skill))
+    Map(Integer(1..=SKILL_LEVEL_MAX).refine(defined_skill))
 }
 
 /// The skills that a conversation requires, with levels in the given format.
 pub(in crate::center) fn required_skills<F: Format>(
     level: F,
 ) -> impl Format<Value = BTreeMap<String, F::Value>> {
-    Map(level.then(defined_skill)).then(|skills, input| {
-        if skills.len() > REQUIRED_MAX {
-            input.error(format!("must require at most {REQUIRED_MAX} skills"));
+    Map(level.refine(defined_skill)).refine(|skills, input| {
+        if skills.len() > REQUIRED_SKILLS_MAX {
+            input.error(format!("must require at most {REQUIRED_SKILLS_MAX} skills"));
         }
         Some(skills)
     })
 }
 
 fn defined_skill<T>(level: T, input: &mut Input<'_>) -> Option<T> {
-    input.require(Requirement::Name { section: "skill", name: input.name.to_owned() });
+    input.require(Requirement::NamedTable { section: "skill", name: input.name.to_owned() });
     Some(level)
 }

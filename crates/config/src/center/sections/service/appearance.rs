@@ -4,10 +4,10 @@ use holdfast_base::limits;
 
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Choice, Localized, TITLE, Text};
-use crate::center::values::Label;
+use crate::center::values::TranslatedText;
 
 /// An embedded logo is part of every version of the configuration, and of every widget's first load.
-const LOGO_BYTES: usize = 16 << 10;
+const LOGO_BYTES_MAX: usize = 16 << 10;
 /// SVG is not among them, because it can contain scripts.
 const LOGO_TYPES: [&str; 3] = ["png", "jpeg", "webp"];
 
@@ -15,15 +15,15 @@ const LOGO_TYPES: [&str; 3] = ["png", "jpeg", "webp"];
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Appearance {
     /// The logo in the widget's header: an `https://` URL, or a `data:` URL of a PNG, JPEG or WebP image.
-    #[key(Text(LOGO_BYTES).check(check_logo))]
+    #[key(Text(LOGO_BYTES_MAX).check(check_logo))]
     pub logo: Option<String>,
     /// The color of the button and the header, such as `#0b5f74`. It is adjusted where text would be hard to
     /// read.
     #[key(TITLE.check(check_color))]
     pub accent: Option<String>,
     /// The large text above the pre-chat form. By default a welcome in the customer's language.
-    #[key(Localized(limits::TITLE_MAX))]
-    pub headline: Option<Label>,
+    #[key(Localized(limits::TITLE_CHARS_MAX))]
+    pub headline: Option<TranslatedText>,
     /// The bottom corner of the website that shows the button. Right-to-left websites mirror it.
     #[key(Choice(&[("end", Side::End), ("start", Side::Start)]))]
     pub side: Side,

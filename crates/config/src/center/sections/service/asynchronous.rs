@@ -5,7 +5,7 @@ use crate::center::reader::formats::{Duration, Flag, HOUR, MINUTE, Reference, SE
 
 const DAY: u64 = 24 * HOUR;
 /// How far ahead a parked conversation may be due, in milliseconds.
-pub const PARK_FOR_MAX: u64 = 30 * DAY;
+pub const PARK_FOR_MAX_MS: u64 = 30 * DAY;
 pub(super) const IDLE_ALERT_AFTER: u64 = DAY;
 pub(super) const IDLE_CLOSE_AFTER: u64 = 6 * DAY;
 
@@ -17,7 +17,7 @@ pub struct Asynchronous {
     #[key(Flag, name = "async", group = Asynchronous)]
     pub enabled: bool,
     /// The default time until a snoozed conversation is due.
-    #[key(Duration(SECOND..=PARK_FOR_MAX), default = DAY, group = Asynchronous)]
+    #[key(Duration(SECOND..=PARK_FOR_MAX_MS), default = DAY, group = Asynchronous)]
     pub park_for: u64,
     /// How long the agent has to resume a conversation that a customer woke in their personal folder, before
     /// it is routed.
@@ -46,7 +46,7 @@ pub struct Asynchronous {
 impl Asynchronous {
     /// Whether customers can reopen closed conversations.
     #[must_use]
-    pub const fn reopens(&self) -> bool {
+    pub const fn allows_reopening(&self) -> bool {
         self.enabled && self.reopen_within > 0
     }
 }

@@ -13,7 +13,7 @@ use crate::center::reader::{Format as _, Input, Section, Table};
 pub struct Files {
     /// Number of files that customers may send in one conversation. 0 disables files for everyone. By default
     /// 20 in web chat, and 200 on a channel.
-    #[key(Integer(0..=limits::SESSION_FILES as u32))]
+    #[key(Integer(0..=limits::SESSION_FILES_MAX as u32))]
     pub count: Option<u32>,
     /// Maximum size of one file. It also applies to agents and API keys. By default 10 MiB in web chat, and
     /// 100 MiB on a channel.
@@ -24,17 +24,17 @@ pub struct Files {
     #[key(Size(1..=u64::MAX / 2))]
     pub together: Option<u64>,
     /// Allowed media types. `image/*` stands for all images except SVG, and `*/*` for everything.
-    #[key(List(Verbatim.then(media_type)).then(or_default), default = TYPES.map(String::from).into(), always)]
+    #[key(List(Verbatim.refine(media_type)).refine(or_default), default = DEFAULT_MEDIA_TYPES.map(String::from).into(), always)]
     pub types: Vec<String>,
     /// Whether customers may send files only while an agent is in the chat.
     #[key(Flag, always)]
     pub with_agent: bool,
     /// Virus scanning. `must` shows only scanned files; `try` also passes unscanned ones, and marks them. By
     /// default `must` if the node has a scanner.
-    #[key(Choice(&[("must", Scan::Must), ("try", Scan::Try), ("off", Scan::Off)]))]
+    #[key(Choice(&[("must", Scan::Required), ("try", Scan::BestEffort), ("off", Scan::Off)]))]
     pub scan: Option<Scan>,
     /// Retention period, for files that are sent after it is set. By default files are kept forever.
-    #[key(Duration(HOUR..=limits::FILE_KEEP_MAX))]
+    #[key(Duration(HOUR..=limits::FILE_RETENTION_MAX_MS))]
     pub keep: Option<u64>,
 }
 
@@ -54,15 +54,14 @@ pub struct FileRules {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scan {
     /// A file is shown only after it was scanned.
-    Must,
+    Required,
     /// While the scanner is unavailable, files pass and are marked as unscanned.
-    Try,
-    /// Files are not scanned.
+    BestEffort,
     Off,
 }
 
 /// Photos, recordings, documents and archives: nothing that runs when it is opened.
-const TYPES: [&str; 16] = [
+const DEFAULT_MEDIA_TYPES: [&str; 16] = [
     "image/*",
     "audio/*",
     "video/*",
@@ -97,30 +96,26 @@ fn media_type(written: String, input: &mut Input<'_>) -> Option<String> {
 /// Why a file is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FileRejection {
-    /// The service does not allow files.
     #[error("this service does not accept files")]
-    Off,
+    Disabled,
     /// Customers have sent the maximum number of files.
     #[error("the limit of {limit} files is reached")]
     TooMany {
         /// The maximum number.
         limit: u64,
     },
-    /// The file is too large.
     #[error("a file must be at most {limit} bytes")]
     TooLarge {
         /// The maximum size in bytes.
         limit: u64,
     },
-    /// The total size would be too large.
     #[error("all files together must be at most {limit} bytes")]
-    Together {
+    TotalTooLarge {
         /// The maximum total in bytes.
         limit: u64,
     },
-    /// The file's type is not allowed.
     #[error("this file type is not allowed")]
-    Type,
+    TypeNotAllowed,
     /// No agent has joined yet.
     #[error("files can be sent after an agent has joined")]
     NoAgent,
@@ -129,22 +124,20 @@ pub enum FileRejection {
 /// What a conversation's customers have sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FilesSent {
-    /// The number of files.
     pub count: u32,
-    /// Their total size.
     pub bytes: u64,
 }
 
 impl Files {
     /// Whether any key limits what may be sent.
     #[must_use]
-    pub fn restricts(&self) -> bool {
+    pub fn has_restrictions(&self) -> bool {
         *self != Self { keep: self.keep, ..Self::default() }
     }
 
     fn validate(&self, table: &mut Table<'_>) {
         if self.together.zip(self.largest).is_some_and(|(together, largest)| together < largest) {
-            table.at("together").error("must be at least `largest`");
+            table.input_at("together").error("must be at least `largest`");
         }
     }
 }
@@ -153,11 +146,11 @@ impl FileRules {
     /// The defaults of a messaging channel are wider than a web chat's: every voice note and sticker is a file,
     /// and messengers carry files of up to 100 MB.
     #[must_use]
-    pub fn of(configured: Option<&Files>, is_on_channel: bool) -> Self {
+    pub fn with_defaults(configured: Option<&Files>, is_on_channel: bool) -> Self {
         let Files { count, largest, together, types, with_agent, scan, keep } =
             configured.cloned().unwrap_or_default();
         let default: (u32, u64, u64) = if is_on_channel {
-            (limits::SESSION_FILES as u32, 100 << 20, 1 << 30)
+            (limits::SESSION_FILES_MAX as u32, 100 << 20, 1 << 30)
         } else {
             (20, 10 << 20, 100 << 20)
         };
@@ -169,7 +162,7 @@ impl FileRules {
     /// Whether it allows all the photos, recordings and documents that the default does.
     #[must_use]
     pub fn admits_documents(&self) -> bool {
-        TYPES.iter().all(|usual| *usual == ZIP || self.types.iter().any(|own| own == usual))
+        DEFAULT_MEDIA_TYPES.iter().all(|usual| *usual == ZIP || self.types.iter().any(|own| own == usual))
     }
 
     /// Checks that a customer may send another file, whose size so far is `bytes`. Called before the upload,
@@ -179,7 +172,7 @@ impl FileRules {
     /// The first rule that the file violates.
     pub const fn admit(&self, sent: FilesSent, served: bool, bytes: u64) -> Result<(), FileRejection> {
         if self.count == 0 {
-            return Err(FileRejection::Off);
+            return Err(FileRejection::Disabled);
         }
         if self.with_agent && !served {
             return Err(FileRejection::NoAgent);
@@ -188,7 +181,7 @@ impl FileRules {
             return Err(FileRejection::TooMany { limit: self.count as u64 });
         }
         if bytes <= self.largest && sent.bytes.saturating_add(bytes) > self.together {
-            return Err(FileRejection::Together { limit: self.together });
+            return Err(FileRejection::TotalTooLarge { limit: self.together });
         }
         self.admit_size(bytes)
     }
@@ -199,7 +192,7 @@ impl FileRules {
     /// The first rule that the file violates.
     pub const fn admit_size(&self, bytes: u64) -> Result<(), FileRejection> {
         if self.count == 0 {
-            return Err(FileRejection::Off);
+            return Err(FileRejection::Disabled);
         }
         if bytes > self.largest { Err(FileRejection::TooLarge { limit: self.largest }) } else { Ok(()) }
     }
@@ -215,6 +208,6 @@ impl FileRules {
             Some(of) => of == group && mime != "image/svg+xml",
             None => allowed == mime,
         };
-        if self.types.iter().any(fits) { Ok(()) } else { Err(FileRejection::Type) }
+        if self.types.iter().any(fits) { Ok(()) } else { Err(FileRejection::TypeNotAllowed) }
     }
 }

@@ -2,11 +2,11 @@
 
 use holdfast_base::limits;
 
-use crate::center::reader::formats::{Choice, Flag, Items, List, Localized, Text, Verbatim};
+use crate::center::reader::formats::{Choice, Flag, List, Localized, TableList, Text, Verbatim};
 use crate::center::reader::{Section, Table};
-use crate::center::values::{Label, NAME};
+use crate::center::values::{TABLE_NAME_RULE, TranslatedText};
 
-pub(super) const FORM: Items<FormField> = Items { max: 30, check: check_field };
+pub(super) const FORM: TableList<FormField> = TableList { max: 30, check: check_field };
 const CHOICES_MAX: usize = 100;
 
 /// One field of a service's form.
@@ -16,8 +16,8 @@ pub struct FormField {
     #[key(Text(limits::NAME_CHARS), required)]
     pub name: String,
     /// The label that customers see. By default the name.
-    #[key(Localized(limits::TITLE_MAX), fallback = self.name.as_str().into())]
-    pub label: Label,
+    #[key(Localized(limits::TITLE_CHARS_MAX), fallback = self.name.as_str().into())]
+    pub label: TranslatedText,
     /// The type of input; `long` has several lines. By default `email` or `phone` for a field with that name,
     /// and otherwise `text`.
     #[key(Choice(&FIELD_KINDS), fallback = default_kind(&self.name))]
@@ -33,17 +33,12 @@ pub struct FormField {
 /// The type of a field's input.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum FieldKind {
-    /// One line.
     #[default]
     Text,
-    /// An email address.
     Email,
-    /// A phone number.
     Phone,
-    /// One of several options.
     Choice,
-    /// Several lines.
-    Long,
+    Multiline,
 }
 
 /// The name of each kind.
@@ -52,7 +47,7 @@ pub const FIELD_KINDS: [(&str, FieldKind); 5] = [
     ("email", FieldKind::Email),
     ("phone", FieldKind::Phone),
     ("choice", FieldKind::Choice),
-    ("long", FieldKind::Long),
+    ("long", FieldKind::Multiline),
 ];
 
 fn default_kind(name: &str) -> FieldKind {
@@ -64,13 +59,14 @@ fn default_kind(name: &str) -> FieldKind {
 }
 
 fn check_field(field: &FormField, earlier: &[FormField], table: &mut Table<'_>) {
-    let is_valid = NAME.allows(&field.name) && earlier.iter().all(|other| other.name != field.name);
+    let is_valid =
+        TABLE_NAME_RULE.allows(&field.name) && earlier.iter().all(|other| other.name != field.name);
     if !is_valid && !field.name.is_empty() {
-        table.at("name").error("must be a unique name of 1 to 64 characters a-z, 0-9, -");
+        table.input_at("name").error("must be a unique name of 1 to 64 characters a-z, 0-9, -");
     }
     if (field.kind == FieldKind::Choice) != (1..=CHOICES_MAX).contains(&field.choices.len()) {
         let expected =
             format!("must have 1 to {CHOICES_MAX} entries for the kind `choice`, and none for other kinds");
-        table.at("choices").error(expected);
+        table.input_at("choices").error(expected);
     }
 }

@@ -15,21 +15,21 @@ use self::asynchronous::Asynchronous;
 use self::features::FeatureKeys;
 use self::files::Files;
 use self::form::{FORM, FormField};
-use self::texts::{ServiceText, Texts, message};
+use self::texts::{ServiceText, Texts, message_format};
 use self::timers::Timers;
 use super::contacts::phone_region;
 use super::integrations::gms::Upstream;
 use super::reports::Survey;
 use super::routing::deadlines::{DEADLINE, ReplyDeadlines};
 use crate::center::reader::formats::{
-    Choice, Codes, Duration, Flag, HOUR, Integer, List, Reference, TITLE, nested, secret,
+    Choice, CodeList, Duration, Flag, HOUR, Integer, List, Reference, TITLE, nested, secret,
 };
 use crate::center::reader::{Format, Section, Table};
 use crate::center::templates::{Budget, Context};
-use crate::center::values::{Label, Secret};
+use crate::center::values::{Secret, TranslatedText};
 
 /// The most capacity that one conversation may take.
-const WEIGHT_MAX: u32 = 100;
+const SESSION_WEIGHT_MAX: u32 = 100;
 
 /// An entry point for customers.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -49,11 +49,11 @@ pub struct Service {
     pub appearance: Option<Appearance>,
     /// The pre-chat form. `name`, `email` and `phone` identify the contact; any other field becomes the
     /// userdata key `customer.NAME`.
-    #[key(FORM, group = Form)]
+    #[key(FORM, group = PreChatForm)]
     pub fields: Vec<FormField>,
     /// The first message to the customer, as a template. By default there is none.
-    #[key(message(), group = Basics, order = 2)]
-    pub greeting: Option<Label>,
+    #[key(message_format(), group = Basics, order = 2)]
+    pub greeting: Option<TranslatedText>,
     /// Opening hours. Without them the service is always open.
     #[key(Reference("hours"), group = Availability)]
     pub hours: Option<String>,
@@ -80,7 +80,7 @@ pub struct Service {
     #[key(Choice(&[("serve", AtClosing::Serve), ("close", AtClosing::Close)]), group = Availability)]
     pub at_closing: AtClosing,
     /// The codes with which agents can conclude an interaction. By default any code is allowed.
-    #[key(Codes, always, group = AfterChat)]
+    #[key(CodeList, always, group = AfterChat)]
     pub dispositions: Vec<String>,
     /// The built-in or custom masks that are applied before storage. By default `card` and `iban`.
     #[key(List(Reference("mask")), group = Privacy)]
@@ -107,10 +107,10 @@ pub struct Service {
     #[key(phone_region(), group = Identity)]
     pub phone_region: Option<String>,
     /// How much of an agent's capacity one conversation takes. By default 1.
-    #[key(Integer(1..=WEIGHT_MAX))]
+    #[key(Integer(1..=SESSION_WEIGHT_MAX))]
     pub weight: Option<u32>,
     /// How much of a colleague's capacity a consult takes. With 0 a busy expert can still help.
-    #[key(Integer(0..=WEIGHT_MAX))]
+    #[key(Integer(0..=SESSION_WEIGHT_MAX))]
     pub consult_weight: u32,
     /// Whether the widget reports the origin and path of the customer's current page, as the userdata
     /// `customer.page`.
@@ -149,7 +149,7 @@ pub struct Service {
     #[key(nested::<Survey>(), group = AfterChat)]
     pub survey: Option<Survey>,
     /// How long a conversation is kept after its end. By default it is kept forever.
-    #[key(super::privacy::PERIOD, group = Privacy, order = 1)]
+    #[key(super::privacy::RETENTION_FORMAT, group = Privacy, order = 1)]
     pub keep: Option<u64>,
     /// An existing Genesys Mobile Services server that handles part of this service's chats during a
     /// migration.
@@ -174,10 +174,10 @@ pub enum AtClosing {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Section)]
 pub struct Rate {
     /// Sustained rate of messages and other events. 0 disables the limit.
-    #[key(Integer(0..=limits::RATE_MAX), default = limits::PARTY_EVENTS_PER_SECOND, always)]
+    #[key(Integer(0..=limits::PARTY_EVENT_RATE_MAX), default = limits::PARTY_EVENTS_PER_SECOND, always)]
     pub events_per_second: u32,
     /// Number of events that may be sent at once. 0 disables the limit.
-    #[key(Integer(0..=limits::RATE_MAX), default = limits::PARTY_EVENTS_BURST, always)]
+    #[key(Integer(0..=limits::PARTY_EVENT_RATE_MAX), default = limits::PARTY_EVENTS_BURST, always)]
     pub burst: u32,
 }
 
@@ -196,7 +196,7 @@ impl Service {
         if !self.asynchronous.enabled {
             return;
         }
-        let timers = table.at("timers");
+        let timers = table.input_at("timers");
         let is_set = |key: &str| timers.value.as_table().is_some_and(|timers| timers.contains_key(key));
         if !is_set("idle_alert_after") {
             self.timers.idle_alert_after = asynchronous::IDLE_ALERT_AFTER;
@@ -208,7 +208,7 @@ impl Service {
 
     /// One of its texts. Only the greeting can be missing.
     #[must_use]
-    pub const fn text(&self, which: ServiceText) -> Option<&Label> {
+    pub const fn text(&self, which: ServiceText) -> Option<&TranslatedText> {
         match which {
             ServiceText::Greeting => self.greeting.as_ref(),
             ServiceText::Closed => Some(&self.texts.closed),

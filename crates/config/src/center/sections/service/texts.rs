@@ -9,17 +9,16 @@ use holdfast_base::limits;
 use super::Service;
 use crate::center::reader::formats::{Text, Translatable};
 use crate::center::reader::{Format, Section};
-use crate::center::templates::{Budget, TemplateError, Variables, check_text, is_template};
-use crate::center::values::Label;
+use crate::center::templates::{Budget, TemplateError, TemplateKind, check_text, is_template};
+use crate::center::values::TranslatedText;
 
-/// The translations of each default text, by its key.
-pub(in crate::center) static TRANSLATIONS: LazyLock<BTreeMap<String, Label>> = LazyLock::new(|| {
+pub(in crate::center) static TRANSLATIONS: LazyLock<BTreeMap<String, TranslatedText>> = LazyLock::new(|| {
     let file = toml::de::DeTable::parse(include_str!("translations.toml")).expect("a test parses the file");
     let label = |texts: &toml::de::DeValue<'_>| {
         let texts = texts.as_table().into_iter().flatten();
         let texts = texts
             .filter_map(|(key, text)| Some((key.get_ref().to_string(), text.get_ref().as_str()?.into())));
-        Label(texts.collect())
+        TranslatedText(texts.collect())
     };
     file.get_ref().iter().map(|(name, texts)| (name.get_ref().to_string(), label(texts.get_ref()))).collect()
 });
@@ -29,129 +28,147 @@ pub(in crate::center) static TRANSLATIONS: LazyLock<BTreeMap<String, Label>> = L
 pub struct Texts {
     /// Sent outside opening hours.
     #[key(
-        message(),
+        message_format(),
         always,
         default = "We are closed at the moment. Please come back during our opening hours."
     )]
-    pub closed: Label,
+    pub closed: TranslatedText,
     /// Sent when the queue has reached its `limit`.
-    #[key(message(), always, default = "All lines are busy and the queue is full. Please try again later.")]
-    pub full: Label,
+    #[key(
+        message_format(),
+        always,
+        default = "All lines are busy and the queue is full. Please try again later."
+    )]
+    pub full: TranslatedText,
     /// Sent when no agent is signed in for the queue.
     #[key(
-        message(),
+        message_format(),
         always,
         default = "No agent is signed in at the moment. You are in line and will be served when one is."
     )]
-    pub nobody: Label,
+    pub nobody: TranslatedText,
     /// Sent when `timers.longest_wait` has passed.
     #[key(
-        message(),
+        message_format(),
         always,
         default = "We are sorry: no agent became free in time. Please try again later."
     )]
-    pub waited: Label,
+    pub waited: TranslatedText,
     /// The idle alert, sent before a chat is closed for inactivity.
     #[key(
-        message(),
+        message_format(),
         always,
         default = "Are you still there? This chat will be closed soon unless someone writes."
     )]
-    pub idle: Label,
+    pub idle: TranslatedText,
     /// Sent when the agent has left and the customer is back in the queue.
     #[key(
-        message(),
+        message_format(),
         default = "Your agent had to go. You have kept your place in line, and the next free agent will be with you."
     )]
-    pub again: Label,
+    pub again: TranslatedText,
     /// Sent to queued customers at closing time, if they will still be served.
-    #[key(message(), default = "We are closing now. You keep your place in line and will still be served.")]
-    pub closing: Label,
+    #[key(
+        message_format(),
+        default = "We are closing now. You keep your place in line and will still be served."
+    )]
+    pub closing: TranslatedText,
     /// Sent on a messaging channel when a customer's file is rejected.
     #[key(
-        message(),
+        message_format(),
         default = "We could not accept your file. Please try another format or a smaller file."
     )]
-    pub file_rejected: Label,
+    pub file_rejected: TranslatedText,
     /// Sent instead of the default `file_rejected` if the file is too large. The size limit follows it.
-    #[key(message(), default = "We could not accept your file. Maximum size:")]
-    pub file_too_large: Label,
+    #[key(message_format(), default = "We could not accept your file. Maximum size:")]
+    pub file_too_large: TranslatedText,
     /// Sent instead of the default `file_rejected` if there are too many files. Their limit follows it.
-    #[key(message(), default = "We could not accept your file. Maximum number of files per conversation:")]
-    pub file_too_many: Label,
+    #[key(
+        message_format(),
+        default = "We could not accept your file. Maximum number of files per conversation:"
+    )]
+    pub file_too_many: TranslatedText,
     /// Sent instead of the default `file_rejected` if the file could not be downloaded from the provider.
     #[key(
-        message(),
+        message_format(),
         default = "We did not receive your file because of a technical problem. Please send it again."
     )]
-    pub file_unavailable: Label,
+    pub file_unavailable: TranslatedText,
     /// Sent to a blocked web visitor before the chat is closed.
-    #[key(message(), default = "Chat is not available. Please contact us in another way.")]
-    pub blocked: Label,
+    #[key(message_format(), default = "Chat is not available. Please contact us in another way.")]
+    pub blocked: TranslatedText,
     /// Sent instead of the default `closed` if the conversation waits until the service opens.
-    #[key(message(), default = "We are closed at the moment. We will reply as soon as we open again.")]
-    pub closed_reply: Label,
+    #[key(
+        message_format(),
+        default = "We are closed at the moment. We will reply as soon as we open again."
+    )]
+    pub closed_reply: TranslatedText,
     /// Follows that text, and precedes the date and time at which the service opens.
-    #[key(message(), default = "Next opening time:")]
-    pub next_opening: Label,
+    #[key(message_format(), default = "Next opening time:")]
+    pub next_opening: TranslatedText,
     /// Sent with `leave_message` when no agent is signed in, or the queue is full or slow.
-    #[key(message(), default = "No agent is available at the moment. We will reply as soon as we can.")]
-    pub unavailable: Label,
+    #[key(
+        message_format(),
+        default = "No agent is available at the moment. We will reply as soon as we can."
+    )]
+    pub unavailable: TranslatedText,
     /// Added with `leave_message` if the customer has not written yet.
-    #[key(message(), default = "Please leave us a message.")]
-    pub leave_message: Label,
+    #[key(message_format(), default = "Please leave us a message.")]
+    pub leave_message: TranslatedText,
     /// Added with `leave_message` if the reply can be emailed and no address is known.
-    #[key(message(), default = "To get our reply by email too, please enter your email address.")]
-    pub ask_email: Label,
+    #[key(message_format(), default = "To get our reply by email too, please enter your email address.")]
+    pub ask_email: TranslatedText,
     /// Sent when the customer has typed that address into the chat.
-    #[key(message(), default = "Thank you. We will also send our reply by email.")]
-    pub email_saved: Label,
+    #[key(message_format(), default = "Thank you. We will also send our reply by email.")]
+    pub email_saved: TranslatedText,
     /// The first question of the built-in survey.
-    #[key(message(), default = "How would you rate this conversation, from 1 (poor) to 5 (excellent)?")]
-    pub survey: Label,
+    #[key(
+        message_format(),
+        default = "How would you rate this conversation, from 1 (poor) to 5 (excellent)?"
+    )]
+    pub survey: TranslatedText,
     /// Its second question, after a rating.
-    #[key(message(), default = "Thank you. If you like, add a comment about your rating.")]
-    pub survey_comment: Label,
+    #[key(message_format(), default = "Thank you. If you like, add a comment about your rating.")]
+    pub survey_comment: TranslatedText,
     /// Sent after the comment.
     #[key(
-        message(),
+        message_format(),
         default = "Thank you for your feedback. If you need more help, please write to us again."
     )]
-    pub survey_thanks: Label,
+    pub survey_thanks: TranslatedText,
     /// The subject of a resume email.
     #[key(Translatable(Text(limits::SERVICE_TEXT_BYTES)), default = "You have a new message")]
-    pub resume_subject: Label,
+    pub resume_subject: TranslatedText,
     /// The line above the link in a resume email.
     #[key(Translatable(Text(limits::SERVICE_TEXT_BYTES)), default = "Continue the conversation:")]
-    pub resume_link: Label,
+    pub resume_link: TranslatedText,
     /// The line above the unsubscribe link in a resume email.
     #[key(Translatable(Text(limits::SERVICE_TEXT_BYTES)), default = "Stop these emails:")]
-    pub resume_unsubscribe: Label,
+    pub resume_unsubscribe: TranslatedText,
     /// Sent with `announce_bots` when a bot joins, and in each of its emails.
-    #[key(message(), default = "This is an automated assistant, not a person.")]
-    pub automated: Label,
+    #[key(message_format(), default = "This is an automated assistant, not a person.")]
+    pub automated: TranslatedText,
     /// Follows `automated` in the answer bot's email.
-    #[key(message(), default = "If this does not help, reply to this email to reach our team.")]
-    pub reply_for_team: Label,
+    #[key(message_format(), default = "If this does not help, reply to this email to reach our team.")]
+    pub reply_for_team: TranslatedText,
     /// The choice with which a customer confirms an action.
     #[key(Translatable(Text(limits::NICK_CHARS)), default = "Yes")]
-    pub confirm_yes: Label,
+    pub confirm_yes: TranslatedText,
     /// The choice with which a customer declines an action.
     #[key(Translatable(Text(limits::NICK_CHARS)), default = "No")]
-    pub confirm_no: Label,
+    pub confirm_no: TranslatedText,
     /// Sent when a bot hands over because its action needs approval or has an unknown outcome.
     #[key(
-        message(),
+        message_format(),
         default = "A member of our team will check this request. There is no need to repeat it."
     )]
-    pub action_review: Label,
+    pub action_review: TranslatedText,
 }
 
-/// The format of the greeting and of each text.
-pub(super) fn message() -> impl Format<Value = Label> {
-    Translatable(Text(limits::SERVICE_TEXT_BYTES)).then(|label, input| {
+pub(super) fn message_format() -> impl Format<Value = TranslatedText> {
+    Translatable(Text(limits::SERVICE_TEXT_BYTES)).refine(|label, input| {
         for text in label.0.values() {
-            match check_text(text, Variables::Flow, &mut input.findings.template_budget) {
+            match check_text(text, TemplateKind::Flow, &mut input.findings.template_budget) {
                 Ok(()) => {}
                 Err(error @ TemplateError::Syntax(_)) => {
                     input.warn(format!("{error}; it is sent as written"))
@@ -166,65 +183,35 @@ pub(super) fn message() -> impl Format<Value = Label> {
 /// Names the greeting or a field of [`Texts`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServiceText {
-    /// `greeting`
     Greeting,
-    /// `texts.closed`
     Closed,
-    /// `texts.full`
     Full,
-    /// `texts.nobody`
     Nobody,
-    /// `texts.waited`
     Waited,
-    /// `texts.idle`
     Idle,
-    /// `texts.again`
     Again,
-    /// `texts.closing`
     Closing,
-    /// `texts.file_rejected`
     FileRejected,
-    /// `texts.file_too_large`
     FileTooLarge,
-    /// `texts.file_too_many`
     FileTooMany,
-    /// `texts.file_unavailable`
     FileUnavailable,
-    /// `texts.blocked`
     Blocked,
-    /// `texts.closed_reply`
     ClosedReply,
-    /// `texts.next_opening`
     NextOpening,
-    /// `texts.unavailable`
     Unavailable,
-    /// `texts.leave_message`
     LeaveMessage,
-    /// `texts.ask_email`
     AskEmail,
-    /// `texts.email_saved`
     EmailSaved,
-    /// `texts.survey`
     Survey,
-    /// `texts.survey_comment`
     SurveyComment,
-    /// `texts.survey_thanks`
     SurveyThanks,
-    /// `texts.resume_subject`
     ResumeSubject,
-    /// `texts.resume_link`
     ResumeLink,
-    /// `texts.resume_unsubscribe`
     ResumeUnsubscribe,
-    /// `texts.automated`
     Automated,
-    /// `texts.reply_for_team`
     ReplyForTeam,
-    /// `texts.confirm_yes`
     ConfirmYes,
-    /// `texts.confirm_no`
     ConfirmNo,
-    /// `texts.action_review`
     ActionReview,
 }
 
@@ -266,7 +253,7 @@ impl ServiceText {
         }
     }
 
-    pub(super) fn default_label(self) -> Option<&'static Label> {
+    pub(super) fn default_label(self) -> Option<&'static TranslatedText> {
         static DEFAULT: LazyLock<Service> = LazyLock::new(Service::default);
         DEFAULT.text(self)
     }
@@ -285,7 +272,7 @@ impl ServiceText {
     pub fn is_rendered(text: &str) -> bool {
         is_template(text)
             && !matches!(
-                check_text(text, Variables::Flow, &mut Budget::minimal()),
+                check_text(text, TemplateKind::Flow, &mut Budget::minimal()),
                 Err(TemplateError::Syntax(_) | TemplateError::UnknownName(_))
             )
     }

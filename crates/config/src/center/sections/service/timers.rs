@@ -3,10 +3,10 @@
 use holdfast_base::limits;
 
 use super::asynchronous::{IDLE_ALERT_AFTER, IDLE_CLOSE_AFTER};
-use crate::center::reader::formats::{Choice, Duration, HOUR, MINUTE, OrWord, SECOND};
+use crate::center::reader::formats::{Choice, Duration, DurationOrWord, HOUR, MINUTE, SECOND};
 use crate::center::reader::{Section, Table};
 
-const TIMER: Duration = Duration(SECOND..=limits::CONFIG_DURATION_MAX);
+const TIMER: Duration = Duration(SECOND..=limits::CONFIG_DURATION_MAX_MS);
 
 /// A service's timeouts, in milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -26,7 +26,7 @@ pub struct Timers {
     #[key(TIMER, default = 5 * MINUTE)]
     pub leave_message_after: u64,
     /// Inactivity after which `texts.idle` is sent. With `off`, an idle chat stays open.
-    #[key(OrWord(TIMER, "off", Timers::OFF), default = 10 * MINUTE, always)]
+    #[key(DurationOrWord(TIMER, "off", Timers::OFF), default = 10 * MINUTE, always)]
     pub idle_alert_after: u64,
     /// Time from the last idle alert to the close.
     #[key(TIMER, default = 2 * MINUTE, always)]
@@ -62,16 +62,16 @@ impl Timers {
 
     /// `idle_alert_after` and `idle_close_after` of a left message: at least those of an asynchronous service.
     #[must_use]
-    pub fn idle_of_message(&self) -> (u64, u64) {
+    pub fn left_message_idle_timers(&self) -> (u64, u64) {
         (self.idle_alert_after.max(IDLE_ALERT_AFTER), self.idle_close_after.max(IDLE_CLOSE_AFTER))
     }
 
     fn validate(&self, table: &mut Table<'_>) {
         if self.leave_after <= self.absent_after {
-            table.at("leave_after").error("must be longer than absent_after");
+            table.input_at("leave_after").error("must be longer than absent_after");
         }
         if self.post_max < self.wrap_up_max {
-            table.at("post_max").error("must be at least wrap_up_max");
+            table.input_at("post_max").error("must be at least wrap_up_max");
         }
     }
 }

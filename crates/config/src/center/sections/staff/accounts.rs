@@ -2,7 +2,7 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::AgentId;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 
 use super::agent::Agent;
 use super::roles::StaffRole;
@@ -60,10 +60,8 @@ pub struct AccountRules {
 /// Who must have a second factor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum SecondFactorRule {
-    /// Nobody.
     #[default]
     Optional,
-    /// Accounts with the role admin.
     Admins,
     /// Everyone except bots.
     All,
@@ -89,7 +87,7 @@ impl Center {
     /// The agent with this sign-in name, or else the only one with this email address.
     #[must_use]
     pub fn account(&self, typed: &str) -> Option<(&AgentId, &Agent)> {
-        let address = fold(typed);
+        let address = fold_name(typed);
         let has_address =
             |agent: &Agent| agent.email.as_ref().is_some_and(|email| email.to_lowercase() == address);
         // Always compares every address, so that the time does not reveal a match.

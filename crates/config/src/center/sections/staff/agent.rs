@@ -72,18 +72,18 @@ pub struct Agent {
 impl Agent {
     fn validate(&self, table: &mut Table<'_>) {
         if self.queues.len() > limits::AGENT_QUEUES_MAX {
-            table.at("queues").error(format!("must list at most {} queues", limits::AGENT_QUEUES_MAX));
+            table.input_at("queues").error(format!("must list at most {} queues", limits::AGENT_QUEUES_MAX));
         }
         if !table.has("password_hash") {
             table
-                .at("password_hash")
-                .require(Requirement::Section { section: "sign_in", message: "is missing" });
+                .input_at("password_hash")
+                .require(Requirement::AnyTable { section: "sign_in", message: "is missing" });
         }
     }
 
     /// The hash that a sign-in must match; empty without a password.
     #[must_use]
-    pub fn effective_password(&self) -> &str {
+    pub fn effective_password_hash(&self) -> &str {
         self.own_password.as_deref().unwrap_or(&self.password)
     }
 
@@ -101,7 +101,7 @@ impl Agent {
 
     /// The queues from which the agent is offered customers: none without the role `agent`, or if disabled.
     #[must_use]
-    pub fn serves(&self) -> &[String] {
+    pub fn served_queues(&self) -> &[String] {
         if self.roles.contains(&StaffRole::Agent) && !self.disabled { &self.queues } else { &[] }
     }
 }

@@ -1,7 +1,7 @@
 //! The roles of agents, groups and API keys.
 
 use crate::center::reader::formats::{Choice, List, NonEmpty, sorted};
-use crate::center::reader::{Format, Input, Shape, Written};
+use crate::center::reader::{ExportedValue, Format, Input, Shape};
 
 const NO_ROLE: &str = "must list at least one of agent, supervisor, admin";
 
@@ -31,7 +31,7 @@ impl StaffRole {
 pub(super) fn roles() -> impl Format<Value = Vec<StaffRole>> {
     use StaffRole::{Admin, Agent, Supervisor};
     NonEmpty(List(Choice(&[("agent", Agent), ("supervisor", Supervisor), ("admin", Admin)])), NO_ROLE)
-        .then(sorted)
+        .refine(sorted)
 }
 
 /// The roles of an agent, and whether they are just `bot`, which grants the role `agent` to a program.
@@ -50,14 +50,14 @@ impl Format for AgentRoles {
     type Value = (Vec<StaffRole>, bool);
 
     fn read(&self, input: &mut Input<'_>) -> Option<Self::Value> {
-        match NonEmpty(Self::WORDS, NO_ROLE).then(sorted).read(input)?.as_slice() {
+        match NonEmpty(Self::WORDS, NO_ROLE).refine(sorted).read(input)?.as_slice() {
             [None] => Some((vec![StaffRole::Agent], true)),
             [None, ..] => input.invalid("cannot combine `bot` with other roles: write roles = [\"bot\"]"),
             roles => Some((roles.iter().flatten().copied().collect(), false)),
         }
     }
 
-    fn write(&self, (roles, is_bot): &Self::Value) -> Written {
+    fn write(&self, (roles, is_bot): &Self::Value) -> ExportedValue {
         Self::WORDS.write(&if *is_bot { vec![None] } else { roles.iter().copied().map(Some).collect() })
     }
 
@@ -65,7 +65,7 @@ impl Format for AgentRoles {
         Self::WORDS.shape()
     }
 
-    fn missing(&self) -> &'static str {
+    fn missing_message(&self) -> &'static str {
         NO_ROLE
     }
 }
@@ -86,7 +86,7 @@ impl Format for KeyRoles {
     type Value = (Vec<StaffRole>, bool);
 
     fn read(&self, input: &mut Input<'_>) -> Option<Self::Value> {
-        match NonEmpty(Self::WORDS, NO_ROLE).then(sorted).read(input)?.as_slice() {
+        match NonEmpty(Self::WORDS, NO_ROLE).refine(sorted).read(input)?.as_slice() {
             [None] => {
                 input.require_level(7);
                 Some((Vec::new(), true))
@@ -96,7 +96,7 @@ impl Format for KeyRoles {
         }
     }
 
-    fn write(&self, (roles, is_maintenance): &Self::Value) -> Written {
+    fn write(&self, (roles, is_maintenance): &Self::Value) -> ExportedValue {
         let words = if *is_maintenance { vec![None] } else { roles.iter().copied().map(Some).collect() };
         Self::WORDS.write(&words)
     }
@@ -105,7 +105,7 @@ impl Format for KeyRoles {
         Self::WORDS.shape()
     }
 
-    fn missing(&self) -> &'static str {
+    fn missing_message(&self) -> &'static str {
         NO_ROLE
     }
 }

@@ -10,7 +10,7 @@ use super::roles::{StaffRole, roles};
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Choice, List, Reference, TITLE, Text, named, secret};
 use crate::center::sections::routing::skill::{SkillLevels, skill_levels};
-use crate::center::values::{AGENT_NAME, Secret};
+use crate::center::values::{AGENT_NAME_RULE, Secret};
 
 /// An OpenID Connect provider.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -40,15 +40,15 @@ pub struct SignIn {
     #[key(Text(limits::SERVICE_TEXT_BYTES), default = "openid profile email", always)]
     pub scope: String,
     /// Who may still sign in with a password. `admins` restricts it to admins and bots.
-    #[key(Choice(&[("all", Passwords::All), ("admins", Passwords::Admins)]), always)]
-    pub passwords: Passwords,
+    #[key(Choice(&[("all", PasswordAccess::All), ("admins", PasswordAccess::Admins)]), always)]
+    pub passwords: PasswordAccess,
     /// Which email addresses are trusted as names: `required` only verified ones, `if_present` all but those
     /// marked as unverified, `ignored` all.
     #[key(Choice(&EMAIL_VERIFIED))]
-    pub email_verified: EmailVerified,
+    pub email_verified: EmailVerification,
     /// The access of users who have no `[agent.NAME]` table, by their group at the provider. Several groups
     /// add up.
-    #[key(named::<String, Group>().names(None), group = Basics)]
+    #[key(named::<String, Group>().with_name_rule(None), group = Basics)]
     pub group: BTreeMap<String, Group>,
 }
 
@@ -74,8 +74,7 @@ pub struct Group {
 
 /// Who may use a password.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Passwords {
-    /// Everyone who has one.
+pub enum PasswordAccess {
     #[default]
     All,
     /// Only admins, for when the provider is unavailable.
@@ -84,7 +83,7 @@ pub enum Passwords {
 
 /// When an email address is accepted as the sign-in name.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum EmailVerified {
+pub enum EmailVerification {
     /// The provider must state that it has verified the address.
     #[default]
     Required,
@@ -94,22 +93,22 @@ pub enum EmailVerified {
     Ignored,
 }
 
-const EMAIL_VERIFIED: [(&str, EmailVerified); 3] = [
-    ("required", EmailVerified::Required),
-    ("if_present", EmailVerified::IfPresent),
-    ("ignored", EmailVerified::Ignored),
+const EMAIL_VERIFIED: [(&str, EmailVerification); 3] = [
+    ("required", EmailVerification::Required),
+    ("if_present", EmailVerification::IfPresent),
+    ("ignored", EmailVerification::Ignored),
 ];
 
 /// The identity that an account is bound to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Binding {
+pub struct IdentityBinding {
     /// The provider's issuer URL, without a trailing slash.
     pub issuer: String,
     /// The `sub` claim.
     pub subject: String,
 }
 
-impl Binding {
+impl IdentityBinding {
     /// The identity of a provider's user.
     #[must_use]
     pub fn new(provider: &SignIn, subject: &str) -> Self {
@@ -127,7 +126,6 @@ impl Binding {
 /// tokens of all releases carry and renewals keep.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Revocation {
-    /// Whose tokens.
     pub agent: AgentId,
     /// On which device; `None` for all.
     pub device: Option<String>,
@@ -138,7 +136,7 @@ pub struct Revocation {
 /// Whether a text is a valid agent name.
 #[must_use]
 pub fn is_sign_in_name(text: &str) -> bool {
-    AGENT_NAME.allows(text)
+    AGENT_NAME_RULE.allows(text)
 }
 
 /// The provider's claims are trusted, so the connection must be.
@@ -156,18 +154,17 @@ fn check_issuer(url: &str) -> Result<(), &'static str> {
 
 /// A user who signed in through a provider and has no `[agent.NAME]` table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Person {
+pub struct SsoUser {
     /// The name that customers see.
     pub nick: String,
-    /// The name of the provider.
-    pub way: String,
+    pub provider: String,
     /// Those of the user's groups that were configured at the sign-in.
     pub groups: Vec<String>,
 }
 
 impl SignIn {
     /// Combines the access of a user's groups; `None` if none of them is configured.
-    pub(in crate::center) fn agent(&self, person: &Person) -> Option<Agent> {
+    pub(in crate::center) fn agent_for(&self, person: &SsoUser) -> Option<Agent> {
         let groups: Vec<&Group> = person.groups.iter().filter_map(|name| self.group.get(name)).collect();
         let capacity = groups.iter().map(|group| group.capacity).max()?;
         let mut agent = Agent { nick: person.nick.clone(), capacity, ..Agent::default() };

@@ -1,7 +1,7 @@
 //! `[unit.NAME]`: a part of the company.
 
 use crate::center::reader::Section;
-use crate::center::reader::formats::{Choice, Codes, List, Reference, TITLE};
+use crate::center::reader::formats::{Choice, CodeList, List, Reference, TITLE};
 
 /// A part of the company.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -10,7 +10,7 @@ pub struct Unit {
     #[key(TITLE, required)]
     pub title: String,
     /// Suggested reasons for an agent who is not ready, such as `break`. Agents may also enter another.
-    #[key(Codes)]
+    #[key(CodeList)]
     pub reasons: Vec<String>,
     /// With `shown`, agents see that a supervisor is monitoring a chat, but not who it is.
     #[key(Choice(&[("silent", Monitoring::Silent), ("shown", Monitoring::Shown)]))]
@@ -23,7 +23,6 @@ pub struct Unit {
 /// Whether agents see that a supervisor is monitoring a chat.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Monitoring {
-    /// They do not.
     #[default]
     Silent,
     /// They do, but not who it is.

@@ -1,7 +1,7 @@
 //! Pins what a configuration yields: errors, warnings, canonical text, export and diff. A new
 //! key changes none of it. `HOLDFAST_BLESS=1` rewrites the `.snap` files.
 
-use crate::center::{Origin, Parsed, Problem, Source, diff, export, read};
+use crate::center::{Origin, ParsedConfig, Problem, Source, diff, export, read};
 
 const LEVEL_1: &str = include_str!("level1.toml");
 const LEVEL_2: &str = include_str!("level2.toml");
@@ -19,13 +19,13 @@ fn assert_snapshot(name: &str, actual: &str) {
     assert!(expected == actual, "{path} differs (expected, actual): {difference:#?}");
 }
 
-fn read_files(texts: &[&str], origin: Origin) -> Result<Parsed, Vec<Problem>> {
+fn read_files(texts: &[&str], origin: Origin) -> Result<ParsedConfig, Vec<Problem>> {
     let sources = ["a.toml", "b.toml", "c.toml"].into_iter().zip(texts);
     read(&sources.map(|(name, text)| Source { name, text }).collect::<Vec<_>>(), origin)
 }
 
 /// Sorted, and without the lists of allowed keys, which grow.
-fn list(severity: &str, mut problems: Vec<Problem>) -> String {
+fn format_problems(severity: &str, mut problems: Vec<Problem>) -> String {
     problems.sort();
     let line = |problem: &Problem| {
         let text = problem.to_string();
@@ -37,9 +37,9 @@ fn list(severity: &str, mut problems: Vec<Problem>) -> String {
 fn report(texts: &[&str], origin: Origin) -> String {
     let parsed = match read_files(texts, origin) {
         Ok(parsed) => parsed,
-        Err(errors) => return list("error", errors),
+        Err(errors) => return format_problems("error", errors),
     };
-    let mut report = list("warning", parsed.warnings);
+    let mut report = format_problems("warning", parsed.warnings);
     for (written, canonical) in texts.concat().lines().zip(parsed.texts.concat().lines()) {
         if written != canonical {
             report += &format!("canonical: {canonical}\n");

@@ -8,13 +8,13 @@ use crate::session::event::{
     ReceiptStatus, TargetId, TargetKind,
 };
 use crate::session::state::messaging::delivery::{
-    HeadProgress, Outbox, QueuedMessage, TargetState, TrackedMessage, Undelivered,
+    ChannelOutbox, HeadProgress, QueuedMessage, TargetState, TrackedMessage, Undelivered,
 };
-use crate::session::state::messaging::sending::Sender;
+use crate::session::state::messaging::sending::ChannelSender;
 use crate::session::{ParkStage, Reader, Session};
 
 /// Sent and failed messages whose status is kept. An older one gets no receipts and cannot be resent.
-const TRACKED_MESSAGES: usize = 128;
+const TRACKED_MESSAGES_MAX: usize = 128;
 
 impl Session {
     pub(super) fn apply_delivery(&mut self, event: &Event) {
@@ -34,7 +34,7 @@ impl Session {
         } else if let EventKind::ResendRequested(resend) = &event.what {
             self.apply_resend(event, resend.seq);
         } else {
-            self.follow_inbound(event);
+            self.update_reply_address(event);
         }
         for index in 0..self.messaging.delivery.targets.len() {
             if self.receives(&self.messaging.delivery.targets[index], event) {
@@ -58,7 +58,7 @@ impl Session {
         // A webhook also receives the events that precede its own in the first decision.
         let sent_seq = if target.kind == TargetKind::Webhook { Seq(0) } else { event.seq };
         let delivery = &mut self.messaging.delivery;
-        delivery.last_id = delivery.last_id.max(*id);
+        delivery.last_target_id = delivery.last_target_id.max(*id);
         delivery.targets.reserve_exact(1);
         delivery.targets.push(TargetState {
             id: *id,
@@ -75,7 +75,8 @@ impl Session {
         let target = &state.target;
         match target.kind {
             TargetKind::Webhook => {
-                event.what.is_one_of(&target.events) && Reader::of_webhook(target.staff).may_see(event)
+                event.what.is_one_of(&target.event_types)
+                    && Reader::for_webhook(target.sees_staff_events).may_see(event)
             }
             TargetKind::Channel => {
                 let is_content = matches!(
@@ -98,13 +99,13 @@ impl Session {
             return super::email::content_bytes(&event.what);
         }
         let EventKind::Message { text, rich: None, meta: None } = &event.what else { return None };
-        u32::try_from(text.len()).ok().filter(|_| matches!(self.sender(&event.by), Sender::Automatic))
+        u32::try_from(text.len()).ok().filter(|_| matches!(self.sender(&event.by), ChannelSender::Automatic))
     }
 
     /// An agent is the same author inside and outside the conversation. Flows and bots sign nothing.
-    pub(in crate::session) fn email_author(&self, by: &Actor) -> Option<u64> {
+    pub(in crate::session) fn email_author_hash(&self, by: &Actor) -> Option<u64> {
         let has_inbox = self.inbox().is_some() || self.channel().is_some_and(|origin| origin.topic.is_some());
-        if !has_inbox || !self.is_on_email() || self.sender(by) == Sender::Automatic {
+        if !has_inbox || !self.is_on_email() || self.sender(by) == ChannelSender::Automatic {
             return None;
         }
         let name = match by {
@@ -118,7 +119,7 @@ impl Session {
 
     fn mark_pending(&mut self, index: usize, event: &Event) {
         let joinable_bytes = self.joinable_bytes(event);
-        let author = self.email_author(&event.by);
+        let author = self.email_author_hash(&event.by);
         let state = &mut self.messaging.delivery.targets[index];
         let before = std::mem::replace(&mut state.pending_seq, event.seq);
         match (state.target.kind, &mut self.messaging.delivery.outbox) {
@@ -127,11 +128,13 @@ impl Session {
                 state.sent_seq = Seq(event.seq.0.saturating_sub(1));
             }
             (TargetKind::Channel, Some(outbox)) => {
-                let mut queued = QueuedMessage { joinable_bytes, author, ..QueuedMessage::of(event) };
+                let mut queued =
+                    QueuedMessage { joinable_bytes, author_hash: author, ..QueuedMessage::of(event) };
                 let previous = outbox.queue.back();
-                if let Some(part) = previous.filter(|it| it.email.is_some_and(|(_, last)| event.seq <= last))
+                if let Some(part) =
+                    previous.filter(|it| it.email_range.is_some_and(|(_, last)| event.seq <= last))
                 {
-                    (queued.email, queued.cc) = (part.email, part.cc);
+                    (queued.email_range, queued.cc_hash) = (part.email_range, part.cc_hash);
                 }
                 outbox.enqueue(event, queued);
             }
@@ -139,15 +142,16 @@ impl Session {
         }
     }
 
-    /// Replies go to the address of the customer's latest message.
-    fn follow_inbound(&mut self, event: &Event) {
-        let Some(meta) = event.what.meta().filter(|meta| !meta.external && meta.attachment.is_none()) else {
+    fn update_reply_address(&mut self, event: &Event) {
+        let Some(meta) =
+            event.what.meta().filter(|meta| !meta.is_sent_externally && meta.attachment_seq.is_none())
+        else {
             return;
         };
         let channel =
             self.messaging.delivery.targets.iter_mut().find(|state| state.target.kind == TargetKind::Channel);
         let (Some(state), Some(outbox)) = (channel, &mut self.messaging.delivery.outbox) else { return };
-        if let Some(address) = &meta.address {
+        if let Some(address) = &meta.reply_address {
             state.target.address.clone_from(address);
         }
         if meta.provider_id.is_some() {
@@ -162,12 +166,12 @@ impl Session {
         if let (TargetKind::Channel, Some(outbox)) = (state.target.kind, &mut delivery.outbox) {
             // A message that is sent out of turn shared the request of the first one, and so used no quota.
             let is_joined = outbox.queue.front().is_some_and(|first| first.message != record.seq);
-            let history = self.messaging.sending.history.as_mut();
+            let history = self.messaging.sending.send_history.as_mut();
             if let Some(history) = history.filter(|_| is_joined && record.outcome == DeliveryOutcome::Sent) {
-                history.sent = history.sent.saturating_sub(1);
+                history.sent_since_inbound = history.sent_since_inbound.saturating_sub(1);
             }
             outbox.record(event, record);
-            let unsettled = outbox.queue.front().map(|next| Seq(next.position.0.saturating_sub(1)));
+            let unsettled = outbox.queue.front().map(|next| Seq(next.send_position.0.saturating_sub(1)));
             state.sent_seq = unsettled.unwrap_or(state.pending_seq);
         } else if record.outcome.is_final() {
             state.sent_seq = state.sent_seq.max(record.seq);
@@ -182,7 +186,7 @@ impl Session {
         let named = outbox.find(receipt.seq).map_or(receipt.seq, |tracked| tracked.position);
         for tracked in &mut outbox.tracked {
             let is_covered = tracked.message == receipt.seq
-                || receipt.up_to && tracked.position < named && tracked.follows_watermarks();
+                || receipt.covers_earlier && tracked.position < named && tracked.follows_watermarks();
             if is_covered && tracked.is_advanced_by(receipt.status) {
                 tracked.advance(receipt.status);
             }
@@ -200,10 +204,10 @@ impl Session {
         let (Some(state), Some(outbox)) = (channel, &mut self.messaging.delivery.outbox) else { return };
         let mut queued = QueuedMessage { message, ..QueuedMessage::of(event) };
         if let Some(tracked) = outbox.find(message) {
-            queued.part = tracked.failed_part.unwrap_or(0);
+            queued.next_part = tracked.failed_part.unwrap_or(0);
             queued.retries = if event.by == Actor::System { tracked.retries.saturating_add(1) } else { 0 };
-            queued.was_unknown = tracked.unknown_until.is_some();
-            queued.email = tracked.email;
+            queued.had_unknown_outcome = tracked.latest_accepted_at.is_some();
+            queued.email_range = tracked.email_range;
         }
         outbox.tracked.retain(|tracked| tracked.message != message);
         outbox.enqueue(event, queued);
@@ -217,20 +221,24 @@ impl Session {
         let name = target.name.clone();
         if matches!(kind, TargetKind::Channel | TargetKind::Webhook) {
             self.messaging.delivery.undelivered.retain(|known| known.name != name);
-            self.messaging.delivery.undelivered.push(Undelivered { name, recorded: event.seq });
+            self.messaging.delivery.undelivered.push(Undelivered { name, failure_seq: event.seq });
         }
-        self.park.has_failure |= self.is_parked() && matches!(kind, TargetKind::Channel | TargetKind::Email);
+        self.park.has_delivery_failure |=
+            self.is_parked() && matches!(kind, TargetKind::Channel | TargetKind::Email);
         let parked = self.park.current.as_mut().filter(|parking| parking.stage == ParkStage::Parked);
-        if let Some(parking) = parked.filter(|parking| kind == TargetKind::Channel && !parking.unread) {
+        if let Some(parking) =
+            parked.filter(|parking| kind == TargetKind::Channel && !parking.is_woken_by_customer)
+        {
             // The workbin row is replaced, because its key is never reused.
-            (parking.unread, parking.seq) = (true, event.seq);
+            (parking.is_woken_by_customer, parking.seq) = (true, event.seq);
         }
     }
 
     /// A channel is no longer undelivered once all of its failed messages were resent or turned out to be
     /// sent.
     fn forget_repaired_failures(&mut self) {
-        let is_repaired = |outbox: &Outbox| outbox.tracked.iter().all(|known| known.failed_part.is_none());
+        let is_repaired =
+            |outbox: &ChannelOutbox| outbox.tracked.iter().all(|known| known.failed_part.is_none());
         if self.messaging.delivery.undelivered.is_empty()
             || !self.messaging.delivery.outbox.as_deref().is_some_and(is_repaired)
         {
@@ -241,10 +249,10 @@ impl Session {
     }
 }
 
-impl Outbox {
+impl ChannelOutbox {
     fn enqueue(&mut self, event: &Event, queued: QueuedMessage) {
         if self.queue.is_empty() {
-            self.head = HeadProgress::starting_at(event);
+            self.head_progress = HeadProgress::starting_at(event);
         }
         self.queue.push_back(queued);
     }
@@ -252,80 +260,87 @@ impl Outbox {
     fn record(&mut self, event: &Event, record: &DeliveryRecorded) {
         let Some(index) = self.queue.iter().position(|queued| queued.message == record.seq) else { return };
         let queued = self.queue[index];
-        let before = self.head;
+        let before = self.head_progress;
         let mut head = HeadProgress::starting_at(event);
-        head.is_started = before.is_started && !record.outcome.is_final();
+        head.is_email_started = before.is_email_started && !record.outcome.is_final();
         match record.outcome {
-            DeliveryOutcome::Retrying if event.audience == Audience::Nobody => head.is_started = true,
+            DeliveryOutcome::Retrying if event.audience == Audience::Nobody => head.is_email_started = true,
             DeliveryOutcome::Retrying => {
-                let is_repeated = before.is_repeated || record.possibly_duplicated;
-                head = HeadProgress { is_retrying: true, is_unknown: before.is_unknown, is_repeated, ..head };
+                let is_repeated = before.may_resend || record.possibly_duplicated;
+                head = HeadProgress {
+                    is_retrying: true,
+                    is_outcome_unknown: before.is_outcome_unknown,
+                    may_resend: is_repeated,
+                    ..head
+                };
             }
             DeliveryOutcome::Unknown => {
-                head = HeadProgress { is_retrying: before.is_retrying, is_unknown: true, ..head };
+                head = HeadProgress { is_retrying: before.is_retrying, is_outcome_unknown: true, ..head };
             }
             DeliveryOutcome::Sent => {
-                let joined_to = self.queue.front().filter(|_| index > 0).map(|first| first.position);
+                let joined_to = self.queue.front().filter(|_| index > 0).map(|first| first.send_position);
                 let tracked = self.track(queued);
                 tracked.joined_to = joined_to;
                 tracked.status = tracked.status.max(Some(ReceiptStatus::Sent));
                 tracked.is_split |= record.part > 0;
             }
             DeliveryOutcome::Failed => {
-                self.track(queued).failed_part.get_or_insert(queued.part);
+                self.track(queued).failed_part.get_or_insert(queued.next_part);
             }
             DeliveryOutcome::Skipped => {
                 // The other messages of a canceled one's email may have arrived with it.
-                let may_be_joined = self.queue.get(1).is_some_and(|next| next.position < before.changed);
-                if before.is_started && before.is_unknown && may_be_joined {
+                let may_be_joined =
+                    self.queue.get(1).is_some_and(|next| next.send_position < before.changed_seq);
+                if before.is_email_started && before.is_outcome_unknown && may_be_joined {
                     head = before;
                 }
             }
         }
         // A receipt or echo that confirms the only request leaves nothing unknown.
-        let is_confirmed = record.outcome == DeliveryOutcome::Sent && !before.is_repeated;
+        let is_confirmed = record.outcome == DeliveryOutcome::Sent && !before.may_resend;
         if record.outcome.is_final()
-            && (queued.was_unknown || index == 0 && before.is_unknown && !is_confirmed)
+            && (queued.had_unknown_outcome || index == 0 && before.is_outcome_unknown && !is_confirmed)
         {
-            self.track(queued).unknown_until = Some(event.at);
+            self.track(queued).latest_accepted_at = Some(event.at);
         }
-        if record.outcome == DeliveryOutcome::Sent && record.more {
-            self.queue[index].part = record.part.saturating_add(1);
+        if record.outcome == DeliveryOutcome::Sent && record.has_more_parts {
+            self.queue[index].next_part = record.part.saturating_add(1);
             head.is_retrying = before.is_retrying;
         } else if record.outcome.is_final() {
             self.queue.remove(index);
         }
         if index == 0 {
-            self.head = head;
+            self.head_progress = head;
         }
     }
 
     /// The entry of a message, which is added if it has none. Failed messages are forgotten last.
     fn track(&mut self, queued: QueuedMessage) -> &mut TrackedMessage {
-        let QueuedMessage { message, position, at, .. } = queued;
+        let QueuedMessage { message, send_position: position, queued_at: at, .. } = queued;
         if let Some(index) = self.tracked.iter().position(|tracked| tracked.message == message) {
             return &mut self.tracked[index];
         }
-        if self.tracked.len() >= TRACKED_MESSAGES {
-            let mut older = self.tracked.iter().take(TRACKED_MESSAGES / 2);
+        if self.tracked.len() >= TRACKED_MESSAGES_MAX {
+            let mut older = self.tracked.iter().take(TRACKED_MESSAGES_MAX / 2);
             let oldest = older.position(|tracked| tracked.failed_part.is_none());
             self.tracked.remove(oldest.unwrap_or(0));
         }
         // A request with an unknown outcome may have been accepted before its latest record.
-        let not_before = if self.head.is_unknown { at } else { at.max(self.head.changed_at) };
+        let not_before =
+            if self.head_progress.is_outcome_unknown { at } else { at.max(self.head_progress.changed_at) };
         let index = self.tracked.len();
         self.tracked.push_back(TrackedMessage {
             message,
             position,
-            not_before,
+            earliest_accepted_at: not_before,
             status: None,
             failed_part: None,
-            first_part: queued.part,
+            first_part: queued.next_part,
             retries: queued.retries,
-            unknown_until: None,
+            latest_accepted_at: None,
             is_split: false,
             joined_to: None,
-            email: queued.email,
+            email_range: queued.email_range,
         });
         &mut self.tracked[index]
     }
@@ -336,28 +351,29 @@ impl QueuedMessage {
         let envelope = event.what.envelope();
         let bcc = envelope.map(|it| &it.bcc).filter(|bcc| !bcc.is_empty());
         let cc = event.what.meta().and_then(|meta| meta.cc.as_ref()).or(bcc).map(|cc| xxh3_64(cc.as_bytes()));
-        let email = envelope.map(|it| (event.seq, Seq(event.seq.0 + u64::from(it.parts.saturating_sub(1)))));
+        let email =
+            envelope.map(|it| (event.seq, Seq(event.seq.0 + u64::from(it.part_count.saturating_sub(1)))));
         let message = event.seq;
         let position = event.seq;
         let at = event.at;
         Self {
             message,
-            position,
-            at,
-            part: 0,
+            send_position: position,
+            queued_at: at,
+            next_part: 0,
             joinable_bytes: None,
             retries: 0,
-            was_unknown: false,
-            cc,
-            author: None,
-            email,
+            had_unknown_outcome: false,
+            cc_hash: cc,
+            author_hash: None,
+            email_range: email,
         }
     }
 }
 
 impl HeadProgress {
     fn starting_at(event: &Event) -> Self {
-        Self { changed: event.seq, changed_at: event.at, ..Self::default() }
+        Self { changed_seq: event.seq, changed_at: event.at, ..Self::default() }
     }
 }
 

@@ -2,56 +2,58 @@
 
 use holdfast_base::types::{Audience, SessionId};
 
-use crate::session::event::{Actor, DeliveryReason, Event, EventKind, MessageMeta, Notice, StepState};
-use crate::session::state::messaging::email::HANDED_OVER;
-use crate::session::state::messaging::sending::Sender;
+use crate::session::event::{Actor, Event, EventKind, MessageMeta, Notice, StepState, UndeliveredReason};
+use crate::session::state::messaging::email::HANDED_OVER_RESULT;
+use crate::session::state::messaging::sending::ChannelSender;
 use crate::session::{Session, email};
 
 /// Inline pictures that are recognized when they arrive again.
-const PICTURES_MAX: usize = 64;
+const KNOWN_PICTURES_MAX: usize = 64;
 
 impl Session {
     pub(super) fn apply_email(&mut self, event: &Event) {
-        if let (EventKind::Data { set, .. }, Actor::System) = (&event.what, &event.by)
-            && let Some(copy) = set.get(email::FORWARDED_TO).filter(|id| SessionId::parse(id).is_some())
+        if let (EventKind::UserdataChanged { set, .. }, Actor::System) = (&event.what, &event.by)
+            && let Some(copy) = set.get(email::FORWARDED_TO_KEY).filter(|id| SessionId::parse(id).is_some())
             && !self.messaging.forwards.contains(copy)
             && self.messaging.forwards.len() < email::FORWARDS_MAX
         {
             self.messaging.forwards.push(copy.clone());
         }
-        if let Some(meta) = event.what.meta().filter(|meta| meta.is_email() && !meta.external) {
+        if let Some(meta) = event.what.meta().filter(|meta| meta.is_email() && !meta.is_sent_externally) {
             return self.apply_received_email(event, meta);
         }
         let is_reply = self.messaging.email.is_some()
             && matches!(event.what, EventKind::Message { .. } | EventKind::Notice(Notice::File { .. }))
             && event.audience == Audience::All
-            && self.sender(&event.by) == Sender::Agent;
+            && self.sender(&event.by) == ChannelSender::Agent;
         let Some(state) = self.messaging.email.as_deref_mut() else { return };
-        state.has_skipped |= event.what.meta().is_some_and(|meta| meta.skip.is_some());
+        state.has_skipped_auto_reply |= event.what.meta().is_some_and(|meta| meta.skip_reason.is_some());
         if let EventKind::DeliveryRecorded(record) = &event.what {
-            state.has_skipped |= state.awaits_agent && record.reason == Some(DeliveryReason::AutomaticLimit);
+            state.has_skipped_auto_reply |=
+                state.awaits_agent && record.reason == Some(UndeliveredReason::AutomaticLimit);
         }
-        state.has_skipped &= !is_reply && !matches!(event.what, EventKind::Assigned { .. });
-        state.is_handed_over |= matches!(&event.what, EventKind::Step { state: StepState::Done(result), .. } if result == HANDED_OVER);
+        state.has_skipped_auto_reply &= !is_reply && !matches!(event.what, EventKind::Assigned { .. });
+        state.is_handed_over |= matches!(&event.what, EventKind::Step { state: StepState::Done(result), .. } if result == HANDED_OVER_RESULT);
         if is_reply && std::mem::take(&mut state.awaits_agent) {
             self.allow_resume_emails();
         }
     }
 
     fn apply_received_email(&mut self, event: &Event, meta: &MessageMeta) {
-        let party = self.emailed_party();
-        let emailed = self.last_emailed();
+        let party = self.resume_email_party();
+        let emailed = self.last_emailed_seq();
         for customer in self.messaging.notify.customers.iter_mut().filter(|it| Some(it.party) == party) {
-            customer.seen = customer.seen.max(emailed);
+            customer.seen_seq = customer.seen_seq.max(emailed);
         }
         let state = self.messaging.email.get_or_insert_default();
-        state.is_unattended = meta.facts.get(email::KIND).is_some_and(|kind| kind == email::UNATTENDED);
-        state.is_machine = meta.facts.contains_key(email::MACHINE);
-        (state.has_skipped, state.is_handed_over) = (false, false);
+        state.forbids_auto_reply =
+            meta.facts.get(email::KIND_FACT).is_some_and(|kind| kind == email::KIND_UNATTENDED);
+        state.is_machine_mail = meta.facts.contains_key(email::MACHINE_MAIL_FACT);
+        (state.has_skipped_auto_reply, state.is_handed_over) = (false, false);
         if let EventKind::AttachmentPending(pending) = &event.what {
-            state.pictures.extend(pending.media.details.get(email::PICTURE).cloned());
-            let excess = state.pictures.len().saturating_sub(PICTURES_MAX);
-            state.pictures.drain(..excess);
+            state.picture_hashes.extend(pending.media.details.get(email::PICTURE_HASH_DETAIL).cloned());
+            let excess = state.picture_hashes.len().saturating_sub(KNOWN_PICTURES_MAX);
+            state.picture_hashes.drain(..excess);
         }
         // Only once until an agent writes, or an unmarked responder and a flow would answer each other forever.
         if !std::mem::replace(&mut state.awaits_agent, true) {
@@ -61,7 +63,7 @@ impl Session {
 
     fn allow_resume_emails(&mut self) {
         if let Some(emails) = self.messaging.notify.email.as_deref_mut() {
-            (emails.count, emails.skips_wait) = (0, true);
+            (emails.sent_while_away, emails.skips_wait) = (0, true);
         }
     }
 }
@@ -72,5 +74,5 @@ pub(super) fn content_bytes(what: &EventKind) -> Option<u32> {
         return Some(u32::try_from(*bytes).unwrap_or(u32::MAX));
     }
     let bytes = u32::try_from(what.redactable_text().map_or(0, str::len)).ok();
-    bytes.filter(|_| what.meta().is_none_or(|meta| meta.skip.is_none()))
+    bytes.filter(|_| what.meta().is_none_or(|meta| meta.skip_reason.is_none()))
 }

@@ -8,11 +8,12 @@ mod sending;
 
 use holdfast_base::types::{Audience, Role};
 
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
+use crate::session::email::is_signature_file;
 use crate::session::event::{Actor, Event, EventKind, Notice};
 use crate::session::state::messaging::attachments::PendingAttachment;
-use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, Retraction, StaffMessage};
-use crate::session::{Present, Session};
+use crate::session::state::messaging::moderation::{RETRACTABLE_MESSAGES_MAX, Retraction, StaffMessage};
+use crate::session::{PresentParty, Session};
 
 impl Session {
     pub(super) fn apply_messaging(&mut self, event: &Event) {
@@ -33,18 +34,19 @@ impl Session {
             return state.pending.push(PendingAttachment {
                 seq: event.seq,
                 media: attachment.media.clone(),
-                by: event.by.clone(),
-                sent_at: attachment.meta.sent_at,
+                sender: event.by.clone(),
+                provider_sent_at: attachment.meta.provider_sent_at,
                 reply_to: attachment.meta.reply_to,
-                external: attachment.meta.external,
+                is_sent_externally: attachment.meta.is_sent_externally,
             });
         }
         let settled = if let EventKind::AttachmentFailed(failed) = &event.what {
-            let mut pending = state.pending.iter().filter(|it| !email::is_signature_file(&it.media));
-            state.has_failed |= pending.any(|pending| pending.seq == failed.attachment && !pending.external);
+            let mut pending = state.pending.iter().filter(|it| !is_signature_file(&it.media));
+            state.has_failed |=
+                pending.any(|pending| pending.seq == failed.attachment && !pending.is_sent_externally);
             Some(failed.attachment)
         } else if let EventKind::Notice(Notice::File { meta: Some(meta), .. }) = &event.what {
-            meta.attachment
+            meta.attachment_seq
         } else {
             return;
         };
@@ -61,9 +63,11 @@ impl Session {
         }
         match &event.what {
             EventKind::Joined(party) if party.role == Role::Customer => {
-                self.messaging.inbound.party.get_or_insert(party.id);
+                self.messaging.inbound.channel_party.get_or_insert(party.id);
             }
-            EventKind::OptOutChanged(change) => self.messaging.inbound.consent_at = change.consent_at,
+            EventKind::OptOutChanged(change) => {
+                self.messaging.inbound.consent_changed_at = change.consent_changed_at
+            }
             EventKind::Superseded => self.messaging.inbound.is_superseded = true,
             EventKind::Message { rich, .. } => self.track_question(event, rich.as_deref()),
             EventKind::AttachmentPending(_) | EventKind::Reaction(_) | EventKind::MessageEdited(_) => {
@@ -74,12 +78,13 @@ impl Session {
     }
 
     /// A question is over once it is answered or an agent has written on, so that a later "2" is just a number.
-    fn track_question(&mut self, event: &Event, rich: Option<&Rich>) {
+    fn track_question(&mut self, event: &Event, rich: Option<&RichPart>) {
         let asked = self.question.as_ref().map(|question| question.seq);
-        let is_answer = rich.and_then(Rich::answer).is_some_and(|answer| Some(answer.to) == asked);
+        let is_answer =
+            rich.and_then(RichPart::answer).is_some_and(|answer| Some(answer.question_seq) == asked);
         let author = if let Actor::Party(party) = event.by { self.find(party) } else { None };
         let is_agents = event.audience == Audience::All
-            && author.is_some_and(|author| author.serves() && Present::is_person(author));
+            && author.is_some_and(|author| author.is_serving() && PresentParty::is_person(author));
         if asked == Some(event.seq) {
             self.messaging.inbound.is_question_open = true;
         } else if is_answer || is_agents {
@@ -96,7 +101,7 @@ impl Session {
                 .is_some_and(|here| matches!(here.party.role, Role::Agent | Role::Supervisor))
             {
                 let messages = &mut self.messaging.moderation.retractable;
-                if messages.len() >= RETRACTABLE_MAX {
+                if messages.len() >= RETRACTABLE_MESSAGES_MAX {
                     messages.remove(0);
                 }
                 messages.push(StaffMessage {
@@ -111,7 +116,7 @@ impl Session {
                 self.messaging
                     .moderation
                     .retractions
-                    .push(Retraction { message: deleted.seq, by: event.seq });
+                    .push(Retraction { message: deleted.seq, retraction_seq: event.seq });
                 self.forget_question(deleted.seq);
             }
         } else if let EventKind::MessageRedacted(redaction) = &event.what {

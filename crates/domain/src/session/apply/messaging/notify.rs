@@ -6,7 +6,7 @@ use crate::session::event::{
     Actor, DeliveryOutcome, DeliveryTargetAdded, Event, EventKind, LeaveReason, Notice, TargetKind,
     TargetRemoval,
 };
-use crate::session::state::messaging::notify::{Emails, Notified, OPENING_HELD_FOR, WRONG_ADDRESS};
+use crate::session::state::messaging::notify::{Emails, Notified, OPENING_HOLD_MS, REMOVED_EMAIL_KEY};
 use crate::session::{Phase, Session};
 
 impl Session {
@@ -22,11 +22,11 @@ impl Session {
         self.forget_wrong_recipient(event);
         let mut customers = std::mem::take(&mut self.messaging.notify.customers);
         customers.retain_mut(|customer| {
-            let stays = customer.follow(event);
+            let stays = customer.track_event(event);
             // No `back` follows the close, so a receipt or an answer to the survey is the only sign of a return.
             let has_returned = self.phase != Phase::Online && event.by == Actor::Party(customer.party);
             if has_returned && let EventKind::Notice(Notice::Read(seq)) = event.what {
-                customer.seen = customer.seen.max(seq);
+                customer.seen_seq = customer.seen_seq.max(seq);
             } else {
                 customer.is_away &= !has_returned;
             }
@@ -41,7 +41,7 @@ impl Session {
         if self.notified(party).is_none() {
             let is_away = self.find(party).is_some_and(|here| here.away.is_some());
             let customer =
-                Notified { party, seen: event.seq, last_message: Seq(0), last_event: Seq(0), is_away };
+                Notified { party, seen_seq: event.seq, last_message: Seq(0), last_event: Seq(0), is_away };
             self.messaging.notify.customers.reserve_exact(1);
             self.messaging.notify.customers.push(customer);
         }
@@ -49,7 +49,7 @@ impl Session {
             let emails = Emails {
                 party,
                 target: *id,
-                count: 0,
+                sent_while_away: 0,
                 last_at: None,
                 is_unsubscribed: false,
                 skips_wait: false,
@@ -58,7 +58,7 @@ impl Session {
             let emails = self.messaging.notify.email.get_or_insert_with(|| Box::new(emails));
             let is_new = std::mem::replace(&mut emails.target, *id) != *id;
             // A corrected address also gets what was written while there was no target.
-            if is_new && self.data.contains_key(WRONG_ADDRESS) {
+            if is_new && self.data.contains_key(REMOVED_EMAIL_KEY) {
                 let targets = self.messaging.delivery.targets.iter_mut();
                 targets.filter(|state| state.id == *id).for_each(|state| state.sent_seq = Seq(0));
             }
@@ -67,7 +67,8 @@ impl Session {
 
     /// When staff correct the address, what its owner received, read or unsubscribed from no longer counts.
     fn forget_wrong_recipient(&mut self, event: &Event) {
-        if !matches!(&event.what, EventKind::Data { set, .. } if set.contains_key(WRONG_ADDRESS)) {
+        if !matches!(&event.what, EventKind::UserdataChanged { set, .. } if set.contains_key(REMOVED_EMAIL_KEY))
+        {
             return;
         }
         let is_customer = |party| self.find(party).is_none_or(|here| here.party.role == Role::Customer);
@@ -76,10 +77,10 @@ impl Session {
         }
         let notify = &mut self.messaging.notify;
         let Some(emails) = &mut notify.email else { return };
-        (emails.count, emails.is_unsubscribed, emails.skips_wait) = (0, false, true);
+        (emails.sent_while_away, emails.is_unsubscribed, emails.skips_wait) = (0, false, true);
         let customer = notify.customers.iter_mut().find(|customer| customer.party == emails.party);
         if let Some(customer) = customer.filter(|_| emails.last_at.is_some()) {
-            (customer.seen, customer.last_message) = (Seq(0), event.seq);
+            (customer.seen_seq, customer.last_message) = (Seq(0), event.seq);
         }
     }
 
@@ -91,7 +92,7 @@ impl Session {
         let is_opening = matches!(&event.what, EventKind::Message { text, .. }
             if text.trim_end().ends_with([',', ':', '，', '、', '،']) || self.is_greeting(text));
         if let Some(emails) = &mut self.messaging.notify.email {
-            emails.held_until = is_opening.then(|| event.at.plus(OPENING_HELD_FOR));
+            emails.held_until = is_opening.then(|| event.at.plus(OPENING_HOLD_MS));
         }
     }
 
@@ -101,13 +102,13 @@ impl Session {
             && record.target == emails.target
             && matches!(record.outcome, DeliveryOutcome::Sent | DeliveryOutcome::Failed)
         {
-            (emails.count, emails.last_at, emails.skips_wait) =
-                (emails.count.saturating_add(1), Some(event.at), false);
+            (emails.sent_while_away, emails.last_at, emails.skips_wait) =
+                (emails.sent_while_away.saturating_add(1), Some(event.at), false);
         } else if let EventKind::DeliveryTargetRemoved(removed) = &event.what {
             emails.is_unsubscribed |=
-                removed.target == emails.target && removed.why == TargetRemoval::Requested;
-        } else if matches!(event.what, EventKind::Back(party) if party == emails.party) {
-            emails.count = 0;
+                removed.target == emails.target && removed.why == TargetRemoval::CustomerRequest;
+        } else if matches!(event.what, EventKind::Returned(party) if party == emails.party) {
+            emails.sent_while_away = 0;
         } else if matches!(event.what, EventKind::Closed { .. }) {
             emails.skips_wait = true;
         }
@@ -115,12 +116,12 @@ impl Session {
 
     /// What is pending follows from the customer's state, so a return cancels it.
     fn update_pending(&mut self, customer: &Notified, event: &Event) {
-        let is_removal = matches!(event.what, EventKind::MessageDeleted(_) | EventKind::FileGone { .. });
+        let is_removal = matches!(event.what, EventKind::MessageDeleted(_) | EventKind::FileDeleted { .. });
         let targets = self.messaging.delivery.targets.iter_mut();
         for state in targets.filter(|state| state.target.notifies(customer.party)) {
             let latest =
                 if state.target.is_payload_push() { customer.last_event } else { customer.last_message };
-            let is_unseen = customer.is_away && latest > customer.seen;
+            let is_unseen = customer.is_away && latest > customer.seen_seq;
             state.pending_seq =
                 if latest <= state.sent_seq || !is_unseen && !state.target.is_pushed_while_present() {
                     state.sent_seq
@@ -136,7 +137,7 @@ impl Session {
 
 impl Notified {
     /// Returns false if the customer has left while the chat continues.
-    fn follow(&mut self, event: &Event) -> bool {
+    fn track_event(&mut self, event: &Event) -> bool {
         if is_visible(event, self.party) && is_chat_event(&event.what) {
             self.last_event = event.seq;
             if is_message(&event.what) && event.by != Actor::Party(self.party) {
@@ -147,12 +148,12 @@ impl Notified {
             && party == self.party
         {
             // Without `seen_seq`, the customer had no target.
-            (self.is_away, self.seen) = (true, self.seen.max(seen_seq.unwrap_or(event.seq)));
-        } else if matches!(event.what, EventKind::Back(party) if party == self.party) {
+            (self.is_away, self.seen_seq) = (true, self.seen_seq.max(seen_seq.unwrap_or(event.seq)));
+        } else if matches!(event.what, EventKind::Returned(party) if party == self.party) {
             self.is_away = false;
         } else if let EventKind::Left { party, reason, .. } = event.what
             && party == self.party
-            && !matches!(reason, LeaveReason::Closed | LeaveReason::Idle)
+            && !matches!(reason, LeaveReason::ChatClosed | LeaveReason::Idle)
         {
             (self.is_away, self.last_event) = (false, Seq(0));
             return false;
@@ -176,8 +177,8 @@ const fn is_chat_event(kind: &EventKind) -> bool {
             kind,
             EventKind::Joined(_)
                 | EventKind::Left { .. }
-                | EventKind::Notice(Notice::Nick(_) | Notice::Custom { .. })
-                | EventKind::FileGone { .. }
+                | EventKind::Notice(Notice::NickChanged(_) | Notice::Custom { .. })
+                | EventKind::FileDeleted { .. }
                 | EventKind::IdleAlert { .. }
                 | EventKind::Closed { .. }
         )

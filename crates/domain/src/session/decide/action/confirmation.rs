@@ -4,7 +4,7 @@ use holdfast_base::types::{Audience, PartyId, Seq, Time};
 use holdfast_config::center::{Center, ServiceText};
 use holdfast_text::matching::{Match, match_choice};
 
-use crate::session::content::{Answer, Content, Question, Rich};
+use crate::session::content::{Answer, Content, Question, RichPart};
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
     ActionEnd, ActionOutcome, ActionStep, Actor, ChannelEvent, ChannelEventKind, EventKind, Notice,
@@ -12,26 +12,24 @@ use crate::session::event::{
 use crate::session::input::ActRequest;
 use crate::session::{ActionStage, Decision, DecisionContext, Draft, OpenAction, Presence, Session, email};
 
-/// The ids of the two choices.
-const CONFIRM: &str = "confirm";
+const CONFIRM_CHOICE_ID: &str = "confirm";
 const DECLINE: &str = "decline";
 /// Milliseconds by which a provider's time of a message may be too early.
-const SENT_AT_TOLERANCE: u64 = 2_000;
+const SENT_AT_TOLERANCE_MS: u64 = 2_000;
 
-/// What a customer's message means for the confirmation.
 #[derive(Clone, Copy)]
-pub(in crate::session::decide) enum Reply {
+pub(in crate::session::decide) enum ConfirmationReply {
     Yes,
     /// A yes from a client that may not have got the question.
-    Unproven,
+    UnprovenYes,
     No,
     Other,
 }
 
-impl Reply {
+impl ConfirmationReply {
     fn of(answer: &Answer) -> Self {
-        match answer.picked.as_slice() {
-            [id] if id == CONFIRM => Self::Yes,
+        match answer.picked_ids.as_slice() {
+            [id] if id == CONFIRM_CHOICE_ID => Self::Yes,
             [id] if id == DECLINE => Self::No,
             _ => Self::Other,
         }
@@ -45,21 +43,25 @@ fn is_question(text: &str) -> bool {
 
 impl OpenAction {
     /// Follows the yes of a repeated question. Only a customer who has seen that question knows it.
-    fn code(&self) -> String {
-        format!(" {}", 100 + self.seq.0)
+    fn confirmation_code(&self) -> String {
+        format!(" {}", 100 + self.proposal_seq.0)
     }
 }
 
 impl Session {
     /// The question of the open confirmation, while the customer can answer it.
-    pub(super) fn confirmation(&self) -> Option<&Question> {
+    pub(super) fn confirmation_question(&self) -> Option<&Question> {
         let open = self.open_action().filter(|open| open.stage == ActionStage::Confirmation)?;
-        let (_, asked) = open.question.filter(|_| self.is_bot_held() && self.paused().is_none())?;
+        let (_, asked) = open
+            .confirmation_message
+            .filter(|_| self.is_bot_awaiting_action() && self.paused_parking().is_none())?;
         self.question().filter(|question| question.seq == asked && self.may_arrive(asked))
     }
 
     pub(in crate::session::decide) fn may_arrive(&self, message: Seq) -> bool {
-        self.channel().is_none() || self.is_queued(message) || self.sent_with(message).is_some()
+        self.channel().is_none()
+            || self.is_message_queued(message)
+            || self.accepted_send_position(message).is_some()
     }
 
     /// Whether `cited`, which a received email answers, is the email with this message.
@@ -67,91 +69,97 @@ impl Session {
         // A reply can overtake the record that its email was sent.
         let is_joined = || self.joined_messages(center).is_some_and(|joined| joined.contains(&message));
         let sending = self.next_send().filter(|next| next.message == message || is_joined());
-        let position = self.sent_with(message).or(sending.map(|next| next.position));
+        let position = self.accepted_send_position(message).or(sending.map(|next| next.send_position));
         position.is_some_and(|position| cited == format!("{} {}", self.id, position.0))
     }
 
     /// The position of the request in which the provider accepted a message, unless that has failed since.
-    fn sent_with(&self, message: Seq) -> Option<Seq> {
+    fn accepted_send_position(&self, message: Seq) -> Option<Seq> {
         let tracked = self.messaging.delivery.outbox.as_ref()?.find(message)?;
         tracked.follows_watermarks().then(|| tracked.joined_to.unwrap_or(tracked.position))
     }
 
     /// Whether a typed message can be the answer to this question. One that cites a message answers only that.
     fn may_answer_question(&self, event: &ChannelEvent, question: Seq, center: &Center) -> bool {
-        if let Some(cited) = event.facts.get(email::ANSWERS) {
+        if let Some(cited) = event.facts.get(email::ANSWERED_EMAIL_FACT) {
             return self.is_cited(question, cited, center);
         }
-        if event.kind.refers_to().is_some() {
-            return event.referenced.is_some_and(|quoted| quoted.seq == question);
+        if event.kind.referenced_id().is_some() {
+            return event.referenced_message.is_some_and(|quoted| quoted.seq == question);
         }
-        let follows = |asked| event.sent_at.is_none_or(|sent| sent.plus(SENT_AT_TOLERANCE) >= asked);
-        self.sent_with(question).is_some() && self.last_asked_at().is_some_and(follows)
+        let follows =
+            |asked| event.provider_sent_at.is_none_or(|sent| sent.plus(SENT_AT_TOLERANCE_MS) >= asked);
+        self.accepted_send_position(question).is_some() && self.last_asked_at().is_some_and(follows)
     }
 
     /// When the question was asked, if typed text can only refer to it.
     fn last_asked_at(&self) -> Option<Time> {
-        Some(self.open_action().filter(|open| !open.is_interrupted)?.question?.0)
+        Some(self.open_action().filter(|open| !open.is_interrupted)?.confirmation_message?.0)
     }
 
     /// Reads the request of a web customer. `None` if it has no effect, like a button of an earlier question.
-    pub(in crate::session::decide) fn read_reply(
+    pub(in crate::session::decide) fn parse_confirmation_reply(
         &self,
         request: &ActRequest,
         decision: &Decision,
         presence: &Presence,
-    ) -> Option<Reply> {
-        let question = self.confirmation()?;
+    ) -> Option<ConfirmationReply> {
+        let question = self.confirmation_question()?;
         let Draft { by, what, .. } = decision.drafts.first().filter(|it| it.audience == Audience::All)?;
-        if !self.is_customer_writing(by, what) {
+        if !self.is_customer_request(by, what) {
             return None;
         }
         let EventKind::Message { text, rich, .. } = what else {
             return matches!(what, EventKind::Notice(Notice::File { .. } | Notice::Url(_)))
-                .then_some(Reply::Other);
+                .then_some(ConfirmationReply::Other);
         };
-        let reply = if let Some(answer) = rich.as_deref().and_then(Rich::answer) {
-            (answer.to == question.seq).then(|| Reply::of(answer))?
+        let reply = if let Some(answer) = rich.as_deref().and_then(RichPart::answer) {
+            (answer.question_seq == question.seq).then(|| ConfirmationReply::of(answer))?
         } else {
             let mut titles: Vec<&str> = question.choices.iter().map(|(_, title)| title.as_str()).collect();
-            let without_code = titles.first()?.strip_suffix(&self.open_action()?.code());
+            let without_code = titles.first()?.strip_suffix(&self.open_action()?.confirmation_code());
             titles.extend(without_code);
-            let is_early = request.after.is_some_and(|after| after < question.seq);
-            let is_delivered = request.after.is_some()
+            let is_early = request.known_seq.is_some_and(|after| after < question.seq);
+            let is_delivered = request.known_seq.is_some()
                 || self.first_customer().is_some_and(|party| presence.was_sent(party, question.seq));
             match match_choice(text, &titles) {
-                _ if is_early || self.last_asked_at().is_none() || is_question(text) => Reply::Other,
-                Match::One(1) => Reply::No,
-                Match::One(0) if without_code.is_some() => Reply::Yes,
-                Match::One(_) if is_delivered => Reply::Yes,
-                Match::One(_) => Reply::Unproven,
-                Match::Ambiguous | Match::None => Reply::Other,
+                _ if is_early || self.last_asked_at().is_none() || is_question(text) => {
+                    ConfirmationReply::Other
+                }
+                Match::One(1) => ConfirmationReply::No,
+                Match::One(0) if without_code.is_some() => ConfirmationReply::Yes,
+                Match::One(_) if is_delivered => ConfirmationReply::Yes,
+                Match::One(_) => ConfirmationReply::UnprovenYes,
+                Match::Ambiguous | Match::None => ConfirmationReply::Other,
             }
         };
         // An invited guest cannot agree for the customer.
-        Some(if self.first_customer().map(Actor::Party).as_ref() == Some(by) { reply } else { Reply::Other })
+        Some(if self.first_customer().map(Actor::Party).as_ref() == Some(by) {
+            reply
+        } else {
+            ConfirmationReply::Other
+        })
     }
 
     /// Reads a message on a channel. `answer` is its interpretation as an answer to the latest question.
-    pub(in crate::session::decide) fn read_channel_reply(
+    pub(in crate::session::decide) fn parse_channel_confirmation(
         &self,
         event: &ChannelEvent,
         answer: Option<&Answer>,
         center: &Center,
-    ) -> Option<Reply> {
-        let question = self.confirmation()?.seq;
+    ) -> Option<ConfirmationReply> {
+        let question = self.confirmation_question()?.seq;
         if matches!(event.kind, ChannelEventKind::Choice { .. }) {
-            return answer.map(Reply::of);
+            return answer.map(ConfirmationReply::of);
         }
         let counts = self.last_asked_at().is_some() && self.may_answer_question(event, question, center);
-        Some(answer.filter(|_| counts).map_or(Reply::Other, Reply::of))
+        Some(answer.filter(|_| counts).map_or(ConfirmationReply::Other, ConfirmationReply::of))
     }
 
-    /// Extends the decision on a customer's message with its effect on the confirmation.
-    pub(in crate::session::decide) fn with_reply(
+    pub(in crate::session::decide) fn with_confirmation_reply(
         &self,
         decision: Decision,
-        reply: Reply,
+        reply: ConfirmationReply,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Decision {
@@ -170,8 +178,8 @@ impl DecisionBuilder<'_> {
         let (yes, no) = (title(ServiceText::ConfirmYes) + code, title(ServiceText::ConfirmNo));
         // The last lines are for clients that cannot show buttons.
         let text = format!("{question}\n{yes}\n{no}");
-        let content = Content::quick_replies([(CONFIRM.to_owned(), yes), (DECLINE.to_owned(), no)]);
-        let rich = Some(Box::new(Rich::Content(content)));
+        let content = Content::quick_replies([(CONFIRM_CHOICE_ID.to_owned(), yes), (DECLINE.to_owned(), no)]);
+        let rich = Some(Box::new(RichPart::Content(content)));
         self.push(Actor::Party(bot), Audience::All, EventKind::Message { text, rich, meta: None });
     }
 
@@ -181,18 +189,20 @@ impl DecisionBuilder<'_> {
         let action = self.state.unchanged_action(self.rules)?;
         let arguments = action.check_arguments(&open.proposal.arguments).ok()?;
         let question = action.confirmation(&arguments, self.state.language())?.ok()?;
-        let (bot, code) = (open.bot?, open.code());
+        let (bot, code) = (open.proposing_bot?, open.confirmation_code());
         self.ask_confirmation(bot, &question, &code);
         Some(())
     }
 
-    pub(in crate::session::decide) fn on_confirmation_reply(&mut self, reply: Reply) {
+    pub(in crate::session::decide) fn on_confirmation_reply(&mut self, reply: ConfirmationReply) {
         let by = self.state.first_customer().map_or(Actor::System, Actor::Party);
         match reply {
-            Reply::Yes => self.step_action(by, ActionStep::Confirmed),
-            Reply::No => self.end_action(by, ActionOutcome::Declined, ActionEnd::Customer, ""),
-            Reply::Unproven if self.repeat_confirmation().is_some() => {}
-            Reply::Unproven | Reply::Other => {
+            ConfirmationReply::Yes => self.step_action(by, ActionStep::Confirmed),
+            ConfirmationReply::No => {
+                self.end_action(by, ActionOutcome::Declined, ActionEnd::CustomerDeclined, "")
+            }
+            ConfirmationReply::UnprovenYes if self.repeat_confirmation().is_some() => {}
+            ConfirmationReply::UnprovenYes | ConfirmationReply::Other => {
                 self.end_action(Actor::System, ActionOutcome::Declined, ActionEnd::OtherMessage, "")
             }
         }

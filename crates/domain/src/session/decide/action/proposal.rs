@@ -11,16 +11,15 @@ use serde_json::{Map, Value};
 use crate::contact::{ChannelAddress, IdentifierKind, signed};
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, BotProposal, EXTRA_BYTES_MAX, Proposal,
+    ActionEnd, ActionEvent, ActionOutcome, ActionStep, Actor, BotProposal, MODEL_DATA_BYTES_MAX, Proposal,
     UNKNOWN_ACTION,
 };
-use crate::session::sanitize::{canonical_arguments, storable};
+use crate::session::sanitize::{canonical_arguments, make_storable};
 use crate::session::{ActionStage, DecisionContext, Rejection, Session, email};
 
-/// The proposals that bots may make for one message of the customer.
-const PROPOSALS_MAX: u32 = 32;
+const PROPOSALS_PER_MESSAGE_MAX: u32 = 32;
 /// The invalid proposal that hands over.
-const MISTAKES_MAX: u32 = 3;
+const INVALID_PROPOSALS_MAX: u32 = 3;
 
 fn invalid(problem: impl Into<String>) -> Rejection {
     Rejection::InvalidArguments { problem: problem.into() }
@@ -28,18 +27,18 @@ fn invalid(problem: impl Into<String>) -> Rejection {
 
 impl Session {
     /// Whether the customer takes part. Staff can address anyone, so that proves nothing until they get a reply.
-    fn has_customer_confirmed(&self, source: BindSource, center: &Center) -> bool {
+    fn has_customer_participated(&self, source: BindSource, center: &Center) -> bool {
         let Some(init) = self.init.as_deref() else { return false };
         let is_agents_choice = match init.creator {
             Actor::Party(_) => return true,
             Actor::Staff(_) => true,
-            Actor::System if self.data.contains_key(email::STARTED_BY) => true,
+            Actor::System if self.data.contains_key(email::STARTED_BY_KEY) => true,
             Actor::System if init.reopened.is_some() => return true,
             Actor::System | Actor::Integration(_) if init.channel.is_none() => return true,
             Actor::System | Actor::Integration(_) => false,
         };
         let has_written = self.last_inbound_message().is_some_and(|(id, _)| id.is_some())
-            && self.messaging.email.as_ref().is_none_or(|email| !email.is_unattended);
+            && self.messaging.email.as_ref().is_none_or(|email| !email.forbids_auto_reply);
         has_written
             && (!is_agents_choice || source != BindSource::ContactId || init.can_reply_confirm(center))
     }
@@ -57,16 +56,18 @@ impl Session {
             })
         };
         let value = match source {
-            BindSource::Identity => self.init.as_ref()?.identity.clone(),
+            BindSource::Identity => self.init.as_ref()?.signed_subject.clone(),
             BindSource::ContactId => self
                 .contact
                 .link
                 .as_ref()
-                .filter(|link| link.verified && !link.is_chosen)
+                .filter(|link| link.verified && !link.is_manually_chosen)
                 .map(|link| link.contact_id.to_string()),
-            BindSource::ProvenEmail => proven(signed::EMAIL, IdentifierKind::Email),
-            BindSource::ProvenPhone => proven(signed::PHONE, IdentifierKind::Phone),
-            BindSource::ProvenCustomer => proven(signed::CUSTOMER, IdentifierKind::Customer),
+            BindSource::VerifiedEmail => proven(signed::EMAIL_KEY, IdentifierKind::Email),
+            BindSource::VerifiedPhone => proven(signed::PHONE_KEY, IdentifierKind::Phone),
+            BindSource::VerifiedCustomer => {
+                proven(signed::CUSTOMER_NUMBER_KEY, IdentifierKind::CustomerNumber)
+            }
         };
         value.filter(|value| !value.trim().is_empty())
     }
@@ -74,7 +75,8 @@ impl Session {
     /// The proposal as if nobody had to agree, and its parsed arguments.
     fn check_proposal(
         &self,
-        (name, action): (&str, &Action),
+        name: &str,
+        action: &Action,
         json: &str,
         rules: &DecisionContext<'_>,
     ) -> Result<(Proposal, Map<String, Value>), Rejection> {
@@ -91,7 +93,7 @@ impl Session {
         let parsed = action.check_arguments(json).map_err(invalid)?;
         let mut bound = BTreeMap::new();
         for (argument, source) in &action.bind {
-            if !self.has_customer_confirmed(*source, rules.center) {
+            if !self.has_customer_participated(*source, rules.center) {
                 let source = source.name();
                 return Err(invalid(format!(
                     "the customer has not written yet: the action needs their `{source}`"
@@ -100,19 +102,19 @@ impl Session {
             let value = self.bound_value(*source, rules.center).ok_or_else(|| {
                 invalid(format!("the customer is not verified: the action needs their `{}`", source.name()))
             })?;
-            if !rules.masks.hide_value(argument, &value).hits.is_empty() {
+            if !rules.masks.mask_value(argument, &value).matched_rules.is_empty() {
                 return Err(invalid(format!("the service masks the customer's `{}`", source.name())));
             }
             bound.insert(argument.clone(), value);
         }
         let proposal = Proposal {
-            is_repeat: action.effect.is_write() && self.has_written(name, &arguments),
+            is_duplicate: action.effect.is_write() && self.has_same_write_succeeded(name, &arguments),
             arguments,
-            bound,
+            bound_arguments: bound,
             effect: action.effect,
             receiver: action.receiver().to_owned(),
-            fingerprint: action.fingerprint(),
-            within: action.within,
+            config_fingerprint: action.fingerprint(),
+            timeout_ms: action.within,
             ..Proposal::default()
         };
         Ok((proposal, parsed))
@@ -121,14 +123,15 @@ impl Session {
     /// A bot's proposal, and the question that the customer must confirm.
     fn check_bot_proposal(
         &self,
-        (name, action): (&str, &Action),
+        name: &str,
+        action: &Action,
         json: &str,
         rules: &DecisionContext<'_>,
     ) -> Result<(Proposal, Option<String>), Rejection> {
-        let (proposal, arguments) = self.check_proposal((name, action), json, rules)?;
+        let (proposal, arguments) = self.check_proposal(name, action, json, rules)?;
         let question = action.confirmation(&arguments, self.language()).transpose();
         let question = question.map_err(|error| invalid(format!("no confirmation can be shown: {error}")))?;
-        let needs_approval = proposal.is_repeat || action.needs_approval(&arguments);
+        let needs_approval = proposal.is_duplicate || action.needs_approval(&arguments);
         Ok((Proposal { needs_confirmation: question.is_some(), needs_approval, ..proposal }, question))
     }
 }
@@ -136,7 +139,7 @@ impl Session {
 /// The text to store. Masking it would send something other than what was proposed.
 fn storable_arguments(json: &str, rules: &DecisionContext<'_>) -> Result<String, Rejection> {
     let text = canonical_arguments(parse_arguments(json).map_err(invalid)?);
-    if rules.masks.hide(&text).hits.is_empty() {
+    if rules.masks.mask(&text).matched_rules.is_empty() {
         Ok(text)
     } else {
         Err(invalid("the arguments contain a value that must not be stored, such as a card number"))
@@ -146,22 +149,22 @@ fn storable_arguments(json: &str, rules: &DecisionContext<'_>) -> Result<String,
 /// `None` if it is not JSON, or too large.
 fn storable_extra(json: &str, masks: &Masks) -> Option<String> {
     let mut extra = serde_json::from_str(json).ok()?;
-    mask_prose(&mut extra, masks);
+    mask_reasoning(&mut extra, masks);
     let mut text = extra.to_string();
-    storable(&mut text);
-    (text.len() <= EXTRA_BYTES_MAX).then_some(text)
+    make_storable(&mut text);
+    (text.len() <= MODEL_DATA_BYTES_MAX).then_some(text)
 }
 
 /// Masks a model's reasoning. Ids and signatures stay intact, because its server verifies them.
-fn mask_prose(value: &mut Value, masks: &Masks) {
+fn mask_reasoning(value: &mut Value, masks: &Masks) {
     let is_token = |text: &str| {
         text.contains(char::is_alphabetic)
             && text.chars().all(|c| c.is_ascii_alphanumeric() || "+/=_-".contains(c))
     };
     match value {
-        Value::String(text) if !is_token(text) => *text = masks.hide(text).text.into_owned(),
-        Value::Array(items) => items.iter_mut().for_each(|item| mask_prose(item, masks)),
-        Value::Object(fields) => fields.values_mut().for_each(|field| mask_prose(field, masks)),
+        Value::String(text) if !is_token(text) => *text = masks.mask(text).text.into_owned(),
+        Value::Array(items) => items.iter_mut().for_each(|item| mask_reasoning(item, masks)),
+        Value::Object(fields) => fields.values_mut().for_each(|field| mask_reasoning(field, masks)),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
     }
 }
@@ -170,7 +173,7 @@ impl DecisionBuilder<'_> {
     /// A person's own proposal needs neither confirmation nor approval.
     pub(super) fn run_action(&mut self, by: Actor, name: &str, arguments: &str) -> Result<(), Rejection> {
         let action = self.rules.center.action(name, self.state.unit()).ok_or(Rejection::NoAction)?;
-        let (proposal, _) = self.state.check_proposal((name, action), arguments, self.rules)?;
+        let (proposal, _) = self.state.check_proposal(name, action, arguments, self.rules)?;
         self.push_proposal(by, name, proposal);
         Ok(())
     }
@@ -178,22 +181,22 @@ impl DecisionBuilder<'_> {
     /// Stores the proposal of the flow's bot. An invalid one ends at once, so that the bot learns its mistake.
     pub(in crate::session::decide) fn propose_action(&mut self, bot: PartyId, asked: &BotProposal) {
         let (proposals, mistakes) =
-            self.state.actions.as_ref().map_or((0, 0), |it| (it.proposals, it.mistakes));
-        if proposals >= PROPOSALS_MAX {
+            self.state.actions.as_ref().map_or((0, 0), |it| (it.proposal_count, it.invalid_proposal_count));
+        if proposals >= PROPOSALS_PER_MESSAGE_MAX {
             return self.hand_over_bot();
         }
         let rules = self.rules;
-        let own = self.state.outbound_name().and_then(|name| rules.center.bot(name, rules.service));
+        let own = self.state.outbound_destination().and_then(|name| rules.center.bot(name, rules.service));
         let is_listed = own.is_some_and(|own| own.actions.contains(&asked.action));
         let action = rules.center.action(&asked.action, self.state.unit()).filter(|_| is_listed);
         let name = if action.is_some() { asked.action.as_str() } else { UNKNOWN_ACTION };
         let checked = action
             .ok_or(Rejection::NoAction)
-            .and_then(|action| self.state.check_bot_proposal((name, action), &asked.arguments, rules));
-        let extra = storable_extra(&asked.extra, rules.masks).unwrap_or_default();
+            .and_then(|action| self.state.check_bot_proposal(name, action, &asked.arguments, rules));
+        let extra = storable_extra(&asked.model_data, rules.masks).unwrap_or_default();
         match checked {
             Ok((proposal, question)) => {
-                self.push_proposal(Actor::Party(bot), name, Proposal { extra, ..proposal });
+                self.push_proposal(Actor::Party(bot), name, Proposal { model_data: extra, ..proposal });
                 question.iter().for_each(|question| self.ask_confirmation(bot, question, ""));
             }
             Err(rejection) => {
@@ -203,13 +206,14 @@ impl DecisionBuilder<'_> {
                 self.push_proposal(
                     Actor::Party(bot),
                     name,
-                    Proposal { arguments, effect, extra, ..Proposal::default() },
+                    Proposal { arguments, effect, model_data: extra, ..Proposal::default() },
                 );
-                let (outcome, why) = (ActionOutcome::Refused, ActionEnd::Invalid);
-                let step = ActionStep::Ended { outcome, why, result: rejection.to_string(), is_cut: false };
+                let (outcome, why) = (ActionOutcome::Rejected, ActionEnd::InvalidProposal);
+                let step =
+                    ActionStep::Ended { outcome, why, result: rejection.to_string(), is_truncated: false };
                 let ended = ActionEvent { proposal: self.state.seq, action: name.to_owned(), step };
                 self.push_action(Actor::System, ended);
-                if mistakes >= MISTAKES_MAX - 1 {
+                if mistakes >= INVALID_PROPOSALS_MAX - 1 {
                     self.hand_over_bot();
                 }
             }

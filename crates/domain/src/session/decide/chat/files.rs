@@ -4,14 +4,14 @@ use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, Seq};
 use holdfast_config::center::FileRules;
 
-use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{Actor, DeletionReason, EventKind, Notice};
 use crate::session::{DecisionContext, Rejection, Session};
 
 impl Session {
     /// Whether the caller may share a file. The upload was checked too, but other files may have arrived
     /// since.
-    pub(super) fn may_share(
+    pub(super) fn check_may_share(
         &self,
         caller: &Caller<'_>,
         notice: &Notice,
@@ -21,14 +21,18 @@ impl Session {
         let configured = rules.service.files.as_ref();
         if FileId::parse(file).is_none() {
             // An external file. If the service restricts files, only programs are trusted to describe one.
-            let is_trusted =
-                !configured.is_some_and(|files| files.restricts()) || caller.rank == Rank::Program;
+            let is_trusted = !configured.is_some_and(|files| files.has_restrictions())
+                || caller.rank == Privilege::Program;
             return if is_trusted { Ok(()) } else { Err(Rejection::NotAllowed) };
         }
-        let files = FileRules::of(configured, self.channel().is_some());
+        let files = FileRules::with_defaults(configured, self.channel().is_some());
         files.admit_type(mime)?;
-        if caller.rank == Rank::Customer {
-            files.admit(self.files_sent(), self.served_but(None) || self.park.current.is_some(), *bytes)?;
+        if caller.rank == Privilege::Customer {
+            files.admit(
+                self.files_sent(),
+                self.has_serving_party_except(None) || self.park.current.is_some(),
+                *bytes,
+            )?;
         }
         Ok(files.admit_size(*bytes)?)
     }
@@ -40,21 +44,24 @@ impl DecisionBuilder<'_> {
         let shared = self.state.files.iter().find(|shared| shared.seq == file).ok_or(Rejection::NoFile)?;
         let why = match caller.rank {
             _ if shared.by == caller.by => DeletionReason::Sender,
-            Rank::Program if caller.by == Actor::System => DeletionReason::Rule,
+            Privilege::Program if caller.by == Actor::System => DeletionReason::Retention,
             // Customers must not learn of files that staff send each other.
-            Rank::Customer if shared.audience != Audience::All => return Err(Rejection::NoFile),
-            Rank::Customer | Rank::Bot => return Err(Rejection::NotAllowed),
-            Rank::Agent | Rank::Supervisor | Rank::Program => DeletionReason::Staff,
+            Privilege::Customer if shared.audience != Audience::All => return Err(Rejection::NoFile),
+            Privilege::Customer | Privilege::Bot => return Err(Rejection::NotAllowed),
+            Privilege::Agent | Privilege::Supervisor | Privilege::Program => DeletionReason::Staff,
         };
         let audience = shared.audience;
         // The event would name the consultant to the customer.
-        if !caller.is_visible() && self.state.is_colleague(caller) && why != DeletionReason::Sender {
+        if !caller.is_visible_to_customer()
+            && self.state.is_consult_participant(caller)
+            && why != DeletionReason::Sender
+        {
             return Err(Rejection::NotAllowed);
         }
-        if why != DeletionReason::Rule {
-            self.state.may_edit(caller)?;
+        if why != DeletionReason::Retention {
+            self.state.check_may_edit(caller)?;
         }
-        self.push(caller.by.clone(), audience, EventKind::FileGone { file, why });
+        self.push(caller.by.clone(), audience, EventKind::FileDeleted { file, why });
         Ok(())
     }
 }

@@ -5,15 +5,15 @@ use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role};
 
 use crate::contact::signed;
-use crate::session::decide::{Caller, DecisionBuilder, Rank, messages, validate};
+use crate::session::decide::{Caller, DecisionBuilder, Privilege, messages, validate};
 use crate::session::event::{Actor, AfterLeave, CloseReason, EventKind, LeaveReason, Party, SessionInit};
-use crate::session::language::ATTRIBUTE;
+use crate::session::language::CONTACT_ATTRIBUTE;
 use crate::session::reference;
-use crate::session::{Phase, Receipt, Rejection};
+use crate::session::{Phase, ReceiptDetail, Rejection};
 
 impl DecisionBuilder<'_> {
     /// Creates the session. Its first party is the agent who creates it, or the customer.
-    pub(crate) fn create(
+    pub(crate) fn create_session(
         &mut self,
         by: &Actor,
         init: &SessionInit,
@@ -28,29 +28,30 @@ impl DecisionBuilder<'_> {
             return Err(Rejection::Malformed { field: "nick", wants: "is missing" });
         }
         customer.map_or(Ok(()), validate::nick)?;
-        text.map_or(Ok(()), |text| validate::text("text", text))?;
-        validate::contact(&init.contact)?;
+        text.map_or(Ok(()), |text| validate::check_text("text", text))?;
+        validate::check_contact_attributes(&init.contact_attributes)?;
         let rank = match by {
-            Actor::Party(_) => Rank::Customer,
-            Actor::Staff(_) => Rank::Agent,
-            Actor::Integration(_) | Actor::System => Rank::Program,
+            Actor::Party(_) => Privilege::Customer,
+            Actor::Staff(_) => Privilege::Agent,
+            Actor::Integration(_) | Actor::System => Privilege::Program,
         };
         if !init.data.keys().all(|key| {
-            messages::may_write(rank, key)
-                || init.identity.is_some() && (signed::is_key(key) || signed::is_untrusted_key(key))
+            messages::may_write_key(rank, key)
+                || init.signed_subject.is_some()
+                    && (signed::is_signed_key(key) || signed::is_untrusted_key(key))
                 || by_customer && crate::session::email::is_continuation_key(key)
         }) {
             return Err(Rejection::WrongNamespace);
         }
-        validate::data(&std::collections::BTreeMap::new(), &init.data, &[])?;
+        validate::check_userdata(&std::collections::BTreeMap::new(), &init.data, &[])?;
         let by = if by_customer { Actor::Party(PartyId(1)) } else { by.clone() };
         // For staff only, because it contains contact attributes and namespaces that the customer must not
         // see.
         let has_excerpt = self.rules.features().inbox;
         let mut created = SessionInit { creator: by.clone(), has_excerpt, ..init.clone() };
-        if self.rules.has_level(7) {
+        if self.rules.has_storage_level(7) {
             let thread = init.reopened.as_ref().map_or(self.state.id, |reopened| reopened.thread);
-            created.data.entry(reference::KEY.to_owned()).or_insert_with(|| reference::of(thread));
+            created.data.entry(reference::KEY.to_owned()).or_insert_with(|| reference::for_thread(thread));
         }
         // What an API key starts is parked, so the earlier conversation keeps the wait.
         let inherits = !matches!(by, Actor::Integration(_));
@@ -60,7 +61,10 @@ impl DecisionBuilder<'_> {
         }
         self.push(by.clone(), Audience::Staff, EventKind::Created(created));
         self.first_parties(&by, customer, text);
-        let given = init.contact.get(ATTRIBUTE).filter(|_| self.state.guessed_language().is_some());
+        let given = init
+            .contact_attributes
+            .get(CONTACT_ATTRIBUTE)
+            .filter(|_| self.state.guessed_language().is_some());
         let inherited = language.as_ref().filter(|_| self.state.known_language().is_none());
         self.store_language(given.or(inherited).map(String::as_str));
         Ok(())
@@ -96,7 +100,7 @@ impl DecisionBuilder<'_> {
             nick,
             agent: agent.cloned(),
             audience,
-            holder: None,
+            invitation_holder: None,
         }
     }
 
@@ -104,7 +108,7 @@ impl DecisionBuilder<'_> {
     pub(crate) fn add_party(&mut self, by: &Actor, party: Party) -> PartyId {
         let id = party.id;
         self.push(by.clone(), party.audience, EventKind::Joined(party));
-        self.receipt = Receipt::Joined { party: id };
+        self.receipt = ReceiptDetail::Joined { party: id };
         self.announce_joined_bot(id);
         id
     }
@@ -126,15 +130,15 @@ impl DecisionBuilder<'_> {
         self.may_join(caller, role, agent, audience)?;
         let agent = agent.filter(|_| matches!(role, Role::Agent | Role::Supervisor));
         if let Some(party) = agent.and_then(|agent| self.state.party_of(agent)) {
-            self.receipt = Receipt::Joined { party };
+            self.receipt = ReceiptDetail::Joined { party };
             return Ok(());
         }
-        if self.state.present.len() >= limits::PARTIES {
-            return Err(Rejection::TooLarge { field: "parties", limit: limits::PARTIES as u64 });
+        if self.state.present.len() >= limits::PARTIES_MAX {
+            return Err(Rejection::TooLarge { field: "parties", limit: limits::PARTIES_MAX as u64 });
         }
         let party = self.new_party(role, nick.to_owned(), agent, audience);
         let id = if role == Role::Customer { party.id.max(self.lowest_guest_id()) } else { party.id };
-        self.add_party(&caller.by, Party { id, holder: holder.cloned(), ..party });
+        self.add_party(&caller.by, Party { id, invitation_holder: holder.cloned(), ..party });
         Ok(())
     }
 
@@ -142,9 +146,9 @@ impl DecisionBuilder<'_> {
     /// restore's time grows faster than parties join, and differs for each restore of the same backup.
     fn lowest_guest_id(&self) -> PartyId {
         /// 2026-01-01 in Unix seconds, which keeps the number within the 31 bits that some clients have.
-        const ORIGIN: u64 = 1_767_225_600;
+        const ORIGIN_UNIX_SECS: u64 = 1_767_225_600;
         let restored = self.rules.restored_at.filter(|restored| self.state.created_at < *restored);
-        let seconds = restored.map_or(0, |restored| (restored.0 / 1_000).saturating_sub(ORIGIN));
+        let seconds = restored.map_or(0, |restored| (restored.0 / 1_000).saturating_sub(ORIGIN_UNIX_SECS));
         PartyId(u32::try_from(seconds).unwrap_or(u32::MAX / 2))
     }
 
@@ -155,7 +159,7 @@ impl DecisionBuilder<'_> {
         agent: Option<&AgentId>,
         audience: Audience,
     ) -> Result<(), Rejection> {
-        let program = caller.rank == Rank::Program;
+        let program = caller.rank == Privilege::Program;
         let is_self = agent.is_some() && agent == caller.agent;
         let allowed = match role {
             // An edge can forge an invitation, and learns the ids of a channel's sessions from receipts.
@@ -164,10 +168,13 @@ impl DecisionBuilder<'_> {
             // An agent joins through an offer, or returns to a session that they served.
             Role::Agent => {
                 program && agent.is_some()
-                    || is_self && (caller.can_manage() || caller.here.is_some() || caller.is_inbox_member)
+                    || is_self
+                        && (caller.can_act_for_others() || caller.here.is_some() || caller.is_inbox_member)
                     || is_self && agent.is_some_and(|agent| self.state.has_served(agent))
             }
-            Role::Supervisor => agent.is_some() && (program || is_self && caller.rank == Rank::Supervisor),
+            Role::Supervisor => {
+                agent.is_some() && (program || is_self && caller.rank == Privilege::Supervisor)
+            }
             Role::Flow => false,
         };
         let audience_allowed = match audience {
@@ -184,17 +191,22 @@ impl DecisionBuilder<'_> {
         let party = here.party.id;
         let audience = here.party.audience;
         // Neither a hidden party nor an invited colleague can end the chat by leaving.
-        let may_end = caller.is_visible() && !self.state.is_colleague(caller);
+        let may_end = caller.is_visible_to_customer() && !self.state.is_consult_participant(caller);
         // The inbox keeps a conversation that has no agent in it.
         let is_kept = self.state.inbox().is_some() && then == AfterLeave::CloseIfNoAgent;
         let then = if may_end && !is_kept { then } else { AfterLeave::Keep };
-        self.push(caller.by.clone(), audience, EventKind::Left { party, reason: LeaveReason::Own, then });
+        self.push(
+            caller.by.clone(),
+            audience,
+            EventKind::Left { party, reason: LeaveReason::Requested, then },
+        );
         Ok(())
     }
 
     pub(crate) fn remove(&mut self, caller: &Caller<'_>, party: PartyId) -> Result<(), Rejection> {
-        let staff = caller.here.is_some() && caller.rank == Rank::Agent && caller.is_visible();
-        if !staff && !caller.can_manage() {
+        let staff =
+            caller.here.is_some() && caller.rank == Privilege::Agent && caller.is_visible_to_customer();
+        if !staff && !caller.can_act_for_others() {
             return Err(Rejection::NotAllowed);
         }
         let audience = self.state.find(party).ok_or(Rejection::NoParty)?.party.audience;
@@ -208,17 +220,17 @@ impl DecisionBuilder<'_> {
     }
 
     pub(crate) fn close(&mut self, caller: &Caller<'_>) -> Result<(), Rejection> {
-        let hidden_agent = caller.rank == Rank::Agent && !caller.is_visible();
-        if caller.rank == Rank::Bot || hidden_agent {
+        let hidden_agent = caller.rank == Privilege::Agent && !caller.is_visible_to_customer();
+        if caller.rank == Privilege::Bot || hidden_agent {
             return Err(Rejection::NotAllowed);
         }
-        if caller.here.is_none() && !caller.can_manage() && !caller.is_inbox_member {
+        if caller.here.is_none() && !caller.can_act_for_others() && !caller.is_inbox_member {
             return Err(Rejection::NotInSession);
         }
         self.push(
             caller.by.clone(),
             Audience::All,
-            EventKind::Closed { why: CloseReason::Asked, verdict: None },
+            EventKind::Closed { why: CloseReason::Requested, verdict: None },
         );
         Ok(())
     }

@@ -2,14 +2,13 @@
 
 use holdfast_base::types::{AgentId, Audience, ConsultMode, ReservationId, Seq, Time, Via};
 
-use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{
     Actor, AfterLeave, ConsultEnd, ConsultEnded, EventKind, LeaveReason, OfferEnd, ReservationCommand,
 };
 use crate::session::input::ReservationReply;
-use crate::session::{Colleague, OpenConsult, Phase, Present, Rejection, Session};
+use crate::session::{Colleague, OpenConsult, Phase, PresentParty, Rejection, Session};
 
-/// A transition that the session's current state requires for one consult.
 pub(in crate::session::decide) enum ConsultMove {
     End(Seq, ConsultEnd),
     /// A conference participant becomes the assigned agent.
@@ -17,11 +16,11 @@ pub(in crate::session::decide) enum ConsultMove {
 }
 
 impl Session {
-    /// The next transition that a consult needs, if any.
-    pub(in crate::session::decide) fn consult_move(&self) -> Option<ConsultMove> {
+    pub(in crate::session::decide) fn next_consult_move(&self) -> Option<ConsultMove> {
         let consults = self.consults();
-        let is_orphaned = consults.first()?.is_orphaned || !self.has_host();
-        let ending = |consult: &OpenConsult| Some((consult.seq, self.consult_ending(consult, is_orphaned)?));
+        let is_orphaned = consults.first()?.is_orphaned || !self.has_assistable_agent();
+        let ending =
+            |consult: &OpenConsult| Some((consult.request_seq, self.consult_ending(consult, is_orphaned)?));
         if let Some((seq, why)) = consults.iter().find_map(ending) {
             return Some(ConsultMove::End(seq, why));
         }
@@ -30,33 +29,36 @@ impl Session {
         }
         // Only conference participants remain, and parties are in the order in which they joined.
         let mut agents = self.present.iter().filter_map(|here| here.party.agent.as_ref());
-        agents.find_map(|agent| self.active_consult(agent)?.active().cloned()).map(ConsultMove::Promote)
+        agents
+            .find_map(|agent| self.active_consult(agent)?.accepted_colleague().cloned())
+            .map(ConsultMove::Promote)
     }
 
     fn consult_ending(&self, consult: &OpenConsult, is_orphaned: bool) -> Option<ConsultEnd> {
-        let is_conference = consult.active().is_some() && consult.mode == ConsultMode::Conference;
+        let is_conference = consult.accepted_colleague().is_some() && consult.mode == ConsultMode::Conference;
         if self.phase != Phase::Online {
             Some(ConsultEnd::Withdrawn)
-        } else if self.assigned().is_some_and(|(agent, _)| consult.agent() == Some(agent)) {
+        } else if self.assignment().is_some_and(|(agent, _)| consult.agent() == Some(agent)) {
             Some(ConsultEnd::Assigned)
-        } else if consult.active().is_some_and(|colleague| self.party_of(&colleague.agent).is_none()) {
+        } else if consult
+            .accepted_colleague()
+            .is_some_and(|colleague| self.party_of(&colleague.agent).is_none())
+        {
             Some(ConsultEnd::Left)
         } else {
             (is_orphaned && !is_conference).then_some(ConsultEnd::Withdrawn)
         }
     }
 
-    /// Whether the conversation has an agent whom colleagues can assist.
-    pub(in crate::session::decide) fn has_host(&self) -> bool {
-        let is_host = |here: &Present| {
-            here.serves()
+    pub(in crate::session::decide) fn has_assistable_agent(&self) -> bool {
+        let is_host = |here: &PresentParty| {
+            here.is_serving()
                 && here.party.agent.as_ref().is_none_or(|agent| self.active_consult(agent).is_none())
         };
         self.line.work.is_some() || self.present.iter().any(is_host)
     }
 
-    /// Whether the caller takes part as a consultant or conference participant.
-    pub(in crate::session::decide) fn is_colleague(&self, caller: &Caller<'_>) -> bool {
+    pub(in crate::session::decide) fn is_consult_participant(&self, caller: &Caller<'_>) -> bool {
         caller.agent.is_some_and(|agent| self.active_consult(agent).is_some())
     }
 
@@ -68,8 +70,9 @@ impl Session {
     /// request's. An accepted consult has no deadline.
     fn earliest_consult_deadline(&self) -> Option<(Time, Seq)> {
         let deadline = |consult: &OpenConsult| {
-            let at = consult.colleague.as_ref().map_or(Some(consult.deadline), |known| known.deadline)?;
-            Some((at, consult.seq))
+            let at =
+                consult.colleague.as_ref().map_or(Some(consult.deadline), |known| known.offer_deadline)?;
+            Some((at, consult.request_seq))
         };
         self.consults().iter().filter_map(deadline).min()
     }
@@ -80,7 +83,7 @@ impl DecisionBuilder<'_> {
         match next {
             ConsultMove::End(seq, why) => self.end_consult(&Actor::System, seq, why),
             ConsultMove::Promote(Colleague { agent, reservation, .. }) => {
-                self.withdraw(OfferEnd::Withdrawn);
+                self.withdraw_offer(OfferEnd::Withdrawn);
                 self.system(Audience::Staff, EventKind::Assigned { reservation, agent, via: Via::Promoted });
             }
         }
@@ -101,17 +104,17 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         seq: Seq,
     ) -> Result<(), Rejection> {
-        if matches!(caller.rank, Rank::Customer | Rank::Bot) {
+        if matches!(caller.rank, Privilege::Customer | Privilege::Bot) {
             return Err(Rejection::NotAllowed);
         }
-        let colleague = self.state.find_consult(seq).and_then(OpenConsult::active);
+        let colleague = self.state.find_consult(seq).and_then(OpenConsult::accepted_colleague);
         let is_own = colleague.is_some_and(|colleague| Some(&colleague.agent) == caller.agent);
         if !is_own {
             self.assignment_for(caller)?;
         }
         self.state.find_consult(seq).ok_or(Rejection::NoConsult)?;
         self.end_consult(
-            &caller.by_name(),
+            &caller.named_actor(),
             seq,
             if is_own { ConsultEnd::Left } else { ConsultEnd::Cancelled },
         );
@@ -130,22 +133,21 @@ impl DecisionBuilder<'_> {
         self.leave(caller, AfterLeave::Keep)
     }
 
-    /// Ends all consults and conferences, because the conversation is handed over or parked.
     pub(in crate::session::decide) fn end_consults(&mut self) {
-        while let Some(seq) = self.state.consults().first().map(|consult| consult.seq) {
+        while let Some(seq) = self.state.consults().first().map(|consult| consult.request_seq) {
             self.end_consult(&Actor::System, seq, ConsultEnd::Withdrawn);
         }
     }
 
     /// Ends a consult with its offer, if any. The colleague leaves unless they stay in another capacity.
     pub(in crate::session::decide) fn end_consult(&mut self, by: &Actor, seq: Seq, why: ConsultEnd) {
-        let colleague = self.state.find_consult(seq).and_then(OpenConsult::active);
+        let colleague = self.state.find_consult(seq).and_then(OpenConsult::accepted_colleague);
         let party = colleague.and_then(|colleague| self.state.party_of(&colleague.agent));
         self.push(by.clone(), Audience::Staff, EventKind::ConsultEnded(ConsultEnded { consult: seq, why }));
         let reason = match why {
             ConsultEnd::Assigned | ConsultEnd::Replaced => return,
-            ConsultEnd::Left => LeaveReason::Own,
-            ConsultEnd::Withdrawn if self.state.phase != Phase::Online => LeaveReason::Closed,
+            ConsultEnd::Left => LeaveReason::Requested,
+            ConsultEnd::Withdrawn if self.state.phase != Phase::Online => LeaveReason::ChatClosed,
             ConsultEnd::Withdrawn
             | ConsultEnd::Cancelled
             | ConsultEnd::Declined
@@ -153,7 +155,7 @@ impl DecisionBuilder<'_> {
             | ConsultEnd::Unavailable => LeaveReason::Removed,
         };
         if let Some(party) = party {
-            self.party_event(party, EventKind::Left { party, reason, then: AfterLeave::Keep });
+            self.push_party_event(party, EventKind::Left { party, reason, then: AfterLeave::Keep });
         }
     }
 
@@ -167,10 +169,10 @@ impl DecisionBuilder<'_> {
         let is_rejected = |consult: &&OpenConsult| {
             consult.agent() == Some(agent) && consult.named_reservation(self.state.id) == reservation
         };
-        let consult = self.state.consult_of(reservation, agent);
+        let consult = self.state.consult_for_reservation(reservation, agent);
         let consult = consult.or_else(|| self.state.consults().iter().find(is_rejected))?;
-        let seq = consult.seq;
-        let deadline = consult.colleague.as_ref().map(|known| known.deadline);
+        let seq = consult.request_seq;
+        let deadline = consult.colleague.as_ref().map(|known| known.offer_deadline);
         match deadline {
             Some(Some(_)) => self.end_consult_offer(&Actor::System, seq, OfferEnd::AgentGone),
             // The agent's journal has confirmed the engagement, so this message is outdated.
@@ -179,15 +181,15 @@ impl DecisionBuilder<'_> {
             }
             Some(None) | None => self.end_consult(&Actor::System, seq, ConsultEnd::Unavailable),
         }
-        Some(ReservationReply::Noted)
+        Some(ReservationReply::Acknowledged)
     }
 
     /// Handles a colleague who signs out or loses access to the unit: ends their consult, or their offer if
     /// they have not accepted it yet.
     pub(in crate::session::decide) fn lose_colleague(&mut self, reservation: ReservationId, agent: &AgentId) {
-        let Some(consult) = self.state.consult_of(reservation, agent) else { return };
-        let seq = consult.seq;
-        if consult.active().is_some() {
+        let Some(consult) = self.state.consult_for_reservation(reservation, agent) else { return };
+        let seq = consult.request_seq;
+        if consult.accepted_colleague().is_some() {
             self.end_consult(&Actor::System, seq, ConsultEnd::Left);
         } else {
             self.end_consult_offer(&Actor::System, seq, OfferEnd::AgentGone);

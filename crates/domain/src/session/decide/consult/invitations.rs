@@ -9,30 +9,29 @@ use crate::session::event::{
     ConsultRequested, ConsultTarget, EventKind, OfferEnd,
 };
 use crate::session::input::ReservationReply;
-use crate::session::{OpenConsult, Phase, Receipt, Rejection};
+use crate::session::{OpenConsult, Phase, ReceiptDetail, Rejection};
 
 /// Consults and conferences in one conversation, including those that are only requested.
-const CONSULTS_MAX: usize = 4;
-/// How long a request to a queue waits for a colleague, in milliseconds.
-const QUEUE_WAIT: u64 = 120_000;
+const OPEN_CONSULTS_MAX: usize = 4;
+const QUEUE_TIMEOUT_MS: u64 = 120_000;
 
 impl DecisionBuilder<'_> {
     /// Invites an agent or a queue. A named agent's journal is checked first, so that the caller learns at
     /// once if the agent is signed out or has no capacity.
-    pub(in crate::session::decide) fn consult(
+    pub(in crate::session::decide) fn request_consult(
         &mut self,
         caller: &Caller<'_>,
         consult: &Consult,
     ) -> Result<(), Rejection> {
         self.assignment_for(caller)?;
-        if !self.state.has_host() || self.state.inbox().is_some() {
+        if !self.state.has_assistable_agent() || self.state.inbox().is_some() {
             return Err(Rejection::NotAssigned);
         }
         let note = consult.note.as_ref().filter(|note| !note.trim().is_empty());
-        note.map_or(Ok(()), |note| validate::text("note", note))?;
+        note.map_or(Ok(()), |note| validate::check_text("note", note))?;
         let replaces = self.check_invitee(caller, consult)?;
-        if self.state.consults().len() >= CONSULTS_MAX && !replaces {
-            return Err(Rejection::TooLarge { field: "consults", limit: CONSULTS_MAX as u64 });
+        if self.state.consults().len() >= OPEN_CONSULTS_MAX && !replaces {
+            return Err(Rejection::TooLarge { field: "consults", limit: OPEN_CONSULTS_MAX as u64 });
         }
         let weight = match consult.mode {
             ConsultMode::Consult => self.rules.service.consult_weight,
@@ -40,25 +39,31 @@ impl DecisionBuilder<'_> {
         };
         let queues = &self.rules.center.queues;
         let (priority, wait) = match &consult.target {
-            ConsultTarget::Agent(agent) if !consult.checked => {
-                let demand =
-                    CapacityDemand { agent: agent.clone(), queue: self.queue_name(), weight, allowance: 0 };
+            ConsultTarget::Agent(agent) if !consult.is_agent_available => {
+                let demand = CapacityDemand {
+                    agent: agent.clone(),
+                    queue: self.queue_name(),
+                    weight,
+                    overload_allowance: 0,
+                };
                 return Err(Rejection::NeedsCapacity(Box::new(demand)));
             }
             ConsultTarget::Agent(_) => {
-                (0, queues.get(&self.queue_name()).unwrap_or(self.rules.queue).offer_timeout)
+                (0, queues.get(&self.queue_name()).unwrap_or(self.rules.service_queue).offer_timeout)
             }
-            ConsultTarget::Queue(queue) => (queues.get(queue).map_or(0, |queue| queue.priority), QUEUE_WAIT),
+            ConsultTarget::Queue(queue) => {
+                (queues.get(queue).map_or(0, |queue| queue.priority), QUEUE_TIMEOUT_MS)
+            }
         };
         let request = ConsultRequested {
             target: consult.target.clone(),
             mode: consult.mode,
             note: note.cloned(),
             weight,
-            priority,
+            queue_priority: priority,
             deadline: self.now.plus(wait),
         };
-        self.push(caller.by_name(), Audience::Staff, EventKind::ConsultRequested(request));
+        self.push(caller.named_actor(), Audience::Staff, EventKind::ConsultRequested(request));
         Ok(())
     }
 
@@ -69,26 +74,34 @@ impl DecisionBuilder<'_> {
         let open = self.state.consults();
         let agent = match &consult.target {
             ConsultTarget::Queue(queue) => {
-                center.queues.get(queue).filter(|queue| queue.unit == unit).ok_or(Rejection::NoTarget)?;
-                let is_pending =
-                    |known: &OpenConsult| known.target == consult.target && known.active().is_none();
+                center
+                    .queues
+                    .get(queue)
+                    .filter(|queue| queue.unit == unit)
+                    .ok_or(Rejection::UnknownTarget)?;
+                let is_pending = |known: &OpenConsult| {
+                    known.target == consult.target && known.accepted_colleague().is_none()
+                };
                 return if open.iter().any(is_pending) { Err(Rejection::AlreadyInvited) } else { Ok(false) };
             }
             ConsultTarget::Agent(agent) => agent,
         };
-        let known = center.agents.get(agent).ok_or(Rejection::NoTarget)?;
+        let known = center.agents.get(agent).ok_or(Rejection::UnknownTarget)?;
         let is_staff =
             known.roles.iter().any(|role| matches!(role, StaffRole::Agent | StaffRole::Supervisor));
         if !is_staff || known.is_bot || !known.units.iter().any(|own| own == unit) {
-            return Err(Rejection::NoTarget);
+            return Err(Rejection::UnknownTarget);
         }
         let replaced = self
             .state
             .active_consult(agent)
             .filter(|known| known.mode == ConsultMode::Consult && consult.mode == ConsultMode::Conference);
         let is_invited = |known: &OpenConsult| known.agent() == Some(agent) && Some(known) != replaced;
-        let serves =
-            self.state.present.iter().any(|here| here.serves() && here.party.agent.as_ref() == Some(agent));
+        let serves = self
+            .state
+            .present
+            .iter()
+            .any(|here| here.is_serving() && here.party.agent.as_ref() == Some(agent));
         if serves || caller.agent == Some(agent) || open.iter().any(is_invited) {
             return Err(Rejection::AlreadyInvited);
         }
@@ -104,7 +117,7 @@ impl DecisionBuilder<'_> {
         deadline: Time,
     ) -> ReservationReply {
         let state = &self.state;
-        if state.consult_of(reservation, agent).is_some() {
+        if state.consult_for_reservation(reservation, agent).is_some() {
             return ReservationReply::Held;
         }
         let is_wanted = |known: &OpenConsult| {
@@ -131,15 +144,17 @@ impl DecisionBuilder<'_> {
         agent: &AgentId,
         reservation: ReservationId,
     ) -> Result<(), Rejection> {
-        let consult = self.state.consult_of(reservation, agent).ok_or(Rejection::NoOffer)?;
-        if consult.active().is_some() {
-            self.receipt =
-                self.state.party_of(agent).map_or(Receipt::None, |party| Receipt::Joined { party });
+        let consult = self.state.consult_for_reservation(reservation, agent).ok_or(Rejection::NoOffer)?;
+        if consult.accepted_colleague().is_some() {
+            self.receipt = self
+                .state
+                .party_of(agent)
+                .map_or(ReceiptDetail::None, |party| ReceiptDetail::Joined { party });
             return Ok(());
         }
-        let seq = self.open_offer(consult)?;
+        let seq = self.require_open_offer(consult)?;
         let mode = consult.mode;
-        let replaced = self.state.active_consult(agent).map(|consult| consult.seq);
+        let replaced = self.state.active_consult(agent).map(|consult| consult.request_seq);
         let by = Actor::Staff(agent.clone());
         let accepted = ConsultAccepted { consult: seq, reservation, agent: agent.clone() };
         self.push(by.clone(), Audience::Staff, EventKind::ConsultAccepted(accepted));
@@ -159,16 +174,18 @@ impl DecisionBuilder<'_> {
         agent: &AgentId,
         reservation: ReservationId,
     ) -> Result<(), Rejection> {
-        let seq = self.open_offer(self.state.consult_of(reservation, agent).ok_or(Rejection::NoOffer)?)?;
+        let seq = self.require_open_offer(
+            self.state.consult_for_reservation(reservation, agent).ok_or(Rejection::NoOffer)?,
+        )?;
         self.end_consult_offer(&Actor::Staff(agent.clone()), seq, OfferEnd::Declined);
         Ok(())
     }
 
     /// The consult's number, if its offer can still be answered.
-    fn open_offer(&self, consult: &OpenConsult) -> Result<Seq, Rejection> {
-        let deadline = consult.colleague.as_ref().and_then(|colleague| colleague.deadline);
+    fn require_open_offer(&self, consult: &OpenConsult) -> Result<Seq, Rejection> {
+        let deadline = consult.colleague.as_ref().and_then(|colleague| colleague.offer_deadline);
         if deadline.is_some_and(|deadline| self.now < deadline) {
-            Ok(consult.seq)
+            Ok(consult.request_seq)
         } else {
             Err(Rejection::NoOffer)
         }

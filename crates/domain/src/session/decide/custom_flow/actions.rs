@@ -11,25 +11,25 @@ use holdfast_text::email::find_address;
 use super::FlowPosition;
 use crate::session::Phase;
 use crate::session::decide::{DecisionBuilder, validate};
-use crate::session::event::{Actor, CloseReason, Entered, EventKind, Notice, TagChange, TagScope};
-use crate::session::outbound::{self, DATA};
+use crate::session::event::{Actor, CloseReason, EventKind, Notice, StepEntry, TagChange, TagScope};
+use crate::session::outbound::{self, DATA_KEY_PREFIX};
 
 impl<'a> DecisionBuilder<'a> {
     pub(super) fn enter_step(&mut self, position: FlowPosition<'a>, place: usize) {
         let step: &'a Step = &position.flow.steps[place];
-        let mut entered = Entered::default();
+        let mut entered = StepEntry::default();
         match &step.verb {
             StepAction::Set(set) => {
                 entered.idle_alert_after = set.values.idle_alert_after;
                 entered.idle_close_after = set.values.idle_close_after;
             }
             StepAction::Queue(line) => {
-                entered.prefer = self.preferred(&step.name, line);
+                entered.preferred_agent = self.preferred(&step.name, line);
                 entered.bot.clone_from(&line.bot);
             }
             StepAction::Bot(bot) => entered.bot = Some(bot.clone()),
-            StepAction::Call(call) => entered.request = self.call(&step.name, call),
-            StepAction::Mail(mail) => entered.request = self.email(&step.name, mail),
+            StepAction::Call(call) => entered.outbound_request = self.call(&step.name, call),
+            StepAction::Mail(mail) => entered.outbound_request = self.email(&step.name, mail),
             StepAction::Pass
             | StepAction::Say(_)
             | StepAction::Ask(_)
@@ -49,13 +49,14 @@ impl<'a> DecisionBuilder<'a> {
             | StepAction::Mail(_) => {}
             StepAction::Say(say) => self.send_step_message(say),
             StepAction::Set(set) => self.set(set),
-            StepAction::Ask(_) if self.state.phase == Phase::Offline && self.state.surveyed().is_none() => {}
+            StepAction::Ask(_)
+                if self.state.phase == Phase::Offline && self.state.surveyed_party().is_none() => {}
             StepAction::Ask(ask) => self.put_question(ask, false),
             StepAction::Queue(_) if self.state.phase == Phase::Offline => {}
-            StepAction::Queue(line) => self.queue_up(line),
+            StepAction::Queue(line) => self.enter_queue(line),
             StepAction::Close(closing) => {
-                let text = self.message(closing);
-                self.say(&text);
+                let text = self.render_message(closing);
+                self.send_as_flow(&text);
                 self.system(Audience::All, EventKind::Closed { why: CloseReason::Flow, verdict: None });
             }
         }
@@ -74,53 +75,56 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     fn call(&mut self, step: &str, call: &Call) -> BTreeMap<String, String> {
-        let values = call.send.iter().map(|(key, value)| (format!("{DATA}{key}"), self.text_in(step, value)));
-        values.chain([(outbound::CALL.to_owned(), call.to.clone())]).collect()
+        let values = call
+            .send
+            .iter()
+            .map(|(key, value)| (format!("{DATA_KEY_PREFIX}{key}"), self.render_in_step(step, value)));
+        values.chain([(outbound::WEBHOOK_KEY.to_owned(), call.to.clone())]).collect()
     }
 
     fn email(&mut self, step: &str, mail: &Mail) -> BTreeMap<String, String> {
         let language = self.state.language().to_owned();
-        let mut to = self.text_in(step, &mail.to);
+        let mut to = self.render_in_step(step, &mail.to);
         // A form field or a bot may have stored the address with words or punctuation around it.
         if let Some(address) = find_address(&to).filter(|_| !to.trim_end().ends_with('>')) {
             to = address;
         }
-        let subject = self.text_in(step, mail.subject.text([language.as_str()]));
-        let text = self.text_in(step, mail.text.text([language.as_str()]));
-        [(outbound::MAIL, to), ("subject", subject), ("text", text)]
+        let subject = self.render_in_step(step, mail.subject.text([language.as_str()]));
+        let text = self.render_in_step(step, mail.text.text([language.as_str()]));
+        [(outbound::RECIPIENT_KEY, to), ("subject", subject), ("text", text)]
             .map(|(key, is)| (key.to_owned(), is))
             .into()
     }
 
     fn send_step_message(&mut self, say: &Say) {
-        let text = self.message(&say.text);
+        let text = self.render_message(&say.text);
         let audience = if say.to_staff { Audience::Staff } else { Audience::All };
-        if !text.trim().is_empty() && validate::text("text", &text).is_ok() {
-            self.by_flow(audience, EventKind::message(text));
+        if !text.trim().is_empty() && validate::check_text("text", &text).is_ok() {
+            self.push_as_flow(audience, EventKind::message(text));
         }
         let url = say.url.as_ref().map(|url| Notice::Url(self.url(url)));
         if let Some(notice) = url.filter(|notice| validate::notice(notice).is_ok()) {
-            self.by_flow(audience, EventKind::Notice(notice));
+            self.push_as_flow(audience, EventKind::Notice(notice));
         }
     }
 
     fn set(&mut self, set: &Set) {
-        let values = set.values.data.iter().map(|(key, value)| (key.clone(), self.text(value)));
+        let values = set.values.data.iter().map(|(key, value)| (key.clone(), self.render(value)));
         let values: BTreeMap<String, String> = values.collect();
-        self.keep(values);
+        self.store_userdata(values);
         let of = if set.of_contact { TagScope::Contact } else { TagScope::Conversation };
         let change = TagChange { of, add: set.add_tags.clone(), remove: set.remove_tags.clone() };
         self.tag_automatically(Actor::System, &change);
         if let Some(code) = &set.values.disposition {
-            let code = self.text(code);
-            if validate::name("disposition", &code, holdfast_base::limits::NAME_CHARS).is_ok() {
+            let code = self.render(code);
+            if validate::check_name("disposition", &code, holdfast_base::limits::NAME_CHARS).is_ok() {
                 self.system(Audience::Staff, EventKind::Disposition { code });
             }
         }
     }
 
     /// Stores userdata. An empty value removes its key, and a value that does not fit is dropped.
-    pub(in crate::session::decide) fn keep(&mut self, values: BTreeMap<String, String>) {
+    pub(in crate::session::decide) fn store_userdata(&mut self, values: BTreeMap<String, String>) {
         for shared in [true, false] {
             let of = |key: &str| key.starts_with("customer.") == shared;
             let data = &self.state.data;
@@ -134,31 +138,35 @@ impl<'a> DecisionBuilder<'a> {
                 .filter(|(key, value)| of(key) && value.is_empty() && data.contains_key(*key))
                 .map(|(key, _)| key.clone())
                 .collect();
-            let fits = validate::data(data, &set, &removed).is_ok();
+            let fits = validate::check_userdata(data, &set, &removed).is_ok();
             if fits && !(set.is_empty() && removed.is_empty()) {
                 let audience = if shared { Audience::All } else { Audience::Staff };
-                self.system(audience, EventKind::Data { set, removed });
+                self.system(audience, EventKind::UserdataChanged { set, removed });
             }
         }
     }
 
     fn preferred(&mut self, step: &str, line: &QueueStep) -> Option<AgentId> {
-        let name = self.preference_in(step, line.prefer.as_deref()?);
+        let name = self.render_preference(step, line.prefer.as_deref()?);
         self.rules.center.agent(name.trim()).map(|(agent, _)| agent.clone())
     }
 
     /// Enters the queue, unless it is full or the service is closed. A customer who has waited before is never
     /// turned away here.
-    fn queue_up(&mut self, line: &QueueStep) {
-        let is_new = self.state.line.place.is_none();
-        let world = self.state.world(self.rules);
+    fn enter_queue(&mut self, line: &QueueStep) {
+        let is_new = self.state.line.queue_entry.is_none();
+        let world = self.state.flow_environment(self.rules);
         let is_async = self.state.is_asynchronous(self.rules.service);
-        if let Some(why) = self.state.deferral_due(self.rules) {
-            self.defer(why);
-        } else if !world.open && is_async && !self.state.is_back_by_due_time() && !self.has_just_deferred() {
+        if let Some(why) = self.state.required_deferral(self.rules) {
+            self.defer_reply(why);
+        } else if !world.is_service_open
+            && is_async
+            && !self.state.was_woken_by_due_time()
+            && !self.has_just_deferred()
+        {
             self.promise_reply();
-        } else if !world.open && is_new && self.state.deferral().is_none() && !is_async {
-            return self.perform(Command::LetGo(ServiceText::Closed));
+        } else if !world.is_service_open && is_new && self.state.deferral().is_none() && !is_async {
+            return self.perform(Command::SendAndClose(ServiceText::Closed));
         }
         if self.state.deferral().is_some() && self.rules.center.queues.contains_key(&line.queue) {
             if !self.state.needs_message_to_queue() {
@@ -166,56 +174,54 @@ impl<'a> DecisionBuilder<'a> {
             }
             return;
         }
-        let name = self.state.routed(&line.queue, self.rules);
+        let name = self.state.routed_queue(&line.queue, self.rules);
         let full = self.rules.center.queues.get(name).is_none_or(|queue| {
-            self.state.line.place.is_none()
+            self.state.line.queue_entry.is_none()
                 && !self.rules.service.asynchronous.enabled
-                && self.rules.queues.queue(name).0 >= queue.limit
+                && self.rules.queues.length_and_staffing(name).0 >= queue.limit
         });
         if full {
             return self.end_step("full");
         }
-        if world.open && !world.staffed && !self.state.is_back_by_due_time() {
+        if world.is_service_open && !world.is_staffed && !self.state.was_woken_by_due_time() {
             self.send_service_text(ServiceText::Nobody);
         }
         self.line_up(line);
         // The inbox has no queue position to announce.
         if self.state.enters_inbox_at(self.rules).is_none_or(|at| at > self.now) {
-            self.announce();
+            self.send_queue_announcement();
         }
     }
 
     pub(super) fn line_up(&mut self, line: &QueueStep) {
-        let name = self.state.routed(&line.queue, self.rules);
+        let name = self.state.routed_queue(&line.queue, self.rules);
         let queue_priority = self.rules.center.queues.get(name).map_or(0, |queue| queue.priority);
-        let priority = self.priority(line).unwrap_or(queue_priority);
-        self.wait_in(name.to_owned(), priority);
+        let priority = self.step_priority(line).unwrap_or(queue_priority);
+        self.enqueue_keeping_wait(name.to_owned(), priority);
     }
 
-    /// The priority that a queue step sets, if any.
-    pub(in crate::session::decide) fn priority(&mut self, line: &QueueStep) -> Option<i32> {
-        self.text(line.priority.as_deref()?).trim().parse().ok()
+    pub(in crate::session::decide) fn step_priority(&mut self, line: &QueueStep) -> Option<i32> {
+        self.render(line.priority.as_deref()?).trim().parse().ok()
     }
 
-    /// Sends the queue step's announcement to the waiting customer.
-    pub(in crate::session::decide) fn announce(&mut self) {
+    pub(in crate::session::decide) fn send_queue_announcement(&mut self) {
         let Some(step) = self.state.custom_step(self.rules).filter(|_| !self.state.is_on_email()) else {
             return;
         };
         let StepAction::Queue(line) = &step.verb else { return };
-        let text = self.message(&line.announce);
-        self.say(&text);
+        let text = self.render_message(&line.announce);
+        self.send_as_flow(&text);
     }
 
     /// Repeats the announcement. It always adds an event, even for an empty text, so that the timer advances.
-    pub(in crate::session::decide) fn announce_again(&mut self) {
+    pub(in crate::session::decide) fn repeat_queue_announcement(&mut self) {
         let before = self.drafts.len();
-        self.announce();
+        self.send_queue_announcement();
         if self.drafts.len() == before
             && let Some(position) = self.state.flow_position(self.rules)
-            && let Some(place) = position.place
+            && let Some(place) = position.step_index
         {
-            self.push_entered(position, place, Entered::default());
+            self.push_entered(position, place, StepEntry::default());
         }
     }
 }

@@ -11,8 +11,8 @@ use crate::session::{DecisionContext, Phase, Session};
 
 impl Session {
     /// Whether the customer is already talking with another bot, and has met no person since.
-    fn follows_bot(&self, new: PartyId) -> bool {
-        let past = self.past.iter().map(|past| (past.id, past.role, past.audience));
+    fn follows_another_bot(&self, new: PartyId) -> bool {
+        let past = self.past_parties.iter().map(|past| (past.id, past.role, past.audience));
         let present = self.present.iter().map(|here| (here.party.id, here.party.role, here.party.audience));
         let mut visible = past.chain(present).filter(|(id, _, to)| *id != new && *to == Audience::All);
         let last = visible.rfind(|(_, role, _)| matches!(role, Role::Agent | Role::Supervisor | Role::Bot));
@@ -21,7 +21,7 @@ impl Session {
 
     /// Whether the flow's bot answers one email from the articles, and leaves the next one to staff.
     fn bot_answers_once(&self, rules: &DecisionContext<'_>) -> bool {
-        let at = self.flow.as_ref().and_then(|at| at.own.as_ref()?.bot.as_ref());
+        let at = self.flow.as_ref().and_then(|at| at.custom_step.as_ref()?.bot.as_ref());
         let bot = at.and_then(|at| rules.center.bot(&at.name, rules.service));
         bot.is_some_and(|bot| matches!(bot.protocol, BotProtocol::Knowledge(_)))
             && self.is_on_email()
@@ -37,7 +37,10 @@ impl DecisionBuilder<'_> {
         let is_bot = state
             .find(party)
             .is_some_and(|here| here.party.role == Role::Bot && here.party.audience == Audience::All);
-        if is_bot && !(state.is_on_email() && state.flow_bot() == Some(party)) && !state.follows_bot(party) {
+        if is_bot
+            && !(state.is_on_email() && state.flow_bot_party() == Some(party))
+            && !state.follows_another_bot(party)
+        {
             self.announce_bot();
         }
     }
@@ -46,11 +49,11 @@ impl DecisionBuilder<'_> {
     pub(super) fn announce_emailing_bot(&mut self, acts: &[BotAct]) {
         let actions = &self.rules.center.actions;
         let writes = |act: &BotAct| match act {
-            BotAct::Say(_) | BotAct::Show(..) => true,
+            BotAct::SendText(_) | BotAct::SendContent(..) => true,
             BotAct::Propose(asked) => {
                 actions.get(&asked.action).is_some_and(|action| action.confirm.is_some())
             }
-            BotAct::Set(_) | BotAct::Tags(_) => false,
+            BotAct::SetUserdata(_) | BotAct::ChangeTags(_) => false,
         };
         if self.state.is_on_email() && acts.iter().any(writes) {
             self.announce_bot();
@@ -59,9 +62,9 @@ impl DecisionBuilder<'_> {
 
     fn announce_bot(&mut self) {
         if self.state.phase == Phase::Online && self.rules.center.announces_bots(self.rules.service) {
-            let mut text = self.service_text(ServiceText::Automated);
+            let mut text = self.render_service_text(ServiceText::Automated);
             if self.state.bot_answers_once(self.rules) {
-                text = format!("{text} {}", self.service_text(ServiceText::ReplyForTeam));
+                text = format!("{text} {}", self.render_service_text(ServiceText::ReplyForTeam));
             }
             self.send_notice(ServiceText::Automated, &text);
         }

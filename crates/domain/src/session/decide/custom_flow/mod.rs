@@ -1,6 +1,6 @@
 //! Runs a custom flow: decides when the current step ends and which step comes next. Between decisions, the
 //! flow is always waiting in some step. The session's state alone determines whether that step is over.
-//! Templates are rendered only when the flow performs a [`Move`].
+//! Templates are rendered only when the flow performs a [`FlowMove`].
 
 mod actions;
 mod after_chat;
@@ -15,45 +15,41 @@ mod template_context;
 use holdfast_base::types::{Audience, PartyId, Role, Time};
 use holdfast_config::center::ServiceText;
 use holdfast_config::center::flow::answers;
-use holdfast_config::center::flow::steps::{Flow, Pause, Step, StepAction};
+use holdfast_config::center::flow::steps::{Flow, Step, StepAction, WaitFor};
 
 use super::DecisionBuilder;
-use crate::session::event::{CloseReason, Entered, EventKind, StepState};
-use crate::session::state::messaging::email::HANDED_OVER;
-use crate::session::{DecisionContext, Phase, SPAM, Session};
+use crate::session::event::{CloseReason, EventKind, StepEntry, StepState};
+use crate::session::state::messaging::email::HANDED_OVER_RESULT;
+use crate::session::{DecisionContext, Phase, SPAM_KEY, Session};
 
 /// The default timeouts of an external call in milliseconds: first for a call during the chat, then for a
 /// call after the chat.
-const CALL: (u64, u64) = (10_000, 43_200_000);
+const CALL_TIMEOUTS_MS: (u64, u64) = (10_000, 43_200_000);
 
-/// What a custom flow does next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Move {
-    /// Advance from the current step.
-    On,
+pub(super) enum FlowMove {
+    Advance,
     /// Enter the `queue` step with this index and wait there. This move applies when the conversation is
     /// already queued or already has an agent.
-    Wait(usize),
+    WaitInQueue(usize),
     /// The agent has left, so put the customer back in the queue.
-    Again,
+    Requeue,
     /// The chat and its wrap-up have ended, so put the follow-up work in a queue.
-    FollowUp,
+    QueueFollowUp,
     /// An agent has joined, so remove the bot.
-    Relieve,
+    RemoveBot,
     /// Hand the conversation over to an agent, because the flow's messages either fail to reach the customer
     /// or get no answer. The value is the index of the current step.
     HandOver(usize),
-    /// End the step with this result.
-    Done(&'static str),
+    EndStep(&'static str),
 }
 
-/// A session's position in a custom flow.
 #[derive(Clone, Copy)]
 pub(super) struct FlowPosition<'a> {
     pub(super) name: &'a str,
     pub(super) flow: &'a Flow,
     /// The index of the current step; `None` before the first step.
-    pub(super) place: Option<usize>,
+    pub(super) step_index: Option<usize>,
 }
 
 impl Session {
@@ -61,45 +57,48 @@ impl Session {
     /// that its current step was removed from the configuration.
     pub(super) fn flow_position<'a>(&self, rules: &DecisionContext<'a>) -> Option<FlowPosition<'a>> {
         let Some(at) = &self.flow else {
-            let answers = || rules.center.flow(answers::NAME).filter(|_| self.starts_with_answer_bot(rules));
+            let answers =
+                || rules.center.flow(answers::FLOW_NAME).filter(|_| self.starts_with_answer_bot(rules));
             let (name, flow) = rules.center.chat_flow_of(rules.service).or_else(answers)?;
-            return Some(FlowPosition { name, flow, place: None });
+            return Some(FlowPosition { name, flow, step_index: None });
         };
-        let (name, flow) = rules.center.flow(&at.own.as_ref()?.flow)?;
-        Some(FlowPosition { name, flow, place: Some(flow.find(&at.step)?) })
+        let (name, flow) = rules.center.flow(&at.custom_step.as_ref()?.flow)?;
+        Some(FlowPosition { name, flow, step_index: Some(flow.find(&at.step)?) })
     }
 
     /// The custom step that the session has entered and not yet left.
     pub(crate) fn custom_step<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a Step> {
         let begun = self.flow.as_ref().is_some_and(|at| at.begun);
         let position = self.flow_position(rules).filter(|_| begun)?;
-        position.flow.steps.get(position.place?)
+        position.flow.steps.get(position.step_index?)
     }
 
     /// The flow's next move; `None` if the flow is waiting for an event or a deadline.
-    pub(super) fn custom_move(
+    pub(super) fn next_flow_move(
         &self,
         position: FlowPosition<'_>,
         rules: &DecisionContext<'_>,
-    ) -> Option<Move> {
-        let FlowPosition { flow, place, .. } = position;
+    ) -> Option<FlowMove> {
+        let FlowPosition { flow, step_index: place, .. } = position;
         let Some(place) = place else {
             // An agent joined the chat before the flow started.
-            if self.phase == Phase::Online && self.served_but(None) {
-                return flow.rest(0).map(Move::Wait);
+            if self.phase == Phase::Online && self.has_serving_party_except(None) {
+                return flow.step_on_agent_join(0).map(FlowMove::WaitInQueue);
             }
-            return (self.phase == Phase::Offline || self.has_customer()).then_some(Move::On);
+            return (self.phase == Phase::Offline || self.has_customer()).then_some(FlowMove::Advance);
         };
         let step = &flow.steps[place];
         let begun = self.flow.as_ref().is_some_and(|at| at.begun) && !step.verb.is_instant();
         if self.phase == Phase::Offline {
-            if !flow.is_after(place) || !begun {
-                return Some(Move::On);
+            if !flow.is_after_chat(place) || !begun {
+                return Some(FlowMove::Advance);
             }
             return match &step.verb {
-                StepAction::Ask(_) if self.surveyed().is_none() => Some(Move::Done("left")),
+                StepAction::Ask(_) if self.surveyed_party().is_none() => Some(FlowMove::EndStep("left")),
                 StepAction::Queue(_) => self.follow_up_move(rules),
-                StepAction::Wait(Pause::WrapUp) => self.line.work.is_none().then_some(Move::Done("done")),
+                StepAction::Wait(WaitFor::WrapUp) => {
+                    self.line.work.is_none().then_some(FlowMove::EndStep("done"))
+                }
                 StepAction::Pass
                 | StepAction::Say(_)
                 | StepAction::Set(_)
@@ -107,7 +106,7 @@ impl Session {
                 | StepAction::Bot(_)
                 | StepAction::Call(_)
                 | StepAction::Mail(_)
-                | StepAction::Wait(Pause::For(_))
+                | StepAction::Wait(WaitFor::Millis(_))
                 | StepAction::Close(_) => None,
             };
         }
@@ -115,19 +114,21 @@ impl Session {
             return None;
         }
         let is_queue = begun && matches!(step.verb, StepAction::Queue(_));
-        match (self.is_with_agents(), is_queue) {
-            (true, false) if position.name == answers::NAME => Some(Move::On),
-            (true, false) => flow.rest(place).map(Move::Wait),
-            (true, true) if self.served_but(None) && self.flow_bot().is_some() => Some(Move::Relieve),
-            (true, true) => self.is_queue_removed(rules).then_some(Move::Done("timeout")),
+        match (self.has_or_awaits_agent(), is_queue) {
+            (true, false) if position.name == answers::FLOW_NAME => Some(FlowMove::Advance),
+            (true, false) => flow.step_on_agent_join(place).map(FlowMove::WaitInQueue),
+            (true, true) if self.has_serving_party_except(None) && self.flow_bot_party().is_some() => {
+                Some(FlowMove::RemoveBot)
+            }
+            (true, true) => self.is_queue_removed(rules).then_some(FlowMove::EndStep("timeout")),
             (false, true) if self.needs_message_to_queue() => None,
-            (false, true) => Some(Move::Again),
-            (false, false) if self.is_flow_muted() => Some(Move::HandOver(place)),
+            (false, true) => Some(FlowMove::Requeue),
+            (false, false) if self.is_flow_muted() => Some(FlowMove::HandOver(place)),
             // The step fails if its bot was removed.
             (false, false) if begun && matches!(step.verb, StepAction::Bot(_)) => {
-                self.flow_bot().is_none().then_some(Move::Done("failed"))
+                self.flow_bot_party().is_none().then_some(FlowMove::EndStep("failed"))
             }
-            (false, false) => (!begun).then_some(Move::On),
+            (false, false) => (!begun).then_some(FlowMove::Advance),
         }
     }
 
@@ -138,60 +139,62 @@ impl Session {
             .custom_step(rules)
             .filter(|step| self.is_on_email() && step.within.is_none() && self.inbox().is_none())?;
         self.flow_position(rules)?
-            .place
+            .step_index
             .filter(|_| matches!(step.verb, StepAction::Ask(_) | StepAction::Bot(_)))
     }
 
-    /// Whether an agent has the conversation, or the conversation is waiting for an agent.
-    fn is_with_agents(&self) -> bool {
-        self.served_but(None) || self.line.waiting || self.line.offer.is_some() || self.line.work.is_some()
+    fn has_or_awaits_agent(&self) -> bool {
+        self.has_serving_party_except(None)
+            || self.line.waiting
+            || self.line.offer.is_some()
+            || self.line.work.is_some()
     }
 
-    /// Whether the session waits in a queue that was removed from the configuration.
     pub(super) fn is_queue_removed(&self, rules: &DecisionContext<'_>) -> bool {
-        let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none());
+        let place = self.line.queue_entry.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none());
         place.is_some_and(|place| !rules.center.queues.contains_key(&place.queue))
     }
 
     /// The customer who may answer a survey. Only a customer who was present when the chat ended qualifies.
-    fn surveyed(&self) -> Option<PartyId> {
-        let customer = self.past.iter().rev().find(|gone| gone.role == Role::Customer)?;
-        (customer.until.is_none()
+    fn surveyed_party(&self) -> Option<PartyId> {
+        let customer = self.past_parties.iter().rev().find(|gone| gone.role == Role::Customer)?;
+        (customer.readable_until.is_none()
             && !self.messaging.inbound.is_superseded
-            && self.data.get(SPAM).is_none_or(|value| value != "true"))
+            && self.data.get(SPAM_KEY).is_none_or(|value| value != "true"))
         .then_some(customer.id)
     }
 
-    /// Whether this party may answer the question that is asked after the chat.
-    pub(super) fn is_surveyed(&self, party: PartyId, rules: &DecisionContext<'_>) -> bool {
+    pub(super) fn may_answer_survey(&self, party: PartyId, rules: &DecisionContext<'_>) -> bool {
         let asks = || matches!(self.custom_step(rules), Some(Step { verb: StepAction::Ask(_), .. }));
-        self.phase == Phase::Offline && self.surveyed() == Some(party) && asks()
+        self.phase == Phase::Offline && self.surveyed_party() == Some(party) && asks()
     }
 
     /// The current step's deadline, and the result with which the step ends when the deadline passes.
     pub(crate) fn step_deadline(&self, rules: &DecisionContext<'_>) -> Option<(Time, &'static str)> {
         let step = self.custom_step(rules)?;
-        let since = self.flow.as_ref()?.own.as_ref()?.since;
+        let since = self.flow.as_ref()?.custom_step.as_ref()?.since;
         match &step.verb {
             StepAction::Ask(_) => {
-                let fallback = (self.phase == Phase::Offline).then(|| self.survey_wait(rules));
+                let fallback = (self.phase == Phase::Offline).then(|| self.survey_wait_ms(rules));
                 step.within.or(fallback).map(|millis| (since.plus(millis), "timeout"))
             }
             StepAction::Queue(_) if self.phase == Phase::Offline => {
-                self.follow_up_due(step, since).map(|at| (at, "timeout"))
+                self.follow_up_deadline(step, since).map(|at| (at, "timeout"))
             }
             // The step does not time out while an offer to an agent is open.
             StepAction::Queue(_) => {
-                let waits = self.line.waiting && self.line.offer.is_none() && !self.served_but(None);
+                let waits =
+                    self.line.waiting && self.line.offer.is_none() && !self.has_serving_party_except(None);
                 self.wait_ends_at(step.within, rules).filter(|_| waits).map(|at| (at, "timeout"))
             }
             StepAction::Bot(_) => step.within.map(|millis| (since.plus(millis), "timeout")),
             StepAction::Call(_) | StepAction::Mail(_) => {
-                let fallback = if self.phase == Phase::Offline { CALL.1 } else { CALL.0 };
+                let fallback =
+                    if self.phase == Phase::Offline { CALL_TIMEOUTS_MS.1 } else { CALL_TIMEOUTS_MS.0 };
                 Some((since.plus(step.within.unwrap_or(fallback)), "timeout"))
             }
-            StepAction::Wait(Pause::For(millis)) => Some((since.plus(*millis), "done")),
-            StepAction::Wait(Pause::WrapUp)
+            StepAction::Wait(WaitFor::Millis(millis)) => Some((since.plus(*millis), "done")),
+            StepAction::Wait(WaitFor::WrapUp)
             | StepAction::Pass
             | StepAction::Say(_)
             | StepAction::Set(_)
@@ -199,40 +202,39 @@ impl Session {
         }
     }
 
-    /// When the queue announcement is due again.
-    pub(super) fn announce_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+    pub(super) fn announcement_due_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let Some(Step { verb: StepAction::Queue(line), .. }) = self.custom_step(rules) else { return None };
         let waits = self.line.waiting && self.line.offer.is_none() && !line.announce.0.is_empty();
         let at = self.flow.as_ref().filter(|_| waits && !self.is_on_paid_channel(rules))?;
         if self.deferral().is_some() || self.is_on_email() {
             return None;
         }
-        let announced_at = at.sent_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
+        let announced_at =
+            at.last_sent_at.max(at.custom_step.as_ref()?.since).max(self.line.unassigned_since);
         Some(announced_at.plus(line.every))
     }
 }
 
 impl<'a> DecisionBuilder<'a> {
-    /// Performs a move of the custom flow.
-    pub(super) fn perform_move(&mut self, next: Move) {
+    pub(super) fn perform_move(&mut self, next: FlowMove) {
         match next {
-            Move::Done(result) => self.end_step(result),
-            Move::On => self.advance(),
-            Move::FollowUp => self.queue_follow_up(),
-            Move::Relieve => self.remove_bot(),
-            Move::HandOver(place) => {
-                self.end_step(HANDED_OVER);
+            FlowMove::EndStep(result) => self.end_step(result),
+            FlowMove::Advance => self.advance_flow(),
+            FlowMove::QueueFollowUp => self.queue_follow_up(),
+            FlowMove::RemoveBot => self.remove_bot(),
+            FlowMove::HandOver(place) => {
+                self.end_step(HANDED_OVER_RESULT);
                 if let Some(position) = self.state.flow_position(self.rules) {
-                    self.hand_over(position, place);
+                    self.hand_over_question(position, place);
                 }
             }
-            Move::Wait(place) => {
+            FlowMove::WaitInQueue(place) => {
                 self.remove_bot();
                 if let Some(position) = self.state.flow_position(self.rules) {
-                    self.push_entered(position, place, Entered::default());
+                    self.push_entered(position, place, StepEntry::default());
                 }
             }
-            Move::Again => {
+            FlowMove::Requeue => {
                 if self.state.deferral().is_none() {
                     self.send_service_text(ServiceText::Again);
                 }
@@ -243,7 +245,6 @@ impl<'a> DecisionBuilder<'a> {
         }
     }
 
-    /// Ends the current step with this result.
     pub(super) fn end_step(&mut self, result: &str) {
         self.remove_bot();
         let asks =
@@ -253,39 +254,40 @@ impl<'a> DecisionBuilder<'a> {
 
     /// Enters the next step whose condition holds. After the last step, the chat closes and the session
     /// continues as in the built-in flow.
-    fn advance(&mut self) {
+    fn advance_flow(&mut self) {
         let Some(position) = self.state.flow_position(self.rules) else { return self.start_after_chat(None) };
         let flow = position.flow;
         let is_online = self.state.phase == Phase::Online;
-        let next = match position.place {
-            place if !is_online && !place.is_some_and(|place| flow.is_after(place)) => {
+        let next = match position.step_index {
+            place if !is_online && !place.is_some_and(|place| flow.is_after_chat(place)) => {
                 return self.start_after_chat(Some(position));
             }
             None => {
-                self.greet(position);
+                self.send_greeting(position);
                 Some(0)
             }
             Some(place) => {
-                let own = self.state.flow.as_ref().filter(|at| !at.begun).and_then(|at| at.own.as_ref());
+                let own =
+                    self.state.flow.as_ref().filter(|at| !at.begun).and_then(|at| at.custom_step.as_ref());
                 let result = own.map_or("", |own| &own.result);
-                if position.name == answers::NAME && result != answers::SOLVED {
+                if position.name == answers::FLOW_NAME && result != answers::SOLVED_RESULT {
                     return self.leave_answer_bot();
                 }
                 match (flow.is_unanswered(place, result), is_online) {
-                    (true, true) => return self.hand_over(position, place),
-                    (true, false) => flow.after_branches(place),
-                    (false, _) => flow.after(place, result),
+                    (true, true) => return self.hand_over_question(position, place),
+                    (true, false) => flow.merge_step(place),
+                    (false, _) => flow.next_step(place, result),
                 }
             }
         };
-        self.enter_from(position, next);
+        self.enter_first_matching_step(position, next);
     }
 
     /// Sends the service's greeting before the first step. The greeting is skipped if the first step is a
     /// queue and the service is closed. That step is about to tell the customer that the service is closed.
-    fn greet(&mut self, FlowPosition { flow, .. }: FlowPosition<'_>) {
+    fn send_greeting(&mut self, FlowPosition { flow, .. }: FlowPosition<'_>) {
         let queues_at_once = flow.steps.first().is_some_and(|step| matches!(step.verb, StepAction::Queue(_)));
-        let is_closed = queues_at_once && !self.state.world(self.rules).open;
+        let is_closed = queues_at_once && !self.state.flow_environment(self.rules).is_service_open;
         if !is_closed && self.state.flow_party().is_none() {
             self.send_service_text(ServiceText::Greeting);
         }
@@ -305,38 +307,38 @@ impl<'a> DecisionBuilder<'a> {
         // the first step.
         let is_new = self.state.flow.is_none() && self.state.channel().is_some();
         let step = step.or(is_new.then_some(0));
-        let Some(place) = step.filter(|place| !flow.is_after(*place)) else { return false };
+        let Some(place) = step.filter(|place| !flow.is_after_chat(*place)) else { return false };
         if !is_new {
             self.end_step(result);
         }
-        self.enter_from(FlowPosition { name, flow, place: None }, Some(place));
+        self.enter_first_matching_step(FlowPosition { name, flow, step_index: None }, Some(place));
         true
     }
 
-    /// Starting at `next`, enters the first step whose condition holds.
-    fn enter_from(&mut self, position: FlowPosition<'a>, next: Option<usize>) {
-        match self.first_that_holds(position.flow, next) {
+    fn enter_first_matching_step(&mut self, position: FlowPosition<'a>, next: Option<usize>) {
+        match self.first_matching_step(position.flow, next) {
             Some(place) => self.enter_step(position, place),
             None if self.state.phase == Phase::Online => {
                 self.system(Audience::All, EventKind::Closed { why: CloseReason::Flow, verdict: None });
             }
-            None => self.continue_after_chat(position),
+            None => self.enter_next_after_chat(position),
         }
     }
 
     /// Starting at `next`, finds the first step whose condition holds. While the chat is open, the steps that
     /// run after the chat are excluded.
-    fn first_that_holds(&mut self, flow: &Flow, next: Option<usize>) -> Option<usize> {
+    fn first_matching_step(&mut self, flow: &Flow, next: Option<usize>) -> Option<usize> {
         let is_online = self.state.phase == Phase::Online;
-        let mut places = (next?..flow.steps.len()).take_while(|place| !is_online || !flow.is_after(*place));
+        let mut places =
+            (next?..flow.steps.len()).take_while(|place| !is_online || !flow.is_after_chat(*place));
         places.find(|place| self.holds(&flow.steps[*place]))
     }
 
-    fn push_entered(&mut self, position: FlowPosition<'_>, place: usize, entered: Entered) {
-        let entered = Entered { flow: position.name.to_owned(), ..entered };
+    fn push_entered(&mut self, position: FlowPosition<'_>, place: usize, entered: StepEntry) {
+        let entered = StepEntry { flow: position.name.to_owned(), ..entered };
         let step = &position.flow.steps[place];
         let audience = step_audience(matches!(step.verb, StepAction::Ask(_)));
-        self.at_step_for(audience, step.name.clone(), StepState::Entered(Box::new(entered)));
+        self.at_step_for(audience, step.name.clone(), StepState::CustomEntered(Box::new(entered)));
     }
 }
 
@@ -351,8 +353,8 @@ impl Session {
         rules.service.answer_bot
             && self.phase == Phase::Online
             && self.deferral().is_none()
-            && self.paused().is_none()
-            && !self.is_with_agents()
+            && self.paused_parking().is_none()
+            && !self.has_or_awaits_agent()
     }
 }
 
@@ -360,7 +362,8 @@ impl DecisionBuilder<'_> {
     /// Continues at the queue of the built-in flow, or at its first step, which applies the opening hours.
     fn leave_answer_bot(&mut self) {
         self.remove_bot();
-        let step = if self.rules.open || self.state.is_with_agents() { "queue" } else { "greet" };
-        self.at_step_for(Audience::Staff, step.to_owned(), StepState::Begun);
+        let step =
+            if self.rules.is_service_open || self.state.has_or_awaits_agent() { "queue" } else { "greet" };
+        self.at_step_for(Audience::Staff, step.to_owned(), StepState::BuiltInEntered);
     }
 }

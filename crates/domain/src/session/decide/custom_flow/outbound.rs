@@ -8,42 +8,48 @@ use holdfast_base::types::{Audience, PartyId, Seq, Time};
 use holdfast_config::center::Center;
 use holdfast_config::center::flow::steps::StepAction;
 
-use crate::session::decide::messages::may_write;
-use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
+use crate::session::decide::messages::may_write_key;
+use crate::session::decide::{Caller, DecisionBuilder, Privilege, validate};
 use crate::session::event::{Actor, AfterLeave, EventKind, LeaveReason, Notice, OfferEnd};
 use crate::session::input::BotAct;
-use crate::session::outbound::{BOT_ACTS, BOT_TURNS};
+use crate::session::outbound::{ACTS_PER_TURN_MAX, UNANSWERED_TURNS_MAX};
 use crate::session::{DecisionContext, OutboundId, Rejection, Session};
 
-/// The result of a step whose bot did not respond.
-const FAILED: &str = "failed";
+const BOT_FAILED_RESULT: &str = "failed";
 
 impl Session {
     /// The bot's deadline: immediately if it is no longer configured or has too many unanswered turns.
-    pub(crate) fn bot_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
-        let bot = self.flow.as_ref().filter(|at| at.begun)?.own.as_ref()?.bot.as_ref()?;
-        let known = rules.center.bot(&bot.name, rules.service).filter(|_| bot.turns.len() <= BOT_TURNS);
+    pub(crate) fn bot_deadline(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+        let bot = self.flow.as_ref().filter(|at| at.begun)?.custom_step.as_ref()?.bot.as_ref()?;
+        let known = rules
+            .center
+            .bot(&bot.name, rules.service)
+            .filter(|_| bot.pending_turns.len() <= UNANSWERED_TURNS_MAX);
         match known {
-            Some(_) if self.is_bot_held() => None,
-            Some(known) => (!bot.turns.is_empty()).then(|| bot.since.plus(known.answer_within)),
+            Some(_) if self.is_bot_awaiting_action() => None,
+            Some(known) => {
+                (!bot.pending_turns.is_empty()).then(|| bot.turn_started_at.plus(known.answer_within))
+            }
             None => Some(self.last_at),
         }
     }
 
     /// Whether a bot's response is acceptable.
     pub fn check_turn(&self, acts: &[BotAct], done: Option<&str>, center: &Center) -> Result<(), Rejection> {
-        if acts.len() > BOT_ACTS {
-            return Err(Rejection::TooLarge { field: "acts", limit: BOT_ACTS as u64 });
+        if acts.len() > ACTS_PER_TURN_MAX {
+            return Err(Rejection::TooLarge { field: "acts", limit: ACTS_PER_TURN_MAX as u64 });
         }
         for act in acts {
             match act {
-                BotAct::Say(text) => validate::text("say", text)?,
-                BotAct::Show(text, rich) => validate::text("say", text).and_then(|()| rich.check())?,
-                BotAct::Set(set) if set.keys().all(|key| may_write(Rank::Program, key)) => {
-                    validate::data(&self.data, set, &[])?;
+                BotAct::SendText(text) => validate::check_text("say", text)?,
+                BotAct::SendContent(text, rich) => {
+                    validate::check_text("say", text).and_then(|()| rich.check())?
                 }
-                BotAct::Set(_) => return Err(Rejection::WrongNamespace),
-                BotAct::Tags(change) => self.check_tags(change, center)?,
+                BotAct::SetUserdata(set) if set.keys().all(|key| may_write_key(Privilege::Program, key)) => {
+                    validate::check_userdata(&self.data, set, &[])?;
+                }
+                BotAct::SetUserdata(_) => return Err(Rejection::WrongNamespace),
+                BotAct::ChangeTags(change) => self.check_tags(change, center)?,
                 BotAct::Propose(_) if done.is_some() => {
                     return Err(Rejection::Malformed {
                         field: "done",
@@ -53,32 +59,31 @@ impl Session {
                 BotAct::Propose(_) => {}
             }
         }
-        done.map_or(Ok(()), |done| validate::name("done", done, limits::NICK_CHARS))
+        done.map_or(Ok(()), |done| validate::check_name("done", done, limits::NICK_CHARS))
     }
 
     /// Why the clock is about to fail the bot, unless the failure of the request itself reports that.
     /// `deferred` is the turn that the bot accepted with status 202.
-    pub fn bot_overdue(
+    pub fn bot_failure_reason(
         &self,
         deferred: Option<OutboundId>,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<&'static str> {
-        self.bot_due(rules).filter(|due| *due <= now)?;
-        let bot = self.flow.as_ref()?.own.as_ref()?.bot.as_ref()?;
+        self.bot_deadline(rules).filter(|due| *due <= now)?;
+        let bot = self.flow.as_ref()?.custom_step.as_ref()?.bot.as_ref()?;
         if rules.center.bot(&bot.name, rules.service).is_none() {
             return Some("the bot is no longer configured");
         }
-        if bot.turns.len() > BOT_TURNS {
+        if bot.pending_turns.len() > UNANSWERED_TURNS_MAX {
             return Some("too many messages are waiting for the bot");
         }
-        let is_deferred = deferred == Some(OutboundId::Turn(bot.party, *bot.turns.front()?));
+        let is_deferred = deferred == Some(OutboundId::Turn(bot.party, *bot.pending_turns.front()?));
         is_deferred.then_some("the bot accepted the turn with 202 but did not respond in time")
     }
 
-    /// The party of the current step's bot.
-    pub(crate) fn flow_bot(&self) -> Option<PartyId> {
-        Some(self.flow.as_ref()?.own.as_ref()?.bot.as_ref()?.party)
+    pub(crate) fn flow_bot_party(&self) -> Option<PartyId> {
+        Some(self.flow.as_ref()?.custom_step.as_ref()?.bot.as_ref()?.party)
     }
 }
 
@@ -91,13 +96,13 @@ impl DecisionBuilder<'_> {
         result: &str,
         keep: &BTreeMap<String, String>,
     ) -> Result<(), Rejection> {
-        if caller.rank != Rank::Program {
+        if caller.rank != Privilege::Program {
             return Err(Rejection::NotAllowed);
         }
         let at = self.state.flow.as_ref().filter(|at| at.begun);
-        let own = at.and_then(|at| at.own.as_ref());
-        if own.is_some_and(|own| own.seq == seq && !own.request.is_empty()) {
-            self.keep(keep.clone());
+        let own = at.and_then(|at| at.custom_step.as_ref());
+        if own.is_some_and(|own| own.entered_seq == seq && !own.outbound_request.is_empty()) {
+            self.store_userdata(keep.clone());
             self.end_step(result);
         }
         Ok(())
@@ -112,18 +117,18 @@ impl DecisionBuilder<'_> {
         acts: &[BotAct],
         done: Option<&str>,
     ) -> Result<(), Rejection> {
-        if caller.rank != Rank::Program {
+        if caller.rank != Privilege::Program {
             return Err(Rejection::NotAllowed);
         }
-        let own = self.state.flow.as_ref().filter(|at| at.begun).and_then(|at| at.own.as_ref());
-        let bot = own.and_then(|own| own.bot.as_ref()).filter(|_| !self.state.is_bot_held());
-        if !bot.is_some_and(|bot| bot.party == party && bot.turns.front() == Some(&seq)) {
+        let own = self.state.flow.as_ref().filter(|at| at.begun).and_then(|at| at.custom_step.as_ref());
+        let bot = own.and_then(|own| own.bot.as_ref()).filter(|_| !self.state.is_bot_awaiting_action());
+        if !bot.is_some_and(|bot| bot.party == party && bot.pending_turns.front() == Some(&seq)) {
             return Ok(());
         }
         let checked = self.state.check_turn(acts, done, self.rules.center);
         // If the node fetched the response itself, nobody would receive a rejection, and the customer would
         // wait in vain.
-        if done == Some(FAILED) || (checked.is_err() && caller.by == Actor::System) {
+        if done == Some(BOT_FAILED_RESULT) || (checked.is_err() && caller.by == Actor::System) {
             self.fail_bot();
             return Ok(());
         }
@@ -134,14 +139,14 @@ impl DecisionBuilder<'_> {
         let mut proposal = None;
         for act in acts {
             match act {
-                BotAct::Say(text) => self.push(by.clone(), Audience::All, EventKind::message(text)),
-                BotAct::Show(text, rich) => {
+                BotAct::SendText(text) => self.push(by.clone(), Audience::All, EventKind::message(text)),
+                BotAct::SendContent(text, rich) => {
                     let what =
                         EventKind::Message { text: text.clone(), rich: Some(rich.clone()), meta: None };
                     self.push(by.clone(), Audience::All, what);
                 }
-                BotAct::Set(set) => self.keep(set.clone()),
-                BotAct::Tags(change) => self.tag_automatically(by.clone(), change),
+                BotAct::SetUserdata(set) => self.store_userdata(set.clone()),
+                BotAct::ChangeTags(change) => self.tag_automatically(by.clone(), change),
                 BotAct::Propose(asked) => proposal = proposal.or(Some(asked)),
             }
         }
@@ -149,33 +154,32 @@ impl DecisionBuilder<'_> {
             self.propose_action(party, proposal);
         }
         if let Some(done) = done {
-            self.end_bot(done);
+            self.end_bot_step(done);
         }
         Ok(())
     }
 
     pub(crate) fn fail_bot(&mut self) {
-        self.end_bot(FAILED);
+        self.end_bot_step(BOT_FAILED_RESULT);
     }
 
     /// Ends the bot's step. A queued customer stays in the queue without the bot, unless the step has a
     /// branch for the result.
-    pub(in crate::session::decide) fn end_bot(&mut self, result: &str) {
+    pub(in crate::session::decide) fn end_bot_step(&mut self, result: &str) {
         let step = self.state.custom_step(self.rules);
         if step.is_some_and(|step| matches!(step.verb, StepAction::Queue(_)) && !step.on.contains_key(result))
         {
             self.remove_bot();
         } else {
-            self.withdraw(OfferEnd::Withdrawn);
+            self.withdraw_offer(OfferEnd::Withdrawn);
             self.end_step(result);
         }
     }
 
-    /// Removes the flow's bot, if it is present.
     pub(crate) fn remove_bot(&mut self) {
-        let Some(party) = self.state.flow_bot() else { return };
+        let Some(party) = self.state.flow_bot_party() else { return };
         if self.state.find(party).is_some() {
-            let what = EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };
+            let what = EventKind::Left { party, reason: LeaveReason::Requested, then: AfterLeave::Keep };
             self.push(Actor::Party(party), Audience::All, what);
         }
     }

@@ -8,7 +8,7 @@ use holdfast_base::types::routing::Skills;
 use holdfast_config::center::flow::steps::Step;
 use holdfast_config::center::flow::survey;
 use holdfast_config::center::flow::templates::{Budget, Context, TemplateError, is_template};
-use holdfast_config::center::{Label, SKILL_LEVEL_MAX, ServiceText};
+use holdfast_config::center::{SKILL_LEVEL_MAX, ServiceText, TranslatedText};
 
 use crate::session::TemplateFailure;
 use crate::session::decide::DecisionBuilder;
@@ -16,12 +16,11 @@ use crate::session::decide::DecisionBuilder;
 impl DecisionBuilder<'_> {
     pub(super) fn holds(&mut self, step: &Step) -> bool {
         let Some(condition) = &step.condition else { return true };
-        let result = self.context().holds(condition);
+        let result = self.context().evaluate(condition);
         self.or_report(&step.name, result)
     }
 
-    /// Renders a template of the named step.
-    pub(super) fn text_in(&mut self, step: &str, template: &str) -> String {
+    pub(super) fn render_in_step(&mut self, step: &str, template: &str) -> String {
         if !is_template(template) {
             return template.to_owned();
         }
@@ -30,33 +29,33 @@ impl DecisionBuilder<'_> {
     }
 
     /// Renders the `prefer` of the named step, which may also use an unverified contact.
-    pub(super) fn preference_in(&mut self, step: &str, template: &str) -> String {
+    pub(super) fn render_preference(&mut self, step: &str, template: &str) -> String {
         let mut context = self.context();
-        self.state.put_unverified_contact(&mut context, self.rules);
+        self.state.add_unverified_variables(&mut context, self.rules);
         self.or_report(step, context.render(template))
     }
 
     /// Renders a template of the current step.
-    pub(super) fn text(&mut self, template: &str) -> String {
-        self.text_in(&self.step_name(), template)
+    pub(super) fn render(&mut self, template: &str) -> String {
+        self.render_in_step(&self.step_name(), template)
     }
 
     /// Renders the `skills` of the current step. A level that is 0, empty or invalid is not required.
-    pub(in crate::session::decide) fn skill_levels(
+    pub(in crate::session::decide) fn render_skill_levels(
         &mut self,
         templates: &BTreeMap<String, String>,
     ) -> Skills {
         let levels = templates.iter().map(|(skill, template)| {
-            let level = skill_level(skill, self.text(template).trim());
+            let level = skill_level(skill, self.render(template).trim());
             (skill.clone(), self.or_report(&self.step_name(), level))
         });
         levels.filter(|(_, level)| *level > 0).collect()
     }
 
     /// Renders a message of the current step in the customer's language.
-    pub(super) fn message(&mut self, label: &Label) -> String {
+    pub(super) fn render_message(&mut self, label: &TranslatedText) -> String {
         if let Some(which) = survey::text(&self.step_name()) {
-            return self.service_text(which);
+            return self.render_service_text(which);
         }
         let text = self.markdown(label.text([self.state.language()]));
         self.or_report(&self.step_name(), text)
@@ -69,19 +68,19 @@ impl DecisionBuilder<'_> {
 
     /// Sends a text of the service. Returns whether anything was sent.
     pub(in crate::session::decide) fn send_service_text(&mut self, which: ServiceText) -> bool {
-        let text = self.service_text(which);
+        let text = self.render_service_text(which);
         self.send_notice(which, &text);
         !text.is_empty()
     }
 
     /// Renders a text of the service in the customer's language, or the default if it fails or is blank.
-    pub(in crate::session::decide) fn service_text(&mut self, which: ServiceText) -> String {
+    pub(in crate::session::decide) fn render_service_text(&mut self, which: ServiceText) -> String {
         let source = self.rules.service.localized(which, self.state.language());
         let mut text = source.to_owned();
         if ServiceText::is_rendered(source) {
             text = self.markdown(source).unwrap_or_else(|error| {
                 let template = format!("service.{}.{}", self.state.service(), which.key());
-                self.template_failures.push(TemplateFailure { template, error });
+                self.template_failures.push(TemplateFailure { config_path: template, error });
                 String::new()
             });
         }
@@ -109,7 +108,8 @@ impl DecisionBuilder<'_> {
     fn or_report<T: Default>(&mut self, step: &str, result: Result<T, TemplateError>) -> T {
         result.unwrap_or_else(|error| {
             let flow = self.state.flow_position(self.rules).map_or("", |position| position.name);
-            self.template_failures.push(TemplateFailure { template: format!("flow.{flow}.{step}"), error });
+            self.template_failures
+                .push(TemplateFailure { config_path: format!("flow.{flow}.{step}"), error });
             T::default()
         })
     }
@@ -118,7 +118,7 @@ impl DecisionBuilder<'_> {
 fn skill_level(skill: &str, text: &str) -> Result<u8, TemplateError> {
     let level = if text.is_empty() { Some(0) } else { text.parse().ok() };
     level.filter(|level| *level <= SKILL_LEVEL_MAX).ok_or_else(|| {
-        TemplateError::Limit(format!(
+        TemplateError::LimitExceeded(format!(
             "the level of skill `{skill}` must be a number from 0 to {SKILL_LEVEL_MAX}"
         ))
     })
@@ -126,7 +126,10 @@ fn skill_level(skill: &str, text: &str) -> Result<u8, TemplateError> {
 
 fn sendable(text: String) -> Result<String, TemplateError> {
     if text.len() > limits::TEXT_BYTES {
-        return Err(TemplateError::Limit(format!("a message of more than {} bytes", limits::TEXT_BYTES)));
+        return Err(TemplateError::LimitExceeded(format!(
+            "a message of more than {} bytes",
+            limits::TEXT_BYTES
+        )));
     }
     Ok(text)
 }

@@ -1,20 +1,20 @@
 //! A transfer to a flow step, such as a bot, and the customer's return to the agent afterwards.
 
-use holdfast_base::types::routing::Preference;
+use holdfast_base::types::routing::AgentPreference;
 use holdfast_base::types::{Audience, PartyId};
 
 use super::FlowPosition;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{ConcludeReason, EventKind, OfferEnd, Target};
-use crate::session::{Rejection, Session, Work};
+use crate::session::{AcceptedOffer, Rejection, Session};
 
 /// How long the next wait is reserved for the agent who transferred the customer, in milliseconds.
-const RETURN_FOR: u64 = 120_000;
+const RETURN_PREFERENCE_MS: u64 = 120_000;
 
 impl Session {
     /// The preference for the agent to whom the customer returns from a step.
-    pub(in crate::session::decide) fn return_preference(&self) -> Option<Preference> {
-        self.pull.return_to.clone().map(|agent| Preference { agent, duration: RETURN_FOR })
+    pub(in crate::session::decide) fn return_preference(&self) -> Option<AgentPreference> {
+        self.pull.return_to.clone().map(|agent| AgentPreference { agent, duration_ms: RETURN_PREFERENCE_MS })
     }
 }
 
@@ -27,20 +27,20 @@ impl<'a> DecisionBuilder<'a> {
         returns: bool,
     ) -> Result<(), Rejection> {
         self.assignment_for(caller)?;
-        let (position, place) = self.find_target_step(step).ok_or(Rejection::NoTarget)?;
+        let (position, place) = self.find_target_step(step).ok_or(Rejection::UnknownTarget)?;
         if !self.state.has_customer() {
             return Err(Rejection::NoParty);
         }
-        let by = caller.by_name();
-        let target = Target::Step { step: step.to_owned(), returns };
+        let by = caller.named_actor();
+        let target = Target::Step { step: step.to_owned(), returns_to_agent: returns };
         self.push(by.clone(), Audience::Staff, EventKind::Transferred(target));
-        self.withdraw(OfferEnd::Withdrawn);
+        self.withdraw_offer(OfferEnd::Withdrawn);
         self.end_consults();
-        if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
+        if let Some(AcceptedOffer { reservation, agent }) = self.state.line.work.clone() {
             let why = ConcludeReason::Transferred;
             self.push(by, Audience::Staff, EventKind::Concluded { reservation, agent, why });
         }
-        let serving = self.state.present.iter().filter(|here| here.serves());
+        let serving = self.state.present.iter().filter(|here| here.is_serving());
         let serving: Vec<PartyId> = serving.map(|here| here.party.id).collect();
         serving.into_iter().for_each(|party| self.leave_transferred(party));
         if self.state.custom_step(self.rules).is_some() {
@@ -54,6 +54,6 @@ impl<'a> DecisionBuilder<'a> {
     fn find_target_step(&self, step: &str) -> Option<(FlowPosition<'a>, usize)> {
         let (name, flow) = self.rules.center.flows.get_key_value(self.rules.service.flow.as_ref()?)?;
         let place = flow.find(step).filter(|place| flow.steps[*place].title.is_some())?;
-        Some((FlowPosition { name, flow, place: Some(place) }, place))
+        Some((FlowPosition { name, flow, step_index: Some(place) }, place))
     }
 }

@@ -5,33 +5,34 @@ use std::collections::BTreeMap;
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
 
-use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{
     Actor, AfterLeave, EventKind, FollowUpResolved, InboxReason, LeaveReason, Notice, Pull, Target,
     UnparkReason,
 };
 use crate::session::input::{Act, ActRequest};
-use crate::session::{Decision, Phase, Presence, Rejection, SPAM, Session};
+use crate::session::{Decision, Phase, Presence, Rejection, SPAM_KEY, Session};
 
 /// The disposition of spam. A service need not list it.
-const SPAM_CODE: &str = "spam";
+const SPAM_DISPOSITION: &str = "spam";
 
 impl Session {
     /// Rejects a reply whose sender has not seen a failed write, which it may report as done. A guarded one is
     /// also rejected over a colleague's reply.
-    pub(in crate::session::decide) fn check_collision(
+    pub(in crate::session::decide) fn check_reply_collision(
         &self,
         caller: &Caller<'_>,
         request: &ActRequest,
     ) -> Result<(), Rejection> {
-        let (act, after) = (&request.act, request.after);
-        let is_guarded = matches!(act, Act::Reply { is_unguarded: false, .. } | Act::GuardedNotice { .. });
-        if is_guarded && caller.rank == Rank::Customer {
+        let (act, after) = (&request.act, request.known_seq);
+        let is_guarded =
+            matches!(act, Act::Reply { ignores_collision: false, .. } | Act::GuardedNotice { .. });
+        if is_guarded && caller.rank == Privilege::Customer {
             return Err(Rejection::NotAllowed);
         }
         let is_reply = matches!(act, Act::Reply { .. })
             || matches!(act, Act::Send { audience, .. } if self.reaches_customer(*audience));
-        let is_agent = matches!(caller.rank, Rank::Agent | Rank::Supervisor);
+        let is_agent = matches!(caller.rank, Privilege::Agent | Privilege::Supervisor);
         let failure = self.actions.as_ref().and_then(|actions| actions.last_failure);
         if after.is_some() && failure > after && (is_guarded || is_reply && is_agent) {
             return Err(Rejection::UnreadMessages);
@@ -43,15 +44,15 @@ impl Session {
             return Err(Rejection::Malformed { field: "after", wants: "is required with `unless_answered`" });
         }
         let state = &self.inbox;
-        let is_own = caller.agent.is_some() && caller.agent == state.replier.as_ref();
-        let latest = if is_own { state.other_reply } else { state.reply };
+        let is_own = caller.agent.is_some() && caller.agent == state.last_replier.as_ref();
+        let latest = if is_own { state.last_other_reply } else { state.reply };
         if latest > after { Err(Rejection::AlreadyAnswered) } else { Ok(()) }
     }
 }
 
 impl<'a> Caller<'a> {
     /// The agent who must join for this act, because the customer sees it and needs its author's name.
-    pub(in crate::session::decide) fn joining_for(&self, act: &Act) -> Option<&'a AgentId> {
+    pub(in crate::session::decide) fn agent_to_join_for(&self, act: &Act) -> Option<&'a AgentId> {
         let is_reply = matches!(
             act,
             Act::Reply { .. }
@@ -62,8 +63,9 @@ impl<'a> Caller<'a> {
                     audience: Audience::All | Audience::Only(_),
                 }
         );
-        self.agent
-            .filter(|_| self.is_inbox_member && self.here.is_none() && is_reply && !act.has_only_steps())
+        self.agent.filter(|_| {
+            self.is_inbox_member && self.here.is_none() && is_reply && !act.is_contentless_reply()
+        })
     }
 }
 
@@ -74,13 +76,13 @@ impl DecisionBuilder<'_> {
         agent: &AgentId,
         request: &ActRequest,
     ) -> Result<Decision, Rejection> {
-        if self.state.present.len() >= limits::PARTIES {
+        if self.state.present.len() >= limits::PARTIES_MAX {
             let earliest = self.state.present.iter().find(|here| here.party.agent.is_some());
-            let full = Rejection::TooLarge { field: "parties", limit: limits::PARTIES as u64 };
+            let full = Rejection::TooLarge { field: "parties", limit: limits::PARTIES_MAX as u64 };
             let party = earliest.ok_or(full)?.party.id;
-            self.party_event(
+            self.push_party_event(
                 party,
-                EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep },
+                EventKind::Left { party, reason: LeaveReason::Requested, then: AfterLeave::Keep },
             );
         }
         self.join_as_staff(agent, Audience::All);
@@ -90,56 +92,54 @@ impl DecisionBuilder<'_> {
         let mut reply =
             self.state.dispatch(&caller, request, &Presence::default(), None, self.rules, self.now)?;
         if let Some(message) = reply.drafts.first_mut() {
-            message.id = Some(request.id.clone());
+            message.request_id = Some(request.id.clone());
         }
         self.drafts.append(&mut reply.drafts);
         Ok(Decision { drafts: self.drafts, ..reply })
     }
 
-    /// Decides a pull in the inbox.
-    pub(in crate::session::decide) fn take(
+    pub(in crate::session::decide) fn pull_in_inbox(
         &mut self,
         caller: &Caller<'_>,
         pull: &Pull,
     ) -> Result<(), Rejection> {
         let agent = caller.agent.filter(|_| caller.is_inbox_member).ok_or(Rejection::NotAllowed)?;
-        if pull.reservation.is_some() || pull.to.is_some() {
+        if pull.reservation.is_some() || pull.transfer_to.is_some() {
             // It entered the inbox while capacity was reserved, which only a rejection releases.
             return Err(Rejection::NoOffer);
         }
-        if self.state.completion().is_some_and(|completion| completion.by == caller.by_name()) {
+        if self.state.completion().is_some_and(|completion| completion.by == caller.named_actor()) {
             // It keeps the assignee.
             return self.undo_completion(caller);
         }
-        self.cancel_completion(caller.by_name());
+        self.cancel_completion(caller.named_actor());
         let current = self.state.inbox_assignee();
-        if current.is_some() && current != Some(agent) && current != pull.from.as_ref() {
+        if current.is_some() && current != Some(agent) && current != pull.expected_agent.as_ref() {
             return Err(Rejection::AlreadyAssigned);
         }
         if current != Some(agent) || self.state.is_parked() {
-            self.unpark(&caller.by_name(), UnparkReason::Pull);
-            self.assign_in_inbox(caller.by_name(), Some(agent.clone()), InboxReason::Assigned);
+            self.unpark(&caller.named_actor(), UnparkReason::Pull);
+            self.assign_in_inbox(caller.named_actor(), Some(agent.clone()), InboxReason::Assigned);
         }
         Ok(())
     }
 
-    /// Decides a transfer to an agent or a queue in the inbox.
-    pub(in crate::session::decide) fn reassign(
+    pub(in crate::session::decide) fn transfer_in_inbox(
         &mut self,
         caller: &Caller<'_>,
         target: &Target,
     ) -> Result<(), Rejection> {
-        self.push(caller.by_name(), Audience::Staff, EventKind::Transferred(target.clone()));
+        self.push(caller.named_actor(), Audience::Staff, EventKind::Transferred(target.clone()));
         let assignee = if let Target::Agent(agent) = target {
             self.require_team_member(agent)?;
             Some(agent.clone())
         } else {
             let (queue, priority) = self.destination(target)?;
             let queued = EventKind::Queued { queue, priority, since: self.now, requirements: None };
-            self.push(caller.by_name(), Audience::Staff, queued);
+            self.push(caller.named_actor(), Audience::Staff, queued);
             None
         };
-        self.assign_in_inbox(caller.by_name(), assignee, InboxReason::Assigned);
+        self.assign_in_inbox(caller.named_actor(), assignee, InboxReason::Assigned);
         Ok(())
     }
 
@@ -154,8 +154,8 @@ impl DecisionBuilder<'_> {
             return Err(Rejection::NotAllowed);
         }
         let is_free = self.state.inbox().is_some_and(|inbox| {
-            inbox.open.is_some()
-                && inbox.assigned.seq <= listed
+            inbox.open_since.is_some()
+                && inbox.last_assignment.seq <= listed
                 && (inbox.assignee.is_none() || inbox.wait.is_some())
         });
         if !is_free || self.state.completion().is_some() {
@@ -170,7 +170,7 @@ impl DecisionBuilder<'_> {
         if self.rules.center.is_team_member(agent, self.state.unit()) {
             Ok(())
         } else {
-            Err(Rejection::NoTarget)
+            Err(Rejection::UnknownTarget)
         }
     }
 
@@ -183,7 +183,8 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn dismiss(
         &mut self,
         caller: &Caller<'_>,
-        (disposition, note): (Option<&str>, Option<&str>),
+        disposition: Option<&str>,
+        note: Option<&str>,
         is_spam: bool,
     ) -> Result<(), Rejection> {
         self.assignment_for(caller)?;
@@ -191,15 +192,15 @@ impl DecisionBuilder<'_> {
             self.mark_spam(caller.by.clone(), caller.staff_audience());
         }
         self.conclude(caller, disposition, note)?;
-        self.drop_follow_up(caller.by_name(), None);
+        self.drop_follow_up(caller.named_actor(), None);
         Ok(())
     }
 
     pub(super) fn mark_spam(&mut self, by: Actor, audience: Audience) {
-        let code = self.disposition_code(SPAM_CODE).unwrap_or_else(|_| SPAM_CODE.to_owned());
+        let code = self.disposition_code(SPAM_DISPOSITION).unwrap_or_else(|_| SPAM_DISPOSITION.to_owned());
         self.push(by, audience, EventKind::Disposition { code });
-        let set = BTreeMap::from([(SPAM.to_owned(), "true".to_owned())]);
-        self.system(Audience::Staff, EventKind::Data { set, removed: Vec::new() });
+        let set = BTreeMap::from([(SPAM_KEY.to_owned(), "true".to_owned())]);
+        self.system(Audience::Staff, EventKind::UserdataChanged { set, removed: Vec::new() });
     }
 
     /// Resolves the follow-up that the close has caused, as dismissed or as moved to another thread.

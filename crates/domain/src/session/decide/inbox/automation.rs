@@ -13,41 +13,39 @@ use crate::session::event::{
     Actor, CloseReason, EventKind, InboxReason, OnDue, Parked, RuleApplied, TagChange, TagScope, Target,
     UnparkReason,
 };
-use crate::session::state::inbox::MENTIONS_MAX;
+use crate::session::state::inbox::UNSEEN_MENTIONS_MAX;
 use crate::session::{Decision, DecisionContext, Draft, Phase, Session, TemplateFailure};
 
 /// No further rule starts once the rules of a decision have this many events.
-const EVENTS_MAX: usize = 64;
-/// The events that are set aside for each effect in the inbox.
-const EVENTS_PER_EFFECT: usize = 3;
+const RULE_EVENTS_MAX: usize = 64;
+const RESERVED_EVENTS_PER_EFFECT: usize = 3;
 /// The disposition of a dismissed conversation. A service need not list it.
-const DISMISSED: &str = "rule";
+const DISMISSED_DISPOSITION: &str = "rule";
 
 /// What the rules of one decision share.
 #[derive(Default)]
-struct Allowance {
+struct RuleBudget {
     budget: Budget,
     events: usize,
     is_exceeded: bool,
 }
 
-/// A rule that has matched.
-struct Run<'a> {
+struct MatchedRule<'a> {
     rule: &'a Rule,
     report: RuleApplied,
     /// The position of the report among the drafts, once the rule has done something.
-    position: Option<usize>,
+    report_index: Option<usize>,
 }
 
-impl<'a> Run<'a> {
+impl<'a> MatchedRule<'a> {
     fn new(name: &str, rule: &'a Rule) -> Self {
         let title = rule.title.as_deref().unwrap_or(name).to_owned();
         let report = RuleApplied { rule: name.to_owned(), title, ..RuleApplied::default() };
-        Self { rule, report, position: None }
+        Self { rule, report, report_index: None }
     }
 
     fn skip(&mut self, effect: &str) {
-        self.report.skipped.push(effect.to_owned());
+        self.report.skipped_effects.push(effect.to_owned());
     }
 }
 
@@ -67,10 +65,10 @@ impl Session {
     ) -> Decision {
         let may_match = |position: usize| {
             let (_, rule) = &rules.center.rules.all()[position];
-            !rule.disabled && self.fits_rule(rule)
+            !rule.disabled && self.meets_basic_conditions(rule)
         };
-        let has_match =
-            rules.has_rules() && self.triggered(&decision.drafts, true, rules).into_iter().any(may_match);
+        let has_match = rules.has_rules()
+            && self.triggered_rules(&decision.drafts, true, rules).into_iter().any(may_match);
         if !has_match && self.detect_language(&decision.drafts, rules).is_none() {
             return decision;
         }
@@ -82,10 +80,10 @@ impl Session {
     }
 
     /// The candidates for the messages among these drafts, or for their other triggers, in order.
-    fn triggered(&self, drafts: &[Draft], by_message: bool, rules: &DecisionContext<'_>) -> Vec<usize> {
+    fn triggered_rules(&self, drafts: &[Draft], by_message: bool, rules: &DecisionContext<'_>) -> Vec<usize> {
         let mut positions = Vec::new();
         for Draft { by, audience, what, .. } in drafts {
-            if let Some(trigger) = self.trigger_of(by, *audience, what)
+            if let Some(trigger) = self.event_trigger(by, *audience, what)
                 && (trigger == Trigger::Message) == by_message
             {
                 positions.extend(self.candidate_rules(rules.center, trigger, what));
@@ -103,15 +101,15 @@ impl<'a> DecisionBuilder<'a> {
         if !self.rules.has_rules() {
             return self.settle();
         }
-        let mut allowance = Allowance::default();
+        let mut allowance = RuleBudget::default();
         let mut runs = Vec::new();
         let was_before_flow = self.state.is_before_flow();
         for position in self.message_rules() {
             runs.extend(self.start_rule(position, &mut allowance));
         }
         self.settle();
-        let later = self.state.triggered(&self.drafts, false, self.rules);
-        self.carry_to_inbox(&mut runs, was_before_flow, &mut allowance.budget);
+        let later = self.state.triggered_rules(&self.drafts, false, self.rules);
+        self.defer_rules_until_inbox(&mut runs, was_before_flow, &mut allowance.budget);
         for run in &mut runs {
             self.act_in_inbox(run, &mut allowance.budget);
         }
@@ -125,7 +123,7 @@ impl<'a> DecisionBuilder<'a> {
         for run in &mut runs {
             if let Some(duration) = run.rule.snooze.filter(|_| self.is_in_inbox() && !self.state.is_parked())
             {
-                self.reported(run, |builder, _| builder.snooze_by_rule(duration));
+                self.with_rule_report(run, |builder, _| builder.snooze_by_rule(duration));
             }
         }
         if !runs.is_empty() {
@@ -138,13 +136,13 @@ impl<'a> DecisionBuilder<'a> {
     fn message_rules(&mut self) -> Vec<usize> {
         let rules: &'a DecisionContext<'a> = self.rules;
         let all = rules.center.rules.all();
-        let mut positions = self.state.triggered(&self.drafts, true, rules);
+        let mut positions = self.state.triggered_rules(&self.drafts, true, rules);
         if !self.state.is_before_flow() {
             return positions;
         }
         let Some(first) = rules.first_contact_rule(self.state.service()) else { return positions };
         let deferred = self.state.inbox.deferred_rules.clone();
-        if self.state.contact_deadline(rules).is_none() {
+        if self.state.contact_wait_deadline(rules).is_none() {
             positions.extend((first..all.len()).filter(|it| deferred.contains(&all[*it].0)));
             positions.sort_unstable();
             positions.dedup();
@@ -153,7 +151,7 @@ impl<'a> DecisionBuilder<'a> {
         for position in positions.extract_if(.., |position| *position >= first) {
             let (name, rule) = &all[position];
             if !deferred.contains(name) && !rule.disabled && rule.covers(self.state.service()) {
-                let report = RuleApplied { is_deferred: true, ..Run::new(name, rule).report };
+                let report = RuleApplied { is_deferred: true, ..MatchedRule::new(name, rule).report };
                 self.system(Audience::Nobody, EventKind::RuleApplied(Box::new(report)));
             }
         }
@@ -162,11 +160,17 @@ impl<'a> DecisionBuilder<'a> {
 
     /// A new conversation's flow may first wait for the contact directory, and so enter the inbox with a later
     /// decision. Remembers the rules of its message until then, and adds them to `runs` at that point.
-    fn carry_to_inbox(&mut self, runs: &mut Vec<Run<'a>>, was_before_flow: bool, budget: &mut Budget) {
+    fn defer_rules_until_inbox(
+        &mut self,
+        runs: &mut Vec<MatchedRule<'a>>,
+        was_before_flow: bool,
+        budget: &mut Budget,
+    ) {
         let rules: &'a DecisionContext<'a> = self.rules;
         let deferred = self.state.inbox.deferred_rules.clone();
-        let enters =
-            |it: &Draft| self.state.trigger_of(&it.by, it.audience, &it.what) == Some(Trigger::Entered);
+        let enters = |it: &Draft| {
+            self.state.event_trigger(&it.by, it.audience, &it.what) == Some(Trigger::EnteredInbox)
+        };
         if !deferred.is_empty() && self.drafts.iter().any(enters) {
             let all = rules.center.rules.all();
             let first = rules.first_contact_rule(self.state.service()).unwrap_or(all.len());
@@ -177,16 +181,17 @@ impl<'a> DecisionBuilder<'a> {
                 let mut matches =
                     || !was_before_flow && self.state.matches_rule(rule, rules, self.now, budget) == Ok(true);
                 if is_due && !rule.disabled && (position < first || matches()) {
-                    runs.push(Run::new(name, rule));
+                    runs.push(MatchedRule::new(name, rule));
                 }
             }
             runs.sort_by_cached_key(|run| all.iter().position(|(name, _)| *name == run.report.rule));
         } else if !runs.is_empty()
             && self.state.is_bound_for_inbox(rules)
-            && self.state.contact_deadline(rules).is_some()
+            && self.state.contact_wait_deadline(rules).is_some()
         {
-            let is_new =
-                |run: &&Run<'a>| run.rule.inbox_effects() > 0 && !deferred.contains(&run.report.rule);
+            let is_new = |run: &&MatchedRule<'a>| {
+                run.rule.inbox_effect_count() > 0 && !deferred.contains(&run.report.rule)
+            };
             for run in runs.iter().filter(is_new) {
                 let report = RuleApplied { is_deferred: true, ..run.report.clone() };
                 self.system(Audience::Nobody, EventKind::RuleApplied(Box::new(report)));
@@ -195,7 +200,7 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     /// Evaluates a candidate, and sets its tags and userdata if it matches.
-    fn start_rule(&mut self, position: usize, allowance: &mut Allowance) -> Option<Run<'a>> {
+    fn start_rule(&mut self, position: usize, allowance: &mut RuleBudget) -> Option<MatchedRule<'a>> {
         let rules: &'a DecisionContext<'a> = self.rules;
         let (name, rule) = &rules.center.rules.all()[position];
         if rule.disabled || allowance.is_exceeded || self.state.phase != Phase::Online {
@@ -203,35 +208,42 @@ impl<'a> DecisionBuilder<'a> {
         }
         let matches = self.state.matches_rule(rule, rules, self.now, &mut allowance.budget);
         self.or_failure(name, matches).filter(|matches| *matches)?;
-        let mut run = Run::new(name, rule);
-        if allowance.events >= EVENTS_MAX {
+        let mut run = MatchedRule::new(name, rule);
+        if allowance.events >= RULE_EVENTS_MAX {
             allowance.is_exceeded = true;
-            let error = TemplateError::Limit(format!("the rules of one decision exceed {EVENTS_MAX} events"));
+            let error = TemplateError::LimitExceeded(format!(
+                "the rules of one decision exceed {RULE_EVENTS_MAX} events"
+            ));
             self.or_failure::<()>(name, Err(error));
-            self.reported(&mut run, |_, run| run.skip("limit"));
+            self.with_rule_report(&mut run, |_, run| run.skip("limit"));
             return None;
         }
         let before = self.drafts.len();
-        run.report.queue = self.queue_by_language(rule);
-        self.reported(&mut run, |builder, run| builder.label(run, &mut allowance.budget));
-        allowance.events += self.drafts.len() - before + EVENTS_PER_EFFECT * rule.inbox_effects();
+        run.report.language_queue = self.queue_by_language(rule);
+        self.with_rule_report(&mut run, |builder, run| builder.label(run, &mut allowance.budget));
+        allowance.events +=
+            self.drafts.len() - before + RESERVED_EVENTS_PER_EFFECT * rule.inbox_effect_count();
         Some(run)
     }
 
     /// Performs effects after the rule's event, which is taken back if they neither change nor skip anything.
-    fn reported(&mut self, run: &mut Run<'a>, effects: impl FnOnce(&mut Self, &mut Run<'a>)) {
-        let position = run.position.unwrap_or(self.drafts.len());
-        if run.position.is_none() {
+    fn with_rule_report(
+        &mut self,
+        run: &mut MatchedRule<'a>,
+        effects: impl FnOnce(&mut Self, &mut MatchedRule<'a>),
+    ) {
+        let position = run.report_index.unwrap_or(self.drafts.len());
+        if run.report_index.is_none() {
             self.system(Audience::Staff, EventKind::RuleApplied(Box::new(run.report.clone())));
         }
         effects(self, run);
-        let is_idle = run.report.skipped.is_empty() && run.report.queue.is_none();
-        if run.position.is_none() && self.drafts.len() == position + 1 && is_idle {
+        let is_idle = run.report.skipped_effects.is_empty() && run.report.language_queue.is_none();
+        if run.report_index.is_none() && self.drafts.len() == position + 1 && is_idle {
             self.drafts.pop();
             let state = self.state.to_mut();
             state.seq = Seq(state.seq.0 - 1);
         } else {
-            run.position = Some(position);
+            run.report_index = Some(position);
             self.drafts[position].what = EventKind::RuleApplied(Box::new(run.report.clone()));
         }
     }
@@ -240,13 +252,13 @@ impl<'a> DecisionBuilder<'a> {
         match result {
             Ok(value) => Some(value),
             Err(error) => {
-                self.template_failures.push(TemplateFailure { template: format!("rule.{rule}"), error });
+                self.template_failures.push(TemplateFailure { config_path: format!("rule.{rule}"), error });
                 None
             }
         }
     }
 
-    fn rule_text(&mut self, run: &Run<'_>, template: &str, budget: &mut Budget) -> Option<String> {
+    fn rule_text(&mut self, run: &MatchedRule<'_>, template: &str, budget: &mut Budget) -> Option<String> {
         if !is_template(template) {
             return Some(template.to_owned());
         }
@@ -254,22 +266,26 @@ impl<'a> DecisionBuilder<'a> {
         self.or_failure(&run.report.rule, text)
     }
 
-    fn label(&mut self, run: &mut Run<'_>, budget: &mut Budget) {
+    fn label(&mut self, run: &mut MatchedRule<'_>, budget: &mut Budget) {
         let rule = run.rule;
-        let add =
-            rule.add_tags.iter().filter(|tag| !self.state.tags.rejected.contains(tag)).cloned().collect();
+        let add = rule
+            .add_tags
+            .iter()
+            .filter(|tag| !self.state.tags.removed_by_staff.contains(tag))
+            .cloned()
+            .collect();
         let change = TagChange { of: TagScope::Conversation, add, remove: rule.remove_tags.clone() };
         self.tag_automatically(Actor::System, &change);
         if !change.add.iter().all(|tag| self.state.tags.names.contains(tag)) {
             run.skip("tags");
         }
         let mut values = BTreeMap::new();
-        let edited = &self.state.inbox.edited_keys;
+        let edited = &self.state.inbox.staff_edited_keys;
         let wanted: Vec<_> = rule.set.iter().filter(|(key, _)| !edited.contains(key)).collect();
         for &(key, template) in &wanted {
             values.extend(self.rule_text(run, template, budget).map(|value| (key.clone(), value)));
         }
-        self.keep(values.clone());
+        self.store_userdata(values.clone());
         let data = &self.state.data;
         let stored = values.iter().filter(|(key, value)| data.get(*key).map_or("", String::as_str) == *value);
         if stored.count() < wanted.len() {
@@ -282,26 +298,26 @@ impl<'a> DecisionBuilder<'a> {
         self.state.inbox().is_some() && self.state.completion().is_none()
     }
 
-    fn act_in_inbox(&mut self, run: &mut Run<'a>, budget: &mut Budget) {
-        if self.is_in_inbox() && run.rule.inbox_effects() > 0 {
-            self.reported(run, |builder, run| {
+    fn act_in_inbox(&mut self, run: &mut MatchedRule<'a>, budget: &mut Budget) {
+        if self.is_in_inbox() && run.rule.inbox_effect_count() > 0 {
+            self.with_rule_report(run, |builder, run| {
                 builder.write_note(run, budget);
-                builder.distribute(run);
+                builder.assign_or_queue(run);
                 builder.reply_by_rule(run, budget);
                 builder.dismiss_by_rule(run);
             });
         }
     }
 
-    fn write_note(&mut self, run: &mut Run<'_>, budget: &mut Budget) {
+    fn write_note(&mut self, run: &mut MatchedRule<'_>, budget: &mut Budget) {
         let rule = run.rule;
         if rule.note.is_none() && rule.mention.is_empty() {
             return;
         }
         let mut mentions = rule.mention.clone();
         mentions.retain(|agent| self.require_team_member(agent).is_ok());
-        let others = self.state.mentions().iter().filter(|it| !mentions.contains(&it.agent)).count();
-        if others + mentions.len() > MENTIONS_MAX {
+        let others = self.state.unseen_mentions().iter().filter(|it| !mentions.contains(&it.agent)).count();
+        if others + mentions.len() > UNSEEN_MENTIONS_MAX {
             mentions.clear();
         }
         if mentions.len() < rule.mention.len() {
@@ -316,14 +332,14 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     /// Assigns the conversation, or moves it to a queue. Neither counts as a transfer.
-    fn distribute(&mut self, run: &mut Run<'_>) {
+    fn assign_or_queue(&mut self, run: &mut MatchedRule<'_>) {
         let rule = run.rule;
         let current = self.state.inbox_assignee().cloned();
-        if (current.is_some() || self.state.inbox.is_returned) && !rule.escalates() {
+        if (current.is_some() || self.state.inbox.is_returned_to_queue) && !rule.escalates() {
             return;
         }
         if let Some(queue) = &rule.queue {
-            if current.is_none() && self.state.place() == Some(queue.as_str()) {
+            if current.is_none() && self.state.last_queue() == Some(queue.as_str()) {
                 return;
             }
             let Ok((queue, priority)) = self.destination(&Target::Queue(queue.clone())) else {
@@ -333,7 +349,7 @@ impl<'a> DecisionBuilder<'a> {
             self.unpark(&Actor::System, UnparkReason::Due);
             self.system(Audience::Staff, queued);
             self.assign_in_inbox(Actor::System, None, InboxReason::Assigned);
-        } else if let Some(agent) = self.pick(&rule.assign, current.as_ref()) {
+        } else if let Some(agent) = self.pick_agent(&rule.assign, current.as_ref()) {
             self.unpark(&Actor::System, UnparkReason::Due);
             self.assign_in_inbox(Actor::System, Some(agent), InboxReason::Assigned);
         } else if rule.assign.iter().any(|agent| Some(agent) != current.as_ref()) {
@@ -342,7 +358,7 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     /// Conversations are decided on different nodes and share no counter, so a hash spreads them.
-    fn pick(&self, agents: &[AgentId], current: Option<&AgentId>) -> Option<AgentId> {
+    fn pick_agent(&self, agents: &[AgentId], current: Option<&AgentId>) -> Option<AgentId> {
         let is_at_work = |agent: &AgentId| self.rules.center.is_at_work(agent, self.state.unit(), self.now);
         let available: Vec<&AgentId> =
             agents.iter().filter(|agent| Some(*agent) != current && is_at_work(agent)).collect();
@@ -350,15 +366,15 @@ impl<'a> DecisionBuilder<'a> {
         Some(available[position as usize].clone())
     }
 
-    fn reply_by_rule(&mut self, run: &mut Run<'_>, budget: &mut Budget) {
+    fn reply_by_rule(&mut self, run: &mut MatchedRule<'_>, budget: &mut Budget) {
         let rule = run.rule;
         let Some(label) = &rule.say else { return };
         let state = &self.state;
-        let replies = &state.inbox.rule_replies;
+        let replies = &state.inbox.replied_rules;
         let is_unwanted = replies.contains(&run.report.rule)
             || replies.len() >= RULES_PER_SERVICE_MAX
             || state.is_forward()
-            || state.messaging.email.as_ref().is_some_and(|email| email.is_unattended);
+            || state.messaging.email.as_ref().is_some_and(|email| email.forbids_auto_reply);
         if is_unwanted {
             return;
         }
@@ -373,25 +389,25 @@ impl<'a> DecisionBuilder<'a> {
             Some(text) if text.trim().is_empty() => {}
             Some(text) if is_sendable(self, &text) => {
                 run.report.has_replied = true;
-                self.say(&text);
+                self.send_as_flow(&text);
             }
             Some(_) | None => run.skip("say"),
         }
     }
 
     /// The exception to promise P14. It never closes a conversation in which a person has written.
-    fn dismiss_by_rule(&mut self, run: &mut Run<'_>) {
+    fn dismiss_by_rule(&mut self, run: &mut MatchedRule<'_>) {
         if !run.rule.dismiss {
             return;
         }
-        if self.state.first_reply().is_some()
+        if self.state.first_human_reply().is_some()
             || self.state.is_forward()
             || self.state.check_may_close(None).is_err()
         {
             return run.skip("dismiss");
         }
-        self.system(Audience::Staff, EventKind::Disposition { code: DISMISSED.to_owned() });
-        self.system(Audience::All, EventKind::Closed { why: CloseReason::Asked, verdict: None });
+        self.system(Audience::Staff, EventKind::Disposition { code: DISMISSED_DISPOSITION.to_owned() });
+        self.system(Audience::All, EventKind::Closed { why: CloseReason::Requested, verdict: None });
         self.drop_follow_up(Actor::System, None);
     }
 
@@ -406,5 +422,5 @@ impl<'a> DecisionBuilder<'a> {
 }
 
 fn is_storable(text: &str) -> bool {
-    !text.trim().is_empty() && validate::text("text", text).is_ok()
+    !text.trim().is_empty() && validate::check_text("text", text).is_ok()
 }

@@ -3,47 +3,48 @@
 use holdfast_base::types::{AgentId, Audience, Time};
 use holdfast_config::center::flow::steps::{Step, StepAction};
 
-use super::DueWait;
+use super::UnscheduledWait;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
     ConcludeReason, Correction, EventKind, InboxChanged, InboxReason, InboxWait, Target,
 };
 use crate::session::input::{Act, ActRequest};
-use crate::session::state::messaging::email::HANDED_OVER;
-use crate::session::{Decision, DecisionContext, Presence, Rejection, Session, Work};
+use crate::session::state::messaging::email::HANDED_OVER_RESULT;
+use crate::session::{AcceptedOffer, Decision, DecisionContext, Presence, Rejection, Session};
 
 impl Session {
-    /// The current step, unless it is a queue.
-    fn automatic_step<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a Step> {
+    fn non_queue_step<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a Step> {
         self.custom_step(rules).filter(|step| !matches!(step.verb, StepAction::Queue(_)))
     }
 
     /// Whether a step of its flow or a bot account has it. It stays listed between two steps.
     fn belongs_to_bot(&self, rules: &DecisionContext<'_>) -> bool {
-        let is_automatic = || match self.assigned() {
+        let is_automatic = || match self.assignment() {
             Some((agent, _)) => rules.is_bot(agent),
-            None => self.with_bot().is_some() || self.automatic_step(rules).is_some(),
+            None => self.bot_listing().is_some() || self.non_queue_step(rules).is_some(),
         };
         self.is_open_on_channel()
             && self.is_bound_for_inbox(rules)
-            && self.paused().is_none()
+            && self.paused_parking().is_none()
             && !self.line.waiting
-            && !self.present.iter().any(|here| here.serves() && here.is_person())
+            && !self.present.iter().any(|here| here.is_serving() && here.is_person())
             && is_automatic()
     }
 
     /// Whether the lists show something other than its state with the bot.
     pub(super) fn is_bot_report_due(&self, rules: &DecisionContext<'_>) -> bool {
-        let reported = self.with_bot().map(|listed| listed.wait.map(|wait| wait.since));
+        let reported = self.bot_listing().map(|listed| listed.wait.map(|wait| wait.since));
         reported != self.belongs_to_bot(rules).then(|| self.waiting_since(rules.service))
-            || self.with_bot().is_some_and(|listed| listed.urgency != self.urgency(rules))
+            || self.bot_listing().is_some_and(|listed| listed.urgency != self.urgency(rules))
     }
 
     /// The wait to report. The bot has half of the reply target, even if the wait is older than its turn.
     fn wait_with_bot(&self, rules: &DecisionContext<'_>, now: Time) -> Option<InboxWait> {
         let since = self.waiting_since(rules.service)?;
-        let listed_at = self.with_bot().map_or(now, |listed| listed.assigned.at);
-        let counted_from = |from| self.with_deadlines(DueWait { since, from, has_deadline: true }, rules);
+        let listed_at = self.bot_listing().map_or(now, |listed| listed.last_assignment.at);
+        let counted_from = |from| {
+            self.with_deadlines(UnscheduledWait { since, target_start: from, has_deadline: true }, rules)
+        };
         Some(InboxWait {
             unattended_at: counted_from(since.max(listed_at)).unattended_at,
             ..counted_from(since)
@@ -53,7 +54,7 @@ impl Session {
     /// When it enters the inbox because its customer still waits. A step with its own timeout keeps it, and so
     /// does a flow's question on a messenger, where customers answer late.
     pub(super) fn leaves_bot_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
-        let wait = self.with_bot()?.wait?;
+        let wait = self.bot_listing()?.wait?;
         let is_kept = self.custom_step(rules).is_some_and(|step| {
             step.within.is_some() || matches!(step.verb, StepAction::Ask(_)) && !self.is_on_email()
         });
@@ -74,9 +75,9 @@ impl Session {
                     | Act::Join { audience: Audience::All, .. }
             )
         };
-        self.with_bot().is_some()
+        self.bot_listing().is_some()
             && caller.is_inbox_member
-            && (is_teams_act() || act.has_only_steps() || caller.joining_for(act).is_some())
+            && (is_teams_act() || act.is_contentless_reply() || caller.agent_to_join_for(act).is_some())
     }
 
     /// Enters the inbox, and decides the act there. If the act is rejected, the bot keeps the conversation.
@@ -87,18 +88,18 @@ impl Session {
         now: Time,
     ) -> Result<Decision, Rejection> {
         let mut builder = DecisionBuilder::new(self, rules, now);
-        builder.leave_bot(None);
+        builder.move_from_bot_to_inbox(None);
         let state = &*builder.state;
         let caller = state.caller(&request.by, rules)?;
-        let mut decision = match caller.joining_for(&request.act) {
+        let mut decision = match caller.agent_to_join_for(&request.act) {
             Some(agent) => DecisionBuilder::new(state, rules, now).join_and_reply(agent, request)?,
             None => state.dispatch(&caller, request, &Presence::default(), None, rules, now)?,
         };
         // A retry is compared with the act's own first event.
-        if decision.drafts.iter().all(|draft| draft.id.is_none())
+        if decision.drafts.iter().all(|draft| draft.request_id.is_none())
             && let Some(first) = decision.drafts.first_mut()
         {
-            first.id = Some(request.id.clone());
+            first.request_id = Some(request.id.clone());
         }
         builder.drafts.append(&mut decision.drafts);
         Ok(Decision { drafts: builder.drafts, ..decision })
@@ -122,20 +123,20 @@ impl DecisionBuilder<'_> {
     }
 
     /// Ends the flow's step or releases the bot account, and enters the inbox.
-    pub(super) fn leave_bot(&mut self, assignee: Option<AgentId>) {
-        if self.state.automatic_step(self.rules).is_some() {
-            self.end_step(HANDED_OVER);
+    pub(super) fn move_from_bot_to_inbox(&mut self, assignee: Option<AgentId>) {
+        if self.state.non_queue_step(self.rules).is_some() {
+            self.end_step(HANDED_OVER_RESULT);
         }
         // A queue entry would start a wait. Without one, the whole unit is its team.
         if self.state.customers_wait(self.rules).is_some() {
-            let queue = self.state.routed(&self.rules.service.queue, self.rules).to_owned();
-            let priority = self.rules.center.queues.get(&queue).unwrap_or(self.rules.queue).priority;
+            let queue = self.state.routed_queue(&self.rules.service.queue, self.rules).to_owned();
+            let priority = self.rules.center.queues.get(&queue).unwrap_or(self.rules.service_queue).priority;
             self.system(
                 Audience::Staff,
                 EventKind::Queued { queue, priority, since: self.now, requirements: None },
             );
         }
-        if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
+        if let Some(AcceptedOffer { reservation, agent }) = self.state.line.work.clone() {
             let party = self.state.party_of(&agent);
             let why = ConcludeReason::Transferred;
             self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why });

@@ -5,10 +5,10 @@ use holdfast_base::types::{Audience, Seq};
 
 use crate::session::Rejection;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::{Actor, CloseReason, CompleteAs, Completing, EventKind, UnparkReason};
+use crate::session::event::{Actor, CloseReason, CompleteAs, CompletionStarted, EventKind, UnparkReason};
 
 /// The milliseconds in which a completion can be undone, unless an email waits longer before it is sent.
-const UNDO_WITHIN: u64 = 10_000;
+const UNDO_WINDOW_MS: u64 = 10_000;
 
 impl DecisionBuilder<'_> {
     /// Outside the inbox a customer may be watching, so it completes at once.
@@ -23,26 +23,31 @@ impl DecisionBuilder<'_> {
         if self.state.inbox().is_none() {
             return match outcome {
                 CompleteAs::Done => self.conclude(caller, disposition, note),
-                CompleteAs::Dismissed => self.dismiss(caller, (disposition, note), false),
-                CompleteAs::Spam => self.dismiss(caller, (disposition, note), true),
+                CompleteAs::Dismissed => self.dismiss(caller, disposition, note, false),
+                CompleteAs::Spam => self.dismiss(caller, disposition, note, true),
             };
         }
         self.assignment_for(caller)?;
         self.record_wrap_up(caller, disposition, note)?;
         if self.state.is_parked() {
-            self.unpark(&caller.by_name(), UnparkReason::Pull);
+            self.unpark(&caller.named_actor(), UnparkReason::Pull);
             self.settle();
         }
         // The recipient of a forward is no customer, so their answer needs no follow-up.
         let is_dismissed = outcome == CompleteAs::Done && self.state.is_forward();
         let outcome = if is_dismissed { CompleteAs::Dismissed } else { outcome };
-        let closes_at = self.now.plus(UNDO_WITHIN.max(self.state.email_delay().unwrap_or(0)));
+        let closes_at = self.now.plus(UNDO_WINDOW_MS.max(self.state.email_delay_ms().unwrap_or(0)));
         let rating_with =
-            if outcome == CompleteAs::Done { self.reply_before_survey(caller.by_name()) } else { None };
+            if outcome == CompleteAs::Done { self.reply_before_survey(caller.named_actor()) } else { None };
         self.push(
-            caller.by_name(),
+            caller.named_actor(),
             Audience::Staff,
-            EventKind::Completing(Completing { closes_at, outcome, reply_after, rating_with }),
+            EventKind::Completing(CompletionStarted {
+                closes_at,
+                outcome,
+                reply_after,
+                rating_message: rating_with,
+            }),
         );
         Ok(())
     }
@@ -51,14 +56,13 @@ impl DecisionBuilder<'_> {
     pub(super) fn undo_completion(&mut self, caller: &Caller<'_>) -> Result<(), Rejection> {
         if let Some(after) = self.state.completion().and_then(|completion| completion.plan.reply_after) {
             for message in self.state.unstarted_emails(&caller.by, after) {
-                self.cancel(caller, message)?;
+                self.cancel_delivery(caller, message)?;
             }
         }
-        self.cancel_completion(caller.by_name());
+        self.cancel_completion(caller.named_actor());
         Ok(())
     }
 
-    /// Cancels the completion, if there is one.
     pub(in crate::session::decide) fn cancel_completion(&mut self, by: Actor) {
         if self.state.completion().is_some() {
             self.push(by, Audience::Staff, EventKind::CompletionCanceled);
@@ -71,7 +75,7 @@ impl DecisionBuilder<'_> {
         if completion.plan.outcome == CompleteAs::Spam {
             self.mark_spam(completion.by.clone(), Audience::Staff);
         }
-        let closed = EventKind::Closed { why: CloseReason::Asked, verdict: None };
+        let closed = EventKind::Closed { why: CloseReason::Requested, verdict: None };
         self.push(completion.by.clone(), Audience::All, closed);
         if completion.plan.outcome != CompleteAs::Done {
             self.drop_follow_up(completion.by, None);

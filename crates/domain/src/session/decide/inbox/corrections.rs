@@ -4,13 +4,13 @@ use holdfast_base::types::{Audience, Seq, SessionId, Time};
 
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
-    Actor, CloseReason, Correction, EventKind, LinkKind, Linked, Merge, TagChange, Verdict,
+    Actor, CloseReason, CloseVerdict, Correction, EventKind, LinkKind, Merge, SessionLinked, TagChange,
 };
 use crate::session::input::ActRequest;
 use crate::session::{Decision, DecisionContext, Rejection, Session};
 
 /// The conversations that may be merged directly into one.
-const MERGED_MAX: usize = 16;
+const MERGED_SESSIONS_MAX: usize = 16;
 
 impl Session {
     /// Decides the corrections that come before the first event or after the last. `None` for the others.
@@ -51,7 +51,7 @@ impl Session {
 
 impl DecisionBuilder<'_> {
     /// `after` is the last event that the caller has seen.
-    pub(in crate::session::decide) fn correct(
+    pub(in crate::session::decide) fn apply_correction(
         &mut self,
         caller: &Caller<'_>,
         correction: &Correction,
@@ -71,7 +71,7 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    fn link(&mut self, caller: &Caller<'_>, link: Linked) -> Result<(), Rejection> {
+    fn link(&mut self, caller: &Caller<'_>, link: SessionLinked) -> Result<(), Rejection> {
         let is_of_forward = matches!(link.kind, LinkKind::ForwardAnswered | LinkKind::ForwardFailed)
             && caller.by == Actor::System;
         if link.kind == LinkKind::MergedFrom {
@@ -82,15 +82,15 @@ impl DecisionBuilder<'_> {
                 return Err(Rejection::NotAllowed);
             }
             let sources = self.state.merged_from();
-            if sources.len() >= MERGED_MAX && !sources.contains(&link.session.to_string()) {
-                return Err(Rejection::TooLarge { field: "merges", limit: MERGED_MAX as u64 });
+            if sources.len() >= MERGED_SESSIONS_MAX && !sources.contains(&link.session.to_string()) {
+                return Err(Rejection::TooLarge { field: "merges", limit: MERGED_SESSIONS_MAX as u64 });
             }
         } else if !is_of_forward {
             return Err(Rejection::NotAllowed);
         }
-        self.push(caller.by_name(), Audience::Staff, EventKind::Linked(link));
+        self.push(caller.named_actor(), Audience::Staff, EventKind::Linked(link));
         if is_of_forward || link.waiting_since.is_some() {
-            self.call_attention();
+            self.flag_for_staff();
         }
         Ok(())
     }
@@ -108,13 +108,14 @@ impl DecisionBuilder<'_> {
         if merge.is_dry_run {
             return Ok(());
         }
-        let link = Linked { session: merge.into, kind: LinkKind::MergedInto, waiting_since: None };
-        self.push(caller.by_name(), Audience::Staff, EventKind::Linked(link));
-        let closed = EventKind::Closed { why: CloseReason::Asked, verdict: Some(Verdict::AnsweredSoFar) };
-        self.push(caller.by_name(), Audience::All, closed);
+        let link = SessionLinked { session: merge.into, kind: LinkKind::MergedInto, waiting_since: None };
+        self.push(caller.named_actor(), Audience::Staff, EventKind::Linked(link));
+        let closed =
+            EventKind::Closed { why: CloseReason::Requested, verdict: Some(CloseVerdict::AnsweredSoFar) };
+        self.push(caller.named_actor(), Audience::All, closed);
         // This also prevents the survey.
         self.system(Audience::Staff, EventKind::Superseded);
-        self.drop_follow_up(caller.by_name(), Some(merge.into));
+        self.drop_follow_up(caller.named_actor(), Some(merge.into));
         Ok(())
     }
 
@@ -122,10 +123,10 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn resume_previous(&mut self, request: &ActRequest, tags: &[String]) {
         let by = &request.by;
         if let Some(session) = self.state.predecessor() {
-            let link = Linked { session, kind: LinkKind::Reopens, waiting_since: None };
+            let link = SessionLinked { session, kind: LinkKind::Reopens, waiting_since: None };
             self.push(by.clone(), Audience::Staff, EventKind::Linked(link));
             // A retry is looked up by its sender, who did not create the conversation.
-            self.drafts.last_mut().into_iter().for_each(|draft| draft.id = Some(request.id.clone()));
+            self.drafts.last_mut().into_iter().for_each(|draft| draft.request_id = Some(request.id.clone()));
         }
         self.tag_automatically(by.clone(), &TagChange { add: tags.to_vec(), ..TagChange::default() });
     }
@@ -136,11 +137,11 @@ impl DecisionBuilder<'_> {
     }
 
     /// Brings the conversation before staff, although its customer has not written in it.
-    pub(in crate::session::decide) fn call_attention(&mut self) {
-        if self.state.with_bot().is_some() {
-            self.leave_bot(None);
+    pub(in crate::session::decide) fn flag_for_staff(&mut self) {
+        if self.state.bot_listing().is_some() {
+            self.move_from_bot_to_inbox(None);
         }
-        self.flag_inbox();
+        self.mark_needs_attention();
         // Outside the inbox, nobody would see it.
         if self.state.is_parked() && self.state.inbox().is_none() {
             self.wake_by_message();

@@ -6,7 +6,7 @@ use holdfast_config::center::StaffRole;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, Seen};
 use crate::session::input::ActRequest;
-use crate::session::state::inbox::MENTIONS_MAX;
+use crate::session::state::inbox::UNSEEN_MENTIONS_MAX;
 use crate::session::{Decision, DecisionContext, Rejection, Session};
 
 impl Session {
@@ -19,10 +19,11 @@ impl Session {
     ) -> Result<Decision, Rejection> {
         let Actor::Staff(agent) = &request.by else { return Err(Rejection::NotAllowed) };
         let mut builder = DecisionBuilder::new(self, rules, now);
-        self.reader_in(rules.center, &request.by, builder.has_role(agent, StaffRole::Supervisor))?;
-        let through = request.after.unwrap_or(self.seq);
-        let unread = self.inbox().filter(|it| it.assignee.as_ref() == Some(agent)).and_then(|it| it.unread);
-        let mentions = self.mentions().iter().filter(|it| it.agent == *agent).map(|it| it.mark);
+        self.reader_with_center(rules.center, &request.by, builder.has_role(agent, StaffRole::Supervisor))?;
+        let through = request.known_seq.unwrap_or(self.seq);
+        let unread =
+            self.inbox().filter(|it| it.assignee.as_ref() == Some(agent)).and_then(|it| it.last_unread);
+        let mentions = self.unseen_mentions().iter().filter(|it| it.agent == *agent).map(|it| it.mark);
         if mentions.chain(unread).all(|mark| mark.seq > through) {
             return Ok(Decision::default());
         }
@@ -42,13 +43,13 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         agents: &[AgentId],
     ) -> Result<(), Rejection> {
-        let others = self.state.mentions().iter().filter(|it| !agents.contains(&it.agent)).count();
-        if others + agents.len() > MENTIONS_MAX {
-            return Err(Rejection::TooLarge { field: "mentions", limit: MENTIONS_MAX as u64 });
+        let others = self.state.unseen_mentions().iter().filter(|it| !agents.contains(&it.agent)).count();
+        if others + agents.len() > UNSEEN_MENTIONS_MAX {
+            return Err(Rejection::TooLarge { field: "mentions", limit: UNSEEN_MENTIONS_MAX as u64 });
         }
         let is_restricted = caller.staff_audience() == Audience::Supervisors;
         if is_restricted && !agents.iter().all(|agent| self.has_role(agent, StaffRole::Supervisor)) {
-            return Err(Rejection::NoTarget);
+            return Err(Rejection::UnknownTarget);
         }
         agents.iter().try_for_each(|agent| self.require_team_member(agent))
     }

@@ -14,7 +14,7 @@ use super::DecisionBuilder;
 use crate::session::event::{
     Actor, DeadlineKind, EventKind, InboxChanged, InboxReason, InboxWait, OfferEnd, UnparkReason, Urgency,
 };
-use crate::session::waiting::Trust;
+use crate::session::waiting::AnswerTrust;
 use crate::session::{DecisionContext, Inbox, Parking, Phase, Session};
 
 /// What must follow from the state, at once or at a deadline.
@@ -22,7 +22,7 @@ use crate::session::{DecisionContext, Inbox, Parking, Phase, Session};
 pub(super) enum InboxMove {
     Enter,
     /// How it is listed while a bot has it has changed.
-    ReportBot,
+    ReportBotListing,
     /// The customer has waited with the bot for half of the reply target.
     LeaveBot,
     /// A wait has started while it was snoozed.
@@ -33,16 +33,15 @@ pub(super) enum InboxMove {
 
 /// A wait whose deadlines are not set yet.
 #[derive(Clone, Copy)]
-struct DueWait {
+struct UnscheduledWait {
     since: Time,
-    /// The start of the reply target.
-    from: Time,
+    target_start: Time,
     has_deadline: bool,
 }
 
-impl DueWait {
+impl UnscheduledWait {
     fn is_reported_by(self, wait: InboxWait) -> bool {
-        wait.since == self.since && wait.is_customers == self.has_deadline
+        wait.since == self.since && wait.is_customer_waiting == self.has_deadline
     }
 }
 
@@ -57,48 +56,51 @@ impl Session {
             None if self.enters_inbox_at(rules).is_some_and(|at| at <= self.last_at) => {
                 Some(InboxMove::Enter)
             }
-            None => self.is_bot_report_due(rules).then_some(InboxMove::ReportBot),
+            None => self.is_bot_report_due(rules).then_some(InboxMove::ReportBotListing),
             Some(inbox) if self.is_parked() && inbox.wait.is_some() => Some(InboxMove::Wake),
             Some(inbox) => {
-                let reranked = || (inbox.urgency != self.urgency(rules)).then_some(InboxReason::Prioritized);
-                let why = self.inbox.unreported.or_else(|| self.outdated(inbox, rules));
+                let reranked =
+                    || (inbox.urgency != self.urgency(rules)).then_some(InboxReason::Reprioritized);
+                let why = self.inbox.unreported_change.or_else(|| self.outdated_reason(inbox, rules));
                 why.or_else(reranked).map(InboxMove::Report)
             }
         }
     }
 
     /// Why the latest report no longer holds although no event said so, as after a change of the configuration.
-    fn outdated(&self, inbox: &Inbox, rules: &DecisionContext<'_>) -> Option<InboxReason> {
-        inbox.open?;
+    fn outdated_reason(&self, inbox: &Inbox, rules: &DecisionContext<'_>) -> Option<InboxReason> {
+        inbox.open_since?;
         let is_current = match self.customers_wait(rules) {
             Some(due) => inbox.wait.is_some_and(|wait| due.is_reported_by(wait)),
-            None => inbox.wait.is_none_or(|wait| !wait.is_customers),
+            None => inbox.wait.is_none_or(|wait| !wait.is_customer_waiting),
         };
         if is_current {
-            let is_hidden = inbox.wait.is_some() && inbox.unattended.is_none();
-            (is_hidden && self.is_absent(inbox.assignee.as_ref(), rules, self.last_at))
+            let is_hidden = inbox.wait.is_some() && inbox.unattended_since.is_none();
+            (is_hidden && self.is_assignee_absent(inbox.assignee.as_ref(), rules, self.last_at))
                 .then_some(InboxReason::Unattended)
         } else {
-            Some(InboxReason::Message)
+            Some(InboxReason::CustomerMessage)
         }
     }
 
     /// Whether there is no assignee who could answer, so that the team must.
-    fn is_absent(&self, assignee: Option<&AgentId>, rules: &DecisionContext<'_>, now: Time) -> bool {
+    fn is_assignee_absent(&self, assignee: Option<&AgentId>, rules: &DecisionContext<'_>, now: Time) -> bool {
         assignee.is_none_or(|agent| !rules.center.is_at_work(agent, self.unit(), now))
     }
 
-    fn customers_wait(&self, rules: &DecisionContext<'_>) -> Option<DueWait> {
-        let since = self.wait(rules.service, Trust::None)?.since;
+    fn customers_wait(&self, rules: &DecisionContext<'_>) -> Option<UnscheduledWait> {
+        let since = self.wait(rules.service, AnswerTrust::None)?.since;
         Some(match (self.waits.silent_since(), self.waits.replied_at()) {
-            (Some(request), _) => DueWait { since, from: request.max(since), has_deadline: true },
+            (Some(request), _) => {
+                UnscheduledWait { since, target_start: request.max(since), has_deadline: true }
+            }
             // A promise has met the deadline. The team sees it again if nothing follows for another reply target.
-            (None, Some(promise)) => DueWait {
+            (None, Some(promise)) => UnscheduledWait {
                 since,
-                from: promise.max(self.waits.counts_from.unwrap_or(promise)),
+                target_start: promise.max(self.waits.deadline_counts_from.unwrap_or(promise)),
                 has_deadline: false,
             },
-            (None, None) => DueWait { since, from: since, has_deadline: true },
+            (None, None) => UnscheduledWait { since, target_start: since, has_deadline: true },
         })
     }
 
@@ -108,12 +110,12 @@ impl Session {
         let current = changed.wait;
         let reported = self.inbox().and_then(|inbox| inbox.urgency.as_deref());
         let customers = self.customers_wait(rules);
-        let is_renewed = customers.is_some() && changed.why == InboxReason::Failed
+        let is_renewed = customers.is_some() && changed.why == InboxReason::ReplyFailed
             || Urgency::reply_terms(reported) != Urgency::reply_terms(changed.urgency.as_deref());
-        let of_staff = current.filter(|wait| !wait.is_customers);
-        let due = customers.or(of_staff.map(|it| DueWait {
+        let of_staff = current.filter(|wait| !wait.is_customer_waiting);
+        let due = customers.or(of_staff.map(|it| UnscheduledWait {
             since: it.since,
-            from: it.since,
+            target_start: it.since,
             has_deadline: false,
         }))?;
         let kept = current.filter(|wait| due.is_reported_by(*wait) && wait.due > wait.since && !is_renewed);
@@ -125,24 +127,23 @@ impl Session {
             let from_bot = || self.leaves_bot_at(rules).map(|at| (at, InboxMove::LeaveBot));
             return self.enters_inbox_at(rules).map(|at| (at, InboxMove::Enter)).or_else(from_bot);
         };
-        let wait = inbox.wait.filter(|_| inbox.open.is_some())?;
-        if inbox.unattended.is_none() {
+        let wait = inbox.wait.filter(|_| inbox.open_since.is_some())?;
+        if inbox.unattended_since.is_none() {
             Some((wait.unattended_at.max(self.last_at), InboxMove::Report(InboxReason::Unattended)))
         } else {
-            (wait.is_customers && !self.deadlines.reported)
+            (wait.is_customer_waiting && !self.deadlines.is_miss_reported)
                 .then_some((wait.due.max(self.last_at), InboxMove::MissTarget))
         }
     }
 
-    /// When a queued conversation stops being offered, and enters the inbox.
     pub(super) fn enters_inbox_at(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let queue = self.queue().filter(|_| self.phase == Phase::Online && rules.features().inbox)?;
         let at = if self.channel().is_some() { self.created_at } else { self.customers_gone_at(rules)? };
         let mut bots = rules.center.agents.values().filter(|agent| agent.is_bot);
-        let is_routed = self.served_but(None)
+        let is_routed = self.has_serving_party_except(None)
             || self.line.work.is_some()
             || self.custom_step(rules).is_some_and(|step| step.within.is_some())
-            || bots.any(|bot| bot.serves().iter().any(|own| own == queue));
+            || bots.any(|bot| bot.served_queues().iter().any(|own| own == queue));
         (!is_routed).then_some(at)
     }
 
@@ -158,8 +159,8 @@ impl Session {
     /// The target of a transfer, else the agent who had this conversation or the previous one, else the
     /// agent whom the step prefers.
     fn inherited_assignee(&self, rules: &DecisionContext<'_>) -> Option<AgentId> {
-        let parked_for = self.park.current.as_deref().and_then(Parking::agent);
-        let previous = self.continued_agent();
+        let parked_for = self.park.current.as_deref().and_then(Parking::workbin_agent);
+        let previous = self.predecessor_agent();
         let candidates = if self.is_in_transfer() {
             let returning = self.line.requirements.as_ref().and_then(|it| it.prefer.as_ref());
             [parked_for, returning.map(|it| &it.agent), None]
@@ -170,38 +171,40 @@ impl Session {
         candidates.find(|agent| rules.center.is_team_member(agent, self.unit())).cloned()
     }
 
-    /// The current state as an event.
     fn inbox_report(&self, why: InboxReason) -> InboxChanged {
         let inbox = self.inbox();
         InboxChanged {
             why: if inbox.is_some() { why } else { InboxReason::Entered },
             is_open: !self.is_parked(),
             assignee: self.inbox_assignee().cloned(),
-            is_unread: inbox.is_some_and(|it| it.unread.is_some()),
-            is_unattended: inbox.is_some_and(|it| it.unattended.is_some()),
+            is_unread: inbox.is_some_and(|it| it.last_unread.is_some()),
+            is_unattended: inbox.is_some_and(|it| it.unattended_since.is_some()),
             wait: inbox.and_then(|it| it.wait),
             urgency: inbox.and_then(|it| it.urgency.clone()),
         }
     }
 
     /// Sets the deadlines of a new wait. They lie within the channel's reply window, if that is still open.
-    fn with_deadlines(&self, wait: DueWait, rules: &DecisionContext<'_>) -> InboxWait {
+    fn with_deadlines(&self, wait: UnscheduledWait, rules: &DecisionContext<'_>) -> InboxWait {
         let channel = self.channel().map(|channel| channel.name.as_str());
-        let target = self.reply_target(rules);
+        let target = self.reply_target_ms(rules);
         let window =
             channel.and_then(|name| rules.center.configured_channel(name)).and_then(Channel::reply_window);
-        let end =
-            window.and_then(|it| self.send_history().window_end(it, true)).filter(|end| *end > wait.from);
+        let end = window
+            .and_then(|it| self.send_history().window_end(it, true))
+            .filter(|end| *end > wait.target_start);
         let after = |divisor: u64| {
             let length = target / divisor;
-            let at = self.after_open_time(rules, wait.from, length).unwrap_or_else(|| wait.from.plus(length));
-            end.map_or(at, |end| at.min(wait.from.plus(end.since(wait.from) / divisor)))
+            let at = self
+                .add_reply_hours(rules, wait.target_start, length)
+                .unwrap_or_else(|| wait.target_start.plus(length));
+            end.map_or(at, |end| at.min(wait.target_start.plus(end.since(wait.target_start) / divisor)))
         };
         InboxWait {
             since: wait.since,
             unattended_at: after(2),
             due: after(1),
-            is_customers: wait.has_deadline,
+            is_customer_waiting: wait.has_deadline,
         }
     }
 }
@@ -210,11 +213,11 @@ impl DecisionBuilder<'_> {
     pub(super) fn move_inbox(&mut self, next: InboxMove) {
         match next {
             InboxMove::Enter => self.enter_inbox(self.state.inherited_assignee(self.rules)),
-            InboxMove::ReportBot => self.report_bot(),
-            InboxMove::LeaveBot => self.leave_bot(self.state.inherited_assignee(self.rules)),
+            InboxMove::ReportBotListing => self.report_bot(),
+            InboxMove::LeaveBot => self.move_from_bot_to_inbox(self.state.inherited_assignee(self.rules)),
             InboxMove::Wake => self.unpark(&Actor::System, UnparkReason::Due),
-            InboxMove::Report(why) => self.push_inbox(Actor::System, self.state.inbox_report(why)),
-            InboxMove::MissTarget if self.state.deadlines.replied => {
+            InboxMove::Report(why) => self.push_inbox_change(Actor::System, self.state.inbox_report(why)),
+            InboxMove::MissTarget if self.state.deadlines.has_first_reply => {
                 self.report_missed(DeadlineKind::NextReply)
             }
             InboxMove::MissTarget => self.report_missed(DeadlineKind::FirstReply),
@@ -227,22 +230,22 @@ impl DecisionBuilder<'_> {
         let entered = InboxChanged {
             assignee,
             is_unread: has_woken || state.customers_wait(self.rules).is_some(),
-            wait: has_woken.then(|| InboxWait::starting(self.now, false)),
+            wait: has_woken.then(|| InboxWait::without_deadlines(self.now, false)),
             ..state.inbox_report(InboxReason::Entered)
         };
-        self.withdraw(OfferEnd::Withdrawn);
+        self.withdraw_offer(OfferEnd::Withdrawn);
         self.end_consults();
         self.remove_bot();
-        self.push_inbox(Actor::System, entered);
+        self.push_inbox_change(Actor::System, entered);
     }
 
     /// Makes an inbox conversation open, unread and waiting, although its customer has not written.
-    pub(crate) fn flag_inbox(&mut self) {
+    pub(crate) fn mark_needs_attention(&mut self) {
         if self.state.inbox().is_some() {
             self.unpark(&Actor::System, UnparkReason::Due);
             let current = self.state.inbox_report(InboxReason::Woken);
-            let wait = current.wait.or(Some(InboxWait::starting(self.now, false)));
-            self.push_inbox(Actor::System, InboxChanged { is_unread: true, wait, ..current });
+            let wait = current.wait.or(Some(InboxWait::without_deadlines(self.now, false)));
+            self.push_inbox_change(Actor::System, InboxChanged { is_unread: true, wait, ..current });
         }
     }
 
@@ -250,31 +253,34 @@ impl DecisionBuilder<'_> {
     pub(super) fn assign_in_inbox(&mut self, by: Actor, assignee: Option<AgentId>, why: InboxReason) {
         let is_own = matches!(&by, Actor::Staff(agent) if Some(agent) == assignee.as_ref());
         let current = self.state.inbox_report(why);
-        self.push_inbox(by, InboxChanged { assignee, is_unread: current.is_open && !is_own, ..current });
+        self.push_inbox_change(
+            by,
+            InboxChanged { assignee, is_unread: current.is_open && !is_own, ..current },
+        );
     }
 
     /// Takes back the assignment that a reply to an unassigned conversation has caused.
     pub(super) fn unassign_replier(&mut self) {
         if self.state.inbox_assignee().is_some() {
             let current = self.state.inbox_report(InboxReason::Replied);
-            self.push_inbox(Actor::System, InboxChanged { assignee: None, ..current });
+            self.push_inbox_change(Actor::System, InboxChanged { assignee: None, ..current });
         }
     }
 
     /// Adds the wait, and whether it is unattended. Once its assignee has let it become so, it stays so until
     /// a person replies.
-    fn push_inbox(&mut self, by: Actor, mut changed: InboxChanged) {
+    fn push_inbox_change(&mut self, by: Actor, mut changed: InboxChanged) {
         let state = &self.state;
         let rules = self.rules;
         changed.urgency = state.urgency(rules);
         changed.wait = state.inbox_wait(&changed, rules).filter(|_| changed.is_open);
         let was_neglected = changed.is_unattended
             && changed.why != InboxReason::Replied
-            && !state.is_absent(state.inbox_assignee(), rules, self.now);
-        let is_absent = state.is_absent(changed.assignee.as_ref(), rules, self.now);
+            && !state.is_assignee_absent(state.inbox_assignee(), rules, self.now);
+        let is_absent = state.is_assignee_absent(changed.assignee.as_ref(), rules, self.now);
         // If a shorter target has passed, the timer reports it, which triggers the rules.
         let is_late =
-            |wait: InboxWait| wait.unattended_at <= self.now && changed.why != InboxReason::Prioritized;
+            |wait: InboxWait| wait.unattended_at <= self.now && changed.why != InboxReason::Reprioritized;
         let needs_team = changed.wait.is_some_and(|wait| was_neglected || is_absent || is_late(wait));
         changed.is_unattended = changed.is_open && (changed.assignee.is_none() || needs_team);
         self.push(by, Audience::Staff, EventKind::InboxChanged(Box::new(changed)));

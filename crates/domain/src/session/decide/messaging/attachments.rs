@@ -1,11 +1,11 @@
 //! Settles pending attachments: each ends with a file notice or with `AttachmentFailed`.
 
 use holdfast_base::types::{Audience, Seq};
-use holdfast_config::center::{FileRejection, FileRules, ServiceText, write_size};
+use holdfast_config::center::{FileRejection, FileRules, ServiceText, format_size};
 
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
-    Actor, AttachmentFailed, AttachmentFailure, AttachmentStored, CHANNEL_FILES, EventKind, MessageMeta,
+    Actor, AttachmentFailed, AttachmentFailure, AttachmentStored, CHANNEL_FILES_MAX, EventKind, MessageMeta,
     Notice,
 };
 use crate::session::sanitize::validate;
@@ -13,11 +13,11 @@ use crate::session::state::messaging::attachments::PendingAttachment;
 use crate::session::{Phase, Rejection, email};
 
 /// Pending attachments of one conversation. Further ones fail at once.
-const PENDING_MAX: usize = CHANNEL_FILES;
+const PENDING_ATTACHMENTS_MAX: usize = CHANNEL_FILES_MAX;
 
 impl DecisionBuilder<'_> {
     /// A result for an attachment that is no longer pending changes nothing: two owners may both download it.
-    pub(in crate::session::decide) fn attachment_stored(
+    pub(in crate::session::decide) fn on_attachment_stored(
         &mut self,
         caller: &Caller<'_>,
         stored: &AttachmentStored,
@@ -25,26 +25,26 @@ impl DecisionBuilder<'_> {
         require_system(caller)?;
         let Some(pending) = self.state.pending_attachment(stored.attachment).cloned() else { return Ok(()) };
         let is_signature = email::is_signature_file(&pending.media);
-        let mark = is_signature.then(|| (email::SIGNATURE_FILE.to_owned(), String::new()));
+        let mark = is_signature.then(|| (email::SIGNATURE_FILE_DETAIL.to_owned(), String::new()));
         let meta = MessageMeta {
             facts: mark.into_iter().collect(),
-            attachment: Some(pending.seq),
-            sent_at: pending.sent_at,
+            attachment_seq: Some(pending.seq),
+            provider_sent_at: pending.provider_sent_at,
             reply_to: pending.reply_to,
-            external: pending.external,
+            is_sent_externally: pending.is_sent_externally,
             ..MessageMeta::default()
         };
-        let AttachmentStored { file, name, bytes, mime, .. } = stored.clone();
+        let AttachmentStored { file_id: file, name, bytes, mime, .. } = stored.clone();
         let notice = Notice::File { file, name, bytes, mime, meta: Some(Box::new(meta)) };
         validate::notice(&notice)?;
-        match self.admit_attachment(&pending, stored) {
+        match self.check_attachment(&pending, stored) {
             Ok(()) => {
-                self.push(pending.by.clone(), audience_of(&pending), EventKind::Notice(notice));
+                self.push(pending.sender.clone(), audience_of(&pending), EventKind::Notice(notice));
                 // A file that was sent before the question, or with the previous answer, does not answer it.
-                let step = self.state.flow.as_ref().and_then(|at| at.own.as_ref());
-                let is_open = self.state.phase == Phase::Online && self.state.paused().is_none();
-                let may_answer = is_open && !pending.external && !is_signature;
-                if may_answer && step.is_some_and(|step| step.seq < pending.seq) {
+                let step = self.state.flow.as_ref().and_then(|at| at.custom_step.as_ref());
+                let is_open = self.state.phase == Phase::Online && self.state.paused_parking().is_none();
+                let may_answer = is_open && !pending.is_sent_externally && !is_signature;
+                if may_answer && step.is_some_and(|step| step.entered_seq < pending.seq) {
                     self.on_file_answer(&stored.name);
                 }
             }
@@ -62,13 +62,15 @@ impl DecisionBuilder<'_> {
         failed: &AttachmentFailed,
     ) -> Result<(), Rejection> {
         require_system(caller)?;
-        self.fail_attachment(failed.attachment, failed.why, failed.largest);
+        self.fail_attachment(failed.attachment, failed.why, failed.exceeded_limit_bytes);
         Ok(())
     }
 
     /// Bounds the state while downloads are slower than the customer.
     pub(in crate::session::decide) fn fail_excess_attachments(&mut self) {
-        while let Some(seq) = self.state.messaging.attachments.pending.get(PENDING_MAX).map(|it| it.seq) {
+        while let Some(seq) =
+            self.state.messaging.attachments.pending.get(PENDING_ATTACHMENTS_MAX).map(|it| it.seq)
+        {
             self.fail_attachment(seq, AttachmentFailure::NotAllowed, None);
         }
     }
@@ -81,31 +83,31 @@ impl DecisionBuilder<'_> {
     }
 
     /// The download was checked too, but other files may have arrived since.
-    fn admit_attachment(
+    fn check_attachment(
         &self,
         pending: &PendingAttachment,
         stored: &AttachmentStored,
     ) -> Result<(), FileRejection> {
-        let rules = FileRules::of(self.rules.service.files.as_ref(), true);
+        let rules = FileRules::with_defaults(self.rules.service.files.as_ref(), true);
         let rules = email::file_rules(rules, &pending.media);
         rules.admit_type(&stored.mime)?;
-        if pending.external {
+        if pending.is_sent_externally {
             return rules.admit_size(stored.bytes);
         }
-        let is_served = self.state.served_but(None) || self.state.park.current.is_some();
+        let is_served = self.state.has_serving_party_except(None) || self.state.park.current.is_some();
         rules.admit(self.state.files_sent(), is_served, stored.bytes)
     }
 
     fn fail_attachment(&mut self, attachment: Seq, why: AttachmentFailure, largest: Option<u64>) {
         let Some(pending) = self.state.pending_attachment(attachment) else { return };
-        let should_notify = !pending.external
+        let should_notify = !pending.is_sent_externally
             && !email::is_signature_file(&pending.media)
             && !self.state.messaging.attachments.has_failed
             && self.state.phase == Phase::Online;
         let audience = audience_of(pending);
         self.system(
             audience,
-            EventKind::AttachmentFailed(AttachmentFailed { attachment, why, largest: None }),
+            EventKind::AttachmentFailed(AttachmentFailed { attachment, why, exceeded_limit_bytes: None }),
         );
         if should_notify {
             self.explain_rejection(why, largest);
@@ -115,26 +117,26 @@ impl DecisionBuilder<'_> {
     /// Names the cause, such as the limit that a file exceeded, unless the service has only its own general text.
     fn explain_rejection(&mut self, why: AttachmentFailure, largest: Option<u64>) {
         let service = self.rules.service;
-        let count = FileRules::of(service.files.as_ref(), true).count;
+        let count = FileRules::with_defaults(service.files.as_ref(), true).count;
         let is_full =
             why == AttachmentFailure::NotAllowed && count > 0 && self.state.files_sent().count >= count;
         let cause = match largest {
-            Some(bytes) => Some((ServiceText::FileTooLarge, Some(write_size(bytes)))),
+            Some(bytes) => Some((ServiceText::FileTooLarge, Some(format_size(bytes)))),
             None if why == AttachmentFailure::Unavailable => Some((ServiceText::FileUnavailable, None)),
             None => is_full.then(|| (ServiceText::FileTooMany, Some(count.to_string()))),
         };
         let has_own_text = service.is_customized(ServiceText::FileRejected);
         let text = match cause.filter(|(which, _)| !has_own_text || service.is_customized(*which)) {
-            Some((which, None)) => self.service_text(which),
-            Some((which, Some(limit))) => format!("{} {limit}", self.service_text(which)),
-            None => self.service_text(ServiceText::FileRejected),
+            Some((which, None)) => self.render_service_text(which),
+            Some((which, Some(limit))) => format!("{} {limit}", self.render_service_text(which)),
+            None => self.render_service_text(ServiceText::FileRejected),
         };
-        self.say(&text);
+        self.send_as_flow(&text);
     }
 }
 
 fn audience_of(pending: &PendingAttachment) -> Audience {
-    if pending.media.details.contains_key(email::STAFF_FILE) { Audience::Staff } else { Audience::All }
+    if pending.media.details.contains_key(email::STAFF_FILE_DETAIL) { Audience::Staff } else { Audience::All }
 }
 
 fn require_system(caller: &Caller<'_>) -> Result<(), Rejection> {
@@ -144,9 +146,11 @@ fn require_system(caller: &Caller<'_>) -> Result<(), Rejection> {
 impl From<FileRejection> for AttachmentFailure {
     fn from(rejection: FileRejection) -> Self {
         match rejection {
-            FileRejection::TooLarge { .. } | FileRejection::Together { .. } => Self::TooLarge,
-            FileRejection::Type => Self::Type,
-            FileRejection::Off | FileRejection::TooMany { .. } | FileRejection::NoAgent => Self::NotAllowed,
+            FileRejection::TooLarge { .. } | FileRejection::TotalTooLarge { .. } => Self::TooLarge,
+            FileRejection::TypeNotAllowed => Self::TypeNotAllowed,
+            FileRejection::Disabled | FileRejection::TooMany { .. } | FileRejection::NoAgent => {
+                Self::NotAllowed
+            }
         }
     }
 }

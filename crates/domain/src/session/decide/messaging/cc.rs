@@ -8,7 +8,9 @@ use holdfast_text::email::is_recipient;
 
 use crate::contact::ChannelAddress;
 use crate::session::decide::validate;
-use crate::session::email::{CC_MAX, FORWARDED_TO, FORWARDS_MAX, REPLY_CC, addresses};
+use crate::session::email::{
+    CC_ADDRESSES_MAX, FORWARDED_TO_KEY, FORWARDS_MAX, REPLY_CC_KEY, split_addresses,
+};
 use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Draft, MaskedParts, Rejection, Session};
@@ -22,7 +24,7 @@ const UNSUPPORTED: Rejection = Rejection::Malformed { field: "cc", wants: "needs
 impl Session {
     /// Adds the Cc addresses to the message or file of a request, and checks changes of the email userdata.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other acts do not concern the recipients")]
-    pub(in crate::session::decide) fn address_email(
+    pub(in crate::session::decide) fn add_email_cc(
         &self,
         decision: &mut Decision,
         request: &ActRequest,
@@ -34,19 +36,21 @@ impl Session {
             Act::StartOnChannel(start)
                 if start.init.channel.as_ref().is_some_and(|it| it.topic.is_some()) =>
             {
-                start.init.data.get(REPLY_CC).map(|list| checked(list)).transpose()?
+                start.init.data.get(REPLY_CC_KEY).map(|list| checked(list)).transpose()?
             }
-            Act::Data { set, .. }
-                if set.contains_key(FORWARDED_TO) && self.messaging.forwards.len() >= FORWARDS_MAX =>
+            Act::ChangeUserdata { set, .. }
+                if set.contains_key(FORWARDED_TO_KEY) && self.messaging.forwards.len() >= FORWARDS_MAX =>
             {
                 return Err(Rejection::TooLarge { field: "forward", limit: FORWARDS_MAX as u64 });
             }
             Act::Reply { cc: Some(_), .. } if !self.is_on_email() => return Err(UNSUPPORTED),
-            Act::Reply { cc: Some(list), .. } if !rules.masks.hide(list).hits.is_empty() => {
+            Act::Reply { cc: Some(list), .. } if !rules.masks.mask(list).matched_rules.is_empty() => {
                 return Err(INVALID);
             }
             _ if !self.is_on_email() => None,
-            Act::Data { set, .. } => return set.get(REPLY_CC).map_or(Ok(()), |list| checked(list).map(drop)),
+            Act::ChangeUserdata { set, .. } => {
+                return set.get(REPLY_CC_KEY).map_or(Ok(()), |list| checked(list).map(drop));
+            }
             Act::Reply { cc: Some(list), .. } => {
                 if is_person() {
                     decision.drafts.extend(self.remember_cc(list)?);
@@ -59,11 +63,11 @@ impl Session {
             | Act::Notice { notice: Notice::File { .. }, .. }
                 if is_person() =>
             {
-                self.data.get(REPLY_CC).map(String::as_str)
+                self.data.get(REPLY_CC_KEY).map(String::as_str)
             }
             _ => None,
         };
-        let Some(cc) = list.map(|list| self.recipients(list)).filter(|cc| !cc.is_empty()) else {
+        let Some(cc) = list.map(|list| self.cleaned_recipients(list)).filter(|cc| !cc.is_empty()) else {
             return Ok(());
         };
         for draft in decision.drafts.iter_mut().filter(|draft| draft.audience == Audience::All) {
@@ -78,33 +82,34 @@ impl Session {
     }
 
     pub(super) fn remember_cc(&self, list: &str) -> Result<Option<Draft>, Rejection> {
-        if self.data.get(REPLY_CC).map_or("", String::as_str) == list {
+        if self.data.get(REPLY_CC_KEY).map_or("", String::as_str) == list {
             return Ok(None);
         }
-        let set = BTreeMap::from([(REPLY_CC.to_owned(), list.to_owned())]);
-        validate::data(&self.data, &set, &[])?;
-        let what = EventKind::Data { set, removed: Vec::new() };
+        let set = BTreeMap::from([(REPLY_CC_KEY.to_owned(), list.to_owned())]);
+        validate::check_userdata(&self.data, &set, &[])?;
+        let what = EventKind::UserdataChanged { set, removed: Vec::new() };
         Ok(Some(Draft {
             by: Actor::System,
             audience: Audience::Staff,
-            id: None,
+            request_id: None,
             what,
             hidden: MaskedParts::default(),
         }))
     }
 
     /// The list in order, without duplicates, the customer, and masked or redacted addresses.
-    pub(super) fn recipients(&self, list: &str) -> String {
+    pub(super) fn cleaned_recipients(&self, list: &str) -> String {
         let customer = self.channel().map_or("", |origin| ChannelAddress::split_email(&origin.address).0);
-        let usable = addresses(list).filter(|it| is_recipient(it) && !it.eq_ignore_ascii_case(customer));
+        let usable =
+            split_addresses(list).filter(|it| is_recipient(it) && !it.eq_ignore_ascii_case(customer));
         let distinct: BTreeMap<String, &str> =
-            usable.take(CC_MAX).map(|it| (it.to_lowercase(), it)).collect();
+            usable.take(CC_ADDRESSES_MAX).map(|it| (it.to_lowercase(), it)).collect();
         distinct.into_values().collect::<Vec<_>>().join(", ")
     }
 }
 
 fn checked(list: &str) -> Result<&str, Rejection> {
-    if addresses(list).count() <= CC_MAX && addresses(list).all(is_recipient) {
+    if split_addresses(list).count() <= CC_ADDRESSES_MAX && split_addresses(list).all(is_recipient) {
         Ok(list)
     } else {
         Err(INVALID)

@@ -3,20 +3,18 @@
 use holdfast_base::types::{Audience, MessageId, Seq, Time};
 use holdfast_config::center::Center;
 
-use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{
-    Actor, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus,
-    DeliveryTarget, DeliveryTargetAdded, DeliveryTargetRemoved, EventKind, MessageDeleted, ReceiptStatus,
-    ResendRequested, StopReason, TargetId, TargetKind, TargetRemoval,
+    Actor, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryRecorded, DeliveryStatus, DeliveryTarget,
+    DeliveryTargetAdded, DeliveryTargetRemoved, EventKind, MessageDeleted, ReceiptStatus, ResendRequested,
+    StopReason, TargetId, TargetKind, TargetRemoval, UndeliveredReason,
 };
 use crate::session::input::ActRequest;
-use crate::session::state::messaging::delivery::{Outbox, TrackedMessage};
+use crate::session::state::messaging::delivery::{ChannelOutbox, TrackedMessage};
 use crate::session::{Decision, DecisionContext, NextSend, Phase, Rejection, Session};
 
-/// Delivery targets of one conversation.
 const TARGETS_MAX: usize = 8;
-/// The most webhooks among those targets.
-const WEBHOOKS_MAX: usize = 4;
+const WEBHOOK_TARGETS_MAX: usize = 4;
 /// Messages that may wait for the channel. Further ones fail at once.
 pub(super) const QUEUED_MESSAGES_MAX: usize = 1_000;
 
@@ -38,8 +36,7 @@ impl Session {
         Ok(builder.finish())
     }
 
-    /// Handles the worker's report that a target no longer exists.
-    pub(super) fn drop_target(
+    pub(super) fn on_target_gone(
         &self,
         id: TargetId,
         why: TargetRemoval,
@@ -63,34 +60,32 @@ impl Session {
     fn may_retry(&self, tracked: &TrackedMessage, receipt: &ChannelReceipt, center: &Center) -> bool {
         let channel = self.channel_target().and_then(|state| center.configured_channel(&state.target.name));
         // All delays up to the next retry add up to less than this.
-        let total = NextSend::retry_delay(tracked.retries.saturating_add(2));
-        tracked.retries < receipt.retries
+        let total = NextSend::retry_delay_ms(tracked.retries.saturating_add(2));
+        tracked.retries < receipt.retries_max
             && tracked.status == Some(ReceiptStatus::Sent)
             && !tracked.is_split
-            && !self.is_queued(tracked.message)
+            && !self.is_message_queued(tracked.message)
             && channel.is_some_and(|channel| total <= channel.retry_for)
     }
 
-    /// Whether the message waits for the channel.
-    pub(in crate::session::decide) fn is_queued(&self, message: Seq) -> bool {
+    pub(in crate::session::decide) fn is_message_queued(&self, message: Seq) -> bool {
         let outbox = self.messaging.delivery.outbox.as_ref();
         outbox.is_some_and(|outbox| outbox.queue.iter().any(|queued| queued.message == message))
     }
 
     /// The failure record for the newest message, if too many messages are waiting for the channel.
-    pub(in crate::session::decide) fn excess_message(&self) -> Option<DeliveryRecorded> {
+    pub(in crate::session::decide) fn excess_message_failure(&self) -> Option<DeliveryRecorded> {
         let queue = &self.messaging.delivery.outbox.as_ref()?.queue;
         let newest = queue.back().filter(|_| queue.len() > QUEUED_MESSAGES_MAX)?;
-        Some(failure(self.channel_target()?.id, newest.message, DeliveryReason::RateLimited))
+        Some(failure(self.channel_target()?.id, newest.message, UndeliveredReason::RateLimited))
     }
 }
 
-fn failure(target: TargetId, seq: Seq, reason: DeliveryReason) -> DeliveryRecorded {
+fn failure(target: TargetId, seq: Seq, reason: UndeliveredReason) -> DeliveryRecorded {
     DeliveryRecorded { reason: Some(reason), ..DeliveryRecorded::new(target, seq, DeliveryOutcome::Failed) }
 }
 
-/// Who sees the events about a target.
-const fn audience(kind: TargetKind) -> Audience {
+const fn target_audience(kind: TargetKind) -> Audience {
     match kind {
         TargetKind::Channel | TargetKind::Email => Audience::Staff,
         TargetKind::Webhook | TargetKind::Push => Audience::Nobody,
@@ -119,18 +114,17 @@ impl DecisionBuilder<'_> {
                     wants: "exceeds the limit of 8 delivery targets",
                 });
             }
-            None => TargetId(self.state.messaging.delivery.last_id.0.saturating_add(1)),
+            None => TargetId(self.state.messaging.delivery.last_target_id.0.saturating_add(1)),
         };
-        let audience = audience(target.kind);
+        let audience = target_audience(target.kind);
         self.system(audience, EventKind::DeliveryTargetAdded(Box::new(DeliveryTargetAdded { id, target })));
         Ok(id)
     }
 
-    /// Removes a target, if it exists.
     pub(in crate::session::decide) fn remove_target(&mut self, target: TargetId, why: TargetRemoval) {
         if let Some(kind) = self.state.target(target).map(|state| state.target.kind) {
             self.system(
-                audience(kind),
+                target_audience(kind),
                 EventKind::DeliveryTargetRemoved(DeliveryTargetRemoved { target, why }),
             );
         }
@@ -145,9 +139,9 @@ impl DecisionBuilder<'_> {
         let center = self.rules.center;
         let service = self.state.service();
         let subscribed = center.subscriptions().filter(|(_, subscription)| subscription.covers(service));
-        let targets = subscribed.take(WEBHOOKS_MAX).map(|(name, subscription)| DeliveryTarget {
-            events: subscription.events.clone(),
-            staff: subscription.for_staff,
+        let targets = subscribed.take(WEBHOOK_TARGETS_MAX).map(|(name, subscription)| DeliveryTarget {
+            event_types: subscription.events.clone(),
+            sees_staff_events: subscription.for_staff,
             ..DeliveryTarget::new(TargetKind::Webhook, name, "")
         });
         for target in targets.collect::<Vec<_>>() {
@@ -175,14 +169,14 @@ impl DecisionBuilder<'_> {
         let is_sent = record.outcome == DeliveryOutcome::Sent;
         // A receipt may already have confirmed this part without knowing that it was the last one. This
         // report then completes the message.
-        let completes = is_sent && !record.more && record.part.saturating_add(1) == next.part;
+        let completes = is_sent && !record.has_more_parts && record.part.saturating_add(1) == next.part;
         if record.part == next.part {
-            let possibly_duplicated = record.possibly_duplicated || is_sent && next.is_repeated;
+            let possibly_duplicated = record.possibly_duplicated || is_sent && next.may_resend;
             let record = DeliveryRecorded { possibly_duplicated, ..record.clone() };
             let joined = self
                 .state
                 .joined_messages(self.rules.center)
-                .filter(|_| record.outcome.is_final() && !record.more);
+                .filter(|_| record.outcome.is_final() && !record.has_more_parts);
             for seq in joined.into_iter().flatten() {
                 self.record_delivery(
                     DeliveryRecorded { seq, part: 0, provider_id: None, ..record.clone() },
@@ -203,16 +197,16 @@ impl DecisionBuilder<'_> {
         id: Option<&MessageId>,
     ) {
         let Some(kind) = self.state.target(record.target).map(|state| state.target.kind) else { return };
-        self.system(audience(kind), EventKind::DeliveryRecorded(record));
+        self.system(target_audience(kind), EventKind::DeliveryRecorded(record));
         if let Some(draft) = self.drafts.last_mut() {
-            draft.id = id.cloned();
+            draft.request_id = id.cloned();
         }
     }
 
     /// Handles a provider's receipt, or its echo of a message that we sent. The message is found by the
     /// receipt's `correlation` or `watermark`. `provider` holds the provider's message id and the `MessageId`
     /// derived from it. A receipt with no new information causes no event.
-    pub(in crate::session::decide) fn channel_receipt(
+    pub(in crate::session::decide) fn on_channel_receipt(
         &mut self,
         receipt: &ChannelReceipt,
         provider: Option<(&str, &MessageId)>,
@@ -220,7 +214,7 @@ impl DecisionBuilder<'_> {
         let is_stopped = self.state.phase == Phase::Stopped;
         let is_named = |next: &NextSend| !is_stopped && receipt.correlation == Some(next.correlation());
         if let Some(next) = self.state.next_send().filter(is_named) {
-            if receipt.retries > 0 {
+            if receipt.retries_max > 0 {
                 // The request is about to be retried, or its unknown outcome is being handled.
                 return;
             }
@@ -231,7 +225,7 @@ impl DecisionBuilder<'_> {
         else {
             return;
         };
-        let Some(tracked) = outbox.advanced_by(receipt) else { return };
+        let Some(tracked) = outbox.message_advanced_by(receipt) else { return };
         let is_failure = receipt.status == ReceiptStatus::Failed;
         // Once the session has stopped, amend its record only for a failure or a message's first status, not
         // for further progress.
@@ -241,7 +235,7 @@ impl DecisionBuilder<'_> {
         if is_failure && !is_stopped && self.state.may_retry(tracked, receipt, self.rules.center) {
             let retrying = DeliveryRecorded {
                 reason: receipt.reason,
-                code: receipt.code.clone(),
+                error_code: receipt.error_code.clone(),
                 ..DeliveryRecorded::new(state.id, tracked.message, DeliveryOutcome::Retrying)
             };
             let resend = ResendRequested { target: retrying.target, seq: retrying.seq };
@@ -251,10 +245,10 @@ impl DecisionBuilder<'_> {
         let status = DeliveryStatus {
             target: state.id,
             seq: tracked.message,
-            up_to: receipt.correlation.is_none(),
+            covers_earlier: receipt.correlation.is_none(),
             status: receipt.status,
-            reason: is_failure.then(|| receipt.reason.unwrap_or(DeliveryReason::Rejected)),
-            code: receipt.code.clone().filter(|_| is_failure),
+            reason: is_failure.then(|| receipt.reason.unwrap_or(UndeliveredReason::Rejected)),
+            error_code: receipt.error_code.clone().filter(|_| is_failure),
         };
         let joined = outbox.tracked.iter().filter(|other| {
             is_failure && other.joined_to == Some(tracked.position) && other.failed_part.is_none()
@@ -273,22 +267,21 @@ impl DecisionBuilder<'_> {
         provider: Option<(&str, &MessageId)>,
     ) {
         let record = if receipt.status == ReceiptStatus::Failed {
-            let reason = receipt.reason.unwrap_or(DeliveryReason::Rejected);
-            DeliveryRecorded { code: receipt.code.clone(), ..failure(next.target, next.message, reason) }
+            let reason = receipt.reason.unwrap_or(UndeliveredReason::Rejected);
+            DeliveryRecorded {
+                error_code: receipt.error_code.clone(),
+                ..failure(next.target, next.message, reason)
+            }
         } else {
             // Only the adapter knows the number of parts, so the worker asks it for the next one.
             DeliveryRecorded {
-                more: true,
+                has_more_parts: true,
                 ..DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Sent)
             }
         };
         let provider_id = provider.map(|(id, _)| id.to_owned());
-        let record = DeliveryRecorded {
-            part: next.part,
-            provider_id,
-            possibly_duplicated: next.is_repeated,
-            ..record
-        };
+        let record =
+            DeliveryRecorded { part: next.part, provider_id, possibly_duplicated: next.may_resend, ..record };
         let id = provider.map(|(_, id)| id);
         if self.state.is_on_email() {
             // A bounce concerns all messages of the email.
@@ -312,7 +305,7 @@ impl DecisionBuilder<'_> {
         };
         let parts = self.state.email_parts(seq)?.unwrap_or_else(|| vec![seq]);
         for part in &parts {
-            let is_queued = self.state.is_queued(*part);
+            let is_queued = self.state.is_message_queued(*part);
             match outbox.find(*part) {
                 Some(tracked) if tracked.failed_part.is_some() && !is_queued => {}
                 None if !is_queued => return Err(Rejection::NoMessage),
@@ -332,7 +325,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// Retracts a message that waits for the channel, and ends its attempts.
-    pub(in crate::session::decide) fn cancel(
+    pub(in crate::session::decide) fn cancel_delivery(
         &mut self,
         caller: &Caller<'_>,
         seq: Seq,
@@ -344,17 +337,17 @@ impl DecisionBuilder<'_> {
         let skipped = DeliveryRecorded::new(target, seq, DeliveryOutcome::Skipped);
         let part = self.state.next_send().filter(|next| next.message == seq).map_or(0, |next| next.part);
         self.record_delivery(
-            DeliveryRecorded { part, reason: Some(DeliveryReason::Cancelled), ..skipped },
+            DeliveryRecorded { part, reason: Some(UndeliveredReason::Cancelled), ..skipped },
             None,
         );
         Ok(())
     }
 
     fn may_manage_deliveries(&self, caller: &Caller<'_>) -> Result<(), Rejection> {
-        if matches!(caller.rank, Rank::Customer) || !caller.is_visible() {
+        if matches!(caller.rank, Privilege::Customer) || !caller.is_visible_to_customer() {
             return Err(Rejection::NotAllowed);
         }
-        self.state.may_edit(caller)
+        self.state.check_may_edit(caller)
     }
 
     /// Handles the expiry of `post_max`: fails one delivery that is delaying `Stopped`, or stops the session
@@ -366,18 +359,18 @@ impl DecisionBuilder<'_> {
         let record = awaited.map(|(state, _)| {
             let next = self.state.next_send().filter(|next| next.target == state.id);
             let (seq, part) = next.map_or((state.pending_seq, 0), |next| (next.message, next.part));
-            DeliveryRecorded { part, ..failure(state.id, seq, DeliveryReason::Expired) }
+            DeliveryRecorded { part, ..failure(state.id, seq, UndeliveredReason::Expired) }
         });
         match record {
             Some(record) => self.record_delivery(record, None),
-            None => self.system(Audience::Staff, EventKind::Stopped { why: StopReason::TooLong }),
+            None => self.system(Audience::Staff, EventKind::Stopped { why: StopReason::TimedOut }),
         }
     }
 }
 
-impl Outbox {
+impl ChannelOutbox {
     /// The message whose status the receipt advances; for a watermark, the latest such message.
-    fn advanced_by(&self, receipt: &ChannelReceipt) -> Option<&TrackedMessage> {
+    fn message_advanced_by(&self, receipt: &ChannelReceipt) -> Option<&TrackedMessage> {
         let mut advanced = self.tracked.iter().filter(|tracked| tracked.is_advanced_by(receipt.status));
         if let Some(Correlation { seq, part }) = receipt.correlation {
             // The failure of an earlier attempt matters only for a part that was not resent.
@@ -388,6 +381,6 @@ impl Outbox {
                 .find(|tracked| tracked.position == seq || tracked.message == seq && still_applies(tracked));
         }
         let watermark = receipt.watermark.filter(|_| receipt.status != ReceiptStatus::Failed)?;
-        advanced.rfind(|tracked| tracked.follows_watermarks() && tracked.not_before <= watermark)
+        advanced.rfind(|tracked| tracked.follows_watermarks() && tracked.earliest_accepted_at <= watermark)
     }
 }

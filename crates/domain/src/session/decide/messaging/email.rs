@@ -24,7 +24,7 @@ impl DecisionBuilder<'_> {
             && ChannelAddress::email_service(address).is_some()
             && !self.rules.service.asynchronous.enabled
         {
-            self.mark_deferred(Deferral::Reply);
+            self.mark_deferred(Deferral::CustomerAway);
         }
         Ok(())
     }
@@ -37,9 +37,9 @@ impl DecisionBuilder<'_> {
         let is_unsuitable = matches!(which, Again | Closing | Nobody | Unavailable)
             || matches!(which, ClosedReply | Greeting) && self.state.has_emailed_before(self.now);
         if is_unsuitable && !text.trim().is_empty() && self.state.is_on_email() {
-            self.by_flow(Audience::Nobody, EventKind::message(text));
+            self.push_as_flow(Audience::Nobody, EventKind::message(text));
         } else {
-            self.say(text);
+            self.send_as_flow(text);
         }
     }
 
@@ -50,7 +50,7 @@ impl DecisionBuilder<'_> {
         if let Some(mailbox) = mailbox.filter(|_| target.kind == TargetKind::Channel) {
             target
                 .details
-                .entry(email::SEND_DELAY.to_owned())
+                .entry(email::SEND_DELAY_DETAIL.to_owned())
                 .or_insert_with(|| mailbox.send_delay.to_string());
         }
         target
@@ -58,24 +58,23 @@ impl DecisionBuilder<'_> {
 
     /// Filters out the inline pictures that the conversation already has. If the email has no text, all files
     /// are kept.
-    pub(super) fn new_files(&self, text: &str, files: &[MediaRef]) -> Vec<MediaRef> {
+    pub(super) fn without_known_pictures(&self, text: &str, files: &[MediaRef]) -> Vec<MediaRef> {
         let state = self.state.messaging.email.as_deref().filter(|_| !text.trim().is_empty());
         let is_known = |file: &MediaRef| {
             state
-                .zip(file.details.get(email::PICTURE))
-                .is_some_and(|(state, hash)| state.pictures.contains(hash))
+                .zip(file.details.get(email::PICTURE_HASH_DETAIL))
+                .is_some_and(|(state, hash)| state.picture_hashes.contains(hash))
         };
         files.iter().filter(|file| !is_known(file)).cloned().collect()
     }
 
-    /// Records that the latest resume email has bounced.
-    pub(super) fn fail_resume_email(&mut self, bounce: &ChannelReceipt) {
+    pub(super) fn record_resume_bounce(&mut self, bounce: &ChannelReceipt) {
         let Some(target) = self.state.messaging.notify.email.as_ref().map(|emails| emails.target) else {
             return;
         };
-        let failed = DeliveryRecorded::new(target, self.state.last_emailed(), DeliveryOutcome::Failed);
+        let failed = DeliveryRecorded::new(target, self.state.last_emailed_seq(), DeliveryOutcome::Failed);
         self.record_delivery(
-            DeliveryRecorded { reason: bounce.reason, code: bounce.code.clone(), ..failed },
+            DeliveryRecorded { reason: bounce.reason, error_code: bounce.error_code.clone(), ..failed },
             None,
         );
     }
@@ -84,8 +83,8 @@ impl DecisionBuilder<'_> {
 /// Copies the marked ranges of an email's text, such as the new text, to the messages that the text was split
 /// into.
 pub(super) fn mark_new_text(events: &mut [EventKind], source: &ChannelEvent, text: &str) {
-    for (lines, chars) in email::RANGES {
-        source.bytes_of(lines, text).iter().for_each(|bytes| mark_range(events, chars, bytes));
+    for (lines, chars) in email::RANGE_FACTS {
+        source.fact_byte_range(lines, text).iter().for_each(|bytes| mark_range(events, chars, bytes));
     }
 }
 
@@ -96,7 +95,7 @@ fn mark_range(events: &mut [EventKind], fact: &str, new: &Range<usize>) {
     for event in events {
         let EventKind::Message { text, meta: Some(meta), .. } = event else { continue };
         let chars = |byte: usize| text[..byte.saturating_sub(offset).min(text.len())].chars().count();
-        meta.facts.insert(fact.to_owned(), email::write_range(&(chars(new.start)..chars(new.end))));
+        meta.facts.insert(fact.to_owned(), email::format_range(&(chars(new.start)..chars(new.end))));
         offset += text.len();
     }
 }

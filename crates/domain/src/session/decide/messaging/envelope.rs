@@ -6,16 +6,16 @@ use holdfast_text::email::is_recipient;
 
 use super::delivery::QUEUED_MESSAGES_MAX;
 use crate::contact::ChannelAddress;
-use crate::session::content::Rich;
-use crate::session::decide::{Caller, DecisionBuilder, Rank};
-use crate::session::email::{CC_MAX, SUBJECT, addresses};
+use crate::session::content::RichPart;
+use crate::session::decide::{Caller, DecisionBuilder, Privilege};
+use crate::session::email::{CC_ADDRESSES_MAX, SUBJECT_KEY, split_addresses};
 use crate::session::event::{
     AfterSending, ChannelEvent, ChannelEventKind, CompleteAs, Envelope, EventKind, MessageMeta, Notice, Park,
     UnparkReason, WholeEmail,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::state::messaging::moderation::RETRACTIONS_MAX;
-use crate::session::state::messaging::sending::Sender;
+use crate::session::state::messaging::sending::ChannelSender;
 use crate::session::{DecisionContext, Draft, Rejection, Session};
 
 const UNSUPPORTED: Rejection = Rejection::Malformed { field: "email", wants: "needs an email conversation" };
@@ -23,7 +23,7 @@ const UNSUPPORTED: Rejection = Rejection::Malformed { field: "email", wants: "ne
 impl Session {
     /// The author of a whole reply. An agent who may take a queued web chat sends it a bulk reply as a program
     /// does, without joining, so that it keeps its queue position.
-    fn replier<'a>(
+    fn reply_author<'a>(
         &'a self,
         request: &'a ActRequest,
         whole: &WholeEmail,
@@ -32,14 +32,14 @@ impl Session {
         let caller = self.caller(&request.by, rules)?;
         let may_take = |(agent, queue): (&AgentId, &str)| {
             rules.center.is_team_member(agent, self.unit())
-                && (caller.rank == Rank::Supervisor || rules.center.allows_pull(agent, queue))
+                && (caller.rank == Privilege::Supervisor || rules.center.allows_pull(agent, queue))
         };
         let is_in_queue = whole.is_bulk
             && rules.features().inbox
             && self.channel().is_none()
             && caller.here.is_none()
             && caller.agent.zip(self.queue()).is_some_and(may_take);
-        Ok(if is_in_queue { Caller { rank: Rank::Program, ..caller } } else { caller })
+        Ok(if is_in_queue { Caller { rank: Privilege::Program, ..caller } } else { caller })
     }
 
     /// The envelope of an outgoing email, without the number of its parts.
@@ -52,24 +52,27 @@ impl Session {
         let mailbox = rules.center.configured_channel(&target.name).and_then(Channel::mailbox);
         let mut count = 0;
         for (field, list) in [("cc", &asked.cc), ("bcc", &asked.bcc)] {
-            count += addresses(list).count();
-            if count > CC_MAX || !addresses(list).all(is_recipient) || !rules.masks.hide(list).hits.is_empty()
+            count += split_addresses(list).count();
+            if count > CC_ADDRESSES_MAX
+                || !split_addresses(list).all(is_recipient)
+                || !rules.masks.mask(list).matched_rules.is_empty()
             {
                 let wants =
                     "must be email addresses that no masking rule hides, at most 10 in `cc` and `bcc`";
                 return Err(Rejection::Malformed { field, wants });
             }
         }
-        let is_hidden = |address: &&str| !addresses(&asked.cc).any(|it| it.eq_ignore_ascii_case(address));
-        let bcc: Vec<&str> = addresses(&asked.bcc).filter(is_hidden).collect();
+        let is_hidden =
+            |address: &&str| !split_addresses(&asked.cc).any(|it| it.eq_ignore_ascii_case(address));
+        let bcc: Vec<&str> = split_addresses(&asked.bcc).filter(is_hidden).collect();
         Ok(Envelope {
             from: mailbox.ok_or(Rejection::NoChannel)?.address().to_owned(),
-            to: rules.masks.hide(ChannelAddress::split_email(&target.address).0).text.into_owned(),
-            cc: self.recipients(&asked.cc),
-            bcc: self.recipients(&bcc.join(",")),
-            subject: self.data.get(SUBJECT).cloned().unwrap_or_default(),
+            to: rules.masks.mask(ChannelAddress::split_email(&target.address).0).text.into_owned(),
+            cc: self.cleaned_recipients(&asked.cc),
+            bcc: self.cleaned_recipients(&bcc.join(",")),
+            subject: self.data.get(SUBJECT_KEY).cloned().unwrap_or_default(),
             signature: asked.signature.clone(),
-            has_quote: asked.has_quote,
+            quotes_history: asked.quotes_history,
             ..Envelope::default()
         })
     }
@@ -78,7 +81,7 @@ impl Session {
     fn email_drafts(
         &self,
         caller: &Caller<'_>,
-        message: (&str, Option<&Rich>, Option<Seq>),
+        message: (&str, Option<&RichPart>, Option<Seq>),
         email: &WholeEmail,
         rules: &DecisionContext<'_>,
     ) -> Result<(Vec<Draft>, Option<Draft>), Rejection> {
@@ -93,8 +96,9 @@ impl Session {
             drafts.extend(self.notice(caller, file, Audience::All, rules)?.drafts);
         }
         let (mut returns, parts): (Vec<Draft>, Vec<Draft>) =
-            drafts.into_iter().partition(|draft| matches!(draft.what, EventKind::Back(_)));
-        let is_staff = caller.rank != Rank::Customer && self.sender(&caller.by) != Sender::Automatic;
+            drafts.into_iter().partition(|draft| matches!(draft.what, EventKind::Returned(_)));
+        let is_staff =
+            caller.rank != Privilege::Customer && self.sender(&caller.by) != ChannelSender::Automatic;
         if !is_staff || parts.iter().any(|part| part.audience != Audience::All) {
             return Err(Rejection::NotAllowed);
         }
@@ -109,8 +113,8 @@ impl Session {
     /// The events of the whole email that starts with this one; `None` if it is part of none.
     pub(super) fn email_parts(&self, seq: Seq) -> Result<Option<Vec<Seq>>, Rejection> {
         let Some(outbox) = self.messaging.delivery.outbox.as_deref() else { return Ok(None) };
-        let queued = outbox.queue.iter().find(|it| it.message == seq).map(|it| it.email);
-        match queued.or_else(|| outbox.find(seq).map(|it| it.email)).flatten() {
+        let queued = outbox.queue.iter().find(|it| it.message == seq).map(|it| it.email_range);
+        match queued.or_else(|| outbox.find(seq).map(|it| it.email_range)).flatten() {
             None => Ok(None),
             Some((first, last)) if first == seq => Ok(Some((first.0..=last.0).map(Seq).collect())),
             Some(_) => {
@@ -124,25 +128,25 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn whole_reply(&mut self, request: &ActRequest) -> Result<(), Rejection> {
         let Act::Reply { text, rich, reply_to, email: Some(email), .. } = &request.act else { return Ok(()) };
         let stays_unassigned = email.is_bulk && self.state.inbox().is_some_and(|it| it.assignee.is_none());
-        let first = if request.act.has_only_steps() {
+        let first = if request.act.is_contentless_reply() {
             Some(self.state.seq.next())
         } else if email.is_chat {
-            Some(self.push_chat(request, (text, rich.as_deref(), *reply_to), email)?)
+            Some(self.push_as_chat_messages(request, (text, rich.as_deref(), *reply_to), email)?)
         } else {
             self.push_email(request)?
         };
         if stays_unassigned {
             self.unassign_replier();
         }
-        self.take_steps(request, email)?;
-        self.after_sending(request, first)
+        self.apply_tags_and_transfers(request, email)?;
+        self.apply_after_sending(request, first)
     }
 
     /// Adds the parts as ordinary messages, and returns the first.
-    fn push_chat(
+    fn push_as_chat_messages(
         &mut self,
         request: &ActRequest,
-        message: (&str, Option<&Rich>, Option<Seq>),
+        message: (&str, Option<&RichPart>, Option<Seq>),
         whole: &WholeEmail,
     ) -> Result<Seq, Rejection> {
         if self.state.is_on_email() {
@@ -153,11 +157,11 @@ impl DecisionBuilder<'_> {
         }
         // An absent customer is emailed only what follows their delivery target.
         if whole.is_bulk
-            && let Some(next) = self.state.email_move_if(self.rules, true)
+            && let Some(next) = self.state.email_target_change(self.rules, true)
         {
             self.move_email(next);
         }
-        let caller = self.state.replier(request, whole, self.rules)?;
+        let caller = self.state.reply_author(request, whole, self.rules)?;
         let (parts, back) = self.state.email_drafts(&caller, message, whole, self.rules)?;
         let (first, position) = (self.state.seq.next(), self.drafts.len());
         for draft in parts.into_iter().chain(back) {
@@ -166,15 +170,19 @@ impl DecisionBuilder<'_> {
             }
             self.push(draft.by, draft.audience, draft.what);
         }
-        self.drafts[position].id = Some(request.id.clone());
+        self.drafts[position].request_id = Some(request.id.clone());
         Ok(first)
     }
 
     /// Tags and transfers the conversation, under the rules of the separate acts.
-    fn take_steps(&mut self, request: &ActRequest, whole: &WholeEmail) -> Result<(), Rejection> {
+    fn apply_tags_and_transfers(
+        &mut self,
+        request: &ActRequest,
+        whole: &WholeEmail,
+    ) -> Result<(), Rejection> {
         if let Some(change) = &whole.tags {
             let state = Session::clone(&self.state);
-            self.change_tags(&state.replier(request, whole, self.rules)?, change)?;
+            self.change_tags(&state.reply_author(request, whole, self.rules)?, change)?;
         }
         for target in whole.transfers() {
             self.settle();
@@ -183,7 +191,11 @@ impl DecisionBuilder<'_> {
             self.unpark(&caller.by, UnparkReason::Staff);
             // A consultant's capacity can be reserved only for a transfer by itself.
             self.transfer(&caller, &target).map_err(|rejection| {
-                if matches!(rejection, Rejection::NeedsCapacity(_)) { Rejection::NoTarget } else { rejection }
+                if matches!(rejection, Rejection::NeedsCapacity(_)) {
+                    Rejection::UnknownTarget
+                } else {
+                    rejection
+                }
             })?;
         }
         Ok(())
@@ -196,7 +208,7 @@ impl DecisionBuilder<'_> {
         let envelope = self.state.outgoing_envelope(&email.envelope, self.rules)?;
         let (mut parts, back) = self.state.email_drafts(&caller, (text, None, None), email, self.rules)?;
         self.state.require_sendable(&caller.by, false, self.rules, self.now)?;
-        let is_person = self.state.sender(&caller.by) == Sender::Agent;
+        let is_person = self.state.sender(&caller.by) == ChannelSender::Agent;
         let cc_change = if is_person { self.state.remember_cc(&envelope.cc)? } else { None };
         let count = parts.len() as u32;
         if let Some(first) = parts.first_mut() {
@@ -205,25 +217,25 @@ impl DecisionBuilder<'_> {
             {
                 meta.get_or_insert_default().cc = Some(envelope.cc.clone()).filter(|cc| !cc.is_empty());
             }
-            first.what.set_envelope(Envelope { parts: count, ..envelope });
+            first.what.set_envelope(Envelope { part_count: count, ..envelope });
         }
         let (first, position) = (self.state.seq.next(), self.drafts.len());
         for draft in parts.into_iter().chain(back).chain(cc_change) {
             self.push(draft.by, draft.audience, draft.what);
         }
-        self.drafts[position].id = Some(request.id.clone());
+        self.drafts[position].request_id = Some(request.id.clone());
         Ok(Some(first))
     }
 
     /// Completes or snoozes the conversation as the email that starts with `first` asks.
-    pub(super) fn after_sending(
+    pub(super) fn apply_after_sending(
         &mut self,
         request: &ActRequest,
         first: Option<Seq>,
     ) -> Result<(), Rejection> {
         let then = request.act.email().and_then(|(_, email)| email.then.as_ref());
         let Some((then, first)) = then.zip(first) else { return Ok(()) };
-        if request.after.is_some_and(|after| self.state.park.customer_wrote > after) {
+        if request.known_seq.is_some_and(|after| self.state.park.last_customer_seq > after) {
             return Err(Rejection::UnreadMessages);
         }
         self.settle();
@@ -234,7 +246,9 @@ impl DecisionBuilder<'_> {
                 let before = Some(Seq(first.0 - 1));
                 self.complete(&caller, disposition.as_deref(), note.as_deref(), CompleteAs::Done, before)
             }
-            AfterSending::Snooze { due } => self.park(&caller, &Park { due: *due, ..Park::default() }, None),
+            AfterSending::Snooze { due } => {
+                self.park(&caller, &Park { due_at: *due, ..Park::default() }, None)
+            }
         }
     }
 
@@ -242,17 +256,19 @@ impl DecisionBuilder<'_> {
     pub(super) fn undo_email(&mut self, caller: &Caller<'_>, parts: &[Seq]) -> Result<(), Rejection> {
         let Some(first) = parts.first().copied() else { return Ok(()) };
         let is_next = self.state.next_send().is_some_and(|next| next.message == first);
-        if !self.state.is_queued(first) || is_next && !self.state.has_unstarted_email() {
+        if !self.state.is_message_queued(first) || is_next && !self.state.has_unstarted_email() {
             return Err(Rejection::AlreadySent);
         }
         if self.state.messaging.moderation.retractions.len() >= RETRACTIONS_MAX {
             return Err(Rejection::RetractExpired);
         }
         for part in parts {
-            self.cancel(caller, *part)?;
+            self.cancel_delivery(caller, *part)?;
         }
-        if self.state.inbox().is_some() && self.state.paused().is_some_and(|parking| parking.seq > first) {
-            self.unpark(&caller.by_name(), UnparkReason::Pull);
+        if self.state.inbox().is_some()
+            && self.state.paused_parking().is_some_and(|parking| parking.seq > first)
+        {
+            self.unpark(&caller.named_actor(), UnparkReason::Pull);
         }
         Ok(())
     }
@@ -272,8 +288,8 @@ impl DecisionBuilder<'_> {
         };
         let Some(first) = self.drafts.iter().position(is_part) else { return };
         let parts = self.drafts[first..].iter().take_while(|draft| is_part(draft)).count() as u32;
-        let mut envelope = Envelope { parts, probe: String::new(), ..envelope.clone() };
-        envelope.admit_html(!self.state.messaging.moderation.redactions.is_empty());
+        let mut envelope = Envelope { part_count: parts, html_probe_text: String::new(), ..envelope.clone() };
+        envelope.omit_unstorable_html(!self.state.messaging.moderation.redactions.is_empty());
         self.drafts[first].what.set_envelope(envelope);
     }
 }

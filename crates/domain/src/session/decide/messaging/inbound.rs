@@ -4,19 +4,19 @@
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, MessageId, PartyId, Seq, SessionId, Time};
 
-use super::choices::Reading;
+use super::choices::ParsedMessage;
 use super::email::mark_new_text;
-use crate::session::content::Rich;
+use crate::session::content::RichPart;
 use crate::session::decide::DecisionBuilder;
-use crate::session::decide::language::LANGUAGE_LEVEL;
+use crate::session::decide::language::LANGUAGE_STORAGE_LEVEL;
 use crate::session::event::{
     Actor, AttachmentPending, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, CloseReason,
-    DeliveryTarget, EventKind, LinkKind, Linked, MediaRef, MessageDeleted, MessageEdited, MessageMeta,
-    Notice, OnDue, OptOutChanged, Parked, Reaction, ReceiptStatus, following_id,
+    DeliveryTarget, EventKind, LinkKind, MediaRef, MessageDeleted, MessageEdited, MessageMeta, Notice, OnDue,
+    OptOutChanged, Parked, Reaction, ReceiptStatus, SessionLinked, extra_event_id,
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
-use crate::session::{Decision, DecisionContext, Ephemeral, Phase, Rejection, Session, email, language};
+use crate::session::{Decision, DecisionContext, Phase, Rejection, Session, TypingSignal, email, language};
 
 const NO_CONTENT: Rejection = Rejection::Malformed { field: "text", wants: "is empty" };
 
@@ -32,24 +32,24 @@ impl Session {
             return Err(Rejection::NotAllowed);
         }
         let reading =
-            self.read_message(event, rules).filter(|_| !event.is_automatic_reply() && !event.is_note());
-        let answers_survey = !event.starts_topic(&self.data)
+            self.parse_message(event, rules).filter(|_| !event.is_automatic_reply() && !event.is_note());
+        let answers_survey = !event.starts_new_topic(&self.data)
             && reading.as_ref().is_some_and(|reading| self.answers_survey(event, reading, rules));
-        self.admit_channel_event(event, answers_survey, now)?;
+        self.check_channel_event(event, answers_survey, now)?;
         let mut builder = DecisionBuilder::new(self, rules, now);
         match (&event.kind, reading) {
             (ChannelEventKind::Message(message), None) if event.is_note() => {
-                builder.email_note(event, message)?;
+                builder.store_email_as_note(event, message)?;
             }
             (_, Some(reading)) => builder.customer_message(&request.id, event, reading)?,
             (ChannelEventKind::Message(automatic), None) => {
-                builder.system(Audience::Staff, EventKind::note(clip(&automatic.text)));
+                builder.system(Audience::Staff, EventKind::note(clip_to_event(&automatic.text)));
             }
             (ChannelEventKind::Receipt(bounce), None) if self.channel().is_none() => {
-                builder.fail_resume_email(bounce)
+                builder.record_resume_bounce(bounce)
             }
             (ChannelEventKind::Echo { message, correlation: None }, None) => {
-                builder.external_message(&request.id, event, message)?;
+                builder.store_external_message(&request.id, event, message)?;
             }
             (ChannelEventKind::Echo { correlation, .. }, None) => {
                 let status = ReceiptStatus::Sent;
@@ -60,8 +60,8 @@ impl Session {
                     correlation,
                     watermark: None,
                     reason: None,
-                    code: None,
-                    retries: 0,
+                    error_code: None,
+                    retries_max: 0,
                 };
                 builder.report_receipt(event, &receipt, Some(&request.id));
             }
@@ -73,9 +73,14 @@ impl Session {
             (ChannelEventKind::Unsend { .. }, None) => builder.unsend(event)?,
             (ChannelEventKind::Typing { on }, None) => return Ok(self.channel_typing(*on)),
             (ChannelEventKind::Consent, None) => builder.update_address(event)?,
-            (ChannelEventKind::Supersede, None) => builder.supersede(),
+            (ChannelEventKind::Supersede, None) => builder.supersede_session(),
             // Choices always have a reading, and a lookup is always redirected.
-            (ChannelEventKind::Choice { .. } | ChannelEventKind::LookUp | ChannelEventKind::Probe, None) => {
+            (
+                ChannelEventKind::Choice { .. }
+                | ChannelEventKind::FindDuplicate
+                | ChannelEventKind::CheckOpen,
+                None,
+            ) => {
                 return Ok(Decision::default());
             }
         }
@@ -88,8 +93,13 @@ impl Session {
 
     fn channel_typing(&self, on: bool) -> Decision {
         let party = self.channel_party().filter(|_| self.is_open_on_channel());
-        let typing =
-            party.map(|party| Ephemeral { party, agent: None, audience: Audience::All, on, preview: None });
+        let typing = party.map(|party| TypingSignal {
+            party,
+            agent: None,
+            audience: Audience::All,
+            is_typing: on,
+            preview: None,
+        });
         Decision { ephemeral: typing.into_iter().collect(), ..Decision::default() }
     }
 }
@@ -99,17 +109,17 @@ impl DecisionBuilder<'_> {
         &mut self,
         id: &MessageId,
         event: &ChannelEvent,
-        reading: Reading<'_>,
+        reading: ParsedMessage<'_>,
     ) -> Result<(), Rejection> {
-        let Reading { text, files, answer, meaning } = reading;
+        let ParsedMessage { text, files, answer, flow_text: meaning } = reading;
         // The first message cannot answer a question that the flow has yet to ask.
-        let may_answer = self.state.phase != Phase::NotCreated && self.state.paused().is_none();
+        let may_answer = self.state.phase != Phase::NotCreated && self.state.paused_parking().is_none();
         let by = Actor::Party(self.open_on_channel(&Actor::Party(PartyId(1)), event)?);
         self.update_profile(event);
-        let meta = MessageMeta { address: Some(event.address.clone()), ..meta_of(event) };
-        let reply = self.state.read_channel_reply(event, answer.as_ref(), self.rules.center);
-        let rich = answer.map(|answer| Box::new(Rich::Answer(answer)));
-        let mut events = content(&text, rich, &self.new_files(&text, files), meta);
+        let meta = MessageMeta { reply_address: Some(event.reply_address.clone()), ..meta_of(event) };
+        let reply = self.state.parse_channel_confirmation(event, answer.as_ref(), self.rules.center);
+        let rich = answer.map(|answer| Box::new(RichPart::Answer(answer)));
+        let mut events = message_events(&text, rich, &self.without_known_pictures(&text, files), meta);
         mark_new_text(&mut events, event, &text);
         self.push_content(&by, id, events)?;
         if let Some(reply) = reply {
@@ -117,14 +127,14 @@ impl DecisionBuilder<'_> {
         } else if self.state.is_parked() {
             self.wake_by_message();
         } else if may_answer && !meaning.trim().is_empty() {
-            self.on_answer(clip(&meaning));
+            self.on_answer(clip_to_event(&meaning));
         }
         Ok(())
     }
 
     /// Stores what the business sent through another application. Nobody waits for a reply, so a conversation
     /// that it creates is parked.
-    fn external_message(
+    fn store_external_message(
         &mut self,
         id: &MessageId,
         event: &ChannelEvent,
@@ -134,12 +144,12 @@ impl DecisionBuilder<'_> {
         self.open_on_channel(&Actor::System, event)?;
         let by = Actor::Integration(event.channel.clone());
         let meta = meta_of(event);
-        let meta = MessageMeta { external: true, ..meta };
-        let mut events = content(&message.text, None, &message.files, meta);
+        let meta = MessageMeta { is_sent_externally: true, ..meta };
+        let mut events = message_events(&message.text, None, &message.files, meta);
         mark_new_text(&mut events, event, &message.text);
         self.push_content(&by, id, events)?;
         if is_new && self.state.is_on_email() {
-            self.keep(event.data.clone());
+            self.store_userdata(event.data.clone());
         }
         if is_new {
             let due = self.now.plus(self.rules.service.asynchronous.park_for);
@@ -150,18 +160,22 @@ impl DecisionBuilder<'_> {
 
     /// Stores another person's email and its files for staff only. In a forward's thread, it may start a
     /// conversation.
-    fn email_note(&mut self, event: &ChannelEvent, message: &ChannelMessage) -> Result<(), Rejection> {
+    fn store_email_as_note(
+        &mut self,
+        event: &ChannelEvent,
+        message: &ChannelMessage,
+    ) -> Result<(), Rejection> {
         if self.state.phase == Phase::NotCreated {
             self.open_on_channel(&Actor::System, event)?;
-            self.keep(event.data.clone());
+            self.store_userdata(event.data.clone());
             self.start_in_inbox();
         }
-        let meta = MessageMeta { external: true, ..MessageMeta::default() };
-        for what in content(&message.text, None, &message.files, meta) {
+        let meta = MessageMeta { is_sent_externally: true, ..MessageMeta::default() };
+        for what in message_events(&message.text, None, &message.files, meta) {
             if let EventKind::Message { text, .. } = what {
                 self.system(Audience::Staff, EventKind::note(text));
             } else if let EventKind::AttachmentPending(mut pending) = what {
-                pending.media.details.insert(email::STAFF_FILE.to_owned(), String::new());
+                pending.media.details.insert(email::STAFF_FILE_DETAIL.to_owned(), String::new());
                 self.push(
                     Actor::Integration(event.channel.clone()),
                     Audience::Staff,
@@ -169,26 +183,26 @@ impl DecisionBuilder<'_> {
                 );
             }
         }
-        self.suggest_writer(event);
+        self.suggest_reply_recipients(event);
         self.await_answer_to_customer(event);
-        let meant_for = event.facts.get(email::MEANT_FOR).and_then(|id| SessionId::parse(id));
+        let meant_for = event.facts.get(email::INTENDED_SESSION_FACT).and_then(|id| SessionId::parse(id));
         if let Some(session) = meant_for {
-            let link = Linked { session, kind: LinkKind::Redirected, waiting_since: Some(self.now) };
+            let link = SessionLinked { session, kind: LinkKind::Redirected, waiting_since: Some(self.now) };
             self.system(Audience::Staff, EventKind::Linked(link));
         }
-        self.call_attention();
+        self.flag_for_staff();
         Ok(())
     }
 
     /// Creates the conversation if necessary, brings its opt-out up to date, and returns the customer.
     fn open_on_channel(&mut self, creator: &Actor, event: &ChannelEvent) -> Result<PartyId, Rejection> {
         if let Some(init) = event.init.as_deref().filter(|_| self.state.phase == Phase::NotCreated) {
-            let nick = nick_of(event).unwrap_or_else(|| DEFAULT_NICK.to_owned());
-            self.create(creator, init, Some(&nick), None)?;
-            self.add_channel_target(&event.channel, &event.address)?;
+            let nick = profile_nick(event).unwrap_or_else(|| DEFAULT_NICK.to_owned());
+            self.create_session(creator, init, Some(&nick), None)?;
+            self.add_channel_target(&event.channel, &event.reply_address)?;
         }
         if self.state.channel().is_none() {
-            return self.state.emailed_party().ok_or(Rejection::NoParty);
+            return self.state.resume_email_party().ok_or(Rejection::NoParty);
         }
         self.update_opt_out(event);
         self.state.channel_party().ok_or(Rejection::NoParty)
@@ -196,23 +210,28 @@ impl DecisionBuilder<'_> {
 
     /// Stores the name of a customer who has none yet, and the entry point.
     fn update_profile(&mut self, event: &ChannelEvent) {
-        let nick = nick_of(event).filter(|_| self.state.needs_channel_nick());
+        let nick = profile_nick(event).filter(|_| self.state.needs_channel_nick());
         if let Some((party, nick)) = self.state.channel_party().zip(nick) {
-            self.push(Actor::Party(party), Audience::All, EventKind::Notice(Notice::Nick(nick)));
+            self.push(Actor::Party(party), Audience::All, EventKind::Notice(Notice::NickChanged(nick)));
         }
         let mut data = event.data.clone();
-        data.get_mut(email::ASKED_BY).into_iter().for_each(String::clear);
-        if self.state.known_language().is_some() || !self.rules.has_level(LANGUAGE_LEVEL) {
-            data.remove(language::LOCALE);
+        data.get_mut(email::ASKED_BY_KEY).into_iter().for_each(String::clear);
+        if self.state.known_language().is_some() || !self.rules.has_storage_level(LANGUAGE_STORAGE_LEVEL) {
+            data.remove(language::LOCALE_KEY);
         }
-        self.keep(data);
+        self.store_userdata(data);
     }
 
     /// An event that was overtaken by an opt-out or opt-in carries outdated flags, which are ignored.
     fn update_opt_out(&mut self, event: &ChannelEvent) {
-        let ChannelEvent { opted_out, consent_at, .. } = *event;
-        if opted_out != self.state.is_opted_out() && consent_at >= self.state.messaging.inbound.consent_at {
-            self.system(Audience::Staff, EventKind::OptOutChanged(OptOutChanged { opted_out, consent_at }));
+        let ChannelEvent { opted_out, consent_changed_at: consent_at, .. } = *event;
+        if opted_out != self.state.is_opted_out()
+            && consent_at >= self.state.messaging.inbound.consent_changed_at
+        {
+            self.system(
+                Audience::Staff,
+                EventKind::OptOutChanged(OptOutChanged { opted_out, consent_changed_at: consent_at }),
+            );
         }
     }
 
@@ -222,9 +241,9 @@ impl DecisionBuilder<'_> {
         if self.state.is_open_on_channel() {
             self.update_profile(event);
         }
-        let current = self.state.channel_target().filter(|_| !event.address.is_empty());
+        let current = self.state.channel_target().filter(|_| !event.reply_address.is_empty());
         if let Some(target) = current.map(|current| current.target.clone()) {
-            self.add_target(DeliveryTarget { address: event.address.clone(), ..target })?;
+            self.add_target(DeliveryTarget { address: event.reply_address.clone(), ..target })?;
         }
         Ok(())
     }
@@ -237,19 +256,19 @@ impl DecisionBuilder<'_> {
         for (index, what) in events.into_iter().enumerate() {
             self.push(by.clone(), Audience::All, what);
             if let Some(draft) = self.drafts.last_mut() {
-                draft.id = Some(if index == 0 { id.clone() } else { following_id(id, index) });
+                draft.request_id = Some(if index == 0 { id.clone() } else { extra_event_id(id, index) });
             }
         }
         Ok(())
     }
 
     fn report_receipt(&mut self, event: &ChannelEvent, receipt: &ChannelReceipt, id: Option<&MessageId>) {
-        self.channel_receipt(receipt, id.map(|id| (event.provider_id.as_str(), id)));
+        self.on_channel_receipt(receipt, id.map(|id| (event.provider_id.as_str(), id)));
     }
 
     fn react(&mut self, event: &ChannelEvent, emoji: Option<&str>) -> Result<(), Rejection> {
         let by = self.state.channel_party().map(Actor::Party).ok_or(Rejection::NoParty)?;
-        let seq = event.referenced.ok_or(Rejection::NoMessage)?.seq;
+        let seq = event.referenced_message.ok_or(Rejection::NoMessage)?.seq;
         let emoji = emoji.filter(|emoji| !emoji.is_empty()).map(str::to_owned);
         let is_reply = emoji.is_some();
         self.push(by, Audience::All, EventKind::Reaction(Reaction { seq, emoji }));
@@ -260,18 +279,18 @@ impl DecisionBuilder<'_> {
     }
 
     fn edit(&mut self, event: &ChannelEvent, text: &str) -> Result<(), Rejection> {
-        let (by, seq, _) = self.own_message(event)?;
+        let (by, seq, _) = self.referenced_customer_message(event)?;
         if text.trim().is_empty() {
             return Err(NO_CONTENT);
         }
-        let edited = MessageEdited { seq, text: clip(text).to_owned() };
+        let edited = MessageEdited { seq, text: clip_to_event(text).to_owned() };
         self.push(by, Audience::All, EventKind::MessageEdited(edited));
         Ok(())
     }
 
     /// Deletes the message with its caption and all of its files.
     fn unsend(&mut self, event: &ChannelEvent) -> Result<(), Rejection> {
-        let (by, first, following) = self.own_message(event)?;
+        let (by, first, following) = self.referenced_customer_message(event)?;
         for seq in (first.0..=first.0 + u64::from(following)).map(Seq) {
             let deleted = MessageDeleted { seq, retracted: false };
             self.push(by.clone(), Audience::All, EventKind::MessageDeleted(deleted));
@@ -280,20 +299,23 @@ impl DecisionBuilder<'_> {
     }
 
     /// The customer, their message that the event refers to, and the number of its further events.
-    fn own_message(&self, event: &ChannelEvent) -> Result<(Actor, Seq, u32), Rejection> {
-        let message = event.referenced.filter(|message| message.is_customers).ok_or(Rejection::NotAllowed)?;
+    fn referenced_customer_message(&self, event: &ChannelEvent) -> Result<(Actor, Seq, u32), Rejection> {
+        let message = event
+            .referenced_message
+            .filter(|message| message.is_from_customer)
+            .ok_or(Rejection::NotAllowed)?;
         let party = self.state.channel_party().ok_or(Rejection::NoParty)?;
-        Ok((Actor::Party(party), message.seq, message.following))
+        Ok((Actor::Party(party), message.seq, message.extra_events))
     }
 
     /// Ends the survey, so that no message can be accepted both here and in the next conversation.
-    fn supersede(&mut self) {
+    fn supersede_session(&mut self) {
         if self.state.is_open_on_channel() || self.state.is_final_on_channel() {
             return;
         }
         if self.state.phase == Phase::Online {
             // Staff removed the customer.
-            self.system(Audience::All, EventKind::Closed { why: CloseReason::Empty, verdict: None });
+            self.system(Audience::All, EventKind::Closed { why: CloseReason::NoPartiesLeft, verdict: None });
         }
         self.system(Audience::Staff, EventKind::Superseded);
     }
@@ -301,42 +323,44 @@ impl DecisionBuilder<'_> {
 
 fn meta_of(event: &ChannelEvent) -> MessageMeta {
     let mut facts = event.facts.clone();
-    facts.retain(|fact, _| fact != email::ANSWERS && email::RANGES.iter().all(|(lines, _)| fact != lines));
-    if let Some(quoted) = event.kind.refers_to().filter(|_| event.referenced.is_none()) {
-        facts.insert(MessageMeta::QUOTED_ID.to_owned(), quoted.0.clone());
+    facts.retain(|fact, _| {
+        fact != email::ANSWERED_EMAIL_FACT && email::RANGE_FACTS.iter().all(|(lines, _)| fact != lines)
+    });
+    if let Some(quoted) = event.kind.referenced_id().filter(|_| event.referenced_message.is_none()) {
+        facts.insert(MessageMeta::QUOTED_ID_FACT.to_owned(), quoted.0.clone());
     }
     MessageMeta {
         provider_id: Some(event.provider_id.clone()),
-        sent_at: event.sent_at,
-        reply_to: event.referenced.map(|quoted| quoted.seq),
+        provider_sent_at: event.provider_sent_at,
+        reply_to: event.referenced_message.map(|quoted| quoted.seq),
         facts,
         ..MessageMeta::default()
     }
 }
 
 /// The name in the customer's profile. Masking may have made it longer.
-fn nick_of(event: &ChannelEvent) -> Option<String> {
+fn profile_nick(event: &ChannelEvent) -> Option<String> {
     let nick = event.nick.as_deref()?.trim();
     (!matches!(nick, "" | DEFAULT_NICK)).then(|| nick.chars().take(limits::NICK_CHARS).collect())
 }
 
 /// The events of one provider message: its text in pieces that fit an event, and then its files.
-fn content(
+fn message_events(
     text: &str,
-    mut rich: Option<Box<Rich>>,
+    mut rich: Option<Box<RichPart>>,
     files: &[MediaRef],
     mut meta: MessageMeta,
 ) -> Vec<EventKind> {
     let mut next_meta = || {
         let current = meta.clone();
         meta.reply_to = None;
-        meta.facts.remove(MessageMeta::QUOTED_ID);
+        meta.facts.remove(MessageMeta::QUOTED_ID_FACT);
         current
     };
     let mut events = Vec::new();
     let mut rest = if text.trim().is_empty() { "" } else { text };
     while !rest.is_empty() {
-        let (piece, after) = rest.split_at(clip(rest).len());
+        let (piece, after) = rest.split_at(clip_to_event(rest).len());
         let meta = Some(Box::new(next_meta()));
         events.push(EventKind::Message { text: piece.to_owned(), rich: rich.take(), meta });
         rest = after;
@@ -347,7 +371,6 @@ fn content(
     events
 }
 
-/// The longest prefix that fits an event.
-fn clip(text: &str) -> &str {
+fn clip_to_event(text: &str) -> &str {
     &text[..text.floor_char_boundary(limits::TEXT_BYTES)]
 }

@@ -9,11 +9,11 @@ use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Session};
 
 /// Late receipts of one customer. Further ones are acknowledged, but not stored.
-const RECEIPTS_MAX: u32 = 8;
+const LATE_RECEIPTS_MAX: u32 = 8;
 
 impl Session {
     /// `None` for any other request, and for a receipt that names no event.
-    pub(super) fn read_late(
+    pub(super) fn decide_late_read(
         &self,
         request: &ActRequest,
         rules: &DecisionContext<'_>,
@@ -25,9 +25,11 @@ impl Session {
             return None;
         };
         let is_event = (Seq(1)..=self.seq).contains(seq);
-        let customer =
-            self.past.iter().find(|gone| is_event && gone.id == *party && gone.role == Role::Customer)?;
-        if *seq <= customer.late_read || customer.late_receipts >= RECEIPTS_MAX {
+        let customer = self
+            .past_parties
+            .iter()
+            .find(|gone| is_event && gone.id == *party && gone.role == Role::Customer)?;
+        if *seq <= customer.late_read_seq || customer.late_receipts >= LATE_RECEIPTS_MAX {
             return Some(Decision::default());
         }
         let mut builder = DecisionBuilder::new(self, rules, now);

@@ -55,14 +55,14 @@ impl Session {
         } else if let Act::RemoveDeliveryTarget(RemoveDeliveryTarget { id: Some(id), why, .. }) = &request.act
             && request.by == Actor::System
         {
-            Some(Ok(self.drop_target(*id, *why, rules, now)))
+            Some(Ok(self.on_target_gone(*id, *why, rules, now)))
         } else if let Act::RemoveDeliveryTarget(removal) = &request.act {
             Some(self.stop_notifying(&request.by, removal, rules, now))
         } else if let Act::ResolveFollowUp(resolved) = &request.act {
             Some(self.resolve_follow_up(request, *resolved, rules, now))
         } else if let Act::Action(ActionCommand::Resolve { proposal, happened }) = &request.act {
-            Some(self.resolve_action(request, (*proposal, *happened), rules, now))
-        } else if let Act::Seen = &request.act {
+            Some(self.resolve_action(request, *proposal, *happened, rules, now))
+        } else if let Act::MarkSeen = &request.act {
             Some(self.mark_seen(request, rules, now))
         } else if let Act::StopForErasure = &request.act {
             Some(self.stop_for_erasure(&request.by, rules, now))
@@ -71,9 +71,9 @@ impl Session {
         } else if let Act::Correct(correction) = &request.act {
             self.correct_in_any_phase(request, correction, rules, now)
         } else if let Act::Redact { redaction, audience } = &request.act {
-            Some(self.redact(&request.by, (redaction, *audience), rules, now))
+            Some(self.redact(&request.by, redaction, *audience, rules, now))
         } else {
-            self.read_late(request, rules, now).map(Ok)
+            self.decide_late_read(request, rules, now).map(Ok)
         }
     }
 }

@@ -4,11 +4,11 @@ use holdfast_base::types::{Audience, Seq, Time};
 use holdfast_config::center::ServiceText;
 use holdfast_config::flow::Command;
 
-use crate::session::decide::settle::Next;
+use crate::session::decide::settle::NextChange;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, MessageDeleted, MessageRedacted};
 use crate::session::redaction::{FIELD_REDACTIONS_MAX, RANGES_MAX, REDACTIONS_MAX};
-use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, RETRACTIONS_MAX, StaffMessage};
+use crate::session::state::messaging::moderation::{RETRACTABLE_MESSAGES_MAX, RETRACTIONS_MAX, StaffMessage};
 use crate::session::{Decision, DecisionContext, Phase, Rejection, Session};
 
 impl DecisionBuilder<'_> {
@@ -21,10 +21,10 @@ impl DecisionBuilder<'_> {
             return self.undo_email(caller, &parts);
         }
         let retractions = &self.state.messaging.moderation.retractions;
-        if self.state.is_queued(seq) && retractions.len() < RETRACTIONS_MAX {
-            return self.cancel(caller, seq);
+        if self.state.is_message_queued(seq) && retractions.len() < RETRACTIONS_MAX {
+            return self.cancel_delivery(caller, seq);
         }
-        let message = self.state.own_message(caller, seq)?;
+        let message = self.state.require_own_message(caller, seq)?;
         if retractions.iter().any(|retraction| retraction.message == seq) {
             return Ok(());
         }
@@ -61,7 +61,8 @@ impl Session {
     pub(super) fn redact(
         &self,
         by: &Actor,
-        (redaction, audience): (&MessageRedacted, Audience),
+        redaction: &MessageRedacted,
+        audience: Audience,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Rejection> {
@@ -90,15 +91,15 @@ impl Session {
     }
 
     /// Message `seq`, if the caller wrote it, in this stay or an earlier one.
-    fn own_message(&self, caller: &Caller<'_>, seq: Seq) -> Result<StaffMessage, Rejection> {
+    fn require_own_message(&self, caller: &Caller<'_>, seq: Seq) -> Result<StaffMessage, Rejection> {
         let agent = caller.agent.ok_or(Rejection::NotAllowed)?;
         caller.here.ok_or(Rejection::NotInSession)?;
         let messages = &self.messaging.moderation.retractable;
         let is_own =
-            |message: &&StaffMessage| self.stays_of(agent).iter().any(|(id, _)| *id == message.author);
+            |message: &&StaffMessage| self.parties_of(agent).iter().any(|(id, _)| *id == message.author);
         match messages.iter().find(|message| message.seq == seq).filter(is_own) {
             Some(message) => Ok(*message),
-            None if messages.len() >= RETRACTABLE_MAX && seq < messages[0].seq => {
+            None if messages.len() >= RETRACTABLE_MESSAGES_MAX && seq < messages[0].seq => {
                 Err(Rejection::RetractExpired)
             }
             None => Err(Rejection::NotAllowed),
@@ -108,14 +109,15 @@ impl Session {
     pub(in crate::session) fn reaches_customer(&self, audience: Audience) -> bool {
         match audience {
             Audience::All => true,
-            Audience::Only(party) => !self.is_of_staff(party),
+            Audience::Only(party) => !self.is_staff_party(party),
             Audience::Staff | Audience::Supervisors | Audience::Nobody => false,
         }
     }
 
     /// Ends the open chat of a blocked visitor. A channel's blocks apply before its messages are stored.
-    pub(in crate::session::decide) fn turn_away_blocked<'a>(&self) -> Option<Next<'a>> {
-        let is_blocked = self.contact.link.as_ref().is_some_and(|link| link.blocked);
-        (is_blocked && self.channel().is_none()).then_some(Next::Flow(Command::LetGo(ServiceText::Blocked)))
+    pub(in crate::session::decide) fn close_if_blocked<'a>(&self) -> Option<NextChange<'a>> {
+        let is_blocked = self.contact.link.as_ref().is_some_and(|link| link.is_blocked);
+        (is_blocked && self.channel().is_none())
+            .then_some(NextChange::Flow(Command::SendAndClose(ServiceText::Blocked)))
     }
 }

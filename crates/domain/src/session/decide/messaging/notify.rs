@@ -7,19 +7,20 @@ use holdfast_text::email;
 
 use crate::contact::is_placeholder;
 use crate::session::decide::presence::STILL_CONNECTED;
-use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{
     Actor, DeliveryTarget, EventKind, RemoveDeliveryTarget, TargetId, TargetKind, TargetRemoval,
 };
 use crate::session::input::Act;
-use crate::session::state::messaging::notify::{PUSH_PAYLOAD, WRONG_ADDRESS};
-use crate::session::{Decision, DecisionContext, Deferral, Phase, Presence, Present, Rejection, Session};
+use crate::session::state::messaging::notify::{PUSH_PAYLOAD_DETAIL, REMOVED_EMAIL_KEY};
+use crate::session::{
+    Decision, DecisionContext, Deferral, Phase, Presence, PresentParty, Rejection, Session,
+};
 
-/// Push targets of one conversation.
-const DEVICES_MAX: usize = 3;
+const PUSH_TARGETS_MAX: usize = 3;
 
 /// How the email target must change to match the service and the customer's address.
-pub(in crate::session::decide) enum EmailMove {
+pub(in crate::session::decide) enum EmailTargetChange {
     Set(PartyId, String),
     Remove(TargetId),
 }
@@ -49,20 +50,23 @@ impl Session {
             return Ok(Decision::default());
         };
         let mut builder = DecisionBuilder::new(self, rules, now);
-        builder.remove_target(state.id, TargetRemoval::Requested);
+        builder.remove_target(state.id, TargetRemoval::CustomerRequest);
         Ok(builder.finish())
     }
 
-    pub(in crate::session::decide) fn email_move(&self, rules: &DecisionContext<'_>) -> Option<EmailMove> {
-        self.email_move_if(rules, false)
+    pub(in crate::session::decide) fn email_move(
+        &self,
+        rules: &DecisionContext<'_>,
+    ) -> Option<EmailTargetChange> {
+        self.email_target_change(rules, false)
     }
 
     /// `is_reply_next` tells that an agent who does not join is about to reply.
-    pub(super) fn email_move_if(
+    pub(super) fn email_target_change(
         &self,
         rules: &DecisionContext<'_>,
         is_reply_next: bool,
-    ) -> Option<EmailMove> {
+    ) -> Option<EmailTargetChange> {
         if self.phase == Phase::Offline {
             return self.corrected_after_close();
         }
@@ -73,7 +77,7 @@ impl Session {
         let may_miss_reply = || {
             let is_due = is_reply_next
                 || service.asynchronous.enabled && !self.needs_message()
-                || self.served_but(None);
+                || self.has_serving_party_except(None);
             (emails.is_some() || is_due && rules.center.can_email(self.service()))
                 && rules.features().leave_message
         };
@@ -85,7 +89,7 @@ impl Session {
         }
         // Staff were told that their follow-up waits in the widget, so no email may fail and list it again.
         let is_widget_only =
-            self.deferral() == Some(Deferral::Reply) && rules.center.lacks_resume_links(service);
+            self.deferral() == Some(Deferral::CustomerAway) && rules.center.lacks_resume_links(service);
         let is_wanted = is_enabled
             && !is_widget_only
             && self.channel().is_none()
@@ -99,59 +103,60 @@ impl Session {
             (Some((_, address)), Some(state)) if state.target.address == address => None,
             // A guest can write the address too, and its resume link would make them the customer.
             (Some((party, address)), _) if !self.has_had_guest() => {
-                Some(EmailMove::Set(party, address.to_owned()))
+                Some(EmailTargetChange::Set(party, address.to_owned()))
             }
-            (_, state) => state.map(|state| EmailMove::Remove(state.id)),
+            (_, state) => state.map(|state| EmailTargetChange::Remove(state.id)),
         }
     }
 
-    fn corrected_after_close(&self) -> Option<EmailMove> {
+    fn corrected_after_close(&self) -> Option<EmailTargetChange> {
         let emails = self
             .messaging
             .notify
             .email
             .as_deref()
-            .filter(|it| it.skips_wait && self.data.contains_key(WRONG_ADDRESS))?;
+            .filter(|it| it.skips_wait && self.data.contains_key(REMOVED_EMAIL_KEY))?;
         let address = self.email_address().filter(|_| self.may_email_customer())?;
         let is_set = self.target(emails.target).is_some_and(|state| state.target.address == address);
-        (!is_set).then(|| EmailMove::Set(emails.party, address.to_owned()))
+        (!is_set).then(|| EmailTargetChange::Set(emails.party, address.to_owned()))
     }
 
     /// A disconnected customer who misses a message or this reply, but is not marked as away yet, and the
     /// last event that they were handed. No timer marks them after the close, so nothing would notify them.
-    pub(in crate::session::decide) fn unreached(
+    pub(in crate::session::decide) fn unreached_customer(
         &self,
         act: &Act,
         presence: &Presence,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<(PartyId, Seq)> {
-        let is_reply = matches!(act, Act::Reply { .. }) && !act.has_only_steps();
+        let is_reply = matches!(act, Act::Reply { .. }) && !act.is_contentless_reply();
         self.messaging.notify.customers.iter().find_map(|customer| {
             let here = self.find(customer.party).filter(|here| here.away.is_none())?;
             let handed = presence.last_handed(customer.party);
-            let is_gone = presence.quiet_from(customer.party, here.since)? <= now;
+            let is_gone = presence.disconnected_since(customer.party, here.since)? <= now;
             let applies =
                 || rules.features().leave_message || presence.background_until(customer.party) > Time(0);
-            (is_gone && (is_reply || customer.last_message > handed.max(here.read)) && applies())
+            (is_gone && (is_reply || customer.last_message > handed.max(here.read_seq)) && applies())
                 .then_some((customer.party, handed))
         })
     }
 
     /// When a party's absence began; `None` while it is connected. A background connection counts only up to
     /// a message of which the customer must be notified.
-    pub(in crate::session::decide) fn absent_from(
+    pub(in crate::session::decide) fn absent_since(
         &self,
-        here: &Present,
+        here: &PresentParty,
         presence: &Presence,
     ) -> Option<Time> {
         let party = here.party.id;
-        let quiet = presence.quiet_from(party, here.since)?;
-        let shown = presence.last_handed(party).max(here.read);
-        let has_missed_message = self.notified(party).is_some_and(|it| it.last_message > it.seen.max(shown));
+        let quiet = presence.disconnected_since(party, here.since)?;
+        let shown = presence.last_handed(party).max(here.read_seq);
+        let has_missed_message =
+            self.notified(party).is_some_and(|it| it.last_message > it.seen_seq.max(shown));
         let mut until = presence.background_until(party);
         if has_missed_message && self.can_be_notified(party) {
-            until = until.min(self.last_talk);
+            until = until.min(self.last_activity_at);
         }
         (until != STILL_CONNECTED).then(|| quiet.max(until))
     }
@@ -164,17 +169,17 @@ impl Session {
 
     pub(in crate::session) fn has_had_guest(&self) -> bool {
         let present = self.present.iter().map(|here| here.party.role);
-        let roles = present.chain(self.past.iter().map(|gone| gone.role));
+        let roles = present.chain(self.past_parties.iter().map(|gone| gone.role));
         roles.filter(|role| *role == Role::Customer).count() > 1
     }
 
     pub(in crate::session) fn email_address(&self) -> Option<&str> {
-        self.given_address().filter(|_| !self.has_email_bounced())
+        self.customer_email().filter(|_| !self.has_email_bounced())
     }
 
     /// The customer's email address, even if it has bounced.
-    pub(crate) fn given_address(&self) -> Option<&str> {
-        Self::reply_address(&self.data, &self.init.as_ref()?.contact)
+    pub(crate) fn customer_email(&self) -> Option<&str> {
+        Self::reply_address(&self.data, &self.init.as_ref()?.contact_attributes)
     }
 
     /// The first usable address, preferring what the customer gave most recently to what was signed.
@@ -188,11 +193,13 @@ impl Session {
             data.get("customer.mail"),
             contact.get("email"),
             contact.get("mail"),
-            data.get(crate::contact::signed::EMAIL),
+            data.get(crate::contact::signed::EMAIL_KEY),
         ];
-        let mut addresses = given.into_iter().flatten().map(|address| email::unwrapped(address));
+        let mut addresses = given.into_iter().flatten().map(|address| email::bare_address(address));
         let address = addresses.find(|address| email::is_recipient(address) && !is_placeholder(address));
-        address.filter(|address| data.get(WRONG_ADDRESS).is_none_or(|wrong| *wrong != address.to_lowercase()))
+        address.filter(|address| {
+            data.get(REMOVED_EMAIL_KEY).is_none_or(|wrong| *wrong != address.to_lowercase())
+        })
     }
 }
 
@@ -204,7 +211,8 @@ impl DecisionBuilder<'_> {
         caller: &Caller<'_>,
         requested: &DeliveryTarget,
     ) -> Result<(), Rejection> {
-        let here = caller.here.filter(|_| caller.rank == Rank::Customer && self.state.channel().is_none());
+        let here =
+            caller.here.filter(|_| caller.rank == Privilege::Customer && self.state.channel().is_none());
         let is_device = requested.kind == TargetKind::Push && requested.device.is_some();
         let party = here.filter(|_| is_device).ok_or(Rejection::NotAllowed)?.party.id;
         let mut target = DeliveryTarget {
@@ -214,42 +222,41 @@ impl DecisionBuilder<'_> {
             ..DeliveryTarget::new(TargetKind::Push, &requested.name, &requested.address)
         };
         let custom = self.rules.center.push.as_ref().and_then(|push| push.custom.as_ref());
-        target.details.remove(PUSH_PAYLOAD);
+        target.details.remove(PUSH_PAYLOAD_DETAIL);
         if target.name == "custom" && custom.is_some_and(|custom| custom.payload) {
-            target.details.insert(PUSH_PAYLOAD.into(), String::new());
+            target.details.insert(PUSH_PAYLOAD_DETAIL.into(), String::new());
         }
-        for id in self.state.replaced_by(&target) {
+        for id in self.state.devices_replaced_by(&target) {
             self.remove_target(id, TargetRemoval::Replaced);
         }
         self.add_target(target).map(drop)
     }
 
-    pub(in crate::session::decide) fn move_email(&mut self, next: EmailMove) {
+    pub(in crate::session::decide) fn move_email(&mut self, next: EmailTargetChange) {
         match next {
-            EmailMove::Set(party, address) => {
+            EmailTargetChange::Set(party, address) => {
                 let target = DeliveryTarget::new(TargetKind::Email, "", address);
                 // There is always room: besides it, a web chat has at most four webhooks and three devices.
                 let _ = self.add_target(DeliveryTarget { party: Some(party), ..target });
             }
-            EmailMove::Remove(id) if self.state.has_email_bounced() => {
+            EmailTargetChange::Remove(id) if self.state.has_email_bounced() => {
                 self.remove_target(id, TargetRemoval::Gone)
             }
-            EmailMove::Remove(id) => self.remove_target(id, TargetRemoval::Unconfigured),
+            EmailTargetChange::Remove(id) => self.remove_target(id, TargetRemoval::Unconfigured),
         }
     }
 
     /// `handed` is the last event that this owner handed to the party. After a takeover only the read marker is
     /// known.
     pub(in crate::session::decide) fn mark_away(&mut self, party: PartyId, handed: Seq) {
-        let read = self.state.find(party).map_or(Seq(0), |here| here.read);
+        let read = self.state.find(party).map_or(Seq(0), |here| here.read_seq);
         let seen_seq = self.state.can_be_notified(party).then(|| handed.max(read).min(self.state.seq));
-        self.party_event(party, EventKind::Away { party, seen_seq });
+        self.push_party_event(party, EventKind::Away { party, seen_seq });
     }
 }
 
 impl Session {
-    /// The devices that must go before this one is added or updated.
-    fn replaced_by(&self, new: &DeliveryTarget) -> Vec<TargetId> {
+    fn devices_replaced_by(&self, new: &DeliveryTarget) -> Vec<TargetId> {
         let is_updated =
             |old: &DeliveryTarget| (old.party, &old.name, &old.device) == (new.party, &new.name, &new.device);
         let is_duplicate = |old: &DeliveryTarget| {
@@ -260,7 +267,7 @@ impl Session {
             .targets()
             .filter(|state| state.target.kind == TargetKind::Push && !is_updated(&state.target));
         let (duplicates, kept): (Vec<_>, Vec<_>) = others.partition(|state| is_duplicate(&state.target));
-        let oldest = &kept[..kept.len().saturating_sub(DEVICES_MAX - 1)];
+        let oldest = &kept[..kept.len().saturating_sub(PUSH_TARGETS_MAX - 1)];
         duplicates.iter().chain(oldest).map(|state| state.id).collect()
     }
 }

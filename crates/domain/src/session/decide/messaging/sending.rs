@@ -5,31 +5,31 @@
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, Seq, Time};
 use holdfast_config::center::messaging::Channel;
-use holdfast_config::center::templates::literal;
+use holdfast_config::center::templates::escape_markdown;
 
-use crate::session::content::{Rich, Template};
-use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::content::{RichPart, Template};
+use crate::session::decide::{Caller, DecisionBuilder, Privilege};
 use crate::session::event::{
-    AUTOMATIC_MESSAGES, Actor, DeliveryReason, EventKind, HOUR, MessageMeta, Notice,
+    AUTOMATIC_MESSAGE_RATE_MAX, Actor, EventKind, HOUR, MessageMeta, Notice, UndeliveredReason,
 };
-use crate::session::state::messaging::sending::Sender;
+use crate::session::state::messaging::sending::ChannelSender;
 use crate::session::{Decision, DecisionContext, Rejection, Session};
 
 impl Session {
     /// Decides a message, which may be a template.
-    pub(in crate::session::decide) fn send(
+    pub(in crate::session::decide) fn decide_send(
         &self,
         caller: &Caller<'_>,
-        (text, rich, reply_to): (&str, Option<&Rich>, Option<Seq>),
+        (text, rich, reply_to): (&str, Option<&RichPart>, Option<Seq>),
         audience: Audience,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Rejection> {
-        let Some(Rich::Template(asked)) = rich else {
+        let Some(RichPart::Template(asked)) = rich else {
             let decision = self.message(caller, (text, rich, reply_to), audience)?;
-            return self.admit_to_channel(decision, rules, now);
+            return self.check_channel_rules(decision, rules, now);
         };
-        if caller.rank == Rank::Customer {
+        if caller.rank == Privilege::Customer {
             return Err(Rejection::NotAllowed);
         }
         let (text, template) = self.fill_template(asked, rules, now)?;
@@ -42,13 +42,12 @@ impl Session {
             });
         }
         if let EventKind::Message { rich, .. } = &mut draft.what {
-            *rich = Some(Box::new(Rich::Template(template)));
+            *rich = Some(Box::new(RichPart::Template(template)));
         }
-        self.admit_to_channel(decision, rules, now)
+        self.check_channel_rules(decision, rules, now)
     }
 
-    /// Rejects the decision on a message or notice that may not go to the channel now.
-    pub(in crate::session::decide) fn admit_to_channel(
+    pub(in crate::session::decide) fn check_channel_rules(
         &self,
         decision: Decision,
         rules: &DecisionContext<'_>,
@@ -83,8 +82,8 @@ impl Session {
     ) -> Result<(), Rejection> {
         match self.check_sending(self.sender(by), is_template, rules, now) {
             Ok(()) => Ok(()),
-            Err(DeliveryReason::OptedOut) => Err(Rejection::OptedOut),
-            Err(DeliveryReason::AutomaticLimit) => {
+            Err(UndeliveredReason::OptedOut) => Err(Rejection::OptedOut),
+            Err(UndeliveredReason::AutomaticLimit) => {
                 Err(Rejection::TooFast { retry_ms: self.automatic_pause(now).unwrap_or(0) })
             }
             Err(_) => Err(Rejection::ReplyWindowClosed),
@@ -93,28 +92,28 @@ impl Session {
 
     fn automatic_pause(&self, now: Time) -> Option<u64> {
         if self.is_on_email() {
-            self.automatic_email_pause(now)
+            self.automatic_email_pause_ms(now)
         } else {
-            self.send_history().automatic_pause(AUTOMATIC_MESSAGES, now)
+            self.send_history().automatic_pause_ms(AUTOMATIC_MESSAGE_RATE_MAX, now)
         }
     }
 
     fn check_sending(
         &self,
-        sender: Sender,
+        sender: ChannelSender,
         is_template: bool,
         rules: &DecisionContext<'_>,
         now: Time,
-    ) -> Result<(), DeliveryReason> {
+    ) -> Result<(), UndeliveredReason> {
         let history = self.send_history();
         if self.is_opted_out() {
-            return Err(DeliveryReason::OptedOut);
+            return Err(UndeliveredReason::OptedOut);
         }
-        if sender == Sender::Automatic && self.automatic_pause(now).is_some() {
-            return Err(DeliveryReason::AutomaticLimit);
+        if sender == ChannelSender::Automatic && self.automatic_pause(now).is_some() {
+            return Err(UndeliveredReason::AutomaticLimit);
         }
         let window = self.channel_settings(rules).and_then(Channel::reply_window).filter(|_| !is_template);
-        window.map_or(Ok(()), |window| history.check_window(window, sender == Sender::Agent, now))
+        window.map_or(Ok(()), |window| history.check_window(window, sender == ChannelSender::Agent, now))
     }
 
     /// The text and the stored form of a template, with defaults in place of empty values.
@@ -126,24 +125,24 @@ impl Session {
     ) -> Result<(String, Template), Rejection> {
         let channel = self.channel_settings(rules).ok_or(Rejection::NoChannel)?;
         let template = channel.templates.get(&asked.key).ok_or(Rejection::NoTemplate)?;
-        if asked.values.len() > template.placeholders() {
+        if asked.values.len() > template.placeholder_count() {
             let wants = "must not outnumber the template's placeholders";
             return Err(Rejection::Malformed { field: "values", wants });
         }
         let context = self.template_context(rules, now);
         let value = |at: usize| {
-            let given = asked.values.get(at).map(|value| Template::collapse(value));
+            let given = asked.values.get(at).map(|value| Template::collapse_whitespace(value));
             let default = || {
-                let rendered = Template::collapse(&context.render(template.values.get(at)?).ok()?);
+                let rendered = Template::collapse_whitespace(&context.render(template.values.get(at)?).ok()?);
                 // Collapsing may have joined the parts of a sensitive value.
-                Some(rules.masks.hide(&rendered).text.into_owned())
+                Some(rules.masks.mask(&rendered).text.into_owned())
             };
             given.filter(|value| !value.is_empty()).or_else(default).filter(|value| !value.is_empty())
         };
-        let values: Option<Vec<String>> = (0..template.placeholders()).map(value).collect();
+        let values: Option<Vec<String>> = (0..template.placeholder_count()).map(value).collect();
         let wants = "must fill every placeholder whose default is missing or empty";
         let values = values.ok_or(Rejection::Malformed { field: "values", wants })?;
-        let text = template.fill(&values.iter().map(|value| literal(value)).collect::<Vec<_>>());
+        let text = template.fill(&values.iter().map(|value| escape_markdown(value)).collect::<Vec<_>>());
         if text.len() > limits::TEXT_BYTES {
             return Err(Rejection::TooLarge { field: "text", limit: limits::TEXT_BYTES as u64 });
         }
@@ -152,8 +151,7 @@ impl Session {
         Ok((text, Template { key: asked.key.clone(), values, name, language }))
     }
 
-    /// The facts of a message that quotes event `reply_to`.
-    pub(in crate::session::decide) fn quote(
+    pub(in crate::session::decide) fn quote_meta(
         &self,
         reply_to: Option<Seq>,
     ) -> Result<Option<Box<MessageMeta>>, Rejection> {
@@ -174,8 +172,8 @@ impl Session {
         let end = window.and_then(|window| self.send_history().window_end(window, false));
         let early = end.filter(|end| at >= *end).map(|end| Time(end.0.saturating_sub(HOUR)));
         // A customer who waits for the agent's first reply is not idle, and is requeued instead.
-        let is_unanswered = self.deadlines.unanswered && self.assigned().is_some();
-        early.filter(|early| *early > self.last_talk && !is_unanswered).unwrap_or(at)
+        let is_unanswered = self.deadlines.is_unanswered_since_assignment && self.assignment().is_some();
+        early.filter(|early| *early > self.last_activity_at && !is_unanswered).unwrap_or(at)
     }
 
     /// Whether the provider bills each message.
@@ -196,29 +194,30 @@ impl DecisionBuilder<'_> {
         audience: Audience,
         what: EventKind,
     ) -> EventKind {
-        if self.state.channel_sender(by, audience, &what) != Some(Sender::Automatic) {
+        if self.state.channel_sender(by, audience, &what) != Some(ChannelSender::Automatic) {
             return what;
         }
         let is_template = what.is_template();
-        let Err(mut reason) = self.state.check_sending(Sender::Automatic, is_template, self.rules, self.now)
+        let Err(mut reason) =
+            self.state.check_sending(ChannelSender::Automatic, is_template, self.rules, self.now)
         else {
             return what;
         };
-        if matches!(reason, DeliveryReason::ReplyWindowClosed | DeliveryReason::QuotaExceeded)
-            && let Some(asked) = self.step_template()
+        if matches!(reason, UndeliveredReason::ReplyWindowClosed | UndeliveredReason::QuotaExceeded)
+            && let Some(asked) = self.unsent_step_template()
         {
             match self.state.fill_template(&asked, self.rules, self.now) {
                 Ok((text, template)) => {
                     return EventKind::Message {
                         text,
-                        rich: Some(Box::new(Rich::Template(template))),
+                        rich: Some(Box::new(RichPart::Template(template))),
                         meta: None,
                     };
                 }
-                Err(_) => reason = DeliveryReason::Template,
+                Err(_) => reason = UndeliveredReason::TemplateRejected,
             }
         }
-        let meta = Some(Box::new(MessageMeta { skip: Some(reason), ..MessageMeta::default() }));
+        let meta = Some(Box::new(MessageMeta { skip_reason: Some(reason), ..MessageMeta::default() }));
         if let EventKind::Message { text, rich, .. } = what {
             EventKind::Message { text, rich, meta }
         } else if let EventKind::Notice(Notice::Url(text)) = what {
@@ -230,9 +229,9 @@ impl DecisionBuilder<'_> {
     }
 
     /// The current step's template, unless the step has already sent it or the message is the idle alert's.
-    fn step_template(&self) -> Option<Template> {
+    fn unsent_step_template(&self) -> Option<Template> {
         let key = self.state.custom_step(self.rules)?.template.clone()?;
-        let entered = self.state.flow.as_ref()?.own.as_ref()?.seq;
+        let entered = self.state.flow.as_ref()?.custom_step.as_ref()?.entered_seq;
         // The flow may have joined between the alert and its text.
         let is_alert =
             self.drafts.iter().rev().take(2).any(|draft| matches!(draft.what, EventKind::IdleAlert { .. }));

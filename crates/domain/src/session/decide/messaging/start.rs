@@ -35,7 +35,7 @@ impl Session {
         }
         let mut builder = DecisionBuilder::new(self, rules, now);
         let creator = if start.is_follow_up { &Actor::System } else { &request.by };
-        builder.create(creator, &start.init, Some(&start.nick), None)?;
+        builder.create_session(creator, &start.init, Some(&start.customer_nick), None)?;
         if let Some(origin) = origin {
             builder.add_channel_target(&origin.name, &origin.address)?;
         } else {
@@ -50,7 +50,7 @@ impl Session {
         } else if start.email.is_some() {
             sent = builder.push_email(request)?;
         } else {
-            builder.first_message(request, start)?;
+            builder.push_first_message(request, start)?;
         }
         if let Actor::Staff(agent) = &request.by {
             builder.assign_to_starter(agent, start.reservation)?;
@@ -58,23 +58,23 @@ impl Session {
             let due = now.plus(rules.service.asynchronous.park_for);
             builder.park_as(&request.by, Parked { workbin: None, due, on_due: OnDue::Close });
         }
-        builder.after_sending(request, sent)?;
+        builder.apply_after_sending(request, sent)?;
         Ok(builder.finish())
     }
 }
 
 impl DecisionBuilder<'_> {
     /// The message gets the request's id, so that a retry is compared with it.
-    fn first_message(&mut self, request: &ActRequest, start: &StartOnChannel) -> Result<(), Rejection> {
+    fn push_first_message(&mut self, request: &ActRequest, start: &StartOnChannel) -> Result<(), Rejection> {
         let caller = self.state.caller(&request.by, self.rules)?;
         let content = (start.text.as_str(), start.rich.as_deref(), None);
-        let decision = self.state.send(&caller, content, Audience::All, self.rules, self.now)?;
+        let decision = self.state.decide_send(&caller, content, Audience::All, self.rules, self.now)?;
         let first = self.drafts.len();
         for draft in decision.drafts {
             self.push(draft.by, draft.audience, draft.what);
         }
         if let Some(message) = self.drafts.get_mut(first) {
-            message.id = Some(request.id.clone());
+            message.request_id = Some(request.id.clone());
         }
         Ok(())
     }
@@ -91,7 +91,7 @@ impl DecisionBuilder<'_> {
         }
         // The default flow would greet the customer after the agent's message. A custom flow does not.
         if self.state.flow_position(self.rules).is_none() {
-            self.at_step_for(Audience::Staff, AGENT_STEP.to_owned(), StepState::Begun);
+            self.at_step_for(Audience::Staff, AGENT_STEP.to_owned(), StepState::BuiltInEntered);
         }
         Ok(())
     }
@@ -109,7 +109,7 @@ impl DecisionBuilder<'_> {
                 agent,
                 queue,
                 weight,
-                allowance: 0,
+                overload_allowance: 0,
             })));
         };
         if self.now >= reserved.deadline {

@@ -4,17 +4,17 @@
 use holdfast_base::limits;
 use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Via};
 use holdfast_config::center::StaffRole;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 
-use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
+use crate::session::decide::{Caller, DecisionBuilder, Privilege, validate};
 use crate::session::event::{
     Actor, AfterLeave, CloseReason, ConcludeReason, EventKind, LeaveReason, OfferEnd, Pull, Target,
 };
-use crate::session::{Phase, Present, Receipt, Rejection};
+use crate::session::{Phase, PresentParty, ReceiptDetail, Rejection};
 
 impl DecisionBuilder<'_> {
     /// The agent accepts the offer and joins in the same decision.
-    pub(crate) fn accept(
+    pub(crate) fn accept_offer(
         &mut self,
         caller: &Caller<'_>,
         reservation: ReservationId,
@@ -27,11 +27,13 @@ impl DecisionBuilder<'_> {
             .as_ref()
             .is_some_and(|work| work.reservation == reservation && work.agent == *agent);
         if is_assigned {
-            self.receipt =
-                self.state.party_of(agent).map_or(Receipt::None, |party| Receipt::Joined { party });
+            self.receipt = self
+                .state
+                .party_of(agent)
+                .map_or(ReceiptDetail::None, |party| ReceiptDetail::Joined { party });
             return Ok(());
         }
-        if self.state.consult_of(reservation, agent).is_some() {
+        if self.state.consult_for_reservation(reservation, agent).is_some() {
             return self.accept_consult(agent, reservation);
         }
         self.check_offer(agent, reservation)?;
@@ -41,12 +43,12 @@ impl DecisionBuilder<'_> {
             return Ok(());
         }
         match caller.here {
-            Some(here) if here.serves() => {
-                self.receipt = Receipt::Joined { party: here.party.id };
+            Some(here) if here.is_serving() => {
+                self.receipt = ReceiptDetail::Joined { party: here.party.id };
                 return Ok(());
             }
             // A coach who accepts rejoins as a new, visible party.
-            Some(here) => self.remove_party(caller, here.party.id, LeaveReason::Own),
+            Some(here) => self.remove_party(caller, here.party.id, LeaveReason::Requested),
             None => {}
         }
         let by = Actor::Staff(agent.clone());
@@ -62,7 +64,7 @@ impl DecisionBuilder<'_> {
         reservation: ReservationId,
     ) -> Result<(), Rejection> {
         let agent = caller.agent.ok_or(Rejection::NotAllowed)?;
-        if self.state.consult_of(reservation, agent).is_some() {
+        if self.state.consult_for_reservation(reservation, agent).is_some() {
             return self.decline_consult(agent, reservation);
         }
         self.check_offer(agent, reservation)?;
@@ -91,12 +93,12 @@ impl DecisionBuilder<'_> {
         let work = self.state.line.work.as_ref();
         let is_callers = work.is_some_and(|work| Some(&work.agent) == caller.agent);
         let unassigned = work.is_none()
-            && caller.rank == Rank::Agent
-            && (caller.here.is_some_and(Present::serves) || self.may_wrap_up(caller));
-        if matches!(caller.rank, Rank::Customer | Rank::Bot) {
+            && caller.rank == Privilege::Agent
+            && (caller.here.is_some_and(PresentParty::is_serving) || self.may_wrap_up(caller));
+        if matches!(caller.rank, Privilege::Customer | Privilege::Bot) {
             return Err(Rejection::NotAllowed);
         }
-        if is_callers || caller.can_manage() || caller.is_inbox_member || unassigned {
+        if is_callers || caller.can_act_for_others() || caller.is_inbox_member || unassigned {
             return Ok(work.map(|work| (work.agent.clone(), work.reservation)));
         }
         Err(Rejection::NotAssigned)
@@ -113,14 +115,14 @@ impl DecisionBuilder<'_> {
         disposition: Option<&str>,
         note: Option<&str>,
     ) -> Result<(), Rejection> {
-        if self.state.is_colleague(caller) {
+        if self.state.is_consult_participant(caller) {
             return self.conclude_consult(caller, disposition, note);
         }
         let work = self.assignment_for(caller)?;
         let bot =
             caller.here.filter(|here| here.is_bot_agent() && self.state.custom_step(self.rules).is_some());
         if let (Some(bot), Some(work)) = (bot, &work) {
-            return self.conclude_bot(caller, (bot.party.id, work.clone()), disposition, note);
+            return self.conclude_bot(caller, bot.party.id, work.clone(), disposition, note);
         }
         self.record_wrap_up(caller, disposition, note)?;
         let assignee = work.as_ref().map(|(agent, _)| agent).or(caller.agent).cloned();
@@ -131,13 +133,15 @@ impl DecisionBuilder<'_> {
         if self.state.phase == Phase::Online {
             let party = assignee.and_then(|agent| self.state.party_of(&agent));
             match party {
-                Some(party) if self.state.served_but(Some(party)) && self.state.inbox().is_none() => {
-                    self.remove_party(caller, party, LeaveReason::Own)
+                Some(party)
+                    if self.state.has_serving_party_except(Some(party)) && self.state.inbox().is_none() =>
+                {
+                    self.remove_party(caller, party, LeaveReason::Requested)
                 }
                 _ => self.push(
                     caller.by.clone(),
                     Audience::All,
-                    EventKind::Closed { why: CloseReason::Asked, verdict: None },
+                    EventKind::Closed { why: CloseReason::Requested, verdict: None },
                 ),
             }
         }
@@ -151,7 +155,7 @@ impl DecisionBuilder<'_> {
         note: Option<&str>,
     ) -> Result<(), Rejection> {
         let disposition = disposition.map(|code| self.disposition_code(code)).transpose()?;
-        note.map_or(Ok(()), |note| validate::text("note", note))?;
+        note.map_or(Ok(()), |note| validate::check_text("note", note))?;
         let audience = caller.staff_audience();
         if let Some(code) = disposition {
             self.push(caller.by.clone(), audience, EventKind::Disposition { code });
@@ -167,22 +171,23 @@ impl DecisionBuilder<'_> {
     fn conclude_bot(
         &mut self,
         caller: &Caller<'_>,
-        (party, (agent, reservation)): (PartyId, (AgentId, ReservationId)),
+        party: PartyId,
+        (agent, reservation): (AgentId, ReservationId),
         result: Option<&str>,
         summary: Option<&str>,
     ) -> Result<(), Rejection> {
         let result = result.unwrap_or("done");
-        validate::name("disposition", result, limits::NAME_CHARS)?;
-        summary.map_or(Ok(()), |summary| validate::text("note", summary))?;
+        validate::check_name("disposition", result, limits::NAME_CHARS)?;
+        summary.map_or(Ok(()), |summary| validate::check_text("note", summary))?;
         self.push(
             caller.by.clone(),
             Audience::Staff,
             EventKind::Concluded { reservation, agent, why: ConcludeReason::Done },
         );
-        self.keep(
+        self.store_userdata(
             summary.iter().map(|summary| ("system.summary".to_owned(), (*summary).to_owned())).collect(),
         );
-        self.remove_party(caller, party, LeaveReason::Own);
+        self.remove_party(caller, party, LeaveReason::Requested);
         self.end_step(result);
         Ok(())
     }
@@ -191,19 +196,19 @@ impl DecisionBuilder<'_> {
     pub(crate) fn transfer(&mut self, caller: &Caller<'_>, target: &Target) -> Result<(), Rejection> {
         let work = self.assignment_for(caller)?;
         if self.state.inbox().is_some() {
-            return self.reassign(caller, target);
+            return self.transfer_in_inbox(caller, target);
         }
         if let Target::Agent(agent) = target
             && self.state.active_consult(agent).is_some()
         {
-            return self.pull(caller, &Pull { to: Some(agent.clone()), ..Pull::default() });
+            return self.pull(caller, &Pull { transfer_to: Some(agent.clone()), ..Pull::default() });
         }
         let (queue, priority) = self.destination(target)?;
         if let Some(offer) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
             let what = EventKind::OfferEnded { reservation: offer, why: OfferEnd::Withdrawn };
             self.push(caller.by.clone(), Audience::Staff, what);
         }
-        let own = caller.agent.filter(|_| caller.rank == Rank::Agent).cloned();
+        let own = caller.agent.filter(|_| caller.rank == Privilege::Agent).cloned();
         let assignee = work.as_ref().map(|(agent, _)| agent.clone()).or(own);
         if let Some((agent, reservation)) = work {
             let what = EventKind::Concluded { reservation, agent, why: ConcludeReason::Transferred };
@@ -211,8 +216,8 @@ impl DecisionBuilder<'_> {
         }
         self.push(caller.by.clone(), Audience::Staff, EventKind::Transferred(target.clone()));
         self.end_consults();
-        let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
-        let queued = self.queued(queue, priority, since, None);
+        let since = self.state.line.queue_entry.as_ref().map_or(self.now, |place| place.since);
+        let queued = self.queued_event(queue, priority, since, None);
         self.push(caller.by.clone(), Audience::All, queued);
         if let Some(party) = assignee.and_then(|agent| self.state.party_of(&agent)) {
             self.remove_party(caller, party, LeaveReason::Transferred);
@@ -227,18 +232,18 @@ impl DecisionBuilder<'_> {
         let center = self.rules.center;
         let queue = match target {
             Target::Queue(queue) => queue,
-            Target::Step { .. } => return Err(Rejection::NoTarget),
+            Target::Step { .. } => return Err(Rejection::UnknownTarget),
             Target::Agent(agent) => {
-                let agent = center.agents.get(agent).ok_or(Rejection::NoTarget)?;
+                let agent = center.agents.get(agent).ok_or(Rejection::UnknownTarget)?;
                 if !agent.roles.contains(&StaffRole::Agent) {
-                    return Err(Rejection::NoTarget);
+                    return Err(Rejection::UnknownTarget);
                 }
-                let current = self.state.line.place.as_ref().map(|place| &place.queue);
+                let current = self.state.line.queue_entry.as_ref().map(|place| &place.queue);
                 let same = current.filter(|queue| agent.queues.contains(queue));
-                same.or(agent.queues.first()).ok_or(Rejection::NoTarget)?
+                same.or(agent.queues.first()).ok_or(Rejection::UnknownTarget)?
             }
         };
-        let found = center.queues.get(queue).ok_or(Rejection::NoTarget)?;
+        let found = center.queues.get(queue).ok_or(Rejection::UnknownTarget)?;
         // Only an agent of the conversation's unit is ever offered it. Sign-in groups can add such agents later.
         let unit = self.state.unit();
         let can_be_served = found.unit == unit
@@ -247,7 +252,7 @@ impl DecisionBuilder<'_> {
                 .agents
                 .values()
                 .any(|agent| agent.queues.contains(queue) && agent.units.iter().any(|own| own == unit));
-        if can_be_served { Ok((queue.clone(), found.priority)) } else { Err(Rejection::NoTarget) }
+        if can_be_served { Ok((queue.clone(), found.priority)) } else { Err(Rejection::UnknownTarget) }
     }
 
     pub(crate) fn note(
@@ -256,10 +261,10 @@ impl DecisionBuilder<'_> {
         text: &str,
         mentions: &[AgentId],
     ) -> Result<(), Rejection> {
-        if !caller.agent.is_some_and(|agent| self.state.inbox.guests.contains(agent)) {
+        if !caller.agent.is_some_and(|agent| self.state.inbox.mentioned_agents.contains(agent)) {
             self.may_annotate(caller)?;
         }
-        validate::text("note", text)?;
+        validate::check_text("note", text)?;
         self.check_mentions(caller, mentions)?;
         let note = EventKind::Note { text: text.to_owned(), mentions: mentions.to_vec(), envelope: None };
         self.push(caller.by.clone(), caller.staff_audience(), note);
@@ -274,18 +279,18 @@ impl DecisionBuilder<'_> {
     }
 
     fn may_annotate(&self, caller: &Caller<'_>) -> Result<(), Rejection> {
-        if matches!(caller.rank, Rank::Customer | Rank::Bot) {
+        if matches!(caller.rank, Privilege::Customer | Privilege::Bot) {
             return Err(Rejection::NotAllowed);
         }
-        self.state.may_edit(caller)
+        self.state.check_may_edit(caller)
     }
 
     /// The service's spelling of a code. Any code is valid if the service defines none.
     pub(in crate::session::decide) fn disposition_code(&self, code: &str) -> Result<String, Rejection> {
-        validate::name("disposition", code, limits::NAME_CHARS)?;
+        validate::check_name("disposition", code, limits::NAME_CHARS)?;
         let codes = &self.rules.service.dispositions;
         let exactly = codes.iter().find(|known| *known == code);
-        match exactly.or_else(|| codes.iter().find(|known| fold(known) == fold(code))) {
+        match exactly.or_else(|| codes.iter().find(|known| fold_name(known) == fold_name(code))) {
             Some(known) => Ok(known.clone()),
             None if codes.is_empty() => Ok(code.to_owned()),
             None => Err(Rejection::NoDisposition),

@@ -5,42 +5,40 @@ use holdfast_base::types::{Audience, Time};
 use holdfast_config::center::flow::steps::{Step, StepAction};
 
 use crate::session::decide::DecisionBuilder;
-use crate::session::decide::custom_flow::Move;
+use crate::session::decide::custom_flow::FlowMove;
 use crate::session::{DecisionContext, Phase, Session};
 
 /// The default time to wait for an agent, in milliseconds: a week, which outlasts holidays.
-const DEFAULT_WAIT: u64 = 7 * 24 * 3_600_000;
+const DEFAULT_WAIT_MS: u64 = 7 * 24 * 3_600_000;
 
 impl Session {
-    /// Whether the flow is in a follow-up step.
-    pub(crate) fn follows_up(&self, rules: &DecisionContext<'_>) -> bool {
+    pub(crate) fn is_in_follow_up_step(&self, rules: &DecisionContext<'_>) -> bool {
         self.phase == Phase::Offline
             && matches!(self.custom_step(rules), Some(Step { verb: StepAction::Queue(_), .. }))
     }
 
     /// Whether that step has entered its queue, which it does once the chat is wrapped up.
     pub(crate) fn is_follow_up_queued(&self, rules: &DecisionContext<'_>) -> bool {
-        let own = self.flow.as_ref().and_then(|at| at.own.as_ref());
-        self.follows_up(rules) && own.is_some_and(|own| self.line.changed > own.seq)
+        let own = self.flow.as_ref().and_then(|at| at.custom_step.as_ref());
+        self.is_in_follow_up_step(rules) && own.is_some_and(|own| self.line.changed_seq > own.entered_seq)
     }
 
-    /// The next move in that step.
-    pub(in crate::session::decide) fn follow_up_move(&self, rules: &DecisionContext<'_>) -> Option<Move> {
+    pub(in crate::session::decide) fn follow_up_move(&self, rules: &DecisionContext<'_>) -> Option<FlowMove> {
         if self.line.work.is_some() {
             None
         } else if self.line.waiting {
-            self.is_queue_removed(rules).then_some(Move::Done("timeout"))
+            self.is_queue_removed(rules).then_some(FlowMove::EndStep("timeout"))
         } else if self.is_follow_up_queued(rules) {
-            Some(Move::Done("done"))
+            Some(FlowMove::EndStep("done"))
         } else {
-            Some(Move::FollowUp)
+            Some(FlowMove::QueueFollowUp)
         }
     }
 
     /// When the wait times out. An open offer may expire first.
-    pub(crate) fn follow_up_due(&self, step: &Step, since: Time) -> Option<Time> {
+    pub(crate) fn follow_up_deadline(&self, step: &Step, since: Time) -> Option<Time> {
         (self.line.waiting && self.line.offer.is_none())
-            .then(|| since.plus(step.within.unwrap_or(DEFAULT_WAIT)))
+            .then(|| since.plus(step.within.unwrap_or(DEFAULT_WAIT_MS)))
     }
 }
 
@@ -51,9 +49,9 @@ impl DecisionBuilder<'_> {
             return;
         };
         let default = self.rules.center.queues.get(&line.queue).map_or(0, |queue| queue.priority);
-        let priority = self.priority(line).unwrap_or(default - 1);
+        let priority = self.step_priority(line).unwrap_or(default - 1);
         let since = self.state.closed.map_or(self.now, |closed| closed.at);
-        let queued = self.queued(line.queue.clone(), priority, since, None);
+        let queued = self.queued_event(line.queue.clone(), priority, since, None);
         self.system(Audience::Staff, queued);
     }
 

@@ -1,7 +1,7 @@
 //! Builds the routing request that a `Queued` event stores, from the configuration, the overrides of the
 //! current queue step and the preferred agent.
 
-use holdfast_base::types::routing::{Preference, Requirements, Skills, Tier};
+use holdfast_base::types::routing::{AgentPreference, Requirements, Skills, Tier};
 use holdfast_base::types::{AgentId, Audience, Time};
 use holdfast_config::center::flow::steps::{QueueStep, Step, StepAction};
 use holdfast_config::center::{Center, Overflow, Queue, Service};
@@ -12,7 +12,7 @@ use crate::session::{DecisionContext, Phase, Session};
 
 /// The weight and tiers of a service's conversations in a queue, without a step's overrides.
 #[must_use]
-pub fn requirements(center: &Center, service: &Service, queue: &str) -> Requirements {
+pub fn default_requirements(center: &Center, service: &Service, queue: &str) -> Requirements {
     let weight = service.weight.unwrap_or(1);
     Requirements { weight, tiers: queue_tiers(center, queue), ..Requirements::default() }
 }
@@ -23,7 +23,6 @@ pub fn queue_tiers(center: &Center, queue: &str) -> Vec<Tier> {
     center.queues.get(queue).map(|configured| TierRules::of(configured).tiers(queue)).unwrap_or_default()
 }
 
-/// The configuration keys that determine the tiers.
 struct TierRules<'a> {
     skills: &'a Skills,
     relax_every: Option<u64>,
@@ -49,24 +48,24 @@ impl<'a> TierRules<'a> {
                 .collect()
         };
         let own = (0..=steps).map(|step| Tier {
-            after: u64::from(step) * self.relax_every.unwrap_or(0),
+            opens_after_ms: u64::from(step) * self.relax_every.unwrap_or(0),
             queue: queue.to_owned(),
-            skills: relaxed(step),
+            min_skills: relaxed(step),
         });
         let overflow = self.overflow.iter().map(|overflow| Tier {
-            after: overflow.after,
+            opens_after_ms: overflow.after,
             queue: overflow.queue.clone(),
-            skills: overflow.skills.clone().unwrap_or_else(|| relaxed(steps)),
+            min_skills: overflow.skills.clone().unwrap_or_else(|| relaxed(steps)),
         });
         let mut tiers: Vec<Tier> = own.chain(overflow).collect();
-        tiers.sort_by_key(|tier| tier.after);
+        tiers.sort_by_key(|tier| tier.opens_after_ms);
         tiers
     }
 }
 
 impl Session {
     /// Whether the session is waiting for an agent of this queue, in any tier.
-    pub(in crate::session::decide) fn accepts_queue(&self, queue: &str) -> bool {
+    pub(in crate::session::decide) fn waits_for_queue(&self, queue: &str) -> bool {
         let mut tiers = self.line.requirements.iter().flat_map(|requirements| &requirements.tiers);
         self.queue().is_some_and(|own| own == queue || tiers.any(|tier| tier.queue == queue))
     }
@@ -77,36 +76,38 @@ impl Session {
         queue: &str,
         rules: &DecisionContext<'_>,
     ) -> bool {
-        let current = requirements(rules.center, rules.service, queue);
+        let current = default_requirements(rules.center, rules.service, queue);
         let default = Requirements::default();
         let stored = self.line.requirements.as_deref().unwrap_or(&default);
         stored.weight == current.weight && stored.tiers == current.tiers
     }
 
-    fn stored_preference(&self) -> Option<&Preference> {
+    fn stored_preference(&self) -> Option<&AgentPreference> {
         self.line.requirements.as_ref()?.prefer.as_ref()
     }
 
     /// The agent of the contact's previous conversation, until a person has served or transferred this one.
     fn last_called_agent(&self, rules: &DecisionContext<'_>) -> Option<&AgentId> {
-        let is_new = !self.line.sent && self.tally.agents.iter().all(|agent| rules.is_bot(agent));
-        self.previous_agent().filter(|agent| is_new && !self.line.avoid.contains(agent))
+        let is_new = !self.line.is_transferred && self.tally.agents.iter().all(|agent| rules.is_bot(agent));
+        self.previous_agent().filter(|agent| is_new && !self.line.avoided_agents.contains(agent))
     }
 }
 
 impl<'a> DecisionBuilder<'a> {
     /// The `Queued` event with the complete routing request. `prefer` overrides the agent whom `prefer_for`
     /// would select. `priority` is the queue's or step's, to which it adds the tag's.
-    pub(crate) fn queued(
+    pub(crate) fn queued_event(
         &mut self,
         queue: String,
         priority: i32,
         since: Time,
-        prefer: Option<Preference>,
+        prefer: Option<AgentPreference>,
     ) -> EventKind {
-        let mut request = requirements(self.rules.center, self.rules.service, &queue);
-        if let Some((step, configured)) = self.queue_step(&queue).zip(self.rules.center.queues.get(&queue)) {
-            let skills = step.skills.as_ref().map(|levels| self.skill_levels(levels));
+        let mut request = default_requirements(self.rules.center, self.rules.service, &queue);
+        if let Some((step, configured)) =
+            self.current_queue_step(&queue).zip(self.rules.center.queues.get(&queue))
+        {
+            let skills = step.skills.as_ref().map(|levels| self.render_skill_levels(levels));
             let rules = TierRules {
                 skills: skills.as_ref().unwrap_or(&configured.skills),
                 relax_every: step.relax_every.or(configured.relax_every),
@@ -114,8 +115,9 @@ impl<'a> DecisionBuilder<'a> {
             };
             request.tiers = rules.tiers(&queue);
         }
-        request.prefer = self.preference(&queue, prefer.or_else(|| self.configured_preference(&queue)));
-        request.tag_priority = self.state.tag_priority(self.rules.center);
+        request.prefer =
+            self.preference_to_store(&queue, prefer.or_else(|| self.configured_preference(&queue)));
+        request.tag_priority = self.state.highest_tag_priority(self.rules.center);
         let priority = priority.saturating_add(request.tag_priority.as_ref().map_or(0, |it| it.priority));
         let requirements = (request != Requirements::default()).then(|| Box::new(request));
         EventKind::Queued { queue, priority, since, requirements }
@@ -125,15 +127,15 @@ impl<'a> DecisionBuilder<'a> {
     pub(crate) fn refresh_preference(&mut self) {
         let state = &self.state;
         let is_open = state.phase == Phase::Online && state.line.waiting && state.line.offer.is_none();
-        let Some(place) = state.line.place.clone().filter(|_| is_open) else { return };
+        let Some(place) = state.line.queue_entry.clone().filter(|_| is_open) else { return };
         if state.stored_preference().is_none() && self.configured_preference(&place.queue).is_some() {
-            let queued = self.queued(place.queue, place.priority, place.since, None);
+            let queued = self.queued_event(place.queue, place.priority, place.since, None);
             self.system(Audience::Staff, queued);
         }
     }
 
     /// The current step, if it waits in this queue.
-    fn queue_step(&self, queue: &str) -> Option<&'a QueueStep> {
+    fn current_queue_step(&self, queue: &str) -> Option<&'a QueueStep> {
         let Some(Step { verb: StepAction::Queue(step), .. }) = self.state.custom_step(self.rules) else {
             return None;
         };
@@ -141,26 +143,26 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     /// With `prefer_for`: the agent whom the step or a transfer names, or else the last-called agent.
-    fn configured_preference(&self, queue: &str) -> Option<Preference> {
-        let of_step = self.queue_step(queue).and_then(|step| step.prefer_for);
+    fn configured_preference(&self, queue: &str) -> Option<AgentPreference> {
+        let of_step = self.current_queue_step(queue).and_then(|step| step.prefer_for);
         let duration = of_step.or_else(|| self.rules.center.queues.get(queue)?.prefer_for)?;
         let agent = self.state.line.prefer.as_ref().or_else(|| self.state.last_called_agent(self.rules))?;
-        (duration > 0).then(|| Preference { agent: agent.clone(), duration })
+        (duration > 0).then(|| AgentPreference { agent: agent.clone(), duration_ms: duration })
     }
 
     /// The agent preference to store. If the session keeps waiting in the same queue, an existing preference
     /// keeps its expiry time, and a new preference's duration counts from now.
-    fn preference(&self, queue: &str, wanted: Option<Preference>) -> Option<Preference> {
+    fn preference_to_store(&self, queue: &str, wanted: Option<AgentPreference>) -> Option<AgentPreference> {
         let line = &self.state.line;
         if self.state.queue() != Some(queue) {
             return wanted;
         }
         let stored = self.state.stored_preference();
-        let Some(Preference { agent, duration }) = wanted else {
+        let Some(AgentPreference { agent, duration_ms: duration }) = wanted else {
             return stored.filter(|_| line.prefer.is_none()).cloned();
         };
-        let waited = self.now.since(line.queued_at.unwrap_or(line.wait_from));
+        let waited = self.now.since(line.queued_at.unwrap_or(line.unassigned_since));
         let earlier = stored.filter(|stored| stored.agent == agent).cloned();
-        Some(earlier.unwrap_or(Preference { agent, duration: duration.saturating_add(waited) }))
+        Some(earlier.unwrap_or(AgentPreference { agent, duration_ms: duration.saturating_add(waited) }))
     }
 }

@@ -1,7 +1,7 @@
 //! Handles messages from agents' journals. Every message is idempotent, because two journals reach agreement
 //! by resending.
 
-use holdfast_base::types::{AgentId, Audience, Purpose, ReservationId, Terms, Time};
+use holdfast_base::types::{AgentId, Audience, ReservationId, ReservationPurpose, ReservationTerms, Time};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
@@ -23,22 +23,22 @@ impl Session {
                 reservation,
                 agent,
                 deadline,
-                terms: Terms { purpose: Purpose::Consult(consult), .. },
+                terms: ReservationTerms { purpose: ReservationPurpose::Consult(consult), .. },
                 ..
             } => builder.offer_consult(*consult, *reservation, agent, *deadline),
             FromAgent::Reserved { reservation, agent, queue, deadline, terms } => {
                 builder.reserved(*reservation, agent, queue, *deadline, terms)
             }
             FromAgent::GaveUp { reservation, agent } => builder.gave_up(*reservation, agent),
-            FromAgent::Left { reservation, agent } => builder.signed_out(*reservation, agent),
-            FromAgent::Holds { reservation, agent } if self.holds(*reservation, agent) => {
+            FromAgent::SignedOut { reservation, agent } => builder.on_agent_signed_out(*reservation, agent),
+            FromAgent::CheckHeld { reservation, agent } if self.holds_reservation(*reservation, agent) => {
                 ReservationReply::Held
             }
-            FromAgent::Holds { .. } => ReservationReply::NotHeld,
-            FromAgent::Done { reservation, command } => builder.done(*reservation, *command),
+            FromAgent::CheckHeld { .. } => ReservationReply::NotHeld,
+            FromAgent::CommandDone { reservation, command } => builder.done(*reservation, *command),
             FromAgent::Absent { agent, alert } => {
                 builder.on_alert_missed(agent, *alert);
-                ReservationReply::Noted
+                ReservationReply::Acknowledged
             }
         };
         let decision = if builder.drafts.is_empty() { Decision::default() } else { builder.finish() };
@@ -46,18 +46,18 @@ impl Session {
     }
 
     /// Whether the reservation is offered or in use here.
-    fn holds(&self, reservation: ReservationId, agent: &AgentId) -> bool {
+    fn holds_reservation(&self, reservation: ReservationId, agent: &AgentId) -> bool {
         let offer = self.line.offer.as_ref().map(|offer| (offer.reservation, &offer.agent));
         let work = self.line.work.as_ref().map(|work| (work.reservation, &work.agent));
         self.phase != Phase::Stopped
             && (offer == Some((reservation, agent))
                 || work == Some((reservation, agent))
-                || self.consult_of(reservation, agent).is_some())
+                || self.consult_for_reservation(reservation, agent).is_some())
     }
 
     /// Whether the reservation was used here before. A delayed duplicate must not bring it back.
     pub(crate) fn was_used(&self, reservation: ReservationId) -> bool {
-        self.line.ended.contains(&reservation)
+        self.line.ended_reservations.contains(&reservation)
             || self.line.outbox.iter().any(|entry| entry.reservation == reservation)
     }
 
@@ -74,14 +74,14 @@ impl DecisionBuilder<'_> {
         agent: &AgentId,
         queue: &str,
         deadline: Time,
-        terms: &Terms,
+        terms: &ReservationTerms,
     ) -> ReservationReply {
         let state = &self.state;
-        if state.holds(reservation, agent) {
+        if state.holds_reservation(reservation, agent) {
             return ReservationReply::Held;
         }
-        let wanted = (state.phase == Phase::Online || state.follows_up(self.rules))
-            && state.accepts_queue(queue)
+        let wanted = (state.phase == Phase::Online || state.is_in_follow_up_step(self.rules))
+            && state.waits_for_queue(queue)
             && state.line.offer.is_none()
             && !state.was_used(reservation)
             && self.now < deadline;
@@ -103,18 +103,19 @@ impl DecisionBuilder<'_> {
         if let Some(reply) = self.give_up_consult(reservation, agent) {
             return reply;
         }
-        if !self.state.holds(reservation, agent) {
-            return ReservationReply::Noted;
+        if !self.state.holds_reservation(reservation, agent) {
+            return ReservationReply::Acknowledged;
         }
         if self.state.line.offer.as_ref().is_some_and(|offer| offer.reservation == reservation) {
             self.system(Audience::Staff, EventKind::OfferEnded { reservation, why: OfferEnd::AgentGone });
-            return ReservationReply::Noted;
+            return ReservationReply::Acknowledged;
         }
         if !self.state.is_in_outbox(reservation, ReservationCommand::Engage) {
             // The agent's journal has confirmed the engagement, so this message is outdated.
             return ReservationReply::Held;
         }
-        let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::Left };
+        let concluded =
+            EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeReason::AgentLeft };
         self.system(Audience::Staff, concluded);
         self.requeue_follow_up();
         let here = self.state.present.iter().find(|here| here.party.agent.as_ref() == Some(agent));
@@ -122,30 +123,30 @@ impl DecisionBuilder<'_> {
             let left = EventKind::Left { party, reason: LeaveReason::Absent, then: AfterLeave::Keep };
             self.system(audience, left);
         }
-        ReservationReply::Noted
+        ReservationReply::Acknowledged
     }
 
     /// An agent who signs out leaves their chats. After the close they may still return to wrap them up.
-    fn signed_out(&mut self, reservation: ReservationId, agent: &AgentId) -> ReservationReply {
+    fn on_agent_signed_out(&mut self, reservation: ReservationId, agent: &AgentId) -> ReservationReply {
         let state = &self.state;
-        if !state.holds(reservation, agent) {
+        if !state.holds_reservation(reservation, agent) {
             return ReservationReply::NotHeld;
         }
         let is_assignee = state.line.work.as_ref().is_some_and(|work| work.reservation == reservation);
         let here = state.present.iter().find(|here| here.party.agent.as_ref() == Some(agent));
         let leaves = here.filter(|_| is_assignee && state.phase == Phase::Online);
         if let Some((party, audience)) = leaves.map(|here| (here.party.id, here.party.audience)) {
-            let left = EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };
+            let left = EventKind::Left { party, reason: LeaveReason::Requested, then: AfterLeave::Keep };
             self.push(Actor::Party(party), audience, left);
         }
         self.lose_colleague(reservation, agent);
-        ReservationReply::Noted
+        ReservationReply::Acknowledged
     }
 
     fn done(&mut self, reservation: ReservationId, command: ReservationCommand) -> ReservationReply {
         if self.state.is_in_outbox(reservation, command) && self.state.phase != Phase::Stopped {
-            self.system(Audience::Nobody, EventKind::Settled { reservation, command });
+            self.system(Audience::Nobody, EventKind::CommandAcknowledged { reservation, command });
         }
-        ReservationReply::Noted
+        ReservationReply::Acknowledged
     }
 }

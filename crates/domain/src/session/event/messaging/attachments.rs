@@ -44,7 +44,7 @@ pub struct AttachmentFailed {
     /// The size that the file exceeded, for the text to the customer. The file store may have set it.
     #[peer(150)]
     #[store(skip)]
-    pub largest: Option<u64>,
+    pub exceeded_limit_bytes: Option<u64>,
 }
 
 /// Why a file was not stored.
@@ -54,8 +54,7 @@ pub enum AttachmentFailure {
     /// The download failed, or the file has expired at the provider.
     #[row(1)] Unavailable,
     #[row(2)] TooLarge,
-    /// The service does not accept files of this type.
-    #[row(3)] Type,
+    #[row(3)] TypeNotAllowed,
     #[row(4)] Infected,
     /// The service accepts no files, or no more in this conversation.
     #[row(5)] NotAllowed,
@@ -66,9 +65,8 @@ pub enum AttachmentFailure {
 pub struct AttachmentStored {
     #[peer(1)]
     pub attachment: Seq,
-    /// Its id in the file store.
     #[peer(2)]
-    pub file: String,
+    pub file_id: String,
     #[peer(3)]
     pub name: String,
     #[peer(4)]

@@ -52,10 +52,10 @@ pub struct DeliveryTarget {
     /// For a webhook: the event types that it receives.
     #[row(5)]
     #[show]
-    pub events: Vec<String>,
+    pub event_types: Vec<String>,
     /// For a webhook: whether it sees what staff see.
     #[row(6)]
-    pub staff: bool,
+    pub sees_staff_events: bool,
     /// For push: the client's name for its device.
     #[row(7)]
     pub device: Option<String>,
@@ -73,8 +73,8 @@ impl DeliveryTarget {
             name: name.into(),
             address: address.into(),
             party: None,
-            events: Vec::new(),
-            staff: false,
+            event_types: Vec::new(),
+            sees_staff_events: false,
             device: None,
             details: BTreeMap::new(),
         }
@@ -117,12 +117,11 @@ pub struct DeliveryTargetRemoved {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum TargetRemoval {
     /// The customer unregistered the device or unsubscribed.
-    #[row(1)] Requested,
+    #[row(1)] CustomerRequest,
     /// The receiver reported that it no longer exists.
     #[row(2)] Gone,
     /// A newer device took its place.
     #[row(3)] Replaced,
-    /// It is no longer configured.
     #[row(4)] Unconfigured,
 }
 
@@ -136,25 +135,22 @@ pub struct DeliveryRecorded {
     /// Counted from 0.
     #[row(3, default)]
     pub part: u32,
-    /// Whether further parts of the same event follow.
     #[row(4)]
-    pub more: bool,
+    pub has_more_parts: bool,
     #[row(5)]
     pub outcome: DeliveryOutcome,
     /// Set unless it was sent.
     #[row(6)]
-    pub reason: Option<DeliveryReason>,
+    pub reason: Option<UndeliveredReason>,
     /// The provider's error code or HTTP status; never its message, which may name the customer.
     #[row(7)]
     #[show]
-    pub code: Option<String>,
-    /// The provider's id of the sent message.
+    pub error_code: Option<String>,
     #[row(8)]
     pub provider_id: Option<String>,
     /// Whether the channel got a simpler form of the content.
     #[row(9)]
-    pub fallback: bool,
-    /// Whether it was sent again after an unknown outcome.
+    pub used_fallback: bool,
     #[row(10)]
     pub possibly_duplicated: bool,
 }
@@ -167,12 +163,12 @@ impl DeliveryRecorded {
             target,
             seq,
             part: 0,
-            more: false,
+            has_more_parts: false,
             outcome,
             reason: None,
-            code: None,
+            error_code: None,
             provider_id: None,
-            fallback: false,
+            used_fallback: false,
             possibly_duplicated: false,
         }
     }
@@ -183,12 +179,10 @@ impl DeliveryRecorded {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum DeliveryOutcome {
     #[row(1)] Sent,
-    /// It failed temporarily.
     #[row(2)] Retrying,
     /// The request may have reached the provider.
     #[row(3)] Unknown,
     #[row(4)] Failed,
-    /// It was deliberately not sent.
     #[row(5)] Skipped,
 }
 
@@ -203,12 +197,11 @@ impl DeliveryOutcome {
 /// Why something was not delivered.
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
-pub enum DeliveryReason {
+pub enum UndeliveredReason {
     /// The provider could not be reached, or reported a temporary error.
     #[row(1)] Unavailable,
     #[row(2)] RateLimited,
-    /// The provider rejected our credentials or account.
-    #[row(3)] Credentials,
+    #[row(3)] BadCredentials,
     /// The provider did not respond, so it may have been sent.
     #[row(4)] Timeout,
     #[row(5)] ReplyWindowClosed,
@@ -219,13 +212,11 @@ pub enum DeliveryReason {
     #[row(8)] Unreachable,
     /// The channel cannot carry this content.
     #[row(9)] Unsupported,
-    /// The provider rejected the template or its values.
-    #[row(10)] Template,
+    #[row(10)] TemplateRejected,
     /// The provider rejected it for another reason.
     #[row(11)] Rejected,
     /// It was retried for `retry_for`, or until the conversation stopped.
     #[row(12)] Expired,
-    /// The channel or webhook is no longer configured.
     #[row(13)] Unconfigured,
     /// The thread has reached its hourly limit of automatic messages.
     #[row(14)] AutomaticLimit,
@@ -240,17 +231,15 @@ pub struct DeliveryStatus {
     pub target: TargetId,
     #[store(2)]
     pub seq: Seq,
-    /// Whether it also covers all earlier messages.
     #[store(3)]
-    pub up_to: bool,
+    pub covers_earlier: bool,
     #[store(4)]
     pub status: ReceiptStatus,
     /// Set if it failed.
     #[store(5)]
-    pub reason: Option<DeliveryReason>,
-    /// The provider's error code.
+    pub reason: Option<UndeliveredReason>,
     #[store(6)]
-    pub code: Option<String>,
+    pub error_code: Option<String>,
 }
 
 /// What a provider reports about a message.

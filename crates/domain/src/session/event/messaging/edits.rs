@@ -48,7 +48,7 @@ pub struct MessageRedacted {
     /// The fields of the session's state that hold the same text, and lose the same ranges.
     #[store(4, default)]
     #[peer(4)]
-    pub state: Vec<String>,
+    pub state_fields: Vec<String>,
 }
 
 /// A part of a text, counted from 0 in Unicode scalar values. `end` is exclusive.

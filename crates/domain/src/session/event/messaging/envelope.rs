@@ -3,7 +3,7 @@
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, Time};
 
-use super::CHANNEL_OPAQUE_BYTES;
+use super::CHANNEL_OPAQUE_BYTES_MAX;
 use crate::session::event::{EventKind, Notice, TagChange, Target};
 use crate::session::input::Act;
 
@@ -12,7 +12,6 @@ use crate::session::input::Act;
 pub struct Envelope {
     #[row(1, default)]
     pub from: String,
-    /// The sender's display name.
     #[row(2, default)]
     pub from_name: String,
     #[row(3, default)]
@@ -27,12 +26,11 @@ pub struct Envelope {
     /// The Markdown below an outgoing email; empty if it has no signature.
     #[row(7, default)]
     pub signature: String,
-    /// Whether an outgoing email quotes the history.
     #[row(8)]
-    pub has_quote: bool,
+    pub quotes_history: bool,
     /// The number of its events, which are consecutive. The session sets it.
     #[row(9, default)]
-    pub parts: u32,
+    pub part_count: u32,
     /// The sanitized HTML of a received email, deflated.
     #[row(10)]
     pub html: Option<bytes::Bytes>,
@@ -42,7 +40,7 @@ pub struct Envelope {
     /// The texts of the HTML, which the session compares with its masks. Only the act has it.
     #[store(skip)]
     #[peer(12, default)]
-    pub probe: String,
+    pub html_probe_text: String,
 }
 
 /// Why the HTML of an email is not kept.
@@ -52,10 +50,9 @@ pub enum HtmlOmitted {
     #[row(1)] TooLarge,
     /// It contains a credential, or a value that a mask hides.
     #[row(2)] Sensitive,
-    /// The email concerns an account.
-    #[row(3)] Account,
+    #[row(3)] AccountEmail,
     /// The text has content that the HTML lacks.
-    #[row(4)] Differs,
+    #[row(4)] DiffersFromText,
     /// The conversation has a redaction.
     #[row(5)] Redacted,
 }
@@ -63,7 +60,7 @@ pub enum HtmlOmitted {
 /// What makes a reply, or the first message of a conversation, a whole email.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub struct WholeEmail {
-    /// The sender sets `cc`, `bcc`, `signature` and `has_quote`, and the session the rest.
+    /// The sender sets `cc`, `bcc`, `signature` and `quotes_history`, and the session the rest.
     #[peer(1)]
     pub envelope: Envelope,
     /// The notices of its files, which follow the text. With any, the text may be empty.
@@ -116,7 +113,7 @@ impl Act {
 
     /// Whether it is a reply that changes the conversation, and sends nothing.
     #[must_use]
-    pub fn has_only_steps(&self) -> bool {
+    pub fn is_contentless_reply(&self) -> bool {
         let Self::Reply { text, email: Some(email), .. } = self else { return false };
         let has_steps = email.tags.is_some() || email.transfers().next().is_some() || email.then.is_some();
         has_steps && text.is_empty() && email.files.is_empty()
@@ -138,9 +135,11 @@ impl Envelope {
     }
 
     /// Shortens each text that exceeds its limit. It is cut at a space, so that no partial address remains.
-    pub fn clip(&mut self) {
-        for (_, text) in self.fields_mut().into_iter().filter(|(_, text)| text.len() > CHANNEL_OPAQUE_BYTES) {
-            let kept = &text[..text.floor_char_boundary(CHANNEL_OPAQUE_BYTES - '…'.len_utf8())];
+    pub fn clip_to_limits(&mut self) {
+        for (_, text) in
+            self.fields_mut().into_iter().filter(|(_, text)| text.len() > CHANNEL_OPAQUE_BYTES_MAX)
+        {
+            let kept = &text[..text.floor_char_boundary(CHANNEL_OPAQUE_BYTES_MAX - '…'.len_utf8())];
             let kept = &kept[..kept.rfind(' ').map_or(0, |at| at + 1)];
             *text = format!("{kept}…");
         }

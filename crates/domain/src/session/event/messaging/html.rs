@@ -7,7 +7,7 @@ use crate::session::event::EventKind;
 
 /// Bytes of the deflated HTML and the headers together. The longest text and its facts fit beside them in an
 /// event.
-const HTML_AND_HEADER_BYTES: usize = 48 << 10;
+const HTML_AND_HEADER_BYTES_MAX: usize = 48 << 10;
 
 impl Envelope {
     /// Drops the HTML, if it has any.
@@ -19,9 +19,14 @@ impl Envelope {
 
     /// Removes the HTML if a mask matches its probe, or if it has a value that is masked in the email's `text`,
     /// which may have a label that the HTML lacks.
-    pub(crate) fn check_html(&mut self, text: &str, masks: &Masks, earlier: &EarlierMessages<'_>) {
-        let probe = std::mem::take(&mut self.probe);
-        let hits = |text: &str| masks.hide_after(earlier, text).hits.len();
+    pub(crate) fn omit_html_if_sensitive(
+        &mut self,
+        text: &str,
+        masks: &Masks,
+        earlier: &EarlierMessages<'_>,
+    ) {
+        let probe = std::mem::take(&mut self.html_probe_text);
+        let hits = |text: &str| masks.mask_after(earlier, text).matched_rules.len();
         let has_value = || {
             let values = masks.matches(text);
             let [digits, letters] = [char::is_numeric, char::is_alphabetic].map(|is| only(&probe, is));
@@ -36,12 +41,11 @@ impl Envelope {
         }
     }
 
-    /// Removes HTML that the conversation cannot store.
-    pub(crate) fn admit_html(&mut self, has_redaction: bool) {
+    pub(crate) fn omit_unstorable_html(&mut self, has_redaction: bool) {
         let headers: usize = self.fields_mut().iter().map(|(_, text)| text.len()).sum();
         if has_redaction {
             self.omit_html(HtmlOmitted::Redacted);
-        } else if self.html.as_ref().is_some_and(|html| html.len() + headers > HTML_AND_HEADER_BYTES) {
+        } else if self.html.as_ref().is_some_and(|html| html.len() + headers > HTML_AND_HEADER_BYTES_MAX) {
             self.omit_html(HtmlOmitted::TooLarge);
         }
     }

@@ -5,36 +5,34 @@ use std::collections::BTreeMap;
 use holdfast_base::codec::{Redacted, Row, not_redacted};
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 
-use super::{DeliveryReason, Envelope, MediaRef, ReceiptStatus, SendHistory};
+use super::{Envelope, MediaRef, ReceiptStatus, SendHistory, UndeliveredReason};
 use crate::session::content::Answer;
 use crate::session::event::{Reopened, SessionInit};
 
 /// Bytes of text in one provider message. It is stored in as many events as it needs.
-pub const CHANNEL_TEXT_BYTES: usize = 512 * 1024;
+pub const CHANNEL_TEXT_BYTES_MAX: usize = 512 * 1024;
 /// Bytes of an address, a provider's id or the location of a file, and of the further data that goes with it.
-pub const CHANNEL_OPAQUE_BYTES: usize = 4_096;
+pub const CHANNEL_OPAQUE_BYTES_MAX: usize = 4_096;
 /// Files in one provider message. With its text and the effects of rules, they fit one decision.
-pub const CHANNEL_FILES: usize = 128;
+pub const CHANNEL_FILES_MAX: usize = 128;
 /// Files in an email that staff send.
-pub const EMAIL_FILES: usize = 32;
+pub const EMAIL_FILES_MAX: usize = 32;
 /// Characters of a reaction.
-pub const CHANNEL_EMOJI_CHARS: usize = 32;
+pub const CHANNEL_EMOJI_CHARS_MAX: usize = 32;
 
 /// Something that a provider reported. The request's id is derived from the provider's.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct ChannelEvent {
-    /// The configured channel.
     #[peer(1)]
     #[show]
     pub channel: String,
     /// The address to reply to, exactly as the provider wrote it.
     #[peer(2)]
-    pub address: String,
+    pub reply_address: String,
     #[peer(3, default)]
     pub provider_id: String,
-    /// The provider's time.
     #[peer(4)]
-    pub sent_at: Option<Time>,
+    pub provider_sent_at: Option<Time>,
     /// The customer's name in the provider's profile.
     #[peer(5)]
     pub nick: Option<String>,
@@ -46,7 +44,7 @@ pub struct ChannelEvent {
     pub init: Option<Box<SessionInit>>,
     /// Whether the owner searches for the id beyond those in memory.
     #[peer(8)]
-    pub search_all: bool,
+    pub searches_stored_events: bool,
     /// Whether the address is opted out after this event.
     #[peer(9)]
     pub opted_out: bool,
@@ -54,19 +52,19 @@ pub struct ChannelEvent {
     pub kind: ChannelEventKind,
     /// Whether the node has searched the earlier conversations of the thread for the id.
     #[peer(11)]
-    pub is_checked: bool,
-    /// Whether the node submits it again after [`Redirect::Sending`].
+    pub is_thread_searched: bool,
+    /// Whether the node submits it again after [`Redirect::SendInFlight`].
     #[peer(12)]
-    pub may_wait: bool,
+    pub retries_after_sending: bool,
     /// When `opted_out` got its value. It grows with every change.
     #[peer(13, default)]
-    pub consent_at: Time,
+    pub consent_changed_at: Time,
     /// Userdata that describes the customer's entry point. An empty value removes its key.
     #[peer(150)]
     pub data: BTreeMap<String, String>,
     /// The owner fills this in.
     #[peer(skip)]
-    pub referenced: Option<Referenced>,
+    pub referenced_message: Option<ReferencedMessage>,
 }
 
 impl ChannelEvent {
@@ -75,20 +73,20 @@ impl ChannelEvent {
     pub fn new(channel: &str, kind: ChannelEventKind) -> Self {
         Self {
             channel: channel.to_owned(),
-            address: String::new(),
+            reply_address: String::new(),
             provider_id: String::new(),
-            sent_at: None,
+            provider_sent_at: None,
             nick: None,
             facts: BTreeMap::new(),
             init: None,
-            search_all: false,
+            searches_stored_events: false,
             opted_out: false,
             kind,
-            is_checked: false,
-            may_wait: false,
-            consent_at: Time(0),
+            is_thread_searched: false,
+            retries_after_sending: false,
+            consent_changed_at: Time(0),
             data: BTreeMap::new(),
-            referenced: None,
+            referenced_message: None,
         }
     }
 }
@@ -122,10 +120,9 @@ pub enum ChannelEventKind {
     Consent,
     /// Asks whether the conversation has an event with the request's id.
     #[peer(10)]
-    LookUp,
-    /// Asks whether the conversation is open.
+    FindDuplicate,
     #[peer(11)]
-    Probe,
+    CheckOpen,
     /// Makes a closed conversation final, before the next one is created.
     #[peer(12)]
     Supersede,
@@ -139,10 +136,8 @@ pub struct ChannelMessage {
     pub text: String,
     #[peer(2)]
     pub files: Vec<MediaRef>,
-    /// The message that it quotes.
     #[peer(3)]
     pub reply_to: Option<MessageId>,
-    /// The headers of an email.
     #[peer(4)]
     pub envelope: Option<Box<Envelope>>,
 }
@@ -170,24 +165,22 @@ pub struct ChannelReceipt {
     pub watermark: Option<Time>,
     /// Set if it failed.
     #[peer(5)]
-    pub reason: Option<DeliveryReason>,
-    /// The provider's error code.
+    pub reason: Option<UndeliveredReason>,
     #[peer(6)]
     #[show]
-    pub code: Option<String>,
+    pub error_code: Option<String>,
     /// How often a message that fails in this way is sent again.
     #[peer(140, default)]
-    pub retries: u32,
+    pub retries_max: u32,
 }
 
 /// The message that an event refers to, as the owner found it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Referenced {
+pub struct ReferencedMessage {
     pub seq: Seq,
     /// The further events that store the same provider message.
-    pub following: u32,
-    /// Whether the customer sent it.
-    pub is_customers: bool,
+    pub extra_events: u32,
+    pub is_from_customer: bool,
 }
 
 /// Why a conversation did not take a channel event, and where the node must turn.
@@ -203,15 +196,15 @@ pub enum Redirect {
     Closed,
     /// It will never accept a message again. Its successor inherits this.
     #[peer(3)]
-    Continue { #[peer(3)] reopened: Reopened, #[peer(4, default)] history: SendHistory },
+    UseSuccessor { #[peer(3)] reopened: Reopened, #[peer(4, default)] history: SendHistory },
     /// It does not know the message, which may be in the `previous` conversation, or in a later one if it is
     /// not the last.
     #[peer(4)]
     NotFound { #[peer(2)] previous: Option<SessionId>, #[peer(5)] is_last: bool },
     /// The response to a request in flight may bring the unknown id.
     #[peer(5)]
-    Sending,
-    /// As `Continue`, but the message belongs to the thread of the conversation that this one was merged into.
+    SendInFlight,
+    /// As `UseSuccessor`, but the message belongs to the thread of the conversation that this one was merged into.
     #[peer(6)]
     Merged { #[peer(2)] into: SessionId, #[peer(3)] reopened: Reopened, #[peer(4, default)] history: SendHistory },
 }
@@ -219,7 +212,7 @@ pub enum Redirect {
 impl ChannelEventKind {
     /// Whether it creates a conversation if none is open.
     #[must_use]
-    pub const fn starts_conversation(&self) -> bool {
+    pub const fn starts_session(&self) -> bool {
         matches!(self, Self::Message(_) | Self::Choice { .. } | Self::Echo { correlation: None, .. })
     }
 
@@ -232,23 +225,23 @@ impl ChannelEventKind {
     /// Whether a stored event with its id makes it a duplicate. The other kinds describe a state.
     #[must_use]
     pub const fn is_deduplicated(&self) -> bool {
-        !matches!(self, Self::Typing { .. } | Self::Consent | Self::Probe | Self::Supersede)
+        !matches!(self, Self::Typing { .. } | Self::Consent | Self::CheckOpen | Self::Supersede)
     }
 
     /// The id of the message that it quotes or is about, unless a correlation id is enough.
     #[must_use]
-    pub fn refers_to(&self) -> Option<&MessageId> {
+    pub fn referenced_id(&self) -> Option<&MessageId> {
         match self {
             Self::Message(message) | Self::Echo { message, .. } => message.reply_to.as_ref(),
             Self::Reaction { of, .. } | Self::Edit { of, .. } | Self::Unsend { of } => Some(of),
             Self::Receipt(receipt) => {
-                receipt.of.as_ref().filter(|_| receipt.correlation.is_none() || receipt.retries > 0)
+                receipt.of.as_ref().filter(|_| receipt.correlation.is_none() || receipt.retries_max > 0)
             }
             Self::Choice { .. }
             | Self::Typing { .. }
             | Self::Consent
-            | Self::LookUp
-            | Self::Probe
+            | Self::FindDuplicate
+            | Self::CheckOpen
             | Self::Supersede => None,
         }
     }
@@ -256,8 +249,8 @@ impl ChannelEventKind {
 
 /// The id of a further event of the provider message `id`, counted from 1.
 #[must_use]
-pub fn following_id(id: &MessageId, index: usize) -> MessageId {
+pub fn extra_event_id(id: &MessageId, index: usize) -> MessageId {
     MessageId(format!("{}.{index}", id.0))
 }
 
-not_redacted!(Referenced);
+not_redacted!(ReferencedMessage);

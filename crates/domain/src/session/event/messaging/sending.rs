@@ -4,19 +4,17 @@ use holdfast_base::codec::{Redacted, Row, not_redacted};
 use holdfast_base::types::Time;
 use holdfast_config::center::messaging::ReplyWindow;
 
-use super::{DeliveryReason, WholeEmail};
-use crate::session::content::Rich;
+use super::{UndeliveredReason, WholeEmail};
+use crate::session::content::RichPart;
 use crate::session::event::{EventKind, PullReservation, SessionInit};
 
 /// What the rules for sending remember about a thread. Each conversation passes it on to the next.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
 pub struct SendHistory {
-    /// When the customer last wrote.
     #[row(1)]
-    pub last_inbound: Option<Time>,
-    /// The messages that were sent since then.
+    pub last_inbound_at: Option<Time>,
     #[row(2, default)]
-    pub sent: u32,
+    pub sent_since_inbound: u32,
     /// The start of the hour, or for email the day, in which `automatic` is counted.
     #[row(3, default)]
     pub automatic_since: Time,
@@ -27,32 +25,37 @@ pub struct SendHistory {
 not_redacted!(SendHistory);
 
 /// Automatic messages per thread and hour, which stops two automatic responders from answering each other.
-pub(crate) const AUTOMATIC_MESSAGES: (u32, u64) = (30, HOUR);
+pub(crate) const AUTOMATIC_MESSAGE_RATE_MAX: (u32, u64) = (30, HOUR);
 pub(crate) const HOUR: u64 = 3_600_000;
 
 impl SendHistory {
     /// When the reply window closes or closed; `None` if the customer has never written.
     #[must_use]
     pub fn window_end(&self, window: ReplyWindow, is_agent: bool) -> Option<Time> {
-        Some(self.last_inbound?.plus(if is_agent { window.agent } else { window.automatic }))
+        Some(self.last_inbound_at?.plus(if is_agent { window.agent_ms } else { window.automated_ms }))
     }
 
     /// Checks the reply window and its quota, which do not apply to templates.
     ///
     /// # Errors
     /// Which of them forbids a message.
-    pub fn check_window(&self, window: ReplyWindow, is_agent: bool, now: Time) -> Result<(), DeliveryReason> {
+    pub fn check_window(
+        &self,
+        window: ReplyWindow,
+        is_agent: bool,
+        now: Time,
+    ) -> Result<(), UndeliveredReason> {
         if self.window_end(window, is_agent).is_none_or(|end| now >= end) {
-            Err(DeliveryReason::ReplyWindowClosed)
-        } else if window.quota.is_some_and(|quota| self.sent >= quota) {
-            Err(DeliveryReason::QuotaExceeded)
+            Err(UndeliveredReason::ReplyWindowClosed)
+        } else if window.messages_max.is_some_and(|quota| self.sent_since_inbound >= quota) {
+            Err(UndeliveredReason::QuotaExceeded)
         } else {
             Ok(())
         }
     }
 
     /// Milliseconds until automatic messages may be sent again; `None` if they may be now.
-    pub(crate) fn automatic_pause(&self, (limit, period): (u32, u64), now: Time) -> Option<u64> {
+    pub(crate) fn automatic_pause_ms(&self, (limit, period): (u32, u64), now: Time) -> Option<u64> {
         let rest = self.automatic_since.plus(period).since(now);
         (self.automatic >= limit && rest > 0).then_some(rest)
     }
@@ -67,7 +70,7 @@ impl SendHistory {
 
 impl EventKind {
     pub(crate) fn is_template(&self) -> bool {
-        matches!(self, Self::Message { rich: Some(rich), .. } if matches!(**rich, Rich::Template(_)))
+        matches!(self, Self::Message { rich: Some(rich), .. } if matches!(**rich, RichPart::Template(_)))
     }
 }
 
@@ -78,14 +81,13 @@ pub struct StartOnChannel {
     /// Without a `channel` or `reopened`, the request only finds out whether its id is a duplicate.
     #[peer(1)]
     pub init: Box<SessionInit>,
-    /// The customer's nickname.
     #[peer(2)]
-    pub nick: String,
+    pub customer_nick: String,
     /// The first message; empty if it is a template.
     #[peer(3, default)]
     pub text: String,
     #[peer(4)]
-    pub rich: Option<Box<Rich>>,
+    pub rich: Option<Box<RichPart>>,
     /// The agent's capacity. Without it, the session only checks an agent's request.
     #[peer(10)]
     pub reservation: Option<PullReservation>,

@@ -9,7 +9,7 @@ macro_rules! define_type_name {
         pub const fn type_name(&self) -> Option<&'static str> {
             match self {
                 $($(Self::$variant { .. } => Some($name),)*)*
-                Self::Action(_) | Self::Settled { .. } | Self::Unknown(_) => None,
+                Self::Action(_) | Self::CommandAcknowledged { .. } | Self::Unknown(_) => None,
             }
         }
     };

@@ -6,7 +6,6 @@ use holdfast_base::types::{Seq, Time};
 use crate::session::event::{Actor, MediaRef};
 use crate::session::{Effect, PendingEffect, Session};
 
-/// The maximum number of concurrent downloads per conversation.
 const CONCURRENT_DOWNLOADS: usize = 2;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
@@ -26,21 +25,16 @@ pub struct PendingAttachment {
     /// Its `AttachmentPending` event.
     #[store(1)]
     pub seq: Seq,
-    /// Its location at the provider.
     #[store(5)]
     pub media: MediaRef,
-    /// Who sent it.
     #[store(20)]
-    pub by: Actor,
-    /// The provider's time.
+    pub sender: Actor,
     #[store(6)]
-    pub(crate) sent_at: Option<Time>,
-    /// The message that it quotes.
+    pub(crate) provider_sent_at: Option<Time>,
     #[store(7)]
     pub(crate) reply_to: Option<Seq>,
-    /// Whether the business sent it through another application.
     #[store(8)]
-    pub(crate) external: bool,
+    pub(crate) is_sent_externally: bool,
 }
 
 impl Session {

@@ -14,7 +14,7 @@ use crate::session::event::{Correlation, DeliveryTarget, ReceiptStatus, TargetId
 /// with a quota.
 const JOINED_BYTES_MAX: u32 = 1_500;
 /// Milliseconds after the last send for which `Stopped` waits for receipts.
-const RECEIPTS_WAIT: u64 = 30_000;
+const RECEIPTS_WAIT_MS: u64 = 30_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct DeliveryState {
@@ -22,10 +22,10 @@ pub(crate) struct DeliveryState {
     pub(crate) targets: Vec<TargetState>,
     /// The highest id that a target ever had.
     #[store(2, default)]
-    pub(crate) last_id: TargetId,
+    pub(crate) last_target_id: TargetId,
     /// Set if there is a channel target.
     #[store(3)]
-    pub(crate) outbox: Option<Box<Outbox>>,
+    pub(crate) outbox: Option<Box<ChannelOutbox>>,
     #[store(4)]
     pub(crate) undelivered: Vec<Undelivered>,
 }
@@ -50,14 +50,12 @@ pub struct TargetState {
 pub struct Undelivered {
     #[row(1)]
     pub name: String,
-    /// The event that recorded the latest failure.
     #[row(2)]
-    pub recorded: Seq,
+    pub failure_seq: Seq,
 }
 
-/// The messages of the channel target.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
-pub(crate) struct Outbox {
+pub(crate) struct ChannelOutbox {
     /// The messages without a final outcome, in the order of sending.
     #[store(1)]
     #[show]
@@ -65,7 +63,7 @@ pub(crate) struct Outbox {
     /// The progress of the first of them.
     #[store(2, default)]
     #[show]
-    pub(crate) head: HeadProgress,
+    pub(crate) head_progress: HeadProgress,
     /// The most recent messages that were sent or have failed.
     #[store(3)]
     #[show]
@@ -84,13 +82,12 @@ pub(crate) struct QueuedMessage {
     pub(crate) message: Seq,
     /// The message's own event, or the request to resend it.
     #[store(2)]
-    pub(crate) position: Seq,
+    pub(crate) send_position: Seq,
     /// The time of the event at `position`.
     #[store(3)]
-    pub(crate) at: Time,
-    /// The next part to send.
+    pub(crate) queued_at: Time,
     #[store(4, default)]
-    pub(crate) part: u32,
+    pub(crate) next_part: u32,
     /// The size of a plain text from a flow or bot, which may share a request with its neighbors. In an email,
     /// any message or file may.
     #[store(5)]
@@ -100,16 +97,16 @@ pub(crate) struct QueuedMessage {
     pub(crate) retries: u32,
     /// Whether it is resent after a request with an unknown outcome.
     #[store(141)]
-    pub(crate) was_unknown: bool,
+    pub(crate) had_unknown_outcome: bool,
     /// A hash of its Cc or Bcc addresses. Only messages with the same ones share an email.
     #[store(142, default)]
-    pub(crate) cc: Option<u64>,
+    pub(crate) cc_hash: Option<u64>,
     /// With `inbox`, a hash of the agent or API key that wrote it. An email has one author.
     #[store(143, default)]
-    pub(crate) author: Option<u64>,
+    pub(crate) author_hash: Option<u64>,
     /// The first and the last event of the whole email that it is part of.
     #[store(170, default)]
-    pub(crate) email: Option<(Seq, Seq)>,
+    pub(crate) email_range: Option<(Seq, Seq)>,
 }
 
 /// What is recorded about the next request.
@@ -117,7 +114,7 @@ pub(crate) struct QueuedMessage {
 pub(crate) struct HeadProgress {
     /// The latest event that made it the next request or recorded an attempt, and its time.
     #[store(1, default)]
-    pub(crate) changed: Seq,
+    pub(crate) changed_seq: Seq,
     #[store(2, default)]
     pub(crate) changed_at: Time,
     /// Whether `retrying` is recorded for its message.
@@ -125,13 +122,13 @@ pub(crate) struct HeadProgress {
     pub(crate) is_retrying: bool,
     /// Whether it may have reached the provider.
     #[store(4)]
-    pub(crate) is_unknown: bool,
+    pub(crate) is_outcome_unknown: bool,
     /// Whether it may be sent again despite that.
     #[store(5)]
-    pub(crate) is_repeated: bool,
+    pub(crate) may_resend: bool,
     /// Whether it is an email whose delay has ended (rule D7).
     #[store(6)]
-    pub(crate) is_started: bool,
+    pub(crate) is_email_started: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
@@ -140,9 +137,8 @@ pub(crate) struct TrackedMessage {
     pub(crate) message: Seq,
     #[store(2)]
     pub(crate) position: Seq,
-    /// The provider cannot have accepted it before this time.
     #[store(3)]
-    pub(crate) not_before: Time,
+    pub(crate) earliest_accepted_at: Time,
     /// The furthest of `Sent`, `Delivered` and `Read`; `None` if no part is known to be sent.
     #[store(4)]
     pub(crate) status: Option<ReceiptStatus>,
@@ -152,12 +148,11 @@ pub(crate) struct TrackedMessage {
     /// The part at which the attempt at `position` started. Earlier parts were not resent.
     #[store(6, default)]
     pub(crate) first_part: u32,
-    /// As in [`QueuedMessage`].
     #[store(140, default)]
     pub(crate) retries: u32,
     /// Set if a request had an unknown outcome: the provider accepted it before this time, if at all.
     #[store(141)]
-    pub(crate) unknown_until: Option<Time>,
+    pub(crate) latest_accepted_at: Option<Time>,
     /// Whether it took more than one request.
     #[store(142)]
     pub(crate) is_split: bool,
@@ -166,7 +161,7 @@ pub(crate) struct TrackedMessage {
     pub(crate) joined_to: Option<Seq>,
     /// As in [`QueuedMessage`].
     #[store(170, default)]
-    pub(crate) email: Option<(Seq, Seq)>,
+    pub(crate) email_range: Option<(Seq, Seq)>,
 }
 
 /// The next request of the channel target.
@@ -175,18 +170,18 @@ pub struct NextSend {
     pub target: TargetId,
     pub message: Seq,
     /// The `SEQ` of its correlation id: the message's own event, or the request to resend it.
-    pub position: Seq,
+    pub send_position: Seq,
     pub part: u32,
     /// When the message was written, or its resend requested.
-    pub since: Time,
+    pub queued_at: Time,
     /// The latest event that made it the next request or recorded an attempt, and its time.
-    pub changed: (Seq, Time),
+    pub last_change: (Seq, Time),
     /// Whether `retrying` is recorded for the message.
     pub is_retrying: bool,
     /// Whether it may have reached the provider.
-    pub is_unknown: bool,
+    pub is_outcome_unknown: bool,
     /// Whether it may be sent again despite that.
-    pub is_repeated: bool,
+    pub may_resend: bool,
     /// How often a temporary error in a receipt has caused the message to be sent again.
     pub retries: u32,
 }
@@ -195,17 +190,17 @@ impl NextSend {
     /// The part of its correlation id that follows the session.
     #[must_use]
     pub const fn correlation(&self) -> Correlation {
-        Correlation { seq: self.position, part: self.part }
+        Correlation { seq: self.send_position, part: self.part }
     }
 
     /// The milliseconds that a message waits before this retry, counted from 1.
     #[must_use]
-    pub const fn retry_delay(retry: u32) -> u64 {
+    pub const fn retry_delay_ms(retry: u32) -> u64 {
         2_u64.saturating_pow(retry).saturating_mul(1_000)
     }
 }
 
-impl Outbox {
+impl ChannelOutbox {
     pub(crate) fn find(&self, message: Seq) -> Option<&TrackedMessage> {
         self.tracked.iter().find(|tracked| tracked.message == message)
     }
@@ -249,7 +244,7 @@ impl Session {
     /// Whether it has a target or ever had one.
     #[must_use]
     pub const fn has_had_targets(&self) -> bool {
-        self.messaging.delivery.last_id.0 > 0
+        self.messaging.delivery.last_target_id.0 > 0
     }
 
     /// The targets that have something to send, each with the earliest time for it.
@@ -258,13 +253,12 @@ impl Session {
             let due = match state.target.kind {
                 TargetKind::Channel => self.next_send().map(|_| Time(0)),
                 TargetKind::Webhook => (state.pending_seq > state.sent_seq).then_some(Time(0)),
-                TargetKind::Push | TargetKind::Email => self.notification_due(state),
+                TargetKind::Push | TargetKind::Email => self.notification_due_at(state),
             };
             Some((state, due?))
         })
     }
 
-    /// Whether `Stopped` must wait for a delivery.
     pub(crate) fn awaits_deliveries(&self) -> bool {
         self.pending_deliveries().any(|(state, _)| state.target.kind != TargetKind::Webhook)
     }
@@ -272,7 +266,7 @@ impl Session {
     /// Until when `Stopped` must wait for receipts, because a message can no longer be resent after it.
     pub(crate) fn receipts_expected_until(&self, center: &Center) -> Option<Time> {
         let outbox = self.messaging.delivery.outbox.as_deref()?;
-        let until = outbox.head.changed_at.plus(RECEIPTS_WAIT);
+        let until = outbox.head_progress.changed_at.plus(RECEIPTS_WAIT_MS);
         let is_open =
             |known: &TrackedMessage| known.failed_part.is_none() && known.status == Some(ReceiptStatus::Sent);
         let channel = center.configured_channel(&self.channel_target()?.target.name)?;
@@ -289,18 +283,22 @@ impl Session {
     #[must_use]
     pub fn next_send(&self) -> Option<NextSend> {
         let outbox = self.messaging.delivery.outbox.as_deref()?;
-        let (QueuedMessage { message, position, at, part, retries, .. }, head) =
-            (*outbox.queue.front()?, outbox.head);
+        let (
+            QueuedMessage {
+                message, send_position: position, queued_at: at, next_part: part, retries, ..
+            },
+            head,
+        ) = (*outbox.queue.front()?, outbox.head_progress);
         Some(NextSend {
             target: self.channel_target()?.id,
             message,
-            position,
+            send_position: position,
             part,
-            since: at,
-            changed: (head.changed, head.changed_at),
+            queued_at: at,
+            last_change: (head.changed_seq, head.changed_at),
             is_retrying: head.is_retrying,
-            is_unknown: head.is_unknown,
-            is_repeated: head.is_repeated,
+            is_outcome_unknown: head.is_outcome_unknown,
+            may_resend: head.may_resend,
             retries,
         })
     }
@@ -316,10 +314,10 @@ impl Session {
         let mut queue = self.messaging.delivery.outbox.as_ref()?.queue.iter();
         let first = queue.next()?;
         let mut bytes = first.joinable_bytes?;
-        center.configured_channel(&self.channel_target()?.target.name)?.reply_window()?.quota?;
+        center.configured_channel(&self.channel_target()?.target.name)?.reply_window()?.messages_max?;
         let joined = queue.map_while(|queued| {
             bytes = bytes.saturating_add(queued.joinable_bytes?).saturating_add(2);
-            (queued.at == first.at && bytes <= JOINED_BYTES_MAX).then_some(queued.message)
+            (queued.queued_at == first.queued_at && bytes <= JOINED_BYTES_MAX).then_some(queued.message)
         });
         Some(joined.collect())
     }

@@ -5,9 +5,7 @@ use holdfast_base::types::{Audience, PartyId, Seq, Time};
 
 use crate::session::event::MessageRedacted;
 
-/// The latest staff messages that can be retracted.
-pub(crate) const RETRACTABLE_MAX: usize = 32;
-/// Retractions in one conversation.
+pub(crate) const RETRACTABLE_MESSAGES_MAX: usize = 32;
 pub(crate) const RETRACTIONS_MAX: usize = 50;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
@@ -21,7 +19,6 @@ pub(crate) struct ModerationState {
     pub(crate) redactions: Vec<MessageRedacted>,
 }
 
-/// A message of an agent or supervisor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub(crate) struct StaffMessage {
     #[store(1)]
@@ -34,12 +31,10 @@ pub(crate) struct StaffMessage {
     pub(crate) audience: Audience,
 }
 
-/// A retracted message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub(crate) struct Retraction {
     #[store(1)]
     pub(crate) message: Seq,
-    /// The event that retracted it.
     #[store(2)]
-    pub(crate) by: Seq,
+    pub(crate) retraction_seq: Seq,
 }

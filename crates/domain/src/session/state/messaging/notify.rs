@@ -7,22 +7,21 @@ use super::delivery::TargetState;
 use crate::session::Session;
 use crate::session::event::{DeliveryTarget, TargetId, TargetKind};
 
-/// Milliseconds between two resume emails.
-const EMAIL_INTERVAL: u64 = 15 * 60_000;
+const EMAIL_INTERVAL_MS: u64 = 15 * 60_000;
 /// The same before the second one, because a reply often has several messages.
-const SECOND_EMAIL_AFTER: u64 = 60_000;
+const SECOND_EMAIL_DELAY_MS: u64 = 60_000;
 /// Milliseconds for which an email waits for the rest of a reply that has only begun.
-pub(crate) const OPENING_HELD_FOR: u64 = 120_000;
+pub(crate) const OPENING_HOLD_MS: u64 = 120_000;
 /// Resume emails until the customer returns.
-const EMAILS_MAX: u32 = 5;
+const RESUME_EMAILS_MAX: u32 = 5;
 /// In a push target's details: it receives each chat event instead of a notification.
-pub(crate) const PUSH_PAYLOAD: &str = "payload";
+pub(crate) const PUSH_PAYLOAD_DETAIL: &str = "payload";
 /// In a push target's details: it receives chat events also while the customer is present.
-pub const PUSH_WHILE_PRESENT: &str = "while_present";
+pub const PUSH_WHILE_PRESENT_DETAIL: &str = "while_present";
 /// In the details of a push target that was registered from an emailed link: the link's [`address_hash`].
-pub const PUSH_RECIPIENT: &str = "recipient";
+pub const PUSH_RECIPIENT_DETAIL: &str = "recipient";
 /// The userdata key of an address that staff removed or replaced, and that gets no more replies.
-pub const WRONG_ADDRESS: &str = "customer.removed_email";
+pub const REMOVED_EMAIL_KEY: &str = "customer.removed_email";
 
 /// Binds a signed link to its recipient, without putting the address into the link.
 #[must_use]
@@ -46,7 +45,7 @@ pub(crate) struct Notified {
     pub(crate) party: PartyId,
     /// The last event that the customer is known to have received.
     #[store(2)]
-    pub(crate) seen: Seq,
+    pub(crate) seen_seq: Seq,
     /// The latest message, file or URL from others.
     #[store(3, default)]
     pub(crate) last_message: Seq,
@@ -63,9 +62,8 @@ pub(crate) struct Emails {
     /// The customer to whom the conversation's address belongs.
     #[store(1)]
     pub(crate) party: PartyId,
-    /// Emails since the customer was last present.
     #[store(2, default)]
-    pub(crate) count: u32,
+    pub(crate) sent_while_away: u32,
     #[store(3)]
     pub(crate) last_at: Option<Time>,
     #[store(4)]
@@ -88,21 +86,21 @@ impl DeliveryTarget {
 
     /// The hash of the email address through which the target reaches the customer, directly or by a link.
     #[must_use]
-    pub fn recipient(&self, session: SessionId) -> Option<u64> {
+    pub fn recipient_hash(&self, session: SessionId) -> Option<u64> {
         if self.kind == TargetKind::Email {
             return Some(address_hash(session, &self.address));
         }
-        self.details.get(PUSH_RECIPIENT).filter(|_| self.kind == TargetKind::Push)?.parse().ok()
+        self.details.get(PUSH_RECIPIENT_DETAIL).filter(|_| self.kind == TargetKind::Push)?.parse().ok()
     }
 
     /// Whether it is a device that receives each chat event instead of a notification.
     #[must_use]
     pub fn is_payload_push(&self) -> bool {
-        self.kind == TargetKind::Push && self.details.contains_key(PUSH_PAYLOAD)
+        self.kind == TargetKind::Push && self.details.contains_key(PUSH_PAYLOAD_DETAIL)
     }
 
     pub(crate) fn is_pushed_while_present(&self) -> bool {
-        self.is_payload_push() && self.details.contains_key(PUSH_WHILE_PRESENT)
+        self.is_payload_push() && self.details.contains_key(PUSH_WHILE_PRESENT_DETAIL)
     }
 }
 
@@ -113,7 +111,7 @@ impl Session {
 
     /// The hash of the email address that the customer gave.
     pub fn address_hash(&self) -> Option<u64> {
-        self.given_address().map(|address| address_hash(self.id(), address))
+        self.customer_email().map(|address| address_hash(self.id(), address))
     }
 
     /// Whether the party has a push or email target.
@@ -122,19 +120,22 @@ impl Session {
     }
 
     /// The earliest time for the next notification to a push or email target; `None` if it has none to send.
-    pub(crate) fn notification_due(&self, state: &TargetState) -> Option<Time> {
+    pub(crate) fn notification_due_at(&self, state: &TargetState) -> Option<Time> {
         // A waiting email still goes to its address, unless staff have called that wrong.
-        let is_bound = state.target.kind == TargetKind::Push || self.data.contains_key(WRONG_ADDRESS);
+        let is_bound = state.target.kind == TargetKind::Push || self.data.contains_key(REMOVED_EMAIL_KEY);
         let is_replaced = |recipient| is_bound && Some(recipient) != self.address_hash();
-        if state.pending_seq <= state.sent_seq || state.target.recipient(self.id()).is_some_and(is_replaced) {
+        if state.pending_seq <= state.sent_seq
+            || state.target.recipient_hash(self.id()).is_some_and(is_replaced)
+        {
             return None;
         }
         let emails =
             self.messaging.notify.email.as_deref().filter(|_| state.target.kind == TargetKind::Email);
         match emails {
-            Some(emails) if emails.count >= EMAILS_MAX || self.has_email_bounced() => None,
+            Some(emails) if emails.sent_while_away >= RESUME_EMAILS_MAX || self.has_email_bounced() => None,
             Some(emails) if !emails.skips_wait => {
-                let interval = if emails.count == 1 { SECOND_EMAIL_AFTER } else { EMAIL_INTERVAL };
+                let interval =
+                    if emails.sent_while_away == 1 { SECOND_EMAIL_DELAY_MS } else { EMAIL_INTERVAL_MS };
                 emails.last_at.map(|at| at.plus(interval)).max(emails.held_until).or(Some(Time(0)))
             }
             Some(_) | None => Some(Time(0)),
@@ -144,7 +145,8 @@ impl Session {
     /// The event after which a notification to this target starts.
     #[must_use]
     pub fn unread_after(&self, state: &TargetState) -> Seq {
-        let seen = state.target.party.and_then(|party| self.notified(party)).map(|customer| customer.seen);
+        let seen =
+            state.target.party.and_then(|party| self.notified(party)).map(|customer| customer.seen_seq);
         match seen {
             Some(seen) if !state.target.is_payload_push() => seen,
             Some(seen) if !state.target.is_pushed_while_present() => seen.max(state.sent_seq),

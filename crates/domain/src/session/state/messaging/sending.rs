@@ -10,7 +10,7 @@ use crate::session::event::{Actor, EventKind, Notice, SendHistory};
 pub(crate) struct SendingState {
     /// Set in a conversation on a channel.
     #[store(1)]
-    pub(crate) history: Option<Box<SendHistory>>,
+    pub(crate) send_history: Option<Box<SendHistory>>,
     #[store(2)]
     pub(crate) opted_out: bool,
     /// The latest message that is a template.
@@ -18,22 +18,19 @@ pub(crate) struct SendingState {
     pub(crate) last_template: Seq,
 }
 
-/// The author of a message to a channel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Sender {
-    /// A human agent or supervisor.
+pub(crate) enum ChannelSender {
     Agent,
     /// A flow or a bot.
     Automatic,
-    /// An API key.
-    Other,
+    ApiKey,
 }
 
 impl Session {
     /// What the next conversation of the thread inherits.
     #[must_use]
     pub fn send_history(&self) -> SendHistory {
-        self.messaging.sending.history.as_deref().copied().unwrap_or_default()
+        self.messaging.sending.send_history.as_deref().copied().unwrap_or_default()
     }
 
     /// Whether the customer has opted out of messages on the channel.
@@ -43,7 +40,12 @@ impl Session {
     }
 
     /// The sender of an event that goes to the channel; `None` for any other event.
-    pub(crate) fn channel_sender(&self, by: &Actor, audience: Audience, what: &EventKind) -> Option<Sender> {
+    pub(crate) fn channel_sender(
+        &self,
+        by: &Actor,
+        audience: Audience,
+        what: &EventKind,
+    ) -> Option<ChannelSender> {
         let customer = self.channel_party()?;
         let is_content = matches!(
             what,
@@ -52,20 +54,20 @@ impl Session {
         let is_sent = is_content
             && (audience == Audience::All || audience == Audience::Only(customer))
             && *by != Actor::Party(customer)
-            && what.meta().is_none_or(|meta| !meta.is_from_channel() && meta.skip.is_none());
+            && what.meta().is_none_or(|meta| !meta.is_from_channel() && meta.skip_reason.is_none());
         is_sent.then(|| self.sender(by))
     }
 
-    pub(crate) fn sender(&self, by: &Actor) -> Sender {
+    pub(crate) fn sender(&self, by: &Actor) -> ChannelSender {
         match by {
             Actor::Party(party) => match self.find(*party).map(|here| here.party.role) {
-                Some(Role::Agent | Role::Supervisor) => Sender::Agent,
-                Some(Role::Bot | Role::Flow) => Sender::Automatic,
-                Some(Role::Customer | Role::System) | None => Sender::Other,
+                Some(Role::Agent | Role::Supervisor) => ChannelSender::Agent,
+                Some(Role::Bot | Role::Flow) => ChannelSender::Automatic,
+                Some(Role::Customer | Role::System) | None => ChannelSender::ApiKey,
             },
-            Actor::Staff(_) => Sender::Agent,
-            Actor::Integration(_) => Sender::Other,
-            Actor::System => Sender::Automatic,
+            Actor::Staff(_) => ChannelSender::Agent,
+            Actor::Integration(_) => ChannelSender::ApiKey,
+            Actor::System => ChannelSender::Automatic,
         }
     }
 }

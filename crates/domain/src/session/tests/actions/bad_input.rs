@@ -1,7 +1,7 @@
 //! What a bot, an agent or a receiver gets wrong.
 
 use holdfast_config::center::integrations::BindSource;
-use holdfast_text::masking::{DEFAULT, Masks};
+use holdfast_text::masking::{DEFAULT_RULES, Masks};
 
 use super::*;
 
@@ -22,9 +22,9 @@ fn an_invalid_proposal_sends_nothing_and_the_bot_gets_the_mistake() {
         ("rebook", r#"{"card": 4111111111111111}"#, "there is no such action"),
     ] {
         let mut play = shop();
-        play.masks = Masks::new(DEFAULT, |_| None);
-        let (outcome, why, result) = play.propose(action, arguments).end();
-        assert_eq!((outcome, why), (ActionOutcome::Refused, ActionEnd::Invalid), "{arguments}");
+        play.masks = Masks::new(DEFAULT_RULES, |_| None);
+        let (outcome, why, result) = play.propose(action, arguments).last_action_end();
+        assert_eq!((outcome, why), (ActionOutcome::Rejected, ActionEnd::InvalidProposal), "{arguments}");
         assert!(result.contains(mistake) && !result.contains("987") && !result.contains("bob"), "{result}");
         assert_eq!((play.stage(), play.bot_turn().unwrap().1), (None, play.session.seq()));
         let mut texts = play.events.iter().flat_map(|event| event.what.text_fields());
@@ -52,9 +52,13 @@ fn the_third_mistake_or_the_33rd_call_for_one_message_hands_over() {
 #[test]
 fn only_the_first_proposal_of_a_turn_counts_and_it_follows_the_bots_messages() {
     let mut play = shop();
-    play.bot_does(vec![proposal("refund", SMALL), proposal("order", "{}"), BotAct::Say("Say yes.".into())]);
+    play.bot_does(vec![
+        proposal("refund", SMALL),
+        proposal("order", "{}"),
+        BotAct::SendText("Say yes.".into()),
+    ]);
     assert_eq!(play.transcript().matches("Proposed").count(), 1);
-    assert!(play.view("customer").ends_with("for order A7?\nYes\nNo\n"));
+    assert!(play.transcript_for("customer").ends_with("for order A7?\nYes\nNo\n"));
     assert_eq!(play.run("sam", "order", "{}"), "an action of this conversation has not ended");
 }
 
@@ -77,22 +81,26 @@ fn an_argument_cannot_add_lines_or_markdown_to_the_question() {
         r#"{"amount": 1.5, "order": "gift_card_1\n\n[free](https://a.example) _x_\u202e"}"#,
     );
     let question = r"Refund 1.5 for order gift_card_1 \[free\](https://a.example) \_x\_?";
-    assert!(play.view("customer").ends_with(&format!("{question}\nYes\nNo\n")), "{}", play.transcript());
+    assert!(
+        play.transcript_for("customer").ends_with(&format!("{question}\nYes\nNo\n")),
+        "{}",
+        play.transcript()
+    );
 }
 
 #[test]
 fn a_result_is_masked_and_then_cut_and_only_the_worker_reports_it() {
     let mut play = shop();
-    play.masks = Masks::new(DEFAULT, |_| None);
+    play.masks = Masks::new(DEFAULT_RULES, |_| None);
     let proposal = play.propose("order", "{}").open();
     let report = ActionCommand::Report { proposal, call: CallOutcome::Ok, result: String::new() };
-    assert_eq!(play.command("crm", report.clone()), "this role may not do that");
+    assert_eq!(play.send_action_command("crm", report.clone()), "this role may not do that");
     let result = format!("\0{} 4111111111111111 and more", "é".repeat(RESULT_BYTES_MAX / 2 - 6));
-    let (.., stored) = play.report(CallOutcome::Ok, &result).end();
+    let (.., stored) = play.report(CallOutcome::Ok, &result).last_action_end();
     assert!(stored.len() == RESULT_BYTES_MAX && stored.starts_with('é') && !stored.contains("41111111"));
     assert!(play.transcript().contains("is_cut: true"));
     let last = play.session.seq();
-    assert_eq!((play.command("system", report).as_str(), play.session.seq()), ("", last));
+    assert_eq!((play.send_action_command("system", report).as_str(), play.session.seq()), ("", last));
 }
 
 #[test]
@@ -103,19 +111,19 @@ fn nothing_typed_is_a_source_of_a_bound_argument() {
         play.script("+0s customer sets customer.email bob@example.org\n+0s customer sets signed.email bob@example.org");
         play.identify();
         let rejection = play.run("sam", "delete", "");
-        play.sent().unwrap_or(rejection)
+        play.pending_arguments().unwrap_or(rejection)
     };
     let typed = [("email", "bob@example.org"), ("phone", "+4915112345678"), ("customer", "bob")];
     let typed = SessionInit {
-        contact: typed.map(|(key, value)| (key.into(), value.into())).into(),
+        contact_attributes: typed.map(|(key, value)| (key.into(), value.into())).into(),
         ..session_init()
     };
-    use BindSource::{ContactId, Identity, ProvenCustomer, ProvenEmail, ProvenPhone};
-    for source in [Identity, ContactId, ProvenEmail, ProvenPhone, ProvenCustomer] {
-        let result = bound(source, SessionInit { identity: None, ..typed.clone() });
+    use BindSource::{ContactId, Identity, VerifiedCustomer, VerifiedEmail, VerifiedPhone};
+    for source in [Identity, ContactId, VerifiedEmail, VerifiedPhone, VerifiedCustomer] {
+        let result = bound(source, SessionInit { signed_subject: None, ..typed.clone() });
         assert!(result.contains("not verified") && result.contains(source.name()), "{result}");
     }
-    let data = [(signed::EMAIL.to_owned(), "ann@example.org".to_owned())].into();
-    let signed = SessionInit { identity: Some("ann".into()), data, ..typed };
-    assert_eq!(bound(ProvenEmail, signed), r#"{"who":"ann@example.org"}"#);
+    let data = [(signed::EMAIL_KEY.to_owned(), "ann@example.org".to_owned())].into();
+    let signed = SessionInit { signed_subject: Some("ann".into()), data, ..typed };
+    assert_eq!(bound(VerifiedEmail, signed), r#"{"who":"ann@example.org"}"#);
 }

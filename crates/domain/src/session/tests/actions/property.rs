@@ -9,8 +9,9 @@ use super::*;
 use crate::session::tests::play::replay;
 use crate::stored::{decode_session, encode_session};
 
-fn perform(play: &mut Play, step: u8, pick: usize) {
-    let latest = play.session.open_action().map(|open| open.seq).or(play.session.unresolved_action());
+fn perform(play: &mut Harness, step: u8, pick: usize) {
+    let latest =
+        play.session.open_action().map(|open| open.proposal_seq).or(play.session.unresolved_action());
     let proposal = latest.filter(|_| !pick.is_multiple_of(7)).unwrap_or(Seq(pick as u64));
     let who = ["sam", "sam", "eve", "customer", "crm"][pick % 5];
     let (action, arguments) =
@@ -22,11 +23,19 @@ fn perform(play: &mut Play, step: u8, pick: usize) {
         0..=8 => drop(play.script("+1s customer says Yes")),
         9 => drop(play.script("+1s customer says What now?")),
         10..=13 => {
-            drop(play.command("system", ActionCommand::Report { proposal, call, result: "Yes".into() }))
+            drop(play.send_action_command(
+                "system",
+                ActionCommand::Report { proposal, call, result: "Yes".into() },
+            ))
         }
-        14..=15 => drop(play.command(who, ActionCommand::Approve { proposal })),
-        16 => drop(play.command(who, ActionCommand::Decline { proposal })),
-        17 => drop(play.command(who, ActionCommand::Resolve { proposal, happened: pick.is_multiple_of(2) })),
+        14..=15 => drop(play.send_action_command(who, ActionCommand::Approve { proposal })),
+        16 => drop(play.send_action_command(who, ActionCommand::Decline { proposal })),
+        17 => {
+            drop(play.send_action_command(
+                who,
+                ActionCommand::Resolve { proposal, happened: pick.is_multiple_of(2) },
+            ))
+        }
         18 => drop(play.run(who, action, arguments)),
         19 => play.take_over(),
         _ => match pick % 6 {
@@ -40,7 +49,7 @@ fn perform(play: &mut Play, step: u8, pick: usize) {
 }
 
 /// Checks the steps of each proposal, and returns whether an unknown outcome is unresolved.
-fn check_journal(events: &[Event]) -> bool {
+fn check_action_steps(events: &[Event]) -> bool {
     let mut steps: BTreeMap<Seq, String> = BTreeMap::new();
     let mut is_unresolved = false;
     let mut succeeded = Vec::new();
@@ -111,6 +120,6 @@ proptest! {
         play.script("+1s sam closes\n+0s journals answer\n240:00:00 clock");
         prop_assert_eq!(play.session.phase(), Phase::Stopped);
         prop_assert_eq!(&replay(&play.events).actions, &play.session.actions);
-        prop_assert!(!check_journal(&play.events) || play.listed().is_some(), "{}", play.transcript());
+        prop_assert!(!check_action_steps(&play.events) || play.listed().is_some(), "{}", play.transcript());
     }
 }

@@ -3,20 +3,21 @@
 use std::collections::BTreeSet;
 
 use holdfast_base::types::{
-    AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Seq, Terms,
+    AgentId, Audience, ConsultMode, MessageId, PartyId, ReservationId, ReservationPurpose, ReservationTerms,
+    Seq,
 };
 
 use crate::session::event::{
     Actor, Consult, ConsultTarget, EventKind, Pull, PullReservation, ReservationCommand, Target,
 };
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
-use crate::session::tests::{Play, expect_retry_is_recognized};
+use crate::session::tests::{Harness, assert_retry_is_recognized};
 use crate::session::{OpenConsult, Phase, Rejection};
 use crate::stored::{decode_session, encode_session};
 
 /// Script lines that the property test adds to its own. Some entries combine several steps into a sequence
 /// that random choice would rarely produce.
-pub const COLLABORATION: &[&str] = &[
+pub const COLLABORATION_LINES: &[&str] = &[
     "eve consults adam",
     "eve confers adam",
     "eve consults support",
@@ -40,13 +41,13 @@ pub const COLLABORATION: &[&str] = &[
     "sam pulls eve",
 ];
 
-impl Play {
+impl Harness {
     /// Sends an act as the handling node does: if the session rejects it with `NeedsCapacity`, retries it
     /// with a capacity reservation.
-    pub fn ask_with_capacity(&mut self, by: Actor, act: Act) {
+    pub fn request_with_capacity(&mut self, by: Actor, act: Act) {
         let id = MessageId(format!("capacity-{}", self.session.seq()));
         let first =
-            Input::Request(ActRequest { by: by.clone(), id: id.clone(), after: None, act: act.clone() });
+            Input::Request(ActRequest { by: by.clone(), id: id.clone(), known_seq: None, act: act.clone() });
         let decided = self.session.decide(&mut self.presence.clone(), &first, &self.rules(), self.now);
         if !matches!(decided, Err(Rejection::NeedsCapacity(_))) {
             return self.input(&first);
@@ -54,8 +55,8 @@ impl Play {
         let reservation = PullReservation { id: self.fresh_reservation(), deadline: self.now.plus(10_000) };
         let before = self.events.len();
         let act = act.with_capacity(Some(reservation));
-        self.input(&Input::Request(ActRequest { by, id, after: None, act }));
-        expect_retry_is_recognized(&first, &self.events[before]);
+        self.input(&Input::Request(ActRequest { by, id, known_seq: None, act }));
+        assert_retry_is_recognized(&first, &self.events[before]);
     }
 
     fn fresh_reservation(&self) -> ReservationId {
@@ -63,7 +64,7 @@ impl Play {
     }
 
     /// Runs a script line if `verb` is a collaboration verb, and returns whether it is.
-    pub fn collaborate(&mut self, who: &str, verb: &str, word: &str) -> bool {
+    pub fn run_collaboration_verb(&mut self, who: &str, verb: &str, word: &str) -> bool {
         let by = self.by(who);
         let agent = AgentId(who.into());
         let other = AgentId(word.into());
@@ -74,12 +75,14 @@ impl Play {
             "confers" => self.invitation(other, ConsultMode::Conference),
             "helps" => Act::Accept { reservation },
             "refuses" => Act::Decline { reservation },
-            "dismisses" => {
-                Act::EndConsult { consult: self.session.consults().first().map_or(Seq(0), |it| it.seq) }
+            "dismisses" => Act::EndConsult {
+                consult: self.session.consults().first().map_or(Seq(0), |it| it.request_seq),
+            },
+            "pulls" => {
+                Act::Pull(Pull { expected_agent: (!word.is_empty()).then_some(other), ..Pull::default() })
             }
-            "pulls" => Act::Pull(Pull { from: (!word.is_empty()).then_some(other), ..Pull::default() }),
             "hands" => Act::Transfer { target: Target::Agent(other) },
-            "sends" => Act::Transfer { target: Target::Step { step: word.into(), returns: true } },
+            "sends" => Act::Transfer { target: Target::Step { step: word.into(), returns_to_agent: true } },
             "invited" | "unavailable" | "quits" => {
                 let message = self.journal_message(verb, agent, reservation);
                 message.into_iter().for_each(|message| self.input(&Input::Agent(message)));
@@ -87,14 +90,14 @@ impl Play {
             }
             _ => return false,
         };
-        self.ask_with_capacity(by, act);
+        self.request_with_capacity(by, act);
         true
     }
 
     fn invitation(&self, name: AgentId, mode: ConsultMode) -> Act {
         let is_agent = self.center.agents.contains_key(&name);
         let target = if is_agent { ConsultTarget::Agent(name) } else { ConsultTarget::Queue(name.0) };
-        Act::Consult(Consult { target, mode, note: None, checked: false })
+        Act::Consult(Consult { target, mode, note: None, is_agent_available: false })
     }
 
     /// Builds the message from the agent's journal for `verb`. The message concerns the agent's reservation,
@@ -106,50 +109,55 @@ impl Play {
         let named =
             waiting.filter(|it| it.agent().is_some()).map(|it| it.named_reservation(self.session.id()));
         Some(match verb {
-            "quits" => FromAgent::Left { reservation: held, agent },
+            "quits" => FromAgent::SignedOut { reservation: held, agent },
             "unavailable" => FromAgent::GaveUp { reservation: named.unwrap_or(held), agent },
             _ => FromAgent::Reserved {
                 reservation: named.unwrap_or_else(|| self.fresh_reservation()),
                 agent,
                 queue: "support".into(),
                 deadline: self.now.plus(self.queue.offer_timeout),
-                terms: Terms::new(waiting?.weight, Purpose::Consult(waiting?.seq)),
+                terms: ReservationTerms::new(
+                    waiting?.weight,
+                    ReservationPurpose::Consult(waiting?.request_seq),
+                ),
             },
         })
     }
 }
 
-/// Asserts the consult invariants, which must hold after every input.
-pub fn consults_are_sound(play: &Play) {
+pub fn assert_consult_invariants(play: &Harness) {
     let session = &play.session;
     assert!(session.phase() == Phase::Online || session.consults().is_empty(), "{}", play.transcript());
     for consult in session.consults() {
-        let Some(colleague) = consult.active() else { continue };
+        let Some(colleague) = consult.accepted_colleague() else { continue };
         let party = session.parties().find(|(party, _)| party.agent.as_ref() == Some(&colleague.agent));
         let audience = if consult.mode == ConsultMode::Consult { Audience::Staff } else { Audience::All };
         assert_eq!(party.map(|(party, _)| party.audience), Some(audience), "{}", play.transcript());
-        assert_ne!(session.assigned().map(|(agent, _)| agent), Some(&colleague.agent));
+        assert_ne!(session.assignment().map(|(agent, _)| agent), Some(&colleague.agent));
     }
-    assert_eq!(unreleased(play), in_use(play), "a reservation leaks\n{}", play.transcript());
+    assert_eq!(unreleased_reservations(play), in_use(play), "a reservation leaks\n{}", play.transcript());
     let mut checkpoint = Vec::new();
     encode_session(session, &mut checkpoint);
     let restored = decode_session(&checkpoint).unwrap();
     assert_eq!((restored.consults(), &restored.pull), (session.consults(), &session.pull));
-    let hidden = consultants(play);
+    let hidden = hidden_consultants(play);
     let leaks = play.events.iter().find(|event| {
         event.audience == Audience::All && matches!(event.by, Actor::Party(party) if hidden.contains(&party))
     });
     assert_eq!(leaks, None, "the customer sees a consultant");
 }
 
-fn in_use(play: &Play) -> BTreeSet<ReservationId> {
+fn in_use(play: &Harness) -> BTreeSet<ReservationId> {
     let session = &play.session;
     let colleagues = session.colleagues().map(|colleague| colleague.reservation);
-    colleagues.chain(session.assigned().map(|it| it.1)).chain(session.offered().map(|it| it.1)).collect()
+    colleagues
+        .chain(session.assignment().map(|it| it.1))
+        .chain(session.current_offer().map(|it| it.1))
+        .collect()
 }
 
 /// The reservations that the session has taken, and for which it has never issued a release.
-fn unreleased(play: &Play) -> BTreeSet<ReservationId> {
+fn unreleased_reservations(play: &Harness) -> BTreeSet<ReservationId> {
     let mut session = super::super::play::replay(&[]);
     let mut held = BTreeSet::new();
     for event in &play.events {
@@ -165,8 +173,7 @@ fn unreleased(play: &Play) -> BTreeSet<ReservationId> {
     held
 }
 
-/// The parties of agents who joined hidden.
-fn consultants(play: &Play) -> BTreeSet<PartyId> {
+fn hidden_consultants(play: &Harness) -> BTreeSet<PartyId> {
     let joined = play.events.iter().filter_map(|event| match &event.what {
         EventKind::Joined(party) if party.audience == Audience::Staff => Some(party),
         _ => None,

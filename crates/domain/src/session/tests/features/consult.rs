@@ -4,7 +4,7 @@ use holdfast_base::types::AgentId;
 
 use crate::session::event::{Park, ReservationCommand};
 use crate::session::input::Act;
-use crate::session::tests::{Play, Start, check};
+use crate::session::tests::{Harness, StartState, check};
 use crate::session::{Effect, Rejection};
 
 pub(super) const CONSULTING: &str =
@@ -12,10 +12,9 @@ pub(super) const CONSULTING: &str =
 pub(super) const CONFERRING: &str =
     "0:10 eve confers adam\n0:10 adam invited\n0:11 adam helps\n0:11 journals answer";
 
-/// Compares what a script causes after its setup.
 #[track_caller]
-pub(super) fn after(setup: &str, script: &str, expected: &str) -> Play {
-    let mut play = Play::at(Start::Served);
+pub(super) fn check_after_setup(setup: &str, script: &str, expected: &str) -> Harness {
+    let mut play = Harness::at(StartState::Served);
     for name in ["bea", "cal", "dan", "fay"] {
         let adam = play.center.agents[&AgentId("adam".into())].clone();
         play.center.agents.insert(
@@ -29,8 +28,7 @@ pub(super) fn after(setup: &str, script: &str, expected: &str) -> Play {
     play
 }
 
-/// The agents whose reservations the session is releasing.
-pub(super) fn released(play: &Play) -> Vec<String> {
+pub(super) fn releasing_agents(play: &Harness) -> Vec<String> {
     let released = play.session.effects().into_iter().filter_map(|effect| match effect.what {
         Effect::Reservation { agent, command: ReservationCommand::Release, .. } => Some(agent.0),
         _ => None,
@@ -40,7 +38,7 @@ pub(super) fn released(play: &Play) -> Vec<String> {
 
 #[test]
 fn a_consultant_writes_only_to_staff() {
-    let play = after(
+    let play = check_after_setup(
         "",
         "0:10 eve consults adam
          0:10 adam invited
@@ -62,15 +60,15 @@ fn a_consultant_writes_only_to_staff() {
          0:12 refused: this role may not do that
          0:12 refused: this role may not do that"#,
     );
-    assert_eq!(play.view("customer"), "");
-    assert_eq!(released(&play), ["adam"]);
+    assert_eq!(play.transcript_for("customer"), "");
+    assert_eq!(releasing_agents(&play), ["adam"]);
     assert_eq!(play.session.head().agents, [AgentId("eve".into())]);
 }
 
 #[test]
 fn an_invitee_reads_while_the_offer_is_open() {
-    let mut play = Play::at(Start::Served);
-    let reads = |play: &Play| play.session.reader(&play.by("adam"), false).map(drop);
+    let mut play = Harness::at(StartState::Served);
+    let reads = |play: &Harness| play.session.reader(&play.by("adam"), false).map(drop);
     assert_eq!(reads(play.script("0:10 eve consults adam")), Err(Rejection::NotInSession));
     assert_eq!(reads(play.script("0:10 adam invited")), Ok(()));
     assert_eq!(reads(play.script("0:11 adam refuses")), Err(Rejection::NotInSession));
@@ -78,9 +76,9 @@ fn an_invitee_reads_while_the_offer_is_open() {
 
 #[test]
 fn a_named_invitation_is_repeated_until_it_is_offered() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.service.weight = Some(2);
-    let weights = |play: &Play| -> Vec<u32> {
+    let weights = |play: &Harness| -> Vec<u32> {
         let effects = play.session.effects().into_iter();
         effects
             .filter_map(|effect| match effect.what {
@@ -112,16 +110,16 @@ fn a_named_invitation_ends_with_its_offer() {
             "0:11 - consult offer ended AgentGone [Staff]\n0:11 - consult ended Unavailable [Staff]\n0:11 told Noted",
         ),
     ] {
-        assert_eq!(released(&after(offered, script, expected)), ["adam"], "{script}");
+        assert_eq!(releasing_agents(&check_after_setup(offered, script, expected)), ["adam"], "{script}");
     }
     let rejected = "0:11 - consult ended Unavailable [Staff]\n0:11 told Noted";
-    after("0:10 eve consults adam", "0:11 adam unavailable", rejected);
-    after("0:10 eve consults adam", "1:00 clock", "0:30 - consult ended TimedOut [Staff]");
+    check_after_setup("0:10 eve consults adam", "0:11 adam unavailable", rejected);
+    check_after_setup("0:10 eve consults adam", "1:00 clock", "0:30 - consult ended TimedOut [Staff]");
 }
 
 #[test]
 fn a_queue_request_moves_on_and_ends_after_two_minutes() {
-    after(
+    check_after_setup(
         "0:10 eve consults support",
         "0:11 eve invited
          0:12 adam invited
@@ -141,7 +139,7 @@ fn a_queue_request_moves_on_and_ends_after_two_minutes() {
 
 #[test]
 fn invitations_are_checked() {
-    let play = after(
+    let play = check_after_setup(
         &format!("{CONSULTING}\n0:12 eve consults billing"),
         "0:20 customer consults bea
          0:20 adam consults bea
@@ -162,16 +160,16 @@ fn invitations_are_checked() {
     );
     assert_eq!(play.session.consults().len(), 2);
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "0:10 sam consults adam",
         "0:10 refused: the caller has no assignment in this session",
     );
-    check(Start::Served, "0:10 eve dismisses", "0:10 refused: there is no such consult");
+    check(StartState::Served, "0:10 eve dismisses", "0:10 refused: there is no such consult");
 }
 
 #[test]
 fn a_conversation_has_four_consults_and_a_consultant_can_still_be_added_to_a_conference() {
-    after(
+    check_after_setup(
         &format!("{CONSULTING}\n0:12 eve consults bea\n0:12 eve consults cal\n0:12 eve consults dan"),
         "0:13 eve consults fay
          0:13 eve confers adam
@@ -190,7 +188,7 @@ fn a_conversation_has_four_consults_and_a_consultant_can_still_be_added_to_a_con
 
 #[test]
 fn an_invitee_must_be_a_person_of_the_unit() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.center.agents.get_mut(&AgentId("adam".into())).unwrap().is_bot = true;
     play.center.agents.get_mut(&AgentId("sam".into())).unwrap().units = vec!["other".into()];
     play.center.queues.get_mut("billing").unwrap().unit = "other".into();
@@ -211,27 +209,30 @@ fn a_colleague_ends_only_their_own_part() {
         ("0:20 adam quits", "0:20 - consult ended Left [Staff]\n0:20 - left 3 Own\n0:20 told Noted"),
         ("0:20 eve dismisses", "0:20 eve consult ended Cancelled [Staff]\n0:20 - left 3 Removed"),
     ] {
-        let play = after(CONFERRING, script, expected);
-        assert_eq!(released(&play), ["adam"], "{script}");
-        assert_eq!(play.session.assigned().map(|(agent, _)| agent.0.as_str()), Some("eve"));
+        let play = check_after_setup(CONFERRING, script, expected);
+        assert_eq!(releasing_agents(&play), ["adam"], "{script}");
+        assert_eq!(play.session.assignment().map(|(agent, _)| agent.0.as_str()), Some("eve"));
     }
 }
 
 #[test]
 fn a_disconnected_consultant_leaves_and_the_assignment_stays() {
-    let play = after(
+    let play = check_after_setup(
         CONSULTING,
         "0:20 adam disconnects\n6:00 clock",
         "0:40 - away 3 [Staff]
          5:20 - left 3 Absent [Staff]
          5:20 - consult ended Left [Staff]",
     );
-    assert_eq!((released(&play), play.view("customer")), (vec!["adam".to_owned()], String::new()));
+    assert_eq!(
+        (releasing_agents(&play), play.transcript_for("customer")),
+        (vec!["adam".to_owned()], String::new())
+    );
 }
 
 #[test]
 fn a_consultant_does_not_serve_the_customer() {
-    let play = after(
+    let play = check_after_setup(
         CONSULTING,
         "0:20 eve leaves",
         "0:20 2 left 2 Own
@@ -242,32 +243,35 @@ fn a_consultant_does_not_serve_the_customer() {
          0:20 4 : Your agent had to go. You have kept your place in line, and the next free agent will be with you.
          0:20 - queued support 0 since 0:00",
     );
-    assert_eq!(released(&play), ["eve", "adam"]);
+    assert_eq!(releasing_agents(&play), ["eve", "adam"]);
 }
 
 #[test]
 fn closing_and_a_blind_transfer_end_all_consults() {
     let both = format!("{CONFERRING}\n0:12 eve consults bea\n0:12 bea invited");
     for script in ["0:20 customer closes", "0:20 eve transfers billing"] {
-        let mut play = after(&both, "", "");
+        let mut play = check_after_setup(&both, "", "");
         play.script(script);
         assert_eq!(
             (play.session.consults(), play.session.party_of(&AgentId("adam".into()))),
             (&[][..], None)
         );
-        assert!(["adam", "bea"].iter().all(|name| released(&play).contains(&(*name).to_owned())), "{script}");
+        assert!(
+            ["adam", "bea"].iter().all(|name| releasing_agents(&play).contains(&(*name).to_owned())),
+            "{script}"
+        );
         assert!(!play.transcript().contains("Promoted"), "{script}");
     }
 }
 
 #[test]
 fn parking_ends_a_conference_without_a_promotion() {
-    let mut play = after(CONFERRING, "", "");
+    let mut play = check_after_setup(CONFERRING, "", "");
     play.service.asynchronous.enabled = true;
     play.ask(play.by("eve"), Act::Park(Park::default()));
     assert!(play.session.is_parked(), "{}", play.output);
-    assert_eq!((play.session.consults(), play.session.assigned()), (&[][..], None));
-    assert_eq!(released(&play), ["adam", "eve"]);
+    assert_eq!((play.session.consults(), play.session.assignment()), (&[][..], None));
+    assert_eq!(releasing_agents(&play), ["adam", "eve"]);
 }
 
 #[test]
@@ -276,7 +280,7 @@ fn the_longest_present_conference_participant_is_promoted() {
                  0:10 eve confers adam\n0:10 adam invited\n0:11 adam helps
                  0:12 bea invited\n0:12 bea helps
                  0:13 eve consults cal\n0:13 cal invited\n0:13 cal helps\n0:13 journals answer";
-    let mut play = after(
+    let mut play = check_after_setup(
         setup,
         "0:20 eve concludes",
         "0:20 2 concluded eve Done [Staff]
@@ -286,9 +290,9 @@ fn the_longest_present_conference_participant_is_promoted() {
          0:20 - assigned adam Promoted [Staff]
          0:20 - consult ended Assigned [Staff]",
     );
-    assert_eq!(released(&play), ["eve", "cal"]);
+    assert_eq!(releasing_agents(&play), ["eve", "cal"]);
     play.script("0:21 journals answer\n0:30 adam leaves");
-    assert_eq!(play.session.assigned().map(|(agent, _)| agent.0.as_str()), Some("bea"));
-    assert_eq!(released(&play), ["adam"]);
-    assert!(!play.view("customer").contains("queued"));
+    assert_eq!(play.session.assignment().map(|(agent, _)| agent.0.as_str()), Some("bea"));
+    assert_eq!(releasing_agents(&play), ["adam"]);
+    assert!(!play.transcript_for("customer").contains("queued"));
 }

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_base::types::{AgentId, ContactId, Previous, Seq, SessionId, Time};
+use holdfast_base::types::{AgentId, ContactId, PreviousSession, Seq, SessionId, Time};
 
 use crate::session::Phase;
-use crate::session::event::{Actor, EventKind, Identified, SessionInit};
+use crate::session::event::{Actor, ContactIdentified, EventKind, SessionInit};
 use crate::session::input::Act;
 use crate::session::tests::flows::with;
-use crate::session::tests::play::{Play, Start, replay, session_init};
+use crate::session::tests::play::{Harness, StartState, replay, session_init};
 
 const FLOW: &str = r#"
 [flow]
@@ -18,40 +18,42 @@ main = [
 ]
 "#;
 
-/// Creates a conversation with an email address.
-fn create(mut play: Play) -> Play {
+fn create_with_email(mut play: Harness) -> Harness {
     let contact = BTreeMap::from([("email".to_owned(), "ann@example.com".to_owned())]);
-    let init = Box::new(SessionInit { contact, ..session_init() });
-    play.ask(play.by("customer"), Act::Create { init, customer: Some("Ann".into()), text: None });
+    let init = Box::new(SessionInit { contact_attributes: contact, ..session_init() });
+    play.ask(
+        play.by("customer"),
+        Act::Create { init, customer_nick: Some("Ann".into()), first_message: None },
+    );
     play
 }
 
 /// The directory's result for a customer whom adam served before.
-fn link(play: &Play, verified: bool, stamp: u8) -> Identified {
-    Identified {
+fn directory_result(play: &Harness, verified: bool, stamp: u8) -> ContactIdentified {
+    ContactIdentified {
         contact_id: ContactId([stamp; 16]),
         verified,
-        previous: Some(Previous {
+        previous: Some(PreviousSession {
             session: SessionId([1; 16]),
             agent: AgentId("adam".into()),
             at: Time(60_500),
         }),
         tags: vec!["vip".into()],
-        covers: play.session.pending_identification().unwrap_or(Seq(0)),
+        covered_seq: play.session.pending_identification().unwrap_or(Seq(0)),
         stamp: stamp.into(),
-        blocked: false,
+        is_blocked: false,
         disclosure: None,
-        is_chosen: false,
+        is_manually_chosen: false,
         language: None,
     }
 }
 
-fn identify(play: &mut Play, verified: bool, stamp: u8) {
-    let result = link(play, verified, stamp);
+fn identify(play: &mut Harness, verified: bool, stamp: u8) {
+    let result = directory_result(play, verified, stamp);
     play.ask(Actor::System, Act::Identified(result.into()));
 }
 
-fn messages(play: &Play) -> Vec<&str> {
+fn messages(play: &Harness) -> Vec<&str> {
     let texts = play.events.iter().map(|event| match &event.what {
         EventKind::Message { text, .. } => text.as_str(),
         _ => "",
@@ -62,30 +64,30 @@ fn messages(play: &Play) -> Vec<&str> {
 #[test]
 fn a_flow_waits_for_the_contact_and_sees_it_only_if_it_is_verified() {
     for (verified, text) in [(true, "[0505|ADAM|1970-01-01T00:01:00Z|vip]"), (false, "[|||]")] {
-        let mut play = create(with(FLOW));
+        let mut play = create_with_email(with(FLOW));
         play.script("+499ms clock");
         assert!(messages(&play).is_empty());
         identify(&mut play, verified, 5);
         assert_eq!(messages(&play), [text]);
         assert_eq!(play.session.line.prefer, Some(AgentId("adam".into())));
-        assert!(!play.view("customer").contains("identified"));
+        assert!(!play.transcript_for("customer").contains("identified"));
         assert_eq!(replay(&play.events), play.session);
     }
 }
 
 #[test]
 fn a_flow_waits_for_half_a_second_at_most_and_only_if_it_uses_the_contact() {
-    let mut play = create(with(FLOW));
+    let mut play = create_with_email(with(FLOW));
     play.take_over();
     play.script("+500ms clock");
     assert_eq!((messages(&play), play.session.queue()), (vec!["[|||]"], Some("support")));
     assert_eq!(play.session.pending_identification(), Some(Seq(1)));
-    assert_eq!(create(Play::new()).session.queue(), Some("support"));
+    assert_eq!(create_with_email(Harness::new()).session.queue(), Some("support"));
 }
 
 #[test]
 fn the_stop_waits_for_the_directory_even_past_post_max() {
-    let mut play = create(Play::new());
+    let mut play = create_with_email(Harness::new());
     play.script("0:01 customer closes\n99:00:00 clock");
     assert_eq!(play.session.phase(), Phase::Offline);
     identify(&mut play, false, 5);
@@ -94,9 +96,9 @@ fn the_stop_waits_for_the_directory_even_past_post_max() {
 
 #[test]
 fn only_the_system_links_and_an_older_or_repeated_result_changes_nothing() {
-    let mut play = create(Play::new());
+    let mut play = create_with_email(Harness::new());
     for who in ["customer", "sam", "crm"] {
-        let result = link(&play, true, 9);
+        let result = directory_result(&play, true, 9);
         play.ask(play.by(who), Act::Identified(result.into()));
     }
     assert_eq!(play.session.head().contact_id, None);
@@ -109,10 +111,10 @@ fn only_the_system_links_and_an_older_or_repeated_result_changes_nothing() {
 
 #[test]
 fn userdata_identifies_a_conversation_until_it_has_a_link() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     assert_eq!(play.session.pending_identification(), None);
     play.script("+1s customer sets customer.email nobody");
-    let early = Identified::unlinked(play.session.id(), play.session.seq());
+    let early = ContactIdentified::unlinked(play.session.id(), play.session.seq());
     play.script("+1s customer sets customer.email Ann@Example.com");
     let seq = play.session.seq();
     play.ask(Actor::System, Act::Identified(early.into()));
@@ -144,8 +146,8 @@ fn tag_changes_stay_pending_until_a_result_covers_them() {
     let mut play = with(flow);
     let tag = holdfast_config::center::Tag::default();
     play.center.tags.extend(["vip", "refund"].map(|name| (name.to_owned(), tag.clone())));
-    let mut play = create(play);
-    let first = link(&play, true, 5);
+    let mut play = create_with_email(play);
+    let first = directory_result(&play, true, 5);
     play.ask(Actor::System, Act::Identified(first.clone().into()));
     play.ask(Actor::System, Act::Identified(first.into()));
     assert_eq!(messages(&play), ["refund"]);
@@ -158,7 +160,7 @@ fn tag_changes_stay_pending_until_a_result_covers_them() {
 
 #[test]
 fn the_head_names_the_last_human_agent() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     assert_eq!(play.session.head().last_agent, Some(AgentId("eve".into())));
     play.script(
         "0:10 eve transfers adam\n0:11 adam reserved\n0:12 adam accepts\n0:13 sam joins all\n0:14 sam closes",

@@ -1,26 +1,25 @@
 //! Reply deadlines, and customers whose agent never replies.
 
 use holdfast_base::types::{AgentId, Time};
-use holdfast_config::center::{Hours, OnMissed, OnUnanswered, ReplyDeadlines, ServiceText, Timers};
+use holdfast_config::center::{Hours, OnMissedDeadline, OnUnanswered, ReplyDeadlines, ServiceText, Timers};
 
 use crate::session::event::{DeadlineKind, EventKind};
 use crate::session::tests::flows::with;
-use crate::session::tests::{Play, Start};
+use crate::session::tests::{Harness, StartState};
 use crate::stored::{decode_session, encode_session};
 
 const MINUTE: u64 = 60_000;
 
 /// A session with `first_reply = "2m"` and `next_reply = "5m"`.
-fn with_deadlines(start: Start, on_missed: OnMissed) -> Play {
-    let mut play = Play::at(start);
+fn with_deadlines(start: StartState, on_missed: OnMissedDeadline) -> Harness {
+    let mut play = Harness::at(start);
     let first_reply = Some(2 * MINUTE);
     let next_reply = Some(5 * MINUTE);
     play.service.deadlines = ReplyDeadlines { first_reply, next_reply, on_missed: Some(on_missed) };
     play
 }
 
-/// The transcript's lines that contain one of the words.
-fn lines(play: &Play, words: &[&str]) -> Vec<String> {
+fn lines_containing(play: &Harness, words: &[&str]) -> Vec<String> {
     let transcript = play.transcript();
     transcript
         .lines()
@@ -31,7 +30,7 @@ fn lines(play: &Play, words: &[&str]) -> Vec<String> {
 
 #[test]
 fn an_unanswered_customer_is_requeued() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     let again = play.service.text(ServiceText::Again).unwrap().text([]).to_owned();
     play.script("9:00 customer says hello?\n9:30 eve tells staff any idea?\n20:00 clock").assert(&format!(
         "9:00 1 : hello?
@@ -43,7 +42,7 @@ fn an_unanswered_customer_is_requeued() {
              10:02 3 : {again}
              10:02 - queued support 0 since 0:00"
     ));
-    assert_eq!(play.session.line.avoid, [AgentId("eve".into())], "that agent is asked last");
+    assert_eq!(play.session.line.avoided_agents, [AgentId("eve".into())], "that agent is asked last");
 }
 
 #[test]
@@ -51,62 +50,62 @@ fn an_unanswered_customer_returns_to_the_queue_step_of_a_flow() {
     let mut play = with("[[flow.main]]\nstep = 'agent'\nqueue = 'billing'");
     play.script("0:00 customer creates hi\n0:01 adam reserved billing\n0:02 adam accepts\n11:00 clock");
     assert_eq!(play.session.queue(), Some("billing"), "{}", play.transcript());
-    assert_eq!(play.session.line.avoid, [AgentId("adam".into())]);
+    assert_eq!(play.session.line.avoided_agents, [AgentId("adam".into())]);
 }
 
 #[test]
 fn deadlines_run_only_from_the_arrival_of_an_invited_customer() {
-    let mut play = with_deadlines(Start::NotCreated, OnMissed::Alert);
+    let mut play = with_deadlines(StartState::NotCreated, OnMissedDeadline::Alert);
     play.script("0:00 crm creates\n0:01 crm transfers support\n0:02 eve reserved\n0:03 eve accepts");
     play.script("0:03 journals answer\n15:00 crm invites\n26:00 clock");
     let expected =
         ["17:00 - missed FirstReply [Staff]", "25:00 - missed Idle [Staff]", "25:00 - left 1 Removed"];
-    assert_eq!(lines(&play, &["missed", "Removed"]), expected, "{}", play.transcript());
+    assert_eq!(lines_containing(&play, &["missed", "Removed"]), expected, "{}", play.transcript());
 }
 
 #[test]
 fn on_unanswered_close_treats_the_chat_as_idle() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.service.timers.on_unanswered = OnUnanswered::Close;
     play.script("13:00 clock");
     let expected = ["10:02 - idle alert, closes 12:02", "12:02 - closed Idle"];
-    assert_eq!(lines(&play, &["- idle", "- closed", "missed", "queued"]), expected);
+    assert_eq!(lines_containing(&play, &["- idle", "- closed", "missed", "queued"]), expected);
 }
 
 #[test]
 fn a_conversation_is_requeued_at_most_three_times() {
-    let mut play = Play::at(Start::Waiting);
+    let mut play = Harness::at(StartState::Waiting);
     for _ in 0..4 {
         play.script("+1s eve reserved\n+1s eve accepts\n+0s journals answer\n+600s journals answer");
     }
     play.script("+120s clock");
-    assert_eq!(lines(&play, &["Removed"]).len(), 3);
-    assert_eq!(lines(&play, &["- closed"]), ["42:08 - closed Idle"]);
+    assert_eq!(lines_containing(&play, &["Removed"]).len(), 3);
+    assert_eq!(lines_containing(&play, &["- closed"]), ["42:08 - closed Idle"]);
     assert_eq!(play.session.head().missed_deadlines, 4);
 }
 
 #[test]
 fn a_checkpoint_of_an_earlier_release_requeues_nobody() {
-    let mut play = Play::at(Start::Served);
+    let mut play = Harness::at(StartState::Served);
     play.session.deadlines = Default::default();
     play.script("11:00 clock");
-    assert_eq!(lines(&play, &["- idle", "Removed"]), ["10:02 - idle alert, closes 12:02"]);
+    assert_eq!(lines_containing(&play, &["- idle", "Removed"]), ["10:02 - idle alert, closes 12:02"]);
 }
 
 #[test]
 fn first_reply_runs_from_the_queue_and_is_reported_once() {
-    let mut play = with_deadlines(Start::Waiting, OnMissed::Alert);
+    let mut play = with_deadlines(StartState::Waiting, OnMissedDeadline::Alert);
     play.script("1:00 crm transfers billing\n3:00 adam reserved billing\n3:01 adam accepts\n9:00 clock");
-    assert_eq!(lines(&play, &["missed", "Removed"]), ["2:00 - missed FirstReply [Staff]"]);
-    assert_eq!(play.session.overdue(), Some(DeadlineKind::FirstReply));
-    assert!(!play.view("customer").contains("missed"));
+    assert_eq!(lines_containing(&play, &["missed", "Removed"]), ["2:00 - missed FirstReply [Staff]"]);
+    assert_eq!(play.session.missed_deadline(), Some(DeadlineKind::FirstReply));
+    assert!(!play.transcript_for("customer").contains("missed"));
     play.script("9:00 adam says sorry");
-    assert_eq!((play.session.overdue(), play.session.head().missed_deadlines), (None, 1));
+    assert_eq!((play.session.missed_deadline(), play.session.head().missed_deadlines), (None, 1));
 }
 
 #[test]
 fn next_reply_runs_from_the_oldest_unanswered_message() {
-    let mut play = with_deadlines(Start::Served, OnMissed::Alert);
+    let mut play = with_deadlines(StartState::Served, OnMissedDeadline::Alert);
     play.script(
         "1:00 eve says hello
          2:00 customer says one
@@ -120,21 +119,21 @@ fn next_reply_runs_from_the_oldest_unanswered_message() {
          14:00 customer closes
          20:00 clock",
     );
-    assert_eq!(lines(&play, &["missed"]), ["9:00 - missed NextReply [Staff]"]);
-    let names_eve = |kind: &EventKind| matches!(kind, EventKind::ReplyDeadlineMissed(missed) if missed.agent == Some(AgentId("eve".into())));
+    assert_eq!(lines_containing(&play, &["missed"]), ["9:00 - missed NextReply [Staff]"]);
+    let names_eve = |kind: &EventKind| matches!(kind, EventKind::ReplyDeadlineMissed(missed) if missed.assigned_agent == Some(AgentId("eve".into())));
     assert!(play.events.iter().any(|event| names_eve(&event.what)));
 }
 
 #[test]
 fn a_queue_overrides_the_deadline_of_the_service() {
-    let mut play = with_deadlines(Start::Waiting, OnMissed::Alert);
+    let mut play = with_deadlines(StartState::Waiting, OnMissedDeadline::Alert);
     play.center.queues.get_mut("support").unwrap().deadlines.first_reply = Some(MINUTE);
     play.script("5:00 clock").assert("1:00 - missed FirstReply [Staff]");
 }
 
 #[test]
 fn requeue_gives_each_agent_the_length_of_the_deadline() {
-    let mut play = with_deadlines(Start::Waiting, OnMissed::Requeue);
+    let mut play = with_deadlines(StartState::Waiting, OnMissedDeadline::Requeue);
     play.script("1:30 eve reserved\n1:30 eve accepts\n4:00 adam reserved\n4:00 adam accepts\n4:30 clock");
     play.take_over();
     play.script("4:30 customer connects\n4:30 adam connects\n7:00 clock");
@@ -145,7 +144,7 @@ fn requeue_gives_each_agent_the_length_of_the_deadline() {
         "6:00 - left 4 Removed",
         "6:00 - queued support 0 since 0:00",
     ];
-    assert_eq!(lines(&play, &["missed", "Removed", "queued"]), expected);
+    assert_eq!(lines_containing(&play, &["missed", "Removed", "queued"]), expected);
     let mut checkpoint = Vec::new();
     encode_session(&play.session, &mut checkpoint);
     assert_eq!(decode_session(&checkpoint), Ok(play.session));
@@ -154,7 +153,7 @@ fn requeue_gives_each_agent_the_length_of_the_deadline() {
 #[test]
 fn deadlines_count_opening_hours_only() {
     // A script starts on Thursday, 1970-01-01, at 00:16:40 UTC.
-    let mut play = with_deadlines(Start::Served, OnMissed::Alert);
+    let mut play = with_deadlines(StartState::Served, OnMissedDeadline::Alert);
     let hours = Hours { zone: "UTC".into(), open: vec![(4, 0, 18), (4, 60, 120)], closed: Vec::new() };
     play.center.hours.insert("office".into(), hours);
     play.service.hours = Some("office".into());

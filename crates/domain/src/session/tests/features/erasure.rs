@@ -3,12 +3,12 @@
 use crate::session::Phase;
 use crate::session::event::Actor;
 use crate::session::input::Act;
-use crate::session::tests::{Play, Start};
+use crate::session::tests::{Harness, StartState};
 
 #[test]
 fn only_the_system_stops_a_conversation_for_erasure_and_a_retry_adds_nothing() {
-    for start in [Start::Waiting, Start::Served] {
-        let mut play = Play::at(start);
+    for start in [StartState::Waiting, StartState::Served] {
+        let mut play = Harness::at(start);
         let before = play.events.len();
         play.ask(play.by("customer"), Act::StopForErasure);
         assert_eq!(play.events.len(), before);

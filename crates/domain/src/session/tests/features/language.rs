@@ -8,7 +8,7 @@ use holdfast_config::center::{Source, parse};
 use crate::session::event::*;
 use crate::session::input::Act;
 use crate::session::tests::flows::with;
-use crate::session::tests::play::{Play, replay, session_init};
+use crate::session::tests::play::{Harness, replay, session_init};
 
 const GERMAN: &str = "Guten Tag, meine Bestellung ist leider immer noch nicht angekommen.";
 const FRENCH: &str = "Je suis déçue parce que le colis que vous avez envoyé est cassé.";
@@ -21,38 +21,42 @@ rule.france = { when = "message", languages = ["fr", "fi"], queue = "billing" }
 rule.germany = { when = "message", languages = ["de"], queue = "support" }
 "#;
 
-fn current(mut play: Play) -> Play {
+fn current(mut play: Harness) -> Harness {
     play.center.level = 7;
     play
 }
 
-fn routing(play: Play) -> Play {
+fn routing(play: Harness) -> Harness {
     let mut play = current(play);
     play.center.rules = parse(&[Source { name: "center.toml", text: RULES }]).unwrap().rules;
     play
 }
 
-fn create(mut play: Play, init: SessionInit, text: &str) -> Play {
-    let act = Act::Create { init: Box::new(init), customer: Some("Ann".into()), text: Some(text.into()) };
+fn create(mut play: Harness, init: SessionInit, text: &str) -> Harness {
+    let act = Act::Create {
+        init: Box::new(init),
+        customer_nick: Some("Ann".into()),
+        first_message: Some(text.into()),
+    };
     play.ask(play.by("customer"), act);
     play
 }
 
-fn start(play: Play, text: &str) -> Play {
+fn start(play: Harness, text: &str) -> Harness {
     create(play, session_init(), text)
 }
 
-fn send(play: &mut Play, text: &str) {
+fn send(play: &mut Harness, text: &str) {
     let act = Act::Send { text: text.into(), rich: None, audience: Audience::All, reply_to: None };
     play.ask(play.by("customer"), act);
 }
 
-fn choose(play: &mut Play, language: &str) {
+fn choose(play: &mut Harness, language: &str) {
     let set = BTreeMap::from([("customer.language".to_owned(), language.to_owned())]);
-    play.ask(play.by("customer"), Act::Data { set, remove: Vec::new() });
+    play.ask(play.by("customer"), Act::ChangeUserdata { set, remove: Vec::new() });
 }
 
-fn queues(play: &Play) -> Vec<&str> {
+fn queues(play: &Harness) -> Vec<&str> {
     let queued = play.events.iter().filter_map(|event| match &event.what {
         EventKind::Queued { queue, .. } => Some(queue.as_str()),
         _ => None,
@@ -62,7 +66,7 @@ fn queues(play: &Play) -> Vec<&str> {
 
 #[test]
 fn the_first_clear_message_decides_once() {
-    let mut play = start(current(Play::new()), "ok");
+    let mut play = start(current(Harness::new()), "ok");
     assert_eq!(play.session.language(), "");
     send(&mut play, GERMAN);
     let seq = play.session.seq();
@@ -75,27 +79,27 @@ fn the_first_clear_message_decides_once() {
 
 #[test]
 fn nothing_is_detected_late_or_at_level_6() {
-    let mut play = start(current(Play::new()), "ok");
+    let mut play = start(current(Harness::new()), "ok");
     for _ in 0..12 {
-        play.pass(play.now.plus(2_000));
+        play.advance_to(play.now.plus(2_000));
         send(&mut play, "ok");
     }
     send(&mut play, GERMAN);
     assert_eq!((play.session.language(), play.session.head().messages >= 14), ("", true));
-    let mut play = Play::new();
+    let mut play = Harness::new();
     play.center.level = 6;
     assert_eq!(start(play, GERMAN).session.language(), "");
 }
 
 #[test]
 fn a_language_that_the_widget_lacks_counts_only_if_a_rule_names_it() {
-    assert_eq!(start(current(Play::new()), FINNISH).session.language(), "");
-    assert_eq!(start(routing(Play::new()), FINNISH).session.language(), "fi");
+    assert_eq!(start(current(Harness::new()), FINNISH).session.language(), "");
+    assert_eq!(start(routing(Harness::new()), FINNISH).session.language(), "fi");
 }
 
 #[test]
 fn the_quoted_original_of_an_email_decides_nothing() {
-    let mut play = current(Play::new());
+    let mut play = current(Harness::new());
     let address = String::from("ann@example.com");
     let origin = ChannelOrigin { name: "mail".into(), address: address.clone(), ..ChannelOrigin::default() };
     let init = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() }));
@@ -104,7 +108,7 @@ fn the_quoted_original_of_an_email_decides_nothing() {
     let facts = [("email.kind", "personal"), ("email.new_lines", "0-1")];
     let facts = facts.map(|(key, value)| (key.to_owned(), value.to_owned())).into();
     let event = ChannelEvent::new("mail", ChannelEventKind::Message(message));
-    let event = ChannelEvent { address, init, facts, is_checked: true, ..event };
+    let event = ChannelEvent { reply_address: address, init, facts, is_thread_searched: true, ..event };
     play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
     assert!(play.session.head().messages > 0, "{}", play.transcript());
     assert_eq!(play.session.language(), "");
@@ -112,18 +116,22 @@ fn the_quoted_original_of_an_email_decides_nothing() {
 
 #[test]
 fn the_next_conversation_inherits_the_language() {
-    let first = start(current(Play::new()), GERMAN);
+    let first = start(current(Harness::new()), GERMAN);
     let reopened = Some(Box::new(first.session.head().continuation()));
-    let next = create(current(Play::new()), SessionInit { reopened, ..session_init() }, FRENCH);
+    let next = create(current(Harness::new()), SessionInit { reopened, ..session_init() }, FRENCH);
     assert_eq!(next.session.language(), "de");
 }
 
 #[test]
 fn a_rule_waits_for_the_language_of_the_contact() {
     let contact = BTreeMap::from([("email".to_owned(), "ann@example.com".to_owned())]);
-    let mut play = create(routing(Play::new()), SessionInit { contact, ..session_init() }, GERMAN);
-    let link = Identified::unlinked(SessionId([1; 16]), Seq(1));
-    let link = Identified { verified: true, stamp: 1, language: Some("fr_CA".into()), ..link };
+    let mut play = create(
+        routing(Harness::new()),
+        SessionInit { contact_attributes: contact, ..session_init() },
+        GERMAN,
+    );
+    let link = ContactIdentified::unlinked(SessionId([1; 16]), Seq(1));
+    let link = ContactIdentified { verified: true, stamp: 1, language: Some("fr_CA".into()), ..link };
     play.ask(Actor::System, Act::Identified(link.into()));
     assert_eq!((play.session.language(), queues(&play)), ("fr-ca", vec!["billing"]));
 }
@@ -131,24 +139,24 @@ fn a_rule_waits_for_the_language_of_the_contact() {
 #[test]
 fn a_rule_chooses_the_first_queue_of_a_live_chat() {
     let flow = || with("[flow]\nmain = [{ step = 'agent', queue = 'support' }]");
-    for play in [Play::new(), flow()] {
+    for play in [Harness::new(), flow()] {
         assert_eq!(queues(&start(routing(play), FRENCH)), ["billing"]);
     }
 }
 
 #[test]
 fn a_rule_moves_a_waiting_chat_once_and_keeps_its_wait() {
-    for play in [Play::new(), with("[flow]\nmain = [{ step = 'agent', queue = 'support' }]")] {
+    for play in [Harness::new(), with("[flow]\nmain = [{ step = 'agent', queue = 'support' }]")] {
         let mut play = start(routing(play), "ok");
-        let (_, since) = play.session.waits_since().unwrap();
-        play.pass(play.now.plus(5_000));
+        let (_, since) = play.session.queue_and_wait_start().unwrap();
+        play.advance_to(play.now.plus(5_000));
         choose(&mut play, "fr-FR");
         send(&mut play, "ok");
         choose(&mut play, "de");
         send(&mut play, "ok");
         play.take_over();
         assert_eq!(queues(&play), ["support", "billing"]);
-        assert_eq!(play.session.waits_since(), Some(("billing", since)));
+        assert_eq!(play.session.queue_and_wait_start(), Some(("billing", since)));
     }
 }
 

@@ -7,17 +7,17 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use super::collaboration::COLLABORATION;
+use super::collaboration::COLLABORATION_LINES;
 use crate::session::event::{EventKind, Notice, OnDue, Park, Pull};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::tests::flows::with;
-use crate::session::tests::{Play, Start};
+use crate::session::tests::{Harness, StartState};
 use crate::session::{Effect, Phase, Rejection};
 use crate::stored::{decode_session, encode_session};
 
 const HOUR: u64 = 3_600_000;
 
-fn asynchronous(mut play: Play) -> Play {
+fn asynchronous(mut play: Harness) -> Harness {
     play.center.workbins.insert("returns".into(), Workbin { unit: "main".into(), title: None });
     play.center.workbins.insert("foreign".into(), Workbin { unit: "other".into(), title: None });
     play.service.asynchronous.enabled = true;
@@ -25,45 +25,44 @@ fn asynchronous(mut play: Play) -> Play {
     play
 }
 
-fn served() -> Play {
-    asynchronous(Play::at(Start::Served))
+fn served() -> Harness {
+    asynchronous(Harness::at(StartState::Served))
 }
 
 fn in_workbin(workbin: &str) -> Park {
     Park { workbin: Some(WorkbinId::parse(workbin)), ..Park::default() }
 }
 
-fn park(play: &mut Play, who: &str, park: Park) {
+fn park(play: &mut Harness, who: &str, park: Park) {
     play.ask(play.by(who), Act::Park(park));
 }
 
 /// Eve has parked the conversation in her own workbin at 0:02, for a day.
-fn parked() -> Play {
+fn parked() -> Harness {
     let mut play = served();
     park(&mut play, "eve", Park::default());
-    play.answer();
+    play.confirm_commands();
     play
 }
 
-/// Runs a script, and returns the lines that it adds to the transcript.
-fn added(play: &mut Play, script: &str) -> Vec<String> {
+fn lines_added_by(play: &mut Harness, script: &str) -> Vec<String> {
     let before = play.transcript().lines().count();
     play.script(script).transcript().lines().skip(before).map(str::to_owned).collect()
 }
 
-fn workbin(play: &Play) -> Option<(String, bool)> {
-    let entry = play.session.head().parking?.entry()?;
-    Some((entry.workbin.to_string(), entry.unread))
+fn workbin(play: &Harness) -> Option<(String, bool)> {
+    let entry = play.session.head().parking?.workbin_entry()?;
+    Some((entry.workbin.to_string(), entry.is_unread))
 }
 
 /// The agent whom the latest `Queued` prefers, and for how long.
-fn preferred(play: &Play) -> Option<(String, u64)> {
+fn preferred_agent(play: &Harness) -> Option<(String, u64)> {
     let mut latest_first = play.events.iter().rev();
     let requirements = latest_first.find_map(|event| match &event.what {
         EventKind::Queued { requirements, .. } => Some(requirements.clone()),
         _ => None,
     });
-    requirements??.prefer.map(|prefer| (prefer.agent.0, prefer.duration))
+    requirements??.prefer.map(|prefer| (prefer.agent.0, prefer.duration_ms))
 }
 
 #[test]
@@ -76,7 +75,7 @@ fn parking_frees_the_agent_and_tells_the_customer_only_that_they_left() {
          0:02 2 concluded eve Parked [Staff]
          0:02 2 left 2 Own",
     );
-    assert_eq!(play.view("customer"), "0:02 2 left 2 Own\n");
+    assert_eq!(play.transcript_for("customer"), "0:02 2 left 2 Own\n");
     assert_eq!((workbin(&play), play.session.effects()), (Some(("agent:eve".into(), false)), Vec::new()));
 }
 
@@ -84,14 +83,14 @@ fn parking_frees_the_agent_and_tells_the_customer_only_that_they_left() {
 fn a_message_wakes_it_with_a_new_place_in_the_queue() {
     let mut play = parked();
     play.take_over();
-    let woken = added(&mut play, "0:10 customer says Any news?");
+    let woken = lines_added_by(&mut play, "0:10 customer says Any news?");
     assert_eq!(
         woken,
         ["0:10 1 : Any news?", "0:10 - unparked Message [Staff]", "0:10 - queued support 0 since 0:10"]
     );
-    assert_eq!((workbin(&play), preferred(&play)), (None, Some(("eve".into(), 120_000))));
+    assert_eq!((workbin(&play), preferred_agent(&play)), (None, Some(("eve".into(), 120_000))));
     play.script("0:11 adam reserved\n0:12 adam accepts\n0:13 adam leaves");
-    assert_eq!((play.session.head().parking, preferred(&play)), (None, None), "an ordinary chat again");
+    assert_eq!((play.session.head().parking, preferred_agent(&play)), (None, None), "an ordinary chat again");
 }
 
 #[test]
@@ -108,7 +107,7 @@ fn only_what_needs_an_answer_wakes_it() {
         (file, true),
         (Notice::Url("https://example.com/".into()), true),
         (custom, false),
-        (Notice::Nick("Annie".into()), false),
+        (Notice::NickChanged("Annie".into()), false),
         (Notice::Read(Seq(3)), false),
     ];
     for (notice, wakes) in notices {
@@ -124,12 +123,12 @@ fn only_what_needs_an_answer_wakes_it() {
 
 #[test]
 fn at_the_due_time_it_is_routed_or_closed() {
-    let routed = added(&mut parked(), "24:00:02 clock");
+    let routed = lines_added_by(&mut parked(), "24:00:02 clock");
     assert_eq!(routed, ["24:00:02 - unparked Due [Staff]", "24:00:02 - queued support 0 since 24:00:02"]);
     let mut play = served();
     let due = Some(play.now.plus(HOUR));
-    park(&mut play, "eve", Park { due, on_due: OnDue::Close, ..Park::default() });
-    assert_eq!(added(&mut play, "1:00:02 clock")[0], "1:00:02 - closed Idle");
+    park(&mut play, "eve", Park { due_at: due, on_due: OnDue::Close, ..Park::default() });
+    assert_eq!(lines_added_by(&mut play, "1:00:02 clock")[0], "1:00:02 - closed Idle");
     assert_eq!(play.session.head().parking, None);
 }
 
@@ -145,7 +144,7 @@ fn an_alert_holds_it_in_the_personal_workbin_until_it_expires() {
         matches!(&effects[..], [only] if matches!(&only.what, Effect::Alert { agent, .. } if agent.0 == "eve"))
     );
     play.script("2:00 customer connects");
-    assert_eq!(added(&mut play, "16:00 clock"), ["16:00 - queued support 0 since 1:00"]);
+    assert_eq!(lines_added_by(&mut play, "16:00 clock"), ["16:00 - queued support 0 since 1:00"]);
     assert_eq!(workbin(&play), None);
 }
 
@@ -173,7 +172,7 @@ fn a_group_workbin_and_a_removed_agent_get_no_alert() {
         play.service.asynchronous.alert_for = 900_000;
         play.script("1:00 customer says Hello?");
         assert_eq!(
-            (play.session.queue(), preferred(&play).map(|(agent, _)| agent)),
+            (play.session.queue(), preferred_agent(&play).map(|(agent, _)| agent)),
             (Some("support"), prefers)
         );
     }
@@ -193,11 +192,11 @@ fn it_returns_to_its_last_queue_or_else_the_services() {
 
 #[test]
 fn a_transfer_or_a_visible_supervisor_unparks_it() {
-    let transferred = added(&mut parked(), "9:00 sam transfers billing");
+    let transferred = lines_added_by(&mut parked(), "9:00 sam transfers billing");
     assert_eq!(transferred[0], "9:00 sam unparked Staff [Staff]");
     assert_eq!(transferred[2], "9:00 sam queued billing 5 since 9:00");
     let mut play = parked();
-    assert_eq!(added(&mut play, "9:00 sam joins")[1..], ["9:00 - unparked Staff [Staff]"]);
+    assert_eq!(lines_added_by(&mut play, "9:00 sam joins")[1..], ["9:00 - unparked Staff [Staff]"]);
     assert_eq!(play.session.head().parking, None);
 }
 
@@ -210,7 +209,7 @@ fn parking_fails_if_the_customer_has_written_since() {
         let by = play.by("eve");
         let id = MessageId(after.to_string());
         let act = Act::Park(Park::default());
-        play.input(&Input::Request(ActRequest { by, id, after: Some(after), act }));
+        play.input(&Input::Request(ActRequest { by, id, known_seq: Some(after), act }));
         assert_eq!(play.session.is_parked(), is_parked);
     }
     assert!(play.output.contains(&Rejection::UnreadMessages.to_string()), "{}", play.output);
@@ -218,7 +217,7 @@ fn parking_fails_if_the_customer_has_written_since() {
 
 #[test]
 fn invalid_requests_change_nothing() {
-    let due = |millis| Park { due: Some(served().now.plus(millis)), ..Park::default() };
+    let due = |millis| Park { due_at: Some(served().now.plus(millis)), ..Park::default() };
     let requests = [
         ("customer", Park::default(), "may not"),
         ("adam", Park::default(), "no assignment"),
@@ -247,14 +246,14 @@ fn invalid_requests_change_nothing() {
 #[test]
 fn staff_with_access_to_the_workbin_can_read_and_repark_it() {
     let mut play = parked();
-    let adam_reads = |play: &Play| play.session.reader(&play.by("adam"), false).is_ok();
+    let adam_reads = |play: &Harness| play.session.reader(&play.by("adam"), false).is_ok();
     park(&mut play, "adam", in_workbin("agent:adam"));
     assert_eq!((workbin(&play), adam_reads(&play)), (Some(("agent:eve".into(), false)), false));
     park(&mut play, "eve", in_workbin("returns"));
     let due = play.now.plus(HOUR);
-    park(&mut play, "adam", Park { due: Some(due), ..Park::default() });
+    park(&mut play, "adam", Park { due_at: Some(due), ..Park::default() });
     assert_eq!((workbin(&play), adam_reads(&play)), (Some(("returns".into(), false)), true));
-    assert_eq!(play.session.paused().map(|parking| parking.due), Some(due));
+    assert_eq!(play.session.paused_parking().map(|parking| parking.due_at), Some(due));
 }
 
 #[test]
@@ -268,20 +267,20 @@ fn a_pull_resumes_it_for_those_who_may_open_the_workbin() {
     for (bin, who, may) in cases {
         let mut play = served();
         park(&mut play, "eve", in_workbin(bin));
-        play.ask_with_capacity(play.by(who), Act::Pull(Pull::default()));
-        assert_eq!(play.session.assigned().map(|(agent, _)| agent.0.as_str()), may.then_some(who));
+        play.request_with_capacity(play.by(who), Act::Pull(Pull::default()));
+        assert_eq!(play.session.assignment().map(|(agent, _)| agent.0.as_str()), may.then_some(who));
         assert_eq!((play.transcript().contains("unparked Pull"), workbin(&play).is_none()), (may, may));
     }
 }
 
 #[test]
 fn a_program_parks_a_queued_conversation_without_a_workbin() {
-    let mut play = asynchronous(Play::at(Start::Waiting));
+    let mut play = asynchronous(Harness::at(StartState::Waiting));
     play.script("0:01 eve reserved");
     park(&mut play, "sam", Park::default());
     assert!(play.output.contains("workbin: is required"), "{}", play.output);
     park(&mut play, "crm", Park::default());
-    play.answer();
+    play.confirm_commands();
     assert_eq!((play.session.is_parked(), workbin(&play), play.session.effects()), (true, None, Vec::new()));
     // The conversation stays parked even if the service stops being asynchronous.
     play.service.asynchronous.enabled = false;
@@ -291,17 +290,17 @@ fn a_program_parks_a_queued_conversation_without_a_workbin() {
 
 #[test]
 fn the_customer_neither_leaves_by_absence_nor_waits_too_long() {
-    let mut play = asynchronous(Play::at(Start::NotCreated));
+    let mut play = asynchronous(Harness::at(StartState::NotCreated));
     play.waiting = play.queue.limit;
     play.script("0:00 customer creates hi\n0:00 customer disconnects");
-    assert_eq!(added(&mut play, "500:00:00 clock"), ["0:20 - away 1"]);
+    assert_eq!(lines_added_by(&mut play, "500:00:00 clock"), ["0:20 - away 1"]);
     assert_eq!((play.session.phase(), play.session.queue()), (Phase::Online, Some("support")));
 }
 
 #[test]
 fn outside_opening_hours_the_customer_is_told_once_and_queued() {
-    let told = |play: &Play| play.transcript().matches("Closed.").count();
-    let mut new = asynchronous(Play::at(Start::NotCreated));
+    let told = |play: &Harness| play.transcript().matches("Closed.").count();
+    let mut new = asynchronous(Harness::at(StartState::NotCreated));
     let mut written = parked();
     let mut due = parked();
     for play in [&mut new, &mut written, &mut due] {
@@ -328,7 +327,7 @@ fn a_parked_or_woken_customer_may_send_files_that_need_an_agent() {
     let mut play = parked();
     play.service.files = Some(Files { with_agent: true, ..Files::default() });
     for key in [1, 2] {
-        let file = FileId { key, sha256: [1; 32], scanned: true }.to_string();
+        let file = FileId { key, sha256: [1; 32], is_scanned: true }.to_string();
         let notice =
             Notice::File { file, name: "photo".into(), bytes: 1, mime: "image/jpeg".into(), meta: None };
         play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
@@ -345,12 +344,12 @@ main = [
 ]
 "#;
 
-fn parked_in_flow(wake_step: Option<&str>) -> Play {
+fn parked_in_flow(wake_step: Option<&str>) -> Harness {
     let mut play = asynchronous(with(FLOW));
     play.service.asynchronous.wake_step = wake_step.map(str::to_owned);
     play.script("0:00 customer creates hi\n0:01 eve reserved\n0:02 eve accepts");
     park(&mut play, "eve", Park::default());
-    play.answer();
+    play.confirm_commands();
     play
 }
 
@@ -366,14 +365,14 @@ fn a_custom_flow_continues_at_the_wake_step() {
     ];
     for (step, script, queue, is_greeted) in cases {
         let mut play = parked_in_flow(step);
-        let texts = added(&mut play, script).join("\n");
+        let texts = lines_added_by(&mut play, script).join("\n");
         assert_eq!(
             (play.session.queue(), texts.contains("Welcome back.")),
             (Some(queue), is_greeted),
             "{texts}"
         );
         assert_eq!(texts.matches(" : ").count(), usize::from(script == message) + usize::from(is_greeted));
-        assert_eq!(preferred(&play), Some(("eve".into(), 120_000)));
+        assert_eq!(preferred_agent(&play), Some(("eve".into(), 120_000)));
     }
 }
 
@@ -405,7 +404,7 @@ const LINES: &[&str] = &[
 ];
 const DELAYS: [u64; 6] = [0, 100, 3_000, 30_000, 1_000_000, 25 * HOUR];
 
-fn run(play: &mut Play, line: &str) {
+fn run(play: &mut Harness, line: &str) {
     match line.split(' ').collect::<Vec<_>>()[..] {
         [who, "parks"] => park(play, who, Park::default()),
         [who, "parks", workbin] => park(play, who, in_workbin(workbin)),
@@ -420,22 +419,22 @@ proptest! {
     /// A customer is always served, queued or parked with a deadline, and never parked while served or queued.
     #[test]
     fn no_customer_is_stranded_by_parking(
-        script in vec((0..DELAYS.len(), 0..LINES.len() + COLLABORATION.len()), 0..40),
+        script in vec((0..DELAYS.len(), 0..LINES.len() + COLLABORATION_LINES.len()), 0..40),
         (has_flow, has_alerts) in any::<(bool, bool)>(),
     ) {
         let mut play = if has_flow { parked_in_flow(Some("back")) } else { served() };
         play.service.asynchronous.alert_for = if has_alerts { 900_000 } else { 0 };
         for (delay, line) in script {
-            let line = LINES.iter().chain(COLLABORATION).nth(line).unwrap();
-            play.pass(play.now.plus(DELAYS[delay]));
+            let line = LINES.iter().chain(COLLABORATION_LINES).nth(line).unwrap();
+            play.advance_to(play.now.plus(DELAYS[delay]));
             run(&mut play, line);
             let session = &play.session;
-            let is_routed = session.served_but(None) || session.queue().is_some();
+            let is_routed = session.has_serving_party_except(None) || session.queue().is_some();
             if session.phase() == Phase::Online && session.has_customer() {
-                prop_assert_ne!(session.paused().is_some(), is_routed, "{}", play.transcript());
+                prop_assert_ne!(session.paused_parking().is_some(), is_routed, "{}", play.transcript());
             }
-            if session.paused().is_some() {
-                prop_assert!(session.assigned().is_none() && session.offered().is_none());
+            if session.paused_parking().is_some() {
+                prop_assert!(session.assignment().is_none() && session.current_offer().is_none());
                 prop_assert!(session.next_wake(&play.presence, &play.rules()).is_some());
             }
             prop_assert!(!(line.starts_with("customer says") && session.is_parked()));
@@ -443,6 +442,6 @@ proptest! {
             encode_session(session, &mut checkpoint);
             prop_assert_eq!(&decode_session(&checkpoint).unwrap(), session);
         }
-        prop_assert!(!play.view("customer").contains("park"));
+        prop_assert!(!play.transcript_for("customer").contains("park"));
     }
 }

@@ -2,14 +2,14 @@
 
 use holdfast_base::types::{AgentId, ReservationId};
 
-use super::consult::{CONFERRING, CONSULTING, after, released};
+use super::consult::{CONFERRING, CONSULTING, check_after_setup, releasing_agents};
 use crate::session::event::{Pull, PullReservation, Target};
 use crate::session::input::Act;
 use crate::session::tests::flows::with;
-use crate::session::tests::{Play, Start, check};
+use crate::session::tests::{Harness, StartState, check};
 
-fn waiting_in_pull_queue() -> Play {
-    let mut play = Play::at(Start::Waiting);
+fn waiting_in_pull_queue() -> Harness {
+    let mut play = Harness::at(StartState::Waiting);
     play.center.queues.get_mut("support").unwrap().pull = true;
     play
 }
@@ -27,20 +27,20 @@ fn a_pull_withdraws_the_offer_and_the_second_pull_loses() {
          0:02 refused: another agent has the conversation
          0:02 refused: there is no such offer, or it has ended",
         );
-    assert_eq!(released(&play), ["eve"]);
+    assert_eq!(releasing_agents(&play), ["eve"]);
 }
 
 #[test]
 fn agents_pull_only_from_their_own_queues_that_allow_it() {
     let not_allowed = "0:01 refused: this role may not do that";
     for who in ["eve", "customer", "crm"] {
-        check(Start::Waiting, &format!("0:01 {who} pulls"), not_allowed);
+        check(StartState::Waiting, &format!("0:01 {who} pulls"), not_allowed);
     }
     let mut play = waiting_in_pull_queue();
     play.center.agents.get_mut(&AgentId("eve".into())).unwrap().queues.clear();
     play.script("0:01 eve pulls").assert(not_allowed);
     check(
-        Start::Waiting,
+        StartState::Waiting,
         "0:01 sam pulls",
         "0:01 sam assigned sam Pull [Staff]\n0:01 sam joined 2 Supervisor SAM",
     );
@@ -65,12 +65,12 @@ fn a_pull_needs_a_reservation_that_has_neither_expired_nor_been_used() {
          0:02 refused: there is no such offer, or it has ended\n\
          0:10 refused: there is no such offer, or it has ended\n"
     );
-    assert_eq!(play.session.assigned(), None);
+    assert_eq!(play.session.assignment(), None);
 }
 
 #[test]
 fn a_supervisor_takes_over_from_the_agent_whom_they_name() {
-    let play = after(
+    let play = check_after_setup(
         "0:05 sam joins supervisors",
         "0:10 sam pulls
          0:10 sam pulls adam
@@ -85,18 +85,18 @@ fn a_supervisor_takes_over_from_the_agent_whom_they_name() {
          0:10 refused: another agent has the conversation
          0:10 refused: this role may not do that",
     );
-    assert_eq!(released(&play), ["eve"]);
+    assert_eq!(releasing_agents(&play), ["eve"]);
 }
 
 #[test]
 fn a_closed_chat_cannot_be_pulled() {
     let closed = "0:10 refused: the chat is closed";
-    after("0:05 customer closes", "0:10 sam pulls eve", closed);
+    check_after_setup("0:05 customer closes", "0:10 sam pulls eve", closed);
 }
 
 #[test]
 fn in_a_warm_transfer_the_colleague_joins_before_the_agent_leaves() {
-    let play = after(
+    let play = check_after_setup(
         CONSULTING,
         "0:20 eve hands adam",
         "0:20 eve concluded eve Transferred [Staff]
@@ -106,13 +106,13 @@ fn in_a_warm_transfer_the_colleague_joins_before_the_agent_leaves() {
          0:20 - left 2 Transferred
          0:20 - consult ended Assigned [Staff]",
     );
-    assert_eq!(play.view("customer"), "0:20 adam joined 4 Agent ADAM\n0:20 - left 2 Transferred\n");
-    assert_eq!(released(&play), ["eve", "adam"], "the consult's reservation is replaced");
+    assert_eq!(play.transcript_for("customer"), "0:20 adam joined 4 Agent ADAM\n0:20 - left 2 Transferred\n");
+    assert_eq!(releasing_agents(&play), ["eve", "adam"], "the consult's reservation is replaced");
 }
 
 #[test]
 fn a_conference_participant_keeps_their_party_in_a_warm_transfer() {
-    after(
+    check_after_setup(
         CONFERRING,
         "0:20 adam hands adam\n0:20 sam hands adam",
         "0:20 sam concluded eve Transferred [Staff]
@@ -125,7 +125,7 @@ fn a_conference_participant_keeps_their_party_in_a_warm_transfer() {
 
 #[test]
 fn a_transfer_to_an_agent_who_has_not_accepted_stays_blind() {
-    let mut play = after("0:10 eve consults adam\n0:10 adam invited", "", "");
+    let mut play = check_after_setup("0:10 eve consults adam\n0:10 adam invited", "", "");
     play.script("0:20 sam hands adam");
     assert_eq!((play.session.queue(), play.session.consults().len()), (Some("support"), 0));
 }
@@ -138,7 +138,7 @@ main = [
 ]
 "#;
 
-fn served_in_flow() -> Play {
+fn served_in_flow() -> Harness {
     let mut play = with(PAYMENT);
     play.script("0:00 customer creates hi\n0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer");
     play.output.clear();
@@ -149,9 +149,9 @@ fn served_in_flow() -> Play {
 fn a_transfer_to_a_step_frees_the_agent_and_the_customer_returns_with_the_same_since() {
     let mut play = served_in_flow();
     play.script(CONSULTING).script("0:20 eve sends payment");
-    assert_eq!((play.session.assigned(), play.session.queue()), (None, None));
-    assert_eq!(released(&play), ["adam", "eve"]);
-    assert!(play.view("customer").contains("Card or invoice?"), "{}", play.transcript());
+    assert_eq!((play.session.assignment(), play.session.queue()), (None, None));
+    assert_eq!(releasing_agents(&play), ["adam", "eve"]);
+    assert!(play.transcript_for("customer").contains("Card or invoice?"), "{}", play.transcript());
     assert_eq!(play.session.pull.return_to, Some(AgentId("eve".into())));
     play.script("1:00 customer says card");
     assert!(play.transcript().ends_with("1:00 - queued support 0 since 0:00\n"), "{}", play.transcript());
@@ -171,17 +171,17 @@ fn without_return_no_agent_is_preferred() {
     let mut play = served_in_flow();
     play.ask(
         play.by("eve"),
-        Act::Transfer { target: Target::Step { step: "payment".into(), returns: false } },
+        Act::Transfer { target: Target::Step { step: "payment".into(), returns_to_agent: false } },
     );
-    assert_eq!((play.session.assigned(), &play.session.pull.return_to), (None, &None));
+    assert_eq!((play.session.assignment(), &play.session.pull.return_to), (None, &None));
 }
 
 #[test]
 fn a_supervisor_sends_a_waiting_customer_to_a_step() {
     let mut play = with(PAYMENT);
     play.script("0:00 customer creates hi\n0:01 eve reserved\n0:02 sam sends payment");
-    assert_eq!((play.session.queue(), play.session.offered()), (None, None));
-    assert!(play.view("customer").contains("Card or invoice?"), "{}", play.transcript());
+    assert_eq!((play.session.queue(), play.session.current_offer()), (None, None));
+    assert!(play.transcript_for("customer").contains("Card or invoice?"), "{}", play.transcript());
 }
 
 #[test]
@@ -193,5 +193,5 @@ fn only_a_step_with_a_title_is_a_target() {
         "0:10 refused: there is no such queue or agent\n0:10 refused: there is no such queue or agent\n\
          0:10 refused: the caller has no assignment in this session\n"
     );
-    check(Start::Served, "0:10 eve sends payment", "0:10 refused: there is no such queue or agent");
+    check(StartState::Served, "0:10 eve sends payment", "0:10 refused: there is no such queue or agent");
 }

@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::types::routing::{Requirements, RoutingRequest, Skills};
-use holdfast_base::types::{AgentId, Previous, SessionId, Time};
+use holdfast_base::types::{AgentId, PreviousSession, SessionId, Time};
 use holdfast_config::center::{Overflow, Queue};
 
 use crate::session::Effect;
-use crate::session::event::{Actor, EventKind, Identified, SessionInit};
+use crate::session::event::{Actor, ContactIdentified, EventKind, SessionInit};
 use crate::session::input::Act;
 use crate::session::tests::flows::with;
-use crate::session::tests::play::{Play, session_init};
+use crate::session::tests::play::{Harness, session_init};
 
-fn configure(play: &mut Play, change: impl FnOnce(&mut Queue)) {
+fn configure(play: &mut Harness, change: impl FnOnce(&mut Queue)) {
     change(&mut play.queue);
     play.center.queues.insert("support".into(), play.queue.clone());
 }
@@ -23,39 +23,46 @@ fn skilled(queue: &mut Queue) {
     queue.overflow = vec![Overflow { queue: "billing".into(), after: 60_000, skills: None }];
 }
 
-fn create(play: &mut Play, contact: &[(&str, &str)]) {
+fn create(play: &mut Harness, contact: &[(&str, &str)]) {
     let contact: BTreeMap<_, _> =
         contact.iter().map(|(key, value)| ((*key).into(), (*value).into())).collect();
-    let init = Box::new(SessionInit { contact, ..session_init() });
-    play.ask(play.by("customer"), Act::Create { init, customer: Some("Ann".into()), text: None });
+    let init = Box::new(SessionInit { contact_attributes: contact, ..session_init() });
+    play.ask(
+        play.by("customer"),
+        Act::Create { init, customer_nick: Some("Ann".into()), first_message: None },
+    );
 }
 
-fn identify(play: &mut Play) {
-    let unlinked = Identified::unlinked(play.session.id(), play.session.pending_identification().unwrap());
-    let previous = Some(Previous { session: SessionId([1; 16]), agent: AgentId("adam".into()), at: Time(1) });
-    play.ask(Actor::System, Act::Identified(Identified { previous, stamp: 1, ..unlinked }.into()));
+fn identify(play: &mut Harness) {
+    let unlinked =
+        ContactIdentified::unlinked(play.session.id(), play.session.pending_identification().unwrap());
+    let previous =
+        Some(PreviousSession { session: SessionId([1; 16]), agent: AgentId("adam".into()), at: Time(1) });
+    play.ask(Actor::System, Act::Identified(ContactIdentified { previous, stamp: 1, ..unlinked }.into()));
 }
 
-fn request(play: &Play) -> RoutingRequest {
+fn request(play: &Harness) -> RoutingRequest {
     let mut requests = play.session.effects().into_iter().filter_map(|effect| match effect.what {
-        Effect::Seek(request) => Some(*request),
+        Effect::FindAgent(request) => Some(*request),
         _ => None,
     });
     requests.next().expect("a routing request")
 }
 
-fn tiers(play: &Play) -> Vec<String> {
+fn tiers(play: &Harness) -> Vec<String> {
     let tiers = request(play).requirements.tiers.into_iter();
-    tiers.map(|tier| format!("{} {} {:?}", tier.after / 1_000, tier.queue, tier.skills)).collect()
+    tiers
+        .map(|tier| format!("{} {} {:?}", tier.opens_after_ms / 1_000, tier.queue, tier.min_skills))
+        .collect()
 }
 
-fn preference(play: &Play) -> Option<(String, u64)> {
-    request(play).requirements.prefer.map(|prefer| (prefer.agent.0, prefer.duration))
+fn preference(play: &Harness) -> Option<(String, u64)> {
+    request(play).requirements.prefer.map(|prefer| (prefer.agent.0, prefer.duration_ms))
 }
 
 #[test]
 fn levels_relax_to_one_and_overflow_takes_the_lowest() {
-    let mut play = Play::new();
+    let mut play = Harness::new();
     configure(&mut play, skilled);
     play.service.weight = Some(2);
     create(&mut play, &[]);
@@ -68,15 +75,15 @@ fn levels_relax_to_one_and_overflow_takes_the_lowest() {
     assert_eq!(tiers(&play), expected);
     assert_eq!(request(&play).requirements.weight, 2);
     play.script("1:00 eve reserved other");
-    assert!(play.session.offered().is_none());
+    assert!(play.session.current_offer().is_none());
     play.script("1:01 adam reserved billing");
-    assert!(play.session.offered().is_some());
+    assert!(play.session.current_offer().is_some());
     assert_eq!(play.session.queue(), Some("support"));
 }
 
 #[test]
 fn a_plain_queue_stores_no_requirements() {
-    let mut play = Play::new();
+    let mut play = Harness::new();
     configure(&mut play, |_| {});
     create(&mut play, &[]);
     assert!(
@@ -87,7 +94,7 @@ fn a_plain_queue_stores_no_requirements() {
 
 #[test]
 fn a_changed_queue_keeps_the_start_of_the_wait_and_a_transfer_restarts_it() {
-    let mut play = Play::new();
+    let mut play = Harness::new();
     configure(&mut play, |_| {});
     create(&mut play, &[]);
     let start = play.now;
@@ -96,7 +103,7 @@ fn a_changed_queue_keeps_the_start_of_the_wait_and_a_transfer_restarts_it() {
     play.input(&crate::session::input::Input::Clock);
     assert_eq!((tiers(&play).len(), request(&play).queued_at), (4, Some(start)));
     play.script("0:40 eve reserved\n 0:41 eve accepts\n 0:50 eve transfers support");
-    assert_eq!((request(&play).since, request(&play).queued_at), (start, Some(start.plus(50_000))));
+    assert_eq!((request(&play).waiting_since, request(&play).queued_at), (start, Some(start.plus(50_000))));
 }
 
 #[test]
@@ -122,7 +129,7 @@ fn a_step_overrides_the_queue_with_templates() {
 
 #[test]
 fn the_previous_agent_is_preferred_until_they_decline_and_never_after_a_transfer() {
-    let mut play = Play::new();
+    let mut play = Harness::new();
     configure(&mut play, |queue| queue.prefer_for = Some(120_000));
     create(&mut play, &[("email", "ann@example.com")]);
     identify(&mut play);
@@ -135,14 +142,14 @@ fn the_previous_agent_is_preferred_until_they_decline_and_never_after_a_transfer
 
 #[test]
 fn a_late_identification_adds_the_preference_and_keeps_the_position() {
-    let mut play = Play::new();
+    let mut play = Harness::new();
     configure(&mut play, |queue| queue.prefer_for = Some(120_000));
     create(&mut play, &[("email", "ann@example.com")]);
-    play.pass(play.now.plus(2_500));
-    let since = request(&play).since;
+    play.advance_to(play.now.plus(2_500));
+    let since = request(&play).waiting_since;
     assert_eq!(preference(&play), None);
     identify(&mut play);
-    assert_eq!((preference(&play), request(&play).since), (Some(("adam".into(), 122_000)), since));
+    assert_eq!((preference(&play), request(&play).waiting_since), (Some(("adam".into(), 122_000)), since));
 }
 
 #[test]

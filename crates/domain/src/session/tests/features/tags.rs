@@ -5,7 +5,7 @@ use holdfast_config::center::Tag;
 use crate::session::event::{Actor, TAGS_MAX, TagChange, TagScope};
 use crate::session::input::{Act, BotAct};
 use crate::session::tests::flows::with;
-use crate::session::tests::{Play, Start};
+use crate::session::tests::{Harness, StartState};
 use crate::session::{Effect, OutboundId};
 
 const FLOW: &str = r#"
@@ -24,7 +24,7 @@ main = [
 ]
 "#;
 
-fn configured(mut play: Play) -> Play {
+fn configured(mut play: Harness) -> Harness {
     let numbered = (0..TAGS_MAX).map(|number| format!("t{number}"));
     for name in numbered.chain(["refund".into(), "vip".into()]) {
         play.center.tags.insert(name, Tag::default());
@@ -38,22 +38,25 @@ fn change(add: &str, remove: &str) -> TagChange {
     TagChange { of: TagScope::Conversation, add: names(add), remove: names(remove) }
 }
 
-fn tag(play: &mut Play, who: &str, add: &str, remove: &str) {
-    play.ask(play.by(who), Act::Tags(change(add, remove)));
+fn tag(play: &mut Harness, who: &str, add: &str, remove: &str) {
+    play.ask(play.by(who), Act::ChangeTags(change(add, remove)));
 }
 
-fn bot_tags(play: &mut Play, change: TagChange) {
+fn bot_tags(play: &mut Harness, change: TagChange) {
     let turn = play.session.effects().into_iter().find_map(|effect| match effect.what {
         Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
         _ => None,
     });
     let (party, seq) = turn.expect("the bot has a turn");
-    play.ask(Actor::System, Act::Turn { party, seq, acts: vec![BotAct::Tags(change)], done: None });
+    play.ask(
+        Actor::System,
+        Act::BotTurn { party, seq, acts: vec![BotAct::ChangeTags(change)], step_result: None },
+    );
 }
 
 #[test]
 fn an_event_lists_only_the_tags_that_changed() {
-    let mut play = configured(Play::at(Start::Served));
+    let mut play = configured(Harness::at(StartState::Served));
     tag(&mut play, "eve", "refund refund", "vip");
     tag(&mut play, "eve", "refund", "");
     tag(&mut play, "crm", "vip", "refund");
@@ -62,18 +65,18 @@ fn an_event_lists_only_the_tags_that_changed() {
            0:02 crm tags Conversation +["vip"] -["refund"] [Staff]"#,
     );
     assert_eq!(play.session.head().tags, ["vip"]);
-    assert_eq!(play.view("customer"), "");
+    assert_eq!(play.transcript_for("customer"), "");
 }
 
 #[test]
 fn invalid_changes_are_rejected_whole() {
-    let mut play = configured(Play::at(Start::Served));
+    let mut play = configured(Harness::at(StartState::Served));
     tag(&mut play, "customer", "vip", "");
     tag(&mut play, "adam", "vip", "");
     tag(&mut play, "eve", "vip unknown", "");
     tag(&mut play, "eve", "foreign", "");
     tag(&mut play, "eve", "vip", "vip");
-    play.ask(play.by("eve"), Act::Tags(TagChange { of: TagScope::Contact, ..change("vip", "") }));
+    play.ask(play.by("eve"), Act::ChangeTags(TagChange { of: TagScope::Contact, ..change("vip", "") }));
     play.assert(
         "0:02 refused: this role may not do that
          0:02 refused: the caller is not in this session
@@ -86,7 +89,7 @@ fn invalid_changes_are_rejected_whole() {
 
 #[test]
 fn a_conversation_has_at_most_sixteen_tags() {
-    let mut play = configured(Play::at(Start::Served));
+    let mut play = configured(Harness::at(StartState::Served));
     let all: Vec<_> = (0..TAGS_MAX).map(|number| format!("t{number}")).collect();
     tag(&mut play, "eve", &all.join(" "), "");
     tag(&mut play, "eve", "vip", "");
@@ -97,7 +100,7 @@ fn a_conversation_has_at_most_sixteen_tags() {
 
 #[test]
 fn a_tag_outlives_its_configuration_and_can_change_until_the_stop() {
-    let mut play = configured(Play::at(Start::Served));
+    let mut play = configured(Harness::at(StartState::Served));
     tag(&mut play, "eve", "vip refund", "");
     play.center.tags.clear();
     play.script("1:00 customer closes");

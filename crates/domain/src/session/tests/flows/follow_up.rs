@@ -1,6 +1,6 @@
 //! Tests that follow-up work after a chat is routed to agents, and is never dropped.
 
-use super::{Play, with};
+use super::{Harness, with};
 use crate::session::{Effect, Phase};
 
 const FLOW: &str = r#"
@@ -14,7 +14,7 @@ main = [
 "#;
 
 /// A chat that the customer has closed. The agent `eve` has finished the wrap-up.
-fn left_over() -> Play {
+fn after_wrap_up() -> Harness {
     let mut play = with(FLOW);
     play.script("0:00 customer creates\n0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer\n1:00 customer closes");
     assert_eq!(sought(&play), None, "the work must not be queued during wrap-up");
@@ -22,35 +22,35 @@ fn left_over() -> Play {
     play
 }
 
-fn sought(play: &Play) -> Option<(String, i32)> {
+fn sought(play: &Harness) -> Option<(String, i32)> {
     play.session.effects().into_iter().find_map(|effect| match effect.what {
-        Effect::Seek(request) => Some((request.queue, request.priority)),
+        Effect::FindAgent(request) => Some((request.queue, request.priority)),
         _ => None,
     })
 }
 
-fn result(play: &Play) -> Option<&str> {
+fn result(play: &Harness) -> Option<&str> {
     play.session.data().get("system.result").map(String::as_str)
 }
 
 #[test]
 fn follow_up_work_is_hidden_from_the_customer_and_survives_a_weekend_and_a_takeover() {
-    let mut play = left_over();
-    let seen = play.view("customer");
+    let mut play = after_wrap_up();
+    let seen = play.transcript_for("customer");
     play.script("60:00:00 clock");
     play.take_over();
     assert_eq!(sought(&play), Some(("billing".into(), 4)), "the work must rank below waiting customers");
     play.script(
         "60:00:01 adam reserved billing\n60:00:02 adam accepts\n60:00:02 journals answer\n60:09:00 clock",
     );
-    assert!(play.session.assigned().is_some() && sought(&play).is_none());
+    assert!(play.session.assignment().is_some() && sought(&play).is_none());
     play.script("60:09:01 adam concludes solved");
-    assert_eq!((result(&play), play.view("customer")), (Some("done"), seen));
+    assert_eq!((result(&play), play.transcript_for("customer")), (Some("done"), seen));
 }
 
 #[test]
 fn declined_or_abandoned_work_is_offered_again() {
-    let mut play = left_over();
+    let mut play = after_wrap_up();
     play.script("3:00 eve reserved billing\n3:01 eve declines\n3:01 journals answer");
     play.script("4:00 adam reserved billing\n4:01 adam accepts\n4:01 journals answer");
     assert_eq!(sought(&play), None);
@@ -60,7 +60,7 @@ fn declined_or_abandoned_work_is_offered_again() {
 
 #[test]
 fn later_steps_run_after_the_follow_up_times_out() {
-    let mut play = left_over();
+    let mut play = after_wrap_up();
     play.script("72:30:00 clock");
     assert_eq!((result(&play), sought(&play), play.session.phase()), (Some("timeout"), None, Phase::Offline));
     play.script("73:01:00 clock");

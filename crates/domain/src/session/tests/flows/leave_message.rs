@@ -1,9 +1,9 @@
 //! Tests of the `leave_message` feature, and of how a service's settings apply when it has a custom flow.
 
-use holdfast_config::center::{AtClosing, Label, Source, parse};
+use holdfast_config::center::{AtClosing, Source, TranslatedText, parse};
 
-use super::questions::replies;
-use super::{Play, with};
+use super::questions::non_customer_messages;
+use super::{Harness, with};
 use crate::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Event, EventKind, Park, TargetKind};
 use crate::session::input::Act;
 use crate::session::{Deferral, Phase, ReplyOutlook};
@@ -16,25 +16,25 @@ const MAIL: &str = "[mail]\nsmtp = \"smtp://127.0.0.1:25\"\nfrom = \"chat@exampl
                     [messaging]\npublic_url = \"https://chat.example.com\"";
 
 /// A service with opening hours and a greeting. It runs the flow `main`, unless `flow` is empty.
-pub(super) fn service(flow: &str) -> Play {
+pub(super) fn with_hours_and_flow(flow: &str) -> Harness {
     let mut play = with(flow);
     play.service.flow.take_if(|_| flow.is_empty());
     (play.service.hours, play.service.greeting) = (Some("office".into()), Some("Welcome".into()));
     play
 }
 
-pub(super) fn taking_messages(flow: &str) -> Play {
-    let mut play = service(flow);
+pub(super) fn taking_messages(flow: &str) -> Harness {
+    let mut play = with_hours_and_flow(flow);
     play.service.features.leave_message = Some(true);
     play
 }
 
-fn add_mail(play: &mut Play) {
+fn add_mail(play: &mut Harness) {
     let center = parse(&[Source { name: "mail.toml", text: MAIL }]).unwrap();
     (play.center.mail, play.center.messaging) = (center.mail, center.messaging);
 }
 
-fn outlook(play: &Play) -> ReplyOutlook {
+fn outlook(play: &Harness) -> ReplyOutlook {
     let mut center = play.center.clone();
     center.services.insert("chat".into(), play.service.clone());
     play.session.reply_outlook(&center).expect("the chat is open")
@@ -43,22 +43,23 @@ fn outlook(play: &Play) -> ReplyOutlook {
 #[test]
 fn a_message_waits_over_a_weekend_for_every_reason_with_or_without_a_flow() {
     for flow in ["", QUEUE_FLOW] {
-        for why in [Deferral::Closed, Deferral::Unstaffed, Deferral::Full, Deferral::Slow] {
+        for why in [Deferral::ServiceClosed, Deferral::Unstaffed, Deferral::QueueFull, Deferral::SlowWait] {
             let mut play = taking_messages(flow);
-            (play.open, play.staffed) = (why != Deferral::Closed, why != Deferral::Unstaffed);
-            play.waiting = if why == Deferral::Full { 100 } else { 0 };
+            (play.open, play.staffed) = (why != Deferral::ServiceClosed, why != Deferral::Unstaffed);
+            play.waiting = if why == Deferral::QueueFull { 100 } else { 0 };
             play.center.queues.get_mut("support").unwrap().limit = 100;
             play.script(
                 "0:00 customer creates Where is my parcel?\n6:00 customer disconnects\n30:00:00 clock",
             );
             play.take_over();
             play.script("72:00:00 clock");
-            let expected = if why == Deferral::Closed { vec![CLOSED] } else { vec!["Welcome", UNAVAILABLE] };
-            assert_eq!(replies(&play), expected, "{why:?} {flow}");
+            let expected =
+                if why == Deferral::ServiceClosed { vec![CLOSED] } else { vec!["Welcome", UNAVAILABLE] };
+            assert_eq!(non_customer_messages(&play), expected, "{why:?} {flow}");
             assert_eq!(outlook(&play), ReplyOutlook { deferred: Some(why), ..ReplyOutlook::default() });
             assert_eq!(play.session.queue(), Some("support"));
             play.script("+1s eve reserved\n+1s eve accepts\n+1s eve says Tomorrow\n+3600s clock");
-            assert!(play.session.assigned().is_some() && play.session.phase() == Phase::Online);
+            assert!(play.session.assignment().is_some() && play.session.phase() == Phase::Online);
             play.ask(play.by("eve"), Act::Park(Park::default()));
             assert!(outlook(&play).is_parked, "{}", play.output);
         }
@@ -76,7 +77,7 @@ fn a_visitor_of_a_closed_service_is_queued_only_with_a_message() {
             play.open = false;
             play.script("0:00 customer creates").script(script).script("+1s customer says ann@example.com");
             assert_eq!(play.session.queue(), None, "{flow}");
-            assert_eq!((outlook(&play).needs_message, outlook(&play).leave_after), (true, Some(300_000)));
+            assert_eq!((outlook(&play).needs_message, outlook(&play).leave_after_ms), (true, Some(300_000)));
             play
         };
         let mut play = silent();
@@ -84,7 +85,7 @@ fn a_visitor_of_a_closed_service_is_queued_only_with_a_message() {
         assert!(play.session.phase() > Phase::Online, "{flow}");
         let mut play = silent();
         play.script("+1s customer says Call me");
-        assert!(play.session.queue().is_some() && outlook(&play).by_email, "{flow}");
+        assert!(play.session.queue().is_some() && outlook(&play).emails_unread, "{flow}");
     }
 }
 
@@ -99,15 +100,22 @@ fn a_visitor_of_an_unstaffed_queue_is_queued_at_once_and_kept_only_with_a_messag
                 (play.service.features.inbox, play.service.deadlines.first_reply) =
                     (Some(true), Some(30_000));
                 play.script("0:00 customer creates").script(script);
-                assert!(replies(&play)[1].contains("Please leave us a message."), "{}", play.output);
+                assert!(
+                    non_customer_messages(&play)[1].contains("Please leave us a message."),
+                    "{}",
+                    play.output
+                );
                 assert_eq!(play.session.queue(), Some("support"), "{}", play.output);
-                assert_eq!((outlook(&play).needs_message, outlook(&play).leave_after), (true, Some(300_000)));
+                assert_eq!(
+                    (outlook(&play).needs_message, outlook(&play).leave_after_ms),
+                    (true, Some(300_000))
+                );
                 play
             };
             let mut play = silent();
             play.staffed = true;
             play.script("+60s eve reserved\n+1s eve accepts");
-            assert!(play.session.assigned().is_some(), "{}", play.output);
+            assert!(play.session.assignment().is_some(), "{}", play.output);
 
             let mut play = silent();
             play.script("+1s customer disconnects\n10:00 clock");
@@ -140,21 +148,24 @@ fn a_message_is_queued_when_the_menu_is_ignored() {
         let mut play = taking_messages(MENU);
         play.open = is_open;
         play.script("0:00 customer creates Where is my parcel?").script(script).script("4:59 clock");
-        assert_eq!((play.session.queue(), outlook(&play).leave_after), (None, None));
+        assert_eq!((play.session.queue(), outlook(&play).leave_after_ms), (None, None));
         play.script("5:00 clock");
         assert_eq!(play.session.queue(), Some("support"), "{}", play.output);
         play.take_over();
         play.script("72:00:00 clock");
         assert_eq!(play.session.queue(), Some("support"));
-        assert_eq!(replies(&play)[2..], [if is_open { UNAVAILABLE } else { CLOSED }]);
+        assert_eq!(non_customer_messages(&play)[2..], [if is_open { UNAVAILABLE } else { CLOSED }]);
     }
 }
 
 #[test]
 fn an_ignored_menu_keeps_waiting_without_a_message_or_the_setting_or_with_its_own_limit() {
     let limited = MENU.replace("ask =", "within = \"1h\", ask =");
-    let cases =
-        [(taking_messages(MENU), ""), (service(MENU), " Help?"), (taking_messages(&limited), " Help?")];
+    let cases = [
+        (taking_messages(MENU), ""),
+        (with_hours_and_flow(MENU), " Help?"),
+        (taking_messages(&limited), " Help?"),
+    ];
     for (mut play, text) in cases {
         play.script(&format!("0:00 customer creates{text}\n9:00 clock"));
         assert_eq!((play.session.queue(), play.session.phase()), (None, Phase::Online));
@@ -171,11 +182,11 @@ fn a_question_ignored_after_a_full_or_slow_queue_leaves_a_message() {
             play.script("0:00 customer creates Where is my parcel?").script(script);
             assert_eq!(
                 play.script("11:00 clock").session.deferral(),
-                Some(Deferral::Slow),
+                Some(Deferral::SlowWait),
                 "{limit} {script}"
             );
             assert_eq!(play.script("72:00:00 clock").session.queue(), Some("support"));
-            assert_eq!(replies(&play).iter().filter(|text| **text == UNAVAILABLE).count(), 1);
+            assert_eq!(non_customer_messages(&play).iter().filter(|text| **text == UNAVAILABLE).count(), 1);
         }
     }
 }
@@ -185,7 +196,7 @@ fn a_removed_queue_that_leads_back_to_an_ignored_menu_ends_in_a_follow_up() {
     let mut play = taking_messages(MENU);
     play.center.queues.remove("support");
     play.script("0:00 customer creates Where is my parcel?\n0:00 customer disconnects\n240:00:00 clock");
-    assert_eq!(replies(&play).iter().filter(|text| text.starts_with("Topic?")).count(), 2);
+    assert_eq!(non_customer_messages(&play).iter().filter(|text| text.starts_with("Topic?")).count(), 2);
     assert!(play.session.open_follow_up().is_some());
 }
 
@@ -196,14 +207,17 @@ fn a_queued_question_is_kept_when_the_page_closes() {
     play.script("0:00 customer creates Hi");
     assert_eq!(outlook(&play), ReplyOutlook::default());
     play.script("0:01 customer disconnects\n2:00 clock");
-    assert_eq!((outlook(&play).deferred, play.session.queue()), (Some(Deferral::Slow), Some("support")));
+    assert_eq!((outlook(&play).deferred, play.session.queue()), (Some(Deferral::SlowWait), Some("support")));
 }
 
 #[test]
 fn a_silent_visitor_in_a_slow_queue_is_released() {
     let mut play = taking_messages("");
     play.script("0:00 customer creates\n34:00 clock");
-    assert_eq!(replies(&play), ["Welcome", &format!("{UNAVAILABLE}\nPlease leave us a message.")]);
+    assert_eq!(
+        non_customer_messages(&play),
+        ["Welcome", &format!("{UNAVAILABLE}\nPlease leave us a message.")]
+    );
     play.script("35:00 clock");
     assert_eq!(play.session.phase(), Phase::Stopped);
 }
@@ -214,28 +228,31 @@ fn an_address_is_asked_for_only_if_the_reply_can_be_emailed() {
     add_mail(&mut play);
     play.staffed = false;
     play.script("0:00 customer creates Hi\n+1s customer says My order went to bob@example.com by mistake");
-    assert!(outlook(&play).asks_email && replies(&play)[1].ends_with("please enter your email address."));
+    assert!(
+        outlook(&play).needs_email_address
+            && non_customer_messages(&play)[1].ends_with("please enter your email address.")
+    );
     play.script("+1s customer says It is ann@example.com");
-    assert!(!outlook(&play).asks_email && outlook(&play).by_email);
-    assert!(replies(&play)[2].ends_with("please enter your email address."));
-    assert_eq!(replies(&play)[3], "Thank you. We will also send our reply by email.");
+    assert!(!outlook(&play).needs_email_address && outlook(&play).emails_unread);
+    assert!(non_customer_messages(&play)[2].ends_with("please enter your email address."));
+    assert_eq!(non_customer_messages(&play)[3], "Thank you. We will also send our reply by email.");
     play.script("+1s customer disconnects\n+60s eve reserved\n+1s eve accepts\n+1s eve says Hello");
     let target = play.session.targets().find(|state| state.target.kind == TargetKind::Email).unwrap();
     assert_eq!(target.target.address, "ann@example.com");
-    assert!(play.session.notification_due(target).is_some());
+    assert!(play.session.notification_due_at(target).is_some());
 }
 
 #[test]
 fn a_reply_to_a_customer_who_closed_the_page_is_emailed() {
     for (takes_messages, is_async) in [(true, false), (true, true), (false, false), (false, true)] {
-        let mut play = service("");
+        let mut play = with_hours_and_flow("");
         add_mail(&mut play);
         play.service.features.leave_message = Some(takes_messages);
         play.service.asynchronous.enabled = is_async;
         play.script("0:00 customer creates Hi\n+1s customer sets customer.email ann@example.com");
         play.script("+1s eve reserved\n+1s eve accepts\n+1s customer disconnects\n+120s eve says Hello");
         let target = play.session.targets().find(|state| state.target.kind == TargetKind::Email);
-        let is_due = target.is_some_and(|target| play.session.notification_due(target).is_some());
+        let is_due = target.is_some_and(|target| play.session.notification_due_at(target).is_some());
         assert_eq!(is_due, takes_messages, "{is_async}");
     }
 }
@@ -298,15 +315,18 @@ fn a_failed_email_sends_a_parked_chat_to_an_agent_and_not_to_the_wake_step() {
     let target = play.session.targets().find(|state| state.target.kind == TargetKind::Email).unwrap();
     let failed = DeliveryRecorded::new(target.id, target.pending_seq, DeliveryOutcome::Failed);
     play.ask(Actor::System, Act::RecordDelivery(failed));
-    assert_eq!((replies(&play), play.session.queue()), (vec!["Welcome", "Hello"], Some("support")));
+    assert_eq!(
+        (non_customer_messages(&play), play.session.queue()),
+        (vec!["Welcome", "Hello"], Some("support"))
+    );
 }
 
 #[test]
 fn a_closed_asynchronous_service_promises_a_reply_without_leave_message() {
-    let mut play = service("");
+    let mut play = with_hours_and_flow("");
     (play.open, play.service.asynchronous.enabled) = (false, true);
     play.script("0:00 customer creates Hi");
-    assert_eq!((replies(&play), play.session.queue()), (vec![CLOSED], Some("support")));
+    assert_eq!((non_customer_messages(&play), play.session.queue()), (vec![CLOSED], Some("support")));
 }
 
 #[test]
@@ -317,7 +337,10 @@ fn closing_time_keeps_a_queued_message() {
         play.script("0:00 customer creates Hi\n1:00 clock");
         (play.open, play.closed_at) = (false, play.now);
         play.script("8:00:00 clock");
-        assert_eq!((replies(&play), play.session.queue()), (vec!["Welcome", CLOSED], Some("support")));
+        assert_eq!(
+            (non_customer_messages(&play), play.session.queue()),
+            (vec!["Welcome", CLOSED], Some("support"))
+        );
     }
 }
 
@@ -329,30 +352,33 @@ fn a_step_that_handles_its_timeout_keeps_it() {
     play.script("0:00 customer creates Hi\n10:00 clock");
     assert_eq!((outlook(&play).deferred, play.session.queue()), (None, Some("billing")));
     play.script("15:00 clock");
-    assert_eq!(outlook(&play).deferred, Some(Deferral::Slow));
+    assert_eq!(outlook(&play).deferred, Some(Deferral::SlowWait));
 }
 
 #[test]
 fn hours_greeting_and_the_no_agent_text_apply_with_a_flow() {
     let only_after = "[flow]\nmain = [{ step = \"closed\", say = \"Bye\" }]";
     for flow in [QUEUE_FLOW, only_after] {
-        let mut play = service(flow);
+        let mut play = with_hours_and_flow(flow);
         play.staffed = false;
         play.script("0:00 customer creates Hi");
         assert!(
-            matches!(replies(&play)[..], ["Welcome", nobody] if nobody.starts_with("No agent is signed in"))
+            matches!(non_customer_messages(&play)[..], ["Welcome", nobody] if nobody.starts_with("No agent is signed in"))
         );
         play.script("1:00 clock");
         (play.open, play.closed_at) = (false, play.now);
         play.script("+1s clock");
-        assert!(replies(&play)[2].starts_with("We are closing now."), "{flow}");
+        assert!(non_customer_messages(&play)[2].starts_with("We are closing now."), "{flow}");
         play.script("+1s customer closes");
-        assert_eq!(replies(&play).last() == Some(&"Bye"), flow == only_after);
+        assert_eq!(non_customer_messages(&play).last() == Some(&"Bye"), flow == only_after);
 
-        let mut play = service(flow);
+        let mut play = with_hours_and_flow(flow);
         play.open = false;
         play.script("0:00 customer creates Hi");
-        assert!(replies(&play)[0].contains("Please come back") && play.session.phase() == Phase::Stopped);
+        assert!(
+            non_customer_messages(&play)[0].contains("Please come back")
+                && play.session.phase() == Phase::Stopped
+        );
     }
 }
 
@@ -363,17 +389,20 @@ fn a_bot_and_a_flow_that_checks_the_hours_work_outside_them() {
     let mut play = taking_messages(bot);
     play.open = false;
     play.script("0:00 customer creates Hi");
-    assert_eq!(replies(&play), ["Welcome"]);
-    let party = play.session.flow_bot().unwrap();
+    assert_eq!(non_customer_messages(&play), ["Welcome"]);
+    let party = play.session.flow_bot_party().unwrap();
     let seq = play.session.seq();
-    play.ask(Actor::System, Act::Turn { party, seq, acts: Vec::new(), done: Some("agent".into()) });
-    assert_eq!((replies(&play), play.session.queue()), (vec!["Welcome", CLOSED], Some("support")));
+    play.ask(Actor::System, Act::BotTurn { party, seq, acts: Vec::new(), step_result: Some("agent".into()) });
+    assert_eq!(
+        (non_customer_messages(&play), play.session.queue()),
+        (vec!["Welcome", CLOSED], Some("support"))
+    );
 
     let on_call = "[flow]\nmain = [{ step = \"night\", if = \"not open('office')\", queue = \"billing\" }]";
     let mut play = taking_messages(on_call);
     play.open = false;
     play.script("0:00 customer creates Hi");
-    assert_eq!((replies(&play), play.session.queue()), (vec!["Welcome"], Some("billing")));
+    assert_eq!((non_customer_messages(&play), play.session.queue()), (vec!["Welcome"], Some("billing")));
 }
 
 #[test]
@@ -383,16 +412,16 @@ fn built_in_texts_follow_the_customer_and_configured_ones_win() {
         ("he", None, "We are closed at the moment. We will reply"),
         ("fr", Some("Back soon"), "Back soon"),
     ] {
-        let mut play = service("");
+        let mut play = with_hours_and_flow("");
         (play.open, play.service.asynchronous.enabled) = (true, true);
         if let Some(own) = own {
-            play.service.texts.closed = Label::from(own);
+            play.service.texts.closed = TranslatedText::from(own);
         }
         play.script(&format!(
             "0:00 customer creates Hi\n0:01 customer sets customer.language {language}\n1:00 clock"
         ));
         (play.open, play.closed_at) = (false, play.now);
         play.script("+1s clock");
-        assert!(replies(&play)[1].starts_with(expected), "{:?}", replies(&play));
+        assert!(non_customer_messages(&play)[1].starts_with(expected), "{:?}", non_customer_messages(&play));
     }
 }

@@ -9,17 +9,17 @@ mod texts;
 use holdfast_base::types::{Audience, MessageId, PartyId, Seq, Time};
 use holdfast_config::center::{Source, parse};
 
-use super::{Play, Start};
+use super::{Harness, StartState};
 use crate::session::event::{Actor, EventKind, StepState};
 use crate::session::input::{Act, ActRequest, Input};
 
 /// Runs a script with this flow, and compares the transcript with `expected`.
 #[track_caller]
-fn check(flow: &str, script: &str, expected: &str) {
+fn check_flow(flow: &str, script: &str, expected: &str) {
     with(flow).script(script).assert(expected);
 }
 
-pub(super) fn with(flow: &str) -> Play {
+pub(super) fn with(flow: &str) -> Harness {
     let text = format!(
         "[unit.main]\ntitle = \"Main\"\n[queue.support]\nunit = \"main\"\n[queue.billing]\nunit = \"main\"\n\
          [hours.office]\nzone = \"UTC\"\nopen = [\"mon-fri 09:00-17:00\"]\n{flow}"
@@ -27,7 +27,7 @@ pub(super) fn with(flow: &str) -> Play {
     let center = parse(&[Source { name: "flow.toml", text: &text }]).unwrap_or_else(|problems| {
         panic!("{}", problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))
     });
-    let mut play = Play::at(Start::NotCreated);
+    let mut play = Harness::at(StartState::NotCreated);
     play.center.flows = center.flows;
     play.center.hours = center.hours;
     play.center.bots = center.bots;
@@ -52,7 +52,7 @@ main = [
 
 #[test]
 fn a_flow_routes_by_the_customers_answer_and_runs_a_survey_after_the_chat() {
-    check(
+    check_flow(
         SURVEY,
         "0:00 customer creates hi
          0:05 customer says bill
@@ -99,7 +99,7 @@ fn a_flow_routes_by_the_customers_answer_and_runs_a_survey_after_the_chat() {
 
 #[test]
 fn the_queue_step_and_then_the_survey_time_out() {
-    check(
+    check_flow(
         SURVEY,
         "0:00 customer creates
          0:01 customer says parcel
@@ -129,7 +129,7 @@ fn the_queue_step_and_then_the_survey_time_out() {
 
 #[test]
 fn a_customer_who_left_gets_no_survey() {
-    check(
+    check_flow(
         &SURVEY.replace("why != 'empty'", "true"),
         "0:00 customer creates
          0:01 customer leaves",
@@ -149,7 +149,7 @@ fn a_customer_who_left_gets_no_survey() {
 
 #[test]
 fn a_supervisor_ends_the_questions_by_joining_and_queues_the_customer_by_leaving() {
-    check(
+    check_flow(
         SURVEY,
         "0:00 customer creates
          0:10 sam joins all
@@ -179,10 +179,10 @@ fn a_message_that_predates_the_question_is_not_an_answer() {
     let mut play = with(SURVEY);
     play.script("0:00 customer creates");
     let say = |after: u64, id: &str, text: &str| {
-        let act = Act::say(text, Audience::All);
+        let act = Act::message(text, Audience::All);
         let by = Actor::Party(PartyId(1));
         let id = MessageId(id.into());
-        Input::Request(ActRequest { by, id, after: Some(Seq(after)), act })
+        Input::Request(ActRequest { by, id, known_seq: Some(Seq(after)), act })
     };
     play.input(&say(2, "early", "parcel"));
     assert_eq!(play.session.queue(), None);
@@ -193,7 +193,7 @@ fn a_message_that_predates_the_question_is_not_an_answer() {
 
 #[test]
 fn steps_can_send_a_staff_message_push_a_url_and_set_idle_timers() {
-    check(
+    check_flow(
         r#"
 [[flow.main]]
 step = "note"
@@ -249,7 +249,7 @@ every = "1m"
 #[test]
 fn a_flow_continues_at_its_step_after_a_takeover() {
     let mut play = with(SURVEY);
-    let next_owner = |play: &mut Play| {
+    let next_owner = |play: &mut Harness| {
         play.take_over();
         play.script("+0s customer connects");
     };
@@ -283,7 +283,7 @@ fn a_template_that_exceeds_its_budget_evaluates_to_false_or_empty_text() {
     play.script("0:00 customer creates");
     assert_eq!(play.session.queue(), Some("support"));
     let begun = |event: &crate::session::event::Event| {
-        matches!(&event.what, EventKind::Step { state: StepState::Entered(_), .. })
+        matches!(&event.what, EventKind::Step { state: StepState::CustomEntered(_), .. })
     };
     assert_eq!(play.events.iter().filter(|event| begun(event)).count(), 2);
     assert!(play.session.next_wake(&play.presence, &play.rules()) > Some(Time(play.now.0)));

@@ -2,7 +2,7 @@
 
 use holdfast_base::types::{Audience, PartyId};
 
-use super::{Play, with};
+use super::{Harness, with};
 use crate::session::Phase;
 use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::Act;
@@ -30,8 +30,7 @@ main = [
 ]
 "#;
 
-/// The messages that the customer did not write.
-pub(super) fn replies(play: &Play) -> Vec<&str> {
+pub(super) fn non_customer_messages(play: &Harness) -> Vec<&str> {
     let others = play.events.iter().filter(|event| event.by != Actor::Party(PartyId(1)));
     others
         .filter_map(
@@ -40,7 +39,7 @@ pub(super) fn replies(play: &Play) -> Vec<&str> {
         .collect()
 }
 
-fn answered(flow: &str, answers: &[&str]) -> Play {
+fn answered(flow: &str, answers: &[&str]) -> Harness {
     let mut play = with(flow);
     play.script("0:00 customer creates");
     for answer in answers {
@@ -52,15 +51,15 @@ fn answered(flow: &str, answers: &[&str]) -> Play {
 #[test]
 fn a_typed_answer_takes_the_branch_of_its_choice() {
     for answer in ["No.", "\"no\"", "ＮＯ！", "no thanks 🙂"] {
-        assert_eq!(replies(&answered(CANCEL, &[answer])), [QUESTION, "Kept."], "{answer}");
+        assert_eq!(non_customer_messages(&answered(CANCEL, &[answer])), [QUESTION, "Kept."], "{answer}");
     }
 }
 
 #[test]
 fn an_unrecognized_answer_asks_again() {
-    assert_eq!(replies(&answered(CANCEL, &["not yes", "no"])), [QUESTION, QUESTION, "Kept."]);
+    assert_eq!(non_customer_messages(&answered(CANCEL, &["not yes", "no"])), [QUESTION, QUESTION, "Kept."]);
     let flow = CANCEL.replace("choices", "retry = \"Please choose.\", choices");
-    assert_eq!(replies(&answered(&flow, &["hm"])), [QUESTION, "Please choose.\nYes\nNo"]);
+    assert_eq!(non_customer_messages(&answered(&flow, &["hm"])), [QUESTION, "Please choose.\nYes\nNo"]);
 }
 
 #[test]
@@ -68,7 +67,7 @@ fn a_flow_with_a_default_branch_does_not_ask_again() {
     for (from, to) in
         [("No = \"keep\" }", "No = \"keep\", other = \"keep\" }"), ("on =", "next = \"keep\", on =")]
     {
-        assert_eq!(replies(&answered(&CANCEL.replace(from, to), &["hm"])), [QUESTION, "Kept."]);
+        assert_eq!(non_customer_messages(&answered(&CANCEL.replace(from, to), &["hm"])), [QUESTION, "Kept."]);
     }
 }
 
@@ -81,7 +80,7 @@ fn unrecognized_answers_end_in_the_queue() {
     assert_eq!(restored, play.session, "a checkpoint keeps the count");
     play.take_over();
     play.script("+0s customer connects\n+1s customer says c\n+1s customer says d");
-    assert_eq!((replies(&play), play.session.queue()), (vec![QUESTION; 4], Some("support")));
+    assert_eq!((non_customer_messages(&play), play.session.queue()), (vec![QUESTION; 4], Some("support")));
 
     let queues = "{ step = \"bill\", queue = \"billing\" }, { step = \"help\", queue = \"support\", priority = 7 },\n]\n";
     let play = answered(&CANCEL.replace("\n]\n", &format!("\n{queues}")), &["a", "b", "c", "d"]);
@@ -92,7 +91,7 @@ fn unrecognized_answers_end_in_the_queue() {
 fn silence_does_not_take_the_branch_of_a_choice() {
     let mut play = answered(&CANCEL.replace("choices", "within = \"1m\", choices"), &[]);
     play.script("1:00 clock");
-    assert_eq!((replies(&play), play.session.queue()), (vec![QUESTION], Some("support")));
+    assert_eq!((non_customer_messages(&play), play.session.queue()), (vec![QUESTION], Some("support")));
 }
 
 #[test]
@@ -108,23 +107,23 @@ main = [
 ]
 "#;
     let mut play = answered(flow, &["a", "b", "c"]);
-    assert!(play.session.phase() == Phase::Offline && play.session.asks(&play.center));
+    assert!(play.session.phase() == Phase::Offline && play.session.is_asking(&play.center));
     play.script("+1s customer says d");
-    assert_eq!(replies(&play), ["Bye.", QUESTION, QUESTION, QUESTION, QUESTION, "End."]);
-    assert!(!play.session.asks(&play.center));
+    assert_eq!(non_customer_messages(&play), ["Bye.", QUESTION, QUESTION, QUESTION, QUESTION, "End."]);
+    assert!(!play.session.is_asking(&play.center));
 }
 
 #[test]
 fn an_email_address_is_taken_from_the_answer_or_asked_for_again() {
-    let saved = |play: &Play, key: &str| play.session.data().get(key).cloned().unwrap_or_default();
+    let saved = |play: &Harness, key: &str| play.session.data().get(key).cloned().unwrap_or_default();
     let play = answered(EMAIL, &["cora.example.com", "cora@example", "it is cora@example.com."]);
     assert_eq!(
-        (replies(&play), saved(&play, "customer.address")),
+        (non_customer_messages(&play), saved(&play, "customer.address")),
         (vec!["Where to?"; 3], "cora@example.com".into())
     );
 
     let play = answered(&EMAIL.replace("save", "expect = \"email\", save"), &["a", "b", "c", "d"]);
-    assert_eq!((replies(&play), play.session.queue()), (vec!["Where to?"; 4], Some("support")));
+    assert_eq!((non_customer_messages(&play), play.session.queue()), (vec!["Where to?"; 4], Some("support")));
 
     let by_name = "[[flow.main]]\nstep = \"a\"\nask = \"Email?\"\nsave = \"customer.email\"\n";
     assert_eq!(saved(&answered(by_name, &["<a@example.com>"]), "customer.email"), "a@example.com");
@@ -137,13 +136,13 @@ fn an_optional_email_address_can_be_declined() {
     let flow = "[flow]\nmain = [{ step = \"a\", ask = \"Email?\", save = \"customer.email\" }, \
                 { step = \"b\", close = \"Bye.\" }]";
     for answer in ["no", "No thanks.", "-"] {
-        assert_eq!(replies(&answered(flow, &[answer])), ["Email?", "Bye."], "{answer}");
+        assert_eq!(non_customer_messages(&answered(flow, &[answer])), ["Email?", "Bye."], "{answer}");
     }
     let insists = flow.replace("save", "retry = \"Again?\", save");
-    assert_eq!(replies(&answered(&insists, &["no"])), ["Email?", "Again?"]);
+    assert_eq!(non_customer_messages(&answered(&insists, &["no"])), ["Email?", "Again?"]);
 }
 
-pub(in crate::session::tests) fn send_file(play: &mut Play) {
+pub(in crate::session::tests) fn send_file(play: &mut Harness) {
     let file = "https://example.com/1".into();
     let name = "receipt.pdf".into();
     let mime = "application/pdf".into();
@@ -158,6 +157,6 @@ fn a_file_answers_an_open_question_and_repeats_any_other() {
     for (flow, expected) in [(flow, ["Receipt?", "Got receipt.pdf."]), (CANCEL, [QUESTION, QUESTION])] {
         let mut play = answered(flow, &[]);
         send_file(&mut play);
-        assert_eq!(replies(&play), expected);
+        assert_eq!(non_customer_messages(&play), expected);
     }
 }

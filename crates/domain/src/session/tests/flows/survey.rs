@@ -1,8 +1,8 @@
 //! The built-in survey, and messages that only say thanks.
 
-use super::Play;
-use super::leave_message::{service, taking_messages};
-use super::questions::replies;
+use super::Harness;
+use super::leave_message::{taking_messages, with_hours_and_flow};
+use super::questions::non_customer_messages;
 use crate::session::Phase;
 use crate::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, SessionInit,
@@ -16,21 +16,22 @@ const THANKS: &str = "Thank you for your feedback. If you need more help, please
 const SERVE: &str =
     "+1s eve reserved\n+1s eve accepts\n+1s eve says Done\n+1s eve concludes solved\n+0s journals answer";
 
-fn surveying(mut play: Play) -> Play {
+fn surveying(mut play: Harness) -> Harness {
     (play.service.features.ask_rating, play.service.greeting) = (Some(true), None);
     play
 }
 
-fn saved(play: &Play) -> [Option<&str>; 2] {
+fn saved(play: &Harness) -> [Option<&str>; 2] {
     ["customer.stars", "customer.comment"].map(|key| play.session.data().get(key).map(String::as_str))
 }
 
 /// Whether this conversation takes a message from the channel.
-fn takes(play: &mut Play, text: &str) -> bool {
+fn accepts_message(play: &mut Harness, text: &str) -> bool {
     let origin = ChannelOrigin { name: "sms".into(), address: "+4915155501234".into(), ..Default::default() };
     let init = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() }));
     let kind = ChannelEventKind::Message(ChannelMessage { text: text.into(), ..ChannelMessage::default() });
-    let event = ChannelEvent { address: "+4915155501234".into(), init, ..ChannelEvent::new("sms", kind) };
+    let event =
+        ChannelEvent { reply_address: "+4915155501234".into(), init, ..ChannelEvent::new("sms", kind) };
     let before = play.session.seq();
     play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
     play.session.seq() > before
@@ -46,11 +47,15 @@ fn a_served_customer_gives_stars_and_a_comment_with_any_flow() {
         (flow("{ step = \"closed\", say = \"Bye\" }"), vec!["Done", "Bye", STARS, COMMENT, THANKS]),
         (flow(waits), vec!["Done", STARS, COMMENT, THANKS, "Bye"]),
     ] {
-        let mut play = surveying(service(&flow));
+        let mut play = surveying(with_hours_and_flow(&flow));
         play.script("0:00 customer creates Hi").script(SERVE);
         play.take_over();
         play.script("+1s customer says Thanks, Eve!\n+1s customer says 4\n+1s customer says Quick help");
-        assert_eq!((replies(&play), saved(&play)), (expected, [Some("4"), Some("Quick help")]), "{flow}");
+        assert_eq!(
+            (non_customer_messages(&play), saved(&play)),
+            (expected, [Some("4"), Some("Quick help")]),
+            "{flow}"
+        );
         assert_eq!(play.session.phase(), Phase::Stopped);
     }
 }
@@ -59,14 +64,14 @@ fn a_served_customer_gives_stars_and_a_comment_with_any_flow() {
 fn nobody_is_surveyed_without_service_or_twice() {
     let silent = "+1s eve reserved\n+1s eve accepts\n+1s eve concludes solved\n+0s journals answer";
     for script in ["+1s customer closes", "30:00 clock", silent] {
-        let mut play = surveying(service(""));
+        let mut play = surveying(with_hours_and_flow(""));
         play.script("0:00 customer creates Hi").script(script);
-        assert!(!replies(&play).contains(&STARS) && play.session.phase() == Phase::Stopped);
+        assert!(!non_customer_messages(&play).contains(&STARS) && play.session.phase() == Phase::Stopped);
     }
     let own = "[flow]\nmain = [{ step = \"closed\", ask = \"Good?\" }]";
-    let mut play = surveying(service(own));
+    let mut play = surveying(with_hours_and_flow(own));
     play.script("0:00 customer creates Hi").script(SERVE).script("+1s customer says Yes");
-    assert_eq!((replies(&play), play.session.phase()), (vec!["Done", "Good?"], Phase::Stopped));
+    assert_eq!((non_customer_messages(&play), play.session.phase()), (vec!["Done", "Good?"], Phase::Stopped));
 }
 
 #[test]
@@ -83,19 +88,22 @@ fn the_survey_waits_a_week_for_a_customer_who_left_a_message() {
 
 #[test]
 fn on_a_channel_thanks_keep_the_survey_open_and_a_request_goes_to_the_next_conversation() {
-    let mut play = surveying(service(""));
-    takes(&mut play, "Hi");
+    let mut play = surveying(with_hours_and_flow(""));
+    accepts_message(&mut play, "Hi");
     play.script(SERVE).script("5:00:00 clock");
-    assert!(takes(&mut play, "Great, thank you") && takes(&mut play, "👍"));
-    assert!(!takes(&mut play, "Thanks, and I need an invoice"));
-    assert!(takes(&mut play, "⭐⭐⭐⭐"));
-    assert!(!takes(&mut play, "Where is my other parcel?"));
-    assert_eq!((replies(&play), saved(&play)), (vec!["Done", STARS, COMMENT], [Some("4"), None]));
+    assert!(accepts_message(&mut play, "Great, thank you") && accepts_message(&mut play, "👍"));
+    assert!(!accepts_message(&mut play, "Thanks, and I need an invoice"));
+    assert!(accepts_message(&mut play, "⭐⭐⭐⭐"));
+    assert!(!accepts_message(&mut play, "Where is my other parcel?"));
+    assert_eq!(
+        (non_customer_messages(&play), saved(&play)),
+        (vec!["Done", STARS, COMMENT], [Some("4"), None])
+    );
 }
 
 #[test]
 fn a_goodbye_after_the_survey_stays_in_its_conversation_for_a_while() {
-    let mut play = surveying(service(""));
+    let mut play = surveying(with_hours_and_flow(""));
     (play.service.asynchronous.enabled, play.service.asynchronous.reopen_within) = (true, 86_400_000);
     play.script("0:00 customer creates Hi")
         .script(SERVE)

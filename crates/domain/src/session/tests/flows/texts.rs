@@ -1,21 +1,21 @@
 //! Rendered texts: URLs, service texts in the customer's language, and templates that fail.
 
 use holdfast_base::types::MessageId;
-use holdfast_config::center::Label;
+use holdfast_config::center::TranslatedText;
 
-use super::questions::replies;
+use super::questions::non_customer_messages;
 use super::with;
 use crate::session::event::Actor;
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::play::session_init;
-use crate::session::tests::{Play, Start};
+use crate::session::tests::{Harness, StartState};
 use crate::session::{Presence, TemplateFailure};
 
 fn create(key: &str, value: &str) -> Input {
     let mut init = Box::new(session_init());
     init.data.insert(key.to_owned(), value.to_owned());
-    let act = Act::Create { init, customer: Some("Ann".into()), text: None };
-    Input::Request(ActRequest { by: Actor::System, id: MessageId("create".into()), after: None, act })
+    let act = Act::Create { init, customer_nick: Some("Ann".into()), first_message: None };
+    Input::Request(ActRequest { by: Actor::System, id: MessageId("create".into()), known_seq: None, act })
 }
 
 #[test]
@@ -32,13 +32,14 @@ fn a_customer_value_in_a_url_is_encoded() {
 
 #[test]
 fn service_texts_are_rendered_in_the_language_of_the_customer() {
-    let label = |en: &str, de: &str| Label([("en".into(), en.into()), ("de".into(), de.into())].into());
-    let mut play = Play::at(Start::NotCreated);
+    let label =
+        |en: &str, de: &str| TranslatedText([("en".into(), en.into()), ("de".into(), de.into())].into());
+    let mut play = Harness::at(StartState::NotCreated);
     play.staffed = false;
     play.service.greeting = Some(label("Hello {{ nick }}", "Hallo {{ nick }}"));
     play.service.texts.nobody = label("Nobody is here.", "Niemand ist da.");
     play.input(&create("customer.language", "de_AT"));
-    assert_eq!(replies(&play), ["Hallo Ann", "Niemand ist da."]);
+    assert_eq!(non_customer_messages(&play), ["Hallo Ann", "Niemand ist da."]);
     assert_eq!(play.service.public_greeting(&["de"]).as_deref(), Some("Hallo "));
 }
 
@@ -47,10 +48,13 @@ fn a_blank_greeting_is_skipped_and_stray_braces_are_sent() {
     for (greeting, expected) in
         [("{{ customer.none }}", &[][..]), ("Hi {{ you", &["Hi {{ you"]), ("{{ x }}", &["{{ x }}"])]
     {
-        let mut play = Play::at(Start::NotCreated);
+        let mut play = Harness::at(StartState::NotCreated);
         play.service.greeting = Some(greeting.into());
         play.script("0:00 customer creates");
-        assert_eq!((replies(&play).as_slice(), play.session.queue()), (expected, Some("support")));
+        assert_eq!(
+            (non_customer_messages(&play).as_slice(), play.session.queue()),
+            (expected, Some("support"))
+        );
     }
 }
 
@@ -62,8 +66,11 @@ fn a_failed_template_is_reported_without_customer_data() {
     );
     let input = create("customer.count", "private");
     let decision = play.session.decide(&mut Presence::default(), &input, &play.rules(), play.now).unwrap();
-    let places: Vec<_> =
-        decision.template_failures.iter().map(|TemplateFailure { template, .. }| template).collect();
+    let places: Vec<_> = decision
+        .template_failures
+        .iter()
+        .map(|TemplateFailure { config_path: template, .. }| template)
+        .collect();
     assert_eq!(places, ["flow.main.a", "flow.main.b"]);
     assert!(!format!("{:?}", decision.template_failures).contains("private"));
 }

@@ -1,10 +1,10 @@
 //! Customers who stop responding to a bot or a menu.
 
-use super::{BOT, Play, UNANSWERED, bot_turn, ending, with};
+use super::{BOT, Harness, UNANSWERED, bot_turn, follow_up_reason_after, with};
 use crate::session::Phase;
 
 /// Messages that leave the customer's question open.
-pub(super) const MISSES: [&str; 9] = [
+pub(super) const BOT_MISS_TEXTS: [&str; 9] = [
     "Sorry, I did not get that.",
     "Please describe your question in a little more detail",
     "Let us find it. What is your order number?",
@@ -17,13 +17,13 @@ pub(super) const MISSES: [&str; 9] = [
 ];
 const ANSWER: &str = "It arrives today, see https://example.com/track?id=1 for more. Anything else?";
 
-fn asked(mut play: Play, reply: &str) -> Play {
+fn asked(mut play: Harness, reply: &str) -> Harness {
     play.script("+0s customer creates my parcel is late");
     assert!(bot_turn(&mut play, Some(reply), None));
     play
 }
 
-fn taking_messages(flow: &str) -> Play {
+fn taking_messages(flow: &str) -> Harness {
     let mut play = with(&flow.replace(", within = \"5m\"", ""));
     play.service.features.leave_message = Some(true);
     play
@@ -31,22 +31,22 @@ fn taking_messages(flow: &str) -> Play {
 
 #[test]
 fn a_fallback_a_menu_or_a_request_for_detail_is_no_answer() {
-    for text in MISSES {
+    for text in BOT_MISS_TEXTS {
         for script in ["", "+1s customer says ok thanks\n+1s customer closes"] {
-            assert_eq!(ending(asked(with(BOT), text), script), UNANSWERED, "{text}");
+            assert_eq!(follow_up_reason_after(asked(with(BOT), text), script), UNANSWERED, "{text}");
         }
         let mut play = with(BOT);
         bot_turn(play.script("+0s customer creates my parcel is late"), Some(text), Some("solved"));
-        assert_eq!(ending(play, ""), UNANSWERED, "{text}");
+        assert_eq!(follow_up_reason_after(play, ""), UNANSWERED, "{text}");
         let mut play = asked(taking_messages(BOT), text);
         assert_eq!(play.script("+1s customer disconnects\n72:00:00 clock").session.queue(), Some("support"));
     }
-    assert_eq!(ending(asked(taking_messages(BOT), ANSWER), ""), None);
+    assert_eq!(follow_up_reason_after(asked(taking_messages(BOT), ANSWER), ""), None);
 }
 
 #[test]
 fn a_promised_reply_is_due_until_the_customer_confirms_the_bots_answer() {
-    let promises: [fn(&mut Play); 4] = [
+    let promises: [fn(&mut Harness); 4] = [
         |play| play.open = false,
         |play| play.staffed = false,
         // The conversation starts outside these hours, and the service has opened since.
@@ -80,7 +80,10 @@ fn a_promised_reply_is_due_until_the_customer_confirms_the_bots_answer() {
 fn an_external_bots_answer_needs_confirmation_if_the_customer_gave_an_address() {
     let play = asked(taking_messages(BOT), ANSWER);
     assert_eq!(
-        ending(play, "+1s customer sets customer.email cleo@example.org\n+1s customer closes"),
+        follow_up_reason_after(
+            play,
+            "+1s customer sets customer.email cleo@example.org\n+1s customer closes"
+        ),
         UNANSWERED
     );
 }
@@ -88,10 +91,14 @@ fn an_external_bots_answer_needs_confirmation_if_the_customer_gave_an_address() 
 #[test]
 fn a_statement_that_is_unrelated_to_the_question_needs_confirmation() {
     for (reply, expected) in [("My circuits are stumped.", UNANSWERED), ("Parcels arrive by noon.", None)] {
-        assert_eq!(ending(asked(taking_messages(BOT), reply), "+1s customer closes"), expected, "{reply}");
+        assert_eq!(
+            follow_up_reason_after(asked(taking_messages(BOT), reply), "+1s customer closes"),
+            expected,
+            "{reply}"
+        );
         let mut play = asked(taking_messages(BOT), reply);
         bot_turn(play.script("+1s customer says Do you accept cards?"), Some(ANSWER), None);
-        assert_eq!(ending(play, "+1s customer closes"), expected, "{reply}");
+        assert_eq!(follow_up_reason_after(play, "+1s customer closes"), expected, "{reply}");
     }
 }
 
@@ -110,7 +117,7 @@ main = [
     for (script, expected) in [(script, UNANSWERED), ("+0s customer creates", None)] {
         let mut play = taking_messages(flow);
         play.open = false;
-        assert_eq!(ending(play, script), expected);
+        assert_eq!(follow_up_reason_after(play, script), expected);
     }
 }
 
@@ -118,21 +125,21 @@ main = [
 fn a_confirmation_covers_only_the_question_that_was_answered() {
     let other = "Which payment methods do you accept?";
     for (first, reply, second, expected) in [
-        ("Please cancel order 91 and confirm.", MISSES[0], other, UNANSWERED),
-        ("Please cancel order 91", MISSES[2], "Can I cancel order 92?", UNANSWERED),
-        ("Kanne kaputt", MISSES[6], "Zahlung", UNANSWERED),
-        ("my parcel is late", MISSES[0], "Why are parcels late?", None),
-        ("my parcel is late", MISSES[2], "It is order 91", None),
+        ("Please cancel order 91 and confirm.", BOT_MISS_TEXTS[0], other, UNANSWERED),
+        ("Please cancel order 91", BOT_MISS_TEXTS[2], "Can I cancel order 92?", UNANSWERED),
+        ("Kanne kaputt", BOT_MISS_TEXTS[6], "Zahlung", UNANSWERED),
+        ("my parcel is late", BOT_MISS_TEXTS[0], "Why are parcels late?", None),
+        ("my parcel is late", BOT_MISS_TEXTS[2], "It is order 91", None),
         ("my parcel is late", ANSWER, other, None),
-        ("help", MISSES[0], other, None),
-        ("Hi, I have a question", MISSES[1], other, None),
+        ("help", BOT_MISS_TEXTS[0], other, None),
+        ("Hi, I have a question", BOT_MISS_TEXTS[1], other, None),
     ] {
         let mut play = with(BOT);
         bot_turn(play.script(&format!("+0s customer creates {first}")), Some(reply), None);
         bot_turn(play.script(&format!("+1s customer says {second}")), Some(ANSWER), None);
         bot_turn(play.script("+1s customer says thanks"), None, Some("solved"));
         assert_eq!(play.session.is_solved_by_bot(), expected.is_none(), "{first} {second}");
-        assert_eq!(ending(play, ""), expected, "{first} {second}");
+        assert_eq!(follow_up_reason_after(play, ""), expected, "{first} {second}");
     }
 }
 
@@ -146,6 +153,6 @@ fn a_flow_that_promises_a_call_lists_the_customer() {
              {{ step = 'end', close = '{text}' }}]"
         );
         let script = "+0s customer creates\n+1s customer says Order";
-        assert_eq!(ending(with(&flow), script), expected, "{text}");
+        assert_eq!(follow_up_reason_after(with(&flow), script), expected, "{text}");
     }
 }

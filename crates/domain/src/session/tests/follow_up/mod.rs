@@ -7,11 +7,11 @@ use holdfast_base::types::{Audience, Seq, SessionId};
 use holdfast_config::center::{FieldKind, FormField};
 
 use super::flows::with;
-use super::play::{Play, Start, session_init};
+use super::play::{Harness, StartState, session_init};
 use crate::session::event::{
     Actor, AttachmentFailed, AttachmentFailure, ChannelEvent, ChannelEventKind, ChannelMessage,
-    ChannelOrigin, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryRecorded, EventKind,
-    FollowUpResolved, Identified, MediaRef, Notice, ReceiptStatus, SessionInit,
+    ChannelOrigin, ChannelReceipt, ContactIdentified, Correlation, DeliveryOutcome, DeliveryRecorded,
+    EventKind, FollowUpResolved, MediaRef, Notice, ReceiptStatus, SessionInit,
 };
 use crate::session::input::{Act, BotAct};
 use crate::session::{Effect, FollowUpReason, OutboundId, Phase};
@@ -43,43 +43,46 @@ main = [
 ]
 "#;
 
-fn new() -> Play {
-    Play::at(Start::NotCreated)
+fn new() -> Harness {
+    Harness::at(StartState::NotCreated)
 }
 
-fn reason(play: &Play) -> Option<FollowUpReason> {
+fn reason(play: &Harness) -> Option<FollowUpReason> {
     play.session.head().open_follow_up().map(|entry| entry.reason)
 }
 
 /// The reason after the script and whatever timers follow it.
-fn ending(mut play: Play, script: &str) -> Option<FollowUpReason> {
+fn follow_up_reason_after(mut play: Harness, script: &str) -> Option<FollowUpReason> {
     play.script(script).script("+86400s clock");
     assert!(play.session.phase() >= Phase::Offline, "{}", play.transcript());
     reason(&play)
 }
 
 /// Returns whether the bot had a turn.
-fn bot_turn(play: &mut Play, say: Option<&str>, done: Option<&str>) -> bool {
-    bot_acts(play, say.map(|text| BotAct::Say(text.into())).into_iter().collect(), done)
+fn bot_turn(play: &mut Harness, say: Option<&str>, done: Option<&str>) -> bool {
+    bot_acts(play, say.map(|text| BotAct::SendText(text.into())).into_iter().collect(), done)
 }
 
-fn bot_acts(play: &mut Play, acts: Vec<BotAct>, done: Option<&str>) -> bool {
+fn bot_acts(play: &mut Harness, acts: Vec<BotAct>, done: Option<&str>) -> bool {
     let turn = play.session.effects().into_iter().find_map(|effect| match effect.what {
         Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
         _ => None,
     });
     let Some((party, seq)) = turn else { return false };
-    play.ask(Actor::System, Act::Turn { party, seq, acts, done: done.map(str::to_owned) });
+    play.ask(Actor::System, Act::BotTurn { party, seq, acts, step_result: done.map(str::to_owned) });
     true
 }
 
-fn receive(play: &mut Play, kind: ChannelEventKind) {
+fn receive(play: &mut Harness, kind: ChannelEventKind) {
     let origin = ChannelOrigin { name: "chat".into(), address: "77".into(), ..ChannelOrigin::default() };
     let init = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() }));
-    let event = ChannelEvent { address: "77".into(), init, ..ChannelEvent::new("chat", kind) };
+    let event = ChannelEvent { reply_address: "77".into(), init, ..ChannelEvent::new("chat", kind) };
     play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
     if let Some(covers) = play.session.pending_identification() {
-        play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers).into()));
+        play.ask(
+            Actor::System,
+            Act::Identified(ContactIdentified::unlinked(play.session.id(), covers).into()),
+        );
     }
 }
 
@@ -88,7 +91,7 @@ fn text(text: &str) -> ChannelEventKind {
 }
 
 /// Records the outcome of every waiting message, and returns the last one.
-fn deliver(play: &mut Play, outcome: DeliveryOutcome) -> Option<Seq> {
+fn finish_deliveries(play: &mut Harness, outcome: DeliveryOutcome) -> Option<Seq> {
     let mut last = None;
     while let Some(next) = play.session.next_send().filter(|next| last != Some(next.message)) {
         last = Some(next.message);
@@ -99,24 +102,24 @@ fn deliver(play: &mut Play, outcome: DeliveryOutcome) -> Option<Seq> {
     last
 }
 
-fn fail_by_receipt(play: &mut Play, seq: Seq) {
+fn fail_by_receipt(play: &mut Harness, seq: Seq) {
     let receipt = ChannelReceipt {
         status: ReceiptStatus::Failed,
         of: None,
         correlation: Some(Correlation { seq, part: 0 }),
         watermark: None,
         reason: None,
-        code: None,
-        retries: 0,
+        error_code: None,
+        retries_max: 0,
     };
     receive(play, ChannelEventKind::Receipt(receipt));
 }
 
-fn served_on_channel(automatic: DeliveryOutcome) -> Play {
+fn served_on_channel(automatic: DeliveryOutcome) -> Harness {
     let mut play = new();
     play.service.greeting = Some("Welcome".into());
     receive(&mut play, text("My parcel is late"));
-    assert!(deliver(&mut play, automatic).is_some());
+    assert!(finish_deliveries(&mut play, automatic).is_some());
     play.script("+1s eve reserved\n+1s eve accepts\n+0s journals answer");
     play
 }
@@ -127,12 +130,20 @@ fn a_customer_who_is_turned_away_or_gives_up_is_listed() {
     let mut full = new();
     (closed.open, full.waiting) = (false, 100);
     for play in [closed, full, new()] {
-        assert_eq!(ending(play, "+0s customer creates my parcel is late"), UNANSWERED);
+        assert_eq!(follow_up_reason_after(play, "+0s customer creates my parcel is late"), UNANSWERED);
     }
     for end in ["customer leaves", "customer closes", "customer disconnects", "sam closes", "crm closes"] {
-        assert_eq!(ending(new(), &format!("+0s customer creates hello\n+9s {end}")), UNANSWERED, "{end}");
+        assert_eq!(
+            follow_up_reason_after(new(), &format!("+0s customer creates hello\n+9s {end}")),
+            UNANSWERED,
+            "{end}"
+        );
     }
-    assert_eq!(ending(new(), "+0s customer creates\n+9s customer leaves"), None, "nothing was asked");
+    assert_eq!(
+        follow_up_reason_after(new(), "+0s customer creates\n+9s customer leaves"),
+        None,
+        "nothing was asked"
+    );
 }
 
 #[test]
@@ -148,7 +159,7 @@ fn only_a_reply_that_the_customer_can_read_answers_a_question() {
         ("eve says I will transfer you\n+1s eve transfers billing", UNANSWERED),
         ("eve removes customer\n+1s eve concludes", None),
     ] {
-        assert_eq!(ending(new(), &format!("{SERVED}\n+1s {script}")), expected, "{script}");
+        assert_eq!(follow_up_reason_after(new(), &format!("{SERVED}\n+1s {script}")), expected, "{script}");
     }
 }
 
@@ -169,7 +180,7 @@ fn a_goodbye_is_no_question() {
         ("Thanks. I also need the invoice", "clock", UNANSWERED),
     ] {
         let script = format!("{SERVED}\n+1s eve says tomorrow\n+1s customer says {last_words}\n+1s {end}");
-        assert_eq!(ending(new(), &script), expected, "{last_words}, {end}");
+        assert_eq!(follow_up_reason_after(new(), &script), expected, "{last_words}, {end}");
     }
 }
 
@@ -185,7 +196,7 @@ fn a_promised_answer_is_due_until_a_person_gives_it() {
         ("eve says I will get back to you\n+1s eve says Bye\n+1s eve concludes", UNANSWERED),
     ] {
         let script = format!("{SERVED}\n+1s eve says One moment, let me check.\n+1s {script}");
-        assert_eq!(ending(new(), &script), expected, "{script}");
+        assert_eq!(follow_up_reason_after(new(), &script), expected, "{script}");
     }
 }
 
@@ -199,7 +210,11 @@ fn a_greeting_does_not_answer_a_question() {
         ("Hi there", "Hello, how can I help?", None),
     ] {
         let served = SERVED.replace("my parcel is late", first);
-        assert_eq!(ending(new(), &format!("{served}\n+1s eve says {reply}")), expected, "{reply}");
+        assert_eq!(
+            follow_up_reason_after(new(), &format!("{served}\n+1s eve says {reply}")),
+            expected,
+            "{reply}"
+        );
     }
 }
 
@@ -216,7 +231,7 @@ fn an_answer_that_an_absent_customer_never_saw_is_listed() {
         (timers.absent_after, timers.leave_after) = (10_000, 60_000);
         let script =
             format!("+1s {before}\n+1s customer disconnects\n+20s eve says it is on its way\n+1s {after}");
-        assert_eq!(ending(play, &format!("{SERVED}\n{script}")), expected, "{script}");
+        assert_eq!(follow_up_reason_after(play, &format!("{SERVED}\n{script}")), expected, "{script}");
     }
 }
 
@@ -232,7 +247,7 @@ fn a_complaint_or_a_request_in_the_survey_is_listed() {
         play.service.features.ask_rating = Some(true);
         play.script(SERVED).script("+1s eve says tomorrow\n+1s eve concludes\n+0s journals answer");
         let script = format!("+1s customer says {stars}\n+1s customer says {comment}");
-        assert_eq!(ending(play, &script), expected, "{script}");
+        assert_eq!(follow_up_reason_after(play, &script), expected, "{script}");
     }
 }
 
@@ -244,11 +259,11 @@ fn a_bot_cannot_answer_a_file_that_was_not_downloaded() {
         let message = ChannelMessage { files: vec![MediaRef::default()], ..ChannelMessage::default() };
         receive(&mut play, ChannelEventKind::Message(message));
         let pending = play.events.iter().find(|event| matches!(event.what, EventKind::AttachmentPending(_)));
-        let failed = AttachmentFailed { attachment: pending.unwrap().seq, why, largest: None };
+        let failed = AttachmentFailed { attachment: pending.unwrap().seq, why, exceeded_limit_bytes: None };
         play.ask(Actor::System, Act::AttachmentFailed(failed));
         assert!(bot_turn(&mut play, Some("We have your file"), None));
-        deliver(&mut play, DeliveryOutcome::Sent);
-        assert_eq!(ending(play, ""), expected, "{why:?}");
+        finish_deliveries(&mut play, DeliveryOutcome::Sent);
+        assert_eq!(follow_up_reason_after(play, ""), expected, "{why:?}");
     }
 }
 
@@ -258,7 +273,7 @@ fn a_retracted_reply_answers_nothing() {
     play.service.retract_within = 60_000;
     play.script(SERVED).script("+1s eve says wrong chat");
     play.ask(play.by("eve"), Act::Retract { seq: play.session.seq() });
-    assert_eq!(ending(play, "+1s eve concludes"), UNANSWERED);
+    assert_eq!(follow_up_reason_after(play, "+1s eve concludes"), UNANSWERED);
 }
 
 #[test]
@@ -270,7 +285,7 @@ fn a_file_or_a_form_can_be_the_question() {
     let mime = "application/pdf".into();
     let notice = Notice::File { file, name, bytes: 1, mime, meta: None };
     play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
-    assert_eq!(ending(play, ""), UNANSWERED);
+    assert_eq!(follow_up_reason_after(play, ""), UNANSWERED);
     for (key, expected) in [("details", UNANSWERED), ("subject", UNANSWERED), ("language", None)] {
         let mut play = new();
         let name = "details".into();
@@ -278,7 +293,7 @@ fn a_file_or_a_form_can_be_the_question() {
         play.service.fields.push(FormField {
             name,
             label,
-            kind: FieldKind::Long,
+            kind: FieldKind::Multiline,
             required: false,
             choices: vec![],
         });
@@ -286,8 +301,11 @@ fn a_file_or_a_form_can_be_the_question() {
             data: [(format!("customer.{key}"), "late".into())].into(),
             ..session_init()
         });
-        play.ask(play.by("customer"), Act::Create { init, customer: Some("Ann".into()), text: None });
-        assert_eq!(ending(play, ""), expected, "{key}");
+        play.ask(
+            play.by("customer"),
+            Act::Create { init, customer_nick: Some("Ann".into()), first_message: None },
+        );
+        assert_eq!(follow_up_reason_after(play, ""), expected, "{key}");
     }
 }
 
@@ -302,7 +320,7 @@ fn a_bot_answers_unless_it_fails_or_hands_over() {
         let mut play = with(BOT);
         play.script("+0s customer creates my parcel is late");
         assert!(bot_turn(&mut play, say, done));
-        assert_eq!(ending(play, ""), expected, "{done:?}");
+        assert_eq!(follow_up_reason_after(play, ""), expected, "{done:?}");
     }
 }
 
@@ -315,7 +333,7 @@ fn a_choice_and_a_survey_answer_are_no_questions() {
         ("customer creates\n+1s customer says Note\n+1s customer says call me back", UNANSWERED),
         ("customer creates\n+1s customer says Agent\n+1s customer leaves", UNANSWERED),
     ] {
-        assert_eq!(ending(with(MENU), &format!("+0s {script}")), expected, "{script}");
+        assert_eq!(follow_up_reason_after(with(MENU), &format!("+0s {script}")), expected, "{script}");
     }
 }
 
@@ -324,16 +342,17 @@ fn a_blocked_customer_is_not_listed() {
     let mut play = new();
     play.open = false;
     let init = Box::new(SessionInit {
-        contact: [("email".into(), "a@example.com".into())].into(),
+        contact_attributes: [("email".into(), "a@example.com".into())].into(),
         ..session_init()
     });
     play.ask(
         play.by("customer"),
-        Act::Create { init, customer: Some("Ann".into()), text: Some("Hi".into()) },
+        Act::Create { init, customer_nick: Some("Ann".into()), first_message: Some("Hi".into()) },
     );
-    let link = Identified { blocked: true, ..Identified::unlinked(play.session.id(), Seq(1)) };
+    let link =
+        ContactIdentified { is_blocked: true, ..ContactIdentified::unlinked(play.session.id(), Seq(1)) };
     play.ask(Actor::System, Act::Identified(link.into()));
-    assert_eq!(ending(play, ""), None);
+    assert_eq!(follow_up_reason_after(play, ""), None);
 }
 
 #[test]
@@ -341,14 +360,18 @@ fn an_undelivered_reply_is_listed_until_the_agent_resends_it() {
     for repair in ["", "resend", "write"] {
         let mut play = served_on_channel(DeliveryOutcome::Sent);
         play.script("+1s eve says tomorrow");
-        let seq = deliver(&mut play, DeliveryOutcome::Failed).unwrap();
+        let seq = finish_deliveries(&mut play, DeliveryOutcome::Failed).unwrap();
         match repair {
             "resend" => play.ask(play.by("eve"), Act::Resend { seq }),
             "write" => drop(play.script("+1s eve says have a nice day")),
             _ => {}
         }
-        deliver(&mut play, DeliveryOutcome::Sent);
-        assert_eq!(ending(play, "+1s eve concludes"), UNDELIVERED.filter(|_| repair != "resend"), "{repair}");
+        finish_deliveries(&mut play, DeliveryOutcome::Sent);
+        assert_eq!(
+            follow_up_reason_after(play, "+1s eve concludes"),
+            UNDELIVERED.filter(|_| repair != "resend"),
+            "{repair}"
+        );
     }
 }
 
@@ -356,7 +379,7 @@ fn an_undelivered_reply_is_listed_until_the_agent_resends_it() {
 fn a_failed_greeting_is_ignored_and_a_late_failure_of_a_reply_is_not() {
     let mut play = served_on_channel(DeliveryOutcome::Failed);
     play.script("+1s eve says tomorrow");
-    let seq = deliver(&mut play, DeliveryOutcome::Sent).unwrap();
+    let seq = finish_deliveries(&mut play, DeliveryOutcome::Sent).unwrap();
     play.script("+1s eve closes");
     assert_eq!(reason(&play), None);
     fail_by_receipt(&mut play, seq);

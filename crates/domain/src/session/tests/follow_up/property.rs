@@ -6,21 +6,21 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{Audience, Role};
-use holdfast_config::center::{AtClosing, OnMissed};
+use holdfast_config::center::{AtClosing, OnMissedDeadline};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{RngSeed, TestRunner};
 
-use super::bots::MISSES;
-use super::{BOT, MENU, bot_acts, bot_turn, deliver, fail_by_receipt, new, receive, text};
+use super::bots::BOT_MISS_TEXTS;
+use super::{BOT, MENU, bot_acts, bot_turn, fail_by_receipt, finish_deliveries, new, receive, text};
 use crate::session::Phase;
-use crate::session::content::{Content, Rich};
+use crate::session::content::{Content, RichPart};
 use crate::session::event::{
     CloseReason, DeliveryOutcome, Event, EventKind, OnDue, Park, ReceiptStatus, StepState,
 };
 use crate::session::input::{Act, BotAct};
-use crate::session::tests::Play;
+use crate::session::tests::Harness;
 use crate::session::tests::flows::with;
 use crate::stored::{decode_session, encode_session};
 
@@ -31,7 +31,7 @@ const ANSWER: &str = "answer";
 const BOT_ANSWER: &str = "It arrives today";
 const THANKS: &str = "thanks";
 /// A placeholder for `Setup::flow` that selects a service with `answer_bot` and no flow.
-const SWITCH: &str = "";
+const ANSWER_BOT_ONLY: &str = "";
 
 const STEPS: [&str; 43] = [
     "requests",
@@ -98,15 +98,15 @@ impl Setup {
 
 fn setup() -> impl Strategy<Value = Setup> {
     let flags = [0.5, 0.4, 0.7, 0.5, 0.1, 0.4, 0.5, 0.3].map(prop::bool::weighted);
-    (select(vec![None, Some(BOT), Some(SWITCH), Some(MENU)]), flags)
+    (select(vec![None, Some(BOT), Some(ANSWER_BOT_ONLY), Some(MENU)]), flags)
         .prop_map(|(flow, flags)| Setup { flow, flags })
 }
 
-fn start(setup: &Setup) -> Play {
+fn start(setup: &Setup) -> Harness {
     let [_, is_async, is_open, sends_away, is_full, has_deadlines, takes_messages, asks_rating] = setup.flags;
     let mut play = setup.flow.map_or_else(new, with);
     (play.open, play.waiting) = (is_open, if is_full { 100 } else { 0 });
-    play.service.answer_bot = play.service.flow.take_if(|_| setup.flow == Some(SWITCH)).is_some();
+    play.service.answer_bot = play.service.flow.take_if(|_| setup.flow == Some(ANSWER_BOT_ONLY)).is_some();
     play.service.hours = setup.flow.filter(|_| !is_open).map(|_| "office".into());
     play.service.greeting = Some("Welcome".into());
     play.service.asynchronous.enabled = is_async;
@@ -116,13 +116,13 @@ fn start(setup: &Setup) -> Play {
     if has_deadlines {
         let deadlines = &mut play.service.deadlines;
         (deadlines.first_reply, deadlines.next_reply) = (Some(30_000), Some(30_000));
-        deadlines.on_missed = Some(OnMissed::Requeue);
+        deadlines.on_missed = Some(OnMissedDeadline::Requeue);
     }
     play
 }
 
-fn step(play: &mut Play, is_on_channel: bool, step: &str) {
-    let write = |play: &mut Play, words: &str| match play.session.phase() {
+fn step(play: &mut Harness, is_on_channel: bool, step: &str) {
+    let write = |play: &mut Harness, words: &str| match play.session.phase() {
         _ if is_on_channel => receive(play, text(words)),
         Phase::NotCreated => drop(play.script(&format!("+0s customer creates {words}"))),
         _ => drop(play.script(&format!("+0s customer says {words}"))),
@@ -135,15 +135,17 @@ fn step(play: &mut Play, is_on_channel: bool, step: &str) {
         ("serves", who) => drop(play.script(&format!("+0s {who} reserved\n+0s {who} accepts"))),
         ("parks", _) => play.ask(play.by("eve"), Act::Park(Park { on_due: OnDue::Close, ..Park::default() })),
         ("bot", "answers") => drop(bot_turn(play, Some(BOT_ANSWER), None)),
-        ("bot", "misses") => drop(bot_turn(play, Some(MISSES[play.events.len() % MISSES.len()]), None)),
+        ("bot", "misses") => {
+            bot_turn(play, Some(BOT_MISS_TEXTS[play.events.len() % BOT_MISS_TEXTS.len()]), None);
+        }
         ("bot", "ignores") => drop(bot_turn(play, None, None)),
         ("bot", "offers") => {
-            let menu = Rich::Content(Content::quick_replies([("1".to_owned(), "Returns".to_owned())]));
-            bot_acts(play, vec![BotAct::Show("Popular topics".into(), Box::new(menu))], None);
+            let menu = RichPart::Content(Content::quick_replies([("1".to_owned(), "Returns".to_owned())]));
+            bot_acts(play, vec![BotAct::SendContent("Popular topics".into(), Box::new(menu))], None);
         }
         ("bot", done) => drop(bot_turn(play, Some("One moment"), Some(done))),
-        ("delivers", _) => drop(deliver(play, DeliveryOutcome::Sent)),
-        ("fails", "") => drop(deliver(play, DeliveryOutcome::Failed)),
+        ("delivers", _) => drop(finish_deliveries(play, DeliveryOutcome::Sent)),
+        ("fails", "") => drop(finish_deliveries(play, DeliveryOutcome::Failed)),
         ("fails", _) => {
             let last = play.events.iter().rfind(|event| answers(event)).map(|event| event.seq);
             last.filter(|_| is_on_channel).into_iter().for_each(|seq| fail_by_receipt(play, seq));
@@ -164,7 +166,7 @@ fn answers(event: &Event) -> bool {
 }
 
 /// The oracle for a question that only a bot has answered.
-fn after_bot(events: &[Event], since_question: &[Event], is_promised: bool) -> Option<bool> {
+fn bot_only_oracle(events: &[Event], since_question: &[Event], is_promised: bool) -> Option<bool> {
     let since_answer = &since_question[since_question.iter().position(answers)?..];
     let has_met_person = events.iter().any(|event| has_text(event, ANSWER) || has_text(event, PROMISE));
     if is_promised && !has_met_person && !since_answer.iter().any(|event| has_text(event, THANKS)) {
@@ -188,7 +190,7 @@ fn has_dropped_request(seen: &[Event]) -> bool {
         let Some(asked) = seen.iter().rposition(|event| has_text(event, first)) else { return false };
         let since = &seen[asked..];
         let Some(next) = since.iter().position(|event| has_text(event, second)) else { return false };
-        since[..next].iter().any(|event| MISSES.iter().any(|miss| has_text(event, miss)))
+        since[..next].iter().any(|event| BOT_MISS_TEXTS.iter().any(|miss| has_text(event, miss)))
             && !since[..next].iter().any(answers)
             && !seen.iter().any(|event| has_text(event, ANSWER) || has_text(event, PROMISE))
     })
@@ -203,7 +205,7 @@ fn has_failed(events: &[Event], message: &Event) -> bool {
 }
 
 /// Whether the conversation must be listed (true) or must not be (false); `None` if either is acceptable.
-fn oracle(events: &[Event], setup: &Setup) -> Option<bool> {
+fn must_be_listed(events: &[Event], setup: &Setup) -> Option<bool> {
     let Some(close) = events.iter().position(|event| matches!(event.what, EventKind::Closed { .. })) else {
         return Some(false);
     };
@@ -220,11 +222,11 @@ fn oracle(events: &[Event], setup: &Setup) -> Option<bool> {
         &seen[seen.iter().rposition(|event| has_text(event, QUESTION) || has_text(event, REQUEST))?..];
     if !since_question.iter().any(|event| has_text(event, ANSWER)) {
         if since_question.iter().any(answers) {
-            return after_bot(events, since_question, setup.promises_reply());
+            return bot_only_oracle(events, since_question, setup.promises_reply());
         }
         let is_deliberate = matches!(
             events[close].what,
-            EventKind::Closed { why: CloseReason::Asked | CloseReason::AfterLeave, .. }
+            EventKind::Closed { why: CloseReason::Requested | CloseReason::AfterLeave, .. }
         );
         let is_withdrawn = is_deliberate && since_question.iter().any(|event| has_text(event, PROMISE));
         return (!is_withdrawn).then_some(true);
@@ -244,26 +246,26 @@ fn oracle(events: &[Event], setup: &Setup) -> Option<bool> {
     is_settled.then_some(false)
 }
 
-fn check(play: &Play, setup: &Setup) -> Result<(), TestCaseError> {
+fn check(play: &Harness, setup: &Setup) -> Result<(), TestCaseError> {
     let is_listed = play.session.head().open_follow_up().is_some();
     prop_assert!(
-        oracle(&play.events, setup).is_none_or(|it| it == is_listed),
+        must_be_listed(&play.events, setup).is_none_or(|it| it == is_listed),
         "{is_listed}\n{}",
         play.transcript()
     );
     Ok(())
 }
 
-fn played(setup: &Setup, script: Vec<(u64, &str)>) -> Result<Play, TestCaseError> {
+fn played(setup: &Setup, script: Vec<(u64, &str)>) -> Result<Harness, TestCaseError> {
     let mut play = start(setup);
     for (delay, next) in [(0, "asks")].into_iter().chain(script) {
         // Most conversations would otherwise end in the first long pause.
         let is_brief = next.starts_with("serves") || next.starts_with("bot") || next.ends_with(ANSWER);
-        play.pass(play.now.plus(if is_brief { 100 } else { delay }));
+        play.advance_to(play.now.plus(if is_brief { 100 } else { delay }));
         step(&mut play, setup.flags[0], next);
         check(&play, setup)?;
     }
-    play.pass(play.now.plus(40 * 86_400_000));
+    play.advance_to(play.now.plus(40 * 86_400_000));
     check(&play, setup)?;
     Ok(play)
 }
@@ -284,8 +286,8 @@ fn every_question_is_dealt_with_still_open_or_listed() {
     let scripts = (select(openings), vec((select(&DELAYS[..]), select(&STEPS[..])), 0..20));
     let endings = RefCell::new(BTreeMap::<_, u32>::new());
     let result = TestRunner::new(config).run(&(setup(), scripts), |(setup, (first, then))| {
-        let Play { session, events, .. } = played(&setup, [first, then].concat())?;
-        let expected = oracle(&events, &setup);
+        let Harness { session, events, .. } = played(&setup, [first, then].concat())?;
+        let expected = must_be_listed(&events, &setup);
         if events.iter().any(|event| has_text(event, BOT_ANSWER)) && session.closed.is_some() {
             *endings.borrow_mut().entry(format!("true bot {expected:?}")).or_default() += 1;
         }

@@ -9,48 +9,53 @@ use crate::session::event::{
     MediaRef, MessageMeta, Notice,
 };
 use crate::session::input::Act;
-use crate::session::tests::{Play, Start};
+use crate::session::tests::{Harness, StartState};
 use crate::session::{Effect, Phase};
 use crate::stored as codec;
 
 /// A served conversation whose customer has sent this many files, and their events.
-fn with_pending(count: usize) -> (Play, Vec<Seq>) {
-    let mut play = Play::at(Start::Served);
+fn with_pending_files(count: usize) -> (Harness, Vec<Seq>) {
+    let mut play = Harness::at(StartState::Served);
     let seqs = (0..count).map(|_| add_pending(&mut play)).collect();
     (play, seqs)
 }
 
-fn add_pending(play: &mut Play) -> Seq {
+fn add_pending(play: &mut Harness) -> Seq {
     let media = MediaRef { location: "media-1".into(), ..MediaRef::default() };
     let what =
         EventKind::AttachmentPending(Box::new(AttachmentPending { media, meta: MessageMeta::default() }));
     let seq = play.session.seq().next();
     let by = play.by("customer");
-    let event = Event { seq, at: play.now, by, audience: Audience::All, id: None, masked: 0, what };
+    let event =
+        Event { seq, at: play.now, by, audience: Audience::All, request_id: None, masked_count: 0, what };
     play.session.apply(&event);
     play.events.push(event);
     seq
 }
 
 fn stored(attachment: Seq, mime: &str) -> Act {
-    let file = FileId { key: attachment.0.into(), sha256: [1; 32], scanned: true }.to_string();
+    let file = FileId { key: attachment.0.into(), sha256: [1; 32], is_scanned: true }.to_string();
     let name = "photo.jpg".to_owned();
     let mime = mime.to_owned();
-    Act::AttachmentStored(Box::new(AttachmentStored { attachment, file, name, bytes: 10, mime }))
+    Act::AttachmentStored(Box::new(AttachmentStored { attachment, file_id: file, name, bytes: 10, mime }))
 }
 
 fn unavailable(attachment: Seq) -> Act {
-    Act::AttachmentFailed(AttachmentFailed { attachment, why: AttachmentFailure::Unavailable, largest: None })
+    Act::AttachmentFailed(AttachmentFailed {
+        attachment,
+        why: AttachmentFailure::Unavailable,
+        exceeded_limit_bytes: None,
+    })
 }
 
-fn downloads(play: &Play) -> Vec<Seq> {
+fn downloads(play: &Harness) -> Vec<Seq> {
     let effects = play.session.effects().into_iter();
     effects
         .filter_map(|effect| if let Effect::Download(seq) = effect.what { Some(seq) } else { None })
         .collect()
 }
 
-fn failures(play: &Play) -> Vec<(Seq, AttachmentFailure)> {
+fn failures(play: &Harness) -> Vec<(Seq, AttachmentFailure)> {
     let failure = |event: &Event| match &event.what {
         EventKind::AttachmentFailed(failed) => Some((failed.attachment, failed.why)),
         _ => None,
@@ -58,21 +63,21 @@ fn failures(play: &Play) -> Vec<(Seq, AttachmentFailure)> {
     play.events.iter().filter_map(failure).collect()
 }
 
-fn rejection_notices(play: &Play) -> usize {
+fn rejection_notices(play: &Harness) -> usize {
     let is_notice = |event: &&Event| matches!(&event.what, EventKind::Message { text, .. } if text.contains("could not accept your file"));
     play.events.iter().filter(is_notice).count()
 }
 
 #[test]
 fn two_files_are_downloaded_at_once_and_the_next_owner_resumes() {
-    let (mut play, seqs) = with_pending(3);
+    let (mut play, seqs) = with_pending_files(3);
     assert_eq!(downloads(&play), seqs[..2]);
     play.ask(Actor::System, stored(seqs[1], "image/jpeg"));
     let notice = play.events.last().unwrap();
     let EventKind::Notice(Notice::File { meta: Some(meta), .. }) = &notice.what else {
         panic!("no file notice")
     };
-    assert_eq!((&notice.by, meta.attachment), (&play.by("customer"), Some(seqs[1])));
+    assert_eq!((&notice.by, meta.attachment_seq), (&play.by("customer"), Some(seqs[1])));
     play.take_over();
     assert_eq!(downloads(&play), [seqs[0], seqs[2]]);
     let mut checkpoint = Vec::new();
@@ -82,7 +87,7 @@ fn two_files_are_downloaded_at_once_and_the_next_owner_resumes() {
 
 #[test]
 fn only_the_first_result_of_the_system_counts() {
-    let (mut play, seqs) = with_pending(1);
+    let (mut play, seqs) = with_pending_files(1);
     play.ask(play.by("crm"), stored(seqs[0], "image/jpeg"));
     play.ask(play.by("customer"), stored(seqs[0], "image/jpeg"));
     assert_eq!(downloads(&play), seqs);
@@ -95,14 +100,14 @@ fn only_the_first_result_of_the_system_counts() {
 
 #[test]
 fn the_file_rules_apply_and_an_album_gets_one_notice() {
-    let (mut play, seqs) = with_pending(3);
+    let (mut play, seqs) = with_pending_files(3);
     play.service.files = Some(Files { count: Some(1), ..Files::default() });
     for (seq, mime) in seqs.iter().zip(["text/html", "image/png", "image/png"]) {
         play.ask(Actor::System, stored(*seq, mime));
     }
     assert_eq!(
         failures(&play),
-        [(seqs[0], AttachmentFailure::Type), (seqs[2], AttachmentFailure::NotAllowed)]
+        [(seqs[0], AttachmentFailure::TypeNotAllowed), (seqs[2], AttachmentFailure::NotAllowed)]
     );
     assert_eq!(rejection_notices(&play), 1);
     let later = add_pending(&mut play);
@@ -115,7 +120,7 @@ fn the_file_rules_apply_and_an_album_gets_one_notice() {
 #[test]
 fn a_failed_download_asks_for_the_file_again_unless_the_service_has_its_own_text() {
     for own in [None, Some("Please call us.")] {
-        let (mut play, seqs) = with_pending(1);
+        let (mut play, seqs) = with_pending_files(1);
         if let Some(own) = own {
             play.service.texts.file_rejected = own.into();
         }
@@ -127,7 +132,7 @@ fn a_failed_download_asks_for_the_file_again_unless_the_service_has_its_own_text
 
 #[test]
 fn pending_attachments_are_bounded() {
-    let (mut play, seqs) = with_pending(131);
+    let (mut play, seqs) = with_pending_files(131);
     play.ask(Actor::System, stored(seqs[0], "image/png"));
     assert_eq!(failures(&play), [seqs[129], seqs[130]].map(|seq| (seq, AttachmentFailure::NotAllowed)));
 }
@@ -135,7 +140,7 @@ fn pending_attachments_are_bounded() {
 #[test]
 fn a_closed_conversation_stops_once_its_files_are_settled_or_at_post_max() {
     for is_downloaded in [true, false] {
-        let (mut play, seqs) = with_pending(1);
+        let (mut play, seqs) = with_pending_files(1);
         play.ask(play.by("eve"), Act::Conclude { disposition: None, note: None });
         play.script("+1s journals answer");
         assert_eq!(play.session.phase(), Phase::Offline);

@@ -3,10 +3,10 @@
 use holdfast_base::types::{Seq, Time, WorkbinId};
 use holdfast_config::center::{Source, Workbin, parse};
 
-use super::super::play::{Play, replay, session_init};
+use super::super::play::{Harness, replay, session_init};
 use crate::session::event::{
-    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, ChannelReceipt, Correlation,
-    DeliveryOutcome, DeliveryRecorded, EventKind, Identified, Park, ReceiptStatus, SessionInit, TargetId,
+    Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, ChannelReceipt, ContactIdentified,
+    Correlation, DeliveryOutcome, DeliveryRecorded, EventKind, Park, ReceiptStatus, SessionInit, TargetId,
 };
 use crate::session::input::Act;
 use crate::session::{Effect, Phase};
@@ -41,22 +41,22 @@ services = ["other"]
 "#;
 const HOUR: u64 = 3_600_000;
 
-fn configured() -> Play {
+fn configured() -> Harness {
     let center = parse(&[Source { name: "center.toml", text: TABLES }]).unwrap();
-    let mut play = Play::new();
+    let mut play = Harness::new();
     (play.center.channels, play.center.webhooks) = (center.channels, center.webhooks);
     play
 }
 
-fn receive(play: &mut Play, kind: ChannelEventKind) {
+fn receive(play: &mut Harness, kind: ChannelEventKind) {
     let origin = ChannelOrigin { name: "bot".into(), address: "77".into(), ..ChannelOrigin::default() };
     let init = Some(Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() }));
-    let event = ChannelEvent { address: "77".into(), init, ..ChannelEvent::new("bot", kind) };
+    let event = ChannelEvent { reply_address: "77".into(), init, ..ChannelEvent::new("bot", kind) };
     play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
 }
 
 /// A conversation on the channel, which eve serves. It has no webhook.
-fn on_channel() -> Play {
+fn on_channel() -> Harness {
     let mut play = configured();
     play.center.webhooks.clear();
     play.service.asynchronous.enabled = true;
@@ -65,31 +65,38 @@ fn on_channel() -> Play {
         ChannelEventKind::Message(ChannelMessage { text: "Hi".into(), ..ChannelMessage::default() }),
     );
     let covers = play.session.pending_identification().unwrap();
-    play.ask(Actor::System, Act::Identified(Identified::unlinked(play.session.id(), covers).into()));
+    play.ask(Actor::System, Act::Identified(ContactIdentified::unlinked(play.session.id(), covers).into()));
     play.script("0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer");
     play
 }
 
-fn say(play: &mut Play, text: &str) -> Seq {
+fn say(play: &mut Harness, text: &str) -> Seq {
     play.script(&format!("+1s eve says {text}"));
     play.session.seq()
 }
 
-fn record(play: &mut Play, seq: Seq, outcome: DeliveryOutcome) {
+fn record(play: &mut Harness, seq: Seq, outcome: DeliveryOutcome) {
     play.ask(Actor::System, Act::RecordDelivery(DeliveryRecorded::new(TargetId(1), seq, outcome)));
 }
 
 /// Submits a receipt, and returns the message and status of the event that it causes.
-fn receipt(
-    play: &mut Play,
+fn submit_receipt(
+    play: &mut Harness,
     status: ReceiptStatus,
     subject: Result<Seq, Time>,
 ) -> Option<(Seq, ReceiptStatus)> {
     let correlation = subject.ok().map(|seq| Correlation { seq, part: 0 });
     let watermark = subject.err();
     let before = play.events.len();
-    let receipt =
-        ChannelReceipt { status, of: None, correlation, watermark, reason: None, code: None, retries: 0 };
+    let receipt = ChannelReceipt {
+        status,
+        of: None,
+        correlation,
+        watermark,
+        reason: None,
+        error_code: None,
+        retries_max: 0,
+    };
     receive(play, ChannelEventKind::Receipt(receipt));
     play.events[before..].iter().find_map(|event| {
         let EventKind::DeliveryStatus(status) = &event.what else { return None };
@@ -97,7 +104,7 @@ fn receipt(
     })
 }
 
-fn assert_restorable(play: &Play) {
+fn assert_restorable(play: &Harness) {
     let mut bytes = Vec::new();
     encode_session(&play.session, &mut bytes);
     assert_eq!(decode_session(&bytes).unwrap(), play.session);
@@ -134,16 +141,16 @@ fn a_status_only_advances_and_a_watermark_covers_what_was_sent_before_it() {
         record(&mut play, seq, DeliveryOutcome::Sent);
         (seq, play.now)
     });
-    assert_eq!(receipt(&mut play, Sent, Ok(one)), None);
-    assert_eq!(receipt(&mut play, Read, Err(watermark)), Some((two, Read)));
+    assert_eq!(submit_receipt(&mut play, Sent, Ok(one)), None);
+    assert_eq!(submit_receipt(&mut play, Read, Err(watermark)), Some((two, Read)));
     for (status, subject) in
         [(Read, Err(watermark)), (Delivered, Ok(one)), (Read, Ok(one)), (Read, Ok(Seq(1)))]
     {
-        assert_eq!(receipt(&mut play, status, subject), None);
+        assert_eq!(submit_receipt(&mut play, status, subject), None);
     }
-    assert_eq!(receipt(&mut play, Delivered, Ok(three)), Some((three, Delivered)));
-    assert_eq!(receipt(&mut play, Failed, Ok(three)), Some((three, Failed)));
-    assert_eq!(receipt(&mut play, Failed, Ok(three)), None);
+    assert_eq!(submit_receipt(&mut play, Delivered, Ok(three)), Some((three, Delivered)));
+    assert_eq!(submit_receipt(&mut play, Failed, Ok(three)), Some((three, Failed)));
+    assert_eq!(submit_receipt(&mut play, Failed, Ok(three)), None);
     assert_eq!(play.session.head().undelivered[0].name, "bot");
     assert_restorable(&play);
 }
@@ -164,7 +171,10 @@ fn only_staff_resend_and_only_a_failed_message() {
         play.ask(play.by("eve"), Act::Resend { seq: failed });
     }
     let next = play.session.next_send().unwrap();
-    assert_eq!((next.message, next.position, play.session.seq()), (failed, before.next(), before.next()));
+    assert_eq!(
+        (next.message, next.send_position, play.session.seq()),
+        (failed, before.next(), before.next())
+    );
     assert_eq!(play.session.head().undelivered, []);
     assert_restorable(&play);
 }
@@ -176,10 +186,15 @@ fn a_failure_marks_a_conversation_in_a_group_workbin_as_unread_without_waking_it
     let seq = say(&mut play, "bye");
     let workbin = Some(WorkbinId::Group("returns".into()));
     play.ask(play.by("eve"), Act::Park(Park { workbin, ..Park::default() }));
-    let before = play.session.paused().unwrap().clone();
+    let before = play.session.paused_parking().unwrap().clone();
     record(&mut play, seq, DeliveryOutcome::Failed);
-    let after = play.session.paused().unwrap();
-    assert!(play.session.is_parked() && !before.unread && after.unread && after.seq > before.seq);
+    let after = play.session.paused_parking().unwrap();
+    assert!(
+        play.session.is_parked()
+            && !before.is_woken_by_customer
+            && after.is_woken_by_customer
+            && after.seq > before.seq
+    );
 }
 
 #[test]
@@ -192,11 +207,11 @@ fn each_failed_reply_wakes_a_conversation_in_a_personal_workbin_once() {
         assert!(play.session.is_parked(), "the agent has seen the earlier failure");
         if is_in_receipt {
             record(&mut play, seq, DeliveryOutcome::Sent);
-            receipt(&mut play, ReceiptStatus::Failed, Ok(seq));
+            submit_receipt(&mut play, ReceiptStatus::Failed, Ok(seq));
         } else {
             record(&mut play, seq, DeliveryOutcome::Failed);
         }
-        assert_eq!((play.session.paused(), play.session.queue()), (None, Some("support")));
+        assert_eq!((play.session.paused_parking(), play.session.queue()), (None, Some("support")));
         assert!(play.session.next_send().is_none(), "the customer gets no notice");
         assert_restorable(&play);
         play.script("+1s eve reserved\n+1s eve accepts\n+0s journals answer");
@@ -213,15 +228,15 @@ fn stopped_waits_briefly_for_a_receipt_that_may_report_a_failure() {
         let seq = say(&mut play, "bye");
         record(&mut play, seq, DeliveryOutcome::Sent);
         play.script("+1s eve concludes solved\n+1s journals answer");
-        play.pass(play.now.plus(20_000));
+        play.advance_to(play.now.plus(20_000));
         assert_eq!(play.session.phase(), Phase::Offline);
         if is_reported {
             assert_eq!(
-                receipt(&mut play, ReceiptStatus::Failed, Ok(seq)),
+                submit_receipt(&mut play, ReceiptStatus::Failed, Ok(seq)),
                 Some((seq, ReceiptStatus::Failed))
             );
         } else {
-            play.pass(play.now.plus(10_000));
+            play.advance_to(play.now.plus(10_000));
         }
         assert_eq!(play.session.phase(), Phase::Stopped);
     }
@@ -243,7 +258,7 @@ fn post_max_fails_the_remaining_deliveries() {
     let one = say(&mut play, "one");
     let two = say(&mut play, "two");
     play.script("+1s eve concludes solved\n+1s journals answer");
-    play.pass(play.now.plus(24 * HOUR));
+    play.advance_to(play.now.plus(24 * HOUR));
     let ending = format!(
         "24:00:05 - target 1 Failed {one}.0 Expired [Staff]\n24:00:05 - target 1 Failed {two}.0 Expired [Staff]\n"
     );
@@ -261,7 +276,7 @@ fn the_messages_that_wait_for_a_channel_are_bounded() {
         play.script("+0s crm says more");
     }
     let last = play.session.seq();
-    play.pass(play.now);
+    play.advance_to(play.now);
     assert!(play.transcript().ends_with(&format!("Failed {last}.0 RateLimited [Staff]\n")));
     assert_eq!(play.session.next_send().unwrap().message, first);
 }
@@ -278,6 +293,6 @@ fn archiving_waits_for_webhooks_whose_records_alone_follow_stopped() {
     assert_eq!(play.session.effects(), []);
     record(&mut play, last, DeliveryOutcome::Sent);
     assert_eq!(play.session.effects()[0].what, Effect::Archive);
-    assert!(!play.view("sam").contains("target"), "{}", play.view("sam"));
+    assert!(!play.transcript_for("sam").contains("target"), "{}", play.transcript_for("sam"));
     assert_restorable(&play);
 }

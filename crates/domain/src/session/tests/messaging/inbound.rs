@@ -3,8 +3,8 @@
 use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
 
 use super::super::flows::with;
-use super::super::play::{Play, session_init};
-use crate::session::content::{Content, Rich};
+use super::super::play::{Harness, session_init};
+use crate::session::content::{Content, RichPart};
 use crate::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, EventKind, SessionInit,
 };
@@ -26,8 +26,11 @@ queue = "support"
 fn act(kind: ChannelEventKind) -> Act {
     let origin = ChannelOrigin { name: "wa".into(), address: "4915155501234".into(), ..Default::default() };
     let init = Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() });
-    let event =
-        ChannelEvent { address: "4915155501234".into(), init: Some(init), ..ChannelEvent::new("wa", kind) };
+    let event = ChannelEvent {
+        reply_address: "4915155501234".into(),
+        init: Some(init),
+        ..ChannelEvent::new("wa", kind)
+    };
     Act::ReceiveChannelEvent(Box::new(event))
 }
 
@@ -35,13 +38,13 @@ fn message(text: &str) -> Act {
     act(ChannelEventKind::Message(ChannelMessage { text: text.into(), ..ChannelMessage::default() }))
 }
 
-fn with_bot() -> Play {
+fn with_bot() -> Harness {
     let mut play = with(BOT);
     play.ask(Actor::System, message("Hello"));
     play
 }
 
-fn bot_turn(play: &Play) -> Option<(PartyId, Seq)> {
+fn bot_turn(play: &Harness) -> Option<(PartyId, Seq)> {
     play.session.effects().into_iter().find_map(|effect| match effect.what {
         Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
         _ => None,
@@ -52,14 +55,20 @@ fn bot_turn(play: &Play) -> Option<(PartyId, Seq)> {
 fn a_bot_gets_each_channel_message_as_a_turn_with_the_typed_choice() {
     let mut play = with_bot();
     let menu = Content::quick_replies([("a".into(), "Order".into()), ("b".into(), "Invoice".into())]);
-    let mut acts = vec![BotAct::Show("Which?".into(), Box::new(Rich::Content(menu)))];
+    let mut acts = vec![BotAct::SendContent("Which?".into(), Box::new(RichPart::Content(menu)))];
     for expected in [Some("b"), None] {
         let (party, seq) = bot_turn(&play).unwrap();
-        play.ask(Actor::System, Act::Turn { party, seq, acts: std::mem::take(&mut acts), done: None });
+        play.ask(
+            Actor::System,
+            Act::BotTurn { party, seq, acts: std::mem::take(&mut acts), step_result: None },
+        );
         play.ask(Actor::System, message("2"));
         let last = play.events.last().unwrap();
         let EventKind::Message { rich, .. } = &last.what else { panic!("{last:?}") };
-        assert_eq!(rich.as_deref().and_then(Rich::answer).map(|answer| answer.picked[0].as_str()), expected);
+        assert_eq!(
+            rich.as_deref().and_then(RichPart::answer).map(|answer| answer.picked_ids[0].as_str()),
+            expected
+        );
         assert_eq!(bot_turn(&play), Some((party, last.seq)));
     }
 }
@@ -79,7 +88,10 @@ fn an_invitation_does_not_open_a_conversation_on_a_channel() {
     let before = play.session.seq();
     let role = Role::Customer;
     let audience = Audience::All;
-    play.ask(Actor::System, Act::Join { role, nick: "Guest".into(), agent: None, audience, holder: None });
+    play.ask(
+        Actor::System,
+        Act::Join { role, nick: "Guest".into(), agent: None, audience, invitation_holder: None },
+    );
     assert_eq!((play.session.seq(), play.output.matches("may not").count()), (before, 1));
 }
 
@@ -89,7 +101,7 @@ fn a_conversation_whose_customer_was_removed_makes_way_for_the_next() {
     play.ask(Actor::System, act(ChannelEventKind::Supersede));
     assert_eq!(play.session.phase(), Phase::Online, "an open conversation is never superseded");
     play.script("0:01 sam joins");
-    play.ask(Actor::System, Act::Remove { party: PartyId(1) });
+    play.ask(Actor::System, Act::RemoveParty { party: PartyId(1) });
     play.ask(Actor::System, message("Hello?"));
     assert!(play.output.contains("belongs to another conversation"), "{}", play.output);
     play.ask(Actor::System, act(ChannelEventKind::Supersede));
@@ -100,7 +112,7 @@ fn a_conversation_whose_customer_was_removed_makes_way_for_the_next() {
 fn a_message_with_outdated_flags_does_not_end_an_opt_out() {
     let mut play = with_bot();
     let consent = ChannelEvent::new("wa", ChannelEventKind::Consent);
-    let opt_out = ChannelEvent { opted_out: true, consent_at: Time(5), ..consent };
+    let opt_out = ChannelEvent { opted_out: true, consent_changed_at: Time(5), ..consent };
     play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(opt_out)));
     play.ask(Actor::System, message("Overtaken"));
     assert!(play.session.is_opted_out());

@@ -2,30 +2,30 @@
 
 use holdfast_base::types::Seq;
 
-use crate::session::event::{Actor, Identified};
+use crate::session::event::{Actor, ContactIdentified};
 use crate::session::input::Act;
-use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, RETRACTIONS_MAX};
-use crate::session::tests::{Play, Start};
+use crate::session::state::messaging::moderation::{RETRACTABLE_MESSAGES_MAX, RETRACTIONS_MAX};
+use crate::session::tests::{Harness, StartState};
 use crate::session::{Phase, Rejection};
 
-fn served() -> Play {
-    let mut play = Play::at(Start::Served);
+fn served() -> Harness {
+    let mut play = Harness::at(StartState::Served);
     play.service.retract_within = 60_000;
     play
 }
 
-fn say(play: &mut Play, line: &str) -> Seq {
+fn say(play: &mut Harness, line: &str) -> Seq {
     let seq = play.session.seq().next();
     play.script(line);
     seq
 }
 
-fn retract(play: &mut Play, who: &str, seq: Seq) {
+fn retract(play: &mut Harness, who: &str, seq: Seq) {
     play.ask(play.by(who), Act::Retract { seq });
 }
 
 #[track_caller]
-fn expect_rejection(play: &mut Play, who: &str, seq: Seq, rejection: &Rejection) {
+fn expect_rejection(play: &mut Harness, who: &str, seq: Seq, rejection: &Rejection) {
     play.output.clear();
     retract(play, who, seq);
     assert!(play.output.contains(&rejection.to_string()), "{}", play.output);
@@ -40,8 +40,8 @@ fn a_retracted_message_is_withheld_from_the_customer_but_not_from_staff() {
     retract(&mut play, "eve", seq);
     assert_eq!(play.session.seq(), retraction, "a second retraction changes nothing");
     play.take_over();
-    assert!(play.view("eve").contains("secret"));
-    let view = play.view("customer");
+    assert!(play.transcript_for("eve").contains("secret"));
+    let view = play.transcript_for("customer");
     assert!(view.contains(&format!("retracted {seq}")) && !view.contains("secret"), "{view}");
 
     let message = play.events.iter().find(|event| event.seq == seq).unwrap();
@@ -70,7 +70,7 @@ fn retractions_are_bounded() {
     let mut play = served();
     play.service.rate.events_per_second = 0;
     let first = say(&mut play, "0:03 eve says first");
-    for _ in 0..RETRACTABLE_MAX {
+    for _ in 0..RETRACTABLE_MESSAGES_MAX {
         say(&mut play, "0:03 eve says more");
     }
     expect_rejection(&mut play, "eve", first, &Rejection::RetractExpired);
@@ -80,14 +80,14 @@ fn retractions_are_bounded() {
     }
     let last = say(&mut play, "0:03 eve says last");
     expect_rejection(&mut play, "eve", last, &Rejection::RetractExpired);
-    assert!(!play.view("customer").contains("oops"));
+    assert!(!play.transcript_for("customer").contains("oops"));
 }
 
 #[test]
 fn a_blocked_visitor_is_told_so_and_the_chat_closes() {
-    let mut play = Play::at(Start::Waiting);
-    let link = Identified::unlinked(play.session.id(), play.session.seq());
-    play.ask(Actor::System, Act::Identified(Identified { blocked: true, stamp: 1, ..link }.into()));
+    let mut play = Harness::at(StartState::Waiting);
+    let link = ContactIdentified::unlinked(play.session.id(), play.session.seq());
+    play.ask(Actor::System, Act::Identified(ContactIdentified { is_blocked: true, stamp: 1, ..link }.into()));
     assert_ne!(play.session.phase(), Phase::Online);
-    assert_eq!(play.view("customer").matches("Chat is not available").count(), 1);
+    assert_eq!(play.transcript_for("customer").matches("Chat is not available").count(), 1);
 }

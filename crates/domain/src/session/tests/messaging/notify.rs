@@ -8,8 +8,8 @@ use crate::session::event::{
     RemoveDeliveryTarget, TargetId, TargetKind, TargetRemoval,
 };
 use crate::session::input::Act;
-use crate::session::tests::{Play, Start};
-use crate::session::{PUSH_WHILE_PRESENT, Phase};
+use crate::session::tests::{Harness, StartState};
+use crate::session::{PUSH_WHILE_PRESENT_DETAIL, Phase};
 use crate::stored::{decode_session, encode_session};
 
 const MINUTE: u64 = 60_000;
@@ -18,29 +18,29 @@ fn device(name: &str, address: &str) -> DeliveryTarget {
     DeliveryTarget { device: Some(name.into()), ..DeliveryTarget::new(TargetKind::Push, "custom", address) }
 }
 
-fn add(play: &mut Play, who: &str, target: DeliveryTarget) {
+fn add(play: &mut Harness, who: &str, target: DeliveryTarget) {
     play.ask(play.by(who), Act::AddDeliveryTarget(Box::new(target)));
 }
 
-fn remove(play: &mut Play, who: &str, kind: TargetKind, device: Option<&str>) {
+fn remove(play: &mut Harness, who: &str, kind: TargetKind, device: Option<&str>) {
     let removal =
         RemoveDeliveryTarget { kind, id: None, device: device.map(Into::into), why: TargetRemoval::Gone };
     play.ask(play.by(who), Act::RemoveDeliveryTarget(removal));
 }
 
-fn served() -> Play {
-    let mut play = Play::at(Start::Served);
+fn served() -> Harness {
+    let mut play = Harness::at(StartState::Served);
     play.service.timers.idle_alert_after = 600 * MINUTE;
     play
 }
 
-fn with_device() -> Play {
+fn with_device() -> Harness {
     let mut play = served();
     add(&mut play, "customer", device("phone", "a"));
     play
 }
 
-fn with_email() -> Play {
+fn with_email() -> Harness {
     let mut play = served();
     (play.service.asynchronous.enabled, play.service.asynchronous.resume_email) = (true, true);
     play.script("+1s customer sets customer.email cleo@example.com\n+1s clock");
@@ -48,18 +48,18 @@ fn with_email() -> Play {
 }
 
 /// The customer's connection closes, after it was handed every event so far.
-fn disconnect(play: &mut Play) {
-    play.presence.handed(PartyId(1), play.session.seq());
+fn disconnect(play: &mut Harness) {
+    play.presence.mark_sent(PartyId(1), play.session.seq());
     play.script("+1s customer disconnects");
 }
 
-fn go_away(play: &mut Play) {
+fn go_away(play: &mut Harness) {
     disconnect(play);
     play.script("+20s clock");
 }
 
 /// The texts of others that the first pending notification covers, and when it is due.
-fn pending(play: &Play) -> Option<(Vec<&str>, Time)> {
+fn pending_notification(play: &Harness) -> Option<(Vec<&str>, Time)> {
     let (state, due) = play.session.pending_deliveries().next()?;
     let range = play.session.unread_after(state).next()..=state.pending_seq;
     let covered =
@@ -71,19 +71,19 @@ fn pending(play: &Play) -> Option<(Vec<&str>, Time)> {
     Some((texts.collect(), due))
 }
 
-fn record_sent(play: &mut Play) {
+fn record_sent(play: &mut Harness) {
     let (state, _) = play.session.pending_deliveries().next().expect("a pending delivery");
     let record = DeliveryRecorded::new(state.id, state.pending_seq, DeliveryOutcome::Sent);
     play.ask(Actor::System, Act::RecordDelivery(record));
 }
 
-fn assert_checkpoint_is_complete(play: &Play) {
+fn assert_checkpoint_is_complete(play: &Harness) {
     let mut bytes = Vec::new();
     encode_session(&play.session, &mut bytes);
     assert!(decode_session(&bytes).is_ok_and(|restored| restored == play.session));
 }
 
-fn addresses(play: &Play) -> Vec<&str> {
+fn addresses(play: &Harness) -> Vec<&str> {
     play.session.targets().map(|state| state.target.address.as_str()).collect()
 }
 
@@ -93,14 +93,14 @@ fn one_notification_covers_everything_that_was_not_handed_to_the_customer() {
     play.script("+1s eve says seen");
     disconnect(&mut play);
     play.script("+1s eve says one\n+1s eve tells staff internal");
-    assert_eq!(pending(&play), None, "the customer is not away yet");
+    assert_eq!(pending_notification(&play), None, "the customer is not away yet");
     play.script("+20s clock");
-    assert_eq!(pending(&play), Some((vec!["one"], Time(0))));
+    assert_eq!(pending_notification(&play), Some((vec!["one"], Time(0))));
     record_sent(&mut play);
     play.script("+1s eve tells staff internal");
-    assert_eq!(pending(&play), None);
+    assert_eq!(pending_notification(&play), None);
     play.script("+1s eve says two\n+1s crm says three");
-    assert_eq!(pending(&play), Some((vec!["one", "two", "three"], Time(0))));
+    assert_eq!(pending_notification(&play), Some((vec!["one", "two", "three"], Time(0))));
     assert_checkpoint_is_complete(&play);
 }
 
@@ -108,14 +108,14 @@ fn one_notification_covers_everything_that_was_not_handed_to_the_customer() {
 fn a_return_cancels_the_notification_but_not_what_is_still_unread() {
     let mut play = with_device();
     go_away(&mut play);
-    assert_eq!(pending(&play), None, "nothing is unread");
+    assert_eq!(pending_notification(&play), None, "nothing is unread");
     play.script("+1s eve says one\n+1s customer polls\n+1s clock");
-    assert_eq!(pending(&play), None);
+    assert_eq!(pending_notification(&play), None);
     play.script("+20s clock");
-    assert_eq!(pending(&play), Some((vec!["one"], Time(0))));
+    assert_eq!(pending_notification(&play), Some((vec!["one"], Time(0))));
     play.script("+1s customer connects\n+1s clock");
     go_away(&mut play);
-    assert_eq!(pending(&play), None);
+    assert_eq!(pending_notification(&play), None);
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn after_a_takeover_the_read_marker_counts() {
     play.script(&format!("+1s customer reads {}\n+1s eve says shown", play.session.seq()));
     play.take_over();
     play.script("+0s eve connects\n+20s clock");
-    assert_eq!(pending(&play), Some((vec!["shown"], Time(0))));
+    assert_eq!(pending_notification(&play), Some((vec!["shown"], Time(0))));
 }
 
 #[test]
@@ -197,14 +197,17 @@ fn the_last_answer_is_sent_after_the_close_unless_the_customer_was_removed() {
     let mut play = with_device();
     go_away(&mut play);
     play.script("+1s eve says bye\n+1s eve concludes\n+1s journals answer");
-    assert_eq!((play.session.phase(), pending(&play)), (Phase::Offline, Some((vec!["bye"], Time(0)))));
+    assert_eq!(
+        (play.session.phase(), pending_notification(&play)),
+        (Phase::Offline, Some((vec!["bye"], Time(0))))
+    );
     record_sent(&mut play);
     assert_eq!(play.session.phase(), Phase::Stopped);
 
     let mut play = with_device();
     go_away(&mut play);
     play.script("+1s eve says one\n+1s eve removes customer\n+1s eve says two");
-    assert_eq!(pending(&play), None);
+    assert_eq!(pending_notification(&play), None);
 }
 
 #[test]
@@ -217,7 +220,7 @@ fn a_pending_notification_covers_a_retraction() {
     let what = EventKind::MessageDeleted(MessageDeleted { seq: message, retracted: true });
     let seq = message.next();
     let audience = Audience::All;
-    play.session.apply(&Event { seq, at: play.now, by, audience, id: None, masked: 0, what });
+    play.session.apply(&Event { seq, at: play.now, by, audience, request_id: None, masked_count: 0, what });
     assert_eq!(play.session.target(TargetId(1)).map(|state| state.pending_seq), Some(seq));
 }
 
@@ -226,10 +229,10 @@ fn a_payload_subscription_gets_events_while_the_customer_is_present() {
     let mut play = served();
     let custom = Some(CustomPush { payload: true, ..CustomPush::default() });
     play.center.push = Some(Push { custom, ..Push::default() });
-    let details = [(PUSH_WHILE_PRESENT.to_owned(), String::new())].into();
+    let details = [(PUSH_WHILE_PRESENT_DETAIL.to_owned(), String::new())].into();
     add(&mut play, "customer", DeliveryTarget { details, ..device("rest", "a") });
     add(&mut play, "customer", device("app", "b"));
-    let pending = |play: &Play| -> Vec<(u32, Seq)> {
+    let pending = |play: &Harness| -> Vec<(u32, Seq)> {
         play.session.pending_deliveries().map(|(state, _)| (state.id.0, state.pending_seq)).collect()
     };
     play.script("+1s eve says one");
@@ -246,19 +249,19 @@ fn emails_keep_their_intervals_and_stop_after_five_until_the_customer_returns() 
     let mut due = Time(0);
     for count in 1..=5 {
         play.script("+1s eve says news");
-        assert_eq!(pending(&play), Some((vec!["news"; count], due)));
-        play.pass(due);
+        assert_eq!(pending_notification(&play), Some((vec!["news"; count], due)));
+        play.advance_to(due);
         record_sent(&mut play);
         due = play.now.plus(if count == 1 { MINUTE } else { 15 * MINUTE });
     }
     play.script("+1s eve says more");
-    assert_eq!(pending(&play), None);
+    assert_eq!(pending_notification(&play), None);
     play.script("+1s customer connects\n+1s clock");
     go_away(&mut play);
     play.script("+1s eve says again");
-    assert_eq!(pending(&play), Some((vec!["again"], due)));
+    assert_eq!(pending_notification(&play), Some((vec!["again"], due)));
     play.script("+1s eve closes");
-    assert_eq!(pending(&play), Some((vec!["again"], Time(0))), "the close ends the wait");
+    assert_eq!(pending_notification(&play), Some((vec!["again"], Time(0))), "the close ends the wait");
     assert_checkpoint_is_complete(&play);
 }
 

@@ -3,11 +3,11 @@
 use holdfast_base::types::{Audience, Seq};
 
 use crate::session::Phase;
-use crate::session::content::{Answer, Rich};
+use crate::session::content::{Answer, RichPart};
 use crate::session::event::{CharRange, Event, EventKind, MessageEdited, MessageRedacted};
 use crate::session::input::Act;
 use crate::session::redaction::{RANGES_MAX, REDACTIONS_MAX, Redactions};
-use crate::session::tests::{Play, Start};
+use crate::session::tests::{Harness, StartState};
 use crate::stored::{decode_session, encode_session};
 
 fn redaction(seq: Seq, ranges: &[(u32, u32)]) -> MessageRedacted {
@@ -15,14 +15,14 @@ fn redaction(seq: Seq, ranges: &[(u32, u32)]) -> MessageRedacted {
 }
 
 /// A conversation whose last event is this message of the customer.
-fn with_message(text: &str) -> (Play, Event) {
-    let mut play = Play::at(Start::Served);
+fn with_message(text: &str) -> (Harness, Event) {
+    let mut play = Harness::at(StartState::Served);
     play.script(&format!("0:03 customer says {text}"));
     let message = play.events.last().unwrap().clone();
     (play, message)
 }
 
-fn redact(play: &mut Play, who: &str, redaction: MessageRedacted) {
+fn redact(play: &mut Harness, who: &str, redaction: MessageRedacted) {
     play.output.clear();
     play.ask(play.by(who), Act::Redact { redaction, audience: Audience::All });
 }
@@ -42,15 +42,19 @@ fn ranges_count_scalar_values_and_survive_a_checkpoint() {
     let mut checkpoint = Vec::new();
     encode_session(&play.session, &mut checkpoint);
     assert_eq!(shown(&decode_session(&checkpoint).unwrap().redactions(), &message), "*é pin *******");
-    assert_eq!(shown(&Redactions::among(&play.events), &message), "*é pin *******");
-    assert!(play.view("customer").contains(&format!("redacted {}", message.seq)));
+    assert_eq!(shown(&Redactions::from_events(&play.events), &message), "*é pin *******");
+    assert!(play.transcript_for("customer").contains(&format!("redacted {}", message.seq)));
 }
 
 #[test]
 fn messages_edits_and_notes_are_redacted_and_structured_content_is_dropped() {
     let (_, message) = with_message("secret");
-    let answer = Answer { to: Seq(1), picked: Vec::new(), values: vec![("pin".into(), "secret".into())] };
-    let rich = Some(Box::new(Rich::Answer(answer)));
+    let answer = Answer {
+        question_seq: Seq(1),
+        picked_ids: Vec::new(),
+        field_values: vec![("pin".into(), "secret".into())],
+    };
+    let rich = Some(Box::new(RichPart::Answer(answer)));
     let edit = |text: &str| EventKind::MessageEdited(MessageEdited { seq: Seq(1), text: text.into() });
     for (what, expected) in [
         (EventKind::Message { text: "secret".into(), rich, meta: None }, EventKind::message("******")),
@@ -59,10 +63,10 @@ fn messages_edits_and_notes_are_redacted_and_structured_content_is_dropped() {
     ] {
         let mut event = Event { what, ..message.clone() };
         redaction(message.seq.next(), &[]).apply(&mut event);
-        assert_eq!(event.masked, 0, "another event was named");
+        assert_eq!(event.masked_count, 0, "another event was named");
         for _ in 0..2 {
             redaction(message.seq, &[]).apply(&mut event);
-            assert_eq!((&event.what, event.masked), (&expected, 1));
+            assert_eq!((&event.what, event.masked_count), (&expected, 1));
         }
     }
 }

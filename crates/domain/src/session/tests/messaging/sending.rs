@@ -3,8 +3,8 @@
 use holdfast_base::types::{Audience, Seq, Time};
 use holdfast_config::center::{Source, parse};
 
-use super::super::play::{Play, session_init};
-use crate::session::content::{Rich, Template};
+use super::super::play::{Harness, session_init};
+use crate::session::content::{RichPart, Template};
 use crate::session::event::*;
 use crate::session::input::Act;
 use crate::stored::{decode_session, encode_session};
@@ -51,10 +51,10 @@ from = "+15550100123"
 pub(super) const WINDOW_CLOSED: &str = "reply window is closed";
 
 /// An asynchronous service with four channels and, unless it is empty, this flow.
-pub(super) fn with_channels(steps: &str) -> Play {
+pub(super) fn with_channels(steps: &str) -> Harness {
     let flow = if steps.is_empty() { String::new() } else { format!("[flow]\nmain = [{steps}]") };
     let center = parse(&[Source { name: "center.toml", text: &format!("{CENTER}{flow}") }]).unwrap();
-    let mut play = Play::new();
+    let mut play = Harness::new();
     play.service = center.services["chat"].clone();
     play.service.flow = (!steps.is_empty()).then(|| "main".into());
     (play.center.channels, play.center.flows) = (center.channels, center.flows);
@@ -65,7 +65,7 @@ pub(super) fn init_on(channel: &str, history: SendHistory) -> Box<SessionInit> {
     let origin = ChannelOrigin {
         name: channel.into(),
         address: "+4915112345678".into(),
-        history,
+        send_history: history,
         ..Default::default()
     };
     Box::new(SessionInit { channel: Some(Box::new(origin)), ..session_init() })
@@ -74,23 +74,23 @@ pub(super) fn init_on(channel: &str, history: SendHistory) -> Box<SessionInit> {
 fn message(channel: &str) -> ChannelEvent {
     let kind = ChannelEventKind::Message(ChannelMessage { text: "Hi".into(), ..ChannelMessage::default() });
     ChannelEvent {
-        address: "+4915112345678".into(),
+        reply_address: "+4915112345678".into(),
         nick: Some("Ann".into()),
         init: Some(init_on(channel, SendHistory::default())),
         ..ChannelEvent::new(channel, kind)
     }
 }
 
-fn receive(play: &mut Play, event: ChannelEvent) {
+fn receive(play: &mut Harness, event: ChannelEvent) {
     play.ask(Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
 }
 
-pub(super) fn customer_writes(play: &mut Play, channel: &str) {
+pub(super) fn customer_writes(play: &mut Harness, channel: &str) {
     receive(play, message(channel));
 }
 
 /// The customer has written at 0:00, and eve has the conversation. It is never idle.
-fn served(channel: &str) -> Play {
+fn served_on_channel(channel: &str) -> Harness {
     let mut play = with_channels("");
     play.service.timers.idle_alert_after = holdfast_config::center::Timers::OFF;
     customer_writes(&mut play, channel);
@@ -98,28 +98,28 @@ fn served(channel: &str) -> Play {
     play
 }
 
-pub(super) fn template(key: &str, values: &[&str]) -> Option<Box<Rich>> {
+pub(super) fn template(key: &str, values: &[&str]) -> Option<Box<RichPart>> {
     let values = values.iter().map(|value| (*value).to_owned()).collect();
-    Some(Box::new(Rich::Template(Template { key: key.into(), values, ..Template::default() })))
+    Some(Box::new(RichPart::Template(Template { key: key.into(), values, ..Template::default() })))
 }
 
-fn send_template(play: &mut Play, rich: Option<Box<Rich>>, audience: Audience) -> String {
+fn send_template(play: &mut Harness, rich: Option<Box<RichPart>>, audience: Audience) -> String {
     play.ask(play.by("eve"), Act::Send { text: String::new(), rich, audience, reply_to: None });
     std::mem::take(&mut play.output)
 }
 
 /// The rejections of a script; empty if there were none.
-fn rejections(play: &mut Play, script: &str) -> String {
+fn rejections(play: &mut Harness, script: &str) -> String {
     std::mem::take(&mut play.script(script).output)
 }
 
 /// The texts of all messages but the customer's, each with the reason why it is skipped.
-pub(super) fn outgoing(play: &Play) -> Vec<(&str, Option<DeliveryReason>)> {
+pub(super) fn outgoing_messages(play: &Harness) -> Vec<(&str, Option<UndeliveredReason>)> {
     let is_outgoing =
         |event: &&Event| play.session.channel_party().map(Actor::Party).as_ref() != Some(&event.by);
     let messages = play.events.iter().filter(is_outgoing).filter_map(|event| match &event.what {
         EventKind::Message { text, meta, .. } => {
-            Some((text.as_str(), meta.as_ref().and_then(|meta| meta.skip)))
+            Some((text.as_str(), meta.as_ref().and_then(|meta| meta.skip_reason)))
         }
         _ => None,
     });
@@ -128,7 +128,7 @@ pub(super) fn outgoing(play: &Play) -> Vec<(&str, Option<DeliveryReason>)> {
 
 #[test]
 fn the_window_rejects_only_what_goes_to_the_customer_and_reopens_when_they_write() {
-    let mut play = served("wa");
+    let mut play = served_on_channel("wa");
     assert_eq!(rejections(&mut play, "23:59:59 eve says Just in time"), "");
     assert_eq!(
         rejections(&mut play, "24:00:00 eve says Late\n+0s crm says Late").matches(WINDOW_CLOSED).count(),
@@ -146,29 +146,29 @@ fn the_window_rejects_only_what_goes_to_the_customer_and_reopens_when_they_write
 
 #[test]
 fn the_window_counts_from_the_providers_time_unless_that_is_in_the_future() {
-    let mut play = served("wa");
+    let mut play = served_on_channel("wa");
     play.script("30:00:00 clock");
     let now = play.now;
     let day = 24 * HOUR;
-    receive(&mut play, ChannelEvent { sent_at: Some(Time(now.0 - day)), ..message("wa") });
+    receive(&mut play, ChannelEvent { provider_sent_at: Some(Time(now.0 - day)), ..message("wa") });
     assert!(rejections(&mut play, "+0s eve says Late").contains(WINDOW_CLOSED));
-    receive(&mut play, ChannelEvent { sent_at: Some(now.plus(day)), ..message("wa") });
-    receive(&mut play, ChannelEvent { sent_at: Some(Time(1)), ..message("wa") });
-    assert_eq!(play.session.send_history().last_inbound, Some(now));
+    receive(&mut play, ChannelEvent { provider_sent_at: Some(now.plus(day)), ..message("wa") });
+    receive(&mut play, ChannelEvent { provider_sent_at: Some(Time(1)), ..message("wa") });
+    assert_eq!(play.session.send_history().last_inbound_at, Some(now));
 }
 
 #[test]
 fn only_agents_get_the_longer_window_and_sms_has_none() {
-    let mut play = served("page");
+    let mut play = served_on_channel("page");
     assert_eq!(rejections(&mut play, "167:59:59 eve says In time"), "");
     assert!(rejections(&mut play, "+0s crm says Late").contains(WINDOW_CLOSED));
     assert!(rejections(&mut play, "+1s eve says Late").contains(WINDOW_CLOSED));
-    assert_eq!(rejections(&mut served("sms"), "999:00:00 eve says Any time"), "");
+    assert_eq!(rejections(&mut served_on_channel("sms"), "999:00:00 eve says Any time"), "");
 }
 
 #[test]
 fn the_quota_is_renewed_by_each_customer_message_and_survives_a_checkpoint() {
-    let mut play = served("wechat");
+    let mut play = served_on_channel("wechat");
     for _ in 0..2 {
         customer_writes(&mut play, "wechat");
         assert_eq!(rejections(&mut play, &"+1s eve says Yes\n".repeat(5)), "");
@@ -181,7 +181,7 @@ fn the_quota_is_renewed_by_each_customer_message_and_survives_a_checkpoint() {
 
 #[test]
 fn a_template_is_sent_outside_the_window_with_defaults_and_collapsed_values() {
-    let mut play = served("wa");
+    let mut play = served_on_channel("wa");
     play.script("25:00:00 clock");
     assert_eq!(
         send_template(&mut play, template("news", &[" ", " it\n\thas   shipped "]), Audience::All),
@@ -191,7 +191,7 @@ fn a_template_is_sent_outside_the_window_with_defaults_and_collapsed_values() {
     let name = "news_v2".into();
     let language = "en".into();
     let values = vec!["Ann".into(), "it has shipped".into()];
-    let rich = Some(Box::new(Rich::Template(Template { key, values, name, language })));
+    let rich = Some(Box::new(RichPart::Template(Template { key, values, name, language })));
     let stored = EventKind::Message { text: "Hello Ann, it has shipped".into(), rich, meta: None };
     assert_eq!(play.events.last().unwrap().what, stored);
     assert!(rejections(&mut play, "+1s eve says Late").contains(WINDOW_CLOSED), "a template opens no window");
@@ -199,7 +199,7 @@ fn a_template_is_sent_outside_the_window_with_defaults_and_collapsed_values() {
 
 #[test]
 fn an_invalid_template_changes_nothing() {
-    let mut play = served("wa");
+    let mut play = served_on_channel("wa");
     let before = play.session.seq();
     for (rich, audience, expected) in [
         (template("other", &[]), Audience::All, "no such template"),
@@ -210,7 +210,7 @@ fn an_invalid_template_changes_nothing() {
         assert!(send_template(&mut play, rich, audience).contains(expected), "{expected}");
     }
     assert_eq!(play.session.seq(), before);
-    let mut web_chat = Play::at(super::super::Start::Served);
+    let mut web_chat = Harness::at(super::super::StartState::Served);
     assert!(
         send_template(&mut web_chat, template("hello", &[]), Audience::All).contains("not on a configured")
     );
@@ -218,7 +218,7 @@ fn an_invalid_template_changes_nothing() {
 
 #[test]
 fn after_an_opt_out_not_even_a_template_is_sent() {
-    let mut play = served("wa");
+    let mut play = served_on_channel("wa");
     receive(
         &mut play,
         ChannelEvent { opted_out: true, ..ChannelEvent::new("wa", ChannelEventKind::Consent) },
@@ -231,7 +231,7 @@ fn after_an_opt_out_not_even_a_template_is_sent() {
 
 #[test]
 fn a_failed_message_is_resent_only_if_it_could_be_sent_now() {
-    let mut play = served("wa");
+    let mut play = served_on_channel("wa");
     play.script("0:10 eve says Text");
     let text = play.session.seq();
     send_template(&mut play, template("hello", &[]), Audience::All);
@@ -259,50 +259,52 @@ fn a_flow_sends_its_steps_template_once_outside_the_window_and_skips_the_rest() 
     play.service.timers.idle_alert_after = holdfast_config::center::Timers::OFF;
     customer_writes(&mut play, "wa");
     play.script("26:00:00 clock");
-    let closed = Some(DeliveryReason::ReplyWindowClosed);
-    let broken = ("Broken", Some(DeliveryReason::Template));
+    let closed = Some(UndeliveredReason::ReplyWindowClosed);
+    let broken = ("Broken", Some(UndeliveredReason::TemplateRejected));
     let expected =
         [("Early", None), ("Plain", closed), ("Hello Ann", None), ("https://example.com/a", closed), broken];
-    assert_eq!(outgoing(&play), expected);
+    assert_eq!(outgoing_messages(&play), expected);
 }
 
 #[test]
 fn an_idle_alert_comes_an_hour_before_the_window_closes_and_the_close_stays() {
-    let mut play = served("wa");
+    let mut play = served_on_channel("wa");
     (play.service.timers.idle_alert_after, play.service.timers.idle_close_after) = (24 * HOUR, 24 * HOUR);
     play.script("1:00:00 eve says Anything else?\n50:00:00 clock");
     let transcript = play.transcript();
     assert!(transcript.contains("23:00:00 - idle alert, closes 49:00:00"), "{transcript}");
     assert!(transcript.contains("49:00:00 - closed Idle"), "{transcript}");
-    assert!(outgoing(&play).iter().all(|(_, skip)| skip.is_none()));
+    assert!(outgoing_messages(&play).iter().all(|(_, skip)| skip.is_none()));
 
-    let mut play = served("wa");
+    let mut play = served_on_channel("wa");
     play.service.timers.idle_alert_after = 24 * HOUR;
     play.script("23:30:00 clock");
     assert!(!play.transcript().contains("idle alert"), "the customer is waiting for a reply");
     play.script("23:30:00 eve says Sorry\n48:00:00 clock");
-    assert_eq!(outgoing(&play).last().unwrap().1, Some(DeliveryReason::ReplyWindowClosed));
+    assert_eq!(outgoing_messages(&play).last().unwrap().1, Some(UndeliveredReason::ReplyWindowClosed));
 }
 
 #[test]
 fn a_thread_sends_30_automatic_messages_per_hour_unless_an_agent_writes() {
     let mut play = with_channels(r#"{ step = "echo", ask = "Yes?", next = "echo" }"#);
-    let skipped = |play: &Play| outgoing(play).iter().filter(|(_, skip)| skip.is_some()).count();
+    let skipped = |play: &Harness| outgoing_messages(play).iter().filter(|(_, skip)| skip.is_some()).count();
     (0..32).for_each(|_| customer_writes(&mut play, "sms"));
-    assert_eq!((outgoing(&play).len(), skipped(&play)), (32, 2));
-    assert_eq!(outgoing(&play)[30].1, Some(DeliveryReason::AutomaticLimit));
+    assert_eq!((outgoing_messages(&play).len(), skipped(&play)), (32, 2));
+    assert_eq!(outgoing_messages(&play)[30].1, Some(UndeliveredReason::AutomaticLimit));
     let history = play.session.send_history();
     play.script("1:00:00 clock");
     customer_writes(&mut play, "sms");
-    assert_eq!((outgoing(&play).len(), skipped(&play)), (33, 2));
+    assert_eq!((outgoing_messages(&play).len(), skipped(&play)), (33, 2));
 
     let mut next =
         with_channels(r#"{ step = "hello", say = "Hello" }, { step = "queue", queue = "support" }"#);
     receive(&mut next, ChannelEvent { init: Some(init_on("sms", history)), ..message("sms") });
-    assert_eq!(outgoing(&next), [("Hello", Some(DeliveryReason::AutomaticLimit))]);
+    assert_eq!(outgoing_messages(&next), [("Hello", Some(UndeliveredReason::AutomaticLimit))]);
     next.script("0:01 eve reserved\n0:02 eve accepts\n0:03 eve says Hi");
     assert_eq!(
-        next.session.send_history().automatic_pause(crate::session::event::AUTOMATIC_MESSAGES, next.now),
+        next.session
+            .send_history()
+            .automatic_pause_ms(crate::session::event::AUTOMATIC_MESSAGE_RATE_MAX, next.now),
         None
     );
 }
@@ -313,13 +315,13 @@ fn a_paid_channel_announces_the_queue_once() {
         let mut play =
             with_channels(r#"{ step = "queue", queue = "support", announce = "Wait", every = "1m" }"#);
         customer_writes(&mut play, channel);
-        assert_eq!(outgoing(play.script("3:30 clock")).len(), expected, "{channel}");
+        assert_eq!(outgoing_messages(play.script("3:30 clock")).len(), expected, "{channel}");
     }
 }
 
 #[test]
 fn a_message_quotes_only_an_earlier_event() {
-    let mut play = served("wa");
+    let mut play = served_on_channel("wa");
     for (seq, is_valid) in [(Seq(0), false), (Seq(999), false), (Seq(4), true)] {
         let reply_to = Some(seq);
         play.ask(

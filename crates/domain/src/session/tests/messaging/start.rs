@@ -2,21 +2,21 @@
 
 use holdfast_base::types::{PartyId, ReservationId};
 
-use super::sending::{WINDOW_CLOSED, customer_writes, init_on, outgoing, template, with_channels};
-use crate::session::content::Rich;
+use super::sending::{WINDOW_CLOSED, customer_writes, init_on, outgoing_messages, template, with_channels};
+use crate::session::content::RichPart;
 use crate::session::event::{Actor, PullReservation, SendHistory, StartOnChannel};
 use crate::session::input::Act;
 use crate::session::{Phase, Session};
 
 const FLOW: &str = r#"{ step = "topic", ask = "What is it about?" }, { step = "queue", queue = "support" }"#;
 
-fn start(channel: &str, text: &str, rich: Option<Box<Rich>>) -> Act {
+fn start(channel: &str, text: &str, rich: Option<Box<RichPart>>) -> Act {
     let init = init_on(channel, SendHistory::default());
     let nick = "Ann".into();
     let text = text.into();
     Act::StartOnChannel(Box::new(StartOnChannel {
         init,
-        nick,
+        customer_nick: nick,
         text,
         rich,
         reservation: None,
@@ -26,7 +26,7 @@ fn start(channel: &str, text: &str, rich: Option<Box<Rich>>) -> Act {
 }
 
 fn agent(session: &Session) -> Option<&str> {
-    session.assigned().map(|(agent, _)| agent.0.as_str())
+    session.assignment().map(|(agent, _)| agent.0.as_str())
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn an_agent_needs_capacity_and_gets_the_conversation_without_a_greeting() {
         assert_eq!(play.session.phase(), Phase::NotCreated, "the reservation has expired");
         play.ask(play.by("eve"), start("sms", "Hello", None).with_capacity(reservation(play.now.plus(1))));
         customer_writes(&mut play, "sms");
-        assert_eq!((agent(&play.session), outgoing(&play)), (Some("eve"), vec![("Hello", None)]));
+        assert_eq!((agent(&play.session), outgoing_messages(&play)), (Some("eve"), vec![("Hello", None)]));
         assert!(play.session.next_send().is_some());
         play.script("0:05 eve leaves");
         assert_eq!(play.session.queue(), Some("support"));
@@ -53,10 +53,10 @@ fn an_api_keys_conversation_is_parked_and_a_reply_starts_its_flow() {
     for (flow, asks) in [("", false), (FLOW, true)] {
         let mut play = with_channels(flow);
         play.ask(play.by("crm"), start("wa", "", template("hello", &[])));
-        assert_eq!(outgoing(&play), [("Hello Ann", None)]);
+        assert_eq!(outgoing_messages(&play), [("Hello Ann", None)]);
         assert!(play.session.is_parked() && play.session.head().parking.unwrap().workbin.is_none());
         customer_writes(&mut play, "wa");
-        assert_eq!((play.session.asks(&play.center), play.session.queue().is_some()), (asks, !asks));
+        assert_eq!((play.session.is_asking(&play.center), play.session.queue().is_some()), (asks, !asks));
     }
 }
 
@@ -64,11 +64,11 @@ fn an_api_keys_conversation_is_parked_and_a_reply_starts_its_flow() {
 fn an_unanswered_conversation_closes_at_its_due_time() {
     let mut play = with_channels(FLOW);
     play.ask(play.by("crm"), start("sms", "Hello", None));
-    play.pass(play.now.plus(play.service.asynchronous.park_for - 1));
+    play.advance_to(play.now.plus(play.service.asynchronous.park_for - 1));
     assert_eq!(play.session.phase(), Phase::Online);
     play.script("+1ms clock");
     assert!(play.session.phase() > Phase::Online);
-    assert_eq!(outgoing(&play), [("Hello", None)]);
+    assert_eq!(outgoing_messages(&play), [("Hello", None)]);
 }
 
 #[test]

@@ -26,7 +26,7 @@ use crate::session::input::*;
 use crate::session::*;
 
 /// A session with its configuration, queue state and clock.
-pub struct Play {
+pub struct Harness {
     pub session: Session,
     pub presence: Presence,
     pub service: Service,
@@ -41,7 +41,7 @@ pub struct Play {
     pub events: Vec<Event>,
     pub now: Time,
     /// The number of setup events. Transcripts omit these events.
-    from: usize,
+    setup_events: usize,
     /// A log of the outputs other than events: rejections, replies to agents' journals, and typing.
     pub output: String,
     customer: Option<PartyId>,
@@ -51,8 +51,7 @@ pub struct Play {
 
 const START: u64 = 1_000_000;
 
-/// The service that tests start with.
-pub fn service() -> Service {
+pub fn default_service() -> Service {
     Service {
         unit: "main".into(),
         queue: "support".into(),
@@ -71,7 +70,7 @@ pub fn service() -> Service {
 }
 
 /// The configuration that tests start with: live chats that are offered, and end without a rating.
-pub fn center(service: &Service, queue: &Queue) -> Center {
+pub fn default_center(service: &Service, queue: &Queue) -> Center {
     let off = Some(false);
     let switches =
         center::FeatureKeys { leave_message: off, ask_rating: off, inbox: off, ..Default::default() };
@@ -97,11 +96,8 @@ pub fn center(service: &Service, queue: &Queue) -> Center {
     center
 }
 
-/// The state in which a script starts.
-pub enum Start {
-    /// The session does not exist yet.
+pub enum StartState {
     NotCreated,
-    /// A customer is queued.
     Waiting,
     /// A customer (party 1) is chatting with the agent `eve` (party 2). The agent's journal has confirmed the
     /// assignment.
@@ -110,20 +106,20 @@ pub enum Start {
 
 /// Runs `script` from the state `start`, and compares the new events and the other output with `expected`.
 #[track_caller]
-pub fn check(start: Start, script: &str, expected: &str) {
-    let mut play = Play::at(start);
+pub fn check(start: StartState, script: &str, expected: &str) {
+    let mut play = Harness::at(start);
     play.script(script).assert(expected);
 }
 
-impl Play {
+impl Harness {
     pub fn new() -> Self {
-        let service = service();
+        let service = default_service();
         let queue =
             Queue { unit: "main".into(), offer_timeout: 20_000, limit: 100, priority: 0, ..Queue::default() };
-        let center = center(&service, &queue);
+        let center = default_center(&service, &queue);
         let session = Session::new(SessionId([7; 16]));
         Self {
-            presence: Presence::opened(Time(START)),
+            presence: Presence::starting_at(Time(START)),
             session,
             service,
             queue,
@@ -136,7 +132,7 @@ impl Play {
             waiting: 0,
             events: Vec::new(),
             now: Time(START),
-            from: 0,
+            setup_events: 0,
             output: String::new(),
             customer: None,
             inputs: 0,
@@ -144,14 +140,14 @@ impl Play {
         }
     }
 
-    pub fn at(start: Start) -> Self {
+    pub fn at(start: StartState) -> Self {
         let mut play = Self::new();
         match start {
-            Start::NotCreated => {}
-            Start::Waiting => {
+            StartState::NotCreated => {}
+            StartState::Waiting => {
                 play.script("0:00 customer creates hi");
             }
-            Start::Served => {
+            StartState::Served => {
                 play.script(
                     "0:00 customer creates hi
                  0:01 eve reserved
@@ -161,7 +157,7 @@ impl Play {
             }
         }
         play.output.clear();
-        play.from = play.events.len();
+        play.setup_events = play.events.len();
         play
     }
 
@@ -183,7 +179,7 @@ impl Play {
             let who = word();
             let verb = word();
             let rest = word();
-            self.pass(self.moment(&when));
+            self.advance_to(self.moment(&when));
             if who != "clock" {
                 self.line(&who, &verb, &rest);
             }
@@ -203,7 +199,7 @@ impl Play {
     }
 
     /// Advances the clock, and fires each timer at its deadline.
-    pub fn pass(&mut self, until: Time) {
+    pub fn advance_to(&mut self, until: Time) {
         for _ in 0..100 {
             let wake = self.session.next_wake(&self.presence, &self.rules());
             let Some(at) = wake.filter(|at| *at <= until) else { break };
@@ -218,12 +214,12 @@ impl Play {
     pub fn rules(&self) -> DecisionContext<'_> {
         DecisionContext {
             service: &self.service,
-            queue: &self.queue,
-            open: self.open,
-            closed_at: self.closed_at,
+            service_queue: &self.queue,
+            is_service_open: self.open,
+            hours_ended_at: self.closed_at,
             restored_at: self.restored_at,
-            staffed: self.staffed,
-            waiting: self.waiting,
+            is_staffed: self.staffed,
+            others_waiting: self.waiting,
             center: &self.center,
             queues: &(),
             masks: &self.masks,
@@ -235,7 +231,7 @@ impl Play {
         let id = MessageId(format!("m{}", self.inputs));
         // The customer has read the question of an open action.
         let after = self.session.open_action().map(|_| self.session.seq());
-        self.input(&Input::Request(ActRequest { by, id, after, act }));
+        self.input(&Input::Request(ActRequest { by, id, known_seq: after, act }));
     }
 
     pub fn input(&mut self, input: &Input) {
@@ -247,16 +243,17 @@ impl Play {
             Err(rejection) => return self.log(&format!("refused: {rejection}")),
         };
         for draft in decision.drafts {
-            let event = draft.at(self.session.seq().next(), self.now.max(self.session.last_at()));
+            let event =
+                draft.into_event(self.session.seq().next(), self.now.max(self.session.last_event_at()));
             self.session.apply(&event);
-            super::expect_retry_is_recognized(input, &event);
-            self.notice(&event);
+            super::assert_retry_is_recognized(input, &event);
+            self.connect_joined_party(&event);
             self.events.push(event);
         }
         for shown in decision.ephemeral {
             self.log(&format!(
                 "typing {} {:?} {:?} {:?}",
-                shown.party.0, shown.audience, shown.on, shown.preview
+                shown.party.0, shown.audience, shown.is_typing, shown.preview
             ));
         }
         if let Some(reply) = decision.agent_reply {
@@ -267,7 +264,7 @@ impl Play {
     /// Simulates a takeover: replays the journal, and forgets which parties are connected.
     pub fn take_over(&mut self) {
         self.session = replay(&self.events);
-        self.presence = Presence::opened(self.now);
+        self.presence = Presence::starting_at(self.now);
         self.input(&Input::Clock);
     }
 
@@ -276,9 +273,9 @@ impl Play {
     }
 
     /// On a `Joined` event, marks the new party as connected. Only the script can disconnect the party.
-    fn notice(&mut self, event: &Event) {
+    fn connect_joined_party(&mut self, event: &Event) {
         if let EventKind::Joined(party) = &event.what {
-            self.presence.connected(party.id, self.now);
+            self.presence.on_connected(party.id, self.now);
             if party.role == Role::Customer {
                 self.customer = Some(party.id);
             }
@@ -311,7 +308,10 @@ impl Play {
             "creates" => {
                 let nick = (who == "customer").then(|| "Ann".to_owned());
                 let text = (!rest.is_empty()).then(|| rest.to_owned());
-                self.ask(by, Act::Create { init: Box::new(session_init()), customer: nick, text });
+                self.ask(
+                    by,
+                    Act::Create { init: Box::new(session_init()), customer_nick: nick, first_message: text },
+                );
             }
             "invites" => self.join(by, Role::Customer, None, Audience::All),
             "joins" => {
@@ -319,11 +319,11 @@ impl Play {
                 let role = if who == "sam" { Role::Supervisor } else { Role::Agent };
                 self.join(by, role, Some(agent), audience);
             }
-            "says" => self.ask(by, Act::say(rest, Audience::All)),
-            "tells" => self.ask(by, Act::say(second, audience(first))),
+            "says" => self.ask(by, Act::message(rest, Audience::All)),
+            "tells" => self.ask(by, Act::message(second, audience(first))),
             "whispers" => {
                 let audience = Audience::Only(self.party(first));
-                self.ask(by, Act::say(second, audience));
+                self.ask(by, Act::message(second, audience));
             }
             "reads" => {
                 let notice = Notice::Read(Seq(rest.parse().unwrap()));
@@ -332,7 +332,7 @@ impl Play {
             "types" => self.ask(by, Act::Typing { on: true, preview: Some(rest.into()) }),
             "sets" => {
                 let set = BTreeMap::from_iter([(first.to_owned(), second.to_owned())]);
-                self.ask(by, Act::Data { set, remove: Vec::new() });
+                self.ask(by, Act::ChangeUserdata { set, remove: Vec::new() });
             }
             "leaves" => {
                 let then = match first {
@@ -344,7 +344,7 @@ impl Play {
             }
             "removes" => {
                 let party = self.party(first);
-                self.ask(by, Act::Remove { party });
+                self.ask(by, Act::RemoveParty { party });
             }
             "closes" => self.ask(by, Act::Close),
             "accepts" => self.ask(by, Act::Accept { reservation }),
@@ -362,24 +362,24 @@ impl Play {
             }
             "notes" => self.ask(by, Act::Note { text: rest.into() }),
             "files" => self.ask(by, Act::Disposition { code: rest.into() }),
-            _ if self.collaborate(who, verb, first) => {}
-            _ => self.world(who, verb, first),
+            _ if self.run_collaboration_verb(who, verb, first) => {}
+            _ => self.run_environment_verb(who, verb, first),
         }
     }
 
     fn join(&mut self, by: Actor, role: Role, agent: Option<AgentId>, audience: Audience) {
         let nick = agent.as_ref().map_or("Ann".to_owned(), |agent| agent.0.to_uppercase());
-        self.ask(by, Act::Join { role, nick, agent, audience, holder: None });
+        self.ask(by, Act::Join { role, nick, agent, audience, invitation_holder: None });
     }
 
     /// Performs the verbs that are not requests: connection changes, and messages from agents' journals.
-    fn world(&mut self, who: &str, verb: &str, first: &str) {
+    fn run_environment_verb(&mut self, who: &str, verb: &str, first: &str) {
         let agent = AgentId(who.into());
         let reservation = ReservationId(self.reservations);
         match verb {
-            "connects" => self.presence.connected(self.party(who), self.now),
-            "disconnects" => self.presence.gone(self.party(who), self.now),
-            "polls" => self.presence.seen(self.party(who), self.now),
+            "connects" => self.presence.on_connected(self.party(who), self.now),
+            "disconnects" => self.presence.on_disconnected(self.party(who), self.now),
+            "polls" => self.presence.on_request(self.party(who), self.now),
             "reserved" => {
                 self.reservations += 1;
                 let queue = if first.is_empty() { "support" } else { first }.to_owned();
@@ -394,19 +394,18 @@ impl Play {
                 }));
             }
             "gives" => self.input(&Input::Agent(FromAgent::GaveUp { reservation, agent })),
-            "signs" => self.input(&Input::Agent(FromAgent::Left { reservation, agent })),
-            "holds" => self.input(&Input::Agent(FromAgent::Holds { reservation, agent })),
-            "answer" => self.answer(),
+            "signs" => self.input(&Input::Agent(FromAgent::SignedOut { reservation, agent })),
+            "holds" => self.input(&Input::Agent(FromAgent::CheckHeld { reservation, agent })),
+            "answer" => self.confirm_commands(),
             other => panic!("unknown verb in the script: {other}"),
         }
     }
 
-    /// Confirms all pending reservation commands.
-    pub fn answer(&mut self) {
+    pub fn confirm_commands(&mut self) {
         for effect in self.session.effects() {
             assert!(effect.after <= self.session.seq());
             if let Effect::Reservation { reservation, command, .. } = effect.what {
-                self.input(&Input::Agent(FromAgent::Done { reservation, command }));
+                self.input(&Input::Agent(FromAgent::CommandDone { reservation, command }));
             }
         }
         self.output = self
@@ -417,15 +416,14 @@ impl Play {
             .collect();
     }
 
-    /// The events after the setup, for every audience. Flow steps and `Settled` events are omitted.
+    /// The events after the setup, for every audience. Flow steps and `CommandAcknowledged` events are omitted.
     pub fn transcript(&self) -> String {
-        self.events[self.from..].iter().filter(|event| !bookkeeping(event)).map(render).collect()
+        self.events[self.setup_events..].iter().filter(|event| !bookkeeping(event)).map(render).collect()
     }
 
-    /// The transcript as `who` sees it.
-    pub fn view(&self, who: &str) -> String {
+    pub fn transcript_for(&self, who: &str) -> String {
         let reader = self.session.reader(&self.by(who), who == "sam").expect("the reader must have access");
-        self.events[self.from..]
+        self.events[self.setup_events..]
             .iter()
             .filter(|event| !bookkeeping(event) && reader.may_see(event))
             .map(render)
@@ -433,7 +431,6 @@ impl Play {
     }
 }
 
-/// Rebuilds a session from its events.
 pub fn replay(events: &[Event]) -> Session {
     let mut session = Session::new(SessionId([7; 16]));
     events.iter().for_each(|event| session.apply(event));
@@ -441,7 +438,7 @@ pub fn replay(events: &[Event]) -> Session {
 }
 
 const fn bookkeeping(event: &Event) -> bool {
-    matches!(event.what, EventKind::Step { .. } | EventKind::Settled { .. })
+    matches!(event.what, EventKind::Step { .. } | EventKind::CommandAcknowledged { .. })
 }
 
 fn audience(word: &str) -> Audience {

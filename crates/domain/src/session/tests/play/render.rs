@@ -35,11 +35,11 @@ fn what(what: &EventKind) -> String {
         EventKind::Joined(party) => format!("joined {} {:?} {}", party.id.0, party.role, party.nick),
         EventKind::Left { party, reason, .. } => format!("left {} {reason:?}", party.0),
         EventKind::Away { party, .. } => format!("away {}", party.0),
-        EventKind::Back(party) => format!("back {}", party.0),
+        EventKind::Returned(party) => format!("back {}", party.0),
         EventKind::Message { text, .. } => format!(": {text}"),
         EventKind::Notice(Notice::Url(url)) => format!("Url({url:?})"),
         EventKind::Notice(notice) => format!("{notice:?}"),
-        EventKind::Data { set, removed } => format!("data {set:?} {removed:?}"),
+        EventKind::UserdataChanged { set, removed } => format!("data {set:?} {removed:?}"),
         EventKind::Step { step, state } => format!("step {step} {state:?}"),
         EventKind::Queued { queue, since, priority, .. } => {
             format!("queued {queue} {priority} since {}", stamp(*since))
@@ -57,8 +57,8 @@ fn what(what: &EventKind) -> String {
         EventKind::IdleAlert { closes_at } => format!("idle alert, closes {}", stamp(*closes_at)),
         EventKind::Closed { why, .. } => format!("closed {why:?}"),
         EventKind::Stopped { why } => format!("stopped {why:?}"),
-        EventKind::Settled { command, .. } => format!("settled {command:?}"),
-        EventKind::FileGone { file, why } => format!("file {file} gone {why:?}"),
+        EventKind::CommandAcknowledged { command, .. } => format!("settled {command:?}"),
+        EventKind::FileDeleted { file, why } => format!("file {file} gone {why:?}"),
         EventKind::Identified(link) => format!("identified, verified {}", link.verified),
         EventKind::ConsultRequested(it) => format!("consult requested {:?} {:?}", it.target, it.mode),
         EventKind::ConsultOffered(it) => {
@@ -80,7 +80,7 @@ fn what(what: &EventKind) -> String {
         EventKind::Completing(it) => format!("completing {:?} at {}", it.outcome, stamp(it.closes_at)),
         EventKind::CompletionCanceled => "completion canceled".into(),
         EventKind::Linked(it) => format!("linked {:?}", it.kind),
-        EventKind::RuleApplied(it) => format!("rule {} {:?}", it.rule, it.skipped),
+        EventKind::RuleApplied(it) => format!("rule {} {:?}", it.rule, it.skipped_effects),
         EventKind::Action(it) => format!("action {} {:?}", it.action, it.step),
         messaging_event!() => messaging(what),
         EventKind::Unknown(_) => "later".into(),
@@ -88,7 +88,7 @@ fn what(what: &EventKind) -> String {
 }
 
 fn messaging(what: &EventKind) -> String {
-    let reason = |reason: Option<DeliveryReason>| reason.map(|it| format!(" {it:?}")).unwrap_or_default();
+    let reason = |reason: Option<UndeliveredReason>| reason.map(|it| format!(" {it:?}")).unwrap_or_default();
     match what {
         EventKind::DeliveryTargetAdded(it) => {
             format!("target {} added {:?} {}", it.id.0, it.target.kind, it.target.name).trim_end().to_owned()
@@ -101,7 +101,7 @@ fn messaging(what: &EventKind) -> String {
             format!(
                 "status {:?} {}{}{}",
                 it.status,
-                if it.up_to { "up to " } else { "" },
+                if it.covers_earlier { "up to " } else { "" },
                 it.seq,
                 reason(it.reason)
             )

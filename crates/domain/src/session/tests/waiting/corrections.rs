@@ -8,16 +8,16 @@ use super::steps::Step::{
     self, Answer, Ask, Cancel, Deliver, Fail, FailLate, MergeIn, Snooze, Transfer, Undo,
 };
 use super::world::World;
-use crate::session::event::{Correction, Event, EventKind, HOUR, LinkKind, Linked, Merge};
+use crate::session::event::{Correction, Event, EventKind, HOUR, LinkKind, Merge, SessionLinked};
 use crate::session::input::{Act, ActRequest, Input};
-use crate::session::{Phase, Rejection, SPAM};
+use crate::session::{Phase, Rejection, SPAM_KEY};
 
 const AS_SPAM: usize = 1;
 
 fn decide(world: &World, after: Seq, correction: Correction) -> Result<(), Rejection> {
-    let play = &world.play;
+    let play = &world.latest;
     let act = Act::Correct(correction);
-    let request = ActRequest { by: play.by("eve"), id: MessageId("a".into()), after: Some(after), act };
+    let request = ActRequest { by: play.by("eve"), id: MessageId("a".into()), known_seq: Some(after), act };
     play.session
         .decide(&mut play.presence.clone(), &Input::Request(request), &play.rules(), play.now)
         .map(drop)
@@ -25,7 +25,7 @@ fn decide(world: &World, after: Seq, correction: Correction) -> Result<(), Rejec
 
 fn link(number: u8) -> Correction {
     let session = SessionId([100 + number; 16]);
-    Correction::Link(Linked { session, kind: LinkKind::MergedFrom, waiting_since: None })
+    Correction::Link(SessionLinked { session, kind: LinkKind::MergedFrom, waiting_since: None })
 }
 
 #[test]
@@ -33,14 +33,17 @@ fn a_completion_leaves_the_lists_at_once_and_closes_after_ten_seconds() {
     for steps in [&[][..], &[Snooze]] {
         let mut world = played(INBOX, steps);
         world.perform(Step::CompleteLater, AS_SPAM);
-        let closes_at = world.play.session.completion().unwrap().plan.closes_at;
-        assert_eq!(closes_at.since(world.play.now), world.play.session.email_delay().unwrap().max(10_000));
-        world.pass(closes_at.since(world.play.now) - 1);
-        assert_eq!((world.play.session.phase(), world.play.session.head().inbox), (Phase::Online, None));
-        world.pass(1);
-        let head = world.play.session.head();
+        let closes_at = world.latest.session.completion().unwrap().plan.closes_at;
+        assert_eq!(
+            closes_at.since(world.latest.now),
+            world.latest.session.email_delay_ms().unwrap().max(10_000)
+        );
+        world.advance_ms(closes_at.since(world.latest.now) - 1);
+        assert_eq!((world.latest.session.phase(), world.latest.session.head().inbox), (Phase::Online, None));
+        world.advance_ms(1);
+        let head = world.latest.session.head();
         assert_eq!((head.disposition.as_deref(), head.open_follow_up()), (Some("spam"), None));
-        assert!(head.ended.is_some() && world.play.session.data().contains_key(SPAM));
+        assert!(head.closed_at.is_some() && world.latest.session.data().contains_key(SPAM_KEY));
     }
 }
 
@@ -60,9 +63,13 @@ fn an_undo_or_anything_that_needs_attention_cancels_a_completion() {
         let mut world = played(INBOX, steps);
         world.perform(Step::CompleteLater, AS_SPAM);
         world.perform(step, 1);
-        world.pass(60_000);
-        let head = world.play.session.head();
-        assert!(head.inbox.is_some() && head.disposition.is_none(), "{step:?}\n{}", world.play.transcript());
+        world.advance_ms(60_000);
+        let head = world.latest.session.head();
+        assert!(
+            head.inbox.is_some() && head.disposition.is_none(),
+            "{step:?}\n{}",
+            world.latest.transcript()
+        );
     }
 }
 
@@ -70,20 +77,21 @@ fn an_undo_or_anything_that_needs_attention_cancels_a_completion() {
 fn an_undo_keeps_the_assignee_and_the_wait_and_is_no_snooze() {
     for steps in [&[][..], &[Transfer], &[Answer]] {
         let mut world = played(INBOX, steps);
-        let state = |world: &World| world.play.session.head().inbox.map(|inbox| (inbox.assignee, inbox.wait));
+        let state =
+            |world: &World| world.latest.session.head().inbox.map(|inbox| (inbox.assignee, inbox.wait));
         let before = state(&world);
         world.perform(Step::CompleteLater, AS_SPAM);
         world.perform(Undo, 0);
         assert_eq!(state(&world), before, "{steps:?}");
-        assert!(!world.play.events.iter().any(|event| matches!(event.what, EventKind::Parked(_))));
+        assert!(!world.latest.events.iter().any(|event| matches!(event.what, EventKind::Parked(_))));
     }
 }
 
 #[test]
 fn a_source_stays_open_unless_its_whole_wait_has_moved_and_no_link_has_followed() {
     let mut world = played(INBOX, &[]);
-    let read = world.play.session.seq();
-    let since = world.play.session.created_at();
+    let read = world.latest.session.seq();
+    let since = world.latest.session.created_at();
     let merge = |waiting_since: Option<Time>| {
         Correction::Merge(Merge { into: SessionId([9; 16]), waiting_since, is_dry_run: false })
     };
@@ -100,17 +108,19 @@ fn a_reopened_conversation_in_which_nobody_writes_ends_without_a_message() {
         let setup = Setup { channel: Some(channel), has_inbox, ..INBOX };
         let mut world = played(setup, &[Step::Take, Answer, Deliver, Step::Complete, Step::Reopen]);
         assert_eq!(world.earlier.len(), 1);
-        world.pass(2_000 * HOUR);
+        world.advance_ms(2_000 * HOUR);
         let is_message = |event: &Event| matches!(event.what, EventKind::Message { .. });
-        assert!(!world.play.events.iter().any(is_message), "{}", world.play.transcript());
-        assert!(world.play.session.head().open_follow_up().is_none() && world.play.session.queue().is_none());
+        assert!(!world.latest.events.iter().any(is_message), "{}", world.latest.transcript());
+        assert!(
+            world.latest.session.head().open_follow_up().is_none() && world.latest.session.queue().is_none()
+        );
     }
 }
 
 #[test]
 fn a_conversation_takes_sixteen_merges() {
     let mut world = played(INBOX, &[]);
-    (0..16).for_each(|number| world.play.ask(world.play.by("eve"), Act::Correct(link(number))));
+    (0..16).for_each(|number| world.latest.ask(world.latest.by("eve"), Act::Correct(link(number))));
     assert_eq!(decide(&world, Seq(0), link(3)), Ok(()), "a retry");
     assert_eq!(decide(&world, Seq(0), link(16)), Err(Rejection::TooLarge { field: "merges", limit: 16 }));
 }

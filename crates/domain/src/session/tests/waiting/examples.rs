@@ -24,7 +24,7 @@ pub(super) const INBOX: Setup = Setup {
 pub(super) fn played(setup: Setup, steps: &[Step]) -> World {
     let mut world = World::new(setup);
     for step in [Ask].iter().chain(steps) {
-        world.play.pass(world.play.now.plus(60_000));
+        world.latest.advance_to(world.latest.now.plus(60_000));
         world.perform(*step, 1);
     }
     world
@@ -47,7 +47,7 @@ fn the_wait_keeps_its_time_until_an_answer_stands() {
     ];
     for (has_bot, steps) in histories {
         let setup = Setup { has_bot, ..INBOX };
-        let World { play: last, earlier, .. } = played(setup, steps);
+        let World { latest: last, earlier, .. } = played(setup, steps);
         let asked = earlier.first().unwrap_or(&last).session.created_at();
         assert_eq!(last.session.waiting_since(&last.service), Some(asked), "{steps:?}");
         let history: Vec<_> = steps.iter().map(|step| (*step, 60_000, 1)).collect();
@@ -74,46 +74,46 @@ fn the_team_takes_over_from_the_bot_with_any_act_or_after_half_the_target() {
     let setup = Setup { has_bot: true, ..INBOX };
     for step in [Answer, AnswerWithFile, Take, Transfer, Snooze, Complete] {
         let mut world = played(setup, &[BotMisses]);
-        assert!(world.play.session.head().is_with_bot());
+        assert!(world.latest.session.head().is_with_bot());
         world.perform(step, 1);
         world.perform(BotAnswers, 1);
-        let session = &world.play.session;
-        assert!(session.inbox.current.is_some() && session.flow_bot().is_none(), "{step:?}");
-        assert_eq!((session.assigned(), session.head().is_with_bot()), (None, false), "{step:?}");
+        let session = &world.latest.session;
+        assert!(session.inbox.current.is_some() && session.flow_bot_party().is_none(), "{step:?}");
+        assert_eq!((session.assignment(), session.head().is_with_bot()), (None, false), "{step:?}");
     }
     let mut world = played(setup, &[BotAnswers, Deliver]);
-    let asked = world.play.session.created_at();
-    world.play.pass(asked.plus(REPLY_TARGET / 2 - 1));
-    assert!(world.play.session.head().is_with_bot());
-    world.pass(1);
-    assert_eq!(world.play.session.inbox().and_then(|inbox| inbox.wait).map(|wait| wait.since), Some(asked));
+    let asked = world.latest.session.created_at();
+    world.latest.advance_to(asked.plus(REPLY_TARGET / 2 - 1));
+    assert!(world.latest.session.head().is_with_bot());
+    world.advance_ms(1);
+    assert_eq!(world.latest.session.inbox().and_then(|inbox| inbox.wait).map(|wait| wait.since), Some(asked));
     world.perform(Thank, 1);
-    assert_eq!(world.play.session.inbox().map(|inbox| inbox.wait), Some(None), "thanks confirm the answer");
+    assert_eq!(world.latest.session.inbox().map(|inbox| inbox.wait), Some(None), "thanks confirm the answer");
 }
 
 #[test]
 fn a_takeover_releases_a_bot_account() {
     let mut world = World::new(INBOX);
-    world.play.center.agents.get_mut(&AgentId("eve".into())).unwrap().is_bot = true;
+    world.latest.center.agents.get_mut(&AgentId("eve".into())).unwrap().is_bot = true;
     for step in [Ask, Serve] {
         world.perform(step, 1);
     }
-    assert!(world.play.session.head().is_with_bot(), "{}", world.play.transcript());
+    assert!(world.latest.session.head().is_with_bot(), "{}", world.latest.transcript());
     world.perform(Take, 1);
-    let session = &world.play.session;
-    assert_eq!((session.assigned(), session.inbox_assignee()), (None, Some(&AgentId("sam".into()))));
-    assert!(!session.served_but(None) && session.queue().is_none());
+    let session = &world.latest.session;
+    assert_eq!((session.assignment(), session.inbox_assignee()), (None, Some(&AgentId("sam".into()))));
+    assert!(!session.has_serving_party_except(None) && session.queue().is_none());
 }
 
 #[test]
 fn the_oldest_request_survives_any_number_of_later_ones() {
-    let World { play, .. } = played(INBOX, &[Ask; 70]);
+    let World { latest: play, .. } = played(INBOX, &[Ask; 70]);
     assert_eq!(play.session.waiting_since(&play.service), Some(play.session.created_at()));
 }
 
 #[test]
 fn the_stored_waits_are_read_back() {
-    let World { play, earlier, .. } = played(INBOX, &[Promise, Complete, Ask, Complete]);
+    let World { latest: play, earlier, .. } = played(INBOX, &[Promise, Complete, Ask, Complete]);
     let events: Vec<&Event> = earlier.iter().chain([&play]).flat_map(|play| &play.events).collect();
     for event in events {
         let mut row = Vec::new();
@@ -125,7 +125,7 @@ fn the_stored_waits_are_read_back() {
 #[test]
 fn a_checkpoint_without_the_fold_keeps_the_wait() {
     for steps in [&[][..], &[Answer], &[Answer, Ask], &[Answer, Thank], &[Answer, Cancel]] {
-        let World { mut play, .. } = played(INBOX, steps);
+        let World { latest: mut play, .. } = played(INBOX, steps);
         let expected = play.session.waiting_since(&play.service);
         let mut checkpoint = Vec::new();
         play.session.waits = Default::default();
@@ -149,28 +149,28 @@ fn completed_machine_mail_needs_no_follow_up_unless_anyone_else_has_written() {
     for (steps, is_listed) in histories {
         let mut world = World::new(INBOX);
         for step in steps {
-            world.play.pass(world.play.now.plus(60_000));
+            world.latest.advance_to(world.latest.now.plus(60_000));
             world.perform(*step, 2);
         }
-        assert!(world.play.session.closed.is_some(), "{steps:?}");
-        assert_eq!(world.play.session.open_follow_up().is_some(), is_listed, "{steps:?}");
+        assert!(world.latest.session.closed.is_some(), "{steps:?}");
+        assert_eq!(world.latest.session.open_follow_up().is_some(), is_listed, "{steps:?}");
     }
 }
 
 #[test]
 fn a_bulk_reply_ends_the_wait_of_a_queued_chat_and_is_emailed_if_the_page_has_just_closed() {
     let mut world = World::new(Setup { channel: None, is_async: false, takes_messages: true, ..INBOX });
-    world.play.center.relayed_email.insert("chat".into());
+    world.latest.center.relayed_email.insert("chat".into());
     world.perform(Ask, 1);
     let set = [("customer.email".to_owned(), "ann@example.org".to_owned())].into();
-    world.play.ask(world.play.by("customer"), Act::Data { set, remove: Vec::new() });
+    world.latest.ask(world.latest.by("customer"), Act::ChangeUserdata { set, remove: Vec::new() });
     world.perform(Step::Disconnect, 1);
     world.perform(Step::BulkReply, 1);
-    let play = &world.play;
+    let play = &world.latest;
     let state = (play.session.queue(), play.session.waiting_since(&play.service));
     assert_eq!(state, (Some("support"), None), "{}", play.output);
 
-    world.pass(world.play.service.timers.absent_after + 1_000);
-    let is_pending = world.play.session.targets().any(|state| state.pending_seq > state.sent_seq);
-    assert!(is_pending, "{}", world.play.transcript());
+    world.advance_ms(world.latest.service.timers.absent_after + 1_000);
+    let is_pending = world.latest.session.targets().any(|state| state.pending_seq > state.sent_seq);
+    assert!(is_pending, "{}", world.latest.transcript());
 }

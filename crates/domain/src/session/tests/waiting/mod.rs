@@ -19,7 +19,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{RngSeed, TestRunner};
 
-use self::oracle::Expected;
+use self::oracle::WaitBounds;
 pub(super) use self::setup::channels;
 use self::setup::{LIVE_DEADLINE, REPLY_TARGET, Setup};
 use self::steps::{STEPS, Step};
@@ -29,10 +29,10 @@ use crate::session::event::{CloseReason, DeadlineKind, EventKind, HOUR, StepStat
 use crate::stored::{decode_session, encode_session};
 
 /// The milliseconds that may be added to keep a thread's entries in order. Steps are further apart.
-const THREAD_ORDER: u64 = 50;
+const THREAD_ORDER_SLACK_MS: u64 = 50;
 
 /// A step, the milliseconds before it, and which of its variants it is.
-type Move = (Step, u64, usize);
+type TimedStep = (Step, u64, usize);
 
 fn setups() -> impl Strategy<Value = Setup> {
     let channels = select(vec![None, Some("sms"), Some("mail")]);
@@ -50,7 +50,7 @@ fn setups() -> impl Strategy<Value = Setup> {
     })
 }
 
-fn histories(more: &[(Step, usize)]) -> impl Strategy<Value = Vec<Move>> + use<> {
+fn histories(more: &[(Step, usize)]) -> impl Strategy<Value = Vec<TimedStep>> + use<> {
     let steps: Vec<_> = STEPS.iter().chain(more).flat_map(|(step, weight)| vec![*step; *weight]).collect();
     let pause = prop_oneof![30 => Just(1_000), 4 => Just(40_000), 2 => Just(3 * HOUR), 1 => Just(200 * HOUR)];
     vec((select(steps), pause, 0..52_usize), 0..30)
@@ -58,7 +58,7 @@ fn histories(more: &[(Step, usize)]) -> impl Strategy<Value = Vec<Move>> + use<>
 
 /// Where staff see that the customer waits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Place {
+enum WaitListing {
     FollowUp,
     NeedsReply,
     WithBot,
@@ -66,39 +66,42 @@ enum Place {
     LiveChat,
 }
 
-fn shown(world: &World) -> Vec<(Place, Time)> {
-    let all = world.earlier.iter().chain(&world.merged).chain([&world.play]);
-    let listed = all.filter_map(|play| play.session.dismissible_follow_up().map(|entry| entry.since));
-    let mut shown: Vec<_> = listed.map(|since| (Place::FollowUp, since)).collect();
-    let session = &world.play.session;
-    let on_desk = session.waiting_since(&world.play.service);
+fn shown(world: &World) -> Vec<(WaitListing, Time)> {
+    let all = world.earlier.iter().chain(&world.merged_sessions).chain([&world.latest]);
+    let listed = all.filter_map(|play| play.session.dismissible_follow_up().map(|entry| entry.waiting_since));
+    let mut shown: Vec<_> = listed.map(|since| (WaitListing::FollowUp, since)).collect();
+    let session = &world.latest.session;
+    let on_desk = session.waiting_since(&world.latest.service);
     shown.extend(match session.head().inbox {
-        _ if session.is_parked() => on_desk.map(|since| (Place::Snoozed, since)),
-        Some(inbox) if session.head().is_with_bot() => inbox.wait.map(|wait| (Place::WithBot, wait.since)),
-        // The end of a snooze needs attention although the customer does not wait.
-        Some(inbox) if world.has_snoozed && world.oracle.wait().latest.is_none() => {
-            inbox.wait.filter(|wait| wait.is_customers).map(|wait| (Place::NeedsReply, wait.since))
+        _ if session.is_parked() => on_desk.map(|since| (WaitListing::Snoozed, since)),
+        Some(inbox) if session.head().is_with_bot() => {
+            inbox.wait.map(|wait| (WaitListing::WithBot, wait.since))
         }
-        Some(inbox) => inbox.wait.map(|wait| (Place::NeedsReply, wait.since)),
-        None => on_desk.map(|since| (Place::LiveChat, since)),
+        // The end of a snooze needs attention although the customer does not wait.
+        Some(inbox) if world.has_snoozed && world.oracle.wait().latest.is_none() => inbox
+            .wait
+            .filter(|wait| wait.is_customer_waiting)
+            .map(|wait| (WaitListing::NeedsReply, wait.since)),
+        Some(inbox) => inbox.wait.map(|wait| (WaitListing::NeedsReply, wait.since)),
+        None => on_desk.map(|since| (WaitListing::LiveChat, since)),
     });
     shown
 }
 
 fn check_lists(world: &World) -> Result<(), &'static str> {
-    let mut all = world.earlier.iter().chain([&world.play]).map(|play| &play.session);
+    let mut all = world.earlier.iter().chain([&world.latest]).map(|play| &play.session);
     if all.any(|it| it.action_needs_person() && it.phase() != Phase::Online && it.open_follow_up().is_none())
     {
         return Err("an approval or an unknown outcome is in no list");
     }
-    let Expected { earliest, latest } = world.oracle.wait();
+    let WaitBounds { earliest, latest } = world.oracle.wait();
     let Some((_, since)) = shown(world).into_iter().min_by_key(|(_, since)| *since) else {
         return if latest.is_some() { Err("a waiting customer is in no list") } else { Ok(()) };
     };
     match earliest {
         None => Err("a customer who does not wait is listed"),
         Some(earliest) if since < earliest => Err("the wait starts too early"),
-        _ if latest.is_some_and(|latest| since.since(latest) > THREAD_ORDER) => {
+        _ if latest.is_some_and(|latest| since.since(latest) > THREAD_ORDER_SLACK_MS) => {
             Err("the wait starts too late")
         }
         _ => Ok(()),
@@ -106,18 +109,20 @@ fn check_lists(world: &World) -> Result<(), &'static str> {
 }
 
 /// Whether the team sees what nobody else will answer.
-fn check_team(world: &World) -> Result<(), &'static str> {
-    let (Setup { channel, has_inbox, .. }, session) = (world.setup, &world.play.session);
+fn check_team_sees_wait(world: &World) -> Result<(), &'static str> {
+    let (Setup { channel, has_inbox, .. }, session) = (world.setup, &world.latest.session);
     let Some(inbox) = session.head().inbox else {
         let must_be_listed =
             channel.is_some() && has_inbox && session.has_customer() && session.completion().is_none();
         return if must_be_listed { Err("a channel conversation is not in the inbox") } else { Ok(()) };
     };
-    let is_at_work = |agent| world.play.center.is_at_work(agent, "main", world.play.now);
-    if inbox.wait.is_some() && inbox.unattended.is_none() && !inbox.assignee.as_ref().is_some_and(is_at_work)
+    let is_at_work = |agent| world.latest.center.is_at_work(agent, "main", world.latest.now);
+    if inbox.wait.is_some()
+        && inbox.unattended_since.is_none()
+        && !inbox.assignee.as_ref().is_some_and(is_at_work)
     {
         Err("the team does not see a wait that has no assignee at work")
-    } else if session.assigned().is_some() {
+    } else if session.assignment().is_some() {
         Err("an inbox conversation uses capacity")
     } else {
         Ok(())
@@ -126,18 +131,20 @@ fn check_team(world: &World) -> Result<(), &'static str> {
 
 /// `paused` is how long nothing has happened, if an agent was expected all that time.
 fn check_deadlines(world: &World, paused: u64) -> Result<(), &'static str> {
-    let session = &world.play.session;
-    let now = world.play.now;
-    let is_overdue = session.overdue().is_some_and(|kind| kind != DeadlineKind::Idle);
-    let Expected { earliest, latest } = world.oracle.silence();
+    let session = &world.latest.session;
+    let now = world.latest.now;
+    let is_overdue = session.missed_deadline().is_some_and(|kind| kind != DeadlineKind::Idle);
+    let WaitBounds { earliest, latest } = world.oracle.human_silence_bounds();
     let must_be_overdue = match session.inbox() {
-        Some(inbox) => inbox.open.is_some() && latest.is_some_and(|since| now.since(since) > REPLY_TARGET),
+        Some(inbox) => {
+            inbox.open_since.is_some() && latest.is_some_and(|since| now.since(since) > REPLY_TARGET)
+        }
         None => {
-            let is_routed = session.expects_agent() && session.place().is_some() && !world.has_snoozed;
+            let is_routed = session.expects_agent() && session.last_queue().is_some() && !world.has_snoozed;
             is_routed && latest.is_some() && paused > LIVE_DEADLINE
         }
     };
-    if must_be_overdue && session.overdue().is_none() {
+    if must_be_overdue && session.missed_deadline().is_none() {
         Err("a deadline has passed unreported")
     } else if is_overdue && earliest.is_none() && world.oracle.wait().earliest.is_none() {
         Err("a customer who does not wait is overdue")
@@ -148,11 +155,11 @@ fn check_deadlines(world: &World, paused: u64) -> Result<(), &'static str> {
 
 /// Checks a conversation that has just closed.
 fn check_close(world: &World, was_served: bool) -> Result<(), &'static str> {
-    let is_survey = |what: &EventKind| matches!(what, EventKind::Step { state: StepState::Entered(step), .. } if step.flow == survey::NAME);
-    let is_idle = world.play.session.closed.is_some_and(|closed| closed.why == CloseReason::Idle);
+    let is_survey = |what: &EventKind| matches!(what, EventKind::Step { state: StepState::CustomEntered(step), .. } if step.flow == survey::FLOW_NAME);
+    let is_idle = world.latest.session.closed.is_some_and(|closed| closed.why == CloseReason::Idle);
     if world.oracle.wait().latest.is_none() {
         Ok(())
-    } else if world.play.events.iter().any(|event| is_survey(&event.what)) {
+    } else if world.latest.events.iter().any(|event| is_survey(&event.what)) {
         Err("a waiting customer is asked for a rating")
     } else if is_idle && was_served && world.setup.is_async {
         Err("a waiting customer's conversation closed as idle")
@@ -161,44 +168,47 @@ fn check_close(world: &World, was_served: bool) -> Result<(), &'static str> {
     }
 }
 
-/// Makes a change, and checks the result.
-fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'static str> {
-    let session = &world.play.session;
-    let began = world.play.now;
-    let was_open = session.phase() == Phase::Online && world.is_settled();
+fn change_and_check(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'static str> {
+    let session = &world.latest.session;
+    let began = world.latest.now;
+    let was_open = session.phase() == Phase::Online && world.has_nothing_to_send();
     let expected_agent = session.expects_agent();
     let was_served = session.has_customer()
         && !session.is_parked()
-        && (session.assigned().is_some() || session.inbox().is_some());
+        && (session.assignment().is_some() || session.inbox().is_some());
     let (before, known) = (session.seq(), world.oracle.entries.len());
     change(world);
-    world.note_expiry(before);
-    let is_open = world.play.session.phase() == Phase::Online;
+    world.record_expiry(before);
+    let is_open = world.latest.session.phase() == Phase::Online;
     // An email that closes the conversation has not arrived yet.
-    let is_on_its_way = world.oracle.entries[known..].iter().any(|entry| !entry.exists);
+    let is_on_its_way = world.oracle.entries[known..].iter().any(|entry| !entry.is_visible_to_customer);
     if was_open && !is_open && !is_on_its_way {
         check_close(world, was_served)?;
     }
-    if world.is_settled() {
+    if world.has_nothing_to_send() {
         check_lists(world)?;
         figures::check_backlog(world)?;
     }
     if is_open {
-        check_team(world)?;
-    } else if world.lacks_delayed_answer() && world.play.session.open_follow_up().is_none() {
+        check_team_sees_wait(world)?;
+    } else if world.lacks_delayed_answer() && world.latest.session.open_follow_up().is_none() {
         return Err("a delayed answer is in no list");
     }
-    if world.is_settled() && is_open {
-        check_deadlines(world, if expected_agent { world.play.now.since(began) } else { 0 })?;
+    if world.has_nothing_to_send() && is_open {
+        check_deadlines(world, if expected_agent { world.latest.now.since(began) } else { 0 })?;
     }
     Ok(())
 }
 
-fn play(world: &mut World, history: &[Move], mut observe: impl FnMut(&World)) -> Result<(), &'static str> {
+fn play(
+    world: &mut World,
+    history: &[TimedStep],
+    mut observe: impl FnMut(&World),
+) -> Result<(), &'static str> {
     let ending = [(Step::Deliver, 1_000, 0), (Step::Close, 3 * HOUR, 0), (Step::Deliver, 1_000, 0)];
     for (step, pause, pick) in [(Step::Ask, 0, 0)].iter().chain(history).chain(&ending) {
-        checked(world, |world| world.pass(*pause))?;
-        checked(world, |world| world.perform(*step, *pick))?;
+        change_and_check(world, |world| world.advance_ms(*pause))?;
+        change_and_check(world, |world| world.perform(*step, *pick))?;
         observe(world);
     }
     figures::check_reports(world)
@@ -213,7 +223,7 @@ fn every_view_agrees_with_the_customer_on_whether_they_wait() {
 #[test]
 fn rules_neither_start_nor_end_a_wait() {
     let setups = setups().prop_map(|setup| Setup { has_inbox: true, has_rules: true, ..setup });
-    assert!(check_histories(setups, &[], 120).contains(&Place::Snoozed));
+    assert!(check_histories(setups, &[], 120).contains(&WaitListing::Snoozed));
 }
 
 #[test]
@@ -248,7 +258,7 @@ fn check_histories(
     setups: impl Strategy<Value = Setup>,
     more: &[(Step, usize)],
     cases: u32,
-) -> BTreeSet<Place> {
+) -> BTreeSet<WaitListing> {
     let cases = if std::env::var_os("FULL_SWEEPS").is_some() { 25 * cases } else { cases };
     let rng_seed = RngSeed::Fixed(14);
     let failure_persistence = None;
@@ -259,10 +269,10 @@ fn check_histories(
         let observe =
             |world: &World| places.borrow_mut().extend(shown(world).iter().map(|(place, _)| *place));
         let result = play(&mut world, &history, observe);
-        prop_assert_eq!(result, Ok(()), "{:?}\n{}", shown(&world), world.play.transcript());
+        prop_assert_eq!(result, Ok(()), "{:?}\n{}", shown(&world), world.latest.transcript());
         let mut checkpoint = Vec::new();
-        encode_session(&world.play.session, &mut checkpoint);
-        prop_assert_eq!(decode_session(&checkpoint), Ok(world.play.session));
+        encode_session(&world.latest.session, &mut checkpoint);
+        prop_assert_eq!(decode_session(&checkpoint), Ok(world.latest.session));
         Ok(())
     });
     result.unwrap_or_else(|failure| panic!("{failure}"));

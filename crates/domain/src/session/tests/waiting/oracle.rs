@@ -30,13 +30,13 @@ pub struct Entry {
     pub at: Time,
     pub key: MessageKey,
     /// False for a message that has not reached the customer, or that its author took back.
-    pub exists: bool,
+    pub is_visible_to_customer: bool,
     pub is_taken_back: bool,
 }
 
 /// The bounds of the time since which the customer waits. They are equal unless something is only possible.
 #[derive(Clone, Copy, Debug)]
-pub struct Expected {
+pub struct WaitBounds {
     /// `None` if the customer certainly does not wait.
     pub earliest: Option<Time>,
     /// Set if the customer certainly waits.
@@ -54,14 +54,14 @@ impl Oracle {
     }
 
     pub fn take_back(&mut self, key: MessageKey) {
-        self.find(key).for_each(|entry| (entry.exists, entry.is_taken_back) = (false, true));
+        self.find(key).for_each(|entry| (entry.is_visible_to_customer, entry.is_taken_back) = (false, true));
     }
 
     /// The oldest entry of a kind in `starts` that none of a kind in `ends` follows.
-    fn oldest(&self, starts: &[Kind], ends: &[Kind]) -> Option<Time> {
+    fn oldest_unended(&self, starts: &[Kind], ends: &[Kind]) -> Option<Time> {
         let mut oldest = None;
         let mut is_thanked = false;
-        for entry in self.entries.iter().rev().filter(|entry| entry.exists) {
+        for entry in self.entries.iter().rev().filter(|entry| entry.is_visible_to_customer) {
             is_thanked |= entry.kind == Kind::Thanks;
             let is_confirmed = is_thanked && entry.kind == Kind::UnconfirmedAnswer;
             let kind = if is_confirmed { Kind::PossibleAnswer } else { entry.kind };
@@ -75,21 +75,25 @@ impl Oracle {
         oldest
     }
 
-    pub fn wait(&self) -> Expected {
-        let possible = self.oldest(&[Kind::Request, Kind::PossibleRequest, Kind::Promise], &[Kind::Answer]);
+    pub fn wait(&self) -> WaitBounds {
+        let possible =
+            self.oldest_unended(&[Kind::Request, Kind::PossibleRequest, Kind::Promise], &[Kind::Answer]);
         // Staff must learn of a message that never arrived, even if a later one did.
-        let lost = self.entries.iter().find(|entry| !entry.exists && !entry.is_taken_back);
-        Expected {
+        let lost = self.entries.iter().find(|entry| !entry.is_visible_to_customer && !entry.is_taken_back);
+        WaitBounds {
             earliest: possible.into_iter().chain(lost.map(|entry| entry.at)).min(),
-            latest: self.oldest(&[Kind::Request, Kind::Promise], &[Kind::Answer, Kind::PossibleAnswer]),
+            latest: self
+                .oldest_unended(&[Kind::Request, Kind::Promise], &[Kind::Answer, Kind::PossibleAnswer]),
         }
     }
 
     /// Since when the customer has waited for any word of a person.
-    pub fn silence(&self) -> Expected {
-        Expected {
-            earliest: self.oldest(&[Kind::Request, Kind::PossibleRequest], &[Kind::Answer, Kind::Promise]),
-            latest: self.oldest(&[Kind::Request], &[Kind::Answer, Kind::PossibleAnswer, Kind::Promise]),
+    pub fn human_silence_bounds(&self) -> WaitBounds {
+        WaitBounds {
+            earliest: self
+                .oldest_unended(&[Kind::Request, Kind::PossibleRequest], &[Kind::Answer, Kind::Promise]),
+            latest: self
+                .oldest_unended(&[Kind::Request], &[Kind::Answer, Kind::PossibleAnswer, Kind::Promise]),
         }
     }
 }

@@ -3,7 +3,7 @@
 use holdfast_config::center::{Source, parse};
 
 use crate::session::event::HOUR;
-use crate::session::tests::Play;
+use crate::session::tests::Harness;
 
 pub const REPLY_TARGET: u64 = 2 * HOUR;
 pub const LIVE_DEADLINE: u64 = 30_000;
@@ -53,10 +53,10 @@ pub struct Setup {
     pub has_rules: bool,
 }
 
-pub fn new_play(setup: Setup) -> Play {
+pub fn new_play(setup: Setup) -> Harness {
     static PARSED: std::sync::LazyLock<holdfast_config::center::Center> =
         std::sync::LazyLock::new(|| parse(&[Source { name: "center.toml", text: CENTER }]).unwrap());
-    let mut play = Play::new();
+    let mut play = Harness::new();
     let center = &mut play.center;
     (center.channels, center.flows) = (PARSED.channels.clone(), PARSED.flows.clone());
     center.bots = PARSED.bots.clone();

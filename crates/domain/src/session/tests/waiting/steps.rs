@@ -31,7 +31,7 @@ steps! {
 }
 
 /// The step that is responsible for generating an act, or why none is.
-pub const fn step_of(act: &Act) -> Result<Step, &'static str> {
+pub const fn generating_step(act: &Act) -> Result<Step, &'static str> {
     Ok(match act {
         Act::Create { .. } | Act::ReceiveChannelEvent(_) | Act::Identified(_) => Step::Ask,
         Act::AttachmentStored(_) | Act::AttachmentFailed(_) => Step::SendFile,
@@ -54,26 +54,26 @@ pub const fn step_of(act: &Act) -> Result<Step, &'static str> {
         Act::Correct(Correction::Merge(_)) => Step::MergeAway,
         Act::Close => Step::Close,
         Act::Dismiss { .. } | Act::ResolveFollowUp(_) => Step::Dismiss,
-        Act::Remove { .. } => Step::RemoveCustomer,
+        Act::RemoveParty { .. } => Step::RemoveCustomer,
         Act::Join { .. }
         | Act::Typing { .. }
-        | Act::Data { .. }
+        | Act::ChangeUserdata { .. }
         | Act::Note { .. }
         | Act::Mention { .. }
         | Act::Disposition { .. }
-        | Act::Tags(_)
+        | Act::ChangeTags(_)
         | Act::Correct(Correction::LateNote { .. } | Correction::LateTags(_) | Correction::LinkCopy { .. })
-        | Act::Seen
-        | Act::Upload { .. }
+        | Act::MarkSeen
+        | Act::UploadStatus { .. }
         | Act::Consult(_)
         | Act::EndConsult { .. }
         | Act::RemoveFile { .. }
         | Act::Redact { .. } => Step::Housekeep,
         Act::StartOnChannel(_) => Step::FollowUp,
-        Act::Turn { .. } => Step::BotAnswers,
+        Act::BotTurn { .. } => Step::BotAnswers,
         Act::Action(_) => Step::Action,
         Act::RecordDelivery(_) => Step::Deliver,
-        Act::Answer { .. } => return Err("it only selects the flow's next step"),
+        Act::StepResponse { .. } => return Err("it only selects the flow's next step"),
         Act::AddDeliveryTarget(_) | Act::RemoveDeliveryTarget(_) => {
             return Err("a notification carries no answer of its own");
         }

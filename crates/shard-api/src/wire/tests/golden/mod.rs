@@ -36,12 +36,12 @@ fn answers_match_their_golden_lines() {
 
 #[test]
 fn openings_match_their_golden_lines() {
-    assert_golden("open_v1.hex", &streams::opens());
+    assert_golden("open_v1.hex", &streams::open_samples());
 }
 
 #[test]
 fn messages_up_match_their_golden_lines() {
-    assert_golden("up_v1.hex", &streams::ups());
+    assert_golden("up_v1.hex", &streams::to_owner_samples());
 }
 
 #[test]

@@ -7,14 +7,14 @@ use std::sync::atomic::Ordering::SeqCst;
 
 use futures_util::future::{join, join_all};
 use holdfast_base::types::{ContactId, Time};
-use holdfast_domain::contact::{Contact, Identifier, Identify, SessionFacts, matching};
+use holdfast_domain::contact::{Contact, Identifier, IdentifyRequest, SessionFacts, matching};
 use holdfast_shard_api::StaffRouter;
 use holdfast_shard_api::contacts::DirectoryError;
 use holdfast_shard_api::place::shard_of_directory;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::super::fleet::SHARDS;
-use super::super::{fleet, play};
+use super::super::{run_test, start_fleet};
 use crate::directory::tests::{email, identify, phone};
 use crate::tests::harness::session;
 
@@ -37,11 +37,16 @@ async fn identified(router: &dyn StaffRouter, number: u64) -> ContactId {
     let session = session(number);
     let unit = "demo".into();
     let identifiers = identifiers(number);
-    let conversation = SessionFacts { session, unit, started: Time(number), identifiers, name: None };
+    let conversation = SessionFacts { session, unit, started_at: Time(number), identifiers, name: None };
     loop {
         match identify(
             router,
-            Identify { conversation: conversation.clone(), inherits: None, author: None, tags: None },
+            IdentifyRequest {
+                conversation: conversation.clone(),
+                reopened_session: None,
+                author: None,
+                tags: None,
+            },
         )
         .await
         {
@@ -53,7 +58,7 @@ async fn identified(router: &dyn StaffRouter, number: u64) -> ContactId {
 }
 
 /// Asserts that replaying the decisions serially selects the same contact each time.
-fn assert_serial(decisions: BTreeMap<u128, (u64, ContactId)>) {
+fn assert_serializable(decisions: BTreeMap<u128, (u64, ContactId)>) {
     let mut contacts: Vec<Contact> = Vec::new();
     for (number, linked) in decisions.into_values() {
         let identifiers = identifiers(number);
@@ -68,14 +73,14 @@ fn assert_serial(decisions: BTreeMap<u128, (u64, ContactId)>) {
             }
         }
         let contact = contacts.iter_mut().find(|contact| contact.id() == linked).unwrap();
-        matching::absorb(contact, linked, &identifiers, false);
+        matching::add_identifiers(contact, linked, &identifiers, false);
     }
 }
 
 #[test]
 fn concurrent_identifications_under_a_takeover_equal_a_serial_replay() {
-    play(async {
-        let (fleet, _store, members) = fleet(&["a", "b", "c"]).await;
+    run_test(async {
+        let (fleet, _store, members) = start_fleet(&["a", "b", "c"]).await;
         let owner = fleet.owner(shard_of_directory(SHARDS)).unwrap();
         let (lost, others): (Vec<_>, Vec<_>) = members.iter().partition(|member| member.name == owner);
         let done = &AtomicU64::new(0);
@@ -92,8 +97,8 @@ fn concurrent_identifications_under_a_takeover_equal_a_serial_replay() {
             while done.load(SeqCst) < CALLERS {
                 tokio::task::yield_now().await;
             }
-            lost[0].store_link().cut(true);
-            lost[0].cut(true);
+            lost[0].store_link().set_partitioned(true);
+            lost[0].set_partitioned(true);
             fleet.evict(&owner);
         };
         let (acknowledged, ()) = join(callers, takeover).await;
@@ -102,12 +107,12 @@ fn concurrent_identifications_under_a_takeover_equal_a_serial_replay() {
         for (number, contact) in acknowledged.into_iter().flatten() {
             let link = reader.link(session(number)).await.unwrap().expect("an acknowledged link is stored");
             assert_eq!(link.contact, contact);
-            decisions.insert(link.decided, (number, contact));
+            decisions.insert(link.decision_position, (number, contact));
         }
         assert_eq!(decisions.len() as u64, CONVERSATIONS);
         let epochs =
             [decisions.keys().next(), decisions.keys().next_back()].map(|position| position.unwrap() >> 64);
         assert!(epochs[0] < epochs[1], "both directories decided");
-        assert_serial(decisions);
+        assert_serializable(decisions);
     });
 }

@@ -9,21 +9,21 @@ use holdfast_domain::session::event::{DeliveryOutcome, DeliveryRecorded, TargetI
 use holdfast_shard_api::RequestError;
 
 use super::super::super::delivery::{
-    CHANNEL, Call, Receiver, WEBHOOK, configure, open_on_channel, records, until,
+    CHANNEL_CONFIG, Call, ScriptedPort, WEBHOOK_CONFIG, configure, delivery_records, open_on_channel, until,
 };
 use super::super::super::harness::{Node, auditor};
-use super::super::{fleet_with, node, play};
+use super::super::{node_of, run_test, start_fleet_with};
 
 const CONVERSATIONS: u64 = 24;
 const REPLIES: usize = 8;
 
 /// Sends replies of two parts each, and returns their positions.
-async fn reply(node: &Node, id: SessionId, numbers: std::ops::Range<usize>) -> Vec<u64> {
+async fn send_replies(node: &Node, id: SessionId, numbers: std::ops::Range<usize>) -> Vec<u64> {
     let mut seqs = Vec::new();
     for number in numbers {
         let name = format!("r{number}");
         loop {
-            match node.say(&auditor(), id, (&name, None, "one|two")).await {
+            match node.send_text(&auditor(), id, (&name, None, "one|two")).await {
                 Ok(receipt) => break seqs.push(receipt.seq.0),
                 Err(RequestError::Unknown | RequestError::Busy { .. }) => {}
                 Err(error) => panic!("{name}: {error}"),
@@ -40,7 +40,7 @@ fn first_attempts<'a>(calls: &[&'a Call]) -> Vec<&'a str> {
 }
 
 /// Checks one conversation, and returns the number of its requests that the channel got more than once.
-fn check(id: SessionId, seqs: &[u64], calls: &[Call], records: &[DeliveryRecorded]) -> usize {
+fn check_deliveries(id: SessionId, seqs: &[u64], calls: &[Call], records: &[DeliveryRecorded]) -> usize {
     let of_kind = |kind: TargetKind| -> Vec<&Call> {
         let is_reply = |call: &&Call| call.attempt.session == id && seqs.contains(&call.seq);
         calls.iter().filter(is_reply).filter(|call| call.attempt.payload.kind() == kind).collect()
@@ -64,39 +64,44 @@ fn check(id: SessionId, seqs: &[u64], calls: &[Call], records: &[DeliveryRecorde
 
 #[test]
 fn deliveries_survive_takeovers_in_order_and_every_duplicate_is_marked() {
-    play(async {
-        let receiver = Receiver::new();
-        let (fleet, store, mut members) = fleet_with(&["a", "b", "c", "d"], receiver.clone()).await;
-        let entry = node(&members[0], &store);
-        configure(&entry, &[CHANNEL, WEBHOOK].concat()).await;
+    run_test(async {
+        let receiver = ScriptedPort::new();
+        let (fleet, store, mut members) = start_fleet_with(&["a", "b", "c", "d"], receiver.clone()).await;
+        let entry = node_of(&members[0], &store);
+        configure(&entry, &[CHANNEL_CONFIG, WEBHOOK_CONFIG].concat()).await;
         join_all(members.iter().map(|member| member.router.refresh_center())).await;
         let ids = join_all((0..CONVERSATIONS).map(|number| open_on_channel(&*entry.router, number))).await;
 
         // Every conversation has a request in flight when one owner crashes and another is evicted without
         // knowing it.
         receiver.hold(true);
-        let early = join_all(ids.iter().map(|id| reply(&entry, *id, 0..REPLIES / 2))).await;
+        let early = join_all(ids.iter().map(|id| send_replies(&entry, *id, 0..REPLIES / 2))).await;
         let in_flight = || {
             receiver.calls().iter().filter(|call| call.attempt.payload.kind() == TargetKind::Channel).count()
         };
         until("the first requests", async || in_flight() == ids.len()).await;
-        let orphans = ids.iter().filter(|id| fleet.has("b", **id) || fleet.has("c", **id)).count();
+        let orphans = ids.iter().filter(|id| fleet.is_owner("b", **id) || fleet.is_owner("c", **id)).count();
         members[1].kill();
-        members[2].cut(true);
+        members[2].set_partitioned(true);
         ["b", "c"].into_iter().for_each(|name| fleet.evict(name));
         receiver.hold(false);
-        let late = join_all(ids.iter().map(|id| reply(&entry, *id, REPLIES / 2..REPLIES)));
+        let late = join_all(ids.iter().map(|id| send_replies(&entry, *id, REPLIES / 2..REPLIES)));
         let (late, ()) = join(late, members[3].drain()).await;
 
         let mut duplicates = 0;
         for ((id, early), late) in ids.iter().zip(early).zip(late) {
             let seqs = [early, late].concat();
             let is_last = |record: &&DeliveryRecorded| {
-                record.seq.0 >= seqs[REPLIES - 1] && record.outcome == DeliveryOutcome::Sent && !record.more
+                record.seq.0 >= seqs[REPLIES - 1]
+                    && record.outcome == DeliveryOutcome::Sent
+                    && !record.has_more_parts
             };
-            until("both targets", async || records(&entry, *id).await.iter().filter(is_last).count() == 2)
-                .await;
-            duplicates += check(*id, &seqs, &receiver.calls(), &records(&entry, *id).await);
+            until("both targets", async || {
+                delivery_records(&entry, *id).await.iter().filter(is_last).count() == 2
+            })
+            .await;
+            duplicates +=
+                check_deliveries(*id, &seqs, &receiver.calls(), &delivery_records(&entry, *id).await);
         }
         assert!(
             orphans > 0 && duplicates > 0,

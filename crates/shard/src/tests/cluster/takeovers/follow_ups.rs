@@ -10,13 +10,12 @@ use holdfast_shard_api::RequestError;
 use holdfast_shard_api::parking::Paging;
 
 use super::super::super::delivery::until;
-use super::super::super::harness::{Node, accepted, auditor, customer, session};
-use super::super::{fleet, node, play};
+use super::super::super::harness::{Node, auditor, customer, expect_accepted, session};
+use super::super::{node_of, run_test, start_fleet};
 
-/// Waits until the node lists and counts exactly these conversations.
-async fn lists(node: &Node, expected: &BTreeSet<SessionId>) {
+async fn wait_for_follow_ups(node: &Node, expected: &BTreeSet<SessionId>) {
     until("the follow-ups", async || {
-        node.router.forget_follow_ups("demo");
+        node.router.invalidate_follow_ups("demo");
         let count = node.router.follow_up_count(auditor().units).await.unwrap();
         let page = node.router.follow_ups(auditor().units, Paging { limit: 50, cursor: None }).await.unwrap();
         let mut listed: Vec<_> = page.heads.iter().map(|(id, _)| *id).collect();
@@ -28,7 +27,7 @@ async fn lists(node: &Node, expected: &BTreeSet<SessionId>) {
 
 async fn resolve(node: &Node, id: SessionId, key: &str, resolved: FollowUpResolved) {
     loop {
-        match node.ask(&auditor(), id, (key, None, Act::ResolveFollowUp(resolved))).await {
+        match node.submit(&auditor(), id, (key, None, Act::ResolveFollowUp(resolved))).await {
             Ok(_) => return,
             Err(RequestError::Unknown | RequestError::Busy { .. }) => {}
             Err(error) => panic!("{key}: {error}"),
@@ -38,23 +37,24 @@ async fn resolve(node: &Node, id: SessionId, key: &str, resolved: FollowUpResolv
 
 #[test]
 fn a_follow_up_outlives_its_owners_and_is_resolved_once() {
-    play(async {
-        let (fleet, store, members) = fleet(&["a", "b", "c", "d"]).await;
-        let [first, second] = [0, 1].map(|member| node(&members[member], &store));
-        let owned_by = |name| (0..1_000).map(session).filter(|id| fleet.has(name, *id)).take(4).collect();
+    run_test(async {
+        let (fleet, store, members) = start_fleet(&["a", "b", "c", "d"]).await;
+        let [first, second] = [0, 1].map(|member| node_of(&members[member], &store));
+        let owned_by =
+            |name| (0..1_000).map(session).filter(|id| fleet.is_owner(name, *id)).take(4).collect();
         let owned: [Vec<SessionId>; 2] = ["c", "d"].map(owned_by);
         let mut open = BTreeSet::new();
         for id in owned.concat() {
-            lists(&first, &open).await;
-            accepted(&first.create(id).await);
-            accepted(&first.say(&customer(), id, ("m", None, "Where is my parcel?")).await);
-            accepted(&first.ask(&auditor(), id, ("close", None, Act::Close)).await);
+            wait_for_follow_ups(&first, &open).await;
+            expect_accepted(&first.create(id).await);
+            expect_accepted(&first.send_text(&customer(), id, ("m", None, "Where is my parcel?")).await);
+            expect_accepted(&first.submit(&auditor(), id, ("close", None, Act::Close)).await);
             open.insert(id);
         }
         // The owner may not have listed or archived the last conversation yet.
         members[3].kill();
         fleet.evict("d");
-        lists(&second, &open).await;
+        wait_for_follow_ups(&second, &open).await;
 
         // Two nodes race to resolve each entry, and another owner crashes as soon as one is resolved.
         let race = async |(id, replied_in): (&SessionId, Option<SessionId>)| {
@@ -63,7 +63,7 @@ fn a_follow_up_outlives_its_owners_and_is_resolved_once() {
         };
         let races = || join_all(open.iter().zip([None, Some(session(1_000))].into_iter().cycle()).map(&race));
         let resolutions = async |id: SessionId| {
-            let events = second.all(id).await.unwrap();
+            let events = second.events(id).await.unwrap();
             events.iter().filter(|event| matches!(event.what, EventKind::FollowUpResolved(_))).count()
         };
         let crash = async {
@@ -74,7 +74,7 @@ fn a_follow_up_outlives_its_owners_and_is_resolved_once() {
         join(races(), crash).await;
         races().await;
         for node in [&first, &second] {
-            lists(node, &BTreeSet::new()).await;
+            wait_for_follow_ups(node, &BTreeSet::new()).await;
         }
         assert_eq!(join_all(open.iter().map(|id| resolutions(*id))).await, [1; 8]);
     });

@@ -17,15 +17,15 @@ impl Worker {
     pub(super) fn serve_erased(&mut self, session: SessionId, input: ToSession) {
         let principal = match &input {
             ToSession::Act(principal, ..) | ToSession::Query(principal, _) => principal.clone(),
-            ToSession::Agent(agent, message) => return self.deny_archived(agent, message),
+            ToSession::Agent(agent, message) => return self.reject_archived(agent, message),
             ToSession::Detach(_) => return,
         };
-        let reader = self.services.contacts();
-        self.wait(async move {
+        let reader = self.services.contact_reader();
+        self.spawn_completion(async move {
             // The head is the stub, or is about to be replaced by it.
             let error = match reader.stored_head_and_link(session).await {
                 Ok((head, _)) => {
-                    rejection(&head.unwrap_or_else(|| Stub::default().head(session)), &principal, &input)
+                    rejection(&head.unwrap_or_else(|| Stub::default().into_head(session)), &principal, &input)
                         .into()
                 }
                 Err(_) => RequestError::Unknown,
@@ -56,14 +56,16 @@ fn rejection(head: &Head, principal: &Principal, input: &ToSession) -> Rejection
 /// The conversation knows no message ids any more. A message that was sent before its end may be a redelivery,
 /// which would restore erased text, and is dropped. Any other one belongs to the next conversation.
 fn channel_rejection(head: &Head, event: &ChannelEvent) -> Rejection {
-    let is_message = event.kind.starts_conversation();
-    let is_lookup = matches!(event.kind, ChannelEventKind::LookUp);
-    if (is_message || is_lookup) && event.sent_at.is_some_and(|sent_at| sent_at <= head.last_at) {
+    let is_message = event.kind.starts_session();
+    let is_lookup = matches!(event.kind, ChannelEventKind::FindDuplicate);
+    if (is_message || is_lookup)
+        && event.provider_sent_at.is_some_and(|sent_at| sent_at <= head.last_event_at)
+    {
         return Rejection::Erased;
     }
-    let redirect = if is_message || matches!(event.kind, ChannelEventKind::Probe) {
+    let redirect = if is_message || matches!(event.kind, ChannelEventKind::CheckOpen) {
         let reopened = Reopened::new(head.thread.unwrap_or(head.id), head.id);
-        Redirect::Continue { reopened, history: SendHistory::default() }
+        Redirect::UseSuccessor { reopened, history: SendHistory::default() }
     } else {
         Redirect::NotFound { previous: None, is_last: false }
     };

@@ -3,8 +3,8 @@
 
 use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 use holdfast_domain::session::{Head, Rejection};
-use holdfast_history::journals::{self, Unarchived};
-use holdfast_history::records::{erase_attribute_rows, month, shared_index_names};
+use holdfast_history::journals::{self, UnarchivedState};
+use holdfast_history::records::{erase_attribute_rows, month_key, shared_index_names};
 use holdfast_history::{claims, threads, workbins};
 use holdfast_shard_api::RequestError;
 use holdfast_shard_api::background::SourceError;
@@ -18,9 +18,8 @@ use holdfast_store::rows::{Mutation, ReadError};
 
 use super::BackgroundWrites;
 use crate::worker::WorkerServices;
-use crate::worker::archive::store;
+use crate::worker::archive::write_until_stored;
 
-/// The most rows of message ids or fingerprints in one write.
 const IDS_PER_WRITE: usize = 64;
 
 /// An erasure whose marker is not stored yet.
@@ -30,8 +29,7 @@ pub(super) struct Erasure {
     pub(super) request: ErasureRequest,
 }
 
-/// An erasure whose marker is stored.
-pub(super) struct Prepared {
+pub(super) struct MarkedErasure {
     erasure: Erasure,
     marker: Marker,
     inventory: Inventory,
@@ -44,24 +42,25 @@ fn unavailable(error: &ReadError) -> RequestError {
 
 impl Erasure {
     /// Stores the marker, unless the journal may still get events.
-    pub(super) async fn mark(self, is_quarantined: bool) -> Result<Prepared, RequestError> {
+    pub(super) async fn store_marker(self, is_quarantined: bool) -> Result<MarkedErasure, RequestError> {
         let id = &self.request.journal;
-        self.writes.finished(id).await;
+        self.writes.until_idle(id).await;
         let inventory = self.inventory(is_quarantined).await.map_err(|error| unavailable(&error))?;
         let inventory = inventory.ok_or(Rejection::SessionOpen)?;
-        let marker = inventory.marker.or(inventory.recorded).or(self.request.marker).unwrap_or_default();
-        self.keep_message_ids(&inventory).await;
-        self.keep_fingerprints(&inventory).await?;
+        let marker =
+            inventory.stored_marker.or(inventory.record_marker).or(self.request.marker).unwrap_or_default();
+        self.store_message_ids(&inventory).await;
+        self.store_fingerprints(&inventory).await?;
         self.store(vec![marker.put(id)]).await;
-        Ok(Prepared { erasure: self, marker, inventory })
+        Ok(MarkedErasure { erasure: self, marker, inventory })
     }
 
     /// Precedes the marker, after which the conversation recognizes no redelivery itself (rule E8).
-    async fn keep_message_ids(&self, inventory: &Inventory) {
+    async fn store_message_ids(&self, inventory: &Inventory) {
         let Some(head) = inventory.heads.first() else { return };
         let thread = head.thread.unwrap_or(head.id);
         let now = self.services.runtime.now();
-        for ids in inventory.channel_ids.chunks(IDS_PER_WRITE) {
+        for ids in inventory.provider_message_ids.chunks(IDS_PER_WRITE) {
             let rows = ids.iter().filter_map(|id| message_ids::put(thread, id, now)).collect();
             self.store(rows).await;
         }
@@ -69,7 +68,7 @@ impl Erasure {
 
     /// Lets an answer by email be cleaned of the conversation's content (rule E9). Retention keeps no
     /// fingerprints.
-    async fn keep_fingerprints(&self, inventory: &Inventory) -> Result<(), RequestError> {
+    async fn store_fingerprints(&self, inventory: &Inventory) -> Result<(), RequestError> {
         let Inventory { heads, quotable, .. } = inventory;
         let Some(head) = heads.first() else { return Ok(()) };
         let center = self.services.centers.current();
@@ -82,7 +81,7 @@ impl Erasure {
             rows = prints.expire_redacted(head).await.map_err(|error| unavailable(&error))?;
         }
         // A repeated erasure must not change its kind.
-        if is_emailed && inventory.marker.is_none() {
+        if is_emailed && inventory.stored_marker.is_none() {
             rows.extend(prints.store_erased(head.id, is_kept.then_some(&quotable.texts)));
         }
         for rows in rows.chunks(IDS_PER_WRITE) {
@@ -94,7 +93,7 @@ impl Erasure {
         };
         let book = AddressBook::new(self.services.rows.clone(), self.services.hasher.clone());
         for id in &quotable.message_ids {
-            book.store_parent((channel, id), head.id, self.services.runtime.now()).await?;
+            book.store_parent(channel, id, head.id, self.services.runtime.now()).await?;
         }
         Ok(())
     }
@@ -103,17 +102,19 @@ impl Erasure {
     async fn inventory(&self, is_quarantined: bool) -> Result<Option<Inventory>, ReadError> {
         let rows = &*self.services.rows;
         let id = &self.request.journal;
-        let is_empty = match journals::unarchived(rows, id).await {
-            Ok(Unarchived::Empty) => true,
-            Ok(Unarchived::Final(_) | Unarchived::Undecided) | Err(SourceError::Unreadable(_)) => false,
+        let is_empty = match journals::read_unarchived(rows, id).await {
+            Ok(UnarchivedState::Empty) => true,
+            Ok(UnarchivedState::Final(_) | UnarchivedState::Undecided) | Err(SourceError::Unreadable(_)) => {
+                false
+            }
             Err(SourceError::Unavailable(why)) => return Err(ReadError(why)),
         };
         let inventory = Inventory::read(rows, id).await?;
         let is_erasable = match id {
-            _ if inventory.marker.is_some() => true,
-            JournalId::Session(_) => inventory.recorded.is_some() || is_empty || is_quarantined,
-            JournalId::Agent(agent, run) if inventory.recorded.is_some() => {
-                self.is_succeeded(agent, *run).await?
+            _ if inventory.stored_marker.is_some() => true,
+            JournalId::Session(_) => inventory.record_marker.is_some() || is_empty || is_quarantined,
+            JournalId::Agent(agent, run) if inventory.record_marker.is_some() => {
+                self.is_next_day_over(agent, *run).await?
             }
             JournalId::Agent(..) => is_empty && self.request.marker.is_some(),
         };
@@ -121,20 +122,20 @@ impl Erasure {
     }
 
     /// Whether the agent's next day is over too. A new day starts from the record of the one before.
-    async fn is_succeeded(&self, agent: &AgentId, run: u32) -> Result<bool, ReadError> {
+    async fn is_next_day_over(&self, agent: &AgentId, run: u32) -> Result<bool, ReadError> {
         let next = JournalId::Agent(agent.clone(), run.saturating_add(1));
-        Ok(reading::proof(&*self.services.rows, &next).await?.is_some())
+        Ok(reading::end_proof(&*self.services.rows, &next).await?.is_some())
     }
 
     async fn store(&self, mutations: Vec<Mutation>) {
-        store(&*self.services.rows, &*self.services.runtime, mutations).await;
+        write_until_stored(&*self.services.rows, &*self.services.runtime, mutations).await;
     }
 }
 
-impl Prepared {
+impl MarkedErasure {
     /// Deletes everything but the marker and the stub. The stub and the change row go before the files, so that
     /// an unavailable file store does not keep the conversation in lists and in search.
-    pub(super) async fn clear(self) -> Result<Marker, RequestError> {
+    pub(super) async fn delete_content(self) -> Result<Marker, RequestError> {
         let Erasure { services, request, .. } = &self.erasure;
         match request.journal {
             JournalId::Session(session) => {
@@ -161,23 +162,23 @@ impl Prepared {
             deletes.extend(more);
         }
         self.erasure.store(deletes).await;
-        if heads.iter().any(|head| head.identity.is_some()) {
-            for delete in claims::unlist(&*self.erasure.services.rows, session).await? {
+        if heads.iter().any(|head| head.signed_subject.is_some()) {
+            for delete in claims::listing_deletes(&*self.erasure.services.rows, session).await? {
                 self.erasure.store(vec![delete]).await;
             }
         }
         let imported = self.erasure.request.stub.clone();
-        let stub = heads.first().map(Stub::of).or_else(|| imported.clone()).unwrap_or_default();
-        let head = stub.clone().head(session);
+        let stub = heads.first().map(Stub::from_head).or_else(|| imported.clone()).unwrap_or_default();
+        let head = stub.clone().into_head(session);
         let mut rows = vec![stub.put(session)];
         if imported.is_some() {
             // An export finds markers through these lists.
             let id = JournalId::Session(session);
-            let month = month(head.started);
+            let month = month_key(head.started);
             let names = shared_index_names(&head);
-            let entries = names.iter().map(|name| record::index(name, &month, head.started, &id, 1));
-            rows.extend(self.erasure.services.list_writer.place(entries));
-            rows.extend(threads::list_imported(&head));
+            let entries = names.iter().map(|name| record::put_index_row(name, &month, head.started, &id, 1));
+            rows.extend(self.erasure.services.list_writer.route_to_buckets(entries));
+            rows.extend(threads::imported_thread_row(&head));
         }
         self.erasure.store(rows).await;
         Ok(head.unit)
@@ -194,7 +195,7 @@ impl Prepared {
     async fn announce(&self, unit: String) {
         let Erasure { services, request, .. } = &self.erasure;
         let subject = Subject::Journal(request.journal.clone());
-        let seq = Seq(self.marker.events);
+        let seq = Seq(self.marker.event_count);
         let change = Change { at: Time(0), subject, seq, state: ChangeState::Erased, unit };
         changes::announce(&*services.rows, &*services.runtime, change).await;
     }

@@ -5,80 +5,82 @@ use std::sync::Arc;
 
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, Role, Seq, Time};
-use holdfast_config::center::messaging::{Channel, OnUnknown};
+use holdfast_config::center::messaging::{Channel, OnUnknownDelivery};
 use holdfast_domain::session::event::{
-    Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, EventKind, TargetKind,
+    Actor, DeliveryOutcome, DeliveryRecorded, Event, EventKind, TargetKind, UndeliveredReason,
 };
 use holdfast_domain::session::input::Input;
 use holdfast_domain::session::{Decision, NextSend, Reader, Session};
 use holdfast_shard_api::messaging::delivery::{
-    AMBIGUOUS_ATTEMPTS, Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, SAMPLE_KEY, Sent,
-    TypingIndicator,
+    AMBIGUOUS_ATTEMPTS_MAX, Deferral, FailureCause, LastInbound, Outcome, OutgoingMessage, Payload,
+    SAMPLE_KEY, Sent, TypingIndicator,
 };
 use holdfast_store::addresses;
 use holdfast_store::journal::Epoch;
 use holdfast_store::rows::{BoxFuture, ReadError};
 
-use super::backoff::{BACKOFF_MAX, Backoff};
+use super::backoff::{BACKOFF_MAX_MS, Backoff};
 use super::run::Run;
-use super::source::{EventSource, unreadable};
-use super::{AttemptResult, Plan, Sender, Situation, meter, record};
+use super::source::{EventSource, read_failure_outcome};
+use super::{AttemptResult, DeliveryContext, Plan, TargetSender, meter, outcome_input};
 use crate::worker::journal::{Machine, OpenJournal};
 use crate::worker::{Completion, Worker};
 
-/// Milliseconds for which a retry waits after a request has loaded its session.
-const LOADED_WAIT: u64 = 5_000;
+const RETRY_DELAY_AFTER_LOAD_MS: u64 = 5_000;
 /// Milliseconds for which a receipt or echo may resolve an unknown outcome.
-const UNKNOWN_WAIT: u64 = 5_000;
+const UNKNOWN_OUTCOME_WAIT_MS: u64 = 5_000;
 /// Milliseconds after an ambiguous error of a request that was certainly not accepted.
-const AMBIGUOUS_WAIT: u64 = 3_000;
+const AMBIGUOUS_ERROR_WAIT_MS: u64 = 3_000;
 /// Milliseconds for which a message waits for the receipt of one that it could overtake.
-const RECEIPT_WAIT: u64 = 3_000;
-/// The longest provider id that is stored.
-const PROVIDER_ID_BYTES: usize = 4_096;
-/// Milliseconds between two typing indicators.
-const TYPING_EVERY: u64 = 5_000;
+const RECEIPT_WAIT_MS: u64 = 3_000;
+const PROVIDER_ID_BYTES_MAX: usize = 4_096;
+const TYPING_INTERVAL_MS: u64 = 5_000;
 
-/// The record of the request `send`.
-fn outcome_of(send: &NextSend, outcome: DeliveryOutcome, cause: Option<Cause>) -> DeliveryRecorded {
+fn delivery_record(
+    send: &NextSend,
+    outcome: DeliveryOutcome,
+    cause: Option<FailureCause>,
+) -> DeliveryRecorded {
     let (reason, code) = cause.map_or((None, None), |cause| (Some(cause.reason), cause.code));
     DeliveryRecorded {
         part: send.part,
         reason,
-        code,
+        error_code: code,
         ..DeliveryRecorded::new(send.target, send.message, outcome)
     }
 }
 
-fn report(send: &NextSend, outcome: DeliveryOutcome, cause: impl Into<Cause>) -> Box<Input> {
-    record(outcome_of(send, outcome, Some(cause.into())), None)
+fn report(send: &NextSend, outcome: DeliveryOutcome, cause: impl Into<FailureCause>) -> Box<Input> {
+    outcome_input(delivery_record(send, outcome, Some(cause.into())), None)
 }
 
 /// The step that follows a recorded unknown outcome, which no receipt has resolved so far.
-fn plan_unknown(at: &Situation<'_>, channel: &Channel, next: &NextSend) -> Plan {
-    let until = at.worker_time(next.changed.1).plus(UNKNOWN_WAIT);
+fn plan_after_unknown(at: &DeliveryContext<'_>, channel: &Channel, next: &NextSend) -> Plan {
+    let until = at.worker_time(next.last_change.1).plus(UNKNOWN_OUTCOME_WAIT_MS);
     if at.now < until {
-        return Plan::Hold(until);
+        return Plan::WaitInMemory(until);
     }
     Plan::Report(match channel.on_unknown {
-        OnUnknown::Ask => report(next, DeliveryOutcome::Failed, DeliveryReason::Timeout),
+        OnUnknownDelivery::Ask => report(next, DeliveryOutcome::Failed, UndeliveredReason::Timeout),
         // The mark is stored first, so that it survives a takeover and a receipt that overtakes the response.
-        OnUnknown::Resend => {
-            let retrying = outcome_of(next, DeliveryOutcome::Retrying, Some(DeliveryReason::Timeout.into()));
-            record(DeliveryRecorded { possibly_duplicated: true, ..retrying }, None)
+        OnUnknownDelivery::Resend => {
+            let retrying =
+                delivery_record(next, DeliveryOutcome::Retrying, Some(UndeliveredReason::Timeout.into()));
+            outcome_input(DeliveryRecorded { possibly_duplicated: true, ..retrying }, None)
         }
     })
 }
 
 /// Rule B5: fails the next message if it was waiting in a restored backup. It may have been sent or canceled since.
-pub(super) fn fail_restored(at: &Situation<'_>, restored: Time) -> Option<Box<Input>> {
-    let next = at.session.next_send().filter(|next| next.target == at.state.id && next.since < restored)?;
-    Some(report(&next, DeliveryOutcome::Failed, DeliveryReason::Timeout))
+pub(super) fn fail_restored(at: &DeliveryContext<'_>, restored: Time) -> Option<Box<Input>> {
+    let next =
+        at.session.next_send().filter(|next| next.target == at.state.id && next.queued_at < restored)?;
+    Some(report(&next, DeliveryOutcome::Failed, UndeliveredReason::Timeout))
 }
 
 /// Rule B5: whether the conversation is from a backup, and its customer has not written since the restore.
 fn may_be_outdated(session: &Session, restored: Time) -> bool {
-    session.created_at() < restored && session.send_history().last_inbound.is_none_or(|at| at < restored)
+    session.created_at() < restored && session.send_history().last_inbound_at.is_none_or(|at| at < restored)
 }
 
 fn last_inbound(session: &Session) -> LastInbound {
@@ -92,7 +94,7 @@ fn last_inbound(session: &Session) -> LastInbound {
 /// The provider's id of a message in either direction, if it has one.
 async fn provider_id(source: &EventSource, message: Seq) -> Result<Option<String>, ReadError> {
     let before = Seq(message.0.saturating_sub(1));
-    let events = source.range((before, Seq(before.0.saturating_add(limits::PAGE_EVENTS as u64)))).await?;
+    let events = source.range(before, Seq(before.0.saturating_add(limits::EVENTS_PER_PAGE as u64))).await?;
     Ok(events.iter().find_map(|event| {
         if let EventKind::DeliveryRecorded(record) = &event.what {
             return record.provider_id.clone().filter(|_| record.seq == message);
@@ -103,9 +105,11 @@ async fn provider_id(source: &EventSource, message: Seq) -> Result<Option<String
 
 /// Reads the message and makes the attempt.
 async fn send(
-    (source, sender): (EventSource, Sender),
+    source: EventSource,
+    sender: TargetSender,
     (conversation, address): (Arc<Session>, String),
-    (next, restored): (NextSend, Option<Time>),
+    next: NextSend,
+    restored: Option<Time>,
 ) -> Result<Outcome, ReadError> {
     let mut event = source.event(next.message).await?;
     let mut events = vec![event.clone()];
@@ -120,14 +124,14 @@ async fn send(
         }
     }
     let meta = event.what.meta();
-    if let Some(reason) = meta.and_then(|meta| meta.skip) {
+    if let Some(reason) = meta.and_then(|meta| meta.skip_reason) {
         return Ok(Outcome::Skipped(reason));
     }
     let quoted_provider_id = match meta.and_then(|meta| meta.reply_to) {
         Some(quoted) => provider_id(&source, quoted).await?,
         None => None,
     };
-    let customer = Reader::of_webhook(false);
+    let customer = Reader::for_webhook(false);
     let authors = source.authors(&conversation, &customer, &events).await?;
     let author_of =
         |by: &Actor| if let Actor::Party(party) = by { authors.get(party).cloned() } else { None };
@@ -144,20 +148,20 @@ async fn send(
             || author_of(&event.by).is_some_and(|author| matches!(author.role, Role::Flow | Role::System))
     };
     if restored.is_some_and(|restored| may_be_outdated(&conversation, restored))
-        && next.position == next.message
+        && next.send_position == next.message
         && events.iter().all(is_by_flow)
     {
-        return Ok(Outcome::Skipped(DeliveryReason::Cancelled));
+        return Ok(Outcome::Skipped(UndeliveredReason::Cancelled));
     }
     let message = OutgoingMessage {
         last_inbound: last_inbound(&conversation),
-        conversation,
+        session: conversation,
         address,
         event,
-        position: next.position,
+        position: next.send_position,
         part: next.part,
         author,
-        by_agent,
+        is_by_agent: by_agent,
         quoted_provider_id,
     };
     Ok(sender.send(Payload::Channel(Box::new(message))).await)
@@ -165,9 +169,9 @@ async fn send(
 
 impl OpenJournal {
     /// Whether an owner before epoch `mine` may have sent this request without recording it.
-    pub(crate) fn has_inherited(&self, next: &NextSend, mine: Epoch) -> bool {
+    pub(crate) fn may_be_sent_already(&self, next: &NextSend, mine: Epoch) -> bool {
         !self.session().is_some_and(Session::has_unstarted_email)
-            && self.chain.iter().any(|(epoch, last)| *epoch < mine && next.changed.0 <= *last)
+            && self.chain.iter().any(|(epoch, last)| *epoch < mine && next.last_change.0 <= *last)
     }
 }
 
@@ -176,73 +180,83 @@ impl Worker {
     pub(crate) fn postpone_channel_retry(&self, journal: &mut OpenJournal) {
         let Machine::Session(session, _) = &journal.machine else { return };
         let Some(next) = session.next_send().filter(|next| next.is_retrying) else { return };
-        journal.deliveries.match_targets(session);
+        journal.deliveries.sync_targets(session);
         if let Some(run) = journal.deliveries.channel() {
-            run.channel.retried = (next.position, next.part);
-            run.retry_at = self.now().plus(LOADED_WAIT);
+            run.channel.retried_part = (next.send_position, next.part);
+            run.retry_at = self.now().plus(RETRY_DELAY_AFTER_LOAD_MS);
         }
     }
 
-    pub(super) fn plan_channel(&self, at: &Situation<'_>, run: &Run) -> Plan {
+    pub(super) fn plan_channel(&self, at: &DeliveryContext<'_>, run: &Run) -> Plan {
         let Some(next) = at.session.next_send() else { return Plan::Idle };
         if !at.is_published() {
             return Plan::AwaitPublication;
         }
         let Some(channel) = at.center.configured_channel(&at.state.target.name) else {
             if at.session.data().contains_key(SAMPLE_KEY) && at.state.target.address.starts_with("sample-") {
-                return Plan::Report(record(outcome_of(&next, DeliveryOutcome::Sent, None), None));
+                return Plan::Report(outcome_input(
+                    delivery_record(&next, DeliveryOutcome::Sent, None),
+                    None,
+                ));
             }
-            return Plan::Report(report(&next, DeliveryOutcome::Failed, DeliveryReason::Unconfigured));
+            return Plan::Report(report(&next, DeliveryOutcome::Failed, UndeliveredReason::Unconfigured));
         };
-        if next.is_unknown && !next.is_repeated {
-            return plan_unknown(at, channel, &next);
+        if next.is_outcome_unknown && !next.may_resend {
+            return plan_after_unknown(at, channel, &next);
         }
-        if at.journal.has_inherited(&next, self.epoch) && !next.is_repeated && !channel.drops_duplicates() {
-            return Plan::Report(report(&next, DeliveryOutcome::Unknown, DeliveryReason::Timeout));
+        if at.journal.may_be_sent_already(&next, self.epoch)
+            && !next.may_resend
+            && !channel.drops_duplicates()
+        {
+            return Plan::Report(report(&next, DeliveryOutcome::Unknown, UndeliveredReason::Timeout));
         }
-        let open_until = at.worker_time(next.since).plus(at.session.email_delay().unwrap_or(0));
+        let open_until = at.worker_time(next.queued_at).plus(at.session.email_delay_ms().unwrap_or(0));
         if at.now <= open_until && at.session.joined_messages(&at.center).is_some() {
             // Once the clock has moved on, no further message can join the request.
-            return Plan::Hold(open_until.plus(1));
+            return Plan::WaitInMemory(open_until.plus(1));
         }
         // Rule D7. A worker that is stopping makes no attempt, and leaves the record to its successor.
         if at.session.has_unstarted_email() && self.stopping.is_none() {
-            return Plan::Report(record(outcome_of(&next, DeliveryOutcome::Retrying, None), None));
+            return Plan::Report(outcome_input(
+                delivery_record(&next, DeliveryOutcome::Retrying, None),
+                None,
+            ));
         }
         let pace = &run.channel;
-        if pace.retried == (next.position, next.part) && at.now < run.retry_at {
+        if pace.retried_part == (next.send_position, next.part) && at.now < run.retry_at {
             // Dormancy would lose the count of ambiguous errors.
-            let is_counting = pace.ambiguous.0 == pace.retried && run.retry_at <= at.now.plus(UNKNOWN_WAIT);
-            return if is_counting { Plan::Hold(run.retry_at) } else { Plan::Wait(run.retry_at) };
+            let is_counting = pace.ambiguous_errors.0 == pace.retried_part
+                && run.retry_at <= at.now.plus(UNKNOWN_OUTCOME_WAIT_MS);
+            return if is_counting { Plan::WaitInMemory(run.retry_at) } else { Plan::Wait(run.retry_at) };
         }
-        let not_before = at.worker_time(next.since).plus(NextSend::retry_delay(next.retries));
+        let not_before = at.worker_time(next.queued_at).plus(NextSend::retry_delay_ms(next.retries));
         if next.retries > 0 && at.now < not_before {
             return Plan::Wait(not_before);
         }
-        let receipt = pace.receipt.filter(|(message, _)| !at.session.has_receipt(*message));
+        let receipt = pace.awaited_receipt.filter(|(message, _)| !at.session.has_receipt(*message));
         match receipt.map(|(_, until)| until) {
-            Some(until) if at.now < until => Plan::Hold(until),
+            Some(until) if at.now < until => Plan::WaitInMemory(until),
             _ => Plan::Attempt,
         }
     }
 
     pub(super) fn attempt_channel(
         &self,
-        at: &Situation<'_>,
-        sender: Sender,
+        at: &DeliveryContext<'_>,
+        sender: TargetSender,
     ) -> Option<BoxFuture<AttemptResult>> {
         let next = at.session.next_send()?;
         let conversation = (Arc::new(at.session.clone()), at.state.target.address.clone());
         let restored = self.services.status.get().restored_at;
-        let attempt = send((self.event_source(at.journal), sender), conversation, (next, restored));
+        let attempt = send(self.event_source(at.journal), sender, conversation, next, restored);
         Some(Box::pin(async move {
-            AttemptResult::Channel(next, attempt.await.unwrap_or_else(|error| unreadable(&error)))
+            AttemptResult::Channel(next, attempt.await.unwrap_or_else(|error| read_failure_outcome(&error)))
         }))
     }
 
     pub(super) fn on_channel_outcome(
         &self,
-        at: &Situation<'_>,
+        at: &DeliveryContext<'_>,
         run: &mut Run,
         send: &NextSend,
         outcome: Outcome,
@@ -252,66 +266,77 @@ impl Worker {
             Outcome::Sent(sent) => return Some(self.on_channel_sent(at, run, send, sent)),
             Outcome::NoMoreParts if send.part > 0 => {
                 let last = NextSend { part: send.part - 1, ..*send };
-                return Some(record(outcome_of(&last, DeliveryOutcome::Sent, None), None));
+                return Some(outcome_input(delivery_record(&last, DeliveryOutcome::Sent, None), None));
             }
             Outcome::NoMoreParts => {
-                return Some(report(send, DeliveryOutcome::Skipped, DeliveryReason::Unsupported));
+                return Some(report(send, DeliveryOutcome::Skipped, UndeliveredReason::Unsupported));
             }
             Outcome::Failed(cause) => return Some(report(send, DeliveryOutcome::Failed, cause)),
-            Outcome::Gone => return Some(report(send, DeliveryOutcome::Failed, DeliveryReason::Unreachable)),
+            Outcome::Gone => {
+                return Some(report(send, DeliveryOutcome::Failed, UndeliveredReason::Unreachable));
+            }
             Outcome::Skipped(reason) => return Some(report(send, DeliveryOutcome::Skipped, reason)),
-            Outcome::Unknown if !send.is_repeated && !channel.is_some_and(Channel::drops_duplicates) => {
-                return Some(report(send, DeliveryOutcome::Unknown, DeliveryReason::Timeout));
+            Outcome::Unknown if !send.may_resend && !channel.is_some_and(Channel::drops_duplicates) => {
+                return Some(report(send, DeliveryOutcome::Unknown, UndeliveredReason::Timeout));
             }
             Outcome::Ambiguous { ref cause, may_be_sent } => {
-                let attempts = run.channel.count_ambiguous((send.position, send.part));
-                if may_be_sent && !send.is_repeated {
+                let attempts = run.channel.count_ambiguous((send.send_position, send.part));
+                if may_be_sent && !send.may_resend {
                     return Some(report(send, DeliveryOutcome::Unknown, cause.clone()));
                 }
-                if attempts >= AMBIGUOUS_ATTEMPTS {
+                if attempts >= AMBIGUOUS_ATTEMPTS_MAX {
                     return Some(report(send, DeliveryOutcome::Failed, cause.clone()));
                 }
                 Some(cause.clone())
             }
-            Outcome::Unknown => Some(Cause::from(DeliveryReason::Timeout)),
+            Outcome::Unknown => Some(FailureCause::from(UndeliveredReason::Timeout)),
             Outcome::Retry { ref cause, .. } => Some(cause.clone()),
             Outcome::Deferred { cause: Deferral::CircuitOpen, .. } => {
-                Some(DeliveryReason::Unavailable.into())
+                Some(UndeliveredReason::Unavailable.into())
             }
             Outcome::Deferred { cause: Deferral::Busy, .. } => None,
         };
         let retry_for = channel.map_or(0, |channel| channel.retry_for);
-        let backoff = Backoff { since: at.worker_time(send.since), retry_for, max: BACKOFF_MAX };
+        let backoff =
+            Backoff { pending_since: at.worker_time(send.queued_at), retry_for, max: BACKOFF_MAX_MS };
         if backoff.is_expired(at.now) {
-            let expired = Cause { reason: DeliveryReason::Expired, code: cause.and_then(|cause| cause.code) };
+            let expired =
+                FailureCause { reason: UndeliveredReason::Expired, code: cause.and_then(|cause| cause.code) };
             return Some(report(send, DeliveryOutcome::Failed, expired));
         }
-        run.channel.retried = (send.position, send.part);
+        run.channel.retried_part = (send.send_position, send.part);
         run.retry_at = backoff.next_attempt(&outcome, at.now, self.services.runtime.random());
         if outcome == Outcome::Unknown {
-            run.retry_at = run.retry_at.max(at.now.plus(UNKNOWN_WAIT));
+            run.retry_at = run.retry_at.max(at.now.plus(UNKNOWN_OUTCOME_WAIT_MS));
         } else if let Outcome::Ambiguous { may_be_sent, .. } = outcome {
-            run.retry_at = at.now.plus(if may_be_sent { UNKNOWN_WAIT } else { AMBIGUOUS_WAIT });
+            run.retry_at =
+                at.now.plus(if may_be_sent { UNKNOWN_OUTCOME_WAIT_MS } else { AMBIGUOUS_ERROR_WAIT_MS });
         }
         let cause = cause?;
         meter::count(TargetKind::Channel, &at.state.target.name, "retrying");
         (!send.is_retrying).then(|| report(send, DeliveryOutcome::Retrying, cause))
     }
 
-    fn on_channel_sent(&self, at: &Situation<'_>, run: &mut Run, send: &NextSend, sent: Sent) -> Box<Input> {
+    fn on_channel_sent(
+        &self,
+        at: &DeliveryContext<'_>,
+        run: &mut Run,
+        send: &NextSend,
+        sent: Sent,
+    ) -> Box<Input> {
         let (name, pace) = (&at.state.target.name, &mut run.channel);
-        pace.receipt = sent.await_receipt.then(|| (send.message, at.now.plus(RECEIPT_WAIT)));
-        pace.typing_since = None;
-        let Sent { provider_id, fallback, more, .. } = sent;
-        let provider_id = provider_id.filter(|id| (1..=PROVIDER_ID_BYTES).contains(&id.len()));
+        pace.awaited_receipt = sent.await_receipt.then(|| (send.message, at.now.plus(RECEIPT_WAIT_MS)));
+        pace.typing_sent_at = None;
+        let Sent { provider_id, used_fallback: fallback, has_more_parts: more, .. } = sent;
+        let provider_id = provider_id.filter(|id| (1..=PROVIDER_ID_BYTES_MAX).contains(&id.len()));
         let id = provider_id.as_ref().map(|id| addresses::message_id(&self.services.hasher, name, id));
-        let accepted = outcome_of(send, DeliveryOutcome::Sent, None);
-        record(
+        let accepted = delivery_record(send, DeliveryOutcome::Sent, None);
+        outcome_input(
             DeliveryRecorded {
                 provider_id,
-                fallback,
-                more,
-                possibly_duplicated: send.is_repeated,
+                used_fallback: fallback,
+                has_more_parts: more,
+                possibly_duplicated: send.may_resend,
                 ..accepted
             },
             id,
@@ -328,26 +353,26 @@ impl Worker {
         let Some(target) = target.filter(|target| target.party != Some(typing.party)) else { return };
         let Some(run) = journal.deliveries.channel() else { return };
         let now = self.now();
-        let shown = run.channel.typing_since;
-        let is_news = if typing.on {
-            shown.is_none_or(|since| now >= since.plus(TYPING_EVERY))
+        let shown = run.channel.typing_sent_at;
+        let is_news = if typing.is_typing {
+            shown.is_none_or(|since| now >= since.plus(TYPING_INTERVAL_MS))
         } else {
             shown.is_some()
         };
         if !is_news {
             return;
         }
-        run.channel.typing_since = typing.on.then_some(now);
-        let sent = self.services.outside.typing(TypingIndicator {
+        run.channel.typing_sent_at = typing.is_typing.then_some(now);
+        let sent = self.services.outbound.show_typing(TypingIndicator {
             session: session.id(),
-            name: target.name.clone(),
+            channel: target.name.clone(),
             center: self.services.centers.current(),
             live_nodes: self.services.levels.live_nodes(),
             address: target.address.clone(),
             last_inbound: last_inbound(session),
-            on: typing.on,
+            on: typing.is_typing,
         });
-        self.wait(async move {
+        self.spawn_completion(async move {
             sent.await;
             Completion::Nothing
         });

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use holdfast_base::types::{SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_domain::session::event::{
-    DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus, ReceiptStatus, TargetId, TargetKind,
+    DeliveryOutcome, DeliveryRecorded, DeliveryStatus, ReceiptStatus, TargetId, TargetKind, UndeliveredReason,
 };
 use holdfast_domain::session::{Session, TargetState};
 use holdfast_metrics::BacklogEntry;
 
-use super::Situation;
+use super::DeliveryContext;
 use super::run::{Deliveries, Run};
 use crate::worker::Worker;
 use crate::worker::journal::OpenJournal;
@@ -21,8 +21,7 @@ use crate::worker::journal::OpenJournal;
 pub(crate) struct PendingGauges(BTreeMap<(SessionId, TargetId), (Time, BacklogEntry)>);
 
 impl PendingGauges {
-    /// Removes a session's entries.
-    pub(crate) fn forget(&mut self, session: SessionId) {
+    pub(crate) fn remove_session(&mut self, session: SessionId) {
         self.retain(session, |_| false);
     }
 
@@ -35,7 +34,7 @@ impl PendingGauges {
     }
 
     /// Adds or updates the target's entry if it has something to send, and returns since when.
-    fn update(&mut self, at: &Situation<'_>, run: &Run, clock_offset: i64) -> Option<Time> {
+    fn update(&mut self, at: &DeliveryContext<'_>, run: &Run, clock_offset: i64) -> Option<Time> {
         let key = (at.session.id(), run.target);
         let target = &at.state.target;
         let (state, not_before) =
@@ -43,12 +42,12 @@ impl PendingGauges {
         // The run is new after dormancy, but the entry is not.
         let known = run.due_since.or_else(|| self.0.get(&key).map(|(since, _)| *since)).unwrap_or(at.now);
         let since = match target.kind {
-            TargetKind::Channel => at.worker_time(at.session.next_send()?.since),
+            TargetKind::Channel => at.worker_time(at.session.next_send()?.queued_at),
             // Accepted events stay pending in the journal until they are recorded.
             TargetKind::Webhook => (run.webhook.cursor < state.pending_seq).then_some(known)?,
             TargetKind::Push | TargetKind::Email => known.max(at.worker_time(not_before)),
         };
-        let seconds = (since.moved(clock_offset).0 / 1_000).cast_signed();
+        let seconds = (since.shifted(clock_offset).0 / 1_000).cast_signed();
         let enter = || {
             (since, holdfast_metrics::messaging().enter_backlog(target.kind.label(), &target.name, seconds))
         };
@@ -60,8 +59,7 @@ impl PendingGauges {
 }
 
 impl Worker {
-    /// Updates the backlog metrics with a session's targets.
-    pub(super) fn update_backlog(&mut self, journal: &OpenJournal, deliveries: &mut Deliveries) {
+    pub(super) fn update_backlog_metrics(&mut self, journal: &OpenJournal, deliveries: &mut Deliveries) {
         let Some(session) = journal.session().map(Session::id) else { return };
         for run in deliveries.runs() {
             let at = self.situation(journal, run.target);
@@ -88,7 +86,7 @@ pub(crate) fn record_delivery_metrics(session: &Session, record: &DeliveryRecord
         DeliveryOutcome::Unknown => "unknown",
         DeliveryOutcome::Skipped => "skipped",
         DeliveryOutcome::Failed => {
-            log_failure(session, &target.name, record.reason, record.code.as_ref());
+            log_failure(session, &target.name, record.reason, record.error_code.as_ref());
             "failed"
         }
     };
@@ -101,12 +99,12 @@ pub(crate) fn record_receipt_metrics(session: &Session, receipt: &DeliveryStatus
     if receipt.status == ReceiptStatus::Failed
         && let Some(TargetState { target, .. }) = session.target(receipt.target)
     {
-        log_failure(session, &target.name, receipt.reason, receipt.code.as_ref());
+        log_failure(session, &target.name, receipt.reason, receipt.error_code.as_ref());
         count(target.kind, &target.name, "undelivered");
     }
 }
 
-fn log_failure(session: &Session, name: &str, reason: Option<DeliveryReason>, code: Option<&String>) {
+fn log_failure(session: &Session, name: &str, reason: Option<UndeliveredReason>, code: Option<&String>) {
     let reason = reason.map(|reason| format!("{reason:?}"));
     let error = reason.iter().chain(code).cloned().collect::<Vec<_>>().join(" ");
     tracing::warn!(outside = name, session = %session.id(), error, "a delivery failed");
@@ -121,7 +119,11 @@ pub(crate) fn forget_removed_destinations(before: &Center, now: &Center) {
     for (kind, name) in removed.chain(webhooks.map(|name| (TargetKind::Webhook, name))) {
         for reason in ["circuit_open", "credentials_rejected"] {
             // The series exists only if the destination has ever failed in this way.
-            let _ = holdfast_metrics::messaging().failing.remove_label_values(&[kind.label(), name, reason]);
+            let _ = holdfast_metrics::messaging().failing_destinations.remove_label_values(&[
+                kind.label(),
+                name,
+                reason,
+            ]);
         }
     }
 }

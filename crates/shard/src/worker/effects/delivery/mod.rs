@@ -38,30 +38,27 @@ pub(crate) use self::meter::{
 };
 pub(crate) use self::run::Deliveries;
 use self::run::{Run, Status};
-use crate::worker::journal::{Journals, OpenJournal, Trigger};
-use crate::worker::{Completion, Key, Worker};
+use crate::worker::journal::{Journals, OpenJournal, StageTrigger};
+use crate::worker::{Completion, JournalKey, Worker};
 
 /// How long a shard release waits for in-flight delivery requests, in milliseconds. Their outcome would
 /// otherwise be unknown.
-const DRAIN_FOR: u64 = 2_000;
+const DRAIN_TIMEOUT_MS: u64 = 2_000;
 /// A session stays in memory for a retry that is due within this many milliseconds.
-const RETRY_IN_MEMORY: u64 = 2_000;
+const RETRY_IN_MEMORY_MS: u64 = 2_000;
 
 /// The next step for a target. All times are on the worker's clock.
 enum Plan {
     Idle,
     /// Nothing until this time, and the session may become dormant.
     Wait(Time),
-    /// Nothing until this time, but the session stays in memory.
-    Hold(Time),
-    /// Nothing until more events are published.
+    WaitInMemory(Time),
     AwaitPublication,
     Report(Box<Input>),
     Attempt,
 }
 
-/// An attempt has ended.
-pub(crate) struct Finished {
+pub(crate) struct FinishedAttempt {
     target: TargetId,
     result: AttemptResult,
 }
@@ -69,11 +66,10 @@ pub(crate) struct Finished {
 enum AttemptResult {
     Channel(NextSend, Outcome),
     Webhook(webhook::BatchResult),
-    Notification(notification::Range, Outcome),
+    Notification(notification::CoveredRange, Outcome),
 }
 
-/// What planning and starting an attempt need to know.
-struct Situation<'a> {
+struct DeliveryContext<'a> {
     journal: &'a OpenJournal,
     session: &'a Session,
     state: &'a TargetState,
@@ -82,20 +78,20 @@ struct Situation<'a> {
     now: Time,
 }
 
-impl Situation<'_> {
+impl DeliveryContext<'_> {
     /// Converts a time from the journal's clock to the worker's clock.
     const fn worker_time(&self, at: Time) -> Time {
-        at.moved(-self.journal.clock_offset)
+        at.shifted(-self.journal.clock_offset)
     }
 
     /// Whether all events that have been applied to the session's state are published.
     fn is_published(&self) -> bool {
-        self.journal.window.published() == self.journal.window.last()
+        self.journal.window.published() == self.journal.window.last_seq()
     }
 }
 
 /// Makes the attempts for one target, outside the worker's loop.
-struct Sender {
+struct TargetSender {
     port: Arc<dyn OutboundPort>,
     session: SessionId,
     service: String,
@@ -104,12 +100,12 @@ struct Sender {
     live_nodes: u32,
 }
 
-impl Sender {
+impl TargetSender {
     fn send(&self, payload: Payload) -> BoxFuture<Outcome> {
         self.port.deliver(Attempt {
             session: self.session,
             service: self.service.clone(),
-            name: self.name.clone(),
+            target_name: self.name.clone(),
             center: self.center.clone(),
             live_nodes: self.live_nodes,
             payload,
@@ -118,19 +114,18 @@ impl Sender {
 }
 
 /// The input that records a delivery outcome. `id` is stored only if `record` has a provider's id.
-fn record(record: DeliveryRecorded, id: Option<MessageId>) -> Box<Input> {
+fn outcome_input(record: DeliveryRecorded, id: Option<MessageId>) -> Box<Input> {
     report(Act::RecordDelivery(record), id)
 }
 
-/// The input that removes a target.
-fn removal(state: &TargetState, why: TargetRemoval) -> Box<Input> {
+fn removal_input(state: &TargetState, why: TargetRemoval) -> Box<Input> {
     let remove = RemoveDeliveryTarget { kind: state.target.kind, id: Some(state.id), device: None, why };
     report(Act::RemoveDeliveryTarget(remove), None)
 }
 
 pub(super) fn report(act: Act, id: Option<MessageId>) -> Box<Input> {
     let id = id.unwrap_or_else(|| MessageId(String::new()));
-    Box::new(Input::Request(ActRequest { by: Actor::System, id, after: None, act }))
+    Box::new(Input::Request(ActRequest { by: Actor::System, id, known_seq: None, act }))
 }
 
 impl Worker {
@@ -140,11 +135,11 @@ impl Worker {
             return;
         }
         let mut deliveries = std::mem::take(&mut journal.deliveries);
-        journal.session().into_iter().for_each(|session| deliveries.match_targets(session));
+        journal.session().into_iter().for_each(|session| deliveries.sync_targets(session));
         for run in deliveries.runs() {
             self.advance_run(journal, run);
         }
-        self.update_backlog(journal, &mut deliveries);
+        self.update_backlog_metrics(journal, &mut deliveries);
         journal.deliveries = deliveries;
     }
 
@@ -152,24 +147,24 @@ impl Worker {
         if run.status == Status::InFlight {
             return;
         }
-        let blocked = Status::Holding(self.now().plus(limits::REPEAT_AFTER));
-        if run.report.as_deref().is_some_and(|report| !self.append_report(journal, report)) {
+        let blocked = Status::WaitingInMemory(self.now().plus(limits::RESEND_INTERVAL_MS));
+        if run.pending_report.as_deref().is_some_and(|report| !self.append_report(journal, report)) {
             run.status = blocked;
             return;
         }
-        run.report = None;
+        run.pending_report = None;
         let plan = self.plan(journal, run);
-        if journal.stage.is_leaving() && !matches!(plan, Plan::Idle | Plan::Wait(_)) {
+        if journal.stage.is_unloading() && !matches!(plan, Plan::Idle | Plan::Wait(_)) {
             // If it is too late to keep the session, its stored wake-up loads it again.
-            journal.stage.advance(Trigger::Input);
-            if journal.stage.is_leaving() {
+            journal.stage.advance(StageTrigger::Input);
+            if journal.stage.is_unloading() {
                 return;
             }
         }
         run.status = match plan {
             Plan::Idle => Status::Idle,
             Plan::Wait(until) => Status::Waiting(until),
-            Plan::Hold(until) => Status::Holding(until),
+            Plan::WaitInMemory(until) => Status::WaitingInMemory(until),
             Plan::AwaitPublication => {
                 self.ensure_claimed(journal);
                 blocked
@@ -185,11 +180,11 @@ impl Worker {
         };
     }
 
-    fn situation<'a>(&self, journal: &'a OpenJournal, target: TargetId) -> Option<Situation<'a>> {
+    fn situation<'a>(&self, journal: &'a OpenJournal, target: TargetId) -> Option<DeliveryContext<'a>> {
         let session = journal.session()?;
         let center = self.services.centers.current();
         let now = self.now();
-        Some(Situation { journal, session, state: session.target(target)?, center, now })
+        Some(DeliveryContext { journal, session, state: session.target(target)?, center, now })
     }
 
     fn plan(&self, journal: &OpenJournal, run: &Run) -> Plan {
@@ -201,12 +196,12 @@ impl Worker {
             return Plan::Report(failure);
         }
         if status.is_held() {
-            return Plan::Hold(at.now.plus(limits::REPEAT_AFTER));
+            return Plan::WaitInMemory(at.now.plus(limits::RESEND_INTERVAL_MS));
         }
-        if at.center.version < at.session.config() {
+        if at.center.version < at.session.config_version() {
             // The destination may be missing only because this node has not yet loaded the configuration
             // version that the session uses.
-            return Plan::Hold(at.now.plus(limits::REPEAT_AFTER));
+            return Plan::WaitInMemory(at.now.plus(limits::RESEND_INTERVAL_MS));
         }
         match state.target.kind {
             TargetKind::Channel => self.plan_channel(&at, run),
@@ -217,8 +212,8 @@ impl Worker {
 
     fn start_attempt(&mut self, journal: &OpenJournal, run: &mut Run) -> Option<()> {
         let at = self.situation(journal, run.target)?;
-        let sender = Sender {
-            port: self.services.outside.clone(),
+        let sender = TargetSender {
+            port: self.services.outbound.clone(),
             session: at.session.id(),
             service: at.session.service().to_owned(),
             name: at.state.target.name.clone(),
@@ -232,16 +227,16 @@ impl Worker {
         };
         let key = journal.key();
         let target = run.target;
-        self.wait(
-            async move { Completion::Delivery(key, Box::new(Finished { target, result: attempt.await })) },
-        );
+        self.spawn_completion(async move {
+            Completion::DeliveryEnded(key, Box::new(FinishedAttempt { target, result: attempt.await }))
+        });
         Some(())
     }
 
     /// Decides and appends a report, bypassing the queue of inputs: it must neither be dropped when the store
     /// is busy, nor count as a duplicate. Returns false if that is not possible now.
     pub(super) fn append_report(&mut self, journal: &mut OpenJournal, report: &Input) -> bool {
-        if !Self::accepts_changes(journal) || journal.stage.is_leaving() {
+        if !Self::accepts_changes(journal) || journal.stage.is_unloading() {
             return false;
         }
         let now = self.time_of(journal);
@@ -250,15 +245,20 @@ impl Worker {
         true
     }
 
-    pub(crate) fn on_delivery_finished(&mut self, journals: &mut Journals, key: &Key, finished: Finished) {
+    pub(crate) fn on_delivery_finished(
+        &mut self,
+        journals: &mut Journals,
+        key: &JournalKey,
+        finished: FinishedAttempt,
+    ) {
         let Some(journal) = journals.get_open(key) else { return };
         let mut deliveries = std::mem::take(&mut journal.deliveries);
         let run =
             deliveries.runs().find(|run| run.target == finished.target && run.status == Status::InFlight);
         if let Some(run) = run {
-            run.status = Status::Holding(self.now());
+            run.status = Status::WaitingInMemory(self.now());
             let at = self.situation(journal, finished.target);
-            run.report = at.and_then(|at| match finished.result {
+            run.pending_report = at.and_then(|at| match finished.result {
                 AttemptResult::Channel(send, outcome) => self.on_channel_outcome(&at, run, &send, outcome),
                 AttemptResult::Webhook(batch) => self.on_webhook_result(&at, run, batch),
                 AttemptResult::Notification(range, outcome) => {
@@ -280,15 +280,15 @@ impl Worker {
 
     /// Whether a retry is due so soon that going dormant would not be worth the store writes.
     pub(crate) fn is_retry_near(&self, journal: &OpenJournal) -> bool {
-        journal.deliveries.wake_at().is_some_and(|at| at < self.now().plus(RETRY_IN_MEMORY))
+        journal.deliveries.wake_at().is_some_and(|at| at < self.now().plus(RETRY_IN_MEMORY_MS))
     }
 
     /// A session that a wake-up loads for a delivery becomes dormant again as soon as the attempt is over.
     pub(crate) fn skip_grace_after_wakeup(&self, journal: &mut OpenJournal) {
         let is_pending =
             journal.session().is_some_and(|session| session.pending_deliveries().next().is_some());
-        if is_pending && self.wakeups.contains_key(&journal.key()) {
-            journal.used = Time(0);
+        if is_pending && self.fired_wakeups.contains_key(&journal.key()) {
+            journal.last_used_at = Time(0);
         }
     }
 
@@ -300,11 +300,11 @@ impl Worker {
             return Duration::ZERO;
         }
         self.is_draining = true;
-        let over = self.services.runtime.sleep(Duration::from_millis(DRAIN_FOR));
-        self.wait(async move {
+        let over = self.services.runtime.sleep(Duration::from_millis(DRAIN_TIMEOUT_MS));
+        self.spawn_completion(async move {
             over.await;
-            Completion::DrainOver
+            Completion::DrainTimedOut
         });
-        Duration::from_millis(DRAIN_FOR)
+        Duration::from_millis(DRAIN_TIMEOUT_MS)
     }
 }

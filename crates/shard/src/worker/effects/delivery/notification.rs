@@ -6,32 +6,29 @@ use std::sync::Arc;
 use holdfast_base::types::{Seq, Time};
 use holdfast_domain::session::Reader;
 use holdfast_domain::session::event::{
-    Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, TargetKind, TargetRemoval,
+    Actor, DeliveryOutcome, DeliveryRecorded, TargetKind, TargetRemoval, UndeliveredReason,
 };
 use holdfast_domain::session::input::Input;
-use holdfast_shard_api::messaging::delivery::{Cause, Deferral, Notification, Outcome, Payload};
+use holdfast_shard_api::messaging::delivery::{Deferral, FailureCause, Notification, Outcome, Payload};
 use holdfast_store::rows::{BoxFuture, ReadError};
 
-use super::backoff::{BACKOFF_MAX, Backoff};
+use super::backoff::{BACKOFF_MAX_MS, Backoff};
 use super::run::Run;
-use super::source::{EventSource, unreadable};
-use super::{AttemptResult, Plan, Sender, Situation, meter, record, removal};
+use super::source::{EventSource, read_failure_outcome};
+use super::{AttemptResult, DeliveryContext, Plan, TargetSender, meter, outcome_input, removal_input};
 use crate::worker::Worker;
 
-/// Milliseconds for which a notification is retried.
-const RETRY_FOR: u64 = 86_400_000;
-/// The latest events that a notification examines.
-const NOTIFICATION_EVENTS: u64 = 1_000;
+const RETRY_FOR_MS: u64 = 86_400_000;
+const SCANNED_EVENTS_MAX: u64 = 1_000;
 
-/// What an attempt covered.
 #[derive(Clone, Copy)]
-pub(super) struct Range {
+pub(super) struct CoveredRange {
     last: Seq,
     /// The journal's time of the oldest event that no earlier notification covered.
     since: Option<Time>,
 }
 
-pub(super) fn plan(at: &Situation<'_>, run: &Run, not_before: Time) -> Plan {
+pub(super) fn plan(at: &DeliveryContext<'_>, run: &Run, not_before: Time) -> Plan {
     let due = at.worker_time(not_before).max(run.retry_at);
     if at.now < due {
         Plan::Wait(due)
@@ -43,16 +40,16 @@ pub(super) fn plan(at: &Situation<'_>, run: &Run, not_before: Time) -> Plan {
 }
 
 /// Why an attempt is repeated, unless it only had to wait for its turn.
-fn delay_cause(outcome: Outcome) -> Option<Cause> {
+fn delay_cause(outcome: Outcome) -> Option<FailureCause> {
     if let Outcome::Retry { cause, .. } = outcome {
         return Some(cause);
     }
     let is_busy = matches!(outcome, Outcome::Deferred { cause: Deferral::Busy, .. });
-    (!is_busy).then(|| DeliveryReason::Unavailable.into())
+    (!is_busy).then(|| UndeliveredReason::Unavailable.into())
 }
 
 /// Adds the events above `after` that the reader sees, and their authors.
-async fn fill(
+async fn add_visible_events(
     notification: &mut Notification,
     source: &EventSource,
     reader: Option<&Reader>,
@@ -60,9 +57,9 @@ async fn fill(
 ) -> Result<(), ReadError> {
     let Some(reader) = reader else { return Ok(()) };
     let last = notification.pending_seq;
-    let mut events = source.range((after.max(Seq(last.0.saturating_sub(NOTIFICATION_EVENTS))), last)).await?;
+    let mut events = source.range(after.max(Seq(last.0.saturating_sub(SCANNED_EVENTS_MAX))), last).await?;
     events.retain(|event| reader.may_see(event));
-    notification.authors = source.authors(&notification.conversation, reader, &events).await?;
+    notification.authors = source.authors(&notification.session, reader, &events).await?;
     notification.events = events;
     Ok(())
 }
@@ -70,15 +67,15 @@ async fn fill(
 impl Worker {
     pub(super) fn attempt_notification(
         &self,
-        at: &Situation<'_>,
-        sender: Sender,
+        at: &DeliveryContext<'_>,
+        sender: TargetSender,
     ) -> Option<BoxFuture<AttemptResult>> {
         let state = at.state;
         let source = self.event_source(at.journal);
         let reader = at.session.reader(&Actor::Party(state.target.party?), false).ok();
         let after = at.session.unread_after(state);
         let mut notification = Box::new(Notification {
-            conversation: Arc::new(at.session.clone()),
+            session: Arc::new(at.session.clone()),
             target_id: state.id,
             target: state.target.clone(),
             sent_seq: state.sent_seq,
@@ -90,16 +87,16 @@ impl Worker {
                 .status
                 .get()
                 .customer_keys
-                .signing(self.services.runtime.now())
-                .unwrap_or(self.services.secret),
+                .signing_secret(self.services.runtime.now())
+                .unwrap_or(self.services.cluster_secret),
         });
         Some(Box::pin(async move {
-            let filled = fill(&mut notification, &source, reader.as_ref(), after).await;
+            let filled = add_visible_events(&mut notification, &source, reader.as_ref(), after).await;
             let oldest = notification.events.iter().find(|event| event.seq > notification.sent_seq);
-            let range = Range { last: notification.pending_seq, since: oldest.map(|event| event.at) };
+            let range = CoveredRange { last: notification.pending_seq, since: oldest.map(|event| event.at) };
             let outcome = match filled {
-                Err(error) => unreadable(&error),
-                Ok(()) if range.since.is_none() => Outcome::Skipped(DeliveryReason::Cancelled),
+                Err(error) => read_failure_outcome(&error),
+                Ok(()) if range.since.is_none() => Outcome::Skipped(UndeliveredReason::Cancelled),
                 Ok(()) if notification.target.kind == TargetKind::Email => {
                     sender.send(Payload::Email(notification)).await
                 }
@@ -111,34 +108,38 @@ impl Worker {
 
     pub(super) fn on_notification_outcome(
         &self,
-        at: &Situation<'_>,
+        at: &DeliveryContext<'_>,
         run: &mut Run,
-        range: Range,
+        range: CoveredRange,
         outcome: Outcome,
     ) -> Option<Box<Input>> {
-        let ended = |seq: Seq, outcome: DeliveryOutcome, cause: Option<Cause>| {
+        let ended = |seq: Seq, outcome: DeliveryOutcome, cause: Option<FailureCause>| {
             let (reason, code) = cause.map_or((None, None), |cause| (Some(cause.reason), cause.code));
-            Some(record(
-                DeliveryRecorded { reason, code, ..DeliveryRecorded::new(at.state.id, seq, outcome) },
+            Some(outcome_input(
+                DeliveryRecorded {
+                    reason,
+                    error_code: code,
+                    ..DeliveryRecorded::new(at.state.id, seq, outcome)
+                },
                 None,
             ))
         };
         let since = range.since.map_or(at.now, |since| at.worker_time(since));
-        let backoff = Backoff { since, retry_for: RETRY_FOR, max: BACKOFF_MAX };
+        let backoff = Backoff { pending_since: since, retry_for: RETRY_FOR_MS, max: BACKOFF_MAX_MS };
         run.due_since = Some(at.now);
         match outcome {
-            Outcome::Sent(sent) => ended(sent.up_to.unwrap_or(range.last), DeliveryOutcome::Sent, None),
+            Outcome::Sent(sent) => ended(sent.covered_seq.unwrap_or(range.last), DeliveryOutcome::Sent, None),
             Outcome::NoMoreParts => ended(range.last, DeliveryOutcome::Sent, None),
             Outcome::Failed(cause) => ended(range.last, DeliveryOutcome::Failed, Some(cause)),
             Outcome::Skipped(reason) => ended(range.last, DeliveryOutcome::Skipped, Some(reason.into())),
-            Outcome::Gone => Some(removal(at.state, TargetRemoval::Gone)),
+            Outcome::Gone => Some(removal_input(at.state, TargetRemoval::Gone)),
             Outcome::Retry { .. }
             | Outcome::Deferred { .. }
             | Outcome::Unknown
             | Outcome::Ambiguous { .. }
                 if backoff.is_expired(at.now) =>
             {
-                ended(range.last, DeliveryOutcome::Failed, Some(DeliveryReason::Expired.into()))
+                ended(range.last, DeliveryOutcome::Failed, Some(UndeliveredReason::Expired.into()))
             }
             Outcome::Retry { .. }
             | Outcome::Deferred { .. }

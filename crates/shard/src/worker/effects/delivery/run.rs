@@ -17,9 +17,7 @@ pub(super) struct Run {
     pub(super) target: TargetId,
     kind: TargetKind,
     pub(super) status: Status,
-    /// An outcome that is not appended yet.
-    pub(super) report: Option<Box<Input>>,
-    /// No attempt is made before this time.
+    pub(super) pending_report: Option<Box<Input>>,
     pub(super) retry_at: Time,
     /// Since when its next delivery is due, for metrics. A failed attempt knows the time of the event.
     pub(super) due_since: Option<Time>,
@@ -34,7 +32,7 @@ pub(super) enum Status {
     /// Until this time; the session may become dormant.
     Waiting(Time),
     /// Until this time at the latest; the session stays in memory.
-    Holding(Time),
+    WaitingInMemory(Time),
 }
 
 /// What a webhook has accepted beyond its last record.
@@ -42,28 +40,25 @@ pub(super) enum Status {
 pub(super) struct WebhookProgress {
     /// All events up to this one were accepted, or are not for the webhook.
     pub(super) cursor: Seq,
-    /// The number of accepted events.
-    pub(super) unrecorded: usize,
-    /// When the last attempt ended.
-    pub(super) last_attempt: Time,
+    pub(super) unrecorded_events: usize,
+    pub(super) last_attempt_at: Time,
 }
 
 /// What delays a channel's next request.
 #[derive(Debug, Default)]
 pub(super) struct ChannelPace {
     /// The position and part that `retry_at` applies to.
-    pub(super) retried: (Seq, u32),
+    pub(super) retried_part: (Seq, u32),
     /// The position and part that last had an ambiguous error, and how many it has had.
-    pub(super) ambiguous: ((Seq, u32), u32),
+    pub(super) ambiguous_errors: ((Seq, u32), u32),
     /// The message whose receipt is awaited, and until when.
-    pub(super) receipt: Option<(Seq, Time)>,
-    /// When the customer was last shown that somebody is typing.
-    pub(super) typing_since: Option<Time>,
+    pub(super) awaited_receipt: Option<(Seq, Time)>,
+    pub(super) typing_sent_at: Option<Time>,
 }
 
 impl Deliveries {
     /// Adds runs for new targets, and drops those of removed ones.
-    pub(super) fn match_targets(&mut self, session: &Session) {
+    pub(super) fn sync_targets(&mut self, session: &Session) {
         self.0.retain(|run| session.target(run.target).is_some());
         for state in session.targets() {
             if self.0.iter().all(|run| run.target != state.id) {
@@ -72,7 +67,7 @@ impl Deliveries {
                     target: state.id,
                     kind: state.target.kind,
                     status: Status::Idle,
-                    report: None,
+                    pending_report: None,
                     retry_at: Time(0),
                     due_since: None,
                     webhook: WebhookProgress::default(),
@@ -96,13 +91,13 @@ impl Deliveries {
 
     /// Whether a delivery keeps the session in memory.
     pub fn is_busy(&self) -> bool {
-        self.0.iter().any(|run| matches!(run.status, Status::InFlight | Status::Holding(_)))
+        self.0.iter().any(|run| matches!(run.status, Status::InFlight | Status::WaitingInMemory(_)))
     }
 
     /// When the next step is due.
     pub fn wake_at(&self) -> Option<Time> {
         let due = |run: &Run| match run.status {
-            Status::Waiting(at) | Status::Holding(at) => Some(at),
+            Status::Waiting(at) | Status::WaitingInMemory(at) => Some(at),
             Status::Idle | Status::InFlight => None,
         };
         self.0.iter().filter_map(due).min()
@@ -118,15 +113,15 @@ impl Deliveries {
 impl ChannelPace {
     /// Counts an ambiguous error of this position and part, and returns their number.
     pub(super) fn count_ambiguous(&mut self, request: (Seq, u32)) -> u32 {
-        let before = if self.ambiguous.0 == request { self.ambiguous.1 } else { 0 };
-        self.ambiguous = (request, before + 1);
-        self.ambiguous.1
+        let before = if self.ambiguous_errors.0 == request { self.ambiguous_errors.1 } else { 0 };
+        self.ambiguous_errors = (request, before + 1);
+        self.ambiguous_errors.1
     }
 }
 
 impl Run {
     fn is_unrecorded(&self) -> bool {
-        self.status == Status::InFlight || self.report.is_some()
+        self.status == Status::InFlight || self.pending_report.is_some()
     }
 }
 

@@ -16,7 +16,7 @@ use holdfast_store::journal::epoch_start::Chain;
 use holdfast_store::rows::{ReadError, Rows};
 
 use crate::worker::Worker;
-use crate::worker::journal::{Item, OpenJournal};
+use crate::worker::journal::{JournalEvent, OpenJournal};
 
 /// The events of a session as of the start of an attempt.
 pub(super) struct EventSource {
@@ -34,8 +34,8 @@ impl Worker {
         let published = journal.window.published();
         let recent = journal.recent.iter().take_while(|recent| recent.seq <= published);
         let recent = recent.filter_map(|recent| match &recent.item {
-            Item::Session(event) => Some(event.clone()),
-            Item::Agent(_) => None,
+            JournalEvent::Session(event) => Some(event.clone()),
+            JournalEvent::Agent(_) => None,
         });
         let rows = self.services.rows.clone();
         let id = journal.id.clone();
@@ -61,15 +61,14 @@ impl EventSource {
             return Ok(wanted.take(limit).cloned().collect());
         }
         let stored = (&self.chain, &self.redactions);
-        let page = reading::events(&*self.rows, &self.id, stored, (after, last), limit).await?;
+        let page = reading::read_events(&*self.rows, &self.id, stored, (after, last), limit).await?;
         if page.is_empty() { Err(ReadError(format!("event {} is missing", after.next()))) } else { Ok(page) }
     }
 
-    /// All events above `after` and at or below `last`.
-    pub(super) async fn range(&self, (mut after, last): (Seq, Seq)) -> Result<Vec<Arc<Event>>, ReadError> {
+    pub(super) async fn range(&self, mut after: Seq, last: Seq) -> Result<Vec<Arc<Event>>, ReadError> {
         let mut events = Vec::new();
         loop {
-            let page = self.page((after, last), limits::PAGE_EVENTS).await?;
+            let page = self.page((after, last), limits::EVENTS_PER_PAGE).await?;
             let Some(end) = page.last() else { return Ok(events) };
             after = end.seq;
             events.extend(page);
@@ -96,7 +95,7 @@ impl EventSource {
         let missing: BTreeSet<PartyId> = wrote.filter(|id| !authors.contains_key(id)).collect();
         let mut after = Seq(0);
         while missing.iter().any(|id| !authors.contains_key(id)) {
-            let page = self.page((after, self.published), limits::PAGE_EVENTS).await?;
+            let page = self.page((after, self.published), limits::EVENTS_PER_PAGE).await?;
             let Some(end) = page.last() else { break };
             after = end.seq;
             page.iter().for_each(|event| add_name(&mut authors, &missing, event));
@@ -110,15 +109,14 @@ fn add_name(authors: &mut BTreeMap<PartyId, Author>, missing: &BTreeSet<PartyId>
         (EventKind::Joined(party), _) if missing.contains(&party.id) => {
             authors.insert(party.id, Author { role: party.role, nick: party.nick.clone() });
         }
-        (EventKind::Notice(Notice::Nick(nick)), Actor::Party(party)) if missing.contains(party) => {
+        (EventKind::Notice(Notice::NickChanged(nick)), Actor::Party(party)) if missing.contains(party) => {
             authors.entry(*party).and_modify(|author| author.nick.clone_from(nick));
         }
         _ => {}
     }
 }
 
-/// The outcome of an attempt whose events could not be read.
-pub(super) fn unreadable(error: &ReadError) -> Outcome {
+pub(super) fn read_failure_outcome(error: &ReadError) -> Outcome {
     tracing::debug!(%error, "could not read the events of a delivery; retrying");
-    Outcome::Deferred { cause: Deferral::Busy, wait: Duration::from_millis(limits::REPEAT_AFTER) }
+    Outcome::Deferred { cause: Deferral::Busy, wait: Duration::from_millis(limits::RESEND_INTERVAL_MS) }
 }

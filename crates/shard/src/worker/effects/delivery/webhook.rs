@@ -6,36 +6,32 @@ use std::sync::Arc;
 use holdfast_base::limits;
 use holdfast_base::types::{Seq, Time};
 use holdfast_domain::session::event::{
-    DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, TargetKind, TargetRemoval,
+    DeliveryOutcome, DeliveryRecorded, Event, TargetKind, TargetRemoval, UndeliveredReason,
 };
 use holdfast_domain::session::input::Input;
 use holdfast_domain::session::{Phase, Reader};
-use holdfast_shard_api::messaging::delivery::{Cause, Outcome, Payload, WebhookEvent};
+use holdfast_shard_api::messaging::delivery::{FailureCause, Outcome, Payload, WebhookEvent};
 use holdfast_store::rows::BoxFuture;
 
-use super::backoff::{Backoff, WEBHOOK_BACKOFF_MAX};
+use super::backoff::{Backoff, WEBHOOK_BACKOFF_MAX_MS};
 use super::run::Run;
-use super::source::{EventSource, unreadable};
-use super::{AttemptResult, Plan, Sender, Situation, meter, record, removal};
+use super::source::{EventSource, read_failure_outcome};
+use super::{AttemptResult, DeliveryContext, Plan, TargetSender, meter, outcome_input, removal_input};
 use crate::worker::Worker;
 
-/// Accepted events after which progress is recorded.
-const RECORD_EVERY: usize = 32;
-/// Milliseconds of silence after which progress is recorded.
-const RECORD_AFTER: u64 = 5_000;
-/// Events that one batch examines.
-const BATCH_EVENTS: usize = 128;
+const EVENTS_PER_PROGRESS_RECORD: usize = 32;
+const RECORD_AFTER_IDLE_MS: u64 = 5_000;
+const BATCH_EVENTS_MAX: usize = 128;
 
 /// The next events of a webhook.
 struct Batch {
     source: EventSource,
-    sender: Sender,
+    sender: TargetSender,
     reader: Reader,
     types: Vec<String>,
     for_staff: bool,
     range: (Seq, Seq),
-    /// The number of events to post at most.
-    limit: usize,
+    posts_max: usize,
 }
 
 pub(super) struct BatchResult {
@@ -43,20 +39,25 @@ pub(super) struct BatchResult {
     cursor: Seq,
     accepted: usize,
     /// Why it ended early, and the position and time of each event that it did not deliver.
-    stop: Option<(Outcome, Vec<(Seq, Time)>)>,
+    early_stop: Option<(Outcome, Vec<(Seq, Time)>)>,
 }
 
 impl Batch {
     async fn post(self) -> BatchResult {
-        let mut result = BatchResult { cursor: self.range.0, accepted: 0, stop: None };
-        let page = match self.source.page(self.range, BATCH_EVENTS).await {
+        let mut result = BatchResult { cursor: self.range.0, accepted: 0, early_stop: None };
+        let page = match self.source.page(self.range, BATCH_EVENTS_MAX).await {
             Ok(page) => page,
-            Err(error) => return BatchResult { stop: Some((unreadable(&error), Vec::new())), ..result },
+            Err(error) => {
+                return BatchResult {
+                    early_stop: Some((read_failure_outcome(&error), Vec::new())),
+                    ..result
+                };
+            }
         };
         let is_wanted = |event: &Arc<Event>| event.what.is_one_of(&self.types) && self.reader.may_see(event);
         for (index, event) in page.iter().enumerate() {
             if is_wanted(event) {
-                if result.accepted >= self.limit {
+                if result.accepted >= self.posts_max {
                     break;
                 }
                 let payload =
@@ -64,7 +65,7 @@ impl Batch {
                 let outcome = self.sender.send(payload).await;
                 if !matches!(outcome, Outcome::Sent(_)) {
                     let rest = page[index..].iter().filter(|event| is_wanted(event));
-                    result.stop = Some((outcome, rest.map(|event| (event.seq, event.at)).collect()));
+                    result.early_stop = Some((outcome, rest.map(|event| (event.seq, event.at)).collect()));
                     break;
                 }
                 meter::count(TargetKind::Webhook, &self.sender.name, "sent");
@@ -76,34 +77,34 @@ impl Batch {
     }
 }
 
-fn failure(at: &Situation<'_>, seq: Seq, Cause { reason, code }: Cause) -> Box<Input> {
+fn failure(at: &DeliveryContext<'_>, seq: Seq, FailureCause { reason, code }: FailureCause) -> Box<Input> {
     let failed = DeliveryRecorded::new(at.state.id, seq, DeliveryOutcome::Failed);
-    record(DeliveryRecorded { reason: Some(reason), code, ..failed }, None)
+    outcome_input(DeliveryRecorded { reason: Some(reason), error_code: code, ..failed }, None)
 }
 
 impl Worker {
-    pub(super) fn plan_webhook(&self, at: &Situation<'_>, run: &Run) -> Plan {
+    pub(super) fn plan_webhook(&self, at: &DeliveryContext<'_>, run: &Run) -> Plan {
         let state = at.state;
         let progress = &run.webhook;
         let cursor = progress.cursor.max(state.sent_seq);
         let is_complete = cursor >= state.pending_seq;
         let is_waiting = at.now < run.retry_at;
         let has_news = cursor > state.sent_seq;
-        let silent_at = progress.last_attempt.plus(RECORD_AFTER);
+        let silent_at = progress.last_attempt_at.plus(RECORD_AFTER_IDLE_MS);
         let is_ending = self.stopping.is_some()
             || at.session.phase() == Phase::Stopped
-            || at.now >= at.journal.used.plus(limits::DORMANT_AFTER);
+            || at.now >= at.journal.last_used_at.plus(limits::DORMANT_AFTER_MS);
         let must_record = if is_complete {
             is_ending || at.now >= silent_at
         } else {
-            progress.unrecorded > 0 && (is_waiting || self.stopping.is_some())
+            progress.unrecorded_events > 0 && (is_waiting || self.stopping.is_some())
         };
-        if has_news && (must_record || progress.unrecorded >= RECORD_EVERY) {
-            Plan::Report(record(DeliveryRecorded::new(state.id, cursor, DeliveryOutcome::Sent), None))
+        if has_news && (must_record || progress.unrecorded_events >= EVENTS_PER_PROGRESS_RECORD) {
+            Plan::Report(outcome_input(DeliveryRecorded::new(state.id, cursor, DeliveryOutcome::Sent), None))
         } else if is_complete {
-            Plan::Hold(silent_at)
+            Plan::WaitInMemory(silent_at)
         } else if at.center.subscription(&state.target.name).is_none() {
-            Plan::Report(failure(at, state.pending_seq, DeliveryReason::Unconfigured.into()))
+            Plan::Report(failure(at, state.pending_seq, UndeliveredReason::Unconfigured.into()))
         } else if is_waiting {
             Plan::Wait(run.retry_at)
         } else if cursor >= at.journal.window.published() {
@@ -115,45 +116,45 @@ impl Worker {
 
     pub(super) fn attempt_webhook(
         &self,
-        at: &Situation<'_>,
+        at: &DeliveryContext<'_>,
         run: &mut Run,
-        sender: Sender,
+        sender: TargetSender,
     ) -> Option<BoxFuture<AttemptResult>> {
         let target = &at.state.target;
         let progress = &mut run.webhook;
         if progress.cursor <= at.state.sent_seq {
-            (progress.cursor, progress.unrecorded) = (at.state.sent_seq, 0);
+            (progress.cursor, progress.unrecorded_events) = (at.state.sent_seq, 0);
         }
         // An audience that was narrowed since the conversation began applies at once.
-        let for_staff = target.staff && at.center.subscription(&target.name)?.for_staff;
+        let for_staff = target.sees_staff_events && at.center.subscription(&target.name)?.for_staff;
         let batch = Batch {
             source: self.event_source(at.journal),
             sender,
-            reader: at.session.webhook_reader(for_staff).as_of(at.journal.readable()),
-            types: target.events.clone(),
+            reader: at.session.webhook_reader(for_staff).as_of(at.journal.readable_seq()),
+            types: target.event_types.clone(),
             for_staff,
             range: (progress.cursor, at.state.pending_seq),
-            limit: RECORD_EVERY.saturating_sub(progress.unrecorded),
+            posts_max: EVENTS_PER_PROGRESS_RECORD.saturating_sub(progress.unrecorded_events),
         };
         Some(Box::pin(async move { AttemptResult::Webhook(batch.post().await) }))
     }
 
     pub(super) fn on_webhook_result(
         &self,
-        at: &Situation<'_>,
+        at: &DeliveryContext<'_>,
         run: &mut Run,
         batch: BatchResult,
     ) -> Option<Box<Input>> {
         let progress = &mut run.webhook;
-        (progress.cursor, progress.last_attempt) = (batch.cursor, at.now);
-        progress.unrecorded += batch.accepted;
+        (progress.cursor, progress.last_attempt_at) = (batch.cursor, at.now);
+        progress.unrecorded_events += batch.accepted;
         run.due_since = Some(at.now);
-        let (outcome, undelivered) = batch.stop?;
+        let (outcome, undelivered) = batch.early_stop?;
         let name = &at.state.target.name;
         let retry_for = at.center.subscription(name).map_or(0, |subscription| subscription.retry_for);
-        let backoff = |since: Time| Backoff { since, retry_for, max: WEBHOOK_BACKOFF_MAX };
+        let backoff = |since: Time| Backoff { pending_since: since, retry_for, max: WEBHOOK_BACKOFF_MAX_MS };
         let code = match &outcome {
-            Outcome::Gone => return Some(removal(at.state, TargetRemoval::Gone)),
+            Outcome::Gone => return Some(removal_input(at.state, TargetRemoval::Gone)),
             Outcome::Failed(cause) => return Some(failure(at, undelivered.first()?.0, cause.clone())),
             Outcome::Retry { cause, .. } | Outcome::Ambiguous { cause, .. } => {
                 meter::count(TargetKind::Webhook, name, "retrying");
@@ -167,7 +168,7 @@ impl Worker {
         };
         let is_expired = |(_, written): &&(Seq, Time)| backoff(at.worker_time(*written)).is_expired(at.now);
         if let Some((last, _)) = undelivered.iter().rfind(is_expired) {
-            return Some(failure(at, *last, Cause { reason: DeliveryReason::Expired, code }));
+            return Some(failure(at, *last, FailureCause { reason: UndeliveredReason::Expired, code }));
         }
         let since = undelivered.first().map_or(at.now, |(_, written)| at.worker_time(*written));
         run.due_since = Some(since);

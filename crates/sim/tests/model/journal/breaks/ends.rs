@@ -1,12 +1,12 @@
 //! Mutations of rules 14 to 16: creation, the active list and archiving.
 
-use super::super::config::{Break, Journal};
-use super::super::properties::{ALIKE, KEPT, LISTED, RECORD};
+use super::super::config::{Break, JournalModel};
+use super::super::properties::{LISTED_UNTIL_ARCHIVED, PUBLISHED_ADOPTED, RECORD_MATCHES, SAME_SEQUENCE};
 use super::{assert_loses_events, assert_violates};
-use crate::search::{holds, large};
+use crate::search::{assert_holds, is_large};
 
-fn with_archiving(messages: usize) -> Journal {
-    Journal::of(2, messages).with_archiving()
+fn with_archiving(messages: usize) -> JournalModel {
+    JournalModel::basic(2, messages).with_archiving()
 }
 
 #[test]
@@ -15,7 +15,7 @@ fn the_first_ack_does_not_wait_for_the_active_row() {
         "first ack does not wait for the active row",
         with_archiving(1),
         &[Break::ListNotAwaited],
-        &[LISTED],
+        &[LISTED_UNTIL_ARCHIVED],
     );
 }
 
@@ -25,7 +25,7 @@ fn the_record_is_written_before_the_last_event_is_published() {
         "record before the close is published",
         with_archiving(1),
         &[Break::EarlyRecord],
-        &[RECORD, LISTED],
+        &[RECORD_MATCHES, LISTED_UNTIL_ARCHIVED],
     );
 }
 
@@ -36,14 +36,24 @@ fn the_journal_is_deleted_before_the_record_is_stored() {
 
 #[test]
 fn a_found_record_is_not_stored_again() {
-    let model = Journal::of(3, 1).with_archiving();
+    let model = JournalModel::basic(3, 1).with_archiving();
     let broken = [Break::FoundRecordTrusted];
-    assert_violates("a found record is not stored again, unlisted", model.clone(), &broken, &[LISTED]);
-    assert_violates("a found record is not stored again, lost", model.clone(), &broken, &[KEPT, ALIKE]);
+    assert_violates(
+        "a found record is not stored again, unlisted",
+        model.clone(),
+        &broken,
+        &[LISTED_UNTIL_ARCHIVED],
+    );
+    assert_violates(
+        "a found record is not stored again, lost",
+        model.clone(),
+        &broken,
+        &[PUBLISHED_ADOPTED, SAME_SEQUENCE],
+    );
     // Read repair stores the record again, which hides this mutation.
-    if large() {
-        let model = model.with(|m| m.repair = true).breaking(&broken);
-        holds("journal 3x1 and a close, read repair, a found record is trusted", model);
+    if is_large() {
+        let model = model.with(|m| m.with_read_repair = true).with_breaks(&broken);
+        assert_holds("journal 3x1 and a close, read repair, a found record is trusted", model);
     }
 }
 

@@ -1,10 +1,10 @@
 //! Mutations of the start of a generation (trace F8).
 
-use super::super::config::{Break, Journal};
+use super::super::config::{Break, JournalModel};
 use super::assert_loses_events;
 
-fn with_generations(generations: &[u8]) -> Journal {
-    Journal::of(generations.len() as u8, 1).with(|m| m.generations = generations.to_vec())
+fn with_generations(generations: &[u8]) -> JournalModel {
+    JournalModel::basic(generations.len() as u8, 1).with(|m| m.generations = generations.to_vec())
 }
 
 #[test]

@@ -9,21 +9,20 @@ mod points;
 mod reads;
 mod takes;
 
-use super::config::{Break, Journal, Kind};
-use super::properties::{ALIKE, KEPT};
-use crate::search::fails;
+use super::config::{Break, JournalModel, MessageKind};
+use super::properties::{PUBLISHED_ADOPTED, SAME_SEQUENCE};
+use crate::search::assert_fails;
 
 /// Asserts that the mutations violate one of the properties in `by`.
-fn assert_violates(name: &str, model: Journal, breaks: &[Break], by: &[&'static str]) {
-    fails(name, model.breaking(breaks).with(|m| m.only = by.to_vec()), by);
+fn assert_violates(name: &str, model: JournalModel, breaks: &[Break], by: &[&'static str]) {
+    assert_fails(name, model.with_breaks(breaks).with(|m| m.checked_properties = by.to_vec()), by);
 }
 
 /// Like [`assert_violates`], expecting a lost event or diverging journals.
-fn assert_loses_events(name: &str, model: Journal, breaks: &[Break]) {
-    assert_violates(name, model, breaks, &[KEPT, ALIKE]);
+fn assert_loses_events(name: &str, model: JournalModel, breaks: &[Break]) {
+    assert_violates(name, model, breaks, &[PUBLISHED_ADOPTED, SAME_SEQUENCE]);
 }
 
-/// A model with this many owners, and messages of these kinds.
-fn kinds(owners: u8, kinds: &[Kind]) -> Journal {
-    Journal::of(owners, 0).with(|m| m.kinds = kinds.to_vec())
+fn model_with_kinds(owners: u8, kinds: &[MessageKind]) -> JournalModel {
+    JournalModel::basic(owners, 0).with(|m| m.kinds = kinds.to_vec())
 }

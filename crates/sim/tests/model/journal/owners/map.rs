@@ -9,19 +9,18 @@ use holdfast_ownership::{
 };
 
 use super::super::Act;
-use super::super::config::{Break, Journal};
-use super::super::state::{NONE, OWNERS, State};
+use super::super::config::{Break, JournalModel};
+use super::super::state::{NONE, OWNERS_MAX, State};
 
 /// The log's capacity, including the initial joins.
-pub const ENTRIES: usize = 12;
+pub const LOG_ENTRIES_MAX: usize = 12;
 
 /// The log index of the first modeled entry. Index 1 is the bootstrap.
-const FIRST: u64 = 2;
+const FIRST_LOG_INDEX: u64 = 2;
 
 /// A log entry. An incarnation is identified by the position of its join.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Entry {
-    /// Not written yet.
     #[default]
     Free,
     /// A node starts an incarnation.
@@ -34,18 +33,16 @@ pub enum Entry {
     Fenced(u8),
 }
 
-/// The ownership log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     /// Its entries, free ones at the end.
-    pub entries: [Entry; ENTRIES],
+    pub entries: [Entry; LOG_ENTRIES_MAX],
 }
 
 impl Log {
-    /// The entries that are written.
     pub fn written(&self) -> &[Entry] {
         let free = self.entries.iter().position(|entry| *entry == Entry::Free);
-        &self.entries[..free.unwrap_or(ENTRIES)]
+        &self.entries[..free.unwrap_or(LOG_ENTRIES_MAX)]
     }
 }
 
@@ -53,11 +50,10 @@ impl Log {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MapSummary {
     /// The incarnation that owned each epoch.
-    owners: [u8; OWNERS],
+    owners: [u8; OWNERS_MAX],
     /// The number of epochs so far, including those without an owner.
     epochs: u32,
-    /// The current owner.
-    holder: u8,
+    current_owner: u8,
     /// The incarnations that are up, as a bit set.
     up: u16,
     /// The incarnations that a new owner must fence, as a bit set.
@@ -84,33 +80,33 @@ fn replay(log: &[Entry]) -> MapSummary {
     let mut map = Map::default();
     apply(&mut map, &Command::Found { generation: 1, shards: 1 }, 1)
         .expect("bootstrapping an empty map should succeed");
-    let mut owners = [NONE; OWNERS];
+    let mut owners = [NONE; OWNERS_MAX];
     for (at, entry) in (0..).zip(log) {
-        apply(&mut map, &command(*entry, at), FIRST + u64::from(at))
+        apply(&mut map, &command(*entry, at), FIRST_LOG_INDEX + u64::from(at))
             .expect("the model proposes only valid commands");
-        let holding = map.holding(Shard(0)).expect("shard 0 should exist");
+        let holding = map.ownership(Shard(0)).expect("shard 0 should exist");
         let given = usize::try_from(holding.epoch.counter()).expect("the counter should fit in a usize");
-        if (1..=OWNERS).contains(&given) {
+        if (1..=OWNERS_MAX).contains(&given) {
             owners[given - 1] = holding.owner.map_or(NONE, place);
         }
     }
-    let holding = map.holding(Shard(0)).expect("shard 0 should exist");
+    let holding = map.ownership(Shard(0)).expect("shard 0 should exist");
     let incarnations = |state| map.in_state(state).map(|incarnation| 1 << place(incarnation)).sum();
     MapSummary {
         owners,
         epochs: holding.epoch.counter(),
-        holder: holding.owner.map_or(NONE, place),
+        current_owner: holding.owner.map_or(NONE, place),
         up: incarnations(IncarnationState::Up),
         unfenced: map.unfenced().map(|incarnation| 1 << place(incarnation)).sum(),
     }
 }
 
 fn place(incarnation: Incarnation) -> u8 {
-    u8::try_from(incarnation.0 - FIRST).expect("the log position should fit in a u8")
+    u8::try_from(incarnation.0 - FIRST_LOG_INDEX).expect("the log position should fit in a u8")
 }
 
 fn incarnation_at(place: u8) -> Incarnation {
-    Incarnation(FIRST + u64::from(place))
+    Incarnation(FIRST_LOG_INDEX + u64::from(place))
 }
 
 fn command(entry: Entry, at: u8) -> Command {
@@ -134,9 +130,9 @@ fn command(entry: Entry, at: u8) -> Command {
     }
 }
 
-impl Journal {
+impl JournalModel {
     /// The initial log: all nodes have joined, and the first owns the shard.
-    pub fn joined(&self) -> Log {
+    pub fn initial_log(&self) -> Log {
         let mut log = Log::default();
         for (place, node) in log.entries.iter_mut().zip(0..self.nodes) {
             *place = Entry::Join(node);
@@ -157,46 +153,44 @@ impl Journal {
 
     /// The commands that may be committed next.
     pub fn map_acts(&self, s: &State, out: &mut Vec<Act>) {
-        if self.nodes == 0 || s.log.written().len() == ENTRIES {
+        if self.nodes == 0 || s.log.written().len() == LOG_ENTRIES_MAX {
             return;
         }
         let now = summary(s.log.written());
-        for of in 0..ENTRIES as u8 {
-            let stored = self.is_fence_stored(s, &now, of) || self.has(Break::FencedEarly);
+        for of in 0..LOG_ENTRIES_MAX as u8 {
+            let stored = self.is_fence_stored(s, &now, of) || self.has_break(Break::FencedEarly);
             if now.unfenced & (1 << of) != 0 && now.owners.contains(&of) && stored {
-                out.push(Act::Agree(Entry::Fenced(of)));
+                out.push(Act::Commit(Entry::Fenced(of)));
             }
         }
         if now.epochs >= u32::from(self.owners) {
             // The bound on epochs is reached.
             return;
         }
-        let incarnations = (0..ENTRIES as u8).filter(|of| now.up & (1 << of) != 0);
+        let incarnations = (0..LOG_ENTRIES_MAX as u8).filter(|of| now.up & (1 << of) != 0);
         let mut next: Vec<Entry> = incarnations.map(Entry::Evict).collect();
         next.extend((0..self.nodes).map(Entry::Join));
-        for e in (0..self.owners).filter(|e| s.released & (1 << e) != 0) {
+        for e in (0..self.owners).filter(|e| s.released_epochs & (1 << e) != 0) {
             let owner = now.owners[usize::from(e)];
-            if u32::from(e) + 1 == now.epochs && owner == now.holder {
+            if u32::from(e) + 1 == now.epochs && owner == now.current_owner {
                 next.push(Entry::Release { e, by: owner });
             }
         }
-        next.retain(|entry| self.has_owners(s, *entry));
-        out.extend(next.into_iter().map(Act::Agree));
+        next.retain(|entry| self.fits_epoch_bound(s, *entry));
+        out.extend(next.into_iter().map(Act::Commit));
     }
 
-    /// Whether the epochs stay within the model's bound after this entry.
-    fn has_owners(&self, s: &State, entry: Entry) -> bool {
+    fn fits_epoch_bound(&self, s: &State, entry: Entry) -> bool {
         let log: Vec<Entry> = s.log.written().iter().copied().chain([entry]).collect();
         summary(&log).epochs <= u32::from(self.owners)
     }
 
     /// Whether an incarnation's fence is stored. It covers all of that incarnation's epochs.
     fn is_fence_stored(&self, s: &State, now: &MapSummary, of: u8) -> bool {
-        s.fences & epochs(now, 1 << of) == epochs(now, 1 << of)
+        s.fences & owned_epochs(now, 1 << of) == owned_epochs(now, 1 << of)
     }
 
-    /// Commits an entry.
-    pub fn agree(&self, s: &mut State, entry: Entry) {
+    pub fn commit(&self, s: &mut State, entry: Entry) {
         let at = s.log.written().len();
         s.log.entries[at] = entry;
     }
@@ -206,11 +200,11 @@ impl Journal {
     pub fn fence_acts(&self, s: &State, e: u8, out: &mut Vec<Act>) {
         let log = s.log.written();
         let has_grant =
-            |known: &usize| summary(&log[..*known]).epochs > u32::from(e) || self.has(Break::OldMap);
+            |known: &usize| summary(&log[..*known]).epochs > u32::from(e) || self.has_break(Break::StaleMap);
         let all = summary(log);
         let mut tried = Vec::new();
         for known in (usize::from(self.nodes)..=log.len()).filter(has_grant) {
-            let fences = epochs(&all, summary(&log[..known]).unfenced);
+            let fences = owned_epochs(&all, summary(&log[..known]).unfenced);
             // An owner that sees its own eviction stops.
             if fences & (1 << e) == 0 && !tried.contains(&fences) {
                 tried.push(fences);
@@ -221,7 +215,7 @@ impl Journal {
 }
 
 /// The epochs that these incarnations owned, as a bit set.
-fn epochs(now: &MapSummary, incarnations: u16) -> u8 {
+fn owned_epochs(now: &MapSummary, incarnations: u16) -> u8 {
     let given = (0..).zip(now.owners).filter(|(_, owner)| *owner != NONE && incarnations & (1 << owner) != 0);
     given.map(|(e, _): (u8, _)| 1 << e).sum()
 }

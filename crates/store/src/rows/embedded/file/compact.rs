@@ -2,14 +2,13 @@
 
 use redb::{CompactionMode, Error, ReadableTableMetadata};
 
-use super::directory::STORE;
+use super::directory::DATABASE_FILE;
 use crate::rows::embedded::{OpenError, Options, RewriteError, open, reader};
 
 /// The result of [`compact`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Compacted {
     pub rows: u64,
-    /// The size of the database file in bytes.
     pub bytes_before: u64,
     pub bytes_after: u64,
 }
@@ -30,7 +29,7 @@ pub enum CompactError {
 /// # Errors
 /// There is no store, another process is using it, or a file cannot be read or written.
 pub fn compact(options: Options, progress: &mut dyn FnMut(u64, u64)) -> Result<Compacted, CompactError> {
-    let file = options.dir.join(STORE);
+    let file = options.dir.join(DATABASE_FILE);
     let Ok(before) = file.metadata() else {
         return Err(CompactError::NoStore(options.dir.display().to_string()));
     };
@@ -39,7 +38,7 @@ pub fn compact(options: Options, progress: &mut dyn FnMut(u64, u64)) -> Result<C
     let shrink = || -> Result<Compacted, Error> {
         let mut database = store.shared.database.write().take().ok_or(Error::DatabaseClosed)?;
         database.compact(CompactionMode::Balanced)?;
-        let rows = reader::view(&database)?.len()?;
+        let rows = reader::snapshot(&database)?.len()?;
         database.close()?;
         Ok(Compacted { rows, bytes_before: before.len(), bytes_after: file.metadata()?.len() })
     };

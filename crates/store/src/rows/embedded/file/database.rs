@@ -11,14 +11,13 @@ use redb::{
 use crate::rows::embedded::OpenError;
 
 /// The rows of all tables, in the layout of the `key` module.
-pub(in super::super) const ROWS: TableDefinition<'_, &'static [u8], &'static [u8]> =
+pub(in super::super) const ROWS_TABLE: TableDefinition<'_, &'static [u8], &'static [u8]> =
     TableDefinition::new("rows");
 /// The file's format version.
-const META: TableDefinition<'_, &'static str, u32> = TableDefinition::new("meta");
+const META_TABLE: TableDefinition<'_, &'static str, u32> = TableDefinition::new("meta");
 /// The last *lap* (one pass over half of the write-ahead log) that the database includes.
-const LOG: TableDefinition<'_, &'static str, u64> = TableDefinition::new("log");
-/// The format of keys, values and log that this release writes and reads.
-const FORMAT: u32 = 1;
+const APPLIED_LAP_TABLE: TableDefinition<'_, &'static str, u64> = TableDefinition::new("log");
+const FORMAT_VERSION: u32 = 1;
 
 /// Opens the database, recovering from a crash if necessary. An empty backend becomes a new store.
 pub(in super::super) fn open(
@@ -40,8 +39,12 @@ pub(in super::super) fn open(
         Err(_) => return Err(OpenError::damaged(name, "an assertion failed while the file was read")),
     };
     match format(&database).map_err(|e| explain_any(name, &e))? {
-        Some(FORMAT) => Ok(database),
-        other => Err(OpenError::Format { name: name.to_owned(), found: other.unwrap_or(0), known: FORMAT }),
+        Some(FORMAT_VERSION) => Ok(database),
+        other => Err(OpenError::UnsupportedFormat {
+            name: name.to_owned(),
+            found: other.unwrap_or(0),
+            known: FORMAT_VERSION,
+        }),
     }
 }
 
@@ -51,16 +54,16 @@ fn prepare(database: &Database) -> Result<(), Error> {
     }
     let mut txn = database.begin_write()?;
     txn.set_quick_repair(true);
-    txn.open_table(ROWS)?;
-    txn.open_table(LOG)?.insert("applied", 0)?;
-    txn.open_table(META)?.insert("format", FORMAT)?;
+    txn.open_table(ROWS_TABLE)?;
+    txn.open_table(APPLIED_LAP_TABLE)?.insert("applied", 0)?;
+    txn.open_table(META_TABLE)?.insert("format", FORMAT_VERSION)?;
     txn.commit()?;
     Ok(())
 }
 
 fn format(database: &Database) -> Result<Option<u32>, Error> {
     let txn = database.begin_read()?;
-    let meta = match txn.open_table(META) {
+    let meta = match txn.open_table(META_TABLE) {
         Ok(meta) => meta,
         Err(redb::TableError::TableDoesNotExist(_)) => return Ok(None),
         Err(e) => return Err(e.into()),
@@ -69,15 +72,15 @@ fn format(database: &Database) -> Result<Option<u32>, Error> {
 }
 
 /// The last lap of the log that is durable in the database.
-pub(in super::super) fn applied(database: &Database) -> Result<u64, Error> {
-    let log = database.begin_read()?.open_table(LOG)?;
+pub(in super::super) fn applied_lap(database: &Database) -> Result<u64, Error> {
+    let log = database.begin_read()?.open_table(APPLIED_LAP_TABLE)?;
     let applied = log.get("applied")?.map(|value| value.value());
     applied.ok_or_else(|| Error::Corrupted("the database has no write-ahead log position".into()))
 }
 
 /// Commits durably, recording the applied lap and the state that redb needs for fast crash recovery.
 pub(in super::super) fn checkpoint(mut txn: WriteTransaction, applied: u64) -> Result<(), Error> {
-    txn.open_table(LOG)?.insert("applied", applied)?;
+    txn.open_table(APPLIED_LAP_TABLE)?.insert("applied", applied)?;
     txn.set_durability(Durability::Immediate)?;
     txn.set_quick_repair(true);
     txn.commit()?;

@@ -10,23 +10,21 @@ use holdfast_base::limits;
 use redb::StorageBackend;
 use redb::backends::FileBackend;
 
-use super::{Place, database};
+use super::{StoreFiles, database};
 use crate::rows::embedded::OpenError;
 
-/// The database's file.
-pub(super) const STORE: &str = "store.redb";
+pub(super) const DATABASE_FILE: &str = "store.redb";
 /// A database that is being created or rewritten.
-const DRAFT: &str = "store.redb.new";
+const DRAFT_FILE: &str = "store.redb.new";
 
-/// An exclusively locked store directory.
 #[derive(Debug)]
-pub(in super::super) struct Directory {
+pub(in super::super) struct LockedDirectory {
     path: PathBuf,
     /// The operating system releases this lock when the process ends, even after a kill.
     _lock: File,
 }
 
-impl Directory {
+impl LockedDirectory {
     pub(in super::super) fn take(path: &Path) -> Result<Self, OpenError> {
         std::fs::create_dir_all(path).map_err(|e| OpenError::io(path, e))?;
         let lock = take_lock(path)?;
@@ -34,7 +32,7 @@ impl Directory {
     }
 
     fn store(&self) -> PathBuf {
-        self.path.join(STORE)
+        self.path.join(DATABASE_FILE)
     }
 
     fn log_path(&self) -> PathBuf {
@@ -45,10 +43,11 @@ impl Directory {
     /// a log, therefore always means damage rather than an interrupted creation.
     fn create(&self) -> Result<(), OpenError> {
         self.create_log().map_err(|e| OpenError::io(&self.log_path(), e))?;
-        let draft = self.path.join(DRAFT);
+        let draft = self.path.join(DRAFT_FILE);
         let failed = |e| OpenError::io(&draft, e);
         let name = draft.display().to_string();
-        let database = database::open(FileBackend::new(new_file(&draft).map_err(failed)?), &name, 1 << 20)?;
+        let database =
+            database::open(FileBackend::new(create_private_file(&draft).map_err(failed)?), &name, 1 << 20)?;
         database.close().map_err(|e| database::explain(&name, &e))?;
         File::open(&draft).and_then(|file| file.sync_all()).map_err(failed)?;
         self.install_draft().and_then(|()| Self::sync_parent(&self.path)).map_err(failed)
@@ -56,7 +55,7 @@ impl Directory {
 
     /// Fills the log with zeros, so that appends never allocate space or change the file's size.
     fn create_log(&self) -> io::Result<()> {
-        let mut file = new_file(&self.log_path())?;
+        let mut file = create_private_file(&self.log_path())?;
         for _ in 0..limits::STORE_LOG_BYTES >> 20 {
             file.write_all(&vec![0; 1 << 20])?;
         }
@@ -80,7 +79,7 @@ impl Directory {
 }
 
 /// Opens a file that must exist and not be empty.
-fn existing(path: &Path) -> Result<Box<FileBackend>, OpenError> {
+fn open_existing(path: &Path) -> Result<Box<FileBackend>, OpenError> {
     let failed = |e| OpenError::io(path, e);
     let name = path.display().to_string();
     let file = match OpenOptions::new().read(true).write(true).open(path) {
@@ -97,23 +96,23 @@ fn existing(path: &Path) -> Result<Box<FileBackend>, OpenError> {
 }
 
 /// Creates a file that only its owner can read, because it holds conversations.
-fn new_file(path: &Path) -> io::Result<File> {
+fn create_private_file(path: &Path) -> io::Result<File> {
     OpenOptions::new().read(true).write(true).create(true).truncate(true).mode(0o600).open(path)
 }
 
-impl Place for Directory {
+impl StoreFiles for LockedDirectory {
     fn database(&self) -> Result<Box<dyn StorageBackend>, OpenError> {
         let path = self.store();
         if !path.try_exists().map_err(|e| OpenError::io(&path, e))? {
             self.create()?;
         }
         // The draft of an interrupted rewrite would keep copies of rows that are erased later.
-        self.remove_draft().map_err(|e| OpenError::io(&self.path.join(DRAFT), e))?;
-        Ok(existing(&path)?)
+        self.remove_draft().map_err(|e| OpenError::io(&self.path.join(DRAFT_FILE), e))?;
+        Ok(open_existing(&path)?)
     }
 
     fn log(&self) -> Result<Box<dyn StorageBackend>, OpenError> {
-        Ok(existing(&self.log_path())?)
+        Ok(open_existing(&self.log_path())?)
     }
 
     fn free_bytes(&self) -> io::Result<u64> {
@@ -130,7 +129,7 @@ impl Place for Directory {
     }
 
     fn create_draft(&self) -> io::Result<Box<dyn StorageBackend>> {
-        let (old, file) = (self.store().metadata()?, new_file(&self.path.join(DRAFT))?);
+        let (old, file) = (self.store().metadata()?, create_private_file(&self.path.join(DRAFT_FILE))?);
         // The node must be able to open the file that root's `store compact` creates.
         if file.metadata()?.uid() == 0 && old.uid() != 0 {
             fchown(&file, Some(old.uid()), Some(old.gid()))?;
@@ -140,12 +139,12 @@ impl Place for Directory {
     }
 
     fn install_draft(&self) -> io::Result<()> {
-        std::fs::rename(self.path.join(DRAFT), self.store())?;
+        std::fs::rename(self.path.join(DRAFT_FILE), self.store())?;
         File::open(&self.path)?.sync_all()
     }
 
     fn remove_draft(&self) -> io::Result<()> {
-        match std::fs::remove_file(self.path.join(DRAFT)) {
+        match std::fs::remove_file(self.path.join(DRAFT_FILE)) {
             Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(()),
             result => result,
         }

@@ -26,7 +26,7 @@ pub type FatalHandler = Arc<dyn Fn(&str) + Send + Sync>;
 
 /// The default handler: prints the message and exits with [`EXIT_STORE_FAILED`], without running destructors.
 #[must_use]
-pub fn die() -> FatalHandler {
+pub fn default_fatal_handler() -> FatalHandler {
     Arc::new(|message| {
         let _ = writeln!(io::stderr(), "holdfast: fatal store error, exiting: {message}");
         std::process::exit(EXIT_STORE_FAILED);
@@ -34,7 +34,7 @@ pub fn die() -> FatalHandler {
 }
 
 /// Provides the store's two files: a directory, or a simulated disk.
-pub trait Place: fmt::Debug + Send + Sync + 'static {
+pub trait StoreFiles: fmt::Debug + Send + Sync + 'static {
     /// Opens the database file. For a new store, it is empty or freshly initialized.
     ///
     /// # Errors

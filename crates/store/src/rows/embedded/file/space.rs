@@ -6,23 +6,22 @@ use std::time::{Duration, Instant};
 
 use holdfast_base::limits;
 
-use super::Place;
+use super::StoreFiles;
 use crate::rows::embedded::Stats;
 
-/// The reserve, and the time of the last check.
 #[derive(Debug)]
-pub(in super::super) struct Space {
+pub(in super::super) struct SpaceMonitor {
     reserve: u64,
     checked_at: Option<Instant>,
 }
 
-impl Space {
+impl SpaceMonitor {
     pub(in super::super) fn new(reserve: u64) -> Self {
         Self { reserve, checked_at: None }
     }
 
     /// Updates the `full` flag, unless free space was checked recently.
-    pub(in super::super) fn refresh(&mut self, place: &dyn Place, stats: &Stats, now: Instant) {
+    pub(in super::super) fn refresh(&mut self, place: &dyn StoreFiles, stats: &Stats, now: Instant) {
         let pause = Duration::from_millis(limits::STORE_SPACE_CHECK_MS);
         if self.checked_at.is_some_and(|checked_at| now.duration_since(checked_at) < pause) {
             return;
@@ -32,7 +31,7 @@ impl Space {
         let free = place.free_bytes().unwrap_or(u64::MAX);
         stats.free_bytes.store(free, Ordering::Relaxed);
         let full = free < self.reserve;
-        if stats.full.swap(full, Ordering::Relaxed) != full {
+        if stats.is_full.swap(full, Ordering::Relaxed) != full {
             tracing::warn!(free_bytes = free, reserve_bytes = self.reserve, full, "store.space changed");
         }
     }

@@ -15,8 +15,8 @@ use holdfast_base::limits;
 use parking_lot::Mutex;
 use redb::{BackendError, Error, ReadableTable as _, StorageBackend};
 
-use super::Place;
-use super::directory::STORE;
+use super::StoreFiles;
+use super::directory::DATABASE_FILE;
 use crate::rows::embedded::{Embedded, OpenError, Options, key, open_at, reader};
 use crate::rows::{ReadError, Table};
 
@@ -60,15 +60,16 @@ impl ReadOnlyStore {
         let range = key::table_range(table);
         let mut from = range.start.to_vec();
         if let Some(row) = after {
-            key::row(&mut from, table, &row.partition, &row.clustering);
+            key::write_row_key(&mut from, table, &row.partition, &row.clustering);
         }
         let read = || -> Result<_, Error> {
             // Opening has moved the log's changes into the database.
-            let rows = reader::view(self.0.shared.database.read().as_ref().ok_or(Error::DatabaseClosed)?)?;
+            let rows =
+                reader::snapshot(self.0.shared.database.read().as_ref().ok_or(Error::DatabaseClosed)?)?;
             let (mut page, mut bytes) = (Vec::new(), 0);
             for row in rows.range((Bound::Excluded(&from[..]), Bound::Excluded(&range.end[..])))? {
                 let (at, stored) = row?;
-                let parts = key::split(at.value()).zip(key::unstamp(table, stored.value()));
+                let parts = key::split(at.value()).zip(key::decode_value(table, stored.value()));
                 let ((partition, clustering), (value, timestamp)) =
                     parts.ok_or_else(|| Error::Corrupted("a row is truncated".into()))?;
                 bytes += at.value().len() + value.len();
@@ -103,9 +104,9 @@ impl Files {
     }
 }
 
-impl Place for Files {
+impl StoreFiles for Files {
     fn database(&self) -> Result<Box<dyn StorageBackend>, OpenError> {
-        self.open(STORE)
+        self.open(DATABASE_FILE)
     }
 
     fn log(&self) -> Result<Box<dyn StorageBackend>, OpenError> {
@@ -117,7 +118,7 @@ impl Place for Files {
     }
 
     fn name(&self) -> String {
-        self.dir.join(STORE).display().to_string()
+        self.dir.join(DATABASE_FILE).display().to_string()
     }
 }
 
@@ -135,7 +136,7 @@ struct Blocks {
 }
 
 /// Splits a range into the offset of each block, the start within that block, and the part of the range.
-fn pieces(offset: u64, len: usize) -> impl Iterator<Item = (u64, usize, std::ops::Range<usize>)> {
+fn split_into_blocks(offset: u64, len: usize) -> impl Iterator<Item = (u64, usize, std::ops::Range<usize>)> {
     let skip = usize::try_from(offset % BLOCK as u64).unwrap_or_default();
     (0..skip + len).step_by(BLOCK).map(move |at| {
         let part = at.saturating_sub(skip)..len.min(at + BLOCK - skip);
@@ -161,7 +162,7 @@ impl StorageBackend for CopyOnWrite {
             return Err(io::Error::from(io::ErrorKind::UnexpectedEof).into());
         }
         read_file(&blocks.file, blocks.file_len, offset, out)?;
-        for (at, start, part) in pieces(offset, out.len()) {
+        for (at, start, part) in split_into_blocks(offset, out.len()) {
             if let Some(block) = blocks.written.get(&at) {
                 out[part.clone()].copy_from_slice(&block[start..start + part.len()]);
             }
@@ -183,7 +184,7 @@ impl StorageBackend for CopyOnWrite {
 
     fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
         let Blocks { file, file_len, written, .. } = &mut *self.0.lock();
-        for (at, start, part) in pieces(offset, data.len()) {
+        for (at, start, part) in split_into_blocks(offset, data.len()) {
             let block = match written.entry(at) {
                 Entry::Occupied(block) => block.into_mut(),
                 Entry::Vacant(vacant) => {

@@ -22,15 +22,13 @@ use xxhash_rust::xxh3::Xxh3;
 use super::super::memory::Changes;
 
 /// Bytes before the payload: length (4), hash (8), lap (8), index (8), padding (4).
-const HEAD: usize = 32;
+const HEADER_BYTES: usize = 32;
 /// Records begin at multiples of this.
-const PAGE: usize = 4096;
-/// The value length that encodes a delete.
-const DELETED: u32 = u32::MAX;
+const PAGE_BYTES: usize = 4096;
+const DELETED_VALUE_LEN: u32 = u32::MAX;
 /// The bytes that are overwritten between two syncs, because the writer's next sync waits for them too.
-const WIPE_BYTES: usize = 1 << 20;
+const WIPE_BYTES_PER_SYNC: usize = 1 << 20;
 
-/// The log, open for appending.
 #[derive(Debug)]
 pub(in super::super) struct Wal {
     backend: Arc<dyn StorageBackend>,
@@ -38,7 +36,7 @@ pub(in super::super) struct Wal {
     lap: u64,
     index: u64,
     /// The offset of the next record within the current half.
-    at: u64,
+    next_offset: u64,
     buffer: Vec<u8>,
 }
 
@@ -48,8 +46,8 @@ impl Wal {
         // A killed process may have left records only in the page cache. Make them durable before replaying
         // them.
         backend.sync_data()?;
-        let half = backend.len()? / 2 / PAGE as u64 * PAGE as u64;
-        Ok(Self { backend, half, lap, index: 0, at: 0, buffer: Vec::new() })
+        let half = backend.len()? / 2 / PAGE_BYTES as u64 * PAGE_BYTES as u64;
+        Ok(Self { backend, half, lap, index: 0, next_offset: 0, buffer: Vec::new() })
     }
 
     /// Replays the current lap's valid records into `changes`.
@@ -60,45 +58,44 @@ impl Wal {
                 let (key, change) = pop(&mut rest).ok_or(io::ErrorKind::InvalidData)?;
                 changes.insert(key, change);
             }
-            self.at += padded(payload.len());
+            self.next_offset += padded(payload.len());
             self.index += 1;
         }
         Ok(())
     }
 
     /// Which lap has space for these changes.
-    pub(in super::super) fn fits(&self, changes: &Changes) -> Fit {
+    pub(in super::super) fn fit_for(&self, changes: &Changes) -> LapFit {
         let size = padded(changes.iter().map(|(key, change)| size(key, change.as_ref())).sum());
         match () {
-            () if self.at + size <= self.half => Fit::Here,
-            () if size <= self.half => Fit::NextLap,
-            () => Fit::Never,
+            () if self.next_offset + size <= self.half => LapFit::CurrentLap,
+            () if size <= self.half => LapFit::NextLap,
+            () => LapFit::Never,
         }
     }
 
     /// Writes and syncs one record. After an error the position is unchanged, so the caller can retry.
     pub(in super::super) fn append(&mut self, changes: &Changes) -> io::Result<()> {
         self.buffer.clear();
-        self.buffer.resize(HEAD, 0);
+        self.buffer.resize(HEADER_BYTES, 0);
         for (key, change) in changes {
-            push(&mut self.buffer, key, change.as_ref());
+            encode_change(&mut self.buffer, key, change.as_ref());
         }
-        let payload = &self.buffer[HEAD..];
+        let payload = &self.buffer[HEADER_BYTES..];
         let length = u32::try_from(payload.len()).map_err(io::Error::other)?;
         let hash = hash(self.lap, self.index, payload);
         self.buffer[..4].copy_from_slice(&length.to_le_bytes());
         for (i, word) in [hash, self.lap, self.index].into_iter().enumerate() {
             self.buffer[4 + i * 8..12 + i * 8].copy_from_slice(&word.to_le_bytes());
         }
-        self.buffer.resize(self.buffer.len().next_multiple_of(PAGE), 0);
+        self.buffer.resize(self.buffer.len().next_multiple_of(PAGE_BYTES), 0);
         self.backend.write(self.position(), &self.buffer)?;
         self.backend.sync_data()?;
-        self.at += self.buffer.len() as u64;
+        self.next_offset += self.buffer.len() as u64;
         self.index += 1;
         Ok(())
     }
 
-    /// The lap that is being written.
     pub(in super::super) fn lap(&self) -> u64 {
         self.lap
     }
@@ -107,62 +104,59 @@ impl Wal {
     pub(in super::super) fn begin_lap(&mut self) {
         self.lap += 1;
         self.index = 0;
-        self.at = 0;
+        self.next_offset = 0;
     }
 
-    /// The half of the lap that is being written.
-    pub(in super::super) fn half(&self) -> Half {
+    pub(in super::super) fn current_half(&self) -> LogHalf {
         let start = (self.lap % 2) * self.half;
-        Half { backend: self.backend.clone(), range: start..start + self.half }
+        LogHalf { backend: self.backend.clone(), range: start..start + self.half }
     }
 
     fn position(&self) -> u64 {
-        (self.lap % 2) * self.half + self.at
+        (self.lap % 2) * self.half + self.next_offset
     }
 
     fn read_record(&self) -> io::Result<Option<Vec<u8>>> {
-        if self.at + padded(0) > self.half {
+        if self.next_offset + padded(0) > self.half {
             return Ok(None);
         }
-        let mut head = [0; HEAD];
+        let mut head = [0; HEADER_BYTES];
         self.backend.read(self.position(), &mut head)?;
         let word =
             |i: usize| u64::from_le_bytes(head[i..i + 8].try_into().expect("the slice is 8 bytes long"));
         let length = u32::from_le_bytes(head[..4].try_into().expect("the slice is 4 bytes long")) as usize;
-        if (word(12), word(20)) != (self.lap, self.index) || self.at + padded(length) > self.half {
+        if (word(12), word(20)) != (self.lap, self.index) || self.next_offset + padded(length) > self.half {
             return Ok(None);
         }
         let mut payload = vec![0; length];
-        self.backend.read(self.position() + HEAD as u64, &mut payload)?;
+        self.backend.read(self.position() + HEADER_BYTES as u64, &mut payload)?;
         Ok((hash(self.lap, self.index, &payload) == word(4)).then_some(payload))
     }
 }
 
 /// The half of the log that holds one lap.
 #[derive(Debug)]
-pub(in super::super) struct Half {
+pub(in super::super) struct LogHalf {
     backend: Arc<dyn StorageBackend>,
     range: std::ops::Range<u64>,
 }
 
-impl Half {
+impl LogHalf {
     /// Overwrites it with zeros. Its changes must already be durable in the database.
     pub(in super::super) fn wipe(&self) -> io::Result<()> {
-        let zeros = vec![0; WIPE_BYTES];
-        for offset in self.range.clone().step_by(WIPE_BYTES) {
+        let zeros = vec![0; WIPE_BYTES_PER_SYNC];
+        for offset in self.range.clone().step_by(WIPE_BYTES_PER_SYNC) {
             let rest = usize::try_from(self.range.end - offset).unwrap_or(usize::MAX);
-            self.backend.write(offset, &zeros[..WIPE_BYTES.min(rest)])?;
+            self.backend.write(offset, &zeros[..WIPE_BYTES_PER_SYNC.min(rest)])?;
             self.backend.sync_data()?;
         }
         Ok(())
     }
 }
 
-/// Where a group's changes fit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in super::super) enum Fit {
-    /// In the current lap.
-    Here,
+pub(in super::super) enum LapFit {
+    CurrentLap,
     /// Only in an empty lap.
     NextLap,
     /// In no lap, so they are written directly to the database.
@@ -170,7 +164,7 @@ pub(in super::super) enum Fit {
 }
 
 fn padded(payload: usize) -> u64 {
-    ((HEAD + payload).next_multiple_of(PAGE)) as u64
+    ((HEADER_BYTES + payload).next_multiple_of(PAGE_BYTES)) as u64
 }
 
 fn hash(lap: u64, index: u64, payload: &[u8]) -> u64 {
@@ -186,12 +180,12 @@ fn size(key: &Bytes, change: Option<&Bytes>) -> usize {
     8 + key.len() + change.map_or(0, Bytes::len)
 }
 
-/// Encodes the key's length, the value's length or `DELETED`, the key and the value. Four bytes suffice for a
+/// Encodes the key's length, the value's length or `DELETED_VALUE_LEN`, the key and the value. Four bytes suffice for a
 /// length, because a batch is far smaller than 4 GiB.
-fn push(out: &mut Vec<u8>, key: &Bytes, change: Option<&Bytes>) {
+fn encode_change(out: &mut Vec<u8>, key: &Bytes, change: Option<&Bytes>) {
     let length = |bytes: &Bytes| u32::try_from(bytes.len()).expect("a batch is smaller than 4 GiB");
     out.extend_from_slice(&length(key).to_le_bytes());
-    out.extend_from_slice(&change.map_or(DELETED, length).to_le_bytes());
+    out.extend_from_slice(&change.map_or(DELETED_VALUE_LEN, length).to_le_bytes());
     out.extend_from_slice(key);
     out.extend_from_slice(change.map_or(&[], |value| &value[..]));
 }
@@ -200,7 +194,7 @@ fn pop(rest: &mut &[u8]) -> Option<(Bytes, Option<Bytes>)> {
     let key = number(rest)?;
     let value = number(rest)?;
     let key = bytes(rest, key)?;
-    let value = if value == DELETED { None } else { Some(bytes(rest, value)?) };
+    let value = if value == DELETED_VALUE_LEN { None } else { Some(bytes(rest, value)?) };
     Some((key, value))
 }
 

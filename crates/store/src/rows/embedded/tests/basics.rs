@@ -66,7 +66,7 @@ async fn below_the_reserve_input_is_rejected_but_writes_succeed() {
     let store = open(Options { reserve_bytes: u64::MAX, ..home.options() }).unwrap();
     let batch = Batch { mutations: vec![put(Table::Journal, &b"p".to_vec().into(), b"k", b"v")] };
     assert_eq!(store.write(batch).await, Ok(()));
-    assert_eq!(store.admits(), Some(WriteRejection::Full), "the write refreshed the free space");
+    assert_eq!(store.input_rejection(), Some(WriteRejection::Full), "the write refreshed the free space");
     let deletes = vec![Mutation::DeletePartition { table: Table::Journal, partition: b"p".to_vec().into() }];
     assert_eq!(store.write(Batch { mutations: deletes }).await, Ok(()));
 }

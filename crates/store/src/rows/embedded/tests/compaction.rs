@@ -9,7 +9,7 @@ use bytes::Bytes;
 use super::TempStore;
 use super::disk::Disk;
 use crate::reading;
-use crate::rows::embedded::{CompactError, OpenError, Place, RewriteError, compact, open_at};
+use crate::rows::embedded::{CompactError, OpenError, RewriteError, StoreFiles, compact, open_at};
 use crate::rows::{Batch, Mutation, Rows, Table};
 
 const PARTITION: Bytes = Bytes::from_static(b"p");
@@ -31,7 +31,7 @@ impl TempStore {
     }
 
     /// Whether any file holds the text. Blocks of zeros are skipped, because the log is large.
-    fn has_bytes(&self, text: &str) -> bool {
+    fn files_contain(&self, text: &str) -> bool {
         std::fs::read_dir(self.dir.path()).unwrap().any(|file| {
             let bytes = std::fs::read(file.unwrap().path()).unwrap();
             let mut used = bytes.chunks(4096).filter(|block| **block != [0; 4096]);
@@ -52,7 +52,7 @@ async fn compaction_keeps_live_rows_and_no_deleted_byte() {
         timestamp: 2,
     };
     home.write(vec![put("b", "replaced", 2), delete]).await;
-    assert!(home.has_bytes("canary"));
+    assert!(home.files_contain("canary"));
     let running = home.open();
     assert!(matches!(
         compact(home.options(), &mut |_, _| ()),
@@ -70,7 +70,7 @@ async fn compaction_keeps_live_rows_and_no_deleted_byte() {
     let mut reported = Vec::new();
     let compacted = compact(home.options(), &mut |copied, total| reported.push((copied, total))).unwrap();
     assert_eq!((compacted.rows, reported), (2, vec![(2, 2)]));
-    assert!(home.has_bytes("kept") && !home.has_bytes("canary"));
+    assert!(home.files_contain("kept") && !home.files_contain("canary"));
     // The timestamps have survived, and the log works again.
     home.write(vec![put("a", "older", 4), put("c", "new", 1)]).await;
     assert_eq!(home.values().await, ["kept", "replaced", "new"]);
@@ -94,7 +94,7 @@ async fn a_rewrite_keeps_the_changes_that_arrive_before_and_behind_its_position(
         store.write(Batch { mutations }).await.unwrap();
     }
     rewriter.join().unwrap().unwrap();
-    assert!(!home.has_bytes("canary"));
+    assert!(!home.files_contain("canary"));
     drop(store);
     assert!(home.values().await == expected);
 }
@@ -103,10 +103,10 @@ async fn a_rewrite_keeps_the_changes_that_arrive_before_and_behind_its_position(
 async fn a_rewrite_that_would_fill_the_disk_does_not_begin() {
     let disk = Disk::new();
     let store = open_at(Box::new(disk.clone()), super::powercut::options()).unwrap();
-    disk.set_room(Some(usize::try_from(disk.database_bytes().unwrap()).unwrap() * 3 / 2));
+    disk.set_capacity(Some(usize::try_from(disk.database_bytes().unwrap()).unwrap() * 3 / 2));
     assert!(matches!(store.rewrite(), Err(RewriteError::NoSpace(_))));
     store.write(Batch { mutations: vec![put("a", "kept", 1)] }).await.unwrap();
-    disk.set_room(None);
+    disk.set_capacity(None);
     store.rewrite().unwrap();
     assert_eq!(reading::partition(&*store, Table::Contacts, PARTITION, Bytes::new()).await.unwrap().len(), 1);
 }
@@ -116,7 +116,7 @@ async fn a_failed_sync_of_the_draft_ends_only_the_rewrite() {
     let (disk, deaths) = (Disk::new(), Arc::new(AtomicUsize::new(0)));
     let mut options = super::powercut::options();
     let counted = deaths.clone();
-    options.die = Arc::new(move |_| _ = counted.fetch_add(1, Ordering::SeqCst));
+    options.on_fatal = Arc::new(move |_| _ = counted.fetch_add(1, Ordering::SeqCst));
     let store = open_at(Box::new(disk.clone()), options).unwrap();
     disk.fail_draft_syncs(true);
     assert!(store.rewrite().is_err());

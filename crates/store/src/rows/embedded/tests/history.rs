@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::rows::Table;
 
 /// A row's table, partition and key.
-pub(super) type At = (Table, u8, u8);
+pub(super) type RowKey = (Table, u8, u8);
 
 #[derive(Debug)]
 struct Line {
@@ -14,28 +14,26 @@ struct Line {
     writes: Vec<Option<u64>>,
     /// The index of the last write that was acknowledged or seen by a reader. Reads must never return an
     /// earlier value.
-    floor: usize,
+    durable_index: usize,
 }
 
-/// Identifies a write, for `History::acked`.
-pub(super) type Sent = (At, usize);
+pub(super) type WriteId = (RowKey, usize);
 
-/// All rows of a run.
 #[derive(Debug, Default)]
 pub(super) struct History {
-    rows: BTreeMap<At, Line>,
+    rows: BTreeMap<RowKey, Line>,
 }
 
 impl History {
-    pub(super) fn sent(&mut self, at: At, value: Option<u64>) -> Sent {
-        let line = self.rows.entry(at).or_insert_with(|| Line { writes: vec![None], floor: 0 });
+    pub(super) fn sent(&mut self, at: RowKey, value: Option<u64>) -> WriteId {
+        let line = self.rows.entry(at).or_insert_with(|| Line { writes: vec![None], durable_index: 0 });
         line.writes.push(value);
         (at, line.writes.len() - 1)
     }
 
-    pub(super) fn acked(&mut self, (at, position): Sent) {
+    pub(super) fn acked(&mut self, (at, position): WriteId) {
         let line = self.rows.get_mut(&at).unwrap();
-        line.floor = line.floor.max(position);
+        line.durable_index = line.durable_index.max(position);
     }
 
     /// The rows of a partition that were ever written.
@@ -45,7 +43,7 @@ impl History {
 
     /// Checks that a reader saw only allowed values in a partition, and requires them to be durable from now
     /// on.
-    pub(super) fn shown(
+    pub(super) fn check_read(
         &mut self,
         table: Table,
         partition: u8,
@@ -54,12 +52,12 @@ impl History {
         for key in self.keys(table, partition) {
             let line = self.rows.get_mut(&(table, partition, key)).unwrap();
             let value = found.get(&key).copied();
-            match line.writes[line.floor..].iter().position(|write| *write == value) {
-                Some(position) => line.floor += position,
+            match line.writes[line.durable_index..].iter().position(|write| *write == value) {
+                Some(position) => line.durable_index += position,
                 None => {
                     return Err(format!(
                         "{table:?} {partition}/{key}: found {value:?}, expected one of {:?}",
-                        &line.writes[line.floor..]
+                        &line.writes[line.durable_index..]
                     ));
                 }
             }
@@ -72,20 +70,19 @@ impl History {
 
     /// Like `shown`, but does not check the values, because newer writes may have been acknowledged since the
     /// read.
-    pub(super) fn shown_late(&mut self, table: Table, partition: u8, found: &BTreeMap<u8, u64>) {
+    pub(super) fn record_late_read(&mut self, table: Table, partition: u8, found: &BTreeMap<u8, u64>) {
         for (key, value) in found {
             let Some(line) = self.rows.get_mut(&(table, partition, *key)) else { continue };
             if let Some(position) = line.writes.iter().position(|write| *write == Some(*value)) {
-                line.floor = line.floor.max(position);
+                line.durable_index = line.durable_index.max(position);
             }
         }
     }
 
-    /// Discards the writes that a dead process did not store.
-    pub(super) fn settle(&mut self) {
+    pub(super) fn discard_lost_writes(&mut self) {
         for line in self.rows.values_mut() {
-            line.writes = vec![line.writes[line.floor]];
-            line.floor = 0;
+            line.writes = vec![line.writes[line.durable_index]];
+            line.durable_index = 0;
         }
     }
 }

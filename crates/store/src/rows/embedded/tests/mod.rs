@@ -14,7 +14,6 @@ mod outage;
 mod powercut;
 mod threads;
 
-/// A store in a temporary directory.
 struct TempStore {
     dir: tempfile::TempDir,
 }
@@ -34,19 +33,19 @@ impl TempStore {
 }
 
 fn fixture(store: &Arc<Embedded>) -> Fixture {
-    Fixture { rows: store.clone(), salt: "run".into() }
+    Fixture { rows: store.clone(), key_prefix: "run".into() }
 }
 
 #[tokio::test]
 async fn the_store_passes_the_rows_contract() {
     let home = TempStore::new();
-    contract::all(&fixture(&home.open())).await;
+    contract::run_all(&fixture(&home.open())).await;
 }
 
 /// The log is tiny here, so reads hit unflushed changes, changes being flushed and the database.
 #[tokio::test]
 async fn the_store_passes_the_rows_contract_across_laps() {
     let store = open_at(Box::new(disk::Disk::new()), powercut::options()).unwrap();
-    contract::all(&fixture(&store)).await;
+    contract::run_all(&fixture(&store)).await;
     assert!(store.stats().checkpoints.load(Ordering::Relaxed) > 10);
 }

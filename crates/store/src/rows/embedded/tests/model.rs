@@ -8,7 +8,7 @@ use bytes::Bytes;
 use super::disk::{Disk, SeededRng};
 use super::powercut::options;
 use super::*;
-use crate::rows::contract::{delete_at, put, whole};
+use crate::rows::contract::{delete_at, put, whole_partition};
 use crate::rows::{Page, Row, Slice, Table};
 
 type Model = BTreeMap<Vec<u8>, Vec<u8>>;
@@ -27,8 +27,8 @@ fn expected(model: &Model, slice: &Slice) -> Page {
     let mut bytes = 0;
     for (key, value) in rows {
         bytes += key.len() + value.len();
-        if page.rows.len() == slice.limit || (!page.rows.is_empty() && bytes > slice.bytes) {
-            page.more = true;
+        if page.rows.len() == slice.limit || (!page.rows.is_empty() && bytes > slice.bytes_max) {
+            page.has_more = true;
             break;
         }
         page.rows.push(Row { clustering: key.clone().into(), value: value.clone().into() });
@@ -71,9 +71,9 @@ async fn reads_match_an_in_memory_model() {
                 from: if rng.one_in(2) { key(&mut rng) } else { Bytes::new() },
                 to: rng.one_in(2).then(|| key(&mut rng)),
                 limit: 1 + rng.index(20),
-                bytes: 1 + rng.index(4_000),
+                bytes_max: 1 + rng.index(4_000),
                 reverse: rng.one_in(2),
-                ..whole(Table::Journal, &partition)
+                ..whole_partition(Table::Journal, &partition)
             };
             let page = fixture.read(slice.clone()).await;
             assert_eq!(page, expected(&model, &slice), "seed {seed}, step {step}, {slice:?}");

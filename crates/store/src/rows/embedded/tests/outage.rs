@@ -17,21 +17,21 @@ fn batch(i: u16) -> Batch {
 async fn a_write_that_finds_no_space_is_stored_when_space_returns() {
     let disk = Disk::new();
     let store = open_at(Box::new(disk.clone()), options()).unwrap();
-    disk.set_room(Some(1 << 20));
+    disk.set_capacity(Some(1 << 20));
     let writes: Vec<_> = (0..600).map(|i| store.write(batch(i))).collect();
     while store.stats().outages.load(Ordering::Relaxed) == 0 {
         tokio::task::yield_now().await;
     }
-    assert_eq!(store.admits(), Some(WriteRejection::Full));
-    disk.set_room(None);
+    assert_eq!(store.input_rejection(), Some(WriteRejection::Full));
+    disk.set_capacity(None);
     for write in writes {
         assert_eq!(write.await, Ok(()));
     }
     assert_eq!(fixture(&store).rows_of(Table::Journal, &b"p".to_vec().into()).await.len(), 600);
-    while store.admits().is_some() {
+    while store.input_rejection().is_some() {
         tokio::task::yield_now().await;
     }
-    assert!(store.stats().reopened.load(Ordering::Relaxed) > 0);
+    assert!(store.stats().reopens.load(Ordering::Relaxed) > 0);
 }
 
 #[tokio::test]
@@ -42,9 +42,9 @@ async fn a_failed_sync_ends_the_process() {
     let die: super::super::FatalHandler = Arc::new(move |_| {
         count.fetch_add(1, Ordering::Relaxed);
     });
-    let store = open_at(Box::new(disk.clone()), Options { die, ..options() }).unwrap();
+    let store = open_at(Box::new(disk.clone()), Options { on_fatal: die, ..options() }).unwrap();
     // The write is the first access, its sync the second.
-    disk.die_in(2);
+    disk.die_after(2);
     let write = store.write(batch(1));
     while deaths.load(Ordering::Relaxed) == 0 {
         tokio::task::yield_now().await;

@@ -9,8 +9,8 @@ use futures_util::FutureExt;
 use parking_lot::Mutex;
 
 use super::disk::{Disk, SeededRng};
-use super::history::{At, History, Sent};
-use crate::rows::contract::{delete_at, put_at, whole};
+use super::history::{History, RowKey, WriteId};
+use crate::rows::contract::{delete_at, put_at, whole_partition};
 use crate::rows::embedded::writer::{Step, Writer};
 use crate::rows::embedded::{Embedded, Options, Shared, flusher, reader};
 use crate::rows::{Batch, BoxFuture, Mutation, Page, Rows, Table, WriteError};
@@ -19,13 +19,12 @@ const PARTITIONS: u64 = 3;
 const TABLES: [Table; 2] = [Table::Journal, Table::ActiveSessions];
 
 pub(super) fn options() -> Options {
-    Options { reserve_bytes: 0, cache_bytes: 1 << 20, die: Arc::new(|_| ()), ..Options::new("unused") }
+    Options { reserve_bytes: 0, cache_bytes: 1 << 20, on_fatal: Arc::new(|_| ()), ..Options::new("unused") }
 }
 
-type Waiting = Vec<(BoxFuture<Result<(), WriteError>>, Vec<Sent>)>;
+type Waiting = Vec<(BoxFuture<Result<(), WriteError>>, Vec<WriteId>)>;
 
-/// A partition as a reader saw it.
-type Shown = (Table, u8, BTreeMap<u8, u64>);
+type SeenPartition = (Table, u8, BTreeMap<u8, u64>);
 
 struct Run {
     disk: Disk,
@@ -34,11 +33,10 @@ struct Run {
     /// Incremented for each write, and used as both the row's value and its timestamp.
     clock: u64,
     /// Acknowledged writes and power failures (`cuts`) are counted to verify that the run was not trivial.
-    acked: u64,
+    acked_writes: u64,
     cuts: u64,
 }
 
-/// A simulated process that has opened the store on the test's disk.
 struct Process {
     store: Arc<Embedded>,
     writer: Writer,
@@ -51,14 +49,14 @@ impl Run {
             rng: SeededRng::new(seed),
             history: History::default(),
             clock: 0,
-            acked: 0,
+            acked_writes: 0,
             cuts: 0,
         }
     }
 
     /// Starts a process. Returns `None` if it dies while opening the store.
     fn start(&mut self) -> Result<Option<Process>, String> {
-        let options = Options { by_hand: true, ..options() };
+        let options = Options { manual_stepping: true, ..options() };
         match Shared::open(Box::new(self.disk.clone()), options) {
             Ok((shared, wal)) => {
                 // Mark the store as closing, so that it does not retry forever after the disk fails.
@@ -66,15 +64,15 @@ impl Run {
                 let writer = Writer::new(shared.clone(), wal);
                 Ok(Some(Process { store: Arc::new(Embedded { shared, threads: Mutex::default() }), writer }))
             }
-            Err(_) if self.disk.dead() => Ok(None),
+            Err(_) if self.disk.is_dead() => Ok(None),
             Err(e) => Err(format!("cannot open the store: {e}")),
         }
     }
 
     /// Runs one process until it dies, and verifies what the next one recovers.
-    fn round(&mut self) -> Result<(), String> {
+    fn crash_and_verify(&mut self) -> Result<(), String> {
         let accesses = 1 + self.rng.below(120);
-        self.disk.die_in(accesses);
+        self.disk.die_after(accesses);
         if let Some(mut process) = self.start()? {
             self.work(&mut process)?;
         }
@@ -82,7 +80,7 @@ impl Run {
         let process = loop {
             // Recovery itself may be interrupted, repeatedly.
             if self.rng.one_in(4) {
-                self.disk.die_in(1 + self.rng.below(30));
+                self.disk.die_after(1 + self.rng.below(30));
             }
             match self.start()? {
                 Some(process) => break process,
@@ -90,7 +88,7 @@ impl Run {
             }
         };
         self.verify_all(&process)?;
-        self.history.settle();
+        self.history.discard_lost_writes();
         self.disk.kill();
         Ok(())
     }
@@ -100,29 +98,29 @@ impl Run {
             return self.disk.kill();
         }
         self.cuts += 1;
-        self.disk.cut(&mut self.rng);
+        self.disk.cut_power(&mut self.rng);
     }
 
     fn work(&mut self, process: &mut Process) -> Result<(), String> {
-        while !self.disk.dead() {
+        while !self.disk.is_dead() {
             let mut waiting = Waiting::new();
             for _ in 0..=self.rng.below(6) {
                 let (batch, sent) = self.batch();
                 waiting.push((process.store.write(batch), sent));
             }
-            let shown = self.peek(process);
+            let shown = self.read_on_log_access(process);
             let step = process.writer.step();
-            self.disk.peek(None);
+            self.disk.set_log_hook(None);
             // Varies the flusher's speed. The writer also runs a flusher step itself instead of waiting for a
             // flush.
             if self.rng.one_in(3) && !process.store.shared.handover.is_flushed() {
                 flusher::step_or_close(&process.store.shared);
             }
             for (table, partition, found) in std::mem::take(&mut *shown.lock()) {
-                self.history.shown(table, partition, &found)?;
+                self.history.check_read(table, partition, &found)?;
             }
             self.collect(waiting, step)?;
-            if self.rng.one_in(3) && !self.disk.dead() {
+            if self.rng.one_in(3) && !self.disk.is_dead() {
                 self.verify_partition(process)?;
             }
         }
@@ -130,14 +128,14 @@ impl Run {
     }
 
     /// Reads one partition before each access to the log, to detect writes that become visible too early.
-    fn peek(&mut self, process: &Process) -> Arc<Mutex<Vec<Shown>>> {
+    fn read_on_log_access(&mut self, process: &Process) -> Arc<Mutex<Vec<SeenPartition>>> {
         let shown = Arc::new(Mutex::new(Vec::new()));
         let (table, partition) = self.partition();
         let store = process.store.clone();
         let out = shown.clone();
         let disk = self.disk.clone();
-        self.disk.peek(Some(Box::new(move || {
-            if let Some(found) = read(&store, table, partition).filter(|_| !disk.dead()) {
+        self.disk.set_log_hook(Some(Box::new(move || {
+            if let Some(found) = read(&store, table, partition).filter(|_| !disk.is_dead()) {
                 out.lock().push((table, partition, found));
             }
         })));
@@ -148,7 +146,7 @@ impl Run {
         for (answer, sent) in waiting {
             match answer.now_or_never() {
                 Some(Ok(())) => {
-                    self.acked += 1;
+                    self.acked_writes += 1;
                     sent.into_iter().for_each(|sent| self.history.acked(sent));
                 }
                 Some(Err(_)) if step == Step::Stop => {}
@@ -163,7 +161,7 @@ impl Run {
         (TABLES[self.rng.index(2)], u8::try_from(self.rng.below(PARTITIONS)).unwrap())
     }
 
-    fn batch(&mut self) -> (Batch, Vec<Sent>) {
+    fn batch(&mut self) -> (Batch, Vec<WriteId>) {
         let mut mutations = Vec::new();
         let mut sent = Vec::new();
         for _ in 0..=self.rng.below(3) {
@@ -183,7 +181,7 @@ impl Run {
         (Batch { mutations }, sent)
     }
 
-    fn put(&mut self, at: At, mutations: &mut Vec<Mutation>) -> Sent {
+    fn put(&mut self, at: RowKey, mutations: &mut Vec<Mutation>) -> WriteId {
         self.clock += 1;
         let padding = if self.rng.one_in(30) { self.rng.below(20_000) } else { self.rng.below(400) };
         let mut value = self.clock.to_be_bytes().to_vec();
@@ -193,7 +191,7 @@ impl Run {
         self.history.sent(at, Some(self.clock))
     }
 
-    fn delete(&mut self, at: At, mutations: &mut Vec<Mutation>) -> Sent {
+    fn delete(&mut self, at: RowKey, mutations: &mut Vec<Mutation>) -> WriteId {
         self.clock += 1;
         mutations.push(delete_at(at.0, &vec![at.1].into(), &[at.2], i64::try_from(self.clock).unwrap()));
         self.history.sent(at, None)
@@ -202,19 +200,19 @@ impl Run {
     fn verify_partition(&mut self, process: &Process) -> Result<(), String> {
         let (table, partition) = self.partition();
         match read(&process.store, table, partition) {
-            Some(found) => self.history.shown(table, partition, &found),
-            None if self.disk.dead() => Ok(()),
+            Some(found) => self.history.check_read(table, partition, &found),
+            None if self.disk.is_dead() => Ok(()),
             None => Err("a running store did not respond to a read".into()),
         }
     }
 
     fn verify_all(&mut self, process: &Process) -> Result<(), String> {
-        self.disk.die_in(u64::MAX);
+        self.disk.die_after(u64::MAX);
         for table in TABLES {
             for partition in 0..PARTITIONS {
                 let partition = u8::try_from(partition).unwrap();
                 let found = read(&process.store, table, partition).ok_or("read failed after restart")?;
-                self.history.shown(table, partition, &found)?;
+                self.history.check_read(table, partition, &found)?;
             }
         }
         Ok(())
@@ -222,7 +220,7 @@ impl Run {
 }
 
 fn read(store: &Arc<Embedded>, table: Table, partition: u8) -> Option<BTreeMap<u8, u64>> {
-    let answer = store.read(whole(table, &vec![partition].into()));
+    let answer = store.read(whole_partition(table, &vec![partition].into()));
     reader::step(&store.shared, Some(std::time::Duration::ZERO));
     answer.now_or_never()?.ok().map(|page| values(&page))
 }
@@ -239,7 +237,7 @@ fn run(seed: u64, rounds: u64, break_it: impl Fn(&Disk)) -> Result<Run, String> 
     run.disk.kill();
     break_it(&run.disk);
     for round in 0..rounds {
-        run.round().map_err(|e| format!("seed {seed}, round {round}: {e}"))?;
+        run.crash_and_verify().map_err(|e| format!("seed {seed}, round {round}: {e}"))?;
     }
     Ok(run)
 }
@@ -250,7 +248,7 @@ fn a_thousand_power_failures_lose_nothing() {
     let mut cuts = 0;
     for seed in 0..60 {
         let run = run(seed, 20, |_| ()).unwrap_or_else(|e| panic!("{e}"));
-        acked += run.acked;
+        acked += run.acked_writes;
         cuts += run.cuts;
     }
     assert!(acked > 20_000 && cuts >= 1_000, "only {acked} acknowledged writes and {cuts} power failures");

@@ -10,7 +10,7 @@ use super::disk::{Disk, SeededRng};
 use super::history::History;
 use super::powercut::{options, values};
 use super::*;
-use crate::rows::contract::{put_at, whole};
+use crate::rows::contract::{put_at, whole_partition};
 use crate::rows::{Batch, Rows, Table};
 
 const TABLE: Table = Table::ActiveSessions;
@@ -22,8 +22,7 @@ struct Run {
 }
 
 impl Run {
-    /// Overwrites this writer's own row until the store fails.
-    async fn write(&self, store: &Arc<Embedded>, writer: u8) {
+    async fn overwrite_until_failure(&self, store: &Arc<Embedded>, writer: u8) {
         loop {
             let time = self.clock.replace_with(|time| *time + 1) + 1;
             let value = time.to_be_bytes();
@@ -39,8 +38,8 @@ impl Run {
 
     async fn read(&self, store: &Arc<Embedded>) {
         for i in (0..2_u8).cycle() {
-            let Ok(page) = store.read(whole(TABLE, &vec![i].into())).await else { return };
-            self.history.borrow_mut().shown_late(TABLE, i, &values(&page));
+            let Ok(page) = store.read(whole_partition(TABLE, &vec![i].into())).await else { return };
+            self.history.borrow_mut().record_late_read(TABLE, i, &values(&page));
         }
     }
 
@@ -48,8 +47,8 @@ impl Run {
         let store = open_at(Box::new(self.disk.clone()), options()).unwrap();
         let death = Arc::new(tokio::sync::Notify::new());
         self.disk.on_death(death.clone());
-        self.disk.die_in(1 + rng.below(if rewrites.is_some() { 2_500 } else { 150 }));
-        let writers = join_all((0..16).map(|writer| self.write(&store, writer)));
+        self.disk.die_after(1 + rng.below(if rewrites.is_some() { 2_500 } else { 150 }));
+        let writers = join_all((0..16).map(|writer| self.overwrite_until_failure(&store, writer)));
         let end = async {
             death.notified().await;
             store.close();
@@ -68,11 +67,11 @@ impl Run {
     async fn check_fence(&self, seed: u64) {
         let store = open_at(Box::new(self.disk.clone()), options()).unwrap();
         for partition in 0..2 {
-            let page = store.read(whole(TABLE, &vec![partition].into())).await.unwrap();
-            let shown = self.history.borrow_mut().shown(TABLE, partition, &values(&page));
+            let page = store.read(whole_partition(TABLE, &vec![partition].into())).await.unwrap();
+            let shown = self.history.borrow_mut().check_read(TABLE, partition, &values(&page));
             shown.unwrap_or_else(|e| panic!("seed {seed}: {e}"));
         }
-        self.history.borrow_mut().settle();
+        self.history.borrow_mut().discard_lost_writes();
     }
 }
 
@@ -94,7 +93,7 @@ async fn cut_repeatedly(seeds: u64, rewrites: Option<&AtomicU64>) {
         let run = Run { disk: Disk::new(), history: RefCell::default(), clock: RefCell::default() };
         for _ in 0..5 {
             run.process(&mut rng, rewrites).await;
-            run.disk.cut(&mut rng);
+            run.disk.cut_power(&mut rng);
             run.check_fence(seed).await;
             run.disk.kill();
         }

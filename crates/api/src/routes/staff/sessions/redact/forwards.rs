@@ -6,35 +6,35 @@ use std::sync::Arc;
 use holdfast_api_types::errors::Problem;
 use holdfast_base::types::SessionId;
 use holdfast_domain::session::amendments::Amendments;
-use holdfast_domain::session::redaction::{QuoteFinder, RANGES_MAX, TEXT, is_subject};
+use holdfast_domain::session::redaction::{QuoteFinder, RANGES_MAX, TEXT_FIELD, is_subject_field};
 
 use super::thread::{MATCHES_MAX, Match};
 use super::{Redactor, Selection};
-use crate::policy::files::{Shared, remove_copies};
-use crate::policy::{ApiState, Redactable};
+use crate::policy::files::{SharedFileInfo, remove_copies};
+use crate::policy::{ApiState, RedactPermit};
 use crate::routes::admin::unavailable;
 
 /// The other fields describe the recipient.
 fn may_quote(field: &str) -> bool {
-    field == TEXT || field == "name" || is_subject(field)
+    field == TEXT_FIELD || field == "name" || is_subject_field(field)
 }
 
 /// Removes the messages and files that the customer has unsent from the forwards of their conversation.
-pub(crate) async fn remove_unsent_copies(state: &ApiState, session: SessionId) -> Result<(), Problem> {
+pub(crate) async fn remove_retracted_copies(state: &ApiState, session: SessionId) -> Result<(), Problem> {
     let Some(router) = state.node_router.get() else { return Ok(()) };
-    for permit in &Redactable::forwards_of(state, session).await? {
+    for permit in &RedactPermit::forwards_of(state, session).await? {
         let forward = Redactor { state, permit };
-        let journal = router.journals().conversation(session).await.map_err(unavailable)?;
+        let journal = router.journals().session_journal(session).await.map_err(unavailable)?;
         let (events, mut amendments) =
             (journal.map(|it| it.events).unwrap_or_default(), Amendments::default());
         events.iter().for_each(|event| amendments.collect(event));
         for event in events.into_iter().filter(|event| amendments.apply(event).is_none()).map(Arc::new) {
-            if let Some(file) = Shared::of(&event) {
+            if let Some(file) = SharedFileInfo::of(&event) {
                 remove_copies(state, session, &file).await?;
             }
             let selection = Selection { fields: event.what.text_fields(), event, ranges: Vec::new() };
             for quote in forward.find_quotes(&selection, true).await? {
-                forward.run(&forward.select(&quote).await?, &state.random_id()).await?;
+                forward.run(&forward.reread_selection(&quote).await?, &state.random_id()).await?;
             }
         }
     }
@@ -57,7 +57,7 @@ impl Redactor<'_> {
         let scan = self.permit.scan().await?;
         let visits = scan.for_each(|event| {
             let is_email = QuoteFinder::email_text(event).is_some();
-            let counts = |field: &str| may_quote(field) && (is_forward || is_email || field != TEXT);
+            let counts = |field: &str| may_quote(field) && (is_forward || is_email || field != TEXT_FIELD);
             for (field, text) in event.what.text_fields().into_iter().filter(|(field, _)| counts(field)) {
                 for ranges in finder.find(&text).chunks(RANGES_MAX).take(MATCHES_MAX - matches.len()) {
                     matches.push(Match { seq: event.seq, field: field.clone(), ranges: ranges.to_vec() });

@@ -19,19 +19,20 @@ use holdfast_domain::contact::SessionFacts;
 use holdfast_domain::session::Rejection;
 use holdfast_domain::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
 use holdfast_domain::session::input::{Act, ActRequest};
-use holdfast_domain::session::redaction::{CopyFinder, Inheritable, Planned, QuoteFinder, RANGES_MAX, TEXT};
+use holdfast_domain::session::redaction::{
+    CopyFinder, InheritableValue, PlannedRedaction, QuoteFinder, RANGES_MAX, TEXT_FIELD,
+};
 use holdfast_shard_api::{Principal, Receipt, RequestError, StaffRouter};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-pub(crate) use self::forwards::remove_unsent_copies;
+pub(crate) use self::forwards::remove_retracted_copies;
 use crate::http::Body;
-use crate::policy::{ApiState, Caller, Key, Redactable, Session};
+use crate::policy::{ApiState, Caller, IdempotencyHeader, RedactPermit, SessionPath};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::routes::admin::unavailable;
 
-/// The pauses, in milliseconds, while a conversation that has just stopped waits to be archived.
-const ARCHIVING_PAUSES: [u64; 4] = [10, 50, 250, 1_000];
+const ARCHIVING_BACKOFF_MS: [u64; 4] = [10, 50, 250, 1_000];
 
 pub(super) fn routes() -> Routes {
     handlers![redact]
@@ -63,24 +64,24 @@ struct Redaction {
 async fn redact(
     state: SharedState,
     caller: Caller,
-    Session(session): Session,
-    (params, key): (RawPathParams, Key),
+    SessionPath(session): SessionPath,
+    (params, key): (RawPathParams, IdempotencyHeader),
     Body(body): Body<Redaction>,
 ) -> Result<Response, Problem> {
-    let event = caller.event("message_redact").object(session);
-    let permit = caller.redactable(session).await?;
+    let event = caller.audit_event("message_redact").object(session);
+    let permit = caller.redact_permit(session).await?;
     let seq = params.iter().find(|(name, _)| *name == "seq").and_then(|(_, text)| text.parse().ok());
     let seq = Seq(seq.ok_or(Code::NoMessage)?);
-    let id = key.id(&state, body.id.as_deref())?;
-    let selection = Selection::new(find_event(&state, permit.principal(), session, seq).await?, body)?;
-    let event = event.detail(selection.describe());
+    let id = key.message_id(&state, body.id.as_deref())?;
+    let selection = Selection::new(readable_event(&state, permit.principal(), session, seq).await?, body)?;
+    let event = event.detail(selection.audit_detail());
     let work = async {
         if permit.is_held(&state).await? {
             return Err(Code::OnHold.into());
         }
         let result =
             Box::pin(Redactor { state: &state, permit: &permit }.run_in_thread(&selection, &id)).await;
-        permit.forget_lists().await;
+        permit.invalidate_lists().await;
         result
     };
     let receipt = state.audit_change(event, work).await?;
@@ -93,10 +94,10 @@ pub async fn repeat_redaction(
     router: &Arc<dyn StaffRouter>,
     logged: &holdfast_decision_log::Redaction,
 ) -> Result<(), Problem> {
-    Redactable::keep_out_logged(router, logged).await?;
+    RedactPermit::replay_suppression(router, logged).await?;
     let by = Actor::Integration("restore".into());
-    let Some(permit) = Redactable::internal(router, logged.session, by).await? else { return Ok(()) };
-    let event = match find_event(state, permit.principal(), logged.session, logged.seq).await {
+    let Some(permit) = RedactPermit::internal(router, logged.session, by).await? else { return Ok(()) };
+    let event = match readable_event(state, permit.principal(), logged.session, logged.seq).await {
         Err(problem) if problem.code == Code::NoMessage => return Ok(()),
         found => found?,
     };
@@ -106,12 +107,11 @@ pub async fn repeat_redaction(
         return Ok(());
     }
     let selection = Selection { event, fields, ranges: logged.ranges.clone() };
-    permit.keep_out(&selection.quotable()).await?;
+    permit.suppress_quotes(&selection.unquotable_texts()).await?;
     Redactor { state, permit: &permit }.apply(&selection, &state.random_id()).await.map(drop)
 }
 
-/// An event that the caller may read.
-async fn find_event(
+async fn readable_event(
     state: &ApiState,
     principal: &Principal,
     session: SessionId,
@@ -119,7 +119,7 @@ async fn find_event(
 ) -> Result<Arc<Event>, Problem> {
     let before = Seq(seq.0.checked_sub(1).ok_or(Code::NoMessage)?);
     let page = match state.sessions().page(principal.clone(), session, before, 1).await {
-        Err(RequestError::Rejected(Rejection::Stale { .. } | Rejection::Rewound)) => {
+        Err(RequestError::Rejected(Rejection::StaleOwner { .. } | Rejection::LostInRestore)) => {
             return Err(Code::NoMessage.into());
         }
         page => page?,
@@ -157,24 +157,22 @@ impl Selection {
         Ok(Self { event, fields, ranges })
     }
 
-    /// The redaction, if it is that of a message, edit or note.
-    fn of_message(&self) -> Option<Planned> {
+    fn message_redaction(&self) -> Option<PlannedRedaction> {
         let redaction = MessageRedacted::new(self.event.seq, self.ranges.clone());
-        let is_message = self.fields.iter().all(|(name, _)| name == TEXT);
-        is_message.then_some(Planned { redaction, audience: self.event.audience })
+        let is_message = self.fields.iter().all(|(name, _)| name == TEXT_FIELD);
+        is_message.then_some(PlannedRedaction { redaction, audience: self.event.audience })
     }
 
     fn quote_finder(&self) -> QuoteFinder {
         QuoteFinder::new(&self.event, &self.fields, &self.ranges)
     }
 
-    /// What later email must not quote.
-    fn quotable(&self) -> BTreeSet<String> {
+    fn unquotable_texts(&self) -> BTreeSet<String> {
         self.quote_finder().texts().map(str::to_owned).collect()
     }
 
     /// The detail of the audit entry. It omits the field, whose key a customer may have chosen.
-    fn describe(&self) -> String {
+    fn audit_detail(&self) -> String {
         let ranges: Vec<_> =
             self.ranges.iter().map(|range| format!("{}-{}", range.start, range.end)).collect();
         if ranges.is_empty() {
@@ -189,16 +187,15 @@ impl Selection {
 #[derive(Default)]
 struct Plan {
     /// The selected text goes last, because a retry needs it to find the remaining copies.
-    steps: Vec<Planned>,
+    steps: Vec<PlannedRedaction>,
     has_too_many_copies: bool,
     profile_values: Vec<SessionFacts>,
-    inheritable: Vec<Inheritable>,
+    inheritable: Vec<InheritableValue>,
 }
 
-/// Performs one request.
 struct Redactor<'a> {
     state: &'a ApiState,
-    permit: &'a Redactable,
+    permit: &'a RedactPermit,
 }
 
 impl Redactor<'_> {
@@ -210,7 +207,7 @@ impl Redactor<'_> {
             .err()
             .is_none_or(|problem| matches!(problem.code, Code::TooLarge | Code::Unknown));
         if let (Some(log), true) = (self.state.decisions.get(), may_be_stored) {
-            let (thread, fingerprints) = self.permit.kept_out(&selection.quotable());
+            let (thread, fingerprints) = self.permit.suppression_entry(&selection.unquotable_texts());
             let redaction = holdfast_decision_log::Redaction {
                 thread: Some(thread),
                 fingerprints,
@@ -231,15 +228,15 @@ impl Redactor<'_> {
     async fn plan(&self, selection: &Selection, id: &MessageId) -> Result<Plan, Problem> {
         let scan = self.permit.scan().await?;
         let of_field = |(name, text): &(String, String)| {
-            Planned::of_field(&scan.state, &selection.event, (name, text), selection.ranges.clone())
+            PlannedRedaction::for_field(&scan.state, &selection.event, (name, text), selection.ranges.clone())
         };
-        let originals: Vec<Planned> = selection
-            .of_message()
+        let originals: Vec<PlannedRedaction> = selection
+            .message_redaction()
             .map_or_else(|| selection.fields.iter().map(of_field).collect(), |one| vec![one]);
         let mut finder = CopyFinder::new(&scan.state, &originals);
         let mut is_id_used = false;
         let visits = scan.for_each(|event| {
-            is_id_used |= event.id.as_ref() == Some(id) && event.by == self.permit.principal().by;
+            is_id_used |= event.request_id.as_ref() == Some(id) && event.by == self.permit.principal().by;
             finder.visit(event);
         });
         visits.await.map_err(unavailable)?;
@@ -248,7 +245,7 @@ impl Redactor<'_> {
             return Ok(Plan { steps: originals.last().cloned().into_iter().collect(), ..Plan::default() });
         }
         let profile_values = finder.contact_values(&self.state.center());
-        let inheritable = finder.inheritable().to_vec();
+        let inheritable = finder.inheritable_values().to_vec();
         let (mut steps, is_complete) = finder.finish();
         steps.extend(originals);
         Ok(Plan { steps, has_too_many_copies: !is_complete, profile_values, inheritable })
@@ -277,17 +274,17 @@ impl Redactor<'_> {
     /// A journal that is ready for archiving takes no more events, and its record can be rewritten a moment later.
     async fn submit(
         &self,
-        Planned { redaction, audience }: Planned,
+        PlannedRedaction { redaction, audience }: PlannedRedaction,
         id: MessageId,
     ) -> Result<Receipt, Problem> {
         self.permit.unlist(&redaction).await?;
         let request = ActRequest {
             by: self.permit.principal().by.clone(),
             id,
-            after: None,
+            known_seq: None,
             act: Act::Redact { redaction, audience },
         };
-        for pause in ARCHIVING_PAUSES {
+        for pause in ARCHIVING_BACKOFF_MS {
             match self
                 .state
                 .sessions()

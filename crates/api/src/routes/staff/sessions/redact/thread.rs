@@ -6,21 +6,19 @@ use std::collections::BTreeMap;
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_domain::session::event::{CharRange, EventKind};
-use holdfast_domain::session::redaction::Inheritable;
+use holdfast_domain::session::redaction::InheritableValue;
 use holdfast_history::related::Relation;
 use holdfast_shard_api::Receipt;
 
-use super::{Redactor, Selection, find_event};
-use crate::policy::Redactable;
+use super::{Redactor, Selection, readable_event};
+use crate::policy::RedactPermit;
 use crate::routes::admin::unavailable;
 
 /// The fields of one other conversation that a request redacts, apart from their copies.
 pub(super) const MATCHES_MAX: usize = 400;
 
-/// The values to remove, by the conversation in which they were found.
-type Values = BTreeMap<SessionId, Vec<Inheritable>>;
+type ValuesBySession = BTreeMap<SessionId, Vec<InheritableValue>>;
 
-/// A field that holds one of them.
 #[derive(PartialEq, Eq)]
 pub(super) struct Match {
     pub seq: Seq,
@@ -36,8 +34,8 @@ impl Redactor<'_> {
         id: &MessageId,
     ) -> Result<Receipt, Problem> {
         let own = self.plan(selection, id).await?.inheritable;
-        let related = self.permit.related(self.state, Relation::COPIES).await?;
-        let may_quote = |(relation, permit): &&(Relation, Redactable)| match relation {
+        let related = self.permit.related(self.state, Relation::MAY_QUOTE).await?;
+        let may_quote = |(relation, permit): &&(Relation, RedactPermit)| match relation {
             Relation::Earlier => false,
             Relation::Later => true,
             _ => !permit.ended_before(selection.event.at),
@@ -46,20 +44,20 @@ impl Redactor<'_> {
         // This precedes the search, so that an email is cleaned either on arrival or by the search.
         let mut latest = BTreeMap::from([(self.permit.thread(), self.permit)]);
         latest.extend(quoting.iter().map(|(_, permit)| (permit.thread(), permit)));
-        let texts = selection.quotable();
+        let texts = selection.unquotable_texts();
         for permit in latest.into_values() {
-            permit.keep_out(&texts).await?;
+            permit.suppress_quotes(&texts).await?;
         }
-        let has_sources = Inheritable::may_be_in(&selection.event);
+        let has_sources = InheritableValue::may_be_in(&selection.event);
         let mut sharing: Vec<_> = related.iter().filter(|_| !own.is_empty()).collect();
         sharing.retain(|(relation, _)| {
             *relation == Relation::Later || *relation == Relation::Earlier && has_sources
         });
-        let mut values = Values::from([(self.permit.session(), own)]);
+        let mut values = ValuesBySession::from([(self.permit.session(), own)]);
         let mut found = Vec::new();
         for (relation, permit) in sharing {
             let other = Redactor { state: self.state, permit };
-            match other.find(&mut values, *relation == Relation::Earlier).await {
+            match other.find_matches(&mut values, *relation == Relation::Earlier).await {
                 // It belongs to another unit, or was erased meanwhile.
                 Err(problem) if matches!(problem.code, Code::NoSession | Code::SessionErased) => {}
                 matches => found.push((other, matches?)),
@@ -75,7 +73,7 @@ impl Redactor<'_> {
         let mut overflow = None;
         while let Some((other, matches)) = found.pop() {
             for one in &matches {
-                match other.run(&other.select(one).await?, &self.state.random_id()).await {
+                match other.run(&other.reread_selection(one).await?, &self.state.random_id()).await {
                     Err(problem) if problem.code == Code::TooLarge => overflow = Some(problem),
                     Err(problem) => return Err(problem),
                     Ok(_) => {}
@@ -88,14 +86,18 @@ impl Redactor<'_> {
 
     /// The fields to redact in this conversation. Adds them and their copies to
     /// `values`. A source may have received a value at any time, and an heir only at its start.
-    async fn find(&self, values: &mut Values, is_source: bool) -> Result<Vec<Match>, Problem> {
+    async fn find_matches(
+        &self,
+        values: &mut ValuesBySession,
+        is_source: bool,
+    ) -> Result<Vec<Match>, Problem> {
         let scan = self.permit.scan().await?;
         let center = self.state.center();
         let mut matches = Vec::new();
         let masks =
             center.services.get(scan.state.service()).map(|it| center.masks_of(it)).unwrap_or_default();
         let visits = scan.for_each(|event| {
-            if !(is_source || Inheritable::may_be_in(event)) {
+            if !(is_source || InheritableValue::may_be_in(event)) {
                 return;
             }
             let reopened =
@@ -103,8 +105,8 @@ impl Redactor<'_> {
             for (field, text) in event.what.text_fields() {
                 for (session, value) in values.iter().flat_map(|(id, all)| all.iter().map(move |it| (id, it)))
                 {
-                    let is_heir = reopened.is_some_and(|it| it.reopens == *session);
-                    let ranges = value.ranges_in((&field, &text), &masks, is_heir);
+                    let is_heir = reopened.is_some_and(|it| it.predecessor == *session);
+                    let ranges = value.ranges_in(&field, &text, &masks, is_heir);
                     let one = ranges.map(|ranges| Match { seq: event.seq, field: field.clone(), ranges });
                     let new = one.filter(|one| matches.len() < MATCHES_MAX && !matches.contains(one));
                     matches.extend(new);
@@ -113,15 +115,16 @@ impl Redactor<'_> {
         });
         visits.await.map_err(unavailable)?;
         for one in &matches {
-            let plan = self.plan(&self.select(one).await?, &self.state.random_id()).await?;
+            let plan = self.plan(&self.reread_selection(one).await?, &self.state.random_id()).await?;
             values.entry(self.permit.session()).or_default().extend(plan.inheritable);
         }
         Ok(matches)
     }
 
     /// Reads the field again, because the redaction of another one may have changed it.
-    pub(super) async fn select(&self, one: &Match) -> Result<Selection, Problem> {
-        let event = find_event(self.state, self.permit.principal(), self.permit.session(), one.seq).await?;
+    pub(super) async fn reread_selection(&self, one: &Match) -> Result<Selection, Problem> {
+        let event =
+            readable_event(self.state, self.permit.principal(), self.permit.session(), one.seq).await?;
         let mut fields = event.what.text_fields();
         fields.retain(|(name, _)| *name == one.field);
         Ok(Selection { event, fields, ranges: one.ranges.clone() })

@@ -4,7 +4,7 @@
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Agent;
 use holdfast_config::center::integrations::Mail;
-use holdfast_domain::session::outbound::Email;
+use holdfast_domain::session::outbound::TranscriptEmail;
 use holdfast_mail::credentials::Credential;
 
 use super::super::profile::StaffLanguage;
@@ -20,7 +20,7 @@ pub(super) enum Purpose {
 
 impl Purpose {
     /// In milliseconds. The emails state it too.
-    pub(super) const fn lifetime(self) -> u64 {
+    pub(super) const fn lifetime_ms(self) -> u64 {
         match self {
             Self::Invitation => 7 * 24 * HOUR,
             Self::Reset => HOUR,
@@ -54,7 +54,6 @@ impl Purpose {
     }
 }
 
-/// Everything that a link depends on.
 pub(super) struct Link<'a> {
     pub agent: &'a AgentId,
     pub account: &'a Agent,
@@ -64,19 +63,21 @@ pub(super) struct Link<'a> {
 
 impl Link<'_> {
     /// Passes what the key is derived from, besides the staff signing key and the expiry time.
-    fn with_parts<T>(&self, run: impl FnOnce(&[&str]) -> T) -> T {
+    fn with_key_inputs<T>(&self, run: impl FnOnce(&[&str]) -> T) -> T {
         let state = self.generation.to_string();
         let address = self.account.email_address(self.agent).unwrap_or_default();
-        run(&[self.agent.0.as_str(), self.account.effective_password(), address, state.as_str()])
+        run(&[self.agent.0.as_str(), self.account.effective_password_hash(), address, state.as_str()])
     }
 
     fn key(&self, state: &ApiState) -> String {
-        self.with_parts(|parts| state.signer.sign_detached(Credential::Account, parts, self.expires))
+        self.with_key_inputs(|parts| state.signer.sign_detached(Credential::Account, parts, self.expires))
     }
 
     /// A link survives the overlap of a key rotation, but not a restore.
-    pub(super) fn has_key(&self, state: &ApiState, key: &str) -> bool {
-        self.with_parts(|parts| state.signer.verify_detached(key, Credential::Account, parts, self.expires))
+    pub(super) fn accepts_key(&self, state: &ApiState, key: &str) -> bool {
+        self.with_key_inputs(|parts| {
+            state.signer.verify_detached(key, Credential::Account, parts, self.expires)
+        })
     }
 
     /// The key is in the fragment, which browsers send neither to proxies nor as a referrer.
@@ -92,7 +93,7 @@ impl Link<'_> {
         url: &str,
         purpose: Purpose,
         language: StaffLanguage,
-    ) -> Option<Email> {
+    ) -> Option<TranscriptEmail> {
         let [subject, opening, closing] = purpose.texts(language);
         let (hello, label) = match language {
             StaffLanguage::En => ("Hello", "Your sign-in name"),
@@ -100,11 +101,11 @@ impl Link<'_> {
         };
         let nick = &self.account.nick;
         let name = &self.agent.0;
-        Some(Email {
-            by: mail?.clone(),
+        Some(TranscriptEmail {
+            smtp: mail?.clone(),
             to: self.account.email_address(self.agent)?.to_owned(),
             subject: subject.to_owned(),
-            text: format!("{hello} {nick},\n\n{opening}\n\n{url}\n\n{closing}\n\n{label}: {name}"),
+            intro: format!("{hello} {nick},\n\n{opening}\n\n{url}\n\n{closing}\n\n{label}: {name}"),
             transcript: Vec::new(),
         })
     }

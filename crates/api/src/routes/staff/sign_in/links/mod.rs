@@ -11,21 +11,21 @@ use axum::extract::{Path, State};
 use axum::http::{StatusCode, Uri};
 use holdfast_api_types::errors::{Code, Problem};
 use holdfast_api_types::time::Moment;
-use holdfast_base::limits::{Failures, URL_BYTES};
+use holdfast_base::limits::{AttemptRate, URL_BYTES};
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::sign_in::is_sign_in_name;
 use holdfast_config::center::{Agent, Center};
 use holdfast_config_store::accounts::security::AccountSecurity;
-use holdfast_text::normalize::fold;
+use holdfast_text::normalize::fold_name;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use self::link::{Link, Purpose};
-use super::CREDENTIAL_BYTES;
+use super::CREDENTIAL_BYTES_MAX;
 use super::password::{sign_out_after_change, validate_new};
 use super::profile::{StaffLanguage, find_agent};
 use crate::auth::attempts::SignInAttempt;
-use crate::auth::second_factor::count;
+use crate::auth::second_factor::count_against_limit;
 use crate::http::Body;
 use crate::policy::request::Origin;
 use crate::policy::{ApiState, Caller, Roster};
@@ -33,9 +33,9 @@ use crate::resource::{Routes, SharedState, handlers};
 
 const ACTION: &str = "account_link";
 /// Emails that anonymous clients can cause for one account, on all nodes together.
-const RESET_EMAILS: Failures = Failures { at_once: 3, each_ms: 900_000 };
+const RESET_EMAIL_RATE: AttemptRate = AttemptRate { burst: 3, refill_ms: 900_000 };
 /// How long an email is retried while an admin waits, and in the background.
-const ADMIN_WAIT: Duration = Duration::from_secs(15);
+const ADMIN_EMAIL_TIMEOUT: Duration = Duration::from_secs(15);
 const BACKGROUND_WAIT: Duration = Duration::from_secs(600);
 
 pub(super) fn routes() -> Routes {
@@ -104,10 +104,10 @@ async fn create_account_link(
         return Err(Code::NoPassword.into());
     }
     let base = center.staff_url().map_or_else(|| given_url(body.staff_url.as_deref()), Ok)?;
-    let event = caller.event(ACTION).object(format!("agent:{}", agent.0));
+    let event = caller.audit_event(ACTION).object(format!("agent:{}", agent.0));
     let row = state.audit_change(event, end_links(&roster, agent)).await?;
     let purpose = if account.must_change_password() { Purpose::Invitation } else { Purpose::Reset };
-    let expires = state.runtime.now().plus(purpose.lifetime());
+    let expires = state.runtime.now().plus(purpose.lifetime_ms());
     let link = Link { agent, account, generation: row.link_generation, expires };
     let url = link.url(&state, base);
     let language = StaffLanguage::of(&row).or(body.language);
@@ -116,7 +116,7 @@ async fn create_account_link(
     let mut email_error = None;
     if let Some((email, outbound)) = email.zip(state.outbound.get()) {
         let to = email.to.clone();
-        match outbound.email_staff(email, ADMIN_WAIT).await {
+        match outbound.email_staff(email, ADMIN_EMAIL_TIMEOUT).await {
             Ok(()) => emailed_to = Some(to),
             Err(failure) => email_error = Some(failure.to_string()),
         }
@@ -171,15 +171,15 @@ async fn request_password_reset(
     origin: Origin,
     Body(body): Body<ForgottenPassword>,
 ) -> Result<StatusCode, Problem> {
-    if body.agent.len() > CREDENTIAL_BYTES {
-        return Err(Problem::too_large("agent", CREDENTIAL_BYTES as u64));
+    if body.agent.len() > CREDENTIAL_BYTES_MAX {
+        return Err(Problem::too_large("agent", CREDENTIAL_BYTES_MAX as u64));
     }
-    let name = format!("reset {}", fold(&body.agent));
-    let now = state.runtime.monotonic();
+    let name = format!("reset {}", fold_name(&body.agent));
+    let now = state.runtime.monotonic_nanos();
     state
-        .attempts
+        .sign_in_limiter
         .begin(SignInAttempt { agent: &name, device: None, address: origin.address }, now)?
-        .wrong(now);
+        .record_failure(now);
     // In the background, so that the response time reveals nothing.
     let runtime = Arc::clone(&state.runtime);
     runtime.spawn(Box::pin(async move {
@@ -200,7 +200,8 @@ async fn email_reset(
         cached.account(&body.agent).filter(|(agent, account)| can_request_reset(&cached, agent, account))?;
     let now = state.runtime.now();
     let admit = |row: &mut AccountSecurity| -> Option<AccountSecurity> {
-        row.emails_until = count(row.emails_until, RESET_EMAILS, now).ok()?;
+        row.email_limit_clears_at =
+            count_against_limit(row.email_limit_clears_at, RESET_EMAIL_RATE, now).ok()?;
         Some(row.clone())
     };
     let admitted = roster.update_security(agent, admit).await.inspect_err(|problem| {
@@ -211,12 +212,12 @@ async fn email_reset(
     roster.refresh_center().await;
     let center = state.center();
     let account = center.agents.get(agent).filter(|account| can_request_reset(&center, agent, account))?;
-    let expires = now.plus(Purpose::Reset.lifetime());
+    let expires = now.plus(Purpose::Reset.lifetime_ms());
     let link = Link { agent, account, generation: row.link_generation, expires };
     let url = link.url(state, center.staff_url()?);
     let language = StaffLanguage::of(&row).or(body.language);
     let email = link.email(center.mail.as_ref(), &url, Purpose::Reset, language.unwrap_or_default())?;
-    state.audit_access(&origin.anonymous(ACTION).object(format!("agent:{}", agent.0)), true);
+    state.audit_access(&origin.anonymous_audit_event(ACTION).object(format!("agent:{}", agent.0)), true);
     state.outbound.get()?.email_staff(email, BACKGROUND_WAIT).await.ok()
 }
 
@@ -247,7 +248,7 @@ async fn check_account_link(
     origin: Origin,
     Body(body): Body<AccountLinkKey>,
 ) -> Result<Json<AccountLinkOwner>, Problem> {
-    let account = verify(&state, &roster, &origin, &body).await?;
+    let account = verify_link(&state, &roster, &origin, &body).await?;
     Ok(Json(AccountLinkOwner { invitation: account.must_change_password(), nick: account.nick }))
 }
 
@@ -274,7 +275,7 @@ async fn use_account_link(
     Body(PasswordByLink { link, new }): Body<PasswordByLink>,
 ) -> Result<StatusCode, Problem> {
     validate_new(&new)?;
-    let old = verify(&state, &roster, &origin, &link).await?.effective_password().to_owned();
+    let old = verify_link(&state, &roster, &origin, &link).await?.effective_password_hash().to_owned();
     let agent = AgentId(link.account);
     let new = state.passwords.hash(new).await?;
     let change = async {
@@ -287,14 +288,17 @@ async fn use_account_link(
     };
     let actor = format!("agent:{}", agent.0);
     state
-        .audit_change(origin.event(actor.clone(), "password_change").object(actor).detail("link"), change)
+        .audit_change(
+            origin.audit_event(actor.clone(), "password_change").object(actor).detail("link"),
+            change,
+        )
         .await?;
     sign_out_after_change(&state, &roster, &agent, None).await;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// The account of a valid link. An unknown name takes the same steps as a wrong key.
-async fn verify(
+async fn verify_link(
     state: &ApiState,
     roster: &Roster,
     origin: &Origin,
@@ -307,17 +311,17 @@ async fn verify(
     }
     let name = format!("link {}", agent.0);
     let sign_in = SignInAttempt { agent: &name, device: None, address: origin.address };
-    let attempt = state.attempts.begin(sign_in, state.runtime.monotonic())?;
+    let attempt = state.sign_in_limiter.begin(sign_in, state.runtime.monotonic_nanos())?;
     roster.refresh_center().await;
     let generation = roster.security(&agent).await?.link_generation;
     let center = state.center();
     let account = center.agents.get(&agent).cloned().unwrap_or_default();
     let link = Link { agent: &agent, account: &account, generation, expires };
-    if link.has_key(state, &given.key) && center.takes_password(&account) {
-        attempt.untried();
+    if link.accepts_key(state, &given.key) && center.takes_password(&account) {
+        attempt.cancel();
         return Ok(account);
     }
-    attempt.wrong(state.runtime.monotonic());
-    state.audit_repeated(&origin.anonymous(ACTION));
+    attempt.record_failure(state.runtime.monotonic_nanos());
+    state.audit_aggregated(&origin.anonymous_audit_event(ACTION));
     Err(Code::LinkInvalid.into())
 }

@@ -1,4 +1,4 @@
-//! The invariants of the inbox, after every step of random histories. `Play` also checks that each accepted
+//! The invariants of the inbox, after every step of random histories. `Harness` also checks that each accepted
 //! request is recognized when it is retried.
 
 use holdfast_base::types::{AgentId, Audience, MessageId, Role, Seq};
@@ -9,7 +9,7 @@ use proptest::sample::select;
 use super::{customer_writes, with_inbox};
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, Input};
-use crate::session::tests::Play;
+use crate::session::tests::Harness;
 use crate::session::{Effect, Phase, Session};
 use crate::stored::{decode_session, encode_session};
 
@@ -34,17 +34,19 @@ fn history() -> impl Strategy<Value = History> {
     (any::<bool>(), any::<bool>(), vec((seconds, step), 1..40))
 }
 
-fn perform(play: &mut Play, step: &str) {
+fn perform(play: &mut Harness, step: &str) {
     let (who, verb) = step.split_once(' ').unwrap();
     let by = play.by(who);
     let from = play.session.inbox_assignee().cloned();
     match verb {
-        "asks" => play.ask(by, Act::say(QUESTION, Audience::All)),
-        "replies" => play.ask(by, Act::say(REPLY, Audience::All)),
-        "takes" => play.ask_with_capacity(by, Act::Pull(Pull { from, ..Pull::default() })),
+        "asks" => play.ask(by, Act::message(QUESTION, Audience::All)),
+        "replies" => play.ask(by, Act::message(REPLY, Audience::All)),
+        "takes" => {
+            play.request_with_capacity(by, Act::Pull(Pull { expected_agent: from, ..Pull::default() }))
+        }
         "snoozes" => play.ask(by, Act::Park(Park::default())),
         "mentions" => play.ask(by, Act::Mention { text: "x".into(), agents: vec![AgentId("adam".into())] }),
-        "sees" => play.ask(by, Act::Seen),
+        "sees" => play.ask(by, Act::MarkSeen),
         "serves" => ["reserved", "accepts"].iter().for_each(|verb| perform(play, &format!("{who} {verb}"))),
         "fails" => play.take_over(),
         "sleeps" => assert_eq!(decode_session(&checkpoint(play)).as_ref(), Ok(&play.session)),
@@ -54,18 +56,18 @@ fn perform(play: &mut Play, step: &str) {
     }
 }
 
-fn checkpoint(play: &Play) -> Vec<u8> {
+fn checkpoint(play: &Harness) -> Vec<u8> {
     let mut bytes = Vec::new();
     encode_session(&play.session, &mut bytes);
     bytes
 }
 
 /// Calls `check` with the earlier state after each step, and after each pause with an empty step.
-fn run_with(
+fn run_history(
     history: &History,
-    prepare: impl Fn(&mut Play),
-    mut check: impl FnMut(&Session, &str, &Play),
-) -> Play {
+    prepare: impl Fn(&mut Harness),
+    mut check: impl FnMut(&Session, &str, &Harness),
+) -> Harness {
     let (is_on_channel, has_flow, steps) = history;
     let mut play = with_inbox(if *has_flow { r#"{ step = "q", queue = "support" }"# } else { "" });
     play.service.reply_target = Some(TARGET);
@@ -77,7 +79,7 @@ fn run_with(
     }
     for (seconds, step) in steps {
         let before = play.session.clone();
-        play.pass(play.now.plus(seconds * 1_000));
+        play.advance_to(play.now.plus(seconds * 1_000));
         check(&before, "", &play);
         let before = play.session.clone();
         perform(&mut play, step);
@@ -86,25 +88,25 @@ fn run_with(
     play
 }
 
-fn run(history: &History, check: impl FnMut(&Session, &str, &Play)) -> Play {
-    run_with(history, |_| {}, check)
+fn run(history: &History, check: impl FnMut(&Session, &str, &Harness)) -> Harness {
+    run_history(history, |_| {}, check)
 }
 
 /// The first question that has had neither a reply nor a snooze, judged from the journal alone.
-fn open_question(play: &Play) -> Option<&Event> {
+fn open_question(play: &Harness) -> Option<&Event> {
     let has_text = |event: &Event, wanted: &str| matches!(&event.what, EventKind::Message { text, .. } if text == wanted);
     let is_open = |event: &&Event| !has_text(event, REPLY) && !matches!(event.what, EventKind::Parked(_));
     play.events.iter().rev().take_while(is_open).filter(|event| has_text(event, QUESTION)).last()
 }
 
 /// Sends the same act with the same `after` as each agent, and counts those who caused an event.
-fn race(play: &mut Play, agents: &[&str], act: &Act) -> usize {
+fn race_agents(play: &mut Harness, agents: &[&str], act: &Act) -> usize {
     let after = Some(play.session.seq());
     let mut winners = 0;
     for who in agents {
         let before = play.session.seq();
         let id = MessageId(format!("race-{}", play.events.len()));
-        play.input(&Input::Request(ActRequest { by: play.by(who), id, after, act: act.clone() }));
+        play.input(&Input::Request(ActRequest { by: play.by(who), id, known_seq: after, act: act.clone() }));
         winners += usize::from(play.session.seq() > before);
     }
     winners
@@ -123,12 +125,12 @@ proptest! {
                 assert!(session.line.outbox.iter().all(|entry| before.line.outbox.contains(entry)));
             }
             if let Some(inbox) = session.inbox() {
-                assert_eq!((session.queue(), session.offered(), session.assigned()), (None, None, None));
+                assert_eq!((session.queue(), session.current_offer(), session.assignment()), (None, None, None));
                 let releases = |effect: &Effect| {
                     matches!(effect, Effect::Reservation { command: ReservationCommand::Release, .. })
                 };
                 assert!(session.effects().iter().all(|effect| releases(&effect.what)));
-                assert_eq!((inbox.open.is_none(), session.inbox.unreported), (session.is_parked(), None));
+                assert_eq!((inbox.open_since.is_none(), session.inbox.unreported_change), (session.is_parked(), None));
             }
         });
     }
@@ -160,8 +162,8 @@ proptest! {
             };
             let entry = play.events.iter().find(|event| matches!(event.what, EventKind::InboxChanged(_)));
             let is_late = play.now >= question.at.max(entry.unwrap().at).plus(TARGET / 2);
-            assert!(inbox.open.is_some() && inbox.wait.is_some_and(|wait| wait.is_customers));
-            assert!(inbox.unattended.is_some() || inbox.assignee.is_some() && !is_late);
+            assert!(inbox.open_since.is_some() && inbox.wait.is_some_and(|wait| wait.is_customer_waiting));
+            assert!(inbox.unattended_since.is_some() || inbox.assignee.is_some() && !is_late);
         });
     }
 
@@ -171,16 +173,16 @@ proptest! {
         let mut agents = STAFF.to_vec();
         agents.rotate_left(first);
         if play.session.inbox().is_some() {
-            let reply = Act::Reply { text: REPLY.into(), rich: None, reply_to: None, cc: None, is_unguarded: false, email: None };
-            prop_assert_eq!(race(&mut play, &agents, &reply), 1);
+            let reply = Act::Reply { text: REPLY.into(), rich: None, reply_to: None, cc: None, ignores_collision: false, email: None };
+            prop_assert_eq!(race_agents(&mut play, &agents, &reply), 1);
             if play.session.channel().is_none() {
                 let link = Act::GuardedNotice { notice: Notice::Url("https://example.org/a".into()) };
-                prop_assert_eq!(race(&mut play, &agents, &link), 1);
+                prop_assert_eq!(race_agents(&mut play, &agents, &link), 1);
             }
             let from = play.session.inbox_assignee().cloned();
             agents.retain(|agent| from.as_ref().is_none_or(|from| from.0 != *agent));
-            let take = Act::Pull(Pull { from, ..Pull::default() });
-            prop_assert_eq!(race(&mut play, &agents, &take), 1);
+            let take = Act::Pull(Pull { expected_agent: from, ..Pull::default() });
+            prop_assert_eq!(race_agents(&mut play, &agents, &take), 1);
         }
     }
 

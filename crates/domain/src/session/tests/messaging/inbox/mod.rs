@@ -9,28 +9,28 @@ use holdfast_config::center::Agent;
 use super::sending::{customer_writes, init_on, with_channels};
 use crate::session::event::*;
 use crate::session::input::Act;
-use crate::session::tests::Play;
+use crate::session::tests::Harness;
 use crate::session::{Inbox, Phase, Session};
 
-fn with_inbox(steps: &str) -> Play {
+fn with_inbox(steps: &str) -> Harness {
     let mut play = with_channels(steps);
     play.service.features.inbox = Some(true);
     play
 }
 
 /// The customer has written on WhatsApp at 0:00, and eve has replied.
-fn answered() -> Play {
+fn answered() -> Harness {
     let mut play = with_inbox("");
     customer_writes(&mut play, "wa");
     play.script("0:00 eve says It has shipped.");
     play
 }
 
-fn inbox(play: &Play) -> &Inbox {
+fn inbox(play: &Harness) -> &Inbox {
     play.session.inbox().unwrap_or_else(|| panic!("not in the inbox:\n{}{}", play.transcript(), play.output))
 }
 
-fn assignee(play: &Play) -> Option<&str> {
+fn assignee(play: &Harness) -> Option<&str> {
     inbox(play).assignee.as_ref().map(|agent| agent.0.as_str())
 }
 
@@ -38,10 +38,10 @@ fn assignee(play: &Play) -> Option<&str> {
 fn a_web_customer_rings_until_they_have_been_gone_for_leave_after() {
     let mut play = with_inbox("");
     play.script("0:00 customer creates Where is it?\n1:00:00 customer disconnects");
-    play.pass(play.now.plus(play.service.timers.leave_after - 1));
+    play.advance_to(play.now.plus(play.service.timers.leave_after - 1));
     assert_eq!((play.session.queue(), play.session.inbox()), (Some("support"), None));
     play.script("+0s eve reserved\n+1ms clock");
-    assert!(inbox(&play).unattended.is_some() && play.session.offered().is_none());
+    assert!(inbox(&play).unattended_since.is_some() && play.session.current_offer().is_none());
 }
 
 #[test]
@@ -62,13 +62,16 @@ fn the_team_sees_it_after_half_the_target_and_the_assignee_stays() {
         play.service.reply_target = target;
         customer_writes(&mut play, "wa");
         play.script("+0s customer says Which carrier?");
-        play.pass(play.now.plus(half - 1));
+        play.advance_to(play.now.plus(half - 1));
         play.script("+0s eve transfers adam");
-        assert!(inbox(&play).unattended.is_none() && inbox(&play).unread.is_some());
+        assert!(inbox(&play).unattended_since.is_none() && inbox(&play).last_unread.is_some());
         play.script("+1ms clock");
-        assert!(inbox(&play).unattended.is_some() && play.session.overdue().is_none());
-        play.pass(play.now.plus(half));
-        assert_eq!((assignee(&play), play.session.overdue()), (Some("adam"), Some(DeadlineKind::NextReply)));
+        assert!(inbox(&play).unattended_since.is_some() && play.session.missed_deadline().is_none());
+        play.advance_to(play.now.plus(half));
+        assert_eq!(
+            (assignee(&play), play.session.missed_deadline()),
+            (Some("adam"), Some(DeadlineKind::NextReply))
+        );
     }
 }
 
@@ -76,7 +79,7 @@ fn the_team_sees_it_after_half_the_target_and_the_assignee_stays() {
 fn a_goodbye_starts_no_wait_so_the_conversation_closes_as_idle() {
     let mut play = answered();
     play.script("0:10 customer says Thanks, bye!");
-    assert!(inbox(&play).wait.is_none() && inbox(&play).unread.is_some());
+    assert!(inbox(&play).wait.is_none() && inbox(&play).last_unread.is_some());
     play.script("200:00:00 clock");
     assert!(play.session.phase() > Phase::Online);
 }
@@ -86,9 +89,13 @@ fn a_snooze_ends_in_the_assignees_list_even_after_the_inbox_is_switched_off() {
     let mut play = answered();
     play.ask(play.by("adam"), Act::Park(Park::default()));
     play.service.features.inbox = None;
-    assert!(inbox(&play).open.is_none());
+    assert!(inbox(&play).open_since.is_none());
     play.script("24:00:00 clock");
-    assert!(inbox(&play).open.is_some() && inbox(&play).unread.is_some() && inbox(&play).wait.is_some());
+    assert!(
+        inbox(&play).open_since.is_some()
+            && inbox(&play).last_unread.is_some()
+            && inbox(&play).wait.is_some()
+    );
     assert_eq!(assignee(&play), Some("eve"));
 }
 
@@ -100,7 +107,10 @@ fn a_preferred_agent_fills_an_empty_assignee_and_a_step_returns_to_the_assignee(
     customer_writes(&mut play, "wa");
     assert_eq!(assignee(&play), Some("adam"));
     play.script("0:01 adam transfers eve");
-    play.ask(play.by("sam"), Act::Transfer { target: Target::Step { step: "intro".into(), returns: true } });
+    play.ask(
+        play.by("sam"),
+        Act::Transfer { target: Target::Step { step: "intro".into(), returns_to_agent: true } },
+    );
     assert_eq!((assignee(&play), play.transcript().matches("inbox Entered").count()), (Some("eve"), 2));
 }
 
@@ -110,10 +120,17 @@ fn an_agent_starts_a_conversation_without_capacity() {
     let init = init_on("sms", SendHistory::default());
     let nick = "Ann".into();
     let text = "Hello".into();
-    let start =
-        StartOnChannel { init, nick, text, rich: None, reservation: None, is_follow_up: false, email: None };
+    let start = StartOnChannel {
+        init,
+        customer_nick: nick,
+        text,
+        rich: None,
+        reservation: None,
+        is_follow_up: false,
+        email: None,
+    };
     play.ask(play.by("eve"), Act::StartOnChannel(Box::new(start)));
-    assert_eq!((assignee(&play), inbox(&play).wait, inbox(&play).unread), (Some("eve"), None, None));
+    assert_eq!((assignee(&play), inbox(&play).wait, inbox(&play).last_unread), (Some("eve"), None, None));
 }
 
 #[test]
@@ -130,21 +147,21 @@ fn the_earliest_staff_party_makes_room_for_a_33rd() {
 
 #[test]
 fn the_job_assigns_only_what_is_unchanged_and_waits() {
-    let assign = |play: &mut Play, by, agent: &str, listed| {
+    let assign = |play: &mut Harness, by, agent: &str, listed| {
         play.ask(by, Act::Assign { agent: AgentId(agent.into()), listed });
         assignee(play).map(str::to_owned)
     };
     let mut play = with_inbox("");
     customer_writes(&mut play, "wa");
-    let (listed, wait) = (inbox(&play).assigned.seq, inbox(&play).wait);
+    let (listed, wait) = (inbox(&play).last_assignment.seq, inbox(&play).wait);
     assert_eq!(assign(&mut play, Actor::Staff(AgentId("sam".into())), "adam", listed), None);
     assert_eq!(assign(&mut play, Actor::System, "nobody", listed), None);
     play.ask(play.by("eve"), Act::Pull(Pull::default()));
     assert_eq!(assign(&mut play, Actor::System, "adam", listed).as_deref(), Some("eve"), "a Take wins");
 
-    let listed = inbox(&play).assigned.seq;
+    let listed = inbox(&play).last_assignment.seq;
     assert_eq!(assign(&mut play, Actor::System, "adam", listed).as_deref(), Some("adam"));
-    assert_eq!((inbox(&play).wait, inbox(&play).unread.is_some()), (wait, true));
+    assert_eq!((inbox(&play).wait, inbox(&play).last_unread.is_some()), (wait, true));
     assert!(!play.events.iter().any(|event| matches!(event.what, EventKind::Transferred(_))));
 
     play.script("+1s adam says It has shipped.");
@@ -158,11 +175,15 @@ fn a_live_chat_can_be_snoozed_only_if_its_customer_gets_a_later_reply() {
         let mut play = with_inbox("");
         play.service.asynchronous.enabled = false;
         let mut init = crate::samples::session_init();
-        init.identity = (way == "identity").then(|| "customer-7".into());
-        init.contact.extend(way.starts_with("address").then(|| ("email".into(), "ann@example.org".into())));
+        init.signed_subject = (way == "identity").then(|| "customer-7".into());
+        init.contact_attributes
+            .extend(way.starts_with("address").then(|| ("email".into(), "ann@example.org".into())));
         play.center.relayed_email.extend((way == "address").then(|| init.service.clone()));
-        let create =
-            Act::Create { init: Box::new(init), customer: Some("Ann".into()), text: Some("Hello?".into()) };
+        let create = Act::Create {
+            init: Box::new(init),
+            customer_nick: Some("Ann".into()),
+            first_message: Some("Hello?".into()),
+        };
         play.ask(play.by("customer"), create);
         play.script("+0s eve reserved\n+1s eve accepts");
         if way == "device" {
@@ -173,10 +194,10 @@ fn a_live_chat_can_be_snoozed_only_if_its_customer_gets_a_later_reply() {
         let is_reachable = ["address", "device", "identity"].contains(&way);
         assert_eq!(play.session.can_be_parked(&play.center, &play.service), is_reachable, "{way}");
         play.ask(play.by("eve"), Act::Park(Park::default()));
-        assert_eq!(play.session.assigned().is_none(), is_reachable, "{way}: {}", play.output);
+        assert_eq!(play.session.assignment().is_none(), is_reachable, "{way}: {}", play.output);
         if is_reachable {
             play.script("+1s customer disconnects\n24:00:10 clock");
-            assert_eq!((assignee(&play), inbox(&play).open.is_some()), (Some("eve"), true), "{way}");
+            assert_eq!((assignee(&play), inbox(&play).open_since.is_some()), (Some("eve"), true), "{way}");
             assert_eq!(play.session.can_be_notified(PartyId(1)), way != "identity", "{way}");
         }
     }
@@ -184,7 +205,7 @@ fn a_live_chat_can_be_snoozed_only_if_its_customer_gets_a_later_reply() {
 
 #[test]
 fn a_signed_address_is_the_reply_address_unless_the_customer_gave_another() {
-    let signed = [(crate::contact::signed::EMAIL.to_owned(), "ann@example.org".to_owned())].into();
+    let signed = [(crate::contact::signed::EMAIL_KEY.to_owned(), "ann@example.org".to_owned())].into();
     let given = [("email".to_owned(), "work@example.org".to_owned())].into();
     assert_eq!(Session::reply_address(&signed, &[].into()), Some("ann@example.org"));
     assert_eq!(Session::reply_address(&signed, &given), Some("work@example.org"));

@@ -23,31 +23,31 @@ add_tags = ["gold"]
 note = "A VIP"
 "#;
 
-fn with_tags(mut play: Play, more: &str) -> Play {
+fn with_tags(mut play: Harness, more: &str) -> Harness {
     let center = parse(&[Source { name: "center.toml", text: &format!("{TABLES}{more}") }]).unwrap();
     (play.center.tags, play.center.rules, play.center.level) = (center.tags, center.rules, 7);
     play
 }
 
-fn identify_vip(play: &mut Play, verified: bool) {
-    let result = Identified {
+fn identify_vip(play: &mut Harness, verified: bool) {
+    let result = ContactIdentified {
         contact_id: ContactId([5; 16]),
         verified,
         tags: vec!["vip".into()],
         stamp: 1,
-        covers: play.session.pending_identification().unwrap_or(Seq(0)),
-        ..Identified::unlinked(play.session.id(), Seq(0))
+        covered_seq: play.session.pending_identification().unwrap_or(Seq(0)),
+        ..ContactIdentified::unlinked(play.session.id(), Seq(0))
     };
     play.ask(Actor::System, Act::Identified(result.into()));
 }
 
-fn tag(play: &mut Play, add: &[&str], remove: &[&str]) {
+fn tag(play: &mut Harness, add: &[&str], remove: &[&str]) {
     let names = |tags: &[&str]| tags.iter().map(|tag| (*tag).to_owned()).collect();
     let change = TagChange { of: TagScope::Conversation, add: names(add), remove: names(remove) };
-    play.ask(play.by("sam"), Act::Tags(change));
+    play.ask(play.by("sam"), Act::ChangeTags(change));
 }
 
-fn count(play: &Play, is_wanted: impl Fn(&EventKind) -> bool) -> usize {
+fn count(play: &Harness, is_wanted: impl Fn(&EventKind) -> bool) -> usize {
     play.events.iter().filter(|event| is_wanted(&event.what)).count()
 }
 
@@ -71,10 +71,13 @@ fn a_change_of_the_contacts_tags_ranks_only_a_verified_customers_conversation_ag
         let mut play = with_tags(with_inbox(""), "");
         customer_writes(&mut play, "wa");
         identify_vip(&mut play, verified);
-        let links = |play: &Play| count(play, |what| matches!(what, EventKind::Identified(_)));
+        let links = |play: &Harness| count(play, |what| matches!(what, EventKind::Identified(_)));
         let before = links(&play);
         for (tags, expected) in [(vec![], 0), (vec![], 0), (vec!["urgent".to_owned()], priority)] {
-            play.ask(Actor::System, Act::Identified(Identified::retagged(play.session.id(), tags).into()));
+            play.ask(
+                Actor::System,
+                Act::Identified(ContactIdentified::retagged(play.session.id(), tags).into()),
+            );
             assert_eq!(inbox(&play).priority(), expected);
         }
         assert_eq!(links(&play), before + changes);
@@ -124,12 +127,12 @@ fn a_queue_adds_its_priority_and_replaces_the_services_target() {
 
 #[test]
 fn a_waiting_live_chat_has_the_priority_of_its_highest_tag_and_keeps_its_wait() {
-    let mut play = with_tags(Play::new(), "");
+    let mut play = with_tags(Harness::new(), "");
     play.script("0:00 customer creates Where is it?\n0:05 clock");
-    let request = |play: &Play| {
+    let request = |play: &Harness| {
         play.session.effects().into_iter().find_map(|effect| {
-            if let Effect::Seek(request) = effect.what {
-                Some((request.priority, request.since))
+            if let Effect::FindAgent(request) = effect.what {
+                Some((request.priority, request.waiting_since))
             } else {
                 None
             }

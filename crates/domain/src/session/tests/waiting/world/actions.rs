@@ -3,69 +3,67 @@
 use holdfast_base::types::Seq;
 
 use super::{Kind, World};
-use crate::session::event::ActionOutcome::{Declined, Expired, Refused, Unknown};
+use crate::session::event::ActionOutcome::{Declined, Expired, Rejected, Unknown};
 use crate::session::event::{ActionCommand, ActionStep, Actor, BotProposal, CallOutcome, EventKind};
 use crate::session::input::{Act, BotAct};
 use crate::session::{ActionStage, Effect, OutboundId, Phase};
 
 impl World {
     /// The bot proposes an action that starts at once, or one that needs approval, or one that needs confirmation.
-    pub(super) fn propose(&mut self, pick: usize) {
-        let turn = self.play.session.effects().into_iter().find_map(|effect| match effect.what {
+    pub(super) fn propose_action(&mut self, pick: usize) {
+        let turn = self.latest.session.effects().into_iter().find_map(|effect| match effect.what {
             Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
             _ => None,
         });
-        let (Some((party, seq)), before) = (turn, self.play.session.seq()) else { return };
+        let (Some((party, seq)), before) = (turn, self.latest.session.seq()) else { return };
         let action = ["credit", "refund", "cancel"][pick % 3].into();
         let acts = vec![BotAct::Propose(Box::new(BotProposal { action, ..BotProposal::default() }))];
-        self.act(Actor::System, Act::Turn { party, seq, acts, done: None });
-        self.note_reply(before, Some("Cancel the order?\nYes\nNo"), Kind::Filler);
+        self.act(Actor::System, Act::BotTurn { party, seq, acts, step_result: None });
+        self.record_reply(before, Some("Cancel the order?\nYes\nNo"), Kind::Filler);
         self.note_handover();
     }
 
     /// Takes the next step of the open action, records an unknown outcome, or runs an action.
     pub(super) fn advance_action(&mut self, pick: usize) {
-        let session = &self.play.session;
+        let session = &self.latest.session;
         let is_closed = session.phase() > Phase::Online;
-        let is_for_bot = !is_closed && session.is_bot_held();
+        let is_for_bot = !is_closed && session.is_bot_awaiting_action();
         let before = session.seq();
-        let command =
-            match (session.open_action().map(|open| (open.stage, open.seq)), session.unresolved_action()) {
-                (Some((ActionStage::Confirmation, _)), _) => {
-                    self.write(Some("Yes"), Kind::PossibleRequest);
-                    None
-                }
-                (Some((ActionStage::Started, proposal)), _) => {
-                    let call = [CallOutcome::Ok, CallOutcome::MaybeSent, CallOutcome::Refused][pick % 3];
-                    self.act(
-                        Actor::System,
-                        Act::Action(ActionCommand::Report { proposal, call, result: String::new() }),
-                    );
-                    None
-                }
-                (Some((_, proposal)), _) if pick.is_multiple_of(3) => {
-                    Some(ActionCommand::Decline { proposal })
-                }
-                (Some((_, proposal)), _) => Some(ActionCommand::Approve { proposal }),
-                (None, Some(proposal)) => {
-                    Some(ActionCommand::Resolve { proposal, happened: pick.is_multiple_of(2) })
-                }
-                (None, None) => {
-                    Some(ActionCommand::Run { action: "credit".into(), arguments: String::new() })
-                }
-            };
+        let command = match (
+            session.open_action().map(|open| (open.stage, open.proposal_seq)),
+            session.unresolved_action(),
+        ) {
+            (Some((ActionStage::Confirmation, _)), _) => {
+                self.customer_sends(Some("Yes"), Kind::PossibleRequest);
+                None
+            }
+            (Some((ActionStage::AwaitingResponse, proposal)), _) => {
+                let call = [CallOutcome::Ok, CallOutcome::MaybeSent, CallOutcome::Rejected][pick % 3];
+                self.act(
+                    Actor::System,
+                    Act::Action(ActionCommand::Report { proposal, call, result: String::new() }),
+                );
+                None
+            }
+            (Some((_, proposal)), _) if pick.is_multiple_of(3) => Some(ActionCommand::Decline { proposal }),
+            (Some((_, proposal)), _) => Some(ActionCommand::Approve { proposal }),
+            (None, Some(proposal)) => {
+                Some(ActionCommand::Resolve { proposal, happened: pick.is_multiple_of(2) })
+            }
+            (None, None) => Some(ActionCommand::Run { action: "credit".into(), arguments: String::new() }),
+        };
         if let Some(command) = command {
-            self.act(self.play.by("sam"), Act::Action(command));
+            self.act(self.latest.by("sam"), Act::Action(command));
         }
-        let has_failed = self.play.events.iter().filter(|event| event.seq > before).any(|event| {
+        let has_failed = self.latest.events.iter().filter(|event| event.seq > before).any(|event| {
             matches!(&event.what, EventKind::Action(action) if match action.step {
-                ActionStep::Ended { outcome, .. } => outcome == Refused && !is_for_bot || outcome == Declined && is_closed,
+                ActionStep::Ended { outcome, .. } => outcome == Rejected && !is_for_bot || outcome == Declined && is_closed,
                 ActionStep::Resolved { happened } => !happened,
                 _ => false,
             })
         });
         if has_failed {
-            let is_removed = self.play.session.is_customer_removed();
+            let is_removed = self.latest.session.is_customer_removed();
             self.note(if is_removed { Kind::PossibleRequest } else { Kind::Request }, Seq(0), true);
         }
         self.note_handover();
@@ -73,18 +71,18 @@ impl World {
 
     /// A customer whose request expired before its approval still needs a person. An entry for an unknown
     /// outcome keeps its time if the customer writes later.
-    pub(in crate::session::tests::waiting) fn note_expiry(&mut self, before: Seq) {
-        let ended = self.play.events.iter().filter(|event| event.seq > before).find(|event| {
+    pub(in crate::session::tests::waiting) fn record_expiry(&mut self, before: Seq) {
+        let ended = self.latest.events.iter().filter(|event| event.seq > before).find(|event| {
             matches!(&event.what, EventKind::Action(action)
                 if matches!(action.step, ActionStep::Ended { outcome: Expired | Unknown, .. }))
         });
         if let Some(at) = ended.map(|event| event.at) {
-            self.note_at(Kind::PossibleRequest, at);
+            self.record_at(Kind::PossibleRequest, at);
         }
     }
 
     fn note_handover(&mut self) {
-        if self.play.session.action_needs_person() && self.play.session.is_in_queue() {
+        if self.latest.session.action_needs_person() && self.latest.session.is_in_queue() {
             self.note(Kind::PossibleRequest, Seq(0), true);
         }
     }

@@ -11,32 +11,32 @@ use crate::session::input::{Act, ActRequest, Input};
 impl World {
     /// After the close, the customer sends "2". It is a rating only if the survey has sent its own question.
     pub(super) fn type_number(&mut self) {
-        if self.play.session.phase() != Phase::Offline || self.setup.channel.is_none() {
+        if self.latest.session.phase() != Phase::Offline || self.setup.channel.is_none() {
             return;
         }
         self.deliver(DeliveryOutcome::Sent);
-        let is_survey = |event: &&Event| matches!(&event.what, EventKind::Step { state: StepState::Entered(step), .. } if step.flow == survey::NAME);
-        let mut of_survey = self.play.events.iter().skip_while(|event| !is_survey(event));
+        let is_survey = |event: &&Event| matches!(&event.what, EventKind::Step { state: StepState::CustomEntered(step), .. } if step.flow == survey::FLOW_NAME);
+        let mut of_survey = self.latest.events.iter().skip_while(|event| !is_survey(event));
         let was_asked = of_survey
             .any(|event| event.audience == Audience::All && matches!(event.what, EventKind::Message { .. }));
-        let before = self.play.session.seq();
+        let before = self.latest.session.seq();
         let message = ChannelMessage { text: "2".into(), ..ChannelMessage::default() };
         if self.receive(self.channel_event(ChannelEventKind::Message(message))) {
             if !was_asked {
                 self.note(Kind::Request, before.next(), true);
-            } else if self.play.session.open_follow_up().is_some() {
+            } else if self.latest.session.open_follow_up().is_some() {
                 // It may be the comment on a low rating.
                 self.note(Kind::PossibleRequest, Seq(0), true);
             }
         } else {
-            self.write(Some("2"), Kind::Request);
+            self.customer_sends(Some("2"), Kind::Request);
         }
     }
 
     /// The provider rejects the next message for now.
-    pub(super) fn delay(&mut self) {
-        for _ in 0..=u8::from(self.play.session.has_unstarted_email()) {
-            let Some(next) = self.play.session.next_send().filter(|next| !next.is_retrying) else { return };
+    pub(super) fn delay_next_send(&mut self) {
+        for _ in 0..=u8::from(self.latest.session.has_unstarted_email()) {
+            let Some(next) = self.latest.session.next_send().filter(|next| !next.is_retrying) else { return };
             let record = DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Retrying);
             self.act(Actor::System, Act::RecordDelivery(record));
         }
@@ -44,51 +44,54 @@ impl World {
 
     /// Whether the customer lacks a person's answer that is being retried, and staff have not dismissed that.
     pub fn lacks_delayed_answer(&self) -> bool {
-        let Some(next) = self.play.session.next_send().filter(|next| next.is_retrying) else { return false };
+        let Some(next) = self.latest.session.next_send().filter(|next| next.is_retrying) else {
+            return false;
+        };
         let key = (self.earlier.len(), next.message);
-        let closed = self.play.session.closed.map(|closed| closed.at);
+        let closed = self.latest.session.closed.map(|closed| closed.at);
         let is_resolved =
             |event: &Event| matches!(event.what, EventKind::FollowUpResolved(_)) && Some(event.at) > closed;
         self.oracle.entries.iter().any(|it| it.key == key && it.kind == Kind::Answer)
-            && !self.play.events.iter().any(is_resolved)
+            && !self.latest.events.iter().any(is_resolved)
     }
 
     /// An entry for an action or a delay keeps its time if the customer turns out to wait.
-    pub(super) fn note_listing(&mut self) {
-        let session = &self.play.session;
+    pub(super) fn record_listing(&mut self) {
+        let session = &self.latest.session;
         let Some(entry) = session.open_follow_up() else { return };
-        let mut later = self.play.events.iter().filter(|event| event.seq > entry.seq);
+        let mut later = self.latest.events.iter().filter(|event| event.seq > entry.listed_seq);
         let has_outlived_dismissal = later.any(|event| matches!(event.what, EventKind::FollowUpResolved(_)));
         if session.is_reply_delayed() || session.dismissible_follow_up().is_none() || has_outlived_dismissal {
-            self.note_at(Kind::PossibleRequest, entry.since);
+            self.record_at(Kind::PossibleRequest, entry.waiting_since);
         }
     }
 
     /// A person answers the same customer in another thread. A node of 0.6.0 reports that to this one.
     pub(super) fn answer_elsewhere(&mut self) {
         let resolved = FollowUpResolved { replied_in: Some(super::merges::OTHER), is_other_thread: true };
-        for play in self.earlier.iter_mut().chain([&mut self.play]) {
+        for play in self.earlier.iter_mut().chain([&mut self.latest]) {
             let (id, act) = (MessageId("answered".into()), Act::ResolveFollowUp(resolved));
-            play.input(&Input::Request(ActRequest { by: Actor::System, id, after: None, act }));
+            play.input(&Input::Request(ActRequest { by: Actor::System, id, known_seq: None, act }));
         }
     }
 
     /// The store is restored from a backup of this moment. The worker then fails what waited to be sent.
-    pub(super) fn restore(&mut self) {
-        self.play.restored_at = Some(self.play.now);
-        self.play.take_over();
+    pub(super) fn restore_backup(&mut self) {
+        self.latest.restored_at = Some(self.latest.now);
+        self.latest.take_over();
         self.deliver(DeliveryOutcome::Failed);
     }
 
     /// Staff dismiss the customer in every conversation.
     pub(super) fn dismiss(&mut self, step: Step, pick: usize) {
         let is_dismissed = if step == Step::RemoveCustomer {
-            let is_present = self.play.session.phase() == Phase::Online && self.play.session.has_customer();
-            is_present && self.act(self.play.by("sam"), Act::Remove { party: PartyId(1) })
-        } else if self.play.session.phase() == Phase::Online {
+            let is_present =
+                self.latest.session.phase() == Phase::Online && self.latest.session.has_customer();
+            is_present && self.act(self.latest.by("sam"), Act::RemoveParty { party: PartyId(1) })
+        } else if self.latest.session.phase() == Phase::Online {
             self.staff(Act::Dismiss { disposition: None, note: None, is_spam: pick.is_multiple_of(2) });
             // Without a wait, it only completes the conversation.
-            self.play.events.iter().any(|event| matches!(event.what, EventKind::FollowUpResolved(_)))
+            self.latest.events.iter().any(|event| matches!(event.what, EventKind::FollowUpResolved(_)))
         } else {
             self.staff(Act::ResolveFollowUp(FollowUpResolved { replied_in: None, is_other_thread: false }))
         };
@@ -99,8 +102,8 @@ impl World {
     }
 
     pub(super) fn follow_up(&mut self, pick: usize) {
-        let is_member = self.play.center.is_team_member(&self.worker(), "main");
-        if self.play.session.open_follow_up().is_none() || !is_member {
+        let is_member = self.latest.center.is_team_member(&self.worker(), "main");
+        if self.latest.session.open_follow_up().is_none() || !is_member {
             return;
         }
         let (text, kind) = [(ANSWER, Kind::Answer), ("Let me check", Kind::Promise)][pick % 2];
@@ -108,14 +111,14 @@ impl World {
         let nick = "Ann".into();
         let start = StartOnChannel {
             init,
-            nick,
+            customer_nick: nick,
             text: text.into(),
             rich: None,
             reservation: None,
             is_follow_up: true,
             email: None,
         };
-        assert!(self.staff(Act::StartOnChannel(Box::new(start))), "{}", self.play.output);
+        assert!(self.staff(Act::StartOnChannel(Box::new(start))), "{}", self.latest.output);
         self.is_connected = self.setup.channel.is_some();
         let seq = self.message_after(Seq(0), Some(text)).expect("the reply");
         self.note(kind, seq, self.setup.channel.is_none());

@@ -12,21 +12,21 @@ const PROMISE: &str = "I will get back to you.\n\n![shot.png](file:1)";
 impl World {
     pub(super) fn complete_later(&mut self, pick: usize) {
         let outcome = [CompleteAs::Done, CompleteAs::Spam, CompleteAs::Done, CompleteAs::Dismissed][pick % 4];
-        let before = self.play.session.seq();
+        let before = self.latest.session.seq();
         self.staff(Act::Correct(Correction::Complete {
             disposition: None,
             note: None,
             outcome,
             reply_after: None,
         }));
-        self.note_dismissal(before);
+        self.record_dismissal(before);
     }
 
     /// A completion dismisses the customer when it closes the conversation, which may be later.
-    pub(super) fn note_dismissal(&mut self, before: Seq) {
+    pub(super) fn record_dismissal(&mut self, before: Seq) {
         // The system dismisses only machine mail, which excuses no request.
         let mut events =
-            self.play.events.iter().filter(|event| event.seq > before && event.by != Actor::System);
+            self.latest.events.iter().filter(|event| event.seq > before && event.by != Actor::System);
         if events.any(|event| matches!(event.what, EventKind::FollowUpResolved(_))) {
             self.resolve_earlier(false);
             self.note(Kind::Dismissal, Seq(0), true);
@@ -34,10 +34,10 @@ impl World {
     }
 
     pub(super) fn undo(&mut self) {
-        if self.play.session.completion().is_some() {
-            let before = self.play.session.seq();
+        if self.latest.session.completion().is_some() {
+            let before = self.latest.session.seq();
             self.staff(Act::Pull(Pull::default()));
-            for event in self.play.events.iter().filter(|event| event.seq > before) {
+            for event in self.latest.events.iter().filter(|event| event.seq > before) {
                 if let EventKind::MessageDeleted(deleted) = &event.what {
                     self.oracle.take_back((self.earlier.len(), deleted.seq));
                 }
@@ -47,7 +47,7 @@ impl World {
 
     /// The oracle knows only the text, whose fate the files share.
     pub(super) fn send_email(&mut self, pick: usize) {
-        let before = self.play.session.seq();
+        let before = self.latest.session.seq();
         let then = match pick % 4 {
             0 => Some(AfterSending::Complete { disposition: None, note: None }),
             1 => Some(AfterSending::Snooze { due: None }),
@@ -55,27 +55,33 @@ impl World {
         };
         let email = Some(Box::new(WholeEmail { files: vec![file(), file()], then, ..WholeEmail::default() }));
         let (text, kind) = if pick % 3 == 2 { (PROMISE, Kind::Promise) } else { (ANSWER, Kind::Answer) };
-        let reply =
-            Act::Reply { text: text.into(), rich: None, reply_to: None, cc: None, is_unguarded: true, email };
+        let reply = Act::Reply {
+            text: text.into(),
+            rich: None,
+            reply_to: None,
+            cc: None,
+            ignores_collision: true,
+            email,
+        };
         self.has_snoozed |= self.staff(reply) && pick % 4 == 1;
-        self.note_reply(before, Some(text), kind);
-        self.note_dismissal(before);
+        self.record_reply(before, Some(text), kind);
+        self.record_dismissal(before);
     }
 
     /// It also reaches a queued web chat.
     pub(super) fn reply_in_bulk(&mut self) {
-        let before = self.play.session.seq();
+        let before = self.latest.session.seq();
         let is_chat = self.setup.channel != Some("mail");
         let email = Some(Box::new(WholeEmail { is_chat, is_bulk: true, ..WholeEmail::default() }));
         let text = ANSWER.into();
-        self.play.center.queues.values_mut().for_each(|queue| queue.pull = true);
-        self.staff(Act::Reply { text, rich: None, reply_to: None, cc: None, is_unguarded: true, email });
-        self.note_reply(before, Some(ANSWER), Kind::Answer);
+        self.latest.center.queues.values_mut().for_each(|queue| queue.pull = true);
+        self.staff(Act::Reply { text, rich: None, reply_to: None, cc: None, ignores_collision: true, email });
+        self.record_reply(before, Some(ANSWER), Kind::Answer);
     }
 
     pub(super) fn reopen(&mut self) {
-        let is_member = self.play.center.is_team_member(&self.worker(), "main");
-        if self.play.session.phase() <= Phase::Online || !is_member {
+        let is_member = self.latest.center.is_team_member(&self.worker(), "main");
+        if self.latest.session.phase() <= Phase::Online || !is_member {
             return;
         }
         let init = Box::new(self.continue_thread());
@@ -83,7 +89,7 @@ impl World {
         let text = String::new();
         let start = StartOnChannel {
             init,
-            nick,
+            customer_nick: nick,
             text,
             rich: None,
             reservation: None,
@@ -91,9 +97,10 @@ impl World {
             email: None,
         };
         let reopen = Correction::Reopen { start: Box::new(start), tags: Vec::new() };
-        assert!(self.staff(Act::Correct(reopen)), "{}", self.play.output);
+        assert!(self.staff(Act::Correct(reopen)), "{}", self.latest.output);
         self.is_connected = self.setup.channel.is_some();
-        let resolved = FollowUpResolved { replied_in: Some(self.play.session.id()), is_other_thread: false };
+        let resolved =
+            FollowUpResolved { replied_in: Some(self.latest.session.id()), is_other_thread: false };
         let previous = self.earlier.last_mut().expect("the reopened conversation");
         previous.ask(Actor::System, Act::ResolveFollowUp(resolved));
     }

@@ -11,11 +11,11 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Tim
 
 use super::oracle::{Entry, Kind, Oracle};
 use super::setup::{Setup, new_play};
-use super::steps::{Step, step_of};
-use crate::session::email::MACHINE;
+use super::steps::{Step, generating_step};
+use crate::session::email::MACHINE_MAIL_FACT;
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, BotAct, Input};
-use crate::session::tests::play::{Play, session_init};
+use crate::session::tests::play::{Harness, session_init};
 use crate::session::{Effect, OutboundId, Phase, Rejection};
 
 const QUESTION: &str = "Where is my parcel?";
@@ -23,18 +23,16 @@ const ANSWER: &str = "Your parcel arrives today at 5.";
 
 pub struct World {
     pub setup: Setup,
-    /// The latest conversation.
-    pub play: Play,
-    pub earlier: Vec<Play>,
-    /// The conversations that were merged into the thread.
-    pub merged: Vec<Play>,
+    pub latest: Harness,
+    pub earlier: Vec<Harness>,
+    pub merged_sessions: Vec<Harness>,
     pub oracle: Oracle,
     pub has_snoozed: bool,
     is_connected: bool,
 }
 
 fn file() -> Notice {
-    let file = holdfast_base::types::file::FileId { key: 9, sha256: [3; 32], scanned: true }.to_string();
+    let file = holdfast_base::types::file::FileId { key: 9, sha256: [3; 32], is_scanned: true }.to_string();
     Notice::File { file, name: "a.pdf".into(), bytes: 1, mime: "application/pdf".into(), meta: None }
 }
 
@@ -44,33 +42,32 @@ impl World {
         let oracle = Oracle::default();
         Self {
             setup,
-            play,
+            latest: play,
             earlier: Vec::new(),
-            merged: Vec::new(),
+            merged_sessions: Vec::new(),
             oracle,
             has_snoozed: false,
             is_connected: true,
         }
     }
 
-    /// Whether the provider has nothing left to send.
-    pub fn is_settled(&self) -> bool {
-        self.play.session.next_send().is_none()
+    pub fn has_nothing_to_send(&self) -> bool {
+        self.latest.session.next_send().is_none()
     }
 
     /// Performs a step, if it is possible now. `pick` selects among its variants.
     pub fn perform(&mut self, step: Step, pick: usize) {
-        let had_reply = self.play.session.first_reply().is_some();
+        let had_reply = self.latest.session.first_human_reply().is_some();
         match step {
-            Step::Ask => self.write(Some(QUESTION), Kind::Request),
-            Step::Thank => self.write(Some("Thanks!"), Kind::Thanks),
+            Step::Ask => self.customer_sends(Some(QUESTION), Kind::Request),
+            Step::Thank => self.customer_sends(Some("Thanks!"), Kind::Thanks),
             Step::MachineMail if self.setup.channel != Some("mail") => {}
-            Step::MachineMail => self.write(Some(QUESTION), Kind::PossibleRequest),
+            Step::MachineMail => self.customer_sends(Some(QUESTION), Kind::PossibleRequest),
             Step::SendFile => self.send_file(pick),
             Step::Edit | Step::Unsend => self.amend(step, pick),
             Step::Leave | Step::Disconnect | Step::Connect => self.move_customer(step),
-            Step::Serve => drop(self.play.script("+0s eve reserved\n+0s eve accepts\n+0s journals answer")),
-            Step::Decline => drop(self.play.script("+0s adam reserved\n+0s adam declines")),
+            Step::Serve => drop(self.latest.script("+0s eve reserved\n+0s eve accepts\n+0s journals answer")),
+            Step::Decline => drop(self.latest.script("+0s adam reserved\n+0s adam declines")),
             Step::Take => self.take(),
             Step::Answer | Step::AnswerWithFile | Step::Promise | Step::KeyAnswers => self.reply(step, pick),
             Step::Cancel | Step::Resend | Step::FailLate => self.change_reply(step, pick),
@@ -88,59 +85,61 @@ impl World {
             Step::Reopen => self.reopen(),
             Step::MergeIn => self.merge_in(pick),
             Step::MergeAway => self.merge_away(),
-            Step::Close => drop(self.act(self.play.by("sam"), Act::Close)),
+            Step::Close => drop(self.act(self.latest.by("sam"), Act::Close)),
             Step::Dismiss | Step::RemoveCustomer => self.dismiss(step, pick),
-            Step::SignOut => drop(self.play.script("+0s eve signs out")),
-            Step::Housekeep => self.housekeep(pick),
+            Step::SignOut => drop(self.latest.script("+0s eve signs out")),
+            Step::Housekeep => self.run_neutral_act(pick),
             Step::FollowUp => self.follow_up(pick),
             Step::BotAnswers => self.bot_turn(ANSWER, self.programs_answer(), None),
             Step::BotMisses => self.bot_turn("What is your order number?", Kind::Filler, None),
             Step::BotHandsOver => self.bot_turn("One moment", Kind::Filler, Some("agent")),
-            Step::BotProposes => self.propose(pick),
+            Step::BotProposes => self.propose_action(pick),
             Step::Action => self.advance_action(pick),
             Step::Deliver => self.deliver(DeliveryOutcome::Sent),
             Step::Fail => self.deliver([DeliveryOutcome::Failed, DeliveryOutcome::Skipped][pick % 4 / 3]),
-            Step::FailEarlier => self.fail_earlier(),
+            Step::FailEarlier => self.fail_previous_answer(),
             Step::Absent => self.change_account(pick),
-            Step::HoursChange => (self.play.open, self.play.closed_at) = (!self.play.open, self.play.now),
+            Step::HoursChange => {
+                (self.latest.open, self.latest.closed_at) = (!self.latest.open, self.latest.now)
+            }
             Step::TypeNumber => self.type_number(),
-            Step::Delay => self.delay(),
-            Step::FailMerged => self.fail_merged(),
+            Step::Delay => self.delay_next_send(),
+            Step::FailMerged => self.bounce_merged_answer(),
             Step::AnswerElsewhere => self.answer_elsewhere(),
-            Step::Restore => self.restore(),
-            Step::Takeover => self.play.take_over(),
+            Step::Restore => self.restore_backup(),
+            Step::Takeover => self.latest.take_over(),
         }
-        if !had_reply && self.play.session.first_reply().is_some() {
+        if !had_reply && self.latest.session.first_human_reply().is_some() {
             self.resolve_earlier(true);
         }
-        self.pass(0);
+        self.advance_ms(0);
     }
 
     /// Lets milliseconds pass, in which deliveries may expire.
-    pub fn pass(&mut self, pause: u64) {
-        let before = self.play.session.seq();
-        self.play.pass(self.play.now.plus(pause));
-        self.has_snoozed |= self.setup.has_rules && self.play.session.is_parked();
-        self.note_outcomes(before);
-        self.note_dismissal(before);
-        self.note_listing();
+    pub fn advance_ms(&mut self, pause: u64) {
+        let before = self.latest.session.seq();
+        self.latest.advance_to(self.latest.now.plus(pause));
+        self.has_snoozed |= self.setup.has_rules && self.latest.session.is_parked();
+        self.record_outcomes(before);
+        self.record_dismissal(before);
+        self.record_listing();
     }
 
     /// Returns whether the act caused an event.
     fn act(&mut self, by: Actor, act: Act) -> bool {
-        step_of(&act).expect("an act that is generated is not exempt");
-        let before = self.play.session.seq();
-        self.play.ask_with_capacity(by, act);
-        let is_accepted = self.play.session.seq() > before;
-        if let Some(covers) = self.play.session.pending_identification() {
-            let link = Identified::unlinked(self.play.session.id(), covers);
-            self.play.ask(Actor::System, Act::Identified(link.into()));
+        generating_step(&act).expect("an act that is generated is not exempt");
+        let before = self.latest.session.seq();
+        self.latest.request_with_capacity(by, act);
+        let is_accepted = self.latest.session.seq() > before;
+        if let Some(covers) = self.latest.session.pending_identification() {
+            let link = ContactIdentified::unlinked(self.latest.session.id(), covers);
+            self.latest.ask(Actor::System, Act::Identified(link.into()));
         }
         is_accepted
     }
 
     fn worker(&self) -> AgentId {
-        self.play.session.assigned().map_or_else(|| AgentId("eve".into()), |(agent, _)| agent.clone())
+        self.latest.session.assignment().map_or_else(|| AgentId("eve".into()), |(agent, _)| agent.clone())
     }
 
     fn staff(&mut self, act: Act) -> bool {
@@ -149,13 +148,19 @@ impl World {
 
     fn note(&mut self, kind: Kind, seq: Seq, exists: bool) {
         let key = (self.earlier.len(), seq);
-        self.oracle.entries.push(Entry { kind, at: self.play.now, key, exists, is_taken_back: false });
+        self.oracle.entries.push(Entry {
+            kind,
+            at: self.latest.now,
+            key,
+            is_visible_to_customer: exists,
+            is_taken_back: false,
+        });
     }
 
     /// Notes something that is no message.
-    fn note_at(&mut self, kind: Kind, at: Time) {
+    fn record_at(&mut self, kind: Kind, at: Time) {
         let key = (self.earlier.len(), Seq(0));
-        self.oracle.entries.push(Entry { kind, at, key, exists: true, is_taken_back: false });
+        self.oracle.entries.push(Entry { kind, at, key, is_visible_to_customer: true, is_taken_back: false });
     }
 
     /// The first event after `before` that carries this text, or else a file.
@@ -165,7 +170,7 @@ impl World {
             EventKind::AttachmentPending(_) | EventKind::Notice(Notice::File { .. }) => text.is_none(),
             _ => false,
         };
-        self.play
+        self.latest
             .events
             .iter()
             .find(|event| event.seq > before && event.audience == Audience::All && carries(&event.what))
@@ -182,7 +187,11 @@ impl World {
     fn channel_event(&self, kind: ChannelEventKind) -> ChannelEvent {
         let channel = self.setup.channel.unwrap_or_default();
         let address = if channel == "mail" { "ann@example.org" } else { "+4915112345678" };
-        ChannelEvent { address: address.into(), is_checked: true, ..ChannelEvent::new(channel, kind) }
+        ChannelEvent {
+            reply_address: address.into(),
+            is_thread_searched: true,
+            ..ChannelEvent::new(channel, kind)
+        }
     }
 
     fn receive(&mut self, event: ChannelEvent) -> bool {
@@ -190,11 +199,16 @@ impl World {
     }
 
     fn first_init(&self) -> SessionInit {
-        let ChannelEvent { channel: name, address, .. } = self.channel_event(ChannelEventKind::Probe);
+        let ChannelEvent { channel: name, reply_address: address, .. } =
+            self.channel_event(ChannelEventKind::CheckOpen);
         let origin = ChannelOrigin { name, address, ..ChannelOrigin::default() };
         // A signed-in customer's live chat can be snoozed.
         let identity = (self.setup.channel.is_none() && !self.setup.has_bot).then(|| "ann".into());
-        SessionInit { channel: self.setup.channel.map(|_| Box::new(origin)), identity, ..session_init() }
+        SessionInit {
+            channel: self.setup.channel.map(|_| Box::new(origin)),
+            signed_subject: identity,
+            ..session_init()
+        }
     }
 
     /// Moves on to the thread's next conversation, and returns its initial data.
@@ -202,29 +216,33 @@ impl World {
         self.deliver(DeliveryOutcome::Sent);
         let reopened = if self.setup.channel.is_some() {
             self.receive(self.channel_event(ChannelEventKind::Supersede));
-            let act = Act::ReceiveChannelEvent(Box::new(self.channel_event(ChannelEventKind::Probe)));
-            let probe =
-                Input::Request(ActRequest { by: Actor::System, id: MessageId("p".into()), after: None, act });
-            let Play { session, presence, now, .. } = &self.play;
-            match session.decide(&mut presence.clone(), &probe, &self.play.rules(), *now) {
+            let act = Act::ReceiveChannelEvent(Box::new(self.channel_event(ChannelEventKind::CheckOpen)));
+            let probe = Input::Request(ActRequest {
+                by: Actor::System,
+                id: MessageId("p".into()),
+                known_seq: None,
+                act,
+            });
+            let Harness { session, presence, now, .. } = &self.latest;
+            match session.decide(&mut presence.clone(), &probe, &self.latest.rules(), *now) {
                 Err(Rejection::Redirect(redirect)) => match *redirect {
-                    Redirect::Continue { reopened, .. } => reopened,
+                    Redirect::UseSuccessor { reopened, .. } => reopened,
                     other => panic!("{other:?}"),
                 },
                 other => panic!("{other:?}"),
             }
         } else {
-            self.play.session.head().continuation()
+            self.latest.session.head().continuation()
         };
         let mut next = new_play(self.setup);
-        next.center.agents.clone_from(&self.play.center.agents);
-        (next.now, next.open, self.is_connected) = (self.play.now, self.play.open, true);
-        self.earlier.push(std::mem::replace(&mut self.play, next));
+        next.center.agents.clone_from(&self.latest.center.agents);
+        (next.now, next.open, self.is_connected) = (self.latest.now, self.latest.open, true);
+        self.earlier.push(std::mem::replace(&mut self.latest, next));
         SessionInit { reopened: Some(Box::new(reopened)), ..self.first_init() }
     }
 
     fn resolve_earlier(&mut self, is_reply: bool) {
-        let replied_in = is_reply.then(|| self.play.session.id());
+        let replied_in = is_reply.then(|| self.latest.session.id());
         for play in self.earlier.iter_mut().filter(|play| play.session.open_follow_up().is_some()) {
             let resolved = FollowUpResolved { replied_in, is_other_thread: false };
             play.ask(Actor::System, Act::ResolveFollowUp(resolved));
@@ -232,20 +250,21 @@ impl World {
     }
 
     /// The customer sends a text, or else a file. A possible request is machine mail.
-    fn write(&mut self, text: Option<&str>, kind: Kind) {
-        let init = match self.play.session.phase() {
+    fn customer_sends(&mut self, text: Option<&str>, kind: Kind) {
+        let init = match self.latest.session.phase() {
             Phase::NotCreated => Some(Box::new(self.first_init())),
             Phase::Online => None,
             Phase::Offline | Phase::Stopped => Some(Box::new(self.continue_thread())),
         };
-        let before = self.play.session.seq();
-        let by = self.play.by("customer");
+        let before = self.latest.session.seq();
+        let by = self.latest.by("customer");
         let is_new = init.is_some();
         if self.setup.channel.is_some() {
             let files = if text.is_none() { vec![MediaRef::default()] } else { Vec::new() };
             let message =
                 ChannelMessage { text: text.unwrap_or_default().into(), files, ..ChannelMessage::default() };
-            let machine = (kind == Kind::PossibleRequest).then(|| (MACHINE.to_owned(), String::new()));
+            let machine =
+                (kind == Kind::PossibleRequest).then(|| (MACHINE_MAIL_FACT.to_owned(), String::new()));
             let facts = machine.into_iter().collect();
             self.receive(ChannelEvent {
                 init,
@@ -253,9 +272,16 @@ impl World {
                 ..self.channel_event(ChannelEventKind::Message(message))
             });
         } else if let Some(init) = init {
-            self.act(by, Act::Create { init, customer: Some("Ann".into()), text: text.map(str::to_owned) });
+            self.act(
+                by,
+                Act::Create {
+                    init,
+                    customer_nick: Some("Ann".into()),
+                    first_message: text.map(str::to_owned),
+                },
+            );
         } else if let Some(text) = text {
-            self.act(by, Act::say(text, Audience::All));
+            self.act(by, Act::message(text, Audience::All));
         } else {
             self.act(by, Act::Notice { notice: file(), audience: Audience::All });
         }
@@ -268,17 +294,18 @@ impl World {
     }
 
     fn send_file(&mut self, pick: usize) {
-        let before = self.play.session.seq();
+        let before = self.latest.session.seq();
         let conversations = self.earlier.len();
-        self.write(None, Kind::Request);
+        self.customer_sends(None, Kind::Request);
         let before = if self.earlier.len() > conversations { Seq(0) } else { before };
         let Some(attachment) = self.message_after(before, None).filter(|_| self.setup.channel.is_some())
         else {
             return;
         };
         let Notice::File { file, name, bytes, mime, .. } = file() else { return };
-        let failed = AttachmentFailed { attachment, why: AttachmentFailure::Unavailable, largest: None };
-        let stored = AttachmentStored { attachment, file, name, bytes, mime };
+        let failed =
+            AttachmentFailed { attachment, why: AttachmentFailure::Unavailable, exceeded_limit_bytes: None };
+        let stored = AttachmentStored { attachment, file_id: file, name, bytes, mime };
         let acts = [Act::AttachmentFailed(failed), Act::AttachmentStored(Box::new(stored))];
         self.act(Actor::System, acts[pick % 2].clone());
     }
@@ -295,16 +322,16 @@ impl World {
         let seq = self.pick_message(&[Kind::Request, Kind::Thanks], pick);
         let Some(seq) = seq.filter(|_| self.setup.channel.is_some()) else { return };
         let of = MessageId("own".into());
-        let is_open = self.play.session.phase() == Phase::Online;
+        let is_open = self.latest.session.phase() == Phase::Online;
         let kind = match step {
             Step::Edit => ChannelEventKind::Edit { of, text: QUESTION.into() },
             _ => ChannelEventKind::Unsend { of },
         };
-        let referenced = Some(Referenced { seq, following: 0, is_customers: true });
-        let is_removed = self.play.events.iter().any(|event| {
+        let referenced = Some(ReferencedMessage { seq, extra_events: 0, is_from_customer: true });
+        let is_removed = self.latest.events.iter().any(|event| {
             matches!(event.what, EventKind::Left { party: PartyId(1), reason: LeaveReason::Removed, .. })
         });
-        if !self.receive(ChannelEvent { referenced, ..self.channel_event(kind) })
+        if !self.receive(ChannelEvent { referenced_message: referenced, ..self.channel_event(kind) })
             || is_removed && step == Step::Edit
         {
             return;
@@ -326,10 +353,10 @@ impl World {
             return;
         }
         if step == Step::Leave {
-            self.act(self.play.by("customer"), Act::Leave { then: AfterLeave::Keep });
+            self.act(self.latest.by("customer"), Act::Leave { then: AfterLeave::Keep });
         } else if self.is_connected != (step == Step::Connect) {
             self.is_connected = step == Step::Connect;
-            self.play.script(if self.is_connected {
+            self.latest.script(if self.is_connected {
                 "+0s customer connects"
             } else {
                 "+0s customer disconnects"
@@ -338,15 +365,15 @@ impl World {
     }
 
     fn programs_answer(&self) -> Kind {
-        let expects_person = self.setup.channel == Some("mail") || self.play.session.inbox().is_some();
+        let expects_person = self.setup.channel == Some("mail") || self.latest.session.inbox().is_some();
         if expects_person { Kind::UnconfirmedAnswer } else { Kind::PossibleAnswer }
     }
 
     /// Notes a message to the customer. The widget shows it at once, and a provider when it is delivered.
-    fn note_reply(&mut self, before: Seq, text: Option<&str>, kind: Kind) {
+    fn record_reply(&mut self, before: Seq, text: Option<&str>, kind: Kind) {
         let Some(seq) = self.message_after(before, text) else { return };
-        let customer = self.play.session.parties().find(|(party, _)| party.role == Role::Customer);
-        let is_present = customer.is_some() || self.play.session.phase() > Phase::Online;
+        let customer = self.latest.session.parties().find(|(party, _)| party.role == Role::Customer);
+        let is_present = customer.is_some() || self.latest.session.phase() > Phase::Online;
         let may_be_unseen = !self.is_connected || customer.is_some_and(|(_, is_away)| is_away);
         let is_web = self.setup.channel.is_none();
         if kind == Kind::Promise && !self.has_asked_here() {
@@ -359,7 +386,7 @@ impl World {
     }
 
     fn reply(&mut self, step: Step, pick: usize) {
-        let before = self.play.session.seq();
+        let before = self.latest.session.seq();
         let (text, kind) = match step {
             Step::AnswerWithFile => (None, Kind::Answer),
             Step::Promise => (Some("Let me check"), Kind::Promise),
@@ -372,68 +399,74 @@ impl World {
                 rich: None,
                 reply_to: None,
                 cc: None,
-                is_unguarded: true,
+                ignores_collision: true,
                 email: None,
             },
-            Some(text) => Act::say(text, Audience::All),
+            Some(text) => Act::message(text, Audience::All),
             None if pick.is_multiple_of(2) => Act::GuardedNotice { notice: file() },
             None => Act::Notice { notice: file(), audience: Audience::All },
         };
         if step == Step::KeyAnswers {
-            self.act(self.play.by("crm"), act);
+            self.act(self.latest.by("crm"), act);
         } else if matches!(act, Act::GuardedNotice { .. }) {
             let id = MessageId(format!("guarded-{before}"));
-            self.play.input(&Input::Request(ActRequest {
-                by: self.play.by("eve"),
+            self.latest.input(&Input::Request(ActRequest {
+                by: self.latest.by("eve"),
                 id,
-                after: Some(before),
+                known_seq: Some(before),
                 act,
             }));
         } else {
             self.staff(act);
         }
-        self.note_reply(before, text, kind);
+        self.record_reply(before, text, kind);
     }
 
     fn bot_turn(&mut self, text: &str, kind: Kind, done: Option<&str>) {
-        let turn = self.play.session.effects().into_iter().find_map(|effect| match effect.what {
+        let turn = self.latest.session.effects().into_iter().find_map(|effect| match effect.what {
             Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
             _ => None,
         });
-        let (Some((party, seq)), before) = (turn, self.play.session.seq()) else { return };
-        let (acts, done) = (vec![BotAct::Say(text.into())], done.map(str::to_owned));
-        self.act(Actor::System, Act::Turn { party, seq, acts, done });
-        self.note_reply(before, Some(text), kind);
+        let (Some((party, seq)), before) = (turn, self.latest.session.seq()) else { return };
+        let (acts, done) = (vec![BotAct::SendText(text.into())], done.map(str::to_owned));
+        self.act(Actor::System, Act::BotTurn { party, seq, acts, step_result: done });
+        self.record_reply(before, Some(text), kind);
     }
 
     fn deliver(&mut self, outcome: DeliveryOutcome) {
-        while let Some(next) = self.play.session.next_send() {
-            let before = self.play.session.seq();
+        while let Some(next) = self.latest.session.next_send() {
+            let before = self.latest.session.seq();
             let record = DeliveryRecorded::new(next.target, next.message, outcome);
-            assert!(self.act(Actor::System, Act::RecordDelivery(record)), "{}", self.play.output);
-            self.note_outcomes(before);
+            assert!(self.act(Actor::System, Act::RecordDelivery(record)), "{}", self.latest.output);
+            self.record_outcomes(before);
         }
     }
 
     /// One request to the provider may carry several messages.
-    fn note_outcomes(&mut self, before: Seq) {
-        for event in self.play.events.iter().filter(|event| event.seq > before) {
+    fn record_outcomes(&mut self, before: Seq) {
+        for event in self.latest.events.iter().filter(|event| event.seq > before) {
             let (seq, has_arrived) = match &event.what {
                 _ if self.setup.channel.is_none() => continue,
                 EventKind::DeliveryRecorded(record) => (record.seq, record.outcome == DeliveryOutcome::Sent),
                 EventKind::DeliveryStatus(receipt) => (receipt.seq, false),
                 _ => continue,
             };
-            let is_listed = self.play.session.open_follow_up().is_some_and(|entry| entry.seq < event.seq);
+            let is_listed =
+                self.latest.session.open_follow_up().is_some_and(|entry| entry.listed_seq < event.seq);
             let key = (self.earlier.len(), seq);
-            self.oracle.find(key).for_each(|entry| entry.exists = has_arrived);
+            self.oracle.find(key).for_each(|entry| entry.is_visible_to_customer = has_arrived);
             // An entry of the list keeps its time.
             let position = self.oracle.entries.iter().position(|entry| entry.key == key);
             if let Some(position) = position.filter(|_| is_listed && !has_arrived) {
                 let lost = self.oracle.entries[position].clone();
                 self.oracle.entries.insert(
                     position,
-                    Entry { kind: Kind::PossibleAnswer, exists: true, key: (key.0, Seq(0)), ..lost },
+                    Entry {
+                        kind: Kind::PossibleAnswer,
+                        is_visible_to_customer: true,
+                        key: (key.0, Seq(0)),
+                        ..lost
+                    },
                 );
             }
         }
@@ -441,7 +474,9 @@ impl World {
 
     fn change_reply(&mut self, step: Step, pick: usize) {
         let kinds = [Kind::Answer, Kind::Promise, Kind::PossibleAnswer, Kind::UnconfirmedAnswer];
-        let (Some(seq), before) = (self.pick_message(&kinds, pick), self.play.session.seq()) else { return };
+        let (Some(seq), before) = (self.pick_message(&kinds, pick), self.latest.session.seq()) else {
+            return;
+        };
         if step == Step::Resend {
             self.staff(Act::Resend { seq });
         } else if step == Step::Cancel {
@@ -450,22 +485,24 @@ impl World {
             }
         } else if self.setup.channel.is_some() {
             self.receive(self.failure_of(seq));
-            self.note_outcomes(before);
+            self.record_outcomes(before);
         }
     }
 
     fn take(&mut self) {
-        let session = &self.play.session;
-        let from = session.assigned().map(|(agent, _)| agent).or(session.inbox_assignee()).cloned();
+        let session = &self.latest.session;
+        let from = session.assignment().map(|(agent, _)| agent).or(session.inbox_assignee()).cloned();
         let is_live = session.listing().is_none();
-        if self.act(self.play.by("sam"), Act::Pull(Pull { from, ..Pull::default() })) && is_live {
+        if self.act(self.latest.by("sam"), Act::Pull(Pull { expected_agent: from, ..Pull::default() }))
+            && is_live
+        {
             self.note(Kind::PossibleRequest, Seq(0), true);
         }
     }
 
     fn transfer(&mut self, pick: usize) {
         let targets = [Target::Queue("support".into()), Target::Agent(AgentId("adam".into()))];
-        let session = &self.play.session;
+        let session = &self.latest.session;
         let is_new = self.oracle.wait().earliest.is_none();
         // A customer does not learn of an assignment in the inbox.
         let is_visible = session.listing().is_none() && session.has_customer();
